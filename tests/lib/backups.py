@@ -1,4 +1,4 @@
-"""Data directories: commands on them, snapshots, copies and their loss."""
+"""Helpers that copy, restore and damage data directories."""
 
 import functools
 import os
@@ -9,12 +9,14 @@ import subprocess
 
 from lib.network import wait_until
 
-# What a node without its database says of a good vote until it has caught up.
+# Errors that a node without a database returns for a valid vote until it is in
+# sync.
 NOT_THERE = ["unknown_proposal"]
 
 
 def at(net, folder):
-    """The command line for that data directory; it must work unless told."""
+    """A command runner for this data directory. It expects exit code 0 by
+    default."""
     return functools.partial(net.cli, "--data-dir", str(folder), expect=0)
 
 
@@ -24,7 +26,8 @@ def wait_snapshot(folder):
 
 
 def copy(node, folder):
-    """As a snapshot of the disk has it, while the node runs."""
+    """Copy a running node's directory at one instant, as a disk snapshot
+    would."""
     node.signal(signal.SIGSTOP)
     # The other threads keep running until one thread has received the signal.
     os.waitid(os.P_PID, node.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)

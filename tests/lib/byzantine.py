@@ -15,7 +15,8 @@ VOTERS = [(f"voter{i}", 1000 + i, 1) for i in range(8)] + \
 
 
 class Villain:
-    """The validator of `node`, killed, in the hands of somebody else."""
+    """An attacker that kills `node` and uses its validator key: see
+    byzantine.c."""
 
     def __init__(self, context, net, node, attack, victims=None):
         if node.alive:
@@ -54,7 +55,8 @@ def start(context, params=(), **options):
 
 
 def vote_times(net, number, voters=6):
-    """The seconds that votes take, handed to each node in turn."""
+    """Submit votes to each node in turn, and return the seconds that each
+    took."""
     times = []
     for i in range(voters):
         node = net.alive[i % len(net.alive)]
@@ -76,8 +78,8 @@ def evidence(node):
 
 
 def contradict(context, net, node, victims):
-    """Somebody signs other votes with the node's key than it did, until all of
-    them can prove it."""
+    """Sign conflicting votes with the node's key until every victim has
+    evidence."""
     height = node.height()
     wait_until("it has voted", 300, lambda: node.height() > height + 20)
     with Villain(context, net, node, "double", victims):
@@ -92,7 +94,8 @@ def alerts(node, kind):
 
 
 def wait_alert(net, kind, node):
-    """Everybody is told of it, once."""
+    """Wait until every node has exactly one alert of this kind, about
+    `node`."""
     for one in net.alive:
         wait_until(f"{one.name} alerts of {kind}", 30,
                    lambda one=one: alerts(one, kind))

@@ -7,7 +7,7 @@ from lib.basics import Failure
 
 
 class Clock:
-    """The clock of the day of nodes that are started with it."""
+    """The wall clock of every process that is started with `environment`."""
 
     def __init__(self, context):
         self.path = os.path.join(context.folder, "clock")
@@ -19,7 +19,7 @@ class Clock:
         self.environment = {"BCAI_CLOCK_FILE": self.path, "LD_PRELOAD": library}
 
     def set(self, seconds):
-        """Jump to so many seconds beside the right time."""
+        """Set the offset from the real time, in seconds."""
         flags = os.O_WRONLY | os.O_CREAT
         file = os.open(self.path, flags, 0o600)
         os.pwrite(file, struct.pack("=q", int(seconds * 1000)), 0)

@@ -1,12 +1,13 @@
-"""A second implementation of closing, from governance.md 17 and ledger.md 4:
-the state that follows from all ballots that ever were cast."""
+"""A second implementation of closed votes, written from governance.md 17 and
+ledger.md 4. It derives the state from all ballots ever cast."""
 
 import collections
 
 from lib.states import state_root
 from lib.wallet import fixed
 
-# Which of T, Q and R ranks carriers, by mechanism: governance.md 17.2
+# The index of the unit (T, Q or R) by which each mechanism ranks delegates:
+# governance.md 17.2
 UNIT = {"token": 0, "quadratic": 1, "reputation": 2, "hybrid": 0}
 
 
@@ -25,8 +26,8 @@ def varints(data):
 
 
 def records_of(store):
-    """The records of the state and of closed votes, by their keys there:
-    ledger.md 13."""
+    """The records of the state and of closed votes, by record key: ledger.md
+    13."""
     records = {key[1:]: value for key, value in store.items() if key[:1] == b"s"}
     for key, entries in store.items():
         while key[:1] in (b"n", b"o") and entries:
@@ -60,7 +61,8 @@ def voter_pages(number, accounts):
 
 
 def places(records):
-    """{number: place} of ended votes, and the places in reach: detectors.md 3"""
+    """Return {number: position} of the ended votes, and the set of positions
+    that the detectors can still reach: detectors.md 3"""
     ended, reach = {}, set()
     for key, value in records.items():
         if key[:1] != b"W" or not integer(key[1:]):
@@ -75,7 +77,8 @@ def places(records):
 
 
 def state_of(stored, mechanisms):
-    """Whatever closing wrote into the `stored` records is made anew."""
+    """The `stored` records, with everything that closing writes computed
+    again."""
     state = {key: value for key, value in stored.items()
              if key[:1] not in b"bh"}
     votes, voted = collections.defaultdict(dict), collections.defaultdict(list)

@@ -16,7 +16,7 @@ DELAYS = [f"register.{name}_ms={HOUR_S * 1000}"
 
 
 class Club:
-    """One validator, and the commands of those who use it."""
+    """A one-validator network, with shortcuts for its members' commands."""
 
     def __init__(self, context, **options):
         self.folder = pathlib.Path(context.folder)

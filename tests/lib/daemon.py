@@ -8,8 +8,9 @@ from lib.processes import how
 
 
 class Daemon:
-    """A bcai-govd of our own beside a test network. It ends when it is told
-    to, with exit code 0, or as the test says by `codes`."""
+    """A bcai-govd process, as a context manager that stops it. The test fails
+    if the exit code is not in `codes`, or if the process exits with 0 before
+    it is stopped."""
 
     program = "bcai-govd"
     environment = {}
@@ -42,8 +43,8 @@ class Daemon:
             self.process.wait()
             said = self.text()
         if self.process.returncode not in self.codes or early == 0:
-            raise Failure(f"it ended {how(self.process.returncode)}"
-                          f"{', by itself' if early is not None else ''}: "
+            raise Failure(f"the daemon ended {how(self.process.returncode)}"
+                          f"{' before it was stopped' if early is not None else ''}: "
                           f"{said[-800:]}")
 
     def rpc(self, method, **params):

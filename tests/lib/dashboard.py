@@ -23,7 +23,7 @@ WAIT_S = 60
 
 
 def configure(node, text):
-    """Add to its configuration, and start it again."""
+    """Append `text` to the node's configuration and restart the node."""
     node.stop()
     with open(os.path.join(node.folder, "config.yaml"), "a") as file:
         file.write(text)
@@ -32,7 +32,7 @@ def configure(node, text):
 
 @contextlib.contextmanager
 def console(context, *words):
-    """The link of a running `bcai-gov dashboard`, taken apart."""
+    """Run `bcai-gov dashboard` and yield the parsed URL that it prints."""
     with subprocess.Popen(
             [os.path.join(context.build, "bcai-gov"), "dashboard", *words], text=True,
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE) as process:
@@ -46,7 +46,8 @@ def console(context, *words):
 
 
 class Poser(socketserver.ThreadingUnixStreamServer):
-    """Answers every call with `result`; while that is None it hangs."""
+    """A fake node socket that returns `result` for every call, or does not
+    respond while `result` is None."""
 
     daemon_threads = True
 
@@ -67,8 +68,8 @@ class Poser(socketserver.ThreadingUnixStreamServer):
 
 
 class Terminal:
-    """`bcai-gov top` on a pseudo-terminal. It knows the few sequences that top
-    may send, and fails at any other."""
+    """`bcai-gov top` on a pseudo-terminal. Any escape sequence other than the
+    few that `top` may send fails the test."""
 
     KNOWN = r"\x1b\[(?:\?(?:1049|25|7)[hl]|\d+m|K)"
 
@@ -107,7 +108,7 @@ class Terminal:
         return self.written
 
     def lines(self):
-        """Of the last frame that has come as far as its last row."""
+        """The rows of the latest frame that has reached its last row."""
         frames = [frame for frame in self.read().split("\x1b[1;1H")[-2:]
                   if f"\x1b[{self.rows};1H" in frame]
         rows = re.split(r"\x1b\[\d+;1H", frames[-1]) if frames else []

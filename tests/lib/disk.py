@@ -8,7 +8,8 @@ from lib.network import Skip
 
 
 class SmallDisk:
-    """A tmpfs of some megabytes in place of a stopped node's folder."""
+    """A small tmpfs mounted over a stopped node's directory, with the same
+    contents."""
 
     def __init__(self, folder, megabytes, files=0):
         self.folder = folder
@@ -40,7 +41,7 @@ class SmallDisk:
 
 
 def remove_sockets(folder):
-    """They cannot be copied."""
+    """Remove the sockets in a directory, because they cannot be copied."""
     for name in os.listdir(folder):
         path = os.path.join(folder, name)
         if not os.path.isfile(path) and not os.path.isdir(path):

@@ -1,16 +1,16 @@
-"""A second implementation of who validates in which epoch, written from
-doc/spec/governance.md 16 alone, as wallet.py is of signing."""
+"""A second implementation of the validator set of each consensus epoch, written
+only from doc/spec/governance.md 16."""
 
 from lib.receipts import Reader, fields, merkle_root
 from lib.wallet import blob, fixed, keyed, number, tx_id
 
-FRESH_MS = 30_000  # So long a node is there after it declared itself: 16.6
-LAPSE_MS = 600_000  # So long a block may name a set that was made: 16.11
-NOTHING, JOINING, SEEN = range(3)  # What waits: record `p`, 16.4
+FRESH_MS = 30_000  # How long a declaration keeps a node available: 16.6
+LAPSE_MS = 600_000  # How long a block may commit to a prepared set: 16.11
+NOTHING, JOINING, SEEN = range(3)  # What a change is waiting for: record `p`, 16.4
 
 
 def quorum(validators):
-    """consensus.md 13, of weights by key."""
+    """The quorum of a {key: weight} mapping: consensus.md 13."""
     total = sum(validators.values())
     return total - (total - 1) // 3
 
@@ -21,12 +21,12 @@ def set_bytes(epoch, version, validators):
 
 
 def replace_digest(genesis, old, new, owner=bytes(32)):
-    """What the owner of `old` signs."""
+    """The digest that the owner of the key `old` signs to replace it."""
     return keyed(b"bcai-gov/replace/1", genesis + old + new + owner)
 
 
 def contradiction(key, genesis, epoch, place, view=1):
-    """Two blocks that a validator has notarized in one view: consensus.md,
+    """Evidence that a validator notarized two blocks in one view: consensus.md,
     "Bytes"."""
     said = sorted(b"bcai-gov/vote/1\0" + genesis + fixed(epoch, 4) +
                   fixed(view) + b"\2" + digest * 32
@@ -49,8 +49,8 @@ def batch_digest(genesis, origin, sequence, txs):
 
 
 def false_vouch(key, genesis, epoch, place, shown, beside, sequence=1):
-    """A validator has vouched for a batch of the transaction `shown` and one
-    `beside` it: consensus.md 18 and "Bytes"."""
+    """Evidence that a validator vouched for a batch of the transactions `shown`
+    and `beside`. It reveals `shown`: consensus.md 18 and "Bytes"."""
     said = b"bcai-gov/vouch/1" + fixed(epoch, 4) + \
         batch_digest(genesis, 0, sequence, [shown, beside])
     content = fixed(0, 4) + fixed(sequence) + fixed(0) + fixed(2) + b"\1" + \
@@ -60,7 +60,7 @@ def false_vouch(key, genesis, epoch, place, shown, beside, sequence=1):
 
 
 class Declared:
-    """What a node said of itself: record `d`."""
+    """A node's declaration: record `d`."""
 
     def __init__(self):
         self.version = self.time_ms = self.port = 0
@@ -74,7 +74,8 @@ class Declared:
 
 
 class Made:
-    """A set, and the blocks that made it and began it: record `e`."""
+    """A validator set, with the block that prepared it and its first block:
+    record `e`."""
 
     def __init__(self, epoch, version, validators, height=0, time_ms=0):
         self.epoch = epoch
@@ -87,7 +88,8 @@ class Made:
         return set_bytes(self.epoch, self.version, self.validators)
 
     def name(self, genesis):
-        """By which the block names it that ends the epoch before."""
+        """The hash of the set, which is `set_change` in the previous epoch's
+        last block."""
         return keyed(b"bcai-gov/validators/1", genesis + self.bytes())
 
     def record(self):
@@ -96,7 +98,7 @@ class Made:
 
 
 class Offence:
-    """Evidence that counts against a key: record `o`."""
+    """Accepted evidence against a key: record `o`."""
 
     def __init__(self, evidence, height):
         reader = Reader(evidence)
@@ -119,24 +121,25 @@ class Offence:
 
 
 class Electorates:
-    """`plan` is who is to validate, by key; it keeps the order."""
+    """The validator sets of a network. `plan` maps the key of each decided
+    validator to its weight, in order."""
 
     def __init__(self, genesis):
         self.genesis = genesis.hash
         self.plan = dict(genesis.validators)
         self.sets = [Made(0, genesis.protocol, genesis.validators)]
         self.running = self.sets[0]
-        self.seen = {}  # Height by key, of the running set
+        self.seen = {}  # Height at which each current validator was last seen
         self.checkpoints = [(0, bytes(32))] * 2
         self.waits = NOTHING
         self.lapsed = False
         self.declared = {}
         self.offences = {}
         self.alerts = []
-        self.upgrade = None  # Version and height that wait for an epoch
+        self.upgrade = None  # Version and height of a pending upgrade
 
     def begin(self, height, epoch, proposer):
-        """First of all in a block."""
+        """The first step of applying a block."""
         keys = [key for key, _ in self.running.validators]
         if not self.seen:
             self.seen = dict.fromkeys(keys, height)
@@ -154,10 +157,11 @@ class Electorates:
         if height > self.checkpoints[0][0]:
             self.checkpoints = [(height, digest), self.checkpoints[0]]
 
-    # --- What changes the plan, or is known of a node
+    # --- Changes of the plan, and declarations
 
     def decide(self, action):
-        """One that was executed, as proposal.get shows it: governance.md 11."""
+        """Apply an executed action, in the format of proposal.get:
+        governance.md 11."""
         if action["kind"] == "upgrade":
             self.upgrade = action["version"], int(action["height"])
         elif int(action["weight"]):
@@ -166,7 +170,7 @@ class Electorates:
             del self.plan[bytes.fromhex(action["node_id"])]
 
     def take(self, kind, payload, key, account, height, time_ms):
-        """A transaction that has the result ok."""
+        """Apply a transaction whose result is ok."""
         if kind == 26:
             self.declare(key, time_ms, payload)
         elif kind == 27:
@@ -186,7 +190,8 @@ class Electorates:
         node.owner = payload.get(4, node.owner)
 
     def replace(self, key, account, payload):
-        """In the first epoch of governance."""
+        """Replace a validator's key. Correct only in the first governance
+        epoch."""
         old = payload[1]
         self.plan = {key if of == old else of: weight
                      for of, weight in self.plan.items()}
@@ -203,7 +208,8 @@ class Electorates:
             time_ms <= node.time_ms + FRESH_MS and node.version >= version
 
     def is_seen(self, key, version, height):
-        """Of one in the running set."""
+        """Whether a current validator was seen recently and supports
+        `version`."""
         if version > self.running.version and (
                 key not in self.declared or
                 self.declared[key].version < version):
@@ -211,11 +217,12 @@ class Electorates:
         return self.seen[key] + 8 * len(self.seen) >= height
 
     def next(self):
-        """The set that a block may name, if there is one."""
+        """The prepared set to which a block may commit, or None."""
         return None if self.sets[-1] is self.running else self.sets[-1]
 
     def end(self, height, time_ms, named, index_of):
-        """Last of all in a block; `named`: it ends the epoch."""
+        """The last step of applying a block. `named` is true if the block ends
+        the epoch."""
         if self.next() and not named and \
                 time_ms >= self.next().made[1] + LAPSE_MS:
             self.sets.pop()
@@ -253,7 +260,8 @@ class Electorates:
                     offence.alert(height, time_ms, index_of(key)))
 
     def choose(self, plan, version, height, time_ms):
-        """Who validates next by that plan, or None; and what waits."""
+        """Return the next validator set under `plan` (or None), and what the
+        change is waiting for."""
         now = dict(self.running.validators)
         chosen = {key: weight for key, weight in plan.items()
                   if key in now or self.is_there(key, version, time_ms)}
@@ -272,7 +280,7 @@ class Electorates:
         return list(chosen.items()), waits
 
     def records(self, index_of):
-        """`index_of` finds an account by its key."""
+        """The state records. `index_of` maps a key to its account index."""
         found = {b"e" + fixed(made.epoch, 4): made.record()
                  for made in self.sets[1:]}
         if self.lapsed:

@@ -18,7 +18,8 @@ def network(context, *params, **options):
 
 
 def open_votes(net, count):
-    """The first has more ballots than go into one message."""
+    """Open `count` votes and cast ballots. The first vote gets more ballots
+    than fit into one message."""
     node = net.nodes[0]
     for i, name in enumerate(NAMES[len(VOTERS):]):
         node.cli("delegate", "set", VOTERS[i % 7], "--as", name, expect=0)
@@ -39,7 +40,7 @@ def end_votes(net, numbers):
 
 
 def answers(node, numbers):
-    """What is told of these votes, but for their state."""
+    """The node's responses about these votes, without the proposals' states."""
     def cli(*words):
         return node.cli(*words, expect=0).data
 

@@ -1,13 +1,13 @@
-"""End points of an EVM chain as providers really run them, in front of a test's
-own chain.
+"""A proxy in front of a test's EVM chain that imitates the RPC endpoints of real
+providers.
 
     with EndPoint(chain.url, "free") as point:
         ... point.url ...
-        point.seen["eth_getLogs"]  # questions by method
+        point.seen["eth_getLogs"]  # calls by method
         point.refused["range"]     # refusals by kind, see the fields of Profile
 
-A profile is a table of what a kind of provider does, each line with its source.
-Depths shrink with a test chain's time: 128 blocks of state are 8 here. Fields
+A profile describes one kind of provider, and cites a source for each value.
+Depths are scaled down for a test chain: 128 blocks of state are 8 here. Fields
 can be set by name: EndPoint(url, "free", quota=800)."""
 
 import collections
@@ -23,13 +23,13 @@ import urllib.request
 from http.client import HTTPException
 
 GWEI = 10 ** 9
-# Straight to the chain, whatever the environment says of proxies.
+# Ignore proxy settings in the environment.
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-# Where rollups of the OP Stack tell what their data costs on Ethereum, and
-# getL1Fee(bytes): the package @eth-optimism/web3.js-plugin.
+# The contract that reports an OP Stack rollup's data fee on Ethereum, and the
+# selector of getL1Fee(bytes). Source: the package @eth-optimism/web3.js-plugin.
 L1_ORACLE = "0x420000000000000000000000000000000000000f"
 GET_L1_FEE = "0x49948e0e"
-# Infura: what a method costs that its table does not name
+# Infura's price for a method that its table does not list
 # (docs.metamask.io/services/get-started/pricing/credit-cost).
 CREDITS = 80
 DAY_S = 86400
@@ -37,36 +37,37 @@ DAY_S = 86400
 
 @dataclasses.dataclass
 class Profile:
-    """What an end point does; without values it hands everything on."""
-    state: int = None  # Blocks back that state can be asked of.
-    finality: int = None  # Blocks that "finalized" lies behind the head.
-    waking: int = 0  # Times that it knows no final block yet.
-    indexing: int = 0  # Times that a receipt is not indexed yet.
-    tip: int = None  # Wei a gas, what it advises.
-    least_tip: int = 0  # Less is refused.
-    l1_fee: int = 0  # Wei a byte, for the data on another chain.
-    range: int = None  # Most blocks of eth_getLogs.
-    throughput: int = None  # Credits a second.
-    quota: int = None  # Credits a day.
-    batch: int = None  # Most questions at once.
-    lists: bool = True  # Answers lists at all.
-    constructors: bool = True  # eth_call without `to`.
-    delay: tuple = None  # Seconds, from and to.
-    failing: int = 0  # One request in so many gets 503.
-    lag: int = 0  # Each second request is answered so many blocks late.
-    fees: bool = True  # EIP-1559.
-    final: bool = True  # Knows "finalized".
+    """The behaviour of an RPC endpoint. With the defaults it forwards
+    everything."""
+    state: int = None  # Number of recent blocks whose state is available.
+    finality: int = None  # Distance of "finalized" from the head, in blocks.
+    waking: int = 0  # Number of initial calls that find no finalised block.
+    indexing: int = 0  # Number of calls for which each receipt is not yet indexed.
+    tip: int = None  # The suggested tip, in wei per gas.
+    least_tip: int = 0  # A lower tip is rejected.
+    l1_fee: int = 0  # The fee for data on the parent chain, in wei per byte.
+    range: int = None  # Maximum block range of eth_getLogs.
+    throughput: int = None  # Credits per second.
+    quota: int = None  # Credits per day.
+    batch: int = None  # Maximum number of calls in a JSON-RPC batch.
+    lists: bool = True  # Supports JSON-RPC batches.
+    constructors: bool = True  # Supports eth_call without `to`.
+    delay: tuple = None  # Minimum and maximum delay, in seconds.
+    failing: int = 0  # Every nth request gets status 503.
+    lag: int = 0  # Every second request sees a head that lags by this many blocks.
+    fees: bool = True  # Supports EIP-1559.
+    final: bool = True  # Supports the tag "finalized".
 
 
 PROFILES = {
-    # A test's own lies, and nothing else.
+    # No limits; only the test's own `lie` changes responses.
     "plain": Profile(),
-    # geth with its own settings.
+    # geth with its default settings.
     "full": Profile(
         # 128 blocks, "missing trie node": ethereum/go-ethereum#20874. Ethereum
         # makes a block final after 64 to 96, `testnet up --chain` after 8.
         state=12,
-        # No final block until its consensus client has told one: table in
+        # No finalised block until the consensus client reports one: table in
         # ethereum/execution-apis#879.
         waking=3,
         # "transaction indexing is in progress": ethereum/go-ethereum#29956.
@@ -78,20 +79,20 @@ PROFILES = {
         # 20 to 25 minutes, blocks of 2 s: RSS3-Network/Global-Indexer#274. So
         # state of the final block is never there.
         finality=12,
-        # An advice of 0.001 gwei: op-geth's --gpo.minsuggestedpriorityfee,
+        # A suggestion of 0.001 gwei: op-geth's --gpo.minsuggestedpriorityfee,
         # quoted alike in clients' sources.
         tip=GWEI // 1000,
         # docs.optimism.io, "Estimating transaction fees".
         l1_fee=10 * GWEI),
     "polygon": Profile(
-        # 25 gwei: WayfinderFoundation/wayfinder-paths-sdk#379. Its advice may
-        # be too little: skip-mev/skip-go-fast-solver#46.
+        # 25 gwei: WayfinderFoundation/wayfinder-paths-sdk#379. Its suggestion may
+        # be too low: skip-mev/skip-go-fast-solver#46.
         tip=GWEI, least_tip=25 * GWEI,
         # 2 to 5 s: PIP-11, docs.polygon.technology/pos/concepts/finality.
         finality=2, state=8),
-    # What is free at two providers, the least of each.
+    # The stricter limits of two providers' free tiers.
     "free": Profile(
-        # 5 blocks: quicknode.com/docs/ethereum/eth_getLogs; 413 and its words:
+        # 5 blocks: quicknode.com/docs/ethereum/eth_getLogs; 413 and its message:
         # OffchainLabs/arbitrum-sdk#609.
         range=5,
         # Infura's: docs.metamask.io/services/get-started/pricing; 429 and 402:
@@ -103,16 +104,16 @@ PROFILES = {
         batch=3,
         # hiero-ledger/hiero-json-rpc-relay#2334.
         constructors=False),
-    # JSON-RPC 2.0, 6: who takes no lists answers with one object.
+    # JSON-RPC 2.0, 6: a server without batch support returns a single object.
     "single": Profile(lists=False, constructors=False),
     # A balancer in front of busy nodes; their heads differ:
-    # docs.erpc.cloud/use-cases/trust-the-data. Its figures are ours.
+    # docs.erpc.cloud/use-cases/trust-the-data. The figures are assumptions.
     "flapping": Profile(delay=(0.3, 3), failing=5, lag=3),
-    # 0xPolygon/polygon-edge#337; tags are of after the merge.
+    # 0xPolygon/polygon-edge#337; the tags were introduced with the merge.
     "legacy": Profile(fees=False, final=False),
 }
 
-# Where each question names its block.
+# The position of the block parameter of each method.
 BLOCK_AT = {
     "eth_getBlockByNumber": 0, "eth_call": 1, "eth_estimateGas": 1,
     "eth_getBalance": 1, "eth_getCode": 1, "eth_getTransactionCount": 1,
@@ -124,7 +125,8 @@ STATE = {"eth_call", "eth_estimateGas", "eth_getBalance", "eth_getCode",
 
 
 class Refusal(Exception):
-    """An answer to one question, or with a status to all of them."""
+    """An error for one call or, if it has an HTTP status, for the whole
+    request."""
 
     def __init__(self, kind, code, message, status=None, headers=()):
         super().__init__(message)
@@ -135,7 +137,7 @@ class Refusal(Exception):
 
 
 def rlp_items(data):
-    """Of a list: the bytes of each item that is no list itself."""
+    """The payload of each item of an RLP list."""
     def head(at):
         first = data[at]
         if first < 0x80:
@@ -155,20 +157,21 @@ def rlp_items(data):
 
 
 def tip_of(raw):
-    """What a signed transaction gives to who makes the block, at most."""
+    """The maximum tip that a signed transaction pays to the block's
+    producer."""
     typed = raw[0] < 0x80
     fields = list(rlp_items(raw[1:] if typed else raw))
     return int.from_bytes(fields[2 if typed else 1], "big")
 
 
 class EndPoint:
-    """Hands questions on to `target`, a chain on this machine, and does as its
-    profile says. Takes any path and any credentials.
+    """Forwards calls to `target`, a chain on this machine, within the limits of
+    a profile. Accepts any path and any credentials.
 
-    While `lie` is set, each object in an answer goes through it; `told` counts
-    those that it changed. `before` and `after` are called with each request,
-    before the chain gets it and before its answer goes back; when they answer
-    true the connection ends there."""
+    If `lie` is set, it is applied to each object in a response, and `told`
+    counts the objects that it changed. `before` is called with each request
+    before it is forwarded, and `after` before the response is sent. If
+    either returns true, the connection is closed at that point."""
 
     def __init__(self, target, profile="plain", **fields):
         if urllib.parse.urlsplit(target).hostname != "127.0.0.1":
@@ -186,7 +189,7 @@ class EndPoint:
         self.since = time.monotonic()
         self.waking = self.profile.waking
         self.indexing = collections.Counter()
-        self.second = (0, 0)  # Which one, and what was spent in it.
+        self.second = (0, 0)  # The current second, and the credits spent in it.
         self.random = random.Random(profile)
         self.lock = threading.Lock()
         self.closed = False
@@ -211,13 +214,14 @@ class EndPoint:
 
     @staticmethod
     def handle_error(*_):
-        """Nodes and chains come and go; all else is the test's failure."""
+        """Ignore connection errors, because nodes and chains restart. Any other
+        exception fails the test."""
         if not isinstance(sys.exc_info()[1], (OSError, HTTPException)):
             threading.excepthook(threading.ExceptHookArgs(
                 (*sys.exc_info(), threading.current_thread())))
 
     def spent_a_day(self):
-        """Credits, if it goes on as since the beginning."""
+        """The credits per day at the average rate so far."""
         return self.spent * DAY_S / (time.monotonic() - self.since)
 
     def count_anew(self):
@@ -228,7 +232,7 @@ class EndPoint:
     # --- The whole request
 
     def answer(self, body):
-        """Status, headers and body."""
+        """Return the status, headers and body of the response."""
         questions = json.loads(body)
         listed = isinstance(questions, list)
         questions = questions if listed else [questions]
@@ -255,7 +259,7 @@ class EndPoint:
         return refusal.status, refusal.headers, json.dumps(said)
 
     def take(self, number, questions, listed):
-        """Refuses what is too much as a whole."""
+        """Raise Refusal if the request as a whole exceeds a limit."""
         own = self.profile
         if own.failing and number % own.failing == 0:
             raise Refusal("failing", -32603, "no backend is healthy", 503)
@@ -273,14 +277,14 @@ class EndPoint:
             if own.quota and self.spent + credits > own.quota:
                 raise Refusal("quota", 402, "Payment Required", 402)
             _, used = self.second if self.second[0] == now else (now, 0)
-            # What is more than a second's worth is taken in an idle one.
+            # An otherwise idle second admits one request above the limit.
             if own.throughput and used and used + credits > own.throughput:
                 raise Refusal("throughput", 429, "Too Many Requests", 429,
                               {"Retry-After": "1"})
             self.second = (now, used + credits)
             self.spent += credits
 
-    # --- Each question
+    # --- Single calls
 
     def ask(self, questions):
         request = urllib.request.Request(
@@ -328,7 +332,8 @@ class EndPoint:
         return {"error": refusal.error}
 
     def number(self, block, head, lag):
-        """Of a tag, a number or EIP-1898's object; None: as the chain says."""
+        """Resolve a tag, a number or an EIP-1898 object to a block number. None
+        leaves the decision to the chain."""
         own = self.profile
         if isinstance(block, dict):
             if "blockNumber" in block:
@@ -355,8 +360,8 @@ class EndPoint:
         return head if lag and block in ("latest", None) else None
 
     def look(self, question, head, lag):
-        """The end point's own result, or None and the question for the
-        chain."""
+        """Return the endpoint's own result (or None), and the call to forward
+        to the chain."""
         method = question["method"]
         params = question["params"] = list(question.get("params") or [])
         if method == "eth_getLogs":
@@ -425,7 +430,7 @@ class EndPoint:
 
     def own_eth_sendRawTransaction(self, params, _head):
         raw = bytes.fromhex(params[0][2:])
-        if len(raw) < 64:  # Not even a signature: the chain will say so.
+        if len(raw) < 64:  # Too short for a signature; the chain rejects it.
             return
         if not self.profile.fees and raw[0] < 0x80:
             raise Refusal("fees", -32000, "transaction type not supported")
@@ -435,7 +440,7 @@ class EndPoint:
                           f"{self.profile.least_tip}")
 
     def colour(self, question, answer, head, lag):
-        """What the end point makes of the chain's answer."""
+        """Modify the chain's response as the profile requires."""
         result, own = answer.get("result"), self.profile
         if not result:
             return
@@ -449,7 +454,7 @@ class EndPoint:
                 raise Refusal("indexing", -32000, "transaction indexing is in "
                               "progress")
         elif method == "eth_getLogs" and lag:
-            # A node that is behind has no logs to come, and says nothing.
+            # A lagging node silently omits the logs above its head.
             answer["result"] = [log for log in result
                                 if int(log["blockNumber"], 16) <= head]
         elif method.startswith("eth_getBlockBy") and not own.fees:
@@ -459,7 +464,7 @@ class EndPoint:
             tip = hex(max(own.tip, own.least_tip))
             result["reward"] = [[tip] * len(row) for row in result["reward"]]
 
-    # --- Lies
+    # --- Falsified responses
 
     def change(self, value):
         if isinstance(value, list):
@@ -480,12 +485,12 @@ class Server(http.server.ThreadingHTTPServer):
 
 class Handler(http.server.BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
-    disable_nagle_algorithm = True  # Else each answer takes 40 ms.
+    disable_nagle_algorithm = True  # Otherwise each response takes 40 ms.
     point = None
 
     def do_POST(self):
         point = self.point
-        if point.closed:  # A connection from before.
+        if point.closed:  # The connection outlived the endpoint.
             self.close_connection = True
             return
         size = int(self.headers["Content-Length"])

@@ -5,16 +5,17 @@ from lib.load import Load
 from lib.network import Failure, wait_until
 
 PARAMS = ["standard.voting_ms=7000000", "proposal.max_open=100"]
-# The last voter is kept for proving, at the end, that the network goes on.
+# The last voter is reserved for the final check that the network makes
+# progress.
 VOTERS = [(f"voter{i}", 1000 + i, 1) for i in range(120)] + \
     [("proposer", 1000000, 10), ("witness", 5000, 5)]
-# With three of four alive nothing stands still for longer, however busy the
-# machine is.
+# The longest acceptable pause while three of four validators run, even on a
+# busy machine.
 STAND_S = 5
 
 
 def open_votes(net, proposals):
-    """Open for a long time; their numbers."""
+    """Open long-running votes and return their proposal numbers."""
     numbers = [net.propose("proposer") for _ in range(proposals)]
     for number in numbers:
         net.wait_state(number, "voting")
@@ -22,7 +23,7 @@ def open_votes(net, proposals):
 
 
 def start(context, proposals=1, **options):
-    """A network with proposals, and their numbers."""
+    """Return a new network and the numbers of its open proposals."""
     net = context.network(voters=VOTERS, params=PARAMS, **options)
     return net, open_votes(net, proposals)
 
@@ -38,10 +39,10 @@ def settle(net, numbers, acknowledged):
 
 
 def never_long(waits):
-    """None of these times without anything final was long."""
+    """Fail if any of these pauses in finalisation exceeds STAND_S."""
     print(f"the longest wait was {max(waits):.1f} s")
     if max(waits) > STAND_S:
-        raise Failure(f"three of four were alive and stood still for "
+        raise Failure(f"three of four were running, but the network halted for "
                       f"{max(waits):.1f} s")
 
 

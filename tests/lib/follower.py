@@ -31,7 +31,7 @@ def expect(tool, wanted, seconds=30):
 
 
 def told_up_to(tool):
-    """The last final block of which all is told; -1: none yet."""
+    """The last finalised block whose logs have all been reported, or -1."""
     return max([e["block"] for e in tool.events if "block" in e], default=-1)
 
 

@@ -1,5 +1,5 @@
-"""Organisations that found a network as doc/operations/operator.md says: each has a
-folder, a key and an entry of its own."""
+"""Organisations that found a network as doc/operations/found.md describes. Each
+has its own directory, key and genesis entry."""
 
 import contextlib
 import os
@@ -10,8 +10,8 @@ from lib.network import Failure, Node, Nodes, wait_until
 
 
 def free_ports(count):
-    """Below those that the system hands to connections and to port 0, and those
-    of `testnet up`: one of these may be gone before its node listens."""
+    """Free ports below the ephemeral range and below the range of `testnet up`,
+    because a port in those ranges may be taken before its node listens."""
     ports = set()
     while len(ports) < count:
         port = random.SystemRandom().randrange(2000, 10000)
@@ -22,8 +22,8 @@ def free_ports(count):
 
 
 class Founders(Nodes):
-    """Folders and people of a network that nobody has made yet. `found` makes
-    it; the steps stand by themselves for who takes them otherwise."""
+    """The directories and accounts of a network that does not exist yet.
+    `found` creates and starts it; a test can also call the single steps."""
 
     def __init__(self, context, count, voters=(("anna", 100000, 50),)):
         super().__init__(context.build, context.folder,
@@ -41,7 +41,7 @@ class Founders(Nodes):
                 file.write(f"{key},{stake},{reputation}\n")
 
     def at(self, i, *words, **options):
-        """A command in a founder's data directory."""
+        """Run a command in a founder's data directory."""
         return self.cli("--data-dir", self.folders[i], "--keys",
                         os.path.join(self.folders[i], "keys"), *words,
                         **options)
@@ -50,8 +50,8 @@ class Founders(Nodes):
         return self.at(i, "key", "new", "node", expect=0).data["public_key"]
 
     def write_entries(self, *words):
-        """Each makes a key and signs an entry; one puts them behind each
-        other."""
+        """Create a key and a signed entry for each founder, and concatenate the
+        entries."""
         with open(self.entries, "w") as file:
             for i, address in enumerate(self.addresses):
                 self.make_key(i)
@@ -65,7 +65,8 @@ class Founders(Nodes):
                         self.accounts, "--file", path, *words, expect=0).data
 
     def init(self, i, genesis, short_hash, expect=0):
-        """With what a founder was sent, and what it heard."""
+        """Run `init` with the genesis and entries that a founder received, and
+        the hash that it was given separately."""
         return self.at(i, "init", "--genesis", genesis, "--entries",
                        self.entries, "--genesis-hash", short_hash,
                        expect=expect)
@@ -79,7 +80,7 @@ class Founders(Nodes):
         self.start()
 
     def start(self):
-        """All daemons. Each is a validator that signs."""
+        """Start all daemons and check that each is a validator."""
         self.nodes = []
         for i, folder in enumerate(self.folders):
             key = self.at(i, "key", "show", "node", expect=0).data
@@ -91,11 +92,11 @@ class Founders(Nodes):
         for node in self.nodes:
             node.wait_ready()
             if node.status()["role"] != "validator":
-                raise Failure(f"{node.name} is no validator")
+                raise Failure(f"{node.name} is not a validator")
 
     def spawn(self, index, environment=None):
-        """As the guide does it, with what it says added to a file beside the
-        folder."""
+        """Start a daemon as the guide does, appending its output to a file
+        beside its directory."""
         program = os.path.join(self.build, "bcai-govd")
         log = self.folders[index] + ".log"
         return os.posix_spawn(

@@ -1,6 +1,6 @@
-"""A second implementation of what validators sign for a gateway when others
-come, written from doc/spec/main-chain.md alone, as wallet.py is of signing.
-`keccak` is the caller's: Python has none."""
+"""A second implementation of the message that validators sign to rotate a
+gateway's signers, written only from doc/spec/main-chain.md. The caller
+supplies `keccak`, because Python's standard library lacks it."""
 
 from lib.wallet import fixed
 
@@ -10,25 +10,27 @@ ROTATE = b"Rotate(uint64 epoch,bytes32 members,uint64 nextEpoch)"
 
 
 def link_text(genesis, key):
-    """What an address signs."""
+    """The text that an EVM address signs to link itself to an account."""
     return f"bcai-gov link\nnetwork {genesis.hex()}\naccount {key.hex()}"
 
 
 def compact(signature):
-    """r, s and v as EIP-2098 has them."""
+    """Convert r, s and v to the compact form of EIP-2098."""
     return signature[:32] + bytes([signature[32] | (signature[64] - 27) << 7]) \
         + signature[33:64]
 
 
 def members(keccak, validators, addresses):
-    """The packed members, by what each key has linked."""
+    """The packed signer list, from the address that each validator has
+    linked."""
     return b"".join(sorted(
         (addresses.get(key) or keccak(b"bcai-gov nobody" + key)[12:]) +
         fixed(weight, 12) for key, weight in validators))
 
 
 def rotation_digest(keccak, chain, gateway, epoch, coming):
-    """To the members that come, from those of `epoch`."""
+    """The digest of the rotation from the signers of `epoch` to the signers
+    `coming`."""
     domain = keccak(keccak(DOMAIN) + keccak(b"BCAI Governance") +
                     keccak(b"1") + fixed(chain, 32) + bytes(12) + gateway)
     return keccak(b"\x19\x01" + domain + keccak(

@@ -1,5 +1,5 @@
-"""A second implementation of what a network starts from, written from doc/spec
-alone, as wallet.py is of signing: its parameters, and the hash of a genesis."""
+"""A second implementation of the genesis, written only from doc/spec: the
+default parameters and the genesis hash."""
 
 from lib.receipts import genesis_hash
 from lib.wallet import fixed, keyed
@@ -20,7 +20,8 @@ def rows(page):
 
 
 def parameters(spec):
-    """(name, default) of the network's, and of governance's, in order."""
+    """The network parameters and the governance parameters, as two ordered
+    lists of (name, default)."""
     network = [(name, int(cells[0])) for name, cells in
                rows(spec / "ledger.md")]
     tables = list(rows(spec / "governance.md"))
@@ -33,7 +34,8 @@ def parameters(spec):
 
 
 def later_parameters(spec, protocol):
-    """(name, default) of those that versions have added: members.md 11"""
+    """(name, default) of the parameters that later protocol versions added:
+    members.md 11"""
     return [(name, int(cells[0])) for name, cells in
             rows(spec / "members.md")] if protocol >= 6 else []
 
@@ -54,7 +56,8 @@ class Genesis:
                         for name, default in network}
         self.governance = {name: int(given.get(name, default))
                            for name, default in governance + later}
-        # Later ones are left out at the end: governance.md 12
+        # Trailing later parameters are omitted if they have their default:
+        # governance.md 12
         while later and self.governance[later[-1][0]] == later[-1][1]:
             later.pop()
         self.encoded = [self.governance[name] for name, _ in governance + later]

@@ -9,7 +9,7 @@ from lib.network import CommandLine
 
 
 def people(context, *names):
-    """A command line with keys of that name."""
+    """A command runner whose key directory has new keys with these names."""
     here = CommandLine(context.build, os.path.join(context.folder, "people"))
     for name in names:
         here.cli("key", "new", name, expect=0)

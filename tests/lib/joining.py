@@ -1,5 +1,5 @@
-"""What the tests of joins share: a state of many chunks, the command, and nodes
-that serve a joiner well or badly."""
+"""Helpers for tests of `join`: a large state, the command itself, and peers
+that serve a joining node correctly or badly."""
 
 import json
 import os
@@ -57,7 +57,9 @@ class Joiner:
             *self.words(name, peers, *options), expect=expect, timeout=120)
 
     def join_at(self, name, peers, checkpoint):
-        """Behind a snapshot a peer rests, and offers that one meanwhile."""
+        """Join at this checkpoint. This may take several attempts, because a
+        peer pauses after making a state snapshot and offers that snapshot
+        meanwhile."""
         def attempt():
             shutil.rmtree(self.folder(name), ignore_errors=True)
             snapshot = self.join(name, peers).data["snapshot"]
@@ -71,17 +73,19 @@ class Joiner:
             stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
 
     def is_refused(self, peers, options, code, *says):
-        """And nothing is left that a daemon would start on."""
+        """Check that the join fails with this exit code and these texts, and
+        leaves nothing from which a daemon could start."""
         message = self.join("refused", peers, *options, expect=code).data["error"]["message"]
         if not all(part in message for part in says):
-            raise Failure(f"{options}: {message!r} does not say {says}")
+            raise Failure(f"{options}: {message!r} does not contain {says}")
         left = set(os.listdir(self.folder("refused"))) & {"genesis.json", "db"}
         if left:
             raise Failure(f"a refused join left {left}")
 
 
 def cut_off(folder):
-    """The node will know of no peer."""
+    """Remove the node's configuration and address book, so that it knows no
+    peer."""
     for name in ("config.yaml", "peers.json"):
         pathlib.Path(folder, name).unlink(missing_ok=True)
 
@@ -93,7 +97,8 @@ def copy_node(folder, to):
 
 
 class Source(Daemon):
-    """A daemon that does to joiners what `behave` says: see bad_source.c."""
+    """A daemon that misbehaves towards joining nodes as set by `behave`: see
+    bad_source.c."""
 
     program = "tests/daemon/programs/bad-source"
 

@@ -1,4 +1,4 @@
-"""A proxy in front of a node's HTTP listener that changes what it answers."""
+"""A proxy in front of a node's HTTP listener that falsifies its responses."""
 
 import http.client
 import http.server
@@ -33,9 +33,9 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
 
 class Liar(http.server.ThreadingHTTPServer):
-    """`lies` has, by method, what turns the true answer into the one to give,
-    or into None to hang up;
-    `heard` each (method, params, true answer)."""
+    """`lies` maps a method to a function that turns the true response into the
+    one to send, or into None to close the connection. `heard` records
+    (method, params, true response) of each call."""
 
     def __init__(self, node_url):
         super().__init__(("127.0.0.1", 0), Handler)
@@ -59,7 +59,8 @@ class Liar(http.server.ThreadingHTTPServer):
 
 
 def paths(value, path=()):
-    """To each plain value; of a list only the first entry's."""
+    """The path to each scalar in a JSON value. Only the first entry of a list
+    is visited."""
     if isinstance(value, dict):
         for name, part in value.items():
             yield from paths(part, (*path, name))
@@ -70,7 +71,7 @@ def paths(value, path=()):
 
 
 def another(value):
-    """A value that could stand in its place."""
+    """A different but plausible value."""
     if isinstance(value, bool):
         return not value
     if isinstance(value, int):

@@ -28,7 +28,8 @@ class Reply:
 
 
 class Listener:
-    """`source` is the loopback address that it connects from."""
+    """A client of one node's listener. It connects from the loopback address
+    `source`."""
 
     def __init__(self, node, source="127.0.0.1"):
         network = json.loads(pathlib.Path(node.folder, "../testnet.json").read_text())
@@ -68,13 +69,15 @@ class Listener:
         return self.ask("POST", f"/api/{method}", json.dumps(params))
 
     def raw(self, data):
-        """All that comes back until the listener closes the connection."""
+        """Send bytes and return everything received until the listener closes
+        the connection."""
         with self.connect() as link:
             link.sendall(data)
             return read_to_end(link)
 
     def open_ports(self):
-        """Of the clients whose connections the listener has not closed."""
+        """The ports of the clients whose connections the listener has not
+        closed."""
         return {int(port, 16) for port in re.findall(
             f":{self.address[1]:04X} 0100007F:(....) 0[18] ",
             pathlib.Path("/proc/net/tcp").read_text())}
@@ -94,7 +97,7 @@ def read_to_end(link):
 
 
 class Stream:
-    """Reads as a browser's EventSource does."""
+    """An event stream, parsed as a browser's EventSource does."""
 
     def __init__(self, connection):
         self.port = connection.sock.getsockname()[1]

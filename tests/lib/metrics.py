@@ -8,7 +8,8 @@ from lib.network import Failure, wait_until
 
 
 def parse(text):
-    """By name without bcai_, and `name:value` with a label."""
+    """Map each name, without "bcai_", to its value. A labelled sample has the
+    key `name:label`."""
     return {name + (f":{label}" if label else ""): float(value)
             for name, label, value in re.findall(
                 r'^bcai_(\w+)(?:\{\w+="(.*)"\})? (\S+)$', text, re.M)}
@@ -32,7 +33,7 @@ def wait_for(node, what, test):
 
 
 class Faulty(Daemon):
-    """In the place of a node: see bad_validator.c."""
+    """A faulty validator that replaces a node: see bad_validator.c."""
 
     program = "tests/daemon/programs/bad-validator"
 

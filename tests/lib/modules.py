@@ -5,7 +5,7 @@ import pathlib
 
 from lib.browser import Browser
 
-# Their exports become globals, beside what the tests' scripts share.
+# A script that makes the modules' exports and a few shared helpers global.
 LOAD = """
 for (const name of ["actions", "bytes", "certificates", "client", "errors",
         "evm", "hash", "keyfile", "keys", "network", "proposal", "proven",
@@ -13,7 +13,7 @@ for (const name of ["actions", "bytes", "certificates", "client", "errors",
     Object.assign(window, await import(`/protocol/${name}.js`));
 window.client = await connect();
 
-// "ok", or how it is refused. Any other exception fails the test.
+// "ok", or the name of the refusal. Any other exception fails the test.
 window.outcome = async (work) => {
     try {
         await work();
@@ -25,11 +25,11 @@ window.outcome = async (work) => {
     }
 };
 
-// The bytes, once for each of them with one bit of it changed.
+// One copy of the data per byte, with one bit of that byte flipped.
 window.altered = (hex) => Array.from(fromHex(hex), (byte, i) =>
     toHex(fromHex(hex).with(i, byte ^ 1 << i % 8)));
 
-// The outcome while `meddle(ask)` answers for one method of the node.
+// The outcome of `work` while `meddle(ask)` supplies the responses to one method.
 window.meddling = async (method, meddle, work) => {
     const real = window.fetch;
     window.fetch = async (url, options) => {
@@ -49,7 +49,8 @@ WITHOUT_WEBCRYPTO = "delete Crypto.prototype.subtle;"
 
 
 def load(browser, net, **keys):
-    """`keys` names globals, and the network's key that each is to hold."""
+    """Load the modules. `keys` maps a global variable to the name of the test
+    network's key that it receives."""
     browser.open(net.up["nodes"][0]["http"] + "/icon.svg")
     browser.run(LOAD)
     for variable, name in keys.items():

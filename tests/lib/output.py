@@ -11,7 +11,8 @@ from lib.network import Failure, Skip
 
 
 def plain(net, *words, code=0, terminal=False, environment=None):
-    """What a person sees: stdout as text, without or with a terminal."""
+    """Run a command and return its human-readable stdout, optionally on a
+    pseudo-terminal."""
     command = [os.path.join(net.build, "bcai-gov"), "--data-dir",
                net.nodes[0].folder, "--keys", net.keys, *words]
     environment = {**os.environ, **(environment or {})}
@@ -25,7 +26,7 @@ def plain(net, *words, code=0, terminal=False, environment=None):
     try:
         ours, theirs = pty.openpty()
     except OSError as error:
-        raise Skip("no pseudo-terminal can be had here") from error
+        raise Skip("cannot open a pseudo-terminal") from error
     done = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=theirs,
                             stderr=subprocess.DEVNULL, env=environment)
     os.close(theirs)
@@ -49,7 +50,8 @@ def for_people(node, *words):
 
 
 def printed(at, form, *words):
-    """What a command writes; `at` is a node, or a command line without one."""
+    """A command's output in the format `form`. `at` is a node, or a CommandLine
+    for offline commands."""
     place = ["--socket", at.socket] if hasattr(at, "socket") else \
         ["--keys", at.keys]
     done = subprocess.run(
@@ -61,7 +63,7 @@ def printed(at, form, *words):
 
 
 def rows_of(text, delimiter=","):
-    expect("the mark for Excel", text[0], "\ufeff")
+    expect("the byte order mark", text[0], "\ufeff")
     return list(csv.DictReader(io.StringIO(text[1:]), delimiter=delimiter))
 
 

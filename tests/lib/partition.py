@@ -13,8 +13,9 @@ VOTERS = [(f"voter{i}", 1000 + i, 1) for i in range(60)] + \
 
 
 class Cables:
-    """A test network whose every link runs through the proxy. A node tells
-    others an address where nobody listens, so that no link goes around."""
+    """Routes every link of a test network through the proxy. Each node
+    advertises an address on which nothing listens, so that no link bypasses
+    the proxy."""
 
     def __init__(self, net, proxy):
         self.net = net
@@ -60,7 +61,7 @@ class Cables:
             [(b, a) for a in one for b in other]
 
     def part(self, *groups):
-        """Only nodes of one group hear each other."""
+        """Cut all links between nodes of different groups."""
         self.proxy.heal()
         for i, one in enumerate(groups):
             for other in groups[i + 1:]:

@@ -7,7 +7,7 @@ from lib.decisions import FRIEND, PARAMS, open_chains, propose, vote_for
 from lib.network import wait_until
 from lib.providers import behind
 
-# Epochs of seconds would make an idle network anchor all the time.
+# Very short governance epochs would make an idle network anchor continuously.
 SHORT = PARAMS + ["treasury.delay_ms=1500", "treasury.voting_ms=5000",
                   "treasury.timelock_ms=0", f"execution.window_ms={86400000}",
                   "anchor.checkpoints=10000"]
@@ -28,7 +28,7 @@ def network(context, *params, **options):
 
 
 class Payments:
-    """One payment after the other, and what their sum must be."""
+    """A sequence of treasury payments, and their expected total."""
 
     def __init__(self, net):
         self.net = net
@@ -37,7 +37,8 @@ class Payments:
         self.count = 0
 
     def decide(self):
-        """Up to where the chain is needed; the proposal's number."""
+        """Propose the next payment and vote for it. Returns the proposal's
+        number."""
         self.count += 1
         self.sum += self.count
         number, = propose(self.net, [(
@@ -53,14 +54,15 @@ class Payments:
 
     def done(self, number, seconds=90):
         self.net.wait_state(number, "executed", seconds=seconds)
-        expect("what was paid in all", self.main.balance(FRIEND), self.sum)
+        expect("the total paid", self.main.balance(FRIEND), self.sum)
         expect("the gateway's nonce",
                self.main.call(self.main.gateway, "nextNonce()(uint64)"),
                self.count)
 
 
 def stop_blocks(pay):
-    """When no anchor is on its way: each payer would wait for that."""
+    """Stop the chain's block production once no anchor is pending, because
+    every payer would wait for that anchor."""
     if pay.count:
         wait_until("the last payment is anchored", 90, lambda: pay.net.nodes[0]
                    .cli("anchor", "prove", str(pay.count)).code == 0, 1)
@@ -72,13 +74,13 @@ def blocks_again(pay):
 
 
 def node_secret(node, name):
-    """Of one of the node's own keys, in hex."""
+    """The seed of one of the node's keys, in hex."""
     return node.cli("--yes", "--keys", os.path.join(node.folder, "keys"),
                     "key", "export", name, expect=0).data["seed"]
 
 
 def without_events(chain, *events):
-    """No log tells of these."""
+    """A `lie` for an EndPoint that removes the logs of these events."""
     topics = {chain.cast("keccak", event) for event in events}
 
     def lie(value):

@@ -1,4 +1,4 @@
-"""A PostgreSQL cluster of the test's own: in its folder, on a Unix socket there.
+"""A private PostgreSQL cluster, with its data and Unix socket in the test's directory.
 
 While it runs, the PG* variables of this process name it and nothing else, so no
 program that a test starts can reach the machine's own server by default."""
@@ -32,7 +32,8 @@ def find_programs():
 
 
 def unprivileged(folder, parent):
-    """The server refuses to run as root. Options for Popen."""
+    """Popen options that drop root privileges, because the server refuses to
+    run as root."""
     if os.geteuid():
         return {}
     user = pwd.getpwnam("nobody")
@@ -42,7 +43,8 @@ def unprivileged(folder, parent):
 
 
 class Postgres:
-    """Without `durable` it does not sync: it outlasts kill -9, not a power cut."""
+    """The cluster, as a context manager. Without `durable`, fsync is off: the
+    data survives kill -9 but not a power cut."""
 
     def __init__(self, parent, durable=False):
         self.programs = find_programs()
@@ -86,7 +88,7 @@ class Postgres:
         wait_until("PostgreSQL is ready", 120, lambda: self.run("pg_isready"), 0.1)
 
     def kill(self):
-        """kill -9 of the server and of each process that it has started."""
+        """Send SIGKILL to the server and to every process that it started."""
         pid = self.server.pid
         self.server.send_signal(signal.SIGSTOP)
         os.waitid(os.P_PID, pid, os.WSTOPPED)
@@ -106,7 +108,8 @@ class Postgres:
             "PGCLIENTENCODING": "UTF8"}).strip()
 
     def rows(self, query, schema="bcai"):
-        """Each as a list. Python's integers keep every digit of a numeric."""
+        """The rows of a query, as lists. Python's integers keep every digit of
+        a numeric."""
         return [list(row.values()) for row in json.loads(self.sql(
             f"SELECT coalesce(json_agg(q), '[]') FROM ({query}) q", schema))]
 

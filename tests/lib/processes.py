@@ -1,8 +1,8 @@
-"""How the processes of a test end.
+"""Supervision of a test's processes and their exit codes.
 
-A command that starts nodes ends before they do. After `adopt` this process is
-the parent of what others leave behind, so that the system tells it how each
-ended, and gives its id to nobody else before that was read."""
+A command that starts nodes exits before they do. After `adopt`, this process
+becomes the parent of such orphans. It can then read their exit status, and
+their process IDs are not reused until it has."""
 
 import contextlib
 import ctypes
@@ -18,7 +18,7 @@ SET_CHILD_SUBREAPER = 36  # prctl(2)
 
 def adopt():
     if ctypes.CDLL(None).prctl(SET_CHILD_SUBREAPER, 1, 0, 0, 0):
-        raise Failure("prctl(PR_SET_CHILD_SUBREAPER) is refused")
+        raise Failure("prctl(PR_SET_CHILD_SUBREAPER) failed")
 
 
 def how(code):
@@ -27,9 +27,9 @@ def how(code):
 
 
 class Process:
-    """One that a command started, until it was read how it ended. `expected`
-    is the exit code to come, or minus the signal; None as long as nobody wants
-    it to end."""
+    """A process that a command started. `expected` is the expected exit code,
+    or the negated signal number, or None while the process should keep
+    running."""
 
     def __init__(self, name, pid):
         self.name = f"{name} (pid {pid})"
@@ -58,17 +58,18 @@ class Process:
         os.kill(self.pid, number)
 
     def judge(self):
-        """Of one that has ended: fails, once, unless it did as expected."""
+        """Fail, only once, if the process has exited in an unexpected way."""
         if self.judged or self.runs():
             return
         self.judged = True
         if self.code != self.expected:
             raise Failure(f"{self.name} ended {how(self.code)}, " + (
-                "though nobody told it to" if self.expected is None else
+                "although it should have kept running" if self.expected is None else
                 f"not {how(self.expected)}"))
 
     def wait(self, seconds, code=None):
-        """Until it has ended: with this exit code, when one is given."""
+        """Wait for the process to exit, with exit code `code` if one is
+        given."""
         if code is not None:
             self.expected = code
         wait_until(f"{self.name} has ended", seconds,
@@ -77,9 +78,9 @@ class Process:
 
 
 def end(processes, number, seconds):
-    """End each that runs by this signal, also when it is stopped, all within
-    that time. Answers the sentences of what went wrong: how one ended before or
-    then, or that it did not and was killed."""
+    """Send the signal to each running process, even a stopped one, and wait up
+    to `seconds` in total. Returns a message for each process that exited
+    unexpectedly or had to be killed."""
     wrong, until = [], time.monotonic() + seconds
     for process in processes:
         try:
@@ -115,7 +116,7 @@ def children_of(parent):
 
 
 def left_behind():
-    """This process' children that nobody waited for."""
+    """The children of this process that have not been reaped."""
     return children_of(os.getpid())
 
 
@@ -130,7 +131,7 @@ def kill_descendants():
 
 
 def dismiss(program):
-    """Kill a program of the test's own, a Popen, that had to run until now."""
+    """Kill a Popen, and fail if it had already exited."""
     code = program.poll()
     program.kill()
     said, _ = program.communicate()

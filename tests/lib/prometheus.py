@@ -1,5 +1,5 @@
-"""A real Prometheus on loopback that scrapes a network, and what it and the
-nodes raise while a test makes trouble."""
+"""A real Prometheus on loopback that scrapes a network, and checks of the
+alerts that it and the nodes raise while a test injects faults."""
 
 import contextlib
 import functools
@@ -17,24 +17,28 @@ from lib.basics import Failure, Skip, wait_until
 from lib.listener import Listener
 from lib.processes import dismiss
 
-# No rule waits longer in a drill; a restart on a busy machine takes less.
+# The longest wait of any rule in a drill. A restart takes less, even on a busy
+# machine.
 DRILL_S = 5
 DRILL = f"alert_drill_s={DRILL_S}"
-# What a node cannot see of itself.
+# Alerts that only Prometheus raises, because a node cannot detect its own
+# absence.
 GONE = "NodeGone"
 OBSERVER_GONE = "ObserverGone"
-# A busy machine makes these true. Each is excused on a node that showed it was.
+# Alerts that a busy machine causes. Each is excused on a node whose metric
+# exceeded the limit.
 LATENCY = {"FinalitySlow": ("bcai_finality_recent_seconds", 2),
            "DiskSlow": ("bcai_disk_sync_recent_seconds", 0.25),
            "NodeBehind": ("bcai_sync_behind_blocks", 2)}
-# These follow when the machine stalls. They are excused only if a node that the
-# test did not hold up showed one of STALLS, on which none of them is built.
+# Alerts that a stall of the machine causes. They are excused only if a node
+# that the test did not disturb exceeded a limit in STALLS. None of these alerts
+# is based on those metrics.
 AFTER_STALL = {"NetworkHalted", "QuorumAtRisk", "ValidatorDown", "ValidatorNotSigning",
                "NodeIsolated", "ClockOff", "ExecutionStuck", "ChainUnreachable",
                "ChainUnusable", GONE, OBSERVER_GONE}
 STALLS = [LATENCY["DiskSlow"], ('bcai_queue_oldest_seconds{queue="writes"}', 2),
           ("bcai_readings_age_seconds", 3), ("scrape_duration_seconds", 0.9)]
-# What makes an alert fire may begin this long before it.
+# The cause of an alert may begin this long before the alert fires.
 LEAD_S = 15
 DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
@@ -58,8 +62,8 @@ def promtool(context, *words):
 
 
 class Prometheus:
-    """With the rules that `monitor rules` prints with these options. Each node
-    is the instance of its name."""
+    """Prometheus with the rules that `monitor rules` prints for `options`. Each
+    node's name is its instance label."""
 
     def __init__(self, context, net, options=(), every_s=1):
         self.folder = pathlib.Path(f"{net.folder}.prometheus")
@@ -89,7 +93,8 @@ class Prometheus:
         try:
             self.address = wait_until("Prometheus listens", 180, lambda: re.search(
                 r"Listening on\" address=(127.0.0.1:[1-9]\d*)", log.read_text()))[1]
-            # Of a node that it has never scraped it knows no role and no counter.
+            # Prometheus knows neither the role nor the counters of a node
+            # before its first scrape.
             wait_until("it has tried each node and judged the rules", 180, lambda: self.query(
                 'ALERTS{alertname="Watchdog"} and on () '
                 f"count(up) == {len(self.nodes)}"), 0.3)
@@ -115,14 +120,15 @@ class Prometheus:
                 if alert["labels"]["alertname"] != "Watchdog"]
 
     def fired(self, since):
-        """(instance, name) of each that has fired since that time."""
+        """(instance, name) of each alert that has fired since that time."""
         seconds = max(1, int(time.time() - since))
         return {pair(row["metric"]) for row in self.query(
             'max_over_time(ALERTS{alertstate="firing", alertname!="Watchdog"}'
             f"[{seconds}s])")}
 
     def above(self, since, metric, limit):
-        """The instances that showed more since shortly before that time."""
+        """The instances whose metric has exceeded `limit` since LEAD_S before
+        `since`."""
         return {row["metric"]["instance"] for row in self.query(
             f"max_over_time({metric}[{int(time.time() - since) + LEAD_S}s]) > {limit}")}
 
@@ -140,13 +146,14 @@ def pair(labels):
 
 
 def on(nodes, *names):
-    """These alerts on each of these nodes."""
+    """The (instance, name) pairs of these alerts on each of these nodes."""
     return {(node.name, name) for node in nodes for name in names}
 
 
 class Watch:
-    """Both judges of a network. Every moment from the first on belongs to one
-    `trouble` or `quiet`, so no alert goes unseen."""
+    """Checks the alerts of both Prometheus and the nodes. Each call of
+    `trouble` or `quiet` covers the time since the previous call, so no alert
+    is missed."""
 
     def __init__(self, net, prometheus):
         self.net = net
@@ -161,20 +168,23 @@ class Watch:
                         if row["state"] == "firing"}
 
     def own(self):
-        """The rows of the nodes that are not ok."""
+        """(node, row) of each alert on the nodes whose state is not ok."""
         return [(node, row) for node in self.net.alive
                 for row in node.rpc("node.alerts")["alerts"]
                 if row["state"] != "ok"]
 
     def logged(self):
-        """A node's log has a line for each alert that began to fire."""
+        """The alerts that the nodes have raised in this period, according to
+        their logs."""
         return self.carried | {
             (node.name, name) for node, start in self.read.items()
             for name in re.findall(r"alert (\w+): ", node.log()[start:])}
 
     def wait_calm(self, wanted=frozenset(), seconds=240):
-        """Latency may stay high. What the test made must end, unless the machine
-        is overloaded and keeps it up when the trouble has left the minute's mean."""
+        """Wait until no alert is left, ignoring latency alerts that are not in
+        `wanted`. Those in `wanted` must end too, unless the machine is
+        overloaded and they persist after the fault has left the one-minute
+        mean."""
         patient_until = time.monotonic() + 90
 
         def calm():
@@ -191,7 +201,8 @@ class Watch:
         wait_until("no alert is left", seconds, calm, 0.5)
 
     def wait_firing(self, wanted, seconds=180):
-        """Until each has fired for both; a counter's alert may be over again."""
+        """Wait until Prometheus and the nodes have raised each alert. An alert
+        on a counter may have ended again by then."""
         def fired():
             lacking = wanted - self.prometheus.fired(self.since), \
                 local(wanted) - self.logged()
@@ -201,7 +212,8 @@ class Watch:
         wait_until("the alerts fire", seconds, fired, 0.5)
 
     def follow_runbook(self):
-        """The first command of each alert that fires is understood."""
+        """Check that each firing alert has a complete summary and a first
+        command that runs."""
         nodes = {node.name: node for node in self.net.nodes}
         first = {alert["labels"]["alertname"]: alert
                  for alert in self.prometheus.alerts() if alert["state"] == "firing"}
@@ -217,13 +229,13 @@ class Watch:
                     raise Failure(f"{name}: {words}: {done.out} {done.err}")
 
     def stalled(self, wanted):
-        """The nodes that showed a stall which the test did not make."""
+        """The nodes that showed a stall which the test did not cause."""
         return set().union(*(self.prometheus.above(self.since, *stall)
                              for stall in STALLS)) - \
             {who for who, name in wanted if name in (GONE, OBSERVER_GONE, "DiskSlow")}
 
     def unexcused(self, alerts, wanted):
-        """Without those that are not wanted and that a slow machine explains."""
+        """`alerts` without the unwanted alerts that a slow machine explains."""
         left = set(alerts)
         for who, name in alerts - wanted:
             if name in LATENCY:
@@ -245,9 +257,10 @@ class Watch:
 
     @contextlib.contextmanager
     def trouble(self, wanted, allowed=frozenset()):
-        """The body makes the trouble, calls what it is given, and ends the trouble.
-        Exactly `wanted` must have fired then, and be over. `allowed` last a moment
-        only, which a drill may or may not catch."""
+        """The body injects a fault, calls the yielded function, and removes the
+        fault. Exactly the alerts in `wanted` must then have fired and ended.
+        Alerts in `allowed` are so brief that a drill may or may not catch
+        them."""
         def fires():
             self.wait_firing(wanted)
             self.follow_runbook()
@@ -256,13 +269,13 @@ class Watch:
         self.judge(wanted, allowed)
 
     def quiet(self, allowed=frozenset()):
-        """Nothing has fired since the last trouble."""
+        """Check that no alert has fired since the last fault."""
         self.wait_calm()
         self.judge(set(), allowed)
 
 
 @contextlib.contextmanager
 def drill(context, net):
-    """Of a network that was started with the setting DRILL."""
+    """Yield a Watch for a network that was started with the setting DRILL."""
     with Prometheus(context, net, ["--drill", str(DRILL_S)]) as prometheus:
         yield Watch(net, prometheus)

@@ -7,7 +7,8 @@ from lib.endpoint import EndPoint
 
 
 def configure(node, url=None, **values):
-    """Of its first chain; for the next start."""
+    """Change the settings of the node's first chain. They apply at the next
+    start."""
     path = os.path.join(node.folder, "config.yaml")
     with open(path) as file:
         text = file.read()
@@ -22,15 +23,15 @@ def configure(node, url=None, **values):
 
 
 def use(node, url=None, **values):
-    """From now on the node asks there."""
+    """Restart the node with this RPC endpoint and these settings."""
     node.stop()
     configure(node, url, **values)
     node.start()
 
 
 def behind(net, profile, **values):
-    """Each node gets an end point of its own, which ends with the test's
-    process."""
+    """Give each node its own RPC endpoint, which runs until the test's process
+    exits."""
     points = [EndPoint(net.chains[0].url, profile) for _ in net.nodes]
     if not points[0].profile.final:
         values["finality_depth"] = 8

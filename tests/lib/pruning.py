@@ -33,7 +33,7 @@ def wait_pruned(node, height):
 
 
 def votes(net, count):
-    """A proposal and so many ballots, each with a checkpoint."""
+    """Open a vote and cast `count` ballots, each followed by a checkpoint."""
     number = net.propose("proposer")
     net.wait_state(number, "voting")
     return number, [invariants.vote(net.alive[0], "witness", number, "for")

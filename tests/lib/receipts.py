@@ -1,6 +1,5 @@
-"""A second implementation of checking receipts, written from doc/spec alone, as
-wallet.py is of signing. Raises ValueError, or IndexError for bytes that end too
-soon, where something does not hold."""
+"""A second implementation of receipt verification, written only from doc/spec.
+Invalid input raises ValueError, and truncated input raises IndexError."""
 
 import hashlib
 
@@ -31,7 +30,8 @@ def merkle_root(leaves):
 
 
 def peaks(leaves):
-    """One hash for each bit set in their number, largest subtree first."""
+    """The roots of the complete subtrees, largest first: one for each bit that
+    is set in the number of leaves."""
     found, size = [], 1 << len(leaves).bit_length()
     while size := size >> 1:
         if len(leaves) & size:
@@ -51,7 +51,7 @@ class Proof:
 
     def root(self, leaf):
         i, n, siblings = self.index, self.count, list(self.siblings)
-        expect(i < n, "a leaf behind the last")
+        expect(i < n, "the leaf index is out of range")
         while n > 1:
             if i % 2 or i + 1 < n:
                 other = siblings.pop(0)
@@ -69,7 +69,7 @@ def decode_point(data):
     expect(y < wallet.P, "a point that is not canonical")
     x = wallet.recover_x(y)
     expect((x * x * (wallet.D * y * y + 1) - y * y + 1) % wallet.P == 0,
-           "no point of the curve")
+           "the point is not on the curve")
     if x % 2 != data[31] >> 7:
         x = wallet.P - x
     point = (x, y, 1, x * y % wallet.P)
@@ -97,7 +97,7 @@ class Reader:
 
     def take(self, size):
         if size > len(self.data):
-            raise IndexError("the bytes end too soon")
+            raise IndexError("the data is truncated")
         taken, self.data = self.data[:size], self.data[size:]
         return taken
 
@@ -120,7 +120,7 @@ class Reader:
 
 
 def fields(data):
-    """Of a protobuf message, in order: number and what it holds."""
+    """The fields of a protobuf message, in order, as (number, value)."""
     reader, found = Reader(data), []
     while reader.data:
         tag = reader.varint()
@@ -164,9 +164,10 @@ class Header:
 
 
 def check_quorum(reader, validators, message):
-    """Who signed, then a signature of each. Answers their weight."""
+    """Read a signer bitmap and the signatures, and verify that they form a
+    quorum. Returns the signers' weight."""
     signers = int.from_bytes(reader.take(16), "little")
-    expect(signers >> len(validators) == 0, "a signer that is no validator")
+    expect(signers >> len(validators) == 0, "a signer is not a validator")
     weight = 0
     for i, (key, its_weight) in enumerate(validators):
         if signers >> i & 1:
@@ -178,12 +179,12 @@ def check_quorum(reader, validators, message):
 
 
 def check_transaction(raw, genesis):
-    """Its id and its leaf."""
+    """Verify a SignedTx, and return its id and its Merkle leaf."""
     reader = Reader(raw)
-    expect(reader.take(1) == b"\x0a", "no SignedTx")
+    expect(reader.take(1) == b"\x0a", "not a SignedTx")
     body = reader.take(reader.varint())
     expect(reader.take(2) == b"\x12\x40" and len(reader.data) == 64 and
-           body[:2] == b"\x0a\x20", "no SignedTx")
+           body[:2] == b"\x0a\x20", "not a SignedTx")
     tx = wallet.tx_id(genesis, body)
     check_signature(body[2:34], tx, reader.data)
     return tx, keyed(b"bcai-gov/tx-leaf/1", tx + reader.data)
@@ -197,7 +198,7 @@ def check_finalization(reader, last, validators, genesis):
 
 
 def transaction_in(receipt):
-    """The SignedTx of which it is."""
+    """The SignedTx in a receipt."""
     reader = Reader(bytes.fromhex(receipt["receipt"])[1:])
     reader.blob()
     reader.take(32)
@@ -205,7 +206,7 @@ def transaction_in(receipt):
 
 
 def payload_of(raw):
-    """Who sends what: key, kind and fields of a SignedTx."""
+    """The sender's key, the kind and the payload fields of a SignedTx."""
     body = fields(fields(raw)[0][1])
     kind, payload = body[-1]
     return body[0][1], kind, dict(fields(payload))
@@ -238,7 +239,7 @@ def next_validators(proof, epoch, validators, genesis):
     raw = reader.blob()
     expect(check_seal(reader, epoch - 1, validators, genesis) ==
            keyed(b"bcai-gov/validators/1", genesis + raw), "7.9 epochs")
-    expect(not reader.data, "something behind the end")
+    expect(not reader.data, "trailing data")
     reader = Reader(raw)
     expect(reader.number(4) == epoch, "7.9 epochs")
     reader.take(4)
@@ -247,7 +248,7 @@ def next_validators(proof, epoch, validators, genesis):
 
 
 def all_validators(file, founders, genesis):
-    """By epoch, as far as the file proves them."""
+    """The validator sets that the file proves, indexed by epoch."""
     found = [founders]
     for proof in file.get("epochs", []):
         found.append(next_validators(bytes.fromhex(proof), len(found),
@@ -256,8 +257,8 @@ def all_validators(file, founders, genesis):
 
 
 def check_anchor(file, genesis, validators):
-    """What `anchor get` wrote, knowing the hash of the genesis and its
-    validators: the epoch of those who signed it. ledger.md 7.10"""
+    """Verify a file written by `anchor get`, given the genesis hash and the
+    genesis validators. Returns the epoch of its signers. ledger.md 7.10"""
     of, anchor = file["checkpoint"], file["anchor"]
     record = fixed(int(of["epoch"]), 4) + b"".join(
         fixed(int(of[name])) for name in ("height", "previous", "time_ms")) + \
@@ -265,11 +266,11 @@ def check_anchor(file, genesis, validators):
                  for name in ("block_hash", "state_root", "outcome_root"))
     digest = keyed(b"bcai-gov/checkpoint/1", genesis + record)
     expect((anchor["checkpoint"], anchor["height"], anchor["state_root"]) ==
-           (digest.hex(), of["height"], of["state_root"]), "another checkpoint")
+           (digest.hex(), of["height"], of["state_root"]), "the anchor does not match")
     validators = all_validators(file, validators, genesis)[int(of["epoch"])]
     signed = {row["node_id"]: row["signature"] for row in of["signatures"]}
     expect(set(signed) <= {key.hex() for key, _ in validators},
-           "a signer that is no validator")
+           "a signer is not a validator")
     signers = sum(1 << i for i, (key, _) in enumerate(validators)
                   if key.hex() in signed)
     check_quorum(Reader(signers.to_bytes(16, "little") + b"".join(
@@ -280,10 +281,11 @@ def check_anchor(file, genesis, validators):
 
 
 def check_receipt(file, genesis):
-    """What the file proves, knowing the genesis' hash alone: the transaction's
-    id, the height of its block, and its result where a checkpoint has it."""
+    """Verify a receipt file, given only the genesis hash. Returns the
+    transaction's id, its block's height, and its result code (None without a
+    checkpoint)."""
     reader = Reader(bytes.fromhex(file["receipt"]))
-    expect(reader.number(1) == 1, "another version")
+    expect(reader.number(1) == 1, "unknown version of the receipt")
     head = reader.blob()
     expect(genesis_hash(head, reader.take(32)) == genesis, "7.1 genesis")
     validators = all_validators(file, validators_of(head), genesis)
@@ -312,6 +314,6 @@ def check_receipt(file, genesis):
         check_quorum(reader, validators[int.from_bytes(record[:4], "big")],
                      b"bcai-gov/checkpoint-sign/1" +
                      keyed(b"bcai-gov/checkpoint/1", genesis + record))
-    expect(not reader.data, "something behind the end")
-    expect(file.get("tx", tx.hex()) == tx.hex(), "the file names another one")
+    expect(not reader.data, "trailing data")
+    expect(file.get("tx", tx.hex()) == tx.hex(), "the transaction id does not match")
     return tx, headers[0].height, code

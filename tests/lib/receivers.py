@@ -1,4 +1,4 @@
-"""Those whom a node tells of its alerts: a webhook and a mail server on
+"""Receivers of a node's alert notifications: a webhook and a mail server on
 loopback, and a command."""
 
 import http.server
@@ -9,7 +9,8 @@ import threading
 
 
 class Webhook(http.server.HTTPServer):
-    """Keeps what it answered with 200. With `status` None it hangs up."""
+    """Responds with `status`, and records the request if that is 200. Closes
+    the connection if `status` is None."""
 
     class Handler(http.server.BaseHTTPRequestHandler):
         def do_POST(self):
@@ -52,7 +53,8 @@ class Mailbox(socketserver.TCPServer):
 
 
 class Command:
-    """A script that keeps what it reads, after doing what it is told to."""
+    """A script that runs the lines given to `does`, then records its standard
+    input."""
 
     def __init__(self, folder, name="tell me"):
         self.path = pathlib.Path(folder, name)

@@ -31,7 +31,7 @@ def remove_chains(book):
 
 
 class RecordedNetwork(Nodes):
-    """Opened by the programs of now, where it is unpacked."""
+    """A recorded network, unpacked and started with the current programs."""
 
     def __init__(self, context, version, needs_chain=True):
         has_evm = True
@@ -43,7 +43,8 @@ class RecordedNetwork(Nodes):
                 raise
             print(f"starting without the EVM chain: {reason}")
             has_evm = False
-        # Its ports are recorded too: one test at a time, until that has ended.
+        # The ports are part of the record, so hold a lock until the test's
+        # process exits.
         fcntl.flock(os.open(os.path.join(context.source, "tests", "compat",
                                          version), os.O_RDONLY), fcntl.LOCK_EX)
         folder = os.path.join(context.folder, "net")

@@ -1,6 +1,6 @@
-"""A second implementation of the register of members, written from
-doc/spec/members.md alone: the records that follow from transactions with the
-result ok. It knows the first epoch of a network without proposals."""
+"""A second implementation of the membership register, written only from
+doc/spec/members.md. It derives the records from successful transactions, and
+covers only the first governance epoch of a network without proposals."""
 
 from lib.wallet import blob, fixed, number
 
@@ -16,7 +16,7 @@ def varints(*values):
 
 
 class Membership:
-    """What version 6 adds to an account: members.md 10"""
+    """The fields that protocol version 6 adds to an account: members.md 10"""
 
     def __init__(self, name):
         self.name = name
@@ -54,7 +54,7 @@ class Act:
         self.author, self.nonce = author, nonce
         self.proposed_ms = self.due_ms = time_ms
         self.approvals = []
-        self.first = -1  # The first account that it made.
+        self.first = -1  # The first account that the act created.
 
     def subject(self, indexes):
         keys = b"".join(self.keys)
@@ -85,7 +85,8 @@ class Register:
         return self.state.accounts[self.state.indexes[key]]
 
     def begin(self, height, time_ms):
-        """Answers the acts that fell due in this block: members.md 3.2"""
+        """Process and return the acts that are due in this block: members.md
+        3.2"""
         self.height, self.time_ms = height, time_ms
         due = [act for act in self.acts
                if act.state <= DELAYED and act.due_ms <= time_ms]
@@ -160,7 +161,7 @@ class Register:
     def end(self, act, state):
         act.state, act.due_ms = state, self.time_ms
 
-    # --- What they do: members.md 4, 6 and 7
+    # --- Effects of acts: members.md 4, 6 and 7
 
     def carry_out(self, act):
         self.end(act, DONE)
@@ -198,5 +199,5 @@ class Register:
         return found
 
     def globals(self):
-        """The end of `G`."""
+        """The register's bytes at the end of record `G`."""
         return fixed(len(self.acts), 4) if self.records() else b""

@@ -39,12 +39,12 @@ def pay(chain, to, amount):
 
 
 def known(node):
-    """The addresses of those who sign for chains."""
+    """The EVM addresses of the gateway signers."""
     return {row["address"] for row in node.rpc("chain.members")["members"]}
 
 
 def nobody_signed_another(net):
-    expect("who signed another digest", [
+    expect("misconduct alerts", [
         alert for alert in net.alive[0].rpc("alert.list")["alerts"]
         if alert["kind"] == "main-chain-misconduct"], [])
     nobody_is_accused(net)
@@ -52,8 +52,8 @@ def nobody_signed_another(net):
 
 
 def make_keys(chain, node):
-    """For a node that had none: with one it signs, the other one pays. Answers
-    the words that name their folder."""
+    """Create a node's signing key and a funded payer key. Returns the arguments
+    that select its key directory."""
     keys = ["--keys", os.path.join(node.folder, "keys")]
     for name in ("chain", "payer"):
         node.cli(*keys, "key", "new", name, "--evm", expect=0)

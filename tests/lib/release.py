@@ -12,7 +12,8 @@ from lib.basics import Failure, Skip
 FIRST = "f22af8d85a777e9cfc8e1f1d85f97d8cb5c64add"
 PROGRAMS = ["bcai-gov", "bcai-govd"]
 
-# From the top: below it, as in an unpacked tarball, git takes only that folder.
+# Run git at the top level, because in a subdirectory (such as an unpacked
+# tarball) it archives only that directory.
 BUILD = """git -C "$(git -C "$1" rev-parse --show-toplevel)" archive "$2" | tar -x
 autoreconf -i
 ./configure --disable-dependency-tracking CFLAGS=-O0
@@ -40,7 +41,8 @@ def build(source, commit, folder):
 
 
 def programs(context, commit=FIRST):
-    """Their folder, in the user's cache. The first call builds them."""
+    """The directory of the programs, in the user's cache. The first call builds
+    them."""
     cache = os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache"
     folder = pathlib.Path(cache, "bcai-gov", f"release-{commit}")
     folder.parent.mkdir(parents=True, exist_ok=True)

@@ -10,8 +10,9 @@ from lib.states import State
 
 
 class Follower:
-    """Makes of a node's blocks what the specification says, and compares: who
-    validates next, by each block's hash, and the state, at checkpoints."""
+    """Applies a node's blocks as the specification describes. It checks the
+    next validator set against each block's hash, and the state against each
+    checkpoint."""
 
     def __init__(self, node, spec):
         self.node = node
@@ -19,10 +20,10 @@ class Follower:
             self.genesis = Genesis(json.load(file), spec)
         self.state = State(self.genesis)
         self.height = 0
-        self.taken = []  # (key, kind, payload) of what had the result ok
+        self.taken = []  # (key, kind, payload) of each successful transaction
 
     def catch_up(self):
-        """To the last block that is final now."""
+        """Apply all blocks that the node has finalised so far."""
         last = self.node.height()
         wait_until("it is applied", 10, lambda: int(
             self.node.status()["state_height"]) >= last)
@@ -41,10 +42,10 @@ class Follower:
         return self.state.electorates
 
     def decided(self):
-        """Of people's votes the node is believed: actions, by the time of the
-        block that executed them."""
+        """The actions of executed proposals, by the time of the block that
+        executed them. Ballots are not modelled, so this trusts the node."""
         found = {}
-        # In one answer there may be fewer than there are.
+        # The command fetches all pages; a single response may be incomplete.
         for row in self.node.cli("proposal", "list", "--state", "executed",
                                  "--limit", "0", expect=0).data:
             shown = self.node.rpc("proposal.get", proposal=row["proposal"])
@@ -60,7 +61,8 @@ class Follower:
                           "\n".join(self.differences()))
 
     def differences(self):
-        """From the node's newest checkpoint, which may be a later one."""
+        """The records that differ from the node's latest checkpoint, which may
+        be later than the current height."""
         for key, record in self.state.records().items():
             row, = self.node.rpc("state.proof", keys=[key.hex()])["records"]
             if row["value"] != record.hex():

@@ -1,5 +1,5 @@
-"""A second implementation of what blocks make of a genesis, written from
-doc/spec alone, as wallet.py is of signing: the root of the state."""
+"""A second implementation of the state machine, written only from doc/spec. It
+applies blocks to a genesis and computes the state root."""
 
 import hashlib
 import math
@@ -42,7 +42,7 @@ class Account:
         self.stake = stake
         self.reputation = reputation
         self.excluded = excluded
-        self.height = height  # of the block that made it
+        self.height = height  # of the block that created the account
         self.funder = funder
         self.since = height + 1 if height else 0
         self.membership = Membership(name)
@@ -56,7 +56,8 @@ class Account:
 
 
 class Checkpoint:
-    """The last one; that of the genesis has no digest: ledger.md 6"""
+    """The latest checkpoint. The initial checkpoint, at the genesis, has no
+    digest: ledger.md 6"""
 
     def __init__(self, time_ms, block, height=0, previous=0, epoch=0,
                  outcomes=bytes(32)):
@@ -76,15 +77,16 @@ class Checkpoint:
             self.block + root + self.outcomes)
 
     def record(self):
-        """In `L`."""
+        """The checkpoint's part of record `L`."""
         return fixed(self.height) + fixed(self.previous) + \
             fixed(self.time_ms) + self.block + fixed(self.epoch, 4) + \
             self.outcomes
 
 
 class State:
-    """`known` while blocks had transfers that count at once, and what is about
-    who validates and the register; people's votes are too much for here."""
+    """The ledger state. It models transfers that take effect immediately, and
+    transactions about validators and the register. Any other successful
+    transaction, such as a ballot, sets `known` to False."""
 
     def __init__(self, genesis):
         self.genesis = genesis
@@ -102,7 +104,7 @@ class State:
         header = bytes(60) + fixed(genesis.time_ms) + bytes(100)
         self.last = bytes(20) + fixed(genesis.time_ms) + \
             keyed(b"bcai-gov/block/1", genesis.hash + header)
-        self.view = 0  # Of the last block, in the epoch of the next
+        self.view = 0  # The parent view of the next block
         self.nonces = {}
         self.electorates = Electorates(genesis)
         self.register = Register(self)
@@ -122,9 +124,9 @@ class State:
     # --- Blocks: ledger.md 3 and 6
 
     def apply(self, block, transactions, decided=()):
-        """`block` as block.get answers it, what took effect there, and the
-        actions of proposals that it executed. Answers the checkpoint that it
-        makes due."""
+        """Apply a block, given in the format of block.get, with its raw
+        transactions and the proposal actions that it executed. Returns the
+        checkpoint that becomes due, or None."""
         height, time_ms = int(block["height"]), int(block["time_ms"])
         validate = self.electorates
         if self.checkpoint.digest:
@@ -151,8 +153,8 @@ class State:
         return self.make_checkpoint(height, int(block["epoch"]), time_ms)
 
     def names_next(self, block):
-        """Whether the block names the next set: its hash says so, for all else
-        in its header is known."""
+        """Whether the block commits to the next validator set. Its hash reveals
+        this, because all other header fields are known."""
         validate = self.electorates
         keys = [key for key, _ in validate.running.validators]
         header = fixed(int(block["epoch"]), 4) + fixed(int(block["view"])) + \

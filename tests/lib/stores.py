@@ -1,4 +1,4 @@
-"""The store of a node that does not run, read and changed behind its back."""
+"""Direct access to the LevelDB store of a stopped node."""
 
 import contextlib
 import ctypes
@@ -32,7 +32,7 @@ def opened(folder):
 
 
 def read(folder):
-    """{key: value} of all of it, in order."""
+    """The whole store as {key: value}, in key order."""
     def text(name):
         size = ctypes.c_size_t()
         start = call(name, at, ctypes.byref(size))
@@ -50,7 +50,7 @@ def read(folder):
 
 
 def write(folder, changes):
-    """{key: value}; None removes."""
+    """Apply {key: value}. A value of None deletes the key."""
     options = call("writeoptions_create")
     with opened(folder) as store:
         for key, value in changes.items():

@@ -5,14 +5,15 @@ from lib.upgrade import VOTERS
 
 
 def open_network(context, **options):
-    """In which votes on validators are short."""
+    """A network with short voting periods for changes of the validator set."""
     return context.network(params=[
         "technical.voting_ms=6000", "constitutional.voting_ms=6000",
         "constitutional.delay_ms=0", "consensus.heartbeat_ms=100"], **options)
 
 
 def submit(net, deed, key):
-    """A proposal to "add KEY 100" or "remove KEY"."""
+    """Submit a proposal such as "add KEY 100" or "remove KEY", and wait for its
+    vote to open."""
     number = net.alive[0].cli(
         "proposal", "submit", "--as", "henry_dao", "--type", "constitutional",
         "--title", "Other validators", "--action",
@@ -42,7 +43,7 @@ def turn(net, epoch):
 
 def expect_role(node, role):
     if node.status()["role"] != role:
-        raise Failure(f"{node.name} is no {role}: {node.status()}")
+        raise Failure(f"{node.name} does not have the role {role}: {node.status()}")
 
 
 def wait_for_epoch(node, epoch):
