@@ -193,8 +193,8 @@ def test_commands_status_tells_what_waits(context):
     if "node0 " not in text or "weight 100 of 100" not in text:
         raise Failure(text)
     net.nodes[0].cli("vote", str(second), "for", "--as", "bob_dev", expect=0)
-    if "nothing waits for your vote" not in plain(net, "status", "--as",
-                                                  "bob_dev"):
+    if "none is waiting for your vote" not in plain(net, "status", "--as",
+                                                    "bob_dev"):
         raise Failure("something still waits")
     left = net.nodes[0].cli("proposal", "list", "--not-voted", "henry_dao",
                             expect=0).data

@@ -1,5 +1,6 @@
-"""Each kind of file that people hand in, as their editors and spreadsheets save
-it: the same result, or a message that names the file and the line."""
+"""Input files in the encodings and formats that editors and spreadsheets produce.
+
+Each variant must give the same result, or an error that names the file and line."""
 
 import json
 import os
@@ -15,7 +16,7 @@ from lib.network import Failure, refuses
 
 
 def spellings(context, text):
-    """Files with this text as Notepad, PowerShell and others save it."""
+    """Save `text` with each common encoding and line ending, and return the paths."""
     return [save(context, text.replace("\n", end).encode(encoding))
             for encoding, end in [("utf-8-sig", "\r\n"), ("utf-8", "\r"),
                                   ("utf-16", "\r\n"), ("utf-16-be", "\n"),
@@ -23,8 +24,8 @@ def spellings(context, text):
 
 
 def test_files_accounts(context):
-    """A list of members gives the same accounts however it was saved; what is
-    missing, doubled or open to two readings is named by its line"""
+    """A member list gives the same accounts in every format, and a missing, duplicate
+    or ambiguous value is reported with its line number."""
     here = people(context, "Zoë_Müller", "bo")
     zoe, bo = key_of(here, "Zoë_Müller"), key_of(here, "bo")
     wanted = [("Zoë Müller", zoe, "1200000000", "500"),
@@ -42,21 +43,22 @@ def test_files_accounts(context):
     refuses(here.cli, [
         (init_words(context, "--accounts", save(context, content)), code, says)
         for content, code, says in [
-            (german.encode("cp1252"), 6, "given:2: a byte is not UTF-8"),
+            (german.encode("cp1252"), 6, "given:2: found a byte that is not valid in UTF-8"),
             ("name,stake\nbo,\n", 6, "given:2: stake is empty"),
-            ("name,stake\n,1\n", 6, "given:2: the name is empty"),
+            ("name,stake\n,1\n", 6, "given:2: the row has neither a name nor a key"),
             ("name;stake\nbo;1.200\n", 6, "--decimal"),
             ("name\nbo\n", 6, 'no column "stake"'),
-            ("name,stake\nbo,1\nBO,1\n", 6, 'given:3: the name "BO" is there'),
-            (f"name,stake\nbo,1\n\n{bo},1\n", 6, "twice, first on line 2"),
-            (f"key,stake\n{bo[1:]},1\n", 6, "is no public key"),
+            ("name,stake\nbo,1\nBO,1\n", 6, 'given:3: duplicate name "BO"'),
+            (f"name,stake\nbo,1\n\n{bo},1\n", 6, "first seen on line 2"),
+            (f"key,stake\n{bo[1:]},1\n", 6, "invalid public key"),
             ("name,stake\nbo,1\nnobody,1\n", 5, "given:3: no nobody.key"),
-            (f"name,stake\nbo,x{'李' * 30}\n", 6, "is not a number"),
+            (f"name,stake\nbo,x{'李' * 30}\n", 6, "is not a valid number"),
             (b"PK\3\4\0xl/workbook.xml", 6, ".xlsx")]])
 
 
 def test_files_names_of_keys(context):
-    """A key whose name the register refuses gets its account and seat anyway"""
+    """A key whose name is not a valid member name still gets its account and its
+    council seat."""
     names = ["Ann", "ann", "202600000001"]
     here = people(context, *names)
     keys = [key_of(here, name) for name in names]
@@ -69,13 +71,13 @@ def test_files_names_of_keys(context):
     expect("the seat", genesis["council"]["members"], [keys[1]])
     refuses(here.cli, [
         (init_words(context, "--accounts", save(context, listed + "Ann,1\n")),
-         6, "twice, first on line 2"),
+         6, "first seen on line 2"),
         (init_words(context, "--accounts", save(context, listed), "--preset",
-                    "members"), 6, "twice, first on line 2")])
+                    "members"), 6, "first seen on line 2")])
 
 
 def test_files_escapes(context):
-    """What a file holds, or is called, never reaches a terminal as a command"""
+    """Terminal escape sequences in a file's name or content are never printed raw."""
     here, words = people(context), init_words(context)
     here.cli(*words, expect=0)
     genesis = save(context, pathlib.Path(words[1], "genesis.json").read_bytes(),
@@ -91,8 +93,8 @@ def test_files_escapes(context):
 
 
 def test_files_of_a_node(context):
-    """Genesis, founders' entries and configuration are read in every spelling,
-    and what would stop the daemon is found before it starts"""
+    """Genesis, founder entry and configuration files are read in every encoding, and an
+    invalid genesis is detected before the daemon starts."""
     here = people(context, "bo")
     words = init_words(context, "--accounts", save(context, "name,stake\nbo,1"))
     made, node = here.cli(*words, expect=0).data, words[:2]
@@ -123,8 +125,8 @@ def test_files_of_a_node(context):
 
 @pytest.mark.slow
 def test_files_passphrase(context):
-    """A passphrase file from Windows or a Mac opens the key, and
-    --check-config tells one that does not"""
+    """A passphrase file saved on Windows or macOS decrypts the key, and --check-config
+    reports a wrong passphrase."""
     here = people(context)
     words = init_words(context, "--passphrase-file", save(context, "Zoë\n"))
     here.cli(*words, expect=0)
@@ -138,8 +140,8 @@ def test_files_passphrase(context):
 
 
 def test_files_key_import(context):
-    """What key export wrote, a seed typed from paper and a key file all give
-    the same key again"""
+    """`key import` restores the same key from `key export` output, a retyped seed or a
+    key file."""
     here = people(context, "ann")
     here.cli("key", "new", "payer", "--evm", expect=0)
     ann, payer = (here.cli("key", "export", name, "--yes", expect=0).data
@@ -169,16 +171,16 @@ def test_files_key_import(context):
         for name, content, code, says in [
             ("ann", payer["seed"], 1, "ann.key"),
             ("x", ann["seed"][2:], 1, "62 hex digits"),
-            ("x", paper[:-1] + "O", 1, "given:4: after 63"),
-            ("x", json.dumps({**ann, "seed": payer["seed"]}), 6, "not give"),
+            ("x", paper[:-1] + "O", 1, "given:4: invalid character after 63"),
+            ("x", json.dumps({**ann, "seed": payer["seed"]}), 6, "does not match"),
             ("x", file[:-1], 6, "given")]] + [
         (["key", "import", "x", ann["seed"]], 3, "in a file or on stdin")])
 
 
 @pytest.mark.slow
 def test_files_texts_and_receipts(context):
-    """A description is published whole and with plain line ends, or not at all;
-    transactions and receipts survive mail and Windows"""
+    """Descriptions, transactions and receipts are read intact in every encoding, and a
+    description with control characters is rejected."""
     node = context.network(validators=1).nodes[0]
     submit = ["proposal", "submit", "--as", "henry_dao", "--title", "Roof",
               "--dry-run", "--description-file"]
@@ -198,7 +200,7 @@ def test_files_texts_and_receipts(context):
         expect(path, node.cli("tx", "decode", path, expect=0)
                .data["description"], text)
     expect("half a byte", node.cli("tx", "decode", "-", stdin="0a1", expect=1)
-           .data["error"]["message"], "stdin has 3 hex digits: it is not whole")
+           .data["error"]["message"], "stdin is incomplete: it has 3 hex digits")
     sent = node.cli("tx", "submit", raw, expect=0).data
     receipt = json.dumps(node.cli("receipt", "get", sent["tx"], expect=0).data,
                          indent=1)

@@ -71,7 +71,7 @@ class Programs:
         return output
 
     def files(self):
-        """Name, size and time of every file; a refusal must change none."""
+        """Return the name, size and modification time of every file."""
         return {(str(path), path.stat().st_size, path.stat().st_mtime_ns)
                 for path in self.folder.rglob("*") if path.is_file()}
 
@@ -87,7 +87,7 @@ class Programs:
 
 # The command with @ for its input, the exit code, the limit of a regular file,
 # and the exit code and message for deeply nested input (None: not nestable).
-GENESIS = (1, "4 GiB", (6, "'{' expected"))
+GENESIS = (1, "4 GiB", (6, "expected '{'"))
 TABLE = (1, "4 GiB", None)
 SIGNED = (1, "64 MiB", (1, TOO_DEEP))
 ENTRIES = (1, "256 KiB", (1, TOO_DEEP))
@@ -183,7 +183,8 @@ def try_arguments(programs, rows):
 
 
 def test_input_limits_of_arguments(context):
-    """Files named on the command line are refused, and nothing is written"""
+    """Oversized or deeply nested files named on the command line are rejected, and
+    nothing is written."""
     with Programs(context) as programs:
         programs.set_up_node()
         programs.write("receipt.hex", "0a00")
@@ -215,7 +216,8 @@ def test_input_limits_of_arguments(context):
 
 
 def test_input_limits_of_arguments_with_a_node(context):
-    """The same for commands that contact a node first"""
+    """Commands that contact a node before reading a file also reject oversized
+    input."""
     with Programs(context) as programs:
         net = context.network(validators=1, preset="members", registrars="ann",
                               voters=[("ann", 1, 0)])
@@ -230,7 +232,7 @@ def test_input_limits_of_arguments_with_a_node(context):
 
 
 def test_input_limits_of_the_data_directory(context):
-    """Files that the programs find by themselves are refused and kept"""
+    """Oversized files in the data directory are rejected and left in place."""
     daemon = "bcai-govd --data-dir copy --set listen=127.0.0.1:0"
     check = f"{daemon} --check-config"
     remote = "--data-dir copy --node http://127.0.0.1:PORT status"
@@ -265,7 +267,7 @@ def test_input_limits_of_the_data_directory(context):
 
 
 def test_input_limits_of_dispensable_files(context):
-    """A node starts without an address book or alert state that is too large"""
+    """A node ignores an oversized address book or alert state, and still starts."""
     net = context.network(validators=1, settings=["alerts.command=/bin/true"])
     node = net.nodes[0]
     folder = pathlib.Path(node.folder)
@@ -282,15 +284,15 @@ def test_input_limits_of_dispensable_files(context):
 
 
 def test_input_limits_of_yaml(context):
-    """Nesting and aliases cannot take a configuration beyond its schema"""
+    """Deep nesting and recursive aliases in config.yaml are rejected."""
     doubling = "bootstrap:\n- &a0 x\n" + "".join(
         f"- &a{i + 1} [*a{i}, *a{i}]\n" for i in range(60))
     with Programs(context) as programs:
         for content, message in (
-                ("bootstrap: " + "[" * 500_000, "one value is wanted"),
-                ("bootstrap:\n" + "- " * 200_000, "one value is wanted"),
-                ("http: " + "{hosts: " * 100_000, "a list is wanted"),
-                (doubling, "one value is wanted"),
+                ("bootstrap: " + "[" * 500_000, "expected a single value"),
+                ("bootstrap:\n" + "- " * 200_000, "expected a single value"),
+                ("http: " + "{hosts: " * 100_000, "expected a list"),
+                (doubling, "expected a single value"),
                 ("bootstrap: &a [*a]", "config.yaml"),
                 ("http: &a {hosts: *a}", "config.yaml"),
                 ("bootstrap: [&a x" + ", *a" * 200_000 + "]", "the list is too long")):
@@ -299,7 +301,8 @@ def test_input_limits_of_yaml(context):
 
 
 def test_input_limits_of_responses(context):
-    """A remote node's response is refused before it is parsed"""
+    """An oversized or deeply nested response from a remote node is rejected before it
+    is parsed."""
     with Programs(context) as programs, MockNode() as mock:
         line = f"--node http://127.0.0.1:{mock.server_port} --genesis-hash {HASH} status"
         for body, repeats, message in ((DEEP, 1, TOO_DEEP), (MANY, 1, TOO_MANY),
@@ -309,7 +312,8 @@ def test_input_limits_of_responses(context):
 
 
 def test_input_limits_of_memory(context):
-    """Input within its limit that does not fit into memory is a clear error"""
+    """Input that is within its limit but does not fit into memory gives a clear
+    error."""
     unfit = "does not fit into the available memory"
     with Programs(context) as programs:
         programs.set_up_node()
@@ -327,10 +331,10 @@ def test_input_limits_of_memory(context):
             programs.expect(f"{line} large", 1, f"large {unfit}", "ulimit -v")
         programs.expect("genesis show /dev/zero", 1, f"/dev/zero {unfit}", kib=low)
         programs.expect("init --data-dir new --chain-id x --accounts rows.csv", 1,
-                        "no memory", "rows.csv", "ulimit -v", kib=low)
+                        "out of memory", "rows.csv", "ulimit -v", kib=low)
         error = json.loads(programs.expect("-o json tally 1 --record record.json", 1,
                                            "record.json", kib=low))["error"]
         assert error["name"] == "no_memory", error
         programs.expect("bcai-govd --data-dir wide --check-config", 1,
-                        "no memory", "wide/genesis.json", kib=low)
+                        "out of memory", "wide/genesis.json", kib=low)
         programs.expect_unchanged(before)

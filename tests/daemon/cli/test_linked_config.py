@@ -1,5 +1,7 @@
-"""A configuration as the Debian package lays it out: contrib/config.yaml in
-another folder, and config.yaml of the data directory a link to it."""
+"""The configuration layout of the Debian package.
+
+contrib/config.yaml is installed in a separate directory, and config.yaml in the data
+directory is a symbolic link to it."""
 
 import os
 import pathlib
@@ -32,7 +34,8 @@ class Packaged:
                              expect=expect)
 
     def text(self):
-        """Of the file, which is good, and still the one that is linked."""
+        """Check that the file is valid and still the link's target, and return its
+        text."""
         self.cli("config", "check")
         expect("the link", (self.folder / "config.yaml").resolve(),
                self.file.resolve())
@@ -48,8 +51,8 @@ class Packaged:
 
 
 def test_linked_config_examples(context):
-    """The package's configuration sets nothing, and each of its examples is
-    good"""
+    """The packaged configuration sets nothing, and its commented-out examples are
+    valid."""
     node = Packaged(context, "node")
     expect("settings", re.findall(r"(?m)^[^#\n].*", node.text()), [])
     examples = re.sub(r"(?m)^#(?=\w|  \w+:)", "", node.shipped)
@@ -59,11 +62,11 @@ def test_linked_config_examples(context):
 
 
 def test_linked_config_init(context):
-    """init adds to a linked configuration and contradicts none; any other it
-    refuses"""
+    """`init` appends to a linked configuration, but refuses to override its settings or
+    to use an existing regular config.yaml."""
     node = Packaged(context, "node", "role: auto\n")
     new = ["init", "--chain-id", "one", "--listen", "127.0.0.1:0"]
-    refuses(node.cli, [([*new, "--role", "observer"], 1, "leave --role out")])
+    refuses(node.cli, [([*new, "--role", "observer"], 1, "omit --role")])
     node.cli(*new)
     expect("added", node.added(), ["role:", "auto", "listen:", '"127.0.0.1:0"'])
     unlinked = Packaged(context, "unlinked")
@@ -72,7 +75,7 @@ def test_linked_config_init(context):
 
 
 def test_linked_config_links(context):
-    """A relative link is written through; one that leads to another is not"""
+    """`init` writes through a relative link, but not through a chain of two links."""
     new = ["init", "--chain-id", "one", "--listen", "127.0.0.1:0"]
     node = Packaged(context, "relative")
     (node.folder / "config.yaml").unlink()
@@ -87,9 +90,9 @@ def test_linked_config_links(context):
     expect("the other file", other.read_text(), node.shipped)
 
 
-def test_linked_config_comes(context):
-    """join writes through the link; restore and import put the configuration
-    that they bring in the place of linked comments, and of nothing else"""
+def test_linked_config_join_restore_import(context):
+    """`join` writes through the link, while `restore` and `validator import` replace a
+    linked configuration only if it contains nothing but comments."""
     net = context.network(validators=1)
     first = net.nodes[0]
     net.propose("henry_dao")

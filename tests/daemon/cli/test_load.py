@@ -1,4 +1,4 @@
-"""The command that measures a network: what it starts, sends and leaves."""
+"""The `load` command, which measures a network's throughput and latency."""
 
 import os
 
@@ -6,9 +6,9 @@ from lib.assertions import expect
 from lib.network import CommandLine, refuses
 
 
-def test_load_as_told(context):
-    """load makes as many accounts, delegations and ballots as it was told, on
-    a network that it leaves where it was told to"""
+def test_load_options(context):
+    """`load` creates the requested accounts, delegations and ballots, and leaves the
+    network running in --dir."""
     here = CommandLine(context.build)
     folder = os.path.join(context.folder, "measured")
     told = here.cli(
@@ -18,7 +18,7 @@ def test_load_as_told(context):
     expect("figures", [told[name] for name in (
         "nodes", "clients", "submitted", "finalised", "ballots_per_tx")],
         [2, 20, 60, 60, 3])
-    # How much of a bare loop's rate it reached.
+    # limit_ratio is the throughput relative to a bare signature verification loop.
     expect("that a limit was measured", (told["verify_per_s"] > 0,
                                          0 < told["limit_ratio"] < 4),
            (True, True))
@@ -31,7 +31,7 @@ def test_load_as_told(context):
     ask("wait", "height", here.cli("--data-dir", os.path.join(folder, "node0"),
                                    "status", expect=0).data["height"])
     stats = ask("stats")
-    # Ballots that replace others are counted once; one account is the node's.
+    # Changed ballots are counted once. Not every account is a voter.
     expect("what is there", [stats[name] for name in (
         "accounts", "voters", "ballots", "proposals")], [32, 30, "60", 3])
     carried = [sum(int(choice["delegated"]) for choice in
@@ -46,24 +46,25 @@ def test_load_as_told(context):
 
 
 def test_load_leaves_nothing(context):
-    """Without a folder named, load removes the network that it started, and
-    what cannot be is said before anything starts"""
+    """Without --dir, `load` removes its network, and it rejects invalid options before
+    it starts a network."""
     here = CommandLine(context.build)
     place = os.path.join(context.folder, "tmp")
     os.mkdir(place)
     environment = {"TMPDIR": place}
     refuses(lambda *words, **options: here.cli(
         "load", *words, environment=environment, **options), [
-        (["--clients", "0"], 3, "none of these may be 0"),
-        (["--rate", "fast"], 3, "--rate is a number up to"),
-        (["--ballots-per-tx", "129"], 3, "--ballots-per-tx is a number up to"),
-        (["--bystanders", "3", "--delegating", "5"], 3, "there are 3"),
+        (["--clients", "0"], 3, "--in-flight must be at least 1"),
+        (["--rate", "fast"], 3, "--rate must be a number up to"),
+        (["--ballots-per-tx", "129"], 3, "--ballots-per-tx must be a number up to"),
+        (["--bystanders", "3", "--delegating", "5"], 3,
+         "must not exceed --bystanders, which is 3"),
         (["--network", place, "--bystanders", "3"], 3,
-         "has the accounts it has"),
-        (["--network", place], 5, "no network of testnet up"),
-        (["--clients", "1", "--txs", "20000"], 3, "use more --clients"),
-        (["--tls"], 3, "go with --http"),
-        (["--http", "--network", place], 3, "does not go with --http"),
+         "--bystanders cannot be used with --network"),
+        (["--network", place], 5, "contains no test network"),
+        (["--clients", "1", "--txs", "20000"], 3, "increase --clients"),
+        (["--tls"], 3, "require --http"),
+        (["--http", "--network", place], 3, "--network cannot be used with --http"),
         (["--clients", "2", "--validators", "0"], 3, "1 to 128 validators"),
     ])
     told = here.cli("load", "--validators", "1", "--clients", "5", "--txs",
@@ -73,8 +74,8 @@ def test_load_leaves_nothing(context):
 
 
 def test_load_http(context):
-    """A crowd listens, reads and votes over HTTP and HTTPS beside slow
-    readers: nothing is lost, and each ballot is proven and counted"""
+    """Every ballot that simulated users send over HTTP or HTTPS is counted and has a
+    receipt, even while slow readers are connected."""
     for scheme, words in (("http", []), ("https", ["--tls"])):
         told = CommandLine(context.build).cli(
             "load", "--http", "--validators", "1", "--clients", "100",

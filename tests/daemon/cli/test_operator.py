@@ -179,7 +179,7 @@ def test_operator_exit_codes(context):
             text=True, timeout=20)
         if done.returncode != code or "cannot start" not in done.stderr:
             raise Failure(f"{what}: exit {done.returncode}: {done.stderr}")
-        if code == 21 and '"bcai-gov key recall"' not in done.stderr:
+        if code == 21 and '"bcai-gov key recover-sign-log"' not in done.stderr:
             raise Failure(f"{what}: no way on is named: {done.stderr}")
         with open(path, "rb") as file:
             if file.read() != data:
@@ -397,8 +397,8 @@ def test_operator_standstill(context):
         sent = node.cli("--wait", "accepted", "--timeout", "3", "proposal",
                         "submit", "--as", "henry_dao", "--title", node.name,
                         expect=7 if is_observer else 0)
-        said = "handed to a validator, and is to others in turn; the network " \
-            "has finalised nothing for"
+        said = "forwarded to a validator, and will be forwarded to the " \
+            "others in turn; the network has finalised no block for"
         if is_observer and said not in sent.data["error"]["message"]:
             raise Failure(f"the observer says {sent.data}")
         if not finality(node)["ok"]:

@@ -1,5 +1,5 @@
-"""What a node and its operator keep, as the commands for it show it: blocks,
-checkpoints, logs, what was done by hand; and what the program says of itself."""
+"""Commands that show blocks, checkpoints, logs, the audit log and the version, and bash
+completion."""
 
 import os
 import subprocess
@@ -10,8 +10,8 @@ from lib.output import plain
 
 
 def test_records_shown(context):
-    """Blocks, checkpoints and transactions are shown by height or id, and what
-    was signed is checked against the genesis that is named"""
+    """Blocks, checkpoints and transactions are found by height or id, and signatures
+    are verified against the given genesis."""
     net = context.network(validators=2, chain_id="records-1",
                           params=["checkpoint.ms=100", "checkpoint.blocks=1"])
     node = net.nodes[0]
@@ -50,9 +50,9 @@ def test_records_shown(context):
             expect(f"{words[:2]} {option}: its signature",
                    shown["signature_valid"], valid)
     refuses(node.cli, [
-        (["block", "99999999"], 5, "no such thing"),
+        (["block", "99999999"], 5, "not found"),
         (["block", "last"], 3, '"last" is not a height'),
-        (["checkpoint", "99999999"], 5, "no such thing"),
+        (["checkpoint", "99999999"], 5, "not found"),
         (["checkpoint", "last"], 3, '"last" is not a number'),
         (["receipt", "verify", receipt, "--genesis-hash", "12"], 3,
          "64 hex digits"),
@@ -60,8 +60,8 @@ def test_records_shown(context):
 
 
 def test_records_of_operators(context):
-    """The audit log's tail names what was done by hand, in order, by whom and
-    with what outcome; the logs of a local network are shown by node"""
+    """`audit tail` lists operator requests in order with their user and result, and
+    `testnet logs` prints each node's log."""
     net = context.network(validators=2)
     node = net.nodes[0]
     for level, code in (("debug", 0), ("loud", 3), ("info", 0)):
@@ -75,12 +75,12 @@ def test_records_of_operators(context):
     expect("the last two", node.cli("audit", "tail", "--count", "2",
                                     expect=0).data, rows[1:])
     refuses(node.cli, [
-        (["audit", "tail", "--count", "0"], 3, '"count" is 1 to'),
-        (["audit", "tail", "--count", "few"], 3, "--count is a number"),
+        (["audit", "tail", "--count", "0"], 3, '"count" must be between 1 and'),
+        (["audit", "tail", "--count", "few"], 3, "--count must be a number"),
     ])
 
     def logs(*words):
-        """{node: lines}"""
+        """Return the printed log lines by node name."""
         shown = {}
         for line in plain(net, "testnet", "logs", "--dir", net.folder,
                           *words).splitlines():
@@ -101,14 +101,15 @@ def test_records_of_operators(context):
                {"node1": whole["node1"][-1:]})
     words = ["testnet", "logs", "--dir"]
     refuses(net.cli, [
-        ([*words, net.folder, "2"], 3, 'no node "2"; they are 0 to 1'),
-        ([*words, net.folder, "--lines", "few"], 3, "--lines is a number"),
-        ([*words, context.folder], 5, "no network of testnet up"),
+        ([*words, net.folder, "2"], 3,
+         'unknown node "2": expected a number from 0 to 1'),
+        ([*words, net.folder, "--lines", "few"], 3, "--lines must be a number"),
+        ([*words, context.folder], 5, "contains no test network"),
     ])
 
 
 def complete(context, script, *words):
-    """What bash offers after these words, the last of them begun."""
+    """Return bash's completions for the last of `words`."""
     done = subprocess.run(
         ["bash", "--norc", "-c", 'source "$1"; shift; COMP_WORDS=("$@"); '
          "COMP_CWORD=$(($# - 1)); _bcai_gov; printf '%s\\n' \"${COMPREPLY[@]}\"",
@@ -119,8 +120,8 @@ def complete(context, script, *words):
 
 
 def test_records_completion(context):
-    """The script that completion prints makes bash offer commands, options and
-    the names of keys; help and version are told wherever they are asked for"""
+    """The completion script offers commands, options and key names, and --help and
+    --version work before or after a command."""
     here = CommandLine(context.build, os.path.join(context.folder, "keys"))
     for name in "ann", "anton", "bob":
         here.cli("key", "new", name, expect=0)
@@ -134,8 +135,8 @@ def test_records_completion(context):
             (["--keys", here.keys, "vote", "1", "for", "--as", "an"],
              ["ann", "anton"])):
         expect(f"after {words}", complete(context, script, *words), offered)
-    refuses(here.cli, [(["completion"], 3, "One of: bash"),
-                       (["completion", "fish"], 3, "One of: bash")])
+    refuses(here.cli, [(["completion"], 3, "needs a subcommand: bash"),
+                       (["completion", "fish"], 3, 'did you mean "completion bash"')])
     daemon = subprocess.run([os.path.join(context.build, "bcai-govd"),
                              "--version"], capture_output=True, text=True,
                             check=True, timeout=20).stdout

@@ -1,4 +1,5 @@
-"""bcai-gov --node: with honest nodes, and behind a proxy that lies."""
+"""The light client (`bcai-gov --node`), with honest nodes and with a proxy that
+falsifies responses."""
 
 import json
 import os
@@ -24,6 +25,7 @@ PARAMS = ["checkpoint.ms=50", "consensus.heartbeat_ms=0",
           "anchor.checkpoints=8"]
 ZEROS = "00" * 32
 REPLAY, UNKNOWN_PROPOSAL = 403, 408
+WRONG_ROOT = "does not match the certified state root"
 
 
 def rest(node):
@@ -38,8 +40,8 @@ def network(context, *params):
 
 
 def history(net, cli):
-    """Proposal 1 changed the validators, 2 is open, 3 cancelled; the id of a
-    ballot on 2."""
+    """Create three proposals and return the transaction id of a ballot on proposal 2.
+    Proposal 1 changes the validator set, 2 stays open and 3 is cancelled."""
     node = net.nodes[0]
     cli("delegate", "set", "bob", "--as", "cy")
     cli("stake", "transfer", "cy", "5", "--as", "ann")
@@ -67,7 +69,7 @@ def history(net, cli):
 
 
 def readings(tx):
-    """(words, method, fields whose change must be caught)"""
+    """Return (command, RPC method, fields that must be proven) for each query."""
     return [
         ("proposal show 2", "proposal.get",
          "id title description type state proposer proposer_name tally "
@@ -122,15 +124,15 @@ def catches_every_field(liar, member, rows):
             got = member(*words.split(), expect=None)
             if got.code == 6 or (path[-1] == "words" and got.out == truth.out):
                 continue
-            # A parameter of an unknown name is named as not proven.
+            # A parameter with an unknown name is reported as not proven.
             if path != ("params", 0, "name") or "name, value" not in got.err:
                 raise Failure(f"{words}: {path} passed: {got}")
 
 
 @pytest.mark.slow
 def test_remote_reads_as_the_socket(context):
-    """Members act over HTTP, through a change of validators, and read what the
-    socket gives; also where names are only in the genesis"""
+    """Commands give the same results over HTTP as over the socket, across a validator
+    set change and on a protocol version that has names only in the genesis."""
     for params in [], ["protocol=4"]:
         net = network(context, *params)
         member = Member(net, name=f"home{len(params)}")
@@ -153,13 +155,13 @@ def test_remote_reads_as_the_socket(context):
             (["voter", "show", ZEROS], 5, "account"),
             (["watch", "nonsense"], 3, "nonsense"),
             (["vote", "3", "for", "--as", "ann"], 1, "vot"),
-            (["stop"], 4, "stop needs the node's socket"),
+            (["stop"], 4, "stop needs the node's local socket"),
             (["peers"], 4, "socket"), (["db", "stats"], 4, "socket")])
 
 
 @pytest.mark.slow
 def test_remote_every_field_altered(context):
-    """Each field that is not named as unproven is altered in turn: exit 6"""
+    """Altering any response field that is not listed as unproven causes exit code 6."""
     net = network(context)
     tx = history(net, lambda *words: net.nodes[0].cli(*words, expect=0))
     with Liar(net.up["nodes"][0]["http"]) as liar:
@@ -177,8 +179,8 @@ def as_lag(lie):
 @pytest.mark.core
 @pytest.mark.slow
 def test_remote_other_lies(context):
-    """Proofs that are missing, forged or old, false absence and false results
-    are caught; nothing is signed upon them"""
+    """Missing, forged or outdated proofs and false responses are detected, and no
+    transaction is sent on the basis of them."""
     net = network(context)
     node = net.nodes[0]
     old = node.rpc("state.proof", keys=["5000000002"])
@@ -189,34 +191,36 @@ def test_remote_other_lies(context):
     show, pay = "proposal show 2", "stake transfer cy 1 --as ann"
     cases = [
         (show, "no proof", {"proposal.get": lambda a: {k: a[k] for k in a if k != "proof"}}),
-        (show, "gives no proof", {"proposal.get": lambda a: {**a, "proof": None},
-                                  "state.proof": error(100, "not_ready")}),
+        (show, "did not provide a state proof", {
+            "proposal.get": lambda a: {**a, "proof": None},
+            "state.proof": error(100, "not_ready")}),
         (show, "lacks record", {"proposal.get": lambda a: {**a, "proof": None},
                                 "state.proof": lambda a: {**a, "records": []}}),
         (show, "quorum", {"proposal.get": changing("proof", "certificate")}),
-        (show, "does not lead", {"proposal.get": changing("proof", "records", 0, "value")}),
-        (show, "does not lead", {"proposal.get": changing("proof", "records", 0, "proof")}),
-        (show, "does not lead", {"proposal.get": lambda a: altered(
+        (show, WRONG_ROOT, {"proposal.get": changing("proof", "records", 0, "value")}),
+        (show, WRONG_ROOT, {"proposal.get": changing("proof", "records", 0, "proof")}),
+        (show, WRONG_ROOT, {"proposal.get": lambda a: altered(
             a, ("proof", "records", 0, "value"), lambda _: None)}),
         (show, "epoch 1", {"validator.history": changing("epochs", 0, "proof")}),
-        (show, "proposal: the node says 1", {"proposal.get": lambda _: other}),
-        (show, "has what was asked for", {"proposal.get": unknown}),
-        (show, "was seen before", {"proposal.get": unknown, "state.proof": lambda _: old}),
+        (show, "proposal: the node returned 1", {"proposal.get": lambda _: other}),
+        (show, "the requested record exists", {"proposal.get": unknown}),
+        (show, "was seen earlier", {"proposal.get": unknown, "state.proof": lambda _: old}),
         (show, "title", {"proposal.get": as_lag(changing("title"))}),
         (show, "control characters", {"proposal.get": lambda a: {**a, "x": "\x1b[2J"}}),
         ("tally 2", "for.weight", {"tally.get": as_lag(changing("choices", "for", "weight"))}),
-        ("proposal show 9", "no such thing", {"proposal.get": lambda _: other}),
-        ("vote list 1", "certified root", {"state.closed": changing("records", 0, "value")}),
+        ("proposal show 9", "does not exist", {"proposal.get": lambda _: other}),
+        ("vote list 1", "certified Merkle root",
+         {"state.closed": changing("records", 0, "value")}),
         ("vote 2 for --as cy", "id", {"proposal.get": changing("id")}),
         ("vote 2 for --as cy", "protocol", {"network.get": lambda a: {**a, "protocol": 5}}),
         (pay, "nonce", {"voter.get": changing("nonce")}),
-        ("status", "another network", {"node.status": changing("genesis_hash")})]
+        ("status", "different network", {"node.status": changing("genesis_hash")})]
     sent = [
         (pay, "height", {"tx.submit": changing("height")}),
         (pay, "result", {"tx.submit": changing("result", "code")}),
-        (pay, "another transaction", {"receipt.get": lambda _: receipt}),
-        (pay, "gives no receipt", {"receipt.get": error(108, "busy")}),
-        ("proposal submit --as ann --type standard --title T", "not the one",
+        (pay, "different transaction", {"receipt.get": lambda _: receipt}),
+        (pay, "did not provide the receipt", {"receipt.get": error(108, "busy")}),
+        ("proposal submit --as ann --type standard --title T", "not created by this",
          {"tx.submit": lambda a: {**a, "proposal": 2}})]
     with Liar(net.up["nodes"][0]["http"]) as liar:
         member = Member(net, liar.url)
@@ -224,18 +228,18 @@ def test_remote_other_lies(context):
         for words, says, liar.lies in cases + sent:
             refuses(member, [(words.split(), 6, says)])
         liar.lies = {"tx.submit": error(REPLAY, "replay")}
-        expect("a refusal", "its refusal" in member(*pay.split(), expect=1).err, True)
+        expect("a refusal", "the error it returned" in member(*pay.split(), expect=1).err, True)
         expect("submissions", [m for m, *_ in liar.heard].count("tx.submit"),
                len(sent) + 1)
-    for seen, says in ({"height": 1, "epoch": 2}, "replaced"), ({"height": 999}, "seen before"):
+    for seen, says in ({"height": 1, "epoch": 2}, "replaced"), ({"height": 999}, "seen earlier"):
         with open(os.path.join(member.home, "known", "nodes.json"), "w") as file:
             json.dump({"networks": {}, "seen": {node.status()["genesis_hash"]: seen}}, file)
         refuses(Member(net), [(["vote", "list", "2", "--timeout", "2"], 6, says)])
 
 
 def test_remote_half_truths(context):
-    """True proofs lend no credit to repeated rows, added members, false names or
-    contracts; silence is told"""
+    """Duplicate rows, extra fields, false names and false contracts are not trusted
+    because of a valid proof, and a missing response is reported."""
     net = network(context)
     node = net.nodes[0]
     tx = history(net, lambda *words: node.cli(*words, expect=0))
@@ -257,14 +261,14 @@ def test_remote_half_truths(context):
                [{"chain": "1", "main": False, "open": False, "endpoint": ""}])
         nonce = node.rpc("voter.get", account=ann)["nonce"]
         lost = member("stake", "transfer", "cy", "1", "--as", "ann", expect=2)
-        for words in f"--nonce {nonce},", "tx.submit (it got no answer)":
+        for words in f"--nonce {nonce} ", "tx.submit (no response)":
             expect(words, words in lost.err, True)
 
 
 @pytest.mark.slow
 def test_remote_during_a_busy_vote(context):
-    """While the tally moves, readers get certified values and their own ballots;
-    a lie that passes for lag is never shown"""
+    """While the tally is changing, a client sees certified values and its own ballot,
+    and never a false value that is disguised as lag."""
     net = context.network(validators=1, voters=VOTERS + CROWD,
                           params=[*PARAMS[1:], "checkpoint.ms=300"])
     node = net.nodes[0]
@@ -289,14 +293,15 @@ def test_remote_during_a_busy_vote(context):
         liar.lies = before_a_checkpoint("weight")
         got = member("tally", "1")
         expect("what is shown", got.data, node.cli("tally", "1").data)
-        expect("it is said", "other values" in got.err, True)
+        expect("it is said", "differ from the node's live response" in got.err, True)
         liar.lies = before_a_checkpoint("voters")
-        refuses(member, [(["tally", "1"], 6, "a later checkpoint only")])
+        refuses(member, [(["tally", "1"], 6, "a later checkpoint has only")])
 
 
 @pytest.mark.slow
 def test_remote_long_lists(context):
-    """More ballots than one proof or one page holds, open and closed"""
+    """Ballot lists that exceed one proof or one page are verified, for open and closed
+    votes."""
     with Nodes(context.build, os.path.join(context.folder, "net")) as net:
         net.clock = Clock(context)
         net.cli("load", "--dir", net.folder, "--validators", "1", "--clients", "530",
@@ -313,8 +318,8 @@ def test_remote_long_lists(context):
 
 @pytest.mark.slow
 def test_remote_register(context):
-    """A registrar invites and a member joins over HTTP; names and acts are
-    proven, and a name leads to no other key"""
+    """Invitations work over HTTP, member names and register acts are proven, and a node
+    cannot resolve a name to the wrong key."""
     net = context.network(
         validators=1, preset="members", registrars="threshold=1 ann",
         voters=VOTERS, params=[*PARAMS, "register.exclude_delay_ms=86400000"])
@@ -337,7 +342,7 @@ def test_remote_register(context):
             ("members acts", "register.acts", "account ground state")]
     reads_alike(member, node, [row[0] for row in rows])
     absent = member("members", "show", "Nobody", expect=5)
-    expect("an unknown name", "that there is none" in absent.err, True)
+    expect("an unknown name", "that it does not exist" in absent.err, True)
     with Liar(url) as liar:
         deceived = Member(net, liar.url)
         catches_every_field(liar, deceived, rows)
@@ -353,7 +358,7 @@ def test_remote_register(context):
 
 
 def test_remote_watch_outlives_the_node(context):
-    """watch goes on behind its last event when the node comes back"""
+    """`watch` resumes after its last event when the node restarts."""
     net = network(context)
     node = net.nodes[0]
     with subprocess.Popen(
@@ -373,19 +378,19 @@ def test_remote_watch_outlives_the_node(context):
 
 
 def test_remote_trust(context):
-    """TLS needs its certificate; the network comes from a file, a hash or the
-    first use, and another one is refused; age is told"""
+    """The client requires a trusted TLS certificate, refuses any network other than the
+    given or pinned one, and reports the age of the proven state."""
     net = context.network(validators=1, params=PARAMS, tls=True)
     node, url = net.nodes[0], net.up["nodes"][0]["http"]
     ours = node.status()["genesis_hash"]
     tls = ["--ca-file", net.up["certificate"]]
     refuses(Member(net), [(["stats"], 2, "certificate")])
-    refuses(Member(net, "no address"), [(["stats"], 3, "address is like")])
+    refuses(Member(net, "no address"), [(["stats"], 3, "invalid node address")])
     member = Member(net, options=tls)
-    refuses(member, [(["stats", "--genesis-hash", ZEROS], 6, "another network"),
+    refuses(member, [(["stats", "--genesis-hash", ZEROS], 6, "belongs to the network with"),
                      (["stats", "--genesis", "/none.json"], 1, "none.json"),
                      (["stats", "--socket", node.socket], 3, "not both")])
-    refuses(node.cli, [(["stats", "--genesis-hash", ZEROS], 6, "another network")])
+    refuses(node.cli, [(["stats", "--genesis-hash", ZEROS], 6, "different network")])
     expect("the first use", ours in member("stats").err, True)
     for spelling in url + "/#/proposal/7", url + "/api/", url[len("https://"):]:
         expect(spelling, "first use" in Member(net, spelling, options=tls)("stats").err, False)
@@ -397,11 +402,12 @@ def test_remote_trust(context):
     net.move_on(7300)
     late = net.cli("--data-dir", member.home, "stats", expect=0, environment={
         "BCAI_GOV_NODE": url, "BCAI_GOV_CA_FILE": tls[1], "no_proxy": "*"})
-    expect("the age", bool(re.search("2 h.* old; that nothing", late.err)), True)
+    expect("the age", bool(re.search("2 h.* old; it is not proven", late.err)), True)
 
 
 def test_remote_signed_without_a_node(context):
-    """What is signed with a genesis hash and a nonce alone is taken elsewhere"""
+    """A node accepts transactions that were signed offline with only a genesis hash and
+    a nonce."""
     net = network(context)
     alone = CommandLine(context.build, net.keys)
     words = ["--data-dir", os.path.join(context.folder, "nothing"), "--dry-run",
@@ -416,12 +422,12 @@ def test_remote_signed_without_a_node(context):
         expect(command, Member(net)("tx", "submit", signed["raw"]).data["tx"],
                signed["tx"])
     vote = ["vote", "1", "for", "--as", "ann"]
-    refuses(alone.cli, [([*words, *vote], 2, "socket"),
+    refuses(alone.cli, [([*words, *vote], 2, "cannot reach the node"),
                         ([*words[:3], *vote, "--nonce", "0"], 3, "--genesis")])
 
 
 def test_remote_guide(context):
-    """The page about --node prints what it shows"""
+    """The commands in doc/guide/remote.md print the output shown there."""
     net = context.network(validators=1, voters=VOTERS, params=PARAMS, tls=True,
                           chain_id="our-coop")
     node = net.nodes[0]

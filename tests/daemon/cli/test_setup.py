@@ -1,5 +1,4 @@
-"""A network made by hand: what init and join put into a data directory, and
-that a node runs on it as it says."""
+"""Manual network set-up: the data directories that `init` and `join` create."""
 
 import os
 
@@ -21,9 +20,8 @@ def write(context, name, text):
 
 
 def test_setup_by_hand(context):
-    """A network of one's own has the accounts, parameters, council and address
-    that init was given; others follow it with its genesis or by join, one of
-    them with an encrypted key"""
+    """A new network has the accounts, parameters, council and address given to `init`,
+    and other nodes follow it after `init --genesis` or `join`."""
     here = people(context, "ann", "bob")
     accounts = write(context, "accounts.csv", "name,stake,reputation\n"
                      "ann,90000,5\nbob,2000.5,0\n")
@@ -73,11 +71,12 @@ def test_setup_by_hand(context):
 
 
 def join(context, here, folder, address, genesis_hash, place):
-    """Nobody can be asked for a passphrase: without one there is no key."""
+    """Join with an encrypted key. Without a terminal, this fails unless a passphrase is
+    supplied."""
     words = ["--data-dir", folder, "join", address, "--genesis-hash",
              genesis_hash, "--encrypt", "--listen", place, "--advertise",
              place]
-    refuses(here.cli, [(words, 4, "no passphrase was given")])
+    refuses(here.cli, [(words, 4, "a passphrase is required")])
     here.cli(*words, expect=0, environment={"BCAI_GOV_PASSPHRASE": PASSPHRASE})
     key = CommandLine(context.build).cli("--data-dir", folder, "key", "show",
                                          "node", expect=0).data
@@ -85,7 +84,7 @@ def join(context, here, folder, address, genesis_hash, place):
 
 
 def test_setup_validators(context):
-    """The validators of a new network are those that init was given"""
+    """A new network has the validator set given to `init`."""
     here = people(context, "ann", "bob")
     keys = [here.cli("key", "show", name, expect=0).data["public_key"]
             for name in ("ann", "bob")]
@@ -100,27 +99,27 @@ def test_setup_validators(context):
 
 
 def test_setup_refused(context):
-    """What init cannot use it names, and leaves nothing that is in the way of
-    the next try; config check says the same of a file as the daemon does"""
+    """`init` and `config check` name the invalid input, and a failed `init` leaves
+    nothing that blocks the next attempt."""
     here = people(context, "ann")
     folder = os.path.join(context.folder, "node")
     new = ["--data-dir", folder, "init", "--chain-id", "one"]
     unknown = write(context, "unknown.csv", "name,stake,reputation\nzoe,1,0\n")
     refuses(here.cli, [
-        (new[:3], 3, "--genesis FILE for a network there is, or --chain-id"),
-        ([*new, "--genesis", "x"], 3, "--genesis FILE for a network there is"),
-        ([*new[:-1], "x" * 65], 6, "a chain id has 1 to 64 letters"),
+        (new[:3], 3, "--genesis FILE for an existing network or --chain-id"),
+        ([*new, "--genesis", "x"], 3, "--genesis FILE for an existing network"),
+        ([*new[:-1], "x" * 65], 6, "(--chain-id) must have 1 to 64 characters"),
         ([*new, "--param", "standard.quorum_bp"], 3, "--param takes"),
         ([*new, "--param", "standard.quorum=1"], 1, "standard.quorum"),
-        ([*new, "--param", "standard.quorum_bp=9999"], 1, "it may be 1 to"),
+        ([*new, "--param", "standard.quorum_bp=9999"], 1, "the allowed range is 1 to"),
         ([*new, "--validator", "ann=1"], 3, "--validator takes"),
-        ([*new, "--council", "threshold=2 ann"], 6, "of 1 members"),
+        ([*new, "--council", "threshold=2 ann"], 6, "not valid for 1 members"),
         ([*new, "--accounts", unknown], 5, "zoe"),
         ([*new, "--accounts", "none.csv"], 5, "none.csv"),
         ([*new[:3], "--genesis", unknown], 6, unknown),
     ])
     here.cli(*new, expect=0)
-    refuses(here.cli, [(new, 1, "is set up already")])
+    refuses(here.cli, [(new, 1, "already contains a node")])
     check = [*new[:2], "config", "check"]
     good = os.path.join(folder, "config.yaml")
     here.cli(*check, good, expect=0)

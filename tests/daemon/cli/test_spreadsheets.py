@@ -1,5 +1,5 @@
-"""What the command line writes for spreadsheets and terminals, that its other
-commands read it again, and networks made of a list of members."""
+"""CSV, TSV and table output, reading exported lists back, and creating networks from
+member lists."""
 
 import csv
 import os
@@ -25,7 +25,7 @@ def with_tokens(context):
 
 
 def two_of_three(net):
-    """A node on which proposal 1 has two ballots for it and one against."""
+    """Return a node on which proposal 1 has two ballots for and one against."""
     node = net.nodes[0]
     node.cli("proposal", "submit", "--as", "李明", "--title", "@all", expect=0)
     net.wait_state(1, "voting")
@@ -36,8 +36,8 @@ def two_of_three(net):
 
 
 def test_spreadsheets_lists(context):
-    """Lists have names, tokens and local times; text stays text; columns line
-    up; and a share is told from the rule that it misses"""
+    """Lists show names, tokens and local times, escape spreadsheet formulas and align
+    their columns, and a share just below its threshold is shown as below it."""
     node = two_of_three(with_tokens(context))
     for words, delimiter, stake in [([], ",", "1234.5670"),
                                     (["--decimal", "comma"], ";", "1234,5670")]:
@@ -73,7 +73,7 @@ def test_spreadsheets_lists(context):
 
 
 def test_spreadsheets_empty_lists(context):
-    """A list without rows has the header that it has with them"""
+    """An empty CSV list has the same header as a list with rows."""
     node = two_of_three(with_tokens(context))
     node.cli("proposal", "submit", "--as", "007", "--title", "Two", expect=0)
     for empty, full in [("vote list 2", "vote list 1"),
@@ -88,18 +88,19 @@ def test_spreadsheets_empty_lists(context):
 
 
 def test_spreadsheets_case_of_voters(context):
-    """Ids that differ in case alone are two voters, and that is said"""
+    """`replay` treats ids that differ only in case as two voters, and warns about
+    them."""
     done = people(context).cli(
         "replay", save(context, "bip,voter,choice,vp\n1,Ann,1,5\n1,ann,2,3\n"),
         "--validators", "1", "--independent", expect=0)
     counted = done.data["proposals"][0]["network"]
     expect(done.err, [counted["for"], counted["against"],
-                      "spelt otherwise on line 2" in done.err], ["5", "3", True])
+                      "spelt differently on line 2" in done.err], ["5", "3", True])
 
 
 def test_spreadsheets_read_again(context):
-    """voter list gives the accounts of another network, and vote list an
-    election with the same sums"""
+    """`voter list` output works as the accounts of a new network, and replaying `vote
+    list` output gives the same totals."""
     node, here = two_of_three(with_tokens(context)), people(context)
     wanted = [(row["name"] or "", row["account"], row["stake"],
                row["reputation"])
@@ -118,8 +119,8 @@ def test_spreadsheets_read_again(context):
 
 
 def test_spreadsheets_large_weights(context):
-    """The weights of a hybrid vote, which no stake can match, are replayed in a
-    larger unit, and that is said"""
+    """`replay` scales down weights that are too large to be used as stake, and reports
+    that it did."""
     ballots = save(context, "proposal,account,choice,weight,position\n"
                    f"1,a,for,'{3 * 10**20},0\n1,b,against,{10**14},1\n")
     done = people(context).cli("replay", ballots, "--voters-file",
@@ -131,8 +132,8 @@ def test_spreadsheets_large_weights(context):
 
 
 def test_spreadsheets_members(context):
-    """With --preset members a list needs no stake, registrars are named as the
-    list names them, and --param has the last word"""
+    """With --preset members, a list needs no stake column, registrars are given by
+    their names in the list, and --param overrides the preset."""
     here = people(context, "a", "b")
     lee, ming = key_of(here, "a"), key_of(here, "b")
     members = ["--preset", "members", "--accounts", save(
@@ -163,14 +164,14 @@ def test_spreadsheets_members(context):
         (init_words(context, *members, "--registrars", "Nemo X"), 5, "Nemo X"),
         (init_words(context, *members, "--registrars", "b,李明"), 3, "twice"),
         (init_words(context, *members, "--registrars", "threshold=2 a"), 6,
-         "does not fit"),
+         "a threshold of 2 is not valid"),
         ([*init_words(context)[:3], "--genesis", entry + ".json", *members], 3,
          "--chain-id")])
 
 
-def test_spreadsheets_heads(context):
-    """Where heads count, a tally speaks of members and lists of no tokens; the
-    members of one network found another"""
+def test_spreadsheets_equal_votes(context):
+    """With one vote per member, tallies count members, lists have no stake column, and
+    an exported list can create another network."""
     net = context.network(validators=1, voters=VOTERS, params=[
         "members.equal=1", "vote.min_stake=1", *RULES])
     node, here = two_of_three(net), people(context)
@@ -187,7 +188,8 @@ def test_spreadsheets_heads(context):
 
 
 def test_spreadsheets_invited_again(context):
-    """Our lists invite their members, with or without a name, and nobody else"""
+    """`members invite --from` invites exactly the members of an exported list,
+    including those without a name."""
     here, folder = people(context), os.path.join(context.folder, "coop")
     node = context.network(validators=1, voters=VOTERS).nodes[0]
     listed = printed(node, "csv", "voter", "list") + f"{'a' * 64},,1,0,yes\r\n"
@@ -207,5 +209,5 @@ def test_spreadsheets_invited_again(context):
 
 
 def test_spreadsheets_guide(context):
-    """The page about files prints what it shows"""
+    """The commands in doc/guide/files.md print the output shown there."""
     follow(context, "doc/guide/files.md")

@@ -1,21 +1,22 @@
-"""A network to try things with: what `testnet up` has waited for when it
-returns, and what is not asked there."""
+"""Local test networks: start-up, start-up failures and confirmation prompts."""
 
 import os
 import pty
 import signal
+import socket
 import subprocess
 import threading
 
 import pytest
 
 from lib.evm import find_program
-from lib.network import Failure
+from lib.network import CommandLine, Failure
 from lib.processes import left_behind
 
 pytestmark = pytest.mark.idle
 
-# Stands still as soon as it has its contracts and nodes are about to look.
+# An anvil wrapper that pauses the chain after the contracts are deployed, just
+# before the nodes start polling it.
 DEAF = """#!/bin/sh
 case "$*" in *--block-time*) ;; *) exec {anvil} "$@" ;; esac
 {anvil} "$@" &
@@ -26,14 +27,32 @@ wait
 
 
 def test_testnet_one_validator(context):
-    """One validator has nobody to dial first; who only follows dials it"""
+    """An observer connects to a single validator, which has no bootstrap peer
+    itself."""
     net = context.network(validators=1, observers=1)
     net.propose("henry_dao")
     net.nodes[1].cli("wait", "height", "1", expect=0)
 
 
+def test_testnet_busy_port(context):
+    """`testnet up` reports a port that is in use as an I/O error with its address."""
+    folder = os.path.join(context.folder, "net")
+    context.codes.add(1)  # The node exits with 1 when it cannot listen.
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        address = f"127.0.0.1:{listener.getsockname()[1]}"
+        error = CommandLine(context.build).cli(
+            "testnet", "up", "--dir", folder, "--validators", "1",
+            "--set", f"http.listen={address}", expect=1).data["error"]
+    assert error["name"] == "io_error", error
+    for part in "node0 exited: ", address, "Address already in use":
+        assert part in error["message"], error
+    assert error["message"].count("operation failed") <= 1, error
+    assert "another program uses the port" in error["hint"], error
+    assert not os.path.exists(folder)
+
+
 def test_testnet_chain_killed_while_saving(context):
-    """A chain that is killed while it rewrites its state file starts again"""
+    """An EVM chain that is killed while it rewrites its state file can be restarted."""
     net = context.network(validators=1, chains=1)
     chain, = net.chains
     code = chain.code_hash(chain.token)
@@ -48,7 +67,7 @@ def test_testnet_chain_killed_while_saving(context):
 
 
 def test_testnet_chain_is_open(context):
-    """Every node has the main chain open when testnet up returns"""
+    """The main chain is open on every node when `testnet up` returns."""
     for node in context.network(chains=1).nodes:
         chain, = node.rpc("chain.status")
         if not chain["open"] or not chain["reachable"]:
@@ -57,8 +76,8 @@ def test_testnet_chain_is_open(context):
 
 @pytest.mark.slow
 def test_testnet_chain_stays_closed(context):
-    """A chain that does not open is waited for as long as --timeout says, and
-    named"""
+    """If the main chain does not open within --timeout, `testnet up` reports that as
+    the cause."""
     anvil = find_program("anvil")
     folder = os.path.join(context.folder, "net")
     wrapper = os.path.join(context.folder, "anvil")
@@ -70,22 +89,22 @@ def test_testnet_chain_stays_closed(context):
          folder, "--main-chain", "--timeout", "10"], check=False,
         capture_output=True, text=True,
         env={**os.environ, "BCAI_GOV_EVM_BIN": context.folder})
-    # The chain behind the wrapper is this test's own.
+    # The test must end the paused chain that the wrapper started.
     context.codes.add(-signal.SIGTERM)
     for process in left_behind():
         if process.runs():
             process.signal(signal.SIGKILL)
             process.wait(10)
-    if done.returncode != 7 or "waits for its chain to open" not in done.stderr:
+    if done.returncode != 7 or "for its EVM chain to open" not in done.stderr:
         raise Failure(f"exit {done.returncode}: {done.stdout}{done.stderr}")
 
 
-def vote_in_terminal(net, socket, answer):
-    """The exit code, and all that the terminal showed."""
+def vote_in_terminal(net, path, answer):
+    """Vote in a pseudo-terminal, and return the exit code and the output."""
     terminal, inner = pty.openpty()
     os.write(terminal, answer)
     done = subprocess.run(
-        [os.path.join(net.build, "bcai-gov"), "--socket", socket, "--keys",
+        [os.path.join(net.build, "bcai-gov"), "--socket", path, "--keys",
          net.keys, "vote", "1", "for", "--as", "bob_dev"], check=False,
         stdin=inner, stdout=inner, stderr=inner, timeout=60)
     os.close(inner)
@@ -95,8 +114,8 @@ def vote_in_terminal(net, socket, answer):
 
 
 def test_testnet_does_not_ask(context):
-    """In a terminal one is asked before anything is sent, but not on a network
-    of testnet up, where the next command may have been pasted already"""
+    """A command in a terminal asks for confirmation before sending, except on a test
+    network, where a pasted command would be read as the response."""
     net = context.network()
     node = net.nodes[0]
     net.wait_state(net.propose("henry_dao", kind="emergency"), "voting")

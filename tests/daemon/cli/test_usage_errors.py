@@ -1,5 +1,5 @@
-"""What newcomers type first: ids as they are shown, pipes where a file is
-wanted, commands whose programs are not there."""
+"""Common first attempts at the command line: abbreviated ids, typing mistakes, pipes in
+place of files, and missing programs."""
 
 import json
 import os
@@ -20,7 +20,7 @@ def shortened(digits, head=6, tail=4, gap="…"):
 
 
 def told(result, code, *parts):
-    """The command ended so, and its message has these parts."""
+    """Check the exit code, and that the error message contains every part."""
     message = (result.data or {}).get("error", {}).get("message", "") \
         if isinstance(result.data, dict) else ""
     if result.code != code or not all(part in message for part in parts):
@@ -28,9 +28,8 @@ def told(result, code, *parts):
                       f"{result.out} {result.err}")
 
 
-def test_words_shortened_tx(context):
-    """A transaction is found by its id as it is shown, and one that fits
-    several names them"""
+def test_usage_abbreviated_tx(context):
+    """A transaction is found by its abbreviated id, and an ambiguous id is reported."""
     net = context.network(validators=1, params=PARAMS)
     node = net.nodes[0]
     number = net.propose("henry_dao")
@@ -49,10 +48,10 @@ def test_words_shortened_tx(context):
     last = "0" if tx[-1] != "0" else "1"
     for command in (("tx", "show"), ("receipt", "get")):
         told(node.cli(*command, shortened(tx)[:-1] + last), 5,
-             "no final transaction")
-        told(node.cli(*command, tx[:3]), 3, "first 4 digits", "too many")
+             "no finalised transaction")
+        told(node.cli(*command, tx[:3]), 3, "too short", "first 4 digits")
         told(node.cli(*command, "the-vote"), 3, "64 hex digits")
-    # Of so many some begin alike.
+    # Among 1,500 ids, two almost certainly share their first four digits.
     node.cli("load", "--network", net.folder, "--txs", "1500", "--rate", "0",
              expect=0, timeout=120)
     seen, pair = {}, None
@@ -62,13 +61,13 @@ def test_words_shortened_tx(context):
             if other != row["tx"]:
                 pair = pair or (other, row["tx"])
     result = node.cli("tx", "show", pair[0][:4])
-    told(result, 3, f'"{pair[0][:4]}" may be', "name more digits")
+    told(result, 3, f'"{pair[0][:4]}" is ambiguous', "give more digits")
     node.cli("tx", "show", shortened(pair[1], 4, 8), expect=0)
 
 
-def test_words_shortened_others(context):
-    """Accounts, peers and blocks are found the same way; what is signed names
-    an account whole"""
+def test_usage_abbreviated_ids(context):
+    """Accounts, peers and blocks are found by abbreviated ids, but signing requires the
+    full key."""
     net = context.network(validators=2, params=PARAMS)
     node, other = net.nodes
     account = node.cli("voter", "show", "bob_dev", expect=0).data["account"]
@@ -83,7 +82,7 @@ def test_words_shortened_others(context):
     told(node.cli("--keys", bare, "voter", "show", "dada"), 5, "dada.key")
     for command in (("stake", "transfer", shortened(account), "5"),
                     ("delegate", "set", shortened(account))):
-        told(node.cli(*command, "--as", "alice_whale"), 3, "names a key whole",
+        told(node.cli(*command, "--as", "alice_whale"), 3, "abbreviated key",
              "voter show")
     peer = other.node_id
 
@@ -106,31 +105,32 @@ def test_words_shortened_others(context):
     told(node.cli("block", "0000…0000"), 5, "0000…0000")
 
 
-def test_words_slips(context):
-    """A slip is answered with the word that is wrong and those that would do,
-    and a state may be written as headlines have it"""
+def test_usage_mistakes(context):
+    """An error names the invalid argument and the valid values, and states and choices
+    are accepted in upper case."""
     net = context.network(validators=1, params=PARAMS)
     node = ("--data-dir", net.nodes[0].folder, "--keys", net.keys)
     number = str(net.propose("henry_dao"))
     for words, code, message in (
             (("proposal", "list", "--state", "foo"), 3,
-             'there is no state "foo"; there are draft, '),
+             'unknown state "foo"; valid values: draft, '),
             (("wait", "proposal", number, "done"), 3,
-             'there is no state "done"; there are draft, '),
+             'unknown state "done"; valid values: draft, '),
             (("watch", "ballots"), 3,
-             'there is no type of event "ballots"; there are block, '),
+             'unknown event type "ballots"; valid values: block, '),
             (("delegate", "set", "bob_dev", "--types", "tech", "--as",
               "ivy_observer"), 3,
-             'there is no type "tech"; there are standard, '),
+             'unknown type "tech"; valid values: standard, '),
             (("delegate", "set", "bob_dev", "--as", "bob_dev"), 1,
              "an account cannot delegate to itself\n"),
             (("proposal", "submit", "--as", "bob_dev", "--title", ""), 1,
-             "title: empty\n"),
+             "the title must not be empty\n"),
             (("proposal", "submit", "--as", "bob_dev", "--title", "My",
               "title"), 3,
              'proposal submit takes no arguments, but "title" was given; '
-             "quote an option's value"),
-            (("receipt", "verify", "447e31…0180"), 3, "that is an id")):
+             "quote option values"),
+            (("receipt", "verify", "447e31…0180"), 3,
+             "expected a receipt, not a transaction id")):
         got, out, err = run(context, *node, *words)
         if got != code or out or f"bcai-gov: {message}" not in err:
             raise Failure(f"{words}: exit {got}: {out}{err}")
@@ -143,7 +143,8 @@ def test_words_slips(context):
 
 
 class OldNode:
-    """Answers tx.get, and knows no method that finds an id."""
+    """A mock of an older release that serves tx.get but cannot look up abbreviated
+    ids."""
 
     def __init__(self, path):
         self.path = path
@@ -182,8 +183,8 @@ def run(context, *words, stdin=None, pass_fds=(), environment=None,
     return done.returncode, done.stdout, done.stderr
 
 
-def test_words_old_node(context):
-    """A node that cannot find ids is asked for whole ones as before"""
+def test_usage_old_node(context):
+    """Full ids work with a node that cannot look up abbreviated ids."""
     old = OldNode(os.path.join(context.folder, "old.sock"))
     whole = "447e31" + 54 * "0" + "0180"
     code, out, err = run(context, "--socket", old.path, "tx", "show", whole)
@@ -196,7 +197,7 @@ def test_words_old_node(context):
 
 
 def piped(context, text, *words, code=0):
-    """FILE among the words stands for a pipe that holds the text."""
+    """Run a command with the argument FILE replaced by a pipe that contains `text`."""
     ours, theirs = os.pipe()
     os.write(theirs, text.encode())
     os.close(theirs)
@@ -212,9 +213,9 @@ SECRET = ("--passphrase-file", "FILE")
 
 
 @pytest.mark.slow
-def test_words_pipes(context):
-    """What takes a file takes a pipe, and says of a directory, an empty file
-    and one without an end what is wrong with it"""
+def test_usage_pipes(context):
+    """File arguments accept pipes, and a directory, an empty file or an endless file
+    gives a specific error."""
     keys = ("--keys", os.path.join(context.folder, "keys"))
     data = os.path.join(context.folder, "node")
     piped(context, "one\n", *keys, "key", "new", "ann", *SECRET)
@@ -247,7 +248,7 @@ def test_words_pipes(context):
         for path, what in ((context.folder, "is a directory"),
                            (empty, "empty"), ("/dev/zero", "long")):
             if taker[0] == "replay" and path == "/dev/zero":
-                continue  # it takes a quarter of a gigabyte to tell
+                continue  # The error comes only after reading 256 MiB.
             words = [path if word == "FILE" else word for word in taker]
             code, _, err = run(context, *keys, "--data-dir", data, *words)
             if code == 0 or path not in err or what not in err:
@@ -255,9 +256,9 @@ def test_words_pipes(context):
 
 
 @pytest.mark.slow
-def test_words_pipes_signed(context):
-    """A description comes through a pipe, a receipt goes into one and comes
-    back, and one passphrase opens both keys that a command needs"""
+def test_usage_pipes_signed(context):
+    """Descriptions and receipts pass through pipes, and one piped passphrase decrypts
+    both keys that `key link` needs."""
     net = context.network(validators=1, params=PARAMS)
     node = ("--data-dir", net.nodes[0].folder, "--keys", net.keys)
     text = "Books for all.\nAnd a roof."
@@ -286,15 +287,16 @@ def test_words_pipes_signed(context):
           "--nonce", "0", "--dry-run", *SECRET)
 
 
-def test_words_missing_programs(context):
-    """A command whose program is not there names it and where to get it"""
-    context.codes.add(127)  # of whoever was to become the program
+def test_usage_missing_programs(context):
+    """If a required program is missing, the error names it and explains how to install
+    it."""
+    context.codes.add(127)  # The exit code of a child whose exec failed.
     alone = os.path.join(context.folder, "alone")
     os.mkdir(alone)
     shutil.copy(os.path.join(context.build, "bcai-gov"), alone)
     program = os.path.join(alone, "bcai-gov")
     nowhere = {"PATH": alone, "BCAI_GOV_EVM_BIN": ""}
-    # A network as testnet up leaves it, with a chain that is down.
+    # The files of a test network whose EVM chain is not running.
     os.mkdir(os.path.join(alone, "chain"))
     with open(os.path.join(alone, "testnet.json"), "w") as file:
         json.dump({"dir": alone, "nodes": [{"name": "node0"}], "chains": [
@@ -312,12 +314,12 @@ def test_words_missing_programs(context):
             raise Failure(f"{words}: exit {code}: {err}")
 
 
-def test_words_receipt_elsewhere(context):
-    """Who checks a receipt where no node is learns how to name its network"""
+def test_usage_receipt_without_genesis(context):
+    """Without a local genesis, `receipt verify` explains how to specify the network."""
     receipt = os.path.join(context.folder, "receipt.json")
     with open(receipt, "w") as file:
         file.write('{"receipt": "00"}')
     code, _, err = run(context, "receipt", "verify", receipt, "--data-dir",
                        context.folder)
-    if code != 5 or "--genesis-hash must name the network" not in err:
+    if code != 5 or "pass --genesis or --genesis-hash" not in err:
         raise Failure(f"exit {code}: {err}")
