@@ -162,8 +162,8 @@ def test_actions_refused(context):
         ("technical", f"call 1 {ADDRESS} 0x12345678 gas=5 code={HASH}", 1,
          "no_main_chain", "call"),
         ("parameter", "parameter proposal.max_opem=5", 3, "usage",
-         "there is no parameter"),
-        ("standard", "dance", 3, "usage", "an action is text"),
+         "unknown parameter"),
+        ("standard", "dance", 3, "usage", "unknown action; expected text"),
     ]
     for kind, action, code, name, says in cases:
         result = submit(node, kind, action, expect=code)
@@ -330,9 +330,9 @@ def test_actions_upgrade(context):
             "build": HASH, "waits": False, "lacking": 0, "ready": False,
             "urgency": "urgent"})
         wait_until("the log says so", 10, lambda: "UPGRADE NEEDED NOW: "
-                   f"version {spoken + 1} of the protocol is needed from height "
-                   f"{soon} on, in " in each.log())
-        told_upgrade(each, spoken, f"from height {soon} on, in ")
+                   f"protocol version {spoken + 1} is required from height "
+                   f"{soon} (in " in each.log())
+        told_upgrade(each, spoken, f"from height {soon} (in ")
     node.kill()
     node.start()
     wait_until("the new process says so, too", 10,
@@ -347,7 +347,7 @@ def test_actions_upgrade(context):
 
 def told_upgrade(node, spoken, when):
     """By health, doctor and status, whoever asks first."""
-    text = f"version {spoken + 1} of the protocol is needed {when}"
+    text = f"protocol version {spoken + 1} is required {when}"
     for rows in (node.cli("health", expect=6).data["checks"],
                  node.cli("doctor", "--data-dir", node.folder, expect=6).data):
         row = next(row for row in rows if row["name"] == "upgrade")
@@ -357,5 +357,5 @@ def told_upgrade(node, spoken, when):
         [os.path.join(node.network.build, "bcai-gov"), "--socket",
          node.socket, "status"], capture_output=True, text=True, timeout=60,
         stdin=subprocess.DEVNULL, check=True).stdout
-    if f"THIS NODE HAS {spoken}: install build" not in shown:
+    if f"THIS NODE SUPPORTS ONLY VERSION {spoken}: install build" not in shown:
         raise Failure(f"status says: {shown}")

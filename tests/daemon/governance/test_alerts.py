@@ -58,7 +58,11 @@ def test_alerts_surge(context):
          "--socket", node.socket, "-o", "table", "alerts"],
         stdin=subprocess.DEVNULL, capture_output=True, text=True,
         timeout=20, check=True).stdout
-    for word in ("power-surge", "bob_dev", "share 33.33%"):
+    total = node.rpc("tally.get", proposal=number)["eligible"]["weight"]
+    permille = int(alert["figures"]["weight_cast"]) * 1000 // int(total)
+    tokens = int(alert["figures"]["tokens_cast"]) // 10**6
+    for word in ("power-surge", "bob_dev", "share 33.33%",
+                 f"weight cast {permille / 10}%,", f"tokens cast {tokens:,},"):
         if word not in table:
             raise Failure(f"no {word} in: {table}")
     told = node.cli("watch", "alert", "--from", "1",

@@ -1,9 +1,11 @@
-"""Ballots leave the state when their vote ends, and readers notice nothing."""
+"""Closed votes: ballots leave the state when voting ends, and queries still return
+them."""
 
 import functools
 import os
 import pathlib
 import random
+import re
 import shutil
 import signal
 import subprocess
@@ -21,13 +23,20 @@ from lib.network import Failure, Rpc, wait_until
 from lib.partition import Cables
 from lib.states import state_root
 
-FETCHED = "the ballots of all closed votes are here"
-# For tests that change single ballots in a store: there each has its own key.
+FETCHED = "fetched the ballots of all closed votes"
+# Version 7 stores each ballot under its own key, so a test can alter single ballots.
 NO_RUNS = "protocol=7"
 
 
+def logged(node, peer, event):
+    """Whether the log has this event for the peer, which may be shown with a name."""
+    key = f"{peer.node_id[:6]}…{peer.node_id[-4:]}"
+    return bool(re.search(rf"peer ({key}|{peer.name} \({key}\)) {event}", node.log()))
+
+
 def follows_spec(node):
-    """Stops the node; answers how many records of closing its state has."""
+    """Stop the node and check its state root against the specification. Return the
+    number of `b` and `h` records in the state."""
     mechanisms = {row["proposal"]: row["mechanism"] for row in
                   node.cli("proposal", "list", expect=0).data}
     node.stop()
@@ -43,8 +52,8 @@ def check(node):
 
 @pytest.mark.slow
 def test_closed_answers(context):
-    """Readers are told the same before, while and after votes close, and after
-    a restart; the state is the one that the specification says"""
+    """Queries return the same results before, while and after votes close and after a
+    restart, and the state matches the specification."""
     net = network(context, validators=1)
     node = net.nodes[0]
     numbers = open_votes(net, 18)
@@ -73,8 +82,8 @@ def test_closed_answers(context):
 
 
 def kill_around_a_block(late, rounds, has_the_block):
-    """`late` is stopped and lacks a block. The moment of the kill closes in on
-    the one in which it writes that."""
+    """Repeatedly start and kill `late`, a stopped node that lacks a block. The delay
+    before each kill converges on the moment at which it writes that block."""
     seed = int(os.environ.get("DAEMON_SEED", random.randrange(1 << 30)))
     print(f"DAEMON_SEED={seed}")
     dice = random.Random(seed)
@@ -101,8 +110,8 @@ def kill_around_a_block(late, rounds, has_the_block):
 
 @pytest.mark.slow
 def test_closed_migration(context):
-    """The first block of version 5 closes all votes that ended before, or none,
-    whenever a node is killed"""
+    """The first block of protocol version 5 closes all ended votes atomically, whenever
+    a node is killed."""
     net = network(context, "protocol=4", validators=2, observers=1)
     first, second, late = net.nodes
     numbers = open_votes(net, 4)
@@ -168,8 +177,8 @@ def shows_what_it_has(node, numbers, lacking):
 
 @pytest.mark.slow
 def test_closed_fetched(context):
-    """A node that has the state alone says what it lacks, names a peer with
-    other ballots, and gets the right ones from another, killed or not"""
+    """A node without the ballots of closed votes reports them as missing, logs a peer
+    that sends wrong ballots, and fetches the correct ones after being killed."""
     net = network(context, NO_RUNS, validators=1, observers=2)
     liar, honest, new = net.nodes
     numbers = open_votes(net, 4)
@@ -179,24 +188,24 @@ def test_closed_fetched(context):
         node.stop()
     whole = ballots_of(new)
     stores.write(new.folder, dict.fromkeys(whole))
-    # The last ballot of the first vote, as that of somebody else.
+    # Attribute the last ballot of the first vote to a different account.
     key = max(key for key in whole if key.startswith(b"sB\0\0\0\1"))
     stores.write(liar.folder, {key: None, key[:-1] + b"\x27": whole[key]})
     liar.start()
     new.start()
-    wait_until("the liar is named", 60, lambda: (
-        f"peer {liar.node_id} sent ballots of proposal 1 " in new.log()))
+    wait_until("the liar is named", 60, lambda: logged(
+        new, liar, "sent ballots for proposal 1 that do not match"))
     expect("another vote", new.cli("vote", "list", "2", expect=0).data,
            before["lists"][1])
     expect("its tally", new.cli("tally", "1", expect=0).data["carriers"],
            before["carriers"][0])
     for words in ["vote", "list", "1"], ["voter", "ballots", NAMES[0]]:
         error = new.cli("--timeout", "1", *words, expect=6).data["error"]
-        if "proposal 1 are still to be fetched" not in error["message"]:
+        if "proposal 1 have not been fetched" not in error["message"]:
             raise Failure(f"{words}: {error}")
-    shows_what_it_has(new, [4, 3, 2], "proposal 1 are still to be fetched")
+    shows_what_it_has(new, [4, 3, 2], "proposal 1 have not been fetched")
     new.kill()
-    # What an attempt may leave behind that no later one writes over.
+    # Simulate a record from a failed fetch that a later fetch would not overwrite.
     stores.write(new.folder, {key[:-1] + b"\x26": whole[key]})
     honest.start()
     new.start()
@@ -206,7 +215,7 @@ def test_closed_fetched(context):
     for node in net.nodes:
         node.stop()
     expect("what it stores", ballots_of(new), whole)
-    # Ballots without their indexes need no peer.
+    # Missing indexes are rebuilt from the stored ballots, without a peer.
     stores.write(new.folder, {key: None for key in whole if key[:1] != b"s"})
     new.start(ready=False)
     expect("alone", new.cli("vote", "list", "1", expect=0).data,
@@ -215,13 +224,14 @@ def test_closed_fetched(context):
 
 @pytest.mark.slow
 def test_closed_slow_peer(context):
-    """A peer that gives ballots slowly, but in time, is not asked for all"""
+    """A node spreads its ballot requests over slow peers that respond within the
+    timeout."""
     net = network(context, NO_RUNS, validators=1, observers=2)
     *peers, new = net.nodes
     end_votes(net, open_votes(net, 18))
     proxy = FaultProxy()
     cables = Cables(net, proxy)
-    for node in net.nodes:  # Whoever dials what it tells is slowed as well.
+    for node in net.nodes:  # Also delay connections to the advertised address.
         link = proxy.links[new.index if node in peers else 0, node.index]
         config = pathlib.Path(node.folder, "config.yaml")
         config.write_text(config.read_text().replace(
@@ -235,12 +245,12 @@ def test_closed_slow_peer(context):
         wait_until("all is fetched", 60, lambda: FETCHED in new.log())
         for node in peers:
             expect(f"{node.name} gave some",
-                   f"peer {node.node_id} gave the ballots" in new.log(), True)
+                   logged(new, node, "served the ballots"), True)
 
 
 def test_closed_joined(context):
-    """A node that joined by snapshot tells of votes that were closed or open
-    then as the others do"""
+    """A node that joined by state sync returns the same ballots as the others, for
+    votes that were closed or open when it joined."""
     net = network(context, "checkpoint.blocks=1", validators=1)
     node = net.nodes[0]
     numbers = open_votes(net, 3)
@@ -263,7 +273,8 @@ def test_closed_joined(context):
 
 
 def vote_in_a_crowd(net, words):
-    """While no block can be made, so that few blocks have all of them."""
+    """Submit a ballot from every voter while consensus is paused, so that the ballots
+    end up in few blocks."""
     first, second = net.nodes[:2]
     signed = [first.cli("vote", *words, "--as", voter, "--dry-run", expect=0).data["raw"]
               for voter in VOTERS]
@@ -283,9 +294,9 @@ def kinds_in(node):
 
 
 @pytest.mark.slow
-def test_closed_crowd(context):
-    """Ballots that came in a crowd are stored in runs, then in pages; readers, a
-    restart, a backup and a joiner are given them like any others"""
+def test_closed_packed(context):
+    """Ballots that arrive together are stored in runs and later in pages, and work with
+    queries, restarts, backups and state sync."""
     net = network(context, "checkpoint.blocks=1", validators=2)
     node, other = net.nodes
     numbers = [net.propose(NAMES[0])]
@@ -316,7 +327,7 @@ def test_closed_crowd(context):
             "vote", "list", "1").data == before["lists"][0])
     expect("records", follows_spec(node), [1, 1])
     expect("when it is closed", kinds_in(node), {b"n"})
-    # A page that has lost ballots goes before the vote is fetched anew.
+    # A truncated page is deleted before the vote's ballots are fetched again.
     key, page = next(row for row in stores.read(node.folder).items() if row[0][:1] == b"n")
     stores.write(node.folder, {key: page[:4 + page[3]], b"l\0\0\0\1": None})
     node.start()
@@ -327,8 +338,9 @@ def test_closed_crowd(context):
 
 
 @pytest.mark.slow
-def test_closed_crowd_killed(context):
-    """Whenever a node is killed, a vote has its runs or its pages, never both"""
+def test_closed_packed_killed(context):
+    """Whenever a node is killed, it stores a vote's ballots in runs or in pages, never
+    both."""
     net = network(context, validators=2, observers=1)
     late = net.nodes[2]
     numbers = [net.propose(NAMES[0])]

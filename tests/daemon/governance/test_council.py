@@ -183,8 +183,8 @@ def test_council_veto(context):
     node.cli(*waiting, "rejected", expect=6)
     node.cli("wait", "proposal", str(given_up), "executed", expect=6)
     late = node.cli(*waiting, "executed", "--timeout", "1", expect=7)
-    why = "is cancelled by a veto, until a constitutional vote overrides it"
-    if f"{why}; waiting for that" not in late.err or \
+    why = "is cancelled by a veto, which a constitutional vote can override"
+    if f"{why}; still waiting" not in late.err or \
             why not in late.data["error"]["message"]:
         raise Failure(f"wait says: {late}")
     shown = proposal(node, number)

@@ -1,5 +1,4 @@
-"""Drafts: kept, changed, made proposals; and how long what somebody signs
-holds."""
+"""Draft proposals, and the validity period of signed transactions."""
 
 import os
 import shlex
@@ -11,8 +10,8 @@ from lib.usage import Help
 
 
 def test_drafts_published(context):
-    """A draft is changed and published by its author alone, once, and what is
-    voted on is its last text with its last actions"""
+    """Only the author can publish a draft, and only once, and the vote is on its last
+    amended text."""
     net = context.network(validators=2, params=["standard.voting_ms=600000"])
     node = net.nodes[0]
     text = os.path.join(context.folder, "text")
@@ -37,7 +36,7 @@ def test_drafts_published(context):
 
     publish = ["proposal", "publish", number, "--as"]
     refuses(node.cli, [
-        ([*publish, "bob_dev"], 1, "another account's"),
+        ([*publish, "bob_dev"], 1, "belongs to another account"),
         ([*publish, "nobody"], 5, "nobody"),
         (["proposal", "publish", "99", "--as", "henry_dao"], 1, "proposal 99"),
         (["proposal", "publish", "it", "--as", "henry_dao"], 3, '"it" is not'),
@@ -52,7 +51,7 @@ def test_drafts_published(context):
            ("Draft", "Piped"))
 
 
-# Something of each command that signs, of which nothing is sent.
+# An example of each signing command. These are run with --dry-run.
 SIGNED = [
     "proposal submit --title T", "proposal publish 1", "proposal amend 1 --title T",
     "proposal cancel 1", "proposal veto 1 --reason R", "vote 1 for",
@@ -66,8 +65,8 @@ SIGNED = [
 
 
 def test_drafts_validity(context):
-    """Whatever a person signs holds as long as --valid says, with the nonce
-    that --nonce says, and is refused when that time is over"""
+    """Every signing command applies --valid and --nonce, and an expired transaction is
+    rejected."""
     net = context.network(validators=1, params=["standard.delay_ms=0",
                                                 "standard.voting_ms=600000"])
     node = net.nodes[0]
@@ -90,7 +89,7 @@ def test_drafts_validity(context):
                                   if name in book.commands},
            {name for name, options in book.commands.items()
             if "--valid" in options and
-            # A node signs the first; test_register has the others.
+            # Validator commands use the node key; test_members.py covers `members`.
             not name.startswith(("validator ", "members "))})
 
     late = sign("vote 1 for", "--valid", "1")
@@ -98,8 +97,8 @@ def test_drafts_validity(context):
         node.status()["now_ms"]) > int(late["valid_until_ms"]))
     vote = ["vote", "1", "for", "--as", "bob_dev", "--valid"]
     refuses(node.cli, [
-        (["tx", "submit", late["raw"]], 1, "validity has passed"),
-        ([*vote, "86401"], 3, "--valid is a number up to 86400"),
-        ([*vote, "long"], 3, "--valid is a number up to 86400"),
+        (["tx", "submit", late["raw"]], 1, "has expired"),
+        ([*vote, "86401"], 3, "--valid must be a number up to 86400"),
+        ([*vote, "long"], 3, "--valid must be a number up to 86400"),
     ])
     node.cli(*vote, "86400", expect=0)

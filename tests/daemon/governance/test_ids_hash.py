@@ -1,4 +1,4 @@
-"""Many ballots in one transaction, and the hash that stands for their ids."""
+"""Multi-ballot transactions that carry one hash in place of the proposal ids."""
 
 import json
 import pathlib
@@ -15,12 +15,12 @@ from lib.receipts import check_receipt
 
 # A browser takes many times as long on a busy machine. Each wait has its own limit.
 pytestmark = pytest.mark.timeout(900)
-# The fewest that get a hash, and not in the order of their numbers.
+# Eight ballots are the minimum for a hash. The order is deliberately not ascending.
 NUMBERS = [8, 1, 2, 3, 4, 5, 6, 7]
 
 
 def open_votes(context, *params):
-    """A network, and the ids of NUMBERS."""
+    """Return a network with eight open votes, and the proposal ids of NUMBERS."""
     net = context.network(validators=1, voters=[("ana", 200000, 0)],
                           params=[*PARAMS, *params])
     for number in sorted(NUMBERS):
@@ -39,7 +39,7 @@ def hash_of(ids):
 
 
 def named(content):
-    """The hash and the ids of a vote."""
+    """Return the ids hash and the individual proposal ids of a vote transaction."""
     return content.get("ids_hash"), [
         ballot["id"] for ballot in content["ballots"] if ballot.get("id")]
 
@@ -62,9 +62,9 @@ def submit(net, signed, expect):
     return net.nodes[0].cli("tx", "submit", signed["raw"], expect=expect)
 
 
-def test_papers_hash(context):
-    """Eight ballots carry one hash of their ids, wherever they are signed; its
-    receipt verifies, and a hash of other ids is refused"""
+def test_ids_hash_signed(context):
+    """A transaction with eight ballots carries a hash of the proposal ids, its receipt
+    verifies, and a wrong hash is rejected."""
     net, ids = open_votes(context)
     node, hashed = net.nodes[0], (hash_of(ids), [])
     genesis = node.status()["genesis_hash"]
@@ -98,8 +98,8 @@ def test_papers_hash(context):
     submit(net, signed, 0)
 
 
-def test_papers_version_7(context):
-    """A network of version 7 gets an id in each ballot"""
+def test_ids_hash_version_7(context):
+    """On protocol version 7, each ballot carries its own proposal id."""
     net, ids = open_votes(context, "protocol=7")
     tx = run(net, *paper())["tx"]
     expect_equal("the transaction", named(run(net, "tx", "show", tx)), (None, ids))
@@ -107,8 +107,8 @@ def test_papers_version_7(context):
                  (None, ids))
 
 
-def test_papers_load(context):
-    """load sends its ballots as the command vote does"""
+def test_ids_hash_load(context):
+    """`load` uses the ids hash in the same way as `vote`."""
     here = CommandLine(context.build)
     folder = pathlib.Path(context.folder, "measured")
 
@@ -125,7 +125,8 @@ def test_papers_load(context):
 
 
 def send_from_browser(app, net):
-    """The transaction, and its saved page with the texts in order and reversed."""
+    """Vote in the browser. Return the transaction id and two receipt pages, with the
+    proposal texts in ballot order and in reverse order."""
     app.run(LOAD)
     tx, hashes, *pages = app.run("""const [file, numbers] = args;
         const key = await keyFromSeed(await readKeyFile(fromHex(file), ""));
@@ -151,9 +152,9 @@ def send_from_browser(app, net):
 
 
 @pytest.mark.slow
-def test_papers_browser(context):
-    """The browser sends that hash, and a receipt shows no texts that it does not
-    name, in the app and in a saved page"""
+def test_ids_hash_browser(context):
+    """The web app sends the ids hash, and neither the app nor a saved receipt page
+    shows proposal texts that do not match the hash."""
     net, ids = open_votes(context)
     with App(context, net) as app:
         app.go("/")

@@ -1,4 +1,4 @@
-"""Descriptions of 256 KiB, on every way that a transaction or a record takes."""
+"""Proposal descriptions of the maximum size, 256 KiB."""
 
 import os
 
@@ -11,8 +11,8 @@ STATUTES = ('§ 1 "Name"\tund Sitz\n' * 12000).encode().ljust(SIZE, b".").decode
 
 
 def test_long_texts_travel(context):
-    """The longest description goes through an observer into a receipt, and to
-    nodes that sync, restart and join by snapshot; a second one is too many"""
+    """A 256 KiB description survives forwarding, receipts, block sync, restarts and
+    state sync, and a second long description in one governance epoch is rejected."""
     net = context.network(validators=2, observers=2, params=[
         "proposal.long_per_epoch=1", "epoch.length_ms=86400000"])
     first, _, observer, late = net.nodes

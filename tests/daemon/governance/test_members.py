@@ -1,5 +1,6 @@
-"""The register of members, as registrars and members use it from the command
-line. Nobody waits for a delay: the clock is moved."""
+"""The membership register, as registrars and members use it from the command line.
+
+The tests advance the nodes' clock instead of waiting for delays."""
 
 import csv
 import json
@@ -24,7 +25,8 @@ pytestmark = pytest.mark.idle
 
 @pytest.mark.core
 def test_register_invitation(context):
-    """A link works once, after its approval and until it expires or is withdrawn"""
+    """An invitation link works once, from its approval until it expires or is
+    withdrawn."""
     club = cooperative(context, threshold=2)
     made = club.invite("--reason", "paid the share", "--valid", 600)
     link = made["link"]
@@ -32,8 +34,8 @@ def test_register_invitation(context):
     accept = ["members", "accept", "--as", "eva"]
     refuses(club.node.cli, [
         ([*accept, link], 1, "not approved"),
-        ([*accept, link[:-1]], 3, "not a whole invitation"),
-        ([*accept, link[:-64] + "0" * 64], 6, "another network"),
+        ([*accept, link[:-1]], 3, "invalid or incomplete invitation link"),
+        ([*accept, link[:-64] + "0" * 64], 6, "different network"),
         (["members", "invite", "--as", "cho", "--url", URL], 1, "only a registrar"),
         (["members", "invite", "--as", "ana"], 3, "--url")])
     expect("who can approve", [club.acts("--waiting-for", who) for who in BOARD],
@@ -60,7 +62,7 @@ def test_register_invitation(context):
     wait_until("it has expired", 30, lambda: club.names("--state", "expired"))
     refuses(club.node.cli, [
         (["members", "accept", void, "--as", "fay", "--encrypt"], 1, why) for void, why in
-        ((link, "used already"), (withdrawn, "withdrawn"), (expiring, "expired"))])
+        ((link, "already been used"), (withdrawn, "withdrawn"), (expiring, "expired"))])
     expect("void links in a file",
            [club.invite("--file", each["file"])["void"] for each in (made, brief)], [0, 1])
     key = club.members("list", "--state", "withdrawn")[0]["account"]
@@ -68,8 +70,9 @@ def test_register_invitation(context):
 
 
 @pytest.mark.slow
-def test_register_list_goes_on(context):
-    """A list whose second act is refused goes on later, with the same links"""
+def test_register_list_resumed(context):
+    """If the second act of a bulk invitation is rejected, a later run resumes with the
+    same links."""
     club = cooperative(context, threshold=2,
                        params=["invitation.max_per_epoch=1000", "epoch.length_ms=86400000"])
     people, links = club.folder / "people.csv", club.folder / "links.csv"
@@ -103,11 +106,12 @@ def test_register_list_goes_on(context):
            [rows[-1][0]])
     expect("all, and no secret", (len(listed), "#/join" in json.dumps(listed)), (1007, False))
     people.write_text("name\nSomebody else\n")
-    refuses(club.node.cli, [([*words, "--as", "ana"], 3, "another list")])
+    refuses(club.node.cli, [([*words, "--as", "ana"], 3, "a different list")])
 
 
 def test_register_list_stays_text(context):
-    """A reminder has the cells of the list, whatever their headers are"""
+    """`members list --invitations` reproduces the cells of the original list as text,
+    whatever their headers are."""
     club = cooperative(context)
     people, links = club.folder / "people.csv", str(club.folder / "links.csv")
     people.write_text("Name;ZIP;Phone;Phone;paid.amount\nAl;01067;home;work;50\n")
@@ -128,7 +132,8 @@ def pages(node, method, member, **params):
 
 
 def test_register_names(context):
-    """Names stand for accounts everywhere, and never for two"""
+    """Member names work wherever an account is expected, and an ambiguous name is
+    rejected."""
     club = Club(context, params=PARAMS, voters=[
         *((name, 100000, 10) for name in BOARD),
         *((f"m{n}", 1 + n % 50, 1) for n in range(230))])
@@ -165,7 +170,8 @@ def test_register_names(context):
 
 
 def test_register_lost_key(context):
-    """Guardians replace a key unless it objects; an open vote stays as it is"""
+    """Guardians can replace a member's key unless the member objects, and neither key
+    can then vote on a proposal that was already open."""
     club = cooperative(context, threshold=2)
     club.members("guardians", "ben", "cho", "--threshold", 2, "--as", "dev")
     guardian = club.members("show", "cho")["account"]
@@ -192,7 +198,7 @@ def test_register_lost_key(context):
     expect("the account", club.members("show", "dev")["account"], asked["new_key"])
     expect("its keys", [club.refusal("vote", number, "against", "--as", key)
                         for key in ("dev", "phone")], ["key_replaced", "key_too_new"])
-    # The id holds the key that the proposer had then.
+    # The proposal id is still derived from the proposer's old key.
     club.run("vote", number, "against", "--as", "ana")
     expect("who is missing", club.names("--not-voted", number), ["ben", "cho"])
     club.run("vote", club.open_vote(), "for", "--as", "phone")
@@ -209,7 +215,8 @@ def test_register_lost_key(context):
 
 
 def test_register_exclusion(context):
-    """One leaves, one is excluded and voted back in; a restart changes nothing"""
+    """A member can leave, an excluded member can be reinstated by an appeal, and both
+    changes survive a restart."""
     club = cooperative(context)
     club.members("exclude", "dev", "--reason", "no dues", "--as", "ana")
     club.members("leave", "--as", "cho")
@@ -230,7 +237,7 @@ def test_register_exclusion(context):
 
 
 def test_register_signed_offline(context):
-    """What is signed without a node decodes to what was asked for"""
+    """Register transactions that are signed offline decode to the requested values."""
     club = cooperative(context)
     link = club.invite()["link"]
     asked = club.members("recover", "dev", "--new-key", "phone")
@@ -260,7 +267,8 @@ def test_register_signed_offline(context):
 
 
 def relay_with_other_title(listener, path):
-    """Stand in for a node that shows another text, for one connection."""
+    """Relay one connection to the node, and alter the proposal title in the
+    responses."""
     with listener.accept()[0] as client, socket.socket(socket.AF_UNIX) as node:
         node.connect(path)
         with client.makefile("rb") as questions, node.makefile("rb") as answers:
@@ -270,7 +278,8 @@ def relay_with_other_title(listener, path):
 
 
 def test_register_ballot_id(context):
-    """A ballot carries the id of the text that was read, however long"""
+    """A ballot carries the id of the proposal text that was shown, even if the text is
+    very long."""
     club = cooperative(context)
     statutes = club.folder / "statutes.txt"
     statutes.write_text("§ 1 We share.\r\n" * 17000, "utf-16")
@@ -288,14 +297,15 @@ def test_register_ballot_id(context):
         threading.Thread(target=relay_with_other_title, daemon=True,
                          args=(listener, club.node.socket)).start()
         refuses(club.net.cli, [([*vote, "--socket", listener.getsockname()], 6,
-                                "does not belong")])
+                                "does not match the proposal's id")])
     club.run(*vote, "--id", shown["id"])
     expect("the ballots", [(row["name"], row["changes"]) for row in
                            club.run("vote", "list", number)], [("ben", 0)])
 
 
 def test_register_dates(context):
-    """A vote runs between local dates, which a draft keeps when it is amended"""
+    """Voting dates are given in local time, and a draft keeps them when it is
+    amended."""
     club = cooperative(context)
     first, last = in_days(3), in_days(9)
     submit = ["proposal", "submit", "--as", "ana", "--title", "Accounts"]
@@ -318,7 +328,8 @@ def test_register_dates(context):
 
 @pytest.mark.slow
 def test_register_after_upgrade(context):
-    """A network of version 5 knows its names, and gets the rest by two votes"""
+    """A network on protocol version 5 has the names from its genesis, and gains the
+    full register by voting for an upgrade and for registrars."""
     club = Club(context, voters=[(name, 100000, 10) for name in BOARD],
                 params=[*PARAMS, "protocol=5", "consensus.heartbeat_ms=0"])
     expect("the names of the genesis", club.names("--limit", 4), BOARD)
@@ -346,7 +357,8 @@ def test_register_after_upgrade(context):
 
 @pytest.mark.slow
 def test_register_sample(context):
-    """scripts/sample-cooperative gets from the invitations to the result"""
+    """scripts/sample-cooperative runs from the invitations to the result of the
+    vote."""
     clock = Clock(context)
     size, result = (3000, "1714 for, 857 against, 429") if context.soak else \
         (14, "8 for, 4 against, 2")
@@ -367,5 +379,5 @@ def test_register_sample(context):
 
 @pytest.mark.slow
 def test_register_guide(context):
-    """The page about a cooperative's year prints what it shows"""
+    """The commands in doc/guide/cooperative.md print the output shown there."""
     follow(context, "doc/guide/cooperative.md")

@@ -138,7 +138,7 @@ def test_replay_without_power(context):
         [os.path.join(context.build, "bcai-gov"), "replay", "--independent",
          path], stdin=subprocess.DEVNULL, capture_output=True, text=True,
         timeout=60)
-    if done.returncode != 0 or "1 ballot without any power" not in done.stdout:
+    if done.returncode != 0 or "1 ballot with zero voting power" not in done.stdout:
         raise Failure(f"exit {done.returncode}: {done.stdout} {done.stderr}")
 
 
@@ -203,6 +203,6 @@ def test_replay_as_told(context):
     refuses(here.cli, [
         (["replay", "none.csv"], 5, "none.csv"),
         (["replay", path, "--titles", "none.csv"], 5, "none.csv"),
-        (["replay", path, "--network", context.folder], 5, "no network"),
-        (["replay", path, "--validators", "many"], 3, "--validators is"),
+        (["replay", path, "--network", context.folder], 5, "no test network"),
+        (["replay", path, "--validators", "many"], 3, "--validators must be"),
     ])

@@ -1,4 +1,5 @@
-"""What members' pages read: power, agenda, delegates, ballots, the treasury."""
+"""Queries for the member pages: voting power, agenda, delegates, ballots and
+treasury."""
 
 import concurrent.futures
 import json
@@ -36,8 +37,8 @@ def says(node, words, *parts):
 
 
 def small_network(context):
-    """Its first vote is open, with ann → ben → cleo, and a part of ann's and
-    all of eve's power with dan."""
+    """Return a network with one open vote, and its node. ann delegates to ben, and ben
+    to cleo. dan receives part of ann's voting power and all of eve's."""
     net = context.network(
         validators=1, clock=Clock(context),
         voters=[("ann", 12000, 0), ("ben", 500, 0), ("cleo", 90000, 5),
@@ -64,9 +65,9 @@ def loans(vote):
              row["choice"]) for row in vote["lent"]]
 
 
-def test_standing_agenda(context):
-    """A member is told who votes how with its power, as of the snapshot, and
-    finds the receipt of its own ballot without knowing the transaction"""
+def test_voter_power_agenda(context):
+    """The agenda shows how delegates voted with a member's power as of the snapshot,
+    and `voter ballot` finds the transaction of the member's ballot."""
     net, node = small_network(context)
     net.propose("cleo", kind="treasury")
     ask(node, "delegate", "set", "eve", "--as", "ann")
@@ -84,7 +85,7 @@ def test_standing_agenda(context):
     expect("second page", node.rpc("voter.agenda", account=ann, cursor=cursor),
            {"votes": agenda[1:], "cursor": None})
     says(node, ["voter", "agenda", "ann", "--limit", "1"],
-         "10,000 tokens to ben: cleo voted against")
+         "delegated   10,000 tokens (9.0% of the voting power) to ben: cleo voted against")
 
     ask(node, "vote", "1", "abstain", "--as", "ann")
     tx = ask(node, "vote", "1", "for", "--as", "ann", "--reason", "Yes")["tx"]
@@ -105,14 +106,15 @@ def test_standing_agenda(context):
                        (["voter", "power", "ben", "x"], 3, "number")])
 
 
-def test_standing_power(context):
-    """The statement adds up, and who has no say is told why and what to do"""
+def test_voter_power_statement(context):
+    """`voter power` itemises an account's stake, and explains why an account cannot
+    vote and what it can do."""
     net, node = small_network(context)
     says(node, ["voter", "power", "ann"], "own         12,000 tokens",
          "10,000 tokens to ben", "2,000 tokens to dan")
     says(node, ["voter", "power", "cleo"], "locked      10,000 tokens",
          "500 tokens from 1 account")
-    says(node, ["voter", "power", "finn"], "get 0.75 more tokens")
+    says(node, ["voter", "power", "finn"], "needs 0.75 more tokens")
     ask(node, "--yes", "stake", "transfer", "finn", "3", "--as", "eve")
     power = ask(node, "voter", "power", "finn")
     expect("obstacle", power["obstacle"], {
@@ -127,9 +129,9 @@ def test_standing_power(context):
 
 
 @pytest.mark.slow
-def test_standing_matured(context):
-    """Stake keeps the date that it was promised, through a restart; stake of
-    the genesis is given none. A store with dates passes its checks"""
+def test_voter_power_maturity(context):
+    """Transferred stake keeps its maturity date across restarts, genesis stake has no
+    date, and the database still passes its checks."""
     net, node = small_network(context)
 
     def dates():
@@ -144,7 +146,7 @@ def test_standing_matured(context):
         net.move_on(1.2 * HOUR_MS / 1000)
         wait_until("the lot is dated", 30,
                    lambda lots=lots: dates() == (lots, 70))
-        # Its result comes when all blocks before it are written.
+        # This returns only after all earlier blocks have been written to disk.
         ask(node, "--yes", "stake", "transfer", "ann", "1", "--as", "eve")
         node.stop()
         node.start()
@@ -159,9 +161,9 @@ def test_standing_matured(context):
         net.cli("--data-dir", str(node.folder), *words, expect=0)
 
 
-def test_standing_members(context):
-    """Where heads count power is told in votes; an invitation, a newcomer and
-    a new key learn why they cannot vote"""
+def test_voter_power_members(context):
+    """With one vote per member, power is shown in votes, and invitations, new members
+    and replaced keys are given the reason why they cannot vote."""
     club = cooperative(context)
 
     def why(name):
@@ -185,9 +187,9 @@ def test_standing_members(context):
     expect("its ballot", club.run("voter", "ballot", "phone", 1)["tx"], tx)
 
 
-def test_standing_delegates(context):
-    """Delegates are ranked by what they were entrusted with, page by page,
-    after changes and after a restart"""
+def test_voter_power_delegates(context):
+    """Delegates are ranked by delegated stake across pages, also after changes and a
+    restart."""
     _, node = small_network(context)
 
     def ranking():
@@ -223,7 +225,8 @@ def get(net, method, **params):
 
 
 def chain_network(context):
-    """Its first proposal pays coins and tokens by calls to the treasury."""
+    """Return a network, its node and its chain. Proposal 1 pays coins and tokens by
+    calling the treasury contract."""
     net = context.network(validators=1, chains=1, clock=Clock(context), params=[
         "constitutional.delay_ms=0", "constitutional.voting_ms=60000",
         "constitutional.timelock_ms=0"])
@@ -236,9 +239,9 @@ def chain_network(context):
     return net, net.nodes[0], chain
 
 
-def test_standing_treasury(context):
-    """What a proposal would do comes as values; the treasury then holds what
-    was simulated, as the chain itself says, and lists both payments"""
+def test_treasury_preview(context):
+    """The simulation of a proposal predicts the treasury balances on the chain after
+    execution, and `treasury` lists both payments."""
     net, node, chain = chain_network(context)
 
     def held():
@@ -268,9 +271,9 @@ def test_standing_treasury(context):
          "1 coins")
 
 
-def test_standing_budget(context):
-    """Readers share one reading of the chain; new questions are refused beyond
-    the allowance, and take nothing from those about proposals"""
+def test_simulation_budget(context):
+    """Identical simulations share one chain query, and new simulations are rate-limited
+    without blocking those of existing proposals."""
     net, node, chain = chain_network(context)
 
     def simulate(amount):
