@@ -1,6 +1,7 @@
-"""What somebody gets who writes a client from doc/ alone: lib/wallet.py,
-lib/genesis.py, lib/states.py and lib/receipts.py share no code with the
-project."""
+"""Comparison of the node with a client written from the documentation alone.
+
+lib/wallet.py, lib/genesis.py, lib/states.py and lib/receipts.py share no code with
+the product."""
 
 import json
 import os
@@ -15,7 +16,7 @@ from lib.receipts import check_receipt, transaction_in
 from lib.states import State
 from lib.wallet import Key
 
-# Nothing happens by itself, and what is sent counts at once.
+# No blocks are produced while idle, and transferred stake matures immediately.
 QUIET = ["consensus.heartbeat_ms=0", "stake.maturity_ms=0",
          "checkpoint.ms=3600000"]
 
@@ -26,8 +27,8 @@ def genesis_of(net):
 
 
 def test_spec_states(context):
-    """From the specification alone follow the root of the state that a genesis
-    gives, and of the one after a transfer that makes an account"""
+    """The state roots of the genesis and after a transfer to a new account can be
+    computed from the specification."""
     net = context.network(fast=False, params=QUIET)
     node = net.nodes[0]
     file = genesis_of(net)
@@ -45,8 +46,8 @@ def test_spec_states(context):
 
 
 def test_spec_genesis(context):
-    """Each way to write a genesis that the specification allows has the hash
-    that follows from it"""
+    """Each permitted form of a genesis file has the hash that the specification
+    defines."""
     net = context.network(council="threshold=2 delayed=1 alice_whale,bob_dev",
                           params=["consensus.drift_ms=999"])
     spec = context.source / "doc" / "spec"
@@ -78,8 +79,8 @@ def test_spec_genesis(context):
 
 @pytest.mark.slow
 def test_spec_receipt(context):
-    """A receipt proves to another program what it says, and nothing when a byte
-    of it is changed"""
+    """An independent verifier accepts a receipt, and rejects it if a byte is
+    changed."""
     net = context.network(params=["standard.voting_ms=600000"])
     genesis = bytes.fromhex(net.nodes[0].status()["genesis_hash"])
     number = net.propose("henry_dao")
@@ -110,7 +111,8 @@ def test_spec_receipt(context):
 
 
 def documented(context, method, above):
-    """The members of an answer that doc/reference/rpc.md lists below that path."""
+    """Return the result fields that doc/reference/rpc.md lists under the path
+    `above`."""
     page = (context.source / "doc/reference/rpc.md").read_text()
     section = page.split(f"\n## {method}\n")[1].split("\n## ")[0]
     answer = section.split("\nAnswer:")[1]
@@ -119,7 +121,7 @@ def documented(context, method, above):
 
 
 def test_spec_audit(context):
-    """The entries of the audit log have the members that doc/reference/rpc.md lists"""
+    """Audit log entries have the fields that doc/reference/rpc.md lists."""
     node = context.network(validators=1).nodes[0]
     node.rpc("log.level", level="info")
     for entry in node.rpc("audit.tail")["entries"]:
@@ -128,7 +130,7 @@ def test_spec_audit(context):
 
 
 def test_spec_simulation(context):
-    """What a payment would do is told with the members that doc/reference/rpc.md lists"""
+    """The simulation of a payment has the fields that doc/reference/rpc.md lists."""
     net = context.network(chains=1)
     chain = net.chains[0]
     layout = (b"\1\7" + chain.id.to_bytes(8, "big") + b"\0" + b"\x11" * 20 +

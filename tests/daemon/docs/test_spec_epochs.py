@@ -1,5 +1,7 @@
-"""What somebody gets who follows validators from doc/spec alone:
-lib/electorates.py and lib/gateway.py share no code with the project."""
+"""Comparison of validator set changes with an implementation written from doc/spec
+alone.
+
+lib/electorates.py and lib/gateway.py share no code with the product."""
 
 import json
 import os
@@ -18,14 +20,15 @@ from lib.upgrade import BUILD, VOTERS
 from lib.validators import epoch_of, turn
 from lib.wallet import Key
 
-# There are blocks for what is sent, and where an epoch ends. Each second of
-# them has a checkpoint.
+# Blocks are produced only for transactions and epoch transitions. Every second
+# block has a checkpoint.
 QUIET = ["consensus.heartbeat_ms=0", "consensus.delta_ms=50",
          "stake.maturity_ms=0", "checkpoint.ms=3600000", "checkpoint.blocks=2"]
 
 
 class Stranger:
-    """Who would validate with a program of his own."""
+    """A validator candidate whose transactions come from the independent
+    implementation."""
 
     def __init__(self, follower):
         self.key = Key()
@@ -34,7 +37,7 @@ class Stranger:
         self.fund(100)
 
     def fund(self, tokens=1):
-        """It makes a block, too."""
+        """Transfer stake to the candidate, which also produces a block."""
         self.follower.node.cli(
             "stake", "transfer", self.key.public.hex(), str(tokens), "--as",
             "alice_whale", expect=0)
@@ -49,7 +52,7 @@ class Stranger:
             raise Failure(f"a block refuses it: {result}")
 
     def declare(self):
-        """By a checkpoint of which the state knows, computed if it can be."""
+        """Declare with a recent checkpoint, computed independently where possible."""
         (height, digest), _ = self.follower.catch_up().checkpoints
         if not self.follower.state.known:
             shown = self.follower.node.rpc("validator.list")
@@ -59,14 +62,14 @@ class Stranger:
         self.send(wallet.declare(version, height, digest))
 
     def replace(self, old, owner):
-        """From then on it is the owner's."""
+        """Take over the seat of validator `old`, with the signature of its owner."""
         digest = replace_digest(self.follower.genesis.hash, old,
                                 self.key.public)
         self.send(wallet.replace(old, owner.sign(digest)))
 
 
 def begin(context, params=(), **options):
-    """A network that somebody follows, who has been there for some blocks."""
+    """Return a network with a few blocks, its follower and a funded candidate."""
     net = context.network(fast=False, params=[*QUIET, *params], **options)
     follower = Follower(net.nodes[1], context.source / "doc" / "spec")
     first = Stranger(follower)
@@ -86,7 +89,7 @@ def give_owner(net, node, owner):
 
 
 def next_epoch(follower, stranger, epoch):
-    """It begins, and has blocks."""
+    """Wait for the consensus epoch to begin, and produce two blocks in it."""
     wait_until(f"epoch {epoch} begins", 30,
                lambda: epoch_of(follower.node) == epoch)
     stranger.fund()
@@ -95,7 +98,7 @@ def next_epoch(follower, stranger, epoch):
 
 
 def check_receipts(follower, folder):
-    """Of a transaction of each epoch, by the genesis alone."""
+    """Verify one receipt from each consensus epoch, given only the genesis hash."""
     path = os.path.join(folder, "receipt.json")
     of_epochs = {}
     for height in range(1, follower.height + 1):
@@ -112,10 +115,9 @@ def check_receipts(follower, folder):
 
 @pytest.mark.slow
 def test_spec_epochs(context):
-    """Who knows the specification declares himself, takes a validator's place
-    by its owner's signature, leaves, and proves that one contradicted itself;
-    the hash of each set and the root of the state follow from the blocks, and
-    receipts of all epochs hold"""
+    """An independent implementation can declare, replace a validator, leave and submit
+    evidence, and it reproduces every validator set and verifies receipts from every
+    epoch."""
     net, follower, first = begin(context, validators=5)
     owner, second = Key(), Stranger(follower)
     old = [give_owner(net, net.nodes[i], owner) for i in (0, 2)]
@@ -137,8 +139,8 @@ def test_spec_epochs(context):
 
 
 def test_spec_false_vouch(context):
-    """Evidence of a false vouch, as the specification has it, takes a validator
-    out, and the root of the state follows; that of a true one is refused"""
+    """Evidence of a false vouch, built from the specification, removes the validator,
+    and evidence against a correct vouch is rejected."""
     net, follower, first = begin(context)
     owner, genesis = Key(), follower.genesis.hash
     old = give_owner(net, net.nodes[0], owner)
@@ -164,8 +166,8 @@ def test_spec_false_vouch(context):
 
 @pytest.mark.slow
 def test_spec_lapse(context):
-    """A set too few of whose validators are up is named by no block, and lapses
-    after ten minutes; the next one has who is there by then"""
+    """A pending validator set with too few nodes online does not take effect, and after
+    ten minutes it is replaced by a set without the absent candidate."""
     net, follower, first = begin(context, clock=Clock(context))
     owner, second = Key(), Stranger(follower)
     old = [give_owner(net, node, owner) for node in net.nodes[2:]]
@@ -203,8 +205,8 @@ def decide(net, kind, action):
 
 
 def test_spec_votes(context):
-    """Which validators follow from votes, and since when, is what the
-    specification says; an anchor of any epoch holds by the genesis alone"""
+    """Validator sets decided by proposals begin at the heights that the specification
+    gives, and anchors of every epoch verify against the genesis."""
     net = voting_network(context, observers=1)
     follower = Follower(net.nodes[1], context.source / "doc" / "spec")
     for epoch, (deed, node) in enumerate(
@@ -230,7 +232,8 @@ def test_spec_votes(context):
 
 
 def refusal_of_implementation(node):
-    """Of a call that names one; this network has no chain for it."""
+    """Return the error for a call action with `implementation=`. The network has no
+    main chain, so the action is always rejected."""
     address = "0x" + "cd" * 20
     return node.cli(
         "proposal", "submit", "--as", "henry_dao", "--type", "technical",
@@ -241,8 +244,8 @@ def refusal_of_implementation(node):
 
 @pytest.mark.slow
 def test_spec_upgrade(context):
-    """The epoch with which a version of the protocol begins is the one that the
-    specification says"""
+    """A new protocol version begins in the consensus epoch that the specification
+    gives."""
     net = voting_network(context, "protocol=3")
     follower = Follower(net.nodes[1], context.source / "doc" / "spec")
     error = refusal_of_implementation(follower.node)
@@ -264,8 +267,8 @@ def test_spec_upgrade(context):
 
 @pytest.mark.slow
 def test_spec_rotation(context):
-    """Who links an address by the specification can come; what validators then
-    sign for the gateway, and the members it has, follow from the blocks"""
+    """A candidate can link an EVM address as specified and become a validator, and the
+    rotation digest and the gateway's signers can be computed from the blocks."""
     net, follower, first = begin(context, ["anchor.ms=1000"], chains=1)
     chain, = net.chains
     open_chains(net)
@@ -295,7 +298,8 @@ def test_spec_rotation(context):
         raise Failure(f"{digest.hex()} is not what they signed: {signed}")
 
     def has_them():
-        """It waits for an anchor that they sign, and that for blocks."""
+        """Produce a block, because the rotation needs a new anchor, and check the
+        signers."""
         first.fund()
         return chain.call(chain.gateway, "membersHash()(bytes32)") == \
             "0x" + keccak(coming).hex()

@@ -1,5 +1,7 @@
-"""What somebody gets who keeps a register from doc/spec/members.md alone:
-lib/wallet.py and lib/register.py share no code with the project."""
+"""Comparison of the membership register with an implementation written from
+doc/spec/members.md alone.
+
+lib/wallet.py and lib/register.py share no code with the product."""
 
 import json
 import os
@@ -16,7 +18,7 @@ from lib.wallet import Key, fixed
 
 DELAY_S = 600
 HOUR_MS = 3600000
-# Each block that does something has a checkpoint.
+# There are no idle blocks, and every block has a checkpoint.
 PARAMETERS = {
     "consensus.heartbeat_ms": 0, "checkpoint.blocks": 1, "members.equal": 1,
     "vote.min_stake": 1, "proposal.min_stake": 0, "proposal.deposit": 0,
@@ -26,7 +28,8 @@ PARAMETERS = {
 
 
 class Club(Founders):
-    """Three members and two registrars, of whom one is no member."""
+    """A network with three members and two registrars. One registrar is not a
+    member."""
 
     def __init__(self, context):
         super().__init__(context, 1, voters=())
@@ -66,7 +69,7 @@ class Club(Founders):
                          zip(self.members, ("Jörg Weiß", "李明", ""))]}
 
     def send(self, key, payload, expect="ok"):
-        """The follower then compares the state's root. Answers the nonce."""
+        """Submit a transaction, compare the state root, and return the nonce used."""
         nonce, _ = self.state.nonces.get(self.state.indexes[key.public], (0, 0))
         raw = wallet.signed_tx(key, self.hash, wallet.tx_body(
             key.public, nonce, payload, self.now_ms() + HOUR_MS))
@@ -99,7 +102,8 @@ class Club(Founders):
 
 
 def invite(club):
-    """Three invitations: accepted, withdrawn, left open. Answers the member."""
+    """Create three invitations, accept one and withdraw one, and return the new
+    member."""
     used, withdrawn, _ = invitations = [Key() for _ in range(3)]
     member = Key()
     club.act(INVITE, keys=[key.public for key in invitations])
@@ -116,8 +120,8 @@ def invite(club):
 
 
 def test_spec_register(context):
-    """From the specification alone follows the state's root after each name,
-    invitation, replaced key, exclusion and resignation"""
+    """The state root after each name change, invitation, key replacement, exclusion and
+    resignation can be computed from the specification."""
     club = Club(context)
     first, second, third = club.members
     club.send(third, wallet.set_name("مريم".encode()))
@@ -142,8 +146,8 @@ def test_spec_register(context):
 
 
 def test_spec_ballots(context):
-    """Ballots with ids, dates, long texts and the register's actions have the
-    bytes and the records that the specification gives them"""
+    """Ballots with ids, voting dates, long texts and register actions have the
+    encodings and state records that the specification defines."""
     club = Club(context)
     first, second, third = club.members
     act = club.act(EXCLUDE, member=third.public, ground=b"Moved away")
