@@ -71,7 +71,7 @@ AC_PATH_PROG([PROTOC_GEN_C], [protoc-gen-c])
 AS_IF([test -z "$PROTOC_GEN_C"],
 	[AC_MSG_ERROR([protoc-gen-c not found; install protobuf-c-compiler])])
 
-dnl Our own flags stand in OUR_CFLAGS; CFLAGS belongs to whoever builds.
+dnl The project's flags are in OUR_CFLAGS; CFLAGS is reserved for the user.
 OUR_CFLAGS="-std=gnu11 -Wall -Wextra -Wconversion -Wshadow -Wswitch-enum"
 OUR_CFLAGS="$OUR_CFLAGS -Wstrict-prototypes -Wmissing-prototypes -Wvla"
 OUR_CFLAGS="$OUR_CFLAGS -Wno-missing-field-initializers"
@@ -116,4 +116,4 @@ AC_OUTPUT
 
 AS_IF([test "x$have_cmocka" != xyes],
 	[AC_MSG_WARN([cmocka is missing, so "make check" will leave out the unit
-	tests; install libcmocka-dev and configure again to have them])])
+	tests; install libcmocka-dev and run configure again to build them])])

@@ -1,6 +1,6 @@
-/* What clang's analyzer cannot see when it reads one file: err_set() returns
- * the code that it is given. Included before every file, by scripts/lint alone.
- */
+/* A hint for clang's analyzer, which reads one file at a time and so cannot see
+ * that err_set() returns the code passed to it. Only scripts/lint includes this
+ * header, before every file. */
 #ifndef BCAI_LINT_H
 #define BCAI_LINT_H
 

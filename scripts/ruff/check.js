@@ -1,8 +1,8 @@
-// Print what ruff finds in Python files, as FILE:LINE:COLUMN: CODE TEXT.
+// Print ruff's findings for Python files, as FILE:LINE:COLUMN: CODE TEXT.
 //
 // usage: node check.js FILE...
 //
-// Faults only: formatting and naming are nobody's business here.
+// Only rules that find bugs are enabled, not those on formatting or naming.
 const { readFileSync } = require("fs");
 const { PositionEncoding, Workspace } = require("@astral-sh/ruff-wasm-nodejs");
 
@@ -12,8 +12,8 @@ const workspace = new Workspace(
 		lint: {
 			select: ["F", "E9", "E711", "E712", "E713", "E714", "E721",
 				"E722", "B", "PLE", "PLW"],
-			// zip() without strict, run() without check, a loop's
-			// variable set again: each is often meant.
+			// These are often intentional: zip() without strict, run() without
+			// check, and reassigning a loop variable.
 			ignore: ["B905", "PLW1510", "PLW2901"],
 		},
 	},

@@ -1,6 +1,6 @@
-// Name the files of src/web that differ from what they are made of, or write
-// them: vendor/ from the pinned packages, receipt.html from offline/. They are
-// committed so that building the project needs no npm.
+// Check the generated files of src/web against their sources, or regenerate
+// them with --write: vendor/ from the pinned packages, receipt.html from
+// offline/. They are committed so that building the project needs no npm.
 //
 // usage: NODE_PATH=PACKAGES node copies.js [--write]
 const { createHash } = require("crypto");
@@ -18,7 +18,7 @@ function settle(path, content) {
 		fs.writeFileSync(path, content);
 		return;
 	}
-	console.log(`${path} differs from its source: scripts/lint --web-copies`);
+	console.log(`${path} differs from its source; run scripts/lint --web-copies`);
 	process.exitCode = 1;
 }
 
@@ -27,7 +27,7 @@ function policySource(text) {
 }
 
 async function receiptPage() {
-	// Not minified, so that whoever gets the file can read what it checks.
+	// Not minified, so that recipients can read the verification code.
 	// ES2020 is the first edition with BigInt.
 	const { outputFiles: [{ text: script }] } = await esbuild.build({
 		entryPoints: ["src/web/offline/page.js"], bundle: true, write: false,

@@ -1,4 +1,4 @@
-// Print what eslint finds in modules of the web app.
+// Print eslint's findings for modules of the web app.
 //
 // usage: node eslint.js FILE...
 const { relative } = require("path");

@@ -1,5 +1,6 @@
 #!/bin/sh
-# scripts/lint in a small tree of its own: what it looks at, and its list.
+# Tests of scripts/lint in a small temporary tree: which files it checks, and
+# how it updates scripts/lint-older.
 set -u
 
 scripts=$(cd "$(dirname "$0")/../../../scripts" && pwd)
@@ -41,14 +42,14 @@ commit() {
 		-c user.email=t@example.org commit -qm "$1"
 }
 
-# A registry out of reach.
+# Simulate an unreachable npm registry.
 mkdir "$work/bin"
 printf '#!/bin/sh\necho npm error code ENOTFOUND >&2\nexit 1\n' >"$work/bin/npm"
 chmod +x "$work/bin/npm"
 export PATH="$work/bin:$PATH"
 
-# A tree whose older files are as bad as those that will be new. Its Makefile
-# tells how C is compiled; make does not get to do it.
+# The listed files have the same defects as the new files added below. The
+# Makefile only supplies the compiler flags; nothing is compiled.
 tree=$work/tree
 mkdir -p "$tree/scripts" "$tree/src/base" "$tree/build/src/.deps"
 cp -r "$scripts/lint" "$scripts/lint.h" "$scripts/sources" "$scripts/ruff" \
@@ -77,7 +78,7 @@ printf '%s\n' scripts/lint scripts/lint.h scripts/sources src/base/error.h \
 git -C "$tree" init -q && commit first
 
 lint && [ "$(grep -c '^ok: .*, 0 files$' "$work/out")" = 7 ]
-result $? "older files are left in peace"
+result $? "files in lint-older are not linted"
 
 cp "$tree/src/old.c" "$tree/src/new.c"
 echo 'extern int __of_the_library;' >>"$tree/src/new.c"
@@ -94,37 +95,37 @@ lint
 	grep -q '^src/new.py:1: error:.*\[assignment\]' "$work/out" &&
 	! grep -q '^tests/new.py' "$work/out" &&
 	[ "$(grep -c '^not ok: ' "$work/out")" = 3 ]
-result $? "new files are looked at, each by its linter, tests not by mypy"
+result $? "each new file is checked by its linter, and mypy ignores tests"
 
-grep -qx 'ok: ruff, 2 files # SKIP npm cannot get ruff: ENOTFOUND' "$work/out"
-result $? "without the registry it says that it skips ruff"
+grep -qx 'ok: ruff, 2 files # SKIP npm cannot install ruff: ENOTFOUND' "$work/out"
+result $? "ruff is reported as skipped if the registry is unreachable"
 
 mkdir -p "$tree/src/web/vendor"
 touch "$tree/src/web/ours.js" "$tree/src/web/vendor/theirs.js"
 lint "$tree/src/web/ours.js" "$tree/src/web/vendor/theirs.js" &&
-	grep -q '^ok: eslint, 1 files # SKIP npm cannot get' "$work/out" &&
-	grep -q '^ok: tsc, 1 files # SKIP npm cannot get' "$work/out"
-result $? "and eslint and tsc, which are for the web app's own modules"
+	grep -q '^ok: eslint, 1 files # SKIP npm cannot install' "$work/out" &&
+	grep -q '^ok: tsc, 1 files # SKIP npm cannot install' "$work/out"
+result $? "eslint and tsc are skipped too, and ignore vendored modules"
 
 rm -r "$tree/src/web" "$tree/tests" "$tree/src/new."*
 mkdir "$tree/src/room"
 mv "$tree/src/old.c" "$tree/src/room/moved.c"
 lint
-[ $? = 1 ] && grep -q '^scripts/lint-older:5: src/old.c is not there' \
+[ $? = 1 ] && grep -q '^scripts/lint-older:5: src/old.c does not exist' \
 	"$work/out"
-result $? "an entry that names no file is an error that says so"
+result $? "a missing file in lint-older is reported as an error"
 
 printf '#!/bin/sh\necho "nobody ever wrote these words before"\n' \
 	>"$tree/src/fresh.sh"
-lint --older && [ "$(cat "$work/out")" = "came src/room/moved.c
-gone src/old.c" ] && [ "$(cat "$tree/scripts/lint-older")" = "scripts/lint
+lint --older && [ "$(cat "$work/out")" = "added src/room/moved.c
+removed src/old.c" ] && [ "$(cat "$tree/scripts/lint-older")" = "scripts/lint
 scripts/lint.h
 scripts/npm-packages
 scripts/sources
 src/base/error.h
 src/old.sh
 src/room/moved.c" ]
-result $? "the list follows a move and takes nothing new"
+result $? "--older follows a moved file and adds no new code"
 
 cat >"$tree/src/errors.c" <<'C'
 #include "base/error.h"
@@ -133,7 +134,7 @@ rm -rf "$tree/.git"
 lint --build "$tree/nowhere" &&
 	grep -q '^ok: shellcheck, 1 files$' "$work/out" &&
 	grep -q '^ok: clang-tidy, 1 files # SKIP nothing is built' "$work/out"
-result $? "without git, and without a build it says that it skips C"
+result $? "lint works without git, and skips C without a build"
 
 echo "1..$number"
 exit $failed

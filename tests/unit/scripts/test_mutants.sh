@@ -1,5 +1,5 @@
 #!/bin/sh
-# scripts/mutants in a small project of its own, whose test misses something.
+# Tests of scripts/mutants in a small temporary project with an incomplete test.
 set -u
 
 scripts=$(cd "$(dirname "$0")/../../../scripts" && pwd)
@@ -97,33 +97,34 @@ src/rule.c:8: [vetoes > 0 -> false])
 src/rule.c:8: vetoes [> -> <=] 0)
 src/rule.c:8: vetoes [> -> >=] 0)
 src/rule.c:8: vetoes > [0 -> 1])" ]
-result $? "code in functions is changed, and nothing else"
+result $? "only code inside functions is mutated"
 
 mutants --jobs 1 src/odd.c src/rule.c &&
-	grep -q '^13 of 13 bugs .*: 11 noticed, 2 survived, 0' "$work/out" && [ "$(grep -c '^src' "$work/out")" = 2 ] &&
+	grep -q '^13 of 13 mutants .*: 11 detected, 2 survived, 0' "$work/out" && [ "$(grep -c '^src' "$work/out")" = 2 ] &&
 	grep -qF 'src/rule.c:8: [vetoes > 0 -> false])' "$work/out" &&
 	grep -qF 'src/rule.c:8: vetoes > [0 -> 1])' "$work/out"
-result $? "what no test notices is listed, and only that"
+result $? "exactly the surviving mutants are listed"
 
 [ -z "$(ls "$TMPDIR")" ] && diff -r "$tree" "$work/before" >"$work/out"
-result $? "the project is as it was, and the copies are gone"
+result $? "the project is unchanged and the copies are removed"
 
 sed -i 's/vetoes > 0)/vetoes > 5)/' "$tree/src/rule.c"
 mutants --list && [ "$(cut -d: -f1,2 "$work/out" | sort -u)" = src/rule.c:8 ]
-result $? "without a file the lines of the change are taken"
+result $? "without a file, the changed lines are mutated"
 
 ! mutants --list --base HEAD src/odd.c && mutants --list --base HEAD \
 	src/odd.c src/rule.c:1-8 &&
 	[ "$(cut -d: -f1,2 "$work/out" | sort -u)" = src/rule.c:8 ]
-result $? "with a file and a revision only what both name"
+result $? "with a file and a revision, only changed lines of that file are mutated"
 
 mutants --list --count 3 && cp "$work/out" "$work/first" &&
 	mutants --list --count 3 && cmp "$work/out" "$work/first" &&
 	[ "$(wc -l <"$work/out")" = 3 ] &&
 	mutants --list --count 3 --seed 2 && ! cmp -s "$work/out" "$work/first"
-result $? "a seed draws the same ones again"
+result $? "the same seed selects the same mutants"
 
-# A test that passes at first, and with a bug tells who it is and waits.
+# A test that passes on its first run. On later runs it writes its process ID
+# and blocks.
 cat >"$tree/src/test_rule.c" <<C
 #include <stdio.h>
 #include <unistd.h>
@@ -148,7 +149,7 @@ kill $process
 wait $process
 [ $? = 130 ] && [ -z "$(ls "$TMPDIR")" ] &&
 	! kill -0 "$(cat "$work/waits")" 2>/dev/null
-result $? "told to stop it ends its tests and leaves nothing"
+result $? "on SIGTERM, mutants kills its tests and removes its copies"
 
 echo "1..$number"
 exit $failed

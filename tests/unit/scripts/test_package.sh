@@ -1,6 +1,7 @@
 #!/bin/sh
-# The Debian package's scripts in a folder that stands for a machine, and its
-# lists beside those of the project. The package itself: scripts/package-check.
+# Tests of the Debian maintainer scripts in a temporary root directory, and of
+# the package's version and dependencies. scripts/package-check tests the built
+# package.
 set -u
 
 root=$(cd "$(dirname "$0")/../../.." && pwd)
@@ -9,7 +10,7 @@ if [ ! -e /usr/share/debconf/confmodule ]; then
 	echo "skipped: debconf is missing"
 	exit 77
 fi
-# Else they would work on this machine's own node.
+# Scripts that ignored DPKG_ROOT would modify this machine's own node.
 for script in postinst postrm; do
 	[ "$(grep -cE '^(data|etc)=\$\{DPKG_ROOT:-\}/' "$debian/$script")" = 2 ] ||
 		exit 99
@@ -48,7 +49,7 @@ holds() {
 	fi
 }
 
-# run REPLY SCRIPT WORD...: debconf gives this reply to all that it is asked.
+# run REPLY SCRIPT ARGUMENT...: debconf returns REPLY to every request.
 run() {
 	reply=$1 script=$2
 	shift 2
@@ -149,11 +150,11 @@ lists() {
 }
 
 holds "an installation links the data directory to /etc" fresh
-holds "a node that was set up by hand keeps its configuration" by_hand
-holds "an upgrade and a removal change nothing" upgrade_and_remove
-holds "a purge without a yes keeps the keys, and says where" purge_no
-holds "with a yes it takes the data directory, and nothing of others" purge_yes
-holds "it deletes nothing before its question" purge_broken_off
-holds "where no node ever was it asks nothing" purge_unused
-holds "version and libraries are those of the project" lists
+holds "a node that was set up manually keeps its configuration" by_hand
+holds "an upgrade and a removal keep the keys and the configuration" upgrade_and_remove
+holds "an unconfirmed purge keeps the keys and prints their location" purge_no
+holds "a confirmed purge deletes the data directory but no foreign files" purge_yes
+holds "a purge deletes nothing before it prompts" purge_broken_off
+holds "a purge does not prompt if no node was set up" purge_unused
+holds "the package's version and libraries match the project's" lists
 exit $failed

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Releases of different age with the same genesis and the same data: that of
-# today, and one to come that has one more parameter each of governance and
-# network.
+# Compatibility tests of two releases that share a genesis and data: the current
+# release, and a simulated later release with one more governance parameter and
+# one more network parameter.
 set -u
 
 now=${builddir:-.}/release_now
@@ -22,13 +22,13 @@ same() {
 	fi
 }
 
-# says TEXT WORDS COMMAND...: it fails, and says so.
+# says TEXT MESSAGE COMMAND...: COMMAND must fail and print MESSAGE.
 says() {
 	text=$1
 	words=$2
 	shift 2
 	if "$@" >"$work/out" 2>&1; then
-		echo "it did not fail" >"$work/out"
+		echo "the command did not fail" >"$work/out"
 	fi
 	same "$text" "$words" "$(grep -oF -- "$words" "$work/out" ||
 		cat "$work/out")"
@@ -55,37 +55,38 @@ JSON
 hash=ea94b02964c086f48bd7a9eed95ab5715408c8dde3873e5a7891b4fb4f768c28
 same "a genesis of the first release keeps its hash" \
 	$hash "$("$now" hash "$work/first")"
-same "and keeps it when parameters are added" \
+same "the genesis hash does not change when parameters are added" \
 	$hash "$("$later" hash "$work/first")"
 
-# A network is founded by either.
+# Both releases create a genesis file.
 "$now" found "$work/genesis" epoch.length_ms=10000
 "$later" found "$work/genesis.later" epoch.length_ms=10000
-same "what is at its default is in no genesis file" \
+same "a genesis file omits parameters that have their default value" \
 	"$(cat "$work/genesis")" "$(cat "$work/genesis.later")"
 "$later" found "$work/pace" later.pace=4
-says "a genesis that sets what a release does not know is refused by name" \
+says "a genesis with an unknown parameter is rejected, naming the parameter" \
 	'unknown parameter "later.pace"; it may need a newer release' \
 	"$now" hash "$work/pace"
 
-# One network of both, which names the new parameter before it may.
+# Both releases run the same blocks, which propose the new parameter before its
+# protocol version is active.
 "$now" run "$work/genesis" "$work/old" 39 >"$work/old.out"
 "$later" run "$work/genesis" "$work/new" 39 >"$work/new.out"
-same "both come to the same results and the same state" \
+same "both releases compute the same results and the same state" \
 	"$(cat "$work/old.out")" "$(cat "$work/new.out")"
-same "which is that of proposals that passed" \
+same "that state reflects the proposals that passed" \
 	"5 7" "$("$now" get "$work/genesis" "$work/old" proposal.max_open
 	) $("$later" get "$work/genesis" "$work/old" later.sample)"
-same "data of the newer open in the older" \
+same "the older release opens data written by the newer release" \
 	"$(cp "$work/old" "$work/a" && "$now" run "$work/genesis" "$work/a" 0)" \
 	"$(cp "$work/new" "$work/b" && "$now" run "$work/genesis" "$work/b" 0)"
 
-# From the version of the protocol on that it came with, it is there.
+# The new parameter exists once its protocol version is active.
 "$later" run "$work/genesis" "$work/old" 15 >"$work/new.out"
-same "data of the older open in the newer, which may use what it brings" \
+same "the newer release opens older data and accepts the new parameter" \
 	"later.sample: ok" "$(grep later.sample "$work/new.out")"
-same "and does" 9 "$("$later" get "$work/genesis" "$work/old" later.sample)"
-says "a state of a later version is not taken for damage" \
+same "the new parameter takes the proposed value" 9 "$("$later" get "$work/genesis" "$work/old" later.sample)"
+says "a state of a later protocol version is not reported as corrupt" \
 	"data_newer: the state at height 54 uses protocol version 1000" \
 	"$now" run "$work/genesis" "$work/old" 1
 

@@ -82,14 +82,14 @@ refuses "the node does not see the bridge" src/node/b.c \
 	'node may not include node/bridge/bridge.h'
 refuses "nobody sees what is behind the bridge's door" src/node/open.c \
 	'#include "node/bridge/relay.h"' \
-	'of src/node/bridge only node/bridge/bridge.h may be included'
+	'only node/bridge/bridge.h may be included from src/node/bridge'
 refuses "the command line does not see the bridge" src/cli/open.c \
 	'#include "node/bridge/bridge.h"' \
 	'cli may not include node/bridge/bridge.h'
 refuses "the bridge does not see the command line" src/node/bridge/b.c \
 	'#include "cli/core/cli.h"' 'node/bridge may not include cli/core/cli.h'
 refuses "the detectors are pure" src/governance/detectors/b.c \
-	'#include "base/log.h"' 'pure folder governance includes base/log.h'
+	'#include "base/log.h"' 'pure directory governance includes base/log.h'
 refuses "governance may not use the ledger" src/governance/b.c \
 	'#include "ledger/tx.h"' 'governance may not include ledger/tx.h'
 refuses "consensus and governance never see each other" consensus/b.h \
@@ -97,28 +97,28 @@ refuses "consensus and governance never see each other" consensus/b.h \
 	'consensus may not include governance/types.h'
 refuses "adapters never include each other" net/b.c \
 	'#include "storage/store.h"' 'net may not include storage/store.h'
-refuses "storage stays below the pure folders" src/storage/b.c \
+refuses "storage stays below the pure directorys" src/storage/b.c \
 	'#include "ledger/tx.h"' 'storage may not include ledger/tx.h'
 refuses "nothing below sees the node" src/admin/b.c \
 	'#include "node/node.h"' 'admin may not include node/node.h'
 refuses "the node does not see the command line" src/node/b.c \
 	'#include "cli/core/cli.h"' 'node may not include cli/core/cli.h'
-refuses "a pure folder has no event loop" src/ledger/b.c '#include <ev.h>' \
-	'pure folder ledger includes ev.h'
-refuses "a pure folder has no ZeroMQ" consensus/b.c '# include <zmq.h>' \
-	'pure folder consensus includes zmq.h'
-refuses "a pure folder has no clock" consensus/b.c '#include <time.h>' \
-	'pure folder consensus includes time.h'
-refuses "a pure folder has no system calls" src/governance/b.c \
-	'#include <sys/stat.h>' 'pure folder governance includes sys/stat.h'
-refuses "a pure folder has no threads" src/governance/b.c \
-	'#include <pthread.h>' 'pure folder governance includes pthread.h'
-refuses "a pure folder never logs" src/ledger/b.c '#include "base/log.h"' \
-	'pure folder ledger includes base/log.h'
-refuses "a pure folder does not compute with floats" src/governance/b.c \
-	'double share;' 'pure folder governance uses floating point'
-refuses "a pure folder draws no random numbers" consensus/b.c \
-	'	x = rand();' 'pure folder consensus uses randomness'
+refuses "a pure directory has no event loop" src/ledger/b.c '#include <ev.h>' \
+	'pure directory ledger includes ev.h'
+refuses "a pure directory has no ZeroMQ" consensus/b.c '# include <zmq.h>' \
+	'pure directory consensus includes zmq.h'
+refuses "a pure directory has no clock" consensus/b.c '#include <time.h>' \
+	'pure directory consensus includes time.h'
+refuses "a pure directory has no system calls" src/governance/b.c \
+	'#include <sys/stat.h>' 'pure directory governance includes sys/stat.h'
+refuses "a pure directory has no threads" src/governance/b.c \
+	'#include <pthread.h>' 'pure directory governance includes pthread.h'
+refuses "a pure directory never logs" src/ledger/b.c '#include "base/log.h"' \
+	'pure directory ledger includes base/log.h'
+refuses "a pure directory does not compute with floats" src/governance/b.c \
+	'double share;' 'pure directory governance uses floating point'
+refuses "a pure directory draws no random numbers" consensus/b.c \
+	'	x = rand();' 'pure directory consensus uses randomness'
 refuses "only crypto calls libsodium" src/node/b.c '#include <sodium.h>' \
 	'only src/crypto includes sodium.h'
 refuses "hash tables use the keyed hash" src/node/b.c '#include <uthash.h>' \
@@ -147,9 +147,9 @@ refuses "a citation names a specification that exists" src/governance/b.c \
 refuses "a citation names a rule that exists" consensus/b.c \
 	'/* SPEC consensus 5: rules */' 'doc/spec/consensus.md has no 5'
 
-refuses "a pure folder sees no generated protobuf header" src/ledger/b.c \
+refuses "a pure directory sees no generated protobuf header" src/ledger/b.c \
 	'#include "proto/tx.pb-c.h"' \
-	'pure folder ledger includes proto/tx.pb-c.h'
+	'pure directory ledger includes proto/tx.pb-c.h'
 
 "$scripts/bootstrap" --nonsense >"$work/out" 2>&1
 [ $? = 1 ] && grep -q 'unknown option --nonsense' "$work/out" &&
@@ -191,7 +191,7 @@ fake_apt 'echo "E: Unable to locate package spin"' &&
 	grep -q 'do not have: spin' "$work/out"
 result $? "bootstrap names the package that the sources do not have"
 
-fake_apt 'exit 100' 1000 && grep -q 'not root and no sudo' "$work/out"
+fake_apt 'exit 100' 1000 && grep -q 'without root or sudo' "$work/out"
 result $? "bootstrap says in one line that it needs root"
 
 # advises NAME USER SUDO APT: what a person is told to type installs no more
@@ -248,8 +248,8 @@ skipped: no terminal
 [  SKIPPED ] says_why
 [  SKIPPED ] says_nothing
 ok 3 - nor does this # SKIP' 'says_why: no terminal
-says_nothing: FAILED, for it does not say why it was skipped
-nor does this: FAILED, for it does not say why it was skipped'
+says_nothing: FAILED: skipped without a reason
+nor does this: FAILED: skipped without a reason'
 
 counts "numbered and plain lines count" "2 1 1" \
 'ok 1 - one (0.1 s)
@@ -303,12 +303,12 @@ test_b.log ended without a summary
 tells "a build that failed shows its errors" 'CC a.o
 a.c:1:2: error: no such thing
 CC b.o
-CC c.o' 'no case says that it failed
+CC c.o' 'the step failed outside any test case
     a.c:1:2: error: no such thing'
 
 tells "any other step shows its end" 'one
 two
-three' 'no case says that it failed
+three' 'the step failed outside any test case
     two
     three'
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Stands for the unit tests where they could not be built, so that the sums say
-# that something was skipped.
+# A placeholder for the unit tests when cmocka is missing, so that the totals
+# report a skip.
 echo "skipped: cmocka is missing; install libcmocka-dev and configure again"
 exit 77
