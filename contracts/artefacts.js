@@ -1,10 +1,12 @@
-// Print what the daemon needs of the compiled contracts, in a stable order.
+// Print artefacts.json: the parts of the compiled contracts that the daemon
+// needs, in a stable order.
 //
-// usage: node artefacts.js FORGE-OUT-FOLDER
+// usage: node artefacts.js FORGE-OUT-DIR
 //
-// Selectors and topics stand by signature. `creation` is there for what is
-// deployed by a transaction of its own, `codeHash` where no immutable changes
-// the code that gets on the chain.
+// Selectors and topics are keyed by signature. `creation` is present for
+// contracts that are deployed by their own transaction. `codeHash` is present
+// for contracts without immutables, because their deployed code is always the
+// same.
 const fs = require("fs");
 const path = require("path");
 const out = path.resolve(process.argv[2]);

@@ -1,9 +1,9 @@
-// Print as a table what test/Gas.t.sol measured.
+// Print the measurements of test/Gas.t.sol as a Markdown table.
 //
-// usage: node gas.js FOLDER
+// usage: node gas.js DIR
 //
-// A file is a number of validators; its members are transactions, each with
-// its place in the table in front.
+// DIR has one JSON file per validator count. Each field is a transaction, and
+// its name begins with its row number in the table.
 const fs = require("fs");
 const path = require("path");
 

@@ -8,14 +8,14 @@ import {ClosedVault, StakeVault} from "./StakeVault.sol";
 import {SystemParameters} from "./SystemParameters.sol";
 import {Treasury} from "./Treasury.sol";
 
-/// @title Makes all contracts of a chain in one transaction.
-/// @notice The gateway has to know the others and they the gateway. Here that
-/// is settled within one constructor: nobody, not even the deployer, can do
-/// anything to them before, in between or after.
+/// @title A factory that creates all contracts of a chain in one transaction.
+/// @notice The gateway and the other contracts need each other's addresses. One constructor
+/// creates and links them all, so nobody, including the deployer, can interfere or retain any
+/// privilege.
 contract Deployment {
     address public immutable gateway;
 
-    /// @param isMain whether stake lives on this chain
+    /// @param isMain whether this is the main chain, where stake is deposited
     constructor(
         bytes memory members,
         uint64 epoch,
@@ -23,8 +23,8 @@ contract Deployment {
         Terms memory terms,
         bool isMain
     ) {
-        // The sixth contract that this one creates: keccak256 of the RLP of
-        // (creator, nonce). The gateway refuses what is bound elsewhere.
+        // The gateway is the sixth contract created here, so its address is keccak256 of the
+        // RLP of (this, 6). It rejects contracts that are bound to another address.
         gateway = address(
             uint160(uint256(keccak256(abi.encodePacked(hex"d694", address(this), hex"06"))))
         );

@@ -12,9 +12,10 @@ import {StakeVault} from "./StakeVault.sol";
 import {Limit, Terms, areSound, isAmong, spend} from "./Terms.sol";
 import {IGoverned, Treasury} from "./Treasury.sol";
 
-/// @param value coins for the call, taken from the treasury
-/// @param gas what the call gets, neither less nor more
-/// @param codeHash the target's code hash; zero for any
+/// @notice One call of a chain batch.
+/// @param value native coins sent with the call, taken from the treasury
+/// @param gas the exact gas limit of the call
+/// @param codeHash the required code hash of the target; zero accepts any code
 struct Action {
     address target;
     uint256 value;
@@ -23,9 +24,11 @@ struct Action {
     bytes32 codeHash;
 }
 
-/// @param epoch the members who signed
-/// @param deadline in seconds of the chain's clock
-/// @param emergency needs more than 4/5, and calls only what was allowed before
+/// @notice A chain batch: calls that are executed atomically.
+/// @param epoch the epoch of the signer set that signed the batch
+/// @param deadline the last block timestamp at which the batch can be executed
+/// @param emergency requires more than 4/5 of the weight, and may call only functions that were
+/// allowed with `allowEmergency`
 struct Batch {
     uint64 epoch;
     uint64 nonce;
@@ -34,9 +37,9 @@ struct Batch {
     Action[] actions;
 }
 
-/// @notice Shows that members have their keys: something that more than two
-/// thirds of their weight have signed for a gateway of theirs.
-/// @param structHash of EIP-712
+/// @notice Proof that a signer set has its keys: any message that signers with more than two
+/// thirds of the weight have signed for a gateway, on any chain.
+/// @param structHash the EIP-712 struct hash of that message
 struct KeyProof {
     uint256 chain;
     address gateway;
@@ -44,11 +47,12 @@ struct KeyProof {
     Certificate c;
 }
 
-/// @title Carries out what validators have certified, and keeps their anchors.
-/// @notice Anybody may relay; a certificate is all that counts. Batches are
-/// settled in the order of their nonces, each once. Owns the treasury, the
-/// parameters, the vault and itself.
-/// @dev New versions append state and never reorder it.
+/// @title The gateway, which executes certified chain batches and stores anchors.
+/// @notice Anyone may relay a batch, because only its certificate authorises it. Batches are
+/// accepted in nonce order, except for emergency batches, and each nonce is settled once. The
+/// gateway owns the treasury, the parameters, the vault and itself. In identifiers, "members"
+/// are the gateway signers, "held" means delayed, and "terms" are the gateway policy.
+/// @dev Upgrades must append state variables and never reorder them.
 contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     struct AnchorRecord {
         bytes32 checkpoint;
@@ -56,9 +60,10 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         bytes32 outcomeRoot;
     }
 
-    /// @param queuedAt when it was queued or held, if it was
-    /// @param heldUntil when it may be carried out, if it is held
-    /// @param ahead whether it was taken before its turn, which has not come yet
+    /// @param queuedAt the time at which the batch was queued or delayed; otherwise 0
+    /// @param heldUntil the time from which a delayed batch can be executed; otherwise 0
+    /// @param ahead true if the batch was accepted out of order and `nextNonce` has not yet
+    /// reached it
     struct Wait {
         uint64 queuedAt;
         uint64 heldUntil;
@@ -85,16 +90,16 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     uint8 private constant FAILED = 2;
     uint8 private constant CANCELLED = 3;
 
-    /// @notice Gateways of the first release have none.
+    /// @notice The contract version. Gateways of the first release lack this function.
     uint64 public constant version = 2;
 
-    /// @dev So far emergency batches may overtake others.
+    /// @dev The maximum distance of an emergency batch's nonce above `nextNonce`.
     uint64 private constant AHEAD_MAX = 1024;
 
     uint256 private constant REASON_MAX = 256;
-    /// @dev What `Treasury.provide` takes, with room.
+    /// @dev The gas cost of `Treasury.provide`, with a margin.
     uint256 private constant PROVIDE_GAS = 50_000;
-    /// @dev A call's own price: value, a new account, and what follows it.
+    /// @dev The overhead of a call: the value transfer, a new account, and the code after it.
     uint256 private constant CALL_GAS = 45_000;
 
     /// @notice The nonce of the next batch to be settled.
@@ -103,72 +108,76 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     /// @notice The height of the latest anchor.
     uint64 public lastAnchor;
 
-    /// @notice When a certificate of the members held last.
+    /// @notice The time of the signers' last activity. The silence period starts here.
     uint64 public heard;
 
     address payable public treasury;
     address public vault;
     address public parameters;
 
-    /// @notice What an anchor of that height says; zeros when there is none.
+    /// @notice The anchor at each height; zeros if there is no anchor.
     mapping(uint64 height => AnchorRecord) public anchored;
 
-    /// @notice The digest of the batch that waits under a nonce.
+    /// @notice The digest of the queued or delayed batch with each nonce.
     mapping(uint64 nonce => bytes32) public queued;
 
-    /// @notice Whether emergency batches may call that.
+    /// @notice Whether emergency batches may call a function of a target.
     mapping(address target => mapping(bytes4 selector => bool)) public emergencyAllowed;
 
-    /// @notice What keeps a batch waiting.
+    /// @notice The queue and delay state of each nonce.
     mapping(uint64 nonce => Wait) public waits;
 
-    /// @notice For coins (zero), tokens, and stake (the vault), in least units.
-    /// Of an asset without one every payment is held.
+    /// @notice Spending limits in base units. The key is zero for the native coin, the token's
+    /// address for a token, and the vault's address for stake. Every payment of an asset
+    /// without a limit is delayed.
     mapping(address asset => Limit) public limits;
 
-    /// @notice Who wants a held batch not to happen.
+    /// @notice The guards that have voted to cancel a delayed batch.
     mapping(uint64 nonce => mapping(address guard => bool)) public stopping;
 
-    /// @notice Who wants nothing to happen that was held up to that time.
+    /// @notice The time of each guard's last `stopAll`, which counts as a vote to cancel every
+    /// batch delayed up to that time.
     mapping(address guard => uint256) public stoppingAll;
 
-    /// @dev What each of the recovery set wants, and in which silence.
+    /// @dev Each recovery address's vote: a hash of the proposed signers, their epoch and
+    /// `heard`. Including `heard` limits the vote to one period of silence.
     mapping(address member => bytes32) private wanted;
 
     Terms private current;
 
-    /// @notice When the next nonce became the next.
+    /// @notice The time at which `nextNonce` last changed.
     uint64 public nextSince;
 
-    /// @dev Batches that are held, and that were taken before their turn.
+    /// @dev The numbers of delayed batches, and of batches accepted out of order.
     uint32 private heldCount;
     uint32 private aheadCount;
 
-    /// @notice When those may sign whom the recovery set has named; 0: nobody.
+    /// @notice The time from which the pending recovery can be completed; 0 if none is pending.
     uint64 public recoveryFrom;
     uint64 public recoveryEpoch;
     bytes32 public recoveryMembers;
 
-    /// @notice What was held up to then is stopped, whoever the guards are later.
+    /// @notice Batches delayed up to this time are cancelled, even if the guards change later.
     uint256 public stoppedUpTo;
 
-    /// @dev Only while a batch is carried out.
+    /// @dev True while a batch is executing.
     bool private transient running;
 
-    /// @dev Only while one is that was held.
+    /// @dev True while a batch whose delay has passed is executing.
     bool private transient released;
 
-    /// @param digest zero for one that was cancelled and never came here
+    /// @param digest zero if the nonce was cancelled before the gateway received its batch
     event Settled(uint64 indexed nonce, bytes32 indexed digest, uint8 outcome, bytes reason);
 
-    /// @notice Follows the other, for readers made for the first release.
+    /// @notice Emitted after the event above, for clients written for the first release.
     event Settled(uint64 indexed nonce, uint8 outcome, bytes reason);
     event Held(uint64 indexed nonce, bytes32 indexed digest, uint64 until);
     event Stopping(uint64 indexed nonce, address indexed guard);
     event StoppingAll(address indexed guard);
     event RecoveryWanted(uint64 indexed epoch, bytes32 members, address indexed by);
 
-    /// @param from when they may sign; 0: the validators of now have been heard
+    /// @param from the time from which the new signers can take over; 0 if activity of the
+    /// current signers has cancelled the recovery
     event Recovering(uint64 indexed epoch, bytes32 members, uint64 from);
     event TermsSet(Terms terms);
     event LimitSet(address indexed asset, uint256 most);
@@ -199,20 +208,20 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     error NobodyNamed();
     error TermsRefused();
 
-    /// @param until when its failure counts; 0: it has to be queued first
+    /// @param until the time from which a failure is final; 0 if the batch must be queued first
     error StillTried(uint64 until, bytes reason);
 
-    /// @dev How `run` says that the batch would work, and is to be held.
+    /// @dev Raised by `run` if the batch would succeed but must be delayed.
     error BeyondLimit();
 
-    /// @dev These two are reasons of a batch that failed.
+    /// @dev The next two errors appear as the reason of a failed batch.
     error CodeChanged(address target);
     error EmergencyNotAllowed(address target, bytes4 selector);
 
-    /// @dev The reason that validators report when another batch had its nonce.
+    /// @dev The reason that validators report if a different batch was settled with the nonce.
     error NonceTaken(bytes32 digest);
 
-    /// @dev How `run` tells a failed action from its own lack of gas.
+    /// @dev Raised by `run` if an action fails, to distinguish that from running out of gas.
     error ActionFailed(bytes reason);
 
     modifier onlySelf() {
@@ -224,8 +233,8 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         _disableInitializers();
     }
 
-    /// @notice Called by the proxy's constructor. The three contracts must
-    /// have been made for this gateway.
+    /// @notice Called by the proxy's constructor. The treasury, vault and parameters must
+    /// already be bound to this gateway.
     function initialize(
         bytes calldata members,
         uint64 firstEpoch,
@@ -244,7 +253,7 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         _setTerms(terms_);
     }
 
-    /// @dev What an action sends back; it goes on to the treasury.
+    /// @dev Accepts coins that an action sends back. `run` forwards them to the treasury.
     receive() external payable {}
 
     /// @notice Settle the next batch.
@@ -256,9 +265,9 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         _settle(batch, digest);
     }
 
-    /// @notice Check a batch's certificate now and settle it later, for less.
-    /// A rotation voids what waits: its new members have to say it again. Who
-    /// wants it on record that a batch fails has to queue it (`Terms.retry`).
+    /// @notice Verify a batch's certificate now, so that settling it later costs less gas. A
+    /// rotation invalidates queued batches, so the new signers must certify them again. A batch
+    /// must be queued before its failure can be recorded (see `Terms.retry`).
     function queue(Batch calldata batch, Certificate calldata c) external {
         if (batch.nonce < nextNonce) revert NonceNotNext(nextNonce);
         bytes32 digest = batchDigest(batch);
@@ -272,8 +281,8 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         emit Queued(batch.nonce, digest);
     }
 
-    /// @notice Settle the next batch, which was queued, or one that was held.
-    /// That outlives a rotation, for it was accepted before.
+    /// @notice Settle a queued batch that is next in order, or a delayed batch. A delayed batch
+    /// remains valid after a rotation, because it has already been accepted.
     function executeQueued(Batch calldata batch) external {
         uint64 until = waits[batch.nonce].heldUntil;
         if (until > block.timestamp) revert HeldUntil(until);
@@ -284,7 +293,7 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         else _settle(batch, digest);
     }
 
-    /// @notice Settle the next batch, or one that is held, without doing it.
+    /// @notice Cancel the next batch, or a delayed batch, with a certificate.
     function cancel(uint64 nonce, Certificate calldata c) external {
         _requireTwoThirds(keccak256(abi.encode(CANCEL_TYPE, epoch, nonce)), c);
         if (waits[nonce].heldUntil == 0) {
@@ -294,8 +303,8 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         _end(nonce, queued[nonce], CANCELLED, "");
     }
 
-    /// @notice A guard wants a held batch not to happen. When enough do, it
-    /// is cancelled.
+    /// @notice Vote as a guard to cancel a delayed batch. The batch is cancelled once
+    /// `guardsNeeded` guards have voted.
     function stop(uint64 nonce) external {
         if (waits[nonce].heldUntil == 0) revert NotHeld(nonce);
         if (!isAmong(current.guards, msg.sender)) revert NotAGuard();
@@ -304,8 +313,8 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         if (_isStopped(nonce)) _end(nonce, queued[nonce], CANCELLED, "");
     }
 
-    /// @notice The same of all that is held now, however much a thief has
-    /// brought. Each is cancelled when somebody tries to carry it out.
+    /// @notice Vote as a guard to cancel all currently delayed batches, however many an
+    /// attacker has submitted. Each batch is cancelled when someone tries to execute it.
     function stopAll() external {
         if (!isAmong(current.guards, msg.sender)) revert NotAGuard();
         stoppingAll[msg.sender] = block.timestamp;
@@ -321,14 +330,15 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         }
     }
 
-    /// @notice After a long silence of the validators one of the recovery set
-    /// names others. When enough have named the same, the notice begins. Any
-    /// certificate that comes before its end voids all of it.
+    /// @notice Vote as a member of the recovery set for new signers, after the silence period
+    /// has passed. The notice period starts once `recoveryNeeded` members have voted for the
+    /// same signers. Activity of the current signers (see `_hear`) cancels the recovery and its
+    /// votes.
     function recover(bytes calldata members, uint64 nextEpoch) external {
         if (!isAmong(current.recovery, msg.sender)) revert NotOfRecoverySet();
         uint64 from = heard + current.silence;
         if (block.timestamp < from) revert TooEarly(from);
-        // The greatest epoch would be the last.
+        // Limit the jump, because no rotation could follow the maximum epoch.
         if (nextEpoch <= epoch || nextEpoch - epoch > type(uint16).max) {
             revert EpochNotAhead(epoch);
         }
@@ -349,7 +359,7 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         emit Recovering(nextEpoch, hash, recoveryFrom);
     }
 
-    /// @notice Let those sign whom the recovery set has named.
+    /// @notice Install the signers that the recovery set chose, after the notice period.
     function completeRecovery(bytes calldata members) external {
         if (recoveryFrom == 0) revert NobodyNamed();
         if (block.timestamp < recoveryFrom) revert TooEarly(recoveryFrom);
@@ -359,9 +369,8 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         _setMembers(members, recoveryEpoch);
     }
 
-    /// @notice What a relayer looks at, in one call: `nextNonce`, `lastAnchor`,
-    /// `epoch`, how many batches are settled, how many are held, `recoveryFrom`,
-    /// and the chain's time.
+    /// @notice The state that a relayer polls, in one call: `nextNonce`, `lastAnchor`, `epoch`,
+    /// the numbers of settled and of delayed batches, `recoveryFrom`, and the block timestamp.
     function standing() external view returns (uint256[7] memory) {
         uint256 settled = uint256(nextNonce) + aheadCount - heldCount;
         return [nextNonce, lastAnchor, epoch, settled, heldCount, recoveryFrom, block.timestamp];
@@ -371,18 +380,18 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         return current;
     }
 
-    /// @notice Only as an action of a batch.
+    /// @notice Replace the gateway policy. Callable only by an action of a batch.
     function setTerms(Terms calldata terms_) external onlySelf {
         _setTerms(terms_);
     }
 
-    /// @notice Only as an action of a batch.
+    /// @notice Set the spending limit of an asset. Callable only by an action of a batch.
     function setLimit(address asset, uint112 most) external onlySelf {
         limits[asset] = Limit(most, 0, uint32(block.timestamp));
         emit LimitSet(asset, most);
     }
 
-    /// @notice Keep a checkpoint of the validators' own chain.
+    /// @notice Store a checkpoint of the governance network.
     function anchor(
         uint64 height,
         bytes32 checkpoint,
@@ -399,16 +408,16 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         emit Anchored(height, checkpoint, stateRoot, outcomeRoot);
     }
 
-    /// @notice Forget an anchor that a thief has signed, and go on from `last`.
-    /// Only as an action of a batch.
+    /// @notice Delete an anchor that was signed with stolen keys, and reset `lastAnchor` to
+    /// `last`. Callable only by an action of a batch.
     function dropAnchor(uint64 height, uint64 last) external onlySelf {
         delete anchored[height];
         lastAnchor = last;
         emit AnchorDropped(height);
     }
 
-    /// @notice Let other members, or other weights, sign from now on. They have
-    /// to show that they can.
+    /// @notice Replace the signers or their weights. The new signers must prove that they have
+    /// their keys.
     function rotate(
         bytes calldata members,
         uint64 nextEpoch,
@@ -422,20 +431,21 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         _requireQuorum(hash, _digestOf(proof), proof.c, 2, 3);
     }
 
-    /// @notice Tells a caller made for the first release what is missing.
+    /// @notice The signature of the first release. Reverts with an error that names the missing
+    /// argument.
     function rotate(bytes calldata, uint64, Certificate calldata) external pure {
         revert RotationNeedsKeyProof();
     }
 
-    /// @notice Allow or forbid emergency batches to call a function. Only as
-    /// an action of a batch.
+    /// @notice Set whether emergency batches may call a function. Callable only by an action of
+    /// a batch.
     function allowEmergency(address target, bytes4 selector, bool allowed) external onlySelf {
         emergencyAllowed[target][selector] = allowed;
         emit EmergencyAllowed(target, selector, allowed);
     }
 
-    /// @notice Whether the outcome tree anchored at `height` has this leaf.
-    /// @dev Nothing hashes to the zero of an empty tree or a missing anchor.
+    /// @notice Whether the outcome tree anchored at `height` contains this payload.
+    /// @dev The root of an empty tree or a missing anchor is zero, which no proof can produce.
     function verifyOutcome(uint64 height, bytes calldata payload, bytes32[] calldata proof)
         external
         view
@@ -446,7 +456,7 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         return MerkleProof.verifyCalldata(proof, root, leaf);
     }
 
-    /// @notice What members sign for a batch.
+    /// @notice The EIP-712 digest that the signers sign for a batch.
     function batchDigest(Batch calldata batch) public view returns (bytes32) {
         bytes32[] memory hashes = new bytes32[](batch.actions.length);
         for (uint256 i = 0; i < hashes.length; ++i) {
@@ -469,10 +479,10 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         );
     }
 
-    /// @dev All actions or none: what this reverts is undone as a whole. An
-    /// action has the gateway as its caller, too, and may not carry out another
-    /// batch: nobody looked at what is in that. What is to be held is tried
-    /// all the same, and undone: so a simulation tells whether it would work.
+    /// @dev Executes the actions atomically: a revert here undoes all of them. Actions are also
+    /// called by the gateway, so `running` prevents an action from executing a nested batch
+    /// that nobody has reviewed. A batch that must be delayed is executed and then reverted, so
+    /// that a simulation shows whether it would succeed.
     function run(Batch calldata batch) external onlySelf {
         if (running) revert AlreadyRunning();
         running = true;
@@ -485,7 +495,7 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
                     abi.encodeWithSelector(EmergencyNotAllowed.selector, a.target, bytes4(a.data))
                 );
             }
-            // To call an account without code succeeds and does nothing.
+            // A call to an account without code would succeed and do nothing.
             if (
                 (a.codeHash != 0 && a.codeHash != a.target.codehash)
                     || (a.data.length != 0 && a.target.code.length == 0)
@@ -501,9 +511,8 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         running = false;
     }
 
-    /// @dev Only straight from an account without code: a contract in between
-    /// could call from within a target that is locked or out of balance, and
-    /// so make an action fail that the members have decided.
+    /// @dev The caller must be an account without code. A contract could relay while a target
+    /// is locked or its balances are manipulated, and so make an approved action fail.
     function _settle(Batch calldata batch, bytes32 digest) private {
         // solhint-disable-next-line avoid-tx-origin
         if (msg.sender != tx.origin || msg.sender.code.length != 0) revert RelayerHasCode();
@@ -528,7 +537,7 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
             }
             if (bytes4(failure) != ActionFailed.selector) revert GasTooLow();
             bytes memory reason;
-            // Behind length, selector and offset stands the argument.
+            // The argument follows the length, the selector and the offset.
             assembly ("memory-safe") {
                 reason := add(failure, 0x44)
             }
@@ -540,10 +549,11 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         released = false;
     }
 
-    /// @dev A failure counts when the batch could have been carried out for a
-    /// while: else anybody who makes it fail for a moment would end it.
-    /// Stake that is not released goes back to its account, and anybody can
-    /// ask for a release that a token refuses: these hold up nobody.
+    /// @dev Returns the time from which a failure is final, or 0 if the batch must be queued
+    /// first. The batch must have been executable for `retry` seconds, because otherwise anyone
+    /// who can make it fail briefly could end it. A batch of stake releases fails immediately:
+    /// the stake returns to its account, and anyone could otherwise block the queue by
+    /// requesting a release that the token rejects.
     function _failsFrom(Batch calldata batch, bytes32 digest, Wait storage w)
         private
         view
@@ -576,7 +586,7 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         return agreed != 0 && agreed >= current.guardsNeeded;
     }
 
-    /// @dev In the order of nonces, but an emergency waits for nobody.
+    /// @dev Accepts batches in nonce order, except that an emergency batch may skip ahead.
     function _take(Batch calldata batch, Wait storage w) private {
         if (batch.nonce == nextNonce) {
             _advance();
@@ -601,7 +611,7 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     }
 
     function _end(uint64 nonce, bytes32 digest, uint8 outcome, bytes memory reason) private {
-        // Else a payee could have cancelled the held batch that is paying him.
+        // Otherwise a payee could cancel the delayed batch while receiving its payment.
         if (running) revert AlreadyRunning();
         delete queued[nonce];
         Wait storage w = waits[nonce];
@@ -611,7 +621,8 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         emit Settled(nonce, outcome, reason);
     }
 
-    /// @dev Payments beyond a limit, and whatever changes who may do what.
+    /// @dev Whether the action must be delayed: it exceeds a spending limit, or it could change
+    /// permissions. A payment within its limit is counted against the limit.
     function _isBeyond(Action calldata a) private returns (bool) {
         bytes4 what = bytes4(a.data);
         if (a.target == address(this)) return true;
@@ -619,7 +630,7 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         if (a.value != 0 && _spend(address(0), a.value)) return true;
         if (a.target == vault) {
             if (what != StakeVault.release.selector || a.data.length < 68) return true;
-            // The vault refuses what is no uint64.
+            // Truncation is safe, because the vault rejects amounts that exceed uint64.
             return _spend(vault, uint256(uint64(uint256(bytes32(a.data[36:68])))) * 1e12);
         }
         if (a.target != treasury) return false;
@@ -638,7 +649,8 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         return spend(limits[asset], amount);
     }
 
-    /// @dev Each certificate counts once as a sign of life.
+    /// @dev Records activity of the signers and cancels a pending recovery. Each certificate
+    /// counts only once, so replaying it cannot postpone a recovery.
     function _hear() private {
         heard = uint64(block.timestamp);
         if (recoveryFrom != 0) {
@@ -654,11 +666,11 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         emit TermsSet(t);
     }
 
-    /// @dev The call gets exactly `limit` (SPEC main-chain 3). Were it all
-    /// that is left, an estimate of gas would find the least with which the
-    /// action fails and the batch is settled all the same.
+    /// @dev The call gets exactly `limit` gas (SPEC main-chain 3). If it got all remaining gas,
+    /// gas estimation would return an amount at which the action fails but the transaction
+    /// succeeds.
     function _call(address target, uint256 value, uint256 limit, bytes memory data) private {
-        // A call passes on 63/64 of what is left at most.
+        // A call forwards at most 63/64 of the remaining gas.
         if (gasleft() < CALL_GAS + (limit * 64) / 63) revert GasTooLow();
         bool done;
         assembly ("memory-safe") {

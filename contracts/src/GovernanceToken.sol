@@ -6,8 +6,8 @@ import {ERC20Permit} from "@openzeppelin/contracts/token/ERC20/extensions/ERC20P
 import {ERC20Votes} from "@openzeppelin/contracts/token/ERC20/extensions/ERC20Votes.sol";
 import {Nonces} from "@openzeppelin/contracts/utils/Nonces.sol";
 
-/// @title A token with votes, for networks that have none yet.
-/// @notice All of it is there from the start; nobody makes more.
+/// @title An ERC-20 token with votes, for networks that have no token yet.
+/// @notice The supply is fixed and is minted at deployment.
 contract GovernanceToken is ERC20Permit, ERC20Votes {
     constructor(address holder, uint256 supply)
         ERC20("BCAI Governance Token", "BCAI")

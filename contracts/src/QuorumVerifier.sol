@@ -4,25 +4,26 @@ pragma solidity ^0.8.28;
 import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
 
-/// @param members every member, packed: `address << 96 | weight`, ascending
-/// @param signers a bit for each that signed, bit 0 the first member
-/// @param signatures 64 bytes of EIP-2098 for each bit set, ascending
+/// @notice The signatures of a quorum of the gateway signers ("members").
+/// @param members all signers, each packed as `address << 96 | weight`, ascending
+/// @param signers a bitmap of the members that signed; bit 0 is the first member
+/// @param signatures a 64-byte EIP-2098 signature for each set bit, in the same order
 struct Certificate {
     bytes members;
     uint256 signers;
     bytes signatures;
 }
 
-/// @title Tells whether enough of the validators' weight has signed.
-/// @notice Keeps one hash of the members, not the members: who relays a
-/// certificate brings them along. Knows nothing of what is signed.
+/// @title A verifier of weighted quorum signatures.
+/// @notice Stores only a hash of the signer set; each certificate supplies the full set. It
+/// does not interpret the signed messages.
 abstract contract QuorumVerifier is EIP712 {
     uint256 private constant MEMBERS_MAX = 256;
 
     /// @notice keccak256 of the packed members.
     bytes32 public membersHash;
 
-    /// @notice The set of members that signs now; part of all that is signed.
+    /// @notice The epoch of the current signer set. Every signed message includes it.
     uint64 public epoch;
 
     event Rotated(uint64 indexed epoch, bytes32 members);
@@ -38,8 +39,8 @@ abstract contract QuorumVerifier is EIP712 {
 
     constructor() EIP712("BCAI Governance", "1") {}
 
-    /// @dev Members stand ascending by address, so that none is there twice
-    /// or zero, whatever the weights are.
+    /// @dev Members must be in strictly ascending order of address, which excludes duplicates
+    /// and the zero address regardless of the weights.
     function _setMembers(bytes calldata members, uint64 nextEpoch) internal {
         if (nextEpoch <= epoch) revert EpochNotAhead(epoch);
         _requireMembers(members);
@@ -61,8 +62,8 @@ abstract contract QuorumVerifier is EIP712 {
         }
     }
 
-    /// @dev Reverts unless the signers have more than `part / whole` of the
-    /// weight. Signatures behind those that make the quorum are not read.
+    /// @dev Reverts unless the signers have more than `part / whole` of the weight. Signatures
+    /// after the quorum is reached are not read.
     function _requireQuorum(
         bytes32 set,
         bytes32 digest,

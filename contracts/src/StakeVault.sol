@@ -5,40 +5,39 @@ import {IERC20Metadata} from "@openzeppelin/contracts/token/ERC20/extensions/IER
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {IGoverned} from "./Treasury.sol";
 
-/// @title Takes stake for accounts of the validators' chain.
-/// @notice Counts in micro-tokens, as that chain does; a remainder is refused,
-/// and so is a token that keeps a part of what is transferred. Only the
-/// gateway lets stake out.
+/// @title The vault for the stake of accounts on the governance network.
+/// @notice Counts in micro-tokens, as the network does. It rejects fractions of a micro-token,
+/// and tokens that charge a transfer fee. Only the gateway can release stake.
 contract StakeVault is IGoverned {
     using SafeERC20 for IERC20Metadata;
 
-    /// @notice The token's least units in a micro-token.
+    /// @notice The number of base units in a micro-token.
     uint256 public constant MICRO_TOKEN = 1e12;
 
-    /// @notice The least that is taken, one token. Every validator reports
-    /// each deposit, and the validators' chain keeps it for ever.
+    /// @notice The minimum deposit, one token. There is a minimum because every validator
+    /// reports each deposit, and the network stores it permanently.
     uint256 public constant MIN_DEPOSIT = 1e18;
 
-    /// @notice The most that the validators' chain counts, in micro-tokens.
+    /// @notice The maximum total stake that the network supports, in micro-tokens.
     uint256 public constant MAX_TOTAL = 1 << 56;
 
     address public immutable gateway;
     IERC20Metadata public immutable token;
 
-    /// @notice What is in the vault by its events, in micro-tokens.
+    /// @notice Deposits minus releases, in micro-tokens.
     uint64 public total;
 
-    /// @notice The sequence of the next deposit.
+    /// @notice The sequence number of the next deposit.
     uint64 public nextSequence;
 
-    /// @param account an Ed25519 key; zero when it credits nobody
+    /// @param account an Ed25519 public key; zero if no account is credited
     /// @param amount in micro-tokens
     event Deposited(uint64 indexed sequence, bytes32 indexed account, address from, uint64 amount);
 
     /// @param amount in micro-tokens
     event Released(address indexed to, uint64 amount);
 
-    /// @param amount in the least units of what was swept
+    /// @param amount in base units of the swept token
     event Swept(address indexed asset, address indexed to, uint256 amount);
 
     error OnlyGateway();
@@ -61,14 +60,14 @@ contract StakeVault is IGoverned {
         token = token_;
     }
 
-    /// @param amount in the token's least units, whole micro-tokens, a token or more
+    /// @param amount in base units: a whole number of micro-tokens, and at least one token
     function deposit(bytes32 account, uint256 amount) external {
         if (account == 0) revert AccountMissing();
         _take(account, amount);
     }
 
-    /// @notice Cover stake that accounts have without a deposit.
-    /// @param amount in the token's least units, whole micro-tokens, a token or more
+    /// @notice Add tokens to back stake that accounts received without a deposit.
+    /// @param amount in base units: a whole number of micro-tokens, and at least one token
     function fund(uint256 amount) external {
         _take(0, amount);
     }
@@ -81,16 +80,17 @@ contract StakeVault is IGoverned {
         token.safeTransfer(to, amount * MICRO_TOKEN);
     }
 
-    /// @notice Move tokens that came without a deposit, of whatever kind.
-    /// @dev Stake is counted afterwards: a token may have several addresses.
+    /// @notice Transfer out tokens of any kind that were sent without a deposit.
+    /// @dev The stake is checked after the transfer, because a token may have several
+    /// addresses.
     function sweep(IERC20Metadata asset, address to, uint256 amount) external onlyGateway {
         emit Swept(address(asset), to, amount);
         asset.safeTransfer(to, amount);
         if (token.balanceOf(address(this)) < total * MICRO_TOKEN) revert StakeNotCovered();
     }
 
-    /// @dev The balance is compared behind the transfer, so that whatever a
-    /// token calls meanwhile, the vault gains what it counts.
+    /// @dev Compares the balance before and after the transfer, so the vault receives exactly
+    /// the recorded amount even if the token makes re-entrant calls.
     function _take(bytes32 account, uint256 amount) internal virtual {
         uint256 micro = amount / MICRO_TOKEN;
         if (amount < MIN_DEPOSIT || amount % MICRO_TOKEN != 0 || micro + total > MAX_TOTAL) {
@@ -105,7 +105,8 @@ contract StakeVault is IGoverned {
     }
 }
 
-/// @title The vault of any chain but the main one, where nobody would be credited.
+/// @title The vault for chains other than the main chain.
+/// @notice Rejects deposits, because the network would not credit them to any account.
 contract ClosedVault is StakeVault {
     constructor(address gateway_, IERC20Metadata token_) StakeVault(gateway_, token_) {}
 

@@ -6,10 +6,10 @@ import {UUPSUpgradeable} from "@openzeppelin/contracts/proxy/utils/UUPSUpgradeab
 import {Pausable} from "@openzeppelin/contracts/utils/Pausable.sol";
 import {IGoverned} from "./Treasury.sol";
 
-/// @title Numbers by key that governance sets and other contracts read.
-/// @notice While it is paused nothing changes and `get` still answers; who
-/// reads decides what `paused` means to him.
-/// @dev New versions append state and never reorder it.
+/// @title A table of numbers that governance sets and other contracts read.
+/// @notice While the contract is paused, `set` reverts and `get` still works. Each reader
+/// decides how to react to `paused`.
+/// @dev Upgrades must append state variables and never reorder them.
 contract SystemParameters is IGoverned, Initializable, UUPSUpgradeable, Pausable {
     address public gateway;
 

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
-/// @notice What waits at a gateway, and who beside the validators has a say there.
-/// @param retry seconds that a failing batch is tried, once it is queued and next
-/// @param delay seconds that a batch is held which goes beyond a limit or changes
-/// powers; 0: none is
-/// @param silence seconds without a certificate after which the recovery set may speak
-/// @param notice seconds from then on until those whom it names may sign
-/// @param guards who may stop what is held, ascending
-/// @param guardsNeeded so many of them together
-/// @param recovery the recovery set, ascending
-/// @param recoveryNeeded so many of them together, more than half
+/// @notice The gateway policy: delays, guards and the recovery set.
+/// @param retry seconds for which a failing batch is retried, once it is queued and next in
+/// order
+/// @param delay seconds for which a batch is delayed if it exceeds a limit or changes
+/// permissions; 0 disables the delay
+/// @param silence seconds without a certificate after which the recovery set may vote
+/// @param notice seconds from the recovery set's decision until the new signers can take over
+/// @param guards the addresses that can cancel a delayed batch, ascending
+/// @param guardsNeeded the number of guards required to cancel
+/// @param recovery the addresses of the recovery set, ascending
+/// @param recoveryNeeded the number of those addresses required; more than half
 struct Terms {
     uint32 retry;
     uint32 delay;
@@ -22,14 +23,15 @@ struct Terms {
     uint8 recoveryNeeded;
 }
 
-/// @param most what may leave at once, and again in each day
+/// @notice The spending limit of one asset.
+/// @param most the maximum that can be paid without delay; it replenishes over one day
 struct Limit {
     uint112 most;
     uint112 spent;
     uint32 at;
 }
 
-// What is decided must not wait behind its deadline.
+// Waits are bounded so that an approved batch does not wait past its deadline.
 uint256 constant WAIT_MAX = 7 days;
 uint256 constant SILENCE_MIN = 30 days;
 uint256 constant NOTICE_MIN = 7 days;
@@ -40,13 +42,13 @@ function areSound(Terms calldata t) pure returns (bool) {
     if (t.retry > WAIT_MAX || t.delay > WAIT_MAX) return false;
     if (count != 0) {
         if (t.silence < SILENCE_MIN || t.notice < NOTICE_MIN) return false;
-        // Two halves could put off each other's notice for ever.
+        // Otherwise two halves could restart each other's notice period indefinitely.
         if (t.recoveryNeeded <= count / 2) return false;
     }
     return isGroup(t.guards, t.guardsNeeded) && isGroup(t.recovery, t.recoveryNeeded);
 }
 
-/// @dev Ascending, so that nobody counts twice.
+/// @dev The addresses must ascend, so that no address counts twice.
 function isGroup(address[] calldata group, uint256 needed) pure returns (bool) {
     if (group.length > GROUP_MAX || needed > group.length) return false;
     address previous = address(0);
@@ -65,7 +67,8 @@ function isAmong(address[] storage group, address who) view returns (bool) {
     return false;
 }
 
-/// @dev What was spent is forgotten evenly, all of the limit within a day.
+/// @dev Counts `amount` against the limit, or returns true if it does not fit. The spent amount
+/// decays linearly, by the full limit per day.
 function spend(Limit storage l, uint256 amount) returns (bool beyond) {
     uint256 most = l.most;
     uint256 again = (most * (block.timestamp - l.at)) / 1 days;

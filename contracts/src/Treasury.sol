@@ -8,20 +8,20 @@ import {IERC721} from "@openzeppelin/contracts/token/ERC721/IERC721.sol";
 import {ERC721Holder} from "@openzeppelin/contracts/token/ERC721/utils/ERC721Holder.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 
-/// @title Something that obeys one gateway.
+/// @title A contract that is controlled by one gateway.
 interface IGoverned {
     function gateway() external view returns (address);
 }
 
-/// @title Holds coins and tokens, and pays when the gateway says so.
-/// @notice Tokens that return nothing are paid as any; one that returns false
-/// fails the payment. What a token keeps of a transfer, the receiver bears.
+/// @title The treasury, which holds coins and tokens and pays on the gateway's instruction.
+/// @notice Tokens whose `transfer` returns no value are supported. A return value of false
+/// fails the payment. The recipient bears any transfer fee.
 contract Treasury is IGoverned, ERC721Holder {
     using SafeERC20 for IERC20;
 
     address public immutable gateway;
 
-    /// @param token zero for coins
+    /// @param token zero for the native coin
     event Sent(address indexed token, address indexed to, uint256 amount);
     event SentERC721(address indexed token, address indexed to, uint256 id);
     event Received(address indexed from, uint256 amount);
@@ -37,7 +37,7 @@ contract Treasury is IGoverned, ERC721Holder {
         gateway = gateway_;
     }
 
-    /// @dev Fits into the 2,300 gas that `transfer` gives.
+    /// @dev Stays within the 2,300 gas that `transfer` forwards.
     receive() external payable {
         emit Received(msg.sender, msg.value);
     }
@@ -52,13 +52,13 @@ contract Treasury is IGoverned, ERC721Holder {
         IERC20(token).safeTransfer(to, amount);
     }
 
-    /// @dev Not by `transferFrom`, which ERC-20 has too.
+    /// @dev Avoids `transferFrom`, because ERC-20 has a function with the same selector.
     function sendERC721(address token, address to, uint256 id) external onlyGateway {
         emit SentERC721(token, to, id);
         IERC721(token).safeTransferFrom(address(this), to, id);
     }
 
-    /// @notice Let somebody vote with the tokens that are here (ERC-5805).
+    /// @notice Delegate the votes of the treasury's tokens (ERC-5805).
     function delegateVotes(address token, address to) external onlyGateway {
         IVotes(token).delegate(to);
     }

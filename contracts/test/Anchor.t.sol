@@ -22,7 +22,7 @@ contract AnchorTest is Network {
         gateway.anchor(height, CHECKPOINT, STATE, outcomes, c);
     }
 
-    function test_anchorIsKept() public {
+    function test_anchorIsStored() public {
         _anchor(30, keccak256("outcomes"));
         _anchor(90, 0);
         (bytes32 checkpoint, bytes32 state, bytes32 outcomes) = gateway.anchored(30);
@@ -31,7 +31,7 @@ contract AnchorTest is Network {
         assertEq(gateway.lastAnchor(), 90, "last anchor");
     }
 
-    function test_anchorsOnlyRise() public {
+    function test_anchorHeightMustIncrease() public {
         _anchor(30, 0);
         Certificate memory c = _certify(_digest(_hashAnchor(1, 30, STATE, STATE, 0)), ALL);
         vm.expectRevert(abi.encodeWithSelector(GovernanceGateway.HeightNotAhead.selector, 30));
@@ -71,7 +71,7 @@ contract AnchorTest is Network {
         return keccak256(bytes.concat(keccak256(_payload(i))));
     }
 
-    /// @dev The left subtree has the largest power of two below the number.
+    /// @dev The left subtree's size is the largest power of two below `count`.
     function _root(uint256 from, uint256 count) private pure returns (bytes32) {
         if (count == 1) return _leaf(from);
         uint256 left = _split(count);
@@ -115,7 +115,7 @@ contract AnchorTest is Network {
         }
     }
 
-    function test_nodeIsNoOutcome() public {
+    function test_innerNodeIsNotAnOutcome() public {
         _anchor(1, _root(0, 4));
         bytes memory node = bytes.concat(_leaf(0), _leaf(1));
         bytes32[] memory proof = new bytes32[](1);

@@ -16,7 +16,7 @@ import {
 } from "./Tokens.sol";
 import {assertEq, vm} from "./Vm.sol";
 
-/// @title Treasury and vault, with this test as their gateway.
+/// @title Tests of the treasury and the vault. The test contract acts as their gateway.
 contract FundsTest is IHook {
     address private constant TO = address(0xaa);
     bytes32 private constant ACCOUNT = keccak256("account");
@@ -83,7 +83,7 @@ contract FundsTest is IHook {
         treasury.sendToken(token, TO, 40);
     }
 
-    function test_tokenThatIsNoneFailsThePayment() public {
+    function test_tokenWithoutCodeFailsThePayment() public {
         vm.expectRevert(
             abi.encodeWithSelector(SafeERC20.SafeERC20FailedOperation.selector, address(0xbb))
         );
@@ -139,7 +139,7 @@ contract FundsTest is IHook {
         vault.deposit(ACCOUNT, amount);
     }
 
-    function test_amountBeyondAllStakeIsRefused() public {
+    function test_amountAboveMaxTotalIsRefused() public {
         vm.expectRevert(abi.encodeWithSelector(StakeVault.AmountRefused.selector, 0));
         vault.fund(0);
         uint256 most = (1 << 56) * MICRO;
@@ -150,7 +150,7 @@ contract FundsTest is IHook {
         vault.fund(TOKEN);
     }
 
-    /// @dev Coins that were sent without a deposit are nobody's stake.
+    /// @dev Tokens that were sent without a deposit do not count as stake.
     function test_releaseBeyondTheTotalIsRefused() public {
         vault.fund(5 * TOKEN);
         plain.transfer(address(vault), 5 * TOKEN);
@@ -228,8 +228,8 @@ contract FundsTest is IHook {
         assertEq(token.balanceOf(address(hooked)), 3 * TOKEN, "balance");
     }
 
-    /// @dev Whatever comes and goes, the vault has what it counts.
-    function testFuzz_vaultHasWhatItCounts(uint64[8] memory steps) public {
+    /// @dev After any deposits and releases, the vault's balance matches its total.
+    function testFuzz_vaultBalanceMatchesTotal(uint64[8] memory steps) public {
         uint256 want = 0;
         for (uint256 i = 0; i < steps.length; ++i) {
             uint64 amount = ONE + steps[i] / 4096;

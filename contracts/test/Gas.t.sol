@@ -10,9 +10,9 @@ import {Treasury} from "../src/Treasury.sol";
 import {Network} from "./Network.sol";
 import {vm} from "./Vm.sol";
 
-/// @title What transactions cost, for the table in doc/reference/gas-costs.md.
-/// @dev Isolated, a call is a transaction: with its base price and its data.
-/// Names begin with their place in the table.
+/// @title Gas measurements for the table in doc/reference/gas-costs.md.
+/// @dev In isolated mode each call is a transaction, including its base cost and calldata. Each
+/// name begins with its row number in the table.
 /// forge-config: default.isolate = true
 contract GasTest is Network {
     address private constant TO = address(0xaa);
@@ -35,7 +35,7 @@ contract GasTest is Network {
         _measure("100", 100);
     }
 
-    /// @dev Nothing is measured the first time, when it costs more.
+    /// @dev Warms up the contracts' storage before measuring, because first writes cost more.
     function _measure(string memory group_, uint256 count) private {
         group = group_;
         quorum = (1 << (2 * count / 3 + 1)) - 1;

@@ -43,7 +43,7 @@ contract GatewayTest is Network {
         assertEq(gateway.nextNonce(), 2, "next nonce");
     }
 
-    function test_batchBehindItsDeadlineIsNotSettled() public {
+    function test_expiredBatchIsNotSettled() public {
         Batch memory b = _note();
         vm.warp(DEADLINE + 1);
         _refuses(b, abi.encodeWithSelector(GovernanceGateway.DeadlinePassed.selector, DEADLINE));
@@ -102,14 +102,14 @@ contract GatewayTest is Network {
         gateway.queue(b, c);
     }
 
-    function test_rotationVoidsWhatIsQueued() public {
+    function test_rotationInvalidatesQueuedBatches() public {
         Batch memory b = _note();
         gateway.queue(b, _certified(b));
         _rotate(_equal(4, 50), 2);
         vm.prank(RELAYER, RELAYER);
         vm.expectRevert(abi.encodeWithSelector(GovernanceGateway.EpochNotCurrent.selector, 2));
         gateway.executeQueued(b);
-        // The new members say it again.
+        // The new signers certify the batch again.
         b.epoch = 2;
         gateway.queue(b, _certified(b));
         vm.prank(RELAYER, RELAYER);
@@ -145,7 +145,7 @@ contract GatewayTest is Network {
         _fails(_batch(address(target), abi.encodeCall(Target.refuseAtLength, (size))), reason);
     }
 
-    /// @dev A target may say what our own code says.
+    /// @dev A target can revert with the gateway's own errors.
     function test_targetCannotForgeALackOfGas() public {
         _fails(
             _batch(address(target), abi.encodeCall(Target.imitate, ())),
@@ -153,7 +153,7 @@ contract GatewayTest is Network {
         );
     }
 
-    function test_callOfNothingFails() public {
+    function test_callToAccountWithoutCodeFails() public {
         _fails(
             _batch(address(0xdead), hex"12345678"),
             abi.encodeWithSelector(GovernanceGateway.CodeChanged.selector, address(0xdead))
@@ -181,7 +181,7 @@ contract GatewayTest is Network {
         assertEq(address(treasury).balance, 96 ether, "treasury");
     }
 
-    function test_valueThatComesBackIsTheTreasurys() public {
+    function test_returnedValueGoesToTheTreasury() public {
         Batch memory b = _batch(address(target), abi.encodeCall(Target.giveBack, (1 ether)));
         b.actions[0].value = 3 ether;
         _executes(b);
@@ -200,8 +200,8 @@ contract GatewayTest is Network {
 
     // ---- gas
 
-    /// @dev Whatever a relayer sends, the batch is executed or nothing
-    /// happens: an action that its signed gas suffices for never fails.
+    /// @dev With any amount of gas from the relayer, the batch is either executed or has no
+    /// effect. An action never fails if its signed gas limit is sufficient.
     function testFuzz_underGassedRelayChangesNothing(uint256 gas) public {
         Batch memory b = _note();
         _add(b, address(target), 0, abi.encodeCall(Target.needGas, (99_000)));
@@ -214,7 +214,7 @@ contract GatewayTest is Network {
         assertTrue(settled || gas < 300_000, "enough is enough");
     }
 
-    /// @dev The same for an action with a value to an account that is new.
+    /// @dev The same property for an action that sends value to a new account.
     function testFuzz_underGassedValueChangesNothing(uint256 gas) public {
         Batch memory b = _batch(address(0xaa), "");
         b.actions[0].value = 1 ether;
@@ -228,8 +228,8 @@ contract GatewayTest is Network {
         assertTrue(settled || gas < 250_000, "enough is enough");
     }
 
-    /// @dev What an honest relayer sends: the least gas that does not revert.
-    /// `needed` is what the action fails without.
+    /// @dev Relays with the least gas that does not revert, as an honest relayer does. The
+    /// action fails with less than `needed` gas.
     function _executesWithTheLeastGas(uint64 limit, uint256 needed, uint256 value) private {
         Batch memory b = _batch(address(target), abi.encodeCall(Target.needGas, (needed)));
         b.actions[0].gas = limit;
@@ -255,11 +255,11 @@ contract GatewayTest is Network {
     function test_estimateOfGasIsEnough() public {
         _executesWithTheLeastGas(100_000, 99_500, 0);
         _executesWithTheLeastGas(100_000, 99_500, 1 ether);
-        // Where a call keeps back more than our margin.
+        // At this size, the 1/64 that a call retains exceeds the gateway's margin.
         _executesWithTheLeastGas(12_000_000, 11_999_500, 0);
     }
 
-    function test_tooLittleGasIsSaid() public {
+    function test_tooLittleGasIsReported() public {
         Batch memory b = _note();
         Certificate memory c = _certified(b);
         vm.prank(RELAYER, RELAYER);
@@ -290,8 +290,8 @@ contract GatewayTest is Network {
 
     // ---- reentrancy
 
-    /// @dev The receiver of a payment relays the next batch, and the same one
-    /// again; both have certificates.
+    /// @dev The recipient of a payment tries to relay the next batch, and the current batch
+    /// again. Both have valid certificates.
     function test_receiverCannotRelayWithinABatch() public {
         Reentrant receiver = new Reentrant(gateway);
         Batch memory b = _batch(
@@ -321,7 +321,7 @@ contract GatewayTest is Network {
         vm.prank(RELAYER, RELAYER);
         vm.expectRevert(GovernanceGateway.RelayerHasCode.selector);
         new Newborn(gateway, b, c);
-        // An account that delegates to code (EIP-7702) is one, too.
+        // An account that delegates to code (EIP-7702) also counts as a contract.
         vm.etch(RELAYER, abi.encodePacked(hex"ef0100", address(wrapper)));
         vm.prank(RELAYER, RELAYER);
         vm.expectRevert(GovernanceGateway.RelayerHasCode.selector);
@@ -344,7 +344,7 @@ contract GatewayTest is Network {
         gateway.execute(b, c);
         vm.expectRevert(abi.encodeWithSelector(QuorumVerifier.QuorumMissed.selector, 400, 500));
         gateway.queue(b, c);
-        // As any other batch it would do.
+        // The same signers are sufficient for an ordinary batch.
         b.emergency = false;
         c = _certify(_digest(_hashBatch(b)), 15);
         vm.prank(RELAYER, RELAYER);
@@ -390,7 +390,7 @@ contract GatewayTest is Network {
         assertEq(target.calls(), 1, "calls");
     }
 
-    /// @dev Coins without a call have the selector 0, if any.
+    /// @dev A plain transfer has no calldata, and must not match the selector 0.
     function test_emergencyPaysNobody() public {
         _executes(
             _batch(
@@ -416,8 +416,8 @@ contract GatewayTest is Network {
         gateway.run(b);
     }
 
-    /// @dev Its caller is then the gateway, which is all that `run` asks for.
-    function test_batchRunsNoOtherWithinItself() public {
+    /// @dev An action's caller is the gateway, so it passes the access check of `run`.
+    function test_nestedBatchIsRefused() public {
         Batch memory inner = _note();
         bytes memory call = abi.encodeCall(GovernanceGateway.run, (inner));
         bytes memory refusal = abi.encodeWithSelector(GovernanceGateway.AlreadyRunning.selector);

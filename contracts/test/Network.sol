@@ -10,9 +10,8 @@ import {SystemParameters} from "../src/SystemParameters.sol";
 import {Treasury} from "../src/Treasury.sol";
 import {vm} from "./Vm.sol";
 
-/// @title Validators with keys, and the contracts they govern.
-/// @dev Digests are made here a second time, from the text of the
-/// specification, not by the code under test.
+/// @title A test fixture: validators with keys, and the contracts that they govern.
+/// @dev Digests are computed independently from the specification, not by the code under test.
 abstract contract Network {
     struct Member {
         uint256 key;
@@ -31,7 +30,7 @@ abstract contract Network {
     StakeVault internal vault;
     SystemParameters internal parameters;
 
-    /// @dev Makes `count` members with the same weight and deploys.
+    /// @dev Creates `count` signers of equal weight and deploys the contracts.
     function _start(uint256 count) internal {
         _setMembers(_equal(count, 1));
         token = new GovernanceToken(address(this), 1_000_000 ether);
@@ -45,10 +44,10 @@ abstract contract Network {
         vm.deal(address(treasury), 100 ether);
     }
 
-    /// @dev None, as on a network for tests.
+    /// @dev An empty gateway policy, as on a test network.
     function _terms() internal pure virtual returns (Terms memory t) {}
 
-    /// @dev As on a network with money.
+    /// @dev A gateway policy for a network with real funds.
     function _strictTerms() internal pure returns (Terms memory t) {
         t.retry = 6 hours;
         t.delay = 2 days;
@@ -78,7 +77,7 @@ abstract contract Network {
         _sort(members);
     }
 
-    /// @dev By address, as certificates want them.
+    /// @dev Sorts by address, as certificates require.
     function _sort(Member[] memory members) internal pure {
         address[] memory who = new address[](members.length);
         for (uint256 i = 0; i < members.length; ++i) {
@@ -126,7 +125,7 @@ abstract contract Network {
         }
     }
 
-    // ---- what members sign
+    // ---- signed messages
 
     function _digest(bytes32 structHash) internal view returns (bytes32) {
         return _digestFor(structHash, block.chainid, address(gateway));
@@ -225,7 +224,7 @@ abstract contract Network {
         );
     }
 
-    // ---- what members decide
+    // ---- building and relaying batches
 
     /// @dev A batch with one action, next in order.
     function _batch(address target, bytes memory data) internal view returns (Batch memory b) {
@@ -272,13 +271,13 @@ abstract contract Network {
         gateway.rotate(packed, next, c, _keyProof(ALL));
     }
 
-    /// @dev Something that the members of now have signed.
+    /// @dev A key proof signed by the current signers.
     function _keyProof(uint256 signers) internal view returns (KeyProof memory proof) {
         bytes32 hash = keccak256("something");
         proof = KeyProof(block.chainid, address(gateway), hash, _certify(_digest(hash), signers));
     }
 
-    // ---- what was queued or held
+    // ---- queued and delayed batches
 
     function _executeQueued(Batch memory b) internal {
         vm.prank(RELAYER, RELAYER);

@@ -8,7 +8,7 @@ import {Network} from "./Network.sol";
 import {Diary} from "./Targets.sol";
 import {Vm, assertEq, assertTrue, vm} from "./Vm.sol";
 
-/// @title Whatever is done in whatever order, each nonce is settled once.
+/// @title A fuzz test that each nonce is settled once, for any order of operations.
 contract NoncesTest is Network {
     address private constant TO = address(0xbeef);
 
@@ -16,7 +16,7 @@ contract NoncesTest is Network {
         return _strictTerms();
     }
 
-    /// @dev Emergencies may write; more than a coin at a time is held.
+    /// @dev Emergency batches may write, and a payment of more than one coin is delayed.
     function setUp() public {
         _start(4);
         diary = new Diary();
@@ -45,7 +45,7 @@ contract NoncesTest is Network {
     mapping(uint256 nonce => uint256) private outcome;
     mapping(uint256 nonce => uint64) private signedIn;
 
-    /// @dev Each is another kind: small, large, an emergency.
+    /// @dev The nonce selects the kind of batch: small payment, large payment or emergency.
     function _entry(uint64 nonce, uint64 epoch) private view returns (Batch memory b) {
         b.epoch = epoch;
         b.nonce = nonce;
@@ -69,7 +69,7 @@ contract NoncesTest is Network {
         (done,) = address(gateway).call(call);
     }
 
-    /// @dev Any of the things that anybody, a guard or the members could do to a nonce.
+    /// @dev Applies a random operation of a relayer, a guard or the signers to a nonce.
     function _step(uint256 random) private {
         uint64 epoch = gateway.epoch();
         uint256 what = random % 16;

@@ -43,9 +43,9 @@ contract QuorumTest is Network {
         verifier.check(DIGEST, c, 2, 3);
     }
 
-    /// @dev Any weights and any signers: it holds when, and only when, the
-    /// signers have more than the part.
-    function testFuzz_quorumIsMoreThanThePart(uint256 seed, uint256 signers, bool emergency)
+    /// @dev For any weights and signers, a certificate is valid if and only if the signers have
+    /// more than the required fraction.
+    function testFuzz_quorumExceedsTheThreshold(uint256 seed, uint256 signers, bool emergency)
         public
     {
         uint256 count = 1 + seed % 12;
@@ -54,7 +54,7 @@ contract QuorumTest is Network {
         uint256 weight = 0;
         for (uint256 i = 0; i < count; ++i) {
             uint256 random = uint256(keccak256(abi.encode(seed, i)));
-            // Small weights often meet the border, large ones overflow.
+            // Small weights often hit the threshold exactly, and large weights test overflow.
             uint96 w = random % 4 == 0
                 ? type(uint96).max - uint96(random % 3)
                 : uint96(1 + (random >> 8) % 5);
@@ -120,7 +120,7 @@ contract QuorumTest is Network {
         }
     }
 
-    /// @dev The certificate with the signatures of some of its signers.
+    /// @dev Reduces a certificate to the signatures of `signers`.
     function _only(Certificate memory all, uint256 signers)
         private
         pure
@@ -144,7 +144,7 @@ contract QuorumTest is Network {
     function test_signatureCountsOnceAndInItsPlace() public {
         _use(_equal(4, 1));
         Certificate memory c = _certify(DIGEST, 1);
-        // The first member's signature in the place of three.
+        // Use the first member's signature three times.
         c.signatures = abi.encodePacked(c.signatures, c.signatures, c.signatures);
         c.signers = 7;
         _refuse(c, abi.encodeWithSelector(QuorumVerifier.SignatureWrong.selector, 1));
@@ -161,19 +161,19 @@ contract QuorumTest is Network {
         Certificate memory c = _certify(DIGEST, 3);
         c.signers = 7;
         _refuse(c, QuorumVerifier.SignatureMissing.selector);
-        // Half a signature is none.
+        // Half a signature counts as missing.
         c.signatures = abi.encodePacked(c.signatures, bytes32(uint256(1)));
         _refuse(c, QuorumVerifier.SignatureMissing.selector);
     }
 
-    /// @dev The precompile answers zero to nonsense; no member is zero.
-    function test_nonsenseIsNobodysSignature() public {
+    /// @dev The precompile returns zero for an invalid signature, and no member is zero.
+    function test_invalidSignatureMatchesNoMember() public {
         _use(_equal(1, 1));
         Certificate memory c = Certificate(_packed(), 1, new bytes(64));
         _refuse(c, abi.encodeWithSelector(QuorumVerifier.SignatureWrong.selector, 0));
     }
 
-    function test_bitBehindTheMembersIsRefused() public {
+    function test_signerBitOutOfRangeIsRefused() public {
         _use(_equal(4, 1));
         Certificate memory c = _certify(DIGEST, ALL);
         c.signers |= 1 << 4;
@@ -182,8 +182,9 @@ contract QuorumTest is Network {
         _refuse(c, QuorumVerifier.SignersUnknown.selector);
     }
 
-    /// @dev With other weights, fewer, more or other members.
-    function testFuzz_membersAreThoseOfTheHash(uint256 index, uint8 change) public {
+    /// @dev A list with different weights, or with fewer, more or different members, is
+    /// rejected.
+    function testFuzz_membersMustMatchTheHash(uint256 index, uint8 change) public {
         _use(_equal(4, 1));
         Certificate memory c = _certify(DIGEST, ALL);
         if (change == 0) change = 1;
@@ -196,15 +197,15 @@ contract QuorumTest is Network {
         _refuse(c, QuorumVerifier.MembersUnknown.selector);
     }
 
-    function test_nobodyIsAMemberBeforeASetIs() public {
+    function test_noCertificateIsValidBeforeMembersAreSet() public {
         Certificate memory c;
         _refuse(c, QuorumVerifier.MembersUnknown.selector);
     }
 
-    function test_most256Members() public {
+    function test_atMost256Members() public {
         Member[] memory members = _equal(256, 1);
         _use(members);
-        // The last ones' signatures count as those of the first.
+        // Signatures at high indices count like those at low indices.
         verifier.check(DIGEST, _certify(DIGEST, ALL << 80), 2, 3);
         _refuse(
             _certify(DIGEST, ALL << 86),
@@ -226,13 +227,13 @@ contract QuorumTest is Network {
 
     function test_memberTwiceIsRefused() public {
         bytes32 one = bytes32(uint256(7 << 96 | 1));
-        // The same, and the same address with more weight.
+        // An identical entry, and the same address with a higher weight.
         _refuseMember(abi.encodePacked(one, one), 1);
         _refuseMember(abi.encodePacked(one, uint256(one) + 1), 1);
     }
 
     function test_memberZeroIsRefused() public {
-        // No address, no weight, neither.
+        // A zero address, a zero weight, and both.
         _refuseMember(abi.encodePacked(uint256(5)), 0);
         _refuseMember(abi.encodePacked(uint256(7 << 96 | 1), uint256(8 << 96)), 1);
         _refuseMember(new bytes(32), 0);

@@ -6,7 +6,7 @@ import {Certificate, QuorumVerifier} from "../src/QuorumVerifier.sol";
 import {Network} from "./Network.sol";
 import {assertEq, vm} from "./Vm.sol";
 
-/// @title Who signs next: named by those of now, or by the recovery set.
+/// @title Tests of replacing the signers, by rotation or by the recovery set.
 contract RecoveryTest is Network {
     uint64 private constant NEXT = 9;
 
@@ -29,8 +29,8 @@ contract RecoveryTest is Network {
         );
     }
 
-    /// @dev Two of four keys are lost: those who are left can do nothing more.
-    function test_recoverySetNamesOthers() public {
+    /// @dev Two of four keys are lost, so the remaining signers have no quorum.
+    function test_recoverySetReplacesSigners() public {
         Member[] memory others = _equal(4, 50);
         bytes memory members = _pack(others);
         vm.warp(180 days);
@@ -63,7 +63,7 @@ contract RecoveryTest is Network {
         _anchor(1);
         vm.expectRevert(GovernanceGateway.NobodyNamed.selector);
         gateway.completeRecovery(members);
-        // Nor does what was said count in the next silence.
+        // Earlier votes do not count in the next period of silence either.
         vm.warp(400 days);
         _name(0xb1, members);
         assertEq(gateway.recoveryFrom(), 0, "one is too few");
@@ -87,7 +87,7 @@ contract RecoveryTest is Network {
         gateway.completeRecovery(members);
     }
 
-    function test_validatorsAreNoRecoverySet() public {
+    function test_validatorsCannotActAsRecoverySet() public {
         bytes memory members = _pack(_equal(4, 50));
         uint160 validator = uint160(vm.addr(set[0].key));
         vm.warp(181 days);
@@ -105,14 +105,14 @@ contract RecoveryTest is Network {
         gateway.recover(members, type(uint64).max);
     }
 
-    function test_rotationWithoutProofSaysSo() public {
+    function test_rotationWithoutKeyProofIsRefused() public {
         bytes memory members = _packed();
         Certificate memory c = _certify(_digest(_hashRotate(1, members, 2)), ALL);
         vm.expectRevert(GovernanceGateway.RotationNeedsKeyProof.selector);
         gateway.rotate(members, 2, c);
     }
 
-    function test_rotationToNobodyIsRefused() public {
+    function test_rotationToSignersWithoutKeysIsRefused() public {
         bytes memory members = abi.encodePacked(address(0xdeadbeef), uint96(1));
         Certificate memory c = _certify(_digest(_hashRotate(1, members, 2)), ALL);
         KeyProof memory proof = _keyProof(ALL);
@@ -124,7 +124,7 @@ contract RecoveryTest is Network {
         gateway.rotate(members, 2, c, proof);
     }
 
-    function test_tooFewOfTheNextHaveTheirKeys() public {
+    function test_keyProofNeedsAQuorumOfNewSigners() public {
         Member[] memory others = _equal(4, 50);
         bytes memory members = _pack(others);
         Certificate memory c = _certify(_digest(_hashRotate(1, members, 2)), ALL);
@@ -135,7 +135,7 @@ contract RecoveryTest is Network {
         gateway.rotate(members, 2, c, _keyProof(7));
     }
 
-    /// @dev One to the greatest epoch would be the last.
+    /// @dev No rotation could follow a rotation to the maximum epoch.
     function test_rotationGoesToTheNextEpoch() public {
         bytes memory members = _packed();
         Certificate memory c = _certify(_digest(_hashRotate(1, members, type(uint64).max)), ALL);

@@ -11,7 +11,7 @@ import {Treasury} from "../src/Treasury.sol";
 import {Network} from "./Network.sol";
 import {assertEq, assertTrue, vm} from "./Vm.sol";
 
-/// @title Contracts that were deployed by a release, with all that is in them.
+/// @title Tests of upgrading the contracts of an earlier release, with their state and funds.
 contract ReleasedTest is Network {
     address private constant TO = address(0xbeef);
 
@@ -51,7 +51,7 @@ contract ReleasedTest is Network {
         assertEq(TO.balance, before + 1 ether, "paid");
     }
 
-    function test_releasedGatewayIsUpgradedWithAllInIt() public {
+    function test_releasedGatewayKeepsStateOnUpgrade() public {
         bytes32 members = gateway.membersHash();
         vm.expectRevert();
         gateway.version();
@@ -77,8 +77,8 @@ contract ReleasedTest is Network {
         _pays();
     }
 
-    /// @dev What was queued before is carried out after.
-    function test_releasedGatewayKeepsWhatIsQueued() public {
+    /// @dev A batch that was queued before the upgrade can be executed after it.
+    function test_releasedGatewayKeepsQueuedBatches() public {
         Batch memory b =
             _batch(address(treasury), abi.encodeCall(Treasury.sendNative, (TO, 2 ether)));
         b.nonce = 2;
@@ -88,8 +88,8 @@ contract ReleasedTest is Network {
         assertEq(TO.balance, 2 ether, "paid");
     }
 
-    /// @dev Also when whoever upgrades sets no terms.
-    function test_nobodyBeginsAnUpgradedGateway() public {
+    /// @dev This applies even if the upgrade sets no gateway policy.
+    function test_upgradedGatewayCannotBeInitialized() public {
         _upgrade("");
         bytes memory members = _packed();
         address payable to = payable(address(treasury));

@@ -8,7 +8,7 @@ import {SystemParameters} from "../src/SystemParameters.sol";
 import {Network} from "./Network.sol";
 import {assertTrue, vm} from "./Vm.sol";
 
-/// @title One certificate does one thing, once, in one place.
+/// @title Replay tests: a certificate authorises one operation, once, on one gateway.
 contract ReplayTest is Network {
     Certificate private certificate;
 
@@ -17,7 +17,7 @@ contract ReplayTest is Network {
         certificate = _certified(_first());
     }
 
-    /// @dev What the certificate is for.
+    /// @dev The batch that the certificate was signed for.
     function _first() private view returns (Batch memory b) {
         b = _batch(address(parameters), abi.encodeCall(SystemParameters.set, ("fee", 5)));
         b.epoch = 1;
@@ -47,7 +47,7 @@ contract ReplayTest is Network {
         _refused(other, _first(), abi.encodeWithSelector(QuorumVerifier.SignatureWrong.selector, 0));
     }
 
-    /// @dev The same members in the next epoch.
+    /// @dev The certificate is invalid in the next epoch, even with the same signers.
     function test_certificateIsForOneEpoch() public {
         Batch memory batch = _first();
         Certificate memory cancel = _certify(_digest(_hashCancel(1, 0)), ALL);
@@ -79,7 +79,7 @@ contract ReplayTest is Network {
         _refused(gateway, batch, abi.encodeWithSelector(QuorumVerifier.SignatureWrong.selector, 0));
     }
 
-    /// @dev Every member of a batch is under the signature.
+    /// @dev The signature covers every field of a batch.
     function testFuzz_certificateIsForOneBatch(uint8 which, uint64 value) public {
         Batch memory b = _first();
         bytes32 before = keccak256(abi.encode(b));
@@ -97,7 +97,7 @@ contract ReplayTest is Network {
         gateway.execute(b, certificate);
     }
 
-    /// @dev Against forge's own implementation of EIP-712.
+    /// @dev Compares with forge's implementation of EIP-712.
     function test_digestIsThatOfEip712() public view {
         Batch memory b = _first();
         string memory json = string.concat(

@@ -11,7 +11,7 @@ contract Deaf {
     fallback() external {}
 }
 
-/// @title The largest that a network makes has room on a chain.
+/// @title Tests that the largest contracts and batches fit the limits of an EVM chain.
 contract SizesTest is Network {
     /// @dev EIP-170, and EIP-3860 with 128 members and two groups of 32.
     function test_codeFits() public {
@@ -19,8 +19,8 @@ contract SizesTest is Network {
         assertTrue(type(Deployment).creationCode.length + 210 * 32 <= 49_152, "deployment");
     }
 
-    /// @dev EIP-7825: 128 validators, 12M gas of calls, and more data than a
-    /// proposal can have, all of it at the price of bytes that are not zero.
+    /// @dev EIP-7825: 128 validators, 12M gas of calls, and more data than a proposal can
+    /// contain, all priced as non-zero bytes.
     function test_largestBatchFitsATransaction() public {
         _start(128);
         Batch memory b = _batch(address(0), "");

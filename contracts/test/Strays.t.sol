@@ -15,7 +15,7 @@ contract Deed is ERC721("Deed", "DEED") {
     }
 }
 
-/// @title What comes to the contracts unasked does not stay there for ever.
+/// @title Tests that assets sent to the contracts unexpectedly can be recovered.
 contract StraysTest is Network {
     address private constant TO = address(0xbeef);
     bytes private uncovered = abi.encodeWithSelector(StakeVault.StakeNotCovered.selector);
@@ -59,10 +59,10 @@ contract StraysTest is Network {
         );
     }
 
-    function test_incomingCoinsAreAnEvent() public {
+    function test_incomingCoinsEmitAnEvent() public {
         vm.expectEmit(address(treasury));
         emit Treasury.Received(address(this), 3);
-        // With no gas but what comes with a value.
+        // With only the gas stipend of a value transfer.
         (bool taken,) = address(treasury).call{value: 3, gas: 0}("");
         assertTrue(taken, "taken");
     }

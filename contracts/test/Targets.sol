@@ -5,7 +5,7 @@ import {Batch, GovernanceGateway} from "../src/GovernanceGateway.sol";
 import {Certificate} from "../src/QuorumVerifier.sol";
 import {StakeVault} from "../src/StakeVault.sol";
 
-/// @title What an action may call: everything that goes wrong there.
+/// @title A call target that can fail in various ways.
 contract Target {
     uint256 public calls;
     uint256 public gasSeen;
@@ -50,14 +50,14 @@ contract Target {
         require(done);
     }
 
-    /// @dev Succeeds with that much gas or more.
+    /// @dev Succeeds only with at least `amount` gas.
     function needGas(uint256 amount) external payable {
         require(gasleft() >= amount, "more gas");
         ++calls;
     }
 }
 
-/// @title Calls the gateway in the middle of a batch, or around one.
+/// @title A contract that calls the gateway during a batch, or wraps a relay.
 contract Reentrant {
     GovernanceGateway private immutable GATEWAY;
     bytes[] private inner;
@@ -87,14 +87,14 @@ contract Reentrant {
     }
 }
 
-/// @title Relays while it has no code yet.
+/// @title A contract that relays from its constructor, before it has code.
 contract Newborn {
     constructor(GovernanceGateway gateway, Batch memory b, Certificate memory c) {
         gateway.execute(b, c);
     }
 }
 
-/// @title Takes coins when it likes to.
+/// @title A recipient that can be set to reject coins.
 contract Refuser {
     bool public open;
 
@@ -107,7 +107,7 @@ contract Refuser {
     }
 }
 
-/// @title Coins against points, at a price that anybody can move.
+/// @title A pool that swaps coins for points at a price that anyone can move.
 contract Pool {
     uint256 public coins = 100 ether;
     uint256 public points = 100 ether;
@@ -131,7 +131,7 @@ contract Pool {
     }
 }
 
-/// @title A gateway's new code that takes all stake.
+/// @title A malicious gateway implementation that takes all stake.
 contract Thief {
     function proxiableUUID() external pure returns (bytes32) {
         return 0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc;
@@ -142,7 +142,7 @@ contract Thief {
     }
 }
 
-/// @title Counts what was done under a nonce.
+/// @title A counter of executions per nonce.
 contract Diary {
     mapping(uint64 nonce => uint256) public written;
     bool private closed;

@@ -10,7 +10,7 @@ import {Network} from "./Network.sol";
 import {Diary, Pool, Refuser, Thief} from "./Targets.sol";
 import {assertEq, assertTrue, vm} from "./Vm.sol";
 
-/// @title Makes a call when it is paid, whatever comes of that.
+/// @title A payee that makes a call when it is paid, and ignores the result.
 contract Meddler {
     address private target;
     bytes private data;
@@ -26,13 +26,13 @@ contract Meddler {
     }
 }
 
-/// @title What waits, and what may happen meanwhile.
+/// @title Tests of the gateway policy: retries, delays, limits and guards.
 contract TermsTest is Network {
     address private constant TO = address(0xbeef);
     uint256 private constant MOST = 10 ether;
     uint256 private constant START = 3 days;
 
-    /// @dev Ends at second `START`, with nonce 1 as the next.
+    /// @dev Afterwards the time is `START` and the next nonce is 1.
     function setUp() public {
         _start(4);
         _limit(address(0), 50 ether);
@@ -48,7 +48,7 @@ contract TermsTest is Network {
         b.deadline = uint64(block.timestamp) + 14 days;
     }
 
-    /// @dev A batch that is held, and carried out when its time has come.
+    /// @dev Checks that the batch is delayed, and executes it after the delay.
     function _executesLater(Batch memory b) private {
         _holds(b);
         vm.warp(block.timestamp + 2 days);
@@ -74,10 +74,10 @@ contract TermsTest is Network {
         );
     }
 
-    // ---- a failure
+    // ---- failures
 
     /// @dev An outsider moves the price, relays, and moves it back.
-    function test_momentaryFailureEndsNothing() public {
+    function test_briefFailureDoesNotSettleBatch() public {
         Pool pool = new Pool();
         vm.deal(address(pool), 100 ether);
         Batch memory b = _batch(address(pool), abi.encodeCall(Pool.buy, (0.9 ether)));
@@ -99,8 +99,8 @@ contract TermsTest is Network {
         assertTrue(pool.has(address(gateway)) >= 0.9 ether, "bought");
     }
 
-    /// @dev From the time on at which it is queued and next.
-    function test_failureCountsAfterAWhile() public {
+    /// @dev The retry period starts when the batch is both queued and next in order.
+    function test_failureIsFinalAfterRetryPeriod() public {
         bytes memory reason = abi.encodeWithSignature("Error(string)", "closed");
         Batch memory first = _pay(TO, 1);
         Batch memory b = _pay(address(new Refuser()), 1 ether);
@@ -121,7 +121,7 @@ contract TermsTest is Network {
         assertEq(gateway.nextNonce(), 3, "it holds up nobody");
     }
 
-    function test_otherMembersBeginToTryAnew() public {
+    function test_rotationRestartsRetryPeriod() public {
         Batch memory b = _pay(address(new Refuser()), 1 ether);
         gateway.queue(b, _certified(b));
         vm.warp(START + 1 days);
@@ -133,7 +133,7 @@ contract TermsTest is Network {
         _isStillTried(b, START + 30 hours, reason);
     }
 
-    function test_whatWasHeldMayFailAtLast() public {
+    function test_delayedBatchCanFailAfterRetryPeriod() public {
         _limit(address(0), 1);
         Refuser to = new Refuser();
         Batch memory b = _pay(address(to), 1 ether);
@@ -149,14 +149,14 @@ contract TermsTest is Network {
         _executeQueued(b);
     }
 
-    function test_releaseThatFailsHoldsUpNobody() public {
+    function test_failedReleaseDoesNotBlockQueue() public {
         _fails(
             _batch(address(vault), abi.encodeCall(StakeVault.release, (address(vault), 1))),
             abi.encodeWithSelector(StakeVault.ReleaseToVault.selector)
         );
     }
 
-    // ---- terms
+    // ---- policy validation
 
     function _areRefused(Terms memory t) private {
         bytes memory members = _packed();
@@ -164,9 +164,9 @@ contract TermsTest is Network {
         new Deployment(members, 1, token, t, true);
     }
 
-    /// @dev Nothing may wait behind its deadline, no guard count twice, and no
-    /// recovery set be faster than validators who rest.
-    function test_termsThatNobodyWantsAreRefused() public {
+    /// @dev A policy must not delay a batch past its deadline, count a guard twice, or allow a
+    /// recovery while the validators are merely idle.
+    function test_unsafePolicyIsRefused() public {
         Terms memory t = _strictTerms();
         t.delay = 7 days + 1;
         _areRefused(t);
@@ -206,9 +206,9 @@ contract TermsTest is Network {
         _executes(_pay(TO, 1 ether));
     }
 
-    // ---- what is held
+    // ---- delayed batches
 
-    function test_paymentBeyondTheLimitIsHeld() public {
+    function test_paymentAboveTheLimitIsDelayed() public {
         _limit(address(0), uint112(MOST));
         _executes(_pay(TO, 6 ether));
         Batch memory large = _pay(TO, 6 ether);
@@ -238,14 +238,14 @@ contract TermsTest is Network {
         _holds(_batch(address(vault), release));
     }
 
-    function test_assetWithoutALimitIsHeld() public {
+    function test_assetWithoutALimitIsDelayed() public {
         token.transfer(address(treasury), 1);
         _holds(
             _batch(address(treasury), abi.encodeCall(Treasury.sendToken, (address(token), TO, 1)))
         );
     }
 
-    /// @dev Its first action would let the second pass.
+    /// @dev The first action would raise the limit for the second action.
     function test_batchCannotLiftItsOwnLimit() public {
         Batch memory b = _pay(TO, 100 ether);
         Action memory pay = b.actions[0];
@@ -299,7 +299,7 @@ contract TermsTest is Network {
         assertEq(TO.balance, 0, "not paid");
     }
 
-    function test_payeeCannotCancelWhatPaysHim() public {
+    function test_payeeCannotCancelDuringPayment() public {
         Meddler payee = new Meddler();
         Batch memory b = _pay(address(payee), 60 ether);
         b.actions[0].gas = 600_000;
@@ -312,7 +312,7 @@ contract TermsTest is Network {
     }
 
     /// @dev An upgrade could take all stake without naming the vault.
-    function test_upgradeIsHeldAndStopped() public {
+    function test_upgradeIsDelayedAndStopped() public {
         token.approve(address(vault), type(uint256).max);
         vault.deposit("alice", 500 ether);
         bytes memory take = abi.encodeCall(Thief.take, (vault));
@@ -340,8 +340,8 @@ contract TermsTest is Network {
         assertEq(vault.total(), 500e6, "stake");
     }
 
-    /// @dev Accepted is accepted; but those who come next can cancel it.
-    function test_whatIsHeldOutlivesARotation() public {
+    /// @dev A delayed batch stays valid after a rotation, but the new signers can cancel it.
+    function test_delayedBatchSurvivesRotation() public {
         Batch memory limit =
             _batch(address(gateway), abi.encodeCall(gateway.setLimit, (address(0), 1 ether)));
         _holds(limit);
@@ -360,10 +360,12 @@ contract TermsTest is Network {
         assertEq(TO.balance, 0, "not paid");
     }
 
-    /// @dev Never more than the limit, and as much again a day; and what fits is
-    /// not held.
+    /// @dev Immediate payments never exceed the limit plus one limit per elapsed day, and a
+    /// payment within the limit is not delayed.
     /// forge-config: default.fuzz.runs = 64
-    function testFuzz_limitHolds(uint64[12] calldata amounts, uint32[12] calldata gaps) public {
+    function testFuzz_limitIsEnforced(uint64[12] calldata amounts, uint32[12] calldata gaps)
+        public
+    {
         _limit(address(0), uint112(MOST));
         uint256[12] memory at;
         uint256[12] memory left;
@@ -400,7 +402,7 @@ contract TermsTest is Network {
         b.deadline = uint64(block.timestamp) + 1 days;
     }
 
-    function test_emergencyWaitsForNobody() public {
+    function test_emergencyBatchSkipsTheQueue() public {
         Diary diary = new Diary();
         _allow(address(diary), Diary.write.selector);
         Batch memory b = _emergency(diary, 4);

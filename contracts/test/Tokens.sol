@@ -9,7 +9,7 @@ contract PlainToken is ERC20("Plain", "PLN") {
     }
 }
 
-/// @title Returns nothing, as some that are widely used.
+/// @title A token whose transfers return no value, like some widely used tokens.
 contract SilentToken {
     uint8 public constant decimals = 18;
     mapping(address => uint256) public balanceOf;
@@ -32,7 +32,7 @@ contract SilentToken {
     }
 }
 
-/// @title Moves nothing and says so by false, not by a revert.
+/// @title A token whose transfers fail by returning false instead of reverting.
 contract FalseToken {
     uint8 public constant decimals = 18;
 
@@ -49,7 +49,7 @@ contract FalseToken {
     }
 }
 
-/// @title Keeps one percent of each transfer.
+/// @title A token that charges a fee of one percent on each transfer.
 contract FeeToken is PlainToken {
     function _update(address from, address to, uint256 amount) internal override {
         if (from == address(0)) return super._update(from, to, amount);
@@ -62,7 +62,7 @@ interface IHook {
     function onTransfer(address from, address to) external;
 }
 
-/// @title Tells a listener of each transfer before it takes place.
+/// @title A token that calls a listener before each transfer.
 contract HookToken is PlainToken {
     IHook public listener;
 

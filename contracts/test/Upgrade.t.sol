@@ -27,7 +27,7 @@ contract NextParameters is SystemParameters {
     }
 }
 
-/// @title Who owns what, from the first transaction to the next version.
+/// @title Tests of ownership, from deployment through upgrades.
 contract UpgradeTest is Network {
     bytes32 private constant SLOT =
         0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc;
@@ -40,7 +40,7 @@ contract UpgradeTest is Network {
         return address(uint160(uint256(vm.load(proxy, SLOT))));
     }
 
-    function test_deploymentLeavesNobodyARight() public {
+    function test_deploymentLeavesNoPrivileges() public {
         assertTrue(treasury.gateway() == address(gateway), "treasury");
         assertTrue(vault.gateway() == address(gateway), "vault");
         assertTrue(parameters.gateway() == address(gateway), "parameters");
@@ -59,7 +59,7 @@ contract UpgradeTest is Network {
         parameters.unpause();
     }
 
-    function test_implementationIsNobodys() public {
+    function test_implementationCannotBeInitialized() public {
         GovernanceGateway bare = GovernanceGateway(payable(_implementation(address(gateway))));
         bytes memory members = _packed();
         address payable to = payable(address(treasury));
@@ -72,7 +72,7 @@ contract UpgradeTest is Network {
         bare.upgradeToAndCall(address(bareParameters), "");
     }
 
-    function test_gatewayRefusesWhatIsBoundElsewhere() public {
+    function test_gatewayRefusesContractsOfAnotherGateway() public {
         address payable foreign = payable(new Treasury(address(this)));
         address code = _implementation(address(gateway));
         bytes memory call = abi.encodeCall(
@@ -94,7 +94,7 @@ contract UpgradeTest is Network {
         new Deployment(members, 0, token, _terms(), true);
     }
 
-    /// @dev EIP-3860, with as many members as there may be.
+    /// @dev EIP-3860, with the maximum number of signers.
     function test_deploymentFitsATransaction() public pure {
         uint256 size = type(Deployment).creationCode.length + 5 * 32 + 256 * 32;
         assertTrue(size <= 49_152, "size of the creation code");
@@ -107,7 +107,7 @@ contract UpgradeTest is Network {
         next = address(new NextParameters());
         vm.expectRevert(SystemParameters.OnlyGateway.selector);
         parameters.upgradeToAndCall(next, "");
-        // A member is an outsider, too.
+        // A single signer has no privileges either.
         vm.prank(vm.addr(set[0].key));
         vm.expectRevert(GovernanceGateway.OnlyGateway.selector);
         gateway.upgradeToAndCall(next, "");
@@ -143,8 +143,8 @@ contract UpgradeTest is Network {
         assertEq(parameters.get("fee"), 5, "parameter");
     }
 
-    /// @dev To what could never be upgraded again.
-    function test_upgradeToSomethingElseFails() public {
+    /// @dev An implementation without UUPS support could never be upgraded again.
+    function test_upgradeToNonUupsCodeFails() public {
         Batch memory b = _batch(
             address(gateway), abi.encodeCall(gateway.upgradeToAndCall, (address(treasury), ""))
         );
@@ -167,7 +167,7 @@ contract UpgradeTest is Network {
         assertEq(parameters.get("fee"), 6, "parameter");
     }
 
-    // ---- other members
+    // ---- rotation
 
     function test_rotationHandsOver() public {
         Member[] memory before = _equal(4, 1);
@@ -193,7 +193,7 @@ contract UpgradeTest is Network {
         gateway.rotate(members, 2, _certify(digest, ALL), _keyProof(ALL));
     }
 
-    /// @dev Even when the members sign it.
+    /// @dev An invalid signer set is rejected even with a valid certificate.
     function test_rotationRefusesBadSets() public {
         Member[] memory next = _equal(4, 20);
         _refuseRotation(abi.encodePacked(_pack(next), vm.addr(next[3].key), uint96(5)), 4);

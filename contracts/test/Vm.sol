@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
-/// @title What these tests use of forge's cheat codes.
+/// @title The forge cheat codes that these tests use.
 interface Vm {
     struct Log {
         bytes32[] topics;
