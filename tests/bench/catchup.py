@@ -1,9 +1,10 @@
-"""Catching up: blocks a second from the genesis and behind a snapshot, beside
-the rate at which one core checks the same blocks (checking.c).
+"""Catch-up benchmark: blocks per second from the genesis and from a state
+snapshot, compared with the rate at which one core verifies the same blocks
+(checking.c).
 
 The time runs from the start of an observer's process until the last block is
-applied and on its disk. The four validators that serve it share its machine,
-and nobody votes meanwhile."""
+applied and on disk. The four validators that serve it run on the same
+machine, and there is no other load."""
 
 import json
 import os
@@ -15,19 +16,21 @@ import time
 
 from history import ROUNDS, call, wait
 
-# What `load` is told for each half of a history; the snapshot is between them.
+# Arguments of `load` for each half of a history. The state snapshot is taken
+# between the halves.
 HISTORIES = {"small": ("--in-flight", "4", "--txs", "12000", "--seconds", "8"),
              "full": ("--txs", "40000", "--seconds", "600")}
 
 
 def height(folder):
-    """Of the last block that is durable; -1 while the node does not answer."""
+    """Return the height of the last durable block, or -1 if the node does not
+    respond."""
     return int((call(folder, "node.status") or {"height": -1})["height"])
 
 
 def make(bench, folder, words):
-    """A network, the folders of two observers that have yet to start, and the
-    height that each of them has."""
+    """Create a network and two observers that have not started, and return each
+    observer's initial height."""
     net = os.path.join(folder, "net")
     first = os.path.join(net, "node0")
 
@@ -42,21 +45,21 @@ def make(bench, folder, words):
     join("genesis", "--full")
     snapshot = join("snapshot")["snapshot"]
     if not snapshot:
-        raise SystemExit("bench: the join took no snapshot")
+        raise SystemExit("bench: join did not use a state snapshot")
     bench.gov("load", "--network", net, "--clients", "5000", *words)
     return {"genesis": 0, "snapshot": int(snapshot["height"])}
 
 
 def catch_up_s(bench, folder, last):
-    """By a copy of the observer in that folder, from the start of its process:
-    it asks for blocks before it answers anybody."""
+    """Time a copy of the observer from the start of its process, because it
+    requests blocks before it responds to clients."""
     copy = folder + ".runs"
     shutil.copytree(folder, copy)
     began = time.monotonic()
     with subprocess.Popen([os.path.join(bench.build, "bcai-govd"), "--data-dir", copy],
                           stderr=subprocess.DEVNULL) as node:
         try:
-            wait("it has caught up", lambda: height(copy) >= last, 600, 0.01)
+            wait("the observer has caught up", lambda: height(copy) >= last, 600, 0.01)
             took = time.monotonic() - began
         finally:
             node.terminate()

@@ -1,14 +1,17 @@
-/* What it costs at the least to check stored blocks as a node does that catches
- * up: the digests of headers, payloads and batches, the signature of each
- * batch, and one finalization for as many blocks as an answer holds. Such a
- * node does not verify the signatures of transactions: a quorum has.
+/* Baseline for the catch-up benchmark: the minimum cost of verifying stored
+ * blocks.
+ *
+ * It verifies what a node that is catching up verifies: the digests of headers,
+ * payloads and batches, the signature of each batch, and one finalization per
+ * response. Such a node does not verify transaction signatures, because a
+ * quorum has already done so.
  *
  * usage: checking DATA-DIR FIRST LAST
  *
- * The node is stopped, and its validators are those of the genesis. All is read
- * into memory before the clock starts; one core works. Prints JSON: the seconds
- * it took, and how many batches, transactions and bytes of batches there are.
- */
+ * The node must be stopped, and its validator set must be that of the genesis.
+ * All data is loaded before timing starts, and one core is used. Prints JSON
+ * with the elapsed seconds and the numbers of batches, transactions and batch
+ * bytes. */
 #include "admin/json/genesis_json.h"
 #include "base/clock.h"
 #include "base/files.h"
@@ -23,7 +26,7 @@
 struct held_block {
 	struct loaded_block loaded;
 	struct bytes *batches;
-	struct bytes finalization; /* size 0: none is checked here */
+	struct bytes finalization; /* size 0: not verified at this block */
 };
 
 struct history {
@@ -65,7 +68,7 @@ static void read_genesis(struct history *h, const char *dir)
 	free(g);
 }
 
-/* Size 0: it is not there. */
+/* Returns size 0 if the key does not exist. */
 static struct bytes get(struct store *store, struct store_key key)
 {
 	uint8_t *value;
@@ -153,14 +156,14 @@ static void check_all(const struct history *h)
 		payload_root(&root, s->refs, s->ref_count);
 		must(hash_equal(&s->header.parent, &digest) &&
 			     hash_equal(&s->header.payload, &root),
-		     "a block does not hold");
+		     "a block is invalid");
 		block_digest(&digest, &h->genesis, &s->header);
 		must(b->finalization.size == 0 ||
 			     is_finalized(h, b->finalization, &digest),
-		     "a finalization does not hold");
+		     "a finalization is invalid");
 		for (size_t k = 0; k < s->ref_count; k++)
 			must(is_batch(h, &arena, b->batches[k], &s->refs[k]),
-			     "a batch does not hold");
+			     "a batch is invalid");
 	}
 	arena_fini(&arena);
 }
@@ -176,8 +179,9 @@ int main(int argc, char **argv)
 	must(argc == 4, "usage: checking DATA-DIR FIRST LAST");
 	first = strtoull(argv[2], NULL, 10);
 	last = strtoull(argv[3], NULL, 10);
-	must(first > 0 && first <= last && last < UINT32_MAX, "no such blocks");
-	must(!crypto_init(), "libsodium does not start");
+	must(first > 0 && first <= last && last < UINT32_MAX,
+	     "invalid block range");
+	must(!crypto_init(), "cannot initialise libsodium");
 	read_genesis(&h, argv[1]);
 	must(!file_path(path, argv[1], "db") &&
 		     !store_open(&store, path, &text),

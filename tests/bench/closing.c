@@ -1,9 +1,11 @@
-/* What votes cost a ledger in memory while they are open and when they are
- * closed, and how long closing takes.
+/* Benchmark of the ledger's memory for open and closed votes, and of the time
+ * that closing a vote takes.
  *
- * usage: closing [VOTERS [VOTES]]; 100,000 and 100. Everybody votes on each,
- * one vote after the other. Prints one line a figure, "name value unit". Memory
- * is what the process has resident, time the thread's own. */
+ * usage: closing [VOTERS [VOTES]]   (default: 100000 100)
+ *
+ * The votes run one after another, and every voter takes part in each. Prints
+ * one "name value unit" line per figure. Memory is the resident size of the
+ * process, and time is the thread's CPU time. */
 #include "ledger/ledger.h"
 
 #include "base/protocol.h"
@@ -14,9 +16,9 @@
 #include <time.h>
 #include <unistd.h>
 
-#define STRIDE	    7919u /* a prime: voters come in no order */
+#define STRIDE	    7919u /* a prime, to shuffle the voters */
 #define BLOCK_TXS   2000u
-#define SLICE_UNITS 512u /* as a node has it */
+#define SLICE_UNITS 512u /* the same as in the node */
 #define SMALL_VOTES 20000u
 #define OPEN_VOTES  20u
 #define MIB	    1048576.
@@ -158,7 +160,7 @@ static void close_vote(struct bench *b)
 	}
 }
 
-/* Returns the memory behind them. */
+/* Returns the resident memory after the votes. */
 static double hold_votes(struct bench *b, uint32_t votes, uint32_t voters)
 {
 	for (uint32_t i = 0; i < votes; i++) {
@@ -187,7 +189,8 @@ int main(int argc, char **argv)
 	       b.slice_ms);
 	printf("ended_proposal_bytes %.0f bytes\n",
 	       (hold_votes(&b, SMALL_VOTES, 1) - after) / SMALL_VOTES);
-	open_vote(&b, voters); /* It fills the room that the others left. */
+	open_vote(&b, voters); /* This vote reuses the memory that the earlier
+				  votes freed. */
 	before = resident_bytes();
 	for (uint32_t i = 0; i < OPEN_VOTES; i++)
 		open_vote(&b, voters);
@@ -195,7 +198,8 @@ int main(int argc, char **argv)
 	printf("open_ballot_bytes %.1f bytes\n",
 	       (after - before) / OPEN_VOTES / voters);
 	close_vote(&b);
-	begin(&b, 0); /* It frees what the last block closed. */
+	begin(&b, 0); /* This block frees the votes that the previous block
+			 closed. */
 	end(&b);
 	printf("returned_ballot_bytes %.1f bytes\n",
 	       (after - resident_bytes()) / (OPEN_VOTES + 1) / voters);

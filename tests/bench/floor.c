@@ -1,18 +1,18 @@
-/* The floor of finality: three signed and synced phases between four processes
- * on loopback, over ZeroMQ with CURVE. No queue, no client, no ledger, and one
- * thread each beside the library's.
+/* Baseline for finality latency: three signed and synced phases between four
+ * processes on loopback, over ZeroMQ with CURVE. There is no queue, client or
+ * ledger, and each process has one thread in addition to ZeroMQ's.
  *
- * The leader signs a proposal; each signs NOTARIZE for it, and FINALIZE at a
- * quorum of those; a quorum of these ends the round. What is signed is appended
- * to the signer's file and synced before it is sent. Nothing is done that the
- * round does not need: no vote beyond a quorum is verified, and who sees the
- * end of a round signs no more for it.
+ * The leader signs a proposal. Each process signs NOTARIZE for it, and FINALIZE
+ * once it has a quorum of NOTARIZE. A quorum of FINALIZE ends the round. Each
+ * signed message is appended to the signer's file and synced before it is sent.
+ * A process does only the necessary work: it verifies no votes beyond a quorum,
+ * and signs nothing more for a round that has ended.
  *
- * usage: floor FOLDER ROUNDS PAUSE_MS
+ * usage: floor DIR ROUNDS PAUSE_MS
  *
- * Prints the median round in milliseconds, from the moment at which its leader
- * begins to its end in the first process. Leaders take turns, and rest for
- * PAUSE_MS before they begin. */
+ * Prints the median round time in milliseconds, from the leader's start to the
+ * end of the round in the first process. The leader rotates, and waits PAUSE_MS
+ * before it starts a round. */
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/files.h"
@@ -33,7 +33,8 @@
 
 #define MEMBERS 4u
 #define QUORUM	3u
-/* Not counted, and without a pause: connections come up meanwhile. */
+/* Warm-up rounds, which run without a pause while the connections are
+ * established and are not measured. */
 #define WARM_ROUNDS  (2 * MEMBERS)
 #define ROUNDS_MAX   10000u
 #define PAUSE_MS_MAX 10000u
@@ -43,7 +44,7 @@ enum phase { PROPOSE, NOTARIZE, FINALIZE, PHASES };
 
 struct message {
 	struct {
-		uint64_t began_us; /* stands for the block */
+		uint64_t began_us; /* substitutes for the block */
 		uint32_t round;
 		uint16_t phase;
 		uint16_t from;
@@ -51,11 +52,11 @@ struct message {
 	struct signature signature;
 };
 
-/* One phase of one round, as a member has heard it. */
+/* The messages that a process has received for one phase of one round. */
 struct tally {
 	struct message heard[MEMBERS - 1];
 	uint32_t count;
-	uint32_t verified; /* the first so many */
+	uint32_t verified; /* length of the verified prefix */
 	bool own;
 };
 
@@ -69,7 +70,7 @@ struct meeting {
 
 struct plan {
 	const char *folder;
-	uint32_t rounds; /* with those that are not counted */
+	uint32_t rounds; /* including the warm-up rounds */
 	uint32_t pause_ms;
 	struct meeting *meeting;
 };
@@ -125,7 +126,8 @@ static bool hear(struct member *m, int flags)
 	return true;
 }
 
-/* Verifies what has come, but no more than makes `needed` with its own. */
+/* Verify received votes until there are `needed`, including this process's own
+ * vote. */
 static bool has(const struct member *m, struct tally *t, uint32_t needed)
 {
 	while (t->own + t->verified < needed && t->verified < t->count) {
@@ -138,7 +140,7 @@ static bool has(const struct member *m, struct tally *t, uint32_t needed)
 	return t->own + t->verified >= needed;
 }
 
-/* Returns when its leader began it. */
+/* Run one round and return the time at which its leader started it. */
 static uint64_t play(struct member *m, uint32_t round)
 {
 	struct tally *t = m->tallies[round];
@@ -221,7 +223,7 @@ static void meet(struct member *m)
 	}
 }
 
-/* The whole life of a process, whose end frees what it has. */
+/* The main function of one process. Exiting frees its resources. */
 static void take_part(const struct plan *plan, uint16_t me)
 {
 	struct member m = {.plan = plan, .me = me};
@@ -243,7 +245,7 @@ static void take_part(const struct plan *plan, uint16_t me)
 			plan->meeting->took_us[round] =
 				clock_mono_us() - began_us;
 	}
-	/* Others may still wait for what this one has sent. */
+	/* Other processes may still be waiting for this process's messages. */
 	pthread_barrier_wait(&plan->meeting->all);
 	must(unlink(path) == 0, "remove a file");
 	_exit(0);
@@ -306,7 +308,7 @@ int main(int argc, char **argv)
 	if (argc != 4 || !take_number(&counted, argv[2], ROUNDS_MAX) ||
 	    counted == 0 ||
 	    !take_number(&plan.pause_ms, argv[3], PAUSE_MS_MAX)) {
-		fputs("usage: floor FOLDER ROUNDS PAUSE_MS\n", stderr);
+		fputs("usage: floor DIR ROUNDS PAUSE_MS\n", stderr);
 		return 2;
 	}
 	must(crypto_init() == ERR_OK, "start libsodium");

@@ -1,5 +1,6 @@
-"""Figures of networks with a past: joining, memory, disk, backups, and what
-that work costs those who vote meanwhile. Days pass by a clock that is moved."""
+"""Benchmarks of networks with a long history: joining, memory, disk space,
+backups, and the effect of this work on finality latency. A simulated clock
+advances by days."""
 
 import contextlib
 import json
@@ -20,13 +21,14 @@ DAY_MS = 86400000
 RATE = 600
 # BENCH_ACCOUNTS=10000 tries the same in a few minutes.
 ACCOUNTS = int(os.environ.get("BENCH_ACCOUNTS", "1000000"))
-# Of the networks whose p99 is taken. One has the machine to itself, as a node
-# in service has, and no quorum hides its delays. Four fill two cores at RATE.
+# The number of validators when p99 is measured. A single validator has the
+# machine to itself, as in production, and no quorum hides its delays. Four
+# validators saturate two cores at RATE.
 VALIDATORS = int(os.environ.get("BENCH_VALIDATORS", "1"))
 
 
 def call(folder, method, **params):
-    """The result; None while there is none."""
+    """Return the result of an RPC call, or None if the call fails."""
     with contextlib.suppress(OSError, ValueError), \
             socket.socket(socket.AF_UNIX) as link:
         link.connect(os.path.join(folder, "admin.sock"))
@@ -40,7 +42,7 @@ def wait(what, test, seconds=600, pause=0.05):
     end = time.monotonic() + seconds
     while not test():
         if time.monotonic() > end:
-            raise SystemExit(f"bench: in {seconds} s not: {what}")
+            raise SystemExit(f"bench: timeout after {seconds} s waiting until {what}")
         time.sleep(pause)
 
 
@@ -51,7 +53,7 @@ def timed(work, *words):
 
 
 class Past:
-    """A network made by `load`, on a clock of its own."""
+    """A network created by `load`, with a simulated clock."""
 
     def __init__(self, bench, validators, clients, accounts=ACCOUNTS):
         self.bench = bench
@@ -94,19 +96,20 @@ class Past:
             file.write(struct.pack("=q", self.days * DAY_MS))
 
     def month(self, txs, ballots, rate="0"):
-        """Votes are opened, get so many ballots, and end."""
+        """Simulate a month: open votes, cast ballots, and wait until the votes
+        end."""
         self.load("--txs", str(txs), "--ballots-per-tx", str(ballots),
                   "--seconds", "3600", "--rate", rate, "--in-flight", "1024")
         self.move_on(31)
         wait("the votes end", lambda: not self.gov("proposal", "list", "--open"))
         now_ms = time.time() * 1000 + (self.days - 1) * DAY_MS
-        wait("a checkpoint", lambda: int(self.gov("checkpoint")["time_ms"]) > now_ms)
+        wait("a new checkpoint exists", lambda: int(self.gov("checkpoint")["time_ms"]) > now_ms)
 
     def restart(self, keep="all"):
         self.bench.gov("testnet", "down", "--dir", self.folder)
         self.bench.environment["BCAI_GOVD_KEEP"] = keep
         self.bench.gov("testnet", "start", "--dir", self.folder, "--timeout", "600")
-        wait("it is ready", lambda: call(self.first, "node.ready"))
+        wait("the node is ready", lambda: call(self.first, "node.ready"))
 
     def figure(self, name):
         return int(self.gov("db", "stats")[name])
@@ -128,21 +131,21 @@ class Past:
                 call(self.first, "node.status")["genesis_hash"]]
 
     def join_s(self):
-        """From an empty folder to a node that is ready; the peer has to make the
-        snapshot first, for its state has just changed."""
-        time.sleep(ACCOUNTS / 25000)  # Its rest behind the last one.
+        """Time a join from an empty directory to a ready node. The peer must
+        first create a state snapshot, because its state has just changed."""
+        time.sleep(ACCOUNTS / 25000)  # The peer pauses between snapshots.
         self.load("--txs", "1", clients=1)
         time.sleep(6)
         words = self.join_words()
         self.gov("log", "level", "storage=debug")
         began = time.monotonic()
         if not self.bench.gov(*words)["snapshot"]:
-            raise SystemExit("bench: the join took no snapshot")
+            raise SystemExit("bench: join did not use a state snapshot")
         self.gov("log", "level", "info")
         with subprocess.Popen([os.path.join(self.bench.build, "bcai-govd"), *words[:2]],
                               stderr=subprocess.DEVNULL, env=self.bench.environment) as node:
             try:
-                wait("the guest is ready", lambda: call(words[1], "node.ready"))
+                wait("the new node is ready", lambda: call(words[1], "node.ready"))
                 return time.monotonic() - began
             finally:
                 node.terminate()
@@ -170,7 +173,8 @@ def backups(past, show):
 
 
 def pauses(past, show):
-    """As the node has timed them, for the snapshots that joiners asked for."""
+    """Report the durations that the node logged for the snapshots that joining
+    nodes requested."""
     log = pathlib.Path(past.first, "log").read_text()
     made = [(int(ms) / 1000, int(us) / 1000) for ms, us in
             re.findall(r"bytes in (\d+) ms, longest event-loop iteration (\d+) us", log)]
@@ -181,7 +185,8 @@ def pauses(past, show):
 
 
 def years(bench, show):
-    """A tenth of the accounts vote on 100 proposals a month; one month, and ten."""
+    """Measure after one month and after ten. A tenth of the accounts vote on
+    100 proposals a month."""
     seen = []
     with Past(bench, 1, ACCOUNTS // 10) as past:
         for months, name in ((1, ""), (9, "_10x")):
@@ -212,35 +217,37 @@ def show_pairs(show, name, pairs):
 
 
 def stand_back(pid):
-    """Linux weighs sessions against each other first, and only then the
-    processes within each."""
+    """Give the process idle priority. Its autogroup is changed too, because
+    Linux divides CPU time between sessions first."""
     with contextlib.suppress(FileNotFoundError):
         pathlib.Path(f"/proc/{pid}/autogroup").write_text("19")
     os.sched_setscheduler(pid, os.SCHED_IDLE, os.sched_param(0))
 
 
 def while_serving(bench, show):
-    """A snapshot is made and served. The joiner stands for another
-    machine, so it gets only the processor time that is left, and not their disk."""
+    """Measure p99 while a state snapshot is created and served. The joining
+    node represents another machine, so it gets only idle CPU time and does
+    not use the validators' disk."""
     pairs = []
     with Past(bench, VALIDATORS, 1000) as past, tempfile.TemporaryDirectory(dir="/dev/shm") as memory:
         for _ in range(ROUNDS):
-            time.sleep(ACCOUNTS / 40000 * VALIDATORS)  # The rest behind the last one.
+            time.sleep(ACCOUNTS / 40000 * VALIDATORS)  # The pause between snapshots.
             calm = past.p99_ms(20)
             words = past.join_words(memory)
             with subprocess.Popen([os.path.join(bench.build, "bcai-gov"), *words],
                                   stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
                                   env=bench.environment, start_new_session=True) as join:
                 stand_back(join.pid)
-                wait("it has the genesis", pathlib.Path(words[1], "keys").exists)
+                wait("the new node has the genesis", pathlib.Path(words[1], "keys").exists)
                 pairs.append((calm, past.p99_ms(20)))
             if join.returncode != 0:
-                raise SystemExit("bench: the join has failed")
+                raise SystemExit("bench: join failed")
     show_pairs(show, "snapshot", pairs)
 
 
 def while_pruning(bench, show):
-    """Blocks that came at the full rate grow too old, on all nodes at once."""
+    """Measure p99 while all nodes concurrently prune blocks that were produced
+    at the maximum rate."""
     txs, pairs = ACCOUNTS // 10, []
     with Past(bench, VALIDATORS, txs // 10, txs // 10) as past:
         for _ in range(ROUNDS):
@@ -254,13 +261,14 @@ def while_pruning(bench, show):
             pairs.append((calm, past.p99_ms(20)))
             if past.figure("pruned_height") == pruned or not (
                     past.figure("compactions") + past.figure("compacting")):
-                raise SystemExit("bench: nothing was pruned and compacted meanwhile")
+                raise SystemExit("bench: no pruning or compaction ran during the measurement")
     show_pairs(show, "pruning", pairs)
 
 
 def disk(bench, show):
-    """One new ballot in each transaction. At 100 a second nearly each has a
-    block and a certificate of its own, and its ballot a record."""
+    """Measure disk space per transaction, with one new ballot in each. At 100
+    per second, almost every transaction has its own block and certificate,
+    and its ballot has its own record."""
     with Past(bench, 4, 3000, 3000) as past:
         def compacted():
             past.gov("db", "compact")
@@ -270,7 +278,7 @@ def disk(bench, show):
             last = int(past.gov("checkpoint")["height"])
             past.restart("1s")
             past.load("--txs", "1", clients=1)
-            wait("all is pruned", lambda: past.figure("pruned_height") >= last)
+            wait("all blocks are pruned", lambda: past.figure("pruned_height") >= last)
             past.restart()
             return compacted()
 

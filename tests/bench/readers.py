@@ -1,4 +1,4 @@
-"""Figures of those who read: from observers, and into PostgreSQL."""
+"""Benchmarks of reading from observers and of exporting to PostgreSQL."""
 
 import concurrent.futures
 import contextlib
@@ -30,7 +30,8 @@ TABLES = ["blocks", "transactions", "events", "accounts", "proposals", "ballots"
 # --- Observers
 
 def read(url, accounts, seconds):
-    """What pages ask, with proofs, without pause. How many were answered."""
+    """Send the web app's requests, with proofs, continuously. Return the number
+    of responses."""
     link = http.client.HTTPConnection(urllib.parse.urlsplit(url).netloc, timeout=60)
     end, count = time.monotonic() + seconds, 0
     with contextlib.closing(link):
@@ -42,13 +43,14 @@ def read(url, accounts, seconds):
             answer = link.getresponse()
             body = answer.read()
             if answer.status != 200:
-                raise SystemExit(f"bench: an observer answers {answer.status}: {body!r}")
+                raise SystemExit(f"bench: an observer returned status {answer.status}: {body!r}")
             count += 1
     return count
 
 
 def read_from(observers, validators, accounts, cpu_s):
-    """Requests; processor seconds of the observers, and of the validators."""
+    """Return the number of requests, the observers' CPU seconds and the
+    validators' CPU seconds."""
     def spent():
         return [sum(cpu_s(node["pid"]) for node in nodes) for nodes in (observers, validators)]
     before = spent()
@@ -61,7 +63,8 @@ def read_from(observers, validators, accounts, cpu_s):
 
 
 def open_vote(bench, up):
-    """The keys of the accounts, once the observers can prove a ballot."""
+    """Open a vote, wait until the observers can prove a ballot, and return the
+    account keys."""
     first, *others = (os.path.dirname(node["socket"]) for node in up["nodes"])
     voter = "--data-dir", first, "--keys", up["keys"]
     bench.gov(*voter, "proposal", "submit", "--as", "v0", "--type", "emergency",
@@ -75,10 +78,13 @@ def open_vote(bench, up):
 
 
 def reading(bench, show, cpu_s):
-    """Two cores cannot show more requests a second with more observers, as all
-    share them with the readers. They can show that a request costs an observer
-    the same beside another, and costs the validators nothing. Nobody votes meanwhile,
-    so equal requests share their answer."""
+    """Measure the CPU cost of a request with one and two observers.
+
+    On two cores, more observers cannot raise the request rate, because they
+    share the cores with the readers. The benchmark instead shows that a
+    second observer does not change the cost per request, and that the
+    validators do no extra work. There are no votes during the run, so
+    identical requests share a response."""
     net, voters = os.path.join(bench.work, "reading"), pathlib.Path(bench.work, "voters.csv")
     voters.write_text("name,stake,reputation\n" + "".join(
         f"v{i},100000,100\n" for i in range(VOTERS // 10)))
@@ -104,7 +110,8 @@ def reading(bench, show, cpu_s):
 # --- PostgreSQL
 
 def export_once(bench, pg, node, cpu_s, *words):
-    """Seconds: by the clock, of the exporter's processor, and of the node's."""
+    """Return the elapsed time, the exporter's CPU time and the node's CPU time,
+    in seconds."""
     def spent():
         own = resource.getrusage(resource.RUSAGE_CHILDREN)
         return time.monotonic(), own.ru_utime + own.ru_stime, cpu_s(node["pid"])
@@ -115,7 +122,7 @@ def export_once(bench, pg, node, cpu_s, *words):
 
 
 def copy_s(pg):
-    """The same rows from files, into the same tables with their indexes."""
+    """Time a COPY of the same rows from files into the same indexed tables."""
     files = {table: pg.folder / f"{table}.copy" for table in TABLES}
     pg.sql("".join(f"\\copy {table} TO '{file}'\n" for table, file in files.items())
            + f"TRUNCATE {', '.join(TABLES)}; CHECKPOINT")

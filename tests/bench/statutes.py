@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
-"""What descriptions of 256 KiB cost those who vote meanwhile.
+"""Benchmark of ballot latency while 256 KiB proposal descriptions are submitted.
 
 usage: tests/bench/statutes.py BUILD
 
-Ballots go one by one to four validators. In every other round another process
-sends each validator the longest descriptions at the rate that it sustains.
+Ballots are submitted one at a time to a network of four validators. In every second
+round, other processes send each validator maximum-length descriptions at the highest
+rate that it accepts.
 """
 
 import multiprocessing
@@ -23,7 +24,7 @@ ROUNDS = 12
 TEXTS = 40
 VOTERS = 10
 CHANGES = 16
-PAUSE_S = 4  # a node's between two long descriptions
+PAUSE_S = 4  # a node's minimum interval between long descriptions
 TEXT = "§ 1 Name und Sitz der Genossenschaft.\n".encode() * 6700
 PARAMS = ["proposal.long_per_epoch=100", "proposal.deposit=0", "proposal.min_stake=0",
           "proposal.max_open=1024", "standard.voting_ms=3600000", "stake.maturity_ms=0"]
@@ -88,7 +89,7 @@ def measure(net):
         (beside if turn % 2 else quiet).extend(times)
         if any(sender.exitcode for sender in senders):
             raise SystemExit("statutes: a description was refused")
-        if sent.value > TEXTS * len(senders) // 2:  # before any runs out
+        if sent.value > TEXTS * len(senders) // 2:  # before a sender runs out of texts
             break
     for sender in senders:
         sender.terminate()

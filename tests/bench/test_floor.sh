@@ -1,5 +1,6 @@
 #!/bin/sh
-# The floor that `make bench` measures latency against: it works, however fast.
+# Smoke test of the latency baseline that `make bench` uses (floor.c). It does
+# not check the speed.
 set -u
 
 work=$(mktemp -d) || exit 99
@@ -23,16 +24,16 @@ is_positive() {
 }
 
 is_positive "$work" 20 0
-result $? "rounds back to back take some time"
+result $? "consecutive rounds give a positive time"
 
 is_positive "$work" 4 10
-result $? "so do rounds after a pause"
+result $? "rounds with pauses give a positive time"
 
 [ -z "$(ls "$work")" ]
 result $? "no file is left"
 
 ! ms=$(tests/bench/floor "$work/missing" 20 0 2>/dev/null) && [ -z "$ms" ]
-result $? "without a place to sync there is no figure"
+result $? "a missing directory is an error and gives no figure"
 
 echo "1..$number"
 exit $failed

@@ -1,5 +1,5 @@
-# Each fuzz_X.c is built as replay_X, which runs it over files, and with
-# --enable-fuzz (CC=clang) as fuzz_X, which libFuzzer drives.
+# Each fuzz_X.c is built as replay_X, which runs the target on files. With
+# --enable-fuzz (CC=clang) it is also built as fuzz_X, for libFuzzer.
 EXTRA_DIST += tests/fuzz/README.md tests/fuzz/replay.c
 LIBFUZZER_LINK = $(AM_LDFLAGS) -fsanitize=fuzzer
 

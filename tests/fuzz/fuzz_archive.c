@@ -1,6 +1,7 @@
-/* Any bytes as the messages about older blocks, and behind a genesis hash as an
- * excerpt of a network whose one validator signs whatever it is shown. What is
- * taken can be served again, and is then taken as the same. */
+/* Fuzz target for archive messages and block ranges. A block range is prefixed
+ * with a genesis hash and verified against a network whose single validator
+ * signs anything. An accepted range must be accepted with the same contents
+ * after it is served again. */
 #include "base/assert.h"
 #include "node/archive/block_range.h"
 #include "node/archive/response.h"
@@ -77,7 +78,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	assert(electorate_init(&trust.of_blocks, 0, &founder, 1) == ERR_OK);
 	trust.of_checkpoint = trust.of_blocks;
 	trust.seals = store_new_memory();
-	/* With a checkpoint it would take all blocks under that. */
+	/* Serving a certified range would need all blocks below its
+	 * checkpoint. */
 	if (!block_range_check(&x, &trust, &FROM_ONE, raw, NULL) &&
 	    !x.certified)
 		serve_again(&x, &trust);

@@ -1,6 +1,7 @@
-/* Any bytes as a backup, with a good hash behind them: no crash, and in what is
- * accepted a lookup finds each record that a restore would write. Also as a
- * configuration, as decrypted secrets, and as records of LevelDB. */
+/* Fuzz target for backups. A valid hash is appended to the input. If the backup
+ * is accepted, a lookup must find every record that a restore would write. The
+ * input is also parsed as a configuration, as decrypted secrets and as LevelDB
+ * records. */
 #include "backup/pages.h"
 #include "backup/redact.h"
 #include "backup/secrets.h"

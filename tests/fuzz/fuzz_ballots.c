@@ -1,6 +1,6 @@
-/* Any bytes as the record of a closed vote, which is written as it was read,
- * and as a piece of a vote's ballots, which never has a root of zeros; and as a
- * run and a page, whose ballots ascend. */
+/* Fuzz target for stored ballots. The record of a closed vote must re-encode to
+ * the same bytes, a piece of a vote's ballots must never have an all-zero root,
+ * and the ballots of a run or a page must be in ascending order. */
 #include "base/assert.h"
 #include "db/ballot_pages.h"
 #include "db/ballot_root.h"

@@ -1,5 +1,5 @@
-/* One receiver's part of alerts.json: whatever it holds can be told, emptied
- * and stored again. */
+/* Fuzz target for one receiver's delivery state in alerts.json. Any state that
+ * is loaded can be delivered, drained and stored again. */
 #include "admin/json/json.h"
 #include "base/assert.h"
 #include "node/notify/delivery_state.h"

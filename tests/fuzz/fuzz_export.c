@@ -1,8 +1,6 @@
-/* Any bytes as a validator's export: no crash, and what is accepted is written
- * as it was read.
- *
- * Each input also gets a good length and checksum, so that parts are reached.
- */
+/* Fuzz target for a validator's export file. An accepted file must re-encode to
+ * the same bytes. Each input is also tried with a valid length and checksum, so
+ * that the parsers of the file's parts are reached. */
 #include "base/arena.h"
 #include "base/assert.h"
 #include "storage/exportfile.h"

@@ -1,5 +1,6 @@
-/* Any JSON as a node's overview, drawn as `top` does: no line is wider than the
- * terminal, and none holds what a terminal would obey. */
+/* Fuzz target for the screen of `top`, with arbitrary JSON as a node's
+ * overview. No line may be wider than the terminal or contain control
+ * characters. */
 #include "admin/json/json.h"
 #include "base/arena.h"
 #include "base/assert.h"
@@ -20,7 +21,7 @@ static void expect_harmless(const char *line, size_t width)
 	assert(cells_of(line, NULL) <= width);
 	for (; *at; at++) {
 		assert(at[0] >= ' ' && at[0] != 0x7f);
-		/* U+0080 to U+009F; the overrides; the isolates */
+		/* C1 controls, bidirectional overrides and isolates */
 		assert(at[0] != 0xc2 || at[1] >= 0xa0);
 		assert(at[0] != 0xe2 || at[1] != 0x80 || at[2] < 0xaa ||
 		       at[2] > 0xae);
@@ -50,7 +51,8 @@ static void draw(const json_t *look, size_t width)
 	free(text);
 }
 
-/* As fleet_look has it. The second node is silent, with the first's words. */
+/* Build the result of fleet_look(). The second node is unreachable, and its
+ * texts are taken from the first node. */
 static json_t *look_at(json_t *overview)
 {
 	const char *name = json_get_text(overview, "name");

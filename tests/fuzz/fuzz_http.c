@@ -1,5 +1,6 @@
-/* What the HTTP listener parses itself. Each line NAME=VALUE is tried as a
- * header, an argument and an address; all of it as a body and as a title. */
+/* Fuzz target for the HTTP listener's own parsers. Each NAME=VALUE line is
+ * tried as a header, a query argument and an address. The whole input is tried
+ * as a request body and as a title. */
 #include "admin/json/json.h"
 #include "base/assert.h"
 #include "http/atom.h"
@@ -28,7 +29,7 @@ static void try_address(const char *value)
 		assert(host_is_listed(name, value) && !strpbrk(value, "/@\r "));
 }
 
-/* The id that is written for a place leads back to it. */
+/* The event ID of a stream position must parse back to that position. */
 static void try_place(const json_t *params, const char *last_id)
 {
 	struct place place, again;
@@ -73,7 +74,8 @@ static void try_lines(char *rest)
 	json_decref(params);
 }
 
-/* The lines of an entry with this title, without their continuations. */
+/* Count the lines of a calendar entry with this title, excluding continuation
+ * lines. */
 static size_t calendar_lines(const void *title, size_t size)
 {
 	json_t *row = json_pack("{s:o}", "title", json_text(title, size));
@@ -95,7 +97,8 @@ static size_t calendar_lines(const void *title, size_t size)
 	return lines;
 }
 
-/* The brackets and control characters of an entry with this title. */
+/* Count the angle brackets and control characters in a feed entry with this
+ * title. */
 static size_t news_markup(const void *title, size_t size)
 {
 	json_t *text = json_text(title, size);

@@ -1,5 +1,5 @@
-/* Any text as a member's link, or as a date. An invitation that is accepted
- * reads the same once it is written again. */
+/* Fuzz target for members' links and for dates. An accepted invitation must
+ * parse to the same value after it is encoded again. */
 #include "base/arena.h"
 #include "base/assert.h"
 #include "cli/core/date.h"

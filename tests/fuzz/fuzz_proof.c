@@ -1,10 +1,10 @@
-/* What a client reads of a node that it does not believe, and a node of its own
- * undo list. The first byte says which:
+/* Fuzz target for a light client's parsers of untrusted responses, and for a
+ * node's undo list. The first byte selects the input type:
  *
- *	{	JSON with `method`, `params`, and an `answer` that has a proof,
- *		or the record of a vote
- *	s	a stream of events follows
- *	u	an undo list follows */
+ *   {  JSON with `method`, `params` and an `answer` that has a proof, or
+ *      the record of a vote
+ *   s  an event stream follows
+ *   u  an undo list follows */
 #include "admin/json/json.h"
 #include "admin/proven/compare.h"
 #include "admin/proven/proof.h"
@@ -38,7 +38,8 @@ static const json_t *closed_records(void *records, uint32_t number,
 	return number % 2 ? records : NULL;
 }
 
-/* Also those whose paths do not hold, or their readers were never reached. */
+/* Take records with invalid Merkle paths too, because their decoders would
+ * otherwise never be reached. */
 static void take_records(json_t *records, const json_t *proof)
 {
 	struct err_text text;
@@ -75,8 +76,8 @@ static void try_answer(const struct proven_method *m, const json_t *params,
 	struct err_text text;
 
 	genesis_init(&genesis);
-	/* Without decay, which is one step for each epoch that a record claims.
-	 */
+	/* Disable decay, which takes one step for each epoch that a record
+	 * claims. */
 	assert(!genesis_param_set(&genesis, "reputation.kept_bp", 10000,
 				  &text));
 	take_records(records, json_object_get(answer, "proof"));
@@ -98,7 +99,7 @@ static void try_answer(const struct proven_method *m, const json_t *params,
 	genesis_fini(&genesis);
 }
 
-/* Against the network that it names itself. */
+/* Recount against the network that the file itself specifies. */
 static void try_recount(const json_t *file)
 {
 	const struct epoch_proofs epochs = {NULL, 0};
@@ -131,7 +132,7 @@ static void try_call(struct bytes raw)
 	json_decref(call);
 }
 
-/* However the bytes are cut, the events are the same. */
+/* The events must not depend on how the input is split. */
 static void try_events(struct bytes raw)
 {
 	json_t *at_once = json_array(), *dripped = json_array();
@@ -146,7 +147,7 @@ static void try_events(struct bytes raw)
 	json_decref(dripped);
 }
 
-/* No list changes the live state. */
+/* An undo list must never change the live state. */
 static void try_undo(struct bytes list)
 {
 	struct statetree *t = statetree_new();

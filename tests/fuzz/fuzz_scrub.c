@@ -1,5 +1,6 @@
-/* Logs and configurations on their way into a debug bundle. The first byte says
- * where a known secret is put into the rest; it must not come out. */
+/* Fuzz target for the redaction of logs and configurations in a debug bundle.
+ * The first byte selects where a known secret is inserted into the rest of the
+ * input. The output must not contain the secret. */
 #include "base/arena.h"
 #include "base/assert.h"
 #include "cli/bundle/scrub.h"

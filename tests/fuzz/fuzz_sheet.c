@@ -1,5 +1,5 @@
-/* Any bytes as a table: rows come in the order of their lines and hold what
- * their columns demand, and every message names the file. */
+/* Fuzz target for spreadsheet input. Rows must be in line order and valid for
+ * their columns, and every error message must name the file. */
 #include "base/assert.h"
 #include "base/sheet.h"
 

@@ -1,5 +1,6 @@
-/* Any bytes as the head of a snapshot, as a chunk, and as a checkpoint shown to
- * a joiner: no crash, and records are written as they were read. */
+/* Fuzz target for state sync: the head of a state snapshot, a chunk, and a
+ * checkpoint sent to a joining node. Accepted records must re-encode to the
+ * same bytes. */
 #include "base/assert.h"
 #include "ledger/snapshot.h"
 #include "statesync/epoch_proofs.h"

@@ -1,5 +1,5 @@
-/* Any bytes as a text file: what is accepted is UTF-8 with plain line ends, and
- * what is called plain comes out unchanged. */
+/* Fuzz target for text files. Accepted input must become UTF-8 with LF line
+ * endings, and input that is classified as plain must be unchanged. */
 #include "base/assert.h"
 #include "base/text.h"
 

@@ -1,5 +1,6 @@
-/* The daemon, but what it serves of older blocks is wrong in the way that the
- * file $BCAI_BAD_ARCHIVE names at that moment. Its own answers stay right. */
+/* A faulty bcai-govd that serves incorrect historical blocks to its peers. The
+ * current contents of the file $BCAI_BAD_ARCHIVE select the fault. Responses to
+ * its own clients remain correct. */
 #include "db/blockstore.h"
 #include "node/archive/response.h"
 
@@ -9,7 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#define COPIES	    40000u /* of an event: they take several pieces */
+#define COPIES	    40000u /* per event, to span several pieces */
 #define EVENT_BYTES ((size_t)33)
 
 /* The linker's --wrap gives these names. */
@@ -58,7 +59,7 @@ enum err bad_get(struct store *s, uint8_t **value, size_t *size,
 	return ERR_OK;
 }
 
-/* Blocks without the checkpoint that would show their results to be wrong. */
+/* Remove the checkpoint that would expose incorrect block results. */
 static void drop_outcomes(struct writer *w)
 {
 	struct reader r;
@@ -74,7 +75,7 @@ static void drop_outcomes(struct writer *w)
 
 static bool refuses(const struct archive_question *q, const atomic_bool *stop)
 {
-	static uint64_t gap; /* the height that was asked for first */
+	static uint64_t gap; /* the first requested height */
 
 	if (is("slow") && q->topic != ARCHIVE_WITNESS) {
 		(void)fprintf(stderr, "stalling %d %" PRIu64 "\n", q->topic,
@@ -102,7 +103,7 @@ enum err bad_make(struct archive_response *out, struct store *s,
 		lie[0] = '\0';
 	if (file)
 		(void)fclose(file);
-	(void)kept; /* One lie would last into the next. */
+	(void)kept; /* A cache would carry one fault into the next. */
 	e = real_make(out, s, q, NULL, stop);
 	if (refuses(q, stop))
 		return ERR_NOT_FOUND;

@@ -1,11 +1,12 @@
-/* bcai-govd as a joiner must not rely on: linked with --wrap=net_send, it does
- * to its answers what the file named by BCAI_BAD_SOURCE says at that moment.
+/* A faulty bcai-govd that serves incorrect state snapshots to a joining node.
+ * It is linked with --wrap=net_send. The current contents of the file
+ * $BCAI_BAD_SOURCE select the fault:
  *
- *	chunk, head, offer, epochs   changes a bit in those
- *	size                         lists another size for the first chunk
- *	silent, exit, none           what comes behind two good chunks
- *	slow                         a chunk takes 30 ms
- */
+ *   chunk, head, offer, epochs  flip a bit in responses of that type
+ *   size                        list a wrong size for the first chunk
+ *   silent, exit, none          after two good chunks: stop responding, exit,
+ *                               or report that there is no snapshot
+ *   slow                        delay each chunk by 30 ms */
 #include "base/clock.h"
 #include "base/files.h"
 #include "net/net.h"
@@ -24,7 +25,7 @@ typedef enum err sender(struct net *net, const struct public_key *peer,
 sender real_send __asm__("__real_net_send");
 sender bad_send __asm__("__wrap_net_send");
 
-/* What is left of the answer; 0: nothing is sent. */
+/* Returns the new size of the response, or 0 to send nothing. */
 static size_t spoil(const char *how, uint8_t *answer, size_t size)
 {
 	static const char *const TOPICS[] = {"", "offer", "epochs", "head",

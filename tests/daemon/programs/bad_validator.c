@@ -1,13 +1,13 @@
-/* bcai-govd with a fault that it does not know of: linked with --wrap, it does
- * what the file named by BCAI_BAD_VALIDATOR says at that moment.
+/* A faulty bcai-govd validator. The faults are injected with the linker's
+ * --wrap, so the node's own code is unaware of them. The current contents of
+ * the file $BCAI_BAD_VALIDATOR select the fault:
  *
- *	mute      what it says to all validators is lost; its links stay up
- *	state     it signs checkpoints with another state root
- *	reticent  it vouches for nothing
- *	noisy     with each vouch come copies, and vouches of other epochs and
- *for batches that there are not unsigned  the signatures of its vouches do not
- *hold
- */
+ *   mute      drop its broadcasts to the validators, but stay connected
+ *   state     sign checkpoints with a wrong state root
+ *   reticent  vouch for no batch
+ *   noisy     send each vouch with duplicates, and with vouches for other
+ *             epochs and for batches that do not exist
+ *   unsigned  send vouches with invalid signatures */
 #include "base/files.h"
 #include "ledger/checkpoint.h"
 #include "ledger/vouch.h"
@@ -32,10 +32,10 @@ typedef void voucher(struct vouch *v, const struct secret_key *key);
 voucher real_vouch __asm__("__real_vouch_sign");
 voucher bad_vouch __asm__("__wrap_vouch_sign");
 
-/* More than a node remembers of one validator. */
+/* More vouches than a node stores per validator. */
 #define NOISE_VOUCHES 300u
 
-/* The last one that the node made, and its key. */
+/* The node's most recent vouch, and its signing key. */
 static struct vouch vouched;
 static const struct secret_key *own_key;
 

@@ -1,6 +1,7 @@
-/* For LD_PRELOAD: the process is killed at the sync or rename that BCAI_KILL_AT
- * numbers. What is done durably is synced, so counting up reaches every step.
- * No disk is waited for: a kill loses nothing that was written. */
+/* An LD_PRELOAD library that kills the process at its Nth sync or rename, where
+ * N is $BCAI_KILL_AT. Every durable step involves a sync, so increasing N
+ * reaches each step. Syncs do not wait for the disk, because killing a process
+ * loses no written data. */
 #include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>

@@ -1,6 +1,6 @@
-/* bcai-govd and bcai-gov as they will be: the same programs, but they speak one
- * version of the protocol more. So a network can take one that some of its
- * nodes lack. */
+/* A simulated future release of bcai-govd and bcai-gov: the same programs, with
+ * support for one more protocol version. Tests use it to activate a version
+ * that some nodes do not support. */
 #include "base/protocol.h"
 #include "proto/codec_tx.h"
 

@@ -1,5 +1,5 @@
-/* For LD_PRELOAD: a disk on which each sync takes 0.4 s longer, as long as the
- * file named by BCAI_SLOW_FILE exists. */
+/* An LD_PRELOAD library that simulates a slow disk. Each sync takes 0.4 s
+ * longer while the file $BCAI_SLOW_FILE exists. */
 #include <stdlib.h>
 #include <sys/syscall.h>
 #include <unistd.h>
