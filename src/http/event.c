@@ -112,7 +112,7 @@ enum err filter_parse(struct filter *out, const json_t *params,
 
 		if (type > EVENT_TALLY)
 			return unknown_name_error(text, ERR_RPC_PARAMS,
-						  "type of event", name,
+						  "event type", name,
 						  type_name);
 		if (type == ADMIN_EVENT_PEER)
 			return err_set(text, ERR_RPC_PARAMS,

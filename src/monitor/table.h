@@ -197,7 +197,7 @@
 	X(VALIDATORS_WEIGHT, "bcai_validators_weight", GAUGE, NONE, NONE, \
 	  "Total weight of the validator set.") \
 	X(QUORUM_WEIGHT, "bcai_quorum_weight", GAUGE, NONE, NONE, \
-	  "Voting power needed to finalise a block.") \
+	  "Validator weight needed to finalise a block.") \
 	X(ONLINE_WEIGHT, "bcai_online_weight", GAUGE, NONE, NONE, \
 	  "Total weight of the validators that are connected and voting. Validators only.") \
 	X(VALIDATORS_OFFLINE, "bcai_validators_offline", GAUGE, NONE, NONE, \

@@ -311,7 +311,7 @@ static const struct rpc_field SIGNED[] = {
 	{"weight", "decimal",
 	 "Total weight of the validators that have signed"},
 	{"needed", "decimal",
-	 "Minimum voting power required for a certificate"},
+	 "Minimum weight required for a certificate"},
 	{"validators[]", "hash",
 	 "Public keys of the validators that have signed"},
 	FIELDS_END};

@@ -47,7 +47,7 @@ static void say_hash(struct check *c, const char *name, const struct hash *here,
 			    b);
 }
 
-/* Return the voting power of a signer, counting each key once. Without a
+/* Return the weight of a signer, counting each key once. Without a
  * genesis file, the unverified value from the node is used. */
 static uint64_t take_weight(struct electorate *voters, const json_t *row,
 			    const struct public_key *key)
@@ -62,7 +62,7 @@ static uint64_t take_weight(struct electorate *voters, const json_t *row,
 	return weight;
 }
 
-/* Check that more than two thirds of the voting power signed the checkpoint. */
+/* Check that more than two thirds of the weight signed the checkpoint. */
 static void check_signatures(struct check *c, const json_t *shown,
 			     struct electorate *voters)
 {
@@ -87,7 +87,7 @@ static void check_signatures(struct check *c, const json_t *shown,
 	}
 	add_finding(c->findings, "signed",
 		    (unsigned __int128)good * 3 > (unsigned __int128)total * 2,
-		    "by voting power %" PRIu64 " of %" PRIu64, good, total);
+		    "by weight %" PRIu64 " of %" PRIu64, good, total);
 }
 
 /* Read the checkpoint and recompute its digest. */
@@ -413,7 +413,7 @@ static enum err load_file(json_t **out, const char *word, struct err_text *text)
 }
 
 /* The validator set is derived from the genesis and the epoch proofs. The
- * voting power stated in the file is ignored. */
+ * weight stated in the file is ignored. */
 static enum err check_file(struct check *c, const json_t *file,
 			   struct err_text *text)
 {

@@ -426,7 +426,7 @@ static void show_followers(const json_t *c)
 
 		if (json_get_flag(r, "certified"))
 			continue;
-		printf("  next set    signed by voting power %s of %s "
+		printf("  next set    signed by weight %s of %s "
 		       "required; %s missing\n",
 		       json_get_text(s, "weight"), json_get_text(s, "needed"),
 		       show_some(json_array_size(json_object_get(r, "missing")),

@@ -242,7 +242,7 @@ static void check_rotations(struct doctor *d)
 			continue;
 		list_missing(missing, sizeof(missing), r);
 		add_finding(d->findings, "next members", !late,
-			    "signed by voting power %s of %s required; "
+			    "signed by weight %s of %s required; "
 			    "missing: %s%s",
 			    json_get_text(s, "weight"),
 			    json_get_text(s, "needed"), missing,

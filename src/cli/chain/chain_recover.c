@@ -1,5 +1,5 @@
 /* The `chain recover` command: replaces the gateway's signers when validators
- * with a third of the voting power have lost their keys (SPEC main-chain 3).
+ * with a third of the weight have lost their keys (SPEC main-chain 3).
  *
  * The same command performs every step, because the gateway's state shows which
  * step is next. */

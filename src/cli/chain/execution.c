@@ -86,8 +86,8 @@ const struct cli_command COMMAND_EXECUTION_LIST = {
 	.doc = "List chain batches, newest first",
 	.details =
 		"A chain batch contains the calls that a proposal or a stake "
-		"withdrawal makes on an EVM chain. SIGNED shows the voting "
-		"power that has signed it and the voting power required.",
+		"withdrawal makes on an EVM chain. SIGNED shows the validator "
+		"weight that has signed it and the weight required.",
 	.options = EXECUTIONS_OPTIONS,
 	.list = {RPC_EXECUTION_LIST, "executions[]"},
 	.run = cmd_EXECUTION_LIST,
@@ -116,7 +116,7 @@ static void show_reported(const json_t *o)
 
 	if (json_is_object(r) &&
 	    strcmp(json_get_text(o, "state"), "certified") == 0)
-		printf("reported  as finalised by voting power %s of %s\n",
+		printf("reported  as finalised by weight %s of %s\n",
 		       json_get_text(r, "weight"), json_get_text(r, "total"));
 }
 
@@ -169,13 +169,13 @@ static void show_execution(struct cli *cli, const json_t *o)
 		puts("purpose   stake withdrawals that were due");
 	show_actions("call     ", json_object_get(o, "calls"));
 	printf("deadline  %s\n", show_time(json_get_number(o, "deadline_ms")));
-	printf("signed    by voting power %s required\n", signed_text(cli, o));
+	printf("signed    by weight %s required\n", signed_text(cli, o));
 	json_array_foreach (who, i, key)
 		printf("          %s\n",
 		       show_account(cli, json_string_value(key)));
 	if (json_get_number(o, "cancel_weight") &&
 	    !json_get_flag(o, "cancelling"))
-		printf("cancel    signed by voting power %s\n",
+		printf("cancel    signed by weight %s\n",
 		       json_get_text(o, "cancel_weight"));
 	show_trial(json_object_get(o, "simulation"));
 	show_relay(json_object_get(o, "relay"));

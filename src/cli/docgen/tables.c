@@ -203,8 +203,8 @@ static const struct doc_setting THROUGHPUT[] = {
 	{"check_signatures",
 	 "Which transaction signatures a validator verifies itself. all: every "
 	 "signature. share: only its assigned share; for the rest it relies on "
-	 "attestations from validators with more than a third of the voting "
-	 "power. auto: like all, but like share under load",
+	 "attestations from validators with more than a third of the "
+	 "weight. auto: like all, but like share under load",
 	 NULL},
 	{"batch_age_ms",
 	 "Minimum time for which transactions are collected into a batch. The "

@@ -477,6 +477,6 @@ bool endpoint_probe_run(json_t *findings, struct chain_client *c,
 	if (e)
 		endpoint_probe_add_failure(findings, use->prefix, e, &t.said);
 	else if (json_array_size(findings) == before)
-		found(&t, "limits", true, "none found");
+		found(&t, "limits", true, "no endpoint limits found");
 	return !e;
 }

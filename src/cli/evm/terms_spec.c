@@ -297,6 +297,6 @@ void terms_show(const json_t *value)
 		show_duration(json_get_number(value, "silence_ms")),
 		show_duration(json_get_number(value, "notice_ms")));
 	show_group(value, "recovery", may,
-		   "losing keys with a third of the voting power locks all "
+		   "losing keys with a third of the weight locks all "
 		   "funds permanently");
 }

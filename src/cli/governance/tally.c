@@ -293,7 +293,7 @@ static void show_not_voted(struct cli *cli, const json_t *tally)
 	       show_thousands(json_get_text(tally, "snapshot_height")));
 	json_array_foreach (list, i, row) {
 		printf("%s%s (%s)",
-		       i ? ", " : "; largest that have not voted: ",
+		       i ? ", " : "; largest accounts that have not voted: ",
 		       show_account(cli, json_get_text(row, "account")),
 		       show_percent(json_get_text(row, "weight"), base));
 	}

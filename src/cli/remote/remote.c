@@ -142,7 +142,7 @@ static enum err needs_socket(struct admin_error *error, const char *what)
 {
 	admin_error_set(error, ERR_RPC_FORBIDDEN, NULL);
 	snprintf(error->message, sizeof(error->message),
-		 "%s needs the node's local socket", what);
+		 "%s needs the node's admin socket", what);
 	snprintf(error->hint, sizeof(error->hint),
 		 "run it on the node's machine, without --node and "
 		 "BCAI_GOV_NODE");

@@ -2,7 +2,7 @@
  *
  * A validator that misses an event reports nothing, and a validator with a
  * dishonest endpoint reports different values. If such validators have a third
- * of the voting power, a chain batch never settles. This module compares the
+ * of the weight, a chain batch never settles. This module compares the
  * contracts' counters with the events seen, and reads the logs again if an
  * event is missing or remains unsettled for long. */
 #include "node/bridge/mainchain.h"

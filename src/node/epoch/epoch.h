@@ -97,7 +97,7 @@ enum epoch_verdict {
 enum epoch_verdict epoch_judge(const struct node *n,
 			       const struct block_header *h);
 
-/* True if validators with more than two thirds of the set's voting power,
+/* True if validators with more than two thirds of the set's weight,
  * counting this node, are connected and support the set's protocol version. */
 bool epoch_can_begin(const struct node *n, const struct validator_set *set);
 /* True if a block with this time may name the next set and that set is able to

@@ -155,7 +155,7 @@ def test_remote_reads_as_the_socket(context):
             (["voter", "show", ZEROS], 5, "account"),
             (["watch", "nonsense"], 3, "nonsense"),
             (["vote", "3", "for", "--as", "ann"], 1, "vot"),
-            (["stop"], 4, "stop needs the node's local socket"),
+            (["stop"], 4, "stop needs the node's admin socket"),
             (["peers"], 4, "socket"), (["db", "stats"], 4, "socket")])
 
 
