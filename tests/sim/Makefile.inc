@@ -22,7 +22,7 @@ test_sim_traces_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_sim_traces_LDADD = $(SIM_LIBS) $(CMOCKA_LIBS)
 endif
 
-# The core once more, with bugs to choose from: a test of the test.
+# The core with selectable deliberate bugs, which the simulator must find.
 check_LIBRARIES += libconsensus_mutants.a
 libconsensus_mutants_a_SOURCES = $(CONSENSUS_SOURCES)
 libconsensus_mutants_a_CPPFLAGS = $(AM_CPPFLAGS) -DCONSENSUS_MUTANTS

@@ -1,5 +1,5 @@
-/* Who validates in which epoch: drawn from the seed when the epoch before has
- * ended, from all there are. */
+/* Validator sets of the simulated consensus epochs. When an epoch ends, the
+ * next set is drawn from all simulated validators, using the seed. */
 #include "world.h"
 
 #include "base/arena.h"
@@ -72,8 +72,9 @@ uint64_t epoch_weight(const struct epoch *e, uint32_t who)
 		       : e->voters.voters[e->seat[who]].weight;
 }
 
-/* No more of it misbehaves than may, an old copy and who sleeps included; and
- * of every quorum an honest one keeps its store. */
+/* A set is usable if its faulty weight, including a node restored from an old
+ * copy and a node that is offline, is within the tolerated limit, and if every
+ * quorum contains an honest validator that keeps its store. */
 static bool works(const struct world *w,
 		  const uint64_t weights[WORLD_INSTANCES])
 {
@@ -110,7 +111,7 @@ bool epochs_need_store(const struct world *w, const struct instance *i)
 	return false;
 }
 
-/* Weights alone, one that comes or goes, or all anew. */
+/* Change only the weights, add or remove one validator, or draw a new set. */
 static void draw(const struct world *w, struct random *r,
 		 uint64_t weights[WORLD_INSTANCES])
 {
@@ -147,7 +148,7 @@ struct epoch *epoch_begin(struct world *w, uint32_t number,
 	random_seed(&r, w->seed * WORLD_EPOCHS + number);
 	for (uint32_t who = 0; who < WORLD_INSTANCES; who++)
 		weights[who] = epoch_weight(before, who);
-	/* Whoever works now can stay; after so many tries they do. */
+	/* The current set is usable, so it is kept if all attempts fail. */
 	for (int k = 0; k < 50; k++) {
 		memcpy(drawn, weights, sizeof(drawn));
 		draw(w, &r, drawn);

@@ -1,5 +1,5 @@
-/* One seed: a network, its faults and its misbehaving validators, and whether
- * all that must hold did. */
+/* One simulation run. A seed determines the network, its faults and its
+ * Byzantine validators; the run checks every invariant. */
 #ifndef BCAI_SIM_SEED_H
 #define BCAI_SIM_SEED_H
 
@@ -12,14 +12,14 @@ struct totals {
 	uint64_t steps;
 	uint64_t messages;
 	uint64_t blocks;
-	uint64_t turns; /* Epochs that ended. */
+	uint64_t turns; /* Number of completed epochs. */
 	uint64_t evidence;
 };
 
-/* Adds to `totals`; tells `trace` what happens, unless it is NULL. When
- * something does not hold it prints what, and how to replay it. A
- * network that has not recovered after `steps_max` is given up, and not called
- * bad. */
+/* Run one seed and add its statistics to `totals`. Events are written to
+ * `trace` unless it is NULL. If an invariant is violated, print the violation
+ * and how to replay it. A network that has not recovered after `steps_max`
+ * steps is abandoned, which does not count as a failure. */
 bool seed_run(uint64_t seed, uint64_t steps_max, FILE *trace,
 	      struct totals *totals);
 

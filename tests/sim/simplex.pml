@@ -1,35 +1,38 @@
-/* Rules 1 to 7 and 17 of doc/spec/consensus.md, small and exhaustive.
+/* Promela model of rules 1 to 7 and 17 of doc/spec/consensus.md, small enough
+ * for an exhaustive search.
  *
- * Four validators of equal weight, one of which misbehaves; the quorum is
- * three. Three honest processes go through VIEWS views in which each may, in
- * any order, notarize one of two blocks, nullify, finalize, and move on. The
- * network may delay for ever and reorder at will: what an honest node does
- * not want to know yet it has not heard.
+ * There are four validators of equal weight, one of which is Byzantine; the
+ * quorum is three. Three honest processes go through VIEWS views. In each view
+ * they may, in any order, notarize one of two blocks, nullify, finalize and
+ * move on. The network may delay messages indefinitely and reorder them: a node
+ * that does not act on a vote yet models a node that has not received it.
  *
- * The fourth validator: with -DWITH_HELP it has signed everything, always, and
- * its word is worth a vote in every quorum (the worst for safety). Without, it
- * is silent (the worst for progress). It also leads every view up to
- * CROOKED_VIEWS: those have two blocks, each with any parent that the rules
- * let pass; the others have one.
+ * With -DWITH_HELP the Byzantine validator signs everything, so it adds a vote
+ * to every quorum (the worst case for safety). Otherwise it is silent (the
+ * worst case for liveness). It also leads every view up to CROOKED_VIEWS. Those
+ * views have two blocks, each with any parent that the rules allow; the other
+ * views have one block.
  *
- * What must hold: never two notarizations in a view; never a finalised view
- * nullified; every notarized block stands on every block finalised before it;
- * and nobody is stuck: the only end is past the last view.
+ * Invariants:
+ * - No view has two notarized blocks.
+ * - No finalised view is nullified.
+ * - Every notarized block extends every block finalised in an earlier view.
+ * - There is no deadlock: a process ends only after the last view.
  *
- * With -DWINDOW the last view is that of the window (rule 14), which nobody may
- * nullify or leave, and honest nodes may crash at any moment: they sign nothing
- * below the view that they resume at (rule 11). Then there is a way on from
- * every state: whatever was done before, the only end is a final block. That the
- * last view is not led by the fourth validator is assumed here; it is what
- * patience is for (rule 9).
+ * With -DWINDOW the last view is the last of the window (rule 14), which no
+ * node may nullify or leave. Honest nodes may crash at any time, and then sign
+ * nothing below the view at which they resume (rule 11). Progress must be
+ * possible from every state: every run ends with a finalised block. The model
+ * assumes that the Byzantine validator does not lead the last view; the waiting
+ * of rule 9 exists for that purpose.
  *
- * With -DSEAL any block may end the epoch (rule 17), and what stands on one that
- * does must repeat it. Whichever final block somebody knows of, the first one of
- * its chain that ends the epoch is the same.
+ * With -DSEAL any block may end the epoch (rule 17), and its descendants must
+ * repeat that. Whichever finalised block a node knows, the first block in its
+ * chain that ends the epoch must be the same.
  *
- * The bugs -DBUG_FINALIZE, -DBUG_PROOFS, -DBUG_QUORUM, -DBUG_TWICE must be
- * found, without WITH_HELP -DBUG_DROP, with WINDOW -DBUG_LAST, and with SEAL
- * -DBUG_SEAL. */
+ * The search must find these deliberate bugs: -DBUG_FINALIZE, -DBUG_PROOFS,
+ * -DBUG_QUORUM, -DBUG_TWICE, -DBUG_DROP (without WITH_HELP), -DBUG_LAST (with
+ * WINDOW) and -DBUG_SEAL (with SEAL). */
 #ifndef VIEWS
 #define VIEWS 3 /* Or 2. */
 #endif
@@ -60,7 +63,7 @@
 #define NULLIFIED(v) (ENOUGH(nullify[v]))
 #define FINALISED(b) (ENOUGH(finalize[b]))
 
-/* Who said it, a bit each. */
+/* The validators that cast each vote, as bit masks. */
 byte notarize[BLOCKS];
 byte finalize[BLOCKS];
 byte nullify[VIEWS + 1];
@@ -71,7 +74,7 @@ bool seals[BLOCKS];
 #endif
 byte resumed[HONEST]; /* The view to resume at after the last crash. */
 
-/* Rule 14: there is no place for a view behind the last one. */
+/* Rule 14: the window has no view after the last one. */
 #ifdef WINDOW
 #define HAS_NEXT(v) ((v) < VIEWS)
 #else
@@ -91,7 +94,7 @@ byte resumed[HONEST]; /* The view to resume at after the last crash. */
 #define SAID_FINALIZE(v) \
 	(SAID(finalize[FIRST(v)]) || SAID(finalize[FIRST(v) + 1]))
 
-/* Rule 3: block b may stand on block p. */
+/* Rule 3: block b may extend block p. */
 #ifdef BUG_PROOFS
 #define BETWEEN(b, p) true
 #else
@@ -103,14 +106,14 @@ byte resumed[HONEST]; /* The view to resume at after the last crash. */
 	((p) < FIRST(VIEW_OF(b)) && NOTARIZED(p) && BETWEEN(b, p) && \
 	 (parent[b] == NO_PARENT || parent[b] == (p)))
 
-/* Say NOTARIZE for the n-th block of the view, as one that stands on p. */
+/* Vote NOTARIZE for the n-th block of the view, with parent p. */
 #ifdef BUG_TWICE
 #define FRESH(b) (!SAID(notarize[b]))
 #else
 #define FRESH(b) (!SAID_NOTARIZE(VIEW_OF(b)))
 #endif
 #define BLOCK(n) (FIRST(view[me]) + (n))
-/* Rule 17: s says whether it ends the epoch. */
+/* Rule 17: s is whether the block ends the epoch. */
 #ifdef SEAL
 #define SET_SEAL(b, s) seals[b] = s
 #define MAY_SEAL(b, p, s) \
@@ -135,7 +138,7 @@ byte resumed[HONEST]; /* The view to resume at after the last crash. */
 		check() \
 	}
 
-/* Rule 4: FINALIZE what is notarized, unless this node nullified. */
+/* Rule 4: FINALIZE a notarized block, unless this node nullified. */
 #ifdef BUG_FINALIZE
 #define FREE(v) true
 #else
@@ -150,9 +153,10 @@ byte resumed[HONEST]; /* The view to resume at after the last crash. */
 		check() \
 	}
 
-/* With -DEAGER everybody finalizes as soon as it may. That takes nothing away:
- * FINALIZE is said of views left behind, where nobody nullifies any more, so
- * to say it early forbids nothing and to say it late can be left unheard. */
+/* With -DEAGER every node votes FINALIZE as soon as it may. No behaviour is
+ * lost: a node sends FINALIZE only for views that it has left and can no longer
+ * nullify, so an early vote prevents nothing, and a late vote is equivalent to
+ * an early one that is received late. */
 #ifdef EAGER
 #define MAY_FINALIZE(b, j) \
 	(view[j] > VIEW_OF(b) && NOTARIZED(b) && \
@@ -194,7 +198,7 @@ inline settle()
 #define HEEDED(v) true
 #endif
 
-/* Where the epoch ends for one that knows of final block k. */
+/* The end of the epoch for a node that knows finalised block k. */
 #ifdef BUG_SEAL
 #define IS_END(k) true
 #else
@@ -284,8 +288,9 @@ proctype Validator(byte me)
 		nullify[view[me]] = nullify[view[me]] | BIT;
 		check()
 	}
-	/* Rules 1, 4, 6: a certificate leads on. One of a later view does so
-	 * too; then there is one of this view, for somebody honest came by. */
+	/* Rules 1, 4, 6: a certificate advances the view. A certificate of a
+	 * later view needs no case of its own: an honest node has then passed
+	 * this view, so this view has a certificate too. */
 	:: d_step {
 		HAS_NEXT(view[me]) &&
 		(NULLIFIED(view[me]) ||
@@ -308,7 +313,7 @@ proctype Validator(byte me)
 	:: d_step { resumed[me] < view[me] -> resumed[me] = view[me] }
 	:: timeout -> assert(ANY_FINALISED); break
 #else
-	/* Nobody can do anything: only past the last view may that be. */
+	/* No process can move. That is allowed only after the last view. */
 	:: timeout -> assert(view[me] > VIEWS); break
 #endif
 	od

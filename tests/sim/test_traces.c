@@ -1,5 +1,5 @@
-/* What a node says of itself while its network stands still, word by word; and
- * that a seed tells its story twice alike. */
+/* Tests of simulator traces: the exact reasons that a node reports while its
+ * network is stalled, and the reproducibility of a seed's trace. */
 #include "seed.h"
 #include "world.h"
 
@@ -105,7 +105,7 @@ static void go_back_to_a_backup(struct world *w)
 	world_run(w, 4000);
 }
 
-/* All that node 0 says of itself. */
+/* The complete expected trace of node 0 in each situation. */
 static const struct situation {
 	const char *name;
 	void (*play)(struct world *w);
@@ -117,32 +117,32 @@ static const struct situation {
 	{"two of four are cut off, and come back",
 	 cut_in_halves,
 	 {"view 1: nullify waits: there is no work (SPEC consensus 10)",
-	  "view 1: propose waits: another validator leads "
-	  "(validator 1; SPEC consensus 2)",
-	  "view 1: notarize done: it is signed",
-	  "view 1: nullify done: no quorum came in 3 delta "
-	  "(validators 2 3; SPEC consensus 5)",
-	  "view 1: commit waits: no block above the last final one is "
+	  "view 1: propose waits: another validator is the leader (validator "
+	  "1; SPEC consensus 2)",
+	  "view 1: notarize done: signed",
+	  "view 1: nullify done: timeout: no quorum within 3 delta (validators "
+	  "2 3; SPEC consensus 5)",
+	  "view 1: commit waits: no block after the last finalised block is "
 	  "notarized (SPEC consensus 7)",
-	  "view 1: leave waits: no quorum says NULLIFY; others have not "
-	  "said it (validators 2 3; SPEC consensus 6)",
-	  "view 1: message refused: it says nothing new",
-	  "view 2: commit free: nothing is in the way",
+	  "view 1: leave waits: no quorum of NULLIFY votes; votes are missing "
+	  "(validators 2 3; SPEC consensus 6)",
+	  "view 1: message refused: the message contains nothing new",
+	  "view 2: commit free: not blocked",
 	  "view 3: nullify waits: there is no work (SPEC consensus 10)"}},
 	{"the leader is down",
 	 lose_leader,
 	 {"view 1: nullify waits: there is no work (SPEC consensus 10)",
-	  "view 1: propose waits: another validator leads "
-	  "(validator 1; SPEC consensus 2)",
-	  "view 1: notarize waits: the proposal has not come "
-	  "(validator 1; SPEC consensus 3)",
-	  "view 1: nullify done: no proposal came in 2 delta "
+	  "view 1: propose waits: another validator is the leader (validator "
+	  "1; SPEC consensus 2)",
+	  "view 1: notarize waits: the proposal has not arrived (validator 1; "
+	  "SPEC consensus 3)",
+	  "view 1: nullify done: timeout: no proposal within 2 delta "
 	  "(validator 1; SPEC consensus 5)",
 	  "view 3: nullify waits: there is no work (SPEC consensus 10)"}},
 	{"the leader proposes nonsense",
 	 make_bad_payloads,
 	 {"view 1: nullify waits: there is no work (SPEC consensus 10)",
-	  "view 1: notarize refused: its payload is invalid "
+	  "view 1: notarize refused: the proposal's payload is invalid "
 	  "(validator 1; SPEC consensus 3)",
 	  "view 1: nullify done: the proposal is invalid "
 	  "(validator 1; SPEC consensus 5)",
@@ -150,42 +150,40 @@ static const struct situation {
 	{"disks take their time",
 	 sync_slowly,
 	 {"view 1: nullify waits: there is no work (SPEC consensus 10)",
-	  "view 1: propose waits: another validator leads "
-	  "(validator 1; SPEC consensus 2)",
-	  "view 1: notarize waits: the proposal has not come "
-	  "(validator 1; SPEC consensus 3)",
-	  "view 1: nullify done: no proposal came in 2 delta "
+	  "view 1: propose waits: another validator is the leader (validator "
+	  "1; SPEC consensus 2)",
+	  "view 1: notarize waits: the proposal has not arrived (validator 1; "
+	  "SPEC consensus 3)",
+	  "view 1: nullify done: timeout: no proposal within 2 delta "
 	  "(validator 1; SPEC consensus 5)",
-	  "view 1: notarize waits: its payload is not held and checked yet "
-	  "(validator 1; SPEC consensus 3)",
-	  "view 1: notarize done: it is signed",
-	  "view 1: send waits: the sign log is not durable "
+	  "view 1: notarize waits: the proposal's payload is not available and "
+	  "verified yet (validator 1; SPEC consensus 3)",
+	  "view 1: notarize done: signed",
+	  "view 1: send waits: the sign log has not been synced to disk yet "
 	  "(SPEC consensus 11)",
-	  "view 1: finalize refused: this node signed the opposite in this "
-	  "view "
-	  "(SPEC consensus 4)",
-	  "view 1: commit waits: no quorum says FINALIZE; others have not "
-	  "said it (validators 0 1 2 3; SPEC consensus 7)",
-	  "view 2: propose waits: another validator leads "
-	  "(validator 2; SPEC consensus 2)",
-	  "view 2: notarize waits: the proposal has not come "
-	  "(validator 2; SPEC consensus 3)",
-	  "view 2: nullify waits: 2 delta for the proposal are not over "
-	  "(SPEC consensus 1)",
-	  "view 2: message refused: it says nothing new"}},
+	  "view 1: finalize refused: this node signed a conflicting vote in "
+	  "this view (SPEC consensus 4)",
+	  "view 1: commit waits: no quorum of FINALIZE votes; votes are "
+	  "missing (validators 0 1 2 3; SPEC consensus 7)",
+	  "view 2: propose waits: another validator is the leader (validator "
+	  "2; SPEC consensus 2)",
+	  "view 2: notarize waits: the proposal has not arrived (validator 2; "
+	  "SPEC consensus 3)",
+	  "view 2: nullify waits: the proposal timeout (2 delta) has not "
+	  "expired (SPEC consensus 1)",
+	  "view 2: message refused: the message contains nothing new"}},
 	{"a store goes back to a backup",
 	 go_back_to_a_backup,
 	 {"view 1: nullify waits: there is no work (SPEC consensus 10)",
-	  "view 10: finalize refused: the view is older than the one "
-	  "resumed at "
-	  "(SPEC consensus 11)",
+	  "view 10: finalize refused: the view precedes the view at which this "
+	  "node resumed (SPEC consensus 11)",
 	  "view 11: sign waits: blocks are being imported "
 	  "(SPEC consensus 11)",
-	  "view 11: sign free: nothing is in the way",
+	  "view 11: sign free: not blocked",
 	  "view 11: nullify waits: there is no work (SPEC consensus 10)"}},
 };
 
-/* The next line of node 0 that is a judgement, without its time. */
+/* The next line in which node 0 reports a reason, without its timestamp. */
 static const char *next_judgement(char **rest)
 {
 	char *line;
@@ -199,7 +197,7 @@ static const char *next_judgement(char **rest)
 	return NULL;
 }
 
-static void a_node_says_why_its_network_stands_still(void **state)
+static void a_node_reports_why_its_network_is_stalled(void **state)
 {
 	static struct world w;
 
@@ -229,7 +227,7 @@ static void a_node_says_why_its_network_stands_still(void **state)
 	}
 }
 
-static void a_seed_tells_its_story_twice_alike(void **state)
+static void a_seed_always_produces_the_same_trace(void **state)
 {
 	(void)state;
 	for (uint64_t seed = 0; seed < 20; seed++) {
@@ -244,7 +242,7 @@ static void a_seed_tells_its_story_twice_alike(void **state)
 		}
 		assert_string_equal(traces[0].text, traces[1].text);
 		assert_non_null(strstr(traces[0].text, " waits: "));
-		/* Nor does it matter whether anybody listens. */
+		/* Tracing does not affect the run. */
 		assert_true(seed_run(seed, UINT64_MAX, NULL, &totals[2]));
 		assert_memory_equal(&totals[0], &totals[1], sizeof(totals[0]));
 		assert_memory_equal(&totals[0], &totals[2], sizeof(totals[0]));
@@ -253,8 +251,9 @@ static void a_seed_tells_its_story_twice_alike(void **state)
 	}
 }
 
-/* The seeds have this among other faults, and not always so long. */
-static void who_slept_for_ten_epochs_catches_up(void **state)
+/* Random seeds combine this fault with others, and the outage is often
+ * shorter. */
+static void a_node_offline_for_ten_epochs_catches_up(void **state)
 {
 	const struct world_config config = {
 		.voters = 4,
@@ -292,9 +291,9 @@ static void who_slept_for_ten_epochs_catches_up(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_node_says_why_its_network_stands_still),
-		cmocka_unit_test(a_seed_tells_its_story_twice_alike),
-		cmocka_unit_test(who_slept_for_ten_epochs_catches_up),
+		cmocka_unit_test(a_node_reports_why_its_network_is_stalled),
+		cmocka_unit_test(a_seed_always_produces_the_same_trace),
+		cmocka_unit_test(a_node_offline_for_ten_epochs_catches_up),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

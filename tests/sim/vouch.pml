@@ -1,26 +1,34 @@
-/* Rule 18 of doc/spec/consensus.md: one batch, good or forged, on its way into
- * a block. Which block becomes final is the matter of simplex.pml.
+/* Promela model of rule 18 of doc/spec/consensus.md: one transaction batch,
+ * valid or forged, on its way into a block. simplex.pml models which block is
+ * finalised.
  *
- * Three honest validators and one that misbehaves, of equal weight (-DEQUAL);
- * with -DWEIGHTS the honest ones have 2, 2 and 1, and two that misbehave 1 each.
- * Those vouch for anything at any time, as often as they like, or never; they
- * may propose the batch, and their votes count in every quorum. Vouches are
- * delayed and reordered at will, and whose share the batch is may be anybody or
- * nobody: each has its own idea of who is up.
+ * With -DEQUAL there are three honest validators and a Byzantine one, all of
+ * equal weight. With -DWEIGHTS the honest validators have weights 2, 2 and 1,
+ * and two Byzantine ones have 1 each. Byzantine validators may vouch for
+ * anything at any time, repeatedly or never. They may propose the batch, and
+ * their votes count in every quorum. Vouches are delayed and reordered
+ * arbitrarily. Any subset of the validators may consider itself assigned to the
+ * batch, because each has its own view of which validators are online.
  *
- * What must hold: a forged batch is in no notarized or final block; no honest
- * validator vouches for it; and nobody is stuck with a good one: the only end
- * is that all hold it and it is final.
+ * Invariants:
+ * - A forged batch is in no notarized or finalised block.
+ * - No honest validator vouches for a forged batch.
+ * - A valid batch causes no deadlock: every run ends with the batch accepted by
+ *   all honest validators and finalised.
  *
- * With -DCOLLUDE those that misbehave have more than a third (3 of 6). Still no
- * honest validator vouches for a forgery, and so none loses its seat. That one
- * becomes final is the price of vouching, which -DPRICE shows; it does not with
- * -DALL, where the honest ones take nobody's word.
+ * With -DCOLLUDE the Byzantine validators have more than a third of the weight
+ * (3 of 6). Still no honest validator vouches for a forgery, so none is removed
+ * from the set. A forged batch can be finalised, however. That is the cost of
+ * vouching, and -DPRICE demonstrates it. It cannot happen with -DALL, where the
+ * honest validators verify every batch themselves.
  *
- * These bugs must be found: -DBUG_THIRD (a third, rounded down, is enough),
- * -DBUG_ONE (any one vouch is), -DBUG_TWICE (a repeated one counts again),
- * -DBUG_WAIT (what is not its share nobody checks), and with COLLUDE
- * -DBUG_HEARSAY (what was taken on others' word is vouched for). */
+ * The search must find these deliberate bugs:
+ * -DBUG_THIRD    a third of the weight, rounded down, is enough
+ * -DBUG_ONE      any single vouch is enough
+ * -DBUG_TWICE    a repeated vouch counts again
+ * -DBUG_WAIT     a validator never verifies a batch that it is not assigned to
+ * -DBUG_HEARSAY  (with COLLUDE) a validator vouches for a batch that it
+ *                accepted only because of other vouches */
 #define HONEST 3
 #if defined(WEIGHTS)
 #define VALIDATORS 5
@@ -73,8 +81,8 @@
 mtype = { WAITS, HOLDS, REFUSES };
 
 bool forged, proposed;
-byte vouched;		  /* Who did, a bit each. */
-byte notarize = CROOKED;  /* The weight that voted so. */
+byte vouched;		  /* Bit mask of validators. */
+byte notarize = CROOKED;  /* Weight of the votes. */
 byte finalize = CROOKED;
 
 inline vouch()
