@@ -23,7 +23,7 @@ static void wrong_requests_get_the_stated_error(void **state)
 		{"several in an array",
 		 "[{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"node.status\"}]"
 		 "\n",
-		 -32600, "arrays of requests"},
+		 -32600, "JSON-RPC batches are not supported"},
 		{"another version",
 		 "{\"jsonrpc\":\"1.0\",\"id\":1,\"method\":\"node.status\"}\n",
 		 -32600, ""},
@@ -559,7 +559,7 @@ static void a_submission_without_an_answer_times_out(void **state)
 	}
 	assert_non_null(memmem(line.data, line.size, "\"code\":102", 10));
 	assert_non_null(
-		memmem(line.data, line.size, "in time: it is somewhere", 24));
+		memmem(line.data, line.size, "timed out: it is somewhere", 26));
 	admin_submit_done(f->server, f->tickets[0], &r);
 	say(c, "{\"jsonrpc\":\"2.0\",\"id\":2,\"method\":\"node.fly\"}\n");
 	expect_error(f, c, -32601);

@@ -1,5 +1,10 @@
-/* What is told of chains while validators change. */
+/* Tests of RPC results that change over time: those about EVM chains during
+ * validator set changes, and the wording of a proposal's reason. */
 #include "tests/unit/support/talkative_fixture.h"
+
+#include "admin/proven/compare.h"
+#include "governance/internal.h"
+#include "ledger/ledger.h"
 
 static json_t *ask(struct fake *f, struct admin_client *c, const char *method,
 		   const char *params)
@@ -59,7 +64,7 @@ static void assert_rotation(struct fake *f, struct admin_client *c,
 	json_decref(chains);
 }
 
-/* The first that is shown from this epoch on; 0: none is. */
+/* The first rotation listed from this epoch on, or 0 if there is none. */
 static uint64_t first_rotation(struct fake *f, struct admin_client *c,
 			       const char *from)
 {
@@ -76,7 +81,7 @@ static uint64_t first_rotation(struct fake *f, struct admin_client *c,
 	return epoch;
 }
 
-static void what_was_signed_is_shown_by_the_weights_of_then(void **state)
+static void signatures_are_shown_with_the_weights_of_their_epoch(void **state)
 {
 	struct fake *f = talkative_open();
 	struct admin_client *c;
@@ -89,7 +94,7 @@ static void what_was_signed_is_shown_by_the_weights_of_then(void **state)
 	assert_batch(f, c, "1", "1", "1");
 	assert_rotation(f, c, false, "0", 1);
 	history_turn();
-	/* One is settled; the other has to be signed anew. */
+	/* One chain batch is settled; the other must be signed again. */
 	assert_batch(f, c, "0", "1", "1");
 	assert_batch(f, c, "1", "0", "2");
 	assert_rotation(f, c, true, "1", 0);
@@ -101,11 +106,119 @@ static void what_was_signed_is_shown_by_the_weights_of_then(void **state)
 	history_end();
 }
 
+/* Released clients compare the `released` texts verbatim: never change them. */
+static const struct reworded {
+	enum proposal_reason reason;
+	enum proposal_state state;
+	const char *released, *current;
+} REWORDED[] = {
+	{REASON_NO_POWER, STATE_REJECTED, "nobody has power in this mechanism",
+	 "no account has voting power under this mechanism"},
+	{REASON_NOT_APPROVED, STATE_REJECTED, "approval not met",
+	 "approval threshold not met"},
+	{REASON_BELOW_STAKE, STATE_CANCELLED,
+	 "its proposer no longer holds the least stake",
+	 "its proposer no longer has the minimum stake"},
+	{REASON_NOT_CARRIED_OUT, STATE_EXPIRED,
+	 "its chain did not carry it out in time",
+	 "it was not executed on its chain"},
+};
+#define REWORDED_COUNT (sizeof(REWORDED) / sizeof(REWORDED[0]))
+
+static void assert_reason(struct fake *f, struct admin_client *c,
+			  const char *params, const char *reason)
+{
+	json_t *o = ask(f, c, "proposal.get", params);
+
+	assert_string_equal(json_get_text(o, "reason"), reason);
+	json_decref(o);
+}
+
+static void a_request_with_proof_gets_the_released_reason(void **state)
+{
+	struct fake *f = talkative_open();
+	struct admin_client *c;
+	struct proposal *p, original;
+
+	(void)state;
+	history_begin();
+	history_go_on();
+	c = connect_to(f, f->path);
+	/* Set the outcome directly instead of staging four histories. */
+	p = &entry_of(ledger_governance(TALKATIVE.ledger(f)), 1)->p;
+	original = *p;
+	for (size_t i = 0; i < REWORDED_COUNT; i++) {
+		const struct reworded *r = &REWORDED[i];
+
+		p->state = r->state;
+		p->reason = r->reason;
+		assert_reason(f, c, "\"proposal\":1,\"proof\":true",
+			      r->released);
+		assert_reason(f, c, "\"proposal\":1,\"proof\":false",
+			      r->current);
+		assert_reason(f, c, "\"proposal\":1", r->current);
+	}
+	p->state = STATE_REJECTED;
+	p->reason = REASON_BELOW_QUORUM;
+	assert_reason(f, c, "\"proposal\":1,\"proof\":true", "quorum not met");
+	*p = original;
+	admin_client_close(&c);
+	talkative_close(f);
+	history_end();
+}
+
+/* Whether a client accepts the reason `returned` if the proof shows `proven`.
+ */
+static bool accepts(enum proposal_state state, const char *proven,
+		    const char *returned)
+{
+	const char *name = proposal_state_name(state);
+	json_t *expected = json_pack("{ssss}", "state", name, "reason", proven);
+	json_t *response =
+		json_pack("{ssss}", "state", name, "reason", returned);
+	struct err_text text = {""};
+	const bool differs = answer_differs(response, expected, &text);
+
+	if (differs)
+		assert_non_null(strstr(text.text, "reason: the node returned"));
+	json_decref(expected);
+	json_decref(response);
+	return !differs;
+}
+
+static void a_client_accepts_only_the_two_wordings_of_a_reason(void **state)
+{
+	(void)state;
+	for (size_t i = 0; i < REWORDED_COUNT; i++) {
+		const struct reworded *r = &REWORDED[i];
+		const char *proven = proposal_reason_text(r->reason);
+
+		for (size_t k = 0; k < REWORDED_COUNT; k++) {
+			assert_int_equal(
+				accepts(r->state, proven, REWORDED[k].released),
+				k == i);
+			assert_int_equal(
+				accepts(r->state, proven, REWORDED[k].current),
+				k == i);
+		}
+		assert_false(accepts(r->state, proven, "quorum not met"));
+		assert_false(accepts(r->state, proven, ""));
+		assert_false(accepts(r->state, "quorum not met", r->released));
+	}
+	/* A proposer's own cancellation text has only one wording, even if it
+	 * equals the text of a rejection. */
+	assert_false(accepts(STATE_CANCELLED, "approval threshold not met",
+			     "approval not met"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
-			what_was_signed_is_shown_by_the_weights_of_then),
+			signatures_are_shown_with_the_weights_of_their_epoch),
+		cmocka_unit_test(a_request_with_proof_gets_the_released_reason),
+		cmocka_unit_test(
+			a_client_accepts_only_the_two_wordings_of_a_reason),
 	};
 
 	if (crypto_init() != ERR_OK)

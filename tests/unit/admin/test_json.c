@@ -1,4 +1,4 @@
-/* JSON values made of text and numbers that come from outside. */
+/* Tests of JSON values built from untrusted text and numbers. */
 #include "admin/json/json.h"
 
 #include <setjmp.h>

@@ -1,4 +1,4 @@
-/* The five lines, of nodes in every state. */
+/* Tests of the five lines of the status overview, for nodes in every state. */
 #include "admin/methods/overview_text.h"
 
 #include <math.h>
@@ -17,7 +17,7 @@ static void set(enum metric m, double value)
 	readings_set(&node.readings, m, value);
 }
 
-/* One of four validators, all well. */
+/* A healthy node that is one of four validators. */
 static int be_well(void **state)
 {
 	(void)state;
@@ -56,7 +56,7 @@ static void add_alert(enum rule_id id, bool is_firing)
 		.rule = rule_get(id), .is_firing = is_firing};
 }
 
-static void finality_is_yes_only_when_the_node_can_tell(void **state)
+static void finality_is_yes_only_when_the_node_can_know(void **state)
 {
 	expect_line(0, "good Yes: Height 9");
 	set(METRIC_FINALITY_OVERDUE, 6);
@@ -70,7 +70,7 @@ static void finality_is_yes_only_when_the_node_can_tell(void **state)
 	expect_line(0, "critical Unknown");
 	set(METRIC_MAY_FAIL, (double)NAN);
 	expect_line(0, "critical Unknown");
-	set(METRIC_MAY_FAIL, 0); /* It is a quorum by itself. */
+	set(METRIC_MAY_FAIL, 0); /* This validator alone is a quorum. */
 	expect_line(0, "good Yes");
 	be_well(state);
 	status.synced = false;
@@ -96,23 +96,23 @@ static void the_margin_shrinks_with_each_failure(void **state)
 	expect_line(1, "plain Unknown");
 }
 
-static void signing_goes_by_the_blocks_and_the_guard(void **state)
+static void signing_status_follows_blocks_and_the_sign_log(void **state)
 {
 	(void)state;
 	expect_line(2, "good Yes: Missed 0 of the last 20 blocks.");
 	set(METRIC_MISSED_RECENT, 2);
 	expect_line(2, "warning Partly: Missed 2");
 	set(METRIC_MISSED_CONSECUTIVE, 10);
-	expect_line(2, "critical No: It misses");
+	expect_line(2, "critical No: This validator keeps missing");
 	status.signing = false;
 	expect_line(2, "warning Paused");
 	set(METRIC_SIGNING_ENABLED, 0);
-	expect_line(2, "critical No: This validator may not");
+	expect_line(2, "critical No: Signing is disabled");
 	set(METRIC_IS_VALIDATOR, 0);
 	expect_line(2, "plain Observer");
 }
 
-static void the_gravest_alert_sets_the_level(void **state)
+static void the_most_severe_alert_sets_the_level(void **state)
 {
 	expect_line(3, "good Nothing:");
 	set(METRIC_MAY_FAIL, -1);
@@ -126,7 +126,7 @@ static void the_gravest_alert_sets_the_level(void **state)
 	expect_line(3, "critical 2 alerts:");
 }
 
-static void the_public_learns_nothing_of_the_machine(void **state)
+static void the_public_overview_hides_host_details(void **state)
 {
 	char before[1024];
 
@@ -146,11 +146,11 @@ int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup(name, be_well)
 	const struct CMUnitTest tests[] = {
-		TEST(finality_is_yes_only_when_the_node_can_tell),
+		TEST(finality_is_yes_only_when_the_node_can_know),
 		TEST(the_margin_shrinks_with_each_failure),
-		TEST(signing_goes_by_the_blocks_and_the_guard),
-		TEST(the_gravest_alert_sets_the_level),
-		TEST(the_public_learns_nothing_of_the_machine),
+		TEST(signing_status_follows_blocks_and_the_sign_log),
+		TEST(the_most_severe_alert_sets_the_level),
+		TEST(the_public_overview_hides_host_details),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

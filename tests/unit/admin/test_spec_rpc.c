@@ -1,9 +1,8 @@
-/* doc/reference/rpc.md against the server: every member of an answer and of an
- * event is documented with its type, and every documented one comes.
- *
- * What the node itself writes as JSON is not here but in tests/daemon
- * (test_spec.py): the entries of audit.tail, and action.simulate; so is
- * state.closed (test_remote.py). */
+/* Tests of doc/reference/rpc.md against the server. Every field of a result or
+ * event must be documented with its type, and every documented field must
+ * occur. JSON that the node builds itself is tested in tests/daemon: the
+ * entries of audit.tail and action.simulate in test_spec.py, and state.closed
+ * in test_remote.py. */
 #include "tests/unit/support/action_samples.h"
 #include "tests/unit/support/ledger_fixture.h"
 #include "tests/unit/support/talkative_fixture.h"
@@ -14,11 +13,11 @@
 #include "admin/proven/proven.h"
 #include "base/hex.h"
 
-/* --- Is it as documented? --- */
+/* --- Comparison with the documentation --- */
 
 #define SEEN_MAX 1024
 
-/* Fields that came, if only as null. */
+/* Fields that have occurred, even if only as null. */
 static const struct rpc_field *seen[SEEN_MAX];
 static size_t seen_count;
 
@@ -109,7 +108,7 @@ static bool fits(const char *type, const json_t *value)
 static void check(const char *of, const struct rpc_field *fields,
 		  const char *path, const json_t *value);
 
-/* What is documented below the path is there. */
+/* Check that every field documented below the path is present. */
 static void check_whole(const char *of, const struct rpc_field *fields,
 			const char *path, const json_t *object)
 {
@@ -162,8 +161,7 @@ static void check_object(const char *of, const struct rpc_field *fields,
 	}
 }
 
-/* A path without a row of its own stands for a list or an object, whose parts
- * have rows. */
+/* A path without its own row is a list or an object whose parts have rows. */
 static void check(const char *of, const struct rpc_field *fields,
 		  const char *path, const json_t *value)
 {
@@ -193,7 +191,7 @@ static void check(const char *of, const struct rpc_field *fields,
 		fail_msg("%s: %s is not documented", of, path);
 }
 
-/* Each of them came at some time. */
+/* Check that each of the fields has occurred at least once. */
 static void expect_seen(const char *of, const struct rpc_field *fields)
 {
 	for (; fields->name; fields++) {
@@ -202,7 +200,7 @@ static void expect_seen(const char *of, const struct rpc_field *fields)
 	}
 }
 
-/* --- The questions --- */
+/* --- Requests --- */
 
 struct question {
 	enum rpc_method_id method;
@@ -241,7 +239,7 @@ static void ask_all(struct fake *f, struct admin_client *c,
 #define ASK_ALL(f, c, list)                                                    \
 	ask_all(f, c, list, sizeof(list) / sizeof((list)[0]))
 
-/* Without a chain, and while a vote is open. */
+/* Requests made before a chain exists, while a vote is open. */
 static void ask_early(struct fake *f, struct admin_client *c)
 {
 	static const struct question QUESTIONS[] = {
@@ -278,14 +276,15 @@ static void ask_early(struct fake *f, struct admin_client *c)
 	ASK_ALL(f, c, QUESTIONS);
 }
 
-/* When all has happened. */
+/* Requests made at the end of the history. */
 static void ask_late(struct fake *f, struct admin_client *c)
 {
 	static const struct question QUESTIONS[] = {
 		{RPC_VALIDATOR_LIST, "\"pending\":true"},
 		{RPC_VALIDATOR_HISTORY, "\"proofs\":true"},
 		{RPC_PROPOSAL_GET, "\"proposal\":1"},
-		{RPC_PROPOSAL_GET, "\"proposal\":5"}, /* of validators */
+		/* a validator set change */
+		{RPC_PROPOSAL_GET, "\"proposal\":5"},
 		{RPC_PROPOSAL_PREVIEW,
 		 "\"type\":\"standard\",\"actions\":\"0101000000026869\""},
 		{RPC_PROPOSAL_PREVIEW, "\"type\":\"standard\",\"actions\":"
@@ -313,7 +312,7 @@ static void ask_late(struct fake *f, struct admin_client *c)
 		{RPC_EXECUTION_LIST, ""},
 		{RPC_TREASURY_GET, ""},
 		{RPC_DELEGATE_LIST, ""},
-		{RPC_PROPOSAL_PREVIEW, "\"proposal\":4"}, /* of a call */
+		{RPC_PROPOSAL_PREVIEW, "\"proposal\":4"}, /* a contract call */
 		{RPC_EXECUTION_SHOW, "\"chain\":31337,\"nonce\":0"},
 		{RPC_EXECUTION_CANCEL, "\"chain\":31337,\"nonce\":1"},
 		{RPC_EXECUTION_RETRY, "\"chain\":31337,\"nonce\":1"},
@@ -325,7 +324,7 @@ static void ask_late(struct fake *f, struct admin_client *c)
 	ASK_ALL(f, c, QUESTIONS);
 }
 
-/* Of accounts and hashes. */
+/* Requests by account and by hash. */
 static void ask_by_key(struct fake *f, struct admin_client *c)
 {
 	static const struct {
@@ -370,7 +369,7 @@ static void ask_register(struct fake *f, struct admin_client *c)
 	ASK_ALL(f, c, QUESTIONS);
 }
 
-/* In the first vote, while it is open. */
+/* Requests about the first vote while it is open. */
 static void ask_standing(struct fake *f, struct admin_client *c,
 			 enum rpc_method_id method, uint32_t account)
 {
@@ -397,7 +396,7 @@ static void check_actions(struct fake *f)
 	json_decref(value);
 }
 
-static void answers_have_the_members_that_are_documented(void **state)
+static void results_have_the_documented_fields(void **state)
 {
 	struct fake *f = talkative_open();
 	struct admin_client *c;
@@ -433,7 +432,7 @@ static void answers_have_the_members_that_are_documented(void **state)
 
 /* --- Events --- */
 
-/* One with all that it can have. */
+/* An event with all optional fields set. */
 static struct admin_event event_of(enum admin_event_type type)
 {
 	static const struct public_key PEER = {.b = {2}};
@@ -453,7 +452,7 @@ static struct admin_event event_of(enum admin_event_type type)
 	};
 }
 
-static void events_have_the_members_that_are_documented(void **state)
+static void events_have_the_documented_fields(void **state)
 {
 	struct fake *f = *state;
 	struct admin_client *c = connect_to(f, f->path);
@@ -475,8 +474,8 @@ static void events_have_the_members_that_are_documented(void **state)
 	admin_client_close(&c);
 }
 
-/* By now. */
-static void every_member_of_an_object_has_come(void **state)
+/* Depends on the fields that the preceding tests have seen. */
+static void every_documented_object_field_has_occurred(void **state)
 {
 	(void)state;
 	for (const struct rpc_object *o = rpc_objects(); o->name; o++)
@@ -486,11 +485,10 @@ static void every_member_of_an_object_has_come(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(answers_have_the_members_that_are_documented),
+		cmocka_unit_test(results_have_the_documented_fields),
 		cmocka_unit_test_setup_teardown(
-			events_have_the_members_that_are_documented, set_up,
-			tear_down),
-		cmocka_unit_test(every_member_of_an_object_has_come),
+			events_have_the_documented_fields, set_up, tear_down),
+		cmocka_unit_test(every_documented_object_field_has_occurred),
 	};
 
 	if (crypto_init() != ERR_OK)
