@@ -1,5 +1,6 @@
-/* A backup as a file: written of any store, read as that store, and refused
- * when a byte is another. What its records mean is for test_history. */
+/* Tests of the backup file format. A backup can be written from any store,
+ * reads like that store, and is refused if any byte changes. test_history
+ * covers the meaning of the records. */
 #include "backup/output.h"
 #include "backup/pages.h"
 #include "backup/redact.h"
@@ -81,7 +82,7 @@ static bool mix(void *context, struct bytes key, struct bytes value)
 	return true;
 }
 
-/* All that a store says about this key, and about one of its beginnings. */
+/* Everything that a store returns for this key and for one of its prefixes. */
 static uint32_t answers(struct store *s, unsigned number)
 {
 	char key[16];
@@ -103,7 +104,7 @@ static uint32_t answers(struct store *s, unsigned number)
 	return sum + (uint32_t)e;
 }
 
-static void pages_answer_as_the_store_did(void **state)
+static void pages_return_the_same_results_as_the_store(void **state)
 {
 	static const size_t MARKS[] = {6, BACKUP_MARKS};
 	struct store *s = make_store(2300);
@@ -163,7 +164,7 @@ static void any_changed_byte_and_any_other_length_is_refused(void **state)
 	store_close(&s);
 }
 
-static void keys_have_the_sizes_that_a_node_gives_them(void **state)
+static void key_sizes_are_limited_to_those_a_node_writes(void **state)
 {
 	const struct batch_ref ref = {0};
 	const struct store_key keys[] = {key_batch(&ref),
@@ -190,7 +191,7 @@ static void keys_have_the_sizes_that_a_node_gives_them(void **state)
 	}
 }
 
-static void a_name_that_was_taken_meanwhile_is_left_alone(void **state)
+static void a_file_created_meanwhile_is_not_overwritten(void **state)
 {
 	struct backup_output first, second;
 
@@ -228,7 +229,7 @@ static void a_view_is_taken_when_its_last_block_is_certified(void **state)
 	store_close(&order.store);
 }
 
-static void urls_lose_their_credentials_however_they_are_written(void **state)
+static void credentials_are_removed_from_every_form_of_url(void **state)
 {
 	static const char *const CASES[][2] = {
 		{"- http://a:85/ # tcp://b:1 c:/d a://\n",
@@ -266,7 +267,7 @@ static void urls_lose_their_credentials_however_they_are_written(void **state)
 	}
 }
 
-static void secrets_name_nothing_but_keys(void **state)
+static void secrets_may_name_only_key_files(void **state)
 {
 	static const char *const PATHS[] = {"keys/payer.key", "keys/sign.log",
 					    "keys/../a.key",  "../ab/c.key",
@@ -295,16 +296,16 @@ static void secrets_name_nothing_but_keys(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(pages_answer_as_the_store_did),
+		cmocka_unit_test(pages_return_the_same_results_as_the_store),
 		cmocka_unit_test(
 			any_changed_byte_and_any_other_length_is_refused),
-		cmocka_unit_test(keys_have_the_sizes_that_a_node_gives_them),
-		cmocka_unit_test(a_name_that_was_taken_meanwhile_is_left_alone),
+		cmocka_unit_test(key_sizes_are_limited_to_those_a_node_writes),
+		cmocka_unit_test(a_file_created_meanwhile_is_not_overwritten),
 		cmocka_unit_test(
-			urls_lose_their_credentials_however_they_are_written),
+			credentials_are_removed_from_every_form_of_url),
 		cmocka_unit_test(
 			a_view_is_taken_when_its_last_block_is_certified),
-		cmocka_unit_test(secrets_name_nothing_but_keys),
+		cmocka_unit_test(secrets_may_name_only_key_files),
 	};
 	int failed;
 
