@@ -1,5 +1,6 @@
-/* Text files and tables in the spellings that people bring: each gives the
- * right value, or a message with its line. */
+/* Tests of text files and tables in the encodings and formats that users
+ * supply. Each input yields the right value or an error with its line
+ * number. */
 #include "base/numeral.h"
 #include "base/sheet.h"
 #include "base/text.h"
@@ -38,7 +39,7 @@ static void every_form_of_unicode_gives_the_same_text(void **state)
 	for (size_t i = 0; i < 2 * COUNT(FORMS); i++) {
 		char *plain;
 
-		/* A code page that is named does not spoil Unicode. */
+		/* Naming a code page does not affect Unicode input. */
 		if (text_decode(&plain, FORMS[i / 2], "f",
 				i % 2 ? "windows-1252" : NULL, NULL))
 			fail_msg("form %zu is refused", i / 2);
@@ -48,7 +49,7 @@ static void every_form_of_unicode_gives_the_same_text(void **state)
 	}
 }
 
-static void other_bytes_are_converted_by_name_or_refused(void **state)
+static void other_encodings_are_converted_by_name_or_refused(void **state)
 {
 	const struct {
 		struct bytes raw;
@@ -58,12 +59,14 @@ static void other_bytes_are_converted_by_name_or_refused(void **state)
 		{RAW("Zo\x91"), "macintosh", "Zoë"},
 		{RAW("\xe3\xef"), "windows-1255", "דן"},
 		{RAW("\x14\x04\x30\x04"), NULL, "Да"},
-		{RAW("a\rZo\xeb\r"), NULL, "f:2: a byte is not UTF-8"},
+		{RAW("a\rZo\xeb\r"), NULL,
+		 "f:2: found a byte that is not valid in UTF-8"},
 		{RAW("Zo\xeb"), TEXT_ENCODING_UNNAMED, "--encoding"},
-		{RAW("Zo\xeb"), "klingon", "no encoding \"klingon\""},
-		{RAW("one\ntwo\0three"), NULL, "f:2: a NUL"},
-		{RAW("\xff\xfeZ\0\n\0o"), NULL, "f:2: a byte is not UTF-16LE"},
-		{RAW("\xed\xa0\x80"), NULL, "f:1: a byte"},
+		{RAW("Zo\xeb"), "klingon", "unknown encoding \"klingon\""},
+		{RAW("one\ntwo\0three"), NULL, "f:2: found a NUL"},
+		{RAW("\xff\xfeZ\0\n\0o"), NULL,
+		 "f:2: found a byte that is not valid in UTF-16LE"},
+		{RAW("\xed\xa0\x80"), NULL, "f:1: found a byte"},
 		{RAW("PK\3\4\0xl/workbook.xml"), NULL, ".xlsx"},
 		{RAW("PK\3\4\0opendocument.spreadsheet"), NULL, ".ods"},
 		{RAW("%PDF-1.7"), NULL, "a PDF"},
@@ -127,7 +130,7 @@ static void numbers_are_exact_or_refused(void **state)
 	}
 }
 
-/* The rows as "name=thousandths ", or the refusal. */
+/* The rows as "name=thousandths ", or the error text. */
 static const char *outcome(const char *file, char decimal, bool header_optional)
 {
 	static const struct sheet_column COLUMNS[] = {
@@ -158,7 +161,7 @@ static const char *outcome(const char *file, char decimal, bool header_optional)
 	return said.text;
 }
 
-static void every_spelling_of_a_table_gives_the_same_rows(void **state)
+static void every_format_of_a_table_gives_the_same_rows(void **state)
 {
 	static const char *const FILES[] = {
 		"name,stake\nann,1200\nbo,2.5",
@@ -189,43 +192,46 @@ static void every_spelling_of_a_table_gives_the_same_rows(void **state)
 		"=1=0 007=0 't Hart=0 '+=0 ");
 }
 
-static void the_decimal_mark_is_told_or_asked_for(void **state)
+static void the_decimal_mark_is_inferred_or_must_be_given(void **state)
 {
 	static const char OPEN[] = "name;stake\na;1.200\n";
 
 	(void)state;
-	assert_non_null(
-		strstr(outcome(OPEN, 0, false), "f:2: stake 1.200 may"));
+	assert_non_null(strstr(outcome(OPEN, 0, false),
+			       "f:2: stake 1.200 is ambiguous"));
 	assert_string_equal(outcome(OPEN, '.', false), "a=1200 ");
 	assert_string_equal(outcome(OPEN, ',', false), "a=1200000 ");
 	assert_string_equal(outcome("name,stake\na,1.200\n", 0, false),
 			    "a=1200 ");
 }
 
-static void a_faulty_table_names_its_line(void **state)
+static void an_error_in_a_table_names_its_line(void **state)
 {
 	static const struct {
 		const char *file, *want;
 	} CASES[] = {
 		{"\n \n", "f is empty"},
 		{"ann,1\n", "f:1: no header"},
-		{"[{\"name\": \"a\"}]", "f:1: this is JSON"},
+		{"[{\"name\": \"a\"}]", "f:1: the file is JSON"},
 		{"\nwho,stake\n", "f:2: the header has no column \"name\""},
 		{"ann;Name\nbo;Name\ncy;Chair\n", "f:2: this row and line 1"},
 		{"name,stake,Stake\n", "f:1: two columns"},
 		{"sep=;\nname;stake\na;\n", "f:3: stake is empty"},
 		{"name,stake\n\"a\nb\",1\n,2\n", "f:4: name is empty"},
 		{"name,stake\na\n", "f:2: the row ends before"},
-		{"name,stake\na,1,5\n", "f:2: 3 cells for 2"},
-		{"name,stake,note\na,1,\nb,1,5,\n", "f:3: 4 cells for 3"},
-		{"name,stake,note\na,1,5,\nb,1,\n", "f:2: 4 cells for 3"},
+		{"name,stake\na,1,5\n",
+		 "f:2: the row has 3 cells but the header has 2"},
+		{"name,stake,note\na,1,\nb,1,5,\n",
+		 "f:3: the row has 4 cells but the header has 3"},
+		{"name,stake,note\na,1,5,\nb,1,\n",
+		 "f:2: the row has 4 cells but the header has 3"},
 		{"name,stake\n\"a,1\nb,2\n", "f:2: a quote"},
 		{"name,stake\n\"a,1\n\"b\",2\n", "f:2: a quote"},
 		{"name,stake\na,1\n\na,2\n",
-		 "f:4: the name \"a\" is there twice, first on line 2"},
-		{"name,stake\na,\"1,200\"\n", "f:2: stake 1,200 may"},
+		 "f:4: duplicate name \"a\", first seen on line 2"},
+		{"name,stake\na,\"1,200\"\n", "f:2: stake 1,200 is ambiguous"},
 		{"name;stake\na;1,5\nb;2.5\n",
-		 "f:3: stake 2.5 does not go with line 2"},
+		 "f:3: stake 2.5 is inconsistent with line 2"},
 		{"name,stake\na,1E+11\n", "f:2: stake \"1E+11\" is not"},
 		{"name,stake\na,0.0001\n", "f:2: stake 0.0001 has more than 3"},
 		{"name,stake\na,1\nTotal:,1\n", "f:3: \"Total:\" looks like"},
@@ -244,11 +250,12 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_form_of_unicode_gives_the_same_text),
-		cmocka_unit_test(other_bytes_are_converted_by_name_or_refused),
+		cmocka_unit_test(
+			other_encodings_are_converted_by_name_or_refused),
 		cmocka_unit_test(numbers_are_exact_or_refused),
-		cmocka_unit_test(every_spelling_of_a_table_gives_the_same_rows),
-		cmocka_unit_test(the_decimal_mark_is_told_or_asked_for),
-		cmocka_unit_test(a_faulty_table_names_its_line),
+		cmocka_unit_test(every_format_of_a_table_gives_the_same_rows),
+		cmocka_unit_test(the_decimal_mark_is_inferred_or_must_be_given),
+		cmocka_unit_test(an_error_in_a_table_names_its_line),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
