@@ -1,5 +1,5 @@
-/* What end points answer to a batch: each result belongs to its question, and
- * half an answer is none. */
+/* Tests of parsing an RPC endpoint's response to a JSON-RPC batch. Each result
+ * is matched to its request, and a partial response is rejected. */
 #include "chain/answer.h"
 #include "chain/rpc.h"
 
@@ -14,7 +14,8 @@
 #define ONE   "{'id':1,'result':'one'}"
 #define TWO   "{'id':2,'result':'two'}"
 
-/* The first error, of the whole or of a question, becomes that of `a`. */
+/* Stores in `a` the first error, whether of the whole response or of one
+ * request. */
 static void read_answer(struct chain_answer *a, unsigned count, unsigned status,
 			char *text)
 {
@@ -31,7 +32,7 @@ static void read_answer(struct chain_answer *a, unsigned count, unsigned status,
 					      &a->text);
 }
 
-static void each_result_belongs_to_its_question(void **state)
+static void each_result_is_matched_to_its_request(void **state)
 {
 	static const struct {
 		const char *name, *answer;
@@ -80,7 +81,7 @@ static void each_result_belongs_to_its_question(void **state)
 #define SAYS(code, words)                                                      \
 	"{'id':1,'error':{'code':" #code ",'message':'" words "'}}"
 
-static void refusals_are_told_apart(void **state)
+static void endpoint_errors_are_classified(void **state)
 {
 	static const struct {
 		unsigned count, status;
@@ -108,7 +109,7 @@ static void refusals_are_told_apart(void **state)
 		{1, 403, "{'message':'no such key'}", CHAIN_UNUSABLE,
 		 "no such key"},
 		{1, 401, "key secret is unknown", CHAIN_UNUSABLE,
-		 "our credentials"},
+		 "hidden because it contains credentials"},
 		{1, 500, SAYS(-32000, "nonce too low"), CHAIN_ANSWERED,
 		 "nonce"},
 		{1, 500, SAYS(-32603, "oops"), CHAIN_FLAKY, "500: oops"},
@@ -134,8 +135,8 @@ static void refusals_are_told_apart(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(each_result_belongs_to_its_question),
-		cmocka_unit_test(refusals_are_told_apart),
+		cmocka_unit_test(each_result_is_matched_to_its_request),
+		cmocka_unit_test(endpoint_errors_are_classified),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

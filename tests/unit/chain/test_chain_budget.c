@@ -1,4 +1,5 @@
-/* The arithmetic of sparing an end point: budget, limits and throttle. */
+/* Tests of the arithmetic that limits the load on an RPC endpoint: budget,
+ * limits and throttle. */
 #include "chain/budget.h"
 #include "chain/limit.h"
 #include "chain/throttle.h"
@@ -13,7 +14,7 @@
 #define HOUR_MS UINT64_C(3600000)
 #define DAY_MS	(24 * HOUR_MS)
 
-/* Two that look at their own intervals and costs, for three days. */
+/* Simulate two pollers with different intervals and costs for three days. */
 static void look_for_days(uint64_t calls[3], uint64_t budget, uint64_t interval)
 {
 	uint64_t due[2] = {0, 0};
@@ -48,7 +49,7 @@ static void a_day_uses_most_of_its_budget_and_no_more(void **state)
 	}
 }
 
-static void a_budget_that_is_enough_slows_nothing(void **state)
+static void a_sufficient_budget_slows_nothing(void **state)
 {
 	uint64_t with[3] = {0}, without[3] = {0};
 
@@ -59,7 +60,7 @@ static void a_budget_that_is_enough_slows_nothing(void **state)
 	assert_memory_equal(with, without, sizeof(with));
 }
 
-static void an_excess_is_over_after_a_day_or_so(void **state)
+static void an_overrun_is_recovered_in_about_a_day(void **state)
 {
 	struct chain_budget b;
 
@@ -103,7 +104,7 @@ static unsigned refusals(struct chain_limit *l, unsigned limit, unsigned tries)
 	return count;
 }
 
-static void every_limit_is_found_cheaply_and_so_is_its_end(void **state)
+static void a_limit_and_its_removal_are_detected_cheaply(void **state)
 {
 	(void)state;
 	for (unsigned limit = 1; limit <= 300; limit++) {
@@ -117,8 +118,9 @@ static void every_limit_is_found_cheaply_and_so_is_its_end(void **state)
 	}
 }
 
-/* For an hour as fast as it may, to who takes six calls a second. */
-static void calls_settle_near_the_rate_that_is_allowed(void **state)
+/* Call as fast as the throttle allows for an hour. The endpoint accepts six
+ * calls a second. */
+static void calls_settle_near_the_allowed_rate(void **state)
 {
 	struct chain_throttle t = {0};
 	unsigned passed = 0, refused = 0, used = 0;
@@ -149,13 +151,12 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_day_uses_most_of_its_budget_and_no_more),
-		cmocka_unit_test(a_budget_that_is_enough_slows_nothing),
-		cmocka_unit_test(an_excess_is_over_after_a_day_or_so),
+		cmocka_unit_test(a_sufficient_budget_slows_nothing),
+		cmocka_unit_test(an_overrun_is_recovered_in_about_a_day),
 		cmocka_unit_test(
 			calls_count_for_a_day_and_the_rate_for_an_hour),
-		cmocka_unit_test(
-			every_limit_is_found_cheaply_and_so_is_its_end),
-		cmocka_unit_test(calls_settle_near_the_rate_that_is_allowed),
+		cmocka_unit_test(a_limit_and_its_removal_are_detected_cheaply),
+		cmocka_unit_test(calls_settle_near_the_allowed_rate),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -487,7 +487,7 @@ static void refusals_are_told_in_words(void **state)
 		{"305a27a9 20 02 6162-", "StringTooLong(\"ab\")"},
 		{"a80bdbcd 20 ff " SIXES SIXES, /* ActionFailed(bytes), cut */
 		 "ActionFailed(0x" SIXES SIXES "…)"},
-		{"4e487b71 11", "a number went out of its range"},
+		{"4e487b71 11", "arithmetic overflow or underflow"},
 		{"4e487b71 63", "Panic(99)"},
 		{"9edf864c 07", "NonceNotNext(7)"},
 		{"e450d38c " TWOS " 01 6c6b935b8bbd400000",
