@@ -1,4 +1,5 @@
-/* What founders sign of themselves: taken as signed, or refused by its line. */
+/* Tests of the founders' signed entries. An entry is accepted exactly as
+ * signed, or refused with its line number. */
 #include "cli/setup/founders.h"
 
 #include "base/arena.h"
@@ -36,7 +37,7 @@ static int tear_down(void **state)
 	return unlink(path);
 }
 
-/* An entry by the key made of `seed`. */
+/* Sign an entry with the key derived from `seed`. */
 static void sign_entry(struct founder *f, uint8_t seed, const char *chain_id,
 		       const char *name, const char *address)
 {
@@ -58,7 +59,8 @@ static json_t *entry(uint8_t seed, const char *chain_id, const char *name,
 	return founder_value(&f);
 }
 
-/* Write the entries (stolen) behind each other, eight lines each, and read. */
+/* Write the entries consecutively, eight lines each, and read them back. Takes
+ * ownership of the entries. */
 static enum err read_entries(json_t **list, size_t count)
 {
 	FILE *file = fopen(path, "w");
@@ -78,7 +80,7 @@ static enum err read_entries(json_t **list, size_t count)
 	read_entries((json_t *[]){__VA_ARGS__},                                \
 		     sizeof((json_t *[]){__VA_ARGS__}) / sizeof(json_t *))
 
-/* The error names the file, this line and that cause. */
+/* Check that the error names the file, the line and the cause. */
 static void assert_refused(enum err e, int line, const char *cause)
 {
 	char place[128];
@@ -90,7 +92,7 @@ static void assert_refused(enum err e, int line, const char *cause)
 		fail_msg("not \"%s… %s\": %s", place, cause, text.text);
 }
 
-static void entries_behind_each_other_come_back_as_signed(void **state)
+static void concatenated_entries_are_read_back_as_signed(void **state)
 {
 	(void)state;
 	assert_int_equal(READ(entry(1, "coop", "library", "a.example:1"),
@@ -105,8 +107,8 @@ static void entries_behind_each_other_come_back_as_signed(void **state)
 			 &founders->list[1]);
 }
 
-/* SPEC ledger 10, by hand. */
-static void the_signature_is_over_what_the_specification_says(void **state)
+/* Builds the message of SPEC ledger 10 independently of the product. */
+static void the_signed_message_matches_the_specification(void **state)
 {
 	static const char BEFORE[] = "\0\0\0\4coop\0\0\0\7library";
 	static const char AFTER[] = "\0\0\0\0\0\0\0\x64\0\0\0\13a.example:1";
@@ -144,28 +146,28 @@ static void no_part_of_an_entry_can_be_changed(void **state)
 		json_put(o, CHANGES[i].name, json_string(CHANGES[i].value));
 		assert_refused(
 			READ(entry(1, "coop", "museum", "b.example:1"), o), 9,
-			"not as it was signed");
+			"has an invalid signature");
 	}
 }
 
-static void what_is_no_entry_is_refused_with_its_line(void **state)
+static void an_invalid_entry_is_refused_with_its_line(void **state)
 {
 	static const struct {
 		const char *name, *value, *cause;
 	} CHANGES[] = {
-		{"chain_id", "", "a network's name"},
-		{"chain_id", "co op", "a network's name"},
+		{"chain_id", "", "network name"},
+		{"chain_id", "co op", "network name"},
 		{"name", "", "a founder's name"},
 		{"name", "lib\nrary", "a founder's name"},
-		{"weight", "0", "a weight"},
-		{"weight", "4294967297", "a weight"},
-		{"weight", "-1", "no entry"},
-		{"address", "a.example", "no address"},
-		{"address", "a.example:0", "no address"},
-		{"address", "a@b:1", "no address"},
-		{"key", "12", "no entry"},
-		{"signature", "12", "no entry"},
-		{"comment", "more than was signed", "no entry"},
+		{"weight", "0", "the weight must be"},
+		{"weight", "4294967297", "the weight must be"},
+		{"weight", "-1", "invalid founder entry"},
+		{"address", "a.example", "invalid address"},
+		{"address", "a.example:0", "invalid address"},
+		{"address", "a@b:1", "invalid address"},
+		{"key", "12", "invalid founder entry"},
+		{"signature", "12", "invalid founder entry"},
+		{"comment", "more than was signed", "invalid founder entry"},
 	};
 
 	(void)state;
@@ -175,7 +177,7 @@ static void what_is_no_entry_is_refused_with_its_line(void **state)
 		json_put(o, CHANGES[i].name, json_string(CHANGES[i].value));
 		assert_refused(READ(o), 1, CHANGES[i].cause);
 	}
-	assert_refused(READ(json_array()), 1, "no entry");
+	assert_refused(READ(json_array()), 1, "invalid founder entry");
 }
 
 static void a_damaged_file_names_the_line(void **state)
@@ -196,24 +198,24 @@ static void a_damaged_file_names_the_line(void **state)
 	assert_non_null(strstr(text.text, "is empty"));
 }
 
-static void doubled_founders_and_other_networks_are_refused(void **state)
+static void duplicate_founders_and_other_networks_are_refused(void **state)
 {
 	(void)state;
 	assert_refused(READ(entry(1, "coop", "library", "a.example:1"),
 			    entry(1, "coop", "museum", "b.example:1")),
-		       9, "the key of museum is there twice");
+		       9, "the key of museum appears in two entries");
 	assert_refused(READ(entry(1, "coop", "library", "a.example:1"),
 			    entry(2, "coop", "library", "b.example:1")),
-		       9, "two founders are library");
+		       9, "two founders are named library");
 	assert_refused(READ(entry(1, "coop", "library", "a.example:1"),
 			    entry(2, "coop", "museum", "a.example:1")),
 		       9, "library and museum have the same address");
 	assert_refused(READ(entry(1, "coop", "library", "a.example:1"),
 			    entry(2, "club", "museum", "b.example:1")),
-		       9, "museum founds the network club");
+		       9, "museum is for network club");
 }
 
-static void there_are_at_most_as_many_as_validators(void **state)
+static void the_number_of_founders_is_limited(void **state)
 {
 	json_t *list[LIMIT_VALIDATORS + 1];
 
@@ -236,19 +238,19 @@ static void there_are_at_most_as_many_as_validators(void **state)
 		json_decref(list[i]);
 }
 
-/* Whoever makes the genesis gives nobody another weight or name. */
-static void a_genesis_has_every_founder_as_it_signed(void **state)
+/* The author of the genesis cannot change a founder's weight or name. */
+static void a_genesis_must_match_every_founders_entry(void **state)
 {
 	static const struct {
 		const char *chain_id, *name;
 		uint64_t weight;
-		const char *cause; /* NULL: it is right */
+		const char *cause; /* NULL: no error */
 	} CASES[] = {
 		{"coop", "library", 100, NULL},
 		{"coop", "library", 99, "signed for weight 100"},
 		{"coop", "museum", 100, "signed for weight 100"},
-		{"coop", NULL, 100, "is not in the genesis"},
-		{"club", "library", 100, "the genesis is of club"},
+		{"coop", NULL, 100, "is not a validator in the genesis"},
+		{"club", "library", 100, "the genesis is for club"},
 	};
 
 	(void)state;
@@ -275,7 +277,7 @@ static void a_genesis_has_every_founder_as_it_signed(void **state)
 	}
 }
 
-static void a_hash_is_compared_whole_or_short(void **state)
+static void a_hash_is_compared_in_full_or_short_form(void **state)
 {
 	struct hash hash = {{0}};
 	char shown[SETUP_SHORT_BYTES], whole[HASH_HEX_BYTES];
@@ -307,15 +309,15 @@ int main(void)
 {
 #define WITH_FILE(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 	const struct CMUnitTest tests[] = {
-		WITH_FILE(entries_behind_each_other_come_back_as_signed),
-		WITH_FILE(the_signature_is_over_what_the_specification_says),
+		WITH_FILE(concatenated_entries_are_read_back_as_signed),
+		WITH_FILE(the_signed_message_matches_the_specification),
 		WITH_FILE(no_part_of_an_entry_can_be_changed),
-		WITH_FILE(what_is_no_entry_is_refused_with_its_line),
+		WITH_FILE(an_invalid_entry_is_refused_with_its_line),
 		WITH_FILE(a_damaged_file_names_the_line),
-		WITH_FILE(doubled_founders_and_other_networks_are_refused),
-		WITH_FILE(there_are_at_most_as_many_as_validators),
-		WITH_FILE(a_genesis_has_every_founder_as_it_signed),
-		cmocka_unit_test(a_hash_is_compared_whole_or_short),
+		WITH_FILE(duplicate_founders_and_other_networks_are_refused),
+		WITH_FILE(the_number_of_founders_is_limited),
+		WITH_FILE(a_genesis_must_match_every_founders_entry),
+		cmocka_unit_test(a_hash_is_compared_in_full_or_short_form),
 	};
 
 	return crypto_init() == ERR_OK

@@ -500,26 +500,27 @@ static void what_does_not_follow_is_named(void **state)
 		const char *says;
 	} CASES[] = {
 		{"a batch is lost", lose_a_batch, ERR_DATA_DAMAGED,
-		 "block 2: a batch is missing"},
+		 "block 2: a transaction batch is missing"},
 		{"a batch is another", swap_a_batch, ERR_DATA_DAMAGED,
-		 "block 2: a batch is not the one"},
+		 "block 2: a transaction batch does not match its digest"},
 		{"an outcome is another", change_an_outcome, ERR_DATA_DAMAGED,
-		 "block 1: a transaction has another outcome"},
+		 "block 1: the replay produced a different transaction result"},
 		{"an outcome is lost", lose_an_outcome, ERR_DATA_DAMAGED,
-		 "block 1: other transactions took effect"},
+		 "block 1: the replay produced a different number of "
+		 "transaction results"},
 		{"a parent is another", cut_the_chain, ERR_DATA_DAMAGED,
-		 "block 2: it does not follow"},
+		 "block 2: it is not a valid successor"},
 		{"a payload is another", change_the_payload, ERR_DATA_DAMAGED,
-		 "block 2: its header names other batches"},
+		 "block 2: its transaction batches do not match its header"},
 		{"a block is lost", lose_a_block_below, ERR_DATA_DAMAGED,
-		 "block 6: a block before it is missing"},
+		 "block 6: an earlier block is missing"},
 		{"the last block is lost", lose_the_last_block,
-		 ERR_DATA_DAMAGED, "block 6: it is final, but missing"},
+		 ERR_DATA_DAMAGED, "block 6: it is finalised but missing"},
 		{"the state is another", change_the_state, ERR_DATA_DAMAGED,
-		 "not the one that the 6 blocks make"},
+		 "does not match the result of replaying 6 blocks"},
 		{"a checkpoint is of another state",
 		 checkpoint_of_another_state, ERR_DATA_DAMAGED,
-		 "block 6: its checkpoint is of another state"},
+		 "block 6: its checkpoint does not match the replayed state"},
 		{"a finalization is a stranger's", finalization_by_a_stranger,
 		 ERR_BAD_CERTIFICATE, "the finalization of block 6"},
 		{"a retired set finalizes", finalization_by_a_retired_set,
@@ -527,18 +528,25 @@ static void what_does_not_follow_is_named(void **state)
 		{"the next set finalizes", finalization_by_the_next_set,
 		 ERR_BAD_CERTIFICATE, "the finalization of block 4"},
 		{"another block is final", finalization_of_another_block,
-		 ERR_DATA_DAMAGED, "block 6: another block is final"},
+		 ERR_DATA_DAMAGED,
+		 "block 6: the finalization at this height is for a different "
+		 "block"},
 		{"the end of an epoch is lost", lose_the_end_of_an_epoch,
-		 ERR_DATA_DAMAGED, "block 5: what ended its epoch is missing"},
+		 ERR_DATA_DAMAGED,
+		 "block 5: the proof of the end of its consensus epoch is "
+		 "missing"},
 		{"the end of an epoch is a stranger's",
 		 end_an_epoch_as_a_stranger, ERR_BAD_CERTIFICATE,
-		 "the end of epoch 0 at block 5"},
+		 "the end of consensus epoch 0 at block 5"},
 		{"an epoch ended elsewhere", end_an_epoch_elsewhere,
-		 ERR_DATA_DAMAGED, "block 5: another block ended its epoch"},
+		 ERR_DATA_DAMAGED,
+		 "block 5: the proof of the end of its consensus epoch is for "
+		 "a different block"},
 		{"other validators are named", name_other_validators,
-		 ERR_DATA_DAMAGED, "block 5: it names other validators"},
+		 ERR_DATA_DAMAGED,
+		 "block 5: its next validator set does not match"},
 		{"an epoch goes on", go_on_in_the_old_epoch, ERR_DATA_DAMAGED,
-		 "block 6: it does not follow"},
+		 "block 6: it is not a valid successor"},
 	};
 
 	(void)state;
@@ -585,7 +593,7 @@ static void every_field_of_a_result_is_compared(void **state)
 		raw[size - back] ^= 1;
 		put(w, key, raw, size);
 		free(raw);
-		expect_damage(w, "another outcome");
+		expect_damage(w, "a different transaction result");
 	}
 }
 
@@ -601,7 +609,7 @@ static void nothing_lies_beyond_the_last_block(void **state)
 		struct world *w = world_new(0);
 
 		put(w, keys[i], "x", 1);
-		expect_damage(w, "beyond the last block");
+		expect_damage(w, "after the last block");
 	}
 }
 
@@ -674,20 +682,27 @@ static void a_snapshot_is_believed_as_far_as_it_is_proven(void **state)
 		void (*fault)(struct world *w);
 		const char *says;
 	} CASES[] = {
-		{6, snapshot_by_a_stranger, "the snapshot of block 6"},
-		{6, lose_the_end_of_an_epoch, "what ended epoch 0 is missing"},
-		{6, end_an_epoch_as_a_stranger, "the end of epoch 0"},
-		{6, seal_for_other_validators, "it names other validators"},
-		{5, end_an_epoch_elsewhere, "another block ended its epoch"},
-		{6, lose_the_last_block, "a block that is not stored"},
-		{6, change_the_state, "the stored state is not"},
+		{6, snapshot_by_a_stranger, "the state snapshot of block 6"},
+		{6, lose_the_end_of_an_epoch,
+		 "the proof of the end of consensus epoch 0 is missing"},
+		{6, end_an_epoch_as_a_stranger, "the end of consensus epoch 0"},
+		{6, seal_for_other_validators,
+		 "its next validator set does not match"},
+		{5, end_an_epoch_elsewhere,
+		 "the proof of the end of its consensus epoch is for a "
+		 "different block"},
+		{6, lose_the_last_block,
+		 "refers to this block, but it is not stored"},
+		{6, change_the_state, "the stored state does not match"},
 		{3, lose_a_block_below, "block 2: it is missing"},
-		{3, lose_a_batch, "block 2: a batch is missing"},
-		{3, cut_the_chain, "block 2: the next one does not follow"},
-		{3, change_the_base, "block 1: the next one does not follow"},
+		{3, lose_a_batch, "block 2: a transaction batch is missing"},
+		{3, cut_the_chain,
+		 "block 2: it is not the parent of the next block"},
+		{3, change_the_base,
+		 "block 1: it is not the parent of the next block"},
 		{3, finalization_by_a_stranger, "the finalization of block 6"},
-		{3, lose_the_snapshot, "neither block 1 nor a snapshot"},
-		{1, cut_the_chain, "block 2: it does not follow"},
+		{3, lose_the_snapshot, "neither block 1 nor a state snapshot"},
+		{1, cut_the_chain, "block 2: it is not a valid successor"},
 	};
 
 	(void)state;

@@ -1,4 +1,4 @@
-/* What members type or paste: dates and links. */
+/* Tests of the dates and links that members type or paste. */
 #include "cli/core/date.h"
 #include "cli/members/register.h"
 #include "cli/signing/member_link.h"
@@ -25,7 +25,7 @@ static uint64_t date_ms(const char *given, enum date_edge edge)
 	return ms;
 }
 
-static void all_spellings_mean_one_moment(void **state)
+static void all_date_formats_give_the_same_time(void **state)
 {
 	static const char *const SPELLINGS[] = {
 		"2027-03-25 18:00",	   "2027-03-25T18:00:00",
@@ -59,12 +59,12 @@ static void a_day_lasts_from_midnight_to_midnight(void **state)
 			 23 * HOUR_MS);
 }
 
-static void doubtful_dates_are_refused(void **state)
+static void ambiguous_or_invalid_dates_are_refused(void **state)
 {
 	static const char *const CASES[][2] = {
 		{"3/4/2027", "the day or the month"},
 		{"03-04-2027 18:00", "the day or the month"},
-		{"2027-10-31 02:30", "comes twice"},
+		{"2027-10-31 02:30", "occurs twice"},
 		{"2027-03-28 02:30", "is skipped"},
 		{"2027-02-29", "not a date"},
 		{"25.3.27", "not a date"},
@@ -86,7 +86,7 @@ static void doubtful_dates_are_refused(void **state)
 	}
 }
 
-static void an_invitation_survives_mail_but_not_a_cut(void **state)
+static void an_invitation_survives_email_but_not_truncation(void **state)
 {
 	const struct invitation made = {{0xab, 2}, {{3, 4}}};
 	char link[MEMBER_LINK_BYTES], mailed[2 * MEMBER_LINK_BYTES];
@@ -134,14 +134,16 @@ static void no_digit_of_a_request_can_be_changed(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(all_spellings_mean_one_moment),
+		cmocka_unit_test(all_date_formats_give_the_same_time),
 		cmocka_unit_test(a_day_lasts_from_midnight_to_midnight),
-		cmocka_unit_test(doubtful_dates_are_refused),
-		cmocka_unit_test(an_invitation_survives_mail_but_not_a_cut),
+		cmocka_unit_test(ambiguous_or_invalid_dates_are_refused),
+		cmocka_unit_test(
+			an_invitation_survives_email_but_not_truncation),
 		cmocka_unit_test(no_digit_of_a_request_can_be_changed),
 	};
 
-	/* Central Europe, without the machine's tables of zones. */
+	/* Central European time, independent of the host's time zone
+	 * database. */
 	if (crypto_init() || setenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3", 1))
 		return 1;
 	return cmocka_run_group_tests(tests, NULL, NULL);

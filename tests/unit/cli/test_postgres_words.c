@@ -1,4 +1,5 @@
-/* What the exporter writes to PostgreSQL, and takes from its user. */
+/* Tests of the PostgreSQL exporter's value encoding and of the validation of
+ * its options. */
 #include "cli/postgres/lines.h"
 #include "cli/postgres/schema.h"
 
@@ -22,7 +23,7 @@ static void expect_field(const char *json, const char *line)
 	json_decref(value);
 }
 
-static void no_text_ends_its_field_or_passes_for_null(void **state)
+static void text_cannot_end_its_field_or_be_read_as_null(void **state)
 {
 	(void)state;
 	expect_field("null", "\\N\n");
@@ -32,7 +33,7 @@ static void no_text_ends_its_field_or_passes_for_null(void **state)
 	expect_field("[\"\\n\\\"\"]", "[\"\\\\n\\\\\"\"]\n");
 }
 
-static void a_nul_is_replaced_and_words_about_it_are_not(void **state)
+static void a_nul_is_replaced_but_its_spelling_is_not(void **state)
 {
 	(void)state;
 	expect_field("\"a\\u0000b\\u0000\"", "a\uFFFDb\uFFFD\n");
@@ -52,7 +53,7 @@ static void times_keep_their_milliseconds_or_are_infinite(void **state)
 	lines_fini(&l);
 }
 
-static void a_target_that_would_spill_its_password_is_refused(void **state)
+static void a_target_that_would_leak_its_password_is_refused(void **state)
 {
 	static const char *const BAD[] = {"postgresql://u:se@cret@h/d",
 					  "postgresql://u:se/cret@h/d",
@@ -87,7 +88,7 @@ static void a_target_that_would_spill_its_password_is_refused(void **state)
 	assert_true(has_password);
 }
 
-static void a_schema_is_named_as_sql_reads_it(void **state)
+static void a_schema_name_must_be_a_plain_sql_identifier(void **state)
 {
 	static const char *const BAD[] = {"", "1a", "a\"b", "a.b", "é"};
 	char name[SCHEMA_NAME_BYTES], longer[SCHEMA_NAME_BYTES + 1] = "";
@@ -105,12 +106,12 @@ static void a_schema_is_named_as_sql_reads_it(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(no_text_ends_its_field_or_passes_for_null),
-		cmocka_unit_test(a_nul_is_replaced_and_words_about_it_are_not),
+		cmocka_unit_test(text_cannot_end_its_field_or_be_read_as_null),
+		cmocka_unit_test(a_nul_is_replaced_but_its_spelling_is_not),
 		cmocka_unit_test(times_keep_their_milliseconds_or_are_infinite),
 		cmocka_unit_test(
-			a_target_that_would_spill_its_password_is_refused),
-		cmocka_unit_test(a_schema_is_named_as_sql_reads_it),
+			a_target_that_would_leak_its_password_is_refused),
+		cmocka_unit_test(a_schema_name_must_be_a_plain_sql_identifier),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
