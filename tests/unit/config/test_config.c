@@ -178,14 +178,14 @@ static void a_fault_in_the_file_names_its_place(void **state)
 		{"no number", "role: auto\n\nworkers: many\n",
 		 "line 3, column 1", "workers: \"many\" is not a number"},
 		{"a word that is none", "  role: king\n", "line 1, column 3",
-		 "role: \"king\" is none of: auto observer"},
+		 "role: \"king\" is not one of: auto observer"},
 		{"a list where a value is wanted", "workers: [1, 2]\n",
-		 "line 1, column 10", "one value is wanted"},
+		 "line 1, column 10", "expected a single value"},
 		{"a value where a list is wanted", "bootstrap: x\n",
-		 "line 1, column 12", "a list is wanted"},
+		 "line 1, column 12", "expected a list"},
 		{"a key twice", "workers: 1\nworkers: 2\n", "line 1",
-		 "stands there twice"},
-		{"no YAML", "workers: 1\n}\n", "after line 1", "not YAML"},
+		 "duplicate key"},
+		{"no YAML", "workers: 1\n}\n", "after line 1", "invalid YAML"},
 	};
 
 	(void)state;
@@ -386,14 +386,15 @@ static void a_chain_that_is_none_says_what_is_wrong(void **state)
 		const char *value, *says;
 	} ROWS[] = {
 		{CHAIN(0, SECRET_URL), "chain_id: \"0\" is not a number"},
-		{CHAIN(1, "payer: x"), "endpoints: there is none"},
+		{CHAIN(1, "payer: x"),
+		 "endpoints: at least one RPC endpoint is required"},
 		{CHAIN(1, "endpoints: [\"ws://me:secret@h\"]"),
-		 "endpoints: number 1 is not http"},
+		 "endpoints: entry 1 must have the form http"},
 		{CHAIN(1, SECRET_URL ", stagger_ms: 1"), "stagger_ms"},
 		{"{chain_id: 1, " SECRET_URL "}", "gateway is missing"},
 		{"{chain_id: 1, gateway: \"0x12\"}", "gateway: \"0x12\""},
-		{"31337", "this is not {chain_id"},
-		{CHAIN(7, SECRET_URL), "chain_id 7 stands there twice"},
+		{"31337", "expected {chain_id"},
+		{CHAIN(7, SECRET_URL), "chain_id 7 is listed twice"},
 	};
 	struct config_set *set = config_new();
 	struct err_text text;
@@ -425,7 +426,8 @@ static void http_is_a_mapping_or_keys_with_a_dot(void **state)
 		{"http:\n  connections: 0\n",
 		 "line 2, column 3: http.connections"},
 		{"http:\n  key: a\nhttp.key: b\n",
-		 "line 3, column 1: the key is given below"},
+		 "line 3, column 1: duplicate key: it is also set in the "
+		 "section"},
 	};
 	struct config_set *set = config_new();
 	const struct http_settings *http = &config_get(set)->http;
