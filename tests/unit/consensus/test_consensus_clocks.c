@@ -1,4 +1,4 @@
-/* The time that consensus goes by, whatever a few of the clocks show. */
+/* Tests of consensus time when some validators' clocks are wrong. */
 #include "consensus/clocks.h"
 
 #include <setjmp.h>
@@ -29,15 +29,15 @@ static struct clock_reading shows(int64_t ms)
 	return (struct clock_reading){true, ms, ms};
 }
 
-/* What a validator's clock may be: honest ones first. */
+/* Possible clock offsets of a validator, honest values first. */
 static const int64_t CLOCKS[] = {0, -2, 3, -1000, 1000};
 #define HONEST 3u
-#define SILENT 5u /* honest, but nothing is heard of it */
+#define SILENT 5u /* honest, but has reported no time */
 
 struct one_case {
 	struct clock_reading readings[VOTERS];
 	uint64_t lying, known;
-	int64_t low, high; /* of the honest ones that weigh anything */
+	int64_t low, high; /* of the honest validators with non-zero weight */
 };
 
 static void take_case(struct one_case *c, const struct electorate *e,
@@ -47,7 +47,7 @@ static void take_case(struct one_case *c, const struct electorate *e,
 	c->low = INT64_MAX;
 	c->high = INT64_MIN;
 	for (uint32_t v = 0; v < e->count; v++) {
-		/* This machine's own is the first. */
+		/* The first clock is this node's own. */
 		unsigned kind = v == 0 ? 0 : number % 6;
 		uint64_t weight = e->voters[v].weight;
 
@@ -65,9 +65,9 @@ static void take_case(struct one_case *c, const struct electorate *e,
 	}
 }
 
-/* Every electorate of up to five voters with weights 0 to 2, and whatever the
- * clocks of the others may show. */
-static void liars_move_the_median_only_among_honest_clocks(void **state)
+/* Covers every validator set of up to five voters with weights 0 to 2, and
+ * every combination of the other clocks. */
+static void false_clocks_keep_the_median_within_honest_clocks(void **state)
 {
 	uint64_t held = 0;
 
@@ -97,7 +97,7 @@ static void liars_move_the_median_only_among_honest_clocks(void **state)
 	assert_true(held > 10000);
 }
 
-static void of_two_middles_the_earlier_counts(void **state)
+static void the_earlier_of_two_middle_values_is_used(void **state)
 {
 	const uint64_t weights[] = {1, 1, 1, 1};
 	struct electorate e = make(weights, 4);
@@ -110,8 +110,8 @@ static void of_two_middles_the_earlier_counts(void **state)
 	assert_int_equal(ahead, 0);
 }
 
-/* A slow line does not make a clock wrong. */
-static void a_reading_says_no_more_than_it_must(void **state)
+/* Network latency must not make a clock appear wrong. */
+static void a_reading_implies_the_smallest_possible_offset(void **state)
 {
 	const struct clock_reading wide = {true, -800, 900};
 	const struct clock_reading above = {true, 300, 900};
@@ -122,7 +122,7 @@ static void a_reading_says_no_more_than_it_must(void **state)
 	assert_int_equal(clocks_apart(&above, 1000), -100);
 }
 
-static void the_own_clock_is_moved_no_more_than_it_must(void **state)
+static void the_local_clock_gets_the_smallest_correction(void **state)
 {
 	static const struct {
 		const char *name;
@@ -155,10 +155,11 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
-			liars_move_the_median_only_among_honest_clocks),
-		cmocka_unit_test(of_two_middles_the_earlier_counts),
-		cmocka_unit_test(a_reading_says_no_more_than_it_must),
-		cmocka_unit_test(the_own_clock_is_moved_no_more_than_it_must),
+			false_clocks_keep_the_median_within_honest_clocks),
+		cmocka_unit_test(the_earlier_of_two_middle_values_is_used),
+		cmocka_unit_test(
+			a_reading_implies_the_smallest_possible_offset),
+		cmocka_unit_test(the_local_clock_gets_the_smallest_correction),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

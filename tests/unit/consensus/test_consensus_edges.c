@@ -1,5 +1,6 @@
-/* What is easily lost without a trace: refusals that two places hold, things
- * said or asked once too often, and what comes late. */
+/* Edge cases of the consensus core whose regressions are easy to miss: refusals
+ * that are enforced in two places, redundant messages and requests, and late
+ * input. */
 #include "tests/unit/support/consensus_bench.h"
 
 #include <setjmp.h>
@@ -9,7 +10,7 @@
 
 #include <cmocka.h>
 
-/* Sets of voters, a bit each. Views are led by view mod 4. */
+/* Voter sets as bit masks. The leader of a view is view mod 4. */
 #define NOT_0 0xeu
 
 static struct statement say(enum vote_kind kind, uint64_t view, uint8_t digest)
@@ -20,7 +21,7 @@ static struct statement say(enum vote_kind kind, uint64_t view, uint8_t digest)
 	return s;
 }
 
-/* --- The gate, asked by hand --- */
+/* --- The signing gate, called directly --- */
 
 static void nothing_is_signed_before_the_start(void **state)
 {
@@ -40,7 +41,7 @@ static void nothing_is_signed_before_the_start(void **state)
 	bench_fini(&b);
 }
 
-static void the_gate_lets_no_second_block_be_notarized(void **state)
+static void the_gate_refuses_to_notarize_a_second_block(void **state)
 {
 	struct statement s = say(VOTE_NOTARIZE, 1, 9);
 	struct block_header h;
@@ -58,7 +59,7 @@ static void the_gate_lets_no_second_block_be_notarized(void **state)
 	bench_fini(&b);
 }
 
-static void the_gate_finalizes_nothing_that_is_settled(void **state)
+static void the_gate_refuses_to_finalize_a_settled_view(void **state)
 {
 	struct statement s = say(VOTE_FINALIZE, 1, 0);
 	struct block_header h;
@@ -71,7 +72,7 @@ static void the_gate_finalizes_nothing_that_is_settled(void **state)
 	h = bench_block(&b, 1, NULL, 1);
 	d = bench_digest(&b, &h);
 	bench_good_block(&b, &h);
-	bench_sync(&b, true); /* It does not say FINALIZE at once. */
+	bench_sync(&b, true); /* The node does not send FINALIZE immediately. */
 	bench_certificate(&b, NOT_0, VOTE_NOTARIZE, 1, &d);
 	bench_certificate(&b, NOT_0, VOTE_FINALIZE, 1, &d);
 	assert_int_equal(consensus_root(b.core)->view, 1);
@@ -81,10 +82,10 @@ static void the_gate_finalizes_nothing_that_is_settled(void **state)
 	bench_fini(&b);
 }
 
-/* The log says NULLIFY of a view that was beyond the window of an older store.
- * Once the store has caught up the record is gone, and the view is still not
- * to be finalized. */
-static void what_could_not_be_kept_is_never_finalized(void **state)
+/* The sign log has a NULLIFY for a view beyond the window of an older store.
+ * After the store has caught up, the record is gone, but the node must still
+ * not finalize that view. */
+static void a_view_with_a_dropped_record_is_never_finalized(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_IMPORTED};
 	struct block_header h;
@@ -114,7 +115,7 @@ static void what_could_not_be_kept_is_never_finalized(void **state)
 
 /* --- The leader --- */
 
-static void a_leader_that_gave_up_signs_no_block(void **state)
+static void a_leader_that_nullified_signs_no_block(void **state)
 {
 	struct bench b;
 
@@ -131,7 +132,7 @@ static void a_leader_that_gave_up_signs_no_block(void **state)
 	bench_fini(&b);
 }
 
-static void a_leader_repeats_its_own_proposal_and_nobody_elses(void **state)
+static void a_leader_resends_only_its_own_proposal(void **state)
 {
 	struct block_header h;
 	struct hash d;
@@ -146,7 +147,8 @@ static void a_leader_repeats_its_own_proposal_and_nobody_elses(void **state)
 	d = bench_sent(&b, MESSAGE_VOTE)->vote.what.digest;
 	assert_non_null(consensus_block_signature(b.core, &d));
 	for (int k = 0; k < 7; k++) {
-		/* At a standstill, and with the NULLIFY. */
+		/* It is resent during a stall, and together with the
+		 * NULLIFY. */
 		bench_wait(&b, 100);
 		assert_true((bench_sent(&b, MESSAGE_PROPOSAL) != NULL) ==
 			    (k == 4 || k == 6));
@@ -164,7 +166,7 @@ static void a_leader_repeats_its_own_proposal_and_nobody_elses(void **state)
 	bench_fini(&b);
 }
 
-static void a_leader_keeps_the_distance_to_its_own_block(void **state)
+static void a_leader_keeps_the_interval_after_its_own_block(void **state)
 {
 	struct bench b;
 
@@ -182,7 +184,7 @@ static void a_leader_keeps_the_distance_to_its_own_block(void **state)
 	bench_fini(&b);
 }
 
-/* The host was asked for a block of a view that an import has passed. */
+/* An import passes the view for which the host was asked to build a block. */
 static void an_import_lets_the_next_leader_build(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_IMPORTED};
@@ -202,9 +204,9 @@ static void an_import_lets_the_next_leader_build(void **state)
 	bench_fini(&b);
 }
 
-/* --- Asked once --- */
+/* --- No duplicate requests --- */
 
-static void a_payload_is_asked_for_once(void **state)
+static void a_payload_is_requested_once(void **state)
 {
 	struct block_header h;
 	struct hash d;
@@ -231,8 +233,8 @@ static void a_payload_is_asked_for_once(void **state)
 	bench_fini(&b);
 }
 
-/* It will be needed, though this node votes in another view. */
-static void what_others_notarized_is_asked_for(void **state)
+/* The payload will be needed, although this node votes in another view. */
+static void a_payload_notarized_by_others_is_requested(void **state)
 {
 	struct block_header h;
 	struct hash d;
@@ -251,7 +253,7 @@ static void what_others_notarized_is_asked_for(void **state)
 	bench_fini(&b);
 }
 
-static void a_block_is_asked_for_once_and_not_when_settled(void **state)
+static void a_block_is_requested_once_and_not_when_settled(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_IMPORTED};
 	struct hash d1 = {{1}}, d2 = {{2}};
@@ -273,9 +275,9 @@ static void a_block_is_asked_for_once_and_not_when_settled(void **state)
 	bench_fini(&b);
 }
 
-/* --- Said where it is needed --- */
+/* --- Messages are sent only where needed --- */
 
-static void who_is_not_in_a_notarization_passes_it_on(void **state)
+static void a_node_not_in_a_notarization_forwards_it(void **state)
 {
 	struct block_header h;
 	struct hash d;
@@ -290,7 +292,7 @@ static void who_is_not_in_a_notarization_passes_it_on(void **state)
 	assert_int_equal(bench_view(&b), 2);
 	assert_non_null(bench_sent_certificate(&b, VOTE_NOTARIZE, 1));
 	bench_fini(&b);
-	/* All others see the votes that it is made of. */
+	/* All other validators receive the individual votes. */
 	bench_init(&b, 0);
 	bench_start(&b);
 	bench_good_block(&b, &h);
@@ -303,9 +305,9 @@ static void who_is_not_in_a_notarization_passes_it_on(void **state)
 	bench_fini(&b);
 }
 
-/* Rule 5: after 2 delta, then at intervals that double three times. What is
- * sent with a request is the re-broadcast of a standstill. */
-static void nullify_is_repeated_ever_less_often(void **state)
+/* Rule 5: after 2 delta, then at intervals that double three times. Messages
+ * sent together with a request belong to the rebroadcast during a stall. */
+static void nullify_is_resent_at_growing_intervals(void **state)
 {
 	static const uint64_t TIMES_MS[] = {400, 600, 1800, 3400, 6600, 8200};
 	size_t n = 0;
@@ -328,7 +330,7 @@ static void nullify_is_repeated_ever_less_often(void **state)
 	bench_fini(&b);
 }
 
-static void a_nullify_is_repeated_with_what_led_into_its_view(void **state)
+static void nullify_is_resent_with_the_previous_certificate(void **state)
 {
 	struct bench b;
 
@@ -341,11 +343,11 @@ static void a_nullify_is_repeated_with_what_led_into_its_view(void **state)
 	assert_non_null(bench_sent_vote(&b, VOTE_NULLIFY, 1));
 	bench_wait(&b, 10);
 	bench_certificate(&b, NOT_0, VOTE_NULLIFY, 1, NULL);
-	bench_wait(&b, 90); /* A standstill: all is said again. */
+	bench_wait(&b, 90); /* During a stall, everything is rebroadcast. */
 	bench_wait(&b, 110);
 	assert_non_null(bench_sent_vote(&b, VOTE_NULLIFY, 2));
 	assert_null(bench_sent_certificate(&b, VOTE_NULLIFY, 1));
-	/* The intervals begin anew with the view. */
+	/* The intervals restart with each view. */
 	for (int k = 0; k < 2; k++) {
 		bench_wait(&b, 190);
 		bench_wait(&b, 10);
@@ -356,7 +358,8 @@ static void a_nullify_is_repeated_with_what_led_into_its_view(void **state)
 	bench_fini(&b);
 }
 
-/* Rule 8: of many views above the root the first and the last twelve. */
+/* Rule 8: if many views follow the last finalised block, the first and the last
+ * twelve are rebroadcast. */
 static void a_rebroadcast_covers_both_ends(void **state)
 {
 	struct bench b;
@@ -376,8 +379,8 @@ static void a_rebroadcast_covers_both_ends(void **state)
 	bench_fini(&b);
 }
 
-/* What the host or the proposer has not answered is asked once more. */
-static void who_does_not_answer_is_asked_again(void **state)
+/* A request that the host or the proposer has not answered is repeated. */
+static void an_unanswered_request_is_repeated(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_BLOCK};
 	struct block_header h1, h2;
@@ -405,7 +408,7 @@ static void who_does_not_answer_is_asked_again(void **state)
 	assert_non_null(bench_sent(&b, MESSAGE_REQUEST));
 	assert_int_equal(b.up.ask_count, 0);
 	bench_fini(&b);
-	/* Without a standstill, too, together with the NULLIFY. */
+	/* It is also repeated without a stall, together with the NULLIFY. */
 	bench_init(&b, 0);
 	bench_start(&b);
 	bench_propose(&b, &h1);
@@ -415,7 +418,7 @@ static void who_does_not_answer_is_asked_again(void **state)
 	assert_null(bench_sent(&b, MESSAGE_REQUEST));
 	assert_non_null(bench_asked(&b, ASK_PAYLOAD));
 	bench_fini(&b);
-	/* Proofs that did not come. */
+	/* The same applies to missing proofs. */
 	bench_init(&b, 0);
 	bench_start(&b);
 	bench_certificate(&b, NOT_0, VOTE_NULLIFY, 2, NULL);
@@ -429,7 +432,7 @@ static void who_does_not_answer_is_asked_again(void **state)
 	bench_fini(&b);
 }
 
-/* --- Finalizations that come in another order --- */
+/* --- Finalizations that arrive out of order --- */
 
 static void an_older_finalization_hides_no_later_one(void **state)
 {
@@ -456,9 +459,9 @@ static void an_older_finalization_hides_no_later_one(void **state)
 	bench_fini(&b);
 }
 
-/* More than f misbehave: a quorum finalises a block that does not stand on the
- * last final one. */
-static void a_final_block_beside_the_last_one_raises_the_alarm(void **state)
+/* More than f of the weight is Byzantine: a quorum finalises a block that does
+ * not extend the last finalised block. */
+static void a_conflicting_finalised_block_raises_the_alarm(void **state)
 {
 	struct block_header h;
 	struct hash d;
@@ -486,8 +489,8 @@ static void a_final_block_beside_the_last_one_raises_the_alarm(void **state)
 	}
 }
 
-/* Whoever hands in a certificate may reuse its memory. */
-static void the_roots_finalization_is_kept_with_its_signatures(void **state)
+/* The caller may reuse the memory of a certificate that it has passed in. */
+static void the_last_finalization_is_copied_with_its_signatures(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_IMPORTED};
 	const struct certificate *held;
@@ -521,10 +524,10 @@ static void the_roots_finalization_is_kept_with_its_signatures(void **state)
 	bench_fini(&b);
 }
 
-/* --- What makes a proposal good, and when it is looked at --- */
+/* --- Proposal validation and its timing --- */
 
-/* The root's time is long past when a chain stands on it. */
-static void a_time_must_be_after_the_parents_not_only_the_roots(void **state)
+/* The last finalised block's time is long past when other blocks extend it. */
+static void a_block_time_must_be_after_its_parents(void **state)
 {
 	struct block_header h1, h2;
 	struct hash d1;
@@ -546,7 +549,7 @@ static void a_time_must_be_after_the_parents_not_only_the_roots(void **state)
 	bench_fini(&b);
 }
 
-static void missing_proofs_are_asked_for_once(void **state)
+static void missing_proofs_are_requested_once(void **state)
 {
 	struct block_header h;
 	struct bench b;
@@ -563,7 +566,7 @@ static void missing_proofs_are_asked_for_once(void **state)
 	bench_fini(&b);
 }
 
-static void what_cannot_be_good_costs_nobody_a_payload(void **state)
+static void no_payload_is_requested_for_an_invalid_proposal(void **state)
 {
 	struct block_header h;
 	struct bench b;
@@ -579,7 +582,7 @@ static void what_cannot_be_good_costs_nobody_a_payload(void **state)
 	bench_fini(&b);
 }
 
-static void a_node_that_imports_asks_for_nothing_to_vote_on(void **state)
+static void an_importing_node_requests_nothing_to_vote_on(void **state)
 {
 	struct block_header h;
 	struct bench b;
@@ -604,10 +607,11 @@ static void a_node_that_imports_asks_for_nothing_to_vote_on(void **state)
 	bench_fini(&b);
 }
 
-/* --- Where bounds are --- */
+/* --- Boundaries --- */
 
-/* Rule 9: up to 8 views from the root at once, then after one delta. */
-static void the_ninth_view_without_a_final_block_is_in_no_hurry(void **state)
+/* Rule 9: immediately for up to 8 views after the last finalised block, then
+ * after one delta. */
+static void the_ninth_view_without_finality_waits_one_delta(void **state)
 {
 	struct block_header h;
 	struct bench b;
@@ -626,8 +630,8 @@ static void the_ninth_view_without_a_final_block_is_in_no_hurry(void **state)
 	}
 }
 
-/* Rule 9: silent in the last 5 views, not in the last 4. */
-static void a_leader_unseen_for_five_views_gets_its_time(void **state)
+/* Rule 9: a leader counts as silent after 5 views, not after 4. */
+static void a_leader_counts_as_silent_only_after_five_views(void **state)
 {
 	struct bench b;
 
@@ -636,7 +640,7 @@ static void a_leader_unseen_for_five_views_gets_its_time(void **state)
 	bench_start(&b);
 	bench_work(&b, true);
 	for (uint64_t v = 1; v <= 9; v++) {
-		/* Validator 2 says nothing from the start on. */
+		/* Validator 2 sends nothing from the start. */
 		if (v == 6)
 			assert_null(bench_sent_vote(&b, VOTE_NULLIFY, v));
 		bench_vote(&b, 1, VOTE_NULLIFY, v, NULL);
@@ -669,9 +673,9 @@ static void back_off_stays_at_its_cap(void **state)
 	}
 }
 
-/* The last view of the window is notarized and there is no next one, until a
- * finalization makes room. */
-static void a_full_window_is_left_when_there_is_room(void **state)
+/* The last view of the window is notarized. The next view cannot begin until a
+ * finalization moves the window. */
+static void a_node_continues_when_a_full_window_moves(void **state)
 {
 	struct block_header h10, h31;
 	struct hash d10, d31;
@@ -695,9 +699,9 @@ static void a_full_window_is_left_when_there_is_room(void **state)
 	bench_fini(&b);
 }
 
-/* One proposal can lead through many views. What there is no room for is done
- * in a step of its own, at once. */
-static void a_step_without_room_is_gone_on_with(void **state)
+/* One proposal can advance the core through many views. Work that does not fit
+ * into the step's output is done immediately in another step. */
+static void a_step_with_full_output_is_continued(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_PROPOSAL, .from = 1};
 	const struct certificate *proofs[CONSENSUS_PROOFS_MAX];
@@ -731,10 +735,11 @@ static void a_step_without_room_is_gone_on_with(void **state)
 	bench_fini(&b);
 }
 
-/* --- Work --- */
+/* --- Pending work --- */
 
-/* Rule 10: a proposal with something in it is work, whatever the host says. */
-static void a_proposal_with_content_makes_timers_run(void **state)
+/* Rule 10: a non-empty proposal counts as pending work, regardless of what the
+ * host reports. */
+static void a_non_empty_proposal_starts_the_timers(void **state)
 {
 	struct block_header h;
 	struct bench b;
@@ -747,12 +752,12 @@ static void a_proposal_with_content_makes_timers_run(void **state)
 	assert_int_equal(b.up.timer_ms, b.now_ms + 300);
 	bench_wait(&b, 300);
 	assert_non_null(bench_sent_vote(&b, VOTE_NULLIFY, 1));
-	/* Once its view is over without it, it is none. */
+	/* It no longer counts once its view has been nullified. */
 	bench_certificate(&b, NOT_0, VOTE_NULLIFY, 1, NULL);
 	assert_int_equal(bench_view(&b), 2);
 	assert_true(b.up.timer_ms == CONSENSUS_NEVER);
 	bench_fini(&b);
-	/* Nor is an empty one. */
+	/* An empty proposal does not count. */
 	bench_init(&b, 0);
 	bench_start(&b);
 	h = bench_block(&b, 1, NULL, 0);
@@ -800,42 +805,43 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(nothing_is_signed_before_the_start),
-		cmocka_unit_test(the_gate_lets_no_second_block_be_notarized),
-		cmocka_unit_test(the_gate_finalizes_nothing_that_is_settled),
-		cmocka_unit_test(what_could_not_be_kept_is_never_finalized),
-		cmocka_unit_test(a_leader_that_gave_up_signs_no_block),
+		cmocka_unit_test(the_gate_refuses_to_notarize_a_second_block),
+		cmocka_unit_test(the_gate_refuses_to_finalize_a_settled_view),
 		cmocka_unit_test(
-			a_leader_repeats_its_own_proposal_and_nobody_elses),
-		cmocka_unit_test(a_leader_keeps_the_distance_to_its_own_block),
+			a_view_with_a_dropped_record_is_never_finalized),
+		cmocka_unit_test(a_leader_that_nullified_signs_no_block),
+		cmocka_unit_test(a_leader_resends_only_its_own_proposal),
+		cmocka_unit_test(
+			a_leader_keeps_the_interval_after_its_own_block),
 		cmocka_unit_test(an_import_lets_the_next_leader_build),
-		cmocka_unit_test(a_payload_is_asked_for_once),
-		cmocka_unit_test(what_others_notarized_is_asked_for),
+		cmocka_unit_test(a_payload_is_requested_once),
+		cmocka_unit_test(a_payload_notarized_by_others_is_requested),
 		cmocka_unit_test(
-			a_block_is_asked_for_once_and_not_when_settled),
-		cmocka_unit_test(who_is_not_in_a_notarization_passes_it_on),
-		cmocka_unit_test(nullify_is_repeated_ever_less_often),
+			a_block_is_requested_once_and_not_when_settled),
+		cmocka_unit_test(a_node_not_in_a_notarization_forwards_it),
+		cmocka_unit_test(nullify_is_resent_at_growing_intervals),
 		cmocka_unit_test(
-			a_nullify_is_repeated_with_what_led_into_its_view),
+			nullify_is_resent_with_the_previous_certificate),
 		cmocka_unit_test(a_rebroadcast_covers_both_ends),
-		cmocka_unit_test(who_does_not_answer_is_asked_again),
+		cmocka_unit_test(an_unanswered_request_is_repeated),
 		cmocka_unit_test(an_older_finalization_hides_no_later_one),
 		cmocka_unit_test(
-			a_final_block_beside_the_last_one_raises_the_alarm),
+			a_conflicting_finalised_block_raises_the_alarm),
 		cmocka_unit_test(
-			the_roots_finalization_is_kept_with_its_signatures),
+			the_last_finalization_is_copied_with_its_signatures),
+		cmocka_unit_test(a_block_time_must_be_after_its_parents),
+		cmocka_unit_test(missing_proofs_are_requested_once),
 		cmocka_unit_test(
-			a_time_must_be_after_the_parents_not_only_the_roots),
-		cmocka_unit_test(missing_proofs_are_asked_for_once),
-		cmocka_unit_test(what_cannot_be_good_costs_nobody_a_payload),
+			no_payload_is_requested_for_an_invalid_proposal),
+		cmocka_unit_test(an_importing_node_requests_nothing_to_vote_on),
 		cmocka_unit_test(
-			a_node_that_imports_asks_for_nothing_to_vote_on),
+			the_ninth_view_without_finality_waits_one_delta),
 		cmocka_unit_test(
-			the_ninth_view_without_a_final_block_is_in_no_hurry),
-		cmocka_unit_test(a_leader_unseen_for_five_views_gets_its_time),
+			a_leader_counts_as_silent_only_after_five_views),
 		cmocka_unit_test(back_off_stays_at_its_cap),
-		cmocka_unit_test(a_full_window_is_left_when_there_is_room),
-		cmocka_unit_test(a_step_without_room_is_gone_on_with),
-		cmocka_unit_test(a_proposal_with_content_makes_timers_run),
+		cmocka_unit_test(a_node_continues_when_a_full_window_moves),
+		cmocka_unit_test(a_step_with_full_output_is_continued),
+		cmocka_unit_test(a_non_empty_proposal_starts_the_timers),
 		cmocka_unit_test(the_leader_has_a_delta_for_its_heartbeat),
 		cmocka_unit_test(a_finalised_parent_of_a_later_view_is_a_fork),
 	};

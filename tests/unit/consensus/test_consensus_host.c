@@ -1,5 +1,5 @@
-/* Between a core and its host: answers that come late or twice, what the sign
- * log brings back, what is told of the state. */
+/* Tests of the interface between the consensus core and its host: late and
+ * duplicate responses, replay of the sign log, and status reports. */
 #include "tests/unit/support/consensus_bench.h"
 
 #include <setjmp.h>
@@ -9,14 +9,14 @@
 
 #include <cmocka.h>
 
-/* Sets of voters, a bit each. Views are led by view mod 4. */
+/* Voter sets as bit masks. The leader of a view is view mod 4. */
 #define NOT_0 0xeu
 #define NOT_1 0xdu
 #define NOT_3 0x7u
 
-/* --- Answers --- */
+/* --- Responses from the host --- */
 
-static void a_payload_is_judged_once(void **state)
+static void only_the_first_verdict_on_a_payload_counts(void **state)
 {
 	struct block_header h;
 	struct bench b;
@@ -32,7 +32,7 @@ static void a_payload_is_judged_once(void **state)
 	bench_fini(&b);
 }
 
-static void only_the_block_that_was_asked_for_is_proposed(void **state)
+static void only_the_requested_block_is_proposed(void **state)
 {
 	struct bench b;
 
@@ -43,7 +43,8 @@ static void only_the_block_that_was_asked_for_is_proposed(void **state)
 	assert_int_equal(b.err, ERR_STALE);
 	assert_null(bench_sent(&b, MESSAGE_PROPOSAL));
 	bench_fini(&b);
-	/* It leads again, and the answer is for its last turn. */
+	/* The node leads again, but the response is for the previous view that
+	 * it led. */
 	bench_init(&b, 1);
 	bench_start(&b);
 	bench_work(&b, true);
@@ -58,9 +59,9 @@ static void only_the_block_that_was_asked_for_is_proposed(void **state)
 	bench_fini(&b);
 }
 
-/* A notarization of what was passed over comes while the host builds, who does
- * not know what is in that block. */
-static void a_proposal_stands_on_what_it_was_built_for(void **state)
+/* A skipped block is notarized while the host is building. The host does not
+ * know the contents of that block. */
+static void a_proposal_extends_the_parent_it_was_built_for(void **state)
 {
 	const struct consensus_message *m;
 	struct block_header h;
@@ -89,7 +90,7 @@ static void a_proposal_stands_on_what_it_was_built_for(void **state)
 	bench_fini(&b);
 }
 
-static void a_proposal_has_all_that_was_built(void **state)
+static void a_proposal_contains_everything_the_host_built(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_BUILT};
 	const struct block_header *h;
@@ -100,7 +101,7 @@ static void a_proposal_has_all_that_was_built(void **state)
 	bench_start(&b);
 	bench_work(&b, true);
 	ev.built.view = 1;
-	ev.built.time_ms = 1; /* Long before the root. */
+	ev.built.time_ms = 1; /* Long before the last finalised block. */
 	ev.built.payload.b[0] = 1;
 	ev.built.evidence.b[0] = 2;
 	ev.built.set_change.b[0] = 3;
@@ -113,7 +114,8 @@ static void a_proposal_has_all_that_was_built(void **state)
 	bench_fini(&b);
 }
 
-/* Rule 2: up to 16, with the root's finalization when it is the parent. */
+/* Rule 2: up to 16 proofs, including the finalization of the last finalised
+ * block if that block is the parent. */
 static void a_proposal_carries_no_more_proofs_than_fit(void **state)
 {
 	const struct consensus_message *m;
@@ -146,9 +148,9 @@ static void a_proposal_carries_no_more_proofs_than_fit(void **state)
 	bench_fini(&b);
 }
 
-/* --- Asks --- */
+/* --- Requests to the host --- */
 
-static void an_ask_says_all_that_its_answer_needs(void **state)
+static void a_request_contains_all_that_the_host_needs(void **state)
 {
 	const struct consensus_ask *ask;
 	struct block_header h;
@@ -181,8 +183,8 @@ static void an_ask_says_all_that_its_answer_needs(void **state)
 	bench_fini(&b);
 }
 
-/* Notarized blocks that nobody sends, more than are asked for in one step. */
-static void what_does_not_fit_is_asked_for_later(void **state)
+/* More notarized blocks are missing than one step can request. */
+static void requests_that_do_not_fit_are_made_later(void **state)
 {
 	struct hash d = {{1}};
 	struct bench b;
@@ -204,8 +206,9 @@ static void what_does_not_fit_is_asked_for_later(void **state)
 
 /* --- The sign log --- */
 
-/* All that was synced is the NOTARIZE. Nobody else can bring the block back. */
-static void a_network_of_one_goes_on_with_its_own_votes(void **state)
+/* Only the NOTARIZE was synced to disk, and no other node can supply the
+ * block. */
+static void a_sole_validator_resumes_from_its_own_votes(void **state)
 {
 	struct hash digest;
 	struct bench b;
@@ -224,7 +227,7 @@ static void a_network_of_one_goes_on_with_its_own_votes(void **state)
 	bench_fini(&b);
 }
 
-static void a_proposal_comes_back_as_it_was_signed(void **state)
+static void a_proposal_is_restored_as_it_was_signed(void **state)
 {
 	struct signature signature;
 	struct hash digest;
@@ -241,7 +244,7 @@ static void a_proposal_comes_back_as_it_was_signed(void **state)
 	assert_memory_equal(
 		&bench_sent(&b, MESSAGE_PROPOSAL)->proposal.signature,
 		&signature, sizeof(signature));
-	/* And it was held before it was signed. */
+	/* Its payload was available before it was signed. */
 	digest = bench_sent(&b, MESSAGE_VOTE)->vote.what.digest;
 	bench_certificate(&b, NOT_1, VOTE_NOTARIZE, 1, &digest);
 	assert_int_equal(bench_view(&b), 2);
@@ -249,7 +252,7 @@ static void a_proposal_comes_back_as_it_was_signed(void **state)
 	bench_fini(&b);
 }
 
-static void a_logged_certificate_without_a_quorum_is_damage(void **state)
+static void a_logged_certificate_without_a_quorum_is_corrupt(void **state)
 {
 	struct bytes record;
 	struct bench b;
@@ -262,7 +265,7 @@ static void a_logged_certificate_without_a_quorum_is_damage(void **state)
 	consensus_free(&b.core);
 	b.core = consensus_new(&b.config);
 	record = (struct bytes){b.log[0].data, b.log[0].size};
-	/* Another voter than there is, in place of voter 3. */
+	/* Replace voter 3 with a voter that does not exist. */
 	b.log[0].data[1 + 45] = 0x16;
 	assert_int_equal(consensus_recover(b.core, &record, 1),
 			 ERR_DATA_DAMAGED);
@@ -271,7 +274,7 @@ static void a_logged_certificate_without_a_quorum_is_damage(void **state)
 	bench_fini(&b);
 }
 
-static void the_log_can_be_cut_after_a_restart(void **state)
+static void the_log_can_be_compacted_after_a_restart(void **state)
 {
 	struct bench b;
 
@@ -291,7 +294,7 @@ static void the_log_can_be_cut_after_a_restart(void **state)
 }
 
 /* An import brings the view of the newest record back into the window. */
-static void a_node_goes_on_where_its_log_ends_once_it_can(void **state)
+static void a_node_resumes_at_the_end_of_its_log_after_import(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_IMPORTED};
 	struct consensus_status s;
@@ -315,15 +318,16 @@ static void a_node_goes_on_where_its_log_ends_once_it_can(void **state)
 	ev.imported.root.height = 40;
 	bench_step(&b, &ev);
 	assert_int_equal(bench_view(&b), 101);
-	/* Of whom nothing could be heard nothing is thought. */
+	/* Validators that this node could not have heard are not counted as
+	 * silent. */
 	consensus_status(b.core, &s);
 	assert_int_equal(voter_set_count(&s.seen), 4);
 	bench_fini(&b);
 }
 
-/* --- What is told --- */
+/* --- Status reports --- */
 
-static void the_status_is_the_state(void **state)
+static void the_status_reflects_the_state(void **state)
 {
 	struct consensus_status s;
 	struct block_header h;
@@ -356,7 +360,7 @@ static void the_status_is_the_state(void **state)
 	assert_true(s.syncing);
 	assert_false(s.may_sign);
 	bench_sync(&b, false);
-	/* Heard of in view 1 last; counted up to view 6. */
+	/* Last heard in view 1; counted up to view 6. */
 	bench_certificate(&b, NOT_3, VOTE_NULLIFY, 5, NULL);
 	consensus_status(b.core, &s);
 	assert_true(voter_set_has(&s.seen, 3));
@@ -364,13 +368,14 @@ static void the_status_is_the_state(void **state)
 	consensus_status(b.core, &s);
 	assert_false(voter_set_has(&s.seen, 3));
 	assert_int_equal(voter_set_count(&s.seen), 3);
-	bench_vote(&b, 0, VOTE_NOTARIZE, 7, &d); /* Somebody has its key. */
+	/* Another process uses this node's key. */
+	bench_vote(&b, 0, VOTE_NOTARIZE, 7, &d);
 	consensus_status(b.core, &s);
 	assert_false(s.may_sign);
 	bench_fini(&b);
 }
 
-static void of_the_root_only_its_finalization_is_lent(void **state)
+static void the_last_final_view_exposes_only_its_finalization(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_IMPORTED};
 	struct signature signatures[3];
@@ -401,7 +406,7 @@ static void of_the_root_only_its_finalization_is_lent(void **state)
 	bench_fini(&b);
 }
 
-/* --- What the host need not check at once --- */
+/* --- Votes whose verification the host may defer --- */
 
 static bool is_surplus(const struct bench *b, uint32_t voter,
 		       enum vote_kind kind, uint64_t view,
@@ -432,7 +437,7 @@ static void only_a_vote_that_changes_nothing_is_surplus(void **state)
 	assert_false(is_surplus(&b, 3, VOTE_FINALIZE, 1, &one));
 	bench_certificate(&b, NOT_3, VOTE_FINALIZE, 1, &one);
 	assert_true(is_surplus(&b, 3, VOTE_FINALIZE, 1, &one));
-	/* With these it would be evidence. */
+	/* Together with these votes it would be evidence. */
 	bench_vote(&b, 3, VOTE_NULLIFY, 1, NULL);
 	assert_false(is_surplus(&b, 3, VOTE_FINALIZE, 1, &one));
 	assert_true(is_surplus(&b, 3, VOTE_NOTARIZE, 1, &one));
@@ -449,7 +454,7 @@ static void only_a_vote_that_changes_nothing_is_surplus(void **state)
 	bench_certificate(&b, NOT_3, VOTE_NOTARIZE, 9, &one);
 	assert_true(is_surplus(&b, 3, VOTE_NOTARIZE, 3, &one));
 	bench_fini(&b);
-	/* The own key may be in use elsewhere. */
+	/* This node's key may be in use elsewhere. */
 	bench_init(&b, 3);
 	bench_start(&b);
 	bench_certificate(&b, NOT_3, VOTE_NOTARIZE, 1, &one);
@@ -460,21 +465,24 @@ static void only_a_vote_that_changes_nothing_is_surplus(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_payload_is_judged_once),
-		cmocka_unit_test(only_the_block_that_was_asked_for_is_proposed),
-		cmocka_unit_test(a_proposal_stands_on_what_it_was_built_for),
-		cmocka_unit_test(a_proposal_has_all_that_was_built),
-		cmocka_unit_test(a_proposal_carries_no_more_proofs_than_fit),
-		cmocka_unit_test(an_ask_says_all_that_its_answer_needs),
-		cmocka_unit_test(what_does_not_fit_is_asked_for_later),
-		cmocka_unit_test(a_network_of_one_goes_on_with_its_own_votes),
-		cmocka_unit_test(a_proposal_comes_back_as_it_was_signed),
+		cmocka_unit_test(only_the_first_verdict_on_a_payload_counts),
+		cmocka_unit_test(only_the_requested_block_is_proposed),
 		cmocka_unit_test(
-			a_logged_certificate_without_a_quorum_is_damage),
-		cmocka_unit_test(the_log_can_be_cut_after_a_restart),
-		cmocka_unit_test(a_node_goes_on_where_its_log_ends_once_it_can),
-		cmocka_unit_test(the_status_is_the_state),
-		cmocka_unit_test(of_the_root_only_its_finalization_is_lent),
+			a_proposal_extends_the_parent_it_was_built_for),
+		cmocka_unit_test(a_proposal_contains_everything_the_host_built),
+		cmocka_unit_test(a_proposal_carries_no_more_proofs_than_fit),
+		cmocka_unit_test(a_request_contains_all_that_the_host_needs),
+		cmocka_unit_test(requests_that_do_not_fit_are_made_later),
+		cmocka_unit_test(a_sole_validator_resumes_from_its_own_votes),
+		cmocka_unit_test(a_proposal_is_restored_as_it_was_signed),
+		cmocka_unit_test(
+			a_logged_certificate_without_a_quorum_is_corrupt),
+		cmocka_unit_test(the_log_can_be_compacted_after_a_restart),
+		cmocka_unit_test(
+			a_node_resumes_at_the_end_of_its_log_after_import),
+		cmocka_unit_test(the_status_reflects_the_state),
+		cmocka_unit_test(
+			the_last_final_view_exposes_only_its_finalization),
 		cmocka_unit_test(only_a_vote_that_changes_nothing_is_surplus),
 	};
 

@@ -1,5 +1,5 @@
-/* What comes in: what fills a gap, what is known already, who is answered, and
- * what is this node's own. */
+/* Tests of incoming consensus messages: messages that fill a gap, duplicates,
+ * requests, and messages signed with this node's own key. */
 #include "tests/unit/support/consensus_bench.h"
 
 #include <setjmp.h>
@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-/* Sets of voters, a bit each. Views are led by view mod 4. */
+/* Voter sets as bit masks. The leader of a view is view mod 4. */
 #define NOT_0 0xeu
 
 static void give_block(struct bench *b, const struct block_header *h)
@@ -19,9 +19,9 @@ static void give_block(struct bench *b, const struct block_header *h)
 	bench_step(b, &ev);
 }
 
-/* --- Its own key --- */
+/* --- This node's own key --- */
 
-static void its_own_proposal_may_come_back_and_no_other(void **state)
+static void only_a_known_proposal_of_the_own_key_is_accepted(void **state)
 {
 	struct block_header h;
 	struct bench b;
@@ -41,8 +41,8 @@ static void its_own_proposal_may_come_back_and_no_other(void **state)
 	bench_fini(&b);
 }
 
-/* The log may have lost what was said last before the crash. */
-static void up_to_where_it_resumed_a_node_may_have_forgotten(void **state)
+/* The sign log may have lost the last votes before the crash. */
+static void own_votes_up_to_the_resume_view_may_be_unknown(void **state)
 {
 	struct hash d = {{1}};
 	struct bench b;
@@ -60,9 +60,9 @@ static void up_to_where_it_resumed_a_node_may_have_forgotten(void **state)
 	bench_fini(&b);
 }
 
-/* --- Blocks that were missing --- */
+/* --- Missing blocks --- */
 
-static void a_missing_block_may_come_as_a_proposal(void **state)
+static void a_missing_block_may_arrive_as_a_proposal(void **state)
 {
 	struct block_header h;
 	struct hash d;
@@ -79,7 +79,7 @@ static void a_missing_block_may_come_as_a_proposal(void **state)
 	assert_non_null(bench_asked(&b, ASK_PAYLOAD));
 	bench_wait(&b, 500);
 	assert_null(bench_asked(&b, ASK_BLOCK));
-	/* An answer that comes now is of no use, and does no harm. */
+	/* A response that arrives now is useless but harmless. */
 	bench_verdict(&b, &h, PAYLOAD_VALID);
 	give_block(&b, &h);
 	assert_int_equal(b.err, ERR_BAD_BLOCK);
@@ -88,7 +88,7 @@ static void a_missing_block_may_come_as_a_proposal(void **state)
 }
 
 /* Three blocks of one leader; others notarized the last. */
-static void an_equivocators_notarized_block_is_wanted_all_the_same(void **state)
+static void an_equivocators_notarized_block_is_still_requested(void **state)
 {
 	struct block_proposal p;
 	struct block_header h;
@@ -120,7 +120,7 @@ static void an_equivocators_notarized_block_is_wanted_all_the_same(void **state)
 	bench_fini(&b);
 }
 
-static void one_answer_is_enough(void **state)
+static void one_response_is_enough(void **state)
 {
 	struct block_header h;
 	struct hash d;
@@ -141,8 +141,9 @@ static void one_answer_is_enough(void **state)
 	bench_fini(&b);
 }
 
-/* One height is soon caught up with; when the block stays out it is not. */
-static void a_final_block_that_stays_out_means_being_behind(void **state)
+/* A gap of one height normally closes quickly. The node counts as behind only
+ * if the block does not arrive. */
+static void a_node_is_behind_if_a_finalised_block_stays_missing(void **state)
 {
 	struct hash d = {{1}};
 	struct bench b;
@@ -160,8 +161,8 @@ static void a_final_block_that_stays_out_means_being_behind(void **state)
 	bench_fini(&b);
 }
 
-/* Views 32 apart have one place in the ring. */
-static void what_is_outside_the_window_disturbs_nothing_in_it(void **state)
+/* Views that are 32 apart share a slot in the ring. */
+static void views_outside_the_window_do_not_affect_it(void **state)
 {
 	struct block_header h, far;
 	struct hash d;
@@ -184,8 +185,8 @@ static void what_is_outside_the_window_disturbs_nothing_in_it(void **state)
 	bench_fini(&b);
 }
 
-/* Two heights above the last final one are more than a message on its way. */
-static void two_heights_ahead_are_behind_at_once(void **state)
+/* A gap of two heights cannot be explained by a message in flight. */
+static void a_gap_of_two_heights_means_behind_immediately(void **state)
 {
 	struct block_header h1, h2;
 	struct hash d2;
@@ -208,8 +209,8 @@ static void two_heights_ahead_are_behind_at_once(void **state)
 	}
 }
 
-/* The ring of views is used again and again. */
-static void a_new_view_knows_nothing_of_the_one_in_its_place(void **state)
+/* The slots in the ring of views are reused. */
+static void a_reused_slot_keeps_nothing_of_its_old_view(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_IMPORTED};
 	struct hash d1 = {{1}}, d2 = {{2}};
@@ -244,7 +245,7 @@ static void a_new_view_knows_nothing_of_the_one_in_its_place(void **state)
 	bench_fini(&b);
 }
 
-/* A certificate in which all contradict what they said before. */
+/* Every signer of the certificate contradicts an earlier vote. */
 static void evidence_of_one_step_is_bounded(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_CERTIFICATE};
@@ -274,9 +275,9 @@ static void evidence_of_one_step_is_bounded(void **state)
 	bench_fini(&b);
 }
 
-/* --- Answers --- */
+/* --- Responses to peers --- */
 
-static void only_who_would_skip_a_notarized_view_is_told(void **state)
+static void a_notarization_is_sent_only_to_a_peer_that_skips_it(void **state)
 {
 	struct block_header h;
 	struct hash d;
@@ -297,7 +298,7 @@ static void only_who_would_skip_a_notarized_view_is_told(void **state)
 	bench_fini(&b);
 }
 
-static void an_answer_begins_with_the_last_final_block(void **state)
+static void a_response_begins_with_the_last_finalised_block(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_REQUEST, .from = 2};
 	struct block_header h;
@@ -325,7 +326,7 @@ static void an_answer_begins_with_the_last_final_block(void **state)
 		assert_int_equal(c->what.kind,
 				 v == 2 ? VOTE_NULLIFY : VOTE_FINALIZE);
 	}
-	/* Who knows of the final block hears of the rest. */
+	/* A peer that has the finalised block receives only the rest. */
 	ev.from = 3;
 	ev.request.view = 2;
 	bench_step(&b, &ev);
@@ -333,7 +334,7 @@ static void an_answer_begins_with_the_last_final_block(void **state)
 	bench_fini(&b);
 }
 
-static void the_final_block_counts_among_the_answers(void **state)
+static void the_finalised_block_counts_towards_the_response(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_REQUEST, .from = 2};
 	struct block_header h;
@@ -355,7 +356,7 @@ static void the_final_block_counts_among_the_answers(void **state)
 	bench_fini(&b);
 }
 
-static void a_request_of_elsewhere_is_not_answered(void **state)
+static void a_request_from_outside_the_epoch_is_refused(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_REQUEST, .from = 4};
 	struct bench b;
@@ -378,9 +379,9 @@ static void a_request_of_elsewhere_is_not_answered(void **state)
 	bench_fini(&b);
 }
 
-/* --- What is worth a signature check --- */
+/* --- Messages that are worth verifying --- */
 
-static void what_is_settled_is_worth_no_check(void **state)
+static void messages_for_settled_views_need_no_verification(void **state)
 {
 	struct signature signatures[3];
 	struct certificate c;
@@ -412,9 +413,9 @@ static void what_is_settled_is_worth_no_check(void **state)
 	bench_fini(&b);
 }
 
-/* The host's filter must not keep a fork from the core, nor the core take a
- * repeat for one. */
-static void a_certificate_that_contradicts_one_is_wanted(void **state)
+/* The host's filter must not hide a fork from the core, and the core must not
+ * mistake a duplicate for a fork. */
+static void a_conflicting_certificate_passes_the_filter(void **state)
 {
 	struct signature signatures[3];
 	struct hash d1 = {{1}}, d2 = {{2}};
@@ -443,8 +444,8 @@ static void a_certificate_that_contradicts_one_is_wanted(void **state)
 	bench_fini(&b);
 }
 
-/* A leader is heard of by what it proposes, too. */
-static void who_proposes_is_there(void **state)
+/* A proposal, like a vote, shows that its leader is active. */
+static void a_proposal_marks_its_leader_as_active(void **state)
 {
 	struct consensus_status s;
 	struct block_header h;
@@ -484,28 +485,31 @@ static void a_leader_wakes_to_build_an_empty_block(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(its_own_proposal_may_come_back_and_no_other),
 		cmocka_unit_test(
-			up_to_where_it_resumed_a_node_may_have_forgotten),
-		cmocka_unit_test(a_missing_block_may_come_as_a_proposal),
+			only_a_known_proposal_of_the_own_key_is_accepted),
 		cmocka_unit_test(
-			an_equivocators_notarized_block_is_wanted_all_the_same),
-		cmocka_unit_test(one_answer_is_enough),
+			own_votes_up_to_the_resume_view_may_be_unknown),
+		cmocka_unit_test(a_missing_block_may_arrive_as_a_proposal),
 		cmocka_unit_test(
-			a_final_block_that_stays_out_means_being_behind),
+			an_equivocators_notarized_block_is_still_requested),
+		cmocka_unit_test(one_response_is_enough),
 		cmocka_unit_test(
-			what_is_outside_the_window_disturbs_nothing_in_it),
-		cmocka_unit_test(two_heights_ahead_are_behind_at_once),
-		cmocka_unit_test(
-			a_new_view_knows_nothing_of_the_one_in_its_place),
+			a_node_is_behind_if_a_finalised_block_stays_missing),
+		cmocka_unit_test(views_outside_the_window_do_not_affect_it),
+		cmocka_unit_test(a_gap_of_two_heights_means_behind_immediately),
+		cmocka_unit_test(a_reused_slot_keeps_nothing_of_its_old_view),
 		cmocka_unit_test(evidence_of_one_step_is_bounded),
-		cmocka_unit_test(only_who_would_skip_a_notarized_view_is_told),
-		cmocka_unit_test(an_answer_begins_with_the_last_final_block),
-		cmocka_unit_test(the_final_block_counts_among_the_answers),
-		cmocka_unit_test(a_request_of_elsewhere_is_not_answered),
-		cmocka_unit_test(what_is_settled_is_worth_no_check),
-		cmocka_unit_test(a_certificate_that_contradicts_one_is_wanted),
-		cmocka_unit_test(who_proposes_is_there),
+		cmocka_unit_test(
+			a_notarization_is_sent_only_to_a_peer_that_skips_it),
+		cmocka_unit_test(
+			a_response_begins_with_the_last_finalised_block),
+		cmocka_unit_test(
+			the_finalised_block_counts_towards_the_response),
+		cmocka_unit_test(a_request_from_outside_the_epoch_is_refused),
+		cmocka_unit_test(
+			messages_for_settled_views_need_no_verification),
+		cmocka_unit_test(a_conflicting_certificate_passes_the_filter),
+		cmocka_unit_test(a_proposal_marks_its_leader_as_active),
 		cmocka_unit_test(a_leader_wakes_to_build_an_empty_block),
 	};
 

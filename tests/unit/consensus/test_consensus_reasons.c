@@ -1,5 +1,6 @@
-/* Why a core signs, waits or refuses, in its own words: situations, each with
- * all that is said in it, and no reason that is said in none. */
+/* Tests of the reasons that the consensus core reports when it signs, waits or
+ * refuses. Each situation lists all of its reasons, and every reason must occur
+ * in some situation. */
 #include "tests/unit/support/consensus_bench.h"
 
 #include <setjmp.h>
@@ -9,12 +10,12 @@
 
 #include <cmocka.h>
 
-/* Sets of voters, a bit each. Views are led by view mod 4. */
+/* Voter sets as bit masks. The leader of a view is view mod 4. */
 #define NOBODY 0x0u
 #define ALL    0xfu
 #define NOT_0  0xeu
 
-/* Begins as in bench_start(), with work, and with nothing said. */
+/* Like bench_start(), but with pending work and no reasons recorded. */
 static void begin(struct bench *b)
 {
 	bench_start(b);
@@ -22,7 +23,8 @@ static void begin(struct bench *b)
 	b->said_count = 0;
 }
 
-/* View 1 has a notarized block, which this node holds or only hears of. */
+/* Notarize a block in view 1. This node has either the block or only its
+ * certificate. */
 static struct block_header notarize_first(struct bench *b, bool held)
 {
 	struct block_header h = bench_block(b, 1, NULL, 1);
@@ -397,7 +399,7 @@ static void back_off(struct bench *b)
 	bench_wait(b, 790);
 }
 
-/* The last view of the window is notarized, and then there is a next one. */
+/* The last view of the window is notarized; then the window moves. */
 static void make_room(struct bench *b)
 {
 	struct block_header h10 = bench_block(b, 10, NULL, 1);
@@ -416,7 +418,7 @@ static void make_room(struct bench *b)
 	bench_certificate(b, NOT_0, VOTE_FINALIZE, 10, &d10);
 }
 
-/* It leads behind a block that is notarized and not final. */
+/* The node leads after a block that is notarized but not finalised. */
 static void lead_late_in_window(struct bench *b)
 {
 	struct block_header h = bench_block(b, 15, NULL, 1);
@@ -538,7 +540,7 @@ static void hear_what_is_refused(struct bench *b)
 	bench_vote(b, 3, VOTE_NOTARIZE, 1, &d1);
 	bench_vote(b, 3, VOTE_NOTARIZE, 1, &d2);
 	bench_vote(b, 3, VOTE_NOTARIZE, 32, &d1);
-	/* Once a view is enough. */
+	/* The reason is reported once per view. */
 	bench_vote(b, 2, VOTE_NOTARIZE, 32, &d1);
 	bench_vote(b, 3, VOTE_NOTARIZE, 1, &d2);
 }
@@ -558,7 +560,7 @@ static void hear_what_is_old(struct bench *b)
 	bench_step(b, &request);
 	bench_step(b, &request);
 	assert_int_equal(b->said_count, 0);
-	/* Nobody minds, unless the view drags on. */
+	/* Nothing is reported unless the view takes too long. */
 	bench_wait(b, 100);
 	b->said_count = 0;
 	bench_vote(b, 3, VOTE_NOTARIZE, 1, &d);
@@ -570,7 +572,7 @@ static void hear_what_is_old(struct bench *b)
 
 #define SAID_MAX 8
 
-/* View, matter, reason and the set of those it concerns. */
+/* View, subject, reason and the set of validators concerned. */
 #define SAID(view, matter, reason, who)                                        \
 	{                                                                      \
 		view, MATTER_##matter, WHY_##reason, who                       \
@@ -592,7 +594,7 @@ static const struct situation {
 		enum consensus_matter matter;
 		enum consensus_reason reason;
 		unsigned int who;
-	} said[SAID_MAX]; /* All of it, in order. */
+	} said[SAID_MAX]; /* All expected reasons, in order. */
 } SITUATIONS[] = {
 	SITUATION("an idle node says once that it is idle", 0, be_idle,
 		  SAID(1, NULLIFY, NO_WORK, 0)),
@@ -784,7 +786,7 @@ static void play(struct bench *b, const struct situation *s)
 	bench_fini(b);
 }
 
-static void just_so_much_is_said_in_each_situation(void **state)
+static void each_situation_reports_exactly_its_reasons(void **state)
 {
 	(void)state;
 	for (size_t i = 0; i < SITUATIONS_COUNT; i++) {
@@ -827,9 +829,9 @@ static void there_is_a_situation_for_every_reason(void **state)
 	}
 }
 
-/* Whoever turns explanations on in a network that stands still wants to know
- * why it does, not what changes next. */
-static void what_stands_is_said_again_to_who_begins_to_ask(void **state)
+/* An operator who enables explanations in a stalled network needs the current
+ * reasons, not only later changes. */
+static void enabling_explanations_reports_current_reasons(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_TIMER};
 	struct consensus_update up;
@@ -857,7 +859,7 @@ static void what_stands_is_said_again_to_who_begins_to_ask(void **state)
 	bench_fini(&b);
 }
 
-static void a_judgement_reads_as_a_sentence(void **state)
+static void a_reason_is_formatted_as_a_sentence(void **state)
 {
 	struct consensus_judgement j = {
 		.view = 7,
@@ -868,23 +870,25 @@ static void a_judgement_reads_as_a_sentence(void **state)
 
 	(void)state;
 	consensus_judgement_text(text, &j);
-	assert_string_equal(text, "view 7: notarize waits: its parent is not "
-				  "here (SPEC consensus 3)");
+	assert_string_equal(text, "view 7: notarize waits: the proposal's "
+				  "parent block is missing (SPEC consensus 3)");
 	voter_set_add(&j.who, 3);
 	consensus_judgement_text(text, &j);
-	assert_string_equal(text, "view 7: notarize waits: its parent is not "
-				  "here (validator 3; SPEC consensus 3)");
+	assert_string_equal(text,
+			    "view 7: notarize waits: the proposal's parent "
+			    "block is missing (validator 3; SPEC consensus 3)");
 	j.matter = MATTER_MESSAGE;
 	j.reason = WHY_REPEATED;
 	voter_set_add(&j.who, 12);
 	consensus_judgement_text(text, &j);
-	assert_string_equal(text, "view 7: message refused: it says nothing "
-				  "new (validators 3 12)");
+	assert_string_equal(text, "view 7: message refused: the message "
+				  "contains nothing new (validators 3 12)");
 	memset(&j.who, 0, sizeof(j.who));
 	consensus_judgement_text(text, &j);
-	assert_string_equal(text, "view 7: message refused: it says nothing "
-				  "new");
-	/* Room for everybody, whatever the reason. */
+	assert_string_equal(
+		text,
+		"view 7: message refused: the message contains nothing new");
+	/* The buffer fits all validators with any reason. */
 	memset(&j.who, 0xff, sizeof(j.who));
 	j.view = UINT64_MAX;
 	for (int r = WHY_NONE + 1; r < CONSENSUS_REASONS; r++) {
@@ -897,11 +901,10 @@ static void a_judgement_reads_as_a_sentence(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(just_so_much_is_said_in_each_situation),
+		cmocka_unit_test(each_situation_reports_exactly_its_reasons),
 		cmocka_unit_test(there_is_a_situation_for_every_reason),
-		cmocka_unit_test(
-			what_stands_is_said_again_to_who_begins_to_ask),
-		cmocka_unit_test(a_judgement_reads_as_a_sentence),
+		cmocka_unit_test(enabling_explanations_reports_current_reasons),
+		cmocka_unit_test(a_reason_is_formatted_as_a_sentence),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,5 +1,6 @@
-/* A sign log may be an old copy or begun anew: what others hold of the key
- * counts. SPEC consensus 16. */
+/* Tests of signing-history recovery (SPEC consensus 16). A sign log may be an
+ * old copy or newly created, so a node also uses the votes of its key that
+ * other validators have stored. */
 #include "tests/unit/support/consensus_bench.h"
 
 #include <setjmp.h>
@@ -14,7 +15,7 @@
 
 static struct bench asker, peers[PEERS]; /* peers[0] is not used. */
 
-/* This node and the others, of the same weight each. */
+/* Start this node and its peers, all with the same weight. */
 static void begin(uint32_t count)
 {
 	for (uint32_t i = 0; i < count; i++) {
@@ -26,7 +27,7 @@ static void begin(uint32_t count)
 	}
 }
 
-/* Four, with so many views in reach. */
+/* Start four validators with a window of this many views. */
 static void begin_with(uint32_t window)
 {
 	for (uint32_t i = 0; i < 4; i++) {
@@ -46,14 +47,14 @@ static void end(uint32_t count)
 		bench_fini(&peers[i]);
 }
 
-/* What peer `from` answers, as it comes over the network. */
+/* The response of peer `from`, as received over the network. */
 static void answer_of(uint32_t from, struct consensus_event *out)
 {
 	const struct consensus_message *m;
 	struct consensus_event ev = {.kind = CONSENSUS_RECALL,
 				     .request = {.epoch = 2}};
 
-	peers[from].now_ms += 10; /* It answers not more often. */
+	peers[from].now_ms += 10; /* The peer limits how often it responds. */
 	bench_step(&peers[from], &ev);
 	m = bench_sent(&peers[from], MESSAGE_RECORDS);
 	assert_non_null(m);
@@ -81,8 +82,8 @@ static struct consensus_status status(void)
 	return out;
 }
 
-/* It says NULLIFY in view 1, which peers from `first` on hear, and is then
- * replaced by a copy that was made before. */
+/* The node sends NULLIFY in view 1 to the peers from `first` on, and is then
+ * restored from an earlier copy. */
 static void go_back_heard(uint32_t count, uint32_t first)
 {
 	begin(count);
@@ -102,7 +103,7 @@ static void go_back(uint32_t count)
 	go_back_heard(count, 1);
 }
 
-static void nothing_is_signed_until_a_quorum_has_told(void **state)
+static void nothing_is_signed_until_a_quorum_has_responded(void **state)
 {
 	(void)state;
 	begin(4);
@@ -116,9 +117,9 @@ static void nothing_is_signed_until_a_quorum_has_told(void **state)
 	end(4);
 }
 
-/* Nothing leads out of the last view of the window. What was notarized there
- * before this node could sign still needs its FINALIZE. */
-static void the_last_view_is_finalized_once_others_have_told(void **state)
+/* The last view of the window cannot be nullified. A block that was notarized
+ * there before this node could sign still needs its FINALIZE. */
+static void the_last_view_is_finalized_after_recovery(void **state)
 {
 	uint64_t last = 0;
 	struct block_header h;
@@ -142,10 +143,10 @@ static void the_last_view_is_finalized_once_others_have_told(void **state)
 	end(4);
 }
 
-/* Its store is lost. So many blocks are final at once that the rest of the log
- * is read in the next step: what others repeat of the key before that is no
- * sign that the log is old. */
-static void what_the_log_has_yet_to_bring_is_not_missed(void **state)
+/* The store is lost. So many blocks are finalised at once that the rest of the
+ * sign log is read only in the next step. Votes of this key that peers return
+ * before then must not mark the log as outdated. */
+static void unread_log_records_do_not_mark_the_log_outdated(void **state)
 {
 	struct consensus_root genesis;
 	struct block_header h, parent = {0};
@@ -157,7 +158,8 @@ static void what_the_log_has_yet_to_bring_is_not_missed(void **state)
 	for (uint32_t i = 1; status().recalling; i++)
 		tell(i);
 	for (uint64_t view = 1; view < 20; view++) {
-		if (view % 4 == 0) { /* Its own: it proposes nothing. */
+		/* The node leads this view but proposes nothing. */
+		if (view % 4 == 0) {
 			bench_certificate(&asker, OTHERS, VOTE_NULLIFY, view,
 					  NULL);
 			continue;
@@ -191,7 +193,7 @@ static void what_the_log_has_yet_to_bring_is_not_missed(void **state)
 	end(4);
 }
 
-static void one_alone_asks_nobody(void **state)
+static void a_sole_validator_sends_no_request(void **state)
 {
 	(void)state;
 	begin(1);
@@ -199,7 +201,7 @@ static void one_alone_asks_nobody(void **state)
 	end(1);
 }
 
-static void who_is_not_told_is_asked_again(void **state)
+static void a_peer_that_does_not_respond_is_asked_again(void **state)
 {
 	(void)state;
 	begin(4);
@@ -208,7 +210,7 @@ static void who_is_not_told_is_asked_again(void **state)
 	end(4);
 }
 
-static void older_versions_hold_up_no_whole_log(void **state)
+static void older_peers_do_not_block_an_intact_log(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_PEER, .mute = true};
 
@@ -223,7 +225,7 @@ static void older_versions_hold_up_no_whole_log(void **state)
 	end(4);
 }
 
-static void who_tells_after_an_upgrade_counts_once(void **state)
+static void a_peer_that_responds_after_upgrading_counts_once(void **state)
 {
 	struct consensus_event ev = {
 		.kind = CONSENSUS_PEER, .from = 1, .mute = true};
@@ -238,7 +240,7 @@ static void who_tells_after_an_upgrade_counts_once(void **state)
 	end(4);
 }
 
-static void an_old_copy_waits_for_all_and_learns(void **state)
+static void an_old_copy_waits_for_all_and_recovers_its_votes(void **state)
 {
 	const struct statement nullify = {
 		.kind = VOTE_NULLIFY, .epoch = 2, .view = 1};
@@ -253,14 +255,15 @@ static void an_old_copy_waits_for_all_and_learns(void **state)
 	tell(3);
 	assert_true(status().may_sign);
 	assert_false(consensus_sign_allowed(asker.core, &nullify));
-	/* It is in the log now, and is said again like any own vote. */
+	/* The vote is in the sign log now, and is resent like any other own
+	 * vote. */
 	bench_restart(&asker);
 	assert_non_null(bench_sent_vote(&asker, VOTE_NULLIFY, 1));
 	assert_false(status().log_is_old);
 	end(4);
 }
 
-static void who_comes_up_when_it_signs_again_is_still_asked(void **state)
+static void a_peer_that_connects_after_recovery_is_still_asked(void **state)
 {
 	const struct statement nullify = {
 		.kind = VOTE_NULLIFY, .epoch = 2, .view = 1};
@@ -274,7 +277,8 @@ static void who_comes_up_when_it_signs_again_is_still_asked(void **state)
 	assert_true(consensus_sign_allowed(asker.core, &nullify));
 	for (int i = 0; i < 20; i++)
 		bench_wait(&asker, 1000);
-	assert_null(bench_sent(&asker, MESSAGE_RECALL)); /* It is quiet. */
+	/* The node has stopped sending requests. */
+	assert_null(bench_sent(&asker, MESSAGE_RECALL));
 	bench_step(&asker, &ev);
 	assert_non_null(bench_sent(&asker, MESSAGE_RECALL));
 	tell(3);
@@ -283,8 +287,8 @@ static void who_comes_up_when_it_signs_again_is_still_asked(void **state)
 	end(4);
 }
 
-/* The last one may be the only one that knows. */
-static void who_is_linked_has_two_messages_time_to_tell(void **state)
+/* The last peer may be the only one that has the vote. */
+static void a_connected_peer_gets_a_round_trip_to_respond(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_PEER, .from = 3};
 
@@ -301,7 +305,7 @@ static void who_is_linked_has_two_messages_time_to_tell(void **state)
 	end(4);
 }
 
-static void a_start_between_forgets_nothing(void **state)
+static void a_restart_during_recovery_loses_nothing(void **state)
 {
 	(void)state;
 	go_back(4);
@@ -333,8 +337,8 @@ static void a_quorum_of_others_is_enough_two_views_later(void **state)
 	end(7);
 }
 
-/* Else several old copies would wait for each other. */
-static void the_last_to_tell_ends_the_waiting(void **state)
+/* Otherwise several old copies would wait for each other. */
+static void the_last_response_ends_the_wait(void **state)
 {
 	(void)state;
 	go_back(7);
@@ -347,7 +351,7 @@ static void the_last_to_tell_ends_the_waiting(void **state)
 	end(7);
 }
 
-static void a_lost_log_begins_with_what_others_told(void **state)
+static void a_lost_log_is_rebuilt_from_the_responses(void **state)
 {
 	(void)state;
 	begin(4);
@@ -366,8 +370,8 @@ static void a_lost_log_begins_with_what_others_told(void **state)
 	end(4);
 }
 
-/* A lost log, and what was found out about it in the epoch before. */
-static void what_was_known_in_an_older_epoch_stays_known(void **state)
+/* The sign log was lost, and recovery took place in the previous epoch. */
+static void recovery_results_of_an_older_epoch_are_kept(void **state)
 {
 	(void)state;
 	begin(4);
@@ -418,7 +422,7 @@ static enum err verify(struct bytes records, uint32_t voter)
 					&asker.config.genesis, holds, NULL);
 }
 
-static void an_answer_takes_no_longer_than_an_honest_one(void **state)
+static void a_response_is_limited_to_the_size_of_an_honest_one(void **state)
 {
 	static uint8_t many[100000];
 	struct consensus_event ev;
@@ -438,7 +442,7 @@ static void an_answer_takes_no_longer_than_an_honest_one(void **state)
 	end(4);
 }
 
-static void only_signatures_count(void **state)
+static void only_signed_votes_count(void **state)
 {
 	struct consensus_event ev;
 	uint8_t forged[1024];
@@ -465,27 +469,31 @@ static void only_signatures_count(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(nothing_is_signed_until_a_quorum_has_told),
 		cmocka_unit_test(
-			the_last_view_is_finalized_once_others_have_told),
-		cmocka_unit_test(what_the_log_has_yet_to_bring_is_not_missed),
-		cmocka_unit_test(one_alone_asks_nobody),
-		cmocka_unit_test(who_is_not_told_is_asked_again),
-		cmocka_unit_test(older_versions_hold_up_no_whole_log),
-		cmocka_unit_test(who_tells_after_an_upgrade_counts_once),
-		cmocka_unit_test(an_old_copy_waits_for_all_and_learns),
+			nothing_is_signed_until_a_quorum_has_responded),
+		cmocka_unit_test(the_last_view_is_finalized_after_recovery),
 		cmocka_unit_test(
-			who_comes_up_when_it_signs_again_is_still_asked),
-		cmocka_unit_test(who_is_linked_has_two_messages_time_to_tell),
-		cmocka_unit_test(a_start_between_forgets_nothing),
+			unread_log_records_do_not_mark_the_log_outdated),
+		cmocka_unit_test(a_sole_validator_sends_no_request),
+		cmocka_unit_test(a_peer_that_does_not_respond_is_asked_again),
+		cmocka_unit_test(older_peers_do_not_block_an_intact_log),
+		cmocka_unit_test(
+			a_peer_that_responds_after_upgrading_counts_once),
+		cmocka_unit_test(
+			an_old_copy_waits_for_all_and_recovers_its_votes),
+		cmocka_unit_test(
+			a_peer_that_connects_after_recovery_is_still_asked),
+		cmocka_unit_test(a_connected_peer_gets_a_round_trip_to_respond),
+		cmocka_unit_test(a_restart_during_recovery_loses_nothing),
 		cmocka_unit_test(a_quorum_of_others_is_enough_two_views_later),
-		cmocka_unit_test(the_last_to_tell_ends_the_waiting),
-		cmocka_unit_test(a_lost_log_begins_with_what_others_told),
-		cmocka_unit_test(what_was_known_in_an_older_epoch_stays_known),
+		cmocka_unit_test(the_last_response_ends_the_wait),
+		cmocka_unit_test(a_lost_log_is_rebuilt_from_the_responses),
+		cmocka_unit_test(recovery_results_of_an_older_epoch_are_kept),
 		cmocka_unit_test(
 			what_no_earlier_start_can_have_said_is_a_second_process),
-		cmocka_unit_test(an_answer_takes_no_longer_than_an_honest_one),
-		cmocka_unit_test(only_signatures_count),
+		cmocka_unit_test(
+			a_response_is_limited_to_the_size_of_an_honest_one),
+		cmocka_unit_test(only_signed_votes_count),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,5 +1,6 @@
-/* An epoch ends with its first final block that names another set, whatever
- * covers it; the next instance begins there. SPEC consensus 17. */
+/* Tests of the end of a consensus epoch (SPEC consensus 17). An epoch ends with
+ * its first finalised block that names another validator set, whichever
+ * finalization covers that block. The next consensus instance starts there. */
 #include "tests/unit/support/consensus_bench.h"
 
 #include <setjmp.h>
@@ -42,8 +43,8 @@ static void finalize(struct bench *b, const struct block_header *h)
 	bench_certificate(b, others(b), VOTE_FINALIZE, h->view, &d);
 }
 
-/* A block, one that ends the epoch, and two that help it to become final. Of
- * five validators the first leads behind them. */
+/* Build one block, one that ends the epoch, and two more that help to finalise
+ * it. The first of five validators leads the view after them. */
 static void play(struct bench *b, struct block_header h[4])
 {
 	bench_init_weights(b, 0, NULL, 5);
@@ -56,7 +57,7 @@ static void play(struct bench *b, struct block_header h[4])
 		notarize(b, &h[k]);
 }
 
-static void whatever_covers_it_the_first_seal_is_the_last_block(void **state)
+static void the_first_block_naming_a_new_set_ends_the_epoch(void **state)
 {
 	struct block_header h[4];
 
@@ -75,7 +76,7 @@ static void whatever_covers_it_the_first_seal_is_the_last_block(void **state)
 		assert_int_equal(consensus_root(b.core)->view, 2);
 		assert_false(b.up.behind);
 		assert_int_equal(b.up.timer_ms, CONSENSUS_NEVER);
-		/* The seal can be made of what is held. */
+		/* The core has everything needed to build the seal. */
 		d = b.up.finalised[1].certificate->what.digest;
 		for (int k = covers; k > 1; k--) {
 			at = consensus_block(b.core, &d);
@@ -91,7 +92,7 @@ static void whatever_covers_it_the_first_seal_is_the_last_block(void **state)
 	}
 }
 
-static void a_later_certificate_moves_nothing(void **state)
+static void a_later_certificate_does_not_move_the_end(void **state)
 {
 	struct block_header h[4];
 	struct bench b;
@@ -121,7 +122,7 @@ static void signs_nothing(struct bench *b)
 	assert_int_equal(b->log_count, records);
 }
 
-static void nothing_is_signed_behind_the_end(void **state)
+static void nothing_is_signed_after_the_end(void **state)
 {
 	struct block_header h[4];
 	struct bench b;
@@ -133,7 +134,7 @@ static void nothing_is_signed_behind_the_end(void **state)
 	bench_fini(&b);
 }
 
-static void nor_behind_one_that_was_imported(void **state)
+static void nothing_is_signed_after_an_imported_end(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_IMPORTED};
 	struct bench b;
@@ -144,13 +145,14 @@ static void nor_behind_one_that_was_imported(void **state)
 	ev.imported.root = (struct consensus_root){
 		.view = 2, .height = 2, .time_ms = 6000, .seals = true};
 	bench_step(&b, &ev);
-	assert_int_equal(bench_view(&b), 3); /* It leads there. */
+	/* The node is the leader of that view. */
+	assert_int_equal(bench_view(&b), 3);
 	signs_nothing(&b);
 	bench_fini(&b);
 }
 
-/* As the sole leader of view 2 with work at hand. */
-static void a_leader_adds_an_empty_block_and_only_when_one_is_due(void **state)
+/* The node leads view 2 and has pending work. */
+static void a_leader_adds_an_empty_block_only_when_one_is_due(void **state)
 {
 	const struct consensus_message *m;
 	struct block_header end;
@@ -177,7 +179,7 @@ static void a_leader_adds_an_empty_block_and_only_when_one_is_due(void **state)
 	bench_fini(&b);
 }
 
-static void only_a_repetition_is_notarized_behind_the_end(void **state)
+static void only_a_repetition_is_notarized_after_the_end(void **state)
 {
 	(void)state;
 	for (int wrong = 0; wrong < 5; wrong++) {
@@ -206,8 +208,8 @@ static void only_a_repetition_is_notarized_behind_the_end(void **state)
 	}
 }
 
-/* The store was lost, or a write did not get there: the log is already in the
- * next epoch. */
+/* The store was lost or missed a write, so the sign log is already in the next
+ * epoch. */
 static void records_of_a_later_epoch_wait_for_its_instance(void **state)
 {
 	struct bytes lent[BENCH_RECORDS];
@@ -233,7 +235,7 @@ static void records_of_a_later_epoch_wait_for_its_instance(void **state)
 	assert_false(s.may_sign);
 	bench_fini(&b);
 
-	/* It need not hold what the key said here. */
+	/* The log may lack the votes that the key signed in this epoch. */
 	bench_init(&b, 0);
 	b.config.recalls = true;
 	memcpy(&b.log[0], &later.log[0], sizeof(b.log[0]));
@@ -252,7 +254,7 @@ static void records_of_a_later_epoch_wait_for_its_instance(void **state)
 	bench_fini(&later);
 }
 
-static void that_a_log_was_lost_outlasts_every_epoch(void **state)
+static void the_loss_of_a_log_is_remembered_across_epochs(void **state)
 {
 	uint8_t lost[CONSENSUS_LOST_BYTES];
 	struct bytes record = {lost, sizeof(lost)};
@@ -281,8 +283,9 @@ static void tell_nothing(struct bench *b, uint32_t from)
 	bench_step(b, &ev);
 }
 
-/* Who ends an epoch that began before its process asks again in the next. */
-static void only_who_may_have_signed_there_asks_in_the_next_epoch(void **state)
+/* A process that ends an epoch which began before it started repeats the
+ * recovery in the next epoch. */
+static void recovery_repeats_only_if_the_key_may_have_signed(void **state)
 {
 	static const struct {
 		const char *name;
@@ -328,7 +331,8 @@ static void only_who_may_have_signed_there_asks_in_the_next_epoch(void **state)
 		assert_int_equal(next.recalls, CASES[k].recalls);
 		assert_int_equal(next.log_is_old, CASES[k].log_is_old);
 		assert_int_equal(next.window, 77);
-		/* As late as the first views it may have been there before. */
+		/* In the first views, the key may have signed in that epoch
+		 * before. */
 		if (k == 0)
 			assert_true(consensus_signed_before(b.core, 2));
 		bench_fini(&b);
@@ -349,7 +353,7 @@ static void an_old_log_is_old_in_the_next_epoch_too(void **state)
 	tell_nothing(&b, 2);
 	consensus_status(b.core, &s);
 	assert_true(s.log_is_old);
-	/* After a crash, too. */
+	/* This also applies after a crash. */
 	b.config.log_is_old = false;
 	bench_restart(&b);
 	tell_nothing(&b, 1);
@@ -362,7 +366,7 @@ static void an_old_log_is_old_in_the_next_epoch_too(void **state)
 	bench_fini(&b);
 }
 
-static void an_answer_to_the_instance_before_does_not_count(void **state)
+static void a_response_to_the_previous_instance_is_ignored(void **state)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_RECALL, .from = 0};
 	const struct consensus_message *m;
@@ -396,21 +400,21 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
-			whatever_covers_it_the_first_seal_is_the_last_block),
-		cmocka_unit_test(a_later_certificate_moves_nothing),
-		cmocka_unit_test(nothing_is_signed_behind_the_end),
-		cmocka_unit_test(nor_behind_one_that_was_imported),
+			the_first_block_naming_a_new_set_ends_the_epoch),
+		cmocka_unit_test(a_later_certificate_does_not_move_the_end),
+		cmocka_unit_test(nothing_is_signed_after_the_end),
+		cmocka_unit_test(nothing_is_signed_after_an_imported_end),
 		cmocka_unit_test(
-			a_leader_adds_an_empty_block_and_only_when_one_is_due),
-		cmocka_unit_test(only_a_repetition_is_notarized_behind_the_end),
+			a_leader_adds_an_empty_block_only_when_one_is_due),
+		cmocka_unit_test(only_a_repetition_is_notarized_after_the_end),
 		cmocka_unit_test(
 			records_of_a_later_epoch_wait_for_its_instance),
-		cmocka_unit_test(that_a_log_was_lost_outlasts_every_epoch),
+		cmocka_unit_test(the_loss_of_a_log_is_remembered_across_epochs),
 		cmocka_unit_test(
-			only_who_may_have_signed_there_asks_in_the_next_epoch),
+			recovery_repeats_only_if_the_key_may_have_signed),
 		cmocka_unit_test(an_old_log_is_old_in_the_next_epoch_too),
 		cmocka_unit_test(
-			an_answer_to_the_instance_before_does_not_count),
+			a_response_to_the_previous_instance_is_ignored),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
