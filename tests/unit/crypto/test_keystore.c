@@ -745,7 +745,8 @@ static int run_on_terminal(const char *first, const char *second, char *shown,
 		_exit(ask_in_child(ptsname(master), second != NULL));
 	type_at(master, "Passphrase: ", first, shown, capacity);
 	if (second)
-		type_at(master, "Again: ", second, shown, capacity);
+		type_at(master, "Repeat the passphrase: ", second, shown,
+			capacity);
 	end = shown + strlen(shown);
 	n = read(master, end, capacity - 1 - (size_t)(end - shown));
 	assert_int_equal(waitpid(child, &status, 0), child);

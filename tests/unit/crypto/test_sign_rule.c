@@ -1,5 +1,6 @@
-/* The rule for signatures: its cases are what their names say, and a library
- * that judges one otherwise is refused. */
+/* Tests of the signature validity rule. Each pinned case matches its
+ * description, and a library that accepts or rejects any case differently is
+ * refused. */
 #include "base/hex.h"
 #include "crypto/sign_rule.h"
 
@@ -37,7 +38,8 @@ static struct point add(struct point a, struct point b)
 	return sum;
 }
 
-/* By doubling: the library multiplies no point of small order. */
+/* Uses double-and-add, because the library refuses to multiply points of small
+ * order. */
 static struct point times(const struct scalar *n, struct point p)
 {
 	struct point sum = identity;
@@ -94,7 +96,7 @@ static struct scalar scalar_of(uint8_t seed)
 	return n;
 }
 
-/* The hash that a signature answers, for R and key as they are sent. */
+/* The challenge hash of a signature, for R and the key as they are encoded. */
 static struct scalar challenge(const struct point *r, const struct point *key)
 {
 	crypto_hash_sha512_state h;
@@ -111,12 +113,12 @@ static struct scalar challenge(const struct point *r, const struct point *key)
 	return n;
 }
 
-/* ---- The cases, made anew ---- */
+/* ---- Reconstruction of the cases ---- */
 
-/* Key = a·B + key_shift·T and R = r·B + r_shift·T, with T of order 8, or as
- * `key` and `r_sent` say, whose points are of small order; S = r + h·a.
- * `left` is (h·key_shift + r_shift) mod 8: 0 when the equation holds without
- * the cofactor. */
+/* Key = a·B + key_shift·T and R = r·B + r_shift·T, where T has order 8, unless
+ * `key` and `r_sent` give points of small order instead. S = r + h·a. `left` is
+ * (h·key_shift + r_shift) mod 8, which is 0 if the equation is satisfied
+ * without the cofactor. */
 struct recipe {
 	uint8_t a, r; /* seeds of scalars; 0: the scalar 0 */
 	uint8_t key_shift, r_shift, left;
@@ -174,8 +176,8 @@ static struct scalar response(uint8_t r, struct scalar h, uint8_t a)
 	return s;
 }
 
-/* The first seed for r, or for a when r is none, with which as much is left
- * over as the recipe says. */
+/* Uses the first seed for r (or for a, if there is no r) that gives the
+ * remainder which the recipe requires. */
 static void make(struct sign_case *out, const struct recipe *recipe)
 {
 	struct recipe x = *recipe;
@@ -209,7 +211,7 @@ static void print_case(size_t index, const struct sign_case *c)
 		      index, key, r, s);
 }
 
-static void each_pinned_case_is_what_its_recipe_gives(void **state)
+static void each_pinned_case_matches_its_recipe(void **state)
 {
 	size_t other = 0;
 
@@ -229,9 +231,9 @@ static void each_pinned_case_is_what_its_recipe_gives(void **state)
 	assert_int_equal(other, 0);
 }
 
-/* ---- Libraries that judge otherwise ---- */
+/* ---- Libraries with other rules ---- */
 
-/* Takes the place of libsodium's function in the whole program. */
+/* Replaces libsodium's function throughout the program. */
 static sign_judge *library;
 static bool as_installed(const struct public_key *key, const void *message,
 			 size_t size, const struct signature *signature)
@@ -260,7 +262,7 @@ static bool has_small_order(struct point p)
 	return is_same(times_small(8, p), identity);
 }
 
-/* Multiplies what is left over by the cofactor: R may be shifted. */
+/* Multiplies the remainder by the cofactor, so R may be shifted. */
 static bool with_cofactor(const struct public_key *key, const void *message,
 			  size_t size, const struct signature *signature)
 {
@@ -281,7 +283,7 @@ static bool with_cofactor(const struct public_key *key, const void *message,
 	return has_small_order(left);
 }
 
-static void this_library_judges_as_the_network_does(void **state)
+static void the_linked_library_follows_the_networks_rule(void **state)
 {
 	(void)state;
 	library = NULL;
@@ -304,7 +306,7 @@ static void a_library_that_checks_with_the_cofactor_is_refused(void **state)
 	library = NULL;
 }
 
-static size_t turned; /* the case that is judged the other way round */
+static size_t turned; /* the case whose result is inverted */
 static bool but_for_one(const struct public_key *key, const void *message,
 			size_t size, const struct signature *signature)
 {
@@ -318,7 +320,7 @@ static bool but_for_one(const struct public_key *key, const void *message,
 		       : valid;
 }
 
-static void one_case_judged_otherwise_is_enough(void **state)
+static void a_library_that_differs_in_one_case_is_refused(void **state)
 {
 	(void)state;
 	for (turned = 0; turned < SIGN_CASES; turned++) {
@@ -332,11 +334,11 @@ static void one_case_judged_otherwise_is_enough(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(this_library_judges_as_the_network_does),
-		cmocka_unit_test(each_pinned_case_is_what_its_recipe_gives),
+		cmocka_unit_test(the_linked_library_follows_the_networks_rule),
+		cmocka_unit_test(each_pinned_case_matches_its_recipe),
 		cmocka_unit_test(
 			a_library_that_checks_with_the_cofactor_is_refused),
-		cmocka_unit_test(one_case_judged_otherwise_is_enough),
+		cmocka_unit_test(a_library_that_differs_in_one_case_is_refused),
 	};
 
 	if (sodium_init() < 0)

@@ -1,5 +1,5 @@
-/* Keyed hashing: the secret differs between processes, and chosen keys do not
- * pile up in the tables of the governance state. */
+/* Tests of keyed hashing. The secret differs between processes, and chosen keys
+ * do not cluster in the tables of the governance state. */
 #include "crypto/keyed_uthash.h"
 #include "governance/accounts/accounts.h"
 #include "governance/bridge/chains.h"
