@@ -1,5 +1,5 @@
-/* Ballots in runs and pages: a store that has them so tells what one does that
- * has a record for each. */
+/* Tests of ballots stored in runs and pages. Such a store must return the same
+ * results as a store with one record per ballot. */
 #include "tests/unit/support/governance_fixture.h"
 
 #include "base/arena.h"
@@ -18,7 +18,7 @@
 
 #include <cmocka.h>
 
-#define PEOPLE	  1200u /* a block of all fills more than a run */
+#define PEOPLE	  1200u /* a block with all voters needs more than one run */
 #define VOTING_MS 10000u
 
 struct side {
@@ -205,7 +205,7 @@ static enum err vote(struct pair *p, uint32_t account, uint32_t number,
 				      .vote = {.ballots = &b, .count = 1}});
 }
 
-/* A block in which so many vote on the first proposal. */
+/* A block in which this many accounts vote on the first proposal. */
 static void first_vote_by(struct pair *p, uint32_t voters, bool is_long)
 {
 	begin(p, 1);
@@ -234,7 +234,7 @@ static void close_all(struct pair *p)
 
 /* --- Comparing --- */
 
-/* What a visit was told, up to a number of records. */
+/* The records that a visit received, up to a limit. */
 struct telling {
 	struct hasher hasher;
 	uint32_t left;
@@ -258,7 +258,7 @@ static bool tell_place(void *context, const struct vote_place *place,
 	return tell(context, vote_place_key(&room, place), value);
 }
 
-/* Of the state, when `from` is of no vote. */
+/* Visits the state if `from` belongs to no vote. */
 static void assert_same_visit(struct pair *p, struct vote_place from,
 			      uint32_t most)
 {
@@ -348,7 +348,8 @@ static enum err check(const struct pair *p)
 
 /* --- Cases --- */
 
-/* Crowds and stragglers, with reasons and without, who change their minds. */
+/* Large groups and single voters, with and without reasons, some of whom change
+ * their ballots. */
 static void vote_at_random(struct pair *p)
 {
 	const uint32_t count =
@@ -361,7 +362,7 @@ static void vote_at_random(struct pair *p)
 			   chance_below(p->c, 6) == 0);
 }
 
-static void readers_cannot_tell_how_ballots_are_stored(void **state)
+static void reads_do_not_depend_on_how_ballots_are_stored(void **state)
 {
 	struct pair *p = open_vote(*state, PROTOCOL_BALLOT_RUNS);
 	uint32_t runs = 0;
@@ -385,7 +386,7 @@ static void readers_cannot_tell_how_ballots_are_stored(void **state)
 	pair_free(p);
 }
 
-static void only_a_crowd_in_version_8_makes_a_run(void **state)
+static void a_run_needs_many_ballots_and_version_8(void **state)
 {
 	struct pair *p = open_vote(*state, PROTOCOL_BALLOT_RUNS - 1);
 
@@ -409,7 +410,7 @@ static void only_a_crowd_in_version_8_makes_a_run(void **state)
 	pair_free(p);
 }
 
-static void runs_go_though_no_ballot_is_left_for_a_page(void **state)
+static void runs_are_deleted_even_if_no_page_is_written(void **state)
 {
 	struct pair *p = open_vote(*state, PROTOCOL_BALLOT_RUNS);
 
@@ -444,7 +445,7 @@ static void a_vote_may_close_in_the_block_of_its_first_run(void **state)
 	pair_free(p);
 }
 
-static void a_ballot_is_not_told_before_its_block_is_written(void **state)
+static void a_ballot_is_invisible_until_its_block_is_written(void **state)
 {
 	struct pair *p = open_vote(*state, PROTOCOL_BALLOT_RUNS);
 	struct governance_key key;
@@ -461,7 +462,7 @@ static void a_ballot_is_not_told_before_its_block_is_written(void **state)
 	pair_free(p);
 }
 
-/* As when the network takes up version 8 while the vote is open. */
+/* This happens if version 8 activates while the vote is open. */
 static void runs_may_follow_single_records(void **state)
 {
 	struct pair *p = open_vote(*state, PROTOCOL_BALLOT_RUNS - 1);
@@ -507,7 +508,7 @@ static bool do_harm(void *context, struct bytes key, struct bytes value)
 	return false;
 }
 
-/* To the first record with that prefix, or the last. */
+/* Corrupt the first or the last record with that prefix. */
 static void harm(struct pair *p, const char *prefix, uint32_t which)
 {
 	struct damage d = {(enum harm)(which % HARMS), &p->packed.batch};
@@ -522,7 +523,7 @@ static void harm(struct pair *p, const char *prefix, uint32_t which)
 	write_batch(&p->packed);
 }
 
-static void damage_to_a_run_is_found_at_the_start(void **state)
+static void a_corrupt_run_is_detected_at_start_up(void **state)
 {
 	for (uint32_t which = 0; which < 2 * HARMS; which++) {
 		struct pair *p = open_vote(*state, PROTOCOL_BALLOT_RUNS);
@@ -534,7 +535,7 @@ static void damage_to_a_run_is_found_at_the_start(void **state)
 	}
 }
 
-static void damage_to_a_page_is_found_by_the_check(void **state)
+static void a_corrupt_page_is_detected_by_the_check(void **state)
 {
 	for (uint32_t which = 0; which < 2 * HARMS; which++) {
 		struct pair *p = open_vote(*state, PROTOCOL_BALLOT_RUNS);
@@ -570,20 +571,20 @@ int main(void)
 	struct chance c;
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_prestate(
-			readers_cannot_tell_how_ballots_are_stored, &c),
-		cmocka_unit_test_prestate(only_a_crowd_in_version_8_makes_a_run,
-					  &c),
+			reads_do_not_depend_on_how_ballots_are_stored, &c),
 		cmocka_unit_test_prestate(
-			runs_go_though_no_ballot_is_left_for_a_page, &c),
+			a_run_needs_many_ballots_and_version_8, &c),
+		cmocka_unit_test_prestate(
+			runs_are_deleted_even_if_no_page_is_written, &c),
 		cmocka_unit_test_prestate(
 			a_vote_may_close_in_the_block_of_its_first_run, &c),
 		cmocka_unit_test_prestate(
-			a_ballot_is_not_told_before_its_block_is_written, &c),
+			a_ballot_is_invisible_until_its_block_is_written, &c),
 		cmocka_unit_test_prestate(runs_may_follow_single_records, &c),
-		cmocka_unit_test_prestate(damage_to_a_run_is_found_at_the_start,
+		cmocka_unit_test_prestate(a_corrupt_run_is_detected_at_start_up,
 					  &c),
 		cmocka_unit_test_prestate(
-			damage_to_a_page_is_found_by_the_check, &c),
+			a_corrupt_page_is_detected_by_the_check, &c),
 		cmocka_unit_test_prestate(pages_can_be_dropped_before_a_fetch,
 					  &c),
 	};

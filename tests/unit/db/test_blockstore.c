@@ -369,8 +369,8 @@ static void a_state_tells_which_version_judged_it(void **state)
 			ROWS[i].want);
 	}
 	assert_string_equal(text.text,
-			    "the state of height 5 is one of version "
-			    "9 of the protocol; this program has 8");
+			    "the state at height 5 uses protocol version 9; "
+			    "this release supports up to version 8");
 	store_close(&store);
 }
 

@@ -1,4 +1,5 @@
-/* Closed votes, from the ledger to the store and back. */
+/* Tests of moving closed votes from the ledger to the store and reading them
+ * back. */
 #include "tests/unit/support/governance_fixture.h"
 
 #include "base/arena.h"
@@ -29,7 +30,8 @@ struct replica {
 	uint32_t removed;
 };
 
-/* OLD stays with the version before; RESTARTED is loaded anew all the time. */
+/* OLD stays on the previous protocol version; RESTARTED is reloaded
+ * constantly. */
 enum { OLD, STEADY, RESTARTED, REPLICAS };
 
 struct trio {
@@ -84,7 +86,7 @@ static struct trio *trio_new(struct chance *c, uint32_t accounts)
 	set(t, "proposal.deposit", 0);
 	set(t, "standard.delay_ms", 0);
 	set(t, "standard.voting_ms", 5000);
-	/* These outlast the last sixteen that ended. */
+	/* These proposals stay open longer than the last sixteen that ended. */
 	set(t, "constitutional.voting_ms", 70000);
 	set(t, "detect.history", 1u << chance_below(c, 5));
 	set(t, "detect.history_min", 1);
@@ -125,7 +127,7 @@ static const struct governance *see(const struct trio *t, size_t which)
 	return ledger_governance(t->r[which].l);
 }
 
-/* From the next block on, as if a vote had had its way. */
+/* Upgrade from the next block on, as if a proposal had passed. */
 static void upgrade(struct trio *t)
 {
 	for (size_t i = STEADY; i < REPLICAS; i++)
@@ -189,7 +191,8 @@ static void end(struct trio *t)
 		}
 		commit(r);
 	}
-	/* Not always: votes are cut out of trees with stale hashes, too. */
+	/* Only sometimes, so that votes are also removed from trees with stale
+	 * hashes. */
 	if (chance_below(t->c, 2))
 		return;
 	assert_int_equal(restart(t), ERR_OK);
@@ -252,7 +255,7 @@ static void do_something(struct trio *t)
 		vote(t, account, number);
 }
 
-/* But for those that depend on the version, or on a state root. */
+/* Skips the records that depend on the protocol version or on a state root. */
 static bool is_stored_alike(void *store, struct bytes key, struct bytes value)
 {
 	uint8_t *other;
@@ -327,8 +330,7 @@ static void assert_same_voter(struct trio *t, uint32_t account)
 	assert_int_equal(count, v.count);
 }
 
-/* Let every vote end; then the store tells what the old version's memory does.
- */
+/* Let every vote end, then compare the store with the old version's memory. */
 static void end_all(struct trio *t)
 {
 	struct closed_ballots_summary sum;
@@ -373,7 +375,8 @@ static void closing_changes_no_decision_after_any_restart(void **state)
 	}
 }
 
-/* All but the first twenty vote, in no order; some carry those. */
+/* All but the first twenty accounts vote, in random order; some are delegates
+ * of those twenty. */
 static void hold_vote(struct trio *t)
 {
 	const uint32_t voters = t->genesis.account_count - 20;
@@ -426,7 +429,7 @@ static struct bytes piece_at(uint8_t *room, struct trio *t,
 	return (struct bytes){room, w.size};
 }
 
-static void a_large_vote_comes_in_pieces(void **state)
+static void a_large_vote_is_transferred_in_pieces(void **state)
 {
 	struct trio *t = one_closed_vote(*state, CROWD);
 	struct ballot_root *g =
@@ -454,7 +457,7 @@ static bool is_whole(struct trio *t, struct bytes piece)
 	return whole;
 }
 
-static void a_piece_changed_anywhere_is_no_vote(void **state)
+static void a_piece_changed_anywhere_is_refused(void **state)
 {
 	struct trio *t = one_closed_vote(*state, PEOPLE);
 	uint8_t room[BALLOT_MESSAGE_BYTES_MAX] = {0};
@@ -474,7 +477,7 @@ static void a_piece_changed_anywhere_is_no_vote(void **state)
 enum harm { LOSE, CHANGE, COPY };
 
 struct damage {
-	const char *prefix; /* the last key with it is harmed */
+	const char *prefix; /* the last key with this prefix is corrupted */
 	enum harm harm;
 	enum err load, check;
 	struct store_batch *batch;
@@ -498,7 +501,7 @@ static bool do_harm(void *context, struct bytes key, struct bytes value)
 	return false;
 }
 
-static void damage_is_found_by_the_start_or_by_the_check(void **state)
+static void corruption_is_detected_at_start_up_or_by_the_check(void **state)
 {
 	static const struct damage CASES[] = {
 		{"sB", .check = ERR_DATA_DAMAGED},
@@ -517,7 +520,8 @@ static void damage_is_found_by_the_start_or_by_the_check(void **state)
 		struct trio *t;
 
 		d.harm = (enum harm)(i % 3);
-		/* What else `b` says, only the state's root vouches for. */
+		/* Only the state root authenticates the other contents of
+		 * `b`. */
 		if (d.load && d.check && d.harm != LOSE)
 			continue;
 		t = one_closed_vote(*state, PEOPLE);
@@ -542,11 +546,12 @@ int main(void)
 			closing_changes_no_decision_after_any_restart, &c),
 		cmocka_unit_test_prestate(
 			the_tree_does_not_grow_with_closed_ballots, &c),
-		cmocka_unit_test_prestate(a_large_vote_comes_in_pieces, &c),
-		cmocka_unit_test_prestate(a_piece_changed_anywhere_is_no_vote,
+		cmocka_unit_test_prestate(a_large_vote_is_transferred_in_pieces,
+					  &c),
+		cmocka_unit_test_prestate(a_piece_changed_anywhere_is_refused,
 					  &c),
 		cmocka_unit_test_prestate(
-			damage_is_found_by_the_start_or_by_the_check, &c),
+			corruption_is_detected_at_start_up_or_by_the_check, &c),
 	};
 
 	if (crypto_init())

@@ -1,4 +1,5 @@
-/* The files of a real LevelDB shrink by what was deleted. */
+/* Tests of compaction on a real LevelDB: its files shrink by the size of the
+ * deleted data. */
 #include "db/compaction.h"
 
 #include "base/files.h"
@@ -34,7 +35,8 @@ static void change(struct store *s, uint64_t from, uint64_t to, bool put)
 	struct store_batch b;
 	const struct store_batch *list = &b;
 
-	random_bytes(value, sizeof(value)); /* Zeros would take no room. */
+	/* Zeros would be compressed away. */
+	random_bytes(value, sizeof(value));
 	store_batch_init(&b);
 	for (uint64_t h = from; h <= to; h++) {
 		struct batch_ref ref = {.origin = (uint32_t)(h % 3),
@@ -86,7 +88,7 @@ static void pruned_ranges_shrink_and_the_rest_is_left_alone(void **state)
 
 struct reach {
 	const struct compaction *of;
-	uint64_t sequence[3]; /* by origin, where its last slice ended */
+	uint64_t sequence[3]; /* for each origin, where its last slice ended */
 };
 
 static void note_reach(void *context, uint64_t done_bytes)
@@ -99,8 +101,9 @@ static void note_reach(void *context, uint64_t done_bytes)
 		r->sequence[(uint32_t)(key >> 88) % 3] = (uint64_t)(key >> 24);
 }
 
-/* By the cursor: in so small a store, other slices take the batches along. */
-static void batches_go_behind_any_number_that_stay(void **state)
+/* Checks the cursor, because in such a small store other slices also compact
+ * the batches. */
+static void batches_are_compacted_after_any_number_of_kept_ones(void **state)
 {
 	char folder[] = "/tmp/bcai-compaction-XXXXXX";
 	struct compaction c = {.swept = 1802, .tell = note_reach};
@@ -122,7 +125,7 @@ static void stop_behind_a_slice(void *stop, uint64_t done_bytes)
 	atomic_store((atomic_bool *)stop, done_bytes > 0);
 }
 
-static void one_that_is_stopped_again_and_again_ends(void **state)
+static void a_repeatedly_interrupted_compaction_finishes(void **state)
 {
 	char folder[] = "/tmp/bcai-compaction-XXXXXX";
 	atomic_bool stop = false;
@@ -151,7 +154,7 @@ static void one_that_is_stopped_again_and_again_ends(void **state)
 	remove_store(&c);
 }
 
-static void what_a_view_held_goes_the_next_time(void **state)
+static void data_pinned_by_a_view_is_compacted_the_next_time(void **state)
 {
 	char folder[] = "/tmp/bcai-compaction-XXXXXX";
 	struct compaction c = {.swept = 0};
@@ -178,9 +181,11 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
 			pruned_ranges_shrink_and_the_rest_is_left_alone),
-		cmocka_unit_test(batches_go_behind_any_number_that_stay),
-		cmocka_unit_test(one_that_is_stopped_again_and_again_ends),
-		cmocka_unit_test(what_a_view_held_goes_the_next_time),
+		cmocka_unit_test(
+			batches_are_compacted_after_any_number_of_kept_ones),
+		cmocka_unit_test(a_repeatedly_interrupted_compaction_finishes),
+		cmocka_unit_test(
+			data_pinned_by_a_view_is_compacted_the_next_time),
 	};
 
 	if (crypto_init())

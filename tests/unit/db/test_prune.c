@@ -1,5 +1,5 @@
-/* What goes from a store and what stays, record by record; and what a running
- * node spares. */
+/* Tests of pruning: which records are deleted from a store, and which ones a
+ * running node must keep. */
 #include "tests/unit/support/node_fixture.h"
 
 #include "db/ballot_pages.h"
@@ -108,7 +108,7 @@ static void end(struct prune_step *s)
 	prune_step_fini(s);
 }
 
-/* Each step begins with what is stored, as after a kill. */
+/* Each step starts from the stored data, as it would after a kill. */
 static void prune(struct prune_step *s, uint64_t until_ms)
 {
 	s->until_ms = until_ms;
@@ -151,7 +151,7 @@ static void expect_records(struct store *s, const char *letters, size_t each)
 	}
 }
 
-static void all_of_a_height_goes_up_to_a_checkpoint(void **state)
+static void whole_heights_are_pruned_up_to_a_checkpoint(void **state)
 {
 	struct prune_step s;
 
@@ -175,7 +175,7 @@ static void all_of_a_height_goes_up_to_a_checkpoint(void **state)
 	end(&s);
 }
 
-static void a_batch_goes_with_the_last_block_that_lists_it(void **state)
+static void a_batch_is_pruned_with_the_last_block_that_lists_it(void **state)
 {
 	const struct batch_ref twice = ref_of(2);
 	struct prune_step s;
@@ -189,7 +189,7 @@ static void a_batch_goes_with_the_last_block_that_lists_it(void **state)
 	end(&s);
 }
 
-static void a_batch_that_never_became_final_goes_in_its_time(void **state)
+static void a_batch_that_was_never_finalised_is_pruned_later(void **state)
 {
 	const struct batch_ref stray = ref_of(STRAY);
 	struct prune_step s;
@@ -236,7 +236,7 @@ static void local_anchors_keep_their_certificates(void **state)
 	end(&s);
 }
 
-static void the_highest_batch_that_went_is_recorded(void **state)
+static void the_highest_pruned_batch_is_recorded(void **state)
 {
 	struct batch_ref last, early = ref_of(2);
 	struct prune_step s;
@@ -270,7 +270,8 @@ static bool is_swept(struct scene *s, void *context)
 	return p->mark.swept == 1 && !p->in_round;
 }
 
-/* As if it was killed with block 1 below its base and not yet deleted. */
+/* A node that was killed while block 1 was below its base but not yet
+ * deleted. */
 static struct scene *killed_while_pruning(struct made_block b[2])
 {
 	static const uint64_t WEIGHTS[] = {1, 1, 1, 1};
@@ -292,7 +293,7 @@ static struct scene *killed_while_pruning(struct made_block b[2])
 	return s;
 }
 
-static void a_batch_stays_for_a_block_in_flight(void **state)
+static void a_batch_is_kept_for_a_block_in_flight(void **state)
 {
 	struct made_block b[3];
 	struct scene *s = killed_while_pruning(b);
@@ -306,7 +307,7 @@ static void a_batch_stays_for_a_block_in_flight(void **state)
 	assert_int_equal(blockpool_add(s->node->blocks, &pooled, &b[2].header,
 				       payload, NULL),
 			 ERR_OK);
-	/* And another one is applied when the round has begun. */
+	/* Another block is applied after the round has begun. */
 	while (!p->in_round)
 		ev_run(s->node->loop, EVRUN_ONCE);
 	pruning_on_block(s->node, &b[0].refs[1], 1);
@@ -315,7 +316,8 @@ static void a_batch_stays_for_a_block_in_flight(void **state)
 	assert_true(pruning_has_batch(s->node, &b[0].refs[0]));
 	assert_true(pruning_has_batch(s->node, &b[0].refs[1]));
 	assert_false(pruning_has_batch(s->node, &b[0].refs[2]));
-	/* A write that is under way counts, whatever the store still says. */
+	/* A write in progress counts, even if the store does not show it
+	 * yet. */
 	p->step.batches[0] = b[0].refs[0];
 	p->deleting = true;
 	assert_false(pruning_has_batch(s->node, &b[0].refs[0]));
@@ -323,7 +325,7 @@ static void a_batch_stays_for_a_block_in_flight(void **state)
 	scene_free(s);
 }
 
-static void noting_does_not_pile_up_listed_batches(void **state)
+static void the_record_of_listed_batches_does_not_grow(void **state)
 {
 	static const struct batch_ref MANY[5000];
 	struct made_block b[2];
@@ -355,7 +357,7 @@ static bool is_small(struct scene *s, void *context)
 	return store_bytes(s) < UINT32_MAX;
 }
 
-static void a_large_store_is_measured_beside_the_loop(void **state)
+static void a_large_store_is_measured_outside_the_event_loop(void **state)
 {
 	struct made_block b[2];
 	struct scene *s = killed_while_pruning(b);
@@ -368,8 +370,9 @@ static void a_large_store_is_measured_beside_the_loop(void **state)
 	scene_free(s);
 }
 
-/* What pruning calls dead of a batch, when all are `raw` and in a table. With
- * blocks of no results, so that one step takes more than it measures. */
+/* The bytes that pruning counts as freed per batch, when all batches are `raw`
+ * and stored in a table. The blocks have no results, so that one step deletes
+ * more batches than it measures. */
 static uint64_t dead_with(struct bytes raw)
 {
 	enum { COUNT = 12 };
@@ -401,7 +404,7 @@ static uint64_t dead_with(struct bytes raw)
 	return dead;
 }
 
-static void a_batch_is_dead_by_the_room_that_it_took(void **state)
+static void a_pruned_batch_counts_with_its_size_on_disk(void **state)
 {
 	static uint8_t text[64 * 1024];
 	const struct bytes raw = {text, sizeof(text)};
@@ -439,17 +442,18 @@ static void runs_and_pages_count_as_ballots(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_batch_stays_for_a_block_in_flight),
-		cmocka_unit_test(noting_does_not_pile_up_listed_batches),
-		cmocka_unit_test(a_large_store_is_measured_beside_the_loop),
-		cmocka_unit_test(the_highest_batch_that_went_is_recorded),
-		cmocka_unit_test(all_of_a_height_goes_up_to_a_checkpoint),
+		cmocka_unit_test(a_batch_is_kept_for_a_block_in_flight),
+		cmocka_unit_test(the_record_of_listed_batches_does_not_grow),
 		cmocka_unit_test(
-			a_batch_goes_with_the_last_block_that_lists_it),
+			a_large_store_is_measured_outside_the_event_loop),
+		cmocka_unit_test(the_highest_pruned_batch_is_recorded),
+		cmocka_unit_test(whole_heights_are_pruned_up_to_a_checkpoint),
 		cmocka_unit_test(
-			a_batch_that_never_became_final_goes_in_its_time),
+			a_batch_is_pruned_with_the_last_block_that_lists_it),
+		cmocka_unit_test(
+			a_batch_that_was_never_finalised_is_pruned_later),
 		cmocka_unit_test(local_anchors_keep_their_certificates),
-		cmocka_unit_test(a_batch_is_dead_by_the_room_that_it_took),
+		cmocka_unit_test(a_pruned_batch_counts_with_its_size_on_disk),
 		cmocka_unit_test(runs_and_pages_count_as_ballots),
 	};
 

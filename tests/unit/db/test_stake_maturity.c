@@ -1,4 +1,4 @@
-/* The notes of when stake began to count, with a writer that lags. */
+/* Tests of the records of when stake matured, with a writer that lags. */
 #include "db/blockstore.h"
 #include "db/stake_maturity.h"
 
@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #define ANN 3u
-#define BEN (ANN + (1u << 20)) /* in her bucket */
+#define BEN (ANN + (1u << 20)) /* in the same bucket */
 
 static struct store *store;
 static struct store_batch unwritten;
@@ -55,7 +55,7 @@ static struct matured_lots lots_of(uint32_t account)
 	return lots;
 }
 
-static void the_newest_lots_outlast_the_process(void **state)
+static void the_newest_lots_survive_a_restart(void **state)
 {
 	struct matured_lots lots;
 
@@ -103,7 +103,7 @@ static void a_sum_does_not_wrap(void **state)
 	assert_int_equal(lots_of(ANN).count, 2);
 }
 
-static void a_record_of_another_size_dates_nothing(void **state)
+static void a_record_of_the_wrong_size_gives_no_date(void **state)
 {
 	static const uint8_t RAW[200];
 	const struct store_key key = key_matured(ANN);
@@ -122,10 +122,10 @@ static void a_record_of_another_size_dates_nothing(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(the_newest_lots_outlast_the_process),
+		TEST(the_newest_lots_survive_a_restart),
 		TEST(a_note_stays_until_its_last_change_is_written),
 		TEST(a_sum_does_not_wrap),
-		TEST(a_record_of_another_size_dates_nothing),
+		TEST(a_record_of_the_wrong_size_gives_no_date),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
