@@ -111,10 +111,9 @@ static void a_refusal_names_the_types_that_may(void **state)
 	assert_int_equal(
 		actions_check(&list, TYPE_STANDARD, PROTOCOL_VERSION, &text),
 		ERR_ACTION_NOT_ALLOWED);
-	assert_string_equal(text.text,
-			    "action 2 (parameter) in a proposal of type "
-			    "standard; it may stand in one of type emergency "
-			    "or parameter");
+	assert_string_equal(
+		text.text, "action 2 (parameter) is not allowed in a proposal "
+			   "of type standard; use type emergency or parameter");
 }
 
 static void every_bound_of_an_action_is_exact(void **state)
@@ -483,7 +482,8 @@ static void without_a_main_chain_nothing_is_sent_there(void **state)
 	assert_int_equal(gov_apply(&n, ALICE, &payload, NULL),
 			 ERR_NO_MAIN_CHAIN);
 	assert_string_equal(n.text.text,
-			    "transfer: chain 1 is not open, nor is another");
+			    "transfer: the validators have not attested "
+			    "contracts on chain 1 or on any other chain");
 	payload = submit_with(&s[ACTION_CALL - 1], 1, TYPE_TREASURY, false);
 	assert_int_equal(gov_apply(&n, ALICE, &payload, NULL),
 			 ERR_NO_MAIN_CHAIN);

@@ -1,6 +1,6 @@
-/* Who was voted in validates when its node says that it is there; who goes
- * does so only when the others can go on; an owner gives a place another key.
- */
+/* Tests of joining and leaving the validator set. An elected validator joins
+ * once its node has declared that it is online. A validator leaves only if the
+ * others can continue. An owner can replace a validator's key. */
 #include "tests/unit/support/validators_fixture.h"
 
 #include "base/protocol.h"
@@ -15,7 +15,7 @@
 
 #include <cmocka.h>
 
-#define NEW 7u /* no founder */
+#define NEW 7u /* not a founder */
 
 static uint32_t account_of(const struct net *t, uint32_t validator)
 {
@@ -33,7 +33,7 @@ static struct hash digest_of(uint64_t height)
 	return out;
 }
 
-/* The last block made a checkpoint due. */
+/* Record the checkpoint that the last block made due. */
 static void check_point(struct net *t)
 {
 	struct hash digest = digest_of(t->n.height);
@@ -66,7 +66,7 @@ static void declare_alone(struct net *t, uint32_t validator)
 	net_end(t);
 }
 
-/* Four founders, and an account of a fifth node that is nothing yet. */
+/* Four founders, and the account of a fifth node that has no role yet. */
 static void begin_five(struct net *t)
 {
 	struct payload p = {.kind = PAYLOAD_TRANSFER};
@@ -104,8 +104,8 @@ static void a_vote_and_a_declaration_make_a_validator(void **state)
 	}
 }
 
-/* Four others take the place of all four. */
-static void the_first_to_be_there_does_not_validate_alone(void **state)
+/* Four new validators replace all four founders. */
+static void the_first_to_declare_does_not_validate_alone(void **state)
 {
 	struct net t;
 
@@ -135,7 +135,7 @@ static void the_first_to_be_there_does_not_validate_alone(void **state)
 	net_fini(&t);
 }
 
-static void an_old_declaration_gives_no_seat(void **state)
+static void an_outdated_declaration_does_not_admit_a_validator(void **state)
 {
 	struct net t;
 
@@ -151,7 +151,7 @@ static void an_old_declaration_gives_no_seat(void **state)
 	net_fini(&t);
 }
 
-static void who_speaks_an_older_version_gets_no_seat(void **state)
+static void a_node_with_an_older_version_is_not_admitted(void **state)
 {
 	struct payload p;
 	struct net t;
@@ -194,7 +194,7 @@ static void a_declaration_names_one_of_the_last_two_checkpoints(void **state)
 	net_fini(&t);
 }
 
-static void an_owner_stays(void **state)
+static void a_declared_owner_is_kept(void **state)
 {
 	const struct public_key mine = key_of(50), other = key_of(51);
 	const struct candidate *x;
@@ -232,7 +232,7 @@ static enum err leave(struct net *t, uint32_t validator)
 	return err;
 }
 
-static void who_leaves_leaves_a_set_that_works(void **state)
+static void a_validator_leaves_only_if_the_rest_can_continue(void **state)
 {
 	static const struct {
 		const char *name;
@@ -266,7 +266,7 @@ static void who_leaves_leaves_a_set_that_works(void **state)
 	}
 }
 
-/* ---- A new key in the place of an old one ---- */
+/* ---- Key replacement ---- */
 
 #define OLD 2u /* a founder */
 
@@ -288,7 +288,8 @@ static enum err declare_owner(struct net *t, uint32_t validator, uint8_t owner)
 	return gov_apply(&t->n, account_of(t, validator), &p, NULL);
 }
 
-/* By that owner; the next is for the one that follows, 0: the same. */
+/* A replacement signed by that owner. The last argument is the next owner, or 0
+ * to keep the same one. */
 static struct payload replacement(uint32_t old, uint32_t fresh, uint8_t owner,
 				  uint8_t next)
 {
@@ -320,7 +321,7 @@ static enum err send(struct net *t, uint32_t from, const struct payload *p)
 	return err;
 }
 
-/* The old one has an owner, the new one is there. */
+/* The old key has an owner, and the new key has declared itself. */
 static void begin_owned(struct net *t)
 {
 	begin_five(t);
@@ -330,7 +331,7 @@ static void begin_owned(struct net *t)
 	net_end(t);
 }
 
-static void a_new_key_gets_place_and_weight_of_the_old(void **state)
+static void a_new_key_takes_the_index_and_weight_of_the_old(void **state)
 {
 	const struct payload p = replacement(OLD, NEW, 1, 0);
 	const struct public_key fresh = key_of(NEW);
@@ -348,7 +349,8 @@ static void a_new_key_gets_place_and_weight_of_the_old(void **state)
 	assert_int_equal(
 		validator_set_find(governance_next_validators(t.n.g), &fresh),
 		OLD);
-	/* The old one is out for good: by itself, by a vote, by its owner. */
+	/* The old key can never return: not by itself, by a vote or through its
+	 * owner. */
 	read = map_load(&t.map, t.n.g);
 	governance_free(&t.n.g);
 	t.n.g = read;
@@ -363,7 +365,7 @@ static void a_new_key_gets_place_and_weight_of_the_old(void **state)
 }
 
 /* A vote takes longer than the epoch after which a key can be replaced. */
-static void a_new_key_is_no_way_around_a_vote(void **state)
+static void a_new_key_cannot_evade_a_vote(void **state)
 {
 	const struct payload p = replacement(OLD, NEW, 1, 0);
 	const struct action actions[] = {
@@ -391,7 +393,7 @@ static void a_new_key_is_no_way_around_a_vote(void **state)
 		90);
 	change_preview_plan(&plan, t.n.g, &out);
 	assert_int_equal(plan.count, 3);
-	/* Two actions on one place contradict each other. */
+	/* Two actions on the same validator conflict. */
 	assert_int_equal(execute_preview(t.n.g, &x, &both, NULL, NULL),
 			 ERR_NOT_VALIDATOR);
 	net_decide(&t, OLD, 0);
@@ -401,7 +403,8 @@ static void a_new_key_is_no_way_around_a_vote(void **state)
 		governance_change_result(t.n.g, &out, t.n.time_ms, &upshot));
 	assert_true(upshot.is_made);
 	assert_int_equal(upshot.epoch, t.epoch + 1);
-	/* Nor does it save another that what one asks for is done. */
+	/* A decided proposal does not fail because one of its actions is
+	 * already satisfied. */
 	assert_int_equal(execute_preview(t.n.g, &decided, &both, NULL, NULL),
 			 ERR_OK);
 	assert_int_equal(net_try_weigh(&t, OLD, 0), ERR_NOT_VALIDATOR);
@@ -412,10 +415,10 @@ static void only_its_owner_replaces_a_key(void **state)
 {
 	const struct payload good = replacement(OLD, NEW, 1, 0);
 	struct payload cases[] = {
-		replacement(OLD, NEW, 2, 0),	 /* somebody else's */
+		replacement(OLD, NEW, 2, 0),	 /* another owner */
 		replacement(OLD + 1, NEW, 1, 0), /* for another old key */
-		replacement(OLD, NEW + 1, 1, 0), /* for another new one */
-		replacement(OLD, NEW, 1, 3), /* for another owner to follow */
+		replacement(OLD, NEW + 1, 1, 0), /* for another new key */
+		replacement(OLD, NEW, 1, 3),	 /* for another next owner */
 	};
 	struct net t;
 
@@ -431,7 +434,7 @@ static void only_its_owner_replaces_a_key(void **state)
 	net_fini(&t);
 }
 
-static void what_cannot_be_replaced_is_said(void **state)
+static void an_impossible_replacement_is_refused_with_a_reason(void **state)
 {
 	struct payload older, p;
 	struct net t;
@@ -468,8 +471,8 @@ static void transfer_to(struct net *t, uint32_t validator)
 	net_end(t);
 }
 
-/* The owner goes with the place, and can hand it on. */
-static void a_place_gets_one_new_key_an_epoch(void **state)
+/* The owner stays with the validator, and can transfer the ownership. */
+static void a_validator_gets_one_new_key_per_epoch(void **state)
 {
 	struct payload p = replacement(OLD, NEW, 1, 5);
 	struct net t;
@@ -496,7 +499,7 @@ static void a_place_gets_one_new_key_an_epoch(void **state)
 	net_fini(&t);
 }
 
-/* ---- Each set of up to five, whoever of them is down ---- */
+/* ---- Every set of up to five validators, with any of them offline ---- */
 
 #define FIVE	   5u
 #define WEIGHTS_OF 4u /* 0 to 3 */
@@ -512,7 +515,7 @@ static void set_from(struct validator_set *out, uint32_t digits)
 	}
 }
 
-/* Those who are up have more than two thirds. */
+/* Whether the online validators have more than two thirds of the weight. */
 static bool can_meet(uint32_t digits, uint32_t down)
 {
 	uint32_t total = 0, up = 0;
@@ -524,7 +527,7 @@ static bool can_meet(uint32_t digits, uint32_t down)
 	return 3 * up > 2 * total;
 }
 
-static void only_sets_that_can_meet_work(void **state)
+static void only_sets_with_an_online_quorum_are_usable(void **state)
 {
 	uint32_t sets = 1;
 
@@ -571,7 +574,7 @@ static void random_block(struct net *t, struct chance *c)
 	net_end(t);
 }
 
-static void a_state_read_back_goes_on_in_lockstep(void **state)
+static void a_reloaded_state_stays_equal_to_the_original(void **state)
 {
 	struct chance a, b;
 	struct net once, always;
@@ -596,7 +599,7 @@ static void a_state_read_back_goes_on_in_lockstep(void **state)
 	net_fini(&always);
 }
 
-static void damaged_records_are_refused(void **state)
+static void corrupt_records_are_refused(void **state)
 {
 	struct payload p;
 	struct net t;
@@ -634,21 +637,25 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_vote_and_a_declaration_make_a_validator),
-		cmocka_unit_test(the_first_to_be_there_does_not_validate_alone),
-		cmocka_unit_test(an_old_declaration_gives_no_seat),
-		cmocka_unit_test(who_speaks_an_older_version_gets_no_seat),
+		cmocka_unit_test(the_first_to_declare_does_not_validate_alone),
+		cmocka_unit_test(
+			an_outdated_declaration_does_not_admit_a_validator),
+		cmocka_unit_test(a_node_with_an_older_version_is_not_admitted),
 		cmocka_unit_test(
 			a_declaration_names_one_of_the_last_two_checkpoints),
-		cmocka_unit_test(an_owner_stays),
-		cmocka_unit_test(who_leaves_leaves_a_set_that_works),
-		cmocka_unit_test(a_new_key_gets_place_and_weight_of_the_old),
-		cmocka_unit_test(a_new_key_is_no_way_around_a_vote),
+		cmocka_unit_test(a_declared_owner_is_kept),
+		cmocka_unit_test(
+			a_validator_leaves_only_if_the_rest_can_continue),
+		cmocka_unit_test(
+			a_new_key_takes_the_index_and_weight_of_the_old),
+		cmocka_unit_test(a_new_key_cannot_evade_a_vote),
 		cmocka_unit_test(only_its_owner_replaces_a_key),
-		cmocka_unit_test(what_cannot_be_replaced_is_said),
-		cmocka_unit_test(a_place_gets_one_new_key_an_epoch),
-		cmocka_unit_test(only_sets_that_can_meet_work),
-		cmocka_unit_test(a_state_read_back_goes_on_in_lockstep),
-		cmocka_unit_test(damaged_records_are_refused),
+		cmocka_unit_test(
+			an_impossible_replacement_is_refused_with_a_reason),
+		cmocka_unit_test(a_validator_gets_one_new_key_per_epoch),
+		cmocka_unit_test(only_sets_with_an_online_quorum_are_usable),
+		cmocka_unit_test(a_reloaded_state_stays_equal_to_the_original),
+		cmocka_unit_test(corrupt_records_are_refused),
 	};
 
 	if (crypto_init())

@@ -1,4 +1,5 @@
-/* What a change of validators would come to, before it is decided. */
+/* Tests of the preview of a validator set change, before and after it is
+ * decided. */
 #include "tests/unit/support/validators_fixture.h"
 
 #include "base/protocol.h"
@@ -9,7 +10,7 @@
 
 #include <cmocka.h>
 
-#define ABSENT 7u /* no founder, never there */
+#define ABSENT 7u /* not a founder, and never online */
 
 static void look(const struct net *t, uint32_t who, uint64_t weight,
 		 struct change_preview *out)
@@ -25,12 +26,12 @@ static void look(const struct net *t, uint32_t who, uint64_t weight,
 	assert_true(governance_change_preview(t->n.g, &plan, out));
 }
 
-static void it_tells_how_many_may_fail_before_and_after(void **state)
+static void the_preview_shows_fault_tolerance_before_and_after(void **state)
 {
 	static const struct {
 		const char *name;
 		uint32_t down;
-		uint32_t joining; /* voted in before, and not there */
+		uint32_t joining; /* elected earlier, but offline */
 		uint32_t who;
 		uint64_t weight;
 		struct validators_size there, all;
@@ -75,7 +76,7 @@ static void it_tells_how_many_may_fail_before_and_after(void **state)
 	}
 }
 
-static void until_enough_have_joined_all_stay(void **state)
+static void nobody_leaves_until_enough_have_joined(void **state)
 {
 	struct action all[5];
 	const struct action_list list = {all, 5};
@@ -99,7 +100,7 @@ static void until_enough_have_joined_all_stay(void **state)
 	net_fini(&t);
 }
 
-static void what_is_made_already_comes_first(void **state)
+static void a_set_that_is_already_built_comes_first(void **state)
 {
 	struct change_preview o;
 	struct net t;
@@ -114,7 +115,7 @@ static void what_is_made_already_comes_first(void **state)
 	net_fini(&t);
 }
 
-static void one_set_for_ever_has_none(void **state)
+static void a_network_with_a_fixed_set_has_no_preview(void **state)
 {
 	struct change_preview o;
 	struct validator_plan plan;
@@ -128,7 +129,7 @@ static void one_set_for_ever_has_none(void **state)
 	net_fini(&t);
 }
 
-static void an_upgrade_makes_hold_what_was_decided(void **state)
+static void an_upgrade_puts_earlier_decisions_into_effect(void **state)
 {
 	static const struct {
 		uint32_t who;
@@ -166,7 +167,8 @@ static void an_upgrade_makes_hold_what_was_decided(void **state)
 			assert_int_equal(o.wait, CASES[i].wait);
 		}
 		net_fini(&t);
-		/* Where it holds anyway no upgrade changes that. */
+		/* If changes take effect already, an upgrade makes no
+		 * difference. */
 		net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
 		assert_false(governance_upgrade_preview(t.n.g, &one, &o));
 		net_fini(&t);
@@ -198,7 +200,7 @@ static void expect_upshot(const struct net *t, uint32_t who, uint64_t weight,
 	assert_int_equal(got.wait, want->wait);
 }
 
-static void what_was_decided_holds_from_its_own_epoch_on(void **state)
+static void a_decision_takes_effect_from_its_own_epoch_on(void **state)
 {
 	const struct change_result first = {
 		.is_made = true, .epoch = 1, .before = {4, 1}, .after = {3, 0}};
@@ -224,7 +226,7 @@ static void what_was_decided_holds_from_its_own_epoch_on(void **state)
 	net_fini(&t);
 }
 
-static void who_is_absent_is_waited_for_until_it_is_overruled(void **state)
+static void an_absent_validator_is_awaited_until_overruled(void **state)
 {
 	const struct change_result waits = {
 		.before = {4, 1}, .after = {5, 1}, .wait = WAIT_JOINING};
@@ -247,14 +249,15 @@ static void who_is_absent_is_waited_for_until_it_is_overruled(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(it_tells_how_many_may_fail_before_and_after),
-		cmocka_unit_test(until_enough_have_joined_all_stay),
-		cmocka_unit_test(what_is_made_already_comes_first),
-		cmocka_unit_test(one_set_for_ever_has_none),
-		cmocka_unit_test(an_upgrade_makes_hold_what_was_decided),
-		cmocka_unit_test(what_was_decided_holds_from_its_own_epoch_on),
 		cmocka_unit_test(
-			who_is_absent_is_waited_for_until_it_is_overruled),
+			the_preview_shows_fault_tolerance_before_and_after),
+		cmocka_unit_test(nobody_leaves_until_enough_have_joined),
+		cmocka_unit_test(a_set_that_is_already_built_comes_first),
+		cmocka_unit_test(a_network_with_a_fixed_set_has_no_preview),
+		cmocka_unit_test(an_upgrade_puts_earlier_decisions_into_effect),
+		cmocka_unit_test(a_decision_takes_effect_from_its_own_epoch_on),
+		cmocka_unit_test(
+			an_absent_validator_is_awaited_until_overruled),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -105,6 +105,26 @@ static void every_parameter_keeps_its_bounds_to_one_unit(void **state)
 	}
 }
 
+static void a_later_parameter_is_refused_with_its_version(void **state)
+{
+	struct test_gov n;
+
+	(void)state;
+	gov_hasty(&n);
+	governance_set_protocol(n.g, PROTOCOL_MEMBERS - 1);
+	assert_int_equal(set(&n, "name.max_per_epoch", 2),
+			 ERR_PARAMETER_BOUNDS);
+	assert_non_null(strstr(n.text.text,
+			       "name.max_per_epoch requires protocol version "
+			       "6, but the network runs version 5"));
+	assert_int_equal(set(&n, "name.colour", 2), ERR_PARAMETER_BOUNDS);
+	assert_non_null(
+		strstr(n.text.text, "unknown parameter \"name.colour\""));
+	governance_set_protocol(n.g, PROTOCOL_MEMBERS);
+	assert_int_equal(set(&n, "name.max_per_epoch", 2), ERR_OK);
+	gov_fini(&n);
+}
+
 static void a_step_is_exact_to_one_unit(void **state)
 {
 	struct test_gov n;
@@ -114,7 +134,8 @@ static void a_step_is_exact_to_one_unit(void **state)
 	assert_int_equal(gov_param(&n, "standard.quorum_bp"), 1000);
 	assert_int_equal(set(&n, "standard.quorum_bp", 2001),
 			 ERR_PARAMETER_BOUNDS);
-	assert_non_null(strstr(n.text.text, "one step is at most 1000"));
+	assert_non_null(
+		strstr(n.text.text, "the largest allowed step is 1000"));
 	assert_int_equal(set(&n, "standard.quorum_bp", 2000), ERR_OK);
 	/* Measured from what is in force: waiting values are no staircase. */
 	assert_int_equal(set(&n, "standard.quorum_bp", 3000),
@@ -156,7 +177,7 @@ static void what_is_fixed_or_unknown_does_not_change(void **state)
 			 ERR_PARAMETER_BOUNDS);
 	assert_string_equal(n.text.text,
 			    "action 1: reputation.kept_bp is fixed by the "
-			    "genesis");
+			    "genesis and cannot be changed");
 	assert_int_equal(set(&n, "standard.colour", 1), ERR_PARAMETER_BOUNDS);
 	gov_fini(&n);
 }
@@ -753,6 +774,7 @@ int main(void)
 		cmocka_unit_test(
 			what_is_settled_is_told_once_when_it_is_in_force),
 		cmocka_unit_test(every_parameter_keeps_its_bounds_to_one_unit),
+		cmocka_unit_test(a_later_parameter_is_refused_with_its_version),
 		cmocka_unit_test(a_step_is_exact_to_one_unit),
 		cmocka_unit_test(the_cool_down_is_exact_to_one_millisecond),
 		cmocka_unit_test(what_is_fixed_or_unknown_does_not_change),

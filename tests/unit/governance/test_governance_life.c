@@ -548,7 +548,8 @@ static void a_genesis_beyond_the_limits_is_refused(void **state)
 		ERR_OK);
 	assert_int_equal(governance_add_account(n.g, &key, 0, 0, &n.text),
 			 ERR_GENESIS);
-	assert_string_equal(n.text.text, "account 1 has the key of account 0");
+	assert_string_equal(n.text.text,
+			    "account 1 has the same key as account 0");
 	test_key(&key, 1);
 	assert_int_equal(governance_add_account(n.g, &key, 2, 0, &n.text),
 			 ERR_GENESIS);

@@ -1,5 +1,6 @@
-/* A validator that is proven to have contradicted itself is taken out, unless
- * the others need it; evidence that says nothing new changes nothing. */
+/* Tests of evidence in governance. A validator that is proven to have
+ * equivocated is removed unless the others need it. Evidence that proves
+ * nothing new changes nothing. */
 #include "tests/unit/support/validators_fixture.h"
 
 #include "base/protocol.h"
@@ -12,7 +13,7 @@
 
 #include <cmocka.h>
 
-/* Evidence as this test's judge reads it. */
+/* Evidence in the format of this test's stub verifier. */
 struct piece {
 	struct charge charge;
 	bool is_forged;
@@ -123,7 +124,7 @@ static void turn(struct net *t)
 	net_end(t);
 }
 
-static void who_contradicts_itself_is_out_one_epoch_later(void **state)
+static void an_equivocator_is_removed_one_epoch_later(void **state)
 {
 	const struct alert *a;
 	struct net t;
@@ -146,8 +147,8 @@ static void who_contradicts_itself_is_out_one_epoch_later(void **state)
 	net_fini(&t);
 }
 
-/* The set without it lapsed, and no other works so far. */
-static void who_is_out_stays_so_when_the_next_set_lapses(void **state)
+/* The set without the offender has lapsed, and no other set is usable yet. */
+static void a_removal_persists_when_the_next_set_lapses(void **state)
 {
 	struct net t;
 
@@ -170,9 +171,10 @@ static void who_is_out_stays_so_when_the_next_set_lapses(void **state)
 	net_fini(&t);
 }
 
-/* It is voted in again before another set is made: then the running one is next
- * once more, and from there on it answers anew. */
-static void who_comes_back_before_it_was_out_answers_anew(void **state)
+/* The offender is elected again before another set is built. The current set
+ * then becomes the next set again, and the validator is accountable again from
+ * that epoch on. */
+static void an_offender_elected_again_is_accountable_again(void **state)
 {
 	struct net t;
 
@@ -188,14 +190,14 @@ static void who_comes_back_before_it_was_out_answers_anew(void **state)
 	assert_int_equal(accuse(&t, 0, 1), ERR_NOT_VALIDATOR);
 	net_rounds(&t, 1, NOBODY);
 	assert_null(governance_next_validators(t.n.g));
-	/* It went to the end of the plan. */
+	/* It has moved to the end of the plan. */
 	assert_int_equal(accuse(&t, 1, 3), ERR_OK);
 	assert_int_equal(next_weight(&t, 1), 0);
 	assert_int_equal(offence(&t, 1)->out, 2);
 	net_fini(&t);
 }
 
-static void who_is_needed_stays_until_others_are_there(void **state)
+static void a_needed_offender_stays_until_others_have_joined(void **state)
 {
 	struct net t;
 
@@ -219,7 +221,7 @@ static void who_is_needed_stays_until_others_are_there(void **state)
 	net_fini(&t);
 }
 
-static void one_that_works_is_left_of_those_who_all_did(void **state)
+static void a_usable_set_remains_if_all_have_equivocated(void **state)
 {
 	struct net t;
 
@@ -238,11 +240,11 @@ static void one_that_works_is_left_of_those_who_all_did(void **state)
 	net_fini(&t);
 }
 
-static void evidence_that_says_nothing_is_refused(void **state)
+static void evidence_that_proves_nothing_is_refused(void **state)
 {
 	static const struct {
 		const char *name;
-		uint32_t by; /* ALICE: no validator */
+		uint32_t by; /* ALICE: not a validator */
 		uint32_t epoch, place;
 		bool is_forged;
 		enum err expected;
@@ -280,7 +282,7 @@ static void evidence_that_says_nothing_is_refused(void **state)
 						: account_of(&t, CASES[i].by),
 			  &what) != CASES[i].expected)
 			fail_msg("%s: %s", CASES[i].name, t.n.text.text);
-		/* Signatures cost: they are looked at last. */
+		/* Signatures are expensive, so they are verified last. */
 		assert_int_equal(judged - before,
 				 CASES[i].expected != ERR_NOT_VALIDATOR);
 		net_end(&t);
@@ -290,8 +292,8 @@ static void evidence_that_says_nothing_is_refused(void **state)
 	net_fini(&t);
 }
 
-/* An earlier version held nothing against anybody. */
-static void what_was_signed_under_an_earlier_version_says_nothing(void **state)
+/* Earlier protocol versions had no penalties. */
+static void evidence_from_an_earlier_version_has_no_effect(void **state)
 {
 	struct piece what = piece_of(0, 1);
 	struct net t;
@@ -308,7 +310,7 @@ static void what_was_signed_under_an_earlier_version_says_nothing(void **state)
 	net_fini(&t);
 }
 
-static void of_a_validator_one_piece_a_block_is_looked_at(void **state)
+static void a_sender_gets_one_piece_of_evidence_per_block(void **state)
 {
 	struct piece what = piece_of(0, 1);
 	struct net t;
@@ -330,7 +332,7 @@ static void of_a_validator_one_piece_a_block_is_looked_at(void **state)
 	net_fini(&t);
 }
 
-static void the_same_again_leaves_no_trace(void **state)
+static void duplicate_evidence_changes_nothing(void **state)
 {
 	struct net once, twice;
 
@@ -349,7 +351,7 @@ static void the_same_again_leaves_no_trace(void **state)
 	net_fini(&twice);
 }
 
-/* It says that it is there, as one must who was away. */
+/* The validator also declares itself, as it must after an absence. */
 static void vote_in(struct net *t, uint32_t validator)
 {
 	struct payload p = {.kind = PAYLOAD_DECLARE};
@@ -366,8 +368,8 @@ static void vote_in(struct net *t, uint32_t validator)
 	net_end(t);
 }
 
-/* Whether evidence had it taken out, or a vote. */
-static void of_who_was_voted_in_again_old_evidence_says_nothing(void **state)
+/* This applies whether evidence or a vote removed the validator. */
+static void old_evidence_has_no_effect_after_re_election(void **state)
 {
 	(void)state;
 	for (int by_vote = 0; by_vote < 2; by_vote++) {
@@ -390,7 +392,7 @@ static void of_who_was_voted_in_again_old_evidence_says_nothing(void **state)
 		assert_int_equal(accuse(&t, 0, 1), ERR_NOT_VALIDATOR);
 		assert_int_equal(planned(&t, 1), 100);
 
-		/* What it does now counts. */
+		/* New offences count. */
 		at = validator_set_find(governance_validators(t.n.g, 2), &key);
 		assert_int_equal(accuse(&t, 2, at), ERR_OK);
 		assert_int_equal(planned(&t, 1), 0);
@@ -399,8 +401,9 @@ static void of_who_was_voted_in_again_old_evidence_says_nothing(void **state)
 	}
 }
 
-/* A vote that gives weight back before it has gone: it goes, and may come. */
-static void who_is_voted_in_while_it_goes_goes_first(void **state)
+/* If a vote restores the weight before the validator has left, it still leaves
+ * and may then rejoin. */
+static void a_validator_elected_while_leaving_leaves_first(void **state)
 {
 	struct net t;
 
@@ -415,8 +418,9 @@ static void who_is_voted_in_while_it_goes_goes_first(void **state)
 	net_fini(&t);
 }
 
-/* What comes while the next set waits for its turn is judged behind it. */
-static void who_is_in_the_next_set_is_out_of_the_one_behind(void **state)
+/* Evidence that arrives while the next set is pending applies to the set after
+ * it. */
+static void an_offender_in_the_next_set_leaves_the_set_after(void **state)
 {
 	struct net t;
 
@@ -433,9 +437,9 @@ static void who_is_in_the_next_set_is_out_of_the_one_behind(void **state)
 	net_fini(&t);
 }
 
-/* Two contradicted themselves, one of them was voted out, and the other is
- * down: only without both there is a set that works. */
-static void who_goes_with_another_is_out_with_it(void **state)
+/* Two validators have equivocated. One was voted out and the other is offline,
+ * so a set is usable only without both. */
+static void two_offenders_are_removed_together(void **state)
 {
 	struct net t;
 
@@ -479,9 +483,9 @@ static void random_block(struct net *t, struct chance *c)
 	net_end(t);
 }
 
-/* One that is read back after every block goes the same way as one that never
- * is. */
-static void a_state_read_back_goes_on_in_lockstep(void **state)
+/* A state that is reloaded after every block must match one that is never
+ * reloaded. */
+static void a_reloaded_state_stays_equal_to_the_original(void **state)
 {
 	struct chance a, b;
 	struct net once, always;
@@ -508,7 +512,7 @@ static void a_state_read_back_goes_on_in_lockstep(void **state)
 	net_fini(&always);
 }
 
-static void damaged_records_are_refused(void **state)
+static void corrupt_records_are_refused(void **state)
 {
 	struct net t;
 
@@ -526,9 +530,8 @@ static void damaged_records_are_refused(void **state)
 		for (r->size = 0; r->size < whole; r->size++)
 			assert_int_equal(map_try_load(&t.map, t.n.g),
 					 ERR_DATA_DAMAGED);
-		/* Another epoch, place, account; out with a set that is none,
-		 * or waiting without a seat.
-		 */
+		/* A wrong epoch, index or account; removal with a set that does
+		 * not exist; or a pending removal of a non-validator. */
 		for (size_t at = 0; at < 8; at++) {
 			r->value[at] ^= 2;
 			assert_int_equal(map_try_load(&t.map, t.n.g),
@@ -552,24 +555,26 @@ static void damaged_records_are_refused(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(who_contradicts_itself_is_out_one_epoch_later),
-		cmocka_unit_test(who_is_out_stays_so_when_the_next_set_lapses),
-		cmocka_unit_test(who_comes_back_before_it_was_out_answers_anew),
-		cmocka_unit_test(who_is_needed_stays_until_others_are_there),
-		cmocka_unit_test(one_that_works_is_left_of_those_who_all_did),
-		cmocka_unit_test(evidence_that_says_nothing_is_refused),
+		cmocka_unit_test(an_equivocator_is_removed_one_epoch_later),
+		cmocka_unit_test(a_removal_persists_when_the_next_set_lapses),
 		cmocka_unit_test(
-			what_was_signed_under_an_earlier_version_says_nothing),
-		cmocka_unit_test(of_a_validator_one_piece_a_block_is_looked_at),
-		cmocka_unit_test(the_same_again_leaves_no_trace),
+			an_offender_elected_again_is_accountable_again),
 		cmocka_unit_test(
-			of_who_was_voted_in_again_old_evidence_says_nothing),
-		cmocka_unit_test(who_is_voted_in_while_it_goes_goes_first),
+			a_needed_offender_stays_until_others_have_joined),
+		cmocka_unit_test(a_usable_set_remains_if_all_have_equivocated),
+		cmocka_unit_test(evidence_that_proves_nothing_is_refused),
 		cmocka_unit_test(
-			who_is_in_the_next_set_is_out_of_the_one_behind),
-		cmocka_unit_test(who_goes_with_another_is_out_with_it),
-		cmocka_unit_test(a_state_read_back_goes_on_in_lockstep),
-		cmocka_unit_test(damaged_records_are_refused),
+			evidence_from_an_earlier_version_has_no_effect),
+		cmocka_unit_test(a_sender_gets_one_piece_of_evidence_per_block),
+		cmocka_unit_test(duplicate_evidence_changes_nothing),
+		cmocka_unit_test(old_evidence_has_no_effect_after_re_election),
+		cmocka_unit_test(
+			a_validator_elected_while_leaving_leaves_first),
+		cmocka_unit_test(
+			an_offender_in_the_next_set_leaves_the_set_after),
+		cmocka_unit_test(two_offenders_are_removed_together),
+		cmocka_unit_test(a_reloaded_state_stays_equal_to_the_original),
+		cmocka_unit_test(corrupt_records_are_refused),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -59,8 +59,7 @@ static void a_parameter_is_set_by_name_within_its_bounds(void **state)
 	}
 	assert_int_equal(governance_param_set(&p, "standard.colour", 1, &text),
 			 ERR_PARAMETER_BOUNDS);
-	assert_string_equal(text.text,
-			    "there is no parameter \"standard.colour\"");
+	assert_string_equal(text.text, "unknown parameter \"standard.colour\"");
 	assert_int_equal(governance_param_find(""), PARAM_COUNT);
 }
 

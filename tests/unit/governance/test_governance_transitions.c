@@ -1,6 +1,7 @@
-/* All that changes validators, in any order and on two chains: votes, leaves,
- * new keys, evidence, versions, addresses, sets that lapse. Whatever came
- * before, what is decided holds when everybody is there again. */
+/* Randomised tests of everything that changes the validator set, in any order
+ * and with two chains: votes, departures, new keys, evidence, versions,
+ * addresses and lapsed sets. Whatever happened before, all decisions take
+ * effect once every validator is online again. */
 #include "tests/unit/support/mainchain_fixture.h"
 
 #include "base/protocol.h"
@@ -15,7 +16,7 @@
 
 #include <cmocka.h>
 
-#define KEYS	 8u  /* that validate or may */
+#define KEYS	 8u  /* current and possible validators */
 #define WALLETS	 40u /* on chains */
 #define FOUNDERS 4u
 #define MINUTE	 UINT64_C(60000)
@@ -62,7 +63,7 @@ static struct public_key key_of(uint32_t who)
 	return key;
 }
 
-/* Who has no account yet cannot send. */
+/* A key without an account cannot send. */
 static void send(struct world *w, uint32_t who, const struct payload *p)
 {
 	struct public_key key = key_of(who);
@@ -72,7 +73,7 @@ static void send(struct world *w, uint32_t who, const struct payload *p)
 		(void)!gov_apply(&w->c.n, account, p, NULL);
 }
 
-/* ---- What may come ---- */
+/* ---- Random events ---- */
 
 static void weigh(struct world *w, uint32_t who, uint64_t weight)
 {
@@ -162,7 +163,7 @@ static const struct evm_key *wallet_of(const struct evm_address *address)
 	return NULL;
 }
 
-/* By one of those whom the gateway knows. */
+/* Sign as one of the gateway's current signers. */
 static void sign(struct world *w, uint32_t place, uint64_t chain,
 		 enum chain_kind kind, uint64_t number,
 		 const struct hash *digest)
@@ -187,7 +188,7 @@ static void sign(struct world *w, uint32_t place, uint64_t chain,
 	(void)!gov_apply(&w->c.n, account, &p, NULL);
 }
 
-/* What gateways still need to follow. */
+/* Sign the rotations that the gateways still need. */
 static void sign_turn(struct world *w, uint64_t chain, uint32_t place)
 {
 	const struct chain_state *c = governance_chain(w->c.n.g, chain);
@@ -236,7 +237,7 @@ static void report(struct world *w, uint64_t chain, uint32_t who)
 	send(w, who, &p);
 }
 
-/* Decided in the end, for time goes by in days. */
+/* The proposal is eventually decided, because time advances in days. */
 static void propose_call(struct world *w, uint64_t chain)
 {
 	const struct action call = call_on(chain);
@@ -368,9 +369,9 @@ static void world_init(struct world *w, const struct chance *chance,
 	map_flush(&w->c.disk, w->c.n.g);
 }
 
-/* ---- What holds ---- */
+/* ---- Invariants ---- */
 
-/* Everybody is there with the last version, and signs. */
+/* Every validator is online, supports the latest version and signs. */
 static void quiet_block(struct world *w)
 {
 	const struct governance *g = w->c.n.g;
@@ -438,13 +439,13 @@ static void run(bool chains, uint32_t worlds, uint32_t blocks)
 	assert_true(chains || lapsed > 0);
 }
 
-static void what_is_decided_holds_in_the_end(void **state)
+static void decisions_eventually_take_effect(void **state)
 {
 	(void)state;
 	run(false, 40, 200);
 }
 
-static void gateways_follow_in_the_end(void **state)
+static void gateways_eventually_follow_the_validator_set(void **state)
 {
 	(void)state;
 	run(true, 10, 400);
@@ -453,8 +454,8 @@ static void gateways_follow_in_the_end(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_is_decided_holds_in_the_end),
-		cmocka_unit_test(gateways_follow_in_the_end),
+		cmocka_unit_test(decisions_eventually_take_effect),
+		cmocka_unit_test(gateways_eventually_follow_the_validator_set),
 	};
 	int failed;
 

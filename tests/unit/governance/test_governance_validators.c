@@ -1,5 +1,6 @@
-/* Sets of validators: made from what was decided when they can go on at once,
- * fixed until the turn, and the same from records. */
+/* Tests of validator sets. The next set is built from the decisions once it can
+ * reach a quorum, stays fixed until the epoch changes, and is restored
+ * unchanged from the records. */
 #include "tests/unit/support/validators_fixture.h"
 
 #include "base/arena.h"
@@ -12,7 +13,7 @@
 
 #include <cmocka.h>
 
-static void what_is_decided_becomes_a_set_that_can_go_on(void **state)
+static void decisions_become_a_set_that_can_reach_a_quorum(void **state)
 {
 	static const struct {
 		const char *name;
@@ -52,7 +53,7 @@ static void what_is_decided_becomes_a_set_that_can_go_on(void **state)
 	}
 }
 
-static void who_comes_back_ends_the_wait(void **state)
+static void a_returning_validator_ends_the_wait(void **state)
 {
 	struct net t;
 
@@ -79,7 +80,7 @@ static size_t events_of(const struct net *t, enum validators_step step)
 	return found;
 }
 
-static void a_next_set_is_fixed_until_the_turn(void **state)
+static void the_next_set_is_fixed_until_the_epoch_changes(void **state)
 {
 	struct hash named, later;
 	struct net t;
@@ -110,7 +111,7 @@ static void a_next_set_is_fixed_until_the_turn(void **state)
 	net_fini(&t);
 }
 
-/* A block of this time, which ends the epoch or not. */
+/* A block with this time, which may end the epoch. */
 static void block_at(struct net *t, uint64_t time_ms, bool seals)
 {
 	governance_note_block(t->n.g, t->epoch, 0);
@@ -144,7 +145,7 @@ static void a_next_set_that_no_block_names_in_time_lapses(void **state)
 	net_fini(&t);
 }
 
-static void what_ended_its_epoch_does_not_lapse(void **state)
+static void a_set_named_at_the_end_of_an_epoch_does_not_lapse(void **state)
 {
 	struct net t;
 
@@ -162,8 +163,8 @@ static void what_ended_its_epoch_does_not_lapse(void **state)
 	net_fini(&t);
 }
 
-/* What would follow is what runs: then nobody is next. */
-static void a_set_that_lapsed_leaves_room_for_another(void **state)
+/* If the following set would equal the current one, there is no next set. */
+static void a_lapsed_set_can_be_followed_by_another(void **state)
 {
 	struct net t;
 
@@ -192,8 +193,8 @@ static void a_set_that_lapsed_leaves_room_for_another(void **state)
 	net_fini(&t);
 }
 
-/* An old program finds nothing that it does not know. */
-static void before_its_version_there_is_nothing_of_it(void **state)
+/* An older release must not encounter unknown records. */
+static void earlier_versions_store_no_validator_sets(void **state)
 {
 	struct public_key key = key_of(7);
 	uint32_t account;
@@ -212,7 +213,7 @@ static void before_its_version_there_is_nothing_of_it(void **state)
 	net_fini(&t);
 }
 
-static void who_is_to_validate_gets_an_account(void **state)
+static void an_elected_validator_gets_an_account(void **state)
 {
 	struct public_key key = key_of(7);
 	uint32_t account;
@@ -228,7 +229,7 @@ static void who_is_to_validate_gets_an_account(void **state)
 	net_fini(&t);
 }
 
-static void some_may_fail_and_no_more(void **state)
+static void a_set_tolerates_a_limited_number_of_failures(void **state)
 {
 	static const struct {
 		uint64_t weights[5];
@@ -270,9 +271,9 @@ static void random_block(struct net *t, struct chance *c)
 	net_end(t);
 }
 
-/* One that is read back after every block goes the same way as one that never
- * is. */
-static void a_state_read_back_goes_on_in_lockstep(void **state)
+/* A state that is reloaded after every block must match one that is never
+ * reloaded. */
+static void a_reloaded_state_stays_equal_to_the_original(void **state)
 {
 	struct chance a, b;
 	struct net once, always;
@@ -298,7 +299,7 @@ static void a_state_read_back_goes_on_in_lockstep(void **state)
 	net_fini(&always);
 }
 
-static void damaged_records_are_refused(void **state)
+static void corrupt_records_are_refused(void **state)
 {
 	struct net t;
 
@@ -329,17 +330,19 @@ static void damaged_records_are_refused(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_is_decided_becomes_a_set_that_can_go_on),
-		cmocka_unit_test(who_comes_back_ends_the_wait),
-		cmocka_unit_test(a_next_set_is_fixed_until_the_turn),
+		cmocka_unit_test(
+			decisions_become_a_set_that_can_reach_a_quorum),
+		cmocka_unit_test(a_returning_validator_ends_the_wait),
+		cmocka_unit_test(the_next_set_is_fixed_until_the_epoch_changes),
 		cmocka_unit_test(a_next_set_that_no_block_names_in_time_lapses),
-		cmocka_unit_test(what_ended_its_epoch_does_not_lapse),
-		cmocka_unit_test(a_set_that_lapsed_leaves_room_for_another),
-		cmocka_unit_test(before_its_version_there_is_nothing_of_it),
-		cmocka_unit_test(who_is_to_validate_gets_an_account),
-		cmocka_unit_test(some_may_fail_and_no_more),
-		cmocka_unit_test(a_state_read_back_goes_on_in_lockstep),
-		cmocka_unit_test(damaged_records_are_refused),
+		cmocka_unit_test(
+			a_set_named_at_the_end_of_an_epoch_does_not_lapse),
+		cmocka_unit_test(a_lapsed_set_can_be_followed_by_another),
+		cmocka_unit_test(earlier_versions_store_no_validator_sets),
+		cmocka_unit_test(an_elected_validator_gets_an_account),
+		cmocka_unit_test(a_set_tolerates_a_limited_number_of_failures),
+		cmocka_unit_test(a_reloaded_state_stays_equal_to_the_original),
+		cmocka_unit_test(corrupt_records_are_refused),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,5 +1,5 @@
-/* A version of the protocol begins with an epoch in which enough can go on with
- * it. */
+/* Tests of protocol upgrades. A version activates with a consensus epoch in
+ * which enough validators support it. */
 #include "tests/unit/support/validators_fixture.h"
 
 #include "base/protocol.h"
@@ -15,9 +15,9 @@
 
 #define NOW   PROTOCOL_VALIDATOR_CHANGES
 #define LATER (PROTOCOL_VALIDATOR_CHANGES + 1)
-#define NEW   7u /* no founder */
+#define NEW   7u /* not a founder */
 
-/* A block in which the validator's node says which version its program has. */
+/* A block in which the validator declares the version that it supports. */
 static void declare(struct net *t, uint32_t validator, uint32_t version)
 {
 	struct payload p = {.kind = PAYLOAD_DECLARE};
@@ -51,7 +51,7 @@ static enum err decide_version(struct net *t, uint32_t version, uint64_t height)
 	return err;
 }
 
-/* Four validators, of which the first `have` have the later version. */
+/* Four validators, of which the first `have` support the later version. */
 static void begin(struct net *t, uint32_t have)
 {
 	struct hash digest = {{1}};
@@ -63,7 +63,7 @@ static void begin(struct net *t, uint32_t have)
 		declare(t, i, LATER);
 }
 
-/* By which version are blocks of the next epoch judged? 0: there is none. */
+/* The protocol version of the next epoch, or 0 if there is no next epoch. */
 static uint32_t next_version(const struct net *t)
 {
 	const struct validator_set *next = governance_next_validators(t->n.g);
@@ -71,13 +71,13 @@ static uint32_t next_version(const struct net *t)
 	return next ? next->protocol : 0;
 }
 
-static void an_epoch_has_it_when_enough_of_its_set_do(void **state)
+static void a_version_activates_when_enough_support_it(void **state)
 {
 	static const struct {
 		const char *name;
 		uint32_t have;
 		uint32_t down;
-		uint64_t weight; /* that the first is to have */
+		uint64_t weight; /* the weight that the first validator gets */
 		uint32_t version;
 	} CASES[] = {
 		{"nobody", 0, NOBODY, 100, 0},
@@ -108,7 +108,7 @@ static void an_epoch_has_it_when_enough_of_its_set_do(void **state)
 	}
 }
 
-static void who_gets_it_last_begins_the_epoch(void **state)
+static void the_last_needed_declaration_starts_the_epoch(void **state)
 {
 	struct net t;
 
@@ -122,7 +122,7 @@ static void who_gets_it_last_begins_the_epoch(void **state)
 	net_fini(&t);
 }
 
-static void who_has_it_no_more_does_not_count(void **state)
+static void a_downgraded_validator_does_not_count(void **state)
 {
 	struct net t;
 
@@ -135,7 +135,7 @@ static void who_has_it_no_more_does_not_count(void **state)
 	net_fini(&t);
 }
 
-static void it_does_not_begin_before_its_height(void **state)
+static void a_version_does_not_activate_before_its_height(void **state)
 {
 	struct net t;
 	uint64_t height;
@@ -153,8 +153,8 @@ static void it_does_not_begin_before_its_height(void **state)
 	net_fini(&t);
 }
 
-/* Who has no program for it would only be missed. */
-static void who_joins_with_it_has_it(void **state)
+/* A validator that does not support the version would only count as absent. */
+static void a_joining_validator_must_support_the_version(void **state)
 {
 	struct net t;
 
@@ -190,8 +190,9 @@ static void check_versions(const struct net *t, uint64_t last, uint32_t version)
 	governance_free(&back);
 }
 
-/* As the state says it, so that who lacks it sees where it ends. */
-static void it_is_in_force_behind_the_block_that_ends_an_epoch(void **state)
+/* The state records the version, so that an older release knows where to
+ * stop. */
+static void a_version_is_in_force_after_the_epochs_last_block(void **state)
 {
 	struct net t;
 	uint64_t last;
@@ -217,8 +218,9 @@ static void it_is_in_force_behind_the_block_that_ends_an_epoch(void **state)
 	net_fini(&t);
 }
 
-/* The set is made; what is decided then is for one behind it. */
-static void another_one_may_be_decided_meanwhile(void **state)
+/* The next set is already built, so a later decision applies to the set after
+ * it. */
+static void another_upgrade_may_be_decided_meanwhile(void **state)
 {
 	struct net t;
 
@@ -242,17 +244,36 @@ static void another_one_may_be_decided_meanwhile(void **state)
 	net_fini(&t);
 }
 
+static void a_later_transaction_kind_is_refused_by_name(void **state)
+{
+	const struct payload leave = {.kind = PAYLOAD_LEAVE};
+	struct test_gov n;
+
+	(void)state;
+	gov_init_five(&n);
+	governance_set_protocol(n.g, PROTOCOL_VALIDATOR_CHANGES - 1);
+	assert_int_equal(gov_apply(&n, ALICE, &leave, NULL), ERR_MALFORMED);
+	assert_string_equal(n.text.text,
+			    "this \"leave\" transaction requires protocol "
+			    "version 3, but the network runs version 2");
+	governance_set_protocol(n.g, PROTOCOL_VALIDATOR_CHANGES);
+	assert_int_equal(governance_check_version(n.g, n.height, &leave, NULL),
+			 ERR_OK);
+	gov_fini(&n);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(an_epoch_has_it_when_enough_of_its_set_do),
-		cmocka_unit_test(who_gets_it_last_begins_the_epoch),
-		cmocka_unit_test(who_has_it_no_more_does_not_count),
-		cmocka_unit_test(it_does_not_begin_before_its_height),
-		cmocka_unit_test(who_joins_with_it_has_it),
+		cmocka_unit_test(a_version_activates_when_enough_support_it),
+		cmocka_unit_test(the_last_needed_declaration_starts_the_epoch),
+		cmocka_unit_test(a_downgraded_validator_does_not_count),
+		cmocka_unit_test(a_version_does_not_activate_before_its_height),
+		cmocka_unit_test(a_joining_validator_must_support_the_version),
 		cmocka_unit_test(
-			it_is_in_force_behind_the_block_that_ends_an_epoch),
-		cmocka_unit_test(another_one_may_be_decided_meanwhile),
+			a_version_is_in_force_after_the_epochs_last_block),
+		cmocka_unit_test(another_upgrade_may_be_decided_meanwhile),
+		cmocka_unit_test(a_later_transaction_kind_is_refused_by_name),
 	};
 
 	return cmocka_run_group_tests_name("governance versions", tests, NULL,

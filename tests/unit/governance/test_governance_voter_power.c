@@ -1,4 +1,5 @@
-/* What a member is told of its standing is what the tally then does. */
+/* Tests that the voting power reported to a member equals what the tally
+ * counts. */
 #include "tests/unit/support/governance_fixture.h"
 
 #include "governance/delegation/ranking.h"
@@ -24,7 +25,8 @@ static void town_init(struct test_gov *n, uint32_t count, uint64_t depth)
 		gov_account(n, 100 + i % 3, 0);
 }
 
-/* Chains, circles and parts; what the rules refuse is left out. */
+/* Random chains, cycles and partial delegations. Delegations that the rules
+ * refuse are skipped. */
 static void delegate_by_chance(struct test_gov *n, struct chance *c)
 {
 	for (uint32_t i = 0; i < 2 * PEOPLE; i++) {
@@ -83,7 +85,7 @@ static void assert_ranking_is_whole(const struct test_gov *n)
 	assert_int_equal(ranked, trusted);
 }
 
-static void lent_and_borrowed_are_what_the_tally_counts(void **state)
+static void reported_delegated_power_matches_the_tally(void **state)
 {
 	struct test_gov n;
 	struct chance c;
@@ -109,7 +111,7 @@ static void lent_and_borrowed_are_what_the_tally_counts(void **state)
 	}
 }
 
-static void a_giant_is_counted_only_when_it_votes(void **state)
+static void a_very_large_holder_is_counted_only_when_it_votes(void **state)
 {
 	struct test_gov n;
 
@@ -126,7 +128,7 @@ static void a_giant_is_counted_only_when_it_votes(void **state)
 	gov_fini(&n);
 }
 
-static void a_delegation_lends_until_it_expires(void **state)
+static void a_delegation_applies_until_it_expires(void **state)
 {
 	struct test_gov n;
 	uint64_t end_ms;
@@ -147,7 +149,7 @@ static void a_delegation_lends_until_it_expires(void **state)
 	gov_fini(&n);
 }
 
-static void who_has_no_say_is_told_why(void **state)
+static void an_account_without_voting_power_gets_the_reason(void **state)
 {
 	struct payload gift = {.kind = PAYLOAD_TRANSFER};
 	struct governance_params params;
@@ -185,10 +187,12 @@ static void who_has_no_say_is_told_why(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(lent_and_borrowed_are_what_the_tally_counts),
-		cmocka_unit_test(a_giant_is_counted_only_when_it_votes),
-		cmocka_unit_test(a_delegation_lends_until_it_expires),
-		cmocka_unit_test(who_has_no_say_is_told_why),
+		cmocka_unit_test(reported_delegated_power_matches_the_tally),
+		cmocka_unit_test(
+			a_very_large_holder_is_counted_only_when_it_votes),
+		cmocka_unit_test(a_delegation_applies_until_it_expires),
+		cmocka_unit_test(
+			an_account_without_voting_power_gets_the_reason),
 	};
 
 	if (crypto_init() != ERR_OK)

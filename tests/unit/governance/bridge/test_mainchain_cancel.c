@@ -1,5 +1,6 @@
-/* Chain batches that do not go the straight way: cancelled early, foreign, out
- * of order, behind lost keys. SPEC main-chain 5 and 9. */
+/* Tests of chain batches in exceptional cases: early cancellation, foreign
+ * chain batches, settlement out of order, and lost keys. SPEC main-chain 5 and
+ * 9. */
 #include "tests/unit/support/mainchain_fixture.h"
 
 #include "base/protocol.h"
@@ -35,7 +36,7 @@ static uint32_t decide(struct test_chain *c, uint32_t type)
 	return chain_decide(c, type, &call, 1);
 }
 
-/* By the first `seats`. */
+/* Sign as the first `seats` validators. */
 static void sign(struct test_chain *c, uint32_t seats, enum chain_kind kind,
 		 uint64_t number)
 {
@@ -44,7 +45,7 @@ static void sign(struct test_chain *c, uint32_t seats, enum chain_kind kind,
 				 ERR_OK);
 }
 
-/* No next set is made of validators who have not been seen lately. */
+/* The next validator set is built only from recently active validators. */
 static void all_propose(struct test_chain *c)
 {
 	for (uint32_t i = 0; i < c->seats; i++) {
@@ -54,7 +55,7 @@ static void all_propose(struct test_chain *c)
 	}
 }
 
-/* Seat 1 gets that weight, and both gateways other members. */
+/* Give validator 1 that weight, which changes the signers of both gateways. */
 static void turn(struct test_chain *c, uint64_t weight)
 {
 	uint64_t epoch = governance_main_chain(c->n.g)->epoch + 1;
@@ -97,7 +98,7 @@ static bool said_taken(const struct test_chain *c, uint32_t seat,
 
 /* ---- Calls ---- */
 
-static void an_implementation_is_kept_and_in_no_digest(void **state)
+static void an_implementation_is_stored_but_not_in_the_digest(void **state)
 {
 	struct action a = call_on(CHAIN_MAIN);
 	const struct action_list one = {&a, 1};
@@ -129,7 +130,7 @@ static void an_implementation_is_kept_and_in_no_digest(void **state)
 	assert_int_equal(actions_check(&one, TYPE_TECHNICAL,
 				       PROTOCOL_VALIDATOR_CHANGES, &c.n.text),
 			 ERR_MALFORMED);
-	assert_non_null(strstr(c.n.text.text, "needs version 4"));
+	assert_non_null(strstr(c.n.text.text, "requires protocol version 4"));
 	chain_fini(&c);
 }
 
@@ -188,7 +189,7 @@ static void the_constitution_sweeps_the_main_vault(void **state)
 	chain_fini(&c);
 }
 
-/* How many there are so long after another checkpoint. */
+/* The number of anchors this long after another checkpoint. */
 static uint32_t anchors_after(struct test_chain *c, uint64_t ms)
 {
 	const struct hash some = {{1}};
@@ -198,7 +199,7 @@ static uint32_t anchors_after(struct test_chain *c, uint64_t ms)
 	return governance_anchor_count(c->n.g);
 }
 
-static void new_members_and_an_idle_week_make_an_anchor(void **state)
+static void new_signers_and_an_idle_week_each_cause_an_anchor(void **state)
 {
 	struct test_chain c;
 
@@ -216,7 +217,7 @@ static void new_members_and_an_idle_week_make_an_anchor(void **state)
 	}
 }
 
-static void a_chain_batch_is_known_by_its_digest_of_any_epoch(void **state)
+static void a_chain_batch_is_found_by_its_digest_of_any_epoch(void **state)
 {
 	struct hash first;
 	struct test_chain c;
@@ -240,7 +241,7 @@ static void a_chain_batch_is_known_by_its_digest_of_any_epoch(void **state)
 
 /* ---- Cancelled early ---- */
 
-static void more_than_two_thirds_cancel_what_is_certified(void **state)
+static void more_than_two_thirds_cancel_a_certified_batch(void **state)
 {
 	uint32_t number;
 	struct test_chain c;
@@ -264,7 +265,7 @@ static void more_than_two_thirds_cancel_what_is_certified(void **state)
 	turn(&c, 2);
 	assert_true(batch(&c, 0)->cancelling);
 	assert_false(batch(&c, 0)->cancel_certified);
-	/* The other certificate got there first. */
+	/* The other certificate reached the chain first. */
 	assert_int_equal(gov_see(&c.n, number)->state, STATE_QUEUED);
 	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_EXECUTED);
 	assert_int_equal(gov_see(&c.n, number)->state, STATE_EXECUTED);
@@ -273,7 +274,7 @@ static void more_than_two_thirds_cancel_what_is_certified(void **state)
 	chain_fini(&c);
 }
 
-static void a_cancellation_of_too_few_ends_with_their_epoch(void **state)
+static void an_incomplete_cancellation_ends_with_its_epoch(void **state)
 {
 	uint32_t number;
 	struct test_chain c;
@@ -285,7 +286,8 @@ static void a_cancellation_of_too_few_ends_with_their_epoch(void **state)
 	turn(&c, 2);
 	assert_false(batch(&c, 0)->cancelling);
 	assert_int_equal(batch(&c, 0)->cancel.count, 0);
-	/* 4 of 5 could not certify an emergency, but they cancel it. */
+	/* 4 of 5 validators cannot certify an emergency, but they can cancel
+	 * it. */
 	sign(&c, 3, CHAIN_CANCEL, 0);
 	assert_true(batch(&c, 0)->cancelling);
 	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_CANCELLED);
@@ -293,9 +295,9 @@ static void a_cancellation_of_too_few_ends_with_their_epoch(void **state)
 	chain_fini(&c);
 }
 
-/* ---- Foreign ones ---- */
+/* ---- Foreign chain batches ---- */
 
-static void a_nonce_that_others_used_gets_a_foreign_chain_batch(void **state)
+static void a_nonce_used_by_others_gets_a_foreign_chain_batch(void **state)
 {
 	struct chain_call calls[LIMIT_ACTIONS];
 	uint8_t *memory;
@@ -326,7 +328,7 @@ static void a_nonce_that_others_used_gets_a_foreign_chain_batch(void **state)
 	chain_fini(&c);
 }
 
-static void a_foreign_one_ends_in_any_way_and_is_never_signed(void **state)
+static void a_foreign_batch_has_any_outcome_and_is_never_signed(void **state)
 {
 	static const enum chain_outcome ENDS[] = {CHAIN_EXECUTED, CHAIN_FAILED,
 						  CHAIN_CANCELLED};
@@ -355,7 +357,7 @@ static void a_foreign_one_ends_in_any_way_and_is_never_signed(void **state)
 	chain_fini(&c);
 }
 
-static void who_said_taken_is_forgotten_with_nonce_and_epoch(void **state)
+static void taken_reports_are_reset_by_a_new_nonce_or_epoch(void **state)
 {
 	struct test_chain c;
 
@@ -384,7 +386,7 @@ static void withdraw(struct test_chain *c, uint64_t amount)
 	assert_int_equal(gov_apply(&c->n, BOB, &p, NULL), ERR_OK);
 }
 
-static void a_foreign_one_puts_off_no_deadline(void **state)
+static void a_foreign_batch_postpones_no_deadline(void **state)
 {
 	struct test_chain c;
 
@@ -423,7 +425,7 @@ static uint8_t *flags_of(const struct test_chain *c, uint64_t nonce)
 	return record->value + record->size - reader_left(&r);
 }
 
-static void records_that_no_block_makes_are_refused(void **state)
+static void impossible_records_are_refused(void **state)
 {
 	enum { EMERGENCY = 1, CANCELLING = 4, FOREIGN = 128 };
 	struct governance_key key;
@@ -446,8 +448,8 @@ static void records_that_no_block_makes_are_refused(void **state)
 	seats = &record->value[record->size - 9];
 	assert_int_equal(*seats, 1);
 	assert_damage(&c, seats, 0x01); /* nobody */
-	assert_damage(&c, seats, 0x06); /* enough */
-	assert_damage(&c, seats, 0x10); /* a fifth of four */
+	assert_damage(&c, seats, 0x06); /* enough to have decided */
+	assert_damage(&c, seats, 0x10); /* a fifth validator of four */
 	chain_fini(&c);
 }
 
@@ -480,7 +482,7 @@ static void chain_batches_are_settled_in_any_order(void **state)
 	chain_settle(&c, CHAIN_MAIN, 1, CHAIN_FAILED);
 	chain_settle(&c, CHAIN_MAIN, 5, CHAIN_EXECUTED);
 	assert_int_equal(governance_main_chain(c.n.g)->settled, 0);
-	c.restarts = false; /* A restart would count them anew. */
+	c.restarts = false; /* A restart would recount them. */
 	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_EXECUTED);
 	assert_int_equal(gov_see(&c.n, held)->state, STATE_EXECUTED);
 	assert_int_equal(governance_main_chain(c.n.g)->settled, 4);
@@ -493,7 +495,7 @@ static void chain_batches_are_settled_in_any_order(void **state)
 	chain_fini(&c);
 }
 
-static void a_deposit_that_goes_back_outlasts_a_cancellation(void **state)
+static void a_deposit_refund_survives_a_cancellation(void **state)
 {
 	struct test_chain c;
 
@@ -515,7 +517,7 @@ static void a_deposit_that_goes_back_outlasts_a_cancellation(void **state)
 	gov_sleep(&c.n, MS_DAY);
 	chain_settle(&c, CHAIN_MAIN, 2, CHAIN_EXECUTED);
 	assert_int_equal(governance_main_chain(c.n.g)->vault, 7);
-	/* What the token refuses is tried seldom. */
+	/* A transfer that the token refuses is retried infrequently. */
 	chain_deposit_of(&c, 500, 5);
 	gov_sleep(&c.n, MS_DAY);
 	chain_settle(&c, CHAIN_MAIN, 3, CHAIN_FAILED);
@@ -573,7 +575,7 @@ static uint64_t make_anchor(struct test_chain *c)
 	return governance_anchor_at(c->n.g, 0)->data.height;
 }
 
-static void all_goes_on_behind_a_rotation_that_is_never_certified(void **state)
+static void an_uncertified_rotation_blocks_nothing_after_it(void **state)
 {
 	uint64_t height;
 	struct test_chain c;
@@ -589,7 +591,8 @@ static void all_goes_on_behind_a_rotation_that_is_never_certified(void **state)
 	chain_next_block(&c, false, MS_HOUR / 6);
 	chain_next_block(&c, true, 10);
 	assert_int_equal(governance_main_chain(c.n.g)->epoch, 2);
-	/* The first link made the set: the second waits for another. */
+	/* The first link created the set; the second must wait for another
+	 * set. */
 	assert_int_equal(chain_sign(&c, 3, CHAIN_MAIN, CHAIN_BATCH, 0),
 			 ERR_BAD_SIGNATURE);
 	sign(&c, 3, CHAIN_BATCH, 0);
@@ -645,30 +648,31 @@ static void large_calls_are_valid_in_a_block_but_not_admitted(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(an_implementation_is_kept_and_in_no_digest),
+		cmocka_unit_test(
+			an_implementation_is_stored_but_not_in_the_digest),
 		cmocka_unit_test(
 			only_the_constitution_calls_a_vault_and_not_the_main_one),
 		cmocka_unit_test(
-			a_chain_batch_is_known_by_its_digest_of_any_epoch),
-		cmocka_unit_test(more_than_two_thirds_cancel_what_is_certified),
+			a_chain_batch_is_found_by_its_digest_of_any_epoch),
+		cmocka_unit_test(more_than_two_thirds_cancel_a_certified_batch),
 		cmocka_unit_test(
-			a_cancellation_of_too_few_ends_with_their_epoch),
+			an_incomplete_cancellation_ends_with_its_epoch),
 		cmocka_unit_test(
-			a_nonce_that_others_used_gets_a_foreign_chain_batch),
+			a_nonce_used_by_others_gets_a_foreign_chain_batch),
 		cmocka_unit_test(
-			a_foreign_one_ends_in_any_way_and_is_never_signed),
+			a_foreign_batch_has_any_outcome_and_is_never_signed),
 		cmocka_unit_test(
-			who_said_taken_is_forgotten_with_nonce_and_epoch),
-		cmocka_unit_test(a_foreign_one_puts_off_no_deadline),
+			taken_reports_are_reset_by_a_new_nonce_or_epoch),
+		cmocka_unit_test(a_foreign_batch_postpones_no_deadline),
 		cmocka_unit_test(the_constitution_sweeps_the_main_vault),
-		cmocka_unit_test(new_members_and_an_idle_week_make_an_anchor),
+		cmocka_unit_test(
+			new_signers_and_an_idle_week_each_cause_an_anchor),
 		cmocka_unit_test(stolen_stake_is_written_off),
-		cmocka_unit_test(records_that_no_block_makes_are_refused),
+		cmocka_unit_test(impossible_records_are_refused),
 		cmocka_unit_test(chain_batches_are_settled_in_any_order),
+		cmocka_unit_test(a_deposit_refund_survives_a_cancellation),
 		cmocka_unit_test(
-			a_deposit_that_goes_back_outlasts_a_cancellation),
-		cmocka_unit_test(
-			all_goes_on_behind_a_rotation_that_is_never_certified),
+			an_uncertified_rotation_blocks_nothing_after_it),
 		cmocka_unit_test(
 			large_calls_are_valid_in_a_block_but_not_admitted),
 	};

@@ -1,4 +1,5 @@
-/* The form and fold of names, and their directory. */
+/* Tests of member names: their syntax, their folded form and their
+ * directory. */
 #include "base/hex.h"
 #include "crypto/hash.h"
 #include "governance/members/directory.h"
@@ -9,8 +10,9 @@
 #include <utf8proc.h>
 
 /* The digest was computed with Python's unicodedata, from SPEC members 2.2. A
- * utf8proc that fails here would part its node from the network. The marks
- * around each code point bring its combining class in. */
+ * utf8proc that fails this test would make its node diverge from the network.
+ * The marks around each code point make the result depend on its combining
+ * class. */
 static void the_fold_of_every_code_point_is_pinned(void **state)
 {
 	char hex[2 * HASH_BYTES + 1];
@@ -62,7 +64,7 @@ static void spellings_of_one_name_fold_alike(void **state)
 	}
 }
 
-static void what_hides_or_looks_like_a_key_is_no_name(void **state)
+static void invisible_and_key_like_names_are_refused(void **state)
 {
 	static const char *const BAD[] = {
 		"",	    "\u3000 ",	  "a\nb",	  "a\xff",
@@ -91,7 +93,7 @@ static void the_longest_fold_fits(void **state)
 
 #define HOLDERS 700u
 
-static void the_directory_answers_as_a_list_does(void **state)
+static void the_directory_agrees_with_a_plain_list(void **state)
 {
 	static char names[HOLDERS][LIMIT_NAME_BYTES + 1];
 	struct directory d = {0};
@@ -121,9 +123,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_fold_of_every_code_point_is_pinned),
 		cmocka_unit_test(spellings_of_one_name_fold_alike),
-		cmocka_unit_test(what_hides_or_looks_like_a_key_is_no_name),
+		cmocka_unit_test(invisible_and_key_like_names_are_refused),
 		cmocka_unit_test(the_longest_fold_fits),
-		cmocka_unit_test(the_directory_answers_as_a_list_does),
+		cmocka_unit_test(the_directory_agrees_with_a_plain_list),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,4 +1,5 @@
-/* Invitations, lost keys, exclusions and appeals. */
+/* Tests of the membership register: invitations, lost keys, exclusions and
+ * appeals. */
 #include "tests/unit/support/members_fixture.h"
 
 static uint32_t voters(void)
@@ -88,7 +89,7 @@ static void an_invitation_signs_one_acceptance_and_gives_one_vote(void **state)
 	assert_int_equal(proposal_of(2)->total.power.tokens, MEMBERS + 1);
 }
 
-static void among_tokens_an_invitation_gives_an_empty_account(void **state)
+static void with_tokens_an_invitation_gives_an_empty_account(void **state)
 {
 	(void)state;
 	enact(invite(100, 1));
@@ -124,7 +125,7 @@ static void invitations_expire_and_are_withdrawn(void **state)
 	assert_gets(102, accept_as(202, ""), ERR_INVITATION_VOID);
 }
 
-static void a_registrar_invites_so_many_in_an_epoch(void **state)
+static void a_registrars_invitations_per_epoch_are_limited(void **state)
 {
 	(void)state;
 	assert_gets(0, invite(2000, LIMIT_INVITATIONS + 1), ERR_TOO_LARGE);
@@ -138,7 +139,7 @@ static void a_registrar_invites_so_many_in_an_epoch(void **state)
 	assert_int_equal(governance_account_count(gov()), MEMBERS + 2);
 }
 
-static void many_who_join_at_once_and_vote_alike_raise_no_alert(void **state)
+static void new_members_who_vote_alike_raise_no_alert(void **state)
 {
 	(void)state;
 	assert_does(0, invite(2000, 150));
@@ -209,7 +210,7 @@ static void the_old_key_objects_and_an_author_retracts(void **state)
 	assert_gets(5, appeal(1), ERR_NO_APPEAL);
 }
 
-static void guardians_replace_a_key_and_nothing_else(void **state)
+static void guardians_can_only_replace_a_key(void **state)
 {
 	(void)state;
 	assert_gets(4, guardians(4, 2, 1), ERR_MALFORMED);
@@ -220,7 +221,8 @@ static void guardians_replace_a_key_and_nothing_else(void **state)
 	assert_does(7, replace(4, 207));
 	assert_gets(7, replace(4, 208), ERR_TOO_MANY_OPEN);
 	assert_does(5, replace(4, 204));
-	assert_does(0, approve(2)); /* One of each body is not two. */
+	/* One approval from each body does not count as two. */
+	assert_does(0, approve(2));
 	assert_int_equal(act_of(2)->state, REGISTER_OPEN);
 	assert_does(6, approve(2));
 	club_wait(DELAY_MS);
@@ -295,13 +297,13 @@ static void exclude_and_restore(void)
 	assert_does(4, ballot(open_vote(4, submit()), CHOICE_FOR));
 }
 
-static void who_goes_or_returns_changes_no_open_vote(void **state)
+static void leaving_or_returning_changes_no_open_vote(void **state)
 {
 	(void)state;
 	exclude_and_restore();
 }
 
-static void nor_one_that_weighs_tokens(void **state)
+static void leaving_changes_no_open_token_weighted_vote(void **state)
 {
 	(void)state;
 	exclude_and_restore();
@@ -330,7 +332,7 @@ static void an_act_is_stayed_twice_at_most(void **state)
 	assert_gets(4, appeal(1), ERR_NO_APPEAL);
 }
 
-static void an_appeal_is_plain_and_in_time(void **state)
+static void an_appeal_must_be_plain_and_timely(void **state)
 {
 	const struct action two[] = {{ACTION_APPEAL, .appeal = {1}},
 				     {ACTION_TEXT, .text = {words("And")}}};
@@ -358,7 +360,7 @@ static void an_appeal_is_plain_and_in_time(void **state)
 	assert_gets(4, appeal(1), ERR_NO_APPEAL);
 }
 
-static void a_key_that_was_taken_wins_its_account_back(void **state)
+static void an_appeal_restores_a_replaced_key(void **state)
 {
 	(void)state;
 	carry_through(replace(4, 204));
@@ -374,11 +376,11 @@ static void a_key_that_was_taken_wins_its_account_back(void **state)
 	assert_gets(235, submit(), ERR_KEY_REPLACED);
 	assert_int_equal(governance_profile(gov(), 4)->guardian_count, 0);
 	assert_does(4, ballot(open_vote(4, submit()), CHOICE_FOR));
-	/* Whoever held the account in between has no appeal left. */
+	/* The key that held the account in the meantime cannot appeal. */
 	assert_gets(204, appeal(2), ERR_KEY_REPLACED);
 }
 
-static void a_vote_takes_back_invitations_and_what_came_of_them(void **state)
+static void an_appeal_revokes_invitations_and_their_accounts(void **state)
 {
 	(void)state;
 	enact(invite(100, 3));
@@ -396,7 +398,7 @@ static void a_vote_takes_back_invitations_and_what_came_of_them(void **state)
 	assert_int_equal(index_of(110), NO_ACCOUNT);
 }
 
-static void registrars_who_are_voted_out_finish_nothing(void **state)
+static void removed_registrars_cannot_complete_an_act(void **state)
 {
 	(void)state;
 	assert_gets(4, elect(50, 1, 1), ERR_UNKNOWN_ACCOUNT);
@@ -411,7 +413,7 @@ static void registrars_who_are_voted_out_finish_nothing(void **state)
 	assert_int_equal(state_of(100), MEMBER_INVITED);
 }
 
-static void free_appeals_leave_room_for_proposals(void **state)
+static void free_appeals_leave_capacity_for_proposals(void **state)
 {
 	(void)state;
 	club_begin(0);
@@ -430,7 +432,7 @@ static void free_appeals_leave_room_for_proposals(void **state)
 	assert_does(7, appeal(enact(exclude(7))));
 }
 
-static void who_leaves_does_not_make_an_award_fail(void **state)
+static void an_award_does_not_fail_if_its_recipient_leaves(void **state)
 {
 	const struct action award = {
 		ACTION_REPUTATION,
@@ -448,7 +450,7 @@ static void who_leaves_does_not_make_an_award_fail(void **state)
 			 MEMBERS * POINT + 1);
 }
 
-static void the_last_member_stays(void **state)
+static void the_last_member_cannot_be_removed(void **state)
 {
 	(void)state;
 	for (uint32_t who = 1; who < MEMBERS; who++)
@@ -465,25 +467,25 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		HEADS(an_act_needs_its_threshold_of_registrars),
 		HEADS(an_invitation_signs_one_acceptance_and_gives_one_vote),
-		TOKENS(among_tokens_an_invitation_gives_an_empty_account),
+		TOKENS(with_tokens_an_invitation_gives_an_empty_account),
 		HEADS(invitations_expire_and_are_withdrawn),
-		HEADS(a_registrar_invites_so_many_in_an_epoch),
-		HEADS(many_who_join_at_once_and_vote_alike_raise_no_alert),
+		HEADS(a_registrars_invitations_per_epoch_are_limited),
+		HEADS(new_members_who_vote_alike_raise_no_alert),
 		TOKENS(a_new_key_keeps_the_account_and_votes_only_later),
 		HEADS(the_old_key_objects_and_an_author_retracts),
-		HEADS(guardians_replace_a_key_and_nothing_else),
+		HEADS(guardians_can_only_replace_a_key),
 		HEADS(a_seat_does_not_pass_to_a_new_key),
 		HEADS(the_register_and_the_nodes_share_no_key),
-		HEADS(who_goes_or_returns_changes_no_open_vote),
-		TOKENS(nor_one_that_weighs_tokens),
+		HEADS(leaving_or_returning_changes_no_open_vote),
+		TOKENS(leaving_changes_no_open_token_weighted_vote),
 		HEADS(an_act_is_stayed_twice_at_most),
-		HEADS(an_appeal_is_plain_and_in_time),
-		HEADS(a_key_that_was_taken_wins_its_account_back),
-		HEADS(a_vote_takes_back_invitations_and_what_came_of_them),
-		HEADS(registrars_who_are_voted_out_finish_nothing),
-		TOKENS(free_appeals_leave_room_for_proposals),
-		TOKENS(who_leaves_does_not_make_an_award_fail),
-		HEADS(the_last_member_stays),
+		HEADS(an_appeal_must_be_plain_and_timely),
+		HEADS(an_appeal_restores_a_replaced_key),
+		HEADS(an_appeal_revokes_invitations_and_their_accounts),
+		HEADS(removed_registrars_cannot_complete_an_act),
+		TOKENS(free_appeals_leave_capacity_for_proposals),
+		TOKENS(an_award_does_not_fail_if_its_recipient_leaves),
+		HEADS(the_last_member_cannot_be_removed),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

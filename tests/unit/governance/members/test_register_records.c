@@ -1,4 +1,5 @@
-/* The register under transactions drawn by chance, and its records damaged. */
+/* Tests of the membership register with random transactions and with corrupt
+ * records. */
 #include "tests/unit/support/members_fixture.h"
 
 #include <stdlib.h>
@@ -19,7 +20,7 @@ static uint32_t somebody(void)
 	return below(below(2) ? MEMBERS : PEOPLE);
 }
 
-/* Drafts, dates, awards and seats, while keys and standings change. */
+/* Drafts, dates, awards and seats, while members' keys and status change. */
 static struct payload any_proposal(uint32_t other)
 {
 	const struct action award = {
@@ -149,19 +150,19 @@ static void live(void)
 	assert_true(governance_register_count(gov()) > 10);
 }
 
-static void a_club_of_heads_goes_on_in_lockstep(void **state)
+static void a_reloaded_one_member_one_vote_club_stays_equal(void **state)
 {
 	(void)state;
 	live();
 }
 
-static void a_club_of_tokens_goes_on_in_lockstep(void **state)
+static void a_reloaded_token_weighted_club_stays_equal(void **state)
 {
 	(void)state;
 	live();
 }
 
-/* ---- Damage ---- */
+/* ---- Corruption ---- */
 
 static void make_records_of_each_kind(void)
 {
@@ -180,7 +181,7 @@ static void make_records_of_each_kind(void)
 	      record_compare);
 }
 
-/* What is taken for a state must also be able to go on. */
+/* A state that loads must also be able to apply further blocks. */
 static enum err load_without(const struct record *missing)
 {
 	struct ledger *l = ledger_open(&club->hash, &club->genesis);
@@ -205,7 +206,7 @@ static enum err load_without(const struct record *missing)
 	return err;
 }
 
-static void a_record_that_is_missing_or_cut_is_refused(void **state)
+static void a_missing_or_truncated_record_is_refused(void **state)
 {
 	(void)state;
 	make_records_of_each_kind();
@@ -222,8 +223,7 @@ static void a_record_that_is_missing_or_cut_is_refused(void **state)
 	}
 }
 
-/* Not every change can be told from the records: a time is as good as another.
- */
+/* Not every change is detectable from the records: any timestamp is valid. */
 static void a_changed_byte_is_refused_or_harmless(void **state)
 {
 	unsigned refused = 0, all = 0;
@@ -250,9 +250,9 @@ static void a_changed_byte_is_refused_or_harmless(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		HEADS(a_club_of_heads_goes_on_in_lockstep),
-		TOKENS(a_club_of_tokens_goes_on_in_lockstep),
-		HEADS(a_record_that_is_missing_or_cut_is_refused),
+		HEADS(a_reloaded_one_member_one_vote_club_stays_equal),
+		TOKENS(a_reloaded_token_weighted_club_stays_equal),
+		HEADS(a_missing_or_truncated_record_is_refused),
 		HEADS(a_changed_byte_is_refused_or_harmless),
 	};
 

@@ -1,5 +1,5 @@
-/* What version 6 changes about votes and names, and that it changes nothing
- * before it is in force. */
+/* Tests of the changes that protocol version 6 makes to votes and names, and
+ * that none of them applies before it activates. */
 #include "tests/unit/support/members_fixture.h"
 
 #include "base/protocol.h"
@@ -40,7 +40,7 @@ static uint32_t holder_of(const char *name)
 								  : account;
 }
 
-static void a_ballot_names_what_was_read(void **state)
+static void a_ballot_names_the_id_of_its_proposal(void **state)
 {
 	struct ballot b = {.proposal = 1, .choice = CHOICE_FOR, .has_id = true};
 
@@ -82,7 +82,7 @@ static void nothing_makes_members_unequal(void **state)
 	assert_int_equal(governance_total(gov())->power.reputation, 0);
 }
 
-static void two_thirds_of_the_heads_are_enough(void **state)
+static void two_thirds_of_the_members_are_enough(void **state)
 {
 	struct payload p = submit();
 	struct tally tally = {{{{2000000}}, {{1000000}}}};
@@ -104,7 +104,7 @@ static void two_thirds_of_the_heads_are_enough(void **state)
 	assert_false(tally_would_pass(&tally, &rules, &total));
 }
 
-static void dates_keep_to_the_bounds_of_the_type(void **state)
+static void dates_must_be_within_the_bounds_of_the_type(void **state)
 {
 	struct payload urgent = dated(2000, 0);
 
@@ -128,7 +128,7 @@ static void dates_keep_to_the_bounds_of_the_type(void **state)
 		    ERR_ACTION_NOT_ALLOWED);
 }
 
-static void a_vote_ends_on_its_date_unless_too_little_is_left(void **state)
+static void a_vote_ends_on_its_date_unless_that_is_too_soon(void **state)
 {
 	(void)state;
 	assert_does(4, dated(MS_HOUR, 2 * MS_HOUR));
@@ -172,7 +172,7 @@ static void an_idle_network_admits_dates_by_the_clock(void **state)
 		ERR_OK);
 }
 
-static void long_descriptions_are_few(void **state)
+static void the_number_of_long_descriptions_is_limited(void **state)
 {
 	struct payload amend = {
 		PAYLOAD_AMEND,
@@ -190,7 +190,7 @@ static void long_descriptions_are_few(void **state)
 	assert_does(4, draft_of(LIMIT_DESCRIPTION_BYTES));
 }
 
-static void a_name_is_one_members_and_changes_seldom(void **state)
+static void a_name_is_unique_and_its_changes_are_limited(void **state)
 {
 	(void)state;
 	assert_does(4, name_is("Jörg Weiß"));
@@ -217,7 +217,7 @@ static void assert_too_early(struct payload p)
 			 payload_is_long(&p) ? ERR_TOO_LARGE : ERR_MALFORMED);
 }
 
-static void before_its_version_all_of_it_is_malformed(void **state)
+static void member_transactions_are_malformed_before_version_6(void **state)
 {
 	const struct ballot b = {
 		.proposal = 1, .choice = CHOICE_FOR, .has_id = true};
@@ -246,7 +246,7 @@ static void add_member(uint32_t who, const char *name)
 		ERR_OK);
 }
 
-static void the_names_of_an_old_genesis_outlast_the_upgrade(void **state)
+static void the_names_of_an_old_genesis_survive_the_upgrade(void **state)
 {
 	const struct action upgrade = {
 		ACTION_UPGRADE, .upgrade = {PROTOCOL_MEMBERS, .height = 10}};
@@ -283,19 +283,20 @@ static void the_names_of_an_old_genesis_outlast_the_upgrade(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		HEADS(a_ballot_names_what_was_read),
+		HEADS(a_ballot_names_the_id_of_its_proposal),
 		HEADS(nothing_makes_members_unequal),
-		HEADS(two_thirds_of_the_heads_are_enough),
-		HEADS(dates_keep_to_the_bounds_of_the_type),
-		HEADS(a_vote_ends_on_its_date_unless_too_little_is_left),
+		HEADS(two_thirds_of_the_members_are_enough),
+		HEADS(dates_must_be_within_the_bounds_of_the_type),
+		HEADS(a_vote_ends_on_its_date_unless_that_is_too_soon),
 		HEADS(a_draft_is_not_published_with_dates_that_have_come_too_near),
 		HEADS(an_idle_network_admits_dates_by_the_clock),
-		HEADS(long_descriptions_are_few),
-		HEADS(a_name_is_one_members_and_changes_seldom),
+		HEADS(the_number_of_long_descriptions_is_limited),
+		HEADS(a_name_is_unique_and_its_changes_are_limited),
 		cmocka_unit_test_teardown(
-			before_its_version_all_of_it_is_malformed, club_close),
+			member_transactions_are_malformed_before_version_6,
+			club_close),
 		cmocka_unit_test_teardown(
-			the_names_of_an_old_genesis_outlast_the_upgrade,
+			the_names_of_an_old_genesis_survive_the_upgrade,
 			club_close),
 	};
 
