@@ -1,4 +1,4 @@
-/* The listener's calls, with this test as the node at the other end. */
+/* Tests of the HTTP listener's RPC calls. The test acts as the node. */
 #include "admin/json/json.h"
 #include "admin/server/public.h"
 #include "http/calls.h"
@@ -12,8 +12,8 @@
 #include <cmocka.h>
 
 #define ASKERS 5000
-#define WINDOW 128 /* unread lines in all */
-#define SHARE  16  /* and of one client */
+#define WINDOW 128 /* limit on unread lines in total */
+#define SHARE  16  /* limit on unread lines per client */
 
 static struct asker {
 	struct waiter waiter;
@@ -103,7 +103,8 @@ static void take(int lines)
 		lines);
 }
 
-/* Linked in the place of base/clock, so that no answer ages by itself. */
+/* Replaces base/clock at link time, so that cached responses do not expire by
+ * themselves. */
 static uint64_t now_ms = 1;
 uint64_t __wrap_clock_mono_ms(void); /* NOLINT */
 uint64_t __wrap_clock_mono_ms(void)  /* NOLINT */
@@ -111,7 +112,7 @@ uint64_t __wrap_clock_mono_ms(void)  /* NOLINT */
 	return now_ms;
 }
 
-static void equal_reads_are_asked_once_until_something_changes(void **state)
+static void identical_reads_are_cached_until_something_changes(void **state)
 {
 	(void)state;
 	ask(0, 7, NULL);
@@ -154,7 +155,7 @@ static void a_backlog_is_bounded_and_others_pass_it(void **state)
 	assert_non_null(strstr(heard, "[4000]"));
 }
 
-static void a_large_answer_costs_its_client_turns(void **state)
+static void a_large_response_costs_its_client_extra_turns(void **state)
 {
 	uint64_t heavy = 0;
 
@@ -169,7 +170,7 @@ static void a_large_answer_costs_its_client_turns(void **state)
 	assert_int_equal(hear(), SHARE - 1 - 5);
 }
 
-static void who_has_left_is_neither_asked_for_nor_answered(void **state)
+static void requests_of_a_disconnected_client_are_dropped(void **state)
 {
 	(void)state;
 	for (int i = 0; i <= WINDOW; i++)
@@ -182,7 +183,7 @@ static void who_has_left_is_neither_asked_for_nor_answered(void **state)
 	assert_int_equal(askers[0].answers, 0);
 }
 
-static void a_node_that_starts_over_is_asked_again(void **state)
+static void a_restarted_node_is_queried_again(void **state)
 {
 	(void)state;
 	for (int i = 0; i <= WINDOW; i++)
@@ -204,11 +205,11 @@ static void a_node_that_starts_over_is_asked_again(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(equal_reads_are_asked_once_until_something_changes),
+		TEST(identical_reads_are_cached_until_something_changes),
 		TEST(a_backlog_is_bounded_and_others_pass_it),
-		TEST(a_large_answer_costs_its_client_turns),
-		TEST(who_has_left_is_neither_asked_for_nor_answered),
-		TEST(a_node_that_starts_over_is_asked_again),
+		TEST(a_large_response_costs_its_client_extra_turns),
+		TEST(requests_of_a_disconnected_client_are_dropped),
+		TEST(a_restarted_node_is_queried_again),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
