@@ -1,5 +1,5 @@
-/* Who validates, proven from the genesis through three epochs, and all that
- * proves nothing. */
+/* Tests of epoch proofs: validator sets proven from the genesis through three
+ * epochs, and invalid proofs. */
 #include "tests/unit/support/epochs_fixture.h"
 
 #include <setjmp.h>
@@ -14,7 +14,7 @@
 
 static const struct hash GENESIS = {{7, 7}};
 
-/* In epoch e the keys from e on validate. */
+/* In epoch e, the validators are the keys from index e on. */
 struct made {
 	struct arena arena;
 	struct secret_key *keys[KEYS];
@@ -60,7 +60,7 @@ static void made_free(struct made *m)
 	free(m);
 }
 
-/* Up to `epoch`, from so many proofs. */
+/* Advance to `epoch` using this many proofs. */
 static enum err advance(const struct made *m, struct electorate *e,
 			uint32_t epoch, size_t count, struct err_text *text)
 {
@@ -99,7 +99,7 @@ static void refuses(const struct made *m, size_t count, const char *what)
 		fail_msg("\"%s\", not \"%s\"", text.text, what);
 }
 
-static void what_proves_nothing_is_named(void **state)
+static void an_invalid_proof_is_refused_with_a_reason(void **state)
 {
 	struct made *m = made_new();
 	struct validator_set other = m->sets[2];
@@ -108,29 +108,29 @@ static void what_proves_nothing_is_named(void **state)
 	(void)state;
 	refuses(m, 2, "epoch 3: it is missing");
 	m->proofs[1] = m->proofs[2];
-	refuses(m, 3, "epoch 2: the epoch before ended with other");
-	/* By those who validated once, or will. */
+	refuses(m, 3, "epoch 2: the previous epoch named a different");
+	/* Signed by past or future validators. */
 	m->proofs[1] = proof_of(&m->arena, &GENESIS, &m->sets[2], 0,
 				&m->keys[0], VOTERS);
-	refuses(m, 3, "epoch 2: no quorum");
+	refuses(m, 3, "epoch 2: it is not signed by a quorum");
 	m->proofs[1] = proof_of(&m->arena, &GENESIS, &m->sets[2], 0,
 				&m->keys[2], VOTERS);
-	refuses(m, 3, "epoch 2: no quorum");
+	refuses(m, 3, "epoch 2: it is not signed by a quorum");
 	m->proofs[1] =
 		proof_of(&m->arena, &GENESIS, &m->sets[2], 0, &m->keys[1], 2);
-	refuses(m, 3, "epoch 2: no quorum");
-	/* A set that its end does not name. */
+	refuses(m, 3, "epoch 2: it is not signed by a quorum");
+	/* A set that the end of the epoch does not name. */
 	other.list[0].weight++;
 	m->proofs[1] =
 		proof_of(&m->arena, &GENESIS, &other, 0, &m->keys[1], VOTERS);
 	memcpy((uint8_t *)(uintptr_t)m->proofs[1].data, good.data,
 	       4 + 12 + 40 * VOTERS);
-	refuses(m, 3, "epoch 2: the epoch before ended with other");
+	refuses(m, 3, "epoch 2: the previous epoch named a different");
 	made_free(m);
 }
 
-/* Cut off, too long or with another bit anywhere. */
-static void every_byte_counts(void **state)
+/* Proofs that are truncated, too long, or have any bit flipped. */
+static void every_byte_of_a_proof_is_verified(void **state)
 {
 	struct made *m = made_new();
 	struct bytes good = m->proofs[2];
@@ -162,8 +162,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_epoch_is_proven_by_the_one_before),
-		cmocka_unit_test(what_proves_nothing_is_named),
-		cmocka_unit_test(every_byte_counts),
+		cmocka_unit_test(an_invalid_proof_is_refused_with_a_reason),
+		cmocka_unit_test(every_byte_of_a_proof_is_verified),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,4 +1,4 @@
-/* What proves that an epoch is over, and all that does not. */
+/* Tests of seals, the proofs that a consensus epoch has ended. */
 #include "ledger/epoch_seal.h"
 
 #include <setjmp.h>
@@ -49,7 +49,7 @@ static void certify(struct made *m)
 	c->signatures = m->signatures;
 }
 
-/* Link the headers anew and certify the last. */
+/* Relink the headers and certify the last one. */
 static void link_all(struct made *m)
 {
 	for (uint32_t i = 1; i < m->seal.count; i++)
@@ -82,7 +82,7 @@ static void make(struct made *m, uint32_t count)
 			.height = 5 + i,
 			.set_change = {{9}},
 		};
-	/* The last one of an epoch may hold anything. */
+	/* The last block of an epoch may have any payload. */
 	m->seal.headers[0].payload.b[0] = 1;
 	link_all(m);
 }
@@ -118,7 +118,7 @@ static bool holds(struct made *m)
 	return reader_done(&r) && check(m) == ERR_OK;
 }
 
-static void no_byte_of_it_can_be_another(void **state)
+static void a_seal_changed_anywhere_is_refused(void **state)
 {
 	static struct made m;
 
@@ -138,8 +138,8 @@ static void no_byte_of_it_can_be_another(void **state)
 	}
 }
 
-/* Each is linked and signed as it should be. */
-static void what_stands_behind_the_last_block_is_empty_and_agrees(void **state)
+/* Every header is correctly linked and signed. */
+static void blocks_after_the_last_must_be_empty_and_agree(void **state)
 {
 	static struct made m;
 
@@ -201,9 +201,8 @@ static void only_its_own_validators_end_an_epoch(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(no_byte_of_it_can_be_another),
-		cmocka_unit_test(
-			what_stands_behind_the_last_block_is_empty_and_agrees),
+		cmocka_unit_test(a_seal_changed_anywhere_is_refused),
+		cmocka_unit_test(blocks_after_the_last_must_be_empty_and_agree),
 		cmocka_unit_test(only_its_own_validators_end_an_epoch),
 	};
 

@@ -265,7 +265,7 @@ static void a_genesis_that_cannot_work_is_refused(void **state)
 
 	(void)state;
 	assert_int_equal(genesis_check(g, &why), ERR_GENESIS);
-	assert_non_null(strstr(why.text, "no validators"));
+	assert_non_null(strstr(why.text, "at least one validator is required"));
 	assert_int_equal(genesis_add_validator(g, &key, 1, "a", NULL), ERR_OK);
 	assert_int_equal(genesis_check(g, NULL), ERR_OK);
 	assert_int_equal(genesis_add_validator(g, &key, 1, "b", NULL), ERR_OK);
@@ -305,7 +305,8 @@ static void a_council_must_be_able_to_act(void **state)
 	assert_int_equal(genesis_check(g, &why), ERR_OK);
 	g->council.threshold = 4;
 	assert_int_equal(genesis_check(g, &why), ERR_GENESIS);
-	assert_non_null(strstr(why.text, "council: 4 at once"));
+	assert_non_null(
+		strstr(why.text, "council thresholds of 4 (immediate)"));
 	g->council.threshold = 1;
 	assert_int_equal(genesis_check(g, &why), ERR_GENESIS);
 	g->council.threshold_delayed = 1;
@@ -588,69 +589,72 @@ static const struct {
 	 HEAD V1 ", \"parameters\": {\"checkpoint.ms\": \"5\"}, "
 		 "\"accounts\": []}",
 	 NULL},
-	{"nothing", "", "g:1: '{' expected, but the file ends"},
-	{"an array", "[]", "g:1: '{' expected"},
-	{"the line", "{\n\n\"chain_id\": 5", "g:3: '\"' expected"},
-	{"missing members", "{\"chain_id\": \"c\"}", "\"time_ms\" is missing"},
-	{"no accounts", HEAD V1 "}", "\"accounts\" is missing"},
+	{"nothing", "", "g:1: expected '{', found the end of the file"},
+	{"an array", "[]", "g:1: expected '{'"},
+	{"the line", "{\n\n\"chain_id\": 5", "g:3: expected '\"'"},
+	{"missing members", "{\"chain_id\": \"c\"}",
+	 "missing field \"time_ms\""},
+	{"no accounts", HEAD V1 "}", "missing field \"accounts\""},
 	{"an unknown member", HEAD "\"colour\": 1}",
-	 "\"colour\" has no meaning here"},
-	{"a member twice", HEAD "\"time_ms\": \"9\"}", "\"time_ms\" twice"},
-	{"a text without end", "{\"chain", "a text without end"},
-	{"an escape without end", "{\"chain\\", "text"},
+	 "unknown field \"colour\""},
+	{"a member twice", HEAD "\"time_ms\": \"9\"}",
+	 "duplicate field \"time_ms\""},
+	{"a text without end", "{\"chain", "unterminated string"},
+	{"an escape without end", "{\"chain\\", "string"},
 	{"a surrogate pair",
-	 "{\"\\ud842\\udfb7\\u00e9\":", "\"𠮷é\" has no meaning"},
+	 "{\"\\ud842\\udfb7\\u00e9\":", "unknown field \"𠮷é\""},
 	{"a strange escape", "{\"\\n\"", "escape"},
 	{"half a surrogate pair", "{\"\\ud840\"", "escape"},
 	{"a control character", "{\"a\nb\"", "control character"},
-	{"a long text", "{\"" KEY1 KEY1 "x\": 1}", "longer than anything"},
-	{"no colon", "{\"chain_id\" \"c\"}", "':' expected"},
-	{"no comma", "{\"chain_id\": \"c\" \"time_ms\": 9}", "',' expected"},
-	{"a comma too many", "{\"chain_id\": \"c\",}", "'\"' expected"},
-	{"a negative number", "{\"time_ms\": -9}", "a whole number"},
-	{"a fraction", "{\"time_ms\": 9.5}", "',' expected"},
+	{"a long text", "{\"" KEY1 KEY1 "x\": 1}", "string is too long"},
+	{"no colon", "{\"chain_id\" \"c\"}", "expected ':'"},
+	{"no comma", "{\"chain_id\": \"c\" \"time_ms\": 9}", "expected ','"},
+	{"a comma too many", "{\"chain_id\": \"c\",}", "expected '\"'"},
+	{"a negative number", "{\"time_ms\": -9}", "a non-negative integer"},
+	{"a fraction", "{\"time_ms\": 9.5}", "expected ','"},
 	{"a number too large", "{\"time_ms\": \"18446744073709551616\"}",
-	 "a whole number"},
-	{"an empty number", "{\"time_ms\": \"\"}", "a whole number"},
+	 "a non-negative integer"},
+	{"an empty number", "{\"time_ms\": \"\"}", "a non-negative integer"},
 	{"a short key",
 	 HEAD "\"validators\": [{\"key\": \"1111\", \"weight\": 1}]",
 	 "64 hexadecimal digits"},
 	{"a validator without weight",
 	 HEAD "\"validators\": [{\"key\": \"" KEY1 "\"}]",
-	 "\"weight\" is missing"},
+	 "missing field \"weight\""},
 	{"a validator with stake", HEAD "\"validators\": [{\"stake\": 1}]",
-	 "has no meaning"},
+	 "unknown field"},
 	{"a bad name of a validator",
 	 HEAD "\"validators\": [{\"key\": \"" KEY1
 	      "\", \"weight\": 1, \"name\": \"a b\"}]",
-	 "validator 0: a name"},
+	 "validator 0: the name must"},
 	{"a bad name of an account",
 	 HEAD "\"accounts\": [{\"key\": \"" KEY1
 	      "\", \"stake\": 1, \"reputation\": 1, "
 	      "\"name\": \"\xc2\xad\"}]",
-	 "account 0: the name holds U+00AD"},
-	{"a comment", "{ // ours", "no comments"},
-	{"a comma at the end", "{\"time_ms\": 1,}", "a comma too many"},
+	 "account 0: the name contains U+00AD"},
+	{"a comment", "{ // ours", "does not allow comments"},
+	{"a comma at the end", "{\"time_ms\": 1,}", "trailing comma"},
 	{"an unknown member of an account", HEAD "\"accounts\": [{\"x\": 1}]",
-	 "has no meaning"},
+	 "unknown field"},
 	{"an array without end", HEAD "\"accounts\": [",
-	 "'{' expected, but the file ends"},
+	 "expected '{', found the end of the file"},
 	{"an array without comma", HEAD V1 ", \"validators2\": []",
-	 "has no meaning"},
+	 "unknown field"},
 	{"elements without comma",
 	 HEAD "\"validators\": [{\"key\": \"" KEY1 "\", \"weight\": 1} {",
-	 "',' expected"},
+	 "expected ','"},
 	{"an unknown parameter", HEAD "\"parameters\": {\"x\": 1}", "x"},
 	{"a parameter out of bounds",
 	 HEAD "\"parameters\": {\"checkpoint.ms\": 0}", "checkpoint.ms"},
 	{"a parameter without value",
-	 HEAD "\"parameters\": {\"checkpoint.ms\": x}", "a whole number"},
+	 HEAD "\"parameters\": {\"checkpoint.ms\": x}",
+	 "a non-negative integer"},
 	{"a parameter twice",
 	 HEAD "\"parameters\": {\"checkpoint.ms\": 5, "
 	      "\"checkpoint.ms\": 5}",
-	 "\"checkpoint.ms\" twice"},
+	 "duplicate field \"checkpoint.ms\""},
 	{"a long chain id", "{\"chain_id\": \"" KEY1 "2\"}",
-	 "chain_id: at most 64"},
+	 "chain_id must be at most 64"},
 	{"a chain id that is no name",
 	 "{\"chain_id\": \"a b\", \"time_ms\": 1, " V1 ", \"accounts\": []}",
 	 "g: chain_id"},
@@ -658,9 +662,9 @@ static const struct {
 	 HEAD V1 ", \"accounts\": [{\"key\": \"" KEY1
 		 "\", \"stake\": 1, \"reputation\": 0, \"excluded\": 2}]}",
 	 "0 or 1"},
-	{"something behind", HEAD V1 ", \"accounts\": []} x", "behind the end"},
+	{"something behind", HEAD V1 ", \"accounts\": []} x", "after the end"},
 	{"no validators", HEAD "\"validators\": [], \"accounts\": []}",
-	 "no validators"},
+	 "at least one validator is required"},
 };
 
 static void json_is_read_strictly(void **state)

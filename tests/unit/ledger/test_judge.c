@@ -1,5 +1,5 @@
-/* Evidence in the ledger: what it says of a validator, proven by signatures,
- * and worth nothing when any part of it is another. */
+/* Tests of evidence verification in the ledger. Evidence proves a validator's
+ * offence by signatures, and has no effect if any part of it is changed. */
 #include "tests/unit/support/ledger_fixture.h"
 #include "tests/unit/support/vouch_fixture.h"
 
@@ -15,7 +15,7 @@
 #include <cmocka.h>
 
 #define VALIDATORS 4u
-#define BAD	   2u /* who contradicts itself */
+#define BAD	   2u /* the equivocating validator */
 
 struct net {
 	struct world *w;
@@ -26,7 +26,7 @@ struct net {
 static void start(struct net *t, uint32_t protocol)
 {
 	memset(t, 0, sizeof(*t));
-	t->w = world_new(); /* It has one. */
+	t->w = world_new(); /* This validator has an account. */
 	for (uint32_t i = 1; i < VALIDATORS; i++) {
 		t->key[i] = secret_key_new();
 		assert_int_equal(
@@ -40,7 +40,7 @@ static void start(struct net *t, uint32_t protocol)
 	while (t->w->disk.count > 0)
 		free(t->w->disk.records[--t->w->disk.count].value);
 	world_start(t->w);
-	/* All were seen. */
+	/* All validators have been active. */
 	for (uint32_t i = 0; i < VALIDATORS; i++) {
 		t->w->proposer = i;
 		idle(t->w, 10);
@@ -100,7 +100,7 @@ static void make_piece(struct piece *p, const struct net *t,
 	write_piece(p, &e);
 }
 
-/* By another validator, in the block that has begun. */
+/* Submitted by another validator, in the current block. */
 static enum err bring_now(struct net *t, struct bytes raw)
 {
 	struct payload p = {.kind = PAYLOAD_EVIDENCE, .evidence.raw = raw};
@@ -133,7 +133,7 @@ static bool is_out(const struct net *t)
 	return next && validator_set_find(next, key) == next->count;
 }
 
-static void each_kind_of_contradiction_takes_a_validator_out(void **state)
+static void each_kind_of_equivocation_removes_a_validator(void **state)
 {
 	static const struct {
 		enum evidence_kind kind;
@@ -166,7 +166,7 @@ static void each_kind_of_contradiction_takes_a_validator_out(void **state)
 	}
 }
 
-static void changed_anywhere_it_takes_nobody_out(void **state)
+static void evidence_changed_anywhere_removes_nobody(void **state)
 {
 	struct piece p;
 	struct net t;
@@ -195,8 +195,8 @@ static void changed_anywhere_it_takes_nobody_out(void **state)
 	end_net(&t);
 }
 
-/* Programs of different age judge batches differently. */
-static void an_invalid_batch_takes_nobody_out(void **state)
+/* Different releases may disagree on whether a batch is valid. */
+static void an_invalid_batch_removes_nobody(void **state)
 {
 	const struct evidence e = {.kind = EVIDENCE_INVALID_BATCH,
 				   .signer = BAD};
@@ -224,7 +224,7 @@ static enum err bring_vouch(struct net *t, struct vouched v)
 	return code;
 }
 
-static void a_false_vouch_takes_out_who_gave_it(void **state)
+static void a_false_vouch_removes_its_signer(void **state)
 {
 	static const struct {
 		struct vouched v;
@@ -264,9 +264,10 @@ static void a_false_vouch_takes_out_who_gave_it(void **state)
 	end_net(&t);
 }
 
-/* As programs have it that know five kinds: the transaction is in the block,
- * fails as malformed, and is its sender's one piece there. */
-static void before_its_version_a_false_vouch_cannot_be_read(void **state)
+/* Must match releases that know only five kinds of evidence: the transaction is
+ * included in the block, fails as malformed, and uses up its sender's one piece
+ * of evidence for that block. */
+static void a_false_vouch_is_malformed_before_its_version(void **state)
 {
 	struct payload p = {.kind = PAYLOAD_EVIDENCE};
 	struct piece two;
@@ -288,7 +289,7 @@ static void before_its_version_a_false_vouch_cannot_be_read(void **state)
 			 ERR_RATE_LIMITED);
 	end(t.w);
 	assert_false(is_out(&t));
-	/* Not even so far that there is no such epoch. */
+	/* It is not even parsed far enough to notice the unknown epoch. */
 	assert_int_equal(bring_vouch(&t, (struct vouched){.epoch = 9}),
 			 ERR_MALFORMED);
 	free((void *)p.evidence.raw.data);
@@ -298,13 +299,11 @@ static void before_its_version_a_false_vouch_cannot_be_read(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(
-			each_kind_of_contradiction_takes_a_validator_out),
-		cmocka_unit_test(changed_anywhere_it_takes_nobody_out),
-		cmocka_unit_test(an_invalid_batch_takes_nobody_out),
-		cmocka_unit_test(a_false_vouch_takes_out_who_gave_it),
-		cmocka_unit_test(
-			before_its_version_a_false_vouch_cannot_be_read),
+		cmocka_unit_test(each_kind_of_equivocation_removes_a_validator),
+		cmocka_unit_test(evidence_changed_anywhere_removes_nobody),
+		cmocka_unit_test(an_invalid_batch_removes_nobody),
+		cmocka_unit_test(a_false_vouch_removes_its_signer),
+		cmocka_unit_test(a_false_vouch_is_malformed_before_its_version),
 	};
 
 	if (crypto_init() != ERR_OK)

@@ -1,4 +1,4 @@
-/* Electorates and origins of batches, over turns from one to the next. */
+/* Tests of validator sets and batch origins across consensus epochs. */
 #include "tests/unit/support/ledger_fixture.h"
 
 #include "base/protocol.h"
@@ -15,7 +15,7 @@
 #define VALIDATORS 4u
 #define NEWCOMER   2000u
 
-/* Validators 1000 to 1003; account 3 is one, too. */
+/* Four genesis validators, one of which has the key of account 3. */
 static struct world *start(void)
 {
 	struct world *w = world_new();
@@ -37,7 +37,7 @@ static struct world *start(void)
 	return w;
 }
 
-/* As if a proposal were executed in the block that is under way. */
+/* As if a proposal were executed in the current block. */
 static void weigh(struct world *w, uint32_t who, uint64_t weight)
 {
 	struct governance *g =
@@ -56,7 +56,7 @@ static void weigh(struct world *w, uint32_t who, uint64_t weight)
 	assert_int_equal(execute_actions(g, &x, &one, NULL), ERR_OK);
 }
 
-static void an_epoch_has_the_electorate_that_was_named(void **state)
+static void an_epoch_has_the_validator_set_that_was_named(void **state)
 {
 	struct world *w = start();
 	struct electorate e;
@@ -85,7 +85,7 @@ static void an_epoch_has_the_electorate_that_was_named(void **state)
 	world_free(w);
 }
 
-static void a_key_seals_under_one_number_for_ever(void **state)
+static void a_key_keeps_its_origin_number_permanently(void **state)
 {
 	struct world *w = start();
 	struct public_key key;
@@ -105,7 +105,7 @@ static void a_key_seals_under_one_number_for_ever(void **state)
 		assert_int_equal(origin, i);
 		found++;
 	}
-	/* Four of the genesis, one of them with an account of its own. */
+	/* The four genesis validators, one of which has its own account. */
 	assert_int_equal(found,
 			 governance_account_count(ledger_governance(w->l)));
 	key = account_key(1000);
@@ -119,8 +119,8 @@ static void a_key_seals_under_one_number_for_ever(void **state)
 	world_free(w);
 }
 
-/* Its account is there in the block that makes it. */
-static void who_was_just_named_can_speak(void **state)
+/* The account exists in the block that creates it. */
+static void a_newly_named_validator_can_send_transactions(void **state)
 {
 	struct world *w = start();
 	struct tx tx = tx_of(NEWCOMER, 0, submit());
@@ -137,7 +137,7 @@ static void who_was_just_named_can_speak(void **state)
 }
 
 /* A host may take records in slices, or all at the end. */
-static void turns_are_the_same_in_slices_and_after_a_restart(void **state)
+static void epoch_changes_are_equal_in_slices_and_after_restart(void **state)
 {
 	struct world *a = start(), *b = start();
 	struct hash x, y;
@@ -173,8 +173,8 @@ static void turns_are_the_same_in_slices_and_after_a_restart(void **state)
 	world_free(b);
 }
 
-/* Asked before the next block, too. */
-static void who_is_away_is_known_after_a_restart(void **state)
+/* Also queried before the next block. */
+static void absent_validators_are_known_after_a_restart(void **state)
 {
 	struct world *w = start();
 	struct ledger *read;
@@ -203,12 +203,12 @@ static void who_is_away_is_known_after_a_restart(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(an_epoch_has_the_electorate_that_was_named),
-		cmocka_unit_test(a_key_seals_under_one_number_for_ever),
-		cmocka_unit_test(who_was_just_named_can_speak),
-		cmocka_unit_test(who_is_away_is_known_after_a_restart),
+		cmocka_unit_test(an_epoch_has_the_validator_set_that_was_named),
+		cmocka_unit_test(a_key_keeps_its_origin_number_permanently),
+		cmocka_unit_test(a_newly_named_validator_can_send_transactions),
+		cmocka_unit_test(absent_validators_are_known_after_a_restart),
 		cmocka_unit_test(
-			turns_are_the_same_in_slices_and_after_a_restart),
+			epoch_changes_are_equal_in_slices_and_after_restart),
 	};
 
 	if (crypto_init())

@@ -581,7 +581,7 @@ static void the_step_that_fails_is_named(void **state)
 		const char *want;
 	} CASES[] = {
 		{"another network", break_genesis, "genesis:"},
-		{"a cut transaction", break_tx, "transaction: it is not one"},
+		{"a cut transaction", break_tx, "transaction: it is malformed"},
 		{"a forged signature", break_signature,
 		 "transaction: its signature"},
 		{"a path too long", break_path, "batch:"},
@@ -593,12 +593,16 @@ static void the_step_that_fails_is_named(void **state)
 		{"another view", break_view, "certificate: it is not"},
 		{"another block", break_last, "certificate: it is not"},
 		{"another epoch", break_epoch,
-		 "epochs: the proof of epoch 1: it is missing"},
+		 "epochs: cannot verify the proof of consensus epoch 1: it is "
+		 "missing"},
 		{"too little weight", break_weight, "certificate: no quorum"},
 		{"a forged vote", break_final, "certificate: no quorum"},
-		{"another result", break_code, "result: it is not among"},
-		{"an impossible path", break_results, "result: its path"},
-		{"another place", break_outcome, "result: it is not among"},
+		{"another result", break_code,
+		 "result: the checkpoint does not cover"},
+		{"an impossible path", break_results,
+		 "result: the Merkle path"},
+		{"another place", break_outcome,
+		 "result: the checkpoint does not cover"},
 		{"another checkpoint", break_checkpoint, "checkpoint:"},
 		{"a forged seal", break_seal, "checkpoint:"},
 	};
@@ -667,8 +671,8 @@ static void a_receipt_of_a_later_epoch_needs_the_proofs_of_all(void **state)
 	assert_true(f.has_outcome);
 	h->epochs.count = 1;
 	assert_int_equal(verify(h, &why), ERR_CHECK_FAILED);
-	assert_string_equal(why.text,
-			    "epochs: the proof of epoch 2: it is missing");
+	assert_string_equal(why.text, "epochs: cannot verify the proof of "
+				      "consensus epoch 2: it is missing");
 	h->receipt.has_outcome = false;
 	assert_int_equal(receipt_epoch(&h->receipt), 1);
 	assert_int_equal(verify(h, &why), ERR_OK);
@@ -702,7 +706,7 @@ static void a_head_that_is_none_is_refused(void **state)
 	genesis_hash_of(&h->genesis, h->receipt.genesis_head,
 			&h->receipt.genesis_accounts);
 	assert_int_equal(verify(h, &why), ERR_CHECK_FAILED);
-	assert_non_null(strstr(why.text, "cannot be read"));
+	assert_non_null(strstr(why.text, "the genesis header is malformed"));
 	history_free(h);
 }
 

@@ -1,3 +1,5 @@
+/* Tests of state snapshots: cutting the state into chunks, and verifying the
+ * chunks against the state root. */
 #include "ledger/snapshot.h"
 
 #include <setjmp.h>
@@ -19,7 +21,8 @@ struct made {
 	size_t bytes;
 };
 
-/* Keys with gaps and of several kinds; records on both sides of 32 bytes. */
+/* Keys of several kinds, with gaps; records both shorter and longer than 32
+ * bytes. */
 static void add_records(struct snapshot_cutter *c, struct statetree *tree,
 			struct writer *to, uint32_t count)
 {
@@ -92,7 +95,7 @@ static bool is_whole(const struct made *m)
 	return good;
 }
 
-static void chunks_make_the_root_of_the_tree(void **state)
+static void chunks_reproduce_the_root_of_the_tree(void **state)
 {
 	(void)state;
 	for (uint32_t count = 1; count < 400; count++) {
@@ -136,7 +139,7 @@ static bool add(struct treestream *t, const char *key)
 	return treestream_add(t, k, k, 0);
 }
 
-static void keys_that_no_tree_has_are_refused(void **state)
+static void keys_that_no_tree_can_contain_are_refused(void **state)
 {
 	static const char *const BEHIND_BB[] = {
 		"",
@@ -184,9 +187,9 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_record_above_the_cut_is_a_chunk_by_itself),
-		cmocka_unit_test(chunks_make_the_root_of_the_tree),
+		cmocka_unit_test(chunks_reproduce_the_root_of_the_tree),
 		cmocka_unit_test(a_snapshot_changed_anywhere_is_refused),
-		cmocka_unit_test(keys_that_no_tree_has_are_refused),
+		cmocka_unit_test(keys_that_no_tree_can_contain_are_refused),
 		cmocka_unit_test(the_deepest_tree_fits_and_no_deeper_one),
 	};
 

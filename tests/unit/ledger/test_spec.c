@@ -1,5 +1,5 @@
-/* The tables of doc/spec against those of the code: who writes a client needs
- * the order, the bounds and the numbers as they are. */
+/* Tests of the tables in doc/spec against the code. Authors of clients rely on
+ * the documented order, bounds and numbers. */
 #include "base/arena.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/governance.h"
@@ -45,7 +45,8 @@ static void table_begin(struct table *t)
 	t->out = open_memstream(&t->text, &t->size);
 }
 
-/* The page has all of it, row behind row, and no other row behind them. */
+/* Check that the page contains exactly these rows, consecutively, with no
+ * further row after them. */
 static void table_expect(struct table *t, const char *page)
 {
 	char *text = page_of(page), *at;
@@ -65,7 +66,8 @@ static void put_bounds(FILE *out, const struct governance_param_info *info)
 	fprintf(out, " %" PRIu64 " | %" PRIu64 " |", info->min, info->max);
 }
 
-/* How far one change may go, who may make it, and what it is. */
+/* The largest step, the proposal types that may change it, and the
+ * description. */
 static void put_change(FILE *out, const struct governance_param_info *info)
 {
 	if (info->step)
@@ -159,7 +161,7 @@ static void fold(char *text)
 	*to = '\0';
 }
 
-static void the_numbers_of_words_are_in_the_specification(void **state)
+static void enumeration_values_are_in_the_specification(void **state)
 {
 	static const struct {
 		const char *page;
@@ -202,7 +204,7 @@ int main(void)
 			the_parameters_of_governance_are_in_the_specification),
 		cmocka_unit_test(
 			the_parameters_of_types_are_in_the_specification),
-		cmocka_unit_test(the_numbers_of_words_are_in_the_specification),
+		cmocka_unit_test(enumeration_values_are_in_the_specification),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

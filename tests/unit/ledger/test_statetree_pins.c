@@ -1,3 +1,4 @@
+/* Tests of pinned versions of the state tree, and of undo lists. */
 #include "crypto/sign.h"
 #include "ledger/statetree_undo.h"
 
@@ -13,7 +14,8 @@
 #define MEMBERS 50u
 #define PINS	4u
 
-/* A key is a group and a member; its record is so many zeros, none for 0. */
+/* A key consists of a group and a member. Its record has the given number of
+ * zero bytes; 0 means no record. */
 struct model {
 	uint8_t size[GROUPS][MEMBERS];
 };
@@ -90,7 +92,7 @@ static void pin(struct statetree *t, struct version *v, const struct model *m)
 	v->number = statetree_pin(t, &v->root);
 }
 
-static void versions_prove_what_they_had_in_whatever_order_they_go(void **state)
+static void versions_prove_their_records_in_any_release_order(void **state)
 {
 	struct statetree *t = statetree_new();
 	struct version versions[PINS];
@@ -121,9 +123,9 @@ static void put_number(struct statetree *t, uint32_t key, uint32_t value)
 			 ERR_OK);
 }
 
-/* As on a node whose checkpoints get no certificates, and whose root is read.
- */
-static void an_old_version_costs_what_changed_however_often(void **state)
+/* This happens on a node whose checkpoints are not certified while its root is
+ * read. */
+static void an_old_version_costs_memory_once_per_changed_key(void **state)
 {
 	struct statetree *t = statetree_new();
 	struct hash root;
@@ -149,7 +151,7 @@ static void an_old_version_costs_what_changed_however_often(void **state)
 
 struct undoing {
 	const struct model *old;
-	struct model left; /* what is not undone yet */
+	struct model left; /* not undone yet */
 	struct writer w;
 };
 
@@ -170,7 +172,7 @@ static bool add_undo(void *context, struct bytes key,
 	return true;
 }
 
-static void an_undo_list_leads_back_and_leaves_the_tree_alone(void **state)
+static void an_undo_list_gives_the_old_state_and_keeps_the_tree(void **state)
 {
 	struct statetree *t = statetree_new();
 	uint8_t list[GROUPS * MEMBERS * 70];
@@ -210,11 +212,11 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
-			versions_prove_what_they_had_in_whatever_order_they_go),
+			versions_prove_their_records_in_any_release_order),
 		cmocka_unit_test(
-			an_old_version_costs_what_changed_however_often),
+			an_old_version_costs_memory_once_per_changed_key),
 		cmocka_unit_test(
-			an_undo_list_leads_back_and_leaves_the_tree_alone),
+			an_undo_list_gives_the_old_state_and_keeps_the_tree),
 	};
 	const char *seed = getenv("BCAI_TEST_SEED");
 

@@ -1,4 +1,5 @@
-/* Vouches: whose are enough, whose turn it is, and what proves one false. */
+/* Tests of vouches: which signers are sufficient, which validators are assigned
+ * to a batch, and what proves a vouch false. */
 #include "tests/unit/support/vouch_fixture.h"
 
 #include <setjmp.h>
@@ -11,7 +12,7 @@ static const struct hash GENESIS = {{4, 2}};
 
 static struct secret_key *key, *other_key;
 
-static void a_vouch_is_of_one_key_epoch_and_batch(void **state)
+static void a_vouch_is_bound_to_its_key_epoch_and_batch(void **state)
 {
 	struct vouch v = {.epoch = 0x01020304, .digest = {{9}}}, read;
 	uint8_t raw[VOUCH_BYTES];
@@ -42,7 +43,7 @@ static void a_vouch_is_of_one_key_epoch_and_batch(void **state)
 	}
 }
 
-/* --- Every electorate of up to five with weights 0 to 3 --- */
+/* --- Every validator set of up to five with weights 0 to 3 --- */
 
 #define VOTERS	5u
 #define WEIGHTS 4u
@@ -98,13 +99,14 @@ static void check_enough(const struct electorate *e)
 	}
 }
 
-static void those_who_may_misbehave_are_never_enough(void **state)
+static void the_tolerated_faulty_weight_is_never_enough(void **state)
 {
 	(void)state;
 	for_each_electorate(check_enough);
 }
 
-/* Returns those whose share it is. The origin has vouched, up or not. */
+/* Returns the assigned validators. The origin has vouched, whether or not it is
+ * online. */
 static uint32_t check_batch(const struct electorate *e, uint32_t up,
 			    uint32_t origin, uint64_t sequence)
 {
@@ -120,15 +122,16 @@ static uint32_t check_batch(const struct electorate *e, uint32_t up,
 			continue;
 		turn = vouch_turn(e, &set, origin, sequence, i);
 		share |= (uint32_t)(turn == 0) << i;
-		/* No two step in at once. */
+		/* No two fallbacks have the same rank. */
 		assert_false(turn > 0 && later >> (turn - 1) & 1);
 		later |= turn > 0 ? 1u << (turn - 1) : 0;
 	}
-	assert_int_equal(later & (later + 1), 0); /* None is left out. */
+	/* The fallback ranks have no gaps. */
+	assert_int_equal(later & (later + 1), 0);
 	assert_int_equal(are_enough(e, share), are_enough(e, all));
 	if (!are_enough(e, all))
 		assert_int_equal(share, all);
-	/* It has not gone on when they were enough. */
+	/* The assignment stops as soon as it has enough weight. */
 	for (uint32_t i = 0; i < e->count; i++)
 		is_least |= share >> i & 1 && !are_enough(e, share ^ 1u << i);
 	assert_true(is_least || share == 0);
@@ -149,13 +152,13 @@ static void check_turns(const struct electorate *e)
 	}
 }
 
-static void the_share_is_enough_whenever_those_who_are_up_are(void **state)
+static void the_assigned_suffice_whenever_the_online_ones_do(void **state)
 {
 	(void)state;
 	for_each_electorate(check_turns);
 }
 
-static void equals_share_the_work_equally(void **state)
+static void equal_validators_share_the_work_equally(void **state)
 {
 	static struct voter voters[VOTERS_MAX];
 	static struct electorate e;
@@ -176,7 +179,8 @@ static void equals_share_the_work_equally(void **state)
 			shares +=
 				vouch_turn(&e, &up, 0, UINT64_MAX - i, me) == 0;
 		assert_int_equal(shares, VOTERS_MAX / 3);
-		/* Who hears nobody counts on nobody. */
+		/* A validator without connections relies on no other
+		 * validator. */
 		assert_int_equal(vouch_turn(&e, &nobody, 0, 5, me), 0);
 	}
 }
@@ -213,7 +217,7 @@ static bool is_false(const struct vouched *v)
 	return found;
 }
 
-static void a_forgery_anywhere_refutes_it_and_nothing_else_does(void **state)
+static void only_a_forgery_in_the_batch_refutes_a_vouch(void **state)
 {
 	(void)state;
 	for (uint32_t count = 1; count <= 9; count++) {
@@ -229,7 +233,7 @@ static void a_forgery_anywhere_refutes_it_and_nothing_else_does(void **state)
 	}
 }
 
-/* Its vouch for one batch, and the forgery in another. */
+/* The vouch is for one batch, and the forgery is in another. */
 static void an_honest_vouch_is_not_refuted_by_another_batch(void **state)
 {
 	const struct vouched good = vouched_by_key(false),
@@ -258,9 +262,9 @@ static void an_honest_vouch_is_not_refuted_by_another_batch(void **state)
 	free((void *)raw[1].data);
 }
 
-/* Of a false vouch no change leaves evidence, of an honest one none makes it.
- */
-static void changed_anywhere_it_convicts_nobody(void **state)
+/* Any change invalidates evidence of a false vouch, and no change turns an
+ * honest vouch into evidence. */
+static void evidence_changed_anywhere_convicts_nobody(void **state)
 {
 	(void)state;
 	for (int forged = 0; forged <= 1; forged++) {
@@ -271,7 +275,8 @@ static void changed_anywhere_it_convicts_nobody(void **state)
 		v.index = 3;
 		raw = vouched_evidence(&v);
 		for (size_t i = 0; i < raw.size; i++) {
-			/* The signer's place is what the key is found by. */
+			/* The signer's index is used only to look up the
+			 * key. */
 			bool is_place = i >= 13 && i < 17;
 
 			((uint8_t *)raw.data)[i] ^= 2;
@@ -280,13 +285,14 @@ static void changed_anywhere_it_convicts_nobody(void **state)
 			((uint8_t *)raw.data)[i] ^= 2;
 		}
 		assert_false(convicts(raw, &GENESIS, other_key));
-		/* There every signature of this network is a forgery. */
+		/* In another network, every signature of this network is
+		 * invalid. */
 		assert_false(convicts(raw, &(struct hash){{9}}, key));
 		free((void *)raw.data);
 	}
 }
 
-static void all_that_is_covered_can_be_shown_in_a_transaction(void **state)
+static void evidence_for_any_covered_size_fits_a_transaction(void **state)
 {
 	struct vouched v = vouched_by_key(true);
 	struct bytes raw;
@@ -302,7 +308,7 @@ static void all_that_is_covered_can_be_shown_in_a_transaction(void **state)
 	assert_false(is_false(&v));
 }
 
-static void what_names_no_account_is_signed_by_none(void **state)
+static void a_transaction_without_an_account_counts_as_forged(void **state)
 {
 	uint8_t raw[120];
 	struct tx tx = vouched_tx(raw, sizeof(raw), &GENESIS, false);
@@ -312,7 +318,8 @@ static void what_names_no_account_is_signed_by_none(void **state)
 	assert_false(vouch_is_refuted_by(tx.raw, &GENESIS));
 	raw[2] ^= 1;
 	assert_true(vouch_is_refuted_by(tx.raw, &GENESIS));
-	/* Without an envelope it has no leaf, and is in no batch. */
+	/* Without an envelope it has no Merkle leaf, so it cannot be in a
+	 * batch. */
 	raw[0] ^= 1;
 	assert_false(vouch_is_refuted_by(tx.raw, &GENESIS));
 }
@@ -320,19 +327,19 @@ static void what_names_no_account_is_signed_by_none(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_vouch_is_of_one_key_epoch_and_batch),
-		cmocka_unit_test(those_who_may_misbehave_are_never_enough),
+		cmocka_unit_test(a_vouch_is_bound_to_its_key_epoch_and_batch),
+		cmocka_unit_test(the_tolerated_faulty_weight_is_never_enough),
 		cmocka_unit_test(
-			the_share_is_enough_whenever_those_who_are_up_are),
-		cmocka_unit_test(equals_share_the_work_equally),
-		cmocka_unit_test(
-			a_forgery_anywhere_refutes_it_and_nothing_else_does),
+			the_assigned_suffice_whenever_the_online_ones_do),
+		cmocka_unit_test(equal_validators_share_the_work_equally),
+		cmocka_unit_test(only_a_forgery_in_the_batch_refutes_a_vouch),
 		cmocka_unit_test(
 			an_honest_vouch_is_not_refuted_by_another_batch),
-		cmocka_unit_test(changed_anywhere_it_convicts_nobody),
+		cmocka_unit_test(evidence_changed_anywhere_convicts_nobody),
 		cmocka_unit_test(
-			all_that_is_covered_can_be_shown_in_a_transaction),
-		cmocka_unit_test(what_names_no_account_is_signed_by_none),
+			evidence_for_any_covered_size_fits_a_transaction),
+		cmocka_unit_test(
+			a_transaction_without_an_account_counts_as_forged),
 	};
 	int failed;
 
