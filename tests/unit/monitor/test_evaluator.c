@@ -1,3 +1,4 @@
+/* Tests of the evaluator of operational alert rules. */
 #include "monitor/evaluator.h"
 
 #include <math.h>
@@ -43,7 +44,7 @@ static void run(struct bench *b, unsigned seconds)
 			       note, b);
 }
 
-static void a_condition_must_hold_without_a_break(void **state)
+static void a_condition_must_be_true_without_interruption(void **state)
 {
 	struct bench b;
 	const struct verdict *v = &b.e.verdicts[RULE_CLOCK_OFF][0];
@@ -79,7 +80,7 @@ static void a_guard_silences_and_an_absent_one_does_not(void **state)
 	assert_string_equal(b.told, "+NodeIsolated@130 ");
 }
 
-static void worse_trouble_is_no_all_clear(void **state)
+static void a_worse_condition_does_not_report_recovery(void **state)
 {
 	struct bench b;
 
@@ -117,7 +118,7 @@ static void growth_is_remembered_for_an_hour(void **state)
 	assert_int_equal((int)b.e.verdicts[RULE_DOUBLE_SIGN][0].value, 1);
 }
 
-static void each_series_is_judged_alone(void **state)
+static void each_series_is_evaluated_separately(void **state)
 {
 	struct bench b;
 
@@ -133,7 +134,7 @@ static void each_series_is_judged_alone(void **state)
 				    "+ChainUnreachable@310 ");
 }
 
-static void a_drill_shortens_waiting_and_nothing_else(void **state)
+static void a_drill_shortens_only_the_waiting_time(void **state)
 {
 	struct bench b;
 
@@ -154,8 +155,9 @@ static bool is_plain_gauge(const struct comparison *c)
 	       metric_info(c->metric)->label == LABEL_NONE;
 }
 
-/* Outside of this the evaluator and PromQL would differ. */
-static void the_rules_keep_to_what_both_judges_can_say(void **state)
+/* Outside this subset, the evaluator and PromQL would give different
+ * results. */
+static void rules_use_only_what_both_evaluators_support(void **state)
 {
 	(void)state;
 	for (enum rule_id id = 0; id < RULE_COUNT; id++) {
@@ -179,7 +181,7 @@ static void the_rules_keep_to_what_both_judges_can_say(void **state)
 	}
 }
 
-static void a_sentence_has_the_value_in_its_unit(void **state)
+static void an_alert_text_shows_the_value_in_its_unit(void **state)
 {
 	static const struct {
 		enum rule_id id;
@@ -187,12 +189,14 @@ static void a_sentence_has_the_value_in_its_unit(void **state)
 		const char *says;
 	} ROWS[] = {
 		{RULE_NETWORK_HALTED, 125,
-		 "A final block has been overdue for 2 min 5 s."},
-		{RULE_DISK_SLOW, 0.4, "A write to the disk takes 400 ms."},
-		{RULE_DISK_ALMOST_FULL, 3 << 20, "The disk has 3 MiB left."},
+		 "The next finalised block is overdue by 2 min 5 s."},
+		{RULE_DISK_SLOW, 0.4, "Disk writes take 400 ms on average."},
+		{RULE_DISK_ALMOST_FULL, 3 << 20,
+		 "The disk has only 3 MiB of free space."},
 		{RULE_NODE_BEHIND, 1234567,
 		 "This node is 1234567 blocks behind its peers."},
-		{RULE_CHAIN_UNREACHABLE, 0, "No end point of chain 7 answers."},
+		{RULE_CHAIN_UNREACHABLE, 0,
+		 "No RPC endpoint of chain 7 is responding."},
 	};
 	char says[RULE_SENTENCE_BYTES];
 
@@ -206,14 +210,14 @@ static void a_sentence_has_the_value_in_its_unit(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_condition_must_hold_without_a_break),
+		cmocka_unit_test(a_condition_must_be_true_without_interruption),
 		cmocka_unit_test(a_guard_silences_and_an_absent_one_does_not),
-		cmocka_unit_test(worse_trouble_is_no_all_clear),
+		cmocka_unit_test(a_worse_condition_does_not_report_recovery),
 		cmocka_unit_test(growth_is_remembered_for_an_hour),
-		cmocka_unit_test(each_series_is_judged_alone),
-		cmocka_unit_test(a_drill_shortens_waiting_and_nothing_else),
-		cmocka_unit_test(the_rules_keep_to_what_both_judges_can_say),
-		cmocka_unit_test(a_sentence_has_the_value_in_its_unit),
+		cmocka_unit_test(each_series_is_evaluated_separately),
+		cmocka_unit_test(a_drill_shortens_only_the_waiting_time),
+		cmocka_unit_test(rules_use_only_what_both_evaluators_support),
+		cmocka_unit_test(an_alert_text_shows_the_value_in_its_unit),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,4 +1,4 @@
-/* The table of metrics, and readings as text. */
+/* Tests of the metrics table and of the text exposition format. */
 #include "governance/detectors/detect.h"
 #include "monitor/exposition.h"
 
@@ -25,7 +25,8 @@ static bool is_in_table(const char *row)
 	return false;
 }
 
-/* Operators' rules and boards name these. Rows are added, and never changed. */
+/* Operators' alert rules and Grafana dashboards use these names. Add rows, but
+ * never change them. */
 static void released_names_keep_their_kind_and_label(void **state)
 {
 	static const char *const RELEASED[] = {
@@ -118,7 +119,7 @@ static void released_names_keep_their_kind_and_label(void **state)
 	assert_int_equal(count, METRIC_COUNT);
 }
 
-static void labels_have_the_ledgers_words(void **state)
+static void label_values_match_the_ledgers_names(void **state)
 {
 	(void)state;
 	for (uint32_t i = 0; i < LABEL_STATE_COUNT; i++)
@@ -149,7 +150,7 @@ static void all_series_together_are_fewer_than_500(void **state)
 		for (size_t i = 0; i < metric_info(m)->series; i++)
 			readings_set_at(&r, m, i, next++);
 	}
-	/* Each has a place of its own, and there is no other. */
+	/* Each series has its own slot, and no slot is unused. */
 	for (size_t i = 0; i < READING_VALUES; i++)
 		assert_int_equal((size_t)r.values[i], i);
 	exposition_each(&r, count_sample, &count);
@@ -165,7 +166,7 @@ static void expect_text(const struct readings *r, const char *part)
 	free(text);
 }
 
-static void buckets_add_up_and_hold_their_bounds(void **state)
+static void buckets_are_cumulative_and_include_their_bounds(void **state)
 {
 	static const uint64_t US[] = {1000, 1001, 10000000, 10000001};
 	struct histogram h = {0};
@@ -214,9 +215,10 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(released_names_keep_their_kind_and_label),
-		cmocka_unit_test(labels_have_the_ledgers_words),
+		cmocka_unit_test(label_values_match_the_ledgers_names),
 		cmocka_unit_test(all_series_together_are_fewer_than_500),
-		cmocka_unit_test(buckets_add_up_and_hold_their_bounds),
+		cmocka_unit_test(
+			buckets_are_cumulative_and_include_their_bounds),
 		cmocka_unit_test(numbers_keep_their_digits),
 		cmocka_unit_test(a_label_stays_within_its_quotes),
 	};
