@@ -440,10 +440,10 @@ static void another_network_is_told_so_in_a_sentence(void **state)
 	host_start(b, 1, &c);
 	assert_true(bench_run(b, is_refused, NULL, PATIENCE_MS));
 	bench_info(b, 1, &b->keys[0], &info);
-	assert_non_null(strstr(info.last_error, "runs network 5a5a5a5a5a5a"));
-	assert_non_null(strstr(info.last_error, "we run 111111111111"));
+	assert_non_null(strstr(info.last_error, "runs network 5a5a5a…5a5a"));
+	assert_non_null(strstr(info.last_error, "this node runs 111111…1111"));
 	bench_info(b, 0, &b->keys[1], &info);
-	assert_non_null(strstr(info.last_error, "runs network 111111111111"));
+	assert_non_null(strstr(info.last_error, "runs network 111111…1111"));
 	assert_int_equal(b->hosts[0].ups, 0);
 	assert_int_equal(net_send(b->hosts[1].net, &b->keys[0], NET_CONSENSUS,
 				  WIRE_VOTE, "v", 1),
@@ -456,7 +456,7 @@ static bool is_banned_there(struct bench *b, void *context)
 
 	(void)context;
 	return bench_info(b, 1, &b->keys[0], &info) &&
-	       strcmp(info.last_error, "the peer has banned us") == 0;
+	       strcmp(info.last_error, "the peer has banned this node") == 0;
 }
 
 static void a_banned_peer_is_out_until_the_ban_is_lifted(void **state)
@@ -636,16 +636,16 @@ static void each_peer_that_is_not_reached_has_its_reason(void **state)
 	struct unreached list[] = {
 		{.name = "nobody listens",
 		 .address = "127.0.0.1:1",
-		 .reason = "cannot connect to 127.0.0.1:1: nobody listens"},
+		 .reason = "cannot connect to 127.0.0.1:1: connection refused"},
 		{.name = "no such name",
 		 .address = "no-such-name.invalid:9000",
-		 .reason = "the name no-such-name.invalid cannot be resolved"},
+		 .reason = "cannot resolve the host name no-such-name.invalid"},
 		{.name = "another key",
 		 .address = b->hosts[1].listen,
-		 .reason = "another key is there"},
+		 .reason = "wrong key"},
 		{.name = "no answer",
 		 .address = silent,
-		 .reason = "takes the connection, but no answer comes"},
+		 .reason = "handshake timeout"},
 		{.name = NULL},
 	};
 	const char *bootstrap[5];
@@ -678,7 +678,7 @@ static void a_reason_that_changes_is_told_anew(void **state)
 	struct bench *b = *state;
 	struct net_config c = bench_config(b, 1);
 	struct unreached list[] = {{.name = "host 2",
-				    .reason = "nobody listens",
+				    .reason = "connection refused",
 				    .key = b->keys[2]},
 				   {.name = NULL}};
 
@@ -693,7 +693,7 @@ static void a_reason_that_changes_is_told_anew(void **state)
 	assert_true(bench_run(b, all_have_reasons, list, PATIENCE_MS));
 	c.listen = b->hosts[2].listen;
 	host_start(b, 1, &c);
-	list[0].reason = "another key is there";
+	list[0].reason = "wrong key";
 	assert_true(bench_run(b, all_have_reasons, list, PATIENCE_MS));
 }
 

@@ -1,4 +1,5 @@
-/* What is known of a peer's clock from what it told, and how long that took. */
+/* Tests of estimating a peer's clock from its reported time and the round-trip
+ * time. */
 #include "net/internal.h"
 
 #include <setjmp.h>
@@ -9,7 +10,7 @@
 
 #define SECOND UINT64_C(1000000)
 
-/* This machine's monotonic clock shows `now_s`. */
+/* This node's monotonic clock shows `now_s`. */
 static void told(struct peer *p, uint64_t time_ms, uint64_t trip_ms,
 		 uint64_t now_s)
 {
@@ -22,18 +23,18 @@ static void expect(const struct peer *p, int64_t low_ms, int64_t high_ms)
 	assert_int_equal(p->clock.is.high_ms, high_ms);
 }
 
-static void it_is_known_to_within_the_trip(void **state)
+static void the_offset_is_accurate_to_the_round_trip_time(void **state)
 {
 	struct peer p = {0};
 
 	(void)state;
-	told(&p, 0, 10, 100); /* An older program tells nothing. */
+	told(&p, 0, 10, 100); /* An older release reports no time. */
 	assert_int_equal(p.clock.heard_ms, 0);
 	told(&p, 500000, 40, 100);
 	expect(&p, 399999, 400041);
 }
 
-static void the_shortest_trip_of_a_minute_counts(void **state)
+static void the_shortest_round_trip_of_a_minute_is_used(void **state)
 {
 	struct peer p = {0};
 
@@ -48,7 +49,7 @@ static void the_shortest_trip_of_a_minute_counts(void **state)
 	expect(&p, 399499, 400401);
 }
 
-static void a_clock_that_was_set_is_believed_at_once(void **state)
+static void a_clock_step_is_accepted_immediately(void **state)
 {
 	struct peer p = {0};
 
@@ -60,8 +61,8 @@ static void a_clock_that_was_set_is_believed_at_once(void **state)
 	assert_true(p.clock.is.low_ms > 0);
 }
 
-/* The other one's clock is 400 s ahead of this machine's monotonic one. */
-static void a_ping_that_waited_makes_no_clock_wrong(void **state)
+/* The peer's clock is 400 s ahead of this node's monotonic clock. */
+static void a_delayed_ping_does_not_distort_the_offset(void **state)
 {
 	struct wire_ping ping = {.time_ms = 500000};
 	struct peer p = {0};
@@ -73,7 +74,7 @@ static void a_ping_that_waited_makes_no_clock_wrong(void **state)
 	clock_pinged(&p, &ping, 107 * SECOND);
 	assert_in_range(p.clock.is.low_ms, 399990, 400000);
 	assert_in_range(p.clock.is.high_ms, 400000, 400020);
-	/* That it waited shows in what its answer took. */
+	/* The delay shows in the round-trip time of the response. */
 	ping = (struct wire_ping){.time_ms = 510000, .trip_us = 2010000};
 	clock_pinged(&p, &ping, 110 * SECOND);
 	assert_in_range(p.clock.is.low_ms, 399990, 400000);
@@ -83,10 +84,10 @@ static void a_ping_that_waited_makes_no_clock_wrong(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(it_is_known_to_within_the_trip),
-		cmocka_unit_test(the_shortest_trip_of_a_minute_counts),
-		cmocka_unit_test(a_clock_that_was_set_is_believed_at_once),
-		cmocka_unit_test(a_ping_that_waited_makes_no_clock_wrong),
+		cmocka_unit_test(the_offset_is_accurate_to_the_round_trip_time),
+		cmocka_unit_test(the_shortest_round_trip_of_a_minute_is_used),
+		cmocka_unit_test(a_clock_step_is_accepted_immediately),
+		cmocka_unit_test(a_delayed_ping_does_not_distort_the_offset),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,5 +1,5 @@
-/* Cutting off one connection of the ROUTER hits no other socket, whatever the
- * descriptor's number has come to mean. */
+/* Tests of closing one connection of the ROUTER socket. No other socket may be
+ * affected, even if the descriptor number has been reused. */
 #include "tests/unit/support/net_fixture.h"
 
 #include "net/internal.h"
@@ -40,7 +40,7 @@ static int accepted_by(const struct host *h)
 	return -1;
 }
 
-/* Both ends of a TCP connection that has nothing to do with any node. */
+/* Both ends of a TCP connection that is unrelated to any node. */
 static void connect_strangers(int ends[2])
 {
 	struct sockaddr_in a = {.sin_family = AF_INET,
@@ -68,7 +68,7 @@ static void assert_talk(const int ends[2])
 	assert_int_equal(byte, 'x');
 }
 
-static void other_sockets_stay(void **state)
+static void other_sockets_stay_open(void **state)
 {
 	int tcp[2], local[2];
 	struct bench b;
@@ -98,7 +98,7 @@ static bool is_down(struct bench *b, void *context)
 	return b->hosts[1].downs > 0;
 }
 
-static void an_accepted_peer_is_cut_off_for_its_own_faults_only(void **state)
+static void a_peer_is_disconnected_only_for_its_own_faults(void **state)
 {
 	struct net_config c;
 	struct bench b;
@@ -109,7 +109,7 @@ static void an_accepted_peer_is_cut_off_for_its_own_faults_only(void **state)
 	bench_init(&b, 2);
 	bench_start(&b, 0);
 	c = bench_config(&b, 1);
-	c.listen = NULL; /* One connection is all there is. */
+	c.listen = NULL; /* There is only one connection. */
 	host_start(&b, 1, &c);
 	n = b.hosts[0].net;
 	assert_int_equal(
@@ -118,7 +118,8 @@ static void an_accepted_peer_is_cut_off_for_its_own_faults_only(void **state)
 	assert_true(bench_connect(&b, 0, 1, PATIENCE_MS));
 	fd = accepted_by(&b.hosts[0]);
 	assert_true(fd >= 0);
-	/* By a number that was another's before, and from another machine. */
+	/* A descriptor number that belonged to another connection, and a
+	 * different host. */
 	route_cut(n, NULL, fd, "127.0.0.1");
 	route_cut(n, n->routes, fd, "127.0.0.2");
 	assert_false(bench_run(&b, is_down, NULL, 500));
@@ -130,9 +131,9 @@ static void an_accepted_peer_is_cut_off_for_its_own_faults_only(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(other_sockets_stay),
+		cmocka_unit_test(other_sockets_stay_open),
 		cmocka_unit_test(
-			an_accepted_peer_is_cut_off_for_its_own_faults_only),
+			a_peer_is_disconnected_only_for_its_own_faults),
 	};
 
 	if (crypto_init() != ERR_OK)

@@ -250,7 +250,7 @@ static void a_client_that_expects_another_server_gets_nowhere(void **state)
 	bench_sleep(b, 1500);
 	assert_false(net_peer_is_up(b->hosts[1].net, &b->keys[3]));
 	assert_true(bench_info(b, 1, &b->keys[3], &info));
-	assert_non_null(strstr(info.last_error, "another key"));
+	assert_non_null(strstr(info.last_error, "wrong key"));
 	host_stop(&b->hosts[1]);
 	assert_validators_still_talk(b);
 }
@@ -312,8 +312,9 @@ static void another_protocol_version_is_told_so(void **state)
 	raw_hello(&r, &b->keys[1], b->hosts[1].key, NET_PROTOCOL_VERSION + 1);
 	assert_int_equal(raw_receive(b, &r, PATIENCE_MS), WIRE_HELLO);
 	assert_true(bench_info(b, 0, &b->keys[1], &info));
-	assert_non_null(strstr(info.last_error, "runs version 9.9 (protocol 2)"
-						", we run 1.2.3 (protocol 1)"));
+	assert_non_null(strstr(info.last_error,
+			       "runs version 9.9 (wire protocol 2), but this "
+			       "node runs 1.2.3 (wire protocol 1)"));
 	assert_int_equal(b->hosts[0].ups, 0);
 	raw_close(&r);
 	assert_validators_still_talk(b);
@@ -716,7 +717,7 @@ static void a_genesis_that_cannot_be_had_is_explained(void **state)
 	f.address = host_address(b, 3);
 	run_fetch(b, &f);
 	assert_int_equal(f.result, ERR_TIMEOUT);
-	assert_non_null(strstr(f.why.text, "another key"));
+	assert_non_null(strstr(f.why.text, "a different key"));
 	f.address = "nonsense";
 	run_fetch(b, &f);
 	assert_int_equal(f.result, ERR_PEER_ADDRESS);
@@ -733,7 +734,7 @@ static void a_genesis_that_cannot_be_had_is_explained(void **state)
 	f.address = host_address(b, 0);
 	run_fetch(b, &f);
 	assert_int_equal(f.result, ERR_TIMEOUT);
-	assert_non_null(strstr(f.why.text, "strangers"));
+	assert_non_null(strstr(f.why.text, "unknown peers"));
 	f.key = b->hosts[1].key;
 	run_fetch(b, &f);
 	assert_int_equal(f.result, ERR_OK);

@@ -1,6 +1,7 @@
-/* A node that listens on all addresses learns where others see it, and tells
- * them; who lies about it gains little. Port and host are told apart here with
- * "advertise 0.0.0.0:PORT", so that no test listens to other machines. */
+/* Tests of address discovery. A node that listens on all addresses learns from
+ * its peers where they see it and advertises that address; a peer that lies
+ * gains little. The tests use "advertise 0.0.0.0:PORT" to give a port without a
+ * host, so that no test accepts connections from other machines. */
 #include "tests/unit/support/net_fixture.h"
 
 #include "base/arena.h"
@@ -36,14 +37,14 @@ static int teardown(void **state)
 	return 0;
 }
 
-/* Host `index` knows host 0 only, and no address of its own but the port. */
+/* Host `index` knows only host 0, and only the port of its own address. */
 static void start_everywhere(struct bench *b, size_t index, size_t validators)
 {
 	struct net_config c = bench_config(b, index);
 	char listen[NET_ADDRESS_BYTES], advertise[NET_ADDRESS_BYTES + 8];
 	const char *bootstrap[1] = {index > 0 ? host_address(b, 0) : NULL};
 
-	host_start(b, index, &c); /* For a port that is free then. */
+	host_start(b, index, &c); /* Started once to obtain a free port. */
 	memcpy(listen, b->hosts[index].listen, sizeof(listen));
 	host_stop(&b->hosts[index]);
 	snprintf(advertise, sizeof(advertise), "0.0.0.0%s",
@@ -56,7 +57,7 @@ static void start_everywhere(struct bench *b, size_t index, size_t validators)
 	host_start(b, index, &c);
 }
 
-static void validators_that_listen_everywhere_find_each_other(void **state)
+static void validators_on_wildcard_addresses_find_each_other(void **state)
 {
 	struct bench *b = *state;
 
@@ -64,7 +65,7 @@ static void validators_that_listen_everywhere_find_each_other(void **state)
 		start_everywhere(b, i, 4);
 	for (size_t i = 1; i < 4; i++)
 		assert_true(bench_connect(b, i, i % 3 + 1, PATIENCE_MS));
-	/* So the one that all dialled first may go. */
+	/* So the host that all others dialled first can stop. */
 	host_stop(&b->hosts[0]);
 	bench_sleep(b, 500);
 	for (size_t i = 1; i < 4; i++)
@@ -76,12 +77,12 @@ static void tell(struct bench *b, size_t index, const char *number)
 	struct net *n = b->hosts[0].net;
 	struct peer *p = peer_get(n, &b->keys[index]);
 
-	p->up = true; /* As far as this test goes. */
+	p->up = true; /* Sufficient for this test. */
 	seen_told(n, p,
 		  (struct bytes){(const uint8_t *)number, strlen(number)});
 }
 
-static void what_most_validators_see_counts(void **state)
+static void the_address_that_most_validators_see_is_used(void **state)
 {
 	static const struct {
 		const char *name;
@@ -133,8 +134,8 @@ static bool is_tried(struct bench *b, void *context)
 	return b->hosts[0].net->seen.done;
 }
 
-/* Each time at another address of this machine, where nobody listens. */
-static void a_liar_has_few_addresses_dialled_and_none_told(void **state)
+/* Each report names a different loopback address on which nothing listens. */
+static void false_addresses_are_rarely_dialled_never_advertised(void **state)
 {
 	struct bench *b = *state;
 	struct net *n;
@@ -163,19 +164,19 @@ static bool is_told(struct bench *b, void *context)
 	return strcmp(b->hosts[0].net->own.host, context) == 0;
 }
 
-static void what_leads_here_is_told_though_fewer_see_it(void **state)
+static void a_verified_address_wins_over_the_majority(void **state)
 {
 	struct bench *b = *state;
 	char here[] = "127.0.0.1";
 
 	start_everywhere(b, 0, 4);
-	tell(b, 1, "127.0.0.2"); /* Where nobody listens. */
+	tell(b, 1, "127.0.0.2"); /* Nothing listens on this address. */
 	tell(b, 2, "127.0.0.2");
 	tell(b, 3, here);
 	assert_true(bench_run(b, is_told, here, PATIENCE_MS));
 }
 
-static void a_validator_that_nobody_can_dial_asks_for_an_address(void **state)
+static void an_unreachable_validator_warns_about_its_address(void **state)
 {
 	struct bench *b = *state;
 	FILE *log = tmpfile();
@@ -184,7 +185,7 @@ static void a_validator_that_nobody_can_dial_asks_for_an_address(void **state)
 
 	assert_non_null(log);
 	start_everywhere(b, 0, 4);
-	tell(b, 1, ""); /* As an older version does. */
+	tell(b, 1, ""); /* Behave like an older release. */
 	log_set_fd(fileno(log));
 	for (uint64_t s = 0; s < 3000; s++)
 		seen_tick(b->hosts[0].net, clock_mono_ms() + s * 1000);
@@ -201,11 +202,11 @@ static void a_validator_that_nobody_can_dial_asks_for_an_address(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		SEEN_TEST(validators_that_listen_everywhere_find_each_other),
-		SEEN_TEST(what_most_validators_see_counts),
-		SEEN_TEST(a_liar_has_few_addresses_dialled_and_none_told),
-		SEEN_TEST(what_leads_here_is_told_though_fewer_see_it),
-		SEEN_TEST(a_validator_that_nobody_can_dial_asks_for_an_address),
+		SEEN_TEST(validators_on_wildcard_addresses_find_each_other),
+		SEEN_TEST(the_address_that_most_validators_see_is_used),
+		SEEN_TEST(false_addresses_are_rarely_dialled_never_advertised),
+		SEEN_TEST(a_verified_address_wins_over_the_majority),
+		SEEN_TEST(an_unreachable_validator_warns_about_its_address),
 	};
 
 	if (crypto_init() != ERR_OK)

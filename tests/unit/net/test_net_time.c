@@ -1,4 +1,5 @@
-/* What takes minutes or an hour between nodes, by a clock that runs faster. */
+/* Tests of network behaviour that takes minutes or hours, run with an
+ * accelerated clock. */
 #include "tests/unit/support/net_fixture.h"
 
 #include "base/clock.h"
@@ -14,8 +15,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
-/* Seconds of this program's clocks in one of the machine's. A node whose tick
- * comes after 5 s or more forgives all silence, for it was away itself. */
+/* Simulated seconds per real second. If a node's tick is delayed by 5 s or
+ * more, the node excuses all silent peers, because it was suspended itself. */
 #define PACE	    4u
 #define PATIENCE_MS (PACE * 30000u)
 
@@ -48,7 +49,7 @@ static bool is_linked_twice(struct bench *b, void *context)
 {
 	struct net_peer_info info;
 
-	/* One that will hang has a loop of its own. */
+	/* A host that will hang has its own event loop. */
 	ev_run(b->hosts[1].loop, EVRUN_NOWAIT);
 	(void)context;
 	return bench_info(b, 0, &b->keys[1], &info) && info.inbound &&
@@ -61,7 +62,7 @@ static bool is_given_up(struct bench *b, void *context)
 	return !net_peer_is_up(b->hosts[0].net, &b->keys[1]);
 }
 
-static void a_peer_that_hangs_is_given_up(void **state)
+static void a_peer_that_hangs_is_disconnected(void **state)
 {
 	struct ev_loop *loop = ev_loop_new(EVFLAG_AUTO);
 	struct net_config c;
@@ -79,14 +80,14 @@ static void a_peer_that_hangs_is_given_up(void **state)
 	c.loop = b.hosts[1].loop = loop;
 	host_start(&b, 1, &c);
 	assert_true(bench_run(&b, is_linked_twice, NULL, PATIENCE_MS));
-	/* Its connections stay: only its silence tells. */
+	/* Its connections stay open; only its silence reveals the hang. */
 	assert_true(bench_run(&b, is_given_up, NULL, PATIENCE_MS));
 	assert_true(net_peer_is_up(b.hosts[0].net, &b.keys[2]));
 	bench_fini(&b);
 	ev_loop_destroy(loop);
 }
 
-static void faults_of_another_hour_are_forgotten(void **state)
+static void faults_of_an_earlier_hour_are_forgotten(void **state)
 {
 	struct net_config c;
 	struct bench b;
@@ -109,7 +110,7 @@ static void faults_of_another_hour_are_forgotten(void **state)
 	bench_fini(&b);
 }
 
-/* Lines of the log so far that have `word`. */
+/* The number of log lines so far that contain `word`. */
 static unsigned count_lines(FILE *log, const char *word)
 {
 	char line[1024];
@@ -135,12 +136,12 @@ static bool are_logged(struct bench *b, void *context)
 	return count_lines(e->log, e->word) >= e->count;
 }
 
-static void a_trouble_that_lasts_is_told_now_and_then(void **state)
+static void a_persistent_error_is_logged_at_intervals(void **state)
 {
 	FILE *log = tmpfile();
-	struct expected_lines first = {log, "is not reached: cannot connect",
+	struct expected_lines first = {log, "is unreachable: cannot connect",
 				       1};
-	struct expected_lines end = {log, "is up", 2};
+	struct expected_lines end = {log, " connected (version", 2};
 	struct net_config c;
 	struct bench b;
 	char listen[NET_ADDRESS_BYTES];
@@ -149,7 +150,7 @@ static void a_trouble_that_lasts_is_told_now_and_then(void **state)
 	(void)state;
 	assert_non_null(log);
 	bench_init(&b, 2);
-	bench_start(&b, 1); /* For a port that is free then. */
+	bench_start(&b, 1); /* Started once to obtain a free port. */
 	memcpy(listen, b.hosts[1].listen, sizeof(listen));
 	host_stop(&b.hosts[1]);
 	log_set_fd(fileno(log));
@@ -161,7 +162,7 @@ static void a_trouble_that_lasts_is_told_now_and_then(void **state)
 	assert_true(bench_run(&b, are_logged, &first, PATIENCE_MS));
 	for (uint64_t s = 0; s < 36000; s++)
 		trouble_tick(b.hosts[0].net, clock_mono_ms() + s * 1000);
-	/* Six in the first half hour or so, then one an hour. */
+	/* Six lines in about the first half hour, then one per hour. */
 	lines = count_lines(log, first.word);
 	assert_in_range(lines, 14, 16);
 	c = bench_config(&b, 1);
@@ -174,7 +175,7 @@ static void a_trouble_that_lasts_is_told_now_and_then(void **state)
 	fclose(log);
 }
 
-/* What host 0 logs of the other one, which it knows and never meets. */
+/* Capture what host 0 logs about a peer that it knows but never connects to. */
 static struct peer *log_of_two(struct bench *b, FILE *log)
 {
 	struct peer *other;
@@ -187,8 +188,9 @@ static struct peer *log_of_two(struct bench *b, FILE *log)
 	return other;
 }
 
-/* As its link says it: with a restart every 10 s for ten hours. */
-static void a_peer_that_comes_and_goes_is_told_now_and_then(void **state)
+/* Simulates the link events of a peer that restarts every 10 s for ten
+ * hours. */
+static void a_flapping_peer_is_logged_at_intervals(void **state)
 {
 	FILE *log = tmpfile();
 	struct net *n;
@@ -201,7 +203,8 @@ static void a_peer_that_comes_and_goes_is_told_now_and_then(void **state)
 	p = log_of_two(&b, log);
 	n = b.hosts[0].net;
 	p->up = true;
-	trouble_turned(n, p); /* The first time is a line, and so is its end. */
+	/* The first outage is logged, and so is its end. */
+	trouble_turned(n, p);
 	peer_error(p, "it stopped");
 	for (uint64_t s = 0; s < 36000; s++) {
 		later_ms += 1000;
@@ -211,29 +214,32 @@ static void a_peer_that_comes_and_goes_is_told_now_and_then(void **state)
 		}
 		trouble_tick(n, clock_mono_ms());
 		if (s < 10)
-			assert_int_equal(count_lines(log, "is up"),
-					 1 + (s >= 7));
+			assert_int_equal(
+				count_lines(log, " connected (version"),
+				1 + (s >= 7));
 	}
-	assert_int_equal(count_lines(log, "is down: it stopped"), 1);
-	downs = count_lines(log, "comes and goes: lost ");
+	assert_int_equal(count_lines(log, " disconnected: it stopped"), 1);
+	downs = count_lines(log, "has an unstable connection: disconnected ");
 	assert_in_range(downs, 13, 16);
-	assert_int_equal(count_lines(log, "is up"), 2 + downs);
-	assert_int_equal(count_lines(log, "is not reached"), 1);
-	assert_int_equal(count_lines(log, "stays up"), 0);
+	assert_int_equal(count_lines(log, " connected (version"), 2 + downs);
+	assert_int_equal(count_lines(log, "is unreachable"), 1);
+	assert_int_equal(count_lines(log, "has a stable connection again"), 0);
 	later_ms += 600000;
 	trouble_tick(n, clock_mono_ms());
-	assert_int_equal(count_lines(log, "stays up: lost 3600 times in"), 1);
-	/* That is over: the next time is a first one. */
+	assert_int_equal(count_lines(log, "has a stable connection again: "
+					  "disconnected 3600 times in"),
+			 1);
+	/* The flapping has ended, so the next outage counts as a first one. */
 	p->up = false;
 	trouble_turned(n, p);
-	assert_int_equal(count_lines(log, "is down: it stopped"), 2);
+	assert_int_equal(count_lines(log, " disconnected: it stopped"), 2);
 	log_set_fd(STDERR_FILENO);
 	bench_fini(&b);
 	fclose(log);
 }
 
-/* Whose last loss was not told. */
-static void who_does_not_come_back_is_down(void **state)
+/* The peer's last disconnection had not been logged. */
+static void a_peer_that_does_not_return_is_logged_as_down(void **state)
 {
 	FILE *log = tmpfile();
 	struct net *n;
@@ -248,20 +254,20 @@ static void who_does_not_come_back_is_down(void **state)
 		p->up = !p->up;
 		trouble_turned(n, p);
 	}
-	assert_int_equal(count_lines(log, "is down"), 1);
+	assert_int_equal(count_lines(log, " disconnected"), 1);
 	later_ms += 61000;
 	trouble_tick(n, clock_mono_ms());
-	assert_int_equal(count_lines(log, "is down"), 2);
+	assert_int_equal(count_lines(log, " disconnected"), 2);
 	log_set_fd(STDERR_FILENO);
 	bench_fini(&b);
 	fclose(log);
 }
 
-static void a_validator_without_an_address_is_told(void **state)
+static void a_validator_without_an_address_is_logged(void **state)
 {
 	FILE *log = tmpfile();
-	struct expected_lines told = {
-		log, " is not reached: no address of it is known", 1};
+	struct expected_lines told = {log, " is unreachable: no known address",
+				      1};
 	struct net_peer_info info;
 	struct net_config c;
 	struct bench b;
@@ -280,8 +286,7 @@ static void a_validator_without_an_address_is_told(void **state)
 		assert_true(bench_run(&b, are_logged, &told, PATIENCE_MS));
 		assert_int_equal(net_missed_peers(b.hosts[me].net, &info, 1),
 				 1);
-		assert_string_equal(info.last_error,
-				    "no address of it is known");
+		assert_string_equal(info.last_error, "no known address");
 		bench_fini(&b);
 		told.count++;
 	}
@@ -289,7 +294,7 @@ static void a_validator_without_an_address_is_told(void **state)
 	fclose(log);
 }
 
-static void who_is_turned_away_fills_no_log(void **state)
+static void refused_peers_do_not_flood_the_log(void **state)
 {
 	FILE *log = tmpfile();
 	struct public_key key = {{0}};
@@ -319,14 +324,13 @@ static void who_is_turned_away_fills_no_log(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_peer_that_hangs_is_given_up),
-		cmocka_unit_test(a_trouble_that_lasts_is_told_now_and_then),
-		cmocka_unit_test(
-			a_peer_that_comes_and_goes_is_told_now_and_then),
-		cmocka_unit_test(who_does_not_come_back_is_down),
-		cmocka_unit_test(a_validator_without_an_address_is_told),
-		cmocka_unit_test(who_is_turned_away_fills_no_log),
-		cmocka_unit_test(faults_of_another_hour_are_forgotten),
+		cmocka_unit_test(a_peer_that_hangs_is_disconnected),
+		cmocka_unit_test(a_persistent_error_is_logged_at_intervals),
+		cmocka_unit_test(a_flapping_peer_is_logged_at_intervals),
+		cmocka_unit_test(a_peer_that_does_not_return_is_logged_as_down),
+		cmocka_unit_test(a_validator_without_an_address_is_logged),
+		cmocka_unit_test(refused_peers_do_not_flood_the_log),
+		cmocka_unit_test(faults_of_an_earlier_hour_are_forgotten),
 	};
 
 	if (crypto_init() != ERR_OK)

@@ -1,4 +1,5 @@
-/* Who may connect, asked as libzmq asks in each handshake. */
+/* Tests of connection authorisation (ZAP), queried as libzmq does in each
+ * handshake. */
 #include "net/zap.h"
 
 #include "base/clock.h"
@@ -10,7 +11,7 @@
 #include <zmq.h>
 #include <cmocka.h>
 
-/* This program's clocks, in place of the machine's: they stand still. */
+/* A frozen clock that replaces the system clocks. */
 static atomic_uint_fast64_t now_ms = 1000000;
 
 uint64_t clock_mono_ms(void)
@@ -90,7 +91,7 @@ static int count_admitted(const struct gate *g, int strangers)
 	return admitted;
 }
 
-static void so_many_strangers_a_second_however_quiet_it_was(void **state)
+static void unknown_peers_are_rate_limited_even_after_idling(void **state)
 {
 	struct gate g = open_gate(5);
 
@@ -103,7 +104,7 @@ static void so_many_strangers_a_second_however_quiet_it_was(void **state)
 	close_gate(&g);
 }
 
-static void who_is_known_comes_in_unless_banned(void **state)
+static void a_known_peer_is_admitted_unless_banned(void **state)
 {
 	const uint8_t key[CURVE_KEY_BYTES] = {9, 9};
 	struct gate g = open_gate(1);
@@ -126,8 +127,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
-			so_many_strangers_a_second_however_quiet_it_was),
-		cmocka_unit_test(who_is_known_comes_in_unless_banned),
+			unknown_peers_are_rate_limited_even_after_idling),
+		cmocka_unit_test(a_known_peer_is_admitted_unless_banned),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
