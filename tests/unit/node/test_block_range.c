@@ -1,4 +1,4 @@
-/* Excerpts of a real node's store, as they are and changed. */
+/* Tests of excerpts from a real node's store, both intact and modified. */
 #include "node/archive/block_range.h"
 #include "node/archive/response.h"
 #include "node/driver/drive.h"
@@ -22,7 +22,7 @@ static bool is_stored(struct scene *s, void *key)
 	return e == ERR_OK;
 }
 
-/* For the block of a new transaction. */
+/* Finalise a new transaction and return a query for its block. */
 static struct archive_question transact(struct scene *s)
 {
 	struct archive_question q = {.topic = ARCHIVE_EXCERPT, .count = 1};
@@ -84,7 +84,7 @@ static void forget(struct scene *s, struct store_key key)
 	store_batch_fini(&batch);
 }
 
-static void no_byte_changes_unnoticed(void **state)
+static void a_change_to_any_byte_is_detected(void **state)
 {
 	struct scene *s = scene_new(ALONE, 1, 0);
 	struct archive_question q = transact(s);
@@ -109,7 +109,7 @@ static void no_byte_changes_unnoticed(void **state)
 						     : &by_witness);
 		w.data[i] ^= 1;
 	}
-	/* That of the batch's origin, which no answer has. */
+	/* The signature of the batch's origin, which no result contains. */
 	assert_int_equal(unnoticed, SIGNATURE_BYTES);
 	assert_int_equal(
 		blockstore_get(s->node->store, &key, &events, &event_bytes),
@@ -123,7 +123,7 @@ static void no_byte_changes_unnoticed(void **state)
 	scene_free(s);
 }
 
-/* Up to the finalization of its only block. */
+/* Write an excerpt up to the finalization of its only block. */
 static void begin_excerpt(struct writer *w, const struct stored_block *b)
 {
 	write_u32(w, 0); /* the epoch */
@@ -134,7 +134,8 @@ static void begin_excerpt(struct writer *w, const struct stored_block *b)
 	write_u32(w, 0); /* no events */
 }
 
-/* Of one empty block, which the validator of epoch 0 has signed so. */
+/* Verify an excerpt of one empty block, with this kind of vote by the validator
+ * of epoch 0. */
 static enum err check_signed(struct scene *s, const struct block_header *h,
 			     enum vote_kind kind)
 {
@@ -165,7 +166,7 @@ static void a_notarized_block_is_not_final(void **state)
 	scene_free(s);
 }
 
-static void a_seal_ends_its_epoch_and_nothing_behind_it_counts(void **state)
+static void a_seal_ends_its_epoch_and_later_blocks_do_not_count(void **state)
 {
 	struct scene *s = scene_new(ALONE, 1, 0);
 	struct archive_question q = {.topic = ARCHIVE_EXCERPT, .count = 1};
@@ -223,7 +224,7 @@ static void outcomes_are_read_and_charged_once(void **state)
 	scene_free(s);
 }
 
-static void making_ends_when_it_is_told_to(void **state)
+static void building_an_excerpt_can_be_cancelled(void **state)
 {
 	struct scene *s = scene_new(ALONE, 1, 0);
 	struct archive_question q = transact(s);
@@ -242,7 +243,7 @@ static void making_ends_when_it_is_told_to(void **state)
 	scene_free(s);
 }
 
-/* Of an empty block whose finalization is that of so many headers. */
+/* For an empty block that is finalised through this many headers. */
 static bool is_far(struct scene *s, uint32_t headers)
 {
 	const struct archive_question q = {
@@ -280,7 +281,7 @@ static bool is_far(struct scene *s, uint32_t headers)
 	return far;
 }
 
-static void too_many_headers_for_a_receipt_are_noticed(void **state)
+static void too_many_headers_for_a_receipt_are_detected(void **state)
 {
 	struct scene *s = scene_new(ALONE, 1, 0);
 
@@ -293,13 +294,13 @@ static void too_many_headers_for_a_receipt_are_noticed(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(no_byte_changes_unnoticed),
+		cmocka_unit_test(a_change_to_any_byte_is_detected),
 		cmocka_unit_test(a_notarized_block_is_not_final),
 		cmocka_unit_test(
-			a_seal_ends_its_epoch_and_nothing_behind_it_counts),
+			a_seal_ends_its_epoch_and_later_blocks_do_not_count),
 		cmocka_unit_test(outcomes_are_read_and_charged_once),
-		cmocka_unit_test(making_ends_when_it_is_told_to),
-		cmocka_unit_test(too_many_headers_for_a_receipt_are_noticed),
+		cmocka_unit_test(building_an_excerpt_can_be_cancelled),
+		cmocka_unit_test(too_many_headers_for_a_receipt_are_detected),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

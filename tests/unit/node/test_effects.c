@@ -69,15 +69,16 @@ static void each_of_our_calls_has_its_effect(void **state)
 		 "coins of 0x0000000000000000000000000000000000000009",
 		 "0.00000000000000007"},
 		{call(2, "sendToken(address,address,uint256)", token, 3),
-		 "the network's tokens of "
+		 "network token balance of "
 		 "0x0000000000000000000000000000000000000009",
 		 "0.00000000000000007"},
 		{call(2, "sendToken(address,address,uint256)", other, 3),
-		 "units of token 0x0000000000000000000000000000000000000006 "
-		 "of 0x0000000000000000000000000000000000000009",
+		 "base units of token "
+		 "0x0000000000000000000000000000000000000006 owned by "
+		 "0x0000000000000000000000000000000000000009",
 		 "70"},
 		{call(3, "release(address,uint64)", release, 2),
-		 "the network's tokens of "
+		 "network token balance of "
 		 "0x0000000000000000000000000000000000000009",
 		 "0.000002"},
 		{call(4, "set(bytes32,uint256)", pay, 2),
@@ -85,13 +86,14 @@ static void each_of_our_calls_has_its_effect(void **state)
 		 "00000000000000009",
 		 "70"},
 		{call(4, "pause()", NULL, 0),
-		 "whether 0x0000000000000000000000000000000000000004 is paused",
+		 "pause state of 0x0000000000000000000000000000000000000004",
 		 "yes"},
 		{call(4, "unpause()", NULL, 0),
-		 "whether 0x0000000000000000000000000000000000000004 is paused",
+		 "pause state of 0x0000000000000000000000000000000000000004",
 		 "no"},
 		{call(1, "upgradeToAndCall(address,bytes)", code, 3),
-		 "the code behind 0x0000000000000000000000000000000000000001",
+		 "implementation of proxy "
+		 "0x0000000000000000000000000000000000000001",
 		 "0x0000000000000000000000000000000000000008"},
 		{{.target = address(7), .value = number(3)},
 		 "coins of 0x0000000000000000000000000000000000000007",

@@ -1,5 +1,6 @@
-/* A node whose state has named the validators of the next epoch: what it says
- * of them, and what it does with what they say. */
+/* Tests of a node whose state has named the next validator set: what it
+ * proposes and votes for, and how it handles messages of other consensus
+ * epochs. */
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/protocol.h"
@@ -23,7 +24,7 @@
 
 #define VOTERS 4u
 #define ME     3u
-#define NEW    4u /* validates from the next epoch on, in the place of 0 */
+#define NEW    4u /* replaces validator 0 from the next epoch on */
 
 static const uint64_t WEIGHTS[] = {1, 1, 1, 1};
 static const uint64_t ALONE[] = {1};
@@ -34,7 +35,7 @@ static struct governance *state_of(const struct scene *s)
 		s->node->ledger);
 }
 
-/* As if a vote had had its way. */
+/* Name the next set, as if a proposal had passed. */
 static void name_next(const struct scene *s, struct hash *set_change)
 {
 	struct validator_set *next =
@@ -60,7 +61,7 @@ static void write_again(struct scene *s, struct made_block *b)
 	block_digest(&b->digest, &s->genesis, &b->header);
 }
 
-/* An empty first block that names them. */
+/* An empty first block that names the next set. */
 static void name_in(struct scene *s, struct made_block *b,
 		    const struct hash *named)
 {
@@ -71,7 +72,7 @@ static void name_in(struct scene *s, struct made_block *b,
 	write_again(s, b);
 }
 
-/* What stands on such a block. */
+/* A block that extends such a block. */
 static void repeat(struct scene *s, struct made_block *b,
 		   const struct made_block *parent)
 {
@@ -84,7 +85,7 @@ static void repeat(struct scene *s, struct made_block *b,
 	write_again(s, b);
 }
 
-static void a_header_names_those_whom_the_state_names(void **state)
+static void a_header_names_the_set_that_the_state_names(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	struct block_header h = {.view = 1, .height = 1};
@@ -97,8 +98,8 @@ static void a_header_names_those_whom_the_state_names(void **state)
 	assert_int_equal(epoch_judge(s->node, &h), EPOCH_WAITS);
 	name_next(s, &h.set_change);
 	assert_int_equal(epoch_judge(s->node, &h), EPOCH_GOOD);
-	/* Its epoch has begun, and no block of it is applied: it names itself.
-	 */
+	/* The set's epoch has begun, but no block of it is applied, so the set
+	 * names itself. */
 	h.epoch++;
 	assert_int_equal(epoch_judge(s->node, &h), EPOCH_WAITS);
 	h.epoch--;
@@ -107,9 +108,9 @@ static void a_header_names_those_whom_the_state_names(void **state)
 	scene_free(s);
 }
 
-/* From when its time is over on only what is behind a block that named it may
- * repeat it; anything else waits for what the state says by then. */
-static void a_header_names_nobody_whose_time_is_over(void **state)
+/* After the set's deadline, only descendants of a block that named it may
+ * repeat it. Any other block waits for the state at that point. */
+static void a_header_does_not_name_a_set_after_its_deadline(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	struct block_header h = {.view = 2, .height = 2};
@@ -142,8 +143,8 @@ static void a_header_names_nobody_whose_time_is_over(void **state)
 	scene_free(s);
 }
 
-/* It holds up all that is decided behind it. */
-static void a_next_set_that_cannot_be_reached_is_told_as_trouble(void **state)
+/* Such a set blocks all later decisions. */
+static void an_unreachable_next_set_is_reported(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	struct hash named;
@@ -158,8 +159,8 @@ static void a_next_set_that_cannot_be_reached_is_told_as_trouble(void **state)
 	scene_free(s);
 }
 
-/* It would hand over to nobody. */
-static void a_version_that_too_few_have_is_not_named(void **state)
+/* Too few validators could continue the network. */
+static void a_version_that_too_few_support_is_not_named(void **state)
 {
 	struct scene *s = scene_new(ALONE, 1, 0);
 	struct validator_set *next;
@@ -203,7 +204,7 @@ static void a_block_lists_nothing_of_a_later_version(void **state)
 	assert_false(payload_is_invalid(s->node, b));
 	batch->since = PROTOCOL_VALIDATOR_CHANGES;
 	assert_true(payload_is_invalid(s->node, b));
-	b->header.height++; /* Its parent may yet bring that version. */
+	b->header.height++; /* Its parent may still activate that version. */
 	assert_false(payload_is_invalid(s->node, b));
 	b->header.height--;
 	governance_set_protocol(g, PROTOCOL_VALIDATOR_CHANGES);
@@ -211,7 +212,8 @@ static void a_block_lists_nothing_of_a_later_version(void **state)
 	scene_free(s);
 }
 
-/* What a program that does not know LEAVE says of a batch with one inside. */
+/* The evidence that a release without LEAVE creates for a batch that contains
+ * one. */
 static struct bytes old_evidence(struct scene *s)
 {
 	const struct payload leave = {.kind = PAYLOAD_LEAVE};
@@ -246,8 +248,9 @@ static struct bytes old_evidence(struct scene *s)
 	return (struct bytes){room, w.size};
 }
 
-/* Neither its signer nor who believes it is to blame. */
-static void what_older_programs_accuse_is_nobodys_fault(void **state)
+/* Neither the batch's signer nor the peer that forwards the evidence is at
+ * fault. */
+static void evidence_from_older_releases_blames_nobody(void **state)
 {
 	struct scene *s = scene_new(ALONE, 1, 0);
 
@@ -259,7 +262,7 @@ static void what_older_programs_accuse_is_nobodys_fault(void **state)
 	scene_free(s);
 }
 
-/* By the validator who has that place in the genesis. */
+/* Signed by the validator with that index in the genesis. */
 static struct bytes bad_batch(struct scene *s, uint32_t origin)
 {
 	uint8_t *room = arena_alloc(&s->arena, LIMIT_BATCH_BYTES);
@@ -276,7 +279,7 @@ static struct bytes bad_batch(struct scene *s, uint32_t origin)
 	return batch_seal(&b, &digest, s->b.hosts[origin].key);
 }
 
-/* As another node tells of it. */
+/* Deliver the evidence as if from another node. */
 static enum err tell_fault(struct scene *s, struct bytes raw, uint32_t epoch,
 			   uint32_t signer)
 {
@@ -304,8 +307,8 @@ static bool is_accused(struct scene *s, void *context)
 	       1;
 }
 
-/* Places change with the epochs, the numbers in batches do not. */
-static void a_bad_batch_is_held_against_who_sealed_it(void **state)
+/* Validator indexes change between epochs; origin numbers in batches do not. */
+static void an_invalid_batch_is_attributed_to_its_origin(void **state)
 {
 	const uint32_t who[][2] = {{1, 0}, {0, 0}};
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
@@ -325,13 +328,13 @@ static void a_bad_batch_is_held_against_who_sealed_it(void **state)
 	assert_int_equal(tell_fault(s, bad_batch(s, 2), 1, 1), ERR_OK);
 	assert_int_equal(evidence_kept(s->node, 1, 1, EVIDENCE_INVALID_BATCH),
 			 1);
-	/* Who has left since. */
+	/* This validator has left since. */
 	assert_int_equal(tell_fault(s, bad_batch(s, 0), 0, 0), ERR_OK);
 	assert_true(is_accused(s, (void *)(uintptr_t)who[1]));
 	scene_free(s);
 }
 
-static void what_is_old_and_what_is_next_have_tables_of_their_own(void **state)
+static void past_and_next_epochs_have_separate_tables(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	struct electorate room;
@@ -355,7 +358,7 @@ static void what_is_old_and_what_is_next_have_tables_of_their_own(void **state)
 	scene_free(s);
 }
 
-/* By validator `from`, of that epoch. */
+/* A vote by validator `from` in that epoch. */
 static void vote_in(struct scene *s, size_t from, uint32_t epoch)
 {
 	const struct statement what = {
@@ -364,7 +367,7 @@ static void vote_in(struct scene *s, size_t from, uint32_t epoch)
 	scene_vote(s, from, (uint32_t)(from - epoch), from, &what);
 }
 
-static void what_is_said_early_is_kept(void **state)
+static void early_messages_are_buffered(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	const struct next_epoch_buffer *early = &s->node->epoch.early;
@@ -381,23 +384,24 @@ static void what_is_said_early_is_kept(void **state)
 	assert_true(public_key_equal(&early->last->peer, &s->b.keys[NEW]));
 	assert_int_equal(early->last->kind, WIRE_VOTE);
 	assert_int_equal(early->last->size, VOTE_BYTES);
-	vote_in(s, 1, 0);   /* It is of now. */
-	vote_in(s, 0, 1);   /* It has left by then. */
-	vote_in(s, NEW, 0); /* It has no say so far. */
+	vote_in(s, 1, 0);   /* The vote is for the current epoch. */
+	vote_in(s, 0, 1);   /* This validator has left by then. */
+	vote_in(s, NEW, 0); /* This validator is not in the set yet. */
 	assert_int_equal(early->count, 2);
 	for (size_t i = 0; i <= NEW; i++)
 		assert_null(strstr(scene_blame(s, i), "vote"));
 	epoch_look(s->node);
 	assert_int_equal(early->count, 2);
-	state_of(s)->validators.terms[1]->made_height++; /* It lapsed. */
+	/* The set has lapsed. */
+	state_of(s)->validators.terms[1]->made_height++;
 	epoch_look(s->node);
 	assert_int_equal(early->count, 0);
 	scene_free(s);
 }
 
-/* --- What comes late --- */
+/* --- Late messages --- */
 
-/* What the host of validator 0 got last of a kind. */
+/* The last message of one kind that validator 0 received. */
 struct heard {
 	uint32_t count[256];
 	uint32_t first[256]; /* its first four bytes */
@@ -420,7 +424,8 @@ static bool is_linked(struct scene *s, void *context)
 	return net_peer_is_up(s->node->net, context);
 }
 
-/* The node is in epoch 1, and has a connection with 0, which is not. */
+/* The node is in epoch 1 and is connected to validator 0, which is still in
+ * epoch 0. */
 static struct scene *turned(struct heard *heard)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
@@ -441,7 +446,7 @@ static struct scene *turned(struct heard *heard)
 	return s;
 }
 
-static void who_still_speaks_in_an_epoch_is_told_its_end(void **state)
+static void a_peer_in_an_ended_epoch_receives_its_seal(void **state)
 {
 	const uint8_t none[HASH_BYTES] = {0};
 	struct heard heard;
@@ -461,7 +466,8 @@ static void who_still_speaks_in_an_epoch_is_told_its_end(void **state)
 	scene_free(s);
 }
 
-/* A call of that validator of that epoch, by a process that starts later. */
+/* A recovery request by that validator in that epoch, from a process that
+ * started later. */
 static void call(struct scene *s, size_t from, uint32_t voter, uint32_t epoch)
 {
 	uint8_t body[64];
@@ -476,8 +482,8 @@ static void call(struct scene *s, size_t from, uint32_t voter, uint32_t epoch)
 	scene_say(s, from, WIRE_RECALL, (struct bytes){body, w.size});
 }
 
-/* An index alone says nothing: each epoch has its own. */
-static void a_key_is_known_by_its_index_in_any_epoch(void **state)
+/* An index alone is ambiguous, because each epoch has its own indexes. */
+static void a_key_is_found_by_its_index_in_any_epoch(void **state)
 {
 	struct heard heard;
 	struct scene *s = turned(&heard);
@@ -494,8 +500,9 @@ static void a_key_is_known_by_its_index_in_any_epoch(void **state)
 	scene_free(s);
 }
 
-/* Who is new asks what its key has signed as soon as it has turned. */
-static void a_newcomers_call_waits_for_its_epoch(void **state)
+/* A new validator requests its signing history as soon as it enters the
+ * epoch. */
+static void a_new_validators_request_waits_for_its_epoch(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	struct hash named;
@@ -517,7 +524,7 @@ static bool waits_for(const struct scene *s, uint32_t voter)
 	return voter_set_has(&c.untold, voter);
 }
 
-static void an_answer_counts_in_its_epoch(void **state)
+static void a_recovery_response_counts_in_its_epoch(void **state)
 {
 	static const uint8_t one[] = {0, 0, 0, 1};
 	struct heard heard;
@@ -532,7 +539,7 @@ static void an_answer_counts_in_its_epoch(void **state)
 	scene_free(s);
 }
 
-static void who_leaves_hands_on_what_was_not_final(void **state)
+static void a_leaving_validator_forwards_pending_transactions(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, 0);
 	struct batch_ref ref;
@@ -550,10 +557,9 @@ static void who_leaves_hands_on_what_was_not_final(void **state)
 	scene_free(s);
 }
 
-/* What was signed before the turn is not durable because somebody signs no
- * more.
- */
-static void who_leaves_says_nothing_before_it_is_on_disk(void **state)
+/* Leaving the set does not make the votes signed before the epoch change
+ * durable. */
+static void a_leaving_validator_sends_only_durable_votes(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, 0);
 	const struct drive_state *drive = &s->node->drive;
@@ -584,8 +590,9 @@ static void who_leaves_says_nothing_before_it_is_on_disk(void **state)
 	scene_free(s);
 }
 
-/* Nobody is told that it is gone, and looks for it in vain. */
-static void a_damaged_sign_log_is_said_when_it_matters(void **state)
+/* The log must not be reported as missing, or the operator would search for it
+ * in vain. */
+static void a_corrupt_sign_log_is_reported_when_it_is_needed(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, NEW);
 	const char *path = node_path(s->node, "keys/sign.log");
@@ -601,11 +608,11 @@ static void a_damaged_sign_log_is_said_when_it_matters(void **state)
 	name_next(s, &named);
 	assert_true(epoch_enter_next(s->node));
 	assert_false(node_is_validator(s->node));
-	assert_non_null(strstr(s->node->note, "damaged"));
+	assert_non_null(strstr(s->node->note, "corrupt"));
 	scene_free(s);
 }
 
-static void blocks_show_who_is_there(void **state)
+static void blocks_show_which_validators_are_active(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	struct governance *g = state_of(s);
@@ -622,7 +629,7 @@ static void blocks_show_who_is_there(void **state)
 	g->validators.wait = WAIT_JOINING;
 	assert_false(epoch_wants_blocks(s->node));
 
-	/* One is to be taken out when the others are there. */
+	/* An offender is to be removed once the others are active. */
 	g->offences.list = mem_alloc(sizeof(*g->offences.list));
 	g->offences.count = 1;
 	for (uint32_t i = 0; i < 3; i++) {
@@ -636,8 +643,9 @@ static void blocks_show_who_is_there(void **state)
 	scene_free(s);
 }
 
-/* The plan is not that of the set which begins: more was decided meanwhile. */
-static void what_was_decided_during_a_turn_gets_a_block(void **state)
+/* The plan differs from the set that begins, because more was decided in the
+ * meantime. */
+static void a_decision_during_an_epoch_change_causes_a_block(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	struct hash named;
@@ -650,7 +658,7 @@ static void what_was_decided_during_a_turn_gets_a_block(void **state)
 	scene_free(s);
 }
 
-/* --- Turns --- */
+/* --- Epoch changes --- */
 
 static void make_one_final(struct scene *s)
 {
@@ -666,8 +674,8 @@ static bool has_begun(struct scene *s, void *context)
 	return s->node->voters.epoch == *(uint32_t *)context;
 }
 
-/* As an answer to a question for blocks: the first one, headers up to the last,
- * and what makes that final. */
+/* Deliver a block sync response: the first block, the headers up to the last
+ * one, and its finalization. */
 static void tell_end(struct scene *s, const struct made_block *blocks,
 		     size_t count)
 {
@@ -701,8 +709,8 @@ static bool is_syncing(struct scene *s, void *context)
 	return c.syncing;
 }
 
-/* It votes when it knows what the others do. */
-static void who_is_behind_votes_in_no_epoch(void **state)
+/* The node votes only once it knows the height of its peers. */
+static void a_lagging_node_votes_in_no_epoch(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	const struct wire_tip far = {.height = 100};
@@ -723,7 +731,7 @@ static void who_is_behind_votes_in_no_epoch(void **state)
 	scene_free(s);
 }
 
-/* What ended the epoch before holds. */
+/* Whether the seal of the previous epoch is valid. */
 static bool is_sealed(struct scene *s, void *context)
 {
 	const uint32_t epoch = *(uint32_t *)context - 1;
@@ -746,8 +754,8 @@ static bool has_diverged(struct scene *s, void *context)
 	return node_stopped_by(s->node) == ERR_ROOT_DIVERGED;
 }
 
-/* Whom a quorum has named and the state does not: the state is wrong. */
-static void a_state_that_names_others_stops_the_node(void **state)
+/* If a quorum names a different set than the state does, the state is wrong. */
+static void a_state_that_names_another_set_stops_the_node(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	struct made_block seal;
@@ -760,7 +768,8 @@ static void a_state_that_names_others_stops_the_node(void **state)
 	seal.header.epoch++;
 	write_again(s, &seal);
 	tell_end(s, &seal, 1);
-	assert_int_equal(s->node->commit.final_height, 0); /* Of no epoch. */
+	/* The header names the wrong epoch. */
+	assert_int_equal(s->node->commit.final_height, 0);
 	named.b[0]++;
 	name_in(s, &seal, &named);
 	tell_end(s, &seal, 1);
@@ -769,9 +778,9 @@ static void a_state_that_names_others_stops_the_node(void **state)
 	scene_free(s);
 }
 
-/* More than can be kept: a third of honest validators and they are not there.
- */
-static void an_epoch_ends_with_so_many_blocks_behind_it(void **state)
+/* More blocks than can be kept would require a third of the validators to be
+ * honest but absent. */
+static void the_number_of_blocks_after_an_epochs_end_is_limited(void **state)
 {
 	const size_t most = EPOCH_SEAL_HEADERS_MAX;
 	struct made_block *blocks = mem_alloc((most + 1) * sizeof(*blocks));
@@ -794,7 +803,7 @@ static void an_epoch_ends_with_so_many_blocks_behind_it(void **state)
 	scene_free(s);
 }
 
-static void a_network_turns_and_goes_on(void **state)
+static void a_network_continues_after_an_epoch_change(void **state)
 {
 	struct scene *s = scene_new(ALONE, 1, 0);
 
@@ -815,30 +824,33 @@ static void a_network_turns_and_goes_on(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_header_names_those_whom_the_state_names),
-		cmocka_unit_test(a_header_names_nobody_whose_time_is_over),
+		cmocka_unit_test(a_header_names_the_set_that_the_state_names),
 		cmocka_unit_test(
-			a_next_set_that_cannot_be_reached_is_told_as_trouble),
-		cmocka_unit_test(a_version_that_too_few_have_is_not_named),
+			a_header_does_not_name_a_set_after_its_deadline),
+		cmocka_unit_test(an_unreachable_next_set_is_reported),
+		cmocka_unit_test(a_version_that_too_few_support_is_not_named),
 		cmocka_unit_test(a_block_lists_nothing_of_a_later_version),
-		cmocka_unit_test(what_older_programs_accuse_is_nobodys_fault),
-		cmocka_unit_test(a_bad_batch_is_held_against_who_sealed_it),
+		cmocka_unit_test(evidence_from_older_releases_blames_nobody),
+		cmocka_unit_test(an_invalid_batch_is_attributed_to_its_origin),
+		cmocka_unit_test(past_and_next_epochs_have_separate_tables),
+		cmocka_unit_test(early_messages_are_buffered),
+		cmocka_unit_test(a_peer_in_an_ended_epoch_receives_its_seal),
+		cmocka_unit_test(a_key_is_found_by_its_index_in_any_epoch),
+		cmocka_unit_test(a_new_validators_request_waits_for_its_epoch),
+		cmocka_unit_test(a_recovery_response_counts_in_its_epoch),
 		cmocka_unit_test(
-			what_is_old_and_what_is_next_have_tables_of_their_own),
-		cmocka_unit_test(what_is_said_early_is_kept),
-		cmocka_unit_test(who_still_speaks_in_an_epoch_is_told_its_end),
-		cmocka_unit_test(a_key_is_known_by_its_index_in_any_epoch),
-		cmocka_unit_test(a_newcomers_call_waits_for_its_epoch),
-		cmocka_unit_test(an_answer_counts_in_its_epoch),
-		cmocka_unit_test(who_leaves_hands_on_what_was_not_final),
-		cmocka_unit_test(who_leaves_says_nothing_before_it_is_on_disk),
-		cmocka_unit_test(a_damaged_sign_log_is_said_when_it_matters),
-		cmocka_unit_test(what_was_decided_during_a_turn_gets_a_block),
-		cmocka_unit_test(blocks_show_who_is_there),
-		cmocka_unit_test(a_network_turns_and_goes_on),
-		cmocka_unit_test(who_is_behind_votes_in_no_epoch),
-		cmocka_unit_test(a_state_that_names_others_stops_the_node),
-		cmocka_unit_test(an_epoch_ends_with_so_many_blocks_behind_it),
+			a_leaving_validator_forwards_pending_transactions),
+		cmocka_unit_test(a_leaving_validator_sends_only_durable_votes),
+		cmocka_unit_test(
+			a_corrupt_sign_log_is_reported_when_it_is_needed),
+		cmocka_unit_test(
+			a_decision_during_an_epoch_change_causes_a_block),
+		cmocka_unit_test(blocks_show_which_validators_are_active),
+		cmocka_unit_test(a_network_continues_after_an_epoch_change),
+		cmocka_unit_test(a_lagging_node_votes_in_no_epoch),
+		cmocka_unit_test(a_state_that_names_another_set_stops_the_node),
+		cmocka_unit_test(
+			the_number_of_blocks_after_an_epochs_end_is_limited),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

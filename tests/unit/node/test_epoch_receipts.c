@@ -1,5 +1,5 @@
-/* A node whose validators have changed: what it gives people to prove
- * what happened, checked with the genesis alone. */
+/* Tests of receipts from a node whose validator set has changed. They are
+ * verified with only the genesis. */
 #include "governance/internal.h"
 #include "ledger/receipt.h"
 #include "node/api/backend.h"
@@ -41,8 +41,8 @@ static bool is_proven(struct scene *s, void *context)
 	return e == ERR_OK;
 }
 
-/* Take the finalizations up to that height out of the store: what is left for
- * those blocks is the end of their epoch. */
+/* Delete the finalizations up to that height from the store, so that only the
+ * seal of their epoch proves those blocks. */
 static void forget_finalizations(struct scene *s, uint64_t last)
 {
 	const struct store_batch *one;
@@ -125,7 +125,8 @@ static void each_epoch_can_be_proven(void **state)
 		list[i] = (struct bytes){raw[i].data, raw[i].size};
 	}
 	check_all(s, txs, &proofs);
-	/* The next one is of a later epoch; then there is none. */
+	/* The next finalization belongs to a later epoch; afterwards there is
+	 * none at all. */
 	forget_finalizations(s, s->node->commit.durable_height - 1);
 	check_all(s, txs, &proofs);
 	forget_finalizations(s, s->node->commit.durable_height);

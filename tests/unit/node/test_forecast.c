@@ -1,4 +1,6 @@
-/* Growth, when a disk is full, and the clock of `keep`; figures by hand. */
+/* Tests of the disk forecast: growth, the time until the disk is full, and the
+ * retention clock of `keep`. Expected values are computed independently of the
+ * product. */
 #include "node/pruning/forecast.h"
 
 #include "governance/params.h"
@@ -7,7 +9,7 @@
 #include <stdarg.h>
 #include <cmocka.h>
 
-static void the_clock_does_not_jump(void **state)
+static void the_retention_clock_does_not_jump(void **state)
 {
 	(void)state;
 	assert_int_equal(forecast_clock(1000, 1100, 100), 1100);
@@ -58,7 +60,7 @@ static void history_grows_again_when_traffic_rises(void **state)
 	assert_int_equal(f.full_in_ms, 3 * MS_DAY);
 }
 
-static void the_first_estimate_is_from_what_is_held(void **state)
+static void the_first_estimate_uses_the_stored_history(void **state)
 {
 	const struct growth g = {.count = 0};
 	const struct forecast_terms terms = {0, 50 * MS_DAY, 1000};
@@ -73,7 +75,7 @@ static void the_first_estimate_is_from_what_is_held(void **state)
 	assert_false(forecast_make(&f, &g, &now, &terms));
 }
 
-static void a_week_is_kept_and_nothing_of_the_future(void **state)
+static void a_week_of_samples_is_kept_and_no_future_ones(void **state)
 {
 	struct growth g = {.count = 0}, back;
 	uint8_t raw[GROWTH_BYTES + 32] = {0};
@@ -101,11 +103,11 @@ static void a_week_is_kept_and_nothing_of_the_future(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(the_clock_does_not_jump),
+		cmocka_unit_test(the_retention_clock_does_not_jump),
 		cmocka_unit_test(history_grows_until_it_levels_off),
 		cmocka_unit_test(history_grows_again_when_traffic_rises),
-		cmocka_unit_test(the_first_estimate_is_from_what_is_held),
-		cmocka_unit_test(a_week_is_kept_and_nothing_of_the_future),
+		cmocka_unit_test(the_first_estimate_uses_the_stored_history),
+		cmocka_unit_test(a_week_of_samples_is_kept_and_no_future_ones),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,4 +1,5 @@
-/* An observer's client: which refusals it is told. */
+/* Tests of transaction forwarding by an observer: which refusals reach its
+ * client. */
 #include "tests/unit/support/node_fixture.h"
 
 #include "admin/client.h"
@@ -12,7 +13,8 @@
 #define VOTERS	 4u
 #define OBSERVER VOTERS
 
-/* A transaction that a client waits for, in the hands of a validator. */
+/* A transaction that was forwarded to a validator while a client waits for
+ * it. */
 struct waiting {
 	struct scene *s;
 	struct admin_client *client;
@@ -32,7 +34,7 @@ static void wait_for_peers(struct scene *s, uint32_t count)
 	scene_wait(s, are_up, &count);
 }
 
-/* NULL when it is not there, or was answered. */
+/* NULL if the transaction is unknown or the client has received a response. */
 static const struct tx_way *way_of(const struct waiting *w)
 {
 	struct tx_way *way;
@@ -89,7 +91,7 @@ static void refuse(struct waiting *w, size_t from, enum err code)
 		  wire_encode_tx_result(&w->s->arena, &m));
 }
 
-/* Each is asked once, and says what it has to say. */
+/* Each validator receives the transaction once and responds with its error. */
 static void let_refuse(struct waiting *w, const enum err *reasons)
 {
 	const struct tx_way *way;
@@ -115,7 +117,7 @@ static enum err told(struct waiting *w)
 	return code;
 }
 
-static void reasons_count_by_the_weight_behind_them(void **state)
+static void refusals_count_by_validator_weight(void **state)
 {
 	static const struct {
 		const char *name;
@@ -153,14 +155,15 @@ static void reasons_count_by_the_weight_behind_them(void **state)
 	}
 }
 
-static void who_refuses_again_and_again_counts_once(void **state)
+static void repeated_refusals_by_one_validator_count_once(void **state)
 {
 	const uint64_t weights[VOTERS] = {1, 1, 1, 1};
 	struct waiting w = submit(weights);
 	const uint32_t first = way_of(&w)->at;
 
 	(void)state;
-	/* The next one has it then, and may say no in its own name only. */
+	/* The transaction has moved to the next validator, which can refuse
+	 * only for itself. */
 	for (int i = 0; i < 8; i++)
 		refuse(&w, first, ERR_NOT_VOTING);
 	assert_non_null(way_of(&w));
@@ -170,7 +173,7 @@ static void who_refuses_again_and_again_counts_once(void **state)
 	end(&w);
 }
 
-static void the_only_one_there_counts_once_too(void **state)
+static void the_only_connected_validator_also_counts_once(void **state)
 {
 	const uint64_t weights[VOTERS] = {1, 1, 1, 1};
 	struct waiting w = submit(weights);
@@ -191,9 +194,9 @@ static void the_only_one_there_counts_once_too(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(reasons_count_by_the_weight_behind_them),
-		cmocka_unit_test(who_refuses_again_and_again_counts_once),
-		cmocka_unit_test(the_only_one_there_counts_once_too),
+		cmocka_unit_test(refusals_count_by_validator_weight),
+		cmocka_unit_test(repeated_refusals_by_one_validator_count_once),
+		cmocka_unit_test(the_only_connected_validator_also_counts_once),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,4 +1,4 @@
-/* What a node says of itself when it is asked whether it is well. */
+/* Tests of a node's health checks. */
 #include "tests/unit/support/node_fixture.h"
 
 #include "base/clock.h"
@@ -19,7 +19,7 @@ static const uint64_t FOUR[] = {1, 1, 1, 1};
 
 #define ROWS 16
 
-/* That row. The test fails when there is none. */
+/* The check with that name. The test fails if it does not exist. */
 static struct admin_check look(struct scene *s, const char *name)
 {
 	struct admin_check rows[ROWS];
@@ -38,7 +38,7 @@ static bool is_well(struct scene *s, const char *name)
 	return look(s, name).ok;
 }
 
-static void a_validator_that_signs_is_well(void **state)
+static void a_validator_that_signs_is_healthy(void **state)
 {
 	struct scene *s = scene_new(ALONE, 1, 0);
 
@@ -49,7 +49,7 @@ static void a_validator_that_signs_is_well(void **state)
 	scene_free(s);
 }
 
-static void a_validator_without_its_sign_log_is_not(void **state)
+static void a_validator_without_its_sign_log_is_unhealthy(void **state)
 {
 	struct scene *s = scene_new(ALONE, 1, 0);
 	char path[FILE_PATH_BYTES];
@@ -71,7 +71,7 @@ static void an_observer_need_not_sign(void **state)
 	scene_free(s);
 }
 
-static void work_that_nobody_finalises_is_told(void **state)
+static void pending_work_without_finality_is_reported(void **state)
 {
 	struct scene *s = scene_new(FOUR, 4, 0);
 	struct drive_state *d = &s->node->drive;
@@ -82,7 +82,8 @@ static void work_that_nobody_finalises_is_told(void **state)
 	assert_true(is_well(s, "finality"));
 	d->work_ms = s->node->commit.applied_ms = clock_mono_ms() - 31000;
 	assert_false(is_well(s, "finality"));
-	/* The last block is older than the work: it has just begun. */
+	/* The last block is older than the pending work, which has only just
+	 * arrived. */
 	d->work_ms = clock_mono_ms();
 	assert_true(is_well(s, "finality"));
 	d->work_told = false;
@@ -99,21 +100,21 @@ static void expect(struct scene *s, const char *name, bool ok, const char *says)
 		fail_msg("%s: %d %s, not %s", name, row.ok, row.text, says);
 }
 
-static void a_clock_that_is_wrong_is_told_and_not_followed(void **state)
+static void a_wrong_clock_is_reported_and_not_followed(void **state)
 {
 	struct scene *s = scene_new(FOUR, 4, 0);
 	struct clocks_state *c = &s->node->clocks;
 	int64_t own = (int64_t)clock_wall_ms() - (int64_t)clock_mono_ms();
 
 	(void)state;
-	expect(s, "clock", true, "too few validators tell");
+	expect(s, "clock", true, "too few validators have reported their time");
 	c->known = true;
 	c->median_ms = own;
-	expect(s, "clock", true, "agrees with the network's");
+	expect(s, "clock", true, "agrees with the validators' median time");
 	c->of[2].key = s->b.keys[2];
 	c->of[2].apart_ms = -600000;
-	expect(s, "clock", true, "is 10 min 0 s behind it");
-	c->median_ms = own - 3000; /* This one is ahead. */
+	expect(s, "clock", true, "is 10 min 0 s behind the median");
+	c->median_ms = own - 3000; /* This node's clock is ahead. */
 	expect(s, "clock", false, "is 3.0 s ahead of the validators' median");
 	assert_in_range(clock_wall_ms() - clocks_now_ms(s->node), 2700, 2900);
 	c->median_ms = own + 600000;
@@ -122,7 +123,7 @@ static void a_clock_that_is_wrong_is_told_and_not_followed(void **state)
 	scene_free(s);
 }
 
-static void block_time_that_is_ahead_of_all_clocks_is_told(void **state)
+static void block_time_ahead_of_all_clocks_is_reported(void **state)
 {
 	struct scene *s = scene_new(FOUR, 4, 0);
 	struct clocks_state *c = &s->node->clocks;
@@ -130,19 +131,20 @@ static void block_time_that_is_ahead_of_all_clocks_is_told(void **state)
 	(void)state;
 	c->known = true;
 	c->median_ms = (int64_t)clock_wall_ms() - (int64_t)clock_mono_ms();
-	/* The time of a leader whose clock is as wrong as may be. */
+	/* The block time of a leader with the largest tolerated clock error. */
 	s->node->commit.durable_time_ms = clock_wall_ms() + 1500;
-	expect(s, "clock", true, "agrees with the network's");
+	expect(s, "clock", true, "agrees with the validators' median time");
 	s->node->commit.durable_time_ms = clock_wall_ms() + 3605500;
 	expect(s, "clock", false,
-	       "agrees with the network's; block time is 60 min 5 s "
-	       "ahead of the validators' clocks");
-	c->known = false; /* This clock alone may be behind. */
-	expect(s, "clock", true, "too few validators tell");
+	       "agrees with the validators' median time; block time is 60 min "
+	       "5 s ahead of the validators' clocks");
+	/* It is possible that only this node's clock is behind. */
+	c->known = false;
+	expect(s, "clock", true, "too few validators have reported their time");
 	scene_free(s);
 }
 
-static void what_is_not_here_may_be_until_a_quorum_has_told(void **state)
+static void not_found_is_uncertain_until_a_quorum_has_reported(void **state)
 {
 	struct scene *s = scene_new(FOUR, 4, 0);
 	struct sync_state *sync = &s->node->sync;
@@ -154,12 +156,14 @@ static void what_is_not_here_may_be_until_a_quorum_has_told(void **state)
 	for (size_t i = 1; i < 4; i++)
 		sync_on_tip(s->node, &s->b.keys[i], 40);
 	assert_int_equal(health_is_whole(s->node, &text), ERR_NOT_READY);
-	assert_non_null(strstr(text.text, "at height 0, peers are at 40"));
-	sync->target = sync->entry = 1; /* As near as one with votes is. */
+	assert_non_null(strstr(text.text, "at height 0, its peers at 40"));
+	/* A lag that is normal for a node that follows the votes. */
+	sync->target = sync->entry = 1;
 	assert_int_equal(health_is_whole(s->node, &text), ERR_NOT_READY);
 	sync->target = sync->entry = 0;
 	assert_int_equal(health_is_whole(s->node, &text), ERR_OK);
-	for (size_t i = 1; i < 4; i++) /* It has been level, and is alone. */
+	/* The node was in sync, but has lost its peers. */
+	for (size_t i = 1; i < 4; i++)
 		sync_on_peer_down(s->node, &s->b.keys[i]);
 	assert_int_equal(health_is_whole(s->node, &text), ERR_OK);
 	scene_free(s);
@@ -168,15 +172,15 @@ static void what_is_not_here_may_be_until_a_quorum_has_told(void **state)
 	scene_free(s);
 }
 
-static void who_is_not_reached_is_told_with_the_reason(void **state)
+static void an_unreachable_peer_is_reported_with_the_reason(void **state)
 {
 	struct scene *s = scene_new(FOUR, 4, 0);
 
 	(void)state;
 	expect(s, "peers", false,
-	       "is not reached: no address of it is known; nor are");
+	       "is unreachable: no known address; 1 more unreachable");
 	scene_free(s);
-	s = scene_new(ALONE, 1, 0); /* It needs nobody. */
+	s = scene_new(ALONE, 1, 0); /* This validator needs no peers. */
 	expect(s, "peers", true, "0 connected");
 	scene_free(s);
 }
@@ -184,17 +188,16 @@ static void who_is_not_reached_is_told_with_the_reason(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_validator_that_signs_is_well),
-		cmocka_unit_test(a_validator_without_its_sign_log_is_not),
+		cmocka_unit_test(a_validator_that_signs_is_healthy),
+		cmocka_unit_test(a_validator_without_its_sign_log_is_unhealthy),
 		cmocka_unit_test(an_observer_need_not_sign),
-		cmocka_unit_test(work_that_nobody_finalises_is_told),
+		cmocka_unit_test(pending_work_without_finality_is_reported),
+		cmocka_unit_test(a_wrong_clock_is_reported_and_not_followed),
+		cmocka_unit_test(block_time_ahead_of_all_clocks_is_reported),
 		cmocka_unit_test(
-			a_clock_that_is_wrong_is_told_and_not_followed),
+			not_found_is_uncertain_until_a_quorum_has_reported),
 		cmocka_unit_test(
-			block_time_that_is_ahead_of_all_clocks_is_told),
-		cmocka_unit_test(
-			what_is_not_here_may_be_until_a_quorum_has_told),
-		cmocka_unit_test(who_is_not_reached_is_told_with_the_reason),
+			an_unreachable_peer_is_reported_with_the_reason),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

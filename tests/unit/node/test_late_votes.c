@@ -1,5 +1,6 @@
-/* Votes behind their quorum. That one was checked shows in the blame for a
- * forged one; the loop does not turn. */
+/* Tests of votes that arrive after their quorum. A forged vote reveals whether
+ * it was verified, because its sender is then blamed. The event loop does not
+ * run. */
 #include "tests/unit/support/node_fixture.h"
 
 #include "node/driver/evidence.h"
@@ -21,7 +22,7 @@ static const struct statement OTHER = {VOTE_NOTARIZE, 0, 1, {{2}}};
 static const struct statement FINAL = {VOTE_FINALIZE, 0, 1, {{1}}};
 static const struct statement SKIP = {VOTE_NULLIFY, 0, 1, {{0}}};
 
-#define BLAME "vote: bad_certificate"
+#define BLAME "sent an invalid vote message: bad_certificate"
 
 static void certify(struct scene *s, const struct statement *what,
 		    uint32_t voters)
@@ -56,7 +57,7 @@ static bool counts(const struct scene *s, const struct statement *what)
 	return !consensus_wants_vote(s->node->consensus, &v);
 }
 
-static void a_vote_behind_its_quorum_is_not_checked(void **state)
+static void a_vote_after_its_quorum_is_not_verified(void **state)
 {
 	struct scene *s = behind(&FOR);
 
@@ -71,7 +72,7 @@ static void a_vote_behind_its_quorum_is_not_checked(void **state)
 	scene_free(s);
 }
 
-static void it_is_evidence_all_the_same(void **state)
+static void a_late_vote_still_counts_as_evidence(void **state)
 {
 	static const struct {
 		const struct statement *surplus, *against;
@@ -95,7 +96,7 @@ static void it_is_evidence_all_the_same(void **state)
 	}
 }
 
-static void it_is_evidence_against_a_vote_in_a_certificate(void **state)
+static void a_late_vote_is_evidence_against_a_certified_vote(void **state)
 {
 	struct scene *s = behind(&FOR);
 
@@ -107,7 +108,7 @@ static void it_is_evidence_against_a_vote_in_a_certificate(void **state)
 	scene_free(s);
 }
 
-static void a_forged_one_neither_counts_nor_takes_a_place(void **state)
+static void a_forged_late_vote_neither_counts_nor_takes_a_slot(void **state)
 {
 	struct scene *s = behind(&FOR);
 
@@ -128,8 +129,9 @@ static void a_forged_one_neither_counts_nor_takes_a_place(void **state)
 	scene_free(s);
 }
 
-/* SPEC consensus 9: as if it had been checked at once, for five views. */
-static void its_voter_counts_as_heard(void **state)
+/* SPEC consensus 9: for five views, as if the vote had been verified
+ * immediately. */
+static void a_late_voter_counts_as_active(void **state)
 {
 	struct scene *s = behind(&FOR);
 	struct consensus_status status;
@@ -148,7 +150,7 @@ static void its_voter_counts_as_heard(void **state)
 }
 
 /* SPEC consensus 16. */
-static void it_is_among_what_its_key_is_told(void **state)
+static void a_late_vote_is_returned_in_recovery(void **state)
 {
 	const uint8_t question[4 + INSTANCE_BYTES + 4 + 8] = {0, 0, 0, LATE};
 	struct scene *s = behind(&FOR);
@@ -164,13 +166,14 @@ static void it_is_among_what_its_key_is_told(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_vote_behind_its_quorum_is_not_checked),
-		cmocka_unit_test(it_is_evidence_all_the_same),
+		cmocka_unit_test(a_vote_after_its_quorum_is_not_verified),
+		cmocka_unit_test(a_late_vote_still_counts_as_evidence),
 		cmocka_unit_test(
-			it_is_evidence_against_a_vote_in_a_certificate),
-		cmocka_unit_test(a_forged_one_neither_counts_nor_takes_a_place),
-		cmocka_unit_test(its_voter_counts_as_heard),
-		cmocka_unit_test(it_is_among_what_its_key_is_told),
+			a_late_vote_is_evidence_against_a_certified_vote),
+		cmocka_unit_test(
+			a_forged_late_vote_neither_counts_nor_takes_a_slot),
+		cmocka_unit_test(a_late_voter_counts_as_active),
+		cmocka_unit_test(a_late_vote_is_returned_in_recovery),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,5 +1,5 @@
-/* Signed or missed, online or silent: the definitions of
- * doc/reference/metrics.md. */
+/* Tests of the definitions in doc/reference/metrics.md: signed or missed
+ * blocks, and online or silent validators. */
 #include "node/monitor/liveness.h"
 #include "node/monitor/missed_blocks.h"
 
@@ -10,9 +10,9 @@
 
 #define GRACE_MS 100u
 
-/* One view for each letter: v it votes, l too late, o for another block, n
- * nullifies, - does nothing; P its own block; F its own turn fails,
- * f with those of others. */
+/* Play one view per letter. The validator: v votes, l votes too late, o votes
+ * for another block, n nullifies, - does nothing, P proposes the block, F fails
+ * as leader, f fails as leader together with other leaders. */
 static void play(struct missed_blocks *a, uint64_t view, const char *views)
 {
 	for (; *views; views++, view++) {
@@ -50,7 +50,7 @@ static const char *strip_of(const struct missed_blocks *a)
 	return text;
 }
 
-static void blocks_are_judged_by_what_the_validator_did(void **state)
+static void blocks_are_classified_by_the_validators_votes(void **state)
 {
 	static const struct {
 		const char *name, *views, *strip;
@@ -80,7 +80,7 @@ static void blocks_are_judged_by_what_the_validator_did(void **state)
 	}
 }
 
-static void nothing_counts_before_it_begins_or_without_a_seat(void **state)
+static void nothing_counts_before_the_start_or_outside_the_set(void **state)
 {
 	static struct missed_blocks a;
 
@@ -92,7 +92,7 @@ static void nothing_counts_before_it_begins_or_without_a_seat(void **state)
 	assert_string_equal(strip_of(&a), "sm");
 	assert_int_equal(a.turns_failed, 0);
 	assert_int_equal(a.last_signed, 6);
-	/* The vote of view 6 is not one of the next epoch. */
+	/* The vote of view 6 does not belong to the next epoch. */
 	missed_blocks_turn(&a, true);
 	play(&a, 5, "v-");
 	missed_blocks_turn(&a, false);
@@ -101,7 +101,7 @@ static void nothing_counts_before_it_begins_or_without_a_seat(void **state)
 	assert_int_equal(a.consecutive, 0);
 }
 
-static void the_strip_holds_the_last_blocks(void **state)
+static void the_strip_shows_the_most_recent_blocks(void **state)
 {
 	static struct missed_blocks a;
 	struct strip_block strip[STRIP_BLOCKS];
@@ -126,7 +126,7 @@ static bool is_silent(struct liveness *s, uint64_t view, uint64_t now_ms,
 	return s->is_silent;
 }
 
-static void one_view_without_a_vote_says_nothing(void **state)
+static void one_view_without_a_vote_is_not_silence(void **state)
 {
 	struct liveness s = {.heard_view = 9};
 
@@ -139,7 +139,7 @@ static void one_view_without_a_vote_says_nothing(void **state)
 	assert_false(is_silent(&s, 14, 9002000, false));
 }
 
-static void who_lags_for_a_moment_is_not_silent(void **state)
+static void a_briefly_lagging_validator_is_not_silent(void **state)
 {
 	struct liveness s = {.heard_view = 0};
 
@@ -152,7 +152,7 @@ static void who_lags_for_a_moment_is_not_silent(void **state)
 	assert_true(is_silent(&s, 3000, 19000 + LIVENESS_SILENT_MS, false));
 }
 
-static void a_new_link_owes_nothing_unless_all_wait(void **state)
+static void a_new_link_is_not_silent_unless_the_network_waits(void **state)
 {
 	struct liveness s = {.heard_view = 1};
 
@@ -164,7 +164,7 @@ static void a_new_link_owes_nothing_unless_all_wait(void **state)
 	assert_false(is_silent(&s, 500, 80000, true));
 }
 
-/* By trying every way in which so many can fail. */
+/* Computed by brute force over all combinations of failures. */
 static int may_fail(const struct electorate *e, unsigned online)
 {
 	int least = (int)e->count + 1;
@@ -183,7 +183,7 @@ static int may_fail(const struct electorate *e, unsigned online)
 	return least - 1;
 }
 
-static void so_many_may_fail_whichever_they_are(void **state)
+static void the_margin_applies_to_any_choice_of_failures(void **state)
 {
 	static const uint64_t WEIGHTS[][7] = {{1},
 					      {1, 1, 1, 1},
@@ -218,14 +218,15 @@ static void so_many_may_fail_whichever_they_are(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(blocks_are_judged_by_what_the_validator_did),
+		cmocka_unit_test(blocks_are_classified_by_the_validators_votes),
 		cmocka_unit_test(
-			nothing_counts_before_it_begins_or_without_a_seat),
-		cmocka_unit_test(the_strip_holds_the_last_blocks),
-		cmocka_unit_test(one_view_without_a_vote_says_nothing),
-		cmocka_unit_test(who_lags_for_a_moment_is_not_silent),
-		cmocka_unit_test(a_new_link_owes_nothing_unless_all_wait),
-		cmocka_unit_test(so_many_may_fail_whichever_they_are),
+			nothing_counts_before_the_start_or_outside_the_set),
+		cmocka_unit_test(the_strip_shows_the_most_recent_blocks),
+		cmocka_unit_test(one_view_without_a_vote_is_not_silence),
+		cmocka_unit_test(a_briefly_lagging_validator_is_not_silent),
+		cmocka_unit_test(
+			a_new_link_is_not_silent_unless_the_network_waits),
+		cmocka_unit_test(the_margin_applies_to_any_choice_of_failures),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,5 +1,6 @@
-/* Certificates of checkpoints that formed while the node did not listen: asked
- * for until they are there, whatever it knows of them. */
+/* Tests of fetching checkpoint certificates that formed while the node was not
+ * listening. The node requests them until it has them, whatever it already
+ * knows about those checkpoints. */
 #include "tests/unit/support/node_fixture.h"
 
 #include "base/clock.h"
@@ -21,7 +22,7 @@
 
 static const uint64_t WEIGHTS[VOTERS] = {1, 1, 1, 1};
 
-/* A peer that knows the certificates, or some. */
+/* A peer that has some or all of the certificates. */
 struct peer {
 	struct scene *s;
 	struct checkpoint_vote own[MANY + 1]; /* what the node signed */
@@ -148,7 +149,7 @@ static bool has_votes(struct scene *s, void *context)
 	return true;
 }
 
-/* All others sign what the node did. */
+/* All other validators sign the checkpoints that the node signed. */
 static void certify(struct peer *p)
 {
 	for (uint64_t h = 1; h <= HEIGHTS; h++) {
@@ -170,7 +171,7 @@ static void certify(struct peer *p)
 	}
 }
 
-/* A node that has them all, and a peer that does, too. */
+/* Start a node and a peer that both have all certificates. */
 static struct peer *start(void)
 {
 	struct peer *p = calloc(1, sizeof(*p));
@@ -243,7 +244,7 @@ static bool was_asked_for_first(struct scene *s, void *context)
 	return p->asked[1] >= 2;
 }
 
-static void one_that_nobody_has_keeps_no_other_waiting(void **state)
+static void an_unavailable_certificate_blocks_no_other(void **state)
 {
 	struct peer *p = start();
 	const struct hash unknown = {{0}};
@@ -255,7 +256,7 @@ static void one_that_nobody_has_keeps_no_other_waiting(void **state)
 	change(p->s, key_checkpoint(3), NULL);
 	change(p->s, key_missing_checkpoint(3), &unknown);
 	restart(p);
-	/* Again, when it was the others' turn. */
+	/* It is requested again after the others. */
 	scene_wait(p->s, was_asked_for_first, p);
 	assert_true(has(p->s, key_checkpoint(3), NULL));
 	assert_false(has(p->s, key_checkpoint(1), NULL));
@@ -272,7 +273,7 @@ static bool is_over(struct scene *s, void *context)
 	return clock_mono_ms() >= *at_ms;
 }
 
-static void one_that_nobody_has_is_asked_for_less_and_less(void **state)
+static void an_unavailable_certificate_is_requested_less_often(void **state)
 {
 	struct peer *p = start();
 	const struct hash unknown = {{0}};
@@ -296,7 +297,8 @@ static bool has_stopped(struct scene *s, void *context)
 	return node_stopped_by(s->node) != ERR_OK;
 }
 
-/* Signed by a quorum, of the right block, but of another state. */
+/* A certificate signed by a quorum for the right block, but for another
+ * state. */
 static struct bytes forge(struct peer *p, uint64_t height, bool other_block)
 {
 	static uint8_t raw[CHECKPOINT_CERTIFICATE_BYTES_MAX];
@@ -325,7 +327,7 @@ static struct bytes forge(struct peer *p, uint64_t height, bool other_block)
 	return (struct bytes){raw, w.size};
 }
 
-static void what_a_quorum_signed_must_be_what_is_known_here(void **state)
+static void a_certificate_must_match_the_local_checkpoint(void **state)
 {
 	const struct hash unknown = {{0}};
 
@@ -354,7 +356,7 @@ static bool has_first_notes(struct scene *s, void *context)
 	return has(s, key_missing_checkpoint(MANY - 64), NULL);
 }
 
-static void what_was_computed_here_is_remembered(void **state)
+static void a_locally_computed_checkpoint_is_remembered(void **state)
 {
 	struct peer *p = calloc(1, sizeof(*p));
 	struct bytes noted = {NULL, 0};
@@ -380,12 +382,11 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
 			gaps_of_a_store_without_notes_are_found_and_filled),
-		cmocka_unit_test(one_that_nobody_has_keeps_no_other_waiting),
+		cmocka_unit_test(an_unavailable_certificate_blocks_no_other),
 		cmocka_unit_test(
-			one_that_nobody_has_is_asked_for_less_and_less),
-		cmocka_unit_test(
-			what_a_quorum_signed_must_be_what_is_known_here),
-		cmocka_unit_test(what_was_computed_here_is_remembered),
+			an_unavailable_certificate_is_requested_less_often),
+		cmocka_unit_test(a_certificate_must_match_the_local_checkpoint),
+		cmocka_unit_test(a_locally_computed_checkpoint_is_remembered),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

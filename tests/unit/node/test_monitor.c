@@ -1,4 +1,4 @@
-/* What a node's monitor makes of events that a real network seldom has. */
+/* Tests of the node's monitor with events that are rare in a real network. */
 #include "tests/unit/support/node_fixture.h"
 
 #include "node/monitor/internal.h"
@@ -19,7 +19,7 @@ static bool is_linked(struct scene *s, void *context)
 	return net_peer_is_up(s->node->net, &s->b.keys[0]);
 }
 
-/* A final block of that view, for which the node voted. */
+/* Finalise a block in that view, for which the node voted. */
 static void finalise(struct node *n, uint64_t parent_view, uint64_t view)
 {
 	const struct commit_item item = {.header = {.view = view,
@@ -32,7 +32,7 @@ static void finalise(struct node *n, uint64_t parent_view, uint64_t view)
 	monitor_on_final(n, &item);
 }
 
-static void turns_that_fail_with_others_accuse_nobody(void **state)
+static void leaders_that_fail_together_are_not_blamed(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	struct missed_blocks *a = &s->node->monitor->attendance;
@@ -45,14 +45,14 @@ static void turns_that_fail_with_others_accuse_nobody(void **state)
 	finalise(s->node, 1, 9);
 	assert_int_equal(a->turns_failed, 2);
 	assert_int_equal(a->missed_blocks, 0);
-	/* Validator 2 fails as well, but has no link. */
+	/* Validator 2 also fails, but is not connected. */
 	finalise(s->node, 9, 12);
 	finalise(s->node, 13, 16);
 	assert_int_equal(a->missed_blocks, 1);
 	scene_free(s);
 }
 
-static void who_is_away_stays_so_in_the_next_epoch(void **state)
+static void an_absent_validator_stays_absent_in_the_next_epoch(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	uint64_t *offline_ms = s->node->monitor->offline_ms;
@@ -73,8 +73,9 @@ static void who_is_away_stays_so_in_the_next_epoch(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(turns_that_fail_with_others_accuse_nobody),
-		cmocka_unit_test(who_is_away_stays_so_in_the_next_epoch),
+		cmocka_unit_test(leaders_that_fail_together_are_not_blamed),
+		cmocka_unit_test(
+			an_absent_validator_stays_absent_in_the_next_epoch),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

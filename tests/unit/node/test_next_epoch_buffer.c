@@ -1,4 +1,5 @@
-/* What is said in an epoch before it has begun here. */
+/* Tests of the buffer for messages of a consensus epoch that has not begun on
+ * this node. */
 #include "node/epoch/next_epoch_buffer.h"
 
 #include <setjmp.h>
@@ -38,11 +39,11 @@ static void take(void *context, const struct public_key *from, uint8_t kind,
 	assert_int_equal(message.size, 10 * kind);
 	assert_int_equal(from->b[0], kind % 2);
 	t->kinds[t->count++] = kind;
-	if (kind == 1) /* It is of a later one still. */
+	if (kind == 1) /* This message is for an even later epoch. */
 		assert_true(keep(t->early, 1, 9, 90));
 }
 
-static void messages_are_handed_over_once_as_they_came(void **state)
+static void messages_are_delivered_once_in_arrival_order(void **state)
 {
 	struct next_epoch_buffer e = {0};
 	struct taken t = {.early = &e};
@@ -60,7 +61,7 @@ static void messages_are_handed_over_once_as_they_came(void **state)
 	assert_int_equal(e.bytes, 0);
 }
 
-static void nobody_takes_the_others_room(void **state)
+static void no_sender_can_use_anothers_share(void **state)
 {
 	struct next_epoch_buffer e = {0};
 	unsigned int kept = 0;
@@ -71,7 +72,7 @@ static void nobody_takes_the_others_room(void **state)
 	assert_int_equal(kept, NEXT_EPOCH_BUFFER_MESSAGES_MAX / SENDERS);
 	assert_true(keep(&e, 2, 1, NEXT_EPOCH_BUFFER_BYTES_MAX / SENDERS));
 	assert_false(keep(&e, 2, 1, 1));
-	/* One may be larger than a share. */
+	/* A single message may be larger than a share. */
 	assert_true(keep(&e, 3, 1, NEXT_EPOCH_BUFFER_BYTES_MAX / 2));
 	assert_false(keep(&e, 4, 1, NEXT_EPOCH_BUFFER_BYTES_MAX / 2));
 	assert_true(keep(&e, 4, 1, 100));
@@ -80,7 +81,7 @@ static void nobody_takes_the_others_room(void **state)
 	assert_false(keep(&e, 1, 1, NEXT_EPOCH_BUFFER_BYTES_MAX + 1));
 }
 
-static void all_together_have_a_bound(void **state)
+static void the_total_size_is_bounded(void **state)
 {
 	struct next_epoch_buffer e = {0};
 	unsigned int kept = 0;
@@ -97,9 +98,9 @@ static void all_together_have_a_bound(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(messages_are_handed_over_once_as_they_came),
-		cmocka_unit_test(nobody_takes_the_others_room),
-		cmocka_unit_test(all_together_have_a_bound),
+		cmocka_unit_test(messages_are_delivered_once_in_arrival_order),
+		cmocka_unit_test(no_sender_can_use_anothers_share),
+		cmocka_unit_test(the_total_size_is_bounded),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

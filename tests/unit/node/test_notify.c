@@ -1,4 +1,5 @@
-/* What a receiver is told and in which order, and what becomes of a title. */
+/* Tests of notifications: what a receiver gets, in which order, and how titles
+ * are escaped. */
 #include "admin/json/json.h"
 #include "node/notify/delivery_state.h"
 #include "node/notify/message.h"
@@ -68,7 +69,7 @@ static void a_rule_is_repeated_and_cleared_once(void **state)
 	delivery_state_fini(&again);
 }
 
-static void a_rule_that_flaps_fills_no_diary(void **state)
+static void a_flapping_rule_does_not_fill_the_delivery_state(void **state)
 {
 	struct delivery_state d;
 
@@ -85,7 +86,7 @@ static void a_rule_that_flaps_fills_no_diary(void **state)
 	delivery_state_fini(&d);
 }
 
-static void what_fails_goes_last(void **state)
+static void a_failed_delivery_moves_to_the_end(void **state)
 {
 	struct delivery_state d;
 
@@ -108,8 +109,9 @@ static void what_fails_goes_last(void **state)
 	delivery_state_fini(&d);
 }
 
-/* The receiver is down for so many tries, and the ledger has ever more. */
-static void a_flood_of_events_passes_no_rule(void **state)
+/* The receiver is down for this many attempts while the ledger keeps producing
+ * events. */
+static void a_flood_of_events_does_not_starve_a_rule(void **state)
 {
 	(void)state;
 	for (uint32_t down = 0; down < 200; down++) {
@@ -147,7 +149,7 @@ static bool doubts(const struct stale_alerts *d, enum rule_id id)
 	return stale_alerts_remains(d, rule_get(id), "", 600);
 }
 
-static void no_all_clear_for_what_is_not_known(void **state)
+static void an_alert_of_unknown_state_is_not_cleared(void **state)
 {
 	static struct readings r;
 	const struct node_alert isolated = {
@@ -184,7 +186,7 @@ static void no_all_clear_for_what_is_not_known(void **state)
 	assert_false(doubts(&d, RULE_NOT_SIGNING));
 }
 
-static void events_wait_for_room_and_history_is_no_news(void **state)
+static void events_wait_for_capacity_and_old_ones_are_not_sent(void **state)
 {
 	struct delivery_state d;
 
@@ -206,7 +208,7 @@ static void events_wait_for_room_and_history_is_no_news(void **state)
 	delivery_state_fini(&d);
 }
 
-static void what_is_no_diary_begins_anew(void **state)
+static void an_invalid_delivery_state_is_reset(void **state)
 {
 	static const char *const STORED[] = {
 		"[]", "{\"firing\":[],\"outbox\":[]}",
@@ -225,7 +227,7 @@ static void what_is_no_diary_begins_anew(void **state)
 	}
 }
 
-static void a_title_stays_text(void **state)
+static void a_title_is_sent_as_plain_text(void **state)
 {
 	static const char *const CASES[][2] = {
 		{"Zoë, who pays? Nobody.", "“Zoë, who pays? Nobody.”"},
@@ -255,14 +257,16 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_rule_is_repeated_and_cleared_once),
-		cmocka_unit_test(a_rule_that_flaps_fills_no_diary),
-		cmocka_unit_test(what_fails_goes_last),
-		cmocka_unit_test(a_flood_of_events_passes_no_rule),
+		cmocka_unit_test(
+			a_flapping_rule_does_not_fill_the_delivery_state),
+		cmocka_unit_test(a_failed_delivery_moves_to_the_end),
+		cmocka_unit_test(a_flood_of_events_does_not_starve_a_rule),
 		cmocka_unit_test(a_clock_that_was_ahead_hides_no_event),
-		cmocka_unit_test(no_all_clear_for_what_is_not_known),
-		cmocka_unit_test(events_wait_for_room_and_history_is_no_news),
-		cmocka_unit_test(what_is_no_diary_begins_anew),
-		cmocka_unit_test(a_title_stays_text),
+		cmocka_unit_test(an_alert_of_unknown_state_is_not_cleared),
+		cmocka_unit_test(
+			events_wait_for_capacity_and_old_ones_are_not_sent),
+		cmocka_unit_test(an_invalid_delivery_state_is_reset),
+		cmocka_unit_test(a_title_is_sent_as_plain_text),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

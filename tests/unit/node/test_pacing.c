@@ -1,4 +1,5 @@
-/* When to seal and to build, and which checks the loop does itself. */
+/* Tests of block pacing: when to seal a batch and build a block, and which
+ * verifications run in the event loop. */
 #include "base/clock.h"
 #include "node/driver/pacing.h"
 #include "node/workers.h"
@@ -9,8 +10,8 @@
 #include <stddef.h>
 #include <cmocka.h>
 
-/* Block 1 with batches of four origins, proposed at 1000 and final after so
- * long. */
+/* Block 1 has batches of four origins, is proposed at 1000 and is finalised
+ * after the given time. */
 static struct pacing after_one(bool is_near, uint64_t took_ms)
 {
 	struct pacing c = {.is_near = is_near};
@@ -31,7 +32,7 @@ static void a_lone_vote_waits_for_nothing(void **state)
 	assert_true(pacing_build_at(&c, 2000, 1) <= 2000);
 }
 
-/* As from one who votes again when the vote before is final. */
+/* Like a client that votes again as soon as its previous vote is finalised. */
 static void one_busy_origin_waits_for_no_other(void **state)
 {
 	struct pacing c = after_one(true, 5);
@@ -43,7 +44,7 @@ static void one_busy_origin_waits_for_no_other(void **state)
 	assert_int_equal(pacing_build_at(&c, 1015, 1), 0);
 }
 
-static void near_validators_wait_for_the_block_under_way(void **state)
+static void near_validators_wait_for_the_block_in_progress(void **state)
 {
 	struct pacing c = after_one(true, 5);
 
@@ -58,7 +59,7 @@ static void near_validators_wait_for_the_block_under_way(void **state)
 	assert_int_equal(pacing_build_at(&c, 1012, 4), 0);
 }
 
-static void far_validators_and_slow_blocks_follow_at_once(void **state)
+static void far_validators_and_slow_blocks_cause_no_wait(void **state)
 {
 	struct pacing cases[] = {after_one(false, 5),
 				 after_one(true, PACING_QUICK_MS)};
@@ -70,12 +71,13 @@ static void far_validators_and_slow_blocks_follow_at_once(void **state)
 		assert_int_equal(pacing_seal_at(&cases[i], 1100), 0);
 		assert_int_equal(pacing_build_at(&cases[i], 1100, 0), 0);
 	}
-	/* Quick again, though none is final before the next is proposed. */
+	/* Fast again, although no block is finalised before the next is
+	 * proposed. */
 	pacing_proposed(&cases[1], 3, 4, 1105);
 	assert_true(pacing_seal_at(&cases[1], 1105) > 1105);
 }
 
-static void no_run_of_proposals_holds_a_leader_up(void **state)
+static void a_run_of_proposals_cannot_block_a_leader(void **state)
 {
 	struct pacing c = after_one(true, 5);
 
@@ -120,7 +122,7 @@ static void nothing(struct job *job)
 	(void)job;
 }
 
-static void the_loop_checks_a_few_and_lanes_take_turns(void **state)
+static void the_loop_verifies_small_jobs_and_lanes_alternate(void **state)
 {
 	pthread_mutex_t gate = PTHREAD_MUTEX_INITIALIZER;
 	struct ev_loop *loop = ev_loop_new(0);
@@ -144,7 +146,7 @@ static void the_loop_checks_a_few_and_lanes_take_turns(void **state)
 	assert_int_equal(workers_queued_bytes(w), 0);
 	assert_int_equal(workers_lag_ms(w), 0);
 	assert_true(pthread_equal(jobs[0].thread, pthread_self()));
-	/* Behind a long one, short ones are the thread's, too. */
+	/* After a long job, short jobs also go to the thread. */
 	pthread_mutex_lock(&gate);
 	for (size_t i = 1; i < 8; i++)
 		assert_true(workers_submit(w, &jobs[i].job));
@@ -163,12 +165,14 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_lone_vote_waits_for_nothing),
 		cmocka_unit_test(one_busy_origin_waits_for_no_other),
-		cmocka_unit_test(near_validators_wait_for_the_block_under_way),
-		cmocka_unit_test(far_validators_and_slow_blocks_follow_at_once),
-		cmocka_unit_test(no_run_of_proposals_holds_a_leader_up),
+		cmocka_unit_test(
+			near_validators_wait_for_the_block_in_progress),
+		cmocka_unit_test(far_validators_and_slow_blocks_cause_no_wait),
+		cmocka_unit_test(a_run_of_proposals_cannot_block_a_leader),
 		cmocka_unit_test(
 			a_pause_is_as_long_as_the_lag_and_leaves_the_view_its_time),
-		cmocka_unit_test(the_loop_checks_a_few_and_lanes_take_turns),
+		cmocka_unit_test(
+			the_loop_verifies_small_jobs_and_lanes_alternate),
 	};
 
 	return cmocka_run_group_tests_name("cadence", tests, NULL, NULL);

@@ -1,5 +1,5 @@
-/* A block on its way: what is missing of it, and when the vote for it leaves.
- */
+/* Tests of a proposed block's payload: fetching its missing parts, and when the
+ * vote for it is sent. */
 #include "tests/unit/support/node_fixture.h"
 
 #include "base/protocol.h"
@@ -43,9 +43,8 @@ static bool all_were_asked(struct scene *s, void *context)
 	return asked[0] && asked[1] && asked[2];
 }
 
-/* Nobody answers: the one who listed a batch may be the one who withholds it.
- */
-static void each_is_asked_for_a_batch_that_does_not_come(void **state)
+/* No peer responds. The validator that listed a batch may be withholding it. */
+static void a_missing_batch_is_requested_from_every_peer(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	bool asked[ME] = {false};
@@ -70,7 +69,7 @@ static bool has_left(struct scene *s, void *context)
 	return !s->node->drive.held;
 }
 
-/* The leader's block, and all that it lists. */
+/* Deliver the leader's block and all batches that it lists. */
 static struct made_block propose_held(struct scene *s)
 {
 	struct made_block b;
@@ -86,7 +85,7 @@ static struct made_block propose_held(struct scene *s)
 	return b;
 }
 
-/* Until the loop turns, it knows of no write. */
+/* The node learns of completed writes only when the event loop runs. */
 static void a_vote_waits_until_it_is_durable(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
@@ -97,14 +96,15 @@ static void a_vote_waits_until_it_is_durable(void **state)
 	assert_non_null(s->node->drive.held);
 	scene_wait(s, has_left, NULL);
 	assert_true(s->node->drive.durable_position > before);
-	/* And with it what it was for: others may have to ask this node. */
+	/* The payload is durable too, because other nodes may have to fetch it
+	 * from this one. */
 	scene_restart(s);
 	assert_non_null(blockpool_find(s->node->blocks, &b.digest));
 	scene_free(s);
 }
 
 /* SPEC governance 11.1. */
-static void what_a_newer_version_judges_gets_no_vote(void **state)
+static void a_block_of_a_newer_version_gets_no_vote(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 
@@ -121,9 +121,9 @@ static bool is_applied(struct scene *s, void *context)
 	return s->node->commit.durable_height == 1;
 }
 
-/* The node's own vote is one of three that make the block final: it must not
- * act upon it before it can remember it. */
-static void a_block_waits_for_the_own_vote_behind_it(void **state)
+/* The node's own vote is one of the three that finalise the block. The node
+ * must not act on that vote before it is durable. */
+static void finality_waits_until_the_own_vote_is_durable(void **state)
 {
 	static const enum vote_kind KINDS[] = {VOTE_NOTARIZE, VOTE_FINALIZE};
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
@@ -146,8 +146,8 @@ static void a_block_waits_for_the_own_vote_behind_it(void **state)
 	scene_free(s);
 }
 
-/* So it is after the database was lost, while the sign log is there. */
-static void an_own_block_without_its_payload_is_no_trouble(void **state)
+/* This happens if the database was lost but the sign log was kept. */
+static void an_own_block_without_its_payload_is_tolerated(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	struct made_block b;
@@ -163,12 +163,11 @@ static void an_own_block_without_its_payload_is_no_trouble(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(each_is_asked_for_a_batch_that_does_not_come),
+		cmocka_unit_test(a_missing_batch_is_requested_from_every_peer),
 		cmocka_unit_test(a_vote_waits_until_it_is_durable),
-		cmocka_unit_test(what_a_newer_version_judges_gets_no_vote),
-		cmocka_unit_test(a_block_waits_for_the_own_vote_behind_it),
-		cmocka_unit_test(
-			an_own_block_without_its_payload_is_no_trouble),
+		cmocka_unit_test(a_block_of_a_newer_version_gets_no_vote),
+		cmocka_unit_test(finality_waits_until_the_own_vote_is_durable),
+		cmocka_unit_test(an_own_block_without_its_payload_is_tolerated),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

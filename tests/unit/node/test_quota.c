@@ -57,7 +57,8 @@ static void an_account_has_64_waiting_and_no_more(void **state)
 	assert_int_equal(quota_take(&q, &a, 5, &wait, &text), ERR_RATE_LIMITED);
 	assert_in_range(wait, 1, 1000);
 	assert_string_equal(text.text,
-			    "64 transactions of the account are waiting");
+			    "the account already has 64 transactions in the "
+			    "mempool; wait until some are finalised");
 	assert_int_equal(quota_take(&q, &b, 5, &wait, &text), ERR_OK);
 	quota_end(&q, &a, 6, true);
 	assert_int_equal(quota_take(&q, &a, 6, &wait, &text), ERR_OK);

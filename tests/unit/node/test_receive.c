@@ -1,6 +1,6 @@
-/* What one dishonest validator says in others' names, or about them: its
- * signatures do not hold, and nothing comes of it. Each test ends with the same
- * said honestly, which counts. */
+/* Tests of messages that a dishonest validator forges in the name of other
+ * validators or about them. The signatures are invalid, so the messages have no
+ * effect. Each test ends with the honest version of the message, which does. */
 #include "tests/unit/support/node_fixture.h"
 #include "tests/unit/support/vouch_fixture.h"
 
@@ -29,7 +29,7 @@ static uint64_t view_of(const struct scene *s)
 	return status.view;
 }
 
-static void votes_in_others_names_end_no_view(void **state)
+static void forged_votes_end_no_view(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	const uint64_t view = view_of(s);
@@ -39,7 +39,8 @@ static void votes_in_others_names_end_no_view(void **state)
 	for (uint32_t i = 0; i < ME; i++)
 		scene_vote(s, LIAR, i, LIAR, &against);
 	assert_int_equal(view_of(s), view);
-	assert_string_equal(scene_blame(s, LIAR), "vote: bad_certificate");
+	assert_string_equal(scene_blame(s, LIAR),
+			    "sent an invalid vote message: bad_certificate");
 	for (uint32_t i = 0; i < ME; i++)
 		scene_vote(s, LIAR, i, i, &against);
 	assert_int_equal(view_of(s), view + 1);
@@ -51,7 +52,7 @@ static void flip_last_byte(struct bytes b)
 	((uint8_t *)b.data)[b.size - 1] ^= 1;
 }
 
-static void a_certificate_needs_a_quorum_s_signatures(void **state)
+static void a_certificate_needs_the_signatures_of_a_quorum(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	const uint64_t view = view_of(s);
@@ -70,7 +71,7 @@ static void a_certificate_needs_a_quorum_s_signatures(void **state)
 	scene_free(s);
 }
 
-static void nobody_proposes_for_the_leader(void **state)
+static void only_the_leader_can_sign_a_proposal(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	struct made_block b;
@@ -85,7 +86,7 @@ static void nobody_proposes_for_the_leader(void **state)
 	scene_free(s);
 }
 
-static void a_proposal_s_proofs_are_checked(void **state)
+static void the_proofs_in_a_proposal_are_verified(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	const uint64_t view = view_of(s);
@@ -119,7 +120,7 @@ static bool has_checkpoints(struct scene *s, void *context)
 	       !ledger_checkpoint_is_due(s->node->ledger);
 }
 
-/* Until the node has computed the checkpoint of each height. */
+/* Import blocks until the node has computed the checkpoint of each height. */
 static void import_blocks(struct scene *s)
 {
 	struct made_block b[HEIGHTS];
@@ -132,7 +133,7 @@ static void import_blocks(struct scene *s)
 	scene_wait(s, has_checkpoints, NULL);
 }
 
-/* What no node computed. */
+/* A checkpoint that no node computed. */
 static const struct checkpoint OTHER = {.height = 1, .state_root = {{9}}};
 
 static void say_checkpoint(struct scene *s, uint32_t voters, bool forged)
@@ -159,7 +160,7 @@ static void say_checkpoint(struct scene *s, uint32_t voters, bool forged)
 	scene_say(s, LIAR, WIRE_CHECKPOINT, (struct bytes){raw, w.size});
 }
 
-static void only_a_quorum_s_checkpoint_stops_a_node(void **state)
+static void only_a_certified_conflicting_checkpoint_stops_a_node(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 
@@ -169,7 +170,8 @@ static void only_a_quorum_s_checkpoint_stops_a_node(void **state)
 	assert_int_equal(node_stopped_by(s->node), ERR_OK);
 	say_checkpoint(s, 0x7, true);
 	assert_int_equal(node_stopped_by(s->node), ERR_OK);
-	assert_string_equal(scene_blame(s, LIAR), "bad checkpoint");
+	assert_string_equal(scene_blame(s, LIAR),
+			    "sent an invalid checkpoint certificate");
 	say_checkpoint(s, 0x7, false);
 	assert_int_equal(node_stopped_by(s->node), ERR_ROOT_DIVERGED);
 	scene_free(s);
@@ -203,8 +205,8 @@ static double mismatches(struct scene *s)
 	return readings_get(&r, METRIC_ROOT_MISMATCHES, 0);
 }
 
-/* The signature covers the digest alone: whoever has heard a vote can put
- * another height on it, for a checkpoint that is computed or yet to come. */
+/* The signature covers only the digest, so any peer that has received a vote
+ * can attach another height to it, of a computed or a future checkpoint. */
 static void a_checkpoint_vote_counts_only_from_its_voter(void **state)
 {
 	const struct checkpoint heard = {.height = 77};
@@ -229,7 +231,7 @@ static void a_checkpoint_vote_counts_only_from_its_voter(void **state)
 	scene_free(s);
 }
 
-static void votes_for_a_checkpoint_in_others_names_count_nothing(void **state)
+static void forged_checkpoint_votes_do_not_count(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	const struct checkpoint_vote unsigned_vote = {.height = 1,
@@ -241,14 +243,15 @@ static void votes_for_a_checkpoint_in_others_names_count_nothing(void **state)
 	for (uint32_t i = 0; i < ME; i++)
 		vote_for_other(s, i, LIAR);
 	assert_int_equal(node_stopped_by(s->node), ERR_OK);
-	assert_string_equal(scene_blame(s, LIAR), "bad checkpoint vote");
+	assert_string_equal(scene_blame(s, LIAR),
+			    "sent an invalid checkpoint vote");
 	for (uint32_t i = 0; i < ME; i++)
 		vote_for_other(s, i, i);
 	assert_int_equal(node_stopped_by(s->node), ERR_ROOT_DIVERGED);
 	scene_free(s);
 }
 
-/* What the node signed, as its peer has it. */
+/* Record the node's votes as its peer receives them. */
 static void keep_votes(struct host *h, const struct public_key *peer,
 		       uint8_t kind, struct bytes body)
 {
@@ -285,7 +288,7 @@ static bool is_linked(struct scene *s, void *context)
 	       net_peer_is_up(s->b.hosts[0].net, &s->b.keys[ME]);
 }
 
-static void a_checkpoint_is_certified_when_later_ones_are_there(void **state)
+static void a_checkpoint_is_certified_even_after_later_ones(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	struct checkpoint_vote votes[HEIGHTS + 1] = {0};
@@ -307,7 +310,7 @@ static void a_checkpoint_is_certified_when_later_ones_are_there(void **state)
 			     sizeof(bytes));
 		say_vote(s, i, &votes[1]);
 	}
-	/* It is the latest only once it can be read. */
+	/* It counts as the latest checkpoint only once it can be read. */
 	assert_int_equal(checkpoints_certified_height(s->node), 0);
 	scene_wait(s, has_written, NULL);
 	assert_int_equal(checkpoints_certified_height(s->node), 1);
@@ -316,7 +319,7 @@ static void a_checkpoint_is_certified_when_later_ones_are_there(void **state)
 
 /* --- Evidence --- */
 
-/* Validator 1 voted for two blocks of one view, says the liar. */
+/* The liar claims that validator 1 voted for two blocks in one view. */
 static void accuse(struct scene *s, size_t signer)
 {
 	struct statement what = {.kind = VOTE_NOTARIZE, .view = 5};
@@ -346,20 +349,21 @@ static uint32_t kept(const struct scene *s, uint32_t signer,
 	return evidence_kept(s->node, 0, signer, kind);
 }
 
-static void evidence_needs_the_accused_s_signatures(void **state)
+static void evidence_needs_the_signatures_of_the_accused(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 
 	(void)state;
 	accuse(s, LIAR);
 	assert_int_equal(kept(s, 1, EVIDENCE_TWO_NOTARIZE), 0);
-	assert_string_equal(scene_blame(s, LIAR), "evidence: bad_evidence");
+	assert_string_equal(scene_blame(s, LIAR),
+			    "sent an invalid evidence message: bad_evidence");
 	accuse(s, 1);
 	assert_int_equal(kept(s, 1, EVIDENCE_TWO_NOTARIZE), 1);
 	scene_free(s);
 }
 
-/* With a transaction whose signature does not hold. */
+/* Send a batch that contains a transaction with an invalid signature. */
 static void say_bad_batch(struct scene *s, uint64_t sequence)
 {
 	uint8_t *buffer = arena_alloc(&s->arena, LIMIT_BATCH_BYTES);
@@ -384,9 +388,9 @@ static bool has_waiting(struct scene *s, void *context)
 	return s->node->evidence.waiting != NULL;
 }
 
-/* SPEC governance 11.1: what looks bad may only be newer, until this node knows
- * that no such version is in force. */
-static void who_may_be_newer_is_not_accused(void **state)
+/* SPEC governance 11.1: a batch that looks invalid may be of a newer protocol
+ * version, until this node knows that no such version is in force. */
+static void a_possibly_newer_validator_is_not_accused(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	struct governance *g =
@@ -398,13 +402,14 @@ static void who_may_be_newer_is_not_accused(void **state)
 	scene_wait(s, has_waiting, NULL);
 	evidence_judge(s->node);
 	assert_int_equal(kept(s, LIAR, EVIDENCE_INVALID_BATCH),
-			 0); /* Nobody has told where the network is. */
+			 0); /* No peer has reported its height. */
 	for (size_t i = 0; i < ME; i++)
 		claims_note(&s->node->sync.claims, &s->b.keys[i], 0);
 	governance_set_protocol(g, PROTOCOL_VERSION + 1);
 	evidence_judge(s->node);
 	assert_int_equal(kept(s, LIAR, EVIDENCE_INVALID_BATCH), 0);
-	accuse(s, LIAR); /* Forged; but who knows. */
+	/* The evidence is forged, but the node cannot know that yet. */
+	accuse(s, LIAR);
 	assert_null(strstr(scene_blame(s, LIAR), "evidence"));
 	governance_set_protocol(g, PROTOCOL_VERSION);
 	evidence_judge(s->node);
@@ -419,7 +424,8 @@ static void set_protocol(struct scene *s, uint32_t version)
 				version);
 }
 
-/* Validator 1 vouched for a batch with a forgery inside, says the liar. */
+/* The liar claims that validator 1 vouched for a batch that contains a
+ * forgery. */
 static void accuse_of_vouch(struct scene *s, bool forged)
 {
 	struct bytes raw = vouched_evidence(&(struct vouched){
@@ -433,7 +439,7 @@ static void accuse_of_vouch(struct scene *s, bool forged)
 	free((void *)raw.data);
 }
 
-static void a_false_vouch_is_taken_once_its_version_holds(void **state)
+static void vouch_evidence_is_accepted_once_its_version_is_active(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 
@@ -446,7 +452,8 @@ static void a_false_vouch_is_taken_once_its_version_holds(void **state)
 	set_protocol(s, PROTOCOL_VOUCHING);
 	accuse_of_vouch(s, false);
 	assert_int_equal(kept(s, 1, EVIDENCE_FALSE_VOUCH), 0);
-	assert_string_equal(scene_blame(s, LIAR), "evidence: bad_evidence");
+	assert_string_equal(scene_blame(s, LIAR),
+			    "sent an invalid evidence message: bad_evidence");
 	accuse_of_vouch(s, true);
 	assert_int_equal(kept(s, 1, EVIDENCE_FALSE_VOUCH), 1);
 	scene_free(s);
@@ -477,9 +484,9 @@ static bool has_stored_evidence(struct scene *s, void *kind)
 	return blockstore_has_evidence(s->node->store, &e);
 }
 
-/* The version came with block 1, and the peer has none: it may be a program
- * that would blame this node. */
-static void a_false_vouch_is_not_told_to_who_may_not_read_it(void **state)
+/* The version activated with block 1, and the peer has no blocks. It may run an
+ * older release that would blame this node. */
+static void vouch_evidence_is_not_sent_to_possibly_older_peers(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	enum evidence_kind kind = EVIDENCE_FALSE_VOUCH;
@@ -569,17 +576,19 @@ static void say_too_many_proofs(struct scene *s)
 	assert_null(blockpool_find(s->node->blocks, &b.digest));
 }
 
-static void what_makes_no_sense_is_refused_and_survived(void **state)
+static void nonsensical_values_are_refused_without_a_crash(void **state)
 {
 	static const struct {
 		void (*say)(struct scene *s);
 		const char *blame;
 	} ROWS[] = {
-		{say_batch_of_nobody, "batch: not_validator"},
+		{say_batch_of_nobody, "invalid batch message: not_validator"},
 		{say_checkpoint_vote_of_nobody, ""},
-		{say_evidence_of_nobody, "evidence: not_validator"},
-		{say_no_blocks, "malformed sync blocks"},
-		{say_too_many_proofs, "proposal: peer_malformed"},
+		{say_evidence_of_nobody,
+		 "invalid evidence message: not_validator"},
+		{say_no_blocks, "sent a malformed sync response"},
+		{say_too_many_proofs,
+		 "invalid proposal message: peer_malformed"},
 	};
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 
@@ -596,22 +605,25 @@ static void what_makes_no_sense_is_refused_and_survived(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(votes_in_others_names_end_no_view),
-		cmocka_unit_test(a_certificate_needs_a_quorum_s_signatures),
-		cmocka_unit_test(nobody_proposes_for_the_leader),
-		cmocka_unit_test(a_proposal_s_proofs_are_checked),
-		cmocka_unit_test(only_a_quorum_s_checkpoint_stops_a_node),
+		cmocka_unit_test(forged_votes_end_no_view),
+		cmocka_unit_test(
+			a_certificate_needs_the_signatures_of_a_quorum),
+		cmocka_unit_test(only_the_leader_can_sign_a_proposal),
+		cmocka_unit_test(the_proofs_in_a_proposal_are_verified),
+		cmocka_unit_test(
+			only_a_certified_conflicting_checkpoint_stops_a_node),
 		cmocka_unit_test(a_checkpoint_vote_counts_only_from_its_voter),
+		cmocka_unit_test(forged_checkpoint_votes_do_not_count),
 		cmocka_unit_test(
-			votes_for_a_checkpoint_in_others_names_count_nothing),
+			a_checkpoint_is_certified_even_after_later_ones),
 		cmocka_unit_test(
-			a_checkpoint_is_certified_when_later_ones_are_there),
-		cmocka_unit_test(what_makes_no_sense_is_refused_and_survived),
-		cmocka_unit_test(evidence_needs_the_accused_s_signatures),
-		cmocka_unit_test(who_may_be_newer_is_not_accused),
-		cmocka_unit_test(a_false_vouch_is_taken_once_its_version_holds),
+			nonsensical_values_are_refused_without_a_crash),
+		cmocka_unit_test(evidence_needs_the_signatures_of_the_accused),
+		cmocka_unit_test(a_possibly_newer_validator_is_not_accused),
 		cmocka_unit_test(
-			a_false_vouch_is_not_told_to_who_may_not_read_it),
+			vouch_evidence_is_accepted_once_its_version_is_active),
+		cmocka_unit_test(
+			vouch_evidence_is_not_sent_to_possibly_older_peers),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

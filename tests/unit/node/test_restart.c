@@ -1,4 +1,4 @@
-/* A node that starts again on its data, alone in its network. */
+/* Tests of restarting the only node of a network on its existing data. */
 #include "tests/unit/support/node_fixture.h"
 
 #include "base/clock.h"
@@ -8,7 +8,7 @@
 #include <time.h>
 #include <cmocka.h>
 
-/* This program's clocks, in place of the machine's: a test sets one back. */
+/* Replaces the system clocks, so that a test can set the time back. */
 static uint64_t back_ms;
 
 uint64_t clock_mono_us(void)
@@ -47,7 +47,7 @@ static struct scene *with_one_final(void)
 	return s;
 }
 
-static void what_is_final_is_not_proposed_again(void **state)
+static void finalised_batches_are_not_proposed_again(void **state)
 {
 	struct scene *s = with_one_final();
 
@@ -57,7 +57,8 @@ static void what_is_final_is_not_proposed_again(void **state)
 	scene_free(s);
 }
 
-/* Two batches of one sequence would be held against the validator. */
+/* Two batches with one sequence number would be evidence against the
+ * validator. */
 static void a_clock_set_back_repeats_no_sequence(void **state)
 {
 	struct scene *s = with_one_final();
@@ -71,7 +72,7 @@ static void a_clock_set_back_repeats_no_sequence(void **state)
 	scene_free(s);
 }
 
-/* It may become a validator while it runs. */
+/* An observer may become a validator while it runs. */
 static void an_observer_has_its_sign_log_open(void **state)
 {
 	struct scene *s = scene_new(ALONE, 1, 1);
@@ -96,7 +97,7 @@ static void break_sign_log(const struct scene *s)
 	assert_int_equal(fclose(f), 0);
 }
 
-static void a_sign_log_of_no_use_stops_a_validator_alone(void **state)
+static void an_unusable_sign_log_stops_only_a_validator(void **state)
 {
 	struct scene *s = scene_new(ALONE, 1, 1);
 	struct err_text text = {""};
@@ -120,10 +121,10 @@ static void a_sign_log_of_no_use_stops_a_validator_alone(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_is_final_is_not_proposed_again),
+		cmocka_unit_test(finalised_batches_are_not_proposed_again),
 		cmocka_unit_test(a_clock_set_back_repeats_no_sequence),
 		cmocka_unit_test(an_observer_has_its_sign_log_open),
-		cmocka_unit_test(a_sign_log_of_no_use_stops_a_validator_alone),
+		cmocka_unit_test(an_unusable_sign_log_stops_only_a_validator),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

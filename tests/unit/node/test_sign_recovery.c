@@ -1,5 +1,5 @@
-/* A node that asks what its key signed, and meets another process with the same
- * key. SPEC wire 5.6. */
+/* Tests of a node that requests its signing history and finds another process
+ * with the same key. SPEC wire 5.6. */
 #include "tests/unit/support/node_fixture.h"
 
 #include <setjmp.h>
@@ -9,7 +9,7 @@
 
 static const uint64_t FOUR[] = {1, 1, 1, 1};
 
-/* What validator 1 got last of a kind. */
+/* The last message of one kind that validator 1 received. */
 struct heard {
 	uint8_t body[256];
 	size_t size;
@@ -61,7 +61,7 @@ static struct bytes call(uint8_t out[256], uint32_t voter, uint8_t instance)
 	return (struct bytes){out, w.size};
 }
 
-/* As the process with `signer`'s key answers the one of that instance. */
+/* The response of the process with `signer`'s key to the given instance. */
 static struct bytes alive(struct scene *s, uint8_t out[256], size_t signer,
 			  const uint8_t *instance)
 {
@@ -82,7 +82,7 @@ static struct bytes alive(struct scene *s, uint8_t out[256], size_t signer,
 	return (struct bytes){out, w.size};
 }
 
-static void a_call_comes_back_with_an_answer(void **state)
+static void a_recovery_request_gets_a_response(void **state)
 {
 	struct scene *s = meet();
 	uint8_t body[256];
@@ -100,7 +100,7 @@ static void a_call_comes_back_with_an_answer(void **state)
 	scene_free(s);
 }
 
-static void who_starts_second_is_told(void **state)
+static void the_process_that_starts_second_is_notified(void **state)
 {
 	struct scene *s = meet();
 	uint8_t body[256], expected[256];
@@ -118,7 +118,7 @@ static void who_starts_second_is_told(void **state)
 	scene_free(s);
 }
 
-static void who_started_second_tells_nobody(void **state)
+static void the_process_that_started_second_notifies_nobody(void **state)
 {
 	struct scene *s = meet();
 	uint8_t body[256];
@@ -130,7 +130,7 @@ static void who_started_second_tells_nobody(void **state)
 	scene_free(s);
 }
 
-static void only_a_living_process_with_the_key_stops_another(void **state)
+static void only_a_live_process_with_the_key_stops_another(void **state)
 {
 	const uint8_t earlier[INSTANCE_BYTES] = {1};
 	struct scene *s = meet();
@@ -150,11 +150,12 @@ static void only_a_living_process_with_the_key_stops_another(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_call_comes_back_with_an_answer),
-		cmocka_unit_test(who_starts_second_is_told),
-		cmocka_unit_test(who_started_second_tells_nobody),
+		cmocka_unit_test(a_recovery_request_gets_a_response),
+		cmocka_unit_test(the_process_that_starts_second_is_notified),
 		cmocka_unit_test(
-			only_a_living_process_with_the_key_stops_another),
+			the_process_that_started_second_notifies_nobody),
+		cmocka_unit_test(
+			only_a_live_process_with_the_key_stops_another),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

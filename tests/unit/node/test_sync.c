@@ -1,4 +1,5 @@
-/* Catching up from peers that lie, and what peers get who ask for much. */
+/* Tests of block sync: catching up from dishonest peers, and limits on peers
+ * that request a lot. */
 #include "tests/unit/support/node_fixture.h"
 
 #include "base/clock.h"
@@ -21,7 +22,7 @@
 
 static const uint64_t WEIGHTS[VOTERS] = {1, 1, 1, 1};
 
-/* Two blocks and what proves them, as a peer tells them. */
+/* Two blocks and their proof, as a peer sends them. */
 struct tale {
 	struct made_block blocks[2];
 	struct bytes certificate;
@@ -112,7 +113,7 @@ static void a_forged_signature(struct scene *s, struct tale *t)
 	flip_last_byte(t->certificate);
 }
 
-/* An observer's, whose batches are worth a worker. */
+/* An observer with batches that are large enough to be verified by workers. */
 static struct scene *heavy_scene(void)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
@@ -164,7 +165,7 @@ static void believes_only_the_truth(struct scene *s,
 		if (s->node->commit.final_height > 0)
 			fail_msg("%s is believed", LIES[i].name);
 	}
-	assert_string_equal(scene_blame(s, 0), "sent blocks that do not hold");
+	assert_string_equal(scene_blame(s, 0), "sent invalid blocks");
 	t = truth(s);
 	say(s, &t);
 	scene_wait(s, is_checked, NULL);
@@ -172,19 +173,19 @@ static void believes_only_the_truth(struct scene *s,
 	scene_free(s);
 }
 
-static void what_does_not_hold_is_not_imported(void **state)
+static void an_invalid_response_is_not_imported(void **state)
 {
 	(void)state;
 	believes_only_the_truth(scene_new(WEIGHTS, VOTERS, OBSERVER), tell);
 }
 
-static void nor_is_it_when_workers_check_it(void **state)
+static void an_invalid_response_is_not_imported_by_workers(void **state)
 {
 	(void)state;
 	believes_only_the_truth(heavy_scene(), tell_as_asked);
 }
 
-static void an_answer_that_was_overtaken_is_dropped(void **state)
+static void an_outdated_response_is_dropped(void **state)
 {
 	struct scene *s = heavy_scene();
 	const struct tale t = truth(s);
@@ -200,8 +201,9 @@ static void an_answer_that_was_overtaken_is_dropped(void **state)
 	scene_free(s);
 }
 
-/* Other messages are decoded meanwhile, where the answer was. */
-static void an_answer_keeps_its_certificate_while_workers_have_it(void **state)
+/* Meanwhile, other messages are decoded into the memory that held the
+ * response. */
+static void a_response_keeps_its_certificate_during_verification(void **state)
 {
 	struct scene *s = heavy_scene();
 	const struct tale t = truth(s);
@@ -227,7 +229,7 @@ static void an_answer_keeps_its_certificate_while_workers_have_it(void **state)
 	scene_free(s);
 }
 
-static void a_node_may_stop_while_workers_have_an_answer(void **state)
+static void a_node_may_stop_while_workers_verify_a_response(void **state)
 {
 	struct scene *s = heavy_scene();
 	const struct tale t = truth(s);
@@ -250,7 +252,7 @@ static unsigned count_lines(FILE *log)
 	return lines;
 }
 
-static void a_liar_that_goes_on_fills_no_log(void **state)
+static void a_persistent_liar_does_not_flood_the_log(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
 	struct tale t = truth(s);
@@ -281,14 +283,15 @@ static bool has_both(struct scene *s, void *context)
 	return s->node->commit.durable_height == 2;
 }
 
-/* Validator 1 hands on what validator 0 signed. */
-static void what_a_final_block_lists_is_taken_from_anybody(void **state)
+/* Validator 1 forwards what validator 0 signed. */
+static void batches_of_a_finalised_block_are_taken_from_any_peer(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
 	struct tale t = truth(s);
 
 	(void)state;
-	t.batches = 0; /* Too large to travel along. */
+	/* The batches are too large to be included in the response. */
+	t.batches = 0;
 	tell(s, &t);
 	for (size_t i = 0; i < 2; i++) {
 		for (size_t k = 0; k < MADE_BATCHES; k++)
@@ -298,7 +301,7 @@ static void what_a_final_block_lists_is_taken_from_anybody(void **state)
 	scene_free(s);
 }
 
-/* What an answer had; `blocks` 0: none has come. */
+/* The contents of a response; `blocks` is 0 if none has arrived. */
 struct served_blocks {
 	size_t blocks, batches;
 };
@@ -334,7 +337,7 @@ static bool is_answered(struct scene *s, void *context)
 	return ((const struct served_blocks *)context)->blocks > 0;
 }
 
-/* As validator 1, which is connected. */
+/* Request blocks as validator 1, which is connected. */
 static struct served_blocks ask_from(struct scene *s, uint64_t height)
 {
 	const struct wire_sync_request m = {.from_height = height,
@@ -354,8 +357,8 @@ static struct served_blocks ask_from(struct scene *s, uint64_t height)
 	return got;
 }
 
-/* Its batches are more than a message holds. */
-static void a_block_of_any_size_is_told(void **state)
+/* The block's batches do not fit into one message. */
+static void a_block_of_any_size_is_served(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
 	struct made_block b;
@@ -376,8 +379,9 @@ static void a_block_of_any_size_is_told(void **state)
 	scene_free(s);
 }
 
-/* Each fits an answer with its batches, both together do not. */
-static void a_block_waits_for_an_answer_with_room_for_its_batches(void **state)
+/* Each block fits into a response with its batches, but both together do
+ * not. */
+static void a_block_waits_for_a_response_that_fits_its_batches(void **state)
 {
 	struct scene *s = heavy_scene();
 	struct made_block b[2];
@@ -408,8 +412,9 @@ static bool is_too_old(struct scene *s, void *context)
 	return node_stopped_by(s->node) == ERR_PROTOCOL_OLD;
 }
 
-/* A quorum has taken it: this program is too old, whichever way it comes. */
-static void what_is_final_and_unreadable_stops_the_node(void **state)
+/* A quorum has accepted the block, so this release is too old, however the
+ * block arrives. */
+static void an_unreadable_finalised_block_stops_the_node(void **state)
 {
 	(void)state;
 	for (size_t along = 0; along <= MADE_BATCHES; along += MADE_BATCHES) {
@@ -430,13 +435,13 @@ static void what_is_final_and_unreadable_stops_the_node(void **state)
 			evidence_kept(s->node, 0, 0, EVIDENCE_INVALID_BATCH),
 			0);
 		s->newer = false;
-		scene_restart(s); /* Its data are whole. */
+		scene_restart(s); /* The node's data is intact. */
 		scene_free(s);
 	}
 }
 
-/* Each has a share of its own; strangers have one together, too. */
-static void many_strangers_leave_validators_their_share(void **state)
+/* Each peer has its own quota; unknown peers also share a common quota. */
+static void unknown_peers_cannot_use_up_the_validators_quota(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
 	const struct public_key one = {{1}}, other = {{2}};
@@ -444,7 +449,7 @@ static void many_strangers_leave_validators_their_share(void **state)
 	(void)state;
 	assert_true(serve_may_read(s->node, &one));
 	assert_true(serve_may_read(s->node, &other));
-	/* More than is filled up again while this runs. */
+	/* More than is refilled while this test runs. */
 	serve_charge(s->node, &one, (size_t)1 << 32);
 	assert_false(serve_may_read(s->node, &one));
 	assert_false(serve_may_read(s->node, &other));
@@ -461,7 +466,7 @@ static bool is_stopping(struct scene *s, void *context)
 	return s->node->stopping;
 }
 
-/* After its header was changed. */
+/* Encode a block again after its header was changed. */
 static void encode_again(const struct scene *s, struct made_block *b)
 {
 	struct writer w;
@@ -482,7 +487,8 @@ static void finalised_blocks_with_invalid_views_are_refused(void **state)
 	first->header.view = 5;
 	encode_again(s, first);
 	second->header.parent = first->digest;
-	/* In one answer with the parent, and then after its import. */
+	/* First in one response with the parent, then after the parent's
+	 * import. */
 	for (size_t held = 0; held < 2; held++) {
 		for (size_t i = 0; i < sizeof(INVALID) / sizeof(*INVALID);
 		     i++) {
@@ -557,20 +563,23 @@ static void a_damaged_stored_batch_stops_the_node(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_does_not_hold_is_not_imported),
-		cmocka_unit_test(nor_is_it_when_workers_check_it),
-		cmocka_unit_test(an_answer_that_was_overtaken_is_dropped),
+		cmocka_unit_test(an_invalid_response_is_not_imported),
 		cmocka_unit_test(
-			an_answer_keeps_its_certificate_while_workers_have_it),
-		cmocka_unit_test(a_node_may_stop_while_workers_have_an_answer),
-		cmocka_unit_test(a_liar_that_goes_on_fills_no_log),
+			an_invalid_response_is_not_imported_by_workers),
+		cmocka_unit_test(an_outdated_response_is_dropped),
 		cmocka_unit_test(
-			what_a_final_block_lists_is_taken_from_anybody),
-		cmocka_unit_test(a_block_of_any_size_is_told),
+			a_response_keeps_its_certificate_during_verification),
 		cmocka_unit_test(
-			a_block_waits_for_an_answer_with_room_for_its_batches),
-		cmocka_unit_test(what_is_final_and_unreadable_stops_the_node),
-		cmocka_unit_test(many_strangers_leave_validators_their_share),
+			a_node_may_stop_while_workers_verify_a_response),
+		cmocka_unit_test(a_persistent_liar_does_not_flood_the_log),
+		cmocka_unit_test(
+			batches_of_a_finalised_block_are_taken_from_any_peer),
+		cmocka_unit_test(a_block_of_any_size_is_served),
+		cmocka_unit_test(
+			a_block_waits_for_a_response_that_fits_its_batches),
+		cmocka_unit_test(an_unreadable_finalised_block_stops_the_node),
+		cmocka_unit_test(
+			unknown_peers_cannot_use_up_the_validators_quota),
 		cmocka_unit_test(
 			a_finalised_block_from_the_past_stops_the_node),
 		cmocka_unit_test(

@@ -347,8 +347,8 @@ rates_count_for_account_and_connection_before_signatures(void **state)
 	       &narrow);
 	assert_answer(f, 5, ERR_RATE_LIMITED);
 	assert_in_range(f->outcome[5].retry_after_ms, 1, 251);
-	assert_string_equal(f->text,
-			    "a connection may send 4 transactions a second");
+	assert_string_equal(f->text, "the connection exceeded its limit of 4 "
+				     "transactions per second");
 	for (uint32_t i = 6; i <= 12; i++) {
 		wide = (struct bucket){0};
 		submit(f, i, (struct want){.nonce = i, .number = i}, &wide);

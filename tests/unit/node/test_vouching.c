@@ -1,5 +1,5 @@
-/* Whose word a validator takes for signatures, and what becomes of a false one.
- * SPEC consensus 18. */
+/* Tests of vouching in a node: when a validator relies on vouches instead of
+ * verifying signatures, and how it handles a false vouch. SPEC consensus 18. */
 #include "tests/unit/support/node_fixture.h"
 
 #include "base/protocol.h"
@@ -15,7 +15,7 @@
 
 #define VOTERS 4u
 #define ME     3u
-/* Batches are validator 0's: the row is 1, 2, 3. */
+/* The batches come from validator 0, so the assignment order is 1, 2, 3. */
 #define NOT_MY_SHARE 3u
 #define MY_SHARE     5u
 
@@ -111,7 +111,7 @@ static struct batch_ref send_batch(struct scene *s, uint64_t sequence)
 	return ref;
 }
 
-/* One with the vouches of 0 and 1 in front of it. */
+/* Send a batch, preceded by the vouches of validators 0 and 1. */
 static struct batch_ref send_vouched(struct scene *s, uint64_t sequence)
 {
 	struct batch_ref ref;
@@ -140,8 +140,8 @@ static bool has_told(struct scene *s, void *context)
 	return told_count > 0;
 }
 
-/* The forged transactions show that nothing was checked here. */
-static void what_enough_vouch_for_is_held_and_not_vouched_for(void **state)
+/* The forged transactions prove that this node verified nothing. */
+static void a_vouched_batch_is_accepted_but_not_vouched_for(void **state)
 {
 	struct scene *s = begin("share", PROTOCOL_VOUCHING);
 	struct batch_ref before, after, own;
@@ -179,19 +179,20 @@ static void one_validator_is_not_enough_and_is_convicted(void **state)
 	say(s, 1, 1, (struct vouch){.epoch = 1, .digest = ref.digest});
 	say(s, 2, 0, (struct vouch){.digest = ref.digest});
 	say(s, VOTERS, VOTERS, (struct vouch){.digest = ref.digest});
-	/* No flood makes the node forget what it has counted. */
+	/* A flood does not evict the vouches that the node has counted. */
 	for (uint8_t i = 0; i < 200; i++)
 		say(s, 0, 0, (struct vouch){.digest = {{i}}});
 	assert_int_equal(fate(s, &ref), BATCH_INVALID);
 	assert_int_equal(convicted(s), 1);
-	assert_string_equal(scene_blame(s, 2), "vouch: bad_signature");
+	assert_string_equal(scene_blame(s, 2),
+			    "sent an invalid vouch message: bad_signature");
 	vouch(s, 1, &ref);
 	assert_int_equal(convicted(s), 3);
 	assert_int_equal(told_count, 0);
 	scene_free(s);
 }
 
-static void who_has_lied_is_not_believed_again(void **state)
+static void a_convicted_validator_is_not_trusted_again(void **state)
 {
 	struct scene *s = begin("share", PROTOCOL_VOUCHING);
 	struct batch_ref first, second;
@@ -211,7 +212,7 @@ static void who_has_lied_is_not_believed_again(void **state)
 	scene_free(s);
 }
 
-static void who_takes_nobodys_word_finds_the_forgery(void **state)
+static void a_node_that_verifies_everything_finds_the_forgery(void **state)
 {
 	static const struct {
 		const char *checks;
@@ -219,7 +220,8 @@ static void who_takes_nobodys_word_finds_the_forgery(void **state)
 		unsigned convicted;
 	} CASES[] = {
 		{"all", PROTOCOL_VOUCHING, 3},
-		{"auto", PROTOCOL_VOUCHING, 3}, /* It has time. */
+		/* The node has spare capacity. */
+		{"auto", PROTOCOL_VOUCHING, 3},
 		{"share", PROTOCOL_VOUCHING - 1, 0},
 	};
 
@@ -236,7 +238,7 @@ static void who_takes_nobodys_word_finds_the_forgery(void **state)
 	}
 }
 
-static void what_a_vouch_does_not_cover_is_checked_by_all(void **state)
+static void transactions_beyond_a_vouch_are_verified_by_all(void **state)
 {
 	(void)state;
 	for (int is_long = 0; is_long < 2; is_long++) {
@@ -248,13 +250,13 @@ static void what_a_vouch_does_not_cover_is_checked_by_all(void **state)
 		s->text_bytes = is_long ? LIMIT_VOUCHED_TX_BYTES : 4;
 		ref = send_vouched(s, NOT_MY_SHARE);
 		assert_int_equal(fate(s, &ref), BATCH_INVALID);
-		/* Of the changed ones the signature no longer holds. */
+		/* The modified transactions no longer have valid signatures. */
 		assert_int_equal(convicted(s), is_long ? 0 : 3);
 		scene_free(s);
 	}
 }
 
-static void a_forgery_is_found_behind_what_no_vouch_covers(void **state)
+static void a_forgery_after_an_uncovered_transaction_is_found(void **state)
 {
 	struct scene *s = begin("share", PROTOCOL_VOUCHING);
 	uint8_t *buffer = arena_alloc(&s->arena, LIMIT_BATCH_BYTES);
@@ -290,7 +292,7 @@ static bool has_work(struct scene *s, void *context)
 	return batchpool_has_work(s->node->batches);
 }
 
-static void what_nobody_vouches_for_is_checked_after_a_while(void **state)
+static void a_batch_without_vouches_is_verified_after_a_delay(void **state)
 {
 	struct scene *s = begin("share", PROTOCOL_VOUCHING);
 	struct batch_ref ref = send_batch(s, NOT_MY_SHARE);
@@ -303,7 +305,7 @@ static void what_nobody_vouches_for_is_checked_after_a_while(void **state)
 	scene_free(s);
 }
 
-static void what_a_block_lists_is_checked_at_once(void **state)
+static void a_batch_listed_by_a_block_is_verified_immediately(void **state)
 {
 	struct scene *s = begin("share", PROTOCOL_VOUCHING);
 	struct made_block b;
@@ -328,7 +330,7 @@ static void what_a_block_lists_is_checked_at_once(void **state)
 	scene_free(s);
 }
 
-static void so_is_what_comes_behind_its_block(void **state)
+static void a_batch_arriving_after_its_block_is_not_delayed(void **state)
 {
 	struct scene *s = begin("share", PROTOCOL_VOUCHING);
 	struct made_block b;
@@ -345,7 +347,7 @@ static void so_is_what_comes_behind_its_block(void **state)
 	scene_free(s);
 }
 
-static void no_batch_overtakes_one_of_its_origin(void **state)
+static void batches_of_one_origin_stay_in_order(void **state)
 {
 	struct scene *s = begin("share", PROTOCOL_VOUCHING);
 	struct batch_ref first = send_vouched(s, 3),
@@ -361,8 +363,8 @@ static void no_batch_overtakes_one_of_its_origin(void **state)
 	scene_free(s);
 }
 
-/* So many a second, in hundredths, for a second; whether the last are too many.
- */
+/* Feed the given rate per second for one second, in steps of 10 ms. Returns
+ * whether the last step was an overload. */
 static bool is_too_much(struct verify_load *s, uint64_t *now_us, uint32_t rate)
 {
 	bool is_loaded = false;
@@ -372,7 +374,7 @@ static bool is_too_much(struct verify_load *s, uint64_t *now_us, uint32_t rate)
 	return is_loaded;
 }
 
-static void load_is_what_comes_by_what_a_check_takes(void **state)
+static void load_is_arrival_rate_times_verification_time(void **state)
 {
 	uint64_t now_us = 1000000;
 	struct verify_load s;
@@ -381,14 +383,14 @@ static void load_is_what_comes_by_what_a_check_takes(void **state)
 	verify_load_init(&s, 2);
 	verify_load_measure(&s, 100000, 5000000, 0);
 	assert_int_equal(verify_load_cost_us(&s, 100) / 100, 50);
-	/* One burst finds a node that has time. */
+	/* A single burst does not overload an idle node. */
 	assert_false(verify_load_add(&s, 4096, now_us));
 	assert_true(verify_load_add(&s, 1, now_us));
 	assert_false(is_too_much(&s, &now_us, 8000));
 	assert_true(is_too_much(&s, &now_us, 16000));
 	assert_true(is_too_much(&s, &now_us, 1000000));
 	assert_false(is_too_much(&s, &now_us, 1000));
-	/* Other programs take the processors. */
+	/* Other processes use the CPUs. */
 	verify_load_measure(&s, 100000, 20000000, 0);
 	assert_true(is_too_much(&s, &now_us, 8000));
 }
@@ -397,19 +399,23 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
-			what_enough_vouch_for_is_held_and_not_vouched_for),
+			a_vouched_batch_is_accepted_but_not_vouched_for),
 		cmocka_unit_test(one_validator_is_not_enough_and_is_convicted),
-		cmocka_unit_test(who_has_lied_is_not_believed_again),
-		cmocka_unit_test(who_takes_nobodys_word_finds_the_forgery),
-		cmocka_unit_test(what_a_vouch_does_not_cover_is_checked_by_all),
+		cmocka_unit_test(a_convicted_validator_is_not_trusted_again),
 		cmocka_unit_test(
-			what_nobody_vouches_for_is_checked_after_a_while),
+			a_node_that_verifies_everything_finds_the_forgery),
 		cmocka_unit_test(
-			a_forgery_is_found_behind_what_no_vouch_covers),
-		cmocka_unit_test(what_a_block_lists_is_checked_at_once),
-		cmocka_unit_test(so_is_what_comes_behind_its_block),
-		cmocka_unit_test(no_batch_overtakes_one_of_its_origin),
-		cmocka_unit_test(load_is_what_comes_by_what_a_check_takes),
+			transactions_beyond_a_vouch_are_verified_by_all),
+		cmocka_unit_test(
+			a_batch_without_vouches_is_verified_after_a_delay),
+		cmocka_unit_test(
+			a_forgery_after_an_uncovered_transaction_is_found),
+		cmocka_unit_test(
+			a_batch_listed_by_a_block_is_verified_immediately),
+		cmocka_unit_test(
+			a_batch_arriving_after_its_block_is_not_delayed),
+		cmocka_unit_test(batches_of_one_origin_stay_in_order),
+		cmocka_unit_test(load_is_arrival_rate_times_verification_time),
 	};
 
 	return cmocka_run_group_tests_name("vouching", tests, NULL, NULL);

@@ -1,6 +1,6 @@
-/* Small payloads in the sign log: where they are when a vote leaves, and after
- * a crash. Between a batch and its vote the loop does not turn, so no timer of
- * the node has a say. */
+/* Tests of small payloads in the sign log: where they are stored when a vote is
+ * sent, and after a crash. The event loop does not run between a batch and its
+ * vote, so no timer of the node interferes. */
 #include "tests/unit/support/node_fixture.h"
 
 #include "base/clock.h"
@@ -52,7 +52,7 @@ static unsigned payloads_logged(const struct scene *s)
 	return count;
 }
 
-/* Of the block itself and its batches. */
+/* Counts the block itself and its batches. */
 static unsigned parts_stored(const struct scene *s, const struct made_block *b)
 {
 	const struct store_key key = key_candidate(b->header.view, &b->digest);
@@ -73,7 +73,8 @@ static void finish_writes(struct scene *s)
 	}
 }
 
-/* Held at once, as no worker has to check them. */
+/* The batches are available immediately, because no worker has to verify
+ * them. */
 static void hold_batches(struct scene *s, const struct made_block *b)
 {
 	for (size_t i = 0; i < MADE_BATCHES; i++)
@@ -107,8 +108,8 @@ static void finalise(struct scene *s, struct made_block *b)
 	scene_wait(s, is_at_rest_behind, b);
 }
 
-/* The first block is final; *next is the second, of which the node knows
- * nothing. */
+/* The first block is finalised. *next is the second block, which the node has
+ * not received. */
 static struct scene *begin(struct made_block *next, uint32_t protocol,
 			   size_t text_bytes)
 {
@@ -138,14 +139,14 @@ static struct scene *with_a_vote_ahead(struct made_block *b)
 	return s;
 }
 
-/* What is in memory alone is lost. */
+/* Data that is only in memory is lost. */
 static void crash(struct scene *s)
 {
 	writeahead_close(s->node);
 	scene_restart(s);
 }
 
-static void a_payload_in_the_sign_log_alone_outlasts_a_crash(void **state)
+static void a_payload_only_in_the_sign_log_survives_a_crash(void **state)
 {
 	struct made_block b;
 	struct scene *s = with_a_vote_ahead(&b);
@@ -155,11 +156,12 @@ static void a_payload_in_the_sign_log_alone_outlasts_a_crash(void **state)
 	assert_int_equal(parts_stored(s, &b), 1 + MADE_BATCHES);
 	assert_non_null(blockpool_find(s->node->blocks, &b.digest));
 	assert_true(scene_batches_are_held(s, &b));
-	finalise(s, &b); /* Nobody is there to be asked for anything. */
+	/* There is no peer from which the node could fetch anything. */
+	finalise(s, &b);
 	scene_free(s);
 }
 
-static void what_is_final_does_not_come_back_from_the_log(void **state)
+static void finalised_payloads_are_not_restored_from_the_log(void **state)
 {
 	struct made_block b;
 	struct scene *s = with_a_vote_ahead(&b);
@@ -174,7 +176,7 @@ static void what_is_final_does_not_come_back_from_the_log(void **state)
 	scene_free(s);
 }
 
-/* The writer begins only when the loop turns. */
+/* The writer starts only when the event loop runs. */
 static void a_final_batch_is_known_before_the_store_has_it(void **state)
 {
 	struct made_block b;
@@ -203,7 +205,7 @@ static void a_final_batch_is_known_before_the_store_has_it(void **state)
 	scene_free(s);
 }
 
-static void a_cut_drops_a_payload_once_the_store_has_it(void **state)
+static void compaction_drops_a_payload_once_the_store_has_it(void **state)
 {
 	struct made_block b;
 	struct scene *s = with_a_vote_ahead(&b);
@@ -238,7 +240,7 @@ static bool is_stored(struct scene *s, void *block)
 	return parts_stored(s, block) == 1 + MADE_BATCHES;
 }
 
-static void what_no_final_block_follows_is_stored_all_the_same(void **state)
+static void a_payload_is_stored_even_if_no_block_is_finalised(void **state)
 {
 	struct made_block b;
 	struct scene *s = with_a_vote_ahead(&b);
@@ -256,7 +258,8 @@ static void older_networks_and_large_payloads_use_the_store(void **state)
 		unsigned logged; /* the block, without its batches */
 	} CASES[] = {
 		{PROTOCOL_SIGN_LOG_PAYLOADS - 1, 4, 0},
-		/* Each batch may wait, and they do not fit one record. */
+		/* Each batch is small enough, but together they do not fit into
+		 * one record. */
 		{PROTOCOL_SIGN_LOG_PAYLOADS, SIGNLOG_PAYLOAD_MAX / MADE_BATCHES,
 		 0},
 		{PROTOCOL_SIGN_LOG_PAYLOADS, SIGNLOG_PAYLOAD_MAX, 1},
@@ -277,8 +280,8 @@ static void older_networks_and_large_payloads_use_the_store(void **state)
 	}
 }
 
-/* As after a start that found the block, and not all that it lists. */
-static void batches_behind_a_stored_block_are_logged(void **state)
+/* As after a start-up that found the block but not all of its batches. */
+static void batches_of_a_stored_block_are_logged(void **state)
 {
 	struct made_block b;
 	struct scene *s = begin(&b, PROTOCOL_SIGN_LOG_PAYLOADS, 4);
@@ -311,7 +314,7 @@ static struct payload_record with_batch(struct bytes raw)
 	};
 }
 
-static void a_record_is_read_whole_or_not_at_all(void **state)
+static void a_record_is_read_completely_or_not_at_all(void **state)
 {
 	static const uint8_t RAW[SIGNLOG_PAYLOAD_MAX] = {4, 5};
 	uint8_t record[SIGNLOG_PAYLOAD_MAX + 1] = {0};
@@ -339,7 +342,8 @@ static void a_record_is_read_whole_or_not_at_all(void **state)
 	assert_int_equal(payload_record_write(record, &p), 0);
 }
 
-/* In how many places a power cut within this record would pass for damage. */
+/* The number of positions in this record at which a power cut would be mistaken
+ * for corruption. */
 static unsigned tears_taken_for_damage(const struct scene *s,
 				       struct bytes record)
 {
@@ -365,7 +369,7 @@ static unsigned tears_taken_for_damage(const struct scene *s,
 	return count;
 }
 
-static void no_voter_makes_a_torn_record_look_like_damage(void **state)
+static void no_voter_can_make_a_torn_record_look_corrupt(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	uint8_t record[SIGNLOG_PAYLOAD_MAX];
@@ -390,19 +394,21 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
-			a_payload_in_the_sign_log_alone_outlasts_a_crash),
-		cmocka_unit_test(what_is_final_does_not_come_back_from_the_log),
+			a_payload_only_in_the_sign_log_survives_a_crash),
+		cmocka_unit_test(
+			finalised_payloads_are_not_restored_from_the_log),
 		cmocka_unit_test(
 			a_final_batch_is_known_before_the_store_has_it),
-		cmocka_unit_test(a_cut_drops_a_payload_once_the_store_has_it),
+		cmocka_unit_test(
+			compaction_drops_a_payload_once_the_store_has_it),
 		cmocka_unit_test(a_new_store_gets_nothing_from_the_log),
 		cmocka_unit_test(
-			what_no_final_block_follows_is_stored_all_the_same),
+			a_payload_is_stored_even_if_no_block_is_finalised),
 		cmocka_unit_test(
 			older_networks_and_large_payloads_use_the_store),
-		cmocka_unit_test(batches_behind_a_stored_block_are_logged),
-		cmocka_unit_test(a_record_is_read_whole_or_not_at_all),
-		cmocka_unit_test(no_voter_makes_a_torn_record_look_like_damage),
+		cmocka_unit_test(batches_of_a_stored_block_are_logged),
+		cmocka_unit_test(a_record_is_read_completely_or_not_at_all),
+		cmocka_unit_test(no_voter_can_make_a_torn_record_look_corrupt),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
