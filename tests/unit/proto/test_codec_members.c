@@ -1,5 +1,6 @@
-/* What versions 6 and 8 add to transactions: one encoding each, none before
- * that version, and new keys that prove possession. */
+/* Tests of what protocol versions 6 and 8 add to transactions. Each addition
+ * has exactly one encoding and is invalid in earlier versions, and new keys
+ * prove possession. */
 #include "tests/unit/support/codec_fixture.h"
 
 #include "base/protocol.h"
@@ -64,7 +65,7 @@ static enum err decode_before(struct bytes raw)
 				  PROTOCOL_MEMBERS - 1, NULL);
 }
 
-static void each_has_one_encoding_from_its_version_on(void **state)
+static void each_payload_has_one_encoding_from_its_version_on(void **state)
 {
 	(void)state;
 	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
@@ -88,7 +89,7 @@ static void each_has_one_encoding_from_its_version_on(void **state)
 
 #define BALLOT "0a0408071001"
 
-static void a_hash_stands_for_all_ids_from_its_version_on(void **state)
+static void a_hash_replaces_all_ids_from_its_version_on(void **state)
 {
 	static const struct {
 		const char *name;
@@ -189,10 +190,10 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(
-			each_has_one_encoding_from_its_version_on, codec_set_up,
-			codec_tear_down),
+			each_payload_has_one_encoding_from_its_version_on,
+			codec_set_up, codec_tear_down),
 		cmocka_unit_test_setup_teardown(
-			a_hash_stands_for_all_ids_from_its_version_on,
+			a_hash_replaces_all_ids_from_its_version_on,
 			codec_set_up, codec_tear_down),
 		cmocka_unit_test_setup_teardown(a_new_key_signs_for_one_account,
 						codec_set_up, codec_tear_down),

@@ -1,5 +1,5 @@
-/* Payloads about who validates: one encoding each, and none of them before the
- * version that brings them. */
+/* Tests of the payloads that change the validator set. Each has exactly one
+ * encoding and is invalid before the protocol version that introduces it. */
 #include "tests/unit/support/codec_fixture.h"
 
 #include "base/assert.h"
@@ -70,7 +70,7 @@ static const struct {
 };
 #define CASE_COUNT (sizeof(CASES) / sizeof(CASES[0]))
 
-static void each_has_one_encoding(void **state)
+static void each_payload_has_one_encoding(void **state)
 {
 	(void)state;
 	for (size_t i = 0; i < CASE_COUNT; i++) {
@@ -84,8 +84,8 @@ static void each_has_one_encoding(void **state)
 	}
 }
 
-/* So programs of all ages call the same batches invalid. */
-static void an_earlier_version_knows_none_of_them(void **state)
+/* All releases must agree on which batches are invalid. */
+static void an_earlier_version_refuses_these_payloads(void **state)
 {
 	(void)state;
 	for (size_t i = 0; i < CASE_COUNT; i++) {
@@ -99,7 +99,7 @@ static void an_earlier_version_knows_none_of_them(void **state)
 	}
 }
 
-static void what_is_signed_is_read_again(void **state)
+static void a_signed_transaction_is_decoded_again(void **state)
 {
 	struct payload p = {.kind = PAYLOAD_DECLARE};
 	struct tx tx;
@@ -144,7 +144,7 @@ static void what_is_signed_is_read_again(void **state)
 	assert_int_equal(tx.payload.kind, PAYLOAD_LEAVE);
 }
 
-static void they_are_bounded(void **state)
+static void payload_sizes_are_bounded(void **state)
 {
 	struct payload p = {.kind = PAYLOAD_EVIDENCE};
 
@@ -163,10 +163,10 @@ static void they_are_bounded(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(each_has_one_encoding),
-		cmocka_unit_test(an_earlier_version_knows_none_of_them),
-		cmocka_unit_test(what_is_signed_is_read_again),
-		cmocka_unit_test(they_are_bounded),
+		cmocka_unit_test(each_payload_has_one_encoding),
+		cmocka_unit_test(an_earlier_version_refuses_these_payloads),
+		cmocka_unit_test(a_signed_transaction_is_decoded_again),
+		cmocka_unit_test(payload_sizes_are_bounded),
 	};
 
 	if (crypto_init())
