@@ -1,3 +1,4 @@
+/* Tests of the epoch proofs that a joining node verifies during state sync. */
 #include "statesync/epoch_proofs.h"
 
 #include "governance/records/records.h"
@@ -14,7 +15,8 @@
 
 static const struct hash GENESIS = {{7}};
 
-/* A founder who has named two successors: [0] then, and [1] after it left. */
+/* A founder that has named two successor sets: [0] legitimately, and [1] after
+ * it left. */
 struct world {
 	struct genesis genesis;
 	struct arena arena;
@@ -57,7 +59,7 @@ static int tear_down(void **state)
 	return 0;
 }
 
-static void who_has_left_names_no_further_epoch(void **state)
+static void a_former_validator_cannot_name_a_further_epoch(void **state)
 {
 	struct world *w = *state;
 	struct validator_set next = w->sets[0];
@@ -73,7 +75,7 @@ static void who_has_left_names_no_further_epoch(void **state)
 	assert_int_equal(epoch_chain_fork(&w->lines[0], &w->lines[1]), 1);
 }
 
-static void an_epoch_has_no_checkpoint_behind_its_end(void **state)
+static void an_epoch_has_no_checkpoint_after_its_end(void **state)
 {
 	const struct world *w = *state;
 	struct checkpoint c = {.epoch = 0};
@@ -115,7 +117,7 @@ static struct shown_checkpoint show(struct world *w,
 	return shown;
 }
 
-static void a_true_checkpoint_does_not_cover_a_made_up_line(void **state)
+static void a_real_checkpoint_does_not_validate_a_forged_history(void **state)
 {
 	struct world *w = *state;
 	struct shown_checkpoint shown = show(w, &w->sets[0]);
@@ -134,10 +136,11 @@ static void a_true_checkpoint_does_not_cover_a_made_up_line(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(an_epoch_has_no_checkpoint_behind_its_end),
-		cmocka_unit_test(who_has_left_names_no_further_epoch),
+		cmocka_unit_test(an_epoch_has_no_checkpoint_after_its_end),
 		cmocka_unit_test(
-			a_true_checkpoint_does_not_cover_a_made_up_line),
+			a_former_validator_cannot_name_a_further_epoch),
+		cmocka_unit_test(
+			a_real_checkpoint_does_not_validate_a_forged_history),
 	};
 
 	return crypto_init() ||
