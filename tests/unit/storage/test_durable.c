@@ -1,5 +1,5 @@
-/* What is promised to be on the disk when a call returns is there: each test
- * asks for what a power cut could still take. */
+/* Tests of durability. After each call that promises it, the test checks that a
+ * power cut could lose nothing. */
 #include "chain/journal.h"
 #include "crypto/keystore.h"
 #include "storage/anchorlog.h"
@@ -47,7 +47,8 @@ static void assert_durable(enum err e)
 	assert_string_equal(unsynced(), "");
 }
 
-/* As a process leaves it that is killed between writing and syncing. */
+/* Leave the file as a process would that is killed between writing and
+ * syncing. */
 static void write_unsynced(const void *data, size_t size)
 {
 	int fd = open(path, O_WRONLY | O_APPEND);
@@ -57,14 +58,14 @@ static void write_unsynced(const void *data, size_t size)
 	assert_string_equal(unsynced(), path);
 }
 
-static void a_file_made_or_replaced(void **state)
+static void a_created_or_replaced_file_is_durable(void **state)
 {
 	(void)state;
 	assert_durable(file_create(path, "one", 3, 0600, NULL));
 	assert_durable(file_replace(path, "two", 3, 0600, NULL));
 }
 
-static void a_key_with_its_folder_and_another_passphrase(void **state)
+static void a_key_file_and_a_new_passphrase_are_durable(void **state)
 {
 	struct secret_key *key = secret_key_new();
 	char keys[FILE_PATH_BYTES];
@@ -84,8 +85,8 @@ static bool keep_all(void *context, struct bytes payload)
 	return payload.size > 0;
 }
 
-/* As a process leaves it that is killed before the new name is synced. */
-static void the_name_of_a_sign_log_that_got_its_network(void **state)
+/* Simulates a process that is killed before the new name is synced. */
+static void the_name_of_a_sign_log_bound_to_a_network_is_durable(void **state)
 {
 	static const struct signlog_identity ME = {{{1}}, {{2}}};
 	char new[FILE_PATH_BYTES];
@@ -98,7 +99,7 @@ static void the_name_of_a_sign_log_that_got_its_network(void **state)
 	assert_durable(signlog_bind(path, &ME, NULL));
 }
 
-static void votes_in_the_sign_log(void **state)
+static void votes_in_the_sign_log_are_durable(void **state)
 {
 	static const struct signlog_identity ME = {{{1}}, {{2}}},
 					     UNBOUND = {.key = {{2}}};
@@ -114,7 +115,7 @@ static void votes_in_the_sign_log(void **state)
 	assert_durable(signlog_create(path, &UNBOUND, NULL));
 	assert_durable(signlog_bind(path, &ME, NULL));
 	for (unsigned cut = 0; cut < 3; cut++) {
-		/* Whole, or without its end. */
+		/* Complete or truncated. */
 		write_unsynced(g.data, g.size - cut);
 		assert_durable(signlog_open(&log, &summary, path, &ME, NULL,
 					    NULL, NULL));
@@ -126,7 +127,7 @@ static void votes_in_the_sign_log(void **state)
 	signlog_group_fini(&g);
 }
 
-static void lines_of_the_audit_log_and_anchors(void **state)
+static void audit_log_entries_and_anchors_are_durable(void **state)
 {
 	const struct anchorlog_entry anchor = {.height = 7};
 	struct audit_entry entry = {.method = "node.stop"};
@@ -156,7 +157,7 @@ static void count_drop(void *context, const struct hash *goal)
 	++*(unsigned *)context;
 }
 
-static void attempts_in_a_payers_journal(void **state)
+static void attempts_in_a_payers_journal_are_durable(void **state)
 {
 	static const struct evm_address PAYER = {{1}};
 	const struct chain_attempt a = {.nonce = 1}, *live[] = {&a};
@@ -174,7 +175,7 @@ static void attempts_in_a_payers_journal(void **state)
 	assert_durable(journal_rewrite(j, live, 1, NULL));
 	assert_durable(journal_attempt(j, &a, NULL));
 	journal_close(&j);
-	/* What is told may be sent again. */
+	/* A replayed attempt may be broadcast again, so it must be durable. */
 	assert_int_equal(file_read(&data, &size, path, 4096, NULL), ERR_OK);
 	write_unsynced(data + title, size - title);
 	free(data);
@@ -183,7 +184,7 @@ static void attempts_in_a_payers_journal(void **state)
 	journal_close(&j);
 }
 
-static void a_store_with_its_folder_mark_and_changes(void **state)
+static void a_new_store_and_its_changes_are_durable(void **state)
 {
 	const struct store_batch *batches[1];
 	struct store_batch batch;
@@ -206,13 +207,13 @@ int main(void)
 {
 #define DURABLE(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 	const struct CMUnitTest tests[] = {
-		DURABLE(a_file_made_or_replaced),
-		DURABLE(a_key_with_its_folder_and_another_passphrase),
-		DURABLE(the_name_of_a_sign_log_that_got_its_network),
-		DURABLE(votes_in_the_sign_log),
-		DURABLE(lines_of_the_audit_log_and_anchors),
-		DURABLE(attempts_in_a_payers_journal),
-		DURABLE(a_store_with_its_folder_mark_and_changes),
+		DURABLE(a_created_or_replaced_file_is_durable),
+		DURABLE(a_key_file_and_a_new_passphrase_are_durable),
+		DURABLE(the_name_of_a_sign_log_bound_to_a_network_is_durable),
+		DURABLE(votes_in_the_sign_log_are_durable),
+		DURABLE(audit_log_entries_and_anchors_are_durable),
+		DURABLE(attempts_in_a_payers_journal_are_durable),
+		DURABLE(a_new_store_and_its_changes_are_durable),
 	};
 
 	return crypto_init() == ERR_OK

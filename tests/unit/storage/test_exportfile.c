@@ -1,4 +1,5 @@
-/* A validator's export: read back whole, or said to be damaged. */
+/* Tests of a validator's export file. It is read back completely or reported as
+ * corrupt. */
 #include "storage/exportfile.h"
 
 #include "base/arena.h"
@@ -19,7 +20,7 @@ static const struct export_file SAMPLE = {
 		[EXPORT_NODE_KEY] = {(const uint8_t *)"key", 3},
 	}};
 
-static void what_was_written_is_read(void **state)
+static void an_export_is_read_back_unchanged(void **state)
 {
 	struct export_file f;
 	uint8_t *data;
@@ -39,7 +40,7 @@ static void what_was_written_is_read(void **state)
 	free(data);
 }
 
-static void every_damage_is_found(void **state)
+static void every_corruption_is_detected(void **state)
 {
 	struct export_file f;
 	struct err_text text;
@@ -49,14 +50,15 @@ static void every_damage_is_found(void **state)
 	(void)state;
 	export_file_write(&data, &size, &SAMPLE);
 	for (size_t cut = 0; cut < size; cut++) {
-		/* Its own memory: a read past the end would be seen. */
+		/* A separate allocation, so that a read past the end can be
+		 * detected. */
 		uint8_t *part = mem_copy(data, cut);
 
 		assert_int_equal(
 			export_file_read(&f, (struct bytes){part, cut}, &text),
 			ERR_CHECK_FAILED);
-		assert_non_null(strstr(text.text,
-				       cut < 8 ? "no file of" : "cut short"));
+		assert_non_null(strstr(text.text, cut < 8 ? "not made by"
+							  : "is truncated"));
 		free(part);
 	}
 	for (size_t i = 0; i < 8 * size; i++) {
@@ -71,7 +73,7 @@ static void every_damage_is_found(void **state)
 	free(data);
 }
 
-/* The checksum holds for anybody's bytes. */
+/* Anyone can compute a valid checksum. */
 static void a_file_without_a_key_is_refused(void **state)
 {
 	static const enum export_part NEEDED[] = {
@@ -98,8 +100,8 @@ static void a_file_without_a_key_is_refused(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_was_written_is_read),
-		cmocka_unit_test(every_damage_is_found),
+		cmocka_unit_test(an_export_is_read_back_unchanged),
+		cmocka_unit_test(every_corruption_is_detected),
 		cmocka_unit_test(a_file_without_a_key_is_refused),
 	};
 

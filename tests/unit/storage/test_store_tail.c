@@ -1,6 +1,6 @@
-/* LevelDB's log and manifest after a power cut: what was being written is cut
- * off, and everything else that cannot be read is damage. On real files,
- * changed as a disk would change them. */
+/* Tests of LevelDB's log and manifest after a power cut. An incomplete last
+ * write is truncated; anything else that is unreadable counts as corruption.
+ * The tests modify real files as a disk would. */
 #include "base/files.h"
 #include "base/log.h"
 #include "storage/store.h"
@@ -21,7 +21,7 @@
 #define BLOCK	     32768u
 #define SMALL	     10u /* writes, each synced */
 #define SMALL_BYTES  2500u
-#define LARGE_BYTES  45000u /* the last write: over two ends of a block */
+#define LARGE_BYTES  45000u /* the last write; spans three blocks */
 #define LOG_HEAD     7u
 #define LATER_LOG    "999999.log"
 #define LENGTH_AT    4u
@@ -84,7 +84,8 @@ static int set_up(void **state)
 	struct store *s;
 
 	(void)state;
-	/* In memory where there is such a place: most of it waits for disks. */
+	/* Use a memory file system if there is one, because the test mostly
+	 * waits for syncs. */
 	strcpy(folder, "/dev/shm/bcai-tail-XXXXXX");
 	if (!mkdtemp(folder) &&
 	    !mkdtemp(strcpy(folder, "/tmp/bcai-tail-XXXXXX")))
@@ -112,7 +113,7 @@ static int tear_down(void **state)
 	return system(command);
 }
 
-/* The database as it was, but with this log. */
+/* Restore the database, but with this log. */
 static void put_log(const uint8_t *data, size_t bytes)
 {
 	run("rm -r db && cp -r saved db");
@@ -135,8 +136,8 @@ static void assert_value(struct store *s, unsigned number, size_t bytes)
 	free(value);
 }
 
-/* It opens with the first `count` writes and nothing of the others, takes new
- * ones, and keeps them. */
+/* Check that the store opens with exactly the first `count` writes, accepts new
+ * writes and keeps them. */
 static void assert_kept(unsigned count, const char *what, size_t at)
 {
 	struct err_text text = {""};
@@ -179,7 +180,7 @@ static void assert_damaged(const char *what)
 	free(after);
 }
 
-static void a_last_write_torn_at_any_sector_is_as_if_it_never_was(void **state)
+static void a_last_write_torn_at_any_sector_is_discarded(void **state)
 {
 	size_t start = ends[SMALL - 1];
 	uint8_t *torn = malloc(size);
@@ -198,7 +199,7 @@ static void a_last_write_torn_at_any_sector_is_as_if_it_never_was(void **state)
 	free(torn);
 }
 
-static void a_head_cut_short_is_cut_off(void **state)
+static void an_incomplete_record_header_is_truncated(void **state)
 {
 	(void)state;
 	for (size_t more = 1; more <= LOG_HEAD; more++) {
@@ -207,8 +208,8 @@ static void a_head_cut_short_is_cut_off(void **state)
 	}
 }
 
-/* LevelDB takes the first two for the end of its log, and says nothing. */
-static void what_has_good_records_behind_it_is_damage(void **state)
+/* LevelDB silently treats the first two cases as the end of its log. */
+static void a_bad_record_before_good_ones_is_corruption(void **state)
 {
 	uint8_t *bad = malloc(size);
 	size_t in_last_block = ends[2];
@@ -232,7 +233,7 @@ static void what_has_good_records_behind_it_is_damage(void **state)
 	free(bad);
 }
 
-static void a_changed_bit_in_the_last_write_is_damage(void **state)
+static void a_changed_bit_in_the_last_write_is_corruption(void **state)
 {
 	size_t data = ends[SMALL - 1] + LOG_HEAD;
 	uint8_t *bad = malloc(size);
@@ -247,7 +248,7 @@ static void a_changed_bit_in_the_last_write_is_damage(void **state)
 	free(bad);
 }
 
-static void an_end_is_torn_only_in_the_newest_log_with_records(void **state)
+static void only_the_newest_log_with_records_may_be_torn(void **state)
 {
 	char later[FILE_PATH_BYTES];
 
@@ -257,7 +258,7 @@ static void an_end_is_torn_only_in_the_newest_log_with_records(void **state)
 	assert_int_equal(file_replace(later, "", 0, 0644, NULL), ERR_OK);
 	assert_kept(SMALL, "an empty log behind it", size);
 
-	/* Also where a piece of the last write ends well. */
+	/* Also where a fragment of the last write is complete. */
 	for (unsigned i = 0; i < 2; i++) {
 		put_log(whole, i == 0 ? size - 1 : BLOCK);
 		assert_int_equal(
@@ -267,7 +268,7 @@ static void an_end_is_torn_only_in_the_newest_log_with_records(void **state)
 	}
 }
 
-/* It is a row of records, too: one for each table that was made. */
+/* The manifest is also a sequence of records, one for each table created. */
 static void
 a_last_write_torn_in_the_manifest_is_as_if_it_never_was(void **state)
 {
@@ -285,7 +286,7 @@ a_last_write_torn_in_the_manifest_is_as_if_it_never_was(void **state)
 			 ERR_OK);
 	torn = calloc(1, good_size + 2 * SECTOR);
 	memcpy(torn, good, good_size);
-	/* The head of a record, and none of its data. */
+	/* A record header without its data. */
 	memcpy(torn + good_size, whole, LOG_HEAD);
 	torn[good_size + LENGTH_AT] = (2 * SECTOR - LOG_HEAD) & 0xff;
 	torn[good_size + LENGTH_AT + 1] = (2 * SECTOR - LOG_HEAD) >> 8;
@@ -309,7 +310,7 @@ static void the_log_of_an_open_database_is_left_alone(void **state)
 	assert_int_equal(store_open(&s, db_path, NULL), ERR_OK);
 	find_log();
 	put(s, 20, SMALL_BYTES);
-	/* As if the other one was just writing. */
+	/* As if the other process were in the middle of a write. */
 	fd = open(log_path, O_WRONLY | O_APPEND);
 	assert_int_equal(write(fd, whole, LOG_HEAD), LOG_HEAD);
 	close(fd);
@@ -319,9 +320,10 @@ static void the_log_of_an_open_database_is_left_alone(void **state)
 	store_close(&s);
 }
 
-/* --- Copies whose files are of different moments --- */
+/* --- Copies whose files were taken at different times --- */
 
-/* LevelDB began a new log behind write 5; the copy has so many of the old. */
+/* LevelDB started a new log after write 5. The copy has this many writes of the
+ * old log. */
 static void put_two_logs(unsigned writes)
 {
 	char later[FILE_PATH_BYTES];
@@ -333,7 +335,7 @@ static void put_two_logs(unsigned writes)
 			 ERR_OK);
 }
 
-static void writes_missing_between_two_logs_are_damage(void **state)
+static void writes_missing_between_two_logs_are_corruption(void **state)
 {
 	struct store *s;
 
@@ -352,7 +354,7 @@ static void writes_missing_between_two_logs_are_damage(void **state)
 	assert_kept(SMALL + 1, "an empty log", 0);
 }
 
-static void a_table_copied_before_it_was_whole_is_damage(void **state)
+static void a_table_copied_while_incomplete_is_corruption(void **state)
 {
 	struct err_text text = {""};
 	struct store *s;
@@ -367,7 +369,7 @@ static void a_table_copied_before_it_was_whole_is_damage(void **state)
 	assert_kept(SMALL + 1, "a table that is no longer used", 0);
 	run("truncate -s -1 db/*.ldb");
 	assert_int_equal(store_open(&s, db_path, &text), ERR_DATA_DAMAGED);
-	assert_non_null(strstr(text.text, ".ldb is not whole"));
+	assert_non_null(strstr(text.text, ".ldb is incomplete"));
 }
 
 static bool count_in_order(void *context, struct bytes key, struct bytes value)
@@ -379,7 +381,8 @@ static bool count_in_order(void *context, struct bytes key, struct bytes value)
 	return true;
 }
 
-/* Manifest, tables and two listings of logs, each of any of four moments. */
+/* The manifest, the tables and two listings of logs are each taken at any of
+ * four times. */
 static void a_slow_copy_is_an_earlier_state_or_refused(void **state)
 {
 	const struct bytes all = {NULL, 0};
@@ -427,14 +430,14 @@ int main(void)
 {
 #define ON_FILES(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 	const struct CMUnitTest tests[] = {
-		ON_FILES(a_last_write_torn_at_any_sector_is_as_if_it_never_was),
-		ON_FILES(a_head_cut_short_is_cut_off),
-		ON_FILES(writes_missing_between_two_logs_are_damage),
-		ON_FILES(a_table_copied_before_it_was_whole_is_damage),
+		ON_FILES(a_last_write_torn_at_any_sector_is_discarded),
+		ON_FILES(an_incomplete_record_header_is_truncated),
+		ON_FILES(writes_missing_between_two_logs_are_corruption),
+		ON_FILES(a_table_copied_while_incomplete_is_corruption),
 		ON_FILES(a_slow_copy_is_an_earlier_state_or_refused),
-		ON_FILES(what_has_good_records_behind_it_is_damage),
-		ON_FILES(a_changed_bit_in_the_last_write_is_damage),
-		ON_FILES(an_end_is_torn_only_in_the_newest_log_with_records),
+		ON_FILES(a_bad_record_before_good_ones_is_corruption),
+		ON_FILES(a_changed_bit_in_the_last_write_is_corruption),
+		ON_FILES(only_the_newest_log_with_records_may_be_torn),
 		ON_FILES(
 			a_last_write_torn_in_the_manifest_is_as_if_it_never_was),
 		ON_FILES(the_log_of_an_open_database_is_left_alone),
