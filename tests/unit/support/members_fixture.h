@@ -1,10 +1,10 @@
-/* A club for tests of version 6. Every block is also applied to a ledger that
- * was read back from the records before it, and both must come to the same
- * root.
+/* Fixture for tests of protocol version 6: a club with a membership register.
+ * Every block is also applied to a ledger reloaded from the preceding records,
+ * and both ledgers must reach the same state root.
  *
- * People are numbers, as for account_key. The first MEMBERS are in the genesis,
- * as "member-0" and so on. 0, 1 and 2 are registrars, of whom two must approve;
- * 3 is the council. */
+ * People are identified by numbers, as in account_key. The first MEMBERS are in
+ * the genesis, named "member-0" and so on. 0, 1 and 2 are registrars, of whom
+ * two must approve; 3 is the council. */
 #ifndef BCAI_TESTS_MEMBERS_FIXTURE_H
 #define BCAI_TESTS_MEMBERS_FIXTURE_H
 
@@ -24,8 +24,8 @@
 
 extern struct world *club;
 
-/* The genesis alone, for world_start; then that of a club with one vote for
- * each member, or with tokens, started. */
+/* club_plan prepares only the genesis, for world_start. The following functions
+ * also start the club, with one vote per member or with tokens. */
 void club_plan(uint32_t protocol);
 int club_of_heads(void **state);
 int club_of_tokens(void **state);
@@ -42,19 +42,21 @@ const struct proposal *proposal_of(uint32_t number);
 const struct register_act *act_of(uint32_t number);
 struct bytes words(const char *text);
 
-/* A block that much later, in steps or without transactions. */
+/* A block that much later, either built in steps or empty. */
 void club_begin(uint64_t later_ms);
 enum err club_apply(uint32_t who, struct payload payload);
 void club_end(void);
 void club_wait(uint64_t ms);
 
-/* A block of one transaction: its result, or why it has none. */
+/* Apply a block with one transaction. Returns its result, or the reason why it
+ * was not included. */
 enum err club_send(uint32_t who, struct payload payload);
 #define assert_gets(who, payload, err)                                         \
 	assert_int_equal(club_send(who, payload), err)
 #define assert_does(who, payload) assert_gets(who, payload, ERR_OK)
 
-/* Payloads; lists last until the next of their kind is made. */
+/* Payload builders. A list stays valid until the next list of its kind is
+ * built. */
 struct key_list keys_of(uint32_t first, uint32_t count);
 struct payload name_is(const char *name);
 struct payload accept_as(uint32_t who, const char *name);
@@ -74,13 +76,14 @@ struct payload ballot(uint32_t proposal, enum choice choice);
 struct payload delegate_to(uint32_t who);
 struct payload pay(uint32_t who, uint64_t amount);
 
-/* Registrars 0 and 1 approve it; returns the act's number. */
+/* Registrars 0 and 1 approve the act. Returns its number. */
 uint32_t enact(struct payload act);
 
-/* Submitted and in voting; returns its number. */
+/* Submit a proposal and open its vote. Returns its number. */
 uint32_t open_vote(uint32_t who, struct payload proposal);
 
-/* Until the proposal has ended; before that, 0, 1 and 2 vote so. */
+/* Run until the proposal has ended, optionally after 0, 1 and 2 have voted with
+ * the given choice. */
 enum proposal_state see_out(uint32_t number);
 enum proposal_state decide(uint32_t number, enum choice choice);
 

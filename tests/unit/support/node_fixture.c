@@ -20,7 +20,7 @@
 #include <cmocka.h>
 
 #define PATIENCE_MS 30000u
-#define AUTHOR	    HOSTS_MAX /* number of the seed behind the account's key */
+#define AUTHOR	    HOSTS_MAX /* seed number of the account's key */
 
 static struct secret_key *author_key(void)
 {
@@ -39,9 +39,9 @@ static void write_genesis(struct scene *s, const uint64_t *weights,
 	memcpy(g->chain_id, "scene", 6);
 	g->time_ms = s->time_ms = clock_wall_ms() - 60000;
 	genesis_params_fast(g);
-	/* One after each block that holds anything. */
+	/* A checkpoint after each non-empty block. */
 	g->network.value[NETWORK_CHECKPOINT_BLOCKS] = 1;
-	/* No view ends by itself, however busy the machine is. */
+	/* No view times out, however busy the machine is. */
 	g->network.value[NETWORK_CONSENSUS_DELTA_MS] = 60000;
 	g->network.value[NETWORK_CONSENSUS_DELTA_MAX_MS] = 60000;
 	for (size_t i = 0; i < count; i++)

@@ -1,12 +1,12 @@
-/* A release with its genesis and its data, for test_releases.sh: compiled once
- * with the parameters of today, and once with those of a release to come.
+/* Minimal ledger program for test_releases.sh. It is compiled once with the
+ * current parameters and once with those of a hypothetical future release.
  *
  * usage: release found GENESIS [NAME=VALUE]...  write a genesis
  *        release hash GENESIS                   print its hash
- *        release run GENESIS DATA BLOCKS        go on; print height and root
+ *        release run GENESIS DATA BLOCKS        run; print height and root
  *        release get GENESIS DATA NAME          print a parameter in force
  *
- * Block by block the same is tried in every network: PLAN. */
+ * Every network goes through the same sequence of proposals, PLAN. */
 #include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "base/hex.h"
@@ -18,8 +18,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The version of the protocol that the release to come brings, and that each
- * network decides on. */
+/* The protocol version of the future release. Every test network decides to
+ * upgrade to it. */
 #define COMING	      1000u
 #define COMING_HEIGHT 40u
 static const uint32_t spoken = PARAM_COUNT > PARAM_CROSSCHAIN_VOTING_MAX_MS + 1
@@ -76,8 +76,7 @@ static int print_hash(const char *path)
 	return 0;
 }
 
-/* ---- Data: of each record the size of its key, the key, the same of its
- * value ---- */
+/* ---- Data file: key size, key, value size and value of each record ---- */
 
 static struct bytes single(const struct world *w, uint8_t key)
 {
@@ -144,9 +143,9 @@ static void save_data(const struct world *w, const char *path)
 		exit(2);
 }
 
-/* ---- What happens ---- */
+/* ---- Scenario ---- */
 
-/* Each is submitted, voted for by all, carried out and in force within
+/* Each proposal is submitted, approved by all, executed and in force within
  * PHASES blocks. */
 static const struct plan {
 	enum proposal_type type;

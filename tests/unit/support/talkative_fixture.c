@@ -11,7 +11,7 @@
 
 #define CHAIN TALKATIVE_CHAIN
 
-/* --- A node that has everything to tell --- */
+/* --- A node with data for every request --- */
 
 static struct world *the_world;
 
@@ -125,7 +125,7 @@ static enum err get_block(void *ctx, uint64_t height, struct admin_block *out)
 	*out = (struct admin_block){
 		.height = height, .tx_count = 1, .signature_count = 1};
 	out->txs = mem_alloc(sizeof(*out->txs));
-	out->txs->account = 2; /* who casts the first ballot */
+	out->txs->account = 2; /* the first voter */
 	out->signatures = mem_alloc(sizeof(*out->signatures));
 	return ERR_OK;
 }
@@ -475,7 +475,7 @@ void talkative_close(struct fake *f)
 	free(f);
 }
 
-/* --- A history that leaves nothing out --- */
+/* --- A history that covers every feature --- */
 
 static uint64_t nonces[1001];
 
@@ -486,7 +486,7 @@ static void act(uint32_t account, struct payload payload)
 	assert_int_equal(block_of(the_world, &tx), ERR_OK);
 }
 
-/* As the network's only validator. */
+/* Sent as the network's only validator. */
 static void say_of_chain(struct payload payload)
 {
 	act(1000, payload);
@@ -608,7 +608,8 @@ static struct action pay(void)
 	return a;
 }
 
-/* To nobody, to somebody, and a part to another. */
+/* A delegation to nobody, a full delegation, and a partial one to another
+ * account. */
 static void delegate_all_ways(void)
 {
 	struct payload p = {.kind = PAYLOAD_DELEGATE};
@@ -640,7 +641,7 @@ static void move_stake(void)
 	act(5, p);
 }
 
-/* One that is done, and one that could not be: both would set the same. */
+/* One act is executed and one fails, because both set the same parameter. */
 static void act_as_council(void)
 {
 	static const char KEY[] = "proposal.max_open";
@@ -706,7 +707,7 @@ static void settle_what_the_chain_did(void)
 	report(SEEN_BATCH, 0);
 	decide(TYPE_TREASURY, &payment, 1);
 	sign_batch(1);
-	/* Data for a target whose code is not named: an alert. */
+	/* Call data for a target without a code hash raises an alert. */
 	call.call.chain = CHAIN;
 	call.call.gas = 1;
 	call.call.data = words("selector");
@@ -714,7 +715,7 @@ static void settle_what_the_chain_did(void)
 	propose(TYPE_TREASURY, &call, 1);
 }
 
-/* The latest, of which more than one outcome is part. */
+/* Confirm the latest anchor, which covers more than one outcome. */
 static void confirm_an_anchor(void)
 {
 	const struct governance *g = ledger_governance(the_world->l);
@@ -726,7 +727,8 @@ static void confirm_an_anchor(void)
 		       ->data.height);
 }
 
-/* The gateway is to follow them, and nobody has signed that yet. */
+/* The gateway must follow the new set, and no validator has signed the rotation
+ * yet. */
 static void change_validators(void)
 {
 	const struct action weigh = {.kind = ACTION_VALIDATORS,
@@ -753,7 +755,7 @@ static bool is_proven(const struct hash *genesis,
 	return true;
 }
 
-/* The only validator has contradicted itself, and stays for want of others. */
+/* The only validator has equivocated, but stays because there is no other. */
 static void accuse(void)
 {
 	static const struct judge JUDGE = {read_charge, is_proven};

@@ -1,5 +1,5 @@
-/* A node that has something to tell to every question, and the history that it
- * tells of. */
+/* Fixture of a node that has data for every RPC method, and the history behind
+ * that data. */
 #ifndef BCAI_TESTS_TALKATIVE_FIXTURE_H
 #define BCAI_TESTS_TALKATIVE_FIXTURE_H
 
@@ -7,8 +7,8 @@
 
 #define TALKATIVE_CHAIN 31337u
 
-/* For a server with a struct fake as its context. It does not write what the
- * node itself writes as JSON: audit_tail, simulate. */
+/* Backend for a server whose context is a struct fake. It omits the JSON that
+ * the node builds itself: audit_tail and simulate. */
 extern const struct admin_backend TALKATIVE;
 struct fake *talkative_open(void);
 void talkative_close(struct fake *f);
@@ -16,15 +16,16 @@ void talkative_close(struct fake *f);
 /* Proposal 1 is in voting, with a ballot and a veto; account 16 has delegated;
  * there is no chain. */
 void history_begin(void);
-/* It has ended; a chain is open, with a batch that is settled, one that is
- * signed, a confirmed anchor; the council has acted, stake is on its way. The
- * only validator is to get weight 2, and has not signed that for the gateway.
- */
+/* The vote has ended. A chain is open, with a settled chain batch, a signed one
+ * and a confirmed anchor. The council has acted, and stake is in transit. The
+ * only validator is to get weight 2, but has not signed that rotation for the
+ * gateway. */
 void history_go_on(void);
-/* He signs, and has it. */
+/* The validator signs the rotation and gets the new weight. */
 void history_turn(void);
-/* In its place another network, with a register: account 1 is its registrar,
- * has invited one, and wants to exclude account 2, whose guardian it is. */
+/* Replace the network by one with a membership register. Account 1 is the
+ * registrar, has issued one invitation, and proposes to exclude account 2,
+ * whose guardian it is. */
 void history_of_members(void);
 void history_end(void);
 

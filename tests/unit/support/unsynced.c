@@ -15,7 +15,7 @@
 
 struct change {
 	dev_t device;
-	ino_t inode; /* 0: no sync makes it good */
+	ino_t inode; /* 0: no sync can make it durable */
 	char path[256];
 };
 
@@ -80,7 +80,7 @@ static void name_added(const char *path)
 		add(&st, folder);
 }
 
-/* Its bytes are lost with its last name. */
+/* A file's data is lost with its last name. */
 static void name_goes(const char *path)
 {
 	struct stat st;
@@ -125,7 +125,7 @@ void unsynced_forget(void)
 	count = 0;
 }
 
-/* ---- in the place of the system's */
+/* ---- Replacements for system functions ---- */
 
 ssize_t write(int fd, const void *data, size_t size)
 {

@@ -11,7 +11,8 @@
 struct tx vouched_tx(uint8_t *raw, size_t size, const struct hash *genesis,
 		     bool forged)
 {
-	/* Two tags, the signature and its length, that of the body. */
+	/* Subtract two tags, the signature with its length, and the body's
+	 * length. */
 	size_t body_size = size - 3 - SIGNATURE_BYTES - (size > 196 ? 2 : 1);
 	struct secret_key *key = secret_key_new();
 	uint8_t *body = mem_alloc(body_size);
@@ -52,7 +53,7 @@ static struct bytes seal(struct hash *digest, struct arena *arena,
 
 		assert(fits);
 	}
-	/* Who sealed it plays no part in the evidence. */
+	/* The batch's origin is irrelevant to the evidence. */
 	return batch_seal(&b, digest, v->key);
 }
 

@@ -1,5 +1,5 @@
-/* In place of src/governance/params_later.h: the tables of a release that is to
- * come, with one more parameter each. */
+/* Test replacement for src/governance/params_later.h: the parameter tables of a
+ * hypothetical future release, each with one more parameter. */
 #ifndef BCAI_GOVERNANCE_PARAMS_LATER_H
 #define BCAI_GOVERNANCE_PARAMS_LATER_H
 
