@@ -218,18 +218,24 @@ static void list_missing(char *out, size_t size, const json_t *rotation)
 	const json_t *key;
 
 	out[0] = '\0';
-	json_array_foreach (list, i, key)
-		if (used < size)
-			used += (size_t)snprintf(
-				out + used, size - used, "%s%s", i ? ", " : "",
-				show_label(json_string_value(
-						   json_array_get(names, i)),
-					   json_string_value(key)));
+	json_array_foreach (list, i, key) {
+		const char *label =
+			show_label(json_string_value(json_array_get(names, i)),
+				   json_string_value(key));
+
+		if (used + strlen(label) + sizeof(",  and 999 more") > size) {
+			snprintf(out + used, size - used, " and %zu more",
+				 json_array_size(list) - i);
+			return;
+		}
+		used += (size_t)snprintf(out + used, size - used, "%s%s",
+					 i ? ", " : "", label);
+	}
 }
 
 static void check_rotations(struct doctor *d)
 {
-	char missing[ERR_TEXT_BYTES / 2];
+	char missing[ERR_TEXT_BYTES];
 	const json_t *r;
 	size_t i;
 
