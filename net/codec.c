@@ -593,6 +593,26 @@ enum err wire_decode_tx_result(struct wire_tx_result *out, struct arena *a,
 	return ERR_OK;
 }
 
+struct bytes wire_text(char out[WIRE_TEXT_BYTES_MAX], const char *text)
+{
+	size_t size = 0;
+
+	for (; *text && size < WIRE_TEXT_BYTES_MAX; text++) {
+		const uint8_t byte = (uint8_t)*text;
+
+		if (strncmp(text, "…", strlen("…")) == 0) {
+			for (int i = 0; i < 3 && size < WIRE_TEXT_BYTES_MAX;
+			     i++)
+				out[size++] = '.';
+		} else if (is_printable((struct bytes){&byte, 1})) {
+			out[size++] = *text;
+		} else if ((byte & 0xc0) != 0x80) {
+			out[size++] = '?';
+		}
+	}
+	return (struct bytes){(const uint8_t *)out, size};
+}
+
 struct bytes wire_encode_tx_result(struct arena *a,
 				   const struct wire_tx_result *in)
 {

@@ -234,4 +234,9 @@ void wire_arena_init(struct arena *a, size_t body_size);
 WIRE_MESSAGES(WIRE_DECLARE)
 #undef WIRE_DECLARE
 
+/* Convert `text` to printable ASCII, because peers discard a transaction result
+ * with any other text. "…" becomes "..." and other characters become "?". The
+ * result points into `out` and is not NUL-terminated. */
+struct bytes wire_text(char out[WIRE_TEXT_BYTES_MAX], const char *text);
+
 #endif

@@ -233,6 +233,7 @@ void forward_answer(struct node *n, uint64_t ticket,
 		&n->forward.slots[number % FORWARD_SLOTS];
 	struct wire_tx_result m = {.id = outcome->id,
 				   .code = (int32_t)outcome->refused};
+	char text[WIRE_TEXT_BYTES_MAX];
 	struct bytes body;
 
 	if (outcome->refused == ERR_OK || slot->number != number)
@@ -243,8 +244,7 @@ void forward_answer(struct node *n, uint64_t ticket,
 		net_peer_penalise(n->net, &slot->peer, 20,
 				  "forwarded an invalid transaction");
 	if (outcome->text)
-		m.text = (struct bytes){(const uint8_t *)outcome->text,
-					strlen(outcome->text)};
+		m.text = wire_text(text, outcome->text);
 	body = wire_encode_tx_result(node_arena(n, 1024), &m);
 	if (net_send(n->net, &slot->peer, wire_kind_class(WIRE_TX_RESULT),
 		     WIRE_TX_RESULT, body.data, body.size) != ERR_OK)

@@ -348,6 +348,24 @@ static void tips_and_results_come_back(void **state)
 	assert_memory_equal(&result_out.id, &result.id, HASH_BYTES);
 }
 
+static void a_rejection_text_is_converted_to_printable_ascii(void **state)
+{
+	char text[WIRE_TEXT_BYTES_MAX], longest[WIRE_TEXT_BYTES_MAX + 4] = "";
+	struct wire_tx_result in = {.code = ERR_ADDRESS_TAKEN}, out;
+
+	(void)state;
+	in.text = wire_text(text, "account Zoë,\nkey (d4bb92…bd65)");
+	assert_int_equal(
+		wire_decode_tx_result(&out, &arena,
+				      wire_encode_tx_result(&arena, &in), NULL),
+		ERR_OK);
+	assert_bytes(out.text, "account Zo?,?key (d4bb92...bd65)");
+
+	memset(longest, 'a', WIRE_TEXT_BYTES_MAX - 1);
+	strcat(longest, "…b");
+	assert_int_equal(wire_text(text, longest).size, WIRE_TEXT_BYTES_MAX);
+}
+
 static void genesis_messages_come_back(void **state)
 {
 	struct wire_genesis_request in = {.offset = 5, .size = 6}, out;
@@ -579,6 +597,7 @@ int main(void)
 		WIRE_TEST(requests_come_back),
 		WIRE_TEST(sync_blocks_come_back),
 		WIRE_TEST(tips_and_results_come_back),
+		WIRE_TEST(a_rejection_text_is_converted_to_printable_ascii),
 		WIRE_TEST(genesis_messages_come_back),
 		WIRE_TEST(a_hash_of_another_size_is_refused),
 		WIRE_TEST(a_message_that_unfolds_stays_within_its_bound),
