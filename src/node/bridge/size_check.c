@@ -3,7 +3,8 @@
  * Nodes reject such proposals at submission, but they are valid in a block, so
  * a node of an older release or a faulty validator can include one. Its chain
  * batch cannot be relayed and would block all later ones until its deadline.
- * Validators therefore cancel it: SPEC main-chain 5. */
+ * Since protocol version 4, validators therefore cancel it: SPEC main-chain 5.
+ */
 #include "node/bridge/mainchain.h"
 
 #include "base/log.h"
@@ -27,6 +28,19 @@ static size_t execute_size(const struct chain_task *t, uint64_t epoch)
 	return size;
 }
 
+/* The text is kept for the gateway epoch, so it must stay true after a protocol
+ * upgrade. */
+static const char *outlook(const struct chain_task *t)
+{
+	if (t->lost)
+		return "";
+	if (mainchain_protocol(t->client->main) < PROTOCOL_CANCELLATION)
+		return "; before protocol version 4, it is cancelled only "
+		       "after its deadline";
+	return "; it is cancelled once validators with more than two thirds of "
+	       "the weight have signed the cancellation";
+}
+
 void size_check_look(struct chain_task *t)
 {
 	struct size_check *s = &t->size;
@@ -45,11 +59,7 @@ void size_check_look(struct chain_task *t)
 	err_set(&s->problem, ERR_TOO_LARGE,
 		"too large to send: its transaction needs %zu bytes of data "
 		"and the limit is %u%s",
-		size, JOURNAL_DATA_MAX,
-		t->lost ? ""
-			: "; it is cancelled once validators with more than "
-			  "two thirds of the weight have signed the "
-			  "cancellation");
+		size, JOURNAL_DATA_MAX, outlook(t));
 	log_warn(CHAIN, "%s, batch %" PRIu64 ": %s", t->client->name, t->number,
 		 s->problem.text);
 }
