@@ -3,6 +3,7 @@
 #include "base/hex.h"
 #include "crypto/hash.h"
 #include "governance/members/directory.h"
+#include "governance/node_label.h"
 #include "tests/unit/support/members_fixture.h"
 
 #include <stdio.h>
@@ -118,6 +119,46 @@ static void the_directory_agrees_with_a_plain_list(void **state)
 	directory_fini(&d);
 }
 
+static void assert_label(const char *name, const char *expected)
+{
+	struct public_key key = {{0xd4, 0xbb, 0x92}};
+	char label[NODE_LABEL_BYTES];
+
+	key.b[PUBLIC_KEY_BYTES - 2] = 0xbd;
+	key.b[PUBLIC_KEY_BYTES - 1] = 0x65;
+	assert_ptr_equal(node_label(label, name, &key), label);
+	assert_string_equal(label, expected);
+}
+
+static void a_label_without_a_name_is_the_short_key(void **state)
+{
+	(void)state;
+	assert_label("node0", "node0 (d4bb92…bd65)");
+	assert_label("", "d4bb92…bd65");
+	assert_label(NULL, "d4bb92…bd65");
+}
+
+#define BYTES_29 "abcdefghijklmnopqrstuvwxyz012"
+
+static void a_label_truncates_a_name_between_characters(void **state)
+{
+	(void)state;
+	assert_label(BYTES_29 "345", BYTES_29 "345 (d4bb92…bd65)");
+	assert_label(BYTES_29 "3456", BYTES_29 "345 (d4bb92…bd65)");
+	assert_label(BYTES_29 "€x", BYTES_29 "€ (d4bb92…bd65)");
+	assert_label(BYTES_29 "3€", BYTES_29 "3 (d4bb92…bd65)");
+	assert_label(BYTES_29 "34é", BYTES_29 "34 (d4bb92…bd65)");
+	assert_label(BYTES_29 "\U0001f600", BYTES_29 " (d4bb92…bd65)");
+}
+
+static void a_label_replaces_control_characters_with_spaces(void **state)
+{
+	(void)state;
+	assert_label("x\ny\rz\033[m", "x y z [m (d4bb92…bd65)");
+	/* U+0085 (next line), U+2028 (line separator) and invalid UTF-8. */
+	assert_label("w\xc2\x85x\xe2\x80\xa8y\xffz", "w x y z (d4bb92…bd65)");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -126,6 +167,10 @@ int main(void)
 		cmocka_unit_test(invisible_and_key_like_names_are_refused),
 		cmocka_unit_test(the_longest_fold_fits),
 		cmocka_unit_test(the_directory_agrees_with_a_plain_list),
+		cmocka_unit_test(a_label_without_a_name_is_the_short_key),
+		cmocka_unit_test(a_label_truncates_a_name_between_characters),
+		cmocka_unit_test(
+			a_label_replaces_control_characters_with_spaces),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
