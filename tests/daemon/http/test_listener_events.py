@@ -141,9 +141,10 @@ def test_listener_pruned(context):
     archive.stop()
     stream = Listener(node).stream("from_height=1")
     expect("alone", [event["error"]["data"]["name"] for event in stream], ["pruned"])
-    for method, params in ("block.get", {"height": 1}), ("tx.get", {"tx": cast[0]["tx"]}):
+    for method, params, words in (("block.get", {"height": 1}, "has blocks from height"),
+                                  ("tx.get", {"tx": cast[0]["tx"]}, "only heights from")):
         message = Listener(node).post(method, **params).data["error"]["message"]
-        expect(message, ("heights from" in message, "127.0.0.1" in message), (True, False))
+        expect(message, (words in message, "127.0.0.1" in message), (True, False))
     expect("peer addresses on the admin socket", "127.0.0.1" in str(node.cli("block", "1").data),
            True)
     archive.start()

@@ -43,7 +43,9 @@ def test_dashboard_top(context):
         top.press(" " * 9)
         top.shows("Mend the roof", lacks="finalising")
         top.resize(40, 100)
-        for key, pattern in [("2", f"VALIDATOR    WEIGHT.*\n{node.node_id[:6]}…{node.node_id[-4:]}  "), ("\x1b[C", "bcai-gov peers"),
+        label = rf"node0 \({node.node_id[:6]}…{node.node_id[-4:]}\)"
+        for key, pattern in [("2", f"VALIDATOR {{12}}WEIGHT.*\n{label}  "),
+                             ("\x1b[C", "bcai-gov peers"),
                              ("4", "execution list"), ("5", "bcai-gov treasury"),
                              ("6", r"(?s)council list.*audit tail")]:
             top.press(key)
