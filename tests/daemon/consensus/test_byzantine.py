@@ -49,7 +49,7 @@ def test_byzantine_twins(context):
 
 def is_told_final(error):
     """It came when the others had made it final, and the node says so."""
-    return "this very transaction is final" in error["message"] and \
+    return "this transaction was already finalised" in error["message"] and \
         "with result ok" in error["message"]
 
 
@@ -109,9 +109,9 @@ def test_byzantine_poison(context):
             raise Failure(f"half of the votes took longer than "
                           f"{statistics.median(times):.2f} s")
         still_well(net, number)
-    for words in "is not signed by it", "is not heard for":
+    for words in "lacks a valid signature of its origin", "ignoring messages from validator":
         if not any(words in node.log() for node in net.alive):
-            raise Failure(f"no node's log says that the villain {words}")
+            raise Failure(f"no node's log contains {words!r}")
 
 
 @pytest.mark.slow
@@ -182,7 +182,7 @@ def test_byzantine_misname(context):
     observer.kill()
     with Villain(context, net, net.nodes[3], "misname"):
         still_well(net, number)
-        refused = "the payload is not the header's"
+        refused = "the block payload does not match the hash in the header"
         if any(refused in node.log() for node in net.alive):
             raise Failure("the villain's header does not match its payload")
     shutil.rmtree(os.path.join(observer.folder, "db"))

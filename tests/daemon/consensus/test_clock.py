@@ -10,7 +10,7 @@ from lib.clock import Clock
 from lib.faults import PARAMS, VOTERS, never_long, settle, start
 from lib.load import Load
 from lib.network import Failure, wait_until
-from lib.output import finding
+from lib.output import finding, label
 
 
 def restart(net, index, clock, seconds):
@@ -46,11 +46,11 @@ def test_clock_ahead(context):
     clock = Clock(context)
     victim = restart(net, 3, clock, 3)
     other = net.nodes[0]
-    name = victim.node_id[:12]
+    name = label(victim)
     whose = f"the clock of validator {name}"
     # The log has the first measurement, which a slow ping makes too small.
     wait_until("the others' logs tell of the clock", 30, lambda: all(
-        re.search(rf"{whose} is ([0-2]\.\d|3\.0) s ahead", node.log())
+        re.search(rf"{re.escape(whose)} is ([0-2]\.\d|3\.0) s ahead", node.log())
         for node in net.nodes[:3]))
     wait_measured(victim, "is 3.0 s ahead")
     wait_measured(other, f"validator {name} is 3.0 s ahead")
@@ -185,7 +185,7 @@ def test_clock_all_ahead(context):
         expect_finding(node, "doctor", False, says)
     net.move_on(3700)
     wait_until("all logs tell of its end", 30, lambda: all(
-        "clocks have reached block time" in node.log() for node in net.nodes))
+        "clocks have caught up with block time" in node.log() for node in net.nodes))
     expect_finding(net.nodes[0], "health", True, "agrees")
     settle(net, [number], None)
     for node in net.nodes:

@@ -1,5 +1,5 @@
-"""Databases that are gone and folders that are old copies, round after round, in
-a network that four organisations founded."""
+"""Repeated crashes, lost databases and outdated directories, in a network that
+four organisations founded."""
 
 import os
 import random
@@ -18,9 +18,11 @@ from lib.network import Failure, wait_until
 
 # More than two thirds of four.
 QUORUM = 3
-# In which votes are final again once so many run, and every node signs.
+# The time within which votes must be finalised again once a quorum runs, and
+# within which every node must sign again.
 RETURN_S = 20
-# Ballots of earlier rounds that are looked for once more after each.
+# The number of ballots from earlier rounds that are checked again after each
+# round.
 SAMPLE = 200
 
 
@@ -33,9 +35,9 @@ def put_back(node):
     os.rename(backup_of(node), node.folder)
 
 
-# So many of four are killed at once, and this is done to the folders of so many
-# of them before all start again. An old copy starts while all others are up: what
-# only a node that is down has heard of it, it cannot know.
+# Each round is (nodes killed together, how many of their directories are
+# damaged, the damage). An outdated copy starts only while all other nodes are
+# up, because it cannot recover votes that only a stopped node has received.
 ROUNDS = [
     (1, 0, None),
     (4, 0, None),
@@ -51,7 +53,8 @@ ROUNDS = [
 
 
 class Rounds:
-    """Each kind once before any comes again."""
+    """Plays the rounds in random order, each kind once before any is
+    repeated."""
 
     def __init__(self, net, chance):
         self.net = net
@@ -60,7 +63,8 @@ class Rounds:
         self.name = None
 
     def play(self):
-        """Answers since when a quorum runs."""
+        """Play one round, and return the time since which a quorum has been
+        running."""
         self.left = self.left or self.chance.sample(ROUNDS, len(ROUNDS))
         killed, changed, change = self.left.pop()
         nodes = self.chance.sample(self.net.nodes, killed)
@@ -90,7 +94,8 @@ class Rounds:
 
 
 def all_is_well(net, work, since, kept):
-    """Answers the longest time without a final ballot since then."""
+    """Check that the network has recovered, and return the longest time without
+    a finalised ballot after `since`."""
     work.wait_acknowledged(1, RETURN_S)
     for node in net.nodes:
         wait_until(f"{node.name} signs again", RETURN_S,
@@ -105,7 +110,8 @@ def all_is_well(net, work, since, kept):
 
 
 def nobody_logs_errors(net):
-    """All that happened are troubles that a node is made for."""
+    """A node is designed to recover from all these faults, so it must log no
+    error."""
     for node in net.nodes:
         for line in node.log().splitlines():
             if line.split()[1:2] == ["error"]:
@@ -114,10 +120,9 @@ def nobody_logs_errors(net):
 
 @pytest.mark.slow
 def test_rounds(context):
-    """One or two databases are lost, a folder is replaced by a copy some
-    milliseconds or seconds old, or all nodes are killed, round after round under
-    load, in a network founded by the guide: votes are final again in seconds,
-    nothing acknowledged is lost, and nobody signs twice"""
+    """A network under load survives repeated kills, lost databases and outdated
+    directory copies: votes are finalised again within seconds, no
+    acknowledged ballot is lost, and no validator double-signs."""
     seed = int(os.environ.get("BCAI_SEED", time.time()))
     print(f"seed {seed} (BCAI_SEED sets it)")
     chance = random.Random(seed)

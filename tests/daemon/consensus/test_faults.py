@@ -304,14 +304,14 @@ def test_fault_two_absent(context):
     net, numbers = start(context)
     net.nodes[2].kill()
     net.nodes[3].kill()
-    killed_ms = time.time() * 1000
+    killed = time.time()
     time.sleep(1)
     result = net.nodes[0].cli("--timeout", "4", "vote", str(numbers[0]), "for",
                               "--as", "voter0")
     if result.code != 7:
         raise Failure(f"a vote without a quorum: exit {result.code}, "
                       f"{result.out}")
-    if int(net.nodes[0].status()["block_time_ms"]) > killed_ms:
+    if invariants.has_block_after(net.nodes[0], killed):
         raise Failure("a block became final without a quorum")
     net.nodes[3].start(ready=False)
     wait_until("the vote that waited becomes final", 30,

@@ -1,5 +1,4 @@
-"""A validator that signs two things that contradict each other is taken out by
-the others, unless they need it."""
+"""Exclusion of a validator that signs conflicting messages."""
 
 import pytest
 
@@ -9,9 +8,9 @@ from lib.network import Failure, wait_until
 from lib.validators import decide, epoch_of, expect_role, open_network, turn
 
 
-def test_offence_takes_out(context):
-    """Who contradicts itself is out one epoch later, while the others go on; it
-    is an observer then, and when a vote gives its seat back, it keeps it"""
+def test_offence_excludes_validator(context):
+    """A validator that signs conflicting votes becomes an observer in the next
+    epoch, and stays a validator if a proposal later adds it again."""
     net = open_network(context)
     bad = net.nodes[3]
     contradict(context, net, bad, net.nodes[:3])
@@ -31,12 +30,12 @@ def test_offence_takes_out(context):
         told = [row for row in node.cli("evidence", expect=0).data
                 if row["out_epoch"] == 1]
         if len(told) != 1 or told[0]["signer"] != bad.node_id:
-            raise Failure(f"{node.name}: no evidence says that it is out")
+            raise Failure(f"{node.name}: no evidence shows the exclusion")
     net.propose("henry_dao")
 
     bad.start()
     expect_role(bad, "observer")
-    if "out since epoch 1" not in doctor_says(bad):
+    if "is excluded from the validator set since epoch 1" not in doctor_says(bad):
         raise Failure(f"doctor says {doctor_says(bad)!r}")
     decide(net, "add KEY 100", bad.node_id)
     turn(net, 2)
@@ -44,29 +43,29 @@ def test_offence_takes_out(context):
     height = bad.height()
     wait_until("it has proposed", 30, lambda: bad.height() > height + 20)
     if epoch_of(bad) != 2 or doctor_says(bad):
-        raise Failure(f"it is out again: {doctor_says(bad)}")
+        raise Failure(f"the validator was excluded again: {doctor_says(bad)}")
     invariants.same_state_root(net.nodes)
 
 
 @pytest.mark.slow
-def test_offence_of_who_is_needed(context):
-    """Of three validators with one down none can go: the alert comes alone, and
-    the one that contradicted itself is out when the other is back"""
+def test_offence_of_needed_validator(context):
+    """An offender that is needed for a quorum only raises an alert, and is
+    excluded once the offline validator returns."""
     net = open_network(context, validators=3)
     good, bad, light = net.nodes
     decide(net, "add KEY 50", light.node_id)
     turn(net, 1)
     light.kill()
     height = good.height()
-    wait_until("one is seen no more", 60, lambda: good.height() > height + 30)
+    wait_until("the killed validator counts as offline", 60, lambda: good.height() > height + 30)
     contradict(context, net, bad, [good])
     bad.start()
     wait_alert(net, "validator-needed", bad)
     height = good.height()
     wait_until("they go on", 30, lambda: good.height() > height + 20)
     if epoch_of(good) != 1 or alerts(good, "validator-removed"):
-        raise Failure("it was taken out")
-    if "needed" not in doctor_says(good):
+        raise Failure("the validator was excluded although it is needed")
+    if "until the others can continue without it" not in doctor_says(good):
         raise Failure(f"doctor says {doctor_says(good)!r}")
 
     light.start()

@@ -4,14 +4,10 @@ import time
 
 import pytest
 
+from lib.invariants import has_block_after
 from lib.load import Load
 from lib.network import Failure, wait_until
 from lib.partition import VOTERS, boot, finish, start
-
-
-def has_block_after(node, moment):
-    """An earlier block may have its quorum already, and be stored much later."""
-    return int(node.status()["block_time_ms"]) > moment * 1000
 
 
 @pytest.mark.slow

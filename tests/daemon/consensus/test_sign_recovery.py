@@ -1,4 +1,5 @@
-"""A validator's folder is an old copy, runs twice, or has lost its sign log."""
+"""Signing-history recovery: a validator's directory is outdated, runs twice, or
+has lost its sign log."""
 
 import os
 import random
@@ -14,10 +15,9 @@ from lib.network import Failure, wait_until
 
 
 @pytest.mark.slow
-def test_recall_old_copy_of_three(context):
-    """An old copy of a validator's folder takes the place of the lost one under
-    load where nothing gets on without it: it signs again by itself, and nobody
-    signed twice"""
+def test_sign_recovery_old_copy_of_three(context):
+    """One of three validators, restored under load from an outdated copy,
+    resumes signing automatically and does not double-sign."""
     net, numbers = start(context, proposals=6, validators=3)
     backup = net.folder + ".backup"
     with load(net, numbers) as work:
@@ -36,9 +36,9 @@ def test_recall_old_copy_of_three(context):
 
 
 @pytest.mark.slow
-def test_recall_all_old_copies(context):
-    """Old copies of all folders, one older than the other, are a network again
-    with what the newest knows, when each begins its sign log anew"""
+def test_sign_recovery_all_old_copies(context):
+    """Copies of all directories, taken at different times, form a working
+    network again after each node's sign log is recovered."""
     net, numbers = start(context)
     with load(net, numbers) as work:
         work.wait_acknowledged(20)
@@ -52,15 +52,15 @@ def test_recall_all_old_copies(context):
         shutil.rmtree(node.folder)
         os.rename(f"{node.folder}.backup", node.folder)
         os.remove(os.path.join(node.folder, "keys", "sign.log"))
-        net.cli("--data-dir", node.folder, "key", "recall", "--yes")
+        net.cli("--data-dir", node.folder, "key", "recover-sign-log", "--yes")
         node.start(ready=False)
     settle(net, numbers, None)
     nobody_contradicts(net)
 
 
-def test_recall_second_process(context):
-    """Of two processes with one key the one that starts last stops with 20 and
-    says why; the other goes on"""
+def test_sign_recovery_second_process(context):
+    """A second process with the same key exits with code 20 and reports why,
+    while the first keeps signing."""
     net, numbers = start(context)
     original, twin = net.nodes[3], net.folder + ".twin"
     with load(net, numbers) as work:
@@ -75,23 +75,23 @@ def test_recall_second_process(context):
             raise Failure(f"exit {done.returncode}: {done.stderr}")
         work.wait_acknowledged(5)
     if not signs(original):
-        raise Failure("the first one signs no more")
+        raise Failure("the first process has stopped signing")
     settle(net, numbers, work.acknowledged)
     nobody_contradicts(net)
 
 
 @pytest.mark.slow
-def test_recall_lost_log(context):
-    """A validator that lost its sign log signs again once its operator has said
-    that nobody else has the key"""
+def test_sign_recovery_lost_log(context):
+    """A validator with a lost or corrupt sign log signs again after its
+    operator confirms that no other machine uses the key."""
     net, numbers = start(context)
     victim = net.nodes[1]
     with load(net, numbers) as work:
         work.wait_acknowledged(5)
         victim.stop()
-        words = ["--data-dir", victim.folder, "key", "recall"]
+        words = ["--data-dir", victim.folder, "key", "recover-sign-log"]
         good = net.cli(*words, "--yes", expect=1)
-        if "there and good" not in good.data["error"]["message"]:
+        if "exists and is valid" not in good.data["error"]["message"]:
             raise Failure(good.out)
         log = os.path.join(victim.folder, "keys", "sign.log")
         os.remove(log)
@@ -102,7 +102,7 @@ def test_recall_lost_log(context):
             [os.path.join(context.build, "bcai-govd"), "--data-dir",
              victim.folder], stdin=subprocess.DEVNULL, capture_output=True,
             text=True, timeout=30)
-        if done.returncode != 21 or "key recall" not in done.stderr:
+        if done.returncode != 21 or "key recover-sign-log" not in done.stderr:
             raise Failure(f"exit {done.returncode}: {done.stderr}")
         net.cli(*words, "--yes", expect=0)
         with open(log + ".damaged", "rb") as file:

@@ -1,5 +1,5 @@
-"""Validators that share the checking of signatures, and some that lie about it
-or do not do their part. The honest ones behave as under load."""
+"""Shared signature verification with validators that vouch falsely or not at
+all. The honest validators are configured to behave as they do under load."""
 
 import pathlib
 
@@ -10,7 +10,7 @@ from lib.assertions import expect
 from lib.byzantine import Villain, doctor_says, start, vote_times, wait_alert
 from lib.metrics import Faulty, metrics
 from lib.network import Failure, Rpc, RpcError, wait_until
-from lib.output import for_people
+from lib.output import for_people, label
 from lib.upgrade import PARAMS, decide_upgrade, nobody_is_accused
 from lib.validators import turn
 from lib.wallet import fixed
@@ -23,9 +23,9 @@ SELF, VOUCH = "signatures_total:self", "signatures_total:vouch"
 
 
 def forge(net, number, origin, *others):
-    """Leaves in these nodes' folders a batch of `origin` that is large enough
-    for vouches: seven ballots that voters signed, and one in the name of the
-    witness. Answers their ids."""
+    """Write a transaction batch of `origin` into these nodes' directories, and
+    return its transaction ids. It is large enough to be vouched for: seven
+    valid ballots, and a forged ballot of the account "witness"."""
     signed = [net.nodes[0].cli("--dry-run", "vote", str(number), "against", "--as",
                                name, expect=0).data
               for name in [*(f"voter{i}" for i in range(7)), "witness"]]
@@ -39,12 +39,13 @@ def forge(net, number, origin, *others):
 
 
 def nothing_counts(net, number, ids):
-    """Neither the forged ballot, nor those beside it."""
+    """Check that neither the forged ballot nor the rest of its batch took
+    effect."""
     invariants.height_everywhere(net.alive)
     for node in net.alive:
         expect(f"ballots on {node.name}",
                node.cli("vote", "list", str(number), expect=0).data, [])
-        expect("taken on vouches", metrics(node)[VOUCH], 0)
+        expect("signatures accepted on vouches", metrics(node)[VOUCH], 0)
         try:
             found = node.rpc("tx.get", tx=ids[-1])
         except RpcError:
@@ -73,9 +74,9 @@ def votes_go_on(net, number):
 
 @pytest.mark.slow
 def test_vouching_forgery(context):
-    """A leader that vouches for its batch with a forged ballot, again and again,
-    gets none of it into a block and loses its seat; everybody is told why, also
-    an observer that was away and its operator, and votes go on"""
+    """A leader that repeatedly vouches for its forged batch gets none of it
+    into a block and is excluded; all nodes and its operator learn why, and
+    voting continues."""
     net, number = start(context, BEAT, settings=SHARE, observers=1)
     liar, observer = net.nodes[3:]
     observer.kill()
@@ -91,20 +92,21 @@ def test_vouching_forgery(context):
         expect("evidence", sorted((row["kind"], row["out_epoch"] or 0) for row in rows
                                   if row["kind"] in ("false_vouch", "invalid_batch")),
                [("false_vouch", 1), ("invalid_batch", 0)])
-    if f"(false_vouch) in batch {SEQUENCE}" not in net.nodes[0].log():
-        raise Failure("the log does not say it")
+    if f"validator {label(liar)}: false_vouch in batch {SEQUENCE}" not in net.nodes[0].log():
+        raise Failure("the log does not report the false vouch")
     told = for_people(observer, "validator", "status")
-    if f"vouched for a forgery (false_vouch, batch {SEQUENCE} of epoch 0): out" not in told:
+    if (f"{label(liar)} vouched for a forged transaction "
+            f"(false_vouch, batch {SEQUENCE} of epoch 0): excluded") not in told:
         raise Failure(f"validator status says {told}")
     votes_go_on(net, number)
     liar.start()
-    wait_until("its operator is told", 60,
+    wait_until("doctor reports the offence", 60,
                lambda: "vouched for a forged transaction" in doctor_says(liar))
 
 
 def test_vouching_late(context):
-    """A batch that nobody lists is checked all the same, and a vouch that comes
-    when it was found invalid costs the seat, too"""
+    """A batch that no block lists is still verified, and a vouch that arrives
+    after the batch was found invalid also excludes its signer."""
     net, number = start(context, BEAT, settings=SHARE)
     liar = net.nodes[3]
     ids = forge(net, number, liar)
@@ -115,8 +117,8 @@ def test_vouching_late(context):
 
 @pytest.mark.slow
 def test_vouching_accomplice(context):
-    """Of seven validators two vouch for the forged batch of one of them: that is
-    not enough, and both lose their seats"""
+    """Vouches from two of seven validators do not get a forged batch accepted,
+    and both validators are excluded."""
     net, number = start(context, BEAT, settings=SHARE, validators=7)
     accomplice, liar = net.nodes[2], net.nodes[5]
     ids = forge(net, number, liar, accomplice)
@@ -129,7 +131,8 @@ def test_vouching_accomplice(context):
 
 
 class Payer:
-    """Who sends so much at once that there are batches to vouch for."""
+    """An account that sends bursts large enough to produce batches that
+    validators vouch for."""
 
     def __init__(self, net):
         self.net, self.key, self.nonce = net, wallet.Key(), 0
@@ -139,7 +142,8 @@ class Payer:
                          "alice_whale", expect=0)
 
     def burst(self, node):
-        """All of it becomes final."""
+        """Send a burst and check that every transaction is finalised
+        successfully."""
         invariants.height_everywhere(self.net.alive)
         signed = [wallet.signed_tx(self.key, self.genesis, wallet.tx_body(
             self.key.public, self.nonce + i, wallet.transfer(self.to, 10 ** 6)))
@@ -150,7 +154,8 @@ class Payer:
         expect("results", {one["result"]["code"] for one in told}, {0})
 
     def until(self, what, nodes, is_so):
-        """How transactions fall into batches is a matter of time."""
+        """Repeat bursts until `is_so` returns true, because the division into
+        batches depends on timing."""
         def round_():
             for node in nodes:
                 self.burst(node)
@@ -161,14 +166,14 @@ class Payer:
         def believed():
             return sum(metrics(node)[VOUCH] for node in believers)
         before = believed()
-        self.until("somebody takes the others' word", nodes, lambda: believed() > before)
+        self.until("a node relies on vouches", nodes, lambda: believed() > before)
 
 
 @pytest.mark.slow
 def test_vouching_shared(context):
-    """Load is taken on vouches, but by who is set to check all; it becomes final
-    when a validator never vouches, buries its vouches in others, or does not sign
-    them"""
+    """Validators rely on vouches unless configured to verify everything, and
+    transactions are finalised even if one validator withholds its vouches,
+    floods them or leaves them unsigned."""
     net = context.network(settings=SHARE)
     strict, *trusting, odd = net.nodes
     strict.stop()
@@ -183,24 +188,24 @@ def test_vouching_shared(context):
             payer.until_believed([odd, *trusting], trusting)
         faulty.fault.write_text("unsigned")
         payer.until("it is blamed", [strict, *trusting], lambda: any(
-            "vouch: bad_signature" in node.log() for node in trusting))
+            "invalid vouch message: bad_signature" in node.log() for node in trusting))
         invariants.same_history(net.alive)
         invariants.same_state_root(net.alive)
         nobody_is_accused(net)
     seen = metrics(strict)
     if seen[VOUCH] > 0 or seen[SELF] == 0:
-        raise Failure(f"who checks all checked {seen[SELF]}, and took {seen[VOUCH]}")
+        raise Failure(f"the strict node verified {seen[SELF]} and accepted {seen[VOUCH]}")
 
 
 @pytest.mark.slow
 def test_vouching_version(context):
-    """In a network of version 6 everybody checks all; the same load is shared once
-    it has decided on version 7"""
+    """Every validator verifies all signatures under protocol version 6, and the
+    work is shared after the upgrade to version 7."""
     net = context.network(settings=SHARE, params=["protocol=6", *PARAMS])
     payer = Payer(net)
     for node in net.nodes:
         payer.burst(node)
-    expect("taken on vouches", [metrics(node)[VOUCH] for node in net.nodes], [0] * 4)
+    expect("signatures accepted on vouches", [metrics(node)[VOUCH] for node in net.nodes], [0] * 4)
     decide_upgrade(net, 7, net.nodes[0].height() + 150)
     turn(net, 1)
     payer.until_believed(net.nodes, net.nodes)

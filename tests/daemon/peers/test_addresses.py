@@ -1,5 +1,5 @@
-"""Machines of separate operators that find each other. The nodes listen on all
-addresses, so they run where there is none but loopback."""
+"""Peer discovery between nodes that listen on all addresses. They run in a
+network namespace that has only a loopback interface."""
 
 import os
 import subprocess
@@ -10,7 +10,8 @@ FIRST_PORT = 7100
 
 
 class Island:
-    """A network namespace with loopback alone; it ends with this process."""
+    """A network namespace with only a loopback interface. It ends with this
+    process."""
 
     def __enter__(self):
         try:
@@ -33,7 +34,7 @@ class Island:
         self.holder.stdout.close()
 
     def start(self, context, node):
-        """Run a node that is stopped in here."""
+        """Start a stopped node inside the namespace."""
         with open(os.path.join(node.folder, "log"), "a") as log:
             process = subprocess.Popen(
                 ["nsenter", "--target", str(self.holder.pid), "--user",
@@ -57,9 +58,10 @@ def count_connected(node):
     return sum(peer["connected"] for peer in node.rpc("peer.list")["peers"])
 
 
-def test_addresses_of_all(context):
-    """Validators that listen on all addresses and share one list with one
-    bootstrap peer are connected with each other, so that one may die"""
+def test_addresses_wildcard_listen(context):
+    """Validators that listen on all addresses and have the same single
+    bootstrap peer all connect to each other, and survive the loss of that
+    peer."""
     with Island() as island:
         net = context.network()
         first = net.nodes[0]
@@ -74,9 +76,9 @@ def test_addresses_of_all(context):
         first.kill()
         net.nodes[1].cli("stake", "transfer", "bob_dev", "1", "--as",
                          "alice_whale", "--yes", expect=0)
-        wait_until("peers tells why the first is not reached", 20, lambda: any(
+        wait_until("peer.list shows why the first node is unreachable", 20, lambda: any(
             peer["node_id"] == first.node_id and
-            "nobody listens" in peer["last_error"]
+            "connection refused" in peer["last_error"]
             for peer in net.nodes[1].rpc("peer.list")["peers"]))
         for node in net.alive:
             node.stop()

@@ -1,4 +1,4 @@
-"""Nodes that lack older blocks, and the peers that they ask for them."""
+"""Nodes that lack older blocks and fetch them from peers on demand."""
 
 import contextlib
 import os
@@ -13,6 +13,7 @@ from lib.assertions import expect, expect_in
 from lib.daemon import Daemon
 from lib.joining import Joiner, address, certified
 from lib.network import CommandLine, Rpc, refuses, wait_until
+from lib.output import label, short_key
 from lib.payments import Payments, network as chain_network
 
 pytestmark = pytest.mark.idle
@@ -24,7 +25,7 @@ OF_BLOCKS = ["block", "tx", "proposal", "ballot", "deposit"]
 
 
 class Guest(Daemon):
-    """A node that joined by a snapshot."""
+    """A node that joined by state sync."""
 
     def __init__(self, context, folder):
         super().__init__(context, folder)
@@ -38,7 +39,7 @@ class Guest(Daemon):
 
 
 class Liar(Daemon):
-    """In the place of a node that is stopped: see bad_archive.c."""
+    """A dishonest archive that replaces a stopped node: see bad_archive.c."""
 
     program = "tests/daemon/programs/bad-archive"
 
@@ -50,7 +51,7 @@ class Liar(Daemon):
 
 
 def history(net):
-    """Some transactions; the first made a proposal."""
+    """Finalise and return a few transactions. The first creates a proposal."""
     node = net.nodes[0]
     made = node.cli("proposal", "submit", "--as", "henry_dao", "--title", "Old", expect=0).data
     net.wait_state(made["proposal"], "voting")
@@ -63,14 +64,15 @@ def history(net):
 
 
 def join(context, nodes):
-    """Its folder and its base."""
+    """Join by state sync. Returns the new directory and the snapshot's
+    height."""
     joiner = Joiner(context, nodes[0])
     certified(nodes[0])
     return joiner.folder("guest"), int(joiner.join("guest", nodes).data["snapshot"]["height"])
 
 
 def events(node, first, last):
-    """Up to the first event of block `last`."""
+    """The events from block `first` up to the first event of block `last`."""
     told = []
     with Rpc(node.socket) as connection:
         connection.call("events.subscribe", from_height=first, types=OF_BLOCKS)
@@ -80,7 +82,8 @@ def events(node, first, last):
 
 
 def agreed(answer):
-    """Without its certificate: nodes may hold different ones that are valid."""
+    """A response without its certificate, because nodes may have different
+    valid certificates."""
     return {name: value for name, value in answer.items()
             if name not in ("final_height", "weight", "signatures")}
 
@@ -90,7 +93,8 @@ def alike(guest, node, *words):
 
 
 def found(node, tx):
-    """A second opinion may come too late at first."""
+    """Retry, because a second peer's confirmation may arrive too late at
+    first."""
     return wait_until("it is found", 60, lambda: node.rpc("tx.get", tx=tx), 0.2)
 
 
@@ -103,9 +107,10 @@ def proves_outcome(node, tx):
 
 
 @pytest.mark.slow
-def test_archive_answers_alike(context):
-    """A node that joined by a snapshot tells of older blocks, transactions,
-    receipts, checkpoints and events just what a node with all blocks does"""
+def test_archive_same_responses(context):
+    """A node that joined by state sync returns the same older blocks,
+    transactions, receipts, checkpoints and events as a node with all
+    blocks."""
     net = context.network(validators=1, params=PARAMS)
     node, = net.nodes
     txs = history(net)
@@ -138,7 +143,7 @@ def test_archive_answers_alike(context):
 
 @pytest.mark.slow
 def test_archive_pruned(context):
-    """A validator that has pruned answers as it did before"""
+    """A validator returns the same responses after pruning as before."""
     net = context.network(validators=2, params=[*PARAMS, "consensus.heartbeat_ms=500"])
     archive, node = net.nodes
     txs = history(net)
@@ -168,15 +173,16 @@ def pages(node, begins):
 
 
 @pytest.mark.slow
-def test_archive_nobody(context):
-    """With its only archive silent a node says what it keeps, what it has searched
-    and who might have more, and answers again when the archive does"""
+def test_archive_unavailable(context):
+    """While its only archive is unavailable, a node reports which blocks it
+    has, which it searched and which peers may have more; it recovers when
+    the archive returns."""
     net = context.network(validators=1, params=PARAMS)
     node, = net.nodes
     old = history(net)[0]
     folder, base = join(context, net.nodes)
-    who = f"might have it: {node.node_id[:8]} at {address(node).partition('@')[2]}"
-    searched = f"only heights from {base + 1} on were searched"
+    who = f"peers that may have it: {label(node)} at {address(node).partition('@')[2]}"
+    searched = f"only heights from {base + 1} were searched"
     with Guest(context, folder) as guest:
         guest.meet(1)
         wait_until("it is ready", 60, lambda: guest.rpc("node.ready")["ready"])
@@ -186,14 +192,14 @@ def test_archive_nobody(context):
                 connection.send("tx.submit", tx=old["raw"])
             for _ in range(257):
                 connection.send("block.get", height=1)
-            expect("refusals take no reader's place, and do not wait for the archive",
+            expect("rejections use no reader slot and do not wait for the archive",
                    sorted(connection.read_line()["error"]["data"]["name"] for _ in range(21)),
                    ["busy"] + ["replay"] * 20)
             expect_in(who, connection.read_line()["error"]["message"])
         node.kill()
         guest.meet(0)
         refuses(guest.cli, [
-            (["block", "1"], NOT_FOUND, f"has heights from {base + 1} on"),
+            (["block", "1"], NOT_FOUND, f"has blocks from height {base + 1},"),
             (["checkpoint", "1"], NOT_FOUND, who),
             (["watch", "--from", "1"], NOT_FOUND, who),
             (["tx", "show", old["tx"]], NOT_FOUND, searched),
@@ -210,8 +216,8 @@ def test_archive_nobody(context):
 
 @pytest.mark.slow
 def test_archive_liar(context):
-    """A validator that lies about older blocks is named, and the answer comes from
-    the next"""
+    """A validator that sends false data about older blocks is named in the log,
+    and the next peer supplies the data."""
     net = context.network(params=PARAMS)
     old = history(net)[0]
     folder, _ = join(context, net.nodes)
@@ -223,14 +229,14 @@ def test_archive_liar(context):
                   if second.cli("checkpoint", height).code == 0)
     first.stop()
     with Liar(context, first) as liar:
-        for lie, blame in [("code", "results that their checkpoint does not have"),
-                           ("uncertified", "than validators have"),
-                           ("account", "a result of another account"),
-                           ("proposal", "than validators have"),
-                           ("events", "than validators have"),
-                           ("batch", "a batch that its block does not list"),
-                           ("place", "a transaction that is not there"),
-                           ("checkpoint", "a checkpoint that no quorum signed"),
+        for lie, blame in [("code", "results that do not match their checkpoint"),
+                           ("uncertified", "differ from those of the validators"),
+                           ("account", "account is not the transaction's signer"),
+                           ("proposal", "differ from those of the validators"),
+                           ("events", "differ from those of the validators"),
+                           ("batch", "a transaction batch that its block does not list"),
+                           ("place", "a location that does not contain the transaction"),
+                           ("checkpoint", "a checkpoint without a valid certificate"),
                            ("bare", None),
                            ("slow", None),
                            ("denial", None)]:
@@ -241,10 +247,11 @@ def test_archive_liar(context):
                 expect(f"the receipt after {lie}", proves_outcome(guest, old["tx"]), True)
                 expect(f"the checkpoint after {lie}", *(
                     agreed(each.cli("checkpoint", oldest, expect=0).data) for each in (guest, second)))
-                named = [line for line in guest.text().splitlines() if "lied" in line]
+                named = [line for line in guest.text().splitlines()
+                         if "sent invalid data for height" in line]
                 expect(f"a liar of {lie}", bool(named), bool(blame))
                 for line in named:
-                    expect_in(first.node_id[:8], line)
+                    expect_in(label(first), line)
                     expect_in(blame, line)
         # A request that is repeated just as its refusal is sent is served twice.
         stalled = {line for line in liar.text().splitlines() if "stalling" in line}
@@ -253,7 +260,7 @@ def test_archive_liar(context):
 
 @pytest.mark.slow
 def test_archive_dissent(context):
-    """A stranger's word does not count against a validator's"""
+    """A node rejects an observer's data that conflicts with a validator's."""
     net = context.network(observers=1, params=PARAMS)
     old = history(net)[0]
     validator, *_, stranger = net.nodes
@@ -271,8 +278,8 @@ def test_archive_dissent(context):
 
 
 def test_archive_one_source(context):
-    """What no root covers and too few validators confirm is marked with who told
-    it; results are never taken that way"""
+    """Data that no root covers and too few validators confirm is marked with
+    its source, and transaction results are never accepted on that basis."""
     net = context.network(validators=1, observers=1, params=PARAMS)
     validator, source = net.nodes
     old = history(net)[0]
@@ -282,13 +289,15 @@ def test_archive_one_source(context):
     with Guest(context, folder) as guest:
         guest.meet(1)
         expect("marked", guest.rpc("tx.get", tx=old["tx"]), old | mark)
-        expect_in("its word alone", subprocess.check_output(
+        expect_in("the proposal number is not verified", subprocess.check_output(
             [os.path.join(context.build, "bcai-gov"), "--socket", guest.socket,
              "tx", "show", old["tx"]], text=True, timeout=60))
         expect("events", events(guest, 1, base), [row | mark for row in events(source, 1, base)])
         alike(guest, source, "receipt", "get", old["tx"])
-        refuses(guest.cli, [(["tx", "show", tx], NOT_FOUND, f"word of peer {source.node_id[:8]}")
-                            for tx in (NO_ID, NO_ID[:12])])
+        peer = f"peer {short_key(source)}"
+        refuses(guest.cli, [
+            (["tx", "show", NO_ID], NOT_FOUND, f"the unverified response of {peer}"),
+            (["tx", "show", NO_ID[:12]], NOT_FOUND, f"{peer}, whose response is not verified")])
     source.stop()
     with Liar(context, source) as liar:
         for lie in ("uncertified", "events"):
@@ -296,14 +305,15 @@ def test_archive_one_source(context):
             with Guest(context, folder) as guest:
                 guest.meet(1)
                 refuses(guest.cli,
-                        [(["block", old["height"]], NOT_FOUND, "no connected peer gave")])
+                        [(["block", old["height"]], NOT_FOUND, "no connected peer supplied")])
 
 
 @pytest.mark.slow
 def test_archive_retry(context):
-    """A validator that began again from a snapshot finds the signatures of a batch
-    that the chain has lost, and an older anchor's checkpoint, at its peers. It
-    says who might have them, and reads on behind a block that nobody gives"""
+    """A validator that restarted from a state snapshot fetches the signatures
+    of a lost chain batch and an older anchor's checkpoint from its peers. It
+    reports which peers may have them, and searches past a block that no peer
+    supplies."""
     net = chain_network(context)
     pay = Payments(net)
     other, node = net.nodes[:2]
@@ -316,12 +326,12 @@ def test_archive_retry(context):
         shutil.move(os.path.join(folder, name), node.folder)
     node.start()
     pay.main.rpc("anvil_reorg", int(pay.main.rpc("eth_blockNumber"), 16) - int(first, 16), [])
-    wait_until("the loss is told", 90, lambda: "lost batches that were final" in (
+    wait_until("the node reports the lost chain batches", 90, lambda: "the chain lost finalised batches" in (
         node.rpc("chain.status")[0]["problem"] or ""), 0.5)
     batch = [str(pay.main.id), "0"]
 
     def lacks():
-        return "these might have it" in str(node.cli("execution", "show", *batch, expect=0).data)
+        return "peers that may have it" in str(node.cli("execution", "show", *batch, expect=0).data)
     others = [each for each in net.nodes if each is not node]
     for each in others:
         each.stop()
@@ -330,7 +340,7 @@ def test_archive_retry(context):
         for liar in liars:
             wait_until("it is back", 60, lambda liar=liar: liar.rpc("node.status")["peers"] == 3)
         node.cli("execution", "retry", *batch, expect=0)
-        wait_until("it says who might have them", 60, lacks, 0.2)
+        wait_until("the node lists peers that may have the signatures", 60, lacks, 0.2)
         liars[0].how.write_text("gap")
         wait_until("it has the signatures", 60, lambda: not lacks(), 0.2)
     for each in others:

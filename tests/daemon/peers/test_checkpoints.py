@@ -1,4 +1,4 @@
-"""Checkpoints, and the certificates that every node is to have of them."""
+"""Synchronisation of checkpoint certificates."""
 
 import os
 import shutil
@@ -8,13 +8,13 @@ from lib.faults import PARAMS, VOTERS
 from lib.load import Load
 from lib.network import Rpc, RpcError, wait_until
 
-# More than a node collects votes for at a time.
+# More checkpoints than a node collects signatures for concurrently.
 MANY = 150
 
 
 def certified(node):
-    """The heights whose certificates it has, newest first, as far as each
-    names the one before."""
+    """The heights of the node's certified checkpoints, newest first, up to the
+    first gap."""
     heights = []
     with Rpc(node.socket, timeout=60) as connection:
         try:
@@ -30,8 +30,8 @@ def certified(node):
 
 
 def test_checkpoints_of_a_late_node(context):
-    """A node that starts from nothing, when there are many checkpoints, ends
-    with every certificate, also when it is killed on the way"""
+    """A node that starts with an empty database obtains the certificates of
+    many checkpoints, even if it is killed meanwhile."""
     net = context.network(voters=VOTERS,
                           params=PARAMS + ["checkpoint.blocks=1"])
     number = net.propose("proposer")

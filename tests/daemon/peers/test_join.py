@@ -57,7 +57,8 @@ def test_join_other_network(context):
 
     def told():
         log = other.nodes[0].log() + net.nodes[0].log()
-        return re.search("runs network [0-9a-f]+, we run [0-9a-f]+", log)
+        return re.search("runs network [0-9a-f]{6}…[0-9a-f]{4}, "
+                         "but this node runs [0-9a-f]{6}…[0-9a-f]{4}", log)
     wait_until("a log says that the networks differ", 20, told)
     if any(p["connected"] and p["node_id"] == other.nodes[0].node_id
            for p in net.nodes[0].rpc("peer.list")["peers"]):

@@ -1,14 +1,15 @@
-"""Peers that an operator adds, forgets and refuses, and those that the ledger
-tells of."""
+"""Listing, adding, removing and banning peers, and peer addresses from the
+ledger."""
 
 import os
 import time
 
 import pytest
 
-from lib.assertions import expect
+from lib.assertions import expect, expect_in
 from lib.daemon import Daemon, peer_address
 from lib.network import refuses, wait_until
+from lib.output import finding, for_people, label, short_key
 
 
 def row_of(node, other):
@@ -21,9 +22,29 @@ def connected(node, other):
                lambda: row_of(node, other)["connected"])
 
 
+def test_peers_labelled_alike(context):
+    """`validators`, `peers`, `health` and the log show a validator by the same label,
+    NAME (short key). A peer without a name is shown by its short key alone."""
+    net = context.network(validators=2, observers=1)
+    node, validator, observer = net.nodes
+    for other in validator, observer:
+        connected(node, other)
+    for command in "validators", "peers":
+        expect_in(f"\n{label(validator)}  ", for_people(node, command))
+    expect_in(f"\n{short_key(observer)}  ", for_people(node, "peers"))
+    expect_in(f"validator {label(validator)} connected (", node.log())
+    expect_in(f"peer {short_key(observer)} connected (", node.log())
+    expect("names in JSON", [row_of(node, other)["node_id_name"] for other in net.nodes[1:]],
+           [validator.name, None])
+    validator.kill()
+    unreachable = f"validator {label(validator)} is unreachable"
+    wait_until(f"health reports {unreachable!r}", 30, lambda: unreachable in finding(
+        node.cli("health").data["checks"], "peers")["text"])
+
+
 def test_peers_banned(context):
-    """A banned peer is cut off until its time is over or the ban is lifted,
-    also when the node starts again meanwhile"""
+    """A banned peer stays disconnected until the ban expires or is lifted, even
+    across a restart."""
     net = context.network(validators=2, observers=1)
     node, _, guest = net.nodes
     connected(node, guest)
@@ -35,59 +56,60 @@ def test_peers_banned(context):
     expect("for three seconds",
            before <= int(row["banned_until_ms"]) - 3000 <= after, True)
     connected(node, guest)
-    expect("that the time was over", time.time() * 1000 - before > 3000, True)
+    expect("the ban lasted its full time", time.time() * 1000 - before > 3000, True)
 
     node.cli("peer", "ban", guest.node_id, expect=0)
     node.stop()
     node.start()
     row = row_of(node, guest)
     expect("connected", row["connected"], False)
-    expect("for good", int(row["banned_until_ms"]) > before + 10**10, True)
+    expect("the ban is permanent", int(row["banned_until_ms"]) > before + 10**10, True)
     node.cli("peer", "unban", guest.node_id, expect=0)
     connected(node, guest)
 
 
-def test_peers_forgotten(context):
-    """A peer that is removed loses its connection and its place in the book,
-    until it is added again; what is no peer is said to be none"""
+def test_peers_removed(context):
+    """A removed peer loses its connection and its address book entry until it
+    is added again, and unknown or malformed peers are rejected."""
     net = context.network(validators=2, observers=1)
     node, other, guest = net.nodes
     connected(node, guest)
     guest.kill()
-    other.kill()  # It would tell of the guest again.
+    other.kill()  # It would announce the removed peer again.
     node.cli("peer", "remove", guest.node_id, expect=0)
     left = row_of(node, guest) or {"address": "", "connected": False}
-    expect("what is left of it", (left["address"], left["connected"]),
+    expect("the removed peer", (left["address"], left["connected"]),
            ("", False))
     nobody = "ab" * 32
     refuses(node.cli, [
-        (["peer", "remove", nobody], 5, "no such peer"),
+        (["peer", "remove", nobody], 5, "unknown peer"),
         (["peer", "remove", "guest"], 3, "not a peer's public key"),
-        (["peer", "ban", nobody], 5, "no such peer"),
-        (["peer", "ban", nobody, "--for", "ever"], 3, "--for is a number"),
-        (["peer", "unban", nobody], 5, "no such peer"),
-        (["peer", "add", "guest"], 3, "guest: no 64 hex digits"),
+        (["peer", "ban", nobody], 5, "unknown peer"),
+        (["peer", "ban", nobody, "--for", "ever"], 3, "--for must be a number"),
+        (["peer", "unban", nobody], 5, "unknown peer"),
+        (["peer", "add", "guest"], 3, "invalid peer address guest: expected KEY@HOST:PORT"),
     ])
     address = peer_address(guest)
     node.cli("peer", "add", address, expect=0)
-    expect("where it is", row_of(node, guest)["address"],
+    expect("the address", row_of(node, guest)["address"],
            address.partition("@")[2])
     guest.start(ready=False)
     connected(node, guest)
 
 
 def declare(node):
-    """Tell all where it is, as soon as there is a checkpoint to name."""
+    """Declare the node's address, as soon as there is a checkpoint to refer
+    to."""
     address = peer_address(node).partition("@")[2]
-    wait_until(f"{node.name} tells its address", 30, lambda: node.network.cli(
+    wait_until(f"{node.name} declares its address", 30, lambda: node.network.cli(
         "--data-dir", node.folder, "--keys", "none", "validator", "declare",
         "--address", address).code == 0, 0.5)
 
 
 @pytest.mark.slow
 def test_peers_declared(context):
-    """Who knows one node, which is gone for good, and has lost its book of
-    addresses finds the validators where they said in the ledger that they are"""
+    """A node that has lost its address book and its only bootstrap peer finds
+    the validators at the addresses that they declared in the ledger."""
     net = context.network(params=["checkpoint.ms=500"])
     gone, *others = net.nodes
     guest = os.path.join(context.folder, "guest")
@@ -98,7 +120,7 @@ def test_peers_declared(context):
         declare(node)
     height = gone.height()
     with Daemon(context, guest) as daemon:
-        wait_until("the guest is level", 30, lambda: int(
+        wait_until("the guest is in sync", 30, lambda: int(
             daemon.rpc("node.status")["height"]) >= height)
     gone.kill()
     os.remove(os.path.join(guest, "peers.json"))

@@ -1,4 +1,4 @@
-"""Joining by snapshot: from peers that fail, and when the joiner does."""
+"""State sync, with faulty peers and with interruptions of the joining node."""
 
 import contextlib
 import json
@@ -16,10 +16,14 @@ from lib.decisions import VOTERS
 from lib.joining import Joiner, Large, Source, address, certified, is_named, row_of
 from lib.listener import Listener
 from lib.network import CommandLine, Failure, wait_until
+from lib.output import short_key
+
+RESTART = "restarting with state sync"
 
 
 def holds(context, folder, snapshot):
-    """A node starts there with just that state."""
+    """Check that a node starts in this directory with exactly the snapshot's
+    state."""
     with Source(context, folder) as node:
         status = node.status()
     expect("the state", (status["height"], status["state_root"]),
@@ -28,8 +32,9 @@ def holds(context, folder, snapshot):
 
 @pytest.mark.slow
 def test_snapshots_from_bad_peers(context):
-    """Peers that lie, fall silent, end or have an old snapshot are named, and the
-    join goes on with another; from good ones the chunks come at once"""
+    """A join reports peers that send invalid data, stall, exit or offer an old
+    snapshot, and continues with another peer; it downloads from good peers
+    concurrently."""
     net = Large(context)
     first = net.nodes[0]
     joiner = Joiner(context, first)
@@ -51,13 +56,15 @@ def test_snapshots_from_bad_peers(context):
         if min(gave) == 0 or sum(gave) != result.data["snapshot"]["chunks"]:
             raise Failure(f"two good peers gave {gave}")
         bad.behave("chunk")
-        joiner.is_refused([bad], ["--timeout", "3"], 7, bad.node_id, "false chunk")
+        joiner.is_refused([bad], ["--timeout", "3"], 7, short_key(bad), "invalid chunk")
         bad.behave("size")
         joiner.join("size", [bad, good], "--timeout", "5")
         holds(context, joiner.folder("size"), newest)
-        for how, says in (("chunk", "sent a false chunk"), ("head", "sent a false snapshot"),
-                          ("offer", "no quorum signed"), ("none", "stopped serving"),
-                          ("silent", "stopped answering"), ("exit", "went away")):
+        for how, says in (("chunk", "sent an invalid chunk"),
+                          ("head", "sent an invalid state snapshot"),
+                          ("offer", "a checkpoint without a valid certificate"),
+                          ("none", "stopped serving"), ("silent", "stopped responding"),
+                          ("exit", "disconnected during the download")):
             bad.behave(how)
             result = joiner.join(how, [bad, good])
             is_named(result, bad, says)
@@ -67,8 +74,8 @@ def test_snapshots_from_bad_peers(context):
 
 @pytest.mark.slow
 def test_snapshots_join_killed(context):
-    """A join that was cut off goes on where it was; killed 50 times, it leaves a
-    whole node or none"""
+    """An interrupted join resumes its download, and each of 50 kills leaves
+    either a complete node or none."""
     first = Large(context).nodes[0]
     joiner = Joiner(context, first)
     certified(first)
@@ -76,7 +83,7 @@ def test_snapshots_join_killed(context):
     first.stop()
     with Source(context, joiner.folder("source")) as source:
         source.behave("silent")
-        joiner.is_refused([source], ["--timeout", "3"], 7, "stopped answering")
+        joiner.is_refused([source], ["--timeout", "3"], 7, "stopped responding")
         source.behave("")
         began = time.monotonic()
         result = joiner.join("refused", [source])
@@ -105,21 +112,23 @@ def test_snapshots_join_killed(context):
 
 
 def test_snapshots_of_a_new_network(context):
-    """Before the first checkpoint a joiner starts from the genesis, and is told so"""
+    """Before the first checkpoint, a joining node starts from the genesis and
+    the command reports this."""
     net = context.network(validators=1, params=["checkpoint.ms=3600000"])
     joiner = Joiner(context, net.nodes[0])
     result = joiner.join("early", net.nodes)
     expect("the snapshot", result.data["snapshot"], None)
-    expect("it is told", "starts from the genesis" in result.err, True)
-    joiner.is_refused(net.nodes, ["--trust", "1:" + "ab" * 32], 6, "could be compared")
+    expect("the notice", "will start from the genesis" in result.err, True)
+    joiner.is_refused(net.nodes, ["--trust", "1:" + "ab" * 32], 6,
+                      "can be verified against the trusted checkpoint")
     net.propose("henry_dao")
     with Source(context, joiner.folder("early"), alone=False) as early:
         invariants.same_state_root([early, *net.nodes])
 
 
 def readings(net, node, txs):
-    """What commands say of the ledger; not who else signed, which each node
-    collects by itself."""
+    """The output of many queries, without the signers, which each node collects
+    separately."""
     def read(*words):
         data = node.cli("--keys", net.keys, *words, expect=0).data
         for name in ("signatures", "weight", "final_height", "now_ms") * isinstance(data, dict):
@@ -142,8 +151,9 @@ def readings(net, node, txs):
 
 @pytest.mark.core
 def test_snapshots_three_ways(context):
-    """Nodes from a snapshot, from the genesis and from a backup have one state,
-    answer alike, and can each be the only source of the next joiner"""
+    """Nodes created from a state snapshot, from the genesis and from a backup
+    have the same state and responses, and each can be the only source for
+    another join."""
     net = context.network(clock=Clock(context), params=[
         "standard.voting_ms=600000", "consensus.heartbeat_ms=0", "checkpoint.blocks=1"])
     first, txs = net.nodes[0], []
@@ -191,8 +201,9 @@ def test_snapshots_three_ways(context):
 
 @pytest.mark.slow
 def test_snapshots_by_the_daemon(context):
-    """Where all peers have pruned, a validator that lost its store takes a snapshot
-    by itself and signs again; a node that is to replay, or has blocks, takes none"""
+    """If all peers have pruned, a validator that lost its database runs state
+    sync automatically and signs again, but a node that joined with --full or
+    already has blocks does not."""
     net = context.network(settings=["keep=2s"], params=[
         "checkpoint.blocks=1", "proposal.max_open=100", "standard.voting_ms=7000000"])
     first, lost = net.nodes[0], net.nodes[3]
@@ -209,35 +220,36 @@ def test_snapshots_by_the_daemon(context):
     lost.stop()
     shutil.rmtree(os.path.join(lost.folder, "db"))
     lost.start(ready=False)
-    wait_until("it has joined", 90, lambda: "joined by the snapshot" in lost.log())
+    wait_until("it has joined", 90, lambda: "installed the state snapshot" in lost.log())
     wait_until("it signs", 60, lambda: lost.status()["signing"])
     net.nodes[1].stop()
     ballots = Listener(lost).stream("types=ballot")
     invariants.vote(lost, VOTERS[0], number, "for")
     ballots.until(lambda event: event["proposal"] == number)
-    expect("that one HTTP listener outlived the start-over",
-           "http: serving" in lost.log().split("starting over")[1], False)
+    expect("the HTTP listener was opened again after the restart",
+           "http: serving" in lost.log().split(RESTART)[1], False)
     invariants.same_state_root(net.alive)
     for name, heights in (("auditor", [0]), ("late", range(had, beyond))):
         with Source(context, joiner.folder(name), alone=False) as node:
-            wait_until("it says why it stands", 60, lambda node=node: node.status()["stranded"])
+            wait_until("the node reports why it cannot sync", 60, lambda node=node: node.status()["stranded"])
             time.sleep(2)
             expect(f"{name} started over, and kept its blocks",
-                   ("starting over" in node.text(), node.height() in heights), (False, True))
+                   (RESTART in node.text(), node.height() in heights), (False, True))
 
 
 @pytest.mark.slow
 def test_snapshots_recorded(context):
-    """The backup, the pruned store and the snapshot of earlier versions open"""
+    """The current programs open the backups, pruned stores and state snapshots
+    of earlier versions."""
     records = sorted(context.source.glob("tests/compat/*/pruned"))
-    expect("that there are some", bool(records), True)
+    expect("records exist", bool(records), True)
     for record in records:
         folder = os.path.join(context.folder, record.parent.name)
         CommandLine(context.build).cli(
             "--data-dir", folder, "restore", str(record / "node.backup"), expect=0,
             environment={"BCAI_GOV_PASSPHRASE": "of the backup"})
         with Source(context, folder) as node:
-            expect("that it has pruned", int(node.status()["first_height"]) > 1, True)
+            expect("the store is pruned", int(node.status()["first_height"]) > 1, True)
             wanted = json.loads((record / "votes.json").read_text())
             expect("the ballots", [{name: row[name] for name in wanted[0]}
                                    for row in node.cli("vote", "list", "1", expect=0).data], wanted)

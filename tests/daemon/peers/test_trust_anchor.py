@@ -1,4 +1,5 @@
-"""A join against a second witness, when validators have signed two histories."""
+"""Joins that verify a trusted checkpoint, when the validators have signed two
+histories."""
 
 import os
 import pathlib
@@ -6,11 +7,12 @@ import pathlib
 import pytest
 
 from lib import invariants
-from lib.assertions import expect
+from lib.assertions import expect, expect_in
 from lib.daemon import Daemon
 from lib.decisions import VOTERS, open_chains
 from lib.joining import Joiner, Source, certified, copy_node, is_named
 from lib.network import wait_until
+from lib.output import label, short_key
 
 pytestmark = pytest.mark.idle
 PARAMS = ["checkpoint.blocks=1", "proposal.max_open=100", "constitutional.voting_ms=6000",
@@ -25,7 +27,7 @@ def propose(net, node, title, *words):
 
 
 def turn(net, node, weight):
-    """The only validator goes on with another weight."""
+    """Start a new epoch by changing the only validator's weight."""
     number = propose(net, node, "A weight", "--type", "constitutional", "--action",
                      f"validators add {node.node_id} {weight}")
     wait_until("the vote opens", 30,
@@ -43,7 +45,8 @@ def checkpoints(node):
 
 
 def second_history(context, net):
-    """The validator's folder as it is now, for somebody who has its key."""
+    """Copy the validator's directory, with its key, so that the copy can fork
+    the history."""
     first = net.nodes[0]
     first.stop()
     folder = copy_node(first.folder, os.path.join(context.folder, "twin"))
@@ -51,9 +54,10 @@ def second_history(context, net):
     return folder
 
 
-def test_witnesses_by_hand(context):
-    """Of two lines of validators from one genesis, --trust tells the true one and
-    names who shows the other; without it the join stops, too"""
+def test_trusted_checkpoint_by_option(context):
+    """Given two histories with one genesis, --trust identifies the true history
+    and names the peer that serves the other; without --trust the join also
+    fails."""
     net = context.network(validators=1, voters=PEOPLE, params=PARAMS)
     first = net.nodes[0]
     joiner = Joiner(context, first)
@@ -74,23 +78,24 @@ def test_witnesses_by_hand(context):
     trust = f"{true['height']}:{true['digest']}"
     block = f"{true['height']}:0X{true['block_hash'].upper()}"
     with Source(context, forged) as liar:
-        joiner.is_refused([first, liar], [], 6, "two certified histories", liar.node_id)
+        joiner.is_refused([first, liar], [], 6, "conflicting certified histories", short_key(liar))
         for options in (["--trust", trust], ["--trust", block], ["--full", "--trust", trust]):
-            joiner.is_refused([first, liar], options, 6, f"do not believe peer {liar.node_id}")
+            joiner.is_refused([first, liar], options, 6, f"do not trust peer {short_key(liar)}:")
         liar.behave("epochs")
-        is_named(joiner.join("past-a-lie", [first, liar]), liar, "the proof of epoch 1")
+        is_named(joiner.join("past-a-lie", [first, liar]), liar,
+                 "the proof of consensus epoch 1")
     for given, code, says in (
             (true["digest"], 3, "HEIGHT:HASH"), (trust[:-1], 3, "64 hex digits"),
-            (f"0:{true['digest']}", 3, "from 1 on"),
-            (f"9,000:{true['digest']}", 6, "cannot be compared"),
-            (f"{true['height']}:{true['state_root']}", 6, "trust the checkpoint's digest")):
+            (f"0:{true['digest']}", 3, "a height of at least 1"),
+            (f"9,000:{true['digest']}", 6, "cannot be verified against"),
+            (f"{true['height']}:{true['state_root']}", 6, "use the checkpoint's digest")):
         joiner.is_refused([first], ["--trust", given], code, says)
     joiner.join("by-block", [first], "--trust", block)
     made = joiner.join("heir", [first], "--trust", trust).data
     expect("the epoch", made["snapshot"]["epoch"], "1")
     with Source(context, made["dir"]) as heir:
         joiner.join("next", [heir], "--trust", trust)
-        joiner.is_refused([heir], ["--trust", block], 6, "it lacks the blocks")
+        joiner.is_refused([heir], ["--trust", block], 6, "it does not have the blocks")
     with Source(context, joiner.folder("by-block"), alone=False) as follower:
         propose(net, first, "And on")
         invariants.same_state_root([first, follower])
@@ -102,9 +107,10 @@ def test_witnesses_by_hand(context):
            follower.node_id)
 
 
-def test_witnesses_on_the_main_chain(context):
-    """The newest anchor is fetched and compared, by --anchor or by the
-    configuration; a peer with another history is not believed"""
+def test_trusted_checkpoint_from_main_chain(context):
+    """A join verifies the history against the latest anchor, located by
+    --anchor or by the configuration, and rejects a peer with a different
+    history."""
     net = context.network(validators=1, observers=1, voters=PEOPLE, chains=1,
                           params=[*PARAMS, "anchor.ms=1000"])
     first, chain = net.nodes[0], net.chains[0]
@@ -124,11 +130,11 @@ def test_witnesses_on_the_main_chain(context):
         while twin.height() <= anchored():
             propose(net, twin, "Made up")
         certified(twin)
-        joiner.is_refused([twin], anchor, 6, twin.node_id, "the main chain's anchor")
+        joiner.is_refused([twin], anchor, 6, label(first), "the main chain's anchor")
         settings = pathlib.Path(first.folder, "config.yaml").read_text()
         settings = settings[settings.index("main_chain:"):]
         pathlib.Path(joiner.folder("refused"), "config.yaml").write_text(settings)
-        joiner.is_refused([twin], [], 6, twin.node_id, "the main chain's anchor")
+        joiner.is_refused([twin], [], 6, label(first), "the main chain's anchor")
     joiner.is_refused([first], ["--anchor", chain.url], 3, "GATEWAY@ENDPOINT")
     joiner.is_refused([first], ["--anchor", f"0x{'12' * 20}@{chain.url}"], 1, "no gateway")
     made = joiner.join("refused", [first]).data
@@ -142,7 +148,7 @@ def test_witnesses_on_the_main_chain(context):
     first.stop()
     net.cli("--data-dir", first.folder, "db", "wipe", "--yes", expect=0)
     first.start()
-    expect("the daemon has compared", "the anchor agrees" in first.log(), True)
+    expect_in("verified against the anchor on the main chain", first.log())
     chain.rpc("evm_setIntervalMining", 1)
     wiped = first.height()
     wait_until("the validator anchors again", 90,

@@ -1,4 +1,4 @@
-"""Validators that change by vote."""
+"""Consensus epoch transitions that follow votes on the validator set."""
 
 import os
 import random
@@ -15,6 +15,7 @@ from lib import invariants
 from lib.assertions import expect
 from lib.load import Load
 from lib.network import Failure, Rpc, wait_until
+from lib.output import label
 from lib.upgrade import BUILD, VOTERS, decide_upgrade, nobody_is_accused
 from lib.validators import epoch_of
 
@@ -22,20 +23,21 @@ PARAMS = ["technical.voting_ms=4000", "constitutional.voting_ms=4000",
           "constitutional.delay_ms=0", "standard.voting_ms=7000000",
           "proposal.max_open=100", "consensus.heartbeat_ms=3600000"]
 CROWD = [f"voter{i}" for i in range(60)]
-# Those who decide, and those who vote all the time.
+# The accounts that decide proposals, and the accounts that generate load.
 PEOPLE = [(name, 1000000, 100) for name in ["henry_dao", *VOTERS]] + \
     [(name, 1000, 1) for name in CROWD]
 
 
 class Changing:
-    """A network in which validators change. It makes no block without a reason."""
+    """A network whose validator set changes. It produces no heartbeat
+    blocks."""
 
     def __init__(self, context, *params):
         self.net = context.network(voters=PEOPLE, params=[*PARAMS, *params])
         self.decided = 0
 
     def decide(self):
-        """Begin a vote that gives another weight to one of them."""
+        """Propose a new weight for one validator, and vote for it."""
         key = self.net.nodes[self.decided % 4].node_id
         weight = 101 + self.decided % 20
         self.decided += 1
@@ -54,15 +56,14 @@ class Changing:
                        lambda node=node: epoch_of(node) >= epoch, pause=0.02)
 
     def turn(self, times=1):
-        """So many epochs on, at least: votes of which each begins when the one
-        before is on its way."""
+        """Advance by at least `times` epochs, using overlapping votes."""
         target = epoch_of(self.net.alive[0]) + times
         while epoch_of(self.net.alive[0]) < target:
             left = target - epoch_of(self.net.alive[0])
             numbers = [self.decide() for _ in range(left)]
             for number in numbers:
                 self.net.wait_state(number, "executed", seconds=60)
-            wait_until("what was decided is in force", 60, self.is_settled)
+            wait_until("the decided weights are in effect", 60, self.is_settled)
         self.wait_epoch(target)
 
     def is_settled(self):
@@ -70,13 +71,14 @@ class Changing:
         return all(row["weight"] == row["pending_weight"] for row in rows)
 
     def check(self, acknowledged=None):
-        """All is there everywhere, and nobody is blamed for anything."""
+        """Check that all nodes have the same history, and that no validator was
+        accused or ignored."""
         if acknowledged is not None:
             invariants.acknowledged_kept(self.net.nodes, acknowledged)
         nobody_is_accused(self.net)
         invariants.same_history(self.net.nodes)
-        if any("muted" in node.log() for node in self.net.nodes):
-            raise Failure("somebody was muted")
+        if any("ignoring messages from validator" in node.log() for node in self.net.nodes):
+            raise Failure("a node ignored a validator's messages")
 
 
 def open_vote(net):
@@ -86,8 +88,9 @@ def open_vote(net):
 
 
 def pauses(node):
-    """The seconds between each two blocks, and for each turn the longest next to
-    it. Blocks have the time of one clock here, that of this machine."""
+    """Return the seconds between consecutive blocks, and the longest interval
+    around each epoch transition. All block times come from this machine's
+    clock."""
     with Rpc(node.socket, timeout=60) as connection:
         blocks = connection.call_many("block.get", [
             {"height": height} for height in range(1, node.height() + 1)])
@@ -101,8 +104,8 @@ def pauses(node):
 
 @pytest.mark.slow
 def test_epochs_of_weights(context):
-    """Weights that a vote gave count from the next epoch on, on all nodes, while
-    ballots become final as ever: at a turn they wait for less than a second"""
+    """New weights take effect on all nodes in the next epoch, and a transition
+    typically delays ballots by less than a second."""
     changing = Changing(context)
     net = changing.net
     with Load(net, CROWD, [open_vote(net) for _ in range(3)]) as work:
@@ -113,21 +116,21 @@ def test_epochs_of_weights(context):
         print(f"the longest wait for a ballot was "
               f"{work.longest_wait(since, time.monotonic()):.2f} s")
     everywhere, at_turns = pauses(net.nodes[0])
-    # A busy machine may hold up some of them, but not most.
+    # A busy machine may delay some transitions, but not most.
     pause = statistics.median(at_turns)
-    print(f"show: {pause:.2f} s without a block at a turn of epochs (median of "
+    print(f"show: {pause:.2f} s without a block at an epoch transition (median of "
           f"{len(at_turns)}, at most {max(at_turns):.2f} s), "
           f"{statistics.median(everywhere):.2f} s elsewhere")
     if pause >= 1:
-        raise Failure(f"the turns took {at_turns}")
+        raise Failure(f"the epoch transitions took {at_turns}")
     changing.check(work.acknowledged)
     invariants.same_state_root(net.nodes)
 
 
 @pytest.mark.slow
 def test_epochs_after_an_upgrade(context):
-    """In a network that was founded with version 2 of the protocol a vote on
-    validators changes nobody before version 3 is in force; then it does"""
+    """In a network founded with protocol version 2, a vote on validators takes
+    effect only when version 3 activates."""
     changing = Changing(context, "protocol=2")
     net = changing.net
     first = net.nodes[0]
@@ -139,7 +142,7 @@ def test_epochs_after_an_upgrade(context):
         "--dry-run", expect=0).data["preview"]["validators"]
     if (told["decided_before"], told["epoch"], told["waits_for"],
             len(told["named"])) != (True, 1, None, 1):
-        raise Failure(f"the upgrade does not tell what it brings: {told}")
+        raise Failure(f"the preview does not show the pending change: {told}")
     decide_upgrade(net, 3, height)
     if changing.is_settled() or epoch_of(first) != 0:
         raise Failure("validators have changed by version 2")
@@ -156,8 +159,8 @@ def test_epochs_after_an_upgrade(context):
 
 @pytest.mark.slow
 def test_epochs_killed(context):
-    """kill -9 of each node in turn, and of all at once, at any moment around the
-    end of an epoch, under load: the next one begins, and nothing is lost"""
+    """Killing one node or all nodes under load around the end of an epoch loses
+    nothing, and the next epoch begins."""
     changing = Changing(context)
     net = changing.net
     chance = random.Random(10)
@@ -170,7 +173,8 @@ def test_epochs_killed(context):
             other = net.nodes[(turn + 1) % 4]
             row = other.rpc("proposal.get", proposal=number)
             moment = int(row["voting_end_ms"]) / 1000 + chance.uniform(-0.1, 0.4)
-            # The full load is there well before the end, and until all are back.
+            # Apply the full load from well before the epoch ends until all
+            # nodes are back.
             time.sleep(max(0, moment - 1 - time.time()))
             work.every_s = 0
             time.sleep(max(0, moment - time.time()))
@@ -187,23 +191,19 @@ def test_epochs_killed(context):
     invariants.same_state_root(net.nodes)
 
 
-def short(node):
-    """As the node's own words name it."""
-    return node.node_id[:12]
-
-
 def told_away(node):
-    """Whom its health names as away, and since when."""
+    """The labels of the validators that the node's health check reports as
+    inactive."""
     text, = [row["text"] for row in node.rpc("node.health")["checks"]
              if row["name"] == "validators"]
-    return re.findall(r"; (\w+) is away since height [1-9]\d*, \d.*? ago", text)
+    return re.findall(r"; ([^;]+) has proposed no block since height [1-9]\d*, \d.*? ago", text)
 
 
 @pytest.mark.slow
 def test_epochs_missed(context):
-    """Who was away for ten epochs, who lost its database, and who comes back with
-    a copy from before an epoch began: each kept its place, finds its way to the
-    others, and signs; who is away is told"""
+    """A validator stays in the set, catches up and signs after ten epochs
+    offline, after losing its database, or after being restored from an
+    earlier epoch; `health` reports it while it is offline."""
     changing = Changing(context)
     net = changing.net
     copied, away = net.nodes[2], net.nodes[3]
@@ -214,10 +214,10 @@ def test_epochs_missed(context):
     copied.start()
     away.kill()
     changing.turn(10)
-    expect("who is told to be away", told_away(net.nodes[0]), [short(away)])
+    expect("validators reported as inactive", told_away(net.nodes[0]), [label(away)])
     row, = [row for row in net.nodes[0].rpc("validator.list")["validators"]
             if row["node_id"] == away.node_id]
-    expect("what it is", (row["state"], int(row["weight"]) > 100,
+    expect("its row", (row["state"], int(row["weight"]) > 100,
                           row["since_epoch"]), ("validator", True, 0))
     away.start()
     changing.wait_epoch(epoch_of(net.nodes[0]))
@@ -233,19 +233,19 @@ def test_epochs_missed(context):
     away.start()
     changing.wait_epoch(epoch_of(net.nodes[0]))
 
-    # Three are needed: these two sign again.
+    # A quorum needs three validators, so both recovered nodes must sign.
     net.nodes[0].kill()
     changing.turn()
     net.nodes[0].start()
     changing.wait_epoch(epoch_of(away))
-    expect("that it is told to be away", short(away) in told_away(away), False)
+    expect("it is still reported as inactive", label(away) in told_away(away), False)
     changing.check()
     invariants.same_state_root(net.nodes)
 
 
-def test_epochs_leave_behind_the_node(context):
-    """validator leave waits for a transaction of the node's account that has its
-    nonce"""
+def test_leave_waits_for_pending_nonce(context):
+    """`validator leave` waits for a pending transaction of the node's account
+    that uses the same nonce."""
     net = context.network(validators=5)
     node, frozen = net.nodes[0], net.nodes[3:]
     words = ["--data-dir", node.folder, "--keys", os.path.join(node.folder, "keys")]

@@ -1,4 +1,4 @@
-"""Organisations that found a network, each with a key of its own."""
+"""Founding of a network by organisations that each have their own key."""
 
 import glob
 import json
@@ -13,7 +13,7 @@ RECORDS = os.path.join(os.path.dirname(__file__), "..", "..", "compat")
 
 
 def start(founders):
-    """They are a network: one transaction becomes final."""
+    """Start the nodes and check that they finalise a transaction."""
     founders.start()
     founders.propose("anna")
 
@@ -24,8 +24,8 @@ def stop(founders):
 
 
 def test_founders_keys_made_before(context):
-    """Keys that were made before the genesis is known sign in its network, and
-    in no other"""
+    """Keys created before the genesis exists sign in the network of that
+    genesis, and in no other."""
     founders = Founders(context, 4)
     keys = [founders.make_key(i) for i in range(4)]
     validators = [word for key in keys for word in ("--validator", key + "=1")]
@@ -37,7 +37,8 @@ def test_founders_keys_made_before(context):
         founders.at(i, "init", "--genesis", genesis, "--bootstrap",
                     f"{keys[0]}@{founders.addresses[0]}", "--listen",
                     founders.addresses[i], expect=0)
-    # The last one puts the files there by hand: its first start binds the log.
+    # The last founder copies the files manually, so its first start binds the
+    # sign log to the network.
     shutil.copy(genesis, founders.folders[3])
     with open(os.path.join(founders.folders[2], "config.yaml")) as file, \
             open(os.path.join(founders.folders[3], "config.yaml"),
@@ -49,12 +50,13 @@ def test_founders_keys_made_before(context):
     os.remove(os.path.join(founders.folders[1], "genesis.json"))
     os.remove(os.path.join(founders.folders[1], "config.yaml"))
     again = founders.at(1, "init", "--chain-id", "another", expect=0)
-    if "will not sign: the sign log is of another genesis" not in again.err:
+    if "will not sign: the sign log belongs to a different network" not in again.err:
         raise Failure(f"init with a key that signed elsewhere: {again.err}")
 
 
 def test_founders_key_without_log(context):
-    """A key whose sign log is missing is given none, and says so"""
+    """`init` warns about a key without a sign log and does not create one, so
+    the node does not sign."""
     founders = Founders(context, 1)
     key = founders.make_key(0)
     log = os.path.join(founders.folders[0], "keys", "sign.log")
@@ -66,14 +68,14 @@ def test_founders_key_without_log(context):
         status = wait_until("the node answers", 20,
                             lambda: daemon.rpc("node.status"))
         if status["role"] != "observer":
-            raise Failure(f"{key} signs, whatever it signed before")
+            raise Failure(f"{key} signs without a signing history")
     if os.path.exists(log):
-        raise Failure("a key that was there got a new sign log")
+        raise Failure("an existing key got a new sign log")
 
 
 def test_founders_ceremony(context):
-    """Founders who exchange signed entries and one genesis find each other,
-    and none starts with another genesis than the one it compared"""
+    """Founders who exchange signed entries and one genesis form a network, and
+    `init` rejects a genesis that does not match the agreed hash."""
     founders = Founders(context, 4)
     founders.write_entries("--weight", "3")
     files = [os.path.join(context.folder, name) for name in ("a", "b")]
@@ -104,8 +106,7 @@ def test_founders_ceremony(context):
 
 
 def test_founders_recorded(context):
-    """Entries and keys that an earlier version made before there was a genesis
-    found a network"""
+    """Entries and keys that an earlier version created can found a network."""
     founders = Founders(context, 2)
     records = glob.glob(os.path.join(RECORDS, "*", "founding"))
     if not records:
@@ -133,7 +134,8 @@ def test_founders_recorded(context):
 
 
 def test_founders_listen(context):
-    """A founder's node listens where the address of its entry leads"""
+    """`init` derives a founder's listen address from the address in its
+    entry."""
     founders = Founders(context, 4)
     for i, (address, wanted) in enumerate([
             ("gov.library.example:7946", "0.0.0.0:7946"),
@@ -157,13 +159,15 @@ def test_founders_listen(context):
 
 
 def test_founders_defaults(context):
-    """params --defaults lists, without a node, what a new network gets"""
+    """`params --defaults` lists the parameters of a new network, without a
+    node."""
     founders = Founders(context, 1)
     rows = founders.at(0, "params", "--defaults", expect=0).data
     founders.at(0, "init", "--chain-id", "alone", expect=0)
     with open(os.path.join(founders.folders[0], "genesis.json")) as file:
         given = json.load(file)["parameters"]
-    # SPEC governance 12: later ones stand in a genesis only when they are set.
+    # SPEC governance 12: a genesis contains later parameters only if they are
+    # set.
     later = (context.source / "doc/spec/members.md").read_text("utf-8")
     differ = {(row["name"], row["default"]) for row in rows
               if f"\n| `{row['name']}` |" not in later} ^ \
@@ -177,8 +181,8 @@ def test_founders_defaults(context):
 
 
 def test_founders_doctor(context):
-    """doctor finds a genesis and a sign log with which the daemon does not
-    start"""
+    """`doctor` detects a genesis or a sign log with which the daemon would not
+    start."""
     founders = Founders(context, 1)
     founders.at(0, "init", "--chain-id", "alone", expect=0)
     genesis, log = [os.path.join(founders.folders[0], name)

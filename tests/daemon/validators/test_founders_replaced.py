@@ -1,5 +1,5 @@
-"""A network outlives all who founded it: validators leave, others take their
-place, and whatever hangs on them goes on. Skipped where there is no anvil."""
+"""Replacement of all founding validators while voting, payments and anchoring
+continue. Skipped if anvil is missing."""
 
 import concurrent.futures
 import contextlib
@@ -22,16 +22,15 @@ SHORT = PARAMS + [f"{kind}.{name}={value}"
                   for name, value in (("delay_ms", 500), ("voting_ms", 8000),
                                       ("timelock_ms", 0))] + [
     "standard.voting_ms=7000000", "anchor.ms=1000", "checkpoint.ms=500"]
-# Three decide, so that a vote may be short; many small ones keep the election
-# running.
+# Three large holders decide, so that votes can be short. Many small holders
+# keep the election busy.
 ENOUGH = VOTERS[:3]
 PEOPLE = [(name, 5000000 if name in ENOUGH else 200000, 50) for name in VOTERS]
 CROWD = [(f"voter{i}", 1000 + i, 1) for i in range(60)]
 
 
 class Newcomer(Daemon):
-    """A node of somebody who knows the genesis's hash, and one node that is
-    there."""
+    """A node that joins with only the genesis hash and one running peer."""
 
     name = "the newcomer"
 
@@ -54,7 +53,8 @@ class Newcomer(Daemon):
 
 
 class Payments:
-    """Coins from the treasury; each is paid once, whoever validates."""
+    """Treasury payments, each of which must be paid exactly once across
+    validator changes."""
 
     def __init__(self, net):
         self.net = net
@@ -67,16 +67,17 @@ class Payments:
                 [f"transfer {self.main.id} coin {FRIEND} {10 ** self.count}"])
 
     def begin(self):
-        """Vote for one; its number."""
+        """Propose a payment and vote for it. Returns the proposal's number."""
         number, = propose(self.net, [self.action()])
         vote_for(self.net, [number], ENOUGH)
         return number
 
     def wait_paid(self, *numbers):
-        """These are the last."""
+        """Wait for these proposals, which must be the last open payments, and
+        check the total."""
         for number in numbers:
             self.net.wait_state(number, "executed", seconds=90)
-        expect("what was paid in all", self.main.balance(FRIEND),
+        expect("the total paid", self.main.balance(FRIEND),
                sum(10 ** i for i in range(1, self.count + 1)))
 
 
@@ -91,7 +92,7 @@ def restart(node):
 
 
 def restart_all(nodes):
-    """There is a moment at which nobody is there."""
+    """Stop all nodes before starting any of them again."""
     with concurrent.futures.ThreadPoolExecutor(len(nodes)) as pool:
         list(pool.map(Node.stop, nodes))
     for node in nodes:
@@ -108,12 +109,13 @@ def epochs_by_anchor(node):
 
 
 def latest_by_epoch(by_height):
-    """height → epoch, turned around."""
+    """Invert {height: epoch}, keeping the greatest height of each epoch."""
     return {by_height[height]: height for height in sorted(by_height, key=int)}
 
 
 def anchor(node):
-    """The epoch of now: a draft that is withdrawn has ended, too."""
+    """Cause an anchor in the current epoch by cancelling a draft, which counts
+    as an ended proposal."""
     epoch = epoch_of(node)
     number = node.cli("proposal", "submit", "--draft", "--as", "henry_dao",
                       "--title", "Nothing", expect=0).data["proposal"]
@@ -123,8 +125,8 @@ def anchor(node):
 
 
 def replace(net, work, old, new):
-    """By a vote one comes, by a command of its own the other goes, and is
-    switched off; people vote in each epoch, and it is anchored."""
+    """Add `new` by vote, then let `old` leave by its own command and stop it.
+    Each epoch gets ballots and an anchor."""
     decide(net, [("constitutional", f"{new.name} for {old.name}",
                   [f"validators add {new.node_id} 100"])], voters=ENOUGH)
     has_role(new, "validator")
@@ -139,7 +141,7 @@ def replace(net, work, old, new):
 
 @contextlib.contextmanager
 def away(chain, it_is):
-    """Nobody reaches it meanwhile."""
+    """Suspend the chain during the block if `it_is` is true."""
     if it_is:
         chain.signal(signal.SIGSTOP)
     yield
@@ -148,11 +150,17 @@ def away(chain, it_is):
 
 
 def validators_of_all_epochs(node):
-    return node.cli("validators", "--history", "--limit", "0", expect=0).data
+    """The history without node names, because a node that has no name in the ledger
+    reports its own configured name, which other nodes do not know."""
+    rows = node.cli("validators", "--history", "--limit", "0", expect=0).data
+    for row in rows:
+        for change in row["changes"]:
+            del change["node_id_name"]
+    return rows
 
 
 def ballots(node, proposal):
-    """Who voted what, as it counts."""
+    """The counted choice of each account."""
     page = node.rpc("vote.list", proposal=proposal)
     rows = page["votes"]
     while page["cursor"]:
@@ -162,7 +170,7 @@ def ballots(node, proposal):
 
 
 def every_ballot_counts(net, work):
-    """What a voter was told last is what the state has."""
+    """Check that the state has each voter's last acknowledged choice."""
     keys = {row["name"]: row.get("public_key")
             for row in net.cli("--keys", net.keys, "key", "list",
                                expect=0).data}
@@ -176,8 +184,8 @@ def every_ballot_counts(net, work):
 
 
 def receipts_hold(net, node, genesis, acknowledged, folder):
-    """The first and the last ballot of each epoch are proven to who knows the
-    genesis alone; answers the epochs."""
+    """Verify the receipts of each epoch's first and last ballot with only the
+    genesis hash. Returns the epochs."""
     by_epoch = {}
     for tx, height, *_ in acknowledged:
         epoch = int(node.rpc("block.get", height=height)["epoch"])
@@ -188,14 +196,14 @@ def receipts_hold(net, node, genesis, acknowledged, folder):
             node.cli("receipt", "get", tx, "--file", path, expect=0)
             shown = net.cli("receipt", "verify", path, "--genesis-hash",
                             genesis, expect=0).data
-            expect("what is proven", (shown["tx"], int(shown["epoch"])),
+            expect("the receipt", (shown["tx"], int(shown["epoch"])),
                    (tx, epoch))
     return set(by_epoch)
 
 
 def anchors_hold(net, node, folder):
-    """The last one of each epoch is what validators of then have signed, to who
-    has the genesis and asks no node; answers the epochs."""
+    """Verify each epoch's last anchor offline, with only the genesis. Returns
+    the epochs."""
     path = os.path.join(folder, "anchor.json")
     latest = latest_by_epoch(epochs_by_anchor(node))
     for height in latest.values():
@@ -204,14 +212,15 @@ def anchors_hold(net, node, folder):
                         "verify", path, "--genesis",
                         os.path.join(node.folder, "genesis.json"),
                         expect=0).data
-        expect("what holds", (shown["height"], shown["valid"],
+        expect("the anchor", (shown["height"], shown["valid"],
                               shown["validators_from"]),
                (height, True, "genesis"))
     return set(latest)
 
 
 def anchored_on_chain(node):
-    """The last one of each epoch that got there: epoch → height."""
+    """{epoch: height} of each epoch's last anchor that is confirmed on the
+    chain."""
     by_height = epochs_by_anchor(node)
     return latest_by_epoch({row["height"]: by_height[row["height"]]
                             for row in node.cli("anchor", "list", "--limit",
@@ -221,11 +230,11 @@ def anchored_on_chain(node):
 
 
 def newcomer_sees_all(context, net, known, genesis, acknowledged):
-    """Who joins by one address and the genesis's hash has all epochs, and proves
-    what was done in each"""
+    """Check that a newly joined node has all epochs and can prove a ballot and
+    an anchor of each."""
     with Newcomer(context, net, known, genesis) as newcomer:
         invariants.same_history([*net.alive, newcomer])
-        expect("who validated when", validators_of_all_epochs(newcomer),
+        expect("the validator history", validators_of_all_epochs(newcomer),
                validators_of_all_epochs(known))
         epochs = set(range(epoch_of(known) + 1))
         expect("epochs of which a ballot is proven", receipts_hold(
@@ -236,10 +245,10 @@ def newcomer_sees_all(context, net, known, genesis, acknowledged):
 
 @pytest.mark.slow
 def test_outlives_its_founders(context):
-    """Four validators are replaced one by one by four others under a running
-    election: every ballot that was acknowledged counts, the treasury pays
-    before, meanwhile and after, also when all of the four start again; who joins
-    then by one address and the genesis's hash proves what each epoch did"""
+    """While all four validators are replaced one by one during an election,
+    every acknowledged ballot counts and the treasury keeps paying, also
+    after a full restart; a node that joins afterwards can prove every
+    epoch."""
     net = context.network(chains=1, observers=4, params=SHORT,
                           voters=PEOPLE + CROWD)
     pay = Payments(net)
@@ -269,7 +278,7 @@ def test_outlives_its_founders(context):
     newcomer_sees_all(context, net, others[0], genesis, work.acknowledged)
     pay.wait_paid(meanwhile, after)
     last = epoch_of(others[0])
-    wait_until("the gateway has the validators of now", 60, lambda:
+    wait_until("the gateway has the current validators", 60, lambda:
                pay.main.call(pay.main.gateway, "epoch()(uint64)") == last + 1)
     invariants.all_hold(net, "henry_dao", elections[0], work.acknowledged)
     every_ballot_counts(net, work)
@@ -278,5 +287,5 @@ def test_outlives_its_founders(context):
     for height in anchored_on_chain(others[3]).values():
         shown = others[3].cli("anchor", "verify", height, expect=0).data
         expect(f"the anchor of {height}", shown["valid"], True)
-    print(f"{last} turns, {len(work.acknowledged)} ballots")
+    print(f"{last} epoch transitions, {len(work.acknowledged)} ballots")
     nobody_signed_another(net)

@@ -1,4 +1,4 @@
-"""Where a validator is brought to there may be something already."""
+"""Import of a validator into a directory that already contains keys."""
 
 import os
 
@@ -14,8 +14,8 @@ def write(folder, name, text):
 
 
 def test_moving_chain_key(context):
-    """A validator does not go on with a key for its chain that was there before
-    it came"""
+    """`validator import` refuses a directory that has a different chain key,
+    and succeeds once that key is moved away."""
     net = context.network(validators=1)
     node = net.nodes[0]
     new, file = (os.path.join(net.folder, name) for name in ("new", "moved"))

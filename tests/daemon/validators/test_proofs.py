@@ -1,5 +1,5 @@
-"""What proves something while validators change: everything is checked from the
-genesis alone."""
+"""Receipts and anchors across changes of the validator set, verified with only
+the genesis."""
 
 import json
 import os
@@ -14,7 +14,7 @@ from lib.validators import decide, open_network, turn, wait_for_epoch
 
 
 def transactions(node):
-    """Of all blocks: epoch and id."""
+    """(epoch, id) of every transaction in the node's blocks."""
     found = []
     for height in range(1, node.height() + 1):
         block = node.rpc("block.get", height=height)
@@ -23,8 +23,8 @@ def transactions(node):
 
 
 def check_receipts(net, node, folder):
-    """Of every transaction, without the node; answers the last file of each
-    epoch."""
+    """Verify the receipt of every transaction offline. Returns the last receipt
+    file of each epoch."""
     genesis = node.status()["genesis_hash"]
     path = os.path.join(folder, "receipt.json")
     last = {}
@@ -38,7 +38,8 @@ def check_receipts(net, node, folder):
             last[epoch] = json.load(file)
 
     def proves_outcome(epoch, tx):
-        """The checkpoint behind it may have been made a moment ago."""
+        """The checkpoint that covers the transaction may not be certified
+        yet."""
         node.cli("receipt", "get", tx, "--file", path, expect=0)
         with open(path) as file:
             last[epoch] = json.load(file)
@@ -53,8 +54,8 @@ def check_receipts(net, node, folder):
 
 
 def check_borrowed(net, node, folder, last):
-    """Without the proofs of its epochs a receipt shows nothing, until another
-    one lends them."""
+    """A receipt without its epoch proofs is rejected, unless --epochs supplies
+    them from another receipt."""
     bare, whole = (os.path.join(folder, name) for name in ("bare", "whole"))
     newest = last[max(last)]
     with open(whole, "w") as file:
@@ -76,7 +77,7 @@ def check_borrowed(net, node, folder, last):
 
 
 def check_history(node, weights):
-    """Newest first, what was decided is what the list shows."""
+    """`validators --history` lists the decided weights, newest first."""
     key = node.status()["node_id"]
     rows = node.cli("validators", "--history", expect=0).data
     shown = [int(v["weight"]) for row in rows for v in row["validators"]
@@ -95,7 +96,8 @@ def check_history(node, weights):
 
 
 def check_signers(node):
-    """Of each block and checkpoint, among those who validated then."""
+    """Every block and checkpoint is signed by a quorum of its own epoch's
+    validators."""
     rows = node.cli("validators", "--history", expect=0).data
     then = {row["epoch"]: {(v["node_id"], v["weight"])
                            for v in row["validators"]} for row in rows}
@@ -113,14 +115,14 @@ def check_signers(node):
                 raise Failure(f"{command} {height} is signed by {shown}")
             seen[command].add(shown["epoch"])
     told = for_people(node, "block", "1")
-    if "by validators of epoch 0" not in told or seen["block"] != set(then):
+    if ") in consensus epoch 0\n" not in told or seen["block"] != set(then):
         raise Failure(f"{seen}, and {told}")
 
 
 @pytest.mark.slow
-def test_proofs_of_members(context):
-    """What a validator that joined took in and signed is proven from the genesis
-    alone, also when who founded the network has left"""
+def test_proofs_after_validator_changes(context):
+    """Transactions that a later validator accepted and signed can be verified
+    with only the genesis, even after a founder has left."""
     net = open_network(context, observers=1)
     first, new = net.nodes[0], net.nodes[4]
     decide(net, "add KEY 100", new.node_id)
@@ -139,7 +141,8 @@ def test_proofs_of_members(context):
 
 
 def check_anchor_files(net, node, height, folder):
-    """With the genesis it takes no node's word; nor has it any without."""
+    """An anchor file is verified offline with the genesis; without the genesis,
+    the validator set must come from a node."""
     path, bare = (os.path.join(folder, name) for name in ("anchor", "bare"))
     genesis = ["--genesis", os.path.join(node.folder, "genesis.json")]
     alone = ["--socket", os.path.join(folder, "nobody"), "--data-dir",
@@ -182,7 +185,7 @@ def check_anchor_files(net, node, height, folder):
 
 
 def check_anchors(net, node, folder):
-    """Of each epoch's validators the command asks for the proof."""
+    """`anchor verify` requests the proof of each epoch's validator set."""
     words = ["--data-dir", node.folder, "anchor", "verify"]
     epochs = set()
     for row in node.rpc("anchor.list")["anchors"]:
@@ -199,9 +202,9 @@ def check_anchors(net, node, folder):
 
 
 def test_proofs_of_epochs(context):
-    """Every receipt of four epochs holds by the first genesis alone, also for a
-    program written from the specification, and from a node that was away; a
-    stopped node's data are checked through all of them"""
+    """Every receipt of four epochs verifies with only the genesis, also in the
+    second implementation and from a node that was offline, and `db check`
+    verifies all epochs."""
     net = context.network(params=[
         "technical.voting_ms=4000", "constitutional.voting_ms=4000",
         "constitutional.delay_ms=0", "consensus.heartbeat_ms=100",

@@ -1,5 +1,4 @@
-"""A validator's key that another takes the place of, and one that goes to
-another machine."""
+"""Declaration, replacement and migration of validator keys."""
 
 import os
 import shutil
@@ -22,16 +21,18 @@ pytestmark = pytest.mark.idle
 
 
 def stands_still(net, seconds):
-    """No block becomes final but those that were on their way."""
-    since_ms = time.time() * 1000
+    """Check that no new block is finalised, apart from blocks already in
+    progress."""
+    since = time.time()
     time.sleep(1 + seconds)
-    if any(int(node.status()["block_time_ms"]) > since_ms for node in net.alive):
+    if any(invariants.has_block_after(node, since) for node in net.alive):
         raise Failure("blocks became final without a quorum")
 
 
 def of_node(net, node, *words, expect=None, **options):
-    """What its operator types, with the keys of people at hand. Checkpoints
-    come so fast here that the one it names may be old when it gets there."""
+    """Run a `validator` command as the node's operator, with the accounts' keys
+    available. It retries, because checkpoints are so frequent here that a
+    declaration may refer to an outdated one."""
     words = ["--data-dir", node.folder, "validator", *words]
     for _ in range(3):
         done = net.cli(*words, **options)
@@ -44,7 +45,7 @@ def of_node(net, node, *words, expect=None, **options):
 
 def wait_checkpoint(*nodes):
     """A declaration refers to the last checkpoint of its own node."""
-    wait_until("there is a checkpoint to name", 60, lambda: all(
+    wait_until("each node has a checkpoint", 60, lambda: all(
         node.rpc("validator.list")["checkpoint"] for node in nodes))
 
 
@@ -59,9 +60,9 @@ def owner_of(node):
 
 
 def test_keys_stolen(context):
-    """An owner puts a new node in the place of a stolen key, without a vote,
-    and hands it to another owner, which its signature says, too. The old
-    process runs on, and nothing of it counts"""
+    """An owner replaces a stolen validator key without a vote and names the
+    next owner in the same signature; the old process keeps running, but its
+    votes do not count."""
     net = open_network(context, observers=1)
     thief, new = net.nodes[0], net.nodes[4]
     for name in ("owner", "other"):
@@ -72,7 +73,7 @@ def test_keys_stolen(context):
         raise Failure("doctor does not ask a founder for its owner")
     of_node(net, thief, "declare", "--owner", "owner", expect=0)
     if lacks_owner(net, thief):
-        raise Failure("doctor asks for an owner that is there")
+        raise Failure("doctor asks for an owner although one is set")
     place = ["replace-key", thief.node_id, "--as", "henry_dao"]
     refuses(lambda *words, **options: of_node(net, new, *words, **options), [
         (place, 3, "--owner"),
@@ -89,17 +90,18 @@ def test_keys_stolen(context):
     of_node(net, new, *place, "--signature", signature, "--next-owner", heir,
             "--valid", "600", expect=0)
     for node in net.nodes[1:]:
-        wait_until(f"{node.name} has turned", 30,
+        wait_until(f"{node.name} is in epoch 1", 30,
                    lambda node=node: int(node.status()["epoch"]) == 1)
     expect_role(new, "validator")
-    expect("who owns it", owner_of(new), heir)
+    expect("the owner", owner_of(new), heir)
     thief.signal(signal.SIGCONT)
     turn(net, 1)
     expect_role(thief, "observer")
     refuses(lambda *words, **options: of_node(net, thief, *words, **options), [
-        (["declare"], 1, "another key took"),
+        (["declare"], 1, "permanently replaced"),
         (["leave", "--yes"], 1, "no weight")])
-    # Three of four are needed: the new one counts, the old one does not.
+    # A quorum needs three of four validators: the new key counts and the old
+    # key does not.
     net.nodes[1].kill()
     net.propose("henry_dao", node=new)
     net.nodes[2].kill()
@@ -112,9 +114,8 @@ def test_keys_stolen(context):
 
 
 def test_keys_declare(context):
-    """A node may say before any vote that it would validate, and where it is
-    found; what it signs holds as long as it says, and an address that is none
-    is refused"""
+    """A node can declare itself and its address before any vote, with a chosen
+    nonce and validity, and a malformed address is rejected."""
     net = open_network(context, observers=1)
     one, new = net.nodes[0], net.nodes[4]
     wait_checkpoint(one, new)
@@ -161,9 +162,9 @@ def cut_end(data):
 
 
 def test_keys_moved(context):
-    """A validator goes to another machine in one file. There it signs, however
-    often the validators changed since the genesis; where it was it never starts
-    again; a file that is damaged or another's is refused"""
+    """An exported validator signs on the new machine even after epoch
+    transitions and never starts on the old machine; importing a corrupt
+    file, or into another node's directory, fails."""
     net = open_network(context)
     node, other = net.nodes[0], net.nodes[1]
     for epoch in (1, 2):
@@ -178,27 +179,27 @@ def test_keys_moved(context):
     if stat.S_IMODE(os.stat(file).st_mode) != 0o600:
         raise Failure("others can read the key")
     os.rename(node.folder, old)
-    moved = "moved to another machine"
+    moved = "exported to another machine"
     refuses(lambda *words, **options: net.cli("--data-dir", old, *words,
                                               **options), [
         (["validator", "export", file + ".again"], 1, moved),
         (["validator", "declare"], 1, moved),
         (["key", "recall", "--yes"], 1, moved)])
     ended = start_in(context, old)
-    if ended.returncode != 20 or moved not in ended.stderr:
+    if ended.returncode != 20 or "moved to another machine" not in ended.stderr:
         raise Failure(f"the old one: {ended}")
 
     def take(folder, path):
         return ["--data-dir", folder, "validator", "import", path]
 
     refuses(net.cli, [
-        (take(node.folder, spoil(file, file + ".cut", cut_end)), 6, "cut short"),
+        (take(node.folder, spoil(file, file + ".cut", cut_end)), 6, "truncated"),
         (take(node.folder, spoil(file, file + ".bad", flip_middle)), 6,
-         "damaged"),
+         "checksum mismatch"),
         (take(node.folder, spoil(os.path.join(old, "genesis.json"),
                                  file + ".none", lambda data: None)), 6,
-         "no file of validator export"),
-        (take(other.folder, file), 1, "node's key")])
+         "not made by `validator export`"),
+        (take(other.folder, file), 1, "already has a node key")])
     if os.path.exists(os.path.join(node.folder, "keys", "node.key")):
         raise Failure("a key came out of a damaged file")
     net.cli(*take(node.folder, file), expect=0)
@@ -213,7 +214,7 @@ def test_keys_moved(context):
 
 
 def signs(other, node):
-    """The last block is one that it signed."""
+    """Whether the node has signed one of the latest blocks."""
     other.cli("stake", "transfer", node.node_id, "1", "--as", "henry_dao",
               expect=0)
     row = next(row for row in other.rpc("validator.list")["validators"]
@@ -222,7 +223,8 @@ def signs(other, node):
 
 
 def move(net, node):
-    """To another machine, but for the start. Answers the old folder."""
+    """Export and import the node without starting it. Returns the old
+    directory."""
     file, old = os.path.join(net.folder, "moved"), node.folder + ".old"
     node.stop()
     of_node(net, node, "export", file, expect=0)
@@ -233,16 +235,16 @@ def move(net, node):
 
 @pytest.mark.slow
 def test_keys_moved_with_a_chain(context):
-    """A founder of a network with a main chain goes to another machine. Without
-    the key that pays there it does not start, and says so; with it it signs for
-    the gateway when no other can be missed, and pays when nobody else can"""
+    """A moved validator of a network with a main chain refuses to start without
+    its payer key; with that key it signs for the gateway and pays for the
+    transaction when no other validator can."""
     net = context.network(chains=1, params=SHORT)
     main, = net.chains
     open_chains(net)
     node, gone = net.nodes[3], net.nodes[0]
     old = move(net, node)
     ended = start_in(context, node.folder)
-    if ended.returncode == 0 or 'no key "payer"' not in ended.stderr:
+    if ended.returncode == 0 or 'key "payer" is missing' not in ended.stderr:
         raise Failure(f"without the payer's key: {ended}")
     shutil.copy(os.path.join(old, "keys", "payer.key"),
                 os.path.join(node.folder, "keys"))

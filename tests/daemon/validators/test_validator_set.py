@@ -1,4 +1,4 @@
-"""Validators that come and go by vote, in processes that run on."""
+"""Running nodes that join and leave the validator set."""
 
 import os
 
@@ -13,7 +13,8 @@ from lib.validators import (accept, decide, epoch_of, expect_role, open_network,
 
 
 def expect_told(node, number, words, **members):
-    """What `proposal show` says of the validators, to programs and people."""
+    """Check the validator change that `proposal show` reports, in JSON and as
+    text."""
     told = node.cli("proposal", "show", str(number), expect=0).data
     members = {"count": 4, "may_fail": 1, "count_next": 5, "may_fail_next": 0,
                "overruled": False, **members}
@@ -25,9 +26,10 @@ def expect_told(node, number, words, **members):
 
 
 @pytest.mark.core
-def test_member_comes_and_goes(context):
-    """An observer that is voted in validates without a restart, and counts when
-    another one is down; a validator that is voted out goes on as an observer"""
+def test_validator_added_and_removed(context):
+    """An observer that is voted in validates without a restart and counts
+    towards the quorum, and a validator that is voted out continues as an
+    observer."""
     net = open_network(context, observers=1)
     first, new = net.nodes[0], net.nodes[4]
     expect_role(new, "observer")
@@ -48,23 +50,23 @@ def test_member_comes_and_goes(context):
     invariants.same_state_root(net.nodes)
 
 
-def test_member_who_is_away(context):
-    """Who was voted in gets nothing while its node is down, and holds up
-    nobody; when it starts it gets its seat; the proposal tells all of that"""
+def test_validator_added_while_offline(context):
+    """A node that is voted in while offline gets no weight and blocks nothing
+    until it starts, and `proposal show` reports each stage."""
     net = open_network(context, observers=1)
     new = net.nodes[4]
     new.kill()
     number = submit(net, "add KEY 400", new.node_id)
     sizes = "4, any 1 may fail -> 5, none may fail"
-    expect_told(net.nodes[0], number, f"{sizes} (from epoch 1 on)",
+    expect_told(net.nodes[0], number, f"{sizes} (from consensus epoch 1)",
                 epoch=1, waits_for="joining")
     accept(net, number)
-    expect_told(net.nodes[0], number, f"{sizes}\n              it waits for a "
-                "node that was voted in", epoch=None, waits_for="joining")
+    expect_told(net.nodes[0], number, f"{sizes}\n              the change waits "
+                "for a new validator to start", epoch=None, waits_for="joining")
     for _ in range(3):
         net.propose("henry_dao")
     if epoch_of(net.nodes[0]) != 0:
-        raise Failure("weight was given to who is not there")
+        raise Failure("an offline node was given weight")
     new.start()
     turn(net, 1)
     expect_role(new, "validator")
@@ -76,11 +78,10 @@ def test_member_who_is_away(context):
     for words in (["--limit", "1"], ["--history", "--pending"],
                   ["--history", "--candidates"]):
         if new.cli("validators", *words).data["error"]["name"] != "usage":
-            raise Failure(f"{words} is taken where it means nothing")
-    if "joins with 400" not in for_people(new, "validators", "--history",
-                                          "--limit", "1"):
-        raise Failure("the only row does not say what has changed")
-    expect_told(new, number, f"{sizes} (from epoch 1 on)",
+            raise Failure(f"{words} was accepted although it has no effect")
+    if "joins with weight 400" not in for_people(new, "validators", "--history", "--limit", "1"):
+        raise Failure("the history does not show the change")
+    expect_told(new, number, f"{sizes} (from consensus epoch 1)",
                 epoch=1, waits_for=None)
     nobody_is_accused(net)
     invariants.same_state_root(net.nodes)
@@ -92,9 +93,9 @@ def signing_row(node):
 
 
 @pytest.mark.slow
-def test_member_configured_as_observer(context):
-    """A node that is configured as an observer does not validate when it is
-    voted in, and says why; without that line it gets its seat"""
+def test_validator_configured_as_observer(context):
+    """A node configured as an observer does not validate when voted in and
+    reports why; it joins the validator set once the setting is removed."""
     net = open_network(context, observers=1)
     new = net.nodes[4]
     path = os.path.join(new.folder, "config.yaml")
@@ -106,7 +107,7 @@ def test_member_configured_as_observer(context):
     new.start()
     decide(net, "add KEY 100", new.node_id)
     wait_until("its status says why", 30,
-               lambda: "\"role\" out of config.yaml" in new.status()["note"])
+               lambda: 'remove "role" from config.yaml' in new.status()["note"])
     row = signing_row(new)
     if row["ok"] or "configured as an observer" not in row["text"]:
         raise Failure(f"its health says {row}")
@@ -114,7 +115,7 @@ def test_member_configured_as_observer(context):
         net.propose("henry_dao")
     expect_role(new, "observer")
     if epoch_of(new) != 0:
-        raise Failure("an observer has a seat")
+        raise Failure("an observer joined the validator set")
     new.stop()
     with open(path, "w") as file:
         file.write(text)
@@ -126,9 +127,9 @@ def test_member_configured_as_observer(context):
 
 
 @pytest.mark.slow
-def test_member_leaves(context):
-    """A validator leaves by one command, which asks when fewer may fail then;
-    it is refused while those who stay could not go on"""
+def test_validator_leaves(context):
+    """`validator leave` needs confirmation if it reduces fault tolerance, and
+    is rejected while the remaining validators could not reach a quorum."""
     net = open_network(context)
     one, down = net.nodes[0], net.nodes[3]
 
@@ -144,14 +145,14 @@ def test_member_leaves(context):
     refuses("confirm with --yes")
     down.kill()
     height = one.height()
-    wait_until("one is seen no more", 60, lambda: one.height() > height + 40)
-    refuses("could not go on", "--yes")
+    wait_until("the killed validator counts as offline", 60, lambda: one.height() > height + 40)
+    refuses("unable to reach a quorum", "--yes")
     down.start()
     wait_until("it is seen again", 60,
                lambda: leave("--yes").code == 0, pause=1)
     turn(net, 1)
     expect_role(one, "observer")
-    refuses("no weight", "--yes")
+    refuses("this node is not in the validator set", "--yes")
     rows = net.nodes[2].rpc("validator.list", candidates=True)
     if len(rows["validators"]) != 3 or rows["may_fail"] != 0:
         raise Failure(f"not three validators: {rows}")
