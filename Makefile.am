@@ -20,8 +20,8 @@ MOSTLYCLEANFILES =
 dist_man_MANS =
 man_MANS =
 
-# One library a folder; a later one may use an earlier one, never the reverse
-# (scripts/check-layers holds the whole table).
+# One library per directory. A library may use only the libraries before it
+# (scripts/check-layers has the complete table).
 include src/base/Makefile.inc
 include src/monitor/Makefile.inc
 include src/crypto/Makefile.inc

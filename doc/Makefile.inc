@@ -1,7 +1,7 @@
 EXTRA_DIST += $(srcdir)/doc/*.md doc/adr doc/guide doc/images doc/internals \
 	doc/operations doc/reference doc/spec
 
-# What the pages say in tables is what the code says.
+# test_spec compares the tables of the specifications with the code.
 if HAVE_CMOCKA
 check_PROGRAMS += test_spec
 TESTS += test_spec

@@ -1,3 +1,4 @@
+/* Estimation of the peers' clock offsets from the times that they report. */
 #include "net/internal.h"
 
 #include "base/clock.h"

@@ -1,3 +1,5 @@
+/* Forced shutdown of an incoming TCP connection through its descriptor. The
+ * addresses are checked first, because the descriptor may have been reused. */
 #include "net/internal.h"
 
 #include <fcntl.h>

@@ -1,3 +1,5 @@
+/* Discovery of this node's public address: peers report the address that they
+ * see, and the node tests it by connecting to itself. */
 #include "net/internal.h"
 
 #include "base/clock.h"

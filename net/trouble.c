@@ -1,3 +1,4 @@
+/* Log messages about peers that are unreachable, unstable or refused. */
 #include "net/internal.h"
 
 #include "base/clock.h"

@@ -1,4 +1,6 @@
-/* No node starts while the marker WHOLE exists. Older releases do not know that
+/* Installation of a backup into a data directory.
+ *
+ * No node starts while the marker WHOLE exists. Older releases do not know that
  * marker, so genesis.json is removed first and installed last. The store and
  * the snapshots are staged inside their own directories, which may be on other
  * disks. */

@@ -26,7 +26,7 @@ struct subprocess_order {
 
 /* Lent for the call. */
 struct subprocess_end {
-	bool exited; /* by itself; then `code` counts */
+	bool exited; /* not killed; `code` is valid */
 	int code;
 	const char *how;    /* "exit code 3", "killed after 30.0 s" */
 	const char *output; /* stdout and stderr; a NUL follows */

@@ -10,7 +10,7 @@
 
 #include "crypto/sign.h"
 
-/* What each case signs. */
+/* The message that each case signs. */
 #define SIGN_RULE_MESSAGE "bcai-gov"
 
 struct sign_case {

@@ -22,7 +22,7 @@ struct ballot_packing {
 	struct store_batch *to; /* Borrowed for a block. */
 	bool makes_runs;
 
-	/* What is being filled. */
+	/* The value that is being built. */
 	enum { FILLS_NOTHING, FILLS_RUN, FILLS_PAGE } fills;
 	uint32_t number;
 	uint32_t ballots;   /* in the run */

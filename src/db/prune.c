@@ -9,7 +9,7 @@
 
 #define MARK_BYTES (4 * 8 + 4 + 8 + HASH_BYTES)
 #define READ_BYTES (4u << 20) /* in a step */
-/* What a small record and its deletion take on the disk. */
+/* Disk space used by a small record and its deletion. */
 #define RECORD_BYTES 64u
 /* A value of this size fills whole table blocks, so the store can report its
  * size on disk. */

@@ -86,7 +86,7 @@ tests_bench_bench_governance_SOURCES = tests/bench/bench_governance.c \
 tests_bench_bench_governance_LDADD = $(GOVERNANCE_LIBS)
 
 if HAVE_CMOCKA
-# What many tests share is compiled once; they name its headers.
+# Shared test code is compiled once; each test lists the headers that it uses.
 GOVERNANCE_FIXTURE = tests/unit/support/governance_fixture.h
 GOVERNANCE_RECOUNT = tests/unit/support/governance_recount.h
 GOVERNANCE_WORLD = tests/unit/support/governance_world.h tests/unit/support/mainchain_world.h

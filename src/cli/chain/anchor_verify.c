@@ -300,7 +300,7 @@ static bool names_chain(const struct cli *cli)
 	return cli_option(cli, "gateway") || cli_option(cli, "endpoint");
 }
 
-/* Against the main chain, or the node's own journal where there is none. */
+/* Check against the main chain or, without one, the node's own journal. */
 static int check_anchor(struct check *c, const json_t *anchors)
 {
 	const json_t *chain;

@@ -11,7 +11,7 @@
 #define YEAR_FIRST 100 /* 2000; rejects two-digit years */
 
 struct date {
-	/* What the wall clock shows, counted as if it were UTC. */
+	/* The wall-clock time, counted as if it were UTC. */
 	time_t wall;
 	time_t offset;
 	bool has_time, has_zone;

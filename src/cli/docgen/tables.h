@@ -14,7 +14,7 @@ struct doc_entry {
 struct doc_setting {
 	const char *key; /* NULL ends a list */
 	const char *text;
-	/* What applies if the setting is empty by default, otherwise NULL. */
+	/* The effective default of a setting that is empty, otherwise NULL. */
 	const char *unset;
 };
 

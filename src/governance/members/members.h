@@ -199,7 +199,7 @@ uint32_t governance_open_appeal(const struct governance *g,
 bool governance_may_appeal(const struct governance *g,
 			   const struct register_act *a, bool own);
 
-/* What EVENT_MEMBER tells. */
+/* The change that an EVENT_MEMBER reports. */
 enum member_step {
 	MEMBER_STEP_JOINED = 1,
 	MEMBER_STEP_NAMED = 2,

@@ -148,7 +148,7 @@ bool register_is_approved(const struct governance *g,
 
 void register_fini(struct member_register *r);
 
-/* NULL for a number that is none. */
+/* Returns NULL if no act has this number. */
 struct register_act *register_act_of(const struct governance *g,
 				     uint32_t number);
 const struct register_effect *register_effect_of(const struct register_act *a);

@@ -17,7 +17,7 @@
 struct governance;
 struct validator_set;
 
-/* What a piece of evidence says. */
+/* The offence that a piece of evidence alleges. */
 struct charge {
 	uint32_t epoch;
 	uint32_t place; /* in that epoch's set */

@@ -27,7 +27,7 @@ struct validator_set {
 
 #define VALIDATOR_SET_BYTES_MAX (12u + 40u * LIMIT_VALIDATORS)
 void validator_set_write(struct writer *w, const struct validator_set *s);
-/* False when it is none. */
+/* Returns false if the bytes are not a valid validator set. */
 bool validator_set_read(struct reader *r, struct validator_set *out);
 /* The hash that the last block of the previous epoch has in `set_change`. */
 void validator_set_hash(struct hash *out, const struct hash *genesis,

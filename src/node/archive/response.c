@@ -237,7 +237,7 @@ static enum err put_topic(struct making *m)
 	uint64_t base;
 	enum err e = blockstore_base(m->store, &base);
 
-	/* What is being pruned may be there in part. */
+	/* Blocks up to the base may be partly pruned. */
 	if (e || m->q->height <= base)
 		return e ? e : ERR_NOT_FOUND;
 	switch (m->q->topic) {

@@ -223,7 +223,7 @@ size_t pruning_figures(struct node *n, struct admin_figure *out, size_t max)
 		{"votes_lacking", lacking ? lacking : FORECAST_NEVER},
 	};
 
-	/* What is not known, or will not happen, is left out. */
+	/* Omit values that are unknown or forecast as never. */
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		if (count < max && rows[i].value != FORECAST_NEVER)
 			out[count++] = rows[i];
