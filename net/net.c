@@ -347,7 +347,10 @@ void net_free(struct net **net)
 
 	if (!n)
 		return;
-	memset(&n->callbacks, 0, sizeof(n->callbacks));
+	/* Notify the owner of nothing more, but keep peers' names in the log.
+	 */
+	n->callbacks = (struct net_callbacks){.context = n->callbacks.context,
+					      .name_of = n->callbacks.name_of};
 	ev_timer_stop(n->loop, &n->tick);
 	loop_leave(n);
 	close_links(n);

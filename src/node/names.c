@@ -16,11 +16,8 @@ static const char *find_name(const struct node *n, const struct public_key *key)
 
 	if (name[0])
 		return name;
-	if (governance_find_account(g, &account, key) &&
-	    governance_name(g, account)[0])
-		return governance_name(g, account);
-	return public_key_equal(key, secret_key_public(n->key))
-		       ? n->config->node_name
+	return governance_find_account(g, &account, key)
+		       ? governance_name(g, account)
 		       : "";
 }
 

@@ -8,10 +8,9 @@
 struct node;
 struct voter_set;
 
-/* The first name that exists: the validator's name in the genesis, the name of
- * the key's account, or `node_name` for this node's own key. Returns "" if
- * there is no name. The string is valid until the ledger changes. `context` is
- * the node. */
+/* The validator's name in the genesis, else the name of the key's account, else
+ * "". Both come from the ledger, so every node uses the same name. The string
+ * is valid until the ledger changes. `context` is the node. */
 const char *node_name_of(void *context, const struct public_key *key);
 
 const char *label_of_key(char out[NODE_LABEL_BYTES], const struct node *n,

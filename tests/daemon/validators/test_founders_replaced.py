@@ -150,13 +150,7 @@ def away(chain, it_is):
 
 
 def validators_of_all_epochs(node):
-    """The history without node names, because a node that has no name in the ledger
-    reports its own configured name, which other nodes do not know."""
-    rows = node.cli("validators", "--history", "--limit", "0", expect=0).data
-    for row in rows:
-        for change in row["changes"]:
-            del change["node_id_name"]
-    return rows
+    return node.cli("validators", "--history", "--limit", "0", expect=0).data
 
 
 def ballots(node, proposal):
