@@ -1,4 +1,5 @@
-"""Backups: of nodes that run and that do not, their secrets, what is refused."""
+"""Backups of running and stopped nodes: their secrets, and the files that are
+rejected."""
 
 import functools
 import gzip
@@ -27,7 +28,8 @@ SNAPSHOT, PAGE, END = 7, 8, 9
 
 
 def rewritten(data, change):
-    """By doc/spec/backup.md, with other bodies and a hash that fits them."""
+    """The backup with `change` applied to each section's body, and a matching checksum.
+    Follows doc/spec/backup.md."""
     place = data.index(0) + 1
     out = data[:place]
     while data[place] != END:
@@ -45,7 +47,7 @@ def retitled(kind, body):
 
 
 def uncertified(kind, body):
-    """Finalizations and checkpoints get keys that nobody asks for."""
+    """Hide the finalizations and checkpoints by storing them under unused keys."""
     if kind != PAGE:
         return body
     return body.replace(b"\tf" + bytes(7), b"\tg" + bytes(7)).replace(
@@ -54,8 +56,8 @@ def uncertified(kind, body):
 
 @pytest.mark.slow
 def test_backup_refused(context):
-    """What is no sound backup is named for what it is and restores nothing;
-    no file is overwritten, and a full disk leaves none"""
+    """An invalid backup is rejected with its cause and restores nothing. No file is
+    overwritten, and a full disk leaves no partial file."""
     net, _ = start(context, validators=1)
     node, here = net.nodes[0], pathlib.Path(context.folder)
     good, bad, target = str(here / "good"), here / "bad", here / "target"
@@ -67,35 +69,35 @@ def test_backup_refused(context):
         pathlib.Path(good).unlink(missing_ok=True)
         made = at(net, node.folder)("backup", "create", good).data
         return int(made["snapshot_height"]) >= height
-    # Unasked, the node makes the next one after a minute.
+    # Without a backup request, the node would create the next snapshot after a minute.
     wait_until("a backup has a new snapshot", 40, is_fresh, 0.5)
     data = pathlib.Path(good).read_bytes()
     require(rewritten(data, lambda _, body: body) == data, "not as specified")
     for content, says in [
-            (b"", "empty"), (b"hello", "no backup"),
-            (gzip.compress(data), "compressed"), (data[:-40], "cut short"),
-            (data + b"\n", "goes on"),
-            (data.replace(b"holds", b"folds", 1), "another hash"),
+            (b"", "empty"), (b"hello", "not a backup"),
+            (gzip.compress(data), "compressed"), (data[:-40], "truncated"),
+            (data + b"\n", "trailing data"),
+            (data.replace(b"contains", b"cantains", 1), "checksum does not match"),
             (data.replace(b"backup 1", b"backup 2", 1), "version 2"),
-            (rewritten(data, lambda k, b: b * (1 + (k == PAGE))), "damaged"),
+            (rewritten(data, lambda k, b: b * (1 + (k == PAGE))), "corrupt"),
             (rewritten(data, lambda k, b: b[:99] + bytes([b[99] ^ 1]) + b[100:]
                        if k == SNAPSHOT else b), "chunk 0"),
             (rewritten(data, lambda k, b: b + b"\x64" + b"z" * 100 + b"\0"
-                       if k == PAGE else b), "damaged from byte"),
-            (rewritten(data, retitled), "is not the one")]:
+                       if k == PAGE else b), "corrupt at or after byte"),
+            (rewritten(data, retitled), "does not match the result of replaying")]:
         bad.write_bytes(content)
         refuses(at(net, target), [(["backup", "verify", str(bad)], 6, says),
                                   (["restore", str(bad)], 6, says)])
     other = ["--genesis-hash", "00" * 32]
     refuses(at(net, node.folder), [
         (["backup", "create", good], 1, "exists"),
-        (["backup", "create", str(here)], 1, "is a folder"),
+        (["backup", "create", str(here)], 1, "is a directory"),
         (["backup", "create", str(here / "no" / "b")], 5, "no/b"),
-        (["backup", "create", "-"], 3, "name a file"),
-        (["backup", "verify", node.folder], 3, "is a folder"),
+        (["backup", "create", "-"], 3, "specify a file name"),
+        (["backup", "verify", node.folder], 3, "is a directory"),
         (["backup", "verify", good, *other], 6, "genesis"),
-        (["backup", "verify", good, "--with-keys"], 6, "holds no keys"),
-        (["restore", str(here / "unread"), "--replace"], 1, "held by process")])
+        (["backup", "verify", good, "--with-keys"], 6, "contains no keys"),
+        (["restore", str(here / "unread"), "--replace"], 1, "locked by process")])
     refuses(at(net, target), [(["restore", good, *other], 6, "genesis")])
     for folder, words in [(node.folder, ["backup", "create", target / "b"]),
                           (target, ["restore", good])]:
@@ -103,17 +105,17 @@ def test_backup_refused(context):
             ["prlimit", "--fsize=9000", f"{context.build}/bcai-gov",
              "--data-dir", folder, *words],
             capture_output=True, text=True, check=False)
-        require("disk is full" in done.stderr, done)
+        require("not enough disk space" in done.stderr, done)
     left = [path.name for path in target.rglob("*") if path.is_file()]
     require(left == ["LOCK"], left)
     at(net, here / "other")("init", "--chain-id", "other")
     refuses(at(net, here / "other"),
-            [(["restore", good, "--replace"], 6, "another network")])
+            [(["restore", good, "--replace"], 6, "differs from the genesis")])
 
 
 def test_backup_secrets(context):
-    """Keys and credentials are in a backup only when asked, and then encrypted;
-    a restore overwrites no key, and brings none back that has moved"""
+    """A backup contains keys and credentials only on request, and then encrypted. A
+    restore neither overwrites a key nor brings back a key that was exported."""
     net = context.network(validators=1)
     node, here = net.nodes[0], pathlib.Path(context.folder)
     own, plain, keyed = at(net, node.folder), here / "plain", here / "keyed"
@@ -134,7 +136,7 @@ def test_backup_secrets(context):
     made = at(net, here / "a")("restore", str(keyed), "--without-keys").data
     require(made["lacks_credentials"] and made["node_id"] != node.node_id, made)
     refuses(functools.partial(at(net, here / "a"), environment=PASSPHRASE),
-            [(["restore", str(keyed), "--replace"], 1, "not the key in")])
+            [(["restore", str(keyed), "--replace"], 1, "differs from the key in")])
     (here / "a/keys/node.key").unlink()
     refuses(at(net, here / "a"),
             [(["restore", str(plain), "--replace"], 1, "put that key back")])
@@ -152,15 +154,15 @@ def test_backup_secrets(context):
         require((here / "b" / name).read_bytes() == was.read_bytes(), name)
     node.stop()
     own("validator", "export", str(here / "moved"), "--yes")
-    refuses(own, [(["restore", str(keyed), "--replace"], 1, "has moved")])
+    refuses(own, [(["restore", str(keyed), "--replace"], 1, "moved the key")])
 
 
 def test_backup_stalled_reader(context):
-    """A reader that takes nothing holds up neither votes nor a stop, and the
-    next backup only while it is there"""
+    """A client that stops reading a backup blocks neither ballots nor shutdown, and
+    blocks the next backup only until it disconnects."""
     net, numbers = start(context, validators=1)
     node, file = net.nodes[0], os.path.join(context.folder, "backup")
-    # More than a socket holds.
+    # Make the backup larger than the socket's buffer.
     with open(os.path.join(node.folder, "genesis.json"), "a") as genesis:
         genesis.write(" " * (8 << 20))
 
@@ -173,7 +175,7 @@ def test_backup_stalled_reader(context):
     with stall():
         net.vote([str(numbers[0]), "for"], ["witness"])
         refuses(node.cli, [(["backup", "create", file], 1, "another backup")])
-    wait_until("it is told", 30, lambda: "reader has gone" in node.log())
+    wait_until("the disconnect is logged", 30, lambda: "the client disconnected" in node.log())
     node.cli("backup", "create", file, expect=0)
     with stall():
         node.stop()
@@ -181,8 +183,8 @@ def test_backup_stalled_reader(context):
 
 
 def test_backup_without_snapshot(context):
-    """A damaged snapshot is named; without it the data of a stopped node is
-    proven from the genesis"""
+    """A corrupt state snapshot is reported by name. Without a snapshot, the data of a
+    stopped node is verified from the genesis."""
     net, _ = start(context, validators=1)
     node, here = net.nodes[0], pathlib.Path(context.folder)
     wait_snapshot(node.folder)
@@ -192,7 +194,7 @@ def test_backup_without_snapshot(context):
         data = bytearray(snapshot.read_bytes())
         data[99] ^= 1
         snapshot.write_bytes(data)
-        says = f"snapshots/{snapshot.name} is damaged"
+        says = f"snapshots/{snapshot.name} is corrupt"
         refuses(at(net, node.folder),
                 [(["db", "check"], 6, says),
                  (["backup", "create", str(here / "b")], 6, says)])
@@ -212,7 +214,7 @@ def test_backup_without_snapshot(context):
 
 
 def test_backup_guide(context):
-    """Backing up and restoring print what their page shows"""
+    """The commands of the backup guide print the output that the guide shows."""
     net, _ = start(context)
     node = net.nodes[3]
     wait_snapshot(node.folder)

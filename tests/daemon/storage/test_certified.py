@@ -1,4 +1,4 @@
-"""Proofs of the state, read as doc/spec/proofs.md says."""
+"""State proofs, verified as doc/spec/proofs.md specifies."""
 
 import hashlib
 
@@ -13,10 +13,10 @@ from lib.network import RpcError, refuses, wait_until
 from lib.remote import Member
 
 VOTERS = [(f"v{i}", 100000, 0) for i in range(40)]
-# A turn of the epoch would make a checkpoint.
+# A governance epoch rollover would create a checkpoint.
 NO_TURN = "epoch.length_ms=86400000"
 PROPOSAL = "5000000001"
-# L moves with each block, p with its proposer, P and B with ballots.
+# Record L changes with each block, p with the block's proposer, P and B with ballots.
 KEYS = ["4c", "70", "47", PROPOSAL, "420000000100000003", "ff"]
 
 
@@ -42,7 +42,8 @@ def root_of(row):
 
 
 def prove(node, **params):
-    """Height and records; no waiting, and all lead to the certified root."""
+    """The certified height and the records of KEYS, without waiting. Checks that every
+    proof leads to the certified state root."""
     records = {}
     while len(records) < len(KEYS):
         proof = node.rpc("state.proof", keys=KEYS[len(records):], **params)
@@ -80,9 +81,9 @@ def outlives_kills(node):
 
 
 @pytest.mark.slow
-def test_certified_state_is_always_there(context):
-    """Proofs come at once: before the first checkpoint, under load, at rest,
-    after kill -9 and after a join"""
+def test_state_proofs_are_always_available(context):
+    """State proofs are available immediately: before the first checkpoint, under load,
+    on an idle network, after kill -9 and after a join."""
     net = context.network(validators=2, voters=VOTERS, params=[
         NO_TURN,
         "checkpoint.ms=100", "consensus.heartbeat_ms=200",
@@ -104,9 +105,9 @@ def test_certified_state_is_always_there(context):
         expect("after a join", cover(late, node.height()), last)
 
 
-def test_certified_state_behind_fresh_blocks(context):
-    """What no checkpoint covers yet is not proven, also after a stop; wrong
-    keys are refused"""
+def test_state_proofs_exclude_blocks_after_the_checkpoint(context):
+    """Changes after the last checkpoint are not proven, even after a restart, and
+    invalid keys are rejected."""
     net = context.network(validators=1, voters=VOTERS, params=[
         NO_TURN,
         "checkpoint.ms=3600000", "checkpoint.blocks=3",
@@ -125,9 +126,9 @@ def test_certified_state_behind_fresh_blocks(context):
         expect(f"keys like {keys[0]}", refusal(node, keys=keys), -32602)
 
 
-def test_certified_state_in_the_store(context):
-    """Proofs outlast a backup and its restore. Without the way back, or with a
-    wrong one, members are told so until a transaction comes"""
+def test_state_proofs_survive_a_restore(context):
+    """State proofs survive a backup and restore. If the undo record is missing or
+    invalid, members get an error until the next transaction."""
     net = context.network(validators=1, voters=VOTERS, params=[
         NO_TURN, "checkpoint.ms=50", "consensus.heartbeat_ms=100",
         "stake.maturity_ms=86400000"])
@@ -155,7 +156,7 @@ def test_certified_state_in_the_store(context):
 
 
 def test_certified_without_heartbeats(context):
-    """A network without heartbeats makes the block that a checkpoint takes"""
+    """A network without heartbeats produces the extra block that a checkpoint needs."""
     net = context.network(validators=1, voters=VOTERS, params=[
         NO_TURN,
         "consensus.heartbeat_ms=0", "standard.delay_ms=600000"])

@@ -1,5 +1,6 @@
-"""A running validator's folder, copied slowly: each part is of another moment.
-All orders of LevelDB's own files are in tests/unit/storage/test_store_tail.c."""
+"""Copies of a running validator's data directory whose files date from different
+moments. tests/unit/storage/test_store_tail.c covers every order of LevelDB's own
+files."""
 
 import pathlib
 import shutil
@@ -12,7 +13,7 @@ from lib.network import wait_until
 
 
 def mix(first, second, patterns):
-    """Files of `second` go into `first`."""
+    """Copy the files that match `patterns` from `second` into `first`."""
     for pattern in patterns:
         for path in second.glob(pattern):
             target = first / path.relative_to(second)
@@ -21,9 +22,9 @@ def mix(first, second, patterns):
 
 
 def test_copies_of_two_moments(context):
-    """With sign log, snapshots or store newer than the rest a copy is a true
-    earlier state, catches up and signs nothing twice; one that lacks a run of
-    writes is refused, and the remedy works"""
+    """A copy whose sign log, snapshots or database is newer than its other files is a
+    valid earlier state: the node catches up and does not double-sign. A copy that lacks
+    a range of writes is rejected, and `db wipe` repairs it."""
     net, numbers = start(context, proposals=6, validators=3)
     node = net.nodes[2]
     early, late = (pathlib.Path(context.folder, name) for name in "ab")

@@ -1,4 +1,4 @@
-"""A stored state whose records are well formed but not the ones that were written."""
+"""A stored state whose records are well formed but were altered on disk."""
 
 import os
 import subprocess

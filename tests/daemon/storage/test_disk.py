@@ -3,6 +3,7 @@
 import os
 import shutil
 import subprocess
+import tempfile
 import time
 
 import pytest
@@ -11,6 +12,7 @@ from lib import invariants
 from lib.disk import SmallDisk, remove_sockets
 from lib.load import Load
 from lib.network import Failure, wait_until
+from lib.output import finding
 
 VOTERS = [(f"voter{i}", 1000 + i, 1) for i in range(60)] + \
     [("proposer", 1000000, 10), ("witness", 5000, 5)]
@@ -46,14 +48,53 @@ def test_disk_room(context):
             os.mkdir(extra)
             for i in range(200):
                 os.close(os.open(os.path.join(extra, str(i)), os.O_CREAT))
-            looks("files can still be made")
+            looks("too few free inodes")
             shutil.rmtree(extra)
             with open(extra, "wb") as file:
                 os.posix_fallocate(file.fileno(), 0, 40 << 20)
-            looks("too little")
+            looks("too little space")
             os.remove(extra)
             if not node.alive:
                 node.start()
+    finally:
+        net.down()
+        disk.unmount()
+
+
+@pytest.mark.root
+def test_exhausted_inodes_are_named(context):
+    """With free space but no free inodes, `health`, `doctor` and the exit message
+    of the daemon name inodes as the cause."""
+    net = context.network(validators=1)
+    node = net.nodes[0]
+    node.stop()
+    remove_sockets(node.folder)
+    disk = SmallDisk(node.folder, 1024, 400)
+    words = ["--data-dir", node.folder]
+
+    def use_all_inodes():
+        with pytest.raises(OSError, match="No space left"):
+            for _ in range(400):
+                os.close(tempfile.mkstemp(dir=node.folder)[0])
+
+    def names_inodes(rows):
+        row = finding(rows, "disk")
+        assert not row["ok"] and "too few free inodes: 0 " in row["text"], row
+        assert "space" not in row["text"], row
+
+    try:
+        node.start()
+        use_all_inodes()
+        names_inodes(net.cli(*words, "health").data["checks"])
+        node.kill()
+        use_all_inodes()
+        names_inodes(net.cli(*words, "doctor").data)
+        done = subprocess.run(
+            [os.path.join(context.build, "bcai-govd"), *words], timeout=20,
+            stdin=subprocess.DEVNULL, capture_output=True, text=True)
+        # The generic hint also mentions inodes, so match the specific note.
+        assert "the file system has no free inodes" in done.stderr, done
+        assert done.returncode == 1, done
     finally:
         net.down()
         disk.unmount()

@@ -1,4 +1,4 @@
-"""What a power cut, or the disk after it, does to a validator's database."""
+"""A validator's database after a power cut: torn writes and corruption."""
 
 import glob
 import os
@@ -19,7 +19,7 @@ def newest_log(node):
 
 
 def pieces(data):
-    """Where those of LevelDB's log begin and end."""
+    """The start and end offsets of the records in a LevelDB log."""
     found, at = [], 0
     while at + HEAD <= len(data):
         if BLOCK - at % BLOCK < HEAD:
@@ -32,7 +32,7 @@ def pieces(data):
 
 
 def tear(path):
-    """Lose the last sector of the last write that has two."""
+    """Zero the last sector of the last write that spans two sectors."""
     with open(path, "rb") as file:
         data = file.read()
     for begin, end in reversed(pieces(data)):
@@ -45,7 +45,7 @@ def tear(path):
 
 
 def votes_alone(net, victim, numbers, acknowledged):
-    """With one other gone, the network needs the victim's votes."""
+    """Kill another validator, so that the network needs the victim's votes."""
     wait_signing(victim)
     net.nodes[0].kill()
     settle(net, numbers, acknowledged)
@@ -53,8 +53,8 @@ def votes_alone(net, victim, numbers, acknowledged):
 
 @pytest.mark.slow
 def test_powercut_torn_write(context):
-    """A validator whose last write to its database is half there starts by
-    itself, fetches what it lacks and votes again"""
+    """A validator whose last database write is incomplete starts without intervention,
+    fetches the missing data and votes again."""
     net, numbers = start(context)
     victim = net.nodes[3]
     with load(net, numbers) as work:
@@ -62,14 +62,14 @@ def test_powercut_torn_write(context):
         victim.kill()
     tear(newest_log(victim))
     victim.start()
-    if "was cut off the database's log" not in victim.log():
-        raise Failure("it does not say what it cut off")
+    if "discarded an incomplete record" not in victim.log():
+        raise Failure("the discarded record is not logged")
     votes_alone(net, victim, numbers, work.acknowledged)
 
 
 def test_powercut_damage(context):
-    """A validator whose database is damaged says what to do, and whoever does
-    just that has it back with its key, voting"""
+    """A validator with a corrupt database exits with instructions. After the operator
+    follows them, it votes again with the same key."""
     net, numbers = start(context)
     victim = net.nodes[3]
     with load(net, numbers) as work:
@@ -85,7 +85,7 @@ def test_powercut_damage(context):
         [os.path.join(context.build, "bcai-govd"), "--data-dir",
          victim.folder], stdin=subprocess.DEVNULL, capture_output=True,
         text=True, timeout=20)
-    if done.returncode != 21 or "move db away and start" not in done.stderr:
+    if done.returncode != 21 or "(or move db away) and restart" not in done.stderr:
         raise Failure(f"exit {done.returncode}: {done.stderr}")
     os.rename(os.path.join(victim.folder, "db"),
               os.path.join(victim.folder, "db.away"))

@@ -1,4 +1,5 @@
-"""Nodes that delete old blocks, and the commands for their disks."""
+"""Pruning of old blocks (the `keep` setting), and the `db` commands that manage disk
+space."""
 
 import os
 import pathlib
@@ -35,8 +36,8 @@ def db(node, *words, expect=0):
 
 
 def killed_in_a_step(context, node, chance):
-    """Run it until it hands a step to its writer, and a moment longer. The
-    height that the step prunes up to."""
+    """Run the node and kill it just after it passes a pruning step to its writer.
+    Returns the height that the step prunes up to."""
     with subprocess.Popen(
             [os.path.join(context.build, "bcai-govd"), "--data-dir", node.folder],
             env={**os.environ, **keep("1s"), "BCAI_GOVD_LOG_FILE": "",
@@ -51,7 +52,8 @@ def killed_in_a_step(context, node, chance):
 
 
 def is_whole(node):
-    """All that it says it holds is there, each block behind its parent."""
+    """Check that every block in the node's reported range is stored and follows its
+    parent."""
     heights = range(first(node), node.height() + 1)
     with Rpc(node.socket) as connection:
         blocks = connection.call_many("block.get",
@@ -65,8 +67,8 @@ def is_whole(node):
 
 @pytest.mark.slow
 def test_keep_killed(context):
-    """Killed 50 times while it prunes, a node goes on where it was; and then
-    its disk shrinks by itself"""
+    """A node that is killed 50 times while pruning resumes where it stopped, and its
+    database then shrinks automatically."""
     node = Loaded(context, 30000).nodes[0]
     top, tally = node.height(), node.cli("tally", "1", expect=0).data["choices"]
     wait_until("a checkpoint covers all, and is old", 60, lambda: (
@@ -76,7 +78,7 @@ def test_keep_killed(context):
     chance, reached = random.Random(1), 0
     copy = shutil.copytree(node.folder, os.path.join(context.folder, "copy"))
     for _ in range(50):
-        if reached > top * 2 / 3:  # Too little is left to be killed in.
+        if reached > top * 2 / 3:  # Too few pruning steps remain to interrupt.
             shutil.rmtree(node.folder)
             shutil.copytree(copy, node.folder)
             reached = 0
@@ -95,9 +97,9 @@ def test_keep_killed(context):
 
 
 @pytest.mark.slow
-def test_keep_away_too_long(context):
-    """All validators prune. One that was away says what it needs, catches up
-    from an archive, and after db wipe from a snapshot"""
+def test_keep_offline_too_long(context):
+    """When all validators prune, a validator that was offline for too long reports the
+    remedy. It catches up from an archive node, and after `db wipe` by state sync."""
     net = context.network(voters=PEOPLE, params=BRISK, observers=1,
                           settings=["keep=2s"])
     one, away, archive = net.nodes[0], net.nodes[3], net.nodes[4]
@@ -126,7 +128,7 @@ def test_keep_away_too_long(context):
     away.stop()
     db(away, "wipe", "--yes")
     away.start()
-    one.stop()  # Now nothing is final without the one that was wiped.
+    one.stop()  # Now every quorum needs the wiped validator.
     invariants.vote(away, "witness", number, "against")
     invariants.same_state_root(net.alive)
 
@@ -140,8 +142,9 @@ def has_checkpoint(node, height):
 
 @pytest.mark.slow
 def test_keep_changes(context):
-    """A young network and a clock that jumps lose nothing; keep is lowered and
-    raised; anchors keep their certificates; growth outlasts a restart"""
+    """Neither a young network nor a clock jump causes early pruning, and `keep` can be
+    lowered and raised. Anchors keep their certificates, and the growth estimate
+    survives a restart."""
     net = context.network(validators=1, voters=PEOPLE, params=BRISK,
                           settings=["keep=90d"], clock=Clock(context))
     node = net.nodes[0]
@@ -149,7 +152,7 @@ def test_keep_changes(context):
     heights = [int(row["height"]) for row in cast]
     expect("a first estimate", (stats(node)["growth_measured_ms"],
                                 stats(node)["growth_bytes_per_day"] > 0), (0, True))
-    db(node, "compact")  # There is a snapshot now, so blocks could go.
+    db(node, "compact")  # A snapshot exists now, so blocks could be pruned.
     net.move_on(365 * DAY_S)
     wait_until("block time has jumped", 30,
                lambda: stats(node)["held_ms"] > 364000 * DAY_S)
@@ -159,7 +162,7 @@ def test_keep_changes(context):
     expect("days measured", stats(node)["growth_measured_ms"] // (1000 * DAY_S),
            365)
     expect("days of lag", round(stats(node)["ageing_lag_ms"] / (1000 * DAY_S)), 365)
-    expect("that it is told", " late" in health(node)["text"], True)
+    expect("that the lag is reported", "expiry is delayed" in health(node)["text"], True)
 
     restart(node, "1s")
     wait_pruned(node, heights[-1])
@@ -168,7 +171,7 @@ def test_keep_changes(context):
     expect("certificates", {h for h in heights[:-1] if has_checkpoint(node, h)},
            anchors & set(heights[:-1]))
     doctor = net.cli("doctor", "--data-dir", node.folder).data
-    expect("a warning", "short" in finding(doctor, "keep")["text"], True)
+    expect("a warning", "7d or more is safer" in finding(doctor, "keep")["text"], True)
 
     restart(node, "all")
     held = first(node)
@@ -179,7 +182,7 @@ def test_keep_changes(context):
     expect("lag after keep: all", stats(node)["ageing_lag_ms"] < 60000, True)
     wrong = ("90", "0d", "-1d", "1.5d", "90 days", "1y", "", "none", "6M",
              "99999999999999999999d")
-    for word, advice in {**dict.fromkeys(wrong, "like 90d"),
+    for word, advice in {**dict.fromkeys(wrong, "such as 90d"),
                          "6m": "180d for months, or 360s for minutes"}.items():
         done = subprocess.run(
             [os.path.join(context.build, "bcai-govd"), "--check-config",
@@ -190,8 +193,8 @@ def test_keep_changes(context):
 
 
 def test_keep_blocked(context):
-    """Without a snapshot nothing is pruned, and the node says so; db compact on
-    the stopped node leaves nothing dead"""
+    """Without a state snapshot, the node prunes nothing and reports why. `db compact`
+    on the stopped node reclaims all dead bytes."""
     net = context.network(validators=1, voters=PEOPLE, params=BRISK)
     node = net.nodes[0]
     node.stop()
@@ -201,7 +204,7 @@ def test_keep_blocked(context):
     node.start(environment=keep("1s"))
     _, cast = votes(net, 2)
     wait_until("it is blocked", 60, lambda: stats(node)["pruning_blocked"], 0.3)
-    expect("the finding", (health(node)["ok"], "no snapshot" in health(node)["text"],
+    expect("the finding", (health(node)["ok"], "no state snapshot" in health(node)["text"],
                            "level_in_ms" in stats(node)), (False, True, False))
     in_the_way.unlink()
     wait_pruned(node, int(cast[-1]["height"]))
@@ -221,8 +224,8 @@ def files(folder):
 
 @pytest.mark.core
 def test_keep_wipe(context):
-    """db wipe takes store and snapshots and nothing else, also behind a link;
-    one that was cut short is finished by the next start"""
+    """`db wipe` deletes only the database and the state snapshots, also through a
+    symbolic link. The next start completes an interrupted wipe."""
     net = context.network(validators=1, observers=1, voters=PEOPLE, params=BRISK)
     node = net.nodes[1]
     folder, disk = pathlib.Path(node.folder), pathlib.Path(context.folder, "disk")
@@ -288,22 +291,25 @@ def prune_recorded(context, version):
 
 @pytest.mark.slow
 def test_keep_recorded_4e0cb6f(context):
-    """Data of an earlier release is pruned, and the node killed meanwhile"""
+    """Data recorded at commit 4e0cb6f can be pruned, even if the node is killed
+    meanwhile."""
     prune_recorded(context, "4e0cb6f")
 
 
 @pytest.mark.slow
 def test_keep_recorded_b154755(context):
-    """So is that of another"""
+    """Data recorded at commit b154755 can be pruned, even if the node is killed
+    meanwhile."""
     prune_recorded(context, "b154755")
 
 
 @pytest.mark.slow
 def test_keep_recorded_fd88bfd(context):
-    """And that of a third"""
+    """Data recorded at commit fd88bfd can be pruned, even if the node is killed
+    meanwhile."""
     prune_recorded(context, "fd88bfd")
 
 
 def test_keep_guide(context):
-    """The page about the disk prints what it shows"""
+    """The commands of the disk guide print the output that the guide shows."""
     follow(context, "doc/operations/disk.md")

@@ -1,10 +1,12 @@
-"""Nodes made of backups: what they serve, what they sign, and kills on the way."""
+"""Nodes restored from backups: the data they serve, what they sign, and interrupted
+restores."""
 
 import ctypes
 import ctypes.util
 import itertools
 import os
 import pathlib
+import re
 import shutil
 import signal
 import subprocess
@@ -39,8 +41,9 @@ def lose_all_but_the_key(node):
 
 @pytest.mark.core
 def test_restore_validator(context):
-    """A validator that every vote needs is restored under load: with its sign
-    log it goes on, without it only after key recall; nobody signs twice"""
+    """A validator that every quorum needs is restored under load. With its sign log it
+    resumes signing, without the log only after `key recover-sign-log`, and it never
+    double-signs."""
     net, numbers = start(context, proposals=6, validators=3)
     node, file = net.nodes[1], os.path.join(context.folder, "backup")
     own, folder = at(net, node.folder), pathlib.Path(node.folder)
@@ -68,7 +71,7 @@ def test_restore_validator(context):
         wait_level(node, net.nodes[0])
         require(not signs(node), "it signs without a log")
         node.stop()
-        own("key", "recall", "--yes")
+        own("key", "recover-sign-log", "--yes")
         node.start()
         work.wait_acknowledged(10)
     settle(net, numbers, work.acknowledged)
@@ -77,8 +80,8 @@ def test_restore_validator(context):
 
 @pytest.mark.slow
 def test_restore_all(context):
-    """A network of one, and one of four with backups of different ages, go on
-    from the newest once key recall was said"""
+    """Networks of one and of four validators are restored from backups of different
+    ages. After `key recover-sign-log`, they continue from the newest backup."""
     for validators in 1, 4:
         net, numbers = start(context, validators=validators)
         for node in net.nodes:
@@ -91,7 +94,7 @@ def test_restore_all(context):
         for node in reversed(net.nodes):
             lose_all_but_the_key(node)
             at(net, node.folder)("restore", node.folder + ".backup")
-            at(net, node.folder)("key", "recall", "--yes")
+            at(net, node.folder)("key", "recover-sign-log", "--yes")
             node.start(ready=False)
         settle(net, numbers, None)
         nobody_contradicts(net)
@@ -99,8 +102,50 @@ def test_restore_all(context):
                "the newest backup's block is lost")
 
 
+def test_restore_never_advises_deleting_keys(context):
+    """A restore into a directory with keys or a database never advises deleting or
+    moving the keys or the sign log, whether it succeeds or is refused."""
+    net = context.network(validators=1)
+    node, folder = net.nodes[0], pathlib.Path(net.nodes[0].folder)
+    file, other = (os.path.join(context.folder, name) for name in ("backup", "other"))
+    environment = {**os.environ, "BCAI_GOV_PASSPHRASE": "of the backup"}
+    node.stop()
+    at(net, folder)("backup", "create", file, "--with-keys", environment=environment)
+    sign_log = (folder / "keys/sign.log").read_bytes()
+    # The only phrases that may mention removal, in a message or in its hint.
+    allowed = ["use --replace to move it to db/before-restore; keep the directory and its keys",
+               "you can delete that subdirectory (never keys/ or the sign log)",
+               "snapshots/before-restore; you can delete that subdirectory too",
+               "move only that subdirectory away first",
+               "do not delete it", "do not remove existing data"]
+
+    def restore(target, code, wanted, *options):
+        done = subprocess.run(
+            [f"{context.build}/bcai-gov", "--data-dir", target, "restore", file, *options],
+            env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True,
+            timeout=60, check=False)
+        text = " ".join((done.stdout + done.stderr).split())
+        assert done.returncode == code and wanted in text, done
+        for phrase in allowed:
+            text = text.replace(phrase, "")
+        assert not re.search(r"\b(delet|remov|mov|wip|eras|discard|rm\b)", text, re.I), text
+
+    restore(folder, 1, "keep the directory and its keys")
+    restore(folder, 0, "never keys/ or the sign log", "--replace")
+    restore(folder, 1, "db/before-restore contains the database", "--replace")
+    shutil.rmtree(folder / "db")
+    restore(folder, 0, "the existing sign log was kept")
+    assert (folder / "keys/sign.log").read_bytes() == sign_log
+
+    restore(other, 0, "not the node that was backed up", "--without-keys")
+    restore(other, 1, "differs from the key in the backup; keep it", "--replace")
+    os.remove(f"{other}/keys/node.key")
+    restore(other, 1, "do not delete it: put that key back", "--replace")
+
+
 def change_store(folder, delete, put):
-    """In the LevelDB of a stopped node; what is put has an empty value."""
+    """Delete and add keys in the LevelDB of a stopped node. Added keys have an empty
+    value."""
     lib = ctypes.CDLL(ctypes.util.find_library("leveldb"))
     error, size = ctypes.c_char_p(), ctypes.c_size_t
 
@@ -122,8 +167,8 @@ def change_store(folder, delete, put):
 
 @pytest.mark.slow
 def test_restore_unproven_survivor(context):
-    """A network goes on from copies of a pruned store that has neither a
-    snapshot nor the certificate of its last block, and a key too long"""
+    """A network continues from copies of a pruned database that has no state snapshot,
+    no certificate for its last block, and an oversized key."""
     net = ended_votes.network(context, "checkpoint.blocks=1", validators=3,
                               settings=["keep=1s"])
     node, file = net.nodes[0], os.path.join(context.folder, "backup")
@@ -146,7 +191,7 @@ def test_restore_unproven_survivor(context):
         shutil.copytree(f"{node.folder}/db", f"{each.folder}/db")
     for each in net.nodes:
         os.remove(f"{each.folder}/keys/sign.log")
-        at(net, each.folder)("key", "recall", "--yes")
+        at(net, each.folder)("key", "recover-sign-log", "--yes")
         each.start(ready=False)
     wait_until("all sign", 60, lambda: all(map(signs, net.nodes)))
     net.propose(ended_votes.NAMES[4])
@@ -156,9 +201,9 @@ def test_restore_unproven_survivor(context):
     nobody_contradicts(net)
 
 
-def test_restore_is_a_source(context):
-    """A node that joined by a snapshot is checked, backed up and restored, and
-    is then all that the next one joins from"""
+def test_restored_node_serves_state_sync(context):
+    """A node that joined by state sync is checked, backed up and restored. Another node
+    can then join with the restored node as its only peer."""
     net, numbers = start(context, validators=1)
     node = net.nodes[0]
     first, second, third, file = (os.path.join(context.folder, name)
@@ -191,13 +236,13 @@ def test_restore_is_a_source(context):
             theirs = at(net, third)(*listing).data
             require(len(votes) == 2 and theirs == votes, (theirs, votes))
     shutil.rmtree(os.path.join(first, "snapshots"))
-    refuses(at(net, first), [(["db", "check"], 6, "no snapshot proves")])
+    refuses(at(net, first), [(["db", "check"], 6, "no state snapshot proves")])
 
 
 @pytest.mark.slow
 def test_restore_pruned(context):
-    """A node is backed up while it prunes; restored, it has the ballots of
-    closed votes whose blocks are gone"""
+    """A backup taken during pruning restores the ballots of closed votes whose blocks
+    were pruned."""
     net = ended_votes.network(context, "checkpoint.blocks=1", validators=1,
                               settings=["keep=1s"])
     node, file = net.nodes[0], os.path.join(context.folder, "backup")
@@ -217,7 +262,8 @@ def test_restore_pruned(context):
 
 
 def killed_at(context, step, folder, *words):
-    """False when it came to its end before."""
+    """Run the command and kill it at `step`. Returns False if it finished before that
+    step."""
     done = subprocess.run(
         [f"{context.build}/bcai-gov", "--data-dir", folder, *words],
         env={**os.environ, "BCAI_KILL_AT": str(step),
@@ -228,21 +274,24 @@ def killed_at(context, step, folder, *words):
 
 
 def root_unless_half(context, net, folder):
+    """The state root, or None if the restore is incomplete. In that case, check that
+    the daemon refuses to start."""
     checked = at(net, folder)("db", "check", expect=None)
     if checked.code == 0:
         return checked.data["state_root"]
     done = subprocess.run([f"{context.build}/bcai-govd", "--data-dir", folder],
                           capture_output=True, text=True, timeout=30,
                           check=False)
-    require("restore again" in done.stderr or
+    require("run `bcai-gov restore` again" in done.stderr or
            "genesis.json is missing" in done.stderr, done)
     return None
 
 
 @pytest.mark.slow
 def test_restore_killed(context):
-    """Killed at each of its steps, over 50 in all, a restore leaves the old
-    node, the new one, or nothing that starts; the next run completes it"""
+    """A restore that is killed at any of its more than 50 steps leaves the old node,
+    the new node, or a directory in which the daemon refuses to start. The next run
+    completes the restore."""
     net, numbers = start(context, validators=1)
     node, here = net.nodes[0], pathlib.Path(context.folder)
     file, folder, disk = str(here / "backup"), here / "target", here / "disk"
@@ -279,7 +328,7 @@ def test_restore_killed(context):
     require(kills >= 50, kills)
     own = pathlib.Path(node.folder)
     for step in itertools.count(1):
-        require(killed_at(context, step, own, *words), "it came to its end")
+        require(killed_at(context, step, own, *words), "the restore finished")
         if (own / "restoring/keys").exists():
             break
     node.start()

@@ -104,6 +104,6 @@ def test_roots_differ(context):
     first.cli("vote", str(number), "for", "--as", "bob_dev", expect=0)
     other.wait_gone(30, code=21)
     with open(os.path.join(other.folder, "log")) as file:
-        if "state differs from what a quorum signed" not in file.read():
+        if "differs from the state that a quorum" not in file.read():
             raise Failure("it did not say why it stopped")
     first.cli("vote", str(number), "for", "--as", "eve_researcher", expect=0)

@@ -1,4 +1,5 @@
-"""Answers that join memory and store, while a slow disk keeps the store behind."""
+"""Responses that combine in-memory state with stored data, while a slow disk makes the
+database lag."""
 
 import concurrent.futures
 import pathlib
@@ -17,7 +18,7 @@ VOTERS = [("ana", 1000000, 100), ("ben", 1000000, 100)]
 
 
 def slow_disk(context, node):
-    """Each sync takes 0.4 s while the file exists."""
+    """Restart the node so that each sync takes 0.4 s while the returned file exists."""
     slow = pathlib.Path(context.folder, "slow")
     node.stop()
     node.start(environment={"BCAI_SLOW_FILE": str(slow),
@@ -39,8 +40,9 @@ def taken(call, method, params, take):
 
 
 def before_or_after(node, slow, words, *questions):
-    """While the command runs each (method, parameters, what to take of its
-    answer) gives what it gave before, or what it gives afterwards."""
+    """Check that, while the command runs, each query returns either its result before
+    the command or its result after it. A query is (method, parameters, function that
+    extracts the result)."""
     def watch(*question):
         with Rpc(node.socket, timeout=60) as connection:
             seen = []
@@ -75,8 +77,8 @@ def rows(*names):
 
 @pytest.mark.slow
 def test_unstored_texts(context):
-    """Weights, reasons, titles and actions of a block that is not stored yet are
-    not shown as empty, or as those before"""
+    """Weights, reasons, titles and actions from a block that is not stored yet are
+    never shown as empty or outdated."""
     net = context.network(validators=1, params=PARAMS, voters=VOTERS,
                           council="threshold=2 delayed=2 ana,ben")
     node, = net.nodes
@@ -108,7 +110,8 @@ def test_unstored_texts(context):
 
 
 def test_unstored_stream(context):
-    """A reader is answered although the store never catches up by itself"""
+    """Queries get consistent responses even if a stream of changes keeps the database
+    from ever catching up."""
     net = context.network(validators=1, observers=1, params=PARAMS, voters=VOTERS)
     source, node = net.nodes
     slow = slow_disk(context, node)

@@ -1,5 +1,6 @@
-"""The names of a genesis before version 6 are in no record, yet they decide which
-names are taken: every node must know them, however it came by its state."""
+"""Member names from a genesis older than protocol version 6. They are in no state
+record but determine which names are taken, so every node must know them, however it
+obtained its state."""
 
 import pytest
 
@@ -16,9 +17,10 @@ def names(node):
     return [row["name"] for row in node.cli("members", "list", expect=0).data]
 
 
-def test_old_names_reach_who_joins(context):
-    """A network of version 5 refuses a long description as too large; after its
-    upgrade a node that joins by snapshot has its old, changed and freed names"""
+def test_genesis_names_reach_a_joining_node(context):
+    """A version 5 network rejects a long description as too large. After the upgrade to
+    version 6, a node that joins by state sync knows the original, changed and freed
+    names."""
     net = context.network(validators=1, params=[*PARAMS, "protocol=5"])
     first = net.nodes[0]
     refused = first.cli("proposal", "submit", "--as", "henry_dao", "--title", "Statutes",

@@ -1,5 +1,5 @@
-"""Contracts that an earlier release deployed, with what is in them; skipped
-where there is no anvil."""
+"""Upgrade of contracts that an earlier release deployed, with their funds and data.
+Skipped without anvil."""
 
 import pytest
 
@@ -14,7 +14,7 @@ pytestmark = pytest.mark.idle
 
 
 def inside(chain):
-    """What must not change with the code."""
+    """The contract state that an upgrade must preserve."""
     last = chain.call(chain.gateway, "lastAnchor()(uint64)")
     return {
         "coins": chain.balance(chain.treasury),
@@ -28,16 +28,17 @@ def inside(chain):
 
 
 def anchors_go_on(chain):
-    """The recorded networks anchor every 60 s, and one may just have arrived."""
+    """Wait for the next anchor. The recorded networks anchor every 60 s, and an anchor
+    may just have arrived."""
     last = chain.call(chain.gateway, "lastAnchor()(uint64)")
     wait_until("another anchor is there", 60 + 60, lambda: chain.call(
         chain.gateway, "lastAnchor()(uint64)") > last)
 
 
 def test_released_contracts_are_upgraded(context):
-    """A network of an earlier release gives its gateway the code of now by a
-    vote: money, stake and anchors are there as before, and payments,
-    withdrawals, anchors and validators go on"""
+    """A network of an earlier release votes to upgrade its gateway to the current code.
+    Funds, stake and anchors are preserved, and payments, withdrawals, anchoring and
+    validator changes continue."""
     net = RecordedNetwork(context, "b154755")
     main, = net.chains
     node = net.nodes[0]
@@ -50,7 +51,7 @@ def test_released_contracts_are_upgraded(context):
     anchor = before.pop("anchor")
     decide(net, [("constitutional", "New code", made["actions"])])
     expect("version", main.call(main.gateway, "version()(uint64)"), 2)
-    expect("terms", node.cli("chain", "terms", expect=0).data["terms"],
+    expect("terms", node.cli("chain", "policy", expect=0).data["terms"],
            made["terms"])
     now = inside(main)
     now.pop("anchor")

@@ -1,5 +1,5 @@
-"""Four validators of the first release get today's programs, one by one, while
-people vote."""
+"""A rolling upgrade of four validators from the first release to this build, while
+members vote."""
 
 import contextlib
 import json
@@ -30,8 +30,8 @@ CHOICES = ["for", "against", "abstain"]
 
 
 class Monitoring(contextlib.ExitStack):
-    """The shipped rules, in Prometheus and in the nodes, over those that were
-    upgraded: the first release has neither metrics nor rules."""
+    """The shipped alert rules, evaluated by Prometheus and by the nodes. Covers only
+    upgraded nodes, because the first release has neither metrics nor rules."""
 
     def __init__(self, context, net):
         super().__init__()
@@ -75,7 +75,8 @@ def save_receipt(net, node, tx):
 
 
 def counted(net, number, voters):
-    """The tally on which all agree. It has each voter's last ballot."""
+    """The tally, after checking that all nodes agree on it and that it counts each
+    voter's last ballot."""
     invariants.height_everywhere(net.nodes)
     keys = {net.cli("key", "show", name, expect=0).data["public_key"]: name
             for _, name in voters.choices}
@@ -98,7 +99,8 @@ def counted(net, number, voters):
 
 
 def takes_long_texts(node):
-    """As version 6 of the protocol is the first to do."""
+    """Whether the network accepts a long description, which requires protocol version
+    6."""
     return node.cli("proposal", "submit", "--as", "chair", "--title", "Long",
                     "--description", "word " * 20000).code == 0
 
@@ -119,9 +121,9 @@ def decide_version(net, version):
 
 @pytest.mark.slow
 def test_rolling_upgrade(context):
-    """Four validators go from the first release to today's programs and then to
-    today's protocol under a running vote: ballots become final all the while,
-    none is lost, all count alike, old receipts verify, and no alert fires"""
+    """During an open vote, four validators upgrade from the first release to this build
+    and then to its protocol version. Ballots are finalised throughout and none is lost,
+    all tallies agree, old receipts verify, and no alert fires."""
     old = release.programs(context)
     net = Network(old, os.path.join(context.folder, "net"), voters=PEOPLE,
                   params=PARAMS, clock=Clock(context))

@@ -1,5 +1,5 @@
-"""A version of the protocol that some nodes have and others missed. `later` is
-the daemon with one version more than the one that is tested."""
+"""Activation of a protocol version that only some nodes support. `later_programs`
+provides a daemon that supports one version more than the build under test."""
 
 import os
 import subprocess
@@ -14,19 +14,20 @@ from lib.upgrade import (BUILD, PARAMS, decide_upgrade, later_programs,
 pytestmark = pytest.mark.idle
 
 TOO_OLD = 22
-# In the first versions a later one begins at its height, whoever has it.
+# In the first protocol versions, an upgrade activates at its height regardless of
+# how many validators support it.
 BY_HEIGHT = ["protocol=2"]
 
 
 def start_alone(context, node):
-    """As a service manager does it."""
+    """Run the daemon in the foreground, as a service manager does."""
     return subprocess.run(
         [os.path.join(context.build, "bcai-govd"), "--data-dir", node.folder],
         capture_output=True, text=True, timeout=60, check=False)
 
 
 def doctor_says(net, node):
-    """Of a node that has stopped, in a text; "" when it has nothing to say."""
+    """The reason that `doctor` gives for the node's exit, or "" if it reports none."""
     rows = net.cli("--data-dir", node.folder, "doctor").data
     return "".join(row["text"] for row in rows
                    if row["name"] == "stopped" and not row["ok"])
@@ -34,9 +35,9 @@ def doctor_says(net, node):
 
 @pytest.mark.core
 def test_upgrade_missed(context):
-    """A validator, and an observer far behind, whose program lacks the version
-    that was decided stop at its height and say what they need; nobody accuses
-    anybody, the others go on, and with the later program so do these two"""
+    """A validator and a lagging observer that lack the approved version stop at its
+    height and report which build they need. No evidence is raised, the other nodes
+    continue, and both nodes resume once they are upgraded."""
     net = context.network(observers=1, params=[*PARAMS, *BY_HEIGHT])
     missed, behind = net.nodes[3:]
     folder = later_programs(context, net)
@@ -53,9 +54,9 @@ def test_upgrade_missed(context):
     behind.start(ready=False)
     behind.alive = False
     behind.wait_gone(60, code=TOO_OLD)
-    says = (f"from height {height} on version {spoken + 1} is needed, this "
-            f"program has {spoken} and stands at height {height - 1}; install "
-            f"build {BUILD}")
+    says = (f"from height {height} the network requires protocol version {spoken + 1}; "
+            f"this release supports up to version {spoken} and stopped at height "
+            f"{height - 1}; install build {BUILD}")
     for node in (missed, behind):
         if says not in node.log():
             raise Failure(f"{node.name} does not say: {says}")
@@ -74,7 +75,7 @@ def test_upgrade_missed(context):
     for node in (missed, behind):
         replace_program(net, node, folder)
         if doctor_says(net, node):
-            raise Failure("doctor tells of what is over")
+            raise Failure("doctor still reports the earlier exit")
     net.propose("henry_dao", node=missed)
     nobody_is_accused(net)
     invariants.same_state_root(net.nodes)
@@ -82,14 +83,14 @@ def test_upgrade_missed(context):
 
 @pytest.mark.slow
 def test_upgrade_missed_by_all(context):
-    """When nobody has the version that was decided the network stands still
-    before its height, and goes on with the later program; nothing is lost"""
+    """If no node supports the approved version, the network halts before the upgrade
+    height. It resumes without data loss once the nodes are upgraded."""
     net = context.network(params=[*PARAMS, *BY_HEIGHT])
     folder = later_programs(context, net)
     height = net.nodes[0].height() + 250
     decide_upgrade(net, net.nodes[0].status()["protocol"]["version"] + 1,
                    height)
-    # The last of them may need the others to get there.
+    # The slowest nodes may need upgraded peers to reach that height.
     wait_until("more than a third have stopped", 60, lambda: sum(
         not node.process.runs() for node in net.nodes) >= 2)
     for node in net.nodes:
@@ -106,7 +107,7 @@ def test_upgrade_missed_by_all(context):
 
 
 def has_program(node, version):
-    """As the others know it."""
+    """Whether the other nodes know that `node` supports `version`."""
     rows = node.network.alive[0].rpc("validator.list")["validators"]
     return any(row["node_id"] == node.node_id and row["protocol"] == version
                for row in rows)
@@ -119,9 +120,10 @@ def upgrade_text(node):
 
 @pytest.mark.slow
 def test_upgrade_with_an_epoch(context):
-    """No epoch begins with a version that half of the validators lack, and all say
-    who that is; with the third that has it one begins, the fourth stops and says
-    what it needs, and goes on when its program is replaced"""
+    """A version that half of the validators lack does not activate, and every node
+    names those validators. It activates with a new consensus epoch when the third
+    validator upgrades. The fourth then stops with the reason, and resumes once it is
+    upgraded."""
     net = context.network(params=PARAMS)
     folder = later_programs(context, net)
     first, last = net.nodes[0], net.nodes[3]
@@ -142,14 +144,15 @@ def test_upgrade_with_an_epoch(context):
     for node in net.nodes:
         protocol, text = node.status()["protocol"], upgrade_text(node)
         if node.status()["epoch"] != "0" or protocol["lacking"] != 2 or \
-                any((lacks.node_id[:8] in text) != (lacks in net.nodes[2:])
+                any((f"{lacks.node_id[:6]}…{lacks.node_id[-4:]}" in text) !=
+                    (lacks in net.nodes[2:])
                     for lacks in net.nodes):
             raise Failure(f"{node.name} says {protocol} and {text!r}")
 
     replace(net.nodes[2])
     last.alive = False
     last.wait_gone(60, code=TOO_OLD)
-    says = f"version {version} is needed, this program has {version - 1}"
+    says = f"requires protocol version {version}; this release supports up to version {version - 1}"
     if says not in last.log() or says not in doctor_says(net, last):
         raise Failure(f"{last.name} does not say: {says}")
     if start_alone(context, last).returncode != TOO_OLD:

@@ -29,6 +29,8 @@ def connected_peer(node):
 
 
 def test_all_interfaces_report_the_same_build(context):
+    """Both programs, the metrics and the peer list report the same build, and the
+    documents and the package name its release."""
     network = context.network(validators=2)
     node = network.nodes[0]
     build = network.cli("version", expect=0).data
@@ -66,6 +68,8 @@ def test_all_interfaces_report_the_same_build(context):
 @pytest.mark.slow
 @pytest.mark.timeout(1200)  # The first run builds the old programs.
 def test_a_peer_of_the_first_release_connects_and_reports_only_its_release(context):
+    """A peer of the first release connects in both directions, and its build fields
+    other than the release are null."""
     network = Network(release.programs(context), os.path.join(context.folder, "net"),
                       validators=2)
     context.networks.append(network)
@@ -119,6 +123,8 @@ def tree(tmp_path, monkeypatch):
 
 
 def test_commit_of_a_checkout(tree, monkeypatch):
+    """A checkout or worktree reports its commit, with "-dirty" after a tracked file
+    changes."""
     assert commit_id(tree) == ""
     commit = commit_all(tree)
     (tree / "untracked").touch()
@@ -132,12 +138,16 @@ def test_commit_of_a_checkout(tree, monkeypatch):
 
 
 def test_commit_of_an_enclosing_repository_is_ignored(tree):
+    """A source tree inside another repository does not report that repository's
+    commit."""
     inner = make_tree(tree / "vendor")
     commit_all(tree)
     assert commit_id(inner) == ""
 
 
 def test_commit_survives_in_a_copy_until_the_copy_is_edited(tree):
+    """A copy of the sources keeps the original commit, with "-dirty" once the copy is
+    edited."""
     commit = commit_all(tree)
     copy, second = (make_tree(tree.parent / name) for name in ("copy", "second"))
     commit_id(tree, copy)
@@ -150,6 +160,8 @@ def test_commit_survives_in_a_copy_until_the_copy_is_edited(tree):
 
 
 def test_unknown_commit_stays_unknown_in_an_imported_copy(tree):
+    """A copy with an unknown commit reports no commit, even after it is imported into
+    git."""
     copy = make_tree(tree.parent / "copy")
     commit_id(tree, copy)
     commit_all(copy)
