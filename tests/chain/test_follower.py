@@ -231,7 +231,7 @@ def test_end_point_that_lags(ctx):
     def reports_lag():
         """The first endpoint is retried, so its 429 is reported in between."""
         status = tool.ask("follower")
-        return status["error"] == "chain_unreachable" and "lags" in status["text"]
+        return status["error"] == "chain_unreachable" and "is behind" in status["text"]
     wait_until("the lag of the second is reported", 30, reports_lag)
     lagging.lie = lag_at(chain, 9)
     wait_until("it goes as far as the second", 30,

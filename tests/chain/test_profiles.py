@@ -1,5 +1,5 @@
-"""Questions and logs through end points as providers run them, and what that
-costs in calls."""
+"""Requests and log retrieval through RPC endpoints that behave like real providers, and
+the number of calls they cost."""
 
 import concurrent.futures
 import json
@@ -32,7 +32,7 @@ def assert_blocks(answer, count):
 
 
 def record(point):
-    """Grows by the calls of each request."""
+    """Return a list that collects the calls of each request to the endpoint."""
     requests = []
 
     def before(body):
@@ -42,9 +42,9 @@ def record(point):
     return requests
 
 
-def test_batches_give_way(ctx):
-    """Batches shrink to what an end point takes, seldom try more, and grow when
-    it takes more"""
+def test_batch_size_adapts_to_the_endpoint(ctx):
+    """JSON-RPC batches shrink to the endpoint's limit, rarely probe beyond it, and grow
+    when the limit is lifted."""
     chain = chain_of(ctx, 8)
     for profile, most in (("plain", 0), ("batchless", 3), ("single", 1)):
         point = ctx.end_point(chain.url, profile)
@@ -62,8 +62,9 @@ def test_batches_give_way(ctx):
         assert tool.ask("status")["batch_max"] == 0
 
 
-def test_split_batch_has_one_end_point(ctx):
-    """When an end point fails within a batch the next one answers all of it"""
+def test_split_batch_uses_one_endpoint(ctx):
+    """If an endpoint fails partway through a split batch, the next endpoint serves the
+    whole batch."""
     chain = chain_of(ctx, 8)
     first = ctx.end_point(chain.url, "single", quota=4 * CREDITS)
     second = ctx.end_point(chain.url)
@@ -73,9 +74,9 @@ def test_split_batch_has_one_end_point(ctx):
     assert second.seen["eth_getBlockByNumber"] == 8
 
 
-def test_one_error_spoils_one_answer(ctx):
-    """An error spoils its own answer, even when it comes as the status of the
-    whole request"""
+def test_an_error_affects_only_its_own_call(ctx):
+    """An error affects only its own call, even if it arrives as the HTTP status of the
+    whole request."""
     chain = chain_of(ctx, 8)
     chain.rpc("anvil_setCode", CODE, REVERTS)
     questions = [["eth_getLogs", [{"fromBlock": "0x0", "toBlock": "0x8"}]],
@@ -92,8 +93,9 @@ def test_one_error_spoils_one_answer(ctx):
         assert tool.ask("status")["batch_max"] == most
 
 
-def test_rate_is_waited_out(ctx):
-    """At six calls a second all questions are answered, with few refusals"""
+def test_rate_limit_is_respected(ctx):
+    """Under a limit of six calls per second, every request succeeds and few are
+    rejected."""
     point = ctx.end_point(chain_of(ctx, 8).url, "free")
     tool = ctx.tool(point.url, timeout=20000)
     tool.process.stdin.write(5 * (json.dumps(["batch", blocks(4)]) + "\n"))
@@ -104,7 +106,8 @@ def test_rate_is_waited_out(ctx):
 
 
 def test_retry_after(ctx):
-    """Nothing is asked before Retry-After, and nobody waits for a long one"""
+    """No request is sent before Retry-After has passed, and a long Retry-After fails
+    the call instead of blocking it."""
     point = ctx.end_point(chain_of(ctx, 1).url)
     tool = ctx.tool(point.url, timeout=20000)
     answer, waits = point.answer, ["1"]
@@ -114,14 +117,14 @@ def test_retry_after(ctx):
     assert tool.call("eth_blockNumber")["result"] == "0x1"
     assert time.monotonic() - since > 0.99
     waits.append("3600")
-    for pause in (1.1, 0):  # Other failures are tried again after a second.
+    for pause in (1.1, 0):  # Other failures are retried after a second.
         assert tool.call("eth_blockNumber")["text"].endswith("429: slow down")
         time.sleep(pause)
 
 
-def test_rate_within_an_answer(ctx):
-    """A refusal for the rate with status 200 is waited out, also when the
-    other end point is down"""
+def test_rate_limit_error_with_status_200(ctx):
+    """A rate-limit error with HTTP status 200 is retried after a pause, even if the
+    other endpoint is down."""
     chain = chain_of(ctx, 1)
     proxy, down = ctx.proxy(chain.url), ctx.proxy(chain.url)
     down.mode = "cut"
@@ -136,9 +139,9 @@ def test_rate_within_an_answer(ctx):
     assert down.seen["eth_blockNumber"] == 1
 
 
-def test_failures_in_their_words(ctx):
-    """A 503 now and then is not noticed; one that lasts and a quota are told in
-    the provider's words"""
+def test_failures_quote_the_provider(ctx):
+    """An occasional 503 is retried silently. A persistent 503 and an exhausted quota
+    are reported with the provider's message."""
     chain = chain_of(ctx, 4)
     point = ctx.end_point(chain.url, "single", failing=3)
     tool = ctx.tool(point.url, timeout=20000)
@@ -153,7 +156,7 @@ def test_failures_in_their_words(ctx):
 
 
 def test_logs_with_each_profile(ctx):
-    """Logs come through every kind of provider"""
+    """The follower receives the logs through every kind of provider."""
     chain = ctx.anvil(block_s=None)
     for number in (1, 2, 3):
         echo(chain, number)
@@ -171,9 +174,10 @@ def test_logs_with_each_profile(ctx):
 
 
 def test_no_final_block(ctx):
-    """A final block that is not there yet, or never, is told as a problem"""
+    """A finalised block that is not available yet, or not supported, is reported as a
+    problem."""
     chain = chain_of(ctx, 5)
-    for name, words in (("legacy", "without one, set finality_depth"),
+    for name, words in (("legacy", "if the chain has no finality, set finality_depth"),
                         ("full", "yet (finalized block not found)")):
         point = ctx.end_point(chain.url, name, waking=10 ** 6)
         tool = follow(ctx, point.url, cursor=ctx.path(name), timeout=20000)
@@ -186,30 +190,30 @@ def test_no_final_block(ctx):
     assert tool.ask("follower")["error"] == "ok"
 
 
-def test_cost_of_looks(ctx):
-    """A look costs one call, four when finality has moved, and every tenth one
-    more for the head"""
+def test_cost_of_polls(ctx):
+    """A poll costs one call, or four if the finalised block has advanced. Every tenth
+    poll costs one more call, for the head."""
     chain = chain_of(ctx, 5)
     point = ctx.end_point(chain.url)
     requests = record(point)
     tool = follow(ctx, point.url, poll=1, expect=0, timeout=20000)
-    wait_until("it has looked", 30, lambda: len(requests) >= 22)
+    wait_until("the follower has polled", 30, lambda: len(requests) >= 22)
     assert sum(map(len, requests[2:22])) == 22, requests
     for final in range(4, 9):
         chain.mine()
-        wait_until("it is told", 30, lambda n=final: told_up_to(tool) == n)
+        wait_until("the block is reported", 30, lambda n=final: told_up_to(tool) == n)
     assert [len(calls) for calls in requests[2:] if len(calls) > 2] == [3] * 5
     assert point.seen["eth_getLogs"] == 6 and point.seen["eth_chainId"] == 2
 
 
-def test_looks_when_expected(ctx):
-    """It rests until an event is expected, and again when the budget runs out;
-    questions are still answered"""
+def test_polls_only_while_an_event_is_expected(ctx):
+    """The follower idles until an event is expected, and again once the call budget is
+    spent. Other requests are still served."""
     chain = chain_of(ctx, 5)
     point = ctx.end_point(chain.url)
     tool = follow(ctx, point.url, poll=10, idle=600000, expect=0, budget=300,
                   timeout=20000)
-    wait_until("it has looked", 30, lambda: told_up_to(tool) == 3)
+    wait_until("the follower has polled", 30, lambda: told_up_to(tool) == 3)
     echo(chain, 1)
     chain.mine(3)
     time.sleep(0.3)
@@ -226,14 +230,15 @@ def test_looks_when_expected(ctx):
 
 
 def test_cost_of_short_ranges(ctx):
-    """Ranges shrink to 5 blocks or to 1 at little cost, and grow again"""
+    """Log ranges shrink to a limit of 5 blocks or 1 block with few extra calls, and
+    grow when the limit is lifted."""
     chain = chain_of(ctx, 400)
     for most in (1, 5):
         point = ctx.end_point(chain.url, range=most)
         tool = follow(ctx, point.url, cursor=ctx.path(str(most)), poll=10,
                       idle=600000, expect=0, timeout=20000)
         wait_until("all is read", 60, lambda t=tool: told_up_to(t) == 398)
-        # 90: to find the limit.
+        # Finding the limit may take 90 calls.
         assert point.seen.total() < 1.2 * 400 / most + 90, point.seen
     point.profile.range = None
     point.count_anew()
@@ -244,19 +249,19 @@ def test_cost_of_short_ranges(ctx):
 
 
 def test_single_calls_behind_a_balancer(ctx):
-    """Once a node behind a balancer was seen to lag, no logs are asked for that
-    it may lack"""
+    """Once a backend behind a load balancer has been seen to lag, the follower requests
+    no logs that this backend may lack."""
     chain = chain_of(ctx, 10)
     point = ctx.end_point(chain.url, "single", finality=0, lag=3)
     tool = follow(ctx, point.url, poll=10, timeout=20000)
     wait_until("both nodes have answered", 30, lambda: point.requests > 25)
-    # The worst luck: the one that lags gets the logs, and nothing else.
+    # Worst case: the lagging backend gets every request for logs and no other.
     answers = point.answers
     point.answers = lambda questions, _lag: answers(
         questions, 3 if questions[0]["method"] == "eth_getLogs" else 0)
     echo(chain, 1)
     for _ in range(4):
         chain.mine()
-        wait_until("it has looked", 30,
+        wait_until("the follower has polled", 30,
                    lambda n=point.requests: point.requests > n + 8)
     expect(tool, [1])

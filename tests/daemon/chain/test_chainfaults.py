@@ -44,7 +44,7 @@ def without_blocks(pay):
     number = pay.queued()
     sent = wait_until("a validator sends it", 40, lambda: pending(pay.main))
     shown = plain(pay.net, "execution", "show", str(number))
-    if "seen      by weight 0 of 400 at finality\n" not in shown:
+    if "reported  as finalised by weight 0 of 400\n" not in shown:
         raise Failure(f"what it waits for is not shown: {shown}")
     return number, sent[0]
 
@@ -162,7 +162,7 @@ def fault_journal_damaged(pay):
     with open(path, "r+b") as file:
         file.write(b"?")
     node.start()
-    said = f"nothing is sent: {path} is no journal"
+    said = f"relaying is disabled: {path} is not a transaction journal"
     pay.done(pay.queued())
     expect("what the status says",
            node.rpc("chain.status")[0]["problem"], said)
@@ -347,8 +347,8 @@ def test_chainfaults_left_out(context):
             use(node, f"http://{proxy.place}")
         proxy.lie = without_events(pay.main, *SETTLED)
         number = pay.queued()
-        wait_until("it is said what the end point does", 60, lambda: "leaves "
-                   "out" in net.nodes[1].rpc("chain.status")[0]["problem"])
+        wait_until("it is said what the end point does", 60, lambda: "omits "
+                   "contract events" in net.nodes[1].rpc("chain.status")[0]["problem"])
         expect("its state", net.nodes[0].rpc(
             "proposal.get", proposal=number)["state"], "queued")
         proxy.lie = None
@@ -368,13 +368,13 @@ def test_chainfaults_lost(context):
     depth = int(pay.main.rpc("eth_blockNumber"), 16) - int(first, 16)
     pay.main.rpc("anvil_reorg", depth, [])
     expect("what is paid without these blocks", pay.main.balance(FRIEND), 0)
-    problem = "lost batches that were final"
+    problem = "lost finalised batches"
     for node in net.nodes:
         wait_until(f"{node.name} tells", 60, lambda: problem in node.rpc(
             "chain.status")[0]["problem"])
     node = net.nodes[1]
     last = pay.queued()
-    _, _, command = node.rpc("chain.status")[0]["problem"].partition(": ")
+    _, _, command = node.rpc("chain.status")[0]["problem"].partition("run: ")
     node.cli(*command.split(), expect=0)
     pay.done(last)
     for node in net.nodes:
@@ -396,7 +396,7 @@ def test_chainfaults_told(context):
     expect("times that it is told", node.log().count(gone), 1)
     chain.start()
     wait_until("it is told that it is back", 90, lambda:
-               f"chain {chain.id}: it is all right again" in node.log())
+               f"chain {chain.id}: the problem is resolved" in node.log())
 
 
 @pytest.mark.slow

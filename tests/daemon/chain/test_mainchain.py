@@ -221,7 +221,7 @@ def test_mainchain_stake(context):
     node.cli("key", "new", "mallory", expect=0)
     refused = node.cli("stake", "deposit", "mallory", "0.999999", "--from",
                        "faucet", expect=3).data["error"]
-    expect("why", refused["message"], "the vault takes one token at least")
+    expect("why", refused["message"], "the minimum deposit is 1 token")
     refused = node.cli("stake", "deposit", "mallory", "9000000000", "--from",
                        "faucet", expect=1).data["error"]
     expect("that the chain says why", (refused["name"], "InsufficientBalance"
@@ -314,12 +314,12 @@ def deploy_for_others(context, node, chain, payer):
              "--config", write("others.yaml", "role: auto\n")]
     members = write("members.csv", f"address,weight\n{FRIEND},30\n{OTHER},70\n")
     refuses(node.cli, [
-        (words[:4], 3, "--payer KEY must be given"),
-        ([*words, "--token", "none"], 3, "--token takes an address"),
-        ([*words, "--supply", "much"], 3, "--supply is a number up to"),
+        (words[:4], 3, "--payer KEY are required"),
+        ([*words, "--token", "none"], 3, '--token: "none" is not an EVM'),
+        ([*words, "--supply", "much"], 3, "--supply must be a number up to"),
         ([*words, "--members", "none.csv"], 5, "none.csv"),
         ([*words, "--members", write("bad.csv", f"{FRIEND},30\nme,70\n")], 3,
-         "bad.csv:2: an address is"),
+         "bad.csv:2: invalid EVM address"),
         ([*words, "--members", write("twice.csv", f"{FRIEND},30\n" * 2)], 3,
          "twice.csv:2: 0x"),
     ])

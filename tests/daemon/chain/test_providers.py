@@ -1,5 +1,5 @@
-"""Networks whose end points do as providers do; skipped where there is no anvil.
-Faults with each of them: test_chainfaults.py."""
+"""Networks whose RPC endpoints behave like real providers. Skipped without anvil.
+test_chainfaults.py injects faults with each kind of provider."""
 
 import json
 import time
@@ -25,7 +25,8 @@ QUICK = [*SHORT, "constitutional.delay_ms=1500",
 
 
 def network(context, profile, validators=2, **values):
-    """Two validators: neither can leave its part to the other."""
+    """A network behind the given kind of provider. With two validators, every quorum
+    needs both."""
     net = context.network(chains=1, params=QUICK, validators=validators)
     points = behind(net, profile, **values)
     open_chains(net)
@@ -44,6 +45,8 @@ def wait_credited(net):
 
 
 def whole_path(context, profile, *refusals):
+    """Run a deposit, a withdrawal, a payment, an anchor and a rotation through the
+    provider, and check that it rejected requests for each of `refusals`."""
     net, main, points = network(context, profile)
     node = net.nodes[0]
     deposit(net)
@@ -76,71 +79,74 @@ def whole_path(context, profile, *refusals):
 
 @pytest.mark.slow
 def test_providers_full_node(context):
-    """Deposit, payment, anchor, withdrawal and rotation through a node that
-    prunes, wakes up and indexes"""
+    """All chain operations work through a full node that prunes, is still starting up
+    and is still indexing."""
     whole_path(context, "full", "waking", "indexing")
 
 
 @pytest.mark.slow
 def test_providers_op_chain(context):
-    """The whole path on a rollup whose final state is never there; what a
-    payment did is read from its events"""
+    """All chain operations work on a rollup that has no state for its finalised block.
+    The effects of a payment are read from its events."""
     log = whole_path(context, "op", "state").nodes[0].log()
-    for told in ("+0.000000000000000007, by its events", "+20, by its events"):
+    for told in ("+0.000000000000000007, according to events", "+20, according to events"):
         expect(told, told in log, True)
 
 
 @pytest.mark.slow
 def test_providers_polygon(context):
-    """The whole path on a chain that wants a high tip"""
+    """All chain operations work on a chain that requires a high tip."""
     whole_path(context, "polygon")
 
 
 @pytest.mark.slow
 def test_providers_free_plan(context):
-    """The whole path with five blocks of logs at a time, and six calls a
-    second"""
+    """All chain operations work with limits of five blocks per log request and six
+    calls per second."""
     whole_path(context, "free", "throughput")
 
 
 @pytest.mark.slow
 def test_providers_small_batches(context):
-    """The whole path with three calls at a time"""
+    """All chain operations work with a limit of three calls per JSON-RPC batch."""
     whole_path(context, "batchless", "batch")
 
 
 @pytest.mark.slow
 def test_providers_single_calls(context):
-    """The whole path without batches"""
+    """All chain operations work without JSON-RPC batches."""
     whole_path(context, "single", "batch")
 
 
 @pytest.mark.slow
 def test_providers_flapping(context):
-    """The whole path through a slow balancer whose nodes lag and fail"""
+    """All chain operations work through a slow load balancer whose backends lag and
+    fail."""
     whole_path(context, "flapping", "failing")
 
 
 @pytest.mark.slow
 def test_providers_legacy(context):
-    """The whole path on a chain without EIP-1559 and without a final block"""
+    """All chain operations work on a chain without EIP-1559 and without a finalised
+    block."""
     whole_path(context, "legacy")
 
 
-def test_providers_unknown(context):
-    """Without old state a deposit that was left out is found and read again;
-    where nothing can be read, status and both doctors say what is not known"""
+def test_providers_without_old_state(context):
+    """Without historical state, an omitted deposit event is still detected and read
+    again. If no state can be read, the chain status and both `doctor` commands report
+    what cannot be verified."""
     net, main, (point,) = network(context, "op", validators=1, stagger_ms=1000)
     node, = net.nodes
     point.lie = without_events(main, "Deposited(uint64,bytes32,address,uint64)")
     deposit(net)
-    wait_until("it is said", 90,
-               lambda: "leaves out" in status(node)["problem"], 0.2)
+    wait_until("the omission is reported", 90,
+               lambda: "omits contract events" in status(node)["problem"], 0.2)
     point.lie = None
     wait_credited(net)
     point.profile.state = 1
-    said = "no event is missing cannot be known: missing trie node"
-    wait_until("that is said", 90, lambda: said in status(node)["problem"], 0.2)
+    said = "check for missing events: missing trie node"
+    wait_until("the problem is reported", 90, lambda: said in status(node)["problem"], 0.2)
     for words in (["chain", "doctor"], ["doctor"]):
         rows = node.cli("--data-dir", node.folder, *words, expect=6).data
         expect(f"that {words} says so", said in json.dumps(rows), True)
@@ -148,9 +154,9 @@ def test_providers_unknown(context):
 
 @pytest.mark.slow
 def test_providers_idle(context):
-    """An idle validator fits into a free plan, tells what it uses, and slows
-    down for a budget"""
-    faster = 1 if context.soak else 10  # than the configuration's defaults
+    """An idle validator stays within a free plan, reports its number of calls, and
+    slows down to meet a budget."""
+    faster = 1 if context.soak else 10  # Relative to the default settings.
     net, _, (point,) = network(context, "op", validators=1,
                                stagger_ms=15000 // faster,
                                resend_ms=60000 // faster)

@@ -1,5 +1,5 @@
-"""The command line against end points as providers run them (tests/lib/
-endpoint.py). Skipped where there is no anvil."""
+"""The command line against RPC endpoints that behave like real providers
+(tests/lib/endpoint.py). Skipped without anvil."""
 
 import concurrent.futures
 import contextlib
@@ -26,12 +26,12 @@ SEND, RECEIPT = b"eth_sendRawTransaction", b"eth_getTransactionReceipt"
 def start(context):
     net = context.network(chains=1, validators=1, params=PARAMS)
     open_chains(net)
-    net.chains[0].rpc("anvil_mine", 20)  # More than any profile keeps.
+    net.chains[0].rpc("anvil_mine", 20)  # More blocks than any profile keeps state for.
     return net.nodes[0], net.chains[0]
 
 
 def fund(node, chain, names):
-    """A key with coins and tokens for each name; their addresses."""
+    """Create a key with coins and tokens for each name, and return the addresses."""
     faucet = node.cli("key", "show", "faucet", expect=0).data["address"]
     chain.rpc("anvil_impersonateAccount", faucet)
     addresses = {}
@@ -42,7 +42,7 @@ def fund(node, chain, names):
             "from": faucet, "to": chain.token,
             "data": f"0xa9059cbb{int(to, 16):064x}{100 * COIN:064x}"})
         addresses[name] = to
-    chain.rpc("anvil_mine", 5)  # For nodes that lag, too.
+    chain.rpc("anvil_mine", 5)  # So that lagging backends see the funds too.
     return addresses
 
 
@@ -51,7 +51,8 @@ def nonce(chain, address):
 
 
 def paid(chain, address):
-    """Tokens, and transactions."""
+    """The number of tokens that the address has spent, and of transactions that it has
+    sent."""
     return 100 - chain.tokens(address) // COIN, nonce(chain, address)
 
 
@@ -77,8 +78,8 @@ def refuse(words):
 
 
 def test_providers_cli_profiles(context):
-    """With each kind of provider contracts are deployed once, and a deposit is
-    paid as often as it is asked for"""
+    """With every kind of provider, the contracts are deployed once and each deposit
+    command pays exactly once."""
     node, chain = start(context)
     kinds = {name: {"profile": name} for name in PROFILES}
     kinds["tip-by-refusal"] = {"least_tip": 25 * GWEI}
@@ -91,7 +92,7 @@ def test_providers_cli_profiles(context):
         with EndPoint(chain.url, delay=None, **kinds[name]) as point:
             words = deploy(name, point.url, config)
             node.cli(*words, *depth, expect=0, timeout=180)
-            if depth:  # The configuration has it now.
+            if depth:  # The depth is now in the configuration.
                 node.cli(*words, expect=0)
             for _ in range(times):
                 node.cli(*deposit(name, point.url), expect=0, timeout=180)
@@ -103,8 +104,8 @@ def test_providers_cli_profiles(context):
 
 
 def test_providers_cli_stale_estimate(context):
-    """A node that has not seen the last deposit yet gives a used nonce, and too
-    little gas for the approval: neither is taken"""
+    """A backend that has not seen the last deposit returns a used nonce and too low a
+    gas estimate for the approval. The command uses neither."""
     node, chain = start(context)
     payer = fund(node, chain, ["ana"])["ana"]
     node.cli(*deposit("ana", chain.url), expect=0, timeout=180)
@@ -126,8 +127,9 @@ def test_providers_cli_stale_estimate(context):
 
 
 def test_providers_cli_refused(context):
-    """Nothing is paid on a chain without finality, without Cancun or with small
-    blocks, nor by who cannot afford a rollup's data, which a dry run counts"""
+    """A deployment sends nothing if the chain has no finality, lacks Cancun or has too
+    low a gas limit, or if the payer cannot afford a rollup's data fee. A dry run
+    includes that fee."""
     node, chain = start(context)
     payer = fund(node, chain, ["mine"])["mine"]
     config = pathlib.Path(context.folder, "mine.yaml")
@@ -141,11 +143,11 @@ def test_providers_cli_refused(context):
             raise Refusal("own", -32000, "invalid opcode: TSTORE")
     with EndPoint(chain.url, "legacy") as point:
         refused(point, 1, "--finality-depth N")
-        refused(point, 3, "is a number up to", "--finality-depth", "100001")
+        refused(point, 3, "must be a number up to", "--finality-depth", "100001")
     with EndPoint(chain.url) as point:
         point.lie = lambda value: {**value, "gasLimit": hex(5_000_000)} \
             if "gasLimit" in value else value
-        refused(point, 1, "more gas than the chain allows")
+        refused(point, 1, "exceeds the chain's gas limit")
         point.own_eth_estimateGas = shanghai
         refused(point, 1, "Cancun")
     with EndPoint(chain.url, l1_fee=COIN) as point:
@@ -160,8 +162,8 @@ def test_providers_cli_refused(context):
 
 @contextlib.contextmanager
 def held(node, chain, key, stage):
-    """A deposit that has come to this stage, and is killed there at the end:
-    before or after a question, once so many transactions were on their way."""
+    """Pause a deposit at `stage`, and kill it on exit. A stage is ("before" or "after",
+    RPC method, number of transactions sent so far)."""
     side, method, sends = stage
     there, gone, seen = threading.Event(), threading.Event(), set()
 
@@ -190,14 +192,15 @@ def held(node, chain, key, stage):
 
 
 def unsure(node, words):
-    """What a deposit says that cannot tell what became of it."""
+    """The output of a deposit that times out without learning its outcome."""
     done = node.cli(*words, "--timeout", "3")
     expect("the error", done.data["error"]["name"], "timeout")
     return done.out
 
 
 def hide(point, field, seconds):
-    """Objects with this field are null for so long after they first came."""
+    """Replace objects that have `field` with null for `seconds` after they first
+    appear."""
     since = {}
 
     def lie(value):
@@ -209,8 +212,9 @@ def hide(point, field, seconds):
 
 
 def test_providers_cli_gaps(context):
-    """Receipts that come late or never make nobody pay twice; dear gas is paid
-    when that is allowed; the block of a deployment is found with few logs"""
+    """Late or missing receipts never cause a second payment, expensive gas is paid only
+    with a raised cap, and the block of a deployment is found despite a limit on log
+    ranges."""
     node, chain = start(context)
 
     def pruned(key, point):
@@ -230,7 +234,7 @@ def test_providers_cli_gaps(context):
     def dear(key, point):
         point.profile.tip = 600 * GWEI
         words = deposit(key, point.url)
-        refuses(node.cli, [(words, 1, "500 unless --fee-cap-gwei"),
+        refuses(node.cli, [(words, 1, "500 gwei; raise it with --fee-cap-gwei"),
                            ([*words, "--fee-cap-gwei", "x"], 3, "a number")])
         node.cli(*words, "--fee-cap-gwei", "700", expect=0)
 
@@ -264,9 +268,9 @@ def test_providers_cli_gaps(context):
 
 @pytest.mark.slow
 def test_providers_cli_killed(context):
-    """A deposit that is killed at any stage and run again is paid once, and
-    says so; one that was told is paid anew; what the payer did meanwhile does
-    not confuse it"""
+    """A deposit that is killed at any stage and run again is paid once, and reports the
+    earlier run. Repeating a completed deposit pays again. Other transactions of the
+    payer in between do not confuse the command."""
     node, chain = start(context)
     stages = {f"stage{number}": stage for number, stage in enumerate(
         (side, method, sends) for sends in (1, 2) for side, method in (
@@ -281,7 +285,7 @@ def test_providers_cli_killed(context):
                    node.cli(*words).data["error"]["name"], "data_locked")
         done = node.cli(*words, expect=0)
         expect(f"said at {stages[key]}",
-               (done.data["earlier"], "an earlier run" in done.err),
+               (done.data["earlier"], "an earlier run was interrupted" in done.err),
                (stages[key][2] == 2, True))
         expect(f"paid at {stages[key]}", paid(chain, payers[key]), (7, 2))
         expect("on purpose", node.cli(*words, expect=0).data["earlier"], False)
@@ -296,7 +300,7 @@ def test_providers_cli_killed(context):
         if lost:
             said = unsure(node, words)
             os.remove(os.path.join(node.network.keys, re.search(
-                r"remove (\S+) beside the key", said)[1]))
+                r"delete (\S+) from the key directory", said)[1]))
         node.cli(*words, expect=0)
         expect(f"paid by {key}", paid(chain, payers[key]), (8, 5))
     at_once(lambda key: (run_again if key in stages else after_another)(key),
@@ -306,7 +310,8 @@ def test_providers_cli_killed(context):
 
 
 def doctor(context, node, points, more=""):
-    """Its findings, with these end points and lines in the configuration."""
+    """The findings of `chain doctor` with these endpoints and the extra configuration
+    lines `more`."""
     folder = pathlib.Path(context.folder, points[0].place)
     folder.mkdir(exist_ok=True)
     text = pathlib.Path(node.folder, "config.yaml").read_text()
@@ -321,8 +326,8 @@ def doctor(context, node, points, more=""):
 
 @pytest.mark.slow
 def test_providers_cli_doctor(context):
-    """The doctor names what each configured end point cannot do, and fails
-    only for what the node cannot work without"""
+    """`chain doctor` reports the limitations of each configured endpoint, and fails
+    only if the node needs the missing feature."""
     node, chain = start(context)
 
     def examine(case):
@@ -339,22 +344,22 @@ def test_providers_cli_doctor(context):
                [row["name"] for row in rows if not row["ok"]],
                [name for name, ok, _ in wanted if not ok])
     at_once(examine, [
-        ("plain", "", "", ("limits", True, "none found")),
+        ("plain", "", "", ("limits", True, "no endpoint limits found")),
         ("full", "", ""),
         ("flapping", "", ""),
         ("op", "", "", ("old state", True, "near the head"),
-         ("L1 fee", True, "10 gwei a byte")),
+         ("L1 fee", True, "10 gwei per byte")),
         ("polygon", "", "fee_cap_gwei: 20", ("fees", False, "fee_cap_gwei")),
-        ("free", "", "", ("logs", True, "of 5 blocks")),
-        ("batchless", "", "", ("batches", True, "at once"),
-         ("calls", True, "without")),
-        ("single", "", "", ("batches", True, "none")),
+        ("free", "", "", ("logs", True, "limited to 5 blocks")),
+        ("batchless", "", "", ("batches", True, "calls are sent per request"),
+         ("calls", True, 'without "to"')),
+        ("single", "", "", ("batches", True, "not supported")),
         ("legacy", "", "", ("finality", False, "set finality_depth")),
-        ("legacy", "", "finality_depth: 6", ("finality", True, "6 blocks"),
+        ("legacy", "", "finality_depth: 6", ("finality", True, "after 6 more blocks"),
          ("fees", True, "legacy")),
-        ("plain", "eth_getLogs", "", ("logs", False, "another end point")),
+        ("plain", "eth_getLogs", "", ("logs", False, "another endpoint")),
         ("plain", RECEIPT.decode(), "", ("receipts", False, "no such method")),
-        ("plain", "eth_simulateV1", "", ("simulation", True, "as a whole")),
+        ("plain", "eth_simulateV1", "", ("simulation", True, "not the changes made")),
         ("plain", "eth_estimateGas", "", ("sending", False, "eth_estimateGas")),
         ("plain", SEND.decode(), "", ("sending", False, SEND.decode())),
     ])

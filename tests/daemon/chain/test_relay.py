@@ -179,9 +179,9 @@ def test_relay_unlinked(context):
     text = begin_anew(net, lambda text: re.sub(r"main_chain:\n(  .*\n)+", "",
                                                text))
     wait_until("the others name it", 30, lambda:
-               f"1 of the validators have not linked their addresses yet, "
-               f"such as {late.node_id[:12]}"
-               in status(net.nodes[0])["problem"])
+               "1 of the validators have not linked an EVM address yet, including "
+               in (problem := status(net.nodes[0])["problem"]) and
+               f"{late.node_id[:6]}…{late.node_id[-4:]}" in problem)
     expect("chains of its own", late.rpc("chain.status"), [])
     late.cli("delegate", "set", "alice_whale", "--as", "bob_dev", expect=0)
     configure(late, text)
@@ -196,7 +196,7 @@ def test_relay_not_open(context):
     text = begin_anew(net, lambda text: re.sub(
         r"(parameters: )\S+", rf"\g<1>{net.chains[0].token}", text))
     wait_until("the first says why", 30, lambda: "too few validators have "
-               "vouched" in status(net.nodes[0])["problem"])
+               "attested" in status(net.nodes[0])["problem"])
     wait_until("the last says why", 30, lambda: "parameters: "
                in status(last)["problem"])
     configure(last, text)

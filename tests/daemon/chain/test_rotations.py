@@ -1,5 +1,5 @@
-"""Validators that change while a chain counts on them; skipped where there is no
-anvil."""
+"""Changes of the validator set, and the rotations of the gateway's signers that follow
+them. Skipped without anvil."""
 
 import itertools
 import json
@@ -17,7 +17,7 @@ from lib.validators import decide as decide_validators, epoch_of, expect_role
 
 pytestmark = pytest.mark.idle
 
-# Where a proxy has the address of its code (ERC-1967).
+# The storage slot of a proxy's implementation address (ERC-1967).
 CODE = "0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc"
 
 
@@ -27,10 +27,10 @@ def wait_epoch(net, epoch):
 
 
 @pytest.mark.slow
-def test_rotations_of_a_chain_that_was_away(context):
-    """Three times the validators change while nobody reaches the chain; then
-    its gateway follows them, turn by turn, and what was decided before and
-    after gets there"""
+def test_rotations_after_a_chain_outage(context):
+    """The validator set changes three times while the chain is unreachable. The gateway
+    then applies each rotation in order, and payments approved before and after the
+    changes are executed."""
     net = context.network(chains=1, params=SHORT)
     main, = net.chains
     open_chains(net)
@@ -46,7 +46,7 @@ def test_rotations_of_a_chain_that_was_away(context):
         wait_epoch(net, epoch)
     main.signal(signal.SIGCONT)
     wait_until("the doctor says that the gateway is behind", 30, lambda: any(
-        "validators of before" in row["text"]
+        "earlier validator set" in row["text"]
         for row in net.nodes[1].cli("chain", "doctor").data), 0.5)
     main.rpc("evm_setIntervalMining", 1)
     decide(net, [("treasury", "Coins", [f"transfer {main.id} coin {FRIEND} "
@@ -59,8 +59,8 @@ def test_rotations_of_a_chain_that_was_away(context):
 
 @pytest.mark.slow
 def test_rotations_to_another_address(context):
-    """A validator takes another key for chains: it counts on all of them from
-    the next epoch on, when none of the other two can be missed"""
+    """A validator replaces its chain key. From the next consensus epoch, the new key
+    counts on every chain, even when a quorum needs it."""
     net = context.network(chains=2, params=SHORT)
     open_chains(net)
     one, gone = net.nodes[3], net.nodes[0]
@@ -90,9 +90,9 @@ def test_rotations_to_another_address(context):
 
 
 @pytest.mark.slow
-def test_rotations_to_one_who_joins(context):
-    """A node that is voted in links its address first; then it signs for the
-    chain, and counts there when another validator is down"""
+def test_rotations_to_a_new_validator(context):
+    """A new validator links its EVM address before it joins the set. It then signs for
+    the chain, and completes the quorum when another validator is down."""
     net = context.network(chains=1, observers=1, params=SHORT)
     main, = net.chains
     first, new = net.nodes[0], net.nodes[4]
@@ -118,7 +118,8 @@ def test_rotations_to_one_who_joins(context):
 
 
 def released_gateway(context, chain):
-    """The code that the first release deployed, as a proxy has it."""
+    """Deploy the gateway code of the first release, and return its address as a storage
+    word for a proxy."""
     path = os.path.join(context.source, "contracts/released/f22af8d.json")
     with open(path) as file:
         code = json.load(file)["GovernanceGateway"]["creation"]
@@ -127,11 +128,11 @@ def released_gateway(context, chain):
 
 
 def turn_and_pay(net, epoch):
-    """Other validators, and a payment that they sign."""
+    """Change the validator set, then execute a payment that the new set signs."""
     main, = net.chains
     expect("what the doctor says of the gateway", [
         row["text"] for row in net.nodes[1].cli("chain", "doctor").data
-        if row["name"] == "gateway"], ["its code is ours"])
+        if row["name"] == "gateway"], ["the code matches a known release"])
     decide_validators(net, f"add KEY {100 + 10 * epoch}", net.nodes[0].node_id)
     wait_epoch(net, epoch)
     decide(net, [("treasury", "Coins", [f"transfer {main.id} coin {FRIEND} "
@@ -141,8 +142,8 @@ def turn_and_pay(net, epoch):
 
 
 def test_rotations_of_a_released_gateway(context):
-    """A gateway of the first release follows the validators; a proposal gives
-    it the code of now, and it goes on"""
+    """A gateway of the first release follows changes of the validator set, before and
+    after a proposal upgrades it to the current code."""
     net = context.network(chains=1, params=SHORT)
     main, = net.chains
     main.rpc("anvil_setStorageAt", main.gateway, CODE,
@@ -167,7 +168,7 @@ def test_rotations_of_a_released_gateway(context):
 
 
 def without_chain(node):
-    """Its operator has taken the chain out of the configuration."""
+    """Restart the node without the chain in its configuration."""
     node.stop()
     path = os.path.join(node.folder, "config.yaml")
     with open(path) as file:
@@ -180,8 +181,9 @@ def without_chain(node):
 
 
 def test_rotations_not_signed(context):
-    """When too few validators sign who comes next, the doctor names those who
-    have not, and after ten minutes what to do; the epoch waits so long"""
+    """If too few validators sign a rotation, `chain doctor` names the missing
+    validators, and after ten minutes it also gives the remedy. The epoch transition
+    waits meanwhile."""
     net = context.network(chains=1, params=SHORT)
     open_chains(net)
     idle = net.nodes[2:]
@@ -196,7 +198,7 @@ def test_rotations_not_signed(context):
             "chain", "doctor", environment=clock.environment).data
             if row["name"] == "next members"), None)
     ok, text = wait_until("two have signed", 30, lambda: next(
-        (found for found in [said(0)] if "weight 200 of 267" in found[1]),
+        (found for found in [said(0)] if "200 of 267 required" in found[1]),
         None))
     expect("that it is in order to wait", ok, True)
     expect("who is missing", all(node.node_id[:6] in text for node in idle),
@@ -207,12 +209,12 @@ def test_rotations_not_signed(context):
     expect("the epoch", epoch_of(net.nodes[0]), 0)
 
 
-LOST = "lost batches that were final"
+LOST = "lost finalised batches"
 
 
 def lose(net, first, turn=None):
-    """All blocks behind that one; then somebody may bring this to the gateway
-    before anybody else does. All nodes say what they miss."""
+    """Replace all blocks after `first`, and wait until every node reports the loss. If
+    `turn` is given, send this call data to the gateway before the nodes react."""
     main, = net.chains
     main.rpc("anvil_reorg", main.block() - first, [])
     expect("coins and epoch without these blocks",
@@ -220,12 +222,12 @@ def lose(net, first, turn=None):
     if turn:
         main.send(main.gateway, turn)
     for node in net.nodes:
-        wait_until(f"{node.name} tells", 60, lambda node=node: LOST in
+        wait_until(f"{node.name} reports the loss", 60, lambda node=node: LOST in
                    node.rpc("chain.status")[0]["problem"])
 
 
 def bring_again(node, main, nonce):
-    """As the node says that it is done."""
+    """Resend a lost chain batch with the command that the node suggests."""
     command = f"execution retry {main.id} {nonce}"
     wait_until(f"the command is {command}", 60, lambda: node.rpc(
         "chain.status")[0]["problem"].endswith(": " + command))
@@ -239,8 +241,8 @@ def gateway_epoch(chain):
 
 
 def pay_and_turn(net):
-    """A payment of 5 coins, then other validators of whom the gateway hears.
-    Answers the block before, and what told the gateway."""
+    """Pay 5 coins, then change the validator set and wait for the rotation. Returns the
+    block number before the payment, and the call data of the rotation."""
     main, = net.chains
     open_chains(net)
     first = main.block()
@@ -259,7 +261,7 @@ def pay_and_turn(net):
 
 
 def goes_on_behind(net):
-    """What was lost is there again, and what is decided now follows."""
+    """Resend the lost chain batch, and check that a new payment follows it."""
     main, = net.chains
     bring_again(net.nodes[1], main, 0)
     decide(net, [("treasury", "Next", [f"transfer {main.id} coin {FRIEND} "
@@ -270,10 +272,10 @@ def goes_on_behind(net):
 
 
 @pytest.mark.slow
-def test_rotations_of_a_chain_that_lost(context):
-    """A chain loses a payment that was final, and with it the validators who
-    came behind: its gateway hears of them again when it has what those before
-    had signed, and not earlier"""
+def test_rotations_after_lost_blocks(context):
+    """A chain loses a finalised payment and the rotation after it. The rotation is
+    relayed again only after the payment, which the previous validators signed, is
+    restored."""
     net = context.network(chains=1, params=SHORT)
     first, _ = pay_and_turn(net)
     lose(net, first)
@@ -282,9 +284,10 @@ def test_rotations_of_a_chain_that_lost(context):
 
 
 @pytest.mark.slow
-def test_rotations_brought_too_early(context):
-    """The same, but somebody tells the gateway of the validators who came
-    behind: then these sign once more what it lost, and it is paid once"""
+def test_rotations_replayed_too_early(context):
+    """A chain loses a finalised payment and the rotation after it, and a third party
+    replays the rotation first. The new validators sign the payment again, and it is
+    paid once."""
     net = context.network(chains=1, params=SHORT)
     lose(net, *pay_and_turn(net))
     goes_on_behind(net)

@@ -1,5 +1,5 @@
-"""What keeps money safe when calls fail, and keys are stolen or lost; skipped
-where there is no anvil."""
+"""Safeguards that protect funds when calls fail and when keys are stolen or lost.
+Skipped without anvil."""
 
 import json
 import os
@@ -34,6 +34,7 @@ THIEF = "0x0000000000000000000000000000000000000bad"
 REFUSING, WILLING = "0x5f5ffd", "0x00"
 ZEROS = "0x" + "00" * 32
 USAGE = 3
+OMITTED = "omitted contract events"
 
 
 def network(context, validators=2, **options):
@@ -53,7 +54,7 @@ def funded_key(net, name):
 
 def new_terms(node, *words, more=()):
     return ("constitutional", "Terms", [*more, *node.cli(
-        "chain", "terms", *words, expect=0).data["actions"]])
+        "chain", "policy", *words, expect=0).data["actions"]])
 
 
 def passed(net, proposals):
@@ -78,36 +79,37 @@ def wait_held(net, number):
 
 
 @pytest.mark.slow
-def test_safeguards_failing_for_a_while(context):
-    """A payment that fails is tried until it works, an emergency overtakes it,
-    and one that fails for all of its time ends with the reason"""
+def test_safeguards_retry_failing_payments(context):
+    """A failing payment is retried until it succeeds, and an emergency batch overtakes
+    it. A payment that fails for the whole retry period ends with the reason."""
     net, node, main = network(context)
     decide(net, [new_terms(node, "--retry", "1h", more=[call(
         main, main.gateway, "allowEmergency(address,bytes4,bool)",
         main.parameters, main.cast("sig", "pause()"), "true")])])
     main.rpc("anvil_setCode", FRIEND, REFUSING)
     first, = passed(net, [pay(main, FRIEND, 7)])
-    wait_problem(net, first, "it fails now, and is tried for")
+    wait_problem(net, first, "currently fails and is retried for")
     never, = passed(net, [pay(main, OTHER, 10 ** 30)])
     decide(net, [("emergency", "Pause", [
         call(main, main.parameters, "pause()")])], voters=["alice_whale"])
     expect("paused, and paid", (main.call(main.parameters, "paused()(bool)"),
                                 main.balance(FRIEND)), ("true", 0))
-    wait_problem(net, never, "it waits for batch 1")
+    wait_problem(net, never, "waiting for batch 1")
     main.rpc("anvil_setCode", FRIEND, WILLING)
-    wait_problem(net, never, "more: InsufficientBalance")
+    problem = wait_problem(net, never, ": InsufficientBalance")["relay"]["problem"]
+    expect_in("is retried for another", problem)
     later(main, 3600)
     net.wait_state(never, "execution-failed", seconds=90)
     net.wait_state(first, "executed")
     expect("what was paid", main.balance(FRIEND), 7)
-    expect("that events seemed to be missing", "left out" in node.log(), False)
+    expect("that events seemed to be missing", OMITTED in node.log(), False)
     invariants.same_state_root(net.nodes)
 
 
 @pytest.mark.slow
 def test_safeguards_emergencies_in_order(context):
-    """Of two emergencies for one contract the later is not signed before the
-    earlier is there"""
+    """Of two emergency batches for the same contract, the later batch is not signed
+    until the earlier batch is executed."""
     net, node, main = network(context, validators=1)
     functions = ("pause()", "unpause()")
     decide(net, [("constitutional", "Allow", [
@@ -119,34 +121,34 @@ def test_safeguards_emergencies_in_order(context):
         number, = decide(net, [("emergency", function, [
             call(main, main.parameters, function)])], "queued", ["alice_whale"])
     expect("its state", wait_problem(
-        net, number, "not signed before batch 1")["state"], "signing")
+        net, number, "not signed: waiting for emergency batch 1")["state"], "signing")
     main.rpc("evm_setIntervalMining", 1)
     net.wait_state(number, "executed", node, seconds=90)
     expect("paused", main.call(main.parameters, "paused()(bool)"), "false")
 
 
-def test_safeguards_held(context):
-    """Payments beyond the limit wait on the chain while small ones pass; the
-    council stops one, the validators another, and a third is made in its time,
-    by other validators than those who signed it"""
+def test_safeguards_delay_large_payments(context):
+    """The gateway delays payments above the limit and executes small payments. The
+    council cancels one delayed payment and the validators another. A third is executed
+    after its delay, although the validator set has changed."""
     net, node, main = network(
         context, council=f"threshold=3 delayed=2 {','.join(COUNCIL)}")
     limit = ["--limit", "coin=10", "--limit", "stake=any"]
-    refuses(node.cli, [(["chain", "terms", *limit], USAGE, "linked no address")])
+    refuses(node.cli, [(["chain", "policy", *limit], USAGE, "has not linked an EVM address")])
     for member in COUNCIL:
         guard = funded_key(net, f"{member}_evm")
         node.cli("key", "link", member, "--evm", f"{member}_evm", expect=0)
     terms, = decide(net, [new_terms(node, *limit)])
     expect_in(guard, execution(net, terms)["calls"][-1]["words"])
-    expect_in("2 of these may stop", plain(net, "chain", "terms"))
+    expect_in("any 2 of these can cancel", plain(net, "chain", "policy"))
     made, stopped, cancelled, small = passed(
         net, [pay(main, FRIEND, amount) for amount in (100, 200, 400, 5)])
     shown = node.rpc("action.simulate", proposal=made)
     expect("what voters are told", (shown["ok"], shown["held"]), (True, True))
     nonce = {n: wait_held(net, n)["nonce"] for n in (made, stopped, cancelled)}
-    expect_in("held until", plain(net, "execution", "list"))
+    expect_in("delayed until", plain(net, "execution", "list"))
     stop = ["chain", "stop", nonce[stopped], "--from"]
-    refuses(node.cli, [([*stop, "faucet"], USAGE, "no guard's")])
+    refuses(node.cli, [([*stop, "faucet"], USAGE, "not a gateway guard")])
     expect("whether it is held after one guard, and after two", [
         node.cli(*stop, f"{member}_evm", expect=0).data["still_held"]
         for member in COUNCIL[:2]], [True, False])
@@ -169,13 +171,14 @@ def test_safeguards_held(context):
     later(main, 2 * DAY_S)
     net.wait_state(made, "executed", seconds=90)
     expect("what was paid", main.balance(FRIEND), 105)
-    for words in ("ALARM", "left out"):
+    for words in ("ALARM", OMITTED):
         expect(words, words in node.log(), False)
     invariants.same_state_root(net.nodes)
 
 
 def certificate(net, digest):
-    """With all validators' keys, and no program of ours."""
+    """A certificate signed with all validators' keys, built without the programs under
+    test."""
     keys = sorted((status(node)["signer"][2:].lower(),
                    node_secret(node, "chain")) for node in net.nodes)
     members = "".join(f"{address}{100:024x}" for address, _ in keys)
@@ -185,7 +188,8 @@ def certificate(net, digest):
 
 
 def steal(net, amount, stake=0):
-    """Coins and micro-tokens; the chain batch."""
+    """Execute a forged chain batch that takes `amount` wei and `stake` micro-tokens.
+    Returns the chain batch."""
     main, = net.chains
     calls = ",".join(
         f"({target},0,{main.cast('calldata', function, THIEF, number)},200000,"
@@ -218,9 +222,10 @@ def forge_anchor(net, height):
 
 
 def test_safeguards_stolen_keys(context):
-    """A thief with all keys gets no more than the limit: nodes raise the alarm
-    and cancel what is held, a guard does when they are down, and a decision
-    whose nonce he took is not called executed. Stake that he left can leave"""
+    """A thief with all chain keys gets no more than the limit. Nodes raise an alarm and
+    cancel the delayed batch, and a guard can cancel it while they are down. A proposal
+    whose nonce the thief used is not reported as executed, and the ledger still matches
+    the vault."""
     net, node, main = network(context)
     guard = funded_key(net, "guard")
     decide(net, [new_terms(node, "--limit", "coin=10", "--delay", "1d",
@@ -235,7 +240,7 @@ def test_safeguards_stolen_keys(context):
 
     main.rpc("anvil_setCode", FRIEND, REFUSING)
     ours, = passed(net, [pay(main, FRIEND, 1)])
-    wait_problem(net, ours, "it fails now")
+    wait_problem(net, ours, "currently fails")
     steal(net, 6, stake=3)
     following, = passed(net, [pay(main, OTHER, 2)])
     expect_in("NonceTaken", net.wait_state(ours, "execution-failed",
@@ -254,7 +259,7 @@ def test_safeguards_stolen_keys(context):
         each.stop()
     alone = ["--gateway", main.gateway, "--endpoint", main.url,
              "--chain", str(main.id)]
-    expect("held", net.cli("chain", "terms", *alone, expect=0).data["held"],
+    expect("held", net.cli("chain", "policy", *alone, expect=0).data["held"],
            "1")
     main.rpc("anvil_setNextBlockBaseFeePerGas", hex(2000 * GWEI))
     net.cli("chain", "stop", "all", "--from", "guard", "--fee-cap-gwei", "5000",
@@ -266,8 +271,9 @@ def test_safeguards_stolen_keys(context):
 
 @pytest.mark.slow
 def test_safeguards_hidden_digest(context):
-    """End points that leave out which batch was settled do not make a thief's
-    pass for ours: nothing is reported until a receipt names it"""
+    """If an endpoint omits the event that identifies the settled batch, a forged batch
+    is not mistaken for the approved batch. No outcome is reported until a receipt
+    identifies it."""
     net, node, main = network(context, validators=1)
     point, = behind(net, "plain")
     in_logs = without_events(main, SETTLED[1])
@@ -283,11 +289,11 @@ def test_safeguards_hidden_digest(context):
     decide(net, [new_terms(node, "--retry", "1h")])
     main.rpc("anvil_setCode", FRIEND, REFUSING)
     ours, = passed(net, [pay(main, FRIEND, 1)])
-    wait_problem(net, ours, "it fails now")
+    wait_problem(net, ours, "currently fails")
     point.lie = in_receipts_too
     steal(net, 6)
-    wait_until("it is said what the end point does", 60, lambda: "which batch "
-               "was settled" in (status(node)["problem"] or ""), 0.5)
+    wait_until("the omission is reported", 60, lambda: "identifies the "
+               "settled batch" in (status(node)["problem"] or ""), 0.5)
     expect("its state", node.rpc("proposal.get", proposal=ours)["state"],
            "queued")
     point.lie = in_logs
@@ -297,8 +303,9 @@ def test_safeguards_hidden_digest(context):
 
 @pytest.mark.slow
 def test_safeguards_forged_anchors(context):
-    """Anchors of a thief, at the height of ours or beyond all, are not confirmed
-    and are told of, also after a start, until a vote drops them"""
+    """Forged anchors, at the height of a real anchor or far above it, are not
+    confirmed. The node reports them, also after a restart, until a proposal drops
+    them."""
     net, node, main = network(context, validators=1)
     payer = status(node)["payer"]["address"]
     main.rpc("anvil_setBalance", payer, "0x0")
@@ -308,13 +315,13 @@ def test_safeguards_forged_anchors(context):
     heights = (int(ours["height"]), 10 ** 9)
     for height in heights:
         forge_anchor(net, height)
-    wait_until("both are told of", 60, lambda: all(
-        f"took anchor {height}," in node.log() for height in heights), 0.5)
+    wait_until("both are reported", 60, lambda: all(
+        f"accepted anchor {height}," in node.log() for height in heights), 0.5)
     expect("where ours is said to stand", node.rpc("anchor.status")["block"],
            None)
     main.rpc("anvil_setBalance", payer, hex(COIN))
     use(node)
-    wait_until("it is told again", 60,
+    wait_until("the problem is reported again", 60,
                lambda: "dropAnchor" in status(node)["problem"], 0.5)
     number, = decide(net, [("constitutional", "Drop", [
         call(main, main.gateway, "dropAnchor(uint64,uint64)", height, 0)
@@ -325,9 +332,9 @@ def test_safeguards_forged_anchors(context):
 
 
 def test_safeguards_lost_keys(context):
-    """A recovery set that speaks while validators can is told of and overruled
-    by their next certificate; when half of the keys are lost it gives the
-    gateway to their new ones, and payments go on"""
+    """A recovery that starts while the validators can still sign is reported, and their
+    next certificate cancels it. When half of the keys are lost, the recovery set
+    installs the new keys and payments resume."""
     net, node, main = network(context, clock=Clock(context))
     for name in ("notary", "auditor", "bank"):
         funded_key(net, name)
@@ -343,9 +350,9 @@ def test_safeguards_lost_keys(context):
     coup = ["--members", others, "--epoch", "5", "--gateway", main.gateway,
             "--endpoint", main.url, "--chain", str(main.id)]
     refuses(node.cli, [
-        (["chain", "recover", "--from", "bank", *coup], 1, "may speak from"),
-        (["chain", "recover", "--from", "faucet", *coup], USAGE, "not of the"),
-        (["chain", "recover", "--from", "bank"], USAGE, "no newer")])
+        (["chain", "recover", "--from", "bank", *coup], 1, "cannot start before"),
+        (["chain", "recover", "--from", "faucet", *coup], USAGE, "not in the recovery set"),
+        (["chain", "recover", "--from", "bank"], USAGE, "already has the network's")])
 
     def wait_anchored(number):
         wait_until("nothing is on its way", 90, lambda: node.cli(
@@ -354,8 +361,8 @@ def test_safeguards_lost_keys(context):
     later(main, 30 * DAY_S)
     expect("states", [recover(key, *coup) for key in ("notary", "bank")],
            ["wanted", "notice"])
-    wait_until("it is told", 60,
-               lambda: "recovery set has named" in status(node)["problem"])
+    wait_until("the recovery is reported", 60,
+               lambda: "recovery set has nominated" in status(node)["problem"])
     net.move_on(7 * DAY_S)
     wait_until("the anchor of an idle week has ended it", 60, lambda: main.call(
         main.gateway, "recoveryFrom()(uint64)") == 0, 1)
@@ -376,7 +383,7 @@ def test_safeguards_lost_keys(context):
     expect("states", [recover("auditor"), recover("bank")],
            ["wanted", "notice"])
     refuses(node.cli, [(["chain", "recover", "--from", "bank"], 1,
-                        "notice lasts until")])
+                        "notice period ends at")])
     later(main, 7 * DAY_S)
     expect("state", recover("faucet", "--fee-cap-gwei", "50"), "recovered")
     net.wait_state(number, "executed", seconds=90)
@@ -387,9 +394,9 @@ def test_safeguards_lost_keys(context):
 
 @pytest.mark.slow
 def test_safeguards_proxy(context):
-    """A call of a stranger's proxy is bound to the implementation of its
-    submission: with another one, before or after the signatures, it is
-    cancelled and not sent. A vote sweeps the vault"""
+    """A call to a third-party proxy is bound to the implementation at submission. If
+    the implementation changes, before or after signing, the call is cancelled instead
+    of sent. A proposal can sweep the vault."""
     net, node, main = network(context)
     early, late, same = (f"0x{byte * 20}" for byte in ("a1", "a2", "a3"))
 
@@ -423,7 +430,7 @@ def test_safeguards_proxy(context):
     point(late, THIEF)
     for each in net.nodes:
         wait_until("it is seen", 60, lambda each=each:
-                   f"behind {late}" in each.log().lower(), 0.5)
+                   f"proxy {late} has implementation" in each.log().lower(), 0.5)
     payers_have(COIN)
     for number, state in zip(numbers, ["expired"] * 2 + ["executed"] * 2):
         net.wait_state(number, state, seconds=90)
@@ -433,8 +440,9 @@ def test_safeguards_proxy(context):
 
 
 def test_safeguards_deployed(context):
-    """A recovery set is fixed at deployment, the vault of a second chain is
-    closed, and terms that would do harm are refused with the cause"""
+    """Deployment sets the recovery set and closes the vault of a second chain. A
+    harmful gateway policy is rejected with the cause, and `chain terms` is an alias of
+    `chain policy`."""
     net = context.network(chains=2, validators=1)
     node, (main, second) = net.nodes[0], net.chains
     open_chains(net)
@@ -455,20 +463,23 @@ def test_safeguards_deployed(context):
         except Failure as refusal:
             said = str(refusal)
         expect_in(chain.cast("sig", "NoStakeOnThisChain()"), said)
-    refuses(node.cli, [([*deploy, "--recovery", FRIEND], USAGE, "other terms")] + [
-        (["chain", "terms", *words], USAGE, says) for *words, says in [
+    for options in [], ["--retry", "1m"]:
+        expect("the output of the alias", node.cli("chain", "terms", *options, expect=0).data,
+               node.cli("chain", "policy", *options, expect=0).data)
+    refuses(node.cli, [([*deploy, "--recovery", FRIEND], USAGE, "different gateway policy")] + [
+        (["chain", "policy", *words], USAGE, says) for *words, says in [
             ("--limit", "coin=1", "no council"),
-            ("--limit", "coin=1,5", "neither any nor"),
-            ("--limit", "coin=1e40", "neither any nor"),
+            ("--limit", "coin=1,5", "invalid amount"),
+            ("--limit", "coin=1e40", "invalid amount"),
             ("--limit", "gold=1", "is not coin"),
             ("--limit", "token=1", "--limit", f"{main.token}=2", "twice"),
             ("--delay", "1h", "--guards", "none", "expires after"),
-            ("--limit", "coin=1", "--delay", "none", "do nothing without"),
-            ("--delay", "8d", "to 7d"),
-            ("--retry", "60", "not a time"),
-            ("--silence", "60d", "name one"),
-            ("--recovery", FRIEND, "--silence", "6m", "30d to"),
+            ("--limit", "coin=1", "--delay", "none", "no effect without"),
+            ("--delay", "8d", "and 7d"),
+            ("--retry", "60", "not a duration"),
+            ("--silence", "60d", "require a recovery set"),
+            ("--recovery", FRIEND, "--silence", "6m", "between 30d and"),
             ("--recovery", f"{FRIEND},{FRIEND}", "twice"),
-            ("--recovery", "", "0 are named"),
+            ("--recovery", "", "has 0 addresses"),
             ("--recovery", FRIEND[:-1], "neither an address"),
             ("--recovery", f"threshold=1 {FRIEND},{OTHER}", "more than half")]])
