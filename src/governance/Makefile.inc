@@ -10,6 +10,7 @@ libgovernance_a_SOURCES = \
 	src/governance/params_later.h \
 	src/governance/payload.c src/governance/payload.h \
 	src/governance/prose.c src/governance/prose.h \
+	src/governance/token_text.c src/governance/token_text.h \
 	src/governance/settings.c src/governance/settings.h \
 	src/governance/types.h \
 	src/governance/accounts/accounts.c src/governance/accounts/accounts.h \

@@ -1,5 +1,6 @@
 #include "governance/delegation/delegate.h"
 #include "governance/proposals/dates.h"
+#include "governance/token_text.h"
 
 #include <inttypes.h>
 
@@ -55,16 +56,16 @@ static enum err check_stake(const struct governance *g, uint32_t account,
 		governance_param_global(&g->params, PARAM_PROPOSAL_MIN_STAKE);
 	const struct governance_account *x = &g->accounts.list[account];
 	uint64_t stake = x->power.tokens;
+	char has[TOKEN_TEXT_BYTES], needs[TOKEN_TEXT_BYTES];
 
 	if (governance_member_state(g, account) != MEMBER_ACTIVE)
 		return err_set(text, ERR_NOT_ELIGIBLE,
-			       "the account is excluded from governance");
+			       "it is excluded from governance");
 	if (stake >= min)
 		return ERR_OK;
 	return err_set(text, ERR_BELOW_MINIMUM_STAKE,
-		       "the account has %" PRIu64
-		       " micro-tokens of stake; a proposal requires %" PRIu64,
-		       stake, min);
+		       "the account has a stake of %s; a proposal requires %s",
+		       token_text(has, stake), token_text(needs, min));
 }
 
 static enum err check_network_room(const struct governance *g,
@@ -309,6 +310,7 @@ static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 static enum err check_voter(const struct governance *g, uint32_t account,
 			    const struct proposal *p, struct err_text *text)
 {
+	char least[TOKEN_TEXT_BYTES];
 	struct power power;
 
 	if (governance_may_vote(g, p, account))
@@ -322,9 +324,26 @@ static enum err check_voter(const struct governance *g, uint32_t account,
 			p->number);
 	return err_set(text, ERR_NOT_ELIGIBLE,
 		       "when voting on proposal %u opened, it had no "
-		       "reputation and less than %" PRIu64
-		       " micro-tokens of mature stake",
-		       p->number, p->rules.vote_min_stake);
+		       "reputation and less than %s of mature stake",
+		       p->number, token_text(least, p->rules.vote_min_stake));
+}
+
+static enum err refuse_not_voting(const struct proposal *p,
+				  struct err_text *text)
+{
+	if (p->state == STATE_DRAFT)
+		return err_set(text, ERR_NOT_VOTING,
+			       "proposal #%u is still a draft", p->number);
+	if (p->state == STATE_CANCELLED)
+		return err_set(text, ERR_NOT_VOTING,
+			       "proposal #%u was cancelled", p->number);
+	if (p->state == STATE_EXPIRED)
+		return err_set(text, ERR_NOT_VOTING, "proposal #%u has expired",
+			       p->number);
+	return err_set(text, ERR_NOT_VOTING, "voting on proposal #%u has %s",
+		       p->number,
+		       p->state == STATE_SUBMITTED ? "not opened yet"
+						   : "ended");
 }
 
 static enum err check_ballot(const struct governance *g,
@@ -344,12 +363,8 @@ static enum err check_ballot(const struct governance *g,
 			       "the id of proposal %u does not match the id in "
 			       "the ballot",
 			       number);
-	if (e->p.state != STATE_VOTING)
-		return err_set(text, ERR_NOT_VOTING, "proposal %u is %s",
-			       number, proposal_state_name(e->p.state));
-	if (ctx->time_ms >= e->p.voting_end_ms)
-		return err_set(text, ERR_NOT_VOTING,
-			       "voting on proposal %u has ended", number);
+	if (e->p.state != STATE_VOTING || ctx->time_ms >= e->p.voting_end_ms)
+		return refuse_not_voting(&e->p, text);
 	err = check_voter(g, ctx->account, &e->p, text);
 	if (err)
 		return err;

@@ -209,7 +209,9 @@
 	  "length of the late window as a share of the voting period; a late " \
 	  "change of outcome extends voting by up to twice this length")       \
 	X(QUORUM_BP, "quorum_bp", "bp", 1, 6000, 1000, 1000, 1000, 1000, 1000, \
-	  1000, 1000, "share of all voting power that must take part")         \
+	  1000, 1000,                                                          \
+	  "share of all voting power that must vote for, or abstain if "       \
+	  "abstentions count; ballots against do not count")                   \
 	X(QUORUM_ABSTAIN, "quorum_counts_abstain", "0 or 1", 0, 1, 1, 1, 0, 0, \
 	  0, 1, 1, "1 if abstentions count towards the quorum, otherwise 0")   \
 	X(APPROVAL_BP, "approval_bp", "bp", 5000, 9000, 5000, 5000, 6700,      \

@@ -2,8 +2,7 @@
 #include "governance/internal.h"
 
 #include "governance/accounts/stake.h"
-
-#include <inttypes.h>
+#include "governance/token_text.h"
 
 /* When what is sent now will count. */
 static uint64_t mature_ms(const struct governance *g,
@@ -34,6 +33,7 @@ enum err transfer_check(const struct governance *g,
 	const struct governance_account *x = &g->accounts.list[ctx->account];
 	uint64_t least =
 		governance_param_global(&g->params, PARAM_ACCOUNT_MIN_STAKE);
+	char limit[TOKEN_TEXT_BYTES], total[TOKEN_TEXT_BYTES];
 	uint32_t to;
 	bool exists = accounts_find(&g->accounts, &to, &t->to);
 
@@ -44,9 +44,9 @@ enum err transfer_check(const struct governance *g,
 			       "an account cannot transfer stake to itself");
 	if (t->amount > stake_free(x, least))
 		return err_set(text, ERR_NOT_ENOUGH_STAKE,
-			       "only %" PRIu64 " of its %" PRIu64
-			       " micro-tokens can be transferred",
-			       stake_free(x, least), stake_held(x));
+			       "it has %s, of which %s can be transferred",
+			       token_text(total, stake_held(x)),
+			       token_text(limit, stake_free(x, least)));
 	if (exists && member_is_invitation(g, to))
 		return member_check_joined(g, to, text);
 	if (exists)
@@ -57,8 +57,8 @@ enum err transfer_check(const struct governance *g,
 	if (t->amount < least)
 		return err_set(text, ERR_BELOW_MINIMUM_STAKE,
 			       "a transfer that creates an account must be at "
-			       "least %" PRIu64 " micro-tokens",
-			       least);
+			       "least %s",
+			       token_text(limit, least));
 	return ERR_OK;
 }
 

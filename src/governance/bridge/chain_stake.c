@@ -5,6 +5,7 @@
 #include "base/protocol.h"
 #include "governance/accounts/stake.h"
 #include "governance/internal.h"
+#include "governance/token_text.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -340,6 +341,7 @@ enum err withdraw_check(const struct governance *g,
 	uint64_t least =
 		governance_param_global(&g->params, PARAM_ACCOUNT_MIN_STAKE);
 	uint64_t free = may_leave(g, ctx->account);
+	char part[TOKEN_TEXT_BYTES], total[TOKEN_TEXT_BYTES];
 
 	if (w->amount == 0 || evm_address_is_zero(&w->to))
 		return err_set(text, ERR_MALFORMED,
@@ -355,21 +357,22 @@ enum err withdraw_check(const struct governance *g,
 			       "contract, because the tokens would be lost");
 	if (w->amount < least)
 		return err_set(text, ERR_BELOW_MINIMUM_STAKE,
-			       "a withdrawal must be at least %" PRIu64
-			       " micro-tokens",
-			       least);
+			       "a withdrawal must be at least %s",
+			       token_text(part, least));
 	if (w->amount > free)
-		return err_set(text, ERR_NOT_ENOUGH_STAKE,
-			       "only %" PRIu64 " of its %" PRIu64
-			       " micro-tokens are mature and can be withdrawn",
-			       free,
-			       stake_held(&g->accounts.list[ctx->account]));
+		return err_set(
+			text, ERR_NOT_ENOUGH_STAKE,
+			"it has %s, but the mature stake that it can withdraw "
+			"is %s",
+			token_text(total,
+				   stake_held(&g->accounts.list[ctx->account])),
+			token_text(part, free));
 	if (w->amount > vault_free(main))
 		return err_set(text, ERR_VAULT_SHORT,
-			       "it contains %" PRIu64
-			       " micro-tokens, of which %" PRIu64
-			       " are reserved for pending withdrawals",
-			       main->vault, main->leaving);
+			       "it contains %s, including %s reserved for "
+			       "pending withdrawals",
+			       token_text(total, main->vault),
+			       token_text(part, main->leaving));
 	return ERR_OK;
 }
 

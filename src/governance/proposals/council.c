@@ -500,7 +500,7 @@ enum err council_approve_check(const struct governance *g,
 	if (err)
 		return err;
 	if (!e)
-		return err_set(text, ERR_UNKNOWN_ACT, "act %u", a->act);
+		return err_set(text, ERR_UNKNOWN_ACT, "council act %u", a->act);
 	if (!is_open(&e->act))
 		return err_set(text, ERR_WRONG_STATE, "act %u is %s", a->act,
 			       act_state_name(e->act.state));

@@ -2,8 +2,7 @@
 #include "governance/internal.h"
 
 #include "governance/accounts/stake.h"
-
-#include <inttypes.h>
+#include "governance/token_text.h"
 
 /* SPEC governance 7: Deposits. The least grows with what is open. */
 uint64_t governance_deposit(const struct governance *g)
@@ -29,14 +28,15 @@ enum err deposit_check(const struct governance *g, uint32_t account,
 {
 	const struct governance_account *x = &g->accounts.list[account];
 	uint64_t needed = governance_deposit(g);
+	char deposit[TOKEN_TEXT_BYTES], has[TOKEN_TEXT_BYTES];
 
 	if (unlocked(x) >= needed)
 		return ERR_OK;
 	return err_set(text, ERR_NOT_ENOUGH_STAKE,
-		       "the proposal deposit is currently %" PRIu64
-		       " micro-tokens, but only %" PRIu64
-		       " are mature and unlocked",
-		       needed, unlocked(x));
+		       "the proposal deposit is currently %s, but its mature, "
+		       "unlocked stake is only %s",
+		       token_text(deposit, needed),
+		       token_text(has, unlocked(x)));
 }
 
 static void tell(struct governance *g, const struct entry *e,

@@ -40,7 +40,7 @@ def test_drafts_published(context):
         ([*publish, "nobody"], 5, "nobody"),
         (["proposal", "publish", "99", "--as", "henry_dao"], 1, "proposal 99"),
         (["proposal", "publish", "it", "--as", "henry_dao"], 3, '"it" is not'),
-        (["vote", number, "for", "--as", "bob_dev"], 1, "is draft"),
+        (["vote", number, "for", "--as", "bob_dev"], 1, "is still a draft"),
     ])
     done = node.cli(*publish, "henry_dao", expect=0).data
     expect("its result", done["result"], {"code": 0, "name": "ok"})

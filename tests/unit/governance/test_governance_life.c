@@ -53,6 +53,8 @@ static void a_submitted_proposal_opens_after_its_delay_and_ends(void **state)
 	gov_block(&n, T0 + MS_DAY - 1);
 	assert_int_equal(gov_see(&n, 1)->state, STATE_SUBMITTED);
 	assert_int_equal(gov_vote(&n, ALICE, 1, CHOICE_FOR), ERR_NOT_VOTING);
+	assert_string_equal(n.text.text,
+			    "voting on proposal #1 has not opened yet");
 	gov_block(&n, T0 + MS_DAY);
 	p = gov_see(&n, 1);
 	assert_int_equal(p->state, STATE_VOTING);
@@ -66,6 +68,7 @@ static void a_submitted_proposal_opens_after_its_delay_and_ends(void **state)
 	assert_int_equal(gov_vote(&n, BOB, 1, CHOICE_AGAINST), ERR_OK);
 	gov_block(&n, T0 + 8 * MS_DAY);
 	assert_int_equal(gov_vote(&n, CAROL, 1, CHOICE_FOR), ERR_NOT_VOTING);
+	assert_string_equal(n.text.text, "voting on proposal #1 has ended");
 	p = gov_see(&n, 1);
 	assert_int_equal(p->state, STATE_PASSED);
 	assert_int_equal(p->reason, REASON_NONE);

@@ -351,6 +351,8 @@ static void what_made_an_account_stays_in_it(void **state)
 	gov_account(&n, 5000, 0);
 	assert_int_equal(send(&n, 0, &stranger, 14 * TOKEN - 1), ERR_OK);
 	assert_int_equal(send(&n, 1, &other, 7 * TOKEN), ERR_NOT_ENOUGH_STAKE);
+	assert_string_equal(n.text.text, "it has 13.999999 tokens, of which "
+					 "6.999999 tokens can be transferred");
 	assert_int_equal(send_to(&n, 1, 0, 7 * TOKEN), ERR_NOT_ENOUGH_STAKE);
 	assert_int_equal(send_to(&n, 0, 1, 1), ERR_OK);
 	assert_int_equal(send(&n, 1, &other, 7 * TOKEN), ERR_OK);
