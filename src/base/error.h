@@ -28,8 +28,8 @@
 	  "the method rpc.methods lists all methods")                          \
 	X(RPC_PARAMS, -32602, "invalid_params",                                \
 	  "a request parameter is missing, unknown or invalid",                \
-	  "correct the parameter that the message names; "                     \
-	  "doc/reference/rpc.md describes each method")                        \
+	  "correct that parameter; doc/reference/rpc.md describes each "       \
+	  "method")                                                            \
 	X(RPC_INTERNAL, -32603, "internal", "internal error",                  \
 	  "see the node's log for details, and report this as a bug")          \
 	X(RPC_TOO_LARGE, -32000, "request_too_large",                          \
@@ -59,14 +59,14 @@
 	X(NOT_FOUND, 103, "not_found", "not found",                            \
 	  "check the name, number, hash or path")                              \
 	X(CHECK_FAILED, 104, "check_failed", "verification failed",            \
-	  "the message names the check that failed; do not rely on the data "  \
-	  "or setup concerned until it passes")                                \
+	  "do not rely on the data or setup concerned until this check "       \
+	  "passes")                                                            \
 	X(NO_MEMORY, 105, "no_memory", "out of memory",                        \
 	  "free some memory or raise the memory limit of the process (ulimit " \
 	  "-v, or that of its service or container), then try again")          \
 	X(UNREACHABLE, 106, "daemon_unreachable", "cannot reach the node",     \
-	  "check that bcai-govd is running; to select another node, use "      \
-	  "--data-dir or --socket")                                            \
+	  "start the node with `bcai-govd --data-dir DIR` or `systemctl "      \
+	  "start bcai-govd`; if it is running, check --data-dir or --socket")  \
 	X(ROOT_DIVERGED, 107, "state_root_diverged",                           \
 	  "this node's state differs from the state that a quorum of "         \
 	  "validators signed",                                                 \
@@ -76,7 +76,7 @@
 	  "try again shortly; retry_after_ms, if present in the error, is "    \
 	  "the time to wait")                                                  \
 	X(PROCESS_STATE, 109, "process_state",                                 \
-	  "the test network process is already running, or is not running",    \
+	  "the test network process is in the wrong state",                    \
 	  "`bcai-gov testnet status` shows which processes are running")       \
 	X(PROTOCOL_OLD, 110, "protocol_old",                                   \
 	  "the network requires a protocol version that this release does "    \
@@ -84,7 +84,7 @@
 	  "install a newer release and restart the node; its data is not "     \
 	  "affected")                                                          \
 	X(HTTP_REQUEST, 111, "bad_request", "the HTTP request is malformed",   \
-	  "correct the part of the request that the message names")            \
+	  "correct the request and send it again")                             \
 	X(HTTP_HOST, 112, "wrong_host",                                        \
 	  "the request's host name is missing or is not served here",          \
 	  "use a host name that the server is configured for; a node's "       \
@@ -188,9 +188,8 @@
 	/* Governance and transactions. */                                     \
 	X(MALFORMED, 400, "malformed",                                         \
 	  "the transaction or input is malformed",                             \
-	  "correct the problem that the message names; "                       \
-	  "doc/spec/transactions.md specifies transactions, "                  \
-	  "doc/guide/files.md input files")                                    \
+	  "correct the input; doc/spec/transactions.md specifies "             \
+	  "transactions, and doc/guide/files.md describes input files")        \
 	X(UNKNOWN_ACCOUNT, 401, "unknown_account", "unknown account",          \
 	  "check the key or name; an account is created by the genesis, by "   \
 	  "an invitation or by receiving stake")                               \
@@ -214,27 +213,27 @@
 	  "use a shorter validity period, and check the clock of the machine " \
 	  "that signed it")                                                    \
 	X(TOO_LARGE, 407, "too_large", "a size limit is exceeded",             \
-	  "reduce the field, list or file that the message names")             \
+	  "make the field, list or file smaller")                              \
 	X(UNKNOWN_PROPOSAL, 408, "unknown_proposal", "unknown proposal",       \
 	  "`bcai-gov proposal list` lists the proposals")                      \
 	X(NOT_VOTING, 409, "not_voting",                                       \
 	  "the proposal is not open for voting",                               \
 	  "`bcai-gov proposal show` shows when voting starts and ends")        \
-	X(NOT_ELIGIBLE, 410, "not_eligible",                                   \
-	  "the account is not eligible to take part",                          \
-	  "it must not be excluded and, to vote, needs vote.min_stake or "     \
-	  "reputation when voting opens; see `bcai-gov voter show`")           \
+	X(NOT_ELIGIBLE, 410, "not_eligible", "the account is not eligible",    \
+	  "when voting opens, a voter must be a member (with one vote per "    \
+	  "member) or have vote.min_stake or reputation, and must not be "     \
+	  "excluded; see `bcai-gov voter show`")                               \
 	X(BELOW_MINIMUM_STAKE, 411, "below_minimum_stake",                     \
 	  "the stake or amount is below the required minimum",                 \
-	  "the message gives the minimum; `bcai-gov params` lists "            \
-	  "proposal.min_stake and account.min_stake")                          \
+	  "`bcai-gov params` lists the minimums, such as proposal.min_stake "  \
+	  "and account.min_stake")                                             \
 	X(TOO_MANY_OPEN, 412, "too_many_open",                                 \
 	  "too many proposals, drafts or acts are open",                       \
 	  "wait until one of them ends, or cancel one of your own")            \
 	X(ACTION_NOT_ALLOWED, 413, "action_not_allowed",                       \
 	  "the action is not allowed in this proposal or council act",         \
-	  "change the action or the proposal type as the message indicates; "  \
-	  "doc/spec/governance.md lists the actions of each type")             \
+	  "change the action or the proposal type; doc/spec/governance.md "    \
+	  "lists the actions of each type")                                    \
 	X(UNAUTHORISED, 414, "unauthorised",                                   \
 	  "the account is not authorised to do this",                          \
 	  "sign with the key of an account that has the required role, such "  \
@@ -284,8 +283,7 @@
 	  "the account does not have enough available stake",                  \
 	  "`bcai-gov voter show` shows its stake and how much is locked in "   \
 	  "proposal deposits")                                                 \
-	X(UNKNOWN_ACT, 432, "unknown_act",                                     \
-	  "unknown act of the council or the membership register",             \
+	X(UNKNOWN_ACT, 432, "unknown_act", "unknown act",                      \
 	  "`bcai-gov council list` and `bcai-gov members acts` list the acts") \
 	X(NO_WAY_BACK, 434, "no_way_back",                                     \
 	  "the council act's revert actions would not restore the current "    \
@@ -351,10 +349,10 @@
 	  "a ballot cast with the old key remains valid; the new key can "     \
 	  "vote on proposals that open later")                                 \
 	X(KEY_FIXED, 453, "key_fixed",                                         \
-	  "the key cannot be replaced, or cannot be used for a node",          \
-	  "give each node a new key of its own, and change it with `bcai-gov " \
-	  "validator replace-key`; a member's key changes are limited in "     \
-	  "number")                                                            \
+	  "this use or change of a key is not allowed",                        \
+	  "give each node a new key of its own, and replace a node's key "     \
+	  "with `bcai-gov validator replace-key`; a member can change keys "   \
+	  "only a limited number of times")                                    \
 	X(LAST_MEMBER, 454, "last_member", "no member would be left to vote",  \
 	  "invite another member, and wait until the invitation is accepted")  \
 	X(NO_APPEAL, 455, "no_appeal",                                         \
@@ -419,12 +417,11 @@
 	  "try again, or use another RPC endpoint")                            \
 	X(CHAIN_REVERTED, 604, "chain_reverted",                               \
 	  "the contract rejected the call",                                    \
-	  "the message gives the reason, if the contract returned one; "       \
-	  "resolve it before you retry")                                       \
+	  "resolve the cause before you retry; not every contract returns a "  \
+	  "reason")                                                            \
 	X(CHAIN_REFUSED, 605, "chain_refused",                                 \
 	  "the EVM chain or its RPC endpoint rejected the request",            \
-	  "the message gives the reason; resolve it, or try another RPC "      \
-	  "endpoint")                                                          \
+	  "resolve the cause, or try another RPC endpoint")                    \
 	X(CHAIN_PAYER_LOW, 606, "payer_low",                                   \
 	  "the account that pays for gas on the EVM chain has insufficient "   \
 	  "funds",                                                             \
@@ -466,8 +463,8 @@
 	  "use one of the chains that `bcai-gov chain status` lists")          \
 	/* Storage. */                                                         \
 	X(IO, 700, "io_error", "a file, network or process operation failed",  \
-	  "check what the message names: the path and its permissions, the "   \
-	  "disk, or whether another program uses the port")                    \
+	  "check the path and its permissions, the disk, or whether another "  \
+	  "program uses the port")                                             \
 	X(DATA_DAMAGED, 701, "data_damaged", "stored data is corrupt",         \
 	  "db: run `bcai-gov db wipe` and restart, if peers can supply the "   \
 	  "data; keys/sign.log: see `key recover-sign-log`; other files: use " \
@@ -491,8 +488,8 @@
 	  "latest one that was written with this key")                         \
 	X(FILE_EXISTS, 707, "file_exists",                                     \
 	  "the file, directory or setting already exists",                     \
-	  "choose another location, or follow the message; do not remove "     \
-	  "existing data unless you are sure that it is not needed")           \
+	  "choose another location; do not remove existing data unless you "   \
+	  "are sure that it is not needed")                                    \
 	X(DATA_OLDER, 708, "data_older",                                       \
 	  "the data was written by an older release in a format that is no "   \
 	  "longer supported",                                                  \
@@ -504,8 +501,8 @@
 	  "`bcai-gov peers` shows how much history each peer keeps")           \
 	X(DATABASE, 710, "database_refuses",                                   \
 	  "the PostgreSQL operation failed",                                   \
-	  "see the message; the database role must own the schema or be "      \
-	  "allowed to create it, and no other application may use the schema") \
+	  "check that the database role owns the schema or may create it, "    \
+	  "and that no other application uses the schema")                     \
 	X(DATABASE_AWAY, 711, "database_unavailable",                          \
 	  "the PostgreSQL database is not available",                          \
 	  "check that the server is running, and check the connection "        \
@@ -518,11 +515,11 @@
 	  "start")                                                             \
 	/* Configuration. */                                                   \
 	X(CONFIG, 900, "config", "invalid configuration",                      \
-	  "correct the setting or line that the message names; "               \
-	  "doc/reference/configuration.md describes each setting")             \
+	  "correct the configuration; doc/reference/configuration.md "         \
+	  "describes each setting")                                            \
 	X(GENESIS, 901, "genesis", "invalid genesis",                          \
-	  "correct the problem that the message names; to join an existing "   \
-	  "network, get an unmodified copy of its genesis file")               \
+	  "for a new network, correct the genesis or its input; to join an "   \
+	  "existing network, get an unmodified copy of its genesis file")      \
 	X(USAGE, 902, "usage", "invalid arguments",                            \
 	  "run the command with --help to see its usage")
 

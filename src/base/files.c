@@ -68,8 +68,8 @@ const char *file_inode_note(const char *path)
 enum err file_fail(struct err_text *text, int error_number, const char *what,
 		   const char *path)
 {
-	return err_set(text, file_error(error_number), "%s %s: %s%s", what,
-		       path, strerror(error_number),
+	return err_set(text, file_error(error_number), "cannot %s %s: %s%s",
+		       what, path, strerror(error_number),
 		       error_number == ENOSPC ? file_inode_note(path) : "");
 }
 

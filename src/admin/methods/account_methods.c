@@ -106,7 +106,7 @@ enum err rpc_VOTER_GET_handler(struct rpc_call *call)
 
 	call_key(call, "account", &key);
 	if (!governance_find_account(g, &account, &key))
-		return ERR_UNKNOWN_ACCOUNT;
+		return call_unknown_account(call, &key);
 	a = governance_account(g, account);
 	o = json_object();
 	put_account(o, "account", g, account);

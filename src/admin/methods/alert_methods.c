@@ -114,7 +114,7 @@ static enum err take_query(struct rpc_call *call, struct query *q)
 		return err_set(&call->text, ERR_RPC_PARAMS,
 			       "unknown alert kind \"%.32s\"", kind);
 	if (proposal > governance_proposal_count(call_governance(call)))
-		return ERR_UNKNOWN_PROPOSAL;
+		return call_unknown_proposal(call, proposal);
 	q->proposal = (uint32_t)proposal;
 	q->from_height = call_number(call, "from_height", 0);
 	q->alerts = !only;

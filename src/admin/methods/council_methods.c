@@ -112,7 +112,8 @@ enum err rpc_COUNCIL_ACT_handler(struct rpc_call *call)
 	struct action_list actions, revert;
 
 	if (!a)
-		return ERR_UNKNOWN_ACT;
+		return err_set(&call->text, ERR_UNKNOWN_ACT, "council act %llu",
+			       (unsigned long long)number);
 	governance_act_actions(g, a->number, &actions, &revert, room);
 	call->result = act_value(g, a);
 	json_put(call->result, "actions", named_actions_value(g, &actions));

@@ -92,7 +92,7 @@ enum err rpc_DELEGATION_LIST_handler(struct rpc_call *call)
 		return e;
 	call_key(call, "account", &key);
 	if (!governance_find_account(call_governance(call), &account, &key))
-		return ERR_UNKNOWN_ACCOUNT;
+		return call_unknown_account(call, &key);
 	call->result = json_object();
 	if (json_is_true(json_object_get(call->params, "received"))) {
 		rows_begin();

@@ -229,7 +229,7 @@ enum err call_proposal(struct rpc_call *call, const struct proposal **out)
 	*out = number <= UINT32_MAX ? governance_proposal(call_governance(call),
 							  (uint32_t)number)
 				    : NULL;
-	return *out ? ERR_OK : ERR_UNKNOWN_PROPOSAL;
+	return *out ? ERR_OK : call_unknown_proposal(call, number);
 }
 
 enum err rpc_PROPOSAL_GET_handler(struct rpc_call *call)

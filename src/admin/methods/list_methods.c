@@ -4,6 +4,7 @@
 #include "admin/schema/unknown_name.h"
 #include "admin/server/rows.h"
 
+#include "base/hex.h"
 #include "governance/voting/closed.h"
 
 #include <inttypes.h>
@@ -47,10 +48,10 @@ static enum err take_types(struct rpc_call *call, uint32_t *types)
 	uint32_t type = name ? proposal_type_from_name(name) : 0;
 
 	*types = type ? 1u << type : 0;
-	return type || !name
-		       ? ERR_OK
-		       : unknown_name_error(&call->text, ERR_RPC_PARAMS, "type",
-					    name, proposal_type_name);
+	return type || !name ? ERR_OK
+			     : unknown_name_error(&call->text, ERR_RPC_PARAMS,
+						  "proposal type", name,
+						  proposal_type_name);
 }
 
 static enum err take_order(struct rpc_call *call, struct index_query *query)
@@ -70,6 +71,21 @@ static enum err take_order(struct rpc_call *call, struct index_query *query)
 	return ERR_OK;
 }
 
+enum err call_unknown_account(struct rpc_call *call,
+			      const struct public_key *key)
+{
+	char digits[2 * PUBLIC_KEY_BYTES + 1];
+
+	hex_encode(digits, key->b, PUBLIC_KEY_BYTES);
+	return err_set(&call->text, ERR_UNKNOWN_ACCOUNT, "%s", digits);
+}
+
+enum err call_unknown_proposal(struct rpc_call *call, uint64_t number)
+{
+	return err_set(&call->text, ERR_UNKNOWN_PROPOSAL, "#%llu",
+		       (unsigned long long)number);
+}
+
 enum err call_account(struct rpc_call *call, const char *name,
 		      uint32_t *account, bool *given)
 {
@@ -81,7 +97,7 @@ enum err call_account(struct rpc_call *call, const char *name,
 	call_key(call, name, &key);
 	return governance_find_account(call_governance(call), account, &key)
 		       ? ERR_OK
-		       : ERR_UNKNOWN_ACCOUNT;
+		       : call_unknown_account(call, &key);
 }
 
 enum err call_place(struct rpc_call *call, struct index_place *place)

@@ -98,7 +98,7 @@ static enum err take_vote(struct rpc_call *call, const struct proposal **out)
 		*out = governance_proposal(call_governance(call),
 					   (uint32_t)number);
 	if (!*out)
-		return ERR_UNKNOWN_PROPOSAL;
+		return call_unknown_proposal(call, number);
 	if ((*out)->state != STATE_VOTING)
 		return err_set(&call->text, ERR_NOT_VOTING,
 			       "members who have not voted can be listed only "

@@ -134,6 +134,19 @@ static json_t *block_value(const struct admin_block *b)
 	return o;
 }
 
+/* Name the missing block or checkpoint, unless the error has a text already.
+ * Height 0 stands for the latest. Returns `e`. */
+static enum err name_missing(struct rpc_call *call, enum err e,
+			     const char *what, uint64_t height)
+{
+	if (e != ERR_NOT_FOUND || call->text.text[0])
+		return e;
+	if (height == 0)
+		return err_set(&call->text, e, "this node has no %s yet", what);
+	return err_set(&call->text, e, "this node has no %s at height %llu",
+		       what, (unsigned long long)height);
+}
+
 enum err rpc_BLOCK_GET_handler(struct rpc_call *call)
 {
 	struct admin_server *s = call->server;
@@ -152,7 +165,7 @@ enum err rpc_BLOCK_GET_handler(struct rpc_call *call)
 	}
 	free(block.txs);
 	free(block.signatures);
-	return e;
+	return name_missing(call, e, "block", height);
 }
 
 enum err rpc_CHECKPOINT_GET_handler(struct rpc_call *call)
@@ -167,7 +180,7 @@ enum err rpc_CHECKPOINT_GET_handler(struct rpc_call *call)
 		e = s->backend->checkpoint(s->ctx, height, &c);
 	if (e) {
 		free(c.signatures);
-		return e;
+		return name_missing(call, e, "checkpoint", height);
 	}
 	o = json_object();
 	json_put(o, "height", json_u64(c.height));

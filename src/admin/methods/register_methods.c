@@ -144,7 +144,9 @@ enum err rpc_REGISTER_ACT_handler(struct rpc_call *call)
 	json_t *list;
 
 	if (!a)
-		return ERR_UNKNOWN_ACT;
+		return err_set(&call->text, ERR_UNKNOWN_ACT,
+			       "act %llu of the membership register",
+			       (unsigned long long)number);
 	/* An invite act that ended without being executed no longer stores its
 	 * keys. */
 	count = a->keys || a->first_account != NO_ACCOUNT ? a->count : 0;

@@ -78,6 +78,11 @@ json_t *tally_value(const struct governance *g, const struct proposal *p);
 json_t *tally_value_of(const struct proposal *p, const struct power_sum *total);
 
 /* --- list_methods.c --- */
+/* Return ERR_UNKNOWN_ACCOUNT or ERR_UNKNOWN_PROPOSAL, and name the subject in
+ * the error text. */
+enum err call_unknown_account(struct rpc_call *call,
+			      const struct public_key *key);
+enum err call_unknown_proposal(struct rpc_call *call, uint64_t number);
 /* The account a parameter names; *given says whether there is one. */
 enum err call_account(struct rpc_call *call, const char *name,
 		      uint32_t *account, bool *given) MUST_USE;

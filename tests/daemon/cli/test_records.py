@@ -50,9 +50,9 @@ def test_records_shown(context):
             expect(f"{words[:2]} {option}: its signature",
                    shown["signature_valid"], valid)
     refuses(node.cli, [
-        (["block", "99999999"], 5, "not found"),
+        (["block", "99999999"], 5, "no block at height 99999999"),
         (["block", "last"], 3, '"last" is not a height'),
-        (["checkpoint", "99999999"], 5, "not found"),
+        (["checkpoint", "99999999"], 5, "no checkpoint at height 99999999"),
         (["checkpoint", "last"], 3, '"last" is not a number'),
         (["receipt", "verify", receipt, "--genesis-hash", "12"], 3,
          "64 hex digits"),
