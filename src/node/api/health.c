@@ -169,21 +169,23 @@ static void name_away(struct admin_check *out, const struct node *n)
 		append(out, "; %u more inactive", count - AWAY_NAMED);
 }
 
-/* Report how many validators may fail, and what a pending change of the
- * validator set is waiting for. */
+/* Report how many validators may be offline in total, and what a pending change
+ * of the validator set is waiting for. */
 static void check_validators(struct admin_check *out, const struct node *n)
 {
 	const struct validator_set *s = governance_validators(
 		ledger_governance(n->ledger), n->voters.epoch);
 	const char *wait = epoch_waits_for(n);
+	const uint32_t spare = validator_set_spare(s);
 
-	check_row(out, "validators", !epoch_is_stuck(n),
-		  validator_set_spare(s) > 0
-			  ? "%llu in the set; the network tolerates the "
-			    "failure of any %llu"
-			  : "%llu in the set; a single failure can halt the "
-			    "network",
-		  s->count, validator_set_spare(s));
+	check_row(out, "validators", !epoch_is_stuck(n), "%llu in the set",
+		  s->count, 0);
+	if (spare > 0)
+		append(out,
+		       "; a quorum remains as long as at most %u %s offline",
+		       spare, spare == 1 ? "is" : "are");
+	else
+		append(out, "; a single failure can halt the network");
 	name_away(out, n);
 	if (wait)
 		append(out, "; a change of the set is waiting for %s", wait);
@@ -212,7 +214,7 @@ static void check_finality(struct admin_check *out, const struct node *n)
 	check_row(out, "finality", health_waited_ms(n) < STALLED_MS,
 		  has_work(n) ? "pending work has waited %llu s for the next "
 				"finalised block"
-			      : "no pending work is waiting for a block",
+			      : "nothing is waiting to be finalised",
 		  health_waited_ms(n) / 1000, 0);
 }
 
@@ -337,23 +339,43 @@ static void check_quorum(struct admin_check *out, const struct node *n)
 		  total);
 	append(out, "; finalising a block needs %llu",
 	       (unsigned long long)quorum);
+	if (!out->ok)
+		append(out, ", so this node is not ready, and transactions "
+			    "sent to it may not be finalised");
 }
 
 static void check_synced(struct admin_check *out, const struct node *n)
 {
 	bool synced = health_is_synced(n);
+	const char *format = "this node is at height %llu, its peers at %llu";
+	struct net_counters counters;
 	struct err_text why;
 
-	check_row(out, "synced", synced && !sync_is_stranded(n),
-		  synced || n->sync.target > 0
-			  ? "this node is at height %llu, its peers at %llu"
-			  : "unknown: at height %llu, and too few peers have "
-			    "reported their height",
+	net_counters(n->net, &counters);
+	if (synced && counters.peers_up == 0)
+		format = "this node is at height %llu and has no peers";
+	else if (!synced && n->sync.target == 0)
+		format = "unknown: at height %llu, and too few peers have "
+			 "reported their height";
+	check_row(out, "synced", synced && !sync_is_stranded(n), format,
 		  commit_durable_height(n), n->sync.target);
 	if (!sync_is_stranded(n))
 		return;
 	sync_why_stranded(n, &why);
 	snprintf(out->text, sizeof(out->text), "%s", why.text);
+}
+
+#define MIB (1u << 20)
+
+static void check_pool(struct admin_check *out, const struct node *n)
+{
+	const uint64_t limit = n->config->pool_bytes;
+	const bool in_mib = limit % MIB == 0;
+
+	check_row(out, "pool", txpool_bytes(n->txpool) < limit,
+		  "%llu bytes of transactions in the mempool (limit: %llu",
+		  txpool_bytes(n->txpool), in_mib ? limit / MIB : limit);
+	append(out, " %s)", in_mib ? "MiB" : "bytes");
 }
 
 size_t health_look(struct node *n, struct admin_check *out, size_t max)
@@ -365,17 +387,14 @@ size_t health_look(struct node *n, struct admin_check *out, size_t max)
 	count += pruning_health(n, &rows[count]);
 	check_row(&rows[count++], "storage",
 		  store_writer_error(n->writer, NULL) == ERR_OK,
-		  "%llu bytes queued for writing to disk (limit: %llu)",
-		  store_writer_queued_bytes(n->writer), 256u << 20);
+		  "%llu bytes queued for writing to disk (limit: %llu MiB)",
+		  store_writer_queued_bytes(n->writer), 256);
 	check_quorum(&rows[count++], n);
 	check_validators(&rows[count++], n);
 	check_synced(&rows[count++], n);
 	check_signing(&rows[count++], n);
 	check_finality(&rows[count++], n);
-	check_row(&rows[count++], "pool",
-		  txpool_bytes(n->txpool) < n->config->pool_bytes,
-		  "%llu bytes of transactions in the mempool (limit: %llu)",
-		  txpool_bytes(n->txpool), n->config->pool_bytes);
+	check_pool(&rows[count++], n);
 	check_upgrade(&rows[count++], n);
 	check_peers(&rows[count++], n);
 	count += check_evidence(&rows[count], n);

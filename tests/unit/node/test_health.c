@@ -100,6 +100,18 @@ static void expect(struct scene *s, const char *name, bool ok, const char *says)
 		fail_msg("%s: %d %s, not %s", name, row.ok, row.text, says);
 }
 
+static void tolerance_and_a_lost_quorum_are_explained(void **state)
+{
+	struct scene *s = scene_new(FOUR, 4, 0);
+
+	(void)state;
+	expect(s, "validators", true,
+	       "a quorum remains as long as at most 1 is offline");
+	expect(s, "quorum", false, "so this node is not ready");
+	expect(s, "storage", true, "(limit: 256 MiB)");
+	scene_free(s);
+}
+
 static void a_wrong_clock_is_reported_and_not_followed(void **state)
 {
 	struct scene *s = scene_new(FOUR, 4, 0);
@@ -191,6 +203,7 @@ int main(void)
 		cmocka_unit_test(a_validator_that_signs_is_healthy),
 		cmocka_unit_test(a_validator_without_its_sign_log_is_unhealthy),
 		cmocka_unit_test(an_observer_need_not_sign),
+		cmocka_unit_test(tolerance_and_a_lost_quorum_are_explained),
 		cmocka_unit_test(pending_work_without_finality_is_reported),
 		cmocka_unit_test(a_wrong_clock_is_reported_and_not_followed),
 		cmocka_unit_test(block_time_ahead_of_all_clocks_is_reported),
