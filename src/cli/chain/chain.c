@@ -426,8 +426,8 @@ static void show_followers(const json_t *c)
 
 		if (json_get_flag(r, "certified"))
 			continue;
-		printf("  next set    signed by weight %s of %s "
-		       "required; %s missing\n",
+		printf("  next set    signed by weight %s (%s required); %s "
+		       "missing\n",
 		       json_get_text(s, "weight"), json_get_text(s, "needed"),
 		       show_some(json_array_size(json_object_get(r, "missing")),
 				 "signature"));
@@ -450,8 +450,8 @@ static void show_money(const json_t *c)
 		       json_get_flag(payer, "low") ? ": balance too low ✗"
 						   : "");
 	if (json_is_object(vault))
-		printf("  vault       %s tokens %s\n",
-		       show_decimal(json_get_text(vault, "state"), 6),
+		printf("  vault       %s %s\n",
+		       show_tokens(json_get_text(vault, "state")),
 		       json_get_flag(vault, "equal")
 			       ? show_mark(true)
 			       : "in the ledger, but the contract's total "

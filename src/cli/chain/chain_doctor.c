@@ -248,7 +248,7 @@ static void check_rotations(struct doctor *d)
 			continue;
 		list_missing(missing, sizeof(missing), r);
 		add_finding(d->findings, "next members", !late,
-			    "signed by weight %s of %s required; "
+			    "signed by weight %s (%s required); "
 			    "missing: %s%s",
 			    json_get_text(s, "weight"),
 			    json_get_text(s, "needed"), missing,
@@ -316,12 +316,12 @@ static void check_payer(struct doctor *d)
 	u256_format(digits, &balance);
 	if (fee_market_is_low(chain_client_market(d->client), &balance))
 		add_finding(d->findings, "payer", false,
-			    "balance of %s coins is too low; send coins to %s",
-			    show_decimal(digits, WEI_PLACES),
+			    "balance of %s is too low; send coins to %s",
+			    show_amount(digits, WEI_PLACES, "coin"),
 			    json_get_text(payer, "address"));
 	else
-		add_finding(d->findings, "payer", true, "%s coins",
-			    show_decimal(digits, WEI_PLACES));
+		add_finding(d->findings, "payer", true, "%s",
+			    show_amount(digits, WEI_PLACES, "coin"));
 }
 
 static void check_vault(struct doctor *d)
@@ -335,9 +335,9 @@ static void check_vault(struct doctor *d)
 			    "the vault's total matches the ledger");
 	else
 		add_finding(d->findings, "stake", false,
-			    "the vault contains %s tokens but the ledger "
+			    "the vault contains %s but the ledger "
 			    "records %s; no stake is released until they match",
-			    show_decimal(json_get_text(vault, "contract"), 6),
+			    show_tokens(json_get_text(vault, "contract")),
 			    show_decimal(json_get_text(vault, "state"), 6));
 }
 

@@ -169,7 +169,9 @@ static void show_execution(struct cli *cli, const json_t *o)
 		puts("purpose   stake withdrawals that were due");
 	show_actions("call     ", json_object_get(o, "calls"));
 	printf("deadline  %s\n", show_time(json_get_number(o, "deadline_ms")));
-	printf("signed    by weight %s required\n", signed_text(cli, o));
+	printf("signed    by weight %s (%s required)\n",
+	       json_get_text(json_object_get(o, "signed"), "weight"),
+	       json_get_text(json_object_get(o, "signed"), "needed"));
 	json_array_foreach (who, i, key)
 		printf("          %s\n",
 		       show_account(cli, json_string_value(key)));

@@ -21,7 +21,7 @@ static int cmd_STAKE_TRANSFER(struct cli *cli)
 
 	if (cli_tokens(cli->words[1], &payload.transfer.amount, &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
-	failed = id_whole_account(cli, cli->words[0], &payload.transfer.to);
+	failed = id_recipient(cli, cli->words[0], &payload.transfer.to);
 	return failed ? failed : cli_transact_show(cli, &payload);
 }
 
@@ -136,19 +136,18 @@ static json_t *deposit_value(const struct deposit *d)
 
 static void show_deposit(struct cli *cli, const json_t *o)
 {
-	const char *tokens = show_decimal(json_get_text(o, "amount"), 6);
+	const char *tokens = show_tokens(json_get_text(o, "amount"));
 	const char *key = json_get_text(o, "account");
 	const char *who = key[0] ? show_account(cli, key) : "no account";
 
 	if (cli->dry_run) {
-		printf("would deposit %s tokens in the vault for %s\n", tokens,
-		       who);
+		printf("would deposit %s in the vault for %s\n", tokens, who);
 		return;
 	}
 	if (json_get_flag(o, "earlier"))
 		puts("found the deposit of an interrupted earlier run; nothing "
 		     "was paid twice");
-	printf("deposited %s tokens in the vault, transaction %s\n", tokens,
+	printf("deposited %s in the vault, transaction %s\n", tokens,
 	       json_get_text(o, "tx"));
 	if (key[0])
 		printf("%s receives the stake once the validators have seen "

@@ -254,6 +254,11 @@ static enum err unknown_command(struct parse *p, const char *first,
 	const char *kind = for_help ? "command or group" : "command";
 	struct suggestion near = nearest_command(both, for_help);
 
+	/* Before the groups, because "keys list" is meant as "key list". */
+	if (strchr(both, ' ') && strchr(near.name, ' ') && near.distance <= 2)
+		return err_set(p->text, ERR_USAGE,
+			       "unknown command \"%s\"; did you mean \"%s\"?",
+			       both, near.name);
 	if (cli_group_find(first) != CLI_GROUP_COUNT)
 		return err_set(p->text, ERR_USAGE,
 			       "\"%s\" is a help group, not a command; "

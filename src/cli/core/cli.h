@@ -50,6 +50,7 @@ struct cli {
 	bool dry_run;
 	bool offline; /* see cli_signs_offline */
 	bool timeout_given;
+	bool has_shown; /* data from the node has been displayed */
 	uint64_t timeout_ms;
 	char data_dir[FILE_PATH_BYTES];
 	char socket[FILE_PATH_BYTES];
@@ -60,6 +61,9 @@ struct cli {
 	struct hash link_genesis;      /* that a link names; zeros: none */
 	struct admin_client *client;   /* NULL until first needed */
 	struct passphrase *passphrase; /* of --passphrase-file, once read */
+	/* The name by which the user chose the recipient of a transfer or
+	 * delegation, or NULL. For display only. */
+	const char *recipient;
 	/* Removes the command's unfinished work if memory runs out; or NULL. */
 	void (*undo)(const struct cli *cli);
 };
@@ -110,6 +114,10 @@ int cli_emit_file(struct cli *cli, json_t *value,
  * on stderr. Returns the exit code that belongs to it. */
 int cli_fail(const struct cli *cli, const struct admin_error *error);
 int cli_fail_code(const struct cli *cli, enum err code, const char *context);
+/* Like cli_fail_code(), but `message` and `hint` replace the error's generic
+ * sentence and hint. */
+int cli_fail_with(const struct cli *cli, enum err code, const char *message,
+		  const char *hint);
 /* What cli_fail_code tells. Returns `code`. */
 enum err cli_error_set(struct admin_error *error, enum err code,
 		       const char *context);

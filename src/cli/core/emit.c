@@ -171,6 +171,7 @@ int cli_emit(struct cli *cli, json_t *value,
 		disarm(value);
 		names_learn(value);
 	}
+	cli->has_shown = true;
 	switch (cli->format) {
 	case FORMAT_TABLE:
 		table(cli, value);
@@ -378,8 +379,74 @@ static bool is_of_input(const struct cli *cli, const char *context)
 		strchr(": ", context[size]));
 }
 
+/* The text after the name of `file` at the start of `context`, or "". */
+static const char *after_file(const char *context, const char *file)
+{
+	const char *name = file ? text_origin(file) : "";
+	const size_t size = strlen(name);
+
+	return size > 0 && strncmp(context, name, size) == 0 ? context + size
+							     : "";
+}
+
+static bool names_line_of(const char *context, const char *file)
+{
+	const char *rest = after_file(context, file);
+
+	return rest[0] == ':' && rest[1] >= '1' && rest[1] <= '9';
+}
+
+/* Whether the error is in the content of a list that the user supplied. A
+ * genesis file does not count, because a joining user must not edit it. */
+static bool is_of_list(const struct cli *cli, enum err code,
+		       const char *context)
+{
+	bool found = false;
+
+	if (code == ERR_GENESIS) {
+		const char *option =
+			cli_takes(cli, "voters") ? "voters" : "accounts";
+
+		return cli_takes(cli, option) &&
+		       after_file(context, cli_option(cli, option))[0];
+	}
+	if (code != ERR_MALFORMED && code != ERR_TOO_LARGE && code != ERR_USAGE)
+		return false;
+	for (int i = 0; i < cli->word_count; i++)
+		found = found || names_line_of(context, cli->words[i]);
+	for (int i = 0; i < cli->given_count; i++)
+		found = found || (strcmp(cli->given[i].name, "genesis") != 0 &&
+				  names_line_of(context, cli->given[i].value));
+	return found;
+}
+
+/* A hint that fits better than the error's generic hint, or NULL. */
+static const char *specific_hint(const struct cli *cli, enum err code,
+				 const char *context)
+{
+	if (code == ERR_USAGE && cli->command == CLI_COMMAND_COUNT)
+		return "`bcai-gov help` gives an overview of the commands";
+	if (context && is_of_list(cli, code, context))
+		return "correct the file and run the command again; "
+		       "doc/guide/files.md describes the input files";
+	return NULL;
+}
+
+int cli_fail_with(const struct cli *cli, enum err code, const char *message,
+		  const char *hint)
+{
+	struct admin_error error;
+
+	admin_error_set(&error, code, NULL);
+	snprintf(error.message, sizeof(error.message), "%s", message);
+	snprintf(error.hint, sizeof(error.hint), "%s", hint);
+	make_harmless(error.message);
+	return cli_fail(cli, &error);
+}
+
 int cli_fail_code(const struct cli *cli, enum err code, const char *context)
 {
+	const char *hint = specific_hint(cli, code, context);
 	struct admin_error error;
 
 	cli_error_set(&error, code, context);
@@ -391,6 +458,8 @@ int cli_fail_code(const struct cli *cli, enum err code, const char *context)
 			 error_info(ERR_USAGE)->hint);
 		make_harmless(error.message);
 	}
+	if (hint)
+		snprintf(error.hint, sizeof(error.hint), "%s", hint);
 	return cli_fail(cli, &error);
 }
 

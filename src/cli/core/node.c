@@ -225,6 +225,7 @@ int cli_list(struct cli *cli, const char *method, json_t *params,
 	/* A program might take a part for the whole: it gets the error alone.
 	 */
 	if (cli->format == FORMAT_TABLE && json_array_size(rows) > 0) {
+		cli->has_shown = true;
 		table(cli, rows);
 		fflush(stdout);
 	}

@@ -91,6 +91,22 @@ const char *show_decimal(const char *digits, unsigned places)
 	return out;
 }
 
+const char *show_amount(const char *digits, unsigned places, const char *unit)
+{
+	char number[TEXT_BYTES / 2], *out;
+
+	snprintf(number, sizeof(number), "%s", show_decimal(digits, places));
+	out = next_text();
+	snprintf(out, TEXT_BYTES, "%s %s%s", number, unit,
+		 strcmp(number, "1") == 0 ? "" : "s");
+	return out;
+}
+
+const char *show_tokens(const char *micro)
+{
+	return show_amount(micro, 6, "token");
+}
+
 const char *show_duration(uint64_t ms)
 {
 	return span_text(next_text(), ms);

@@ -18,11 +18,14 @@ const char *show_some(uint64_t n, const char *thing); /* "2 proposals" */
 /* A decimal string of units with `places` digits behind the point: tokens
  * from micro-tokens with 6, points with 3. Trailing zeros are left out. */
 const char *show_decimal(const char *digits, unsigned places);
-#define WEI_PLACES 18u			 /* of a chain's coins */
-const char *show_duration(uint64_t ms);	 /* "5 h 12 min" */
-const char *show_bytes(uint64_t bytes);	 /* "3.2 GiB" */
-const char *show_time(uint64_t ms);	 /* "2026-11-24 13:00 UTC" */
-const char *show_short(const char *hex); /* "9f3c…e1" */
+/* The same with its unit, in the singular or plural: "1 coin", "2.5 coins". */
+const char *show_amount(const char *digits, unsigned places, const char *unit);
+const char *show_tokens(const char *micro); /* "1 token", "2.5 tokens" */
+#define WEI_PLACES 18u			    /* of a chain's coins */
+const char *show_duration(uint64_t ms);	    /* "5 h 12 min" */
+const char *show_bytes(uint64_t bytes);	    /* "3.2 GiB" */
+const char *show_time(uint64_t ms);	    /* "2026-11-24 13:00 UTC" */
+const char *show_short(const char *hex);    /* "9f3c…e1" */
 /* "NAME (d4bb92…bd65)", or the short key if `name` is NULL or empty. */
 const char *show_label(const char *name, const char *hex);
 /* The label for the key in `field` of `row`, with the name in FIELD_name. */

@@ -29,9 +29,9 @@ static enum err take_types(const char *given, uint32_t *types,
 			memcpy(name, given, size);
 		type = proposal_type_from_name(name);
 		if (type == 0)
-			return unknown_name_error(text, ERR_USAGE, "type",
-						  name[0] ? name : given,
-						  proposal_type_name);
+			return unknown_name_error(
+				text, ERR_USAGE, "proposal type",
+				name[0] ? name : given, proposal_type_name);
 		*types |= 1u << (type - 1);
 		given = comma ? comma + 1 : NULL;
 	}
@@ -95,7 +95,7 @@ static int cmd_DELEGATE_SET(struct cli *cli)
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	if (d->has_target)
-		failed = id_whole_account(cli, cli->words[0], &d->target);
+		failed = id_recipient(cli, cli->words[0], &d->target);
 	if (!failed)
 		failed = take_expiry(cli, d, lasts_ms);
 	return failed ? failed : cli_transact_show(cli, &payload);

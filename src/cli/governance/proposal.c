@@ -138,8 +138,8 @@ static enum err read_submit(struct cli *cli, struct payload_submit *s,
 
 	s->type = proposal_type_from_name(type ? type : "standard");
 	if (s->type == 0)
-		return unknown_name_error(text, ERR_USAGE, "type", type,
-					  proposal_type_name);
+		return unknown_name_error(text, ERR_USAGE, "proposal type",
+					  type, proposal_type_name);
 	if (!title)
 		return err_set(text, ERR_USAGE, "--title is required");
 	e = action_specs_take(cli, "action", &s->actions, arena, text);
@@ -180,9 +180,9 @@ static int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 		"action", "SPEC", true,                                        \
 			"Action to execute if the proposal passes: text, "     \
 			"parameter, reputation, validators, council, "         \
-			"upgrade, transfer, call, override or registrars, "    \
-			"followed by its arguments; see ACTIONS in man "       \
-			"bcai-gov"                                             \
+			"upgrade, transfer, call, override, registrars or "    \
+			"appeal, followed by its arguments; see ACTIONS in "   \
+			"man bcai-gov"                                         \
 	}
 
 static const struct cli_option PROPOSE_OPTIONS[] = {
@@ -633,8 +633,8 @@ static void show_proposal(struct cli *cli, const json_t *p)
 	printf("proposer  %s\n",
 	       show_account(cli, json_get_text(p, "proposer")));
 	if (json_get_number(p, "deposit") > 0)
-		printf("deposit   %s tokens\n",
-		       show_decimal(json_get_text(p, "deposit"), 6));
+		printf("deposit   %s\n",
+		       show_tokens(json_get_text(p, "deposit")));
 	if (json_get_number(p, "submitted_ms") > 0)
 		printf("submitted %s\n",
 		       show_time(json_get_number(p, "submitted_ms")));

@@ -64,21 +64,20 @@ static void show_turnouts(struct cli *cli, const json_t *list)
 
 static void show_holdings(const json_t *s)
 {
-	printf("stake         %s tokens\n",
-	       show_decimal(json_get_text(s, "stake"), 6));
-	printf("reputation    %s points\n",
-	       show_decimal(json_get_text(s, "reputation"), 3));
-	printf("deposits      %s tokens locked; the next proposal locks %s\n",
-	       show_decimal(json_get_text(s, "deposits"), 6),
+	printf("stake         %s\n", show_tokens(json_get_text(s, "stake")));
+	printf("reputation    %s\n",
+	       show_amount(json_get_text(s, "reputation"), 3, "point"));
+	printf("deposits      %s locked; the next proposal locks %s\n",
+	       show_tokens(json_get_text(s, "deposits")),
 	       show_decimal(json_get_text(s, "deposit_next"), 6));
-	printf("treasury      %s tokens\n",
-	       show_decimal(json_get_text(s, "treasury"), 6));
+	printf("treasury      %s\n", show_tokens(json_get_text(s, "treasury")));
 }
 
 static void show_stats(struct cli *cli, const json_t *s)
 {
 	const json_t *states = json_object_get(s, "states");
 	const json_t *ended = json_object_get(s, "ended");
+	bool listed = false;
 	const char *name;
 	json_t *count;
 
@@ -101,11 +100,13 @@ static void show_stats(struct cli *cli, const json_t *s)
 	       show_thousands(json_get_text(s, "ballots")));
 	printf("proposals     %s", show_count(json_get_number(s, "proposals")));
 	json_object_foreach ((json_t *)(uintptr_t)states, name, count) {
-		if (json_integer_value(count) > 0)
-			printf(", %lld %s",
-			       (long long)json_integer_value(count), name);
+		if (json_integer_value(count) == 0)
+			continue;
+		printf("%s%lld %s", listed ? ", " : " (",
+		       (long long)json_integer_value(count), name);
+		listed = true;
 	}
-	putchar('\n');
+	puts(listed ? ")" : "");
 	if (json_get_number(ended, "votes") > 0)
 		printf("votes ended   %s, mean turnout %s of the voting power, "
 		       "%s of eligible accounts\n",

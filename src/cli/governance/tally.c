@@ -186,8 +186,8 @@ static void show_rules(struct cli *cli, const json_t *tally)
 	       show_rule(json_get_number(approval, "threshold_bp")));
 	show_verdict(cli, is(tally, "approval", "met"));
 	if (strcmp(json_get_text(floor, "required"), "0") != 0) {
-		printf("\nfloor    %s tokens for and abstain, needs %s ",
-		       show_decimal(json_get_text(floor, "reached"), 6),
+		printf("\ntoken floor  %s voted for or abstained, needs %s ",
+		       show_tokens(json_get_text(floor, "reached")),
 		       show_decimal(json_get_text(floor, "required"), 6));
 		show_verdict(cli, is(tally, "floor", "met"));
 	}
@@ -222,7 +222,7 @@ static void show_rules_in_heads(struct cli *cli, const json_t *tally)
 	       bp == BP_TWO_THIRDS ? "2/3" : show_rule(bp));
 	show_verdict(cli, is(tally, "approval", "met"));
 	if (json_get_number(floor, "required") > 0) {
-		printf("\nfloor    %s for and abstain, needs %s ",
+		printf("\nfloor    %s voted for or abstained, needs %s ",
 		       show_some(json_get_number(floor, "reached"), "member"),
 		       show_count(json_get_number(floor, "required")));
 		show_verdict(cli, is(tally, "floor", "met"));

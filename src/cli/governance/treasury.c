@@ -18,8 +18,8 @@ static const char *amount_text(struct cli *cli, const json_t *row)
 
 	(void)cli;
 	if (!token[0])
-		snprintf(text, sizeof(text), "%s coins",
-			 show_decimal(amount, WEI_PLACES));
+		snprintf(text, sizeof(text), "%s",
+			 show_amount(amount, WEI_PLACES, "coin"));
 	else if (symbol[0] && decimals > 0 && decimals <= WEI_PLACES)
 		snprintf(text, sizeof(text), "%s %s (%s)",
 			 show_decimal(amount, (unsigned)decimals), symbol,
@@ -67,8 +67,8 @@ static void show_treasury(struct cli *cli, const json_t *t)
 	const json_t *payments = json_object_get(t, "payments"), *chain;
 	size_t i;
 
-	printf("ledger      %s tokens from forfeited deposits\n",
-	       show_decimal(json_get_text(t, "ledger"), 6));
+	printf("ledger      %s from forfeited deposits\n",
+	       show_tokens(json_get_text(t, "ledger")));
 	json_array_foreach (json_object_get(t, "chains"), i, chain)
 		show_chain(cli, chain);
 	if (json_array_size(payments) > 0) {

@@ -60,7 +60,9 @@ const struct cli_command COMMAND_VOTE = {
 	.details = "NUMBER is the proposal number. Up to 128 ballots are "
 		   "signed and sent as one transaction. From protocol version "
 		   "6, the text of each proposal is printed first, and the "
-		   "ballot is valid only for that text. Ballots are public.",
+		   "ballot is valid only for that text. A later ballot on the "
+		   "same proposal replaces the earlier one, up to 16 times. "
+		   "Ballots are public.",
 	.options = VOTE_OPTIONS,
 	.run = cmd_VOTE,
 };

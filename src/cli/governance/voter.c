@@ -73,12 +73,11 @@ static void show_lots(const json_t *v)
 	size_t i;
 
 	if (json_get_number(v, "stake_locked") > 0)
-		printf("locked      %s tokens\n",
-		       show_decimal(json_get_text(v, "stake_locked"), 6));
+		printf("locked      %s\n",
+		       show_tokens(json_get_text(v, "stake_locked")));
 	json_array_foreach (list, i, row) {
-		printf("%s%s tokens on %s\n",
-		       i ? "            " : "matures     ",
-		       show_decimal(json_get_text(row, "amount"), 6),
+		printf("%s%s on %s\n", i ? "            " : "matures     ",
+		       show_tokens(json_get_text(row, "amount")),
 		       show_time(json_get_number(row, "mature_ms")));
 	}
 }
@@ -92,9 +91,8 @@ static void show_main_chain(const json_t *v)
 	if (address[0])
 		printf("address     %s\n", address);
 	json_array_foreach (list, i, row) {
-		printf("%s%s tokens to %s, ",
-		       i ? "            " : "withdrawal  ",
-		       show_decimal(json_get_text(row, "amount"), 6),
+		printf("%s%s to %s, ", i ? "            " : "withdrawal  ",
+		       show_tokens(json_get_text(row, "amount")),
 		       json_get_text(row, "to"));
 		if (strcmp(json_get_text(row, "state"), "waiting") == 0)
 			printf("due %s\n",
@@ -117,8 +115,8 @@ static void show_decay(const json_t *decay)
 
 static void show_holdings(const json_t *v)
 {
-	printf("stake       %s tokens (%s mature)\n",
-	       show_decimal(json_get_text(v, "stake"), 6),
+	printf("stake       %s (%s mature)\n",
+	       show_tokens(json_get_text(v, "stake")),
 	       show_decimal(json_get_text(v, "stake_mature"), 6));
 	show_lots(v);
 	show_main_chain(v);
@@ -153,9 +151,9 @@ static void show_voter(struct cli *cli, const json_t *v)
 	if (!json_get_flag(v, "one_member_one_vote"))
 		show_holdings(v);
 	show_right(v);
-	printf("voted on    %" PRIu64 " of %" PRIu64 " proposals\n",
+	printf("voted on    %" PRIu64 " of %s\n",
 	       json_get_number(part, "voted"),
-	       json_get_number(part, "eligible"));
+	       show_some(json_get_number(part, "eligible"), "proposal"));
 	show_delegating(cli, v);
 	show_recent_ballots(json_object_get(v, "ballots"));
 	if (json_object_get(v, "lacking"))

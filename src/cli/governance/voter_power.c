@@ -10,19 +10,15 @@
 
 static const char *tokens_of(const json_t *o, const char *member)
 {
-	return show_decimal(json_get_text(o, member), 6);
+	return show_tokens(json_get_text(o, member));
 }
 
 /* In a one-member-one-vote network, the ledger stores each vote as one unit of
  * stake. */
 static const char *stake_of(const json_t *o, bool heads)
 {
-	static char text[64];
-
-	if (heads)
-		return show_some(json_get_number(o, "stake"), "vote");
-	snprintf(text, sizeof(text), "%s tokens", tokens_of(o, "stake"));
-	return text;
+	return heads ? show_some(json_get_number(o, "stake"), "vote")
+		     : tokens_of(o, "stake");
 }
 
 static void show_obstacle(const json_t *x)
@@ -47,7 +43,7 @@ static void show_obstacle(const json_t *x)
 		       "votes that open from %s\n",
 		       show_time(json_get_number(x, "until_ms")));
 	if (strcmp(why, "too_little_stake") == 0)
-		printf("no power    the account needs %s more tokens\n",
+		printf("no power    the account needs another %s\n",
 		       tokens_of(x, "stake"));
 	for (size_t i = 0; i < sizeof(SENTENCES) / sizeof(SENTENCES[0]); i++)
 		if (strcmp(why, SENTENCES[i][0]) == 0)
@@ -198,14 +194,13 @@ static void show_matured(const json_t *v)
 	const json_t *lots = json_object_get(v, "matured");
 
 	if (json_get_number(v, "undated"))
-		printf("undated     %s tokens, from the genesis or older than "
-		       "this node's maturity records\n",
+		printf("undated     %s of mature stake whose date is not "
+		       "recorded, such as stake from the genesis\n",
 		       tokens_of(v, "undated"));
 	for (size_t i = json_array_size(lots); i > 0; i--) {
 		const json_t *lot = json_array_get(lots, i - 1);
 
-		printf("matured     %s tokens on %s\n",
-		       tokens_of(lot, "amount"),
+		printf("matured     %s on %s\n", tokens_of(lot, "amount"),
 		       show_time(json_get_number(lot, "mature_ms")));
 	}
 }
@@ -225,16 +220,15 @@ void voter_show_power(struct cli *cli, const json_t *v)
 	}
 	printf("own         %s\n", stake_of(v, heads));
 	if (json_get_number(v, "reputation"))
-		printf("reputation  %s points\n",
-		       show_decimal(json_get_text(v, "reputation"), 3));
+		printf("reputation  %s\n",
+		       show_amount(json_get_text(v, "reputation"), 3, "point"));
 	if (json_get_number(v, "locked"))
-		printf("locked      %s tokens, which still count\n",
+		printf("locked      %s, still counted as voting power\n",
 		       tokens_of(v, "locked"));
 	if (!heads)
 		show_matured(v);
 	json_array_foreach (json_object_get(v, "maturing"), i, row)
-		printf("matures     %s tokens on %s\n",
-		       tokens_of(row, "amount"),
+		printf("matures     %s on %s\n", tokens_of(row, "amount"),
 		       show_time(json_get_number(row, "mature_ms")));
 	json_array_foreach (json_object_get(v, "lent"), i, row)
 		show_delegation(cli, row, heads);

@@ -234,8 +234,10 @@ const struct cli_command COMMAND_MEMBERS_OBJECT = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "ACT",
-	.doc = "Stop a replacement of your key, or your own act",
-	.details = "ACT is a number from \"members acts\".",
+	.doc = "Block a replacement of your key, or retract your act",
+	.details = "Stops a pending act of the membership register that would "
+		   "replace your key, or that you created. ACT is a number "
+		   "from \"members acts\".",
 	.options = CLI_SIGN_OPTIONS,
 	.run = cmd_MEMBERS_OBJECT,
 };

@@ -37,8 +37,8 @@ static void show_sync(const json_t *s)
 	const char *target = json_get_text(s, "sync_target");
 
 	if (json_get_flag(s, "stranded"))
-		printf("sync      stuck at height %s of %s: all peers have "
-		       "pruned the next block; see bcai-gov doctor\n",
+		printf("sync      stuck at height %s of %s: no peer has the "
+		       "next block; see bcai-gov doctor\n",
 		       show_thousands(height), show_thousands(target));
 	else if (json_get_flag(s, "synced"))
 		printf("sync      in sync at height %s\n",
@@ -196,7 +196,8 @@ static void show_status(struct cli *cli, const json_t *s)
 	show_sync(s);
 	show_final(s);
 	show_kept(s);
-	printf("peers     %" PRIu64 " connected (%" PRIu64 " outbound, %" PRIu64
+	printf("peers     %" PRIu64 " connected (connections: %" PRIu64
+	       " outbound, %" PRIu64
 	       " inbound)\nquorum    %s: validators with weight %s of %s are "
 	       "online\n",
 	       json_get_number(s, "peers"), json_get_number(s, "peers_out"),

@@ -139,6 +139,39 @@ static void tell_where(char *out, size_t size, const struct goal_of *g,
 			 json_get_flag(o, "synced") ? "in sync" : "syncing");
 }
 
+/* Report that the proposal can no longer reach the state that was waited for.
+ * Returns the exit code. */
+static int fail_missed(const struct cli *cli, const struct goal_of *g,
+		       const json_t *o)
+{
+	static const struct {
+		const char *reached, *wanted;
+	} PHRASES[PROPOSAL_STATES + 1] = {
+		[STATE_DRAFT] = {"is a draft", "be a draft"},
+		[STATE_SUBMITTED] = {"is waiting for voting to open",
+				     "be in the state submitted"},
+		[STATE_VOTING] = {"is open for voting", "open for voting"},
+		[STATE_PASSED] = {"has passed", "pass"},
+		[STATE_REJECTED] = {"was rejected", "be rejected"},
+		[STATE_CANCELLED] = {"was cancelled", "be cancelled"},
+		[STATE_EXPIRED] = {"has expired", "expire"},
+		[STATE_QUEUED] = {"is queued for execution", "be queued"},
+		[STATE_EXECUTED] = {"was executed", "be executed"},
+		[STATE_EXECUTION_FAILED] = {"failed to execute",
+					    "fail to execute"},
+	};
+	const uint32_t state = state_number(json_get_text(o, "state"));
+	char message[ERR_TEXT_BYTES];
+
+	snprintf(message, sizeof(message),
+		 "proposal #%" PRIu64 " %s and can no longer %s", g->number,
+		 state ? PHRASES[state].reached : "has ended",
+		 PHRASES[state_number(g->state)].wanted);
+	return cli_fail_with(
+		cli, ERR_CHECK_FAILED, message,
+		"`bcai-gov proposal show` shows the state of the proposal");
+}
+
 static void show_waited(struct cli *cli, const json_t *o)
 {
 	(void)cli;
@@ -190,8 +223,10 @@ static int cmd_WAIT(struct cli *cli)
 		if (!e)
 			tell_where(where, sizeof(where), &goal, answer);
 		if (!e && is_missed(&goal, answer)) {
+			const int code = fail_missed(cli, &goal, answer);
+
 			json_decref(answer);
-			return cli_fail_code(cli, ERR_CHECK_FAILED, where);
+			return code;
 		}
 		if (!e && !told && goal.kind == GOAL_PROPOSAL &&
 		    may_come_back(answer, state_number(goal.state))) {

@@ -325,6 +325,19 @@ static void tell_unproven(const struct remote *r)
 		fputc('\n', stderr);
 }
 
+/* Whether the notes add nothing to an error: the command has shown no data, the
+ * state is recent, and only the lookup of the network has unproven parts. */
+static bool are_notes_needless(const struct remote *r, int code)
+{
+	const size_t lookups =
+		json_object_get(r->unproven, "network.get") ? 1 : 0;
+
+	return code != CLI_EXIT_OK && !r->cli->has_shown && r->has_state &&
+	       !r->has_receipt && !r->replaced &&
+	       clock_wall_ms() <= r->state_ms + STALE_MS &&
+	       json_object_size(r->unproven) == lookups;
+}
+
 /* Exit with 6 after any failed verification, even if the command continued
  * without that response. */
 static int report(const struct remote *r, int code)
@@ -335,6 +348,8 @@ static int report(const struct remote *r, int code)
 			cli_note(r->cli, "%s", r->error.message);
 		return CLI_EXIT_CHECK_FAILED;
 	}
+	if (are_notes_needless(r, code))
+		return code;
 	if (r->has_state)
 		tell_checkpoint(r);
 	if (r->has_receipt)

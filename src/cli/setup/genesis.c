@@ -362,9 +362,9 @@ static void show_accounts(struct cli *cli, const json_t *accounts)
 	};
 	uint64_t count = json_get_number(accounts, "count");
 
-	printf("\n%s with %s tokens and %s reputation points%s\n",
+	printf("\n%s with %s and %s reputation points%s\n",
 	       show_some(count, "account"),
-	       show_decimal(json_get_text(accounts, "stake"), 6),
+	       show_tokens(json_get_text(accounts, "stake")),
 	       show_decimal(json_get_text(accounts, "reputation"), 3),
 	       count > LARGEST ? "; the largest:"
 	       : count	       ? ":"

@@ -377,7 +377,8 @@ static const struct cli_option JOIN_OPTIONS[] = {
 	 "Verify the history against this trusted checkpoint or block"},
 	{"full", NULL, false,
 	 "Download no state snapshot; the node replays all blocks instead"},
-	OPTION_LISTEN,
+	{"listen", "HOST:PORT", false,
+	 "Address to listen on for peers (default: 127.0.0.1:0)"},
 	OPTION_ADVERTISE,
 	OPTION_ENCRYPT,
 	OPTIONS_END};

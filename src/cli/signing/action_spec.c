@@ -162,10 +162,12 @@ static enum err read_text(struct spec *s, struct action *a, const char *line)
 	return ERR_OK;
 }
 
+#define SUGGEST_DISTANCE_MAX 4u
+
 static enum err unknown_parameter(const struct spec *s, const char *name)
 {
 	struct governance_param_info info, best = {.name = ""};
-	size_t least = NEAREST_FAR;
+	size_t least = SUGGEST_DISTANCE_MAX + 1;
 
 	for (size_t i = 0; i < PARAM_COUNT; i++) {
 		size_t distance;
@@ -177,6 +179,11 @@ static enum err unknown_parameter(const struct spec *s, const char *name)
 			best = info;
 		}
 	}
+	if (!best.name[0])
+		return err_set(s->text, ERR_USAGE,
+			       "unknown parameter \"%.47s\"; the params "
+			       "command lists all parameters",
+			       name);
 	return err_set(s->text, ERR_USAGE,
 		       "unknown parameter \"%.47s\"; did you mean \"%s\"? The "
 		       "params command lists all parameters",

@@ -96,29 +96,54 @@ static void tell_tokens(FILE *out, uint64_t micro)
 	char digits[24];
 
 	snprintf(digits, sizeof(digits), "%" PRIu64, micro);
-	fprintf(out, "%s tokens", show_decimal(digits, 6));
+	fputs(show_tokens(digits), out);
+}
+
+/* Always print the whole key, because the key is signed and the name is not. */
+static void tell_recipient(FILE *out, const struct public_key *key,
+			   const char *name)
+{
+	fputs(" to ", out);
+	if (name)
+		fprintf(out, "%s (", name);
+	tell_key(out, key);
+	if (name)
+		fputc(')', out);
+}
+
+/* Print a mask of proposal types as " for A, B and C proposals". */
+static void tell_types(FILE *out, uint32_t types)
+{
+	const char *joint = " for ";
+
+	if (!types) {
+		fputs(" for all proposal types", out);
+		return;
+	}
+	for (uint32_t t = 1; t <= PROPOSAL_TYPES; t++) {
+		const uint32_t later = types >> t;
+
+		if (!(types & 1u << (t - 1)))
+			continue;
+		fprintf(out, "%s%s", joint, proposal_type_name(t));
+		joint = later & (later - 1) ? ", " : " and ";
+	}
+	fputs(" proposals", out);
 }
 
 /* Who signs away a vote reads what, to whom and until when. */
-static void tell_delegate(FILE *out, const struct payload_delegate *d)
+static void tell_delegate(FILE *out, const struct payload_delegate *d,
+			  const char *recipient)
 {
-	const char *kind = delegation_kind_name(d->kind);
-
-	if (d->has_target) {
-		fprintf(out, "delegate (%s) to ", kind ? kind : "?");
-		tell_key(out, &d->target);
-	} else {
-		fputs("opt out of delegating", out);
-	}
-	if (d->types)
-		fputs(", for", out);
-	for (uint32_t t = 1; t <= PROPOSAL_TYPES; t++)
-		if (d->types & 1u << (t - 1))
-			fprintf(out, " %s", proposal_type_name(t));
+	fputs(d->has_target ? "delegate voting power" : "opt out of delegating",
+	      out);
 	if (d->amount) {
-		fputs(", at most ", out);
+		fputs(" of at most ", out);
 		tell_tokens(out, d->amount);
 	}
+	if (d->has_target)
+		tell_recipient(out, &d->target, recipient);
+	tell_types(out, d->types);
 	if (d->expires_ms)
 		fprintf(out, ", until %s", show_time(d->expires_ms));
 	fputc('\n', out);
@@ -300,7 +325,7 @@ static void tell_members(FILE *out, const struct payload *p)
 	}
 }
 
-void payload_tell(FILE *out, const struct payload *p)
+void payload_tell(FILE *out, const struct payload *p, const char *recipient)
 {
 	const char *type;
 
@@ -335,7 +360,7 @@ void payload_tell(FILE *out, const struct payload *p)
 		tell_vote(out, &p->vote);
 		break;
 	case PAYLOAD_DELEGATE:
-		tell_delegate(out, &p->delegate);
+		tell_delegate(out, &p->delegate, recipient);
 		break;
 	case PAYLOAD_UNDELEGATE:
 		tell_undelegate(out, &p->undelegate);
@@ -343,8 +368,7 @@ void payload_tell(FILE *out, const struct payload *p)
 	case PAYLOAD_TRANSFER:
 		fputs("transfer ", out);
 		tell_tokens(out, p->transfer.amount);
-		fputs(" to ", out);
-		tell_key(out, &p->transfer.to);
+		tell_recipient(out, &p->transfer.to, recipient);
 		fputc('\n', out);
 		break;
 	case PAYLOAD_VETO:

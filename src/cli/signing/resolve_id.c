@@ -411,6 +411,11 @@ static enum err resolve_name(struct cli *cli, struct public_key *out,
 	return ERR_OK;
 }
 
+static bool is_link(const char *word)
+{
+	return strstr(word, "/join/") || strstr(word, "://");
+}
+
 /* The secret in a link must not go to the node as a name. */
 static enum err resolve_link(struct public_key *out, const char *link,
 			     struct err_text *text)
@@ -436,7 +441,7 @@ enum err id_resolve(struct cli *cli, struct public_key *out, const char *word,
 	if (name)
 		return ask_member(cli, out, cli_params_text("name", name),
 				  text);
-	if (strstr(word, "/join/") || strstr(word, "://"))
+	if (is_link(word))
 		return resolve_link(out, word, text);
 	return resolve_name(cli, out, word, text);
 }
@@ -447,6 +452,15 @@ int id_whole_account(struct cli *cli, const char *word, struct public_key *out)
 	enum err e = id_resolve(cli, out, word, &text);
 
 	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
+}
+
+int id_recipient(struct cli *cli, const char *word, struct public_key *out)
+{
+	/* A link may contain a secret, so it is never displayed. */
+	if (!is_link(word) &&
+	    !hex_decode(out->b, PUBLIC_KEY_BYTES, word, strlen(word)))
+		cli->recipient = word;
+	return id_whole_account(cli, word, out);
 }
 
 int id_account(struct cli *cli, const char *word, struct public_key *out)

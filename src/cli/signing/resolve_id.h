@@ -56,6 +56,9 @@ enum err id_resolve(struct cli *cli, struct public_key *out, const char *word,
 		    struct err_text *text) MUST_USE;
 /* Like id_resolve(), but print any error and return the exit code. */
 int id_whole_account(struct cli *cli, const char *word, struct public_key *out);
+/* Like id_whole_account(). If `word` is a name, also set cli->recipient, so
+ * that the name is shown next to the key before signing. */
+int id_recipient(struct cli *cli, const char *word, struct public_key *out);
 /* Like id_whole_account(), but also accept an abbreviated key. For queries
  * only. */
 int id_account(struct cli *cli, const char *word, struct public_key *out);

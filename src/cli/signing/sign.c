@@ -566,10 +566,12 @@ static int transact(struct cli *cli, const struct payload *payload,
 	/* Before the passphrase is asked for: who gives it, signs. */
 	if (cli->format == FORMAT_TABLE && signer_name(cli)) {
 		fprintf(stderr, "%s signs: ", signer_name(cli));
-		payload_tell(stderr, payload);
+		payload_tell(stderr, payload, cli->recipient);
 	}
 	failed = prepare(cli, &s);
 	arena_init(&arena, 2 * CODEC_TX_ARENA_BYTES);
+	if (!failed)
+		cli->has_shown = true;
 	if (!failed && !cli->dry_run && cli->format == FORMAT_TABLE)
 		tell_trial(cli, payload, &arena);
 	if (!failed && cli->dry_run)
@@ -610,12 +612,12 @@ void cli_show_sent(struct cli *cli, const json_t *value)
 {
 	(void)cli;
 	if (json_is_string(json_object_get(value, "height")))
-		printf("final at height %s, position %" PRIu64 "\ntx %s\n",
+		printf("finalised at height %s, position %" PRIu64 "\ntx %s\n",
 		       show_thousands(json_get_text(value, "height")),
 		       json_get_number(value, "index"),
 		       json_get_text(value, "tx"));
 	else
-		printf("accepted; not final yet\ntx %s\n",
+		printf("accepted; not finalised yet\ntx %s\n",
 		       json_get_text(value, "tx"));
 }
 

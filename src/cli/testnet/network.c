@@ -231,8 +231,8 @@ static void shorten(char out[ERR_TEXT_BYTES], const char *message)
 		 message + size - tail);
 }
 
-/* Report why a node exited, from the last line of its log. A port that is in
- * use gives ERR_IO, any other reason ERR_CHECK_FAILED. */
+/* Report why a node exited, from the last line of its log. Returns
+ * ERR_CHECK_FAILED. */
 static enum err tell_end(const struct network_node *n, struct err_text *text)
 {
 	char *line = last_log_line(n), reason[ERR_TEXT_BYTES];
@@ -240,11 +240,11 @@ static enum err tell_end(const struct network_node *n, struct err_text *text)
 	const bool port_busy = strstr(message, strerror(EADDRINUSE));
 	const char *detail = strstr(message, "): ");
 
-	/* The node's own error is ERR_IO too, so do not repeat its sentence. */
+	/* The generic sentence of the node's I/O error would hide the cause. */
 	shorten(reason, port_busy && detail ? detail + strlen("): ") : message);
 	free(line);
-	return err_set(text, port_busy ? ERR_IO : ERR_CHECK_FAILED,
-		       "%s exited: %s", n->name, reason);
+	return err_set(text, ERR_CHECK_FAILED, "%s exited: %s", n->name,
+		       reason);
 }
 
 /* What a node is waited for: it answers `method`, and so. */
@@ -781,8 +781,8 @@ static enum err open_chains(const struct network *net, const struct cli *cli,
 	struct progress progress;
 
 	progress_begin(&progress, cli,
-		       net->chain_count > 1 ? "opening the chains"
-					    : "opening the chain",
+		       net->chain_count > 1 ? "connecting to the EVM chains"
+					    : "connecting to the EVM chain",
 		       "nodes", net->count);
 	return wait_all(net, &CHAINS_OPEN, &progress, text);
 }

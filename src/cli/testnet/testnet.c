@@ -11,6 +11,7 @@
 #include "cli/setup/accounts.h"
 #include "cli/setup/setup.h"
 
+#include <errno.h>
 #include <inttypes.h>
 #include <signal.h>
 #include <stdio.h>
@@ -19,6 +20,21 @@
 #include <unistd.h>
 
 #define DEFAULT_DIR "testnet"
+
+/* Report an error and return the exit code. Here ERR_CHECK_FAILED means that a
+ * process exited during start-up, so its generic sentence and hint do not fit.
+ */
+static int fail(const struct cli *cli, enum err e, const struct err_text *text)
+{
+	if (e != ERR_CHECK_FAILED || !text->text[0])
+		return cli_fail_code(cli, e, text->text);
+	return cli_fail_with(
+		cli, e, text->text,
+		strstr(text->text, strerror(EADDRINUSE))
+			? "another program uses the port; stop that program, "
+			  "or configure a different port"
+			: "resolve the cause, then run the command again");
+}
 
 /* --- Up --- */
 
@@ -164,7 +180,7 @@ static int cmd_TESTNET_UP(struct cli *cli)
 		value = network_value(net);
 	free(net);
 	if (e)
-		return cli_fail_code(cli, e, text.text);
+		return fail(cli, e, &text);
 	return cli_emit(cli, value, show_network);
 }
 
@@ -294,7 +310,7 @@ static int cmd_TESTNET_DOWN(struct cli *cli)
 	enum err e = load(cli, &net, &text);
 
 	if (e)
-		return cli_fail_code(cli, e, text.text);
+		return fail(cli, e, &text);
 	network_down(net, cli->timeout_ms);
 	e = cli_flag(cli, "remove") ? network_remove(net->dir, &text)
 				    : network_save(net, &text);
@@ -306,7 +322,7 @@ static int cmd_TESTNET_DOWN(struct cli *cli)
 	if (!e)
 		return cli_emit(cli, o, show_done);
 	json_decref(o);
-	return cli_fail_code(cli, e, text.text);
+	return fail(cli, e, &text);
 }
 
 static const struct cli_option DOWN_OPTIONS[] = {
@@ -365,7 +381,7 @@ static int cmd_TESTNET_KILL(struct cli *cli)
 		o = part_state(&part, "killed");
 	free(net);
 	if (e)
-		return cli_fail_code(cli, e, text.text);
+		return fail(cli, e, &text);
 	return cli_emit(cli, o, show_done);
 }
 
@@ -433,7 +449,7 @@ static int start_all(struct cli *cli)
 	if (!e)
 		return cli_emit(cli, list, show_started);
 	json_decref(list);
-	return cli_fail_code(cli, e, text.text);
+	return fail(cli, e, &text);
 }
 
 static int cmd_TESTNET_START(struct cli *cli)
@@ -455,7 +471,7 @@ static int cmd_TESTNET_START(struct cli *cli)
 		o = part_state(&part, "started");
 	free(net);
 	if (e)
-		return cli_fail_code(cli, e, text.text);
+		return fail(cli, e, &text);
 	return cli_emit(cli, o, show_done);
 }
 
@@ -569,7 +585,7 @@ static int cmd_TESTNET_STATUS(struct cli *cli)
 	if (!e)
 		return cli_emit(cli, list, show_states);
 	json_decref(list);
-	return cli_fail_code(cli, e, text.text);
+	return fail(cli, e, &text);
 }
 
 const struct cli_command COMMAND_TESTNET_STATUS = {
@@ -614,13 +630,13 @@ static int cmd_TESTNET_LOGS(struct cli *cli)
 	enum err e = cli_number(cli, "lines", UINT32_MAX, &lines, &text);
 
 	if (e)
-		return cli_fail_code(cli, e, text.text);
+		return fail(cli, e, &text);
 	e = load(cli, &net, &text);
 	if (!e && cli->word_count > 0)
 		e = take_part(cli, net, &part, &text);
 	if (e) {
 		free(net);
-		return cli_fail_code(cli, e, text.text);
+		return fail(cli, e, &text);
 	}
 	for (uint32_t i = 0; i < net->count; i++) {
 		if (cli->word_count == 0 || part.node == &net->nodes[i])

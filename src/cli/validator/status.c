@@ -12,9 +12,9 @@
 static void tell_may_fail(uint64_t count)
 {
 	if (count > 0)
-		printf("the network tolerates any %" PRIu64
-		       " of the validators failing",
-		       count);
+		printf("a quorum remains as long as at most %s %s offline",
+		       show_some(count, "validator"),
+		       count == 1 ? "is" : "are");
 	else
 		fputs("a single validator failure can halt the network",
 		      stdout);

@@ -476,6 +476,9 @@ static void show_exported(struct cli *cli, const json_t *o)
 	       "machine, run: bcai-gov --data-dir DIR validator import %s\n",
 	       json_get_text(o, "node_id"), json_get_text(o, "file"),
 	       json_get_text(o, "dir"), json_get_text(o, "file"));
+	printf("after the import, delete %s/keys/node.key.moved on this "
+	       "machine, because it contains the secret key\n",
+	       json_get_text(o, "dir"));
 }
 
 static int cmd_VALIDATOR_EXPORT(struct cli *cli)
@@ -498,7 +501,9 @@ const struct cli_command COMMAND_VALIDATOR_EXPORT = {
 	.details =
 		"Writes the node's key and sign log to FILE, for \"validator "
 		"import\". The node must be stopped, and can never sign from "
-		"this data directory again. Keep FILE secret.",
+		"this data directory again. Keep FILE secret. The secret key "
+		"stays on this machine as keys/node.key.moved; delete that "
+		"file after the import.",
 	.is_local = true,
 	.run = cmd_VALIDATOR_EXPORT,
 };

@@ -198,7 +198,7 @@ def test_rotations_not_signed(context):
             "chain", "doctor", environment=clock.environment).data
             if row["name"] == "next members"), None)
     ok, text = wait_until("two have signed", 30, lambda: next(
-        (found for found in [said(0)] if "200 of 267 required" in found[1]),
+        (found for found in [said(0)] if "200 (267 required)" in found[1]),
         None))
     expect("that it is in order to wait", ok, True)
     expect("who is missing", all(node.node_id[:6] in text for node in idle),

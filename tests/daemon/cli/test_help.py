@@ -81,6 +81,8 @@ def test_help_of_every_command(program):
     ("help governence", 'did you mean "governance"?'),
     ("helth --help", 'did you mean "health"?'),
     ("help key nwe", 'did you mean "key new"?'),
+    ("keys list", 'did you mean "key list"?'),
+    ("frobnicate", "hint: `bcai-gov help` gives an overview"),
     ("key frobnicate --help", "the subcommands are: new, show"),
     ("key", "key needs a subcommand: new, show"),
     ("setup", '"bcai-gov help setup" lists its commands'),
@@ -143,10 +145,12 @@ def test_help_references(context, program):
 
 
 def test_help_hints_fit_the_error(context, program):
-    """An unusable passphrase file and a failed config check are reported accurately."""
+    """A bad passphrase file, a failed config check and a stopped node get fitting hints."""
     at = f"--data-dir {context.folder}"
     error = run(program, f"{at} key new a --encrypt --passphrase-file /dev/zero", expect=4)
     assert "no usable one was given: /dev/zero" in error
     error = run(program, f"{at}/missing config check", expect=6)
     assert "does not exist" in error
     assert "describes each setting" in error
+    error = run(program, f"{at} status", expect=2)
+    assert "start the node with `bcai-govd --data-dir DIR`" in error

@@ -35,18 +35,19 @@ def test_testnet_one_validator(context):
 
 
 def test_testnet_busy_port(context):
-    """`testnet up` reports a port that is in use as an I/O error with its address."""
+    """`testnet up` reports a port that is in use with its address, and exits with 6."""
     folder = os.path.join(context.folder, "net")
     context.codes.add(1)  # The node exits with 1 when it cannot listen.
     with socket.create_server(("127.0.0.1", 0)) as listener:
         address = f"127.0.0.1:{listener.getsockname()[1]}"
         error = CommandLine(context.build).cli(
             "testnet", "up", "--dir", folder, "--validators", "1",
-            "--set", f"http.listen={address}", expect=1).data["error"]
-    assert error["name"] == "io_error", error
-    for part in "node0 exited: ", address, "Address already in use":
+            "--set", f"http.listen={address}", expect=6).data["error"]
+    assert error["name"] == "check_failed", error
+    assert error["message"].startswith("node0 exited: "), error
+    for part in address, "Address already in use":
         assert part in error["message"], error
-    assert error["message"].count("operation failed") <= 1, error
+    assert "operation failed" not in error["message"], error
     assert "another program uses the port" in error["hint"], error
     assert not os.path.exists(folder)
 

@@ -120,7 +120,7 @@ def test_usage_mistakes(context):
              'unknown event type "ballots"; valid values: block, '),
             (("delegate", "set", "bob_dev", "--types", "tech", "--as",
               "ivy_observer"), 3,
-             'unknown type "tech"; valid values: standard, '),
+             'unknown proposal type "tech"; valid values: standard, '),
             (("delegate", "set", "bob_dev", "--as", "bob_dev"), 1,
              "an account cannot delegate to itself\n"),
             (("proposal", "submit", "--as", "bob_dev", "--title", ""), 1,

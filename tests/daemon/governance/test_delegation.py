@@ -126,6 +126,12 @@ def test_delegation_words(context):
     expect("dry run", (dry["kind"], dry["delegation"], dry["target"],
                        dry["types"]),
            ("delegate set", "conditional", bob, ["technical"]))
+    shown = subprocess.run(
+        [f"{node.network.build}/bcai-gov", "--socket", node.socket, "--keys",
+         node.network.keys, "--dry-run", "delegate", "set", "bob_dev", "--types",
+         "technical,parameter", "--as", "alice_whale"],
+        capture_output=True, text=True, check=True, timeout=60).stderr
+    assert f"to bob_dev ({bob}) for technical and parameter proposals\n" in shown, shown
     dry = node.cli("--dry-run", "delegate", "clear", "5", "2", "--as",
                    "alice_whale", expect=0).data
     expect("dry run", (dry["kind"], dry["serials"]),

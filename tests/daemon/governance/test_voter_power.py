@@ -114,7 +114,7 @@ def test_voter_power_statement(context):
          "10,000 tokens to ben", "2,000 tokens to dan")
     says(node, ["voter", "power", "cleo"], "locked      10,000 tokens",
          "500 tokens from 1 account")
-    says(node, ["voter", "power", "finn"], "needs 0.75 more tokens")
+    says(node, ["voter", "power", "finn"], "needs another 0.75 tokens")
     ask(node, "--yes", "stake", "transfer", "finn", "3", "--as", "eve")
     power = ask(node, "voter", "power", "finn")
     expect("obstacle", power["obstacle"], {
@@ -268,7 +268,7 @@ def test_treasury_preview(context):
         [(None, FRIEND, COIN, "executed"), (chain.token, OTHER, 7, "executed")])
     symbol = json.loads(chain.call(chain.token, "symbol()(string)"))
     says(node, ["treasury", "--limit", "1"], f"{symbol} ({chain.token})",
-         "1 coins")
+         "1 coin")
 
 
 def test_simulation_budget(context):

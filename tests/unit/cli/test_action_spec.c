@@ -166,7 +166,7 @@ static void what_cannot_be_read_is_explained(void **state)
 		{"parameter proposal.max_opem=5",
 		 "did you mean \"proposal.max_open\"?"},
 		{"parameter colour=5",
-		 "The params command lists all parameters"},
+		 "\"colour\"; the params command lists all parameters"},
 		{"parameter a=1 b=2", "wrong number of arguments"},
 		{"reputation " K64 " luck 5", "CONTRIBUTION is code_commit"},
 		{"reputation " K64 " research 1.2345", "three decimals"},
