@@ -273,8 +273,8 @@ static void check_members(struct doctor *d)
 		add_finding(d->findings, "members", false, "%s", text.text);
 	else if (hash_equal(&there, &wanted))
 		add_finding(d->findings, "members", true,
-			    "the gateway's signers match the %u validators",
-			    m->count);
+			    "the gateway's signers match the %u validator%s",
+			    m->count, m->count == 1 ? "" : "s");
 	else if (is_behind(d))
 		add_finding(d->findings, "members", false,
 			    "the gateway still has an earlier validator set; "

@@ -567,8 +567,8 @@ static enum err check_state(struct history *h)
 		return e;
 	return err_set(h->text, ERR_DATA_DAMAGED,
 		       "the stored state does not match the result of "
-		       "replaying %" PRIu64 " blocks%s",
-		       h->sum->blocks,
+		       "replaying %" PRIu64 " block%s%s",
+		       h->sum->blocks, h->sum->blocks == 1 ? "" : "s",
 		       h->sum->snapshot ? " after the state snapshot" : "");
 }
 
