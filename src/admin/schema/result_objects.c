@@ -310,8 +310,7 @@ static const struct rpc_field REGISTER_ACT[] = {
 static const struct rpc_field SIGNED[] = {
 	{"weight", "decimal",
 	 "Total weight of the validators that have signed"},
-	{"needed", "decimal",
-	 "Minimum weight required for a certificate"},
+	{"needed", "decimal", "Minimum weight required for a certificate"},
 	{"validators[]", "hash",
 	 "Public keys of the validators that have signed"},
 	FIELDS_END};
