@@ -3,7 +3,6 @@
 The pages run in one shell, in the order of PAGES, because each continues with
 the nodes and files that the earlier pages created."""
 
-import os
 import re
 import threading
 
