@@ -137,13 +137,15 @@ class Electorates:
         self.offences = {}
         self.alerts = []
         self.upgrade = None  # Version and height of a pending upgrade
+        self.advanced = False  # Whether this block advanced a change: ledger.md 6
 
     def begin(self, height, epoch, proposer):
         """The first step of applying a block."""
         keys = [key for key, _ in self.running.validators]
         if not self.seen:
             self.seen = dict.fromkeys(keys, height)
-        if epoch > self.running.epoch:
+        self.advanced = epoch > self.running.epoch
+        if self.advanced:
             self.running = self.sets[epoch]
             self.running.first_height = height
             if self.upgrade and self.running.version >= self.upgrade[0]:
@@ -226,11 +228,11 @@ class Electorates:
         if self.next() and not named and \
                 time_ms >= self.next().made[1] + LAPSE_MS:
             self.sets.pop()
-            self.lapsed = True
+            self.lapsed = self.advanced = True
         self.take_out(height, time_ms, index_of)
         if self.next():
             return
-        versions = [self.running.version]
+        versions, waited = [self.running.version], self.waits
         if self.upgrade and height >= self.upgrade[1]:
             versions.insert(0, self.upgrade[0])
         for version in versions:
@@ -241,6 +243,8 @@ class Electorates:
                                       height, time_ms))
                 self.lapsed = False
                 break
+        if self.next() or self.waits not in (waited, NOTHING):
+            self.advanced = True
 
     def take_out(self, height, time_ms, index_of):
         for key, offence in sorted(self.offences.items(),
@@ -256,6 +260,7 @@ class Electorates:
                 self.plan = plan
                 offence.out = self.running.epoch + 1
             if offence.out or offence.height == height:
+                self.advanced = True
                 self.alerts.append(
                     offence.alert(height, time_ms, index_of(key)))
 

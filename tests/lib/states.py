@@ -147,7 +147,7 @@ class State:
         self.last = fixed(height) + fixed(int(block["view"])) + \
             fixed(int(block["epoch"]), 4) + fixed(time_ms) + \
             bytes.fromhex(block["hash"])
-        self.fresh += bool(transactions or fell_due)
+        self.fresh += bool(transactions or fell_due or validate.advanced)
         if transactions:
             self.count(height, block["txs"])
         return self.make_checkpoint(height, int(block["epoch"]), time_ms)

@@ -178,6 +178,9 @@ def test_spec_lapse(context):
     second.replace(old[1], owner)
     lapsing = follower.catch_up().next()
     net.move_on(601)
+    # A block without transactions lets the set lapse, and gets a checkpoint for that.
+    height = follower.node.height()
+    wait_until("an empty block is finalised", 30, lambda: follower.node.height() > height)
     first.fund()
     first.fund()
     sets = follower.catch_up()
