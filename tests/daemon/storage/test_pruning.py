@@ -110,7 +110,9 @@ def test_keep_offline_too_long(context):
     invariants.height_everywhere(net.alive)
     for node in net.nodes[:3]:
         wait_pruned(node, int(cast[-1]["height"]))
-    archive.stop()
+    # The archive keeps running: if it stopped, the validators could prune blocks
+    # that it does not have yet.
+    archive.cli("peer", "ban", away.node_id, expect=0)
     away.start(ready=False)
     wait_until("it is stranded", 60, lambda: away.status()["stranded"])
     row = finding(away.rpc("node.health")["checks"], "synced")
@@ -120,7 +122,7 @@ def test_keep_offline_too_long(context):
     wait_until("the peers' first heights are shown", 30, lambda: {
         peer["first_height"] for peer in away.cli("peers", expect=0).data
         if peer["connected"]} == {str(first(one))}, 0.2)
-    archive.start(environment=keep("all"))
+    archive.cli("peer", "unban", away.node_id, expect=0)
     away.cli("peer", "add", f"{archive.node_id}@{archive.p2p}", expect=0)
     away.wait_ready(60)
     archive.stop()
