@@ -76,11 +76,9 @@ static const char *readable(const json_t *row, const char *field, bool heads)
 	else if (heads)
 		return text; /* Tokens, points and mechanisms are unused. */
 	else if (strcmp(unit, "micro-tokens") == 0)
-		snprintf(text, sizeof(text), "%s token%s",
-			 show_decimal(digits, 6), value == TOKEN ? "" : "s");
+		return show_tokens(digits);
 	else if (strcmp(unit, "milli-points") == 0)
-		snprintf(text, sizeof(text), "%s point%s",
-			 show_decimal(digits, 3), value == POINT ? "" : "s");
+		return show_amount(digits, 3, "point");
 	else if (strcmp(unit, "mechanism") == 0 &&
 		 mechanism_name((uint32_t)value))
 		return mechanism_name((uint32_t)value);
