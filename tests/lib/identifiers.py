@@ -14,7 +14,7 @@ TIMING = re.compile(r"\b(root|digest|checkpoint|block|parent)\b")
 
 def same(a, b):
     """Whether both can be spellings of one value."""
-    (head_a, *_), (head_b, *_) = a.split("…"), b.split("…")
+    head_a, head_b = a.split("…")[0], b.split("…")[0]
     tail_a, tail_b = a.split("…")[-1], b.split("…")[-1]
     return (head_a.startswith(head_b) or head_b.startswith(head_a)) and \
         (tail_a.endswith(tail_b) or tail_b.endswith(tail_a))

@@ -14,6 +14,7 @@ from lib.decisions import (FRIEND, OTHER, PARAMS, VOTERS, call, decide, open_cha
                            propose, vote_for)
 from lib.evm import COIN
 from lib.network import Failure, wait_until
+from lib.output import short_key
 from lib.relaying import batch, pay, status, wait_batch
 
 pytestmark = pytest.mark.idle
@@ -181,7 +182,7 @@ def test_relay_unlinked(context):
     wait_until("the others name it", 30, lambda:
                "1 of the validators have not linked an EVM address yet, including "
                in (problem := status(net.nodes[0])["problem"]) and
-               f"{late.node_id[:6]}…{late.node_id[-4:]}" in problem)
+               short_key(late) in problem)
     expect("chains of its own", late.rpc("chain.status"), [])
     late.cli("delegate", "set", "alice_whale", "--as", "bob_dev", expect=0)
     configure(late, text)

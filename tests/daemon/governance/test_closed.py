@@ -20,6 +20,7 @@ from lib.daemon import Daemon, peer_address
 from lib.ended_votes import NAMES, VOTERS, answers, end_votes, network, open_votes
 from lib.faultproxy import FaultProxy
 from lib.network import Failure, Rpc, wait_until
+from lib.output import short_key
 from lib.partition import Cables
 from lib.states import state_root
 
@@ -30,7 +31,7 @@ NO_RUNS = "protocol=7"
 
 def logged(node, peer, event):
     """Whether the log has this event for the peer, which may be shown with a name."""
-    key = f"{peer.node_id[:6]}…{peer.node_id[-4:]}"
+    key = short_key(peer)
     return bool(re.search(rf"peer ({key}|{peer.name} \({key}\)) {event}", node.log()))
 
 

@@ -13,6 +13,7 @@ from lib.assertions import expect
 from lib.dashboard import WAIT_S, Poser, Terminal, configure, console
 from lib.listener import Listener, Reply
 from lib.network import wait_until
+from lib.output import short_key
 
 pytestmark = pytest.mark.idle
 
@@ -43,7 +44,7 @@ def test_dashboard_top(context):
         top.press(" " * 9)
         top.shows("Mend the roof", lacks="finalising")
         top.resize(40, 100)
-        label = rf"node0 \({node.node_id[:6]}…{node.node_id[-4:]}\)"
+        label = rf"node0 \({short_key(node)}\)"
         for key, pattern in [("2", f"VALIDATOR {{12}}WEIGHT.*\n{label}  "),
                              ("\x1b[C", "bcai-gov peers"),
                              ("4", "execution list"), ("5", "bcai-gov treasury"),

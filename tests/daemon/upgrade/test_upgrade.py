@@ -8,6 +8,7 @@ import pytest
 
 from lib import invariants
 from lib.network import Failure, wait_until
+from lib.output import short_key
 from lib.upgrade import (BUILD, PARAMS, decide_upgrade, later_programs,
                          nobody_is_accused, replace_program)
 
@@ -144,7 +145,7 @@ def test_upgrade_with_an_epoch(context):
     for node in net.nodes:
         protocol, text = node.status()["protocol"], upgrade_text(node)
         if node.status()["epoch"] != "0" or protocol["lacking"] != 2 or \
-                any((f"{lacks.node_id[:6]}…{lacks.node_id[-4:]}" in text) !=
+                any((short_key(lacks) in text) !=
                     (lacks in net.nodes[2:])
                     for lacks in net.nodes):
             raise Failure(f"{node.name} says {protocol} and {text!r}")
