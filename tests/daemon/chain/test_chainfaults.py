@@ -347,7 +347,7 @@ def test_chainfaults_left_out(context):
             use(node, f"http://{proxy.place}")
         proxy.lie = without_events(pay.main, *SETTLED)
         number = pay.queued()
-        wait_until("it is said what the end point does", 60, lambda: "omits "
+        wait_until("the endpoint's fault is reported", 60, lambda: "omits "
                    "contract events" in net.nodes[1].rpc("chain.status")[0]["problem"])
         expect("its state", net.nodes[0].rpc(
             "proposal.get", proposal=number)["state"], "queued")

@@ -431,7 +431,7 @@ def test_remote_guide(context):
     net = context.network(validators=1, voters=VOTERS, params=PARAMS, tls=True,
                           chain_id="our-coop")
     node = net.nodes[0]
-    net.wait_state(net.propose("ann", title="Mend the roof"), "voting")
+    net.wait_state(net.propose("ann", title="Repair the roof"), "voting")
     follow(context, "doc/guide/remote.md", pause=1,
            names={"https://vote.example.org": net.up["nodes"][0]["http"]},
            environment={

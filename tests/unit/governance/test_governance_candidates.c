@@ -349,8 +349,8 @@ static void a_new_key_takes_the_index_and_weight_of_the_old(void **state)
 	assert_int_equal(
 		validator_set_find(governance_next_validators(t.n.g), &fresh),
 		OLD);
-	/* The old key can never return: not by itself, by a vote or through its
-	 * owner. */
+	/* The old key can never return: not on its own, by a vote or through
+	 * its owner. */
 	read = map_load(&t.map, t.n.g);
 	governance_free(&t.n.g);
 	t.n.g = read;
