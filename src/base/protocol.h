@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 /* The highest version that this program supports. */
-#define PROTOCOL_VERSION 8u
+#define PROTOCOL_VERSION 9u
 /* The version of a network whose genesis names none. */
 #define PROTOCOL_VERSION_FIRST 1u
 
