@@ -343,8 +343,9 @@ enum admin_event_type {
 			    * number, reason: step, proposal, account */
 	ADMIN_EVENT_REGISTER, /* index: act, account, reason: state */
 	ADMIN_EVENT_MEMBER,   /* account, reason: step, index: act or 0 */
+	ADMIN_EVENT_HALT,     /* amount: the extension of deadlines, in ms */
 };
-#define ADMIN_EVENT_TYPES	 21
+#define ADMIN_EVENT_TYPES	 22
 #define ADMIN_ALERT_EQUIVOCATION "equivocation"
 
 struct admin_event {

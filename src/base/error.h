@@ -367,6 +367,14 @@
 	  "the dates are outside the allowed range",                           \
 	  "choose dates within the range; `bcai-gov params` lists the limits " \
 	  "for voting periods and invitations")                                \
+	X(BYTE_BUDGET, 458, "byte_budget",                                     \
+	  "the account has used its byte budget for this governance epoch",    \
+	  "wait for the next governance epoch; you can still vote, object "    \
+	  "and appeal")                                                        \
+	X(KEY_RESERVED, 459, "key_reserved",                                   \
+	  "the key is reserved by a pending act of the membership register",   \
+	  "wait until the act has ended; `bcai-gov members acts` lists the "   \
+	  "acts")                                                              \
 	/* Keys. */                                                            \
 	X(KEY_UNKNOWN, 500, "key_unknown", "key not found",                    \
 	  "`bcai-gov key list` lists the keys; use --keys to select another "  \

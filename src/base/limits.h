@@ -15,7 +15,9 @@
 #define LIMIT_REPUTATION_TOTAL	 (UINT64_C(1) << 40) /* milli-points */
 #define LIMIT_VALIDATOR_WEIGHT	 (UINT64_C(1) << 32) /* of one validator */
 #define LIMIT_PROPOSALS_OPEN	 1024u
+#define LIMIT_RESERVED_VOTES	 128u /* constitutional; as many appeals */
 #define LIMIT_DRAFTS_PER_ACCOUNT 3u
+#define LIMIT_DRAFTS_MAX	 64u /* with a larger proposal.max_open */
 #define LIMIT_TITLE_BYTES	 200u
 #define LIMIT_DESCRIPTION_BYTES	 (256u * 1024u)
 #define LIMIT_REASON_BYTES	 1024u
@@ -30,21 +32,22 @@
 #define LIMIT_FORMER_KEYS	 32u   /* and as many that appeals took back */
 #define LIMIT_ACTS_OF_MEMBER	 2u    /* not over, or not ratified yet */
 #define LIMIT_ACTS_OPEN		 (LIMIT_ACTS_OF_MEMBER * LIMIT_COUNCIL)
-#define LIMIT_VOTES_OPEN	 (LIMIT_PROPOSALS_OPEN + LIMIT_ACTS_OPEN)
-#define LIMIT_TX_BYTES		 (320u * 1024u)
-#define LIMIT_TX_BALLOTS	 128u
-#define LIMIT_BALLOT_CHANGES	 16u
-#define LIMIT_DELEGATIONS	 16u   /* of one account at a time */
-#define LIMIT_DELEGATION_DEPTH	 16u   /* hops */
-#define LIMIT_STAKE_LOTS	 1024u /* of one account */
-#define LIMIT_BATCH_BYTES	 (512u * 1024u)
-#define LIMIT_BATCH_TXS		 4096u
-#define LIMIT_BLOCK_BATCHES	 512u
-#define LIMIT_NONCE_WINDOW	 64u
-#define LIMIT_CHAIN_ID_BYTES	 64u
-#define LIMIT_HOST_BYTES	 253u
-#define LIMIT_EVIDENCE_BYTES	 4096u /* in a transaction */
-#define LIMIT_VALIDITY_MS	 (UINT64_C(24) * 3600 * 1000)
+#define LIMIT_VOTES_OPEN                                                       \
+	(LIMIT_PROPOSALS_OPEN + 2 * LIMIT_RESERVED_VOTES + LIMIT_ACTS_OPEN)
+#define LIMIT_TX_BYTES	       (320u * 1024u)
+#define LIMIT_TX_BALLOTS       128u
+#define LIMIT_BALLOT_CHANGES   16u
+#define LIMIT_DELEGATIONS      16u   /* of one account at a time */
+#define LIMIT_DELEGATION_DEPTH 16u   /* hops */
+#define LIMIT_STAKE_LOTS       1024u /* of one account */
+#define LIMIT_BATCH_BYTES      (512u * 1024u)
+#define LIMIT_BATCH_TXS	       4096u
+#define LIMIT_BLOCK_BATCHES    512u
+#define LIMIT_NONCE_WINDOW     64u
+#define LIMIT_CHAIN_ID_BYTES   64u
+#define LIMIT_HOST_BYTES       253u
+#define LIMIT_EVIDENCE_BYTES   4096u /* in a transaction */
+#define LIMIT_VALIDITY_MS      (UINT64_C(24) * 3600 * 1000)
 
 /* Only a transaction with a longer description than this may be larger. */
 #define LIMIT_SHORT_DESCRIPTION_BYTES (16u * 1024u)

@@ -93,4 +93,42 @@ uint32_t protocol_version_supported(void);
 /* Nodes write small payloads into the sign log (ADR 0022). */
 #define PROTOCOL_SIGN_LOG_PAYLOADS 8u
 
+/* --- Version 9 --- */
+
+/* Each account has a budget of transaction bytes. SPEC governance 18. */
+#define PROTOCOL_BYTE_BUDGET 9u
+/* Only an account that may propose can amend a draft. */
+#define PROTOCOL_AMEND_STANDING 9u
+/* Constitutional proposals and appeals have their own voting slots. SPEC
+ * governance 7. */
+#define PROTOCOL_RESERVED_SLOTS 9u
+/* An account can have as many drafts as open proposals. */
+#define PROTOCOL_MORE_DRAFTS 9u
+/* Parameters for statutes: participation quorums up to 100%, unanimity, fixed
+ * ends, unopposed votes, and emergency proposals by the council only. */
+#define PROTOCOL_STATUTE_RULES 9u
+/* A halt of the network extends running deadlines. SPEC governance 19. */
+#define PROTOCOL_HALT_EXTENSION 9u
+/* A scheduled upgrade can be lowered or cancelled. SPEC governance 11.1. */
+#define PROTOCOL_UPGRADE_CORRECTION 9u
+/* Proposals change the timing of consensus and checkpoints. SPEC governance
+ * 12.1. */
+#define PROTOCOL_TIMING_CHANGES 9u
+/* The largest step does not apply when a council act is reverted. */
+#define PROTOCOL_FULL_REVERT 9u
+/* The new keys of pending register acts are reserved. SPEC members 4. */
+#define PROTOCOL_RESERVED_KEYS 9u
+/* Votes on the register use an earlier membership, and invitations can count as
+ * members. SPEC members 5.4, 7.4. */
+#define PROTOCOL_ELECTORATES 9u
+/* A registrar's seat follows the account's key. SPEC members 6.5. */
+#define PROTOCOL_SEATS_FOLLOW 9u
+/* A member can replace their own key, and a replacement can be repeated against
+ * an objection. SPEC members 4.5, 4.6. */
+#define PROTOCOL_KEY_RECOVERY 9u
+/* Undoing an invitation also removes members who were excluded or had left. */
+#define PROTOCOL_FULL_UNINVITE 9u
+/* Fast growth of the membership raises a detector alert. */
+#define PROTOCOL_GROWTH_ALERT 9u
+
 #endif

@@ -5,15 +5,18 @@ libgovernance_a_SOURCES = \
 	src/governance/governance.c src/governance/governance.h \
 	src/governance/internal.h \
 	src/governance/names.c \
+	src/governance/network_params.c src/governance/network_params.h \
 	src/governance/node_label.c src/governance/node_label.h \
 	src/governance/params.c src/governance/params.h \
 	src/governance/params_later.h \
 	src/governance/payload.c src/governance/payload.h \
 	src/governance/prose.c src/governance/prose.h \
+	src/governance/statute_parameters.h \
 	src/governance/token_text.c src/governance/token_text.h \
 	src/governance/settings.c src/governance/settings.h \
 	src/governance/types.h \
 	src/governance/accounts/accounts.c src/governance/accounts/accounts.h \
+	src/governance/accounts/budget.c src/governance/accounts/budget.h \
 	src/governance/accounts/largest.c src/governance/accounts/largest.h \
 	src/governance/accounts/snapshot.h \
 	src/governance/accounts/stake.c src/governance/accounts/stake.h \
@@ -43,6 +46,7 @@ libgovernance_a_SOURCES = \
 	src/governance/detectors/detect_payload.c src/governance/detectors/detect_payload.h \
 	src/governance/detectors/detect_sybil.c \
 	src/governance/detectors/funnels.c src/governance/detectors/funnels.h \
+	src/governance/detectors/growth.c \
 	src/governance/detectors/late.c \
 	src/governance/detectors/replays.c src/governance/detectors/replays.h \
 	src/governance/detectors/submissions.c src/governance/detectors/submissions.h \
@@ -55,6 +59,8 @@ libgovernance_a_SOURCES = \
 	src/governance/proposals/deadlines.c src/governance/proposals/deadlines.h \
 	src/governance/proposals/deposit.c \
 	src/governance/proposals/execute.c src/governance/proposals/execute.h \
+	src/governance/proposals/halt.c \
+	src/governance/proposals/slots.c src/governance/proposals/slots.h \
 	src/governance/proposals/life.c \
 	src/governance/proposals/prolong.c \
 	src/governance/proposals/proposal.c src/governance/proposals/proposal.h \

@@ -68,24 +68,27 @@ static enum err check_stake(const struct governance *g, uint32_t account,
 		       token_text(has, stake), token_text(needs, min));
 }
 
-static enum err check_network_room(const struct governance *g,
-				   struct err_text *text)
+/* A secretary can prepare a whole agenda as drafts. */
+static uint64_t drafts_max(const struct governance *g)
 {
-	if (g->open < LIMIT_PROPOSALS_OPEN)
-		return ERR_OK;
-	return err_set(text, ERR_TOO_MANY_OPEN,
-		       "the network has reached its limit of %u open proposals",
-		       g->open);
+	uint64_t max =
+		governance_param_global(&g->params, PARAM_PROPOSAL_MAX_OPEN);
+
+	if (!rule_applies(g, PROTOCOL_MORE_DRAFTS) ||
+	    max < LIMIT_DRAFTS_PER_ACCOUNT)
+		return LIMIT_DRAFTS_PER_ACCOUNT;
+	return max < LIMIT_DRAFTS_MAX ? max : LIMIT_DRAFTS_MAX;
 }
 
 static enum err check_room(const struct governance *g, uint32_t account,
-			   bool draft, struct err_text *text)
+			   enum slot_kind kind, bool draft,
+			   struct err_text *text)
 {
 	const struct governance_account *a = &g->accounts.list[account];
 	uint64_t max =
 		governance_param_global(&g->params, PARAM_PROPOSAL_MAX_OPEN);
 
-	if (draft && a->drafts >= LIMIT_DRAFTS_PER_ACCOUNT)
+	if (draft && a->drafts >= drafts_max(g))
 		return err_set(text, ERR_TOO_MANY_OPEN,
 			       "the account has reached its limit of %u drafts",
 			       (unsigned)a->drafts);
@@ -94,7 +97,20 @@ static enum err check_room(const struct governance *g, uint32_t account,
 			       "the account has %u open proposals and has "
 			       "reached its limit (proposal.max_open)",
 			       (unsigned)a->open);
-	return draft ? ERR_OK : check_network_room(g, text);
+	return draft ? ERR_OK : slots_check(g, account, kind, false, text);
+}
+
+static enum err check_proposer(const struct governance *g, uint32_t account,
+			       uint32_t type, struct err_text *text)
+{
+	if (type == TYPE_EMERGENCY &&
+	    governance_param_global(&g->params, PARAM_EMERGENCY_COUNCIL_ONLY) &&
+	    !council_has_member(g, account))
+		return err_set(
+			text, ERR_UNAUTHORISED,
+			"only council members can submit emergency proposals "
+			"(emergency.council_only); choose another type");
+	return check_stake(g, account, text);
 }
 
 /* What is made stays on record, also when it is cancelled at once. */
@@ -134,7 +150,8 @@ static enum err check_own(const struct governance *g,
 	if ((states & 1u << e->p.state) == 0)
 		return err_set(text, ERR_WRONG_STATE, "proposal %u is %s",
 			       number, proposal_state_name(e->p.state));
-	if (ctx->time_ms >= proposal_deadline_ms(&e->p))
+	if (ctx->time_ms >= proposal_deadline_ms(&e->p) &&
+	    !slots_keep_waiting(g, &e->p))
 		return err_set(
 			text, ERR_WRONG_STATE,
 			"proposal %u will no longer be %s in the next block",
@@ -142,11 +159,27 @@ static enum err check_own(const struct governance *g,
 	return ERR_OK;
 }
 
+static enum err check_contents(const struct governance *g,
+			       const struct governance_context *ctx,
+			       const struct action_list *actions, uint32_t type,
+			       struct err_text *text)
+{
+	enum err err = contents_check(g, ctx, actions, type, text);
+
+	return err ? err : electorate_check(g, ctx->time_ms, actions, text);
+}
+
 static enum err check_submit(const struct governance *g,
 			     const struct governance_context *ctx,
 			     const struct payload_submit *s,
 			     struct err_text *text)
 {
+	const struct proposal p = {
+		.type = (enum proposal_type)s->type,
+		.starts_ms = s->starts_ms,
+		.ends_ms = s->ends_ms,
+		.appeals = appeal_of(&s->actions),
+	};
 	enum err err;
 
 	if (!proposal_type_name(s->type))
@@ -154,18 +187,21 @@ static enum err check_submit(const struct governance *g,
 			       s->type);
 	err = check_texts(g, ctx->account, s->title, s->description, text);
 	if (err == ERR_OK)
-		err = contents_check(g, ctx, &s->actions, s->type, text);
+		err = check_contents(g, ctx, &s->actions, s->type, text);
 	if (err == ERR_OK)
 		err = appeal_check(g, ctx, s, text);
-	if (err == ERR_OK && appeal_is_own(g, ctx, appeal_of(&s->actions)))
-		return check_network_room(g, text);
+	if (err == ERR_OK && appeal_is_own(g, ctx, p.appeals))
+		return slots_check(g, ctx->account, SLOT_APPEAL,
+				   appeal_is_guaranteed(g, ctx, p.appeals),
+				   text);
 	if (err == ERR_OK)
 		err = dates_check(&g->params, s->type, expected_ms(ctx),
 				  s->starts_ms, s->ends_ms, text);
 	if (err == ERR_OK)
-		err = check_stake(g, ctx->account, text);
+		err = check_proposer(g, ctx->account, s->type, text);
 	if (err == ERR_OK)
-		err = check_room(g, ctx->account, s->draft, text);
+		err = check_room(g, ctx->account, slot_kind_of(&p), s->draft,
+				 text);
 	if (err == ERR_OK)
 		err = check_pace(g, ctx->account, text);
 	if (err == ERR_OK && !s->draft)
@@ -186,14 +222,15 @@ static enum err check_publish(const struct governance *g,
 	if (err != ERR_OK)
 		return err;
 	contents_actions(e, &actions, room);
-	err = contents_check(g, ctx, &actions, e->p.type, text);
+	err = check_contents(g, ctx, &actions, e->p.type, text);
 	if (err == ERR_OK)
 		err = dates_check(&g->params, e->p.type, expected_ms(ctx),
 				  e->p.starts_ms, e->p.ends_ms, text);
 	if (err == ERR_OK)
-		err = check_stake(g, ctx->account, text);
+		err = check_proposer(g, ctx->account, e->p.type, text);
 	if (err == ERR_OK)
-		err = check_room(g, ctx->account, false, text);
+		err = check_room(g, ctx->account, slot_kind_of(&e->p), false,
+				 text);
 	if (err == ERR_OK)
 		err = deposit_check(g, ctx->account, text);
 	return err;
@@ -212,7 +249,7 @@ static enum err check_amend(const struct governance *g,
 	if (err == ERR_OK)
 		err = check_own(g, ctx, a->proposal, 1u << STATE_DRAFT, text);
 	if (err == ERR_OK)
-		err = contents_check(g, ctx, &a->actions,
+		err = check_contents(g, ctx, &a->actions,
 				     entry_of(g, a->proposal)->p.type, text);
 	if (err == ERR_OK && appeal_of(&a->actions) > 0)
 		err = err_set(text, ERR_ACTION_NOT_ALLOWED,
@@ -221,6 +258,8 @@ static enum err check_amend(const struct governance *g,
 		err = dates_check(&g->params, entry_of(g, a->proposal)->p.type,
 				  expected_ms(ctx), a->starts_ms, a->ends_ms,
 				  text);
+	if (err == ERR_OK && rule_applies(g, PROTOCOL_AMEND_STANDING))
+		err = check_stake(g, ctx->account, text);
 	return err;
 }
 
@@ -307,16 +346,31 @@ static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 	return ERR_OK;
 }
 
-static enum err check_voter(const struct governance *g, uint32_t account,
+static enum err check_voter(const struct governance *g,
+			    const struct governance_context *ctx,
 			    const struct proposal *p, struct err_text *text)
 {
+	const uint32_t account = ctx->account;
 	char least[TOKEN_TEXT_BYTES];
 	struct power power;
 
-	if (governance_may_vote(g, p, account))
-		return ERR_OK;
-	if (accounts_power_in(&g->accounts, account, p, &power))
-		return err_set(text, ERR_KEY_TOO_NEW, "proposal %u", p->number);
+	/* The ledger has checked that a former key casts this ballot. */
+	if (accounts_power_in(&g->accounts, account, p, &power)) {
+		if (ctx->former_key || governance_key_may_vote(g, p, account))
+			return ERR_OK;
+		return err_set(
+			text, ERR_KEY_TOO_NEW, "proposal %u%s", p->number,
+			p->electorate_ms > 0
+				? " concerns the membership register, so the "
+				  "account's previous key votes on it"
+				: "");
+	}
+	if (governance_is_on_probation(g, p, account))
+		return err_set(
+			text, ERR_NOT_ELIGIBLE,
+			"proposal %u concerns the membership register, and the "
+			"account joined too recently (register.probation_ms)",
+			p->number);
 	if (governance_counts_heads(g) || g->accounts.list[account].standing)
 		return err_set(
 			text, ERR_NOT_ELIGIBLE,
@@ -365,7 +419,7 @@ static enum err check_ballot(const struct governance *g,
 			       number);
 	if (e->p.state != STATE_VOTING || ctx->time_ms >= e->p.voting_end_ms)
 		return refuse_not_voting(&e->p, text);
-	err = check_voter(g, ctx->account, &e->p, text);
+	err = check_voter(g, ctx, &e->p, text);
 	if (err)
 		return err;
 	standing = ballots_find(&e->ballots, ctx->account);

@@ -16,6 +16,7 @@ struct governance *governance_new(const struct hash *genesis,
 
 	g->genesis = *genesis;
 	g->params = *params;
+	network_params_default(&g->settings.network);
 	accounts_init(&g->accounts);
 	g->accounts.on_stake = entrust_change;
 	g->accounts.context = g;
@@ -59,6 +60,8 @@ void governance_free(struct governance **g)
 	watchers_fini(&old->watchers);
 	free(old->entries);
 	deadlines_fini(&old->deadlines);
+	for (size_t i = 0; i < SLOT_ORDINARY; i++)
+		deadlines_fini(&old->slots[i].queue);
 	acts_fini(&old->acts);
 	register_fini(&old->roll);
 	delegate_ranking_fini(&old->delegates);
@@ -200,6 +203,12 @@ enum err governance_set_council(struct governance *g,
 	return ERR_OK;
 }
 
+void governance_set_network(struct governance *g,
+			    const struct network_params *params)
+{
+	g->settings.network = *params;
+}
+
 void governance_set_protocol(struct governance *g, uint32_t version)
 {
 	g->settings.protocol = version > PROTOCOL_VERSION_FIRST ? version : 0;
@@ -234,10 +243,13 @@ uint32_t governance_epoch(const struct governance *g, uint64_t *ends_ms)
 uint64_t governance_next_deadline_ms(const struct governance *g)
 {
 	const struct deadlines *const all[] = {
-		&g->deadlines, &g->accounts.maturities, &g->acts.deadlines,
-		&g->chains.due, &g->roll.deadlines};
+		&g->accounts.maturities, &g->acts.deadlines, &g->chains.due,
+		&g->roll.deadlines};
 	uint64_t next = chain_batches_next_ms(g);
+	struct deadline first;
 
+	if (slots_next_deadline(g, &first) && first.time_ms < next)
+		next = first.time_ms;
 	if (members_next_ms(g) < next)
 		next = members_next_ms(g);
 	if (rotations_next_ms(g) < next)
@@ -245,8 +257,6 @@ uint64_t governance_next_deadline_ms(const struct governance *g)
 	if (governance_next_until_ms(g) < next)
 		next = governance_next_until_ms(g);
 	for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++) {
-		struct deadline first;
-
 		if (deadlines_first(all[i], &first) && first.time_ms < next)
 			next = first.time_ms;
 	}
@@ -297,6 +307,7 @@ const char *governance_event_name(uint32_t kind)
 		[EVENT_VALIDATORS] = "validators",
 		[EVENT_REGISTER] = "register",
 		[EVENT_MEMBER] = "member",
+		[EVENT_HALT] = "halt",
 	};
 
 	return kind < sizeof(names) / sizeof(names[0]) ? names[kind] : NULL;
@@ -471,8 +482,8 @@ bool governance_may_vote(const struct governance *g, const struct proposal *p,
 {
 	struct power power;
 
-	return p->state == STATE_VOTING &&
-	       governance_key_height(g, account) < p->snapshot_height &&
+	return p->state == STATE_VOTING && !member_is_invitation(g, account) &&
+	       governance_key_may_vote(g, p, account) &&
 	       accounts_power_in(&g->accounts, account, p, &power);
 }
 
@@ -483,7 +494,9 @@ unsigned __int128 governance_ballot_weight(const struct governance *g,
 	struct power power;
 
 	if (!proposal_was_opened(p))
-		return g->accounts.list[account].eligible
+		return g->accounts.list[account].eligible &&
+				       !governance_is_on_probation(g, p,
+								   account)
 			       ? tally_weight(&p->rules, total_for(g, p),
 					      &g->accounts.list[account].power)
 			       : 0;

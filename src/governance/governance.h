@@ -141,6 +141,9 @@ enum err governance_add_validator(struct governance *g,
 enum err governance_set_council(struct governance *g,
 				const struct council *council,
 				struct err_text *text) MUST_USE;
+/* Set the network parameters of the genesis, before any record is loaded. */
+void governance_set_network(struct governance *g,
+			    const struct network_params *params);
 /* At genesis: the version of the protocol that it names. */
 void governance_set_protocol(struct governance *g, uint32_t version);
 /* The one by which the block at `height` is judged. */
@@ -198,6 +201,11 @@ void governance_note_replay(struct governance *g, uint32_t account);
 
 /* ---- Time ---- */
 
+/* Report the times of the last block and of the next one, before
+ * governance_advance for that block. If the gap was a halt, the block extends
+ * the running deadlines. */
+void governance_note_gap(struct governance *g, uint64_t since_ms,
+			 uint64_t time_ms);
 /* A block begins: forget the last block's events, then do everything due at
  * `time_ms`, ordered by (deadline, number), as governance_work. Call it first
  * for every block, with times that never fall. */
@@ -241,7 +249,11 @@ enum governance_event_kind {
 				`account` is its member, or else its author */
 	EVENT_MEMBER =
 		25, /* `from`: enum member_step; `amount`: by which act, or 0 */
+	EVENT_HALT = 26, /* running deadlines moved by `amount` ms */
 };
+
+/* In an EVENT_PARAMETER, the index of network parameter 0. */
+#define EVENT_NETWORK_PARAMETER 0x8000u
 
 enum validators_step {
 	VALIDATORS_MADE = 1,   /* they are next */

@@ -15,6 +15,7 @@
 #include "governance/proposals/contents.h"
 #include "governance/proposals/council.h"
 #include "governance/proposals/deadlines.h"
+#include "governance/proposals/slots.h"
 #include "governance/prose.h"
 #include "governance/settings.h"
 #include "governance/validators/candidates.h"
@@ -228,6 +229,16 @@ void evidence_apply(struct governance *g, const struct governance_context *ctx,
  * not need. */
 void offences_settle(struct governance *g);
 
+/* The extension of deadlines after a halt, while it is in progress. */
+struct halt {
+	uint64_t since_ms;	  /* time of the last block before the halt */
+	uint64_t length_ms;	  /* 0: there is none */
+	uint32_t proposals, acts; /* examined so far */
+	bool extended;
+};
+/* Do one unit of that work. Returns false if none was left. */
+bool halt_extend_some(struct governance *g);
+
 struct load; /* load.c's */
 
 struct governance {
@@ -257,6 +268,9 @@ struct governance {
 	uint32_t opened;
 	uint32_t vetoes; /* of all proposals */
 	struct deadlines deadlines;
+	struct reserved_slots slots[SLOT_ORDINARY];
+	struct census census;
+	struct halt halt;
 	struct watchers watchers;
 	struct acts acts;
 	struct member_register roll;
@@ -290,6 +304,13 @@ struct governance {
 
 	struct load *load; /* Owned; NULL unless records are being read. */
 };
+
+/* Whether the current block, or else the last block, has a rule of
+ * base/protocol.h. */
+static inline bool rule_applies(const struct governance *g, uint32_t rule)
+{
+	return governance_protocol(g, g->advance.height) >= rule;
+}
 
 /* NULL for a number that is none. */
 static inline struct entry *entry_of(const struct governance *g,
@@ -407,6 +428,8 @@ void deposit_burn(struct governance *g, struct entry *e, uint64_t height);
 void vote_changed(struct governance *g, struct entry *e, uint64_t time_ms);
 /* Prolong a vote by its late window; false when it cannot last longer. */
 bool vote_delay(struct governance *g, struct entry *e);
+/* Lengthen the voting period itself, which also moves the late window. */
+void vote_extend(struct governance *g, struct entry *e, uint64_t by_ms);
 
 enum err transfer_check(const struct governance *g,
 			const struct governance_context *ctx,

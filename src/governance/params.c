@@ -126,14 +126,17 @@ static const struct change *change_of(size_t index)
 		       : &type_changes[(index - PARAM_GLOBALS) % PARAM_TYPES];
 }
 
-/* Whose bound of dates it is; 0 for any other parameter. */
-static uint32_t dates_type(size_t index)
+/* The proposal type to which a later parameter belongs, or 0. */
+static uint32_t later_type(size_t index)
 {
-	if (index < PARAM_STANDARD_DELAY_MAX_MS ||
-	    index > PARAM_CROSSCHAIN_VOTING_MAX_MS)
-		return 0;
-	return 1 +
-	       (uint32_t)(index - PARAM_STANDARD_DELAY_MAX_MS) / PARAM_DATES;
+	if (index >= PARAM_STANDARD_DELAY_MAX_MS &&
+	    index <= PARAM_CROSSCHAIN_VOTING_MAX_MS)
+		return 1 + (uint32_t)(index - PARAM_STANDARD_DELAY_MAX_MS) /
+				   PARAM_DATES;
+	if (index >= PARAM_STANDARD_QUORUM_AGAINST &&
+	    index <= PARAM_CROSSCHAIN_QUORUM_AGAINST)
+		return 1 + (uint32_t)(index - PARAM_STANDARD_QUORUM_AGAINST);
+	return index == PARAM_EMERGENCY_COUNCIL_ONLY ? TYPE_EMERGENCY : 0;
 }
 
 void governance_param_info(struct governance_param_info *out, size_t index)
@@ -142,7 +145,7 @@ void governance_param_info(struct governance_param_info *out, size_t index)
 	const struct row *row = row_of(index, &type);
 	const struct change *change = change_of(index);
 
-	out->type = type ? type : dates_type(index);
+	out->type = type ? type : later_type(index);
 	out->class = change->class;
 	out->step = change->step;
 	out->since = index < PARAM_ALWAYS
@@ -156,6 +159,26 @@ void governance_param_info(struct governance_param_info *out, size_t index)
 	out->value_default = row->value[type ? type - 1 : 0];
 	out->min = row->min;
 	out->max = row->max;
+}
+
+void governance_param_info_in(struct governance_param_info *out, size_t index,
+			      uint32_t protocol)
+{
+	governance_param_info(out, index);
+	if (protocol >= PROTOCOL_STATUTE_RULES || out->type == 0)
+		return;
+	if (index == type_index(out->type, PARAM_TYPE_QUORUM_BP))
+		out->max = 6000;
+	if (index == type_index(out->type, PARAM_TYPE_APPROVAL_BP))
+		out->max = 9000;
+}
+
+bool governance_param_binds_registrars(size_t index)
+{
+	return (index >= PARAM_REGISTER_REPLACE_DELAY_MS &&
+		index <= PARAM_INVITATION_MAX_PER_EPOCH) ||
+	       (index >= PARAM_REGISTER_PROBATION_MS &&
+		index <= PARAM_INVITATION_MAY_VOTE);
 }
 
 /* `name` is "TYPE.rest": the rest, or NULL. */
@@ -253,8 +276,27 @@ void governance_params_fast(struct governance_params *p)
 	}
 }
 
-void governance_params_members(struct governance_params *p)
+/* The rules of a typical association. An agenda of twenty items fits. */
+static void set_statute_rules(struct governance_params *p)
 {
+	p->value[PARAM_PROPOSAL_MAX_OPEN] = 25;
+	p->value[PARAM_PROPOSAL_MAX_PER_EPOCH] = 50;
+	p->value[PARAM_DETECT_FLOOD_ACCOUNT] = 30;
+	p->value[PARAM_BYTES_PER_EPOCH] = UINT64_C(1) << 20;
+	p->value[PARAM_INVITATION_MAY_VOTE] = 1;
+	p->value[PARAM_VOTE_FIXED_END] = 1;
+	p->value[PARAM_VOTE_IGNORE_UNOPPOSED] = 1;
+	p->value[PARAM_EMERGENCY_COUNCIL_ONLY] = 1;
+	for (uint32_t t = 1; t <= PROPOSAL_TYPES; t++) {
+		p->value[type_index(t, PARAM_TYPE_QUORUM_ABSTAIN)] = 1;
+		p->value[PARAM_STANDARD_QUORUM_AGAINST + t - 1] = 1;
+	}
+}
+
+void governance_params_members(struct governance_params *p, uint32_t protocol)
+{
+	if (protocol >= PROTOCOL_STATUTE_RULES)
+		set_statute_rules(p);
 	p->value[PARAM_MEMBERS_EQUAL] = 1;
 	p->value[PARAM_VOTE_MIN_STAKE] = 1;
 	p->value[PARAM_PROPOSAL_MIN_STAKE] = 0;

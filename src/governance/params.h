@@ -208,16 +208,16 @@
 	  1250, 1250, 1250, 1250,                                              \
 	  "length of the late window as a share of the voting period; a late " \
 	  "change of outcome extends voting by up to twice this length")       \
-	X(QUORUM_BP, "quorum_bp", "bp", 1, 6000, 1000, 1000, 1000, 1000, 1000, \
-	  1000, 1000,                                                          \
-	  "share of all voting power that must vote for, or abstain if "       \
-	  "abstentions count; ballots against do not count")                   \
+	X(QUORUM_BP, "quorum_bp", "bp", 1, 10000, 1000, 1000, 1000, 1000,      \
+	  1000, 1000, 1000,                                                    \
+	  "share of all voting power that must vote for, or cast another "     \
+	  "ballot that counts towards the quorum")                             \
 	X(QUORUM_ABSTAIN, "quorum_counts_abstain", "0 or 1", 0, 1, 1, 1, 0, 0, \
 	  0, 1, 1, "1 if abstentions count towards the quorum, otherwise 0")   \
-	X(APPROVAL_BP, "approval_bp", "bp", 5000, 9000, 5000, 5000, 6700,      \
+	X(APPROVAL_BP, "approval_bp", "bp", 5000, 10000, 5000, 5000, 6700,     \
 	  6700, 5000, 5000, 5000,                                              \
 	  "approval threshold: votes for, as a share of votes for and "        \
-	  "against")                                                           \
+	  "against; 10000 means unanimity")                                    \
 	X(APPROVAL_STRICT, "approval_strict", "0 or 1", 0, 1, 1, 1, 0, 0, 1,   \
 	  1, 1,                                                                \
 	  "1 if approval must exceed approval_bp; 0 if reaching it is enough") \
@@ -277,11 +277,17 @@ void governance_params_default(struct governance_params *p);
  * delay and timelock 1 s, voting 20 s, drafts 10 min, for every type. */
 void governance_params_fast(struct governance_params *p);
 
-/* Change those that the preset "members" sets (SPEC members 7). */
-void governance_params_members(struct governance_params *p);
+/* Apply the preset "members" for a network of this protocol version. SPEC
+ * members 7. */
+void governance_params_members(struct governance_params *p, uint32_t protocol);
 
 /* The row of parameter `index` < PARAM_COUNT. */
 void governance_param_info(struct governance_param_info *out, size_t index);
+/* The same, with the bounds of a protocol version. */
+void governance_param_info_in(struct governance_param_info *out, size_t index,
+			      uint32_t protocol);
+/* Whether the parameter limits the power of the registrars. */
+bool governance_param_binds_registrars(size_t index);
 /* The index of a name, or PARAM_COUNT. */
 size_t governance_param_find(const char *name);
 size_t governance_param_find_bytes(struct bytes name);

@@ -1,7 +1,7 @@
 /* Parameters added after the first release.
  *
  * To add a parameter, append its row here; there is no other list. The tables
- * in params.h and ledger/network_params.h cannot grow, because every genesis
+ * in params.h and network_params.h cannot grow, because every genesis
  * stores all of their values. A parameter from this file is stored in the
  * genesis and the state only if it differs from its default. The default must
  * therefore never change, and must give the behaviour from before the parameter
@@ -10,12 +10,13 @@
 #define BCAI_GOVERNANCE_PARAMS_LATER_H
 
 #include "governance/members/parameters.h"
+#include "governance/statute_parameters.h"
 
 /* X(symbol, name, unit, min, max, default, step, class, since, sentence)
  * step, class: as in struct governance_param_info
  * since: first protocol version in which the value may differ from the default
  * A per-type parameter needs seven rows, "standard.NAME" first. */
-#define PARAM_LATER_TABLE(X) PARAM_MEMBERS_TABLE(X)
+#define PARAM_LATER_TABLE(X) PARAM_MEMBERS_TABLE(X) PARAM_STATUTES_TABLE(X)
 
 /* X(symbol, name, unit, min, max, default, sentence) */
 #define NETWORK_PARAM_LATER_TABLE(X)

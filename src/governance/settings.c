@@ -32,6 +32,14 @@ bool settings_turn(struct governance_params *now, struct settings *s)
 	return any;
 }
 
+bool settings_network_is_pending(const struct settings *s)
+{
+	for (size_t i = 0; i < NETWORK_PARAM_COUNT; i++)
+		if (s->network_change[i].pending)
+			return true;
+	return false;
+}
+
 uint32_t settings_protocol(const struct settings *s, uint64_t height)
 {
 	if (s->upgrade.version && height >= s->upgrade.height)
@@ -56,6 +64,12 @@ void settings_upgrade(struct settings *s, const struct action_upgrade *next,
 	s->upgrade.build = next->build;
 	s->upgrade.height = turns ? UPGRADE_WAITS : next->height;
 	s->upgrade.not_before = turns ? next->height : 0;
+}
+
+void settings_cancel_upgrade(struct settings *s, uint64_t height)
+{
+	s->protocol = settings_protocol(s, height);
+	s->upgrade = (struct upgrade_plan){0};
 }
 
 void settings_begin_version(struct settings *s, uint32_t version,
@@ -224,6 +238,15 @@ static size_t params_written(const struct governance_params *now,
 	return count;
 }
 
+static void write_param(struct writer *w, uint64_t now,
+			const struct param_change *c)
+{
+	write_u64(w, now);
+	write_u64(w, c->changed_ms);
+	write_u8(w, c->pending);
+	write_u64(w, c->next);
+}
+
 void params_record_write(struct writer *w, const struct governance_params *now,
 			 const struct settings *s)
 {
@@ -231,17 +254,18 @@ void params_record_write(struct writer *w, const struct governance_params *now,
 
 	write_u8(w, RECORD_VERSION);
 	write_u16(w, (uint16_t)count);
-	for (size_t i = 0; i < count; i++) {
-		write_u64(w, now->value[i]);
-		write_u64(w, s->change[i].changed_ms);
-		write_u8(w, s->change[i].pending);
-		write_u64(w, s->change[i].next);
+	for (size_t i = 0; i < count; i++)
+		write_param(w, now->value[i], &s->change[i]);
+	for (size_t i = 0; i < NETWORK_PARAM_COUNT; i++) {
+		if (s->network_change[i].changed_ms == 0)
+			continue;
+		write_u8(w, (uint8_t)i);
+		write_param(w, s->network.value[i], &s->network_change[i]);
 	}
 }
 
 /* The reader turns bad when it is none. */
-static void read_param(struct reader *r, uint64_t *now, struct param_change *c,
-		       size_t index)
+static void read_param(struct reader *r, uint64_t *now, struct param_change *c)
 {
 	uint64_t in_force = read_u64(r);
 	uint8_t pending;
@@ -251,11 +275,31 @@ static void read_param(struct reader *r, uint64_t *now, struct param_change *c,
 	c->pending = pending == 1;
 	c->next = read_u64(r);
 	if (pending > 1 || (!pending && c->next != 0) ||
-	    (c->changed_ms == 0 && (pending || in_force != *now)) ||
-	    !governance_param_in_bounds(index, in_force) ||
-	    (pending && !governance_param_in_bounds(index, c->next)))
+	    (c->changed_ms == 0 && (pending || in_force != *now)))
 		r->bad = true;
 	*now = in_force;
+}
+
+static bool read_network(struct reader *r, struct settings *s)
+{
+	struct network_params scratch;
+
+	for (size_t least = 0; reader_left(r) > 0 && !r->bad;) {
+		size_t i = read_u8(r);
+		const struct param_change *c;
+
+		if (i < least || i >= NETWORK_PARAM_COUNT)
+			return false;
+		c = &s->network_change[i];
+		read_param(r, &s->network.value[i], &s->network_change[i]);
+		if (c->changed_ms == 0 ||
+		    network_param_set(&scratch, i, s->network.value[i], NULL) ||
+		    (c->pending &&
+		     network_param_set(&scratch, i, c->next, NULL)))
+			return false;
+		least = i + 1;
+	}
+	return true;
 }
 
 bool params_record_read(struct governance_params *now, struct settings *s,
@@ -270,9 +314,16 @@ bool params_record_read(struct governance_params *now, struct settings *s,
 	count = read_u16(&r);
 	if (count < PARAM_ALWAYS || count > PARAM_COUNT)
 		return false;
-	for (size_t i = 0; i < count; i++)
-		read_param(&r, &now->value[i], &s->change[i], i);
-	return reader_done(&r) && params_written(now, s) == count;
+	for (size_t i = 0; i < count; i++) {
+		const struct param_change *c = &s->change[i];
+
+		read_param(&r, &now->value[i], &s->change[i]);
+		if (!governance_param_in_bounds(i, now->value[i]) ||
+		    (c->pending && !governance_param_in_bounds(i, c->next)))
+			return false;
+	}
+	return read_network(&r, s) && reader_done(&r) &&
+	       params_written(now, s) == count;
 }
 
 void settings_record_write(struct writer *w, const struct settings *s)

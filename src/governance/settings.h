@@ -7,6 +7,7 @@
 #ifndef BCAI_GOVERNANCE_SETTINGS_H
 #define BCAI_GOVERNANCE_SETTINGS_H
 
+#include "governance/network_params.h"
 #include "governance/proposals/actions.h"
 
 struct param_change {
@@ -52,6 +53,9 @@ uint64_t upgrade_plan_from(const struct upgrade_plan *plan);
 
 struct settings {
 	struct param_change change[PARAM_COUNT];
+	struct network_params network; /* in force */
+	/* A pending change waits for the next consensus epoch. */
+	struct param_change network_change[NETWORK_PARAM_COUNT];
 	struct council council;
 	struct registrars registrars; /* in a record of their own */
 	struct validator_plan validators;
@@ -68,6 +72,9 @@ void settings_pending_params(struct governance_params *out,
 /* Put what is pending in force. False when nothing was. */
 bool settings_turn(struct governance_params *now, struct settings *s);
 
+/* Whether a change of a network parameter waits for a consensus epoch. */
+bool settings_network_is_pending(const struct settings *s);
+
 /* The version of the protocol by which the block at `height` is judged. */
 uint32_t settings_protocol(const struct settings *s, uint64_t height);
 /* Replace the plan: what is in force at `height` stays so until the new one is.
@@ -75,6 +82,8 @@ uint32_t settings_protocol(const struct settings *s, uint64_t height);
  * height, before with that. */
 void settings_upgrade(struct settings *s, const struct action_upgrade *next,
 		      uint64_t height);
+/* Drop the scheduled upgrade, which must not be in force at `height`. */
+void settings_cancel_upgrade(struct settings *s, uint64_t height);
 /* An epoch of this version begins at `height`. */
 void settings_begin_version(struct settings *s, uint32_t version,
 			    uint64_t height);
@@ -112,7 +121,8 @@ bool registrars_read(struct reader *r, struct registrars *all);
 /* The record of the parameters: their values, and the changes. Read it over the
  * values of the genesis: those that never changed must be the same. False when
  * the bytes are not one, or a value is out of its bounds. */
-#define PARAMS_RECORD_BYTES_MAX (1u + 2u + 25u * PARAM_COUNT)
+#define PARAMS_RECORD_BYTES_MAX                                                \
+	(1u + 2u + 25u * PARAM_COUNT + 26u * NETWORK_PARAM_COUNT)
 void params_record_write(struct writer *w, const struct governance_params *now,
 			 const struct settings *s);
 bool params_record_read(struct governance_params *now, struct settings *s,

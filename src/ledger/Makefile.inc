@@ -12,7 +12,6 @@ libledger_a_SOURCES = \
 	src/ledger/leaves.c src/ledger/leaves.h \
 	src/ledger/ledger.c src/ledger/ledger.h \
 	src/ledger/merkle.c src/ledger/merkle.h \
-	src/ledger/network_params.c src/ledger/network_params.h \
 	src/ledger/pool.c src/ledger/pool.h \
 	src/ledger/receipt.c src/ledger/receipt.h \
 	src/ledger/receipt_make.c \

@@ -215,11 +215,14 @@ void genesis_register_fast(struct genesis *g)
 {
 	g->governance.value[PARAM_REGISTER_REPLACE_DELAY_MS] = 3 * MS_SECOND;
 	g->governance.value[PARAM_REGISTER_EXCLUDE_DELAY_MS] = 3 * MS_SECOND;
+	if (g->protocol >= PROTOCOL_KEY_RECOVERY)
+		g->governance.value[PARAM_REGISTER_CONTESTED_DELAY_MS] =
+			10 * MS_SECOND;
 }
 
 void genesis_preset_members(struct genesis *g)
 {
-	governance_params_members(&g->governance);
+	governance_params_members(&g->governance, g->protocol);
 	for (uint32_t i = 0; i < g->account_count; i++) {
 		g->accounts[i].stake = !g->accounts[i].excluded;
 		g->accounts[i].reputation = 0;
@@ -255,10 +258,16 @@ static enum err check_validators(const struct genesis *g, struct err_text *text)
 /* SPEC governance 12: what a version brings is no part of an earlier one. */
 static enum err check_later(const struct genesis *g, struct err_text *text)
 {
-	for (size_t i = PARAM_ALWAYS; i < PARAM_COUNT; i++) {
+	for (size_t i = 0; i < PARAM_COUNT; i++) {
 		struct governance_param_info info;
 
-		governance_param_info(&info, i);
+		governance_param_info_in(&info, i, g->protocol);
+		if (g->governance.value[i] > info.max)
+			return err_set(
+				text, ERR_GENESIS,
+				"%s can be at most %llu in protocol version %u",
+				info.name, (unsigned long long)info.max,
+				g->protocol);
 		if (info.since > g->protocol &&
 		    g->governance.value[i] != info.value_default)
 			return err_set(text, ERR_GENESIS,

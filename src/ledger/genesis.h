@@ -15,7 +15,7 @@
 #include "crypto/sign.h"
 #include "governance/params.h"
 #include "governance/settings.h"
-#include "ledger/network_params.h"
+#include "governance/network_params.h"
 
 #define GENESIS_NAME_BYTES 64u /* at most, without the NUL */
 

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/protocol.h"
+#include "governance/accounts/budget.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/members/members.h"
 #include "ledger/globals.h"
@@ -12,19 +13,20 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define RESULT_DOMAIN	   "bcai-gov/result/1"
-#define KEY_NONCES	   'N'
-#define KEY_GLOBALS	   'L'
-#define VOTER_RECORD_BYTES 24 /* a nonce window, and what it voted on */
+#define RESULT_DOMAIN	    "bcai-gov/result/1"
+#define KEY_NONCES	    'N'
+#define KEY_GLOBALS	    'L'
+#define VOTER_RECORD_BYTES  24 /* a nonce window, and what it voted on */
+#define BUDGET_RECORD_BYTES 32 /* both, and its use of the byte budget */
 
 struct ledger {
 	struct hash genesis;
-	struct network_params params;
 	struct governance *governance; /* Owned. */
 	struct statetree *tree;	       /* Owned. */
 	struct globals globals;
 
 	struct nonce_window *windows; /* Owned; by account. */
+	struct budget_usage *usage;   /* Owned; by account. */
 	bool *window_changed;	      /* Owned; by account. */
 	uint32_t window_room;
 	uint32_t *changed; /* Owned; accounts, as they changed. */
@@ -75,9 +77,9 @@ static struct ledger *make(const struct hash *genesis_hash,
 	struct ledger *l = mem_alloc(sizeof(*l));
 
 	l->genesis = *genesis_hash;
-	l->params = head->network;
 	l->governance =
 		governance_new(genesis_hash, &head->governance, head->time_ms);
+	governance_set_network(l->governance, &head->network);
 	governance_set_judge(l->governance, &ledger_judge);
 	l->tree = statetree_new();
 	globals_init(&l->globals, genesis_hash, head->time_ms);
@@ -114,6 +116,7 @@ void ledger_free(struct ledger **l)
 	governance_free(&(*l)->governance);
 	statetree_free(&(*l)->tree);
 	free((*l)->windows);
+	free((*l)->usage);
 	free((*l)->window_changed);
 	free((*l)->changed);
 	free((*l)->results);
@@ -134,6 +137,8 @@ static void make_windows(struct ledger *l)
 		mem_resize(l->windows, l->window_room * sizeof(*l->windows));
 	l->window_changed = mem_resize(
 		l->window_changed, l->window_room * sizeof(*l->window_changed));
+	l->usage = mem_resize(l->usage, l->window_room * sizeof(*l->usage));
+	memset(l->usage + old, 0, (l->window_room - old) * sizeof(*l->usage));
 	memset(l->windows + old, 0,
 	       (l->window_room - old) * sizeof(*l->windows));
 	memset(l->window_changed + old, 0,
@@ -193,15 +198,20 @@ static void emit_window(struct outlet *o, uint32_t account)
 	const struct governance *g = o->l->governance;
 	const struct governance_account *a = governance_account(g, account);
 	uint8_t key[LEDGER_KEY_BYTES];
-	uint8_t record[VOTER_RECORD_BYTES];
+	uint8_t record[BUDGET_RECORD_BYTES];
+	bool has_usage = ledger_bytes_used(o->l, account, 0) > 0;
 	struct writer w;
 
 	writer_init(&w, record, sizeof(record));
 	write_u64(&w, o->l->windows[account].base);
 	write_u64(&w, o->l->windows[account].used);
-	if (governance_closes(g) && a->voted > 0) {
+	if (has_usage || (governance_closes(g) && a->voted > 0)) {
 		write_u32(&w, a->voted);
 		write_u32(&w, a->first_vote);
+	}
+	if (has_usage) {
+		write_u32(&w, o->l->usage[account].epoch);
+		write_u32(&w, o->l->usage[account].bytes);
 	}
 	emit(o, (struct bytes){key, ledger_key_nonces(key, account)},
 	     (struct bytes){record, w.size});
@@ -333,7 +343,9 @@ static enum err load_window(struct ledger *l, struct bytes key,
 	struct reader v;
 	struct nonce_window window;
 	uint32_t account, voted, first_vote;
-	bool is_voter = value.size == VOTER_RECORD_BYTES;
+	struct budget_usage usage = {0};
+	bool has_usage = value.size == BUDGET_RECORD_BYTES;
+	bool is_voter = has_usage || value.size == VOTER_RECORD_BYTES;
 
 	make_windows(l);
 	reader_init(&k, key.data + 1, key.size - 1);
@@ -343,6 +355,12 @@ static enum err load_window(struct ledger *l, struct bytes key,
 	window.used = read_u64(&v);
 	voted = is_voter ? read_u32(&v) : 0;
 	first_vote = is_voter ? read_u32(&v) : 0;
+	if (has_usage) {
+		usage.epoch = read_u32(&v);
+		usage.bytes = read_u32(&v);
+		is_voter = voted > 0 || first_vote > 0;
+		v.bad |= usage.bytes == 0;
+	}
 	if (!reader_done(&k) || !reader_done(&v) ||
 	    account >= governance_account_count(l->governance) ||
 	    (window.used & 1 && window.base < UINT64_MAX) ||
@@ -351,6 +369,7 @@ static enum err load_window(struct ledger *l, struct bytes key,
 		return err_set(text, ERR_DATA_DAMAGED,
 			       "a nonce window record is invalid");
 	l->windows[account] = window;
+	l->usage[account] = usage;
 	return ERR_OK;
 }
 
@@ -467,7 +486,8 @@ static enum err check_key(const struct governance *g,
 	ctx->former_key = !public_key_equal(&a->key, &tx->account);
 	if (!ctx->former_key)
 		return ERR_OK;
-	if (!governance_is_key_appeal(g, &tx->account, &tx->payload))
+	if (!governance_former_key_may_sign(g, ctx->account, &tx->account,
+					    &tx->payload))
 		return err_set(text, ERR_KEY_REPLACED,
 			       "the signing key was replaced, or belongs to an "
 			       "invitation that was already accepted");
@@ -513,6 +533,20 @@ static enum err admit_version(const struct governance *g, uint64_t height,
 	return governance_check_version(g, height, payload, text);
 }
 
+bool ledger_is_charged(const struct ledger *l, uint32_t account,
+		       const struct tx *tx)
+{
+	return budget_applies(l->governance) &&
+	       !budget_exempts(l->governance, account, &tx->payload,
+			       tx->raw.size);
+}
+
+uint32_t ledger_bytes_used(const struct ledger *l, uint32_t account,
+			   uint64_t now_ms)
+{
+	return budget_used(l->governance, l->usage[account], now_ms);
+}
+
 /* SPEC transactions 5. */
 enum err ledger_admit(const struct ledger *l, uint32_t *account,
 		      const struct tx *tx, uint64_t now_ms,
@@ -547,7 +581,12 @@ enum err ledger_admit(const struct ledger *l, uint32_t *account,
 		return err;
 	if (account)
 		*account = ctx.account;
-	return governance_check(l->governance, &ctx, &tx->payload, text);
+	if (ledger_is_charged(l, ctx.account, tx))
+		err = budget_check(l->governance,
+				   ledger_bytes_used(l, ctx.account, now_ms),
+				   tx->raw.size, text);
+	return err ? err
+		   : governance_check(l->governance, &ctx, &tx->payload, text);
 }
 
 /* ---- Blocks ---- */
@@ -612,6 +651,8 @@ void ledger_block_begin(struct ledger *l, const struct ledger_block *block)
 	governance_note_block(l->governance, block->epoch, block->proposer);
 	if (block->seals)
 		governance_note_seal(l->governance);
+	governance_note_gap(l->governance, l->globals.last.time_ms,
+			    block->time_ms);
 	governance_advance(l->governance, block->height, block->time_ms);
 }
 
@@ -676,6 +717,28 @@ static void end_last(struct ledger *l)
 	l->last_is_open = false;
 }
 
+/* A refused transaction also takes space in its block, so it is charged even if
+ * its kind is exempt. */
+static enum err apply_within_budget(struct ledger *l, uint32_t *proposal,
+				    const struct governance_context *ctx,
+				    const struct tx *tx, struct err_text *text)
+{
+	const bool charged = ledger_is_charged(l, ctx->account, tx);
+	enum err err = ERR_OK;
+
+	if (charged)
+		err = budget_check(l->governance,
+				   ledger_bytes_used(l, ctx->account, 0),
+				   tx->raw.size, text);
+	if (!err)
+		err = governance_apply(l->governance, proposal, ctx,
+				       &tx->payload, text);
+	if (charged || (err && budget_applies(l->governance)))
+		budget_charge(l->governance, &l->usage[ctx->account],
+			      tx->raw.size);
+	return err;
+}
+
 /* SPEC ledger 3.2. */
 enum err ledger_apply_tx(struct ledger *l, enum err *code, const struct tx *tx,
 			 struct tx_place place, struct err_text *text)
@@ -707,8 +770,7 @@ enum err ledger_apply_tx(struct ledger *l, enum err *code, const struct tx *tx,
 	use_nonce(l, ctx.account, tx->nonce);
 	governance_events(l->governance, &result.event_begin);
 	result.account = ctx.account;
-	result.code = governance_apply(l->governance, &result.proposal, &ctx,
-				       &tx->payload, text);
+	result.code = apply_within_budget(l, &result.proposal, &ctx, tx, text);
 	make_windows(l);
 	if (result.code)
 		result.proposal = 0;
@@ -742,7 +804,7 @@ void ledger_block_end(struct ledger *l, struct ledger_update *up,
 	up->result_count = l->result_count;
 	merkle_root(&up->results_root, &l->result_leaves);
 	up->events = governance_events(l->governance, &up->event_count);
-	globals_advance(&l->globals, &l->params, up);
+	globals_advance(&l->globals, ledger_params(l), up);
 	up->checkpoint_due = l->globals.checkpoint_height == l->block.height;
 	if (up->checkpoint_due) {
 		l->checkpoint_due = true;
@@ -824,7 +886,7 @@ const struct governance *ledger_governance(const struct ledger *l)
 
 const struct network_params *ledger_params(const struct ledger *l)
 {
-	return &l->params;
+	return &governance_settings(l->governance)->network;
 }
 
 struct nonce_window ledger_nonces(const struct ledger *l, uint32_t account)
@@ -846,8 +908,8 @@ uint64_t ledger_result_count(const struct ledger *l)
 size_t ledger_memory(const struct ledger *l)
 {
 	return sizeof(*l) + statetree_memory(l->tree) +
-	       l->window_room *
-		       (sizeof(*l->windows) + sizeof(*l->window_changed)) +
+	       l->window_room * (sizeof(*l->windows) + sizeof(*l->usage) +
+				 sizeof(*l->window_changed)) +
 	       l->changed_room * sizeof(*l->changed) +
 	       l->result_room * sizeof(*l->results);
 }
@@ -862,5 +924,5 @@ uint64_t ledger_checkpoint_deadline_ms(const struct ledger *l)
 	if (l->globals.fresh_blocks == 0)
 		return 0;
 	return l->globals.checkpoint_time_ms +
-	       l->params.value[NETWORK_CHECKPOINT_MS];
+	       ledger_params(l)->value[NETWORK_CHECKPOINT_MS];
 }

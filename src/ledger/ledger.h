@@ -190,6 +190,13 @@ const struct governance *ledger_governance(const struct ledger *l);
 const struct network_params *ledger_params(const struct ledger *l);
 /* The window of an account that exists; base is its next free nonce. */
 struct nonce_window ledger_nonces(const struct ledger *l, uint32_t account);
+/* Whether the transaction counts towards the byte budget of its account. */
+bool ledger_is_charged(const struct ledger *l, uint32_t account,
+		       const struct tx *tx);
+/* The bytes charged to the account in the current governance epoch, or 0 if
+ * that epoch has ended by `now_ms`. Pass 0 for the time of the latest block. */
+uint32_t ledger_bytes_used(const struct ledger *l, uint32_t account,
+			   uint64_t now_ms);
 /* Height of the last checkpoint; 0 before the first. */
 uint64_t ledger_checkpoint_height(const struct ledger *l);
 /* Results recorded since height 0. */

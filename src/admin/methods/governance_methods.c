@@ -75,6 +75,8 @@ json_t *tally_value_of(const struct proposal *p, const struct power_sum *total)
 	json_put(part, "bp", json_count(p->rules.quorum_bp));
 	json_put(part, "counts_abstain",
 		 json_boolean(p->rules.quorum_counts_abstain));
+	json_put(part, "counts_against",
+		 json_boolean(p->rules.quorum_counts_against));
 	json_put(o, "quorum", part);
 	part = json_object();
 	json_put(part, "required", json_u64(r.floor_required));
@@ -419,7 +421,8 @@ enum err rpc_PARAMS_LIST_handler(struct rpc_call *call)
 	const struct governance *g = call_governance(call);
 	const struct governance_params *p = governance_params(g);
 	const struct settings *settings = governance_settings(g);
-	const struct network_params *n = ledger_params(call_ledger(call));
+	const uint32_t protocol = governance_protocol(
+		g, ledger_last_block(call_ledger(call))->height);
 	struct governance_param_info info;
 	uint64_t next_epoch_ms;
 	json_t *list;
@@ -430,14 +433,18 @@ enum err rpc_PARAMS_LIST_handler(struct rpc_call *call)
 	for (size_t i = 0; i < PARAM_COUNT; i++) {
 		json_t *row;
 
-		governance_param_info(&info, i);
+		governance_param_info_in(&info, i, protocol);
 		row = param_value(&info, p->value[i]);
 		put_change(row, &settings->change[i], next_epoch_ms);
 		json_push(list, row);
 	}
 	for (size_t i = 0; i < NETWORK_PARAM_COUNT; i++) {
-		network_param_info(&info, i);
-		json_push(list, param_value(&info, n->value[i]));
+		json_t *row;
+
+		network_param_info_in(&info, i, protocol);
+		row = param_value(&info, settings->network.value[i]);
+		put_change(row, &settings->network_change[i], 0);
+		json_push(list, row);
 	}
 	rows_end();
 	call->result = json_object();

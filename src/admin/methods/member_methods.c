@@ -159,7 +159,8 @@ static bool fits(const struct filter *f, const struct governance *g,
 						act->approval_count)))
 		return false;
 	if (f->by_guardian &&
-	    !is_among(f->guardian, profile->guardians, profile->guardian_count))
+	    !is_among(f->guardian, profile->guardians.accounts,
+		      profile->guardians.count))
 		return false;
 	return fits_name(f, governance_name(g, account));
 }
@@ -231,10 +232,10 @@ static json_t *guardians_value(const struct governance *g,
 {
 	json_t *list = json_array();
 
-	for (uint32_t i = 0; i < profile->guardian_count; i++) {
+	for (uint32_t i = 0; i < profile->guardians.count; i++) {
 		json_t *row = json_object();
 
-		put_account(row, "account", g, profile->guardians[i]);
+		put_account(row, "account", g, profile->guardians.accounts[i]);
 		json_push(list, row);
 	}
 	return list;
@@ -270,7 +271,7 @@ enum err rpc_MEMBER_GET_handler(struct rpc_call *call)
 		 json_boolean(governance_is_registrar(g, account)));
 	json_put(o, "guardians", guardians_value(g, profile));
 	json_put(o, "guardians_threshold",
-		 json_count(profile->guardian_threshold));
+		 json_count(profile->guardians.threshold));
 	json_put(o, "acts", pending_value(g, profile));
 	call->result = o;
 	return ERR_OK;

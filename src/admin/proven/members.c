@@ -267,12 +267,14 @@ json_t *expect_member(struct proven *s, const json_t *params,
 	json_put(o, "acts",
 		 acts_about(s, a.index, json_object_get(said, "acts")));
 	guardians = json_array();
-	for (uint32_t i = 0; i < a.profile.guardian_count; i++)
-		json_push(guardians,
-			  json_pack("{so}", "account",
-				    current_key(s, a.profile.guardians[i])));
+	for (uint32_t i = 0; i < a.profile.guardians.count; i++)
+		json_push(
+			guardians,
+			json_pack("{so}", "account",
+				  current_key(
+					  s, a.profile.guardians.accounts[i])));
 	json_put(o, "guardians", guardians);
 	json_put(o, "guardians_threshold",
-		 json_count(a.profile.guardian_threshold));
+		 json_count(a.profile.guardians.threshold));
 	return o;
 }

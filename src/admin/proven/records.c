@@ -111,6 +111,8 @@ bool record_params(struct proven *s, struct governance_params *out,
 	if (!settings)
 		settings = &unused;
 	memset(settings->change, 0, sizeof(settings->change));
+	memset(settings->network_change, 0, sizeof(settings->network_change));
+	settings->network = s->head->network;
 	*out = s->head->governance;
 	return record_is_read(s, params_record_read(out, settings, record));
 }
@@ -137,11 +139,12 @@ static void read_profile(struct reader *r, struct member_profile *p)
 	p->invited_by = (uint32_t)read_varint_max(r, UINT32_MAX);
 	p->removed_by = (uint32_t)read_varint_max(r, UINT32_MAX);
 	p->joined_ms = read_varint(r);
-	p->guardian_count = read_u8(r);
-	p->guardian_threshold = read_u8(r);
-	r->bad = r->bad || p->guardian_count > LIMIT_GUARDIANS;
-	for (uint32_t i = 0; i < p->guardian_count && !r->bad; i++)
-		p->guardians[i] = (uint32_t)read_varint_max(r, UINT32_MAX);
+	p->guardians.count = read_u8(r);
+	p->guardians.threshold = read_u8(r);
+	r->bad = r->bad || p->guardians.count > LIMIT_GUARDIANS;
+	for (uint32_t i = 0; i < p->guardians.count && !r->bad; i++)
+		p->guardians.accounts[i] =
+			(uint32_t)read_varint_max(r, UINT32_MAX);
 }
 
 static void read_member_parts(struct reader *r, struct account_view *a,

@@ -31,7 +31,7 @@ json_t *expect_param(struct proven *s, const json_t *params, const json_t *said)
 {
 	const char *name = json_get_text(said, "name");
 	struct governance_param_info info;
-	struct param_change change = {0};
+	struct param_change change;
 	struct governance_params now;
 	struct settings settings;
 	size_t index, ours;
@@ -46,13 +46,12 @@ json_t *expect_param(struct proven *s, const json_t *params, const json_t *said)
 		return o;
 	genesis_param_info(&info, index);
 	ours = governance_param_find(name);
-	if (ours < PARAM_COUNT)
-		change = settings.change[ours];
+	change = ours < PARAM_COUNT ? settings.change[ours]
+				    : settings.network_change[index];
 	json_put(o, "name", json_string(info.name));
 	json_put(o, "value",
-		 json_u64(ours < PARAM_COUNT
-				  ? now.value[ours]
-				  : genesis_param_get(s->head, index)));
+		 json_u64(ours < PARAM_COUNT ? now.value[ours]
+					     : settings.network.value[index]));
 	json_put(o, "pending",
 		 change.pending ? json_u64(change.next) : json_null());
 	json_put(o, "changed_ms", json_time(change.changed_ms));

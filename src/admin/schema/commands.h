@@ -216,6 +216,7 @@ enum rpc_role {
 	X(BALLOT, "ballot")                                                    \
 	X(DELEGATION, "delegation")                                            \
 	X(TRANSFER, "transfer")                                                \
+	X(HALT, "halt")                                                        \
 	X(MATURITY, "maturity")                                                \
 	X(DEPOSIT, "deposit")                                                  \
 	X(VETO, "veto")                                                        \

@@ -132,6 +132,12 @@ static const struct rpc_field EPOCH_EVENT[] = {
 	{"epoch", "decimal", "Number of the new governance epoch"},
 	FIELDS_END};
 
+static const struct rpc_field HALT_EVENT[] = {
+	{"", "event", ""},
+	{"extended_ms", "decimal",
+	 "Length of the halt, by which the deadlines moved"},
+	FIELDS_END};
+
 static const struct rpc_field PARAMETER_EVENT[] = {
 	{"", "event", ""},
 	{"name", "string", "Parameter name"},
@@ -219,7 +225,10 @@ static const struct {
 			       "anchor, stake deposit or withdrawal progressed",
 			       CHAIN_EVENT},
 	[ADMIN_EVENT_EPOCH] = {"a governance epoch began", EPOCH_EVENT},
-	[ADMIN_EVENT_PARAMETER] = {"a governance parameter changed value",
+	[ADMIN_EVENT_HALT] = {"the network resumed after a halt and extended "
+			      "its running deadlines",
+			      HALT_EVENT},
+	[ADMIN_EVENT_PARAMETER] = {"a parameter changed value",
 				   PARAMETER_EVENT},
 	[ADMIN_EVENT_REPUTATION] = {"an account was awarded reputation",
 				    REPUTATION_EVENT},

@@ -89,6 +89,9 @@ static const struct rpc_field TALLY[] = {
 	 "Quorum as a share of the eligible voting power, in basis points"},
 	{"quorum.counts_abstain", "boolean",
 	 "Whether abstentions count towards the quorum"},
+	{"quorum.counts_against", "boolean",
+	 "Whether ballots against count towards the quorum and the token "
+	 "floor"},
 	{"floor.required", "decimal",
 	 "Token floor: the minimum combined stake of for and abstain ballots, "
 	 "in micro-tokens; 0 if there is no floor"},

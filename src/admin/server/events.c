@@ -95,9 +95,12 @@ static void put_chain(json_t *o, const struct admin_event *e)
 static const char *param_name(struct governance_param_info *info,
 			      uint32_t index)
 {
-	if (index >= PARAM_COUNT)
+	if (index < PARAM_COUNT)
+		governance_param_info(info, index);
+	else if (index - EVENT_NETWORK_PARAMETER < NETWORK_PARAM_COUNT)
+		network_param_info(info, index - EVENT_NETWORK_PARAMETER);
+	else
 		return NULL;
-	governance_param_info(info, index);
 	return info->name;
 }
 
@@ -203,6 +206,9 @@ json_t *event_value(const struct admin_event *e)
 	case ADMIN_EVENT_MATURITY:
 		json_put(o, "lots", json_count(e->index));
 		json_put(o, "amount", json_u64(e->amount));
+		break;
+	case ADMIN_EVENT_HALT:
+		json_put(o, "extended_ms", json_u64(e->amount));
 		break;
 	case ADMIN_EVENT_EPOCH:
 		json_put(o, "epoch", json_u64(e->amount));

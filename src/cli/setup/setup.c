@@ -182,11 +182,11 @@ bool setup_counts_heads(const struct genesis *genesis)
 	return genesis->governance.value[PARAM_MEMBERS_EQUAL] != 0;
 }
 
-enum err setup_params(struct cli *cli, struct genesis *genesis,
-		      struct err_text *text)
+static enum err take_params(struct cli *cli, struct genesis *genesis,
+			    struct err_text *text)
 {
 	const char *pair;
-	enum err e = take_preset(cli, genesis, text);
+	enum err e = ERR_OK;
 	int at = 0;
 
 	while (!e && (pair = cli_option_next(cli, "param", &at))) {
@@ -205,6 +205,18 @@ enum err setup_params(struct cli *cli, struct genesis *genesis,
 		free(name);
 	}
 	return e;
+}
+
+/* The preset depends on the protocol version, which is one of the parameters,
+ * and the other parameters override the preset. So they are applied twice. */
+enum err setup_params(struct cli *cli, struct genesis *genesis,
+		      struct err_text *text)
+{
+	enum err e = take_params(cli, genesis, text);
+
+	if (!e)
+		e = take_preset(cli, genesis, text);
+	return e ? e : take_params(cli, genesis, text);
 }
 
 enum err setup_passphrase(struct cli *cli, struct passphrase **out,

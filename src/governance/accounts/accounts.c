@@ -4,6 +4,7 @@
 #include "base/assert.h"
 #include "crypto/table_hash.h"
 #include "governance/accounts/stake.h"
+#include "governance/members/members.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -294,10 +295,16 @@ void accounts_settle(struct accounts *a, struct governance_account *x)
 static void keep_version(struct accounts *a, struct governance_account *x,
 			 uint64_t from)
 {
-	/* Who was no member had nothing that counted. */
+	const uint64_t standing_ms = x->standing ? x->profile->standing_ms : 0;
+	const bool may_count = !x->standing || standing_ms > 0;
 	const struct account_version v = {
-		x->from, x->standing ? 0 : x->power.tokens,
-		x->standing ? 0 : x->base, x->base_epoch};
+		.from = x->from,
+		.stake = may_count ? x->power.tokens : 0,
+		.reputation = may_count ? x->base : 0,
+		.epoch = x->base_epoch,
+		.standing = may_count ? x->standing : 0,
+		.standing_ms = standing_ms,
+	};
 	struct account_history *h;
 	uint32_t count;
 
@@ -324,29 +331,51 @@ version_at(const struct governance_account *x, uint64_t height)
 	return NULL;
 }
 
+/* Whether the membership status allows the account to vote. SPEC members 5.4,
+ * 7.4. */
+static bool is_in_electorate(const struct governance_account *x,
+			     const struct account_version *v,
+			     const struct snapshot *s)
+{
+	uint8_t standing = v ? v->standing : x->standing;
+	uint64_t standing_ms;
+
+	if (s->electorate_ms > 0 && x->profile &&
+	    x->profile->joined_ms >= s->electorate_ms)
+		return false;
+	if (standing == MEMBER_ACTIVE)
+		return true;
+	standing_ms = v ? v->standing_ms : x->profile->standing_ms;
+	if (standing == MEMBER_INVITED)
+		return s->invitations_vote && standing_ms > s->time_ms;
+	return s->electorate_ms > 0 && standing_ms >= s->electorate_ms;
+}
+
 bool accounts_power_at(const struct accounts *a, uint32_t account,
 		       const struct snapshot *s, struct power *out)
 {
 	const struct governance_account *x = &a->list[account];
-	const struct account_version *v = NULL;
+	const bool is_current = x->from <= s->height;
+	const struct account_version *v =
+		is_current ? NULL : version_at(x, s->height);
 
 	memset(out, 0, sizeof(*out));
-	/* The genesis excludes for all time, the register from `from` on. */
-	if (x->excluded && (!x->standing || x->from <= s->height))
+	/* An exclusion by the genesis has no standing, and never ends. */
+	if ((x->excluded && !x->standing) || (!is_current && !v) ||
+	    !is_in_electorate(x, v, s))
 		return false;
-	if (x->from <= s->height) {
-		*out = x->power;
-		if (s->epoch != a->epoch || a->turn.active)
-			out->reputation = reputation_decayed(
-				a, x->base, s->epoch - x->base_epoch);
-	} else {
-		v = version_at(x, s->height);
-		if (!v)
-			return false;
+	if (s->counts_heads && (v ? v->standing : x->standing)) {
+		*out = (struct power){1, power_quadratic(1), 0};
+	} else if (v) {
 		out->tokens = v->stake;
 		out->quadratic = power_quadratic(v->stake);
 		out->reputation = reputation_decayed(a, v->reputation,
 						     s->epoch - v->epoch);
+	} else {
+		*out = x->power;
+		if (s->epoch != a->epoch || a->turn.active)
+			out->reputation = reputation_decayed(
+				a, x->base, s->epoch - x->base_epoch);
 	}
 	if (out->reputation > 0 || out->tokens >= s->vote_min_stake)
 		return true;
@@ -440,13 +469,15 @@ void accounts_set(struct accounts *a, uint32_t account, uint64_t from,
 }
 
 void accounts_set_standing(struct accounts *a, uint32_t account, uint64_t from,
-			   uint8_t standing, uint64_t stake)
+			   uint8_t standing, uint64_t standing_ms,
+			   uint64_t stake)
 {
 	struct governance_account *x = &a->list[account];
 
 	/* First what open votes see is kept, under the standing that it had. */
 	accounts_set(a, account, from, x->power.tokens, x->power.reputation);
 	x->standing = standing;
+	x->profile->standing_ms = standing_ms;
 	x->excluded = standing != 0;
 	accounts_set(a, account, from, stake, x->power.reputation);
 }

@@ -20,6 +20,10 @@ struct account_version {
 	uint64_t stake;	     /* mature */
 	uint64_t reputation; /* as of `epoch` */
 	uint32_t epoch;
+	/* Set for a non-member who counts in some votes; otherwise zeros. See
+	 * member_profile.standing_ms. */
+	uint8_t standing;
+	uint64_t standing_ms;
 };
 
 struct account_history {
@@ -144,9 +148,10 @@ void accounts_set(struct accounts *a, uint32_t account, uint64_t from,
 		  uint64_t stake, uint64_t reputation);
 
 /* From snapshot `from` on it has this standing (enum member_state) and mature
- * stake. */
+ * stake. The account must have a profile, which gets `standing_ms`. */
 void accounts_set_standing(struct accounts *a, uint32_t account, uint64_t from,
-			   uint8_t standing, uint64_t stake);
+			   uint8_t standing, uint64_t standing_ms,
+			   uint64_t stake);
 
 /* The reputation after that many epochs: each leaves floor(r * kept_bp / 10^4).
  */

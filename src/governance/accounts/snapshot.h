@@ -7,6 +7,7 @@
 #ifndef BCAI_GOVERNANCE_SNAPSHOT_H
 #define BCAI_GOVERNANCE_SNAPSHOT_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct snapshot {
@@ -14,6 +15,9 @@ struct snapshot {
 	uint64_t time_ms;	 /* of that block */
 	uint64_t vote_min_stake; /* micro-tokens; the rule in force then */
 	uint32_t epoch;		 /* of governance */
+	uint64_t electorate_ms;	 /* as in struct proposal */
+	bool counts_heads;	 /* one member, one vote */
+	bool invitations_vote;	 /* valid invitations count as members */
 };
 
 #endif

@@ -51,6 +51,9 @@ enum err transfer_check(const struct governance *g,
 		return member_check_joined(g, to, text);
 	if (exists)
 		return check_room(g, ctx, to, text);
+	if (key_is_reserved(g, &t->to))
+		return err_set(text, ERR_KEY_RESERVED,
+			       "the key cannot receive stake yet");
 	if (g->accounts.count >= LIMIT_ACCOUNTS)
 		return err_set(text, ERR_TOO_MANY_ACCOUNTS, "%u",
 			       g->accounts.count);

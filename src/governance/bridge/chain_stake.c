@@ -211,7 +211,8 @@ static uint32_t receiver(struct governance *g,
 		return member_is_invitation(g, account) ? NO_ACCOUNT : account;
 	if (d->amount < governance_param_global(&g->params,
 						PARAM_ACCOUNT_MIN_STAKE) ||
-	    g->accounts.count >= LIMIT_ACCOUNTS)
+	    g->accounts.count >= LIMIT_ACCOUNTS ||
+	    key_is_reserved(g, &d->account))
 		return NO_ACCOUNT;
 	return account_make(g, &d->account, ctx->height, NO_ACCOUNT);
 }

@@ -59,7 +59,11 @@
 	X(NEEDED, 13, "validator-needed", false,                               \
 	  ("epoch", "view", "kind", "", ""),                                   \
 	  "a validator is proven to have broken the signing rules, but stays " \
-	  "until the others can reach a quorum without it")
+	  "until the others can reach a quorum without it")                    \
+	X(GROWTH, 14, "membership-growth", false,                              \
+	  ("new_members", "other_members", "window_ms", "", ""),               \
+	  "many members joined within a short time, compared with the number " \
+	  "of other members")
 
 enum detector {
 #define DETECT_ENUM(symbol, number, ...) DETECT_##symbol = (number),

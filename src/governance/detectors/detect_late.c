@@ -147,7 +147,8 @@ static bool brought_quorum(const struct tally_result *now,
 static bool search_init(struct search *s, const struct watch_end *end,
 			struct tally_result *now)
 {
-	if (!end->watch->late)
+	if (!end->watch->late ||
+	    tally_is_unopposed(end->tally, end->rules, end->total))
 		return false;
 	s->end = end;
 	tally_evaluate(&s->before, &end->watch->before, end->rules, end->total);

@@ -293,6 +293,8 @@ void watchers_add_alert(struct watchers *w, const struct alert *a)
 	w->alerts[w->alert_count] = *a;
 	w->alert_count++;
 	w->alerts[w->alert_count - 1].number = w->alert_count;
+	if (a->kind == DETECT_GROWTH)
+		w->growth_alert = w->alert_count;
 }
 
 void watch_raise(struct governance *g, uint32_t proposal, struct alert *a)

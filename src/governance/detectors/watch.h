@@ -35,6 +35,7 @@ struct watchers {
 	uint32_t alert_count;
 	uint32_t alert_capacity;
 	uint32_t alerts_flushed;
+	uint32_t growth_alert; /* the latest of its kind; 0: none */
 	struct submissions submissions;
 	struct replays replays;
 	struct funnels funnels;
@@ -46,6 +47,8 @@ void watchers_fini(struct watchers *w);
 
 /* The proposal was handed in for a vote. */
 void watch_submitted(struct governance *g, const struct entry *e);
+/* The account accepted its invitation. */
+void watch_joined(struct governance *g, uint32_t account);
 /* The account delegates to others than `before`. */
 struct trusted;
 void watch_delegations(struct governance *g, uint32_t account,

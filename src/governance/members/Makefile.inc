@@ -4,9 +4,12 @@ libgovernance_a_SOURCES += \
 	src/governance/members/appeals.c \
 	src/governance/members/directory.c \
 	src/governance/members/directory.h \
+	src/governance/members/electorate.c \
 	src/governance/members/form.c \
 	src/governance/members/form.h \
+	src/governance/members/guardians.c \
 	src/governance/members/invitations.c \
+	src/governance/members/joins.c \
 	src/governance/members/keys.c \
 	src/governance/members/member_record.c \
 	src/governance/members/members.h \
@@ -21,6 +24,8 @@ libgovernance_a_SOURCES += \
 	src/governance/members/register_load.c \
 	src/governance/members/registrars.c \
 	src/governance/members/removals.c \
+	src/governance/members/replacements.c \
+	src/governance/members/reserved_keys.c \
 	src/governance/members/requests.c
 EXTRA_DIST += src/governance/members/README.md \
 	src/governance/members/name_table.pl

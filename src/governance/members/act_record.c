@@ -9,6 +9,12 @@
 
 #define ERROR_NUMBER_MAX 999
 
+#define FLAG_GUARDIANS	1u
+#define FLAG_OWN	2u
+#define FLAG_CONTESTED	4u
+#define FLAG_HOLDS_SEAT 8u
+#define FLAGS_ALL	15u
+
 void register_act_keep(struct register_act *a, struct bytes ground,
 		       const struct public_key *keys)
 {
@@ -40,6 +46,24 @@ static void write_subject(struct writer *w, const struct register_act *a)
 	}
 }
 
+static bool has_tail(const struct register_act *a)
+{
+	return a->has_guardians || a->not_registrars > 0 ||
+	       a->appeal_until_ms > 0;
+}
+
+static void write_tail(struct writer *w, const struct register_act *a)
+{
+	write_varint(w, (a->has_guardians ? FLAG_GUARDIANS : 0) |
+				(a->is_own ? FLAG_OWN : 0) |
+				(a->is_contested ? FLAG_CONTESTED : 0) |
+				(a->holds_seat ? FLAG_HOLDS_SEAT : 0));
+	write_varint(w, a->not_registrars);
+	write_varint(w, a->appeal_until_ms);
+	if (a->has_guardians)
+		guardian_set_write(w, &a->guardians);
+}
+
 void register_act_record_write(struct writer *w, const struct register_act *a)
 {
 	write_u8(w, (uint8_t)a->kind);
@@ -56,6 +80,8 @@ void register_act_record_write(struct writer *w, const struct register_act *a)
 		write_varint(w, a->approvals[i]);
 	write_blob(w, a->ground, strlen(a->ground));
 	write_subject(w, a);
+	if (has_tail(a))
+		write_tail(w, a);
 }
 
 static uint32_t read_account(struct reader *r)
@@ -94,6 +120,27 @@ static const struct public_key *read_invitations(struct reader *r,
 	r->bad = r->bad ||
 		 member_check_body("", &keys, LIMIT_INVITATIONS, 1, NULL);
 	return keys.list;
+}
+
+static void read_tail(struct reader *r, struct register_act *a)
+{
+	uint64_t flags = read_varint_max(r, FLAGS_ALL);
+
+	a->has_guardians = (flags & FLAG_GUARDIANS) != 0;
+	a->is_own = (flags & FLAG_OWN) != 0;
+	a->is_contested = (flags & FLAG_CONTESTED) != 0;
+	a->holds_seat = (flags & FLAG_HOLDS_SEAT) != 0;
+	a->not_registrars = read_varint(r);
+	a->appeal_until_ms = read_varint(r);
+	if (a->has_guardians)
+		guardian_set_read(r, &a->guardians);
+	r->bad = r->bad || !has_tail(a) ||
+		 a->not_registrars >> a->approval_count > 0 ||
+		 (flags > 0 &&
+		  (!a->has_guardians || a->kind != REGISTER_REPLACE)) ||
+		 (a->is_own && register_act_is_pending(a)) ||
+		 (a->holds_seat &&
+		  (a->state != REGISTER_DONE || a->appeal_until_ms == 0));
 }
 
 static bool is_possible(const struct register_act *a)
@@ -136,6 +183,8 @@ enum err register_act_record_read(struct register_act *out, struct bytes value)
 		read_copy(&r, out->old_key.b, PUBLIC_KEY_BYTES);
 		read_copy(&r, out->new_key.b, PUBLIC_KEY_BYTES);
 	}
+	if (reader_left(&r) > 0)
+		read_tail(&r, out);
 	if (!reader_done(&r) || !is_possible(out) || !prose_is_text(ground))
 		return ERR_DATA_DAMAGED;
 	register_act_keep(out, ground, keys);

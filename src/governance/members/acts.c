@@ -12,6 +12,8 @@ void register_fini(struct member_register *r)
 		free(r->list[i]);
 	}
 	free(r->list);
+	free(r->joins);
+	reserved_keys_fini(r);
 	deadlines_fini(&r->deadlines);
 }
 
@@ -59,6 +61,14 @@ const struct register_effect *register_effect_of(const struct register_act *a)
 
 /* ---- Lists ---- */
 
+static void list_replacement(struct governance *g, struct register_act *a)
+{
+	struct member_profile *p = member_profile(g, a->member);
+
+	a->previous_replacement = p->last_replacement;
+	p->last_replacement = a->number;
+}
+
 static void enlist(struct governance *g, struct register_act *a)
 {
 	struct member_profile *p =
@@ -68,8 +78,11 @@ static void enlist(struct governance *g, struct register_act *a)
 		a->previous = p->last_act;
 		p->last_act = a->number;
 	}
+	if (a->kind == REGISTER_REPLACE && a->state == REGISTER_DONE)
+		list_replacement(g, a);
 	if (!register_act_is_pending(a))
 		return;
+	reserved_keys_add(&g->roll, a);
 	if (p) {
 		a->previous_pending = p->last_pending;
 		p->last_pending = a->number;
@@ -82,6 +95,7 @@ static void enlist(struct governance *g, struct register_act *a)
 
 static void delist(struct governance *g, struct register_act *a)
 {
+	reserved_keys_remove(&g->roll, a);
 	if (a->member != NO_ACCOUNT) {
 		uint32_t *at = &member_profile(g, a->member)->last_pending;
 
@@ -121,8 +135,11 @@ struct register_act *register_add(struct governance *g,
 /* SPEC members 5.2. */
 void register_arm(struct governance *g, const struct register_act *a)
 {
-	if (register_act_is_pending(a) && governance_open_appeal(g, a) == 0)
-		deadlines_set(&g->roll.deadlines, a->number, a->due_ms);
+	bool pending = register_act_is_pending(a);
+
+	if ((pending || a->holds_seat) && governance_open_appeal(g, a) == 0)
+		deadlines_set(&g->roll.deadlines, a->number,
+			      pending ? a->due_ms : a->appeal_until_ms);
 	else
 		deadlines_clear(&g->roll.deadlines, a->number);
 }
@@ -140,6 +157,8 @@ void register_become(struct governance *g, struct register_act *a,
 
 	a->state = to;
 	a->due_ms = due_ms;
+	if (to != REGISTER_DONE)
+		a->holds_seat = false;
 	if (was_pending && !register_act_is_pending(a))
 		delist(g, a);
 	if (a->kind == REGISTER_INVITE && !register_act_is_pending(a)) {
@@ -158,14 +177,26 @@ static void carry_out(struct governance *g, struct register_act *a)
 	a->failure = effect->check(g, a, g->advance.time_ms, NULL);
 	if (!a->failure)
 		effect->carry_out(g, a);
+	if (!a->failure && rule_applies(g, PROTOCOL_HALT_EXTENSION))
+		a->appeal_until_ms =
+			later(g->advance.time_ms,
+			      governance_param_global(
+				      &g->params, PARAM_REGISTER_APPEAL_MS));
 	register_become(g, a, a->failure ? REGISTER_FAILED : REGISTER_DONE,
 			g->advance.time_ms);
+	if (a->kind == REGISTER_REPLACE && !a->failure) {
+		list_replacement(g, a);
+		registrars_follow_keys(g);
+	}
 }
 
 static uint64_t delay_of(const struct governance *g,
 			 const struct register_act *a)
 {
-	if (a->kind == REGISTER_REPLACE)
+	if (a->is_contested)
+		return governance_param_global(
+			&g->params, PARAM_REGISTER_CONTESTED_DELAY_MS);
+	if (a->kind == REGISTER_REPLACE && !a->is_own)
 		return governance_param_global(&g->params,
 					       PARAM_REGISTER_REPLACE_DELAY_MS);
 	if (a->kind == REGISTER_EXCLUDE)
@@ -187,6 +218,31 @@ void register_consider(struct governance *g, struct register_act *a)
 				later(g->advance.time_ms, delay_ms));
 }
 
+bool register_extend(struct governance *g, struct register_act *a,
+		     uint64_t since_ms, uint64_t by_ms)
+{
+	if (register_act_is_pending(a))
+		a->due_ms = later(a->due_ms, by_ms);
+	else if (a->state == REGISTER_DONE &&
+		 governance_appeal_end_ms(g, a) > since_ms)
+		a->appeal_until_ms =
+			later(governance_appeal_end_ms(g, a), by_ms);
+	else
+		return false;
+	register_arm(g, a);
+	pending_register(g, a->number);
+	return true;
+}
+
+/* The replacement can no longer be appealed. */
+static void release_seat(struct governance *g, struct register_act *a)
+{
+	a->holds_seat = false;
+	register_arm(g, a);
+	pending_register(g, a->number);
+	registrars_follow_keys(g);
+}
+
 /* SPEC members 3.2. The registrars and guardians may have changed since the act
  * was approved. */
 bool register_do_next_due(struct governance *g)
@@ -198,7 +254,9 @@ bool register_do_next_due(struct governance *g)
 	    due.time_ms > g->advance.time_ms)
 		return false;
 	a = register_act_of(g, due.number);
-	if (a->state == REGISTER_DELAYED && register_is_approved(g, a))
+	if (a->holds_seat)
+		release_seat(g, a);
+	else if (a->state == REGISTER_DELAYED && register_is_approved(g, a))
 		carry_out(g, a);
 	else
 		register_become(g, a, REGISTER_EXPIRED, g->advance.time_ms);

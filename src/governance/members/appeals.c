@@ -46,16 +46,24 @@ bool appeal_is_free(const struct governance *g, const struct proposal *p)
 	       register_act_of(g, p->appeals)->own_appeal == p->number;
 }
 
-bool governance_is_key_appeal(const struct governance *g,
-			      const struct public_key *signer,
-			      const struct payload *payload)
+bool appeal_is_guaranteed(const struct governance *g,
+			  const struct governance_context *ctx, uint32_t number)
 {
-	const struct register_act *a;
+	const struct register_act *a = register_act_of(g, number);
 
-	if (payload->kind != PAYLOAD_SUBMIT)
-		return false;
-	a = register_act_of(g, appeal_of(&payload->submit.actions));
-	return a && has_replaced(a) && public_key_equal(&a->old_key, signer);
+	return appeal_is_own(g, ctx, number) &&
+	       (ctx->former_key ||
+		governance_register_support(g, a).registrars > 0 ||
+		a->kind == REGISTER_EXCLUDE);
+}
+
+uint64_t governance_appeal_end_ms(const struct governance *g,
+				  const struct register_act *a)
+{
+	if (a->appeal_until_ms > 0)
+		return a->appeal_until_ms;
+	return later(a->due_ms, governance_param_global(
+					&g->params, PARAM_REGISTER_APPEAL_MS));
 }
 
 /* SPEC members 5.1. At most two appeals, so that an act cannot be suspended
@@ -64,8 +72,6 @@ static enum err check_turn(const struct governance *g,
 			   const struct register_act *a, bool own,
 			   uint64_t time_ms, struct err_text *text)
 {
-	uint64_t window_ms =
-		governance_param_global(&g->params, PARAM_REGISTER_APPEAL_MS);
 	uint32_t earlier = own ? a->own_appeal : a->appeal;
 
 	if (earlier == 0)
@@ -75,7 +81,8 @@ static enum err check_turn(const struct governance *g,
 			text, ERR_NO_APPEAL,
 			"proposal %u is already an appeal against act %u",
 			earlier, a->number);
-	if (a->state == REGISTER_DONE && time_ms >= later(a->due_ms, window_ms))
+	if (a->state == REGISTER_DONE &&
+	    time_ms >= governance_appeal_end_ms(g, a))
 		return err_set(text, ERR_NO_APPEAL,
 			       "the appeal period for act %u has ended",
 			       a->number);
@@ -84,12 +91,13 @@ static enum err check_turn(const struct governance *g,
 
 /* Any account can resign, or have its own guardian propose a key, and then
  * appeal without a deposit. Such appeals must not exhaust the network's limit
- * of open proposals. */
+ * of open proposals. From version 9 on, slots.c bounds them instead. */
 static enum err check_free_room(const struct governance *g,
 				const struct register_act *a,
 				struct err_text *text)
 {
-	if (g->open < OPEN_BEFORE_FREE_APPEAL || a->kind == REGISTER_EXCLUDE ||
+	if (rule_applies(g, PROTOCOL_RESERVED_SLOTS) ||
+	    g->open < OPEN_BEFORE_FREE_APPEAL || a->kind == REGISTER_EXCLUDE ||
 	    governance_register_support(g, a).registrars > 0)
 		return ERR_OK;
 	return err_set(text, ERR_TOO_MANY_OPEN,
@@ -157,6 +165,10 @@ enum err overturn_check(const struct governance *g, uint32_t number,
 			       "a vote has already restored a key that the "
 			       "account had before act %u",
 			       number);
+	if ((a->kind == REGISTER_EXCLUDE || a->kind == REGISTER_LEAVE) &&
+	    governance_profile(g, a->member)->removed_by != number)
+		return err_set(text, ERR_NO_APPEAL,
+			       "a vote has overturned the member's invitation");
 	if (a->kind == REGISTER_INVITE)
 		return removal_check_rest(g, a->first_account, a->count, text);
 	return ERR_OK;
@@ -169,4 +181,5 @@ void overturn_apply(struct governance *g, uint32_t number)
 	if (a->state == REGISTER_DONE)
 		register_effect_of(a)->undo(g, a);
 	register_become(g, a, REGISTER_OVERTURNED, g->advance.time_ms);
+	registrars_follow_keys(g);
 }

@@ -33,7 +33,7 @@ static enum err check_invite(const struct governance *g,
 		return err_set(text, ERR_TOO_MANY_ACCOUNTS, "%u",
 			       g->accounts.count);
 	for (uint32_t i = 0; !err && i < a->count; i++)
-		err = member_check_new_key(g, &a->keys[i], text);
+		err = member_check_new_key(g, &a->keys[i], a->number > 0, text);
 	return err;
 }
 
@@ -49,8 +49,8 @@ static void invite(struct governance *g, struct register_act *a)
 	}
 }
 
-/* An invitation that another act withdrew is reassigned to this act, so that
- * undoing the other act does not restore it. */
+/* An account that another act withdrew or removed is reassigned to this act, so
+ * that undoing the other act does not restore it. */
 static void uninvite(struct governance *g, const struct register_act *a)
 {
 	for (uint32_t i = 0; i < a->count; i++) {
@@ -65,6 +65,9 @@ static void uninvite(struct governance *g, const struct register_act *a)
 					    a->number);
 			member_tell(g, account, MEMBER_STEP_EXCLUDED,
 				    a->number);
+		} else if (rule_applies(g, PROTOCOL_FULL_UNINVITE)) {
+			member_set_standing(g, account, MEMBER_EXCLUDED,
+					    a->number);
 		}
 	}
 }
@@ -94,7 +97,7 @@ enum err accept_check(const struct governance *g, uint32_t account,
 	enum err err = check_open(g, account, text);
 
 	if (!err)
-		err = member_check_new_key(g, &p->key, text);
+		err = member_check_new_key(g, &p->key, false, text);
 	if (!err && p->name.size > 0)
 		err = naming_check_free(g, account, p->name, text);
 	return err;
@@ -106,11 +109,13 @@ void accept_apply(struct governance *g, uint32_t account,
 	struct member_profile *profile = member_profile(g, account);
 
 	profile->joined_ms = g->advance.time_ms;
+	joins_add(&g->roll, profile->joined_ms);
 	member_set_key(g, account, &p->key);
 	member_set_standing(g, account, MEMBER_ACTIVE, 0);
 	member_tell(g, account, MEMBER_STEP_JOINED, profile->invited_by);
 	if (p->name.size > 0)
 		naming_apply(g, account, p->name);
+	watch_joined(g, account);
 }
 
 /* ---- Withdrawing: SPEC members 4.2 ---- */

@@ -1,5 +1,4 @@
-/* Current and former keys of accounts, and the act that replaces a key. SPEC
- * members 6. */
+/* Current and former keys of accounts. SPEC members 6. */
 #include "base/hex.h"
 #include "governance/internal.h"
 
@@ -74,13 +73,6 @@ const struct public_key *governance_proposer_key(const struct governance *g,
 	return key;
 }
 
-uint64_t governance_key_height(const struct governance *g, uint32_t account)
-{
-	const struct former_key *f = latest_former(g, account);
-
-	return f ? f->height : 0;
-}
-
 /* SPEC members 6.5. */
 uint32_t member_count_seated(const struct governance *g, struct key_list seats,
 			     const uint32_t *accounts, uint32_t count)
@@ -123,7 +115,7 @@ enum err member_find_signing(const struct governance *g, uint32_t *account,
 }
 
 enum err member_check_new_key(const struct governance *g,
-			      const struct public_key *key,
+			      const struct public_key *key, bool has_reserved,
 			      struct err_text *text)
 {
 	uint32_t account;
@@ -131,6 +123,8 @@ enum err member_check_new_key(const struct governance *g,
 	if (accounts_find(&g->accounts, &account, key) ||
 	    validator_plan_weight(&g->settings.validators, key) > 0)
 		return refuse_key(text, ERR_KEY_IN_USE, key);
+	if (!has_reserved && key_is_reserved(g, key))
+		return refuse_key(text, ERR_KEY_RESERVED, key);
 	return ERR_OK;
 }
 
@@ -148,6 +142,8 @@ enum err member_check_node_key(const struct governance *g,
 			       "a node cannot use the key of an invitation, or "
 			       "of an account whose key was set through the "
 			       "membership register");
+	if (key_is_reserved(g, key))
+		return refuse_key(text, ERR_KEY_RESERVED, key);
 	return ERR_OK;
 }
 
@@ -169,35 +165,18 @@ void member_set_key(struct governance *g, uint32_t account,
 		       g->entry_count);
 }
 
-/* ---- Replacing: SPEC members 4.3 ---- */
-
-static enum err check_replace(const struct governance *g,
-			      const struct register_act *a, uint64_t time_ms,
-			      struct err_text *text)
+enum err member_check_rekey(const struct governance *g, uint32_t account,
+			    uint32_t most, struct err_text *text)
 {
-	uint32_t account;
-	enum err err = member_find_signing(g, &account, &a->old_key, text);
-
-	(void)time_ms;
-	if (!err)
-		err = member_check_joined(g, account, text);
-	if (err)
-		return err;
 	if (is_node(g, account))
 		return err_set(text, ERR_KEY_FIXED,
 			       "the account belongs to a node");
-	if (accounts_former_count(&g->accounts, account) >= LIMIT_FORMER_KEYS)
+	if (accounts_former_count(&g->accounts, account) >= most)
 		return err_set(
 			text, ERR_KEY_FIXED,
 			"the account has reached the limit of %u key changes",
-			LIMIT_FORMER_KEYS);
-	return member_check_new_key(g, &a->new_key, text);
-}
-
-static void replace(struct governance *g, struct register_act *a)
-{
-	member_set_key(g, a->member, &a->new_key);
-	member_tell(g, a->member, MEMBER_STEP_KEY, a->number);
+			most);
+	return ERR_OK;
 }
 
 /* Walk back from the current key. Each return to an earlier key skips the keys
@@ -221,15 +200,3 @@ bool member_key_was_revoked(const struct governance *g,
 	}
 	return false;
 }
-
-/* Remove the guardians: either they approved the replacement, or the person who
- * took over the account named them. */
-static void give_back(struct governance *g, const struct register_act *a)
-{
-	guardians_apply(g, a->member, &(struct payload_guardians){0});
-	member_set_key(g, a->member, &a->old_key);
-	member_tell(g, a->member, MEMBER_STEP_KEY, a->number);
-}
-
-const struct register_effect REPLACE_EFFECT = {check_replace, replace,
-					       give_back};

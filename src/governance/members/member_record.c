@@ -1,5 +1,5 @@
-/* Encoding of the trailing parts of an account record: name, former keys and
- * profile. */
+/* Encoding of the trailing parts of an account record: name, former keys,
+ * profile and times. */
 #include "base/arena.h"
 #include "governance/accounts/accounts.h"
 #include "governance/members/records.h"
@@ -11,17 +11,46 @@
 
 static bool has_stored_fields(const struct member_profile *p)
 {
-	uint32_t any = p->invited_by | p->removed_by | p->guardian_count;
+	uint32_t any = p->invited_by | p->removed_by | p->guardians.count;
 
 	for (size_t i = 0; i < MEMBER_QUOTAS; i++)
 		any |= p->used[i];
 	return any != 0;
 }
 
+static bool has_times(const struct governance_account *x)
+{
+	for (uint32_t i = 0; x->history && i < x->history->count; i++)
+		if (x->history->list[i].standing_ms > 0)
+			return true;
+	return x->profile && (x->profile->standing_ms > 0 ||
+			      x->profile->former_guardians_until_ms > 0);
+}
+
+void guardian_set_write(struct writer *w, const struct guardian_set *set)
+{
+	write_u8(w, set->count);
+	write_u8(w, set->threshold);
+	for (uint32_t i = 0; i < set->count; i++)
+		write_varint(w, set->accounts[i]);
+}
+
+void guardian_set_read(struct reader *r, struct guardian_set *set)
+{
+	set->count = read_u8(r);
+	set->threshold = read_u8(r);
+	r->bad |= set->count > LIMIT_GUARDIANS || set->threshold > set->count ||
+		  (set->threshold == 0 && set->count > 0);
+	for (uint32_t i = 0; i < set->count && !r->bad; i++)
+		set->accounts[i] =
+			(uint32_t)read_varint_max(r, LIMIT_ACCOUNTS - 1);
+}
+
 unsigned member_parts_of(const struct governance_account *x)
 {
 	return (x->named ? MEMBER_PART_NAME : 0) |
 	       (x->former ? MEMBER_PART_KEYS : 0) |
+	       (has_times(x) ? MEMBER_PART_TIMES : 0) |
 	       (x->profile && has_stored_fields(x->profile)
 			? MEMBER_PART_PROFILE
 			: 0);
@@ -53,13 +82,21 @@ static void write_profile(struct writer *w, const struct member_profile *p)
 	write_varint(w, p->invited_by);
 	write_varint(w, p->removed_by);
 	write_varint(w, p->joined_ms);
-	write_u8(w, p->guardian_count);
-	write_u8(w, p->guardian_threshold);
-	for (uint32_t i = 0; i < p->guardian_count; i++)
-		write_varint(w, p->guardians[i]);
+	guardian_set_write(w, &p->guardians);
 	write_varint(w, p->quota_epoch);
 	for (size_t i = 0; i < MEMBER_QUOTAS; i++)
 		write_varint(w, p->used[i]);
+}
+
+static void write_times(struct writer *w, const struct governance_account *x)
+{
+	write_varint(w, x->profile->standing_ms);
+	write_varint(w, x->profile->former_guardians_until_ms);
+	guardian_set_write(w, &x->profile->former_guardians);
+	for (uint32_t i = 0; x->history && i < x->history->count; i++) {
+		write_u8(w, x->history->list[i].standing);
+		write_varint(w, x->history->list[i].standing_ms);
+	}
 }
 
 void member_parts_write(struct writer *w, const struct accounts *a,
@@ -77,6 +114,8 @@ void member_parts_write(struct writer *w, const struct accounts *a,
 		write_keys(w, a, account);
 	if (parts & MEMBER_PART_PROFILE)
 		write_profile(w, a->list[account].profile);
+	if (parts & MEMBER_PART_TIMES)
+		write_times(w, &a->list[account]);
 }
 
 static void read_name(struct reader *r, struct accounts *a, uint32_t account)
@@ -120,17 +159,35 @@ static void read_profile(struct reader *r, struct member_profile *p)
 	p->invited_by = (uint32_t)read_varint_max(r, UINT32_MAX);
 	p->removed_by = (uint32_t)read_varint_max(r, UINT32_MAX);
 	p->joined_ms = read_varint(r);
-	p->guardian_count = read_u8(r);
-	p->guardian_threshold = read_u8(r);
-	r->bad |= p->guardian_count > LIMIT_GUARDIANS ||
-		  p->guardian_threshold > p->guardian_count ||
-		  (p->guardian_threshold == 0 && p->guardian_count > 0);
-	for (uint32_t i = 0; i < p->guardian_count && !r->bad; i++)
-		p->guardians[i] =
-			(uint32_t)read_varint_max(r, LIMIT_ACCOUNTS - 1);
+	guardian_set_read(r, &p->guardians);
 	p->quota_epoch = (uint32_t)read_varint_max(r, UINT32_MAX);
 	for (size_t i = 0; i < MEMBER_QUOTAS; i++)
 		p->used[i] = (uint32_t)read_varint_max(r, UINT32_MAX);
+}
+
+static bool may_have_time(uint8_t standing)
+{
+	return standing == MEMBER_INVITED || standing == MEMBER_EXCLUDED;
+}
+
+static void read_times(struct reader *r, struct governance_account *x)
+{
+	struct member_profile *p = x->profile;
+
+	p->standing_ms = read_varint(r);
+	p->former_guardians_until_ms = read_varint(r);
+	guardian_set_read(r, &p->former_guardians);
+	r->bad |= (p->standing_ms > 0 && !may_have_time(x->standing)) ||
+		  (p->former_guardians_until_ms > 0) !=
+			  (p->former_guardians.count > 0);
+	for (uint32_t i = 0; x->history && i < x->history->count; i++) {
+		struct account_version *v = &x->history->list[i];
+
+		v->standing = read_u8(r);
+		v->standing_ms = read_varint(r);
+		r->bad |= v->standing_ms > 0 ? !may_have_time(v->standing)
+					     : v->standing != MEMBER_ACTIVE;
+	}
 }
 
 void member_parts_read(struct reader *r, struct accounts *a, uint32_t account,
@@ -142,9 +199,11 @@ void member_parts_read(struct reader *r, struct accounts *a, uint32_t account,
 		read_name(r, a, account);
 	if (parts & MEMBER_PART_KEYS)
 		read_keys(r, a, account);
-	if (parts & MEMBER_PART_PROFILE) {
+	if (parts & (MEMBER_PART_PROFILE | MEMBER_PART_TIMES))
 		x->profile = mem_alloc(sizeof(*x->profile));
+	if (parts & MEMBER_PART_PROFILE)
 		read_profile(r, x->profile);
-	}
-	r->bad |= parts != member_parts_of(x);
+	if (parts & MEMBER_PART_TIMES)
+		read_times(r, x);
+	r->bad |= parts != member_parts_of(x) || (x->standing && !x->profile);
 }

@@ -38,10 +38,20 @@ const struct public_key *governance_key_at(const struct governance *g,
 const struct public_key *governance_proposer_key(const struct governance *g,
 						 const struct proposal *p);
 
-/* The height at which the account got its current key, or 0 if it never had
- * another. The key can vote on proposals whose voting-power snapshot is above
- * this height. */
-uint64_t governance_key_height(const struct governance *g, uint32_t account);
+/* Whether the account's current key may cast its ballot on a proposal in
+ * voting. SPEC members 5.4, 6.3. */
+bool governance_key_may_vote(const struct governance *g,
+			     const struct proposal *p, uint32_t account);
+
+/* The former key that casts the account's ballot on a vote on the register, or
+ * NULL if there is none. SPEC members 5.4. */
+const struct public_key *
+governance_voting_former_key(const struct governance *g,
+			     const struct proposal *p, uint32_t account);
+
+/* Whether the account joined too recently to vote on this proposal. */
+bool governance_is_on_probation(const struct governance *g,
+				const struct proposal *p, uint32_t account);
 
 /* The digest that the key `fresh` signs in order to replace `old`. */
 void member_key_digest(struct hash *out, const struct hash *genesis,
@@ -85,13 +95,23 @@ enum member_quota {
 	MEMBER_QUOTAS
 };
 
+struct guardian_set {
+	uint8_t count;
+	uint8_t threshold;
+	uint32_t accounts[LIMIT_GUARDIANS];
+};
+
 struct member_profile {
 	uint32_t invited_by; /* the act that let it in; 0: none */
 	uint32_t removed_by; /* the act by which it is out; 0: it is not */
 	uint64_t joined_ms;  /* when it accepted; 0: it did not */
-	uint8_t guardian_count;
-	uint8_t guardian_threshold;
-	uint32_t guardians[LIMIT_GUARDIANS]; /* accounts */
+	/* The expiry of an invitation, or the time at which an exclusion by the
+	 * registrars took effect. Otherwise, and before version 9, 0. */
+	uint64_t standing_ms;
+	struct guardian_set guardians;
+	/* The guardians who stay in charge for a while after a change. */
+	struct guardian_set former_guardians;
+	uint64_t former_guardians_until_ms;
 	uint32_t quota_epoch;
 	uint32_t used[MEMBER_QUOTAS]; /* in that epoch */
 
@@ -99,12 +119,21 @@ struct member_profile {
 	 * act that is pending; 0 if there is none. */
 	uint32_t last_act;
 	uint32_t last_pending;
+	/* The head of the unordered list of its executed key replacements. */
+	uint32_t last_replacement;
+	/* Its open proposals that use reserved voting slots. */
+	uint32_t open_reserved;
 };
 
 /* Never NULL. The profile is all zeros if the register has no data on the
  * account. */
 const struct member_profile *governance_profile(const struct governance *g,
 						uint32_t account);
+
+/* The guardians who could approve a key replacement proposed at `time_ms`. */
+const struct guardian_set *governance_guardians_at(const struct governance *g,
+						   uint32_t account,
+						   uint64_t time_ms);
 
 /* ---- Registrars and acts ---- */
 
@@ -144,6 +173,10 @@ struct register_act {
 
 	uint32_t appeal;     /* appeal proposal by another member; 0: none */
 	uint32_t own_appeal; /* appeal proposal by the member concerned */
+	uint64_t appeal_until_ms; /* 0: see governance_appeal_end_ms */
+
+	/* Bit i: approval i came from an account that was not a registrar. */
+	uint64_t not_registrars;
 
 	/* Invite, withdraw. */
 	uint32_t count;
@@ -157,6 +190,15 @@ struct register_act {
 	struct public_key old_key, new_key; /* of a replacement */
 	uint32_t previous;		    /* act about that member; 0: none */
 	uint32_t previous_pending;	    /* the same among those pending */
+	uint32_t previous_replacement;	    /* see last_replacement */
+
+	/* Replace, from version 9 on. SPEC members 4.5, 4.6, 6.5. */
+	bool is_own;	   /* signed by the key that it replaces */
+	bool is_contested; /* repeated after an objection */
+	bool holds_seat;   /* a registrar's seat does not follow it yet */
+	bool has_guardians;
+	struct guardian_set
+		guardians; /* those in charge when it was proposed */
 
 	uint32_t older, newer; /* among all that are pending; 0: none */
 };
@@ -194,6 +236,10 @@ bool governance_may_approve(const struct governance *g,
 uint32_t governance_open_appeal(const struct governance *g,
 				const struct register_act *a);
 
+/* For an act that is done: the time at which its appeal period ends. */
+uint64_t governance_appeal_end_ms(const struct governance *g,
+				  const struct register_act *a);
+
 /* Whether the act can be appealed now, by the member that it concerns (`own`)
  * or by another member. */
 bool governance_may_appeal(const struct governance *g,
@@ -227,10 +273,11 @@ enum err governance_found_registrars(struct governance *g,
 				     const struct registrars *registrars,
 				     struct err_text *text) MUST_USE;
 
-/* Whether this is a former key's appeal against the act that replaced it. That
- * is the only transaction that a former key may sign. */
-bool governance_is_key_appeal(const struct governance *g,
-			      const struct public_key *signer,
-			      const struct payload *payload);
+/* Whether a former key of the account may sign this payload: an appeal against
+ * the act that replaced the key, or ballots that the key still casts. */
+bool governance_former_key_may_sign(const struct governance *g,
+				    uint32_t account,
+				    const struct public_key *signer,
+				    const struct payload *payload);
 
 #endif

@@ -1,5 +1,5 @@
-/* Membership status of an account, the permissions and quotas that follow from
- * it, and the account's guardians. */
+/* Membership status of an account, and the permissions and quotas that follow
+ * from it. */
 #include "base/arena.h"
 #include "governance/internal.h"
 
@@ -94,6 +94,22 @@ enum member_state governance_member_state(const struct governance *g,
 	return (enum member_state)x->standing;
 }
 
+/* The value of member_profile.standing_ms. */
+static uint64_t standing_time(const struct governance *g, uint32_t account,
+			      enum member_state standing, uint32_t removed_by)
+{
+	uint32_t invited_by = governance_profile(g, account)->invited_by;
+
+	if (!rule_applies(g, PROTOCOL_ELECTORATES))
+		return 0;
+	if (standing == MEMBER_INVITED)
+		return register_act_of(g, invited_by)->expires_ms;
+	if (standing == MEMBER_EXCLUDED &&
+	    register_act_of(g, removed_by)->kind == REGISTER_EXCLUDE)
+		return g->advance.time_ms;
+	return 0;
+}
+
 void member_set_standing(struct governance *g, uint32_t account,
 			 enum member_state standing, uint32_t removed_by)
 {
@@ -101,9 +117,10 @@ void member_set_standing(struct governance *g, uint32_t account,
 
 	if (governance_counts_heads(g))
 		stake = standing == MEMBER_ACTIVE;
-	accounts_set_standing(&g->accounts, account, g->advance.height + 1,
-			      (uint8_t)standing, stake);
 	member_profile(g, account)->removed_by = removed_by;
+	accounts_set_standing(
+		&g->accounts, account, g->advance.height + 1, (uint8_t)standing,
+		standing_time(g, account, standing, removed_by), stake);
 	g->stake = g->stake - had + stake;
 	g->globals_pending = true;
 }
@@ -160,40 +177,4 @@ enum err member_check_signer(const struct governance *g, uint32_t account,
 		return member_check_node_key(g, &g->accounts.list[account].key,
 					     text);
 	return ERR_OK;
-}
-
-/* ---- Guardians: SPEC members 4.3 ---- */
-
-enum err guardians_check(const struct governance *g, uint32_t account,
-			 const struct payload_guardians *p,
-			 struct err_text *text)
-{
-	for (uint32_t i = 0; i < p->keys.count; i++) {
-		uint32_t guardian;
-		enum err err = member_find_signing(g, &guardian,
-						   &p->keys.list[i], text);
-
-		if (!err)
-			err = member_check_standing(g, guardian, text);
-		if (err)
-			return err;
-		if (guardian == account)
-			return err_set(text, ERR_MALFORMED,
-				       "an account cannot be its own guardian");
-	}
-	return ERR_OK;
-}
-
-void guardians_apply(struct governance *g, uint32_t account,
-		     const struct payload_guardians *p)
-{
-	struct member_profile *profile = member_profile(g, account);
-
-	profile->guardian_count = (uint8_t)p->keys.count;
-	profile->guardian_threshold = (uint8_t)p->threshold;
-	for (uint32_t i = 0; i < p->keys.count; i++)
-		profile->guardians[i] =
-			accounts_index(&g->accounts, &p->keys.list[i]);
-	accounts_mark(&g->accounts, account);
-	member_tell(g, account, MEMBER_STEP_GUARDIANS, 0);
 }

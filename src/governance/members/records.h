@@ -13,6 +13,9 @@ void register_act_keep(struct register_act *a, struct bytes ground,
 		       const struct public_key *keys);
 void register_act_fini(struct register_act *a);
 
+void guardian_set_write(struct writer *w, const struct guardian_set *set);
+void guardian_set_read(struct reader *r, struct guardian_set *set);
+
 void register_act_record_write(struct writer *w, const struct register_act *a);
 
 /* Decode a record without checking it against the rest of the state. After
@@ -25,6 +28,7 @@ enum err register_act_record_read(struct register_act *out,
 #define MEMBER_PART_NAME    16u
 #define MEMBER_PART_KEYS    32u
 #define MEMBER_PART_PROFILE 64u
+#define MEMBER_PART_TIMES   128u
 unsigned member_parts_of(const struct governance_account *x);
 void member_parts_write(struct writer *w, const struct accounts *a,
 			uint32_t account);

@@ -16,13 +16,18 @@ struct register_entry {
 	uint32_t pending; /* 1 + index of its record to write */
 };
 
+struct reserved_key;
+
 struct member_register {
 	struct register_entry **list; /* Owned; number n stands at [n - 1]. */
 	uint32_t count, room;
 	uint32_t newest_pending;
-	struct deadlines deadlines; /* of pending acts that are not stayed */
-	bool begun;		    /* the registrars have a record */
-	bool registrars_pending;    /* which is to be written */
+	struct deadlines deadlines;    /* of acts without an open appeal */
+	bool begun;		       /* the registrars have a record */
+	bool registrars_pending;       /* which is to be written */
+	struct reserved_key *reserved; /* Owned; new keys of pending acts. */
+	uint64_t *joins; /* Owned; when invitations were accepted, ascending. */
+	uint32_t join_count, join_room;
 };
 
 /* ---- membership.c ---- */
@@ -61,11 +66,39 @@ enum err member_check_standing(const struct governance *g, uint32_t account,
 enum err member_check_signer(const struct governance *g, uint32_t account,
 			     const struct payload *p, struct err_text *text);
 
+/* ---- guardians.c ---- */
+
 enum err guardians_check(const struct governance *g, uint32_t account,
 			 const struct payload_guardians *p,
 			 struct err_text *text);
 void guardians_apply(struct governance *g, uint32_t account,
 		     const struct payload_guardians *p);
+/* Remove the account's guardians with immediate effect. */
+void guardians_clear(struct governance *g, uint32_t account);
+/* The guardians who can approve this key replacement. */
+const struct guardian_set *guardians_of_act(const struct governance *g,
+					    const struct register_act *a);
+bool guardians_equal(const struct guardian_set *a,
+		     const struct guardian_set *b);
+bool guardians_contain(const struct guardian_set *set, uint32_t account);
+
+/* ---- reserved_keys.c ---- */
+
+/* Reserve or release the new keys of a pending act. */
+void reserved_keys_add(struct member_register *r, const struct register_act *a);
+void reserved_keys_remove(struct member_register *r,
+			  const struct register_act *a);
+void reserved_keys_fini(struct member_register *r);
+/* Always false before PROTOCOL_RESERVED_KEYS. */
+bool key_is_reserved(const struct governance *g, const struct public_key *key);
+
+/* ---- joins.c ---- */
+
+/* Record that an invitation was accepted. After loading, call joins_sort. */
+void joins_add(struct member_register *r, uint64_t time_ms);
+void joins_sort(struct member_register *r);
+/* The number of invitations accepted at or after `time_ms`. */
+uint32_t joins_since(const struct member_register *r, uint64_t time_ms);
 
 /* ---- naming.c ---- */
 
@@ -84,10 +117,15 @@ enum err member_find_signing(const struct governance *g, uint32_t *account,
 			     const struct public_key *key,
 			     struct err_text *text);
 
-/* ERR_KEY_IN_USE. */
+/* Fails with ERR_KEY_IN_USE or ERR_KEY_RESERVED. Pass `has_reserved` if the
+ * reservation is the caller's own. */
 enum err member_check_new_key(const struct governance *g,
-			      const struct public_key *key,
+			      const struct public_key *key, bool has_reserved,
 			      struct err_text *text);
+/* Fails with ERR_KEY_FIXED if the account belongs to a node, or already has
+ * `most` former keys. */
+enum err member_check_rekey(const struct governance *g, uint32_t account,
+			    uint32_t most, struct err_text *text);
 
 /* Returns ERR_KEY_FIXED if the key's account cannot be used by a node. */
 enum err member_check_node_key(const struct governance *g,
@@ -105,7 +143,20 @@ bool member_key_was_revoked(const struct governance *g,
 uint32_t member_count_seated(const struct governance *g, struct key_list seats,
 			     const uint32_t *accounts, uint32_t count);
 
-/* ---- Effects of acts: invitations.c, keys.c, removals.c ---- */
+/* ---- replacements.c ---- */
+
+/* Set the fields that version 9 adds to a replacement that is being
+ * proposed. */
+void replacement_classify(const struct governance *g, struct register_act *a);
+/* The executed replacement that gave the account this key, or NULL. */
+const struct register_act *replacement_to(const struct governance *g,
+					  uint32_t account,
+					  const struct public_key *key);
+/* Whether the key's holder replaced it with a key of their own choice. */
+bool key_was_given_up(const struct governance *g, uint32_t account,
+		      const struct public_key *key);
+
+/* ---- Effects of acts: invitations.c, replacements.c, removals.c ---- */
 
 struct register_effect {
 	/* Check whether the act could take effect at the given time. An act
@@ -133,6 +184,9 @@ enum err removal_check_rest(const struct governance *g, uint32_t first,
 
 /* Have the registrars' record written. */
 void registrars_changed(struct governance *g);
+/* Move the seats whose key was replaced to the accounts' current keys, except
+ * for seats that an act holds back. SPEC members 6.5. */
+void registrars_follow_keys(struct governance *g);
 enum err registrars_check_accounts(const struct governance *g,
 				   const struct key_list *keys,
 				   struct err_text *text);
@@ -141,8 +195,13 @@ enum err registrars_check_accounts(const struct governance *g,
 enum err register_check_say(const struct governance *g,
 			    const struct register_act *a, uint32_t account,
 			    struct err_text *text);
+/* Append the account's approval, with the role in which it was given. */
+void register_add_approval(const struct governance *g, struct register_act *a,
+			   uint32_t account);
 bool register_is_approved(const struct governance *g,
 			  const struct register_act *a);
+bool register_support_has_registrars(const struct register_support *s);
+bool register_support_has_guardians(const struct register_support *s);
 
 /* ---- acts.c ---- */
 
@@ -166,6 +225,11 @@ void register_become(struct governance *g, struct register_act *a,
 
 /* It has one more approval. */
 void register_consider(struct governance *g, struct register_act *a);
+
+/* Move the act's running deadline after a halt that began at `since_ms`.
+ * Returns false if the act has no such deadline. */
+bool register_extend(struct governance *g, struct register_act *a,
+		     uint64_t since_ms, uint64_t by_ms);
 
 /* False when no act is due. */
 bool register_do_next_due(struct governance *g);
@@ -206,6 +270,11 @@ bool appeal_is_own(const struct governance *g,
 enum err appeal_check(const struct governance *g,
 		      const struct governance_context *ctx,
 		      const struct payload_submit *s, struct err_text *text);
+/* Whether a member's own appeal may always be submitted, because the member
+ * cannot have caused the act in order to fill the queue of appeals. */
+bool appeal_is_guaranteed(const struct governance *g,
+			  const struct governance_context *ctx,
+			  uint32_t number);
 void appeal_lodge(struct governance *g, const struct governance_context *ctx,
 		  const struct proposal *p);
 
@@ -215,5 +284,27 @@ bool appeal_is_free(const struct governance *g, const struct proposal *p);
 enum err overturn_check(const struct governance *g, uint32_t number,
 			struct err_text *text);
 void overturn_apply(struct governance *g, uint32_t number);
+
+/* ---- electorate.c ---- */
+
+struct entry;
+
+/* A count of the eligible accounts that is in progress. */
+struct census {
+	struct snapshot at;
+	uint32_t next; /* account */
+	struct power_sum total;
+};
+
+/* Refuse actions on the register that are combined with other decisions. */
+enum err electorate_check(const struct governance *g, uint64_t time_ms,
+			  const struct action_list *actions,
+			  struct err_text *text);
+/* The value of `electorate_ms` for a proposal that is being submitted. */
+uint64_t electorate_time(const struct governance *g, const struct entry *e);
+/* Compute the total of a snapshot of this block. Each call does a bounded
+ * amount of work; returns true when `total` is set. */
+bool electorate_count_some(struct governance *g, const struct snapshot *s,
+			   struct power_sum *total);
 
 #endif

@@ -25,6 +25,33 @@ static bool made_its_accounts(const struct governance *g,
 	return true;
 }
 
+static bool guardians_fit(const struct governance *g,
+			  const struct guardian_set *set, uint32_t member)
+{
+	for (uint32_t i = 0; i < set->count; i++)
+		if (set->accounts[i] >= g->accounts.count ||
+		    set->accounts[i] == member)
+			return false;
+	return true;
+}
+
+/* Each key is introduced once, and after the key that it replaces. Walks along
+ * an account's replacements rely on this to end. */
+static bool replacement_fits(const struct governance *g,
+			     const struct register_act *a)
+{
+	const struct public_key *key = &a->old_key;
+	const struct register_act *before;
+
+	if (a->state != REGISTER_DONE)
+		return true;
+	while (!public_key_equal(key, &a->new_key) &&
+	       (before = replacement_to(g, a->member, key)))
+		key = &before->old_key;
+	return !public_key_equal(key, &a->new_key) &&
+	       !replacement_to(g, a->member, &a->new_key);
+}
+
 static bool act_fits(const struct governance *g, const struct register_act *a)
 {
 	uint32_t holder;
@@ -36,9 +63,10 @@ static bool act_fits(const struct governance *g, const struct register_act *a)
 		return false;
 	if (a->kind == REGISTER_REPLACE &&
 	    (!accounts_find(&g->accounts, &holder, &a->old_key) ||
-	     holder != a->member))
+	     holder != a->member || !replacement_fits(g, a)))
 		return false;
-	return made_its_accounts(g, a) &&
+	return guardians_fit(g, &a->guardians, a->member) &&
+	       made_its_accounts(g, a) &&
 	       is_appeal_against(g, a->appeal, a->number) &&
 	       is_appeal_against(g, a->own_appeal, a->number);
 }
@@ -55,6 +83,14 @@ bool register_load_act(struct governance *g, struct bytes value)
 		return false;
 	}
 	register_arm(g, register_add(g, &a));
+	for (uint32_t i = 0; a.first_account != NO_ACCOUNT && i < a.count;
+	     i++) {
+		uint64_t joined_ms =
+			governance_profile(g, a.first_account + i)->joined_ms;
+
+		if (joined_ms > 0)
+			joins_add(&g->roll, joined_ms);
+	}
 	return true;
 }
 
@@ -65,6 +101,7 @@ bool register_load_registrars(struct governance *g, struct bytes value)
 	uint32_t account;
 
 	g->roll.begun = true;
+	joins_sort(&g->roll); /* This record follows all acts. */
 	reader_init(&r, value.data, value.size);
 	if (!registrars_read(&r, all) || !reader_done(&r))
 		return false;
@@ -80,10 +117,9 @@ static bool profile_fits(const struct governance *g, uint32_t account)
 	const struct register_act *in = register_act_of(g, p->invited_by);
 	bool is_out = g->accounts.list[account].standing > MEMBER_INVITED;
 
-	for (uint32_t i = 0; i < p->guardian_count; i++)
-		if (p->guardians[i] >= g->accounts.count ||
-		    p->guardians[i] == account)
-			return false;
+	if (!guardians_fit(g, &p->guardians, account) ||
+	    !guardians_fit(g, &p->former_guardians, account))
+		return false;
 	if (p->invited_by > 0 && (!in || account < in->first_account ||
 				  account - in->first_account >= in->count))
 		return false;

@@ -2,6 +2,9 @@
  * member's guardians. SPEC members 3.1. */
 #include "governance/internal.h"
 
+#include <stdlib.h>
+#include <string.h>
+
 const struct registrars *governance_registrars(const struct governance *g)
 {
 	return &g->settings.registrars;
@@ -23,6 +26,50 @@ void registrars_changed(struct governance *g)
 	g->roll.begun = true;
 	g->roll.registrars_pending = true;
 	g->globals_pending = true;
+}
+
+/* Registrars could otherwise take a colleague's seat by replacing its key. */
+static bool is_seat_held(const struct governance *g, uint32_t account)
+{
+	const struct register_act *a =
+		replacement_to(g, account, &g->accounts.list[account].key);
+
+	while (a && !a->holds_seat)
+		a = replacement_to(g, account, &a->old_key);
+	return a != NULL;
+}
+
+static int compare_keys(const void *a, const void *b)
+{
+	return memcmp(a, b, sizeof(struct public_key));
+}
+
+void registrars_follow_keys(struct governance *g)
+{
+	struct registrars *all = &g->settings.registrars;
+	bool moved = false;
+
+	if (!rule_applies(g, PROTOCOL_SEATS_FOLLOW))
+		return;
+	for (uint32_t i = 0; i < all->count; i++) {
+		uint32_t account =
+			accounts_index(&g->accounts, &all->members[i]);
+		const struct public_key *key = &g->accounts.list[account].key;
+
+		if (public_key_equal(key, &all->members[i]) ||
+		    is_seat_held(g, account))
+			continue;
+		all->members[i] = *key;
+		moved = true;
+		event_add(g, &(struct governance_event){
+				     .kind = EVENT_SETTING,
+				     .account = account,
+				     .from = ACTION_REGISTRARS});
+	}
+	if (!moved)
+		return;
+	qsort(all->members, all->count, sizeof(all->members[0]), compare_keys);
+	registrars_changed(g);
 }
 
 enum err governance_found_registrars(struct governance *g,
@@ -64,24 +111,27 @@ enum err registrars_check_accounts(const struct governance *g,
 static bool is_guardian(const struct governance *g,
 			const struct register_act *a, uint32_t account)
 {
-	const struct member_profile *p;
-
-	if (a->kind != REGISTER_REPLACE ||
-	    g->accounts.list[account].standing != MEMBER_ACTIVE)
-		return false;
-	p = governance_profile(g, a->member);
-	for (uint32_t i = 0; i < p->guardian_count; i++)
-		if (p->guardians[i] == account)
-			return true;
-	return false;
+	return a->kind == REGISTER_REPLACE &&
+	       g->accounts.list[account].standing == MEMBER_ACTIVE &&
+	       guardians_contain(guardians_of_act(g, a), account);
 }
 
 enum err register_check_say(const struct governance *g,
 			    const struct register_act *a, uint32_t account,
 			    struct err_text *text)
 {
-	if (governance_is_registrar(g, account) || is_guardian(g, a, account))
+	if (a->is_own || governance_is_registrar(g, account) ||
+	    is_guardian(g, a, account))
 		return ERR_OK;
+	if (a->kind == REGISTER_REPLACE &&
+	    !guardians_contain(guardians_of_act(g, a), account) &&
+	    guardians_contain(&governance_profile(g, a->member)->guardians,
+			      account))
+		return err_set(text, ERR_UNAUTHORISED,
+			       "the member named this guardian recently, and "
+			       "the previous "
+			       "guardians are still in charge "
+			       "(register.replace_delay_ms)");
 	return err_set(
 		text, ERR_UNAUTHORISED, "only registrars%s can do this%s",
 		a->kind == REGISTER_REPLACE ? " and the member's guardians"
@@ -91,6 +141,16 @@ enum err register_check_say(const struct governance *g,
 			: "");
 }
 
+/* The role is recorded because a seat can move to the account later. */
+void register_add_approval(const struct governance *g, struct register_act *a,
+			   uint32_t account)
+{
+	if (rule_applies(g, PROTOCOL_SEATS_FOLLOW) &&
+	    !governance_is_registrar(g, account))
+		a->not_registrars |= UINT64_C(1) << a->approval_count;
+	a->approvals[a->approval_count++] = account;
+}
+
 struct register_support
 governance_register_support(const struct governance *g,
 			    const struct register_act *a)
@@ -98,18 +158,31 @@ governance_register_support(const struct governance *g,
 	const struct registrars *all = &g->settings.registrars;
 	const struct key_list seats = {all->members, all->count};
 	struct register_support s = {0};
+	uint32_t by_registrars[REGISTER_APPROVALS], count = 0;
 
-	if (a->kind == REGISTER_LEAVE)
+	if (a->kind == REGISTER_LEAVE || a->is_own)
 		return s;
-	s.registrars =
-		member_count_seated(g, seats, a->approvals, a->approval_count);
+	for (uint32_t i = 0; i < a->approval_count; i++) {
+		s.guardians += is_guardian(g, a, a->approvals[i]);
+		if (!(a->not_registrars >> i & 1))
+			by_registrars[count++] = a->approvals[i];
+	}
+	s.registrars = member_count_seated(g, seats, by_registrars, count);
 	s.registrars_needed = all->threshold;
 	if (a->kind == REGISTER_REPLACE)
-		s.guardians_needed =
-			governance_profile(g, a->member)->guardian_threshold;
-	for (uint32_t i = 0; i < a->approval_count; i++)
-		s.guardians += is_guardian(g, a, a->approvals[i]);
+		s.guardians_needed = guardians_of_act(g, a)->threshold;
 	return s;
+}
+
+bool register_support_has_registrars(const struct register_support *s)
+{
+	return s->registrars_needed > 0 &&
+	       s->registrars >= s->registrars_needed;
+}
+
+bool register_support_has_guardians(const struct register_support *s)
+{
+	return s->guardians_needed > 0 && s->guardians >= s->guardians_needed;
 }
 
 bool register_is_approved(const struct governance *g,
@@ -117,8 +190,7 @@ bool register_is_approved(const struct governance *g,
 {
 	const struct register_support s = governance_register_support(g, a);
 
-	return a->kind == REGISTER_LEAVE ||
-	       (s.registrars_needed > 0 &&
-		s.registrars >= s.registrars_needed) ||
-	       (s.guardians_needed > 0 && s.guardians >= s.guardians_needed);
+	return a->kind == REGISTER_LEAVE || a->is_own ||
+	       register_support_has_registrars(&s) ||
+	       register_support_has_guardians(&s);
 }

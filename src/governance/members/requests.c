@@ -20,14 +20,13 @@ static struct register_act draft_act(const struct governance *g,
 		.author = ctx->account,
 		.nonce = ctx->nonce,
 		.created_ms = ctx->time_ms,
-		.approval_count = 1,
-		.approvals = {ctx->account},
 		.count = p->keys.count,
 		.first_account = NO_ACCOUNT,
 		.member = NO_ACCOUNT,
 	};
 
 	register_act_keep(&a, p->ground, p->keys.list);
+	register_add_approval(g, &a, ctx->account);
 	if (a.kind == REGISTER_INVITE)
 		a.expires_ms = p->expires_ms
 				       ? p->expires_ms
@@ -37,6 +36,8 @@ static struct register_act draft_act(const struct governance *g,
 	if (a.kind == REGISTER_REPLACE) {
 		a.old_key = p->member;
 		a.new_key = p->key;
+		if (rule_applies(g, PROTOCOL_KEY_RECOVERY))
+			replacement_classify(g, &a);
 	}
 	return a;
 }
@@ -102,7 +103,7 @@ enum err register_act_check(const struct governance *g,
 	if (!err)
 		err = register_effect_of(&a)->check(g, &a, expected_ms(ctx),
 						    text);
-	if (!err && a.member != NO_ACCOUNT)
+	if (!err && a.member != NO_ACCOUNT && !a.is_own)
 		err = check_room(g, &a, text);
 	if (!err)
 		err = check_pace(g, &a, text);
@@ -198,7 +199,7 @@ void register_approve_apply(struct governance *g, uint32_t account,
 {
 	struct register_act *a = register_act_of(g, number);
 
-	a->approvals[a->approval_count++] = account;
+	register_add_approval(g, a, account);
 	pending_register(g, number);
 	register_consider(g, a);
 }
@@ -221,7 +222,15 @@ enum err register_object_check(const struct governance *g, uint32_t account,
 			text, ERR_UNAUTHORISED,
 			"only the author of an act, or the key that it would "
 			"replace, can object to it; other members can appeal");
-	return register_act_is_pending(a) ? ERR_OK : refuse_state(a, text);
+	if (!register_act_is_pending(a))
+		return refuse_state(a, text);
+	if (a->is_contested && replaces_key_of(a, account))
+		return err_set(
+			text, ERR_WRONG_STATE,
+			"act %u was repeated after an objection, so only an "
+			"appeal can stop it (bcai-gov members appeal %u)",
+			number, number);
+	return ERR_OK;
 }
 
 void register_object_apply(struct governance *g, uint32_t account,

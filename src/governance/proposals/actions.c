@@ -66,11 +66,11 @@ uint32_t contribution_from_name(const char *name)
 	(OF(STANDARD) | OF(TECHNICAL) | OF(CONSTITUTIONAL) | OF(TREASURY) |    \
 	 OF(PARAMETER) | OF(CROSSCHAIN))
 
-/* They bind the registrars, whom only a constitutional proposal names. */
-static bool is_rule_of_register(size_t index)
+/* These apply to votes of every type, including constitutional votes. */
+static bool is_rule_of_all_votes(size_t index)
 {
-	return index >= PARAM_REGISTER_REPLACE_DELAY_MS &&
-	       index <= PARAM_INVITATION_MAX_PER_EPOCH;
+	return index == PARAM_VOTE_FIXED_END ||
+	       index == PARAM_VOTE_IGNORE_UNOPPOSED;
 }
 
 /* The rules of constitutional proposals are changed by those alone: a lower
@@ -84,7 +84,8 @@ static unsigned parameter_types(const struct action_parameter *p,
 	if (index == PARAM_COUNT)
 		return OF(PARAMETER);
 	governance_param_info(&info, index);
-	if (info.type == TYPE_CONSTITUTIONAL || is_rule_of_register(index))
+	if (info.type == TYPE_CONSTITUTIONAL || is_rule_of_all_votes(index) ||
+	    governance_param_binds_registrars(index))
 		return OF(CONSTITUTIONAL);
 	if (info.type)
 		return OF(CONSTITUTIONAL) | OF(PARAMETER);

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static bool is_member(const struct governance *g, uint32_t account)
+bool council_has_member(const struct governance *g, uint32_t account)
 {
 	const struct council *c = &g->settings.council;
 
@@ -27,7 +27,7 @@ static enum err check_member(const struct governance *g, uint32_t account,
 	if (g->settings.council.count == 0)
 		return err_set(text, ERR_UNAUTHORISED,
 			       "the network has no council");
-	if (!is_member(g, account))
+	if (!council_has_member(g, account))
 		return err_set(text, ERR_UNAUTHORISED,
 			       "only council members can do this");
 	return ERR_OK;
@@ -524,6 +524,23 @@ void council_approve_apply(struct governance *g,
 	e->act.approvals[e->act.approval_count++] = ctx->account;
 	pending_act(g, e);
 	consider(g, e, ctx->height, ctx->time_ms);
+}
+
+bool acts_extend(struct governance *g, uint64_t by_ms)
+{
+	bool any = false;
+
+	for (uint32_t i = 0; i < g->acts.undecided_count; i++) {
+		struct act_entry *e = act_of(g, g->acts.undecided[i]);
+
+		if (!is_open(&e->act))
+			continue;
+		e->act.due_ms = later(e->act.due_ms, by_ms);
+		deadlines_set(&g->acts.deadlines, e->act.number, e->act.due_ms);
+		pending_act(g, e);
+		any = true;
+	}
+	return any;
 }
 
 bool acts_do_next_due(struct governance *g, uint64_t height, uint64_t time_ms)

@@ -73,7 +73,11 @@ void dates_schedule(struct proposal *p, const struct governance_params *params,
 {
 	struct rules *rules = &p->rules;
 
-	if (p->ends_ms > 0) {
+	if (proposal_has_fixed_end(p))
+		rules->late_window_ms = 0;
+	if (proposal_has_fixed_end(p) && p->ends_ms > start_ms) {
+		rules->voting_ms = p->ends_ms - start_ms;
+	} else if (p->ends_ms > 0) {
 		uint64_t left_ms = greater(p->ends_ms, start_ms) - start_ms;
 
 		rules->voting_ms = greater(

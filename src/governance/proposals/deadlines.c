@@ -12,7 +12,7 @@ void deadlines_fini(struct deadlines *d)
 	memset(d, 0, sizeof(*d));
 }
 
-static bool is_before(const struct deadline *a, const struct deadline *b)
+bool deadline_is_before(const struct deadline *a, const struct deadline *b)
 {
 	if (a->time_ms != b->time_ms)
 		return a->time_ms < b->time_ms;
@@ -30,15 +30,15 @@ static void settle(struct deadlines *d, uint32_t at, struct deadline item)
 {
 	uint32_t child;
 
-	while (at > 0 && is_before(&item, &d->heap[(at - 1) / 2])) {
+	while (at > 0 && deadline_is_before(&item, &d->heap[(at - 1) / 2])) {
 		put(d, at, d->heap[(at - 1) / 2]);
 		at = (at - 1) / 2;
 	}
 	while ((child = 2 * at + 1) < d->count) {
 		if (child + 1 < d->count &&
-		    is_before(&d->heap[child + 1], &d->heap[child]))
+		    deadline_is_before(&d->heap[child + 1], &d->heap[child]))
 			child++;
-		if (!is_before(&d->heap[child], &item))
+		if (!deadline_is_before(&d->heap[child], &item))
 			break;
 		put(d, at, d->heap[child]);
 		at = child;

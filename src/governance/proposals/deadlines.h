@@ -20,6 +20,8 @@ struct deadlines {
 	uint32_t places;
 };
 
+bool deadline_is_before(const struct deadline *a, const struct deadline *b);
+
 /* All zeros is an empty one. */
 void deadlines_fini(struct deadlines *d);
 

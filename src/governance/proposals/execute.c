@@ -98,10 +98,17 @@ static enum err refuse_unknown(const struct stage *s, struct bytes name,
 	size_t index = governance_param_find_bytes(name);
 	struct governance_param_info info;
 
+	if (network_param_changeable(name, PROTOCOL_TIMING_CHANGES) <
+	    NETWORK_PARAM_COUNT)
+		return err_set(text, ERR_PARAMETER_BOUNDS,
+			       "%.*s is fixed by the genesis until protocol "
+			       "version %u",
+			       (int)name.size, (const char *)name.data,
+			       PROTOCOL_TIMING_CHANGES);
 	if (index == PARAM_COUNT)
 		return err_set(text, ERR_PARAMETER_BOUNDS,
-			       "unknown parameter \"%.*s\"", (int)name.size,
-			       (const char *)name.data);
+			       "unknown or fixed parameter \"%.*s\"",
+			       (int)name.size, (const char *)name.data);
 	governance_param_info(&info, index);
 	return err_set(text, ERR_PARAMETER_BOUNDS,
 		       "%s requires protocol version %u, but the network runs "
@@ -110,19 +117,69 @@ static enum err refuse_unknown(const struct stage *s, struct bytes name,
 		       governance_protocol(s->g, s->x->height));
 }
 
+/* A mistyped value could slow the network too much for a vote to correct it. */
+#define TIMING_FACTOR_MAX 4u
+
+/* Only the heartbeat can be 0, which turns it off. */
+static enum err check_factor(const struct governance_param_info *info,
+			     uint64_t from, uint64_t to, struct err_text *text)
+{
+	if (from == 0 && to > 0 && to < MS_SECOND)
+		return err_set(text, ERR_PARAMETER_BOUNDS,
+			       "%s is turned off and must restart with at "
+			       "least 1000 ms",
+			       info->name);
+	if (from == 0 || to == 0 ||
+	    (to <= from * TIMING_FACTOR_MAX && from <= to * TIMING_FACTOR_MAX))
+		return ERR_OK;
+	return err_set(text, ERR_PARAMETER_BOUNDS,
+		       "%s would change from %" PRIu64 " to %" PRIu64
+		       "; one change can multiply or divide it by at most %u",
+		       info->name, from, to, TIMING_FACTOR_MAX);
+}
+
+/* SPEC governance 12.1. */
+static enum err stage_timing(struct stage *s, struct change *out, size_t index,
+			     uint64_t to, struct err_text *text)
+{
+	struct param_change *c = &s->settings.network_change[index];
+	uint64_t from = s->settings.network.value[index];
+	struct governance_param_info info;
+	enum err err;
+
+	network_param_info(&info, index);
+	err = check_step(&info, from, to, text);
+	if (!err)
+		err = check_factor(&info, from, to, text);
+	if (!err)
+		err = check_cooldown(s, &info, c, text);
+	if (err)
+		return err;
+	describe_parameter(out, s, &info, from, to);
+	snprintf(out->when, sizeof(out->when), "next consensus epoch");
+	*c = (struct param_change){s->x->time_ms, to, true};
+	s->params_changed = true;
+	return ERR_OK;
+}
+
 static enum err stage_parameter(struct stage *s, struct change *out,
 				const struct action_parameter *p,
 				struct err_text *text)
 {
-	size_t index = governance_param_known(
-		p->key, governance_protocol(s->g, s->x->height));
+	const uint32_t protocol = governance_protocol(s->g, s->x->height);
+	size_t timing = network_param_changeable(p->key, protocol);
+	size_t index = governance_param_known(p->key, protocol);
 	struct governance_param_info info;
 	struct param_change *c;
 	enum err err;
 
+	if (timing < NETWORK_PARAM_COUNT)
+		return stage_timing(s, out, timing, p->value, text);
 	if (index == PARAM_COUNT)
 		return refuse_unknown(s, p->key, text);
-	governance_param_info(&info, index);
+	governance_param_info_in(&info, index, protocol);
+	if (s->x->reverts && protocol >= PROTOCOL_FULL_REVERT)
+		info.step = 0;
 	c = &s->settings.change[index];
 	if (info.class == PARAM_FIXED)
 		return err_set(
@@ -350,27 +407,50 @@ static void describe_upgrade(char text[CHANGE_TEXT_BYTES],
 			 upgrade_plan_from(plan));
 }
 
-/* Versions only rise, so that every node agrees which one is needed. */
+/* The version in force never falls, and a validator set that was already
+ * created keeps its version. Naming the version in force cancels the scheduled
+ * upgrade. */
+static uint32_t least_version(const struct stage *s)
+{
+	const struct validator_set *next = governance_next_validators(s->g);
+	uint32_t now = settings_protocol(&s->settings, s->x->height);
+	uint32_t scheduled = settings_protocol(&s->settings, UINT64_MAX);
+
+	if (now < PROTOCOL_UPGRADE_CORRECTION)
+		return scheduled + 1;
+	if (next && next->protocol > now)
+		return next->protocol;
+	return scheduled > now ? now : now + 1;
+}
+
 static enum err stage_upgrade(struct stage *s, struct change *out,
 			      const struct action_upgrade *u,
 			      struct err_text *text)
 {
-	uint32_t least = settings_protocol(&s->settings, UINT64_MAX) + 1;
+	bool cancels =
+		u->version == settings_protocol(&s->settings, s->x->height) &&
+		u->version >= PROTOCOL_UPGRADE_CORRECTION;
+	uint32_t least = least_version(s);
 
 	if (u->version < least)
 		return err_set(text, ERR_UPGRADE,
 			       "version %u is too low; the next version must "
 			       "be at least %u",
 			       u->version, least);
-	if (u->height <= s->x->height)
+	if (u->height <= s->x->height && !cancels)
 		return err_set(text, ERR_UPGRADE,
 			       "height %" PRIu64 " has already been reached",
 			       u->height);
 	snprintf(out->what, sizeof(out->what), "protocol version");
 	describe_upgrade(out->from, &s->settings);
-	settings_upgrade(&s->settings, u, s->x->height);
+	if (cancels)
+		settings_cancel_upgrade(&s->settings, s->x->height);
+	else
+		settings_upgrade(&s->settings, u, s->x->height);
 	describe_upgrade(out->to, &s->settings);
-	if (validators_turn(s))
+	if (cancels)
+		snprintf(out->when, sizeof(out->when), "immediately");
+	else if (validators_turn(s))
 		snprintf(out->when, sizeof(out->when),
 			 "once validators support it");
 	else
@@ -668,8 +748,10 @@ static void commit(struct governance *g, const struct stage *s)
 	tell_params(g, &before);
 	for (uint32_t i = 0; i < s->override_count; i++)
 		override_apply(g, s->overrides[i], s->x->height, s->x->time_ms);
-	if (s->registrars_changed)
+	if (s->registrars_changed) {
 		registrars_changed(g);
+		registrars_follow_keys(g);
+	}
 	if (s->overturned > 0)
 		overturn_apply(g, s->overturned);
 }
@@ -717,4 +799,23 @@ void params_turn(struct governance *g)
 		return;
 	g->params_pending = true;
 	tell_params(g, &before);
+}
+
+void network_params_turn(struct governance *g)
+{
+	for (uint32_t i = 0; i < NETWORK_PARAM_COUNT; i++) {
+		struct param_change *c = &g->settings.network_change[i];
+		const struct governance_event event = {
+			.kind = EVENT_PARAMETER,
+			.from = EVENT_NETWORK_PARAMETER + i,
+			.amount = c->next,
+		};
+
+		if (!c->pending)
+			continue;
+		g->settings.network.value[i] = c->next;
+		*c = (struct param_change){.changed_ms = c->changed_ms};
+		g->params_pending = true;
+		event_add(g, &event);
+	}
 }

@@ -61,5 +61,7 @@ const struct public_key *execute_validator(const struct governance *g,
 
 /* The epoch turns: values that waited for it are in force. */
 void params_turn(struct governance *g);
+/* The same for network parameters, in the last block of a consensus epoch. */
+void network_params_turn(struct governance *g);
 
 #endif

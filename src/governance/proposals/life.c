@@ -34,9 +34,7 @@ void entry_enlist(struct governance *g, const struct entry *e)
 		a->open++;
 		g->open++;
 	}
-	if (proposal_deadline_ms(&e->p) > 0)
-		deadlines_set(&g->deadlines, e->p.number,
-			      proposal_deadline_ms(&e->p));
+	slots_enlist(g, &e->p);
 	index_add(g->index, &e->p, governance_turnout(g, &e->p));
 }
 
@@ -50,7 +48,7 @@ void entry_delist(struct governance *g, const struct entry *e)
 		a->open--;
 		g->open--;
 	}
-	deadlines_clear(&g->deadlines, e->p.number);
+	slots_delist(g, &e->p);
 	index_remove(g->index, &e->p);
 }
 
@@ -100,6 +98,7 @@ void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 	e->p.least_stake =
 		governance_param_global(&g->params, PARAM_PROPOSAL_MIN_STAKE);
 	e->p.submitted_ms = time_ms;
+	e->p.electorate_ms = electorate_time(g, e);
 	e->p.voting_start_ms =
 		later(time_ms, e->p.ratifies > 0 ? 0 : e->p.rules.delay_ms);
 	dates_schedule(&e->p, &g->params,
@@ -111,15 +110,22 @@ void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 }
 
 /* The snapshot: rules and totals as of this block, and its height, as of which
- * accounts are read from now on. */
+ * accounts are read from now on. The proposal stays due, and unchanged, until
+ * its electorate has been counted. */
 static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 			uint64_t time_ms)
 {
-	rules_from_params(&e->p.rules, &g->params, e->p.type);
-	dates_schedule(&e->p, &g->params, time_ms);
-	e->p.snapshot_height = height;
-	e->p.snapshot_epoch = g->accounts.epoch;
-	e->p.total = g->opening;
+	struct proposal p = e->p;
+	struct snapshot snapshot;
+
+	rules_from_params(&p.rules, &g->params, p.type);
+	dates_schedule(&p, &g->params, time_ms);
+	p.snapshot_height = height;
+	p.snapshot_epoch = g->accounts.epoch;
+	proposal_snapshot(&snapshot, &p);
+	if (!electorate_count_some(g, &snapshot, &p.total))
+		return;
+	e->p = p;
 	accounts_keep(&g->accounts, height, g->accounts.epoch);
 	g->opened++;
 	g->globals_pending = true;
@@ -231,7 +237,7 @@ static bool do_next_due(struct governance *g)
 	struct deadline due;
 	struct entry *e;
 
-	if (!deadlines_first(&g->deadlines, &due) || due.time_ms > time_ms)
+	if (!slots_next_deadline(g, &due) || due.time_ms > time_ms)
 		return false;
 	e = entry_of(g, due.number);
 	if (e->p.state == STATE_DRAFT)
@@ -342,7 +348,7 @@ static void advance_one(struct governance *g)
 		g->advance.phase = ADVANCE_DUE;
 		break;
 	case ADVANCE_DUE:
-		if (do_next_due(g) ||
+		if (halt_extend_some(g) || do_next_due(g) ||
 		    acts_do_next_due(g, g->advance.height,
 				     g->advance.time_ms) ||
 		    register_do_next_due(g) ||

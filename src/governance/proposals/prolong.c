@@ -68,9 +68,11 @@ void vote_changed(struct governance *g, struct entry *e, uint64_t time_ms)
 
 	if (passing != e->passing) {
 		e->passing = passing;
-		prolong_to(g, e, end_after_turn(&e->p, time_ms));
+		if (!tally_is_unopposed(&e->p.tally, &e->p.rules,
+					&e->p.total.power))
+			prolong_to(g, e, end_after_turn(&e->p, time_ms));
 	}
-	if (e->p.type == TYPE_EMERGENCY)
+	if (e->p.type == TYPE_EMERGENCY && !proposal_has_fixed_end(&e->p))
 		end_early(g, e, time_ms);
 }
 
@@ -80,4 +82,10 @@ bool vote_delay(struct governance *g, struct entry *e)
 
 	prolong_to(g, e, later(end_ms, e->p.rules.late_window_ms));
 	return e->p.voting_end_ms > end_ms;
+}
+
+void vote_extend(struct governance *g, struct entry *e, uint64_t by_ms)
+{
+	e->p.rules.voting_ms = later(e->p.rules.voting_ms, by_ms);
+	set_end(g, e, later(e->p.voting_end_ms, by_ms));
 }

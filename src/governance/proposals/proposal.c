@@ -72,6 +72,15 @@ void proposal_snapshot(struct snapshot *out, const struct proposal *p)
 	out->time_ms = p->voting_start_ms;
 	out->vote_min_stake = p->rules.vote_min_stake;
 	out->epoch = p->snapshot_epoch;
+	out->electorate_ms = p->electorate_ms;
+	out->counts_heads = p->rules.mechanism == MECHANISM_HEADS;
+	out->invitations_vote =
+		p->rules.invitations_vote && p->electorate_ms == 0;
+}
+
+bool proposal_has_fixed_end(const struct proposal *p)
+{
+	return p->rules.fixed_end && p->ends_ms > 0;
 }
 
 bool proposal_is_open(const struct proposal *p)

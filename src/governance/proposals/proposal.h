@@ -56,6 +56,9 @@ struct proposal {
 
 	uint64_t starts_ms, ends_ms; /* the dates it asked for; 0: none */
 	uint32_t appeals; /* against this act of the register; 0: none */
+	/* For a vote on the register: the membership from before this time
+	 * votes. Otherwise 0. SPEC members 5.4. */
+	uint64_t electorate_ms;
 
 	/* Frozen by the block that opened voting; zeros before. */
 	uint64_t snapshot_height;
@@ -82,6 +85,8 @@ void proposal_ids_hash(struct hash *out, const struct hash *ids,
 
 /* The snapshot of a proposal that was opened. */
 void proposal_snapshot(struct snapshot *out, const struct proposal *p);
+/* Whether voting ends at the chosen time, regardless of the ballots. */
+bool proposal_has_fixed_end(const struct proposal *p);
 /* Submitted or in voting. */
 bool proposal_is_open(const struct proposal *p);
 /* Voting opened once: the snapshot is there. */

@@ -156,8 +156,7 @@ void governance_voter_power(const struct governance *g, struct voter_power *out,
 	const struct governance_ballot *b = ballots_find(&e->ballots, account);
 	struct carry_graph graph;
 	bool is_voting = p->state == STATE_VOTING, is_eligible;
-	bool is_key_new = is_voting && governance_key_height(g, account) >=
-					       p->snapshot_height;
+	bool is_key_new = is_voting && !governance_key_may_vote(g, p, account);
 
 	assert(proposal_is_open(p));
 	*out = (struct voter_power){.total = p->total.power,
@@ -165,13 +164,19 @@ void governance_voter_power(const struct governance *g, struct voter_power *out,
 	cast_graph(&graph, g, p);
 	if (!is_voting) {
 		graph.at = graph_of_now(g, p->voting_start_ms).at;
+		graph.at.electorate_ms = p->electorate_ms;
+		graph.at.counts_heads = governance_counts_heads(g);
 		out->total = governance_total(g)->power;
 	}
 	is_eligible =
 		accounts_power_at(&g->accounts, account, &graph.at, &out->own);
-	out->may_vote = is_voting && is_eligible && !is_key_new &&
+	out->may_vote = governance_may_vote(g, p, account) &&
 			(!b || b->changes < LIMIT_BALLOT_CHANGES);
-	if (tally_weight(&p->rules, &out->total, &out->own) == 0)
+	if (governance_is_on_probation(g, p, account))
+		out->obstacle.kind = OBSTACLE_PROBATION;
+	else if (member_is_invitation(g, account) && is_eligible)
+		out->obstacle.kind = OBSTACLE_INVITED;
+	else if (tally_weight(&p->rules, &out->total, &out->own) == 0)
 		out->obstacle = vote_obstacle(g, &p->rules, account);
 	else if (is_key_new)
 		out->obstacle.kind = OBSTACLE_NEW_KEY;

@@ -16,6 +16,7 @@
 	X(INVITED, "invited", "accept_invitation")                             \
 	X(NEW_KEY, "new_key", "next_vote")                                     \
 	X(CAME_LATER, "came_later", "next_vote")                               \
+	X(PROBATION, "probation", "next_vote")                                 \
 	X(NO_REPUTATION, "no_reputation", "earn_reputation")                   \
 	X(MATURING, "maturing", "wait")                                        \
 	X(TOO_LITTLE_STAKE, "too_little_stake", "get_stake")

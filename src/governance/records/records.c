@@ -2,9 +2,14 @@
 
 #include <string.h>
 
-#define RECORD_VERSION 4
-#define FLAG_ABSTAIN   1u
-#define FLAG_STRICT    2u
+#define RECORD_VERSION	 4
+#define FLAG_ABSTAIN	 1u
+#define FLAG_STRICT	 2u
+#define FLAG_AGAINST	 4u
+#define FLAG_FIXED_END	 8u
+#define FLAG_UNOPPOSED	 16u
+#define FLAG_INVITATIONS 32u
+#define FLAGS_ALL	 63u
 
 bool governance_owns_key(struct bytes key)
 {
@@ -423,7 +428,11 @@ static void write_rules(struct writer *w, const struct rules *rules)
 	write_u8(w, rules->weight_reputation);
 	write_u8(w,
 		 (uint8_t)((rules->quorum_counts_abstain ? FLAG_ABSTAIN : 0) |
-			   (rules->approval_strict ? FLAG_STRICT : 0)));
+			   (rules->approval_strict ? FLAG_STRICT : 0) |
+			   (rules->quorum_counts_against ? FLAG_AGAINST : 0) |
+			   (rules->fixed_end ? FLAG_FIXED_END : 0) |
+			   (rules->ignores_unopposed ? FLAG_UNOPPOSED : 0) |
+			   (rules->invitations_vote ? FLAG_INVITATIONS : 0)));
 	write_u16(w, rules->quorum_bp);
 	write_u16(w, rules->approval_bp);
 	write_u16(w, rules->floor_bp);
@@ -443,9 +452,13 @@ static void read_rules(struct reader *r, struct rules *rules)
 	rules->mechanism = (enum mechanism)read_u8_max(r, MECHANISM_HEADS);
 	rules->weight_tokens = (uint8_t)read_u8_max(r, 100);
 	rules->weight_reputation = (uint8_t)read_u8_max(r, 100);
-	flags = read_u8_max(r, FLAG_ABSTAIN | FLAG_STRICT);
+	flags = read_u8_max(r, FLAGS_ALL);
 	rules->quorum_counts_abstain = (flags & FLAG_ABSTAIN) != 0;
 	rules->approval_strict = (flags & FLAG_STRICT) != 0;
+	rules->quorum_counts_against = (flags & FLAG_AGAINST) != 0;
+	rules->fixed_end = (flags & FLAG_FIXED_END) != 0;
+	rules->ignores_unopposed = (flags & FLAG_UNOPPOSED) != 0;
+	rules->invitations_vote = (flags & FLAG_INVITATIONS) != 0;
 	rules->quorum_bp = read_u16_max(r, 10000);
 	rules->approval_bp = read_u16_max(r, 10000);
 	rules->floor_bp = read_u16_max(r, 10000);
@@ -464,7 +477,8 @@ static void read_rules(struct reader *r, struct rules *rules)
 /* SPEC members 10. */
 static bool has_tail(const struct proposal *p)
 {
-	return p->starts_ms > 0 || p->ends_ms > 0 || p->appeals > 0;
+	return p->starts_ms > 0 || p->ends_ms > 0 || p->appeals > 0 ||
+	       p->electorate_ms > 0;
 }
 
 void proposal_record_write(struct writer *w, const struct proposal *p)
@@ -503,6 +517,8 @@ void proposal_record_write(struct writer *w, const struct proposal *p)
 		write_u64(w, p->ends_ms);
 		write_u32(w, p->appeals);
 	}
+	if (p->electorate_ms > 0)
+		write_u64(w, p->electorate_ms);
 }
 
 enum err proposal_record_read(struct proposal *out, uint32_t number,
@@ -547,6 +563,10 @@ enum err proposal_record_read(struct proposal *out, uint32_t number,
 		out->starts_ms = read_u64(&r);
 		out->ends_ms = read_u64(&r);
 		out->appeals = read_u32(&r);
+		if (reader_left(&r) > 0) {
+			out->electorate_ms = read_u64(&r);
+			r.bad |= out->electorate_ms == 0;
+		}
 		r.bad |= !has_tail(out);
 	}
 	if (out->type == 0 || out->state == 0)

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/protocol.h"
 #include "governance/internal.h"
+#include "governance/proposals/execute.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -450,7 +451,7 @@ static void draft_next(struct draft *out, const struct governance *g,
 		s->list[s->count++].weight = plan->list[i].weight;
 	}
 	if (s->count != now->count || protocol > version_now(g) ||
-	    seats_want_turn(g))
+	    seats_want_turn(g) || settings_network_is_pending(&g->settings))
 		out->changes = true;
 }
 
@@ -548,6 +549,8 @@ static void seal(struct governance *g)
 	const struct validator_set *next = governance_next_validators(g);
 
 	g->validators.seals = false;
+	if (next)
+		network_params_turn(g);
 	if (!next || next->protocol <= version_now(g))
 		return;
 	settings_begin_version(&g->settings, next->protocol,

@@ -30,6 +30,13 @@ void rules_from_params(struct rules *out,
 #undef VALUE
 	if (governance_param_global(params, PARAM_MEMBERS_EQUAL))
 		out->mechanism = MECHANISM_HEADS;
+	out->quorum_counts_against =
+		params->value[PARAM_STANDARD_QUORUM_AGAINST + type - 1] != 0;
+	out->fixed_end = params->value[PARAM_VOTE_FIXED_END] != 0;
+	out->ignores_unopposed =
+		params->value[PARAM_VOTE_IGNORE_UNOPPOSED] != 0;
+	out->invitations_vote = out->mechanism == MECHANISM_HEADS &&
+				params->value[PARAM_INVITATION_MAY_VOTE] != 0;
 	out->floor_bp = 0;
 	/* k accounts gain the square root of k, and reputation costs nothing
 	 * to hold: both need some stake behind them. */
@@ -202,6 +209,8 @@ static bool meets_floor(const struct standing *s, const struct rules *rules)
 
 static bool meets_approval(const struct standing *s, const struct rules *rules)
 {
+	if (rules->approval_bp == BP_ONE)
+		return s->yes > 0 && s->no == 0;
 	/* SPEC members 7.1. */
 	if (rules->mechanism == MECHANISM_HEADS &&
 	    rules->approval_bp == BP_TWO_THIRDS)
@@ -240,6 +249,10 @@ static void stand(struct standing *out, const struct tally *t,
 		out->quorum += tally_weight(rules, total, &abstain);
 	out->base = tally_weight(rules, total, total);
 	out->floor = yes.tokens + abstain.tokens;
+	if (rules->quorum_counts_against) {
+		out->quorum += out->no;
+		out->floor += no.tokens;
+	}
 	out->tokens = total->tokens;
 }
 
@@ -250,6 +263,14 @@ bool tally_would_pass(const struct tally *t, const struct rules *rules,
 
 	stand(&s, t, rules, total);
 	return passes(&s, rules);
+}
+
+bool tally_is_unopposed(const struct tally *t, const struct rules *rules,
+			const struct power *total)
+{
+	return rules->ignores_unopposed &&
+	       t->choice[CHOICE_AGAINST - 1].voters == 0 &&
+	       tally_would_pass(t, rules, total);
 }
 
 bool tally_is_far_below_quorum(const struct tally *t, const struct rules *rules,
@@ -275,6 +296,11 @@ bool tally_is_settled(const struct tally *t, const struct rules *rules,
 		power_subtract(&out, &t->choice[c].power);
 	/* What is carried is part of that: its owners may take it back. */
 	memset(extreme.carried, 0, sizeof(extreme.carried));
+	/* If ballots against help to reach the quorum, abstaining may be the
+	 * stronger way to stop a proposal. */
+	if (now && rules->quorum_counts_against &&
+	    !tally_would_pass(&extreme, rules, total))
+		return false;
 	power_add(
 		&extreme.choice[(now ? CHOICE_AGAINST : CHOICE_FOR) - 1].power,
 		&out);

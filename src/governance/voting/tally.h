@@ -35,6 +35,10 @@ struct rules {
 	uint8_t weight_tokens;
 	uint8_t weight_reputation;
 	bool quorum_counts_abstain;
+	bool quorum_counts_against;
+	bool fixed_end;		/* a chosen end does not move */
+	bool ignores_unopposed; /* see tally_is_unopposed */
+	bool invitations_vote;
 	bool approval_strict; /* above the threshold, not at it */
 	uint16_t quorum_bp;
 	uint16_t approval_bp;
@@ -109,12 +113,15 @@ unsigned __int128 tally_weight(const struct rules *rules,
 /* Would it pass? As tally_evaluate says, and cheap. */
 bool tally_would_pass(const struct tally *t, const struct rules *rules,
 		      const struct power *total);
+/* Whether the rules exempt this tally from the treatment of late changes,
+ * because it passes and nobody has voted against. */
+bool tally_is_unopposed(const struct tally *t, const struct rules *rules,
+			const struct power *total);
 /* No power that has not itself voted can change whether it passes, if the
  * ballots stand. */
 bool tally_is_settled(const struct tally *t, const struct rules *rules,
 		      const struct power *total);
-/* For, with abstentions where they count, is less than half of what the quorum
- * needs. */
+/* Whether the participation is less than half of the quorum. */
 bool tally_is_far_below_quorum(const struct tally *t, const struct rules *rules,
 			       const struct power *total);
 

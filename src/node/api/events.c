@@ -173,6 +173,9 @@ static void tell_change(struct telling *t, const struct stored_event *stored)
 	case EVENT_STAKE_OUT:
 		fill_chain(&ev, e);
 		break;
+	case EVENT_HALT:
+		ev.type = ADMIN_EVENT_HALT;
+		break;
 	case EVENT_END_MOVED:
 		ev.reason = "end moved";
 		break;

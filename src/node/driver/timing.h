@@ -4,7 +4,7 @@
 #define BCAI_NODE_TIMING_H
 
 #include "consensus/consensus.h"
-#include "ledger/network_params.h"
+#include "governance/network_params.h"
 
 /* Fill the times of `config`. A bound below what it bounds is that. */
 void timing_from_params(struct consensus_config *config,

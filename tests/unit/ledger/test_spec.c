@@ -4,7 +4,7 @@
 #include "governance/bridge/mainchain.h"
 #include "governance/governance.h"
 #include "governance/proposals/actions.h"
-#include "ledger/network_params.h"
+#include "governance/network_params.h"
 
 #include <inttypes.h>
 #include <setjmp.h>

@@ -374,7 +374,7 @@ static void an_appeal_restores_a_replaced_key(void **state)
 	assert_gets(4, appeal(2), ERR_KEY_REPLACED);
 	overturn(4, 1);
 	assert_gets(235, submit(), ERR_KEY_REPLACED);
-	assert_int_equal(governance_profile(gov(), 4)->guardian_count, 0);
+	assert_int_equal(governance_profile(gov(), 4)->guardians.count, 0);
 	assert_does(4, ballot(open_vote(4, submit()), CHOICE_FOR));
 	/* The key that held the account in the meantime cannot appeal. */
 	assert_gets(204, appeal(2), ERR_KEY_REPLACED);

@@ -4,9 +4,11 @@
 #define BCAI_GOVERNANCE_PARAMS_LATER_H
 
 #include "governance/members/parameters.h"
+#include "governance/statute_parameters.h"
 
 #define PARAM_LATER_TABLE(X)                                                   \
 	PARAM_MEMBERS_TABLE(X)                                                 \
+	PARAM_STATUTES_TABLE(X)                                                \
 	X(LATER_SAMPLE, "later.sample", "ms", 0, 100, 7, 50, PARAM_EMERGENCY,  \
 	  1000, "what nobody thought of before")
 

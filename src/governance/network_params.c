@@ -1,4 +1,4 @@
-#include "ledger/network_params.h"
+#include "governance/network_params.h"
 
 #include "base/assert.h"
 
@@ -36,11 +36,36 @@ void network_param_info(struct governance_param_info *out, size_t index)
 	out->type = 0;
 	out->class = PARAM_FIXED;
 	out->step = 0;
+	out->since = 0;
 	out->unit = row->unit;
 	out->sentence = row->sentence;
 	out->value_default = row->value_default;
 	out->min = row->min;
 	out->max = row->max;
+}
+
+/* The minimum block interval and the clock drift stay fixed. */
+static bool is_changeable(size_t index, uint32_t protocol)
+{
+	return protocol >= PROTOCOL_TIMING_CHANGES &&
+	       index <= NETWORK_CONSENSUS_HEARTBEAT_MS;
+}
+
+void network_param_info_in(struct governance_param_info *out, size_t index,
+			   uint32_t protocol)
+{
+	network_param_info(out, index);
+	if (is_changeable(index, protocol))
+		out->class = PARAM_NORMAL;
+}
+
+size_t network_param_changeable(struct bytes name, uint32_t protocol)
+{
+	for (size_t i = 0; is_changeable(i, protocol); i++)
+		if (name.size == strlen(ROWS[i].name) &&
+		    memcmp(name.data, ROWS[i].name, name.size) == 0)
+			return i;
+	return NETWORK_PARAM_COUNT;
 }
 
 size_t network_param_find(const char *name)

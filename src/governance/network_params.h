@@ -1,7 +1,8 @@
 /* Parameters of the network that are not governance: checkpoints and the
- * clock of consensus. One table, set at genesis, the same on every node. */
-#ifndef BCAI_LEDGER_NETWORK_PARAMS_H
-#define BCAI_LEDGER_NETWORK_PARAMS_H
+ * clock of consensus. The genesis sets them, and from version 9 on a proposal
+ * can change most of them. SPEC governance 12.1. */
+#ifndef BCAI_GOVERNANCE_NETWORK_PARAMS_H
+#define BCAI_GOVERNANCE_NETWORK_PARAMS_H
 
 #include "governance/params.h"
 
@@ -47,6 +48,12 @@ struct network_params {
 void network_params_default(struct network_params *p);
 /* The row of parameter `index` < NETWORK_PARAM_COUNT. */
 void network_param_info(struct governance_param_info *out, size_t index);
+/* The same, with the class that it has in a protocol version. */
+void network_param_info_in(struct governance_param_info *out, size_t index,
+			   uint32_t protocol);
+/* The index of a parameter that a proposal can change in this protocol version,
+ * or NETWORK_PARAM_COUNT. */
+size_t network_param_changeable(struct bytes name, uint32_t protocol);
 /* The index of a name, or NETWORK_PARAM_COUNT. */
 size_t network_param_find(const char *name);
 /* ERR_PARAMETER_BOUNDS; `p` is unchanged then. */

@@ -1,0 +1,92 @@
+#include "governance/accounts/budget.h"
+
+#include "governance/internal.h"
+
+#include <inttypes.h>
+
+bool budget_applies(const struct governance *g)
+{
+	return rule_applies(g, PROTOCOL_BYTE_BUDGET);
+}
+
+/* A first ballot may have a reason, and a changed ballot may not, so each
+ * proposal gives an account one free reason. */
+static bool are_ordinary_ballots(const struct governance *g, uint32_t account,
+				 const struct payload_vote *v)
+{
+	for (uint32_t i = 0; i < v->count; i++)
+		if (v->ballots[i].reason.size > 0 &&
+		    governance_ballot_of(g, v->ballots[i].proposal, account,
+					 NULL))
+			return false;
+	return true;
+}
+
+static bool is_validator(const struct governance *g, uint32_t account)
+{
+	const struct public_key *key = &g->accounts.list[account].key;
+	const struct validator_set *set =
+		governance_validators(g, g->validators.running);
+
+	return validator_plan_weight(&g->settings.validators, key) > 0 ||
+	       (set && validator_set_find(set, key) < set->count);
+}
+
+static bool is_right(const struct payload *p)
+{
+	if (p->kind == PAYLOAD_SUBMIT)
+		return appeal_of(&p->submit.actions) > 0;
+	if (p->kind == PAYLOAD_REGISTER_ACT)
+		return p->register_act.kind == REGISTER_REPLACE;
+	return p->kind == PAYLOAD_REGISTER_OBJECT ||
+	       p->kind == PAYLOAD_REGISTER_APPROVE ||
+	       p->kind == PAYLOAD_ACCEPT || p->kind == PAYLOAD_RESIGN ||
+	       p->kind == PAYLOAD_UNDELEGATE || p->kind == PAYLOAD_VETO ||
+	       p->kind == PAYLOAD_COUNCIL_APPROVE || p->kind == PAYLOAD_LEAVE;
+}
+
+bool budget_exempts(const struct governance *g, uint32_t account,
+		    const struct payload *payload, size_t size)
+{
+	if (payload->kind == PAYLOAD_VOTE)
+		return are_ordinary_ballots(g, account, &payload->vote);
+	if (payload_kind_is_automatic(payload->kind))
+		return is_validator(g, account);
+	return size <= BUDGET_EXEMPT_BYTES && is_right(payload);
+}
+
+/* An idle network may not have made the first block of the next epoch yet. */
+uint32_t budget_used(const struct governance *g, struct budget_usage usage,
+		     uint64_t time_ms)
+{
+	uint64_t ends_ms =
+		later(g->epoch_start_ms,
+		      governance_param_global(&g->params, PARAM_EPOCH_MS));
+	bool is_over = time_ms > g->advance.time_ms && time_ms >= ends_ms;
+
+	return usage.epoch == g->accounts.epoch && !is_over ? usage.bytes : 0;
+}
+
+enum err budget_check(const struct governance *g, uint32_t used, size_t size,
+		      struct err_text *text)
+{
+	uint64_t limit =
+		governance_param_global(&g->params, PARAM_BYTES_PER_EPOCH);
+
+	if (used + size <= limit)
+		return ERR_OK;
+	return err_set(text, ERR_BYTE_BUDGET,
+		       "it has used %" PRIu32 " of %" PRIu64
+		       " bytes (account.bytes_per_epoch), and this transaction "
+		       "has %zu",
+		       used, limit, size);
+}
+
+void budget_charge(const struct governance *g, struct budget_usage *usage,
+		   size_t size)
+{
+	uint64_t bytes = budget_used(g, *usage, g->advance.time_ms) + size;
+
+	usage->epoch = g->accounts.epoch;
+	usage->bytes = bytes < UINT32_MAX ? (uint32_t)bytes : UINT32_MAX;
+}

@@ -1,0 +1,176 @@
+/* The electorate of votes on the register, and of votes in which invitations
+ * count. A registrar must not be able to change the outcome of a vote on their
+ * own acts, so recent admissions, exclusions and key replacements have no
+ * effect on such a vote. SPEC members 5.4, 7.4. */
+#include "governance/internal.h"
+
+/* Accounts counted in one unit of governance_work. */
+#define CENSUS_SLICE 128u
+
+static bool concerns_register(const struct action *a)
+{
+	return a->kind == ACTION_APPEAL || a->kind == ACTION_REGISTRARS ||
+	       (a->kind == ACTION_PARAMETER &&
+		governance_param_binds_registrars(
+			governance_param_find_bytes(a->parameter.key)));
+}
+
+static bool any_concerns_register(const struct action_list *actions)
+{
+	for (uint32_t i = 0; i < actions->count; i++)
+		if (concerns_register(&actions->list[i]))
+			return true;
+	return false;
+}
+
+/* Never 0, because 0 marks an ordinary vote. */
+static uint64_t before_probation(const struct governance *g, uint64_t time_ms)
+{
+	uint64_t probation_ms = governance_param_global(
+		&g->params, PARAM_REGISTER_PROBATION_MS);
+
+	return time_ms > probation_ms ? time_ms - probation_ms : 1;
+}
+
+/* Otherwise the older members could keep new members out of any decision by
+ * attaching an action on the register to it. */
+enum err electorate_check(const struct governance *g, uint64_t time_ms,
+			  const struct action_list *actions,
+			  struct err_text *text)
+{
+	if (!rule_applies(g, PROTOCOL_ELECTORATES) ||
+	    !any_concerns_register(actions) ||
+	    joins_since(&g->roll, before_probation(g, time_ms)) == 0)
+		return ERR_OK;
+	for (uint32_t i = 0; i < actions->count; i++)
+		if (!concerns_register(&actions->list[i]))
+			return err_set(text, ERR_ACTION_NOT_ALLOWED,
+				       "action %u needs a proposal of its own, "
+				       "because new "
+				       "members can vote on it but not yet on "
+				       "the registrars "
+				       "and their rules",
+				       i + 1);
+	return ERR_OK;
+}
+
+uint64_t electorate_time(const struct governance *g, const struct entry *e)
+{
+	const struct register_act *act = register_act_of(g, e->p.appeals);
+	struct action room[LIMIT_ACTIONS];
+	struct action_list actions;
+
+	contents_actions(e, &actions, room);
+	if (!rule_applies(g, PROTOCOL_ELECTORATES) ||
+	    !any_concerns_register(&actions))
+		return 0;
+	return before_probation(g, act ? act->created_ms : e->p.submitted_ms);
+}
+
+bool electorate_count_some(struct governance *g, const struct snapshot *s,
+			   struct power_sum *total)
+{
+	struct census *c = &g->census;
+	struct power power;
+
+	if (g->roll.count == 0 ||
+	    (s->electorate_ms == 0 && !s->invitations_vote)) {
+		*total = g->opening;
+		return true;
+	}
+	/* The items of an agenda open in the same block and share one count. */
+	if (c->at.height != s->height ||
+	    c->at.electorate_ms != s->electorate_ms)
+		*c = (struct census){.at = *s};
+	for (uint32_t i = 0; i < CENSUS_SLICE && c->next < g->accounts.count;
+	     i++) {
+		if (!accounts_power_at(&g->accounts, c->next++, s, &power))
+			continue;
+		power_add(&c->total.power, &power);
+		c->total.voters++;
+	}
+	*total = c->total;
+	return c->next == g->accounts.count;
+}
+
+bool governance_is_on_probation(const struct governance *g,
+				const struct proposal *p, uint32_t account)
+{
+	return p->electorate_ms > 0 &&
+	       governance_profile(g, account)->joined_ms >= p->electorate_ms;
+}
+
+const struct public_key *
+governance_voting_former_key(const struct governance *g,
+			     const struct proposal *p, uint32_t account)
+{
+	const struct public_key *former = NULL;
+	const struct register_act *a;
+
+	if (p->electorate_ms == 0)
+		return NULL;
+	for (a = replacement_to(g, account, &g->accounts.list[account].key);
+	     a && a->due_ms >= p->electorate_ms;
+	     a = replacement_to(g, account, &a->old_key))
+		if (!a->is_own)
+			former = &a->old_key;
+	return former;
+}
+
+/* Whether the same person held the account before and after the change. */
+static bool keeps_holder(const struct governance *g, const struct proposal *p,
+			 const struct former_key *f)
+{
+	if (f->previous == 0 &&
+	    governance_profile(g, f->account)->invited_by > 0)
+		return p->rules.invitations_vote;
+	return key_was_given_up(g, f->account, &f->key);
+}
+
+bool governance_key_may_vote(const struct governance *g,
+			     const struct proposal *p, uint32_t account)
+{
+	const struct accounts *all = &g->accounts;
+	const struct former_key *f =
+		accounts_former(all, all->list[account].former);
+
+	if (p->electorate_ms > 0)
+		return !governance_voting_former_key(g, p, account);
+	for (; f && f->height >= p->snapshot_height;
+	     f = accounts_former(all, f->previous))
+		if (!keeps_holder(g, p, f))
+			return false;
+	return true;
+}
+
+static bool casts_all(const struct governance *g, uint32_t account,
+		      const struct public_key *signer,
+		      const struct payload_vote *v)
+{
+	for (uint32_t i = 0; i < v->count; i++) {
+		const struct entry *e = entry_of(g, v->ballots[i].proposal);
+		const struct public_key *key =
+			e ? governance_voting_former_key(g, &e->p, account)
+			  : NULL;
+
+		if (!key || !public_key_equal(key, signer))
+			return false;
+	}
+	return v->count > 0;
+}
+
+bool governance_former_key_may_sign(const struct governance *g,
+				    uint32_t account,
+				    const struct public_key *signer,
+				    const struct payload *payload)
+{
+	const struct register_act *a;
+
+	if (payload->kind == PAYLOAD_VOTE)
+		return casts_all(g, account, signer, &payload->vote);
+	if (payload->kind != PAYLOAD_SUBMIT)
+		return false;
+	a = register_act_of(g, appeal_of(&payload->submit.actions));
+	return a && a->kind == REGISTER_REPLACE && a->state == REGISTER_DONE &&
+	       public_key_equal(&a->old_key, signer);
+}

@@ -1,0 +1,106 @@
+#include "governance/proposals/slots.h"
+
+#include "governance/internal.h"
+
+/* Chosen dates could occupy a reserved slot for months. */
+enum slot_kind slot_kind_of(const struct proposal *p)
+{
+	if (p->appeals > 0)
+		return SLOT_APPEAL;
+	if (p->type == TYPE_CONSTITUTIONAL && p->starts_ms == 0 &&
+	    p->ends_ms == 0)
+		return SLOT_CONSTITUTIONAL;
+	return SLOT_ORDINARY;
+}
+
+static enum err check_ordinary(const struct governance *g,
+			       struct err_text *text)
+{
+	uint32_t open = g->open;
+
+	for (size_t i = 0;
+	     rule_applies(g, PROTOCOL_RESERVED_SLOTS) && i < SLOT_ORDINARY; i++)
+		open -= g->slots[i].queue.count;
+	if (open < LIMIT_PROPOSALS_OPEN)
+		return ERR_OK;
+	return err_set(text, ERR_TOO_MANY_OPEN,
+		       "the network has reached its limit of %u open proposals",
+		       LIMIT_PROPOSALS_OPEN);
+}
+
+enum err slots_check(const struct governance *g, uint32_t account,
+		     enum slot_kind kind, bool guaranteed,
+		     struct err_text *text)
+{
+	uint32_t open;
+
+	if (kind == SLOT_ORDINARY || !rule_applies(g, PROTOCOL_RESERVED_SLOTS))
+		return check_ordinary(g, text);
+	open = g->slots[kind].voting + g->slots[kind].queue.count;
+	/* One place in the queue for each account keeps the wait short. */
+	if (guaranteed || open < LIMIT_RESERVED_VOTES ||
+	    governance_profile(g, account)->open_reserved == 0)
+		return ERR_OK;
+	return err_set(
+		text, ERR_TOO_MANY_OPEN,
+		"the network has %u open %s, so an account can have only one "
+		"open appeal or constitutional proposal",
+		open,
+		kind == SLOT_APPEAL ? "appeals" : "constitutional proposals");
+}
+
+void slots_enlist(struct governance *g, const struct proposal *p)
+{
+	const enum slot_kind kind = slot_kind_of(p);
+	struct deadlines *heap = &g->deadlines;
+
+	if (kind != SLOT_ORDINARY && proposal_is_open(p)) {
+		member_profile(g, p->proposer)->open_reserved++;
+		if (p->state == STATE_VOTING)
+			g->slots[kind].voting++;
+		else
+			heap = &g->slots[kind].queue;
+	}
+	if (proposal_deadline_ms(p) > 0)
+		deadlines_set(heap, p->number, proposal_deadline_ms(p));
+}
+
+void slots_delist(struct governance *g, const struct proposal *p)
+{
+	const enum slot_kind kind = slot_kind_of(p);
+
+	deadlines_clear(&g->deadlines, p->number);
+	if (kind == SLOT_ORDINARY || !proposal_is_open(p))
+		return;
+	member_profile(g, p->proposer)->open_reserved--;
+	g->slots[kind].voting -= p->state == STATE_VOTING;
+	deadlines_clear(&g->slots[kind].queue, p->number);
+}
+
+static bool is_full(const struct governance *g, enum slot_kind kind)
+{
+	return rule_applies(g, PROTOCOL_RESERVED_SLOTS) &&
+	       g->slots[kind].voting >= LIMIT_RESERVED_VOTES;
+}
+
+bool slots_next_deadline(const struct governance *g, struct deadline *out)
+{
+	bool found = deadlines_first(&g->deadlines, out);
+	struct deadline first;
+
+	for (enum slot_kind kind = 0; kind < SLOT_ORDINARY; kind++) {
+		if (is_full(g, kind) ||
+		    !deadlines_first(&g->slots[kind].queue, &first))
+			continue;
+		if (!found || deadline_is_before(&first, out))
+			*out = first;
+		found = true;
+	}
+	return found;
+}
+
+bool slots_keep_waiting(const struct governance *g, const struct proposal *p)
+{
+	return p->state == STATE_SUBMITTED &&
+	       slot_kind_of(p) != SLOT_ORDINARY && is_full(g, slot_kind_of(p));
+}
