@@ -25,7 +25,7 @@ struct config {
 	unsigned bootstrap_count;
 	char *role;		/* auto, observer */
 	char *strangers;	/* allow, refuse */
-	char *check_signatures; /* auto, all, share */
+	char *check_signatures; /* no effect; accepted for compatibility */
 	char *log_level;	/* level, or subsystem=level, comma separated */
 	char *log_format;	/* text, json */
 	char *log_file;		/* empty = stderr */

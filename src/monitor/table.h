@@ -265,8 +265,8 @@
 	  "Transactions in the blocks that this node applied.") \
 	X(SIGNATURES, "bcai_signatures_total", COUNTER, NONE, CHECKER, \
 	  "Transactions in other validators' batches whose signatures this " \
-	  "node verified itself (self) or accepted because other validators " \
-	  "vouched for them (vouch).") \
+	  "node verified (self). The value for vouch is always 0, and exists " \
+	  "for compatibility.") \
 	X(QUEUE_OLDEST, "bcai_queue_oldest_seconds", GAUGE, SECONDS, QUEUE, \
 	  "Age of the oldest item in each queue: transactions not yet " \
 	  "finalised, finalised blocks not yet applied, and writes not yet " \

@@ -69,8 +69,6 @@ libnode_a_SOURCES = \
 	src/node/mempool/quota.c src/node/mempool/quota.h \
 	src/node/mempool/seal.c src/node/mempool/seal.h \
 	src/node/mempool/txpool.c src/node/mempool/txpool.h \
-	src/node/mempool/verify_load.c src/node/mempool/verify_load.h \
-	src/node/mempool/vouching.c src/node/mempool/vouching.h \
 	src/node/pruning/auto_compact.c \
 	src/node/pruning/backlog.c \
 	src/node/pruning/forecast.c src/node/pruning/forecast.h \
@@ -226,11 +224,11 @@ test_late_votes_SOURCES = tests/unit/node/test_late_votes.c $(NODE_FIXTURE)
 test_late_votes_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_late_votes_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
-check_PROGRAMS += test_vouching
-TESTS += test_vouching
-test_vouching_SOURCES = tests/unit/node/test_vouching.c $(NODE_FIXTURE)
-test_vouching_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-test_vouching_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
+check_PROGRAMS += test_signatures
+TESTS += test_signatures
+test_signatures_SOURCES = tests/unit/node/test_signatures.c $(NODE_FIXTURE)
+test_signatures_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_signatures_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_payload
 TESTS += test_payload

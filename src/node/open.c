@@ -32,7 +32,6 @@
 #include "node/epoch/transition.h"
 #include "node/epoch/upgrade.h"
 #include "node/mempool/seal.h"
-#include "node/mempool/vouching.h"
 #include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
 #include "node/notify/notify.h"
@@ -383,8 +382,6 @@ static enum err open_pools(struct node *n, struct err_text *text)
 		.genesis = n->genesis_hash,
 		.bytes_per_origin = ORIGIN_BYTES,
 		.context = n,
-		.plan = vouching_plan,
-		.checked = vouching_on_checked,
 		.write = seal_write_batch,
 		.invalid = payload_invalid_batch,
 		.forged = payload_forged_batch,
@@ -392,7 +389,6 @@ static enum err open_pools(struct node *n, struct err_text *text)
 		.is_final = payload_had_batch,
 	};
 
-	vouching_open(n, threads);
 	n->workers = workers_new(n->loop, threads, WORKERS_BYTES);
 	if (!n->workers)
 		return err_set(text, ERR_NO_MEMORY,
@@ -411,8 +407,24 @@ static enum err open_pools(struct node *n, struct err_text *text)
 
 struct restoring {
 	struct node *n;
-	struct write_job *job; /* removes what is of no use any more */
+	struct write_job *job;	    /* removes what is of no use any more */
+	struct store_batch invalid; /* deletes the invalid batches */
 };
+
+/* Delete the batch with the key `u origin sequence digest` completely. If its
+ * contents stayed in the store, it would count as finalised, and this node
+ * would vote for a block that lists it. */
+static void delete_invalid(struct restoring *restoring, struct bytes key)
+{
+	struct batch_ref ref;
+	struct reader r;
+
+	reader_init(&r, key.data + 1, key.size - 1);
+	ref.origin = read_u32(&r);
+	ref.sequence = read_u64(&r);
+	read_copy(&r, ref.digest.b, HASH_BYTES);
+	blockstore_delete_batch(&restoring->invalid, &ref);
+}
 
 static bool restore_batch(void *context, struct bytes key, struct bytes value)
 {
@@ -432,12 +444,17 @@ static bool restore_batch(void *context, struct bytes key, struct bytes value)
 		raw = NULL;
 		err_set(&text, ERR_NOT_FOUND, "its contents are missing");
 	} else {
+		enum err e;
+
 		seal_return(n, (struct bytes){raw, size});
-		if (batchpool_restore(n->batches, (struct bytes){raw, size},
-				      &text) == ERR_OK) {
+		e = batchpool_restore(n->batches, (struct bytes){raw, size},
+				      &text);
+		if (e == ERR_OK) {
 			free(raw);
 			return true;
 		}
+		if (e == ERR_BAD_SIGNATURE)
+			delete_invalid(restoring, key);
 	}
 	log_warn(NODE, "discarding a stored transaction batch: %s", text.text);
 	store_batch_delete(&restoring->job->changes, key.data, key.size);
@@ -481,11 +498,18 @@ static bool restore_block(void *context, struct bytes key, struct bytes value)
 static enum err restore_pools(struct node *n, struct err_text *text)
 {
 	const struct bytes nothing = {NULL, 0};
-	struct restoring r = {n, write_job_new()};
-	enum err e =
-		store_scan(n->store, (struct bytes){(const uint8_t *)"u", 1},
-			   nothing, 0, restore_batch, &r, text);
+	struct restoring r = {.n = n, .job = write_job_new()};
+	const struct store_batch *invalid[] = {&r.invalid};
+	enum err e;
 
+	store_batch_init(&r.invalid);
+	e = store_scan(n->store, (struct bytes){(const uint8_t *)"u", 1},
+		       nothing, 0, restore_batch, &r, text);
+	/* Invalid batches must be gone before the first proposal arrives. The
+	 * writer thread is idle until the event loop runs. */
+	if (e == ERR_OK && r.invalid.count > 0)
+		e = store_write(n->store, invalid, 1, true, text);
+	store_batch_fini(&r.invalid);
 	if (e == ERR_OK)
 		e = store_scan(n->store,
 			       (struct bytes){(const uint8_t *)"c", 1}, nothing,
@@ -805,7 +829,6 @@ void node_free(struct node **pn)
 	alerts_close(n);
 	monitor_close(n);
 	snapshots_close(n);
-	vouching_close(n);
 	batchpool_free(&n->batches);
 	blockpool_free(&n->blocks);
 	late_votes_clear(&n->late_votes);

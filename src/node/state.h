@@ -80,7 +80,6 @@ struct node {
 	struct workers *workers;
 	struct txpool *txpool;
 	struct batchpool *batches;
-	struct vouching *vouching;
 	struct blockpool *blocks;
 	struct consensus *consensus;
 	struct net *net;

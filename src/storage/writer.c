@@ -97,7 +97,7 @@ static void group_add(struct group *g, struct write_job *job)
 	g->view = job->view;
 	if (job->changes.count > 0) {
 		g->changes[g->change_count++] = &job->changes;
-		/* A vote never vouches for what a power cut may take. */
+		/* The batches of a vote must be durable before the vote. */
 		g->sync |= job->sync || has_records;
 	}
 	if (has_records)

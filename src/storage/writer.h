@@ -3,8 +3,8 @@
  *
  * It takes everything queued, makes ONE store write of it, then ONE sign log
  * append with one fdatasync, then publishes the highest sequence finished and
- * calls `notify`. The store comes first: a vote on the disk never vouches for
- * a batch that is not. Jobs are finished in the order they were submitted;
+ * calls `notify`. The store comes first: a vote is never durable before the
+ * batches of its block. Jobs are finished in the order they were submitted;
  * each is all or nothing. After a job that says so, and before the next one,
  * the sign log is cut down to what is still needed; for want of room it stays
  * as it is.

@@ -7,7 +7,8 @@ tests_daemon_programs_liar_CFLAGS = $(AM_CFLAGS)
 tests_daemon_programs_liar_LDADD = $(NET_LIBS) $(CRYPTO_LIBS)
 
 check_PROGRAMS += tests/daemon/programs/byzantine
-tests_daemon_programs_byzantine_SOURCES = tests/daemon/programs/byzantine.c
+tests_daemon_programs_byzantine_SOURCES = tests/daemon/programs/byzantine.c \
+	$(VOUCH_FIXTURE)
 tests_daemon_programs_byzantine_CFLAGS = $(AM_CFLAGS)
 tests_daemon_programs_byzantine_LDADD = $(NET_LIBS) $(LEDGER_LIBS) $(PROTO_LIBS) \
 	$(CRYPTO_LIBS)
@@ -28,7 +29,7 @@ tests_daemon_programs_bad_validator_SOURCES = tests/daemon/programs/bad_validato
 tests_daemon_programs_bad_validator_CFLAGS = $(AM_CFLAGS)
 tests_daemon_programs_bad_validator_LDFLAGS = $(AM_LDFLAGS) \
 	-Wl,--wrap=net_broadcast_validators -Wl,--wrap=checkpoint_vote_sign \
-	-Wl,--wrap=vouch_sign
+	-Wl,--wrap=sign_verify
 tests_daemon_programs_bad_validator_LDADD = $(bcai_govd_LDADD)
 
 check_PROGRAMS += tests/daemon/programs/later-gov

@@ -1,5 +1,5 @@
-/* Any bytes as a batch, a payload, a vouch, evidence and a stored block: what
- * is accepted lies within the input and is written as the same bytes again. */
+/* Fuzz target for batches, payloads, evidence and stored blocks. Accepted data
+ * lies within the input and is encoded as the same bytes again. */
 #include "base/assert.h"
 #include "ledger/batch_fault.h"
 #include "ledger/stored.h"
@@ -50,23 +50,6 @@ static void stored(struct arena *arena, struct bytes raw)
 		assert(stored_block_size(&b) == raw.size);
 }
 
-static void vouch(struct bytes raw)
-{
-	uint8_t again[VOUCH_BYTES];
-	struct vouch v;
-	struct reader r;
-	struct writer w;
-
-	reader_init(&r, raw.data, raw.size);
-	vouch_read(&r, &v);
-	assert(r.bad == (raw.size < VOUCH_BYTES));
-	if (r.bad)
-		return;
-	writer_init(&w, again, sizeof(again));
-	vouch_write(&w, &v);
-	assert(w.size == r.offset && memcmp(again, raw.data, w.size) == 0);
-}
-
 /* What it shows lies within the input, and no key signed it. */
 static void evidence(struct bytes raw)
 {
@@ -85,7 +68,8 @@ static void evidence(struct bytes raw)
 	assert(!vouch_fault_check(&e, &GENESIS, &NOBODY));
 	/* Behind the vouch's signature. No input has a signed transaction. */
 	if (batch_fault_read(&named, &tx, e.second, &GENESIS))
-		assert(vouch_is_refuted_by(tx, &GENESIS) == vouch_covers(tx));
+		assert(vouch_is_refuted_by(tx, &GENESIS) ==
+		       (tx.size <= LIMIT_VOUCHED_TX_BYTES));
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -96,7 +80,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	arena_init(&arena, 1u << 20);
 	batch(&arena, raw);
 	payload(raw);
-	vouch(raw);
 	evidence(raw);
 	stored(&arena, raw);
 	arena_fini(&arena);

@@ -34,5 +34,5 @@ twins_SOURCES = tests/sim/twins.c $(SIM_WORLD)
 twins_CPPFLAGS = $(libconsensus_mutants_a_CPPFLAGS)
 twins_LDADD = $(SIM_MUTANT_LIBS)
 
-EXTRA_DIST += tests/sim/README.md tests/sim/simplex.pml tests/sim/vouch.pml \
+EXTRA_DIST += tests/sim/README.md tests/sim/simplex.pml \
 	tests/sim/test_model.sh tests/sim/test_mutants.sh

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The Promela models of rules 1 to 7, 17 and 18: every state of the small instances, and
+# The Promela model of rules 1 to 7 and 17: every state of the small instances, and
 # every deliberate bug found. MODEL_LARGE=1 adds three views with a helping
 # adversary (30 million states, 3 GB).
 set -u
@@ -19,9 +19,9 @@ bad=0
 # Prints "errors states"; nothing when the search was cut short.
 search() {
 	rm -f pan* ./*.trail
-	spin -a "$@" "$model" >spin.out 2>&1 &&
-		cc "$optimise" -DSAFETY -DMEMLIM=4000 -o pan pan.c >cc.out 2>&1 &&
-		./pan -m200000 "-w$table" >pan.out 2>&1
+	spin -a "$@" "$models/simplex.pml" >spin.out 2>&1 &&
+		cc -O1 -DSAFETY -DMEMLIM=4000 -o pan pan.c >cc.out 2>&1 &&
+		./pan -m200000 -w24 >pan.out 2>&1
 	grep -q 'max search depth too small\|MEMLIM' pan.out && return
 	sed -n 's/.*errors: \([0-9]*\).*/\1/p; s/^ *\([0-9]*\) states, stored.*/\1/p' \
 		pan.out | tr '\n' ' '
@@ -50,20 +50,6 @@ finds() {
 	esac
 }
 
-# So few states that compiling is most of the work.
-model=$models/vouch.pml optimise=-O0 table=20
-holds -DEQUAL
-holds -DWEIGHTS
-finds -DWEIGHTS -DBUG_THIRD
-finds -DBUG_ONE
-finds -DBUG_TWICE
-finds -DBUG_WAIT
-holds -DCOLLUDE
-finds -DCOLLUDE -DBUG_HEARSAY
-finds -DCOLLUDE -DPRICE
-holds -DCOLLUDE -DALL
-
-model=$models/simplex.pml optimise=-O1 table=24
 holds -DVIEWS=2 -DWITH_HELP
 holds -DVIEWS=3
 finds -DVIEWS=2 -DWITH_HELP -DBUG_FINALIZE

@@ -201,10 +201,9 @@ static const struct doc_setting THROUGHPUT[] = {
 	 "Number of threads that verify signatures. 0 starts one per CPU core",
 	 NULL},
 	{"check_signatures",
-	 "Which transaction signatures a validator verifies itself. all: every "
-	 "signature. share: only its assigned share; for the rest it relies on "
-	 "attestations from validators with more than a third of the "
-	 "weight. auto: like all, but like share under load",
+	 "Has no effect: a validator always verifies every transaction "
+	 "signature. The values auto, all and share are accepted for "
+	 "compatibility",
 	 NULL},
 	{"batch_age_ms",
 	 "Minimum time for which transactions are collected into a batch. The "

@@ -13,7 +13,6 @@
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"
 #include "node/epoch/upgrade.h"
-#include "node/mempool/vouching.h"
 #include "node/monitor/hooks.h"
 #include "node/sync/serve.h"
 #include "proto/codec_tx.h"
@@ -114,13 +113,21 @@ static struct bytes encode(const struct evidence *e)
 	return (struct bytes){raw, w.size};
 }
 
-/* A program that knows no vouches blames who tells it of a false one. It stops
- * before the first block of that version, so a peer that has one is newer. */
+/* Whether the protocol version at that height has evidence of false vouches. */
+static bool knows_false_vouches(const struct node *n, uint64_t height)
+{
+	return governance_protocol(ledger_governance(n->ledger), height) >=
+	       PROTOCOL_VOUCHING;
+}
+
+/* A release that cannot decode evidence of a false vouch penalises the sender.
+ * Such a release stops before the first block of that protocol version, so a
+ * peer that has this block is newer. */
 static bool can_read(const struct node *n, const struct public_key *peer,
 		     uint8_t kind)
 {
 	return kind != EVIDENCE_FALSE_VOUCH ||
-	       vouching_applies_at(n, net_peer_height(n->net, peer));
+	       knows_false_vouches(n, net_peer_height(n->net, peer));
 }
 
 static bool send_to(struct node *n, const struct public_key *peer,
@@ -369,7 +376,7 @@ static bool is_too_long_yet(const struct node *n, const struct evidence *e)
 static bool is_premature(const struct node *n, const struct evidence *e)
 {
 	return e->kind == EVIDENCE_FALSE_VOUCH &&
-	       !vouching_applies_at(n, ledger_last_block(n->ledger)->height);
+	       !knows_false_vouches(n, ledger_last_block(n->ledger)->height);
 }
 
 enum err evidence_take(struct node *n, struct bytes body)
@@ -423,7 +430,6 @@ void evidence_of_batch(struct node *n, struct bytes raw, uint32_t bad)
 		err = batch_fault_make(&e, buffer, &arena, &n->genesis_hash,
 				       &batch, bad, n->voters.epoch);
 	assert(err == ERR_OK); /* It was checked. */
-	vouching_on_invalid(n, e.second);
 	if (!find_signer(n, batch.origin, &e)) {
 		log_debug(NODE, "no evidence recorded for an invalid batch: "
 				"its origin is not a validator yet");

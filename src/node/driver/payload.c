@@ -173,19 +173,18 @@ bool payload_complete(struct node *n, struct pooled_block *b)
 
 	for (uint32_t i = 0; i < b->ref_count; i++) {
 		const struct batch_ref *ref = &b->refs[i];
-		struct pooled_batch *batch =
+		const struct pooled_batch *batch =
 			batchpool_find(n->batches, &ref->digest);
 
 		if (batch && batch->state == BATCH_HELD)
 			continue;
-		/* Final already, or from before a restart. Whoever lists what
-		 * does not exist makes nobody look at every turn. */
+		/* A stored batch that is not in the pool is finalised already.
+		 * The store is read only when a request is due, so that a
+		 * reference to a nonexistent batch costs little. */
 		if (!batch && ask && pruning_has_batch(n, ref))
 			continue;
 		complete = false;
-		if (batch) /* SPEC consensus 18. */
-			batchpool_step_in(n->batches, &ref->digest);
-		else if (ask)
+		if (!batch && ask)
 			request_batch(n, ref, b);
 	}
 	if (!complete && ask) {

@@ -17,7 +17,6 @@
 #include "node/epoch/upgrade.h"
 #include "node/mempool/forward.h"
 #include "node/mempool/seal.h"
-#include "node/mempool/vouching.h"
 #include "node/monitor/hooks.h"
 #include "node/sync/closed_ballots.h"
 #include "node/sync/serve.h"
@@ -370,16 +369,6 @@ static void on_batch(struct node *n, const struct public_key *peer,
 		blame(n, peer, e, "batch", &text);
 }
 
-static void on_vouch(struct node *n, const struct public_key *peer,
-		     struct bytes body)
-{
-	const struct err_text text = {""};
-	enum err e = vouching_take(n, voter_of(n, peer), body);
-
-	if (e != ERR_OK)
-		blame(n, peer, e, "vouch", &text);
-}
-
 static void on_batch_request(struct node *n, const struct public_key *peer,
 			     struct bytes body)
 {
@@ -474,8 +463,7 @@ static void from_validator(struct node *n, const struct public_key *peer,
 	case WIRE_BATCH:
 		on_batch(n, peer, body);
 		break;
-	case WIRE_VOUCH:
-		on_vouch(n, peer, body);
+	case WIRE_VOUCH: /* Sent by release 0.1.0. SPEC consensus 18. */
 		break;
 	case WIRE_CHECKPOINT_VOTE:
 		checkpoints_on_vote(n, peer, body);

@@ -16,7 +16,6 @@
 #include "node/epoch/candidate.h"
 #include "node/epoch/upgrade.h"
 #include "node/mempool/seal.h"
-#include "node/mempool/vouching.h"
 #include "node/monitor/hooks.h"
 #include "node/sync/serve.h"
 #include "node/sync/sync.h"
@@ -200,7 +199,6 @@ void transition_if_due(struct node *n)
 		txpool_take_back(n->txpool, clock_mono_ms());
 	batchpool_set_origins(n->batches, n->epoch.origins,
 			      n->epoch.origin_count);
-	vouching_turn(n);
 	tell_net(n);
 	log_info(NODE,
 		 "consensus epoch %u begins after height %llu with %u "

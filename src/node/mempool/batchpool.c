@@ -5,7 +5,6 @@
 #include "base/clock.h"
 #include "base/protocol.h"
 #include "governance/node_label.h"
-#include "ledger/vouch.h"
 #include "proto/codec_tx.h"
 
 #include <stdlib.h>
@@ -48,7 +47,7 @@ struct batchpool {
 	uint64_t checks;   /* begun */
 	size_t bytes;
 	uint32_t invalid;
-	size_t own_withheld_bytes;
+	uint64_t verified_txs;
 	uint32_t own_waiting; /* own, in any state, not proposed */
 };
 
@@ -60,13 +59,6 @@ enum check_result {
 	CHECK_BAD,    /* its origin */
 };
 
-/* Which signatures are looked at. */
-enum depth {
-	DEPTH_NONE,
-	DEPTH_UNVOUCHED,
-	DEPTH_ALL,
-};
-
 struct check_job {
 	struct job job;
 	struct batchpool *pool;
@@ -75,9 +67,7 @@ struct check_job {
 	struct hash genesis;
 	struct public_key origin;
 	struct public_key sender;
-	enum depth depth;
 	enum check_result result;
-	uint64_t waited_us, took_us;
 	uint32_t since;
 	uint32_t bad;	  /* transaction */
 	struct bytes raw; /* a copy, behind the ids */
@@ -115,7 +105,7 @@ static struct origin *origin_of(const struct batchpool *pool,
 static bool is_workable(const struct batchpool *pool,
 			const struct pooled_batch *b)
 {
-	return b->state == BATCH_HELD && b->listed == 0 && !b->withheld &&
+	return b->state == BATCH_HELD && b->listed == 0 &&
 	       b->since <= pool->protocol && !origin_of(pool, b)->who.early;
 }
 
@@ -136,18 +126,15 @@ static void count(struct batchpool *pool, const struct pooled_batch *b,
 	uint32_t workable = is_workable(pool, b);
 	uint32_t waiting = b->own && !b->proposed;
 	size_t checking = b->state == BATCH_HELD ? 0 : b->size;
-	size_t withheld = b->own && b->withheld ? b->size : 0;
 
 	if (add) {
 		origin_of(pool, b)->checking_bytes += checking;
 		origin_of(pool, b)->workable += workable;
 		pool->own_waiting += waiting;
-		pool->own_withheld_bytes += withheld;
 	} else {
 		origin_of(pool, b)->checking_bytes -= checking;
 		origin_of(pool, b)->workable -= workable;
 		pool->own_waiting -= waiting;
-		pool->own_withheld_bytes -= withheld;
 	}
 }
 
@@ -157,20 +144,6 @@ static void set_state(struct batchpool *pool, struct pooled_batch *b,
 	count(pool, b, false);
 	b->state = state;
 	count(pool, b, true);
-}
-
-static void set_withheld(struct batchpool *pool, struct pooled_batch *b,
-			 bool withheld)
-{
-	count(pool, b, false);
-	b->withheld = withheld;
-	count(pool, b, true);
-}
-
-static void hold(struct batchpool *pool, struct pooled_batch *b)
-{
-	set_state(pool, b, BATCH_HELD);
-	pool->config.write(pool->config.context, b);
 }
 
 static void drop_bytes(struct batchpool *pool, struct pooled_batch *b)
@@ -281,21 +254,10 @@ static struct pooled_batch *add(struct batchpool *pool,
 	return b;
 }
 
-static bool is_signed(const struct tx *tx, const struct hash *genesis,
-		      enum depth depth)
-{
-	if (depth == DEPTH_NONE)
-		return true;
-	if (depth == DEPTH_UNVOUCHED && vouch_covers(tx->raw))
-		return tx_payload_is_signed(tx, genesis);
-	return tx_is_signed(tx, genesis);
-}
-
 /* How many of the first transactions decode strictly and are signed; and what
  * version they need. */
 static uint32_t count_good(const struct batch *batch, const struct hash *ids,
-			   const struct hash *genesis, enum depth depth,
-			   uint32_t *since)
+			   const struct hash *genesis, uint32_t *since)
 {
 	struct arena arena;
 	uint32_t i;
@@ -309,7 +271,7 @@ static uint32_t count_good(const struct batch *batch, const struct hash *ids,
 		if (codec_tx_decode_known(&tx, &arena, &ids[i], batch->txs[i],
 					  protocol_version_supported(),
 					  NULL) != ERR_OK ||
-		    !is_signed(&tx, genesis, depth))
+		    !tx_is_signed(&tx, genesis))
 			break;
 		if (payload_since(&tx.payload) > *since)
 			*since = payload_since(&tx.payload);
@@ -318,22 +280,9 @@ static uint32_t count_good(const struct batch *batch, const struct hash *ids,
 	return i;
 }
 
-/* Of an invalid batch: one that also refutes a vouch, if there is any. */
-static uint32_t choose_proof(const struct check_job *c,
-			     const struct batch *batch)
-{
-	for (uint32_t i = c->depth == DEPTH_ALL ? c->bad : 0; i < batch->count;
-	     i++) {
-		if (vouch_is_refuted_by(batch->txs[i], &c->genesis))
-			return i;
-	}
-	return c->bad;
-}
-
 static void run_check(struct job *job)
 {
 	struct check_job *c = (struct check_job *)job;
-	const uint64_t began_us = clock_mono_us();
 	struct arena arena;
 	struct batch batch;
 
@@ -342,15 +291,10 @@ static void run_check(struct job *job)
 	    !batch_verify(&c->origin, &c->digest, &batch.signature)) {
 		c->result = CHECK_FORGED;
 	} else {
-		c->bad = count_good(&batch, c->ids, &c->genesis, c->depth,
-				    &c->since);
+		c->bad = count_good(&batch, c->ids, &c->genesis, &c->since);
 		c->result = c->bad == batch.count ? CHECK_GOOD : CHECK_BAD;
-		if (c->result == CHECK_BAD)
-			c->bad = choose_proof(c, &batch);
 	}
 	arena_fini(&arena);
-	c->waited_us = began_us - job->queued_us;
-	c->took_us = clock_mono_us() - began_us;
 }
 
 static void forget_oldest_invalid(struct batchpool *pool)
@@ -374,7 +318,6 @@ static void is_bad(struct batchpool *pool, struct pooled_batch *b,
 		forget_oldest_invalid(pool);
 	count(pool, b, false);
 	b->state = BATCH_INVALID;
-	b->withheld = b->deferred = false;
 	drop_bytes(pool, b);
 	count(pool, b, true);
 	pool->invalid++;
@@ -396,14 +339,9 @@ static void is_good(struct batchpool *pool, struct pooled_batch *b,
 		    const struct check_job *c)
 {
 	b->since = c->since;
-	b->checked = c->depth == DEPTH_ALL;
-	if (b->checked && pool->config.checked)
-		pool->config.checked(pool->config.context, b->count + 1,
-				     c->took_us, c->waited_us);
-	if (b->checked || b->vouched)
-		hold(pool, b);
-	else
-		set_state(pool, b, BATCH_READ);
+	pool->verified_txs += b->count;
+	set_state(pool, b, BATCH_HELD);
+	pool->config.write(pool->config.context, b);
 }
 
 static void done_check(struct job *job)
@@ -437,7 +375,7 @@ static void queue_check(struct batchpool *pool, struct pooled_batch *b)
 	c->job.run = run_check;
 	c->job.done = done_check;
 	c->job.bytes = b->size;
-	if (b->size <= SHORT_JOB_BYTES && !b->deferred)
+	if (b->size <= SHORT_JOB_BYTES)
 		c->job.signatures = b->count + 1;
 	c->pool = pool;
 	c->check = b->check = ++pool->checks;
@@ -445,7 +383,6 @@ static void queue_check(struct batchpool *pool, struct pooled_batch *b)
 	c->genesis = pool->config.genesis;
 	c->origin = origin_of(pool, b)->who.key;
 	c->sender = b->sender;
-	c->depth = b->deferred ? DEPTH_UNVOUCHED : DEPTH_ALL;
 	memcpy(c->ids, b->ids, ids_size);
 	c->raw.data = memcpy(c->ids + b->count, b->raw, b->size);
 	c->raw.size = b->size;
@@ -492,17 +429,6 @@ static bool is_welcome(const struct batchpool *pool,
 	return c->wanted(c->context, &ref->digest);
 }
 
-static void plan(struct batchpool *pool, struct pooled_batch *b)
-{
-	const struct batchpool_config *c = &pool->config;
-	const enum batch_plan p =
-		c->plan ? c->plan(c->context, b) : BATCH_CHECK;
-
-	b->vouched = p == BATCH_BELIEVE;
-	b->deferred = !b->own && (p == BATCH_BELIEVE || p == BATCH_AWAIT);
-	set_withheld(pool, b, p == BATCH_SHARE || p == BATCH_AWAIT);
-}
-
 enum err batchpool_receive(struct batchpool *pool, struct bytes raw,
 			   const struct public_key *sender,
 			   struct err_text *text)
@@ -531,7 +457,6 @@ enum err batchpool_receive(struct batchpool *pool, struct bytes raw,
 	b = add(pool, &ref, batch.count, raw, BATCH_CHECKING);
 	b->ids = mem_copy(pool->ids, batch.count * sizeof(*b->ids));
 	b->sender = *sender;
-	plan(pool, b);
 	queue_check(pool, b);
 	return ERR_OK;
 }
@@ -542,9 +467,8 @@ void batchpool_add_own(struct batchpool *pool, const struct batch_ref *ref,
 	struct pooled_batch *b = add(pool, ref, txs, raw, BATCH_HELD);
 
 	count(pool, b, false);
-	b->own = b->checked = true;
+	b->own = true;
 	count(pool, b, true);
-	plan(pool, b);
 	pool->config.write(pool->config.context, b);
 }
 
@@ -552,15 +476,18 @@ enum err batchpool_restore(struct batchpool *pool, struct bytes raw,
 			   struct err_text *text)
 {
 	struct pooled_batch *b;
-	uint32_t since;
+	uint32_t since, good;
 	struct batch_ref ref;
 	struct batch batch;
 	enum err e = parse_ref(pool, &batch, &ref, raw, text);
 
 	if (e != ERR_OK || batchpool_find(pool, &ref.digest))
 		return e;
-	(void)count_good(&batch, pool->ids, &pool->config.genesis, DEPTH_NONE,
-			 &since);
+	good = count_good(&batch, pool->ids, &pool->config.genesis, &since);
+	if (good < batch.count)
+		return err_set(text, ERR_BAD_SIGNATURE,
+			       "transaction %u in batch %llu is invalid", good,
+			       (unsigned long long)ref.sequence);
 	b = add(pool, &ref, batch.count, raw, BATCH_CHECKING);
 	b->since = since;
 	set_state(pool, b, BATCH_HELD);
@@ -574,32 +501,6 @@ struct pooled_batch *batchpool_find(const struct batchpool *pool,
 
 	HASH_FIND(hh, pool->by_digest, digest, sizeof(*digest), b);
 	return b;
-}
-
-void batchpool_vouched(struct batchpool *pool, const struct hash *digest)
-{
-	struct pooled_batch *b = batchpool_find(pool, digest);
-
-	if (!b)
-		return;
-	b->vouched = true;
-	set_withheld(pool, b, false);
-	if (b->state == BATCH_READ)
-		hold(pool, b);
-}
-
-void batchpool_step_in(struct batchpool *pool, const struct hash *digest)
-{
-	struct pooled_batch *b = batchpool_find(pool, digest);
-
-	if (!b)
-		return;
-	set_withheld(pool, b, false);
-	if (!b->deferred || b->vouched)
-		return;
-	b->deferred = false;
-	set_state(pool, b, BATCH_CHECKING);
-	queue_check(pool, b);
 }
 
 void batchpool_proposed(struct batchpool *pool, const struct hash *digest)
@@ -636,8 +537,7 @@ void batchpool_set_protocol(struct batchpool *pool, uint32_t version)
 
 static bool is_under_way(const struct pooled_batch *b)
 {
-	return b->listed == 0 && (b->state == BATCH_CHECKING ||
-				  b->state == BATCH_READ || b->withheld);
+	return b->listed == 0 && b->state == BATCH_CHECKING;
 }
 
 size_t batchpool_collect(const struct batchpool *pool, struct batch_ref *refs,
@@ -678,12 +578,6 @@ uint32_t batchpool_busy_origins(const struct batchpool *pool)
 uint32_t batchpool_own_waiting(const struct batchpool *pool)
 {
 	return pool->own_waiting;
-}
-
-bool batchpool_is_ahead(const struct batchpool *pool)
-{
-	return pool->own_withheld_bytes >
-	       CHECKING_BYTES_MAX - LIMIT_BATCH_BYTES;
 }
 
 void batchpool_each_of(const struct batchpool *pool, uint32_t origin,
@@ -754,4 +648,9 @@ size_t batchpool_count(const struct batchpool *pool)
 size_t batchpool_bytes(const struct batchpool *pool)
 {
 	return pool->bytes;
+}
+
+uint64_t batchpool_verified_txs(const struct batchpool *pool)
+{
+	return pool->verified_txs;
 }

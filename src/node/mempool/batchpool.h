@@ -6,9 +6,8 @@
  * that says so is written behind it, and leaves when both are durable. A final
  * batch leaves this pool; its bytes stay in the store.
  *
- * Where others vouch for it, the worker only *reads* it: it checks all but what
- * a vouch covers. Whose word counts is not known here
- * (node/mempool/vouching.h). */
+ * No batch is held unless this process has verified all its transactions
+ * (SPEC consensus 18). */
 #ifndef BCAI_NODE_BATCHPOOL_H
 #define BCAI_NODE_BATCHPOOL_H
 
@@ -20,19 +19,8 @@
 
 enum batch_state {
 	BATCH_CHECKING,
-	BATCH_READ, /* waits for vouches */
 	BATCH_HELD,
 	BATCH_INVALID, /* its origin is at fault, provably; no bytes */
-};
-
-/* What is done with one that comes. A leader lists those of the second and
- * third kind only after batchpool_vouched or batchpool_step_in: before, all
- * others would have to check them. */
-enum batch_plan {
-	BATCH_CHECK,
-	BATCH_SHARE,   /* checked, for others who wait for that */
-	BATCH_AWAIT,   /* read */
-	BATCH_BELIEVE, /* read; enough have vouched already */
 };
 
 /* Invalid ones whose digests are remembered, so that blocks that list them
@@ -52,10 +40,6 @@ struct pooled_batch {
 		*ids;	/* owned; of `raw`'s transactions, if it was received */
 	uint32_t since; /* version of the protocol that its transactions need */
 	bool own;
-	bool checked;	 /* all of it, by this process */
-	bool deferred;	 /* no more than reading it was begun */
-	bool vouched;	 /* by enough */
-	bool withheld;	 /* from own blocks */
 	bool proposed;	 /* some block proposed lists it */
 	uint32_t listed; /* blocks one would build on that list it */
 	struct public_key sender;
@@ -72,12 +56,6 @@ struct batchpool_config {
 	struct hash genesis;
 	size_t bytes_per_origin; /* bound on unfinished batches of one */
 	void *context;
-	/* Of each that comes or is sealed here; NULL: BATCH_CHECK. */
-	enum batch_plan (*plan)(void *context,
-				const struct pooled_batch *batch);
-	/* A whole check took that long, after that wait; may be NULL. */
-	void (*checked)(void *context, uint32_t signatures, uint64_t took_us,
-			uint64_t waited_us);
 	/* Checked and good, and held: write it before any vote. */
 	void (*write)(void *context, struct pooled_batch *batch);
 	/* Does an unfinished block list it? Others than the origin may then
@@ -120,20 +98,21 @@ void batchpool_set_origins(struct batchpool *pool,
 enum err batchpool_receive(struct batchpool *pool, struct bytes raw,
 			   const struct public_key *sender,
 			   struct err_text *text) MUST_USE;
-/* One of ours, sealed here; copied; goes to `write`. */
+/* Add a batch that this node built from verified transactions. It is copied
+ * and passed to `write`. */
 void batchpool_add_own(struct batchpool *pool, const struct batch_ref *ref,
 		       uint32_t count, struct bytes raw);
-/* One read back from the store: held at once. */
+/* Add a batch that was read from the store at startup. Its transactions are
+ * verified on the calling thread, because release 0.1.0 also stored batches
+ * that it had not verified. Calls no callback.
+ *
+ * ERR_BAD_SIGNATURE: a transaction is forged or cannot be decoded
+ * ERR_MALFORMED, ERR_TOO_LARGE, ERR_NOT_VALIDATOR: as in batchpool_receive */
 enum err batchpool_restore(struct batchpool *pool, struct bytes raw,
 			   struct err_text *text) MUST_USE;
 
 struct pooled_batch *batchpool_find(const struct batchpool *pool,
 				    const struct hash *digest);
-/* Enough have vouched for it: held once it is read. */
-void batchpool_vouched(struct batchpool *pool, const struct hash *digest);
-/* No more waiting for that: what is left of it is checked. When the workers are
- * full it leaves the pool. */
-void batchpool_step_in(struct batchpool *pool, const struct hash *digest);
 /* A proposal lists it. */
 void batchpool_proposed(struct batchpool *pool, const struct hash *digest);
 /* A block of the chain being built on lists it (+1), or does no more (-1). */
@@ -144,8 +123,8 @@ void batchpool_list(struct batchpool *pool, const struct hash *digest,
 void batchpool_set_protocol(struct batchpool *pool, uint32_t version);
 /* Held and unlisted batches, oldest first, at most `max`, in payload order;
  * of several of one origin and sequence one, the others are for later blocks.
- * None overtakes one of its origin that is not checked or vouched for yet: what
- * a client sent in order is to count in order. */
+ * No batch overtakes an earlier batch of its origin that is still being
+ * verified, so that a client's transactions keep their order. */
 size_t batchpool_collect(const struct batchpool *pool, struct batch_ref *refs,
 			 size_t max);
 /* Is there any that batchpool_collect would give, or soon will? */
@@ -154,9 +133,6 @@ bool batchpool_has_work(const struct batchpool *pool);
 uint32_t batchpool_busy_origins(const struct batchpool *pool);
 /* Own batches that no proposal has listed yet. */
 uint32_t batchpool_own_waiting(const struct batchpool *pool);
-/* Do so many own ones wait for vouches that the others might leave the next one
- * out? Those behind it would overtake it then. */
-bool batchpool_is_ahead(const struct batchpool *pool);
 /* Visit those held of one origin, oldest first. The visitor may not add or
  * remove. */
 void batchpool_each_of(const struct batchpool *pool, uint32_t origin,
@@ -176,5 +152,7 @@ struct bytes batchpool_raw(const struct batchpool *pool,
 
 size_t batchpool_count(const struct batchpool *pool);
 size_t batchpool_bytes(const struct batchpool *pool);
+/* The total number of transactions in the valid batches received from peers. */
+uint64_t batchpool_verified_txs(const struct batchpool *pool);
 
 #endif

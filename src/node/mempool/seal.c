@@ -9,7 +9,6 @@
 #include "node/driver/drive.h"
 #include "node/driver/payload.h"
 #include "node/mempool/forward.h"
-#include "node/mempool/vouching.h"
 #include "proto/codec_tx.h"
 
 #include <stdlib.h>
@@ -24,8 +23,7 @@
 /* Looked at again in each turn of the loop. */
 static bool may_seal(const struct node *n)
 {
-	return txpool_ready_count(n->txpool) > 0 && !drive_is_full(n) &&
-	       !batchpool_is_ahead(n->batches);
+	return txpool_ready_count(n->txpool) > 0 && !drive_is_full(n);
 }
 
 static bool seal_one(struct node *n)
@@ -145,7 +143,6 @@ void seal_write_batch(void *context, struct pooled_batch *batch)
 		drive_write(n, &job, done, NULL, &batch->ref.digest);
 	else if (!writeahead_batch(n, &job, done, batch))
 		drive_write_later(n, &job, done, &batch->ref.digest);
-	vouching_on_held(n, batch);
 	if (batch->own)
 		net_broadcast_validators(n->net, wire_kind_class(WIRE_BATCH),
 					 WIRE_BATCH, batch->raw, batch->size);

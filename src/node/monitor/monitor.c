@@ -9,7 +9,6 @@
 #include "node/commit/commit.h"
 #include "node/driver/clocks.h"
 #include "node/epoch/upgrade.h"
-#include "node/mempool/vouching.h"
 #include "node/notify/notify.h"
 #include "node/pruning/pruning.h"
 #include "node/sync/sync.h"
@@ -137,8 +136,9 @@ static void read_queues(const struct node *n, struct readings *out)
 	readings_set_counts(out, METRIC_TRANSACTIONS, n->monitor->transactions);
 	readings_set_counts(
 		out, METRIC_SIGNATURES,
-		(const uint64_t[]){[CHECKER_SELF] = vouching_checked(n),
-				   [CHECKER_VOUCH] = vouching_believed(n)});
+		(const uint64_t[]){[CHECKER_SELF] =
+					   batchpool_verified_txs(n->batches),
+				   [CHECKER_VOUCH] = 0});
 }
 
 static void read_disk(struct node *n, struct readings *out)

@@ -7,22 +7,18 @@
  * observer's key: a stranger, whatever the INDEX), proves it like
  * any node, waits until every peer named is up, does its worst, says "done" on
  * its output and stays connected until it is ended. The nodes it attacks are
- * real ones; each attack is one that a correct node must survive.
- *
- * Those about vouches take a batch of the test's, from the file `batch` in the
- * folder: the bytes of doc/spec/ledger.md 2, with any signature. */
+ * real ones; each attack is one that a correct node must survive. */
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
-#include "base/files.h"
 #include "base/hex.h"
 #include "consensus/certificate.h"
 #include "crypto/keystore.h"
 #include "ledger/batch_fault.h"
 #include "ledger/checkpoint.h"
-#include "ledger/vouch.h"
 #include "net/net.h"
 #include "proto/codec_tx.h"
+#include "tests/unit/support/vouch_fixture.h"
 
 #include <ev.h>
 #include <stdio.h>
@@ -60,7 +56,6 @@ struct turn {
 
 struct villain {
 	const struct attack *attack;
-	const char *folder;
 	struct net *net;
 	struct hash genesis;
 	struct secret_key *key;
@@ -457,82 +452,20 @@ static bool strike_as_leader(struct villain *v)
 	return v->led;
 }
 
-/* The test's batch, signed with this key; in the arena. */
-static struct bytes read_batch(struct villain *v, struct batch_ref *ref)
+/* Send evidence that this validator vouched for a forged batch, as a node of
+ * release 0.1.0 would after finding the forgery. */
+static bool strike_false_vouch(struct villain *v)
 {
-	struct signature signature;
-	struct batch batch;
-	char path[4096];
-	uint8_t *file, *raw;
-	size_t size;
-	enum err e;
+	const struct bytes raw = vouched_evidence(&(struct vouched){
+		.genesis = &v->genesis,
+		.key = v->key,
+		.signer = v->me,
+		.forged = true,
+	});
 
-	snprintf(path, sizeof(path), "%s/batch", v->folder);
-	e = file_read(&file, &size, path, LIMIT_BATCH_BYTES, NULL);
-	assert(e == ERR_OK);
-	raw = arena_alloc(&v->arena, size);
-	assert(raw);
-	memcpy(raw, file, size);
-	free(file);
-	e = batch_parse(&batch, &v->arena, (struct bytes){raw, size}, NULL);
-	if (e == ERR_OK)
-		e = batch_digest(&ref->digest, &v->genesis, &batch, NULL);
-	assert(e == ERR_OK);
-	ref->origin = batch.origin;
-	ref->sequence = batch.sequence;
-	batch_sign(&signature, v->key, &ref->digest);
-	memcpy(raw + size - SIGNATURE_BYTES, signature.b, SIGNATURE_BYTES);
-	return batch.raw;
-}
-
-/* For the test's batch, as often as a quorum would. */
-static bool strike_vouch(struct villain *v)
-{
-	uint8_t raw[VOUCH_BYTES];
-	struct vouch said = {0};
-	struct batch_ref ref;
-	struct writer w;
-
-	read_batch(v, &ref);
-	said.digest = ref.digest;
-	vouch_sign(&said, v->key);
-	writer_init(&w, raw, sizeof(raw));
-	vouch_write(&w, &said);
-	for (size_t i = 0; i < v->peer_count; i++)
-		tell_all(v, WIRE_VOUCH, (struct bytes){raw, w.size});
+	tell_all(v, WIRE_EVIDENCE, raw);
+	free((void *)raw.data);
 	return true;
-}
-
-/* When its turn comes: its vouch, the batch, and a block that lists it. */
-static void hear_vouched(struct villain *v, const struct public_key *peer,
-			 uint8_t kind, struct bytes body)
-{
-	struct batch_ref ref;
-
-	(void)peer;
-	if (!hear_turn(v, kind, body))
-		return;
-	strike_vouch(v);
-	tell_all(v, WIRE_BATCH, read_batch(v, &ref));
-	lead(v, &ref);
-	v->led = true;
-}
-
-static bool strike_batch(struct villain *v)
-{
-	struct batch_ref ref;
-
-	tell_all(v, WIRE_BATCH, read_batch(v, &ref));
-	return true;
-}
-
-/* It vouches for the batch when somebody has found it invalid. */
-static void hear_late(struct villain *v, const struct public_key *peer,
-		      uint8_t kind, struct bytes body)
-{
-	(void)peer;
-	if (kind == WIRE_EVIDENCE && body.data[0] == EVIDENCE_INVALID_BATCH)
-		strike_vouch(v);
 }
 
 /* Ask the first peer for the chain. */
@@ -695,9 +628,7 @@ static const struct attack ATTACKS[] = {
 	{.name = "checkpoints", .strike = strike_checkpoints},
 	{.name = "root", .strike = strike_nothing, .hear = hear_root},
 	{.name = "misname", .strike = strike_as_leader, .hear = hear_misname},
-	{.name = "vouched", .strike = strike_as_leader, .hear = hear_vouched},
-	{.name = "accomplice", .strike = strike_vouch},
-	{.name = "late", .strike = strike_batch, .hear = hear_late},
+	{.name = "false-vouch", .strike = strike_false_vouch},
 	{.name = "refusals", .strike = strike_nothing, .hear = hear_refusals},
 	{.name = "questions", .strike = strike_questions, .again = true},
 	{.name = "votes",
@@ -816,7 +747,6 @@ int main(int argc, char **argv)
 	    !hex_decode(v.genesis.b, HASH_BYTES, argv[3], strlen(argv[3])))
 		return usage();
 	snprintf(folder, sizeof(folder), "%s/keys", argv[2]);
-	v.folder = argv[2];
 	v.me = (uint32_t)strtoul(argv[4], &rest, 10);
 	if (*rest != '/')
 		return usage();

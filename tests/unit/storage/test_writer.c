@@ -222,7 +222,7 @@ static void jobs_that_wait_for_the_word_are_one_group(void **state)
 	assert_int_equal(g.batches[1], 2);
 }
 
-static void changes_that_a_vote_vouches_for_are_synced(void **state)
+static void changes_that_a_vote_depends_on_are_synced(void **state)
 {
 	static const struct {
 		const char *name;
@@ -731,7 +731,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_waits_is_written_as_one_group),
 		cmocka_unit_test(jobs_that_wait_for_the_word_are_one_group),
-		IN_FOLDER(changes_that_a_vote_vouches_for_are_synced),
+		IN_FOLDER(changes_that_a_vote_depends_on_are_synced),
 		cmocka_unit_test(a_job_to_sync_is_synced_whoever_waits_with_it),
 		cmocka_unit_test(more_than_a_group_holds_waits_for_the_next),
 		IN_FOLDER(the_store_is_written_before_the_sign_log),

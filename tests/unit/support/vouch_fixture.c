@@ -59,24 +59,35 @@ static struct bytes seal(struct hash *digest, struct arena *arena,
 
 struct bytes vouched_evidence(const struct vouched *v)
 {
-	struct vouch vouch = {.epoch = v->epoch};
-	uint8_t said[VOUCH_SIGN_BYTES], *raw;
+	static const char DOMAIN[] = "bcai-gov/vouch/1";
+	uint8_t vouch[sizeof(DOMAIN) - 1 + 4 + HASH_BYTES], *raw;
 	struct evidence of_batch, e;
+	struct hash digest;
 	struct arena arena;
 	struct batch batch;
 	struct writer w;
 	enum err err;
 
 	arena_init(&arena, 4u * LIMIT_BATCH_BYTES);
-	err = batch_parse(&batch, &arena, seal(&vouch.digest, &arena, v), NULL);
+	err = batch_parse(&batch, &arena, seal(&digest, &arena, v), NULL);
 	if (err == ERR_OK)
 		err = batch_fault_make(
 			&of_batch, arena_alloc(&arena, BATCH_FAULT_BYTES_MAX),
 			&arena, v->genesis, &batch, v->index, v->epoch);
 	assert(err == ERR_OK);
-	vouch_sign(&vouch, v->key);
-	vouch_fault_make(&e, said, &vouch, v->signer, VOUCHED_SEQUENCE,
-			 of_batch.second);
+	writer_init(&w, vouch, sizeof(vouch));
+	write_bytes(&w, DOMAIN, sizeof(DOMAIN) - 1);
+	write_u32(&w, v->epoch);
+	write_bytes(&w, digest.b, HASH_BYTES);
+	e = (struct evidence){
+		.kind = EVIDENCE_FALSE_VOUCH,
+		.epoch = v->epoch,
+		.view = VOUCHED_SEQUENCE,
+		.signer = v->signer,
+		.first = {vouch, w.size},
+		.second = of_batch.second,
+	};
+	sign_message(&e.first_signature, v->key, vouch, w.size);
 	raw = mem_alloc(512 + e.second.size);
 	writer_init(&w, raw, 512 + e.second.size);
 	evidence_write(&w, &e);
