@@ -52,7 +52,7 @@
 /* Only a transaction with a longer description than this may be larger. */
 #define LIMIT_SHORT_DESCRIPTION_BYTES (16u * 1024u)
 #define LIMIT_SHORT_TX_BYTES	      (64u * 1024u)
-/* Nobody vouches for a larger one: evidence would have no room for it. */
+/* A larger transaction is not evidence of a false vouch (ledger/vouch.h). */
 #define LIMIT_VOUCHED_TX_BYTES 3328u
 
 /* Local. */

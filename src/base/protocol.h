@@ -78,8 +78,8 @@ uint32_t protocol_version_supported(void);
 
 /* --- Version 7 --- */
 
-/* Validators vouch for the signatures in a batch, and a false vouch is
- * evidence. SPEC consensus 18. */
+/* A false vouch is evidence. Only release 0.1.0 signs vouches.
+ * SPEC consensus 18. */
 #define PROTOCOL_VOUCHING 7u
 
 /* --- Version 8 --- */

@@ -109,7 +109,7 @@ void tx_join(struct writer *w, struct bytes body,
 	write_bytes(w, signature->b, SIGNATURE_BYTES);
 }
 
-bool tx_payload_is_signed(const struct tx *tx, const struct hash *genesis)
+static bool payload_is_signed(const struct tx *tx, const struct hash *genesis)
 {
 	return member_key_is_proven(&tx->payload, genesis, &tx->account) &&
 	       (tx->payload.kind != PAYLOAD_LINK ||
@@ -121,7 +121,7 @@ bool tx_is_signed(const struct tx *tx, const struct hash *genesis)
 {
 	return sign_verify(&tx->account, tx->id.b, HASH_BYTES,
 			   &tx->signature) &&
-	       tx_payload_is_signed(tx, genesis);
+	       payload_is_signed(tx, genesis);
 }
 
 /* SPEC transactions 4. */

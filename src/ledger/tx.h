@@ -40,8 +40,6 @@ void tx_join(struct writer *w, struct bytes body,
 /* Is it signed by its account, over its id, and by the address that it links?
  * Both cost as much as a hundred ballots: before a block, and in workers. */
 bool tx_is_signed(const struct tx *tx, const struct hash *genesis);
-/* The part of that which is about signatures inside the payload. */
-bool tx_payload_is_signed(const struct tx *tx, const struct hash *genesis);
 
 /* The signer of a canonical body, which starts with field 1: 0x0a, 0x20, key.
  * False when it does not. */

@@ -70,7 +70,8 @@
 	V(DETECTOR_LABEL_REPLAY, "replay") \
 	V(DETECTOR_LABEL_MISCONDUCT, "main-chain-misconduct") \
 	V(DETECTOR_LABEL_REMOVED, "validator-removed") \
-	V(DETECTOR_LABEL_NEEDED, "validator-needed")
+	V(DETECTOR_LABEL_NEEDED, "validator-needed") \
+	V(DETECTOR_LABEL_GROWTH, "membership-growth")
 #define CHAIN_ALERTS(V) \
 	V(CHAIN_ALERT_HELD, "batch-held") \
 	V(CHAIN_ALERT_RECOVERY, "recovery-begun") \

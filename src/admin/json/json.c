@@ -171,6 +171,12 @@ void json_put(json_t *object, const char *name, json_t *value)
 	assert(!failed);
 }
 
+void json_put_flag(json_t *object, const char *name, bool value)
+{
+	if (value)
+		json_put(object, name, json_true());
+}
+
 void json_push(json_t *array, json_t *value)
 {
 	int failed = json_array_append_new(array, value);

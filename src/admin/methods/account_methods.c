@@ -1,6 +1,7 @@
 /* Accounts, and totals over all of them and their proposals. */
 #include "admin/methods/values.h"
 #include "admin/server/rows.h"
+#include "governance/accounts/budget.h"
 
 #include "base/arena.h"
 #include "ledger/ledger.h"
@@ -96,6 +97,19 @@ static json_t *decay_value(const struct governance *g,
 	return o;
 }
 
+static void put_budget(json_t *o, struct rpc_call *call, uint32_t account)
+{
+	const struct governance *g = call_governance(call);
+
+	if (!budget_applies(g))
+		return;
+	json_put(o, "bytes_used",
+		 json_u64(ledger_bytes_used(call_ledger(call), account, 0)));
+	json_put(o, "bytes_limit",
+		 json_u64(governance_param_global(governance_params(g),
+						  PARAM_BYTES_PER_EPOCH)));
+}
+
 enum err rpc_VOTER_GET_handler(struct rpc_call *call)
 {
 	const struct governance *g = call_governance(call);
@@ -131,6 +145,7 @@ enum err rpc_VOTER_GET_handler(struct rpc_call *call)
 		 json_u64(ledger_nonces(call_ledger(call), account).base));
 	json_put(o, "nonces_used",
 		 json_u64(ledger_nonces(call_ledger(call), account).used));
+	put_budget(o, call, account);
 	json_put(o, "delegations", delegations_value(call, account));
 	json_put(o, "delegations_received", received_value(call, account));
 	json_put(o, "participation", participation_value(g, a));

@@ -67,6 +67,10 @@ json_t *tally_value_of(const struct proposal *p, const struct power_sum *total)
 	part = json_object();
 	json_put(part, "weight", json_u128(r.base));
 	json_put(part, "voters", json_count(total->voters));
+	if (p->electorate_ms > 0)
+		json_put(part, "members_before_ms", json_u64(p->electorate_ms));
+	json_put_flag(part, "includes_invitations",
+		      p->rules.invitations_vote && p->electorate_ms == 0);
 	json_put(o, "eligible", part);
 	part = json_object();
 	json_put(part, "required", json_u128(r.quorum_required));
@@ -75,8 +79,7 @@ json_t *tally_value_of(const struct proposal *p, const struct power_sum *total)
 	json_put(part, "bp", json_count(p->rules.quorum_bp));
 	json_put(part, "counts_abstain",
 		 json_boolean(p->rules.quorum_counts_abstain));
-	json_put(part, "counts_against",
-		 json_boolean(p->rules.quorum_counts_against));
+	json_put_flag(part, "counts_against", p->rules.quorum_counts_against);
 	json_put(o, "quorum", part);
 	part = json_object();
 	json_put(part, "required", json_u64(r.floor_required));
@@ -88,6 +91,7 @@ json_t *tally_value_of(const struct proposal *p, const struct power_sum *total)
 	json_put(part, "strict", json_boolean(r.approval_strict));
 	json_put(part, "met", json_boolean(r.approval_met));
 	json_put(o, "approval", part);
+	json_put_flag(o, "fixed_end", proposal_has_fixed_end(p));
 	json_put(o, "would_pass", json_boolean(r.would_pass));
 	return o;
 }

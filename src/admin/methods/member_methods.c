@@ -272,6 +272,9 @@ enum err rpc_MEMBER_GET_handler(struct rpc_call *call)
 	json_put(o, "guardians", guardians_value(g, profile));
 	json_put(o, "guardians_threshold",
 		 json_count(profile->guardians.threshold));
+	if (profile->former_guardians_until_ms > 0)
+		json_put(o, "guardians_from_ms",
+			 json_u64(profile->former_guardians_until_ms));
 	json_put(o, "acts", pending_value(g, profile));
 	call->result = o;
 	return ERR_OK;

@@ -49,6 +49,9 @@ void put_act_terms(json_t *o, const struct register_act *a)
 	json_put(o, "old_key", replaces ? json_key(&a->old_key) : json_null());
 	json_put(o, "new_key", replaces ? json_key(&a->new_key) : json_null());
 	json_put(o, "ground", json_text(a->ground, strlen(a->ground)));
+	json_put_flag(o, "own", a->is_own);
+	json_put_flag(o, "contested", a->is_contested);
+	json_put_flag(o, "holds_seat", a->holds_seat);
 }
 
 void put_act_timing(json_t *o, const struct register_act *a)
@@ -56,6 +59,8 @@ void put_act_timing(json_t *o, const struct register_act *a)
 	json_put(o, "nonce", json_u64(a->nonce));
 	json_put(o, "created_ms", json_u64(a->created_ms));
 	json_put(o, "due_ms", json_u64(a->due_ms));
+	if (a->state == REGISTER_DONE && a->appeal_until_ms > 0)
+		json_put(o, "appeal_until_ms", json_u64(a->appeal_until_ms));
 }
 
 void put_act_outcome(json_t *o, const struct register_act *a)

@@ -80,6 +80,14 @@ static const struct rpc_field TALLY[] = {
 	{"eligible.weight", "decimal",
 	 "Total voting power of all eligible accounts"},
 	{"eligible.voters", "number", "Number of eligible accounts"},
+	{"eligible.members_before_ms", "decimal or absent",
+	 "For a vote on the membership register: the members from before this "
+	 "time are eligible (members.md 5.4)"},
+	{"eligible.includes_invitations", "boolean or absent",
+	 "True if invitations that were valid when voting opened are eligible "
+	 "(members.md 7.4)"},
+	{"fixed_end", "boolean or absent",
+	 "True if ballots cannot move the chosen end of voting"},
 	{"quorum.required", "decimal",
 	 "Minimum voting power that must be cast to meet the quorum"},
 	{"quorum.reached", "decimal",
@@ -89,8 +97,8 @@ static const struct rpc_field TALLY[] = {
 	 "Quorum as a share of the eligible voting power, in basis points"},
 	{"quorum.counts_abstain", "boolean",
 	 "Whether abstentions count towards the quorum"},
-	{"quorum.counts_against", "boolean",
-	 "Whether ballots against count towards the quorum and the token "
+	{"quorum.counts_against", "boolean or absent",
+	 "True if ballots against count towards the quorum and the token "
 	 "floor"},
 	{"floor.required", "decimal",
 	 "Token floor: the minimum combined stake of for and abstain ballots, "
@@ -271,6 +279,16 @@ static const struct rpc_field REGISTER_ACT[] = {
 	{"new_key", "hash or null",
 	 "Replacement key; null unless the kind is replace"},
 	{"ground", "string", "Reason that the author gave for the act"},
+	{"own", "boolean or absent",
+	 "True if the member replaced their own key"},
+	{"contested", "boolean or absent",
+	 "True if the replacement was repeated after an objection, so that "
+	 "only an appeal can stop it"},
+	{"holds_seat", "boolean or absent",
+	 "True while a registrar's seat would not yet follow the new key"},
+	{"appeal_until_ms", "decimal or absent",
+	 "End of the appeal period of an act that is done, from protocol "
+	 "version 9 on"},
 	{"author", "hash", "Public key of the account that proposed the act"},
 	{"author_name", "string or null",
 	 "Member name of `author`; null if there is none"},

@@ -683,6 +683,11 @@ static const struct rpc_field VOTER_GET[] = {
 	{"nonces_used", "decimal",
 	 "Bitmap of used nonces: bit i is set if `nonce` + i is used "
 	 "(transactions.md 4)"},
+	{"bytes_used", "decimal or absent",
+	 "Part of the byte budget that the account has used in this governance "
+	 "epoch, from protocol version 9 on"},
+	{"bytes_limit", "decimal or absent",
+	 "The byte budget, account.bytes_per_epoch"},
 	{"delegations[]", "delegation",
 	 "Delegations that the account has made"},
 	{"delegations_received.count", "number",
@@ -934,6 +939,9 @@ static const struct rpc_field MEMBER_GET[] = {
 	 "Member name of the account; null if it has none"},
 	{"guardians_threshold", "number",
 	 "Number of guardians that must approve a key replacement"},
+	{"guardians_from_ms", "decimal or absent",
+	 "Time at which these guardians take over, or took over, from the "
+	 "previous guardians"},
 	{"acts[]", "register_act",
 	 "Pending register acts that concern the member, newest first"},
 	FIELD_PROOF,
