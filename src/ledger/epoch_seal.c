@@ -60,7 +60,9 @@ enum err epoch_seal_verify(const struct epoch_seal *s,
 			return ERR_BAD_BLOCK;
 		block_digest(&digest, genesis, &s->headers[i]);
 	}
-	if (what->kind != VOTE_FINALIZE || !hash_equal(&what->digest, &digest))
+	if (what->kind != VOTE_FINALIZE ||
+	    what->view != s->headers[s->count - 1].view ||
+	    !hash_equal(&what->digest, &digest))
 		return ERR_BAD_CERTIFICATE;
 	return certificate_verify(&s->certificate, voters, genesis, verify,
 				  context);

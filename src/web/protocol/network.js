@@ -35,6 +35,7 @@ function checkSealHeaders(headers, epoch) {
 	demand(later.every((header, i) =>
 		header.height === headers[i].height + 1n &&
 		header.view > headers[i].view &&
+		header.parentView === headers[i].view &&
 		equal(header.setChange, first.setChange) &&
 		isZero(header.payload) && isZero(header.evidence)),
 	"a later block of the seal is not an empty repeat of the first");

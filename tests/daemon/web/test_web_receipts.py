@@ -160,6 +160,28 @@ class Validator:
             self.early[start:end] + child + b"\4" + when + digest + self.ALONE +
             self.key.sign(statement) + b"\0")
 
+    def sealed_by_child(self, parent_view_error):
+        """Return the proof of epoch 1 with an extra child header in its seal."""
+        proof = bytes.fromhex(self.file["epochs"][0])
+        start, end = 4 + int.from_bytes(proof[:4], "big") + 5, len(proof) - 125
+        last = Header(proof[end - 168:end], self.genesis)
+        when = fixed(last.epoch, 4) + fixed(last.view + 2)
+        child = (when + fixed(last.height + 1) + fixed(last.view + parent_view_error) +
+                 last.digest + bytes(76) + last.set_change)
+        digest = Header(child, self.genesis).digest
+        statement = b"bcai-gov/vote/1\0" + self.genesis + when + b"\4" + digest
+        return (proof[:start - 4] + fixed((end - start) // 168 + 1, 4) +
+                proof[start:end] + child + b"\4" + when + digest + self.ALONE +
+                self.key.sign(statement)).hex()
+
+
+def check_parent_view(browser, validator):
+    """A signed seal is invalid if a header has the wrong parent view."""
+    for error, expected in ((0, "ok"), (1, "check_failed epochs")):
+        expect_equal("seal", browser.run("""return outcome(() =>
+            checking("epochs", () => client.network.prove(1, args[0])))""",
+            validator.sealed_by_child(error)), expected)
+
 
 def check_axe_looks(browser):
     if not axe_source(browser.context.source):
@@ -215,6 +237,7 @@ def test_web_receipts(context):
         expect_equal("proven", (proven["tx"], proven["height"], proven["code"]),
                      (shown["tx"], shown["height"], 0))
         check_alterations(browser, file)
+        check_parent_view(browser, Validator(node, file, genesis))
         check_spellings(browser, file)
         check_vote_record(browser, net, genesis)
 

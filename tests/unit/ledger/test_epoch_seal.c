@@ -198,12 +198,33 @@ static void only_its_own_validators_end_an_epoch(void **state)
 	made_free(&m);
 }
 
+static void the_certificate_must_have_the_view_of_the_last_header(void **state)
+{
+	static struct made m;
+	struct certificate *c = &m.seal.certificate;
+	uint8_t bytes[STATEMENT_BYTES];
+
+	(void)state;
+	make(&m, 2);
+	c->what.view++;
+	statement_bytes(bytes, &GENESIS, &c->what);
+	for (uint32_t i = 0; i < c->count; i++)
+		sign_message(&m.signatures[i], m.keys[i], bytes, sizeof(bytes));
+	assert_int_equal(
+		certificate_verify(c, &m.voters, &GENESIS, verify, NULL),
+		ERR_OK);
+	assert_int_equal(check(&m), ERR_BAD_CERTIFICATE);
+	made_free(&m);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_seal_changed_anywhere_is_refused),
 		cmocka_unit_test(blocks_after_the_last_must_be_empty_and_agree),
 		cmocka_unit_test(only_its_own_validators_end_an_epoch),
+		cmocka_unit_test(
+			the_certificate_must_have_the_view_of_the_last_header),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
