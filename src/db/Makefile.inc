@@ -7,12 +7,16 @@ libdb_a_SOURCES = \
 	src/db/ballot_root.c src/db/ballot_root.h \
 	src/db/ballot_run_counts.c src/db/ballot_run_counts.h \
 	src/db/blockstore.c src/db/blockstore.h \
+	src/db/checkpoint_note.c src/db/checkpoint_note.h \
+	src/db/checkpoint_replay.c src/db/checkpoint_replay.h \
 	src/db/compaction.c src/db/compaction.h \
 	src/db/join_stage.c src/db/join_stage.h \
 	src/db/prune.c src/db/prune.h \
 	src/db/snapshot_file.c src/db/snapshot_file.h \
 	src/db/stake_maturity.c src/db/stake_maturity.h \
-	src/db/stored_state.c src/db/stored_state.h
+	src/db/stored_state.c src/db/stored_state.h \
+	src/db/tx_verdict.c src/db/tx_verdict.h \
+	src/db/verify_pool.c src/db/verify_pool.h
 libdb_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 EXTRA_DIST += src/db/README.md
 
@@ -51,6 +55,13 @@ TESTS += test_compaction
 test_compaction_SOURCES = tests/unit/db/test_compaction.c
 test_compaction_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_compaction_LDADD = $(test_blockstore_LDADD)
+
+check_PROGRAMS += test_verify_pool
+TESTS += test_verify_pool
+test_verify_pool_SOURCES = tests/unit/db/test_verify_pool.c
+test_verify_pool_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_verify_pool_LDADD = libdb.a $(PROTO_LIBS) $(LEDGER_LIBS) $(PTHREAD_LIBS) \
+	$(CMOCKA_LIBS)
 
 check_PROGRAMS += test_prune
 TESTS += test_prune

@@ -1,0 +1,37 @@
+/* The stored note of a checkpoint that has no certificate yet. It lets a
+ * validator repeat its vote after a restart, when the state has moved on. SPEC
+ * ledger 6.1.
+ *
+ *	w height(8)	digest [ record [ signature ] ]
+ *
+ * Earlier releases write and read only the digest. The signature is the node's
+ * own vote. A validator votes from a note only if that signature is valid,
+ * because the note may come from a backup, in which nothing authenticates it.
+*/
+#ifndef BCAI_DB_CHECKPOINT_NOTE_H
+#define BCAI_DB_CHECKPOINT_NOTE_H
+
+#include "ledger/checkpoint.h"
+#include "storage/store.h"
+
+struct checkpoint_note {
+	struct hash digest; /* zeros if unknown */
+	bool has_record, has_signature;
+	struct checkpoint record;
+	struct signature signature;
+};
+
+/* Note a checkpoint that this node has computed. `key` is the node key, or NULL
+ * if the node does not vote on this checkpoint. */
+void checkpoint_note_put(struct store_batch *to, const struct hash *genesis,
+			 const struct checkpoint *own,
+			 const struct secret_key *key);
+/* Returns false, with an empty note, if none can be read. A record that does
+ * not match the digest or the height is ignored. */
+bool checkpoint_note_get(struct store *s, struct checkpoint_note *out,
+			 const struct hash *genesis, uint64_t height);
+/* True if the note proves that this key has voted for its record. */
+bool checkpoint_note_is_signed(const struct checkpoint_note *note,
+			       const struct public_key *key);
+
+#endif
