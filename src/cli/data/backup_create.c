@@ -195,7 +195,8 @@ static enum err verify(struct creating *c, struct err_text *text)
 		e = backup_secrets_open(&c->checked->secrets, c->checked->file,
 					c->passphrase, &why);
 	if (!e)
-		e = checked_backup_prove(c->checked, c->cli, false, &why);
+		e = checked_backup_prove(c->checked, c->cli, HISTORY_STATE,
+					 &why);
 	if (e == ERR_CHECK_FAILED && c->checked &&
 	    blames_snapshot(c->checked->file, text))
 		return e;

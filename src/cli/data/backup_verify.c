@@ -145,8 +145,9 @@ static enum err check_store(struct checked_backup *b, const struct cli *cli,
 		return err_set(text, ERR_CHECK_FAILED,
 			       "the genesis state in the backup is incomplete");
 	progress_begin(&progress, cli, "checking", "blocks",
-		       about->height - (order->with_old ? about->base
-							: about->snapshot));
+		       about->height - (order->depth >= HISTORY_ALL_BLOCKS
+						? about->base
+						: about->snapshot));
 	e = history_check(sum, order, &progress, text);
 	backup_progress_end(&progress, sum->old_blocks + sum->blocks);
 	if (!e && (sum->base != about->base ||
@@ -164,11 +165,11 @@ static enum err check_store(struct checked_backup *b, const struct cli *cli,
 }
 
 static enum err prove(struct checked_backup *b, const struct cli *cli,
-		      const struct snapshot_file *from, bool with_old,
-		      struct err_text *text)
+		      const struct snapshot_file *from,
+		      enum history_depth depth, struct err_text *text)
 {
 	struct history_order order = {backup_pages(b->file), &b->genesis, from,
-				      with_old};
+				      depth};
 	enum err e = check_store(b, cli, &order, text);
 
 	store_close(&order.store);
@@ -176,11 +177,11 @@ static enum err prove(struct checked_backup *b, const struct cli *cli,
 }
 
 enum err checked_backup_prove(struct checked_backup *b, const struct cli *cli,
-			      bool full, struct err_text *text)
+			      enum history_depth depth, struct err_text *text)
 {
 	const struct backup_span *part = &b->file->parts[BACKUP_SNAPSHOT];
-	const bool from_genesis =
-		part->size == 0 || (full && b->file->about.base == 0);
+	const bool from_genesis = part->size == 0 || (depth == HISTORY_FULL &&
+						      b->file->about.base == 0);
 	struct snapshot_file *snapshot = NULL;
 	enum err e = ERR_OK;
 
@@ -189,10 +190,11 @@ enum err checked_backup_prove(struct checked_backup *b, const struct cli *cli,
 					  part->size, &b->file->about.genesis,
 					  text);
 	if (snapshot)
-		e = prove(b, cli, snapshot, full && !from_genesis, text);
+		e = prove(b, cli, snapshot,
+			  from_genesis ? HISTORY_STATE : depth, text);
 	snapshot_file_close(&snapshot);
 	if (!e && from_genesis)
-		e = prove(b, cli, NULL, full, text);
+		e = prove(b, cli, NULL, depth, text);
 	/* The hint of ERR_DATA_DAMAGED applies only to a node's own data. */
 	return e == ERR_DATA_DAMAGED ? ERR_CHECK_FAILED : e;
 }
@@ -316,7 +318,13 @@ static int cmd_BACKUP_VERIFY(struct cli *cli)
 	if (!e && cli_flag(cli, "with-keys"))
 		e = checked_backup_unlock(b, cli, &text);
 	if (!e)
-		e = checked_backup_prove(b, cli, cli_flag(cli, "full"), &text);
+		e = checked_backup_prove(b, cli,
+					 cli_flag(cli, "full")
+						 ? HISTORY_FULL
+						 : HISTORY_ALL_BLOCKS,
+					 &text);
+	if (!e)
+		e = history_require_valid(&b->history, &text);
 	code = e ? cli_fail_code(cli, e, text.text)
 		 : cli_emit(cli,
 			    checked_backup_answer(b, cli->words[0], began_us),
@@ -332,8 +340,8 @@ static const struct cli_option BACKUP_VERIFY_OPTIONS[] = {
 	{"with-keys", NULL, false,
 	 "Also check that the passphrase decrypts the keys"},
 	{"full", NULL, false,
-	 "Also verify the blocks before the backup's state snapshot, as `db "
-	 "check` does"},
+	 "Also replay the blocks before the backup's state snapshot and verify "
+	 "the ballots of closed votes, as `db check` does"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_BACKUP_VERIFY = {
@@ -344,7 +352,8 @@ const struct cli_command COMMAND_BACKUP_VERIFY = {
 	.arguments = "FILE",
 	.doc = "Verify a backup file",
 	.details = "Checks the file's checksum, and verifies its state and "
-		   "blocks against the validators' certificates. Exits with 6 "
+		   "blocks against the validators' certificates. Verifies the "
+		   "signatures of all its transactions. Exits with 6 "
 		   "if verification fails. Works offline.",
 	.options = BACKUP_VERIFY_OPTIONS,
 	.run = cmd_BACKUP_VERIFY,

@@ -25,7 +25,8 @@ enum err checked_backup_open(struct checked_backup **out, const struct cli *cli,
 /* Verify that the backup's state follows from the genesis. Errors:
  * ERR_CHECK_FAILED, ERR_BAD_CERTIFICATE, ERR_DATA_NEWER. */
 enum err checked_backup_prove(struct checked_backup *b, const struct cli *cli,
-			      bool full, struct err_text *text) MUST_USE;
+			      enum history_depth depth,
+			      struct err_text *text) MUST_USE;
 /* Obtain the passphrase and decrypt the secrets. */
 enum err checked_backup_unlock(struct checked_backup *b, struct cli *cli,
 			       struct err_text *text) MUST_USE;

@@ -91,7 +91,7 @@ static enum err replay(const struct cli *cli, struct history_summary *sum,
 		.store = n->store,
 		.genesis = &n->genesis,
 		.snapshot = n->base > 0 ? n->snapshot : NULL,
-		.with_old = true,
+		.depth = HISTORY_FULL,
 	};
 	struct progress progress;
 	enum err e;
@@ -125,6 +125,8 @@ static int cmd_DB_CHECK(struct cli *cli)
 		e = history_check_chunks(n->snapshot, &text);
 	if (!e)
 		e = replay(cli, &sum, n, &text);
+	if (!e)
+		e = history_require_valid(&sum, &text);
 	stopped_node_close(&n);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
@@ -142,7 +144,8 @@ const struct cli_command COMMAND_DB_CHECK = {
 	.group = CLI_GROUP_DATA,
 	.arguments = "",
 	.doc = "Verify the database of a stopped node",
-	.details = "Verifies the checksums of all records, replays the stored "
+	.details = "Verifies the checksums of all records and the signatures "
+		   "of all stored transactions, replays the stored "
 		   "blocks and compares the result with the stored state. The "
 		   "replay starts at the genesis, or at a state snapshot if "
 		   "the node does not have the oldest blocks. The node must be "

@@ -24,6 +24,8 @@ struct history {
 	struct arena batch_arena, tx_arena;
 	struct hash last; /* digest of the block before */
 	uint64_t height;
+	uint32_t protocol; /* that its transactions are verified for */
+	struct verify_pool *pool;
 	bool is_old; /* the snapshot has this block: it is not applied */
 	struct history_summary *sum;
 	struct err_text *text;
@@ -47,6 +49,16 @@ static const struct ledger_sink NOWHERE = {.put = drop_record};
 
 /* --- A block --- */
 
+/* No node applies such a transaction, so the store must be damaged. */
+static enum err undecodable(struct history *h, struct bytes raw)
+{
+	struct tx_verdict verdict;
+
+	tx_verify(&verdict, &h->tx_arena, &h->genesis, raw);
+	tx_verdict_describe(&verdict, h->height, h->text);
+	return ERR_DATA_DAMAGED;
+}
+
 static enum err apply_batch(struct history *h, const struct batch_ref *ref,
 			    uint32_t number, struct bytes raw)
 {
@@ -61,6 +73,8 @@ static enum err apply_batch(struct history *h, const struct batch_ref *ref,
 	if (e != ERR_OK || !hash_equal(&digest, &ref->digest))
 		return damaged(h,
 			       "a transaction batch does not match its digest");
+	for (uint32_t i = 0; i < batch.count; i++)
+		verify_pool_add(h->pool, batch.txs[i], h->height, h->protocol);
 	for (uint32_t i = 0; !h->is_old && i < batch.count; i++) {
 		const struct tx_place place = {.batch = number, .index = i};
 		struct tx tx;
@@ -69,7 +83,7 @@ static enum err apply_batch(struct history *h, const struct batch_ref *ref,
 		if (codec_tx_decode_as(&tx, &h->tx_arena, &h->genesis,
 				       batch.txs[i],
 				       protocol_version_supported(), NULL))
-			return damaged(h, "a transaction cannot be decoded");
+			return undecodable(h, batch.txs[i]);
 		/* Without effect and trace: somebody else's batch had it. */
 		if (ledger_apply_tx(h->ledger, NULL, &tx, place, NULL))
 			continue;
@@ -232,6 +246,8 @@ static enum err check_block(struct history *h, const struct stored_block *b)
 		return damaged(
 			h, "it is not a valid successor of the previous block");
 	block_digest(&block.digest, &h->genesis, &b->header);
+	h->protocol =
+		governance_protocol(ledger_governance(h->ledger), h->height);
 	ledger_block_begin(h->ledger, &block);
 	e = apply_batches(h, b);
 	ledger_block_end(h->ledger, &h->update, &NOWHERE);
@@ -386,6 +402,9 @@ static enum err check_old_blocks(struct history *h, struct progress *progress)
 	enum err e = ERR_OK;
 
 	h->is_old = true;
+	/* The versions only rise, so this is an upper bound. */
+	h->protocol = governance_protocol(ledger_governance(h->ledger),
+					  h->sum->snapshot);
 	for (h->height = h->sum->snapshot; !e && h->height > h->sum->base;
 	     h->height--) {
 		e = check_old_block(h, &wanted);
@@ -472,7 +491,7 @@ static enum err check_final_block(struct history *h, struct bytes raw)
 	reader_init(&r, raw.data, raw.size);
 	certificate_read(&r, &c);
 	if (!reader_done(&r) || c.what.kind != VOTE_FINALIZE ||
-	    c.what.epoch != header.epoch ||
+	    c.what.epoch != header.epoch || c.what.view != header.view ||
 	    certificate_verify(&c, &voters, &h->genesis, epochs_check_signature,
 			       NULL))
 		return err_set(h->text, ERR_BAD_CERTIFICATE,
@@ -613,10 +632,12 @@ enum err history_check(struct history_summary *out,
 				     text);
 	if (!e)
 		e = open_history(h, order);
-	if (!e && order->with_old)
+	h->pool = verify_pool_new(&h->genesis);
+	if (!e && order->depth >= HISTORY_ALL_BLOCKS)
 		e = check_old_blocks(h, progress);
 	if (!e)
 		e = check_blocks(h, progress);
+	verify_pool_finish(&h->pool, &out->signatures);
 	if (!e)
 		e = check_finalization(h);
 	if (!e)
@@ -625,7 +646,7 @@ enum err history_check(struct history_summary *out,
 		e = stored_state_verify(h->store, h->ledger, text);
 	if (!e)
 		e = check_nothing_beyond(h);
-	if (!e && order->with_old)
+	if (!e && order->depth == HISTORY_FULL)
 		e = closed_ballots_check(&out->closed, h->store, text);
 	ledger_free(&h->ledger);
 	arena_fini(&h->batch_arena);
@@ -634,7 +655,35 @@ enum err history_check(struct history_summary *out,
 	return e;
 }
 
+enum err history_require_valid(const struct history_summary *sum,
+			       struct err_text *text)
+{
+	const struct verify_summary *s = &sum->signatures;
+	struct err_text first;
+
+	if (s->invalid == 0)
+		return ERR_OK;
+	tx_verdict_describe(&s->first, s->first_height, &first);
+	return err_set(text, ERR_INVALID_FINAL_TX,
+		       "%s; %" PRIu64 " invalid in all, other checks passed",
+		       first.text, s->invalid);
+}
+
 /* --- What was checked --- */
+
+static void put_signatures(json_t *o, const struct history_summary *sum)
+{
+	const struct verify_summary *s = &sum->signatures;
+	struct err_text first;
+
+	tx_verdict_describe(&s->first, s->first_height, &first);
+	json_put(o, "signatures", json_u64(s->valid));
+	json_put(o, "unverified_blocks",
+		 json_u64(sum->snapshot - sum->old_blocks));
+	json_put(o, "invalid_transactions", json_u64(s->invalid));
+	json_put(o, "first_invalid",
+		 s->invalid > 0 ? json_cstring(first.text) : json_null());
+}
 
 void history_put(json_t *o, const struct history_summary *sum)
 {
@@ -651,11 +700,36 @@ void history_put(json_t *o, const struct history_summary *sum)
 	json_put(o, "closed_votes", json_u64(sum->closed.votes));
 	json_put(o, "closed_ballots", json_u64(sum->closed.ballots));
 	json_put(o, "lacking_votes", json_u64(sum->closed.lacking));
+	put_signatures(o, sum);
 }
 
 static const char *figure(const json_t *o, const char *name)
 {
 	return show_count(json_get_number(o, name));
+}
+
+static void show_signatures(const json_t *o)
+{
+	const uint64_t pruned = json_get_number(o, "first_height") - 1;
+	const uint64_t invalid = json_get_number(o, "invalid_transactions");
+
+	printf("%s verified %s\n",
+	       show_some(json_get_number(o, "signatures"),
+			 "transaction signature"),
+	       show_mark(invalid == 0));
+	if (invalid > 0)
+		printf("warning: the finalised blocks contain %s; the first is "
+		       "in %s\n",
+		       show_some(invalid, "invalid transaction"),
+		       json_get_text(o, "first_invalid"));
+	if (pruned > 0)
+		printf("signatures up to height %s were not verified: those "
+		       "blocks were pruned or never downloaded\n",
+		       show_count(pruned));
+	if (json_get_number(o, "unverified_blocks") > pruned)
+		printf("signatures in the stored blocks up to height %s were "
+		       "not verified; `backup verify` verifies them\n",
+		       figure(o, "unverified_blocks"));
 }
 
 void history_show(const json_t *o)
@@ -679,6 +753,7 @@ void history_show(const json_t *o)
 	       show_some(json_get_number(o, "blocks"), "block"),
 	       show_some(json_get_number(o, "transactions"), "transaction"),
 	       by_snapshot ? "snapshot" : "genesis", good);
+	show_signatures(o);
 	printf("finalised up to height %s with a quorum of signatures; %s "
 	       "verified %s\n",
 	       figure(o, "final_height"),

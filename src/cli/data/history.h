@@ -6,14 +6,16 @@
  * applied anew, every checkpoint must have the root of that state, and the
  * records of the state must be those that come out at the end. The end of each
  * epoch must have the signatures of its validators and name the next ones. The
- * last finalization covers all blocks below it with the signatures of a quorum;
- * the signatures within are not checked again. Nothing is written. */
+ * last finalization covers all blocks below it with the signatures of a quorum.
+ * Other threads verify the signatures of the transactions meanwhile. Nothing is
+ * written. */
 #ifndef BCAI_CLI_HISTORY_H
 #define BCAI_CLI_HISTORY_H
 
 #include "cli/core/render.h"
 #include "db/ballot_check.h"
 #include "db/snapshot_file.h"
+#include "db/verify_pool.h"
 #include "ledger/genesis.h"
 #include "storage/store.h"
 
@@ -27,7 +29,14 @@ struct history_summary {
 	uint64_t epochs;       /* that have ended */
 	uint64_t final_height; /* the highest with a quorum's certificate */
 	struct hash state_root;
-	struct closed_ballots_summary closed; /* only `with_old` */
+	struct closed_ballots_summary closed; /* only HISTORY_FULL */
+	struct verify_summary signatures;     /* of `old_blocks` and `blocks` */
+};
+
+enum history_depth {
+	HISTORY_STATE,	    /* the snapshot and the blocks after it */
+	HISTORY_ALL_BLOCKS, /* also the stored blocks up to the snapshot */
+	HISTORY_FULL,	    /* also the ballots of closed votes */
 };
 
 /* All borrowed. */
@@ -35,16 +44,20 @@ struct history_order {
 	struct store *store;
 	const struct genesis *genesis;
 	const struct snapshot_file *snapshot; /* NULL: from the genesis */
-	bool with_old; /* also what the state no longer depends on */
+	enum history_depth depth;
 };
 
 /* ERR_DATA_DAMAGED     what does not follow, and where
  * ERR_BAD_CERTIFICATE  a certificate is not a quorum's
- * and those of the store. `progress` counts blocks. */
+ * and those of the store. `progress` counts blocks. Invalid transactions are
+ * only counted, because the data is still what the network finalised. */
 enum err history_check(struct history_summary *out,
 		       const struct history_order *order,
 		       struct progress *progress,
 		       struct err_text *text) MUST_USE;
+/* Returns ERR_INVALID_FINAL_TX if the check found an invalid transaction. */
+enum err history_require_valid(const struct history_summary *sum,
+			       struct err_text *text) MUST_USE;
 
 /* The newest in a data directory whose block the store has, or NULL. Errors of
  * the store; ERR_CHECK_FAILED when it has a base and there is none. */

@@ -240,7 +240,7 @@ static enum err prove_and_fill(const struct cli *cli, struct checked_backup *b,
 	progress_begin(p, cli, "restoring", "MB", b->file->size / BACKUP_MB);
 	if (pthread_create(&thread, NULL, run_fill, f) != 0)
 		return err_set(text, ERR_NO_MEMORY, "cannot create a thread");
-	e = checked_backup_prove(b, cli, false, text);
+	e = checked_backup_prove(b, cli, HISTORY_STATE, text);
 	atomic_store(e ? &f->refuted : &f->proven, true);
 	pthread_join(thread, NULL);
 	backup_progress_end(p, f->error ? p->shown : p->total);
@@ -296,7 +296,7 @@ static enum err restore(struct cli *cli, struct checked_backup *b,
 	if (!e && !is_done)
 		e = check_place(cli, b, text);
 	if (!e)
-		e = is_done ? checked_backup_prove(b, cli, false, text)
+		e = is_done ? checked_backup_prove(b, cli, HISTORY_STATE, text)
 			    : unpack(cli, b, text);
 	data_lock_release(&lock);
 	return e;

@@ -83,11 +83,15 @@ def test_backup_refused(context):
             (rewritten(data, lambda k, b: b[:99] + bytes([b[99] ^ 1]) + b[100:]
                        if k == SNAPSHOT else b), "chunk 0"),
             (rewritten(data, lambda k, b: b + b"\x64" + b"z" * 100 + b"\0"
-                       if k == PAGE else b), "corrupt at or after byte"),
-            (rewritten(data, retitled), "does not match the result of replaying")]:
+                       if k == PAGE else b), "corrupt at or after byte")]:
         bad.write_bytes(content)
         refuses(at(net, target), [(["backup", "verify", str(bad)], 6, says),
                                   (["restore", str(bad)], 6, says)])
+    # The title is both in the state and in a batch before the snapshot.
+    bad.write_bytes(rewritten(data, retitled))
+    refuses(at(net, target), [
+        (["backup", "verify", str(bad)], 6, "batch does not match its digest"),
+        (["restore", str(bad)], 6, "does not match the result of replaying")])
     other = ["--genesis-hash", "00" * 32]
     refuses(at(net, node.folder), [
         (["backup", "create", good], 1, "exists"),

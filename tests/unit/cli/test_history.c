@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
+#include "base/hex.h"
 #include "base/protocol.h"
 #include "cli/load/bulk.h"
 #include "consensus/certificate.h"
@@ -38,6 +39,9 @@ static const uint64_t TIMES[BLOCKS + 1] = {
 	START_MS + 23 * DAY + 1,
 	START_MS + 23 * DAY + 2,
 };
+
+/* The height whose transaction gets an invalid signature; 0: none. */
+static uint32_t forged_height;
 
 struct world {
 	struct genesis *genesis;
@@ -116,6 +120,7 @@ static void make_batch(struct world *w, uint32_t h, uint64_t nonce)
 	arena_reset(&w->arena);
 	assert_int_equal(codec_tx_sign(&raw, NULL, &w->arena, &request, NULL),
 			 ERR_OK);
+	((uint8_t *)raw.data)[raw.size - 1] ^= h == forged_height;
 	assert_int_equal(
 		codec_tx_decode(&w->tx, &w->arena, &w->hash, raw, NULL),
 		ERR_OK);
@@ -330,7 +335,7 @@ static enum err check(struct world *w, struct history_summary *sum,
 {
 	const struct cli cli = {.progress = false};
 	const struct history_order order = {w->store, w->genesis, w->snapshot,
-					    true};
+					    HISTORY_FULL};
 	struct progress progress;
 
 	progress_begin(&progress, &cli, "", "", 0);
@@ -483,6 +488,8 @@ static void a_sound_history_is_counted(void **state)
 		fail_msg("%s", text.text);
 	assert_int_equal(sum.blocks, BLOCKS);
 	assert_int_equal(sum.transactions, BATCHES);
+	assert_int_equal(sum.signatures.valid, BATCHES);
+	assert_int_equal(history_require_valid(&sum, &text), ERR_OK);
 	assert_int_equal(sum.epochs, 1);
 	assert_int_equal(sum.checkpoints, 1);
 	assert_int_equal(sum.final_height, BLOCKS);
@@ -842,11 +849,41 @@ static void a_damaged_checksum_fails_the_start_and_the_check(void **state)
 	}
 }
 
+static void a_forged_ballot_is_named_before_and_after_a_snapshot(void **state)
+{
+	(void)state;
+	for (uint32_t snapshot = 0; snapshot <= 3; snapshot++) {
+		char id[HASH_HEX_BYTES], signer[HASH_HEX_BYTES];
+		char expected[ERR_TEXT_BYTES];
+		struct history_summary sum;
+		struct err_text text = {""};
+		struct world *w;
+
+		forged_height = 2;
+		w = world_new(snapshot);
+		forged_height = 0;
+		assert_int_equal(check(w, &sum, &text), ERR_OK);
+		assert_int_equal(sum.signatures.valid, 1);
+		assert_int_equal(history_require_valid(&sum, &text),
+				 ERR_INVALID_FINAL_TX);
+		hash_hex(id, &w->tx.id);
+		hex_encode(signer, w->tx.account.b, PUBLIC_KEY_BYTES);
+		snprintf(expected, sizeof(expected),
+			 "block 2: transaction %s (signer %s) has an invalid "
+			 "signature; 1 invalid in all, other checks passed",
+			 id, signer);
+		assert_string_equal(text.text, expected);
+		world_free(w);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_sound_history_is_counted),
 		cmocka_unit_test(what_does_not_follow_is_named),
+		cmocka_unit_test(
+			a_forged_ballot_is_named_before_and_after_a_snapshot),
 		cmocka_unit_test(every_field_of_a_result_is_compared),
 		cmocka_unit_test(nothing_lies_beyond_the_last_block),
 		cmocka_unit_test(every_snapshot_and_base_lead_to_one_root),
