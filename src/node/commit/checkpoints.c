@@ -1,15 +1,17 @@
 /* Checkpoints: compute, sign, collect, compare. A quorum that signed another
  * state than ours stops the node: it must not go on telling people things.
  *
- * A certificate that did not form here in time is asked for. Which ones are
- * missing is noted in the store, until they are there: one after the other is
- * asked of one peer, then of another. Older notes are made from what each
- * certificate says of the one before it. */
+ * Each checkpoint has a note in the store until its certificate is there
+ * (db/checkpoint_note.h). The newest checkpoints collect votes in slots. The
+ * others, which include all that were open at a restart, are requested from
+ * peers one at a time. A validator that lacks the certificate too responds with
+ * its vote, so the requester can form the certificate. SPEC ledger 6.1. */
 #include "node/commit/checkpoints.h"
 
 #include "node/api/events.h"
 #include "node/commit/commit.h"
 #include "node/commit/local_anchors.h"
+#include "node/commit/lost_votes.h"
 #include "node/driver/drive.h"
 #include "node/state.h"
 #include "node/sync/sync.h"
@@ -18,6 +20,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "db/checkpoint_note.h"
 #include "net/codec.h"
 #include "node/commit/certified_state.h"
 #include "node/monitor/hooks.h"
@@ -41,7 +44,6 @@
 struct slot {
 	struct checkpoint_votes votes; /* height 0: free */
 	bool certified;
-	bool noted; /* as missing */
 	uint64_t asked_ms;
 };
 
@@ -52,6 +54,9 @@ struct wanted {
 	uint64_t asked_ms;
 	size_t asked; /* peers */
 	size_t peers; /* there are */
+	/* Used if this node is a validator of its epoch and has its record. */
+	struct slot slot;
+	bool polled; /* the request went to all validators */
 };
 
 struct checkpoints_state {
@@ -61,6 +66,7 @@ struct checkpoints_state {
 	struct checkpoint_vote ahead[VOTERS_MAX];
 	uint64_t certified_height; /* the highest */
 	struct wanted wanted;
+	struct lost_votes lost_votes;
 	size_t turn; /* whose it is to be asked */
 	uint64_t rests_until_ms;
 	uint64_t rest_ms;     /* the last one, unless something came since */
@@ -76,6 +82,7 @@ void checkpoints_init(struct node *n)
 
 void checkpoints_fini(struct node *n)
 {
+	lost_votes_fini(&n->checkpoints->lost_votes);
 	free(n->checkpoints);
 	n->checkpoints = NULL;
 }
@@ -102,38 +109,46 @@ static bool is_stored(struct node *n, struct store_key key)
 	return true;
 }
 
-static void note_missing(struct node *n, uint64_t height,
-			 const struct hash *digest)
+static void end_rest(struct node *n)
 {
-	struct store_key key = key_missing_checkpoint(height);
-	struct write_job *job = write_job_new();
-
-	blockstore_put(&job->changes, &key, digest->b, HASH_BYTES);
-	drive_write(n, &job, NULL, NULL, NULL);
 	n->checkpoints->rests_until_ms = n->checkpoints->rest_ms = 0;
 }
 
-static void note_slot(struct node *n, struct slot *s)
+/* Note a checkpoint of which only the height is known. */
+static void note_missing(struct node *n, uint64_t height)
 {
-	if (!s->votes.has_own || s->certified || s->noted ||
-	    s->votes.height <= commit_base(n))
-		return;
-	s->noted = true;
-	note_missing(n, s->votes.height, &s->votes.own_digest);
+	struct store_key key = key_missing_checkpoint(height);
+	struct write_job *job = write_job_new();
+	const struct hash unknown = {{0}};
+
+	blockstore_put(&job->changes, &key, unknown.b, HASH_BYTES);
+	drive_write(n, &job, NULL, NULL, NULL);
+	end_rest(n);
+}
+
+/* Writes are ordered, so the note is durable before the next block is. Until
+ * then, a restart computes the checkpoint again from the stored state. */
+static void note_own(struct node *n, const struct checkpoint *own)
+{
+	const bool votes = epoch_me(n, own->epoch) != CONSENSUS_OBSERVER;
+	struct write_job *job = write_job_new();
+
+	checkpoint_note_put(&job->changes, &n->genesis_hash, own,
+			    votes ? n->key : NULL);
+	drive_write_later(n, &job, NULL, NULL);
 }
 
 /* There is a checkpoint at this height: true when nothing was known of it. What
- * was computed since the start has a slot, and a note when it loses that. */
+ * was computed since the start has a note already. */
 static bool note_if_missing(struct node *n, uint64_t height)
 {
-	const struct hash unknown = {{0}};
 	uint64_t own = n->checkpoints->first_own;
 
 	if (height <= commit_base(n) || (own > 0 && height >= own) ||
 	    is_stored(n, key_checkpoint(height)) ||
 	    is_stored(n, key_missing_checkpoint(height)))
 		return false;
-	note_missing(n, height, &unknown);
+	note_missing(n, height);
 	return true;
 }
 
@@ -148,7 +163,8 @@ static struct slot *make_slot(struct node *n, const struct checkpoint *own)
 		if (s->votes.height < lowest->votes.height)
 			lowest = s;
 	}
-	note_slot(n, lowest);
+	if (lowest->votes.has_own && !lowest->certified)
+		end_rest(n);
 	if (n->checkpoints->first_own == 0)
 		n->checkpoints->first_own = own->height;
 	memset(lowest, 0, sizeof(*lowest));
@@ -171,8 +187,7 @@ static void on_stored(struct node *n, struct pending_write *w)
 }
 
 static void store_certificate(struct node *n,
-			      const struct checkpoint_certificate *c,
-			      bool noted)
+			      const struct checkpoint_certificate *c)
 {
 	struct store_key key = key_checkpoint(c->checkpoint.height);
 	struct write_job *job = write_job_new();
@@ -184,15 +199,16 @@ static void store_certificate(struct node *n,
 	checkpoint_certificate_write(&w, c);
 	assert(!w.bad);
 	blockstore_put(&job->changes, &key, raw, w.size);
-	if (noted) {
-		key = key_missing_checkpoint(c->checkpoint.height);
-		store_batch_delete(&job->changes, key.data, key.size);
-	}
+	key = key_missing_checkpoint(c->checkpoint.height);
+	store_batch_delete(&job->changes, key.data, key.size);
 	drive_write(n, &job, on_stored,
 		    mem_copy(&c->checkpoint.height, sizeof(uint64_t)), NULL);
 	free(raw);
 	local_anchors_keep(n, &c->checkpoint);
 }
+
+static void take_wanted(struct node *n, const struct checkpoint_certificate *c);
+static void poll_validators(struct node *n);
 
 static void certify(struct node *n, struct slot *s)
 {
@@ -201,7 +217,11 @@ static void certify(struct node *n, struct slot *s)
 
 	s->certified = true;
 	checkpoint_votes_certificate(&c, signatures, &s->votes);
-	store_certificate(n, &c, s->noted);
+	if (s == &n->checkpoints->wanted.slot) {
+		take_wanted(n, &c);
+		return;
+	}
+	store_certificate(n, &c);
 	note_if_missing(n, c.checkpoint.previous);
 	log_debug(LEDGER, "checkpoint %llu is certified",
 		  (unsigned long long)s->votes.height);
@@ -317,16 +337,67 @@ static void open_vote(struct node *n, struct slot *s)
 	look(n, s);
 }
 
+/* The digest of the checkpoint's stored certificate, if there is any. */
+static bool get_certified(struct node *n, struct hash *out, uint64_t height)
+{
+	const struct store_key key = key_checkpoint(height);
+	struct checkpoint c;
+	struct reader r;
+	uint8_t *raw;
+	size_t size;
+
+	if (blockstore_get(n->store, &key, &raw, &size) != ERR_OK)
+		return false;
+	reader_init(&r, raw, size);
+	checkpoint_read(&r, &c);
+	free(raw);
+	checkpoint_digest(out, &n->genesis_hash, &c);
+	return true;
+}
+
+/* The first checkpoint after a start may have been computed and signed before.
+ * Stops the node and returns false if the result differs now, because a second
+ * vote would conflict with the first. */
+static bool repeats_earlier(struct node *n, const struct checkpoint *own,
+			    bool *certified)
+{
+	struct checkpoint_note earlier;
+	struct hash digest;
+
+	(void)checkpoint_note_get(n->store, &earlier, &n->genesis_hash,
+				  own->height);
+	*certified = get_certified(n, &earlier.digest, own->height);
+	checkpoint_digest(&digest, &n->genesis_hash, own);
+	if (hash_is_zero(&earlier.digest) ||
+	    hash_equal(&earlier.digest, &digest))
+		return true;
+	node_fail(n, ERR_ROOT_DIVERGED,
+		  "this node's state at height %llu differs from the "
+		  "checkpoint that it stored before its restart; copy db for "
+		  "analysis, then " NODE_RENEW_STORE,
+		  (unsigned long long)own->height);
+	return false;
+}
+
 void checkpoints_after_block(struct node *n)
 {
+	bool certified = false;
 	struct checkpoint own;
 	struct slot *s;
 
 	if (!ledger_checkpoint(n->ledger, &own))
 		return;
+	if (n->checkpoints->first_own == 0 &&
+	    !repeats_earlier(n, &own, &certified))
+		return;
+	if (certified)
+		note_if_missing(n, own.previous);
+	else
+		note_own(n, &own);
 	snapshots_on_checkpoint(n, &own);
 	certified_state_on_checkpoint(n, own.height);
 	s = make_slot(n, &own);
+	s->certified = certified;
 	if (own.height <= commit_durable_height(n))
 		open_vote(n, s);
 }
@@ -348,6 +419,9 @@ static bool is_wanted(struct node *n, const struct checkpoint_vote *v,
 	const struct checkpoint_vote *ahead;
 
 	*slot = find_slot(n, v->height);
+	if (!*slot && v->height > 0 &&
+	    v->height == n->checkpoints->wanted.slot.votes.height)
+		*slot = &n->checkpoints->wanted.slot;
 	if (v->epoch != (*slot ? epoch_of(*slot) : n->voters.epoch))
 		return false;
 	if (!voters || v->voter >= voters->count ||
@@ -394,18 +468,50 @@ void checkpoints_on_vote(struct node *n, const struct public_key *peer,
 		return;
 	}
 	add_vote(n, s, &v);
+	/* A vote in place of the certificate: perhaps no node has that. */
+	if (s == &n->checkpoints->wanted.slot && !n->checkpoints->wanted.polled)
+		poll_validators(n);
 	look(n, s);
 }
 
 /* --- Certificates that formed while this node did not listen --- */
+
+static void send_request(struct node *n, const struct public_key *peer,
+			 uint64_t height)
+{
+	uint8_t raw[8];
+	struct writer w;
+
+	writer_init(&w, raw, sizeof(raw));
+	write_u64(&w, height);
+	if (net_send(n->net, peer, wire_kind_class(WIRE_CHECKPOINT_REQUEST),
+		     WIRE_CHECKPOINT_REQUEST, raw, w.size) != ERR_OK)
+		log_debug(NET, "failed to send a checkpoint request");
+}
+
+/* Request the wanted checkpoint from each validator whose vote is missing. */
+static void poll_validators(struct node *n)
+{
+	struct wanted *w = &n->checkpoints->wanted;
+	struct electorate room;
+	const struct electorate *voters =
+		epoch_voters(n, epoch_of(&w->slot), &room);
+
+	w->polled = true;
+	for (uint32_t i = 0; voters && i < voters->count; i++) {
+		const struct public_key *key = &voters->voters[i].key;
+
+		if (!voter_set_has(&w->slot.votes.voted, i) &&
+		    net_peer_is_up(n->net, key))
+			send_request(n, key, w->height);
+	}
+}
 
 /* Answers how many there are to be asked. */
 static size_t request(struct node *n, uint64_t height, size_t turn)
 {
 	struct net_peer_info peers[32];
 	size_t count = net_peers(n->net, peers, 32), up = 0;
-	uint8_t raw[8];
-	struct writer w;
 
 	for (size_t i = 0; i < count && i < 32; i++) {
 		/* That of its base a peer has, too. */
@@ -413,14 +519,8 @@ static size_t request(struct node *n, uint64_t height, size_t turn)
 		    peers[i].first <= height + 1)
 			peers[up++].key = peers[i].key;
 	}
-	if (up == 0)
-		return 0;
-	writer_init(&w, raw, sizeof(raw));
-	write_u64(&w, height);
-	if (net_send(n->net, &peers[turn % up].key,
-		     wire_kind_class(WIRE_CHECKPOINT_REQUEST),
-		     WIRE_CHECKPOINT_REQUEST, raw, w.size) != ERR_OK)
-		log_debug(NET, "failed to send a checkpoint request");
+	if (up > 0)
+		send_request(n, &peers[turn % up].key, height);
 	return up;
 }
 
@@ -452,7 +552,6 @@ static void look_at_some(struct node *n)
 {
 	struct looking l = {.last = n->checkpoints->looked_from};
 	struct store_key from = key_checkpoint(l.last + 1);
-	const struct hash nothing = {{0}};
 
 	if (n->checkpoints->all_noted ||
 	    store_scan(n->store, (struct bytes){(const uint8_t *)"k", 1},
@@ -465,23 +564,53 @@ static void look_at_some(struct node *n)
 	if (l.seen == LOOK_MAX)
 		return;
 	n->checkpoints->all_noted = true;
-	note_missing(n, 0, &nothing);
+	note_missing(n, 0);
+}
+
+/* This node's stored vote. Nothing is signed here: see checkpoint_note.h. */
+static bool recall_vote(const struct node *n, struct checkpoint_vote *out,
+			const struct checkpoint_note *note)
+{
+	*out = (struct checkpoint_vote){
+		.epoch = note->record.epoch,
+		.height = note->record.height,
+		.digest = note->digest,
+		.voter = epoch_me(n, note->record.epoch),
+		.signature = note->signature,
+	};
+	return out->voter != CONSENSUS_OBSERVER &&
+	       checkpoint_note_is_signed(note, secret_key_public(n->key));
+}
+
+static void want(struct node *n, uint64_t height)
+{
+	struct wanted *w = &n->checkpoints->wanted;
+	struct checkpoint_note note;
+	struct checkpoint_vote own;
+
+	memset(w, 0, sizeof(*w));
+	(void)checkpoint_note_get(n->store, &note, &n->genesis_hash, height);
+	w->height = height;
+	w->digest = note.digest;
+	if (!note.has_record ||
+	    epoch_me(n, note.record.epoch) == CONSENSUS_OBSERVER)
+		return;
+	checkpoint_votes_init(&w->slot.votes, height);
+	checkpoint_votes_set_own(&w->slot.votes, &n->genesis_hash,
+				 &note.record);
+	if (recall_vote(n, &own, &note))
+		add_vote(n, &w->slot, &own);
 }
 
 static bool take_missing(void *context, struct bytes key, struct bytes value)
 {
 	struct node *n = context;
-	struct wanted *w = &n->checkpoints->wanted;
-	struct reader r;
-	uint64_t height;
+	const uint64_t height = key_height(key);
 
-	reader_init(&r, key.data + 1, key.size - 1);
-	height = read_u64(&r);
+	(void)value;
 	if (find_slot(n, height))
 		return true; /* It is asked for there. */
-	w->height = height;
-	reader_init(&r, value.data, value.size);
-	read_copy(&r, w->digest.b, HASH_BYTES);
+	n->checkpoints->wanted.height = height;
 	return false;
 }
 
@@ -499,8 +628,10 @@ static void want_next(struct node *n)
 		       NULL) != ERR_OK)
 		log_debug(LEDGER,
 			  "failed to read the list of missing checkpoints");
-	if (c->wanted.height > 0)
+	if (c->wanted.height > 0) {
+		want(n, c->wanted.height);
 		return;
+	}
 	/* So that each is asked of others than the last time. */
 	c->turn++;
 	c->rest_ms = 2 * c->rest_ms + ASK_AFTER_MS;
@@ -517,10 +648,18 @@ static void ask_for_wanted(struct node *n)
 	if (w->height == 0)
 		return;
 	w->asked_ms = clock_mono_ms();
+	if (w->asked > 0 && w->slot.votes.has_own)
+		poll_validators(n);
 	w->peers = request(n, w->height, n->checkpoints->turn);
 	/* What no peer keeps must not hold up those behind it. */
 	net_counters(n->net, &counters);
 	w->asked += counters.peers_up > 0;
+}
+
+static void start_over(struct node *n)
+{
+	memset(&n->checkpoints->wanted, 0, sizeof(n->checkpoints->wanted));
+	end_rest(n);
 }
 
 /* Nobody is asked before the one before had its time. */
@@ -528,15 +667,31 @@ static void go_on_asking(struct node *n, uint64_t now)
 {
 	struct checkpoints_state *c = n->checkpoints;
 	const struct wanted *w = &c->wanted;
+	const bool asked_enough =
+		w->asked >= ASK_PEERS || (w->asked > 0 && w->asked >= w->peers);
 
 	if (now < c->rests_until_ms || now < w->asked_ms + ASK_AFTER_MS)
 		return;
 	if (w->height > 0)
 		c->turn++;
-	if (w->height == 0 || w->asked >= ASK_PEERS ||
-	    (w->asked > 0 && w->asked >= w->peers))
+	if (w->height > 0 && (asked_enough || n->voters.count == 1))
+		lost_votes_recover(&c->lost_votes, n, w->height, start_over);
+	if (w->height == 0 || asked_enough)
 		want_next(n);
 	ask_for_wanted(n);
+}
+
+/* This node's own weight may be a quorum, and then no vote has to arrive. */
+static void certify_alone(struct node *n)
+{
+	struct wanted *w = &n->checkpoints->wanted;
+	uint64_t before = 0;
+
+	for (unsigned i = 0;
+	     i < SLOTS && w->slot.votes.has_own && w->height != before; i++) {
+		before = w->height;
+		look(n, &w->slot);
+	}
 }
 
 void checkpoints_on_second(struct node *n)
@@ -551,13 +706,38 @@ void checkpoints_on_second(struct node *n)
 		    now < s->asked_ms + ASK_AFTER_MS)
 			continue;
 		s->asked_ms = now;
-		note_slot(n, s);
 		request(n, s->votes.height, sync_next_rotation(n));
 		vote_again(n, s);
 	}
 	certified_state_on_second(n);
 	look_at_some(n);
 	go_on_asking(n, now);
+	certify_alone(n);
+}
+
+/* Only the validators of its epoch collect votes for an old checkpoint. */
+static void respond_with_vote(struct node *n, const struct public_key *peer,
+			      uint64_t height)
+{
+	uint8_t raw[CHECKPOINT_VOTE_BYTES];
+	const struct electorate *voters;
+	struct checkpoint_note note;
+	struct checkpoint_vote own;
+	struct electorate room;
+	struct writer w;
+
+	if (!checkpoint_note_get(n->store, &note, &n->genesis_hash, height) ||
+	    !note.has_signature)
+		return;
+	voters = epoch_voters(n, note.record.epoch, &room);
+	if (!voters || electorate_find(voters, peer) < 0 ||
+	    !recall_vote(n, &own, &note))
+		return;
+	writer_init(&w, raw, sizeof(raw));
+	checkpoint_vote_write(&w, &own);
+	if (net_send(n->net, peer, wire_kind_class(WIRE_CHECKPOINT_VOTE),
+		     WIRE_CHECKPOINT_VOTE, raw, w.size) != ERR_OK)
+		log_debug(NET, "failed to send a checkpoint vote");
 }
 
 void checkpoints_on_request(struct node *n, const struct public_key *peer,
@@ -567,12 +747,17 @@ void checkpoints_on_request(struct node *n, const struct public_key *peer,
 	struct reader r;
 	uint8_t *raw;
 	size_t size;
+	uint64_t height;
 
 	reader_init(&r, body.data, body.size);
-	key = key_checkpoint(read_u64(&r));
-	if (!reader_done(&r) ||
-	    blockstore_get(n->store, &key, &raw, &size) != ERR_OK)
+	height = read_u64(&r);
+	if (!reader_done(&r))
 		return;
+	key = key_checkpoint(height);
+	if (blockstore_get(n->store, &key, &raw, &size) != ERR_OK) {
+		respond_with_vote(n, peer, height);
+		return;
+	}
 	if (net_send(n->net, peer, wire_kind_class(WIRE_CHECKPOINT),
 		     WIRE_CHECKPOINT, raw, size) != ERR_OK)
 		log_debug(NET, "failed to send a checkpoint");
@@ -600,12 +785,10 @@ static enum err compare(struct node *n, const struct checkpoint *c,
 
 static void take_wanted(struct node *n, const struct checkpoint_certificate *c)
 {
-	struct wanted *w = &n->checkpoints->wanted;
-
 	n->checkpoints->rest_ms = 0;
-	store_certificate(n, c, true);
+	store_certificate(n, c);
 	if (note_if_missing(n, c->checkpoint.previous))
-		*w = (struct wanted){.height = c->checkpoint.previous};
+		want(n, c->checkpoint.previous);
 	else
 		want_next(n);
 	ask_for_wanted(n);
@@ -653,7 +836,7 @@ void checkpoints_on_certificate(struct node *n, const struct public_key *peer,
 		return;
 	}
 	s->certified = true;
-	store_certificate(n, &c, s->noted);
+	store_certificate(n, &c);
 	note_if_missing(n, c.checkpoint.previous);
 }
 

@@ -4,6 +4,7 @@
 #include "tests/unit/support/node_fixture.h"
 
 #include "base/clock.h"
+#include "db/checkpoint_note.h"
 #include "net/codec.h"
 
 #include <setjmp.h>
@@ -29,7 +30,28 @@ struct peer {
 	struct bytes certificates[HEIGHTS + 1];
 	bool silent[HEIGHTS + 1];
 	unsigned asked[HEIGHTS + 1];
+	/* Respond to requests with the votes of the other validators. */
+	bool has_only_votes;
+	struct hash digests[MANY + 1];
 };
+
+/* Another validator's vote for the checkpoint with this digest. */
+static void vote_as(struct peer *p, uint32_t voter, uint64_t height,
+		    const struct hash *digest)
+{
+	struct checkpoint_vote v = {
+		.height = height, .digest = *digest, .voter = voter};
+	uint8_t bytes[CHECKPOINT_SIGN_BYTES], raw[CHECKPOINT_VOTE_BYTES];
+	struct writer w;
+
+	checkpoint_sign_bytes(bytes, digest);
+	sign_message(&v.signature, p->s->b.hosts[voter].key, bytes,
+		     sizeof(bytes));
+	writer_init(&w, raw, sizeof(raw));
+	checkpoint_vote_write(&w, &v);
+	scene_say(p->s, voter, WIRE_CHECKPOINT_VOTE,
+		  (struct bytes){raw, w.size});
+}
 
 static void answer(struct host *h, const struct public_key *from, uint8_t kind,
 		   struct bytes body)
@@ -48,6 +70,9 @@ static void answer(struct host *h, const struct public_key *from, uint8_t kind,
 	if (kind != WIRE_CHECKPOINT_REQUEST)
 		return;
 	height = read_u64(&r);
+	/* Two of four, so that a quorum needs the node's own vote. */
+	for (uint32_t i = 0; p->has_only_votes && i < 2; i++)
+		vote_as(p, i, height, &p->digests[height]);
 	if (height > HEIGHTS || !p->certificates[height].data)
 		return;
 	p->asked[height]++;
@@ -153,21 +178,8 @@ static bool has_votes(struct scene *s, void *context)
 static void certify(struct peer *p)
 {
 	for (uint64_t h = 1; h <= HEIGHTS; h++) {
-		uint8_t bytes[CHECKPOINT_SIGN_BYTES];
-		struct checkpoint_vote v = p->own[h];
-
-		checkpoint_sign_bytes(bytes, &v.digest);
-		for (v.voter = 0; v.voter < ME; v.voter++) {
-			uint8_t raw[CHECKPOINT_VOTE_BYTES];
-			struct writer w;
-
-			sign_message(&v.signature, p->s->b.hosts[v.voter].key,
-				     bytes, sizeof(bytes));
-			writer_init(&w, raw, sizeof(raw));
-			checkpoint_vote_write(&w, &v);
-			scene_say(p->s, v.voter, WIRE_CHECKPOINT_VOTE,
-				  (struct bytes){raw, w.size});
-		}
+		for (uint32_t voter = 0; voter < ME; voter++)
+			vote_as(p, voter, h, &p->own[h].digest);
 	}
 }
 
@@ -210,6 +222,31 @@ static void change(struct scene *s, struct store_key key,
 	assert_int_equal(store_write(s->node->store, batches, 1, true, NULL),
 			 ERR_OK);
 	store_batch_fini(&b);
+}
+
+/* Replace the certificate at this height by a note of `own`. */
+static void put_note(struct scene *s, const struct checkpoint *own,
+		     const struct secret_key *key)
+{
+	struct store_batch b;
+	const struct store_batch *batches[] = {&b};
+
+	change(s, key_checkpoint(own->height), NULL);
+	store_batch_init(&b);
+	checkpoint_note_put(&b, &s->genesis, own, key);
+	assert_int_equal(store_write(s->node->store, batches, 1, true, NULL),
+			 ERR_OK);
+	store_batch_fini(&b);
+}
+
+static struct checkpoint record_of(struct bytes certificate)
+{
+	struct checkpoint c;
+	struct reader r;
+
+	reader_init(&r, certificate.data, certificate.size);
+	checkpoint_read(&r, &c);
+	return c;
 }
 
 static bool is_noted(struct scene *s, void *context)
@@ -276,13 +313,12 @@ static bool is_over(struct scene *s, void *context)
 static void an_unavailable_certificate_is_requested_less_often(void **state)
 {
 	struct peer *p = start();
-	const struct hash unknown = {{0}};
+	const struct checkpoint first = record_of(p->certificates[1]);
 	uint64_t at_ms;
 
 	(void)state;
 	p->silent[1] = true;
-	change(p->s, key_checkpoint(1), NULL);
-	change(p->s, key_missing_checkpoint(1), &unknown);
+	put_note(p->s, &first, p->s->b.hosts[ME].key);
 	restart(p);
 	scene_wait(p->s, was_asked_for_first, p);
 	at_ms = clock_mono_ms() + 5000;
@@ -369,12 +405,141 @@ static void a_locally_computed_checkpoint_is_remembered(void **state)
 	scene_wait(p->s, has_votes, p);
 	for (uint64_t h = 1; h <= HEIGHTS; h++) {
 		assert_true(has(p->s, key_missing_checkpoint(h), &noted));
-		assert_int_equal(noted.size, HASH_BYTES);
+		/* Earlier releases read the digest from the start. */
+		assert_true(noted.size >= HASH_BYTES);
 		assert_memory_equal(noted.data, p->own[h].digest.b, HASH_BYTES);
 		free((void *)noted.data);
 	}
 	scene_free(p->s);
 	free(p);
+}
+
+/* A node that has voted on `count` checkpoints, none of which is certified. */
+static struct peer *start_uncertified(uint64_t count)
+{
+	struct peer *p = calloc(1, sizeof(*p));
+
+	p->s = scene_new(WEIGHTS, VOTERS, ME);
+	import_blocks(p->s, count);
+	scene_restart(p->s);
+	for (uint64_t h = 1; h <= count; h++) {
+		struct checkpoint_note note;
+
+		assert_true(checkpoint_note_get(p->s->node->store, &note,
+						&p->s->genesis, h));
+		p->digests[h] = note.digest;
+	}
+	p->has_only_votes = true;
+	return p;
+}
+
+static bool has_many(struct scene *s, void *context)
+{
+	(void)context;
+	for (uint64_t h = 1; h <= MANY; h++) {
+		if (!has(s, key_checkpoint(h), NULL))
+			return false;
+	}
+	return true;
+}
+
+static void checkpoints_open_at_a_restart_are_certified_by_votes(void **state)
+{
+	struct peer *p = start_uncertified(MANY);
+
+	(void)state;
+	link_peer(p);
+	scene_wait(p->s, has_many, NULL);
+	end(p);
+}
+
+static bool has_sent_first_vote(struct scene *s, void *context)
+{
+	const struct peer *p = context;
+
+	(void)s;
+	return p->own[1].height == 1;
+}
+
+static void a_request_without_a_certificate_gets_the_stored_vote(void **state)
+{
+	static const uint8_t FIRST[8] = {[7] = 1};
+	struct peer *p = start_uncertified(2);
+
+	(void)state;
+	p->has_only_votes = false;
+	link_peer(p);
+	scene_say(p->s, PEER, WIRE_CHECKPOINT_REQUEST,
+		  (struct bytes){FIRST, sizeof(FIRST)});
+	scene_wait(p->s, has_sent_first_vote, p);
+	assert_true(hash_equal(&p->own[1].digest, &p->digests[1]));
+	assert_int_equal(checkpoint_vote_verify(&p->own[1], &p->s->node->voters,
+						drive_verify, NULL),
+			 ERR_OK);
+	end(p);
+}
+
+/* Earlier releases left a digest, zeros or no note at all. */
+static void votes_that_were_never_stored_are_recomputed(void **state)
+{
+	struct peer *p = start_uncertified(HEIGHTS);
+	const struct hash unknown = {{0}};
+
+	(void)state;
+	change(p->s, key_missing_checkpoint(1), &p->digests[1]);
+	change(p->s, key_missing_checkpoint(2), NULL);
+	change(p->s, key_missing_checkpoint(3), &unknown);
+	change(p->s, key_missing_checkpoint(4), NULL);
+	scene_restart(p->s);
+	link_peer(p);
+	scene_wait(p->s, has_all, NULL);
+	end(p);
+}
+
+static bool has_sent_second_vote(struct scene *s, void *context)
+{
+	const struct peer *p = context;
+
+	(void)s;
+	return p->own[2].height == 2;
+}
+
+/* A backup can contain any note. */
+static void a_note_of_another_key_is_not_voted_for(void **state)
+{
+	static const uint8_t FIRST[8] = {[7] = 1};
+	struct peer *p = start_uncertified(2);
+	struct checkpoint_note note;
+
+	(void)state;
+	assert_true(checkpoint_note_get(p->s->node->store, &note,
+					&p->s->genesis, 1));
+	note.record.state_root.b[0] ^= 1;
+	put_note(p->s, &note.record, p->s->b.hosts[PEER].key);
+	p->has_only_votes = false;
+	link_peer(p);
+	scene_say(p->s, PEER, WIRE_CHECKPOINT_REQUEST,
+		  (struct bytes){FIRST, sizeof(FIRST)});
+	/* The vote for the newest checkpoint is repeated after any response. */
+	p->own[2].height = 0;
+	scene_wait(p->s, has_sent_second_vote, p);
+	assert_int_equal(p->own[1].height, 0);
+	end(p);
+}
+
+static void no_second_checkpoint_is_signed_for_one_height(void **state)
+{
+	struct peer *p = start_uncertified(1);
+	struct checkpoint_note note;
+
+	(void)state;
+	assert_true(checkpoint_note_get(p->s->node->store, &note,
+					&p->s->genesis, 1));
+	note.record.state_root.b[0] ^= 1;
+	put_note(p->s, &note.record, p->s->b.hosts[ME].key);
+	scene_wait(p->s, has_stopped, NULL);
+	assert_int_equal(node_stopped_by(p->s->node), ERR_ROOT_DIVERGED);
+	end(p);
 }
 
 int main(void)
@@ -387,6 +552,13 @@ int main(void)
 			an_unavailable_certificate_is_requested_less_often),
 		cmocka_unit_test(a_certificate_must_match_the_local_checkpoint),
 		cmocka_unit_test(a_locally_computed_checkpoint_is_remembered),
+		cmocka_unit_test(
+			checkpoints_open_at_a_restart_are_certified_by_votes),
+		cmocka_unit_test(
+			a_request_without_a_certificate_gets_the_stored_vote),
+		cmocka_unit_test(votes_that_were_never_stored_are_recomputed),
+		cmocka_unit_test(a_note_of_another_key_is_not_voted_for),
+		cmocka_unit_test(no_second_checkpoint_is_signed_for_one_height),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
