@@ -95,7 +95,8 @@ static const struct argp ARGP = {
 	       "(BCAI_GOVD_KEY), which override the configuration file. \"man "
 	       "bcai-govd\" describes every setting.\n\nExit codes:\n   0  "
 	       "clean shutdown\n   1  failure that may be temporary, such as a "
-	       "full disk\n  20  stopped by double-sign protection\n  21  "
+	       "full disk\n  20  stopped by double-sign protection, "
+	       "or at an invalid finalised block\n  21  "
 	       "stored data is corrupt\n  22  this release is incompatible "
 	       "with the data or the network\n  23  the data directory is in "
 	       "use\n  78  invalid configuration, genesis or node key",
@@ -212,7 +213,8 @@ static int exit_code(enum err e)
 	if (e == ERR_OK)
 		return EXIT_SUCCESS;
 	if (e == ERR_SIGN_REFUSED || e == ERR_KEY_ELSEWHERE ||
-	    e == ERR_KEY_MOVED || e == ERR_EQUIVOCATION || e == ERR_BAD_BLOCK)
+	    e == ERR_KEY_MOVED || e == ERR_EQUIVOCATION || e == ERR_BAD_BLOCK ||
+	    e == ERR_INVALID_FINAL_TX)
 		return EXIT_DOUBLE_SIGN;
 	if (e == ERR_DATA_DAMAGED || e == ERR_ROOT_DIVERGED ||
 	    e == ERR_AUDIT_DAMAGED)

@@ -12,6 +12,7 @@
 #include "cli/setup/data_dir.h"
 #include "cli/setup/join_trust.h"
 #include "storage/datadir.h"
+#include "storage/lastword.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -99,16 +100,29 @@ static enum err read_config(struct joining *j)
 	return e;
 }
 
+/* A join keeps an existing store, so the node would stop at the same block. */
+static enum err check_last_stop(struct joining *j)
+{
+	struct last_word word;
+
+	if (!file_is_there(j->cli->data_dir, "db/CURRENT") ||
+	    !last_word_read(&word, j->cli->data_dir) ||
+	    word.code != ERR_INVALID_FINAL_TX)
+		return ERR_OK;
+	j->text = word.text;
+	return word.code;
+}
+
 /* A new one, one that a join has left unfinished, or one behind `db wipe`. */
 static enum err open_folder(struct joining *j)
 {
 	const char *dir = j->cli->data_dir;
 	enum join_stage stage = JOIN_NO_STORE;
 	struct join_base base;
-	enum err e = ERR_OK;
+	enum err e = check_last_stop(j);
 
 	j->set_up = file_is_there(dir, "genesis.json");
-	if (!file_is_there(dir, JOIN_FOLDER))
+	if (!e && !file_is_there(dir, JOIN_FOLDER))
 		e = data_dir_begin(j->cli, &j->text);
 	if (!e)
 		e = data_lock_take(&j->lock, dir, &j->text);
@@ -333,6 +347,10 @@ static enum err join(struct joining *j)
 		e = take_snapshot(j);
 	if (!e)
 		e = finish(j);
+	if (!e && cli_flag(j->cli, "full"))
+		cli_note(j->cli, "no block is verified yet; the node will "
+				 "verify every transaction signature as it "
+				 "downloads the blocks, and log its progress");
 	if (e && j->made_key)
 		data_dir_drop_key(j->cli);
 	return e;
@@ -376,7 +394,8 @@ static const struct cli_option JOIN_OPTIONS[] = {
 	{"trust", "HEIGHT:HASH", false,
 	 "Verify the history against this trusted checkpoint or block"},
 	{"full", NULL, false,
-	 "Download no state snapshot; the node replays all blocks instead"},
+	 "Download no state snapshot; the node replays all blocks instead, "
+	 "and verifies every transaction signature"},
 	{"listen", "HOST:PORT", false,
 	 "Address to listen on for peers (default: 127.0.0.1:0)"},
 	OPTION_ADVERTISE,

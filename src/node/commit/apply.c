@@ -195,8 +195,10 @@ static void apply_tx(struct apply *a, struct tx_place place)
 	struct tx tx;
 	enum err e = decode(a, &tx, place.index);
 
-	if (e != ERR_OK) { /* A quorum checked it before it was final. */
-		upgrade_stop_at(n, a->item->header.height);
+	if (e !=
+	    ERR_OK) { /* Possible for a batch that was read from the store. */
+		verify_reject_tx(n, a->item->header.height,
+				 a->batch.txs[place.index]);
 		return;
 	}
 	e = ledger_apply_tx(n->ledger, NULL, &tx, place, NULL);

@@ -42,6 +42,7 @@ void commit_init(struct node *n)
 	n->commit.root_due = ledger_checkpoint_is_due(n->ledger);
 	ev_timer_init(&n->commit.more, on_more, 0, 0);
 	n->commit.more.data = n;
+	n->commit.verifier = verifier_new();
 }
 
 void commit_item_fini(struct commit_item *item)
@@ -70,6 +71,7 @@ void commit_fini(struct node *n)
 {
 	ev_timer_stop(n->loop, &n->commit.more);
 	apply_free(&n->commit.apply);
+	verifier_free(&n->commit.verifier);
 	stake_maturity_fini(&n->maturity);
 	while (n->commit.queue)
 		pop(n);
@@ -173,9 +175,9 @@ static bool is_ready(struct node *n, struct commit_item *item,
 		return false;
 	}
 	if (item->batches)
-		return true;		    /* All of them came along. */
-	if (payload_is_invalid(n, *body)) { /* A quorum has taken it. */
-		upgrade_stop_at(n, item->header.height);
+		return verify_synced_block(n, item);
+	if (payload_is_invalid(n, *body)) {
+		verify_reject_block(n, *body);
 		return false;
 	}
 	return payload_complete(n, *body);
@@ -250,6 +252,8 @@ void commit_run(struct node *n)
 	if (n->commit.running)
 		return; /* Called again from within. */
 	n->commit.running = true;
+	if (!n->stopping)
+		verify_queue(n);
 	while (!n->stopping && (more = step(n, until_us)) &&
 	       clock_mono_us() < until_us)
 		continue;

@@ -4,6 +4,7 @@
 
 #include "consensus/block.h"
 #include "ledger/ledger.h"
+#include "node/commit/verify.h"
 
 #include <ev.h>
 
@@ -21,7 +22,8 @@ struct commit_item {
 	struct bytes end;      /* the finalization inside `seal` */
 	struct bytes *batches; /* from block sync; owned, in payload order */
 	uint32_t batch_count;
-	struct batch_ref *refs; /* likewise */
+	struct batch_ref *refs;			/* likewise */
+	struct block_verification verification; /* of `batches` */
 	bool synced;
 	uint64_t came_ms; /* monotonic */
 	struct commit_item *next;
@@ -48,6 +50,7 @@ struct commit_state {
 	bool root_due;	     /* for a checkpoint, before the next block */
 	bool root_wanted;    /* by a client; computed when idle */
 	struct ev_timer more;
+	struct verifier *verifier; /* owned */
 };
 
 void commit_init(struct node *n);

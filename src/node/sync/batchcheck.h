@@ -1,9 +1,9 @@
 /* Verification of batches received by block sync.
  *
  * Checks that each batch matches its reference in a finalised block and is
- * signed by its origin. Transactions are not verified, because a quorum has
- * done that. Fill a list, then check it once, on the calling thread or in
- * workers. */
+ * signed by its origin. Fill a list, then check it once, on the calling thread
+ * or in workers. The transactions are verified later (node/commit/verify.h), so
+ * that a peer cannot cause that work with a response that is then rejected. */
 #ifndef BCAI_NODE_SYNC_BATCHCHECK_H
 #define BCAI_NODE_SYNC_BATCHCHECK_H
 

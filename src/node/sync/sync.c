@@ -331,6 +331,7 @@ static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
 	else if (still || !node_is_validator(n))
 		set_syncing(n, true);
 	tell_behind(n);
+	verify_log_progress(n);
 	look_for_source(n);
 	if (should_ask(n) || still || (lacks && n->sync.lacked))
 		ask_if_free(n);
@@ -467,14 +468,15 @@ static enum err check_links(struct node *n, const struct wire_sync_blocks *m,
 }
 
 static enum err check_finalization(struct node *n, struct certificate *c,
-				   struct bytes raw, const struct hash *last)
+				   struct bytes raw, const struct hash *last,
+				   uint64_t view)
 {
 	struct reader r;
 
 	reader_init(&r, raw.data, raw.size);
 	certificate_read(&r, c);
 	if (!reader_done(&r) || c->what.kind != VOTE_FINALIZE ||
-	    !hash_equal(&c->what.digest, last))
+	    c->what.view != view || !hash_equal(&c->what.digest, last))
 		return ERR_BAD_CERTIFICATE;
 	return certificate_verify(c, &n->voters, &n->genesis_hash, drive_verify,
 				  n);
@@ -590,7 +592,8 @@ static enum err check_answer(struct node *n, struct import *im,
 	if (e == ERR_OK)
 		e = check_finalization(
 			n, &im->certificate, im->raw_certificate,
-			&im->digests[m->count + m->header_count - 1]);
+			&im->digests[m->count + m->header_count - 1],
+			im->headers[m->count + m->header_count - 1].view);
 	for (size_t i = 0; e == ERR_OK && i < m->count; i++) {
 		struct commit_item *item = &im->items[i];
 

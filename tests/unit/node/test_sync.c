@@ -7,7 +7,6 @@
 #include "node/commit/apply.h"
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"
-#include "node/driver/evidence.h"
 #include "node/sync/serve.h"
 
 #include <setjmp.h>
@@ -102,6 +101,13 @@ static void only_notarized(struct scene *s, struct tale *t)
 	certificate_of(s, t, 1, VOTE_NOTARIZE, 0x7);
 }
 
+static void of_another_view(struct scene *s, struct tale *t)
+{
+	t->certificate = scene_certificate(s, VOTE_FINALIZE,
+					   t->blocks[1].header.view + 1,
+					   &t->blocks[1].digest, 0x7);
+}
+
 static void signed_by_two(struct scene *s, struct tale *t)
 {
 	certificate_of(s, t, 1, VOTE_FINALIZE, 0x3);
@@ -152,6 +158,7 @@ static void believes_only_the_truth(struct scene *s,
 		{"the finalization of the block before",
 		 only_the_first_is_final},
 		{"a notarization", only_notarized},
+		{"a finalization of another view", of_another_view},
 		{"a finalization by two of four", signed_by_two},
 		{"a finalization with a forged signature", a_forged_signature},
 	};
@@ -406,37 +413,84 @@ static void a_block_waits_for_a_response_that_fits_its_batches(void **state)
 	scene_free(s);
 }
 
-static bool is_too_old(struct scene *s, void *context)
+static bool found_invalid_tx(struct scene *s, void *context)
 {
 	(void)context;
-	return node_stopped_by(s->node) == ERR_PROTOCOL_OLD;
+	return node_stopped_by(s->node) == ERR_INVALID_FINAL_TX;
 }
 
-/* A quorum has accepted the block, so this release is too old, however the
- * block arrives. */
-static void an_unreadable_finalised_block_stops_the_node(void **state)
+/* The exit reason names the height, the transaction and the fault. */
+static void expect_reason(struct scene *s, struct bytes batch_bytes,
+			  const char *fault)
+{
+	char hex[HASH_HEX_BYTES];
+	struct signature signature;
+	struct last_word word;
+	struct batch batch;
+	struct bytes body;
+	struct hash id;
+
+	assert_int_equal(batch_parse(&batch, &s->arena, batch_bytes, NULL),
+			 ERR_OK);
+	assert_int_equal(
+		tx_split(&body, &signature, batch.txs[batch.count - 1], NULL),
+		ERR_OK);
+	tx_compute_id(&id, &s->genesis, body);
+	hash_hex(hex, &id);
+	assert_true(last_word_read(&word, s->folder));
+	assert_int_equal(word.code, ERR_INVALID_FINAL_TX);
+	assert_non_null(strstr(word.text.text, "block 2: "));
+	assert_non_null(strstr(word.text.text, hex));
+	assert_non_null(strstr(word.text.text, fault));
+}
+
+/* Block 2 has an invalid transaction at the end of its last batch. */
+static void stops_at_second_block(size_t me, size_t along, bool forged)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, me);
+	struct made_block *b;
+	struct tale t = truth(s);
+	struct writer w;
+
+	b = &t.blocks[1];
+	s->forged = forged;
+	s->newer = !forged;
+	s->txs = forged ? 150 : 1; /* more than one job of the workers */
+	b->batches[2] = scene_batch(s, b->refs[2].sequence, &b->refs[2]);
+	payload_root(&b->header.payload, b->refs, MADE_BATCHES);
+	writer_init(&w, (uint8_t *)b->payload.data, b->payload.size);
+	payload_write(&w, b->refs, MADE_BATCHES);
+	writer_init(&w, (uint8_t *)b->raw.data, b->raw.size);
+	block_header_write(&w, &b->header);
+	block_digest(&b->digest, &s->genesis, &b->header);
+	scene_tell_blocks(s, 0, t.blocks, 1, MADE_BATCHES,
+			  scene_certificate(s, VOTE_FINALIZE, 1,
+					    &t.blocks[0].digest, 0x7));
+	scene_wait(s, has_first, NULL);
+	for (unsigned start = 0; start < 2; start++) {
+		scene_tell_blocks(s, 0, b, 1, along,
+				  scene_certificate(s, VOTE_FINALIZE, 2,
+						    &b->digest, 0x7));
+		for (size_t i = 0; i < MADE_BATCHES && along == 0; i++)
+			scene_say(s, 0, WIRE_BATCH, b->batches[i]);
+		scene_wait(s, found_invalid_tx, NULL);
+		expect_reason(s, b->batches[2],
+			      forged ? "has an invalid signature"
+				     : "cannot be decoded");
+		scene_restart(s);
+		assert_int_equal(s->node->commit.durable_height, 1);
+	}
+	scene_free(s);
+}
+
+/* Whether the batches come with the block or through the pool. */
+static void an_invalid_transaction_stops_the_node_at_every_start(void **state)
 {
 	(void)state;
 	for (size_t along = 0; along <= MADE_BATCHES; along += MADE_BATCHES) {
-		struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
-		struct made_block b;
-
-		s->newer = true;
-		scene_block(s, &b, NULL);
-		scene_tell_blocks(s, 0, &b, 1, along,
-				  scene_certificate(s, VOTE_FINALIZE,
-						    b.header.view, &b.digest,
-						    0x7));
-		for (size_t i = 0; i < MADE_BATCHES && along == 0; i++)
-			scene_say(s, 0, WIRE_BATCH, b.batches[i]);
-		scene_wait(s, is_too_old, NULL);
-		assert_int_equal(s->node->commit.durable_height, 0);
-		assert_int_equal(
-			evidence_kept(s->node, 0, 0, EVIDENCE_INVALID_BATCH),
-			0);
-		s->newer = false;
-		scene_restart(s); /* The node's data is intact. */
-		scene_free(s);
+		stops_at_second_block(OBSERVER, along, false);
+		stops_at_second_block(OBSERVER, along, true);
+		stops_at_second_block(VOTERS - 1, along, true);
 	}
 }
 
@@ -577,7 +631,8 @@ int main(void)
 		cmocka_unit_test(a_block_of_any_size_is_served),
 		cmocka_unit_test(
 			a_block_waits_for_a_response_that_fits_its_batches),
-		cmocka_unit_test(an_unreadable_finalised_block_stops_the_node),
+		cmocka_unit_test(
+			an_invalid_transaction_stops_the_node_at_every_start),
 		cmocka_unit_test(
 			unknown_peers_cannot_use_up_the_validators_quota),
 		cmocka_unit_test(
