@@ -185,6 +185,11 @@
 	  "the validator's key was already replaced in this governance epoch", \
 	  "wait for the next governance epoch (parameter epoch.length_ms), "   \
 	  "or replace the key by a proposal")                                  \
+	X(INVALID_FINAL_TX, 315, "invalid_final_transaction",                  \
+	  "a finalised block contains an invalid transaction",                 \
+	  "keep a copy of db and notify the other operators; a node that "     \
+	  "stopped here can skip the block with `bcai-gov db wipe`; see "      \
+	  "doc/operations/join.md")                                            \
 	/* Governance and transactions. */                                     \
 	X(MALFORMED, 400, "malformed",                                         \
 	  "the transaction or input is malformed",                             \

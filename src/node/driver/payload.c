@@ -103,6 +103,7 @@ void payload_invalid_batch(void *context, const struct batch_ref *ref,
 	    ledger_origin_key(n->ledger, ref->origin, &origin))
 		net_peer_penalise(n->net, &origin, 100,
 				  "sent a batch with an invalid transaction");
+	verify_note_invalid_batch(n, ref, raw, bad);
 	evidence_of_batch(n, raw, bad);
 	payload_batch_changed(n);
 }

@@ -137,16 +137,6 @@ void upgrade_stop_if_due(struct node *n)
 		node_fail(n, ERR_PROTOCOL_OLD, "%s", text.text);
 }
 
-void upgrade_stop_at(struct node *n, uint64_t height)
-{
-	node_fail(n, ERR_PROTOCOL_OLD,
-		  "finalised block %llu contains a transaction that this "
-		  "release cannot decode; it supports up to protocol version "
-		  "%u and stopped at height %llu; install a newer release",
-		  (unsigned long long)height, protocol_version_supported(),
-		  (unsigned long long)commit_durable_height(n));
-}
-
 /* An epoch may have begun that this node has not heard of. */
 bool upgrade_may_blame(const struct node *n)
 {

@@ -36,9 +36,6 @@ enum err upgrade_check(const struct node *n, uint64_t height,
 
 /* The same once that one is durable: the node stops. */
 void upgrade_stop_if_due(struct node *n);
-/* A quorum has taken a block with what this program cannot read: so there is a
- * version that it has not even heard of. */
-void upgrade_stop_at(struct node *n, uint64_t height);
 
 /* Is what makes no sense here somebody's fault? Not when the sender may follow
  * a version that this program lacks: one decided on whose height is near. */
