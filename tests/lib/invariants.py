@@ -110,6 +110,29 @@ def same_state_root(nodes):
     wait_until("all nodes show one state root", 30, equal, pause=0.2)
 
 
+def checkpoints_certified(node, top, above=0, seconds=60):
+    """Wait until the node has the certificates of the checkpoint at height `top`
+    and of all earlier checkpoints above the height `above`. Checkpoints whose
+    blocks the node does not retain are exempt."""
+    height = top
+
+    def complete():
+        nonlocal height
+        with Rpc(node.socket, timeout=60) as connection:
+            first = int(connection.call("node.status")["first_height"])
+            while height > above and height >= first:
+                try:
+                    checkpoint = connection.call("checkpoint.get", height=height)
+                except RpcError as error:
+                    raise Failure(f"checkpoint {height}: {error}") from error
+                if not checkpoint["certified"] or int(checkpoint["height"]) != height:
+                    raise Failure(f"checkpoint {height}: {checkpoint}")
+                height = int(checkpoint["previous"])
+        return True
+    wait_until(f"{node.name} has the certificate of every checkpoint", seconds,
+               complete, pause=0.2)
+
+
 def all_hold(network, voter, proposal, acknowledged=None):
     """Everything at once, after the last fault was mended."""
     goes_on(network, voter, proposal)

@@ -32,6 +32,7 @@ class Cables:
                                  ("127.0.0.1", ports[far.index]))
                 peers.append(f"{far.node_id}@127.0.0.1:{port}")
             self.configure(near, ports[near.index], peers)
+            near.p2p = f"127.0.0.1:{ports[near.index]}"
 
     @staticmethod
     def configure(node, port, peers):
