@@ -14,7 +14,7 @@ from lib import isolation, processes, reporting, usage
 from lib.basics import Failure
 from lib.context import SOURCE, Context
 
-SOAK_TIMEOUT_S = 7200
+SOAK_TIMEOUT_S = 7200 + 60 * int(os.environ.get("SOAK_CHAOS_MINUTES", "0"))
 # Time for a test to clean up after its timeout, before it is killed.
 CLEANUP_S = 120
 FAILED = pytest.StashKey[bool]()
