@@ -159,6 +159,29 @@ static enum err check_own(const struct governance *g,
 	return ERR_OK;
 }
 
+/* An older network cannot lower a decided version, so a mistyped one would
+ * block every upgrade. This is node policy, and not a rule for blocks. */
+static enum err admit_upgrades(const struct governance *g,
+			       const struct action_list *actions,
+			       struct err_text *text)
+{
+	for (uint32_t i = 0; i < actions->count; i++) {
+		const struct action *a = &actions->list[i];
+
+		if (a->kind == ACTION_UPGRADE &&
+		    a->upgrade.version > PROTOCOL_VERSION + 1 &&
+		    !rule_applies(g, PROTOCOL_UPGRADE_CORRECTION))
+			return err_set(
+				text, ERR_UPGRADE,
+				"version %u looks mistyped, and this network "
+				"could not "
+				"correct it; upgrade to version %u first",
+				a->upgrade.version,
+				PROTOCOL_UPGRADE_CORRECTION);
+	}
+	return ERR_OK;
+}
+
 static enum err check_contents(const struct governance *g,
 			       const struct governance_context *ctx,
 			       const struct action_list *actions, uint32_t type,
@@ -166,6 +189,8 @@ static enum err check_contents(const struct governance *g,
 {
 	enum err err = contents_check(g, ctx, actions, type, text);
 
+	if (!err && ctx->admits)
+		err = admit_upgrades(g, actions, text);
 	return err ? err : electorate_check(g, ctx->time_ms, actions, text);
 }
 

@@ -1,4 +1,4 @@
-/* Parameters introduced in protocol version 9. SPEC governance 13.1. */
+/* Parameters introduced in protocol version 9. SPEC members 11. */
 #ifndef BCAI_GOVERNANCE_STATUTE_PARAMETERS_H
 #define BCAI_GOVERNANCE_STATUTE_PARAMETERS_H
 
@@ -16,6 +16,10 @@
 	  PROTOCOL_BYTE_BUDGET,                                                \
 	  "total size of the transactions that one account can send per "      \
 	  "governance epoch, not counting ballots, objections and appeals")    \
+	X(HALT_MIN_MS, "halt.min_ms", "ms", 10 * MS_SECOND, 365 * MS_DAY,      \
+	  10 * MS_SECOND, 0, PARAM_NORMAL, PROTOCOL_HALT_EXTENSION,            \
+	  "longest gap between two blocks that does not extend running "       \
+	  "deadlines; at least two heartbeats apply")                          \
 	X(REGISTER_PROBATION_MS, "register.probation_ms", "ms", 0,             \
 	  365 * MS_DAY, 30 * MS_DAY, 30 * MS_DAY, PARAM_NORMAL,                \
 	  PROTOCOL_ELECTORATES,                                                \

@@ -269,13 +269,23 @@ class Nodes(CommandLine):
         self.clock.set(self.ahead)
 
     def end_vote(self, number):
-        """However long it lasts, nobody waits for it."""
+        """Move the clock past the end of the vote. On a network that takes the
+        step for a halt and extends the vote, continue in short steps."""
+        ends = set()
+
         def ended():
-            row = self.alive[0].rpc("proposal.get", proposal=number)
-            left = int(row["voting_end_ms"]) / 1000 - time.time() - self.ahead
-            if row["state"] == "voting" and left > 0:
+            node = self.alive[0]
+            row = node.rpc("proposal.get", proposal=number)
+            ends.add(row["voting_end_ms"])
+            now = time.time() + self.ahead
+            left = int(row["voting_end_ms"]) / 1000 - now
+            if row["state"] != "voting" or left <= 0:
+                return row["state"] != "voting"
+            if len(ends) <= 2:
                 self.move_on(left + 0.1)
-            return row["state"] != "voting"
+            elif now - int(node.rpc("node.status")["block_time_ms"]) / 1000 < 1:
+                self.move_on(min(left + 0.1, SHORTER_THAN_A_HALT))
+            return False
         wait_until(f"the vote on proposal {number} is over", 60, ended, 0.2)
 
     def vote(self, words, voters, expect=0):
@@ -298,6 +308,11 @@ class Nodes(CommandLine):
                                                    proposal=proposal)]
                               if p["state"] == state), None))
         return shown
+
+
+# A step of the test's clock looks like a halt, which would extend every deadline.
+NEVER_A_HALT_MS = 365 * 86400 * 1000
+SHORTER_THAN_A_HALT = 6  # seconds, leaving room for a heartbeat
 
 
 class Network(Nodes):
@@ -327,6 +342,8 @@ class Network(Nodes):
                 for name, stake, reputation in voters:
                     file.write(f"{name},{stake},{reputation}\n")
             words += ["--voters", path]
+        if clock and not any(param.startswith("protocol=") for param in params):
+            params = [f"halt.min_ms={NEVER_A_HALT_MS}", *params]
         for param in params:
             words += ["--param", param]
         if preset:

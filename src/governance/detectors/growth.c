@@ -1,5 +1,5 @@
 /* Detector for fast growth of the membership, by which a registrar could
- * outvote the members. SPEC detectors 2.14. */
+ * outvote the members. SPEC detectors 2.15. */
 #include "governance/internal.h"
 
 /* Continued growth is reported again each time it has doubled. */

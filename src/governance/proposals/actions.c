@@ -69,7 +69,7 @@ uint32_t contribution_from_name(const char *name)
 /* These apply to votes of every type, including constitutional votes. */
 static bool is_rule_of_all_votes(size_t index)
 {
-	return index == PARAM_VOTE_FIXED_END ||
+	return index == PARAM_HALT_MIN_MS || index == PARAM_VOTE_FIXED_END ||
 	       index == PARAM_VOTE_IGNORE_UNOPPOSED;
 }
 

@@ -3,9 +3,6 @@
  * governance 19. */
 #include "governance/internal.h"
 
-/* A leader change or a restart of one validator causes shorter gaps. */
-#define HALT_MIN_MS (10 * MS_SECOND)
-
 /* Proposals or acts examined in one unit of governance_work. */
 #define HALT_SLICE 32u
 
@@ -16,14 +13,16 @@ static bool is_halt(const struct governance *g, uint64_t since_ms,
 {
 	uint64_t heartbeat_ms =
 		g->settings.network.value[NETWORK_CONSENSUS_HEARTBEAT_MS];
+	uint64_t min_ms =
+		governance_param_global(&g->params, PARAM_HALT_MIN_MS);
 	uint64_t due_ms;
 
-	if (time_ms - since_ms <= HALT_MIN_MS)
+	if (time_ms - since_ms <= min_ms)
 		return false;
 	if (heartbeat_ms > 0)
 		return time_ms - since_ms > 2 * heartbeat_ms;
 	due_ms = governance_next_deadline_ms(g);
-	return due_ms > 0 && time_ms > later(due_ms, HALT_MIN_MS);
+	return due_ms > 0 && time_ms > later(due_ms, min_ms);
 }
 
 void governance_note_gap(struct governance *g, uint64_t since_ms,
