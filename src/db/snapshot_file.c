@@ -305,7 +305,7 @@ struct making {
 	enum err error;
 	struct err_text *text;
 	struct writer w;
-	uint8_t room[SNAPSHOT_HEAD_BYTES_MAX];
+	uint8_t room[2 * SNAPSHOT_CHUNK_BYTES_MAX];
 };
 
 static enum err flush(struct making *m)
@@ -356,18 +356,25 @@ static bool add_record(void *context, struct bytes key, struct bytes record)
 static enum err write_state(struct making *m, const struct snapshot_order *o)
 {
 	enum err e = stored_state_each(o->view, add_record, m, m->text);
+	struct writer head;
+	size_t room;
 
 	if (!e)
 		e = m->error ? m->error : flush(m);
 	if (e)
 		return e;
-	snapshot_cutter_head(m->cutter, &m->w, &o->header, o->certificate);
-	if (m->w.bad)
-		return err_set(m->text, ERR_TOO_LARGE,
-			       "the state has more than %u chunks",
-			       SNAPSHOT_CHUNKS_MAX);
-	return write_frame(m->fd, m->written,
-			   (struct bytes){m->room, m->w.size}, m->text);
+	room = snapshot_cutter_head_bytes(m->cutter);
+	writer_init(&head, mem_resize(NULL, room), room);
+	snapshot_cutter_head(m->cutter, &head, &o->header, o->certificate);
+	if (head.bad)
+		e = err_set(m->text, ERR_TOO_LARGE,
+			    "the state has more than %u chunks",
+			    SNAPSHOT_CHUNKS_MAX);
+	else
+		e = write_frame(m->fd, m->written,
+				(struct bytes){head.data, head.size}, m->text);
+	free(head.data);
+	return e;
 }
 
 static enum err write_file(const char *path, const struct snapshot_order *order,

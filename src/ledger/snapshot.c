@@ -102,6 +102,57 @@ void snapshot_head_free(struct snapshot_head **head)
 	*head = NULL;
 }
 
+/* ---- Heads in parts ---- */
+
+/* The size of the first `parts` parts, if they do not include the last. */
+static size_t parts_bytes(uint32_t parts)
+{
+	return parts ? 4 + SNAPSHOT_ENTRY_BYTES * SNAPSHOT_PART_CHUNKS * parts
+		     : 0;
+}
+
+/* Returns true if a head with that many chunks has a part with that index. */
+static bool has_part(uint32_t chunks, uint32_t index)
+{
+	return (uint64_t)index * SNAPSHOT_PART_CHUNKS < chunks;
+}
+
+struct bytes snapshot_head_part(const struct snapshot_head *head,
+				uint32_t index)
+{
+	size_t end;
+
+	if (!has_part(head->count, index))
+		return (struct bytes){NULL, 0};
+	end = has_part(head->count, index + 1) ? parts_bytes(index + 1)
+					       : head->size;
+	return (struct bytes){head->raw + parts_bytes(index),
+			      end - parts_bytes(index)};
+}
+
+bool snapshot_parts_add(struct snapshot_parts *parts, struct bytes part)
+{
+	struct reader r;
+	uint32_t chunks;
+
+	parts->data = mem_resize(parts->data, parts->size + part.size);
+	if (part.size > 0)
+		memcpy(parts->data + parts->size, part.data, part.size);
+	parts->size += part.size;
+	parts->count++;
+	reader_init(&r, parts->data, parts->size);
+	chunks = read_u32(&r);
+	return chunks <= SNAPSHOT_CHUNKS_MAX &&
+	       has_part(chunks, parts->count) &&
+	       parts->size == parts_bytes(parts->count);
+}
+
+void snapshot_parts_clear(struct snapshot_parts *parts)
+{
+	free(parts->data);
+	memset(parts, 0, sizeof(*parts));
+}
+
 /* ---- Chunks ---- */
 
 bool snapshot_chunk_each(struct bytes raw, snapshot_visit *visit, void *context)
@@ -231,6 +282,11 @@ static int by_offset(const void *a, const void *b)
 	const struct subtree *x = a, *y = b;
 
 	return (x->offset > y->offset) - (x->offset < y->offset);
+}
+
+size_t snapshot_cutter_head_bytes(const struct snapshot_cutter *c)
+{
+	return SNAPSHOT_HEAD_BYTES(c->count + 1);
 }
 
 void snapshot_cutter_head(struct snapshot_cutter *c, struct writer *w,

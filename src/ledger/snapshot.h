@@ -14,12 +14,18 @@
 /* Size at which chunks are split. A larger record forms a chunk of its own. */
 #define SNAPSHOT_CUT_BYTES	 ((size_t)256 * 1024)
 #define SNAPSHOT_CHUNK_BYTES_MAX (SNAPSHOT_CUT_BYTES + 1024)
-/* The head is one message. */
-#define SNAPSHOT_CHUNKS_MAX  27000u
+/* This bounds the memory that a peer can make a joining node use for a head. It
+ * is enough for about 100 GB of state, all of which is kept in memory. */
+#define SNAPSHOT_CHUNKS_MAX  540000u
 #define SNAPSHOT_ENTRY_BYTES ((size_t)2 + 4 + HASH_BYTES)
-#define SNAPSHOT_HEAD_BYTES_MAX                                                \
-	(SNAPSHOT_CHUNKS_MAX * SNAPSHOT_ENTRY_BYTES + 4 + BLOCK_HEADER_BYTES + \
+/* The greatest size of a head with that many chunks. */
+#define SNAPSHOT_HEAD_BYTES(chunks)                                            \
+	((chunks)*SNAPSHOT_ENTRY_BYTES + 4 + BLOCK_HEADER_BYTES +              \
 	 CHECKPOINT_CERTIFICATE_BYTES_MAX)
+#define SNAPSHOT_HEAD_BYTES_MAX SNAPSHOT_HEAD_BYTES(SNAPSHOT_CHUNKS_MAX)
+/* A head is sent in parts that list this many chunks each. Earlier releases
+ * support only heads of one part. */
+#define SNAPSHOT_PART_CHUNKS 27000u
 
 /* Keys and records are valid only during the call. Return false to stop. */
 typedef bool snapshot_visit(void *context, struct bytes key,
@@ -47,6 +53,24 @@ enum err snapshot_head_read(struct snapshot_head **out,
 			    struct err_text *text) MUST_USE;
 void snapshot_head_free(struct snapshot_head **head);
 
+/* The part of a head with that index, or no bytes if there is no such part.
+ * SPEC snapshots 3. */
+struct bytes snapshot_head_part(const struct snapshot_head *head,
+				uint32_t index);
+
+/* The parts of a head that have been received. All zeros before the first. */
+struct snapshot_parts {
+	uint8_t *data; /* Owned. */
+	size_t size;
+	uint32_t count;
+};
+
+/* Append the next part. Returns true if another part follows. Otherwise pass
+ * the data to snapshot_head_read(), which also rejects invalid parts. */
+bool snapshot_parts_add(struct snapshot_parts *parts, struct bytes part);
+/* Free the data and zero *parts. */
+void snapshot_parts_clear(struct snapshot_parts *parts);
+
 /* Are these the bytes of that chunk? */
 bool snapshot_chunk_holds(const struct subtree *chunk, struct bytes raw);
 /* Returns false if the bytes are not valid records or if `visit` stopped
@@ -63,6 +87,8 @@ void snapshot_cutter_free(struct snapshot_cutter **c);
  * or does not fit in a chunk or in `w`. */
 bool snapshot_cutter_add(struct snapshot_cutter *c, struct writer *w,
 			 struct bytes key, struct bytes record) MUST_USE;
+/* The greatest size that the head can have with the records added so far. */
+size_t snapshot_cutter_head_bytes(const struct snapshot_cutter *c);
 /* Call after the last record. Marks `w` as bad if there are too many chunks. */
 void snapshot_cutter_head(struct snapshot_cutter *c, struct writer *w,
 			  const struct block_header *header,

@@ -17,9 +17,10 @@
 /* The budget charged for that time. */
 #define LIST_BYTES ((size_t)128 * 1024)
 
-_Static_assert(SNAPSHOT_QUESTION_BYTES + 1 + SNAPSHOT_HEAD_BYTES_MAX <=
+_Static_assert(SNAPSHOT_QUESTION_BYTES + 1 +
+			       SNAPSHOT_HEAD_BYTES(SNAPSHOT_PART_CHUNKS) <=
 		       (size_t)LIMIT_MESSAGE_BYTES,
-	       "a head is one message");
+	       "a part of a head is one message");
 
 /* Writes an empty blob if the record is missing. */
 static enum err put_stored(const struct node *n, struct writer *w,
@@ -121,7 +122,11 @@ static enum err put_part(struct node *n, struct writer *w,
 	if (e)
 		return e;
 	if (q->topic == SNAPSHOT_HEAD) {
-		write_bytes(w, f->head->raw, f->head->size);
+		const struct bytes part = snapshot_head_part(f->head, q->index);
+
+		if (part.size == 0)
+			return ERR_NOT_FOUND;
+		write_bytes(w, part.data, part.size);
 		return ERR_OK;
 	}
 	if (q->index >= f->head->count)

@@ -183,10 +183,104 @@ static void a_record_above_the_cut_is_a_chunk_by_itself(void **state)
 	}
 }
 
+/* A head in which each of `count` records is a chunk. */
+static struct snapshot_head *make_head(uint32_t count)
+{
+	static const struct signature SIGNATURE;
+	const struct block_header header = {.height = 5, .view = 5};
+	struct checkpoint_certificate c = {
+		.checkpoint.height = 5, .count = 1, .signatures = &SIGNATURE};
+	struct snapshot_cutter *cutter = snapshot_cutter_new(1);
+	uint8_t certificate[CHECKPOINT_CERTIFICATE_BYTES_MAX];
+	struct treestream tree = {0};
+	struct snapshot_head *head;
+	struct writer w, raw;
+	size_t room;
+
+	for (uint32_t i = 0; i < count; i++) {
+		uint8_t key[4], chunk[16];
+		const struct bytes k = {key, sizeof(key)};
+
+		writer_init(&w, key, sizeof(key));
+		write_u32(&w, i);
+		writer_init(&w, chunk, sizeof(chunk));
+		assert_true(snapshot_cutter_add(cutter, &w, k, k));
+		assert_true(treestream_add(&tree, k, k, 0));
+	}
+	treestream_root(&tree, &c.checkpoint.state_root);
+	block_digest(&c.checkpoint.block, &GENESIS, &header);
+	voter_set_add(&c.voters, 0);
+	writer_init(&w, certificate, sizeof(certificate));
+	checkpoint_certificate_write(&w, &c);
+	room = snapshot_cutter_head_bytes(cutter);
+	writer_init(&raw, mem_alloc(room), room);
+	snapshot_cutter_head(cutter, &raw, &header,
+			     (struct bytes){certificate, w.size});
+	assert_int_equal(snapshot_head_read(&head, &GENESIS,
+					    (struct bytes){raw.data, raw.size},
+					    NULL),
+			 ERR_OK);
+	assert_int_equal(head->count, count);
+	snapshot_cutter_free(&cutter);
+	free(raw.data);
+	return head;
+}
+
+/* Earlier releases send and expect a head of 27,000 chunks in one message. */
+static void a_long_head_is_sent_in_parts(void **state)
+{
+	static const struct {
+		uint32_t chunks, parts;
+	} CASES[] = {{1, 1}, {27000, 1}, {27001, 2}, {54001, 3}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		struct snapshot_head *head = make_head(CASES[i].chunks);
+		struct snapshot_parts parts = {0};
+		struct bytes part;
+
+		do {
+			part = snapshot_head_part(head, parts.count);
+			assert_in_range(
+				part.size, 1,
+				SNAPSHOT_HEAD_BYTES(SNAPSHOT_PART_CHUNKS));
+		} while (snapshot_parts_add(&parts, part));
+		assert_int_equal(parts.count, CASES[i].parts);
+		assert_int_equal(parts.size, head->size);
+		assert_memory_equal(parts.data, head->raw, head->size);
+		assert_int_equal(snapshot_head_part(head, parts.count).size, 0);
+		assert_int_equal(snapshot_head_part(head, UINT32_MAX).size, 0);
+		snapshot_parts_clear(&parts);
+		snapshot_head_free(&head);
+	}
+}
+
+static void a_peer_cannot_send_parts_without_end(void **state)
+{
+	const size_t size = 4 + SNAPSHOT_PART_CHUNKS * SNAPSHOT_ENTRY_BYTES;
+	uint8_t *first = mem_alloc(size);
+	struct snapshot_parts parts = {0};
+	struct writer w;
+
+	(void)state;
+	writer_init(&w, first, size);
+	write_u32(&w, SNAPSHOT_CHUNKS_MAX + 1);
+	assert_false(snapshot_parts_add(&parts, (struct bytes){first, size}));
+	snapshot_parts_clear(&parts);
+	writer_init(&w, first, size);
+	write_u32(&w, SNAPSHOT_CHUNKS_MAX);
+	assert_true(snapshot_parts_add(&parts, (struct bytes){first, size}));
+	assert_false(snapshot_parts_add(&parts, (struct bytes){first, 1}));
+	snapshot_parts_clear(&parts);
+	free(first);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_record_above_the_cut_is_a_chunk_by_itself),
+		cmocka_unit_test(a_long_head_is_sent_in_parts),
+		cmocka_unit_test(a_peer_cannot_send_parts_without_end),
 		cmocka_unit_test(chunks_reproduce_the_root_of_the_tree),
 		cmocka_unit_test(a_snapshot_changed_anywhere_is_refused),
 		cmocka_unit_test(keys_that_no_tree_can_contain_are_refused),
