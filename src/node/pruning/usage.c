@@ -177,6 +177,9 @@ void pruning_measure(const struct node *n, struct readings *out)
 			(double)n->keep->sizes.files);
 	readings_set_at(out, METRIC_STORAGE, STORAGE_SNAPSHOTS,
 			(double)snapshots_bytes(n));
+	if (snapshots_newest(n))
+		readings_set(out, METRIC_SNAPSHOT_CHUNKS,
+			     snapshots_newest(n)->head->count);
 	readings_set(out, METRIC_DISK_FREE, (double)room);
 	/* An initial estimate is too rough to trigger an alert. */
 	if (f.measured_ms > 0 && f.full_in_ms != FORECAST_NEVER)

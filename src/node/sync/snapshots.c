@@ -16,6 +16,7 @@
 
 #include <fcntl.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -69,6 +70,8 @@ struct snapshots {
 	struct snapshot_file *removed;
 	uint64_t began_ms;
 	struct lasting failing;
+	/* Why the last attempt failed; empty if it succeeded. */
+	struct err_text failure;
 };
 
 static uint64_t height_of(const struct kept *k)
@@ -289,13 +292,15 @@ static void on_made(void *context, enum err e, const char *text)
 	}
 	end_order(s);
 	if (e) {
+		err_set(&s->failure, e,
+			"failed to create the state snapshot at height %" PRIu64
+			": %s: %s",
+			height, error_info(e)->sentence, text);
 		if (lasting_is_due(&s->failing, now))
-			log_warn(STORAGE,
-				 "failed to create the state snapshot at "
-				 "height %" PRIu64 ": %s: %s",
-				 height, error_info(e)->sentence, text);
+			log_warn(STORAGE, "%s", s->failure.text);
 		return;
 	}
+	s->failure.text[0] = '\0';
 	if (lasting_is_over(&s->failing))
 		log_info(STORAGE, "creating state snapshots works again");
 	log_debug(STORAGE,
@@ -388,6 +393,16 @@ uint64_t snapshots_bytes(const struct node *n)
 	for (size_t i = 0; i < n->snapshots->file_count; i++)
 		bytes += n->snapshots->files[i].file->size;
 	return bytes;
+}
+
+bool snapshots_health(const struct node *n, struct admin_check *out)
+{
+	const char *failure = n->snapshots->failure.text;
+
+	out->name = "snapshots";
+	out->ok = failure[0] == '\0';
+	snprintf(out->text, sizeof(out->text), "%s", failure);
+	return !out->ok;
 }
 
 void snapshots_hurry(struct node *n)

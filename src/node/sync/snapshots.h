@@ -5,6 +5,7 @@
 
 #include "db/snapshot_file.h"
 
+struct admin_check;
 struct node;
 
 void snapshots_open(struct node *n);
@@ -21,6 +22,9 @@ void snapshots_on_request(struct node *n, const struct public_key *peer,
 const struct snapshot_file *snapshots_newest(const struct node *n);
 /* The total size of all snapshot files. */
 uint64_t snapshots_bytes(const struct node *n);
+/* Fill in the row of `health`. Returns false, for no row, unless the last
+ * attempt to create a snapshot failed. */
+bool snapshots_health(const struct node *n, struct admin_check *out);
 /* The height up to which blocks may be pruned, at most `wanted`. A node that
  * starts from a snapshot needs the blocks after it. Schedules a newer snapshot
  * if that would allow more pruning. */
