@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "db/ballot_pages.h"
 #include "db/ballot_run_counts.h"
+#include "governance/records/retired.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -39,9 +40,8 @@ void vote_numbers_remove(struct vote_numbers *v, uint32_t number)
 		(v->count - at) * sizeof(*v->list));
 }
 
-/* A key without a valid proposal number is rejected when the state is
- * loaded. */
-static bool add_closed(void *context, struct bytes key, struct bytes value)
+/* A key without a valid number is rejected when the state is loaded. */
+static bool add_number(void *context, struct bytes key, struct bytes value)
 {
 	struct vote_numbers *v = context;
 	struct reader r;
@@ -59,20 +59,43 @@ static bool add_closed(void *context, struct bytes key, struct bytes value)
 	return true;
 }
 
+static bool add_if_actions_retired(void *context, struct bytes key,
+				   struct bytes value)
+{
+	struct texts_summary summary;
+
+	return texts_summary_read(&summary, value) != ERR_OK ||
+	       !summary.actions_retired || add_number(context, key, value);
+}
+
+static enum err scan_numbers(struct store *s, struct vote_numbers *out,
+			     uint8_t kind, store_visit add,
+			     struct err_text *text)
+{
+	const uint8_t prefix[] = {'s', kind};
+
+	*out = (struct vote_numbers){NULL, 0};
+	return store_scan(s, (struct bytes){prefix, sizeof(prefix)},
+			  (struct bytes){NULL, 0}, 0, add, out, text);
+}
+
+enum err stored_state_numbers(struct store *s, struct vote_numbers *out,
+			      uint8_t kind, struct err_text *text)
+{
+	return scan_numbers(s, out, kind, add_number, text);
+}
+
 enum err stored_state_closed(struct store *s, struct vote_numbers *out,
 			     struct err_text *text)
 {
-	static const uint8_t PREFIX[] = {'s', RECORD_CLOSED};
-
-	*out = (struct vote_numbers){NULL, 0};
-	return store_scan(s, (struct bytes){PREFIX, sizeof(PREFIX)},
-			  (struct bytes){NULL, 0}, 0, add_closed, out, text);
+	return stored_state_numbers(s, out, RECORD_CLOSED, text);
 }
 
 struct walk {
 	store_visit visit;
 	void *context;
-	struct vote_numbers closed;
+	/* The numbers whose records are stored but have left the state. */
+	struct vote_numbers closed, texts, actions, pages;
 	struct store_key next; /* where to scan from; size 0: nowhere */
 	struct ballot_run_counts runs;
 	uint32_t merged;       /* of those votes */
@@ -102,12 +125,25 @@ static bool reaches(struct bytes key, const struct store_key *stop)
 	return store_compare(key, (struct bytes){stop->data, stop->size}) >= 0;
 }
 
-/* The scan ends at a record of a closed vote. The next scan starts after all
- * consecutive closed votes. */
+/* Returns NULL if all stored records of that kind are in the state. */
+static const struct vote_numbers *removed_of(const struct walk *w, uint8_t kind)
+{
+	if (kind == RECORD_BALLOT || kind == RECORD_CARRIED)
+		return &w->closed;
+	if (kind == RECORD_TEXTS || kind == RECORD_REASON)
+		return &w->texts;
+	if (kind == RECORD_ACTIONS)
+		return &w->actions;
+	return kind == RECORD_ANCHOR_PAGE ? &w->pages : NULL;
+}
+
+/* The scan ends at a record that has left the state. The next scan starts after
+ * all consecutive numbers whose records have left. */
 static bool visit_bare(void *context, struct bytes key, struct bytes value)
 {
 	const struct bytes bare = {key.data + 1, key.size - 1};
 	struct walk *w = context;
+	const struct vote_numbers *removed;
 	struct reader r;
 	uint32_t number;
 	uint8_t kind;
@@ -118,10 +154,10 @@ static bool visit_bare(void *context, struct bytes key, struct bytes value)
 	reader_init(&r, bare.data, bare.size);
 	kind = read_u8(&r);
 	number = read_u32(&r);
-	if ((kind != RECORD_BALLOT && kind != RECORD_CARRIED) ||
-	    !vote_numbers_has(&w->closed, number))
+	removed = removed_of(w, kind);
+	if (!removed || !vote_numbers_has(removed, number))
 		return w->visit(w->context, bare, value);
-	while (vote_numbers_has(&w->closed, number))
+	while (vote_numbers_has(removed, number))
 		number++;
 	w->next = key_of_vote(kind, number);
 	return false;
@@ -165,6 +201,15 @@ enum err stored_state_each(struct store *s, store_visit visit, void *context,
 	enum err e = stored_state_closed(s, &w.closed, text);
 
 	if (!e)
+		e = stored_state_numbers(s, &w.texts, RECORD_TEXTS_SUMMARY,
+					 text);
+	if (!e)
+		e = scan_numbers(s, &w.actions, RECORD_TEXTS_SUMMARY,
+				 add_if_actions_retired, text);
+	if (!e)
+		e = stored_state_numbers(s, &w.pages, RECORD_ANCHORS_SUMMARY,
+					 text);
+	if (!e)
 		e = ballot_run_counts_read(&w.runs, s, text);
 	set_stop(&w);
 	while (!e && w.next.size > 0) {
@@ -179,6 +224,9 @@ enum err stored_state_each(struct store *s, store_visit visit, void *context,
 	}
 	free(w.runs.list);
 	free(w.closed.list);
+	free(w.texts.list);
+	free(w.actions.list);
+	free(w.pages.list);
 	return e;
 }
 

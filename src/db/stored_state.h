@@ -9,9 +9,9 @@
 #define STORED_STATE_READY "m"
 
 /* Visit all state records in the order of their state keys. The records of
- * closed votes are stored among them but are not part of the state, and are
- * skipped unread. That takes several scans, so `s` must be a view or have no
- * writer. Errors of store_scan and ballot_pages_each_open. */
+ * closed votes and retired records are stored among them but are not part of
+ * the state, and are skipped unread. That takes several scans, so `s` must be a
+ * view or have no writer. Errors of store_scan and ballot_pages_each_open. */
 enum err stored_state_each(struct store *s, store_visit visit, void *context,
 			   struct err_text *text) MUST_USE;
 /* Load the state into a ledger fresh from ledger_open. Also calls
@@ -35,7 +35,11 @@ struct vote_numbers {
 	uint32_t count;
 };
 
-/* The closed votes. The list is the caller's to free, also after an error. */
+/* The numbers in the keys of all state records of a kind. The caller frees the
+ * list, also after an error. */
+enum err stored_state_numbers(struct store *s, struct vote_numbers *out,
+			      uint8_t kind, struct err_text *text) MUST_USE;
+/* The same for the closed votes. */
 enum err stored_state_closed(struct store *s, struct vote_numbers *out,
 			     struct err_text *text) MUST_USE;
 /* The number of entries below `number`. */

@@ -76,6 +76,17 @@ def places(records):
     return ended, reach.union(range(last, max(last - 16, 0), -1))
 
 
+def retired_keys(stored):
+    """The keys that summaries replace in the state: governance.md 20."""
+    for key, value in stored.items():
+        if key[:1] == b"x":
+            flags = value[4 + integer(value[:4])]
+            for kind in (b"X", b"R", b"Y") if flags & 1 else (b"X", b"R"):
+                yield kind + key[1:]
+        elif key[:1] == b"y":
+            yield key
+
+
 def state_of(stored, mechanisms):
     """The `stored` records, with everything that closing writes computed
     again."""
@@ -89,6 +100,8 @@ def state_of(stored, mechanisms):
             voted[b"N" + key[5:]].append(key[1:5])
     for key, numbers in voted.items():
         state[key] = state[key][:16] + fixed(len(numbers), 4) + min(numbers)
+    for key in retired_keys(stored):
+        state.pop(key, None)
     ended, reach = places(stored)
     for number in votes.keys() & ended.keys():
         for key in votes[number]:

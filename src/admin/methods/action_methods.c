@@ -3,6 +3,7 @@
 #include "admin/json/effects_json.h"
 #include "admin/server/server.h"
 
+#include "admin/methods/retired_lookup.h"
 #include "admin/methods/values.h"
 #include "base/arena.h"
 #include "base/hex.h"
@@ -18,12 +19,9 @@
 enum err stored_actions(struct rpc_call *call, uint32_t proposal,
 			struct admin_bytes *out)
 {
-	struct governance_key key;
-	enum err e;
+	const enum err e = call_stored_record(
+		call, out, (struct retired_id){RECORD_ACTIONS, proposal});
 
-	governance_key_actions(&key, proposal);
-	e = call->server->backend->state_record(
-		call->server->ctx, (struct bytes){key.data, key.size}, out);
 	if (e != ERR_NOT_FOUND)
 		return e;
 	call_await_store(call);

@@ -1,6 +1,7 @@
 /* Anchors, and how proposals ended as other chains can check it. */
 #include "admin/server/server.h"
 
+#include "admin/methods/retired_lookup.h"
 #include "admin/methods/values.h"
 #include "base/arena.h"
 #include "crypto/evm_word.h"
@@ -69,21 +70,76 @@ static uint64_t list_local(struct rpc_call *call, json_t *list, uint64_t at,
 	return count > limit ? at + limit : 0;
 }
 
-/* Those of the state, newest first; a cursor is the place above the next. */
-static uint64_t list_anchors(struct rpc_call *call, json_t *list, uint64_t at,
+/* Read a page of retired anchors. */
+static enum err read_page(struct rpc_call *call, struct anchor_page *out,
+			  uint32_t page)
+{
+	struct admin_bytes record = {NULL, 0};
+	enum err e = call_stored_record(
+		call, &record, (struct retired_id){RECORD_ANCHOR_PAGE, page});
+
+	if (e == ERR_NOT_FOUND) {
+		call_await_store(call);
+		return older_unstored(&call->text);
+	}
+	if (!e)
+		e = anchor_page_read(
+			out,
+			governance_anchors_summary(call_governance(call), page),
+			(struct bytes){record.data, record.size});
+	free(record.data);
+	return e;
+}
+
+/* Add the retired anchors below the cursor *at, and advance the cursor. */
+static enum err list_retired(struct rpc_call *call, json_t *list, uint64_t *at,
+			     uint32_t limit)
+{
+	struct anchor_page *page = mem_alloc(sizeof(*page));
+	uint32_t loaded = 0;
+	enum err e = ERR_OK;
+
+	for (; *at > 0 && json_array_size(list) < limit; --*at) {
+		const uint32_t number =
+			(uint32_t)((*at - 1) / ANCHOR_PAGE_ANCHORS + 1);
+
+		if (number != loaded)
+			e = read_page(call, page, number);
+		if (e)
+			break;
+		loaded = number;
+		json_push(list, row_value(call_governance(call),
+					  &page->anchors[(*at - 1) %
+							 ANCHOR_PAGE_ANCHORS]));
+	}
+	free(page);
+	return e;
+}
+
+/* Add anchors, newest first, and advance the cursor *at. A cursor is the number
+ * of anchors that are older than those already listed, retired or not. */
+static enum err list_anchors(struct rpc_call *call, json_t *list, uint64_t *at,
 			     uint32_t limit)
 {
 	const struct governance *g = call_governance(call);
-	uint32_t count = governance_anchor_count(g);
+	const uint64_t retired =
+		(uint64_t)governance_anchor_pages(g) * ANCHOR_PAGE_ANCHORS;
+	const uint64_t count = retired + governance_anchor_count(g);
 
-	if (!governance_main_chain(g))
-		return list_local(call, list, at, limit);
-	if (at == 0 || at > count)
-		at = count;
-	for (; at > 0 && json_array_size(list) < limit; at--)
-		json_push(list, row_value(g, governance_anchor_at(
-						     g, (uint32_t)at - 1)));
-	return at;
+	if (!governance_main_chain(g)) {
+		*at = list_local(call, list, *at, limit);
+		return ERR_OK;
+	}
+	if (*at == 0 || *at > count)
+		*at = count;
+	for (; *at > retired && json_array_size(list) < limit; --*at)
+		json_push(list,
+			  row_value(g,
+				    governance_anchor_at(
+					    g, (uint32_t)(*at - retired - 1))));
+	return *at > 0 && json_array_size(list) < limit
+		       ? list_retired(call, list, at, limit)
+		       : ERR_OK;
 }
 
 enum err rpc_ANCHOR_LIST_handler(struct rpc_call *call)
@@ -96,37 +152,84 @@ enum err rpc_ANCHOR_LIST_handler(struct rpc_call *call)
 	if (e)
 		return e;
 	list = json_array();
-	at = list_anchors(call, list, at, limit);
+	e = list_anchors(call, list, &at, limit);
 	call->result = json_object();
 	json_put(call->result, "anchors", list);
 	json_put(call->result, "cursor", at ? json_u64(at) : json_null());
-	return ERR_OK;
+	return e;
 }
 
 enum err rpc_ANCHOR_STATUS_handler(struct rpc_call *call)
 {
 	json_t *list = json_array();
+	uint64_t at = 0;
+	const enum err e = list_anchors(call, list, &at, 1);
 
-	list_anchors(call, list, 0, 1);
 	call->result = json_array_size(list) > 0
 			       ? json_incref(json_array_get(list, 0))
 			       : json_object();
 	json_decref(list);
-	return ERR_OK;
+	return e;
 }
 
 /* --- Outcomes --- */
 
-/* The latest that stands on the chain; NULL for none. */
-static const struct chain_anchor *last_confirmed(const struct governance *g)
+/* The height of the newest anchor that is on the chain, or 0. */
+static uint64_t last_confirmed(const struct governance *g)
 {
 	for (uint32_t i = governance_anchor_count(g); i > 0; i--) {
 		const struct chain_anchor *a = governance_anchor_at(g, i - 1);
 
 		if (a->settled.outcome == CHAIN_EXECUTED)
-			return a;
+			return a->data.height;
 	}
-	return NULL;
+	for (uint32_t page = governance_anchor_pages(g); page > 0; page--) {
+		const uint64_t height =
+			governance_anchors_summary(g, page)->confirmed_height;
+
+		if (height > 0)
+			return height;
+	}
+	return 0;
+}
+
+/* The outcome tree as of an anchor. */
+struct anchored_tree {
+	struct hash root;
+	uint32_t leaves;
+};
+
+static enum err find_tree(struct rpc_call *call, struct anchored_tree *out,
+			  uint64_t height)
+{
+	const struct governance *g = call_governance(call);
+	const struct chain_anchor *a = governance_anchor(g, height);
+	const uint32_t number = governance_anchor_page_of(g, height);
+	uint32_t at = ANCHOR_PAGE_ANCHORS;
+	enum err e = ERR_OK;
+
+	if (a) {
+		*out = (struct anchored_tree){
+			a->data.outcome_root,
+			governance_anchor_leaves(g, height)};
+		return ERR_OK;
+	}
+	if (number > 0) {
+		struct anchor_page *page = mem_alloc(sizeof(*page));
+
+		e = read_page(call, page, number);
+		if (!e)
+			at = anchor_page_find(page, height);
+		if (at < ANCHOR_PAGE_ANCHORS)
+			*out = (struct anchored_tree){
+				page->anchors[at].data.outcome_root,
+				page->leaves[at]};
+		free(page);
+	}
+	if (e || at < ANCHOR_PAGE_ANCHORS)
+		return e;
+	return err_set(&call->text, ERR_UNKNOWN_BATCH,
+		       "there is no anchor at this height");
 }
 
 static json_t *proof_value(const uint8_t payload[OUTCOME_PAYLOAD_BYTES],
@@ -154,36 +257,35 @@ enum err rpc_OUTCOME_PROOF_handler(struct rpc_call *call)
 {
 	const struct governance *g = call_governance(call);
 	uint64_t height = call_number(call, "height", 0);
-	const struct chain_anchor *a =
-		height ? governance_anchor(g, height) : last_confirmed(g);
 	uint8_t payload[OUTCOME_PAYLOAD_BYTES];
-	struct hash proof[OUTCOME_PROOF_MAX], root;
-	uint32_t leaves = a ? governance_anchor_leaves(g, a->data.height) : 0;
+	struct hash proof[OUTCOME_PROOF_MAX];
+	struct anchored_tree tree = {.leaves = 0};
 	const struct proposal *proposal;
 	uint32_t count;
 	enum err e = call_proposal(call, &proposal);
 
+	if (height == 0)
+		height = last_confirmed(g);
+	if (!e && height)
+		e = find_tree(call, &tree, height);
 	if (e)
 		return e;
-	if (height && !a)
-		return err_set(&call->text, ERR_UNKNOWN_BATCH,
-			       "there is no anchor at this height");
-	if (!a && governance_main_chain(g))
+	if (!height && governance_main_chain(g))
 		return err_set(
 			&call->text, ERR_NOT_FOUND,
 			"no anchor has been confirmed on the main chain yet");
-	if ((a && leaves == 0) ||
-	    !governance_outcome_prove(g, proposal->number, leaves, payload,
+	if ((height && tree.leaves == 0) ||
+	    !governance_outcome_prove(g, proposal->number, tree.leaves, payload,
 				      proof, &count))
 		return err_set(&call->text, ERR_NOT_FOUND,
-			       a ? "the proposal had not ended at the height "
-				   "of the anchor"
-				 : "the proposal has not ended yet");
-	governance_outcome_root(g, &root);
+			       height ? "the proposal had not ended at the "
+					"height of the anchor"
+				      : "the proposal has not ended yet");
+	if (!height)
+		governance_outcome_root(g, &tree.root);
 	call->result = proof_value(payload, proof, count);
 	json_put(call->result, "height",
-		 a ? json_u64(a->data.height) : json_null());
-	json_put(call->result, "outcome_root",
-		 json_hash(a ? &a->data.outcome_root : &root));
+		 height ? json_u64(height) : json_null());
+	json_put(call->result, "outcome_root", json_hash(&tree.root));
 	return ERR_OK;
 }

@@ -2,6 +2,7 @@
 #include "admin/json/action_json.h"
 #include "admin/server/server.h"
 
+#include "admin/methods/retired_lookup.h"
 #include "admin/methods/values.h"
 #include "admin/proven/compare.h"
 #include "admin/server/rows.h"
@@ -146,16 +147,13 @@ static bool is_stored_as_cancelled(const struct rpc_call *call, uint32_t number)
 static json_t *said_value(struct rpc_call *call, uint32_t number)
 {
 	struct admin_bytes record = {NULL, 0};
-	struct governance_key key;
 	struct bytes said;
 	json_t *text = NULL;
 
 	if (!is_stored_as_cancelled(call, number) && call_await_store(call))
 		return NULL;
-	governance_key_reason(&key, number);
-	if (!call->server->backend->state_record(
-		    call->server->ctx, (struct bytes){key.data, key.size},
-		    &record) &&
+	if (!call_stored_record(call, &record,
+				(struct retired_id){RECORD_REASON, number}) &&
 	    !reason_record_read(&said,
 				(struct bytes){record.data, record.size}))
 		text = json_text(said.data, said.size);

@@ -3,7 +3,9 @@
  * The title shares the record with a description of up to 256 KiB, which lists
  * and tallies should not read repeatedly. Titles of proposals with long
  * descriptions are therefore cached. The cache is validated by the hash of both
- * texts, so an entry is never stale. */
+ * texts, so an entry is never stale. The title of an ended proposal is in
+ * memory once its texts are retired. */
+#include "admin/methods/retired_lookup.h"
 #include "admin/methods/values.h"
 
 #include <stdlib.h>
@@ -40,22 +42,24 @@ void put_title(struct rpc_call *call, json_t *o, const struct proposal *p,
 	struct known_title *slot = slot_of(p);
 	struct admin_bytes record = {NULL, 0};
 	struct bytes title, description;
-	struct governance_key key;
 	struct hash texts;
 
+	if (!with_description && governance_retired_title(call_governance(call),
+							  &title, p->number)) {
+		json_put(o, "title", json_text(title.data, title.size));
+		return;
+	}
 	if (!with_description && hash_equal(&slot->texts, &p->text_hash)) {
 		json_put(o, "title", json_text(slot->title, slot->size));
 		return;
 	}
-	governance_key_texts(&key, p->number);
-	if (call->server->backend->state_record(
-		    call->server->ctx, (struct bytes){key.data, key.size},
-		    &record) ||
+	if (call_stored_record(call, &record,
+			       (struct retired_id){RECORD_TEXTS, p->number}) ||
 	    texts_record_read(&title, &description,
 			      (struct bytes){record.data, record.size}))
 		title = description = (struct bytes){NULL, 0};
 	proposal_text_hash(&texts, title, description);
-	if (!hash_equal(&texts, &p->text_hash))
+	if (!call->unread && !hash_equal(&texts, &p->text_hash))
 		call_await_store(call);
 	json_put(o, "title", json_text(title.data, title.size));
 	if (with_description)

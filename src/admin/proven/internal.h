@@ -15,6 +15,8 @@
 /* --- records.c: a missing record yields NULL data or false --- */
 
 struct bytes records_get(const json_t *records, struct bytes key);
+/* Returns true if the set has the record, or the fact that it is absent. */
+bool records_has(const json_t *records, struct bytes key);
 struct bytes record_at(struct proven *s, const struct governance_key *key);
 struct bytes record_single(struct proven *s, uint8_t kind);
 struct bytes record_numbered(struct proven *s, uint8_t kind, uint64_t number);

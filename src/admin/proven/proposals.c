@@ -1,6 +1,11 @@
 /* Expected responses for proposals, tallies and ballots. */
 #include "admin/proven/internal.h"
 
+#include "base/arena.h"
+#include "base/hex.h"
+#include "governance/records/retired.h"
+
+#include <stdlib.h>
 #include <string.h>
 
 static struct bytes text_of(const json_t *said, const char *name)
@@ -19,6 +24,63 @@ static bool are_its_texts(const struct proposal *p, struct bytes title,
 	return hash_equal(&hash, &p->text_hash);
 }
 
+/* For a record without a value: returns true if it is worth looking for the
+ * summary. A client does so once the record is proven absent. A node cannot
+ * distinguish an absent record from one that is too long to attach. */
+static bool may_be_retired(const struct proven *s, uint8_t kind,
+			   const struct proposal *p)
+{
+	struct governance_key key;
+
+	if (!s->head)
+		return p->ended_ms > 0 || p->overridden;
+	return records_has(
+		s->records,
+		retired_key(&key, (struct retired_id){kind, p->number}));
+}
+
+/* Read the summary that replaces the texts of an ended proposal. Returns false
+ * if there is none. SPEC proofs 3.6. */
+static bool read_summary(struct proven *s, struct texts_summary *out,
+			 const struct proposal *p)
+{
+	const struct bytes record =
+		record_numbered(s, RECORD_TEXTS_SUMMARY, p->number);
+
+	if (!record.data ||
+	    !record_is_read(s, !texts_summary_read(out, record)))
+		return false;
+	/* The proposal ended between the checkpoints of the two records. */
+	s->torn = s->torn || (p->ended_ms == 0 && !p->overridden);
+	return true;
+}
+
+/* The response does not match the hash of a retired record. It is false, unless
+ * it shows a draft that was amended and has ended since; the field then remains
+ * unproven. */
+static void put_mismatch(json_t *o, const char *name, const json_t *said)
+{
+	if (strcmp(json_get_text(said, "state"), "draft") != 0)
+		json_put(o, name, json_null());
+}
+
+static void put_retired_texts(json_t *o, struct proven *s,
+			      const struct proposal *p, const json_t *said,
+			      bool with_description)
+{
+	const struct bytes description = text_of(said, "description");
+	struct texts_summary summary;
+
+	if (!read_summary(s, &summary, p) || !s->head)
+		return;
+	json_put(o, "title", json_text(summary.title.data, summary.title.size));
+	if (with_description && are_its_texts(p, summary.title, description))
+		json_put(o, "description",
+			 json_text(description.data, description.size));
+	else if (with_description)
+		put_mismatch(o, "description", said);
+}
+
 /* A long description is not sent a second time in the proof (SPEC proofs
  * 3.1). */
 static void put_texts(json_t *o, struct proven *s, const struct proposal *p,
@@ -31,6 +93,8 @@ static void put_texts(json_t *o, struct proven *s, const struct proposal *p,
 		struct bytes record =
 			record_numbered(s, RECORD_TEXTS, p->number);
 
+		if (!record.data && may_be_retired(s, RECORD_TEXTS, p))
+			put_retired_texts(o, s, p, said, with_description);
 		if (!record.data || !s->head ||
 		    !record_is_read(s, !texts_record_read(&title, &description,
 							  record)))
@@ -43,35 +107,93 @@ static void put_texts(json_t *o, struct proven *s, const struct proposal *p,
 			 json_text(description.data, description.size));
 }
 
-static void put_actions(json_t *o, struct proven *s, const struct proposal *p)
+/* Returns false, and adds nothing, unless `layout` has the proposal's hash. */
+static bool put_layout(json_t *o, const struct proposal *p,
+		       const struct action_list *list, struct bytes layout)
+{
+	struct hash hash;
+
+	actions_hash(&hash, list);
+	if (!hash_equal(&hash, &p->actions_hash))
+		return false;
+	json_put(o, "actions", actions_value(list));
+	json_put(o, "actions_layout", json_hex(layout.data, layout.size));
+	return true;
+}
+
+/* Take the actions from the response, and verify them by their hash. */
+static void put_retired_actions(json_t *o, const struct proposal *p,
+				const json_t *said)
+{
+	const char *digits = json_get_text(said, "actions_layout");
+	const size_t size = strlen(digits) / 2;
+	uint8_t *layout = mem_alloc(size + 1);
+	struct action room[LIMIT_ACTIONS];
+	struct action_list list;
+
+	if (!hex_decode(layout, size, digits, strlen(digits)) ||
+	    !actions_read(&list, room, (struct bytes){layout, size}) ||
+	    !put_layout(o, p, &list, (struct bytes){layout, size}))
+		put_mismatch(o, "actions_layout", said);
+	free(layout);
+}
+
+static void put_actions(json_t *o, struct proven *s, const struct proposal *p,
+			const json_t *said)
 {
 	struct action room[LIMIT_ACTIONS];
 	struct action_list list = {NULL, 0};
 	struct bytes record = {NULL, 0};
-	struct hash hash;
 
 	if (p->action_count > 0)
 		record = record_numbered(s, RECORD_ACTIONS, p->number);
+	if (p->action_count > 0 && !record.data && p->ended_ms > 0) {
+		put_retired_actions(o, p, said);
+		return;
+	}
 	if (record.data &&
 	    !record_is_read(s, actions_read(&list, room, record)))
 		return;
-	actions_hash(&hash, &list);
-	s->torn = s->torn || !hash_equal(&hash, &p->actions_hash);
-	json_put(o, "actions", actions_value(&list));
-	json_put(o, "actions_layout", json_hex(record.data, record.size));
+	if (!put_layout(o, p, &list, record))
+		s->torn = true;
+}
+
+/* Take the reason for a cancellation from the response, and verify it by its
+ * hash. Returns false if the proposal has no retired reason. */
+static bool put_retired_reason(json_t *o, struct proven *s,
+			       const struct proposal *p, const json_t *said)
+{
+	const struct bytes stated = text_of(said, "reason");
+	struct texts_summary summary;
+	struct hash hash;
+
+	if (p->state != STATE_CANCELLED ||
+	    !may_be_retired(s, RECORD_REASON, p) ||
+	    !read_summary(s, &summary, p) || !summary.has_reason)
+		return false;
+	cancel_reason_hash(&hash, stated);
+	if (hash_equal(&hash, &summary.reason_hash))
+		json_put(o, "reason", json_text(stated.data, stated.size));
+	/* A response from before the cancellation cannot have the reason. */
+	else if (strcmp(json_get_text(said, "state"), "cancelled") == 0)
+		json_put(o, "reason", json_null());
+	return true;
 }
 
 /* The reason for a failed execution is composed by the node and is not
  * proven. */
-static void put_reason(json_t *o, struct proven *s, const struct proposal *p)
+static void put_reason(json_t *o, struct proven *s, const struct proposal *p,
+		       const json_t *said)
 {
-	struct bytes record = {NULL, 0}, said;
+	struct bytes record = {NULL, 0}, stated;
 
 	if (p->state == STATE_CANCELLED)
 		record = record_numbered(s, RECORD_REASON, p->number);
+	if (!record.data && put_retired_reason(o, s, p, said))
+		return;
 	if (record.data &&
-	    record_is_read(s, !reason_record_read(&said, record)))
-		json_put(o, "reason", json_text(said.data, said.size));
+	    record_is_read(s, !reason_record_read(&stated, record)))
+		json_put(o, "reason", json_text(stated.data, stated.size));
 	else if (p->state != STATE_EXECUTION_FAILED)
 		json_put(o, "reason",
 			 json_word(proposal_reason_text(p->reason)));
@@ -84,10 +206,11 @@ static void put_identity(json_t *o, const struct proposal *p)
 	json_put(o, "state", json_word(proposal_state_name(p->state)));
 }
 
-static void put_course(json_t *o, struct proven *s, const struct proposal *p)
+static void put_course(json_t *o, struct proven *s, const struct proposal *p,
+		       const json_t *said)
 {
 	put_identity(o, p);
-	put_reason(o, s, p);
+	put_reason(o, s, p, said);
 	json_put(o, "voting_start_ms", json_time(p->voting_start_ms));
 	json_put(o, "voting_end_ms", json_time(p->voting_end_ms));
 	json_put(o, "ended_ms", json_time(p->ended_ms));
@@ -102,13 +225,14 @@ static json_t *tally_of(struct proven *s, const struct proposal *p)
 	return tally_value_of(p, &total);
 }
 
-static json_t *row_of(struct proven *s, const struct proposal *p)
+static json_t *row_of(struct proven *s, const struct proposal *p,
+		      const json_t *said)
 {
 	json_t *o = json_object();
 	struct tally_result result;
 
 	tally_evaluate(&result, &p->tally, &p->rules, &p->total.power);
-	put_course(o, s, p);
+	put_course(o, s, p, said);
 	json_put(o, "id", json_hash(&p->id));
 	json_put(o, "mechanism", json_word(mechanism_name(p->rules.mechanism)));
 	json_put(o, "proposer", current_key(s, p->proposer));
@@ -132,7 +256,7 @@ json_t *expect_proposal_row(struct proven *s, const json_t *params,
 	(void)params;
 	if (!record_proposal(s, &p, json_get_number(said, "proposal")))
 		return NULL;
-	o = row_of(s, &p);
+	o = row_of(s, &p, said);
 	put_texts(o, s, &p, said, false);
 	return o;
 }
@@ -146,9 +270,9 @@ json_t *expect_proposal(struct proven *s, const json_t *params,
 
 	if (!record_proposal(s, &p, json_get_number(params, "proposal")))
 		return NULL;
-	o = row_of(s, &p);
+	o = row_of(s, &p, said);
 	put_texts(o, s, &p, said, true);
-	put_actions(o, s, &p);
+	put_actions(o, s, &p, said);
 	if (record_account(s, &proposer, p.proposer))
 		json_put(o, "proposer_key",
 			 account_key_then(&proposer, p.number));
@@ -174,7 +298,7 @@ json_t *expect_tally(struct proven *s, const json_t *params, const json_t *said)
 	if (!record_proposal(s, &p, json_get_number(params, "proposal")))
 		return NULL;
 	o = tally_of(s, &p);
-	put_course(o, s, &p);
+	put_course(o, s, &p, said);
 	put_texts(o, s, &p, said, false);
 	return o;
 }

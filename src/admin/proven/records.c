@@ -40,6 +40,13 @@ struct bytes records_get(const json_t *records, struct bytes key)
 			      json_string_length(record)};
 }
 
+bool records_has(const json_t *records, struct bytes key)
+{
+	char hex[KEY_HEX_BYTES];
+
+	return json_object_get(records, key_hex(hex, key)) != NULL;
+}
+
 struct bytes record_at(struct proven *s, const struct governance_key *key)
 {
 	const struct bytes bytes = {key->data, key->size};

@@ -5,6 +5,7 @@
 #include "base/protocol.h"
 #include "governance/internal.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 /* ---- For readers ---- */
@@ -70,6 +71,13 @@ struct anchor_entry *anchor_add(struct governance *g)
 	}
 	c->anchors[c->anchor_count++] = a;
 	return a;
+}
+
+void anchor_free(struct anchor_entry *a)
+{
+	signatures_drop(&a->a.signatures);
+	reports_fini(&a->reports);
+	free(a);
 }
 
 static void changed(struct governance *g, struct anchor_entry *a,

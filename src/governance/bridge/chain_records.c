@@ -339,43 +339,55 @@ static void read_batch(struct governance *g, struct reader *r, uint64_t chain,
 	read_reports(r, &b->reports);
 }
 
+void anchor_fields_write(struct writer *w, const struct chain_anchor *a,
+			 uint32_t leaves)
+{
+	write_varint(w, a->data.epoch);
+	write_bytes(w, a->data.checkpoint.b, HASH_BYTES);
+	write_bytes(w, a->data.state_root.b, HASH_BYTES);
+	write_bytes(w, a->data.outcome_root.b, HASH_BYTES);
+	write_varint(w, leaves);
+	write_varint(w, a->made_ms);
+	write_varint(w, a->made_height);
+	write_u8(w, a->certified);
+	signatures_write(w, &a->signatures);
+	write_settled(w, &a->settled);
+}
+
+void anchor_fields_read(struct reader *r, struct chain_anchor *a,
+			uint32_t *leaves)
+{
+	uint8_t certified;
+
+	a->data.epoch = read_varint(r);
+	read_copy(r, a->data.checkpoint.b, HASH_BYTES);
+	read_copy(r, a->data.state_root.b, HASH_BYTES);
+	read_copy(r, a->data.outcome_root.b, HASH_BYTES);
+	*leaves = (uint32_t)read_varint_max(r, UINT32_MAX);
+	a->made_ms = read_varint(r);
+	a->made_height = read_varint(r);
+	certified = read_u8(r);
+	a->certified = certified == 1;
+	if (certified > 1)
+		r->bad = true;
+	signatures_read(r, &a->signatures);
+	read_settled(r, &a->settled);
+}
+
 static void write_anchor(struct writer *w, const struct anchor_entry *a)
 {
-	const struct chain_anchor_data *d = &a->a.data;
-
-	write_varint(w, d->epoch);
-	write_bytes(w, d->checkpoint.b, HASH_BYTES);
-	write_bytes(w, d->state_root.b, HASH_BYTES);
-	write_bytes(w, d->outcome_root.b, HASH_BYTES);
-	write_varint(w, a->leaves);
-	write_varint(w, a->a.made_ms);
-	write_varint(w, a->a.made_height);
-	write_u8(w, a->a.certified);
-	signatures_write(w, &a->a.signatures);
-	write_settled(w, &a->a.settled);
+	anchor_fields_write(w, &a->a, a->leaves);
 	write_reports(w, &a->reports);
 }
 
 static void read_anchor(struct governance *g, struct reader *r, uint64_t height)
 {
 	struct anchor_entry *a = anchor_add(g);
-	struct chain_anchor_data *d = &a->a.data;
-	uint8_t certified;
 
-	d->epoch = read_varint(r);
-	d->height = height;
-	read_copy(r, d->checkpoint.b, HASH_BYTES);
-	read_copy(r, d->state_root.b, HASH_BYTES);
-	read_copy(r, d->outcome_root.b, HASH_BYTES);
-	a->leaves = (uint32_t)read_varint_max(r, g->chains.outcomes.count);
-	a->a.made_ms = read_varint(r);
-	a->a.made_height = read_varint(r);
-	certified = read_u8(r);
-	a->a.certified = certified == 1;
-	if (certified > 1)
+	a->a.data.height = height;
+	anchor_fields_read(r, &a->a, &a->leaves);
+	if (a->leaves > g->chains.outcomes.count)
 		r->bad = true;
-	signatures_read(r, &a->a.signatures);
-	read_settled(r, &a->a.settled);
 	read_reports(r, &a->reports);
 }
 

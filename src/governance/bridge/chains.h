@@ -3,6 +3,7 @@
 #define BCAI_GOVERNANCE_CHAINS_H
 
 #include "governance/bridge/mainchain.h"
+#include "governance/records/retired.h"
 #include "governance/payload.h"
 #include "governance/proposals/deadlines.h"
 
@@ -140,6 +141,10 @@ struct chains {
 	struct anchor_entry **anchors; /* Owned, as what it points to. */
 	uint32_t anchor_count;
 	uint32_t anchor_room;
+	/* Owned; of the retired anchors, which precede `anchors`. */
+	struct anchors_summary *pages;
+	uint32_t page_count;
+	uint32_t page_room;
 	uint32_t checkpoints;	 /* since the last anchor */
 	struct {		 /* the latest checkpoint */
 		uint64_t height; /* 0: none since a chain is open */
@@ -334,10 +339,24 @@ bool chain_batch_had_digest(const struct governance *g,
 			    const struct chain_batch_entry *b,
 			    const struct hash *digest);
 
+/* ---- Retired anchors: anchor_pages.c ---- */
+
+struct closing_host;
+
+/* Returns true if the oldest anchors are to leave the state. */
+bool anchor_page_is_due(const struct governance *g);
+/* Retire them as the next page. No record may be waiting for a flush. */
+void anchor_page_retire(struct governance *g, const struct closing_host *host);
+/* Call after all anchors are loaded. Returns false if the record is corrupt or
+ * out of order. */
+bool anchors_summary_load(struct governance *g, uint32_t page,
+			  struct bytes value);
+
 /* ---- Anchors: chain_anchors.c ---- */
 
 struct anchor_entry *anchor_of(const struct governance *g, uint64_t height);
 struct anchor_entry *anchor_add(struct governance *g);
+void anchor_free(struct anchor_entry *a);
 /* A block began: make the anchor that it is to make, if any. */
 void anchors_advance(struct governance *g);
 void anchor_signed(struct governance *g, struct anchor_entry *a);
@@ -425,6 +444,11 @@ bool chain_record_load(struct governance *g, uint8_t kind, struct reader *key,
 /* For rotations as for all that is signed. */
 void signatures_write(struct writer *w, const struct chain_signatures *s);
 void signatures_read(struct reader *r, struct chain_signatures *s);
+/* The record of an anchor without its reports. The height is in the key. */
+void anchor_fields_write(struct writer *w, const struct chain_anchor *a,
+			 uint32_t leaves);
+void anchor_fields_read(struct reader *r, struct chain_anchor *a,
+			uint32_t *leaves);
 /* Everything is read: what needs other records. False when it does not fit
  * together. In chain_load.c. */
 bool chains_load_finish(struct governance *g);

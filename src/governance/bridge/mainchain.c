@@ -121,12 +121,10 @@ void chains_fini(struct chains *c)
 	for (uint32_t i = 0; i < c->count; i++)
 		chain_free(c->list[i]);
 	free(c->list);
-	for (uint32_t i = 0; i < c->anchor_count; i++) {
-		free(c->anchors[i]->a.signatures.by_seat);
-		reports_fini(&c->anchors[i]->reports);
-		free(c->anchors[i]);
-	}
+	for (uint32_t i = 0; i < c->anchor_count; i++)
+		anchor_free(c->anchors[i]);
 	free(c->anchors);
+	free(c->pages);
 	for (uint32_t i = 0; i < c->deposit_count; i++) {
 		reports_fini(&c->deposits[i]->reports);
 		free(c->deposits[i]);

@@ -225,6 +225,8 @@ struct chain_anchor {
 	struct chain_signatures signatures;
 	struct chain_settled settled;
 };
+/* These functions cover the anchors in the state. For older anchors, see
+ * governance/records/retired.h. */
 uint32_t governance_anchor_count(const struct governance *g);
 /* Oldest first; NULL behind the last. */
 const struct chain_anchor *governance_anchor_at(const struct governance *g,

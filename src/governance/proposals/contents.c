@@ -76,6 +76,7 @@ void contents_set(struct governance *g, struct entry *e, struct bytes title,
 		  struct bytes description, const struct action_list *actions)
 {
 	proposal_text_hash(&e->p.text_hash, title, description);
+	entry_texts_set_title(&e->texts, title);
 	e->watching.title = title_skeleton(title);
 	set_actions(g, e, actions);
 	watch_payload(g, e, title, description, actions);

@@ -146,5 +146,6 @@ bool governance_resume_closing(struct governance *g)
 	for (uint32_t i = 0; i < g->entry_count; i++)
 		if (!fits_version(g, &g->entries[i]))
 			return false;
-	return c->loaded_votes == (c->begun ? g->ballots : 0);
+	return c->loaded_votes == (c->begun ? g->ballots : 0) &&
+	       retiring_resume(g);
 }

@@ -93,6 +93,7 @@ void pending_reason(struct governance *g, struct entry *e, struct bytes reason)
 {
 	struct pending *p = pending_at(g, &e->pending_reason);
 
+	entry_texts_set_reason(&e->texts, reason);
 	p->kind = PENDING_REASON;
 	p->number = e->p.number;
 	keep_text(p, reason, (struct bytes){NULL, 0});
@@ -453,6 +454,7 @@ static void flush_pending(struct governance *g, struct output *out,
 		break;
 	case PENDING_PROPOSAL:
 		flush_proposal(out, e);
+		retiring_note(g, e);
 		break;
 	case PENDING_TEXTS:
 		flush_texts(out, e, p);

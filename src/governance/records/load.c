@@ -450,7 +450,7 @@ static enum err load_proposal(struct governance *g, struct reader *key,
 static enum err load_reason(struct governance *g, struct reader *key,
 			    struct bytes value, struct err_text *text)
 {
-	const struct entry *e = entry_of(g, read_u32(key));
+	struct entry *e = entry_of(g, read_u32(key));
 	struct bytes reason;
 
 	if (!reader_done(key) || !e || e->p.state != STATE_CANCELLED ||
@@ -459,6 +459,7 @@ static enum err load_reason(struct governance *g, struct reader *key,
 				     "proposal that was not cancelled");
 	if (reason_record_read(&reason, value) != ERR_OK || reason.size == 0)
 		return damaged(text, "a cancellation reason is invalid");
+	entry_texts_set_reason(&e->texts, reason);
 	return ERR_OK;
 }
 
@@ -515,6 +516,16 @@ static enum err load_veto(struct governance *g, struct reader *key,
 	return ERR_OK;
 }
 
+/* Each proposal gets its title from its texts or from their summary. */
+static void take_title(struct governance *g, struct entry *e)
+{
+	e->watching.title = title_skeleton(
+		(struct bytes){e->texts.title, e->texts.title_size});
+	submissions_title(&g->watchers.submissions, e->p.number,
+			  e->watching.title);
+	g->load->texts++;
+}
+
 static enum err load_texts(struct governance *g, struct reader *key,
 			   struct bytes value, struct err_text *text)
 {
@@ -531,10 +542,33 @@ static enum err load_texts(struct governance *g, struct reader *key,
 	if (!hash_equal(&hash, &e->p.text_hash))
 		return damaged(text,
 			       "a proposal text does not match its proposal");
-	e->watching.title = title_skeleton(title);
-	submissions_title(&g->watchers.submissions, e->p.number,
-			  e->watching.title);
-	g->load->texts++;
+	entry_texts_set_title(&e->texts, title);
+	take_title(g, e);
+	return ERR_OK;
+}
+
+static enum err load_texts_summary(struct governance *g, struct reader *key,
+				   struct bytes value, struct err_text *text)
+{
+	struct entry *e = entry_of(g, read_u32(key));
+
+	if (!reader_done(key) || !e || !texts_summary_load(e, value))
+		return damaged(text,
+			       "the summary of a proposal's texts is invalid");
+	take_title(g, e);
+	if (e->p.action_count > 0 && !proposal_needs_actions(&e->p))
+		g->load->actions++;
+	return ERR_OK;
+}
+
+static enum err load_anchors_summary(struct governance *g, struct reader *key,
+				     struct bytes value, struct err_text *text)
+{
+	const uint32_t page = read_u32(key);
+
+	if (!reader_done(key) || !anchors_summary_load(g, page, value))
+		return damaged(text,
+			       "the summary of a page of anchors is invalid");
 	return ERR_OK;
 }
 
@@ -731,6 +765,8 @@ enum err governance_load(struct governance *g, struct bytes key,
 		[RECORD_TERM] = load_term,
 		[RECORD_OFFENCE] = load_offence,
 		[RECORD_PRESENCE] = load_presence,
+		[RECORD_ANCHORS_SUMMARY] = load_anchors_summary,
+		[RECORD_TEXTS_SUMMARY] = load_texts_summary,
 	};
 	struct reader r;
 

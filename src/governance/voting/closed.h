@@ -41,11 +41,17 @@ struct closing_host {
 	 * Merkle root. */
 	bool (*cut)(void *context, struct hash *root, uint32_t number,
 		    uint32_t *budget);
+	/* Remove a record from the state, if it exists, but not from storage.
+	 */
+	void (*retire)(void *context, struct bytes key);
+	/* Write a record to storage without adding it to the state. */
+	void (*store)(void *context, struct bytes key, struct bytes value);
 	void *context;
 };
 
-/* Close the votes that ended, for about `budget` microseconds; true when none
- * is left. All their records must have been flushed. */
+/* Close the votes that ended and then retire records (records/retired.h), for
+ * about `budget` microseconds. Returns true when nothing is left. All their
+ * records must have been flushed. */
 bool governance_close_some(struct governance *g,
 			   const struct closing_host *host, uint32_t budget);
 
@@ -62,8 +68,9 @@ bool governance_release(struct governance *g);
  * proposals. Returns false if the account's ballots contradict the values. */
 bool governance_load_voter(struct governance *g, uint32_t account,
 			   uint32_t voted, uint32_t first_vote) MUST_USE;
-/* Call after governance_resume. Returns false unless the closed votes and the
- * remembered voters are exactly those that the protocol version requires. */
+/* Call after governance_resume. Returns false unless the closed votes, the
+ * remembered voters and the retired records are exactly those that the protocol
+ * version requires. */
 bool governance_resume_closing(struct governance *g) MUST_USE;
 
 /* Search for the proposals, from `most` down to `least`, on which an account

@@ -12,7 +12,7 @@
 /* Budget units charged for writing or removing a record. */
 #define RECORD_UNITS 4u
 
-static void queue_push(struct number_queue *q, uint32_t number)
+void number_queue_push(struct number_queue *q, uint32_t number)
 {
 	if (q->end == q->room) {
 		q->room = 2 * q->room + 16;
@@ -21,8 +21,7 @@ static void queue_push(struct number_queue *q, uint32_t number)
 	q->list[q->end++] = number;
 }
 
-/* 0 when it is empty. */
-static uint32_t queue_pop(struct number_queue *q)
+uint32_t number_queue_pop(struct number_queue *q)
 {
 	uint32_t number = q->first < q->end ? q->list[q->first++] : 0;
 
@@ -43,13 +42,14 @@ void closing_fini(struct closing *c)
 {
 	free(c->due.list);
 	free(c->unreleased.list);
+	free(c->retiring.due.list);
 	closed_free(&c->made);
 }
 
 void closing_note(struct governance *g, uint32_t number)
 {
 	if (g->closing.begun)
-		queue_push(&g->closing.due, number);
+		number_queue_push(&g->closing.due, number);
 }
 
 bool governance_closes(const struct governance *g)
@@ -79,7 +79,7 @@ static bool take_next(struct governance *g)
 	const struct entry *e;
 
 	c->begun |= c->swept == g->entry_count;
-	c->number = c->begun ? queue_pop(&c->due) : ++c->swept;
+	c->number = c->begun ? number_queue_pop(&c->due) : ++c->swept;
 	e = entry_of(g, c->number);
 	if (!e)
 		return false;
@@ -154,7 +154,7 @@ static void finish(struct closing *c, struct entry *e)
 	c->made = NULL;
 	carry_fini(&e->carry);
 	largest_fini(&e->carriers);
-	queue_push(&c->unreleased, c->number);
+	number_queue_push(&c->unreleased, c->number);
 	go_to(c, CLOSING_NEXT);
 }
 
@@ -209,7 +209,7 @@ bool governance_close_some(struct governance *g,
 		switch (c->step) {
 		case CLOSING_NEXT:
 			if (!take_next(g))
-				return true;
+				return retiring_some(g, host, budget);
 			break;
 		case CLOSING_CUT:
 			if (host->cut(host->context, &c->made->vote.root,
@@ -245,7 +245,7 @@ uint32_t governance_unreleased(const struct governance *g, uint32_t index)
 
 bool governance_release(struct governance *g)
 {
-	struct entry *e = entry_of(g, queue_pop(&g->closing.unreleased));
+	struct entry *e = entry_of(g, number_queue_pop(&g->closing.unreleased));
 
 	if (e)
 		ballots_fini(&e->ballots);

@@ -19,6 +19,18 @@ struct number_queue {
 	uint32_t first, end, room;
 };
 
+void number_queue_push(struct number_queue *q, uint32_t number);
+/* Returns 0 if the queue is empty. */
+uint32_t number_queue_pop(struct number_queue *q);
+
+/* The progress of governance/records/retiring.h. */
+struct retiring {
+	/* The first block that retires records checks every proposal. */
+	bool begun;
+	uint32_t swept;
+	struct number_queue due;
+};
+
 enum closing_step {
 	CLOSING_NEXT,
 	CLOSING_CUT,
@@ -41,6 +53,8 @@ struct closing {
 	struct closed *made; /* Owned, until its entry gets it. */
 
 	uint64_t loaded_votes; /* the sum of governance_load_voter */
+
+	struct retiring retiring;
 };
 
 void closing_fini(struct closing *c);

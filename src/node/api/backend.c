@@ -468,7 +468,11 @@ static enum err get_state_record(void *ctx, struct bytes key,
 				 struct admin_bytes *out)
 {
 	struct node *n = ctx;
+	const enum err e =
+		closed_ballots_get_retired(n, &out->data, &out->size, key);
 
+	if (e != ERR_NOT_FOUND)
+		return e;
 	return ballot_packing_get(n->packing, n->store, &out->data, &out->size,
 				  key, commit_durable_height(n));
 }

@@ -49,6 +49,18 @@ static const struct chain_rotation *rotation_of(const struct chain_task *t)
 				   t->client->config->chain_id, t->number);
 }
 
+/* The task's anchor. A task can outlive its anchor's time in the state, and
+ * then gets an anchor without signatures, which is never relayed. */
+static const struct chain_anchor *anchor_of(const struct chain_task *t)
+{
+	static const struct chain_anchor RETIRED = {.settled.outcome =
+							    CHAIN_SKIPPED};
+	const struct chain_anchor *a =
+		governance_anchor(client_governance(t->client), t->number);
+
+	return a ? a : &RETIRED;
+}
+
 uint64_t task_epoch(const struct chain_task *t)
 {
 	if (t->lost)
@@ -56,9 +68,7 @@ uint64_t task_epoch(const struct chain_task *t)
 	if (t->kind == CHAIN_ROTATE)
 		return t->number - 1;
 	if (t->kind == CHAIN_ANCHOR)
-		return governance_anchor(client_governance(t->client),
-					 t->number)
-			->data.epoch;
+		return anchor_of(t)->data.epoch;
 	return task_batch(t)->epoch;
 }
 
@@ -76,9 +86,7 @@ const struct chain_signatures *task_signed(const struct chain_task *t)
 	if (t->kind == CHAIN_ROTATE)
 		return &rotation_of(t)->signatures;
 	if (t->kind == CHAIN_ANCHOR)
-		return &governance_anchor(client_governance(t->client),
-					  t->number)
-				->signatures;
+		return &anchor_of(t)->signatures;
 	return t->kind == CHAIN_BATCH ? &task_batch(t)->signatures
 				      : &task_batch(t)->cancel;
 }
@@ -90,9 +98,7 @@ bool task_is_certified(const struct chain_task *t)
 	if (t->kind == CHAIN_ROTATE)
 		return rotation_of(t)->certified;
 	if (t->kind == CHAIN_ANCHOR)
-		return governance_anchor(client_governance(t->client),
-					 t->number)
-			->certified;
+		return anchor_of(t)->certified;
 	return t->kind == CHAIN_BATCH ? task_batch(t)->certified
 				      : task_batch(t)->cancel_certified;
 }
@@ -177,7 +183,6 @@ static struct bytes encode_rotation(const struct chain_task *t,
 
 struct bytes task_call_data(const struct chain_task *t, struct arena *arena)
 {
-	const struct governance *g = client_governance(t->client);
 	const struct chain_signatures *s =
 		t->lost ? &t->lost->signatures : task_signed(t);
 	struct chain_member members[LIMIT_VALIDATORS];
@@ -198,8 +203,7 @@ struct bytes task_call_data(const struct chain_task *t, struct arena *arena)
 	if (t->kind == CHAIN_ROTATE)
 		return encode_rotation(t, arena, &c);
 	if (t->kind == CHAIN_ANCHOR)
-		return chain_encode_anchor(
-			arena, &governance_anchor(g, t->number)->data, &c);
+		return chain_encode_anchor(arena, &anchor_of(t)->data, &c);
 	if (t->kind == CHAIN_CANCEL)
 		return chain_encode_cancel(arena, t->number, &c);
 	task_batch_data(&batch, calls, &memory, t);

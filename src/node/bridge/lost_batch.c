@@ -13,6 +13,7 @@
 #include "base/protocol.h"
 #include "node/archive/archive.h"
 #include "node/commit/commit.h"
+#include "node/sync/closed_ballots.h"
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>
@@ -37,12 +38,19 @@ struct lost_batch *lost_batch_begin(const struct node *n,
 	if (b->proposal != 0) {
 		governance_key_actions(&actions, b->proposal);
 		key = key_state((struct bytes){actions.data, actions.size});
-		e = blockstore_get(n->store, &key, &l->actions,
-				   &l->actions_size);
+		e = closed_ballots_get_retired(
+			n, &l->actions, &l->actions_size,
+			(struct bytes){actions.data, actions.size});
+		if (e == ERR_NOT_FOUND)
+			e = blockstore_get(n->store, &key, &l->actions,
+					   &l->actions_size);
 	}
 	if (e != ERR_OK) {
-		err_set(text, e, "cannot read the actions of proposal %u",
-			b->proposal);
+		err_set(text, e, "cannot read the actions of proposal %u%s",
+			b->proposal,
+			e == ERR_NOT_READY
+				? ": they have not been fetched from peers yet"
+				: "");
 		lost_batch_free(&l);
 	}
 	return l;

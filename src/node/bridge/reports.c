@@ -11,6 +11,7 @@
 #include "base/log.h"
 #include "base/protocol.h"
 #include "chain/values.h"
+#include "governance/records/retired.h"
 #include "node/bridge/effects.h"
 
 #include <inttypes.h>
@@ -61,7 +62,9 @@ static bool is_settled(const struct chain_client *c,
 		return r->number < state->next_deposit;
 	if (r->kind == SEEN_ANCHOR) {
 		anchor = governance_anchor(g, r->number);
-		return anchor && anchor->settled.outcome == CHAIN_EXECUTED;
+		/* The state accepts no report on a retired anchor. */
+		return anchor ? anchor->settled.outcome == CHAIN_EXECUTED
+			      : governance_anchor_page_of(g, r->number) > 0;
 	}
 	batch = governance_batch(g, r->chain, r->number);
 	return batch && batch->settled.outcome != CHAIN_PENDING;

@@ -7,6 +7,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "db/retired_records.h"
 #include "node/background_job.h"
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"
@@ -79,14 +80,49 @@ static void delete_batches(struct node *n, struct prune_state *p)
 	}
 }
 
+/* The page of retired anchors that was read last. */
+struct page_cache {
+	uint32_t number; /* 0: none */
+	bool is_read;
+	struct anchor_page page;
+};
+
+/* Also returns true if the page that decides this cannot be read. */
+static bool may_be_anchored(const struct node *n, struct page_cache *cache,
+			    uint64_t height)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+	const struct retired_id id = {RECORD_ANCHOR_PAGE,
+				      governance_anchor_page_of(g, height)};
+	uint8_t *data;
+	size_t size;
+
+	if (id.number == 0)
+		return governance_anchor(g, height) != NULL;
+	if (cache->number != id.number) {
+		cache->number = id.number;
+		cache->is_read = !retired_get(n->store, &data, &size, id) &&
+				 !anchor_page_read(&cache->page,
+						   governance_anchors_summary(
+							   g, id.number),
+						   (struct bytes){data, size});
+		free(data);
+	}
+	return !cache->is_read ||
+	       anchor_page_find(&cache->page, height) < ANCHOR_PAGE_ANCHORS;
+}
+
 static void delete_checkpoints(const struct node *n, struct prune_step *s)
 {
+	struct page_cache *cache = mem_alloc(sizeof(*cache));
+
 	for (size_t i = 0; i < s->checkpoints.count; i++) {
 		const uint64_t height = s->checkpoints.list[i];
 
-		if (!governance_anchor(ledger_governance(n->ledger), height))
+		if (!may_be_anchored(n, cache, height))
 			blockstore_delete_checkpoint(&s->changes, height);
 	}
+	free(cache);
 }
 
 static void write_step(struct node *n, struct prune_state *p)

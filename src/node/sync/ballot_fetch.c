@@ -111,7 +111,7 @@ static void begin_anew(struct ballot_fetch *f)
 	store_batch_clear(&f->job->changes);
 }
 
-static bool may_fetch(const struct node *n)
+bool ballot_fetch_may_ask(const struct node *n)
 {
 	return sync_is_whole(n) && !n->sync.syncing && !drive_is_full(n);
 }
@@ -205,19 +205,26 @@ static void wipe(struct ballot_fetch *f)
 
 /* --- Peers --- */
 
-static bool find_peer(struct ballot_fetch *f)
+uint32_t ballot_fetch_pick_peer(const struct node *n, struct public_key *out,
+				uint32_t turn)
 {
 	struct net_peer_info *all = mem_alloc(PEERS_MAX * sizeof(*all));
-	size_t count = net_peers(f->n->net, all, PEERS_MAX);
+	size_t count = net_peers(n->net, all, PEERS_MAX);
+	uint32_t up = 0;
 
-	f->peers = 0;
-	while (f->peers < count && f->peers < PEERS_MAX &&
-	       all[f->peers].state == NET_PEER_UP)
-		f->peers++;
-	f->has_peer = f->peers > 0;
-	if (f->has_peer)
-		f->peer = all[f->turn++ % f->peers].key;
+	while (up < count && up < PEERS_MAX && all[up].state == NET_PEER_UP)
+		up++;
+	if (up > 0)
+		*out = all[turn % up].key;
 	free(all);
+	return up;
+}
+
+static bool find_peer(struct ballot_fetch *f)
+{
+	f->peers = ballot_fetch_pick_peer(f->n, &f->peer, f->turn);
+	f->has_peer = f->peers > 0;
+	f->turn += f->has_peer;
 	return f->has_peer;
 }
 
@@ -259,7 +266,7 @@ static void send_request(struct ballot_fetch *f)
 static void ask(struct ballot_fetch *f)
 {
 	f->asked_ms = clock_mono_ms();
-	if (may_fetch(f->n) && (f->has_peer || find_peer(f)))
+	if (ballot_fetch_may_ask(f->n) && (f->has_peer || find_peer(f)))
 		send_request(f);
 	else
 		go_on(f, FETCH_ASK, IDLE_MS);

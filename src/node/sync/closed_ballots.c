@@ -7,6 +7,7 @@
 #include "base/log.h"
 #include "node/sync/ballot_fetch.h"
 #include "node/sync/ballot_message.h"
+#include "node/sync/retired_fetch.h"
 #include "node/sync/serve.h"
 
 #include <stdlib.h>
@@ -15,7 +16,8 @@
 #define MALFORMED_POINTS 10u
 
 struct closed_ballots {
-	struct ballot_fetch *fetch; /* Owned. */
+	struct ballot_fetch *fetch;    /* Owned. */
+	struct retired_fetch *retired; /* Owned. */
 	/* How many of the ledger's unreleased votes, counted from the first,
 	 * are included in a write, and how many are on disk. */
 	uint32_t indexed, durable;
@@ -48,6 +50,7 @@ enum err closed_ballots_open(struct node *n, struct err_text *text)
 	ev_timer_init(&c->release, on_release, 0, 0);
 	c->release.data = n;
 	ledger_hold_ballots(n->ledger);
+	c->retired = retired_fetch_new(n);
 	return ballot_fetch_new(&c->fetch, n, text);
 }
 
@@ -59,6 +62,7 @@ void closed_ballots_free(struct node *n)
 		return;
 	ev_timer_stop(n->loop, &c->release);
 	ballot_fetch_free(&c->fetch);
+	retired_fetch_free(&c->retired);
 	ballot_indexer_fini(&c->shelving);
 	free(c);
 	n->closed_ballots = NULL;
@@ -98,7 +102,13 @@ void closed_ballots_on_request(struct node *n, const struct public_key *peer,
 	struct vote_place from;
 	struct reader r;
 	struct writer w;
+	struct retired_id id;
+	struct bytes rest;
 
+	if (retired_message_read(&id, &rest, body) && rest.size == 0) {
+		retired_fetch_on_request(n, peer, id);
+		return;
+	}
 	reader_init(&r, body.data, body.size);
 	ballot_message_place_read(&r, &from);
 	if (!reader_done(&r)) {
@@ -123,10 +133,27 @@ void closed_ballots_on_request(struct node *n, const struct public_key *peer,
 void closed_ballots_on_piece(struct node *n, const struct public_key *peer,
 			     struct bytes body)
 {
-	ballot_fetch_on_piece(n->closed_ballots->fetch, peer, body);
+	struct retired_id id;
+	struct bytes record;
+
+	if (retired_message_read(&id, &record, body))
+		retired_fetch_on_response(n->closed_ballots->retired, peer, id,
+					  record);
+	else
+		ballot_fetch_on_piece(n->closed_ballots->fetch, peer, body);
 }
 
 /* --- Readers --- */
+
+enum err closed_ballots_get_retired(const struct node *n, uint8_t **data,
+				    size_t *size, struct bytes key)
+{
+	struct retired_id id;
+
+	if (!retired_key_read(&id, key))
+		return ERR_NOT_FOUND;
+	return retired_fetch_get(n->closed_ballots->retired, data, size, id);
+}
 
 uint32_t closed_ballots_lacking(const struct node *n)
 {

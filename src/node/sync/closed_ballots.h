@@ -1,6 +1,9 @@
 /* The ballots of closed votes. They are indexed on disk when a vote closes and
  * read from there afterwards. After state sync, missing ballots are fetched
- * from peers. db/ballot_packing.h describes how ballots are stored. */
+ * from peers. db/ballot_packing.h describes how ballots are stored.
+ *
+ * Retired records use the same messages, so this module also owns their fetcher
+ * (retired_fetch.h). */
 #ifndef BCAI_NODE_SYNC_CLOSED_BALLOTS_H
 #define BCAI_NODE_SYNC_CLOSED_BALLOTS_H
 
@@ -29,6 +32,11 @@ void closed_ballots_on_piece(struct node *n, const struct public_key *peer,
 			     struct bytes body);
 /* The number of closed votes whose ballots have yet to be fetched. */
 uint32_t closed_ballots_lacking(const struct node *n);
+
+/* Read a retired record by its state key, as retired_fetch_get() does. Returns
+ * ERR_NOT_FOUND for any other key, including that of a record in the state. */
+enum err closed_ballots_get_retired(const struct node *n, uint8_t **data,
+				    size_t *size, struct bytes key) MUST_USE;
 
 /* For struct admin_backend. */
 enum err backend_closed_ready(void *ctx, uint32_t number,

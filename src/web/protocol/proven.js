@@ -4,6 +4,7 @@
 import { decodeActions } from "./actions.js";
 import { concat, fromHex, Reader, toHex } from "./bytes.js";
 import { Refusal } from "./errors.js";
+import { contentOf, proposalId } from "./proposal.js";
 import { decodeAccount, decodeBallot, decodeCouncilAct, decodeProposal,
 	decodeRegisterAct, decodeText, recordKey } from "./records.js";
 import { tallyOf } from "./tally.js";
@@ -28,6 +29,25 @@ export async function provenProposal(client, number, minHeight) {
 }
 
 /**
+ * Reads the texts and actions of a proposal that has ended. They are no longer
+ * in the state, so they are verified by the proposal's id: SPEC proofs 3.6.
+ * @param {Client} client
+ * @param {number} number
+ */
+async function retiredText(client, number) {
+	const { records: [record], ...asOf } =
+		await client.state.read([recordKey("P", number)]);
+	if (!record)
+		return { ...asOf, value: null };
+	const answer = await client.call("proposal.get", { proposal: number });
+	if (proposalId(answer, client.genesisHash) !== decodeProposal(record).id)
+		throw new Refusal("not_proven", "the text does not match the proposal's id");
+	const { title, description, actions_layout: layout } = contentOf(answer);
+	const actions = layout ? decodeActions(layout) : [];
+	return { ...asOf, value: { title, description, actions } };
+}
+
+/**
  * @param {Client} client
  * @param {number} number
  * @param {Integer} [minHeight]
@@ -37,8 +57,10 @@ export async function provenText(client, number, minHeight) {
 	// record.
 	const { records: [layout, text], ...asOf } = await client.state.read(
 		[recordKey("Y", number), recordKey("X", number)], minHeight);
+	if (!text)
+		return retiredText(client, number);
 	const actions = layout ? decodeActions(toHex(layout)) : [];
-	return { ...asOf, value: text && { ...decodeText(text), actions } };
+	return { ...asOf, value: { ...decodeText(text), actions } };
 }
 
 /**
