@@ -92,4 +92,8 @@ expectation expect_network, expect_param, expect_stats, expect_chain,
 expectation expect_member, expect_member_row, expect_registrars,
 	expect_register_act, expect_register_row;
 
+/* Returns true if the fields title, description and actions_layout of `said`
+ * have the hashes in the proposal's record. */
+bool proposal_has_contents(const struct proposal *p, const json_t *said);
+
 #endif

@@ -199,6 +199,22 @@ static void put_reason(json_t *o, struct proven *s, const struct proposal *p,
 			 json_word(proposal_reason_text(p->reason)));
 }
 
+bool proposal_has_contents(const struct proposal *p, const json_t *said)
+{
+	json_t *o = json_object();
+	bool has = are_its_texts(p, text_of(said, "title"),
+				 text_of(said, "description"));
+
+	if (p->action_count > 0) {
+		put_retired_actions(o, p, said);
+		has = has && json_object_get(o, "actions");
+	} else {
+		has = has && text_of(said, "actions_layout").size == 0;
+	}
+	json_decref(o);
+	return has;
+}
+
 static void put_identity(json_t *o, const struct proposal *p)
 {
 	json_put(o, "proposal", json_count(p->number));

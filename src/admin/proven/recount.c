@@ -4,6 +4,7 @@
 #include "admin/proven/proof.h"
 #include "base/arena.h"
 #include "base/hex.h"
+#include "governance/records/retired.h"
 #include "ledger/treestream.h"
 
 #include <stdlib.h>
@@ -210,17 +211,45 @@ static enum err count(struct recount *c)
 	return ERR_OK;
 }
 
-static enum err conclude(struct recount *c, json_t **out)
+/* A proposal whose texts are in the state has no summary, and a file from an
+ * earlier release does not prove that. */
+static void rule_out_summary(struct recount *c)
+{
+	const struct retired_id id = {RECORD_TEXTS_SUMMARY, c->proposal.number};
+	struct governance_key key;
+
+	governance_key_texts(&key, id.number);
+	if (records_get(c->state.records, (struct bytes){key.data, key.size})
+		    .data)
+		records_put(c->state.records, retired_key(&key, id),
+			    (struct bytes){NULL, 0});
+}
+
+/* SPEC proofs 6.5. */
+static bool texts_match(const struct recount *c, const json_t *texts,
+			const json_t *tally)
+{
+	return (!texts || proposal_has_contents(&c->proposal, texts)) &&
+	       (c->proposal.state != STATE_CANCELLED ||
+		json_is_string(json_object_get(tally, "reason")));
+}
+
+static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 {
 	json_t *params =
 		json_pack("{so}", "proposal", json_count(c->proposal.number));
-	json_t *o = expect_tally(&c->state, params, NULL);
-	const enum err e =
-		!o || c->lacking || c->state.torn || c->state.unreadable
-			? refute(c,
-				 "the vote record lacks part of the proposal")
-			: count(c);
+	json_t *o;
+	enum err e;
 
+	rule_out_summary(c);
+	o = expect_tally(&c->state, params, texts);
+	if (!o || c->lacking || c->state.torn || c->state.unreadable)
+		e = refute(c, "the vote record lacks part of the proposal");
+	else if (!texts_match(c, texts, o))
+		e = refute(c, "the texts in the vote record do not match the "
+			      "certified proposal");
+	else
+		e = count(c);
 	json_decref(params);
 	if (e) {
 		json_decref(o);
@@ -256,7 +285,7 @@ enum err recount_record(json_t **out, const json_t *file, uint64_t number,
 	if (!e)
 		e = take_closed(c, json_object_get(file, "closed"));
 	if (!e)
-		e = conclude(c, out);
+		e = conclude(c, out, json_object_get(file, "texts"));
 	json_decref(c->state.records);
 	json_decref(c->closed);
 	json_decref(c->ballots);

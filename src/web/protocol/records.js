@@ -119,6 +119,14 @@ export function decodeText(record) {
 	};
 }
 
+/** Decodes the summary of an ended proposal's texts (`x`).
+ * @param {Bytes} record */
+export function decodeTextSummary(record) {
+	const reader = new Reader(record);
+	const title = fromUtf8(reader.blob());
+	return { title, reason_hash: reader.u8() & 2 ? reader.hex(32) : null };
+}
+
 /** Decodes a ballot record (`B`).
  * @param {Bytes} record */
 export function decodeBallot(record) {

@@ -1,9 +1,11 @@
 // Download and verification of the full record of an ended vote: SPEC proofs 6.
-import { equal, fromHex, Reader, toHex } from "./bytes.js";
+import { equal, fromHex, Reader, toHex, utf8 } from "./bytes.js";
 import { checking, demand, Refusal } from "./errors.js";
+import { hash } from "./hash.js";
 import { persist, request } from "./http.js";
 import { TreeStream } from "./merkle.js";
-import { decodeClosed, decodeProposal, recordKey } from "./records.js";
+import { proposalId } from "./proposal.js";
+import { decodeClosed, decodeProposal, decodeTextSummary, recordKey } from "./records.js";
 
 /** @import { Client } from "./client.js" */
 
@@ -18,15 +20,35 @@ const NAMED_MAX = 10000;
  * @param {number} number
  */
 function readEnded(client, number) {
-	const keys = [..."PbRYX"].map((letter) => recordKey(letter, number));
+	const keys = [..."PbRYXx"].map((letter) => recordKey(letter, number));
 	return persist(client.patienceMs, async () => {
-		const { records: [record, closed], ...read } =
+		const { records: [record, closed, , , , summary], ...read } =
 			await client.state.readAll(keys, 0);
 		const proposal = record && decodeProposal(record);
 		if (!proposal?.snapshot_height || proposal.state === "voting")
 			throw new Refusal("not_ready", "no checkpoint covers the vote's end yet");
-		return { ...read, proposal, vote: closed && decodeClosed(closed) };
+		return { ...read, proposal, vote: closed && decodeClosed(closed),
+			summary: summary && decodeTextSummary(summary) };
 	});
+}
+
+/**
+ * Fetches and verifies the texts that have left the state: SPEC proofs 6.5.
+ * @param {Client} client
+ * @param {number} number
+ * @param {string} id
+ * @param {string | null} reasonHash
+ */
+async function readRetired(client, number, id, reasonHash) {
+	const answer = await client.call("proposal.get", { proposal: number });
+	const { title, description, actions_layout, reason } = answer;
+	demand(proposalId(answer, client.genesisHash) === id,
+		"the text differs from the ledger");
+	if (!reasonHash)
+		return { title, description, actions_layout };
+	demand(toHex(hash("bcai-gov/reason/1", utf8(reason))) === reasonHash,
+		"the reason for the cancellation differs from the ledger");
+	return { title, description, actions_layout, reason };
 }
 
 /**
@@ -83,7 +105,7 @@ async function proveVoters(client, ballots) {
  */
 export function voteRecord(client, number, id) {
 	return checking("record", async () => {
-		const { proposal, vote, proofs, time_ms } =
+		const { proposal, vote, summary, proofs, time_ms } =
 			await readEnded(client, number);
 		demand(proposal.id === id, "the text differs from the ledger");
 		const count = Object.values(proposal.own)
@@ -100,6 +122,8 @@ export function voteRecord(client, number, id) {
 			epochs: client.epochProofs,
 			proofs,
 			closed,
+			...summary &&
+				{ texts: await readRetired(client, number, id, summary.reason_hash) },
 		};
 		return { file, count, named, time_ms };
 	});

@@ -1,6 +1,7 @@
 """Retired records: the texts of ended proposals leave the state, and queries still
 return them."""
 
+import json
 import os
 import pathlib
 import shutil
@@ -10,8 +11,9 @@ import pytest
 from lib import closed, stores
 from lib.assertions import expect
 from lib.daemon import Daemon, peer_address
-from lib.ended_votes import NAMES, VOTERS, network
+from lib.ended_votes import NAMES, PEOPLE, VOTERS, network
 from lib.liar import Liar
+from lib.modules import modules
 from lib.network import wait_until
 from lib.remote import Member
 
@@ -151,6 +153,48 @@ def test_retired_lacking(context):
         wait_until("all is fetched", 60, lambda: FETCHED in guest.text())
         expect("the responses", responses(guest), before)
     expect("after the fetch", checked(net, folder), (3, 0))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("protocol", [8, 9])
+def test_retired_vote_record(context, protocol):
+    """The web client verifies the texts of a cancelled vote and exports a record that
+    can be recounted, whether or not the texts are in the state."""
+    net = network(context, f"protocol={protocol}", "checkpoint.blocks=1", validators=1)
+    node = net.nodes[0]
+    for number, reason in ("1", ["--reason", REASON]), ("2", []):
+        proposer = NAMES[-int(number)]
+        node.cli("proposal", "submit", "--as", proposer, "--title", "Roof", "--description",
+                 "It leaks", "--action", "text Repair", expect=0)
+        net.wait_state(int(number), "voting")
+        net.vote([number, "for"], VOTERS[:2])
+        # A vote can be cancelled only if its proposer lacks the minimum stake.
+        node.cli("stake", "transfer", NAMES[0], str(PEOPLE[-int(number)][1] - 1), "--as", proposer, expect=0)
+        node.cli("proposal", "cancel", number, *reason, "--as", NAMES[0], expect=0)
+    await_checkpoint(node)
+    with modules(context, net) as browser:
+        text, *files = browser.run("""
+            const { voteRecord } = await import("/protocol/vote-record.js");
+            const file = async (number) =>
+                (await voteRecord(client, number, (await client.proposal(number)).id)).file;
+            return [(await provenText(client, 1)).value, await file(1), await file(2)]""")
+    expect("the text", text, {"title": "Roof", "description": "It leaks",
+                              "actions": [{"kind": "text", "text": "Repair"}]})
+
+    def recount(number, file, code):
+        path = pathlib.Path(context.folder, "record.json")
+        path.write_text(json.dumps(file))
+        return node.cli("tally", str(number), "--record", str(path), "--genesis-hash",
+                        node.status()["genesis_hash"], expect=code).data
+
+    if protocol == 8:  # Earlier releases did not prove the absence of `x`.
+        for proof in files[1]["proofs"]:
+            proof["records"] = [row for row in proof["records"] if row["key"][:2] != "78"]
+    expect("the reasons", [recount(i + 1, file, 0)["reason"] for i, file in enumerate(files)],
+           [REASON, "its proposer no longer has the minimum stake"])
+    if protocol == 9:
+        for name in "title", "description", "actions_layout", "reason":
+            recount(1, {**files[0], "texts": {**files[0]["texts"], name: "00"}}, 6)
 
 
 def test_snapshot_failure_in_health(context):
