@@ -31,6 +31,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/register_methods.c \
 	src/admin/methods/rule_methods.c \
 	src/admin/methods/state_methods.c src/admin/methods/state_methods.h \
+	src/admin/methods/retired_lookup.c src/admin/methods/retired_lookup.h \
 	src/admin/methods/titles.c \
 	src/admin/methods/treasury_methods.c \
 	src/admin/methods/validator_methods.c \

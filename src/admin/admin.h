@@ -452,7 +452,9 @@ struct admin_backend {
 	enum err (*closed_votes)(void *ctx, struct ballot_search *votes);
 
 	/* A record of the replicated state by its key ("X" number, …), as the
-	 * table in doc/internals/architecture.md names them. ERR_NOT_FOUND. */
+	 * table in doc/internals/architecture.md names them, or a retired
+	 * record. ERR_NOT_FOUND; ERR_NOT_READY if a retired record has yet to
+	 * be fetched from peers. */
 	enum err (*state_record)(void *ctx, struct bytes key,
 				 struct admin_bytes *out);
 	/* Is the ledger ahead of those records? Then the call is made again as

@@ -5,6 +5,7 @@ libdb_a_SOURCES = \
 	src/db/ballot_packing.c src/db/ballot_packing.h \
 	src/db/ballot_pages.c src/db/ballot_pages.h \
 	src/db/ballot_root.c src/db/ballot_root.h \
+	src/db/retired_records.c src/db/retired_records.h \
 	src/db/ballot_run_counts.c src/db/ballot_run_counts.h \
 	src/db/blockstore.c src/db/blockstore.h \
 	src/db/checkpoint_note.c src/db/checkpoint_note.h \
@@ -75,6 +76,13 @@ test_closed_ballots_SOURCES = tests/unit/db/test_closed_ballots.c \
 	tests/unit/support/governance_fixture.c tests/unit/support/governance_fixture.h
 test_closed_ballots_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_closed_ballots_LDADD = libnode.a libdb.a $(STORAGE_LIBS) $(LEDGER_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_retired_records
+TESTS += test_retired_records
+test_retired_records_SOURCES = tests/unit/db/test_retired_records.c \
+	tests/unit/support/governance_fixture.c tests/unit/support/governance_fixture.h
+test_retired_records_CFLAGS = $(test_closed_ballots_CFLAGS) $(JANSSON_CFLAGS)
+test_retired_records_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_ballot_packing
 TESTS += test_ballot_packing

@@ -4,6 +4,7 @@
  *	!pruned, !growth                see prune.h, node/pruning/forecast.h
  *	!undo                           see certified_state.c
  *	!checksum                       of the state: stored_state.h
+ *	!retired                        see retired_records.h
  *	!compacting                     see compaction.c
  *	!gone origin(4)                 highest sequence(8) that was pruned
  *	f, g                            empty: see blockstore_put_fences

@@ -21,6 +21,7 @@ libgovernance_a_SOURCES = \
 	src/governance/accounts/snapshot.h \
 	src/governance/accounts/stake.c src/governance/accounts/stake.h \
 	src/governance/accounts/transfer.c \
+	src/governance/bridge/anchor_pages.c \
 	src/governance/bridge/chain_anchors.c \
 	src/governance/bridge/chain_batches.c \
 	src/governance/bridge/chain_digest.c \
@@ -69,6 +70,8 @@ libgovernance_a_SOURCES = \
 	src/governance/query/voter_power.c src/governance/query/voter_power.h \
 	src/governance/records/account_record.c src/governance/records/account_record.h \
 	src/governance/records/closed_records.c \
+	src/governance/records/retired.c src/governance/records/retired.h \
+	src/governance/records/retiring.c src/governance/records/retiring.h \
 	src/governance/records/flush.c \
 	src/governance/records/load.c \
 	src/governance/records/records.c src/governance/records/records.h \

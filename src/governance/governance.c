@@ -38,6 +38,7 @@ static void entry_fini(struct entry *e)
 	ballots_fini(&e->ballots);
 	closed_free(&e->closed);
 	contents_drop(e);
+	entry_texts_fini(&e->texts);
 	free(e->watching.watch);
 	carry_fini(&e->carry);
 	largest_fini(&e->carriers);

@@ -17,6 +17,7 @@
 #include "governance/proposals/deadlines.h"
 #include "governance/proposals/slots.h"
 #include "governance/prose.h"
+#include "governance/records/retiring.h"
 #include "governance/settings.h"
 #include "governance/validators/candidates.h"
 #include "governance/validators/offences.h"
@@ -32,6 +33,7 @@ struct entry {
 	struct closed *closed; /* Owned; NULL unless its vote is closed */
 	uint8_t *actions;      /* Owned; their layout; NULL: none, or no use */
 	size_t actions_size;
+	struct entry_texts texts;
 	struct carry carry;
 	struct largest carriers; /* places in carry.list; for readers */
 	struct watching watching;

@@ -161,13 +161,34 @@ static void emit(void *context, struct bytes key, struct bytes value)
 	o->sink->put(o->sink->context, key, value);
 }
 
+/* Returns false if the tree has no such record. */
+static bool cut_record(struct statetree *tree, struct bytes key)
+{
+	uint32_t budget = UINT32_MAX;
+	struct hash leaf;
+
+	return statetree_cut(tree, key) &&
+	       statetree_drop_some(tree, &leaf, &budget);
+}
+
+static void retire_record(void *context, struct bytes key)
+{
+	const struct outlet *o = context;
+
+	(void)cut_record(o->l->tree, key);
+}
+
+static void store_record(void *context, struct bytes key, struct bytes value)
+{
+	const struct outlet *o = context;
+
+	o->sink->put(o->sink->context, key, value);
+}
+
 static void remove_record(void *context, struct bytes key)
 {
 	const struct outlet *o = context;
-	uint32_t budget = UINT32_MAX;
-	struct hash leaf;
-	bool gone = statetree_cut(o->l->tree, key) &&
-		    statetree_drop_some(o->l->tree, &leaf, &budget);
+	bool gone = cut_record(o->l->tree, key);
 
 	assert(gone);
 	if (o->sink->remove)
@@ -186,7 +207,14 @@ static bool cut_vote(void *context, struct hash *root, uint32_t number,
 
 static bool close_votes(struct outlet *o, uint32_t budget)
 {
-	const struct closing_host host = {emit, remove_record, cut_vote, o};
+	const struct closing_host host = {
+		.put = emit,
+		.remove = remove_record,
+		.cut = cut_vote,
+		.retire = retire_record,
+		.store = store_record,
+		.context = o,
+	};
 
 	return governance_close_some(o->l->governance, &host, budget);
 }
@@ -464,7 +492,8 @@ enum err ledger_load_finish(struct ledger *l, struct err_text *text)
 	if (!governance_resume_closing(l->governance))
 		return err_set(text, ERR_DATA_DAMAGED,
 			       "the records of ended votes do not match the "
-			       "records of their voters");
+			       "records of their voters or the protocol "
+			       "version");
 	l->voters_written = governance_closes(l->governance);
 	make_windows(l);
 	l->checkpoint_due =

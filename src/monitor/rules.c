@@ -247,6 +247,21 @@ static const struct rule RULES[RULE_COUNT] = {
 		"limit. If not, the disk may be failing.",
 	.wake = "Page only if ValidatorNotSigning follows.",
 },
+[RULE_SNAPSHOT_LARGE] = {
+	"SnapshotLarge", SEVERITY_WARNING,
+	.when = {METRIC_SNAPSHOT_CHUNKS, TEST_ABOVE, 135000},
+	.for_s = HOUR,
+	.summary = "The state snapshot has {value} chunks, more than a quarter "
+		"of the limit of 540,000.",
+	.voters = "Voters are not affected yet. At the limit, nodes can no "
+		"longer create state snapshots, so pruning stops.",
+	.command = "bcai-gov stats",
+	.then = "Find out whether accounts, drafts or ballots of open votes "
+		"make the state grow, and propose stricter limits for them. "
+		"Check that the protocol version is at least 9, because earlier "
+		"versions keep the texts of all ended proposals in the state.",
+	.wake = "Do not page.",
+},
 [RULE_BACKUP_OLD] = {
 	"BackupOld", SEVERITY_WARNING,
 	.when = {METRIC_BACKUP_AGE, TEST_ABOVE, 2 * DAY},

@@ -286,6 +286,9 @@
 	  "Estimated time until the store fills its disk at the measured " \
 	  "growth rate. Absent until growth has been measured, and if the " \
 	  "disk will never fill.") \
+	X(SNAPSHOT_CHUNKS, "bcai_snapshot_chunks", GAUGE, NONE, NONE, \
+	  "Number of chunks in the node's newest state snapshot. A snapshot " \
+	  "can have at most 540,000. Absent if the node has no snapshot.") \
 	X(BACKUP_LAST, "bcai_backup_last_success_timestamp_seconds", GAUGE, \
 	  TIMESTAMP, NONE, \
 	  "Time at which a backup of this node was last written and " \

@@ -82,6 +82,7 @@ libnode_a_SOURCES = \
 	src/node/sync/batchcheck.c src/node/sync/batchcheck.h \
 	src/node/sync/claims.c src/node/sync/claims.h \
 	src/node/sync/closed_ballots.c src/node/sync/closed_ballots.h \
+	src/node/sync/retired_fetch.c src/node/sync/retired_fetch.h \
 	src/node/sync/serve.c src/node/sync/serve.h \
 	src/node/sync/snapshot_server.c \
 	src/node/sync/snapshots.c src/node/sync/snapshots.h \

@@ -15,7 +15,10 @@
 /* Give up after this time without a peer that has or is creating the
  * snapshot. */
 #define DESERTED_MS 1200u
-#define HERE	    UINT64_MAX
+/* At most this many heads of several parts are downloaded concurrently, because
+ * they are unverified until they are complete. */
+#define LONG_HEADS_MAX 4u
+#define HERE	       UINT64_MAX
 
 struct download {
 	struct join_peers *sources;
@@ -27,6 +30,7 @@ struct download {
 	uint64_t had, have; /* bytes */
 	uint64_t moved_ms;  /* when `have` last grew by a full chunk, to: */
 	uint64_t moved_to;
+	struct snapshot_parts heads[JOIN_PEERS_MAX]; /* by source; incomplete */
 	struct err_text *text;
 };
 
@@ -166,20 +170,44 @@ static enum err take_head(struct download *d, struct join_source *p,
 	return e;
 }
 
+static size_t incomplete_heads(const struct download *d)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < d->sources->count; i++)
+		count += d->heads[i].count > 0;
+	return count;
+}
+
+static void ask_part(struct download *d, struct join_source *p, uint32_t index)
+{
+	join_source_ask(d->sources, p, &p->asks[0],
+			(struct snapshot_question){SNAPSHOT_HEAD,
+						   d->by->offer.height, index});
+}
+
 static enum err ask_head(struct download *d, struct join_source *p)
 {
+	struct snapshot_parts *parts = &d->heads[p - d->sources->list];
 	struct ask *ask = &p->asks[0];
 	enum err e = ERR_OK;
 
-	if (ask->state == ASK_HERE) {
+	if (ask_is_open(ask))
+		return ERR_OK;
+	/* The earlier parts are gone if the peer was disconnected meanwhile. */
+	if (ask->state == ASK_HERE && ask->question.index == parts->count) {
 		ask->state = ASK_NONE;
-		e = take_head(d, p, ask->answer);
-	} else if (!ask_is_open(ask) &&
-		   clock_mono_ms() > ask->sent_ms + HEAD_AGAIN_MS) {
-		join_source_ask(d->sources, p, ask,
-				(struct snapshot_question){
-					SNAPSHOT_HEAD, d->by->offer.height, 0});
+		if (!snapshot_parts_add(parts, ask->answer)) {
+			e = take_head(d, p,
+				      (struct bytes){parts->data, parts->size});
+		} else if (incomplete_heads(d) <= LONG_HEADS_MAX) {
+			ask_part(d, p, parts->count);
+			return ERR_OK;
+		}
+	} else if (clock_mono_ms() > ask->sent_ms + HEAD_AGAIN_MS) {
+		ask_part(d, p, 0);
 	}
+	snapshot_parts_clear(parts);
 	return e;
 }
 
@@ -338,8 +366,10 @@ static enum err fetch(struct download *d)
 		for (size_t i = 0; !e && i < s->count; i++) {
 			struct join_source *p = &s->list[i];
 
-			if (!join_source_is_usable(s, p))
+			if (!join_source_is_usable(s, p)) {
+				snapshot_parts_clear(&d->heads[i]);
 				continue;
+			}
 			p->lacked_head |= p->asks[0].state == ASK_NONE;
 			e = serves(d, p) ? ask_chunks(d, p) : ask_head(d, p);
 			if (gives_hope(p) && is_stalled(d, MAKING_PATIENCE))
@@ -373,6 +403,8 @@ enum err download(struct join_peers *s, struct snapshot_file **file,
 	e = fetch(&d);
 	for (size_t i = 0; !e && i < s->count; i++)
 		name_idle(&d, &s->list[i]);
+	for (size_t i = 0; i < s->count; i++)
+		snapshot_parts_clear(&d.heads[i]);
 	join_peers_forget(s);
 	free(d.asked_ms);
 	*file = d.file;

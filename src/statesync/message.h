@@ -23,7 +23,7 @@ enum snapshot_status {
 struct snapshot_question {
 	uint8_t topic;
 	uint64_t number; /* a height, or an epoch */
-	uint32_t index;	 /* of a chunk */
+	uint32_t index;	 /* of a chunk, or of a part of the head */
 };
 #define SNAPSHOT_QUESTION_BYTES 13u
 

@@ -308,6 +308,8 @@ enum err rpc_handle(struct rpc_call *call, enum rpc_method_id method)
 		call->fetching = true;
 		return ERR_BUSY;
 	}
+	if (call->unread)
+		return call->unread;
 	if (!e && call->conn->is_public)
 		public_redact(call->result, method);
 	if (!e)

@@ -168,6 +168,9 @@ struct rpc_call {
 	bool later;	/* the answer comes from elsewhere */
 	bool fetching;	/* it failed for now, and is made again */
 	bool unstored;	/* it is void, whatever the handler returns */
+	/* Why a record for the result could not be read. The call then fails
+	 * with this error, whatever the handler returns. */
+	enum err unread;
 	uint32_t retry_after_ms;
 	uint64_t began_us;
 	struct err_text text;

@@ -648,6 +648,8 @@ enum err history_check(struct history_summary *out,
 		e = check_nothing_beyond(h);
 	if (!e && order->depth == HISTORY_FULL)
 		e = closed_ballots_check(&out->closed, h->store, text);
+	if (!e && order->depth == HISTORY_FULL)
+		e = retired_check(&out->retired, h->store, text);
 	ledger_free(&h->ledger);
 	arena_fini(&h->batch_arena);
 	arena_fini(&h->tx_arena);
@@ -701,6 +703,8 @@ void history_put(json_t *o, const struct history_summary *sum)
 	json_put(o, "closed_ballots", json_u64(sum->closed.ballots));
 	json_put(o, "lacking_votes", json_u64(sum->closed.lacking));
 	put_signatures(o, sum);
+	json_put(o, "retired_records", json_u64(sum->retired.verified));
+	json_put(o, "lacking_records", json_u64(sum->retired.lacking));
 }
 
 static const char *figure(const json_t *o, const char *name)
@@ -779,5 +783,16 @@ void history_show(const json_t *o)
 		printf("the ballots of %s are still to be fetched from peers\n",
 		       show_some(json_get_number(o, "lacking_votes"),
 				 "closed vote"));
+	if (json_get_number(o, "retired_records"))
+		printf("verified against the state: %s of ended proposals and "
+		       "old anchors %s\n",
+		       show_some(json_get_number(o, "retired_records"),
+				 "record"),
+		       good);
+	if (json_get_number(o, "lacking_records"))
+		printf("still to be fetched from peers: %s of ended proposals "
+		       "and old anchors\n",
+		       show_some(json_get_number(o, "lacking_records"),
+				 "record"));
 	printf("state root %s\n", json_get_text(o, "state_root"));
 }

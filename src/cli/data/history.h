@@ -14,6 +14,7 @@
 
 #include "cli/core/render.h"
 #include "db/ballot_check.h"
+#include "db/retired_records.h"
 #include "db/snapshot_file.h"
 #include "db/verify_pool.h"
 #include "ledger/genesis.h"
@@ -30,13 +31,14 @@ struct history_summary {
 	uint64_t final_height; /* the highest with a quorum's certificate */
 	struct hash state_root;
 	struct closed_ballots_summary closed; /* only HISTORY_FULL */
+	struct retired_count retired;	      /* only HISTORY_FULL */
 	struct verify_summary signatures;     /* of `old_blocks` and `blocks` */
 };
 
 enum history_depth {
 	HISTORY_STATE,	    /* the snapshot and the blocks after it */
 	HISTORY_ALL_BLOCKS, /* also the stored blocks up to the snapshot */
-	HISTORY_FULL,	    /* also the ballots of closed votes */
+	HISTORY_FULL,	    /* also closed votes and retired records */
 };
 
 /* All borrowed. */

@@ -14,6 +14,7 @@
 #include "node/epoch/upgrade.h"
 #include "node/notify/notify.h"
 #include "node/pruning/pruning.h"
+#include "node/sync/snapshots.h"
 #include "node/sync/sync.h"
 
 #include <stdarg.h>
@@ -385,6 +386,7 @@ size_t health_look(struct node *n, struct admin_check *out, size_t max)
 
 	check_disk(&rows[count++], n);
 	count += pruning_health(n, &rows[count]);
+	count += snapshots_health(n, &rows[count]);
 	check_row(&rows[count++], "storage",
 		  store_writer_error(n->writer, NULL) == ERR_OK,
 		  "%llu bytes queued for writing to disk (limit: %llu MiB)",

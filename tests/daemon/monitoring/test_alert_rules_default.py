@@ -46,6 +46,7 @@ TROUBLES = [
     ("DiskAlmostFull", 60, {"disk_free_bytes": 511 << 20, "disk_full_in_seconds": 60}),
     ("DiskFilling", 3600, {"disk_full_in_seconds": 4 * 86400 - 1}),
     ("DiskSlow", 600, {"disk_sync_recent_seconds": 1}),
+    ("SnapshotLarge", 3600, {"snapshot_chunks": 135001}),
     ("BackupOld", 3600, {"backup_age_seconds": 2 * 86400 + 1, "is_validator": 1}),
     ("CertificateExpiring", 3600, {"tls_certificate_expires_in_seconds": 6 * 86400}),
     ("ExecutionStuck", 60, {"governance_execution_overdue_seconds": 3601}),

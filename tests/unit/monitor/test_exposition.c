@@ -88,6 +88,7 @@ static void released_names_keep_their_kind_and_label(void **state)
 		"bcai_storage_bytes gauge part",
 		"bcai_disk_free_bytes gauge -",
 		"bcai_disk_full_in_seconds gauge -",
+		"bcai_snapshot_chunks gauge -",
 		"bcai_backup_last_success_timestamp_seconds gauge -",
 		"bcai_backup_age_seconds gauge -",
 		"bcai_governance_proposals gauge state",
