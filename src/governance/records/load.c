@@ -403,6 +403,15 @@ static bool is_consistent(const struct governance *g, const struct proposal *p)
 	return p->reason != REASON_NONE && p->ended_ms > 0;
 }
 
+static uint32_t count_ordinary_open(const struct governance *g)
+{
+	uint32_t open = g->open;
+
+	for (size_t i = 0; i < SLOT_ORDINARY; i++)
+		open -= g->slots[i].voting + g->slots[i].queue.count;
+	return open;
+}
+
 static enum err load_proposal(struct governance *g, struct reader *key,
 			      struct bytes value, struct err_text *text)
 {
@@ -440,8 +449,8 @@ static enum err load_proposal(struct governance *g, struct reader *key,
 		    g->accounts.list[p.proposer].locked)
 		return damaged(text,
 			       "a deposit exceeds the stake of its proposer");
-	if (g->open > LIMIT_PROPOSALS_OPEN ||
-	    g->accounts.list[p.proposer].drafts > LIMIT_DRAFTS_PER_ACCOUNT)
+	if (count_ordinary_open(g) > LIMIT_PROPOSALS_OPEN ||
+	    g->accounts.list[p.proposer].drafts > LIMIT_DRAFTS_MAX)
 		return damaged(text,
 			       "the number of proposals exceeds its limit");
 	return ERR_OK;

@@ -451,7 +451,7 @@ static void where_heads_count_a_deposit_goes_back(void **state)
 
 	(void)state;
 	gov_params(&params);
-	governance_params_members(&params);
+	governance_params_members(&params, PROTOCOL_VERSION);
 	chain_init_open(&c, &params);
 	governance_set_protocol(c.n.g, PROTOCOL_MEMBERS);
 	chain_deposit_of(&c, CAROL, 7 * TOKEN);
