@@ -204,6 +204,18 @@ groups:
           first_command: "bcai-gov db stats"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#diskslow"
 
+      - alert: SnapshotLarge
+        expr: |-
+          bcai_snapshot_chunks > 135000
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "The state snapshot has {{ $value }} chunks, more than a quarter of the limit of 540,000."
+          description: "Voters are not affected yet. At the limit, nodes can no longer create state snapshots, so pruning stops."
+          first_command: "bcai-gov stats"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#snapshotlarge"
+
       - alert: BackupOld
         expr: |-
           bcai_backup_age_seconds > 172800 unless on (job, instance) bcai_is_validator < 1
