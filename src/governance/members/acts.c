@@ -78,8 +78,10 @@ static void enlist(struct governance *g, struct register_act *a)
 		a->previous = p->last_act;
 		p->last_act = a->number;
 	}
-	if (a->kind == REGISTER_REPLACE && a->state == REGISTER_DONE)
+	if ((a->kind == REGISTER_REPLACE && a->state == REGISTER_DONE) ||
+	    replacement_was_undone(a))
 		list_replacement(g, a);
+	reserved_keys_keep(&g->roll, a);
 	if (!register_act_is_pending(a))
 		return;
 	reserved_keys_add(&g->roll, a);
@@ -95,6 +97,7 @@ static void enlist(struct governance *g, struct register_act *a)
 
 static void delist(struct governance *g, struct register_act *a)
 {
+	reserved_keys_keep(&g->roll, a);
 	reserved_keys_remove(&g->roll, a);
 	if (a->member != NO_ACCOUNT) {
 		uint32_t *at = &member_profile(g, a->member)->last_pending;

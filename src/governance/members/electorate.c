@@ -46,10 +46,9 @@ enum err electorate_check(const struct governance *g, uint64_t time_ms,
 		if (!concerns_register(&actions->list[i]))
 			return err_set(text, ERR_ACTION_NOT_ALLOWED,
 				       "action %u needs a proposal of its own, "
-				       "because new "
-				       "members can vote on it but not yet on "
-				       "the registrars "
-				       "and their rules",
+				       "because new members can vote on it but "
+				       "not yet on the registrars and their "
+				       "rules",
 				       i + 1);
 	return ERR_OK;
 }

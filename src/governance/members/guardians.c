@@ -88,7 +88,8 @@ const struct guardian_set *guardians_of_act(const struct governance *g,
 					    const struct register_act *a)
 {
 	return a->has_guardians ? &a->guardians
-				: &governance_profile(g, a->member)->guardians;
+				: governance_guardians_at(g, a->member,
+							  g->advance.time_ms);
 }
 
 bool guardians_equal(const struct guardian_set *a, const struct guardian_set *b)

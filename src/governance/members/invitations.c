@@ -103,6 +103,21 @@ enum err accept_check(const struct governance *g, uint32_t account,
 	return err;
 }
 
+/* Registrars could otherwise let the appeal period pass before their accounts
+ * join and raise an alert. */
+static void restart_appeal_period(struct governance *g, struct register_act *a)
+{
+	uint64_t end_ms = later(
+		g->advance.time_ms,
+		governance_param_global(&g->params, PARAM_REGISTER_APPEAL_MS));
+
+	if (!rule_applies(g, PROTOCOL_ELECTORATES) ||
+	    end_ms <= governance_appeal_end_ms(g, a))
+		return;
+	a->appeal_until_ms = end_ms;
+	pending_register(g, a->number);
+}
+
 void accept_apply(struct governance *g, uint32_t account,
 		  const struct payload_accept *p)
 {
@@ -110,6 +125,7 @@ void accept_apply(struct governance *g, uint32_t account,
 
 	profile->joined_ms = g->advance.time_ms;
 	joins_add(&g->roll, profile->joined_ms);
+	restart_appeal_period(g, register_act_of(g, profile->invited_by));
 	member_set_key(g, account, &p->key);
 	member_set_standing(g, account, MEMBER_ACTIVE, 0);
 	member_tell(g, account, MEMBER_STEP_JOINED, profile->invited_by);

@@ -142,8 +142,6 @@ enum err member_check_node_key(const struct governance *g,
 			       "a node cannot use the key of an invitation, or "
 			       "of an account whose key was set through the "
 			       "membership register");
-	if (key_is_reserved(g, key))
-		return refuse_key(text, ERR_KEY_RESERVED, key);
 	return ERR_OK;
 }
 
@@ -156,6 +154,26 @@ static bool is_node(const struct governance *g, uint32_t account)
 	       validator_plan_weight(&g->settings.validators, key) > 0 ||
 	       (founders &&
 		validator_set_find(founders, key) < founders->count);
+}
+
+/* A node's key cannot be replaced, so a thief could escape every recovery with
+ * one declaration. */
+enum err member_check_declare(const struct governance *g, uint32_t account,
+			      struct err_text *text)
+{
+	const struct governance_account *x = &g->accounts.list[account];
+	enum err err = member_check_node_key(g, &x->key, text);
+
+	if (err || !rule_applies(g, PROTOCOL_KEY_RECOVERY) ||
+	    is_node(g, account))
+		return err;
+	if ((governance_counts_heads(g) && x->eligible) ||
+	    governance_guardians_at(g, account, g->advance.time_ms)->count > 0)
+		return err_set(text, ERR_KEY_FIXED,
+			       "the account has guardians or a member's vote, "
+			       "so its key must remain replaceable; give the "
+			       "node a key of its own");
+	return ERR_OK;
 }
 
 void member_set_key(struct governance *g, uint32_t account,

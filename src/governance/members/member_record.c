@@ -167,7 +167,8 @@ static void read_profile(struct reader *r, struct member_profile *p)
 
 static bool may_have_time(uint8_t standing)
 {
-	return standing == MEMBER_INVITED || standing == MEMBER_EXCLUDED;
+	return standing == MEMBER_INVITED || standing == MEMBER_EXCLUDED ||
+	       standing == MEMBER_LEFT;
 }
 
 static void read_times(struct reader *r, struct governance_account *x)

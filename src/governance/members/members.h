@@ -105,8 +105,9 @@ struct member_profile {
 	uint32_t invited_by; /* the act that let it in; 0: none */
 	uint32_t removed_by; /* the act by which it is out; 0: it is not */
 	uint64_t joined_ms;  /* when it accepted; 0: it did not */
-	/* The expiry of an invitation, or the time at which an exclusion by the
-	 * registrars took effect. Otherwise, and before version 9, 0. */
+	/* The expiry of an invitation, the time at which an exclusion by the
+	 * registrars took effect, or for a member who left, the time of the
+	 * latest key recovery. Otherwise, and before version 9, 0. */
 	uint64_t standing_ms;
 	struct guardian_set guardians;
 	/* The guardians who stay in charge for a while after a change. */

@@ -107,6 +107,10 @@ static uint64_t standing_time(const struct governance *g, uint32_t account,
 	if (standing == MEMBER_EXCLUDED &&
 	    register_act_of(g, removed_by)->kind == REGISTER_EXCLUDE)
 		return g->advance.time_ms;
+	/* The holder of a recovered key must not be able to resign in order to
+	 * take the vote from the previous key. */
+	if (standing == MEMBER_LEFT && latest_recovery(g, account))
+		return latest_recovery(g, account)->due_ms;
 	return 0;
 }
 
@@ -174,7 +178,6 @@ enum err member_check_signer(const struct governance *g, uint32_t account,
 	if (p->kind == PAYLOAD_DELEGATE)
 		return member_check_standing(g, account, text);
 	if (p->kind == PAYLOAD_DECLARE)
-		return member_check_node_key(g, &g->accounts.list[account].key,
-					     text);
+		return member_check_declare(g, account, text);
 	return ERR_OK;
 }

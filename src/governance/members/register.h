@@ -25,7 +25,7 @@ struct member_register {
 	struct deadlines deadlines;    /* of acts without an open appeal */
 	bool begun;		       /* the registrars have a record */
 	bool registrars_pending;       /* which is to be written */
-	struct reserved_key *reserved; /* Owned; new keys of pending acts. */
+	struct reserved_key *reserved; /* Owned; see reserved_keys.c. */
 	uint64_t *joins; /* Owned; when invitations were accepted, ascending. */
 	uint32_t join_count, join_room;
 };
@@ -88,6 +88,13 @@ bool guardians_contain(const struct guardian_set *set, uint32_t account);
 void reserved_keys_add(struct member_register *r, const struct register_act *a);
 void reserved_keys_remove(struct member_register *r,
 			  const struct register_act *a);
+/* If the act is a stopped replacement, keep its new key for a repetition. */
+void reserved_keys_keep(struct member_register *r,
+			const struct register_act *a);
+/* The newest stopped replacement with this new key, or NULL if there is none
+ * that is recent. */
+const struct register_act *reserved_keys_attempt(const struct governance *g,
+						 const struct public_key *key);
 void reserved_keys_fini(struct member_register *r);
 /* Always false before PROTOCOL_RESERVED_KEYS. */
 bool key_is_reserved(const struct governance *g, const struct public_key *key);
@@ -131,6 +138,9 @@ enum err member_check_rekey(const struct governance *g, uint32_t account,
 enum err member_check_node_key(const struct governance *g,
 			       const struct public_key *key,
 			       struct err_text *text);
+/* Returns ERR_KEY_FIXED if the account must not declare itself as a node. */
+enum err member_check_declare(const struct governance *g, uint32_t account,
+			      struct err_text *text);
 void member_set_key(struct governance *g, uint32_t account,
 		    const struct public_key *key);
 
@@ -148,10 +158,23 @@ uint32_t member_count_seated(const struct governance *g, struct key_list seats,
 /* Set the fields that version 9 adds to a replacement that is being
  * proposed. */
 void replacement_classify(const struct governance *g, struct register_act *a);
+/* Whether the act is a replacement that an objection or another change of key
+ * has stopped. */
+bool replacement_was_stopped(const struct register_act *a);
+/* Whether it was proposed recently enough to be repeated as contested. */
+bool replacement_is_recent(const struct governance *g,
+			   const struct register_act *a);
+/* Whether the act is a replacement that was executed from version 9 on, and
+ * then undone. */
+bool replacement_was_undone(const struct register_act *a);
 /* The executed replacement that gave the account this key, or NULL. */
 const struct register_act *replacement_to(const struct governance *g,
 					  uint32_t account,
 					  const struct public_key *key);
+/* The latest replacement by registrars or guardians that leads to the account's
+ * current key, or NULL. */
+const struct register_act *latest_recovery(const struct governance *g,
+					   uint32_t account);
 /* Whether the key's holder replaced it with a key of their own choice. */
 bool key_was_given_up(const struct governance *g, uint32_t account,
 		      const struct public_key *key);

@@ -28,15 +28,24 @@ void registrars_changed(struct governance *g)
 	g->globals_pending = true;
 }
 
-/* Registrars could otherwise take a colleague's seat by replacing its key. */
-static bool is_seat_held(const struct governance *g, uint32_t account)
+/* Whether a replacement between the seat's key and the account's current key
+ * holds the seat. Registrars could otherwise take a colleague's seat by
+ * replacing its key. A replacement from before version 9 never moves a seat. */
+static bool is_seat_held(const struct governance *g, uint32_t account,
+			 const struct public_key *seat)
 {
-	const struct register_act *a =
-		replacement_to(g, account, &g->accounts.list[account].key);
+	const struct public_key *key = &g->accounts.list[account].key;
+	bool held = false;
 
-	while (a && !a->holds_seat)
-		a = replacement_to(g, account, &a->old_key);
-	return a != NULL;
+	while (!public_key_equal(key, seat)) {
+		const struct register_act *a = replacement_to(g, account, key);
+
+		if (!a)
+			return false; /* A vote has revoked the seat's key. */
+		held |= a->holds_seat || !a->has_guardians;
+		key = &a->old_key;
+	}
+	return held;
 }
 
 static int compare_keys(const void *a, const void *b)
@@ -57,7 +66,7 @@ void registrars_follow_keys(struct governance *g)
 		const struct public_key *key = &g->accounts.list[account].key;
 
 		if (public_key_equal(key, &all->members[i]) ||
-		    is_seat_held(g, account))
+		    is_seat_held(g, account, &all->members[i]))
 			continue;
 		all->members[i] = *key;
 		moved = true;
@@ -116,6 +125,17 @@ static bool is_guardian(const struct governance *g,
 	       guardians_contain(guardians_of_act(g, a), account);
 }
 
+/* A thief's guardian could otherwise complete the approval of a recovery, which
+ * closes it to the registrars, and then resign to make it expire. */
+static bool counts_as_guardian(const struct governance *g,
+			       const struct register_act *a, uint32_t account)
+{
+	return is_guardian(g, a, account) ||
+	       (a->has_guardians &&
+		g->accounts.list[account].standing == MEMBER_LEFT &&
+		guardians_contain(&a->guardians, account));
+}
+
 enum err register_check_say(const struct governance *g,
 			    const struct register_act *a, uint32_t account,
 			    struct err_text *text)
@@ -129,8 +149,7 @@ enum err register_check_say(const struct governance *g,
 			      account))
 		return err_set(text, ERR_UNAUTHORISED,
 			       "the member named this guardian recently, and "
-			       "the previous "
-			       "guardians are still in charge "
+			       "the previous guardians are still in charge "
 			       "(register.replace_delay_ms)");
 	return err_set(
 		text, ERR_UNAUTHORISED, "only registrars%s can do this%s",
@@ -163,7 +182,7 @@ governance_register_support(const struct governance *g,
 	if (a->kind == REGISTER_LEAVE || a->is_own)
 		return s;
 	for (uint32_t i = 0; i < a->approval_count; i++) {
-		s.guardians += is_guardian(g, a, a->approvals[i]);
+		s.guardians += counts_as_guardian(g, a, a->approvals[i]);
 		if (!(a->not_registrars >> i & 1))
 			by_registrars[count++] = a->approvals[i];
 	}

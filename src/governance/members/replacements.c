@@ -50,6 +50,23 @@ bool key_was_given_up(const struct governance *g, uint32_t account,
 	return a != NULL;
 }
 
+const struct register_act *latest_recovery(const struct governance *g,
+					   uint32_t account)
+{
+	const struct register_act *a =
+		replacement_to(g, account, &g->accounts.list[account].key);
+
+	while (a && a->is_own)
+		a = replacement_to(g, account, &a->old_key);
+	return a;
+}
+
+bool replacement_was_undone(const struct register_act *a)
+{
+	return a->kind == REGISTER_REPLACE && a->state == REGISTER_OVERTURNED &&
+	       a->appeal_until_ms > 0;
+}
+
 /* Whether only the key's holder has changed the account's key since. */
 static bool leads_to_current_key(const struct governance *g, uint32_t account,
 				 const struct public_key *key)
@@ -68,41 +85,80 @@ static bool leads_to_current_key(const struct governance *g, uint32_t account,
 
 /* ---- Contested replacements: SPEC members 4.6 ---- */
 
-static bool was_stopped_by_holder(const struct register_act *a)
+bool replacement_was_stopped(const struct register_act *a)
 {
 	return a->state == REGISTER_OBJECTED ||
 	       (a->state == REGISTER_FAILED && a->failure == ERR_KEY_REPLACED);
 }
 
-static bool was_contested_since(const struct governance *g, uint32_t account,
-				uint64_t time_ms)
+bool replacement_is_recent(const struct governance *g,
+			   const struct register_act *a)
 {
-	const struct register_act *a = first_done(g, account);
-
-	while (a && !(a->is_contested && a->due_ms >= time_ms))
-		a = next_done(g, a);
-	return a != NULL;
+	return g->advance.time_ms <
+	       later(a->created_ms,
+		     governance_param_global(&g->params,
+					     PARAM_REGISTER_APPEAL_MS));
 }
 
-/* The stopped attempt that this replacement repeats, or NULL. Only the latest
- * act with the same new key counts, so that a vote against it is final. */
+/* The author decides this, and not the approvals: a thief's guardian can
+ * complete the approval before the second registrar does. */
+static bool is_by_registrar(const struct register_act *a)
+{
+	return a->has_guardians && !a->is_own && !(a->not_registrars & 1);
+}
+
+/* Whether executing the recovery ends the dispute over the account. */
+static bool is_decisive(const struct register_act *a)
+{
+	return a->is_contested || is_by_registrar(a);
+}
+
+/* Whether a decisive recovery, or a vote that undid a recovery, has settled who
+ * holds the account at or after this time. */
+static bool was_settled_since(const struct governance *g, uint32_t account,
+			      uint64_t time_ms)
+{
+	const struct register_act *a = register_act_of(
+		g, governance_profile(g, account)->last_replacement);
+
+	for (; a; a = register_act_of(g, a->previous_replacement))
+		if (a->due_ms >= time_ms && !a->is_own &&
+		    (replacement_was_undone(a) ||
+		     (a->state == REGISTER_DONE && is_decisive(a))))
+			return true;
+	return false;
+}
+
+static bool may_repeat(const struct governance *g,
+		       const struct register_act *attempt, uint32_t account)
+{
+	return replacement_was_stopped(attempt) &&
+	       (governance_is_registrar(g, account) ||
+		guardians_contain(guardians_of_act(g, attempt), account));
+}
+
+/* The stopped attempt that this replacement repeats, or NULL. The proof of the
+ * new key is public, so a thief's guardians can propose the same key. Their
+ * acts must not hide the attempt; only a vote against the key does. */
 static const struct register_act *find_attempt(const struct governance *g,
 					       const struct register_act *a)
 {
-	uint64_t window_ms =
-		governance_param_global(&g->params, PARAM_REGISTER_APPEAL_MS);
 	const struct register_act *other =
 		register_act_of(g, governance_profile(g, a->member)->last_act);
 
-	for (; other && a->created_ms < later(other->created_ms, window_ms);
+	if (!reserved_keys_attempt(g, &a->new_key))
+		return NULL;
+	for (; other && replacement_is_recent(g, other);
 	     other = register_act_of(g, other->previous)) {
 		if (other->kind != REGISTER_REPLACE ||
 		    !public_key_equal(&other->new_key, &a->new_key))
 			continue;
-		if (!was_stopped_by_holder(other) ||
-		    was_contested_since(g, a->member, other->due_ms))
+		if (other->state == REGISTER_OVERTURNED)
 			return NULL;
-		return other;
+		if (may_repeat(g, other, a->author))
+			return was_settled_since(g, a->member, other->due_ms)
+				       ? NULL
+				       : other;
 	}
 	return NULL;
 }
@@ -122,21 +178,20 @@ void replacement_classify(const struct governance *g, struct register_act *a)
 			: *governance_guardians_at(g, a->member, a->created_ms);
 }
 
-/* The thief may have had replacements proposed through guardians of their own.
- * The registrars' contested replacement survives, because the thief cannot have
- * arranged it. */
-static void fail_rivals(struct governance *g, const struct register_act *winner)
+/* The previous holder may have had replacements proposed through guardians of
+ * their own. A registrar's contested replacement survives another recovery,
+ * because a thief cannot have arranged it, but it does not survive a vote. */
+static void fail_rivals(struct governance *g, const struct register_act *winner,
+			bool by_vote)
 {
 	uint32_t number = governance_profile(g, winner->member)->last_pending;
 
 	while (number > 0) {
 		struct register_act *a = register_act_of(g, number);
-		const struct register_support s =
-			governance_register_support(g, a);
 
 		number = a->previous_pending;
 		if (a == winner || a->kind != REGISTER_REPLACE ||
-		    (a->is_contested && register_support_has_registrars(&s)))
+		    (!by_vote && a->is_contested && is_by_registrar(a)))
 			continue;
 		a->failure = ERR_KEY_REPLACED;
 		register_become(g, a, REGISTER_FAILED, g->advance.time_ms);
@@ -162,10 +217,14 @@ static enum err check_old_key(const struct governance *g,
 static bool has_reserved_key(const struct governance *g,
 			     const struct register_act *a)
 {
-	const struct register_act *other = register_act_of(
-		g, governance_profile(g, a->member)->last_pending);
+	const struct register_act *other =
+		reserved_keys_attempt(g, &a->new_key);
 
-	for (; other; other = register_act_of(g, other->previous_pending))
+	if (other && other->member == a->member)
+		return true;
+	for (other = register_act_of(
+		     g, governance_profile(g, a->member)->last_pending);
+	     other; other = register_act_of(g, other->previous_pending))
 		if (other->kind == REGISTER_REPLACE &&
 		    public_key_equal(&other->new_key, &a->new_key))
 			return true;
@@ -192,20 +251,24 @@ static enum err check_replace(const struct governance *g,
 	return err;
 }
 
-/* The account may have been in a thief's hands, so guardians that were named
- * recently cannot be trusted. */
+/* The account may have been in a thief's hands, so its guardians are kept only
+ * if they carried out the recovery themselves. */
 static void secure_account(struct governance *g, struct register_act *a)
 {
 	const struct register_support s = governance_register_support(g, a);
 	const struct member_profile *p = governance_profile(g, a->member);
 
-	/* The act may have been proposed under an earlier version. */
-	a->guardians = *guardians_of_act(g, a);
-	a->has_guardians = true;
+	/* An act from before version 9 has neither roles nor guardians. */
+	if (!a->has_guardians) {
+		a->not_registrars |= !governance_is_registrar(g, a->author);
+		a->guardians = *guardians_of_act(g, a);
+		a->has_guardians = true;
+	}
 	a->holds_seat = !register_support_has_guardians(&s);
-	if (a->is_contested)
-		fail_rivals(g, a);
-	if (a->is_contested || !guardians_equal(&a->guardians, &p->guardians))
+	if (is_decisive(a))
+		fail_rivals(g, a, false);
+	if (p->guardians.count + p->former_guardians.count > 0 &&
+	    (is_decisive(a) || !guardians_equal(&a->guardians, &p->guardians)))
 		guardians_clear(g, a->member);
 }
 
@@ -218,6 +281,19 @@ static void replace(struct governance *g, struct register_act *a)
 	member_tell(g, a->member, MEMBER_STEP_KEY, a->number);
 }
 
+/* Whoever took over the account must not be able to end the membership. */
+static void undo_resignation(struct governance *g, const struct register_act *a)
+{
+	struct register_act *leave = register_act_of(
+		g, governance_profile(g, a->member)->removed_by);
+
+	if (!leave || leave->kind != REGISTER_LEAVE ||
+	    leave->number < a->number || leave->due_ms < a->due_ms)
+		return;
+	REMOVE_EFFECT.undo(g, leave);
+	register_become(g, leave, REGISTER_OVERTURNED, g->advance.time_ms);
+}
+
 /* Remove the guardians: either they approved the replacement, or the person who
  * took over the account named them. */
 static void give_back(struct governance *g, const struct register_act *a)
@@ -225,6 +301,13 @@ static void give_back(struct governance *g, const struct register_act *a)
 	guardians_clear(g, a->member);
 	member_set_key(g, a->member, &a->old_key);
 	member_tell(g, a->member, MEMBER_STEP_KEY, a->number);
+	if (!rule_applies(g, PROTOCOL_KEY_RECOVERY))
+		return;
+	undo_resignation(g, a);
+	/* A thief has the key from before an own replacement too, so a pending
+	 * recovery is still needed then. */
+	if (!a->is_own)
+		fail_rivals(g, a, true);
 }
 
 const struct register_effect REPLACE_EFFECT = {check_replace, replace,

@@ -44,7 +44,8 @@ static struct register_act draft_act(const struct governance *g,
 
 /* A second exclusion would bypass the suspension of the first by an appeal.
  * Several key replacements may be pending, because otherwise one guardian could
- * block the others. */
+ * block the others. For the same reason, a thief's guardians cannot crowd out a
+ * contested replacement. */
 static enum err check_room(const struct governance *g,
 			   const struct register_act *a, struct err_text *text)
 {
@@ -61,7 +62,8 @@ static enum err check_room(const struct governance *g,
 				other->number);
 		count++;
 	}
-	if (count >= LIMIT_GUARDIANS && !governance_is_registrar(g, a->author))
+	if (count >= LIMIT_GUARDIANS && !a->is_contested &&
+	    !governance_is_registrar(g, a->author))
 		return err_set(text, ERR_TOO_MANY_OPEN,
 			       "%u acts about this member are pending", count);
 	return ERR_OK;

@@ -1,6 +1,7 @@
-/* Index of the keys that pending acts will give to accounts. Such a key is
- * public before it is used, so anybody could otherwise make the act fail by
- * creating an account for the key. SPEC members 4. */
+/* Index of the keys that pending acts will give to accounts, and of the new
+ * keys of stopped replacements that can still be repeated. Such a key is public
+ * before it is used, so anybody could otherwise make the act fail by creating
+ * an account for the key. SPEC members 4. */
 #include "crypto/keyed_uthash.h"
 #include "governance/internal.h"
 
@@ -8,7 +9,8 @@
 
 struct reserved_key {
 	struct public_key key;
-	uint32_t acts;
+	uint32_t acts;	  /* pending acts that introduce the key */
+	uint32_t stopped; /* the newest stopped replacement with it; 0: none */
 	UT_hash_handle hh;
 };
 
@@ -29,7 +31,8 @@ static struct key_list new_keys(const struct register_act *a)
 				 a->kind == REGISTER_INVITE ? a->count : 0};
 }
 
-static void reserve(struct member_register *r, const struct public_key *key)
+static struct reserved_key *find_or_add(struct member_register *r,
+					const struct public_key *key)
 {
 	struct reserved_key *entry = find(r, key);
 
@@ -38,7 +41,7 @@ static void reserve(struct member_register *r, const struct public_key *key)
 		entry->key = *key;
 		HASH_ADD(hh, r->reserved, key, PUBLIC_KEY_BYTES, entry);
 	}
-	entry->acts++;
+	return entry;
 }
 
 static void release(struct member_register *r, const struct public_key *key)
@@ -46,7 +49,7 @@ static void release(struct member_register *r, const struct public_key *key)
 	struct reserved_key *entry = find(r, key);
 
 	assert(entry);
-	if (--entry->acts > 0)
+	if (--entry->acts > 0 || entry->stopped > 0)
 		return;
 	HASH_DEL(r->reserved, entry);
 	free(entry);
@@ -57,7 +60,18 @@ void reserved_keys_add(struct member_register *r, const struct register_act *a)
 	const struct key_list keys = new_keys(a);
 
 	for (uint32_t i = 0; i < keys.count; i++)
-		reserve(r, &keys.list[i]);
+		find_or_add(r, &keys.list[i])->acts++;
+}
+
+void reserved_keys_keep(struct member_register *r, const struct register_act *a)
+{
+	struct reserved_key *entry;
+
+	if (!replacement_was_stopped(a))
+		return;
+	entry = find_or_add(r, &a->new_key);
+	if (a->number > entry->stopped)
+		entry->stopped = a->number;
 }
 
 void reserved_keys_remove(struct member_register *r,
@@ -82,8 +96,20 @@ void reserved_keys_fini(struct member_register *r)
 	}
 }
 
+const struct register_act *reserved_keys_attempt(const struct governance *g,
+						 const struct public_key *key)
+{
+	const struct reserved_key *entry = find(&g->roll, key);
+	const struct register_act *a =
+		entry ? register_act_of(g, entry->stopped) : NULL;
+
+	return a && replacement_is_recent(g, a) ? a : NULL;
+}
+
 bool key_is_reserved(const struct governance *g, const struct public_key *key)
 {
-	return rule_applies(g, PROTOCOL_RESERVED_KEYS) &&
-	       find(&g->roll, key) != NULL;
+	const struct reserved_key *entry = find(&g->roll, key);
+
+	return rule_applies(g, PROTOCOL_RESERVED_KEYS) && entry &&
+	       (entry->acts > 0 || reserved_keys_attempt(g, key));
 }
