@@ -1,14 +1,15 @@
 #include "tests/unit/support/members_fixture.h"
 
 #include "base/arena.h"
-#include "base/protocol.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 struct world *club;
+uint32_t club_reload_interval = 1;
 static struct ledger *twin;
+static bool seals_epoch; /* the next block */
 
 /* ---- The club ---- */
 
@@ -38,6 +39,11 @@ void club_plan(uint32_t protocol)
 	g->protocol = protocol;
 	genesis_params_fast(g);
 	g->governance.value[PARAM_EPOCH_MS] = MS_DAY;
+	/* A long wait must not look like a halt of the network. */
+	if (protocol >= PROTOCOL_HALT_EXTENSION)
+		g->governance.value[PARAM_HALT_MIN_MS] = 365 * MS_DAY;
+	else
+		g->network.value[NETWORK_CONSENSUS_HEARTBEAT_MS] = 0;
 	g->council = (struct council){1, {account_key(3)}, 1, 1};
 	assert_int_equal(genesis_add_validator(g, &key, 1, "v", NULL), ERR_OK);
 	for (uint32_t i = 0; i < MEMBERS; i++) {
@@ -57,8 +63,7 @@ void club_plan(uint32_t protocol)
 
 int club_of_heads(void **state)
 {
-	(void)state;
-	club_plan(PROTOCOL_MEMBERS);
+	club_plan(*(const uint32_t *)*state);
 	genesis_preset_members(&club->genesis);
 	world_start(club);
 	return (int)genesis_check(&club->genesis, NULL);
@@ -66,8 +71,7 @@ int club_of_heads(void **state)
 
 int club_of_tokens(void **state)
 {
-	(void)state;
-	club_plan(PROTOCOL_MEMBERS);
+	club_plan(*(const uint32_t *)*state);
 	world_start(club);
 	return 0;
 }
@@ -83,6 +87,12 @@ int club_close(void **state)
 const struct governance *gov(void)
 {
 	return ledger_governance(club->l);
+}
+
+bool club_runs_version_9(void)
+{
+	return governance_protocol(gov(), ledger_last_block(club->l)->height) >=
+	       9;
 }
 
 uint32_t index_of(uint32_t who)
@@ -114,6 +124,13 @@ struct bytes words(const char *text)
 	return (struct bytes){(const uint8_t *)text, strlen(text)};
 }
 
+bool is_key_of(const struct public_key *key, uint32_t who)
+{
+	const struct public_key want = account_key(who);
+
+	return public_key_equal(key, &want);
+}
+
 /* ---- Blocks ---- */
 
 void club_begin(uint64_t later_ms)
@@ -121,9 +138,13 @@ void club_begin(uint64_t later_ms)
 	const struct ledger_block block = {
 		.height = ledger_last_block(club->l)->height + 1,
 		.time_ms = club->time_ms += later_ms,
+		.epoch = club->epoch,
+		.seals = seals_epoch,
 	};
 
-	twin = reload(club);
+	seals_epoch = false;
+	if (!twin)
+		twin = reload(club);
 	ledger_block_begin(club->l, &block);
 	ledger_block_begin(twin, &block);
 	assert_true(ledger_work_some(club->l, UINT32_MAX));
@@ -171,7 +192,8 @@ void club_end(void)
 	ledger_root(club->l, &root);
 	ledger_root(twin, &other);
 	assert_memory_equal(&root, &other, sizeof(root));
-	ledger_free(&twin);
+	if (up.block.height % club_reload_interval == 0)
+		ledger_free(&twin);
 }
 
 void club_wait(uint64_t ms)
@@ -297,6 +319,14 @@ struct payload appeal(uint32_t act)
 		       (struct action){ACTION_APPEAL, .appeal = {act}});
 }
 
+struct payload elect(uint32_t first, uint32_t count, uint32_t threshold)
+{
+	return propose(TYPE_CONSTITUTIONAL,
+		       (struct action){ACTION_REGISTRARS,
+				       .registrars = {keys_of(first, count),
+						      threshold}});
+}
+
 struct payload ballot(uint32_t proposal, enum choice choice)
 {
 	static struct ballot kept;
@@ -347,4 +377,52 @@ enum proposal_state decide(uint32_t number, enum choice choice)
 	for (uint32_t who = 0; who < 3; who++)
 		assert_does(who, ballot(number, choice));
 	return see_out(number);
+}
+
+uint32_t carry_through(struct payload act)
+{
+	uint32_t number = enact(act);
+
+	club_wait(DELAY_MS);
+	assert_int_equal(act_of(number)->state, REGISTER_DONE);
+	return number;
+}
+
+void overturn(uint32_t who, uint32_t act)
+{
+	assert_int_equal(decide(open_vote(who, appeal(act)), CHOICE_FOR),
+			 STATE_EXECUTED);
+	assert_int_equal(act_of(act)->state, REGISTER_OVERTURNED);
+}
+
+void club_schedule_upgrade(void)
+{
+	const struct action upgrade = {
+		ACTION_UPGRADE,
+		.upgrade = {9,
+			    .height = ledger_last_block(club->l)->height + 9}};
+
+	assert_int_equal(decide(open_vote(0, propose(TYPE_TECHNICAL, upgrade)),
+				CHOICE_FOR),
+			 STATE_EXECUTED);
+}
+
+void club_upgrade(void)
+{
+	struct payload declare = {PAYLOAD_DECLARE, .declare = {.protocol = 9}};
+	struct checkpoint checkpoint;
+
+	assert_does(VALIDATOR, name_is(""));
+	club_wait(MS_SECOND);
+	assert_true(ledger_checkpoint(club->l, &checkpoint));
+	declare.declare.height = checkpoint.height;
+	checkpoint_digest(&declare.declare.checkpoint, &club->hash,
+			  &checkpoint);
+	assert_does(VALIDATOR, declare);
+	club_wait(0);
+	seals_epoch = true;
+	club_wait(0);
+	club->epoch++;
+	club_wait(0);
+	assert_true(club_runs_version_9());
 }

@@ -1,4 +1,4 @@
-/* Fixture for tests of protocol version 6: a club with a membership register.
+/* Fixture for tests of the membership rules: a club with a membership register.
  * Every block is also applied to a ledger reloaded from the preceding records,
  * and both ledgers must reach the same state root.
  *
@@ -8,6 +8,7 @@
 #ifndef BCAI_TESTS_MEMBERS_FIXTURE_H
 #define BCAI_TESTS_MEMBERS_FIXTURE_H
 
+#include "base/protocol.h"
 #include "governance/members/members.h"
 #include "governance/payload.h"
 #include "tests/unit/support/ledger_fixture.h"
@@ -22,18 +23,37 @@
 #define VALIDATOR 1000
 #define DELAY_MS  3000 /* of replacements and exclusions */
 
+#define CONTESTED_MS 10000 /* delay of a contested replacement */
+
 extern struct world *club;
+/* The second ledger is reloaded before every n-th block (default: 1). */
+extern uint32_t club_reload_interval;
 
 /* club_plan prepares only the genesis, for world_start. The following functions
- * also start the club, with one vote per member or with tokens. */
+ * also start the club, with one vote per member or with tokens. `state` points
+ * to a pointer to the protocol version. */
 void club_plan(uint32_t protocol);
 int club_of_heads(void **state);
 int club_of_tokens(void **state);
 int club_close(void **state);
-#define HEADS(test)                                                            \
-	cmocka_unit_test_setup_teardown(test, club_of_heads, club_close)
-#define TOKENS(test)                                                           \
-	cmocka_unit_test_setup_teardown(test, club_of_tokens, club_close)
+#define CLUB_TEST(version, test, setup)                                        \
+	{                                                                      \
+#test "_v" #version, test, setup, club_close, &(uint32_t)      \
+		{                                                              \
+			version                                                \
+		}                                                              \
+	}
+#define HEADS_IN(version, test)	 CLUB_TEST(version, test, club_of_heads)
+#define TOKENS_IN(version, test) CLUB_TEST(version, test, club_of_tokens)
+/* Run the test with the first and with the second generation of the rules. */
+#define HEADS(test)  HEADS_IN(6, test), HEADS_IN(9, test)
+#define TOKENS(test) TOKENS_IN(6, test), TOKENS_IN(9, test)
+
+bool club_runs_version_9(void);
+/* Pass a proposal to upgrade to version 9. Later, club_upgrade activates that
+ * version, which takes one second of block time. */
+void club_schedule_upgrade(void);
+void club_upgrade(void);
 
 const struct governance *gov(void);
 uint32_t index_of(uint32_t who);
@@ -41,6 +61,7 @@ enum member_state state_of(uint32_t who);
 const struct proposal *proposal_of(uint32_t number);
 const struct register_act *act_of(uint32_t number);
 struct bytes words(const char *text);
+bool is_key_of(const struct public_key *key, uint32_t who);
 
 /* A block that much later, either built in steps or empty. */
 void club_begin(uint64_t later_ms);
@@ -72,12 +93,17 @@ struct payload propose(enum proposal_type type, struct action action);
 struct payload set_parameter(enum proposal_type type, const char *key,
 			     uint64_t value);
 struct payload appeal(uint32_t act);
+struct payload elect(uint32_t first, uint32_t count, uint32_t threshold);
 struct payload ballot(uint32_t proposal, enum choice choice);
 struct payload delegate_to(uint32_t who);
 struct payload pay(uint32_t who, uint64_t amount);
 
 /* Registrars 0 and 1 approve the act. Returns its number. */
 uint32_t enact(struct payload act);
+/* The same, and wait until the act is done. */
+uint32_t carry_through(struct payload act);
+/* `who` appeals against the act, and the appeal passes. */
+void overturn(uint32_t who, uint32_t act);
 
 /* Submit a proposal and open its vote. Returns its number. */
 uint32_t open_vote(uint32_t who, struct payload proposal);

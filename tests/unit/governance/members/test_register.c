@@ -1,41 +1,11 @@
 /* Tests of the membership register: invitations, lost keys, exclusions and
  * appeals. */
+#include "governance/detectors/detect.h"
 #include "tests/unit/support/members_fixture.h"
 
 static uint32_t voters(void)
 {
 	return governance_total(gov())->voters;
-}
-
-static bool is_key_of(const struct public_key *key, uint32_t who)
-{
-	const struct public_key want = account_key(who);
-
-	return public_key_equal(key, &want);
-}
-
-static uint32_t carry_through(struct payload act)
-{
-	uint32_t number = enact(act);
-
-	club_wait(DELAY_MS);
-	assert_int_equal(act_of(number)->state, REGISTER_DONE);
-	return number;
-}
-
-static void overturn(uint32_t who, uint32_t act)
-{
-	assert_int_equal(decide(open_vote(who, appeal(act)), CHOICE_FOR),
-			 STATE_EXECUTED);
-	assert_int_equal(act_of(act)->state, REGISTER_OVERTURNED);
-}
-
-static struct payload elect(uint32_t first, uint32_t count, uint32_t threshold)
-{
-	return propose(TYPE_CONSTITUTIONAL,
-		       (struct action){ACTION_REGISTRARS,
-				       .registrars = {keys_of(first, count),
-						      threshold}});
 }
 
 static struct payload veto(uint32_t proposal)
@@ -84,9 +54,12 @@ static void an_invitation_signs_one_acceptance_and_gives_one_vote(void **state)
 	assert_int_equal(governance_profile(gov(), index_of(200))->invited_by,
 			 1);
 	assert_string_equal(governance_name(gov(), index_of(200)), "Zoë");
-	assert_gets(200, ballot(1, CHOICE_FOR), ERR_NOT_ELIGIBLE);
+	/* From version 9 on, the preset lets both invitations count. */
+	assert_gets(200, ballot(1, CHOICE_FOR),
+		    club_runs_version_9() ? ERR_OK : ERR_NOT_ELIGIBLE);
 	assert_does(200, ballot(open_vote(200, submit()), CHOICE_FOR));
-	assert_int_equal(proposal_of(2)->total.power.tokens, MEMBERS + 1);
+	assert_int_equal(proposal_of(2)->total.power.tokens,
+			 MEMBERS + 1 + club_runs_version_9());
 }
 
 static void with_tokens_an_invitation_gives_an_empty_account(void **state)
@@ -129,17 +102,22 @@ static void a_registrars_invitations_per_epoch_are_limited(void **state)
 {
 	(void)state;
 	assert_gets(0, invite(2000, LIMIT_INVITATIONS + 1), ERR_TOO_LARGE);
-	for (int i = 0; i < 5; i++)
-		assert_does(0, invite(2000, LIMIT_INVITATIONS));
-	assert_gets(0, invite(2000, 1), ERR_MEMBER_RATE);
+	for (uint32_t i = 0; i < 5; i++)
+		assert_does(0, invite(2000 + 1000 * i, LIMIT_INVITATIONS));
+	assert_gets(0, invite(100, 1), ERR_MEMBER_RATE);
 	club_wait(MS_DAY);
-	enact(invite(2000, 1));
+	if (club_runs_version_9()) {
+		assert_gets(0, invite(4000, 1), ERR_KEY_RESERVED);
+		assert_does(0, invite(100, 1));
+		return;
+	}
+	enact(invite(4000, 1));
 	assert_does(1, approve(3));
 	assert_int_equal(act_of(3)->failure, ERR_KEY_IN_USE);
 	assert_int_equal(governance_account_count(gov()), MEMBERS + 2);
 }
 
-static void new_members_who_vote_alike_raise_no_alert(void **state)
+static void new_members_who_vote_alike_raise_no_voting_alert(void **state)
 {
 	(void)state;
 	assert_does(0, invite(2000, 150));
@@ -156,7 +134,9 @@ static void new_members_who_vote_alike_raise_no_alert(void **state)
 				 ERR_OK);
 	club_end();
 	assert_int_equal(see_out(1), STATE_PASSED);
-	assert_int_equal(governance_alert_count(gov()), 0);
+	for (uint32_t n = 1; n <= governance_alert_count(gov()); n++)
+		assert_true(club_runs_version_9() &&
+			    governance_alert(gov(), n)->kind == DETECT_GROWTH);
 }
 
 /* ---- Keys ---- */
@@ -247,6 +227,7 @@ static void a_seat_does_not_pass_to_a_new_key(void **state)
 	assert_gets(203, veto(2), ERR_UNAUTHORISED);
 	assert_int_equal(decide(1, CHOICE_FOR), STATE_CANCELLED);
 	carry_through(replace(2, 202));
+	/* From version 9 on, a registrar's seat follows later. */
 	assert_gets(202, invite(100, 1), ERR_UNAUTHORISED);
 	assert_gets(4, elect(2, 1, 1), ERR_KEY_REPLACED);
 }
@@ -470,7 +451,7 @@ int main(void)
 		TOKENS(with_tokens_an_invitation_gives_an_empty_account),
 		HEADS(invitations_expire_and_are_withdrawn),
 		HEADS(a_registrars_invitations_per_epoch_are_limited),
-		HEADS(new_members_who_vote_alike_raise_no_alert),
+		HEADS(new_members_who_vote_alike_raise_no_voting_alert),
 		TOKENS(a_new_key_keeps_the_account_and_votes_only_later),
 		HEADS(the_old_key_objects_and_an_author_retracts),
 		HEADS(guardians_can_only_replace_a_key),
@@ -483,7 +464,7 @@ int main(void)
 		HEADS(an_appeal_restores_a_replaced_key),
 		HEADS(an_appeal_revokes_invitations_and_their_accounts),
 		HEADS(removed_registrars_cannot_complete_an_act),
-		TOKENS(free_appeals_leave_capacity_for_proposals),
+		TOKENS_IN(8, free_appeals_leave_capacity_for_proposals),
 		TOKENS(an_award_does_not_fail_if_its_recipient_leaves),
 		HEADS(the_last_member_cannot_be_removed),
 	};

@@ -1,5 +1,6 @@
 /* Tests of the membership register with random transactions and with corrupt
  * records. */
+#include "governance/members/records.h"
 #include "tests/unit/support/members_fixture.h"
 
 #include <stdlib.h>
@@ -68,7 +69,7 @@ static void send_any(void)
 			   below(2) ? withdraw(stranger, 1) : exclude(other));
 		break;
 	case 2:
-		club_apply(who, replace(3 + other, stranger));
+		club_apply(who, replace(below(4) ? 3 + other : who, stranger));
 		break;
 	case 3:
 		club_apply(stranger,
@@ -177,8 +178,19 @@ static void make_records_of_each_kind(void)
 	assert_does(7, resign());
 	assert_does(0, invite(110, 2));
 	enact(replace(8, 208));
+	if (club_runs_version_9()) {
+		assert_does(200, guardians(3, 1, 1));
+		assert_does(4, replace(4, 204));
+	}
 	qsort(club->disk.records, club->disk.count, sizeof(struct record),
 	      record_compare);
+}
+
+/* Such a ballot stays on the disk, but is no part of the state. */
+static bool is_closed_ballot(const struct record *r)
+{
+	return r->key[0] == 'B' &&
+	       proposal_of(r->key[4])->state != STATE_VOTING;
 }
 
 /* A state that loads must also be able to apply further blocks. */
@@ -191,7 +203,7 @@ static enum err load_without(const struct record *missing)
 	for (size_t i = 0; !err && i < club->disk.count; i++) {
 		const struct record *r = &club->disk.records[i];
 
-		if (r != missing)
+		if (r != missing && !is_closed_ballot(r))
 			err = ledger_load(l, key_of(r), value_of(r), NULL);
 	}
 	if (!err)
@@ -213,13 +225,18 @@ static void a_missing_or_truncated_record_is_refused(void **state)
 	assert_int_equal(load_without(NULL), ERR_OK);
 	for (size_t i = 0; i < club->disk.count; i++) {
 		struct record *r = &club->disk.records[i];
-		size_t size = r->value_size;
+		size_t size = r->value_size, loaded = 0;
 
 		if (!strchr("AGKPag", r->key[0]))
 			continue;
 		assert_int_equal(load_without(r), ERR_DATA_DAMAGED);
 		for (r->value_size = 0; r->value_size < size; r->value_size++)
-			assert_int_equal(load_without(NULL), ERR_DATA_DAMAGED);
+			loaded += load_without(NULL) != ERR_DATA_DAMAGED;
+		/* Without the optional fields of version 9, these two are valid
+		 * records of an earlier version. */
+		assert_in_range(loaded, 0,
+				club_runs_version_9() &&
+					strchr("Pa", r->key[0]));
 	}
 }
 
@@ -247,6 +264,110 @@ static void a_changed_byte_is_refused_or_harmless(void **state)
 	assert_true(refused > all / 2);
 }
 
+static struct record *record_of(uint8_t kind, uint32_t number)
+{
+	struct record *r = club->disk.records;
+
+	while (r->key[0] != kind || r->key[4] != number)
+		r++;
+	return r;
+}
+
+/* Load the state with this act in place of the stored one. */
+static enum err load_with_act(const struct register_act *a)
+{
+	struct record *r = record_of('a', a->number), kept = *r;
+	uint8_t value[512];
+	struct writer w;
+	enum err err;
+
+	writer_init(&w, value, sizeof(value));
+	register_act_record_write(&w, a);
+	r->value = value;
+	r->value_size = w.size;
+	err = load_without(NULL);
+	*r = kept;
+	return err;
+}
+
+#define assert_act_is_refused(number, change)                                  \
+	do {                                                                   \
+		struct register_act a = *act_of(number);                       \
+                                                                               \
+		assert_int_equal(load_with_act(&a), ERR_OK);                   \
+		change;                                                        \
+		assert_int_equal(load_with_act(&a), ERR_DATA_DAMAGED);         \
+	} while (0)
+
+static void impossible_fields_of_an_act_are_refused(void **state)
+{
+	enum { INVITE = 1, DONE = 3, PENDING = 7, OWN = 8 };
+	const struct guardian_set unknown = {1, 1, {99}}, self = {1, 1, {8}};
+
+	(void)state;
+	make_records_of_each_kind();
+	assert_act_is_refused(INVITE, a.has_guardians = true);
+	assert_act_is_refused(INVITE, a.is_contested = true);
+	assert_act_is_refused(INVITE, a.not_registrars = 4);
+	assert_act_is_refused(DONE, a.has_guardians = false);
+	assert_act_is_refused(DONE, a.appeal_until_ms = 0);
+	assert_act_is_refused(DONE, a.new_key = a.old_key);
+	assert_act_is_refused(PENDING, a.is_own = true);
+	assert_act_is_refused(PENDING, a.holds_seat = true);
+	assert_act_is_refused(PENDING, a.guardians = unknown);
+	assert_act_is_refused(PENDING, a.guardians = self);
+	assert_act_is_refused(PENDING, a.guardians.threshold = 1);
+	assert_act_is_refused(OWN, a.old_key = account_key(5));
+}
+
+/* Load the state with one byte changed, counted from the end of a record. */
+static enum err load_with_byte(struct record *r, size_t from_end, uint8_t byte)
+{
+	uint8_t *at = &r->value[r->value_size - from_end], kept = *at;
+	enum err err;
+
+	*at = byte;
+	err = load_without(NULL);
+	*at = kept;
+	return err;
+}
+
+static void impossible_times_of_an_account_are_refused(void **state)
+{
+	const size_t time_bytes = 6;
+	struct record *r;
+
+	(void)state;
+	carry_through(exclude(7));
+	open_vote(7, appeal(1));
+	for (uint32_t who = 0; who < 3; who++)
+		assert_does(who, ballot(1, CHOICE_FOR));
+	club_wait(15 * MS_SECOND);
+	open_vote(0, submit());
+	see_out(1);
+	assert_does(4, guardians(5, 1, 1));
+	assert_does(4, guardians(6, 1, 1));
+	qsort(club->disk.records, club->disk.count, sizeof(struct record),
+	      record_compare);
+
+	/* This record ends with the previous guardians: 1, 1, account 5. */
+	r = record_of('A', 4);
+	assert_int_equal(load_with_byte(r, 1, 7), ERR_OK);
+	assert_int_equal(load_with_byte(r, 1, 4), ERR_DATA_DAMAGED);
+	assert_int_equal(load_with_byte(r, 1, 99), ERR_DATA_DAMAGED);
+	assert_int_equal(load_with_byte(r, 2, 0), ERR_DATA_DAMAGED);
+	assert_int_equal(load_with_byte(r, 2, 2), ERR_DATA_DAMAGED);
+
+	/* This one ends with the standing and time that proposal 2 sees. */
+	r = record_of('A', 7);
+	assert_int_equal(r->value[r->value_size - time_bytes - 1],
+			 MEMBER_EXCLUDED);
+	assert_int_equal(load_with_byte(r, time_bytes + 1, MEMBER_ACTIVE),
+			 ERR_DATA_DAMAGED);
+	assert_int_equal(load_with_byte(r, time_bytes + 1, MEMBER_WITHDRAWN),
+			 ERR_DATA_DAMAGED);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -254,6 +375,8 @@ int main(void)
 		TOKENS(a_reloaded_token_weighted_club_stays_equal),
 		HEADS(a_missing_or_truncated_record_is_refused),
 		HEADS(a_changed_byte_is_refused_or_harmless),
+		HEADS_IN(9, impossible_fields_of_an_act_are_refused),
+		HEADS_IN(9, impossible_times_of_an_account_are_refused),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
