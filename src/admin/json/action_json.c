@@ -1,6 +1,8 @@
 #include "admin/json/action_json.h"
 
 #include "base/hex.h"
+#include "base/protocol.h"
+#include "governance/network_params.h"
 #include "governance/prose.h"
 
 #include <inttypes.h>
@@ -59,6 +61,9 @@ static void parameter_words(char *out, const struct action_parameter *p)
 
 	if (index < PARAM_COUNT)
 		governance_param_info(&info, index);
+	index = network_param_changeable(p->key, PROTOCOL_VERSION);
+	if (index < NETWORK_PARAM_COUNT)
+		network_param_info(&info, index);
 	param_words(value, info.unit, p->value);
 	snprintf(out, ACTION_WORDS_BYTES, "set %.*s to %s", (int)p->key.size,
 		 (const char *)p->key.data, value);
@@ -113,6 +118,14 @@ static void upgrade_words(char *out, const struct action_upgrade *u)
 {
 	char build[2 * HASH_BYTES + 1];
 
+	if (u->height == UPGRADE_CANCEL_HEIGHT &&
+	    hash_equal(&u->build, &(struct hash){{0}})) {
+		snprintf(out, ACTION_WORDS_BYTES,
+			 "cancel the scheduled upgrade, and stay on protocol "
+			 "version %u",
+			 u->version);
+		return;
+	}
 	hex_encode(build, u->build.b, HASH_BYTES);
 	snprintf(out, ACTION_WORDS_BYTES,
 		 "upgrade to protocol version %u from height %" PRIu64

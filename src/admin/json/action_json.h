@@ -11,6 +11,10 @@ json_t *action_value(const struct action *a);
 json_t *actions_value(const struct action_list *actions);
 json_t *keys_value(struct key_list keys);
 
+/* An upgrade action with this height and no build can only cancel an upgrade,
+ * because the height has always been reached. SPEC governance 11. */
+#define UPGRADE_CANCEL_HEIGHT 1u
+
 /* One line; keys in hex, tokens and points with their decimals. Cut to fit. */
 #define ACTION_WORDS_BYTES 512
 void action_words(char out[ACTION_WORDS_BYTES], const struct action *a);

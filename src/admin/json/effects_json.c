@@ -14,10 +14,18 @@ static void put_parameter(json_t *o, const struct governance *g,
 			  const struct execution *x,
 			  const struct action_parameter *p)
 {
-	size_t index = governance_param_known(
-		p->key, governance_protocol(g, x->height));
+	const uint32_t protocol = governance_protocol(g, x->height);
+	const size_t timing = network_param_changeable(p->key, protocol);
+	const size_t index = governance_param_known(p->key, protocol);
 	struct governance_param_info info;
 
+	if (timing < NETWORK_PARAM_COUNT) {
+		network_param_info(&info, timing);
+		put_change(o, "next_validators",
+			   governance_settings(g)->network.value[timing],
+			   p->value);
+		json_put(o, "unit", json_string(info.unit));
+	}
 	if (index == PARAM_COUNT)
 		return;
 	governance_param_info(&info, index);
@@ -52,6 +60,14 @@ static void put_validator(json_t *o, const struct governance *g,
 		   validator_plan_weight(&governance_settings(g)->validators,
 					 execute_validator(g, actions, v)),
 		   v->weight);
+}
+
+/* Naming the version in force cancels the scheduled upgrade. */
+static void put_upgrade(json_t *o, uint32_t protocol,
+			const struct action_upgrade *u)
+{
+	put_change(o, u->version == protocol ? "at_once" : "upgrade", protocol,
+		   u->version);
 }
 
 static void put_call(json_t *o, const struct rpc_call *call,
@@ -91,8 +107,8 @@ static void put_effect(json_t *o, const struct rpc_call *call,
 			   a->registrars.members.count);
 		break;
 	case ACTION_UPGRADE:
-		put_change(o, "upgrade", governance_protocol(g, p->x.height),
-			   a->upgrade.version);
+		put_upgrade(o, governance_protocol(g, p->x.height),
+			    &a->upgrade);
 		break;
 	case ACTION_TRANSFER:
 		json_put(o, "when", json_string("chain"));

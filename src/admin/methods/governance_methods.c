@@ -8,6 +8,7 @@
 #include "admin/server/rows.h"
 #include "base/arena.h"
 #include "governance/governance.h"
+#include "governance/proposals/slots.h"
 #include "ledger/ledger.h"
 
 #include <stdio.h>
@@ -196,6 +197,17 @@ static void put_reason(struct rpc_call *call, json_t *o,
 		json_put(o, "reason", json_string(text ? text : ""));
 }
 
+/* SPEC governance 7. */
+static void put_waiting(struct rpc_call *call, json_t *o,
+			const struct proposal *p)
+{
+	json_put_flag(
+		o, "waits_for_slot",
+		slots_keep_waiting(call_governance(call), p) &&
+			p->voting_start_ms <=
+				ledger_last_block(call_ledger(call))->time_ms);
+}
+
 json_t *proposal_value(struct rpc_call *call, const struct proposal *p)
 {
 	const struct governance *g = call_governance(call);
@@ -223,6 +235,7 @@ json_t *proposal_value(struct rpc_call *call, const struct proposal *p)
 						    p->number))
 			 : json_null());
 	json_put(o, "action_count", json_count(p->action_count));
+	put_waiting(call, o, p);
 	return o;
 }
 
@@ -377,6 +390,7 @@ enum err rpc_TALLY_GET_handler(struct rpc_call *call)
 	json_put(call->result, "voting_end_ms", json_time(p->voting_end_ms));
 	json_put(call->result, "ended_ms", json_time(p->ended_ms));
 	json_put(call->result, "snapshot_height", json_u64(p->snapshot_height));
+	put_waiting(call, call->result, p);
 	if (p->state == STATE_VOTING)
 		json_put(call->result, "not_voted", not_voted(g, p));
 	json_put(call->result, "carriers", carriers_value(g, p));

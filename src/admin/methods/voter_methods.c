@@ -46,6 +46,7 @@ static json_t *obstacle_value(struct obstacle x)
 /* An account's position on a proposal in any state. */
 struct part {
 	const struct proposal *p;
+	const struct public_key *former_key; /* casts the ballot; or NULL */
 	struct voter_power standing;
 	bool has_voted;
 	struct ballot_record ballot;
@@ -63,6 +64,9 @@ static enum err find_part(struct rpc_call *call, struct part *out,
 	*out = (struct part){.p = p, .standing.total = p->total.power};
 	e = call_ballot(call, &out->ballot, &out->raw, p->number, account);
 	out->has_voted = e == ERR_OK;
+	if (proposal_is_open(p))
+		out->former_key = governance_voting_former_key(
+			call_governance(call), p, account);
 	if (proposal_is_open(p))
 		governance_voter_power(call_governance(call), &out->standing, p,
 				       account);
@@ -143,6 +147,8 @@ static json_t *standing_value(struct rpc_call *call, const struct part *x)
 
 	json_put(o, "may_vote", json_boolean(s->may_vote));
 	json_put(o, "obstacle", obstacle_value(s->obstacle));
+	if (x->former_key)
+		json_put(o, "voting_key", json_key(x->former_key));
 	json_put(o, "own",
 		 proposal_is_open(x->p) || x->has_voted
 			 ? power_value(x, &s->own)

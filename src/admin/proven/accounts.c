@@ -174,8 +174,27 @@ static uint64_t put_lots(json_t *o, const char *name,
 	return sum;
 }
 
-/* SPEC ledger 4. An absent record means that all values are zero. */
-static void put_nonces(json_t *o, struct proven *s, uint32_t account)
+/* `r` is positioned after the nonce window of record `N`. */
+static void put_budget(json_t *o, struct proven *s, struct reader *r)
+{
+	struct governance_params params;
+	uint32_t epoch, bytes;
+
+	read_lend(r, 2 * sizeof(uint32_t)); /* the account's votes */
+	epoch = read_u32(r);
+	bytes = read_u32(r);
+	json_put(o, "bytes_used",
+		 json_u64(epoch == record_totals(s).epoch ? bytes : 0));
+	if (record_params(s, &params, NULL))
+		json_put(o, "bytes_limit",
+			 json_u64(governance_param_global(
+				 &params, PARAM_BYTES_PER_EPOCH)));
+}
+
+/* SPEC ledger 4. An absent record or field means that its values are zero. Only
+ * a network of version 9 or later reports a budget. */
+static void put_nonces(json_t *o, struct proven *s, uint32_t account,
+		       const json_t *said)
 {
 	struct governance_key key;
 	struct bytes record;
@@ -186,6 +205,8 @@ static void put_nonces(json_t *o, struct proven *s, uint32_t account)
 	reader_init(&r, record.data, record.size);
 	json_put(o, "nonce", json_u64(read_u64(&r)));
 	json_put(o, "nonces_used", json_u64(read_u64(&r)));
+	if (json_object_get(said, "bytes_limit"))
+		put_budget(o, s, &r);
 }
 
 static json_t *linked_address(struct proven *s, uint32_t account)
@@ -240,7 +261,7 @@ json_t *expect_voter(struct proven *s, const json_t *params, const json_t *said)
 	json_put(o, "excluded", json_boolean(a.excluded));
 	json_put(o, "one_member_one_vote", json_boolean(counts_heads(s)));
 	put_member_state(o, s, &a, said);
-	put_nonces(o, s, a.index);
+	put_nonces(o, s, a.index, said);
 	json_put(o, "eth_address", linked_address(s, a.index));
 	json_put(o, "delegations", delegations_of(s, &a));
 	return o;

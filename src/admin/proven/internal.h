@@ -62,6 +62,14 @@ bool record_account_of(struct proven *s, struct account_view *out,
  * proposals. For 0, return its first key. */
 json_t *account_key_then(const struct account_view *a, uint32_t proposals);
 
+/* --- proven.c --- */
+
+/* Expect null for each of the optional fields `names` (NULL-terminated) that
+ * the response has and the records do not support, so that an added field is a
+ * mismatch. */
+void expect_absent(json_t *expected, const json_t *said,
+		   const char *const *names);
+
 /* --- accounts.c --- */
 
 /* Returns JSON null if there is no such account. */

@@ -50,8 +50,11 @@ void put_member_state(json_t *o, struct proven *s, const struct account_view *a,
 
 /* --- Acts --- */
 
-static json_t *act_value(struct proven *s, const struct register_act *a)
+static json_t *act_value(struct proven *s, const struct register_act *a,
+			 const json_t *said)
 {
+	static const char *const OPTIONAL[] = {"own", "contested", "holds_seat",
+					       "appeal_until_ms", NULL};
 	json_t *o = json_object();
 
 	put_act_status(o, a);
@@ -62,6 +65,7 @@ static json_t *act_value(struct proven *s, const struct register_act *a)
 	json_put(o, "approvals",
 		 current_keys(s, a->approvals, a->approval_count));
 	put_act_outcome(o, a);
+	expect_absent(o, said, OPTIONAL);
 	return o;
 }
 
@@ -93,7 +97,7 @@ json_t *expect_register_act(struct proven *s, const json_t *params,
 
 	if (!record_act(s, &a, json_get_number(params, "act")))
 		return NULL;
-	o = act_value(s, &a);
+	o = act_value(s, &a, said);
 	list = json_array();
 	for (uint32_t i = 0; i < a.count && !s->enough &&
 			     (a.keys || a.first_account != NO_ACCOUNT);
@@ -114,7 +118,7 @@ json_t *expect_register_row(struct proven *s, const json_t *params,
 	(void)params;
 	if (!record_act(s, &a, json_get_number(said, "act")))
 		return NULL;
-	o = act_value(s, &a);
+	o = act_value(s, &a, said);
 	register_act_fini(&a);
 	return o;
 }
@@ -240,7 +244,8 @@ static json_t *acts_about(struct proven *s, uint32_t member, const json_t *rows)
 			    json_get_number(json_array_get(rows, i), "act")))
 			continue;
 		if (a.member == member)
-			json_push(list, act_value(s, &a));
+			json_push(list,
+				  act_value(s, &a, json_array_get(rows, i)));
 		register_act_fini(&a);
 	}
 	return list;
@@ -276,5 +281,10 @@ json_t *expect_member(struct proven *s, const json_t *params,
 	json_put(o, "guardians", guardians);
 	json_put(o, "guardians_threshold",
 		 json_count(a.profile.guardians.threshold));
+	if (a.profile.former_guardians_until_ms > 0)
+		json_put(o, "guardians_from_ms",
+			 json_u64(a.profile.former_guardians_until_ms));
+	expect_absent(o, said,
+		      (const char *const[]){"guardians_from_ms", NULL});
 	return o;
 }

@@ -233,12 +233,22 @@ static void put_course(json_t *o, struct proven *s, const struct proposal *p,
 	json_put(o, "snapshot_height", json_u64(p->snapshot_height));
 }
 
-static json_t *tally_of(struct proven *s, const struct proposal *p)
+static json_t *tally_of(struct proven *s, const struct proposal *p,
+			const json_t *said)
 {
 	const struct power_sum total =
 		proposal_was_opened(p) ? p->total : record_totals(s).eligible;
+	json_t *o = tally_value_of(p, &total);
 
-	return tally_value_of(p, &total);
+	expect_absent(o, said, (const char *const[]){"fixed_end", NULL});
+	expect_absent(json_object_get(o, "quorum"),
+		      json_object_get(said, "quorum"),
+		      (const char *const[]){"counts_against", NULL});
+	expect_absent(json_object_get(o, "eligible"),
+		      json_object_get(said, "eligible"),
+		      (const char *const[]){"members_before_ms",
+					    "includes_invitations", NULL});
+	return o;
 }
 
 static json_t *row_of(struct proven *s, const struct proposal *p,
@@ -302,7 +312,7 @@ json_t *expect_proposal(struct proven *s, const json_t *params,
 			   p.state == STATE_CANCELLED &&
 				   p.reason == REASON_VETOED,
 			   "overridden", p.overridden));
-	json_put(o, "tally", tally_of(s, &p));
+	json_put(o, "tally", tally_of(s, &p, json_object_get(said, "tally")));
 	return o;
 }
 
@@ -313,7 +323,7 @@ json_t *expect_tally(struct proven *s, const json_t *params, const json_t *said)
 
 	if (!record_proposal(s, &p, json_get_number(params, "proposal")))
 		return NULL;
-	o = tally_of(s, &p);
+	o = tally_of(s, &p, said);
 	put_course(o, s, &p, said);
 	put_texts(o, s, &p, said, false);
 	return o;

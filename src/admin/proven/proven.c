@@ -36,6 +36,16 @@ const struct proven_method *proven_method(enum rpc_method_id method)
 	return METHODS[method].expect ? &METHODS[method] : NULL;
 }
 
+void expect_absent(json_t *expected, const json_t *said,
+		   const char *const *names)
+{
+	for (; *names; names++) {
+		if (json_object_get(said, *names) &&
+		    !json_object_get(expected, *names))
+			json_put(expected, *names, json_null());
+	}
+}
+
 /* Return the member name for a key, or the names for a list of keys. */
 static json_t *names_of(struct proven *s, const json_t *keys)
 {

@@ -152,6 +152,7 @@ static void read_profile(struct reader *r, struct member_profile *p)
 	for (uint32_t i = 0; i < p->guardians.count && !r->bad; i++)
 		p->guardians.accounts[i] =
 			(uint32_t)read_varint_max(r, UINT32_MAX);
+	skip_varints(r, 1 + MEMBER_QUOTAS); /* the counters and their epoch */
 }
 
 static void read_member_parts(struct reader *r, struct account_view *a,
@@ -169,6 +170,10 @@ static void read_member_parts(struct reader *r, struct account_view *a,
 	}
 	if (flags & MEMBER_PART_PROFILE)
 		read_profile(r, &a->profile);
+	if (flags & MEMBER_PART_TIMES) {
+		a->profile.standing_ms = read_varint(r);
+		a->profile.former_guardians_until_ms = read_varint(r);
+	}
 }
 
 bool record_account(struct proven *s, struct account_view *out, uint32_t index)

@@ -55,6 +55,9 @@ static const struct rpc_field PROPOSAL[] = {
 	 "Voting power cast, in millionths of the eligible total; null before "
 	 "voting opens"},
 	{"action_count", "number", "Number of actions in the proposal"},
+	{"waits_for_slot", "boolean or absent",
+	 "True if the planned start has passed, and voting opens when a "
+	 "reserved slot is free (governance.md 7)"},
 	FIELDS_END};
 
 static const struct rpc_field CHOICE[] = {
@@ -308,7 +311,8 @@ static const struct rpc_field REGISTER_ACT[] = {
 	 "Number of registrar approvals required; 0 if registrars cannot "
 	 "approve the act"},
 	{"guardians.approved", "number",
-	 "Number of approvals from the member's current guardians"},
+	 "Number of approvals from the guardians who are in charge of the act "
+	 "(members.md 3.1)"},
 	{"guardians.needed", "number",
 	 "Number of guardian approvals required; 0 if guardians cannot approve "
 	 "the act. Reaching either the registrars' or the guardians' threshold "
@@ -460,8 +464,10 @@ static const struct rpc_field DELEGATION[] = {
 static const struct rpc_field OBSTACLE[] = {
 	{"why", "string",
 	 "Reason why the account has no voting power: excluded, no_member, "
-	 "invited, new_key (key replaced after voting opened), came_later "
-	 "(joined after voting opened), no_reputation, maturing or "
+	 "invited, new_key (the current key is too new for this vote), "
+	 "came_later "
+	 "(joined after voting opened), probation (joined too recently for a "
+	 "vote on the register), no_reputation, maturing or "
 	 "too_little_stake"},
 	{"remedy", "string",
 	 "Recommended next step: ask_registrar, accept_invitation, next_vote, "
@@ -493,7 +499,11 @@ static const struct rpc_field BALLOT[] = {
 static const struct rpc_field STANDING[] = {
 	{"", "proposal", ""},
 	{"may_vote", "boolean",
-	 "Whether a ballot from the account would be accepted now"},
+	 "Whether a ballot from the account would be accepted now, signed with "
+	 "its current key"},
+	{"voting_key", "hash or absent",
+	 "Former key that casts the account's ballot in this vote on the "
+	 "register (members.md 5.4)"},
 	{"obstacle", "obstacle or null",
 	 "Reason why the account has no voting power on this open or upcoming "
 	 "vote; otherwise null"},

@@ -498,7 +498,8 @@ static const struct rpc_field PROPOSAL_PREVIEW[] = {
 	 "Kind of the action. Every action has a row, even if the actions are "
 	 "not executable"},
 	{"effects[].when", "string",
-	 "When the action takes effect: at_once, next_epoch, next_validators, "
+	 "When the action takes effect: at_once, next_epoch, next_validators "
+	 "(with the next consensus epoch), "
 	 "upgrade or chain"},
 	{"effects[].before", "decimal or null",
 	 "Current value of the item that the action changes: a parameter "
@@ -584,6 +585,9 @@ static const struct rpc_field TALLY_GET[] = {
 	{"snapshot_height", "decimal",
 	 "Height of the block that opened voting, at which voting power was "
 	 "fixed; 0 before voting opens"},
+	{"waits_for_slot", "boolean or absent",
+	 "True if the planned start has passed, and voting opens when a "
+	 "reserved slot is free (governance.md 7)"},
 	{"not_voted[]", "object or absent",
 	 "Up to five of the largest accounts that have not voted, directly or "
 	 "through a delegate; absent unless the proposal is in voting"},
@@ -903,14 +907,15 @@ static const struct rpc_field PARAMS_LIST[] = {
 	{"params[].max", "decimal", "Highest allowed value"},
 	{"params[].step", "decimal or null",
 	 "Largest increase or decrease allowed in one change; null if "
-	 "unlimited"},
+	 "unlimited, or limited by a factor (governance.md 12.1)"},
 	{"params[].class", "string",
 	 "Class that determines how the parameter can be changed: normal, "
 	 "fixed or emergency (governance.md 12)"},
 	{"params[].pending", "decimal or null",
 	 "Approved value that is not yet in effect; null if there is none"},
 	{"params[].pending_from_ms", "time or null",
-	 "Time at which `pending` takes effect; null if no value is pending"},
+	 "Time at which `pending` takes effect; null if no value is pending, "
+	 "or if it takes effect with the next consensus epoch"},
 	{"params[].changed_ms", "time or null",
 	 "Time at which a change was last approved; null if there has been "
 	 "none"},
@@ -949,7 +954,9 @@ static const struct rpc_field MEMBER_GET[] = {
 
 static const struct rpc_field REGISTRARS_GET[] = {
 	{"members[]", "hash",
-	 "Public keys of the registrars, as they were voted in"},
+	 "Public keys of the registrars. A former key cannot approve acts; "
+	 "from protocol version 9 on, a seat follows the account's key "
+	 "(members.md 6.5)"},
 	{"members_names[]", "string or null",
 	 "Member names of `members`, in the same order; null for an account "
 	 "without a name"},

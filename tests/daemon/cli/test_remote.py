@@ -78,7 +78,8 @@ def readings(tx):
         ("proposal list", "proposal.list", "id title state reason"),
         ("vote list 1", "vote.list", "votes"),
         ("vote list 2", "vote.list", "votes"),
-        ("voter show cy", "voter.get", "stake nonce lots target eligible eth_address"),
+        ("voter show cy", "voter.get",
+         "stake nonce lots target eligible eth_address bytes_used bytes_limit"),
         ("voter ballots bob", "voter.ballots", "ballots"),
         ("voter list --limit 2", "voter.list", "account name stake"),
         ("delegate list bob --received", "delegation.list", "principal kind"),
@@ -322,7 +323,8 @@ def test_remote_register(context):
     cannot resolve a name to the wrong key."""
     net = context.network(
         validators=1, preset="members", registrars="threshold=1 ann",
-        voters=VOTERS, params=[*PARAMS, "register.exclude_delay_ms=86400000"])
+        voters=VOTERS, params=[*PARAMS, "register.exclude_delay_ms=86400000",
+                               "register.replace_delay_ms=86400000"])
     node, url = net.nodes[0], net.up["nodes"][0]["http"]
     member = Member(net)
     link = member("members", "invite", "--as", "ann", "--url", url).data["link"]
@@ -333,12 +335,14 @@ def test_remote_register(context):
     joined = net.cli(*accept, link, expect=0, environment=direct)
     expect("trust by the link", "first use" in joined.err, False)
     member("members", "guardians", "bob", "cy", "--threshold", "1", "--as", "new")
+    member("members", "guardians", "bob", "--as", "new")
     member("members", "exclude", "cy", "--as", "ann", "--reason", "Moved away")
-    rows = [("members show ZOË", "member.get", "account name state guardians invited_by"),
+    rows = [("members show ZOË", "member.get",
+             "account name state guardians guardians_from_ms invited_by"),
             ("members show cy", "member.get", "acts new_key"),
             ("members list", "member.list", "account name state"),
             ("members show", "registrars.get", "members threshold"),
-            ("members acts 1", "register.act", "kind author invitations"),
+            ("members acts 1", "register.act", "kind author invitations appeal_until_ms"),
             ("members acts", "register.acts", "account ground state")]
     reads_alike(member, node, [row[0] for row in rows])
     absent = member("members", "show", "Nobody", expect=5)
@@ -346,6 +350,15 @@ def test_remote_register(context):
     with Liar(url) as liar:
         deceived = Member(net, liar.url)
         catches_every_field(liar, deceived, rows)
+        member("proposal", "submit", "--as", "ann", "--title", "A roof")
+        net.wait_state(1, "voting")
+        rest(node)
+        for words, method, added in (
+                ("members acts 2", "register.act", {"contested": True}),
+                ("members show bob", "member.get", {"guardians_from_ms": "1"}),
+                ("tally 1", "tally.get", {"fixed_end": True})):
+            liar.lies = {method: lambda a, added=added: {**a, **added}}
+            refuses(deceived, [(words.split(), 6, *added)])
         bob = node.rpc("member.get", name="bob", proof=True)
         liar.lies = {"member.get": lambda _: bob}
         refuses(deceived, [(["delegate", "set", "Zoë", "--as", "ann"], 6, "member.get")])

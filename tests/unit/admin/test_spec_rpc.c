@@ -191,11 +191,23 @@ static void check(const char *of, const struct rpc_field *fields,
 		fail_msg("%s: %s is not documented", of, path);
 }
 
+/* These fields need a history or version that the fixtures lack. They are
+ * tested in test_key_recovery.py and test_rules_explained.py. */
+static bool is_tested_with_processes(const char *name)
+{
+	return strcmp(name, "waits_for_slot") == 0 ||
+	       strcmp(name, "voting_key") == 0 ||
+	       strcmp(name, "bytes_used") == 0 ||
+	       strcmp(name, "bytes_limit") == 0 ||
+	       strcmp(name, "guardians_from_ms") == 0;
+}
+
 /* Check that each of the fields has occurred at least once. */
 static void expect_seen(const char *of, const struct rpc_field *fields)
 {
 	for (; fields->name; fields++) {
-		if (!was_seen(fields))
+		if (!was_seen(fields) &&
+		    !is_tested_with_processes(fields->name))
 			fail_msg("%s: \"%s\" never comes", of, fields->name);
 	}
 }
@@ -475,6 +487,44 @@ static void events_have_the_documented_fields(void **state)
 }
 
 /* Depends on the fields that the preceding tests have seen. */
+static void check_tally_of(const struct proposal *p)
+{
+	json_t *o = tally_value_of(p, &p->total);
+
+	check("tally", object_of("tally"), "", o);
+	json_decref(o);
+}
+
+static void optional_fields_have_the_documented_types(void **state)
+{
+	static char ground[] = "";
+	const struct register_act act = {.kind = REGISTER_REPLACE,
+					 .state = REGISTER_DONE,
+					 .ground = ground,
+					 .is_own = true,
+					 .is_contested = true,
+					 .holds_seat = true,
+					 .appeal_until_ms = 1};
+	struct proposal p = {.state = STATE_VOTING,
+			     .ends_ms = 1,
+			     .rules = {.mechanism = MECHANISM_HEADS,
+				       .fixed_end = true,
+				       .invitations_vote = true,
+				       .quorum_counts_against = true}};
+	json_t *o = json_object(), *value;
+	const char *name;
+
+	(void)state;
+	check_tally_of(&p);
+	p.electorate_ms = 1;
+	check_tally_of(&p);
+	put_act_terms(o, &act);
+	put_act_timing(o, &act);
+	json_object_foreach (o, name, value)
+		check("register_act", object_of("register_act"), name, value);
+	json_decref(o);
+}
+
 static void every_documented_object_field_has_occurred(void **state)
 {
 	(void)state;
@@ -488,6 +538,7 @@ int main(void)
 		cmocka_unit_test(results_have_the_documented_fields),
 		cmocka_unit_test_setup_teardown(
 			events_have_the_documented_fields, set_up, tear_down),
+		cmocka_unit_test(optional_fields_have_the_documented_types),
 		cmocka_unit_test(every_documented_object_field_has_occurred),
 	};
 
