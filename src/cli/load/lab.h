@@ -6,6 +6,14 @@
 
 #include "crypto/hash.h"
 
+/* halt.min_ms of a network that is started here. A stall under load must not
+ * extend its votes. */
+#define LAB_NEVER_A_HALT_MS (365 * MS_DAY)
+
+/* For a running network whose byte budget refuses a transaction. */
+#define LAB_BUDGET_ADVICE                                                      \
+	"start the network with --param account.bytes_per_epoch=4294967295"
+
 struct lab_proposal {
 	bool has_id;
 	struct hash id;

@@ -190,6 +190,12 @@ static enum err make_genesis(struct load *l, struct genesis *genesis)
 	if (!e)
 		e = genesis_param_set(genesis, "proposal.max_per_epoch",
 				      LIMIT_PROPOSALS_OPEN, &l->text);
+	if (!e)
+		e = genesis_param_set(genesis, "account.bytes_per_epoch",
+				      UINT32_MAX, &l->text);
+	if (!e)
+		e = genesis_param_set(genesis, "halt.min_ms",
+				      LAB_NEVER_A_HALT_MS, &l->text);
 	return e ? e : add_accounts(l, genesis);
 }
 
@@ -342,7 +348,10 @@ static enum err make_proposals(struct load *l)
 		e = send(l, &run);
 	for (uint32_t i = 0; !e && i < l->proposal_count; i++) {
 		l->proposals[i] = l->bulk.items[i].proposal;
-		if (l->bulk.items[i].code)
+		if (l->bulk.items[i].code == ERR_BYTE_BUDGET)
+			e = err_set(&l->text, ERR_BYTE_BUDGET,
+				    LAB_BUDGET_ADVICE);
+		else if (l->bulk.items[i].code)
 			e = err_set(
 				&l->text,
 				error_from_number(l->bulk.items[i].code),

@@ -76,6 +76,9 @@ static const struct {
 	/* Months go by in a minute: that is no flood. */
 	{"detect.flood_account", 128},
 	{"detect.flood_all", 128},
+	/* One account funds all voters. */
+	{"account.bytes_per_epoch", UINT32_MAX},
+	{"halt.min_ms", LAB_NEVER_A_HALT_MS},
 	{"standard.mechanism", MECHANISM_TOKEN},
 	{"standard.delay_ms", 0},
 	{"standard.voting_ms", VOTING_MS},
@@ -176,6 +179,9 @@ enum err replay_send(struct replay *r, const char *what)
 	for (uint32_t i = 0; !e && i < r->bulk.count; i++) {
 		const struct bulk_item *item = &r->bulk.items[i];
 
+		if (item->code == ERR_BYTE_BUDGET)
+			return err_set(&r->text, ERR_BYTE_BUDGET,
+				       LAB_BUDGET_ADVICE);
 		if (item->code)
 			return err_set(&r->text, error_from_number(item->code),
 				       "transaction %.8s… (%" PRIu32

@@ -87,3 +87,18 @@ def test_load_http(context):
         expect("that all was measured", min(
             told["latency_ms"]["p50"], told["read_ms"]["p50"], told["tallies"],
             told["peak_rss_mb"]) > 0, True)
+
+
+def test_load_names_the_budget(context):
+    """On a network whose byte budget is used up, `load` names the parameter."""
+    net = context.network(validators=1, voters=[("ann", 9000000, 0)], params=[
+        "account.bytes_per_epoch=327680", "epoch.length_ms=86400000"])
+    node, text = net.nodes[0], os.path.join(context.folder, "text")
+    node.cli("proposal", "submit", "--as", "ann", "--title", "T", "--draft", expect=0)
+    amend = ["proposal", "amend", "1", "--as", "ann", "--description-file", text]
+    while (left := 327680 - int(node.cli("voter", "show", "ann").data["bytes_used"])) > 140:
+        with open(text, "w") as file:
+            file.write("x" * max(1, min(16000, left - 140)))
+        node.cli(*amend, expect=0)
+    refuses(net.cli, [(["load", "--network", net.folder, "--txs", "1"], 1,
+                       "account.bytes_per_epoch")])
