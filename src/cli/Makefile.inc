@@ -21,6 +21,7 @@ libcli_a_SOURCES = \
 	src/cli/core/help.c src/cli/core/help.h \
 	src/cli/core/input.c src/cli/core/input.h \
 	src/cli/core/names.c src/cli/core/names.h \
+	src/cli/core/network_rules.c src/cli/core/network_rules.h \
 	src/cli/core/node.c \
 	src/cli/core/options.c src/cli/core/options.h \
 	src/cli/core/process.c src/cli/core/process.h \
@@ -75,12 +76,14 @@ libcli_a_SOURCES = \
 	src/cli/load/replay_history.c \
 	src/cli/members/accept.c \
 	src/cli/members/acts.c \
+	src/cli/members/explain.c src/cli/members/explain.h \
 	src/cli/members/invitations.c src/cli/members/invitations.h \
 	src/cli/members/invite.c \
 	src/cli/members/list.c \
 	src/cli/members/members.c \
 	src/cli/members/recover.c \
 	src/cli/members/register.c src/cli/members/register.h \
+	src/cli/members/replace_key.c \
 	src/cli/members/show.c \
 	src/cli/operate/dashboard.c \
 	src/cli/operate/debug.c \

@@ -1,8 +1,11 @@
 """A one-validator network with a membership register."""
 
+import os
 import pathlib
+import subprocess
 import time
 
+from lib.assertions import expect
 from lib.clock import Clock
 from lib.network import wait_until
 
@@ -25,6 +28,21 @@ class Club:
 
     def run(self, *words, **options):
         return self.node.cli(*map(str, words), expect=0, **options).data
+
+    def prints(self, *words):
+        """The command's human-readable output, with its notes."""
+        return subprocess.run(
+            [os.path.join(self.net.build, "bcai-gov"), "--socket", self.node.socket,
+             "--keys", self.net.keys, *map(str, words)],
+            env={**os.environ, **self.net.clock.environment}, stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=60,
+            check=True).stdout
+
+    def expect_text(self, words, *parts, absent=()):
+        text = self.prints(*words)
+        expect(f"{words} printed\n{text}",
+               [part for part in parts if part not in text] +
+               [part for part in absent if part in text], [])
 
     def members(self, *words, **options):
         return self.run("members", *words, **options)
@@ -59,10 +77,10 @@ class Club:
             "register.act", act=act)["state"] == "done")
 
 
-def cooperative(context, threshold=1, params=()):
+def cooperative(context, threshold=1, params=(), **options):
     return Club(context, voters=[(name, 1, 0) for name in BOARD],
                 params=[*PARAMS, *DELAYS, *params], preset="members",
-                registrars=f"threshold={threshold} ana,ben")
+                registrars=f"threshold={threshold} ana,ben", **options)
 
 
 def in_days(days):

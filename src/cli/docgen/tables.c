@@ -87,9 +87,10 @@ const struct doc_entry DOC_DAEMON_EXITS[] = {
 	{"0", "Clean shutdown"},
 	{"1", "A failure that may be temporary, such as a full disk or a port "
 	      "in use. Start the node again"},
-	{"20", "Double-sign protection stopped the node: its key is also "
-	       "signing on another machine, or a quorum has certified "
-	       "conflicting or invalid blocks"},
+	{"20", "A safety check stopped the node: its key is also signing on "
+	       "another machine, a quorum has certified conflicting or invalid "
+	       "blocks, or a finalised block contains an invalid transaction "
+	       "(error 315)"},
 	{"21", "Stored data is corrupt"},
 	{"22",
 	 "The data was written by an incompatible release, or the network uses "

@@ -1,6 +1,7 @@
 /* The parameters in force, and those that a new network has. */
 #include "cli/core/cli.h"
 
+#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "ledger/genesis.h"
@@ -9,16 +10,26 @@
 #include <stdio.h>
 #include <string.h>
 
+/* A timing parameter that proposals can change. SPEC governance 12.1. */
+static bool is_timing(const json_t *row)
+{
+	return network_param_find(json_get_text(row, "name")) <
+		       NETWORK_PARAM_COUNT &&
+	       strcmp(json_get_text(row, "class"), "fixed") != 0;
+}
+
 static const char *next_text(struct cli *cli, const json_t *row)
 {
 	static char text[96];
 	const char *pending = json_get_text(row, "pending");
 
 	(void)cli;
-	snprintf(text, sizeof(text), "%s%s%s", pending,
-		 pending[0] ? " from " : "",
-		 pending[0] ? show_time(json_get_number(row, "pending_from_ms"))
-			    : "");
+	if (!pending[0])
+		return "";
+	snprintf(text, sizeof(text), "%s from %s", pending,
+		 is_timing(row)
+			 ? "the next consensus epoch"
+			 : show_time(json_get_number(row, "pending_from_ms")));
 	return text;
 }
 
@@ -37,6 +48,8 @@ static const char *step_text(struct cli *cli, const json_t *row)
 	const char *step = json_get_text(row, "step");
 
 	(void)cli;
+	if (is_timing(row))
+		return "factor 4";
 	return step[0] ? step : "any";
 }
 
@@ -83,19 +96,6 @@ static const char *readable(const json_t *row, const char *field, bool heads)
 		 mechanism_name((uint32_t)value))
 		return mechanism_name((uint32_t)value);
 	return text;
-}
-
-/* The network's protocol version, or 0 if the node does not report it. */
-static uint64_t network_protocol(struct cli *cli)
-{
-	struct admin_error error;
-	json_t *network = NULL;
-	uint64_t protocol = 0;
-
-	if (!cli_ask(cli, "network.get", NULL, &network, &error))
-		protocol = json_get_number(network, "protocol");
-	json_decref(network);
-	return protocol;
 }
 
 /* Mark a parameter that the network's protocol version does not have yet. */
@@ -146,7 +146,7 @@ static void show_params(struct cli *cli, const json_t *list)
 		{"DESCRIPTION", "doc", CELL_TEXT, NULL},
 	};
 	const bool heads = cli_counts_heads(cli);
-	json_t *rows = table_rows(list, "value", heads, network_protocol(cli));
+	json_t *rows = table_rows(list, "value", heads, rules_protocol(cli));
 
 	SHOW_ROWS(cli, rows, COLUMNS);
 	json_decref(rows);
@@ -206,13 +206,17 @@ const struct cli_command COMMAND_PARAMS = {
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments = "",
 	.doc = "List the governance parameters and their limits",
-	.details = "VALUE, PENDING, RANGE and MAX STEP are integers in the "
-		   "given UNIT, the form that --action 'parameter KEY=VALUE' "
-		   "takes. READABLE repeats the value in everyday units. MAX "
-		   "STEP is the largest change that one proposal can make. "
-		   "CLASS \"normal\" can be changed by a parameter proposal, "
-		   "\"emergency\" also by an emergency proposal or the "
-		   "council, and \"fixed\" not at all.",
+	.details =
+		"VALUE, PENDING, RANGE and MAX STEP are integers in the "
+		"given UNIT, the form that --action 'parameter KEY=VALUE' "
+		"takes. READABLE repeats the value in everyday units. MAX "
+		"STEP is the largest change that one proposal can make. "
+		"CLASS \"normal\" can be changed by a parameter proposal, "
+		"\"emergency\" also by an emergency proposal or the "
+		"council, and \"fixed\" not at all. The rules of "
+		"constitutional votes and of the register need a "
+		"constitutional proposal. A change of the timing of consensus "
+		"or checkpoints takes effect with the next consensus epoch.",
 	.options = PARAMS_OPTIONS,
 	.run = cmd_PARAMS,
 };

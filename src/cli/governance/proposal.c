@@ -391,7 +391,7 @@ const struct cli_command COMMAND_PROPOSAL_CANCEL = {
 		   "until voting opens. Anyone can cancel a submitted or open "
 		   "proposal if its proposer's mature stake has fallen below "
 		   "the minimum that applied at submission. A ratification "
-		   "cannot be cancelled.",
+		   "or an appeal cannot be cancelled.",
 	.options = CLI_REASON_OPTIONS,
 	.run = cmd_PROPOSAL_CANCEL,
 };
@@ -426,11 +426,19 @@ const struct cli_command COMMAND_PROPOSAL_VETO = {
 
 /* --- Lists --- */
 
+static const char *state_text(struct cli *cli, const json_t *row)
+{
+	(void)cli;
+	return json_get_flag(row, "waits_for_slot")
+		       ? "submitted, waits for a slot"
+		       : json_get_text(row, "state");
+}
+
 static void show_proposals(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
 		{"#", "proposal", CELL_NUMBER, NULL},
-		{"STATE", "state", CELL_TEXT, NULL},
+		{"STATE", "state", CELL_TEXT, state_text},
 		{"TYPE", "type", CELL_TEXT, NULL},
 		{"VOTING ENDS", "voting_end_ms", CELL_TIME, NULL},
 		{"TURNOUT", "turnout_ppm", CELL_PPM, NULL},
@@ -638,7 +646,7 @@ static void show_proposal(struct cli *cli, const json_t *p)
 	if (json_get_number(p, "submitted_ms") > 0)
 		printf("submitted %s\n",
 		       show_time(json_get_number(p, "submitted_ms")));
-	if (tallied)
+	if (tallied && !json_get_flag(p, "waits_for_slot"))
 		printf("voting    %s to %s\n",
 		       show_time(json_get_number(p, "voting_start_ms")),
 		       show_time(json_get_number(p, "voting_end_ms")));

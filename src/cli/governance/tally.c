@@ -150,6 +150,37 @@ static const char *show_rule(uint64_t bp)
 	return text;
 }
 
+/* ">50%", "≥2/3" or "unanimity". */
+static const char *approval_rule(const json_t *tally)
+{
+	static char text[32];
+	const json_t *approval = json_object_get(tally, "approval");
+	const uint64_t bp = json_get_number(approval, "threshold_bp");
+
+	if (bp == BP_ONE)
+		return "unanimity";
+	snprintf(text, sizeof(text), "%s%s",
+		 json_get_flag(approval, "strict") ? ">" : "≥",
+		 bp == BP_TWO_THIRDS && counts_heads(tally) ? "2/3"
+							    : show_rule(bp));
+	return text;
+}
+
+static const char *floor_ballots(const json_t *tally)
+{
+	return is(tally, "quorum", "counts_against") ? "voted"
+						     : "voted for or abstained";
+}
+
+static const char *quorum_ballots(const json_t *tally)
+{
+	const bool abstain = is(tally, "quorum", "counts_abstain");
+
+	if (is(tally, "quorum", "counts_against"))
+		return abstain ? "every ballot" : "\"for\" and \"against\"";
+	return abstain ? "\"for\" and \"abstain\"" : "only \"for\"";
+}
+
 static void show_verdict(struct cli *cli, bool good)
 {
 	color_begin(cli, good ? COLOR_GREEN : COLOR_RED);
@@ -181,13 +212,13 @@ static void show_rules(struct cli *cli, const json_t *tally)
 				   json_get_number(quorum, "bp")),
 	       show_rule(json_get_number(quorum, "bp")));
 	show_verdict(cli, is(tally, "quorum", "met"));
-	printf("    approval %s of for+against, needs %s%s ", share,
-	       json_get_flag(approval, "strict") ? ">" : "≥",
-	       show_rule(json_get_number(approval, "threshold_bp")));
+	printf("    approval %s of for+against, needs %s ", share,
+	       approval_rule(tally));
 	show_verdict(cli, is(tally, "approval", "met"));
 	if (strcmp(json_get_text(floor, "required"), "0") != 0) {
-		printf("\ntoken floor  %s voted for or abstained, needs %s ",
+		printf("\ntoken floor  %s %s, needs %s ",
 		       show_tokens(json_get_text(floor, "reached")),
+		       floor_ballots(tally),
 		       show_decimal(json_get_text(floor, "required"), 6));
 		show_verdict(cli, is(tally, "floor", "met"));
 	}
@@ -204,8 +235,6 @@ static void show_rules_in_heads(struct cli *cli, const json_t *tally)
 {
 	const json_t *quorum = json_object_get(tally, "quorum");
 	const json_t *floor = json_object_get(tally, "floor");
-	const json_t *approval = json_object_get(tally, "approval");
-	uint64_t bp = json_get_number(approval, "threshold_bp");
 	uint64_t cast = heads_of(tally, "for") + heads_of(tally, "against");
 
 	printf("turnout  %s of %s    quorum %s, needs %s ",
@@ -216,14 +245,14 @@ static void show_rules_in_heads(struct cli *cli, const json_t *tally)
 	       show_count(json_get_number(quorum, "reached")),
 	       show_count(json_get_number(quorum, "required")));
 	show_verdict(cli, is(tally, "quorum", "met"));
-	printf("    approval %s of %s for+against, needs %s%s ",
+	printf("    approval %s of %s for+against, needs %s ",
 	       show_count(heads_of(tally, "for")), show_count(cast),
-	       json_get_flag(approval, "strict") ? ">" : "≥",
-	       bp == BP_TWO_THIRDS ? "2/3" : show_rule(bp));
+	       approval_rule(tally));
 	show_verdict(cli, is(tally, "approval", "met"));
 	if (json_get_number(floor, "required") > 0) {
-		printf("\nfloor    %s voted for or abstained, needs %s ",
+		printf("\nfloor    %s %s, needs %s ",
 		       show_some(json_get_number(floor, "reached"), "member"),
+		       floor_ballots(tally),
 		       show_count(json_get_number(floor, "required")));
 		show_verdict(cli, is(tally, "floor", "met"));
 	}
@@ -237,9 +266,7 @@ static void show_quorum(const json_t *tally)
 	const json_t *eligible = json_object_get(tally, "eligible");
 	uint64_t bp = json_get_number(quorum, "bp");
 
-	printf("quorum   counts %s: ", json_get_flag(quorum, "counts_abstain")
-					       ? "\"for\" and \"abstain\""
-					       : "only \"for\"");
+	printf("quorum   counts %s: ", quorum_ballots(tally));
 	if (counts_heads(tally))
 		printf("%s of %s, needs %s\n",
 		       show_count(json_get_number(quorum, "reached")),
@@ -280,6 +307,28 @@ static void show_base(const json_t *tally)
 	if (counts_heads(tally))
 		puts("power    each member has one vote");
 	show_quorum(tally);
+}
+
+/* Rules that differ from those of an ordinary vote. SPEC members 5.4, 7.4, 8.
+ */
+static void show_special_rules(const json_t *tally)
+{
+	const json_t *eligible = json_object_get(tally, "eligible");
+	const uint64_t before_ms =
+		json_get_number(eligible, "members_before_ms");
+	const char *state = json_get_text(tally, "state");
+
+	if (before_ms > 0)
+		printf("voters   a vote on the register: admissions, "
+		       "exclusions and key recoveries since %s do not count\n",
+		       show_time(before_ms));
+	if (json_get_flag(eligible, "includes_invitations"))
+		puts("voters   an invitation that is valid when voting opens "
+		     "counts as a member");
+	if (json_get_flag(tally, "fixed_end") &&
+	    (strcmp(state, "submitted") == 0 || strcmp(state, "voting") == 0))
+		puts("end      fixed: ballots cannot move it, only a halt of "
+		     "the network can");
 }
 
 static void show_not_voted(struct cli *cli, const json_t *tally)
@@ -368,7 +417,9 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 		put_folded(reason);
 	}
 	state = json_get_text(o, "state");
-	if (strcmp(state, "submitted") == 0)
+	if (json_get_flag(o, "waits_for_slot"))
+		fputs("   opens when a voting slot is free", stdout);
+	else if (strcmp(state, "submitted") == 0)
 		show_when("opens", json_get_number(o, "voting_start_ms"),
 			  false);
 	else if (strcmp(state, "voting") == 0)
@@ -389,6 +440,7 @@ void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
 		show_rules_in_heads(cli, tally);
 	else
 		show_rules(cli, tally);
+	show_special_rules(tally);
 	if (explain)
 		show_base(tally);
 	if (explain)

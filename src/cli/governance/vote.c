@@ -62,7 +62,9 @@ const struct cli_command COMMAND_VOTE = {
 		   "6, the text of each proposal is printed first, and the "
 		   "ballot is valid only for that text. A later ballot on the "
 		   "same proposal replaces the earlier one, up to 16 times. "
-		   "Ballots are public.",
+		   "Ballots are public. In a vote on the register, an account "
+		   "whose key was recently recovered votes with its former "
+		   "key; \"voter power\" names that key.",
 	.options = VOTE_OPTIONS,
 	.run = cmd_VOTE,
 };

@@ -151,6 +151,7 @@ static void show_voter(struct cli *cli, const json_t *v)
 	if (!json_get_flag(v, "one_member_one_vote"))
 		show_holdings(v);
 	show_right(v);
+	voter_show_exclusion(cli, json_get_text(v, "state"));
 	printf("voted on    %" PRIu64 " of %s\n",
 	       json_get_number(part, "voted"),
 	       show_some(json_get_number(part, "eligible"), "proposal"));
@@ -159,6 +160,11 @@ static void show_voter(struct cli *cli, const json_t *v)
 	if (json_object_get(v, "lacking"))
 		printf("incomplete  %s\n", json_get_text(v, "lacking"));
 	show_recent_proposals(json_object_get(v, "proposals"));
+	if (json_get_number(v, "bytes_limit") > 0)
+		printf("budget      %s of %s bytes used in this governance "
+		       "epoch\n",
+		       show_count(json_get_number(v, "bytes_used")),
+		       show_count(json_get_number(v, "bytes_limit")));
 	printf("nonce       %s\n", json_get_text(v, "nonce"));
 }
 
@@ -218,6 +224,9 @@ const struct cli_command COMMAND_VOTER_SHOW = {
 	.arguments_max = 1,
 	.arguments = "KEY|PUBKEY",
 	.doc = "Show an account's stake, nonce and recent activity",
+	.details = "From protocol version 9, also shows the account's byte "
+		   "budget. The budget never prevents a ballot, an objection "
+		   "or an appeal.",
 	.run = cmd_VOTER_SHOW,
 };
 

@@ -1,5 +1,7 @@
 #include "cli/governance/voter_power.h"
 
+#include "base/protocol.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/governance/tally.h"
 #include "cli/signing/resolve_id.h"
@@ -32,6 +34,8 @@ static void show_obstacle(const json_t *x)
 			    "counts in later votes"},
 		{"came_later", "the voting power arrived after voting opened; "
 			       "it counts in later votes"},
+		{"probation", "this is a vote on the register, and the member "
+			      "joined too recently (register.probation_ms)"},
 		{"no_reputation",
 		 "this vote is weighted by reputation, and the account has "
 		 "none; a proposal can award some"},
@@ -98,7 +102,9 @@ static void show_heading(const json_t *vote)
 	printf("#%-11" PRIu64, json_get_number(vote, "proposal"));
 	put_folded(json_get_text(vote, "title"));
 	putchar('\n');
-	if (strcmp(state, "submitted") == 0)
+	if (json_get_flag(vote, "waits_for_slot"))
+		puts("opens       when a voting slot is free");
+	else if (strcmp(state, "submitted") == 0)
 		printf("opens       %s\n",
 		       show_time(json_get_number(vote, "voting_start_ms")));
 	else if (strcmp(state, "voting") == 0)
@@ -127,6 +133,7 @@ static void show_standing(struct cli *cli, const json_t *vote, bool heads)
 {
 	const json_t *own = json_object_get(vote, "own"), *loan;
 	const json_t *ballot = json_object_get(vote, "ballot");
+	const json_t *obstacle = json_object_get(vote, "obstacle");
 	const uint64_t proposal = json_get_number(vote, "proposal");
 	size_t i;
 
@@ -138,7 +145,13 @@ static void show_standing(struct cli *cli, const json_t *vote, bool heads)
 	json_array_foreach (json_object_get(vote, "lent"), i, loan)
 		show_loan(cli, loan, proposal, heads);
 	show_borrowed(cli, json_object_get(vote, "borrowed"), proposal, heads);
-	show_obstacle(json_object_get(vote, "obstacle"));
+	if (json_get_text(vote, "voting_key")[0])
+		printf("key         this is a vote on the register, so only "
+		       "the former key %s casts the ballot\n",
+		       json_get_text(vote, "voting_key"));
+	if (!json_get_text(vote, "voting_key")[0] ||
+	    strcmp(json_get_text(obstacle, "why"), "new_key") != 0)
+		show_obstacle(obstacle);
 	if (json_is_object(ballot))
 		show_choice(ballot);
 	else if (json_get_flag(vote, "may_vote"))
@@ -205,6 +218,14 @@ static void show_matured(const json_t *v)
 	}
 }
 
+void voter_show_exclusion(struct cli *cli, const char *why)
+{
+	if (strcmp(why, "excluded") == 0 &&
+	    rules_protocol(cli) >= PROTOCOL_ELECTORATES)
+		puts("            a recent exclusion does not count in votes "
+		     "on the register; see voter agenda");
+}
+
 void voter_show_power(struct cli *cli, const json_t *v)
 {
 	const json_t *borrowed = json_object_get(v, "borrowed"), *row;
@@ -236,4 +257,6 @@ void voter_show_power(struct cli *cli, const json_t *v)
 		printf("received    %s from %s\n", stake_of(borrowed, heads),
 		       show_some(principals, "account"));
 	show_obstacle(json_object_get(v, "obstacle"));
+	voter_show_exclusion(
+		cli, json_get_text(json_object_get(v, "obstacle"), "why"));
 }

@@ -3,6 +3,7 @@
 #include "cli/members/register.h"
 
 #include "cli/core/input.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/remote/remote.h"
@@ -10,6 +11,7 @@
 #include "cli/signing/resolve_id.h"
 #include "governance/members/name.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -31,6 +33,26 @@ static enum err take_link(struct cli *cli, struct invitation *out,
 	return e;
 }
 
+/* List the open votes in which the new member can vote, or those in which they
+ * cannot. */
+static void show_open_votes(const json_t *agenda, bool may_vote)
+{
+	const json_t *vote;
+	size_t i, count = 0;
+
+	json_array_foreach (json_object_get(agenda, "votes"), i, vote) {
+		if (strcmp(json_get_text(vote, "state"), "voting") != 0 ||
+		    json_get_flag(vote, "may_vote") != may_vote)
+			continue;
+		if (count++ == 0)
+			printf("open votes in which you %s vote:",
+			       may_vote ? "can" : "cannot");
+		printf(" #%" PRIu64, json_get_number(vote, "proposal"));
+	}
+	if (count > 0)
+		putchar('\n');
+}
+
 static void show_joined(struct cli *cli, const json_t *o)
 {
 	if (json_get_flag(o, "earlier")) {
@@ -39,6 +61,16 @@ static void show_joined(struct cli *cli, const json_t *o)
 		return;
 	}
 	printf("account %s\n", json_get_text(o, "account"));
+	if (json_get_number(o, "height") > 0) {
+		json_t *agenda = rules_lookup(
+			cli, "voter.agenda",
+			cli_params_text("account",
+					json_get_text(o, "account")));
+
+		show_open_votes(agenda, true);
+		show_open_votes(agenda, false);
+		json_decref(agenda);
+	}
 	cli_show_sent(cli, o);
 }
 

@@ -2,11 +2,14 @@
  * detail. */
 #include "cli/members/register.h"
 
+#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/members/explain.h"
 #include "cli/signing/resolve_id.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 static void show_acts(struct cli *cli, const json_t *list)
 {
@@ -21,6 +24,19 @@ static void show_acts(struct cli *cli, const json_t *list)
 	SHOW_ROWS(cli, list, COLUMNS);
 }
 
+/* An act from before version 9 does not store the end of its appeal period. */
+static void show_appeal_period(struct cli *cli, const json_t *act)
+{
+	uint64_t until_ms = json_get_number(act, "appeal_until_ms"), period_ms;
+
+	if (strcmp(json_get_text(act, "state"), "done") != 0)
+		return;
+	if (!until_ms && rules_param(cli, "register.appeal_ms", &period_ms))
+		until_ms = json_get_number(act, "due_ms") + period_ms;
+	if (until_ms)
+		printf("appeals   until %s\n", show_time(until_ms));
+}
+
 static void show_act(struct cli *cli, const json_t *act)
 {
 	static const struct column INVITATIONS[] = {
@@ -32,6 +48,7 @@ static void show_act(struct cli *cli, const json_t *act)
 	size_t i;
 
 	register_tell_act(cli, stdout, act);
+	explain_replacement(cli, stdout, "          ", act);
 	printf("proposed  %s\n", show_time(json_get_number(act, "created_ms")));
 	if (json_get_text(act, "ground")[0]) {
 		fputs("reason    ", stdout);
@@ -42,6 +59,7 @@ static void show_act(struct cli *cli, const json_t *act)
 	json_array_foreach (json_object_get(act, "approvals"), i, key)
 		printf("approved  %s\n",
 		       show_account(cli, json_string_value(key)));
+	show_appeal_period(cli, act);
 	if (json_get_number(act, "appeal"))
 		printf("appeal    proposal #%" PRIu64 ", %s\n",
 		       json_get_number(act, "appeal"),

@@ -5,7 +5,9 @@
  * the invitations that the register does not have yet. */
 #include "cli/members/register.h"
 
+#include "base/protocol.h"
 #include "cli/core/date.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/members/invitations.h"
@@ -251,6 +253,21 @@ static int send_acts(struct inviting *v)
 	return failed;
 }
 
+/* SPEC members 7.4. */
+static void show_first_votes(struct cli *cli)
+{
+	uint64_t may_vote = 0;
+
+	if (rules_protocol(cli) >= PROTOCOL_ELECTORATES &&
+	    !rules_param(cli, "invitation.may_vote", &may_vote))
+		return;
+	puts(may_vote && cli_counts_heads(cli)
+		     ? "an invitation counts in ordinary votes that open after "
+		       "its approval, even if it is accepted later"
+		     : "an invitation counts only in votes that open after it "
+		       "is accepted");
+}
+
 static void show_invited(struct cli *cli, const json_t *o)
 {
 	const uint64_t count = json_get_number(o, "invitations");
@@ -273,6 +290,8 @@ static void show_invited(struct cli *cli, const json_t *o)
 	if (earlier)
 		printf(", %s sent by an earlier run", show_count(earlier));
 	puts(waits ? "; a link works once its act is approved" : "");
+	if (earlier < count)
+		show_first_votes(cli);
 	if (json_get_number(o, "void"))
 		printf("expired or withdrawn: %s; use another --file to create "
 		       "new links\n",

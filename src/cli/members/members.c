@@ -2,8 +2,11 @@
  * leave, exclude, withdraw, approve, object and appeal. */
 #include "cli/members/register.h"
 
+#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
+#include "cli/core/render.h"
 #include "cli/governance/proposal.h"
+#include "cli/members/explain.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/resolve_id.h"
 #include "governance/proposals/actions.h"
@@ -54,6 +57,24 @@ static int sort_once(struct cli *cli, struct key_list *out,
 	return CLI_EXIT_OK;
 }
 
+static void show_guardians_sent(struct cli *cli, const json_t *sent)
+{
+	struct public_key key;
+	json_t *member = NULL;
+	uint64_t from_ms;
+
+	if (json_get_number(sent, "height") > 0 &&
+	    !cli_find_key(&key, cli->keys, cli_option(cli, "as"), NULL))
+		member = rules_lookup(cli, "member.get",
+				      id_params_account(&key));
+	from_ms = explain_guardians_from_ms(cli, member);
+	if (from_ms > 0)
+		printf("the previous guardians stay in charge until %s\n",
+		       show_time(from_ms));
+	json_decref(member);
+	cli_show_sent(cli, sent);
+}
+
 static int cmd_MEMBERS_GUARDIANS(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_GUARDIANS};
@@ -61,6 +82,7 @@ static int cmd_MEMBERS_GUARDIANS(struct cli *cli)
 	struct err_text text = {""};
 	const uint32_t count = (uint32_t)cli->word_count;
 	uint64_t threshold = count ? count / 2 + 1 : 0;
+	json_t *sent = NULL;
 	int failed = CLI_EXIT_OK;
 
 	if (cli_flag(cli, "remove") == (count > 0) || count > LIMIT_GUARDIANS)
@@ -77,7 +99,11 @@ static int cmd_MEMBERS_GUARDIANS(struct cli *cli)
 		failed = id_whole_account(cli, cli->words[i], &keys[i]);
 	if (!failed)
 		failed = sort_once(cli, &payload.guardians.keys, keys);
-	return failed ? failed : cli_transact_show(cli, &payload);
+	if (!failed)
+		failed = cli_transact(cli, &payload, &sent);
+	json_object_del(sent, "proposal");
+	return failed || !sent ? failed
+			       : cli_emit(cli, sent, show_guardians_sent);
 }
 
 static const struct cli_option MEMBERS_GUARDIANS_OPTIONS[] = {
@@ -97,7 +123,9 @@ const struct cli_command COMMAND_MEMBERS_GUARDIANS = {
 	.arguments = "[MEMBER…]",
 	.doc = "Choose who can replace your key if you lose it",
 	.details = "Give up to 8 guardians. They replace any guardians that "
-		   "you chose before.",
+		   "you chose before. From protocol version 9, the previous "
+		   "guardians stay in charge for register.replace_delay_ms, so "
+		   "that a thief cannot shut them out.",
 	.options = MEMBERS_GUARDIANS_OPTIONS,
 	.run = cmd_MEMBERS_GUARDIANS,
 };
@@ -180,6 +208,21 @@ const struct cli_command COMMAND_MEMBERS_WITHDRAW = {
 
 /* --- Responses to an act --- */
 
+/* An approval can complete a replacement that costs its member a seat. */
+static void warn_about_seats(struct cli *cli, const json_t *act)
+{
+	json_t *member;
+
+	if (cli->command != CLI_MEMBERS_APPROVE ||
+	    !json_get_text(act, "new_key")[0])
+		return;
+	member = rules_lookup(
+		cli, "member.get",
+		cli_params_text("account", json_get_text(act, "account")));
+	explain_seats_at_risk(cli, member, false);
+	json_decref(member);
+}
+
 /* Parse the act number and print the act, because the payload alone would not
  * show the signer what it refers to. */
 static int take_act(struct cli *cli, uint32_t *number)
@@ -196,6 +239,7 @@ static int take_act(struct cli *cli, uint32_t *number)
 		    &act, &error))
 		return cli_refused(cli, &error);
 	register_tell_act(cli, stderr, act);
+	warn_about_seats(cli, act);
 	json_decref(act);
 	return CLI_EXIT_OK;
 }
@@ -237,7 +281,10 @@ const struct cli_command COMMAND_MEMBERS_OBJECT = {
 	.doc = "Block a replacement of your key, or retract your act",
 	.details = "Stops a pending act of the membership register that would "
 		   "replace your key, or that you created. ACT is a number "
-		   "from \"members acts\".",
+		   "from \"members acts\". From protocol version 9, guardians "
+		   "or registrars can repeat the replacement. It is then "
+		   "contested: you cannot object to it, but \"members appeal\" "
+		   "suspends it until the members have voted.",
 	.options = CLI_SIGN_OPTIONS,
 	.run = cmd_MEMBERS_OBJECT,
 };
@@ -283,7 +330,9 @@ const struct cli_command COMMAND_MEMBERS_APPEAL = {
 	.arguments = "ACT",
 	.doc = "Put a register act to a vote",
 	.details = "Submits a standard proposal. If the proposal passes, the "
-		   "act is overturned.",
+		   "act is overturned. From protocol version 9, recent "
+		   "admissions, exclusions and key recoveries do not count in "
+		   "this vote (register.probation_ms).",
 	.options = MEMBERS_APPEAL_OPTIONS,
 	.run = cmd_MEMBERS_APPEAL,
 };

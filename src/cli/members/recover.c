@@ -5,6 +5,7 @@
 #include "cli/core/names.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/members/explain.h"
 #include "cli/signing/member_link.h"
 #include "cli/signing/resolve_id.h"
 
@@ -38,6 +39,9 @@ static int emit_request(struct cli *cli, const char *url, struct key_request *r,
 		return cli_fail_code(
 			cli, ERR_KEY_IN_USE,
 			"it is already the current key of this account");
+	names_learn(member);
+	if (cli->format == FORMAT_TABLE)
+		explain_seats_at_risk(cli, member, false);
 	key_request_write(link, url, r);
 	o = id_params_account(&r->account);
 	json_object_set(o, "name", json_object_get(member, "name"));
@@ -90,16 +94,18 @@ static int find_act(struct cli *cli, const struct key_request *r,
 			*number = (uint32_t)json_get_number(act, "act");
 	}
 	names_learn(member);
-	if (cli->format == FORMAT_TABLE)
+	if (cli->format == FORMAT_TABLE) {
 		cli_note(cli,
 			 "anyone can create such a request; confirm that it "
 			 "comes from %s",
 			 show_account(cli, json_get_text(member, "account")));
+		explain_seats_at_risk(cli, member, false);
+	}
 	json_decref(member);
 	return CLI_EXIT_OK;
 }
 
-static int vouch(struct cli *cli)
+static int approve_request(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_REGISTER_APPROVE};
 	struct err_text text = {""};
@@ -135,7 +141,7 @@ static int cmd_MEMBERS_RECOVER(struct cli *cli)
 				     "give MEMBER --new-key KEY to request a "
 				     "new key, or REQUEST --as KEY to approve "
 				     "a request as a guardian or registrar");
-	return cli_option(cli, "as") ? vouch(cli) : request_key(cli);
+	return cli_option(cli, "as") ? approve_request(cli) : request_key(cli);
 }
 
 static const struct cli_option MEMBERS_RECOVER_OPTIONS[] = {
@@ -157,12 +163,18 @@ const struct cli_command COMMAND_MEMBERS_RECOVER = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "MEMBER|REQUEST",
-	.doc = "Request or approve the replacement of a lost key",
-	.details = "The member runs \"members recover MEMBER --new-key KEY\", "
-		   "which prints a request link. Each guardian or registrar "
-		   "then approves it with \"members recover REQUEST --as "
-		   "KEY\". Anyone can create a request, so confirm with the "
-		   "member before you approve.",
+	.doc = "Request or approve a new key for a lost or stolen key",
+	.details =
+		"The member runs \"members recover MEMBER --new-key KEY\", "
+		"which prints a request link. Each guardian or registrar "
+		"then approves it with \"members recover REQUEST --as "
+		"KEY\". Anyone can create a request, so confirm with the "
+		"member before you approve. The current key can object during "
+		"the delay. From protocol version 9, guardians or registrars "
+		"can then insist: they approve the same request again within "
+		"register.appeal_ms, even if a thief has changed the key. That "
+		"act is contested: it waits for register.contested_delay_ms, "
+		"and the key can stop it only by an appeal.",
 	.options = MEMBERS_RECOVER_OPTIONS,
 	.run = cmd_MEMBERS_RECOVER,
 };

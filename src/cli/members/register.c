@@ -4,6 +4,7 @@
 #include "base/protocol.h"
 #include "cli/core/names.h"
 #include "cli/core/render.h"
+#include "cli/members/explain.h"
 #include "cli/setup/setup.h"
 #include "cli/signing/member_link.h"
 #include "crypto/keystore.h"
@@ -129,11 +130,11 @@ static int by_text(const void *a, const void *b)
 	return strcasecmp(a, b);
 }
 
-void register_show_accounts(struct cli *cli, const char *before,
-			    const json_t *list)
+static void show_sorted(struct cli *cli, const char *before, const json_t *list,
+			bool with_seats)
 {
 	const size_t count = json_array_size(list);
-	char(*names)[WORDS_BYTES] = mem_alloc((count + 1) * sizeof(*names));
+	char(*names)[2 * WORDS_BYTES] = mem_alloc((count + 1) * sizeof(*names));
 	const json_t *item;
 	size_t i;
 
@@ -141,14 +142,27 @@ void register_show_accounts(struct cli *cli, const char *before,
 		const char *key = json_is_string(item)
 					  ? json_string_value(item)
 					  : json_get_text(item, "account");
+		const char *seat = with_seats ? explain_seat(cli, key) : "";
 
-		snprintf(names[i], sizeof(names[i]), "%s",
-			 show_account(cli, key));
+		snprintf(names[i], sizeof(names[i]), "%s%s%s",
+			 show_account(cli, key), seat[0] ? ": " : "", seat);
 	}
 	qsort(names, count, sizeof(*names), by_text);
 	for (i = 0; i < count; i++)
 		printf("%s%s\n", before, names[i]);
 	free(names);
+}
+
+void register_show_accounts(struct cli *cli, const char *before,
+			    const json_t *list)
+{
+	show_sorted(cli, before, list, false);
+}
+
+void register_show_seats(struct cli *cli, const char *before,
+			 const json_t *keys)
+{
+	show_sorted(cli, before, keys, true);
 }
 
 const char *register_act_words(struct cli *cli, const json_t *act)
@@ -158,8 +172,12 @@ const char *register_act_words(struct cli *cli, const json_t *act)
 	const char *who = show_account(cli, json_get_text(act, "account"));
 	uint64_t count = json_get_number(act, "count");
 
-	if (strcmp(kind, "replace") == 0)
-		snprintf(words, sizeof(words), "replace the key of %s", who);
+	if (json_get_flag(act, "own"))
+		snprintf(words, sizeof(words), "%s replaces their own key",
+			 who);
+	else if (strcmp(kind, "replace") == 0)
+		snprintf(words, sizeof(words), "replace the key of %s%s", who,
+			 json_get_flag(act, "contested") ? " (contested)" : "");
 	else if (strcmp(kind, "exclude") == 0)
 		snprintf(words, sizeof(words), "exclude %s", who);
 	else if (strcmp(kind, "leave") == 0)
@@ -225,7 +243,8 @@ void register_tell_act(struct cli *cli, FILE *out, const json_t *act)
 
 /* --- Sending --- */
 
-/* Find the act just proposed, by author and nonce, among the newest acts. */
+/* Find the act just proposed, by author and nonce, among the newest acts. After
+ * an own replacement, the signing key is the act's old key. */
 static json_t *find_proposed(struct cli *cli, uint64_t nonce)
 {
 	struct public_key author, key;
@@ -237,8 +256,11 @@ static json_t *find_proposed(struct cli *cli, uint64_t nonce)
 	    cli_ask(cli, "register.acts", NULL, &page, &error))
 		return NULL;
 	json_array_foreach (json_object_get(page, "acts"), i, row) {
+		const char *signer =
+			json_get_flag(row, "own") ? "old_key" : "author";
+
 		if (!found && json_get_number(row, "nonce") == nonce &&
-		    json_get_key(json_object_get(row, "author"), &key) &&
+		    json_get_key(json_object_get(row, signer), &key) &&
 		    public_key_equal(&author, &key))
 			found = json_incref(row);
 	}
@@ -289,6 +311,7 @@ static void show_sent(struct cli *cli, const json_t *sent)
 
 	if (act)
 		register_tell_act(cli, stdout, act);
+	explain_replacement(cli, stdout, "", act);
 	cli_show_sent(cli, sent);
 }
 

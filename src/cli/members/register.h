@@ -43,5 +43,8 @@ void register_tell_act(struct cli *cli, FILE *out, const json_t *act);
  * key, or an object with an "account" field. */
 void register_show_accounts(struct cli *cli, const char *before,
 			    const json_t *list);
+/* The same for the registrars' keys, marking each seat that cannot be used. */
+void register_show_seats(struct cli *cli, const char *before,
+			 const json_t *keys);
 
 #endif

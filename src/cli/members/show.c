@@ -4,6 +4,7 @@
 
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/members/explain.h"
 #include "cli/signing/resolve_id.h"
 
 #include <inttypes.h>
@@ -20,7 +21,7 @@ static void show_registrars(struct cli *cli, const json_t *o)
 		printf("an act needs approval by %" PRIu64
 		       " of these registrars:\n",
 		       json_get_number(o, "threshold"));
-	register_show_accounts(cli, "  ", members);
+	register_show_seats(cli, "  ", members);
 }
 
 static void show_admission(struct cli *cli, const json_t *m)
@@ -40,9 +41,29 @@ static void show_admission(struct cli *cli, const json_t *m)
 		       json_get_number(m, "removed_act"));
 }
 
+static void show_guardians(struct cli *cli, const json_t *m)
+{
+	const uint64_t threshold = json_get_number(m, "guardians_threshold");
+	const uint64_t from_ms = explain_guardians_from_ms(cli, m);
+
+	if (threshold > 0)
+		printf("guardians  %" PRIu64 " of these may replace the key",
+		       threshold);
+	else if (from_ms > 0)
+		fputs("guardians  none", stdout);
+	if (from_ms > 0)
+		printf(" from %s; until then, the previous guardians may",
+		       show_time(from_ms));
+	if (threshold > 0 || from_ms > 0)
+		putchar('\n');
+	register_show_accounts(cli, "           ",
+			       json_object_get(m, "guardians"));
+}
+
 static void show_member(struct cli *cli, const json_t *m)
 {
 	const char *name = json_get_text(m, "name");
+	const char *seat = explain_former_seat(cli, m);
 	const json_t *row;
 	size_t i;
 
@@ -54,15 +75,14 @@ static void show_member(struct cli *cli, const json_t *m)
 		     "this one");
 	printf("state      %s%s\n", json_get_text(m, "state"),
 	       json_get_flag(m, "registrar") ? ", registrar" : "");
+	if (seat[0])
+		printf("registrar  %s\n", seat);
 	show_admission(cli, m);
-	if (json_get_number(m, "guardians_threshold"))
-		printf("guardians  %" PRIu64 " of these may replace the key\n",
-		       json_get_number(m, "guardians_threshold"));
-	register_show_accounts(cli, "           ",
-			       json_object_get(m, "guardians"));
+	show_guardians(cli, m);
 	json_array_foreach (json_object_get(m, "acts"), i, row) {
 		fputs("pending    ", stdout);
 		register_tell_act(cli, stdout, row);
+		explain_replacement(cli, stdout, "           ", row);
 	}
 }
 
@@ -86,6 +106,8 @@ const struct cli_command COMMAND_MEMBERS_SHOW = {
 	.arguments = "[MEMBER]",
 	.doc = "Show a member, or list the registrars",
 	.details = "MEMBER is a name or a key. Without MEMBER, lists the "
-		   "registrars and the number of approvals that an act needs.",
+		   "registrars and the number of approvals that an act needs. "
+		   "A seat is marked if its key was replaced and the seat has "
+		   "not followed.",
 	.run = cmd_MEMBERS_SHOW,
 };

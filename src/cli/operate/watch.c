@@ -34,6 +34,8 @@ static void show_text(struct cli *cli, const char *name, const char *text)
 		putchar('"');
 	} else if (strcmp(name, "closes_ms") == 0 && parse_u64(text, &ms)) {
 		printf("  closes %s", show_time(ms));
+	} else if (strcmp(name, "extended_ms") == 0 && parse_u64(text, &ms)) {
+		printf("  deadlines extended by %s", show_duration(ms));
 	} else {
 		printf("  %s ", name);
 		put_folded(strlen(text) == 64 ? show_account(cli, text) : text);

@@ -1,9 +1,11 @@
 #include "cli/signing/action_spec.h"
 
+#include "admin/json/action_json.h"
 #include "admin/json/genesis_json.h"
 #include "admin/json/json.h"
 #include "base/hex.h"
 #include "base/nearest.h"
+#include "base/protocol.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
@@ -169,10 +171,10 @@ static enum err unknown_parameter(const struct spec *s, const char *name)
 	struct governance_param_info info, best = {.name = ""};
 	size_t least = SUGGEST_DISTANCE_MAX + 1;
 
-	for (size_t i = 0; i < PARAM_COUNT; i++) {
+	for (size_t i = 0; i < GENESIS_PARAM_COUNT; i++) {
 		size_t distance;
 
-		governance_param_info(&info, i);
+		genesis_param_info(&info, i);
 		distance = nearest_distance(name, info.name);
 		if (distance < least) {
 			least = distance;
@@ -197,10 +199,14 @@ static enum err read_parameter(struct spec *s, struct action *a)
 	if (!equals)
 		return bad(s, "missing =VALUE after", s->words[1]);
 	*equals = '\0';
-	if (governance_param_find(s->words[1]) == PARAM_COUNT)
+	a->parameter.key = cli_bytes(s->words[1]);
+	if (genesis_param_find(s->words[1]) == GENESIS_PARAM_COUNT)
 		return unknown_parameter(s, s->words[1]);
-	a->parameter.key = (struct bytes){(const uint8_t *)s->words[1],
-					  strlen(s->words[1])};
+	if (governance_param_find(s->words[1]) == PARAM_COUNT &&
+	    network_param_changeable(a->parameter.key, PROTOCOL_VERSION) ==
+		    NETWORK_PARAM_COUNT)
+		return err_set(s->text, ERR_USAGE,
+			       "%.47s is fixed by the genesis", s->words[1]);
 	return take_number(s, equals + 1, UINT64_MAX, &a->parameter.value);
 }
 
@@ -327,8 +333,16 @@ static enum err read_appeal(struct spec *s, struct action *a)
 
 static enum err read_upgrade(struct spec *s, struct action *a)
 {
-	enum err e = take_u32(s, s->words[1], &a->upgrade.version);
+	const bool cancels = strcmp(s->words[1], "cancel") == 0;
+	enum err e;
 
+	if (s->count != (cancels ? 3 : 4))
+		return bad(s, "wrong number of arguments after", s->words[0]);
+	if (cancels) {
+		a->upgrade.height = UPGRADE_CANCEL_HEIGHT;
+		return take_u32(s, s->words[2], &a->upgrade.version);
+	}
+	e = take_u32(s, s->words[1], &a->upgrade.version);
 	if (!e)
 		e = take_hash(s, s->words[2], &a->upgrade.build);
 	if (!e)
@@ -437,7 +451,9 @@ static const struct {
 	 "registrars threshold=N KEY,\"A NAME\",…, or registrars none",
 	 read_registrars},
 	{ACTION_APPEAL, 2, 2, "appeal ACT", read_appeal},
-	{ACTION_UPGRADE, 4, 4, "upgrade VERSION BUILD HEIGHT", read_upgrade},
+	{ACTION_UPGRADE, 3, 4,
+	 "upgrade VERSION BUILD HEIGHT, or upgrade cancel CURRENT_VERSION",
+	 read_upgrade},
 	{ACTION_TRANSFER, 5, 5,
 	 "transfer CHAIN TOKEN|coin TO AMOUNT, with AMOUNT in base units, such "
 	 "as 1.5e18",

@@ -7,7 +7,7 @@
  *	council threshold=N [delayed=M] KEY,… | none
  *	registrars threshold=N KEY,… | none
  *	appeal ACT
- *	upgrade VERSION BUILD HEIGHT
+ *	upgrade VERSION BUILD HEIGHT | cancel CURRENT_VERSION
  *	transfer CHAIN TOKEN|coin TO AMOUNT
  *	call CHAIN TARGET DATA gas=N code=HASH [value=N]
  *[implementation=ADDRESS] override NUMBER

@@ -80,6 +80,10 @@ static void what_people_write_is_what_they_read_again(void **state)
 		 "appoint a council of 2: 2 must approve to act immediately, 1 "
 		 "to act after a delay"},
 		{"council none", "dissolve the council"},
+		{"parameter consensus.delta_ms=400",
+		 "set consensus.delta_ms to 400 ms"},
+		{"upgrade cancel 9", "cancel the scheduled upgrade, and stay "
+				     "on protocol version 9"},
 		{"upgrade 2 " K64 " 120000", "upgrade to protocol version 2 "
 					     "from height 120000, build " K64},
 		{"transfer 1 coin 0x" A40 " 1500000000000000000",
@@ -176,6 +180,10 @@ static void what_cannot_be_read_is_explained(void **state)
 		{"council " K64, "missing threshold=N"},
 		{"council threshold=1 " K64 " " J64,
 		 "unexpected second list of members"},
+		{"parameter consensus.delta=1",
+		 "did you mean \"consensus.delta_ms\""},
+		{"upgrade 2 " K64, "wrong number of arguments"},
+		{"upgrade cancel 9 5", "wrong number of arguments"},
 		{"upgrade 2 abc 5", "invalid hash (not 64 hex digits) \"abc\""},
 		{"transfer 1 coin 0x12 5", "invalid address"},
 		{"transfer 1 coin " A40 " 1.5", "invalid amount \"1.5\""},

@@ -1,0 +1,226 @@
+#include "cli/members/explain.h"
+
+#include "base/protocol.h"
+#include "cli/core/network_rules.h"
+#include "cli/core/render.h"
+#include "cli/signing/sign.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define ACTS_PER_PAGE 200u
+
+static bool has(const json_t *o, const char *field, const char *text)
+{
+	return strcmp(json_get_text(o, field), text) == 0;
+}
+
+static bool lists(const json_t *body, const char *key)
+{
+	const json_t *item;
+	size_t i;
+
+	json_array_foreach (json_object_get(body, "members"), i, item) {
+		if (json_is_string(item) &&
+		    strcmp(json_string_value(item), key) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* A page with the newest acts about the account that `o` names, or NULL. */
+static json_t *acts_about(struct cli *cli, const json_t *o)
+{
+	json_t *params =
+		cli_params_text("account", json_get_text(o, "account"));
+
+	json_put(params, "limit", json_count(ACTS_PER_PAGE));
+	return rules_lookup(cli, "register.acts", params);
+}
+
+/* --- Replacements --- */
+
+/* Whether a later act keeps a repetition of `act` from being contested. */
+static bool is_superseded(struct cli *cli, const json_t *act)
+{
+	json_t *page = acts_about(cli, act), *other;
+	bool superseded = !page;
+	size_t i;
+
+	json_array_foreach (json_object_get(page, "acts"), i, other) {
+		if (json_get_number(other, "act") >
+			    json_get_number(act, "act") &&
+		    has(other, "new_key", json_get_text(act, "new_key")))
+			superseded = true;
+		if (json_get_flag(other, "contested") &&
+		    has(other, "state", "done") &&
+		    json_get_number(other, "due_ms") >=
+			    json_get_number(act, "due_ms"))
+			superseded = true;
+	}
+	json_decref(page);
+	return superseded;
+}
+
+static void explain_stopped(struct cli *cli, FILE *out, const char *indent,
+			    const json_t *act)
+{
+	const uint64_t protocol = rules_protocol(cli);
+	uint64_t window_ms;
+
+	if (protocol > 0 && protocol < PROTOCOL_KEY_RECOVERY &&
+	    has(act, "state", "objected"))
+		fprintf(out,
+			"%san objection is final; if a thief objected, exclude "
+			"the account and invite the member again\n",
+			indent);
+	if (protocol < PROTOCOL_KEY_RECOVERY || is_superseded(cli, act) ||
+	    !rules_param(cli, "register.appeal_ms", &window_ms))
+		return;
+	fprintf(out,
+		"%sguardians or registrars can insist until %s: run \"members "
+		"recover\" again with the same request\n"
+		"%sthe key then cannot object, only appeal\n",
+		indent,
+		show_time(json_get_number(act, "created_ms") + window_ms),
+		indent);
+}
+
+static void explain_contested(struct cli *cli, FILE *out, const char *indent,
+			      const json_t *act)
+{
+	uint64_t delay_ms;
+
+	fprintf(out,
+		"%sthe current key cannot object; only an appeal stops this "
+		"act: members appeal %" PRIu64 "\n",
+		indent, json_get_number(act, "act"));
+	if (has(act, "state", "open") &&
+	    rules_param(cli, "register.contested_delay_ms", &delay_ms))
+		fprintf(out, "%sit takes effect %s after its approval\n",
+			indent, show_duration(delay_ms));
+}
+
+void explain_replacement(struct cli *cli, FILE *out, const char *indent,
+			 const json_t *act)
+{
+	if (!has(act, "kind", "replace"))
+		return;
+	if (has(act, "state", "objected") ||
+	    has(act, "failure", "key_replaced"))
+		explain_stopped(cli, out, indent, act);
+	else if (json_get_flag(act, "pending") &&
+		 json_get_flag(act, "contested"))
+		explain_contested(cli, out, indent, act);
+	else if (json_get_flag(act, "pending"))
+		fprintf(out,
+			"%sthe current key can stop this act: members object "
+			"%" PRIu64 "\n",
+			indent, json_get_number(act, "act"));
+}
+
+/* --- Seats --- */
+
+static void warn_registrar(struct cli *cli, const char *who)
+{
+	const uint64_t protocol = rules_protocol(cli);
+
+	if (protocol >= PROTOCOL_SEATS_FOLLOW)
+		cli_note(cli,
+			 "%s is a registrar; unless the guardians approve, the "
+			 "seat follows the new key only after the appeal "
+			 "period",
+			 who);
+	else if (protocol > 0)
+		cli_note(cli,
+			 "warning: %s is a registrar, and under protocol "
+			 "version %" PRIu64
+			 " the seat does not follow a new key; only a "
+			 "constitutional proposal restores it, so check that "
+			 "enough registrars remain (members show)",
+			 who, protocol);
+}
+
+void explain_seats_at_risk(struct cli *cli, const json_t *member, bool is_own)
+{
+	const char *key = json_get_text(member, "account");
+	json_t *council = rules_lookup(cli, "council.get", NULL);
+
+	if (lists(council, key))
+		cli_note(cli,
+			 "warning: %s is on the council, and that seat does "
+			 "not follow a new key; a proposal must name the new "
+			 "key",
+			 show_account(cli, key));
+	json_decref(council);
+	if (!is_own && json_get_flag(member, "registrar"))
+		warn_registrar(cli, show_account(cli, key));
+}
+
+static const char *held_seat(struct cli *cli, const json_t *member)
+{
+	static char text[160];
+	json_t *page = acts_about(cli, member), *act;
+	size_t i;
+
+	if (!page)
+		return "seat unusable: the list has a former key";
+	text[0] = '\0';
+	json_array_foreach (json_object_get(page, "acts"), i, act) {
+		if (text[0] || !json_get_flag(act, "holds_seat"))
+			continue;
+		snprintf(text, sizeof(text),
+			 "seat held back by act #%" PRIu64
+			 " until %s, and during an appeal",
+			 json_get_number(act, "act"),
+			 show_time(json_get_number(act, "appeal_until_ms")));
+	}
+	json_decref(page);
+	return text[0] ? text
+		       : "seat unusable: the list has a former key; a "
+			 "constitutional proposal can name the current key";
+}
+
+const char *explain_seat(struct cli *cli, const char *key)
+{
+	json_t *member = rules_lookup(cli, "member.get",
+				      cli_params_text("account", key));
+	const char *text = json_get_flag(member, "former_key")
+				   ? held_seat(cli, member)
+				   : "";
+
+	json_decref(member);
+	return text;
+}
+
+const char *explain_former_seat(struct cli *cli, const json_t *member)
+{
+	json_t *registrars, *page, *act;
+	bool is_listed = false;
+	size_t i;
+
+	if (json_get_flag(member, "registrar"))
+		return "";
+	registrars = rules_lookup(cli, "registrars.get", NULL);
+	page = acts_about(cli, member);
+	json_array_foreach (json_object_get(page, "acts"), i, act) {
+		if (lists(registrars, json_get_text(act, "old_key")) ||
+		    lists(registrars, json_get_text(act, "new_key")))
+			is_listed = true;
+	}
+	json_decref(page);
+	json_decref(registrars);
+	return is_listed ? held_seat(cli, member) : "";
+}
+
+/* --- Guardians --- */
+
+uint64_t explain_guardians_from_ms(struct cli *cli, const json_t *member)
+{
+	const uint64_t from_ms = json_get_number(member, "guardians_from_ms");
+	uint64_t now_ms;
+
+	return from_ms > 0 && !cli_network_now(cli, &now_ms) && now_ms < from_ms
+		       ? from_ms
+		       : 0;
+}

@@ -1,0 +1,33 @@
+/* Explanations that the `members` commands print for people: how a key
+ * replacement can be stopped or repeated, and what it does to a seat.
+ *
+ * They query the node, and print nothing that its responses do not support.
+ * `member` is a result of member.get, and `act` a register act. */
+#ifndef BCAI_CLI_MEMBERS_EXPLAIN_H
+#define BCAI_CLI_MEMBERS_EXPLAIN_H
+
+#include "cli/core/cli.h"
+
+#include <stdio.h>
+
+/* Print who can stop or repeat a key replacement, each line after `indent`.
+ * Prints nothing for other acts. SPEC members 4.3, 4.6. */
+void explain_replacement(struct cli *cli, FILE *out, const char *indent,
+			 const json_t *act);
+
+/* Warn on stderr if a seat of the member would not follow a new key
+ * immediately. SPEC members 6.5. */
+void explain_seats_at_risk(struct cli *cli, const json_t *member, bool is_own);
+
+/* Why a key in the list of registrars cannot approve acts, or "" if it can. The
+ * result is valid until the next call. */
+const char *explain_seat(struct cli *cli, const char *key);
+
+/* Like explain_seat(), for a member whose former key may be in that list. */
+const char *explain_former_seat(struct cli *cli, const json_t *member);
+
+/* The time at which the member's guardians take over from the previous
+ * guardians, or 0 if they are in charge. SPEC members 4.3. */
+uint64_t explain_guardians_from_ms(struct cli *cli, const json_t *member);
+
+#endif
