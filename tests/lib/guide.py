@@ -7,14 +7,33 @@ import glob
 import os
 import pathlib
 import re
+import shlex
 import subprocess
 
 from lib.clock import Clock
-from lib.network import Failure
+from lib.network import NEVER_A_HALT_MS, Failure
 from lib.page import Reader, Shell
 from lib.usage import RECORD
 
 READER_S = 60
+WRAPPER = """#!/bin/sh
+case " $* " in
+*" protocol="*) ;;
+*" testnet up "*) set -- "$@" --param halt.min_ms={never} ;;
+esac
+exec {program} "$@"
+"""
+
+
+def ignoring_halts(context):
+    """Return a directory for the start of PATH. Its bcai-gov creates test networks
+    that do not extend their deadlines when the test steps the clock."""
+    wrapper = pathlib.Path(context.folder, ".wrapper", "bcai-gov")
+    wrapper.parent.mkdir(exist_ok=True)
+    wrapper.write_text(WRAPPER.format(
+        never=NEVER_A_HALT_MS, program=shlex.quote(os.path.join(context.build, "bcai-gov"))))
+    wrapper.chmod(0o755)
+    return wrapper.parent
 
 
 def follow(context, pages, chapter=r"\A.*\Z", pause=READER_S, folder=None,
@@ -28,9 +47,12 @@ def follow(context, pages, chapter=r"\A.*\Z", pause=READER_S, folder=None,
     parts = [re.search(chapter, path.read_text("utf-8"), re.S | re.M)[0]
              for path in paths]
     clock = Clock(context)
-    shell = shell_class(folder or context.folder, {
+    environment = {
         "PATH": f"{context.build}:{os.environ['PATH']}", **clock.environment,
-        "RAN": os.path.join(context.folder, RECORD), **(environment or {})})
+        "RAN": os.path.join(context.folder, RECORD), **(environment or {})}
+    if pause:
+        environment["PATH"] = f"{ignoring_halts(context)}:{environment['PATH']}"
+    shell = shell_class(folder or context.folder, environment)
     reader = Reader(shell, clock, pause,
                     names or {"/home/you": context.folder})
     try:

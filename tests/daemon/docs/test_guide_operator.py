@@ -9,6 +9,7 @@ import threading
 from lib.clock import Clock
 from lib.founders import free_ports
 from lib.guide import follow
+from lib.network import NEVER_A_HALT_MS
 from lib.page import Shell
 
 DAY_S = 86400
@@ -77,6 +78,9 @@ def test_guide_operator(context):
             # These commands prompt for confirmation in a terminal.
             command = re.sub(r"(proposal submit|validator (declare|replace-key)"
                              r") ", r"\1 --yes ", command)
+            # A step of one day would count as a halt and extend every vote.
+            command = command.replace(
+                "genesis make ", f"genesis make --param halt.min_ms={NEVER_A_HALT_MS} ")
             if " wait proposal " in command:
                 with days:
                     output, code = super().run(command)
@@ -84,6 +88,9 @@ def test_guide_operator(context):
                 output, code = super().run(command)
             # The pages omit the shell's job notices, such as "[1] 4711".
             output = re.sub(r"^\[\d+\].*\n", "", output, flags=re.M)
+            if "\nhalt.min_ms " in output:
+                output = re.sub(r"\nhalt\.min_ms .*", "", output).replace(
+                    "2 parameters changed", "1 parameter changed")
             for pattern in LEARNT:
                 found = re.search(pattern, output, re.M)
                 shown = re.search(pattern, shows, re.M)

@@ -16,7 +16,7 @@ import pytest
 from lib.assertions import expect
 from lib.clock import Clock
 from lib.club import BOARD, HOUR_S, PARAMS, URL, Club, cooperative, in_days
-from lib.guide import follow
+from lib.guide import follow, ignoring_halts
 from lib.network import refuses, wait_until
 from lib.output import printed, rows_of
 
@@ -249,6 +249,7 @@ def test_register_signed_offline(context):
             (["members", "name", "安娜"], "new_name", "安娜"),
             (["members", "guardians", "dev"], "guardians", [asked["account"]]),
             (["members", "recover", asked["request"]], "new_key", asked["new_key"]),
+            (["members", "replace-key", "--new-key", "phone"], "new_key", asked["new_key"]),
             (["members", "withdraw", link], "keys", [invitation]),
             (["members", "exclude", "dev", "--reason", "dues"], "member", asked["account"]),
             (["members", "approve", 7], "act", 7),
@@ -366,7 +367,7 @@ def test_register_sample(context):
             [os.path.join(context.source, "scripts", "sample-cooperative"),
              "--members", str(size), "--seconds", str(HOUR_S)],
             env={**os.environ, **clock.environment, "TMPDIR": context.folder,
-                 "PATH": f"{context.build}:{os.environ['PATH']}"},
+                 "PATH": f"{ignoring_halts(context)}:{context.build}:{os.environ['PATH']}"},
             stdout=subprocess.PIPE, text=True) as script:
         line = ""
         for line in script.stdout:
