@@ -75,6 +75,12 @@ test_ledger_SOURCES = tests/unit/ledger/test_ledger.c $(LEDGER_FIXTURE)
 test_ledger_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_ledger_LDADD = $(LEDGER_LIBS) $(CMOCKA_LIBS)
 
+check_PROGRAMS += test_budget
+TESTS += test_budget
+test_budget_SOURCES = tests/unit/ledger/test_budget.c $(MEMBERS_FIXTURE)
+test_budget_CFLAGS = $(test_ledger_CFLAGS)
+test_budget_LDADD = $(test_ledger_LDADD)
+
 VOUCH_FIXTURE = tests/unit/support/vouch_fixture.c tests/unit/support/vouch_fixture.h
 
 check_PROGRAMS += test_vouch

@@ -503,12 +503,25 @@ enum err ledger_load_finish(struct ledger *l, struct err_text *text)
 
 /* ---- Admission ---- */
 
-/* SPEC members 6.2. An appeal that would fail uses no nonce either: the nonces
- * are the new key's. */
-static enum err check_key(const struct governance *g,
+/* SPEC governance 18.1. */
+static enum err check_budget(const struct ledger *l,
+			     const struct governance_context *ctx,
+			     const struct tx *tx, struct err_text *text)
+{
+	if (!ledger_is_charged(l, ctx->account, tx))
+		return ERR_OK;
+	return budget_check(l->governance,
+			    ledger_bytes_used(l, ctx->account, ctx->clock_ms),
+			    tx->raw.size, text);
+}
+
+/* SPEC members 6.2. A former key's transaction that would be refused uses no
+ * nonce either, because the nonces belong to the current key. */
+static enum err check_key(const struct ledger *l,
 			  struct governance_context *ctx, const struct tx *tx,
 			  struct err_text *text)
 {
+	const struct governance *g = l->governance;
 	const struct governance_account *a =
 		governance_account(g, ctx->account);
 
@@ -520,8 +533,10 @@ static enum err check_key(const struct governance *g,
 		return err_set(text, ERR_KEY_REPLACED,
 			       "the signing key was replaced, or belongs to an "
 			       "invitation that was already accepted");
-	return governance_check(g, ctx, &tx->payload, text) ? ERR_KEY_REPLACED
-							    : ERR_OK;
+	if (check_budget(l, ctx, tx, text) ||
+	    governance_check(g, ctx, &tx->payload, text))
+		return ERR_KEY_REPLACED;
+	return ERR_OK;
 }
 
 static enum err find_signer(const struct ledger *l,
@@ -534,7 +549,7 @@ static enum err find_signer(const struct ledger *l,
 				     &tx->account))
 		return err_set(text, ERR_UNKNOWN_ACCOUNT,
 			       "the signer has no account");
-	err = check_key(l->governance, ctx, tx, text);
+	err = check_key(l, ctx, tx, text);
 	if (err)
 		return err;
 	err = nonce_check(&l->windows[ctx->account], tx->nonce);
@@ -610,10 +625,7 @@ enum err ledger_admit(const struct ledger *l, uint32_t *account,
 		return err;
 	if (account)
 		*account = ctx.account;
-	if (ledger_is_charged(l, ctx.account, tx))
-		err = budget_check(l->governance,
-				   ledger_bytes_used(l, ctx.account, now_ms),
-				   tx->raw.size, text);
+	err = check_budget(l, &ctx, tx, text);
 	return err ? err
 		   : governance_check(l->governance, &ctx, &tx->payload, text);
 }
@@ -753,12 +765,8 @@ static enum err apply_within_budget(struct ledger *l, uint32_t *proposal,
 				    const struct tx *tx, struct err_text *text)
 {
 	const bool charged = ledger_is_charged(l, ctx->account, tx);
-	enum err err = ERR_OK;
+	enum err err = charged ? check_budget(l, ctx, tx, text) : ERR_OK;
 
-	if (charged)
-		err = budget_check(l->governance,
-				   ledger_bytes_used(l, ctx->account, 0),
-				   tx->raw.size, text);
 	if (!err)
 		err = governance_apply(l->governance, proposal, ctx,
 				       &tx->payload, text);

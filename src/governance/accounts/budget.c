@@ -9,6 +9,17 @@ bool budget_applies(const struct governance *g)
 	return rule_applies(g, PROTOCOL_BYTE_BUDGET);
 }
 
+/* The ballots of an ended vote must not be read, because nodes release them
+ * from memory at different times. */
+static bool has_open_ballot(const struct governance *g, uint32_t account,
+			    uint32_t number)
+{
+	const struct entry *e = entry_of(g, number);
+
+	return e && e->p.state == STATE_VOTING &&
+	       ballots_find(&e->ballots, account);
+}
+
 /* A first ballot may have a reason, and a changed ballot may not, so each
  * proposal gives an account one free reason. */
 static bool are_ordinary_ballots(const struct governance *g, uint32_t account,
@@ -16,8 +27,7 @@ static bool are_ordinary_ballots(const struct governance *g, uint32_t account,
 {
 	for (uint32_t i = 0; i < v->count; i++)
 		if (v->ballots[i].reason.size > 0 &&
-		    governance_ballot_of(g, v->ballots[i].proposal, account,
-					 NULL))
+		    has_open_ballot(g, account, v->ballots[i].proposal))
 			return false;
 	return true;
 }
