@@ -29,7 +29,10 @@ void governance_note_gap(struct governance *g, uint64_t since_ms,
 			 uint64_t time_ms)
 {
 	work_finish(g);
-	if (rule_applies(g, PROTOCOL_HALT_EXTENSION) &&
+	/* The next block's version counts, because a network can halt at the
+	 * upgrade itself. */
+	if (governance_protocol(g, g->advance.height + 1) >=
+		    PROTOCOL_HALT_EXTENSION &&
 	    is_halt(g, since_ms, time_ms))
 		g->halt = (struct halt){.since_ms = since_ms,
 					.length_ms = time_ms - since_ms};

@@ -51,16 +51,22 @@ static enum err decide_version(struct net *t, uint32_t version, uint64_t height)
 	return err;
 }
 
-/* Four validators, of which the first `have` support the later version. */
-static void begin(struct net *t, uint32_t have)
+/* Four validators in version `now`, of which the first `have` support the next
+ * version. */
+static void begin_in(struct net *t, uint32_t now, uint32_t have)
 {
 	struct hash digest = {{1}};
 
-	net_init(t, 4, NOW);
+	net_init(t, 4, now);
 	net_rounds(t, 1, NOBODY);
 	governance_note_checkpoint(t->n.g, t->n.height, &digest, &digest);
 	for (uint32_t i = 0; i < have; i++)
-		declare(t, i, LATER);
+		declare(t, i, now + 1);
+}
+
+static void begin(struct net *t, uint32_t have)
+{
+	begin_in(t, NOW, have);
 }
 
 /* The protocol version of the next epoch, or 0 if there is no next epoch. */
@@ -244,6 +250,180 @@ static void another_upgrade_may_be_decided_meanwhile(void **state)
 	net_fini(&t);
 }
 
+/* --- Correction and cancellation: SPEC governance 11.1 --- */
+
+#define CORRECTS PROTOCOL_UPGRADE_CORRECTION
+
+/* The scheduled version or 0, which a reloaded state must have too. */
+static uint32_t scheduled(const struct net *t)
+{
+	const struct settings *now = governance_settings(t->n.g);
+	struct governance *back = map_load(&t->map, t->n.g);
+
+	assert_int_equal(governance_settings(back)->upgrade.version,
+			 now->upgrade.version);
+	assert_int_equal(governance_protocol(back, t->n.height),
+			 governance_protocol(t->n.g, t->n.height));
+	governance_free(&back);
+	return now->upgrade.version;
+}
+
+static void end_epoch(struct net *t)
+{
+	net_begin(t, 0);
+	governance_note_seal(t->n.g);
+	net_end(t);
+	t->epoch++;
+}
+
+static void a_scheduled_version_only_rises_before_version_9(void **state)
+{
+	struct net t;
+
+	(void)state;
+	begin_in(&t, CORRECTS - 1, 0);
+	assert_int_equal(decide_version(&t, 90, 1000), ERR_OK);
+	for (uint32_t version = CORRECTS - 1; version <= 90; version++)
+		assert_int_equal(decide_version(&t, version, 1000),
+				 ERR_UPGRADE);
+	assert_int_equal(scheduled(&t), 90);
+	net_fini(&t);
+}
+
+static void a_mistyped_version_or_height_is_corrected(void **state)
+{
+	struct net t;
+
+	(void)state;
+	begin_in(&t, CORRECTS, 4);
+	assert_int_equal(decide_version(&t, UINT32_MAX, 1000), ERR_OK);
+	assert_int_equal(decide_version(&t, CORRECTS - 1, 1000), ERR_UPGRADE);
+	assert_int_equal(decide_version(&t, CORRECTS + 1, 1000), ERR_OK);
+	assert_int_equal(scheduled(&t), CORRECTS + 1);
+	assert_int_equal(decide_version(&t, CORRECTS + 1, 1), ERR_UPGRADE);
+	assert_int_equal(decide_version(&t, CORRECTS + 1, t.n.height + 2),
+			 ERR_OK);
+	net_rounds(&t, 1, NOBODY);
+	assert_int_equal(next_version(&t), CORRECTS + 1);
+	net_fini(&t);
+}
+
+static void the_version_in_force_cancels_an_upgrade(void **state)
+{
+	struct net t;
+
+	(void)state;
+	begin_in(&t, CORRECTS, 0);
+	assert_int_equal(decide_version(&t, CORRECTS, 1000), ERR_UPGRADE);
+	assert_int_equal(decide_version(&t, CORRECTS + 1, t.n.height + 2),
+			 ERR_OK);
+	assert_int_equal(decide_version(&t, CORRECTS, 1), ERR_OK);
+	assert_int_equal(scheduled(&t), 0);
+	for (uint32_t i = 0; i < 4; i++)
+		declare(&t, i, CORRECTS + 1);
+	assert_int_equal(next_version(&t), 0);
+	assert_int_equal(governance_protocol(t.n.g, UINT64_MAX), CORRECTS);
+	net_fini(&t);
+}
+
+static void an_upgrade_stays_once_its_validator_set_exists(void **state)
+{
+	struct net t;
+
+	(void)state;
+	begin_in(&t, CORRECTS, 4);
+	assert_int_equal(decide_version(&t, CORRECTS + 1, t.n.height + 2),
+			 ERR_OK);
+	net_rounds(&t, 1, NOBODY);
+	assert_int_equal(decide_version(&t, CORRECTS, 1), ERR_UPGRADE);
+	assert_int_equal(decide_version(&t, 90, 1000), ERR_OK);
+	assert_int_equal(decide_version(&t, CORRECTS + 1, 1000), ERR_OK);
+	end_epoch(&t);
+	assert_int_equal(governance_protocol(t.n.g, t.n.height + 1),
+			 CORRECTS + 1);
+	net_fini(&t);
+}
+
+static void version_9_cancels_a_version_mistyped_in_version_8(void **state)
+{
+	struct net t;
+
+	(void)state;
+	begin_in(&t, CORRECTS - 1, 4);
+	assert_int_equal(decide_version(&t, CORRECTS, t.n.height + 2), ERR_OK);
+	net_rounds(&t, 1, NOBODY);
+	assert_int_equal(decide_version(&t, 90, 1000), ERR_OK);
+	end_epoch(&t);
+	assert_int_equal(decide_version(&t, CORRECTS, 1), ERR_OK);
+	assert_int_equal(scheduled(&t), 0);
+	assert_int_equal(governance_protocol(t.n.g, t.n.height), CORRECTS);
+	net_fini(&t);
+}
+
+/* A network is most likely to halt at an upgrade, when too few validators run
+ * the new release. */
+static void a_halt_before_the_first_block_of_version_9_counts(void **state)
+{
+	uint64_t end_ms;
+	uint32_t number;
+	struct net t;
+
+	(void)state;
+	begin_in(&t, PROTOCOL_HALT_EXTENSION - 1, 4);
+	number = gov_open(&t.n, ALICE, TYPE_STANDARD);
+	end_ms = gov_see(&t.n, number)->voting_end_ms;
+	assert_int_equal(
+		decide_version(&t, PROTOCOL_HALT_EXTENSION, t.n.height + 2),
+		ERR_OK);
+	net_rounds(&t, 1, NOBODY);
+	end_epoch(&t);
+	governance_note_block(t.n.g, t.epoch, 0);
+	governance_note_gap(t.n.g, t.n.time_ms, t.n.time_ms + 30 * MS_DAY);
+	gov_sleep(&t.n, 30 * MS_DAY);
+	assert_int_equal(gov_see(&t.n, number)->voting_end_ms,
+			 end_ms + 30 * MS_DAY);
+	net_fini(&t);
+}
+
+static enum err check_upgrade_to(struct test_gov *n, uint32_t version,
+				 bool admits)
+{
+	const struct action action = {
+		.kind = ACTION_UPGRADE,
+		.upgrade = {.version = version, .height = 1000},
+	};
+	const struct payload submit = {
+		.kind = PAYLOAD_SUBMIT,
+		.submit = {.type = TYPE_TECHNICAL,
+			   .title = text_of("Upgrade"),
+			   .actions = {&action, 1}},
+	};
+	const struct governance_context ctx = {
+		.account = ALICE,
+		.height = n->height,
+		.time_ms = n->time_ms,
+		.admits = admits,
+	};
+
+	return governance_check(n->g, &ctx, &submit, &n->text);
+}
+
+static void a_version_8_node_does_not_admit_a_mistyped_version(void **state)
+{
+	struct test_gov n;
+
+	(void)state;
+	gov_init_five(&n);
+	governance_set_protocol(n.g, CORRECTS - 1);
+	assert_int_equal(check_upgrade_to(&n, PROTOCOL_VERSION + 1, true),
+			 ERR_OK);
+	assert_int_equal(check_upgrade_to(&n, 90, true), ERR_UPGRADE);
+	assert_int_equal(check_upgrade_to(&n, 90, false), ERR_OK);
+	governance_set_protocol(n.g, CORRECTS);
+	assert_int_equal(check_upgrade_to(&n, 90, true), ERR_OK);
+	gov_fini(&n);
+}
+
 static void a_later_transaction_kind_is_refused_by_name(void **state)
 {
 	const struct payload leave = {.kind = PAYLOAD_LEAVE};
@@ -273,6 +453,18 @@ int main(void)
 		cmocka_unit_test(
 			a_version_is_in_force_after_the_epochs_last_block),
 		cmocka_unit_test(another_upgrade_may_be_decided_meanwhile),
+		cmocka_unit_test(
+			a_scheduled_version_only_rises_before_version_9),
+		cmocka_unit_test(a_mistyped_version_or_height_is_corrected),
+		cmocka_unit_test(the_version_in_force_cancels_an_upgrade),
+		cmocka_unit_test(
+			an_upgrade_stays_once_its_validator_set_exists),
+		cmocka_unit_test(
+			version_9_cancels_a_version_mistyped_in_version_8),
+		cmocka_unit_test(
+			a_halt_before_the_first_block_of_version_9_counts),
+		cmocka_unit_test(
+			a_version_8_node_does_not_admit_a_mistyped_version),
 		cmocka_unit_test(a_later_transaction_kind_is_refused_by_name),
 	};
 
