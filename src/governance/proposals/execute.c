@@ -412,7 +412,10 @@ static void describe_upgrade(char text[CHANGE_TEXT_BYTES],
  * upgrade. */
 static uint32_t least_version(const struct stage *s)
 {
-	const struct validator_set *next = governance_next_validators(s->g);
+	/* Unlike governance_next_validators, this includes a set that waits for
+	 * rotation signatures. */
+	const struct validator_set *next =
+		governance_validators(s->g, governance_running_epoch(s->g) + 1);
 	uint32_t now = settings_protocol(&s->settings, s->x->height);
 	uint32_t scheduled = settings_protocol(&s->settings, UINT64_MAX);
 
