@@ -287,6 +287,12 @@ static void set_statute_rules(struct governance_params *p)
 	p->value[PARAM_VOTE_FIXED_END] = 1;
 	p->value[PARAM_VOTE_IGNORE_UNOPPOSED] = 1;
 	p->value[PARAM_EMERGENCY_COUNCIL_ONLY] = 1;
+	/* One member is a large share of a small meeting. With a quorum of 10%,
+	 * a full meeting can have ten times the turnout of the previous one,
+	 * and 90% of its voters can have missed that one. */
+	p->value[PARAM_DETECT_SURGE_SHARE] = BP_ONE;
+	p->value[PARAM_DETECT_SURGE_TIMES] = 20;
+	p->value[PARAM_DETECT_DORMANT_SHARE] = 9500;
 	for (uint32_t t = 1; t <= PROPOSAL_TYPES; t++) {
 		p->value[type_index(t, PARAM_TYPE_QUORUM_ABSTAIN)] = 1;
 		p->value[PARAM_STANDARD_QUORUM_AGAINST + t - 1] = 1;
