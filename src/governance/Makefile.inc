@@ -132,6 +132,7 @@ governance_tests = \
 	test_governance_delegate \
 	test_governance_execute \
 	test_governance_ends \
+	test_governance_halt \
 	test_governance_life \
 	test_governance_change_preview \
 	test_governance_offences \
@@ -140,9 +141,12 @@ governance_tests = \
 	test_governance_queue \
 	test_governance_records \
 	test_governance_replay \
+	test_governance_slots \
 	test_governance_stake \
+	test_governance_statutes \
 	test_governance_submissions \
 	test_governance_tally \
+	test_governance_timing \
 	test_governance_transitions \
 	test_governance_validators \
 	test_governance_versions \
@@ -212,6 +216,10 @@ test_governance_ends_SOURCES = tests/unit/governance/test_governance_ends.c \
 	$(GOVERNANCE_FIXTURE)
 test_governance_ends_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_ends_LDADD = $(GOVERNANCE_TEST_LDADD)
+test_governance_halt_SOURCES = tests/unit/governance/test_governance_halt.c \
+	$(MEMBERS_FIXTURE)
+test_governance_halt_CFLAGS = $(test_ledger_CFLAGS)
+test_governance_halt_LDADD = $(test_ledger_LDADD)
 test_governance_life_SOURCES = tests/unit/governance/test_governance_life.c \
 	$(GOVERNANCE_FIXTURE)
 test_governance_life_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
@@ -241,6 +249,14 @@ test_governance_replay_SOURCES = tests/unit/governance/test_governance_replay.c 
 test_governance_replay_CFLAGS = $(GOVERNANCE_TEST_CFLAGS) \
 	-DSHARED_DATA='"$(abs_srcdir)/../shared/data"'
 test_governance_replay_LDADD = $(GOVERNANCE_TEST_LDADD)
+test_governance_slots_SOURCES = tests/unit/governance/test_governance_slots.c \
+	$(GOVERNANCE_FIXTURE)
+test_governance_slots_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
+test_governance_slots_LDADD = $(GOVERNANCE_TEST_LDADD)
+test_governance_statutes_SOURCES = tests/unit/governance/test_governance_statutes.c \
+	$(MEMBERS_FIXTURE)
+test_governance_statutes_CFLAGS = $(test_ledger_CFLAGS)
+test_governance_statutes_LDADD = $(test_ledger_LDADD)
 test_governance_stake_SOURCES = tests/unit/governance/test_governance_stake.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_WORLD)
 test_governance_stake_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
@@ -254,6 +270,10 @@ test_governance_tally_SOURCES = tests/unit/governance/test_governance_tally.c \
 	$(GOVERNANCE_FIXTURE)
 test_governance_tally_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_tally_LDADD = $(GOVERNANCE_TEST_LDADD)
+test_governance_timing_SOURCES = tests/unit/governance/test_governance_timing.c \
+	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
+test_governance_timing_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
+test_governance_timing_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_transitions_SOURCES = tests/unit/governance/test_governance_transitions.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_governance_transitions_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)

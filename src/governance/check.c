@@ -174,8 +174,8 @@ static enum err admit_upgrades(const struct governance *g,
 			return err_set(
 				text, ERR_UPGRADE,
 				"version %u looks mistyped, and this network "
-				"could not "
-				"correct it; upgrade to version %u first",
+				"could not correct it; upgrade to version %u "
+				"first",
 				a->upgrade.version,
 				PROTOCOL_UPGRADE_CORRECTION);
 	}

@@ -296,7 +296,7 @@ bool tally_is_settled(const struct tally *t, const struct rules *rules,
 		power_subtract(&out, &t->choice[c].power);
 	/* What is carried is part of that: its owners may take it back. */
 	memset(extreme.carried, 0, sizeof(extreme.carried));
-	/* If ballots against help to reach the quorum, abstaining may be the
+	/* If ballots against help to reach the quorum, staying away may be the
 	 * stronger way to stop a proposal. */
 	if (now && rules->quorum_counts_against &&
 	    !tally_would_pass(&extreme, rules, total))

@@ -459,6 +459,20 @@ static bool any_other(const struct rules *rules, const struct power *total,
 	return found;
 }
 
+/* The test for an early end ignores delegated power, so it is not exact for a
+ * participation quorum that only delegated power completes. */
+static bool needs_delegated_quorum(const struct tally *t,
+				   const struct rules *rules,
+				   const struct power *total)
+{
+	struct tally own = *t;
+
+	memset(own.carried, 0, sizeof(own.carried));
+	return rules->quorum_counts_against &&
+	       tally_would_pass(t, rules, total) &&
+	       !tally_would_pass(&own, rules, total);
+}
+
 static void settled_means_that_no_way_of_voting_changes_it(void **state)
 {
 	uint32_t settled = 0, open = 0;
@@ -479,8 +493,11 @@ static void settled_means_that_no_way_of_voting_changes_it(void **state)
 		rules_from_params(&rules, &params,
 				  1 + chance_below(&c, PROPOSAL_TYPES));
 		rules.mechanism = 1 + chance_below(&c, 4);
-		rules.quorum_bp = (uint16_t)(1 + chance_below(&c, 6000));
+		rules.quorum_bp = (uint16_t)(1 + chance_below(&c, BP_ONE));
 		rules.quorum_counts_abstain = chance_below(&c, 2);
+		rules.quorum_counts_against = chance_below(&c, 2);
+		if (chance_below(&c, 8) == 0)
+			rules.approval_bp = BP_ONE;
 		for (size_t i = 0; i < count; i++) {
 			uint64_t tokens = chance_below(&c, 5) * TOKEN;
 
@@ -500,7 +517,8 @@ static void settled_means_that_no_way_of_voting_changes_it(void **state)
 			assert_false(other);
 			settled++;
 		} else {
-			assert_true(other);
+			assert_true(other ||
+				    needs_delegated_quorum(&t, &rules, &total));
 			open++;
 		}
 	}

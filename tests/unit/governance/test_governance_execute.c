@@ -68,19 +68,20 @@ static void a_value_is_in_force_from_the_next_epoch(void **state)
 	gov_fini(&n);
 }
 
-static void every_parameter_keeps_its_bounds_to_one_unit(void **state)
+/* In this protocol version, or in the later one that adds the parameter. */
+static void check_all_bounds(uint32_t protocol)
 {
-	(void)state;
 	for (size_t i = 0; i < PARAM_COUNT; i++) {
 		struct governance_param_info info;
 		struct test_gov n;
 		uint64_t low, high;
 
-		governance_param_info(&info, i);
+		governance_param_info_in(&info, i, protocol);
 		if (info.class == PARAM_FIXED)
 			continue;
 		gov_hasty(&n);
-		governance_set_protocol(n.g, info.since);
+		governance_set_protocol(n.g, info.since > protocol ? info.since
+								   : protocol);
 		n.g->params.value[i] = info.min; /* at the edge */
 		high = info.step && info.max - info.min > info.step
 			       ? info.min + info.step
@@ -105,6 +106,13 @@ static void every_parameter_keeps_its_bounds_to_one_unit(void **state)
 	}
 }
 
+static void every_parameter_keeps_its_bounds_to_one_unit(void **state)
+{
+	(void)state;
+	check_all_bounds(PROTOCOL_VERSION_FIRST);
+	check_all_bounds(PROTOCOL_VERSION);
+}
+
 static void a_later_parameter_is_refused_with_its_version(void **state)
 {
 	struct test_gov n;
@@ -118,8 +126,8 @@ static void a_later_parameter_is_refused_with_its_version(void **state)
 			       "name.max_per_epoch requires protocol version "
 			       "6, but the network runs version 5"));
 	assert_int_equal(set(&n, "name.colour", 2), ERR_PARAMETER_BOUNDS);
-	assert_non_null(
-		strstr(n.text.text, "unknown parameter \"name.colour\""));
+	assert_non_null(strstr(n.text.text,
+			       "unknown or fixed parameter \"name.colour\""));
 	governance_set_protocol(n.g, PROTOCOL_MEMBERS);
 	assert_int_equal(set(&n, "name.max_per_epoch", 2), ERR_OK);
 	gov_fini(&n);

@@ -181,19 +181,26 @@ static void a_reloaded_state_goes_on_in_lockstep(void **state)
 
 	(void)state;
 	chance_init(&c, "GOVERNANCE_RELOAD_SEED", 21);
-	for (int round = 0; round < 30; round++) {
+	for (int round = 0; round < 45; round++) {
 		struct governance *copy = NULL;
 		struct map copied = {0};
 		struct world w;
 
-		world_init(&w, &c);
+		world_init_in(&w, &c,
+			      round < 30 ? PROTOCOL_VERSION_FIRST
+					 : PROTOCOL_VERSION);
 		for (int block = 0; block < 120; block++) {
+			const uint64_t since_ms = w.n.time_ms;
+
 			if (chance_below(&c, 3) == 0)
 				note_checkpoint(w.n.g, copy, w.n.height);
 			random_sleep(&c, &w.n);
-			if (copy)
+			if (copy) {
+				governance_note_gap(copy, since_ms,
+						    w.n.time_ms);
 				governance_advance(copy, w.n.height,
 						   w.n.time_ms);
+			}
 			for (int i = 0; i < 6; i++) {
 				struct random_tx tx;
 				enum err err;
@@ -224,6 +231,7 @@ static void a_reloaded_state_goes_on_in_lockstep(void **state)
 			governance_free(&copy);
 			map_fini(&copied);
 			copy = map_load(&w.map, w.n.g);
+			governance_resume(copy, w.n.height, w.n.time_ms);
 			assert_same_view(copy, w.n.g);
 			for (size_t i = 0; i < w.map.count; i++)
 				map_put(&copied,

@@ -124,6 +124,16 @@ static const struct brink edges[] = {
 	 true, TALLY_BELOW_FLOOR},
 	{"abstentions count for the floor always", 150, 0, 50, 100, 5000, 200,
 	 true, false, TALLY_PASSES},
+	{"a quorum of everybody", 9999, 0, 1, 10000, 5000, 0, true, true,
+	 TALLY_PASSES},
+	{"a quorum of everybody missed by one", 9999, 0, 0, 10000, 5000, 0,
+	 true, true, TALLY_BELOW_QUORUM},
+	{"unanimity ignores strictness and abstentions", 1000, 0, 9000, 1000,
+	 10000, 0, true, true, TALLY_PASSES},
+	{"one against prevents unanimity", 9999, 1, 0, 1000, 10000, 0, false,
+	 true, TALLY_NOT_APPROVED},
+	{"unanimity needs a ballot for", 0, 0, 10000, 1000, 10000, 0, false,
+	 true, TALLY_NOT_APPROVED},
 	{"quorum is told before approval", 1, 5, 0, 1000, 5000, 200, true, true,
 	 TALLY_BELOW_QUORUM},
 };
@@ -235,8 +245,9 @@ static void the_largest_network_does_not_overflow(void **state)
 		const struct rules rules = {.mechanism = (enum mechanism)m,
 					    .weight_tokens = 100,
 					    .weight_reputation = 100,
-					    .quorum_bp = 6000,
-					    .approval_bp = 9000,
+					    .quorum_counts_against = true,
+					    .quorum_bp = 10000,
+					    .approval_bp = 9999,
 					    .floor_bp = 5000};
 		struct tally t = {0};
 		struct tally_result r;
@@ -304,22 +315,42 @@ static bool slow_pass(u128 weight[4], const struct rules *rules,
 			continue;
 		base += one;
 		weight[v->choice] += one;
-		if (v->choice == CHOICE_FOR || v->choice == CHOICE_ABSTAIN)
+		if (v->choice == CHOICE_FOR || v->choice == CHOICE_ABSTAIN ||
+		    (v->choice && rules->quorum_counts_against))
 			floor_tokens += v->tokens;
 	}
 	quorum = weight[CHOICE_FOR] +
-		 (rules->quorum_counts_abstain ? weight[CHOICE_ABSTAIN] : 0);
+		 (rules->quorum_counts_abstain ? weight[CHOICE_ABSTAIN] : 0) +
+		 (rules->quorum_counts_against ? weight[CHOICE_AGAINST] : 0);
 	if (base == 0 || 10000 * quorum < rules->quorum_bp * base)
 		return false;
 	if (10000 * floor_tokens < rules->floor_bp * all_tokens)
 		return false;
 	if (weight[CHOICE_FOR] <= weight[CHOICE_AGAINST])
 		return false;
+	if (rules->approval_bp == 10000)
+		return weight[CHOICE_AGAINST] == 0;
 	if (rules->approval_strict)
 		return (10000 - (u128)rules->approval_bp) * weight[CHOICE_FOR] >
 		       rules->approval_bp * weight[CHOICE_AGAINST];
 	return (10000 - (u128)rules->approval_bp) * weight[CHOICE_FOR] >=
 	       rules->approval_bp * weight[CHOICE_AGAINST];
+}
+
+/* One in eight is 100%. */
+static uint16_t random_bp(struct chance *c, uint32_t min)
+{
+	return (uint16_t)(chance_below(c, 8)
+				  ? min + chance_below(c, 10000 - min)
+				  : 10000);
+}
+
+static bool has_opponent(const struct slow_voter *voters, size_t count)
+{
+	for (size_t i = 0; i < count; i++)
+		if (voters[i].choice == CHOICE_AGAINST)
+			return true;
+	return false;
 }
 
 static void random_rules(struct chance *c, struct rules *rules)
@@ -330,8 +361,10 @@ static void random_rules(struct chance *c, struct rules *rules)
 	rules->weight_reputation = (uint8_t)(1 + chance_below(c, 100));
 	rules->quorum_counts_abstain = chance_below(c, 2) != 0;
 	rules->approval_strict = chance_below(c, 2) != 0;
-	rules->quorum_bp = (uint16_t)(1 + chance_below(c, 6000));
-	rules->approval_bp = (uint16_t)(5000 + chance_below(c, 4001));
+	rules->quorum_counts_against = chance_below(c, 2) != 0;
+	rules->ignores_unopposed = chance_below(c, 2) != 0;
+	rules->quorum_bp = random_bp(c, 1);
+	rules->approval_bp = random_bp(c, 5000);
 	rules->floor_bp = (uint16_t)(chance_below(c, 2) * 200);
 }
 
@@ -385,6 +418,9 @@ static void the_evaluation_equals_the_slow_one(void **state)
 		assert_int_equal(r.would_pass, pass);
 		/* Asked at each ballot, for turns and early ends. */
 		assert_int_equal(tally_would_pass(&t, &rules, &total), pass);
+		assert_int_equal(tally_is_unopposed(&t, &rules, &total),
+				 pass && rules.ignores_unopposed &&
+					 !has_opponent(voters, count));
 		passed += pass;
 		/* Required is the least that reaches. */
 		assert_int_equal(r.quorum_met,
@@ -409,6 +445,7 @@ static void votes_against_never_help(void **state)
 		struct rules rules;
 
 		random_rules(&c, &rules);
+		rules.quorum_counts_against = false;
 		for (int i = 0; i < 4; i++) {
 			p[i].tokens = chance_below(&c, 50);
 			p[i].quadratic = power_quadratic(p[i].tokens);

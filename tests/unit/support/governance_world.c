@@ -27,7 +27,31 @@ static void seat_council(struct governance *g)
 	assert_int_equal(governance_set_council(g, &council, NULL), ERR_OK);
 }
 
+static void draw_statutes(struct governance_params *params, struct chance *c)
+{
+	params->value[PARAM_PROPOSAL_MAX_OPEN] = 3 + chance_below(c, 4);
+	params->value[PARAM_VOTE_FIXED_END] = chance_below(c, 2);
+	params->value[PARAM_VOTE_IGNORE_UNOPPOSED] = chance_below(c, 2);
+	params->value[PARAM_EMERGENCY_COUNCIL_ONLY] = chance_below(c, 2);
+	for (size_t t = 0; t < PROPOSAL_TYPES; t++) {
+		uint64_t *of_type =
+			&params->value[PARAM_GLOBALS + t * PARAM_TYPES];
+
+		params->value[PARAM_STANDARD_QUORUM_AGAINST + t] =
+			chance_below(c, 2);
+		if (chance_below(c, 8) == 0)
+			of_type[PARAM_TYPE_QUORUM_BP] = BP_ONE;
+		if (chance_below(c, 8) == 0)
+			of_type[PARAM_TYPE_APPROVAL_BP] = BP_ONE;
+	}
+}
+
 void world_init(struct world *w, struct chance *c)
+{
+	world_init_in(w, c, PROTOCOL_VERSION_FIRST);
+}
+
+void world_init_in(struct world *w, struct chance *c, uint32_t protocol)
 {
 	struct governance_params params;
 
@@ -52,7 +76,10 @@ void world_init(struct world *w, struct chance *c)
 	params.value[PARAM_DETECT_DORMANT_SHARE] = 1;
 	/* Some anchors wait for a while behind their checkpoint. */
 	params.value[PARAM_ANCHOR_MS] = 10 * MS_SECOND;
+	if (protocol >= PROTOCOL_STATUTE_RULES)
+		draw_statutes(&params, c);
 	gov_init(&w->n, &params);
+	governance_set_protocol(w->n.g, protocol);
 	for (int i = 0; i < WORLD_ACCOUNTS; i++)
 		gov_account(&w->n, (uint64_t)chance_below(c, 4) * 4000,
 			    chance_below(c, 3) * 10);
@@ -306,6 +333,11 @@ static void random_payload(struct random_tx *tx, struct chance *c,
 		p->submit.draft = chance_below(c, 3) == 0;
 		p->submit.title = text_of(tx->title);
 		p->submit.actions = random_actions(tx, c, p->submit.type);
+		if (governance_protocol(g, tx->ctx.height) >=
+			    PROTOCOL_STATUTE_RULES &&
+		    chance_below(c, 3) == 0)
+			p->submit.ends_ms = tx->ctx.time_ms + 20 * MS_SECOND +
+					    chance_below(c, 10000);
 	} else if (p->kind == PAYLOAD_PUBLISH) {
 		p->publish.proposal = random_number(c, g, STATE_DRAFT);
 	} else if (p->kind == PAYLOAD_AMEND) {
@@ -364,8 +396,11 @@ void random_tx(struct random_tx *tx, struct chance *c, struct test_gov *n)
 
 void random_sleep(struct chance *c, struct test_gov *n)
 {
-	gov_sleep(n, chance_below(c, 30) ? chance_below(c, 1500)
-					 : chance_below(c, 700000));
+	uint64_t ms = chance_below(c, 30) ? chance_below(c, 1500)
+					  : chance_below(c, 700000);
+
+	governance_note_gap(n->g, n->time_ms, n->time_ms + ms);
+	gov_sleep(n, ms);
 }
 
 void world_live(struct world *w, struct chance *c)

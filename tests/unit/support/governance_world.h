@@ -15,6 +15,9 @@ struct world {
 
 /* Fast times, mechanisms drawn for every type; flushed. */
 void world_init(struct world *w, struct chance *c);
+/* The same in a later protocol version. From version 9 on, the parameters for
+ * statutes are drawn too, and some proposals have dates. */
+void world_init_in(struct world *w, struct chance *c, uint32_t protocol);
 void world_fini(struct world *w);
 /* Some hundred transactions and blocks, flushed. */
 void world_live(struct world *w, struct chance *c);
@@ -31,7 +34,7 @@ struct random_tx {
 };
 
 void random_tx(struct random_tx *tx, struct chance *c, struct test_gov *n);
-/* A block some time later, seldom much later. */
+/* A block some time later. A few gaps are long enough to be halts. */
 void random_sleep(struct chance *c, struct test_gov *n);
 
 #endif
