@@ -137,6 +137,7 @@ class Electorates:
         self.offences = {}
         self.alerts = []
         self.upgrade = None  # Version and height of a pending upgrade
+        self.retimes = False  # Whether a change of the timing is pending: 12.1
         self.advanced = False  # Whether this block advanced a change: ledger.md 6
 
     def begin(self, height, epoch, proposer):
@@ -166,6 +167,8 @@ class Electorates:
         governance.md 11."""
         if action["kind"] == "upgrade":
             self.upgrade = action["version"], int(action["height"])
+        elif action["kind"] == "parameter":
+            self.retimes |= action["key"].startswith(("consensus.", "checkpoint."))
         elif int(action["weight"]):
             self.plan[bytes.fromhex(action["node_id"])] = int(action["weight"])
         else:
@@ -225,6 +228,7 @@ class Electorates:
     def end(self, height, time_ms, named, index_of):
         """The last step of applying a block. `named` is true if the block ends
         the epoch."""
+        self.retimes = self.retimes and not named
         if self.next() and not named and \
                 time_ms >= self.next().made[1] + LAPSE_MS:
             self.sets.pop()
@@ -271,7 +275,7 @@ class Electorates:
         chosen = {key: weight for key, weight in plan.items()
                   if key in now or self.is_there(key, version, time_ms)}
         waits = JOINING if len(chosen) < len(plan) else NOTHING
-        if chosen == now and version == self.running.version:
+        if chosen == now and version == self.running.version and not self.retimes:
             return None, waits
         seen = {key: weight for key, weight in chosen.items()
                 if self.is_there(key, version, time_ms) or

@@ -2,6 +2,8 @@
 doc/spec/members.md. It derives the records from successful transactions, and
 covers only the first governance epoch of a network without proposals."""
 
+import math
+
 from lib.wallet import blob, fixed, number
 
 INVITE, WITHDRAW, REPLACE, EXCLUDE, LEAVE = range(1, 6)
@@ -15,8 +17,12 @@ def varints(*values):
     return b"".join(map(number, values))
 
 
+def guardians_bytes(accounts, threshold):
+    return bytes([len(accounts), threshold]) + varints(*accounts)
+
+
 class Membership:
-    """The fields that protocol version 6 adds to an account: members.md 10"""
+    """The fields that protocol versions 6 and 9 add to an account: members.md 10"""
 
     def __init__(self, name):
         self.name = name
@@ -25,6 +31,14 @@ class Membership:
         self.invited_by = self.out_by = self.accepted_ms = 0
         self.guardians, self.threshold = [], 0
         self.names = self.acts = self.invitations = 0
+        self.standing_ms = 0
+        self.previous, self.previous_until_ms = ([], 0), 0
+
+    def in_charge(self, time_ms):
+        """The guardians in charge and their threshold: members.md 4.3"""
+        if time_ms < self.previous_until_ms:
+            return self.previous
+        return self.guardians, self.threshold
 
     def parts(self):
         """The flags of `A`, and the bytes that follow its versions."""
@@ -35,10 +49,14 @@ class Membership:
             parts[32] = fixed(len(self.former), 1) + b"".join(
                 key + varints(height, 0) for key, height in self.former)
         rest = varints(self.invited_by, self.out_by, self.accepted_ms) + \
-            bytes([len(self.guardians), self.threshold]) + varints(
-                *self.guardians, 0, self.names, 0, self.acts, self.invitations)
+            guardians_bytes(self.guardians, self.threshold) + varints(
+                0, self.names, 0, self.acts, self.invitations)
         if any(rest):
             parts[64] = rest
+        times = varints(self.standing_ms, self.previous_until_ms) + \
+            guardians_bytes(*self.previous)
+        if any(times):
+            parts[128] = times
         return 2 * self.standing + sum(parts), b"".join(parts.values())
 
 
@@ -55,6 +73,23 @@ class Act:
         self.proposed_ms = self.due_ms = time_ms
         self.approvals = []
         self.first = -1  # The first account that the act created.
+        # Version 9
+        self.guardians = None  # With their threshold
+        self.is_own = self.is_contested = self.holds_seat = False
+        self.not_registrars = self.appeal_until_ms = 0
+
+    def deadline(self):
+        if self.state <= DELAYED:
+            return self.due_ms
+        return self.appeal_until_ms if self.holds_seat else math.inf
+
+    def tail(self):
+        flags = (self.guardians is not None) + 2 * self.is_own + \
+            4 * self.is_contested + 8 * self.holds_seat
+        fields = varints(flags, self.not_registrars, self.appeal_until_ms)
+        if self.guardians is not None:
+            return fields + guardians_bytes(*self.guardians)
+        return fields if any(fields) else b""
 
     def subject(self, indexes):
         keys = b"".join(self.keys)
@@ -70,7 +105,7 @@ class Act:
         return bytes([self.kind, self.state]) + varints(
             self.author, self.nonce, self.proposed_ms, self.due_ms, 0, 0, 0) + \
             fixed(len(self.approvals), 1) + varints(*self.approvals) + \
-            blob(self.ground) + self.subject(indexes)
+            blob(self.ground) + self.subject(indexes) + self.tail()
 
 
 class Register:
@@ -79,23 +114,45 @@ class Register:
         self.genesis = state.genesis
         self.parameters = state.genesis.governance
         self.acts = []
+        self.is_version_9 = self.genesis.protocol >= 9
         self.height = self.time_ms = 0
 
     def account(self, key):
         return self.state.accounts[self.state.indexes[key]]
 
-    def begin(self, height, time_ms):
-        """Process and return the acts that are due in this block: members.md
-        3.2"""
+    def begin(self, height, time_ms, halt_ms):
+        """Extend the deadlines after a halt and process the acts that are due.
+        Returns whether the block has an event: members.md 3.2"""
         self.height, self.time_ms = height, time_ms
-        due = [act for act in self.acts
-               if act.state <= DELAYED and act.due_ms <= time_ms]
-        for act in sorted(due, key=lambda act: act.due_ms):
-            if act.state == DELAYED and self.is_approved(act):
+        moved = [act for act in self.acts if halt_ms and self.extend(act, halt_ms)]
+        due = [act for act in self.acts if act.deadline() <= time_ms]
+        for act in sorted(due, key=Act.deadline):
+            if act.holds_seat:
+                act.holds_seat = False
+            elif act.state == DELAYED and self.is_approved(act):
                 self.carry_out(act)
             else:
                 self.end(act, EXPIRED)
-        return due
+        return bool(moved or due)
+
+    def extend(self, act, halt_ms):
+        """Returns whether a deadline of the act moved: governance.md 19"""
+        if act.state <= DELAYED:
+            act.due_ms += halt_ms
+        elif act.appeal_until_ms > self.time_ms - halt_ms:
+            act.appeal_until_ms += halt_ms
+        else:
+            return False
+        return True
+
+    def name_guardians(self, member, keys, threshold):
+        """members.md 4.3"""
+        if self.is_version_9 and member.guardians and \
+                self.time_ms >= member.previous_until_ms:
+            member.previous = member.guardians, member.threshold
+            member.previous_until_ms = self.time_ms + self.parameters[DELAYS[REPLACE]]
+        member.guardians = [self.state.indexes[key] for key in keys]
+        member.threshold = threshold
 
     def take(self, kind, fields, sender, nonce):
         account, given = self.state.accounts[sender], dict(fields)
@@ -109,9 +166,8 @@ class Register:
             membership.name, membership.accepted_ms = given.get(3), self.time_ms
             membership.names += 3 in given
         elif kind == 32:
-            membership.guardians = [self.state.indexes[key]
-                                    for tag, key in fields if tag == 1]
-            membership.threshold = given.get(2, 0)
+            self.name_guardians(membership, [key for tag, key in fields if tag == 1],
+                                given.get(2, 0))
         elif kind == 33:
             self.propose(self.new_act(fields, sender, nonce), membership)
         elif kind == 34:
@@ -137,24 +193,50 @@ class Register:
             author.invitations += len(act.keys)
             act.expires_ms = act.expires_ms or \
                 self.time_ms + self.parameters["invitation.expiry_ms"]
+        if act.kind == REPLACE and self.is_version_9:
+            self.classify(act)
         self.approve(act, act.author)
 
+    def classify(self, act):
+        """Decide whether a replacement is own or contested: members.md 4.5 and 4.6"""
+        act.is_own = act.author == self.state.indexes[act.member]
+        earlier = [other for other in self.acts[:-1]
+                   if (other.member, other.key) == (act.member, act.key)]
+        act.is_contested = not act.is_own and bool(earlier) and \
+            earlier[-1].state == OBJECTED and self.time_ms < \
+            earlier[-1].proposed_ms + self.parameters["register.appeal_ms"]
+        if act.is_own:
+            act.guardians = [], 0
+        elif act.is_contested:
+            act.guardians = earlier[-1].guardians
+        else:
+            act.guardians = self.account(act.member).membership.in_charge(self.time_ms)
+
+    def registrars(self):
+        return [self.state.indexes[key] for key in self.genesis.registrars]
+
+    def has_guardians_approval(self, act):
+        if act.kind != REPLACE:
+            return False
+        guardians, threshold = act.guardians or \
+            self.account(act.member).membership.in_charge(self.time_ms)
+        return 0 < threshold <= len(set(guardians) & set(act.approvals))
+
     def is_approved(self, act):
-        bodies = [(map(self.state.indexes.get, self.genesis.registrars),
-                   self.genesis.threshold)]
-        if act.kind == REPLACE:
-            member = self.account(act.member).membership
-            bodies.append((member.guardians, member.threshold))
-        return any(0 < threshold <= len(set(seats) & set(act.approvals))
-                   for seats, threshold in bodies)
+        by_registrars = len(set(self.registrars()) & set(act.approvals))
+        return act.is_own or 0 < self.genesis.threshold <= by_registrars or \
+            self.has_guardians_approval(act)
 
     def approve(self, act, sender):
+        if self.is_version_9 and sender not in self.registrars():
+            act.not_registrars |= 1 << len(act.approvals)
         act.approvals.append(sender)
         if act.kind != LEAVE and not self.is_approved(act):
             return
-        if act.kind in DELAYS:
+        if act.kind in DELAYS and not act.is_own:
             act.state = DELAYED
-            act.due_ms = self.time_ms + self.parameters[DELAYS[act.kind]]
+            act.due_ms = self.time_ms + self.parameters[
+                "register.contested_delay_ms" if act.is_contested else DELAYS[act.kind]]
         else:
             self.carry_out(act)
 
@@ -165,18 +247,33 @@ class Register:
 
     def carry_out(self, act):
         self.end(act, DONE)
+        if self.is_version_9:
+            act.appeal_until_ms = self.time_ms + self.parameters["register.appeal_ms"]
         if act.kind == INVITE:
             act.first = len(self.state.accounts)
             for key in act.keys:
                 invited = self.state.add_empty(key, self.height).membership
                 invited.standing, invited.invited_by = INVITED, act.number
+                invited.standing_ms = act.expires_ms if self.is_version_9 else 0
         elif act.kind == REPLACE:
-            self.change_key(self.account(act.member), act.key)
+            self.replace(act)
         else:
             standing = {WITHDRAW: WITHDRAWN, EXCLUDE: EXCLUDED, LEAVE: LEFT}
             for account in map(self.account, act.keys or [act.member]):
                 self.change_standing(account, standing[act.kind])
                 account.membership.out_by = act.number
+
+    def replace(self, act):
+        """The replaced key must not be that of a registrar."""
+        account = self.account(act.member)
+        member = account.membership
+        self.change_key(account, act.key)
+        if not self.is_version_9 or act.is_own:
+            return
+        act.holds_seat = not self.has_guardians_approval(act)
+        if act.is_contested or act.guardians != (member.guardians, member.threshold):
+            member.guardians, member.threshold = [], 0
+            member.previous, member.previous_until_ms = ([], 0), 0
 
     def change_key(self, account, key):
         account.membership.former.append((account.key, self.height))
@@ -185,6 +282,8 @@ class Register:
 
     def change_standing(self, account, standing):
         account.membership.standing = standing
+        account.membership.standing_ms = \
+            self.time_ms if self.is_version_9 and standing == EXCLUDED else 0
         account.since = self.height + 1
         if self.parameters["members.equal"]:
             account.stake = int(standing == MEMBER)

@@ -7,7 +7,7 @@ import math
 from lib import wallet
 from lib.electorates import Electorates
 from lib.receipts import fields, merkle_root, payload_of, peaks
-from lib.register import Membership, Register
+from lib.register import REPLACE, Membership, Register
 from lib.wallet import fixed, keyed
 
 
@@ -106,6 +106,7 @@ class State:
             keyed(b"bcai-gov/block/1", genesis.hash + header)
         self.view = 0  # The parent view of the next block
         self.nonces = {}
+        self.charged = {}  # Bytes by account, in the first governance epoch
         self.electorates = Electorates(genesis)
         self.register = Register(self)
         self.checkpoint = Checkpoint(genesis.time_ms, self.last[28:])
@@ -140,7 +141,7 @@ class State:
             if key and key not in self.indexes:
                 self.add_empty(key, height)
             validate.decide(action)
-        fell_due = self.register.begin(height, time_ms)
+        fell_due = self.register.begin(height, time_ms, self.halt_ms(time_ms))
         for raw, row in zip(transactions, block["txs"]):
             self.take(raw, int(row["result"]["code"]), height, time_ms)
         validate.end(height, time_ms, named, self.indexes.get)
@@ -151,6 +152,17 @@ class State:
         if transactions:
             self.count(height, block["txs"])
         return self.make_checkpoint(height, int(block["epoch"]), time_ms)
+
+    def halt_ms(self, time_ms):
+        """The length of the halt that ends with this block, or 0: governance.md 19"""
+        if self.electorates.running.version < 9:
+            return 0
+        gap = time_ms - int.from_bytes(self.last[20:28], "big")
+        least = self.genesis.governance["halt.min_ms"]
+        heartbeat = self.genesis.network["consensus.heartbeat_ms"]
+        missed = any(act.deadline() < time_ms - least for act in self.register.acts)
+        is_halt = gap > least and (gap > 2 * heartbeat if heartbeat else missed)
+        return gap if is_halt else 0
 
     def names_next(self, block):
         """Whether the block commits to the next validator set. Its hash reveals
@@ -200,6 +212,9 @@ class State:
         sender = self.indexes[key]
         body = dict(fields(fields(raw)[0][1]))
         self.use_nonce(sender, body.get(2, 0))
+        if self.electorates.running.version >= 9 and (
+                code or not self.is_exempt(key, kind, payload, len(raw))):
+            self.charged[sender] = self.charged.get(sender, 0) + len(raw)
         if code:
             return
         if kind == 17:
@@ -210,6 +225,15 @@ class State:
             self.register.take(kind, fields(body[kind]), sender, body.get(2, 0))
         else:
             self.known = False
+
+    def is_exempt(self, key, kind, payload, size):
+        """Whether the byte budget exempts a transaction of a kind that this state
+        models: governance.md 18.2"""
+        if kind in (26, 29):
+            return key in self.electorates.plan or \
+                key in dict(self.electorates.running.validators)
+        return size <= 4096 and (kind in (27, 31, 34, 35, 36) or
+                                 kind == 33 and payload[1] == REPLACE)
 
     def use_nonce(self, account, nonce):
         """transactions.md 4"""
@@ -275,6 +299,8 @@ class State:
             found[b"K" + key] = fixed(index, 4)
         for index, window in self.nonces.items():
             found[b"N" + fixed(index, 4)] = b"".join(map(fixed, window))
+        for index, size in self.charged.items():
+            found[b"N" + fixed(index, 4)] += bytes(12) + fixed(size, 4)
         return found
 
     def root(self):

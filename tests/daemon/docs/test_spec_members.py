@@ -7,12 +7,14 @@ import json
 import os
 import time
 
+import pytest
+
 from lib import wallet
 from lib.assertions import expect_equal
 from lib.clock import Clock
 from lib.founders import Founders
 from lib.network import RpcError, wait_until
-from lib.register import EXCLUDE, INVITE, REPLACE, WITHDRAW
+from lib.register import DELAYED, DONE, EXCLUDE, INVITE, REPLACE, WITHDRAW
 from lib.spec_follower import Follower
 from lib.wallet import Key, fixed
 
@@ -25,14 +27,18 @@ PARAMETERS = {
     "standard.delay_ms": 0, "register.replace_delay_ms": 1000 * DELAY_S,
     "register.exclude_delay_ms": 1000 * DELAY_S,
     "register.expiry_ms": 1000 * DELAY_S}
+HALT_S = 300
+PARAMETERS_9 = {"register.contested_delay_ms": 1000 * DELAY_S + 1,
+                "halt.min_ms": 1000 * HALT_S}
 
 
 class Club(Founders):
     """A network with three members and two registrars. One registrar is not a
     member."""
 
-    def __init__(self, context):
+    def __init__(self, context, protocol):
         super().__init__(context, 1, voters=())
+        self.protocol = protocol
         self.clock = Clock(context)
         self.members = [Key() for _ in range(3)]
         self.registrars = [self.members[0], Key()]
@@ -58,8 +64,8 @@ class Club(Founders):
         with open(self.entries) as file:
             entry = json.load(file)
         return {
-            "protocol": 6, "chain_id": "coop", "time_ms": self.now_ms(),
-            "parameters": PARAMETERS,
+            "protocol": self.protocol, "chain_id": "coop", "time_ms": self.now_ms(),
+            "parameters": PARAMETERS | (PARAMETERS_9 if self.protocol >= 9 else {}),
             "validators": [{name: entry[name]
                             for name in ("key", "weight", "name")}],
             "registrars": {"threshold": 2, "members": [
@@ -119,10 +125,11 @@ def invite(club):
     return member
 
 
-def test_spec_register(context):
+@pytest.mark.parametrize("protocol", [6, 9])
+def test_spec_register(context, protocol):
     """The state root after each name change, invitation, key replacement, exclusion and
     resignation can be computed from the specification."""
-    club = Club(context)
+    club = Club(context, protocol)
     first, second, third = club.members
     club.send(third, wallet.set_name("مريم".encode()))
     club.send(second, wallet.set_name(b""))
@@ -145,10 +152,28 @@ def test_spec_register(context):
         ([3, 3, 6, 3, 7, 5, 3, 3], True))
 
 
-def test_spec_ballots(context):
+def test_spec_halt(context):
+    """The state root after a halt, a change of guardians, a member's own key
+    replacement and a recovery can be computed from the specification."""
+    club = Club(context, 9)
+    first, second, third = club.members
+    own, recovered = Key(), Key()
+    club.send(third, wallet.guardians([first.public], 1))
+    club.send(third, wallet.guardians([second.public], 1))
+    club.propose_act(third, REPLACE, member=third.public, **club.succession(third, own))
+    club.act(REPLACE, member=second.public, **club.succession(second, recovered))
+    for step_s, state in ((DELAY_S + HALT_S + 1, DELAYED), (DELAY_S + 1, DONE)):
+        club.move_on(step_s)
+        club.send(own, wallet.set_name(f"After {step_s} s".encode()))
+        expect_equal("state of the recovery, all compared",
+                     (club.state.register.acts[1].state, club.state.known), (state, True))
+
+
+@pytest.mark.parametrize("protocol", [6, 9])
+def test_spec_ballots(context, protocol):
     """Ballots with ids, voting dates, long texts and register actions have the
     encodings and state records that the specification defines."""
-    club = Club(context)
+    club = Club(context, protocol)
     first, second, third = club.members
     act = club.act(EXCLUDE, member=third.public, ground=b"Moved away")
     starts_ms = club.now_ms() + 72 * HOUR_MS
@@ -162,8 +187,13 @@ def test_spec_ballots(context):
         its_id = wallet.proposal_id(club.hash, first.public, nonce, kind, b"T",
                                     text, [action])
         record = club.record(b"P" + fixed(number, 4))
-        expect_equal("P", (record[1:33], record[-20:]),
-                     (its_id, b"".join(map(fixed, dates)) + fixed(appeals, 4)))
+        tail = b"".join(map(fixed, dates)) + fixed(appeals, 4)
+        if protocol >= 9:  # The electorate time: members.md 5.4
+            since_ms = club.state.register.acts[act - 1].proposed_ms if appeals else \
+                int(club.node.rpc("proposal.get", proposal=number)["submitted_ms"])
+            probation_ms = club.follower.genesis.governance["register.probation_ms"]
+            tail += fixed(since_ms - probation_ms)
+        expect_equal("P", (record[1:33], record[-len(tail):]), (its_id, tail))
         expect_equal("Y", club.record(b"Y" + fixed(number, 4)),
                      b"\1" + action.layout)
     club.wait_state(2, "voting")
