@@ -165,6 +165,11 @@ class Register:
             self.change_standing(account, MEMBER)
             membership.name, membership.accepted_ms = given.get(3), self.time_ms
             membership.names += 3 in given
+            if self.is_version_9:  # members.md 5.1
+                invite = self.acts[membership.invited_by - 1]
+                invite.appeal_until_ms = max(
+                    invite.appeal_until_ms,
+                    self.time_ms + self.parameters["register.appeal_ms"])
         elif kind == 32:
             self.name_guardians(membership, [key for tag, key in fields if tag == 1],
                                 given.get(2, 0))
@@ -271,7 +276,8 @@ class Register:
         if not self.is_version_9 or act.is_own:
             return
         act.holds_seat = not self.has_guardians_approval(act)
-        if act.is_contested or act.guardians != (member.guardians, member.threshold):
+        is_decisive = act.is_contested or not act.not_registrars & 1
+        if is_decisive or act.guardians != (member.guardians, member.threshold):
             member.guardians, member.threshold = [], 0
             member.previous, member.previous_until_ms = ([], 0), 0
 
