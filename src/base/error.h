@@ -377,9 +377,9 @@
 	  "wait for the next governance epoch; you can still vote, object "    \
 	  "and appeal")                                                        \
 	X(KEY_RESERVED, 459, "key_reserved",                                   \
-	  "the key is reserved by a pending act of the membership register",   \
-	  "wait until the act has ended; `bcai-gov members acts` lists the "   \
-	  "acts")                                                              \
+	  "the key is reserved for an invitation or a key replacement",        \
+	  "wait until the act has ended and can no longer be repeated; "       \
+	  "`bcai-gov members acts` lists the acts")                            \
 	/* Keys. */                                                            \
 	X(KEY_UNKNOWN, 500, "key_unknown", "key not found",                    \
 	  "`bcai-gov key list` lists the keys; use --keys to select another "  \

@@ -293,8 +293,8 @@ bool appeal_is_own(const struct governance *g,
 enum err appeal_check(const struct governance *g,
 		      const struct governance_context *ctx,
 		      const struct payload_submit *s, struct err_text *text);
-/* Whether a member's own appeal may always be submitted, because the member
- * cannot have caused the act in order to fill the queue of appeals. */
+/* Whether a member's own appeal gets more than one place in the queue of
+ * appeals, because the member cannot have caused the act alone. */
 bool appeal_is_guaranteed(const struct governance *g,
 			  const struct governance_context *ctx,
 			  uint32_t number);

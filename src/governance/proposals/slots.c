@@ -28,25 +28,43 @@ static enum err check_ordinary(const struct governance *g,
 		       LIMIT_PROPOSALS_OPEN);
 }
 
+/* Enough to appeal against every act that can be pending about one member. */
+#define GUARANTEED_PLACES 48u
+
+/* A registrar can create any number of new members, so they get no place. */
+static uint32_t places_in_queue(const struct governance *g, uint32_t account,
+				bool guaranteed)
+{
+	uint64_t joined_ms = governance_profile(g, account)->joined_ms;
+	uint64_t probation_ms = governance_param_global(
+		&g->params, PARAM_REGISTER_PROBATION_MS);
+
+	if (joined_ms > 0 &&
+	    g->advance.time_ms < later(joined_ms, probation_ms))
+		return 0;
+	return guaranteed ? GUARANTEED_PLACES : 1;
+}
+
 enum err slots_check(const struct governance *g, uint32_t account,
 		     enum slot_kind kind, bool guaranteed,
 		     struct err_text *text)
 {
-	uint32_t open;
+	uint32_t open, places;
 
 	if (kind == SLOT_ORDINARY || !rule_applies(g, PROTOCOL_RESERVED_SLOTS))
 		return check_ordinary(g, text);
 	open = g->slots[kind].voting + g->slots[kind].queue.count;
-	/* One place in the queue for each account keeps the wait short. */
-	if (guaranteed || open < LIMIT_RESERVED_VOTES ||
-	    governance_profile(g, account)->open_reserved == 0)
+	places = places_in_queue(g, account, guaranteed);
+	if (open < LIMIT_RESERVED_VOTES ||
+	    governance_profile(g, account)->open_reserved < places)
 		return ERR_OK;
-	return err_set(
-		text, ERR_TOO_MANY_OPEN,
-		"the network has %u open %s, so an account can have only one "
-		"open appeal or constitutional proposal",
-		open,
-		kind == SLOT_APPEAL ? "appeals" : "constitutional proposals");
+	return err_set(text, ERR_TOO_MANY_OPEN,
+		       "the network has %u open %s, and the account has no "
+		       "free place in "
+		       "their queue; ask another member to submit it",
+		       open,
+		       kind == SLOT_APPEAL ? "appeals"
+					   : "constitutional proposals");
 }
 
 void slots_enlist(struct governance *g, const struct proposal *p)

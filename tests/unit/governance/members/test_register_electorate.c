@@ -299,6 +299,41 @@ static void a_vote_keeps_the_electorate_of_its_submission(void **state)
 	assert_int_equal(state_of(1100), MEMBER_EXCLUDED);
 }
 
+/* Registrars propose to exclude `who`, who appeals, and they retract the act.
+ */
+static enum err appeal_against_exclusion(uint32_t who)
+{
+	uint32_t act = governance_register_count(gov()) + 1;
+	enum err err;
+
+	assert_int_equal(club_apply(0, exclude(who)), ERR_OK);
+	err = club_apply(who, appeal(act));
+	assert_int_equal(club_apply(0, object(act)), ERR_OK);
+	return err;
+}
+
+static void a_registrar_cannot_flood_the_queue_of_appeals(void **state)
+{
+	const uint32_t invitation = admit(100, 1);
+
+	(void)state;
+	club_begin(0);
+	for (uint32_t i = 0; i < LIMIT_RESERVED_VOTES; i++)
+		assert_int_equal(appeal_against_exclusion(4), ERR_OK);
+	assert_int_equal(appeal_against_exclusion(4), ERR_TOO_MANY_OPEN);
+	assert_int_equal(appeal_against_exclusion(1100), ERR_TOO_MANY_OPEN);
+	club_end();
+	assert_does(6, appeal(invitation));
+	club_wait(proposal_of(1)->rules.delay_ms);
+	assert_int_equal(proposal_of(LIMIT_RESERVED_VOTES)->state,
+			 STATE_VOTING);
+	assert_int_equal(proposal_of(LIMIT_RESERVED_VOTES + 1)->state,
+			 STATE_SUBMITTED);
+	club_wait(proposal_of(1)->rules.voting_ms);
+	assert_int_equal(proposal_of(LIMIT_RESERVED_VOTES + 1)->state,
+			 STATE_VOTING);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -322,6 +357,7 @@ int main(void)
 			an_invitation_that_is_valid_at_the_snapshot_votes_once),
 		HEADS_IN(8, otherwise_an_invitation_does_not_vote),
 		TOKENS_IN(9, otherwise_an_invitation_does_not_vote),
+		HEADS_IN(9, a_registrar_cannot_flood_the_queue_of_appeals),
 		HEADS_IN(9, growth_raises_an_alert_each_time_it_doubles),
 		TOKENS_IN(9, growth_without_voting_power_raises_no_alert),
 		HEADS_IN(8, a_vote_keeps_the_electorate_of_its_submission),
