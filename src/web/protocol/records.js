@@ -16,6 +16,7 @@ const MECHANISMS = ["token-weighted", "quadratic", "reputation-weighted",
 const STANDINGS = ["none", "invited", "excluded", "left", "withdrawn"];
 const ACT_KINDS = ["invite", "withdraw", "replace", "exclude", "leave"];
 const ACT_STATE = { open: 1, delayed: 2 };
+const ACT_CONTESTED = 4n;
 const INVITATIONS_MAX = 1000;
 const FLAG = { excluded: 1, standing: 14, name: 16, formerKeys: 32 };
 
@@ -56,6 +57,9 @@ function readRules(reader) {
 		weight_reputation,
 		counts_abstain: Boolean(flags & 1),
 		strict: Boolean(flags & 2),
+		counts_against: Boolean(flags & 4),
+		fixed_end: Boolean(flags & 8),
+		invitations_vote: Boolean(flags & 32),
 		quorum_bp: reader.u16(),
 		approval_bp: reader.u16(),
 		floor_bp: reader.u16(),
@@ -107,6 +111,7 @@ export function decodeProposal(record) {
 		starts_ms: reader.left && reader.time(),
 		ends_ms: reader.left && reader.time(),
 		appeals: reader.left && reader.u32(),
+		electorate_ms: reader.left && reader.time(),
 	};
 }
 
@@ -223,6 +228,7 @@ export function decodeRegisterAct(record) {
 		new_key: kind === "replace" ? reader.hex(32) : null,
 		...ofKeys ? readInvitations(reader, kind, state <= ACT_STATE.delayed) :
 			{ expires_ms: 0, count: 0, keys: [] },
+		contested: Boolean(reader.left && reader.varint() & ACT_CONTESTED),
 	};
 }
 

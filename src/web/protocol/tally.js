@@ -1,10 +1,11 @@
 // Computation of the tally from the sums in a proposal record: SPEC governance
 // 6 and SPEC members 7.1. Field names are those of "tally" in
-// doc/reference/rpc.md.
+// doc/reference/rpc.md, and optional fields are absent unless they are set.
 
 /** @import { Power, ProposalRecord } from "./records.js" */
 
 const WHOLE_BP = 10000n;
+export const UNANIMITY_BP = 10000;
 const TWO_THIRDS_BP = 6667;
 const WITH_FLOOR = ["quadratic", "reputation-weighted"];
 
@@ -47,6 +48,8 @@ function hurdle(reached, bp, base) {
  * @param {bigint} no
  */
 function isApproved({ mechanism, approval_bp, strict }, yes, no) {
+	if (approval_bp === UNANIMITY_BP)
+		return yes > 0n && no === 0n;
 	const margin =
 		mechanism === "one-member-one-vote" && approval_bp === TWO_THIRDS_BP ?
 			3n * yes - 2n * (yes + no) :
@@ -54,26 +57,38 @@ function isApproved({ mechanism, approval_bp, strict }, yes, no) {
 	return yes > no && (strict ? margin > 0n : margin >= 0n);
 }
 
+/** SPEC members 5.4 and 7.4. @param {ProposalRecord} proposal
+ * @returns {{members_before_ms?: string, includes_invitations?: boolean}} */
+function whoVotes({ rules, electorate_ms }) {
+	if (electorate_ms)
+		return { members_before_ms: `${electorate_ms}` };
+	return rules.invitations_vote ? { includes_invitations: true } : {};
+}
+
 /** @param {ProposalRecord} proposal One whose voting has opened. */
 export function tallyOf(proposal) {
 	const { rules, electorate } = proposal;
-	const { mechanism, counts_abstain, strict } = rules;
+	const { mechanism, counts_abstain, counts_against, strict } = rules;
 	const yes = countChoice(proposal, "for");
 	const against = countChoice(proposal, "against");
 	const abstain = countChoice(proposal, "abstain");
 	const base = weigh(proposal, electorate);
-	const quorum = hurdle(yes.weight + (counts_abstain ? abstain.weight : 0n),
+	const opposed = counts_against ? against : { weight: 0n, stake: 0n };
+	const quorum = hurdle(
+		yes.weight + opposed.weight + (counts_abstain ? abstain.weight : 0n),
 		rules.quorum_bp, base);
-	const floor = hurdle(yes.stake + abstain.stake,
+	const floor = hurdle(yes.stake + opposed.stake + abstain.stake,
 		WITH_FLOOR.includes(mechanism) ? rules.floor_bp : 0, electorate.stake);
 	const met = isApproved(rules, yes.weight, against.weight);
 	return {
 		mechanism,
 		choices: { for: yes, against, abstain },
-		eligible: { weight: base, voters: electorate.voters },
-		quorum: { ...quorum, bp: rules.quorum_bp, counts_abstain },
+		eligible: { weight: base, voters: electorate.voters, ...whoVotes(proposal) },
+		quorum: { ...quorum, bp: rules.quorum_bp, counts_abstain,
+			...counts_against ? { counts_against } : {} },
 		floor,
 		approval: { threshold_bp: rules.approval_bp, strict, met },
+		...rules.fixed_end && proposal.ends_ms ? { fixed_end: true } : {},
 		would_pass: base > 0n && quorum.met && floor.met && met,
 	};
 }

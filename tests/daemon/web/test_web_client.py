@@ -218,6 +218,38 @@ def check_members(browser, context):
                  ({name: told[name] for name in tally}, True))
 
 
+def check_statute_rules(browser, context):
+    """Ballots against count towards the quorum and the token floor, a single
+    ballot against prevents unanimity, and a vote on the registrars has an
+    electorate time."""
+    net = context.network(validators=1, params=[
+        *PARAMS, "vote.fixed_end=1", "standard.mechanism=2", "standard.voting_min_ms=1000",
+        "standard.quorum_counts_against=1", "standard.approval_bp=10000",
+        "standard.approval_strict=1", "constitutional.delay_ms=0",
+        "constitutional.voting_ms=3600000"])
+    load(browser, net, alice="alice_whale", bob="bob_dev")
+    browser.run("""await client.send(alice, { submit: { type: "standard", title: "Dach",
+            ends_ms: client.now() + 1800000 } });
+        await client.send(alice, { submit: { type: "constitutional", title: "Register",
+            actions: [{ kind: "registrars", members: [bob.account], threshold: 1 }] } })""")
+    net.wait_state(2, "voting")
+    tallies = []
+    for number, voter, choice in (1, "alice", "for"), (1, "bob", "against"), (2, "bob", "for"):
+        tally = browser.run("""const [proposal, voter, choice] = args;
+            const { id } = await client.proposal(proposal);
+            const { height } = await client.send(window[voter],
+                { vote: { ballots: [{ proposal, id, choice }] } });
+            return (await provenProposal(client, proposal, height)).value.tally""",
+                            number, voter, choice)
+        told = net.nodes[0].rpc("tally.get", proposal=number)
+        expect_equal(f"{voter} votes {choice}", tally, {name: told[name] for name in tally})
+        tallies.append(tally)
+    unopposed, opposed, register = tallies
+    expect_equal("rules", (unopposed["approval"]["met"], opposed["approval"]["met"],
+                           opposed["fixed_end"], "members_before_ms" in register["eligible"]),
+                 (True, False, True, True))
+
+
 def check_version_5(browser, context):
     """In protocol version 5, a ballot does not contain the proposal id."""
     net = context.network(params=["protocol=5", *PARAMS])
@@ -252,4 +284,5 @@ def test_web_client(context):
             "return outcome(() => provenBallot(client, 1, bob.account, args[0]))",
             node.height()), "not_proven")
         check_members(browser, context)
+        check_statute_rules(browser, context)
         check_version_5(browser, context)
