@@ -11,6 +11,7 @@ WEB_FILES = \
 	src/web/lang/en.js \
 	src/web/lang/es.js \
 	src/web/lang/fr.js \
+	src/web/lib/agenda.js \
 	src/web/lib/checks.js \
 	src/web/lib/csv.js \
 	src/web/lib/discussion.js \
@@ -24,6 +25,7 @@ WEB_FILES = \
 	src/web/lib/notify-worker.js \
 	src/web/lib/notify.js \
 	src/web/lib/passkey.js \
+	src/web/lib/register.js \
 	src/web/lib/route.js \
 	src/web/lib/session.js \
 	src/web/lib/storage.js \
@@ -55,6 +57,7 @@ WEB_FILES = \
 	src/web/pages/recover.js \
 	src/web/pages/register.js \
 	src/web/pages/registrar.js \
+	src/web/pages/rekey.js \
 	src/web/pages/together.js \
 	src/web/pages/treasury.js \
 	src/web/pages/voters.js \

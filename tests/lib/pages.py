@@ -21,13 +21,15 @@ def flip(field):
     return f"{field} = {field}.replace(/.$/, (digit) => digit === '0' ? '1' : '0')"
 
 
-def cooperative(context, threshold, tls=False):
+def cooperative(context, threshold, *params, **options):
     return context.network(
-        validators=1, clock=Clock(context), chain_id="riverside-coop", tls=tls,
+        validators=1, clock=Clock(context), chain_id="riverside-coop",
         voters=[(name, 1, 0) for name in ("ana", "ben", "cho", "dev")],
         preset="members", registrars=f"threshold={threshold} ana,ben",
         params=[*PARAMS, *(f"register.{act}_delay_ms={3 * DAY_S * 1000}"
-                           for act in ("replace", "exclude"))])
+                           for act in ("replace", "exclude")),
+                f"register.contested_delay_ms={14 * DAY_S * 1000}", *params],
+        **options)
 
 
 def invite(desk, *labels):
@@ -39,8 +41,8 @@ def invite(desk, *labels):
     return {row["Name"]: row["Link"] for row in rows}
 
 
-def vouch(desk, link):
+def vouch(desk, link, button="Approve"):
     desk.go(link)
     desk.press("I have spoken")
-    desk.press("Approve")
+    desk.press(button)
     desk.says("Saved")

@@ -14,8 +14,10 @@
 /** @typedef {{required: string, reached: string, met: boolean}} Hurdle */
 /** @typedef {{weight: string, voters: number}} Sum */
 /** @typedef {{proposal: number, state: string, mechanism: string,
- *	choices: Record<string, Sum>, eligible: Sum, floor: Hurdle,
- *	quorum: Hurdle & {counts_abstain: boolean}, would_pass: boolean,
+ *	choices: Record<string, Sum>, floor: Hurdle, fixed_end?: boolean,
+ *	eligible: Sum & {members_before_ms?: string, includes_invitations?: boolean},
+ *	quorum: Hurdle & {counts_abstain: boolean, counts_against?: boolean},
+ *	would_pass: boolean,
  *	approval: {threshold_bp: number, strict: boolean, met: boolean}}} Tally */
 /** @typedef {Row & {description: string, actions: Action[], tally: Tally,
  *	starts_ms: Maybe, ends_ms: Maybe, ratifies: number | null,
@@ -26,7 +28,7 @@
 /** @typedef {{choice: string, reason: string, weight: string}} Ballot */
 /** @typedef {Row & {may_vote: boolean, obstacle: Obstacle | null,
  *	own: {weight: string} | null, borrowed: {counted: string} | null,
- *	ballot: Ballot & {changes_left: number} | null,
+ *	ballot: Ballot & {changes: number, changes_left: number} | null,
  *	lent: {to: string, to_name: Maybe, stake: string, carrier: Maybe,
  *	carrier_name: Maybe, choice: Maybe}[]}} Standing */
 /** @typedef {{serial: number, kind: string, principal: string,
@@ -43,7 +45,8 @@
  *	name: Maybe, count: number, expires_ms: Maybe, old_key: Maybe,
  *	new_key: Maybe, ground: string, registrars: Say, guardians: Say,
  *	appeal: number | null, appeal_state: Maybe, may_appeal: boolean,
- *	member_may_appeal: boolean}} Act */
+ *	member_may_appeal: boolean, own?: boolean, contested?: boolean,
+ *	holds_seat?: boolean, appeal_until_ms?: string}} Act */
 /** @typedef {AnyAct & {title: string, ratification: number | null,
  *	ratification_state: Maybe}} CouncilAct */
 /** @typedef {{members: string[], members_names: Maybe[],
@@ -65,7 +68,8 @@
  * "action.simulate": {ok: boolean, reason: string, held: boolean,
  *	changes: Change[], treasury: Change[], binds: boolean,
  *	calls: {implementation: Maybe}[]},
- * "alert.list": Paged & {alerts: {kind: string, says: string}[]},
+ * "alert.list": Paged & {alerts: {kind: string, says: string,
+ *	time_ms: Maybe, figures: Record<string, string>}[]},
  * "council.act": CouncilAct & {actions: Action[], revert: Action[]},
  * "council.acts": Paged & {acts: CouncilAct[]},
  * "council.get": Body & {threshold_delayed: number},
@@ -75,7 +79,8 @@
  *	ballots: {proposal: number, choice: Maybe, reason: string}[]})[]},
  * "delegation.list": Paged & {delegations: Delegation[]},
  * "member.get": Member & {former_key: boolean, registrar: boolean,
- *	guardians: Who[], guardians_threshold: number, acts: Act[]},
+ *	guardians: Who[], guardians_threshold: number,
+ *	guardians_from_ms?: string, acts: Act[]},
  * "member.list": Paged & {members: Member[]},
  * "params.list": {params: Parameter[]},
  * "proposal.list": Paged & {proposals: Row[]},

@@ -65,6 +65,7 @@ export const registerTerms = (act) => ({
 	ground: act.ground,
 	old_key: act.old_key,
 	new_key: act.new_key,
+	contested: Boolean(act.contested),
 	count: act.count,
 	expires_ms: Number(act.expires_ms),
 	keys: act.invitations.map((each) => each.invitation),

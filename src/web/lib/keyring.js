@@ -18,8 +18,12 @@ import { Mistake } from "./mistake.js";
  * @property {Uint8Array} [file] the encrypted key file
  * @property {string} [invitation] the invitation that it was made for
  * @property {string} [replaces] the lost key that it was made for
- * @property {string} [proof] of possession, for either of these
+ * @property {string} [succeeds] the member's working key that it was made to
+ *	replace; removed when this device switches to the new key
+ * @property {string} [proof] of possession, for any of these
  */
+
+/** @typedef {"invitation" | "replaces" | "succeeds"} Purpose */
 
 /** @returns {Promise<IDBDatabase>} */
 const openDatabase = () =>
@@ -71,7 +75,7 @@ export async function newKey(purpose) {
 
 /** Returns the key for an invitation or a replacement. A retry gets the same
  * key, because the network may already have recorded it.
- * @param {"invitation" | "replaces"} purpose @param {string} account */
+ * @param {Purpose} purpose @param {string} account */
 export async function keyFor(purpose, account) {
 	const made = (await listKeys()).find(
 		(each) => each[purpose] === account && !each.passkey,

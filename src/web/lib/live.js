@@ -2,7 +2,7 @@
 // complete tally, so it needs no further request. Any other event marks the
 // page as stale. All clients receive it at the same time, so each reloads after
 // a random delay whose range grows with the number of voters.
-import { session } from "./session.js";
+import { hasHaltExtension, session } from "./session.js";
 
 /** @import { Tally } from "./answers.js" */
 
@@ -106,15 +106,17 @@ async function reopen() {
 	});
 }
 
-/** Sets the event filter. Every page receives events about proposals and
- * about acts on the member's own key.
+/** Sets the event filter. Every page receives events about proposals, about
+ * acts on the member's own key, and about halts, which move all deadlines.
  * @param {Interest} interest the additional events of this page */
 export async function listen({ types, proposal, everybody } = { types: [] }) {
 	// The event that ends a replacement names the new key.
 	const narrow = !everybody && !session.me?.acts.length;
 	const own = session.entry ? ["register"] : [];
+	// Older nodes refuse a filter with this type.
+	const halts = hasHaltExtension() ? ["halt"] : [];
 	const next = {
-		types: [...new Set(["proposal", ...own, ...types])],
+		types: [...new Set(["proposal", ...own, ...halts, ...types])],
 		proposal,
 		account: narrow ? session.me?.account : undefined,
 	};

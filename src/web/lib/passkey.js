@@ -14,7 +14,7 @@ import { Mistake } from "./mistake.js";
 import { askPasskey, makePasskey, randomBytes } from "./webauthn.js";
 
 /** @import { Bytes } from "../protocol/bytes.js" */
-/** @import { Entry, Passkey } from "./keyring.js" */
+/** @import { Entry, Passkey, Purpose } from "./keyring.js" */
 
 /** @typedef {{genesisHash: string, chainId: string}} Network */
 
@@ -53,7 +53,7 @@ function make(network, kind, name) {
  * @param {Partial<Entry> & {passkey: Passkey}} entry */
 export async function keepLocked(network, seed, entry) {
 	const key = await keyFromSeed(seed);
-	const old = entry.invitation ?? entry.replaces;
+	const old = entry.invitation ?? entry.replaces ?? entry.succeeds;
 	return keepKey({
 		...entry,
 		account: key.account,
@@ -74,7 +74,7 @@ export async function newDerivedKey(network, name, purpose) {
  * checked again: it may have been deleted, and the stored proof would still
  * bind the account to it.
  * @param {Network} network @param {string} name
- * @param {"invitation" | "replaces"} purpose @param {string} account */
+ * @param {Purpose} purpose @param {string} account */
 export async function derivedKeyFor(network, name, purpose, account) {
 	const made = (await listKeys()).find(
 		(each) => each[purpose] === account && each.passkey,
@@ -126,7 +126,7 @@ export const signingKey = async (network, entry) =>
 	entry.key ?? keyFromSeed(await unlockSeed(network, entry));
 
 /** @param {Network} network @param {Entry} entry
- * @param {string} old the invitation or lost key that it was made for */
+ * @param {string} old the invitation or previous key that it was made for */
 export const proofFor = async (network, entry, old) =>
 	entry.proof ??
 	possessionProof(await signingKey(network, entry), old, network.genesisHash);

@@ -14,6 +14,7 @@ const PAGES = {
 		"more",
 		"account",
 		"key",
+		"rekey",
 		"join",
 		"guardians",
 		"lost",

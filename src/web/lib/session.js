@@ -1,20 +1,26 @@
 // Session state: the connected network, the key in use and its account.
 import { connect } from "../protocol/client.js";
 import { CheckFailed, isRefusal } from "../protocol/errors.js";
-import { listKeys } from "./keyring.js";
+import { keepKey, listKeys } from "./keyring.js";
 import { Mistake } from "./mistake.js";
 import { signingKey } from "./passkey.js";
 import { isKey } from "./route.js";
 import { recall, remember } from "./storage.js";
 
 /** @import { Payload } from "../protocol/tx.js" */
-/** @import { Answers, Standing } from "./answers.js" */
+/** @import { Answers } from "./answers.js" */
 /** @import { Entry } from "./keyring.js" */
 
 /** @typedef {Awaited<ReturnType<typeof connect>>} Client */
 
 /** The version with names, the register, dates and ballots that name ids. */
 export const PROTOCOL_MEMBERS = 6;
+/** Own and contested key replacements: SPEC members 4.5 and 4.6. */
+const PROTOCOL_KEY_RECOVERY = 9;
+/** Votes on the register have an earlier electorate: SPEC members 5.4. */
+const PROTOCOL_ELECTORATES = 9;
+/** A halt extends running deadlines: SPEC governance 19. */
+const PROTOCOL_HALT_EXTENSION = 9;
 
 export const session = {
 	/** Set before any page is shown. */
@@ -30,7 +36,13 @@ export const session = {
 	voters: 0,
 };
 
-export const hasRegister = () => session.client.protocol >= PROTOCOL_MEMBERS;
+/** @param {number} version */
+const since = (version) => () => session.client.protocol >= version;
+
+export const hasRegister = since(PROTOCOL_MEMBERS);
+export const hasKeyRecovery = since(PROTOCOL_KEY_RECOVERY);
+export const hasElectorates = since(PROTOCOL_ELECTORATES);
+export const hasHaltExtension = since(PROTOCOL_HALT_EXTENSION);
 
 /** Calls an RPC method. The result is not verified.
  * @template {keyof Answers} Method
@@ -67,17 +79,6 @@ export async function askAll(method, params) {
 	return pages;
 }
 
-/** The open and upcoming votes, with the member's status in each. */
-export async function agenda() {
-	const pages = await askAll("voter.agenda", {
-		account: session.me?.account,
-	});
-	return pages.flatMap((page) => page.votes);
-}
-
-/** @param {Standing} vote */
-export const waitsForMe = (vote) => vote.may_vote && !vote.ballot;
-
 /** Connects. The first visit pins the genesis hash, and later visits must
  * match it. */
 async function start() {
@@ -112,6 +113,16 @@ export async function refreshSession() {
 	const asked = (chosen = entry?.account ?? chosen);
 	const member = entry && (await findMember(entry.account));
 	if (chosen !== asked) return refreshSession();
+	// Complete a replacement of the member's own key, even if its response was
+	// lost. This happens only once, so that the old key can still be chosen.
+	const successor = keys.find(
+		(each) => each.succeeds === asked && each.account === member?.account,
+	);
+	if (successor) {
+		useKey(successor.account);
+		await keepKey({ ...successor, succeeds: undefined }).catch(() => null);
+		return refreshSession();
+	}
 	session.entry = entry;
 	session.replaced = member?.former_key ? member : null;
 	session.me = member && !member.former_key ? member : null;

@@ -2,15 +2,18 @@
 import { checkName, checkRegisterAct, registerTerms } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
+import { mayInsist, replacementsOf } from "../lib/register.js";
 import { go, reload } from "../lib/route.js";
-import { ask, send, session } from "../lib/session.js";
+import { ask, hasElectorates, send, session } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
 import {
 	actByline,
 	actDue,
 	actLabels,
 	actTitle,
+	heldSeats,
 	keyCode,
+	mayApprove,
 	vouching,
 } from "../parts/acts.js";
 import {
@@ -64,6 +67,10 @@ const particulars = (act) =>
 			[t("register.registrars"), act.pending && tallied(act.registrars)],
 			[t("guardians.title"), act.pending && tallied(act.guardians)],
 			actDue(act),
+			[
+				t("act.appealUntil"),
+				act.appeal_until_ms && moment(act.appeal_until_ms),
+			],
 			[t("registrar.expires"), act.expires_ms && moment(act.expires_ms)],
 			[
 				t("act.appeal"),
@@ -77,6 +84,20 @@ const particulars = (act) =>
 		act.new_key && keyCode(act.new_key),
 		act.failure && notice("bad", explain(act.failure)),
 	);
+
+/** Notices about the special cases of a key replacement. @param {Act} act */
+async function replacementNotes(act) {
+	const { account, new_key, pending } = act;
+	if (!account || !new_key) return null;
+	const insist =
+		!pending && (await mayInsist(await replacementsOf(account), new_key));
+	return [
+		act.own && notice("info", t("act.own")),
+		act.contested && pending && notice("warn", t("act.contested")),
+		insist && notice("info", t("act.insist")),
+		...(act.holds_seat ? await heldSeats(account) : []),
+	];
+}
 
 /** @param {Act} act */
 async function approve(act) {
@@ -92,17 +113,12 @@ async function approve(act) {
 
 /** @param {Act} act */
 async function approval(act) {
-	const { kind, state, approvals, account } = act;
+	const { kind, state, approvals } = act;
 	const { me } = session;
 	if (!me || state !== "open" || approvals.includes(me.account)) return null;
 	const vouch = kind === "replace" ? vouching() : null;
-	const guards =
-		vouch &&
-		(await ask("member.get", { account })).guardians.some(
-			(who) => who.account === me.account,
-		);
 	return (
-		(me.registrar || guards) &&
+		(await mayApprove(act)) &&
 		h(
 			"div",
 			{ id: "approve" },
@@ -137,7 +153,10 @@ const retraction = ({ act, pending, author }) =>
  * members 5.1.
  * @param {Act} act */
 async function appeal(act) {
-	const own = session.entry?.account === (act.old_key ?? act.account);
+	const own =
+		act.kind === "replace" && act.state === "done"
+			? session.entry?.account === act.old_key
+			: session.me?.account === act.account;
 	if (
 		!(own
 			? act.member_may_appeal
@@ -150,7 +169,7 @@ async function appeal(act) {
 	const reason = textarea("reason", 4);
 	return fold(
 		t("act.toVote"),
-		h("p", "", t("act.appealWhat")),
+		h("p", "", t(hasElectorates() ? "act.appealWho" : "act.appealWhat")),
 		form(
 			"appeal",
 			[
@@ -183,6 +202,7 @@ export default async function actPage({ args }) {
 		h("h1", { "data-id": id }, actTitle(act)),
 		actByline(act),
 		particulars(act),
+		await replacementNotes(act),
 		await approval(act),
 		act.invitations.length > 0 && invitationList(act),
 		retraction(act),

@@ -1,11 +1,18 @@
 // Form for choosing guardians, who can approve a replacement key.
 import { fill, h } from "../lib/dom.js";
-import { duration } from "../lib/format.js";
+import { duration, moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
-import { hasRegister, parameters, send, session } from "../lib/session.js";
+import {
+	hasKeyRecovery,
+	hasRegister,
+	parameters,
+	send,
+	session,
+} from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { noRegister } from "../parts/acts.js";
+import { notice } from "../parts/basics.js";
 import { field, form, select, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
 import { Picker } from "../parts/picker.js";
@@ -60,9 +67,13 @@ export default async function guardians() {
 	const time = duration(
 		(await parameters())["register.replace_delay_ms"].value,
 	);
+	const fromMs = Number(session.me.guardians_from_ms);
 	return [
 		heading,
 		h("p", "", t("guardians.what", { time })),
+		hasKeyRecovery() && h("p", "", t("guardians.theft", { time })),
+		fromMs > session.client.now() &&
+			notice("info", t("guardians.from", { time: moment(fromMs) })),
 		naming(session.me),
 	];
 }

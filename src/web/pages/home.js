@@ -1,6 +1,7 @@
 // Home page: open votes, starting with those that need the member's ballot.
+import { agenda, waitsForMe } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
-import { agenda, session, waitsForMe } from "../lib/session.js";
+import { session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { actsToApprove } from "../parts/acts.js";
 import { link, linkButton, notice, row } from "../parts/basics.js";
@@ -31,8 +32,10 @@ const openVotes = () =>
 		t("home.none"),
 	);
 
+/** A replaced key has an agenda only if it can vote on the register. */
 async function myVotes() {
 	const [votes, approvals] = await Promise.all([agenda(), actsToApprove()]);
+	if (!session.me && !votes.length) return null;
 	const waiting = votes.filter(waitsForMe);
 	const rest = votes.filter((vote) => !vote.may_vote && !vote.ballot);
 	return [
@@ -59,7 +62,8 @@ async function myVotes() {
 export default async function home() {
 	return [
 		h("h1", "", t("home.title")),
-		session.me ? await myVotes() : [gate(), await openVotes()],
+		gate(),
+		(await myVotes()) ?? (await openVotes()),
 		h(
 			"p",
 			"row",

@@ -1,4 +1,5 @@
 // Invitation page: #/join/SEED/GENESIS_HASH.
+import { agendaOf } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
 import { keyFor, listKeys } from "../lib/keyring.js";
 import { derivedKeyFor, proofFor } from "../lib/passkey.js";
@@ -83,6 +84,21 @@ const elsewhere = (seed) =>
 		),
 	);
 
+/** Notices about the votes that are already open. An invitation has voting
+ * power in those in which it can vote once it is accepted: SPEC members 7.4.
+ * @param {string} invitation */
+async function openVotes(invitation) {
+	const votes = (await agendaOf(invitation)).filter(
+		({ state }) => state === "voting",
+	);
+	const count = votes.filter(({ own }) => BigInt(own?.weight ?? 0) > 0n).length;
+	const missed = votes.length - count;
+	return [
+		count > 0 && notice("info", t("join.canVote", { count })),
+		missed > 0 && notice("warn", t("join.cannotVote", { count: missed })),
+	];
+}
+
 /** @param {string} seed */
 async function offer(seed) {
 	const invitation = await keyFromSeed(seed);
@@ -109,6 +125,7 @@ async function offer(seed) {
 				network: h("strong", "", said(session.client.chainId)),
 			}),
 		),
+		await openVotes(invitation.account),
 		session.me && notice("warn", t("join.second")),
 		form(
 			"join",

@@ -3,11 +3,26 @@ import { h } from "../lib/dom.js";
 import { dropKey, listKeys, newKey } from "../lib/keyring.js";
 import { newDerivedKey } from "../lib/passkey.js";
 import { go, reload } from "../lib/route.js";
-import { findMember, hasRegister, session, useKey } from "../lib/session.js";
+import {
+	findMember,
+	hasKeyRecovery,
+	hasRegister,
+	session,
+	useKey,
+} from "../lib/session.js";
 import { t } from "../lib/words.js";
-import { badge, card, link, nameOf, quiet, split } from "../parts/basics.js";
+import {
+	badge,
+	card,
+	link,
+	linkButton,
+	nameOf,
+	quiet,
+	row,
+	split,
+} from "../parts/basics.js";
 import { form, submit } from "../parts/form.js";
-import { insecure } from "../parts/gate.js";
+import { insecure, replacedKey } from "../parts/gate.js";
 import { openKeyCard, saveKeyCard } from "../parts/keyfile.js";
 import { passkeyCard, passkeyChoice, passkeySignIn } from "../parts/passkey.js";
 
@@ -32,7 +47,8 @@ async function held(entry) {
 			h("strong", "", nameOf(account, member?.name)),
 			current && badge("info", t("key.inUse")),
 		),
-		member?.former_key && quiet(t("gate.replaced")),
+		member?.former_key && quiet(t(replacedKey())),
+		entry.succeeds && !member && quiet(t("gate.waiting")),
 		quiet(t("key.public"), " ", h("code", "", account)),
 		form(
 			"held",
@@ -93,6 +109,9 @@ export default async function key({ query }) {
 		entry && saveKeyCard(entry),
 		entry && (await passkeyCard(entry)),
 		entry && card("keys", t("key.held"), h("ul", "lines", keys)),
+		session.me &&
+			hasKeyRecovery() &&
+			row(linkButton("/rekey", t("rekey.title"))),
 		await passkeySignIn(back),
 		openKeyCard(back),
 		!entry && (await newcomers()),

@@ -1,10 +1,12 @@
 // Lost-key page. It creates a new key and a request for guardians or registrars
 // to approve.
 import { h } from "../lib/dom.js";
+import { moment } from "../lib/format.js";
 import { keyFor } from "../lib/keyring.js";
 import { derivedKeyFor, proofFor } from "../lib/passkey.js";
+import { mayInsist, replacementsOf } from "../lib/register.js";
 import { fullLink, go } from "../lib/route.js";
-import { ask, session, useKey } from "../lib/session.js";
+import { ask, hasElectorates, session, useKey } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
 import { actDue, actLabels, keyCode, noRegister } from "../parts/acts.js";
 import {
@@ -29,6 +31,12 @@ import { shareBox } from "../parts/share.js";
 /** @import { Route } from "../lib/route.js" */
 
 export const live = () => ({ types: [] });
+
+/** The limits on the votes in which the new key can be used. */
+const limits = () => [
+	t("lost.later"),
+	hasElectorates() && ` ${t("lost.probation")}`,
+];
 
 /** @param {string} old @param {boolean} withPasskey */
 async function makeKey(old, withPasskey) {
@@ -63,14 +71,27 @@ async function begin() {
 async function request(entry, old) {
 	const { account } = entry;
 	const { genesisHash } = session.client;
-	const [member, registrars, { acts }, proof] = await Promise.all([
+	const [member, registrars, acts, proof] = await Promise.all([
 		ask("member.get", { account: old }),
 		ask("registrars.get"),
-		ask("register.acts", { account: old }),
+		replacementsOf(old),
 		proofFor(session.client, entry, old),
 	]);
 	const act = acts.find((each) => each.new_key === account);
-	const helpers = member.guardians;
+	const insist = await mayInsist(acts, account);
+	// A thief may have named the listed guardians, and they are not in charge of
+	// a request from before they take over: SPEC members 4.3.
+	const begunMs =
+		act?.pending || insist
+			? Math.min(
+					...acts
+						.filter((each) => each.new_key === account)
+						.map((each) => Number(each.created_ms)),
+				)
+			: session.client.now();
+	const fromMs = Number(member.guardians_from_ms);
+	const changed = fromMs > begunMs;
+	const helpers = changed ? [] : member.guardians;
 	return [
 		card(
 			"request",
@@ -79,7 +100,7 @@ async function request(entry, old) {
 				"p",
 				"",
 				t(
-					helpers.length + registrars.members.length
+					changed || helpers.length + registrars.members.length
 						? "lost.send"
 						: "lost.nobody",
 				),
@@ -99,6 +120,8 @@ async function request(entry, old) {
 						people(registrars.members, registrars.members_names),
 				],
 			),
+			changed &&
+				notice("warn", t("guardians.changed", { time: moment(fromMs) })),
 			shareBox(
 				t("lost.request"),
 				fullLink(`/recover/${old}/${account}/${genesisHash}/${proof}`),
@@ -111,7 +134,8 @@ async function request(entry, old) {
 			act
 				? [actLabels(act), facts(actDue(act))]
 				: h("p", "", t("lost.noAnswer")),
-			quiet(t("lost.later")),
+			insist && notice("info", t("act.insist")),
+			quiet(limits()),
 		),
 		row(
 			linkButton("/key", t("key.save")),
@@ -129,7 +153,7 @@ export default async function lost({ args }) {
 	if (me)
 		return [
 			heading,
-			notice("good", t("lost.done"), " ", t("lost.later")),
+			notice("good", t("lost.done"), " ", limits()),
 			saveKeyCard(entry),
 			row(
 				linkButton("/", t("toStart")),

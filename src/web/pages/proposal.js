@@ -1,5 +1,6 @@
 // Page of one proposal: its text, its effects, the member's ballot and the
 // tally.
+import { standingIn } from "../lib/agenda.js";
 import { splitDiscussion } from "../lib/discussion.js";
 import { h } from "../lib/dom.js";
 import { splitLead } from "../lib/lead.js";
@@ -7,7 +8,7 @@ import { fullLink, reload } from "../lib/route.js";
 import { ask, send, session } from "../lib/session.js";
 import { readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
-import { Ballot, standingIn } from "../parts/ballot.js";
+import { Ballot } from "../parts/ballot.js";
 import {
 	button,
 	card,
@@ -27,7 +28,7 @@ import { gate } from "../parts/gate.js";
 import { prose } from "../parts/prose.js";
 import { embedding, recordOffer } from "../parts/publish.js";
 import { pass } from "../parts/share.js";
-import { deadline, labels } from "../parts/summary.js";
+import { deadline, labels, specialRules } from "../parts/summary.js";
 import { Tally } from "../parts/tally.js";
 import { warnings } from "../parts/warnings.js";
 
@@ -43,12 +44,9 @@ export const live = ({ args }) => ({
 
 /** @param {Proposal} shown */
 async function myBallot(shown) {
-	if (session.me && shown.state !== "draft")
-		return card(
-			"ballot",
-			t("ballot.title"),
-			new Ballot(shown, await standingIn(shown.proposal)),
-		);
+	const standing = shown.state !== "draft" && (await standingIn(shown.proposal));
+	if (standing)
+		return card("ballot", t("ballot.title"), new Ballot(shown, standing));
 	return shown.state === "voting" && gate();
 }
 
@@ -146,6 +144,7 @@ export default async function proposalPage({ args }) {
 			"div",
 			"field",
 			deadline(shown),
+			specialRules(shown),
 			quiet(
 				rich("proposal.by", {
 					name: person(shown.proposer, shown.proposer_name),

@@ -7,7 +7,7 @@ import { splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
 import { ask, askAll, parameters, sender, session } from "../lib/session.js";
-import { tokens } from "../lib/units.js";
+import { TYPES, tokens } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
 import { t, term } from "../lib/words.js";
 import {
@@ -135,6 +135,15 @@ async function drafts(proposer) {
 	);
 }
 
+/** The types of proposal that the member may submit.
+ * @param {Awaited<ReturnType<typeof parameters>>} rules @param {string} account */
+async function typesFor(rules, account) {
+	const barred =
+		rules["emergency.council_only"]?.value === "1" &&
+		!(await ask("council.get")).members.includes(account);
+	return TYPES.filter((type) => type !== "emergency" || !barred);
+}
+
 /** @param {Route} route */
 export default async function propose({ args }) {
 	const heading = h("h1", "", t(args[0] ? "propose.edit" : "propose.title"));
@@ -162,9 +171,10 @@ export default async function propose({ args }) {
 		];
 	if (draft && (draft.state !== "draft" || draft.proposer !== account))
 		throw new Mistake("error.wrong_state");
+	const types = await typesFor(rules, account);
 	return [
 		heading,
 		!draft && (await drafts(account)),
-		steps(new Composer({ rules, chains }, draft), draft?.proposal),
+		steps(new Composer({ rules, chains, types }, draft), draft?.proposal),
 	];
 }

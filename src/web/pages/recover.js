@@ -1,11 +1,28 @@
-// Page on which a guardian or registrar approves a request for a new key:
-// #/recover/OLD_KEY/NEW_KEY/GENESIS_HASH/PROOF.
+// Page on which a guardian or registrar approves a request for a new key, or
+// insists on it after an objection: #/recover/OLD_KEY/NEW_KEY/GENESIS_HASH/PROOF.
 import { checkName, checkRegisterAct } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
+import { duration, moment } from "../lib/format.js";
+import { Mistake } from "../lib/mistake.js";
+import { mayInsist, replacementsOf } from "../lib/register.js";
 import { go, isKey } from "../lib/route.js";
-import { ask, checkLink, send, session } from "../lib/session.js";
+import {
+	ask,
+	checkLink,
+	findMember,
+	hasKeyRecovery,
+	parameters,
+	send,
+	session,
+} from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
-import { actCard, keyCode, showOwnAct, vouching } from "../parts/acts.js";
+import {
+	actCard,
+	keyCode,
+	mayApprove,
+	showOwnAct,
+	vouching,
+} from "../parts/acts.js";
 import { nameOf, notice } from "../parts/basics.js";
 import { form, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
@@ -19,17 +36,27 @@ const actFor = (member, key) => member.acts.find((act) => act.new_key === key);
 
 /** Creates the replacement act, or approves it if another guardian or
  * registrar has already created it.
- * @param {string} member @param {string} key @param {string} proof */
-async function confirmKey(member, key, proof) {
-	const act = actFor(await ask("member.get", { account: member }), key)?.act;
-	if (act) {
-		await checkRegisterAct(act, { old_key: member, new_key: key });
+ * @param {string} member @param {string} key @param {string} proof
+ * @param {boolean} contested as the page has shown it */
+async function confirmKey(member, key, proof, contested) {
+	const found = actFor(await ask("member.get", { account: member }), key);
+	if (found) {
+		const { act } = found;
+		if (Boolean(found.contested) !== contested)
+			throw new Mistake("error.wrong_state");
+		await checkRegisterAct(act, { old_key: member, new_key: key, contested });
 		await send({ register_approve: { act } });
 		go(`/act/${act}`, t("saved"));
 	} else {
 		await send({ register_act: { kind: "replace", member, key, proof } });
 		await showOwnAct();
 	}
+}
+
+/** The warning for an approver who overrides an objection. */
+async function contestWarning() {
+	const { value } = (await parameters())["register.contested_delay_ms"];
+	return notice("warn", t("recover.contested", { time: duration(value) }));
 }
 
 /** @param {Route} route */
@@ -46,16 +73,28 @@ export default async function recover({ args: [old, key, network, proof] }) {
 		"",
 		rich("act.replace", { name: nameOf(old, member.name) }),
 	);
-	if (member.former_key)
+	// A thief cannot escape a recovery by changing the key: SPEC members 4.5.
+	if (member.former_key && (!hasKeyRecovery() || (await findMember(key))))
 		return [heading, notice("info", t("error.key_replaced"))];
 	if (!me) return [heading, gate()];
 	if (act && (act.state !== "open" || act.approvals.includes(me.account)))
 		return [heading, h("h2", "", t("filter.state")), actCard(act)];
-	if (
-		!me.registrar &&
-		!member.guardians.some((who) => who.account === me.account)
-	)
-		return [heading, notice("warn", t("recover.notYou"))];
+	const contested = act
+		? Boolean(act.contested)
+		: await mayInsist(await replacementsOf(old), key);
+	const fromMs = Number(member.guardians_from_ms);
+	const changed = !act && !contested && fromMs > session.client.now();
+	// The node does not list previous guardians, so the ledger has to decide.
+	const allowed = act
+		? await mayApprove(act)
+		: me.registrar ||
+			contested ||
+			changed ||
+			member.guardians.some((who) => who.account === me.account);
+	// If the member signed this, the key would be replaced without any delay.
+	const own = hasKeyRecovery() && me.account === member.account;
+	if (!allowed || own)
+		return [heading, notice("warn", t(own ? "recover.own" : "recover.notYou"))];
 	const vouch = vouching();
 	return [
 		heading,
@@ -63,15 +102,19 @@ export default async function recover({ args: [old, key, network, proof] }) {
 			"div",
 			"card",
 			h("p", "", t("recover.what")),
+			member.former_key && notice("warn", t("recover.keyChanged")),
+			changed &&
+				notice("info", t("guardians.changed", { time: moment(fromMs) })),
+			contested && (await contestWarning()),
 			keyCode(key),
 			form(
 				"approve",
 				vouch.element,
-				submit(t("act.approve")),
+				submit(t(contested ? "recover.insist" : "act.approve")),
 				async () => {
 					vouch.demand();
 					await checkName({ account: old, name: member.name });
-					await confirmKey(old, key, proof);
+					await confirmKey(old, key, proof, contested);
 				},
 			),
 		),

@@ -1,12 +1,42 @@
 // The registrars and their acts.
 import { h } from "../lib/dom.js";
-import { ask, hasRegister, session } from "../lib/session.js";
+import { duration, moment } from "../lib/format.js";
+import { ask, hasElectorates, hasRegister, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
-import { actCard, noRegister } from "../parts/acts.js";
-import { card, linkButton, people, quiet, row } from "../parts/basics.js";
+import { actCard, heldSeats, noRegister } from "../parts/acts.js";
+import {
+	card,
+	linkButton,
+	notice,
+	people,
+	quiet,
+	row,
+} from "../parts/basics.js";
 import { pagedList } from "../parts/list.js";
 
-export const live = () => ({ types: ["register"], everybody: true });
+export const live = () => ({ types: ["register", "alert"], everybody: true });
+
+/** The latest membership-growth alert. It is shown for as long as the
+ * invitations that caused it may be open to appeal. */
+async function growthWarning() {
+	const query = { kind: "membership-growth", limit: 1 };
+	const [alert] = (await ask("alert.list", query)).alerts;
+	if (!alert) return null;
+	const { new_members, other_members, window_ms } = alert.figures;
+	return (
+		session.client.now() < Number(alert.time_ms) + Number(window_ms) &&
+		notice(
+			"warn",
+			h("strong", "", t("alert.title")),
+			t("register.growth", {
+				period: duration(window_ms),
+				time: moment(alert.time_ms),
+				joined: Number(new_members),
+				others: Number(other_members),
+			}),
+		)
+	);
+}
 
 export default async function register() {
 	const heading = h("h1", "", t("register.title"));
@@ -15,6 +45,7 @@ export default async function register() {
 	return [
 		heading,
 		h("p", "", t("register.what")),
+		hasElectorates() && (await growthWarning()),
 		card(
 			"registrars",
 			t("register.registrars"),
@@ -24,6 +55,7 @@ export default async function register() {
 						quiet(t("register.rule", { count: threshold })),
 					]
 				: quiet(t("vacant")),
+			await heldSeats(),
 		),
 		row(
 			linkButton("/members", t("members.title")),

@@ -5,7 +5,12 @@ import { invite } from "../lib/invitations.js";
 import { Mistake } from "../lib/mistake.js";
 import { parameters, send, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
-import { actsToApprove, noRegister, showOwnAct } from "../parts/acts.js";
+import {
+	actsToApprove,
+	heldSeats,
+	noRegister,
+	showOwnAct,
+} from "../parts/acts.js";
 import { card, linkButton, notice, quiet, row } from "../parts/basics.js";
 import {
 	field,
@@ -100,6 +105,7 @@ export default async function registrar() {
 		return [
 			heading,
 			noRegister() || gate() || notice("info", t("registrar.only")),
+			session.me && (await heldSeats(session.me.account)),
 		];
 	const [waiting, rules] = await Promise.all([actsToApprove(), parameters()]);
 	return [

@@ -1,7 +1,7 @@
 // Page for voting on several proposals with one signature. Every text is shown,
 // because the signature covers all of them.
+import { agenda, voter, waitsForMe } from "../lib/agenda.js";
 import { fill, h } from "../lib/dom.js";
-import { agenda, session, waitsForMe } from "../lib/session.js";
 import { readProposal } from "../lib/voting.js";
 import { t } from "../lib/words.js";
 import { ballotForm, ballotPaper } from "../parts/ballot.js";
@@ -9,7 +9,7 @@ import { button, card, notice, quiet, row, said } from "../parts/basics.js";
 import { proposalEffects } from "../parts/effects.js";
 import { gate } from "../parts/gate.js";
 import { prose } from "../parts/prose.js";
-import { deadline, labels, lentNotices } from "../parts/summary.js";
+import { deadline, labels, lentNotices, specialRules } from "../parts/summary.js";
 import { warnings } from "../parts/warnings.js";
 
 /** @import { Standing } from "../lib/answers.js" */
@@ -27,6 +27,7 @@ async function item(vote) {
 			said(shown.title),
 			labels(shown),
 			deadline(shown),
+			specialRules(shown),
 			await warnings(shown),
 			prose(shown.description),
 			await proposalEffects(shown),
@@ -39,7 +40,7 @@ async function item(vote) {
 
 export default async function together() {
 	const heading = h("h1", "", t("together.title"));
-	if (!session.me) return [heading, gate()];
+	if (!voter()) return [heading, gate()];
 	const items = await Promise.all(
 		(await agenda()).filter(waitsForMe).slice(0, AT_ONCE).map(item),
 	);

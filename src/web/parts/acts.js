@@ -2,8 +2,9 @@
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
+import { replacementsOf } from "../lib/register.js";
 import { go } from "../lib/route.js";
-import { ask, hasRegister, session } from "../lib/session.js";
+import { ask, askAll, hasRegister, session } from "../lib/session.js";
 import { rich, t, term } from "../lib/words.js";
 import { fingerprint } from "../protocol/network.js";
 import { badge, link, nameOf, notice, person, quiet, row } from "./basics.js";
@@ -60,9 +61,11 @@ export const actCard = (act) =>
 
 /** The acts that wait for the member as a registrar or a guardian. */
 export async function actsToApprove() {
-	const acts = hasRegister()
-		? (await ask("register.acts", { approver: session.me?.account })).acts
-		: [];
+	const approver = session.me?.account;
+	const acts =
+		approver && hasRegister()
+			? (await ask("register.acts", { approver })).acts
+			: [];
 	return (
 		acts.length > 0 &&
 		h(
@@ -71,6 +74,42 @@ export async function actsToApprove() {
 			h("h2", "", t("register.waiting")),
 			acts.map(actCard),
 		)
+	);
+}
+
+/** Whether the member may approve an open act. A replacement has its own
+ * guardians, who need not be those that the account names now.
+ * @param {Act} act */
+export async function mayApprove({ act, account, kind }) {
+	const { me } = session;
+	if (!me || me.registrar || kind !== "replace") return Boolean(me?.registrar);
+	const pages = await askAll("register.acts", { account, approver: me.account });
+	return pages.some(({ acts }) => acts.some((each) => each.act === act));
+}
+
+/** Notices about registrars who cannot act, because their seat has not followed
+ * their new key: SPEC members 6.5.
+ * @param {string | null} [only] the current key of the one registrar to report */
+export async function heldSeats(only) {
+	const { members } = await ask("registrars.get");
+	return Promise.all(
+		members.map(async (seat) => {
+			const { account, name, former_key } = await ask("member.get", {
+				account: seat,
+			});
+			if (!former_key || (only && only !== account)) return null;
+			const held = (await replacementsOf(seat)).some((act) => act.holds_seat);
+			return notice(
+				"warn",
+				h(
+					"p",
+					"",
+					rich(held ? "register.seatHeld" : "register.seatLost", {
+						name: nameOf(account, name),
+					}),
+				),
+			);
+		}),
 	);
 }
 

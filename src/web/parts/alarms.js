@@ -3,7 +3,7 @@
 import { byId, fill, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { reload } from "../lib/route.js";
-import { send, session } from "../lib/session.js";
+import { hasKeyRecovery, send, session } from "../lib/session.js";
 import { language, rich, t } from "../lib/words.js";
 import { link, notice, person, quote } from "./basics.js";
 import { action } from "./form.js";
@@ -11,8 +11,23 @@ import { action } from "./form.js";
 /** @import { Act } from "../lib/answers.js" */
 
 /** @param {Act} act */
-const due = (act) =>
-	act.state === "delayed" && t("alarm.due", { time: moment(act.due_ms) });
+function due({ state, appeal_state, due_ms }) {
+	if (["submitted", "voting", "queued"].includes(appeal_state ?? ""))
+		return t("alarm.suspended");
+	return state === "delayed" && t("alarm.due", { time: moment(due_ms) });
+}
+
+/** @param {Act} act */
+const objection = ({ act }) =>
+	action(
+		"object",
+		t("alarm.object"),
+		async () => {
+			await send({ register_object: { act } });
+			reload(t(hasKeyRecovery() ? "alarm.objectedForNow" : "alarm.objected"));
+		},
+		"danger",
+	);
 
 /** @param {Act} act */
 const replacement = (act) =>
@@ -28,15 +43,12 @@ const replacement = (act) =>
 			" ",
 			due(act),
 		),
-		action(
-			"object",
-			t("alarm.object"),
-			async () => {
-				await send({ register_object: { act: act.act } });
-				reload(t("alarm.objected"));
-			},
-			"danger",
-		),
+		act.contested
+			? [
+					h("p", "", t("act.contested")),
+					link(`/act/${act.act}`, t("alarm.appeal")),
+				]
+			: objection(act),
 	);
 
 /** @param {Act} act */

@@ -1,9 +1,10 @@
 // The ballot form and the confirmation shown after voting.
+import { agenda, standingIn, waitsForMe } from "../lib/agenda.js";
 import { fill, focusOn, h, merge } from "../lib/dom.js";
 import { markStale, news, staggered } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
-import { agenda, ask, session, waitsForMe } from "../lib/session.js";
+import { session } from "../lib/session.js";
 import { CHOICES, weight } from "../lib/units.js";
 import { cast, isCounted } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
@@ -37,11 +38,6 @@ import { lentNotices, obstacle } from "./summary.js";
 
 const REASON_BYTES = 1024;
 const FEW_CHANGES = 3;
-
-/** @param {number} proposal */
-export const standingIn = async (proposal) =>
-	(await ask("voter.agenda", { account: session.me?.account, proposal }))
-		.votes[0];
 
 /** The three choices and a reason. Nothing is chosen beforehand.
  * @param {Proposal} shown */
@@ -187,7 +183,9 @@ export class Ballot extends HTMLElement {
 	}
 
 	async reopen() {
-		this.standing = await standingIn(this.shown.proposal);
+		const standing = await standingIn(this.shown.proposal);
+		if (!standing) throw new Mistake("error.wrong_state");
+		this.standing = standing;
 		this.draw();
 		this.querySelector("details")?.setAttribute("open", "");
 		this.querySelector("input")?.focus();
@@ -238,7 +236,7 @@ export class Ballot extends HTMLElement {
 			split(
 				[t("ballot.yours"), " ", choiceBadge(ballot.choice)],
 				link(
-					`/receipt/${proposal}/${session.me?.account}`,
+					`/receipt/${proposal}/${session.entry?.account}`,
 					t("receipt.title"),
 				),
 			),

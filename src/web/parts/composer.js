@@ -10,7 +10,6 @@ import { LEAD_BYTES, joinLead, splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
 import { hasRegister, session } from "../lib/session.js";
 import { recall, remember } from "../lib/storage.js";
-import { TYPES } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import { utf8 } from "../protocol/bytes.js";
 import { button, fold, quiet, row } from "./basics.js";
@@ -48,10 +47,7 @@ function textFields(description = "") {
  * closing the tab. */
 export class Composer extends HTMLElement {
 	fields = {
-		type: select(
-			"type",
-			TYPES.map((type) => [type, term("type", type)]),
-		),
+		type: select("type", []),
 		title: input("title"),
 		lead: textarea("lead", 3),
 		description: textarea("description", 9),
@@ -78,8 +74,16 @@ export class Composer extends HTMLElement {
 			starts: localInput(draft?.starts_ms),
 			ends: localInput(draft?.ends_ms),
 		};
+		fill(
+			this.fields.type,
+			(draft ? [draft.type] : context.types).map((value) =>
+				h("option", { value }, term("type", value)),
+			),
+		);
 		const named = Object.entries(this.fields);
 		for (const [name, control] of named) control.value = before[name] ?? "";
+		// The saved type may no longer be open to this member.
+		if (!this.fields.type.value) this.fields.type.selectedIndex = 0;
 		this.oninput = () =>
 			remember(
 				this.kept,

@@ -29,7 +29,7 @@ import { Picker } from "./picker.js";
 /** @import { Action, Chain, Parameter } from "../lib/answers.js" */
 
 /** @typedef {{rules: Record<string, Parameter>,
- *	chains: Chain[]}} Context */
+ *	chains: Chain[], types: string[]}} Context */
 /** Form fields, and a reader that returns their part of the action.
  * @typedef {{element: HTMLElement, read: () => Record<string, any>}} Part */
 /** @typedef {(action: Record<string, any>, context: Context) => Part} Maker */

@@ -1,6 +1,6 @@
 // Notices that explain why a visitor cannot sign.
 import { h } from "../lib/dom.js";
-import { hasRegister, session } from "../lib/session.js";
+import { hasElectorates, hasRegister, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { linkButton, notice, row } from "./basics.js";
 
@@ -8,6 +8,10 @@ import { linkButton, notice, row } from "./basics.js";
 export const insecure = () =>
 	!isSecureContext &&
 	notice("warn", h("strong", "", t("gate.readOnly")), t("gate.noTls"));
+
+/** The phrase about what a replaced key can still do. */
+export const replacedKey = () =>
+	hasElectorates() ? "gate.replacedMostly" : "gate.replaced";
 
 /** A notice with the reason why the visitor cannot sign, or false if they
  * can. */
@@ -20,7 +24,7 @@ export function gate() {
 			row(linkButton("/lost", t("lost.request"))),
 		);
 	const back = new URLSearchParams({ back: location.hash.slice(1) });
-	const why = session.replaced ? "gate.replaced" : "gate.unknown";
+	const why = session.replaced ? replacedKey() : "gate.unknown";
 	return notice(
 		"info",
 		t(session.entry ? why : "gate.noKey"),

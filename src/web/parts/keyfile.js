@@ -47,8 +47,8 @@ const save = (account, file) =>
 const stored = async (account) =>
 	(await listKeys()).find((each) => each.account === account);
 
-/** @param {Entry} entry */
-export function saveKeyCard({ seed, ...entry }) {
+/** @param {Entry} entry @param {string} next where to go once it is saved */
+export function saveKeyCard({ seed, ...entry }, next = "/") {
 	const { account, file, passkey } = entry;
 	if (!seed && (file || !passkey))
 		return (
@@ -92,7 +92,7 @@ export function saveKeyCard({ seed, ...entry }) {
 				const now = (await stored(account)) ?? entry;
 				await keepKey({ ...now, seed: undefined, file: made });
 				save(account, made);
-				go("/", t("key.saved"));
+				go(next, t("key.saved"));
 			},
 		),
 	);

@@ -18,18 +18,19 @@ import { progressBar, secret } from "./keyfile.js";
 /** @import { Entry } from "../lib/keyring.js" */
 
 /** For a form that makes a key. */
-export async function passkeyChoice() {
-	const box = h("input", { type: "checkbox", name: "passkey" });
+export async function passkeyChoice(checked = false) {
+	const offered = await hasPasskeys();
+	const box = h("input", { type: "checkbox", name: "passkey", checked });
 	return {
 		element:
-			(await hasPasskeys()) &&
+			offered &&
 			h(
 				"div",
 				"field",
 				tick(box, t("passkey.protect")),
 				h("small", "", t("passkey.what"), " ", t("passkey.travels")),
 			),
-		read: () => box.checked,
+		read: () => offered && box.checked,
 	};
 }
 

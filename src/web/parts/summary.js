@@ -1,7 +1,7 @@
 // Summary cards of proposals, including the member's status in each vote.
 import { h } from "../lib/dom.js";
 import { moment, percent } from "../lib/format.js";
-import { session } from "../lib/session.js";
+import { hasElectorates, session } from "../lib/session.js";
 import { power, tokens } from "../lib/units.js";
 import { rich, t, term } from "../lib/words.js";
 import {
@@ -16,7 +16,7 @@ import {
 } from "./basics.js";
 import { Countdown } from "./countdown.js";
 
-/** @import { Obstacle, Row, Standing } from "../lib/answers.js" */
+/** @import { Obstacle, Proposal, Row, Standing } from "../lib/answers.js" */
 
 /** @type {Record<string, string>} */
 const TONES = {
@@ -58,8 +58,14 @@ export function deadline(about) {
 				h("small", "", t("time.until", { end })),
 			);
 		case "submitted":
+			// It may wait for a slot beyond its planned start: SPEC governance 7.
 			return quiet(
-				t("time.period", { start: moment(about.voting_start_ms), end }),
+				Number(about.voting_start_ms) < session.client.now()
+					? t("time.waiting")
+					: t("time.period", {
+							start: moment(about.voting_start_ms),
+							end,
+						}),
 			);
 		case "draft":
 			return quiet(t("time.draft", { end: moment(about.expires_ms) }));
@@ -78,6 +84,20 @@ export function deadline(about) {
 	}
 }
 
+/** The rules in which a vote differs from an ordinary vote.
+ * @param {Proposal} shown */
+export const specialRules = ({ state, tally }) => [
+	tally.fixed_end &&
+		["submitted", "voting"].includes(state) &&
+		quiet(t("time.fixed")),
+	tally.eligible.members_before_ms &&
+		quiet(
+			t("proposal.electorate", {
+				time: moment(tally.eligible.members_before_ms),
+			}),
+		),
+];
+
 /** Explains why the member has no voting power, and what to do.
  * @param {Obstacle | null} why */
 export function obstacle(why) {
@@ -93,6 +113,8 @@ export function obstacle(why) {
 				? t("why.no_member")
 				: t("why.too_little_stake", { amount: tokens(why.stake ?? 0) }),
 		);
+	if (why?.why === "excluded" && hasElectorates())
+		return notice("warn", t("why.excludedMostly"));
 	return why && notice("warn", term("why", why.why, t("error.not_eligible")));
 }
 

@@ -7,6 +7,7 @@ import { CHOICES, tokens, weight } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
+import { UNANIMITY_BP } from "../protocol/tally.js";
 import { badge, quiet, split } from "./basics.js";
 import { Page } from "./page.js";
 
@@ -69,6 +70,19 @@ const condition = (name, met, words) =>
 		quiet(words),
 	);
 
+/** The phrase that names the ballots that count towards a quorum or a floor.
+ * @param {boolean} abstain @param {boolean | undefined} against */
+function countingPhrase(abstain, against) {
+	if (against) return abstain ? "tally.quorumAll" : "tally.quorumAgainst";
+	return abstain ? "tally.quorumAbstain" : "tally.quorumFor";
+}
+
+/** @param {Figures["approval"]} approval */
+function majorityPhrase({ threshold_bp, strict }) {
+	if (threshold_bp === UNANIMITY_BP) return "tally.unanimous";
+	return strict ? "tally.moreThan" : "tally.atLeast";
+}
+
 /** @param {Figures} tally */
 function conditions(tally) {
 	const { quorum, approval, floor, choices } = tally;
@@ -80,20 +94,15 @@ function conditions(tally) {
 		condition(
 			t("tally.quorum"),
 			quorum.met,
-			t(
-				quorum.counts_abstain
-					? "tally.quorumAbstain"
-					: "tally.quorumFor",
-				{
-					needed: weight(quorum.required, tally),
-					reached: weight(quorum.reached, tally),
-				},
-			),
+			t(countingPhrase(quorum.counts_abstain, quorum.counts_against), {
+				needed: weight(quorum.required, tally),
+				reached: weight(quorum.reached, tally),
+			}),
 		),
 		condition(
 			t("tally.majority"),
 			approval.met,
-			t(approval.strict ? "tally.moreThan" : "tally.atLeast", {
+			t(majorityPhrase(approval), {
 				needed:
 					session.oneVoteEach && approval.threshold_bp === 6667
 						? t("tally.twoThirds")
@@ -105,7 +114,7 @@ function conditions(tally) {
 			condition(
 				t("tally.floor"),
 				floor.met,
-				t("tally.quorumAbstain", {
+				t(countingPhrase(true, quorum.counts_against), {
 					needed: tokens(floor.required),
 					reached: tokens(floor.reached),
 				}),
@@ -119,7 +128,7 @@ function conditions(tally) {
 /** The figures that must be equal in the proof and in the node's unverified
  * tally.
  * @param {Figures | NonNullable<Proven["tally"]>} tally */
-const essence = ({ choices, eligible, quorum, floor, approval, would_pass }) =>
+const essence = ({ choices, eligible, quorum, floor, approval, ...rest }) =>
 	[
 		...CHOICES.flatMap((each) => [
 			choices[each].weight,
@@ -130,12 +139,17 @@ const essence = ({ choices, eligible, quorum, floor, approval, would_pass }) =>
 			each.reached,
 			each.met,
 		]),
+		quorum.counts_abstain,
+		quorum.counts_against,
 		approval.threshold_bp,
 		approval.strict,
 		approval.met,
 		eligible.weight,
 		eligible.voters,
-		would_pass,
+		eligible.members_before_ms,
+		eligible.includes_invitations,
+		rest.fixed_end,
+		rest.would_pass,
 	].join();
 
 /** The live count, and how much of it the validators' signatures confirm. */
@@ -254,6 +268,7 @@ export class Tally extends HTMLElement {
 					count > 0 &&
 					t(tally.would_pass ? "tally.wouldPass" : "tally.wouldFail"),
 			),
+			tally.eligible.includes_invitations && quiet(t("tally.invitations")),
 			bars(tally),
 			conditions(tally),
 			quiet(term("counting", tally.mechanism), " ", this.proofLine()),

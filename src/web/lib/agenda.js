@@ -1,0 +1,61 @@
+// The member's status in votes, for the key in use. The node reports it for the
+// account's current key, but in a vote on the register a replaced key may cast
+// the ballot instead: SPEC members 5.4.
+import { votingKey } from "./register.js";
+import { ask, askAll, hasElectorates, session } from "./session.js";
+
+/** @import { Standing } from "./answers.js" */
+
+const BALLOT_CHANGES_MAX = 16;
+
+/** The account for which the key in use may be able to vote. */
+export const voter = () =>
+	session.me ?? (hasElectorates() ? session.replaced : null);
+
+/** Returns nothing for a replaced key that has no part in the vote.
+ * @param {Standing} vote @returns {Promise<Standing | undefined>} */
+async function forKeyInUse(vote) {
+	const { entry, replaced } = session;
+	const { obstacle, ballot, proposal, state } = vote;
+	if (obstacle?.why !== "new_key" || !hasElectorates())
+		return replaced ? undefined : vote;
+	const sinceMs = (await ask("tally.get", { proposal })).eligible
+		.members_before_ms;
+	if (!sinceMs) return replaced ? undefined : vote;
+	if (!replaced)
+		return { ...vote, obstacle: { ...obstacle, why: "recovered_key" } };
+	if ((await votingKey(replaced.account, sinceMs)) !== entry?.account)
+		return undefined;
+	const changes_left = BALLOT_CHANGES_MAX - (ballot?.changes ?? 0);
+	return {
+		...vote,
+		obstacle: null,
+		may_vote: state === "voting" && changes_left > 0,
+		ballot: ballot && { ...ballot, changes_left },
+	};
+}
+
+/** The open and upcoming votes, with an account's status in each.
+ * @param {string} account */
+export const agendaOf = async (account) =>
+	(await askAll("voter.agenda", { account })).flatMap((page) => page.votes);
+
+/** The agenda of the key in use. */
+export async function agenda() {
+	const account = voter()?.account;
+	const votes = account ? await agendaOf(account) : [];
+	return (await Promise.all(votes.map(forKeyInUse))).flatMap(
+		(vote) => vote ?? [],
+	);
+}
+
+/** @param {number} proposal */
+export async function standingIn(proposal) {
+	const account = voter()?.account;
+	if (!account) return undefined;
+	const { votes } = await ask("voter.agenda", { account, proposal });
+	return forKeyInUse(votes[0]);
+}
+
+/** @param {Standing} vote */
+export const waitsForMe = (vote) => vote.may_vote && !vote.ballot;

@@ -1,0 +1,83 @@
+"""Browser tests of who can vote, how votes are counted and when they end."""
+
+import datetime
+
+import pytest
+
+from lib.app import DAY_S, WARNING, App, open_vote, run
+from lib.pages import NAME, cooperative, invite
+
+# A browser is much slower on a busy machine. Each wait also has its own
+# timeout.
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
+CHECKED = "This device has checked these figures"
+
+
+def types_offered(app):
+    app.go("/propose")
+    return app.text("[name=type]")
+
+
+def test_pages_electorate(context):
+    """An invited person can vote in an open vote but not on an appeal, on which
+    an excluded member can vote. Her admission raises a growth alert."""
+    net = cooperative(context, 1, "detect.growth_members=1")
+    run(net, "members", "exclude", "dev", "--as", "ana", "--reason", "Absent")
+    net.move_on(3 * DAY_S + 1)
+    with App(context, net) as app:
+        app.sign_in("ana")
+        link = invite(app, NAME)[NAME]
+        ordinary = open_vote(net, "ana", "A cargo bike")
+        appeal = run(net, "members", "appeal", 1, "--as", "cho")["proposal"]
+        net.wait_state(appeal, "voting")
+        app.go(link)
+        app.says("you can take part in 1 vote that is already open",
+                 "not be able to take part in 1 vote")
+        app.enter("Your name", NAME)
+        app.press("Accept")
+        app.says("You are a member now")
+        app.go(f"/proposal/{ordinary}")
+        app.vote("Against")
+        app.says("Your vote was counted", "had a valid invitation", "1 of 4 members",
+                 "Needed in favour, against or abstaining: 1 vote. Reached: 1 vote", CHECKED)
+        app.go(f"/proposal/{appeal}")
+        app.look("probation", "You joined too recently", "This vote concerns the register",
+                 CHECKED)
+        app.lacks("Cast my vote")
+        app.go("/register")
+        app.look("growth", "The membership has grown fast")
+
+        app.sign_in("dev")
+        app.says("1 proposal needs your vote", "It can vote only on appeals")
+        app.press("Read and vote")
+        app.vote("For")
+        app.says("Your vote was counted")
+
+
+def test_pages_statutes(context):
+    """A page shows unanimity and a fixed end, follows the end after a halt, and
+    refuses a result with another quorum rule. Only the council is offered
+    emergency proposals."""
+    net = cooperative(context, 1, "protocol=9", "halt.min_ms=86400000",
+                      "standard.approval_bp=10000", "standard.voting_min_ms=1000",
+                      council="threshold=1 delayed=1 ben")
+    end = datetime.datetime.now(datetime.UTC) + datetime.timedelta(hours=5.5)
+    number = open_vote(net, "ana", "A cargo bike", "--until", f"{end:%FT%RZ}")
+    run(net, "vote", number, "for", "--as", "ana")
+    with App(context, net) as app:
+        app.go(f"/proposal/{number}")
+        app.says("The end is fixed", "must be unanimous", "it would pass", CHECKED,
+                 "5 hours left")
+        until = app.text("gov-page .field small")
+        net.move_on(2 * DAY_S)
+        app.wait("the end has moved", lambda: app.text("gov-page .field small") != until)
+        net.end_vote(number)
+        app.says("Passed", CHECKED)
+        app.lie("proposal.get", "delete answer.tally.quorum.counts_against")
+        app.go(f"/proposal/{number}")
+        app.says(WARNING)
+        app.lie()
+        app.sign_in("ben")
+        assert "Emergency" in types_offered(app)
+        app.sign_in("ana")
+        assert "Emergency" not in types_offered(app)
