@@ -18,6 +18,19 @@ def types_offered(app):
     return app.text("[name=type]")
 
 
+def test_pages_halt(context):
+    """An open page follows the due time of an act after a halt, although the act
+    has no event of its own."""
+    net = cooperative(context, 1, "protocol=9", "halt.min_ms=86400000")
+    run(net, "members", "exclude", "dev", "--as", "ana", "--reason", "Absent")
+    with App(context, net) as app:
+        app.go("/act/1")
+        before = app.text("gov-page dl")
+        net.move_on(4 * DAY_S)
+        app.wait("the due time has moved", lambda: app.text("gov-page dl") != before)
+        app.says("Approved, waiting")
+
+
 def test_pages_electorate(context):
     """An invited person can vote in an open vote but not on an appeal, on which
     an excluded member can vote. Her admission raises a growth alert."""
