@@ -156,7 +156,9 @@ void governance_voter_power(const struct governance *g, struct voter_power *out,
 	const struct governance_ballot *b = ballots_find(&e->ballots, account);
 	struct carry_graph graph;
 	bool is_voting = p->state == STATE_VOTING, is_eligible;
-	bool is_key_new = is_voting && !governance_key_may_vote(g, p, account);
+	/* A vote on the register has its electorate before it opens. */
+	bool is_key_new = (is_voting || p->electorate_ms > 0) &&
+			  !governance_key_may_vote(g, p, account);
 
 	assert(proposal_is_open(p));
 	*out = (struct voter_power){.total = p->total.power,
