@@ -65,6 +65,8 @@ libnode_a_SOURCES = \
 	src/node/epoch/transition.c src/node/epoch/transition.h \
 	src/node/epoch/upgrade.c src/node/epoch/upgrade.h \
 	src/node/epoch/urgency.c src/node/epoch/urgency.h \
+	src/node/mempool/admission.c src/node/mempool/admission.h \
+	src/node/mempool/allowance.c src/node/mempool/allowance.h \
 	src/node/mempool/batchpool.c src/node/mempool/batchpool.h \
 	src/node/mempool/forward.c src/node/mempool/forward.h \
 	src/node/mempool/own_txs.c src/node/mempool/own_txs.h \
@@ -143,6 +145,12 @@ TESTS += test_quota
 test_quota_SOURCES = tests/unit/node/test_quota.c
 test_quota_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_quota_LDADD = libnode.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_allowance
+TESTS += test_allowance
+test_allowance_SOURCES = tests/unit/node/test_allowance.c
+test_allowance_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_allowance_LDADD = libnode.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_txpool
 TESTS += test_txpool

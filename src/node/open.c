@@ -31,6 +31,7 @@
 #include "node/driver/sign_recovery.h"
 #include "node/epoch/transition.h"
 #include "node/epoch/upgrade.h"
+#include "node/mempool/admission.h"
 #include "node/mempool/seal.h"
 #include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
@@ -316,42 +317,6 @@ static enum err open_state(struct node *n, struct err_text *text)
 
 /* --- Pools --- */
 
-/* Is there a block whose outcomes nobody was told yet? */
-static bool is_deciding(const struct node *n)
-{
-	return n->commit.apply ||
-	       ledger_last_block(n->ledger)->height > commit_durable_height(n);
-}
-
-static enum err admit(void *context, const struct tx *tx, struct err_text *text)
-{
-	struct node *n = context;
-	enum err e;
-
-	if (n->stopping)
-		return ERR_SHUTTING_DOWN;
-	if (store_writer_error(n->writer, NULL) != ERR_OK)
-		return store_writer_error(n->writer, text);
-	if (drive_is_full(n))
-		return err_set(text, ERR_BUSY,
-			       "too many writes are waiting for the disk");
-	e = ledger_admit(n->ledger, NULL, tx, clock_wall_ms(), text);
-	/* It may be this very transaction that used the nonce: the block
-	 * tells, or else the next one refuses it. A long one would get around
-	 * its quota that way. */
-	if (e == ERR_REPLAY ||
-	    (e == ERR_KEY_REPLACED && tx->payload.kind == PAYLOAD_ACCEPT))
-		return is_deciding(n) && !payload_is_long(&tx->payload) ? ERR_OK
-									: e;
-	/* What an old state refuses may be right by now. */
-	if (e != ERR_OK && !sync_is_current(n))
-		e = err_set(text, ERR_NOT_READY,
-			    "the node is not in sync: at height %llu of %llu",
-			    (unsigned long long)commit_durable_height(n),
-			    (unsigned long long)n->sync.target);
-	return e;
-}
-
 static bool is_syncing(void *context)
 {
 	const struct node *n = context;
@@ -373,7 +338,7 @@ static enum err open_pools(struct node *n, struct err_text *text)
 		.source_rate = n->config->connection_rate,
 		.context = n,
 		.is_syncing = is_syncing,
-		.admit = admit,
+		.rules = &ADMISSION_RULES,
 		.find_final = backend_find_final,
 		.answer = backend_answer,
 		.ready = seal_on_ready,

@@ -73,6 +73,8 @@ static void send_again(void *context, const struct tx *tx)
 	struct node *n = context;
 	struct tx_way *way;
 
+	if (txpool_drop_if_used(n->txpool, &tx->id))
+		return;
 	txpool_find(n->txpool, &tx->id, &way);
 	if (send_tx(n, tx, way))
 		return;
@@ -198,8 +200,11 @@ void forward_on_result(struct node *n, const struct public_key *peer,
 	if (!tx || !voter_set_has(&way->tried, way->at) ||
 	    !public_key_equal(peer, &n->voters.voters[way->at].key))
 		return;
-	/* Final already by another way: the block tells, not the refusal. */
-	if (m.code != ERR_OK && m.code != ERR_REPLAY)
+	/* The transaction itself may have used the nonce or replaced the key.
+	 * This node's own state decides, now or when the block has arrived. */
+	if (m.code == ERR_REPLAY || m.code == ERR_KEY_REPLACED)
+		(void)txpool_drop_if_used(n->txpool, &m.id);
+	else if (m.code != ERR_OK)
 		on_refusal(n, &m, tx, way);
 }
 

@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/protocol.h"
 #include "crypto/keyed_uthash.h"
+#include "node/mempool/allowance.h"
 #include "node/mempool/quota.h"
 #include "proto/codec_tx.h"
 
@@ -31,12 +32,32 @@
 	"proposals with long descriptions are accepted one at a time, with "   \
 	"pauses; retry shortly"
 
+/* An elected key is exempt from the byte budget for the automatic kinds, and
+ * could repeat `link` or `declare` without limit. This fraction of their size
+ * therefore counts as wasted. It leaves room for a declaration of the largest
+ * size every 10 s, which an elected node sends until it validates. */
+#define AUTOMATIC_DIVISOR 8u
+
+/* Tickets that wait for a block to become durable. */
+#define DEFERRED_MAX 4096u
+
 enum pooled_state { POOLED_CHECKING, POOLED_READY, POOLED_SENT };
 
 struct waiter {
 	uint64_t ticket;
 	bool until_final;
 	struct waiter *next;
+};
+
+/* A refusal because of a used nonce or a replaced key. The transaction itself
+ * may have caused that, in a block that is not durable yet. */
+struct deferred {
+	uint64_t ticket;
+	uint64_t height; /* that must be durable first */
+	struct hash id;
+	enum err code;
+	struct err_text text;
+	struct deferred *prev, *next;
 };
 
 /* Only one transaction of an account with that nonce can take effect. */
@@ -56,6 +77,9 @@ struct pooled {
 	uint64_t batch; /* it was popped into; 0: none yet */
 	bool accepting; /* in that list */
 	bool is_long;
+	bool is_automatic;
+	bool is_reserved; /* in its account's allowance */
+	enum txpool_limit limit;
 	struct slot slot;
 	size_t expiry;		       /* place in the heap */
 	struct pooled *prev, *next;    /* in `ready` or `sent` */
@@ -85,6 +109,9 @@ struct txpool {
 	struct pooled **expiring; /* a heap, the first to expire on top */
 	size_t expiring_room;
 	struct quotas quotas;
+	struct allowances allowances;
+	struct deferred *deferred; /* ascending by height */
+	size_t deferred_count;
 	struct check_job *filling;
 	bool has_long;	       /* one is on its way */
 	uint64_t long_paid_ms; /* when the pauses of all so far are over */
@@ -183,6 +210,96 @@ static void answer_all(struct txpool *pool, struct pooled *p,
 	}
 }
 
+static void refuse(struct txpool *pool, uint64_t ticket, const struct hash *id,
+		   enum err code, const char *text, uint32_t retry_after_ms)
+{
+	struct txpool_outcome outcome = {.refused = code, .text = text};
+
+	if (ticket == 0)
+		return;
+	if (id)
+		outcome.id = *id;
+	outcome.retry_after_ms = retry_after_ms;
+	pool->config.answer(pool->config.context, ticket, &outcome);
+}
+
+/* --- Used nonces and replaced keys --- */
+
+/* A block would skip such a transaction without charging anybody, so it is
+ * never sealed. */
+static bool is_used(enum err e)
+{
+	return e == ERR_REPLAY || e == ERR_KEY_REPLACED;
+}
+
+static void refuse_used_now(struct txpool *pool, uint64_t ticket,
+			    const struct hash *id, enum err code,
+			    struct err_text text)
+{
+	struct txpool_outcome final;
+
+	if (pool->config.find_final(pool->config.context, ticket, id, &final))
+		code = err_set(&text, ERR_REPLAY,
+			       "this transaction was already finalised in "
+			       "block %llu with result %s",
+			       (unsigned long long) final.height,
+			       error_name(error_from_number((int) final.code)));
+	refuse(pool, ticket, id, code, text.text, 0);
+}
+
+static void refuse_used(struct txpool *pool, uint64_t ticket,
+			const struct hash *id, enum err code,
+			const struct err_text *text)
+{
+	const struct txpool_rules *rules = pool->config.rules;
+	void *context = pool->config.context;
+	uint64_t height = ticket ? rules->height_to_await(context, ticket) : 0;
+	struct deferred *d;
+
+	if (height <= rules->durable_height(context)) {
+		refuse_used_now(pool, ticket, id, code, *text);
+		return;
+	}
+	if (pool->deferred_count == DEFERRED_MAX) {
+		refuse(pool, ticket, id, ERR_BUSY, NULL, BUSY_RETRY_MS);
+		return;
+	}
+	d = mem_alloc(sizeof(*d));
+	*d = (struct deferred){ticket, height, *id, code, *text, NULL, NULL};
+	DL_APPEND(pool->deferred, d);
+	pool->deferred_count++;
+}
+
+static struct deferred *pop_deferred(struct txpool *pool, uint64_t height)
+{
+	struct deferred *d = pool->deferred;
+
+	if (!d || d->height > height)
+		return NULL;
+	DL_DELETE(pool->deferred, d);
+	pool->deferred_count--;
+	return d;
+}
+
+static void answer_deferred(struct txpool *pool)
+{
+	void *context = pool->config.context;
+	const uint64_t height = pool->config.rules->durable_height(context);
+	struct txpool_outcome final;
+	struct deferred *d;
+
+	while ((d = pop_deferred(pool, height))) {
+		if (pool->config.find_final(context, d->ticket, &d->id, &final))
+			pool->config.answer(context, d->ticket, &final);
+		else
+			refuse(pool, d->ticket, &d->id, d->code, d->text.text,
+			       0);
+		free(d);
+	}
+}
+
+/* --- Leaving the pool --- */
+
 static void take_out(struct txpool *pool, struct pooled *p)
 {
 	switch (p->state) {
@@ -206,8 +323,29 @@ static void no_longer_accepting(struct txpool *pool, struct pooled *p)
 	p->accepting = false;
 }
 
-static void forget(struct txpool *pool, struct pooled *p, bool counts)
+/* The bytes in this node's batch that no rule of the ledger bounds. */
+static size_t wasted_bytes(const struct pooled *p,
+			   const struct txpool_outcome *outcome)
 {
+	if (p->batch == 0)
+		return 0;
+	if (outcome->refused != ERR_OK || outcome->code != 0 ||
+	    outcome->in_other_batch)
+		return p->tx.raw.size;
+	return p->is_automatic ? p->tx.raw.size / AUTOMATIC_DIVISOR : 0;
+}
+
+/* Answer all who wait for the transaction, and free it. */
+static void finish(struct txpool *pool, struct pooled *p,
+		   const struct txpool_outcome *outcome)
+{
+	const uint64_t now_ms = clock_mono_ms();
+
+	answer_all(pool, p, outcome);
+	if (p->is_reserved)
+		allowance_settle(&pool->allowances, &p->tx.account,
+				 p->tx.raw.size, wasted_bytes(p, outcome),
+				 now_ms);
 	take_out(pool, p);
 	no_longer_accepting(pool, p);
 	if (p->state != POOLED_CHECKING)
@@ -217,7 +355,8 @@ static void forget(struct txpool *pool, struct pooled *p, bool counts)
 	expiry_remove(pool, p);
 	HASH_DEL(pool->by_id, p);
 	pool->bytes -= cost_of(p);
-	quota_end(&pool->quotas, &p->tx.account, clock_mono_ms(), counts);
+	quota_end(&pool->quotas, &p->tx.account, now_ms,
+		  outcome->refused != ERR_BAD_SIGNATURE);
 	free(p->way.refusals);
 	free(p->decided);
 	free(p);
@@ -227,19 +366,24 @@ void txpool_free(struct txpool **ppool)
 {
 	struct txpool *pool = *ppool;
 	struct pooled *p, *next;
+	struct deferred *d;
 
 	if (!pool)
 		return;
+	while ((d = pop_deferred(pool, UINT64_MAX))) {
+		refuse(pool, d->ticket, &d->id, ERR_SHUTTING_DOWN, NULL, 0);
+		free(d);
+	}
 	HASH_ITER (hh, pool->by_id, p, next) {
 		const struct txpool_outcome outcome = {
 			.id = p->tx.id, .refused = ERR_SHUTTING_DOWN};
 
-		answer_all(pool, p, &outcome);
-		forget(pool, p, true);
+		finish(pool, p, &outcome);
 	}
 	free(pool->filling);
 	free(pool->expiring);
 	quotas_fini(&pool->quotas);
+	allowances_fini(&pool->allowances);
 	arena_fini(&pool->arena);
 	free(pool);
 	*ppool = NULL;
@@ -297,13 +441,6 @@ static void now_ready(struct txpool *pool, struct pooled *p, uint64_t now_ms)
 	queue(pool, p, now_ms);
 }
 
-static void refused_at_last(struct txpool *pool, struct pooled *p,
-			    const struct txpool_outcome *outcome)
-{
-	answer_all(pool, p, outcome);
-	forget(pool, p, outcome->refused != ERR_BAD_SIGNATURE);
-}
-
 static bool take_long_turn(struct txpool *pool, uint64_t now_ms)
 {
 	if (pool->long_paid_ms < now_ms)
@@ -316,30 +453,76 @@ static bool take_long_turn(struct txpool *pool, uint64_t now_ms)
 	return true;
 }
 
+/* The ledger has checked the budget without the account's pending transactions.
+ * This runs after the signature check, so that nobody else can use up the
+ * account's bytes. SPEC costs 2. */
+static enum err reserve_bytes(struct txpool *pool, struct pooled *p,
+			      uint64_t now_ms, uint32_t *retry_after_ms,
+			      struct err_text *text)
+{
+	const struct public_key *account = &p->tx.account;
+	size_t pending = 0;
+	enum err e;
+
+	if (p->limit == TXPOOL_UNLIMITED)
+		return ERR_OK;
+	if (p->limit == TXPOOL_BUDGET)
+		pending = allowance_pending(&pool->allowances, account);
+	if (pending > 0 &&
+	    pending + p->tx.raw.size > pool->config.rules->budget_left(
+					       pool->config.context, account)) {
+		*retry_after_ms = BUSY_RETRY_MS;
+		return err_set(text, ERR_RATE_LIMITED,
+			       "the account's %zu bytes in the mempool may use "
+			       "up its byte budget; wait until they are "
+			       "finalised",
+			       pending);
+	}
+	e = allowance_reserve(&pool->allowances, account, p->tx.raw.size,
+			      now_ms, retry_after_ms, text);
+	p->is_reserved = e == ERR_OK;
+	return e;
+}
+
+/* The checks after the signature. */
+static enum err admit_signed(struct txpool *pool, struct pooled *p,
+			     uint64_t now_ms, uint32_t *retry_after_ms,
+			     struct err_text *text)
+{
+	enum err e;
+
+	if (is_slot_taken(pool, &p->slot)) {
+		*retry_after_ms = SLOT_RETRY_MS;
+		return err_set(text, ERR_RATE_LIMITED, "%s", SLOT_TEXT);
+	}
+	e = reserve_bytes(pool, p, now_ms, retry_after_ms, text);
+	if (e == ERR_OK && p->is_long && !take_long_turn(pool, now_ms)) {
+		*retry_after_ms = LONG_RETRY_MS;
+		return err_set(text, ERR_BUSY, "%s", LONG_TEXT);
+	}
+	return e;
+}
+
 static void end_check(struct txpool *pool, struct pooled *p, bool good,
 		      uint64_t now_ms)
 {
-	const struct txpool_outcome bad = {.id = p->tx.id,
-					   .refused = ERR_BAD_SIGNATURE};
-	const struct txpool_outcome second = {.id = p->tx.id,
-					      .refused = ERR_RATE_LIMITED,
-					      .retry_after_ms = SLOT_RETRY_MS,
-					      .text = SLOT_TEXT};
-	const struct txpool_outcome busy = {.id = p->tx.id,
-					    .refused = ERR_BUSY,
-					    .retry_after_ms = LONG_RETRY_MS,
-					    .text = LONG_TEXT};
+	struct txpool_outcome outcome = {.id = p->tx.id,
+					 .refused = ERR_BAD_SIGNATURE};
+	struct err_text text;
 
-	if (p->decided)
-		refused_at_last(pool, p, p->decided);
-	else if (!good)
-		refused_at_last(pool, p, &bad);
-	else if (is_slot_taken(pool, &p->slot))
-		refused_at_last(pool, p, &second);
-	else if (p->is_long && !take_long_turn(pool, now_ms))
-		refused_at_last(pool, p, &busy);
-	else
+	if (p->decided) {
+		finish(pool, p, p->decided);
+		return;
+	}
+	if (good) {
+		outcome.refused = admit_signed(pool, p, now_ms,
+					       &outcome.retry_after_ms, &text);
+		outcome.text = text.text;
+	}
+	if (outcome.refused == ERR_OK)
 		now_ready(pool, p, now_ms);
+	else
+		finish(pool, p, &outcome);
 }
 
 static void done_check(struct job *job)
@@ -354,7 +537,7 @@ static void done_check(struct job *job)
 	pool->config.ready(pool->config.context);
 }
 
-void txpool_flush(struct txpool *pool)
+static void start_checks(struct txpool *pool)
 {
 	struct check_job *c = pool->filling;
 
@@ -371,9 +554,15 @@ void txpool_flush(struct txpool *pool)
 						    .retry_after_ms =
 							    BUSY_RETRY_MS};
 
-		refused_at_last(pool, c->items[i], &busy);
+		finish(pool, c->items[i], &busy);
 	}
 	free(c);
+}
+
+void txpool_flush(struct txpool *pool)
+{
+	answer_deferred(pool);
+	start_checks(pool);
 }
 
 static void queue_check(struct txpool *pool, struct pooled *p)
@@ -389,7 +578,7 @@ static void queue_check(struct txpool *pool, struct pooled *p)
 	}
 	c->items[c->count++] = p;
 	if (c->count == CHECK_GROUP)
-		txpool_flush(pool);
+		start_checks(pool);
 }
 
 static void add_waiter(struct txpool *pool, struct pooled *p, bool until_final,
@@ -408,19 +597,6 @@ static void add_waiter(struct txpool *pool, struct pooled *p, bool until_final,
 		return;
 	p->accepting = true;
 	DL_APPEND2(pool->accepting, p, before, after);
-}
-
-static void refuse(struct txpool *pool, uint64_t ticket, const struct hash *id,
-		   enum err code, const char *text, uint32_t retry_after_ms)
-{
-	struct txpool_outcome outcome = {.refused = code, .text = text};
-
-	if (ticket == 0)
-		return;
-	if (id)
-		outcome.id = *id;
-	outcome.retry_after_ms = retry_after_ms;
-	pool->config.answer(pool->config.context, ticket, &outcome);
 }
 
 /* Known and waiting: whoever asks again waits for the same end. */
@@ -463,6 +639,8 @@ static void keep(struct txpool *pool, const struct tx *tx, bool until_final,
 	p->tx = *tx;
 	p->tx.raw.data = p->raw;
 	p->is_long = payload_is_long(&tx->payload);
+	p->is_automatic = payload_kind_is_automatic(tx->payload.kind);
+	p->limit = pool->config.rules->limit_of(pool->config.context, tx);
 	keep_signed_part(&p->tx.payload);
 	p->tx.body = (struct bytes){NULL, 0};
 	p->came_ms = p->since_ms = clock_mono_ms();
@@ -505,7 +683,6 @@ void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 {
 	void *context = pool->config.context;
 	uint32_t retry_after_ms = BUSY_RETRY_MS;
-	struct txpool_outcome final;
 	struct err_text text = {""};
 	struct tx tx;
 	enum err e;
@@ -519,15 +696,11 @@ void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 	}
 	if (join_known(pool, &tx, until_final, ticket))
 		return;
-	e = pool->config.admit(context, &tx, &text);
-	/* An acceptance that comes again meets the key that it has brought. */
-	if ((e == ERR_REPLAY || e == ERR_KEY_REPLACED) &&
-	    pool->config.find_final(context, ticket, &tx.id, &final))
-		e = err_set(&text, ERR_REPLAY,
-			    "this transaction was already finalised in block "
-			    "%llu with result %s",
-			    (unsigned long long) final.height,
-			    error_name(error_from_number((int) final.code)));
+	e = pool->config.rules->admit(context, &tx, &text);
+	if (is_used(e)) {
+		refuse_used(pool, ticket, &tx.id, e, &text);
+		return;
+	}
 	if (e == ERR_OK && pool->bytes + raw.size > pool->config.bytes_max)
 		e = ERR_BUSY;
 	if (e == ERR_OK)
@@ -656,14 +829,48 @@ void txpool_decided(struct txpool *pool, const struct txpool_outcome *outcome)
 		p->decided->text = NULL;
 		return;
 	}
-	answer_all(pool, p, outcome);
-	forget(pool, p, true);
+	finish(pool, p, outcome);
+}
+
+bool txpool_drop_if_used(struct txpool *pool, const struct hash *id)
+{
+	struct txpool_outcome outcome = {.id = *id};
+	struct err_text text = {""};
+	struct waiter *waiters;
+	struct pooled *p;
+	struct tx tx;
+
+	HASH_FIND(hh, pool->by_id, id, sizeof(*id), p);
+	if (!p || p->state == POOLED_CHECKING)
+		return false;
+	arena_reset(&pool->arena);
+	outcome.refused =
+		codec_tx_decode_known(&tx, &pool->arena, id, p->tx.raw,
+				      protocol_version_supported(), NULL);
+	if (outcome.refused == ERR_OK)
+		outcome.refused = pool->config.rules->admit(
+			pool->config.context, &tx, &text);
+	if (!is_used(outcome.refused))
+		return false;
+	waiters = p->waiters;
+	p->waiters = NULL;
+	finish(pool, p, &outcome);
+	while (waiters) {
+		struct waiter *w = waiters;
+
+		waiters = w->next;
+		refuse_used(pool, w->ticket, &outcome.id, outcome.refused,
+			    &text);
+		free(w);
+	}
+	return true;
 }
 
 /* One in a worker's hands is looked at again when it is back. */
 void txpool_expire(struct txpool *pool, uint64_t block_time_ms)
 {
 	quotas_sweep(&pool->quotas, clock_mono_ms());
+	allowances_sweep(&pool->allowances, clock_mono_ms());
 	while (pool->by_id && expires(pool, 0) < block_time_ms) {
 		struct pooled *p = pool->expiring[0];
 		const struct txpool_outcome outcome = {.id = p->tx.id,
@@ -671,8 +878,7 @@ void txpool_expire(struct txpool *pool, uint64_t block_time_ms)
 
 		if (p->state == POOLED_CHECKING)
 			break;
-		answer_all(pool, p, &outcome);
-		forget(pool, p, true);
+		finish(pool, p, &outcome);
 	}
 }
 

@@ -7,8 +7,10 @@
  * it, so that whoever waits gets an answer and a lost forward is repeated.
  *
  * Bounded by bytes; by QUOTA_POOLED an account; and of those signed well there
- * is one an account and nonce, for only one of them can take effect. No I/O:
- * the node seals, forwards and answers. */
+ * is one an account and nonce, for only one of them can take effect. After the
+ * signature check, a transaction must also fit into its account's allowance
+ * (allowance.h) and byte budget, together with the account's other pending
+ * transactions. No I/O: the node seals, forwards and answers. */
 #ifndef BCAI_NODE_TXPOOL_H
 #define BCAI_NODE_TXPOOL_H
 
@@ -31,6 +33,8 @@ struct txpool_outcome {
 	uint32_t index;
 	uint32_t code;
 	uint32_t proposal;
+	bool in_other_batch; /* the result is that of another validator's copy
+			      */
 };
 
 /* An observer's forwarding of one transaction. */
@@ -46,6 +50,29 @@ struct tx_way {
 	uint32_t refusal_count;
 };
 
+/* The limits that apply to the pending bytes of a transaction. */
+enum txpool_limit {
+	TXPOOL_UNLIMITED,
+	TXPOOL_ALLOWANCE, /* allowance.h */
+	TXPOOL_BUDGET,	  /* the allowance, and the ledger's byte budget */
+};
+
+/* The pool's view of the ledger. */
+struct txpool_rules {
+	/* All checks but the signature, against the latest state. */
+	enum err (*admit)(void *context, const struct tx *tx,
+			  struct err_text *text);
+	/* Called only for a transaction that `admit` has accepted. */
+	enum txpool_limit (*limit_of)(void *context, const struct tx *tx);
+	/* The unused part of the byte budget of such a transaction's signer. */
+	uint64_t (*budget_left)(void *context,
+				const struct public_key *account);
+	/* The height that must be durable before `find_final` knows every
+	 * transaction in the latest state, or 0 if the ticket need not wait. */
+	uint64_t (*height_to_await)(void *context, uint64_t ticket);
+	uint64_t (*durable_height)(void *context);
+};
+
 struct txpool_config {
 	struct workers *workers; /* borrowed */
 	struct hash genesis;
@@ -55,9 +82,7 @@ struct txpool_config {
 	void *context;
 	/* While it says so, rates do not count. */
 	bool (*is_syncing)(void *context);
-	/* All checks but the signature, against the latest state. */
-	enum err (*admit)(void *context, const struct tx *tx,
-			  struct err_text *text);
+	const struct txpool_rules *rules;
 	/* A transaction that is final already: fill the outcome, or false; also
 	 * when nobody behind the ticket would read it. */
 	bool (*find_final)(void *context, uint64_t ticket,
@@ -80,8 +105,8 @@ void txpool_free(struct txpool **pool);
  * Ticket 0: nobody waits. */
 void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 		   uint64_t ticket, struct bucket *source);
-/* Hand what was submitted since the last call to the workers; once a turn of
- * the loop. */
+/* Hand new submissions to the workers, and answer the tickets that waited for a
+ * block to become durable. Call once per event-loop iteration. */
 void txpool_flush(struct txpool *pool);
 
 /* Verified and not sealed. */
@@ -108,7 +133,8 @@ const struct tx *txpool_find(const struct txpool *pool, const struct hash *id,
 void txpool_forget_ways(struct txpool *pool);
 /* This node validates now: what it forwarded it seals itself. */
 void txpool_take_back(struct txpool *pool, uint64_t now_ms);
-/* Visit those popped before `before_ms`; each visited counts as popped now. */
+/* Visit those popped before `before_ms`; each visited counts as popped now. The
+ * visitor may drop the transaction that it is given. */
 void txpool_stale(struct txpool *pool, uint64_t before_ms, uint64_t now_ms,
 		  void (*visit)(void *context, const struct tx *tx),
 		  void *context);
@@ -116,6 +142,10 @@ void txpool_stale(struct txpool *pool, uint64_t before_ms, uint64_t now_ms,
 /* A final block decided it, or a validator refused it: answer and forget.
  * Nothing happens when it is not in the pool. */
 void txpool_decided(struct txpool *pool, const struct txpool_outcome *outcome);
+/* If the latest state has used the nonce of this forwarded transaction or has
+ * replaced its key, answer and forget it and return true. No validator would
+ * put it into a block any more. */
+bool txpool_drop_if_used(struct txpool *pool, const struct hash *id);
 /* Answer and forget what expired before `block_time_ms`. */
 void txpool_expire(struct txpool *pool, uint64_t block_time_ms);
 

@@ -97,6 +97,33 @@ static enum err admit(void *context, const struct tx *tx, struct err_text *text)
 	return w->admits;
 }
 
+static enum txpool_limit unlimited(void *context, const struct tx *tx)
+{
+	(void)context;
+	(void)tx;
+	return TXPOOL_UNLIMITED;
+}
+
+static uint64_t no_height_to_await(void *context, uint64_t ticket)
+{
+	(void)context;
+	(void)ticket;
+	return 0;
+}
+
+static uint64_t height_zero(void *context)
+{
+	(void)context;
+	return 0;
+}
+
+static const struct txpool_rules RULES = {
+	.admit = admit,
+	.limit_of = unlimited,
+	.height_to_await = no_height_to_await,
+	.durable_height = height_zero,
+};
+
 static bool find_none(void *context, uint64_t ticket, const struct hash *id,
 		      struct txpool_outcome *out)
 {
@@ -146,7 +173,7 @@ static int set_up(void **state)
 	struct txpool_config pool = {.bytes_max = 1u << 20,
 				     .context = w,
 				     .is_syncing = never,
-				     .admit = admit,
+				     .rules = &RULES,
 				     .find_final = find_none,
 				     .answer = answer,
 				     .ready = ready};

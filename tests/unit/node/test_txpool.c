@@ -3,6 +3,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "governance/bridge/mainchain.h"
+#include "node/mempool/allowance.h"
 #include "node/mempool/txpool.h"
 #include "proto/codec_tx.h"
 
@@ -25,6 +26,10 @@ struct fixture {
 	struct hash genesis;
 	struct secret_key *key;
 	enum err admit;
+	enum txpool_limit limit;
+	uint64_t budget_left;
+	uint64_t applied, durable; /* heights */
+	bool is_final;		   /* any transaction, once it is durable */
 	bool syncing;
 	unsigned int answers;
 	struct txpool_outcome outcome[ANSWERS_MAX]; /* by ticket */
@@ -39,14 +44,40 @@ static enum err admit(void *context, const struct tx *tx, struct err_text *text)
 	return ((struct fixture *)context)->admit;
 }
 
+static enum txpool_limit limit_of(void *context, const struct tx *tx)
+{
+	(void)tx;
+	return ((struct fixture *)context)->limit;
+}
+
+static uint64_t budget_left(void *context, const struct public_key *account)
+{
+	(void)account;
+	return ((struct fixture *)context)->budget_left;
+}
+
+static uint64_t height_to_await(void *context, uint64_t ticket)
+{
+	(void)ticket;
+	return ((struct fixture *)context)->applied;
+}
+
+static uint64_t durable_height(void *context)
+{
+	return ((struct fixture *)context)->durable;
+}
+
+static const struct txpool_rules RULES = {admit, limit_of, budget_left,
+					  height_to_await, durable_height};
+
 static bool find_final(void *context, uint64_t ticket, const struct hash *id,
 		       struct txpool_outcome *out)
 {
-	(void)context;
+	const struct fixture *f = context;
+
 	(void)ticket;
-	(void)id;
-	(void)out;
-	return false;
+	*out = (struct txpool_outcome){.id = *id, .height = f->durable};
+	return f->is_final && f->durable == f->applied;
 }
 
 static void on_answer(void *context, uint64_t ticket,
@@ -80,6 +111,7 @@ static int setup(void **state)
 	f->loop = ev_loop_new(EVFLAG_AUTO);
 	f->workers = workers_new(f->loop, 1, WORKERS_MAX);
 	f->key = secret_key_from_seed(seed);
+	f->limit = TXPOOL_ALLOWANCE;
 	arena_init(&f->arena, 1024u * 1024u);
 	*state = f;
 	return 0;
@@ -109,7 +141,7 @@ static void start_with_room(struct fixture *f, size_t bytes_max,
 		.source_rate = source_rate,
 		.context = f,
 		.is_syncing = is_syncing,
-		.admit = admit,
+		.rules = &RULES,
 		.find_final = find_final,
 		.answer = on_answer,
 		.ready = on_ready,
@@ -528,9 +560,177 @@ static void long_descriptions_pass_one_by_one(void **state)
 	assert_answer(f, ticket, ERR_BUSY);
 }
 
+static void a_used_nonce_is_answered_without_sealing(void **state)
+{
+	static const enum err CODES[] = {ERR_REPLAY, ERR_KEY_REPLACED};
+	struct fixture *f = *state;
+	uint64_t ticket = 0;
+
+	start(f, 0, 0);
+	for (size_t i = 0; i < 4; i++) {
+		f->admit = CODES[i % 2];
+		f->is_final = i >= 2;
+		f->applied++;
+		submit(f, ++ticket, (struct want){.number = 1}, NULL);
+		settle(f);
+		assert_int_equal(txpool_count(f->pool), 0);
+		assert_false(f->answered[ticket]);
+		f->durable++;
+		settle(f);
+		assert_answer(f, ticket, f->is_final ? ERR_OK : f->admit);
+		assert_int_equal(f->outcome[ticket].height,
+				 f->is_final ? f->durable : 0);
+		/* Without a block in progress there is no wait. */
+		submit(f, ++ticket, (struct want){.number = 1}, NULL);
+		assert_answer(f, ticket, f->is_final ? ERR_REPLAY : f->admit);
+	}
+	f->applied++;
+	submit(f, ++ticket, (struct want){.number = 1}, NULL);
+	txpool_free(&f->pool);
+	assert_answer(f, ticket, ERR_SHUTTING_DOWN);
+}
+
+static void a_forwarded_transaction_ends_when_its_nonce_is_used(void **state)
+{
+	struct fixture *f = *state;
+	struct hash id;
+
+	start(f, 0, 0);
+	submit(f, 1, (struct want){.number = 1}, NULL);
+	settle(f);
+	id = txpool_peek(f->pool)->id;
+	txpool_pop(f->pool, 0, 0);
+	assert_false(txpool_drop_if_used(f->pool, &id));
+	f->admit = ERR_NOT_VOTING;
+	assert_false(txpool_drop_if_used(f->pool, &id));
+	f->admit = ERR_REPLAY;
+	f->applied++;
+	assert_true(txpool_drop_if_used(f->pool, &id));
+	assert_int_equal(txpool_count(f->pool), 0);
+	assert_false(f->answered[1]);
+	f->durable++;
+	settle(f);
+	assert_answer(f, 1, ERR_REPLAY);
+}
+
+/* An amendment of a little more than 16,000 bytes. */
+static struct want large(uint64_t nonce)
+{
+	static uint8_t text[16000];
+	static const struct payload p = {
+		PAYLOAD_AMEND, .amend = {1, {text, 1}, {text, sizeof(text)}}};
+
+	memset(text, 'x', sizeof(text));
+	return (struct want){.nonce = nonce, .payload = &p};
+}
+
+static void pending_bytes_count_towards_the_budget(void **state)
+{
+	struct fixture *f = *state;
+	struct want forged = large(9);
+
+	start(f, 0, 0);
+	f->limit = TXPOOL_BUDGET;
+	f->budget_left = 40000;
+	forged.forged = true;
+	submit(f, 9, forged, NULL);
+	for (uint64_t i = 1; i <= 3; i++)
+		submit(f, i, large(i), NULL);
+	settle(f);
+	assert_int_equal(txpool_ready_count(f->pool), 2);
+	assert_answer(f, 3, ERR_RATE_LIMITED);
+	assert_int_equal(f->outcome[3].retry_after_ms, 250);
+	/* An ordinary ballot does not wait for the budget. */
+	f->limit = TXPOOL_ALLOWANCE;
+	f->budget_left = 0;
+	submit(f, 4, (struct want){.nonce = 4}, NULL);
+	settle(f);
+	assert_int_equal(txpool_ready_count(f->pool), 3);
+	/* A large vote may be exempt, so the only pending one always passes. */
+	txpool_expire(f->pool, 2000);
+	f->limit = TXPOOL_BUDGET;
+	submit(f, 5, large(5), NULL);
+	settle(f);
+	assert_int_equal(txpool_ready_count(f->pool), 1);
+}
+
+/* Returns how many of 100 large transactions pass, if each ends in this way. */
+static unsigned count_passing(struct fixture *f, uint64_t batch,
+			      struct txpool_outcome end)
+{
+	unsigned passed = 0;
+
+	txpool_free(&f->pool);
+	start(f, 0, 0);
+	for (; passed < 100; passed++) {
+		submit(f, 0, large(passed), NULL);
+		settle(f);
+		if (!txpool_peek(f->pool))
+			break;
+		end.id = txpool_peek(f->pool)->id;
+		txpool_pop(f->pool, batch, 0);
+		if (end.refused == ERR_EXPIRED)
+			txpool_expire(f->pool, 2000);
+		else
+			txpool_decided(f->pool, &end);
+	}
+	return passed;
+}
+
+static void sealed_bytes_without_effect_use_the_allowance(void **state)
+{
+	static const struct txpool_outcome ACCEPTED = {.height = 1};
+	static const struct txpool_outcome WASTED[] = {
+		{.refused = ERR_EXPIRED},
+		{.refused = ERR_REPLAY},
+		{.refused = ERR_KEY_REPLACED},
+		{.height = 1, .code = ERR_OLDER_BALLOT},
+		{.height = 1, .in_other_batch = true},
+	};
+	struct fixture *f = *state;
+
+	assert_int_equal(count_passing(f, 1, ACCEPTED), 100);
+	for (size_t i = 0; i < sizeof(WASTED) / sizeof(*WASTED); i++) {
+		assert_int_equal(count_passing(f, 1, WASTED[i]),
+				 ALLOWANCE_BYTES / 16120);
+		/* An observer stores nothing that it forwards. */
+		assert_int_equal(count_passing(f, 0, WASTED[i]), 100);
+	}
+	f->limit = TXPOOL_UNLIMITED;
+	assert_int_equal(count_passing(f, 1, WASTED[0]), 100);
+}
+
+static void accepted_automatic_kinds_use_the_allowance(void **state)
+{
+	static const uint8_t raw[LIMIT_EVIDENCE_BYTES];
+	const struct payload p = {PAYLOAD_EVIDENCE,
+				  .evidence = {{raw, sizeof(raw)}}};
+	struct fixture *f = *state;
+	struct txpool_outcome accepted = {.height = 1};
+	unsigned passed = 0;
+
+	start(f, 0, 0);
+	for (; passed < 3000; passed++) {
+		submit(f, 0, (struct want){.payload = &p}, NULL);
+		settle(f);
+		if (!txpool_peek(f->pool))
+			break;
+		accepted.id = txpool_peek(f->pool)->id;
+		txpool_pop(f->pool, 1, 0);
+		txpool_decided(f->pool, &accepted);
+	}
+	/* Eight times the allowance, in transactions of about 4,200 bytes. */
+	assert_in_range(passed, 1950, 2050);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		POOL_TEST(a_used_nonce_is_answered_without_sealing),
+		POOL_TEST(a_forwarded_transaction_ends_when_its_nonce_is_used),
+		POOL_TEST(pending_bytes_count_towards_the_budget),
+		POOL_TEST(sealed_bytes_without_effect_use_the_allowance),
+		POOL_TEST(accepted_automatic_kinds_use_the_allowance),
 		POOL_TEST(long_descriptions_pass_one_by_one),
 		POOL_TEST(a_new_key_without_proof_is_never_sealed),
 		POOL_TEST(good_ones_are_taken_and_forged_ones_are_not),

@@ -1,0 +1,101 @@
+#include "node/state.h"
+
+#include "node/mempool/admission.h"
+#include "base/assert.h"
+#include "base/clock.h"
+#include "governance/accounts/budget.h"
+#include "node/commit/commit.h"
+#include "node/driver/drive.h"
+#include "node/mempool/forward.h"
+#include "node/sync/sync.h"
+
+static enum err admit(void *context, const struct tx *tx, struct err_text *text)
+{
+	struct node *n = context;
+	enum err e;
+
+	if (n->stopping)
+		return ERR_SHUTTING_DOWN;
+	if (store_writer_error(n->writer, NULL) != ERR_OK)
+		return store_writer_error(n->writer, text);
+	if (drive_is_full(n))
+		return err_set(text, ERR_BUSY,
+			       "too many writes are waiting for the disk");
+	e = ledger_admit(n->ledger, NULL, tx, clock_wall_ms(), text);
+	/* No later state frees a nonce or restores an invitation's key. */
+	if (e == ERR_REPLAY ||
+	    (e == ERR_KEY_REPLACED && tx->payload.kind == PAYLOAD_ACCEPT))
+		return e;
+	/* The current state may accept what an old state refuses. */
+	if (e != ERR_OK && !sync_is_current(n))
+		e = err_set(text, ERR_NOT_READY,
+			    "the node is not in sync: at height %llu of %llu",
+			    (unsigned long long)commit_durable_height(n),
+			    (unsigned long long)n->sync.target);
+	return e;
+}
+
+static uint32_t account_of(const struct node *n, const struct public_key *key)
+{
+	uint32_t account = 0;
+	bool found = governance_find_account(ledger_governance(n->ledger),
+					     &account, key);
+
+	assert(found); /* It was admitted, and accounts are never removed. */
+	return account;
+}
+
+/* A large vote is exempt only until the account's first ballot is applied, so
+ * of several pending votes all but one may be charged. The node's own account
+ * has no limit, because validators regularly lose the race to report an
+ * event. */
+static enum txpool_limit limit_of(void *context, const struct tx *tx)
+{
+	const struct node *n = context;
+
+	if (public_key_equal(&tx->account, secret_key_public(n->key)))
+		return TXPOOL_UNLIMITED;
+	if (tx->raw.size > BUDGET_EXEMPT_BYTES ||
+	    ledger_is_charged(n->ledger, account_of(n, &tx->account), tx))
+		return TXPOOL_BUDGET;
+	return TXPOOL_ALLOWANCE;
+}
+
+static uint64_t budget_left(void *context, const struct public_key *account)
+{
+	const struct node *n = context;
+	const struct governance *g = ledger_governance(n->ledger);
+	uint64_t limit, used;
+
+	if (!budget_applies(g))
+		return UINT64_MAX;
+	limit = governance_param_global(governance_params(g),
+					PARAM_BYTES_PER_EPOCH);
+	used = ledger_bytes_used(n->ledger, account_of(n, account),
+				 clock_wall_ms());
+	return used < limit ? limit - used : 0;
+}
+
+/* An observer gets the result from the block, so its ticket need not wait. */
+static uint64_t height_to_await(void *context, uint64_t ticket)
+{
+	const struct node *n = context;
+
+	if (forward_is_ticket(ticket))
+		return 0;
+	return ledger_last_block(n->ledger)->height +
+	       ledger_is_in_block(n->ledger);
+}
+
+static uint64_t durable_height(void *context)
+{
+	return commit_durable_height(context);
+}
+
+const struct txpool_rules ADMISSION_RULES = {
+	.admit = admit,
+	.limit_of = limit_of,
+	.budget_left = budget_left,
+	.height_to_await = height_to_await,
+	.durable_height = durable_height,
+};
