@@ -17,10 +17,15 @@ check_PROGRAMS += tests/bench/checking
 tests_bench_checking_SOURCES = tests/bench/checking.c
 tests_bench_checking_LDADD = $(tests_bench_lists_LDADD)
 
+check_PROGRAMS += tests/bench/abuse
+tests_bench_abuse_SOURCES = tests/bench/abuse.c
+tests_bench_abuse_LDADD = $(PROTO_LIBS) $(LEDGER_LIBS)
+
 # make bench, or make bench FIGURES="limit idle"
 .PHONY: bench
 bench: all tests/bench/bench_governance$(EXEEXT) \
 	tests/bench/bench_storage$(EXEEXT) tests/bench/lists$(EXEEXT) \
 	tests/bench/closing$(EXEEXT) tests/bench/floor$(EXEEXT) \
-	tests/bench/checking$(EXEEXT) tests/daemon/programs/clockstep.so
+	tests/bench/checking$(EXEEXT) tests/bench/abuse$(EXEEXT) \
+	tests/daemon/programs/clockstep.so
 	$(srcdir)/tests/bench/run $(builddir) $(FIGURES)
