@@ -332,8 +332,6 @@ static void put_block(struct apply *a, const struct ledger_update *up)
 
 static void add_results(struct apply *a, const struct ledger_update *up)
 {
-	/* Also with nothing in the pool: what comes before this is durable
-	 * waits for it (admit). */
 	for (size_t i = 0; i < up->result_count; i++) {
 		const struct ledger_result *r = &up->results[i];
 		struct txpool_outcome *o = add_outcome(&a->applied->results);
@@ -343,6 +341,8 @@ static void add_results(struct apply *a, const struct ledger_update *up)
 		o->index = (uint32_t)i;
 		o->code = (uint32_t)r->code;
 		o->proposal = r->proposal;
+		o->in_other_batch =
+			a->refs[r->place.batch].origin != a->n->epoch.origin;
 	}
 }
 
