@@ -12,6 +12,9 @@
 /* The size up to which a transaction other than a vote can be exempt. */
 #define BUDGET_EXEMPT_BYTES 4096u
 
+/* Charged for a withdrawal in addition to its size. */
+#define BUDGET_WITHDRAWAL_BYTES (16u * 1024u)
+
 struct budget_usage {
 	uint32_t epoch;
 	uint32_t bytes; /* charged in that governance epoch */

@@ -268,6 +268,19 @@ static void a_record_with_a_usage_of_zero_is_refused(void **state)
 	ledger_free(&l);
 }
 
+static void a_withdrawal_pays_for_its_chain_batch(void **state)
+{
+	const struct payload withdraw = {.kind = PAYLOAD_WITHDRAW};
+	const uint32_t charge = SMALL + BUDGET_WITHDRAWAL_BYTES;
+
+	(void)state;
+	start(PROTOCOL_BYTE_BUDGET);
+	assert_sends(SPENDER, withdraw, SMALL, ERR_MALFORMED);
+	assert_int_equal(used(SPENDER), charge);
+	assert_sends(SPENDER, name_is(""), BUDGET - 2 * charge + 1, ERR_OK);
+	assert_sends(SPENDER, withdraw, SMALL, ERR_BYTE_BUDGET);
+}
+
 #define TEST(name) cmocka_unit_test_teardown(name, club_close)
 
 int main(void)
@@ -276,6 +289,7 @@ int main(void)
 		TEST(version_8_has_no_budget_and_stores_no_usage),
 		TEST(the_budget_is_exact_and_renewed_in_each_epoch),
 		TEST(the_charge_saturates),
+		TEST(a_withdrawal_pays_for_its_chain_batch),
 		TEST(only_a_changed_ballot_with_a_reason_is_charged),
 		TEST(a_refused_transaction_of_an_exempt_kind_is_charged),
 		TEST(ballots_of_an_ended_vote_do_not_affect_a_result),
