@@ -99,7 +99,8 @@ def state_of(stored, mechanisms):
         if key[:1] == b"B":
             voted[b"N" + key[5:]].append(key[1:5])
     for key, numbers in voted.items():
-        state[key] = state[key][:16] + fixed(len(numbers), 4) + min(numbers)
+        window, budget = state[key][:16], state[key][24:]
+        state[key] = window + fixed(len(numbers), 4) + min(numbers) + budget
     for key in retired_keys(stored):
         state.pop(key, None)
     ended, reach = places(stored)

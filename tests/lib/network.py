@@ -322,7 +322,7 @@ class Network(Nodes):
     def __init__(self, build, folder, validators=4, observers=0, voters=None,
                  fast=True, params=(), settings=(), council=None,
                  chains=0, chain_id=None, clock=None, preset=None,
-                 registrars=None, tls=False):
+                 registrars=None, tls=False, released=False):
         super().__init__(build, folder)
         self.clock = clock
         if chains:
@@ -342,7 +342,8 @@ class Network(Nodes):
                 for name, stake, reputation in voters:
                     file.write(f"{name},{stake},{reputation}\n")
             words += ["--voters", path]
-        if clock and not any(param.startswith("protocol=") for param in params):
+        # Older programs and protocol versions do not have this parameter.
+        if clock and not released and not any("protocol=" in each for each in params):
             params = [f"halt.min_ms={NEVER_A_HALT_MS}", *params]
         for param in params:
             words += ["--param", param]

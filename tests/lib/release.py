@@ -18,6 +18,7 @@ BUILD = """git -C "$(git -C "$1" rev-parse --show-toplevel)" archive "$2" | tar 
 autoreconf -i
 ./configure --disable-dependency-tracking CFLAGS=-O0
 make proto/tx.pb-c.h proto/wire.pb-c.h
+[ ! -d src/cli/postgres ] || make cli/postgres/tables.inc
 make -j"$(nproc)" bcai-gov bcai-govd"""
 
 

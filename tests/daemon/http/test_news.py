@@ -92,7 +92,8 @@ def test_news_bounds(context):
     """The feed and the calendar list all open votes, even across several pages,
     and the feed keeps the last 50 results."""
     net = context.network(validators=1, clock=Clock(context), params=[
-        *(each for each in PARAMS if "max_open" not in each), "proposal.max_open=64"],
+        *(each for each in PARAMS if "max_open" not in each), "proposal.max_open=64",
+        "proposal.max_per_epoch=64"],
         preset="members", voters=[("ana", 1, 0), ("ben", 1, 0)], registrars="threshold=1 ana")
     web = Listener(net.nodes[0])
     for number in range(1, 103):

@@ -57,7 +57,7 @@ def says(net, watch, wanted, *parts):
     firing = on([node], *(name for state, name in rows if state == "firing"))
     expect(f"firing in {shown}", watch.unexcused(firing, wanted), wanted)
     expect("the exit code", done.returncode, 6 if firing else 0)
-    rest = f"{23 - len(rows)} other rules are ok" if rows else "no alerts: all 23 rules are ok"
+    rest = f"{24 - len(rows)} other rules are ok" if rows else "no alerts: all 24 rules are ok"
     expect(f"missing in {shown}", [part for part in (*parts, rest) if part not in shown], [])
 
 

@@ -126,7 +126,7 @@ def test_rolling_upgrade(context):
     all tallies agree, old receipts verify, and no alert fires."""
     old = release.programs(context)
     net = Network(old, os.path.join(context.folder, "net"), voters=PEOPLE,
-                  params=PARAMS, clock=Clock(context))
+                  params=PARAMS, clock=Clock(context), released=True)
     context.networks.append(net)
     first = net.nodes[0]
     expect("the old version", first.status()["protocol"]["version"], 1)

@@ -1,5 +1,6 @@
 #include "tests/unit/support/ledger_fixture.h"
 
+#include "governance/records/retired.h"
 #include "base/arena.h"
 #include "base/assert.h"
 
@@ -238,6 +239,25 @@ static bool is_of_closed(const struct disk *d, const struct record *r)
 	return false;
 }
 
+bool is_retired(const struct disk *d, const struct record *r)
+{
+	struct texts_summary summary;
+
+	if (r->key[0] != RECORD_TEXTS && r->key[0] != RECORD_REASON &&
+	    r->key[0] != RECORD_ACTIONS)
+		return false;
+	for (size_t i = 0; i < d->count; i++) {
+		if (d->records[i].key[0] != RECORD_TEXTS_SUMMARY ||
+		    memcmp(d->records[i].key + 1, r->key + 1, 4) != 0)
+			continue;
+		assert_int_equal(
+			texts_summary_read(&summary, value_of(&d->records[i])),
+			ERR_OK);
+		return r->key[0] != RECORD_ACTIONS || summary.actions_retired;
+	}
+	return false;
+}
+
 struct ledger *reload(struct world *w)
 {
 	struct ledger *l = ledger_open(&w->hash, &w->genesis);
@@ -246,7 +266,8 @@ struct ledger *reload(struct world *w)
 	qsort(w->disk.records, w->disk.count, sizeof(w->disk.records[0]),
 	      record_compare);
 	for (size_t i = 0; i < w->disk.count; i++) {
-		if (is_of_closed(&w->disk, &w->disk.records[i]))
+		if (is_of_closed(&w->disk, &w->disk.records[i]) ||
+		    is_retired(&w->disk, &w->disk.records[i]))
 			continue;
 		assert_int_equal(ledger_load(l, key_of(&w->disk.records[i]),
 					     value_of(&w->disk.records[i]),

@@ -66,6 +66,9 @@ void open_proposal(struct world *w);
 /* The root of a tree made from the records alone; the ledger's is that. */
 struct hash root_of_disk(struct disk *d);
 void assert_root(struct world *w);
+/* Whether the record is a retired text or list of actions, which is stored but
+ * not part of the state. */
+bool is_retired(const struct disk *d, const struct record *r);
 /* Another ledger, read from the records. */
 struct ledger *reload(struct world *w);
 

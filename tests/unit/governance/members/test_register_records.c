@@ -203,7 +203,8 @@ static enum err load_without(const struct record *missing)
 	for (size_t i = 0; !err && i < club->disk.count; i++) {
 		const struct record *r = &club->disk.records[i];
 
-		if (r != missing && !is_closed_ballot(r))
+		if (r != missing && !is_closed_ballot(r) &&
+		    !is_retired(&club->disk, r))
 			err = ledger_load(l, key_of(r), value_of(r), NULL);
 	}
 	if (!err)
