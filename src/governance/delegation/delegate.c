@@ -122,6 +122,14 @@ static enum err check_shape(const struct governance_context *ctx,
 	return ERR_OK;
 }
 
+/* SPEC members 5.4. */
+static uint64_t recovery_time(const struct governance *g, uint32_t account)
+{
+	const struct register_act *a = latest_recovery(g, account);
+
+	return a && rule_applies(g, PROTOCOL_ELECTORATES) ? a->due_ms : 0;
+}
+
 /* The edge that the payload asks for; its target must be known. */
 static enum err edge_of(struct edge *out, const struct governance *g,
 			const struct governance_context *ctx,
@@ -134,6 +142,7 @@ static enum err edge_of(struct edge *out, const struct governance *g,
 		.target = EDGE_NOBODY,
 		.amount = d->amount,
 		.expires_ms = d->expires_ms ? d->expires_ms : EDGE_FOREVER,
+		.recovery_ms = recovery_time(g, ctx->account),
 	};
 	if (d->has_target &&
 	    !accounts_find(&g->accounts, &out->target, &d->target))

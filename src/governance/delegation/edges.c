@@ -6,8 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-_Static_assert(sizeof(struct edge) == 64, "an edge is one line of the cache");
-
 static const struct edge_owner no_edges = {.first_out = EDGE_NONE,
 					   .first_in = EDGE_NONE};
 

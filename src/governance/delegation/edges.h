@@ -23,6 +23,9 @@ struct edge {
 	uint64_t until;
 	uint64_t expires_ms; /* not seen by snapshots of this time or later */
 	uint64_t amount;     /* of a limited one, micro-tokens */
+	/* Time of the recovery that the signing key stems from, or 0. Votes on
+	 * the register ignore the edge while they ignore that recovery. */
+	uint64_t recovery_ms;
 	uint32_t principal;
 	uint32_t target;
 	uint32_t serial;   /* unique among its principal's, rising from 1 */
@@ -89,7 +92,8 @@ bool edge_is_needed(const struct edge *e, uint64_t oldest);
 static inline bool edge_is_seen(const struct edge *e, const struct snapshot *s)
 {
 	return e->from <= s->height && s->height < e->until &&
-	       e->expires_ms > s->time_ms;
+	       e->expires_ms > s->time_ms &&
+	       (s->electorate_ms == 0 || e->recovery_ms < s->electorate_ms);
 }
 
 /* SPEC governance 10.2: the edge that what is left of the account follows in

@@ -51,7 +51,7 @@ bool appeal_is_guaranteed(const struct governance *g,
 {
 	const struct register_act *a = register_act_of(g, number);
 
-	return appeal_is_own(g, ctx, number) &&
+	return appeal_is_own(g, ctx, number) && !a->is_own &&
 	       (ctx->former_key ||
 		governance_register_support(g, a).registrars > 0 ||
 		a->kind == REGISTER_EXCLUDE);
@@ -66,6 +66,16 @@ uint64_t governance_appeal_end_ms(const struct governance *g,
 					&g->params, PARAM_REGISTER_APPEAL_MS));
 }
 
+/* Registrars could otherwise use up the appeal before their accounts join. */
+static bool has_admitted_since(const struct governance *g,
+			       const struct register_act *a, uint32_t appeal)
+{
+	return rule_applies(g, PROTOCOL_ELECTORATES) &&
+	       a->kind == REGISTER_INVITE &&
+	       invite_last_joined_ms(g, a) >=
+		       entry_of(g, appeal)->p.submitted_ms;
+}
+
 /* SPEC members 5.1. At most two appeals, so that an act cannot be suspended
  * indefinitely. */
 static enum err check_turn(const struct governance *g,
@@ -74,7 +84,7 @@ static enum err check_turn(const struct governance *g,
 {
 	uint32_t earlier = own ? a->own_appeal : a->appeal;
 
-	if (earlier == 0)
+	if (earlier == 0 || has_admitted_since(g, a, earlier))
 		earlier = governance_open_appeal(g, a);
 	if (earlier > 0)
 		return err_set(
@@ -170,7 +180,7 @@ enum err overturn_check(const struct governance *g, uint32_t number,
 		return err_set(text, ERR_NO_APPEAL,
 			       "a vote has overturned the member's invitation");
 	if (a->kind == REGISTER_INVITE)
-		return removal_check_rest(g, a->first_account, a->count, text);
+		return uninvite_check(g, a, text);
 	return ERR_OK;
 }
 

@@ -49,13 +49,75 @@ static void invite(struct governance *g, struct register_act *a)
 	}
 }
 
+/* ---- Overturning an invite: SPEC members 5.1, 5.3 ---- */
+
+uint64_t invite_last_joined_ms(const struct governance *g,
+			       const struct register_act *a)
+{
+	uint64_t last_ms = 0;
+
+	for (uint32_t i = 0; a->first_account != NO_ACCOUNT && i < a->count;
+	     i++) {
+		uint64_t joined_ms =
+			governance_profile(g, a->first_account + i)->joined_ms;
+
+		if (joined_ms > last_ms)
+			last_ms = joined_ms;
+	}
+	return last_ms;
+}
+
+/* Members who joined at or before this time are not affected by the appeal.
+ * One late acceptance must not expose everybody whom the same act admitted. */
+static uint64_t settled_until_ms(const struct governance *g,
+				 const struct register_act *a)
+{
+	const uint32_t appeal = governance_open_appeal(g, a);
+	const uint64_t appealed_ms =
+		appeal > 0 ? entry_of(g, appeal)->p.submitted_ms
+			   : g->advance.time_ms;
+	const uint64_t last_ms = invite_last_joined_ms(g, a);
+	const uint64_t end_ms = governance_appeal_end_ms(g, a);
+
+	/* end_ms - last_ms is the appeal period of the last member to join,
+	 * including halts. It is empty if that was before version 9. */
+	if (!rule_applies(g, PROTOCOL_ELECTORATES) || end_ms <= last_ms ||
+	    appealed_ms <= end_ms - last_ms)
+		return 0;
+	return appealed_ms - (end_ms - last_ms);
+}
+
+static bool is_affected(const struct governance *g, uint32_t account,
+			uint64_t settled_ms)
+{
+	return member_is_invitation(g, account) || settled_ms == 0 ||
+	       governance_profile(g, account)->joined_ms > settled_ms;
+}
+
+enum err uninvite_check(const struct governance *g,
+			const struct register_act *a, struct err_text *text)
+{
+	const uint64_t settled_ms = settled_until_ms(g, a);
+	uint32_t voters = 0;
+
+	for (uint32_t i = a->first_account; i < a->first_account + a->count;
+	     i++)
+		voters += g->accounts.list[i].eligible &&
+			  is_affected(g, i, settled_ms);
+	return removal_check_rest(g, voters, text);
+}
+
 /* An account that another act withdrew or removed is reassigned to this act, so
  * that undoing the other act does not restore it. */
 static void uninvite(struct governance *g, const struct register_act *a)
 {
+	const uint64_t settled_ms = settled_until_ms(g, a);
+
 	for (uint32_t i = 0; i < a->count; i++) {
 		uint32_t account = a->first_account + i;
 
+		if (!is_affected(g, account, settled_ms))
+			continue;
 		if (member_is_invitation(g, account)) {
 			member_set_standing(g, account, MEMBER_WITHDRAWN,
 					    a->number);

@@ -198,10 +198,16 @@ enum err accept_check(const struct governance *g, uint32_t account,
 		      const struct payload_accept *p, struct err_text *text);
 void accept_apply(struct governance *g, uint32_t account,
 		  const struct payload_accept *p);
+/* The latest acceptance of one of the act's invitations, or 0. */
+uint64_t invite_last_joined_ms(const struct governance *g,
+			       const struct register_act *a);
+/* Check that overturning an executed invite would leave a voter. */
+enum err uninvite_check(const struct governance *g,
+			const struct register_act *a, struct err_text *text);
 
-/* ERR_LAST_MEMBER when only the `count` accounts from `first` on can vote. */
-enum err removal_check_rest(const struct governance *g, uint32_t first,
-			    uint32_t count, struct err_text *text);
+/* ERR_LAST_MEMBER if removing this number of voters would leave none. */
+enum err removal_check_rest(const struct governance *g, uint32_t voters,
+			    struct err_text *text);
 
 /* ---- registrars.c ---- */
 

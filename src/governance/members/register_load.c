@@ -138,12 +138,14 @@ static bool name_fits(const struct accounts *a, uint32_t account)
 	       (!a->list[account].named && !a->list[namesake].named);
 }
 
+/* An invite can have several appeals, and records only the latest. */
 static bool appeal_fits(const struct governance *g, const struct proposal *p)
 {
 	const struct register_act *a = register_act_of(g, p->appeals);
 
 	return p->appeals == 0 ||
-	       (a && (a->appeal == p->number || a->own_appeal == p->number));
+	       (a && (a->appeal == p->number || a->own_appeal == p->number ||
+		      (a->kind == REGISTER_INVITE && a->appeal > p->number)));
 }
 
 bool register_is_whole(const struct governance *g)

@@ -1,13 +1,9 @@
 /* Exclusion and resignation of members. SPEC members 4.4. */
 #include "governance/internal.h"
 
-enum err removal_check_rest(const struct governance *g, uint32_t first,
-			    uint32_t count, struct err_text *text)
+enum err removal_check_rest(const struct governance *g, uint32_t voters,
+			    struct err_text *text)
 {
-	uint32_t voters = 0;
-
-	for (uint32_t i = 0; i < count; i++)
-		voters += g->accounts.list[first + i].eligible;
 	if (voters == g->accounts.total.voters)
 		return err_set(text, ERR_LAST_MEMBER,
 			       "no other account has voting power");
@@ -27,7 +23,8 @@ static enum err check_removal(const struct governance *g,
 		return err_set(
 			text, ERR_NOT_MEMBER,
 			"the account is already excluded from governance");
-	return removal_check_rest(g, a->member, 1, text);
+	return removal_check_rest(g, g->accounts.list[a->member].eligible,
+				  text);
 }
 
 static void remove_member(struct governance *g, struct register_act *a)

@@ -230,6 +230,9 @@ enum err ballot_record_read(struct ballot_record *out, struct bytes value)
 	return result_of(&r);
 }
 
+/* Added to the kind of an edge that ends with the time of a recovery. */
+#define EDGE_HAS_RECOVERY 0x80u
+
 /* Targets and times that stand for none are 0, others count from 1. */
 void edges_record_write(struct writer *w, const struct edges_record *e)
 {
@@ -242,7 +245,9 @@ void edges_record_write(struct writer *w, const struct edges_record *e)
 	for (uint32_t i = 0; i < e->count; i++) {
 		const struct edge *edge = &e->edge[i];
 
-		write_u8(w, edge->kind);
+		write_u8(w,
+			 edge->kind | (edge->recovery_ms > 0 ? EDGE_HAS_RECOVERY
+							     : 0));
 		write_u8(w, edge->types);
 		write_varint(w, (uint32_t)(edge->target + 1));
 		write_varint(w, edge->serial - serial);
@@ -253,15 +258,18 @@ void edges_record_write(struct writer *w, const struct edges_record *e)
 					? 0
 					: edge->expires_ms);
 		write_varint(w, edge->amount);
+		if (edge->recovery_ms > 0)
+			write_varint(w, edge->recovery_ms);
 		serial = edge->serial;
 	}
 }
 
 static void read_edge(struct reader *r, struct edge *e, uint32_t last_serial)
 {
+	const uint8_t kind = read_u8(r);
 	uint64_t lasts;
 
-	e->kind = (uint8_t)read_u8_max(r, DELEGATION_LIMITED);
+	e->kind = (uint8_t)(kind & ~EDGE_HAS_RECOVERY);
 	e->types = (uint8_t)read_u8_max(r, DELEGATION_TYPES_ALL);
 	e->target = (uint32_t)read_varint_max(r, LIMIT_ACCOUNTS) - 1;
 	e->serial = last_serial +
@@ -273,7 +281,10 @@ static void read_edge(struct reader *r, struct edge *e, uint32_t last_serial)
 	if (e->expires_ms == 0)
 		e->expires_ms = EDGE_FOREVER;
 	e->amount = read_varint(r);
-	if (e->kind == 0 || e->serial == last_serial || e->until <= e->from ||
+	e->recovery_ms = kind & EDGE_HAS_RECOVERY ? read_varint(r) : 0;
+	if (e->kind == 0 || e->kind > DELEGATION_LIMITED ||
+	    (e->recovery_ms > 0) != (kind != e->kind) ||
+	    e->serial == last_serial || e->until <= e->from ||
 	    (e->types != 0) != (e->kind == DELEGATION_CONDITIONAL) ||
 	    (e->amount != 0) != (e->kind == DELEGATION_LIMITED) ||
 	    (e->target == EDGE_NOBODY && e->kind != DELEGATION_CONDITIONAL))

@@ -153,6 +153,26 @@ static void the_key_from_before_a_recovery_votes_on_the_register(void **state)
 	assert_does(207, ballot(open_vote(6, elect(6, 1, 1)), CHOICE_FOR));
 }
 
+static uint64_t delegated_to_0_in(uint32_t proposal)
+{
+	assert_does(0, ballot(proposal, CHOICE_FOR));
+	return proposal_of(proposal)->tally.carried[CHOICE_FOR - 1].tokens;
+}
+
+static void a_recovered_key_does_not_delegate_on_the_register(void **state)
+{
+	(void)state;
+	assert_does(5, delegate_to(0));
+	carry_through(replace(4, 204));
+	carry_through(replace(5, 205));
+	assert_does(204, replace(204, 206));
+	assert_does(206, delegate_to(0));
+	assert_int_equal(delegated_to_0_in(open_vote(6, submit())), 2);
+	assert_int_equal(delegated_to_0_in(open_vote(6, elect(6, 1, 1))), 1);
+	club_wait(PROBATION_MS);
+	assert_int_equal(delegated_to_0_in(open_vote(6, elect(6, 1, 1))), 2);
+}
+
 static void a_usurper_cannot_take_the_vote_away_by_resigning(void **state)
 {
 	(void)state;
@@ -201,6 +221,40 @@ static void an_acceptance_restarts_the_appeal_period(void **state)
 			 club_runs_version_9());
 	club_wait(1);
 	assert_gets(4, appeal(1), ERR_NO_APPEAL);
+}
+
+static void a_late_acceptance_does_not_expose_earlier_members(void **state)
+{
+	(void)state;
+	enact(invite(100, 4));
+	assert_does(100, accept_as(200, ""));
+	club_wait(1);
+	assert_does(101, accept_as(201, ""));
+	club_wait(20 * MS_DAY);
+	assert_does(102, accept_as(202, ""));
+	club_wait(governance_profile(gov(), index_of(200))->joined_ms +
+		  30 * MS_DAY - club->time_ms);
+	overturn(4, 1);
+	assert_int_equal(state_of(200), MEMBER_ACTIVE);
+	assert_int_equal(state_of(201), MEMBER_EXCLUDED);
+	assert_int_equal(state_of(202), MEMBER_EXCLUDED);
+	assert_int_equal(state_of(103), MEMBER_WITHDRAWN);
+}
+
+static void an_acceptance_allows_another_appeal(void **state)
+{
+	(void)state;
+	enact(invite(100, 1));
+	assert_int_equal(decide(open_vote(4, appeal(1)), CHOICE_AGAINST),
+			 STATE_REJECTED);
+	assert_gets(5, appeal(1), ERR_NO_APPEAL);
+	assert_does(100, accept_as(200, ""));
+	club_wait(1);
+	if (club_runs_version_9())
+		assert_int_equal(
+			decide(open_vote(5, appeal(1)), CHOICE_AGAINST),
+			STATE_REJECTED);
+	assert_gets(6, appeal(1), ERR_NO_APPEAL);
 }
 
 /* ---- Invitations that vote ---- */
@@ -334,6 +388,19 @@ static void a_registrar_cannot_flood_the_queue_of_appeals(void **state)
 			 STATE_VOTING);
 }
 
+static void own_key_changes_give_no_further_places_in_the_queue(void **state)
+{
+	(void)state;
+	club_begin(0);
+	for (uint32_t i = 0; i < LIMIT_RESERVED_VOTES; i++)
+		assert_int_equal(appeal_against_exclusion(4), ERR_OK);
+	club_end();
+	assert_does(5, replace(5, 205));
+	assert_does(205, replace(205, 206));
+	assert_does(205, appeal(LIMIT_RESERVED_VOTES + 2));
+	assert_gets(5, appeal(LIMIT_RESERVED_VOTES + 1), ERR_KEY_REPLACED);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -352,6 +419,11 @@ int main(void)
 		TOKENS_IN(9, a_usurper_cannot_take_the_vote_away_by_resigning),
 		HEADS(a_vote_on_the_register_decides_nothing_else_during_probation),
 		HEADS(an_acceptance_restarts_the_appeal_period),
+		HEADS_IN(9, a_late_acceptance_does_not_expose_earlier_members),
+		HEADS(an_acceptance_allows_another_appeal),
+		HEADS_IN(9, a_recovered_key_does_not_delegate_on_the_register),
+		HEADS_IN(9,
+			 own_key_changes_give_no_further_places_in_the_queue),
 		HEADS_IN(
 			9,
 			an_invitation_that_is_valid_at_the_snapshot_votes_once),

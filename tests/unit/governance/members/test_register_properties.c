@@ -86,6 +86,7 @@ struct person {
 	struct link keys[LIMIT_FORMER_KEYS + 1]; /* without revoked ones */
 	uint32_t key_count;
 	uint32_t delegate;
+	uint64_t delegate_recovery_ms; /* of the key that delegated */
 };
 
 struct poll {
@@ -233,6 +234,9 @@ static void take_snapshot(struct poll *v, uint64_t height)
 	for (uint32_t i = 0; i < model.count; i++) {
 		v->is_eligible[i] = is_eligible(&model.people[i], v);
 		v->delegate[i] = model.people[i].delegate;
+		if (v->electorate_ms > 0 &&
+		    model.people[i].delegate_recovery_ms >= v->electorate_ms)
+			v->delegate[i] = NOBODY;
 	}
 }
 
@@ -404,8 +408,11 @@ static void send_delegation(void)
 	const uint32_t person = anybody(), to = anybody();
 
 	if (club_send(current_key(&model.people[person]),
-		      delegate_to(current_key(&model.people[to]))) == ERR_OK)
-		model.people[person].delegate = to;
+		      delegate_to(current_key(&model.people[to]))) != ERR_OK)
+		return;
+	model.people[person].delegate = to;
+	model.people[person].delegate_recovery_ms =
+		last_recovery_ms(&model.people[person]);
 }
 
 static void send_ballot(void)
