@@ -286,7 +286,7 @@ class Nodes(CommandLine):
             elif now - int(node.rpc("node.status")["block_time_ms"]) / 1000 < 1:
                 self.move_on(min(left + 0.1, SHORTER_THAN_A_HALT))
             return False
-        wait_until(f"the vote on proposal {number} is over", 60, ended, 0.2)
+        wait_until(f"the vote on proposal {number} is over", 120, ended, 0.1)
 
     def vote(self, words, voters, expect=0):
         """Each casts these ballots, all at once and over all nodes: one after the

@@ -23,7 +23,9 @@ pytestmark = [pytest.mark.idle, pytest.mark.timeout(1200)]  # The first run buil
 NAMES = [f"voter{i}" for i in range(60)]
 STAKE = 1000
 PEOPLE = [*((name, STAKE, 1) for name in NAMES), ("chair", 10000000, 100)]
-PARAMS = ["standard.delay_ms=0", "standard.voting_ms=3600000",
+# The first vote ends under today's protocol, where the clock can pass only a few
+# seconds per block without causing a halt. It must outlast the upgrade, but not by much.
+PARAMS = ["standard.delay_ms=0", "standard.voting_ms=600000",
           "technical.delay_ms=0", "technical.voting_ms=120000",
           "technical.timelock_ms=0", "consensus.heartbeat_ms=200"]
 CHOICES = ["for", "against", "abstain"]
