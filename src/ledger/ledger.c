@@ -503,15 +503,6 @@ enum err ledger_load_finish(struct ledger *l, struct err_text *text)
 
 /* ---- Admission ---- */
 
-/* Each withdrawal can cause a chain batch, which every validator signs and
- * reports, and for which a relayer pays gas. */
-static size_t charge_of(const struct tx *tx)
-{
-	return tx->raw.size + (tx->payload.kind == PAYLOAD_WITHDRAW
-				       ? BUDGET_WITHDRAWAL_BYTES
-				       : 0);
-}
-
 /* SPEC governance 18.1. */
 static enum err check_budget(const struct ledger *l,
 			     const struct governance_context *ctx,
@@ -521,7 +512,7 @@ static enum err check_budget(const struct ledger *l,
 		return ERR_OK;
 	return budget_check(l->governance,
 			    ledger_bytes_used(l, ctx->account, ctx->clock_ms),
-			    charge_of(tx), text);
+			    budget_charge_of(&tx->payload, tx->raw.size), text);
 }
 
 /* SPEC members 6.2. A former key's transaction that would be refused uses no
@@ -781,7 +772,7 @@ static enum err apply_within_budget(struct ledger *l, uint32_t *proposal,
 				       &tx->payload, text);
 	if (charged || (err && budget_applies(l->governance)))
 		budget_charge(l->governance, &l->usage[ctx->account],
-			      charge_of(tx));
+			      budget_charge_of(&tx->payload, tx->raw.size));
 	return err;
 }
 

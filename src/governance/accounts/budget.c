@@ -65,6 +65,15 @@ bool budget_exempts(const struct governance *g, uint32_t account,
 	return size <= BUDGET_EXEMPT_BYTES && is_right(payload);
 }
 
+/* Each withdrawal can cause a chain batch, which every validator signs and
+ * reports, and for which a relayer pays gas. */
+size_t budget_charge_of(const struct payload *payload, size_t size)
+{
+	return size + (payload->kind == PAYLOAD_WITHDRAW
+			       ? BUDGET_WITHDRAWAL_BYTES
+			       : 0);
+}
+
 /* An idle network may not have made the first block of the next epoch yet. */
 uint32_t budget_used(const struct governance *g, struct budget_usage usage,
 		     uint64_t time_ms)

@@ -28,6 +28,9 @@ bool budget_applies(const struct governance *g);
 bool budget_exempts(const struct governance *g, uint32_t account,
 		    const struct payload *payload, size_t size);
 
+/* The bytes that are charged for a transaction of `size` bytes. */
+size_t budget_charge_of(const struct payload *payload, size_t size);
+
 /* The bytes charged to the account in the governance epoch of `time_ms`, which
  * must not be before the last block. */
 uint32_t budget_used(const struct governance *g, struct budget_usage usage,
