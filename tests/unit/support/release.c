@@ -22,11 +22,18 @@
  * upgrade to it. */
 #define COMING	      1000u
 #define COMING_HEIGHT 40u
-static const uint32_t spoken = PARAM_COUNT > PARAM_CROSSCHAIN_VOTING_MAX_MS + 1
-				       ? COMING
-				       : PROTOCOL_VERSION;
+/* A longer gap between blocks would count as a halt, and extend the votes. */
+#define GAP_MS (10 * MS_SECOND)
 
 static struct err_text why;
+
+/* The highest protocol version of this build. */
+static uint32_t supported_version(void)
+{
+	return governance_param_find("later.sample") < PARAM_COUNT
+		       ? COMING
+		       : PROTOCOL_VERSION;
+}
 
 static int refuse(void)
 {
@@ -90,7 +97,7 @@ static struct bytes single(const struct world *w, uint8_t key)
 static void check_version(const struct world *w)
 {
 	enum err err = ledger_check_version(single(w, 'L'), single(w, 'S'),
-					    spoken, &why);
+					    supported_version(), &why);
 
 	if (!err)
 		return;
@@ -228,7 +235,7 @@ static void next_block(struct world *w)
 		vote_for_last(w);
 		break;
 	default:
-		idle(w, 11 * MS_SECOND);
+		idle(w, GAP_MS);
 		break;
 	}
 }
