@@ -6,8 +6,8 @@
  *
  * Earlier releases write and read only the digest. The signature is the node's
  * own vote. A validator votes from a note only if that signature is valid,
- * because the note may come from a backup, in which nothing authenticates it.
-*/
+ * because the note may come from a backup, and nothing else authenticates a
+ * note in a backup. */
 #ifndef BCAI_DB_CHECKPOINT_NOTE_H
 #define BCAI_DB_CHECKPOINT_NOTE_H
 

@@ -148,6 +148,23 @@ enum err retired_get(struct store *s, uint8_t **data, size_t *size,
 
 /* ---- Checking a store ---- */
 
+/* A node does not search for lacking records once its store is marked as
+ * complete, so a record that is absent then has been lost. */
+static enum err check_lacking(struct store *s, struct retired_id id,
+			      struct err_text *text)
+{
+	const struct store_key mark = key_retired_complete();
+	const enum err e = blockstore_look(s, &mark);
+
+	if (e == ERR_NOT_FOUND)
+		return ERR_OK;
+	return err_set(text, e ? e : ERR_DATA_DAMAGED, "%s %u %s",
+		       retired_name(id), id.number,
+		       e ? "cannot be read"
+			 : "is missing, although the database is marked as "
+			   "having all retired records");
+}
+
 static enum err check_record(struct retired_count *count, struct store *s,
 			     struct retired_id id, struct err_text *text)
 {
@@ -158,7 +175,9 @@ static enum err check_record(struct retired_count *count, struct store *s,
 	free(data);
 	count->verified += e == ERR_OK;
 	count->lacking += e == ERR_NOT_READY;
-	if (e == ERR_OK || e == ERR_NOT_READY || e == ERR_NOT_FOUND)
+	if (e == ERR_NOT_READY)
+		return check_lacking(s, id, text);
+	if (e == ERR_OK || e == ERR_NOT_FOUND)
 		return ERR_OK;
 	return err_set(text, e, "%s %u %s", retired_name(id), id.number,
 		       e == ERR_DATA_DAMAGED

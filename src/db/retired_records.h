@@ -36,7 +36,8 @@ struct retired_count {
 };
 
 /* Verify all retired records. Nothing may write to `s` meanwhile.
- * ERR_DATA_DAMAGED names the record; errors of store_scan. */
+ * ERR_DATA_DAMAGED names a record that is corrupt, or that is absent although
+ * key_retired_complete() exists. Also returns the errors of store_scan. */
 enum err retired_check(struct retired_count *out, struct store *s,
 		       struct err_text *text) MUST_USE;
 

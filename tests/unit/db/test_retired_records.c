@@ -460,6 +460,28 @@ static void a_lacking_record_differs_from_a_corrupt_record(void **state)
 	pair_free(t);
 }
 
+static void a_record_lost_from_a_complete_store_is_corruption(void **state)
+{
+	const struct store_key mark = key_retired_complete();
+	struct pair *t = pair_new();
+	struct replica *r = &t->r[RESTARTED];
+	struct retired_count count;
+	struct err_text text;
+
+	(void)state;
+	upgrade(t);
+	cancel(t, resolution(t, true), "Typo");
+	blockstore_put(&r->batch, &mark, "", 0);
+	commit(r);
+	assert_retired(t, 3, 0);
+	overwrite(t, (struct retired_id){RECORD_REASON, 1},
+		  (struct bytes){NULL, 0});
+	assert_int_equal(retired_check(&count, r->store, &text),
+			 ERR_DATA_DAMAGED);
+	assert_non_null(strstr(text.text, "proposal 1 is missing"));
+	pair_free(t);
+}
+
 static void an_ended_proposal_needs_its_summary(void **state)
 {
 	struct pair *t = pair_new();
@@ -648,6 +670,8 @@ int main(void)
 		cmocka_unit_test(actions_remain_while_a_veto_can_be_overridden),
 		cmocka_unit_test(
 			a_lacking_record_differs_from_a_corrupt_record),
+		cmocka_unit_test(
+			a_record_lost_from_a_complete_store_is_corruption),
 		cmocka_unit_test(an_ended_proposal_needs_its_summary),
 		cmocka_unit_test(retired_anchors_are_listed_and_prove_outcomes),
 		cmocka_unit_test(anchors_remain_in_the_state_for_a_week),
