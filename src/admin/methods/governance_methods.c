@@ -197,6 +197,22 @@ static void put_reason(struct rpc_call *call, json_t *o,
 		json_put(o, "reason", json_string(text ? text : ""));
 }
 
+/* A reason that the node has yet to fetch, or to fetch again because its copy
+ * is corrupt, must not fail the other rows of a list. */
+static void put_row_reason(struct rpc_call *call, json_t *o,
+			   const struct proposal *p)
+{
+	const bool had_failed = call->unread != ERR_OK;
+
+	put_reason(call, o, p);
+	if (had_failed ||
+	    (call->unread != ERR_NOT_READY && call->unread != ERR_DATA_DAMAGED))
+		return;
+	call_forget_unread(call);
+	json_put(o, "reason", json_string(UNAVAILABLE_REASON));
+	json_put_flag(o, "reason_unavailable", true);
+}
+
 /* SPEC governance 7. */
 static void put_waiting(struct rpc_call *call, json_t *o,
 			const struct proposal *p)
@@ -208,7 +224,8 @@ static void put_waiting(struct rpc_call *call, json_t *o,
 				ledger_last_block(call_ledger(call))->time_ms);
 }
 
-json_t *proposal_value(struct rpc_call *call, const struct proposal *p)
+static json_t *summary_value(struct rpc_call *call, const struct proposal *p,
+			     bool is_row)
 {
 	const struct governance *g = call_governance(call);
 	json_t *o = json_object();
@@ -218,7 +235,10 @@ json_t *proposal_value(struct rpc_call *call, const struct proposal *p)
 	json_put(o, "type", json_word(proposal_type_name(p->type)));
 	json_put(o, "mechanism", json_word(mechanism_name(p->rules.mechanism)));
 	json_put(o, "state", json_word(proposal_state_name(p->state)));
-	put_reason(call, o, p);
+	if (is_row)
+		put_row_reason(call, o, p);
+	else
+		put_reason(call, o, p);
 	put_title(call, o, p, false);
 	put_account(o, "proposer", g, p->proposer);
 	json_put(o, "submitted_ms", json_time(p->submitted_ms));
@@ -239,6 +259,11 @@ json_t *proposal_value(struct rpc_call *call, const struct proposal *p)
 	return o;
 }
 
+json_t *proposal_value(struct rpc_call *call, const struct proposal *p)
+{
+	return summary_value(call, p, true);
+}
+
 enum err call_proposal(struct rpc_call *call, const struct proposal **out)
 {
 	uint64_t number = call_number(call, "proposal", 0);
@@ -256,7 +281,7 @@ enum err rpc_PROPOSAL_GET_handler(struct rpc_call *call)
 
 	if (e)
 		return e;
-	call->result = proposal_value(call, p);
+	call->result = summary_value(call, p, false);
 	json_put(call->result, "proposer_key",
 		 json_key(governance_proposer_key(call_governance(call), p)));
 	json_put(call->result, "nonce", json_u64(p->nonce));

@@ -23,3 +23,10 @@ enum err call_stored_record(struct rpc_call *call, struct admin_bytes *out,
 		       "query a node that joined earlier",
 		       retired_name(id), id.number);
 }
+
+void call_forget_unread(struct rpc_call *call)
+{
+	call->unread = ERR_OK;
+	call->retry_after_ms = 0;
+	call->text = (struct err_text){""};
+}

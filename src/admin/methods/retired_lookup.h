@@ -11,5 +11,8 @@
  * record that the node lacks is never reported as empty. */
 enum err call_stored_record(struct rpc_call *call, struct admin_bytes *out,
 			    struct retired_id id) MUST_USE;
+/* Let the call succeed after all. The caller must mark the record as
+ * unavailable in the result. */
+void call_forget_unread(struct rpc_call *call);
 
 #endif

@@ -10,6 +10,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+/* The `reason` of a list row that has `reason_unavailable`. Clients compare it
+ * verbatim. SPEC proofs 3.6. */
+#define UNAVAILABLE_REASON "the reason has not been fetched from peers yet"
+
 /* Return the text that released clients require for a proposal's `reason`, or
  * NULL if that is still proposal_reason_text().
  *

@@ -1,6 +1,7 @@
 /* Expected responses for proposals, tallies and ballots. */
 #include "admin/proven/internal.h"
 
+#include "admin/proven/compare.h"
 #include "base/arena.h"
 #include "base/hex.h"
 #include "governance/records/retired.h"
@@ -283,6 +284,9 @@ json_t *expect_proposal_row(struct proven *s, const json_t *params,
 	if (!record_proposal(s, &p, json_get_number(said, "proposal")))
 		return NULL;
 	o = row_of(s, &p, said);
+	if (p.state == STATE_CANCELLED &&
+	    json_get_flag(said, "reason_unavailable"))
+		json_put(o, "reason", json_string(UNAVAILABLE_REASON));
 	put_texts(o, s, &p, said, false);
 	return o;
 }

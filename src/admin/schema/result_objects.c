@@ -58,6 +58,9 @@ static const struct rpc_field PROPOSAL[] = {
 	{"waits_for_slot", "boolean or absent",
 	 "True if the planned start has passed, and voting opens when a "
 	 "reserved slot is free (governance.md 7)"},
+	{"reason_unavailable", "boolean or absent",
+	 "True in a row of a list if the node has yet to fetch the reason for "
+	 "the cancellation from its peers; `reason` is then a placeholder"},
 	FIELDS_END};
 
 static const struct rpc_field CHOICE[] = {

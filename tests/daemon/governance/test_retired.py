@@ -20,6 +20,7 @@ from lib.remote import Member
 FETCHED = "fetched the texts of all ended proposals"
 DESCRIPTION = "The roof leaks. " * 4000
 REASON = "The roof was repaired"
+UNAVAILABLE = "the reason has not been fetched from peers yet"
 
 
 def cancelled_draft(node):
@@ -124,9 +125,12 @@ def test_retired_proven(context):
             liar.lies = {"proposal.get": lambda response, lie=lie: {**response, **lie}}
             member("proposal", "show", "1", expect=6)
         expect("the row", member("proposal", "list").data[0]["reason"], REASON)
-        liar.lies = {"proposal.list": lambda response: {**response, "proposals": [
-            {**row, "title": "Door"} for row in response["proposals"]]}}
-        member("proposal", "list", expect=6)
+        for change, code in (({"title": "Door"}, 6), ({"reason": UNAVAILABLE}, 6),
+                             ({"reason": generic, "reason_unavailable": True}, 6),
+                             ({"reason": UNAVAILABLE, "reason_unavailable": True}, 0)):
+            liar.lies = {"proposal.list": lambda response, change=change: {
+                **response, "proposals": [{**row, **change} for row in response["proposals"]]}}
+            member("proposal", "list", expect=code)
 
 
 @pytest.mark.slow
@@ -145,10 +149,13 @@ def test_retired_lacking(context):
            [kind + b"\0\0\0\1" for kind in (b"R", b"X", b"Y")])
     with Daemon(context, folder) as guest:
         await_start(guest)
-        for words in ["show", "1"], ["list"]:
-            error = net.cli("--socket", guest.socket, "--timeout", "1", "proposal", *words,
+        for words in ["proposal", "show", "1"], ["tally", "1"]:
+            error = net.cli("--socket", guest.socket, "--timeout", "1", *words,
                             expect=6).data["error"]
             expect("the error", "proposal 1 has not been fetched" in error["message"], True)
+        row, = net.cli("--socket", guest.socket, "proposal", "list", expect=0).data
+        expect("the row", [row[name] for name in ("title", "reason", "reason_unavailable")],
+               ["Roof", UNAVAILABLE, True])
         node.start()
         wait_until("all is fetched", 60, lambda: FETCHED in guest.text())
         expect("the responses", responses(guest), before)

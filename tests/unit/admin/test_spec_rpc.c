@@ -192,10 +192,12 @@ static void check(const char *of, const struct rpc_field *fields,
 }
 
 /* These fields need a history or version that the fixtures lack. They are
- * tested in test_key_recovery.py and test_rules_explained.py. */
+ * tested in test_key_recovery.py, test_retired.py and
+ * test_rules_explained.py. */
 static bool is_tested_with_processes(const char *name)
 {
 	return strcmp(name, "waits_for_slot") == 0 ||
+	       strcmp(name, "reason_unavailable") == 0 ||
 	       strcmp(name, "voting_key") == 0 ||
 	       strcmp(name, "bytes_used") == 0 ||
 	       strcmp(name, "bytes_limit") == 0 ||
@@ -486,7 +488,6 @@ static void events_have_the_documented_fields(void **state)
 	admin_client_close(&c);
 }
 
-/* Depends on the fields that the preceding tests have seen. */
 static void check_tally_of(const struct proposal *p)
 {
 	json_t *o = tally_value_of(p, &p->total);
@@ -525,6 +526,7 @@ static void optional_fields_have_the_documented_types(void **state)
 	json_decref(o);
 }
 
+/* Depends on the fields that the preceding tests have seen. */
 static void every_documented_object_field_has_occurred(void **state)
 {
 	(void)state;
