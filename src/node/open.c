@@ -418,7 +418,9 @@ static bool restore_batch(void *context, struct bytes key, struct bytes value)
 			free(raw);
 			return true;
 		}
-		if (e == ERR_BAD_SIGNATURE)
+		/* Only verified contents may stay, even if the origin does not
+		 * validate now: it keeps its number when it returns. */
+		if (e != ERR_NOT_VALIDATOR)
 			delete_invalid(restoring, key);
 	}
 	log_warn(NODE, "discarding a stored transaction batch: %s", text.text);

@@ -393,21 +393,28 @@ static void queue_check(struct batchpool *pool, struct pooled_batch *b)
 	}
 }
 
-static enum err parse_ref(struct batchpool *pool, struct batch *batch,
-			  struct batch_ref *ref, struct bytes raw,
-			  struct err_text *text)
+static enum err parse(struct batchpool *pool, struct batch *batch,
+		      struct bytes raw, struct err_text *text)
 {
-	enum err e;
-
 	arena_reset(&pool->arena);
-	e = batch_parse(batch, &pool->arena, raw, text);
-	if (e != ERR_OK)
-		return e;
-	if (!find_origin(pool, batch->origin))
-		return err_set(text, ERR_NOT_VALIDATOR,
-			       "the batch has origin number %u, which belongs "
-			       "to no validator",
-			       batch->origin);
+	return batch_parse(batch, &pool->arena, raw, text);
+}
+
+static enum err check_origin(const struct batchpool *pool,
+			     const struct batch *batch, struct err_text *text)
+{
+	if (find_origin(pool, batch->origin))
+		return ERR_OK;
+	return err_set(text, ERR_NOT_VALIDATOR,
+		       "the batch has origin number %u, which belongs to no "
+		       "validator",
+		       batch->origin);
+}
+
+/* Also fills pool->ids. */
+static enum err compute_ref(struct batchpool *pool, struct batch_ref *ref,
+			    const struct batch *batch, struct err_text *text)
+{
 	ref->origin = batch->origin;
 	ref->sequence = batch->sequence;
 	return batch_digest_ids(&ref->digest, pool->ids, &pool->config.genesis,
@@ -437,8 +444,12 @@ enum err batchpool_receive(struct batchpool *pool, struct bytes raw,
 	struct batch_ref ref;
 	struct batch batch;
 	char label[NODE_LABEL_BYTES];
-	enum err e = parse_ref(pool, &batch, &ref, raw, text);
+	enum err e = parse(pool, &batch, raw, text);
 
+	if (e == ERR_OK)
+		e = check_origin(pool, &batch, text);
+	if (e == ERR_OK)
+		e = compute_ref(pool, &ref, &batch, text);
 	if (e != ERR_OK)
 		return e;
 	if (batchpool_find(pool, &ref.digest))
@@ -479,8 +490,10 @@ enum err batchpool_restore(struct batchpool *pool, struct bytes raw,
 	uint32_t since, good;
 	struct batch_ref ref;
 	struct batch batch;
-	enum err e = parse_ref(pool, &batch, &ref, raw, text);
+	enum err e = parse(pool, &batch, raw, text);
 
+	if (e == ERR_OK)
+		e = compute_ref(pool, &ref, &batch, text);
 	if (e != ERR_OK || batchpool_find(pool, &ref.digest))
 		return e;
 	good = count_good(&batch, pool->ids, &pool->config.genesis, &since);
@@ -488,6 +501,9 @@ enum err batchpool_restore(struct batchpool *pool, struct bytes raw,
 		return err_set(text, ERR_BAD_SIGNATURE,
 			       "transaction %u in batch %llu is invalid", good,
 			       (unsigned long long)ref.sequence);
+	e = check_origin(pool, &batch, text);
+	if (e != ERR_OK)
+		return e;
 	b = add(pool, &ref, batch.count, raw, BATCH_CHECKING);
 	b->since = since;
 	set_state(pool, b, BATCH_HELD);

@@ -107,7 +107,8 @@ void batchpool_add_own(struct batchpool *pool, const struct batch_ref *ref,
  * that it had not verified. Calls no callback.
  *
  * ERR_BAD_SIGNATURE: a transaction is forged or cannot be decoded
- * ERR_MALFORMED, ERR_TOO_LARGE, ERR_NOT_VALIDATOR: as in batchpool_receive */
+ * ERR_MALFORMED, ERR_TOO_LARGE: the batch cannot be decoded
+ * ERR_NOT_VALIDATOR: all transactions are valid, but the origin is unknown */
 enum err batchpool_restore(struct batchpool *pool, struct bytes raw,
 			   struct err_text *text) MUST_USE;
 

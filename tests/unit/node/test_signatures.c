@@ -185,6 +185,49 @@ static void a_batch_from_the_store_is_verified(void **state)
 	}
 }
 
+/* A batch of a former validator, which can be elected again. */
+static struct bytes foreign_batch(struct scene *s, struct batch_ref *ref,
+				  bool forged)
+{
+	uint8_t *buffer = arena_alloc(&s->arena, LIMIT_BATCH_BYTES);
+	struct batch_builder b;
+	struct tx tx = {0};
+	struct bytes body;
+
+	*ref = (struct batch_ref){.origin = VOTERS, .sequence = 1};
+	batch_begin(&b, buffer, LIMIT_BATCH_BYTES, &s->genesis, ref->origin,
+		    ref->sequence);
+	tx.raw = scene_tx(s, &tx.id);
+	((uint8_t *)(uintptr_t)tx.raw.data)[tx.raw.size - 1] ^= forged;
+	assert_int_equal(tx_split(&body, &tx.signature, tx.raw, NULL), ERR_OK);
+	assert_true(batch_add(&b, &tx));
+	return batch_seal(&b, &ref->digest, s->b.hosts[0].key);
+}
+
+/* A stored batch that is not in the pool counts as finalised. */
+static void only_verified_batches_stay_in_the_store(void **state)
+{
+	enum { VALID, FORGED, TRUNCATED, KINDS };
+	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
+	struct write_job *job = write_job_new();
+	struct batch_ref refs[KINDS];
+
+	(void)state;
+	for (int i = 0; i < KINDS; i++) {
+		struct bytes raw = foreign_batch(s, &refs[i], i == FORGED);
+
+		raw.size -= i == TRUNCATED;
+		blockstore_put_unfinished(&job->changes, &refs[i], raw);
+	}
+	drive_write(s->node, &job, NULL, NULL, NULL);
+	scene_restart(s);
+	assert_int_equal(batchpool_count(s->node->batches), 0);
+	for (int i = 0; i < KINDS; i++)
+		assert_int_equal(blockstore_has_batch(s->node->store, &refs[i]),
+				 i == VALID);
+	scene_free(s);
+}
+
 static void log_payload(struct scene *s, const struct made_block *b)
 {
 	uint8_t block[BLOCK_HEADER_BYTES + PAYLOAD_BYTES_MAX];
@@ -269,6 +312,7 @@ int main(void)
 		cmocka_unit_test(vouches_do_not_replace_verification),
 		cmocka_unit_test(a_fetched_batch_is_verified),
 		cmocka_unit_test(a_batch_from_the_store_is_verified),
+		cmocka_unit_test(only_verified_batches_stay_in_the_store),
 		cmocka_unit_test(a_batch_from_the_sign_log_is_verified),
 		cmocka_unit_test(a_forwarded_forgery_stays_out_of_own_batches),
 		cmocka_unit_test(batches_of_one_origin_stay_in_order),
