@@ -185,15 +185,22 @@ static void on_sleep(struct ev_loop *loop)
 		n->longest_turn_us = took_us;
 }
 
+/* An active idle watcher keeps the loop from sleeping for one iteration. */
+static void on_awake(struct ev_loop *loop, ev_idle *w, int events)
+{
+	(void)events;
+	ev_idle_stop(loop, w);
+}
+
 static void on_prepare(struct ev_loop *loop, ev_prepare *w, int events)
 {
 	struct node *n = w->data;
 
-	(void)loop;
 	(void)events;
 	transition_if_due(n);
 	late_votes_look(n);
-	txpool_flush(n->txpool);
+	if (txpool_flush(n->txpool))
+		ev_idle_start(loop, &n->awake);
 	workers_run_short(n->workers);
 	seal_consider(n);
 	drive_answer_asks(n);
@@ -255,6 +262,7 @@ void node_watch(struct node *n)
 	ev_set_priority(&n->prepare, EV_MAXPRI);
 	n->prepare.data = n;
 	ev_prepare_start(n->loop, &n->prepare);
+	ev_idle_init(&n->awake, on_awake);
 	ev_async_init(&n->written, on_written);
 	n->written.data = n;
 	ev_async_start(n->loop, &n->written);
@@ -273,6 +281,7 @@ void node_unwatch(struct node *n)
 {
 	ev_set_loop_release_cb(n->loop, NULL, NULL);
 	ev_prepare_stop(n->loop, &n->prepare);
+	ev_idle_stop(n->loop, &n->awake);
 	ev_async_stop(n->loop, &n->written);
 	ev_timer_stop(n->loop, &n->deadline);
 	ev_timer_stop(n->loop, &n->retry);

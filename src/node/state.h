@@ -126,6 +126,7 @@ struct node {
 	uint64_t woke_us;	  /* when this turn of the loop began */
 	uint64_t longest_turn_us; /* since a snapshot was last begun */
 	struct ev_prepare prepare;
+	struct ev_idle awake;	 /* active while `prepare` has work left */
 	struct ev_async written; /* from the writer's thread */
 	struct ev_timer deadline;
 	struct ev_timer retry; /* of what was asked for */

@@ -195,8 +195,8 @@ static void apply_tx(struct apply *a, struct tx_place place)
 	struct tx tx;
 	enum err e = decode(a, &tx, place.index);
 
-	if (e !=
-	    ERR_OK) { /* Possible for a batch that was read from the store. */
+	/* This can happen with a batch that was read from the store. */
+	if (e != ERR_OK) {
 		verify_reject_tx(n, a->item->header.height,
 				 a->batch.txs[place.index]);
 		return;
@@ -341,8 +341,6 @@ static void add_results(struct apply *a, const struct ledger_update *up)
 		o->index = (uint32_t)i;
 		o->code = (uint32_t)r->code;
 		o->proposal = r->proposal;
-		o->in_other_batch =
-			a->refs[r->place.batch].origin != a->n->epoch.origin;
 	}
 }
 

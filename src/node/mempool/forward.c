@@ -17,6 +17,9 @@
 #include <string.h>
 
 #define AGAIN_MS 2000
+/* How long a transaction is offered to validators that limit its rate. */
+#define LIMITED_MS	 10000u
+#define LIMITED_RETRY_MS 1000u
 
 /* Tickets of forwarded transactions, apart from those of the admin socket. */
 #define FORWARD_TICKET (UINT64_C(1) << 63)
@@ -50,6 +53,13 @@ static bool send_tx(struct node *n, const struct tx *tx, struct tx_way *way)
 		     WIRE_TX_FORWARD, tx->raw.data, tx->raw.size) != ERR_OK)
 		return false;
 	voter_set_add(&way->tried, way->at);
+	voter_set_add(&way->sent, way->at);
+	/* The previous validator may have accepted it. */
+	if (way->is_unanswered) {
+		memset(&way->refused, 0, sizeof(way->refused));
+		way->limited_ms = 0;
+	}
+	way->is_unanswered = true;
 	return true;
 }
 
@@ -161,6 +171,26 @@ static enum err verdict(const struct node *n, const struct tx_way *way)
 		       : ERR_OK;
 }
 
+static void note_refused(struct tx_way *way, enum err code)
+{
+	way->is_unanswered = false;
+	voter_set_add(&way->refused, way->at);
+	if (code == ERR_RATE_LIMITED && way->limited_ms == 0)
+		way->limited_ms = clock_mono_ms();
+}
+
+/* A rate limit can last for hours (allowance.h), so the client must learn of
+ * it. Every validator that received the transaction must have refused it,
+ * because otherwise it may still be finalised. SPEC wire 5.3. */
+static bool stays_limited(const struct node *n, const struct tx_way *way)
+{
+	return way->limited_ms > 0 &&
+	       clock_mono_ms() - way->limited_ms >= LIMITED_MS &&
+	       voter_set_count(&way->refused) == voter_set_count(&way->sent) &&
+	       electorate_weight(&n->voters, &way->refused) >
+		       electorate_faulty(&n->voters);
+}
+
 static void on_refusal(struct node *n, const struct wire_tx_result *m,
 		       const struct tx *tx, struct tx_way *way)
 {
@@ -168,15 +198,20 @@ static void on_refusal(struct node *n, const struct wire_tx_result *m,
 	enum err code = error_from_number(m->code);
 	char text[WIRE_TEXT_BYTES_MAX + 1] = "";
 
+	note_refused(way, code);
 	if (!is_own_trouble(code))
 		add_refusal(way, code);
 	outcome.refused = verdict(n, way);
+	if (outcome.refused == ERR_OK && send_tx(n, tx, way))
+		return;
+	if (outcome.refused == ERR_OK && stays_limited(n, way)) {
+		outcome.refused = ERR_RATE_LIMITED;
+		outcome.retry_after_ms = LIMITED_RETRY_MS;
+	}
 	if (outcome.refused == ERR_OK) {
-		/* When all have been tried, a new round comes in time. */
-		if (!send_tx(n, tx, way))
-			log_debug(NODE,
-				  "no further validator is available for a "
-				  "rejected transaction; retrying later");
+		/* All have been tried; send_again() starts the next round. */
+		log_debug(NODE, "no further validator is available for a "
+				"rejected transaction; retrying later");
 		return;
 	}
 	if (outcome.refused == code && m->text.size > 0)

@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/protocol.h"
 #include "crypto/keyed_uthash.h"
+#include "governance/accounts/budget.h"
 #include "node/mempool/allowance.h"
 #include "node/mempool/quota.h"
 #include "proto/codec_tx.h"
@@ -40,6 +41,8 @@
 
 /* Tickets that wait for a block to become durable. */
 #define DEFERRED_MAX 4096u
+/* Each of them may read a block, so they are answered in slices. */
+#define DEFERRED_SLICE_US 1000u
 
 enum pooled_state { POOLED_CHECKING, POOLED_READY, POOLED_SENT };
 
@@ -78,7 +81,8 @@ struct pooled {
 	bool accepting; /* in that list */
 	bool is_long;
 	bool is_automatic;
-	bool is_reserved; /* in its account's allowance */
+	size_t charge;	 /* to the byte budget, unless it is exempt */
+	size_t reserved; /* bytes of its account's allowance */
 	enum txpool_limit limit;
 	struct slot slot;
 	size_t expiry;		       /* place in the heap */
@@ -281,10 +285,12 @@ static struct deferred *pop_deferred(struct txpool *pool, uint64_t height)
 	return d;
 }
 
-static void answer_deferred(struct txpool *pool)
+/* Returns true if the slice ended before all due tickets were answered. */
+static bool answer_deferred(struct txpool *pool)
 {
 	void *context = pool->config.context;
 	const uint64_t height = pool->config.rules->durable_height(context);
+	const uint64_t until_us = clock_mono_us() + DEFERRED_SLICE_US;
 	struct txpool_outcome final;
 	struct deferred *d;
 
@@ -295,7 +301,10 @@ static void answer_deferred(struct txpool *pool)
 			refuse(pool, d->ticket, &d->id, d->code, d->text.text,
 			       0);
 		free(d);
+		if (clock_mono_us() >= until_us)
+			break;
 	}
+	return pool->deferred && pool->deferred->height <= height;
 }
 
 /* --- Leaving the pool --- */
@@ -323,14 +332,15 @@ static void no_longer_accepting(struct txpool *pool, struct pooled *p)
 	p->accepting = false;
 }
 
-/* The bytes in this node's batch that no rule of the ledger bounds. */
+/* The bytes in this node's batch that no rule of the ledger bounds. A copy of a
+ * transaction that took effect in another validator's batch does not count,
+ * because anybody can submit such copies. */
 static size_t wasted_bytes(const struct pooled *p,
 			   const struct txpool_outcome *outcome)
 {
 	if (p->batch == 0)
 		return 0;
-	if (outcome->refused != ERR_OK || outcome->code != 0 ||
-	    outcome->in_other_batch)
+	if (outcome->refused != ERR_OK || outcome->code != 0)
 		return p->tx.raw.size;
 	return p->is_automatic ? p->tx.raw.size / AUTOMATIC_DIVISOR : 0;
 }
@@ -342,10 +352,9 @@ static void finish(struct txpool *pool, struct pooled *p,
 	const uint64_t now_ms = clock_mono_ms();
 
 	answer_all(pool, p, outcome);
-	if (p->is_reserved)
-		allowance_settle(&pool->allowances, &p->tx.account,
-				 p->tx.raw.size, wasted_bytes(p, outcome),
-				 now_ms);
+	if (p->reserved > 0)
+		allowance_settle(&pool->allowances, &p->tx.account, p->reserved,
+				 wasted_bytes(p, outcome), now_ms);
 	take_out(pool, p);
 	no_longer_accepting(pool, p);
 	if (p->state != POOLED_CHECKING)
@@ -461,16 +470,18 @@ static enum err reserve_bytes(struct txpool *pool, struct pooled *p,
 			      struct err_text *text)
 {
 	const struct public_key *account = &p->tx.account;
-	size_t pending = 0;
+	size_t pending = 0, size = p->tx.raw.size;
 	enum err e;
 
 	if (p->limit == TXPOOL_UNLIMITED)
 		return ERR_OK;
-	if (p->limit == TXPOOL_BUDGET)
+	if (p->limit == TXPOOL_BUDGET) {
 		pending = allowance_pending(&pool->allowances, account);
+		size = p->charge;
+	}
 	if (pending > 0 &&
-	    pending + p->tx.raw.size > pool->config.rules->budget_left(
-					       pool->config.context, account)) {
+	    pending + size > pool->config.rules->budget_left(
+				     pool->config.context, account)) {
 		*retry_after_ms = BUSY_RETRY_MS;
 		return err_set(text, ERR_RATE_LIMITED,
 			       "the account's %zu bytes in the mempool may use "
@@ -478,9 +489,10 @@ static enum err reserve_bytes(struct txpool *pool, struct pooled *p,
 			       "finalised",
 			       pending);
 	}
-	e = allowance_reserve(&pool->allowances, account, p->tx.raw.size,
-			      now_ms, retry_after_ms, text);
-	p->is_reserved = e == ERR_OK;
+	e = allowance_reserve(&pool->allowances, account, size, now_ms,
+			      retry_after_ms, text);
+	if (e == ERR_OK)
+		p->reserved = size;
 	return e;
 }
 
@@ -559,10 +571,12 @@ static void start_checks(struct txpool *pool)
 	free(c);
 }
 
-void txpool_flush(struct txpool *pool)
+bool txpool_flush(struct txpool *pool)
 {
-	answer_deferred(pool);
+	const bool has_more = answer_deferred(pool);
+
 	start_checks(pool);
+	return has_more;
 }
 
 static void queue_check(struct txpool *pool, struct pooled *p)
@@ -639,6 +653,7 @@ static void keep(struct txpool *pool, const struct tx *tx, bool until_final,
 	p->tx = *tx;
 	p->tx.raw.data = p->raw;
 	p->is_long = payload_is_long(&tx->payload);
+	p->charge = budget_charge_of(&tx->payload, tx->raw.size);
 	p->is_automatic = payload_kind_is_automatic(tx->payload.kind);
 	p->limit = pool->config.rules->limit_of(pool->config.context, tx);
 	keep_signed_part(&p->tx.payload);

@@ -33,8 +33,6 @@ struct txpool_outcome {
 	uint32_t index;
 	uint32_t code;
 	uint32_t proposal;
-	bool in_other_batch; /* the result is that of another validator's copy
-			      */
 };
 
 /* An observer's forwarding of one transaction. */
@@ -48,6 +46,12 @@ struct tx_way {
 	struct voter_set tried;	     /* in this round */
 	struct tx_refusal *refusals; /* owned; one a validator */
 	uint32_t refusal_count;
+	struct voter_set sent; /* in any round */
+	bool is_unanswered;    /* validator `at` has not refused it */
+	/* Since the last attempt that got no response: the validators that
+	 * refused it, and the time of the first `rate_limited`, or 0. */
+	struct voter_set refused;
+	uint64_t limited_ms;
 };
 
 /* The limits that apply to the pending bytes of a transaction. */
@@ -105,9 +109,11 @@ void txpool_free(struct txpool **pool);
  * Ticket 0: nobody waits. */
 void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 		   uint64_t ticket, struct bucket *source);
-/* Hand new submissions to the workers, and answer the tickets that waited for a
- * block to become durable. Call once per event-loop iteration. */
-void txpool_flush(struct txpool *pool);
+/* Hand new submissions to the workers, and spend about a millisecond answering
+ * the tickets that waited for a block to become durable. Call once per
+ * event-loop iteration. Returns true if more of those tickets are due; the loop
+ * must not sleep then. */
+bool txpool_flush(struct txpool *pool);
 
 /* Verified and not sealed. */
 size_t txpool_ready_count(const struct txpool *pool);

@@ -291,9 +291,9 @@ def test_bounds_refused_bytes_are_limited(context):
 
 
 @pytest.mark.slow
-def test_bounds_copies_are_limited(context):
-    """Of the validators that store the same transaction, only the first returns
-    its bytes to the account's allowance."""
+def test_bounds_copies_cost_the_account_nothing(context):
+    """Anybody can submit a transaction to further validators, so each of them returns
+    its bytes to the account's allowance when the transaction is accepted."""
     net = context.network(params=[*OPEN_TO_ALL, "protocol=8"])
     sender = Sender(net)
     for node in net.nodes[:2]:
@@ -306,5 +306,4 @@ def test_bounds_copies_are_limited(context):
         with halted(net.nodes[2:]):
             counts.append(sum(len(accepted(node, raws)) for node in net.nodes[:2]))
         wait_for_empty_mempools(net)
-    expect("the first round", counts[0], 2 * 63)
-    expect("the second round is halved", counts[1] <= 64, True)
+    expect("accepted in each round", counts, [2 * 63, 2 * 63])

@@ -4,6 +4,7 @@
 
 #include "admin/client.h"
 #include "admin/json/json.h"
+#include "base/clock.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -117,6 +118,16 @@ static enum err told(struct waiting *w)
 	return code;
 }
 
+/* Pretend that the first `rate_limited` arrived 10 s ago, if there was any. */
+static void age_limit(const struct waiting *w)
+{
+	struct tx_way *way;
+
+	txpool_find(w->s->node->txpool, &w->tx, &way);
+	if (way->limited_ms > 0)
+		way->limited_ms = clock_mono_ms() - 10000;
+}
+
 static void refusals_count_by_validator_weight(void **state)
 {
 	static const struct {
@@ -188,6 +199,76 @@ static void the_only_connected_validator_also_counts_once(void **state)
 	for (int i = 0; i < 8; i++)
 		refuse(&w, at, ERR_NOT_VOTING);
 	assert_non_null(way_of(&w));
+	/* Nor is its rate limit reported. */
+	refuse(&w, at, ERR_RATE_LIMITED);
+	age_limit(&w);
+	refuse(&w, at, ERR_RATE_LIMITED);
+	assert_non_null(way_of(&w));
+	end(&w);
+}
+
+static void ignore_tx(void *context, const struct tx *tx)
+{
+	(void)context;
+	(void)tx;
+}
+
+/* Let the current attempt time out. */
+static void time_out(const struct waiting *w)
+{
+	txpool_stale(w->s->node->txpool, UINT64_MAX, 0, ignore_tx, NULL);
+	forward_stale(w->s->node);
+}
+
+/* Refuse until the transaction is dropped, reaches `silent`, or ends a round.
+ */
+static void limit_until(struct waiting *w, uint32_t silent)
+{
+	const struct tx_way *way;
+
+	while ((way = way_of(w)) && way->is_unanswered && way->at != silent)
+		refuse(w, way->at, ERR_RATE_LIMITED);
+}
+
+static void a_lasting_rate_limit_reaches_the_client(void **state)
+{
+	const uint64_t weights[VOTERS] = {1, 1, 1, 1};
+	struct waiting w = submit(weights);
+
+	(void)state;
+	limit_until(&w, OBSERVER);
+	assert_non_null(way_of(&w));
+	age_limit(&w);
+	time_out(&w);
+	limit_until(&w, OBSERVER);
+	assert_null(way_of(&w));
+	assert_int_equal(told(&w), ERR_RATE_LIMITED);
+	end(&w);
+}
+
+static void
+a_rate_limit_is_not_reported_while_a_validator_is_silent(void **state)
+{
+	const uint64_t weights[VOTERS] = {1, 1, 1, 1};
+	struct waiting w = submit(weights);
+
+	(void)state;
+	/* Validator 2 refuses at first, then accepts, and then disconnects. */
+	limit_until(&w, OBSERVER);
+	while (way_of(&w)->at != 2 || !way_of(&w)->is_unanswered) {
+		time_out(&w);
+		limit_until(&w, 2);
+	}
+	for (int i = 0; i < 16; i++) {
+		if (i == 8) {
+			host_stop(&w.s->b.hosts[2]);
+			wait_for_peers(w.s, VOTERS - 1);
+		}
+		age_limit(&w);
+		time_out(&w);
+		limit_until(&w, 2);
+		assert_non_null(way_of(&w));
+	}
 	end(&w);
 }
 
@@ -197,6 +278,9 @@ int main(void)
 		cmocka_unit_test(refusals_count_by_validator_weight),
 		cmocka_unit_test(repeated_refusals_by_one_validator_count_once),
 		cmocka_unit_test(the_only_connected_validator_also_counts_once),
+		cmocka_unit_test(a_lasting_rate_limit_reaches_the_client),
+		cmocka_unit_test(
+			a_rate_limit_is_not_reported_while_a_validator_is_silent),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -2,6 +2,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
+#include "governance/accounts/budget.h"
 #include "governance/bridge/mainchain.h"
 #include "node/mempool/allowance.h"
 #include "node/mempool/txpool.h"
@@ -30,6 +31,7 @@ struct fixture {
 	uint64_t budget_left;
 	uint64_t applied, durable; /* heights */
 	bool is_final;		   /* any transaction, once it is durable */
+	bool is_slow;		   /* a lookup takes more than a slice */
 	bool syncing;
 	unsigned int answers;
 	struct txpool_outcome outcome[ANSWERS_MAX]; /* by ticket */
@@ -76,6 +78,8 @@ static bool find_final(void *context, uint64_t ticket, const struct hash *id,
 	const struct fixture *f = context;
 
 	(void)ticket;
+	if (f->is_slow)
+		clock_sleep_ms(2);
 	*out = (struct txpool_outcome){.id = *id, .height = f->durable};
 	return f->is_final && f->durable == f->applied;
 }
@@ -590,6 +594,26 @@ static void a_used_nonce_is_answered_without_sealing(void **state)
 	assert_answer(f, ticket, ERR_SHUTTING_DOWN);
 }
 
+static void deferred_tickets_are_answered_in_slices(void **state)
+{
+	struct fixture *f = *state;
+
+	start(f, 0, 0);
+	f->admit = ERR_REPLAY;
+	f->is_slow = true;
+	for (uint64_t ticket = 1; ticket <= 4; ticket++) {
+		f->applied = ticket <= 3 ? 1 : 2;
+		submit(f, ticket, (struct want){.number = 1}, NULL);
+	}
+	assert_false(txpool_flush(f->pool));
+	f->durable = 1;
+	for (unsigned i = 1; i <= 3; i++) {
+		assert_int_equal(txpool_flush(f->pool), i < 3);
+		assert_int_equal(f->answers, i);
+		assert_answer(f, i, ERR_REPLAY);
+	}
+}
+
 static void a_forwarded_transaction_ends_when_its_nonce_is_used(void **state)
 {
 	struct fixture *f = *state;
@@ -654,6 +678,28 @@ static void pending_bytes_count_towards_the_budget(void **state)
 	assert_int_equal(txpool_ready_count(f->pool), 1);
 }
 
+static void pending_withdrawals_count_with_their_surcharge(void **state)
+{
+	const struct payload p = {PAYLOAD_WITHDRAW,
+				  .withdraw = {.to = {{1}}, .amount = 1}};
+	struct fixture *f = *state;
+
+	start(f, 0, 0);
+	f->limit = TXPOOL_BUDGET;
+	f->budget_left = 3 * BUDGET_WITHDRAWAL_BYTES;
+	/* More rounds than fit into the allowance, were a surcharge kept. */
+	for (uint64_t ticket = 0; ticket < 3 * 40;) {
+		for (uint64_t i = 0; i < 3; i++)
+			submit(f, ++ticket,
+			       (struct want){.nonce = i, .payload = &p}, NULL);
+		settle(f);
+		assert_int_equal(txpool_ready_count(f->pool), 2);
+		assert_answer(f, ticket, ERR_RATE_LIMITED);
+		keep_all(f);
+		txpool_expire(f->pool, 2000);
+	}
+}
+
 /* Returns how many of 100 large transactions pass, if each ends in this way. */
 static unsigned count_passing(struct fixture *f, uint64_t batch,
 			      struct txpool_outcome end)
@@ -685,7 +731,6 @@ static void sealed_bytes_without_effect_use_the_allowance(void **state)
 		{.refused = ERR_REPLAY},
 		{.refused = ERR_KEY_REPLACED},
 		{.height = 1, .code = ERR_OLDER_BALLOT},
-		{.height = 1, .in_other_batch = true},
 	};
 	struct fixture *f = *state;
 
@@ -728,7 +773,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		POOL_TEST(a_used_nonce_is_answered_without_sealing),
 		POOL_TEST(a_forwarded_transaction_ends_when_its_nonce_is_used),
+		POOL_TEST(deferred_tickets_are_answered_in_slices),
 		POOL_TEST(pending_bytes_count_towards_the_budget),
+		POOL_TEST(pending_withdrawals_count_with_their_surcharge),
 		POOL_TEST(sealed_bytes_without_effect_use_the_allowance),
 		POOL_TEST(accepted_automatic_kinds_use_the_allowance),
 		POOL_TEST(long_descriptions_pass_one_by_one),
