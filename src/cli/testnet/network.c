@@ -22,7 +22,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/un.h>
 #include <unistd.h>
 
 #define TLS_CERT_FILE	 "cert.pem"
@@ -112,6 +114,56 @@ static void copy_text(char *out, size_t size, const json_t *o, const char *name)
 	snprintf(out, size, "%s", json_get_text(o, name));
 }
 
+/* The process that listens on a Unix socket, or 0. */
+static pid_t listener_of(const char *path)
+{
+	struct sockaddr_un address = {.sun_family = AF_UNIX};
+	struct ucred peer = {.pid = 0};
+	socklen_t size = sizeof(peer);
+	int fd;
+
+	if (strlen(path) > SOCKET_PATH_MAX)
+		return 0;
+	memcpy(address.sun_path, path, strlen(path));
+	fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+	if (fd < 0)
+		return 0;
+	if (connect(fd, (struct sockaddr *)&address, sizeof(address)) != 0 ||
+	    getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) != 0)
+		peer.pid = 0;
+	close(fd);
+	return peer.pid;
+}
+
+/* The process that last locked a data directory, or 0. */
+static pid_t last_locker_of(const char *dir)
+{
+	char path[FILE_PATH_BYTES], line[16];
+	FILE *f = file_path(path, dir, "LOCK") ? NULL : fopen(path, "re");
+	pid_t pid = 0;
+
+	if (!f)
+		return 0;
+	if (fgets(line, sizeof(line), f))
+		pid = (pid_t)strtol(line, NULL, 10);
+	fclose(f);
+	return pid;
+}
+
+/* Find a node that was started by hand. The process may receive signals later,
+ * so it must both have locked the directory and serve the node's socket. */
+static void adopt_process(struct network_node *n)
+{
+	const pid_t pid = last_locker_of(n->dir);
+	struct process_facts facts;
+
+	if (pid <= 0 || !process_facts(&facts, pid) ||
+	    listener_of(n->socket) != pid)
+		return;
+	n->pid = pid;
+	n->started = facts.started;
+}
+
 enum err network_load(struct network *net, const char *dir,
 		      struct err_text *text)
 {
@@ -151,6 +203,8 @@ enum err network_load(struct network *net, const char *dir,
 		copy_text(n->node_id, sizeof(n->node_id), row, "node_id");
 		n->pid = (pid_t)json_get_number(row, "pid");
 		n->started = json_get_number(row, "started");
+		if (!network_is_running(n))
+			adopt_process(n);
 	}
 	json_array_foreach (json_object_get(o, "chains"), i, row)
 		if (net->chain_count < NETWORK_CHAINS_MAX)

@@ -9,8 +9,9 @@ import threading
 
 import pytest
 
+from lib.assertions import expect
 from lib.evm import find_program
-from lib.network import CommandLine, Failure
+from lib.network import CommandLine, Failure, wait_until
 from lib.processes import left_behind
 
 pytestmark = pytest.mark.idle
@@ -32,6 +33,23 @@ def test_testnet_one_validator(context):
     net = context.network(validators=1, observers=1)
     net.propose("henry_dao")
     net.nodes[1].cli("wait", "height", "1", expect=0)
+
+
+def test_testnet_node_started_by_hand(context):
+    """`testnet status` and `testnet down` find a node that was restarted by hand."""
+    net = context.network(validators=1)
+    node = net.nodes[0]
+    node.stop()
+    with subprocess.Popen([os.path.join(net.build, "bcai-govd"), "--data-dir", node.folder],
+                          stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as daemon:
+        try:
+            wait_until("the node responds", 30, lambda: node.cli("status").code == 0)
+            [row] = net.cli("testnet", "status", "--dir", net.folder, expect=0).data
+            expect("the node", (row["state"], row["pid"]), ("running", daemon.pid))
+            net.cli("testnet", "down", "--dir", net.folder, expect=0)
+            expect("its exit code", daemon.wait(timeout=30), 0)
+        finally:
+            daemon.kill()
 
 
 def test_testnet_busy_port(context):
