@@ -86,8 +86,13 @@ static enum err take_error(char *message, struct err_text *text)
 
 	if (!message)
 		return ERR_OK;
-	e = err_set(text, code_of(message), "%s%s", message,
-		    inode_note(message));
+	/* LevelDB's "block" is a part of a file, not a block of the ledger. */
+	if (strcmp(message, "Corruption: block checksum mismatch") == 0)
+		e = err_set(text, ERR_DATA_DAMAGED,
+			    "checksum mismatch in a database file");
+	else
+		e = err_set(text, code_of(message), "%s%s", message,
+			    inode_note(message));
 	leveldb_free(message);
 	return e;
 }

@@ -459,12 +459,12 @@ enum err history_check_chunks(const struct snapshot_file *f,
 
 	if (e != ERR_DATA_DAMAGED)
 		return e;
-	return err_set(
-		text, ERR_CHECK_FAILED,
-		"the node's file " SNAPSHOT_FOLDER "/%" PRIu64
-		" is corrupt; stop the node and delete that file, but keep db; "
-		"the node creates a new snapshot at its next checkpoint",
-		f->head->header.height);
+	return err_set(text, ERR_CHECK_FAILED,
+		       "the node's file " SNAPSHOT_FOLDER "/%" PRIu64
+		       " is corrupt; delete that file while the node is "
+		       "stopped, but keep db; "
+		       "the node creates a new snapshot at its next checkpoint",
+		       f->head->header.height);
 }
 
 /* --- What all of it ends in --- */

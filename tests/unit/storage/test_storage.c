@@ -453,6 +453,7 @@ static void a_damaged_table_is_reported_and_never_read_as_good(void **state)
 		flip_byte(path, i * 0.05);
 	s = open_db();
 	assert_int_equal(store_check(s, &stats, &text), ERR_DATA_DAMAGED);
+	assert_non_null(strstr(text.text, "checksum mismatch in a database"));
 	assert_true(stats.records < 20000);
 	assert_true(strlen(text.text) > 0);
 	assert_int_equal(store_scan(s, NONE, NONE, 0, is_filled, NULL, NULL),
