@@ -380,6 +380,10 @@ static int check(const struct config *config)
 
 	if (e == ERR_OK)
 		e = preflight_check(config, &text);
+	if (e == ERR_OK && strcmp(config->check_signatures, "auto") != 0)
+		fputs("warning: check_signatures has no effect, because this "
+		      "release always verifies every signature\n",
+		      stderr);
 	if (e == ERR_OK)
 		puts("the configuration is valid");
 	else

@@ -22,12 +22,15 @@ static void show_good(struct cli *cli, const json_t *o)
 static int cmd_CONFIG_CHECK(struct cli *cli)
 {
 	struct err_text text = {""};
-	char out[4096];
+	char out[4096], *at = out, *line;
 	json_t *o;
 	enum err e = daemon_ask(cli, "--check-config", out, sizeof(out), &text);
 
 	if (e)
 		return cli_fail_code(cli, e, text.text);
+	while ((line = strsep(&at, "\n")))
+		if (strncmp(line, "warning: ", strlen("warning: ")) == 0)
+			cli_note(cli, "%s", line);
 	o = json_object();
 	json_put(o, "ok", json_true());
 	return cli_emit(cli, o, show_good);

@@ -84,13 +84,21 @@ void upgrade_remind(struct node *n)
 	enum urgency u = upgrade_urgency(n);
 	char build[2 * HASH_BYTES + 1], when[UPGRADE_WHEN_BYTES];
 
+	if (u == URGENCY_NONE && n->upgrade.version > 0) {
+		log_info(NODE,
+			 "upgrade no longer needed: protocol version %u is "
+			 "no longer scheduled",
+			 n->upgrade.version);
+		n->upgrade = (struct urgency_told){0};
+	}
 	if (!urgency_tell(&n->upgrade, plan->version, u, clock_mono_ms()))
 		return;
 	hex_encode(build, plan->build.b, HASH_BYTES);
 	upgrade_when(when, n);
 	log_write(LOG_NODE, u >= URGENCY_URGENT ? LOG_ERROR : LOG_WARN,
 		  "UPGRADE %s: protocol version %u is required %s; this "
-		  "release supports up to version %u; install build %s",
+		  "release supports up to version %u; install a release that "
+		  "supports it (the proposal names build %s)",
 		  u == URGENCY_MISSED	? "MISSED"
 		  : u == URGENCY_URGENT ? "NEEDED NOW"
 					: "NEEDED",

@@ -1,6 +1,7 @@
 libnode_a_SOURCES += \
 	src/node/monitor/alerts.c src/node/monitor/alerts.h \
 	src/node/monitor/hooks.c src/node/monitor/hooks.h \
+	src/node/monitor/rule_changes.c \
 	src/node/monitor/internal.h \
 	src/node/monitor/liveness.c src/node/monitor/liveness.h \
 	src/node/monitor/missed_blocks.c src/node/monitor/missed_blocks.h \

@@ -144,6 +144,7 @@ void monitor_on_applied(struct node *n, const struct ledger_update *up,
 		counts[up->results[i].code == ERR_OK ? TX_RESULT_APPLIED
 						     : TX_RESULT_FAILED]++;
 	counts[TX_RESULT_REFUSED] += refused;
+	rule_changes_log(n, up);
 }
 
 /* Record the time to finality, unless the clock was stepped since the previous

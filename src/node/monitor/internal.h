@@ -39,6 +39,7 @@ struct monitor {
 	uint64_t transactions[LABEL_RESULT_COUNT];
 	uint64_t equivocations;
 	uint64_t mismatches, mismatch_height;
+	uint32_t protocol; /* of the next block; 0 until a block is applied */
 	uint32_t alerts_seen;
 	uint64_t detector_alerts[LABEL_DETECTOR_COUNT];
 	uint64_t chain_alerts[LABEL_CHAIN_ALERT_COUNT];
@@ -71,5 +72,8 @@ void monitor_read_proposals(struct node *n, struct readings *out);
 /* Returns NAN if /proc is not available. */
 double monitor_count_descriptors(void);
 void monitor_read_process(struct readings *out, double descriptors);
+
+/* Log the changes of rules and deadlines in a block that was applied. */
+void rule_changes_log(struct node *n, const struct ledger_update *up);
 
 #endif
