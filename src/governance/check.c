@@ -329,6 +329,11 @@ static enum err check_cancel(const struct governance *g,
 			c->proposal);
 	if (e && e->p.proposer != ctx->account)
 		return check_cancel_other(g, e, text);
+	if (e && e->p.state == STATE_VOTING)
+		return err_set(text, ERR_WRONG_STATE,
+			       "proposal %u is voting, and its proposer can "
+			       "cancel it only until voting opens",
+			       c->proposal);
 	return check_own(g, ctx, c->proposal,
 			 1u << STATE_DRAFT | 1u << STATE_SUBMITTED, text);
 }

@@ -36,6 +36,8 @@ def replace_program(net, node, folder, ready=True):
 
 def decide_upgrade(net, version, height):
     words = ["--action", f"upgrade {version} {BUILD} {height}"]
+    if version > net.alive[0].status()["protocol"]["version"]:
+        words.append("--allow-unsupported")
     number = net.alive[0].cli(
         "proposal", "submit", "--as", "henry_dao", "--type", "technical",
         "--title", "The next version", *words, expect=0).data["proposal"]

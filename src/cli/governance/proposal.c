@@ -185,6 +185,14 @@ static int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 			"man bcai-gov"                                         \
 	}
 
+#define OPTION_ALLOW_UNSUPPORTED                                               \
+	{                                                                      \
+		"allow-unsupported", NULL, false,                              \
+			"Allow an upgrade to a protocol version that the "     \
+			"node does not support, although a network before "    \
+			"version 9 cannot undo it"                             \
+	}
+
 static const struct cli_option PROPOSE_OPTIONS[] = {
 	OPTION_AS,
 	{"type", "TYPE", false,
@@ -206,6 +214,7 @@ static const struct cli_option PROPOSE_OPTIONS[] = {
 	{"draft", NULL, false,
 	 "Save as a draft, to be submitted later with proposal publish"},
 	OPTION_ACTION,
+	OPTION_ALLOW_UNSUPPORTED,
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};
@@ -351,6 +360,7 @@ static const struct cli_option AMEND_OPTIONS[] = {
 	 "\"none\" uses the voting period of the proposal type (default: "
 	 "unchanged)"},
 	{"no-actions", NULL, false, "Remove all actions"},
+	OPTION_ALLOW_UNSUPPORTED,
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};

@@ -336,11 +336,14 @@ static enum err read_upgrade(struct spec *s, struct action *a)
 	const bool cancels = strcmp(s->words[1], "cancel") == 0;
 	enum err e;
 
-	if (s->count != (cancels ? 3 : 4))
+	if (cancels ? s->count > 3 : s->count != 4)
 		return bad(s, "wrong number of arguments after", s->words[0]);
 	if (cancels) {
 		a->upgrade.height = UPGRADE_CANCEL_HEIGHT;
-		return take_u32(s, s->words[2], &a->upgrade.version);
+		a->upgrade.version = UPGRADE_VERSION_IN_FORCE;
+		return s->count == 2
+			       ? ERR_OK
+			       : take_u32(s, s->words[2], &a->upgrade.version);
 	}
 	e = take_u32(s, s->words[1], &a->upgrade.version);
 	if (!e)
@@ -451,9 +454,8 @@ static const struct {
 	 "registrars threshold=N KEY,\"A NAME\",…, or registrars none",
 	 read_registrars},
 	{ACTION_APPEAL, 2, 2, "appeal ACT", read_appeal},
-	{ACTION_UPGRADE, 3, 4,
-	 "upgrade VERSION BUILD HEIGHT, or upgrade cancel CURRENT_VERSION",
-	 read_upgrade},
+	{ACTION_UPGRADE, 2, 4,
+	 "upgrade VERSION BUILD HEIGHT, or upgrade cancel", read_upgrade},
 	{ACTION_TRANSFER, 5, 5,
 	 "transfer CHAIN TOKEN|coin TO AMOUNT, with AMOUNT in base units, such "
 	 "as 1.5e18",

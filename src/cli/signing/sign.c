@@ -7,9 +7,11 @@
 #include "cli/core/input.h"
 #include "cli/core/render.h"
 #include "cli/remote/remote.h"
+#include "cli/signing/byte_budget.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/proxies.h"
 #include "cli/signing/resolve_id.h"
+#include "cli/signing/upgrades.h"
 #include "cli/signing/validator_change.h"
 #include "crypto/keystore.h"
 #include "governance/proposals/actions.h"
@@ -397,10 +399,15 @@ static int dry_run(struct cli *cli, const struct signer *s, struct bytes raw,
 	struct err_text text = {""};
 	struct tx tx;
 	json_t *o;
+	int failed;
 	enum err e = codec_tx_decode(&tx, arena, &s->genesis, raw, &text);
 
 	if (e)
 		return cli_fail_code(cli, e, text.text);
+	failed = cli->offline ? CLI_EXIT_OK
+			      : byte_budget_check(cli, &tx, s->now_ms);
+	if (failed)
+		return failed;
 	o = tx_value(&tx);
 	if (!cli->offline)
 		put_preview(cli, o, &tx.payload, arena);
@@ -528,6 +535,8 @@ static int submit(struct cli *cli, struct signer *s,
 			 "retry, add --nonce %" PRIu64
 			 " so that it cannot be executed twice",
 			 s->nonce);
+	if (e == ERR_BYTE_BUDGET)
+		byte_budget_explain(cli, secret_key_public(s->key), &error);
 	if (!e)
 		json_put(*result, "nonce", json_u64(s->nonce));
 	return e ? cli_refused(cli, &error) : CLI_EXIT_OK;
@@ -585,27 +594,42 @@ static int transact(struct cli *cli, const struct payload *payload,
 	return failed;
 }
 
+/* Check a proposal's actions against the network, and fill in the fields that
+ * the user may omit. `actions` belongs to `payload`. */
+static int complete_actions(struct cli *cli, const struct payload *payload,
+			    struct action_list *actions,
+			    struct action room[LIMIT_ACTIONS], uint64_t ends_ms)
+{
+	const int failed = upgrades_check(cli, actions, room, ends_ms);
+	struct arena arena;
+
+	if (failed)
+		return failed;
+	arena_init(&arena, CODEC_TX_ARENA_BYTES);
+	proxies_bind(cli, actions, room, preview_params(payload, &arena));
+	arena_fini(&arena);
+	return CLI_EXIT_OK;
+}
+
 int cli_transact(struct cli *cli, const struct payload *payload,
 		 json_t **result)
 {
 	struct payload bound = *payload;
 	struct action room[LIMIT_ACTIONS];
 	struct err_text text = {""};
-	struct arena arena;
+	int failed = CLI_EXIT_OK;
 	enum err e = codec_tx_check_payload(payload, &text);
 
 	*result = NULL;
 	if (e)
 		return cli_fail_code(cli, e, text.text);
-	arena_init(&arena, CODEC_TX_ARENA_BYTES);
-	if (payload->kind == PAYLOAD_SUBMIT || payload->kind == PAYLOAD_AMEND)
-		proxies_bind(cli,
-			     payload->kind == PAYLOAD_SUBMIT
-				     ? &bound.submit.actions
-				     : &bound.amend.actions,
-			     room, preview_params(payload, &arena));
-	arena_fini(&arena);
-	return transact(cli, &bound, result);
+	if (payload->kind == PAYLOAD_SUBMIT)
+		failed = complete_actions(cli, &bound, &bound.submit.actions,
+					  room, bound.submit.ends_ms);
+	else if (payload->kind == PAYLOAD_AMEND)
+		failed = complete_actions(cli, &bound, &bound.amend.actions,
+					  room, bound.amend.ends_ms);
+	return failed ? failed : transact(cli, &bound, result);
 }
 
 void cli_show_sent(struct cli *cli, const json_t *value)

@@ -55,6 +55,13 @@ static bool is_right(const struct payload *p)
 	       p->kind == PAYLOAD_COUNCIL_APPROVE || p->kind == PAYLOAD_LEAVE;
 }
 
+bool budget_always_charges(const struct payload *payload, size_t size)
+{
+	return payload->kind != PAYLOAD_VOTE &&
+	       !payload_kind_is_automatic(payload->kind) &&
+	       (size > BUDGET_EXEMPT_BYTES || !is_right(payload));
+}
+
 bool budget_exempts(const struct governance *g, uint32_t account,
 		    const struct payload *payload, size_t size)
 {

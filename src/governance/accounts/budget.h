@@ -23,6 +23,9 @@ struct budget_usage {
 /* Whether the current block, or else the last block, has a byte budget. */
 bool budget_applies(const struct governance *g);
 
+/* Whether such a transaction is charged whatever the state and the signer. */
+bool budget_always_charges(const struct payload *payload, size_t size);
+
 /* Whether a transaction of `size` bytes is accepted regardless of the budget.
  */
 bool budget_exempts(const struct governance *g, uint32_t account,

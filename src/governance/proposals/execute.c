@@ -435,6 +435,11 @@ static enum err stage_upgrade(struct stage *s, struct change *out,
 		u->version >= PROTOCOL_UPGRADE_CORRECTION;
 	uint32_t least = least_version(s);
 
+	if (cancels && u->version < least)
+		return err_set(text, ERR_UPGRADE,
+			       "version %u is already in force, and there is "
+			       "no upgrade that can still be cancelled",
+			       u->version);
 	if (u->version < least)
 		return err_set(text, ERR_UPGRADE,
 			       "version %u is too low; the next version must "

@@ -183,6 +183,7 @@ static void what_cannot_be_read_is_explained(void **state)
 		{"parameter consensus.delta=1",
 		 "did you mean \"consensus.delta_ms\""},
 		{"upgrade 2 " K64, "wrong number of arguments"},
+		{"upgrade 9", "wrong number of arguments"},
 		{"upgrade cancel 9 5", "wrong number of arguments"},
 		{"upgrade 2 abc 5", "invalid hash (not 64 hex digits) \"abc\""},
 		{"transfer 1 coin 0x12 5", "invalid address"},

@@ -1,0 +1,18 @@
+/* Checks of upgrade actions before they are signed. A mistake in such an action
+ * shows only after the vote, and cannot be corrected before protocol version 9.
+ * SPEC governance 11.1. */
+#ifndef BCAI_CLI_SIGNING_UPGRADES_H
+#define BCAI_CLI_SIGNING_UPGRADES_H
+
+#include "cli/core/cli.h"
+
+#include "governance/proposals/actions.h"
+
+/* Check the upgrade actions against the node's network, print any warnings,
+ * and fill in the version of an "upgrade cancel". `ends_ms` is the chosen end
+ * of voting, or 0. `actions` points into `room` afterwards. Returns an exit
+ * code, after printing any error. */
+int upgrades_check(struct cli *cli, struct action_list *actions,
+		   struct action room[LIMIT_ACTIONS], uint64_t ends_ms);
+
+#endif
