@@ -19,11 +19,11 @@ DELAYS = [f"register.{name}_ms={HOUR_S * 1000}"
 
 
 class Club:
-    """A one-validator network, with shortcuts for its members' commands."""
+    """A network, by default of one validator, with shortcuts for its members' commands."""
 
-    def __init__(self, context, **options):
+    def __init__(self, context, validators=1, **options):
         self.folder = pathlib.Path(context.folder)
-        self.net = context.network(validators=1, clock=Clock(context), **options)
+        self.net = context.network(validators=validators, clock=Clock(context), **options)
         self.node = self.net.nodes[0]
 
     def run(self, *words, **options):

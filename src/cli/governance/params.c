@@ -1,9 +1,11 @@
 /* The parameters in force, and those that a new network has. */
 #include "cli/core/cli.h"
 
+#include "base/protocol.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "governance/proposals/actions.h"
 #include "ledger/genesis.h"
 
 #include <inttypes.h>
@@ -51,6 +53,21 @@ static const char *step_text(struct cli *cli, const json_t *row)
 	if (is_timing(row))
 		return "factor 4";
 	return step[0] ? step : "any";
+}
+
+static const char *class_text(struct cli *cli, const json_t *row)
+{
+	const char *class = json_get_text(row, "class");
+	const struct action change = {
+		.kind = ACTION_PARAMETER,
+		.parameter.key = cli_bytes(json_get_text(row, "name")),
+	};
+
+	(void)cli;
+	if (strcmp(class, "fixed") == 0 ||
+	    action_is_allowed(TYPE_PARAMETER, &change, PROTOCOL_VERSION))
+		return class;
+	return "constitutional";
 }
 
 /* A duration in the largest unit that divides it, so that nothing is rounded.
@@ -142,7 +159,7 @@ static void show_params(struct cli *cli, const json_t *list)
 		{"READABLE", "readable", CELL_TEXT, NULL},
 		{"RANGE", NULL, CELL_TEXT, bounds_text},
 		{"MAX STEP", NULL, CELL_NUMBER, step_text},
-		{"CLASS", "class", CELL_TEXT, NULL},
+		{"CLASS", "class", CELL_TEXT, class_text},
 		{"DESCRIPTION", "doc", CELL_TEXT, NULL},
 	};
 	const bool heads = cli_counts_heads(cli);
@@ -206,17 +223,16 @@ const struct cli_command COMMAND_PARAMS = {
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments = "",
 	.doc = "List the governance parameters and their limits",
-	.details =
-		"VALUE, PENDING, RANGE and MAX STEP are integers in the "
-		"given UNIT, the form that --action 'parameter KEY=VALUE' "
-		"takes. READABLE repeats the value in everyday units. MAX "
-		"STEP is the largest change that one proposal can make. "
-		"CLASS \"normal\" can be changed by a parameter proposal, "
-		"\"emergency\" also by an emergency proposal or the "
-		"council, and \"fixed\" not at all. The rules of "
-		"constitutional votes and of the register need a "
-		"constitutional proposal. A change of the timing of consensus "
-		"or checkpoints takes effect with the next consensus epoch.",
+	.details = "VALUE, PENDING, RANGE and MAX STEP are integers in the "
+		   "given UNIT, the form that --action 'parameter KEY=VALUE' "
+		   "takes. READABLE repeats the value in everyday units. MAX "
+		   "STEP is the largest change that one proposal can make. "
+		   "CLASS \"normal\" can be changed by a parameter proposal, "
+		   "\"emergency\" also by an emergency proposal or the "
+		   "council, \"constitutional\" only by a constitutional "
+		   "proposal (JSON reports it as \"normal\"), and \"fixed\" "
+		   "not at all. A change of the timing of consensus "
+		   "or checkpoints takes effect with the next consensus epoch.",
 	.options = PARAMS_OPTIONS,
 	.run = cmd_PARAMS,
 };

@@ -4,10 +4,12 @@
 #include "admin/proven/recount.h"
 #include "base/clock.h"
 #include "base/json_bounds.h"
+#include "base/protocol.h"
 #include "base/text.h"
 #include "base/u128.h"
 #include "cli/core/epochs.h"
 #include "cli/core/input.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/sign.h"
@@ -393,6 +395,30 @@ static uint64_t closed_ms(const json_t *o)
 	return ended > 0 && (planned == 0 || ended < planned) ? ended : planned;
 }
 
+void tally_show_overdue(struct cli *cli, const json_t *o, int indent)
+{
+	if (strcmp(json_get_text(o, "state"), "voting") != 0 ||
+	    json_get_number(o, "voting_end_ms") > clock_wall_ms())
+		return;
+	printf("%-*sno block has closed this vote yet%s\n", indent, "overdue",
+	       rules_protocol(cli) >= PROTOCOL_HALT_EXTENSION
+		       ? "; if the network is halted, the vote is extended "
+			 "when it resumes"
+		       : "; if the network is halted, the vote closes when it "
+			 "resumes");
+}
+
+/* The state records only the error of a failed execution, not its details. */
+static void show_failed_upgrade(const json_t *o)
+{
+	if (strcmp(json_get_text(o, "state"), "execution-failed") == 0 &&
+	    strstr(json_get_text(o, "reason"),
+		   error_info(ERR_UPGRADE)->sentence))
+		puts("cause     the upgrade's height was reached before the "
+		     "execution, or another upgrade had ruled out its version; "
+		     "submit a new proposal");
+}
+
 /* "#41 "Raise the quorum"   VOTING   closes 2026-11-24 13:00:00 UTC (5 h)" */
 void tally_show_headline(struct cli *cli, const json_t *o)
 {
@@ -427,6 +453,8 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 	else if (closed_ms(o) > 0)
 		show_when("closed", closed_ms(o), true);
 	putchar('\n');
+	tally_show_overdue(cli, o, 10);
+	show_failed_upgrade(o);
 }
 
 void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)

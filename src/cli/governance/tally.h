@@ -8,6 +8,9 @@
 /* Print a line such as `#41 "Raise the quorum"   VOTING   closes …` from a
  * proposal.get or tally.get result. */
 void tally_show_headline(struct cli *cli, const json_t *o);
+/* Explain a vote that is still open although its end has passed. Prints nothing
+ * for other proposals. `indent` is the width of the label column. */
+void tally_show_overdue(struct cli *cli, const json_t *o, int indent);
 /* Print a tally.get result. `explain` adds the lines of --explain. */
 void tally_show_votes(struct cli *cli, const json_t *tally, bool explain);
 

@@ -6,6 +6,7 @@
 #include "cli/core/render.h"
 #include "cli/governance/tally.h"
 #include "cli/governance/voter_power.h"
+#include "cli/signing/byte_budget.h"
 #include "cli/signing/resolve_id.h"
 
 #include <inttypes.h>
@@ -162,9 +163,10 @@ static void show_voter(struct cli *cli, const json_t *v)
 	show_recent_proposals(json_object_get(v, "proposals"));
 	if (json_get_number(v, "bytes_limit") > 0)
 		printf("budget      %s of %s bytes used in this governance "
-		       "epoch\n",
+		       "epoch; resets %s\n",
 		       show_count(json_get_number(v, "bytes_used")),
-		       show_count(json_get_number(v, "bytes_limit")));
+		       show_count(json_get_number(v, "bytes_limit")),
+		       show_time(byte_budget_reset_ms(v)));
 	printf("nonce       %s\n", json_get_text(v, "nonce"));
 }
 

@@ -138,6 +138,7 @@ static void show_standing(struct cli *cli, const json_t *vote, bool heads)
 	size_t i;
 
 	show_heading(vote);
+	tally_show_overdue(cli, vote, 12);
 	if (json_is_object(own)) {
 		put_power(cli, "own", own, proposal, heads);
 		putchar('\n');

@@ -51,6 +51,17 @@ static void add_name(struct event_names *n, struct cli *cli, json_t *event,
 	copy_field(event, beside, n->known, key);
 }
 
+/* Of several upgrade actions, the last one remains in effect. */
+static void add_upgrade(json_t *event, const json_t *proposal)
+{
+	json_t *action;
+	size_t i;
+
+	json_array_foreach (json_object_get(proposal, "actions"), i, action)
+		if (strcmp(json_get_text(action, "kind"), "upgrade") == 0)
+			copy_field(event, "action", action, "words");
+}
+
 static void add_subject(struct event_names *n, struct cli *cli, json_t *event)
 {
 	const char *type = json_get_text(event, "type");
@@ -63,6 +74,12 @@ static void add_subject(struct event_names *n, struct cli *cli, json_t *event)
 		copy_field(event, "title", o, "title");
 		if (strcmp(json_get_text(event, "state"), "voting") == 0)
 			copy_field(event, "closes_ms", o, "voting_end_ms");
+	} else if (strcmp(type, "setting") == 0 &&
+		   json_object_get(event, "proposal")) {
+		o = ask(n, cli, "proposal.get",
+			cli_params_number("proposal",
+					  json_get_number(event, "proposal")));
+		add_upgrade(event, o);
 	} else if (strcmp(type, "register") == 0) {
 		o = ask(n, cli, "register.act",
 			cli_params_number("act",

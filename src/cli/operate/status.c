@@ -101,9 +101,12 @@ static void show_open(const json_t *s)
 			printf(", …");
 			break;
 		}
-		printf("%s#%" PRIu64 " (closes in %s)", i ? ", " : "",
-		       json_get_number(row, "proposal"),
-		       show_duration(clock_span_ms(now, end)));
+		printf("%s#%" PRIu64, i ? ", " : "",
+		       json_get_number(row, "proposal"));
+		if (end > now)
+			printf(" (closes in %s)", show_duration(end - now));
+		else
+			printf(" (overdue, not closed yet)");
 	}
 	printf("\nledger    %s, ",
 	       show_some(json_get_number(s, "voters"), "account"));
@@ -146,12 +149,14 @@ static void show_protocol(const struct cli *cli, const json_t *s)
 		return;
 	color_begin(cli, ready ? COLOR_GREEN : COLOR_RED);
 	printf("upgrade   protocol version %" PRIu64 " %s height %s", needed,
-	       waits	       ? "activates with an epoch, at or after"
+	       waits	       ? "is scheduled for"
 	       : height < from ? "activates at"
 			       : "is active since",
 	       show_thousands(json_get_text(protocol, "from_height")));
 	if (height < from)
 		printf(" (in %s)", show_some(from - height, "block"));
+	if (waits)
+		printf(", or later if too few validators support it");
 	if (lacking > 0)
 		printf("; %s not yet upgraded (see bcai-gov validators)",
 		       show_some(lacking, "validator"));
@@ -159,10 +164,11 @@ static void show_protocol(const struct cli *cli, const json_t *s)
 		puts("; this node supports it");
 	else
 		printf("; THIS NODE SUPPORTS ONLY VERSION %" PRIu64
-		       ": install build %s %s\n",
-		       json_get_number(protocol, "version"),
-		       show_short(json_get_text(protocol, "build")),
-		       height < from ? "before then" : "NOW");
+		       ": install a release with version %" PRIu64
+		       " %s (the proposal names build %s)\n",
+		       json_get_number(protocol, "version"), needed,
+		       height < from ? "before then" : "NOW",
+		       show_short(json_get_text(protocol, "build")));
 	color_end(cli);
 }
 

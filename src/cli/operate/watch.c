@@ -32,6 +32,9 @@ static void show_text(struct cli *cli, const char *name, const char *text)
 		fputs("  \"", stdout);
 		put_folded(text);
 		putchar('"');
+	} else if (strcmp(name, "action") == 0) {
+		fputs("  ", stdout);
+		put_folded(text);
 	} else if (strcmp(name, "closes_ms") == 0 && parse_u64(text, &ms)) {
 		printf("  closes %s", show_time(ms));
 	} else if (strcmp(name, "extended_ms") == 0 && parse_u64(text, &ms)) {
@@ -220,6 +223,13 @@ static int cmd_WATCH(struct cli *cli)
 		}
 		if (!e)
 			return CLI_EXIT_OK;
+		if (begun && e == ERR_TIMEOUT && s.until_ms &&
+		    clock_mono_ms() >= s.until_ms)
+			return cli_fail_with(
+				cli, e,
+				"stopped watching because --timeout expired",
+				"without --timeout, watch runs until it is "
+				"interrupted or has printed --count events");
 		if (!begun ||
 		    (e != ERR_UNREACHABLE && e != ERR_RPC_SLOW_READER))
 			return cli_fail(cli, &error);

@@ -63,7 +63,8 @@ enum err remote_lacks(struct remote *r, const char *what)
 	remote_refute(r, "the node did not provide %s (%s)", what,
 		      r->error.message);
 	snprintf(r->error.hint, sizeof(r->error.hint),
-		 "the node may just be lagging; try another node, or %s",
+		 "the node may be lagging, or the network may be halted; try "
+		 "another node, or %s",
 		 may_pass ? "wait longer with --timeout"
 			  : "notify its operator");
 	return ERR_CHECK_FAILED;

@@ -310,7 +310,8 @@ def test_actions_upgrade(context):
                  f"upgrade {spoken} {HASH} 1000000").data["proposal"]
     soon = node.height() + 900
     near = submit(node, "technical",
-                  f"upgrade {spoken + 1} {HASH} {soon}").data["proposal"]
+                  f"upgrade {spoken + 1} {HASH} {soon}",
+                  words=["--allow-unsupported"]).data["proposal"]
     other = submit(node, "constitutional",
                    f"validators add {HASH} 7").data["proposal"]
     net.wait_state(other, "voting")
@@ -357,5 +358,5 @@ def told_upgrade(node, spoken, when):
         [os.path.join(node.network.build, "bcai-gov"), "--socket",
          node.socket, "status"], capture_output=True, text=True, timeout=60,
         stdin=subprocess.DEVNULL, check=True).stdout
-    if f"THIS NODE SUPPORTS ONLY VERSION {spoken}: install build" not in shown:
+    if f"THIS NODE SUPPORTS ONLY VERSION {spoken}: install a release" not in shown:
         raise Failure(f"status says: {shown}")

@@ -2,6 +2,7 @@
 corrected upgrades and the byte budget."""
 
 import os
+import re
 
 import pytest
 
@@ -173,10 +174,15 @@ def test_byte_budget(context):
     number = club.open_vote()
     club.node.stop()
     club.node.start()
-    expect("the refusal", club.refusal("proposal", "amend", draft, *long_text),
-           "byte_budget")
+    resets = re.search(r"budget .*; resets (.*)", club.prints("voter", "show", "ben"))[1]
+    for mode in [], ["--dry-run"]:
+        error = club.node.cli(*map(str, ["proposal", "amend", draft, *long_text, *mode]),
+                              expect=1).data["error"]
+        expect("the refusal", error["name"], "byte_budget")
+        expect_in(f"resets at {resets}", error["hint"])
     club.run("vote", number, "for", "--as", "ben")
     club.net.end_vote(number)
     club.net.wait_state(number, "passed")
     club.net.move_on(HOUR_S)
+    club.run("proposal", "amend", draft, *long_text, "--dry-run")
     club.run("proposal", "amend", draft, *long_text)

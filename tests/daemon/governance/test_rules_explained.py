@@ -5,12 +5,16 @@ import re
 
 import pytest
 
-from lib.assertions import expect
+from lib.assertions import expect, expect_in
 from lib.club import BOARD, HOUR_S, URL, cooperative, in_days
 from lib.network import refuses, wait_until
 from lib.output import finding
+from lib.upgrade import BUILD
 
 pytestmark = pytest.mark.idle
+
+UPGRADE = ["proposal", "submit", "--as", "ana", "--title", "Upgrade", "--type", "technical",
+           "--action"]
 
 
 def test_packed_appeal(context):
@@ -72,6 +76,22 @@ def test_halt_event(context):
     club.node.start()
     club.run("vote", number, "for", "--as", "ana")
     club.expect_text(["watch", "halt", "--from", 1, "--count", 1], "deadlines extended by 2 d")
+    expect_in("after a halt; running deadlines are extended by", club.node.log())
+    refuses(club.node.cli, [
+        (["watch", "evidence", "--timeout", "1"], 7, "stopped watching"),
+        (["proposal", "cancel", str(number), "--as", "ana"], 1, "only until voting opens")])
+
+
+@pytest.mark.parametrize(("protocol", "outcome"), [(8, "closes"), (9, "is extended")])
+def test_overdue_vote(context, protocol, outcome):
+    """A vote whose end passes during a halt is shown as not closed."""
+    club = cooperative(context, params=[f"protocol={protocol}"], validators=2)
+    number = club.open_vote()
+    club.expect_text(["tally", number], absent=["overdue"])
+    club.net.nodes[1].stop()
+    club.net.move_on(90 * 24 * HOUR_S)
+    for words in ["tally", number], ["voter", "agenda", "ana"]:
+        club.expect_text(words, "no block has closed this vote yet", f"the vote {outcome} when")
 
 
 def test_timing_change(context):
@@ -90,21 +110,83 @@ def test_timing_change(context):
     club.carry(club.run(*submit)["proposal"])
     wait_until("the new value is in force", 30, lambda: re.search(
         r"consensus\.delta_ms +400 +ms .* factor 4 +normal", club.prints("params")))
+    expect_in(": consensus.delta_ms is 400", club.node.log())
+    expect_in(" constitutional ", re.search(r"halt\.min_ms .*", club.prints("params"))[0][:150])
+
+
+def test_setting_without_effect(context):
+    """`config check` accepts `check_signatures` but warns that it has no effect."""
+    club = cooperative(context)
+    check = ["config", "check", club.folder / "config.yaml", "--data-dir", club.folder]
+    check[2].write_text("workers: 1\n")
+    club.expect_text(check, "is valid", absent=["warning"])
+    check[2].write_text("check_signatures: all\n")
+    club.expect_text(check, "is valid", "check_signatures has no effect")
 
 
 def test_upgrade_cancelled(context):
     """`health` points out a mistyped version, and a proposal cancels the upgrade."""
     club = cooperative(context)
     upgrade = ["--type", "technical", "--action"]
-    club.carry(club.open_vote(*upgrade, f"upgrade 90 {'ab' * 32} 1000000"))
+    mistyped = f"upgrade 90 {BUILD} 1000000"
+    refuses(club.node.cli, [([*UPGRADE, "upgrade cancel"], 1, "no upgrade is scheduled")])
+    club.expect_text([*UPGRADE, mistyped, "--dry-run"], "warning: version 90 may be mistyped")
+    club.carry(club.open_vote(*upgrade, mistyped))
+    refuses(club.node.cli, [([*UPGRADE, "upgrade cancel 90"], 1, "not the scheduled version")])
+    club.run(*UPGRADE, "upgrade cancel 9", "--dry-run")
 
     def health():
         return finding(club.node.cli("health").data["checks"], "upgrade")["text"]
     expect(health(), "if the version is mistyped" in health(), True)
-    number = club.open_vote(*upgrade, "upgrade cancel 9")
+    number = club.open_vote(*upgrade, "upgrade cancel")
     club.expect_text(["proposal", "show", number], "cancel the scheduled upgrade", "(immediately)")
     club.carry(number)
     expect("afterwards", health(), "none scheduled; protocol version 9")
+    wait_until("the log withdraws its warning", 30,
+               lambda: "upgrade no longer needed: protocol version 90" in club.node.log())
+    club.expect_text(["watch", "setting", "--from", 1, "--count", 2],
+                     "version 90 from height 1000000", "cancel the scheduled upgrade")
+
+
+def test_upgrade_mistakes(context):
+    """Before version 9, an unsupported version and a cancellation are refused, also in a
+    dry run. A height that is too near causes a warning, and explains the failure."""
+    club = cooperative(context, params=["protocol=8", "consensus.heartbeat_ms=3600000"])
+    unsupported = club.node.status()["protocol"]["version"] + 1
+    later, far = (f"upgrade {n} {BUILD} 1000000" for n in (unsupported, unsupported + 9))
+    for mode in [], ["--dry-run"]:
+        refuses(club.node.cli, [
+            ([*UPGRADE, later, "--yes", *mode], 1, "may be mistyped"),
+            ([*UPGRADE, far, "--allow-unsupported", *mode], 1, "may be mistyped"),
+            ([*UPGRADE, "upgrade cancel 8", *mode], 1, "requires protocol version 9")])
+    club.expect_text([*UPGRADE, later, "--allow-unsupported", "--dry-run"], "cannot lower",
+                     absent=["the proposal fails if"])
+    height = club.node.height() + 12
+    words = [*UPGRADE, f"upgrade 9 {BUILD} {height}", "--until", in_days(3)]
+    club.expect_text(words, f"the proposal fails if the network reaches height {height}")
+    club.net.wait_state(1, "voting")
+    while club.node.height() < height:
+        club.run("vote", 1, "for", "--as", "ana")
+    club.net.vote(["1", "for"], BOARD)
+    club.net.end_vote(1)
+    club.net.wait_state(1, "execution-failed")
+    club.expect_text(["proposal", "show", 1], "height was reached before the execution")
+
+
+def test_upgrade_activation(context):
+    """The log and `health` report the height from which a new version is active."""
+    club = cooperative(context, params=["protocol=8", "consensus.heartbeat_ms=3600000"])
+    height = club.node.height() + 14
+    club.carry(club.run(*UPGRADE, f"upgrade 9 {BUILD} {height}")["proposal"])
+    club.expect_text(["status"], f"version 9 is scheduled for height {height}")
+    number = club.open_vote()
+    for _ in range(height - club.node.height() + 1):
+        club.run("vote", number, "for", "--as", "ana")
+    since = wait_until("the version is active", 30, lambda: re.search(
+        r"protocol version 9 is active from height (\d+)", club.node.log()))[1]
+    club.run("vote", number, "for", "--as", "ben")
+    expect("health", finding(club.node.cli("health").data["checks"], "upgrade")["text"],
+           f"none scheduled; protocol version 9 is active since height {since}")
 
 
 @pytest.mark.slow
