@@ -158,6 +158,8 @@ static const struct rpc_field SETTING_EVENT[] = {
 	{"account", "hash or absent",
 	 "Public key of the proposer, or of the validator that leaves or is "
 	 "removed; absent if no account is involved"},
+	{"proposal", "number or absent",
+	 "For an upgrade, the proposal that scheduled or cancelled it"},
 	{"epoch", "decimal or absent",
 	 "Consensus epoch to which a change of the validator set refers; "
 	 "otherwise absent"},

@@ -75,6 +75,8 @@ static void put_setting(json_t *o, const struct admin_event *e)
 		json_put(o, "account", json_key(&e->account));
 	if (e->amount > 0)
 		json_put(o, "epoch", json_u64(e->amount));
+	if (e->proposal > 0)
+		json_put(o, "proposal", json_count(e->proposal));
 }
 
 /* `number` is the chain's id, a nonce, a height, or micro-tokens. */

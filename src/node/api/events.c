@@ -94,6 +94,19 @@ static void fill_chain(struct admin_event *ev, const struct governance_event *e)
 						: chain_step_name(e->from);
 }
 
+/* The proposal that caused the change being reported: its own change of state
+ * is stored after the effects of its actions. */
+static uint32_t executed_proposal(const struct telling *t)
+{
+	for (size_t i = t->told; i < t->change_count; i++) {
+		const struct governance_event *e = &t->changes[i].event;
+
+		if (e->kind == EVENT_STATE && e->state == STATE_EXECUTED)
+			return e->proposal;
+	}
+	return 0;
+}
+
 static void tell_change(struct telling *t, const struct stored_event *stored)
 {
 	const struct governance_event *e = &stored->event;
@@ -143,6 +156,8 @@ static void tell_change(struct telling *t, const struct stored_event *stored)
 	case EVENT_SETTING:
 		ev.type = ADMIN_EVENT_SETTING;
 		ev.reason = action_kind_name(e->from);
+		if (e->from == ACTION_UPGRADE)
+			ev.proposal = executed_proposal(t);
 		break;
 	case EVENT_VALIDATORS:
 		ev.type = ADMIN_EVENT_SETTING;

@@ -96,6 +96,12 @@ static void check_upgrade(struct admin_check *out, const struct node *n)
 			 governance_protocol(ledger_governance(n->ledger), 0));
 		return;
 	}
+	if (out->ok && commit_durable_height(n) >= plan->height) {
+		snprintf(out->text, sizeof(out->text),
+			 "none scheduled; protocol version %u is active %s",
+			 plan->version, when);
+		return;
+	}
 	snprintf(out->text, sizeof(out->text),
 		 "protocol version %u is required %s; this node supports up to "
 		 "version %u",
