@@ -1,5 +1,8 @@
 ACLOCAL_AMFLAGS = -I m4
-AM_CFLAGS = $(OUR_CFLAGS)
+# Test programs should use these flags, without _CFLAGS of their own. Automake
+# compiles a shared fixture again for every program that has its own flags.
+AM_CFLAGS = $(OUR_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS) $(PROTOBUF_C_CFLAGS) \
+	$(SODIUM_CFLAGS)
 AM_LDFLAGS = $(OUR_LDFLAGS)
 AM_CPPFLAGS = -D_GNU_SOURCE= -I$(srcdir)/src -I$(srcdir) -I$(builddir)
 

@@ -28,7 +28,6 @@ CONSENSUS_BENCH = tests/unit/support/consensus_bench.h
 if HAVE_CMOCKA
 check_LIBRARIES += tests/unit/libconsensus_bench.a
 tests_unit_libconsensus_bench_a_SOURCES = tests/unit/support/consensus_bench.c
-tests_unit_libconsensus_bench_a_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 CONSENSUS_TESTS = test_consensus test_consensus_clocks \
 	test_consensus_edges test_consensus_host \
 	test_consensus_messages test_consensus_parts test_consensus_reasons \
@@ -37,40 +36,30 @@ CONSENSUS_TESTS = test_consensus test_consensus_clocks \
 check_PROGRAMS += $(CONSENSUS_TESTS)
 TESTS += $(CONSENSUS_TESTS)
 test_consensus_SOURCES = tests/unit/consensus/test_consensus.c $(CONSENSUS_BENCH)
-test_consensus_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_consensus_LDADD = $(CONSENSUS_TEST_LIBS)
 test_consensus_clocks_SOURCES = tests/unit/consensus/test_consensus_clocks.c
-test_consensus_clocks_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_consensus_clocks_LDADD = $(CONSENSUS_TEST_LIBS)
 test_consensus_edges_SOURCES = tests/unit/consensus/test_consensus_edges.c \
 	$(CONSENSUS_BENCH)
-test_consensus_edges_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_consensus_edges_LDADD = $(CONSENSUS_TEST_LIBS)
 test_consensus_host_SOURCES = tests/unit/consensus/test_consensus_host.c \
 	$(CONSENSUS_BENCH)
-test_consensus_host_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_consensus_host_LDADD = $(CONSENSUS_TEST_LIBS)
 test_consensus_messages_SOURCES = tests/unit/consensus/test_consensus_messages.c \
 	$(CONSENSUS_BENCH)
-test_consensus_messages_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_consensus_messages_LDADD = $(CONSENSUS_TEST_LIBS)
 test_consensus_parts_SOURCES = tests/unit/consensus/test_consensus_parts.c
-test_consensus_parts_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_consensus_parts_LDADD = $(CONSENSUS_TEST_LIBS)
 test_consensus_reasons_SOURCES = tests/unit/consensus/test_consensus_reasons.c \
 	$(CONSENSUS_BENCH)
-test_consensus_reasons_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_consensus_reasons_LDADD = $(CONSENSUS_TEST_LIBS)
 test_consensus_recall_SOURCES = tests/unit/consensus/test_consensus_recall.c \
 	$(CONSENSUS_BENCH)
-test_consensus_recall_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_consensus_recall_LDADD = $(CONSENSUS_TEST_LIBS)
 test_consensus_scars_SOURCES = tests/unit/consensus/test_consensus_scars.c \
 	$(CONSENSUS_BENCH)
-test_consensus_scars_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_consensus_scars_LDADD = $(CONSENSUS_TEST_LIBS)
 test_consensus_seal_SOURCES = tests/unit/consensus/test_consensus_seal.c \
 	$(CONSENSUS_BENCH)
-test_consensus_seal_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_consensus_seal_LDADD = $(CONSENSUS_TEST_LIBS)
 endif

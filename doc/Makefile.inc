@@ -6,6 +6,5 @@ if HAVE_CMOCKA
 check_PROGRAMS += test_spec
 TESTS += test_spec
 test_spec_SOURCES = tests/unit/ledger/test_spec.c
-test_spec_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_spec_LDADD = $(LEDGER_LIBS) $(CMOCKA_LIBS)
 endif

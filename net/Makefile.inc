@@ -29,60 +29,54 @@ if HAVE_CMOCKA
 check_PROGRAMS += test_net
 TESTS += test_net
 test_net_SOURCES = tests/unit/net/test_net.c $(NET_FIXTURE)
-test_net_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_net_LDADD = $(NET_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_net_clocks
 TESTS += test_net_clocks
 test_net_clocks_SOURCES = tests/unit/net/test_net_clocks.c
-test_net_clocks_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(ZMQ_CFLAGS)
+test_net_clocks_CFLAGS = $(AM_CFLAGS) $(ZMQ_CFLAGS)
 test_net_clocks_LDADD = $(NET_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_net_codec
 TESTS += test_net_codec
 test_net_codec_SOURCES = tests/unit/net/test_net_codec.c
-test_net_codec_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_net_codec_LDADD = $(NET_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_net_book
 TESTS += test_net_book
 test_net_book_SOURCES = tests/unit/net/test_net_book.c
-test_net_book_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_net_book_LDADD = $(NET_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_net_hostile
 TESTS += test_net_hostile
 test_net_hostile_SOURCES = tests/unit/net/test_net_hostile.c $(NET_FIXTURE)
-test_net_hostile_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(ZMQ_CFLAGS)
+test_net_hostile_CFLAGS = $(AM_CFLAGS) $(ZMQ_CFLAGS)
 test_net_hostile_LDADD = $(NET_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_net_abuse
 TESTS += test_net_abuse
 test_net_abuse_SOURCES = tests/unit/net/test_net_abuse.c $(NET_FIXTURE)
-test_net_abuse_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(ZMQ_CFLAGS)
+test_net_abuse_CFLAGS = $(AM_CFLAGS) $(ZMQ_CFLAGS)
 test_net_abuse_LDADD = $(NET_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_net_time
 TESTS += test_net_time
 test_net_time_SOURCES = tests/unit/net/test_net_time.c $(NET_FIXTURE)
-test_net_time_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_net_time_LDADD = $(NET_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_net_seen
 TESTS += test_net_seen
 test_net_seen_SOURCES = tests/unit/net/test_net_seen.c $(NET_FIXTURE)
-test_net_seen_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_net_seen_LDADD = $(NET_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_net_cut
 TESTS += test_net_cut
 test_net_cut_SOURCES = tests/unit/net/test_net_cut.c $(NET_FIXTURE)
-test_net_cut_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_net_cut_LDADD = $(NET_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_zap
 TESTS += test_zap
 test_zap_SOURCES = tests/unit/net/test_zap.c
-test_zap_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(ZMQ_CFLAGS)
+test_zap_CFLAGS = $(AM_CFLAGS) $(ZMQ_CFLAGS)
 test_zap_LDADD = $(NET_LIBS) $(CMOCKA_LIBS)
 endif

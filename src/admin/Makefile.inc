@@ -63,21 +63,17 @@ TESTS += test_admin test_admin_events test_admin_lists test_spec_rpc \
 	test_admin_chains
 test_admin_SOURCES = tests/unit/admin/test_admin.c $(ADMIN_FIXTURE)
 test_admin_events_SOURCES = tests/unit/admin/test_admin_events.c $(ADMIN_FIXTURE)
-test_admin_events_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_admin_events_LDADD = $(test_admin_LDADD)
 test_admin_lists_SOURCES = tests/unit/admin/test_admin_lists.c $(ADMIN_FIXTURE) \
 	tests/unit/support/ledger_fixture.c tests/unit/support/ledger_fixture.h
-test_admin_lists_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_admin_lists_LDADD = $(test_admin_LDADD)
 check_PROGRAMS += test_json
 TESTS += test_json
 test_json_SOURCES = tests/unit/admin/test_json.c
-test_json_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_json_LDADD = $(test_admin_LDADD)
 check_PROGRAMS += test_overview
 TESTS += test_overview
 test_overview_SOURCES = tests/unit/admin/test_overview.c
-test_overview_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_overview_LDADD = $(test_admin_LDADD)
 test_spec_rpc_SOURCES = tests/unit/admin/test_spec_rpc.c $(ADMIN_FIXTURE) \
 	tests/unit/support/talkative_fixture.c tests/unit/support/talkative_fixture.h \
@@ -86,11 +82,8 @@ test_spec_rpc_SOURCES = tests/unit/admin/test_spec_rpc.c $(ADMIN_FIXTURE) \
 test_admin_chains_SOURCES = tests/unit/admin/test_admin_chains.c $(ADMIN_FIXTURE) \
 	tests/unit/support/talkative_fixture.c tests/unit/support/talkative_fixture.h \
 	tests/unit/support/ledger_fixture.c tests/unit/support/ledger_fixture.h
-test_admin_chains_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_admin_chains_LDADD = $(test_admin_LDADD)
-test_spec_rpc_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_spec_rpc_LDADD = $(test_admin_LDADD)
-test_admin_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_admin_LDADD = libadmin.a libmonitor.a $(GENESIS_LIBS) $(PROTO_LIBS) $(JANSSON_LIBS) \
 	$(EV_LIBS) $(CMOCKA_LIBS)
 endif

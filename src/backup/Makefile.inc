@@ -15,6 +15,5 @@ if HAVE_CMOCKA
 check_PROGRAMS += test_backup
 TESTS += test_backup
 test_backup_SOURCES = tests/unit/backup/test_backup.c
-test_backup_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_backup_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 endif

@@ -35,25 +35,20 @@ if HAVE_CMOCKA
 check_PROGRAMS += test_base test_files test_json_bounds test_sheet
 TESTS += test_base test_files test_json_bounds test_sheet
 test_base_SOURCES = tests/unit/base/test_base.c
-test_base_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_base_LDADD = libbase.a $(CMOCKA_LIBS)
 test_files_SOURCES = tests/unit/base/test_files.c
-test_files_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_files_LDADD = libbase.a $(CMOCKA_LIBS)
 test_json_bounds_SOURCES = tests/unit/base/test_json_bounds.c
-test_json_bounds_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_json_bounds_LDADD = libbase.a $(CMOCKA_LIBS)
 test_sheet_SOURCES = tests/unit/base/test_sheet.c
-test_sheet_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_sheet_LDADD = $(SHEET_LIBS) $(CMOCKA_LIBS)
 
 # The second program is compiled without config.h, so it tests the fallbacks.
 check_PROGRAMS += test_libc test_libc_fallbacks
 TESTS += test_libc test_libc_fallbacks
 test_libc_SOURCES = tests/unit/base/test_libc.c
-test_libc_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_libc_LDADD = libbase.a $(CMOCKA_LIBS)
 test_libc_fallbacks_SOURCES = tests/unit/base/test_libc.c src/base/libc.c
-test_libc_fallbacks_CFLAGS = $(test_libc_CFLAGS) -UHAVE_CONFIG_H
+test_libc_fallbacks_CFLAGS = $(AM_CFLAGS) -UHAVE_CONFIG_H
 test_libc_fallbacks_LDADD = $(CMOCKA_LIBS)
 endif

@@ -45,33 +45,27 @@ if HAVE_CMOCKA
 check_PROGRAMS += test_fees test_journal
 TESTS += test_fees test_journal
 test_fees_SOURCES = tests/unit/chain/test_fees.c
-test_fees_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_fees_LDADD = $(CHAIN_LIBS) $(CMOCKA_LIBS)
 test_journal_SOURCES = tests/unit/chain/test_journal.c
-test_journal_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_journal_LDADD = $(CHAIN_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_chain_answer
 TESTS += test_chain_answer
 test_chain_answer_SOURCES = tests/unit/chain/test_chain_answer.c
-test_chain_answer_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_chain_answer_LDADD = $(CHAIN_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_chain_budget
 TESTS += test_chain_budget
 test_chain_budget_SOURCES = tests/unit/chain/test_chain_budget.c
-test_chain_budget_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_chain_budget_LDADD = $(CHAIN_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_chain_codec
 TESTS += test_chain_codec
 test_chain_codec_SOURCES = tests/unit/chain/test_chain_codec.c
-test_chain_codec_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_chain_codec_LDADD = $(CHAIN_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_chain_contracts
 TESTS += test_chain_contracts
 test_chain_contracts_SOURCES = tests/unit/chain/test_chain_contracts.c
-test_chain_contracts_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_chain_contracts_LDADD = $(CHAIN_LIBS) $(CMOCKA_LIBS)
 endif

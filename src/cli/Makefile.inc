@@ -170,38 +170,32 @@ if HAVE_CMOCKA
 check_PROGRAMS += test_cli
 TESTS += test_cli
 test_cli_SOURCES = tests/unit/cli/test_cli.c
-test_cli_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS) \
-	-DSHARED_DATA='"$(abs_srcdir)/../shared/data"'
+test_cli_CFLAGS = $(AM_CFLAGS) -DSHARED_DATA='"$(abs_srcdir)/../shared/data"'
 test_cli_LDADD = $(CLI_LIBS) libbase.a $(LIBCYAML_LIBS) \
 	$(CMOCKA_LIBS)
 
 check_PROGRAMS += test_action_spec
 TESTS += test_action_spec
 test_action_spec_SOURCES = tests/unit/cli/test_action_spec.c
-test_action_spec_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_action_spec_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_member_words
 TESTS += test_member_words
 test_member_words_SOURCES = tests/unit/cli/test_member_words.c
-test_member_words_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_member_words_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_chain_config
 TESTS += test_chain_config
 test_chain_config_SOURCES = tests/unit/cli/test_chain_config.c
-test_chain_config_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_chain_config_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_founders
 TESTS += test_founders
 test_founders_SOURCES = tests/unit/cli/test_founders.c
-test_founders_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_founders_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_history
 TESTS += test_history
 test_history_SOURCES = tests/unit/cli/test_history.c $(EPOCHS_FIXTURE)
-test_history_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_history_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
 endif

@@ -32,7 +32,6 @@ if HAVE_CMOCKA
 check_PROGRAMS += test_config
 TESTS += test_config
 test_config_SOURCES = tests/unit/config/test_config.c
-test_config_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_config_LDADD = libconfig.a $(NET_LIBS) $(CHAIN_LIBS) $(CRYPTO_LIBS) \
 	$(LIBCYAML_LIBS) \
 	$(CMOCKA_LIBS)

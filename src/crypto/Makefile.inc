@@ -24,16 +24,12 @@ check_PROGRAMS += test_crypto test_evm test_keystore test_sign_rule
 TESTS += test_crypto test_evm test_keystore test_sign_rule
 test_crypto_SOURCES = tests/unit/crypto/test_crypto.c $(VECTORS)
 test_crypto_CPPFLAGS = $(AM_CPPFLAGS) -DBCAI_SHARED='"$(abs_srcdir)/../shared"'
-test_crypto_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_crypto_LDADD = $(CRYPTO_LIBS) $(JANSSON_LIBS) $(CMOCKA_LIBS)
 test_evm_SOURCES = tests/unit/crypto/test_evm.c $(VECTORS)
 test_evm_CPPFLAGS = $(test_crypto_CPPFLAGS)
-test_evm_CFLAGS = $(test_crypto_CFLAGS) $(SODIUM_CFLAGS)
 test_evm_LDADD = $(test_crypto_LDADD)
 test_sign_rule_SOURCES = tests/unit/crypto/test_sign_rule.c
-test_sign_rule_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(SODIUM_CFLAGS)
 test_sign_rule_LDADD = $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 test_keystore_SOURCES = tests/unit/crypto/test_keystore.c
-test_keystore_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_keystore_LDADD = $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 endif

@@ -41,53 +41,45 @@ if HAVE_CMOCKA
 check_PROGRAMS += test_blockstore
 TESTS += test_blockstore
 test_blockstore_SOURCES = tests/unit/db/test_blockstore.c
-test_blockstore_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_blockstore_LDADD = libnode.a libdb.a $(STORAGE_LIBS) $(LEDGER_LIBS) \
 	$(CRYPTO_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_stake_maturity
 TESTS += test_stake_maturity
 test_stake_maturity_SOURCES = tests/unit/db/test_stake_maturity.c
-test_stake_maturity_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_stake_maturity_LDADD = $(test_blockstore_LDADD)
 
 check_PROGRAMS += test_compaction
 TESTS += test_compaction
 test_compaction_SOURCES = tests/unit/db/test_compaction.c
-test_compaction_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_compaction_LDADD = $(test_blockstore_LDADD)
 
 check_PROGRAMS += test_verify_pool
 TESTS += test_verify_pool
 test_verify_pool_SOURCES = tests/unit/db/test_verify_pool.c
-test_verify_pool_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_verify_pool_LDADD = libdb.a $(PROTO_LIBS) $(LEDGER_LIBS) $(PTHREAD_LIBS) \
 	$(CMOCKA_LIBS)
 
 check_PROGRAMS += test_prune
 TESTS += test_prune
 test_prune_SOURCES = tests/unit/db/test_prune.c $(NODE_FIXTURE)
-test_prune_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_prune_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_closed_ballots
 TESTS += test_closed_ballots
 test_closed_ballots_SOURCES = tests/unit/db/test_closed_ballots.c \
 	tests/unit/support/governance_fixture.c tests/unit/support/governance_fixture.h
-test_closed_ballots_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_closed_ballots_LDADD = libnode.a libdb.a $(STORAGE_LIBS) $(LEDGER_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_retired_records
 TESTS += test_retired_records
 test_retired_records_SOURCES = tests/unit/db/test_retired_records.c \
 	tests/unit/support/governance_fixture.c tests/unit/support/governance_fixture.h
-test_retired_records_CFLAGS = $(test_closed_ballots_CFLAGS) $(JANSSON_CFLAGS)
 test_retired_records_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_ballot_packing
 TESTS += test_ballot_packing
 test_ballot_packing_SOURCES = tests/unit/db/test_ballot_packing.c \
 	tests/unit/support/governance_fixture.c tests/unit/support/governance_fixture.h
-test_ballot_packing_CFLAGS = $(test_closed_ballots_CFLAGS)
 test_ballot_packing_LDADD = $(test_closed_ballots_LDADD)
 endif

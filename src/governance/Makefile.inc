@@ -112,8 +112,6 @@ tests_unit_libgovernance_fixtures_a_SOURCES = \
 	tests/unit/support/validators_fixture.c \
 	tests/unit/support/mainchain_fixture.c \
 	tests/unit/support/action_samples.c
-tests_unit_libgovernance_fixtures_a_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
-GOVERNANCE_TEST_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 GOVERNANCE_TEST_LDADD = tests/unit/libgovernance_fixtures.a \
 	$(GOVERNANCE_LIBS) $(CMOCKA_LIBS)
 
@@ -160,163 +158,126 @@ check_PROGRAMS += $(governance_tests)
 TESTS += $(governance_tests)
 test_governance_actions_SOURCES = tests/unit/governance/test_governance_actions.c \
 	$(GOVERNANCE_FIXTURE) $(ACTION_SAMPLES)
-test_governance_actions_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_actions_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_ballots_SOURCES = tests/unit/governance/test_governance_ballots.c \
 	$(GOVERNANCE_FIXTURE)
-test_governance_ballots_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_ballots_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_candidates_SOURCES = tests/unit/governance/test_governance_candidates.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_VALIDATORS)
-test_governance_candidates_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_candidates_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_carry_SOURCES = tests/unit/governance/test_governance_carry.c \
 	tests/unit/support/governance_naive.c tests/unit/support/governance_naive.h \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_RECOUNT)
-test_governance_carry_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_carry_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_cast_SOURCES = tests/unit/governance/test_governance_cast.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_RECOUNT)
-test_governance_cast_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_cast_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_voter_power_SOURCES = tests/unit/governance/test_governance_voter_power.c \
 	$(GOVERNANCE_FIXTURE)
-test_governance_voter_power_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_voter_power_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_council_SOURCES = tests/unit/governance/test_governance_council.c \
 	$(GOVERNANCE_FIXTURE)
-test_governance_council_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_council_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_damage_SOURCES = tests/unit/governance/test_governance_damage.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_WORLD)
-test_governance_damage_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_damage_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_index_SOURCES = tests/unit/governance/test_governance_index.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_WORLD)
-test_governance_index_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_index_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_delegate_SOURCES = tests/unit/governance/test_governance_delegate.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_WORLD)
-test_governance_delegate_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_delegate_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_demo_SOURCES = tests/unit/governance/test_governance_demo.c \
 	$(GOVERNANCE_FIXTURE)
-test_governance_demo_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_demo_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_detect_SOURCES = tests/unit/governance/test_governance_detect.c \
 	$(GOVERNANCE_FIXTURE)
-test_governance_detect_CFLAGS = $(GOVERNANCE_TEST_CFLAGS) \
+test_governance_detect_CFLAGS = $(AM_CFLAGS) \
 	-DSHARED_DATA='"$(abs_srcdir)/../shared/data"'
 test_governance_detect_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_execute_SOURCES = tests/unit/governance/test_governance_execute.c \
 	$(GOVERNANCE_FIXTURE) $(ACTION_SAMPLES)
-test_governance_execute_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_execute_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_ends_SOURCES = tests/unit/governance/test_governance_ends.c \
 	$(GOVERNANCE_FIXTURE)
-test_governance_ends_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_ends_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_halt_SOURCES = tests/unit/governance/test_governance_halt.c \
 	$(MEMBERS_FIXTURE)
-test_governance_halt_CFLAGS = $(test_ledger_CFLAGS)
 test_governance_halt_LDADD = $(test_ledger_LDADD)
 test_governance_life_SOURCES = tests/unit/governance/test_governance_life.c \
 	$(GOVERNANCE_FIXTURE)
-test_governance_life_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_life_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_change_preview_SOURCES = tests/unit/governance/test_governance_change_preview.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_VALIDATORS)
-test_governance_change_preview_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_change_preview_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_params_SOURCES = tests/unit/governance/test_governance_params.c \
 	$(GOVERNANCE_FIXTURE)
-test_governance_params_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_params_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_payload_SOURCES = tests/unit/governance/test_governance_payload.c \
 	$(GOVERNANCE_FIXTURE)
-test_governance_payload_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_payload_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_queue_SOURCES = tests/unit/governance/test_governance_queue.c \
 	$(GOVERNANCE_FIXTURE)
-test_governance_queue_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_queue_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_records_SOURCES = tests/unit/governance/test_governance_records.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_RECOUNT) $(GOVERNANCE_WORLD)
-test_governance_records_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_records_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_replay_SOURCES = tests/unit/governance/test_governance_replay.c \
 	$(GOVERNANCE_FIXTURE)
-test_governance_replay_CFLAGS = $(GOVERNANCE_TEST_CFLAGS) \
+test_governance_replay_CFLAGS = $(AM_CFLAGS) \
 	-DSHARED_DATA='"$(abs_srcdir)/../shared/data"'
 test_governance_replay_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_slots_SOURCES = tests/unit/governance/test_governance_slots.c \
 	$(GOVERNANCE_FIXTURE)
-test_governance_slots_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_slots_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_statutes_SOURCES = tests/unit/governance/test_governance_statutes.c \
 	$(MEMBERS_FIXTURE)
-test_governance_statutes_CFLAGS = $(test_ledger_CFLAGS)
 test_governance_statutes_LDADD = $(test_ledger_LDADD)
 test_governance_stake_SOURCES = tests/unit/governance/test_governance_stake.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_WORLD)
-test_governance_stake_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_stake_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_submissions_SOURCES = \
 	tests/unit/governance/test_governance_submissions.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_WORLD)
-test_governance_submissions_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_submissions_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_tally_SOURCES = tests/unit/governance/test_governance_tally.c \
 	$(GOVERNANCE_FIXTURE)
-test_governance_tally_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_tally_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_timing_SOURCES = tests/unit/governance/test_governance_timing.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
-test_governance_timing_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_timing_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_transitions_SOURCES = tests/unit/governance/test_governance_transitions.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
-test_governance_transitions_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_transitions_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_offences_SOURCES = tests/unit/governance/test_governance_offences.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_VALIDATORS)
-test_governance_offences_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_offences_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_validators_SOURCES = tests/unit/governance/test_governance_validators.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_VALIDATORS)
-test_governance_validators_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_validators_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_versions_SOURCES = tests/unit/governance/test_governance_versions.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_VALIDATORS)
-test_governance_versions_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_versions_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_watch_SOURCES = tests/unit/governance/test_governance_watch.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_WORLD)
-test_governance_watch_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_watch_LDADD = $(GOVERNANCE_TEST_LDADD)
 check_PROGRAMS += test_table_hash
 TESTS += test_table_hash
 test_table_hash_SOURCES = tests/unit/crypto/test_table_hash.c
-test_table_hash_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_table_hash_LDADD = $(GOVERNANCE_LIBS) $(CMOCKA_LIBS)
 test_mainchain_SOURCES = tests/unit/governance/bridge/test_mainchain.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
-test_mainchain_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_mainchain_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_mainchain_anchors_SOURCES = tests/unit/governance/bridge/test_mainchain_anchors.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
-test_mainchain_anchors_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_mainchain_anchors_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_mainchain_cancel_SOURCES = tests/unit/governance/bridge/test_mainchain_cancel.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
-test_mainchain_cancel_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_mainchain_cancel_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_mainchain_members_SOURCES = tests/unit/governance/bridge/test_mainchain_members.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
-test_mainchain_members_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_mainchain_members_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_mainchain_stake_SOURCES = tests/unit/governance/bridge/test_mainchain_stake.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
-test_mainchain_stake_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_mainchain_stake_LDADD = $(GOVERNANCE_TEST_LDADD)
 endif

@@ -54,20 +54,17 @@ if HAVE_CMOCKA
 check_PROGRAMS += test_http_calls
 TESTS += test_http_calls
 test_http_calls_SOURCES = tests/unit/http/test_http_calls.c
-test_http_calls_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_http_calls_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=clock_mono_ms
 test_http_calls_LDADD = $(HTTP_TEST_LIBS) $(CMOCKA_LIBS)
 endif
 
 check_PROGRAMS += tests/fuzz/replay_http
 tests_fuzz_replay_http_SOURCES = tests/fuzz/fuzz_http.c tests/fuzz/replay.c
-tests_fuzz_replay_http_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 tests_fuzz_replay_http_LDADD = $(HTTP_TEST_LIBS)
 
 if LIBFUZZER
 noinst_PROGRAMS += tests/fuzz/fuzz_http
 tests_fuzz_fuzz_http_SOURCES = tests/fuzz/fuzz_http.c
-tests_fuzz_fuzz_http_CFLAGS = $(tests_fuzz_replay_http_CFLAGS)
 tests_fuzz_fuzz_http_LDADD = $(HTTP_TEST_LIBS)
 tests_fuzz_fuzz_http_LDFLAGS = $(LIBFUZZER_LINK)
 endif

@@ -42,43 +42,36 @@ check_PROGRAMS += release_now release_later
 TESTS += tests/unit/scripts/test_releases.sh
 EXTRA_DIST += tests/unit/scripts/test_releases.sh
 release_now_SOURCES = tests/unit/support/release.c $(LEDGER_FIXTURE)
-release_now_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 release_now_LDADD = $(GENESIS_LIBS) $(CMOCKA_LIBS)
 release_later_SOURCES = $(release_now_SOURCES) $(libgovernance_a_SOURCES) \
 	$(libledger_a_SOURCES) $(libgenesis_a_SOURCES) \
 	tests/unit/support/later/governance/params_later.h
 release_later_CPPFLAGS = -I$(srcdir)/tests/unit/support/later $(AM_CPPFLAGS)
-release_later_CFLAGS = $(release_now_CFLAGS)
 release_later_LDADD = libconsensus.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_tx
 TESTS += test_tx
 test_tx_SOURCES = tests/unit/ledger/test_tx.c
-test_tx_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_tx_LDADD = $(LEDGER_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_checkpoint
 TESTS += test_checkpoint
 test_checkpoint_SOURCES = tests/unit/ledger/test_checkpoint.c $(LEDGER_FIXTURE)
-test_checkpoint_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_checkpoint_LDADD = $(LEDGER_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_genesis
 TESTS += test_genesis
 test_genesis_SOURCES = tests/unit/ledger/test_genesis.c
-test_genesis_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_genesis_LDADD = $(GENESIS_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_ledger
 TESTS += test_ledger
 test_ledger_SOURCES = tests/unit/ledger/test_ledger.c $(LEDGER_FIXTURE)
-test_ledger_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_ledger_LDADD = $(LEDGER_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_budget
 TESTS += test_budget
 test_budget_SOURCES = tests/unit/ledger/test_budget.c $(MEMBERS_FIXTURE)
-test_budget_CFLAGS = $(test_ledger_CFLAGS)
 test_budget_LDADD = $(test_ledger_LDADD)
 
 VOUCH_FIXTURE = tests/unit/support/vouch_fixture.c tests/unit/support/vouch_fixture.h
@@ -86,66 +79,55 @@ VOUCH_FIXTURE = tests/unit/support/vouch_fixture.c tests/unit/support/vouch_fixt
 check_PROGRAMS += test_vouch
 TESTS += test_vouch
 test_vouch_SOURCES = tests/unit/ledger/test_vouch.c $(VOUCH_FIXTURE)
-test_vouch_CFLAGS = $(test_ledger_CFLAGS)
 test_vouch_LDADD = $(test_ledger_LDADD)
 
 check_PROGRAMS += test_judge
 TESTS += test_judge
 test_judge_SOURCES = tests/unit/ledger/test_judge.c $(LEDGER_FIXTURE) $(VOUCH_FIXTURE)
-test_judge_CFLAGS = $(test_ledger_CFLAGS)
 test_judge_LDADD = $(test_ledger_LDADD)
 
 check_PROGRAMS += test_ledger_epochs
 TESTS += test_ledger_epochs
 test_ledger_epochs_SOURCES = tests/unit/ledger/test_ledger_epochs.c $(LEDGER_FIXTURE)
-test_ledger_epochs_CFLAGS = $(test_ledger_CFLAGS)
 test_ledger_epochs_LDADD = $(test_ledger_LDADD)
 
 check_PROGRAMS += test_epoch_seal
 TESTS += test_epoch_seal
 test_epoch_seal_SOURCES = tests/unit/ledger/test_epoch_seal.c
-test_epoch_seal_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_epoch_seal_LDADD = $(LEDGER_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_epoch_proofs
 TESTS += test_epoch_proofs
 test_epoch_proofs_SOURCES = tests/unit/ledger/test_epoch_proofs.c $(EPOCHS_FIXTURE)
-test_epoch_proofs_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_epoch_proofs_LDADD = $(LEDGER_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_receipt
 TESTS += test_receipt
 test_receipt_SOURCES = tests/unit/ledger/test_receipt.c $(EPOCHS_FIXTURE)
-test_receipt_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_receipt_LDADD = $(LEDGER_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_statetree
 TESTS += test_statetree
 test_statetree_SOURCES = tests/unit/ledger/test_statetree.c
-test_statetree_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_statetree_LDADD = libledger.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_statetree_pins
 TESTS += test_statetree_pins
 test_statetree_pins_SOURCES = tests/unit/ledger/test_statetree_pins.c
-test_statetree_pins_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_statetree_pins_LDADD = $(test_statetree_LDADD)
 
 check_PROGRAMS += test_snapshot
 TESTS += test_snapshot
 test_snapshot_SOURCES = tests/unit/ledger/test_snapshot.c
-test_snapshot_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_snapshot_LDADD = $(LEDGER_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_batch_fault
 TESTS += test_batch_fault
 test_batch_fault_SOURCES = tests/unit/ledger/test_batch_fault.c
-test_batch_fault_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_batch_fault_LDADD = $(LEDGER_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_merkle
 TESTS += test_merkle
 test_merkle_SOURCES = tests/unit/ledger/test_merkle.c
-test_merkle_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_merkle_LDADD = $(LEDGER_LIBS) $(CMOCKA_LIBS)
 endif

@@ -106,75 +106,63 @@ if HAVE_CMOCKA
 check_PROGRAMS += test_forecast
 TESTS += test_forecast
 test_forecast_SOURCES = tests/unit/node/test_forecast.c
-test_forecast_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_forecast_LDADD = libnode.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_claims
 TESTS += test_claims
 test_claims_SOURCES = tests/unit/node/test_claims.c
-test_claims_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_claims_LDADD = libnode.a libconsensus.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_timing
 TESTS += test_timing
 test_timing_SOURCES = tests/unit/node/test_timing.c
-test_timing_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_timing_LDADD = libnode.a $(LEDGER_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_pools
 TESTS += test_pools
 test_pools_SOURCES = tests/unit/node/test_pools.c
-test_pools_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_pools_LDADD = libnode.a libdb.a $(STORAGE_LIBS) $(LEDGER_LIBS) $(PROTO_LIBS) $(CRYPTO_LIBS) \
 	$(EV_LIBS) $(PTHREAD_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_next_epoch_buffer
 TESTS += test_next_epoch_buffer
 test_next_epoch_buffer_SOURCES = tests/unit/node/test_next_epoch_buffer.c
-test_next_epoch_buffer_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_next_epoch_buffer_LDADD = libnode.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_urgency
 TESTS += test_urgency
 test_urgency_SOURCES = tests/unit/node/test_urgency.c
-test_urgency_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_urgency_LDADD = libnode.a $(GOVERNANCE_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_quota
 TESTS += test_quota
 test_quota_SOURCES = tests/unit/node/test_quota.c
-test_quota_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_quota_LDADD = libnode.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_allowance
 TESTS += test_allowance
 test_allowance_SOURCES = tests/unit/node/test_allowance.c
-test_allowance_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_allowance_LDADD = libnode.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_txpool
 TESTS += test_txpool
 test_txpool_SOURCES = tests/unit/node/test_txpool.c
-test_txpool_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_txpool_LDADD = libnode.a $(PROTO_LIBS) $(LEDGER_LIBS) $(EV_LIBS) \
 	$(PTHREAD_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_turns
 TESTS += test_turns
 test_turns_SOURCES = tests/unit/node/test_turns.c
-test_turns_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_turns_LDADD = libnode.a $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_own_txs
 TESTS += test_own_txs
 test_own_txs_SOURCES = tests/unit/node/test_own_txs.c
-test_own_txs_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_own_txs_LDADD = $(test_txpool_LDADD)
 
 check_PROGRAMS += test_effects
 TESTS += test_effects
 test_effects_SOURCES = tests/unit/node/test_effects.c
-test_effects_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_effects_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 # Tests that link a complete node.
@@ -184,84 +172,70 @@ NODE_FIXTURE = tests/unit/support/node_fixture.c tests/unit/support/node_fixture
 check_PROGRAMS += test_sync
 TESTS += test_sync
 test_sync_SOURCES = tests/unit/node/test_sync.c $(NODE_FIXTURE)
-test_sync_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_sync_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_epoch
 TESTS += test_epoch
 test_epoch_SOURCES = tests/unit/node/test_epoch.c $(NODE_FIXTURE)
-test_epoch_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_epoch_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_epoch_receipts
 TESTS += test_epoch_receipts
 test_epoch_receipts_SOURCES = tests/unit/node/test_epoch_receipts.c $(NODE_FIXTURE)
-test_epoch_receipts_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_epoch_receipts_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_forward
 TESTS += test_forward
 test_forward_SOURCES = tests/unit/node/test_forward.c $(NODE_FIXTURE)
-test_forward_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_forward_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_sign_recovery
 TESTS += test_sign_recovery
 test_sign_recovery_SOURCES = tests/unit/node/test_sign_recovery.c $(NODE_FIXTURE)
-test_sign_recovery_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_sign_recovery_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 check_PROGRAMS += test_receive
 TESTS += test_receive
 test_receive_SOURCES = tests/unit/node/test_receive.c $(NODE_FIXTURE) $(VOUCH_FIXTURE)
-test_receive_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_receive_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_missing_checkpoints
 TESTS += test_missing_checkpoints
 test_missing_checkpoints_SOURCES = tests/unit/node/test_missing_checkpoints.c \
 	$(NODE_FIXTURE)
-test_missing_checkpoints_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_missing_checkpoints_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_pacing
 TESTS += test_pacing
 test_pacing_SOURCES = tests/unit/node/test_pacing.c
-test_pacing_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_pacing_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_late_votes
 TESTS += test_late_votes
 test_late_votes_SOURCES = tests/unit/node/test_late_votes.c $(NODE_FIXTURE)
-test_late_votes_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_late_votes_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_signatures
 TESTS += test_signatures
 test_signatures_SOURCES = tests/unit/node/test_signatures.c $(NODE_FIXTURE)
-test_signatures_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_signatures_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_payload
 TESTS += test_payload
 test_payload_SOURCES = tests/unit/node/test_payload.c $(NODE_FIXTURE)
-test_payload_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_payload_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_health
 TESTS += test_health
 test_health_SOURCES = tests/unit/node/test_health.c $(NODE_FIXTURE)
-test_health_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_health_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_writeahead
 TESTS += test_writeahead
 test_writeahead_SOURCES = tests/unit/node/test_writeahead.c $(NODE_FIXTURE)
-test_writeahead_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_writeahead_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_restart
 TESTS += test_restart
 test_restart_SOURCES = tests/unit/node/test_restart.c $(NODE_FIXTURE)
-test_restart_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_restart_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 endif

@@ -17,6 +17,5 @@ if HAVE_CMOCKA
 check_PROGRAMS += test_join_epoch_proofs
 TESTS += test_join_epoch_proofs
 test_join_epoch_proofs_SOURCES = tests/unit/statesync/test_join_epoch_proofs.c $(EPOCHS_FIXTURE)
-test_join_epoch_proofs_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_join_epoch_proofs_LDADD = libstatesync.a $(LEDGER_LIBS) $(CMOCKA_LIBS)
 endif

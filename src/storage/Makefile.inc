@@ -25,26 +25,20 @@ TESTS += test_anchorlog test_auditlog test_signlog test_storage test_writer
 check_PROGRAMS += test_exportfile
 TESTS += test_exportfile
 test_exportfile_SOURCES = tests/unit/storage/test_exportfile.c
-test_exportfile_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_exportfile_LDADD = $(STORAGE_LIBS) $(CMOCKA_LIBS)
 test_anchorlog_SOURCES = tests/unit/storage/test_anchorlog.c
-test_anchorlog_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_anchorlog_LDADD = $(STORAGE_LIBS) $(CMOCKA_LIBS)
 test_auditlog_SOURCES = tests/unit/storage/test_auditlog.c
-test_auditlog_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_auditlog_LDADD = $(STORAGE_LIBS) $(CMOCKA_LIBS)
 test_signlog_SOURCES = tests/unit/storage/test_signlog.c
-test_signlog_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_signlog_LDADD = $(STORAGE_LIBS) $(CMOCKA_LIBS)
 check_PROGRAMS += test_store_tail
 TESTS += test_store_tail
 test_store_tail_SOURCES = tests/unit/storage/test_store_tail.c
-test_store_tail_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_store_tail_LDADD = $(STORAGE_LIBS) $(CMOCKA_LIBS)
 check_PROGRAMS += test_signlog_compact
 TESTS += test_signlog_compact
 test_signlog_compact_SOURCES = tests/unit/storage/test_signlog_compact.c
-test_signlog_compact_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_signlog_compact_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=write \
 	-Wl,--wrap=fsync -Wl,--wrap=fdatasync -Wl,--wrap=rename \
 	-Wl,--wrap=unlink
@@ -54,14 +48,11 @@ check_PROGRAMS += test_durable
 TESTS += test_durable
 test_durable_SOURCES = tests/unit/storage/test_durable.c \
 	tests/unit/support/unsynced.c tests/unit/support/unsynced.h
-test_durable_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_durable_LDADD = libstorage.a $(CHAIN_LIBS) $(LEVELDB_LIBS) \
 	$(PTHREAD_LIBS) $(CMOCKA_LIBS)
 test_storage_SOURCES = tests/unit/storage/test_storage.c
-test_storage_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_storage_LDADD = $(STORAGE_LIBS) $(CMOCKA_LIBS)
 test_writer_SOURCES = tests/unit/storage/test_writer.c
-test_writer_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_writer_LDADD = $(STORAGE_LIBS) $(CMOCKA_LIBS)
 endif
 

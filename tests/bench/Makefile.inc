@@ -3,7 +3,6 @@ EXTRA_DIST += tests/bench/run tests/bench/history.py tests/bench/statutes.py \
 
 check_PROGRAMS += tests/bench/lists
 tests_bench_lists_SOURCES = tests/bench/lists.c
-tests_bench_lists_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 tests_bench_lists_LDADD = libdb.a libadmin.a libmonitor.a $(GENESIS_LIBS) $(STORAGE_LIBS) \
 	$(PROTO_LIBS) $(JANSSON_LIBS) $(EV_LIBS)
 

@@ -41,17 +41,14 @@ tests_fuzz_replay_backup_LDADD = $(bcai_govd_LDADD)
 
 check_PROGRAMS += tests/fuzz/replay_delivery_state
 tests_fuzz_replay_delivery_state_SOURCES = tests/fuzz/fuzz_delivery_state.c tests/fuzz/replay.c
-tests_fuzz_replay_delivery_state_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 tests_fuzz_replay_delivery_state_LDADD = $(bcai_govd_LDADD)
 
 check_PROGRAMS += tests/fuzz/replay_scrub
 tests_fuzz_replay_scrub_SOURCES = tests/fuzz/fuzz_scrub.c tests/fuzz/replay.c
-tests_fuzz_replay_scrub_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 tests_fuzz_replay_scrub_LDADD = $(CLI_LIBS)
 
 check_PROGRAMS += tests/fuzz/replay_frame
 tests_fuzz_replay_frame_SOURCES = tests/fuzz/fuzz_frame.c tests/fuzz/replay.c
-tests_fuzz_replay_frame_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 tests_fuzz_replay_frame_LDADD = $(CLI_LIBS)
 
 check_PROGRAMS += tests/fuzz/replay_signlog
@@ -67,14 +64,12 @@ tests_fuzz_replay_export_LDADD = $(STORAGE_LIBS)
 check_PROGRAMS += tests/fuzz/replay_jsonrpc
 tests_fuzz_replay_jsonrpc_SOURCES = \
 	tests/fuzz/fuzz_jsonrpc.c tests/fuzz/replay.c
-tests_fuzz_replay_jsonrpc_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 tests_fuzz_replay_jsonrpc_LDADD = libadmin.a libmonitor.a $(PROTO_LIBS) \
 	$(JANSSON_LIBS) $(EV_LIBS)
 
 check_PROGRAMS += tests/fuzz/replay_actions
 tests_fuzz_replay_actions_SOURCES = \
 	tests/fuzz/fuzz_actions.c tests/fuzz/replay.c
-tests_fuzz_replay_actions_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 tests_fuzz_replay_actions_LDADD = $(tests_fuzz_replay_jsonrpc_LDADD)
 
 check_PROGRAMS += tests/fuzz/replay_link
@@ -83,7 +78,6 @@ tests_fuzz_replay_link_LDADD = $(CLI_LIBS)
 
 check_PROGRAMS += tests/fuzz/replay_proof
 tests_fuzz_replay_proof_SOURCES = tests/fuzz/fuzz_proof.c tests/fuzz/replay.c
-tests_fuzz_replay_proof_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 tests_fuzz_replay_proof_LDADD = $(CLI_LIBS)
 
 check_PROGRAMS += tests/fuzz/replay_records
@@ -103,22 +97,18 @@ tests_fuzz_replay_address_LDADD = $(NET_LIBS)
 check_PROGRAMS += tests/fuzz/replay_answer
 tests_fuzz_replay_answer_SOURCES = \
 	tests/fuzz/fuzz_answer.c tests/fuzz/replay.c
-tests_fuzz_replay_answer_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 tests_fuzz_replay_answer_LDADD = $(CHAIN_LIBS)
 
 check_PROGRAMS += tests/fuzz/replay_chain
 tests_fuzz_replay_chain_SOURCES = tests/fuzz/fuzz_chain.c tests/fuzz/replay.c
-tests_fuzz_replay_chain_CFLAGS = $(AM_CFLAGS) $(SODIUM_CFLAGS)
 tests_fuzz_replay_chain_LDADD = $(CHAIN_LIBS)
 
 if LIBFUZZER
 noinst_PROGRAMS += tests/fuzz/fuzz_answer tests/fuzz/fuzz_chain
 tests_fuzz_fuzz_answer_SOURCES = tests/fuzz/fuzz_answer.c
-tests_fuzz_fuzz_answer_CFLAGS = $(tests_fuzz_replay_answer_CFLAGS)
 tests_fuzz_fuzz_answer_LDADD = $(CHAIN_LIBS)
 tests_fuzz_fuzz_answer_LDFLAGS = $(LIBFUZZER_LINK)
 tests_fuzz_fuzz_chain_SOURCES = tests/fuzz/fuzz_chain.c
-tests_fuzz_fuzz_chain_CFLAGS = $(tests_fuzz_replay_chain_CFLAGS)
 tests_fuzz_fuzz_chain_LDADD = $(CHAIN_LIBS)
 tests_fuzz_fuzz_chain_LDFLAGS = $(LIBFUZZER_LINK)
 noinst_PROGRAMS += tests/fuzz/fuzz_wire tests/fuzz/fuzz_address
@@ -149,29 +139,24 @@ tests_fuzz_fuzz_backup_LDADD = $(bcai_govd_LDADD)
 tests_fuzz_fuzz_backup_LDFLAGS = $(LIBFUZZER_LINK)
 noinst_PROGRAMS += tests/fuzz/fuzz_delivery_state
 tests_fuzz_fuzz_delivery_state_SOURCES = tests/fuzz/fuzz_delivery_state.c
-tests_fuzz_fuzz_delivery_state_CFLAGS = $(tests_fuzz_replay_delivery_state_CFLAGS)
 tests_fuzz_fuzz_delivery_state_LDADD = $(tests_fuzz_replay_delivery_state_LDADD)
 tests_fuzz_fuzz_delivery_state_LDFLAGS = $(LIBFUZZER_LINK)
 noinst_PROGRAMS += tests/fuzz/fuzz_scrub
 tests_fuzz_fuzz_scrub_SOURCES = tests/fuzz/fuzz_scrub.c
-tests_fuzz_fuzz_scrub_CFLAGS = $(tests_fuzz_replay_scrub_CFLAGS)
 tests_fuzz_fuzz_scrub_LDADD = $(tests_fuzz_replay_scrub_LDADD)
 tests_fuzz_fuzz_scrub_LDFLAGS = $(LIBFUZZER_LINK)
 noinst_PROGRAMS += tests/fuzz/fuzz_frame
 tests_fuzz_fuzz_frame_SOURCES = tests/fuzz/fuzz_frame.c
-tests_fuzz_fuzz_frame_CFLAGS = $(tests_fuzz_replay_frame_CFLAGS)
 tests_fuzz_fuzz_frame_LDADD = $(CLI_LIBS)
 tests_fuzz_fuzz_frame_LDFLAGS = $(LIBFUZZER_LINK)
 noinst_PROGRAMS += tests/fuzz/fuzz_proof
 tests_fuzz_fuzz_proof_SOURCES = tests/fuzz/fuzz_proof.c
-tests_fuzz_fuzz_proof_CFLAGS = $(tests_fuzz_replay_proof_CFLAGS)
 tests_fuzz_fuzz_proof_LDADD = $(CLI_LIBS)
 tests_fuzz_fuzz_proof_LDFLAGS = $(LIBFUZZER_LINK)
 tests_fuzz_fuzz_records_SOURCES = tests/fuzz/fuzz_records.c
 tests_fuzz_fuzz_records_LDADD = $(GOVERNANCE_LIBS)
 tests_fuzz_fuzz_records_LDFLAGS = $(LIBFUZZER_LINK)
 tests_fuzz_fuzz_actions_SOURCES = tests/fuzz/fuzz_actions.c
-tests_fuzz_fuzz_actions_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 tests_fuzz_fuzz_actions_LDADD = $(tests_fuzz_replay_jsonrpc_LDADD)
 tests_fuzz_fuzz_actions_LDFLAGS = $(LIBFUZZER_LINK)
 tests_fuzz_fuzz_tx_SOURCES = tests/fuzz/fuzz_tx.c
@@ -198,7 +183,6 @@ tests_fuzz_fuzz_signlog_SOURCES = tests/fuzz/fuzz_signlog.c
 tests_fuzz_fuzz_signlog_LDADD = $(tests_fuzz_replay_signlog_LDADD)
 tests_fuzz_fuzz_signlog_LDFLAGS = $(LIBFUZZER_LINK)
 tests_fuzz_fuzz_jsonrpc_SOURCES = tests/fuzz/fuzz_jsonrpc.c
-tests_fuzz_fuzz_jsonrpc_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 tests_fuzz_fuzz_jsonrpc_LDADD = $(tests_fuzz_replay_jsonrpc_LDADD)
 tests_fuzz_fuzz_jsonrpc_LDFLAGS = $(LIBFUZZER_LINK)
 endif

@@ -18,7 +18,6 @@ check_PROGRAMS += test_sim_traces
 TESTS += test_sim_traces
 test_sim_traces_SOURCES = tests/sim/test_traces.c \
 	tests/sim/seed.c tests/sim/seed.h $(SIM_WORLD)
-test_sim_traces_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_sim_traces_LDADD = $(SIM_LIBS) $(CMOCKA_LIBS)
 endif
 

@@ -23,6 +23,5 @@ if HAVE_CMOCKA
 check_PROGRAMS += test_postgres_words
 TESTS += test_postgres_words
 test_postgres_words_SOURCES = tests/unit/cli/test_postgres_words.c
-test_postgres_words_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_postgres_words_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
 endif

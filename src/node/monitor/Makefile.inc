@@ -16,12 +16,10 @@ if HAVE_CMOCKA
 check_PROGRAMS += test_missed_blocks
 TESTS += test_missed_blocks
 test_missed_blocks_SOURCES = tests/unit/node/test_missed_blocks.c
-test_missed_blocks_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_missed_blocks_LDADD = libnode.a libconsensus.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_monitor
 TESTS += test_monitor
 test_monitor_SOURCES = tests/unit/node/test_monitor.c $(NODE_FIXTURE)
-test_monitor_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_monitor_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 endif

@@ -12,6 +12,5 @@ if HAVE_CMOCKA
 check_PROGRAMS += test_notify
 TESTS += test_notify
 test_notify_SOURCES = tests/unit/node/test_notify.c
-test_notify_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_notify_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 endif
