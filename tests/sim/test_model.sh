@@ -20,7 +20,7 @@ bad=0
 search() {
 	rm -f pan* ./*.trail
 	spin -a "$@" "$models/simplex.pml" >spin.out 2>&1 &&
-		cc -O1 -DSAFETY -DMEMLIM=4000 -o pan pan.c >cc.out 2>&1 &&
+		cc "$optimise" -DSAFETY -DMEMLIM=4000 -o pan pan.c >cc.out 2>&1 &&
 		./pan -m200000 -w24 >pan.out 2>&1
 	grep -q 'max search depth too small\|MEMLIM' pan.out && return
 	sed -n 's/.*errors: \([0-9]*\).*/\1/p; s/^ *\([0-9]*\) states, stored.*/\1/p' \
@@ -28,6 +28,7 @@ search() {
 }
 
 holds() {
+	optimise=-O1
 	found=$(search "$@")
 	case $found in
 	"0 "*) echo "ok: $*: ${found#0 }states, all good" ;;
@@ -40,6 +41,8 @@ holds() {
 }
 
 finds() {
+	# The search stops at the bug, so compilation takes most of the time.
+	optimise=-O0
 	found=$(search "$@")
 	case $found in
 	"1 "*) echo "ok: $*: found" ;;
