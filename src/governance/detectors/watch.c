@@ -335,6 +335,10 @@ static void end_init(struct watch_end *end, const struct governance *g,
 			&entry_of(g, g->watchers.ended[at])->p.tally);
 	}
 	limits_from_params(&end->limits, g);
+	/* SPEC detectors 2.1. With equal votes, a large share only shows that
+	 * few members voted, so the limit is set out of reach. */
+	if (governance_counts_heads(g) && rule_applies(g, PROTOCOL_EQUAL_SURGE))
+		end->limits.surge_share_bp = BP_ONE + 1;
 }
 
 bool watch_closing(struct governance *g, struct entry *e)

@@ -213,6 +213,26 @@ static void a_late_ballot_extends_only_an_opposed_vote(void **state)
 	}
 }
 
+/* Member 1 has no ballot in the history window, and is the only voter. */
+static void a_single_member_is_no_power_surge_from_version_9_on(void **state)
+{
+	for (uint32_t protocol = PROTOCOL_EQUAL_SURGE - 1;
+	     protocol <= PROTOCOL_EQUAL_SURGE; protocol++) {
+		plan(protocol);
+		set("detect.history_min", 1);
+		open_club();
+		for (uint32_t who = 0; who < 2; who++) {
+			const uint32_t number = open_vote(0, submit());
+
+			assert_does(who, ballot(number, CHOICE_FOR));
+			see_out(number);
+		}
+		assert_int_equal(governance_alert_count(gov()),
+				 protocol < PROTOCOL_EQUAL_SURGE);
+		club_close(state);
+	}
+}
+
 /* --- Proposers --- */
 
 static void only_the_council_submits_emergency_proposals(void **state)
@@ -397,6 +417,8 @@ int main(void)
 		cmocka_unit_test(a_chosen_end_is_kept_with_fixed_end),
 		TEST(an_emergency_vote_with_a_fixed_end_runs_until_then),
 		cmocka_unit_test(a_late_ballot_extends_only_an_opposed_vote),
+		cmocka_unit_test(
+			a_single_member_is_no_power_surge_from_version_9_on),
 		TEST(only_the_council_submits_emergency_proposals),
 		cmocka_unit_test(
 			a_former_member_cannot_amend_from_version_9_on),
