@@ -93,6 +93,28 @@ static struct obstacle vote_obstacle(const struct governance *g,
 	return stake_obstacle(g, account);
 }
 
+uint64_t governance_probation_end_ms(const struct governance *g,
+				     uint32_t account)
+{
+	return later(governance_profile(g, account)->joined_ms,
+		     governance_param_global(&g->params,
+					     PARAM_REGISTER_PROBATION_MS) +
+			     1);
+}
+
+bool governance_can_still_vote(const struct governance *g,
+			       const struct proposal *p, uint32_t account)
+{
+	struct power power;
+
+	if (governance_ballot_of(g, p->number, account, NULL) ||
+	    !accounts_power_in(&g->accounts, account, p, &power))
+		return false;
+	return governance_member_state(g, account) == MEMBER_INVITED ||
+	       governance_voting_former_key(g, p, account) ||
+	       governance_may_vote(g, p, account);
+}
+
 /* ---- Lent and borrowed ---- */
 
 static void add_loan(struct voter_power *s, const struct entry *e,
@@ -175,7 +197,9 @@ void governance_voter_power(const struct governance *g, struct voter_power *out,
 	out->may_vote = governance_may_vote(g, p, account) &&
 			(!b || b->changes < LIMIT_BALLOT_CHANGES);
 	if (governance_is_on_probation(g, p, account))
-		out->obstacle.kind = OBSTACLE_PROBATION;
+		out->obstacle = (struct obstacle){
+			.kind = OBSTACLE_PROBATION,
+			.until_ms = governance_probation_end_ms(g, account)};
 	else if (member_is_invitation(g, account) && is_eligible)
 		out->obstacle.kind = OBSTACLE_INVITED;
 	else if (tally_weight(&p->rules, &out->total, &out->own) == 0)

@@ -31,13 +31,24 @@ enum obstacle_kind {
 /* The reason why an account has no voting power. */
 struct obstacle {
 	enum obstacle_kind kind;
-	uint64_t until_ms; /* OBSTACLE_MATURING: when enough has matured */
+	uint64_t until_ms; /* the end of OBSTACLE_MATURING or _PROBATION */
 	uint64_t stake;	   /* OBSTACLE_TOO_LITTLE_STAKE: what it lacks */
 };
 
 /* In any vote that opened now. */
 struct obstacle governance_obstacle(const struct governance *g,
 				    uint32_t account);
+
+/* The earliest time of a proposal, or of an appealed act, on which an invited
+ * member is no longer on probation. SPEC members 5.4. */
+uint64_t governance_probation_end_ms(const struct governance *g,
+				     uint32_t account);
+
+/* Whether the account has no ballot on a proposal in voting and can still cast
+ * it: with its current key, with a former key, or after accepting its
+ * invitation. */
+bool governance_can_still_vote(const struct governance *g,
+			       const struct proposal *p, uint32_t account);
 
 struct loan {
 	struct power power;
