@@ -4,6 +4,7 @@
 #include "base/protocol.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/members/explain.h"
 #include "cli/signing/action_spec.h"
 
 #include <inttypes.h>
@@ -15,7 +16,7 @@
 static void show_council(struct cli *cli, const json_t *c)
 {
 	const json_t *members = json_object_get(c, "members"), *key;
-	size_t i;
+	size_t i, usable = 0;
 
 	if (json_array_size(members) == 0) {
 		puts("there is no council");
@@ -26,8 +27,17 @@ static void show_council(struct cli *cli, const json_t *c)
 	       " after a delay\n",
 	       json_get_number(c, "threshold"), json_array_size(members),
 	       json_get_number(c, "threshold_delayed"));
-	json_array_foreach (members, i, key)
-		printf("  %s\n", show_account(cli, json_string_value(key)));
+	json_array_foreach (members, i, key) {
+		const char *seat =
+			explain_council_seat(cli, json_string_value(key));
+
+		printf("  %s%s%s\n", show_account(cli, json_string_value(key)),
+		       seat[0] ? ": " : "", seat);
+		usable += !seat[0];
+	}
+	if (usable < json_array_size(members))
+		printf("only %zu of %zu seats can be used\n", usable,
+		       json_array_size(members));
 }
 
 /* ---- Acts ---- */
@@ -132,7 +142,8 @@ const struct cli_command COMMAND_COUNCIL_SHOW = {
 	.arguments = "[ACT]",
 	.doc = "Show the emergency council or one of its acts",
 	.details = "Without ACT, lists the council members and the number of "
-		   "approvals that an act needs.",
+		   "approvals that an act needs. A seat is marked as unusable "
+		   "if its key was replaced.",
 	.run = cmd_COUNCIL_SHOW,
 };
 

@@ -2,6 +2,7 @@
 #include "cli/signing/sign.h"
 
 #include "admin/schema/unknown_name.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/resolve_id.h"
@@ -83,6 +84,25 @@ static int take_expiry(struct cli *cli, struct payload_delegate *d,
 	return CLI_EXIT_OK;
 }
 
+/* Send a change of delegations. An open vote keeps those of its snapshot. */
+static int send_change(struct cli *cli, const struct payload *payload)
+{
+	const int failed = cli_transact_show(cli, payload);
+	json_t *params, *page;
+
+	if (failed || cli->format != FORMAT_TABLE || cli->dry_run ||
+	    cli_signs_offline(cli))
+		return failed;
+	params = cli_params_text("state", "voting");
+	json_put(params, "limit", json_count(1));
+	page = rules_lookup(cli, "proposal.list", params);
+	if (json_array_size(json_object_get(page, "proposals")) > 0)
+		cli_note(cli, "this change does not count in votes that are "
+			      "already open; cast your own ballot in them");
+	json_decref(page);
+	return CLI_EXIT_OK;
+}
+
 static int cmd_DELEGATE_SET(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_DELEGATE};
@@ -98,7 +118,7 @@ static int cmd_DELEGATE_SET(struct cli *cli)
 		failed = id_recipient(cli, cli->words[0], &d->target);
 	if (!failed)
 		failed = take_expiry(cli, d, lasts_ms);
-	return failed ? failed : cli_transact_show(cli, &payload);
+	return failed ? failed : send_change(cli, &payload);
 }
 
 static const struct cli_option DELEGATE_OPTIONS[] = {
@@ -123,7 +143,8 @@ const struct cli_command COMMAND_DELEGATE_SET = {
 	.arguments = "KEY|PUBKEY|none",
 	.doc = "Delegate voting power to another account",
 	.details = "Without --types or --amount, all of the account's voting "
-		   "power is delegated. Your own ballot on a proposal "
+		   "power is delegated. The delegation does not count in votes "
+		   "that are already open. Your own ballot on a proposal "
 		   "overrides your delegate's. Use \"none\" with --types to "
 		   "exempt those proposal types from a full delegation.",
 	.options = DELEGATE_OPTIONS,
@@ -166,7 +187,7 @@ static int cmd_DELEGATE_CLEAR(struct cli *cli)
 	if (payload.undelegate.count > 1)
 		qsort(serials, payload.undelegate.count, sizeof(*serials),
 		      ascending);
-	return cli_transact_show(cli, &payload);
+	return send_change(cli, &payload);
 }
 
 static const struct cli_option CLEAR_OPTIONS[] = {
@@ -183,7 +204,8 @@ const struct cli_command COMMAND_DELEGATE_CLEAR = {
 	.arguments = "[SERIAL…]",
 	.doc = "Remove delegations",
 	.details = "SERIAL is a number from the SERIAL column of \"delegate "
-		   "list\".",
+		   "list\". A removed delegation still counts in votes that "
+		   "are already open, unless you vote yourself.",
 	.options = CLEAR_OPTIONS,
 	.run = cmd_DELEGATE_CLEAR,
 };

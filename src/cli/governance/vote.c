@@ -64,35 +64,59 @@ const struct cli_command COMMAND_VOTE = {
 		   "same proposal replaces the earlier one, up to 16 times. "
 		   "Ballots are public. In a vote on the register, an account "
 		   "whose key was recently recovered votes with its former "
-		   "key; \"voter power\" names that key.",
+		   "key; \"voter power\" names that key. Cast such a ballot "
+		   "separately from other ballots.",
 	.options = VOTE_OPTIONS,
 	.run = cmd_VOTE,
 };
 
+static const char *delegated_cell(struct cli *cli, const json_t *row)
+{
+	const char *weight = json_get_text(row, "delegated"), *share;
+
+	if (!weight[0])
+		return "–";
+	if (cli_counts_heads(cli))
+		return show_thousands(weight);
+	share = tally_share(cli, json_get_number(row, "proposal"), weight);
+	return share ? share : "?";
+}
+
+static bool has_delegated(const json_t *list)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (list, i, row) {
+		if (json_get_text(row, "delegated")[0])
+			return true;
+	}
+	return false;
+}
+
 static void show_votes(struct cli *cli, const json_t *list)
 {
-	static const struct column COLUMNS[] = {
+	const bool heads = cli_counts_heads(cli);
+	struct column columns[8] = {
 		{"ACCOUNT", "account", CELL_ACCOUNT, NULL},
 		{"CHOICE", "choice", CELL_TEXT, NULL},
-		{"SHARE", "weight", CELL_NUMBER, tally_share_cell},
-		{"TOKENS", "stake", CELL_TOKENS, NULL},
-		{"HEIGHT", "height", CELL_NUMBER, NULL},
-		{"CHANGES", "changes", CELL_NUMBER, NULL},
-		{"REASON", "reason", CELL_TEXT, NULL},
+		{heads ? "VOTES" : "SHARE", "weight", CELL_NUMBER,
+		 heads ? NULL : tally_share_cell},
 	};
-	static const struct column OF_MEMBERS[] = {
-		{"ACCOUNT", "account", CELL_ACCOUNT, NULL},
-		{"CHOICE", "choice", CELL_TEXT, NULL},
-		{"VOTES", "weight", CELL_NUMBER, NULL},
-		{"HEIGHT", "height", CELL_NUMBER, NULL},
-		{"CHANGES", "changes", CELL_NUMBER, NULL},
-		{"REASON", "reason", CELL_TEXT, NULL},
-	};
+	int count = 3;
 
-	if (cli_counts_heads(cli))
-		SHOW_ROWS(cli, list, OF_MEMBERS);
-	else
-		SHOW_ROWS(cli, list, COLUMNS);
+	if (has_delegated(list))
+		columns[count++] = (struct column){"DELEGATED", "delegated",
+						   CELL_NUMBER, delegated_cell};
+	if (!heads)
+		columns[count++] =
+			(struct column){"TOKENS", "stake", CELL_TOKENS, NULL};
+	columns[count++] =
+		(struct column){"HEIGHT", "height", CELL_NUMBER, NULL};
+	columns[count++] =
+		(struct column){"CHANGES", "changes", CELL_NUMBER, NULL};
+	columns[count++] = (struct column){"REASON", "reason", CELL_TEXT, NULL};
+	show_rows(cli, list, columns, count);
 }
 
 static int cmd_VOTE_LIST(struct cli *cli)
@@ -115,7 +139,10 @@ const struct cli_command COMMAND_VOTE_LIST = {
 	.doc = "List the ballots on a proposal",
 	.details = "Only the latest ballot of each account is listed. SHARE is "
 		   "the account's own voting power, without delegations, as a "
-		   "share of the proposal's total. TOKENS is its stake when "
+		   "share of the proposal's total. DELEGATED is the delegated "
+		   "voting power that counts with the ballot, and appears only "
+		   "if there is any; the two add up to the result. TOKENS is "
+		   "its stake when "
 		   "voting opened. JSON, CSV and TSV output has the exact "
 		   "weights.",
 	.options = CLI_LIST_OPTIONS,

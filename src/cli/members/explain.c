@@ -9,6 +9,9 @@
 #include <string.h>
 
 #define ACTS_PER_PAGE 200u
+#define COUNCIL_SEAT_UNUSABLE                                                  \
+	"seat unusable: the key was replaced; a proposal can name the "        \
+	"current key"
 
 static bool has(const json_t *o, const char *field, const char *text)
 {
@@ -121,6 +124,27 @@ void explain_replacement(struct cli *cli, FILE *out, const char *indent,
 
 /* --- Seats --- */
 
+/* Whether the body's list has a key that the member had before. */
+static bool lists_former_key(struct cli *cli, const json_t *body,
+			     const json_t *member)
+{
+	json_t *page, *act;
+	bool is_listed = false;
+	size_t i;
+
+	if (json_array_size(json_object_get(body, "members")) == 0 ||
+	    lists(body, json_get_text(member, "account")))
+		return false;
+	page = acts_about(cli, member);
+	json_array_foreach (json_object_get(page, "acts"), i, act) {
+		if (lists(body, json_get_text(act, "old_key")) ||
+		    lists(body, json_get_text(act, "new_key")))
+			is_listed = true;
+	}
+	json_decref(page);
+	return is_listed;
+}
+
 static void warn_registrar(struct cli *cli, const char *who)
 {
 	const uint64_t protocol = rules_protocol(cli);
@@ -141,7 +165,7 @@ static void warn_registrar(struct cli *cli, const char *who)
 			 who, protocol);
 }
 
-void explain_seats_at_risk(struct cli *cli, const json_t *member, bool is_own)
+void explain_risks(struct cli *cli, const json_t *member, bool is_own)
 {
 	const char *key = json_get_text(member, "account");
 	json_t *council = rules_lookup(cli, "council.get", NULL);
@@ -152,33 +176,58 @@ void explain_seats_at_risk(struct cli *cli, const json_t *member, bool is_own)
 			 "not follow a new key; a proposal must name the new "
 			 "key",
 			 show_account(cli, key));
+	else if (lists_former_key(cli, council, member))
+		cli_note(cli,
+			 "warning: the council seat of %s has a former key and "
+			 "cannot be used; a proposal must name the new key",
+			 show_account(cli, key));
 	json_decref(council);
 	if (!is_own && json_get_flag(member, "registrar"))
 		warn_registrar(cli, show_account(cli, key));
+	if (!is_own && json_get_number(member, "guardians_threshold") > 0 &&
+	    rules_protocol(cli) >= PROTOCOL_KEY_RECOVERY)
+		cli_note(cli,
+			 "a recovery removes the guardians if a registrar "
+			 "proposes it or if it is contested; %s must then name "
+			 "them again",
+			 show_account(cli, key));
 }
 
+/* Every recovery on the way to the current key must release the seat, so the
+ * latest appeal period counts. A pending recovery can hold the seat again. */
 static const char *held_seat(struct cli *cli, const json_t *member)
 {
-	static char text[160];
+	static char text[192];
 	json_t *page = acts_about(cli, member), *act;
+	uint64_t number = 0, until_ms = 0, pending = 0;
+	char later[64] = "";
 	size_t i;
 
 	if (!page)
 		return "seat unusable: the list has a former key";
-	text[0] = '\0';
 	json_array_foreach (json_object_get(page, "acts"), i, act) {
-		if (text[0] || !json_get_flag(act, "holds_seat"))
+		if (has(act, "kind", "replace") &&
+		    json_get_flag(act, "pending"))
+			pending = json_get_number(act, "act");
+		if (!json_get_flag(act, "holds_seat") ||
+		    json_get_number(act, "appeal_until_ms") <= until_ms)
 			continue;
-		snprintf(text, sizeof(text),
-			 "seat held back by act #%" PRIu64
-			 " until %s, and during an appeal",
-			 json_get_number(act, "act"),
-			 show_time(json_get_number(act, "appeal_until_ms")));
+		number = json_get_number(act, "act");
+		until_ms = json_get_number(act, "appeal_until_ms");
 	}
 	json_decref(page);
-	return text[0] ? text
-		       : "seat unusable: the list has a former key; a "
-			 "constitutional proposal can name the current key";
+	if (number == 0)
+		return "seat unusable: the list has a former key; a "
+		       "constitutional proposal can name the current key";
+	if (pending > 0)
+		snprintf(later, sizeof(later),
+			 "; pending act #%" PRIu64 " can hold it back longer",
+			 pending);
+	snprintf(text, sizeof(text),
+		 "seat held back by act #%" PRIu64
+		 " until %s, and during an appeal%s",
+		 number, show_time(until_ms), later);
+	return text;
 }
 
 const char *explain_seat(struct cli *cli, const char *key)
@@ -195,25 +244,51 @@ const char *explain_seat(struct cli *cli, const char *key)
 
 const char *explain_former_seat(struct cli *cli, const json_t *member)
 {
-	json_t *registrars, *page, *act;
-	bool is_listed = false;
-	size_t i;
+	json_t *registrars = rules_lookup(cli, "registrars.get", NULL);
+	const bool is_listed = lists_former_key(cli, registrars, member);
 
-	if (json_get_flag(member, "registrar"))
-		return "";
-	registrars = rules_lookup(cli, "registrars.get", NULL);
-	page = acts_about(cli, member);
-	json_array_foreach (json_object_get(page, "acts"), i, act) {
-		if (lists(registrars, json_get_text(act, "old_key")) ||
-		    lists(registrars, json_get_text(act, "new_key")))
-			is_listed = true;
-	}
-	json_decref(page);
 	json_decref(registrars);
 	return is_listed ? held_seat(cli, member) : "";
 }
 
+const char *explain_council_seat(struct cli *cli, const char *key)
+{
+	json_t *member = rules_lookup(cli, "member.get",
+				      cli_params_text("account", key));
+	const bool is_former = json_get_flag(member, "former_key");
+
+	json_decref(member);
+	return is_former ? COUNCIL_SEAT_UNUSABLE : "";
+}
+
+const char *explain_former_council_seat(struct cli *cli, const json_t *member)
+{
+	json_t *council = rules_lookup(cli, "council.get", NULL);
+	const bool is_listed = lists_former_key(cli, council, member);
+
+	json_decref(council);
+	return is_listed ? COUNCIL_SEAT_UNUSABLE : "";
+}
+
 /* --- Guardians --- */
+
+bool explain_guardians_at_stake(struct cli *cli, const json_t *member)
+{
+	json_t *page = acts_about(cli, member), *act;
+	bool found = false;
+	size_t i;
+
+	/* Only an act that was done from version 9 on has an appeal period. */
+	json_array_foreach (json_object_get(page, "acts"), i, act) {
+		if (has(act, "kind", "replace") &&
+		    (has(act, "state", "overturned") ||
+		     (!json_get_flag(act, "own") &&
+		      json_get_number(act, "appeal_until_ms") > 0)))
+			found = true;
+	}
+	json_decref(page);
+	return found;
+}
 
 uint64_t explain_guardians_from_ms(struct cli *cli, const json_t *member)
 {

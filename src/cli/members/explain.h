@@ -16,8 +16,9 @@ void explain_replacement(struct cli *cli, FILE *out, const char *indent,
 			 const json_t *act);
 
 /* Warn on stderr if a seat of the member would not follow a new key
- * immediately. SPEC members 6.5. */
-void explain_seats_at_risk(struct cli *cli, const json_t *member, bool is_own);
+ * immediately, or if the member could lose their guardians. SPEC members 4.6,
+ * 6.5. */
+void explain_risks(struct cli *cli, const json_t *member, bool is_own);
 
 /* Why a key in the list of registrars cannot approve acts, or "" if it can. The
  * result is valid until the next call. */
@@ -25,6 +26,16 @@ const char *explain_seat(struct cli *cli, const char *key);
 
 /* Like explain_seat(), for a member whose former key may be in that list. */
 const char *explain_former_seat(struct cli *cli, const json_t *member);
+
+/* Why a key in the council's list cannot be used, or "" if it can. */
+const char *explain_council_seat(struct cli *cli, const char *key);
+
+/* The same for a member whose former key may be in the council's list. */
+const char *explain_former_council_seat(struct cli *cli, const json_t *member);
+
+/* Whether the member's key was changed in a way that can remove guardians.
+ * SPEC members 4.6, 5.3. */
+bool explain_guardians_at_stake(struct cli *cli, const json_t *member);
 
 /* The time at which the member's guardians take over from the previous
  * guardians, or 0 if they are in charge. SPEC members 4.3. */

@@ -163,7 +163,7 @@ static int cmd_MEMBERS_LIST(struct cli *cli)
 static const struct cli_option MEMBERS_LIST_OPTIONS[] = {
 	{"not-voted", "NUMBER", false,
 	 "List only members who can still vote on this proposal and have not "
-	 "voted"},
+	 "voted, and invitations that can vote once accepted"},
 	{"state", "STATE", false,
 	 "List only entries in this state: member, invited, excluded, left, "
 	 "withdrawn, expired or outside"},

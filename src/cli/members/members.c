@@ -208,8 +208,9 @@ const struct cli_command COMMAND_MEMBERS_WITHDRAW = {
 
 /* --- Responses to an act --- */
 
-/* An approval can complete a replacement that costs its member a seat. */
-static void warn_about_seats(struct cli *cli, const json_t *act)
+/* An approval can complete a replacement that costs its member a seat or their
+ * guardians. */
+static void warn_about_risks(struct cli *cli, const json_t *act)
 {
 	json_t *member;
 
@@ -219,7 +220,7 @@ static void warn_about_seats(struct cli *cli, const json_t *act)
 	member = rules_lookup(
 		cli, "member.get",
 		cli_params_text("account", json_get_text(act, "account")));
-	explain_seats_at_risk(cli, member, false);
+	explain_risks(cli, member, false);
 	json_decref(member);
 }
 
@@ -239,7 +240,7 @@ static int take_act(struct cli *cli, uint32_t *number)
 		    &act, &error))
 		return cli_refused(cli, &error);
 	register_tell_act(cli, stderr, act);
-	warn_about_seats(cli, act);
+	warn_about_risks(cli, act);
 	json_decref(act);
 	return CLI_EXIT_OK;
 }

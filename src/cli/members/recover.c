@@ -41,7 +41,7 @@ static int emit_request(struct cli *cli, const char *url, struct key_request *r,
 			"it is already the current key of this account");
 	names_learn(member);
 	if (cli->format == FORMAT_TABLE)
-		explain_seats_at_risk(cli, member, false);
+		explain_risks(cli, member, false);
 	key_request_write(link, url, r);
 	o = id_params_account(&r->account);
 	json_object_set(o, "name", json_object_get(member, "name"));
@@ -99,7 +99,7 @@ static int find_act(struct cli *cli, const struct key_request *r,
 			 "anyone can create such a request; confirm that it "
 			 "comes from %s",
 			 show_account(cli, json_get_text(member, "account")));
-		explain_seats_at_risk(cli, member, false);
+		explain_risks(cli, member, false);
 	}
 	json_decref(member);
 	return CLI_EXIT_OK;
@@ -174,7 +174,9 @@ const struct cli_command COMMAND_MEMBERS_RECOVER = {
 		"can then insist: they approve the same request again within "
 		"register.appeal_ms, even if a thief has changed the key. That "
 		"act is contested: it waits for register.contested_delay_ms, "
-		"and the key can stop it only by an appeal.",
+		"and the key can stop it only by an appeal. A recovery that a "
+		"registrar proposes, or that is contested, removes the "
+		"member's guardians.",
 	.options = MEMBERS_RECOVER_OPTIONS,
 	.run = cmd_MEMBERS_RECOVER,
 };

@@ -43,7 +43,7 @@ static int check_account(struct cli *cli, const struct public_key *key)
 		failed = cli_fail_code(cli, ERR_KEY_REPLACED,
 				       "--as must name the current key");
 	else if (cli->format == FORMAT_TABLE)
-		explain_seats_at_risk(cli, member, true);
+		explain_risks(cli, member, true);
 	json_decref(member);
 	return failed;
 }

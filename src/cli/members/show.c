@@ -51,6 +51,9 @@ static void show_guardians(struct cli *cli, const json_t *m)
 		       threshold);
 	else if (from_ms > 0)
 		fputs("guardians  none", stdout);
+	else if (explain_guardians_at_stake(cli, m))
+		puts("guardians  none; a recovery can remove them, so name "
+		     "them again with members guardians");
 	if (from_ms > 0)
 		printf(" from %s; until then, the previous guardians may",
 		       show_time(from_ms));
@@ -64,6 +67,7 @@ static void show_member(struct cli *cli, const json_t *m)
 {
 	const char *name = json_get_text(m, "name");
 	const char *seat = explain_former_seat(cli, m);
+	const char *council = explain_former_council_seat(cli, m);
 	const json_t *row;
 	size_t i;
 
@@ -77,6 +81,8 @@ static void show_member(struct cli *cli, const json_t *m)
 	       json_get_flag(m, "registrar") ? ", registrar" : "");
 	if (seat[0])
 		printf("registrar  %s\n", seat);
+	if (council[0])
+		printf("council    %s\n", council);
 	show_admission(cli, m);
 	show_guardians(cli, m);
 	json_array_foreach (json_object_get(m, "acts"), i, row) {

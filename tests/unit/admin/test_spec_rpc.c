@@ -192,13 +192,16 @@ static void check(const char *of, const struct rpc_field *fields,
 }
 
 /* These fields need a history or version that the fixtures lack. They are
- * tested in test_key_recovery.py, test_retired.py and
- * test_rules_explained.py. */
+ * tested in test_cooperative_output.py, test_key_recovery.py, test_retired.py
+ * and test_rules_explained.py. */
 static bool is_tested_with_processes(const char *name)
 {
 	return strcmp(name, "waits_for_slot") == 0 ||
 	       strcmp(name, "reason_unavailable") == 0 ||
 	       strcmp(name, "voting_key") == 0 ||
+	       strcmp(name, "extended_ms") == 0 ||
+	       strcmp(name, "halted_ms") == 0 ||
+	       strcmp(name, "votes[].delegated") == 0 ||
 	       strcmp(name, "bytes_used") == 0 ||
 	       strcmp(name, "bytes_limit") == 0 ||
 	       strcmp(name, "guardians_from_ms") == 0;
