@@ -20,6 +20,7 @@
  *	would_pass: boolean,
  *	approval: {threshold_bp: number, strict: boolean, met: boolean}}} Tally */
 /** @typedef {Row & {description: string, actions: Action[], tally: Tally,
+ *	extended_ms?: string, halted_ms?: string,
  *	starts_ms: Maybe, ends_ms: Maybe, ratifies: number | null,
  *	appeals: number | null, vetoes: {accounts: string[],
  *	accounts_names: Maybe[], reasons: string[], of_members: number,
@@ -96,7 +97,7 @@
  *	payments: {proposal: number, title: string, chain: string, token: Maybe,
  *	to: string, amount: string, made_ms: string, state: string}[]},
  * "vote.get": Ballot & {tx: string},
- * "vote.list": Paged & {votes: (Who & Ballot)[]},
+ * "vote.list": Paged & {votes: (Who & Ballot & {delegated?: string})[]},
  * "voter.agenda": Paged & {votes: Standing[]},
  * "voter.ballots": Paged & {ballots: (Ballot & {proposal: number,
  *	title: string, state: string})[]},

@@ -14,6 +14,7 @@ import {
 	heldSeats,
 	keyCode,
 	mayApprove,
+	recoveryRisks,
 	vouching,
 } from "../parts/acts.js";
 import {
@@ -95,6 +96,7 @@ async function replacementNotes(act) {
 		act.own && notice("info", t("act.own")),
 		act.contested && pending && notice("warn", t("act.contested")),
 		insist && notice("info", t("act.insist")),
+		...(pending ? await recoveryRisks(account) : []),
 		...(act.holds_seat ? await heldSeats(account) : []),
 	];
 }

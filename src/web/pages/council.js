@@ -2,13 +2,14 @@
 import { checkCouncilAct, councilTerms } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
 import { reload } from "../lib/route.js";
-import { ask, send, session } from "../lib/session.js";
-import { t, term } from "../lib/words.js";
+import { ask, findMember, hasRegister, send, session } from "../lib/session.js";
+import { rich, t, term } from "../lib/words.js";
 import { actByline, actDue, actLabels } from "../parts/acts.js";
 import {
 	card,
 	facts,
 	link,
+	nameOf,
 	notice,
 	people,
 	quiet,
@@ -96,6 +97,15 @@ async function oneAct(number, members) {
 	];
 }
 
+/** A notice if the seat's key was replaced: SPEC members 6.5.
+ * @param {string} seat */
+async function lostSeat(seat) {
+	const member = hasRegister() ? await findMember(seat) : null;
+	if (!member?.former_key) return null;
+	const name = nameOf(member.account, member.name);
+	return notice("warn", h("p", "", rich("council.seatLost", { name })));
+}
+
 /** @param {Route} route */
 export default async function council({ args }) {
 	const { members, members_names, threshold, threshold_delayed } =
@@ -110,6 +120,7 @@ export default async function council({ args }) {
 			members.length
 				? [
 						people(members, members_names),
+						await Promise.all(members.map(lostSeat)),
 						quiet(
 							t("council.rule", {
 								now: threshold,

@@ -6,9 +6,21 @@ import { keyFor } from "../lib/keyring.js";
 import { derivedKeyFor, proofFor } from "../lib/passkey.js";
 import { mayInsist, replacementsOf } from "../lib/register.js";
 import { fullLink, go } from "../lib/route.js";
-import { ask, hasElectorates, session, useKey } from "../lib/session.js";
+import {
+	ask,
+	hasElectorates,
+	hasKeyRecovery,
+	session,
+	useKey,
+} from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
-import { actDue, actLabels, keyCode, noRegister } from "../parts/acts.js";
+import {
+	actDue,
+	actLabels,
+	keyCode,
+	noRegister,
+	recoveryRisks,
+} from "../parts/acts.js";
 import {
 	card,
 	facts,
@@ -135,6 +147,7 @@ async function request(entry, old) {
 				? [actLabels(act), facts(actDue(act))]
 				: h("p", "", t("lost.noAnswer")),
 			insist && notice("info", t("act.insist")),
+			await recoveryRisks(old),
 			quiet(limits()),
 		),
 		row(
@@ -154,6 +167,13 @@ export default async function lost({ args }) {
 		return [
 			heading,
 			notice("good", t("lost.done"), " ", limits()),
+			hasKeyRecovery() &&
+				me.guardians.length === 0 &&
+				notice(
+					"warn",
+					t("guardians.gone"),
+					link("/guardians", t("guardians.title")),
+				),
 			saveKeyCard(entry),
 			row(
 				linkButton("/", t("toStart")),

@@ -28,7 +28,12 @@ import { gate } from "../parts/gate.js";
 import { prose } from "../parts/prose.js";
 import { embedding, recordOffer } from "../parts/publish.js";
 import { pass } from "../parts/share.js";
-import { deadline, labels, specialRules } from "../parts/summary.js";
+import {
+	deadline,
+	extensions,
+	labels,
+	specialRules,
+} from "../parts/summary.js";
 import { Tally } from "../parts/tally.js";
 import { warnings } from "../parts/warnings.js";
 
@@ -144,6 +149,7 @@ export default async function proposalPage({ args }) {
 			"div",
 			"field",
 			deadline(shown),
+			extensions(shown),
 			specialRules(shown),
 			quiet(
 				rich("proposal.by", {

@@ -20,6 +20,7 @@ import {
 	actCard,
 	keyCode,
 	mayApprove,
+	recoveryRisks,
 	showOwnAct,
 	vouching,
 } from "../parts/acts.js";
@@ -106,6 +107,7 @@ export default async function recover({ args: [old, key, network, proof] }) {
 			changed &&
 				notice("info", t("guardians.changed", { time: moment(fromMs) })),
 			contested && (await contestWarning()),
+			await recoveryRisks(old),
 			keyCode(key),
 			form(
 				"approve",

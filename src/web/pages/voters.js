@@ -36,6 +36,7 @@ async function save({ proposal, tally }) {
 			t("voters.choice"),
 			t("voters.weight"),
 			t("reason"),
+			t("voters.delegated"),
 		],
 		...pages
 			.flatMap((page) => page.votes)
@@ -45,6 +46,7 @@ async function save({ proposal, tally }) {
 				term("choice", vote.choice),
 				decimal(vote.weight, PLACES[tally.mechanism], false),
 				vote.reason,
+				decimal(vote.delegated ?? "0", PLACES[tally.mechanism], false),
 			]),
 	]);
 }
@@ -75,6 +77,12 @@ export default async function voters({ args }) {
 							],
 							choiceBadge(vote.choice),
 						),
+						vote.delegated &&
+							quiet(
+								t("voters.delegate", {
+									amount: weight(vote.delegated, shown.tally),
+								}),
+							),
 						quote(vote.reason),
 					),
 				),

@@ -4,7 +4,13 @@ import { moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { replacementsOf } from "../lib/register.js";
 import { go } from "../lib/route.js";
-import { ask, askAll, hasRegister, session } from "../lib/session.js";
+import {
+	ask,
+	askAll,
+	hasKeyRecovery,
+	hasRegister,
+	session,
+} from "../lib/session.js";
 import { rich, t, term } from "../lib/words.js";
 import { fingerprint } from "../protocol/network.js";
 import { badge, link, nameOf, notice, person, quiet, row } from "./basics.js";
@@ -21,10 +27,17 @@ export const noRegister = () =>
 	!hasRegister() && notice("info", t("register.none"));
 
 /** @param {Act} act */
-export const actTitle = ({ kind, count, account, name }) =>
-	rich(/** @type {"act.invite"} */ (`act.${kind}`), {
-		count,
-		name: nameOf(account ?? "", name),
+function titlePhrase({ kind, own, contested }) {
+	if (own) return "act.replaceOwn";
+	if (contested) return "act.replaceContested";
+	return /** @type {"act.invite"} */ (`act.${kind}`);
+}
+
+/** @param {Act} act */
+export const actTitle = (act) =>
+	rich(titlePhrase(act), {
+		count: act.count,
+		name: nameOf(act.account ?? "", act.name),
 	});
 
 /** @param {AnyAct} act */
@@ -111,6 +124,23 @@ export async function heldSeats(only) {
 			);
 		}),
 	);
+}
+
+/** Notices about the council seat and the guardians that a recovery can cost a
+ * member: SPEC members 4.6 and 6.5.
+ * @param {string} key a current or former key of the member */
+export async function recoveryRisks(key) {
+	const [member, council] = await Promise.all([
+		ask("member.get", { account: key }),
+		ask("council.get"),
+	]);
+	return [
+		council.members.includes(member.account) &&
+			notice("warn", t("recover.council")),
+		hasKeyRecovery() &&
+			member.guardians.length > 0 &&
+			notice("info", t("guardians.removal")),
+	];
 }
 
 /** The new key's fingerprint. Both devices show it, so that it can be

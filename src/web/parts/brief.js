@@ -30,7 +30,7 @@ export function brief(lead, does) {
 		gist(does),
 		actions.slice(0, ACTIONS_SHOWN).flatMap(gist),
 		count > 0 && h("strong", "", t("brief.more", { count })),
-		!actions.length && h("p", "", t("does.nothing")),
+		!does.querySelector("p, li") && h("p", "", t("does.nothing")),
 		lead && h("div", "field", quiet(t("brief.author")), prose(lead)),
 	];
 }

@@ -158,8 +158,8 @@ const DESCRIBE = {
 				t("proposal.number", { number: proposal }),
 			),
 		}),
-	appeal: async ({ act }) =>
-		sentence("does.appeal", {
+	appeal: async ({ act }, { ahead }) =>
+		sentence(ahead ? "does.appeal" : "does.appealEnded", {
 			act: link(
 				`/act/${act}`,
 				actTitle(await ask("register.act", { act })),
@@ -265,11 +265,13 @@ export async function effects(actions, subject, ahead) {
 /** @param {Proposal} shown */
 export async function proposalEffects({ proposal, actions, state, ratifies }) {
 	const ahead = ["draft", "submitted", "voting", "queued"].includes(state);
-	if (!actions.length) return quiet(t("does.nothing"));
+	const stopped = ["cancelled", "expired"].includes(state);
+	if (!actions.length)
+		return sentence(stopped ? "does.nothingStopped" : "does.nothing", {});
 	// The actions of a ratification undo the act, and run if it is rejected.
 	return [
 		ratifies !== null &&
-			sentence("does.ratify", {
+			sentence(ahead ? "does.ratify" : "does.ratifyEnded", {
 				act: link(
 					`/council/${ratifies}`,
 					t("act.number", { number: ratifies }),

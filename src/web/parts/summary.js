@@ -1,6 +1,6 @@
 // Summary cards of proposals, including the member's status in each vote.
 import { h } from "../lib/dom.js";
-import { moment, percent } from "../lib/format.js";
+import { moment, percent, roughly } from "../lib/format.js";
 import { hasElectorates, session } from "../lib/session.js";
 import { power, tokens } from "../lib/units.js";
 import { rich, t, term } from "../lib/words.js";
@@ -84,6 +84,14 @@ export function deadline(about) {
 	}
 }
 
+/** The extensions of voting that the proposal's record shows.
+ * @param {Proposal} shown */
+export const extensions = ({ halted_ms, extended_ms }) => [
+	halted_ms && quiet(t("time.halted", { time: roughly(Number(halted_ms)) })),
+	extended_ms &&
+		quiet(t("time.extended", { time: roughly(Number(extended_ms)) })),
+];
+
 /** The rules in which a vote differs from an ordinary vote.
  * @param {Proposal} shown */
 export const specialRules = ({ state, tally }) => [
@@ -112,6 +120,13 @@ export function obstacle(why) {
 			session.oneVoteEach
 				? t("why.no_member")
 				: t("why.too_little_stake", { amount: tokens(why.stake ?? 0) }),
+		);
+	if (why?.why === "probation" && why.until_ms)
+		return notice(
+			"warn",
+			`${t("why.probation")} ${t("why.probationEnd", {
+				time: moment(why.until_ms),
+			})}`,
 		);
 	if (why?.why === "excluded" && hasElectorates())
 		return notice("warn", t("why.excludedMostly"));

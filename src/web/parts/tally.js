@@ -253,10 +253,17 @@ export class Tally extends HTMLElement {
 
 	draw() {
 		const { tally } = this;
-		const count = CHOICES.reduce(
-			(sum, choice) => sum + tally.choices[choice].voters,
-			0,
+		/** @param {"voters" | "weight"} field */
+		const total = (field) =>
+			CHOICES.reduce(
+				(sum, choice) => sum + Number(tally.choices[choice][field]),
+				0,
+			);
+		// With one vote each, the weight also counts the represented members.
+		const count = total(
+			tally.mechanism === "one-member-one-vote" ? "weight" : "voters",
 		);
+		const represented = count - total("voters");
 		fill(
 			this,
 			h(
@@ -264,6 +271,10 @@ export class Tally extends HTMLElement {
 				"",
 				t("tally.voters", { count, all: tally.eligible.voters }),
 				" ",
+				represented > 0 && [
+					t("tally.delegated", { count: represented }),
+					" ",
+				],
 				tally.state === "voting" &&
 					count > 0 &&
 					t(tally.would_pass ? "tally.wouldPass" : "tally.wouldFail"),

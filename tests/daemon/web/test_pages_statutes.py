@@ -55,7 +55,7 @@ def test_pages_electorate(context):
                  "Needed in favour, against or abstaining: 1 vote. Reached: 1 vote", CHECKED)
         app.go(f"/proposal/{appeal}")
         app.look("probation", "You joined too recently", "This vote concerns the register",
-                 CHECKED)
+                 "The wait ends for proposals", CHECKED)
         app.lacks("Cast my vote")
         app.go("/register")
         app.look("growth", "The membership has grown fast")
@@ -84,6 +84,7 @@ def test_pages_statutes(context):
         until = app.text("gov-page .field small")
         net.move_on(2 * DAY_S)
         app.wait("the end has moved", lambda: app.text("gov-page .field small") != until)
+        app.says("because of a network outage")
         net.end_vote(number)
         app.says("Passed", CHECKED)
         app.lie("proposal.get", "delete answer.tally.quorum.counts_against")
@@ -94,3 +95,49 @@ def test_pages_statutes(context):
         assert "Emergency" in types_offered(app)
         app.sign_in("ana")
         assert "Emergency" not in types_offered(app)
+
+
+def test_pages_proxies_and_endings(context):
+    """The count and the list of ballots include proxies, and the pages of ended proposals
+    do not speak of a decision that is still to come or was never made."""
+    net = cooperative(context, 1)
+    run(net, "delegate", "set", "ben", "--as", "cho")
+    number = open_vote(net, "ana", "A cargo bike")
+    run(net, "vote", number, "for", "--as", "ben")
+    draft = run(net, "proposal", "submit", "--as", "ana", "--title", "No", "--draft")["proposal"]
+    run(net, "proposal", "cancel", draft, "--as", "ana")
+    run(net, "members", "exclude", "dev", "--as", "ana", "--reason", "Absent")
+    appeal = run(net, "members", "appeal", 1, "--as", "dev")["proposal"]
+    net.wait_state(appeal, "voting")
+    net.end_vote(appeal)
+    with App(context, net) as app:
+        app.go(f"/proposal/{number}")
+        app.says("2 of 4 members have voted", "1 member who voted through a delegate",
+                 "The decision is recorded")
+        app.go(f"/voters/{number}")
+        app.says("As a delegate: 1 vote")
+        app.go(f"/proposal/{draft}")
+        app.says("The proposal has no effect")
+        app.lacks("The decision is recorded")
+        app.go(f"/proposal/{appeal}")
+        app.says("The appeal was against this act")
+
+
+def test_pages_cost_of_a_recovery(context):
+    """The pages warn that a recovery removes guardians and a council seat, mark the
+    unusable seat, and distinguish a member's own replacement from a recovery."""
+    net = cooperative(context, 1, council="threshold=1 delayed=1 dev")
+    run(net, "members", "guardians", "ben", "--as", "dev")
+    with App(context, net) as app:
+        app.go("/lost/anew")
+        app.pick("Who are you", "dev")
+        app.press("Make a new key")
+        app.says("The seat does not follow the new key", "guardians are removed")
+        run(net, "members", "recover", app.value("[name=link]"), "--as", "ana")
+        net.move_on(3 * DAY_S + 1)
+        app.says("Your account has no guardians")
+        app.go("/council")
+        app.says("this seat cannot be used")
+        run(net, "members", "replace-key", "--as", "cho", "--new-key", "laptop")
+        app.go("/register")
+        app.says("cho replaced their own key", "New key for dev")
