@@ -225,9 +225,9 @@
 	  "the proposal is not open for voting",                               \
 	  "`bcai-gov proposal show` shows when voting starts and ends")        \
 	X(NOT_ELIGIBLE, 410, "not_eligible", "the account is not eligible",    \
-	  "when voting opens, a voter must be a member (with one vote per "    \
-	  "member) or have vote.min_stake or reputation, and must not be "     \
-	  "excluded; see `bcai-gov voter show`")                               \
+	  "`bcai-gov voter show` shows whether the account has a vote, and "   \
+	  "`bcai-gov voter agenda` shows why it cannot vote on an open "       \
+	  "proposal")                                                          \
 	X(BELOW_MINIMUM_STAKE, 411, "below_minimum_stake",                     \
 	  "the stake or amount is below the required minimum",                 \
 	  "`bcai-gov params` lists the minimums, such as proposal.min_stake "  \
@@ -349,10 +349,10 @@
 	  "sign with the account's current key; an invitation can be used "    \
 	  "only once")                                                         \
 	X(KEY_TOO_NEW, 452, "key_too_new",                                     \
-	  "the account's key was replaced after voting on this proposal "      \
-	  "opened",                                                            \
-	  "a ballot cast with the old key remains valid; the new key can "     \
-	  "vote on proposals that open later")                                 \
+	  "the account's key is too new for this proposal",                    \
+	  "a ballot cast with the old key remains valid; `bcai-gov voter "     \
+	  "agenda` shows for each open proposal which key, if any, can "       \
+	  "vote on it")                                                        \
 	X(KEY_FIXED, 453, "key_fixed",                                         \
 	  "this use or change of a key is not allowed",                        \
 	  "give each node a new key of its own, and replace a node's key "     \
@@ -373,9 +373,9 @@
 	  "choose dates within the range; `bcai-gov params` lists the limits " \
 	  "for voting periods and invitations")                                \
 	X(BYTE_BUDGET, 458, "byte_budget",                                     \
-	  "the account has used its byte budget for this governance epoch",    \
+	  "the transaction exceeds the rest of the account's byte budget",     \
 	  "wait for the next governance epoch; you can still vote, object "    \
-	  "and appeal")                                                        \
+	  "and appeal, and change a ballot without --reason")                  \
 	X(KEY_RESERVED, 459, "key_reserved",                                   \
 	  "the key is reserved for an invitation or a key replacement",        \
 	  "wait until the act has ended and can no longer be repeated; "       \

@@ -130,6 +130,9 @@ uint32_t protocol_version_supported(void);
 #define PROTOCOL_FULL_UNINVITE 9u
 /* Fast growth of the membership raises a detector alert. */
 #define PROTOCOL_GROWTH_ALERT 9u
+/* With one member, one vote, a single voter raises no power-surge alert. SPEC
+ * detectors 2.1. */
+#define PROTOCOL_EQUAL_SURGE 9u
 /* The texts of ended proposals and old anchors leave the state. SPEC governance
  * 20. */
 #define PROTOCOL_RETIRED_RECORDS 9u

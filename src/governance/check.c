@@ -1,5 +1,7 @@
+#include "base/span.h"
 #include "governance/delegation/delegate.h"
 #include "governance/proposals/dates.h"
+#include "governance/query/voter_power.h"
 #include "governance/token_text.h"
 
 #include <inttypes.h>
@@ -109,7 +111,10 @@ static enum err check_proposer(const struct governance *g, uint32_t account,
 		return err_set(
 			text, ERR_UNAUTHORISED,
 			"only council members can submit emergency proposals "
-			"(emergency.council_only); choose another type");
+			"(emergency.council_only)%s; choose another type",
+			g->settings.council.count == 0
+				? ", and the network has no council"
+				: "");
 	return check_stake(g, account, text);
 }
 
@@ -376,6 +381,45 @@ static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 	return ERR_OK;
 }
 
+/* SPEC members 5.4, 6.3. */
+static enum err refuse_new_key(const struct proposal *p, struct err_text *text)
+{
+	if (p->electorate_ms == 0)
+		return err_set(text, ERR_KEY_TOO_NEW,
+			       "the key was replaced after voting on proposal "
+			       "%u opened",
+			       p->number);
+	return err_set(text, ERR_KEY_TOO_NEW,
+		       "proposal %u is a vote on the register, in which a "
+		       "recent key recovery does not count; cast this ballot "
+		       "with the former key, separately from your other "
+		       "ballots",
+		       p->number);
+}
+
+static enum err refuse_probation(const struct governance *g,
+				 const struct governance_context *ctx,
+				 const struct proposal *p,
+				 struct err_text *text)
+{
+	const uint64_t end_ms = governance_probation_end_ms(g, ctx->account);
+	const uint64_t now_ms = expected_ms(ctx);
+	char left[SPAN_BYTES];
+
+	if (end_ms <= now_ms)
+		return err_set(text, ERR_NOT_ELIGIBLE,
+			       "proposal %u concerns the membership register, "
+			       "and it, or the act that it appeals, dates from "
+			       "before the end of the account's probation "
+			       "(register.probation_ms)",
+			       p->number);
+	return err_set(text, ERR_NOT_ELIGIBLE,
+		       "proposal %u concerns the membership register, and the "
+		       "account joined too recently; its probation "
+		       "(register.probation_ms) ends in %s",
+		       p->number, span_text(left, end_ms - now_ms));
+}
+
 static enum err check_voter(const struct governance *g,
 			    const struct governance_context *ctx,
 			    const struct proposal *p, struct err_text *text)
@@ -388,19 +432,10 @@ static enum err check_voter(const struct governance *g,
 	if (accounts_power_in(&g->accounts, account, p, &power)) {
 		if (ctx->former_key || governance_key_may_vote(g, p, account))
 			return ERR_OK;
-		return err_set(
-			text, ERR_KEY_TOO_NEW, "proposal %u%s", p->number,
-			p->electorate_ms > 0
-				? " concerns the membership register, so the "
-				  "account's previous key votes on it"
-				: "");
+		return refuse_new_key(p, text);
 	}
 	if (governance_is_on_probation(g, p, account))
-		return err_set(
-			text, ERR_NOT_ELIGIBLE,
-			"proposal %u concerns the membership register, and the "
-			"account joined too recently (register.probation_ms)",
-			p->number);
+		return refuse_probation(g, ctx, p, text);
 	if (governance_counts_heads(g) || g->accounts.list[account].standing)
 		return err_set(
 			text, ERR_NOT_ELIGIBLE,

@@ -515,6 +515,34 @@ static enum err check_budget(const struct ledger *l,
 			    budget_charge_of(&tx->payload, tx->raw.size), text);
 }
 
+/* Refuse a former key, and advise it if it casts only some of the ballots. */
+static enum err refuse_former_key(const struct governance *g, uint32_t account,
+				  const struct tx *tx, struct err_text *text)
+{
+	const struct payload_vote *v = &tx->payload.vote;
+
+	for (uint32_t i = 0; tx->payload.kind == PAYLOAD_VOTE && i < v->count;
+	     i++) {
+		const struct proposal *p =
+			governance_proposal(g, v->ballots[i].proposal);
+		const struct public_key *key =
+			p && p->state == STATE_VOTING
+				? governance_voting_former_key(g, p, account)
+				: NULL;
+
+		if (key && public_key_equal(key, &tx->account))
+			return err_set(text, ERR_KEY_REPLACED,
+				       "it still casts the ballot on proposal "
+				       "%u, which is a vote on the register; "
+				       "send that ballot separately from your "
+				       "other ballots",
+				       p->number);
+	}
+	return err_set(text, ERR_KEY_REPLACED,
+		       "the signing key was replaced, or belongs to an "
+		       "invitation that was already accepted");
+}
+
 /* SPEC members 6.2. A former key's transaction that would be refused uses no
  * nonce either, because the nonces belong to the current key. */
 static enum err check_key(const struct ledger *l,
@@ -524,19 +552,21 @@ static enum err check_key(const struct ledger *l,
 	const struct governance *g = l->governance;
 	const struct governance_account *a =
 		governance_account(g, ctx->account);
+	enum err err;
 
 	ctx->former_key = !public_key_equal(&a->key, &tx->account);
 	if (!ctx->former_key)
 		return ERR_OK;
 	if (!governance_former_key_may_sign(g, ctx->account, &tx->account,
 					    &tx->payload))
-		return err_set(text, ERR_KEY_REPLACED,
-			       "the signing key was replaced, or belongs to an "
-			       "invitation that was already accepted");
-	if (check_budget(l, ctx, tx, text) ||
-	    governance_check(g, ctx, &tx->payload, text))
-		return ERR_KEY_REPLACED;
-	return ERR_OK;
+		return refuse_former_key(g, ctx->account, tx, text);
+	err = check_budget(l, ctx, tx, text);
+	if (!err)
+		err = governance_check(g, ctx, &tx->payload, text);
+	/* The voter used the right key, so admission reports the real cause. */
+	if (!err || (ctx->admits && tx->payload.kind == PAYLOAD_VOTE))
+		return err;
+	return ERR_KEY_REPLACED;
 }
 
 static enum err find_signer(const struct ledger *l,

@@ -98,6 +98,33 @@ json_t *tally_value_of(const struct proposal *p, const struct power_sum *total)
 	return o;
 }
 
+void put_delegated(json_t *o, const struct proposal *p,
+		   const struct power *delegated)
+{
+	struct power counted;
+	unsigned __int128 weight;
+
+	tally_counted(&counted, &p->rules, &p->total.power, delegated);
+	weight = tally_weight(&p->rules, &p->total.power, &counted);
+	if (weight > 0)
+		json_put(o, "delegated", json_u128(weight));
+}
+
+/* A halt lengthens the stored voting period, so only a fixed end shows it. */
+void put_extension(json_t *o, const struct proposal *p)
+{
+	const uint64_t regular_ms = p->voting_start_ms + p->rules.voting_ms;
+
+	if (!proposal_was_opened(p))
+		return;
+	if (p->voting_end_ms > regular_ms)
+		json_put(o, "extended_ms",
+			 json_u64(p->voting_end_ms - regular_ms));
+	if (proposal_has_fixed_end(p) && p->ends_ms > p->voting_start_ms &&
+	    regular_ms > p->ends_ms)
+		json_put(o, "halted_ms", json_u64(regular_ms - p->ends_ms));
+}
+
 json_t *tally_value(const struct governance *g, const struct proposal *p)
 {
 	return tally_value_of(p, total_of(g, p));
@@ -288,6 +315,7 @@ enum err rpc_PROPOSAL_GET_handler(struct rpc_call *call)
 	json_put(call->result, "starts_ms", json_time(p->starts_ms));
 	json_put(call->result, "ends_ms", json_time(p->ends_ms));
 	json_put(call->result, "appeals", json_ordinal(p->appeals));
+	put_extension(call->result, p);
 	put_council(call, call->result, p);
 	put_title(call, call->result, p, true);
 	put_actions(call, call->result, p);
@@ -416,6 +444,7 @@ enum err rpc_TALLY_GET_handler(struct rpc_call *call)
 	json_put(call->result, "ended_ms", json_time(p->ended_ms));
 	json_put(call->result, "snapshot_height", json_u64(p->snapshot_height));
 	put_waiting(call, call->result, p);
+	put_extension(call->result, p);
 	if (p->state == STATE_VOTING)
 		json_put(call->result, "not_voted", not_voted(g, p));
 	json_put(call->result, "carriers", carriers_value(g, p));

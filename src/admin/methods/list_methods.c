@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 /* --- Proposals --- */
 
@@ -71,12 +72,58 @@ static enum err take_order(struct rpc_call *call, struct index_query *query)
 	return ERR_OK;
 }
 
+/* Most pending register acts that are searched for an unknown key. */
+#define PENDING_SCAN_MAX 4096u
+
+/* The pending replacement that introduces the key, or NULL. Several authors can
+ * propose the same key, so an approved act is preferred. */
+static const struct register_act *find_introducing(const struct governance *g,
+						   const struct public_key *key)
+{
+	const struct register_act *found = NULL;
+	const struct register_act *a =
+		governance_register_act(g, governance_register_pending(g));
+
+	for (uint32_t i = 0; a && i < PENDING_SCAN_MAX; i++) {
+		if (a->kind == REGISTER_REPLACE &&
+		    public_key_equal(&a->new_key, key) &&
+		    (!found || a->state == REGISTER_DELAYED))
+			found = a;
+		a = governance_register_act(g, a->older);
+	}
+	return found;
+}
+
+static enum err refuse_pending_key(struct rpc_call *call, const char *key,
+				   const struct register_act *a)
+{
+	const uint32_t appeal =
+		governance_open_appeal(call_governance(call), a);
+	const time_t due = (time_t)(a->due_ms / 1000);
+	char when[64] = "after its approval and a delay";
+	struct tm utc;
+
+	if (a->state == REGISTER_DELAYED && appeal > 0)
+		snprintf(when, sizeof(when), "only if appeal #%u fails",
+			 appeal);
+	else if (a->state == REGISTER_DELAYED && gmtime_r(&due, &utc))
+		strftime(when, sizeof(when), "at %Y-%m-%d %H:%M:%S UTC", &utc);
+	return err_set(&call->text, ERR_UNKNOWN_ACCOUNT,
+		       "%s is not valid yet: it is the new key of register act "
+		       "#%u, which takes effect %s",
+		       key, a->number, when);
+}
+
 enum err call_unknown_account(struct rpc_call *call,
 			      const struct public_key *key)
 {
+	const struct register_act *a =
+		find_introducing(call_governance(call), key);
 	char digits[2 * PUBLIC_KEY_BYTES + 1];
 
 	hex_encode(digits, key->b, PUBLIC_KEY_BYTES);
+	if (a)
+		return refuse_pending_key(call, digits, a);
 	return err_set(&call->text, ERR_UNKNOWN_ACCOUNT, "%s", digits);
 }
 
@@ -285,6 +332,54 @@ static json_t *ballot_value(struct rpc_call *call, const struct proposal *p,
 	return o;
 }
 
+/* A closed vote keeps its delegated power only in storage. A voter without any
+ * has no record. */
+static enum err find_delegated(struct rpc_call *call, struct power *out,
+			       const struct proposal *p, uint32_t account)
+{
+	const struct governance *g = call_governance(call);
+	const struct closed_vote *closed = governance_closed(g, p->number);
+	const struct admin_server *s = call->server;
+	struct admin_bytes raw = {NULL, 0};
+	struct governance_key key;
+	enum err e;
+
+	*out = (struct power){0};
+	if (!closed)
+		governance_carried_by(g, p->number, account, out);
+	if (!closed || closed->carried == 0)
+		return ERR_OK;
+	/* Until a vote is released, its last records may not be stored yet. */
+	if (governance_ballot_of(g, p->number, account, NULL) &&
+	    call_await_store(call))
+		return ERR_NOT_READY;
+	governance_key_carried(&key, p->number, account);
+	e = s->backend->state_record(s->ctx, (struct bytes){key.data, key.size},
+				     &raw);
+	if (!e)
+		e = carried_record_read(out,
+					(struct bytes){raw.data, raw.size});
+	free(raw.data);
+	if (!e || e == ERR_NOT_FOUND)
+		return ERR_OK;
+	return err_set(&call->text, e,
+		       "cannot read delegated power on proposal %u", p->number);
+}
+
+static enum err push_vote(struct rpc_call *call, json_t *list,
+			  const struct proposal *p, uint32_t account)
+{
+	struct power delegated;
+	enum err e = push_ballot(call, list, ballot_value, p->number, account);
+
+	if (!e)
+		e = find_delegated(call, &delegated, p, account);
+	if (!e)
+		put_delegated(json_array_get(list, json_array_size(list) - 1),
+			      p, &delegated);
+	return e;
+}
+
 /* Whose ballots stand at these positions: from memory while they are there. */
 static enum err find_voters(struct rpc_call *call, uint32_t *out,
 			    uint32_t number, uint32_t position, uint32_t count)
@@ -327,8 +422,7 @@ enum err rpc_VOTE_LIST_handler(struct rpc_call *call)
 	list = json_array();
 	for (uint32_t i = 0;
 	     !e && i < limit && page_has_room(call, list, limit); i++, at++)
-		e = push_ballot(call, list, ballot_value, p->number,
-				accounts[i]);
+		e = push_vote(call, list, p, accounts[i]);
 	rows_end();
 	call->result = json_object();
 	json_put(call->result, "votes", list);

@@ -2,6 +2,7 @@
 #include "admin/methods/values.h"
 #include "admin/schema/unknown_name.h"
 #include "admin/server/rows.h"
+#include "governance/query/voter_power.h"
 
 #include <string.h>
 
@@ -153,7 +154,8 @@ static bool fits(const struct filter *f, const struct governance *g,
 
 	if (!(f->states >> governance_member_state(g, account) & 1))
 		return false;
-	if (f->not_voted && !vote_waits_for(g, f->not_voted->number, account))
+	if (f->not_voted &&
+	    !governance_can_still_vote(g, f->not_voted, account))
 		return false;
 	if (f->by_inviter && (!act || !is_among(f->inviter, act->approvals,
 						act->approval_count)))

@@ -76,6 +76,12 @@ json_t *proposal_value(struct rpc_call *call, const struct proposal *p);
 json_t *tally_value(const struct governance *g, const struct proposal *p);
 /* The same from the proposal's record alone. */
 json_t *tally_value_of(const struct proposal *p, const struct power_sum *total);
+/* Add "delegated", the part of a voter's delegated power that counts, unless it
+ * is 0. */
+void put_delegated(json_t *o, const struct proposal *p,
+		   const struct power *delegated);
+/* Add "extended_ms" and "halted_ms" if the record shows such an extension. */
+void put_extension(json_t *o, const struct proposal *p);
 
 /* --- list_methods.c --- */
 /* Return ERR_UNKNOWN_ACCOUNT or ERR_UNKNOWN_PROPOSAL, and name the subject in

@@ -80,6 +80,15 @@ static bool is_other_wording(const char *name, const json_t *said,
 	return false;
 }
 
+/* Older releases omit these fields. The client takes them from the proof. */
+static bool is_omitted(const char *name, const json_t *said)
+{
+	return !json_object_get(said, name) &&
+	       (strcmp(name, "delegated") == 0 ||
+		strcmp(name, "extended_ms") == 0 ||
+		strcmp(name, "halted_ms") == 0);
+}
+
 static bool differs(const char *path, const json_t *said,
 		    const json_t *expected, struct err_text *text)
 {
@@ -101,6 +110,7 @@ static bool differs(const char *path, const json_t *said,
 		snprintf(below, sizeof(below), "%.50s%s%.28s", path,
 			 *path ? "." : "", name);
 		if (!is_other_wording(name, said, expected) &&
+		    !is_omitted(name, said) &&
 		    differs(below, json_object_get(said, name), part, text))
 			return true;
 	}

@@ -252,6 +252,14 @@ static json_t *tally_of(struct proven *s, const struct proposal *p,
 	return o;
 }
 
+static void expect_extension(json_t *o, const struct proposal *p,
+			     const json_t *said)
+{
+	put_extension(o, p);
+	expect_absent(o, said,
+		      (const char *const[]){"extended_ms", "halted_ms", NULL});
+}
+
 static json_t *row_of(struct proven *s, const struct proposal *p,
 		      const json_t *said)
 {
@@ -311,6 +319,7 @@ json_t *expect_proposal(struct proven *s, const json_t *params,
 	json_put(o, "ends_ms", json_time(p.ends_ms));
 	json_put(o, "ratifies", json_ordinal(p.ratifies));
 	json_put(o, "appeals", json_ordinal(p.appeals));
+	expect_extension(o, &p, said);
 	json_put(o, "vetoes",
 		 json_pack("{sbsb}", "cancelled_it",
 			   p.state == STATE_CANCELLED &&
@@ -329,6 +338,7 @@ json_t *expect_tally(struct proven *s, const json_t *params, const json_t *said)
 		return NULL;
 	o = tally_of(s, &p, said);
 	put_course(o, s, &p, said);
+	expect_extension(o, &p, said);
 	put_texts(o, s, &p, said, false);
 	return o;
 }
@@ -343,15 +353,14 @@ struct cast {
 };
 
 /* SPEC proofs 5. */
-static struct bytes ballot_record(struct proven *s, struct cast *c)
+static struct bytes vote_record(struct proven *s, struct cast *c,
+				const struct governance_key *key)
 {
 	const uint32_t number = c->proposal.number;
 	struct bytes closed = {NULL, 0};
 	const json_t *records = NULL;
-	struct governance_key key;
 	struct closed_vote vote;
 
-	governance_key_ballot(&key, number, c->voter.index);
 	if (c->proposal.state != STATE_VOTING)
 		closed = record_numbered(s, RECORD_CLOSED, number);
 	if (closed.data && s->head &&
@@ -359,8 +368,8 @@ static struct bytes ballot_record(struct proven *s, struct cast *c)
 		records = s->closed_records(s->context, number, &vote);
 	c->is_known = !closed.data || records;
 	return closed.data ? records_get(records,
-					 (struct bytes){key.data, key.size})
-			   : record_at(s, &key);
+					 (struct bytes){key->data, key->size})
+			   : record_at(s, key);
 }
 
 /* The ballot fields that all responses share. `of` identifies the proposal and
@@ -371,6 +380,7 @@ static json_t *cast_value(struct proven *s, struct cast *c, const json_t *of,
 	const struct ballot_record *b = &c->ballot;
 	const bool has_voter =
 		record_account_of(s, &c->voter, json_object_get(by, "account"));
+	struct governance_key key;
 	struct bytes record;
 	struct power power;
 	json_t *o;
@@ -379,7 +389,8 @@ static json_t *cast_value(struct proven *s, struct cast *c, const json_t *of,
 			     json_get_number(of, "proposal")) ||
 	    !has_voter)
 		return NULL;
-	record = ballot_record(s, c);
+	governance_key_ballot(&key, c->proposal.number, c->voter.index);
+	record = vote_record(s, c, &key);
 	if (!c->is_known)
 		return json_object();
 	if (!record.data ||
@@ -422,6 +433,22 @@ json_t *expect_ballot(struct proven *s, const json_t *params,
 	return ballot_value(s, &c, params, params);
 }
 
+static void expect_delegated(json_t *o, struct proven *s, struct cast *c,
+			     const json_t *said)
+{
+	struct bytes record = {NULL, 0};
+	struct governance_key key;
+	struct power delegated;
+
+	governance_key_carried(&key, c->proposal.number, c->voter.index);
+	if (!power_is_zero(&c->proposal.tally.carried[c->ballot.choice - 1]))
+		record = vote_record(s, c, &key);
+	if (record.data &&
+	    record_is_read(s, !carried_record_read(&delegated, record)))
+		put_delegated(o, &c->proposal, &delegated);
+	expect_absent(o, said, (const char *const[]){"delegated", NULL});
+}
+
 json_t *expect_vote_row(struct proven *s, const json_t *params,
 			const json_t *said)
 {
@@ -431,6 +458,7 @@ json_t *expect_vote_row(struct proven *s, const json_t *params,
 	if (o && c.is_known) {
 		json_put(o, "reputation", json_u64(c.ballot.reputation));
 		json_put(o, "position", json_count(c.ballot.position));
+		expect_delegated(o, s, &c, said);
 	}
 	return o;
 }

@@ -179,7 +179,8 @@ static const struct rpc_param MEMBERS_PARAMS[] = {
 	 "Return only members whose name contains this text, ignoring case"},
 	{"not_voted", RPC_NUMBER, false,
 	 "Return only members who can vote on this proposal and have not "
-	 "voted; the proposal must be in voting"},
+	 "voted, including invitations that can vote once accepted; the "
+	 "proposal must be in voting"},
 	{"invited_by", RPC_HASH, false,
 	 "Return only members whose invitation this registrar proposed or "
 	 "approved"},

@@ -476,8 +476,8 @@ static const struct rpc_field OBSTACLE[] = {
 	 "Recommended next step: ask_registrar, accept_invitation, next_vote, "
 	 "earn_reputation, wait or get_stake"},
 	{"until_ms", "time or null",
-	 "Time at which enough stake will have matured; null unless `why` is "
-	 "maturing"},
+	 "Time at which enough stake will have matured, or at which probation "
+	 "ends; null unless `why` is maturing or probation"},
 	{"stake", "decimal or null",
 	 "Missing stake, in micro-tokens; null unless `why` is "
 	 "too_little_stake"},

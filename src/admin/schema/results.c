@@ -408,6 +408,20 @@ static const struct rpc_field PROPOSAL_LIST[] = {
 	FIELD_PROOF,
 	FIELDS_END};
 
+#define FIELD_EXTENDED                                                         \
+	{                                                                      \
+		"extended_ms", "decimal or absent",                            \
+			"Time by which late changes of outcome or a detector " \
+			"alert extended voting; absent if it is 0"             \
+	}
+#define FIELD_HALTED                                                           \
+	{                                                                      \
+		"halted_ms", "decimal or absent",                              \
+			"Time by which halts of the network extended an open " \
+			"vote with a fixed end; absent if it is 0, and for "   \
+			"other votes, whose records do not show it"            \
+	}
+
 static const struct rpc_field PROPOSAL_GET[] = {
 	{"", "proposal", ""},
 	{"description", "string", "Full description of the proposal"},
@@ -426,6 +440,8 @@ static const struct rpc_field PROPOSAL_GET[] = {
 	{"appeals", "number or null",
 	 "Number of the register act that the proposal would overturn; null if "
 	 "it is not an appeal"},
+	FIELD_EXTENDED,
+	FIELD_HALTED,
 	{"actions[]", "action",
 	 "Actions that are executed if the proposal passes"},
 	{"actions_layout", "hex",
@@ -570,6 +586,8 @@ static const struct rpc_field PROPOSAL_PREVIEW[] = {
 
 static const struct rpc_field TALLY_GET[] = {
 	{"", "tally", ""},
+	FIELD_EXTENDED,
+	FIELD_HALTED,
 	{"type", "string", "Proposal type, as in the `proposal` object"},
 	{"title", "string", "Title of the proposal"},
 	{"reason", "string",
@@ -635,6 +653,9 @@ static const struct rpc_field VOTE_LIST[] = {
 	{"votes[].reason", "string",
 	 "Reason that the voter gave; may be empty"},
 	{"votes[].proposal", "number", "Proposal number"},
+	{"votes[].delegated", "decimal or absent",
+	 "Delegated voting power that counts with this ballot, after the "
+	 "delegation cap; absent if it is 0"},
 	{"cursor", "decimal or null",
 	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,

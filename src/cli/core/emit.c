@@ -94,6 +94,9 @@ static void move_names_last(json_t *columns)
 			json_put(columns, beside, json_null());
 	}
 	json_decref(before);
+	/* This column of `vote list` is newer than the names. */
+	if (json_object_del(columns, "delegated") == 0)
+		json_put(columns, "delegated", json_null());
 }
 
 /* A header with the members of all rows, and the rows. */

@@ -327,6 +327,10 @@ static void show_special_rules(const json_t *tally)
 	if (json_get_flag(eligible, "includes_invitations"))
 		puts("voters   an invitation that is valid when voting opens "
 		     "counts as a member");
+	if (strcmp(state, "submitted") == 0 &&
+	    (before_ms > 0 || json_get_flag(eligible, "includes_invitations")))
+		puts("         the total above is today's membership; this "
+		     "rule is applied when voting opens");
 	if (json_get_flag(tally, "fixed_end") &&
 	    (strcmp(state, "submitted") == 0 || strcmp(state, "voting") == 0))
 		puts("end      fixed: ballots cannot move it, only a halt of "
@@ -419,6 +423,19 @@ static void show_failed_upgrade(const json_t *o)
 		     "submit a new proposal");
 }
 
+/* The proposal's record does not show whether ballots or an alert moved the
+ * end, and it shows a halt only for a vote with a fixed end. */
+static void show_extension(const json_t *o)
+{
+	if (json_get_number(o, "halted_ms") > 0)
+		printf("extended  by %s, because the network was halted\n",
+		       show_duration(json_get_number(o, "halted_ms")));
+	if (json_get_number(o, "extended_ms") > 0)
+		printf("extended  by %s, after a late change of outcome or a "
+		       "detector alert\n",
+		       show_duration(json_get_number(o, "extended_ms")));
+}
+
 /* "#41 "Raise the quorum"   VOTING   closes 2026-11-24 13:00:00 UTC (5 h)" */
 void tally_show_headline(struct cli *cli, const json_t *o)
 {
@@ -453,6 +470,7 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 	else if (closed_ms(o) > 0)
 		show_when("closed", closed_ms(o), true);
 	putchar('\n');
+	show_extension(o);
 	tally_show_overdue(cli, o, 10);
 	show_failed_upgrade(o);
 }

@@ -227,8 +227,9 @@ const struct cli_command COMMAND_VOTER_SHOW = {
 	.arguments = "KEY|PUBKEY",
 	.doc = "Show an account's stake, nonce and recent activity",
 	.details = "From protocol version 9, also shows the account's byte "
-		   "budget. The budget never prevents a ballot, an objection "
-		   "or an appeal.",
+		   "budget. The budget never prevents an objection, an "
+		   "appeal, a first ballot, or a changed ballot without "
+		   "--reason.",
 	.run = cmd_VOTER_SHOW,
 };
 

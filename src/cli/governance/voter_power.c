@@ -23,7 +23,7 @@ static const char *stake_of(const json_t *o, bool heads)
 		     : tokens_of(o, "stake");
 }
 
-static void show_obstacle(const json_t *x)
+static void show_obstacle(const json_t *x, bool heads)
 {
 	static const char *const SENTENCES[][2] = {
 		{"excluded", "the account is excluded; ask a registrar"},
@@ -42,6 +42,11 @@ static void show_obstacle(const json_t *x)
 	};
 	const char *why = json_get_text(x, "why");
 
+	if (heads && strcmp(why, "came_later") == 0) {
+		puts("no power    the account was not a member when voting "
+		     "opened; it can take part in later votes");
+		return;
+	}
 	if (strcmp(why, "maturing") == 0)
 		printf("no power    the stake is not mature yet; it counts in "
 		       "votes that open from %s\n",
@@ -52,6 +57,10 @@ static void show_obstacle(const json_t *x)
 	for (size_t i = 0; i < sizeof(SENTENCES) / sizeof(SENTENCES[0]); i++)
 		if (strcmp(why, SENTENCES[i][0]) == 0)
 			printf("no power    %s\n", SENTENCES[i][1]);
+	if (strcmp(why, "probation") == 0 && json_get_number(x, "until_ms"))
+		printf("probation   ends for proposals, and appealed acts, "
+		       "that date from %s or later\n",
+		       show_time(json_get_number(x, "until_ms")));
 }
 
 /* --- In one vote --- */
@@ -152,7 +161,7 @@ static void show_standing(struct cli *cli, const json_t *vote, bool heads)
 		       json_get_text(vote, "voting_key"));
 	if (!json_get_text(vote, "voting_key")[0] ||
 	    strcmp(json_get_text(obstacle, "why"), "new_key") != 0)
-		show_obstacle(obstacle);
+		show_obstacle(obstacle, heads);
 	if (json_is_object(ballot))
 		show_choice(ballot);
 	else if (json_get_flag(vote, "may_vote"))
@@ -257,7 +266,7 @@ void voter_show_power(struct cli *cli, const json_t *v)
 	if (principals > 0)
 		printf("received    %s from %s\n", stake_of(borrowed, heads),
 		       show_some(principals, "account"));
-	show_obstacle(json_object_get(v, "obstacle"));
+	show_obstacle(json_object_get(v, "obstacle"), heads);
 	voter_show_exclusion(
 		cli, json_get_text(json_object_get(v, "obstacle"), "why"));
 }

@@ -32,7 +32,8 @@ void byte_budget_explain(struct cli *cli, const struct public_key *account,
 	if (byte_budget_reset_ms(voter) > 0)
 		snprintf(error->hint, sizeof(error->hint),
 			 "the budget resets at %s; until then you can still "
-			 "vote, object and appeal",
+			 "vote, object and appeal, and change a ballot without "
+			 "--reason",
 			 show_time(byte_budget_reset_ms(voter)));
 	json_decref(voter);
 }

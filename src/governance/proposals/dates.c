@@ -40,31 +40,56 @@ static bool is_within(uint64_t date_ms, uint64_t from_ms, uint64_t min_ms,
 	       date_ms <= later(from_ms, max_ms);
 }
 
+static enum err refuse_start(const struct date_bounds *b,
+			     enum proposal_type type, struct err_text *text)
+{
+	char min[SPAN_BYTES], max[SPAN_BYTES];
+
+	span_text(min, b->delay_min_ms);
+	if (b->delay_min_ms == b->delay_max_ms)
+		return err_set(text, ERR_BAD_DATES,
+			       "the delay before voting on a proposal of type "
+			       "%s is fixed at %s; do not choose a start",
+			       proposal_type_name(type), min);
+	return err_set(text, ERR_BAD_DATES,
+		       "voting on a proposal of type %s must start between %s "
+		       "and %s after submission",
+		       proposal_type_name(type), min,
+		       span_text(max, b->delay_max_ms));
+}
+
+static enum err refuse_end(const struct date_bounds *b, enum proposal_type type,
+			   struct err_text *text)
+{
+	char min[SPAN_BYTES], max[SPAN_BYTES];
+
+	span_text(min, b->voting_min_ms);
+	if (b->voting_min_ms == b->voting_max_ms)
+		return err_set(text, ERR_BAD_DATES,
+			       "the voting period of a proposal of type %s is "
+			       "fixed at %s; do not choose an end",
+			       proposal_type_name(type), min);
+	return err_set(text, ERR_BAD_DATES,
+		       "voting on a proposal of type %s must last between %s "
+		       "and %s",
+		       proposal_type_name(type), min,
+		       span_text(max, b->voting_max_ms));
+}
+
 enum err dates_check(const struct governance_params *params,
 		     enum proposal_type type, uint64_t time_ms,
 		     uint64_t starts_ms, uint64_t ends_ms,
 		     struct err_text *text)
 {
 	const struct date_bounds b = dates_bounds(params, type);
-	char min[SPAN_BYTES], max[SPAN_BYTES];
 
 	if (starts_ms == 0)
 		starts_ms = later(time_ms, b.delay_min_ms);
 	if (!is_within(starts_ms, time_ms, b.delay_min_ms, b.delay_max_ms))
-		return err_set(text, ERR_BAD_DATES,
-			       "voting on a proposal of type %s must start "
-			       "between %s and %s after submission",
-			       proposal_type_name(type),
-			       span_text(min, b.delay_min_ms),
-			       span_text(max, b.delay_max_ms));
+		return refuse_start(&b, type, text);
 	if (ends_ms > 0 &&
 	    !is_within(ends_ms, starts_ms, b.voting_min_ms, b.voting_max_ms))
-		return err_set(text, ERR_BAD_DATES,
-			       "voting on a proposal of type %s must last "
-			       "between %s and %s",
-			       proposal_type_name(type),
-			       span_text(min, b.voting_min_ms),
-			       span_text(max, b.voting_max_ms));
+		return refuse_end(&b, type, text);
 	return ERR_OK;
 }
 
