@@ -76,8 +76,8 @@ static bool has_admitted_since(const struct governance *g,
 		       entry_of(g, appeal)->p.submitted_ms;
 }
 
-/* SPEC members 5.1. At most two appeals, so that an act cannot be suspended
- * indefinitely. */
+/* SPEC members 5.1. A pending act has at most two appeals, so that it cannot be
+ * suspended indefinitely. */
 static enum err check_turn(const struct governance *g,
 			   const struct register_act *a, bool own,
 			   uint64_t time_ms, struct err_text *text)

@@ -171,6 +171,10 @@ def test_upgrade_mistakes(context):
     club.net.end_vote(1)
     club.net.wait_state(1, "execution-failed")
     club.expect_text(["proposal", "show", 1], "height was reached before the execution")
+    draft = club.run(*UPGRADE, f"upgrade 9 {BUILD} 1000000", "--draft")["proposal"]
+    amend = ["proposal", "amend", str(draft), "--as", "ana", "--action", later]
+    refuses(club.node.cli, [(amend, 1, "may be mistyped")])
+    club.run(*amend, "--allow-unsupported")
 
 
 def test_upgrade_activation(context):
