@@ -2,9 +2,8 @@
  * blocks.
  *
  * It verifies what a node that is catching up verifies: the digests of headers,
- * payloads and batches, the signature of each batch, and one finalization per
- * response. Such a node does not verify transaction signatures, because a
- * quorum has already done so.
+ * payloads and batches, the signatures of batches and transactions, and one
+ * finalization per response.
  *
  * usage: checking DATA-DIR FIRST LAST
  *
@@ -15,7 +14,9 @@
 #include "admin/json/genesis_json.h"
 #include "base/clock.h"
 #include "base/files.h"
+#include "base/protocol.h"
 #include "db/blockstore.h"
+#include "db/tx_verdict.h"
 #include "net/codec.h"
 #include "proto/codec_tx.h"
 
@@ -127,6 +128,21 @@ static bool is_finalized(const struct history *h, struct bytes raw,
 	       !certificate_verify(&c, &h->voters, &h->genesis, verify, NULL);
 }
 
+static bool are_signed(const struct history *h, const struct batch *batch)
+{
+	struct tx_verdict verdict;
+	struct arena arena;
+	bool valid = true;
+
+	arena_init(&arena, CODEC_TX_ARENA_BYTES);
+	for (uint32_t i = 0; valid && i < batch->count; i++) {
+		tx_verify(&verdict, &arena, &h->genesis, batch->txs[i]);
+		valid = tx_verdict_is_valid(&verdict, PROTOCOL_VERSION);
+	}
+	arena_fini(&arena);
+	return valid;
+}
+
 static bool is_batch(const struct history *h, struct arena *arena,
 		     struct bytes raw, const struct batch_ref *ref)
 {
@@ -139,7 +155,8 @@ static bool is_batch(const struct history *h, struct arena *arena,
 	       hash_equal(&digest, &ref->digest) &&
 	       ref->origin < h->voters.count &&
 	       batch_verify(&h->voters.voters[ref->origin].key, &digest,
-			    &batch.signature);
+			    &batch.signature) &&
+	       are_signed(h, &batch);
 }
 
 static void check_all(const struct history *h)
