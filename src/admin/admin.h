@@ -233,6 +233,8 @@ typedef bool admin_record_sink(void *arg, uint64_t place, struct bytes key,
 
 /* --- EVM chains --- */
 
+#define ADMIN_RECONCILE_BYTES 64
+
 /* What this node sees of one that it is configured for. */
 struct admin_chain {
 	uint64_t chain;
@@ -256,6 +258,23 @@ struct admin_chain {
 	uint64_t calls_per_day; /* at the rate of now */
 	uint64_t budget;	/* of a day; 0: none */
 	bool over_budget;
+
+	/* The remaining fields are zero or empty unless they apply. Times are
+	 * by the chain's clock. */
+	uint64_t gateway_version;
+	struct hash network; /* genesis hash to which the gateway is bound */
+	bool salted;
+	uint64_t frozen_since_s;
+	uint64_t rotation_from_s; /* end of the delay of our own rotation */
+	uint64_t handover_from_s; /* end of the notice of a handover */
+	struct evm_address safe;  /* from which the treasury pays */
+	bool keys_stolen;
+	bool payer_has_code;
+	bool vault_tokens_known;
+	uint64_t vault_tokens; /* the vault's token balance, in micro-tokens */
+	char reconcile[ADMIN_RECONCILE_BYTES]; /* action that repairs the sums
+						*/
+	char deposits_refused[ERR_TEXT_BYTES];
 };
 
 /* This node's part in bringing something to a chain. */

@@ -74,6 +74,44 @@ static void put_seen(json_t *o, const struct admin_chain *c)
 	json_put(o, "calls", c ? calls_made(c) : json_null());
 }
 
+static void put_time_s(json_t *o, const char *name, uint64_t time_s)
+{
+	if (time_s != 0)
+		json_put(o, name, json_u64(time_s * 1000));
+}
+
+static void put_text(json_t *o, const char *name, const char *text)
+{
+	if (text[0])
+		json_put(o, name, json_text(text, strlen(text)));
+}
+
+/* The state of the safeguards. Each field is absent unless it is set. */
+static void put_safeguards(json_t *o, const struct admin_chain *c)
+{
+	static const struct hash UNBOUND;
+
+	if (c->gateway_version != 0)
+		json_put(o, "gateway_version", json_u64(c->gateway_version));
+	if (!hash_equal(&c->network, &UNBOUND))
+		json_put(o, "network", json_hex(c->network.b, HASH_BYTES));
+	if (c->salted)
+		json_put(o, "salted", json_true());
+	put_time_s(o, "frozen_since_ms", c->frozen_since_s);
+	put_time_s(o, "rotation_from_ms", c->rotation_from_s);
+	put_time_s(o, "handover_from_ms", c->handover_from_s);
+	if (!evm_address_is_zero(&c->safe))
+		json_put(o, "safe", json_address(&c->safe));
+	if (c->keys_stolen)
+		json_put(o, "keys_stolen", json_true());
+	if (c->payer_has_code)
+		json_put(o, "payer_has_code", json_true());
+	if (c->vault_tokens_known)
+		json_put(o, "vault_tokens", json_u64(c->vault_tokens));
+	put_text(o, "reconcile", c->reconcile);
+	put_text(o, "deposits_refused", c->deposits_refused);
+}
+
 static json_t *vault_value(const struct chain_state *state,
 			   const struct admin_chain *c)
 {
@@ -158,6 +196,8 @@ static json_t *chain_value(const struct governance *g,
 	json_put(o, "next_nonce", json_u64(open ? state->next_nonce : 0));
 	json_put(o, "settled", json_u64(open ? state->settled : 0));
 	put_seen(o, seen);
+	if (seen)
+		put_safeguards(o, seen);
 	json_put(o, "vault", vault_value(state, seen));
 	json_put(o, "said",
 		 json_count(contracts ? count_said(g, id, contracts) : 0));

@@ -1390,6 +1390,55 @@ static const struct rpc_field CHAIN_STATUS[] = {
 	 "The `calls_per_day` setting; null if there is no budget"},
 	{"[].calls.over_budget", "boolean",
 	 "Whether the node exceeds its call budget"},
+	{"[].gateway_version", "decimal or absent",
+	 "Version of the gateway contract; absent until this node has read it"},
+	{"[].network", "hash or absent",
+	 "Genesis hash of the network to which the gateway is bound; absent if "
+	 "the gateway is not bound"},
+	{"[].salted", "boolean or absent",
+	 "True if signatures for the gateway cover the genesis hash; otherwise "
+	 "absent"},
+	{"[].frozen_since_ms", "time or absent",
+	 "Time at which the guards froze the gateway, by the chain's clock; "
+	 "absent unless it is frozen"},
+	{"[].rotation_from_ms", "time or absent",
+	 "Time at which the delay of this network's pending rotation ends, by "
+	 "the chain's clock; absent unless the gateway is delaying it"},
+	{"[].handover_from_ms", "time or absent",
+	 "Time from which another network can take over the gateway, by the "
+	 "chain's clock; absent unless a handover is pending"},
+	{"[].safe", "address or absent",
+	 "Safe from which the treasury pays; absent for an ordinary treasury"},
+	{"[].keys_stolen", "boolean or absent",
+	 "True while keys that signed a message which this network did not "
+	 "certify can still control the gateway; otherwise absent"},
+	{"[].payer_has_code", "boolean or absent",
+	 "True if the paying account has code, such as an EIP-7702 delegation, "
+	 "and therefore cannot relay chain batches; otherwise absent"},
+	{"[].vault_tokens", "decimal or absent",
+	 "Token balance of the vault, in micro-tokens; absent until this node "
+	 "has read it. `vault.equal` compares the network state with the lower "
+	 "of this balance and `vault.contract`"},
+	{"[].reconcile", "string or absent",
+	 "Action of a constitutional proposal that makes the network state "
+	 "match the vault; absent unless they differ"},
+	{"[].unbacked", "decimal or absent",
+	 "Stake that the vault does not cover, in micro-tokens; absent if "
+	 "there is none"},
+	{"[].deposits_refused", "string or absent",
+	 "Reason why a deposit would be unsafe; absent if this node knows of "
+	 "no reason"},
+	{"[].closing", "boolean or absent",
+	 "True while the chain is being closed; otherwise absent"},
+	{"[].closed", "boolean or absent",
+	 "True if the chain was closed and has not opened again; otherwise "
+	 "absent"},
+	{"[].first_epoch", "decimal or absent",
+	 "Gateway epoch with which new or adopted contracts must start; absent "
+	 "unless the chain is closed"},
+	{"[].first_nonce", "decimal or absent",
+	 "Gateway nonce with which new or adopted contracts must start; absent "
+	 "unless the chain is closed"},
 	FIELDS_END};
 
 static const struct rpc_field CHAIN_MEMBERS[] = {
