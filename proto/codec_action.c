@@ -64,8 +64,8 @@ static bool take_transfer(struct action_transfer *out,
 }
 
 /* None is written as no bytes, never as zeros. */
-static bool take_implementation(struct evm_address *out,
-				ProtobufCBinaryData data)
+static bool take_optional_address(struct evm_address *out,
+				  ProtobufCBinaryData data)
 {
 	return data.len == 0 || (data_take(out->b, EVM_ADDRESS_BYTES, data) &&
 				 !evm_address_is_zero(out));
@@ -76,10 +76,11 @@ static bool take_call(struct action_call *out, const Bcai__Tx__CallAction *pb)
 	out->chain = pb->chain;
 	out->data = (struct bytes){pb->data.data, pb->data.len};
 	out->gas = pb->gas;
+	out->require_true = pb->require_true;
 	return data_take(out->target.b, EVM_ADDRESS_BYTES, pb->target) &&
 	       take_amount(&out->value, pb->value) &&
 	       data_take(out->code_hash.b, HASH_BYTES, pb->code_hash) &&
-	       take_implementation(&out->implementation, pb->implementation);
+	       take_optional_address(&out->implementation, pb->implementation);
 }
 
 /* What native actions of fixed size hold. */
@@ -113,6 +114,14 @@ static bool take_native(struct action *out, const Bcai__Tx__Action *pb)
 	case ACTION_APPEAL:
 		out->appeal.act = pb->appeal->act;
 		return true;
+	case ACTION_RECONCILE:
+		out->reconcile.chain = pb->reconcile->chain;
+		out->reconcile.correction = pb->reconcile->correction;
+		return true;
+	case ACTION_CLOSE_CHAIN:
+		out->close_chain.chain = pb->close_chain->chain;
+		return take_optional_address(&out->close_chain.stake_to,
+					     pb->close_chain->stake_to);
 	case ACTION_REGISTRARS:
 	case ACTION_COUNCIL:
 	case ACTION_TRANSFER:
@@ -217,6 +226,8 @@ union part {
 	Bcai__Tx__OverrideAction override;
 	Bcai__Tx__RegistrarsAction registrars;
 	Bcai__Tx__AppealAction appeal;
+	Bcai__Tx__ReconcileAction reconcile;
+	Bcai__Tx__CloseChainAction close_chain;
 };
 
 static bool give_council(Bcai__Tx__CouncilAction *pb, struct arena *arena,
@@ -260,6 +271,7 @@ static void give_call(Bcai__Tx__CallAction *pb, const struct action_call *c)
 	pb->value = amount_of(&c->value);
 	pb->data = data_lend(c->data.data, c->data.size);
 	pb->gas = c->gas;
+	pb->require_true = c->require_true;
 	pb->code_hash = data_lend(c->code_hash.b, HASH_BYTES);
 	if (!evm_address_is_zero(&c->implementation))
 		pb->implementation =
@@ -315,6 +327,18 @@ static bool give_part(union part *p, struct arena *arena,
 	case ACTION_APPEAL:
 		bcai__tx__appeal_action__init(&p->appeal);
 		p->appeal.act = a->appeal.act;
+		return true;
+	case ACTION_RECONCILE:
+		bcai__tx__reconcile_action__init(&p->reconcile);
+		p->reconcile.chain = a->reconcile.chain;
+		p->reconcile.correction = a->reconcile.correction;
+		return true;
+	case ACTION_CLOSE_CHAIN:
+		bcai__tx__close_chain_action__init(&p->close_chain);
+		p->close_chain.chain = a->close_chain.chain;
+		if (!evm_address_is_zero(&a->close_chain.stake_to))
+			p->close_chain.stake_to = data_lend(
+				a->close_chain.stake_to.b, EVM_ADDRESS_BYTES);
 		return true;
 	}
 	return false;

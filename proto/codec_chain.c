@@ -72,6 +72,9 @@ static bool take_word(struct payload_chain_word *out,
 		      const Bcai__Tx__ChainWord *pb)
 {
 	out->chain = pb->chain;
+	out->salted = pb->salted;
+	out->first_sequence = pb->first_sequence;
+	out->first_total = pb->first_total;
 	return take_address(&out->contracts.gateway, pb->gateway) &&
 	       take_address(&out->contracts.treasury, pb->treasury) &&
 	       take_address(&out->contracts.vault, pb->vault) &&
@@ -99,11 +102,10 @@ static bool take_account(struct public_key *out, ProtobufCBinaryData data)
 				 !public_key_equal(out, &nobody));
 }
 
-/* The report of a taken nonce names none. */
 static bool take_transaction(struct payload_chain_report *out,
 			     const Bcai__Tx__ChainReport *pb)
 {
-	if (pb->kind != SEEN_TAKEN)
+	if (chain_seen_has_transaction(pb->kind))
 		return data_take(out->tx.b, HASH_BYTES, pb->tx) &&
 		       take_address(&out->address, pb->address);
 	memset(&out->tx, 0, sizeof(out->tx));
@@ -160,6 +162,9 @@ static void give_word(Bcai__Tx__ChainWord *pb,
 	pb->vault = address_of(&w->contracts.vault);
 	pb->parameters = address_of(&w->contracts.parameters);
 	pb->token = address_of(&w->contracts.token);
+	pb->salted = w->salted;
+	pb->first_sequence = w->first_sequence;
+	pb->first_total = w->first_total;
 }
 
 static void give_sign(Bcai__Tx__ChainSign *pb,
@@ -185,7 +190,7 @@ static void give_report(Bcai__Tx__ChainReport *pb,
 	pb->number = r->number;
 	pb->outcome = r->outcome;
 	pb->block = r->block;
-	if (r->kind != SEEN_TAKEN) {
+	if (chain_seen_has_transaction(r->kind)) {
 		pb->tx = data_lend(r->tx.b, HASH_BYTES);
 		pb->address = address_of(&r->address);
 	}

@@ -466,7 +466,7 @@
 	  "no action is needed")                                               \
 	X(VAULT_SHORT, 613, "vault_short",                                     \
 	  "the stake vault on the main chain has insufficient tokens",         \
-	  "withdraw a smaller amount, or wait for new deposits")               \
+	  "withdraw a smaller amount, or wait until the vault is funded")      \
 	X(MIXED_ACTIONS, 614, "mixed_actions",                                 \
 	  "the proposal combines actions that cannot be executed atomically",  \
 	  "submit one proposal for each EVM chain, and a separate one for "    \
@@ -474,6 +474,17 @@
 	X(TOO_MANY_CHAINS, 615, "too_many_chains",                             \
 	  "the limit on the number of EVM chains is reached",                  \
 	  "use one of the chains that `bcai-gov chain status` lists")          \
+	X(CHAIN_CLOSED, 616, "chain_closed",                                   \
+	  "the network has closed this EVM chain, or is closing it",           \
+	  "wait until the chain opens with new contracts; `bcai-gov chain "    \
+	  "status` shows its state")                                           \
+	X(UNUSABLE_RECIPIENT, 617, "unusable_recipient",                       \
+	  "the recipient could never use the funds",                           \
+	  "check the recipient's address or key")                              \
+	X(STAKE_UNBACKED, 618, "stake_unbacked",                               \
+	  "the stake is not backed by tokens in the vault",                    \
+	  "withdraw a smaller amount, or wait until the vault is funded; "     \
+	  "other accounts' deposits are reserved for them")                    \
 	/* Storage. */                                                         \
 	X(IO, 700, "io_error", "a file, network or process operation failed",  \
 	  "check the path and its permissions, the disk, or whether another "  \

@@ -136,5 +136,33 @@ uint32_t protocol_version_supported(void);
 /* The texts of ended proposals and old anchors leave the state. SPEC governance
  * 20. */
 #define PROTOCOL_RETIRED_RECORDS 9u
+/* An attestation can state that the gateway's EIP-712 domain is salted with the
+ * genesis hash, and where an adopted vault starts. SPEC main-chain 4.2. */
+#define PROTOCOL_BOUND_GATEWAYS 9u
+/* Stake that nobody has backed cannot withdraw other accounts' deposits. SPEC
+ * main-chain 7. */
+#define PROTOCOL_BACKED_STAKE 9u
+/* The action `reconcile` corrects the vault balance. SPEC main-chain 7. */
+#define PROTOCOL_RECONCILE 9u
+/* Validators report deposits that the chain has lost. SPEC main-chain 7. */
+#define PROTOCOL_LOST_DEPOSITS 9u
+/* A settled chain batch that the chain has lost can be cancelled after its
+ * deadline. SPEC main-chain 9. */
+#define PROTOCOL_LOST_BATCHES 9u
+/* Rotations wait until the next validator set is ready, so that a set that
+ * never starts can lapse. SPEC main-chain 9. */
+#define PROTOCOL_READY_ROTATIONS 9u
+/* The action `close-chain` gives up a chain's contracts. SPEC main-chain 10. */
+#define PROTOCOL_CLOSE_CHAIN 9u
+/* Payments, deposits and stake transfers to recipients that nobody can control
+ * are refused or refunded. SPEC main-chain 5 and 7. */
+#define PROTOCOL_USABLE_RECIPIENTS 9u
+/* A call can require that its target returns true. SPEC main-chain 5. */
+#define PROTOCOL_TRUE_RESULTS 9u
+/* The limit on a proposal's call data is a validity rule. */
+#define PROTOCOL_CALL_DATA_LIMIT 9u
+/* Calls that move the gateway's own assets need a proposal type that may pay.
+ * SPEC main-chain 5. */
+#define PROTOCOL_ASSET_CALLS 9u
 
 #endif

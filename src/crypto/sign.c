@@ -123,6 +123,26 @@ void curve_secret_from_sign(uint8_t out[CURVE_KEY_BYTES],
 	assert(!failed);
 }
 
+/* Releases of libsodium disagree on whether a point of twice the group order is
+ * valid. Testing the key both with and without the point of order 2 added gives
+ * the same result in all of them. */
+bool public_key_is_usable(const struct public_key *key)
+{
+	static const uint8_t padding[12];
+	uint8_t order_two[PUBLIC_KEY_BYTES], once[PUBLIC_KEY_BYTES];
+	uint8_t twice[PUBLIC_KEY_BYTES];
+
+	memset(order_two, 0xff, sizeof(order_two));
+	order_two[0] = 0xec;
+	order_two[PUBLIC_KEY_BYTES - 1] = 0x7f;
+	if (memcmp(key->b, padding, sizeof(padding)) == 0 ||
+	    crypto_core_ed25519_add(once, key->b, order_two) != 0 ||
+	    crypto_core_ed25519_add(twice, once, order_two) != 0)
+		return false;
+	return crypto_core_ed25519_is_valid_point(twice) == 1 ||
+	       crypto_core_ed25519_is_valid_point(once) == 1;
+}
+
 bool public_key_equal(const struct public_key *a, const struct public_key *b)
 {
 	return memcmp(a->b, b->b, PUBLIC_KEY_BYTES) == 0;

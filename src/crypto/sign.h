@@ -64,6 +64,11 @@ bool curve_public_from_sign(uint8_t out[CURVE_KEY_BYTES],
 void curve_secret_from_sign(uint8_t out[CURVE_KEY_BYTES],
 			    const struct secret_key *key);
 
+/* Returns false for bytes that key generation never produces, such as an EVM
+ * address that was padded to 32 bytes. Nobody could sign for such a key. The
+ * result is part of the protocol, and costs about two signature checks. */
+bool public_key_is_usable(const struct public_key *key);
+
 bool public_key_equal(const struct public_key *a, const struct public_key *b);
 int public_key_compare(const struct public_key *a, const struct public_key *b);
 

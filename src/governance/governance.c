@@ -309,6 +309,8 @@ const char *governance_event_name(uint32_t kind)
 		[EVENT_REGISTER] = "register",
 		[EVENT_MEMBER] = "member",
 		[EVENT_HALT] = "halt",
+		[EVENT_CHAIN_CLOSED] = "chain_closed",
+		[EVENT_DEPOSIT_LOST] = "deposit_lost",
 	};
 
 	return kind < sizeof(names) / sizeof(names[0]) ? names[kind] : NULL;
@@ -324,6 +326,8 @@ const char *chain_step_name(uint32_t step)
 		[STEP_FAILED] = "failed",
 		[STEP_CANCELLED] = "cancelled",
 		[STEP_SKIPPED] = "skipped",
+		[STEP_ABANDONED] = "abandoned",
+		[STEP_LOST] = "lost",
 	};
 
 	return step < sizeof(names) / sizeof(names[0]) ? names[step] : NULL;

@@ -249,7 +249,10 @@ enum governance_event_kind {
 				`account` is its member, or else its author */
 	EVENT_MEMBER =
 		25, /* `from`: enum member_step; `amount`: by which act, or 0 */
-	EVENT_HALT = 26, /* running deadlines moved by `amount` ms */
+	EVENT_HALT = 26,	 /* running deadlines moved by `amount` ms */
+	EVENT_CHAIN_CLOSED = 27, /* the chain of id `amount` is closed */
+	EVENT_DEPOSIT_LOST = 28, /* the chain lost deposit `other` of `amount`,
+				    which had credited `account` */
 };
 
 /* In an EVENT_PARAMETER, the index of network parameter 0. */
@@ -271,7 +274,9 @@ enum chain_step {
 	STEP_EXECUTED = 4,   /* as was seen on the chain; so the next two */
 	STEP_FAILED = 5,
 	STEP_CANCELLED = 6,
-	STEP_SKIPPED = 7, /* a later anchor replaces it */
+	STEP_SKIPPED = 7,   /* a later anchor replaces it */
+	STEP_ABANDONED = 8, /* see enum chain_outcome for these two */
+	STEP_LOST = 9,
 };
 const char *chain_step_name(uint32_t step);
 

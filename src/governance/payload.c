@@ -68,6 +68,13 @@ static bool reports_foreign_batch(const struct payload *p)
 		 p->chain_report.amount > 0));
 }
 
+static bool attests_binding(const struct payload *p)
+{
+	return p->kind == PAYLOAD_CHAIN_WORD &&
+	       (p->chain_word.salted || p->chain_word.first_sequence > 0 ||
+		p->chain_word.first_total > 0);
+}
+
 static void require(uint32_t *since, uint32_t version)
 {
 	if (version > *since)
@@ -90,6 +97,11 @@ uint32_t payload_since(const struct payload *p)
 		require(&since, PROTOCOL_GATEWAY_ROTATION);
 	if (reports_foreign_batch(p))
 		require(&since, PROTOCOL_FOREIGN_BATCHES);
+	if (attests_binding(p))
+		require(&since, PROTOCOL_BOUND_GATEWAYS);
+	if (p->kind == PAYLOAD_CHAIN_REPORT &&
+	    p->chain_report.kind == SEEN_LOST)
+		require(&since, PROTOCOL_LOST_DEPOSITS);
 	if (payload_is_long(p))
 		require(&since, PROTOCOL_LONG_DESCRIPTIONS);
 	if (has_dates(p))

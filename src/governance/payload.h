@@ -155,7 +155,14 @@ enum chain_seen { /* what is reported */
 		  SEEN_ANCHOR = 2,
 		  SEEN_DEPOSIT = 3,
 		  SEEN_TAKEN = 4, /* a nonce that this network did not assign */
+		  SEEN_LOST = 5, /* the first deposit that the chain has lost */
 };
+
+/* Whether a report of this kind names an EVM transaction. */
+static inline bool chain_seen_has_transaction(uint32_t kind)
+{
+	return kind != SEEN_TAKEN && kind != SEEN_LOST;
+}
 
 enum chain_outcome {
 	CHAIN_PENDING = 0,
@@ -163,7 +170,19 @@ enum chain_outcome {
 	CHAIN_FAILED = 2,
 	CHAIN_CANCELLED = 3,
 	CHAIN_SKIPPED = 4, /* an anchor that a later one replaced */
+	/* Unsettled when its chain was closed. Its result is unknown. */
+	CHAIN_ABANDONED = 5,
+	/* Settled, then lost by the chain and not resent before its deadline.
+	 * It has had no effect, and its cancellation is certified. */
+	CHAIN_LOST = 6,
 };
+
+/* Whether validators reported this outcome, with an EVM block and transaction.
+ */
+static inline bool chain_outcome_is_reported(enum chain_outcome outcome)
+{
+	return outcome >= CHAIN_EXECUTED && outcome <= CHAIN_CANCELLED;
+}
 
 #define CHAIN_REASON_BYTES 256
 
@@ -175,6 +194,11 @@ struct payload_link {
 struct payload_chain_word {
 	uint64_t chain;
 	struct chain_contracts contracts;
+	/* From the gateway's binding(); zeros before PROTOCOL_BOUND_GATEWAYS.
+	 */
+	bool salted;
+	uint64_t first_sequence;
+	uint64_t first_total; /* micro-tokens */
 };
 
 struct payload_chain_sign {

@@ -162,10 +162,38 @@ static void call_words(char *out, const struct action_call *c)
 		evm_address_format(implementation, &c->implementation);
 	snprintf(out, ACTION_WORDS_BYTES,
 		 "call %s on chain %" PRIu64 ": selector %s, %zu bytes, %s "
-		 "coins, gas %" PRIu64 "%s%s",
+		 "coins, gas %" PRIu64 "%s%s%s",
 		 target, c->chain, selector, c->data.size, value, c->gas,
 		 implementation[0] ? ", only if its implementation is " : "",
-		 implementation);
+		 implementation,
+		 c->require_true ? "; it must return true" : "");
+}
+
+static void reconcile_words(char *out, const struct action_reconcile *r)
+{
+	const uint64_t bits = (uint64_t)r->correction;
+	char tokens[32];
+
+	format_decimal(tokens, sizeof(tokens), r->correction < 0 ? -bits : bits,
+		       6);
+	snprintf(out, ACTION_WORDS_BYTES,
+		 "set the correction of the vault balance on chain %" PRIu64
+		 " to %s%s tokens",
+		 r->chain, r->correction < 0 ? "-" : "", tokens);
+}
+
+static void close_chain_words(char *out, const struct action_close_chain *c)
+{
+	char to[EVM_ADDRESS_TEXT_BYTES] = "";
+
+	if (!evm_address_is_zero(&c->stake_to))
+		evm_address_format(to, &c->stake_to);
+	snprintf(out, ACTION_WORDS_BYTES,
+		 "close chain %" PRIu64 " and give up its contracts, %s%s",
+		 c->chain,
+		 to[0] ? "after paying all tokens in the vault to "
+		       : "with all funds that they still contain",
+		 to);
 }
 
 void action_words(char out[ACTION_WORDS_BYTES], const struct action *a)
@@ -204,6 +232,12 @@ void action_words(char out[ACTION_WORDS_BYTES], const struct action *a)
 		return;
 	case ACTION_CALL:
 		call_words(out, &a->call);
+		return;
+	case ACTION_RECONCILE:
+		reconcile_words(out, &a->reconcile);
+		return;
+	case ACTION_CLOSE_CHAIN:
+		close_chain_words(out, &a->close_chain);
 		return;
 	case ACTION_OVERRIDE:
 		snprintf(out, ACTION_WORDS_BYTES,
@@ -262,6 +296,24 @@ static void put_call(json_t *o, const struct action_call *c)
 	json_put(o, "code_hash", json_hash(&c->code_hash));
 	if (!evm_address_is_zero(&c->implementation))
 		json_put(o, "implementation", json_address(&c->implementation));
+	if (c->require_true)
+		json_put(o, "require_true", json_true());
+}
+
+static void put_reconcile(json_t *o, const struct action_reconcile *r)
+{
+	char digits[24];
+
+	snprintf(digits, sizeof(digits), "%" PRId64, r->correction);
+	json_put(o, "chain", json_u64(r->chain));
+	json_put(o, "correction", json_string(digits));
+}
+
+static void put_close_chain(json_t *o, const struct action_close_chain *c)
+{
+	json_put(o, "chain", json_u64(c->chain));
+	if (!evm_address_is_zero(&c->stake_to))
+		json_put(o, "stake_to", json_address(&c->stake_to));
 }
 
 static void put_action(json_t *o, const struct action *a)
@@ -304,6 +356,12 @@ static void put_action(json_t *o, const struct action *a)
 		break;
 	case ACTION_CALL:
 		put_call(o, &a->call);
+		break;
+	case ACTION_RECONCILE:
+		put_reconcile(o, &a->reconcile);
+		break;
+	case ACTION_CLOSE_CHAIN:
+		put_close_chain(o, &a->close_chain);
 		break;
 	case ACTION_OVERRIDE:
 		json_put(o, "proposal", json_count(a->override.proposal));

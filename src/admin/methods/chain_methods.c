@@ -331,6 +331,10 @@ static const char *batch_state(const struct chain_batch *b)
 		return "failed";
 	case CHAIN_CANCELLED:
 		return "cancelled";
+	case CHAIN_ABANDONED:
+		return "abandoned";
+	case CHAIN_LOST:
+		return "lost";
 	}
 	return b->certified ? "certified" : "signing";
 }
@@ -338,8 +342,7 @@ static const char *batch_state(const struct chain_batch *b)
 /* Where it stands on the chain, or nulls. */
 void put_settled(json_t *o, const struct chain_settled *s)
 {
-	bool is_there =
-		s->outcome != CHAIN_PENDING && s->outcome != CHAIN_SKIPPED;
+	bool is_there = chain_outcome_is_reported(s->outcome);
 
 	json_put(o, "block", is_there ? json_u64(s->block) : json_null());
 	json_put(o, "tx",

@@ -21,6 +21,10 @@ static const char *payment_state(enum chain_outcome outcome)
 		return "failed";
 	case CHAIN_CANCELLED:
 		return "cancelled";
+	case CHAIN_ABANDONED:
+		return "abandoned";
+	case CHAIN_LOST:
+		return "lost";
 	case CHAIN_PENDING:
 	case CHAIN_SKIPPED:
 		break;

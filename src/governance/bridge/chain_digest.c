@@ -12,6 +12,9 @@
 #define TYPE_DOMAIN                                                            \
 	"EIP712Domain(string name,string version,uint256 chainId,"             \
 	"address verifyingContract)"
+#define TYPE_SALTED_DOMAIN                                                     \
+	"EIP712Domain(string name,string version,uint256 chainId,"             \
+	"address verifyingContract,bytes32 salt)"
 #define TYPE_ACTION                                                            \
 	"Action(address target,uint256 value,bytes data,uint64 gas,"           \
 	"bytes32 codeHash)"
@@ -51,14 +54,23 @@ static void finish(struct hash *out, const struct writer *w)
 void chain_domain(struct hash *out, uint64_t chain,
 		  const struct evm_address *gateway)
 {
+	chain_domain_salted(out, chain, gateway, NULL);
+}
+
+void chain_domain_salted(struct hash *out, uint64_t chain,
+			 const struct evm_address *gateway,
+			 const struct hash *salt)
+{
 	uint8_t words[WORDS_MAX * EVM_WORD_BYTES];
 	struct writer w;
 
-	begin(&w, words, TYPE_DOMAIN);
+	begin(&w, words, salt ? TYPE_SALTED_DOMAIN : TYPE_DOMAIN);
 	write_hash_of(&w, "BCAI Governance", 15);
 	write_hash_of(&w, "1", 1);
 	word_write_u64(&w, chain);
 	word_write_address(&w, gateway);
+	if (salt)
+		word_write_hash(&w, salt);
 	finish(out, &w);
 }
 
@@ -88,7 +100,7 @@ static void call_hash(struct hash *out, const struct chain_call *c)
 	word_write_address(&w, &c->target);
 	word_write_u256(&w, &c->value);
 	write_hash_of(&w, c->data.data, c->data.size);
-	word_write_u64(&w, c->gas);
+	word_write_u64(&w, chain_call_gas_field(c));
 	word_write_hash(&w, &c->code_hash);
 	finish(out, &w);
 }

@@ -265,6 +265,21 @@ bool governance_chain_reported(const struct governance *g, uint64_t chain,
 	return thing.reports && reports_have(thing.reports, validator);
 }
 
+bool governance_chain_report_exists(const struct governance *g,
+				    const struct payload_chain_report *r)
+{
+	uint8_t bytes[REPORT_BYTES_MAX];
+	const struct bytes what = report_write(bytes, r);
+	struct thing thing;
+
+	if (find_thing(g, &thing, r, NULL) || !thing.reports)
+		return false;
+	for (uint32_t i = 0; i < thing.reports->count; i++)
+		if (is_version(&thing.reports->list[i], what))
+			return true;
+	return false;
+}
+
 enum err chain_report_check(const struct governance *g,
 			    const struct governance_context *ctx,
 			    const struct payload_chain_report *r,

@@ -24,7 +24,15 @@ struct chain_call { /* `Action` of the typed data */
 	 * contract can read another's slot, so it is in no digest: validators
 	 * compare it. */
 	struct evm_address implementation;
+	bool require_true;
 };
+
+/* The field `gas` as it is signed and sent to the gateway. Its highest bit
+ * requires a true result. */
+static inline uint64_t chain_call_gas_field(const struct chain_call *call)
+{
+	return call->gas | (call->require_true ? UINT64_C(1) << 63 : 0);
+}
 
 struct chain_member {
 	struct evm_address address;
@@ -35,6 +43,11 @@ struct chain_member {
  * give the hash of the struct alone. */
 void chain_domain(struct hash *out, uint64_t chain,
 		  const struct evm_address *gateway);
+/* The same with the field `salt`, unless `salt` is NULL. For a chain of the
+ * state, use governance_chain_domain. */
+void chain_domain_salted(struct hash *out, uint64_t chain,
+			 const struct evm_address *gateway,
+			 const struct hash *salt);
 struct chain_batch_data {
 	uint64_t epoch;
 	uint64_t nonce;
@@ -86,15 +99,51 @@ bool chain_link_is_signed(const struct payload_link *l,
 
 struct chain_state {
 	uint64_t id;
-	bool open;
-	struct chain_contracts contracts; /* when open */
+	bool open;			  /* also while it is closing */
+	struct chain_contracts contracts; /* when open; the last, when closed */
 	uint64_t epoch;
 	uint64_t next_nonce;   /* of the next chain batch */
 	uint64_t settled;      /* chain batches below are settled */
 	uint64_t next_deposit; /* deposits below are settled */
 	uint64_t vault;	       /* micro-tokens that it holds */
 	uint64_t leaving;      /* of these, withdrawn and not released */
+
+	bool salted; /* the gateway's domain has the genesis hash as its salt */
+	/* close-chain was executed. The open chain takes no new proposals,
+	 * withdrawals or anchors, and closes when its chain batches have ended.
+	 */
+	bool closing;
+	/* While closing: who will receive the vault's tokens. Zeros if nobody
+	 * will, or once that release has been created. */
+	struct evm_address stake_to;
+	/* It was open before. New contracts must start with the signers of
+	 * `epoch` and with `next_nonce`. A closed main chain remains the main
+	 * chain. */
+	bool closed;
+	/* Gateway epochs, nonces and deposit numbers below these belong to
+	 * earlier contracts. They are 1, 0 and 0 if it was never closed. */
+	uint64_t first_epoch;
+	uint64_t first_nonce;
+	uint64_t first_deposit;
+	uint64_t deposit_shift; /* see chain_deposit_number */
+	int64_t correction;	/* by reconcile; it is included in `vault` */
 };
+
+/* Deposit numbers in the state and in reports only grow, but a vault's sequence
+ * restarts after a rollback and with new contracts. These functions convert
+ * between the two for the deposits from `next_deposit` on. A settled deposit
+ * has its own `vault_sequence`. */
+static inline uint64_t chain_deposit_number(const struct chain_state *c,
+					    uint64_t vault_sequence)
+{
+	return vault_sequence + c->deposit_shift; /* modulo 2^64 */
+}
+
+static inline uint64_t chain_deposit_sequence(const struct chain_state *c,
+					      uint64_t number)
+{
+	return number - c->deposit_shift;
+}
 
 /* In the order in which they were first named; the main chain is the first
  * that opened. Lent until the next change; NULL: none. */
@@ -104,15 +153,31 @@ const struct chain_state *governance_chain_at(const struct governance *g,
 const struct chain_state *governance_chain(const struct governance *g,
 					   uint64_t id);
 const struct chain_state *governance_main_chain(const struct governance *g);
+/* The contracts and the EIP-712 domain that belong to a gateway epoch, such as
+ * that of a chain batch or an anchor. The chain must be open or closed. */
+const struct chain_contracts *
+governance_chain_contracts(const struct governance *g, uint64_t chain,
+			   uint64_t epoch);
+void governance_chain_domain(const struct governance *g, struct hash *out,
+			     uint64_t chain, uint64_t epoch);
 /* Has this validator a report on the thing that stands, unsettled? */
 bool governance_chain_reported(const struct governance *g, uint64_t chain,
 			       enum chain_seen kind, uint64_t number,
 			       uint32_t validator);
+/* Whether some validator's current report on an unsettled subject is exactly
+ * `r`. */
+bool governance_chain_report_exists(const struct governance *g,
+				    const struct payload_chain_report *r);
 /* What this validator (by place) said of the chain's contracts; NULL: nothing.
  */
 const struct chain_contracts *governance_chain_word(const struct governance *g,
 						    uint64_t id,
 						    uint32_t validator);
+
+/* The same with the attestation's other fields. */
+const struct payload_chain_word *
+governance_chain_attestation(const struct governance *g, uint64_t id,
+			     uint32_t validator);
 
 /* The validators that sign: those of the running epoch of consensus. */
 uint32_t governance_seat_count(const struct governance *g);
@@ -190,6 +255,12 @@ const struct chain_batch *governance_batch_of(const struct governance *g,
 bool governance_batch_again(const struct governance *g, uint64_t chain,
 			    uint64_t nonce, enum chain_kind *kind,
 			    struct hash *digest);
+/* The message that fills the nonce of a settled chain batch on a chain that has
+ * lost it. From PROTOCOL_LOST_BATCHES on, this is always the cancellation once
+ * the deadline has passed by 15 minutes. A quorum of such signatures changes
+ * the outcome to CHAIN_LOST. */
+enum chain_kind governance_batch_resend_kind(const struct governance *g,
+					     const struct chain_batch *b);
 /* Is that its digest, under the gateway's current epoch or any earlier one?
  * False for a foreign one, and for one settled before
  * PROTOCOL_VALIDATOR_CHANGES. */
@@ -245,7 +316,8 @@ struct chain_rotation {
 	bool certified;
 	struct chain_signatures signatures; /* by place in that set */
 };
-/* NULL: there is none, or not yet. */
+/* NULL: there is none, or not yet. No rotation leads to the first epoch of new
+ * contracts. */
 const struct chain_rotation *
 governance_rotation(const struct governance *g, uint64_t chain, uint64_t epoch);
 
@@ -266,8 +338,8 @@ uint32_t governance_chain_signers(const struct governance *g, uint64_t chain,
 
 /* ---- Stake: SPEC main-chain 7 ---- */
 
-struct chain_deposit { /* on the main chain */
-	uint64_t sequence;
+struct chain_deposit {		   /* on the main chain */
+	uint64_t sequence;	   /* its number in the state */
 	bool settled;		   /* zeros below when not */
 	struct public_key account; /* zeros: by `fund` */
 	struct evm_address from;
@@ -275,10 +347,27 @@ struct chain_deposit { /* on the main chain */
 	uint64_t credited; /* of it, to the account */
 	uint64_t block;
 	struct hash tx;
+	uint64_t vault_sequence; /* that of its Deposited event */
+	/* The chain has lost it, so it does not count in the vault balance. If
+	 * it is mined again, it gets a new number, which takes over `credited`.
+	 */
+	bool lost;
 };
 /* NULL for a sequence that nobody has reported. */
 const struct chain_deposit *governance_chain_deposit(const struct governance *g,
 						     uint64_t sequence);
+
+/* The following amounts are in micro-tokens. */
+
+/* The stake, including pending withdrawals, that the vault balance does not
+ * cover. Without a main chain, this is all stake. */
+uint64_t governance_unbacked(const struct governance *g);
+/* The account's deposits that it has not withdrawn or passed on; 0 before
+ * PROTOCOL_BACKED_STAKE. */
+uint64_t governance_claim(const struct governance *g, uint32_t account);
+/* The largest withdrawal that the account's mature, unlocked stake and the
+ * vault allow now. 0 unless the main chain is open and not closing. */
+uint64_t governance_withdrawable(const struct governance *g, uint32_t account);
 
 enum withdrawal_state {
 	WITHDRAWAL_WAITING = 1, /* until due_ms */
@@ -290,12 +379,16 @@ const char *withdrawal_state_name(uint32_t state);
 
 struct chain_withdrawal {
 	uint32_t number;  /* 1, 2, 3, ... */
-	uint32_t account; /* NO_ACCOUNT: a deposit that goes back */
+	uint32_t account; /* NO_ACCOUNT: a refund, or the release of close-chain
+			   */
 	struct evm_address to;
 	uint64_t amount;
 	uint64_t due_ms;
 	enum withdrawal_state state;
 	uint64_t nonce;
+	uint64_t claimed; /* the part of `amount` that came from a claim */
+	/* It was returned while it was waiting, so `nonce` has no meaning. */
+	bool unsent;
 };
 uint32_t governance_withdrawal_count(const struct governance *g);
 const struct chain_withdrawal *governance_withdrawal(const struct governance *g,

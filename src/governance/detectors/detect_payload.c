@@ -118,6 +118,12 @@ static void names_of(struct names *n, const struct action *a)
 	case ACTION_CALL:
 		names_add(n, a->call.target.b, EVM_ADDRESS_BYTES);
 		break;
+	case ACTION_CLOSE_CHAIN:
+		if (!evm_address_is_zero(&a->close_chain.stake_to))
+			names_add(n, a->close_chain.stake_to.b,
+				  EVM_ADDRESS_BYTES);
+		break;
+	case ACTION_RECONCILE:
 	case ACTION_TEXT:
 	case ACTION_PARAMETER:
 	case ACTION_UPGRADE:

@@ -5,6 +5,7 @@
 #include "governance/members/form.h"
 #include "governance/prose.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -20,6 +21,8 @@ static const char *const kind_names[] = {
 	[ACTION_OVERRIDE] = "override",
 	[ACTION_REGISTRARS] = "registrars",
 	[ACTION_APPEAL] = "appeal",
+	[ACTION_RECONCILE] = "reconcile",
+	[ACTION_CLOSE_CHAIN] = "close-chain",
 };
 
 static const char *const contribution_names[] = {
@@ -93,13 +96,41 @@ static unsigned parameter_types(const struct action_parameter *p,
 					     : OF(PARAMETER);
 }
 
+bool action_call_moves_assets(const struct action_call *call)
+{
+	static const char *const functions[] = {
+		"transfer(address,uint256)",
+		"transferFrom(address,address,uint256)",
+		"approve(address,uint256)",
+		"increaseAllowance(address,uint256)",
+		"safeTransferFrom(address,address,uint256)",
+		"safeTransferFrom(address,address,uint256,bytes)",
+		"safeTransferFrom(address,address,uint256,uint256,bytes)",
+		("safeBatchTransferFrom(address,address,uint256[],uint256[],"
+		 "bytes)"),
+		"setApprovalForAll(address,bool)",
+	};
+
+	if (call->data.size < 4)
+		return false;
+	for (size_t i = 0; i < sizeof(functions) / sizeof(*functions); i++) {
+		struct hash hash;
+
+		keccak256(&hash, functions[i], strlen(functions[i]));
+		if (memcmp(call->data.data, hash.b, 4) == 0)
+			return true;
+	}
+	return false;
+}
+
 /* Calls in constitutional ones came with the rule that some are for those
  * alone. */
 static unsigned call_types(const struct action_call *c, uint32_t protocol)
 {
 	unsigned types = OF(TREASURY) | OF(CROSSCHAIN);
 
-	if (u256_is_zero(&c->value))
+	if (u256_is_zero(&c->value) &&
+	    !(protocol >= PROTOCOL_ASSET_CALLS && action_call_moves_assets(c)))
 		types |= OF(TECHNICAL) | OF(EMERGENCY);
 	if (protocol >= PROTOCOL_OWN_CONTRACTS)
 		types |= OF(CONSTITUTIONAL);
@@ -117,6 +148,8 @@ static unsigned types_of(const struct action *a, uint32_t protocol)
 	case ACTION_VALIDATORS:
 	case ACTION_COUNCIL:
 	case ACTION_REGISTRARS:
+	case ACTION_RECONCILE:
+	case ACTION_CLOSE_CHAIN:
 	case ACTION_OVERRIDE:
 		return OF(CONSTITUTIONAL);
 	case ACTION_APPEAL:
@@ -231,6 +264,20 @@ static enum err check_upgrade(const struct action_upgrade *u,
 	return ERR_OK;
 }
 
+static enum err check_reconcile(const struct action_reconcile *r,
+				struct err_text *text)
+{
+	if (r->chain == 0)
+		return err_set(text, ERR_MALFORMED,
+			       "reconcile requires a chain ID");
+	if (r->correction > RECONCILE_MAX || r->correction < -RECONCILE_MAX)
+		return err_set(text, ERR_TOO_LARGE,
+			       "a correction must not exceed %" PRId64
+			       " micro-tokens in either direction",
+			       RECONCILE_MAX);
+	return ERR_OK;
+}
+
 static enum err check_one(const struct action *a, struct err_text *text)
 {
 	switch (a->kind) {
@@ -272,6 +319,13 @@ static enum err check_one(const struct action *a, struct err_text *text)
 		return member_check_body("registrars", &a->registrars.members,
 					 LIMIT_REGISTRARS,
 					 a->registrars.threshold, text);
+	case ACTION_RECONCILE:
+		return check_reconcile(&a->reconcile, text);
+	case ACTION_CLOSE_CHAIN:
+		if (a->close_chain.chain == 0)
+			return err_set(text, ERR_MALFORMED,
+				       "close-chain requires a chain ID");
+		return ERR_OK;
 	case ACTION_APPEAL:
 	case ACTION_OVERRIDE:
 		return ERR_OK;
@@ -293,8 +347,11 @@ static bool is_same_thing(const struct action *a, const struct action *b)
 		return public_key_equal(&a->validators.key, &b->validators.key);
 	case ACTION_COUNCIL:
 	case ACTION_REGISTRARS:
+	case ACTION_RECONCILE:
 	case ACTION_UPGRADE:
 		return true;
+	case ACTION_CLOSE_CHAIN:
+		return a->close_chain.chain == b->close_chain.chain;
 	case ACTION_OVERRIDE:
 		return a->override.proposal == b->override.proposal;
 	case ACTION_TEXT:
@@ -335,6 +392,11 @@ static bool names_implementation(const struct action *a)
 	       !evm_address_is_zero(&a->call.implementation);
 }
 
+static bool requires_true(const struct action *a)
+{
+	return a->kind == ACTION_CALL && a->call.require_true;
+}
+
 /* No default, so that the compiler asks for the version of a new kind. */
 static uint32_t kind_since(enum action_kind kind)
 {
@@ -352,6 +414,10 @@ static uint32_t kind_since(enum action_kind kind)
 	case ACTION_REGISTRARS:
 	case ACTION_APPEAL:
 		return PROTOCOL_MEMBERS;
+	case ACTION_RECONCILE:
+		return PROTOCOL_RECONCILE;
+	case ACTION_CLOSE_CHAIN:
+		return PROTOCOL_CLOSE_CHAIN;
 	}
 	return PROTOCOL_VERSION_FIRST;
 }
@@ -366,6 +432,8 @@ uint32_t actions_since(const struct action_list *actions)
 					  ? PROTOCOL_PROXY_BINDING
 					  : kind_since(a->kind);
 
+		if (requires_true(a))
+			needed = PROTOCOL_TRUE_RESULTS;
 		if (needed > since)
 			since = needed;
 	}
@@ -406,6 +474,13 @@ enum err actions_check(const struct action_list *actions,
 				"which requires protocol version %u, but the "
 				"network runs version %u",
 				i + 1, PROTOCOL_PROXY_BINDING, protocol);
+		if (requires_true(a) && protocol < PROTOCOL_TRUE_RESULTS)
+			return err_set(
+				text, ERR_MALFORMED,
+				"action %u requires a true result, which needs "
+				"protocol version %u, but the network runs "
+				"version %u",
+				i + 1, PROTOCOL_TRUE_RESULTS, protocol);
 		if (protocol < kind_since(a->kind))
 			return err_set(
 				text, ERR_MALFORMED,
@@ -431,9 +506,10 @@ enum err actions_check(const struct action_list *actions,
 
 /* ---- Layout ---- */
 
-/* In the place of the kind, for a call that ends with an implementation: other
- * calls have the same layout, and so the same hash, in every version. */
-#define LAYOUT_PROXY_CALL (0x80u | ACTION_CALL)
+/* Flags that are added to the kind of a call. A call without them has the same
+ * layout, and so the same hash, in every version. */
+#define LAYOUT_PROXY 0x80u /* it ends with an implementation */
+#define LAYOUT_TRUE  0x40u /* it requires a true result */
 
 static void write_council(struct writer *w, const struct action_council *c)
 {
@@ -477,8 +553,9 @@ static void write_call(struct writer *w, const struct action_call *c)
 
 static void write_one(struct writer *w, const struct action *a)
 {
-	write_u8(w, (uint8_t)(names_implementation(a) ? LAYOUT_PROXY_CALL
-						      : a->kind));
+	write_u8(w, (uint8_t)(a->kind |
+			      (names_implementation(a) ? LAYOUT_PROXY : 0) |
+			      (requires_true(a) ? LAYOUT_TRUE : 0)));
 	switch (a->kind) {
 	case ACTION_TEXT:
 		write_blob(w, a->text.text.data, a->text.text.size);
@@ -518,6 +595,14 @@ static void write_one(struct writer *w, const struct action *a)
 		break;
 	case ACTION_APPEAL:
 		write_u32(w, a->appeal.act);
+		break;
+	case ACTION_RECONCILE:
+		write_u64(w, a->reconcile.chain);
+		write_u64(w, (uint64_t)a->reconcile.correction);
+		break;
+	case ACTION_CLOSE_CHAIN:
+		write_u64(w, a->close_chain.chain);
+		write_bytes(w, a->close_chain.stake_to.b, EVM_ADDRESS_BYTES);
 		break;
 	}
 }
@@ -624,8 +709,9 @@ static void read_one(struct reader *r, struct action *a)
 	uint8_t kind = read_u8(r);
 
 	memset(a, 0, sizeof(*a));
-	a->kind = kind == LAYOUT_PROXY_CALL ? ACTION_CALL
-					    : (enum action_kind)kind;
+	a->kind = (kind & ~(LAYOUT_PROXY | LAYOUT_TRUE)) == ACTION_CALL
+			  ? ACTION_CALL
+			  : (enum action_kind)kind;
 	switch (a->kind) {
 	case ACTION_TEXT:
 		a->text.text = read_blob(r, LIMIT_ACTION_TEXT_BYTES);
@@ -656,7 +742,8 @@ static void read_one(struct reader *r, struct action *a)
 		return;
 	case ACTION_CALL:
 		read_call(r, &a->call);
-		if (kind == LAYOUT_PROXY_CALL)
+		a->call.require_true = (kind & LAYOUT_TRUE) != 0;
+		if ((kind & LAYOUT_PROXY) != 0)
 			read_implementation(r, &a->call);
 		return;
 	case ACTION_OVERRIDE:
@@ -667,6 +754,14 @@ static void read_one(struct reader *r, struct action *a)
 		return;
 	case ACTION_APPEAL:
 		a->appeal.act = read_u32(r);
+		return;
+	case ACTION_RECONCILE:
+		a->reconcile.chain = read_u64(r);
+		a->reconcile.correction = (int64_t)read_u64(r);
+		return;
+	case ACTION_CLOSE_CHAIN:
+		a->close_chain.chain = read_u64(r);
+		read_copy(r, a->close_chain.stake_to.b, EVM_ADDRESS_BYTES);
 		return;
 	}
 	r->bad = true;

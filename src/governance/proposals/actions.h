@@ -24,8 +24,10 @@ enum action_kind {
 	ACTION_OVERRIDE = 9,
 	ACTION_REGISTRARS = 10,
 	ACTION_APPEAL = 11,
+	ACTION_RECONCILE = 12,
+	ACTION_CLOSE_CHAIN = 13,
 };
-#define ACTION_KINDS 11
+#define ACTION_KINDS 13
 
 /* What reputation is given for. */
 enum contribution {
@@ -89,6 +91,7 @@ struct action_call {
 	struct hash code_hash; /* of the target's code */
 	/* What the target's ERC-1967 slot must hold; zeros: anything. */
 	struct evm_address implementation;
+	bool require_true; /* it fails unless it returns exactly the word 1 */
 };
 
 struct action_override {
@@ -102,6 +105,22 @@ struct action_registrars {
 
 struct action_appeal {
 	uint32_t act; /* of the register; executed, it is overturned */
+};
+
+/* The bound on the magnitude of a correction, in micro-tokens. */
+#define RECONCILE_MAX (INT64_C(1) << 60)
+
+struct action_reconcile {
+	uint64_t chain; /* the main chain */
+	/* Micro-tokens. It replaces chain_state.correction, and the vault
+	 * balance changes by the difference. */
+	int64_t correction;
+};
+
+struct action_close_chain {
+	uint64_t chain;
+	/* The recipient of all tokens in the vault; zeros: they stay there. */
+	struct evm_address stake_to;
 };
 
 struct action {
@@ -118,6 +137,8 @@ struct action {
 		struct action_override override;
 		struct action_registrars registrars;
 		struct action_appeal appeal;
+		struct action_reconcile reconcile;
+		struct action_close_chain close_chain;
 	};
 };
 
@@ -127,6 +148,10 @@ const char *action_kind_name(uint32_t kind);
 uint32_t action_kind_from_name(const char *name);
 const char *contribution_name(uint32_t contribution);
 uint32_t contribution_from_name(const char *name);
+
+/* Whether the call's selector transfers or approves tokens of the caller, which
+ * is the gateway. */
+bool action_call_moves_assets(const struct action_call *call);
 
 /* SPEC governance 11: may a proposal of the type contain the action, by that
  * version of the protocol? */
@@ -150,7 +175,7 @@ enum err actions_check(const struct action_list *actions,
 		       enum proposal_type type, uint32_t protocol,
 		       struct err_text *text) MUST_USE;
 /* ERR_TOO_LARGE when the calls have more than LIMIT_CALLS_BYTES of data
- * together. An admission rule only: such actions are valid in a block. */
+ * together. Before PROTOCOL_CALL_DATA_LIMIT this is only an admission rule. */
 enum err actions_admit(const struct action_list *actions,
 		       struct err_text *text) MUST_USE;
 

@@ -618,6 +618,9 @@ static enum err stage_one(struct stage *s, struct change *out,
 		return stage_registrars(s, out, &a->registrars, text);
 	case ACTION_APPEAL:
 		return stage_appeal(s, out, &a->appeal, text);
+	case ACTION_RECONCILE:
+	case ACTION_CLOSE_CHAIN:
+		break;
 	}
 	return err_set(text, ERR_ACTION_NOT_ALLOWED,
 		       "the action %s cannot be executed",

@@ -11,6 +11,7 @@ static const char *const reason_texts[] = {
 	[REASON_VETOED] = "vetoed by the council",
 	[REASON_EXECUTION] = "its actions could not be executed",
 	[REASON_NOT_CARRIED_OUT] = "it was not executed on its chain",
+	[REASON_ABANDONED] = "its chain was closed, and the result is unknown",
 	[REASON_BELOW_STAKE] = "its proposer no longer has the minimum stake",
 };
 

@@ -22,9 +22,10 @@ enum proposal_reason {
 	REASON_VETOED = 9,	/* by the council */
 	REASON_EXECUTION = 8,	/* an action could not be done: `failure` */
 	REASON_NOT_CARRIED_OUT = 10, /* its chain batch was cancelled */
+	REASON_ABANDONED = 11, /* its chain was closed; the result is unknown */
 };
 
-#define REASON_LAST REASON_NOT_CARRIED_OUT
+#define REASON_LAST REASON_ABANDONED
 
 struct proposal {
 	uint32_t number; /* 1, 2, 3, ... in order of creation */

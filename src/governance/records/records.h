@@ -46,7 +46,8 @@ enum governance_record {
 	RECORD_ALERT = 'Z',   /* alert(4) */
 	RECORD_REGISTER_ACT = 'a', /* act(4) */
 	RECORD_CLOSED = 'b',	   /* number(4): in place of its ballots */
-	RECORD_CANDIDATE = 'd',	   /* index(4): what that node said of itself */
+	RECORD_CLAIM = 'c', /* index(4): that account's claim on the vault */
+	RECORD_CANDIDATE = 'd', /* index(4): what that node said of itself */
 	RECORD_TERM = 'e', /* epoch(4): its validators; of 0: the genesis */
 	RECORD_REGISTRARS = 'g', /* - */
 	RECORD_VOTERS = 'h',	 /* number(4) page(4): of a closed vote */

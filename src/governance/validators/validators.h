@@ -69,6 +69,15 @@ governance_next_validators(const struct governance *g);
  * it. UINT64_MAX if there is no deadline or no next set. */
 uint64_t governance_next_until_ms(const struct governance *g);
 
+/* Whether the next set waits for a sign of life from this node before its
+ * rotations are created. The node should then send a declaration, also if it is
+ * a validator already. SPEC main-chain 9. */
+bool governance_next_awaits(const struct governance *g,
+			    const struct public_key *key);
+/* Whether the next set was found ready and has rotations. It cannot lapse, so a
+ * proposer announces it regardless of which peers it is connected to. */
+bool governance_next_is_committed(const struct governance *g);
+
 /* Why a decided change is not yet part of a validator set. */
 enum validators_wait {
 	WAIT_NONE = 0,	  /* nothing is pending */

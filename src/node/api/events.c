@@ -186,6 +186,8 @@ static void tell_change(struct telling *t, const struct stored_event *stored)
 	case EVENT_ANCHOR:
 	case EVENT_STAKE_IN:
 	case EVENT_STAKE_OUT:
+	case EVENT_CHAIN_CLOSED:
+	case EVENT_DEPOSIT_LOST:
 		fill_chain(&ev, e);
 		break;
 	case EVENT_HALT:

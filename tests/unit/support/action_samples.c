@@ -48,4 +48,8 @@ void action_samples(struct action out[ACTION_KINDS])
 	out[ACTION_REGISTRARS - 1].registrars =
 		(struct action_registrars){{MEMBERS, 3}, 2};
 	out[ACTION_APPEAL - 1].appeal.act = 300;
+	out[ACTION_RECONCILE - 1].reconcile =
+		(struct action_reconcile){31337, -2500000};
+	out[ACTION_CLOSE_CHAIN - 1].close_chain =
+		(struct action_close_chain){31337, {{0xee}}};
 }
