@@ -355,11 +355,54 @@ static const struct rule RULES[RULE_COUNT] = {
 		"[When keys are "
 		"stolen](guide/safeguards.md#when-keys-are-stolen). "
 		"`recovery-begun` means that the recovery set is appointing "
-		"other validators. `vault-differs` means that the vault's "
-		"balance does not match the ledger. `execution-differs` means "
-		"that the effect of a payment differs from what was approved.",
+		"other validators. `gateway-frozen` means that the guards have "
+		"frozen the gateway, and `handover-begun` that another network "
+		"is about to take it over. `vault-differs` means that the "
+		"vault's balance does not match the ledger; `bcai-gov health` "
+		"shows the `reconcile` action that repairs the ledger. "
+		"`execution-differs` means that the effect of a payment "
+		"differs from what was approved.",
 	.wake = "Page immediately. Also alert the gateway guards, who can "
 		"cancel delayed payments.",
+},
+[RULE_CHAIN_KEYS_STOLEN] = {
+	"ChainKeysStolen", SEVERITY_CRITICAL,
+	.when = {METRIC_CHAIN_KEYS_STOLEN, TEST_ABOVE, 0},
+	.summary = "Stolen keys can control the gateway on chain {label}.",
+	.voters = "The treasury and the voters' stake are at risk. Deposits "
+		"are refused.",
+	.command = "bcai-gov chain status",
+	.then = "Follow [When keys are "
+		"stolen](guide/safeguards.md#when-keys-are-stolen). The alert "
+		"ends when the gateway has signers with new keys and every "
+		"forged anchor is dropped.",
+	.wake = "Page immediately. Also alert the gateway guards, who can "
+		"freeze the gateway.",
+},
+[RULE_GATEWAY_FROZEN] = {
+	"GatewayFrozen", SEVERITY_WARNING,
+	.when = {METRIC_CHAIN_FROZEN, TEST_ABOVE, 0},
+	.summary = "The guards have frozen the gateway on chain {label}.",
+	.voters = "Voting continues. Payments, withdrawals, deposits and "
+		"anchors stop. Lifting the freeze cancels the chain batches "
+		"that the gateway has delayed.",
+	.command = "bcai-gov chain status",
+	.then = "Find out from the guards why they froze the gateway. The "
+		"freeze ends when they lift it or a recovery is completed.",
+	.wake = "Do not page, because ChainAlarm pages when the freeze begins.",
+},
+[RULE_DEPOSITS_UNSAFE] = {
+	"DepositsUnsafe", SEVERITY_WARNING,
+	.when = {METRIC_CHAIN_DEPOSITS_UNSAFE, TEST_ABOVE, 0},
+	.for_s = HOUR,
+	.summary = "Deposits into the vault on chain {label} are unsafe.",
+	.voters = "Voting continues. `bcai-gov stake deposit` refuses, and "
+		"tokens that are deposited in another way may be lost.",
+	.command = "bcai-gov chain status",
+	.then = "The output gives the reason, for example unbacked stake or a "
+		"vault that has fewer tokens than it counts. Warn the members "
+		"not to deposit until it is resolved.",
+	.wake = "Do not page.",
 },
 [RULE_DETECTOR_ALERT] = {
 	"DetectorAlert", SEVERITY_INFO, .is_public = true,

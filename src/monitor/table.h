@@ -77,7 +77,9 @@
 	V(CHAIN_ALERT_RECOVERY, "recovery-begun") \
 	V(CHAIN_ALERT_VAULT, "vault-differs") \
 	V(CHAIN_ALERT_KEYS, "keys-stolen") \
-	V(CHAIN_ALERT_EXECUTION, "execution-differs")
+	V(CHAIN_ALERT_EXECUTION, "execution-differs") \
+	V(CHAIN_ALERT_FROZEN, "gateway-frozen") \
+	V(CHAIN_ALERT_HANDOVER, "handover-begun")
 /* In the order of enum route_class (src/http/server.h). */
 #define ROUTE_LABELS(V) \
 	V(ROUTE_LABEL_FILE, "file") \
@@ -317,6 +319,14 @@
 	X(CHAIN_PROBLEM, "bcai_chain_problem", GAUGE, FLAG, CHAIN, \
 	  "1 if the chain is reachable but unusable for another reason, or " \
 	  "if its vault does not match the ledger.") \
+	X(CHAIN_KEYS_STOLEN, "bcai_chain_keys_stolen", GAUGE, FLAG, CHAIN, \
+	  "1 while keys that signed a message which the network did not " \
+	  "certify can still control the gateway.") \
+	X(CHAIN_FROZEN, "bcai_chain_frozen", GAUGE, FLAG, CHAIN, \
+	  "1 while the guards have frozen the gateway.") \
+	X(CHAIN_DEPOSITS_UNSAFE, "bcai_chain_deposits_unsafe", GAUGE, FLAG, \
+	  CHAIN, \
+	  "1 while a deposit into the main chain's vault would be unsafe.") \
 	X(CHAIN_LAG, "bcai_chain_lag_blocks", GAUGE, NONE, CHAIN, \
 	  "Number of finalised blocks of the chain whose events this node " \
 	  "has not read yet.") \
