@@ -9,12 +9,18 @@ EXTRA_DIST += contracts/README.md \
 	contracts/package-lock.json \
 	contracts/package.json \
 	contracts/packages \
+	contracts/released/80ceb8d.json \
 	contracts/released/f22af8d.json \
 	contracts/solc \
+	contracts/src/AssetCalls.sol \
 	contracts/src/Deployment.sol \
+	contracts/src/GatewayPolicy.sol \
+	contracts/src/GatewaySafeguards.sol \
+	contracts/src/GatewayState.sol \
 	contracts/src/GovernanceGateway.sol \
 	contracts/src/GovernanceToken.sol \
 	contracts/src/QuorumVerifier.sol \
+	contracts/src/SafeTreasury.sol \
 	contracts/src/StakeVault.sol \
 	contracts/src/SystemParameters.sol \
 	contracts/src/Terms.sol \

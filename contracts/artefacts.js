@@ -6,14 +6,16 @@
 // Selectors and topics are keyed by signature. `creation` is present for
 // contracts that are deployed by their own transaction. `codeHash` is present
 // for contracts without immutables, because their deployed code is always the
-// same.
+// same. The functions of GatewaySafeguards are listed under GovernanceGateway,
+// because callers reach them at the gateway's address.
 const fs = require("fs");
 const path = require("path");
 const out = path.resolve(process.argv[2]);
 const { keccak256 } = require(require.resolve("js-sha3", { paths: [out] }));
 
-const CONTRACTS = ["Deployment", "ERC1967Proxy", "GovernanceGateway",
-	"GovernanceToken", "StakeVault", "SystemParameters", "Treasury"];
+const CONTRACTS = ["Deployment", "ERC1967Proxy", "GatewaySafeguards",
+	"GovernanceGateway", "GovernanceToken", "SafeTreasury", "StakeVault",
+	"SystemParameters", "Treasury"];
 const DEPLOYED = ["Deployment", "GovernanceGateway", "GovernanceToken",
 	"SystemParameters"];
 
@@ -31,10 +33,22 @@ function hashes(abi, kind, bytes) {
 		[signature, "0x" + keccak256(signature).slice(0, 2 * bytes)]));
 }
 
-function describe(name) {
+function compiled(name) {
 	const file = path.join(out, `${name}.sol`, `${name}.json`);
-	const { abi, bytecode, deployedBytecode } =
-		JSON.parse(fs.readFileSync(file, "utf8"));
+	return JSON.parse(fs.readFileSync(file, "utf8"));
+}
+
+function abiOf(name) {
+	if (name === "GatewaySafeguards")
+		return [];
+	if (name === "GovernanceGateway")
+		return [...compiled(name).abi, ...compiled("GatewaySafeguards").abi];
+	return compiled(name).abi;
+}
+
+function describe(name) {
+	const { bytecode, deployedBytecode } = compiled(name);
+	const abi = abiOf(name);
 	const contract = {
 		functions: hashes(abi, "function", 4),
 		events: hashes(abi, "event", 32),

@@ -1,20 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
-import {Initializable} from "@openzeppelin/contracts/proxy/utils/Initializable.sol";
+import {IERC5267} from "@openzeppelin/contracts/interfaces/IERC5267.sol";
+import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {UUPSUpgradeable} from "@openzeppelin/contracts/proxy/utils/UUPSUpgradeable.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
-import {MessageHashUtils} from "@openzeppelin/contracts/utils/cryptography/MessageHashUtils.sol";
 import {MerkleProof} from "@openzeppelin/contracts/utils/cryptography/MerkleProof.sol";
 import {LowLevelCall} from "@openzeppelin/contracts/utils/LowLevelCall.sol";
-import {Certificate, QuorumVerifier} from "./QuorumVerifier.sol";
+import {movesAssets} from "./AssetCalls.sol";
+import {GatewayPolicy} from "./GatewayPolicy.sol";
+import {GatewaySafeguards} from "./GatewaySafeguards.sol";
+import {GatewayState} from "./GatewayState.sol";
+import {Certificate} from "./QuorumVerifier.sol";
 import {StakeVault} from "./StakeVault.sol";
-import {Limit, Terms, areSound, isAmong, spend} from "./Terms.sol";
-import {IGoverned, Treasury} from "./Treasury.sol";
+import {spend} from "./Terms.sol";
+import {Treasury} from "./Treasury.sol";
 
 /// @notice One call of a chain batch.
 /// @param value native coins sent with the call, taken from the treasury
-/// @param gas the exact gas limit of the call
+/// @param gas the exact gas limit of the call. Bit 63 is not part of the limit: it requires
+/// that the call returns true.
 /// @param codeHash the required code hash of the target; zero accepts any code
 struct Action {
     address target;
@@ -26,7 +31,7 @@ struct Action {
 
 /// @notice A chain batch: calls that are executed atomically.
 /// @param epoch the epoch of the signer set that signed the batch
-/// @param deadline the last block timestamp at which the batch can be executed
+/// @param deadline the last block timestamp at which the gateway accepts the batch
 /// @param emergency requires more than 4/5 of the weight, and may call only functions that were
 /// allowed with `allowEmergency`
 struct Batch {
@@ -37,39 +42,14 @@ struct Batch {
     Action[] actions;
 }
 
-/// @notice Proof that a signer set has its keys: any message that signers with more than two
-/// thirds of the weight have signed for a gateway, on any chain.
-/// @param structHash the EIP-712 struct hash of that message
-struct KeyProof {
-    uint256 chain;
-    address gateway;
-    bytes32 structHash;
-    Certificate c;
-}
-
 /// @title The gateway, which executes certified chain batches and stores anchors.
 /// @notice Anyone may relay a batch, because only its certificate authorises it. Batches are
 /// accepted in nonce order, except for emergency batches, and each nonce is settled once. The
-/// gateway owns the treasury, the parameters, the vault and itself. In identifiers, "members"
-/// are the gateway signers, "held" means delayed, and "terms" are the gateway policy.
-/// @dev Upgrades must append state variables and never reorder them.
-contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
-    struct AnchorRecord {
-        bytes32 checkpoint;
-        bytes32 stateRoot;
-        bytes32 outcomeRoot;
-    }
-
-    /// @param queuedAt the time at which the batch was queued or delayed; otherwise 0
-    /// @param heldUntil the time from which a delayed batch can be executed; otherwise 0
-    /// @param ahead true if the batch was accepted out of order and `nextNonce` has not yet
-    /// reached it
-    struct Wait {
-        uint64 queuedAt;
-        uint64 heldUntil;
-        bool ahead;
-    }
-
+/// gateway owns the treasury, the parameters, the vault and itself.
+/// @dev The functions that decide who controls the gateway are in `GatewaySafeguards`, because
+/// one contract would exceed the code size limit (EIP-170). Callers reach them at the gateway's
+/// address, through `fallback`.
+contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
     bytes32 private constant ACTION_TYPE =
         keccak256("Action(address target,uint256 value,bytes data,uint64 gas,bytes32 codeHash)");
     bytes32 private constant BATCH_TYPE = keccak256(
@@ -80,187 +60,43 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     bytes32 private constant ANCHOR_TYPE = keccak256(
         "Anchor(uint64 epoch,uint64 height,bytes32 checkpoint,bytes32 stateRoot,bytes32 outcomeRoot)"
     );
-    bytes32 private constant ROTATE_TYPE =
-        keccak256("Rotate(uint64 epoch,bytes32 members,uint64 nextEpoch)");
-    bytes32 private constant DOMAIN_TYPE = keccak256(
-        "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)"
-    );
 
     uint8 private constant EXECUTED = 1;
     uint8 private constant FAILED = 2;
     uint8 private constant CANCELLED = 3;
 
     /// @notice The contract version. Gateways of the first release lack this function.
-    uint64 public constant version = 2;
+    uint64 public constant version = 3;
 
     /// @dev The maximum distance of an emergency batch's nonce above `nextNonce`.
     uint64 private constant AHEAD_MAX = 1024;
 
+    /// @dev The bit of `Action.gas` that requires a return value of true.
+    uint64 private constant REQUIRE_TRUE = 1 << 63;
+
     uint256 private constant REASON_MAX = 256;
-    /// @dev The gas cost of `Treasury.provide`, with a margin.
-    uint256 private constant PROVIDE_GAS = 50_000;
+    /// @dev The gas cost of `Treasury.provide` from a Safe, with a margin.
+    uint64 private constant PROVIDE_GAS = 150_000;
     /// @dev The overhead of a call: the value transfer, a new account, and the code after it.
     uint256 private constant CALL_GAS = 45_000;
 
-    /// @notice The nonce of the next batch to be settled.
-    uint64 public nextNonce;
-
-    /// @notice The height of the latest anchor.
-    uint64 public lastAnchor;
-
-    /// @notice The time of the signers' last activity. The silence period starts here.
-    uint64 public heard;
-
-    address payable public treasury;
-    address public vault;
-    address public parameters;
-
-    /// @notice The anchor at each height; zeros if there is no anchor.
-    mapping(uint64 height => AnchorRecord) public anchored;
-
-    /// @notice The digest of the queued or delayed batch with each nonce.
-    mapping(uint64 nonce => bytes32) public queued;
-
-    /// @notice Whether emergency batches may call a function of a target.
-    mapping(address target => mapping(bytes4 selector => bool)) public emergencyAllowed;
-
-    /// @notice The queue and delay state of each nonce.
-    mapping(uint64 nonce => Wait) public waits;
-
-    /// @notice Spending limits in base units. The key is zero for the native coin, the token's
-    /// address for a token, and the vault's address for stake. Every payment of an asset
-    /// without a limit is delayed.
-    mapping(address asset => Limit) public limits;
-
-    /// @notice The guards that have voted to cancel a delayed batch.
-    mapping(uint64 nonce => mapping(address guard => bool)) public stopping;
-
-    /// @notice The time of each guard's last `stopAll`, which counts as a vote to cancel every
-    /// batch delayed up to that time.
-    mapping(address guard => uint256) public stoppingAll;
-
-    /// @dev Each recovery address's vote: a hash of the proposed signers, their epoch and
-    /// `heard`. Including `heard` limits the vote to one period of silence.
-    mapping(address member => bytes32) private wanted;
-
-    Terms private current;
-
-    /// @notice The time at which `nextNonce` last changed.
-    uint64 public nextSince;
-
-    /// @dev The numbers of delayed batches, and of batches accepted out of order.
-    uint32 private heldCount;
-    uint32 private aheadCount;
-
-    /// @notice The time from which the pending recovery can be completed; 0 if none is pending.
-    uint64 public recoveryFrom;
-    uint64 public recoveryEpoch;
-    bytes32 public recoveryMembers;
-
-    /// @notice Batches delayed up to this time are cancelled, even if the guards change later.
-    uint256 public stoppedUpTo;
-
-    /// @dev True while a batch is executing.
-    bool private transient running;
-
-    /// @dev True while a batch whose delay has passed is executing.
-    bool private transient released;
-
-    /// @param digest zero if the nonce was cancelled before the gateway received its batch
-    event Settled(uint64 indexed nonce, bytes32 indexed digest, uint8 outcome, bytes reason);
-
-    /// @notice Emitted after the event above, for clients written for the first release.
-    event Settled(uint64 indexed nonce, uint8 outcome, bytes reason);
-    event Held(uint64 indexed nonce, bytes32 indexed digest, uint64 until);
-    event Stopping(uint64 indexed nonce, address indexed guard);
-    event StoppingAll(address indexed guard);
-    event RecoveryWanted(uint64 indexed epoch, bytes32 members, address indexed by);
-
-    /// @param from the time from which the new signers can take over; 0 if activity of the
-    /// current signers has cancelled the recovery
-    event Recovering(uint64 indexed epoch, bytes32 members, uint64 from);
-    event TermsSet(Terms terms);
-    event LimitSet(address indexed asset, uint256 most);
-    event Anchored(
-        uint64 indexed height, bytes32 checkpoint, bytes32 stateRoot, bytes32 outcomeRoot
-    );
-    event AnchorDropped(uint64 indexed height);
-    event Queued(uint64 indexed nonce, bytes32 digest);
-    event EmergencyAllowed(address indexed target, bytes4 selector, bool allowed);
-
-    error NotBoundToGateway(address owned);
-    error OnlyGateway();
-    error RelayerHasCode();
-    error NonceNotNext(uint64 next);
-    error EpochNotCurrent(uint64 epoch);
-    error DeadlinePassed(uint64 deadline);
-    error NotQueued(uint64 nonce);
-    error HeightNotAhead(uint64 last);
-    error GasTooLow();
-    error AlreadyRunning();
-    error EpochNotNext(uint64 epoch);
-    error RotationNeedsKeyProof();
-    error NotOfRecoverySet();
-    error HeldUntil(uint64 until);
-    error NotHeld(uint64 nonce);
-    error NotAGuard();
-    error TooEarly(uint64 from);
-    error NobodyNamed();
-    error TermsRefused();
-
-    /// @param until the time from which a failure is final; 0 if the batch must be queued first
-    error StillTried(uint64 until, bytes reason);
-
-    /// @dev Raised by `run` if the batch would succeed but must be delayed.
-    error BeyondLimit();
-
-    /// @dev The next two errors appear as the reason of a failed batch.
-    error CodeChanged(address target);
-    error EmergencyNotAllowed(address target, bytes4 selector);
-
-    /// @dev The reason that validators report if a different batch was settled with the nonce.
-    error NonceTaken(bytes32 digest);
-
-    /// @dev Raised by `run` if an action fails, to distinguish that from running out of gas.
-    error ActionFailed(bytes reason);
-
-    modifier onlySelf() {
-        if (msg.sender != address(this)) revert OnlyGateway();
-        _;
-    }
-
-    constructor() {
-        _disableInitializers();
-    }
-
-    /// @notice Called by the proxy's constructor. The treasury, vault and parameters must
-    /// already be bound to this gateway.
-    function initialize(
-        bytes calldata members,
-        uint64 firstEpoch,
-        address payable treasury_,
-        address vault_,
-        address parameters_,
-        Terms calldata terms_
-    ) external initializer {
-        _setMembers(members, firstEpoch);
-        _requireBound(treasury_);
-        _requireBound(vault_);
-        _requireBound(parameters_);
-        treasury = treasury_;
-        vault = vault_;
-        parameters = parameters_;
-        _setTerms(terms_);
-    }
+    /// @notice The second half of the gateway's code.
+    address public immutable safeguards = address(new GatewaySafeguards());
 
     /// @dev Accepts coins that an action sends back. `run` forwards them to the treasury.
     receive() external payable {}
+
+    fallback(bytes calldata data) external returns (bytes memory) {
+        (bool done, bytes memory result) = safeguards.delegatecall(data);
+        if (!done) LowLevelCall.bubbleRevert(result);
+        return result;
+    }
 
     /// @notice Settle the next batch.
     function execute(Batch calldata batch, Certificate calldata c) external {
         bytes32 digest = batchDigest(batch);
         _requireCertified(batch, digest, c);
-        uint64 until = waits[batch.nonce].heldUntil;
+        uint64 until = _wait(batch.nonce).heldUntil;
         if (until != 0) revert HeldUntil(until);
         _settle(batch, digest);
     }
@@ -272,10 +108,11 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         if (batch.nonce < nextNonce) revert NonceNotNext(nextNonce);
         bytes32 digest = batchDigest(batch);
         _requireCertified(batch, digest, c);
-        Wait storage w = waits[batch.nonce];
+        Wait storage w = _wait(batch.nonce);
         if (w.ahead) revert NonceNotNext(nextNonce);
-        if (w.queuedAt == 0 || queued[batch.nonce] != digest) {
-            queued[batch.nonce] = digest;
+        if (w.queuedAt == 0 || queued(batch.nonce) != digest) {
+            digests[_key(batch.nonce)] = digest;
+            w.signersRound = signersRound;
             w.queuedAt = uint64(block.timestamp);
         }
         emit Queued(batch.nonce, digest);
@@ -283,40 +120,50 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
 
     /// @notice Settle a queued batch that is next in order, or a delayed batch. A delayed batch
     /// remains valid after a rotation, because it has already been accepted.
+    /// A delayed batch that the guards have stopped is settled as cancelled.
     function executeQueued(Batch calldata batch) external {
-        uint64 until = waits[batch.nonce].heldUntil;
-        if (until > block.timestamp) revert HeldUntil(until);
+        uint64 until = _wait(batch.nonce).heldUntil;
         if (until == 0 && batch.epoch != epoch) revert EpochNotCurrent(epoch);
         bytes32 digest = batchDigest(batch);
-        if (queued[batch.nonce] != digest) revert NotQueued(batch.nonce);
-        if (until != 0 && _isStopped(batch.nonce)) _end(batch.nonce, digest, CANCELLED, "");
-        else _settle(batch, digest);
+        if (queued(batch.nonce) != digest) revert NotQueued(batch.nonce);
+        if (until != 0) {
+            if (_isStopped(batch.nonce)) return _end(batch.nonce, digest, CANCELLED, "");
+            _requireNotFrozen();
+            if (until > block.timestamp) revert HeldUntil(until);
+            // If the previous batch was stopped in bulk, so were all batches before it.
+            uint64 previous = links[_key(batch.nonce)].previous;
+            if (previous != 0 && !_isStoppedInBulk(previous - 1)) revert WaitsFor(previous - 1);
+        }
+        _settle(batch, digest);
     }
 
     /// @notice Cancel the next batch, or a delayed batch, with a certificate.
     function cancel(uint64 nonce, Certificate calldata c) external {
         _requireTwoThirds(keccak256(abi.encode(CANCEL_TYPE, epoch, nonce)), c);
-        if (waits[nonce].heldUntil == 0) {
+        if (_wait(nonce).heldUntil == 0) {
             if (nonce != nextNonce) revert NonceNotNext(nextNonce);
             _advance();
         }
-        _end(nonce, queued[nonce], CANCELLED, "");
+        // Unlike the guards, the signers can withdraw a request to replace the guards.
+        bytes32 request = requestOf[_key(nonce)];
+        if (request != 0) delete requests[request];
+        _end(nonce, queued(nonce), CANCELLED, "");
     }
 
     /// @notice Vote as a guard to cancel a delayed batch. The batch is cancelled once
     /// `guardsNeeded` guards have voted.
     function stop(uint64 nonce) external {
-        if (waits[nonce].heldUntil == 0) revert NotHeld(nonce);
-        if (!isAmong(current.guards, msg.sender)) revert NotAGuard();
-        stopping[nonce][msg.sender] = true;
+        if (_wait(nonce).heldUntil == 0) revert NotHeld(nonce);
+        _requireGuard();
+        stopVotes[_key(nonce)][msg.sender] = true;
         emit Stopping(nonce, msg.sender);
-        if (_isStopped(nonce)) _end(nonce, queued[nonce], CANCELLED, "");
+        if (_isStopped(nonce)) _end(nonce, queued(nonce), CANCELLED, "");
     }
 
-    /// @notice Vote as a guard to cancel all currently delayed batches, however many an
-    /// attacker has submitted. Each batch is cancelled when someone tries to execute it.
+    /// @notice Vote as a guard to cancel all currently delayed batches and rotations, however
+    /// many an attacker has submitted. Each batch is cancelled when someone tries to execute it.
     function stopAll() external {
-        if (!isAmong(current.guards, msg.sender)) revert NotAGuard();
+        _requireGuard();
         stoppingAll[msg.sender] = block.timestamp;
         emit StoppingAll(msg.sender);
         address[] memory guards = current.guards;
@@ -330,45 +177,6 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         }
     }
 
-    /// @notice Vote as a member of the recovery set for new signers, after the silence period
-    /// has passed. The notice period starts once `recoveryNeeded` members have voted for the
-    /// same signers. Activity of the current signers (see `_hear`) cancels the recovery and its
-    /// votes.
-    function recover(bytes calldata members, uint64 nextEpoch) external {
-        if (!isAmong(current.recovery, msg.sender)) revert NotOfRecoverySet();
-        uint64 from = heard + current.silence;
-        if (block.timestamp < from) revert TooEarly(from);
-        // Limit the jump, because no rotation could follow the maximum epoch.
-        if (nextEpoch <= epoch || nextEpoch - epoch > type(uint16).max) {
-            revert EpochNotAhead(epoch);
-        }
-        _requireMembers(members);
-        bytes32 hash = keccak256(members);
-        bytes32 wish = keccak256(abi.encode(hash, nextEpoch, heard));
-        wanted[msg.sender] = wish;
-        emit RecoveryWanted(nextEpoch, hash, msg.sender);
-        uint256 agreed = 0;
-        for (uint256 i = 0; i < current.recovery.length; ++i) {
-            if (wanted[current.recovery[i]] == wish) ++agreed;
-        }
-        if (agreed < current.recoveryNeeded) return;
-        if (recoveryFrom != 0 && recoveryMembers == hash && recoveryEpoch == nextEpoch) return;
-        recoveryMembers = hash;
-        recoveryEpoch = nextEpoch;
-        recoveryFrom = uint64(block.timestamp) + current.notice;
-        emit Recovering(nextEpoch, hash, recoveryFrom);
-    }
-
-    /// @notice Install the signers that the recovery set chose, after the notice period.
-    function completeRecovery(bytes calldata members) external {
-        if (recoveryFrom == 0) revert NobodyNamed();
-        if (block.timestamp < recoveryFrom) revert TooEarly(recoveryFrom);
-        if (keccak256(members) != recoveryMembers) revert MembersUnknown();
-        recoveryFrom = 0;
-        _hear();
-        _setMembers(members, recoveryEpoch);
-    }
-
     /// @notice The state that a relayer polls, in one call: `nextNonce`, `lastAnchor`, `epoch`,
     /// the numbers of settled and of delayed batches, `recoveryFrom`, and the block timestamp.
     function standing() external view returns (uint256[7] memory) {
@@ -376,19 +184,69 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         return [nextNonce, lastAnchor, epoch, settled, heldCount, recoveryFrom, block.timestamp];
     }
 
-    function terms() external view returns (Terms memory) {
-        return current;
+    /// @notice The safeguards' state that a node polls, in one call: `frozenSince`, the end of
+    /// the notice period of a handover or 0, and the numbers of `RotationHeld` and of
+    /// `GuardsRequested` events since the last handover.
+    function safety() external view returns (uint256[4] memory) {
+        return [uint256(frozenSince), handover.from, rotationsHeld, guardsRequests];
     }
 
-    /// @notice Replace the gateway policy. Callable only by an action of a batch.
-    function setTerms(Terms calldata terms_) external onlySelf {
-        _setTerms(terms_);
+    /// @notice The network that the gateway serves: its genesis hash, whether that hash salts
+    /// the EIP-712 domain, its first nonce, and the vault's `nextSequence` and `total` at the
+    /// time of the handover.
+    function binding() external view returns (bytes32, bool, uint64, uint64, uint64) {
+        return (network, salted, firstNonce, firstSequence, firstTotal);
     }
 
-    /// @notice Set the spending limit of an asset. Callable only by an action of a batch.
-    function setLimit(address asset, uint112 most) external onlySelf {
-        limits[asset] = Limit(most, 0, uint32(block.timestamp));
-        emit LimitSet(asset, most);
+    /// @inheritdoc IERC5267
+    function eip712Domain()
+        external
+        view
+        returns (bytes1, string memory, string memory, uint256, address, bytes32, uint256[] memory)
+    {
+        return (
+            salted ? bytes1(0x1f) : bytes1(0x0f),
+            DOMAIN_NAME,
+            DOMAIN_VERSION,
+            block.chainid,
+            address(this),
+            salted ? network : bytes32(0),
+            new uint256[](0)
+        );
+    }
+
+    /// @notice The digest of the queued or delayed batch with this nonce; otherwise zero.
+    /// @dev A change of signers invalidates queued batches. Comparing epochs would not be enough,
+    /// because a recovery during a freeze can return to an earlier epoch.
+    function queued(uint64 nonce) public view returns (bytes32) {
+        Wait storage w = _wait(nonce);
+        if (w.heldUntil == 0 && w.signersRound != signersRound) return 0;
+        return digests[_key(nonce)];
+    }
+
+    /// @notice The queue and delay state of a nonce (see `Wait`).
+    function waits(uint64 nonce)
+        external
+        view
+        returns (uint64 queuedAt, uint64 heldUntil, bool ahead)
+    {
+        Wait storage w = _wait(nonce);
+        return (queued(nonce) == 0 ? 0 : w.queuedAt, w.heldUntil, w.ahead);
+    }
+
+    /// @notice Whether a guard has voted to cancel the delayed batch with this nonce.
+    function stopping(uint64 nonce, address guard) public view returns (bool) {
+        return stopVotes[_key(nonce)][guard];
+    }
+
+    /// @notice The current network's anchor at a height; zeros if there is no anchor.
+    function anchored(uint64 height)
+        external
+        view
+        returns (bytes32 checkpoint, bytes32 stateRoot, bytes32 outcomeRoot)
+    {
+        AnchorRecord storage a = anchors[_key(height)];
+        return (a.checkpoint, a.stateRoot, a.outcomeRoot);
     }
 
     /// @notice Store a checkpoint of the governance network.
@@ -399,42 +257,22 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         bytes32 outcomeRoot,
         Certificate calldata c
     ) external {
+        _requireNotFrozen();
         if (height <= lastAnchor) revert HeightNotAhead(lastAnchor);
         _requireTwoThirds(
             keccak256(abi.encode(ANCHOR_TYPE, epoch, height, checkpoint, stateRoot, outcomeRoot)), c
         );
         lastAnchor = height;
-        anchored[height] = AnchorRecord(checkpoint, stateRoot, outcomeRoot);
+        anchors[_key(height)] = AnchorRecord(checkpoint, stateRoot, outcomeRoot);
         emit Anchored(height, checkpoint, stateRoot, outcomeRoot);
     }
 
     /// @notice Delete an anchor that was signed with stolen keys, and reset `lastAnchor` to
     /// `last`. Callable only by an action of a batch.
     function dropAnchor(uint64 height, uint64 last) external onlySelf {
-        delete anchored[height];
+        delete anchors[_key(height)];
         lastAnchor = last;
         emit AnchorDropped(height);
-    }
-
-    /// @notice Replace the signers or their weights. The new signers must prove that they have
-    /// their keys.
-    function rotate(
-        bytes calldata members,
-        uint64 nextEpoch,
-        Certificate calldata c,
-        KeyProof calldata proof
-    ) external {
-        if (nextEpoch != epoch + 1) revert EpochNotNext(epoch);
-        bytes32 hash = keccak256(members);
-        _requireTwoThirds(keccak256(abi.encode(ROTATE_TYPE, epoch, hash, nextEpoch)), c);
-        _setMembers(members, nextEpoch);
-        _requireQuorum(hash, _digestOf(proof), proof.c, 2, 3);
-    }
-
-    /// @notice The signature of the first release. Reverts with an error that names the missing
-    /// argument.
-    function rotate(bytes calldata, uint64, Certificate calldata) external pure {
-        revert RotationNeedsKeyProof();
     }
 
     /// @notice Set whether emergency batches may call a function. Callable only by an action of
@@ -451,7 +289,7 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         view
         returns (bool)
     {
-        bytes32 root = anchored[height].outcomeRoot;
+        bytes32 root = anchors[_key(height)].outcomeRoot;
         bytes32 leaf = keccak256(abi.encode(keccak256(payload)));
         return MerkleProof.verifyCalldata(proof, root, leaf);
     }
@@ -465,7 +303,7 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
                 abi.encode(ACTION_TYPE, a.target, a.value, keccak256(a.data), a.gas, a.codeHash)
             );
         }
-        return _hashTypedDataV4(
+        return _digest(
             keccak256(
                 abi.encode(
                     BATCH_TYPE,
@@ -484,10 +322,10 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     /// that nobody has reviewed. A batch that must be delayed is executed and then reverted, so
     /// that a simulation shows whether it would succeed.
     function run(Batch calldata batch) external onlySelf {
-        if (running) revert AlreadyRunning();
+        _requireNotRunning();
         running = true;
         bool limited = !released && current.delay != 0;
-        bool beyond = false;
+        bool beyond = frozenSince != 0;
         for (uint256 i = 0; i < batch.actions.length; ++i) {
             Action calldata a = batch.actions[i];
             if (batch.emergency && !_isEmergencyAllowed(a)) {
@@ -516,8 +354,10 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     function _settle(Batch calldata batch, bytes32 digest) private {
         // solhint-disable-next-line avoid-tx-origin
         if (msg.sender != tx.origin || msg.sender.code.length != 0) revert RelayerHasCode();
-        if (block.timestamp > batch.deadline) revert DeadlinePassed(batch.deadline);
-        Wait storage w = waits[batch.nonce];
+        Wait storage w = _wait(batch.nonce);
+        if (block.timestamp > batch.deadline && !w.outlivesDeadline) {
+            revert DeadlinePassed(batch.deadline);
+        }
         uint64 failsFrom = _failsFrom(batch, digest, w);
         released = w.heldUntil != 0;
         if (!released) {
@@ -527,14 +367,7 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         try this.run(batch) {
             _end(batch.nonce, digest, EXECUTED, "");
         } catch (bytes memory failure) {
-            if (bytes4(failure) == BeyondLimit.selector) {
-                ++heldCount;
-                w.queuedAt = uint64(block.timestamp);
-                w.heldUntil = uint64(block.timestamp) + current.delay;
-                queued[batch.nonce] = digest;
-                emit Held(batch.nonce, digest, w.heldUntil);
-                return;
-            }
+            if (bytes4(failure) == BeyondLimit.selector) return _hold(batch, digest, w);
             if (bytes4(failure) != ActionFailed.selector) revert GasTooLow();
             bytes memory reason;
             // The argument follows the length, the selector and the offset.
@@ -547,6 +380,47 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
             _end(batch.nonce, digest, FAILED, reason);
         }
         released = false;
+    }
+
+    /// @dev Delays a batch whose actions would all succeed.
+    function _hold(Batch calldata batch, bytes32 digest, Wait storage w) private {
+        ++heldCount;
+        w.queuedAt = uint64(block.timestamp);
+        w.heldUntil = uint64(block.timestamp) + current.delay;
+        w.freezesLifted = freezeRound / 2;
+        w.outlivesDeadline = true;
+        digests[_key(batch.nonce)] = digest;
+        emit Held(batch.nonce, digest, w.heldUntil);
+        for (uint256 i = 0; i < batch.actions.length; ++i) {
+            Action calldata a = batch.actions[i];
+            if (a.target != address(this)) continue;
+            _link(batch.nonce);
+            if (batch.actions.length == 1 && bytes4(a.data) == GatewayPolicy.replaceGuards.selector)
+            {
+                GatewayPolicy(address(this)).recordGuardsRequest(batch.nonce, a.data[4:]);
+            }
+            return;
+        }
+    }
+
+    /// @dev Appends a batch to the list of delayed batches that call the gateway. They execute
+    /// in order, because an earlier decision could otherwise overwrite a later decision.
+    function _link(uint64 nonce) private {
+        uint64 last = lastLinked;
+        if (last != 0) {
+            links[_key(nonce)].previous = last;
+            links[_key(last - 1)].next = nonce + 1;
+        }
+        lastLinked = nonce + 1;
+    }
+
+    /// @dev Removes a batch from that list, if it is there.
+    function _unlink(uint64 nonce) private {
+        Link memory link = links[_key(nonce)];
+        if (link.previous != 0) links[_key(link.previous - 1)].next = link.next;
+        if (link.next != 0) links[_key(link.next - 1)].previous = link.previous;
+        if (lastLinked == nonce + 1) lastLinked = link.previous;
+        delete links[_key(nonce)];
     }
 
     /// @dev Returns the time from which a failure is final, or 0 if the batch must be queued
@@ -563,7 +437,7 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         if (retry == 0 || _onlyReleases(batch)) return uint64(block.timestamp);
         if (w.heldUntil != 0) return w.heldUntil + retry;
         uint64 since = w.queuedAt;
-        if (since == 0 || queued[batch.nonce] != digest) return 0;
+        if (since == 0 || queued(batch.nonce) != digest) return 0;
         if (!batch.emergency && since < nextSince) since = nextSince;
         return since + retry;
     }
@@ -577,13 +451,23 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     }
 
     function _isStopped(uint64 nonce) private view returns (bool) {
-        if (waits[nonce].queuedAt <= stoppedUpTo) return true;
+        if (_isStoppedInBulk(nonce)) return true;
         uint256 agreed = 0;
         for (uint256 i = 0; i < current.guards.length; ++i) {
             address guard = current.guards[i];
-            if (stopping[nonce][guard] || stoppingAll[guard] >= waits[nonce].queuedAt) ++agreed;
+            if (stopping(nonce, guard) || stoppingAll[guard] >= _wait(nonce).queuedAt) ++agreed;
         }
         return agreed != 0 && agreed >= current.guardsNeeded;
+    }
+
+    /// @dev Whether `stopAll` or the end of a freeze has cancelled a delayed batch.
+    function _isStoppedInBulk(uint64 nonce) private view returns (bool) {
+        Wait storage w = _wait(nonce);
+        return w.queuedAt <= stoppedUpTo || w.freezesLifted != freezeRound / 2;
+    }
+
+    function _wait(uint64 nonce) private view returns (Wait storage) {
+        return waiting[_key(nonce)];
     }
 
     /// @dev Accepts batches in nonce order, except that an emergency batch may skip ahead.
@@ -598,12 +482,13 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         ) revert NonceNotNext(nextNonce);
         w.ahead = true;
         ++aheadCount;
+        if (batch.nonce >= aheadEnd) aheadEnd = batch.nonce + 1;
     }
 
     function _advance() private {
         uint64 next = nextNonce + 1;
-        for (; waits[next].ahead; ++next) {
-            waits[next].ahead = false;
+        for (; _wait(next).ahead; ++next) {
+            _wait(next).ahead = false;
             --aheadCount;
         }
         nextNonce = next;
@@ -612,11 +497,14 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
 
     function _end(uint64 nonce, bytes32 digest, uint8 outcome, bytes memory reason) private {
         // Otherwise a payee could cancel the delayed batch while receiving its payment.
-        if (running) revert AlreadyRunning();
-        delete queued[nonce];
-        Wait storage w = waits[nonce];
-        if (w.heldUntil != 0) --heldCount;
-        (w.queuedAt, w.heldUntil) = (0, 0);
+        _requireNotRunning();
+        delete digests[_key(nonce)];
+        Wait storage w = _wait(nonce);
+        if (w.heldUntil != 0) {
+            --heldCount;
+            _unlink(nonce);
+        }
+        waiting[_key(nonce)] = Wait(0, 0, w.ahead, 0, 0, false);
         emit Settled(nonce, digest, outcome, reason);
         emit Settled(nonce, outcome, reason);
     }
@@ -633,7 +521,11 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
             // Truncation is safe, because the vault rejects amounts that exceed uint64.
             return _spend(vault, uint256(uint64(uint256(bytes32(a.data[36:68])))) * 1e12);
         }
-        if (a.target != treasury) return false;
+        if (a.target != treasury) {
+            // The gateway itself can own assets, such as tokens that an action has bought.
+            if (what != IERC20.transfer.selector) return movesAssets(what);
+            return a.data.length < 68 || _spend(a.target, uint256(bytes32(a.data[36:68])));
+        }
         if (what == Treasury.sendNative.selector && a.data.length >= 68) {
             return _spend(address(0), uint256(bytes32(a.data[36:68])));
         }
@@ -649,35 +541,24 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         return spend(limits[asset], amount);
     }
 
-    /// @dev Records activity of the signers and cancels a pending recovery. Each certificate
-    /// counts only once, so replaying it cannot postpone a recovery.
-    function _hear() private {
-        heard = uint64(block.timestamp);
-        if (recoveryFrom != 0) {
-            recoveryFrom = 0;
-            emit Recovering(epoch, membersHash, 0);
-        }
-    }
-
-    function _setTerms(Terms calldata t) private {
-        if (!areSound(t)) revert TermsRefused();
-        _hear();
-        current = t;
-        emit TermsSet(t);
-    }
-
-    /// @dev The call gets exactly `limit` gas (SPEC main-chain 3). If it got all remaining gas,
+    /// @dev The call gets exactly the signed gas (SPEC main-chain 3). If it got all remaining gas,
     /// gas estimation would return an amount at which the action fails but the transaction
     /// succeeds.
-    function _call(address target, uint256 value, uint256 limit, bytes memory data) private {
+    function _call(address target, uint256 value, uint64 signedGas, bytes memory data) private {
+        uint256 limit = signedGas & ~REQUIRE_TRUE;
         // A call forwards at most 63/64 of the remaining gas.
         if (gasleft() < CALL_GAS + (limit * 64) / 63) revert GasTooLow();
         bool done;
+        uint256 result;
         assembly ("memory-safe") {
-            done := call(limit, target, value, add(data, 0x20), mload(data), 0, 0)
+            done := call(limit, target, value, add(data, 0x20), mload(data), 0, 0x20)
+            result := mload(0)
         }
-        if (done) return;
         uint256 size = LowLevelCall.returnDataSize();
+        if (done) {
+            if (signedGas & REQUIRE_TRUE == 0 || (size == 32 && result == 1)) return;
+            _fail(abi.encodeWithSelector(NotTrue.selector, target));
+        }
         if (size > REASON_MAX) size = REASON_MAX;
         bytes memory reason = new bytes(size);
         assembly ("memory-safe") {
@@ -704,25 +585,8 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     }
 
     function _requireTwoThirds(bytes32 structHash, Certificate calldata c) private {
-        _requireQuorum(membersHash, _hashTypedDataV4(structHash), c, 2, 3);
+        _requireQuorum(membersHash, _digest(structHash), c, 2, 3);
         _hear();
-    }
-
-    function _digestOf(KeyProof calldata proof) private pure returns (bytes32) {
-        bytes32 domain = keccak256(
-            abi.encode(
-                DOMAIN_TYPE,
-                keccak256("BCAI Governance"),
-                keccak256("1"),
-                proof.chain,
-                proof.gateway
-            )
-        );
-        return MessageHashUtils.toTypedDataHash(domain, proof.structHash);
-    }
-
-    function _requireBound(address owned) private view {
-        if (IGoverned(owned).gateway() != address(this)) revert NotBoundToGateway(owned);
     }
 
     function _authorizeUpgrade(address) internal view override onlySelf {}

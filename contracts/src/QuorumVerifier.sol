@@ -2,7 +2,6 @@
 pragma solidity ^0.8.28;
 
 import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
-import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
 
 /// @notice The signatures of a quorum of the gateway signers ("members").
 /// @param members all signers, each packed as `address << 96 | weight`, ascending
@@ -17,8 +16,12 @@ struct Certificate {
 /// @title A verifier of weighted quorum signatures.
 /// @notice Stores only a hash of the signer set; each certificate supplies the full set. It
 /// does not interpret the signed messages.
-abstract contract QuorumVerifier is EIP712 {
+abstract contract QuorumVerifier {
     uint256 private constant MEMBERS_MAX = 256;
+
+    /// @dev Unused. Earlier versions inherited these slots from OpenZeppelin's EIP712, which
+    /// does not support a salt.
+    uint256[2] private reserved;
 
     /// @notice keccak256 of the packed members.
     bytes32 public membersHash;
@@ -37,12 +40,14 @@ abstract contract QuorumVerifier is EIP712 {
     error SignatureWrong(uint256 index);
     error QuorumMissed(uint256 weight, uint256 total);
 
-    constructor() EIP712("BCAI Governance", "1") {}
-
     /// @dev Members must be in strictly ascending order of address, which excludes duplicates
     /// and the zero address regardless of the weights.
     function _setMembers(bytes calldata members, uint64 nextEpoch) internal {
         if (nextEpoch <= epoch) revert EpochNotAhead(epoch);
+        _setMembersAtAnyEpoch(members, nextEpoch);
+    }
+
+    function _setMembersAtAnyEpoch(bytes calldata members, uint64 nextEpoch) internal {
         _requireMembers(members);
         membersHash = keccak256(members);
         epoch = nextEpoch;
@@ -98,6 +103,24 @@ abstract contract QuorumVerifier is EIP712 {
             signers >>= 1;
         }
         revert QuorumMissed(weight, total);
+    }
+
+    /// @dev Whether the first signature of a certificate is a member's signature of `digest`.
+    /// This identifies the signed digest among several candidates, and authorises nothing.
+    function _startsWithSignatureOf(bytes32 digest, Certificate calldata c)
+        internal
+        pure
+        returns (bool)
+    {
+        if (c.signatures.length < 64) return false;
+        (address signer,,) = ECDSA.tryRecover(
+            digest, bytes32(_word(c.signatures, 0)), bytes32(_word(c.signatures, 1))
+        );
+        bytes calldata members = c.members;
+        for (uint256 i = 0; i < members.length / 32; ++i) {
+            if (uint160(signer) == _word(members, i) >> 96) return true;
+        }
+        return false;
     }
 
     /// @dev The caller has checked the length.

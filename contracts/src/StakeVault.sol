@@ -5,6 +5,11 @@ import {IERC20Metadata} from "@openzeppelin/contracts/token/ERC20/extensions/IER
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {IGoverned} from "./Treasury.sol";
 
+/// @title The part of the gateway that the vault reads.
+interface IFreezable {
+    function frozenSince() external view returns (uint64);
+}
+
 /// @title The vault for the stake of accounts on the governance network.
 /// @notice Counts in micro-tokens, as the network does. It rejects fractions of a micro-token,
 /// and tokens that charge a transfer fee. Only the gateway can release stake.
@@ -43,6 +48,8 @@ contract StakeVault is IGoverned {
     error OnlyGateway();
     error DecimalsNot18();
     error AccountMissing();
+    error AccountIsAnAddress();
+    error IsFrozen();
     error AmountRefused(uint256 amount);
     error ReceivedOther(uint256 received);
     error ReleaseToVault();
@@ -60,15 +67,22 @@ contract StakeVault is IGoverned {
         token = token_;
     }
 
+    /// @notice Add stake for an account. Reverts while the gateway is frozen, and while the vault
+    /// has fewer tokens than it owes, because the deposit would then cover the losses of others.
+    /// @param account an Ed25519 public key. An EVM address is rejected, because nobody could use
+    /// that account.
     /// @param amount in base units: a whole number of micro-tokens, and at least one token
-    function deposit(bytes32 account, uint256 amount) external {
+    function deposit(bytes32 account, uint256 amount) external virtual {
         if (account == 0) revert AccountMissing();
+        if (bytes12(account) == 0) revert AccountIsAnAddress();
+        if (IFreezable(gateway).frozenSince() != 0) revert IsFrozen();
+        _requireCovered();
         _take(account, amount);
     }
 
     /// @notice Add tokens to back stake that accounts received without a deposit.
     /// @param amount in base units: a whole number of micro-tokens, and at least one token
-    function fund(uint256 amount) external {
+    function fund(uint256 amount) external virtual {
         _take(0, amount);
     }
 
@@ -86,12 +100,16 @@ contract StakeVault is IGoverned {
     function sweep(IERC20Metadata asset, address to, uint256 amount) external onlyGateway {
         emit Swept(address(asset), to, amount);
         asset.safeTransfer(to, amount);
+        _requireCovered();
+    }
+
+    function _requireCovered() private view {
         if (token.balanceOf(address(this)) < total * MICRO_TOKEN) revert StakeNotCovered();
     }
 
     /// @dev Compares the balance before and after the transfer, so the vault receives exactly
     /// the recorded amount even if the token makes re-entrant calls.
-    function _take(bytes32 account, uint256 amount) internal virtual {
+    function _take(bytes32 account, uint256 amount) private {
         uint256 micro = amount / MICRO_TOKEN;
         if (amount < MIN_DEPOSIT || amount % MICRO_TOKEN != 0 || micro + total > MAX_TOTAL) {
             revert AmountRefused(amount);
@@ -110,7 +128,11 @@ contract StakeVault is IGoverned {
 contract ClosedVault is StakeVault {
     constructor(address gateway_, IERC20Metadata token_) StakeVault(gateway_, token_) {}
 
-    function _take(bytes32, uint256) internal pure override {
+    function deposit(bytes32, uint256) external pure override {
+        revert NoStakeOnThisChain();
+    }
+
+    function fund(uint256) external pure override {
         revert NoStakeOnThisChain();
     }
 }

@@ -8,8 +8,8 @@ pragma solidity ^0.8.28;
 /// permissions; 0 disables the delay
 /// @param silence seconds without a certificate after which the recovery set may vote
 /// @param notice seconds from the recovery set's decision until the new signers can take over
-/// @param guards the addresses that can cancel a delayed batch, ascending
-/// @param guardsNeeded the number of guards required to cancel
+/// @param guards the addresses that can cancel a delayed batch or freeze the gateway, ascending
+/// @param guardsNeeded the number of guards required for a decision
 /// @param recovery the addresses of the recovery set, ascending
 /// @param recoveryNeeded the number of those addresses required; more than half
 struct Terms {
@@ -31,13 +31,19 @@ struct Limit {
     uint32 at;
 }
 
-// Waits are bounded so that an approved batch does not wait past its deadline.
+/// @notice The first spending limit of an asset.
+struct InitialLimit {
+    address asset;
+    uint112 most;
+}
+
+// Waits are bounded so that a policy cannot block all later decisions.
 uint256 constant WAIT_MAX = 7 days;
 uint256 constant SILENCE_MIN = 30 days;
 uint256 constant NOTICE_MIN = 7 days;
 uint256 constant GROUP_MAX = 32;
 
-function areSound(Terms calldata t) pure returns (bool) {
+function areSound(Terms memory t) pure returns (bool) {
     uint256 count = t.recovery.length;
     if (t.retry > WAIT_MAX || t.delay > WAIT_MAX) return false;
     if (count != 0) {
@@ -49,7 +55,7 @@ function areSound(Terms calldata t) pure returns (bool) {
 }
 
 /// @dev The addresses must ascend, so that no address counts twice.
-function isGroup(address[] calldata group, uint256 needed) pure returns (bool) {
+function isGroup(address[] memory group, uint256 needed) pure returns (bool) {
     if (group.length > GROUP_MAX || needed > group.length) return false;
     address previous = address(0);
     for (uint256 i = 0; i < group.length; ++i) {
@@ -58,6 +64,16 @@ function isGroup(address[] calldata group, uint256 needed) pure returns (bool) {
         previous = member;
     }
     return true;
+}
+
+/// @dev Both groups must ascend.
+function overlap(address[] memory a, address[] memory b) pure returns (bool) {
+    uint256 k = 0;
+    for (uint256 i = 0; i < a.length; ++i) {
+        while (k < b.length && b[k] < a[i]) ++k;
+        if (k < b.length && b[k] == a[i]) return true;
+    }
+    return false;
 }
 
 function isAmong(address[] storage group, address who) view returns (bool) {

@@ -4,9 +4,9 @@ pragma solidity ^0.8.28;
 import {IVotes} from "@openzeppelin/contracts/governance/utils/IVotes.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
-import {IERC721} from "@openzeppelin/contracts/token/ERC721/IERC721.sol";
 import {ERC721Holder} from "@openzeppelin/contracts/token/ERC721/utils/ERC721Holder.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
+import {Errors} from "@openzeppelin/contracts/utils/Errors.sol";
 
 /// @title A contract that is controlled by one gateway.
 interface IGoverned {
@@ -17,16 +17,19 @@ interface IGoverned {
 /// @notice Tokens whose `transfer` returns no value are supported. A return value of false
 /// fails the payment. The recipient bears any transfer fee.
 contract Treasury is IGoverned, ERC721Holder {
-    using SafeERC20 for IERC20;
-
     address public immutable gateway;
 
     /// @param token zero for the native coin
     event Sent(address indexed token, address indexed to, uint256 amount);
     event SentERC721(address indexed token, address indexed to, uint256 id);
     event Received(address indexed from, uint256 amount);
+    event AssetCalled(address indexed target, bytes data);
 
     error OnlyGateway();
+
+    /// @notice The recipient is the address zero or the token's own contract, so the payment
+    /// would be lost.
+    error RecipientRefused(address to);
 
     modifier onlyGateway() {
         if (msg.sender != gateway) revert OnlyGateway();
@@ -38,34 +41,100 @@ contract Treasury is IGoverned, ERC721Holder {
     }
 
     /// @dev Stays within the 2,300 gas that `transfer` forwards.
-    receive() external payable {
+    receive() external payable virtual {
         emit Received(msg.sender, msg.value);
     }
 
+    /// @notice The Safe that holds the assets; zero if this contract holds them.
+    function safe() public view virtual returns (address) {
+        return address(0);
+    }
+
     function sendNative(address to, uint256 amount) external onlyGateway {
-        emit Sent(address(0), to, amount);
-        Address.sendValue(payable(to), amount);
+        _requireRecipient(address(0), to);
+        _sendNative(to, amount);
     }
 
     function sendToken(address token, address to, uint256 amount) external onlyGateway {
+        _requireRecipient(token, to);
         emit Sent(token, to, amount);
-        IERC20(token).safeTransfer(to, amount);
+        bytes memory result = _callToken(token, abi.encodeCall(IERC20.transfer, (to, amount)));
+        if (result.length != 0 && (result.length < 32 || uint256(bytes32(result)) != 1)) {
+            revert SafeERC20.SafeERC20FailedOperation(token);
+        }
     }
 
     /// @dev Avoids `transferFrom`, because ERC-20 has a function with the same selector.
     function sendERC721(address token, address to, uint256 id) external onlyGateway {
+        _requireRecipient(token, to);
         emit SentERC721(token, to, id);
-        IERC721(token).safeTransferFrom(address(this), to, id);
+        _callToken(
+            token,
+            abi.encodeWithSignature("safeTransferFrom(address,address,uint256)", _holder(), to, id)
+        );
     }
 
     /// @notice Delegate the votes of the treasury's tokens (ERC-5805).
     function delegateVotes(address token, address to) external onlyGateway {
-        IVotes(token).delegate(to);
+        _callToken(token, abi.encodeCall(IVotes.delegate, (to)));
+    }
+
+    /// @notice Make any call as the holder of the assets, for assets that the other functions
+    /// cannot move. The gateway delays it regardless of the limits.
+    /// @dev Returns the target's return data unchanged, so that an action can require true.
+    function callAsset(address target, bytes calldata data) external onlyGateway {
+        if (target.code.length == 0) revert Address.AddressEmptyCode(target);
+        emit AssetCalled(target, data);
+        bytes memory result = _call(target, 0, data);
+        assembly ("memory-safe") {
+            return(add(result, 0x20), mload(result))
+        }
     }
 
     /// @notice Give the gateway the coins for an action that has a value.
     function provide(uint256 value) external onlyGateway {
-        emit Sent(address(0), gateway, value);
-        Address.sendValue(payable(gateway), value);
+        _sendNative(gateway, value);
+    }
+
+    /// @dev The account that holds the assets.
+    function _holder() internal view virtual returns (address) {
+        return address(this);
+    }
+
+    /// @dev Makes a call from that account.
+    function _tryCall(address target, uint256 value, bytes memory data)
+        internal
+        virtual
+        returns (bool done, bytes memory result)
+    {
+        return target.call{value: value}(data);
+    }
+
+    function _call(address target, uint256 value, bytes memory data)
+        private
+        returns (bytes memory)
+    {
+        (bool done, bytes memory result) = _tryCall(target, value, data);
+        return Address.verifyCallResult(done, result);
+    }
+
+    /// @dev An account without code accepts every call and does nothing, and so does a Safe
+    /// without a fallback handler.
+    function _callToken(address token, bytes memory data) private returns (bytes memory) {
+        if (token.code.length == 0 || token == _holder()) {
+            revert SafeERC20.SafeERC20FailedOperation(token);
+        }
+        return _call(token, 0, data);
+    }
+
+    function _sendNative(address to, uint256 amount) private {
+        uint256 balance = _holder().balance;
+        if (balance < amount) revert Errors.InsufficientBalance(balance, amount);
+        emit Sent(address(0), to, amount);
+        _call(to, amount, "");
+    }
+
+    function _requireRecipient(address token, address to) private pure {
+        if (to == address(0) || to == token) revert RecipientRefused(to);
     }
 }

@@ -31,10 +31,12 @@ gen_artefacts_LDADD = $(JANSSON_LIBS)
 nodist_libchain_a_SOURCES = src/chain/artefacts.c
 CLEANFILES += src/chain/artefacts.c
 src/chain/artefacts.c: contracts/artefacts.json \
-		contracts/released/f22af8d.json gen-artefacts$(EXEEXT)
+		contracts/released/f22af8d.json \
+		contracts/released/80ceb8d.json gen-artefacts$(EXEEXT)
 	$(AM_V_GEN)$(MKDIR_P) src/chain && \
 		./gen-artefacts$(EXEEXT) $(srcdir)/contracts/artefacts.json \
 			$(srcdir)/contracts/released/f22af8d.json \
+			$(srcdir)/contracts/released/80ceb8d.json \
 			>$@.new && mv $@.new $@
 
 libchain_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS) $(CURL_CFLAGS)

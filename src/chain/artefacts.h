@@ -20,6 +20,9 @@ struct chain_artefact {
 	struct bytes creation; /* empty: another contract makes it */
 	struct chain_selectors functions;
 	struct chain_selectors errors;
+	/* Keccak-256 of the deployed code; empty if the constructor writes
+	 * values into that code. */
+	struct bytes code_hash;
 };
 
 extern const struct chain_artefact CHAIN_ARTEFACTS[];

@@ -73,6 +73,7 @@ static const struct {
 	{"creation", print_array},
 	{"functions", print_selectors},
 	{"errors", print_selectors},
+	{"codeHash", print_array},
 };
 #define MEMBER_COUNT (sizeof(MEMBERS) / sizeof(MEMBERS[0]))
 
