@@ -1,5 +1,6 @@
 noinst_LIBRARIES += libcrypto.a
 libcrypto_a_SOURCES = \
+	src/crypto/chain_keystore.c src/crypto/chain_keystore.h \
 	src/crypto/envelope.c src/crypto/envelope.h \
 	src/crypto/evm.c src/crypto/evm.h \
 	src/crypto/evm_word.c src/crypto/evm_word.h \
@@ -32,4 +33,9 @@ test_sign_rule_SOURCES = tests/unit/crypto/test_sign_rule.c
 test_sign_rule_LDADD = $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 test_keystore_SOURCES = tests/unit/crypto/test_keystore.c
 test_keystore_LDADD = $(CRYPTO_LIBS) $(CMOCKA_LIBS)
+check_PROGRAMS += test_chain_keystore
+TESTS += test_chain_keystore
+test_chain_keystore_SOURCES = tests/unit/crypto/test_chain_keystore.c
+test_chain_keystore_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_chain_keystore_LDADD = $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 endif

@@ -228,6 +228,26 @@ enum err keystore_create_evm(const char *dir, const char *name,
 	return e;
 }
 
+enum err keystore_replace_evm(const char *dir, const char *name,
+			      const struct evm_key *key,
+			      const struct passphrase *passphrase,
+			      enum key_cost cost, struct err_text *text)
+{
+	struct key_file f = {.kind = KEY_SECP256K1,
+			     .address = *evm_key_address(key)};
+	char path[FILE_PATH_BYTES];
+	uint8_t *secret;
+	enum err e = keystore_path(path, dir, name);
+
+	if (e != ERR_OK)
+		return err_set(text, e, "\"%s\"", name);
+	secret = seed_new();
+	evm_key_secret(key, secret);
+	e = store(&f, secret, passphrase, cost, file_replace, path, text);
+	sodium_free(secret);
+	return e;
+}
+
 /* ---- Opening ---- */
 
 /* What stands in clear must be the seed's own. */

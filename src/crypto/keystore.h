@@ -8,8 +8,8 @@
  * under a key that Argon2id makes of a passphrase, with the costs recorded in
  * the file and bounded when read; or, for test networks, in clear and marked
  * so. A hash over the whole file tells a damaged file from a wrong passphrase.
- * Files are created durably, never overwritten, and replaced only by a change
- * of passphrase. Layout: key_file.c. */
+ * Files are created durably, and replaced only by a change of passphrase or by
+ * keystore_replace_evm. Layout: key_file.c. */
 #ifndef BCAI_CRYPTO_KEYSTORE_H
 #define BCAI_CRYPTO_KEYSTORE_H
 
@@ -63,6 +63,14 @@ enum err keystore_create_evm(const char *dir, const char *name,
 			     const struct passphrase *passphrase,
 			     enum key_cost cost,
 			     struct err_text *text) MUST_USE;
+
+/* Replace a key file atomically. This destroys the old key, so the caller must
+ * have stored it under another name. Errors as keystore_create. */
+enum err keystore_replace_evm(const char *dir, const char *name,
+			      const struct evm_key *key,
+			      const struct passphrase *passphrase,
+			      enum key_cost cost,
+			      struct err_text *text) MUST_USE;
 
 /* Whether bytes from elsewhere begin as a key file does. */
 bool keystore_is_file(struct bytes file);
