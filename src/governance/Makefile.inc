@@ -24,6 +24,8 @@ libgovernance_a_SOURCES = \
 	src/governance/bridge/anchor_pages.c \
 	src/governance/bridge/chain_anchors.c \
 	src/governance/bridge/chain_batches.c \
+	src/governance/bridge/chain_claims.c \
+	src/governance/bridge/chain_closing.c \
 	src/governance/bridge/chain_digest.c \
 	src/governance/bridge/chain_links.c \
 	src/governance/bridge/chain_load.c \
@@ -31,6 +33,7 @@ libgovernance_a_SOURCES = \
 	src/governance/bridge/chain_outcomes.c \
 	src/governance/bridge/chain_records.c \
 	src/governance/bridge/chain_reports.c \
+	src/governance/bridge/chain_rollback.c \
 	src/governance/bridge/chain_rotations.c \
 	src/governance/bridge/chain_signatures.c \
 	src/governance/bridge/chain_stake.c \

@@ -253,6 +253,8 @@ uint64_t governance_next_deadline_ms(const struct governance *g)
 		next = first.time_ms;
 	if (members_next_ms(g) < next)
 		next = members_next_ms(g);
+	if (closing_chains_next_ms(g) < next)
+		next = closing_chains_next_ms(g);
 	if (rotations_next_ms(g) < next)
 		next = rotations_next_ms(g);
 	if (governance_next_until_ms(g) < next)

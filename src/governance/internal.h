@@ -70,6 +70,7 @@ enum pending_kind {
 	PENDING_OFFENCE,
 	PENDING_ROTATION,
 	PENDING_REGISTER, /* an act */
+	PENDING_CLAIM,	  /* of an account */
 };
 
 /* A record to write at the next flush. Content is taken from the state then,

@@ -62,6 +62,12 @@ enum err transfer_check(const struct governance *g,
 			       "a transfer that creates an account must be at "
 			       "least %s",
 			       token_text(limit, least));
+	if (governance_protocol(g, ctx->height) >= PROTOCOL_USABLE_RECIPIENTS &&
+	    !public_key_is_usable(&t->to))
+		return err_set(
+			text, ERR_UNUSABLE_RECIPIENT,
+			"the recipient is not a valid public key; an EVM "
+			"address cannot receive stake");
 	return ERR_OK;
 }
 
@@ -97,6 +103,7 @@ void transfer_apply(struct governance *g, const struct governance_context *ctx,
 	stake_take(&g->accounts, ctx->account, ctx->height + 1, t->amount);
 	stake_put(&g->accounts, event.other, ctx->height + 1, t->amount,
 		  mature_ms(g, ctx), ctx->time_ms);
+	claim_trim(g, ctx->account, event.other);
 	g->globals_pending = true;
 	event_add(g, &event);
 }

@@ -99,7 +99,7 @@ static void changed(struct governance *g, struct anchor_entry *a,
 }
 
 /* Only the latest is signed. */
-static void skip_last(struct governance *g)
+void anchors_skip_last(struct governance *g)
 {
 	struct chains *c = &g->chains;
 	struct anchor_entry *last =
@@ -115,10 +115,9 @@ static void skip_last(struct governance *g)
 static void find_digest(const struct governance *g, struct hash *out,
 			const struct chain_anchor_data *data)
 {
-	const struct chain_state *main = &g->chains.main->s;
 	struct hash domain;
 
-	chain_domain(&domain, main->id, &main->contracts.gateway);
+	governance_chain_domain(g, &domain, g->chains.main->s.id, data->epoch);
 	chain_anchor_digest(out, &domain, data);
 }
 
@@ -172,7 +171,7 @@ static void make(struct governance *g)
 	uint32_t leaves = g->chains.noted.leaves;
 	struct anchor_entry *a;
 
-	skip_last(g);
+	anchors_skip_last(g);
 	a = anchor_add(g);
 	outcomes_root(&g->chains.outcomes, &data.outcome_root, leaves);
 	a->a.data = data;
@@ -245,7 +244,9 @@ static bool is_due(const struct governance *g)
 
 void anchors_advance(struct governance *g)
 {
-	if (is_due(g))
+	const struct chain_state *main = governance_main_chain(g);
+
+	if (main && main->open && !main->closing && is_due(g))
 		make(g);
 }
 

@@ -94,6 +94,7 @@ static void give_call(struct chain_call *out, struct writer *w,
 		.gas = c->gas,
 		.code_hash = c->code_hash,
 		.implementation = c->implementation,
+		.require_true = c->require_true,
 	};
 }
 
@@ -146,7 +147,7 @@ static uint32_t calls_of(const struct governance *g,
 {
 	const struct entry *e = entry_of(g, b->b.proposal);
 	const struct chain_contracts *contracts =
-		&chain_of(g, b->b.chain)->s.contracts;
+		governance_chain_contracts(g, b->b.chain, b->b.epoch);
 	struct action room[LIMIT_ACTIONS];
 	struct action_list actions;
 	struct writer w;
@@ -201,6 +202,8 @@ static enum err check_one_chain(const struct governance *g,
 	bool any = type == TYPE_CONSTITUTIONAL &&
 		   protocol >= PROTOCOL_OWN_CONTRACTS;
 
+	if (c && (c->s.closing || c->s.closed))
+		return chain_check_usable(g, id, text);
 	if (!c || !c->s.open)
 		return err_set(text, ERR_NO_MAIN_CHAIN,
 			       "%s: the validators have not attested contracts "
@@ -305,6 +308,22 @@ static enum err check_call(const struct chain_state *c, uint32_t number,
 	return ERR_OK;
 }
 
+/* Nobody can move funds out of these addresses. */
+static bool burns_funds(const struct chain_contracts *ours,
+			const struct action *a)
+{
+	const struct action_transfer *t = &a->transfer;
+
+	if (a->kind == ACTION_CALL)
+		return evm_address_is_zero(&a->call.target) &&
+		       !u256_is_zero(&a->call.value);
+	return a->kind == ACTION_TRANSFER &&
+	       (evm_address_is_zero(&t->to) ||
+		(t->has_token && evm_address_equal(&t->to, &t->token)) ||
+		evm_address_equal(&t->to, &ours->vault) ||
+		evm_address_equal(&t->to, &ours->parameters));
+}
+
 /* That counts towards what all of them may have. */
 static uint64_t gas_counted(const struct action *a, uint32_t protocol)
 {
@@ -339,6 +358,13 @@ static enum err check_calls(const struct governance *g,
 
 		if (err)
 			return err;
+		if (protocol >= PROTOCOL_USABLE_RECIPIENTS &&
+		    burns_funds(&c->contracts, a))
+			return err_set(text, ERR_UNUSABLE_RECIPIENT,
+				       "action %u pays to the address zero, "
+				       "the token's own contract, the vault or "
+				       "the parameters contract",
+				       i + 1);
 		if (gas > left)
 			return err_set(
 				text, ERR_TOO_LARGE,
@@ -479,7 +505,6 @@ static void find_digests(const struct governance *g,
 			 const struct chain_batch_entry *b, uint64_t epoch,
 			 struct hash *batch, struct hash *cancel)
 {
-	const struct chain_state *c = governance_chain(g, b->b.chain);
 	struct chain_call calls[LIMIT_ACTIONS];
 	struct chain_batch_data data = {
 		.epoch = epoch,
@@ -496,7 +521,7 @@ static void find_digests(const struct governance *g,
 		chain_calls_hash(&what, &data);
 		free(memory);
 	}
-	chain_domain(&domain, c->id, &c->contracts.gateway);
+	governance_chain_domain(g, &domain, b->b.chain, b->b.epoch);
 	chain_batch_digest_of(batch, &domain, &data, &what);
 	chain_cancel_digest(cancel, &domain, epoch, b->b.nonce);
 }
@@ -558,25 +583,49 @@ static struct chain_signatures *signatures_of(struct chain_batch_entry *b,
 	return kind == CHAIN_CANCEL ? &b->b.cancel : &b->b.signatures;
 }
 
-/* What fills its nonce on a chain that has lost it. */
-static enum chain_kind kind_again(const struct chain_batch *b)
+static uint64_t cancel_ms(const struct chain_batch *b)
 {
-	return b->foreign || b->settled.outcome == CHAIN_CANCELLED
-		       ? CHAIN_CANCEL
-		       : CHAIN_BATCH;
+	return later(b->deadline_s * MS_SECOND, CANCEL_AFTER_MS);
+}
+
+/* Whether the state already records that this settled chain batch did not run.
+ */
+static bool is_only_cancelled(const struct chain_batch *b)
+{
+	return b->foreign || b->settled.outcome == CHAIN_CANCELLED ||
+	       b->settled.outcome == CHAIN_LOST;
+}
+
+/* Whether a settled chain batch ran, but could not run again on a chain that
+ * has lost it. */
+static bool has_expired(const struct governance *g, const struct chain_batch *b)
+{
+	return !is_only_cancelled(b) && g->advance.time_ms >= cancel_ms(b) &&
+	       rule_applies(g, PROTOCOL_LOST_BATCHES);
+}
+
+/* What fills its nonce on a chain that has lost it. */
+enum chain_kind governance_batch_resend_kind(const struct governance *g,
+					     const struct chain_batch *b)
+{
+	return is_only_cancelled(b) || has_expired(g, b) ? CHAIN_CANCEL
+							 : CHAIN_BATCH;
 }
 
 bool chain_batch_again(const struct governance *g,
 		       const struct chain_batch_entry *b, enum chain_kind kind,
 		       struct hash *digest)
 {
-	uint64_t epoch = governance_chain(g, b->b.chain)->epoch;
-	bool cancelled = kind_again(&b->b) == CHAIN_CANCEL;
+	const struct chain_state *c = governance_chain(g, b->b.chain);
+	uint64_t epoch = c->epoch;
+	bool cancelled = governance_batch_resend_kind(g, &b->b) == CHAIN_CANCEL;
 	struct hash batch, cancel;
 
 	if (b->b.settled.outcome == CHAIN_PENDING || !b->calls_kept ||
+	    b->b.settled.outcome == CHAIN_ABANDONED ||
+	    b->b.nonce < c->first_nonce ||
 	    (kind == CHAIN_CANCEL) != cancelled ||
-	    (b->b.epoch == epoch &&
+	    (b->b.epoch == epoch && !has_expired(g, &b->b) &&
 	     (cancelled ? b->b.cancel_certified : b->b.certified)))
 		return false;
 	find_digests(g, b, epoch, &batch, &cancel);
@@ -592,7 +641,7 @@ bool governance_batch_again(const struct governance *g, uint64_t chain,
 
 	if (!b)
 		return false;
-	*kind = kind_again(&b->b);
+	*kind = governance_batch_resend_kind(g, &b->b);
 	return chain_batch_again(g, b, *kind, digest);
 }
 
@@ -602,6 +651,16 @@ void chain_batch_renew(struct governance *g, struct chain_batch_entry *b,
 	if (b->b.epoch == governance_chain(g, b->b.chain)->epoch &&
 	    signatures_of(b, kind)->by_seat)
 		return;
+	/* One validator's signature must not erase that it was certified. */
+	if (b->b.epoch == governance_chain(g, b->b.chain)->epoch &&
+	    has_expired(g, &b->b)) {
+		const struct hash digest = b->b.cancel.digest;
+
+		b->b.cancel_certified = false;
+		signatures_restart(&b->b.cancel);
+		b->b.cancel.digest = digest;
+		return;
+	}
 	b->b.certified = b->b.cancel_certified = false;
 	signatures_restart(&b->b.signatures);
 	signatures_restart(&b->b.cancel);
@@ -687,6 +746,12 @@ static void end_executed(struct governance *g, struct entry *e)
 	end_proposal(g, e, STATE_EXECUTED, REASON_NONE, x.time_ms);
 }
 
+static void end_abandoned(struct governance *g, struct entry *e)
+{
+	deposit_return(g, e);
+	end_proposal(g, e, STATE_EXPIRED, REASON_ABANDONED, g->advance.time_ms);
+}
+
 /* One that a veto stopped and an override brought back has a chain batch
  * already: what is to happen once waits until it is known that this did not. */
 enum err chain_carry(struct governance *g, struct entry *e, uint64_t time_ms)
@@ -696,7 +761,7 @@ enum err chain_carry(struct governance *g, struct entry *e, uint64_t time_ms)
 	struct chain_batch_entry *b = e->batch;
 	struct chain_entry *c;
 	uint32_t protocol = governance_protocol(g, g->advance.height), i = 0;
-	enum err err = ERR_OK;
+	enum err err;
 
 	if (b && b->b.settled.outcome == CHAIN_PENDING) {
 		wait_for_chain(g, e, false, later(time_ms, CANCEL_AFTER_MS));
@@ -706,11 +771,20 @@ enum err chain_carry(struct governance *g, struct entry *e, uint64_t time_ms)
 		end_executed(g, e);
 		return ERR_OK;
 	}
+	if (b && b->b.settled.outcome == CHAIN_ABANDONED) {
+		end_abandoned(g, e);
+		return ERR_OK;
+	}
 	contents_actions(e, &actions, room);
 	while (chain_named(&actions.list[i]) == 0)
 		i++;
 	c = chain_of(g, chain_named(&actions.list[i]));
-	if (protocol >= PROTOCOL_OWN_CONTRACTS)
+	err = chain_check_usable(g, c->s.id, NULL);
+	if (!err && protocol >= PROTOCOL_ASSET_CALLS)
+		err = actions_check(&actions, e->p.type, protocol, NULL);
+	if (!err && protocol >= PROTOCOL_CALL_DATA_LIMIT)
+		err = actions_admit(&actions, NULL);
+	if (!err && protocol >= PROTOCOL_OWN_CONTRACTS)
 		err = check_powers(&c->s, e->p.type, &actions, NULL);
 	if (!err && protocol >= PROTOCOL_PAYMENT_GAS)
 		err = check_calls(g, &c->s, e->p.type, &actions, protocol,
@@ -766,11 +840,6 @@ void chain_nonce_taken(struct governance *g, struct chain_entry *c,
 	start_cancelling(g, b);
 }
 
-static uint64_t cancel_ms(const struct chain_batch_entry *b)
-{
-	return later(b->b.deadline_s * MS_SECOND, CANCEL_AFTER_MS);
-}
-
 /* The first that time will cancel. They are few: a chain settles one after the
  * other, and all that are later made have later deadlines but where the window
  * became shorter. */
@@ -786,7 +855,7 @@ static struct chain_batch_entry *next_to_cancel(const struct governance *g)
 
 			if (b->b.settled.outcome == CHAIN_PENDING &&
 			    !b->b.cancelling &&
-			    (!next || cancel_ms(b) < cancel_ms(next)))
+			    (!next || cancel_ms(&b->b) < cancel_ms(&next->b)))
 				next = b;
 		}
 	}
@@ -797,20 +866,39 @@ uint64_t chain_batches_next_ms(const struct governance *g)
 {
 	const struct chain_batch_entry *b = next_to_cancel(g);
 
-	return b ? cancel_ms(b) : UINT64_MAX;
+	return b ? cancel_ms(&b->b) : UINT64_MAX;
 }
 
 bool chain_batches_do_next_due(struct governance *g, uint64_t time_ms)
 {
 	struct chain_batch_entry *b = next_to_cancel(g);
 
-	if (!b || cancel_ms(b) > time_ms)
+	if (!b || cancel_ms(&b->b) > time_ms)
 		return false;
 	start_cancelling(g, b);
 	return true;
 }
 
 /* ---- Signed, and settled ---- */
+
+/* A quorum has signed the cancellation of a chain batch that had run, which
+ * validators do only if the chain has lost it. A failure had no effect to undo.
+ */
+static void mark_lost(struct governance *g, struct chain_batch_entry *b)
+{
+	struct entry *e = entry_of(g, b->b.proposal);
+	const bool executed = b->b.settled.outcome == CHAIN_EXECUTED;
+
+	b->b.settled = (struct chain_settled){.outcome = CHAIN_LOST};
+	signatures_drop(&b->b.signatures);
+	changed(g, b, STEP_LOST);
+	if (!executed)
+		return;
+	if (e && e->p.state == STATE_EXECUTED)
+		end_proposal(g, e, STATE_EXPIRED, REASON_NOT_CARRIED_OUT,
+			     g->advance.time_ms);
+	withdrawals_undo(g, b);
+}
 
 void chain_batch_signed(struct governance *g, struct chain_batch_entry *b,
 			enum chain_kind kind)
@@ -827,6 +915,8 @@ void chain_batch_signed(struct governance *g, struct chain_batch_entry *b,
 		if (*certified)
 			signatures_drop(s);
 		changed(g, b, 0);
+		if (*certified && has_expired(g, &b->b))
+			mark_lost(g, b);
 		return;
 	}
 	if (b->b.cancel_certified && !b->b.cancelling) {
@@ -850,6 +940,10 @@ static void tell_proposal(struct governance *g,
 		return;
 	if (outcome == CHAIN_EXECUTED) {
 		end_executed(g, e);
+		return;
+	}
+	if (outcome == CHAIN_ABANDONED) {
+		end_abandoned(g, e);
 		return;
 	}
 	deposit_return(g, e);
@@ -876,27 +970,18 @@ static void keep_calls(const struct governance *g, struct chain_batch_entry *b)
 	free(memory);
 }
 
-void chain_batch_settle(struct governance *g,
-			const struct governance_context *ctx,
-			struct chain_batch_entry *b)
+/* The chain batch has just got its outcome. */
+static void conclude(struct governance *g, const struct governance_context *ctx,
+		     struct chain_batch_entry *b)
 {
 	static const enum chain_step steps[] = {
 		[CHAIN_EXECUTED] = STEP_EXECUTED,
 		[CHAIN_FAILED] = STEP_FAILED,
 		[CHAIN_CANCELLED] = STEP_CANCELLED,
+		[CHAIN_ABANDONED] = STEP_ABANDONED,
 	};
-	const struct said *said = reports_settled(&g->chains, &b->reports);
 	struct chain_entry *c = chain_of(g, b->b.chain);
 
-	if (!said) {
-		changed(g, b, 0);
-		return;
-	}
-	if (g->validators.begun)
-		keep_calls(g, b);
-	settled_from(&b->b.settled, said);
-	if (c == g->chains.main)
-		vault_write_off(g, said);
 	signatures_drop(&b->b.signatures);
 	signatures_drop(&b->b.cancel);
 	reports_fini(&b->reports);
@@ -906,4 +991,31 @@ void chain_batch_settle(struct governance *g,
 	changed(g, b, steps[b->b.settled.outcome]);
 	tell_proposal(g, ctx, b);
 	withdrawals_settle(g, ctx, b);
+}
+
+void chain_batch_settle(struct governance *g,
+			const struct governance_context *ctx,
+			struct chain_batch_entry *b)
+{
+	const struct said *said = reports_settled(&g->chains, &b->reports);
+
+	if (!said) {
+		changed(g, b, 0);
+		return;
+	}
+	if (g->validators.begun)
+		keep_calls(g, b);
+	settled_from(&b->b.settled, said);
+	if (chain_of(g, b->b.chain) == g->chains.main)
+		vault_write_off(g, said);
+	conclude(g, ctx, b);
+}
+
+void chain_batch_abandon(struct governance *g, struct chain_batch_entry *b)
+{
+	const struct governance_context ctx = block_context(g);
+
+	keep_calls(g, b);
+	b->b.settled.outcome = CHAIN_ABANDONED;
+	conclude(g, &ctx, b);
 }

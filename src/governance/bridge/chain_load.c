@@ -21,9 +21,10 @@ static bool order_chains(struct chains *c, bool turned)
 	for (uint32_t i = 0; i < c->count; i++) {
 		/* A turn takes all words back. */
 		if (c->list[i]->place != i + 1 || !c->list[i]->words ||
-		    (!turned && seats_are_none(&c->list[i]->said)))
+		    (!turned && !c->list[i]->s.closed &&
+		     seats_are_none(&c->list[i]->said)))
 			return false;
-		c->opened += c->list[i]->s.open;
+		c->opened += c->list[i]->opened > 0;
 		if (c->list[i]->opened == 1)
 			c->main = c->list[i];
 	}
@@ -85,7 +86,8 @@ static bool take_batch(struct governance *g, struct chain_batch_entry *b)
 	const struct chains *c = &g->chains;
 	const struct chain_state *chain = governance_chain(g, b->b.chain);
 
-	if (!flags_fit(b))
+	if (!flags_fit(b) || (b->b.nonce < chain->first_nonce) !=
+				     (b->b.epoch < chain->first_epoch))
 		return false;
 	if (is_past(&b->b.signatures, b->b.epoch, b->b.settled.outcome,
 		    chain) &&
@@ -104,7 +106,7 @@ static bool take_batches(struct governance *g)
 	for (uint32_t i = 0; i < g->chains.count; i++) {
 		struct chain_entry *c = g->chains.list[i];
 
-		if (c->s.next_nonce > 0 && !c->s.open)
+		if (c->s.next_nonce > 0 && c->opened == 0)
 			return false;
 		for (uint64_t n = 0; n < c->s.next_nonce; n++) {
 			if (!take_batch(g, c->batches[n]))
@@ -152,7 +154,9 @@ static bool take_withdrawals(struct governance *g)
 				return false;
 			c->main->s.leaving += x->amount;
 		}
-		if (x->state == WITHDRAWAL_WAITING)
+		if (withdrawal_is_open(x) && !c->main->s.open)
+			return false;
+		if (x->state == WITHDRAWAL_WAITING || x->unsent)
 			continue;
 		b = chain_batch_of(g, c->main->s.id, x->nonce);
 		if (!b || b->b.proposal > 0 || b->b.foreign ||
@@ -163,6 +167,32 @@ static bool take_withdrawals(struct governance *g)
 		b->withdrawals[b->withdrawal_count++] = x->number;
 	}
 	return true;
+}
+
+/* The fields of the main chain that refer to deposits and withdrawals. */
+static bool vault_fits(const struct governance *g)
+{
+	const struct chains *c = &g->chains;
+	const struct chain_withdrawal *last;
+
+	if (!c->main)
+		return true;
+	if (c->main->s.next_deposit > c->deposit_count)
+		return false;
+	for (uint32_t i = 0; i < c->losses.count; i++) {
+		const struct said *said = &c->losses.list[i];
+		struct payload_chain_report r;
+
+		if (!report_read(&r, (struct bytes){said->bytes, said->size}) ||
+		    r.amount < c->main->s.first_deposit ||
+		    r.amount >= c->main->s.next_deposit)
+			return false;
+	}
+	last = governance_withdrawal(g, c->main->last_release);
+	return claims_are_consistent(g) && !reports_settled(c, &c->losses) &&
+	       (c->main->last_release == 0 ||
+		(last && last->account == NO_ACCOUNT && !last->unsent &&
+		 last->state != WITHDRAWAL_WAITING));
 }
 
 static bool take_outcomes(struct governance *g)
@@ -234,7 +264,8 @@ bool chains_load_finish(struct governance *g)
 {
 	return order_chains(&g->chains, g->validators.running > 0) &&
 	       seats_fit(g) && take_rotations(g) && take_batches(g) &&
-	       take_anchors(g) && take_withdrawals(g) && take_outcomes(g) &&
-	       noted_fits(&g->chains) && proposals_have_batches(g) &&
+	       take_anchors(g) && take_withdrawals(g) && vault_fits(g) &&
+	       take_outcomes(g) && noted_fits(&g->chains) &&
+	       proposals_have_batches(g) &&
 	       g->chains.leaving <= LIMIT_STAKE_TOTAL - g->stake;
 }

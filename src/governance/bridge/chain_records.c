@@ -20,7 +20,23 @@
 /* Behind a chain's words, in the place of a seat: who says that its next nonce
  * is taken. */
 #define MARK_TAKEN 255u
-_Static_assert(LIMIT_VALIDATORS <= MARK_TAKEN, "the mark is no seat");
+/* Before that: the fields of version 9, unless all have their initial value. */
+#define MARK_LATER 254u
+/* After an attestation: its binding, unless that is zero. */
+#define MARK_BINDING 253u
+_Static_assert(LIMIT_VALIDATORS <= MARK_BINDING, "the marks are no seats");
+
+#define CHAIN_FLAG_SALTED  1u
+#define CHAIN_FLAG_CLOSING 2u
+#define CHAIN_FLAG_CLOSED  4u
+#define CHAIN_FLAG_VAULT   8u /* the main chain, once it has claims */
+
+/* The first byte of a deposit's record; enum deposit_loss continues it. */
+#define DEPOSIT_UNSETTLED 0u
+#define DEPOSIT_SETTLED	  1u
+#define DEPOSIT_SHIFTED	  2u /* the vault's sequence differs from its number */
+
+#define WITHDRAWAL_FLAG_UNSENT 128u /* added to the state */
 
 /* ---- Parts ---- */
 
@@ -115,7 +131,7 @@ static void read_reports(struct reader *r, struct reports *out)
 static void write_settled(struct writer *w, const struct chain_settled *s)
 {
 	write_u8(w, (uint8_t)s->outcome);
-	if (s->outcome == CHAIN_PENDING || s->outcome == CHAIN_SKIPPED)
+	if (!chain_outcome_is_reported(s->outcome))
 		return;
 	write_varint(w, s->block);
 	write_bytes(w, s->tx.b, HASH_BYTES);
@@ -129,9 +145,9 @@ static void read_settled(struct reader *r, struct chain_settled *s)
 	struct bytes reason;
 
 	s->outcome = (enum chain_outcome)read_u8(r);
-	if (s->outcome > CHAIN_SKIPPED)
+	if (s->outcome > CHAIN_LOST)
 		r->bad = true;
-	if (s->outcome == CHAIN_PENDING || s->outcome == CHAIN_SKIPPED)
+	if (!chain_outcome_is_reported(s->outcome))
 		return;
 	s->block = read_varint(r);
 	read_copy(r, s->tx.b, HASH_BYTES);
@@ -185,7 +201,7 @@ static void read_seats(struct governance *g, struct reader *r)
 		read_copy(r, g->chains.seats[i].address.b, EVM_ADDRESS_BYTES);
 }
 
-static void write_contracts(struct writer *w, const struct chain_contracts *c)
+void contracts_write(struct writer *w, const struct chain_contracts *c)
 {
 	write_bytes(w, c->gateway.b, EVM_ADDRESS_BYTES);
 	write_bytes(w, c->treasury.b, EVM_ADDRESS_BYTES);
@@ -194,7 +210,7 @@ static void write_contracts(struct writer *w, const struct chain_contracts *c)
 	write_bytes(w, c->token.b, EVM_ADDRESS_BYTES);
 }
 
-static void read_contracts(struct reader *r, struct chain_contracts *c)
+void contracts_read(struct reader *r, struct chain_contracts *c)
 {
 	read_copy(r, c->gateway.b, EVM_ADDRESS_BYTES);
 	read_copy(r, c->treasury.b, EVM_ADDRESS_BYTES);
@@ -203,12 +219,102 @@ static void read_contracts(struct reader *r, struct chain_contracts *c)
 	read_copy(r, c->token.b, EVM_ADDRESS_BYTES);
 }
 
-static void write_chain(struct writer *w, const struct chain_entry *c)
+static bool has_binding(const struct payload_chain_word *word)
+{
+	return word->salted || word->first_sequence > 0 ||
+	       word->first_total > 0;
+}
+
+static void write_attestation(struct writer *w,
+			      const struct payload_chain_word *word)
+{
+	contracts_write(w, &word->contracts);
+	if (!has_binding(word))
+		return;
+	write_u8(w, MARK_BINDING);
+	write_u8(w, word->salted);
+	write_varint(w, word->first_sequence);
+	write_varint(w, word->first_total);
+}
+
+static void read_binding(struct reader *r, struct payload_chain_word *word)
+{
+	const bool repeated = has_binding(word);
+	const uint8_t salted = read_u8(r);
+
+	word->salted = salted == 1;
+	word->first_sequence = read_varint(r);
+	word->first_total = read_varint(r);
+	if (repeated || salted > 1 || !has_binding(word))
+		r->bad = true;
+}
+
+static void write_later(struct writer *w, const struct chains *all,
+			const struct chain_entry *c)
+{
+	const bool vault = c == all->main && all->claims.begun;
+	const unsigned flags = (c->s.salted ? CHAIN_FLAG_SALTED : 0) |
+			       (c->s.closing ? CHAIN_FLAG_CLOSING : 0) |
+			       (c->s.closed ? CHAIN_FLAG_CLOSED : 0) |
+			       (vault ? CHAIN_FLAG_VAULT : 0);
+
+	if (flags == 0)
+		return;
+	write_u8(w, MARK_LATER);
+	write_u8(w, (uint8_t)flags);
+	if (!vault)
+		return;
+	write_varint(w, c->s.first_deposit);
+	write_u64(w, c->s.deposit_shift);
+	write_u64(w, (uint64_t)c->s.correction);
+	write_varint(w, all->claims.records);
+	write_reports(w, &all->losses);
+	if (!c->s.closing)
+		return;
+	write_bytes(w, c->s.stake_to.b, EVM_ADDRESS_BYTES);
+	write_varint(w, c->last_release);
+}
+
+static void read_later(struct chains *all, struct reader *r,
+		       struct chain_entry *c)
+{
+	const uint8_t flags = read_u8(r);
+
+	c->s.salted = (flags & CHAIN_FLAG_SALTED) != 0;
+	c->s.closing = (flags & CHAIN_FLAG_CLOSING) != 0;
+	c->s.closed = (flags & CHAIN_FLAG_CLOSED) != 0;
+	c->s.open = !c->s.closed;
+	if (flags == 0 || flags >= 2 * CHAIN_FLAG_VAULT || c->opened == 0 ||
+	    (c->s.closing && c->s.closed))
+		r->bad = true;
+	if (r->bad || (flags & CHAIN_FLAG_VAULT) == 0)
+		return;
+	if (c->opened != 1 || all->claims.begun) {
+		r->bad = true;
+		return;
+	}
+	all->claims.begun = true;
+	c->s.first_deposit = read_varint_max(r, c->s.next_deposit);
+	c->s.deposit_shift = read_u64(r);
+	c->s.correction = (int64_t)read_u64(r);
+	if (c->s.correction > RECONCILE_MAX || c->s.correction < -RECONCILE_MAX)
+		r->bad = true;
+	all->claims.records_expected =
+		(uint32_t)read_varint_max(r, LIMIT_ACCOUNTS);
+	read_reports(r, &all->losses);
+	if (!c->s.closing)
+		return;
+	read_copy(r, c->s.stake_to.b, EVM_ADDRESS_BYTES);
+	c->last_release = (uint32_t)read_varint_max(r, UINT32_MAX);
+}
+
+static void write_chain(struct writer *w, const struct chains *all,
+			const struct chain_entry *c)
 {
 	write_varint(w, c->place);
 	write_varint(w, c->opened);
 	if (c->opened > 0)
-		write_contracts(w, &c->s.contracts);
+		contracts_write(w, &c->s.contracts);
 	write_varint(w, c->s.epoch);
 	write_varint(w, c->s.next_deposit);
 	write_varint(w, c->s.vault);
@@ -216,8 +322,9 @@ static void write_chain(struct writer *w, const struct chain_entry *c)
 		if (!seats_have(&c->said, i))
 			continue;
 		write_u8(w, (uint8_t)i);
-		write_contracts(w, &c->words[i]);
+		write_attestation(w, &c->words[i]);
 	}
+	write_later(w, all, c);
 	if (seats_are_none(&c->taken))
 		return;
 	write_u8(w, MARK_TAKEN);
@@ -234,7 +341,7 @@ static void read_taken(const struct chains *all, struct reader *r,
 	for (uint32_t i = all->seat_count; i < LIMIT_VALIDATORS; i++)
 		if (seats_have(&c->taken, i))
 			r->bad = true;
-	if (!c->s.open || seats_are_none(&c->taken) ||
+	if (!c->s.open || c->s.closing || seats_are_none(&c->taken) ||
 	    is_quorum(all, seats_weight(all, &c->taken), false))
 		r->bad = true;
 }
@@ -244,6 +351,7 @@ static void read_chain(struct governance *g, struct reader *r, uint64_t id)
 {
 	struct chain_entry *c = chain_of(g, id);
 	uint32_t next = 0;
+	bool has_later = false;
 
 	if (!c)
 		c = chain_add(g, id);
@@ -251,7 +359,7 @@ static void read_chain(struct governance *g, struct reader *r, uint64_t id)
 	c->opened = (uint32_t)read_varint_max(r, LIMIT_CHAINS);
 	c->s.open = c->opened > 0;
 	if (c->s.open)
-		read_contracts(r, &c->s.contracts);
+		contracts_read(r, &c->s.contracts);
 	c->s.epoch = read_varint(r);
 	c->s.next_deposit = read_varint(r);
 	c->s.vault = read_varint(r);
@@ -263,11 +371,21 @@ static void read_chain(struct governance *g, struct reader *r, uint64_t id)
 			read_taken(&g->chains, r, c);
 			return;
 		}
-		if (seat < next || seat >= g->chains.seat_count) {
+		if (seat == MARK_LATER && !has_later) {
+			read_later(&g->chains, r, c);
+			has_later = true;
+			continue;
+		}
+		if (seat == MARK_BINDING && next > 0 && !has_later) {
+			read_binding(r, &c->words[next - 1]);
+			continue;
+		}
+		if (has_later || seat < next || seat >= g->chains.seat_count) {
 			r->bad = true;
 			return;
 		}
-		read_contracts(r, &c->words[seat]);
+		c->words[seat].chain = id;
+		contracts_read(r, &c->words[seat].contracts);
 		seats_put(&c->said, seat, true);
 		next = seat + 1;
 	}
@@ -372,6 +490,8 @@ void anchor_fields_read(struct reader *r, struct chain_anchor *a,
 		r->bad = true;
 	signatures_read(r, &a->signatures);
 	read_settled(r, &a->settled);
+	if (a->settled.outcome > CHAIN_SKIPPED)
+		r->bad = true;
 }
 
 static void write_anchor(struct writer *w, const struct anchor_entry *a)
@@ -393,9 +513,19 @@ static void read_anchor(struct governance *g, struct reader *r, uint64_t height)
 
 /* ---- Stake, outcomes ---- */
 
+static uint8_t deposit_form(const struct deposit_entry *d)
+{
+	if (!d->d.settled)
+		return DEPOSIT_UNSETTLED;
+	if (d->d.lost)
+		return (uint8_t)d->loss;
+	return d->d.vault_sequence == d->d.sequence ? DEPOSIT_SETTLED
+						    : DEPOSIT_SHIFTED;
+}
+
 static void write_deposit(struct writer *w, const struct deposit_entry *d)
 {
-	write_u8(w, d->d.settled);
+	write_u8(w, deposit_form(d));
 	if (!d->d.settled) {
 		write_reports(w, &d->reports);
 		return;
@@ -406,6 +536,8 @@ static void write_deposit(struct writer *w, const struct deposit_entry *d)
 	write_varint(w, d->d.credited);
 	write_varint(w, d->d.block);
 	write_bytes(w, d->d.tx.b, HASH_BYTES);
+	if (deposit_form(d) != DEPOSIT_SETTLED)
+		write_varint(w, d->d.vault_sequence);
 }
 
 static void read_deposit(struct governance *g, struct reader *r, uint64_t chain,
@@ -413,15 +545,17 @@ static void read_deposit(struct governance *g, struct reader *r, uint64_t chain,
 {
 	struct chain_entry *c = chain_of(g, chain);
 	struct deposit_entry *d;
-	uint8_t settled = read_u8(r);
+	const uint8_t form = read_u8(r);
+	const bool settled = form != DEPOSIT_UNSETTLED;
 
 	if (!c || c->opened != 1 || sequence != g->chains.deposit_count ||
-	    settled != (sequence < c->s.next_deposit)) {
+	    settled != (sequence < c->s.next_deposit) ||
+	    form > (g->chains.claims.begun ? LOSS_REPAIRED : DEPOSIT_SETTLED)) {
 		r->bad = true;
 		return;
 	}
 	d = deposit_add(g);
-	d->d.settled = settled == 1;
+	d->d.settled = settled;
 	if (!d->d.settled) {
 		read_reports(r, &d->reports);
 		return;
@@ -432,6 +566,16 @@ static void read_deposit(struct governance *g, struct reader *r, uint64_t chain,
 	d->d.credited = read_varint_max(r, d->d.amount);
 	d->d.block = read_varint(r);
 	read_copy(r, d->d.tx.b, HASH_BYTES);
+	d->d.vault_sequence =
+		form == DEPOSIT_SETTLED ? sequence : read_varint(r);
+	d->d.lost = form >= LOSS_CREDITED;
+	d->loss = (enum deposit_loss)form;
+	if (deposit_form(d) != form ||
+	    (form == LOSS_REPAIRED && d->d.credited > 0))
+		r->bad = true;
+	if (d->d.lost && form != LOSS_REPAIRED &&
+	    sequence >= c->s.first_deposit)
+		lost_deposit_add(&g->chains, (uint32_t)sequence);
 }
 
 static void write_withdrawal(struct writer *w, const struct chain_withdrawal *x)
@@ -440,14 +584,18 @@ static void write_withdrawal(struct writer *w, const struct chain_withdrawal *x)
 	write_bytes(w, x->to.b, EVM_ADDRESS_BYTES);
 	write_varint(w, x->amount);
 	write_varint(w, x->due_ms);
-	write_u8(w, (uint8_t)x->state);
+	write_u8(w, (uint8_t)(x->state |
+			      (x->unsent ? WITHDRAWAL_FLAG_UNSENT : 0)));
 	write_varint(w, x->nonce);
+	if (x->claimed > 0)
+		write_varint(w, x->claimed);
 }
 
 static void read_withdrawal(struct governance *g, struct reader *r,
 			    uint32_t number)
 {
 	struct chain_withdrawal *x = &withdrawal_add(g)->w;
+	uint8_t state;
 
 	if (x->number != number || g->accounts.count == 0) {
 		r->bad = true;
@@ -462,9 +610,18 @@ static void read_withdrawal(struct governance *g, struct reader *r,
 					       : LIMIT_STAKE_TOTAL -
 							 g->chains.leaving);
 	x->due_ms = read_varint(r);
-	x->state = (enum withdrawal_state)read_u8(r);
+	state = read_u8(r);
+	x->state = (enum withdrawal_state)(state & ~WITHDRAWAL_FLAG_UNSENT);
+	x->unsent = (state & WITHDRAWAL_FLAG_UNSENT) != 0;
 	x->nonce = read_varint(r);
-	if (!withdrawal_state_name(x->state))
+	if (reader_left(r) > 0) {
+		x->claimed = read_varint_max(r, x->amount);
+		if (x->claimed == 0 || x->account == NO_ACCOUNT)
+			r->bad = true;
+	}
+	if (!withdrawal_state_name(x->state) ||
+	    (x->unsent && (x->state != WITHDRAWAL_RETURNED || x->nonce > 0)) ||
+	    ((x->unsent || x->claimed > 0) && !g->chains.claims.begun))
 		r->bad = true;
 	if (r->bad)
 		return;
@@ -588,7 +745,7 @@ static void flush_chain(struct governance *g, uint32_t place,
 	c = g->chains.list[place - 1];
 	c->pending = 0;
 	governance_key_chain(key, c->s.id);
-	write_chain(w, c);
+	write_chain(w, &g->chains, c);
 }
 
 static void flush_batch(struct governance *g, uint32_t place, uint32_t nonce,
@@ -651,6 +808,9 @@ void chain_record_write(struct governance *g, const struct pending *p,
 		g->chains.withdrawals[p->number - 1].pending = 0;
 		governance_key_withdrawal(key, p->number);
 		write_withdrawal(w, &g->chains.withdrawals[p->number - 1].w);
+	} else if (p->kind == PENDING_CLAIM) {
+		key_small(key, RECORD_CLAIM, p->number);
+		claim_record_write(w, &g->chains.claims.list[p->number]);
 	} else if (p->kind == PENDING_OUTCOME) {
 		governance_key_outcome(key, p->number);
 		write_outcome(w, &g->chains.outcomes.list[p->number - 1]);
@@ -692,6 +852,9 @@ bool chain_record_load(struct governance *g, uint8_t kind, struct reader *key,
 		read_anchor(g, &r, first);
 	} else if (kind == RECORD_WITHDRAWAL) {
 		read_withdrawal(g, &r, (uint32_t)first);
+	} else if (kind == RECORD_CLAIM) {
+		if (!claim_record_load(g, (uint32_t)first, &r))
+			return false;
 	} else if (kind == RECORD_OUTCOME) {
 		read_outcome(g, &r, (uint32_t)first);
 	} else {

@@ -90,7 +90,8 @@ static struct bytes report_write(uint8_t out[REPORT_BYTES_MAX],
 	write_varint(&w, r->block);
 	write_bytes(&w, r->tx.b, HASH_BYTES);
 	write_bytes(&w, r->address.b, EVM_ADDRESS_BYTES);
-	write_varint(&w, r->amount);
+	/* All reports of losses share one subject, and differ in the number. */
+	write_varint(&w, r->kind == SEEN_LOST ? r->number : r->amount);
 	write_bytes(&w, r->account.b, PUBLIC_KEY_BYTES);
 	write_bytes(&w, r->fee.b, U256_BYTES);
 	write_blob(&w, r->reason.data, r->reason.size);
@@ -157,9 +158,9 @@ bool chain_report_is_formed(const struct payload_chain_report *r)
 	static const struct public_key nobody;
 
 	if (r->chain == 0 || r->reason.size > CHAIN_REASON_BYTES ||
-	    r->kind < SEEN_BATCH || r->kind > SEEN_TAKEN || !fits_outcome(r))
+	    r->kind < SEEN_BATCH || r->kind > SEEN_LOST || !fits_outcome(r))
 		return false;
-	if (r->kind == SEEN_TAKEN && !names_no_transaction(r))
+	if (!chain_seen_has_transaction(r->kind) && !names_no_transaction(r))
 		return false;
 	if (r->kind == SEEN_DEPOSIT)
 		return r->amount > 0 && u256_is_zero(&r->fee);
@@ -188,7 +189,7 @@ static enum err find_deposit(const struct governance *g, struct thing *out,
 {
 	const struct chain_state *main = governance_main_chain(g);
 
-	if (!main || main->id != r->chain)
+	if (!main || main->id != r->chain || !main->open)
 		return unknown(r, text);
 	out->settled = r->number < main->next_deposit;
 	if (!out->settled &&
@@ -202,6 +203,20 @@ static enum err find_deposit(const struct governance *g, struct thing *out,
 	return ERR_OK;
 }
 
+static enum err find_loss(const struct governance *g, struct thing *out,
+			  const struct payload_chain_report *r,
+			  struct err_text *text)
+{
+	const struct chain_state *main = governance_main_chain(g);
+
+	if (!main || main->id != r->chain || !main->open ||
+	    r->number < main->first_deposit || r->number >= main->next_deposit)
+		return unknown(r, text);
+	out->settled = g->chains.deposits[r->number]->d.lost;
+	out->reports = &g->chains.losses;
+	return ERR_OK;
+}
+
 static enum err find_nonce(const struct governance *g, struct thing *out,
 			   const struct payload_chain_report *r,
 			   struct err_text *text)
@@ -210,6 +225,8 @@ static enum err find_nonce(const struct governance *g, struct thing *out,
 
 	if (!c || !c->s.open)
 		return unknown(r, text);
+	if (c->s.closing)
+		return chain_check_usable(g, r->chain, text);
 	if (r->number > c->s.next_nonce)
 		return err_set(text, ERR_TOO_FAR,
 			       "the report is for gateway nonce %" PRIu64
@@ -233,9 +250,12 @@ static enum err find_thing(const struct governance *g, struct thing *out,
 		return find_deposit(g, out, r, text);
 	if (r->kind == SEEN_TAKEN)
 		return find_nonce(g, out, r, text);
+	if (r->kind == SEEN_LOST)
+		return find_loss(g, out, r, text);
 	if (r->kind == SEEN_ANCHOR) {
 		a = anchor_of(g, r->number);
-		if (!a || g->chains.main->s.id != r->chain)
+		if (!a || g->chains.main->s.id != r->chain ||
+		    a->a.data.epoch < g->chains.main->s.first_epoch)
 			return unknown(r, text);
 		out->reports = &a->reports;
 		/* One that was skipped may have got there all the same. */
@@ -262,6 +282,12 @@ bool governance_chain_reported(const struct governance *g, uint64_t chain,
 		return false;
 	if (thing.by)
 		return seats_have(thing.by, validator);
+	if (kind == SEEN_LOST) {
+		const struct said *own = said_by(thing.reports, validator);
+		uint8_t bytes[REPORT_BYTES_MAX];
+
+		return own && is_version(own, report_write(bytes, &r));
+	}
 	return thing.reports && reports_have(thing.reports, validator);
 }
 
@@ -328,6 +354,8 @@ void chain_report_apply(struct governance *g,
 		deposits_settle(g, ctx);
 	} else if (r->kind == SEEN_TAKEN) {
 		chain_nonce_taken(g, chain_of(g, r->chain), seat);
+	} else if (r->kind == SEEN_LOST) {
+		deposits_report_loss(g, seat, what);
 	} else if (r->kind == SEEN_ANCHOR) {
 		struct anchor_entry *a = anchor_of(g, r->number);
 

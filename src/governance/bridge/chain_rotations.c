@@ -16,14 +16,41 @@
 
 /* ---- For readers ---- */
 
-struct rotation_entry *rotation_of(const struct governance *g, uint64_t chain,
-				   uint64_t epoch)
+/* The rotation or the closing that leads to this epoch. */
+static struct rotation_entry *step_to(const struct governance *g,
+				      uint64_t chain, uint64_t epoch)
 {
 	const struct chain_entry *c = chain_of(g, chain);
 
 	return c && epoch >= 2 && epoch - 2 < c->rotation_count
 		       ? c->rotations[epoch - 2]
 		       : NULL;
+}
+
+struct rotation_entry *rotation_of(const struct governance *g, uint64_t chain,
+				   uint64_t epoch)
+{
+	struct rotation_entry *e = step_to(g, chain, epoch);
+
+	return e && !e->closes ? e : NULL;
+}
+
+const struct former_contracts *former_contracts_of(const struct chain_entry *c,
+						   uint64_t epoch)
+{
+	/* The step from `epoch` has the index epoch - 1. */
+	for (uint64_t i = epoch > 0 ? epoch - 1 : 0; i + 1 < c->s.first_epoch;
+	     i++)
+		if (c->rotations[i]->closes)
+			return &c->rotations[i]->former;
+	return NULL;
+}
+
+static uint64_t step_height(const struct governance *g,
+			    const struct rotation_entry *e)
+{
+	return e->closes ? e->former.height
+			 : governance_term(g, e->r.signed_by + 1)->first_height;
 }
 
 const struct chain_rotation *governance_rotation(const struct governance *g,
@@ -40,8 +67,7 @@ uint64_t governance_chain_epoch_at(const struct governance *g, uint64_t chain,
 	uint64_t epoch = governance_chain(g, chain)->epoch;
 	const struct rotation_entry *e;
 
-	while ((e = rotation_of(g, chain, epoch)) &&
-	       governance_term(g, e->r.signed_by + 1)->first_height > height)
+	while ((e = step_to(g, chain, epoch)) && step_height(g, e) > height)
 		epoch--;
 	return epoch;
 }
@@ -63,7 +89,7 @@ uint32_t governance_chain_signers(const struct governance *g, uint64_t chain,
 				  struct chain_signer out[LIMIT_VALIDATORS])
 {
 	const struct rotation_entry *from = rotation_of(g, chain, epoch);
-	const struct rotation_entry *to = rotation_of(g, chain, epoch + 1);
+	const struct rotation_entry *to = step_to(g, chain, epoch + 1);
 	const struct chain_entry *c = chain_of(g, chain);
 
 	if (to)
@@ -123,7 +149,7 @@ static int by_address(const void *a, const void *b)
 	return evm_address_compare(&x->address, &y->address);
 }
 
-static void name_digest(struct rotation_entry *e, const struct chain_state *c,
+static void name_digest(const struct governance *g, struct rotation_entry *e,
 			const struct validator_set *next)
 {
 	struct chain_member members[LIMIT_VALIDATORS];
@@ -134,7 +160,7 @@ static void name_digest(struct rotation_entry *e, const struct chain_state *c,
 			.address = e->after[i], .weight = next->list[i].weight};
 	qsort(members, next->count, sizeof(*members), by_address);
 	chain_members_hash(&hash, members, next->count);
-	chain_domain(&domain, c->id, &c->contracts.gateway);
+	governance_chain_domain(g, &domain, e->r.chain, e->r.epoch);
 	chain_rotate_digest(&e->r.signatures.digest, &domain, e->r.epoch,
 			    &hash);
 }
@@ -164,13 +190,56 @@ static bool are_members(const struct governance *g,
 	return next->count == g->chains.seat_count;
 }
 
-bool rotations_make(struct governance *g, const struct validator_set *next)
+/* The first open chain, or NULL. All open chains rotate together. */
+static const struct chain_entry *any_open_chain(const struct governance *g)
+{
+	for (uint32_t i = 0; i < g->chains.count; i++)
+		if (g->chains.list[i]->s.open)
+			return g->chains.list[i];
+	return NULL;
+}
+
+bool rotations_are_needed(const struct governance *g,
+			  const struct validator_set *next)
 {
 	struct evm_address after[LIMIT_VALIDATORS];
 
 	addresses_now(g, after, next);
-	if (!g->chains.main || are_members(g, next, after))
+	return any_open_chain(g) && !are_members(g, next, after);
+}
+
+static void note_closing(struct chain_entry *c, const struct rotation_entry *e)
+{
+	c->s.first_epoch = e->r.epoch;
+	c->s.first_nonce = e->former.end_nonce;
+}
+
+void rotations_close(struct governance *g, struct chain_entry *c)
+{
+	struct rotation_entry *e = rotation_add(c, g->validators.running);
+
+	assert(e->r.epoch == c->s.epoch + 1);
+	e->closes = true;
+	e->former = (struct former_contracts){
+		.contracts = c->s.contracts,
+		.salted = c->s.salted,
+		.end_nonce = c->s.next_nonce,
+		.height = g->advance.height,
+	};
+	for (uint32_t i = 0; i < g->chains.seat_count; i++)
+		governance_member_address(g, i, &e->before[i]);
+	c->s.epoch++;
+	note_closing(c, e);
+	changed(g, e);
+}
+
+bool rotations_make(struct governance *g, const struct validator_set *next)
+{
+	struct evm_address after[LIMIT_VALIDATORS];
+
+	if (!rotations_are_needed(g, next))
 		return false;
+	addresses_now(g, after, next);
 	for (uint32_t i = 0; i < g->chains.count; i++) {
 		struct chain_entry *c = g->chains.list[i];
 		struct rotation_entry *e;
@@ -182,7 +251,7 @@ bool rotations_make(struct governance *g, const struct validator_set *next)
 		for (uint32_t k = 0; k < g->chains.seat_count; k++)
 			governance_member_address(g, k, &e->before[k]);
 		memcpy(e->after, after, next->count * sizeof(*after));
-		name_digest(e, &c->s, next);
+		name_digest(g, e, next);
 		changed(g, e);
 	}
 	return true;
@@ -308,12 +377,12 @@ static void turn_chain(struct governance *g, struct chain_entry *c)
 
 void seats_turn(struct governance *g, const struct validator_set *now)
 {
-	const struct chain_entry *main = g->chains.main;
+	const struct chain_entry *open = any_open_chain(g);
 	const struct rotation_entry *e =
-		main ? rotation_of(g, main->s.id, main->s.epoch + 1) : NULL;
+		open ? rotation_of(g, open->s.id, open->s.epoch + 1) : NULL;
 	struct evm_address address[LIMIT_VALIDATORS];
 
-	if (main && !e) /* It has the same members. */
+	if (open && !e) /* It has the same members. */
 		return;
 	if (e)
 		memcpy(address, e->after, now->count * sizeof(*address));
@@ -323,13 +392,16 @@ void seats_turn(struct governance *g, const struct validator_set *now)
 	wait_anew(g);
 	for (uint32_t i = 0; i < g->chains.count; i++)
 		turn_chain(g, g->chains.list[i]);
-	if (!main)
+	if (!g->chains.main)
 		return;
 	anchors_turn(g);
 	deposits_turn(g);
 }
 
 /* ---- Records: SPEC main-chain 8 ---- */
+
+/* The first field of a closing's record. No consensus epoch has this number. */
+#define MARK_CLOSING UINT32_MAX
 
 static void write_addresses(struct writer *w, const struct evm_address *list,
 			    uint32_t count)
@@ -343,8 +415,17 @@ void rotation_record_write(struct writer *w, const struct governance *g,
 {
 	uint32_t by = e->r.signed_by;
 
+	if (e->closes)
+		write_u32(w, MARK_CLOSING);
 	write_u32(w, by);
 	write_addresses(w, e->before, governance_validators(g, by)->count);
+	if (e->closes) {
+		contracts_write(w, &e->former.contracts);
+		write_u8(w, e->former.salted);
+		write_varint(w, e->former.end_nonce);
+		write_varint(w, e->former.height);
+		return;
+	}
 	write_addresses(w, e->after, governance_validators(g, by + 1)->count);
 	signatures_write(w, &e->r.signatures);
 }
@@ -356,6 +437,31 @@ static void read_addresses(struct reader *r, struct evm_address *out,
 		read_copy(r, out[i].b, EVM_ADDRESS_BYTES);
 }
 
+static bool closing_load(struct governance *g, struct chain_entry *c,
+			 struct reader *r)
+{
+	const uint32_t by = read_u32(r);
+	const struct validator_set *set = governance_validators(g, by);
+	struct rotation_entry *e;
+	uint8_t salted;
+
+	if (!set || by > g->validators.running)
+		return false;
+	e = rotation_add(c, by);
+	e->closes = true;
+	read_addresses(r, e->before, set->count);
+	contracts_read(r, &e->former.contracts);
+	salted = read_u8(r);
+	e->former.salted = salted == 1;
+	e->former.end_nonce = read_varint_max(r, c->s.next_nonce);
+	e->former.height = read_varint(r);
+	if (r->bad || salted > 1 || e->former.end_nonce < c->s.first_nonce ||
+	    e->r.epoch > c->s.epoch)
+		return false;
+	note_closing(c, e);
+	return true;
+}
+
 /* Call after the chain and all validator sets are loaded. */
 bool rotation_record_load(struct governance *g, uint64_t chain, uint64_t epoch,
 			  struct reader *r)
@@ -365,8 +471,11 @@ bool rotation_record_load(struct governance *g, uint64_t chain, uint64_t epoch,
 	const struct validator_set *next = governance_validators(g, by + 1);
 	struct rotation_entry *e;
 
-	if (r->bad || !c || !next || by > g->validators.running ||
-	    epoch != c->rotation_count + UINT64_C(2))
+	if (r->bad || !c || epoch != c->rotation_count + UINT64_C(2))
+		return false;
+	if (by == MARK_CLOSING)
+		return closing_load(g, c, r);
+	if (!next || by > g->validators.running)
 		return false;
 	e = rotation_add(c, by);
 	read_addresses(r, e->before, governance_validators(g, by)->count);
@@ -397,17 +506,22 @@ static bool is_whole(const struct governance *g, const struct rotation_entry *e)
  * the next epoch if the next set is prepared. */
 bool rotations_fit(const struct governance *g, const struct chain_entry *c)
 {
-	uint32_t running = g->validators.running;
+	uint32_t running = g->validators.running, earliest = 0;
 
 	for (uint32_t i = 0; i < c->rotation_count; i++) {
 		const struct rotation_entry *e = c->rotations[i];
 
-		if (!is_whole(g, e) ||
-		    (e->r.epoch > c->s.epoch) != (e->r.signed_by == running) ||
-		    (i > 0 &&
-		     e->r.signed_by <= c->rotations[i - 1]->r.signed_by))
+		if (e->r.signed_by < earliest)
+			return false;
+		earliest = e->r.signed_by + !e->closes;
+		if (!e->closes &&
+		    (!is_whole(g, e) ||
+		     (e->r.epoch > c->s.epoch) != (e->r.signed_by == running)))
 			return false;
 	}
+	if (c->s.closed && (c->s.epoch == 1 || c->s.epoch != c->s.first_epoch ||
+			    c->s.next_nonce != c->s.first_nonce))
+		return false;
 	return c->s.epoch == c->rotation_count + UINT64_C(1) ||
 	       (c->s.open && c->s.epoch == c->rotation_count);
 }

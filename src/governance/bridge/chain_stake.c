@@ -90,13 +90,23 @@ static void start_waiting(struct governance *g, uint64_t from_ms,
 	become(g, x, WITHDRAWAL_WAITING);
 }
 
-/* After a theft more may be leaving than it has. */
-static uint64_t vault_free(const struct chain_state *main)
+struct governance_context block_context(const struct governance *g)
 {
-	return main->vault > main->leaving ? main->vault - main->leaving : 0;
+	return (struct governance_context){.account = NO_ACCOUNT,
+					   .height = g->advance.height,
+					   .time_ms = g->advance.time_ms};
 }
 
-static void vault_lose(struct governance *g, uint64_t amount)
+static void vault_gain(struct governance *g, uint64_t amount)
+{
+	struct chain_state *main = &g->chains.main->s;
+
+	main->vault += amount < UINT64_MAX - main->vault
+			       ? amount
+			       : UINT64_MAX - main->vault;
+}
+
+void vault_lose(struct governance *g, uint64_t amount)
 {
 	struct chain_entry *main = g->chains.main;
 
@@ -111,8 +121,45 @@ void vault_write_off(struct governance *g, const struct said *said)
 	    r.amount == 0)
 		return;
 	vault_lose(g, r.amount);
+	claims_share_loss(g);
 	pending_chain(g, PENDING_CHAIN, g->chains.main->place, 0,
 		      &g->chains.main->pending);
+}
+
+enum err reconcile_check(const struct governance *g,
+			 const struct action_reconcile *a,
+			 struct err_text *text)
+{
+	const struct chain_state *main = governance_main_chain(g);
+	char balance[TOKEN_TEXT_BYTES];
+
+	if (!main || main->id != a->chain)
+		return err_set(text, ERR_NO_MAIN_CHAIN,
+			       "chain %" PRIu64 " is not the main chain",
+			       a->chain);
+	if (!main->open)
+		return chain_check_usable(g, a->chain, text);
+	if (a->correction < main->correction &&
+	    (uint64_t)(main->correction - a->correction) > main->vault)
+		return err_set(text, ERR_VAULT_SHORT,
+			       "the correction would make the vault balance of "
+			       "%s negative",
+			       token_text(balance, main->vault));
+	return ERR_OK;
+}
+
+void reconcile_apply(struct governance *g, const struct action_reconcile *a)
+{
+	struct chain_entry *main = g->chains.main;
+	const int64_t change = a->correction - main->s.correction;
+
+	if (change >= 0)
+		vault_gain(g, (uint64_t)change);
+	else
+		vault_lose(g, (uint64_t)-change);
+	main->s.correction = a->correction;
+	claims_share_loss(g);
+	chain_changed(g, main);
 }
 
 /* More or less is on its way out of the vault, and of what may come back as
@@ -127,9 +174,9 @@ static void leave(struct governance *g, uint32_t account, uint64_t more,
 }
 
 /* `account`: whose stake it was; NO_ACCOUNT: what nobody was credited with. */
-static void go_out(struct governance *g, const struct governance_context *ctx,
-		   uint32_t account, const struct evm_address *to,
-		   uint64_t amount)
+static struct withdrawal_entry *
+go_out(struct governance *g, const struct governance_context *ctx,
+       uint32_t account, const struct evm_address *to, uint64_t amount)
 {
 	struct withdrawal_entry *x = withdrawal_add(g);
 
@@ -138,6 +185,7 @@ static void go_out(struct governance *g, const struct governance_context *ctx,
 	x->w.amount = amount;
 	leave(g, account, amount, 0);
 	start_waiting(g, ctx->time_ms, x);
+	return x;
 }
 
 /* ---- Deposits ---- */
@@ -166,7 +214,7 @@ struct deposit_entry *deposit_add(struct governance *g)
 	return d;
 }
 
-static void changed_deposit(struct governance *g, struct deposit_entry *d)
+void deposit_changed(struct governance *g, struct deposit_entry *d)
 {
 	pending_chain(g, PENDING_CHAIN_DEPOSIT, (uint32_t)d->d.sequence, 0,
 		      &d->pending);
@@ -175,18 +223,19 @@ static void changed_deposit(struct governance *g, struct deposit_entry *d)
 struct deposit_entry *deposit_at(struct governance *g, uint64_t sequence)
 {
 	while (sequence >= g->chains.deposit_count)
-		changed_deposit(g, deposit_add(g));
-	changed_deposit(g, g->chains.deposits[sequence]);
+		deposit_changed(g, deposit_add(g));
+	deposit_changed(g, g->chains.deposits[sequence]);
 	return g->chains.deposits[sequence];
 }
 
 void deposits_turn(struct governance *g)
 {
-	const struct chains *c = &g->chains;
+	struct chains *c = &g->chains;
 
+	reports_fini(&c->losses);
 	for (uint64_t i = c->main->s.next_deposit; i < c->deposit_count; i++) {
 		reports_fini(&c->deposits[i]->reports);
-		changed_deposit(g, c->deposits[i]);
+		deposit_changed(g, c->deposits[i]);
 	}
 }
 
@@ -212,7 +261,10 @@ static uint32_t receiver(struct governance *g,
 	if (d->amount < governance_param_global(&g->params,
 						PARAM_ACCOUNT_MIN_STAKE) ||
 	    g->accounts.count >= LIMIT_ACCOUNTS ||
-	    key_is_reserved(g, &d->account))
+	    key_is_reserved(g, &d->account) ||
+	    (governance_protocol(g, ctx->height) >=
+		     PROTOCOL_USABLE_RECIPIENTS &&
+	     !public_key_is_usable(&d->account)))
 		return NO_ACCOUNT;
 	return account_make(g, &d->account, ctx->height, NO_ACCOUNT);
 }
@@ -220,15 +272,16 @@ static uint32_t receiver(struct governance *g,
 /* What nobody can be credited with goes back to who sent it, from
  * PROTOCOL_DEPOSIT_REFUNDS on. It waits as all that leaves: else a token could
  * go round and round at the relayers' cost. What is for nobody stays, and backs
- * the rest. */
-static void give_back(struct governance *g,
-		      const struct governance_context *ctx,
-		      const struct chain_deposit *d)
+ * the rest. A closing chain refunds nothing, because deposits could otherwise
+ * keep it from closing. */
+void deposit_refund(struct governance *g, const struct governance_context *ctx,
+		    const struct chain_deposit *d)
 {
 	const struct chain_state *main = &g->chains.main->s;
 	uint64_t rest = d->amount - d->credited;
 
 	if (rest > 0 && rest <= vault_free(main) && !is_for_nobody(d) &&
+	    !main->closing &&
 	    governance_protocol(g, ctx->height) >= PROTOCOL_DEPOSIT_REFUNDS)
 		go_out(g, ctx, NO_ACCOUNT, &d->from, rest);
 }
@@ -249,7 +302,9 @@ static void credit(struct governance *g, const struct governance_context *ctx,
 		arrive(g, ctx, account, d->credited);
 	event.amount = d->credited;
 	event_add(g, &event);
-	give_back(g, ctx, d);
+	deposit_refund(g, ctx, d);
+	if (d->credited > 0)
+		claim_add(g, account, d->credited);
 }
 
 static void settle(struct governance *g, const struct governance_context *ctx,
@@ -266,13 +321,13 @@ static void settle(struct governance *g, const struct governance_context *ctx,
 	d->d.amount = r.amount;
 	d->d.block = r.block;
 	d->d.tx = r.tx;
+	d->d.vault_sequence = chain_deposit_sequence(main, d->d.sequence);
 	reports_fini(&d->reports);
 	main->next_deposit++;
-	main->vault += r.amount < UINT64_MAX - main->vault
-			       ? r.amount
-			       : UINT64_MAX - main->vault;
-	credit(g, ctx, &d->d);
-	changed_deposit(g, d);
+	vault_gain(g, r.amount);
+	if (!deposit_repeats(g, ctx, &d->d))
+		credit(g, ctx, &d->d);
+	deposit_changed(g, d);
 	pending_chain(g, PENDING_CHAIN, g->chains.main->place, 0,
 		      &g->chains.main->pending);
 }
@@ -333,6 +388,25 @@ static bool goes_nowhere(const struct chain_contracts *ours,
 	       evm_address_equal(to, &ours->token);
 }
 
+bool release_is_lost(const struct chain_contracts *ours,
+		     const struct evm_address *to)
+{
+	return goes_nowhere(ours, to) ||
+	       evm_address_equal(to, &ours->parameters);
+}
+
+uint64_t governance_withdrawable(const struct governance *g, uint32_t account)
+{
+	const struct chain_state *main = governance_main_chain(g);
+	uint64_t free, limit;
+
+	if (!main || chain_check_usable(g, main->id, NULL))
+		return 0;
+	free = may_leave(g, account);
+	limit = claim_limit(g, account);
+	return free < limit ? free : limit;
+}
+
 /* Each costs somebody gas: dust stays. */
 enum err withdraw_check(const struct governance *g,
 			const struct governance_context *ctx,
@@ -351,11 +425,17 @@ enum err withdraw_check(const struct governance *g,
 	if (!main)
 		return err_set(text, ERR_NO_MAIN_CHAIN,
 			       "the network has no main chain to withdraw to");
+	if (main->closing || main->closed)
+		return chain_check_usable(g, main->id, text);
 	if (goes_nowhere(&main->contracts, &w->to) &&
 	    governance_protocol(g, ctx->height) >= PROTOCOL_WITHDRAWAL_TARGETS)
 		return err_set(text, ERR_MALFORMED,
 			       "cannot withdraw to the vault or the token "
 			       "contract, because the tokens would be lost");
+	if (release_is_lost(&main->contracts, &w->to) &&
+	    governance_protocol(g, ctx->height) >= PROTOCOL_USABLE_RECIPIENTS)
+		return err_set(text, ERR_UNUSABLE_RECIPIENT,
+			       "the parameters contract cannot pass tokens on");
 	if (w->amount < least)
 		return err_set(text, ERR_BELOW_MINIMUM_STAKE,
 			       "a withdrawal must be at least %s",
@@ -374,6 +454,12 @@ enum err withdraw_check(const struct governance *g,
 			       "pending withdrawals",
 			       token_text(total, main->vault),
 			       token_text(part, main->leaving));
+	if (w->amount > claim_limit(g, ctx->account))
+		return err_set(
+			text, ERR_STAKE_UNBACKED,
+			"the account can withdraw at most %s; the rest of the "
+			"vault is reserved for other accounts' deposits",
+			token_text(part, claim_limit(g, ctx->account)));
 	return ERR_OK;
 }
 
@@ -385,7 +471,44 @@ void withdraw_apply(struct governance *g, const struct governance_context *ctx,
 	accounts_set(&g->accounts, ctx->account, ctx->height + 1,
 		     a->power.tokens - w->amount, a->power.reputation);
 	g->stake -= w->amount;
-	go_out(g, ctx, ctx->account, &w->to, w->amount);
+	go_out(g, ctx, ctx->account, &w->to, w->amount)->w.claimed =
+		claim_take(g, ctx->account, w->amount);
+}
+
+/* The withdrawal's stake and claim return to its account. */
+static void restore(struct governance *g, const struct governance_context *ctx,
+		    const struct chain_withdrawal *x)
+{
+	if (x->account == NO_ACCOUNT)
+		return;
+	arrive(g, ctx, x->account, x->amount);
+	claim_add(g, x->account, x->claimed);
+}
+
+void withdrawal_return(struct governance *g, struct withdrawal_entry *x)
+{
+	const struct governance_context ctx = block_context(g);
+
+	leave(g, x->w.account, 0, x->w.amount);
+	restore(g, &ctx, &x->w);
+	x->w.unsent = true;
+	become(g, x, WITHDRAWAL_RETURNED);
+}
+
+uint32_t withdrawal_of_vault(struct governance *g, const struct evm_address *to)
+{
+	const struct chain_state *main = &g->chains.main->s;
+	struct withdrawal_entry *x = withdrawal_add(g);
+
+	x->w.account = NO_ACCOUNT;
+	x->w.to = *to;
+	x->w.amount = main->vault;
+	x->w.due_ms = g->advance.time_ms;
+	x->w.nonce = main->next_nonce;
+	leave(g, NO_ACCOUNT, x->w.amount, 0);
+	become(g, x, WITHDRAWAL_LEAVING);
+	chain_batch_release(g, &x->w.number, 1);
+	return x->w.number;
 }
 
 static int by_number(const void *a, const void *b)
@@ -399,19 +522,29 @@ bool withdrawals_do_next_due(struct governance *g, uint64_t time_ms)
 {
 	uint32_t numbers[LIMIT_ACTIONS], count = 0;
 	uint64_t nonce = g->chains.main ? g->chains.main->s.next_nonce : 0;
+	const bool closing = g->chains.main && g->chains.main->s.closing;
+	uint32_t returned = 0;
 	struct deadline due;
 
+	/* Nothing waits on a closing chain: stake returns, and refunds leave.
+	 */
 	while (count < LIMIT_ACTIONS && deadlines_first(&g->chains.due, &due) &&
-	       due.time_ms <= time_ms) {
+	       (closing || due.time_ms <= time_ms)) {
 		struct withdrawal_entry *x =
 			&g->chains.withdrawals[due.number - 1];
 
+		if (closing && x->w.account != NO_ACCOUNT) {
+			withdrawal_return(g, x);
+			if (++returned == LIMIT_ACTIONS)
+				break;
+			continue;
+		}
 		x->w.nonce = nonce;
 		become(g, x, WITHDRAWAL_LEAVING);
 		numbers[count++] = due.number;
 	}
 	if (count == 0)
-		return false;
+		return returned > 0;
 	qsort(numbers, count, sizeof(numbers[0]), by_number);
 	chain_batch_release(g, numbers, count);
 	return true;
@@ -442,6 +575,7 @@ static bool goes_again(const struct governance *g, uint64_t height,
 		       enum chain_outcome outcome)
 {
 	return x->account == NO_ACCOUNT && outcome != CHAIN_EXECUTED &&
+	       !g->chains.main->s.closing &&
 	       governance_protocol(g, height) >= PROTOCOL_REFUND_RETRY;
 }
 
@@ -468,15 +602,42 @@ void withdrawals_settle(struct governance *g,
 				      x);
 			continue;
 		}
+		/* The recipient may have the tokens, so no claim returns. */
+		if (b->b.settled.outcome == CHAIN_ABANDONED &&
+		    (b->b.certified || b->b.closed))
+			x->w.claimed = 0;
 		leave(g, x->w.account, 0, x->w.amount);
 		if (released)
 			vault_lose(g, x->w.amount);
-		else if (x->w.account != NO_ACCOUNT)
-			arrive(g, ctx, x->w.account, x->w.amount);
+		else
+			restore(g, ctx, &x->w);
 		become(g, x,
 		       released ? WITHDRAWAL_RELEASED : WITHDRAWAL_RETURNED);
 	}
 	if (b->withdrawal_count > 0)
 		pending_chain(g, PENDING_CHAIN, g->chains.main->place, 0,
 			      &g->chains.main->pending);
+}
+
+void withdrawals_undo(struct governance *g, const struct chain_batch_entry *b)
+{
+	const struct governance_context ctx = block_context(g);
+
+	for (uint32_t i = 0; i < b->withdrawal_count; i++) {
+		struct withdrawal_entry *x =
+			&g->chains.withdrawals[b->withdrawals[i] - 1];
+
+		vault_gain(g, x->w.amount);
+		chain_changed(g, g->chains.main);
+		if (goes_again(g, ctx.height, &x->w, CHAIN_LOST)) {
+			leave(g, NO_ACCOUNT, x->w.amount, 0);
+			start_waiting(g, ctx.time_ms, x);
+			continue;
+		}
+		if (x->w.amount <=
+		    LIMIT_STAKE_TOTAL - g->stake - g->chains.leaving)
+			restore(g, &ctx, &x->w);
+		become(g, x, WITHDRAWAL_RETURNED);
+	}
+	claims_share_loss(g);
 }

@@ -8,6 +8,8 @@
 #include "governance/proposals/deadlines.h"
 
 struct entry;
+struct action_close_chain;
+struct action_reconcile;
 
 #define LIMIT_CHAINS	    4u /* open ones; and not open ones of a validator */
 #define LIMIT_DEPOSITS_OPEN 64u			/* reported ahead of the next */
@@ -58,14 +60,35 @@ struct anchor_entry {
 	uint32_t pending;
 };
 
+/* What remains to be done if a lost deposit is mined again. The numbers are the
+ * first byte of its record. */
+enum deposit_loss {
+	LOSS_CREDITED = 3,   /* restore the claim */
+	LOSS_UNREFUNDED = 4, /* also refund it; the first refund was dropped */
+	LOSS_REPAIRED = 5,   /* nothing; it has been mined again */
+};
+
 struct deposit_entry {
 	struct chain_deposit d;
+	enum deposit_loss loss; /* only if it is lost */
 	struct reports reports;
 	uint32_t pending;
 };
 
+/* Contracts that a chain had until it was closed. */
+struct former_contracts {
+	struct chain_contracts contracts;
+	bool salted;
+	uint64_t end_nonce; /* the first nonce that they did not get */
+	uint64_t height;    /* of the block that closed the chain */
+};
+
+/* The step to a gateway epoch: a rotation, or the closing of the chain. A
+ * closing has no `after` and no signatures. */
 struct rotation_entry {
 	struct chain_rotation r;
+	bool closes;
+	struct former_contracts former; /* only if it closes */
 	/* Owned; by place in the set that signs, and in the next one. */
 	struct evm_address *before;
 	struct evm_address *after;
@@ -78,7 +101,10 @@ struct chain_entry {
 	uint32_t opened; /* from 1, in the order of opening; 0: not open */
 	struct seats said;
 	struct seats taken; /* who says that `next_nonce` is used already */
-	struct chain_contracts *words;	    /* Owned; by seat. */
+	/* While closing: the withdrawal that pays out the vault; 0: none yet.
+	 */
+	uint32_t last_release;
+	struct payload_chain_word *words;   /* Owned; by seat. */
 	struct chain_batch_entry **batches; /* Owned; by nonce. */
 	uint32_t room;
 	struct rotation_entry **rotations; /* Owned; to epoch 2 and on. */
@@ -123,6 +149,22 @@ struct withdrawal_entry {
 	uint32_t pending;
 };
 
+/* An account's deposits that it has not withdrawn, in micro-tokens. */
+struct claim {
+	uint64_t backed; /* tokens in the vault are reserved for this part */
+	uint64_t owed;	 /* the vault has lost the tokens of this part */
+	bool stored;	 /* the account has a record */
+	uint32_t pending;
+};
+struct claims {
+	struct claim *list; /* Owned; by account. */
+	uint32_t room;
+	uint32_t records;
+	uint32_t records_expected; /* while loading */
+	uint64_t backed, owed;	   /* of all accounts */
+	bool begun; /* they have been derived from the earlier history */
+};
+
 struct chains {
 	struct seat seats[LIMIT_VALIDATORS];
 	uint32_t seat_count;
@@ -159,6 +201,12 @@ struct chains {
 	struct deposit_entry **deposits; /* Owned, as what it points to. */
 	uint32_t deposit_count;
 	uint32_t deposit_room;
+	/* Reports on lost deposits. Their `amount` is the first lost number. */
+	struct reports losses;
+	/* Owned; the numbers of lost deposits that may be mined again. */
+	uint32_t *lost;
+	uint32_t lost_count;
+	struct claims claims;
 
 	struct withdrawal_entry *withdrawals; /* Owned; number n at [n - 1]. */
 	uint32_t withdrawal_count;
@@ -194,6 +242,59 @@ enum err chain_word_check(const struct governance *g,
 void chain_word_apply(struct governance *g,
 		      const struct governance_context *ctx,
 		      const struct payload_chain_word *w);
+
+/* ERR_NO_MAIN_CHAIN or ERR_CHAIN_CLOSED unless the chain takes new work. */
+enum err chain_check_usable(const struct governance *g, uint64_t id,
+			    struct err_text *text);
+/* Write the chain's record at the next flush. */
+void chain_changed(struct governance *g, struct chain_entry *c);
+
+/* ---- Closing: chain_closing.c ---- */
+
+enum err close_chain_check(const struct governance *g,
+			   const struct action_close_chain *a,
+			   struct err_text *text);
+void close_chain_apply(struct governance *g,
+		       const struct action_close_chain *a);
+/* Take one step towards closing a chain. Returns false if none is due. */
+bool closing_chains_do_next_due(struct governance *g);
+/* When the next step is due; UINT64_MAX: never. */
+uint64_t closing_chains_next_ms(const struct governance *g);
+
+/* ---- Claims on the vault: chain_claims.c ---- */
+
+/* The vault balance minus the pending withdrawals, or 0. */
+uint64_t vault_free(const struct chain_state *main);
+/* Derive the claims when they first apply. Returns false if that is not due. */
+bool claims_begin(struct governance *g);
+/* Tokens for the account have become free in the vault. */
+void claim_add(struct governance *g, uint32_t account, uint64_t amount);
+/* Reduce the claim by up to `amount`. Returns the reduction. */
+uint64_t claim_take(struct governance *g, uint32_t account, uint64_t amount);
+/* Call when stake has left the account. The part of its claim that exceeds its
+ * stake passes to `heir`, or lapses if that is NO_ACCOUNT. */
+void claim_trim(struct governance *g, uint32_t account, uint32_t heir);
+/* Call when the vault has lost tokens, to share the loss among the claims. */
+void claims_share_loss(struct governance *g);
+/* The most that the vault allows the account to withdraw. */
+uint64_t claim_limit(const struct governance *g, uint32_t account);
+void claim_record_write(struct writer *w, struct claim *claim);
+bool claim_record_load(struct governance *g, uint32_t account,
+		       struct reader *r);
+/* Call after all records are loaded. */
+bool claims_are_consistent(const struct governance *g);
+
+/* ---- Lost deposits: chain_rollback.c ---- */
+
+/* The validator reports that the deposits from `number` on are lost. */
+void deposits_report_loss(struct governance *g, uint32_t seat,
+			  struct bytes report);
+/* Remember a lost deposit that may be mined again. */
+void lost_deposit_add(struct chains *c, uint32_t number);
+/* Returns false unless the newly settled deposit is a lost deposit that was
+ * mined again. If it is, it has taken that deposit's place. */
+bool deposit_repeats(struct governance *g, const struct governance_context *ctx,
+		     struct chain_deposit *d);
 
 /* ---- Signatures: chain_signatures.c ---- */
 
@@ -269,6 +370,14 @@ uint64_t rotations_next_ms(const struct governance *g);
 void seats_turn(struct governance *g, const struct validator_set *now);
 struct rotation_entry *rotation_of(const struct governance *g, uint64_t chain,
 				   uint64_t epoch);
+/* Record that the chain is closed, which begins its next gateway epoch. */
+void rotations_close(struct governance *g, struct chain_entry *c);
+/* The closed contracts that a gateway epoch belongs to; NULL: the current. */
+const struct former_contracts *former_contracts_of(const struct chain_entry *c,
+						   uint64_t epoch);
+/* Whether the gateways of open chains must follow the change to this set. */
+bool rotations_are_needed(const struct governance *g,
+			  const struct validator_set *next);
 void rotation_signed(struct governance *g, struct rotation_entry *e);
 void rotation_free(struct rotation_entry *e);
 /* Its record, and what others must say of it. */
@@ -319,6 +428,8 @@ void chain_batch_signed(struct governance *g, struct chain_batch_entry *b,
 void chain_batch_settle(struct governance *g,
 			const struct governance_context *ctx,
 			struct chain_batch_entry *b);
+/* End an unsettled chain batch of a closing chain, with an unknown result. */
+void chain_batch_abandon(struct governance *g, struct chain_batch_entry *b);
 /* The chain has other members: they sign, and say what they saw, anew. */
 void chain_batches_turn(struct governance *g, struct chain_entry *c);
 /* May members of now sign what is settled, for a chain that has lost it? Then
@@ -359,6 +470,8 @@ struct anchor_entry *anchor_add(struct governance *g);
 void anchor_free(struct anchor_entry *a);
 /* A block began: make the anchor that it is to make, if any. */
 void anchors_advance(struct governance *g);
+/* Mark the latest anchor as skipped, unless it is settled. */
+void anchors_skip_last(struct governance *g);
 void anchor_signed(struct governance *g, struct anchor_entry *a);
 void anchor_settle(struct governance *g, struct anchor_entry *a);
 /* As chain_batches_turn. */
@@ -418,6 +531,30 @@ bool withdrawals_do_next_due(struct governance *g, uint64_t time_ms);
 void withdrawals_settle(struct governance *g,
 			const struct governance_context *ctx,
 			const struct chain_batch_entry *b);
+/* The chain has lost the chain batch that released them. */
+void withdrawals_undo(struct governance *g, const struct chain_batch_entry *b);
+/* End a waiting withdrawal without a chain batch. Stake returns to its account.
+ */
+void withdrawal_return(struct governance *g, struct withdrawal_entry *x);
+/* Create the chain batch that pays out the vault. Returns the withdrawal's
+ * number. */
+uint32_t withdrawal_of_vault(struct governance *g,
+			     const struct evm_address *to);
+/* Refund the part of the deposit that has credited no account. */
+void deposit_refund(struct governance *g, const struct governance_context *ctx,
+		    const struct chain_deposit *d);
+void deposit_changed(struct governance *g, struct deposit_entry *d);
+/* The current block, for effects that no transaction causes. */
+struct governance_context block_context(const struct governance *g);
+/* Reduce the vault balance, but not below 0. */
+void vault_lose(struct governance *g, uint64_t amount);
+enum err reconcile_check(const struct governance *g,
+			 const struct action_reconcile *a,
+			 struct err_text *text);
+void reconcile_apply(struct governance *g, const struct action_reconcile *a);
+/* Whether stake tokens that are sent to this address would be lost. */
+bool release_is_lost(const struct chain_contracts *ours,
+		     const struct evm_address *to);
 
 /* ---- Outcomes: chain_outcomes.c ---- */
 
@@ -441,6 +578,8 @@ void chain_record_write(struct governance *g, const struct pending *p,
 /* By the key's first byte, which is read; the rest is in `key`. */
 bool chain_record_load(struct governance *g, uint8_t kind, struct reader *key,
 		       struct bytes value);
+void contracts_write(struct writer *w, const struct chain_contracts *c);
+void contracts_read(struct reader *r, struct chain_contracts *c);
 /* For rotations as for all that is signed. */
 void signatures_write(struct writer *w, const struct chain_signatures *s);
 void signatures_read(struct reader *r, struct chain_signatures *s);

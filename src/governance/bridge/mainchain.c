@@ -130,6 +130,9 @@ void chains_fini(struct chains *c)
 		free(c->deposits[i]);
 	}
 	free(c->deposits);
+	reports_fini(&c->losses);
+	free(c->lost);
+	free(c->claims.list);
 	free(c->withdrawals);
 	deadlines_fini(&c->due);
 	links_fini(&c->links);
@@ -154,16 +157,64 @@ struct chain_entry *chain_add(struct governance *g, uint64_t id)
 	all->list[all->count++] = c;
 	c->place = all->count;
 	c->s.id = id;
-	c->s.epoch = 1;
+	c->s.epoch = c->s.first_epoch = 1;
 	return c;
 }
 
 void chain_open(struct governance *g, struct chain_entry *c)
 {
 	c->s.open = true;
-	c->opened = ++g->chains.opened;
+	c->s.closed = false;
+	if (c->opened == 0)
+		c->opened = ++g->chains.opened;
 	if (!g->chains.main)
 		g->chains.main = c;
+}
+
+void chain_changed(struct governance *g, struct chain_entry *c)
+{
+	pending_chain(g, PENDING_CHAIN, c->place, 0, &c->pending);
+}
+
+enum err chain_check_usable(const struct governance *g, uint64_t id,
+			    struct err_text *text)
+{
+	const struct chain_state *c = governance_chain(g, id);
+
+	if (c && (c->closing || c->closed))
+		return err_set(text, ERR_CHAIN_CLOSED,
+			       "chain %" PRIu64 " is %s", id,
+			       c->closed ? "closed" : "closing");
+	if (!c || !c->open)
+		return err_set(text, ERR_NO_MAIN_CHAIN,
+			       "the validators have not attested contracts "
+			       "on chain %" PRIu64 "%s",
+			       id,
+			       g->chains.main ? "" : " or on any other chain");
+	return ERR_OK;
+}
+
+const struct chain_contracts *
+governance_chain_contracts(const struct governance *g, uint64_t chain,
+			   uint64_t epoch)
+{
+	const struct chain_entry *c = chain_of(g, chain);
+	const struct former_contracts *former = former_contracts_of(c, epoch);
+
+	return former ? &former->contracts : &c->s.contracts;
+}
+
+void governance_chain_domain(const struct governance *g, struct hash *out,
+			     uint64_t chain, uint64_t epoch)
+{
+	const struct chain_entry *c = chain_of(g, chain);
+	const struct former_contracts *former = former_contracts_of(c, epoch);
+	const bool salted = former ? former->salted : c->s.salted;
+
+	chain_domain_salted(
+		out, chain,
+		&governance_chain_contracts(g, chain, epoch)->gateway,
+		salted ? &g->genesis : NULL);
 }
 
 uint32_t governance_chain_count(const struct governance *g)
@@ -192,9 +243,9 @@ const struct chain_state *governance_main_chain(const struct governance *g)
 
 /* ---- Words: SPEC main-chain 4.2 ---- */
 
-const struct chain_contracts *governance_chain_word(const struct governance *g,
-						    uint64_t id,
-						    uint32_t validator)
+const struct payload_chain_word *
+governance_chain_attestation(const struct governance *g, uint64_t id,
+			     uint32_t validator)
 {
 	const struct chain_entry *c = chain_of(g, id);
 
@@ -202,6 +253,16 @@ const struct chain_contracts *governance_chain_word(const struct governance *g,
 			       seats_have(&c->said, validator)
 		       ? &c->words[validator]
 		       : NULL;
+}
+
+const struct chain_contracts *governance_chain_word(const struct governance *g,
+						    uint64_t id,
+						    uint32_t validator)
+{
+	const struct payload_chain_word *w =
+		governance_chain_attestation(g, id, validator);
+
+	return w ? &w->contracts : NULL;
 }
 
 static bool contracts_are_same(const struct chain_contracts *a,
@@ -214,13 +275,22 @@ static bool contracts_are_same(const struct chain_contracts *a,
 	       evm_address_equal(&a->token, &b->token);
 }
 
+static bool attestations_are_same(const struct payload_chain_word *a,
+				  const struct payload_chain_word *b)
+{
+	return contracts_are_same(&a->contracts, &b->contracts) &&
+	       a->salted == b->salted &&
+	       a->first_sequence == b->first_sequence &&
+	       a->first_total == b->first_total;
+}
+
 /* None can fill the list with chains that nobody else knows. */
 static uint32_t count_unopened(const struct governance *g, uint32_t seat)
 {
 	uint32_t count = 0;
 
 	for (uint32_t i = 0; i < g->chains.count; i++)
-		count += !g->chains.list[i]->s.open &&
+		count += g->chains.list[i]->opened == 0 &&
 			 seats_have(&g->chains.list[i]->said, seat);
 	return count;
 }
@@ -229,6 +299,8 @@ static enum err check_chain_room(const struct governance *g,
 				 const struct chain_entry *c, uint32_t seat,
 				 struct err_text *text)
 {
+	if (c && c->s.closed) /* It has kept its place among the chains. */
+		return ERR_OK;
 	if (g->chains.opened >= LIMIT_CHAINS)
 		return err_set(text, ERR_TOO_MANY_CHAINS,
 			       "the network already uses %u chains",
@@ -261,7 +333,7 @@ enum err chain_word_check(const struct governance *g,
 		return err_set(text, ERR_CHAIN_SETTLED,
 			       "chain %" PRIu64 " is already in use", w->chain);
 	if (c && seats_have(&c->said, seat) &&
-	    contracts_are_same(&c->words[seat], &w->contracts))
+	    attestations_are_same(&c->words[seat], w))
 		return err_set(
 			text, ERR_CHAIN_SETTLED,
 			"the validator has already attested these contracts");
@@ -279,13 +351,13 @@ enum err chain_word_check(const struct governance *g,
 /* Who says the same as this word. */
 static uint64_t weight_behind(const struct governance *g,
 			      const struct chain_entry *c,
-			      const struct chain_contracts *word)
+			      const struct payload_chain_word *word)
 {
 	uint64_t weight = 0;
 
 	for (uint32_t i = 0; i < g->chains.seat_count; i++)
 		if (seats_have(&c->said, i) &&
-		    contracts_are_same(&c->words[i], word))
+		    attestations_are_same(&c->words[i], word))
 			weight += g->chains.seats[i].weight;
 	return weight;
 }
@@ -306,12 +378,18 @@ void chain_word_apply(struct governance *g,
 		c = chain_add(g, w->chain);
 	if (!c->words)
 		c->words = mem_alloc(LIMIT_VALIDATORS * sizeof(*c->words));
-	c->words[seat] = w->contracts;
+	c->words[seat] = *w;
 	seats_put(&c->said, seat, true);
 	pending_chain(g, PENDING_CHAIN, c->place, 0, &c->pending);
-	if (!is_quorum(&g->chains, weight_behind(g, c, &w->contracts), false))
+	if (!is_quorum(&g->chains, weight_behind(g, c, w), false))
 		return;
 	c->s.contracts = w->contracts;
+	c->s.salted = w->salted;
 	chain_open(g, c);
+	if (c == g->chains.main) {
+		c->s.vault = w->first_total;
+		c->s.deposit_shift = c->s.next_deposit - w->first_sequence;
+		claims_begin(g);
+	}
 	event_add(g, &event);
 }

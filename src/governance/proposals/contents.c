@@ -22,7 +22,8 @@ enum err contents_check(const struct governance *g,
 	enum err err = actions_check(actions, x.type,
 				     governance_protocol(g, x.height), text);
 
-	if (!err && ctx->admits)
+	if (!err && (ctx->admits || governance_protocol(g, x.height) >=
+					    PROTOCOL_CALL_DATA_LIMIT))
 		err = actions_admit(actions, text);
 	if (err || actions->count == 0)
 		return err;

@@ -587,6 +587,34 @@ static void stage_call(struct change *out, const struct action_call *c)
 	snprintf(out->when, sizeof(out->when), "when executed on the chain");
 }
 
+static enum err stage_reconcile(const struct stage *s, struct change *out,
+				const struct action_reconcile *a,
+				struct err_text *text)
+{
+	const enum err err = reconcile_check(s->g, a, text);
+
+	if (err)
+		return err;
+	*out = (struct change){
+		.what = "correction of the vault balance (micro-tokens)",
+		.when = "immediately"};
+	snprintf(out->from, sizeof(out->from), "%" PRId64,
+		 governance_main_chain(s->g)->correction);
+	snprintf(out->to, sizeof(out->to), "%" PRId64, a->correction);
+	return ERR_OK;
+}
+
+static enum err stage_close_chain(const struct stage *s, struct change *out,
+				  const struct action_close_chain *a,
+				  struct err_text *text)
+{
+	*out = (struct change){.from = "open",
+			       .to = "closed",
+			       .when = "after its chain batches end"};
+	snprintf(out->what, sizeof(out->what), "chain %" PRIu64, a->chain);
+	return close_chain_check(s->g, a, text);
+}
+
 static enum err stage_one(struct stage *s, struct change *out,
 			  const struct action_list *actions, uint32_t place,
 			  struct err_text *text)
@@ -619,8 +647,9 @@ static enum err stage_one(struct stage *s, struct change *out,
 	case ACTION_APPEAL:
 		return stage_appeal(s, out, &a->appeal, text);
 	case ACTION_RECONCILE:
+		return stage_reconcile(s, out, &a->reconcile, text);
 	case ACTION_CLOSE_CHAIN:
-		break;
+		return stage_close_chain(s, out, &a->close_chain, text);
 	}
 	return err_set(text, ERR_ACTION_NOT_ALLOWED,
 		       "the action %s cannot be executed",
@@ -725,6 +754,8 @@ static void tell_settings(struct governance *g, const struct execution *x,
 		if (actions->list[i].kind == ACTION_VALIDATORS ||
 		    actions->list[i].kind == ACTION_COUNCIL ||
 		    actions->list[i].kind == ACTION_REGISTRARS ||
+		    actions->list[i].kind == ACTION_RECONCILE ||
+		    actions->list[i].kind == ACTION_CLOSE_CHAIN ||
 		    actions->list[i].kind == ACTION_UPGRADE)
 			event_add(g, &event);
 	}
@@ -767,6 +798,21 @@ static void commit(struct governance *g, const struct stage *s)
 		overturn_apply(g, s->overturned);
 }
 
+/* These actions have nothing to stage, because they cannot affect each other's
+ * checks. */
+static void commit_chains(struct governance *g,
+			  const struct action_list *actions)
+{
+	for (uint32_t i = 0; i < actions->count; i++) {
+		const struct action *a = &actions->list[i];
+
+		if (a->kind == ACTION_RECONCILE)
+			reconcile_apply(g, &a->reconcile);
+		else if (a->kind == ACTION_CLOSE_CHAIN)
+			close_chain_apply(g, &a->close_chain);
+	}
+}
+
 enum err execute_actions(struct governance *g, const struct execution *x,
 			 const struct action_list *actions,
 			 struct err_text *text)
@@ -779,6 +825,7 @@ enum err execute_actions(struct governance *g, const struct execution *x,
 		reward_proposer(s);
 	if (!err) {
 		commit(g, s);
+		commit_chains(g, actions);
 		tell_settings(g, x, actions);
 	}
 	free(s);

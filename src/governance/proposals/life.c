@@ -348,13 +348,14 @@ static void advance_one(struct governance *g)
 		g->advance.phase = ADVANCE_DUE;
 		break;
 	case ADVANCE_DUE:
-		if (halt_extend_some(g) || do_next_due(g) ||
+		if (halt_extend_some(g) || claims_begin(g) || do_next_due(g) ||
 		    acts_do_next_due(g, g->advance.height,
 				     g->advance.time_ms) ||
 		    register_do_next_due(g) ||
 		    members_do_next_due(g, g->advance.time_ms) ||
 		    withdrawals_do_next_due(g, g->advance.time_ms) ||
-		    chain_batches_do_next_due(g, g->advance.time_ms))
+		    chain_batches_do_next_due(g, g->advance.time_ms) ||
+		    closing_chains_do_next_due(g))
 			break;
 		g->accounts.opening = 0;
 		g->advance.phase = ADVANCE_DONE;

@@ -150,7 +150,8 @@ static const unsigned may_become[] = {
 	[STATE_PASSED] = TO(STATE_QUEUED) | TO(STATE_CANCELLED),
 	[STATE_QUEUED] = TO(STATE_EXECUTED) | TO(STATE_EXECUTION_FAILED) |
 			 TO(STATE_CANCELLED) | TO(STATE_EXPIRED),
-	[STATE_EXECUTED] = 0,
+	/* When its chain has lost its chain batch. */
+	[STATE_EXECUTED] = TO(STATE_EXPIRED),
 	[STATE_EXECUTION_FAILED] = 0,
 	[STATE_REJECTED] = 0,
 	/* When a veto is overridden. */

@@ -497,6 +497,7 @@ static void flush_pending(struct governance *g, struct output *out,
 	case PENDING_WITHDRAWAL:
 	case PENDING_OUTCOME:
 	case PENDING_ROTATION:
+	case PENDING_CLAIM:
 		chain_record_write(g, p, &out->key, &out->w);
 		emit(out);
 		break;

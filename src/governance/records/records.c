@@ -13,7 +13,7 @@
 
 bool governance_owns_key(struct bytes key)
 {
-	static const char kinds[] = "ABCDEFGHIJKMOPQRSTUVWXYZabdeghoprwx";
+	static const char kinds[] = "ABCDEFGHIJKMOPQRSTUVWXYZabcdeghoprwx";
 
 	return key.size > 0 &&
 	       memchr(kinds, key.data[0], sizeof(kinds) - 1) != NULL;

@@ -163,7 +163,7 @@ bool governance_change_result(const struct governance *g,
 			     ? size_of(governance_validators(g, out->epoch))
 			     : size_of_plan(plan);
 	if (!out->is_made || (out->epoch > governance_running_epoch(g) &&
-			      governance_validators_wait(g) == WAIT_CHAIN))
+			      !governance_next_validators(g)))
 		out->wait = governance_validators_wait(g);
 	return named > 0;
 }

@@ -208,9 +208,48 @@ const char *validators_wait_name(enum validators_wait wait)
 	return names[wait];
 }
 
+/* Whether the next set needs rotations that have not been created yet. */
+static bool awaits_readiness(const struct governance *g)
+{
+	return g->validators.wait == WAIT_CHAIN && !rotations_are_made(g);
+}
+
+/* Whether the node has proposed a block or sent a declaration since the next
+ * set was created. */
+static bool has_shown_life(const struct governance *g,
+			   const struct public_key *key)
+{
+	const struct validators *v = &g->validators;
+	const struct validator_set *now = &v->terms[v->running]->set;
+	const struct validator_term *next = v->terms[v->running + 1];
+	const struct candidate *x = governance_candidate(g, key);
+	const uint32_t at = validator_set_find(now, key);
+
+	return governance_spoken(g, key) >= next->set.protocol &&
+	       ((at < now->count && v->seen[at] > next->made_height) ||
+		(x && x->successor == 0 && x->declared_ms > next->made_ms));
+}
+
+bool governance_next_awaits(const struct governance *g,
+			    const struct public_key *key)
+{
+	const struct validator_set *next =
+		governance_validators(g, g->validators.running + 1);
+
+	return awaits_readiness(g) &&
+	       validator_set_find(next, key) < next->count &&
+	       !has_shown_life(g, key);
+}
+
+bool governance_next_is_committed(const struct governance *g)
+{
+	return rotations_are_made(g) &&
+	       rule_applies(g, PROTOCOL_READY_ROTATIONS);
+}
+
 enum validators_wait governance_validators_wait(const struct governance *g)
 {
-	return g->validators.wait;
+	return awaits_readiness(g) ? WAIT_SEEN : g->validators.wait;
 }
 
 uint64_t governance_validator_seen(const struct governance *g, uint32_t place)
@@ -336,7 +375,8 @@ void validators_advance(struct governance *g)
 	if (v->turns)
 		turn(g, height);
 	count = v->terms[v->running]->set.count;
-	if (v->proposer >= count || height - v->seen[v->proposer] <= count)
+	if (v->proposer >= count ||
+	    (height - v->seen[v->proposer] <= count && !awaits_readiness(g)))
 		return;
 	v->seen[v->proposer] = height;
 	v->presence_pending = true;
@@ -540,7 +580,28 @@ static enum validators_wait make_next(struct governance *g)
 	if (validators_works(g, &draft.set, NULL))
 		return WAIT_SEEN;
 	make(g, &draft.set);
+	if (rule_applies(g, PROTOCOL_READY_ROTATIONS))
+		return rotations_are_needed(g, &draft.set) ? WAIT_CHAIN : rest;
 	return rotations_make(g, &draft.set) ? WAIT_CHAIN : rest;
+}
+
+/* Signed rotations cannot be withdrawn, so they are created only when a quorum
+ * of the next set has shown that it is running. SPEC main-chain 9. */
+static enum validators_wait rotate_when_ready(struct governance *g)
+{
+	struct validators *v = &g->validators;
+	struct validator_term *next = v->terms[v->running + 1];
+	uint64_t alive = 0;
+
+	for (uint32_t i = 0; i < next->set.count; i++)
+		if (has_shown_life(g, &next->set.list[i].key))
+			alive += next->set.list[i].weight;
+	if (alive < validator_set_quorum(&next->set))
+		return WAIT_CHAIN;
+	/* The time for signing and announcing starts now. */
+	next->made_ms = g->advance.time_ms;
+	v->flushed = next->set.epoch;
+	return rotations_make(g, &next->set) ? WAIT_CHAIN : WAIT_NONE;
 }
 
 /* The protocol version of the next set applies to the block after this one. */
@@ -568,6 +629,8 @@ static void lapse(struct governance *g)
 		return;
 	free(v->terms[--v->count]);
 	v->vacant = true;
+	if (v->wait == WAIT_CHAIN)
+		v->wait = WAIT_NONE;
 	v->flushed = v->count;
 	v->presence_pending = true;
 	tell(g, VALIDATORS_LAPSED, v->count);
@@ -591,6 +654,8 @@ void governance_settle(struct governance *g)
 		return;
 	if (v->wait != WAIT_CHAIN)
 		wait = make_next(g);
+	else if (awaits_readiness(g))
+		wait = rotate_when_ready(g);
 	else
 		wait = rotations_are_due(g) ? WAIT_NONE : WAIT_CHAIN;
 	if (wait == v->wait)

@@ -21,6 +21,7 @@ static void only_the_table_s_transitions_are_allowed(void **state)
 		/* P */ {0, 0, 0, 0, 0, 0, 1, 0, 1, 0, 0},
 		[STATE_CANCELLED] = {0, 0, 0, 0, 1, 0, 0, 0, 1, 0, 0},
 		[STATE_QUEUED] = {0, 0, 0, 0, 0, 0, 1, 1, 0, 1, 1},
+		[STATE_EXECUTED] = {0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0},
 	};
 
 	(void)state;

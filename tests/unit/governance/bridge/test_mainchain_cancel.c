@@ -628,7 +628,7 @@ static void large_calls_are_valid_in_a_block_but_not_admitted(void **state)
 	struct test_chain c;
 
 	(void)state;
-	start(&c, PROTOCOL_VERSION);
+	start(&c, PROTOCOL_CALL_DATA_LIMIT - 1);
 	ctx.height = c.n.height;
 	ctx.time_ms = c.n.time_ms;
 	for (size_t i = 0; i < 9; i++) {
