@@ -18,6 +18,7 @@
 #define VALUES_MAX 200000u
 
 #define CODE_REVERTED  3
+#define CODE_PRUNED    4444 /* EIP-4444 */
 #define CODE_NO_METHOD (-32601)
 #define CODE_INTERNAL  (-32603)
 
@@ -96,15 +97,76 @@ static json_t *data_of(const json_t *error)
 	return json_is_object(data) ? json_object_get(data, "data") : data;
 }
 
-/* Some tell only with words that there is no data. */
+/* The text after a prefix in either case; NULL if `text` lacks the prefix. */
+static const char *after(const char *text, const char *prefix)
+{
+	size_t size = strlen(prefix);
+
+	return text && strncasecmp(text, prefix, size) == 0 ? text + size
+							    : NULL;
+}
+
+/* The revert data as "0x…", or NULL. OpenEthereum and older versions of
+ * Nethermind write "Reverted 0x…". */
+static const char *revert_data_of(const json_t *error)
+{
+	const char *data = json_string_value(data_of(error));
+	const char *rest = after(data, "reverted ");
+
+	if (!data)
+		rest = after(words_of(error), "reverted ");
+	if (rest)
+		data = rest;
+	return data && strncmp(data, "0x", 2) == 0 ? data : NULL;
+}
+
+/* A revert may come without data. Older versions of Nethermind then put
+ * "revert" or "revert: REASON" in the place of the data. */
 static bool is_revert(const json_t *error)
 {
-	static const char REVERTED[] = "execution reverted";
-	const char *data = json_string_value(data_of(error));
+	return code_of(error) == CODE_REVERTED || revert_data_of(error) ||
+	       after(json_string_value(data_of(error)), "revert") ||
+	       after(words_of(error), "execution reverted");
+}
 
-	return code_of(error) == CODE_REVERTED ||
-	       (data && strncmp(data, "0x", 2) == 0) ||
-	       strncmp(words_of(error), REVERTED, sizeof(REVERTED) - 1) == 0;
+static bool says(const json_t *error, const char *const *phrases)
+{
+	const char *words = words_of(error);
+
+	for (; *phrases; phrases++)
+		for (size_t i = 0; i < ERR_TEXT_BYTES && words[i]; i++)
+			if (after(words + i, *phrases))
+				return true;
+	return false;
+}
+
+/* Whether the endpoint lacks blocks, receipts or state that another endpoint
+ * may have. A false match only costs one more request. */
+static bool is_missing_history(const json_t *error)
+{
+	static const char *const PHRASES[] = {
+		"pruned", /* "pruned history unavailable" */
+		"pruning",
+		"archive", /* providers that sell old data separately */
+		"historical",
+		"missing trie node",
+		"state available",
+		"failed to get logs for block", /* ethereum/go-ethereum#31939 */
+		"indexing is in progress",
+		"receipt not available", /* NethermindEth/nethermind#12089 */
+		"data before txnum",	 /* erigontech/erigon#13198 */
+		"data is not available",
+		"height is not available",
+		"header not found",
+		"block not found",
+		"transaction not found",
+		"could not find block",
+		"unknown block",
+		NULL,
+	};
+
+	return !is_revert(error) &&
+	       (code_of(error) == CODE_PRUNED || says(error, PHRASES));
 }
 
 /* Others' words in our messages: printable, on one line, without secrets. */
@@ -129,12 +191,17 @@ static json_t *marker_new(const struct chain_request *r, unsigned status,
 			  const json_t *error)
 {
 	const char *words = words_of(error);
-	json_t *marker = json_object();
+	const char *stated =
+		after(json_string_value(data_of(error)), "revert: ");
+	const char *hex = revert_data_of(error);
+	json_t *marker = json_object(), *data = hex ? json_string(hex) : NULL;
 	struct err_text reason, text;
 	struct bytes raw;
 
-	if (json_read_bytes(&raw, data_of(error))) {
-		json_object_set(marker, "revert", data_of(error));
+	if (stated)
+		words = stated;
+	if (json_read_bytes(&raw, data)) {
+		json_object_set(marker, "revert", data);
 		if (raw.size > 0) {
 			chain_revert_describe(reason.text, sizeof(reason.text),
 					      raw);
@@ -142,6 +209,9 @@ static json_t *marker_new(const struct chain_request *r, unsigned status,
 		}
 		free((void *)(uintptr_t)raw.data);
 	}
+	json_decref(data);
+	if (is_missing_history(error))
+		json_object_set_new(marker, "history", json_true());
 	tell(&text, r, *words ? 200 : status, words);
 	json_object_set_new_nocheck(marker, FAILED,
 				    json_boolean(is_revert(error)));
@@ -170,6 +240,29 @@ const char *chain_result_data(const json_t *item)
 		       : NULL;
 }
 
+/* Whether the request is for one transaction, or for a block by its number. The
+ * result is null if the endpoint does not have it. */
+static bool is_lookup(const json_t *question)
+{
+	const char *method = json_string_value(json_array_get(question, 0));
+	const json_t *first = json_array_get(json_array_get(question, 1), 0);
+
+	return strcmp(method, "eth_getTransactionReceipt") == 0 ||
+	       strcmp(method, "eth_getTransactionByHash") == 0 ||
+	       (strcmp(method, "eth_getBlockByNumber") == 0 &&
+		after(json_string_value(first), "0x"));
+}
+
+enum chain_gap chain_result_gap(const json_t *question, const json_t *item)
+{
+	if (json_is_null(item))
+		return is_lookup(question) ? CHAIN_GAP_NULL : CHAIN_GAP_NONE;
+	if (!json_is_false(json_object_get(item, FAILED)))
+		return CHAIN_GAP_NONE;
+	return json_object_get(item, "history") ? CHAIN_GAP_HISTORY
+						: CHAIN_GAP_REFUSED;
+}
+
 /* ---- what a refusal means
  *
  * Codes do not tell: -32005 stands for too many calls and for too many logs. */
@@ -181,18 +274,6 @@ static const char *const RATE[] = {
 	"too many requests", "per second", "/second",	NULL};
 static const char *const BATCH[] = {"batch", NULL};
 static const char *const CONTENT[] = {"range", "logs", "method", NULL};
-
-static bool says(const json_t *error, const char *const *phrases)
-{
-	const char *words = words_of(error);
-
-	for (; *phrases; phrases++)
-		for (size_t i = 0; i < ERR_TEXT_BYTES && words[i]; i++)
-			if (strncasecmp(words + i, *phrases,
-					strlen(*phrases)) == 0)
-				return true;
-	return false;
-}
 
 /* CHAIN_ANSWERED: it is about its question, not about the end point. */
 static enum chain_verdict judge_error(const json_t *error, unsigned calls)
@@ -222,6 +303,7 @@ static enum chain_verdict judge_request(unsigned status, const json_t *error,
 	if (status == 408 || status > 501)
 		return CHAIN_FLAKY;
 	if (is_revert(error) || code_of(error) == CODE_NO_METHOD ||
+	    code_of(error) == CODE_PRUNED ||
 	    (code_of(error) != 0 && says(error, CONTENT)))
 		return calls > 1 ? CHAIN_ONE_OF_THEM : CHAIN_ANSWERED;
 	if (status != 200 && status != 400 && status != 413 && status != 500)

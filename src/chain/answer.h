@@ -49,6 +49,16 @@ void chain_answer_read(struct chain_answer *out, const struct chain_request *r,
 		       unsigned status, const char *text, size_t size);
 void chain_answer_free(struct chain_answer *a);
 
+/* The reason why a result does not contain the requested data. */
+enum chain_gap {
+	CHAIN_GAP_NONE,	   /* a result or a revert */
+	CHAIN_GAP_NULL,	   /* an unknown transaction, receipt or block */
+	CHAIN_GAP_HISTORY, /* an error about pruned or unindexed data */
+	CHAIN_GAP_REFUSED, /* any other error */
+};
+/* `question` is [method, params], and `item` its element of `results`. */
+enum chain_gap chain_result_gap(const json_t *question, const json_t *item);
+
 /* Whether the words hold a part of the URL that nobody may see. */
 bool chain_url_leaks(const char *url, const char *words);
 

@@ -30,10 +30,12 @@
 #define HEAD_LOOKS 10u
 #define HEAD_MS	   180000u
 
-/* How far the nodes behind one URL were seen apart: at most, and for how long
- * it is kept in mind. */
-#define SPREAD_MAX 64u
-#define SPREAD_MS  600000u
+/* The lag between the nodes behind one URL is allowed for up to this number of
+ * blocks or this much chain time, whichever is more, and for SPREAD_MS. The
+ * time is that of 64 blocks on Ethereum; on Arbitrum they take only 16 s. */
+#define SPREAD_MAX   64u
+#define SPREAD_MAX_S 768u
+#define SPREAD_MS    600000u
 
 /* Blocks without logs are cheap to read again: their cursor is written now and
  * then only. */
@@ -73,6 +75,7 @@ struct chain_follower {
 	uint64_t head_ms;
 	unsigned head_looks; /* until the head is asked for again */
 	uint64_t spread, spread_ms;
+	uint64_t tip_time_s; /* timestamp of the last tip; 0: unknown */
 	struct mark
 		tip; /* "finalized", or with a depth "latest", at the look */
 	unsigned tip_from; /* which end point told it */
@@ -500,13 +503,27 @@ static void take_head(struct chain_follower *f, const json_t *number)
 	f->head_looks = HEAD_LOOKS;
 }
 
+/* The number of blocks by which the final block has gone back, within the
+ * limits. `time_s` is the timestamp of the new tip. */
+static uint64_t went_back(const struct chain_follower *f, uint64_t final,
+			  uint64_t time_s)
+{
+	uint64_t blocks = f->final - least(f->final, final), most = 0;
+
+	if (time_s > 0 && time_s < f->tip_time_s)
+		most = least(blocks, UINT32_MAX) * SPREAD_MAX_S /
+		       (f->tip_time_s - time_s);
+	return least(blocks, most > SPREAD_MAX ? most : SPREAD_MAX);
+}
+
 /* A final block that goes back betrays several nodes behind the URL. Where
  * batches are split, the one that tells the logs may be another than the one
  * that vouches for them: so blocks that one of them may lack are left for
  * later. */
-static uint64_t safe_end(struct chain_follower *f, uint64_t final)
+static uint64_t safe_end(struct chain_follower *f, uint64_t final,
+			 uint64_t time_s)
 {
-	uint64_t back = least(f->final - least(f->final, final), SPREAD_MAX);
+	uint64_t back = went_back(f, final, time_s);
 	uint64_t now = clock_mono_ms();
 	struct chain_rpc_status status;
 
@@ -526,7 +543,7 @@ static uint64_t safe_end(struct chain_follower *f, uint64_t final)
 static bool take_tip(struct chain_follower *f, struct mark *tip,
 		     const json_t *block)
 {
-	uint64_t final;
+	uint64_t final, time_s;
 
 	if (!read_block(tip, block)) {
 		f->error = nonsense(
@@ -540,7 +557,10 @@ static bool take_tip(struct chain_follower *f, struct mark *tip,
 	final = tip->number - least(tip->number, f->config.depth);
 	if (f->config.depth > 0 || f->head < tip->number)
 		f->head = tip->number;
-	f->goal = least(f->goal, safe_end(f, final));
+	if (!json_read_quantity(&time_s, json_object_get(block, "timestamp")))
+		time_s = 0;
+	f->goal = least(f->goal, safe_end(f, final, time_s));
+	f->tip_time_s = time_s;
 	f->final = final;
 	return true;
 }

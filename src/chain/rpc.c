@@ -67,6 +67,14 @@ struct visit {
 	uint64_t again_ms;
 };
 
+/* The most complete response so far, while other endpoints are tried. */
+struct best {
+	json_t *results;      /* NULL: there is none yet */
+	const json_t *failed; /* as in struct visit */
+	size_t gaps;	      /* requests without the requested data */
+	unsigned from;	      /* index of the endpoint */
+};
+
 struct question {
 	struct question *prev, *next;
 	struct chain_rpc *rpc;
@@ -78,7 +86,9 @@ struct question {
 	struct end_point
 		*fallback; /* was only busy: asked if the others fail */
 	bool fell_back;
+	bool expects_null;
 	struct visit visit;
+	struct best best;
 	struct chain_request request;
 	uint64_t since_ms;
 	struct chain_post *post; /* NULL: waits in `waiting` */
@@ -122,6 +132,7 @@ static void question_free(struct question *q)
 		kick(q->rpc);
 	chain_post_cancel(&q->post);
 	json_decref(q->visit.results);
+	json_decref(q->best.results);
 	json_decref(q->questions);
 	free(q);
 }
@@ -269,28 +280,73 @@ static void end_point_works(struct question *q)
 	p->rest_until_ms = 0;
 	p->seen_id = 0;
 	rpc->status.reachable = true;
-	rpc->status.in_use = q->at;
 	rpc->status.answered_ms = clock_mono_ms();
 }
 
 static void deliver(struct question *q)
 {
-	const struct visit *v = &q->visit;
+	const struct best *b = &q->best;
 	struct err_text text = {""};
+
+	q->rpc->status.in_use = b->from;
+	if (b->failed && q->form != FORM_EACH)
+		finish(q, chain_result_error(b->failed, &text), NULL,
+		       chain_result_data(b->failed), &text);
+	else
+		finish(q, ERR_OK,
+		       q->form == FORM_CALL ? json_array_get(b->results, 0)
+					    : b->results,
+		       NULL, &text);
+}
+
+/* Count the results without the requested data. *elsewhere is set if another
+ * endpoint may have some of it. */
+static size_t count_gaps(const struct question *q, bool *elsewhere)
+{
+	size_t gaps = 0, i;
+	const json_t *one;
+
+	json_array_foreach (q->visit.results, i, one) {
+		enum chain_gap gap =
+			chain_result_gap(json_array_get(q->questions, i), one);
+
+		if (gap == CHAIN_GAP_NULL && q->expects_null)
+			continue;
+		gaps += gap != CHAIN_GAP_NONE;
+		*elsewhere |= gap == CHAIN_GAP_NULL || gap == CHAIN_GAP_HISTORY;
+	}
+	/* Except for chain_rpc_each, one refusal spoils all results. */
+	return q->form != FORM_EACH &&
+			       chain_result_error(q->visit.failed, NULL) ==
+				       ERR_CHAIN_REFUSED
+		       ? SIZE_MAX
+		       : gaps;
+}
+
+/* An endpoint has responded to all requests. Deliver the best response, unless
+ * another endpoint may have what is missing. */
+static void end_visit(struct question *q)
+{
+	struct visit *v = &q->visit;
+	bool elsewhere = q->best.results != NULL;
+	size_t gaps = count_gaps(q, &elsewhere);
 
 	end_point_works(q);
 	/* Each passed in a smaller request: it was their number. */
 	if (v->suspect > 0 && !v->failed)
 		chain_limit_refused(&q->rpc->end_point[q->at].batch,
 				    v->suspect);
-	if (v->failed && q->form != FORM_EACH)
-		finish(q, chain_result_error(v->failed, &text), NULL,
-		       chain_result_data(v->failed), &text);
+	if (!q->best.results || gaps < q->best.gaps) {
+		json_decref(q->best.results);
+		q->best = (struct best){json_incref(v->results), v->failed,
+					gaps, q->at};
+	}
+	json_decref(v->results);
+	*v = (struct visit){.results = NULL};
+	if (gaps > 0 && elsewhere && is_another_ready(q))
+		go_on(q);
 	else
-		finish(q, ERR_OK,
-		       q->form == FORM_CALL ? json_array_get(v->results, 0)
-					    : v->results,
-		       NULL, &text);
+		deliver(q);
 }
 
 static void take_results(struct question *q, const struct chain_answer *a)
@@ -318,7 +374,7 @@ static void take_results(struct question *q, const struct chain_answer *a)
 	if (v->unproven || questions_left(q) > 0)
 		go_on(q);
 	else
-		deliver(q);
+		end_visit(q);
 }
 
 /* Its failure passes: if the others do worse, the question comes back. */
@@ -519,6 +575,10 @@ static void give_up(struct question *q)
 {
 	struct chain_rpc *rpc = q->rpc;
 
+	if (q->best.results) {
+		deliver(q);
+		return;
+	}
 	for (unsigned i = 0; i < rpc->count; i++)
 		remember(q, &rpc->end_point[i]);
 	if (q->error == ERR_OK)
@@ -579,8 +639,8 @@ static void on_kick(struct ev_loop *loop, ev_timer *w, int events)
 		kick_in(rpc, wake - now);
 }
 
-static void put(struct chain_rpc *rpc, json_t *questions, enum form form,
-		chain_rpc_done *done, void *context)
+static struct question *put(struct chain_rpc *rpc, json_t *questions,
+			    enum form form, chain_rpc_done *done, void *context)
 {
 	struct question *q = mem_alloc(sizeof(*q));
 
@@ -594,6 +654,7 @@ static void put(struct chain_rpc *rpc, json_t *questions, enum form form,
 	json_decref(questions);
 	DL_APPEND(rpc->waiting, q);
 	kick(rpc);
+	return q;
 }
 
 void chain_rpc_call(struct chain_rpc *rpc, const char *method, json_t *params,
@@ -612,6 +673,12 @@ void chain_rpc_each(struct chain_rpc *rpc, json_t *questions,
 		    chain_rpc_done *done, void *context)
 {
 	put(rpc, questions, FORM_EACH, done, context);
+}
+
+void chain_rpc_poll(struct chain_rpc *rpc, json_t *questions,
+		    chain_rpc_done *done, void *context)
+{
+	put(rpc, questions, FORM_EACH, done, context)->expects_null = true;
 }
 
 void chain_rpc_doubt(struct chain_rpc *rpc)

@@ -7,7 +7,12 @@
  * point needs. It proves its chain with eth_chainId on each new connection,
  * after each failure, every five minutes and for what spends money; no answer
  * counts before that. Answers are bounded. Credentials in a URL appear in no
- * message. */
+ * message.
+ *
+ * An endpoint that has pruned the requested history, or returns null for a
+ * transaction, receipt or numbered block, stays in use. That request alone is
+ * repeated at the other endpoints, and the most complete response is
+ * delivered. */
 #ifndef BCAI_CHAIN_RPC_H
 #define BCAI_CHAIN_RPC_H
 
@@ -61,6 +66,10 @@ void chain_rpc_batch(struct chain_rpc *rpc, json_t *questions,
  * marker, an object. `e` is neither ERR_CHAIN_REVERTED nor ERR_CHAIN_REFUSED.
  */
 void chain_rpc_each(struct chain_rpc *rpc, json_t *questions,
+		    chain_rpc_done *done, void *context);
+/* Like chain_rpc_each, for polling transactions that are probably not mined: a
+ * null result is not a reason to try another endpoint. */
+void chain_rpc_poll(struct chain_rpc *rpc, json_t *questions,
 		    chain_rpc_done *done, void *context);
 /* ERR_CHAIN_REVERTED or ERR_CHAIN_REFUSED for a marker, ERR_OK for a result,
  * ERR_CHAIN_ANSWER for NULL. `text` may be NULL. */

@@ -8,6 +8,7 @@
 #include "chain/journal.h"
 #include "chain/values.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <utlist.h>
@@ -30,6 +31,24 @@
 #define JOURNAL_BYTES (256u * 1024u)
 /* What only the journal knows goes after so many times `resend_ms`. */
 #define UNASKED_TIMES 60u
+/* A search for a transaction covers this many blocks, so many in a request. */
+#define SEARCH_BLOCKS 256u
+#define SEARCH_STEP   8u
+
+/* A search of the blocks' transaction lists for a goal whose nonce is used but
+ * has no receipt. Endpoints index only recent transactions, and some index
+ * late, so a missing receipt does not prove that the nonce went to another
+ * transaction. */
+struct search {
+	enum search_state {
+		SEARCH_NONE,
+		SEARCH_RUNNING,
+		SEARCH_FOUND, /* in the block `first` */
+		SEARCH_ABSENT,
+	} state;
+	uint64_t first; /* the earliest block that can contain it; 0: unknown */
+	uint64_t next, last;
+};
 
 struct doubt {
 	unsigned looks;
@@ -54,6 +73,7 @@ struct goal {
 	bool priced;		 /* in this turn */
 	bool displaced;		 /* somebody else has used its nonce */
 	struct doubt no_receipt; /* though its nonce is used */
+	struct search search;
 	uint64_t mined_ms, look_ms; /* when it was found; the next look at it */
 	uint64_t sent_ms;	    /* the last attempt */
 	uint64_t sent_block;
@@ -77,6 +97,7 @@ struct chain_sender {
 	struct hash current;
 	/* As last seen. */
 	uint64_t nonce, block;
+	uint64_t block_before; /* was read before `nonce`; 0: unknown */
 	struct u256 balance;
 	struct fee_market market;
 	uint64_t least_tip_until_ms;
@@ -90,7 +111,8 @@ struct chain_sender {
 	bool last_turned_away; /* then there is nothing to outbid */
 };
 
-static chain_rpc_done on_idle, on_look, on_estimate, on_sent, on_reason;
+static chain_rpc_done on_idle, on_look, on_estimate, on_sent, on_reason,
+	on_blocks;
 static bool act(struct chain_sender *s);
 
 /* ---- goals */
@@ -158,6 +180,7 @@ static void add_attempt(struct chain_sender *s, struct goal *g,
 	g->again_ms = 0;
 	g->displaced = false;
 	g->no_receipt.looks = 0;
+	g->search.state = SEARCH_NONE;
 	g->sent_ms = clock_mono_ms();
 	g->sent_block = s->block;
 	s->sent_any = true;
@@ -328,6 +351,7 @@ static void look(struct chain_sender *s)
 			  payer_question(s, "eth_getTransactionCount"),
 			  "eth_blockNumber");
 	uint64_t soon = clock_mono_ms() + poll_ms(s);
+	bool any_used = false;
 	struct goal *g;
 
 	DL_FOREACH (s->goals, g) {
@@ -336,9 +360,14 @@ static void look(struct chain_sender *s)
 			    (!is_mined(g) || g->look_ms <= soon);
 		if (g->looked)
 			ask_goal(s, all, g);
+		any_used |= g->looked && s->nonce > g->info.nonce;
 	}
 	s->changed = s->fresh_goal = false;
-	chain_rpc_each(s->rpc, all, on_look, s);
+	/* Once a nonce is used, some endpoint should have the receipt. */
+	if (any_used)
+		chain_rpc_each(s->rpc, all, on_look, s);
+	else
+		chain_rpc_poll(s->rpc, all, on_look, s);
 }
 
 /* Only whether the payer is low. */
@@ -428,6 +457,7 @@ static enum err read_payer(struct chain_sender *s, bool *lags,
 	if (nonce != s->nonce)
 		s->moved_ms = clock_mono_ms();
 	s->nonce = nonce;
+	s->block_before = s->block;
 	s->block = block;
 	return ERR_OK;
 }
@@ -444,6 +474,7 @@ static bool take_receipt(struct goal *g, const struct chain_attempt *a,
 	if (!is_mined(g) || g->info.block != block)
 		g->mined_ms = clock_mono_ms();
 	g->no_receipt.looks = 0;
+	g->search = (struct search){.first = block};
 	if (status == 1)
 		set_waiting(g);
 	g->info.state = status == 1 ? CHAIN_SENT_MINED : CHAIN_SENT_REVERTED;
@@ -476,9 +507,48 @@ static void set_unmined(struct goal *g)
 	g->info.nonce = last_attempt(g)->nonce;
 }
 
+/* Block `search.first` contains the goal's transaction, but no endpoint has the
+ * receipt. An outcome that was read earlier remains valid. */
+static void set_unindexed(const struct chain_sender *s, struct goal *g)
+{
+	struct err_text text;
+
+	if (is_mined(g) && g->info.block == g->search.first) {
+		plan_look(s, g);
+		return;
+	}
+	set_unmined(g);
+	err_set(&text, ERR_CHAIN_ANSWER,
+		"the transaction is in block %" PRIu64
+		", but no RPC endpoint has its receipt",
+		g->search.first);
+	set_stuck(g, ERR_CHAIN_ANSWER, &text);
+}
+
+/* The nonce is used, and no attempt has a receipt. */
+static void take_no_receipt(const struct chain_sender *s, struct goal *g)
+{
+	struct search *search = &g->search;
+
+	if (search->state == SEARCH_FOUND)
+		set_unindexed(s, g);
+	if (!confirm(s, &g->no_receipt) || search->state == SEARCH_RUNNING)
+		return;
+	if (search->state == SEARCH_ABSENT || search->first == 0 ||
+	    search->first > s->block) {
+		set_unmined(g);
+		g->displaced = true;
+		return;
+	}
+	search->state = SEARCH_RUNNING;
+	search->next = search->first;
+	search->last = within(0, s->block, search->first + SEARCH_BLOCKS - 1);
+}
+
 /* Reads the goal's answers, which begin at `at`. Its nonce counts as somebody
  * else's only when the end point keeps saying that it has no receipt of ours;
- * that it cannot tell, as while it is indexing, is not enough. */
+ * that it cannot tell, as while it is indexing, is not enough. The blocks must
+ * not list the transaction either. */
 static void take_goal(const struct chain_sender *s, struct goal *g,
 		      const json_t *results, size_t at)
 {
@@ -499,6 +569,9 @@ static void take_goal(const struct chain_sender *s, struct goal *g,
 	if (s->nonce <= g->info.nonce) {
 		set_unmined(g);
 		g->no_receipt.looks = 0;
+		g->search = (struct search){
+			.first = s->block_before ? s->block_before + 1
+						 : g->search.first};
 		g->known = json_object_get(last, "hash") != NULL;
 		if (g->known && !is_too_dear(g))
 			set_waiting(g);
@@ -508,9 +581,8 @@ static void take_goal(const struct chain_sender *s, struct goal *g,
 		if (untold && !is_mined(g) &&
 		    clock_mono_ms() - g->sent_ms >= s->config.resend_ms)
 			set_stuck(g, ERR_CHAIN_ANSWER, &text);
-	} else if (confirm(s, &g->no_receipt)) {
-		set_unmined(g);
-		g->displaced = true;
+	} else {
+		take_no_receipt(s, g);
 	}
 }
 
@@ -663,6 +735,8 @@ static bool attempt(struct chain_sender *s, struct goal *g, uint64_t gas)
 		set_waiting(g);
 		s->moved_ms = clock_mono_ms();
 	}
+	if (g->info.attempts == 0 || a.nonce != g->info.nonce)
+		g->search.first = s->block + 1;
 	add_attempt(s, g, &a);
 	g->sent_gas = gas;
 	send_last(s, g);
@@ -817,6 +891,89 @@ static void on_reason(void *context, enum err e, const json_t *result,
 	rest(s);
 }
 
+static void ask_blocks(struct chain_sender *s, const struct goal *g)
+{
+	const struct search *search = &g->search;
+	/* The first block is the most likely. */
+	uint64_t count = search->next == search->first ? 1 : SEARCH_STEP;
+	json_t *all = json_array();
+
+	for (uint64_t i = 0; i < count && i <= search->last - search->next; i++)
+		json_array_append_new(
+			all, json_pack("[s[ob]]", "eth_getBlockByNumber",
+				       json_quantity(search->next + i), 0));
+	s->current = g->info.goal;
+	chain_rpc_batch(s->rpc, all, on_blocks, s);
+}
+
+static bool lists_attempt(const json_t *hashes, const struct goal *g)
+{
+	const json_t *one;
+	struct hash tx;
+	size_t i;
+
+	json_array_foreach (hashes, i, one) {
+		if (!json_read_data(tx.b, HASH_BYTES, one))
+			continue;
+		for (uint32_t k = 0; k < g->info.attempts; k++)
+			if (hash_equal(&tx, &g->attempt[k].tx))
+				return true;
+	}
+	return false;
+}
+
+/* Advance the search. Returns false if a block is missing. */
+static bool take_blocks(const struct chain_sender *s, struct goal *g,
+			const json_t *blocks)
+{
+	struct search *search = &g->search;
+	const json_t *block;
+	size_t i;
+
+	json_array_foreach (blocks, i, block) {
+		const json_t *hashes = json_object_get(block, "transactions");
+
+		if (!json_is_array(hashes))
+			return false;
+		if (lists_attempt(hashes, g)) {
+			*search = (struct search){.state = SEARCH_FOUND,
+						  .first = search->next};
+			g->no_receipt.looks = 0;
+			set_unindexed(s, g);
+			return true;
+		}
+		if (search->next++ == search->last)
+			search->state = SEARCH_ABSENT;
+	}
+	return true;
+}
+
+static void on_blocks(void *context, enum err e, const json_t *blocks,
+		      const char *data, const struct err_text *text)
+{
+	struct chain_sender *s = context;
+	struct goal *g = find(s, &s->current);
+
+	(void)data;
+	(void)text;
+	if (e == ERR_SHUTTING_DOWN)
+		return;
+	if (!g || g->search.state != SEARCH_RUNNING) {
+		rest(s);
+		return;
+	}
+	if (e != ERR_OK || !take_blocks(s, g, blocks)) {
+		/* Nothing is proven. Start again later, so that other goals
+		 * have their turn. */
+		g->search.state = SEARCH_NONE;
+		g->no_receipt.looks = 0;
+	}
+	if (g->search.state == SEARCH_RUNNING)
+		ask_blocks(s, g);
+	else
+		rest(s);
+}
+
 /* The one under way: of those sent and not mined, that with the first nonce.
  * One that would revert by now leaves its nonce to others meanwhile. */
 static struct goal *under_way(const struct chain_sender *s)
@@ -893,6 +1050,10 @@ static bool act(struct chain_sender *s)
 	DL_FOREACH (s->goals, g) {
 		if (g->info.state == CHAIN_SENT_REVERTED && !g->explained) {
 			ask_reason(s, g);
+			return true;
+		}
+		if (g->search.state == SEARCH_RUNNING) {
+			ask_blocks(s, g);
 			return true;
 		}
 	}

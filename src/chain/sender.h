@@ -12,7 +12,8 @@
  * none waits behind a gap. One process owns a payer's nonces. When another used
  * the one of a goal, the goal is simply tried again with the next: before each
  * attempt the chain is asked whether it would succeed, and our contracts refuse
- * what was done before.
+ * what was done before. A nonce counts as used by another only if no endpoint
+ * has a receipt and the blocks do not list the transaction.
  *
  * A mined transaction is watched until its goal is dropped: when the chain
  * loses it, it waits again. When the chain loses one whose goal is dropped, a

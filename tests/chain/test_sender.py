@@ -301,6 +301,57 @@ def test_receipt_comes_late(ctx):
         once(chain)
 
 
+def without_index(method, _params, result):
+    return None if method in OF_A_TRANSACTION else result
+
+
+def test_receipt_expires(ctx):
+    """A mined transaction stays mined when the endpoint no longer indexes it."""
+    chain = ctx.anvil(block_s=None)
+    proxy = ctx.proxy(chain.url)
+    tool = payer(ctx, proxy.url, resend=100)
+    transfer(tool)
+    pooled(chain, tool)
+    chain.mine()
+    tool.wait(GOAL, "mined")
+    proxy.lie = without_index
+    wait_for_looks(proxy, 8)
+    tool.wait(GOAL, "mined", nonce=0, lost=0)
+    once(chain)
+
+
+def test_receipt_is_never_indexed(ctx):
+    """A transaction without a receipt is found in its block, and is not paid again."""
+    chain = ctx.anvil(block_s=None)
+    proxy = ctx.proxy(chain.url)
+    tool = payer(ctx, proxy.url, resend=200)
+    transfer(tool)
+    pooled(chain, tool)
+    proxy.lie = without_index
+    chain.mine(3)
+    tool.wait(GOAL, "stuck", nonce=0, lost=0, text="the transaction is in block 1, "
+              "but no RPC endpoint has its receipt")
+    wait_for_looks(proxy, 5)
+    proxy.lie = None
+    tool.wait(GOAL, "mined", nonce=0, lost=0)
+    once(chain)
+
+
+def test_receipt_from_another_endpoint(ctx):
+    """The second endpoint is asked for a receipt only once the nonce is used."""
+    chain = ctx.anvil(block_s=None)
+    first, second = ctx.proxy(chain.url), ctx.proxy(chain.url)
+    first.lie = without_index
+    tool = payer(ctx, first.url, second.url, timeout=20000)
+    transfer(tool)
+    pooled(chain, tool)
+    wait_for_looks(first, 2)
+    assert not second.seen
+    chain.mine()
+    tool.wait(GOAL, "mined", nonce=0, lost=0)
+    once(chain)
+
+
 def test_payer_without_coins(ctx):
     """An empty payer is told of, and goes on when it has coins"""
     chain = ctx.anvil()

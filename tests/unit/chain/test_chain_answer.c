@@ -132,11 +132,110 @@ static void endpoint_errors_are_classified(void **state)
 	}
 }
 
+#define FAILS(words, data)                                                     \
+	"{'id':1,'error':{'code':-32015,'message':'" words "','data':" data "}}"
+
+static void older_revert_formats_are_read(void **state)
+{
+	static const struct {
+		const char *answer;
+		enum err error;
+		const char *data, *text;
+	} ROWS[] = {
+		{FAILS("VM execution error.", "'Reverted 0xdeadbeef'"),
+		 ERR_CHAIN_REVERTED, "0xdeadbeef", "0xdeadbeef"},
+		{FAILS("VM execution error.", "'Reverted 0x'"),
+		 ERR_CHAIN_REVERTED, "0x", "VM execution error."},
+		{FAILS("VM execution error.", "'Reverted 0xzz'"),
+		 ERR_CHAIN_REVERTED, NULL, "VM execution error."},
+		{FAILS("VM execution error.", "'revert'"), ERR_CHAIN_REVERTED,
+		 NULL, "VM execution error."},
+		{FAILS("VM execution error.", "'revert: not today'"),
+		 ERR_CHAIN_REVERTED, NULL, "not today"},
+		{SAYS(-32015, "Reverted 0xdeadbeef"), ERR_CHAIN_REVERTED,
+		 "0xdeadbeef", "0xdeadbeef"},
+		{SAYS(-32000, "Execution reverted"), ERR_CHAIN_REVERTED, NULL,
+		 "Execution reverted"},
+		{FAILS("VM execution error.", "'Out of gas'"),
+		 ERR_CHAIN_REFUSED, NULL, "VM execution error."},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(ROWS) / sizeof(ROWS[0]); i++) {
+		struct chain_answer a;
+		const char *data;
+		char text[256];
+
+		snprintf(text, sizeof(text), "%s", ROWS[i].answer);
+		read_answer(&a, 1, 200, text);
+		data = chain_result_data(json_array_get(a.results, 0));
+		assert_int_equal(a.error, ROWS[i].error);
+		assert_string_equal(a.text.text, ROWS[i].text);
+		assert_string_equal(data ? data : "none",
+				    ROWS[i].data ? ROWS[i].data : "none");
+		chain_answer_free(&a);
+	}
+}
+
+#define NOTHING "{'id':1,'result':null}"
+
+static void missing_history_is_recognised(void **state)
+{
+	static const struct {
+		const char *method, *param, *answer;
+		enum chain_gap gap;
+	} ROWS[] = {
+		{"eth_getLogs", "", SAYS(4444, "gone"), CHAIN_GAP_HISTORY},
+		{"eth_getLogs", "", SAYS(-32000, "pruned history unavailable"),
+		 CHAIN_GAP_HISTORY},
+		{"eth_getLogs", "",
+		 SAYS(-32000, "Receipt not available for From block 7."),
+		 CHAIN_GAP_HISTORY},
+		{"eth_getLogs", "",
+		 SAYS(-32000, "but data before txNum=26 is not available"),
+		 CHAIN_GAP_HISTORY},
+		{"eth_call", "", SAYS(-32000, "missing trie node d67e (path )"),
+		 CHAIN_GAP_HISTORY},
+		{"eth_call", "", SAYS(3, "execution reverted: archive full"),
+		 CHAIN_GAP_NONE},
+		{"eth_getLogs", "", SAYS(-32005, "over 10000 results"),
+		 CHAIN_GAP_REFUSED},
+		{"eth_feeHistory", "",
+		 SAYS(-32601, "the method eth_feeHistory is not available"),
+		 CHAIN_GAP_REFUSED},
+		{"eth_getTransactionReceipt", "0x11", NOTHING, CHAIN_GAP_NULL},
+		{"eth_getTransactionByHash", "0x11", NOTHING, CHAIN_GAP_NULL},
+		{"eth_getBlockByNumber", "0x11", NOTHING, CHAIN_GAP_NULL},
+		{"eth_getBlockByNumber", "finalized", NOTHING, CHAIN_GAP_NONE},
+		{"eth_getTransactionReceipt", "0x11",
+		 "{'id':1,'result':{'history':true}}", CHAIN_GAP_NONE},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(ROWS) / sizeof(ROWS[0]); i++) {
+		json_t *request =
+			json_pack("[s[s]]", ROWS[i].method, ROWS[i].param);
+		struct chain_answer a;
+		char text[256];
+
+		snprintf(text, sizeof(text), "%s", ROWS[i].answer);
+		read_answer(&a, 1, 200, text);
+		assert_int_equal(json_array_size(a.results), 1);
+		if (chain_result_gap(request, json_array_get(a.results, 0)) !=
+		    ROWS[i].gap)
+			fail_msg("row %zu: %s", i, ROWS[i].answer);
+		chain_answer_free(&a);
+		json_decref(request);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_result_is_matched_to_its_request),
 		cmocka_unit_test(endpoint_errors_are_classified),
+		cmocka_unit_test(older_revert_formats_are_read),
+		cmocka_unit_test(missing_history_is_recognised),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
