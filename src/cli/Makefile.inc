@@ -119,6 +119,7 @@ libcli_a_SOURCES = \
 	src/cli/setup/init.c \
 	src/cli/setup/join.c \
 	src/cli/setup/join_trust.c src/cli/setup/join_trust.h \
+	src/cli/setup/presets.c src/cli/setup/presets.h \
 	src/cli/setup/setup.c src/cli/setup/setup.h \
 	src/cli/signing/action_spec.c src/cli/signing/action_spec.h \
 	src/cli/signing/ballot_id.c src/cli/signing/ballot_id.h \
@@ -138,6 +139,7 @@ libcli_a_SOURCES = \
 	src/cli/validator/key.c src/cli/validator/key.h \
 	src/cli/validator/key_import.c \
 	src/cli/validator/key_recall.c src/cli/validator/key_recall.h \
+	src/cli/validator/key_rotate.c src/cli/validator/key_rotate.h \
 	src/cli/validator/status.c src/cli/validator/status.h \
 	src/cli/validator/validator.c \
 	src/cli/validator/validators.c

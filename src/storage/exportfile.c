@@ -1,13 +1,16 @@
 /* The layout, integers big-endian:
  *
  *    8  "bcaimove"
- *    4  version, 1
+ *    4  version: 2 with retired chain keys, otherwise 1
  *    8  bytes of the file
  *   32  genesis hash
  *   32  public key of the node
  * and for each of the six parts, in the order of enum export_part:
  *    8  its bytes, 0 when there is none
  *    n  the contents of its file
+ * and only in version 2
+ *    8  bytes of the retired chain keys, not 0
+ *    n  those keys
  * and in the end
  *   32  H("bcai-gov/export/1", all before)
  *
@@ -20,12 +23,13 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define MAGIC	     "bcaimove"
-#define MAGIC_BYTES  8u
-#define VERSION	     1u
-#define DOMAIN	     "bcai-gov/export/1"
-#define HEADER_BYTES (MAGIC_BYTES + 4u + 8u + HASH_BYTES + PUBLIC_KEY_BYTES)
-#define LEAST_BYTES  (HEADER_BYTES + EXPORT_PARTS * 8u + HASH_BYTES)
+#define MAGIC		     "bcaimove"
+#define MAGIC_BYTES	     8u
+#define VERSION		     1u
+#define VERSION_RETIRED_KEYS 2u
+#define DOMAIN		     "bcai-gov/export/1"
+#define HEADER_BYTES	     (MAGIC_BYTES + 4u + 8u + HASH_BYTES + PUBLIC_KEY_BYTES)
+#define LEAST_BYTES	     (HEADER_BYTES + EXPORT_PARTS * 8u + HASH_BYTES)
 
 const struct export_part_info *export_part_info(enum export_part part)
 {
@@ -44,22 +48,27 @@ const struct export_part_info *export_part_info(enum export_part part)
 void export_file_write(uint8_t **data, size_t *size,
 		       const struct export_file *f)
 {
+	const size_t retired = f->retired_keys.size;
 	struct writer w;
 	struct hash sum;
 
-	*size = LEAST_BYTES;
+	*size = LEAST_BYTES + (retired > 0 ? 8 + retired : 0);
 	for (int i = 0; i < EXPORT_PARTS; i++)
 		*size += f->part[i].size;
 	*data = mem_alloc(*size);
 	writer_init(&w, *data, *size);
 	write_bytes(&w, MAGIC, MAGIC_BYTES);
-	write_u32(&w, VERSION);
+	write_u32(&w, retired > 0 ? VERSION_RETIRED_KEYS : VERSION);
 	write_u64(&w, *size);
 	write_bytes(&w, f->is.genesis.b, HASH_BYTES);
 	write_bytes(&w, f->is.key.b, PUBLIC_KEY_BYTES);
 	for (int i = 0; i < EXPORT_PARTS; i++) {
 		write_u64(&w, f->part[i].size);
 		write_bytes(&w, f->part[i].data, f->part[i].size);
+	}
+	if (retired > 0) {
+		write_u64(&w, retired);
+		write_bytes(&w, f->retired_keys.data, retired);
 	}
 	hash_bytes(&sum, DOMAIN, *data, w.size);
 	write_bytes(&w, sum.b, HASH_BYTES);
@@ -81,7 +90,7 @@ static enum err check_whole(struct bytes data, struct err_text *text)
 	reader_init(&r, data.data + MAGIC_BYTES, data.size - MAGIC_BYTES);
 	version = read_u32(&r);
 	size = read_u64(&r);
-	if (!r.bad && version > VERSION)
+	if (!r.bad && version > VERSION_RETIRED_KEYS)
 		return err_set(
 			text, ERR_DATA_NEWER,
 			"the export file has unsupported format version %u",
@@ -93,8 +102,7 @@ static enum err check_whole(struct bytes data, struct err_text *text)
 			data.size);
 	hash_bytes(&sum, DOMAIN, data.data, data.size - HASH_BYTES);
 	memcpy(found.b, data.data + data.size - HASH_BYTES, HASH_BYTES);
-	if (version != VERSION || data.size != size ||
-	    !hash_equal(&sum, &found))
+	if (version < VERSION || data.size != size || !hash_equal(&sum, &found))
 		return err_set(text, ERR_CHECK_FAILED,
 			       "the file is corrupt (checksum mismatch); copy "
 			       "it again");
@@ -105,13 +113,16 @@ enum err export_file_read(struct export_file *out, struct bytes data,
 			  struct err_text *text)
 {
 	struct reader r;
+	uint32_t version;
 	enum err e = check_whole(data, text);
 
 	memset(out, 0, sizeof(*out));
 	if (e)
 		return e;
 	reader_init(&r, data.data, data.size - HASH_BYTES);
-	read_lend(&r, MAGIC_BYTES + 4 + 8);
+	read_lend(&r, MAGIC_BYTES);
+	version = read_u32(&r);
+	read_lend(&r, 8);
 	read_copy(&r, out->is.genesis.b, HASH_BYTES);
 	read_copy(&r, out->is.key.b, PUBLIC_KEY_BYTES);
 	for (int i = 0; i < EXPORT_PARTS; i++) {
@@ -125,6 +136,16 @@ enum err export_file_read(struct export_file *out, struct bytes data,
 				       info->name);
 		out->part[i].size = (size_t)size;
 		out->part[i].data = read_lend(&r, (size_t)size);
+	}
+	if (version == VERSION_RETIRED_KEYS) {
+		uint64_t size = read_u64(&r);
+
+		if (size == 0 || size > reader_left(&r))
+			return err_set(text, ERR_CHECK_FAILED,
+				       "the retired chain keys are missing "
+				       "from the export file");
+		out->retired_keys.size = (size_t)size;
+		out->retired_keys.data = read_lend(&r, (size_t)size);
 	}
 	if (!reader_done(&r))
 		return err_set(text, ERR_CHECK_FAILED,

@@ -38,6 +38,9 @@ const struct export_part_info *export_part_info(enum export_part part);
 struct export_file {
 	struct signlog_identity is;	 /* the key and its network */
 	struct bytes part[EXPORT_PARTS]; /* Borrowed. */
+	/* The files of the retired chain keys, each preceded by its size as a
+	 * u32. Borrowed; may be empty. */
+	struct bytes retired_keys;
 };
 
 /* Encode the file. The caller wipes and frees *data. */

@@ -29,7 +29,8 @@ struct cli_option {
 		"preset", "NAME", false,                                       \
 			"Start from a preset. \"members\" means one member, "  \
 			"one vote; the account list then needs no stake "      \
-			"column"                                               \
+			"column. \"tokens\" means plain token weights for "    \
+			"every proposal type"                                  \
 	}
 #define OPTION_REGISTRARS                                                       \
 	{                                                                       \

@@ -118,6 +118,9 @@ const struct doc_entry DOC_DAEMON_FILES[] = {
 	{"keys/node.key", "Node key"},
 	{"keys/chain.key",
 	 "EVM key with which a validator signs for the chains in main_chain"},
+	{"keys/chain.retired-ADDRESS.key",
+	 "Chain key that key rotate has replaced. The validator signs with it "
+	 "until every gateway has rotated"},
 	{"keys/payer.key", "EVM key that pays for gas on those chains"},
 	{"keys/sign.log",
 	 "Sign log: the write-ahead log of signed votes, which prevents double "

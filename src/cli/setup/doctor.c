@@ -8,6 +8,7 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/setup/daemon.h"
+#include "cli/validator/key_rotate.h"
 #include "config/preflight.h"
 #include "crypto/keystore.h"
 #include "http/tls.h"
@@ -340,6 +341,7 @@ static int cmd_DOCTOR(struct cli *cli)
 
 	check_folder(cli, list);
 	check_key(cli, list, &owner);
+	key_rotate_check_files(cli, list);
 	check_genesis(cli, list, &owner);
 	check_sign_log(cli, list, &owner);
 	check_config(cli, list);

@@ -5,6 +5,7 @@
 #include "base/hex.h"
 #include "base/protocol.h"
 #include "cli/core/input.h"
+#include "cli/setup/presets.h"
 #include "cli/setup/genesis_council.h"
 #include "crypto/keystore.h"
 #include "storage/signlog.h"
@@ -163,15 +164,12 @@ static enum err take_preset(struct cli *cli, struct genesis *genesis,
 			    struct err_text *text)
 {
 	const char *preset = cli_option(cli, "preset");
+	enum err e = preset ? presets_apply(genesis, preset, text) : ERR_OK;
 
-	if (preset && strcmp(preset, "members") != 0)
-		return err_set(text, ERR_USAGE,
-			       "unknown --preset \"%.32s\": the only preset is "
-			       "members",
-			       preset);
-	if (preset)
-		genesis_preset_members(genesis);
-	if ((preset || cli_option(cli, "registrars")) &&
+	if (e)
+		return e;
+	if (((preset && setup_counts_heads(genesis)) ||
+	     cli_option(cli, "registrars")) &&
 	    cli_takes(cli, "fast") && cli_flag(cli, "fast"))
 		genesis_register_fast(genesis);
 	return ERR_OK;

@@ -5,6 +5,7 @@
 #include "cli/setup/data_dir.h"
 #include "cli/setup/setup.h"
 #include "config/config_file.h"
+#include "crypto/chain_keystore.h"
 #include "crypto/key_file.h"
 #include "storage/datadir.h"
 #include "storage/exportfile.h"
@@ -16,6 +17,8 @@
 
 #define SIGN_LOG "keys/sign.log"
 #define NODE_KEY "keys/node.key"
+/* Enough for hundreds of keys. */
+#define RETIRED_KEYS_BYTES (256u << 10)
 
 /* Wipe and free file contents that may include a secret. */
 static void forget(uint8_t **data, size_t size)
@@ -49,6 +52,53 @@ static enum err read_parts(const struct cli *cli, struct export_file *f,
 	return e;
 }
 
+struct retired_keys {
+	char dir[FILE_PATH_BYTES];
+	struct writer w;
+	enum err error;
+	struct err_text *text;
+};
+
+static void add_retired_key(void *context, enum err outcome,
+			    const struct key_info *info)
+{
+	struct retired_keys *r = context;
+	char path[FILE_PATH_BYTES];
+	uint8_t *data = NULL;
+	size_t size = 0;
+
+	if (!r->error)
+		r->error = keystore_path(path, r->dir, info->name);
+	if (!r->error && outcome)
+		r->error = err_set(r->text, outcome, "%s", path);
+	if (!r->error)
+		r->error = file_read(&data, &size, path, KEY_FILE_MAX, r->text);
+	if (r->error)
+		return;
+	write_u32(&r->w, (uint32_t)size);
+	write_bytes(&r->w, data, size);
+	forget(&data, size);
+}
+
+/* A gateway may still need the retired chain keys, so they move with the
+ * validator. `buffer` has RETIRED_KEYS_BYTES. */
+static enum err read_retired_keys(const struct cli *cli, struct export_file *f,
+				  uint8_t *buffer, struct err_text *text)
+{
+	struct retired_keys r = {.text = text};
+	enum err e = file_path(r.dir, cli->data_dir, "keys");
+
+	writer_init(&r.w, buffer, RETIRED_KEYS_BYTES);
+	if (!e)
+		e = chain_keystore_list(r.dir, add_retired_key, &r, text);
+	if (!e && r.w.bad)
+		e = err_set(text, ERR_TOO_LARGE,
+			    "there are too many retired chain keys; delete "
+			    "those that no gateway needs");
+	f->retired_keys = (struct bytes){buffer, r.w.size};
+	return e ? e : r.error;
+}
+
 /* Read the file back and compare it with the data that was written. */
 static enum err check_written(const char *file, const uint8_t *data,
 			      size_t size, struct err_text *text)
@@ -72,9 +122,12 @@ static enum err write_file(const struct cli *cli, const char *file,
 {
 	struct export_file f = {.is = *is};
 	uint8_t *held[EXPORT_PARTS] = {NULL}, *data = NULL;
+	uint8_t *retired = mem_alloc(RETIRED_KEYS_BYTES);
 	size_t size = 0;
 	enum err e = read_parts(cli, &f, held, text);
 
+	if (!e)
+		e = read_retired_keys(cli, &f, retired, text);
 	if (!e) {
 		export_file_write(&data, &size, &f);
 		e = file_create(file, data, size, 0600, text);
@@ -85,6 +138,7 @@ static enum err write_file(const struct cli *cli, const char *file,
 		}
 	}
 	forget(&data, size);
+	forget(&retired, RETIRED_KEYS_BYTES);
 	for (int i = 0; i < EXPORT_PARTS; i++)
 		forget(&held[i], f.part[i].size);
 	return e;
@@ -235,6 +289,25 @@ static enum err put_part(const struct cli *cli, enum export_part part,
 	return e;
 }
 
+static enum err put_retired_keys(const char *keys, struct bytes files,
+				 struct err_text *text)
+{
+	enum err e = ERR_OK;
+	struct reader r;
+
+	reader_init(&r, files.data, files.size);
+	while (!e && reader_left(&r) > 0) {
+		struct bytes file = {.size = read_u32(&r)};
+
+		file.data = read_lend(&r, file.size);
+		e = r.bad ? err_set(text, ERR_CHECK_FAILED,
+				    "the retired chain keys in the file are "
+				    "malformed")
+			  : chain_keystore_retire(keys, file, text);
+	}
+	return e;
+}
+
 static enum err put_parts(const struct cli *cli, const struct export_file *f,
 			  struct err_text *text)
 {
@@ -250,6 +323,8 @@ static enum err put_parts(const struct cli *cli, const struct export_file *f,
 		e = check_place(cli, &f->is, text);
 	if (!e)
 		e = data_lock_take(&lock, cli->data_dir, text);
+	if (!e)
+		e = put_retired_keys(keys, f->retired_keys, text);
 	for (int i = 0; !e && i < EXPORT_PARTS; i++)
 		e = put_part(cli, (enum export_part)i, f->part[i], text);
 	data_lock_release(&lock);

@@ -7,6 +7,8 @@
 #include "cli/setup/setup.h"
 #include "cli/signing/sign.h"
 #include "cli/validator/key_recall.h"
+#include "cli/validator/key_rotate.h"
+#include "crypto/chain_keystore.h"
 #include "governance/bridge/mainchain.h"
 
 #include <stdio.h>
@@ -27,6 +29,8 @@ static json_t *key_value(const struct key_info *info)
 		json_put(o, "public_key", json_key(&info->public_key));
 	}
 	json_put(o, "encrypted", json_boolean(info->encrypted));
+	if (chain_keystore_is_retired(info->name))
+		json_put(o, "retired", json_true());
 	return o;
 }
 
@@ -107,8 +111,15 @@ static int cmd_KEY_NEW(struct cli *cli)
 	if (!e)
 		e = make_key(cli, passphrase, &text);
 	passphrase_free(&passphrase);
+	if (e == ERR_KEY_EXISTS && strcmp(cli->words[0], CHAIN_KEY_NAME) == 0)
+		return cli_fail_with(
+			cli, e, "the key \"chain\" already exists",
+			"replace it with `bcai-gov key rotate chain`; do not "
+			"delete it, because the gateways need it to sign the "
+			"change");
 	if (e)
 		return cli_fail_code(cli, e, text.text);
+	key_rotate_warn_if_lost(cli, cli->words[0]);
 	return key_emit(cli, cli->words[0]);
 }
 
@@ -220,6 +231,9 @@ static int cmd_KEY_PASSWD(struct cli *cli)
 					     "New passphrase: ", true, &text);
 	if (fresh)
 		e = input_check_new_passphrase(cli, &fresh, &text);
+	/* The chain key is last, so that an interrupted run can be repeated. */
+	if (!e && strcmp(name, CHAIN_KEY_NAME) == 0)
+		e = key_rotate_passwd_retired(cli, old, fresh, &text);
 	if (!e)
 		e = keystore_passwd(cli->keys, name, old, fresh,
 				    KEY_COST_MODERATE, &text);
@@ -244,7 +258,8 @@ const struct cli_command COMMAND_KEY_PASSWD = {
 	.arguments_max = 1,
 	.arguments = "NAME",
 	.doc = "Change or remove a key's passphrase",
-	.details = "Works offline.",
+	.details = "For the key \"chain\", the change also applies to the "
+		   "retired chain keys. Works offline.",
 	.options = PASSWD_OPTIONS,
 	.no_dry_run = true,
 	.run = cmd_KEY_PASSWD,

@@ -7,6 +7,7 @@
 #include "cli/core/input.h"
 #include "cli/core/options.h"
 #include "cli/setup/setup.h"
+#include "cli/validator/key_rotate.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -150,8 +151,10 @@ static int cmd_KEY_IMPORT(struct cli *cli)
 		    : import_seed(cli, raw, text_origin(path), &text);
 	secret_wipe(data, raw.size);
 	free(data);
-	return e ? cli_fail_code(cli, e, text.text)
-		 : key_emit(cli, cli->words[0]);
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	key_rotate_warn_if_lost(cli, cli->words[0]);
+	return key_emit(cli, cli->words[0]);
 }
 
 const struct cli_command COMMAND_KEY_IMPORT = {

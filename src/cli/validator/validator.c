@@ -10,6 +10,7 @@
 #include "cli/core/options.h"
 #include "cli/signing/validator_change.h"
 #include "cli/validator/export_import.h"
+#include "cli/validator/key_rotate.h"
 #include "crypto/keystore.h"
 #include "governance/proposals/actions.h"
 #include "governance/validators/candidates.h"
@@ -339,6 +340,8 @@ static int cmd_VALIDATOR_REPLACE_KEY(struct cli *cli)
 		failed = sign_as_node(cli);
 	if (!failed)
 		failed = declare_first(cli);
+	if (!failed)
+		key_rotate_note_outgoing(cli, "the old node");
 	return failed ? failed : cli_transact_show(cli, &p);
 }
 
@@ -437,6 +440,8 @@ static int cmd_VALIDATOR_LEAVE(struct cli *cli)
 
 	if (!failed)
 		failed = sign_as_node(cli);
+	if (!failed)
+		key_rotate_note_outgoing(cli, "this node");
 	return failed ? failed : cli_transact_show(cli, &p);
 }
 

@@ -180,5 +180,7 @@ int main(void)
 		TEST(concurrent_rotations_lose_no_key),
 	};
 
+	if (crypto_init() != ERR_OK)
+		return 1;
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -40,6 +40,26 @@ static void an_export_is_read_back_unchanged(void **state)
 	free(data);
 }
 
+static void only_retired_keys_need_format_version_2(void **state)
+{
+	struct export_file with = SAMPLE, f;
+	uint8_t *data;
+	size_t size;
+
+	(void)state;
+	export_file_write(&data, &size, &SAMPLE);
+	assert_memory_equal(data, "bcaimove\0\0\0\1", 12);
+	free(data);
+	with.retired_keys = (struct bytes){(const uint8_t *)"old", 3};
+	export_file_write(&data, &size, &with);
+	assert_memory_equal(data, "bcaimove\0\0\0\2", 12);
+	assert_int_equal(export_file_read(&f, (struct bytes){data, size}, NULL),
+			 ERR_OK);
+	assert_int_equal(f.retired_keys.size, 3);
+	assert_memory_equal(f.retired_keys.data, "old", 3);
+	free(data);
+}
+
 static void every_corruption_is_detected(void **state)
 {
 	struct export_file f;
@@ -101,6 +121,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_export_is_read_back_unchanged),
+		cmocka_unit_test(only_retired_keys_need_format_version_2),
 		cmocka_unit_test(every_corruption_is_detected),
 		cmocka_unit_test(a_file_without_a_key_is_refused),
 	};
