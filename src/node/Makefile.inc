@@ -13,13 +13,18 @@ libnode_a_SOURCES = \
 	src/node/api/listener.c src/node/api/listener.h \
 	src/node/api/receipts.c src/node/api/receipts.h \
 	src/node/bridge/balances.c \
+	src/node/bridge/binding.c \
 	src/node/bridge/bridge.h \
+	src/node/bridge/cancellations.c \
 	src/node/bridge/chain_answers.c \
+	src/node/bridge/chain_keys.c src/node/bridge/chain_keys.h \
 	src/node/bridge/chain_tasks.c \
 	src/node/bridge/contract_calls.c \
 	src/node/bridge/contract_check.c \
 	src/node/bridge/counters.c \
 	src/node/bridge/delayed_batches.c \
+	src/node/bridge/delayed_rotations.c \
+	src/node/bridge/deposit_check.c \
 	src/node/bridge/dry_run.c \
 	src/node/bridge/effect_check.c \
 	src/node/bridge/effects.c src/node/bridge/effects.h \
@@ -27,7 +32,9 @@ libnode_a_SOURCES = \
 	src/node/bridge/foreign.c \
 	src/node/bridge/gateway_head.c \
 	src/node/bridge/key_proof.c \
+	src/node/bridge/log_range.c \
 	src/node/bridge/lost_batch.c \
+	src/node/bridge/lost_deposits.c \
 	src/node/bridge/mainchain.c src/node/bridge/mainchain.h \
 	src/node/bridge/proxy_check.c \
 	src/node/bridge/relay.c \
@@ -36,6 +43,7 @@ libnode_a_SOURCES = \
 	src/node/bridge/shared_reads.c src/node/bridge/shared_reads.h \
 	src/node/bridge/simulate.c \
 	src/node/bridge/size_check.c \
+	src/node/bridge/theft.c \
 	src/node/bridge/turns.c src/node/bridge/turns.h \
 	src/node/bridge/vault_check.c \
 	src/node/commit/apply.c src/node/commit/apply.h \

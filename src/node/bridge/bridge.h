@@ -26,8 +26,8 @@ void mainchain_on_decided(struct node *n);
 
 /* The series of each chain. */
 void mainchain_measure(const struct node *n, struct readings *out);
-/* Until when a gateway holds what that proposal decided, by its chain's clock;
- * 0: it is not known to. */
+/* Until when a gateway delays the proposal's chain batch, or a rotation for
+ * which it waits, by the chain's clock; 0: no delay is known. */
 uint64_t mainchain_held_until_ms(const struct node *n, uint32_t proposal);
 
 /* A row for each chain, and members of the backend. */

@@ -25,13 +25,6 @@ static struct chain_client *find_client(struct node *n, uint64_t chain)
 
 /* --- Chains --- */
 
-static bool is_open(const struct chain_client *c)
-{
-	const struct chain_state *state = client_state(c);
-
-	return state && state->open;
-}
-
 static void say_closed(struct err_text *out, const struct chain_client *c)
 {
 	const struct payload word = {.kind = PAYLOAD_CHAIN_WORD,
@@ -115,12 +108,18 @@ static void say_problem(char out[ERR_TEXT_BYTES], const struct chain_client *c)
 		text = c->contract_check.problem;
 	else if (!rpc.reachable && rpc.problem.text[0])
 		text = rpc.problem;
-	else if (c->contract_check.good && !is_open(c))
+	else if (c->contract_check.good && !client_is_open(c))
 		say_closed(&text, c);
 	else if (c->unsent.text[0])
 		text = c->unsent;
-	else if (!foreign_problem(c, &text) && !head_recovery_problem(c, &text))
+	else if (!theft_problem(c, &text) && !head_problem(c, &text))
 		say_unseen(&text, c);
+	if (!text.text[0] && c->contract_check.payer_has_code)
+		err_set(&text, ERR_CHAIN_REFUSED,
+			"the payer has code, such as an EIP-7702 delegation, "
+			"so "
+			"the gateway rejects chain batches from it; remove the "
+			"delegation or use another payer key");
 	if (!text.text[0] && !rotations_problem(c, &text))
 		(void)relay_problem(c, &text);
 	if (!text.text[0] && mainchain_is_late(c->main))
@@ -129,6 +128,28 @@ static void say_problem(char out[ERR_TEXT_BYTES], const struct chain_client *c)
 			"gateway signers were fixed; it cannot sign until the "
 			"next signer set");
 	memcpy(out, text.text, ERR_TEXT_BYTES);
+}
+
+static void show_safeguards(struct admin_chain *out,
+			    const struct chain_client *c)
+{
+	struct err_text text;
+
+	out->gateway_version = c->head.version;
+	out->network = c->binding.network;
+	out->salted = c->binding.salted;
+	out->frozen_since_s = c->head.safety.frozen_since_s;
+	out->handover_from_s = c->head.safety.handover_from_s;
+	out->rotation_from_s = rotation_delayed_until_s(c);
+	out->safe = c->contract_check.safe;
+	out->payer_has_code = c->contract_check.payer_has_code;
+	out->keys_stolen =
+		theft_problem(c, &text) || reports_forged_anchor(c, &text);
+	out->vault_tokens_known = c->vault.known && c->vault.has_tokens;
+	out->vault_tokens = c->vault.tokens;
+	(void)vault_reconcile_action(out->reconcile, c);
+	if (deposits_refused(c, &text))
+		memcpy(out->deposits_refused, text.text, ERR_TEXT_BYTES);
 }
 
 static void show_client(struct admin_chain *out, const struct chain_client *c)
@@ -161,9 +182,10 @@ static void show_client(struct admin_chain *out, const struct chain_client *c)
 		out->balance_low =
 			chain_payer_balance(c->sender, &out->balance);
 	out->vault_known = c->vault.known;
-	out->vault_equal = c->vault.equal;
+	out->vault_equal = !vault_differs(c);
 	out->vault = c->vault.total;
 	say_problem(out->problem, c);
+	show_safeguards(out, c);
 }
 
 size_t backend_chains(void *ctx, struct admin_chain *out, size_t max)
@@ -175,17 +197,21 @@ size_t backend_chains(void *ctx, struct admin_chain *out, size_t max)
 	return m ? m->count : 0;
 }
 
-static const char *complaint(const struct admin_chain *c)
+/* Return the reason why the chain is unhealthy, or NULL. The result may point
+ * into `seen` or `text`. */
+static const char *complaint(const struct chain_client *c,
+			     const struct admin_chain *seen,
+			     struct err_text *text)
 {
-	if (c->problem[0])
-		return c->problem;
-	if (!c->reachable)
+	if (seen->problem[0])
+		return seen->problem;
+	if (!seen->reachable)
 		return "no RPC endpoint has been contacted yet";
-	if (c->has_keys && c->balance_low)
+	if (vault_problem(c, text))
+		return text->text;
+	if (seen->has_keys && seen->balance_low)
 		return "the payer's balance is too low";
-	if (c->vault_known && !c->vault_equal)
-		return "the vault's total differs from the ledger";
-	return NULL;
+	return unbacked_problem(c, text) ? text->text : NULL;
 }
 
 void client_tell(struct chain_client *c)
@@ -193,10 +219,11 @@ void client_tell(struct chain_client *c)
 	uint64_t now = clock_mono_ms();
 	enum client_trouble trouble = TROUBLE_NONE;
 	struct admin_chain seen;
+	struct err_text text;
 	const char *what;
 
 	show_client(&seen, c);
-	what = complaint(&seen);
+	what = complaint(c, &seen, &text);
 	if (what)
 		trouble = what == seen.problem ? TROUBLE_CHAIN : TROUBLE_MONEY;
 	if (trouble <= c->told) {
@@ -227,16 +254,19 @@ size_t mainchain_health(struct node *n, struct admin_check *out, size_t max)
 	for (unsigned i = 0; m && i < m->count && count < max; i++) {
 		struct admin_check *row = &out[count++];
 		struct admin_chain c;
+		struct err_text text;
 		const char *what;
 
 		show_client(&c, &m->clients[i]);
-		what = complaint(&c);
+		what = complaint(&m->clients[i], &c, &text);
 		row->name = m->clients[i].name;
 		row->ok = !what;
 		snprintf(row->text, sizeof(row->text), "%s",
 			 what ? what
 			      : "reachable and matches the configuration");
 	}
+	if (count < max && chain_keys_health(m, &out[count]))
+		count++;
 	return count;
 }
 
@@ -256,8 +286,17 @@ static void measure_client(struct readings *out, size_t i,
 		readings_set_at(out, METRIC_CHAIN_REACHABLE, i, seen.reachable);
 	readings_set_at(out, METRIC_CHAIN_PROBLEM, i,
 			seen.reachable &&
-				(seen.problem[0] ||
-				 (seen.vault_known && !seen.vault_equal)));
+				(seen.problem[0] || vault_differs(c)));
+	if (client_is_open(c)) {
+		readings_set_at(out, METRIC_CHAIN_KEYS_STOLEN, i,
+				seen.keys_stolen);
+		if (c->head.seen_ms > 0)
+			readings_set_at(out, METRIC_CHAIN_FROZEN, i,
+					seen.frozen_since_s != 0);
+	}
+	if (client_is_open(c) && client_is_main(c))
+		readings_set_at(out, METRIC_CHAIN_DEPOSITS_UNSAFE, i,
+				seen.deposits_refused[0] != '\0');
 	if (c->follower)
 		readings_set_at(out, METRIC_CHAIN_LAG, i,
 				(double)chain_follower_lag(c->follower));
@@ -285,13 +324,13 @@ uint64_t mainchain_held_until_ms(const struct node *n, uint32_t proposal)
 		const struct chain_client *c = &m->clients[i];
 
 		for (const struct chain_task *t = c->tasks; t; t = t->next) {
-			const struct chain_batch *b =
-				t->kind == CHAIN_BATCH && t->hold.until_s > 0
-					? task_batch(t)
-					: NULL;
-
-			if (b && b->proposal == proposal)
+			if (t->kind != CHAIN_BATCH ||
+			    task_batch(t)->proposal != proposal)
+				continue;
+			if (t->hold.until_s > 0)
 				return t->hold.until_s * 1000;
+			if (task_epoch(t) > c->head.at.epoch)
+				return rotation_delayed_until_s(c) * 1000;
 		}
 	}
 	return 0;
@@ -303,6 +342,8 @@ static void say_why_it_waits(char out[ERR_TEXT_BYTES],
 			     const struct chain_task *t)
 {
 	const struct chain_client *c = t->client;
+	const uint64_t rotation_s = rotation_delayed_until_s(c);
+	char span[SPAN_BYTES];
 
 	memcpy(out, t->problem.text, ERR_TEXT_BYTES);
 	if (t->state == RELAY_DONE)
@@ -313,6 +354,12 @@ static void say_why_it_waits(char out[ERR_TEXT_BYTES],
 		memcpy(out, t->size.problem.text, ERR_TEXT_BYTES);
 	if (!out[0])
 		say_problem(out, c);
+	if (!out[0] && rotation_s != 0 && t->step != RELAY_HELD &&
+	    task_epoch(t) > c->head.at.epoch)
+		snprintf(out, ERR_TEXT_BYTES,
+			 "waiting for the rotation's delay, which ends in %s "
+			 "unless the guards approve the rotation earlier",
+			 head_time_left(span, c, rotation_s));
 	if (!out[0] && c->head.seen_ms > 0 &&
 	    (t->kind == CHAIN_BATCH || t->kind == CHAIN_CANCEL) &&
 	    !relay_has_turn(t))
@@ -367,9 +414,13 @@ static enum err find_task(struct chain_task **out, struct chain_client *c,
 		*out = task_of_lost(c, b, text);
 		return *out ? ERR_OK : ERR_NOT_READY;
 	}
-	*out = task_find(c, CHAIN_CANCEL, nonce);
-	if (!*out)
-		*out = task_find(c, CHAIN_BATCH, nonce);
+	/* Both tasks exist for a chain batch that may outlive its deadline. */
+	*out = task_find(c, CHAIN_BATCH, nonce);
+	if (!*out || (*out)->hold.until_s == 0) {
+		struct chain_task *cancel = task_find(c, CHAIN_CANCEL, nonce);
+
+		*out = cancel ? cancel : *out;
+	}
 	return ERR_OK;
 }
 
@@ -394,7 +445,7 @@ enum err backend_relay_now(void *ctx, uint64_t chain, uint64_t nonce,
 			c->contract_check.problem.text[0]
 				? c->contract_check.problem.text
 				: "the node has not checked the chain yet");
-	if (!t->lost && !task_is_certified(t))
+	if (!t->lost && t->step != RELAY_HELD && !task_is_certified(t))
 		return err_set(
 			text, ERR_NOT_READY,
 			"not enough validators have signed the chain batch");
@@ -423,7 +474,8 @@ enum err backend_object(void *ctx, uint64_t chain, uint64_t nonce,
 			       "cancellation by validators requires protocol "
 			       "version %u",
 			       PROTOCOL_CANCELLATION);
-	if (task_is_wanted(c, CHAIN_CANCEL, nonce))
+	if (task_is_wanted(c, CHAIN_CANCEL, nonce) &&
+	    !task_is_wanted(c, CHAIN_BATCH, nonce))
 		return ERR_OK;
 	if (!task_is_wanted(c, CHAIN_BATCH, nonce))
 		return err_set(text, ERR_CHAIN_SETTLED,

@@ -3,6 +3,7 @@
 #include "node/bridge/mainchain.h"
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/log.h"
 #include "base/protocol.h"
 
@@ -74,11 +75,7 @@ uint64_t task_epoch(const struct chain_task *t)
 
 uint32_t task_place(const struct chain_task *t)
 {
-	const struct mainchain *m = t->client->main;
-
-	return gateway_place(t->client, task_epoch(t),
-			     secret_key_public(m->node->key),
-			     evm_key_address(m->key));
+	return chain_keys_place(t->client, task_epoch(t));
 }
 
 const struct chain_signatures *task_signed(const struct chain_task *t)
@@ -119,8 +116,11 @@ bool task_is_wanted(const struct chain_client *c, enum chain_kind kind,
 		return a && a->settled.outcome == CHAIN_PENDING;
 	}
 	b = governance_batch(g, c->config->chain_id, number);
-	return b && b->settled.outcome == CHAIN_PENDING &&
-	       b->cancelling == (kind == CHAIN_CANCEL);
+	if (!b || b->settled.outcome != CHAIN_PENDING)
+		return false;
+	if (kind == CHAIN_CANCEL)
+		return b->cancelling;
+	return !b->cancelling || batch_may_outlive_deadline(c, b);
 }
 
 /* --- Calling the gateway --- */
@@ -158,7 +158,8 @@ void task_batch_digest(struct hash *out, const struct chain_task *t,
 	struct hash domain;
 	uint8_t *memory;
 
-	chain_domain(&domain, c->id, &c->contracts.gateway);
+	governance_chain_domain(client_governance(t->client), &domain, c->id,
+				epoch);
 	task_batch_data(&data, calls, &memory, t);
 	data.epoch = epoch;
 	chain_batch_digest(out, &domain, &data);
@@ -201,7 +202,8 @@ struct bytes task_call_data(const struct chain_task *t, struct arena *arena)
 	if (t->step != RELAY_HELD && (c.count == 0 || !s->by_seat))
 		return (struct bytes){NULL, 0};
 	if (t->kind == CHAIN_ROTATE)
-		return encode_rotation(t, arena, &c);
+		return t->step == RELAY_HELD ? rotation_completion(t, arena)
+					     : encode_rotation(t, arena, &c);
 	if (t->kind == CHAIN_ANCHOR)
 		return chain_encode_anchor(arena, &anchor_of(t)->data, &c);
 	if (t->kind == CHAIN_CANCEL)
@@ -299,19 +301,28 @@ static bool is_looked_at(struct chain_task *t)
 	}
 	if (t->size.too_large || follows_emergency(t))
 		return false;
+	if (t->requires_true && head_version(t->client) < GATEWAY_SAFEGUARDS) {
+		err_set(&t->problem, ERR_CHAIN_CONTRACTS,
+			"not signed: a call must return true, which only "
+			"gateway version %u can check; see \"chain upgrade\"",
+			GATEWAY_SAFEGUARDS);
+		return false;
+	}
 	if (t->dry_run.state == DRY_RUN_NONE)
 		dry_run_ask(t);
 	if (t->dry_run.state == DRY_RUN_ASKING)
 		return false;
 	tell_dry_run(t);
-	if (task_batch(t)->proposal != 0 || (vault->known && vault->equal)) {
+	if (task_batch(t)->proposal != 0 ||
+	    (vault->known && !vault_differs(t->client))) {
 		t->problem.text[0] = '\0';
 		return proxy_check_holds(t, 1);
 	}
 	err_set(&t->problem, ERR_VAULT_SHORT, "not signed: %s",
-		vault->known ? "the vault's total differs from the ledger"
-			     : "waiting for a finalised block at which to "
-			       "check the vault's total");
+		vault_differs(t->client)
+			? "the vault's balance differs from the ledger"
+			: "waiting for a finalised block at which to "
+			  "check the vault's total");
 	return false;
 }
 
@@ -325,7 +336,8 @@ static void sign(struct chain_task *t, enum chain_kind kind,
 	p.chain_sign.kind = kind;
 	p.chain_sign.number = t->number;
 	p.chain_sign.digest = s->digest;
-	evm_sign(&p.chain_sign.signature, m->key, &s->digest);
+	chain_keys_sign(&p.chain_sign.signature, t->client, task_epoch(t),
+			&s->digest);
 	mainchain_say(m, &p);
 }
 
@@ -337,10 +349,15 @@ static void sign_look(struct chain_task *t)
 
 	if (seat == UINT32_MAX || t->kind == CHAIN_ROTATE)
 		return;
-	if ((t->objects || size_check_objects(t)) &&
+	if (t->kind == CHAIN_CANCEL && cancellation_is_withheld(t))
+		return;
+	if (t->kind == CHAIN_BATCH && cancellation_is_needed(t) &&
 	    !chain_has_signed(&task_batch(t)->cancel, seat) &&
 	    mainchain_protocol(t->client->main) >= PROTOCOL_CANCELLATION)
 		sign(t, CHAIN_CANCEL, &task_batch(t)->cancel);
+	/* The state accepts no signature of a chain batch past its deadline. */
+	if (t->kind == CHAIN_BATCH && task_batch(t)->cancelling)
+		return;
 	if (!task_is_certified(t) && !chain_has_signed(task_signed(t), seat) &&
 	    is_looked_at(t))
 		sign(t, t->kind, task_signed(t));
@@ -362,6 +379,7 @@ void task_set_step(struct chain_task *t, enum relay_step step)
 	struct writer w;
 
 	t->step = step;
+	t->mined_ms = 0;
 	writer_init(&w, name, sizeof(name));
 	write_u8(&w, (uint8_t)(step << 4 | t->kind));
 	write_u64(&w, t->client->config->chain_id);
@@ -380,18 +398,37 @@ static struct chain_task *add(struct chain_client *c, enum chain_kind kind,
 	t->client = c;
 	t->kind = kind;
 	t->number = number;
+	t->created_ms = clock_mono_ms();
 	t->epoch = task_epoch(t);
 	task_set_step(t, RELAY_CERTIFICATE);
 	head_stir(c);
 	return t;
 }
 
+static bool requires_true(const struct chain_task *t)
+{
+	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_batch_data batch;
+	uint8_t *memory;
+	bool required = false;
+
+	task_batch_data(&batch, calls, &memory, t);
+	for (uint32_t i = 0; i < batch.call_count; i++)
+		required |= calls[i].require_true;
+	free(memory);
+	return required;
+}
+
 static void ensure(struct chain_client *c, enum chain_kind kind,
 		   uint64_t number)
 {
+	struct chain_task *t;
+
 	if (!task_is_wanted(c, kind, number) || task_find(c, kind, number))
 		return;
-	proxy_check_init(add(c, kind, number));
+	t = add(c, kind, number);
+	t->requires_true = kind == CHAIN_BATCH && requires_true(t);
+	proxy_check_init(t);
 	log_info(CHAIN, "chain %" PRIu64 ": %s %" PRIu64 " is waiting to be %s",
 		 c->config->chain_id, kind_name(kind), number,
 		 kind == CHAIN_ROTATE ? "relayed" : "signed");
@@ -402,9 +439,7 @@ struct chain_task *task_of_lost(struct chain_client *c,
 				struct err_text *text)
 {
 	enum chain_kind kind =
-		b->foreign || b->settled.outcome == CHAIN_CANCELLED
-			? CHAIN_CANCEL
-			: CHAIN_BATCH;
+		governance_batch_resend_kind(client_governance(c), b);
 	struct chain_task *t = task_find(c, kind, b->nonce);
 	struct lost_batch *lost;
 
@@ -418,6 +453,26 @@ struct chain_task *task_of_lost(struct chain_client *c,
 	lost_batch_seek(t, c->head.at.epoch ? c->head.at.epoch : b->epoch);
 	t->epoch = task_epoch(t);
 	return t;
+}
+
+/* Once the deadline of a lost chain batch has passed, only its cancellation can
+ * fill the nonce. Continue the operator's retry with that. */
+static void switch_lost(struct chain_client *c)
+{
+	for (struct chain_task **at = &c->tasks; *at; at = &(*at)->next) {
+		struct chain_task *t = *at;
+		const struct chain_batch *b = t->lost ? task_batch(t) : NULL;
+		struct err_text text;
+
+		if (!b || relay_is_met(t) ||
+		    t->kind == governance_batch_resend_kind(
+				       client_governance(c), b) ||
+		    !task_of_lost(c, b, &text))
+			continue;
+		*at = t->next;
+		drop(t);
+		return;
+	}
 }
 
 static void update(struct chain_client *c, const struct chain_state *state)
@@ -436,8 +491,12 @@ static void update(struct chain_client *c, const struct chain_state *state)
 		*at = t->next;
 		drop(t);
 	}
+	/* A recovery can set the gateway to an epoch that no rotation follows.
+	 */
 	if (head_is_seen(c, 1))
-		for (uint64_t n = c->head.at.epoch + 1; n <= state->epoch; n++)
+		for (uint64_t n = c->head.at.epoch + 1;
+		     n <= state->epoch && governance_rotation(g, state->id, n);
+		     n++)
 			ensure(c, CHAIN_ROTATE, n);
 	for (uint64_t n = state->settled; n < state->next_nonce; n++) {
 		ensure(c, CHAIN_BATCH, n);
@@ -454,6 +513,7 @@ void tasks_look(struct chain_client *c)
 	if (mainchain_seat(c->main) == UINT32_MAX)
 		return;
 	update(c, client_state(c));
+	switch_lost(c);
 	lost_batches_sign(c);
 	for (struct chain_task *t = c->tasks; t; t = t->next) {
 		hold_look(t);

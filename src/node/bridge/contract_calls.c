@@ -7,6 +7,8 @@
 #include "chain/abi.h"
 #include "chain/values.h"
 
+#include <string.h>
+
 #define WORDS_MAX	 8u
 #define POLL_LEAST_MS	 200u
 #define POLL_MOST_MS	 5000u
@@ -62,6 +64,32 @@ bool answer_words(uint64_t *out, size_t count, const json_t *words)
 bool answer_u64(uint64_t *out, const json_t *word)
 {
 	return answer_words(out, 1, word);
+}
+
+/* --- Logs --- */
+
+bool client_log_is(const struct chain_client *c, const struct chain_log *log,
+		   const char *signature, unsigned topics)
+{
+	struct hash topic;
+
+	assert(topics > 0);
+	if (log->topic_count != topics ||
+	    !evm_address_equal(&log->address, &c->config->contracts.gateway))
+		return false;
+	keccak256(&topic, signature, strlen(signature));
+	return hash_equal(&log->topic[0], &topic);
+}
+
+uint64_t log_topic_u64(const struct chain_log *log, unsigned index)
+{
+	struct reader r;
+	uint64_t value;
+
+	assert(index < log->topic_count);
+	reader_init(&r, log->topic[index].b, HASH_BYTES);
+	value = word_read_u64(&r);
+	return r.bad ? UINT64_MAX : value;
 }
 
 /* --- Polling intervals --- */

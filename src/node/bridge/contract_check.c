@@ -48,8 +48,7 @@ bool mainchain_is_late(const struct mainchain *m)
 
 	return seat != UINT32_MAX && governance_members_fixed(g, NULL) &&
 	       (!linked_address(m) ||
-		(is_linked(m) &&
-		 !governance_seat_signs_as(g, seat, evm_key_address(m->key))));
+		(is_linked(m) && !chain_keys_can_sign(m)));
 }
 
 /* Does it sign, or is it to? Its address comes with the next members, from the
@@ -95,6 +94,7 @@ static enum err check_key(const struct mainchain *m, struct err_text *text)
 	char ours[EVM_ADDRESS_TEXT_BYTES], theirs[EVM_ADDRESS_TEXT_BYTES];
 
 	if (mainchain_is_late(m) ||
+	    (e == ERR_WRONG_STATE && linked && chain_keys_find(m, linked)) ||
 	    (e != ERR_ADDRESS_TAKEN && (e != ERR_WRONG_STATE || !linked)))
 		return ERR_OK;
 	evm_address_format(ours, evm_key_address(m->key));
@@ -114,18 +114,24 @@ static void say_word(struct chain_client *c, uint32_t seat)
 {
 	const struct governance *g = client_governance(c);
 	const struct chain_state *state = client_state(c);
-	const struct chain_contracts *said =
-		governance_chain_word(g, c->config->chain_id, seat);
+	const struct payload_chain_word *said =
+		governance_chain_attestation(g, c->config->chain_id, seat);
 	struct payload p = {.kind = PAYLOAD_CHAIN_WORD};
 
 	/* The first that opens is the main chain: the first configured. */
 	if (c != &c->main->clients[0] && !governance_main_chain(g))
 		return;
 	if ((state && state->open) ||
-	    (said && same_contracts(said, &c->config->contracts)))
+	    (said && same_contracts(&said->contracts, &c->config->contracts) &&
+	     said->salted == c->binding.salted &&
+	     said->first_sequence == c->binding.first_sequence &&
+	     said->first_total == c->binding.first_total))
 		return;
 	p.chain_word.chain = c->config->chain_id;
 	p.chain_word.contracts = c->config->contracts;
+	p.chain_word.salted = c->binding.salted;
+	p.chain_word.first_sequence = c->binding.first_sequence;
+	p.chain_word.first_total = c->binding.first_total;
 	mainchain_say(c->main, &p);
 }
 
@@ -140,7 +146,10 @@ enum {
 	ASK_VAULT,
 	ASK_PARAMETERS,
 	ASK_TOKEN,
-	ASK_COUNT,
+	ASK_BINDING, /* reverts before gateway version 3 */
+	/* Then, as far as they apply: the payer's code, the treasury's Safe,
+	 * and the gateway's next nonce and last anchor. */
+	ASK_OPTIONAL,
 };
 
 static const char *const NAMES[] = {"gateway", "treasury", "vault",
@@ -156,16 +165,19 @@ static const struct evm_address *contract(const struct chain_contracts *c,
 	return list[i];
 }
 
-static json_t *questions(const struct chain_contracts *c)
+static json_t *code_question(const struct evm_address *address)
 {
+	return json_pack("[s,[o,s]]", "eth_getCode",
+			 json_data(address->b, EVM_ADDRESS_BYTES), "latest");
+}
+
+static json_t *questions(const struct chain_client *client)
+{
+	const struct chain_contracts *c = &client->config->contracts;
 	json_t *list = json_array();
 
 	for (unsigned i = 0; i < ASK_MEMBERS; i++)
-		json_array_append_new(list,
-				      json_pack("[s,[o,s]]", "eth_getCode",
-						json_data(contract(c, i)->b,
-							  EVM_ADDRESS_BYTES),
-						"latest"));
+		json_array_append_new(list, code_question(contract(c, i)));
 	json_array_append_new(
 		list, client_question_of(&c->gateway, "membersHash()", NULL));
 	json_array_append_new(list,
@@ -178,7 +190,86 @@ static json_t *questions(const struct chain_contracts *c)
 		list, client_question_of(&c->gateway, "parameters()", NULL));
 	json_array_append_new(list,
 			      client_question_of(&c->vault, "token()", NULL));
+	json_array_append_new(
+		list, client_question_of(&c->gateway, "binding()", NULL));
+	if (client->payer)
+		json_array_append_new(
+			list, code_question(evm_key_address(client->payer)));
+	if (!client->contract_check.safe_known)
+		json_array_append_new(
+			list, client_question_of(&c->treasury, "safe()", NULL));
+	if (!client_is_open(client)) {
+		json_array_append_new(
+			list,
+			client_question_of(&c->gateway, "nextNonce()", NULL));
+		json_array_append_new(
+			list,
+			client_question_of(&c->gateway, "lastAnchor()", NULL));
+	}
 	return list;
+}
+
+/* Return the first error in the response. From ASK_BINDING on, a revert only
+ * shows that an older contract lacks the function. */
+static enum err first_error(const json_t *answers, struct err_text *text)
+{
+	for (size_t i = 0; i < json_array_size(answers); i++) {
+		struct err_text why;
+		enum err e =
+			chain_result_error(json_array_get(answers, i), &why);
+
+		if (e != ERR_OK &&
+		    (i < ASK_BINDING || e != ERR_CHAIN_REVERTED)) {
+			*text = why;
+			return e;
+		}
+	}
+	return ERR_OK;
+}
+
+/* Read the payer's code and the treasury's Safe. Returns the position of the
+ * next result. */
+static size_t read_optional(struct chain_client *c, const json_t *answers)
+{
+	struct contract_check *check = &c->contract_check;
+	uint8_t word[EVM_WORD_BYTES];
+	size_t at = ASK_OPTIONAL;
+
+	if (c->payer) {
+		const json_t *code = json_array_get(answers, at++);
+
+		check->payer_has_code = json_string_length(code) > strlen("0x");
+	}
+	if (check->safe_known)
+		return at;
+	check->safe_known = true;
+	if (json_read_data(word, sizeof(word), json_array_get(answers, at)))
+		memcpy(check->safe.b, word + sizeof(word) - EVM_ADDRESS_BYTES,
+		       EVM_ADDRESS_BYTES);
+	return at + 1;
+}
+
+static enum err check_binding(struct chain_client *c, const json_t *answers,
+			      struct err_text *text)
+{
+	if (!binding_read(&c->binding, json_array_get(answers, ASK_BINDING)))
+		return err_set(text, ERR_CHAIN_ANSWER,
+			       "gateway: invalid binding in the response");
+	return binding_check(c, text);
+}
+
+static enum err check_unused(const struct chain_client *c,
+			     const json_t *answers, size_t at,
+			     struct err_text *text)
+{
+	uint64_t next_nonce, last_anchor;
+
+	if (!answer_u64(&next_nonce, json_array_get(answers, at)) ||
+	    !answer_u64(&last_anchor, json_array_get(answers, at + 1)))
+		return err_set(text, ERR_CHAIN_ANSWER,
+			       "gateway: invalid counters in the response");
+	return binding_check_unused(c, c->contract_check.epoch, next_nonce,
+				    last_anchor, text);
 }
 
 static enum err check_code(const struct chain_contracts *c,
@@ -253,30 +344,28 @@ static enum err say_unlinked(const struct chain_client *c,
 static enum err check_members(struct chain_client *c, const json_t *answers,
 			      struct err_text *text)
 {
-	struct chain_member members[LIMIT_VALIDATORS];
-	struct hash ours, theirs;
+	struct hash signers;
 	uint64_t epoch;
-	uint32_t count;
 
 	if (!governance_members_fixed(client_governance(c), NULL))
 		return say_unlinked(c, text);
-	/* It may be behind, or have heard of the next ones already. */
-	if (!answer_u64(&epoch, json_array_get(answers, ASK_EPOCH)))
-		epoch = 0;
+	if (!answer_u64(&epoch, json_array_get(answers, ASK_EPOCH)) ||
+	    !json_read_data(signers.b, HASH_BYTES,
+			    json_array_get(answers, ASK_MEMBERS)))
+		return err_set(text, ERR_CHAIN_ANSWER,
+			       "gateway: invalid signers in the response");
 	c->contract_check.epoch = epoch;
-	count = gateway_members(c, epoch, members, NULL, NULL);
-	if (count == 0)
+	/* An open chain stays in use whoever its signers are, because guards
+	 * and members must learn what happens at the gateway after a theft. */
+	if (client_is_open(c)) {
+		theft_note_signers(c, epoch, &signers);
+		return ERR_OK;
+	}
+	if (!signers_are_ours(c, epoch, &signers))
 		return err_set(text, ERR_CHAIN_CONTRACTS,
-			       "gateway: its epoch %" PRIu64
-			       " is unknown to this network",
+			       "gateway: its signers of epoch %" PRIu64
+			       " differ from this network's validator set",
 			       epoch);
-	chain_members_hash(&ours, members, count);
-	if (!json_read_data(theirs.b, HASH_BYTES,
-			    json_array_get(answers, ASK_MEMBERS)) ||
-	    !hash_equal(&ours, &theirs))
-		return err_set(text, ERR_CHAIN_CONTRACTS,
-			       "gateway: its signers differ from this "
-			       "network's validator set");
 	return ERR_OK;
 }
 
@@ -342,7 +431,13 @@ static void note(struct chain_client *c, enum err e,
 	contract_check->problem = e ? *text : (struct err_text){""};
 	if (!same)
 		contract_check->changed_ms = clock_mono_ms();
+	contract_check->is_mismatch = e == ERR_CHAIN_CONTRACTS;
 	look_later(c, e != ERR_OK);
+	/* Unknown signers are read again soon, to confirm them. */
+	if (e == ERR_OK && client_is_open(c) && !c->theft.signers.foreign &&
+	    !signers_are_ours(c, c->theft.signers.epoch,
+			      &c->theft.signers.hash))
+		contract_check->again_ms = clock_mono_ms() + ASK_AGAIN_MS;
 }
 
 static void on_answers(void *context, enum err e, const json_t *answers,
@@ -350,26 +445,40 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 {
 	struct chain_client *c = context;
 	struct err_text text = {""};
+	size_t counters_at = 0;
 
 	(void)data;
 	c->contract_check.asking = false;
 	if (e == ERR_SHUTTING_DOWN)
 		return;
+	/* The request does not fit a chain that has opened or closed since. */
+	if (c->contract_check.asked_open != client_is_open(c)) {
+		mainchain_look(c->main);
+		return;
+	}
+	if (e == ERR_OK)
+		e = first_error(answers, &text);
+	else
+		text = *said;
 	/* A moment's trouble takes nothing back of what was seen. */
 	if (e != ERR_OK && e != ERR_CHAIN_WRONG_ID && c->contract_check.good) {
 		look_later(c, false);
 		return;
 	}
-	if (e != ERR_OK)
-		text = *said;
 	if (e == ERR_OK)
 		e = check_code(&c->config->contracts, answers, &text);
 	if (e == ERR_OK)
 		e = check_bound(&c->config->contracts, answers, &text);
+	if (e == ERR_OK) {
+		counters_at = read_optional(c, answers);
+		e = check_binding(c, answers, &text);
+	}
 	if (e == ERR_OK)
 		e = check_key(c->main, &text);
 	if (e == ERR_OK)
 		e = check_members(c, answers, &text);
+	if (e == ERR_OK && !client_is_open(c))
+		e = check_unused(c, answers, counters_at, &text);
 	if (e == ERR_OK)
 		open_sender(c);
 	note(c, e, &text);
@@ -410,14 +519,21 @@ void contract_check_look(struct chain_client *c)
 	uint32_t seat = mainchain_seat(m);
 
 	note_links(c);
+	/* A node that was behind may have rejected the gateway as used, and the
+	 * chain may have opened with other contracts than the configured ones.
+	 */
+	if (client_is_open(c) && !c->contract_check.was_open && fits_state(c) &&
+	    !c->contract_check.good)
+		c->contract_check.again_ms = 0;
+	c->contract_check.was_open = client_is_open(c);
 	if (may_link(m))
 		say_link(m);
 	if (!c->contract_check.asking &&
 	    clock_mono_ms() >= c->contract_check.again_ms && fits_state(c)) {
 		c->contract_check.asking = true;
+		c->contract_check.asked_open = client_is_open(c);
 		chain_rpc_doubt(c->rpc);
-		chain_rpc_batch(c->rpc, questions(&c->config->contracts),
-				on_answers, c);
+		chain_rpc_each(c->rpc, questions(c), on_answers, c);
 	}
 	if (c->contract_check.good && seat != UINT32_MAX)
 		say_word(c, seat);

@@ -6,6 +6,7 @@
 #include "node/bridge/mainchain.h"
 
 #include "base/clock.h"
+#include "chain/abi.h"
 #include "chain/values.h"
 
 #define BEHIND	    3u	/* blocks; load-balanced EVM nodes differ */
@@ -15,7 +16,11 @@
  * finalised. */
 #define FINAL_WITHIN_MS (UINT64_C(48) * 3600 * 1000)
 
-enum { ASK_HEADER, ASK_TOTAL, ASK_SEQUENCE, ASK_STANDING };
+#define MICRO_TOKEN UINT64_C(1000000000000) /* base units */
+
+/* The vault's token balance, safety() and the gateway's counters follow, as far
+ * as they apply. */
+enum { ASK_HEADER, ASK_TOTAL, ASK_SEQUENCE, ASK_OPTIONAL };
 
 static json_t *header_question(uint64_t block)
 {
@@ -27,6 +32,60 @@ static bool read_hash(struct hash *out, const json_t *header)
 {
 	return json_read_data(out->b, HASH_BYTES,
 			      json_object_get(header, "hash"));
+}
+
+static json_t *tokens_question(const struct chain_contracts *contracts,
+			       const uint64_t *block)
+{
+	uint8_t data[ABI_SELECTOR_BYTES + EVM_WORD_BYTES];
+	struct writer w;
+
+	writer_init(&w, data, sizeof(data));
+	abi_write_selector(&w, "balanceOf(address)");
+	word_write_address(&w, &contracts->vault);
+	return client_question(NULL, &contracts->token,
+			       (struct bytes){data, sizeof(data)}, block);
+}
+
+/* Convert a balance to whole micro-tokens, and saturate at 64 bits. */
+static bool read_tokens(uint64_t *out, const json_t *answer)
+{
+	uint8_t word[EVM_WORD_BYTES];
+	unsigned __int128 units = 0;
+
+	if (!json_read_data(word, sizeof(word), answer))
+		return false;
+	for (size_t i = 0; i < sizeof(word); i++) {
+		units = units << 8 | word[i];
+		if (units / MICRO_TOKEN > UINT64_MAX) {
+			*out = UINT64_MAX;
+			return true;
+		}
+	}
+	*out = (uint64_t)(units / MICRO_TOKEN);
+	return true;
+}
+
+/* A revert does not fail the reading, because the check for missing events must
+ * go on: the token may be broken, and the block may precede an upgrade of the
+ * gateway. */
+static bool read_optional(struct reading *r, const json_t *answers, size_t *at)
+{
+	const json_t *answer;
+
+	if (r->has_tokens) {
+		answer = json_array_get(answers, (*at)++);
+		r->has_tokens = read_tokens(&r->tokens, answer);
+		if (chain_result_error(answer, NULL) == ERR_CHAIN_REFUSED)
+			return false;
+	}
+	if (r->has_safety) {
+		answer = json_array_get(answers, (*at)++);
+		r->has_safety = safety_read(&r->safety, answer);
+		if (chain_result_error(answer, NULL) == ERR_CHAIN_REFUSED)
+			return false;
+	}
+	return true;
 }
 
 static void enter(struct reading *r, enum reading_state state)
@@ -65,13 +124,15 @@ static void on_counts(void *context, enum err e, const json_t *answers,
 		      const char *data, const struct err_text *text)
 {
 	struct reading *r = &((struct chain_client *)context)->reading;
+	size_t at = ASK_OPTIONAL;
 
 	(void)data;
 	if (e != ERR_OK ||
 	    !read_hash(&r->hash, json_array_get(answers, ASK_HEADER)) ||
 	    !answer_u64(&r->total, json_array_get(answers, ASK_TOTAL)) ||
 	    !answer_u64(&r->deposits, json_array_get(answers, ASK_SEQUENCE)) ||
-	    !standing_read(&r->gateway, answers, ASK_STANDING)) {
+	    !read_optional(r, answers, &at) ||
+	    !standing_read(&r->gateway, answers, at)) {
 		fail(r, READING_NONE, e, answers, text);
 		return;
 	}
@@ -94,10 +155,24 @@ static void on_number(void *context, enum err e, const json_t *number,
 	}
 	if (r->block >= c->config->start_block + BEHIND)
 		r->block -= BEHIND;
+	/* Earlier counters may be those of a predecessor network. */
+	if (c->range.uncertain && r->block < c->range.owned_by)
+		r->block = c->range.owned_by;
 	questions = json_pack(
 		"[o,o,o]", header_question(r->block),
 		client_question_of(vault, "total()", &r->block),
 		client_question_of(vault, "nextSequence()", &r->block));
+	r->has_tokens = client_is_main(c);
+	if (r->has_tokens)
+		json_array_append_new(
+			questions,
+			tokens_question(&c->config->contracts, &r->block));
+	r->has_safety = c->head.version >= GATEWAY_SAFEGUARDS;
+	if (r->has_safety)
+		json_array_append_new(
+			questions,
+			client_question_of(&c->config->contracts.gateway,
+					   "safety()", &r->block));
 	standing_ask(questions, c, &r->block);
 	chain_rpc_each(c->rpc, questions, on_counts, c);
 }
@@ -107,10 +182,10 @@ static bool is_due(const struct chain_client *c)
 {
 	const struct reading *r = &c->reading;
 	uint64_t stagger_ms = c->config->stagger_ms;
-	bool idle =
-		r->calm &&
-		(!client_is_main(c) || r->total == client_state(c)->vault) &&
-		r->gateway.settled == c->head.at.settled;
+	bool idle = r->calm &&
+		    (!client_is_main(c) ||
+		     c->vault.expected == client_state(c)->vault) &&
+		    r->gateway.settled == c->head.at.settled;
 
 	return r->since_ms == 0 ||
 	       clock_mono_ms() >=
@@ -124,6 +199,10 @@ static void conclude(struct chain_client *c)
 {
 	struct reading *r = &c->reading;
 
+	if (r->gateway.has_terms && c->digests_from == 0)
+		c->digests_from = r->block;
+	if (client_is_main(c))
+		lost_deposits_compare(c, r);
 	r->calm = event_check_compare(c, r) &&
 		  (!client_is_main(c) || vault_check_compare(c, r));
 	enter(r, READING_NONE);
@@ -134,9 +213,13 @@ void reading_look(struct chain_client *c)
 	struct reading *r = &c->reading;
 	uint64_t waited_ms = clock_mono_ms() - r->since_ms;
 
+	/* The counters now belong to the network that took over. */
+	if (c->range.left_at != 0)
+		return;
 	switch (r->state) {
 	case READING_NONE:
-		if (!c->follower || !is_due(c))
+		if (!c->follower || !is_due(c) ||
+		    (c->range.uncertain && c->range.owned_by == 0))
 			return;
 		enter(r, READING_ASKING);
 		chain_rpc_call(c->rpc, "eth_blockNumber", json_array(),

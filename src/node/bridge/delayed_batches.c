@@ -19,12 +19,12 @@ static uint64_t epoch_of(const struct chain_task *t, const struct hash *held)
 	uint64_t epoch = client_state(t->client)->epoch;
 	struct hash digest;
 
-	for (; epoch > 0; epoch--) {
+	for (; epoch >= client_state(t->client)->first_epoch; epoch--) {
 		task_batch_digest(&digest, t, epoch);
 		if (hash_equal(&digest, held))
-			break;
+			return epoch;
 	}
-	return epoch;
+	return 0;
 }
 
 static void tell(struct chain_task *t)
@@ -59,6 +59,7 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	    !json_read_data(digest.b, HASH_BYTES, json_array_get(answers, 1)) ||
 	    (!t->lost && !task_is_wanted(t->client, t->kind, t->number)))
 		return;
+	t->hold.seen_ms = t->hold.asked_ms;
 	/* It may have been settled between the two calls. */
 	t->hold.until_s = hash_equal(&digest, &NONE) ? 0 : wait[1];
 	t->hold.ahead = wait[2] != 0;
@@ -96,13 +97,24 @@ static bool may_wait(const struct chain_task *t)
 		       : at->settled + at->held > at->next_nonce;
 }
 
+bool hold_is_known(struct chain_task *t)
+{
+	return head_is_seen(t->client, t->created_ms) &&
+	       (!may_wait(t) || t->hold.seen_ms != 0);
+}
+
 void hold_look(struct chain_task *t)
 {
 	struct chain_client *c = t->client;
 	uint64_t again_ms =
 		chain_rpc_pace(c->rpc, AGAIN_TURNS * c->config->stagger_ms);
 
+	if (t->kind == CHAIN_ROTATE) {
+		rotation_hold_look(t);
+		return;
+	}
 	if (!may_wait(t)) {
+		t->hold.seen_ms = 0;
 		t->hold.until_s = 0;
 		t->hold.ahead = false;
 		return;

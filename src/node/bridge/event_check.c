@@ -58,8 +58,7 @@ static uint64_t first_block(const struct chain_client *c, bool batch,
 	const struct chain_state *state = client_state(c);
 	const struct chain_batch *b =
 		governance_batch(g, state->id, state->settled - 1);
-	const struct chain_deposit *d =
-		governance_chain_deposit(g, state->next_deposit - 1);
+	const struct chain_deposit *d = deposit_last(c);
 	uint64_t from = c->mark;
 
 	if (c->whole != 0)
@@ -75,25 +74,31 @@ bool event_check_compare(struct chain_client *c, const struct reading *r)
 {
 	const struct chain_state *state = client_state(c);
 	uint64_t settled = count_settled(c, r->block);
-	uint64_t deposits = client_is_main(c) ? r->deposits : 0;
+	uint64_t deposits = client_is_main(c)
+				    ? chain_deposit_number(state, r->deposits)
+				    : 0;
+	bool rotation = theft_misses_events(c, r);
 	bool batch = r->gateway.settled >
 		     settled + reports_open(c, SEEN_BATCH, r->block);
+	/* Deposits that replace lost ones have no sighting yet. */
 	bool deposit =
-		deposits >
-		state->next_deposit + reports_open(c, SEEN_DEPOSIT, r->block);
+		!c->lost_deposits.found &&
+		deposits > state->next_deposit +
+				   reports_open(c, SEEN_DEPOSIT, r->block);
 
 	c->lost_nonce = r->gateway.next_nonce;
 	c->lost = is_settled_by(governance_batch(client_governance(c),
 						 state->id, c->lost_nonce),
 				r->block);
 	c->undone = r->gateway.settled < settled;
-	if ((batch || deposit) && !c->missing)
+	if ((batch || deposit || rotation) && !c->missing)
 		log_warn(CHAIN,
 			 "%s: the RPC endpoint omitted contract events; "
 			 "reading them again",
 			 c->name);
-	c->missing = batch || deposit;
-	if (r->gateway.settled > settled || deposits > state->next_deposit) {
+	c->missing = batch || deposit || rotation;
+	if (r->gateway.settled > settled || deposits > state->next_deposit ||
+	    rotation) {
 		reports_read_again(c, first_block(c, batch, deposit));
 		return false;
 	}

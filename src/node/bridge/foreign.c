@@ -29,34 +29,14 @@ struct bytes foreign_reason(uint8_t out[CHAIN_REASON_BYTES],
 	return (struct bytes){out, w.size};
 }
 
-static bool keys_still_count(const struct chain_client *c)
-{
-	struct chain_member then[LIMIT_VALIDATORS], now[LIMIT_VALIDATORS];
-	uint32_t had = gateway_members(c, c->foreign.epoch, then, NULL, NULL);
-	uint32_t has =
-		gateway_members(c, client_state(c)->epoch, now, NULL, NULL);
-	uint64_t total = 0, kept = 0;
-
-	for (uint32_t i = 0; i < has; i++) {
-		total += now[i].weight;
-		for (uint32_t k = 0; k < had; k++)
-			if (evm_address_equal(&now[i].address,
-					      &then[k].address))
-				kept += now[i].weight;
-	}
-	return kept * 3 > total * 2;
-}
-
 bool foreign_problem(const struct chain_client *c, struct err_text *text)
 {
-	if (c->foreign.epoch == 0 || !keys_still_count(c))
+	if (c->foreign.epoch == 0 || !keys_still_count(c, c->foreign.epoch))
 		return false;
 	err_set(text, ERR_CHAIN_CONTRACTS,
 		"the gateway accepted batch %" PRIu64
-		", which this network did not approve: the validators' "
-		"\"chain\" keys are stolen; guards must run \"chain stop "
-		"all\", and every validator must replace its key",
-		c->foreign.nonce);
+		", which this network did not approve: %s",
+		c->foreign.nonce, theft_advice(c));
 	return true;
 }
 
@@ -68,7 +48,7 @@ static void note(struct chain_client *c, uint64_t nonce, uint64_t epoch)
 	if (f->epoch != 0 && nonce <= f->nonce)
 		return;
 	f->nonce = nonce;
-	f->epoch = epoch;
+	f->epoch = theft_epoch_of_batch(c, nonce, epoch);
 	if (!foreign_problem(c, &text))
 		return;
 	log_error(CHAIN, "ALARM: %s: %s", c->name, text.text);
@@ -77,7 +57,32 @@ static void note(struct chain_client *c, uint64_t nonce, uint64_t epoch)
 
 void foreign_note(struct chain_client *c, uint64_t nonce)
 {
-	note(c, nonce, client_state(c)->epoch);
+	note(c, nonce, gateway_signing_epoch(c));
+}
+
+/* Return the gateway epoch whose keys signed a foreign chain batch of the
+ * state. While a rotation is delayed, that is the epoch before the state's. */
+static uint64_t epoch_of(const struct chain_client *c,
+			 const struct chain_batch *b)
+{
+	const struct governance *g = client_governance(c);
+	uint64_t epoch = governance_chain_epoch_at(g, b->chain, b->made_height);
+
+	if (gateway_signing_epoch(c) < epoch)
+		return gateway_signing_epoch(c);
+	if (!client_is_main(c) || b->settled.outcome == CHAIN_PENDING)
+		return epoch;
+	/* New signers always store an anchor, which dates their rotation. */
+	for (uint32_t i = governance_anchor_count(g); i-- > 0;) {
+		const struct chain_anchor *a = governance_anchor_at(g, i);
+
+		if (a->data.epoch < client_state(c)->first_epoch)
+			break;
+		if (a->settled.outcome == CHAIN_EXECUTED &&
+		    a->settled.block <= b->settled.block)
+			return a->data.epoch < epoch ? epoch - 1 : epoch;
+	}
+	return epoch;
 }
 
 /* A disconnected node considers itself in sync for a few seconds. */
@@ -98,21 +103,27 @@ void foreign_look(struct chain_client *c)
 				 .number = state->next_nonce},
 	};
 
+	if (!head_is_seen(c, 1))
+		return;
+	if (f->looked < state->first_nonce)
+		f->looked = state->first_nonce;
 	for (; f->looked < state->next_nonce; f->looked++) {
 		const struct chain_batch *b = governance_batch(
 			client_governance(c), state->id, f->looked);
 
 		if (b->foreign)
-			note(c, b->nonce,
-			     governance_chain_epoch_at(client_governance(c),
-						       b->chain,
-						       b->made_height));
+			note(c, b->nonce, epoch_of(c, b));
 	}
+	/* After a handover, the gateway's nonces are another network's. The
+	 * contract check finds that out. */
+	if (!log_range_is_certain(c) || c->contract_check.asking)
+		return;
 	if (f->used > state->next_nonce && foreign_is_sure(c, f->used_ms))
 		foreign_note(c, f->used - 1);
 	/* Do not wait for finality. If the block is reverted, the only cost is
 	 * that an unused nonce is cancelled. */
 	if (mainchain_protocol(c->main) >= PROTOCOL_FOREIGN_BATCHES &&
+	    !state->closing &&
 	    (f->used > state->next_nonce ||
 	     c->head.at.next_nonce > state->next_nonce))
 		reports_say(c, &taken);

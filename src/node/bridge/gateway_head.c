@@ -13,6 +13,7 @@
 #include <string.h>
 
 #define STANDING_WORDS 7u
+#define SAFETY_WORDS   4u
 #define IDLE_TURNS     8u /* times stagger_ms between polls, at most */
 
 /* --- Request and response --- */
@@ -66,7 +67,30 @@ bool standing_read(struct gateway_standing *out, const json_t *answers,
 	return true;
 }
 
+bool safety_read(struct gateway_safety *out, const json_t *answer)
+{
+	uint64_t word[SAFETY_WORDS];
+
+	if (!answer_words(word, SAFETY_WORDS, answer))
+		return false;
+	*out = (struct gateway_safety){
+		.frozen_since_s = word[0],
+		.handover_from_s = word[1],
+		.rotations_held = word[2],
+	};
+	return true;
+}
+
 /* --- State changes --- */
+
+/* Only a chain batch can upgrade the gateway. */
+uint64_t head_version(const struct chain_client *c)
+{
+	return c->head.version >= GATEWAY_SAFEGUARDS ||
+			       c->head.version_settled == c->head.at.settled
+		       ? c->head.version
+		       : 0;
+}
 
 const char *head_time_left(char out[SPAN_BYTES], const struct chain_client *c,
 			   uint64_t until_s)
@@ -75,7 +99,8 @@ const char *head_time_left(char out[SPAN_BYTES], const struct chain_client *c,
 		out, clock_span_ms(c->head.at.time_s * 1000, until_s * 1000));
 }
 
-bool head_recovery_problem(const struct chain_client *c, struct err_text *text)
+static bool recovery_problem(const struct chain_client *c,
+			     struct err_text *text)
 {
 	char span[SPAN_BYTES];
 
@@ -83,58 +108,160 @@ bool head_recovery_problem(const struct chain_client *c, struct err_text *text)
 		return false;
 	err_set(text, ERR_CHAIN_CONTRACTS,
 		"the recovery set has nominated new signers, who can take over "
-		"the gateway in %s; any chain batch or anchor accepted before "
-		"then cancels the recovery",
-		head_time_left(span, c, c->head.at.recovery_s));
+		"the gateway in %s; %s",
+		head_time_left(span, c, c->head.at.recovery_s),
+		c->head.safety.frozen_since_s != 0
+			? "the gateway is frozen, so only the guards can "
+			  "cancel "
+			  "the recovery"
+			: "any chain batch or anchor accepted before then "
+			  "cancels the recovery");
 	return true;
 }
 
-static void take(struct chain_client *c, const struct gateway_standing *now)
+static bool freeze_problem(const struct chain_client *c, struct err_text *text)
+{
+	if (c->head.safety.frozen_since_s == 0)
+		return false;
+	err_set(text, ERR_CHAIN_CONTRACTS,
+		"the guards have frozen the gateway: it executes no chain "
+		"batch "
+		"and stores no anchor until they lift the freeze or a recovery "
+		"is completed");
+	return true;
+}
+
+static bool handover_problem(const struct chain_client *c,
+			     struct err_text *text)
+{
+	char span[SPAN_BYTES];
+
+	if (c->head.safety.handover_from_s == 0)
+		return false;
+	err_set(text, ERR_CHAIN_CONTRACTS,
+		"a handover is pending: another network can take over the "
+		"gateway in %s, unless the guards stop it",
+		head_time_left(span, c, c->head.safety.handover_from_s));
+	return true;
+}
+
+bool head_problem(const struct chain_client *c, struct err_text *text)
+{
+	return recovery_problem(c, text) || freeze_problem(c, text) ||
+	       handover_problem(c, text);
+}
+
+static void alarm_for(const struct chain_client *c, const char *kind,
+		      const struct err_text *text)
+{
+	log_error(CHAIN, "ALARM: %s: %s", c->name, text->text);
+	client_alert(c, kind, 0);
+}
+
+static void take_safety(struct chain_client *c,
+			const struct gateway_safety *now)
+{
+	const struct gateway_safety before = c->head.safety;
+	struct err_text text;
+
+	c->head.safety = *now;
+	if (now->rotations_held != before.rotations_held ||
+	    now->frozen_since_s != before.frozen_since_s)
+		head_stir(c);
+	if (now->frozen_since_s != before.frozen_since_s) {
+		if (freeze_problem(c, &text))
+			alarm_for(c, "gateway-frozen", &text);
+		else
+			log_info(CHAIN, "%s: the gateway is no longer frozen",
+				 c->name);
+	}
+	if (now->handover_from_s == before.handover_from_s)
+		return;
+	/* A handover that has ended may have changed the binding. */
+	c->contract_check.again_ms = 0;
+	if (handover_problem(c, &text))
+		alarm_for(c, "handover-begun", &text);
+}
+
+static void take(struct chain_client *c, const struct gateway_standing *now,
+		 const struct gateway_safety *safety)
 {
 	const struct gateway_standing before = c->head.at;
 	struct err_text text;
 
 	c->head.at = *now;
 	c->head.seen_ms = clock_mono_ms();
+	take_safety(c, safety);
 	if (now->next_nonce != before.next_nonce ||
 	    now->epoch != before.epoch || now->settled != before.settled ||
 	    now->held != before.held)
 		head_stir(c);
-	/* The signers have changed: check them immediately. */
-	if (before.epoch != 0 && now->epoch != before.epoch)
+	/* The signers may have changed: check them immediately. A recovery
+	 * during a freeze can keep the epoch. */
+	if ((before.epoch != 0 && now->epoch != before.epoch) ||
+	    (before.recovery_s != 0 && now->recovery_s == 0))
 		c->contract_check.again_ms = 0;
-	if (now->recovery_s != before.recovery_s &&
-	    head_recovery_problem(c, &text)) {
-		log_error(CHAIN, "ALARM: %s: %s", c->name, text.text);
-		client_alert(c, "recovery-begun", 0);
-	}
+	if (now->recovery_s != before.recovery_s && recovery_problem(c, &text))
+		alarm_for(c, "recovery-begun", &text);
 	mainchain_look(c->main);
+}
+
+/* The version was requested before the counters, so it is at least as recent as
+ * the counters of the previous response. */
+static bool take_version(struct chain_client *c,
+			 const struct gateway_standing *now,
+			 const json_t *answer)
+{
+	uint64_t version = 1;
+
+	if (now->has_terms && !answer_u64(&version, answer))
+		return false;
+	/* An upgrade may have bound the gateway. */
+	if (c->head.version != 0 && version != c->head.version)
+		c->contract_check.again_ms = 0;
+	c->head.version = version;
+	c->head.version_settled = c->head.at.settled;
+	return true;
 }
 
 static void on_answers(void *context, enum err e, const json_t *answers,
 		       const char *data, const struct err_text *text)
 {
 	struct chain_client *c = context;
+	struct gateway_head *h = &c->head;
+	const json_t *safety_answer = json_array_get(answers, h->asks_version);
+	const size_t standing_at = (size_t)h->asks_version + h->asks_safety;
+	struct gateway_safety safety = {0};
 	struct gateway_standing now;
 
 	(void)data;
-	c->head.asking = false;
-	if (e == ERR_OK && standing_read(&now, answers, 0)) {
-		c->head.failures.count = 0;
-		take(c, &now);
+	h->asking = false;
+	if (e == ERR_OK && standing_read(&now, answers, standing_at) &&
+	    (!h->asks_version ||
+	     take_version(c, &now, json_array_get(answers, 0))) &&
+	    (h->version < GATEWAY_SAFEGUARDS ||
+	     safety_read(&safety, safety_answer))) {
+		h->failures.count = 0;
+		take(c, &now, &safety);
 		return;
 	}
-	failures_note(&c->head.failures, e, answers, text);
-	/* The block that upgraded the gateway has been reverted. */
-	if (e == ERR_OK && chain_result_error(json_array_get(answers, 0),
-					      NULL) == ERR_CHAIN_REVERTED)
-		c->head.at.has_terms = false;
+	failures_note(&h->failures, e, answers, text);
+	if (e != ERR_OK)
+		return;
+	/* The block that upgraded the gateway may have been reverted. */
+	if (chain_result_error(json_array_get(answers, standing_at), NULL) ==
+	    ERR_CHAIN_REVERTED)
+		h->at.has_terms = false;
+	if (h->asks_safety &&
+	    chain_result_error(safety_answer, NULL) == ERR_CHAIN_REVERTED)
+		h->version = 0;
 }
 
 /* --- Scheduling --- */
 
 static void ask_after(struct chain_client *c, uint64_t interval_ms)
 {
+	const struct evm_address *gateway = &c->config->contracts.gateway;
 	json_t *questions;
 
 	if (c->head.asking)
@@ -146,7 +273,18 @@ static void ask_after(struct chain_client *c, uint64_t interval_ms)
 	}
 	c->head.asking = true;
 	c->head.asked_ms = clock_mono_ms();
+	c->head.asks_version = head_version(c) == 0;
+	c->head.asks_safety =
+		c->head.asks_version || c->head.version >= GATEWAY_SAFEGUARDS;
 	questions = json_array();
+	if (c->head.asks_version)
+		json_array_append_new(
+			questions,
+			client_question_of(gateway, "version()", NULL));
+	if (c->head.asks_safety)
+		json_array_append_new(
+			questions,
+			client_question_of(gateway, "safety()", NULL));
 	standing_ask(questions, c, NULL);
 	chain_rpc_each(c->rpc, questions, on_answers, c);
 }

@@ -86,7 +86,7 @@ static bool take_anchor(struct key_proof *out, const struct governance *g,
 	const struct chain_anchor *a =
 		count ? governance_anchor_at(g, count - 1) : NULL;
 
-	if (!a || !a->certified)
+	if (!a || !a->certified || a->settled.outcome != CHAIN_PENDING)
 		return false;
 	chain_anchor_digest(&out->shown.struct_hash, NULL, &a->data);
 	return take(out, g, governance_main_chain(g)->id, a->data.epoch, wanted,
@@ -103,7 +103,11 @@ bool key_proof_find(struct key_proof *out, const struct chain_client *c,
 
 	chain_members_hash(&wanted, members,
 			   gateway_members(c, epoch, members, NULL, NULL));
-	if (take_rotation(out, g, state->id, epoch, &wanted) ||
+	if (take_rotation(out, g, state->id, epoch, &wanted))
+		return true;
+	/* Anchors are signed for the main chain's gateway. If its domain is
+	 * salted, only a gateway that knows the salt can verify them. */
+	if ((!governance_main_chain(g)->salted || binding_is_ours(c)) &&
 	    take_anchor(out, g, &wanted))
 		return true;
 	for (uint64_t n = state->settled; n < state->next_nonce; n++)

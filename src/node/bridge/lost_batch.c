@@ -88,7 +88,8 @@ static void name_digest(struct chain_task *t)
 	const struct chain_state *c = client_state(t->client);
 	struct hash *digest = &t->lost->signatures.digest, domain;
 
-	chain_domain(&domain, c->id, &c->contracts.gateway);
+	governance_chain_domain(client_governance(t->client), &domain, c->id,
+				t->lost->epoch);
 	if (t->kind == CHAIN_CANCEL)
 		chain_cancel_digest(digest, &domain, t->lost->epoch, t->number);
 	else
@@ -205,8 +206,14 @@ void lost_batches_sign(struct chain_client *c)
 				    &p.chain_sign.digest))
 		return;
 	b = governance_batch(g, c->config->chain_id, nonce);
-	place = gateway_place(c, epoch, secret_key_public(c->main->node->key),
-			      evm_key_address(c->main->key));
+	/* A quorum of these signatures declares an executed or failed chain
+	 * batch lost. That is true only if the gateway can no longer accept it.
+	 */
+	if (kind == CHAIN_CANCEL && !b->foreign &&
+	    b->settled.outcome != CHAIN_CANCELLED &&
+	    c->head.at.time_s <= b->deadline_s)
+		return;
+	place = chain_keys_place(c, epoch);
 	if (place == UINT32_MAX ||
 	    (b->epoch == epoch &&
 	     chain_has_signed(kind == CHAIN_CANCEL ? &b->cancel
@@ -216,7 +223,8 @@ void lost_batches_sign(struct chain_client *c)
 	p.chain_sign.chain = c->config->chain_id;
 	p.chain_sign.kind = kind;
 	p.chain_sign.number = nonce;
-	evm_sign(&p.chain_sign.signature, c->main->key, &p.chain_sign.digest);
+	chain_keys_sign(&p.chain_sign.signature, c, epoch,
+			&p.chain_sign.digest);
 	mainchain_say(c->main, &p);
 }
 

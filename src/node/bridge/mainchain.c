@@ -33,6 +33,30 @@ void mainchain_look(struct mainchain *m)
 	mainchain_look_at(m, clock_mono_ms());
 }
 
+/* Drop everything that this node knows about the contracts of a chain that has
+ * closed, because the chain can open again with others. */
+static void forget_contracts(struct chain_client *c)
+{
+	log_info(CHAIN, "%s is closed", c->name);
+	reports_free(c);
+	chain_follower_close(&c->follower);
+	tasks_free(c);
+	chain_rpc_forget(c->rpc, c);
+	log_range_forget(c);
+	c->contract_check = (struct contract_check){0};
+	c->head = (struct gateway_head){0};
+	c->theft = (struct theft_watch){0};
+	c->lost_deposits = (struct lost_deposits){0};
+	c->range = (struct log_range){0};
+	c->reading = (struct reading){0};
+	c->bygone = (struct bygone){0};
+	c->foreign = (struct foreign){0};
+	c->vault = (struct vault_check){0};
+	c->handed = c->aim = c->mark = c->whole = 0;
+	c->upgraded = c->digests_from = c->certified_cancel = 0;
+	c->missing = c->undone = c->lost = false;
+}
+
 static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 {
 	struct mainchain *m = w->data;
@@ -40,19 +64,24 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 	(void)loop;
 	(void)events;
 	m->look_ms = UINT64_MAX;
+	chain_keys_poll(m);
 	/* An old state would have this validator say what is long settled. */
 	for (unsigned i = 0; sync_is_current(m->node) && i < m->count; i++) {
 		struct chain_client *c = &m->clients[i];
 
+		if (c->contract_check.was_open && !client_is_open(c))
+			forget_contracts(c);
 		rotations_sign(c);
 		contract_check_look(c);
 		if (!c->contract_check.good)
 			continue;
-		if (client_state(c) && client_state(c)->open) {
+		if (client_is_open(c)) {
 			head_look(c);
 			tasks_look(c);
+			lost_deposits_look(c);
 			reports_look(c);
 			foreign_look(c);
+			theft_look(c);
 			reading_look(c);
 		}
 		client_tell(c);
@@ -76,6 +105,13 @@ const struct governance *client_governance(const struct chain_client *c)
 const struct chain_state *client_state(const struct chain_client *c)
 {
 	return governance_chain(client_governance(c), c->config->chain_id);
+}
+
+bool client_is_open(const struct chain_client *c)
+{
+	const struct chain_state *state = client_state(c);
+
+	return state && state->open;
 }
 
 bool client_is_main(const struct chain_client *c)
@@ -234,6 +270,7 @@ enum err mainchain_open(struct node *n, struct err_text *text)
 	m->timer.data = m;
 	m->own_txs = n->own_txs;
 	e = open_own_key(n, &m->key, SIGNER_KEY, text);
+	chain_keys_open(m);
 	for (unsigned i = 0; e == ERR_OK && i < c->main_chain_count; i++)
 		e = open_client(m, c->main_chain[i], text);
 	if (e == ERR_OK)
@@ -264,6 +301,7 @@ void mainchain_free(struct node *n)
 	ev_timer_stop(n->loop, &m->timer);
 	for (unsigned i = 0; i < m->count; i++)
 		close_client(&m->clients[i]);
+	chain_keys_free(m);
 	evm_key_free(&m->key);
 	free(m);
 	n->mainchain = NULL;

@@ -14,9 +14,13 @@
 #include "config/config_chain.h"
 #include "governance/payload.h"
 #include "node/bridge/bridge.h"
+#include "node/bridge/chain_keys.h"
 #include "node/bridge/shared_reads.h"
 #include "node/mempool/own_txs.h"
 #include "node/state.h"
+
+/* The first gateway version with bindings, freezes and delayed rotations. */
+#define GATEWAY_SAFEGUARDS 3u
 
 struct chain_client;
 
@@ -29,6 +33,28 @@ struct contract_check {
 	uint64_t epoch;		 /* the gateway's, as it said then; 0: not */
 	uint32_t members;	 /* when it was last looked at */
 	struct err_text problem; /* empty: none is known */
+	bool is_mismatch; /* `problem` is about the contracts themselves */
+	bool was_open;	  /* the chain, at the last pass */
+	bool asked_open;  /* the chain, when the request was sent */
+	bool payer_has_code;
+	bool safe_known;
+	struct evm_address safe; /* zeros: an ordinary treasury */
+};
+
+/* The network to which a gateway belongs. All zeros if it is not bound. */
+struct gateway_binding {
+	struct hash network;
+	bool salted;
+	uint64_t first_nonce;
+	uint64_t first_sequence;
+	uint64_t first_total;
+};
+
+/* The result of safety(). All zeros before gateway version 3. */
+struct gateway_safety {
+	uint64_t frozen_since_s;
+	uint64_t handover_from_s;
+	uint64_t rotations_held; /* number of RotationHeld events so far */
 };
 
 /* Looks that got no answer, in a row. */
@@ -52,6 +78,10 @@ struct gateway_standing {
 /* The gateway as of the latest block. Times are monotonic; 0: never. */
 struct gateway_head {
 	struct gateway_standing at;
+	struct gateway_safety safety;
+	uint64_t version;	  /* 0: not read yet */
+	uint64_t version_settled; /* `at.settled` before `version` was read */
+	bool asks_version, asks_safety; /* parts of the current request */
 	bool asking;
 	uint64_t asked_ms;
 	uint64_t seen_ms;
@@ -72,7 +102,11 @@ struct reading {
 	struct hash hash;
 	struct gateway_standing gateway;
 	uint64_t total, deposits; /* of the vault */
-	bool calm;		  /* the last one agreed with the state */
+	bool has_tokens;	  /* the token returned the vault's balance */
+	uint64_t tokens;	  /* that balance, in micro-tokens */
+	bool has_safety;
+	struct gateway_safety safety;
+	bool calm; /* the last one agreed with the state */
 	struct failures failures;
 };
 
@@ -87,6 +121,64 @@ struct vault_check {
 	bool known; /* the main chain's: `equal` and `total` say something */
 	bool equal;
 	uint64_t total; /* what the contract said last */
+	bool has_tokens;
+	uint64_t tokens;    /* the vault's token balance, in micro-tokens */
+	uint64_t expected;  /* the ledger's balance as of the same block */
+	int64_t correction; /* the ledger's correction at the comparison */
+};
+
+/* Settled deposits that the chain no longer has. */
+struct lost_deposits {
+	bool found;
+	uint64_t number; /* of the first, in the ledger */
+	uint64_t block;	 /* at which this node found the loss */
+	uint64_t shift;	 /* with which the sightings were numbered */
+};
+
+/* A forged rotation or cancellation. See `struct foreign` for chain batches. */
+struct forgery {
+	uint64_t epoch; /* whose keys signed it; 0: there is none */
+	uint64_t block;
+	uint64_t seen_ms; /* wall clock */
+	bool is_rotation;
+	uint64_t number;     /* next gateway epoch, or nonce */
+	struct hash signers; /* of a rotation */
+	bool reported;
+};
+
+struct theft_watch {
+	struct forgery forgery;
+	/* A rotation that the state did not know when its event arrived. */
+	struct forgery suspect;
+	/* The gateway's signers, as the contract check last read them. */
+	struct {
+		uint64_t epoch;
+		struct hash hash;
+		uint64_t seen_ms; /* wall clock, of the first reading */
+		unsigned readings;
+		bool foreign;
+	} signers;
+	/* The last Rotated event. */
+	struct {
+		uint64_t block, epoch;
+		uint64_t used; /* earlier events name nonces below this */
+	} rotated;
+	/* RotationHeld events: the gateway's count as of `block`, and the
+	 * number received for later blocks, the last of them in `last_block`.
+	 */
+	struct {
+		uint64_t block, count, received, last_block;
+	} held;
+};
+
+/* Where this network's events begin and end in the contracts' logs. */
+struct log_range {
+	/* Events may belong to a predecessor until the follower has reached
+	 * `owned_by`, a block at which the gateway was bound to this network.
+	 */
+	bool uncertain;
+	uint64_t owned_by; /* 0: not known yet */
+	uint64_t left_at;  /* block of the handover to another network, or 0 */
 };
 
 /* Chain batches that the network did not decide. */
@@ -98,10 +190,11 @@ struct foreign {
 	uint64_t epoch;	  /* and whose keys signed it; 0: there is none */
 };
 
-/* A nonce that the gateway has taken. */
+/* A nonce that the gateway has taken, or a rotation that it delays. */
 struct hold {
 	bool asking;
 	uint64_t asked_ms;
+	uint64_t seen_ms; /* when the last answered request was sent */
 	bool ahead;	  /* before its turn */
 	uint64_t until_s; /* by the chain's clock; 0: it is not held */
 	uint64_t epoch;	  /* in which it came; 0: another chain batch did */
@@ -186,7 +279,10 @@ struct chain_task {
 	struct hold hold;
 	struct proxy_check proxies;
 	struct size_check size;
-	bool objects; /* this validator wants it cancelled */
+	bool objects;	    /* this validator wants it cancelled */
+	bool requires_true; /* a call needs gateway version 3 */
+	uint64_t created_ms;
+	uint64_t mined_ms; /* when this node saw its transaction mined, or 0 */
 	enum relay_step step;
 	enum relay_state state;
 	uint64_t since_ms; /* when it could have been sent first; 0: never */
@@ -208,7 +304,11 @@ struct chain_client {
 	struct chain_follower *follower; /* and the chain is open */
 	struct err_text unsent; /* why there is no sender; empty: no problem */
 	struct contract_check contract_check;
+	struct gateway_binding binding;
 	struct gateway_head head;
+	struct theft_watch theft;
+	struct lost_deposits lost_deposits;
+	struct log_range range;
 	struct reading reading;
 	struct bygone bygone;
 	struct foreign foreign;
@@ -227,9 +327,11 @@ struct chain_client {
 	struct {
 		uint64_t block, index;
 	} read_back;	   /* effects up to this log are looked at */
-	uint64_t upgraded; /* the last block that changed the gateway's code */
-	bool undone;	   /* the gateway has settled less than the state */
-	bool lost;	   /* chain batches that were final are not there */
+	uint64_t upgraded; /* the last block that may have replaced version 1 */
+	uint64_t digests_from; /* a block with a later version; 0: none known */
+	uint64_t certified_cancel; /* 1 + nonce of the last such event */
+	bool undone;	     /* the gateway has settled less than the state */
+	bool lost;	     /* chain batches that were final are not there */
 	uint64_t lost_nonce; /* the first of them */
 	uint64_t trouble_ms; /* since when; 0: all is well */
 	enum client_trouble { TROUBLE_NONE, TROUBLE_MONEY, TROUBLE_CHAIN } told;
@@ -239,6 +341,7 @@ struct chain_client {
 struct mainchain {
 	struct node *node;
 	struct evm_key *key;	 /* signs certificates; NULL: an observer */
+	struct chain_keys *keys; /* retired keys; NULL without `key` */
 	struct own_txs *own_txs; /* the node's */
 	struct chain_client clients[CONFIG_CHAINS_MAX];
 	unsigned count;
@@ -254,6 +357,7 @@ void mainchain_look_at(struct mainchain *m, uint64_t mono_ms);
 const struct governance *client_governance(const struct chain_client *c);
 /* NULL: the network does not know it. */
 const struct chain_state *client_state(const struct chain_client *c);
+bool client_is_open(const struct chain_client *c);
 bool client_is_main(const struct chain_client *c);
 /* The version of the protocol that is in force. */
 uint32_t mainchain_protocol(const struct mainchain *m);
@@ -291,6 +395,11 @@ void client_ask(struct chain_client *c, json_t *question, chain_rpc_done *done,
 bool answer_u64(uint64_t *out, const json_t *word);
 /* The same of exactly so many, 8 at most. */
 bool answer_words(uint64_t *out, size_t count, const json_t *words);
+/* Whether `log` is that event of the gateway, with `topics` topics. */
+bool client_log_is(const struct chain_client *c, const struct chain_log *log,
+		   const char *signature, unsigned topics);
+/* The number in topic `index`; UINT64_MAX if it exceeds 64 bits. */
+uint64_t log_topic_u64(const struct chain_log *log, unsigned index);
 /* Between two looks while something is waited for. */
 uint64_t client_poll_ms(const struct chain_client *c);
 /* Between two looks at what has not changed since then, within the budget. */
@@ -320,11 +429,120 @@ bool head_is_seen(struct chain_client *c, uint64_t since_ms);
 /* Until that time of the chain's clock, in words. Returns `out`. */
 const char *head_time_left(char out[SPAN_BYTES], const struct chain_client *c,
 			   uint64_t until_s);
-bool head_recovery_problem(const struct chain_client *c, struct err_text *text);
+/* The gateway's version, or 0 if a chain batch may have changed it since it was
+ * read. */
+uint64_t head_version(const struct chain_client *c);
+bool safety_read(struct gateway_safety *out, const json_t *answer);
+/* Whether the gateway is frozen, or a recovery or a handover is pending. */
+bool head_problem(const struct chain_client *c, struct err_text *text);
 
 /* --- delayed_batches.c --- */
 
 void hold_look(struct chain_task *t);
+/* Whether t->hold reflects the gateway as of the task's creation or later. */
+bool hold_is_known(struct chain_task *t);
+
+/* --- delayed_rotations.c --- */
+
+/* As hold_look(), for a rotation. */
+void rotation_hold_look(struct chain_task *t);
+/* The call of completeRotation(), in the arena. */
+struct bytes rotation_completion(const struct chain_task *t,
+				 struct arena *arena);
+/* When the delay of this network's rotation ends; 0 if none is delayed. */
+uint64_t rotation_delayed_until_s(const struct chain_client *c);
+
+/* --- cancellations.c --- */
+
+/* Whether a chain batch is being cancelled only because of its deadline, which
+ * does not apply if the gateway has already delayed it. */
+bool batch_may_outlive_deadline(const struct chain_client *c,
+				const struct chain_batch *b);
+/* Whether this validator should sign the cancellation of the chain batch of a
+ * CHAIN_BATCH task, although the state does not require it. */
+bool cancellation_is_needed(const struct chain_task *t);
+/* Whether this validator withholds its signature from a CHAIN_CANCEL task. */
+bool cancellation_is_withheld(struct chain_task *t);
+
+/* --- binding.c --- */
+
+bool binding_read(struct gateway_binding *out, const json_t *answer);
+/* Check that c->binding belongs to this network and matches the state. */
+enum err binding_check(const struct chain_client *c,
+		       struct err_text *text) MUST_USE;
+/* Check that a gateway with these counters starts where the state expects. */
+enum err binding_check_unused(const struct chain_client *c, uint64_t epoch,
+			      uint64_t next_nonce, uint64_t last_anchor,
+			      struct err_text *text) MUST_USE;
+/* Whether the gateway can verify a signature that is salted with this network's
+ * genesis hash. */
+bool binding_is_ours(const struct chain_client *c);
+
+/* --- theft.c --- */
+
+/* The contract check has read these signers from an open chain's gateway. */
+void theft_note_signers(struct chain_client *c, uint64_t epoch,
+			const struct hash *signers);
+/* Whether the state has exactly these signers for that gateway epoch. */
+bool signers_are_ours(const struct chain_client *c, uint64_t epoch,
+		      const struct hash *signers);
+void theft_on_log(struct chain_client *c, const struct chain_log *log);
+/* The gateway accepted a cancellation that this network did not certify. */
+void theft_note_cancellation(struct chain_client *c, uint64_t nonce,
+			     uint64_t block);
+/* Whether RotationHeld events are missing as of a finalised reading. */
+bool theft_misses_events(struct chain_client *c, const struct reading *r);
+void theft_look(struct chain_client *c);
+/* Whether stolen keys can control the gateway, by any evidence but anchors. */
+bool theft_problem(const struct chain_client *c, struct err_text *text);
+/* The end of every message about a theft: its cause and the next steps. */
+const char *theft_advice(const struct chain_client *c);
+/* The first block that a restarted node needs to detect the forgery again;
+ * UINT64_MAX if there is none. */
+uint64_t theft_first_block(const struct chain_client *c);
+/* Correct the gateway `epoch` to which a foreign chain batch is attributed, if
+ * the logs show that the chain batch preceded a rotation. */
+uint64_t theft_epoch_of_batch(const struct chain_client *c, uint64_t nonce,
+			      uint64_t epoch);
+/* The gateway's epoch, but no later than the state's. */
+uint64_t gateway_signing_epoch(const struct chain_client *c);
+/* Whether the keys of that gateway epoch are enough for a certificate now. */
+bool keys_still_count(const struct chain_client *c, uint64_t epoch);
+
+/* --- lost_deposits.c --- */
+
+/* Convert the vault's sequence number in `r` into the ledger's deposit number.
+ * Returns false if the ledger has already settled that sequence number, and
+ * notes a loss if it settled a different deposit. */
+bool deposit_renumber(struct chain_client *c, struct payload_chain_report *r);
+/* Compare the ledger with the vault's next sequence number in a reading. */
+void lost_deposits_compare(struct chain_client *c, const struct reading *r);
+/* The last settled deposit that is not lost; NULL if there is none. */
+const struct chain_deposit *deposit_last(const struct chain_client *c);
+void lost_deposits_look(struct chain_client *c);
+bool lost_deposits_problem(const struct chain_client *c, struct err_text *text);
+
+/* --- log_range.c --- */
+
+/* Choose the block from which to read logs after a start. */
+void log_range_begin(struct chain_client *c);
+/* Returns true if `log` hands the gateway over to this network, so that all
+ * earlier logs belong to a predecessor. */
+bool log_range_on_log(struct chain_client *c, const struct chain_log *log);
+/* Whether the logs received so far are known to belong to this network. */
+bool log_range_is_certain(struct chain_client *c);
+/* Store `block` as the start for the next run, unless that was done recently.
+ */
+void log_range_save(struct chain_client *c, uint64_t block);
+/* Remove the stored start, because the chain has closed. */
+void log_range_forget(const struct chain_client *c);
+
+/* --- deposit_check.c --- */
+
+/* Whether unbacked stake can withdraw what other accounts deposit. */
+bool unbacked_problem(const struct chain_client *c, struct err_text *text);
+/* Whether a deposit would be unsafe now. */
+bool deposits_refused(const struct chain_client *c, struct err_text *text);
 
 /* --- proxy_check.c --- */
 
@@ -516,6 +734,13 @@ bool reading_problem(const struct chain_client *c, struct err_text *text);
 bool event_check_compare(struct chain_client *c, const struct reading *r);
 /* and then, has the same sum. */
 bool vault_check_compare(struct chain_client *c, const struct reading *r);
+/* Whether the vault is known to differ from the ledger. */
+bool vault_differs(const struct chain_client *c);
+/* The action that removes that difference. Returns false if none is needed, or
+ * the protocol version has none. */
+bool vault_reconcile_action(char out[ADMIN_RECONCILE_BYTES],
+			    const struct chain_client *c);
+bool vault_problem(const struct chain_client *c, struct err_text *text);
 
 /* --- effect_check.c --- */
 
@@ -537,6 +762,8 @@ uint64_t reports_open(const struct chain_client *c, enum chain_seen kind,
 		      uint64_t block);
 /* Unless that was done a moment ago. */
 void reports_read_again(struct chain_client *c, uint64_t from);
+/* Whether the gateway has an anchor that this network did not create. */
+bool reports_forged_anchor(const struct chain_client *c, struct err_text *text);
 bool reports_problem(const struct chain_client *c, struct err_text *text);
 void reports_free(struct chain_client *c);
 

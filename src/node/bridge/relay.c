@@ -13,10 +13,12 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "chain/abi.h"
 #include "chain/values.h"
 #include "node/bridge/turns.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
 #define CALL_BYTES   (512u * 1024u)
 #define REFUSALS_MAX 3u	   /* turns that a chain batch waits which would fail */
@@ -81,9 +83,16 @@ static bool misses_lost(const struct chain_client *c)
  * others its members comes before all that these have signed. */
 static bool is_next(const struct chain_task *t)
 {
+	const bool frozen = t->client->head.safety.frozen_since_s != 0;
+
 	if (t->step == RELAY_HELD)
-		return t->hold.epoch != 0 &&
+		return t->hold.epoch != 0 && !frozen &&
 		       t->client->head.at.time_s >= t->hold.until_s;
+	/* Past its deadline, a chain batch is of use only if it is delayed. */
+	if (t->kind == CHAIN_BATCH && !t->lost && task_batch(t)->cancelling)
+		return false;
+	if (t->client->theft.signers.foreign)
+		return false;
 	/* A lost chain batch was delivered once, so its certificate may fit. */
 	if ((t->size.too_large && !t->lost) ||
 	    task_epoch(t) != t->client->head.at.epoch)
@@ -91,7 +100,7 @@ static bool is_next(const struct chain_task *t)
 	if (t->kind == CHAIN_ROTATE)
 		return !misses_lost(t->client) &&
 		       key_proof_is_ready(t->client, t->number);
-	return t->kind == CHAIN_ANCHOR || relay_has_turn(t);
+	return t->kind == CHAIN_ANCHOR ? !frozen : relay_has_turn(t);
 }
 
 /* --- One try --- */
@@ -147,7 +156,10 @@ static void send(struct chain_task *t)
 	if (data.data) {
 		log_info(CHAIN, "chain %" PRIu64 ": %s %s %" PRIu64,
 			 c->config->chain_id,
-			 t->step == RELAY_QUEUE ? "queueing" : "sending",
+			 t->step == RELAY_QUEUE ? "queueing"
+			 : t->step == RELAY_HELD && t->kind == CHAIN_ROTATE
+				 ? "completing"
+				 : "sending",
 			 kind_text(t), t->number);
 		set_state(t, RELAY_SENDING);
 		head_stir(c);
@@ -189,6 +201,35 @@ static void keep_trying(struct chain_task *t, uint64_t until_s)
 	try_later(t);
 }
 
+/* Explain why the gateway would reject the call. */
+static void describe_revert(struct chain_task *t, const char *data)
+{
+	struct contract_check *check = &t->client->contract_check;
+	json_t *value = json_string(data ? data : "0x");
+	struct bytes raw;
+	struct reader r;
+
+	dry_run_describe(&t->problem, data);
+	if (json_read_bytes(&raw, value)) {
+		if (abi_begin(&r, raw, "WaitsFor(uint64)"))
+			err_set(&t->problem, ERR_NOT_READY,
+				"waiting for delayed batch %" PRIu64
+				", because batches that call the gateway are "
+				"executed in order",
+				word_read_u64(&r));
+		/* Gateway version 2 delayed it, so its deadline still applies.
+		 */
+		if (abi_begin(&r, raw, "DeadlinePassed(uint64)") &&
+		    t->step == RELAY_HELD)
+			t->objects = true;
+		if (abi_begin(&r, raw, "RelayerHasCode()") &&
+		    !check->payer_has_code)
+			check->again_ms = 0;
+		free((void *)(uintptr_t)raw.data);
+	}
+	json_decref(value);
+}
+
 static void on_call(void *context, enum err e, const json_t *result,
 		    const char *data, const struct err_text *text)
 {
@@ -209,7 +250,7 @@ static void on_call(void *context, enum err e, const json_t *result,
 	if (e == ERR_CHAIN_REVERTED)
 		chain_rpc_doubt(t->client->rpc);
 	if (e == ERR_CHAIN_REVERTED)
-		dry_run_describe(&t->problem, data);
+		describe_revert(t, data);
 	else
 		t->problem = *text;
 	if (e != ERR_OK)
@@ -251,6 +292,20 @@ static void take_turn(struct chain_task *t)
 
 /* --- What was sent --- */
 
+/* Whether the guards stopped this node's rotation before the node saw it
+ * pending. It must then be submitted again. */
+static bool rotation_was_stopped(struct chain_task *t)
+{
+	if (t->kind != CHAIN_ROTATE || t->step != RELAY_CERTIFICATE)
+		return false;
+	if (t->mined_ms == 0) {
+		t->mined_ms = clock_mono_ms();
+		head_stir(t->client);
+	}
+	return t->hold.seen_ms > t->mined_ms &&
+	       t->client->head.seen_ms > t->mined_ms;
+}
+
 static void watch(struct chain_task *t)
 {
 	struct chain_sent_info info;
@@ -272,7 +327,7 @@ static void watch(struct chain_task *t)
 			break;
 		return;
 	case CHAIN_SENT_MINED: /* The gateway was asked before that. */
-		if (t->step == RELAY_QUEUE)
+		if (t->step == RELAY_QUEUE || rotation_was_stopped(t))
 			break;
 		return;
 	case CHAIN_SENT_REVERTED:
@@ -342,7 +397,7 @@ static void begin_anew(struct chain_task *t, enum relay_step step)
 void relay_look(struct chain_task *t)
 {
 	struct chain_client *c = t->client;
-	bool held = t->kind == CHAIN_BATCH && t->hold.until_s != 0;
+	bool held = t->kind != CHAIN_CANCEL && t->hold.until_s != 0;
 
 	/* What was sent has the certificate of members who are gone. */
 	if (t->epoch != task_epoch(t))
@@ -354,6 +409,9 @@ void relay_look(struct chain_task *t)
 		stop_sending(t);
 		return;
 	}
+	/* Another relayer may have submitted the rotation already. */
+	if (t->kind == CHAIN_ROTATE && t->hold.asking)
+		return;
 	if (held != (t->step == RELAY_HELD) ||
 	    (t->proxies.differs && t->state != RELAY_WAITING))
 		begin_anew(t, held ? RELAY_HELD : RELAY_CERTIFICATE);

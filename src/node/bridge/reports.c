@@ -10,6 +10,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/protocol.h"
+#include "chain/abi.h"
 #include "chain/values.h"
 #include "governance/records/retired.h"
 #include "node/bridge/effects.h"
@@ -19,23 +20,31 @@
 #include <string.h>
 #include <utlist.h>
 
-#define MARK_AFTER_MS 30000u /* more often would be a strain on the disk */
 #define ASK_AGAIN_MS  1000u
 #define ASK_SELDOM_MS 60000u
 #define IDLE_POLLS    32u /* a minute, as a chain is configured by default */
 #define BEHIND_TURNS  40u /* times stagger_ms, to read what is final */
 #define AT_ONCE	      64u /* the oldest are settled first */
 #define READ_AGAIN_MS 30000u
+#define FEE_TURNS     2u /* times stagger_ms, for reports with a fee to settle */
 #define DIGEST_TOPICS 3u /* of a Settled that names one */
 
 struct sighting {
 	struct chain_client *client;
 	struct payload_chain_report report; /* its reason lends from below */
 	uint8_t reason[CHAIN_REASON_BYTES];
-	struct hash
-		digest; /* of a chain batch, until it is found ours; or zeros */
-	bool nameless;	/* its event has no digest, and none is known yet */
-	uint64_t index; /* of that event, in its block */
+	struct hash digest; /* of a chain batch, if `has_digest` */
+	bool has_digest;
+	bool is_ours;  /* the chain batch has been identified as the state's */
+	bool nameless; /* its event has no digest, and none is known yet */
+	/* Who cancelled a chain batch that the state is not cancelling. */
+	enum canceller {
+		CANCELLER_UNKNOWN,
+		CANCELLER_GUARDS,
+		CANCELLER_CERTIFICATE,
+		CANCELLER_NOTED,
+	} canceller;
+	uint64_t index;			 /* of that event, in its block */
 	uint64_t released;		 /* stake, by that chain batch */
 	uint64_t seen_ms;		 /* time of the day */
 	struct failures failures;	 /* to get its receipt */
@@ -117,8 +126,9 @@ static bool may_lack_digest(const struct sighting *s)
 {
 	struct chain_client *c = s->client;
 
-	return (head_is_seen(c, 1) && !c->head.at.has_terms) ||
-	       s->report.block <= c->upgraded;
+	return !client_state(c)->salted &&
+	       ((head_is_seen(c, 1) && !c->head.at.has_terms) ||
+		s->report.block <= c->upgraded);
 }
 
 /* The gateway's event is of a nonce; was it our chain batch that had it? */
@@ -129,12 +139,33 @@ static bool is_ours(struct sighting *s)
 	const struct chain_batch *b =
 		governance_batch(g, s->report.chain, s->report.number);
 
-	if (!b || b->foreign || s->nameless ||
-	    (!hash_equal(&s->digest, &NONE) &&
-	     !governance_batch_is(g, b, &s->digest)))
+	if (!b || b->foreign || s->nameless)
 		return false;
-	s->digest = NONE;
-	return true;
+	/* The digest is zero only if a nonce was cancelled before its chain
+	 * batch reached the gateway. */
+	if (!s->is_ours)
+		s->is_ours = !s->has_digest ||
+			     (hash_equal(&s->digest, &NONE)
+				      ? s->report.outcome == CHAIN_CANCELLED
+				      : governance_batch_is(g, b, &s->digest));
+	return s->is_ours;
+}
+
+/* Whether the gateway cancelled a chain batch that the state is not cancelling,
+ * and it is still unknown who did. */
+static bool is_suspect_cancellation(const struct sighting *s)
+{
+	const struct chain_batch *b;
+
+	if (s->report.kind != SEEN_BATCH ||
+	    s->report.outcome != CHAIN_CANCELLED ||
+	    s->canceller == CANCELLER_GUARDS || s->canceller == CANCELLER_NOTED)
+		return false;
+	b = governance_batch(client_governance(s->client), s->report.chain,
+			     s->report.number);
+	return b && !b->cancelling && !b->cancel_certified &&
+	       b->settled.outcome != CHAIN_LOST &&
+	       b->nonce >= client_state(s->client)->first_nonce;
 }
 
 static bool is_our_anchor(const struct sighting *s)
@@ -202,24 +233,47 @@ static void read_back(struct sighting *s)
 	effect_check_begin(c, &s->report);
 }
 
-static bool is_upgrade(const struct chain_client *c,
-		       const struct chain_log *log)
+/* Track the last block that may have replaced gateway version 1. A later
+ * upgrade is no excuse for a missing digest. */
+static void note_version(struct chain_client *c, const struct chain_log *log)
 {
-	static const char UPGRADED[] = "Upgraded(address)";
-	struct hash topic;
+	if (c->digests_from == 0 &&
+	    (client_log_is(c, log, "Settled(uint64,bytes32,uint8,bytes)", 3) ||
+	     client_log_is(c, log, "Held(uint64,bytes32,uint64)", 3) ||
+	     client_log_is(c, log, "TermsSet(" CHAIN_TERMS_TYPE ")", 1)))
+		c->digests_from = log->block;
+	if (client_log_is(c, log, "Upgraded(address)", 2) &&
+	    (c->digests_from == 0 || c->digests_from >= log->block))
+		c->upgraded = log->block;
+}
 
-	keccak256(&topic, UPGRADED, strlen(UPGRADED));
-	return log->topic_count > 0 && hash_equal(&log->topic[0], &topic) &&
-	       evm_address_equal(&log->address, &c->config->contracts.gateway);
+/* Forget the events of the network that used the gateway before this one. */
+static void forget_predecessor(struct chain_client *c)
+{
+	reports_free(c);
+	c->foreign.used = 0;
+	c->theft.forgery = c->theft.suspect = (struct forgery){0};
+	memset(&c->theft.rotated, 0, sizeof(c->theft.rotated));
+	memset(&c->theft.held, 0, sizeof(c->theft.held));
+	c->lost_deposits.found = false;
 }
 
 static void on_log(void *context, const struct chain_log *log)
 {
 	struct chain_client *c = context;
-	struct sighting *s = mem_alloc(sizeof(*s));
 	struct chain_event event;
+	struct sighting *s;
 
+	if (log_range_on_log(c, log))
+		forget_predecessor(c);
+	if (c->range.left_at != 0 && log->block >= c->range.left_at)
+		return;
+	theft_on_log(c, log);
+	note_version(c, log);
+	if (client_log_is(c, log, "CancelledByCertificate(uint64)", 2))
+		c->certified_cancel = log_topic_u64(log, 1) + 1;
 	chain_event_decode(&event, log);
+	s = mem_alloc(sizeof(*s));
 	s->client = c;
 	s->seen_ms = clock_wall_ms();
 	note_event(s, &event);
@@ -228,18 +282,26 @@ static void on_log(void *context, const struct chain_log *log)
 	s->report.block = log->block;
 	s->report.tx = log->tx;
 	s->index = log->index;
-	if (is_upgrade(c, log))
-		c->upgraded = log->block;
 	if (!take_event(&s->report, s->reason, &event) ||
 	    (s->report.kind != SEEN_BATCH && !client_is_main(c)) ||
-	    is_repeated(c, &s->report) || is_settled(c, &s->report)) {
+	    (s->report.kind == SEEN_DEPOSIT &&
+	     !deposit_renumber(c, &s->report)) ||
+	    is_repeated(c, &s->report)) {
 		free(s);
 		return;
 	}
 	/* A deposit's sender stands in the event, and nobody repays its fee. */
 	s->complete = s->report.kind == SEEN_DEPOSIT;
-	s->nameless = s->report.kind == SEEN_BATCH &&
-		      log->topic_count < DIGEST_TOPICS && !may_lack_digest(s);
+	if (s->report.kind == SEEN_BATCH) {
+		s->has_digest = log->topic_count == DIGEST_TOPICS;
+		s->nameless = !s->has_digest && !may_lack_digest(s);
+		if (c->certified_cancel == s->report.number + 1)
+			s->canceller = CANCELLER_CERTIFICATE;
+	}
+	if (is_settled(c, &s->report) && !is_suspect_cancellation(s)) {
+		free(s);
+		return;
+	}
 	DL_APPEND(c->sightings, s);
 	read_back(s);
 	mainchain_look(c->main);
@@ -275,6 +337,19 @@ static void on_reorg(void *context, uint64_t block)
 	c->foreign.used = 0;
 	if (c->upgraded >= block)
 		c->upgraded = 0;
+	if (c->digests_from >= block)
+		c->digests_from = 0;
+	if (c->range.left_at >= block)
+		c->range.left_at = 0;
+	if (c->lost_deposits.block >= block)
+		c->lost_deposits.found = false;
+	if (c->mark > block)
+		c->mark = block;
+	c->certified_cancel = 0;
+	memset(&c->theft.held, 0, sizeof(c->theft.held));
+	/* A reading of a replaced block must not be compared. */
+	if (c->reading.state == READING_FINAL)
+		c->reading.state = READING_NONE;
 	c->aim = 0;
 	c->reading.calm = false;
 	if (c->whole > block)
@@ -303,10 +378,10 @@ static bool read_fee(struct u256 *out, const json_t *receipt)
 
 static bool take_digest(struct sighting *s, const json_t *receipt)
 {
-	if (!effects_settled(&s->digest, json_object_get(receipt, "logs"),
-			     &s->client->config->contracts.gateway,
-			     s->report.number) &&
-	    !may_lack_digest(s))
+	s->has_digest = effects_settled(
+		&s->digest, json_object_get(receipt, "logs"),
+		&s->client->config->contracts.gateway, s->report.number);
+	if (!s->has_digest && !may_lack_digest(s))
 		return false;
 	s->nameless = false;
 	read_back(s);
@@ -362,44 +437,104 @@ static void ask_receipt(struct sighting *s)
 		       on_receipt, s);
 }
 
-/* --- The mark --- */
-
-static uint64_t read_mark(const struct chain_client *c)
+/* Reports must be identical, but some RPC endpoints omit the gas price. A fee
+ * of 0 means "unknown", so every validator can agree to it. */
+static void agree_on_fee(struct sighting *s, struct payload *p)
 {
-	char path[FILE_PATH_BYTES];
-	uint8_t *data;
-	size_t size;
-	uint64_t block = 0;
+	struct chain_client *c = s->client;
+	struct payload without = *p;
 
-	client_path(path, c, "mark");
-	if (file_read(&data, &size, path, 32, NULL) != ERR_OK)
-		return 0;
-	block = strtoull((const char *)data, NULL, 10);
-	free(data);
-	return block;
+	if (u256_is_zero(&s->report.fee) ||
+	    clock_mono_ms() < s->since_ms + FEE_TURNS * c->config->stagger_ms)
+		return;
+	memset(&without.chain_report.fee, 0, sizeof(struct u256));
+	if (!governance_chain_report_exists(client_governance(c),
+					    &without.chain_report))
+		return;
+	s->report.fee = without.chain_report.fee;
+	own_txs_take_back(c->main->own_txs, p);
+	*p = without;
 }
 
-/* An old one costs time after the next start, nothing else. */
-static void write_mark(struct chain_client *c)
+/* --- Who cancelled --- */
+
+static void on_transaction(void *context, enum err e, const json_t *tx,
+			   const char *data, const struct err_text *text)
 {
-	uint64_t now = clock_mono_ms(), mark = c->whole;
-	char path[FILE_PATH_BYTES], text[32];
-	struct err_text problem = {""};
+	struct sighting *s = context;
+	struct chain_client *c = s->client;
+	struct evm_address to;
+	struct bytes input;
+	struct reader r;
+
+	(void)data;
+	(void)text;
+	s->asking = false;
+	if (e != ERR_OK ||
+	    !json_read_bytes(&input, json_object_get(tx, "input"))) {
+		s->again_ms = clock_mono_ms() +
+			      client_interval_ms(c, s->since_ms, ASK_AGAIN_MS,
+						 ASK_SELDOM_MS);
+		return;
+	}
+	s->canceller =
+		json_read_data(to.b, EVM_ADDRESS_BYTES,
+			       json_object_get(tx, "to")) &&
+				evm_address_equal(
+					&to, &c->config->contracts.gateway) &&
+				abi_begin(
+					&r, input,
+					"cancel(uint64,(bytes,uint256,bytes))")
+			? CANCELLER_CERTIFICATE
+			: CANCELLER_GUARDS;
+	free((void *)(uintptr_t)input.data);
+	mainchain_look(c->main);
+}
+
+/* Guards can cancel only a delayed chain batch, which has a digest. Gateway
+ * version 3 has an event for the other cases; with version 2, only the
+ * transaction shows them. */
+static void check_cancellation(struct sighting *s)
+{
+	static const struct hash NONE;
+	struct chain_client *c = s->client;
+
+	if (s->nameless) {
+		ask_receipt(s);
+		return;
+	}
+	if (!s->has_digest || hash_equal(&s->digest, &NONE))
+		s->canceller = CANCELLER_CERTIFICATE;
+	if (s->canceller == CANCELLER_CERTIFICATE) {
+		if (!foreign_is_sure(c, s->seen_ms) || !head_is_seen(c, 1))
+			return;
+		s->canceller = CANCELLER_NOTED;
+		theft_note_cancellation(c, s->report.number, s->report.block);
+	} else if (!s->asking && clock_mono_ms() >= s->again_ms) {
+		s->asking = true;
+		chain_rpc_call(
+			c->rpc, "eth_getTransactionByHash",
+			json_pack("[o]", json_data(s->report.tx.b, HASH_BYTES)),
+			on_transaction, s);
+	}
+}
+
+/* --- Following --- */
+
+/* Return the block from which a restarted node finds everything that is not
+ * settled, and the evidence of every problem that persists. */
+static uint64_t next_mark(const struct chain_client *c)
+{
+	uint64_t mark = c->whole;
 	const struct sighting *s;
-	int size;
 
 	DL_FOREACH (c->sightings, s) {
 		if (s->report.block < mark)
 			mark = s->report.block;
 	}
-	if (mark <= c->mark || now < c->mark_ms + MARK_AFTER_MS)
-		return;
-	client_path(path, c, "mark");
-	size = snprintf(text, sizeof(text), "%" PRIu64 "\n", mark);
-	if (file_replace(path, text, (size_t)size, 0600, &problem) != ERR_OK)
-		log_warn(CHAIN, "%s", problem.text);
-	c->mark = mark;
-	c->mark_ms = now;
+	if (c->lost_deposits.found && c->lost_deposits.block < mark)
+		mark = c->lost_deposits.block;
+	return theft_first_block(c) < mark ? theft_first_block(c) : mark;
 }
 
 static void on_block(void *context, uint64_t block)
@@ -409,8 +544,6 @@ static void on_block(void *context, uint64_t block)
 	c->handed = block;
 	mainchain_look(c->main);
 }
-
-/* --- Following --- */
 
 static void follow(struct chain_client *c, uint64_t from)
 {
@@ -466,7 +599,8 @@ static bool is_event_expected(const struct chain_client *c)
 		if ((t->kind == CHAIN_BATCH || t->kind == CHAIN_CANCEL) &&
 		    !t->lost && relay_is_met(t))
 			return true;
-	return c->reading.state == READING_TAKEN && !c->reading.calm;
+	return c->range.uncertain ||
+	       (c->reading.state == READING_TAKEN && !c->reading.calm);
 }
 
 /* Ours has failed then, and what the other released is written off. False: that
@@ -534,13 +668,19 @@ static bool report(struct sighting *s)
 	if (s->report.kind == SEEN_BATCH && !is_ours(s) &&
 	    !mark_foreign(&p.chain_report, reason, s))
 		return false;
+	/* The number of a deposit changes when a loss has been reported. */
+	if (s->report.kind == SEEN_DEPOSIT && c->lost_deposits.found &&
+	    mainchain_protocol(c->main) >= PROTOCOL_LOST_DEPOSITS)
+		return false;
 	/* Stake leaves behind the deposits that it came from. */
 	if (s->released > 0 && reports_open(c, SEEN_DEPOSIT, s->report.block))
 		return false;
-	if (s->complete)
-		reports_say(c, &p);
-	else
+	if (!s->complete) {
 		ask_receipt(s);
+		return true;
+	}
+	agree_on_fee(s, &p);
+	reports_say(c, &p);
 	return true;
 }
 
@@ -552,17 +692,19 @@ void reports_look(struct chain_client *c)
 	if (!c->main->key)
 		return;
 	if (!c->follower) {
-		c->mark = read_mark(c);
+		log_range_begin(c);
 		follow(c, c->mark);
 	}
 	DL_FOREACH_SAFE(c->sightings, s, next)
 	{
-		if (count == AT_ONCE)
+		if (count == AT_ONCE || !log_range_is_certain(c))
 			break;
-		if (is_settled(c, &s->report))
-			forget(c, s);
-		else
+		if (!is_settled(c, &s->report))
 			count += report(s);
+		if (is_suspect_cancellation(s))
+			check_cancellation(s);
+		else if (is_settled(c, &s->report))
+			forget(c, s);
 	}
 	if (!c->follower)
 		return;
@@ -572,7 +714,7 @@ void reports_look(struct chain_client *c)
 		c->aim = chain_follower_final(c->follower);
 		c->aim_ms = clock_mono_ms();
 	}
-	write_mark(c);
+	log_range_save(c, next_mark(c));
 }
 
 void reports_free(struct chain_client *c)
@@ -581,7 +723,7 @@ void reports_free(struct chain_client *c)
 		forget(c, c->sightings);
 }
 
-bool reports_problem(const struct chain_client *c, struct err_text *text)
+bool reports_forged_anchor(const struct chain_client *c, struct err_text *text)
 {
 	const struct sighting *s;
 
@@ -590,7 +732,18 @@ bool reports_problem(const struct chain_client *c, struct err_text *text)
 			say_forged(text, s);
 			return true;
 		}
-		if (!s->complete &&
+	}
+	return false;
+}
+
+bool reports_problem(const struct chain_client *c, struct err_text *text)
+{
+	const struct sighting *s;
+
+	if (reports_forged_anchor(c, text))
+		return true;
+	DL_FOREACH (c->sightings, s) {
+		if (!s->complete && !is_settled(c, &s->report) &&
 		    failures_last(&s->failures,
 				  "a finalised transaction has no receipt",
 				  text))
@@ -624,6 +777,11 @@ void reports_read_again(struct chain_client *c, uint64_t from)
 	if (clock_mono_ms() < c->again_ms)
 		return;
 	c->again_ms = clock_mono_ms() + chain_rpc_pace(c->rpc, READ_AGAIN_MS);
+	/* Delayed rotations are counted again from their last comparison. */
+	if (c->theft.held.block != 0 && c->theft.held.block < from)
+		from = c->theft.held.block;
+	c->theft.held.received = 0;
+	c->certified_cancel = 0;
 	take_back(c, from);
 	chain_follower_close(&c->follower);
 	c->handed = 0;

@@ -72,9 +72,7 @@ static void sign_one(struct chain_client *c, const struct chain_rotation *r)
 {
 	struct mainchain *m = c->main;
 	struct payload p = {.kind = PAYLOAD_CHAIN_SIGN};
-	uint32_t place =
-		gateway_place(c, r->epoch - 1, secret_key_public(m->node->key),
-			      evm_key_address(m->key));
+	uint32_t place = chain_keys_place(c, r->epoch - 1);
 
 	if (place == UINT32_MAX || chain_has_signed(&r->signatures, place))
 		return;
@@ -82,7 +80,8 @@ static void sign_one(struct chain_client *c, const struct chain_rotation *r)
 	p.chain_sign.kind = CHAIN_ROTATE;
 	p.chain_sign.number = r->epoch;
 	p.chain_sign.digest = r->signatures.digest;
-	evm_sign(&p.chain_sign.signature, m->key, &r->signatures.digest);
+	chain_keys_sign(&p.chain_sign.signature, c, r->epoch - 1,
+			&r->signatures.digest);
 	mainchain_say(m, &p);
 }
 
@@ -91,9 +90,9 @@ void rotations_sign(struct chain_client *c)
 	const struct governance *g = client_governance(c);
 	const struct chain_rotation *r;
 
-	if (!c->main->key)
+	if (!c->main->key || !client_is_open(c))
 		return;
-	for (uint64_t epoch = 2;
+	for (uint64_t epoch = client_state(c)->first_epoch + 1;
 	     (r = governance_rotation(g, c->config->chain_id, epoch)); epoch++)
 		if (!r->certified)
 			sign_one(c, r);
@@ -121,8 +120,8 @@ static void name_missing(struct err_text *text, const struct chain_client *c,
 	err_set(text, ERR_NOT_READY,
 		"the gateway is blocked until the previous validators sign the "
 		"rotation: %" PRIu32
-		" have not, including %s; start them with their \"chain\" "
-		"keys, or use \"chain recover\" if keys are lost",
+		" have not, including %s; start them with their old "
+		"\"chain\" keys, or use \"chain recover\" if keys are lost",
 		missing, key);
 }
 
@@ -131,7 +130,10 @@ bool rotations_problem(const struct chain_client *c, struct err_text *text)
 	const struct chain_state *state = client_state(c);
 	const struct chain_rotation *r;
 
-	for (uint64_t epoch = 2; state && epoch <= state->epoch; epoch++) {
+	if (!client_is_open(c))
+		return false;
+	for (uint64_t epoch = state->first_epoch + 1; epoch <= state->epoch;
+	     epoch++) {
 		r = governance_rotation(client_governance(c), state->id, epoch);
 		/* A recovery may have moved the gateway past this epoch. */
 		if (r->certified || epoch <= c->head.at.epoch)

@@ -1,8 +1,10 @@
-/* SPEC main-chain 7: what the vault holds is what the state says it holds. Both
- * are sums over deposits and releases, compared as of the same final block. */
+/* Comparison of the vault with the ledger's vault balance, as of the same
+ * finalised block (SPEC main-chain 7). */
 #include "node/bridge/mainchain.h"
 
 #include "base/log.h"
+#include "base/protocol.h"
+#include "governance/token_text.h"
 
 #include <inttypes.h>
 
@@ -52,9 +54,16 @@ static uint64_t total_at(struct chain_client *c, uint64_t block)
 	/* Asked first, since one withdrawal may stay open for years. */
 	if (has_released_since(c, block))
 		total += released_since(c, block);
-	for (uint64_t n = state->next_deposit;
-	     n > 0 && governance_chain_deposit(g, n - 1)->block > block; n--)
-		total -= governance_chain_deposit(g, n - 1)->amount;
+	for (uint64_t n = state->next_deposit; n > state->first_deposit; n--) {
+		const struct chain_deposit *d =
+			governance_chain_deposit(g, n - 1);
+
+		if (d->lost)
+			continue;
+		if (d->block <= block)
+			break;
+		total -= d->amount < total ? d->amount : total;
+	}
 	return total;
 }
 
@@ -74,27 +83,93 @@ static bool may_have_lost_since(const struct chain_client *c, uint64_t block)
 	return false;
 }
 
+/* The stake that the vault can pay out: it can release no more than it counts,
+ * and no more than it owns. */
+static uint64_t payable(uint64_t total, bool has_tokens, uint64_t tokens)
+{
+	return has_tokens && tokens < total ? tokens : total;
+}
+
+bool vault_differs(const struct chain_client *c)
+{
+	return c->lost_deposits.found || (c->vault.known && !c->vault.equal);
+}
+
+bool vault_reconcile_action(char out[ADMIN_RECONCILE_BYTES],
+			    const struct chain_client *c)
+{
+	const struct vault_check *v = &c->vault;
+	const __int128 correction =
+		(__int128)v->correction +
+		payable(v->total, v->has_tokens, v->tokens) - v->expected;
+	uint64_t size;
+
+	/* Lost deposits and lost chain batches have remedies of their own. */
+	if (!v->known || v->equal || c->lost_deposits.found || c->lost ||
+	    c->undone || mainchain_protocol(c->main) < PROTOCOL_RECONCILE ||
+	    correction > RECONCILE_MAX || correction < -RECONCILE_MAX)
+		return false;
+	size = (uint64_t)(correction < 0 ? -correction : correction);
+	snprintf(out, ADMIN_RECONCILE_BYTES,
+		 "reconcile %" PRIu64 " %s%" PRIu64 ".%06" PRIu64,
+		 c->config->chain_id, correction < 0 ? "-" : "", size / 1000000,
+		 size % 1000000);
+	return true;
+}
+
+bool vault_problem(const struct chain_client *c, struct err_text *text)
+{
+	const struct vault_check *v = &c->vault;
+	char found[TOKEN_TEXT_BYTES], expected[TOKEN_TEXT_BYTES];
+	char action[ADMIN_RECONCILE_BYTES], remedy[ADMIN_RECONCILE_BYTES + 64];
+
+	if (lost_deposits_problem(c, text))
+		return true;
+	if (!vault_differs(c))
+		return false;
+	remedy[0] = '\0';
+	if (vault_reconcile_action(action, c))
+		snprintf(remedy, sizeof(remedy),
+			 " or a constitutional proposal executes \"%s\"",
+			 action);
+	err_set(text, ERR_VAULT_SHORT,
+		"the vault contains %s, but the ledger records %s; no stake is "
+		"released until they match%s",
+		token_text(found, payable(v->total, v->has_tokens, v->tokens)),
+		token_text(expected, v->expected), remedy);
+	return true;
+}
+
 bool vault_check_compare(struct chain_client *c, const struct reading *r)
 {
 	struct vault_check *v = &c->vault;
-	uint64_t wanted = total_at(c, r->block);
-	bool differed = v->known && !v->equal;
+	const uint64_t expected = total_at(c, r->block);
+	const bool equal =
+		payable(r->total, r->has_tokens, r->tokens) == expected;
+	const bool differed = v->known && !v->equal;
+	struct err_text text;
 
-	if (r->total != wanted && may_have_lost_since(c, r->block))
+	/* Lost deposits raise their own alarm. */
+	if (c->lost_deposits.found ||
+	    (!equal && may_have_lost_since(c, r->block)))
 		return false;
-	v->total = r->total;
-	v->equal = r->total == wanted;
-	v->known = true;
-	if (!v->equal && !differed) {
+	*v = (struct vault_check){
+		.known = true,
+		.equal = equal,
+		.total = r->total,
+		.has_tokens = r->has_tokens,
+		.tokens = r->tokens,
+		.expected = expected,
+		.correction = client_state(c)->correction,
+	};
+	if (!differed && vault_problem(c, &text)) {
 		log_error(CHAIN,
-			  "ALARM: the vault on %s contains %" PRIu64
-			  " micro-tokens, but the ledger records %" PRIu64
-			  "; no stake is released until they match",
-			  c->name, v->total, wanted);
+			  "ALARM: the vault on %s differs from the ledger: %s",
+			  c->name, text.text);
 		client_alert(c, "vault-differs", 0);
-	} else if (v->equal && differed) {
+	} else if (equal && differed) {
 		log_info(CHAIN, "the vault on %s matches the ledger again",
 			 c->name);
 	}
-	return v->equal;
+	return equal;
 }

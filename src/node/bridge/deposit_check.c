@@ -1,0 +1,63 @@
+/* Reasons for which a deposit into the vault would be unsafe. Older vaults
+ * accept every deposit, so clients rely on this check. */
+#include "node/bridge/mainchain.h"
+
+#include "base/protocol.h"
+#include "governance/token_text.h"
+
+bool unbacked_problem(const struct chain_client *c, struct err_text *text)
+{
+	char amount[TOKEN_TEXT_BYTES];
+	uint64_t unbacked;
+
+	if (!client_is_open(c) || !client_is_main(c) ||
+	    mainchain_protocol(c->main) >= PROTOCOL_BACKED_STAKE)
+		return false;
+	unbacked = governance_unbacked(client_governance(c));
+	if (unbacked == 0)
+		return false;
+	err_set(text, ERR_VAULT_SHORT,
+		"stake of %s is not backed by the vault and can withdraw other "
+		"members' deposits; fund the vault, or activate protocol "
+		"version %u",
+		token_text(amount, unbacked), PROTOCOL_BACKED_STAKE);
+	return true;
+}
+
+/* A deposit into a short vault would cover other accounts' losses. */
+static bool is_short(const struct vault_check *v, struct err_text *text)
+{
+	char tokens[TOKEN_TEXT_BYTES], total[TOKEN_TEXT_BYTES];
+
+	if (!v->known || (v->has_tokens && v->tokens >= v->total))
+		return false;
+	if (v->has_tokens)
+		err_set(text, ERR_VAULT_SHORT,
+			"the vault owns only %s of the %s that it counts",
+			token_text(tokens, v->tokens),
+			token_text(total, v->total));
+	else
+		err_set(text, ERR_VAULT_SHORT,
+			"the token does not return the vault's balance");
+	return true;
+}
+
+bool deposits_refused(const struct chain_client *c, struct err_text *text)
+{
+	const struct chain_state *state = client_state(c);
+
+	if (!state || !client_is_main(c))
+		return false;
+	if (!state->open || state->closing) {
+		err_set(text, ERR_NO_MAIN_CHAIN, "the main chain is %s",
+			state->open ? "being closed" : "closed");
+		return true;
+	}
+	if (c->contract_check.is_mismatch) {
+		*text = c->contract_check.problem;
+		return true;
+	}
+	return theft_problem(c, text) || reports_forged_anchor(c, text) ||
+	       head_problem(c, text) || is_short(&c->vault, text) ||
+	       vault_problem(c, text) || unbacked_problem(c, text);
+}
