@@ -69,6 +69,15 @@ static bool said_lately(struct node *n)
 	return x && clocks_now_ms(n) < x->declared_ms + AGAIN_MS;
 }
 
+/* The next set may wait for a new declaration before its rotations are created
+ * (SPEC main-chain 9), however recent the last declaration is. */
+static bool has_reason_to_declare(struct node *n, bool wanted)
+{
+	return governance_next_awaits(ledger_governance(n->ledger),
+				      secret_key_public(n->key)) ||
+	       ((wanted || has_other_program(n)) && !said_lately(n));
+}
+
 /* ---- Validator addresses ---- */
 
 static void tell_address(struct node *n, const struct public_key *key)
@@ -166,8 +175,8 @@ void candidate_look(struct node *n)
 
 	tell_addresses(n);
 	note_hindrance(n, wanted);
-	if (!n->signlog || (!wanted && !has_other_program(n)) ||
-	    !sync_is_current(n) || said_lately(n) ||
+	if (!n->signlog || !has_reason_to_declare(n, wanted) ||
+	    !sync_is_current(n) ||
 	    !governance_last_checkpoint(ledger_governance(n->ledger),
 					&p.declare.height,
 					&p.declare.checkpoint))
