@@ -180,6 +180,11 @@ static uint64_t last_confirmed(const struct governance *g)
 	for (uint32_t i = governance_anchor_count(g); i > 0; i--) {
 		const struct chain_anchor *a = governance_anchor_at(g, i - 1);
 
+		/* The current gateway does not have earlier contracts' anchors.
+		 */
+		if (governance_main_chain(g)->open &&
+		    a->data.epoch < governance_main_chain(g)->first_epoch)
+			return 0;
 		if (a->settled.outcome == CHAIN_EXECUTED)
 			return a->data.height;
 	}

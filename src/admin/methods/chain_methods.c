@@ -161,14 +161,33 @@ static json_t *rotations_value(const struct governance *g,
 	json_t *list = json_array();
 	uint64_t known = from ? from - 1 : seen ? seen->epoch : 0;
 	const struct chain_rotation *r;
+	/* No rotation leads to the first epoch of a chain's contracts. */
+	const uint64_t first = state && state->open ? state->first_epoch : 1;
 
-	for (uint64_t epoch = known > 1 ? known + 1 : 2;
+	for (uint64_t epoch = (known > first ? known : first) + 1;
 	     state && json_array_size(list) < ROTATIONS_MAX &&
 	     (r = governance_rotation(g, state->id, epoch));
 	     epoch++)
 		if (from > 0 || known > 0 || !r->certified)
 			json_push(list, rotation_value(g, r));
 	return list;
+}
+
+/* Backing and closure, from the state. Each field is absent unless it is set.
+ */
+static void put_lifecycle(json_t *o, const struct governance *g,
+			  const struct chain_state *state)
+{
+	if (state->open && state == governance_main_chain(g) &&
+	    governance_unbacked(g) > 0)
+		json_put(o, "unbacked", json_u64(governance_unbacked(g)));
+	if (state->open && state->closing)
+		json_put(o, "closing", json_true());
+	if (state->open || !state->closed)
+		return;
+	json_put(o, "closed", json_true());
+	json_put(o, "first_epoch", json_u64(state->epoch));
+	json_put(o, "first_nonce", json_u64(state->next_nonce));
 }
 
 /* One of both may be missing. */
@@ -185,7 +204,7 @@ static json_t *chain_value(const struct governance *g,
 
 	json_put(o, "chain", json_u64(id));
 	json_put(o, "main",
-		 json_boolean(open && state == governance_main_chain(g)));
+		 json_boolean(state && state == governance_main_chain(g)));
 	json_put(o, "open", json_boolean(open));
 	json_put(o, "contracts",
 		 contracts ? json_contracts(contracts) : json_null());
@@ -196,6 +215,8 @@ static json_t *chain_value(const struct governance *g,
 	json_put(o, "next_nonce", json_u64(open ? state->next_nonce : 0));
 	json_put(o, "settled", json_u64(open ? state->settled : 0));
 	put_seen(o, seen);
+	if (state)
+		put_lifecycle(o, g, state);
 	if (seen)
 		put_safeguards(o, seen);
 	json_put(o, "vault", vault_value(state, seen));
@@ -557,6 +578,8 @@ static json_t *call_value(struct rpc_call *call, const struct chain_call *c,
 	json_put(o, "value_wei", json_u256(&c->value));
 	json_put(o, "data", data_value(c->data.data, c->data.size));
 	json_put(o, "gas", json_u64(c->gas));
+	if (c->require_true)
+		json_put(o, "require_true", json_true());
 	json_put(o, "words", json_text(words, strlen(words)));
 	return o;
 }
@@ -576,7 +599,7 @@ static json_t *calls_value(struct rpc_call *call, const struct chain_batch *b)
 {
 	const struct governance *g = call_governance(call);
 	const struct chain_contracts *ours =
-		&governance_chain(g, b->chain)->contracts;
+		governance_chain_contracts(g, b->chain, b->epoch);
 	struct admin_bytes record = {NULL, 0};
 	struct action room[LIMIT_ACTIONS];
 	struct chain_call calls[LIMIT_ACTIONS];

@@ -92,6 +92,8 @@ static enum err push_payments(struct rpc_call *call, json_t *list,
 {
 	const struct chain_batch *b =
 		governance_batch(call_governance(call), chain->id, nonce);
+	const struct chain_contracts *contracts = governance_chain_contracts(
+		call_governance(call), chain->id, b->epoch);
 	struct admin_bytes record = {NULL, 0};
 	struct action room[LIMIT_ACTIONS];
 	struct chain_call calls[LIMIT_ACTIONS];
@@ -107,11 +109,10 @@ static enum err push_payments(struct rpc_call *call, json_t *list,
 				(struct bytes){record.data, record.size}))
 		e = ERR_DATA_DAMAGED;
 	if (!e)
-		count = chain_calls_of(&chain->contracts, &actions, b->pay_gas,
-				       calls, &memory);
+		count = chain_calls_of(contracts, &actions, b->pay_gas, calls,
+				       &memory);
 	for (uint32_t i = 0; i < count; i++) {
-		json_t *o =
-			payment_of(call->server, &calls[i], &chain->contracts);
+		json_t *o = payment_of(call->server, &calls[i], contracts);
 
 		if (!o)
 			continue;

@@ -2,6 +2,7 @@
  * and vote.get. */
 #include "admin/methods/ballot_lookup.h"
 
+#include "governance/bridge/mainchain.h"
 #include "governance/delegation/ranking.h"
 #include "governance/query/voter_power.h"
 #include "ledger/ledger.h"
@@ -307,6 +308,11 @@ enum err rpc_VOTER_POWER_handler(struct rpc_call *call)
 	json_put(o, "stake", json_u64(a->power.tokens));
 	json_put(o, "reputation", json_u64(a->power.reputation));
 	json_put(o, "locked", json_u64(a->locked));
+	if (governance_main_chain(g))
+		json_put(o, "withdrawable",
+			 json_u64(governance_withdrawable(g, account)));
+	if (governance_claim(g, account) > 0)
+		json_put(o, "claim", json_u64(governance_claim(g, account)));
 	json_put(o, "maturing", lots_value(g, account));
 	json_put(o, "min_stake",
 		 json_u64(governance_param_global(governance_params(g),

@@ -108,12 +108,15 @@ static const struct rpc_field MEMBER_EVENT[] = {
 static const struct rpc_field CHAIN_EVENT[] = {
 	{"", "event", ""},
 	{"what", "string",
-	 "Subject of the event: chain (a chain was opened), batch (a chain "
-	 "batch), anchor, stake_in (a stake deposit) or stake_out (a stake "
+	 "Subject of the event: chain (a chain was opened), chain_closed, "
+	 "batch (a chain "
+	 "batch), anchor, stake_in (a stake deposit), deposit_lost (a deposit "
+	 "that the chain has lost) or stake_out (a stake "
 	 "withdrawal or a returned deposit)"},
 	{"step", "string or absent",
 	 "Step that was reached: made, certified, cancelling, executed, "
-	 "failed, cancelled or skipped; for stake_out, waiting, leaving, "
+	 "failed, cancelled, skipped, abandoned or lost; for stake_out, "
+	 "waiting, leaving, "
 	 "released or returned; absent if the subject has no steps"},
 	{"number", "decimal",
 	 "Value that depends on `what`: the EVM chain ID, the nonce of the "

@@ -173,7 +173,8 @@ static const struct rpc_field ACTION[] = {
 	{"height", "decimal or absent",
 	 "For kind upgrade: the earliest height at which the version applies"},
 	{"chain", "decimal or absent",
-	 "For kinds transfer and call: the EVM chain ID"},
+	 "For kinds transfer, call, reconcile and close-chain: the EVM chain "
+	 "ID"},
 	{"token", "address or null or absent",
 	 "For kind transfer: the token address; null for the native coin"},
 	{"to", "address or absent",
@@ -192,6 +193,15 @@ static const struct rpc_field ACTION[] = {
 	{"implementation", "address or absent",
 	 "For kind call: the implementation to which the target, a proxy, must "
 	 "point; absent if none is required"},
+	{"require_true", "boolean or absent",
+	 "For kind call: true if the call fails unless it returns true; "
+	 "otherwise absent"},
+	{"correction", "string or absent",
+	 "For kind reconcile: the new correction of the vault balance, as a "
+	 "signed decimal number of micro-tokens"},
+	{"stake_to", "address or absent",
+	 "For kind close-chain: the recipient of all tokens in the vault; "
+	 "absent if they stay there"},
 	{"proposal", "number or absent",
 	 "For kind override: the number of the vetoed proposal"},
 	FIELDS_END};
@@ -350,8 +360,9 @@ static const struct rpc_field EXECUTION[] = {
 	{"chain", "decimal", "EVM chain ID"},
 	{"nonce", "decimal", "Sequence number of the chain batch on its chain"},
 	{"state", "string",
-	 "State of the chain batch: signing, certified, executed, failed or "
-	 "cancelled"},
+	 "State of the chain batch: signing, certified, executed, failed, "
+	 "cancelled, abandoned (its chain was closed before the result was "
+	 "known) or lost (the chain lost it, and it was not executed again)"},
 	{"deadline_ms", "time",
 	 "Time after which the gateway no longer accepts the chain batch"},
 	{"emergency", "boolean",
@@ -378,7 +389,8 @@ static const struct rpc_field EXECUTION[] = {
 	 "Outcome on which the validators agreed; null until the chain batch "
 	 "is settled"},
 	{"settled.outcome", "string",
-	 "Outcome of the chain batch: executed, failed or cancelled"},
+	 "Outcome of the chain batch: executed, failed, cancelled, abandoned "
+	 "or lost"},
 	{"settled.block", "decimal",
 	 "Number of the EVM block that settled the chain batch"},
 	{"settled.tx", "data",

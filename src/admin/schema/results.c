@@ -766,6 +766,13 @@ static const struct rpc_field VOTER_POWER[] = {
 	{"locked", "decimal",
 	 "Stake locked as deposits for the account's proposals, in "
 	 "micro-tokens; it still counts as voting power"},
+	{"withdrawable", "decimal or absent",
+	 "Largest withdrawal that the account's stake and the vault allow now, "
+	 "in micro-tokens; absent without a main chain"},
+	{"claim", "decimal or absent",
+	 "Deposits that the account has not withdrawn or passed on, in "
+	 "micro-tokens; absent if there are none. Unbacked stake cannot "
+	 "withdraw these tokens"},
 	{"maturing[].amount", "decimal",
 	 "Amount of a stake lot that has not matured, in micro-tokens"},
 	{"maturing[].mature_ms", "time", "Time at which the lot matures"},
@@ -880,7 +887,9 @@ static const struct rpc_field TREASURY_GET[] = {
 	{"payments[].amount", "decimal", "Amount, in base units"},
 	{"payments[].state", "string",
 	 "State of the payment: pending, or the outcome that the validators "
-	 "observed on the chain (executed, failed or cancelled)"},
+	 "observed on the chain (executed, failed or cancelled); abandoned if "
+	 "the chain was closed before the result was known; lost if the chain "
+	 "lost the payment and it was not made again"},
 	{"payments[].block", "decimal or null",
 	 "Number of the EVM block that settled the chain batch; null while "
 	 "pending"},
@@ -1476,6 +1485,8 @@ static const struct rpc_field EXECUTION_SHOW[] = {
 	 "Amount of the native coin sent with the call, in wei"},
 	{"calls[].data", "data", "Call data: function selector and arguments"},
 	{"calls[].gas", "decimal", "Gas provided to the call"},
+	{"calls[].require_true", "boolean or absent",
+	 "True if the call fails unless it returns true; otherwise absent"},
 	{"calls[].words", "string", "Human-readable description of the call"},
 	FIELDS_END};
 
