@@ -1,0 +1,88 @@
+"""Differences between the vault and the ledger, and their repair. Skipped without anvil."""
+
+import pytest
+
+from lib.assertions import expect, expect_in
+from lib.decisions import FRIEND, OTHER, decide
+from lib.evm import COIN
+from lib.network import wait_until
+from lib.relaying import pay, status
+from lib.safeguards import chain_health, network, send_as, wait_status
+
+pytestmark = pytest.mark.idle
+
+MICRO = 10 ** 6
+
+
+def deposit(net, name, tokens):
+    """Deposit directly at the vault, whatever the node reports."""
+    main, = net.chains
+    key = net.cli("key", "new", name, expect=0).data["public_key"]
+    main.send(main.token, "approve(address,uint256)", main.vault, tokens * COIN)
+    main.send(main.vault, "deposit(bytes32,uint256)", "0x" + key, tokens * COIN)
+
+
+def wait_credited(node, name, tokens):
+    wait_until(f"{name} is credited", 90, lambda: node.cli(
+        "voter", "show", name).data.get("stake") == str(tokens * MICRO), 0.5)
+
+
+def replace_deposit(net, tokens):
+    """Make the chain lose a settled deposit of 100 tokens, and deposit `tokens` for another
+    account under the same sequence number."""
+    main, = net.chains
+    before = main.rpc("evm_snapshot")
+    deposit(net, "first", 100)
+    wait_credited(net.nodes[0], "first", 100)
+    height = main.block()
+    main.rpc("evm_revert", before)
+    deposit(net, "second", tokens)
+    main.rpc("anvil_mine", max(height - main.block(), 0) + 10)
+
+
+def test_short_vault_blocks_only_releases_until_reconciled(context):
+    """A vault that has lost tokens is reported. A release is cancelled, a payment goes on, and
+    the action that the node prints repairs the ledger."""
+    net, node, main = network(context)
+    total = int(status(node)["vault"]["contract"])
+    send_as(main, main.vault, main.token, "transfer(address,uint256)", OTHER, 25 * COIN // 2)
+    row = wait_status(node, "the difference is reported", lambda row: not row["vault"]["equal"])
+    expect("the tokens", int(row["vault_tokens"]), total - 25 * MICRO // 2)
+    expect("the action", row["reconcile"], f"reconcile {main.id} -12.500000")
+    expect_in(row["reconcile"], chain_health(node)["text"])
+    expect_in("the vault owns only", row["deposits_refused"])
+
+    withdraw = ["stake", "withdraw", FRIEND, "20", "--as", "grace_investor"]
+    node.cli(*withdraw, expect=0)
+    wait_status(node, "the release is settled", lambda row: row["settled"] == "1")
+    expect("the release", node.rpc("execution.show", chain=main.id, nonce=0)["state"], "cancelled")
+    decide(net, [pay(main, FRIEND, 7), ("constitutional", "Reconcile", [row["reconcile"]])])
+    row = wait_status(node, "the sums agree", lambda row: row["vault"]["equal"])
+    expect("the unbacked stake", int(row["unbacked"]), 25 * MICRO // 2)
+    node.cli(*withdraw, expect=0)
+    wait_until("the stake is released", 90, lambda: main.tokens(FRIEND) == 20 * COIN, 1)
+
+
+def test_deposit_after_a_rollback_is_credited(context):
+    """A deposit that takes the sequence number of a lost deposit is credited, even with the
+    same amount, and the sums agree afterwards."""
+    net, node, main = network(context)
+    replace_deposit(net, 100)
+    wait_credited(node, "second", 100)
+    total = str(main.call(main.vault, "total()(uint64)"))
+    row = wait_status(node, "the sums agree", lambda row: row["vault"] == {
+        "state": total, "contract": total, "equal": True})
+    expect("the unbacked stake", int(row["unbacked"]), 100 * MICRO)
+    expect_in("the chain lost finalised deposits", node.log())
+    deposit(net, "third", 30)
+    wait_credited(node, "third", 30)
+
+
+@pytest.mark.slow
+def test_rollback_is_reported_before_version_9(context):
+    """A network that cannot record lost deposits reports them and refuses new deposits."""
+    net, node, _ = network(context, "protocol=8")
+    replace_deposit(net, 100)
+    wait_status(node, "the loss is reported",
+                lambda row: "lost finalised deposits" in row.get("deposits_refused", ""))
+    expect_in("activates protocol version 9", chain_health(node)["text"])
