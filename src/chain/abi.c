@@ -30,6 +30,32 @@ void abi_write_selector(struct writer *w, const char *signature)
 	write_bytes(w, selector, sizeof(selector));
 }
 
+struct hash abi_address_word(const struct evm_address *a)
+{
+	struct hash word = {{0}};
+
+	memcpy(word.b + HASH_BYTES - EVM_ADDRESS_BYTES, a->b, sizeof(a->b));
+	return word;
+}
+
+struct evm_address abi_word_address(const struct hash *word)
+{
+	struct evm_address a;
+
+	memcpy(a.b, word->b + HASH_BYTES - EVM_ADDRESS_BYTES, sizeof(a.b));
+	return a;
+}
+
+uint64_t abi_word_number(const struct hash *word)
+{
+	struct reader r;
+	uint64_t number;
+
+	reader_init(&r, word->b, HASH_BYTES);
+	number = word_read_u64(&r);
+	return r.bad ? UINT64_MAX : number;
+}
+
 size_t abi_offset_keep(struct writer *w)
 {
 	size_t kept = w->size;

@@ -17,6 +17,12 @@ size_t abi_bytes_room(size_t size);
 void abi_selector(uint8_t out[ABI_SELECTOR_BYTES], const char *signature);
 void abi_write_selector(struct writer *w, const char *signature);
 
+/* Conversions of a single EVM word. A number that is too large becomes
+ * UINT64_MAX, and an address ignores the word's first twelve bytes. */
+struct hash abi_address_word(const struct evm_address *a);
+struct evm_address abi_word_address(const struct hash *word);
+uint64_t abi_word_number(const struct hash *word);
+
 /* Keep a word for an offset; what is written next is meant by it, counted
  * from where its tuple began (w->size there). */
 size_t abi_offset_keep(struct writer *w);

@@ -22,6 +22,8 @@
 #define WORDS_CALL	  5
 #define WORDS_CERTIFICATE 3
 #define WORDS_KEY_PROOF	  4
+#define WORDS_TAKEOVER	  6
+#define WORDS_DEPLOYMENT  11
 
 /* ---- Calls ---- */
 
@@ -108,7 +110,7 @@ static void write_call(struct writer *w, const struct chain_call *c)
 	word_write_address(w, &c->target);
 	word_write_u256(w, &c->value);
 	data_at = abi_offset_keep(w);
-	word_write_u64(w, c->gas);
+	word_write_u64(w, chain_call_gas_field(c));
 	word_write_hash(w, &c->code_hash);
 	abi_offset_here(w, data_at, tuple);
 	abi_write_bytes(w, c->data.data, c->data.size);
@@ -369,6 +371,90 @@ struct bytes chain_encode_set_terms(struct arena *a,
 	return finish(&w);
 }
 
+struct bytes chain_encode_amend_terms(struct arena *a, uint8_t fields,
+				      const struct chain_terms *t)
+{
+	size_t terms_at;
+	struct writer w;
+
+	if (!begin(&w, a, "amendTerms(uint8," CHAIN_TERMS_TYPE ")",
+		   2 * EVM_WORD_BYTES + chain_terms_room(t)))
+		return (struct bytes){NULL, 0};
+	word_write_u64(&w, fields);
+	terms_at = abi_offset_keep(&w);
+	abi_offset_here(&w, terms_at, ABI_SELECTOR_BYTES);
+	chain_terms_write(&w, t);
+	return finish(&w);
+}
+
+struct bytes chain_encode_with_members(struct arena *a, const char *signature,
+				       const struct chain_member *members,
+				       uint32_t count)
+{
+	return encode_recovery(a, signature, members, count, 0);
+}
+
+struct bytes chain_encode_with_group(struct arena *a, const char *signature,
+				     const struct chain_group *group)
+{
+	size_t group_at;
+	struct writer w;
+
+	if (!begin(&w, a, signature, (3 + group->count) * EVM_WORD_BYTES))
+		return (struct bytes){NULL, 0};
+	group_at = abi_offset_keep(&w);
+	word_write_u64(&w, group->needed);
+	abi_offset_here(&w, group_at, ABI_SELECTOR_BYTES);
+	chain_group_write(&w, group);
+	return finish(&w);
+}
+
+struct bytes chain_encode_recover_with(struct arena *a,
+				       const struct chain_takeover *t)
+{
+	size_t tuple, tuple_at, members_at, guards_at;
+	struct writer w;
+
+	if (!begin(&w, a,
+		   "recoverWith((bytes,uint64,bytes32,uint64,address[],uint8))",
+		   (2 + WORDS_TAKEOVER + t->guards.count) * EVM_WORD_BYTES +
+			   abi_bytes_room(t->member_count * EVM_WORD_BYTES)))
+		return (struct bytes){NULL, 0};
+	tuple_at = abi_offset_keep(&w);
+	abi_offset_here(&w, tuple_at, ABI_SELECTOR_BYTES);
+	tuple = w.size;
+	members_at = abi_offset_keep(&w);
+	word_write_u64(&w, t->epoch);
+	word_write_hash(&w, &t->network);
+	word_write_u64(&w, t->nonce);
+	guards_at = abi_offset_keep(&w);
+	word_write_u64(&w, t->guards.needed);
+	abi_offset_here(&w, members_at, tuple);
+	write_members(&w, t->members, t->member_count);
+	abi_offset_here(&w, guards_at, tuple);
+	chain_group_write(&w, &t->guards);
+	return finish(&w);
+}
+
+struct bytes chain_encode_hand_over(struct arena *a,
+				    const struct chain_takeover *t)
+{
+	size_t members_at;
+	struct writer w;
+
+	if (!begin(&w, a, "handOver(bytes32,bytes,uint64,uint64)",
+		   4 * EVM_WORD_BYTES +
+			   abi_bytes_room(t->member_count * EVM_WORD_BYTES)))
+		return (struct bytes){NULL, 0};
+	word_write_hash(&w, &t->network);
+	members_at = abi_offset_keep(&w);
+	word_write_u64(&w, t->epoch);
+	word_write_u64(&w, t->nonce);
+	abi_offset_here(&w, members_at, ABI_SELECTOR_BYTES);
+	write_members(&w, t->members, t->member_count);
+	return finish(&w);
+}
+
 struct bytes chain_encode_upgrade(struct arena *a,
 				  const struct evm_address *code,
 				  struct bytes then)
@@ -435,30 +521,40 @@ struct bytes chain_encode_creation(struct arena *a, const char *contract,
 }
 
 struct bytes chain_encode_deployment(struct arena *a,
-				     const struct chain_member *members,
-				     uint32_t count, uint64_t epoch,
-				     const struct evm_address *token,
-				     const struct chain_terms *terms,
-				     bool is_main)
+				     const struct chain_deployment *d)
 {
-	size_t tuple, members_at, terms_at;
+	size_t tuple, members_at, terms_at, limits_at;
 	struct writer w;
 
-	if (!begin_creation(&w, a, "Deployment",
-			    5 * EVM_WORD_BYTES +
-				    abi_bytes_room(count * EVM_WORD_BYTES) +
-				    chain_terms_room(terms)))
+	if (!begin_creation(
+		    &w, a, "Deployment",
+		    (WORDS_DEPLOYMENT + 1 + 2 * d->limit_count) *
+				    EVM_WORD_BYTES +
+			    abi_bytes_room(d->member_count * EVM_WORD_BYTES) +
+			    chain_terms_room(d->terms)))
 		return (struct bytes){NULL, 0};
 	tuple = w.size;
+	word_write_address(&w, &d->implementation);
 	members_at = abi_offset_keep(&w);
-	word_write_u64(&w, epoch);
-	word_write_address(&w, token);
+	word_write_u64(&w, d->epoch);
+	word_write_address(&w, &d->token);
 	terms_at = abi_offset_keep(&w);
-	word_write_u64(&w, is_main);
+	word_write_u64(&w, d->is_main);
+	word_write_hash(&w, &d->binding.network);
+	word_write_u64(&w, d->binding.salted);
+	word_write_u64(&w, d->binding.nonce);
+	limits_at = abi_offset_keep(&w);
+	word_write_address(&w, &d->safe);
 	abi_offset_here(&w, members_at, tuple);
-	write_members(&w, members, count);
+	write_members(&w, d->members, d->member_count);
 	abi_offset_here(&w, terms_at, tuple);
-	chain_terms_write(&w, terms);
+	chain_terms_write(&w, d->terms);
+	abi_offset_here(&w, limits_at, tuple);
+	word_write_u64(&w, d->limit_count);
+	for (uint32_t i = 0; i < d->limit_count; i++) {
+		word_write_address(&w, &d->limits[i].asset);
+		word_write_u256(&w, &d->limits[i].most);
+	}
 	return finish(&w);
 }
 

@@ -68,6 +68,33 @@ struct bytes chain_encode_complete_recovery(struct arena *a,
 					    uint32_t count);
 struct bytes chain_encode_set_terms(struct arena *a,
 				    const struct chain_terms *t);
+/* Change only the parts of the policy that `fields` (CHAIN_TERMS_…) selects. */
+struct bytes chain_encode_amend_terms(struct arena *a, uint8_t fields,
+				      const struct chain_terms *t);
+/* A call whose only argument is a signer set, such as
+ * "completeRotation(bytes)". */
+struct bytes chain_encode_with_members(struct arena *a, const char *signature,
+				       const struct chain_member *members,
+				       uint32_t count);
+/* A call whose arguments are a group, such as
+ * "replaceGuards(address[],uint8)". */
+struct bytes chain_encode_with_group(struct arena *a, const char *signature,
+				     const struct chain_group *group);
+
+/* New control of a gateway, by a recovery or a handover. */
+struct chain_takeover {
+	const struct chain_member *members; /* Borrowed. */
+	uint32_t member_count;
+	uint64_t epoch;
+	struct hash network;	   /* zeros: unchanged */
+	uint64_t nonce;		   /* the first nonce of `network` */
+	struct chain_group guards; /* empty: unchanged */
+};
+struct bytes chain_encode_recover_with(struct arena *a,
+				       const struct chain_takeover *t);
+/* Ignores t->guards. */
+struct bytes chain_encode_hand_over(struct arena *a,
+				    const struct chain_takeover *t);
 /* Of a proxy, by which it takes other code and calls that with `then`, unless
  * it is empty. */
 struct bytes chain_encode_upgrade(struct arena *a,
@@ -85,14 +112,40 @@ struct bytes chain_creation_code(const char *contract);
  * chain_creation_code does not have. */
 struct bytes chain_encode_creation(struct arena *a, const char *contract,
 				   const struct hash *words, uint32_t count);
-/* That of `Deployment`, which makes gateway, treasury, vault and parameters
- * for these members; contracts/README.md tells how to find them. */
+
+/* The network to which a gateway belongs. */
+struct chain_binding {
+	struct hash network; /* genesis hash; zeros: unbound */
+	bool salted;	     /* the EIP-712 domain contains `network` */
+	uint64_t nonce;	     /* of the network's first chain batch */
+};
+
+/* Assets of an initial limit whose addresses are unknown before deployment.
+ * The number is the last byte of an address that is otherwise zero. */
+enum { CHAIN_ASSET_STAKE = 1, CHAIN_ASSET_TOKEN = 2 };
+struct chain_limit {
+	struct evm_address asset; /* zeros: the native coin */
+	struct u256 most;
+};
+
+/* The arguments of `Deployment`. All pointers are borrowed. */
+struct chain_deployment {
+	struct evm_address implementation; /* of the gateway */
+	const struct chain_member *members;
+	uint32_t member_count;
+	uint64_t epoch;
+	struct evm_address token;
+	const struct chain_terms *terms;
+	bool is_main;
+	struct chain_binding binding;
+	const struct chain_limit *limits;
+	uint32_t limit_count;
+	struct evm_address safe; /* zeros: an ordinary treasury */
+};
+/* The creation code of `Deployment`, which creates the gateway, treasury, vault
+ * and parameters. contracts/README.md gives their addresses. */
 struct bytes chain_encode_deployment(struct arena *a,
-				     const struct chain_member *members,
-				     uint32_t count, uint64_t epoch,
-				     const struct evm_address *token,
-				     const struct chain_terms *terms,
-				     bool is_main);
+				     const struct chain_deployment *d);
 
 enum chain_event_kind {
 	CHAIN_EVENT_NONE = 0, /* not one of ours */

@@ -8,7 +8,7 @@ size_t chain_terms_room(const struct chain_terms *t)
 	       EVM_WORD_BYTES;
 }
 
-static void write_members(struct writer *w, const struct chain_group *g)
+void chain_group_write(struct writer *w, const struct chain_group *g)
 {
 	word_write_u64(w, g->count);
 	for (uint32_t i = 0; i < g->count; i++)
@@ -28,9 +28,9 @@ void chain_terms_write(struct writer *w, const struct chain_terms *t)
 	recovery_at = abi_offset_keep(w);
 	word_write_u64(w, t->recovery.needed);
 	abi_offset_here(w, guards_at, tuple);
-	write_members(w, &t->guards);
+	chain_group_write(w, &t->guards);
 	abi_offset_here(w, recovery_at, tuple);
-	write_members(w, &t->recovery);
+	chain_group_write(w, &t->recovery);
 }
 
 static uint32_t read_up_to(struct reader *r, uint32_t most)
@@ -51,17 +51,25 @@ static bool follow(struct reader *out, struct reader *r)
 	return true;
 }
 
-static bool read_group(struct chain_group *out, struct reader *tuple)
+/* Read an offset and the addresses that it points to. */
+static bool read_addresses(struct chain_group *out, struct reader *tuple)
 {
 	struct reader list;
 
 	if (!follow(&list, tuple))
 		return false;
-	out->needed = read_up_to(tuple, CHAIN_GROUP_MAX);
 	out->count = read_up_to(&list, CHAIN_GROUP_MAX);
 	for (uint32_t i = 0; i < out->count; i++)
 		word_read_address(&list, &out->member[i]);
-	return !list.bad && !tuple->bad;
+	return !list.bad;
+}
+
+static bool read_group(struct chain_group *out, struct reader *tuple)
+{
+	if (!read_addresses(out, tuple))
+		return false;
+	out->needed = read_up_to(tuple, CHAIN_GROUP_MAX);
+	return !tuple->bad;
 }
 
 bool chain_terms_read(struct chain_terms *out, struct reader *r)
@@ -76,4 +84,17 @@ bool chain_terms_read(struct chain_terms *out, struct reader *r)
 	out->notice_s = read_up_to(&tuple, UINT32_MAX);
 	return read_group(&out->guards, &tuple) &&
 	       read_group(&out->recovery, &tuple);
+}
+
+bool chain_succession_read(struct hash *network, uint64_t *nonce,
+			   struct chain_group *guards, struct reader *r)
+{
+	struct reader tuple;
+
+	if (!follow(&tuple, r))
+		return false;
+	read_copy(&tuple, network->b, HASH_BYTES);
+	*nonce = word_read_u64(&tuple);
+	guards->needed = read_up_to(&tuple, CHAIN_GROUP_MAX);
+	return read_addresses(guards, &tuple);
 }

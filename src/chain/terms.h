@@ -30,11 +30,26 @@ struct chain_terms {
 	struct chain_group recovery;
 };
 
+/* The parts of the policy, as bits for amendTerms(). */
+enum {
+	CHAIN_TERMS_RETRY = 1,
+	CHAIN_TERMS_DELAY = 2,
+	CHAIN_TERMS_SILENCE = 4,
+	CHAIN_TERMS_NOTICE = 8,
+	CHAIN_TERMS_GUARDS = 16,
+	CHAIN_TERMS_RECOVERY = 32,
+};
+
+/* Write the group's addresses as an array, without the threshold. */
+void chain_group_write(struct writer *w, const struct chain_group *g);
 /* Size and encoding of the tuple, without the offset that points to it. */
 size_t chain_terms_room(const struct chain_terms *t);
 void chain_terms_write(struct writer *w, const struct chain_terms *t);
 /* Read an offset and the tuple that it points to; `r` is as for
  * abi_read_bytes(). Returns false if the encoding is invalid. */
 bool chain_terms_read(struct chain_terms *out, struct reader *r);
+/* The same for the result of pendingTakeover(). */
+bool chain_succession_read(struct hash *network, uint64_t *nonce,
+			   struct chain_group *guards, struct reader *r);
 
 #endif

@@ -4,7 +4,13 @@ libcli_a_SOURCES = \
 	src/cli/chain/anchor.c src/cli/chain/anchor.h \
 	src/cli/chain/anchor_verify.c \
 	src/cli/chain/chain.c \
+	src/cli/chain/chain_adopt.c \
+	src/cli/chain/chain_approve.c \
+	src/cli/chain/chain_deploy.c \
 	src/cli/chain/chain_doctor.c \
+	src/cli/chain/chain_freeze.c \
+	src/cli/chain/chain_guards.c \
+	src/cli/chain/chain_handover.c \
 	src/cli/chain/chain_recover.c \
 	src/cli/chain/chain_stop.c \
 	src/cli/chain/chain_terms.c \
@@ -41,13 +47,21 @@ libcli_a_SOURCES = \
 	src/cli/docgen/markdown.c src/cli/docgen/markdown.h \
 	src/cli/docgen/reference.c src/cli/docgen/reference.h \
 	src/cli/docgen/tables.c src/cli/docgen/tables.h \
+	src/cli/evm/binding.c src/cli/evm/binding.h \
 	src/cli/evm/chain_client.c src/cli/evm/chain_client.h \
 	src/cli/evm/chain_config.c src/cli/evm/chain_config.h \
 	src/cli/evm/chain_members.c src/cli/evm/chain_members.h \
 	src/cli/evm/contract_code.c src/cli/evm/contract_code.h \
 	src/cli/evm/deploy.c src/cli/evm/deploy.h \
+	src/cli/evm/deploy_plan.c src/cli/evm/deploy_plan.h \
 	src/cli/evm/endpoint_probe.c src/cli/evm/endpoint_probe.h \
 	src/cli/evm/gateway.c src/cli/evm/gateway.h \
+	src/cli/evm/gateway_state.c src/cli/evm/gateway_state.h \
+	src/cli/evm/known_code.c src/cli/evm/known_code.h \
+	src/cli/evm/limits_spec.c src/cli/evm/limits_spec.h \
+	src/cli/evm/onboarding.c src/cli/evm/onboarding.h \
+	src/cli/evm/policy_race.c src/cli/evm/policy_race.h \
+	src/cli/evm/safety_check.c src/cli/evm/safety_check.h \
 	src/cli/evm/send_tx.c \
 	src/cli/evm/terms_spec.c src/cli/evm/terms_spec.h \
 	src/cli/evm/tx_journal.c src/cli/evm/tx_journal.h \

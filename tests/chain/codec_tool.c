@@ -189,8 +189,15 @@ static json_t *deployment(struct arena *a, const json_t *o)
 	json_t *answer;
 
 	take_signers(&s, o);
-	answer = data_value(chain_encode_deployment(a, s.members, s.count, 1,
-						    &token, &TERMS, true));
+	answer = data_value(chain_encode_deployment(
+		a, &(struct chain_deployment){
+			   .implementation = address(o, "implementation"),
+			   .members = s.members,
+			   .member_count = s.count,
+			   .epoch = 1,
+			   .token = token,
+			   .terms = &TERMS,
+			   .is_main = true}));
 	free_signers(&s);
 	return json_pack("{so}", "data", answer);
 }

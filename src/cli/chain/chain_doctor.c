@@ -2,20 +2,18 @@
 #include "cli/core/cli.h"
 
 #include "base/arena.h"
-#include "base/assert.h"
 #include "base/clock.h"
-#include "chain/artefacts.h"
 #include "chain/rpc.h"
 #include "chain/values.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/chain_config.h"
 #include "cli/evm/chain_members.h"
-#include "cli/evm/contract_code.h"
 #include "cli/evm/deploy.h"
 #include "cli/evm/endpoint_probe.h"
 #include "cli/evm/gateway.h"
-#include "cli/evm/terms_spec.h"
+#include "cli/evm/known_code.h"
+#include "cli/evm/safety_check.h"
 #include "crypto/evm_word.h"
 
 #include <stdio.h>
@@ -94,34 +92,13 @@ static void check_end_points(struct doctor *d)
 
 /* ---- Code ---- */
 
-static const struct chain_artefact *artefact(const char *name)
-{
-	for (size_t i = 0; i < CHAIN_ARTEFACT_COUNT; i++)
-		if (strcmp(CHAIN_ARTEFACTS[i].name, name) == 0)
-			return &CHAIN_ARTEFACTS[i];
-	assert(!"the build knows our contracts");
-	return NULL;
-}
-
-static bool is_known(struct bytes code)
-{
-	bool known = contract_code_is_made_by(artefact("Deployment")->creation,
-					      code);
-
-	for (size_t i = 0; i < CHAIN_RELEASED_COUNT && !known; i++)
-		known = contract_code_is_made_by(CHAIN_RELEASED[i], code);
-	return known;
-}
-
-/* Whether `Deployment` makes such code, or did in an earlier release. */
 static enum err is_ours(struct doctor *d, bool *ours,
 			const struct evm_address *at, struct err_text *text)
 {
-	struct bytes code;
-	enum err e = chain_client_code(d->client, &code, at, text);
+	enum known_code known;
+	enum err e = known_code_at(&known, d->client, at, text);
 
-	*ours = !e && is_known(code);
-	free((void *)(uintptr_t)code.data);
+	*ours = known != CODE_UNKNOWN;
 	return e;
 }
 
@@ -275,15 +252,23 @@ static void check_members(struct doctor *d)
 		add_finding(d->findings, "members", true,
 			    "the gateway's signers match the %u validator%s",
 			    m->count, m->count == 1 ? "" : "s");
-	else if (is_behind(d))
+	else if (json_get_number(d->chain, "rotation_from_ms"))
+		add_finding_warning(
+			d->findings, "members",
+			"the rotation to the current validators is delayed "
+			"until %s; the guards can end the delay with "
+			"\"chain approve\"",
+			show_time(
+				json_get_number(d->chain, "rotation_from_ms")));
+	else if (!json_get_flag(d->chain, "keys_stolen") && is_behind(d))
 		add_finding(d->findings, "members", false,
 			    "the gateway still has an earlier validator set; "
 			    "the current validators relay the signed rotation");
 	else
 		add_finding(d->findings, "members", false,
-			    "the gateway's signers or their weights differ "
-			    "from the validator set; rotate the signers or "
-			    "deploy again");
+			    "the gateway has signers that this network did not "
+			    "choose; if the chain is open, keys were stolen: "
+			    "the guards must run \"chain freeze\" immediately");
 	free(m);
 }
 
@@ -296,6 +281,7 @@ static void check_payer(struct doctor *d)
 	char digits[U256_TEXT_BYTES];
 	struct evm_address address;
 	struct u256 balance;
+	struct hash code;
 	enum err e;
 
 	if (!evm_address_parse(&address, json_get_text(payer, "address"))) {
@@ -307,6 +293,8 @@ static void check_payer(struct doctor *d)
 	}
 	e = chain_client_balance(d->client, &balance, &address, &text);
 	if (!e)
+		e = chain_client_code_hash(d->client, &code, &address, &text);
+	if (!e)
 		e = chain_client_ask_prices(d->client, FEE_MARKET_ANY_DATA,
 					    &text);
 	if (e) {
@@ -314,7 +302,14 @@ static void check_payer(struct doctor *d)
 		return;
 	}
 	u256_format(digits, &balance);
-	if (fee_market_is_low(chain_client_market(d->client), &balance))
+	if (!hash_is_zero(&code))
+		add_finding(
+			d->findings, "payer", false,
+			"%s has code, such as an EIP-7702 delegation, so the "
+			"gateway rejects every chain batch from it; remove "
+			"the delegation or create a new payer key",
+			json_get_text(payer, "address"));
+	else if (fee_market_is_low(chain_client_market(d->client), &balance))
 		add_finding(d->findings, "payer", false,
 			    "balance of %s is too low; send coins to %s",
 			    show_amount(digits, WEI_PLACES, "coin"),
@@ -327,44 +322,27 @@ static void check_payer(struct doctor *d)
 static void check_vault(struct doctor *d)
 {
 	const json_t *vault = json_object_get(d->chain, "vault");
+	const char *reconcile = json_get_text(d->chain, "reconcile");
 
 	if (!json_get_flag(d->chain, "main") || !json_is_object(vault))
 		return;
-	if (json_get_flag(vault, "equal"))
+	if (json_get_flag(vault, "equal")) {
 		add_finding(d->findings, "stake", true,
 			    "the vault's total matches the ledger");
-	else
-		add_finding(d->findings, "stake", false,
-			    "the vault contains %s but the ledger "
-			    "records %s; no stake is released until they match",
-			    show_tokens(json_get_text(vault, "contract")),
-			    show_decimal(json_get_text(vault, "state"), 6));
-}
-
-/* What a network has chosen is no fault, but people should know it. */
-static void check_terms(struct doctor *d)
-{
-	struct err_text text = {""};
-	struct chain_group council;
-	struct chain_terms t;
-	enum err e = gateway_terms(&t, d->client, &d->contracts.gateway, &text);
-
-	if (e) {
-		add_finding(d->findings, "terms", e == ERR_WRONG_STATE, "%s",
-			    text.text);
 		return;
 	}
-	add_finding(d->findings, "terms", true, "%s, %s; see \"chain policy\"",
-		    t.delay_s ? "large payments are delayed"
-			      : "payments are not delayed",
-		    t.recovery.count ? "a recovery set is configured"
-				     : "no recovery set");
-	if (t.delay_s && !terms_council(d->cli, &council, &text) &&
-	    memcmp(&council, &t.guards, sizeof(council)) != 0)
-		add_finding(d->findings, "guards", true,
-			    "the guards differ from the current council; "
-			    "\"chain policy --guards council\" prepares a "
-			    "proposal to update them");
+	add_finding(
+		d->findings, "stake", false,
+		"the vault counts %s and owns %s, but the ledger records "
+		"%s; no stake is released until they match%s%s%s",
+		show_tokens(json_get_text(vault, "contract")),
+		json_get_text(d->chain, "vault_tokens")[0]
+			? show_decimal(json_get_text(d->chain, "vault_tokens"),
+				       6)
+			: "an unknown amount",
+		show_decimal(json_get_text(vault, "state"), 6),
+		reconcile[0] ? "; the constitutional action \"" : "", reconcile,
+		reconcile[0] ? "\" corrects the ledger" : "");
 }
 
 static void check_deposits(struct doctor *d)
@@ -395,7 +373,16 @@ static void check_chain(struct doctor *d)
 	const json_t *contracts = json_object_get(d->chain, "contracts");
 	bool has_contracts = json_get_contracts(contracts, &d->contracts);
 
-	if (!json_get_flag(d->chain, "open"))
+	if (json_get_flag(d->chain, "closing"))
+		add_finding_warning(d->findings, "open",
+				    "the chain is being closed, and accepts no "
+				    "new chain batches");
+	else if (json_get_flag(d->chain, "closed"))
+		add_finding(d->findings, "open", false,
+			    "the chain is closed; to open it again, remove it "
+			    "from the configuration and run \"chain deploy\" "
+			    "or \"chain adopt\"");
+	else if (!json_get_flag(d->chain, "open"))
 		add_finding(d->findings, "open", false,
 			    "contracts attested by %s, but more than two "
 			    "thirds of the weight is required; add the chain "
@@ -409,7 +396,8 @@ static void check_chain(struct doctor *d)
 		check_owned(d, "treasury", &d->contracts.treasury);
 		check_owned(d, "vault", &d->contracts.vault);
 		check_members(d);
-		check_terms(d);
+		safety_check(d->findings, d->cli, d->client, d->chain,
+			     &d->contracts);
 		check_deposits(d);
 	}
 	check_rotations(d);
@@ -502,8 +490,9 @@ const struct cli_command COMMAND_CHAIN_DOCTOR = {
 	.arguments = "",
 	.doc = "Diagnose problems with the node's EVM chains",
 	.details = "Checks each chain's RPC endpoints, contracts, gateway "
-		   "signers, gateway policy, vault and payer balance. Exits "
-		   "with 6 if a check fails.",
+		   "signers, safeguards, Safe, vault and payer. Exits with 6 "
+		   "if a check fails. A warning, marked \"!\", does not change "
+		   "the exit code.",
 	.options = CHAIN_DOCTOR_OPTIONS,
 	.is_local = true,
 	.run = cmd_CHAIN_DOCTOR,

@@ -1,10 +1,11 @@
-/* The `chain recover` command: replaces the gateway's signers when validators
- * with a third of the weight have lost their keys (SPEC main-chain 3).
+/* The `chain recover` command: the recovery set replaces the gateway's signers,
+ * after a period of silence or during a freeze (SPEC main-chain 3).
  *
  * The same command performs every step, because the gateway's state shows which
  * step is next. */
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/evm/binding.h"
 #include "cli/evm/chain_members.h"
 #include "cli/evm/gateway.h"
 #include "cli/evm/terms_spec.h"
@@ -16,80 +17,170 @@
 struct recovery {
 	struct members members;
 	struct hash hash;
-	uint64_t epoch;
+	struct chain_takeover takeover;
+	struct chain_terms terms;
 	uint64_t from_s; /* end of the notice period; 0: not started */
 };
 
-/* Choose the new signers and their gateway epoch: the --members file with the
- * next epoch, or else the network's validator set with its current epoch. */
+/* ---- Options ---- */
+
+static enum err take_successor(struct gateway *g, struct chain_takeover *t)
+{
+	const char *successor = cli_option(g->cli, "successor");
+	enum err e;
+
+	if (!successor)
+		return cli_option(g->cli, "first-nonce")
+			       ? err_set(&g->text, ERR_USAGE,
+					 "--first-nonce requires --successor")
+			       : ERR_OK;
+	e = gateway_require_freeze(g);
+	if (!e && !cli_option(g->cli, "members"))
+		e = err_set(&g->text, ERR_USAGE,
+			    "--successor requires that network's signers; "
+			    "specify them with --members");
+	if (!e)
+		e = binding_read_successor(&t->network, successor, &g->text);
+	return e ? e
+		 : cli_number(g->cli, "first-nonce", UINT64_MAX, &t->nonce,
+			      &g->text);
+}
+
+static enum err take_guards(struct gateway *g, struct recovery *r)
+{
+	const char *spec = cli_option(g->cli, "guards");
+	struct chain_terms after = r->terms;
+	enum err e;
+
+	if (!spec)
+		return ERR_OK;
+	e = gateway_require_freeze(g);
+	if (!e && !g->state.frozen_since_s)
+		e = err_set(&g->text, ERR_USAGE,
+			    "a recovery can name guards only while the gateway "
+			    "is frozen");
+	if (!e)
+		e = terms_read_group(g->cli, &after.guards, spec, &g->text);
+	if (!e && after.guards.count == 0)
+		e = err_set(&g->text, ERR_USAGE,
+			    "a recovery cannot remove all guards");
+	r->takeover.guards = after.guards;
+	return e ? e : terms_check_disjoint(&after, &g->text);
+}
+
+/* The gateway epoch that the new signers get by default. Only a freeze allows
+ * an epoch that the gateway has reached already, which is needed after a thief
+ * has rotated it. */
+static uint64_t default_epoch(const struct gateway *g, const struct recovery *r)
+{
+	if (!hash_is_zero(&r->takeover.network))
+		return 1;
+	return cli_option(g->cli, "members") ? g->state.epoch + 1 : g->epoch;
+}
+
 static enum err take_members(struct gateway *g, struct recovery *r)
 {
 	const char *file = cli_option(g->cli, "members");
-	uint64_t there;
-	enum err e = gateway_number(g, &there, "epoch()", NULL, 0);
+	struct chain_takeover *t = &r->takeover;
+	bool any_epoch = g->state.frozen_since_s || !hash_is_zero(&t->network);
+	enum err e;
 
-	if (e)
-		return e;
-	if (!file && g->epoch <= there)
+	if (!file && (!g->known || (!any_epoch && g->epoch <= g->state.epoch)))
+		return err_set(
+			&g->text, ERR_USAGE,
+			"%s; specify the new signers with --members",
+			g->known ? "the gateway already has the "
+				   "network's gateway epoch, or a later one"
+				 : "the validator set is unknown without "
+				   "a node");
+	if (file && g->state.frozen_since_s && hash_is_zero(&t->network) &&
+	    !cli_option(g->cli, "epoch"))
 		return err_set(&g->text, ERR_USAGE,
-			       "%s; specify the new signers with --members",
-			       g->epoch
-				       ? "the gateway already has the "
-					 "network's current validators and keys"
-				       : "the validator set is unknown without "
-					 "a node");
-	r->epoch = file ? there + 1 : g->epoch;
+			       "during a freeze, --members requires --epoch "
+			       "with the network's gateway epoch of these "
+			       "signers");
+	t->epoch = default_epoch(g, r);
 	e = file ? members_read(&r->members, file, &g->text)
 		 : members_ask(g->cli, &r->members, &g->text);
 	if (!e)
-		e = cli_number(g->cli, "epoch", UINT64_MAX, &r->epoch,
+		e = cli_number(g->cli, "epoch", UINT64_MAX, &t->epoch,
 			       &g->text);
-	if (!e && r->epoch <= there)
+	if (!e && t->epoch <= (any_epoch ? 0 : g->state.epoch))
 		e = err_set(&g->text, ERR_USAGE,
-			    "--epoch must be greater than the gateway's "
-			    "current epoch, %" PRIu64,
-			    there);
-	chain_members_hash(&r->hash, r->members.list, r->members.count);
+			    "--epoch must be greater than %s%" PRIu64,
+			    any_epoch ? "" : "the gateway's current epoch, ",
+			    any_epoch ? 0 : g->state.epoch);
+	t->members = r->members.list;
+	t->member_count = r->members.count;
+	chain_members_hash(&r->hash, t->members, t->member_count);
 	return e;
+}
+
+/* ---- Steps ---- */
+
+/* Whether the options agree with the pending recovery. They need not repeat its
+ * guards and its successor. */
+static bool agrees(const struct chain_takeover *given,
+		   const struct chain_takeover *pending)
+{
+	return given->epoch == pending->epoch &&
+	       (!given->guards.count || memcmp(&given->guards, &pending->guards,
+					       sizeof(given->guards)) == 0) &&
+	       (hash_is_zero(&given->network) ||
+		(hash_equal(&given->network, &pending->network) &&
+		 given->nonce == pending->nonce));
 }
 
 static enum err read_notice(struct gateway *g, struct recovery *r)
 {
-	struct u256 named;
-	uint64_t epoch;
-	enum err e = gateway_number(g, &r->from_s, "recoveryFrom()", NULL, 0);
+	struct chain_takeover pending;
+	struct hash named;
+	enum err e = gateway_pending_recovery(g, &pending, &named);
 
-	if (!e)
-		e = gateway_number(g, &epoch, "recoveryEpoch()", NULL, 0);
-	if (!e)
-		e = gateway_word(g, &named, "recoveryMembers()", NULL, 0);
-	if (!e &&
-	    (epoch != r->epoch || memcmp(named.b, r->hash.b, HASH_BYTES) != 0))
-		r->from_s = 0;
-	return e;
+	if (e || !g->state.recovery_from_s || !hash_equal(&named, &r->hash) ||
+	    !agrees(&r->takeover, &pending))
+		return e;
+	r->from_s = g->state.recovery_from_s;
+	r->takeover.guards = pending.guards;
+	r->takeover.network = pending.network;
+	return ERR_OK;
 }
 
-static enum err name(struct gateway *g, json_t *result, struct recovery *r,
-		     const struct chain_terms *t, uint64_t now_s)
+static struct bytes encode_vote(struct gateway *g,
+				const struct chain_takeover *t)
+{
+	if (t->guards.count || !hash_is_zero(&t->network))
+		return chain_encode_recover_with(&g->arena, t);
+	return chain_encode_recover(&g->arena, t->members, t->member_count,
+				    t->epoch);
+}
+
+static enum err nominate(struct gateway *g, json_t *result, struct recovery *r)
 {
 	uint64_t heard_s;
 	enum err e = gateway_number(g, &heard_s, "heard()", NULL, 0);
 
 	if (e)
 		return e;
-	if (!terms_group_has(&t->recovery, evm_key_address(g->key)))
+	if (!terms_group_has(&r->terms.recovery, &g->from))
 		return err_set(&g->text, ERR_USAGE,
 			       "this key is not in the recovery set; \"chain "
 			       "policy\" lists its addresses");
-	if (now_s < heard_s + t->silence_s)
+	if (!g->state.frozen_since_s &&
+	    g->state.now_s < heard_s + r->terms.silence_s)
 		return err_set(&g->text, ERR_CHAIN_REVERTED,
 			       "the gateway last accepted a certificate at %s; "
-			       "recovery cannot start before %s",
+			       "recovery cannot start before %s%s",
 			       show_time(heard_s * 1000),
-			       show_time((heard_s + t->silence_s) * 1000));
-	e = gateway_send(g, result,
-			 chain_encode_recover(&g->arena, r->members.list,
-					      r->members.count, r->epoch));
+			       show_time((heard_s + r->terms.silence_s) * 1000),
+			       g->state.version >= GATEWAY_WITH_FREEZE
+				       ? " unless the guards freeze the gateway"
+				       : "");
+	if (g->state.frozen_since_s && hash_equal(&r->hash, &g->state.members))
+		cli_note(g->cli, "these are the gateway's current signers; if "
+				 "their keys were stolen, the validators must "
+				 "first run \"key rotate chain\"");
+	e = gateway_send(g, result, encode_vote(g, &r->takeover));
 	if (!e)
 		e = read_notice(g, r);
 	json_put(result, "state", json_string(r->from_s ? "notice" : "wanted"));
@@ -97,80 +188,78 @@ static enum err name(struct gateway *g, json_t *result, struct recovery *r,
 }
 
 static enum err complete(struct gateway *g, json_t *result,
-			 const struct recovery *r, uint64_t now_s)
+			 const struct recovery *r)
 {
-	if (now_s < r->from_s)
+	enum err e;
+
+	if (g->state.now_s < r->from_s)
 		return err_set(&g->text, ERR_CHAIN_REVERTED,
 			       "these signers are already nominated; the "
 			       "notice period ends at %s",
 			       show_time(r->from_s * 1000));
+	e = gateway_send(g, result,
+			 chain_encode_complete_recovery(
+				 &g->arena, r->members.list, r->members.count));
+	if (!e && gateway_sends(g) && !hash_equal(&g->state.members, &r->hash))
+		return err_set(&g->text, ERR_CHECK_FAILED,
+			       "the transaction succeeded, but the gateway has "
+			       "other signers");
 	json_put(result, "state",
-		 json_string(g->cli->dry_run ? "notice" : "recovered"));
-	return gateway_send(g, result,
-			    chain_encode_complete_recovery(&g->arena,
-							   r->members.list,
-							   r->members.count));
-}
-
-static json_t *members_value(const struct members *m)
-{
-	json_t *list = json_array();
-
-	for (uint32_t i = 0; i < m->count; i++)
-		json_push(list,
-			  json_pack("{s:o,s:o}", "address",
-				    json_address(&m->list[i].address), "weight",
-				    json_u64(m->list[i].weight)));
-	return list;
+		 json_string(gateway_sends(g) ? "recovered" : "notice"));
+	return e;
 }
 
 static enum err work(struct gateway *g, json_t *result)
 {
-	struct recovery r = {.epoch = 0};
-	struct chain_terms t;
-	uint64_t now_s = 0;
-	enum err e =
-		gateway_terms(&t, g->client, &g->contracts.gateway, &g->text);
+	struct recovery r = {.from_s = 0};
+	const struct chain_takeover *t = &r.takeover;
+	enum err e = gateway_terms(&r.terms, g->client, &g->contracts.gateway,
+				   &g->text);
 
+	if (!e)
+		e = take_successor(g, &r.takeover);
+	if (!e)
+		e = take_guards(g, &r);
 	if (!e)
 		e = take_members(g, &r);
 	if (!e)
 		e = read_notice(g, &r);
 	if (!e)
-		e = gateway_number(g, &now_s, "standing()", NULL,
-				   STANDING_TIME);
-	if (!e)
-		e = r.from_s ? complete(g, result, &r, now_s)
-			     : name(g, result, &r, &t, now_s);
+		e = r.from_s ? complete(g, result, &r)
+			     : nominate(g, result, &r);
 	if (e)
 		return e;
 	json_put(result, "members", members_value(&r.members));
-	json_put(result, "epoch", json_u64(r.epoch));
-	json_put(result, "threshold", json_count(t.recovery.needed));
+	json_put(result, "epoch", json_u64(t->epoch));
+	json_put(result, "threshold", json_count(r.terms.recovery.needed));
 	json_put(result, "from_ms",
 		 r.from_s ? json_u64(r.from_s * 1000) : json_null());
+	if (t->guards.count)
+		json_put(result, "guards", terms_group_value(&t->guards));
+	if (!hash_is_zero(&t->network))
+		json_put(result, "network", json_hash(&t->network));
 	return ERR_OK;
 }
 
 static void show(struct cli *cli, const json_t *result)
 {
 	const char *state = json_get_text(result, "state");
-	const json_t *row;
-	size_t i;
 
+	(void)cli;
 	gateway_show(result);
+	if (json_get_text(result, "network")[0])
+		printf("successor   %s\n", json_get_text(result, "network"));
 	printf("signers     for gateway epoch %s\n",
 	       json_get_text(result, "epoch"));
-	json_array_foreach (json_object_get(result, "members"), i, row)
-		printf("            %s,%s\n", json_get_text(row, "address"),
-		       json_get_text(row, "weight"));
-	gateway_show_sent(result);
-	if (cli->dry_run)
+	members_show(json_object_get(result, "members"));
+	if (json_object_get(result, "guards"))
+		terms_show_guards(result);
+	if (!gateway_show_sent(result))
 		return;
 	if (strcmp(state, "wanted") == 0)
 		printf("the notice period starts when %" PRIu64
-		       " members of the recovery set have nominated the same "
-		       "signers\n",
+		       " members of the recovery set have made the same "
+		       "nomination\n",
 		       json_get_number(result, "threshold"));
 	else if (strcmp(state, "notice") == 0)
 		printf("the notice period has started; run this command again "
@@ -189,15 +278,22 @@ static const struct cli_option CHAIN_RECOVER_OPTIONS[] = {
 	OPTION_ENDPOINT,
 	OPTION_CHAIN,
 	OPTION_GATEWAY,
-	{"from", "KEY", false,
-	 "EVM key that sends the transaction and pays for gas; to nominate, it "
-	 "must be in the recovery set (required)"},
+	OPTION_FROM("EVM key that sends the transaction and pays for gas; to "
+		    "nominate, it must be in the recovery set (required)"),
 	{"members", "FILE.csv", false,
 	 "CSV file with address,weight of each new signer (default: the "
 	 "current validator set)"},
 	{"epoch", "N", false,
 	 "Gateway epoch of the new signers (default: the network's current "
-	 "one; with --members, the gateway's next)"},
+	 "one; with --members, the gateway's next; with --successor, 1)"},
+	{"guards", "GROUP", false,
+	 "New guards, only during a freeze: [threshold=N] ADDRESS|KEY,… "
+	 "(default: unchanged)"},
+	{"successor", "HASH|FILE", false,
+	 "Genesis of another network that takes over the gateway (default: the "
+	 "network stays the same)"},
+	{"first-nonce", "N", false,
+	 "Nonce of the successor's first chain batch (default: 0)"},
 	OPTION_FEE_CAP,
 	OPTIONS_END};
 
@@ -205,13 +301,15 @@ const struct cli_command COMMAND_CHAIN_RECOVER = {
 	.words = "chain recover",
 	.group = CLI_GROUP_CHAIN,
 	.arguments = "",
-	.doc = "Replace gateway signers whose keys are lost",
+	.doc = "Replace gateway signers after a loss or theft",
 	.details = "Members of the recovery set run this command to nominate "
 		   "new signers. That is possible once the gateway has "
-		   "accepted no certificate for the silence period. When "
+		   "accepted no certificate for the silence period, or while "
+		   "it is frozen. When "
 		   "enough members have nominated the same signers, the notice "
 		   "period starts. After it ends, run the command again with "
-		   "any funded key to complete the recovery. With --gateway, "
+		   "any funded key to complete the recovery, which also lifts "
+		   "a freeze. With --gateway, "
 		   "--endpoint and --members, no node is needed.",
 	.options = CHAIN_RECOVER_OPTIONS,
 	.is_local = true,

@@ -3,8 +3,8 @@
  * The transaction goes directly to the EVM chain, because the command is needed
  * when the validators cannot be trusted. */
 #include "cli/core/options.h"
+#include "cli/core/render.h"
 #include "cli/evm/gateway.h"
-#include "cli/evm/terms_spec.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -38,32 +38,34 @@ static enum err stop_one(struct gateway *g, json_t *result)
 
 static enum err work(struct gateway *g, json_t *result)
 {
-	struct chain_terms t;
-	enum err e =
-		gateway_terms(&t, g->client, &g->contracts.gateway, &g->text);
+	uint64_t up_to_s = 0;
+	enum err e = gateway_require_guard(g, result);
 
 	if (e)
 		return e;
-	if (!terms_group_has(&t.guards, evm_key_address(g->key)))
-		return err_set(&g->text, ERR_USAGE,
-			       "this key is not a gateway guard; \"chain "
-			       "policy\" lists the guards");
-	json_put(result, "threshold", json_count(t.guards.needed));
 	json_put(result, "still_held", json_null());
 	if (strcasecmp(g->cli->words[0], "all") != 0)
 		return stop_one(g, result);
-	return gateway_send(g, result,
-			    chain_encode_call(&g->arena, "stopAll()", NULL, 0));
+	e = gateway_send(g, result,
+			 chain_encode_call(&g->arena, "stopAll()", NULL, 0));
+	if (!e)
+		e = gateway_number(g, &up_to_s, "stoppedUpTo()", NULL, 0);
+	if (!e && up_to_s)
+		json_put(result, "stopped_up_to_ms", json_u64(up_to_s * 1000));
+	return e;
 }
 
 static void show(struct cli *cli, const json_t *result)
 {
 	const json_t *held = json_object_get(result, "still_held");
 
+	(void)cli;
 	gateway_show(result);
-	gateway_show_sent(result);
-	if (cli->dry_run)
+	if (!gateway_show_sent(result))
 		return;
+	if (json_get_number(result, "stopped_up_to_ms"))
+		printf("stopped     everything that was delayed until %s\n",
+		       show_time(json_get_number(result, "stopped_up_to_ms")));
 	if (json_is_false(held))
 		puts("the chain batch is no longer delayed; \"execution list\" "
 		     "shows its outcome");
@@ -85,8 +87,7 @@ static const struct cli_option CHAIN_STOP_OPTIONS[] = {
 	OPTION_ENDPOINT,
 	OPTION_CHAIN,
 	OPTION_GATEWAY,
-	{"from", "KEY", false,
-	 "EVM key of the guard, with coins for gas (required)"},
+	OPTION_FROM("EVM key of the guard, with coins for gas (required)"),
 	OPTION_FEE_CAP,
 	OPTIONS_END};
 
@@ -100,8 +101,9 @@ const struct cli_command COMMAND_CHAIN_STOP = {
 	.details =
 		"Sends the guard's request directly to the gateway. The chain "
 		"batch is cancelled once the guards' threshold is reached. "
-		"\"all\" applies to every chain batch that is currently "
-		"delayed. With --gateway and --endpoint, no node is needed.",
+		"\"all\" applies to every chain batch and rotation that is "
+		"currently delayed. With --gateway and --endpoint, no node is "
+		"needed.",
 	.options = CHAIN_STOP_OPTIONS,
 	.run = cmd_CHAIN_STOP,
 };

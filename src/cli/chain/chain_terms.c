@@ -1,194 +1,134 @@
 /* The `chain policy` command: shows the gateway policy (limits, delay, guards
  * and recovery), or prints the constitutional proposal that changes it. */
+#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/evm/chain_members.h"
 #include "cli/evm/gateway.h"
+#include "cli/evm/limits_spec.h"
+#include "cli/evm/policy_race.h"
 #include "cli/evm/terms_spec.h"
 
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
-
-#define DELAY_S	     (2u * CHAIN_DAY_S) /* default once a limit is set */
-#define LIMIT_BYTES  14u		/* uint112 */
-#define NAMED_ASSETS 3u
-#define ASSETS_MAX   (LIMIT_ACTIONS - 1u)
-/* Gas limits of the calls. They are generous because unused gas is free. */
-#define LIMIT_GAS UINT64_C(300000)
-#define TERMS_GAS UINT64_C(5000000)
-
-struct limits {
-	struct limit {
-		const char *name; /* NULL: identified by address only */
-		struct evm_address asset;
-		struct u256 most;
-		bool given;
-	} list[ASSETS_MAX];
-	unsigned count;
-};
-
-static struct u256 any_amount(void)
-{
-	struct u256 v = {{0}};
-
-	memset(v.b + U256_BYTES - LIMIT_BYTES, 0xff, LIMIT_BYTES);
-	return v;
-}
 
 /* ---- Limits ---- */
 
-/* Find or add the asset. Returns NULL if `word` is not an asset or the list is
- * full. */
-static struct limit *find_asset(struct limits *l, const char *word)
+static enum err set_limit(struct gateway *g, const struct limit *l,
+			  json_t *actions)
 {
-	struct evm_address asset;
-	bool is_address = evm_address_parse(&asset, word);
+	struct hash words[2] = {abi_address_word(&l->asset)};
 
-	for (unsigned i = 0; i < l->count; i++)
-		if (is_address ? evm_address_equal(&asset, &l->list[i].asset)
-			       : i < NAMED_ASSETS &&
-					 strcasecmp(word, l->list[i].name) == 0)
-			return &l->list[i];
-	if (!is_address || l->count == ASSETS_MAX)
-		return NULL;
-	l->list[l->count].asset = asset;
-	return &l->list[l->count++];
-}
-
-/* Parse ASSET=AMOUNT. An asset without an amount is only displayed. */
-static enum err take_limit(struct limits *l, const char *spec,
-			   struct err_text *text)
-{
-	size_t size = strcspn(spec, "=");
-	struct limit *limit;
-	char word[64];
-
-	snprintf(word, sizeof(word), "%.*s", (int)size, spec);
-	limit = find_asset(l, word);
-	if (!limit)
-		return err_set(
-			text, ERR_USAGE,
-			"--limit: \"%s\" is not coin, token, stake or a token "
-			"address, or more than %u addresses were given",
-			word, ASSETS_MAX - NAMED_ASSETS);
-	if (!spec[size])
-		return ERR_OK;
-	if (limit->given)
-		return err_set(text, ERR_USAGE, "--limit: %s is given twice",
-			       word);
-	limit->given = true;
-	spec += size + 1;
-	if (strcasecmp(spec, "any") == 0)
-		limit->most = any_amount();
-	else if (!u256_parse_amount(&limit->most, spec) ||
-		 u256_minimal(&limit->most).size > LIMIT_BYTES)
-		return err_set(text, ERR_USAGE,
-			       "--limit: invalid amount \"%.64s\"; use \"any\" "
-			       "or base units below 5e33, such as 1.5e18",
-			       spec);
-	return ERR_OK;
-}
-
-static json_t *limit_value(const struct limit *l)
-{
-	const struct u256 any = any_amount();
-	char digits[U256_TEXT_BYTES];
-	json_t *o = json_object();
-
-	u256_format(digits, &l->most);
-	json_put(o, "name", l->name ? json_cstring(l->name) : json_null());
-	json_put(o, "asset", json_address(&l->asset));
-	json_put(o, "per_day",
-		 memcmp(&l->most, &any, sizeof(any)) == 0
-			 ? json_null()
-			 : json_string(digits));
-	return o;
-}
-
-static enum err read_or_set(struct gateway *g, struct limit *l, json_t *actions)
-{
-	struct hash words[2];
-	struct writer w;
-
-	writer_init(&w, words, sizeof(words));
-	word_write_address(&w, &l->asset);
-	word_write_u256(&w, &l->most);
-	if (!l->given)
-		return gateway_word(g, &l->most, "limits(address)", words, 0);
+	memcpy(words[1].b, l->most.b, U256_BYTES);
 	return gateway_action(g, actions,
 			      chain_encode_call(&g->arena,
 						"setLimit(address,uint112)",
-						words, 2),
-			      LIMIT_GAS);
+						words, 2));
 }
 
-static enum err put_limits(struct gateway *g, json_t *result, json_t *actions)
+static enum err take_limits(struct gateway *g, struct limits *l,
+			    json_t *actions)
 {
-	struct limits l = {{{.name = "coin"},
-			    {.name = "token", .asset = g->contracts.token},
-			    {.name = "stake", .asset = g->contracts.vault}},
-			   NAMED_ASSETS};
-	json_t *list = json_array();
-	const char *spec;
-	enum err e = ERR_OK;
-	int at = 0;
+	enum err e;
 
-	json_put(result, "limits", list);
-	while (!e && (spec = cli_option_next(g->cli, "limit", &at)))
-		e = take_limit(&l, spec, &g->text);
-	for (unsigned i = 0; !e && i < l.count; i++) {
-		e = read_or_set(g, &l.list[i], actions);
-		json_push(list, limit_value(&l.list[i]));
-	}
+	limits_init(l, &g->contracts.token, &g->contracts.vault);
+	e = limits_take(l, g->cli, g->client, false, &g->text);
+	if (!e)
+		e = limits_read(l, g->client, &g->contracts.gateway, &g->text);
+	for (unsigned i = 0; !e && i < l->count; i++)
+		if (l->list[i].given)
+			e = set_limit(g, &l->list[i], actions);
 	return e;
 }
 
 /* ---- Policy ---- */
 
-/* Check that delay plus retry is shorter than the execution window. Otherwise
- * every delayed chain batch would expire, including one that corrects the
- * policy. */
+/* Check that a chain batch cannot expire while it waits. Otherwise even a chain
+ * batch that corrects the policy would expire. From gateway version 3, the
+ * delay does not count against the deadline. */
 static enum err check_window(struct gateway *g, const struct chain_terms *t)
 {
-	uint64_t waits_ms = ((uint64_t)t->delay_s + t->retry_s) * 1000;
-	struct admin_error error;
-	const json_t *row;
-	json_t *said;
-	size_t i;
-	enum err e = cli_ask(g->cli, "params.list", NULL, &said, &error);
+	bool counts_delay = g->state.version < GATEWAY_WITH_FREEZE;
+	uint64_t waits_ms =
+		((uint64_t)(counts_delay ? t->delay_s : 0) + t->retry_s) * 1000;
+	const char *options = counts_delay ? "--delay plus --retry" : "--retry";
+	uint64_t window_ms = 0;
 
-	if (e) {
+	if (!counts_delay && !cli_option(g->cli, "retry"))
+		return ERR_OK;
+	if (!rules_param(g->cli, "execution.window_ms", &window_ms))
 		cli_note(g->cli,
 			 "cannot read execution.window_ms from a node; make "
-			 "sure that it is longer than --delay plus --retry");
-		return ERR_OK;
+			 "sure that it is longer than %s",
+			 options);
+	else if (waits_ms >= window_ms)
+		return err_set(&g->text, ERR_USAGE,
+			       "%s is %s, but a chain batch expires after %s "
+			       "(execution.window_ms); use shorter times",
+			       options, show_duration(waits_ms),
+			       show_duration(window_ms));
+	return ERR_OK;
+}
+
+/* Gateway version 3 rejects groups that overlap. The other problems only weaken
+ * the policy, and must not block a change that improves it. */
+static enum err check_groups(struct gateway *g, const struct chain_terms *t,
+			     const struct limits *l, uint8_t fields)
+{
+	struct members signers;
+	struct err_text why;
+
+	if (terms_check_disjoint(t, &g->text)) {
+		if (g->state.version >= GATEWAY_WITH_FREEZE &&
+		    (fields & (CHAIN_TERMS_GUARDS | CHAIN_TERMS_RECOVERY)))
+			return ERR_USAGE;
+		cli_note(g->cli, "%s", g->text.text);
 	}
-	json_array_foreach (json_object_get(said, "params"), i, row)
-		if (strcmp(json_get_text(row, "name"), "execution.window_ms") ==
-			    0 &&
-		    waits_ms >= json_get_number(row, "value"))
-			e = err_set(
-				&g->text, ERR_USAGE,
-				"--delay plus --retry is %s, but a chain batch "
-				"expires after %s (execution.window_ms); use "
-				"shorter times",
-				show_duration(waits_ms),
-				show_duration(json_get_number(row, "value")));
-	json_decref(said);
-	return e;
+	if (g->known && !members_ask(g->cli, &signers, &why) &&
+	    terms_check_signers(t, signers.list, signers.count, &why))
+		cli_note(g->cli, "%s", why.text);
+	if (terms_check_rollup(t, chain_client_id(g->client), &why))
+		cli_note(g->cli, "%s", why.text);
+	if (t->delay_s && json_get_flag(g->known, "main") &&
+	    !l->list[ASSET_STAKE].given &&
+	    u256_is_zero(&l->list[ASSET_STAKE].most))
+		cli_note(g->cli,
+			 "stake has no limit, so every withdrawal waits "
+			 "for the delay; add --limit stake=AMOUNT");
+	return ERR_OK;
+}
+
+static enum err set_terms(struct gateway *g, const struct chain_terms *t,
+			  uint8_t fields, json_t *actions)
+{
+	if (g->state.version >= GATEWAY_WITH_FREEZE)
+		return gateway_action(
+			g, actions,
+			chain_encode_amend_terms(&g->arena, fields, t));
+	if (policy_race_check(g->cli, chain_client_id(g->client),
+			      &g->contracts.gateway, &g->text))
+		return ERR_USAGE;
+	cli_note(g->cli, "this gateway can only replace its whole policy, so "
+			 "prepare the proposal again if the policy changes "
+			 "before you submit it; \"chain upgrade\" removes this "
+			 "restriction");
+	return gateway_action(g, actions, chain_encode_set_terms(&g->arena, t));
 }
 
 static enum err change(struct gateway *g, struct chain_terms *t,
-		       json_t *actions)
+		       const struct limits *l, json_t *actions)
 {
 	bool has_limits = json_array_size(actions) > 0;
 	bool had_delay = t->delay_s != 0;
+	uint8_t fields = terms_given(g->cli);
 	struct err_text why = {""};
 	enum err e;
 
-	if (has_limits && !had_delay)
-		t->delay_s = DELAY_S;
-	else if (!terms_are_given(g->cli))
+	if (has_limits && !had_delay) {
+		t->delay_s = TERMS_DELAY_S;
+		fields |= CHAIN_TERMS_DELAY;
+	}
+	if (!fields)
 		return ERR_OK;
 	e = terms_take(g->cli, t, &g->text);
 	if (!e && !t->delay_s &&
@@ -197,90 +137,135 @@ static enum err change(struct gateway *g, struct chain_terms *t,
 			    "limits and guards have no effect without a delay; "
 			    "set --delay");
 	if (!e && !had_delay && t->delay_s && !cli_option(g->cli, "guards")) {
+		fields |= CHAIN_TERMS_GUARDS;
 		e = terms_council(g->cli, &t->guards, &why);
 		if (e)
 			err_set(&g->text, e, "--guards: %s", why.text);
 	}
 	if (!e)
 		e = check_window(g, t);
-	return e ? e
-		 : gateway_action(g, actions,
-				  chain_encode_set_terms(&g->arena, t),
-				  TERMS_GAS);
+	if (!e)
+		e = check_groups(g, t, l, fields);
+	return e ? e : set_terms(g, t, fields, actions);
+}
+
+static void put_time(json_t *result, const char *name, uint64_t time_s)
+{
+	if (time_s)
+		json_put(result, name, json_u64(time_s * 1000));
+}
+
+/* The pending recovery, so that the guards can decide whether to oppose it. */
+static enum err put_nomination(struct gateway *g, json_t *result)
+{
+	struct hash nominated, validators = {{0}};
+	struct chain_takeover t;
+	struct members members;
+	json_t *o;
+	enum err e = gateway_pending_recovery(g, &t, &nominated);
+
+	if (e)
+		return e;
+	if (g->known && !members_ask(g->cli, &members, &g->text))
+		chain_members_hash(&validators, members.list, members.count);
+	o = json_object();
+	json_put(o, "members_hash", json_hash(&nominated));
+	json_put(o, "epoch", json_u64(t.epoch));
+	json_put(o, "are_validators",
+		 json_boolean(hash_equal(&nominated, &validators)));
+	if (!hash_is_zero(&t.network))
+		json_put(o, "network", json_hash(&t.network));
+	if (t.guards.count)
+		json_put(o, "guards", terms_group_value(&t.guards));
+	json_put(result, "nomination", o);
+	return ERR_OK;
 }
 
 static enum err work(struct gateway *g, json_t *result)
 {
+	const struct gateway_state *s = &g->state;
 	json_t *actions = json_array();
-	uint64_t held = 0, heard_s = 0, from_s = 0;
+	struct limits limits;
 	struct chain_terms t;
+	uint64_t heard_s = 0;
 	enum err e =
 		gateway_terms(&t, g->client, &g->contracts.gateway, &g->text);
 
 	json_put(result, "actions", actions);
 	if (!e)
-		e = put_limits(g, result, actions);
+		e = take_limits(g, &limits, actions);
 	if (!e)
-		e = change(g, &t, actions);
-	if (!e)
-		e = gateway_number(g, &held, "standing()", NULL, STANDING_HELD);
+		e = change(g, &t, &limits, actions);
 	if (!e)
 		e = gateway_number(g, &heard_s, "heard()", NULL, 0);
-	if (!e)
-		e = gateway_number(g, &from_s, "recoveryFrom()", NULL, 0);
+	if (!e && s->recovery_from_s)
+		e = put_nomination(g, result);
 	if (e)
 		return e;
+	limits_put(result, &limits);
 	json_put(result, "terms", terms_value(&t));
-	json_put(result, "held", json_u64(held));
+	json_put(result, "held", json_u64(s->held));
 	json_put(result, "heard_ms", json_u64(heard_s * 1000));
 	json_put(result, "recovery_from_ms",
-		 from_s ? json_u64(from_s * 1000) : json_null());
+		 s->recovery_from_s ? json_u64(s->recovery_from_s * 1000)
+				    : json_null());
+	put_time(result, "frozen_since_ms", s->frozen_since_s);
+	put_time(result, "handover_from_ms", s->handover_from_s);
 	return ERR_OK;
 }
 
 /* ---- Output ---- */
 
-static void show_limit(const json_t *l)
+static void show_time_of(const json_t *result, const char *field,
+			 const char *text)
 {
-	const char *name = json_get_text(l, "name");
-	const char *most = json_get_text(l, "per_day");
+	if (json_get_number(result, field))
+		printf("%s %s\n", text,
+		       show_time(json_get_number(result, field)));
+}
 
-	printf("limit       %s: ", name[0] ? name : json_get_text(l, "asset"));
-	if (!most[0])
-		puts("unlimited; payments are not delayed");
-	else if (strcmp(most, "0") == 0)
-		puts("every payment is delayed");
-	else if (name[0])
-		printf("%s a day\n", show_decimal(most, WEI_PLACES));
-	else
-		printf("%s base units a day\n", show_thousands(most));
+static void show_nomination(const json_t *o)
+{
+	if (!o)
+		return;
+	printf("nominated   %s, for gateway epoch %s\n",
+	       json_get_flag(o, "are_validators")
+		       ? "the network's current validators"
+		       : "signers NOT confirmed as the current validators",
+	       json_get_text(o, "epoch"));
+	if (json_get_text(o, "network")[0])
+		printf("successor   %s\n", json_get_text(o, "network"));
+	if (json_object_get(o, "guards")) {
+		puts("            with these new guards:");
+		terms_show_guards(o);
+	}
 }
 
 static void show(struct cli *cli, const json_t *result)
 {
-	const json_t *terms = json_object_get(result, "terms"), *limit;
 	const json_t *actions = json_object_get(result, "actions");
-	size_t i;
 
 	(void)cli;
 	gateway_show(result);
-	terms_show(terms);
-	json_array_foreach (json_object_get(result, "limits"), i, limit)
-		if (json_get_number(terms, "delay_ms"))
-			show_limit(limit);
+	terms_show(json_object_get(result, "terms"));
+	limits_show(result);
 	if (json_array_size(actions) > 0) {
 		gateway_show_proposal("Change the gateway policy", actions);
 		return;
 	}
-	printf("active      validators last active on the gateway at %s\n",
-	       show_time(json_get_number(result, "heard_ms")));
+	show_time_of(result, "heard_ms",
+		     "active      validators last active on the gateway at");
 	if (json_get_number(result, "held"))
 		printf("delayed     %s of the chain batches\n",
 		       json_get_text(result, "held"));
-	if (json_get_number(result, "recovery_from_ms"))
-		printf("RECOVERY    in progress: new signers can take over at "
-		       "%s\n",
-		       show_time(json_get_number(result, "recovery_from_ms")));
+	show_time_of(result, "frozen_since_ms",
+		     "FROZEN      by the guards since");
+	show_time_of(result, "recovery_from_ms",
+		     "RECOVERY    in progress: new signers can take over at");
+	show_nomination(json_object_get(result, "nomination"));
+	show_time_of(
+		result, "handover_from_ms",
+		"HANDOVER    in progress: another network can take over at");
 }
 
 static int cmd_CHAIN_TERMS(struct cli *cli)
@@ -293,15 +278,19 @@ static const struct cli_option CHAIN_TERMS_OPTIONS[] = {
 	OPTION_CHAIN,
 	OPTION_GATEWAY,
 	{"limit", "ASSET[=AMOUNT]", true,
-	 "Base units per day that are paid without delay, such as 1.5e18, or "
-	 "\"any\". ASSET is coin, token, stake or a token address; without "
-	 "AMOUNT, show its limit (default: unchanged, initially 0)"},
+	 "Amount per day that is paid without delay: whole units such as "
+	 "10coins or 2.5tokens, base units such as 1.5e18, or \"any\". ASSET "
+	 "is "
+	 "coin, token, stake or a token address; without AMOUNT, show its "
+	 "limit "
+	 "(default: unchanged, initially 0)"},
 	{"delay", "TIME", false,
 	 "How long the gateway delays payments above the limit, or \"none\" "
 	 "(default: unchanged; 2d when a limit is set and there is no delay "
 	 "yet)"},
 	{"guards", "GROUP", false,
-	 "Addresses that can cancel a delayed chain batch, in the format of "
+	 "Addresses that can cancel a delayed chain batch and freeze the "
+	 "gateway, in the format of "
 	 "--recovery (default: unchanged; the council when the delay is "
 	 "switched on)"},
 	OPTION_RETRY,

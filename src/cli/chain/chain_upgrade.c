@@ -5,17 +5,14 @@
 #include "chain/evm_tx.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
-#include "cli/evm/contract_code.h"
+#include "cli/evm/binding.h"
 #include "cli/evm/gateway.h"
+#include "cli/evm/known_code.h"
 #include "cli/evm/terms_spec.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 #define LOOK_BACK 16u /* payer transactions to search */
-#define CODE_GAS  UINT64_C(4700000)
-/* Gas limit of the upgrade call. It is generous because unused gas is free. */
-#define CALL_GAS UINT64_C(3000000)
 
 struct upgrade {
 	bool is_current; /* The gateway runs this release's code. */
@@ -24,6 +21,7 @@ struct upgrade {
 	struct chain_terms terms;
 	struct evm_address code;
 	struct chain_paid paid;
+	struct hash network; /* to bind the gateway to; zeros: already bound */
 };
 
 static struct bytes new_code(void)
@@ -33,17 +31,6 @@ static struct bytes new_code(void)
 
 /* ---- Inspection ---- */
 
-static enum err is_new_code(struct gateway *g, bool *is,
-			    const struct evm_address *at)
-{
-	struct bytes code;
-	enum err e = chain_client_code(g->client, &code, at, &g->text);
-
-	*is = !e && contract_code_is_made_by(new_code(), code);
-	free((void *)(uintptr_t)code.data);
-	return e;
-}
-
 static enum err look_at_gateway(struct gateway *g, struct upgrade *u)
 {
 	struct evm_address code;
@@ -51,7 +38,8 @@ static enum err look_at_gateway(struct gateway *g, struct upgrade *u)
 					       &g->contracts.gateway, &g->text);
 
 	if (!e)
-		e = is_new_code(g, &u->is_current, &code);
+		e = known_code_is_gateway(&u->is_current, g->client, &code,
+					  &g->text);
 	if (!e)
 		e = gateway_terms(&u->terms, g->client, &g->contracts.gateway,
 				  &g->text);
@@ -77,7 +65,8 @@ static enum err find_code(struct gateway *g, struct upgrade *u)
 	for (uint64_t i = 1; !e && !u->is_there && i <= next && i <= LOOK_BACK;
 	     i++) {
 		evm_created_address(&u->code, payer, next - i);
-		e = is_new_code(g, &u->is_there, &u->code);
+		e = known_code_is_gateway(&u->is_there, g->client, &u->code,
+					  &g->text);
 	}
 	return e;
 }
@@ -91,9 +80,12 @@ static enum err make_code(struct gateway *g, struct upgrade *u)
 
 	order.data = new_code();
 	if (g->cli->dry_run) {
-		u->paid.gas = CODE_GAS;
-		return chain_client_reckon(g->client, &u->paid.fee_wei,
-					   CODE_GAS, order.data, &g->text);
+		e = chain_client_estimate(g->client, &u->paid.gas, &g->from,
+					  NULL, order.data, &g->text);
+		return e ? e
+			 : chain_client_reckon(g->client, &u->paid.fee_wei,
+					       u->paid.gas, order.data,
+					       &g->text);
 	}
 	e = chain_client_send(g->client, &u->paid, &order, &g->text);
 	u->is_there = !e;
@@ -101,33 +93,69 @@ static enum err make_code(struct gateway *g, struct upgrade *u)
 	return e;
 }
 
+static struct bytes encode_bind(struct gateway *g, const struct upgrade *u)
+{
+	if (hash_is_zero(&u->network))
+		return (struct bytes){NULL, 0};
+	return chain_encode_call(&g->arena, "bind(bytes32)", &u->network, 1);
+}
+
+/* The upgrade can make one call. A gateway of the first release needs that call
+ * for its policy, and is bound by a second action. */
 static enum err prepare(struct gateway *g, struct upgrade *u, json_t *actions)
 {
-	struct bytes then = {NULL, 0};
+	struct bytes bind = encode_bind(g, u), upgrade;
 	enum err e = find_code(g, u);
 
 	if (!e && !u->is_there)
 		e = make_code(g, u);
 	if (e || !u->is_there)
 		return e;
-	if (u->is_first)
-		then = chain_encode_set_terms(&g->arena, &u->terms);
-	return gateway_action(g, actions,
-			      chain_encode_upgrade(&g->arena, &u->code, then),
-			      CALL_GAS);
+	upgrade = chain_encode_upgrade(
+		&g->arena, &u->code,
+		u->is_first ? chain_encode_set_terms(&g->arena, &u->terms)
+			    : bind);
+	e = gateway_action(g, actions, upgrade);
+	return e || !u->is_first
+		       ? e
+		       : gateway_later_action(g, actions, bind, upgrade);
+}
+
+static enum err take_network(struct gateway *g, struct upgrade *u)
+{
+	struct chain_binding binding;
+	enum err e;
+
+	if (!hash_is_zero(&g->state.binding.network))
+		return ERR_OK;
+	e = binding_take(g->cli, &binding, &g->text);
+	u->network = binding.network;
+	return e;
 }
 
 static enum err work(struct gateway *g, json_t *result)
 {
 	struct upgrade u = {.is_current = false};
 	json_t *actions = json_array();
+	struct err_text overlap;
 	enum err e = look_at_gateway(g, &u);
 
 	json_put(result, "actions", actions);
+	if (!e)
+		e = take_network(g, &u);
 	if (!e && !u.is_current)
 		e = prepare(g, &u, actions);
+	else if (!e && !hash_is_zero(&u.network))
+		e = gateway_action(g, actions, encode_bind(g, &u));
 	if (e)
 		return e;
+	if (terms_check_disjoint(&u.terms, &overlap))
+		cli_note(g->cli,
+			 "%s; until then, no recovery is possible during a "
+			 "freeze",
+			 overlap.text);
+	if (!hash_is_zero(&u.network))
+		json_put(result, "network", json_hash(&u.network));
 	json_put(result, "current", json_boolean(u.is_current));
 	json_put(result, "code",
 		 u.is_there ? json_address(&u.code) : json_null());
@@ -142,8 +170,13 @@ static void show(struct cli *cli, const json_t *o)
 	const json_t *actions = json_object_get(o, "actions");
 
 	gateway_show(o);
+	if (json_get_text(o, "network")[0])
+		printf("network     to be bound to %s\n",
+		       json_get_text(o, "network"));
 	if (json_get_flag(o, "current")) {
 		puts("            already runs the code of this release");
+		if (json_array_size(actions) > 0)
+			gateway_show_proposal("Bind the gateway", actions);
 		return;
 	}
 	terms_show(json_object_get(o, "terms"));
@@ -185,7 +218,9 @@ const struct cli_command COMMAND_CHAIN_UPGRADE = {
 	.doc = "Deploy new gateway code and prepare its proposal",
 	.details = "Deploys the gateway implementation of this release and "
 		   "prints the command that submits the upgrade as a "
-		   "constitutional proposal. The gateway does not change until "
+		   "constitutional proposal, which also binds the gateway to "
+		   "this network. Install this release on all validators "
+		   "first. The gateway does not change until "
 		   "that proposal is executed. --retry, --recovery, --silence "
 		   "and --notice apply only to a gateway of the first release, "
 		   "which has no policy yet.",

@@ -19,6 +19,21 @@ static const char *signed_text(struct cli *cli, const json_t *row)
 	return cell;
 }
 
+/* The explanation of an outcome that has no transaction on the chain, or
+ * NULL. */
+static const char *unsettled_text(const json_t *row)
+{
+	const char *state = json_get_text(row, "state");
+
+	if (strcmp(state, "abandoned") == 0)
+		return "result unknown: the chain was closed; check the old "
+		       "gateway before you pay again";
+	if (strcmp(state, "lost") == 0)
+		return "the EVM chain lost this chain batch, so it has no "
+		       "effect";
+	return NULL;
+}
+
 /* What came of it, or what keeps it. */
 static const char *news_text(struct cli *cli, const json_t *row)
 {
@@ -27,6 +42,8 @@ static const char *news_text(struct cli *cli, const json_t *row)
 	static char cell[64];
 
 	(void)cli;
+	if (unsettled_text(row))
+		return unsettled_text(row);
 	if (json_get_text(settled, "reason")[0])
 		return json_get_text(settled, "reason");
 	if (json_get_number(relay, "held_until_ms")) {
@@ -182,7 +199,10 @@ static void show_execution(struct cli *cli, const json_t *o)
 	show_trial(json_object_get(o, "simulation"));
 	show_relay(json_object_get(o, "relay"));
 	show_reported(o);
-	show_settled(json_object_get(o, "settled"));
+	if (unsettled_text(o))
+		printf("outcome   %s\n", unsettled_text(o));
+	else
+		show_settled(json_object_get(o, "settled"));
 }
 
 /* PROPOSAL, or CHAIN NONCE. */

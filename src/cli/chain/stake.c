@@ -1,9 +1,12 @@
 /* Stake that changes hands, comes from the main chain or goes there. */
 #include "cli/signing/sign.h"
 
+#include "base/protocol.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/deploy.h"
+#include "cli/evm/gateway_state.h"
 #include "cli/evm/tx_journal.h"
 #include "cli/signing/resolve_id.h"
 
@@ -58,6 +61,11 @@ const struct cli_command COMMAND_STAKE_WITHDRAW = {
 	.arguments_max = 2,
 	.arguments = "ADDRESS TOKENS",
 	.doc = "Withdraw mature stake to a main-chain address",
+	.details = "The stake leaves the account immediately. The vault pays "
+		   "after stake.maturity_ms, and after the gateway's delay if "
+		   "the amount exceeds its limit for stake. While the vault "
+		   "does not back all stake, an account can withdraw only its "
+		   "own deposits and tokens that no other depositor claims.",
 	.options = CLI_SIGN_OPTIONS,
 	.run = cmd_STAKE_WITHDRAW,
 };
@@ -73,6 +81,66 @@ struct deposit {
 	struct deploy_stake stake;
 };
 
+/* The node does not see what the chain has not finalised yet, and a node of an
+ * earlier release reports neither a freeze nor a short vault. */
+static enum err check_contracts(const struct deposit *d, struct err_text *text)
+{
+	struct gateway_state state;
+	enum err e = gateway_state_read(&state, d->client,
+					&d->contracts.gateway, text);
+	bool is_short = false;
+
+	if (!e && state.frozen_since_s)
+		return err_set(text, ERR_WRONG_STATE,
+			       "the guards have frozen the gateway");
+	if (!e)
+		e = gateway_vault_is_short(&is_short, d->client, &d->contracts,
+					   text);
+	if (!e && is_short)
+		return err_set(
+			text, ERR_WRONG_STATE,
+			"the vault owns fewer tokens than it has recorded");
+	return e;
+}
+
+/* Refuse a deposit that the depositor might not get back. Backing is the remedy
+ * for unbacked stake and a short vault, so it is refused only when the vault
+ * itself is at risk. */
+static enum err check_deposit(struct cli *cli, const struct deposit *d,
+			      const json_t *chain, struct err_text *text)
+{
+	const char *reason = json_get_text(chain, "deposits_refused");
+
+	if (!json_get_flag(chain, "open") || json_get_flag(chain, "closing"))
+		return err_set(text, ERR_WRONG_STATE,
+			       "the main chain is closed or being closed");
+	if (json_get_flag(chain, "keys_stolen") &&
+	    (d->is_backing || !reason[0]))
+		return err_set(text, ERR_WRONG_STATE,
+			       "stolen keys can control the gateway");
+	if (d->is_backing)
+		return ERR_OK;
+	if (reason[0])
+		return err_set(text, ERR_WRONG_STATE, "%s", reason);
+	if (json_get_number(chain, "unbacked") &&
+	    rules_protocol(cli) < PROTOCOL_BACKED_STAKE)
+		return err_set(
+			text, ERR_WRONG_STATE,
+			"%s of stake are unbacked and could withdraw this "
+			"deposit; back them with \"stake deposit none\"",
+			show_tokens(json_get_text(chain, "unbacked")));
+	return check_contracts(d, text);
+}
+
+static int refuse_deposit(const struct cli *cli, const char *reason)
+{
+	char message[ERR_TEXT_BYTES + 32];
+
+	snprintf(message, sizeof(message), "nothing was deposited: %s", reason);
+	return cli_fail_with(cli, ERR_WRONG_STATE, message,
+			     "\"chain doctor\" explains the problem");
+}
+
 /* The main chain, as the node knows it. */
 static int open_chain(struct cli *cli, struct deposit *d)
 {
@@ -87,7 +155,11 @@ static int open_chain(struct cli *cli, struct deposit *d)
 	c = chain_client_main(chains);
 	if (json_get_contracts(json_object_get(c, "contracts"), &d->contracts))
 		e = chain_client_open_known(&d->client, cli, c, &text);
+	if (!e)
+		e = check_deposit(cli, d, c, &text);
 	json_decref(chains);
+	if (e == ERR_WRONG_STATE)
+		return refuse_deposit(cli, text.text);
 	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
 }
 
@@ -109,6 +181,11 @@ static int take_deposit(struct cli *cli, struct deposit *d)
 	failed = d->is_backing
 			 ? CLI_EXIT_OK
 			 : id_whole_account(cli, cli->words[0], &d->account);
+	if (!failed && !d->is_backing && !public_key_is_usable(&d->account))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "the account is not a valid Ed25519 "
+				     "public key, so nobody could use the "
+				     "stake; an EVM address is not an account");
 	if (!failed)
 		failed = open_chain(cli, d);
 	if (!failed)
@@ -253,7 +330,9 @@ const struct cli_command COMMAND_STAKE_DEPOSIT = {
 		   "once the validators have seen the deposit in a finalised "
 		   "block. With \"none\" as the account, nobody is credited: "
 		   "the tokens back existing stake that did not come from a "
-		   "deposit, so that it can be withdrawn.",
+		   "deposit, so that it can be withdrawn. The command refuses "
+		   "a deposit that might not be withdrawable, for example "
+		   "while the gateway is frozen.",
 	.options = DEPOSIT_OPTIONS,
 	.run = cmd_STAKE_DEPOSIT,
 };

@@ -344,20 +344,40 @@ void show_actions(const char *label, const json_t *list)
 		       json_get_text(row, "words"));
 }
 
-void add_finding(json_t *rows, const char *name, bool ok, const char *format,
-		 ...)
+__attribute__((format(printf, 4, 0))) static json_t *
+push_finding(json_t *rows, const char *name, bool ok, const char *format,
+	     va_list args)
 {
 	json_t *o = json_object();
 	char text[512];
-	va_list args;
 
-	va_start(args, format);
 	vsnprintf(text, sizeof(text), format, args);
-	va_end(args);
 	json_put(o, "name", json_cstring(name));
 	json_put(o, "ok", json_boolean(ok));
 	json_put(o, "text", json_text(text, strlen(text)));
 	json_push(rows, o);
+	return o;
+}
+
+void add_finding(json_t *rows, const char *name, bool ok, const char *format,
+		 ...)
+{
+	va_list args;
+
+	va_start(args, format);
+	push_finding(rows, name, ok, format, args);
+	va_end(args);
+}
+
+void add_finding_warning(json_t *rows, const char *name, const char *format,
+			 ...)
+{
+	va_list args;
+
+	va_start(args, format);
+	json_put(push_finding(rows, name, true, format, args), "warning",
+		 json_true());
+	va_end(args);
 }
 
 /* The names of checks are part of the JSON and CSV formats. Tables show a
@@ -388,9 +408,12 @@ void show_findings(const struct cli *cli, const json_t *rows, int width)
 
 	json_array_foreach (rows, i, row) {
 		bool ok = json_get_flag(row, "ok");
+		bool warns = json_get_flag(row, "warning");
 
-		color_begin(cli, ok ? COLOR_GREEN : COLOR_RED);
-		fputs(show_mark(ok), stdout);
+		color_begin(cli, warns ? COLOR_YELLOW
+				 : ok  ? COLOR_GREEN
+				       : COLOR_RED);
+		fputs(warns ? "!" : show_mark(ok), stdout);
 		color_end(cli);
 		printf(" %-*s %s\n", width,
 		       finding_label(json_get_text(row, "name")),

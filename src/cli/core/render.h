@@ -53,6 +53,10 @@ void make_harmless(char *text);
 /* One more of the rows that show_findings() shows. */
 void add_finding(json_t *rows, const char *name, bool ok, const char *format,
 		 ...) __attribute__((format(printf, 4, 5)));
+/* A row that reports a risk without failing the check. It has the additional
+ * field `warning`. */
+void add_finding_warning(json_t *rows, const char *name, const char *format,
+			 ...) __attribute__((format(printf, 3, 4)));
 /* Rows {ok, name, text}, each behind a coloured mark; names as wide as that. */
 void show_findings(const struct cli *cli, const json_t *rows, int width);
 bool are_findings_good(const json_t *rows);

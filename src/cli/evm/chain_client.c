@@ -265,6 +265,63 @@ enum err chain_client_word(struct chain_client *c, struct hash *out,
 	return e;
 }
 
+enum err chain_client_view(struct chain_client *c, struct hash *out,
+			   size_t count, const struct evm_address *to,
+			   const char *signature, const struct hash *argument,
+			   struct err_text *text)
+{
+	uint8_t call[ABI_SELECTOR_BYTES + HASH_BYTES];
+	struct bytes result;
+	struct writer w;
+	enum err e;
+
+	writer_init(&w, call, sizeof(call));
+	abi_write_selector(&w, signature);
+	if (argument)
+		word_write_hash(&w, argument);
+	memset(out, 0, count * sizeof(*out));
+	e = chain_client_read(c, &result, to, (struct bytes){call, w.size},
+			      text);
+	if (e == ERR_CHAIN_REVERTED || (!e && result.size < count * HASH_BYTES))
+		e = err_set(text, ERR_CHAIN_CONTRACTS,
+			    "the contract does not implement %s", signature);
+	if (!e)
+		memcpy(out, result.data, count * HASH_BYTES);
+	free((void *)(uintptr_t)result.data);
+	return e;
+}
+
+enum err chain_client_address(struct chain_client *c, struct evm_address *out,
+			      const struct evm_address *to,
+			      const char *signature, struct err_text *text)
+{
+	struct hash word;
+	enum err e = chain_client_view(c, &word, 1, to, signature, NULL, text);
+
+	*out = abi_word_address(&word);
+	return e;
+}
+
+enum err chain_client_estimate(struct chain_client *c, uint64_t *gas,
+			       const struct evm_address *from,
+			       const struct evm_address *to, struct bytes data,
+			       struct err_text *text)
+{
+	json_t *call = json_object(), *result;
+	enum err e;
+
+	json_put(call, "from", account_data(from));
+	if (to)
+		json_put(call, "to", account_data(to));
+	json_put(call, "data", json_data(data.data, data.size));
+	e = ask_state(c, &result, "eth_estimateGas", json_pack("[o]", call),
+		      text);
+	if (!e && !json_read_quantity(gas, result))
+		e = no_answer("eth_estimateGas", text);
+	json_decref(result);
+	return e;
+}
+
 /* Of an account, at the newest block. */
 static enum err ask_account(struct chain_client *c, json_t **result,
 			    const char *method,

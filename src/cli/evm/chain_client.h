@@ -76,6 +76,23 @@ enum err chain_client_read(struct chain_client *c, struct bytes *out,
 enum err chain_client_word(struct chain_client *c, struct hash *out,
 			   const struct evm_address *to, const char *signature,
 			   struct err_text *text) MUST_USE;
+/* Call a view function with `argument` (NULL: none), and return the first
+ * `count` EVM words. ERR_CHAIN_CONTRACTS if the call reverts or returns fewer,
+ * as it does at an address without that function. */
+enum err chain_client_view(struct chain_client *c, struct hash *out,
+			   size_t count, const struct evm_address *to,
+			   const char *signature, const struct hash *argument,
+			   struct err_text *text) MUST_USE;
+/* The same for a function without arguments that returns an address. */
+enum err chain_client_address(struct chain_client *c, struct evm_address *out,
+			      const struct evm_address *to,
+			      const char *signature,
+			      struct err_text *text) MUST_USE;
+/* Estimate the gas of a call, or of a creation if `to` is NULL. */
+enum err chain_client_estimate(struct chain_client *c, uint64_t *gas,
+			       const struct evm_address *from,
+			       const struct evm_address *to, struct bytes data,
+			       struct err_text *text) MUST_USE;
 /* An account's code, empty for one without; out->data is the caller's. */
 enum err chain_client_code(struct chain_client *c, struct bytes *out,
 			   const struct evm_address *account,

@@ -160,3 +160,25 @@ int members_take(struct cli *cli, struct members *m)
 			 m->missing, m->count);
 	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
 }
+
+json_t *members_value(const struct members *m)
+{
+	json_t *list = json_array();
+
+	for (uint32_t i = 0; i < m->count; i++)
+		json_push(list,
+			  json_pack("{s:o,s:o}", "address",
+				    json_address(&m->list[i].address), "weight",
+				    json_u64(m->list[i].weight)));
+	return list;
+}
+
+void members_show(const json_t *list)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (list, i, row)
+		printf("            %s,%s\n", json_get_text(row, "address"),
+		       json_get_text(row, "weight"));
+}

@@ -26,4 +26,9 @@ enum err members_ask(struct cli *cli, struct members *m,
  * exit code. */
 int members_take(struct cli *cli, struct members *m);
 
+/* The signers as [{address, weight}], and the lines that print such a list in
+ * the format of members_read(). */
+json_t *members_value(const struct members *m);
+void members_show(const json_t *list);
+
 #endif

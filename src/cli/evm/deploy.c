@@ -5,6 +5,8 @@
 #include "chain/contracts.h"
 #include "chain/evm_tx.h"
 #include "chain/values.h"
+#include "cli/evm/gateway_state.h"
+#include "cli/evm/known_code.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -18,13 +20,8 @@
 #define MICRO_TOKEN   UINT64_C(1000000000000) /* its least units */
 #define TOKEN_MICRO   UINT64_C(1000000)
 #define MEMBER_BYTES  32u
-#define CODE_BYTES    (256u << 10)
 #define CALL_BYTES    4096u
 #define TRIES	      3
-/* What a dry run reckons with: contracts/README.md. */
-#define TOKEN_GAS      UINT64_C(1780000)
-#define DEPLOYMENT_GAS UINT64_C(7100000)
-#define MEMBER_GAS     UINT64_C(600)
 
 struct work {
 	struct chain_client *client;
@@ -49,19 +46,6 @@ static void put_units(struct hash *out, uint64_t micro_tokens)
 	memset(out, 0, sizeof(*out));
 	for (size_t i = HASH_BYTES; v; v >>= 8)
 		out->b[--i] = (uint8_t)v;
-}
-
-static void put_address(struct hash *out, const struct evm_address *a)
-{
-	memset(out, 0, sizeof(*out));
-	memcpy(out->b + HASH_BYTES - EVM_ADDRESS_BYTES, a->b,
-	       EVM_ADDRESS_BYTES);
-}
-
-static void take_address(struct evm_address *out, const struct hash *word)
-{
-	memcpy(out->b, word->b + HASH_BYTES - EVM_ADDRESS_BYTES,
-	       EVM_ADDRESS_BYTES);
 }
 
 /* ---- What is there ---- */
@@ -95,8 +79,18 @@ static enum err read_word(const struct work *w, struct hash *out,
 
 /* Where they stand follows from the one that made them, in the order of
  * contracts/src/Deployment.sol: nobody has to be believed. */
-static void derive_contracts(struct chain_contracts *out,
-			     const struct evm_address *deployment)
+void deploy_derive(struct chain_contracts *out,
+		   const struct evm_address *deployment)
+{
+	evm_created_address(&out->treasury, deployment, 1);
+	evm_created_address(&out->vault, deployment, 2);
+	evm_created_address(&out->parameters, deployment, 4);
+	evm_created_address(&out->gateway, deployment, 5);
+}
+
+/* The same for the releases before gateway version 3. */
+static void derive_earlier(struct chain_contracts *out,
+			   const struct evm_address *deployment)
 {
 	evm_created_address(&out->treasury, deployment, 3);
 	evm_created_address(&out->vault, deployment, 4);
@@ -104,29 +98,66 @@ static void derive_contracts(struct chain_contracts *out,
 	evm_created_address(&out->gateway, deployment, 6);
 }
 
-/* Whether the payer's transaction of this nonce made contracts for the same
- * members and token. */
+bool deploy_has_created(const struct evm_address *factory,
+			const struct evm_address *gateway)
+{
+	struct chain_contracts current, earlier;
+
+	deploy_derive(&current, factory);
+	derive_earlier(&earlier, factory);
+	return evm_address_equal(gateway, &current.gateway) ||
+	       evm_address_equal(gateway, &earlier.gateway);
+}
+
+/* Whether the gateway is the one that `spec` describes, apart from its policy.
+ * An unbound gateway counts only while it is unused. */
+static bool is_wanted(const struct work *w, const struct gateway_state *s)
+{
+	const struct deploy_spec *spec = w->spec;
+
+	if (!hash_equal(&s->members, &w->out->members) ||
+	    s->epoch != spec->epoch || s->binding.nonce != spec->binding.nonce)
+		return false;
+	if (hash_is_zero(&s->binding.network))
+		return s->next_nonce == 0 && s->last_anchor == 0;
+	return hash_equal(&s->binding.network, &spec->binding.network);
+}
+
+/* Whether the payer's transaction of this nonce created contracts for the same
+ * network, signers and token. */
 static enum err look_at_deployment(const struct work *w, uint64_t nonce,
 				   bool *found)
 {
 	struct chain_contracts *c = &w->out->contracts;
 	const struct evm_address *token = w->spec->token;
+	struct gateway_state state;
 	struct evm_address at;
-	struct hash word;
 	enum err e;
 
 	*found = false;
 	evm_created_address(&at, evm_key_address(w->spec->payer), nonce);
-	derive_contracts(c, &at);
-	e = read_word(w, &word, &c->gateway, "membersHash()");
-	if (!e && (hash_equal(&word, &w->out->members) ||
-		   (!hash_is_zero(&word) &&
-		    evm_address_equal(&c->gateway, &w->spec->in_use)))) {
-		e = read_word(w, &word, &c->vault, "token()");
-		take_address(&c->token, &word);
+	deploy_derive(c, &at);
+	e = gateway_state_read(&state, w->client, &c->gateway, w->text);
+	if (e == ERR_CHAIN_CONTRACTS) {
+		derive_earlier(c, &at);
+		e = gateway_state_read(&state, w->client, &c->gateway, w->text);
+	}
+	if (!e && (is_wanted(w, &state) ||
+		   evm_address_equal(&c->gateway, &w->spec->in_use))) {
+		e = chain_client_address(w->client, &c->token, &c->vault,
+					 "token()", w->text);
 		*found = !e && (!token || evm_address_equal(token, &c->token));
 	}
-	return e;
+	return e == ERR_CHAIN_CONTRACTS ? ERR_OK : e;
+}
+
+static enum err look_at_implementation(const struct work *w, uint64_t nonce,
+				       bool *found)
+{
+	struct evm_address *at = &w->out->implementation;
+
+	evm_created_address(at, evm_key_address(w->spec->payer), nonce);
+	return known_code_is_gateway(found, w->client, at, w->text);
 }
 
 static enum err look_at_token(const struct work *w, uint64_t nonce, bool *found)
@@ -167,6 +198,7 @@ struct search {
 	struct chain_client *client;
 	const struct evm_address *gateway;
 	uint64_t head, heard_s, found;
+	struct hash tx; /* that created the gateway */
 	enum err error; /* after one nothing more is asked */
 	struct err_text *text;
 };
@@ -209,7 +241,9 @@ static void look_in(struct search *s, uint64_t from, uint64_t to)
 	if (json_read_data(version.b, HASH_BYTES,
 			   json_object_get(log, "data")) &&
 	    hash_equal(&version, &FIRST) &&
-	    json_read_quantity(&block, json_object_get(log, "blockNumber")))
+	    json_read_quantity(&block, json_object_get(log, "blockNumber")) &&
+	    json_read_data(s->tx.b, HASH_BYTES,
+			   json_object_get(log, "transactionHash")))
 		s->found = block;
 	json_decref(logs);
 }
@@ -279,10 +313,10 @@ static void look_by_time(struct search *s)
 		look_in(s, block + i, block + i);
 }
 
-/* *block is 0, which is never too late, when the end point does not tell. */
-static enum err search_block(uint64_t *block, struct chain_client *c,
-			     const struct evm_address *gateway,
-			     struct err_text *text)
+enum err deploy_find_block(uint64_t *block, struct hash *tx,
+			   struct chain_client *c,
+			   const struct evm_address *gateway,
+			   struct err_text *text)
 {
 	struct search s = {.client = c, .gateway = gateway, .text = text};
 	json_t *head = NULL;
@@ -299,13 +333,15 @@ static enum err search_block(uint64_t *block, struct chain_client *c,
 	if (!s.error && !s.found)
 		look_by_time(&s);
 	*block = s.found;
+	*tx = s.tx;
 	return s.error;
 }
 
 static enum err find_block(const struct work *w)
 {
-	enum err e = search_block(&w->out->block, w->client,
-				  &w->out->contracts.gateway, w->text);
+	struct hash tx;
+	enum err e = deploy_find_block(&w->out->block, &tx, w->client,
+				       &w->out->contracts.gateway, w->text);
 
 	if (!e && w->out->block == 0)
 		tell(w, "cannot find the deployment block through this "
@@ -315,20 +351,6 @@ static enum err find_block(const struct work *w)
 }
 
 /* ---- What is made ---- */
-
-static enum err reckon(const struct work *w, uint64_t gas, const char *contract)
-{
-	unsigned __int128 fee_wei;
-	enum err e =
-		chain_client_reckon(w->client, &fee_wei, gas,
-				    chain_creation_code(contract), w->text);
-
-	memset(&w->out->contracts, 0, sizeof(w->out->contracts));
-	w->out->transactions++;
-	w->out->gas += gas;
-	w->out->fee_wei += fee_wei;
-	return e;
-}
 
 static enum err make(const struct work *w, struct evm_address *at,
 		     struct bytes code)
@@ -361,76 +383,119 @@ static enum err make(const struct work *w, struct evm_address *at,
 	return ERR_OK;
 }
 
-static enum err make_token(const struct work *w)
+struct bytes deploy_token_code(struct arena *a, const struct deploy_spec *spec)
 {
 	struct hash words[2]; /* holder, supply */
-	struct arena arena;
-	enum err e;
 
-	if (w->spec->dry_run)
-		return reckon(w, TOKEN_GAS, "GovernanceToken");
-	put_address(&words[0], evm_key_address(w->spec->payer));
-	put_units(&words[1], w->spec->supply_tokens * TOKEN_MICRO);
-	arena_init(&arena, CODE_BYTES);
-	tell(w, "deploying the token");
-	e = make(w, &w->out->contracts.token,
-		 chain_encode_creation(&arena, "GovernanceToken", words, 2));
-	arena_fini(&arena);
-	return e;
+	words[0] = abi_address_word(evm_key_address(spec->payer));
+	put_units(&words[1], spec->supply_tokens * TOKEN_MICRO);
+	return chain_encode_creation(a, "GovernanceToken", words, 2);
 }
 
-static enum err make_contracts(const struct work *w)
+struct bytes deploy_contracts_code(struct arena *a,
+				   const struct deploy_spec *spec,
+				   const struct deployment *found)
 {
-	const struct deploy_spec *spec = w->spec;
-	struct arena arena;
+	const struct chain_deployment d = {
+		.implementation = found->implementation,
+		.members = spec->members,
+		.member_count = spec->member_count,
+		.epoch = spec->epoch,
+		.token = found->contracts.token,
+		.terms = &spec->terms,
+		.is_main = !spec->is_second,
+		.binding = spec->binding,
+		.limits = spec->limits,
+		.limit_count = spec->limit_count,
+		.safe = spec->safe,
+	};
+
+	return chain_encode_deployment(a, &d);
+}
+
+static enum err make_missing(const struct work *w)
+{
+	struct deployment *out = w->out;
 	struct evm_address at;
-	enum err e;
-
-	if (spec->dry_run)
-		return reckon(w,
-			      DEPLOYMENT_GAS + spec->member_count * MEMBER_GAS,
-			      "Deployment");
-	arena_init(&arena, CODE_BYTES);
-	tell(w, "deploying the gateway, treasury, vault and parameters");
-	e = make(w, &at,
-		 chain_encode_deployment(&arena, spec->members,
-					 spec->member_count, DEPLOY_EPOCH,
-					 &w->out->contracts.token, &spec->terms,
-					 !spec->is_second));
-	arena_fini(&arena);
-	if (!e)
-		derive_contracts(&w->out->contracts, &at);
-	return e;
-}
-
-static enum err take_token(const struct work *w)
-{
-	bool found = true;
+	struct arena arena;
 	enum err e = ERR_OK;
 
-	if (w->spec->token)
-		w->out->contracts.token = *w->spec->token;
-	else
-		e = find(w, &found, look_at_token);
-	return e || found ? e : make_token(w);
+	arena_init(&arena, DEPLOY_CODE_BYTES);
+	if (evm_address_is_zero(&out->contracts.token)) {
+		tell(w, "deploying the token");
+		e = make(w, &out->contracts.token,
+			 deploy_token_code(&arena, w->spec));
+	}
+	if (!e && evm_address_is_zero(&out->implementation)) {
+		tell(w, "deploying the gateway's implementation");
+		e = make(w, &out->implementation,
+			 chain_creation_code("GovernanceGateway"));
+	}
+	if (!e) {
+		tell(w,
+		     "deploying the gateway, treasury, vault and parameters");
+		e = make(w, &at, deploy_contracts_code(&arena, w->spec, out));
+	}
+	if (!e)
+		deploy_derive(&out->contracts, &at);
+	arena_fini(&arena);
+	return e;
 }
 
-static enum err find_or_make(const struct work *w)
+static enum err find_parts(const struct work *w)
 {
+	struct deployment *out = w->out;
 	bool found = false;
 	enum err e =
-		chain_client_nonce(w->client, &w->out->nonce,
+		chain_client_nonce(w->client, &out->nonce,
 				   evm_key_address(w->spec->payer), w->text);
 
 	if (!e)
 		e = find(w, &found, look_at_deployment);
-	if (!e && found) {
-		tell(w, "the contracts are already deployed");
-		return find_block(w);
+	if (e || found)
+		return e;
+	memset(&out->contracts, 0, sizeof(out->contracts));
+	e = find(w, &found, look_at_implementation);
+	if (!found)
+		memset(&out->implementation, 0, sizeof(out->implementation));
+	if (w->spec->token) {
+		out->contracts.token = *w->spec->token;
+		return e;
 	}
 	if (!e)
-		e = take_token(w);
-	return e ? e : make_contracts(w);
+		e = find(w, &found, look_at_token);
+	if (!found)
+		memset(&out->contracts, 0, sizeof(out->contracts));
+	return e;
+}
+
+static enum err find_or_make(const struct work *w)
+{
+	enum err e = find_parts(w);
+
+	if (e)
+		return e;
+	if (evm_address_is_zero(&w->out->contracts.gateway))
+		return make_missing(w);
+	tell(w, "the contracts are already deployed");
+	return find_block(w);
+}
+
+static void begin(const struct work *w)
+{
+	memset(w->out, 0, sizeof(*w->out));
+	w->out->chain = chain_client_id(w->client);
+	deploy_members_hash(&w->out->members, w->spec->members,
+			    w->spec->member_count);
+}
+
+enum err deploy_find(struct deployment *out, struct chain_client *c,
+		     const struct deploy_spec *spec, struct err_text *text)
+{
+	struct work w = {c, spec, out, text};
+
+	begin(&w);
+	return find_parts(&w);
 }
 
 enum err deploy_contracts(struct deployment *out, struct chain_client *c,
@@ -439,9 +504,7 @@ enum err deploy_contracts(struct deployment *out, struct chain_client *c,
 	struct work w = {c, spec, out, text};
 	enum err e = ERR_CHAIN_REFUSED;
 
-	memset(out, 0, sizeof(*out));
-	out->chain = chain_client_id(c);
-	deploy_members_hash(&out->members, spec->members, spec->member_count);
+	begin(&w);
 	/* A transaction of a run before may take the place of ours meanwhile:
 	 * then what it made is found. */
 	for (int i = 0; e == ERR_CHAIN_REFUSED && i < TRIES; i++)
@@ -519,7 +582,7 @@ enum err deploy_deposit(struct chain_paid *out, struct chain_client *c,
 	enum err e;
 
 	arena_init(&arena, CALL_BYTES);
-	put_address(&words[0], &stake->contracts->vault);
+	words[0] = abi_address_word(&stake->contracts->vault);
 	put_units(&words[1], stake->micro_tokens);
 	approval.data = encode(&arena, "approve(address,uint256)", words);
 	approval.repeatable = true;
@@ -546,7 +609,7 @@ enum err deploy_pay(struct chain_client *c, const struct deploy_stake *stake,
 	enum err e;
 
 	arena_init(&arena, CALL_BYTES);
-	put_address(&words[0], to);
+	words[0] = abi_address_word(to);
 	put_units(&words[1], stake->micro_tokens);
 	order.data = encode(&arena, "transfer(address,uint256)", words);
 	e = chain_client_send(c, &paid, &order, text);

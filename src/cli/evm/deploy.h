@@ -1,14 +1,14 @@
 /* Puts the contracts of a network on a chain (SPEC main-chain 1), and stake
  * into their vault.
  *
- * One transaction makes them all; one before it a token, where the network
- * has none. Nothing needs to be remembered of a deployment that broke off:
- * what a payer has made is found on the chain by its address and nonce, and
- * is not made twice. */
+ * One transaction creates the gateway's implementation and another all the
+ * contracts. A network without a token needs one more before them. Nothing
+ * needs to be remembered of a deployment that broke off: what a payer has made
+ * is found on the chain by its address and nonce, and is not made twice. */
 #ifndef BCAI_CLI_DEPLOY_H
 #define BCAI_CLI_DEPLOY_H
 
-#include "chain/terms.h"
+#include "chain/contracts.h"
 #include "cli/evm/chain_client.h"
 #include "crypto/sign.h"
 #include "governance/bridge/mainchain.h"
@@ -25,30 +25,60 @@ struct deploy_spec {
 	uint64_t supply_tokens;		 /* of a new one, for the payer */
 	uint64_t timeout_ms;		 /* of each transaction */
 	struct chain_terms terms;
+	uint64_t epoch; /* of the first signers */
+	struct chain_binding binding;
+	const struct chain_limit *limits; /* Borrowed. */
+	uint32_t limit_count;
+	struct evm_address safe; /* zeros: an ordinary treasury */
 	/* The gateway that the network uses, whose members may lag behind the
 	 * network's; zeros: none. */
 	struct evm_address in_use;
 	bool is_second; /* no stake lives there: its vault is closed */
-	bool dry_run;	/* tell what it would take, send nothing */
 	struct chain_teller teller; /* of each step, and what came of it */
 };
 
 struct deployment {
 	uint64_t chain;
 	struct chain_contracts contracts;
-	struct hash members;   /* what the gateway keeps of them */
-	uint64_t block;	       /* nothing happened to them before */
+	struct hash members;		   /* what the gateway keeps of them */
+	struct evm_address implementation; /* of the gateway */
+	uint64_t block;			   /* nothing happened to them before */
 	uint64_t nonce;	       /* what the payer made before it was looked at */
 	uint32_t transactions; /* 0: all was there */
-	uint64_t gas; /* in a dry run about that, and what it costs now */
+	uint64_t gas;
 	unsigned __int128 fee_wei;
 };
 
 /* What the gateway keeps of them. */
 void deploy_members_hash(struct hash *out, const struct chain_member *members,
 			 uint32_t count);
-/* ERR_CHAIN_… as chain_client_send. After a dry run, contracts that would be
- * made are zeros. */
+/* Find what the payer has already deployed for `spec`, without sending
+ * anything. Addresses that do not exist yet are zeros. */
+enum err deploy_find(struct deployment *out, struct chain_client *c,
+		     const struct deploy_spec *spec,
+		     struct err_text *text) MUST_USE;
+/* Find the block and the transaction that created a gateway. Both are zero if
+ * the endpoint does not reveal them. */
+enum err deploy_find_block(uint64_t *block, struct hash *tx,
+			   struct chain_client *c,
+			   const struct evm_address *gateway,
+			   struct err_text *text) MUST_USE;
+/* The addresses that a `Deployment` at this address creates, except the
+ * token. */
+void deploy_derive(struct chain_contracts *out,
+		   const struct evm_address *deployment);
+/* Whether a `Deployment` of any release at `factory` creates this gateway. */
+bool deploy_has_created(const struct evm_address *factory,
+			const struct evm_address *gateway);
+/* The creation code of the new token, and of the contracts with the token and
+ * the implementation in `found`. */
+#define DEPLOY_CODE_BYTES (256u << 10) /* enough for the arena */
+struct bytes deploy_token_code(struct arena *a, const struct deploy_spec *spec);
+struct bytes deploy_contracts_code(struct arena *a,
+				   const struct deploy_spec *spec,
+				   const struct deployment *found);
+/* Deploy whatever deploy_find() does not find. ERR_CHAIN_… as
+ * chain_client_send. */
 enum err deploy_contracts(struct deployment *out, struct chain_client *c,
 			  const struct deploy_spec *spec,
 			  struct err_text *text) MUST_USE;

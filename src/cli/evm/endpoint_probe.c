@@ -249,11 +249,13 @@ static enum err try_old_logs(struct trial *t)
 		e = ask_logs(t, start, 1);
 	if (!is_refusal(e))
 		return e;
-	return found(t, "old logs", true,
-		     "not available at start_block %" PRIu64
-		     " (%.100s): a node that must read from there, such as a "
-		     "new node, needs another endpoint to catch up",
-		     start, t->said.text);
+	add_finding_warning(
+		t->findings, "old logs",
+		"%snot available at start_block %" PRIu64
+		" (%.100s): a node that has to read expired logs, for "
+		"example after a long outage, needs another endpoint",
+		t->use->prefix, start, t->said.text);
+	return ERR_OK;
 }
 
 static enum err try_batches(struct trial *t)

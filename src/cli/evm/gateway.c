@@ -2,6 +2,7 @@
 
 #include "base/assert.h"
 #include "chain/values.h"
+#include "cli/evm/terms_spec.h"
 #include "cli/signing/sign.h"
 
 #include <inttypes.h>
@@ -11,23 +12,13 @@
 
 #define CALLS_BYTES  (256u << 10)
 #define SEND_WAIT_MS 300000u
+/* An action runs weeks after its gas was fixed, when storage may cost several
+ * times as much (EIP-8037). Unused gas is free, but all actions of a proposal
+ * share a limit, so the margin is bounded. */
+#define GAS_FACTOR     6u
+#define GAS_MARGIN_MAX UINT64_C(5000000)
 
 /* ---- Opening ---- */
-
-static enum err read_address(struct gateway *g, struct evm_address *out,
-			     const struct evm_address *of, const char *function)
-{
-	struct hash word;
-	struct reader r;
-	enum err e =
-		chain_client_word(g->client, &word, of, function, &g->text);
-
-	if (e)
-		return e;
-	reader_init(&r, word.b, HASH_BYTES);
-	word_read_address(&r, out);
-	return ERR_OK;
-}
 
 static enum err open_named(struct gateway *g, const char *address,
 			   uint64_t chain)
@@ -43,9 +34,7 @@ static enum err open_named(struct gateway *g, const char *address,
 	e = chain_client_open(&g->client, url, chain, &g->text);
 	if (!e)
 		e = chain_client_take_options(g->client, g->cli, &g->text);
-	if (!e)
-		e = read_address(g, &c->vault, &c->gateway, "vault()");
-	return e ? e : read_address(g, &c->token, &c->vault, "token()");
+	return e ? e : gateway_read_contracts(c, g->client, &g->text);
 }
 
 static enum err open_known(struct gateway *g, const json_t *chains, uint64_t id)
@@ -62,6 +51,7 @@ static enum err open_known(struct gateway *g, const json_t *chains, uint64_t id)
 			&g->text, ERR_NO_MAIN_CHAIN,
 			"\"chain status\" lists the chains of this network");
 	g->epoch = json_get_number(chain, "epoch");
+	g->known = json_deep_copy(chain);
 	return chain_client_open_known(&g->client, g->cli, chain, &g->text);
 }
 
@@ -83,17 +73,27 @@ static int open_gateway(struct gateway *g)
 		e = address ? open_named(g, address, chain)
 			    : open_known(g, chains, chain);
 	json_decref(chains);
+	if (!e)
+		e = gateway_state_read(&g->state, g->client,
+				       &g->contracts.gateway, &g->text);
 	return e ? cli_fail_code(g->cli, e, g->text.text) : CLI_EXIT_OK;
 }
 
 static int open_key(struct gateway *g, const char *option)
 {
 	const char *name = cli_option(g->cli, option);
+	int failed;
 
-	if (name)
-		return cli_open_evm_key(g->cli, name, &g->key);
-	err_set(&g->text, ERR_USAGE, "--%s KEY is required", option);
-	return cli_fail_code(g->cli, ERR_USAGE, g->text.text);
+	if (!name) {
+		err_set(&g->text, ERR_USAGE, "--%s KEY is required", option);
+		return cli_fail_code(g->cli, ERR_USAGE, g->text.text);
+	}
+	if (strcmp(option, "from") == 0 && evm_address_parse(&g->from, name))
+		return CLI_EXIT_OK;
+	failed = cli_open_evm_key(g->cli, name, &g->key);
+	if (!failed)
+		g->from = *evm_key_address(g->key);
+	return failed;
 }
 
 int gateway_command(struct cli *cli, const char *key,
@@ -116,6 +116,7 @@ int gateway_command(struct cli *cli, const char *key,
 			 : cli_emit(cli, json_incref(result), show);
 	}
 	json_decref(result);
+	json_decref(g.known);
 	chain_client_close(&g.client);
 	evm_key_free(&g.key);
 	arena_fini(&g.arena);
@@ -218,6 +219,62 @@ enum err gateway_number(struct gateway *g, uint64_t *out, const char *function,
 		     : ERR_OK;
 }
 
+enum err gateway_pending_recovery(struct gateway *g, struct chain_takeover *t,
+				  struct hash *members)
+{
+	struct bytes words;
+	struct reader r;
+	enum err e =
+		chain_client_word(g->client, members, &g->contracts.gateway,
+				  "recoveryMembers()", &g->text);
+
+	memset(t, 0, sizeof(*t));
+	if (!e)
+		e = gateway_number(g, &t->epoch, "recoveryEpoch()", NULL, 0);
+	if (e || g->state.version < GATEWAY_WITH_FREEZE)
+		return e;
+	e = chain_client_read(
+		g->client, &words, &g->contracts.gateway,
+		chain_encode_call(&g->arena, "pendingTakeover()", NULL, 0),
+		&g->text);
+	if (e)
+		return e;
+	reader_init(&r, words.data, words.size);
+	if (!chain_succession_read(&t->network, &t->nonce, &t->guards, &r))
+		e = err_set(&g->text, ERR_CHAIN_CONTRACTS,
+			    "the gateway returned an invalid result for "
+			    "pendingTakeover()");
+	free((void *)words.data);
+	return e;
+}
+
+enum err gateway_require_freeze(struct gateway *g)
+{
+	if (g->state.version >= GATEWAY_WITH_FREEZE)
+		return ERR_OK;
+	return err_set(
+		&g->text, ERR_WRONG_STATE,
+		"a gateway of version %" PRIu64
+		" lacks this function; upgrade it with \"chain upgrade\"",
+		g->state.version);
+}
+
+enum err gateway_require_guard(struct gateway *g, json_t *result)
+{
+	struct chain_terms t;
+	enum err e =
+		gateway_terms(&t, g->client, &g->contracts.gateway, &g->text);
+
+	if (e)
+		return e;
+	if (!terms_group_has(&t.guards, &g->from))
+		return err_set(&g->text, ERR_USAGE,
+			       "this key is not a gateway guard; \"chain "
+			       "policy\" lists the guards");
+	json_put(result, "threshold", json_count(t.guards.needed));
+	return ERR_OK;
+}
+
 /* ---- Acting ---- */
 
 static enum err try_call(struct gateway *g, const struct evm_address *from,
@@ -237,19 +294,30 @@ static enum err try_call(struct gateway *g, const struct evm_address *from,
 	return e;
 }
 
-enum err gateway_action(struct gateway *g, json_t *actions, struct bytes data,
-			uint64_t gas)
+enum err gateway_action(struct gateway *g, json_t *actions, struct bytes data)
+{
+	enum err e = try_call(g, &g->contracts.gateway, data);
+
+	return e ? e : gateway_later_action(g, actions, data, data);
+}
+
+enum err gateway_later_action(struct gateway *g, json_t *actions,
+			      struct bytes data, struct bytes like)
 {
 	char address[EVM_ADDRESS_TEXT_BYTES], code[HASH_HEX_BYTES];
 	const struct evm_address *self = &g->contracts.gateway;
 	struct hash hash;
+	uint64_t gas = 0;
 	json_t *hex;
-	enum err e = try_call(g, self, data);
+	enum err e = chain_client_estimate(g->client, &gas, self, self, like,
+					   &g->text);
 
 	if (!e)
 		e = chain_client_code_hash(g->client, &hash, self, &g->text);
 	if (e)
 		return e;
+	gas = gas < GAS_MARGIN_MAX / (GAS_FACTOR - 1) ? gas * GAS_FACTOR
+						      : gas + GAS_MARGIN_MAX;
 	evm_address_format(address, self);
 	hash_hex(code, &hash);
 	hex = json_data(data.data, data.size);
@@ -285,6 +353,11 @@ struct chain_order gateway_order(const struct gateway *g)
 	};
 }
 
+bool gateway_sends(const struct gateway *g)
+{
+	return g->key && !g->cli->dry_run;
+}
+
 enum err gateway_send(struct gateway *g, json_t *result, struct bytes data)
 {
 	struct chain_order order = gateway_order(g);
@@ -293,20 +366,29 @@ enum err gateway_send(struct gateway *g, json_t *result, struct bytes data)
 
 	json_put(result, "data", json_data(data.data, data.size));
 	json_put(result, "tx", json_null());
-	if (g->cli->dry_run)
-		return try_call(g, evm_key_address(g->key), data);
+	if (!g->key)
+		json_put(result, "wallet", json_address(&g->from));
+	if (!gateway_sends(g))
+		return try_call(g, &g->from, data);
 	order.to = &g->contracts.gateway;
 	order.data = data;
 	e = chain_client_send(g->client, &paid, &order, &g->text);
-	if (!e)
-		json_put(result, "tx", json_data(paid.tx.b, HASH_BYTES));
-	return e;
+	if (e)
+		return e;
+	json_put(result, "tx", json_data(paid.tx.b, HASH_BYTES));
+	return gateway_state_read(&g->state, g->client, order.to, &g->text);
 }
 
-void gateway_show_sent(const json_t *result)
+bool gateway_show_sent(const json_t *result)
 {
-	if (json_get_text(result, "tx")[0])
+	if (json_get_text(result, "tx")[0]) {
 		printf("sent        %s\n", json_get_text(result, "tx"));
-	else
-		printf("would send  %s\n", json_get_text(result, "data"));
+		return true;
+	}
+	printf("would send  %s\n", json_get_text(result, "data"));
+	if (json_get_text(result, "wallet")[0])
+		printf("nothing was sent; send this data from %s to the "
+		       "gateway, with value 0\n",
+		       json_get_text(result, "wallet"));
+	return false;
 }

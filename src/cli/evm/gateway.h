@@ -7,7 +7,7 @@
 
 #include "base/arena.h"
 #include "chain/contracts.h"
-#include "cli/evm/chain_client.h"
+#include "cli/evm/gateway_state.h"
 #include "governance/payload.h"
 
 struct gateway {
@@ -15,14 +15,18 @@ struct gateway {
 	struct chain_client *client;
 	struct chain_contracts contracts;
 	uint64_t epoch; /* gateway epoch in the ledger; 0: no node queried */
-	struct evm_key *key;
-	struct arena arena;   /* for call data */
-	struct err_text text; /* of the last error */
+	json_t *known;	/* the chain's row of chain.status, or NULL */
+	struct gateway_state state; /* as of the last gateway_send() */
+	struct evm_key *key;	    /* NULL if a wallet will send */
+	struct evm_address from;    /* zeros: no sender was given */
+	struct arena arena;	    /* for call data */
+	struct err_text text;	    /* of the last error */
 };
 
 /* Run a gateway command and return its exit code. Opens the gateway of --chain
  * (default: the main chain) and, unless `key` is NULL, the EVM key given by the
- * option with that name. Then `work` fills the result and `show` prints it. */
+ * option with that name, which is then required. --from can also be the address
+ * of a wallet. Then `work` fills the result and `show` prints it. */
 int gateway_command(struct cli *cli, const char *key,
 		    enum err (*work)(struct gateway *g, json_t *result),
 		    void (*show)(struct cli *cli, const json_t *result));
@@ -43,18 +47,32 @@ enum err gateway_word(struct gateway *g, struct u256 *out, const char *function,
 		      const struct hash *argument, unsigned index) MUST_USE;
 enum err gateway_number(struct gateway *g, uint64_t *out, const char *function,
 			const struct hash *argument, unsigned index) MUST_USE;
-/* Word indices in the result of standing(). */
-enum { STANDING_HELD = 4, STANDING_TIME = 6 };
+
+/* Read the latest recovery that reached its notice period. The gateway stores
+ * only the hash of its signers, so t->members is NULL. */
+enum err gateway_pending_recovery(struct gateway *g, struct chain_takeover *t,
+				  struct hash *members) MUST_USE;
+
+/* Returns ERR_WRONG_STATE unless the gateway can be frozen and handed over. */
+enum err gateway_require_freeze(struct gateway *g) MUST_USE;
+/* Read the policy, and return ERR_USAGE unless the sender is a guard. Adds the
+ * guards' `threshold` to the result. */
+enum err gateway_require_guard(struct gateway *g, json_t *result) MUST_USE;
 
 /* Append the --action text for a proposal that makes the gateway call itself
- * with `data`. Fails if a simulation of that call fails. */
-enum err gateway_action(struct gateway *g, json_t *actions, struct bytes data,
-			uint64_t gas) MUST_USE;
+ * with `data`. Fails if a simulation of that call fails. The gas limit is
+ * derived from the chain's estimate. */
+enum err gateway_action(struct gateway *g, json_t *actions,
+			struct bytes data) MUST_USE;
+/* The same for a call that only an earlier action makes possible. It cannot be
+ * simulated, and gets the gas of the call `like`. */
+enum err gateway_later_action(struct gateway *g, json_t *actions,
+			      struct bytes data, struct bytes like) MUST_USE;
 /* Print the `proposal submit` command for these actions. */
 void gateway_show_proposal(const char *title, const json_t *actions);
 
-/* Send `data` to the gateway from g->key, or only simulate the call with
- * --dry-run. Adds `data` and `tx` to the result. */
+/* Send `data` to the gateway and read g->state again. With --dry-run or for a
+ * wallet, only simulate the call. Adds `data` and `tx` to the result. */
 enum err gateway_send(struct gateway *g, json_t *result,
 		      struct bytes data) MUST_USE;
 /* Return an order for g->key. The caller sets the recipient and data. */
@@ -62,6 +80,17 @@ struct chain_order gateway_order(const struct gateway *g);
 /* Print the gateway's address, and the result of gateway_send(),
  * respectively. */
 void gateway_show(const json_t *result);
-void gateway_show_sent(const json_t *result);
+/* Returns false if nothing was sent. */
+bool gateway_show_sent(const json_t *result);
+/* Whether gateway_send() sends transactions. */
+bool gateway_sends(const struct gateway *g);
+
+#define OPTION_FROM(who)                                                       \
+	{                                                                      \
+		"from", "KEY|ADDRESS", false,                                  \
+			who ". With the address of a Safe or another wallet, " \
+			    "print the transaction for that wallet instead "   \
+			    "of sending it"                                    \
+	}
 
 #endif

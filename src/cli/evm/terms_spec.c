@@ -25,11 +25,19 @@ static const char *given(const struct cli *cli, const char *name)
 	return cli_takes(cli, name) ? cli_option(cli, name) : NULL;
 }
 
+uint8_t terms_given(const struct cli *cli)
+{
+	return (uint8_t)((given(cli, "retry") ? CHAIN_TERMS_RETRY : 0) |
+			 (given(cli, "delay") ? CHAIN_TERMS_DELAY : 0) |
+			 (given(cli, "silence") ? CHAIN_TERMS_SILENCE : 0) |
+			 (given(cli, "notice") ? CHAIN_TERMS_NOTICE : 0) |
+			 (given(cli, "guards") ? CHAIN_TERMS_GUARDS : 0) |
+			 (given(cli, "recovery") ? CHAIN_TERMS_RECOVERY : 0));
+}
+
 bool terms_are_given(const struct cli *cli)
 {
-	return given(cli, "retry") || given(cli, "delay") ||
-	       given(cli, "silence") || given(cli, "notice") ||
-	       given(cli, "guards") || given(cli, "recovery");
+	return terms_given(cli) != 0;
 }
 
 /* ---- Groups ---- */
@@ -138,8 +146,8 @@ static enum err take_word(const struct cli *cli, struct chain_group *g,
 	return group_add(g, &key.address, text);
 }
 
-static enum err read_group(struct cli *cli, struct chain_group *g,
-			   const char *spec, struct err_text *text)
+enum err terms_read_group(struct cli *cli, struct chain_group *g,
+			  const char *spec, struct err_text *text)
 {
 	char *copy, *rest;
 	enum err e = ERR_OK;
@@ -171,7 +179,7 @@ static enum err take_group(struct cli *cli, const char *name,
 {
 	const char *spec = given(cli, name);
 	struct err_text why = {""};
-	enum err e = spec ? read_group(cli, g, spec, &why) : ERR_OK;
+	enum err e = spec ? terms_read_group(cli, g, spec, &why) : ERR_OK;
 
 	return e ? err_set(text, e, "--%s: %s", name, why.text) : ERR_OK;
 }
@@ -227,9 +235,96 @@ enum err terms_take(struct cli *cli, struct chain_terms *t,
 	return e;
 }
 
+/* ---- Checks ---- */
+
+enum err terms_check_disjoint(const struct chain_terms *t,
+			      struct err_text *text)
+{
+	char shown[EVM_ADDRESS_TEXT_BYTES];
+
+	for (uint32_t i = 0; i < t->guards.count; i++) {
+		if (!terms_group_has(&t->recovery, &t->guards.member[i]))
+			continue;
+		evm_address_format(shown, &t->guards.member[i]);
+		return err_set(
+			text, ERR_USAGE,
+			"%s is both a guard and in the recovery set; the "
+			"groups must be disjoint, because together they "
+			"can take over the gateway",
+			shown);
+	}
+	return ERR_OK;
+}
+
+enum err terms_check_signers(const struct chain_terms *t,
+			     const struct chain_member *signers, uint32_t count,
+			     struct err_text *text)
+{
+	char shown[EVM_ADDRESS_TEXT_BYTES];
+
+	for (uint32_t i = 0; i < count; i++) {
+		bool is_guard =
+			terms_group_has(&t->guards, &signers[i].address);
+
+		if (!is_guard &&
+		    !terms_group_has(&t->recovery, &signers[i].address))
+			continue;
+		evm_address_format(shown, &signers[i].address);
+		return err_set(text, ERR_USAGE,
+			       "%s is both a validator's chain key and %s, so "
+			       "one theft would take both; use a separate key",
+			       shown,
+			       is_guard ? "a guard" : "in the recovery set");
+	}
+	return ERR_OK;
+}
+
+enum err terms_check_rollup(const struct chain_terms *t, uint64_t chain,
+			    struct err_text *text)
+{
+	/* The time after which a transaction submitted on Ethereum must be
+	 * included. */
+	static const struct {
+		uint64_t chain;
+		uint32_t hours;
+	} ROLLUPS[] = {
+		{42161, 24},	/* Arbitrum One */
+		{42170, 24},	/* Arbitrum Nova */
+		{421614, 24},	/* Arbitrum Sepolia */
+		{10, 12},	/* OP Mainnet */
+		{11155420, 12}, /* OP Sepolia */
+		{8453, 12},	/* Base */
+		{84532, 12},	/* Base Sepolia */
+	};
+
+	for (size_t i = 0; i < sizeof(ROLLUPS) / sizeof(ROLLUPS[0]); i++)
+		if (ROLLUPS[i].chain == chain && t->delay_s &&
+		    t->delay_s < 2 * ROLLUPS[i].hours * 3600)
+			return err_set(
+				text, ERR_USAGE,
+				"the delay is too short for this rollup: "
+				"without its sequencer, a guard's "
+				"transaction takes up to %u h; use a "
+				"delay of at least %u h",
+				ROLLUPS[i].hours, 2 * ROLLUPS[i].hours);
+	return ERR_OK;
+}
+
+bool terms_missing(char out[TERMS_MISSING_BYTES], const struct chain_terms *t)
+{
+	int size = snprintf(out, TERMS_MISSING_BYTES, "%s%s%s",
+			    t->delay_s ? "" : "no delay, ",
+			    t->guards.count ? "" : "no guards, ",
+			    t->recovery.count ? "" : "no recovery set, ");
+
+	if (size > 0)
+		out[size - 2] = '\0';
+	return size > 0;
+}
+
 /* ---- Output ---- */
 
-static json_t *group_value(const struct chain_group *g)
+json_t *terms_group_value(const struct chain_group *g)
 {
 	json_t *o = json_object(), *members = json_array();
 
@@ -248,8 +343,8 @@ json_t *terms_value(const struct chain_terms *t)
 	json_put(o, "delay_ms", json_u64(t->delay_s * UINT64_C(1000)));
 	json_put(o, "silence_ms", json_u64(t->silence_s * UINT64_C(1000)));
 	json_put(o, "notice_ms", json_u64(t->notice_s * UINT64_C(1000)));
-	json_put(o, "guards", group_value(&t->guards));
-	json_put(o, "recovery", group_value(&t->recovery));
+	json_put(o, "guards", terms_group_value(&t->guards));
+	json_put(o, "recovery", terms_group_value(&t->recovery));
 	return o;
 }
 
@@ -269,6 +364,12 @@ static void show_group(const json_t *terms, const char *name, const char *may,
 		printf("            %s\n", json_string_value(member));
 }
 
+void terms_show_guards(const json_t *value)
+{
+	show_group(value, "guards", "cancel a delayed chain batch",
+		   "only the validators can cancel a delayed chain batch");
+}
+
 void terms_show(const json_t *value)
 {
 	uint64_t retry_ms = json_get_number(value, "retry_ms");
@@ -284,9 +385,7 @@ void terms_show(const json_t *value)
 		printf("delay       %s for payments above a limit and for "
 		       "privileged calls\n",
 		       show_duration(delay_ms));
-		show_group(
-			value, "guards", "cancel a delayed chain batch",
-			"only the validators can cancel a delayed chain batch");
+		terms_show_guards(value);
 	} else {
 		puts("delay       none: keys with over two thirds of the "
 		     "weight can move all funds immediately");

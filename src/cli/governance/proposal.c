@@ -8,6 +8,7 @@
 #include "cli/core/input.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/evm/policy_race.h"
 #include "cli/governance/tally.h"
 #include "cli/members/register.h"
 #include "cli/signing/action_spec.h"
@@ -147,6 +148,8 @@ static enum err read_submit(struct cli *cli, struct payload_submit *s,
 		e = actions_check(&s->actions, s->type, PROTOCOL_VERSION, text);
 	if (!e)
 		e = actions_admit(&s->actions, text);
+	if (!e)
+		e = policy_race_check_actions(cli, &s->actions, text);
 	if (!e)
 		e = take_description(cli, description, text);
 	if (!e)

@@ -48,6 +48,9 @@ static void show_chain(struct cli *cli, const json_t *chain)
 
 	printf("chain       %s, at %s\n", json_get_text(chain, "chain"),
 	       json_get_text(chain, "address"));
+	if (json_get_text(chain, "safe")[0])
+		printf("  Safe      %s owns these funds\n",
+		       json_get_text(chain, "safe"));
 	json_array_foreach (json_object_get(chain, "balances"), i, row)
 		printf("  balance   %s, as of %s\n", amount_text(cli, row),
 		       show_time(json_get_number(row, "read_ms")));

@@ -9,6 +9,7 @@
 #include "cli/core/cli.h"
 #include "cli/core/process.h"
 #include "cli/core/render.h"
+#include "cli/evm/binding.h"
 #include "cli/evm/chain_config.h"
 #include "cli/evm/chain_members.h"
 #include "cli/setup/setup.h"
@@ -781,6 +782,7 @@ static enum err make_chains(struct network *net,
 			.payers = payers,
 			.payer_count = members.count,
 			.is_second = i > 0,
+			.binding = binding_of_genesis(spec->genesis),
 			.stake = i == 0 ? stake_of(spec->genesis) : 0,
 		};
 

@@ -278,6 +278,8 @@ static enum err deploy(struct testchain *c, struct chain_client *client,
 {
 	struct deploy_spec order = {
 		.terms = TERMS_DEFAULT,
+		.epoch = DEPLOY_EPOCH,
+		.binding = spec->binding,
 		.is_second = spec->is_second,
 		.payer = spec->faucet,
 		.members = spec->members,

@@ -6,6 +6,7 @@
 #define BCAI_CLI_TESTCHAIN_H
 
 #include "base/files.h"
+#include "chain/contracts.h"
 #include "crypto/evm.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/payload.h"
@@ -42,6 +43,7 @@ struct testchain_spec {
 	uint32_t payer_count;
 	uint64_t stake; /* micro-tokens in the vault as backing; 0: none */
 	bool is_second;
+	struct chain_binding binding;
 };
 /* Deploy, put coins and tokens into the treasury and tokens into the vault. */
 enum err testchain_furnish(struct testchain *c,

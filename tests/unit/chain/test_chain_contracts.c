@@ -256,7 +256,10 @@ static void a_contract_is_made_by_its_code_and_arguments(void **state)
 	uint8_t expected[DATA_BYTES];
 	struct bytes want = data_of(
 		expected,
-		"a0 01 9999999999999999999999999999999999999999 0120 01 "
+		"8888888888888888888888888888888888888888 0160 01 "
+		"9999999999999999999999999999999999999999 01e0 01 "
+		"12121212121212121212121212121212121212121212121212121212121212"
+		"12 01 07 0380 7777777777777777777777777777777777777777 "
 		"60 "
 		"0101010101010101010101010101010101010101"
 		"000000000000000000000005 "
@@ -268,14 +271,29 @@ static void a_contract_is_made_by_its_code_and_arguments(void **state)
 		"0100 02 0160 01 02 "
 		"1111111111111111111111111111111111111111 "
 		"2222222222222222222222222222222222222222 01 "
-		"5555555555555555555555555555555555555555");
+		"5555555555555555555555555555555555555555 01 01 09");
 	const struct chain_terms terms = some_terms();
+	const struct chain_limit limit = {{.b[19] = CHAIN_ASSET_STAKE},
+					  {.b[31] = 9}};
+	const struct chain_deployment deployment = {
+		.implementation = address_of(0x88),
+		.members = members,
+		.member_count = 3,
+		.epoch = 1,
+		.token = token,
+		.terms = &terms,
+		.is_main = true,
+		.binding = {word, true, 7},
+		.limits = &limit,
+		.limit_count = 1,
+		.safe = address_of(0x77),
+	};
 	struct arena a;
 
 	(void)state;
 	arena_init(&a, 256 * 1024);
 	assert_true(code.size > 1000);
-	data = chain_encode_deployment(&a, members, 3, 1, &token, &terms, true);
+	data = chain_encode_deployment(&a, &deployment);
 	assert_int_equal(data.size, code.size + want.size);
 	assert_memory_equal(data.data, code.data, code.size);
 	assert_memory_equal(data.data + code.size, want.data, want.size);

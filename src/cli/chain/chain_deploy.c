@@ -1,0 +1,424 @@
+/* The `chain deploy` command: creates a network's contracts on an EVM chain,
+ * with their safeguards in place from the first block. */
+#include "cli/core/options.h"
+#include "cli/core/render.h"
+#include "cli/evm/binding.h"
+#include "cli/evm/chain_config.h"
+#include "cli/evm/chain_members.h"
+#include "cli/evm/deploy_plan.h"
+#include "cli/evm/gateway.h"
+#include "cli/evm/onboarding.h"
+#include "cli/evm/terms_spec.h"
+#include "cli/signing/sign.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define DEPLOY_WAIT_MS 300000u
+
+struct deploy {
+	struct cli *cli;
+	struct onboarding node;
+	struct members members;
+	struct evm_key *payer;
+	struct evm_address token;
+	struct limits limits;
+	struct chain_limit initial[LIMITS_MAX];
+	struct deploy_spec spec;
+	struct deploy_plan plan;
+	struct deployment made;
+	bool is_module; /* the Safe has enabled the treasury */
+	struct err_text text;
+};
+
+/* ---- Options ---- */
+
+static enum err take_address(struct deploy *d, const char *option,
+			     struct evm_address *out)
+{
+	const char *given = cli_option(d->cli, option);
+
+	if (given &&
+	    (!evm_address_parse(out, given) || evm_address_is_zero(out)))
+		return err_set(&d->text, ERR_USAGE,
+			       "--%s: \"%.64s\" is not an EVM address", option,
+			       given);
+	return ERR_OK;
+}
+
+static enum err take_options(struct deploy *d)
+{
+	struct cli *cli = d->cli;
+	enum err e;
+
+	d->spec.supply_tokens = DEPLOY_SUPPLY_TOKENS;
+	d->spec.timeout_ms =
+		cli->timeout_given ? cli->timeout_ms : DEPLOY_WAIT_MS;
+	d->spec.teller = cli_teller(cli);
+	d->spec.token = cli_option(cli, "token") ? &d->token : NULL;
+	d->spec.terms = TERMS_DEFAULT;
+	if (cli_option(cli, "limit") || cli_option(cli, "guards"))
+		d->spec.terms.delay_s = TERMS_DELAY_S;
+	if (!cli_option(cli, "endpoint") || !cli_option(cli, "payer"))
+		return err_set(&d->text, ERR_USAGE,
+			       "--endpoint URL and --payer KEY are required");
+	e = take_address(d, "token", &d->token);
+	if (!e)
+		e = take_address(d, "token-holder", &d->plan.holder);
+	if (!e)
+		e = take_address(d, "safe", &d->spec.safe);
+	if (!e)
+		e = onboarding_take_options(&d->node, cli, &d->text);
+	if (!e)
+		e = terms_take(cli, &d->spec.terms, &d->text);
+	return e ? e
+		 : cli_number(cli, "supply", UINT64_MAX / 1000000,
+			      &d->spec.supply_tokens, &d->text);
+}
+
+static enum err take_limits(struct deploy *d)
+{
+	struct evm_address stake = {{0}}, token = {{0}};
+	enum err e;
+
+	stake.b[EVM_ADDRESS_BYTES - 1] = CHAIN_ASSET_STAKE;
+	token.b[EVM_ADDRESS_BYTES - 1] = CHAIN_ASSET_TOKEN;
+	limits_init(&d->limits, d->spec.token ? d->spec.token : &token, &stake);
+	e = limits_take(&d->limits, d->cli, d->node.client, true, &d->text);
+	for (unsigned i = 0; i < d->limits.count; i++)
+		if (d->limits.list[i].given)
+			d->initial[d->spec.limit_count++] =
+				(struct chain_limit){d->limits.list[i].asset,
+						     d->limits.list[i].most};
+	d->spec.limits = d->initial;
+	return e;
+}
+
+/* ---- Safeguards ---- */
+
+static bool may_be_unprotected(const struct deploy *d)
+{
+	return cli_flag(d->cli, "no-safeguards") ||
+	       onboarding_is_test_chain(chain_client_id(d->node.client));
+}
+
+static enum err take_binding(struct deploy *d)
+{
+	struct chain_binding binding;
+	enum err e = binding_take(d->cli, &binding, &d->text);
+
+	d->spec.binding.network = binding.network;
+	d->spec.binding.salted = binding.salted;
+	if (e != ERR_NOT_FOUND || cli_option(d->cli, "genesis"))
+		return e;
+	if (!may_be_unprotected(d))
+		return ERR_USAGE;
+	json_push(d->plan.warnings,
+		  json_string("no node or genesis was found, so the gateway is "
+			      "not bound to a network"));
+	return ERR_OK;
+}
+
+static enum err check_safeguards(struct deploy *d)
+{
+	const struct chain_terms *t = &d->spec.terms;
+	char missing[TERMS_MISSING_BYTES];
+	enum err e;
+
+	if (!t->delay_s && (d->spec.limit_count || t->guards.count))
+		return err_set(&d->text, ERR_USAGE,
+			       "limits and guards have no effect without a "
+			       "delay; set --delay");
+	if (terms_missing(missing, t) && !may_be_unprotected(d))
+		return err_set(
+			&d->text, ERR_USAGE,
+			"the gateway would have %s, so stolen or lost "
+			"validator keys could cost all funds; give "
+			"--guards, --recovery and --limit, or accept the "
+			"risk with --no-safeguards",
+			missing);
+	if (t->delay_s && !d->spec.is_second &&
+	    !d->limits.list[ASSET_STAKE].given)
+		return err_set(&d->text, ERR_USAGE,
+			       "--limit stake=AMOUNT is required, such as "
+			       "stake=5000tokens; with stake=0, every "
+			       "withdrawal waits for the delay and guards can "
+			       "cancel it");
+	e = terms_check_disjoint(t, &d->text);
+	if (!e)
+		e = terms_check_signers(t, d->members.list, d->members.count,
+					&d->text);
+	if (!e && !cli_flag(d->cli, "no-safeguards"))
+		e = terms_check_rollup(t, chain_client_id(d->node.client),
+				       &d->text);
+	return e;
+}
+
+/* ---- Reading the result ---- */
+
+static bool have_given_limits(const struct limits *given,
+			      const struct limits *there)
+{
+	for (unsigned i = 0; i < given->count; i++)
+		if (given->list[i].given &&
+		    memcmp(&given->list[i].most, &there->list[i].most,
+			   sizeof(struct u256)) != 0)
+			return false;
+	return true;
+}
+
+static enum err read_limits(struct deploy *d, struct limits *out)
+{
+	const struct chain_contracts *c = &d->made.contracts;
+
+	*out = d->limits;
+	out->list[ASSET_TOKEN].asset = c->token;
+	out->list[ASSET_STAKE].asset = c->vault;
+	for (unsigned i = 0; i < out->count; i++)
+		out->list[i].given = false;
+	return limits_read(out, d->node.client, &c->gateway, &d->text);
+}
+
+/* Replace the options by what the contracts report. Those may come from an
+ * earlier run, and must not contradict an option. */
+static enum err read_back(struct deploy *d)
+{
+	const struct chain_contracts *c = &d->made.contracts;
+	struct chain_client *client = d->node.client;
+	struct chain_terms terms = {.retry_s = 0};
+	struct limits limits = d->limits;
+	struct gateway_state state;
+	struct evm_address safe;
+	enum err e = gateway_state_read(&state, client, &c->gateway, &d->text);
+
+	if (!e && state.version >= GATEWAY_WITH_POLICY)
+		e = gateway_terms(&terms, client, &c->gateway, &d->text);
+	if (!e && terms.delay_s)
+		e = read_limits(d, &limits);
+	if (!e)
+		e = gateway_read_safe(&safe, client, &c->treasury, &d->text);
+	if (e)
+		return e;
+	if (((terms_are_given(d->cli) || d->spec.limit_count) &&
+	     memcmp(&terms, &d->spec.terms, sizeof(terms)) != 0) ||
+	    !have_given_limits(&d->limits, &limits))
+		return err_set(
+			&d->text, ERR_USAGE,
+			"this payer has already deployed the contracts with a "
+			"different gateway policy; change it with \"chain "
+			"policy\", or deploy new contracts with another payer");
+	if (cli_option(d->cli, "safe") &&
+	    !evm_address_equal(&safe, &d->spec.safe))
+		return err_set(&d->text, ERR_USAGE,
+			       "this payer has already deployed the contracts "
+			       "without this Safe; deploy new contracts with "
+			       "another payer");
+	d->spec.terms = terms;
+	d->spec.binding = state.binding;
+	d->spec.safe = safe;
+	d->limits = limits;
+	if (!evm_address_is_zero(&safe))
+		e = gateway_is_module(&d->is_module, client, &safe,
+				      &c->treasury, &d->text);
+	return e ? e
+		 : gateway_vault_is_closed(&d->spec.is_second, client,
+					   &c->vault, &d->text);
+}
+
+/* ---- The command ---- */
+
+/* Nothing is paid for contracts that the configuration could not take. */
+static enum err plan(struct deploy *d)
+{
+	enum err e = deploy_find(&d->made, d->node.client, &d->spec, &d->text);
+
+	if (e)
+		return e;
+	if (!evm_address_is_zero(&d->made.contracts.gateway))
+		return read_back(d);
+	e = check_safeguards(d);
+	if (!e)
+		e = chain_config_check(d->node.config, d->made.chain, &d->text);
+	return e ? e
+		 : deploy_plan(&d->plan, &d->made, d->node.client, &d->spec,
+			       &d->text);
+}
+
+static enum err deploy(struct deploy *d)
+{
+	struct cli *cli = d->cli;
+	enum err e = onboarding_open(&d->node, &d->spec, cli, &d->text);
+
+	if (e)
+		return e;
+	d->spec.payer = d->payer;
+	d->spec.members = d->members.list;
+	d->spec.member_count = d->members.count;
+	if (cli_option(cli, "members"))
+		memset(&d->spec.in_use, 0, sizeof(d->spec.in_use));
+	if (cli_flag(cli, "second-chain"))
+		d->spec.is_second = true;
+	else if (d->spec.is_second)
+		cli_note(cli,
+			 "the node or %s has another main chain, so the vault "
+			 "on this chain will not accept stake",
+			 d->node.config);
+	e = take_binding(d);
+	if (!e)
+		e = take_limits(d);
+	if (!e)
+		e = plan(d);
+	if (e || cli->dry_run)
+		return e;
+	e = deploy_contracts(&d->made, d->node.client, &d->spec, &d->text);
+	if (!e && d->made.transactions > 0)
+		e = read_back(d);
+	return e ? e : onboarding_write(&d->node, cli, &d->made, &d->text);
+}
+
+static json_t *deployed_value(const struct deploy *d)
+{
+	json_t *o = onboarding_value(&d->node, &d->spec, &d->made, &d->limits,
+				     d->plan.warnings);
+
+	json_put(o, "transactions", json_count(d->made.transactions));
+	json_put(o, "gas", json_u64(d->made.gas));
+	json_put(o, "fee_wei", json_u128(d->made.fee_wei));
+	if (d->plan.deposit_tried)
+		json_put(o, "trial_deposit_from",
+			 json_address(&d->plan.holder));
+	if (!evm_address_is_zero(&d->spec.safe))
+		json_put(o, "module_enabled", json_boolean(d->is_module));
+	return o;
+}
+
+static void show_next_steps(const json_t *o)
+{
+	const json_t *contracts = json_object_get(o, "contracts");
+
+	printf("\nEvery other operator checks the contracts and configures "
+	       "their node with:\nbcai-gov chain adopt --gateway %s --endpoint "
+	       "URL\nThen all validators restart.\n",
+	       json_get_text(contracts, "gateway"));
+	if (json_is_false(json_object_get(o, "module_enabled")))
+		printf("\nWhen \"chain doctor\" reports no other problem, the "
+		       "Safe's owners call\nenableModule(%s) on the Safe. That "
+		       "is the\ntreasury. Never enable the gateway.\n",
+		       json_get_text(contracts, "treasury"));
+}
+
+static void show(struct cli *cli, const json_t *o)
+{
+	printf("chain       %s, %sgoverned by %s\n", json_get_text(o, "chain"),
+	       cli->dry_run ? "would be " : "",
+	       show_some(json_get_number(o, "members"), "validator"));
+	onboarding_show(o);
+	if (json_get_text(o, "trial_deposit_from")[0])
+		printf("deposit     simulated successfully from %s\n",
+		       json_get_text(o, "trial_deposit_from"));
+	printf("%s%s coins, for %s gas in %s\n",
+	       cli->dry_run ? "would pay   about " : "paid        ",
+	       show_decimal(json_get_text(o, "fee_wei"), WEI_PLACES),
+	       show_thousands(json_get_text(o, "gas")),
+	       show_some(json_get_number(o, "transactions"), "transaction"));
+	if (cli->dry_run) {
+		puts("nothing was sent or written");
+		return;
+	}
+	onboarding_show_config(o);
+	show_next_steps(o);
+}
+
+static int cmd_CHAIN_DEPLOY(struct cli *cli)
+{
+	struct deploy *d = mem_alloc(sizeof(*d));
+	enum err e;
+	int code;
+
+	d->cli = cli;
+	d->plan.warnings = json_array();
+	e = take_options(d);
+	code = e ? cli_fail_code(cli, e, d->text.text)
+		 : members_take(cli, &d->members);
+	if (!code)
+		code = cli_open_evm_key(cli, cli_option(cli, "payer"),
+					&d->payer);
+	if (!code) {
+		e = deploy(d);
+		code = e ? cli_fail_code(cli, e, d->text.text)
+			 : cli_emit(cli, deployed_value(d), show);
+	}
+	chain_client_close(&d->node.client);
+	evm_key_free(&d->payer);
+	json_decref(d->plan.warnings);
+	free(d);
+	return code;
+}
+
+static const struct cli_option DEPLOY_OPTIONS[] = {
+	{"endpoint", "URL", false,
+	 "RPC endpoint of the chain; also written to the configuration "
+	 "(required)"},
+	{"payer", "KEY", false,
+	 "Funded EVM key that pays for the deployment (required)"},
+	OPTION_SIGNERS,
+	{"token", "ADDRESS", false,
+	 "Existing ERC-20 token with 18 decimals to use for stake (default: "
+	 "deploy a new token)"},
+	{"token-holder", "ADDRESS", false,
+	 "Owner of that token from which to simulate a deposit (default: the "
+	 "payer, the Safe or a recent recipient)"},
+	{"supply", "TOKENS", false,
+	 "Supply of the new token, all of which goes to the payer (default: "
+	 "1000000000)"},
+	{"safe", "ADDRESS", false,
+	 "Existing Safe from which the treasury pays, as its module (default: "
+	 "the treasury contract keeps the funds)"},
+	{"limit", "ASSET=AMOUNT", true,
+	 "Amount per day that is paid without delay, such as coin=10coins, "
+	 "stake=5000tokens or token=any. ASSET is coin, token, stake or a "
+	 "token address (default: 0; required for stake if there is a delay)"},
+	{"delay", "TIME", false,
+	 "How long the gateway delays payments above the limit and changes of "
+	 "its signers (default: 2d with --limit or --guards, otherwise none)"},
+	{"guards", "GROUP", false,
+	 "Addresses that can cancel a delayed chain batch and freeze the "
+	 "gateway, in the format of --recovery (default: none)"},
+	OPTION_RETRY,
+	OPTION_RECOVERY,
+	OPTION_SILENCE,
+	OPTION_NOTICE,
+	{"no-safeguards", NULL, false,
+	 "Deploy although the delay, the guards, the recovery set or the "
+	 "binding to a network is missing"},
+	{"second-chain", NULL, false,
+	 "Deploy a vault that accepts no stake; implied if the node or the "
+	 "configuration has another main chain"},
+	OPTION_FINALITY_DEPTH,
+	OPTION_CONFIG_FILE,
+	OPTION_FEE_CAP,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_CHAIN_DEPLOY = {
+	.words = "chain deploy",
+	.group = CLI_GROUP_CHAIN,
+	.arguments = "",
+	.doc = "Deploy the contracts on an EVM chain",
+	.details =
+		"Deploys the gateway, treasury, vault and parameters "
+		"contracts, "
+		"and a token unless --token is given. The gateway is bound to "
+		"the network of the node, or of --genesis. Then adds the chain "
+		"to the configuration file. Except on a local test chain (IDs "
+		"1337, 31337 and 31338), the command requires guards, a "
+		"recovery set and a limit for stake, or --no-safeguards. If it "
+		"is interrupted, run it again: it reuses the contracts that "
+		"the "
+		"payer has already deployed. --dry-run makes the same checks, "
+		"including a simulated deposit of the token, and estimates the "
+		"cost.",
+	.options = DEPLOY_OPTIONS,
+	.is_local = true,
+	.run = cmd_CHAIN_DEPLOY,
+};

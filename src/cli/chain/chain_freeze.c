@@ -1,0 +1,172 @@
+/* The guards' votes that take no argument: `chain freeze`, `chain unfreeze` and
+ * `chain oppose` (SPEC main-chain 3).
+ *
+ * The transactions go directly to the EVM chain, because they are needed when
+ * the validators cannot be trusted. */
+#include "cli/core/options.h"
+#include "cli/core/render.h"
+#include "cli/evm/gateway.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+static bool has_takeover(const struct gateway_state *s)
+{
+	return s->recovery_from_s || s->handover_from_s;
+}
+
+/* `obstacle` is the reason why the vote would be pointless, or NULL. */
+static enum err vote(struct gateway *g, json_t *result, const char *function,
+		     const char *obstacle)
+{
+	enum err e = gateway_require_freeze(g);
+
+	if (!e)
+		e = gateway_require_guard(g, result);
+	if (!e && obstacle)
+		e = err_set(&g->text, ERR_USAGE, "%s", obstacle);
+	if (!e)
+		e = gateway_send(
+			g, result,
+			chain_encode_call(&g->arena, function, NULL, 0));
+	json_put(result, "frozen", json_boolean(g->state.frozen_since_s != 0));
+	json_put(result, "takeover_pending",
+		 json_boolean(has_takeover(&g->state)));
+	return e;
+}
+
+static void show_vote(const json_t *result, bool decided, const char *outcome,
+		      const char *otherwise)
+{
+	gateway_show(result);
+	if (!gateway_show_sent(result))
+		return;
+	if (decided)
+		puts(outcome);
+	else
+		printf("%s until %" PRIu64 " guards have run this command\n",
+		       otherwise, json_get_number(result, "threshold"));
+}
+
+static const struct cli_option GUARD_OPTIONS[] = {
+	OPTION_ENDPOINT,
+	OPTION_CHAIN,
+	OPTION_GATEWAY,
+	OPTION_FROM("EVM key of the guard, with coins for gas (required)"),
+	OPTION_FEE_CAP,
+	OPTIONS_END};
+
+/* ---- Freeze ---- */
+
+static enum err freeze(struct gateway *g, json_t *result)
+{
+	return vote(g, result, "freeze()",
+		    g->state.frozen_since_s ? "the gateway is already frozen"
+					    : NULL);
+}
+
+static void show_freeze(struct cli *cli, const json_t *result)
+{
+	(void)cli;
+	show_vote(result, json_get_flag(result, "frozen"),
+		  "the gateway is frozen", "the gateway is NOT frozen");
+}
+
+static int cmd_CHAIN_FREEZE(struct cli *cli)
+{
+	return gateway_command(cli, "from", freeze, show_freeze);
+}
+
+const struct cli_command COMMAND_CHAIN_FREEZE = {
+	.words = "chain freeze",
+	.group = CLI_GROUP_CHAIN,
+	.arguments = "",
+	.doc = "Vote as a gateway guard to stop all payments",
+	.details =
+		"The gateway is frozen once the guards' threshold is "
+		"reached within 7 days. It then executes no chain batch, "
+		"accepts no anchor and stops pending rotations, until the "
+		"guards lift the freeze or the recovery set completes a "
+		"recovery. With --gateway and --endpoint, no node is needed.",
+	.options = GUARD_OPTIONS,
+	.run = cmd_CHAIN_FREEZE,
+};
+
+/* ---- Unfreeze ---- */
+
+static enum err unfreeze(struct gateway *g, json_t *result)
+{
+	if (g->state.frozen_since_s && json_get_flag(g->known, "keys_stolen") &&
+	    !g->cli->dry_run &&
+	    !cli_confirm(g->cli,
+			 "The node reports that stolen keys can still "
+			 "control the gateway. Lift the freeze anyway?"))
+		return err_set(&g->text, ERR_USAGE,
+			       "stolen keys can still control the gateway; "
+			       "replace them first, or confirm with --yes");
+	return vote(g, result, "unfreeze()",
+		    g->state.frozen_since_s ? NULL
+					    : "the gateway is not frozen");
+}
+
+static void show_unfreeze(struct cli *cli, const json_t *result)
+{
+	(void)cli;
+	show_vote(result, !json_get_flag(result, "frozen"),
+		  "the freeze is lifted", "the gateway remains frozen");
+}
+
+static int cmd_CHAIN_UNFREEZE(struct cli *cli)
+{
+	return gateway_command(cli, "from", unfreeze, show_unfreeze);
+}
+
+const struct cli_command COMMAND_CHAIN_UNFREEZE = {
+	.words = "chain unfreeze",
+	.group = CLI_GROUP_CHAIN,
+	.arguments = "",
+	.doc = "Vote as a gateway guard to lift a freeze",
+	.details = "The freeze ends once the guards' threshold is reached "
+		   "within 7 days. That cancels every delayed chain batch and "
+		   "every pending rotation, recovery and handover. With "
+		   "--gateway and --endpoint, no node "
+		   "is needed.",
+	.options = GUARD_OPTIONS,
+	.run = cmd_CHAIN_UNFREEZE,
+};
+
+/* ---- Oppose ---- */
+
+static enum err oppose(struct gateway *g, json_t *result)
+{
+	return vote(
+		g, result, "stopRecovery()",
+		has_takeover(&g->state)
+			? NULL
+			: "no recovery or handover is in its notice period");
+}
+
+static void show_oppose(struct cli *cli, const json_t *result)
+{
+	(void)cli;
+	show_vote(result, !json_get_flag(result, "takeover_pending"),
+		  "no recovery or handover is pending any more",
+		  "the notice period continues");
+}
+
+static int cmd_CHAIN_OPPOSE(struct cli *cli)
+{
+	return gateway_command(cli, "from", oppose, show_oppose);
+}
+
+const struct cli_command COMMAND_CHAIN_OPPOSE = {
+	.words = "chain oppose",
+	.group = CLI_GROUP_CHAIN,
+	.arguments = "",
+	.doc = "Vote as a guard against a recovery or handover",
+	.details = "The pending recovery or handover ends once the guards' "
+		   "threshold is reached. A freeze remains in place. With "
+		   "--gateway and --endpoint, no node is needed.",
+	.options = GUARD_OPTIONS,
+	.run = cmd_CHAIN_OPPOSE,
+};

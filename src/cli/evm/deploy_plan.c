@@ -1,0 +1,429 @@
+#include "cli/evm/deploy_plan.h"
+
+#include "chain/describe.h"
+#include "chain/evm_tx.h"
+#include "chain/values.h"
+#include "cli/core/render.h"
+#include "cli/evm/gateway_state.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define TOKEN_DECIMALS 18u
+/* StakeVault.MAX_TOTAL, 2^56 micro-tokens, in whole tokens. */
+#define VAULT_TOKENS_MAX "72057594037"
+/* Not a round amount, so that a token that rounds transfers is detected. */
+#define TRIAL_AMOUNT  "1.234567e18"
+#define HOLDER_BLOCKS 1000u /* searched for recipients of the token */
+#define HOLDERS_MAX   8u
+
+struct planning {
+	struct deploy_plan *plan;
+	struct deployment *found;
+	struct chain_client *client;
+	const struct deploy_spec *spec;
+	struct arena arena;
+	struct hash amount; /* of the trial deposit */
+	struct err_text *text;
+};
+
+static void warn(struct planning *p, json_t *sentence)
+{
+	json_push(p->plan->warnings, sentence);
+}
+
+/* ---- Token and Safe ---- */
+
+static void check_supply(struct planning *p, const void *supply)
+{
+	struct u256 most;
+
+	if (u256_parse_amount(&most, VAULT_TOKENS_MAX "e18") &&
+	    memcmp(supply, most.b, U256_BYTES) > 0 && !p->spec->is_second)
+		warn(p, json_sprintf("the token's supply exceeds the vault's "
+				     "capacity of %s tokens; deposits are "
+				     "rejected once it is full",
+				     show_thousands(VAULT_TOKENS_MAX)));
+}
+
+static enum err check_token(struct planning *p)
+{
+	const struct evm_address *token = p->spec->token;
+	char shown[EVM_ADDRESS_TEXT_BYTES];
+	struct hash decimals, supply;
+	enum err e;
+
+	if (!token) {
+		struct bytes code = deploy_token_code(&p->arena, p->spec);
+
+		/* The supply is the constructor's last argument. */
+		check_supply(p, code.data + code.size - EVM_WORD_BYTES);
+		return ERR_OK;
+	}
+	evm_address_format(shown, token);
+	e = chain_client_view(p->client, &decimals, 1, token, "decimals()",
+			      NULL, p->text);
+	if (!e)
+		e = chain_client_view(p->client, &supply, 1, token,
+				      "totalSupply()", NULL, p->text);
+	if (e == ERR_CHAIN_CONTRACTS)
+		return err_set(
+			p->text, ERR_CHAIN_REVERTED,
+			"--token: there is no ERC-20 token at %s on this "
+			"chain",
+			shown);
+	if (e)
+		return e;
+	if (abi_word_number(&decimals) != TOKEN_DECIMALS)
+		return err_set(p->text, ERR_CHAIN_REVERTED,
+			       "--token: %s has %" PRIu64
+			       " decimals, but the vault requires 18",
+			       shown, abi_word_number(&decimals));
+	check_supply(p, supply.b);
+	return ERR_OK;
+}
+
+static enum err check_safe(struct planning *p)
+{
+	const struct evm_address *safe = &p->spec->safe;
+	char shown[EVM_ADDRESS_TEXT_BYTES];
+	struct hash threshold;
+	bool unused;
+	enum err e;
+
+	if (evm_address_is_zero(safe))
+		return ERR_OK;
+	e = chain_client_view(p->client, &threshold, 1, safe, "getThreshold()",
+			      NULL, p->text);
+	if (!e)
+		e = gateway_is_module(&unused, p->client, safe, safe, p->text);
+	evm_address_format(shown, safe);
+	if (e == ERR_CHAIN_CONTRACTS || (!e && hash_is_zero(&threshold)))
+		return err_set(p->text, ERR_USAGE,
+			       "--safe: there is no Safe at %s on this chain",
+			       shown);
+	return e;
+}
+
+/* ---- The holder of the trial deposit ---- */
+
+static bool has_tokens(struct planning *p, const struct evm_address *who)
+{
+	struct hash account = abi_address_word(who), balance;
+	struct err_text unused;
+
+	return !evm_address_is_zero(who) &&
+	       !chain_client_view(p->client, &balance, 1,
+				  &p->found->contracts.token,
+				  "balanceOf(address)", &account, &unused) &&
+	       hash_compare(&balance, &p->amount) >= 0;
+}
+
+/* Search the recipients of the latest transfers. */
+static bool find_recipient(struct planning *p, struct evm_address *out)
+{
+	static const char EVENT[] = "Transfer(address,address,uint256)";
+	json_t *number = NULL, *logs = NULL;
+	struct err_text unused;
+	struct hash topic;
+	uint64_t head;
+	bool found = false;
+
+	keccak256(&topic, EVENT, strlen(EVENT));
+	if (!chain_client_ask(p->client, &number, "eth_blockNumber",
+			      json_array(), &unused) &&
+	    json_read_quantity(&head, number))
+		(void)!chain_client_ask(
+			p->client, &logs, "eth_getLogs",
+			json_pack("[{sos[o]soso}]", "address",
+				  json_data(p->found->contracts.token.b,
+					    EVM_ADDRESS_BYTES),
+				  "topics", json_data(topic.b, HASH_BYTES),
+				  "fromBlock",
+				  json_quantity(head > HOLDER_BLOCKS
+							? head - HOLDER_BLOCKS
+							: 0),
+				  "toBlock", json_quantity(head)),
+			&unused);
+	for (size_t i = 1;
+	     !found && i <= json_array_size(logs) && i <= HOLDERS_MAX; i++) {
+		const json_t *log =
+			json_array_get(logs, json_array_size(logs) - i);
+
+		if (!json_read_data(
+			    topic.b, HASH_BYTES,
+			    json_array_get(json_object_get(log, "topics"), 2)))
+			continue;
+		*out = abi_word_address(&topic);
+		found = has_tokens(p, out);
+	}
+	json_decref(number);
+	json_decref(logs);
+	return found;
+}
+
+/* Leaves plan->holder zero if no deposit can or need be tried. */
+static enum err choose_holder(struct planning *p)
+{
+	const struct evm_address *payer = evm_key_address(p->spec->payer);
+	struct evm_address *holder = &p->plan->holder, recipient;
+
+	if (!p->spec->token || p->spec->is_second) {
+		memset(holder, 0, sizeof(*holder));
+		return ERR_OK;
+	}
+	if (!evm_address_is_zero(holder))
+		return has_tokens(p, holder)
+			       ? ERR_OK
+			       : err_set(p->text, ERR_USAGE,
+					 "--token-holder must own at least 2 "
+					 "tokens");
+	if (has_tokens(p, payer))
+		*holder = *payer;
+	else if (has_tokens(p, &p->spec->safe))
+		*holder = p->spec->safe;
+	else if (find_recipient(p, &recipient))
+		*holder = recipient;
+	else
+		warn(p, json_string("no trial deposit was made, because no "
+				    "owner of the token was found; name one "
+				    "with --token-holder"));
+	return ERR_OK;
+}
+
+/* ---- Simulation ---- */
+
+static void add_call(json_t *calls, const struct evm_address *from,
+		     const struct evm_address *to, struct bytes data)
+{
+	json_t *call = json_object();
+
+	json_put(call, "from", json_data(from->b, EVM_ADDRESS_BYTES));
+	if (to)
+		json_put(call, "to", json_data(to->b, EVM_ADDRESS_BYTES));
+	json_put(call, "input", json_data(data.data, data.size));
+	json_push(calls, call);
+}
+
+/* Add a creation by the payer, whose nonce is in d->nonce. */
+static void add_creation(struct planning *p, json_t *calls,
+			 struct deployment *d, struct evm_address *at,
+			 struct bytes code)
+{
+	const struct evm_address *payer = evm_key_address(p->spec->payer);
+
+	evm_created_address(at, payer, d->nonce++);
+	add_call(calls, payer, NULL, code);
+}
+
+static void add_deposit(struct planning *p, json_t *calls,
+			const struct chain_contracts *c)
+{
+	const struct evm_address *holder = &p->plan->holder;
+	struct hash words[2] = {abi_address_word(&c->vault), p->amount};
+
+	add_call(calls, holder, &c->token,
+		 chain_encode_call(&p->arena, "approve(address,uint256)", words,
+				   2));
+	add_call(calls, holder, &c->vault,
+		 chain_encode_call(&p->arena, "fund(uint256)", &p->amount, 1));
+}
+
+static enum err call_failed(struct planning *p, const json_t *call,
+			    bool is_deposit)
+{
+	const json_t *error = json_object_get(call, "error");
+	char token[EVM_ADDRESS_TEXT_BYTES], reason[96] = "";
+	struct bytes data;
+
+	if (json_read_bytes(&data,
+			    json_is_string(json_object_get(error, "data"))
+				    ? json_object_get(error, "data")
+				    : json_object_get(call, "returnData"))) {
+		chain_revert_describe(reason, sizeof(reason), data);
+		free((void *)data.data);
+	}
+	evm_address_format(token, &p->found->contracts.token);
+	if (!is_deposit)
+		return err_set(p->text, ERR_CHAIN_REVERTED,
+			       "the simulated deployment failed: %s", reason);
+	return err_set(p->text, ERR_CHAIN_REVERTED,
+		       "a trial deposit of token %s failed (%s); the vault "
+		       "needs a token that is transferable without fees or "
+		       "rounding",
+		       token, reason);
+}
+
+/* `creations` is the number of calls before the trial deposit. */
+static enum err read_simulation(struct planning *p, uint64_t *gas,
+				const json_t *results, size_t creations)
+{
+	for (size_t i = 0; i < json_array_size(results); i++) {
+		const json_t *call = json_array_get(results, i);
+		uint64_t status = 0;
+
+		if (!json_read_quantity(&status,
+					json_object_get(call, "status")) ||
+		    (i + 1 == creations &&
+		     !json_read_quantity(gas,
+					 json_object_get(call, "gasUsed"))))
+			return err_set(p->text, ERR_CHAIN_ANSWER,
+				       "unexpected result of eth_simulateV1");
+		if (status != 1)
+			return call_failed(p, call, i >= creations);
+	}
+	p->plan->deposit_tried = json_array_size(results) > creations;
+	return ERR_OK;
+}
+
+/* Run the missing transactions and the trial deposit on top of the latest
+ * block. *gas is that of `Deployment`, or 0 if the endpoint cannot simulate. */
+static enum err simulate(struct planning *p, uint64_t *gas)
+{
+	struct deployment d = *p->found;
+	json_t *calls = json_array(), *blocks;
+	const json_t *results;
+	struct evm_address at;
+	size_t creations, count;
+	enum err e;
+
+	if (evm_address_is_zero(&d.contracts.token))
+		add_creation(p, calls, &d, &d.contracts.token,
+			     deploy_token_code(&p->arena, p->spec));
+	if (evm_address_is_zero(&d.implementation))
+		add_creation(p, calls, &d, &d.implementation,
+			     chain_creation_code("GovernanceGateway"));
+	add_creation(p, calls, &d, &at,
+		     deploy_contracts_code(&p->arena, p->spec, &d));
+	deploy_derive(&d.contracts, &at);
+	creations = json_array_size(calls);
+	if (!evm_address_is_zero(&p->plan->holder))
+		add_deposit(p, calls, &d.contracts);
+	count = json_array_size(calls);
+	e = chain_client_ask_fresh(p->client, &blocks, "eth_simulateV1",
+				   json_pack("[{s[{so}]}s]", "blockStateCalls",
+					     "calls", calls, "latest"),
+				   p->text);
+	results = json_object_get(json_array_get(blocks, 0), "calls");
+	*gas = 0;
+	if (!e && json_array_size(results) == count) {
+		e = read_simulation(p, gas, results, creations);
+	} else {
+		e = ERR_OK;
+		warn(p, json_sprintf("the endpoint cannot simulate the "
+				     "deployment (eth_simulateV1), so %s",
+				     count > creations
+					     ? "no trial deposit was made; try "
+					       "--dry-run with another endpoint"
+					     : "its cost is a rough estimate"));
+	}
+	json_decref(blocks);
+	return e;
+}
+
+/* ---- Cost ---- */
+
+static enum err add_cost(struct planning *p, uint64_t gas, struct bytes code)
+{
+	unsigned __int128 fee_wei = 0;
+	enum err e =
+		chain_client_reckon(p->client, &fee_wei, gas, code, p->text);
+
+	p->found->transactions++;
+	p->found->gas += gas;
+	p->found->fee_wei += fee_wei;
+	return e;
+}
+
+static enum err estimate(struct planning *p, uint64_t *gas, struct bytes code)
+{
+	return chain_client_estimate(p->client, gas,
+				     evm_key_address(p->spec->payer), NULL,
+				     code, p->text);
+}
+
+/* `contracts_gas` is 0 if it was not simulated. It is then scaled from the gas
+ * of the implementation, because the size of the code dominates both. */
+static enum err add_costs(struct planning *p, uint64_t contracts_gas)
+{
+	const struct bytes gateway = chain_creation_code("GovernanceGateway");
+	const struct bytes contracts = chain_creation_code("Deployment");
+	uint64_t gas = 0;
+	enum err e = estimate(p, &gas, gateway);
+
+	if (!e && evm_address_is_zero(&p->found->implementation))
+		e = add_cost(p, gas, gateway);
+	if (!contracts_gas)
+		contracts_gas = gas / gateway.size * contracts.size;
+	if (!e)
+		e = add_cost(p, contracts_gas, contracts);
+	if (!e && evm_address_is_zero(&p->found->contracts.token)) {
+		struct bytes token = deploy_token_code(&p->arena, p->spec);
+
+		e = estimate(p, &gas, token);
+		if (!e)
+			e = add_cost(p, gas, token);
+	}
+	return e;
+}
+
+static enum err check_payer(struct planning *p)
+{
+	const struct evm_address *payer = evm_key_address(p->spec->payer);
+	const struct fee_market *market = chain_client_market(p->client);
+	uint64_t cap = chain_client_fee_cap_gwei(p->client);
+	char address[EVM_ADDRESS_TEXT_BYTES], amount[U256_DECIMAL_BYTES];
+	unsigned __int128 wei = p->found->fee_wei;
+	struct u256 balance, fee = {{0}};
+	struct fees fees;
+	enum err e;
+
+	fee_market_format_gwei(amount, fee_market_price(market));
+	if (fee_market_offer(market, &fees, cap, p->text))
+		return err_set(p->text, ERR_CHAIN_FEE_CAP,
+			       "gas costs %s gwei and the cap is %" PRIu64
+			       " gwei; raise it with --fee-cap-gwei",
+			       amount, cap);
+	e = chain_client_balance(p->client, &balance, payer, p->text);
+	for (size_t i = U256_BYTES; wei; wei >>= 8)
+		fee.b[--i] = (uint8_t)wei;
+	if (e || memcmp(balance.b, fee.b, U256_BYTES) >= 0)
+		return e;
+	evm_address_format(address, payer);
+	u256_format_decimal(amount, &fee, U256_COIN_PLACES);
+	return err_set(p->text, ERR_CHAIN_PAYER_LOW,
+		       "%s needs about %s coins for the deployment", address,
+		       amount);
+}
+
+enum err deploy_plan(struct deploy_plan *plan, struct deployment *found,
+		     struct chain_client *c, const struct deploy_spec *spec,
+		     struct err_text *text)
+{
+	struct planning p = {.plan = plan,
+			     .found = found,
+			     .client = c,
+			     .spec = spec,
+			     .text = text};
+	struct u256 amount;
+	uint64_t gas = 0;
+	enum err e;
+
+	(void)!u256_parse_amount(&amount, TRIAL_AMOUNT);
+	memcpy(p.amount.b, amount.b, HASH_BYTES);
+	arena_init(&p.arena, DEPLOY_CODE_BYTES);
+	e = check_token(&p);
+	if (!e)
+		e = check_safe(&p);
+	if (!e)
+		e = choose_holder(&p);
+	if (!e)
+		e = simulate(&p, &gas);
+	if (!e)
+		e = add_costs(&p, gas);
+	if (!e)
+		e = check_payer(&p);
+	arena_fini(&p.arena);
+	return e;
+}

@@ -1,0 +1,47 @@
+/* The state of a gateway of any version, as read from its chain. */
+#ifndef BCAI_CLI_EVM_GATEWAY_STATE_H
+#define BCAI_CLI_EVM_GATEWAY_STATE_H
+
+#include "chain/contracts.h"
+#include "cli/evm/chain_client.h"
+
+#define GATEWAY_WITH_POLICY 2u
+#define GATEWAY_WITH_FREEZE 3u /* also binding, handover and amendTerms */
+
+/* A field that the gateway's version lacks is zero. Times are those of the
+ * chain; 0 means that there is no such event. */
+struct gateway_state {
+	uint64_t version;
+	struct hash members;
+	uint64_t epoch, next_nonce, last_anchor;
+	uint64_t held; /* number of delayed chain batches */
+	uint64_t now_s;
+	uint64_t recovery_from_s; /* end of the notice period */
+	uint64_t handover_from_s; /* the same */
+	uint64_t frozen_since_s;
+	struct chain_binding binding;
+};
+
+/* Returns ERR_CHAIN_CONTRACTS if there is no gateway at the address. */
+enum err gateway_state_read(struct gateway_state *out, struct chain_client *c,
+			    const struct evm_address *gateway,
+			    struct err_text *text) MUST_USE;
+/* Read the addresses of the contracts that belong to out->gateway. */
+enum err gateway_read_contracts(struct chain_contracts *out,
+				struct chain_client *c,
+				struct err_text *text) MUST_USE;
+/* Check whether the vault owns fewer tokens than its total(). */
+enum err gateway_vault_is_short(bool *is, struct chain_client *c,
+				const struct chain_contracts *contracts,
+				struct err_text *text) MUST_USE;
+/* The Safe from which a treasury pays; zeros for an ordinary treasury. */
+enum err gateway_read_safe(struct evm_address *out, struct chain_client *c,
+			   const struct evm_address *treasury,
+			   struct err_text *text) MUST_USE;
+/* Returns ERR_CHAIN_CONTRACTS if there is no Safe at the address. */
+enum err gateway_is_module(bool *is, struct chain_client *c,
+			   const struct evm_address *safe,
+			   const struct evm_address *module,
+			   struct err_text *text) MUST_USE;
+
+#endif

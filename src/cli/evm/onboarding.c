@@ -1,0 +1,190 @@
+#include "cli/evm/onboarding.h"
+
+#include "cli/core/network_rules.h"
+#include "cli/evm/chain_config.h"
+#include "cli/evm/endpoint_probe.h"
+#include "cli/evm/terms_spec.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#define NODE_PAYER "payer" /* the name of a key in the node's key directory */
+#define DEPTH_MAX  100000u /* the configuration's limit */
+
+enum err onboarding_take_options(struct onboarding *o, const struct cli *cli,
+				 struct err_text *text)
+{
+	const char *config = cli_option(cli, "config");
+	enum err e = ERR_OK;
+
+	if (config)
+		snprintf(o->config, sizeof(o->config), "%s", config);
+	else
+		e = file_path(o->config, cli->data_dir, "config.yaml");
+	return e ? e
+		 : cli_number(cli, "finality-depth", DEPTH_MAX,
+			      &o->finality_depth, text);
+}
+
+/* A node that never sees a finalised block would wait for ever. */
+static enum err check_finality(const struct onboarding *o,
+			       struct err_text *text)
+{
+	struct config_set *set = config_new();
+	const struct config_chain *old =
+		chain_config_read(set, o->config, chain_client_id(o->client));
+	uint64_t depth = old ? old->finality_depth : o->finality_depth, block;
+	struct err_text said;
+	enum err e;
+
+	config_free(&set);
+	if (o->finality_depth && depth != o->finality_depth)
+		return err_set(text, ERR_CONFIG,
+			       "%s already lists this chain with "
+			       "finality_depth %" PRIu64
+			       "; change the value in that file",
+			       o->config, depth);
+	e = depth ? ERR_OK
+		  : endpoint_probe_final_block(o->client, &block, text);
+	if (e != ERR_CHAIN_REFUSED)
+		return e;
+	said = *text;
+	return err_set(text, e,
+		       "no \"finalized\" block (%.80s); if the chain has no "
+		       "finality, use --finality-depth N to treat a block as "
+		       "final after N more blocks",
+		       said.text);
+}
+
+static void take_known_chain(struct deploy_spec *spec, const json_t *row)
+{
+	struct chain_contracts contracts = {.gateway = {{0}}};
+
+	(void)json_get_contracts(json_object_get(row, "contracts"), &contracts);
+	if (json_get_flag(row, "closed")) {
+		spec->epoch = json_get_number(row, "first_epoch");
+		spec->binding.nonce = json_get_number(row, "first_nonce");
+	} else if (json_get_flag(row, "open")) {
+		spec->in_use = contracts.gateway;
+	}
+}
+
+static void ask_network(const struct onboarding *o, struct deploy_spec *spec,
+			struct cli *cli)
+{
+	const uint64_t chain = chain_client_id(o->client);
+	json_t *chains = rules_lookup(cli, "chain.status", NULL);
+	const json_t *main_chain = chain_client_main(chains), *row;
+	size_t i;
+
+	spec->epoch = DEPLOY_EPOCH;
+	json_array_foreach (chains, i, row)
+		if (json_get_number(row, "chain") == chain)
+			take_known_chain(spec, row);
+	/* The first chain that opens is the main chain. */
+	spec->is_second =
+		main_chain ? json_get_number(main_chain, "chain") != chain
+			   : chain_config_has_other_first(o->config, chain);
+	json_decref(chains);
+}
+
+enum err onboarding_open(struct onboarding *o, struct deploy_spec *spec,
+			 struct cli *cli, struct err_text *text)
+{
+	enum err e = chain_client_open(&o->client, cli_option(cli, "endpoint"),
+				       0, text);
+
+	if (!e)
+		e = chain_client_take_options(o->client, cli, text);
+	if (!e)
+		e = endpoint_probe_check_cancun(o->client, text);
+	if (!e)
+		e = check_finality(o, text);
+	if (!e)
+		ask_network(o, spec, cli);
+	return e;
+}
+
+/* The defaults of geth --dev and of anvil, and the second chain of a testnet.
+ * The endpoint's host proves nothing: a local node may serve a real chain. */
+bool onboarding_is_test_chain(uint64_t chain)
+{
+	return chain == 1337 || chain == 31337 || chain == 31338;
+}
+
+enum err onboarding_write(struct onboarding *o, const struct cli *cli,
+			  const struct deployment *d, struct err_text *text)
+{
+	const struct chain_section section = {
+		.chain = d->chain,
+		.end_point = cli_option(cli, "endpoint"),
+		.contracts = d->contracts,
+		.payer = NODE_PAYER,
+		.start_block = d->block,
+		.finality_depth = o->finality_depth,
+	};
+
+	return chain_config_add(o->config, &section, &o->added, text);
+}
+
+/* ---- Output ---- */
+
+json_t *onboarding_value(const struct onboarding *o,
+			 const struct deploy_spec *spec,
+			 const struct deployment *d,
+			 const struct limits *limits, json_t *warnings)
+{
+	json_t *v = json_object();
+
+	json_put(v, "chain", json_u64(d->chain));
+	json_put(v, "contracts",
+		 evm_address_is_zero(&d->contracts.gateway)
+			 ? json_null()
+			 : json_contracts(&d->contracts));
+	json_put(v, "members", json_count(spec->member_count));
+	json_put(v, "members_hash", json_hash(&d->members));
+	json_put(v, "start_block", json_u64(d->block));
+	json_put(v, "terms", terms_value(&spec->terms));
+	json_put(v, "takes_stake", json_boolean(!spec->is_second));
+	json_put(v, "config", json_cstring(o->config));
+	json_put(v, "config_changed", json_boolean(o->added));
+	if (spec->terms.delay_s)
+		limits_put(v, limits);
+	if (!hash_is_zero(&spec->binding.network))
+		json_put(v, "network", json_hash(&spec->binding.network));
+	if (!evm_address_is_zero(&spec->safe))
+		json_put(v, "safe", json_address(&spec->safe));
+	if (json_array_size(warnings) > 0)
+		json_put(v, "warnings", json_incref(warnings));
+	return v;
+}
+
+void onboarding_show(const json_t *value)
+{
+	const char *name;
+	json_t *item;
+	size_t i;
+
+	json_object_foreach (json_object_get(value, "contracts"), name, item)
+		printf("%-11s %s\n", name, json_string_value(item));
+	if (json_get_text(value, "safe")[0])
+		printf("Safe        %s, from which the treasury pays\n",
+		       json_get_text(value, "safe"));
+	if (json_get_text(value, "network")[0])
+		printf("network     %s\n", json_get_text(value, "network"));
+	terms_show(json_object_get(value, "terms"));
+	limits_show(value);
+	if (!json_get_flag(value, "takes_stake"))
+		puts("stake       not accepted: this is not the main chain, so "
+		     "its vault is closed");
+	json_array_foreach (json_object_get(value, "warnings"), i, item)
+		printf("WARNING     %s\n", json_string_value(item));
+}
+
+void onboarding_show_config(const json_t *value)
+{
+	printf("%s %s\n",
+	       json_get_flag(value, "config_changed") ? "added to   "
+						      : "already in ",
+	       json_get_text(value, "config"));
+}

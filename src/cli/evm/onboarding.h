@@ -1,0 +1,59 @@
+/* The steps that `chain deploy` and `chain adopt` share: checking the chain,
+ * finding out which gateway the network expects there, and adding the contracts
+ * to the node's configuration. */
+#ifndef BCAI_CLI_EVM_ONBOARDING_H
+#define BCAI_CLI_EVM_ONBOARDING_H
+
+#include "cli/evm/deploy.h"
+#include "cli/evm/limits_spec.h"
+
+struct onboarding {
+	struct chain_client *client; /* The caller closes it. */
+	char config[FILE_PATH_BYTES];
+	uint64_t finality_depth;
+	bool added; /* the configuration was changed */
+};
+
+#define OPTION_FINALITY_DEPTH                                                  \
+	{                                                                      \
+		"finality-depth", "N", false,                                  \
+			"Treat a block as final after N more blocks, for a "   \
+			"chain without a \"finalized\" block (default: use "   \
+			"that block)"                                          \
+	}
+#define OPTION_CONFIG_FILE                                                     \
+	{                                                                      \
+		"config", "FILE", false,                                       \
+			"Configuration file to add the chain to (default: "    \
+			"config.yaml in the data directory)"                   \
+	}
+#define OPTION_SIGNERS                                                         \
+	{                                                                      \
+		"members", "FILE.csv", false,                                  \
+			"CSV file with address,weight of each validator "      \
+			"(default: the node's validator set)"                  \
+	}
+
+/* Parse --config and --finality-depth. */
+enum err onboarding_take_options(struct onboarding *o, const struct cli *cli,
+				 struct err_text *text) MUST_USE;
+/* Connect to --endpoint and check the chain. Then set what the network expects
+ * in `spec`: epoch, binding.nonce, in_use and is_second. */
+enum err onboarding_open(struct onboarding *o, struct deploy_spec *spec,
+			 struct cli *cli, struct err_text *text) MUST_USE;
+/* Whether the chain ID is one that local development chains use. */
+bool onboarding_is_test_chain(uint64_t chain);
+enum err onboarding_write(struct onboarding *o, const struct cli *cli,
+			  const struct deployment *d,
+			  struct err_text *text) MUST_USE;
+
+/* The result of both commands, and its rows from the addresses to the
+ * warnings. Takes a reference to `warnings`. */
+json_t *onboarding_value(const struct onboarding *o,
+			 const struct deploy_spec *spec,
+			 const struct deployment *d,
+			 const struct limits *limits, json_t *warnings);
+void onboarding_show(const json_t *value);
+void onboarding_show_config(const json_t *value);
+
+#endif

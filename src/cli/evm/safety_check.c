@@ -1,0 +1,283 @@
+#include "cli/evm/safety_check.h"
+
+#include "base/protocol.h"
+#include "cli/core/network_rules.h"
+#include "cli/core/render.h"
+#include "cli/evm/binding.h"
+#include "cli/evm/chain_members.h"
+#include "cli/evm/gateway.h"
+#include "cli/evm/known_code.h"
+#include "cli/evm/terms_spec.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+struct check {
+	json_t *findings;
+	struct cli *cli;
+	struct chain_client *client;
+	const json_t *chain;
+	const struct chain_contracts *contracts;
+	struct gateway_state state;
+	struct err_text text;
+};
+
+/* ---- Gateway ---- */
+
+static void check_groups(struct check *c, const struct chain_terms *t)
+{
+	struct chain_group council;
+	struct members signers;
+	struct err_text why;
+
+	if (terms_check_disjoint(t, &why))
+		add_finding_warning(c->findings, "groups", "%s", why.text);
+	if (!members_ask(c->cli, &signers, &why) &&
+	    terms_check_signers(t, signers.list, signers.count, &why))
+		add_finding_warning(c->findings, "groups", "%s", why.text);
+	if (terms_check_rollup(t, chain_client_id(c->client), &why))
+		add_finding_warning(c->findings, "delay", "%s", why.text);
+	if (t->delay_s && !terms_council(c->cli, &council, &why) &&
+	    memcmp(&council, &t->guards, sizeof(council)) != 0)
+		add_finding(c->findings, "guards", true,
+			    "the guards differ from the current council; "
+			    "\"chain policy --guards council\" prepares a "
+			    "proposal to update them");
+}
+
+static enum err check_terms(struct check *c)
+{
+	char missing[TERMS_MISSING_BYTES];
+	struct chain_terms t;
+	enum err e =
+		gateway_terms(&t, c->client, &c->contracts->gateway, &c->text);
+
+	if (e == ERR_WRONG_STATE) {
+		add_finding_warning(c->findings, "terms", "%s", c->text.text);
+		return ERR_OK;
+	}
+	if (e)
+		return e;
+	if (terms_missing(missing, &t))
+		add_finding_warning(c->findings, "terms",
+				    "%s: stolen or lost keys can cost all "
+				    "funds; see \"chain policy\"",
+				    missing);
+	else
+		add_finding(c->findings, "terms", true,
+			    "a delay, guards and a recovery set are "
+			    "configured; see \"chain policy\"");
+	check_groups(c, &t);
+	return ERR_OK;
+}
+
+static enum err check_binding(struct check *c)
+{
+	const struct chain_binding *there = &c->state.binding;
+	char hex[HASH_HEX_BYTES];
+	struct chain_binding ours;
+	enum err e = binding_take(c->cli, &ours, &c->text);
+
+	hash_hex(hex, &there->network);
+	if (e)
+		return e;
+	if (c->state.version < GATEWAY_WITH_FREEZE)
+		add_finding_warning(c->findings, "network",
+				    "gateway version %" PRIu64
+				    " is not bound to a network, cannot be "
+				    "frozen and does not delay rotations; run "
+				    "\"chain upgrade\"",
+				    c->state.version);
+	else if (hash_is_zero(&there->network))
+		add_finding_warning(c->findings, "network",
+				    "the gateway is not bound to a network; "
+				    "\"chain upgrade\" prepares the proposal");
+	else if (!hash_equal(&there->network, &ours.network))
+		add_finding(c->findings, "network", false,
+			    "the gateway belongs to the network %s", hex);
+	else if (there->salted)
+		add_finding(c->findings, "network", true,
+			    "the gateway accepts only signatures for this "
+			    "network");
+	else
+		add_finding(c->findings, "network", true,
+			    "the gateway is bound to this network, but only "
+			    "nodes enforce that; never copy chain keys to "
+			    "another network");
+	return ERR_OK;
+}
+
+static void check_control(struct check *c)
+{
+	const struct gateway_state *s = &c->state;
+
+	if (json_get_flag(c->chain, "keys_stolen"))
+		add_finding(c->findings, "theft", false,
+			    "the gateway has accepted a message that this "
+			    "network did not certify; the guards must run "
+			    "\"%s\" immediately",
+			    s->version >= GATEWAY_WITH_FREEZE
+				    ? "chain freeze"
+				    : "chain stop all");
+	if (s->frozen_since_s)
+		add_finding(
+			c->findings, "freeze", false,
+			"the guards froze the gateway at %s; nothing is "
+			"paid until \"chain unfreeze\" or \"chain recover\"",
+			show_time(s->frozen_since_s * 1000));
+	if (s->recovery_from_s)
+		add_finding_warning(c->findings, "recovery",
+				    "signers that the recovery set has "
+				    "nominated can take over at %s",
+				    show_time(s->recovery_from_s * 1000));
+	if (s->handover_from_s)
+		add_finding_warning(c->findings, "handover",
+				    "another network can take over at %s; the "
+				    "guards can prevent that with \"chain "
+				    "oppose\"",
+				    show_time(s->handover_from_s * 1000));
+}
+
+/* ---- Treasury ---- */
+
+static enum err check_safe(struct check *c)
+{
+	char shown[EVM_ADDRESS_TEXT_BYTES], treasury[EVM_ADDRESS_TEXT_BYTES];
+	bool has_treasury = false, has_gateway = false;
+	struct evm_address safe;
+	enum err e = gateway_read_safe(&safe, c->client,
+				       &c->contracts->treasury, &c->text);
+
+	if (e || evm_address_is_zero(&safe))
+		return e;
+	e = gateway_is_module(&has_treasury, c->client, &safe,
+			      &c->contracts->treasury, &c->text);
+	if (!e)
+		e = gateway_is_module(&has_gateway, c->client, &safe,
+				      &c->contracts->gateway, &c->text);
+	if (e)
+		return e;
+	evm_address_format(shown, &safe);
+	evm_address_format(treasury, &c->contracts->treasury);
+	if (has_gateway)
+		add_finding(
+			c->findings, "safe", false,
+			"the gateway is a module of %s, so any proposal can "
+			"move its funds without a limit; the owners must "
+			"disable that module",
+			shown);
+	if (has_treasury)
+		add_finding(c->findings, "safe", true,
+			    "the treasury is a module of %s", shown);
+	else
+		add_finding(c->findings, "safe", false,
+			    "every payment fails until the owners of %s call "
+			    "enableModule(%s)",
+			    shown, treasury);
+	return ERR_OK;
+}
+
+/* The treasury and the vault are not upgradable. */
+static enum err check_age(struct check *c)
+{
+	enum known_code treasury, vault;
+	enum err e = known_code_at(&treasury, c->client,
+				   &c->contracts->treasury, &c->text);
+
+	if (!e)
+		e = known_code_at(&vault, c->client, &c->contracts->vault,
+				  &c->text);
+	if (e)
+		return e;
+	if (treasury == CODE_EARLIER)
+		add_finding_warning(
+			c->findings, "old treasury",
+			"it cannot pay a token whose transfer returns false, "
+			"and it would pay the zero address or a token's own "
+			"contract; only the network refuses such payments, "
+			"from "
+			"protocol version %u",
+			PROTOCOL_USABLE_RECIPIENTS);
+	if (vault == CODE_EARLIER && json_get_flag(c->chain, "main"))
+		add_finding_warning(
+			c->findings, "old vault",
+			"it accepts deposits during a freeze, while it lacks "
+			"tokens, and for EVM addresses; use only \"stake "
+			"deposit\", which refuses them");
+	return ERR_OK;
+}
+
+/* ---- Stake ---- */
+
+static void check_backing(struct check *c)
+{
+	const char *unbacked = json_get_text(c->chain, "unbacked");
+
+	if (!json_get_number(c->chain, "unbacked"))
+		return;
+	if (rules_protocol(c->cli) >= PROTOCOL_BACKED_STAKE)
+		add_finding_warning(c->findings, "backing",
+				    "%s of stake can vote but cannot be "
+				    "withdrawn; \"stake deposit none TOKENS\" "
+				    "backs them",
+				    show_tokens(unbacked));
+	else
+		add_finding(c->findings, "backing", false,
+			    "%s of stake are unbacked and can withdraw other "
+			    "members' deposits; back them with \"stake deposit "
+			    "none TOKENS\", or activate protocol version %u",
+			    show_tokens(unbacked), PROTOCOL_BACKED_STAKE);
+}
+
+static enum err check_stake(struct check *c)
+{
+	const char *refused = json_get_text(c->chain, "deposits_refused");
+	bool is_short = false;
+	enum err e;
+
+	if (!json_get_flag(c->chain, "main"))
+		return ERR_OK;
+	e = gateway_vault_is_short(&is_short, c->client, c->contracts,
+				   &c->text);
+	if (is_short)
+		add_finding(
+			c->findings, "vault tokens", false,
+			"the vault owns fewer tokens than it has recorded; "
+			"transfer the missing tokens directly to the vault, "
+			"or pass the constitutional action \"reconcile\"");
+	check_backing(c);
+	if (refused[0])
+		add_finding_warning(c->findings, "deposits", "refused: %s",
+				    refused);
+	return e;
+}
+
+void safety_check(json_t *findings, struct cli *cli,
+		  struct chain_client *client, const json_t *chain,
+		  const struct chain_contracts *contracts)
+{
+	static const struct {
+		const char *name;
+		enum err (*run)(struct check *c);
+	} STEPS[] = {
+		{"terms", check_terms}, {"network", check_binding},
+		{"safe", check_safe},	{"treasury", check_age},
+		{"stake", check_stake},
+	};
+	struct check c = {.findings = findings,
+			  .cli = cli,
+			  .client = client,
+			  .chain = chain,
+			  .contracts = contracts};
+
+	if (gateway_state_read(&c.state, client, &contracts->gateway,
+			       &c.text)) {
+		add_finding(findings, "terms", false, "%s", c.text.text);
+		return;
+	}
+	check_control(&c);
+	for (size_t i = 0; i < sizeof(STEPS) / sizeof(STEPS[0]); i++)
+		if (STEPS[i].run(&c))
+			add_finding(findings, STEPS[i].name, false, "%s",
+				    c.text.text);
+}
