@@ -9,6 +9,7 @@
 #include "cli/evm/gateway.h"
 #include "cli/evm/onboarding.h"
 #include "cli/evm/terms_spec.h"
+#include "cli/setup/presets.h"
 #include "cli/signing/sign.h"
 
 #include <stdio.h>
@@ -264,6 +265,8 @@ static enum err deploy(struct deploy *d)
 			 "the node or %s has another main chain, so the vault "
 			 "on this chain will not accept stake",
 			 d->node.config);
+	if (!d->spec.is_second)
+		presets_warn_if_splittable(cli);
 	e = take_binding(d);
 	if (!e)
 		e = take_limits(d);

@@ -134,6 +134,7 @@ enum cli_group {
 	X(KEY_SHOW) \
 	X(KEY_LIST) \
 	X(KEY_PASSWD) \
+	X(KEY_ROTATE) \
 	X(KEY_RECALL) \
 	X(KEY_EXPORT) \
 	X(KEY_IMPORT) \
