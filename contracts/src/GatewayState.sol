@@ -236,6 +236,9 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
     /// @notice Emitted after the event above, for clients written for the first release.
     event Settled(uint64 indexed nonce, uint8 outcome, bytes reason);
     event Held(uint64 indexed nonce, bytes32 indexed digest, uint64 until);
+
+    /// @notice Precedes `Settled` if the signers, and not the guards, cancelled the batch.
+    event CancelledByCertificate(uint64 indexed nonce);
     event Stopping(uint64 indexed nonce, address indexed guard);
     event StoppingAll(address indexed guard);
     event RecoveryWanted(uint64 indexed epoch, bytes32 members, address indexed by);

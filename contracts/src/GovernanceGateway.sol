@@ -147,6 +147,7 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
         // Unlike the guards, the signers can withdraw a request to replace the guards.
         bytes32 request = requestOf[_key(nonce)];
         if (request != 0) delete requests[request];
+        emit CancelledByCertificate(nonce);
         _end(nonce, queued(nonce), CANCELLED, "");
     }
 
@@ -541,7 +542,7 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
         return spend(limits[asset], amount);
     }
 
-    /// @dev The call gets exactly the signed gas (SPEC main-chain 3). If it got all remaining gas,
+    /// @dev The call gets exactly the signed gas (SPEC contracts 2). If it got all remaining gas,
     /// gas estimation would return an amount at which the action fails but the transaction
     /// succeeds.
     function _call(address target, uint256 value, uint64 signedGas, bytes memory data) private {
