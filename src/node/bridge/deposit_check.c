@@ -24,24 +24,6 @@ bool unbacked_problem(const struct chain_client *c, struct err_text *text)
 	return true;
 }
 
-/* A deposit into a short vault would cover other accounts' losses. */
-static bool is_short(const struct vault_check *v, struct err_text *text)
-{
-	char tokens[TOKEN_TEXT_BYTES], total[TOKEN_TEXT_BYTES];
-
-	if (!v->known || (v->has_tokens && v->tokens >= v->total))
-		return false;
-	if (v->has_tokens)
-		err_set(text, ERR_VAULT_SHORT,
-			"the vault owns only %s of the %s that it counts",
-			token_text(tokens, v->tokens),
-			token_text(total, v->total));
-	else
-		err_set(text, ERR_VAULT_SHORT,
-			"the token does not return the vault's balance");
-	return true;
-}
-
 bool deposits_refused(const struct chain_client *c, struct err_text *text)
 {
 	const struct chain_state *state = client_state(c);
@@ -58,6 +40,6 @@ bool deposits_refused(const struct chain_client *c, struct err_text *text)
 		return true;
 	}
 	return theft_problem(c, text) || reports_forged_anchor(c, text) ||
-	       head_problem(c, text) || is_short(&c->vault, text) ||
+	       head_problem(c, text) || vault_is_short(c, text) ||
 	       vault_problem(c, text) || unbacked_problem(c, text);
 }

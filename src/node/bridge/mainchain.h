@@ -740,6 +740,9 @@ bool vault_differs(const struct chain_client *c);
  * the protocol version has none. */
 bool vault_reconcile_action(char out[ADMIN_RECONCILE_BYTES],
 			    const struct chain_client *c);
+/* Whether the vault may own fewer tokens than it counts. A deposit would then
+ * cover other accounts' losses. */
+bool vault_is_short(const struct chain_client *c, struct err_text *text);
 bool vault_problem(const struct chain_client *c, struct err_text *text);
 
 /* --- effect_check.c --- */

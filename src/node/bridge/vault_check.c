@@ -140,6 +140,24 @@ bool vault_problem(const struct chain_client *c, struct err_text *text)
 	return true;
 }
 
+bool vault_is_short(const struct chain_client *c, struct err_text *text)
+{
+	const struct vault_check *v = &c->vault;
+	char tokens[TOKEN_TEXT_BYTES], total[TOKEN_TEXT_BYTES];
+
+	if (!v->known || (v->has_tokens && v->tokens >= v->total))
+		return false;
+	if (v->has_tokens)
+		err_set(text, ERR_VAULT_SHORT,
+			"the vault owns only %s of the %s that it counts",
+			token_text(tokens, v->tokens),
+			token_text(total, v->total));
+	else
+		err_set(text, ERR_VAULT_SHORT,
+			"the token does not return the vault's balance");
+	return true;
+}
+
 bool vault_check_compare(struct chain_client *c, const struct reading *r)
 {
 	struct vault_check *v = &c->vault;
@@ -148,6 +166,7 @@ bool vault_check_compare(struct chain_client *c, const struct reading *r)
 		payable(r->total, r->has_tokens, r->tokens) == expected;
 	const bool differed = v->known && !v->equal;
 	struct err_text text;
+	const bool was_short = vault_is_short(c, &text);
 
 	/* Lost deposits raise their own alarm. */
 	if (c->lost_deposits.found ||
@@ -166,6 +185,12 @@ bool vault_check_compare(struct chain_client *c, const struct reading *r)
 		log_error(CHAIN,
 			  "ALARM: the vault on %s differs from the ledger: %s",
 			  c->name, text.text);
+		client_alert(c, "vault-differs", 0);
+	} else if (equal && !was_short && v->correction == 0 &&
+		   vault_is_short(c, &text)) {
+		/* The stake is covered, but no decision explains the gap. */
+		log_error(CHAIN, "ALARM: the vault on %s is short: %s", c->name,
+			  text.text);
 		client_alert(c, "vault-differs", 0);
 	} else if (equal && differed) {
 		log_info(CHAIN, "the vault on %s matches the ledger again",
