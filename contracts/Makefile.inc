@@ -26,15 +26,23 @@ EXTRA_DIST += contracts/README.md \
 	contracts/src/Terms.sol \
 	contracts/src/Treasury.sol \
 	contracts/test/Anchor.t.sol \
+	contracts/test/Delays.t.sol \
+	contracts/test/Freeze.t.sol \
 	contracts/test/Funds.t.sol \
 	contracts/test/Gas.t.sol \
 	contracts/test/Gateway.t.sol \
+	contracts/test/Guards.t.sol \
+	contracts/test/Handover.t.sol \
+	contracts/test/Invariants.t.sol \
 	contracts/test/Network.sol \
 	contracts/test/Nonces.t.sol \
+	contracts/test/Protected.sol \
 	contracts/test/Quorum.t.sol \
 	contracts/test/Recovery.t.sol \
 	contracts/test/Released.t.sol \
 	contracts/test/Replay.t.sol \
+	contracts/test/Rotation.t.sol \
+	contracts/test/Safe.t.sol \
 	contracts/test/Sizes.t.sol \
 	contracts/test/Strays.t.sol \
 	contracts/test/Targets.sol \

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
-import {GovernanceGateway} from "../src/GovernanceGateway.sol";
+import {GatewayState} from "../src/GatewayState.sol";
 import {Certificate, QuorumVerifier} from "../src/QuorumVerifier.sol";
 import {Network} from "./Network.sol";
 import {assertEq, assertTrue, vm} from "./Vm.sol";
@@ -18,7 +18,7 @@ contract AnchorTest is Network {
         Certificate memory c =
             _certify(_digest(_hashAnchor(1, height, CHECKPOINT, STATE, outcomes)), ALL);
         vm.expectEmit(address(gateway));
-        emit GovernanceGateway.Anchored(height, CHECKPOINT, STATE, outcomes);
+        emit GatewayState.Anchored(height, CHECKPOINT, STATE, outcomes);
         gateway.anchor(height, CHECKPOINT, STATE, outcomes, c);
     }
 
@@ -34,13 +34,13 @@ contract AnchorTest is Network {
     function test_anchorHeightMustIncrease() public {
         _anchor(30, 0);
         Certificate memory c = _certify(_digest(_hashAnchor(1, 30, STATE, STATE, 0)), ALL);
-        vm.expectRevert(abi.encodeWithSelector(GovernanceGateway.HeightNotAhead.selector, 30));
+        vm.expectRevert(abi.encodeWithSelector(GatewayState.HeightNotAhead.selector, 30));
         gateway.anchor(30, STATE, STATE, 0, c);
     }
 
     function test_forgedAnchorIsDropped() public {
         _anchor(type(uint64).max, 0);
-        vm.expectRevert(GovernanceGateway.OnlyGateway.selector);
+        vm.expectRevert(GatewayState.OnlyGateway.selector);
         gateway.dropAnchor(type(uint64).max, 0);
         _executes(
             _batch(address(gateway), abi.encodeCall(gateway.dropAnchor, (type(uint64).max, 0)))

@@ -11,7 +11,9 @@ import {
     FeeToken,
     HookToken,
     IHook,
+    MisreportingToken,
     PlainToken,
+    SeizableToken,
     SilentToken
 } from "./Tokens.sol";
 import {assertEq, vm} from "./Vm.sol";
@@ -34,6 +36,11 @@ contract FundsTest is IHook {
 
     receive() external payable {}
 
+    /// @dev The vault reads this from its gateway.
+    function frozenSince() external pure returns (uint64) {
+        return 0;
+    }
+
     function setUp() public {
         vm.deal(address(treasury), 10 ether);
         plain.approve(address(vault), type(uint256).max);
@@ -52,6 +59,9 @@ contract FundsTest is IHook {
         vm.prank(TO);
         vm.expectRevert(refusal);
         treasury.provide(1);
+        vm.prank(TO);
+        vm.expectRevert(refusal);
+        treasury.callAsset(address(plain), "");
         vm.prank(TO);
         vm.expectRevert(StakeVault.OnlyGateway.selector);
         vault.release(TO, 1);
@@ -98,7 +108,52 @@ contract FundsTest is IHook {
         assertEq(fee.balanceOf(address(treasury)), 90, "left");
     }
 
+    function test_treasuryRefusesRecipientsThatLoseFunds() public {
+        plain.transfer(address(treasury), 5);
+        bytes4 refusal = Treasury.RecipientRefused.selector;
+        vm.expectRevert(abi.encodeWithSelector(refusal, 0));
+        treasury.sendNative(address(0), 1);
+        vm.expectRevert(abi.encodeWithSelector(refusal, 0));
+        treasury.sendToken(address(plain), address(0), 1);
+        vm.expectRevert(abi.encodeWithSelector(refusal, plain));
+        treasury.sendToken(address(plain), address(plain), 1);
+        vm.expectRevert(abi.encodeWithSelector(refusal, plain));
+        treasury.sendERC721(address(plain), address(plain), 1);
+    }
+
+    function test_callAssetMovesATokenThatAlwaysReturnsFalse() public {
+        MisreportingToken odd = new MisreportingToken();
+        odd.transfer(address(treasury), 8);
+        vm.expectPartialRevert(SafeERC20.SafeERC20FailedOperation.selector);
+        treasury.sendToken(address(odd), TO, 8);
+        treasury.callAsset(address(odd), abi.encodeCall(odd.transfer, (TO, 8)));
+        assertEq(odd.balanceOf(TO), 8, "paid");
+        vm.expectRevert(abi.encodeWithSignature("AddressEmptyCode(address)", TO));
+        treasury.callAsset(TO, "data");
+    }
+
     // ---- vault
+
+    function test_shortVaultRefusesDepositsButNotFunding() public {
+        SeizableToken token = new SeizableToken();
+        StakeVault short = new StakeVault(address(this), token);
+        token.approve(address(short), type(uint256).max);
+        short.deposit(ACCOUNT, 9 * TOKEN);
+        token.seize(address(short), 1);
+        vm.expectRevert(StakeVault.StakeNotCovered.selector);
+        short.deposit(ACCOUNT, TOKEN);
+        short.fund(TOKEN);
+        // Only a plain transfer closes the gap, because funding also raises the total.
+        token.transfer(address(short), 1);
+        short.deposit(ACCOUNT, TOKEN);
+        assertEq(short.total(), 11 * ONE, "total");
+    }
+
+    function test_depositForAnEvmAddressIsRefused() public {
+        vm.expectRevert(StakeVault.AccountIsAnAddress.selector);
+        vault.deposit(bytes32(uint256(type(uint160).max)), TOKEN);
+        vault.deposit(bytes32(uint256(1) << 160), TOKEN);
+    }
 
     function test_depositIsCountedInMicroTokens() public {
         vm.expectEmit(address(vault));
@@ -208,7 +263,13 @@ contract FundsTest is IHook {
     }
 
     function test_depositWithinADepositIsRefused() public {
-        _hooked();
+        HookToken token = _hooked();
+        vm.expectRevert(StakeVault.StakeNotCovered.selector);
+        hooked.deposit(ACCOUNT, 5 * TOKEN);
+        // With stray tokens, the vault is not short during the outer deposit.
+        token.listen(IHook(address(0)));
+        token.transfer(address(hooked), 5 * TOKEN);
+        token.listen(this);
         vm.expectRevert(abi.encodeWithSelector(StakeVault.ReceivedOther.selector, 7 * TOKEN));
         hooked.deposit(ACCOUNT, 5 * TOKEN);
     }

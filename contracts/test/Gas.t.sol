@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
+import {Binding} from "../src/GatewaySafeguards.sol";
 import {Batch} from "../src/GovernanceGateway.sol";
-import {Deployment} from "../src/Deployment.sol";
 import {Certificate} from "../src/QuorumVerifier.sol";
 import {StakeVault} from "../src/StakeVault.sol";
 import {SystemParameters} from "../src/SystemParameters.sol";
@@ -18,6 +18,10 @@ contract GasTest is Network {
     address private constant TO = address(0xaa);
     string private group;
     uint256 private quorum;
+
+    function _binding() internal pure override returns (Binding memory) {
+        return Binding(HOME, true, 0);
+    }
 
     function test_gasOf4() public {
         _measure("004", 4);
@@ -69,7 +73,7 @@ contract GasTest is Network {
         vault.deposit("b", 1 ether);
         _keep("8 `StakeVault.deposit`");
         bytes memory members = _packed();
-        gateway.rotate(
+        safeguards.rotate(
             members, 2, _certify(_digest(_hashRotate(1, members, 2)), quorum), _keyProof(quorum)
         );
         _keep("9 `rotate`");

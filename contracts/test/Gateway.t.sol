@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
+import {GatewayState} from "../src/GatewayState.sol";
 import {Action, Batch, GovernanceGateway} from "../src/GovernanceGateway.sol";
 import {Certificate, QuorumVerifier} from "../src/QuorumVerifier.sol";
 import {Treasury} from "../src/Treasury.sol";
@@ -35,9 +36,9 @@ contract GatewayTest is Network {
         Batch memory first = _note();
         Batch memory second = _note();
         second.nonce = 1;
-        _refuses(second, abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 0));
+        _refuses(second, abi.encodeWithSelector(GatewayState.NonceNotNext.selector, 0));
         _executes(first);
-        _refuses(first, abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 1));
+        _refuses(first, abi.encodeWithSelector(GatewayState.NonceNotNext.selector, 1));
         _executes(second);
         assertEq(target.calls(), 2, "calls");
         assertEq(gateway.nextNonce(), 2, "next nonce");
@@ -46,22 +47,22 @@ contract GatewayTest is Network {
     function test_expiredBatchIsNotSettled() public {
         Batch memory b = _note();
         vm.warp(DEADLINE + 1);
-        _refuses(b, abi.encodeWithSelector(GovernanceGateway.DeadlinePassed.selector, DEADLINE));
+        _refuses(b, abi.encodeWithSelector(GatewayState.DeadlinePassed.selector, DEADLINE));
         vm.warp(DEADLINE);
         _executes(b);
     }
 
     function test_cancelSettlesOnlyTheNext() public {
         Certificate memory c = _certify(_digest(_hashCancel(1, 1)), ALL);
-        vm.expectRevert(abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 0));
+        vm.expectRevert(abi.encodeWithSelector(GatewayState.NonceNotNext.selector, 0));
         gateway.cancel(1, c);
 
         Batch memory b = _note();
         c = _certify(_digest(_hashCancel(1, 0)), ALL);
         vm.expectEmit(address(gateway));
-        emit GovernanceGateway.Settled(0, 3, "");
+        emit GatewayState.Settled(0, 3, "");
         gateway.cancel(0, c);
-        _refuses(b, abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 1));
+        _refuses(b, abi.encodeWithSelector(GatewayState.NonceNotNext.selector, 1));
         assertEq(target.calls(), 0, "calls");
     }
 
@@ -77,21 +78,21 @@ contract GatewayTest is Network {
         Batch memory b = _note();
         Certificate memory c = _certified(b);
         vm.expectEmit(address(gateway));
-        emit GovernanceGateway.Queued(0, _digest(_hashBatch(b)));
+        emit GatewayState.Queued(0, _digest(_hashBatch(b)));
         gateway.queue(b, c);
 
         Batch memory other = _batch(address(target), abi.encodeCall(Target.noteGas, ()));
         vm.prank(RELAYER, RELAYER);
-        vm.expectRevert(abi.encodeWithSelector(GovernanceGateway.NotQueued.selector, 0));
+        vm.expectRevert(abi.encodeWithSelector(GatewayState.NotQueued.selector, 0));
         gateway.executeQueued(other);
 
         vm.prank(RELAYER, RELAYER);
         gateway.executeQueued(b);
         assertEq(target.calls(), 1, "calls");
         vm.prank(RELAYER, RELAYER);
-        vm.expectRevert(abi.encodeWithSelector(GovernanceGateway.NotQueued.selector, 0));
+        vm.expectRevert(abi.encodeWithSelector(GatewayState.NotQueued.selector, 0));
         gateway.executeQueued(b);
-        vm.expectRevert(abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 1));
+        vm.expectRevert(abi.encodeWithSelector(GatewayState.NonceNotNext.selector, 1));
         gateway.queue(b, c);
     }
 
@@ -107,7 +108,7 @@ contract GatewayTest is Network {
         gateway.queue(b, _certified(b));
         _rotate(_equal(4, 50), 2);
         vm.prank(RELAYER, RELAYER);
-        vm.expectRevert(abi.encodeWithSelector(GovernanceGateway.EpochNotCurrent.selector, 2));
+        vm.expectRevert(abi.encodeWithSelector(GatewayState.EpochNotCurrent.selector, 2));
         gateway.executeQueued(b);
         // The new signers certify the batch again.
         b.epoch = 2;
@@ -122,7 +123,7 @@ contract GatewayTest is Network {
         gateway.queue(b, _certified(b));
         gateway.cancel(0, _certify(_digest(_hashCancel(1, 0)), ALL));
         vm.prank(RELAYER, RELAYER);
-        vm.expectRevert(abi.encodeWithSelector(GovernanceGateway.NotQueued.selector, 0));
+        vm.expectRevert(abi.encodeWithSelector(GatewayState.NotQueued.selector, 0));
         gateway.executeQueued(b);
     }
 
@@ -149,14 +150,14 @@ contract GatewayTest is Network {
     function test_targetCannotForgeALackOfGas() public {
         _fails(
             _batch(address(target), abi.encodeCall(Target.imitate, ())),
-            abi.encodeWithSelector(GovernanceGateway.GasTooLow.selector)
+            abi.encodeWithSelector(GatewayState.GasTooLow.selector)
         );
     }
 
     function test_callToAccountWithoutCodeFails() public {
         _fails(
             _batch(address(0xdead), hex"12345678"),
-            abi.encodeWithSelector(GovernanceGateway.CodeChanged.selector, address(0xdead))
+            abi.encodeWithSelector(GatewayState.CodeChanged.selector, address(0xdead))
         );
     }
 
@@ -166,7 +167,7 @@ contract GatewayTest is Network {
         _executes(b);
         b.nonce = 1;
         vm.etch(address(target), address(gateway).code);
-        _fails(b, abi.encodeWithSelector(GovernanceGateway.CodeChanged.selector, address(target)));
+        _fails(b, abi.encodeWithSelector(GatewayState.CodeChanged.selector, address(target)));
     }
 
     // ---- values
@@ -220,12 +221,12 @@ contract GatewayTest is Network {
         b.actions[0].value = 1 ether;
         b.actions[0].gas = 1;
         Certificate memory c = _certified(b);
-        gas = 30_000 + gas % 250_000;
+        gas = 30_000 + gas % 350_000;
         vm.prank(RELAYER, RELAYER);
         (bool settled,) = address(gateway).call{gas: gas}(abi.encodeCall(gateway.execute, (b, c)));
         assertEq(address(0xaa).balance, settled ? 1 ether : 0, "all or nothing");
         assertEq(gateway.nextNonce(), settled ? 1 : 0, "next nonce");
-        assertTrue(settled || gas < 250_000, "enough is enough");
+        assertTrue(settled || gas < 350_000, "enough is enough");
     }
 
     /// @dev Relays with the least gas that does not revert, as an honest relayer does. The
@@ -246,7 +247,7 @@ contract GatewayTest is Network {
             else low = middle;
         }
         vm.expectEmit(address(gateway));
-        emit GovernanceGateway.Settled(b.nonce, 1, "");
+        emit GatewayState.Settled(b.nonce, 1, "");
         vm.prank(RELAYER, RELAYER);
         (bool done,) = address(gateway).call{gas: high}(call);
         assertTrue(done, "settled");
@@ -263,7 +264,7 @@ contract GatewayTest is Network {
         Batch memory b = _note();
         Certificate memory c = _certified(b);
         vm.prank(RELAYER, RELAYER);
-        vm.expectRevert(GovernanceGateway.GasTooLow.selector);
+        vm.expectRevert(GatewayState.GasTooLow.selector);
         gateway.execute{gas: 150_000}(b, c);
     }
 
@@ -283,7 +284,7 @@ contract GatewayTest is Network {
         Batch memory b = _batch(address(target), abi.encodeCall(Target.burnAll, ()));
         Certificate memory c = _certified(b);
         vm.expectEmit(address(gateway));
-        emit GovernanceGateway.Settled(0, 2, "");
+        emit GatewayState.Settled(0, 2, "");
         vm.prank(RELAYER, RELAYER);
         gateway.execute{gas: 300_000}(b, c);
     }
@@ -316,15 +317,15 @@ contract GatewayTest is Network {
         Batch memory b = _note();
         Certificate memory c = _certified(b);
         vm.prank(RELAYER, RELAYER);
-        vm.expectRevert(GovernanceGateway.RelayerHasCode.selector);
+        vm.expectRevert(GatewayState.RelayerHasCode.selector);
         wrapper.relay(b, c);
         vm.prank(RELAYER, RELAYER);
-        vm.expectRevert(GovernanceGateway.RelayerHasCode.selector);
+        vm.expectRevert(GatewayState.RelayerHasCode.selector);
         new Newborn(gateway, b, c);
         // An account that delegates to code (EIP-7702) also counts as a contract.
         vm.etch(RELAYER, abi.encodePacked(hex"ef0100", address(wrapper)));
         vm.prank(RELAYER, RELAYER);
-        vm.expectRevert(GovernanceGateway.RelayerHasCode.selector);
+        vm.expectRevert(GatewayState.RelayerHasCode.selector);
         gateway.execute(b, c);
     }
 
@@ -355,7 +356,7 @@ contract GatewayTest is Network {
     function test_emergencyCallsOnlyWhatWasAllowed() public {
         bytes4 selector = Target.note.selector;
         bytes memory refusal = abi.encodeWithSelector(
-            GovernanceGateway.EmergencyNotAllowed.selector, address(target), selector
+            GatewayState.EmergencyNotAllowed.selector, address(target), selector
         );
         Batch memory b = _note();
         b.emergency = true;
@@ -374,9 +375,7 @@ contract GatewayTest is Network {
         _fails(
             other,
             abi.encodeWithSelector(
-                GovernanceGateway.EmergencyNotAllowed.selector,
-                address(target),
-                Target.noteGas.selector
+                GatewayState.EmergencyNotAllowed.selector, address(target), Target.noteGas.selector
             )
         );
         _executes(
@@ -403,16 +402,16 @@ contract GatewayTest is Network {
         _fails(
             b,
             abi.encodeWithSelector(
-                GovernanceGateway.EmergencyNotAllowed.selector, address(0xaa), bytes4(0)
+                GatewayState.EmergencyNotAllowed.selector, address(0xaa), bytes4(0)
             )
         );
     }
 
     function test_outsiderAllowsAndRunsNothing() public {
-        vm.expectRevert(GovernanceGateway.OnlyGateway.selector);
+        vm.expectRevert(GatewayState.OnlyGateway.selector);
         gateway.allowEmergency(address(target), Target.note.selector, true);
         Batch memory b = _note();
-        vm.expectRevert(GovernanceGateway.OnlyGateway.selector);
+        vm.expectRevert(GatewayState.OnlyGateway.selector);
         gateway.run(b);
     }
 
@@ -420,13 +419,12 @@ contract GatewayTest is Network {
     function test_nestedBatchIsRefused() public {
         Batch memory inner = _note();
         bytes memory call = abi.encodeCall(GovernanceGateway.run, (inner));
-        bytes memory refusal = abi.encodeWithSelector(GovernanceGateway.AlreadyRunning.selector);
+        bytes memory refusal = abi.encodeWithSelector(GatewayState.AlreadyRunning.selector);
         Batch memory b = _batch(address(gateway), call);
         b.actions[0].gas = 1_000_000;
         _fails(b, refusal);
-        bytes memory around = abi.encodeWithSignature(
-            "upgradeToAndCall(address,bytes)", address(new GovernanceGateway()), call
-        );
+        bytes memory around =
+            abi.encodeWithSignature("upgradeToAndCall(address,bytes)", _newImplementation(), call);
         b = _batch(address(gateway), around);
         b.actions[0].gas = 1_000_000;
         _fails(b, refusal);

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
+import {LowLevelCall} from "@openzeppelin/contracts/utils/LowLevelCall.sol";
 import {Deployment} from "../src/Deployment.sol";
-import {Action, Batch, GovernanceGateway, KeyProof, Terms} from "../src/GovernanceGateway.sol";
+import {Binding, GatewaySafeguards, KeyProof} from "../src/GatewaySafeguards.sol";
+import {GatewayState} from "../src/GatewayState.sol";
+import {Action, Batch, GovernanceGateway} from "../src/GovernanceGateway.sol";
 import {GovernanceToken} from "../src/GovernanceToken.sol";
 import {Certificate} from "../src/QuorumVerifier.sol";
 import {StakeVault} from "../src/StakeVault.sol";
 import {SystemParameters} from "../src/SystemParameters.sol";
+import {InitialLimit, Terms} from "../src/Terms.sol";
 import {Treasury} from "../src/Treasury.sol";
 import {vm} from "./Vm.sol";
 
@@ -23,9 +27,20 @@ abstract contract Network {
     uint256 internal constant ALL = type(uint256).max;
     uint256 internal constant MAIN_CHAIN = 31337;
 
+    /// @dev The genesis hash of the network.
+    bytes32 internal constant HOME = keccak256("home");
+
+    /// @dev The salt with which the signers sign; zero for none.
+    bytes32 internal salt;
+
+    /// @dev The Safe for the next deployment; zero for none.
+    address internal safe;
+
     Member[] internal set;
     GovernanceToken internal token;
     GovernanceGateway internal gateway;
+    /// @dev The gateway again, with the other half of its interface.
+    GatewaySafeguards internal safeguards;
     Treasury internal treasury;
     StakeVault internal vault;
     SystemParameters internal parameters;
@@ -34,15 +49,57 @@ abstract contract Network {
     function _start(uint256 count) internal {
         _setMembers(_equal(count, 1));
         token = new GovernanceToken(address(this), 1_000_000 ether);
-        gateway = GovernanceGateway(
-            payable(new Deployment(_packed(), 1, token, _terms(), block.chainid == MAIN_CHAIN)
-                    .gateway())
-        );
+        Binding memory binding = _binding();
+        salt = binding.salted ? binding.network : bytes32(0);
+        _attach(_deploy(_packed(), 1, _terms(), binding));
+        vm.deal(address(treasury), 100 ether);
+    }
+
+    function _attach(address to) internal {
+        gateway = GovernanceGateway(payable(to));
+        safeguards = GatewaySafeguards(to);
         treasury = Treasury(gateway.treasury());
         vault = StakeVault(gateway.vault());
         parameters = SystemParameters(gateway.parameters());
-        vm.deal(address(treasury), 100 ether);
     }
+
+    /// @dev Returns the address of the new gateway.
+    function _deploy(bytes memory members, uint64 epoch, Terms memory t, Binding memory binding)
+        internal
+        returns (address)
+    {
+        bytes memory arguments = abi.encode(
+            _newImplementation(),
+            members,
+            epoch,
+            token,
+            t,
+            block.chainid == MAIN_CHAIN,
+            binding,
+            _limits(),
+            safe
+        );
+        return Deployment(_create(vm.getCode("Deployment.sol:Deployment"), arguments)).gateway();
+    }
+
+    /// @dev Loads the code at run time, because embedding it in every test slows the compiler.
+    function _newImplementation() internal returns (address) {
+        return _create(vm.getCode("GovernanceGateway.sol:GovernanceGateway"), "");
+    }
+
+    function _create(bytes memory code, bytes memory arguments) internal returns (address made) {
+        code = bytes.concat(code, arguments);
+        assembly ("memory-safe") {
+            made := create(0, add(code, 0x20), mload(code))
+        }
+        if (made == address(0)) LowLevelCall.bubbleRevert();
+    }
+
+    function _binding() internal pure virtual returns (Binding memory) {
+        return Binding(HOME, false, 0);
+    }
+
+    function _limits() internal pure virtual returns (InitialLimit[] memory limits) {}
 
     /// @dev An empty gateway policy, as on a test network.
     function _terms() internal pure virtual returns (Terms memory t) {}
@@ -128,7 +185,20 @@ abstract contract Network {
     // ---- signed messages
 
     function _digest(bytes32 structHash) internal view returns (bytes32) {
-        return _digestFor(structHash, block.chainid, address(gateway));
+        if (salt == 0) return _digestFor(structHash, block.chainid, address(gateway));
+        bytes32 domain = keccak256(
+            abi.encode(
+                keccak256(
+                    "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract,bytes32 salt)"
+                ),
+                keccak256("BCAI Governance"),
+                keccak256("1"),
+                block.chainid,
+                gateway,
+                salt
+            )
+        );
+        return keccak256(abi.encodePacked(hex"1901", domain, structHash));
     }
 
     function _digestFor(bytes32 structHash, uint256 chain, address to)
@@ -247,13 +317,13 @@ abstract contract Network {
 
     function _executes(Batch memory b) internal {
         vm.expectEmit(address(gateway));
-        emit GovernanceGateway.Settled(b.nonce, 1, "");
+        emit GatewayState.Settled(b.nonce, 1, "");
         _execute(b);
     }
 
     function _fails(Batch memory b, bytes memory reason) internal {
         vm.expectEmit(address(gateway));
-        emit GovernanceGateway.Settled(b.nonce, 2, reason);
+        emit GatewayState.Settled(b.nonce, 2, reason);
         _execute(b);
     }
 
@@ -264,11 +334,32 @@ abstract contract Network {
         gateway.execute(b, c);
     }
 
+    /// @dev If the gateway delays the rotation, the guards of `_strictTerms` approve it.
     function _rotate(Member[] memory members, uint64 next) internal {
         bytes memory packed = _pack(members);
         Certificate memory c = _certify(_digest(_hashRotate(gateway.epoch(), packed, next)), ALL);
         _setMembers(members);
-        gateway.rotate(packed, next, c, _keyProof(ALL));
+        safeguards.rotate(packed, next, c, _keyProof(ALL));
+        if (gateway.epoch() != next) _guards(abi.encodeCall(safeguards.approveRotation, (packed)));
+    }
+
+    /// @dev Calls the gateway from an address, and passes a revert on.
+    function _as(uint160 who, bytes memory call) internal {
+        vm.prank(address(who), address(who));
+        (bool done, bytes memory result) = address(gateway).call(call);
+        if (!done) LowLevelCall.bubbleRevert(result);
+    }
+
+    /// @dev Makes the call as enough guards of `_strictTerms`.
+    function _guards(bytes memory call) internal {
+        _as(0xa1, call);
+        _as(0xa2, call);
+    }
+
+    /// @dev Makes the call as enough members of the recovery set of `_strictTerms`.
+    function _recoverySet(bytes memory call) internal {
+        _as(0xb1, call);
+        _as(0xb2, call);
     }
 
     /// @dev A key proof signed by the current signers.

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
-import {Action, Batch, GovernanceGateway, Terms} from "../src/GovernanceGateway.sol";
+import {Action, Batch} from "../src/GovernanceGateway.sol";
 import {Certificate} from "../src/QuorumVerifier.sol";
+import {Terms} from "../src/Terms.sol";
 import {Treasury} from "../src/Treasury.sol";
 import {Network} from "./Network.sol";
 import {Diary} from "./Targets.sol";
@@ -30,7 +31,7 @@ contract NoncesTest is Network {
         b.actions[1] = Action(
             address(gateway),
             0,
-            abi.encodeCall(gateway.setLimit, (address(0), 1 ether)),
+            abi.encodeCall(safeguards.setLimit, (address(0), 1 ether)),
             100_000,
             bytes32(0)
         );

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
-import {GovernanceGateway, KeyProof, Terms} from "../src/GovernanceGateway.sol";
+import {KeyProof} from "../src/GatewaySafeguards.sol";
+import {GatewayState} from "../src/GatewayState.sol";
 import {Certificate, QuorumVerifier} from "../src/QuorumVerifier.sol";
+import {Terms} from "../src/Terms.sol";
 import {Network} from "./Network.sol";
 import {assertEq, vm} from "./Vm.sol";
 
@@ -20,7 +22,7 @@ contract RecoveryTest is Network {
 
     function _name(uint160 by, bytes memory members) private {
         vm.prank(address(by));
-        gateway.recover(members, NEXT);
+        safeguards.recover(members, NEXT);
     }
 
     function _anchor(uint64 height) private {
@@ -34,22 +36,22 @@ contract RecoveryTest is Network {
         Member[] memory others = _equal(4, 50);
         bytes memory members = _pack(others);
         vm.warp(180 days);
-        vm.expectRevert(abi.encodeWithSelector(GovernanceGateway.TooEarly.selector, 180 days + 1));
+        vm.expectRevert(abi.encodeWithSelector(GatewayState.TooEarly.selector, 180 days + 1));
         _name(0xb1, members);
         vm.warp(180 days + 1);
         _name(0xb1, members);
         _name(0xb3, members);
-        vm.expectRevert(abi.encodeWithSelector(GovernanceGateway.TooEarly.selector, 210 days + 1));
-        gateway.completeRecovery(members);
+        vm.expectRevert(abi.encodeWithSelector(GatewayState.TooEarly.selector, 210 days + 1));
+        safeguards.completeRecovery(members);
         vm.warp(210 days + 1);
         vm.expectRevert(QuorumVerifier.MembersUnknown.selector);
-        gateway.completeRecovery(_packed());
-        gateway.completeRecovery(members);
+        safeguards.completeRecovery(_packed());
+        safeguards.completeRecovery(members);
         assertEq(gateway.epoch(), NEXT, "epoch");
         _setMembers(others);
         _anchor(1);
-        vm.expectRevert(GovernanceGateway.NobodyNamed.selector);
-        gateway.completeRecovery(members);
+        vm.expectRevert(GatewayState.NobodyNamed.selector);
+        safeguards.completeRecovery(members);
     }
 
     function test_oneCertificateEndsARecovery() public {
@@ -59,10 +61,10 @@ contract RecoveryTest is Network {
         _name(0xb2, members);
         vm.warp(211 days);
         vm.expectEmit(address(gateway));
-        emit GovernanceGateway.Recovering(1, gateway.membersHash(), 0);
+        emit GatewayState.Recovering(1, gateway.membersHash(), 0);
         _anchor(1);
-        vm.expectRevert(GovernanceGateway.NobodyNamed.selector);
-        gateway.completeRecovery(members);
+        vm.expectRevert(GatewayState.NobodyNamed.selector);
+        safeguards.completeRecovery(members);
         // Earlier votes do not count in the next period of silence either.
         vm.warp(400 days);
         _name(0xb1, members);
@@ -84,16 +86,16 @@ contract RecoveryTest is Network {
         _name(0xb3, members);
         _name(0xb3, own);
         vm.warp(211 days);
-        gateway.completeRecovery(members);
+        safeguards.completeRecovery(members);
     }
 
     function test_validatorsCannotActAsRecoverySet() public {
         bytes memory members = _pack(_equal(4, 50));
         uint160 validator = uint160(vm.addr(set[0].key));
         vm.warp(181 days);
-        vm.expectRevert(GovernanceGateway.NotOfRecoverySet.selector);
+        vm.expectRevert(GatewayState.NotOfRecoverySet.selector);
         _name(validator, members);
-        vm.expectRevert(GovernanceGateway.NotOfRecoverySet.selector);
+        vm.expectRevert(GatewayState.NotOfRecoverySet.selector);
         _name(0xa1, members);
     }
 
@@ -102,14 +104,14 @@ contract RecoveryTest is Network {
         vm.warp(181 days);
         vm.prank(address(0xb1));
         vm.expectRevert(abi.encodeWithSelector(QuorumVerifier.EpochNotAhead.selector, 1));
-        gateway.recover(members, type(uint64).max);
+        safeguards.recover(members, type(uint64).max);
     }
 
     function test_rotationWithoutKeyProofIsRefused() public {
         bytes memory members = _packed();
         Certificate memory c = _certify(_digest(_hashRotate(1, members, 2)), ALL);
-        vm.expectRevert(GovernanceGateway.RotationNeedsKeyProof.selector);
-        gateway.rotate(members, 2, c);
+        vm.expectRevert(GatewayState.RotationNeedsKeyProof.selector);
+        safeguards.rotate(members, 2, c);
     }
 
     function test_rotationToSignersWithoutKeysIsRefused() public {
@@ -117,11 +119,11 @@ contract RecoveryTest is Network {
         Certificate memory c = _certify(_digest(_hashRotate(1, members, 2)), ALL);
         KeyProof memory proof = _keyProof(ALL);
         vm.expectRevert(QuorumVerifier.MembersUnknown.selector);
-        gateway.rotate(members, 2, c, proof);
+        safeguards.rotate(members, 2, c, proof);
         proof.c.members = members;
         proof.c.signers = 1;
         vm.expectRevert(abi.encodeWithSelector(QuorumVerifier.SignatureWrong.selector, 0));
-        gateway.rotate(members, 2, c, proof);
+        safeguards.rotate(members, 2, c, proof);
     }
 
     function test_keyProofNeedsAQuorumOfNewSigners() public {
@@ -131,8 +133,8 @@ contract RecoveryTest is Network {
         _setMembers(others);
         KeyProof memory proof = _keyProof(3);
         vm.expectRevert(abi.encodeWithSelector(QuorumVerifier.QuorumMissed.selector, 200, 400));
-        gateway.rotate(members, 2, c, proof);
-        gateway.rotate(members, 2, c, _keyProof(7));
+        safeguards.rotate(members, 2, c, proof);
+        safeguards.rotate(members, 2, c, _keyProof(7));
     }
 
     /// @dev No rotation could follow a rotation to the maximum epoch.
@@ -140,7 +142,7 @@ contract RecoveryTest is Network {
         bytes memory members = _packed();
         Certificate memory c = _certify(_digest(_hashRotate(1, members, type(uint64).max)), ALL);
         KeyProof memory proof = _keyProof(ALL);
-        vm.expectRevert(abi.encodeWithSelector(GovernanceGateway.EpochNotNext.selector, 1));
-        gateway.rotate(members, type(uint64).max, c, proof);
+        vm.expectRevert(abi.encodeWithSelector(GatewayState.EpochNotNext.selector, 1));
+        safeguards.rotate(members, type(uint64).max, c, proof);
     }
 }

@@ -3,64 +3,51 @@ pragma solidity ^0.8.28;
 
 import {Initializable} from "@openzeppelin/contracts/proxy/utils/Initializable.sol";
 import {Deployment} from "../src/Deployment.sol";
-import {Batch, GovernanceGateway, Terms} from "../src/GovernanceGateway.sol";
+import {Setup, Takeover} from "../src/GatewaySafeguards.sol";
+import {GatewayState} from "../src/GatewayState.sol";
+import {Batch} from "../src/GovernanceGateway.sol";
 import {GovernanceToken} from "../src/GovernanceToken.sol";
 import {StakeVault} from "../src/StakeVault.sol";
 import {SystemParameters} from "../src/SystemParameters.sol";
-import {Treasury} from "../src/Treasury.sol";
-import {Network} from "./Network.sol";
+import {Terms} from "../src/Terms.sol";
+import {Protected} from "./Protected.sol";
 import {assertEq, assertTrue, vm} from "./Vm.sol";
 
 /// @title Tests of upgrading the contracts of an earlier release, with their state and funds.
-contract ReleasedTest is Network {
-    address private constant TO = address(0xbeef);
+abstract contract ReleasedTest is Protected {
+    /// @dev Afterwards the next nonce is 1.
+    function _startReleased(string memory file, bytes memory arguments) internal {
+        bytes memory code = vm.parseJsonBytes(vm.readFile(file), ".Deployment.creation");
+        _attach(Deployment(_create(code, arguments)).gateway());
+        vm.deal(address(treasury), 100 ether);
+        _fund();
+        _executes(_batch(address(parameters), abi.encodeCall(SystemParameters.set, ("fee", 5))));
+        _as(ANYBODY, _anchorCall(7));
+    }
 
-    function setUp() public {
-        string memory json = vm.readFile("released/f22af8d.json");
-        bytes memory code = vm.parseJsonBytes(json, ".Deployment.creation");
+    function setUp() public virtual override {
         _setMembers(_equal(4, 1));
         token = new GovernanceToken(address(this), 1_000_000 ether);
-        code = abi.encodePacked(code, abi.encode(_packed(), uint64(1), token));
-        address made;
-        assembly ("memory-safe") {
-            made := create(0, add(code, 0x20), mload(code))
-        }
-        gateway = GovernanceGateway(payable(Deployment(made).gateway()));
-        treasury = Treasury(gateway.treasury());
-        vault = StakeVault(gateway.vault());
-        parameters = SystemParameters(gateway.parameters());
-        vm.deal(address(treasury), 100 ether);
-        token.approve(address(vault), type(uint256).max);
-        vault.deposit("alice", 500 ether);
-        _executes(_batch(address(parameters), abi.encodeCall(SystemParameters.set, ("fee", 5))));
-        gateway.anchor(7, "c", "s", "o", _certify(_digest(_hashAnchor(1, 7, "c", "s", "o")), ALL));
     }
 
-    function _upgrade(bytes memory then) private {
-        Batch memory b = _batch(
-            address(gateway),
-            abi.encodeCall(gateway.upgradeToAndCall, (address(new GovernanceGateway()), then))
-        );
-        b.actions[0].gas = 1_000_000;
-        _executes(b);
+    function _upgradeCall(bytes memory then) internal returns (bytes memory) {
+        return abi.encodeCall(gateway.upgradeToAndCall, (_newImplementation(), then));
     }
 
-    function _pays() private {
-        uint256 before = TO.balance;
-        _executes(_batch(address(treasury), abi.encodeCall(Treasury.sendNative, (TO, 1 ether))));
-        assertEq(TO.balance, before + 1 ether, "paid");
+    /// @dev Afterwards the gateway has the policy of `_strictTerms`, and no limits.
+    function _upgrade() internal virtual;
+
+    function _paysLater(Batch memory b) internal {
+        _held(b);
+        _skip(2 days);
+        _settlesAs(b, 1);
     }
 
     function test_releasedGatewayKeepsStateOnUpgrade() public {
-        bytes32 members = gateway.membersHash();
-        vm.expectRevert();
-        gateway.version();
-        Terms memory t = _strictTerms();
-        t.delay = 0;
-        _upgrade(abi.encodeCall(GovernanceGateway.setTerms, (t)));
+        _upgrade();
+        assertEq(gateway.version(), 3, "version");
         assertEq(gateway.standing()[3], 2, "settled");
-        assertEq(gateway.version(), 2, "version");
-        assertTrue(gateway.membersHash() == members, "members");
+        _signAs(1);
         assertEq(gateway.epoch(), 1, "epoch");
         assertEq(gateway.nextNonce(), 2, "nonce");
         assertEq(gateway.lastAnchor(), 7, "anchor");
@@ -69,34 +56,150 @@ contract ReleasedTest is Network {
         (bytes32 checkpoint,, bytes32 outcomes) = gateway.anchored(7);
         assertTrue(checkpoint == "c" && outcomes == "o", "what was anchored");
         assertEq(parameters.get("fee"), 5, "parameter");
-        assertEq(gateway.terms().retry, 6 hours, "terms");
-        _pays();
-        _executes(_batch(address(vault), abi.encodeCall(StakeVault.release, (TO, 5e6))));
-        assertEq(token.balanceOf(TO), 5 ether, "released");
-        _rotate(_equal(4, 50), 2);
-        _pays();
+        bytes32 terms = keccak256(abi.encode(safeguards.terms()));
+        assertTrue(terms == keccak256(abi.encode(_strictTerms())), "terms");
+        uint256[4] memory safety = gateway.safety();
+        assertEq(safety[0] + safety[1] + safety[2] + safety[3], 0, "new state starts at zero");
+        _paysLater(_payment(1 ether));
+        _paysLater(_decision(address(vault), abi.encodeCall(StakeVault.release, (PAYEE, 5e6))));
+        assertEq(token.balanceOf(PAYEE), 5 ether, "released");
+        _rotate(_equal(4, HONEST), 2);
+        _paysLater(_payment(1 ether));
+        assertEq(PAYEE.balance, 2 ether, "paid");
     }
 
     /// @dev A batch that was queued before the upgrade can be executed after it.
     function test_releasedGatewayKeepsQueuedBatches() public {
-        Batch memory b =
-            _batch(address(treasury), abi.encodeCall(Treasury.sendNative, (TO, 2 ether)));
+        Batch memory b = _decision(address(parameters), abi.encodeCall(parameters.set, ("fee", 6)));
         b.nonce = 2;
         gateway.queue(b, _certified(b));
-        _upgrade("");
-        _executeQueued(b);
-        assertEq(TO.balance, 2 ether, "paid");
+        _upgrade();
+        _settlesAs(b, 1);
     }
 
-    /// @dev This applies even if the upgrade sets no gateway policy.
     function test_upgradedGatewayCannotBeInitialized() public {
-        _upgrade("");
-        bytes memory members = _packed();
-        address payable to = payable(address(treasury));
-        vm.expectRevert(Initializable.InvalidInitialization.selector);
-        gateway.initialize(members, 9, to, address(vault), address(parameters), _terms());
-        vm.expectRevert(GovernanceGateway.OnlyGateway.selector);
-        gateway.setTerms(_terms());
-        _pays();
+        _upgrade();
+        Setup memory setup;
+        _expect(Initializable.InvalidInitialization.selector);
+        safeguards.initialize(setup);
+    }
+
+    function test_upgradedGatewayIsBoundOnceWithoutASalt() public {
+        _upgrade();
+        bytes memory bind = abi.encodeCall(safeguards.bind, (HOME));
+        _refusedAs(ANYBODY, bind, GatewayState.OnlyGateway.selector);
+        _actionFails(abi.encodeCall(safeguards.bind, (0)), GatewayState.BindingRefused.selector);
+        _enact(bind);
+        (bytes32 network, bool salted,,,) = gateway.binding();
+        assertTrue(network == HOME && !salted, "binding");
+        _failsForNow(
+            _decision(address(gateway), abi.encodeCall(safeguards.bind, (SUCCESSOR))),
+            abi.encodeWithSelector(GatewayState.AlreadyBound.selector, HOME)
+        );
+    }
+
+    function test_upgradedGatewayCanBeFrozenAndHandedOver() public {
+        _upgrade();
+        _freeze();
+        Takeover memory t = _takeover(HONEST, 1);
+        t.network = SUCCESSOR;
+        _recover(t);
+        _signAs(HONEST);
+        salt = SUCCESSOR;
+        (,,, uint64 sequence, uint64 total) = gateway.binding();
+        assertTrue(sequence == 1 && total == 100e6, "the counters of the old vault");
+        _paysLater(_payment(100 ether));
+    }
+}
+
+contract Version1Test is ReleasedTest {
+    function setUp() public override {
+        super.setUp();
+        _startReleased("released/f22af8d.json", abi.encode(_packed(), 1, token));
+    }
+
+    function _upgrade() internal override {
+        vm.expectRevert();
+        gateway.version();
+        bytes memory then = abi.encodeCall(safeguards.setTerms, (_strictTerms()));
+        _executes(_decision(address(gateway), _upgradeCall(then)));
+    }
+
+    function test_upgradeWithoutAPolicyDelaysNothing() public {
+        _executes(_decision(address(gateway), _upgradeCall("")));
+        _refusedAs(ANYBODY, abi.encodeWithSignature("freeze()"), GatewayState.NotAGuard.selector);
+        _executes(_payment(100 ether));
+    }
+}
+
+contract Version2Test is ReleasedTest {
+    function setUp() public override {
+        super.setUp();
+        _startReleased("released/80ceb8d.json", abi.encode(_packed(), 1, token, _terms(), true));
+    }
+
+    function _upgrade() internal override {
+        assertEq(gateway.version(), 2, "version");
+        _enact(_upgradeCall(""));
+    }
+
+    function test_upgradeKeepsDelayedBatchesVotesAndLimits() public {
+        _enact(abi.encodeCall(safeguards.setLimit, (address(0), LIMIT)));
+        Batch memory stopped = _held(_payment(11 ether));
+        _stopAll();
+        _skip(1);
+        Batch memory due = _held(_payment(12 ether));
+        Batch memory opposed = _held(_payment(13 ether));
+        _as(0xa1, abi.encodeCall(gateway.stop, (opposed.nonce)));
+        Batch memory frozen = _held(_payment(14 ether));
+        _upgrade();
+        assertEq(gateway.standing()[4], 4, "delayed");
+        _settlesAs(stopped, 3);
+        _settlesAs(due, 1);
+        _as(0xa2, abi.encodeCall(gateway.stop, (opposed.nonce)));
+        _freeze();
+        _unfreeze();
+        _settlesAs(frozen, 3);
+        _executes(_payment(LIMIT));
+        assertEq(gateway.standing()[4], 0, "all are settled");
+        assertEq(PAYEE.balance, 22 ether, "paid");
+    }
+
+    function test_upgradeDoesNotReviveAnExpiredBatch() public {
+        Batch memory b = _held(_payment(50 ether));
+        _skip(15 days);
+        _upgrade();
+        _refusesQueued(b, abi.encodeWithSelector(GatewayState.DeadlinePassed.selector, b.deadline));
+        _cancel(b.nonce);
+    }
+
+    function test_upgradeKeepsAPendingRecovery() public {
+        Batch memory b = _decision(address(gateway), _upgradeCall(""));
+        b.deadline = type(uint64).max;
+        _held(b);
+        _skip(180 days);
+        _recoverySet(abi.encodeCall(safeguards.recover, (_signers(HONEST), 9)));
+        _settlesAs(b, 1);
+        assertEq(gateway.version(), 3, "version");
+        _skip(30 days);
+        safeguards.completeRecovery(_signers(HONEST));
+        _signAs(HONEST);
+        assertEq(gateway.epoch(), 9, "epoch");
+        _paysLater(_payment(1 ether));
+    }
+
+    function test_overlappingGroupsCannotRecoverDuringAFreeze() public {
+        Terms memory t = _strictTerms();
+        t.guards[2] = address(0xb1);
+        _enact(abi.encodeCall(safeguards.setTerms, (t)));
+        _upgrade();
+        _freeze();
+        _refusedAs(0xb1, _voteFor(_takeover(HONEST, 2)), GatewayState.GroupsOverlap.selector);
+        _unfreeze();
+        _enact(abi.encodeCall(safeguards.amendTerms, (1, t)));
+        _enact(abi.encodeCall(safeguards.amendTerms, (16, _strictTerms())));
+        _freeze();
+        _recover(_takeover(HONEST, 2));
+        _signAs(HONEST);
     }
 }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
-import {Deployment} from "../src/Deployment.sol";
-import {Batch, GovernanceGateway, KeyProof} from "../src/GovernanceGateway.sol";
+import {KeyProof} from "../src/GatewaySafeguards.sol";
+import {GatewayState} from "../src/GatewayState.sol";
+import {Batch, GovernanceGateway} from "../src/GovernanceGateway.sol";
 import {Certificate, QuorumVerifier} from "../src/QuorumVerifier.sol";
 import {SystemParameters} from "../src/SystemParameters.sol";
 import {Network} from "./Network.sol";
@@ -41,9 +42,8 @@ contract ReplayTest is Network {
     }
 
     function test_certificateIsForOneContract() public {
-        GovernanceGateway other = GovernanceGateway(
-            payable(new Deployment(_packed(), 1, token, _terms(), true).gateway())
-        );
+        GovernanceGateway other =
+            GovernanceGateway(payable(_deploy(_packed(), 1, _terms(), _binding())));
         _refused(other, _first(), abi.encodeWithSelector(QuorumVerifier.SignatureWrong.selector, 0));
     }
 
@@ -56,9 +56,7 @@ contract ReplayTest is Network {
         Certificate memory rotate = _certify(_digest(_hashRotate(1, members, 3)), ALL);
         _rotate(_equal(4, 1), 2);
         KeyProof memory proof = _keyProof(ALL);
-        _refused(
-            gateway, batch, abi.encodeWithSelector(GovernanceGateway.EpochNotCurrent.selector, 2)
-        );
+        _refused(gateway, batch, abi.encodeWithSelector(GatewayState.EpochNotCurrent.selector, 2));
         batch.epoch = 2;
         bytes memory wrong = abi.encodeWithSelector(QuorumVerifier.SignatureWrong.selector, 0);
         _refused(gateway, batch, wrong);
@@ -67,14 +65,14 @@ contract ReplayTest is Network {
         vm.expectRevert(wrong);
         gateway.anchor(9, 0, 0, 0, anchor);
         vm.expectRevert(wrong);
-        gateway.rotate(members, 3, rotate, proof);
+        safeguards.rotate(members, 3, rotate, proof);
     }
 
     function test_certificateIsForOneNonce() public {
         Batch memory batch = _first();
         vm.prank(RELAYER, RELAYER);
         gateway.execute(batch, certificate);
-        _refused(gateway, batch, abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 1));
+        _refused(gateway, batch, abi.encodeWithSelector(GatewayState.NonceNotNext.selector, 1));
         batch.nonce = 1;
         _refused(gateway, batch, abi.encodeWithSelector(QuorumVerifier.SignatureWrong.selector, 0));
     }

@@ -2,18 +2,11 @@
 pragma solidity ^0.8.28;
 
 import {IERC20Metadata} from "@openzeppelin/contracts/token/ERC20/extensions/IERC20Metadata.sol";
-import {ERC721} from "@openzeppelin/contracts/token/ERC721/ERC721.sol";
 import {StakeVault} from "../src/StakeVault.sol";
 import {Treasury} from "../src/Treasury.sol";
 import {Network} from "./Network.sol";
-import {PlainToken} from "./Tokens.sol";
+import {Deed, PlainToken} from "./Tokens.sol";
 import {assertEq, assertTrue, vm} from "./Vm.sol";
-
-contract Deed is ERC721("Deed", "DEED") {
-    function give(address to, uint256 id) external {
-        _safeMint(to, id);
-    }
-}
 
 /// @title Tests that assets sent to the contracts unexpectedly can be recovered.
 contract StraysTest is Network {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
+import {GatewayState} from "../src/GatewayState.sol";
 import {Batch, GovernanceGateway} from "../src/GovernanceGateway.sol";
 import {Certificate} from "../src/QuorumVerifier.sol";
 import {StakeVault} from "../src/StakeVault.sol";
@@ -25,7 +26,7 @@ contract Target {
     }
 
     function imitate() external pure {
-        revert GovernanceGateway.GasTooLow();
+        revert GatewayState.GasTooLow();
     }
 
     /// @dev Reverts with `size` bytes, the first of them 1, 2, 3.
@@ -154,5 +155,28 @@ contract Diary {
     function write(uint64 nonce) external {
         require(!closed, "closed");
         ++written[nonce];
+    }
+}
+
+/// @title A payee that makes a call when it is paid, and ignores the result.
+contract Meddler {
+    address private target;
+    bytes private data;
+    bytes4 public refusal;
+
+    function plan(address target_, bytes calldata data_) external {
+        (target, data, refusal) = (target_, data_, 0);
+    }
+
+    receive() external payable {
+        (bool done, bytes memory said) = target.call(data);
+        if (!done) refusal = bytes4(said);
+    }
+}
+
+/// @title A call target that returns the bytes it is given.
+contract Echo {
+    fallback(bytes calldata data) external returns (bytes memory) {
+        return data;
     }
 }

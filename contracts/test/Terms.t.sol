@@ -1,30 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
-import {Deployment} from "../src/Deployment.sol";
-import {Action, Batch, GovernanceGateway, Terms} from "../src/GovernanceGateway.sol";
+import {GatewayState} from "../src/GatewayState.sol";
+import {Action, Batch} from "../src/GovernanceGateway.sol";
 import {Certificate} from "../src/QuorumVerifier.sol";
 import {StakeVault} from "../src/StakeVault.sol";
+import {Terms} from "../src/Terms.sol";
 import {Treasury} from "../src/Treasury.sol";
 import {Network} from "./Network.sol";
-import {Diary, Pool, Refuser, Thief} from "./Targets.sol";
+import {Diary, Meddler, Pool, Refuser, Thief} from "./Targets.sol";
 import {assertEq, assertTrue, vm} from "./Vm.sol";
-
-/// @title A payee that makes a call when it is paid, and ignores the result.
-contract Meddler {
-    address private target;
-    bytes private data;
-    bytes4 public refusal;
-
-    function plan(address target_, bytes calldata data_) external {
-        (target, data) = (target_, data_);
-    }
-
-    receive() external payable {
-        (bool done, bytes memory said) = target.call(data);
-        if (!done) refusal = bytes4(said);
-    }
-}
 
 /// @title Tests of the gateway policy: retries, delays, limits and guards.
 contract TermsTest is Network {
@@ -58,20 +43,18 @@ contract TermsTest is Network {
     function _holds(Batch memory b) private {
         uint64 until = uint64(block.timestamp) + 2 days;
         vm.expectEmit(address(gateway));
-        emit GovernanceGateway.Held(b.nonce, _digest(_hashBatch(b)), until);
+        emit GatewayState.Held(b.nonce, _digest(_hashBatch(b)), until);
         _execute(b);
-        _refusesQueued(b, abi.encodeWithSelector(GovernanceGateway.HeldUntil.selector, until));
-        _refuses(b, abi.encodeWithSelector(GovernanceGateway.HeldUntil.selector, until));
+        _refusesQueued(b, abi.encodeWithSelector(GatewayState.HeldUntil.selector, until));
+        _refuses(b, abi.encodeWithSelector(GatewayState.HeldUntil.selector, until));
     }
 
     function _limit(address asset, uint112 most) private {
-        _executesLater(_batch(address(gateway), abi.encodeCall(gateway.setLimit, (asset, most))));
+        _executesLater(_batch(address(gateway), abi.encodeCall(safeguards.setLimit, (asset, most))));
     }
 
     function _isStillTried(Batch memory b, uint256 until, bytes memory reason) private {
-        _refusesQueued(
-            b, abi.encodeWithSelector(GovernanceGateway.StillTried.selector, until, reason)
-        );
+        _refusesQueued(b, abi.encodeWithSelector(GatewayState.StillTried.selector, until, reason));
     }
 
     // ---- failures
@@ -89,7 +72,7 @@ contract TermsTest is Network {
         vm.prank(outsider, outsider);
         uint256 got = pool.buy{value: 20 ether}(0);
         bytes memory reason = abi.encodeWithSignature("Error(string)", "price");
-        _refuses(b, abi.encodeWithSelector(GovernanceGateway.StillTried.selector, 0, reason));
+        _refuses(b, abi.encodeWithSelector(GatewayState.StillTried.selector, 0, reason));
         gateway.queue(b, c);
         vm.warp(START + 1 days + 5 hours);
         _isStillTried(b, START + 30 hours, reason);
@@ -114,9 +97,9 @@ contract TermsTest is Network {
         _isStillTried(b, START + 30 hours, reason);
         vm.warp(START + 1 days + 6 hours);
         vm.expectEmit(address(gateway));
-        emit GovernanceGateway.Settled(2, _digest(_hashBatch(b)), 2, reason);
+        emit GatewayState.Settled(2, _digest(_hashBatch(b)), 2, reason);
         vm.expectEmit(address(gateway));
-        emit GovernanceGateway.Settled(2, 2, reason);
+        emit GatewayState.Settled(2, 2, reason);
         _executeQueued(b);
         assertEq(gateway.nextNonce(), 3, "it holds up nobody");
     }
@@ -128,7 +111,7 @@ contract TermsTest is Network {
         _rotate(_equal(4, 50), 2);
         b.epoch = 2;
         bytes memory reason = abi.encodeWithSignature("Error(string)", "closed");
-        _refuses(b, abi.encodeWithSelector(GovernanceGateway.StillTried.selector, 0, reason));
+        _refuses(b, abi.encodeWithSelector(GatewayState.StillTried.selector, 0, reason));
         gateway.queue(b, _certified(b));
         _isStillTried(b, START + 30 hours, reason);
     }
@@ -145,7 +128,7 @@ contract TermsTest is Network {
         _isStillTried(b, block.timestamp + 1, reason);
         vm.warp(block.timestamp + 1);
         vm.expectEmit(address(gateway));
-        emit GovernanceGateway.Settled(b.nonce, 2, reason);
+        emit GatewayState.Settled(b.nonce, 2, reason);
         _executeQueued(b);
     }
 
@@ -158,13 +141,18 @@ contract TermsTest is Network {
 
     // ---- policy validation
 
-    function _areRefused(Terms memory t) private {
-        bytes memory members = _packed();
-        vm.expectRevert(GovernanceGateway.TermsRefused.selector);
-        new Deployment(members, 1, token, t, true);
+    /// @dev External, so that a test can expect it to revert.
+    function deploy(bytes memory members, uint64 epoch, Terms memory t) external {
+        _deploy(members, epoch, t, _binding());
     }
 
-    /// @dev A policy must not delay a batch past its deadline, count a guard twice, or allow a
+    function _areRefused(Terms memory t) private {
+        bytes memory members = _packed();
+        vm.expectRevert(GatewayState.TermsRefused.selector);
+        this.deploy(members, 1, t);
+    }
+
+    /// @dev A policy must not delay a batch for more than a week, count a guard twice, or allow a
     /// recovery while the validators are merely idle.
     function test_unsafePolicyIsRefused() public {
         Terms memory t = _strictTerms();
@@ -193,16 +181,16 @@ contract TermsTest is Network {
     }
 
     function test_onlyABatchSetsTerms() public {
-        vm.expectRevert(GovernanceGateway.OnlyGateway.selector);
-        gateway.setTerms(_strictTerms());
-        vm.expectRevert(GovernanceGateway.OnlyGateway.selector);
-        gateway.setLimit(address(0), 0);
+        vm.expectRevert(GatewayState.OnlyGateway.selector);
+        safeguards.setTerms(_strictTerms());
+        vm.expectRevert(GatewayState.OnlyGateway.selector);
+        safeguards.setLimit(address(0), 0);
         Terms memory t = _strictTerms();
         t.delay = 0;
-        Batch memory b = _batch(address(gateway), abi.encodeCall(gateway.setTerms, (t)));
+        Batch memory b = _batch(address(gateway), abi.encodeCall(safeguards.setTerms, (t)));
         b.actions[0].gas = 300_000;
         _executesLater(b);
-        _executes(_batch(address(gateway), abi.encodeCall(gateway.setLimit, (address(0), 1))));
+        _executes(_batch(address(gateway), abi.encodeCall(safeguards.setLimit, (address(0), 1))));
         _executes(_pay(TO, 1 ether));
     }
 
@@ -218,9 +206,7 @@ contract TermsTest is Network {
         vm.warp(block.timestamp + 2 days);
         _executeQueued(large);
         assertEq(TO.balance, 16 ether, "paid");
-        _refusesQueued(
-            large, abi.encodeWithSelector(GovernanceGateway.NotQueued.selector, large.nonce)
-        );
+        _refusesQueued(large, abi.encodeWithSelector(GatewayState.NotQueued.selector, large.nonce));
     }
 
     function test_tokensAndStakeHaveTheirOwnLimits() public {
@@ -252,11 +238,11 @@ contract TermsTest is Network {
         Terms memory none;
         b.actions = new Action[](2);
         b.actions[0] =
-            Action(address(gateway), 0, abi.encodeCall(gateway.setTerms, (none)), 300_000, 0);
+            Action(address(gateway), 0, abi.encodeCall(safeguards.setTerms, (none)), 300_000, 0);
         b.actions[1] = pay;
         _holds(b);
         assertEq(TO.balance, 0, "not paid");
-        assertEq(gateway.terms().delay, 2 days, "terms");
+        assertEq(safeguards.terms().delay, 2 days, "terms");
     }
 
     function test_guardsStopAllAtOnce() public {
@@ -264,7 +250,7 @@ contract TermsTest is Network {
         _holds(first);
         Batch memory second = _pay(TO, 70 ether);
         _holds(second);
-        vm.expectRevert(GovernanceGateway.NotAGuard.selector);
+        vm.expectRevert(GatewayState.NotAGuard.selector);
         gateway.stopAll();
         vm.prank(address(0xa1));
         gateway.stopAll();
@@ -291,10 +277,10 @@ contract TermsTest is Network {
             vm.warp(block.timestamp + 1);
         }
         Terms memory none;
-        Batch memory b = _batch(address(gateway), abi.encodeCall(gateway.setTerms, (none)));
+        Batch memory b = _batch(address(gateway), abi.encodeCall(safeguards.setTerms, (none)));
         b.actions[0].gas = 300_000;
         _executesLater(b);
-        assertEq(gateway.terms().guards.length, 0, "guards");
+        assertEq(safeguards.terms().guards.length, 0, "guards");
         _executeQueued(stolen);
         assertEq(TO.balance, 0, "not paid");
     }
@@ -308,7 +294,7 @@ contract TermsTest is Network {
         payee.plan(address(gateway), abi.encodeCall(gateway.cancel, (b.nonce, c)));
         vm.warp(START + 2 days);
         _executeQueued(b);
-        assertTrue(payee.refusal() == GovernanceGateway.AlreadyRunning.selector, "refused");
+        assertTrue(payee.refusal() == GatewayState.AlreadyRunning.selector, "refused");
     }
 
     /// @dev An upgrade could take all stake without naming the vault.
@@ -320,7 +306,7 @@ contract TermsTest is Network {
             address(gateway), abi.encodeCall(gateway.upgradeToAndCall, (address(new Thief()), take))
         );
         _holds(b);
-        vm.expectRevert(GovernanceGateway.NotAGuard.selector);
+        vm.expectRevert(GatewayState.NotAGuard.selector);
         gateway.stop(b.nonce);
         vm.prank(address(0xa1));
         gateway.stop(b.nonce);
@@ -329,13 +315,13 @@ contract TermsTest is Network {
         (, uint64 until,) = gateway.waits(b.nonce);
         assertTrue(until != 0, "one guard is not enough");
         vm.expectEmit(address(gateway));
-        emit GovernanceGateway.Settled(b.nonce, 3, "");
+        emit GatewayState.Settled(b.nonce, 3, "");
         vm.prank(address(0xa3));
         gateway.stop(b.nonce);
         vm.warp(block.timestamp + 2 days);
-        _refusesQueued(b, abi.encodeWithSelector(GovernanceGateway.NotQueued.selector, b.nonce));
+        _refusesQueued(b, abi.encodeWithSelector(GatewayState.NotQueued.selector, b.nonce));
         vm.prank(address(0xa2));
-        vm.expectRevert(abi.encodeWithSelector(GovernanceGateway.NotHeld.selector, b.nonce));
+        vm.expectRevert(abi.encodeWithSelector(GatewayState.NotHeld.selector, b.nonce));
         gateway.stop(b.nonce);
         assertEq(vault.total(), 500e6, "stake");
     }
@@ -343,7 +329,7 @@ contract TermsTest is Network {
     /// @dev A delayed batch stays valid after a rotation, but the new signers can cancel it.
     function test_delayedBatchSurvivesRotation() public {
         Batch memory limit =
-            _batch(address(gateway), abi.encodeCall(gateway.setLimit, (address(0), 1 ether)));
+            _batch(address(gateway), abi.encodeCall(safeguards.setLimit, (address(0), 1 ether)));
         _holds(limit);
         _rotate(_equal(4, 50), 2);
         vm.warp(block.timestamp + 2 days);
@@ -354,9 +340,7 @@ contract TermsTest is Network {
         gateway.cancel(large.nonce, _certify(_digest(_hashCancel(3, large.nonce)), ALL));
         vm.warp(block.timestamp + 2 days);
         large.epoch = 3;
-        _refusesQueued(
-            large, abi.encodeWithSelector(GovernanceGateway.NotQueued.selector, large.nonce)
-        );
+        _refusesQueued(large, abi.encodeWithSelector(GatewayState.NotQueued.selector, large.nonce));
         assertEq(TO.balance, 0, "not paid");
     }
 
@@ -407,20 +391,20 @@ contract TermsTest is Network {
         _allow(address(diary), Diary.write.selector);
         Batch memory b = _emergency(diary, 4);
         _executes(b);
-        _refuses(b, abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 2));
+        _refuses(b, abi.encodeWithSelector(GatewayState.NonceNotNext.selector, 2));
         assertEq(gateway.nextNonce(), 2, "those before still wait");
         _executes(_pay(TO, 1));
         assertEq(gateway.nextNonce(), 3, "one of them");
         _executes(_pay(TO, 1));
         assertEq(gateway.nextNonce(), 5, "all are done");
-        _refuses(b, abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 5));
+        _refuses(b, abi.encodeWithSelector(GatewayState.NonceNotNext.selector, 5));
         assertEq(diary.written(4), 1, "once");
         _refuses(
             _emergency(diary, 5 + 1025),
-            abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 5)
+            abi.encodeWithSelector(GatewayState.NonceNotNext.selector, 5)
         );
         b = _pay(TO, 1);
         b.nonce = 6;
-        _refuses(b, abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 5));
+        _refuses(b, abi.encodeWithSelector(GatewayState.NonceNotNext.selector, 5));
     }
 }

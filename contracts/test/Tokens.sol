@@ -2,6 +2,7 @@
 pragma solidity ^0.8.28;
 
 import {ERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
+import {ERC721} from "@openzeppelin/contracts/token/ERC721/ERC721.sol";
 
 contract PlainToken is ERC20("Plain", "PLN") {
     constructor() {
@@ -79,5 +80,25 @@ contract HookToken is PlainToken {
 contract CoarseToken is PlainToken {
     function decimals() public pure override returns (uint8) {
         return 6;
+    }
+}
+
+/// @title A token whose balances can fall without a transfer, as after a negative rebase.
+contract SeizableToken is PlainToken {
+    function seize(address holder, uint256 amount) external {
+        _burn(holder, amount);
+    }
+}
+
+/// @title A token whose `transfer` succeeds but returns false.
+contract MisreportingToken is PlainToken {
+    function transfer(address to, uint256 amount) public override returns (bool) {
+        return !super.transfer(to, amount);
+    }
+}
+
+contract Deed is ERC721("Deed", "DEED") {
+    function give(address to, uint256 id) external {
+        _safeMint(to, id);
     }
 }

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
+import {ERC1967Proxy} from "@openzeppelin/contracts/proxy/ERC1967/ERC1967Proxy.sol";
 import {Initializable} from "@openzeppelin/contracts/proxy/utils/Initializable.sol";
 import {UUPSUpgradeable} from "@openzeppelin/contracts/proxy/utils/UUPSUpgradeable.sol";
-import {ERC1967Proxy} from "@openzeppelin/contracts/proxy/ERC1967/ERC1967Proxy.sol";
 import {Pausable} from "@openzeppelin/contracts/utils/Pausable.sol";
-import {Deployment} from "../src/Deployment.sol";
+import {GatewaySafeguards, Setup} from "../src/GatewaySafeguards.sol";
+import {GatewayState} from "../src/GatewayState.sol";
 import {Batch, GovernanceGateway} from "../src/GovernanceGateway.sol";
 import {QuorumVerifier} from "../src/QuorumVerifier.sol";
 import {SystemParameters} from "../src/SystemParameters.sol";
+import {Terms} from "../src/Terms.sol";
 import {Treasury} from "../src/Treasury.sol";
 import {Network} from "./Network.sol";
 import {assertEq, assertTrue, vm} from "./Vm.sol";
@@ -40,15 +42,27 @@ contract UpgradeTest is Network {
         return address(uint160(uint256(vm.load(proxy, SLOT))));
     }
 
+    function _setup() private view returns (Setup memory s) {
+        s.members = _packed();
+        s.epoch = 9;
+        s.treasury = payable(treasury);
+        s.vault = address(vault);
+        s.parameters = address(parameters);
+    }
+
+    /// @dev External, so that a test can expect it to revert.
+    function deploy(bytes memory members, uint64 epoch, Terms memory t) external {
+        _deploy(members, epoch, t, _binding());
+    }
+
     function test_deploymentLeavesNoPrivileges() public {
         assertTrue(treasury.gateway() == address(gateway), "treasury");
         assertTrue(vault.gateway() == address(gateway), "vault");
         assertTrue(parameters.gateway() == address(gateway), "parameters");
         assertTrue(address(vault.token()) == address(token), "token");
-        bytes memory members = _packed();
-        address payable to = payable(address(treasury));
+        Setup memory setup = _setup();
         vm.expectRevert(Initializable.InvalidInitialization.selector);
-        gateway.initialize(members, 9, to, address(vault), address(parameters), _terms());
+        safeguards.initialize(setup);
         vm.expectRevert(Initializable.InvalidInitialization.selector);
         parameters.initialize(address(this));
         vm.expectRevert(SystemParameters.OnlyGateway.selector);
@@ -61,10 +75,14 @@ contract UpgradeTest is Network {
 
     function test_implementationCannotBeInitialized() public {
         GovernanceGateway bare = GovernanceGateway(payable(_implementation(address(gateway))));
-        bytes memory members = _packed();
-        address payable to = payable(address(treasury));
+        Setup memory setup = _setup();
         vm.expectRevert(Initializable.InvalidInitialization.selector);
-        bare.initialize(members, 1, to, address(vault), address(parameters), _terms());
+        GatewaySafeguards(address(bare)).initialize(setup);
+        GatewaySafeguards helper = GatewaySafeguards(gateway.safeguards());
+        vm.expectRevert(Initializable.InvalidInitialization.selector);
+        helper.initialize(setup);
+        vm.expectRevert(GatewayState.OnlyGateway.selector);
+        helper.setTerms(_strictTerms());
         SystemParameters bareParameters = SystemParameters(_implementation(address(parameters)));
         vm.expectRevert(Initializable.InvalidInitialization.selector);
         bareParameters.initialize(address(this));
@@ -75,41 +93,37 @@ contract UpgradeTest is Network {
     function test_gatewayRefusesContractsOfAnotherGateway() public {
         address payable foreign = payable(new Treasury(address(this)));
         address code = _implementation(address(gateway));
-        bytes memory call = abi.encodeCall(
-            GovernanceGateway.initialize,
-            (_packed(), 1, foreign, address(vault), address(parameters), _terms())
-        );
-        vm.expectRevert(
-            abi.encodeWithSelector(GovernanceGateway.NotBoundToGateway.selector, foreign)
-        );
+        Setup memory setup = _setup();
+        setup.treasury = foreign;
+        bytes memory call = abi.encodeCall(GatewaySafeguards.initialize, (setup));
+        vm.expectRevert(abi.encodeWithSelector(GatewayState.NotBoundToGateway.selector, foreign));
         new ERC1967Proxy(code, call);
     }
 
     function test_deploymentRefusesBadMembers() public {
         bytes memory members = abi.encodePacked(_packed(), _packed());
         vm.expectRevert(abi.encodeWithSelector(QuorumVerifier.MemberRefused.selector, 4));
-        new Deployment(members, 1, token, _terms(), true);
+        this.deploy(members, 1, _terms());
         members = _packed();
         vm.expectRevert(abi.encodeWithSelector(QuorumVerifier.EpochNotAhead.selector, 0));
-        new Deployment(members, 0, token, _terms(), true);
+        this.deploy(members, 0, _terms());
     }
 
-    /// @dev EIP-3860, with the maximum number of signers.
-    function test_deploymentFitsATransaction() public pure {
-        uint256 size = type(Deployment).creationCode.length + 5 * 32 + 256 * 32;
-        assertTrue(size <= 49_152, "size of the creation code");
+    function test_unknownFunctionReverts() public {
+        (bool done,) = address(gateway).call(abi.encodeWithSignature("unknown()"));
+        assertTrue(!done, "the call reverts");
     }
 
     function test_outsiderUpgradesNothing() public {
         address next = address(new NextGateway());
-        vm.expectRevert(GovernanceGateway.OnlyGateway.selector);
+        vm.expectRevert(GatewayState.OnlyGateway.selector);
         gateway.upgradeToAndCall(next, "");
         next = address(new NextParameters());
         vm.expectRevert(SystemParameters.OnlyGateway.selector);
         parameters.upgradeToAndCall(next, "");
         // A single signer has no privileges either.
         vm.prank(vm.addr(set[0].key));
-        vm.expectRevert(GovernanceGateway.OnlyGateway.selector);
+        vm.expectRevert(GatewayState.OnlyGateway.selector);
         gateway.upgradeToAndCall(next, "");
     }
 
@@ -190,7 +204,7 @@ contract UpgradeTest is Network {
     }
 
     function rotate(bytes calldata members, bytes32 digest) external {
-        gateway.rotate(members, 2, _certify(digest, ALL), _keyProof(ALL));
+        safeguards.rotate(members, 2, _certify(digest, ALL), _keyProof(ALL));
     }
 
     /// @dev An invalid signer set is rejected even with a valid certificate.
