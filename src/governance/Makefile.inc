@@ -155,6 +155,9 @@ governance_tests = \
 	test_mainchain \
 	test_mainchain_anchors \
 	test_mainchain_cancel \
+	test_mainchain_claims \
+	test_mainchain_closing \
+	test_mainchain_safety \
 	test_mainchain_members \
 	test_mainchain_stake
 check_PROGRAMS += $(governance_tests)
@@ -277,6 +280,18 @@ test_mainchain_anchors_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_mainchain_cancel_SOURCES = tests/unit/governance/bridge/test_mainchain_cancel.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_cancel_LDADD = $(GOVERNANCE_TEST_LDADD)
+test_mainchain_claims_SOURCES = tests/unit/governance/bridge/test_mainchain_claims.c \
+	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
+test_mainchain_claims_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
+test_mainchain_claims_LDADD = $(GOVERNANCE_TEST_LDADD)
+test_mainchain_closing_SOURCES = tests/unit/governance/bridge/test_mainchain_closing.c \
+	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
+test_mainchain_closing_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
+test_mainchain_closing_LDADD = $(GOVERNANCE_TEST_LDADD)
+test_mainchain_safety_SOURCES = tests/unit/governance/bridge/test_mainchain_safety.c \
+	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
+test_mainchain_safety_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
+test_mainchain_safety_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_mainchain_members_SOURCES = tests/unit/governance/bridge/test_mainchain_members.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_members_LDADD = $(GOVERNANCE_TEST_LDADD)

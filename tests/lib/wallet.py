@@ -301,14 +301,17 @@ def action_transfer(chain, token, to, amount):
 
 
 def action_call(chain, target, value, data, gas, code_hash,
-                implementation=b""):
+                implementation=b"", require_true=False):
     call = Action(8, fixed(chain) + target + fixed(value, 32) + blob(data) +
                   fixed(gas) + code_hash, field_number(1, chain),
                   field_bytes(2, target), field_bytes(3, amount_bytes(value)),
                   field_bytes(4, data), field_number(5, gas),
-                  field_bytes(6, code_hash), field_bytes(7, implementation))
+                  field_bytes(6, code_hash), field_bytes(7, implementation),
+                  field_number(8, int(require_true)))
     if implementation:
         call.layout = bytes([136]) + call.layout[1:] + implementation
+    if require_true:
+        call.layout = bytes([call.layout[0] | 64]) + call.layout[1:]
     return call
 
 
@@ -324,6 +327,17 @@ def action_registrars(members, threshold):
 
 def action_appeal(act):
     return Action(11, fixed(act, 4), field_number(1, act))
+
+
+def action_reconcile(chain, correction):
+    zigzag = 2 * correction if correction >= 0 else -2 * correction - 1
+    return Action(12, fixed(chain) + fixed(correction % 2**64),
+                  field_number(1, chain), field_number(2, zigzag))
+
+
+def action_close_chain(chain, stake_to=b""):
+    return Action(13, fixed(chain) + (stake_to or bytes(20)),
+                  field_number(1, chain), field_bytes(2, stake_to))
 
 
 def keyed(domain, data):

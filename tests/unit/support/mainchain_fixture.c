@@ -341,3 +341,62 @@ void chain_turn(struct test_chain *c, uint64_t epoch)
 	chain_next_block(c, true, 10);
 	assert_int_equal(governance_main_chain(c->n.g)->epoch, epoch);
 }
+
+/* ---- The latest protocol version ---- */
+
+void chain_upgrade(struct test_chain *c)
+{
+	governance_set_protocol(c->n.g, PROTOCOL_VERSION);
+	governance_note_block(c->n.g, governance_running_epoch(c->n.g), 0);
+	gov_sleep(&c->n, 10);
+	c->blocks = c->restarts = true;
+	end_block(c);
+}
+
+enum err chain_execute(struct test_chain *c, struct action action)
+{
+	const struct action_list one = {&action, 1};
+	const struct execution x = {
+		.type = TYPE_CONSTITUTIONAL,
+		.height = c->n.height,
+		.time_ms = c->n.time_ms,
+	};
+	const enum err err = execute_actions(c->n.g, &x, &one, &c->n.text);
+
+	end_block(c);
+	return err;
+}
+
+enum err chain_withdraw(struct test_chain *c, uint32_t account, uint64_t amount)
+{
+	const struct payload p = {
+		.kind = PAYLOAD_WITHDRAW,
+		.withdraw = {.to = test_address(0x55), .amount = amount}};
+
+	return apply(c, account, &p, NULL);
+}
+
+void chain_certify(struct test_chain *c, enum chain_kind kind, uint64_t nonce)
+{
+	for (uint32_t i = 0; i < 3; i++)
+		assert_int_equal(chain_sign(c, i, CHAIN_MAIN, kind, nonce),
+				 ERR_OK);
+}
+
+void chain_agree(struct test_chain *c, const struct payload *report)
+{
+	for (uint32_t i = 0; i < 3; i++)
+		assert_int_equal(chain_report(c, i, report), ERR_OK);
+}
+
+void chain_propose_blocks(struct test_chain *c, uint32_t validators)
+{
+	for (uint32_t i = 0; i < validators; i++) {
+		governance_settle(c->n.g);
+		chain_restart(c);
+		governance_note_block(c->n.g, governance_running_epoch(c->n.g),
+				      i);
+		gov_sleep(&c->n, 10);
+	}
+	governance_settle(c->n.g);
+}

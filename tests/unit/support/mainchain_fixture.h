@@ -84,4 +84,20 @@ enum err chain_sign_turn(struct test_chain *c, uint32_t seat, uint64_t chain,
 /* The first three sign the main chain's rotation, and its epoch begins. */
 void chain_turn(struct test_chain *c, uint64_t epoch);
 
+/* ---- The latest protocol version ---- */
+
+/* Switch to that version. From then on, the state is reloaded from its records
+ * after every transaction. */
+void chain_upgrade(struct test_chain *c);
+/* Execute an action as if a constitutional proposal had decided it. */
+enum err chain_execute(struct test_chain *c, struct action action);
+enum err chain_withdraw(struct test_chain *c, uint32_t account,
+			uint64_t amount);
+/* The first three validators sign the message. */
+void chain_certify(struct test_chain *c, enum chain_kind kind, uint64_t nonce);
+/* The first three validators send the report. */
+void chain_agree(struct test_chain *c, const struct payload *report);
+/* The first validators propose one block each. */
+void chain_propose_blocks(struct test_chain *c, uint32_t validators);
+
 #endif
