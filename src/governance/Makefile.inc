@@ -158,6 +158,7 @@ governance_tests = \
 	test_mainchain_claims \
 	test_mainchain_closing \
 	test_mainchain_safety \
+	test_mainchain_walk \
 	test_mainchain_members \
 	test_mainchain_stake
 check_PROGRAMS += $(governance_tests)
@@ -292,6 +293,10 @@ test_mainchain_safety_SOURCES = tests/unit/governance/bridge/test_mainchain_safe
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_safety_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_mainchain_safety_LDADD = $(GOVERNANCE_TEST_LDADD)
+test_mainchain_walk_SOURCES = tests/unit/governance/bridge/test_mainchain_walk.c \
+	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
+test_mainchain_walk_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
+test_mainchain_walk_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_mainchain_members_SOURCES = tests/unit/governance/bridge/test_mainchain_members.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_members_LDADD = $(GOVERNANCE_TEST_LDADD)

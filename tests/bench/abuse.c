@@ -444,9 +444,11 @@ static void fund_all(struct day *d, uint32_t account)
 				    param(d, PARAM_ACCOUNT_MIN_STAKE)};
 	uint64_t left = SPARE_TOKENS * TOKEN / d->accounts / p.transfer.amount;
 
-	do
-		p.transfer.to = key_of(KEY_NEW, d->new_keys++);
-	while (send_tx(d, account, p) && --left > 0);
+	do {
+		do
+			p.transfer.to = key_of(KEY_NEW, d->new_keys++);
+		while (!public_key_is_usable(&p.transfer.to));
+	} while (send_tx(d, account, p) && --left > 0);
 }
 
 /* Create accounts: as registrars by invitation, and otherwise by transfer. */

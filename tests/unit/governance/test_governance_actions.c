@@ -270,10 +270,46 @@ static void one_thing_is_set_once(void **state)
 			    s[i].kind == ACTION_COUNCIL ||
 			    s[i].kind == ACTION_REGISTRARS ||
 			    s[i].kind == ACTION_UPGRADE ||
+			    s[i].kind == ACTION_RECONCILE ||
+			    s[i].kind == ACTION_CLOSE_CHAIN ||
 			    s[i].kind == ACTION_OVERRIDE;
 
 		assert_int_equal(actions_check_form(&list, NULL),
 				 sets ? ERR_MALFORMED : ERR_OK);
+	}
+}
+
+static void the_actions_of_version_9_have_a_fixed_layout(void **state)
+{
+	struct action s[ACTION_KINDS], room[LIMIT_ACTIONS];
+	struct action_list list = {&s[ACTION_RECONCILE - 1], 1}, back;
+	uint8_t raw[ACTION_BYTES_MAX];
+	struct writer w;
+
+	(void)state;
+	action_samples(s);
+	s[ACTION_RECONCILE - 1].reconcile = (struct action_reconcile){1, -2};
+	writer_init(&w, raw, sizeof(raw));
+	actions_write(&w, &list);
+	assert_int_equal(w.size, 18);
+	assert_memory_equal(
+		raw, "\1\x0c\0\0\0\0\0\0\0\1\xff\xff\xff\xff\xff\xff\xff\xfe",
+		18);
+	s[ACTION_RECONCILE - 1].reconcile.correction = -RECONCILE_MAX - 1;
+	assert_int_equal(actions_check_form(&list, NULL), ERR_TOO_LARGE);
+
+	list.list = &s[ACTION_CALL - 1];
+	s[ACTION_CALL - 1].call.require_true = true;
+	for (uint8_t proxy = 0; proxy < 2; proxy++) {
+		s[ACTION_CALL - 1].call.implementation.b[0] = proxy;
+		writer_init(&w, raw, sizeof(raw));
+		actions_write(&w, &list);
+		assert_int_equal(raw[1], proxy ? 200 : 72);
+		assert_true(
+			actions_read(&back, room, (struct bytes){raw, w.size}));
+		assert_true(room[0].call.require_true);
+		assert_int_equal(room[0].call.implementation.b[0], proxy);
+		assert_int_equal(actions_since(&back), PROTOCOL_TRUE_RESULTS);
 	}
 }
 
@@ -603,6 +639,7 @@ int main(void)
 		cmocka_unit_test(a_council_s_thresholds_fit_its_members),
 		cmocka_unit_test(what_needs_a_number_has_one),
 		cmocka_unit_test(one_thing_is_set_once),
+		cmocka_unit_test(the_actions_of_version_9_have_a_fixed_layout),
 		cmocka_unit_test(sixteen_actions_and_no_more),
 		cmocka_unit_test(what_is_written_is_read_again),
 		cmocka_unit_test(a_layout_is_read_whole_or_not_at_all),

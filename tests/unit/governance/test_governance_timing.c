@@ -221,6 +221,7 @@ static void an_upgrade_stays_while_its_set_waits_for_a_chain(void **state)
 	chain_next_block(&c, false, 10);
 	chain_weigh(&c, 0, 2);
 	chain_next_block(&c, false, 10);
+	chain_propose_blocks(&c, c.seats);
 	assert_int_equal(governance_validators_wait(c.n.g), WAIT_CHAIN);
 	assert_int_equal(governance_validators(c.n.g, 1)->protocol, now + 2);
 	assert_int_equal(upgrade(&c, now), ERR_UPGRADE);

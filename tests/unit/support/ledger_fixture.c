@@ -60,6 +60,10 @@ struct public_key account_key(uint32_t i)
 
 	hash_bytes(&h, "test/account", &i, sizeof(i));
 	memcpy(key.b, h.b, sizeof(key.b));
+	/* Tests create these accounts by a transfer, which needs a usable key.
+	 * Finding one for every account would be slow. */
+	while (i >= 100 && i < 210 && !public_key_is_usable(&key))
+		key.b[1]++;
 	return key;
 }
 
