@@ -204,6 +204,7 @@ static const struct cli_option CHAIN_UPGRADE_OPTIONS[] = {
 	{"payer", "KEY", false,
 	 "Funded EVM key that pays for the deployment (required)"},
 	OPTION_CHAIN,
+	OPTION_GATEWAY,
 	OPTION_RETRY,
 	OPTION_RECOVERY,
 	OPTION_SILENCE,

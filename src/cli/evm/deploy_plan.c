@@ -197,24 +197,39 @@ static enum err choose_holder(struct planning *p)
 static void add_call(json_t *calls, const struct evm_address *from,
 		     const struct evm_address *to, struct bytes data)
 {
-	json_t *call = json_object();
-
-	json_put(call, "from", json_data(from->b, EVM_ADDRESS_BYTES));
-	if (to)
-		json_put(call, "to", json_data(to->b, EVM_ADDRESS_BYTES));
-	json_put(call, "input", json_data(data.data, data.size));
-	json_push(calls, call);
+	json_push(calls, json_pack("{sososo}", "from",
+				   json_data(from->b, EVM_ADDRESS_BYTES), "to",
+				   json_data(to->b, EVM_ADDRESS_BYTES), "input",
+				   json_data(data.data, data.size)));
 }
 
-/* Add a creation by the payer, whose nonce is in d->nonce. */
-static void add_creation(struct planning *p, json_t *calls,
-			 struct deployment *d, struct evm_address *at,
-			 struct bytes code)
-{
-	const struct evm_address *payer = evm_key_address(p->spec->payer);
+/* Some EVM nodes cannot simulate a transaction that creates a contract. The
+ * simulation therefore puts this code at an unused address. It runs its call
+ * data as creation code, and passes on the reason of a failure:
+ *
+ *   calldatacopy(0, 0, calldatasize())
+ *   if create(0, 0, calldatasize()) { stop() }
+ *   returndatacopy(0, 0, returndatasize())
+ *   revert(0, returndatasize()) */
+#define FACTORY_CODE "0x365f5f37365f5ff06012573d5f5f3e3d5ffd5b00"
+static const struct evm_address FACTORY = {{0xfa, 0xc7, 0x02, 0x11}};
 
-	evm_created_address(at, payer, d->nonce++);
-	add_call(calls, payer, NULL, code);
+static json_t *factory_override(void)
+{
+	json_t *address = json_data(FACTORY.b, EVM_ADDRESS_BYTES);
+	json_t *overrides = json_pack("{s{ssss}}", json_string_value(address),
+				      "code", FACTORY_CODE, "nonce", "0x1");
+
+	json_decref(address);
+	return overrides;
+}
+
+/* Creations precede all other calls, so their number gives the nonce. */
+static void add_creation(struct planning *p, json_t *calls,
+			 struct evm_address *at, struct bytes code)
+{
+	evm_created_address(at, &FACTORY, 1 + json_array_size(calls));
+	add_call(calls, evm_key_address(p->spec->payer), &FACTORY, code);
 }
 
 static void add_deposit(struct planning *p, json_t *calls,
@@ -289,22 +304,23 @@ static enum err simulate(struct planning *p, uint64_t *gas)
 	enum err e;
 
 	if (evm_address_is_zero(&d.contracts.token))
-		add_creation(p, calls, &d, &d.contracts.token,
+		add_creation(p, calls, &d.contracts.token,
 			     deploy_token_code(&p->arena, p->spec));
 	if (evm_address_is_zero(&d.implementation))
-		add_creation(p, calls, &d, &d.implementation,
+		add_creation(p, calls, &d.implementation,
 			     chain_creation_code("GovernanceGateway"));
-	add_creation(p, calls, &d, &at,
+	add_creation(p, calls, &at,
 		     deploy_contracts_code(&p->arena, p->spec, &d));
 	deploy_derive(&d.contracts, &at);
 	creations = json_array_size(calls);
 	if (!evm_address_is_zero(&p->plan->holder))
 		add_deposit(p, calls, &d.contracts);
 	count = json_array_size(calls);
-	e = chain_client_ask_fresh(p->client, &blocks, "eth_simulateV1",
-				   json_pack("[{s[{so}]}s]", "blockStateCalls",
-					     "calls", calls, "latest"),
-				   p->text);
+	e = chain_client_ask_fresh(
+		p->client, &blocks, "eth_simulateV1",
+		json_pack("[{s[{soso}]}s]", "blockStateCalls", "stateOverrides",
+			  factory_override(), "calls", calls, "latest"),
+		p->text);
 	results = json_object_get(json_array_get(blocks, 0), "calls");
 	*gas = 0;
 	if (!e && json_array_size(results) == count) {

@@ -327,7 +327,8 @@ static bool are_chains_open(const json_t *answer)
 
 	json_array_foreach (answer, i, chain)
 		open += json_get_flag(chain, "open") &&
-			json_get_flag(chain, "reachable");
+			json_get_flag(chain, "reachable") &&
+			!json_get_number(chain, "unbacked");
 	return open > 0 && open == json_array_size(answer);
 }
 

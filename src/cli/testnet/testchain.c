@@ -25,6 +25,7 @@
 #define STATE_BYTES_MAX	 ((size_t)64 << 20)
 #define RETRY_S		 5u /* who tries things wants to see a failure soon */
 #define SEND_TIMEOUT_MS	 30000u
+#define FINAL_AFTER	 8u /* blocks: twice --slots-in-an-epoch */
 #define POLL_MS		 20u
 #define PORT_TRIES	 3
 #define MICRO		 UINT64_C(1000000)
@@ -325,6 +326,22 @@ static enum err settle(struct testchain *c, struct err_text *text)
 	return e ? e : testchain_start(c, text);
 }
 
+/* The network counts the vault's backing only once its block is finalised. */
+static enum err finalise(const struct testchain *c, struct err_text *text)
+{
+	struct chain_client *client;
+	json_t *result = NULL;
+	enum err e = chain_client_open(&client, c->end_point, c->id, text);
+
+	if (!e)
+		e = chain_client_ask(
+			client, &result, "anvil_mine",
+			json_pack("[o]", json_quantity(FINAL_AFTER)), text);
+	json_decref(result);
+	chain_client_close(&client);
+	return e;
+}
+
 enum err testchain_furnish(struct testchain *c,
 			   const struct testchain_spec *spec,
 			   struct err_text *text)
@@ -346,7 +363,9 @@ enum err testchain_furnish(struct testchain *c,
 	if (!e)
 		e = give_tokens(c, client, spec, text);
 	chain_client_close(&client);
-	return e ? e : settle(c, text);
+	if (!e)
+		e = settle(c, text);
+	return e || !spec->stake ? e : finalise(c, text);
 }
 
 /* ---- Remembered ---- */
