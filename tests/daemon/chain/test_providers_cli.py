@@ -99,7 +99,7 @@ def test_providers_cli_profiles(context):
         expect(f"depth of {name}", "finality_depth: 6" in config.read_text(),
                bool(depth))
         expect(f"paid with {name}", paid(chain, payers[name]),
-               (7 * times, 2 + 2 * times))
+               (7 * times, 3 + 2 * times))
     at_once(use, kinds)
 
 
@@ -129,7 +129,7 @@ def test_providers_cli_stale_estimate(context):
 def test_providers_cli_refused(context):
     """A deployment sends nothing if the chain has no finality, lacks Cancun or has too
     low a gas limit, or if the payer cannot afford a rollup's data fee. A dry run
-    includes that fee."""
+    makes the same checks, and includes that fee."""
     node, chain = start(context)
     payer = fund(node, chain, ["mine"])["mine"]
     config = pathlib.Path(context.folder, "mine.yaml")
@@ -152,6 +152,8 @@ def test_providers_cli_refused(context):
         refused(point, 1, "Cancun")
     with EndPoint(chain.url, l1_fee=COIN) as point:
         refused(point, 1, payer)
+        refused(point, 1, payer, "--dry-run")
+        chain.rpc("anvil_setBalance", payer, hex(10 ** 6 * COIN))
         plan = node.cli(*deploy("mine", point.url, config), "--dry-run",
                         expect=0).data
     expect("that the code's bytes count", int(plan["fee_wei"]) > 30000 * COIN,
@@ -262,7 +264,7 @@ def test_providers_cli_gaps(context):
         with EndPoint(chain.url, tip=GWEI) as point:
             cases[key](key, point)
         expect(f"paid by {key}", paid(chain, payers[key]),
-               (0 if key == "narrow" else 7, 2))
+               (0, 3) if key == "narrow" else (7, 2))
     at_once(run, cases)
 
 

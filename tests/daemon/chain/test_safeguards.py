@@ -12,6 +12,7 @@ from lib.clock import Clock
 from lib.decisions import (FRIEND, OTHER, PARAMS, call, decide, execution, open_chains,
                            propose, vote_for)
 from lib.evm import COIN, IMPLEMENTATION
+from lib.gateway_calls import typed_digest
 from lib.metrics import wait_for
 from lib.network import Failure, refuses, wait_until
 from lib.output import plain
@@ -130,7 +131,7 @@ def test_safeguards_emergencies_in_order(context):
 def test_safeguards_delay_large_payments(context):
     """The gateway delays payments above the limit and executes small payments. The
     council cancels one delayed payment and the validators another. A third is executed
-    after its delay, although the validator set has changed."""
+    after its delay, although the guards have approved a new validator set."""
     net, node, main = network(
         context, council=f"threshold=3 delayed=2 {','.join(COUNCIL)}")
     limit = ["--limit", "coin=10", "--limit", "stake=any"]
@@ -162,8 +163,12 @@ def test_safeguards_delay_large_payments(context):
         m["governance_proposals:queued"], m["governance_executions_due"]) == (1, 0))
     decide(net, [("constitutional", "Weight",
                   [f"validators add {node.node_id} 110"])])
-    wait_until("the gateway has turned", 60,
-               lambda: main.call(main.gateway, "epoch()(uint64)") == 2, 1)
+    wait_until("the gateway delays the rotation", 90,
+               lambda: "rotation_from_ms" in status(node), 1)
+    expect("certified and rotated after each guard's approval", [
+        (row["certified"], row["rotated"]) for row in (
+            node.cli("chain", "approve", "--from", f"{member}_evm", expect=0).data
+            for member in COUNCIL[:2])], [(True, False), (True, True)])
     for each in net.nodes:
         each.kill()
         each.start()
@@ -206,19 +211,11 @@ def steal(net, amount, stake=0):
 def forge_anchor(net, height):
     main, = net.chains
 
-    def hashed(kind, *words):
-        return main.cast("keccak", main.cast("keccak", kind) + "".join(
-            word[2:].rjust(64, "0") for word in words))
-    domain = hashed("EIP712Domain(string name,string version,uint256 chainId,"
-                    "address verifyingContract)",
-                    main.cast("keccak", "BCAI Governance"),
-                    main.cast("keccak", "1"), hex(main.id), main.gateway)
-    anchor = hashed("Anchor(uint64 epoch,uint64 height,bytes32 checkpoint,"
-                    "bytes32 stateRoot,bytes32 outcomeRoot)",
-                    "0x1", hex(height), *[ZEROS] * 3)
+    digest = typed_digest(
+        main, main.gateway, "Anchor(uint64 epoch,uint64 height,bytes32 checkpoint,"
+        "bytes32 stateRoot,bytes32 outcomeRoot)", "0x1", hex(height), *[ZEROS] * 3)
     main.send(main.gateway, "anchor(uint64,bytes32,bytes32,bytes32,(bytes,"
-              "uint256,bytes))", height, *[ZEROS] * 3, certificate(
-                  net, main.cast("keccak", f"0x1901{domain[2:]}{anchor[2:]}")))
+              "uint256,bytes))", height, *[ZEROS] * 3, certificate(net, digest))
 
 
 def test_safeguards_stolen_keys(context):
@@ -473,7 +470,9 @@ def test_safeguards_deployed(context):
             ("--limit", "coin=1e40", "invalid amount"),
             ("--limit", "gold=1", "is not coin"),
             ("--limit", "token=1", "--limit", f"{main.token}=2", "twice"),
-            ("--delay", "1h", "--guards", "none", "expires after"),
+            ("--retry", "1h", "expires after"),
+            ("--limit", "coin=1tokens", "such as 1.5coins"),
+            ("--delay", "1h", "--guards", FRIEND, "--recovery", FRIEND, "disjoint"),
             ("--limit", "coin=1", "--delay", "none", "no effect without"),
             ("--delay", "8d", "and 7d"),
             ("--retry", "60", "not a duration"),

@@ -50,7 +50,9 @@ def test_released_contracts_are_upgraded(context):
     before = inside(main)
     anchor = before.pop("anchor")
     decide(net, [("constitutional", "New code", made["actions"])])
-    expect("version", main.call(main.gateway, "version()(uint64)"), 2)
+    expect("version", main.call(main.gateway, "version()(uint64)"), 3)
+    expect("the network", main.call(main.gateway, "binding()(bytes32)"),
+           "0x" + node.status()["genesis_hash"])
     expect("terms", node.cli("chain", "policy", expect=0).data["terms"],
            made["terms"])
     now = inside(main)

@@ -3,6 +3,7 @@
 #include "cli/evm/chain_config.h"
 #include "cli/evm/contract_code.h"
 #include "cli/evm/chain_members.h"
+#include "cli/evm/limits_spec.h"
 
 #include "base/files.h"
 
@@ -244,6 +245,46 @@ static int make_folder(void **state)
 	return 0;
 }
 
+static void a_limit_with_a_unit_uses_the_decimals(void **state)
+{
+	static const struct {
+		const char *amount;
+		int decimals;
+		const char *base_units; /* NULL: rejected */
+	} CASES[] = {
+		{"2.5tokens", 6, "2500000"},
+		{"2.5 Tokens", 6, "2500000"},
+		{"1token", 18, "1000000000000000000"},
+		{"7tokens", 0, "7"},
+		{"10", 6, "10"},
+		{"10e18", 6, "10000000000000000000"},
+		{"10", DECIMALS_UNKNOWN, "10"},
+		{"10tokens", DECIMALS_UNKNOWN, NULL},
+		{"0.0000001tokens", 6, NULL},
+		{"1e3tokens", 6, NULL},
+		{"1,000tokens", 6, NULL},
+		{"10coins", 18, NULL},
+		{"tokens", 18, NULL},
+		{"6000000000000000tokens", 18, NULL},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		char digits[U256_TEXT_BYTES];
+		struct err_text text;
+		struct u256 most;
+		enum err e =
+			limits_parse_amount(&most, CASES[i].amount, "token",
+					    CASES[i].decimals, &text);
+
+		assert_int_equal(e, CASES[i].base_units ? ERR_OK : ERR_USAGE);
+		if (e)
+			continue;
+		u256_format(digits, &most);
+		assert_string_equal(digits, CASES[i].base_units);
+	}
+}
+
 static int remove_folder(void **state)
 {
 	(void)state;
@@ -260,6 +301,7 @@ int main(void)
 		cmocka_unit_test(what_was_added_is_known_again),
 		cmocka_unit_test(members_stand_in_order_and_once),
 		cmocka_unit_test(code_is_known_whatever_was_put_into_it),
+		cmocka_unit_test(a_limit_with_a_unit_uses_the_decimals),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

@@ -1,0 +1,332 @@
+"""The commands that deploy safeguards and operate them: for guards, the recovery set
+and the other operators. Skipped without anvil."""
+
+import json
+import pathlib
+
+import pytest
+
+from lib.assertions import expect, expect_in
+from lib.basics import Skip
+from lib.decisions import FRIEND, OTHER, PARAMS, open_chains, propose
+from lib.endpoint import EndPoint
+from lib.evm import COIN, IMPLEMENTATION, find_program
+from lib.gateway_calls import later, run_actions, send_as, struct_hash, typed_digest
+from lib.network import refuses
+from lib.output import plain
+from lib.payments import EXECUTE
+
+pytestmark = pytest.mark.idle
+
+DAY_S = 86400
+USAGE, CHECK_FAILED = 3, 6
+ZERO, ZEROS = "0x" + "00" * 20, "0x" + "00" * 32
+SUCCESSOR = "ab" * 32
+BATCH = "(uint64,uint64,uint64,bool,(address,uint256,bytes,uint64,bytes32)[])"
+CERTIFICATE = "(bytes,uint256,bytes)"
+SAFEGUARDS = ["--guards", "threshold=2 guard1,guard2", "--recovery", "notary",
+              "--notice", "7d", "--limit", "stake=5tokens", "--limit", "coin=1.5coins"]
+PRICED = ["--fee-cap-gwei", "50"]
+
+
+class World:
+    """A network of one validator, and funded keys on a chain that mines immediately."""
+
+    def __init__(self, context, *params):
+        self.folder = pathlib.Path(context.folder)
+        self.net = context.network(chains=1, validators=1, params=[*PARAMS, *params])
+        open_chains(self.net)
+        self.node, self.chain = self.net.nodes[0], self.net.chains[0]
+        self.chain.rpc("evm_setAutomine", True)
+        self.address = {}
+        for name in ("deployer", "guard1", "guard2", "notary", "signer", "next"):
+            self.address[name] = self.net.cli("key", "new", name, "--evm",
+                                              expect=0).data["address"]
+            self.chain.rpc("anvil_setBalance", self.address[name], hex(COIN))
+
+    def deploy_words(self, *words, url=None):
+        return ["chain", "deploy", "--endpoint", url or self.chain.url, "--payer", "deployer",
+                "--config", str(self.folder / "new.yaml"), "--members",
+                self.members("signer"), *words]
+
+    def members(self, name):
+        path = self.folder / f"{name}.csv"
+        path.write_text(f"{self.address[name]},100\n")
+        return str(path)
+
+    def packed(self, name):
+        return f"{self.address[name].lower()}{100:024x}"
+
+    def certificate(self, name, digest):
+        signature = self.chain.sign(self.chain.secret(name)[2:], bytes.fromhex(digest[2:]))
+        return f"({self.packed(name)},1,0x{signature.hex()})"
+
+    def create(self, code):
+        return self.chain.send("--create", code)["contractAddress"]
+
+
+class Gateway:
+    """A second gateway with safeguards, whose only signer is the test's key `signer`."""
+
+    def __init__(self, context):
+        self.world = World(context)
+        self.chain, self.net = self.world.chain, self.world.net
+        self.at = self.world.node.cli(*self.world.deploy_words(
+            "--token", self.chain.token, *SAFEGUARDS), expect=0).data["contracts"]["gateway"]
+        self.options = ["--gateway", self.at, "--endpoint", self.chain.url,
+                        "--chain", str(self.chain.id)]
+
+    def words(self, *words):
+        return ["chain", *words, *self.options]
+
+    def run(self, *words):
+        return self.net.cli(*self.words(*words), expect=0).data
+
+    def vote(self, command, *words):
+        return [self.run(command, *words, "--from", guard, *PRICED)
+                for guard in ("guard1", "guard2")]
+
+    def signers(self):
+        return self.chain.call(self.at, "membersHash()(bytes32)")
+
+
+def test_guards_freeze_and_recover(context):
+    """Two guards freeze the gateway and lift the freeze, a wallet gets the transaction
+    instead of a claim of success, and during a freeze the recovery set replaces the
+    signers and the guards unless the guards oppose it."""
+    g = Gateway(context)
+    world = g.world
+    recover = ["recover", "--members", world.members("next"), "--epoch", "1",
+               "--guards", FRIEND, "--from"]
+    refuses(g.net.cli, [
+        (g.words("freeze", "--from", "notary"), USAGE, "not a gateway guard"),
+        (g.words("unfreeze", "--from", "guard1"), USAGE, "is not frozen"),
+        (g.words("oppose", "--from", "guard1"), USAGE, "no recovery or handover"),
+        (g.words(*recover, "notary"), USAGE, "only while the gateway is frozen")])
+    expect("frozen after each vote", [r["frozen"] for r in g.vote("freeze")], [False, True])
+    expect("frozen after each vote", [r["frozen"] for r in g.vote("unfreeze")], [True, False])
+
+    g.run("freeze", "--from", "guard1")
+    wallet = g.run("freeze", "--from", world.address["guard2"])
+    expect("a wallet's vote", (wallet["tx"], wallet["frozen"]), (None, False))
+    send_as(g.chain, world.address["guard2"], g.at, wallet["data"])
+    expect_in("FROZEN", plain(g.net, *g.words("policy")))
+
+    expect("state", g.run(*recover, "notary")["state"], "notice")
+    expect("the guards that the policy shows as nominated", [
+        a.lower() for a in g.run("policy")["nomination"]["guards"]["members"]], [FRIEND])
+    expect("pending after each vote",
+           [r["takeover_pending"] for r in g.vote("oppose")], [True, False])
+    expect("state", g.run(*recover, "notary")["state"], "notice")
+    later(g.chain, 7 * DAY_S)
+    expect("state", g.run(*recover, "faucet")["state"], "recovered")
+    policy = g.run("policy")
+    expect("guards and freeze", ([a.lower() for a in policy["terms"]["guards"]["members"]],
+                                 "frozen_since_ms" in policy), ([FRIEND], False))
+    expect("signers", g.signers(), g.chain.cast("keccak", world.packed("next")))
+
+
+def test_guards_approve_replace_and_hand_over(context):
+    """Guards approve a rotation that no node confirms only with --yes. Guards who stop
+    their own replacement are overruled by the recovery set. A handover completes only
+    after its notice, and so does a recovery for a successor."""
+    g = Gateway(context)
+    world, chain = g.world, g.chain
+    approve = ["approve", "--members", world.members("next")]
+    refuses(g.net.cli, [(g.words(*approve, "--from", "guard1"), 6, "no pending rotation")])
+    rotation = ("Rotate(uint64 epoch,bytes32 members,uint64 nextEpoch)", "0x1",
+                chain.cast("keccak", world.packed("next")), "0x2")
+    digest = typed_digest(chain, g.at, *rotation)
+    chain.send(g.at, f"rotate(bytes,uint64,{CERTIFICATE},(uint256,address,bytes32,"
+               f"{CERTIFICATE}))", world.packed("next"), 2, world.certificate("signer", digest),
+               f"({chain.id},{g.at},{struct_hash(chain, *rotation)},"
+               f"{world.certificate('next', digest)})")
+    refuses(g.net.cli, [(g.words(*approve, "--from", "guard1"), USAGE, "no node confirms")])
+    expect("certified and rotated", [(r["certified"], r["rotated"]) for r in g.vote(
+        *approve, "--yes")], [(False, False), (False, True)])
+
+    action, = g.run("guards", FRIEND)["actions"]
+    batch = f"(2,0,{2 ** 40},false,[({g.at},0,{action.split()[3]},500000,{ZEROS})])"
+    chain.send(g.at, EXECUTE, batch, world.certificate("next", chain.call(
+        g.at, f"batchDigest({BATCH})(bytes32)", batch)))
+    g.vote("stop", "0")
+    expect("state", g.run("guards", FRIEND)["state"], "requested")
+    expect("state", g.run("guards", FRIEND, "--from", "notary")["state"], "notice")
+    refuses(g.net.cli, [(g.words("guards", FRIEND, "--from", "faucet"), 1, "ends at")])
+    later(chain, 7 * DAY_S)
+    expect("state", g.run("guards", FRIEND, "--from", "faucet", *PRICED)["state"], "replaced")
+
+    successor = ["--members", world.members("signer"), "--epoch", "4", "--first-nonce", "9"]
+    handover = ["handover", SUCCESSOR, *successor]
+    run_actions(chain, g.run(*handover)["actions"])
+    refuses(g.net.cli, [(g.words(*handover, "--from", "faucet"), 1, "ends at")])
+    later(chain, 7 * DAY_S)
+    expect("state", g.run(*handover, "--from", "faucet", *PRICED)["state"], "handed_over")
+    expect("nonce", chain.call(g.at, "nextNonce()(uint64)"), 9)
+
+    later(chain, 180 * DAY_S)
+    recover = ["recover", "--successor", "cd" * 32, *successor, "--from", "notary"]
+    expect("state", g.run(*recover)["state"], "notice")
+    later(chain, 7 * DAY_S)
+    expect("state", g.run(*recover)["state"], "recovered")
+    expect("network", chain.call(g.at, "binding()(bytes32)"), "0x" + "cd" * 32)
+
+
+def returning(word):
+    """Code that returns this number for every call."""
+    return f"0x7f{word:064x}5f5260205ff3"
+
+
+def create_safe(world):
+    """A Safe 1.4.1 with one owner, from the bytecode that Safe publishes."""
+    packages = pathlib.Path(find_program("anvil")).parent.parent
+    artefacts = packages / "node_modules/@safe-global/safe-contracts/build/artifacts/contracts"
+    if not artefacts.exists():
+        raise Skip("the Safe contracts are not beside anvil: contracts/packages installs them")
+
+    def code(name):
+        return json.loads((artefacts / name).read_text())["bytecode"]
+    singleton = world.create(code("SafeL2.sol/SafeL2.json"))
+    safe = world.create(code("proxies/SafeProxy.sol/SafeProxy.json") + singleton[2:].zfill(64))
+    world.chain.send(safe, "setup(address[],uint256,address,bytes,address,address,uint256,"
+                     "address)", f"[{OTHER}]", 1, ZERO, "0x", ZERO, ZERO, 0, ZERO)
+    return safe
+
+
+def test_guards_deployment_checks(context):
+    """A dry run and a real run both refuse missing or overlapping safeguards and tokens
+    that the vault cannot take, before anything is sent. The deployed gateway has the
+    limits and the Safe, and `chain adopt` accepts only a genuine gateway of this network."""
+    world = World(context)
+    node, chain, words = world.node, world.chain, world.deploy_words
+    six, inert = "0x" + "66" * 20, "0x" + "18" * 20
+    chain.rpc("anvil_setCode", six, returning(6))
+    # This token reports 18 decimals and a balance, but never transfers anything.
+    chain.rpc("anvil_setCode", inert, "0x60125f3560e01c63313ce56714601a57680600000000000000005b"
+              "5f5260205ff3")
+    cases = [
+        (["--token", FRIEND], 1, "no ERC-20 token"),
+        (["--token", six], 1, "has 6 decimals"),
+        (["--token", inert], 1, "a trial deposit of token"),
+        (["--token", chain.token, "--token-holder", FRIEND], USAGE, "must own"),
+        (["--safe", chain.token], USAGE, "there is no Safe"),
+        (["--limit", "coin=1coin"], USAGE, "--limit stake=AMOUNT is required"),
+        (["--limit", "stake=5000"], USAGE, "append the unit"),
+        (["--limit", "stake=0", "--limit", f"{six}=1000e18"], USAGE, "append the unit"),
+        (["--limit", "stake=0", "--delay", "none"], USAGE, "no effect without"),
+        (["--limit", "stake=0", "--guards", "guard1", "--recovery", "guard1"], USAGE, "must be disjoint"),
+        (["--recovery", "signer"], USAGE, "a validator's chain key")]
+    refuses(node.cli, [(words(*more, *dry), code, says) for more, code, says in cases
+                       for dry in ([], ["--dry-run"])])
+    with EndPoint(chain.url) as arbitrum:
+        arbitrum.own_eth_chainId = lambda _params, _head: hex(42161)
+        real = words("--dry-run", url=arbitrum.url)
+        refuses(node.cli, [(real, USAGE, "no delay, no guards, no recovery set"),
+                           ([*real, *SAFEGUARDS, "--delay", "1d"], USAGE, "too short")])
+        node.cli(*real, "--no-safeguards", expect=0)
+    expect_in("capacity", node.cli(*words("--supply", str(10 ** 12), "--dry-run"),
+                                   expect=0).data["warnings"][0])
+    expect("transactions", int(chain.cast("nonce", world.address["deployer"])), 0)
+
+    safe = create_safe(world)
+    made = node.cli(*words(*SAFEGUARDS, "--token", chain.token, "--safe", safe, "--delay", "3d",
+                           "--limit", f"{six}=2.5tokens"), expect=0).data
+    contracts = made["contracts"]
+    expect("trial and module", ("trial_deposit_from" in made, made["module_enabled"]),
+           (True, False))
+    expect("limits", [chain.call(contracts["gateway"], "limits(address)(uint112)", asset)
+                      for asset in (ZERO, contracts["vault"], six)],
+           [15 * COIN // 10, 5 * COIN, 2500000])
+    expect("Safe", chain.call(contracts["treasury"], "safe()(address)").lower(), safe)
+    expect_in(": 2.5 tokens a day", plain(world.net, "chain", "policy", "--gateway",
+                                          contracts["gateway"], "--endpoint", chain.url))
+
+    config = world.folder / "other.yaml"
+    adopt = ["chain", "adopt", "--endpoint", chain.url, "--config", str(config),
+             "--finality-depth", "3", "--gateway"]
+    refuses(node.cli, [([*adopt, contracts["gateway"]], CHECK_FAILED, "uses another gateway"),
+                       ([*adopt, chain.token], CHECK_FAILED, "code of a known release")])
+
+    def without_node(network=made["network"], signer="signer"):
+        return [*adopt, contracts["gateway"], "--data-dir", str(world.folder),
+                "--genesis-hash", network, "--members", world.members(signer)]
+    ours = without_node()
+    refuses(world.net.cli, [
+        (without_node(network=SUCCESSOR), CHECK_FAILED, "belongs to the network"),
+        (without_node(signer="next"), CHECK_FAILED, "signers or their weights")])
+    expect("written", config.exists(), False)
+    adopted = world.net.cli(*ours, expect=0).data
+    for field in ("contracts", "start_block", "terms", "safe"):
+        expect(field, adopted[field], made[field])
+    expect_in(contracts["vault"], config.read_text())
+    code = "0x" + chain.rpc("eth_getStorageAt", contracts["gateway"], IMPLEMENTATION,
+                            "latest")[-40:]
+    chain.rpc("anvil_setCode", chain.call(code, "safeguards()(address)"), "0x00")
+    refuses(world.net.cli, [(ours, CHECK_FAILED, "code of a known release")])
+
+
+def findings(node):
+    """The names of the doctor's failures, and of its warnings."""
+    rows = node.cli("chain", "doctor").data
+    return ({row["name"] for row in rows if not row["ok"]},
+            {row["name"] for row in rows if row.get("warning")})
+
+
+def test_guards_policy_doctor_and_deposits(context):
+    """Two policy proposals that were prepared together both take effect. The doctor warns
+    until safeguards exist. It fails, and deposits are refused, for a freeze and for a vault
+    that lacks tokens."""
+    world = World(context)
+    node, chain = world.node, world.chain
+    expect("findings", findings(node), (set(), {"terms"}))
+    proposals = [node.cli("chain", "policy", *words, expect=0).data["actions"] for words in (
+        ["--recovery", "notary"],
+        ["--limit", "stake=2.5 tokens", "--delay", "1h", "--guards", "guard1"])]
+    for actions in proposals:
+        run_actions(chain, actions)
+    expect("findings", findings(node), (set(), set()))
+
+    deposit = ["stake", "deposit", "jack_newcomer", "5", "--from", "faucet"]
+    refuses(node.cli, [([*deposit[:2], FRIEND[2:].zfill(64), *deposit[3:]], USAGE,
+                        "not a valid Ed25519")])
+    node.cli("chain", "freeze", "--from", "guard1", expect=0)
+    refuses(node.cli, [(deposit, 1, "nothing was deposited")])
+    expect("freeze fails", "freeze" in findings(node)[0], True)
+    node.cli("chain", "unfreeze", "--from", "guard1", expect=0)
+
+    chain.rpc("anvil_setStorageAt", chain.token, chain.cast("index", "address", chain.vault, 0),
+              ZEROS)
+    chain.rpc("anvil_setCode", node.rpc("chain.status")[0]["payer"]["address"],
+              "0xef0100" + FRIEND[2:])
+    refuses(node.cli, [(deposit, 1, "nothing was deposited")])
+    expect("failures", {"vault tokens", "payer"} - findings(node)[0], set())
+
+
+def test_guards_upgrade_from_version_2(context):
+    """On a gateway of version 2, a second policy proposal is refused while the first is
+    open, and a freeze names the upgrade. The upgrade binds the gateway to the network."""
+    world = World(context, "protocol=8")
+    node, chain = world.node, world.chain
+    released = json.loads(pathlib.Path(
+        context.source, "contracts/released/80ceb8d.json").read_text())
+    arguments = chain.cast(
+        "abi-encode", "f(bytes,uint64,address,(uint32,uint32,uint32,uint32,address[],uint8,"
+        "address[],uint8),bool)", world.packed("signer"), 1, chain.token,
+        "(5,0,0,0,[],0,[],0)", "true")
+    old = chain.call(world.create(released["Deployment"]["creation"] + arguments[2:]),
+                     "gateway()(address)")
+    at = ["--gateway", old, "--endpoint", chain.url]
+    second = node.cli("chain", "policy", *at, "--retry", "7s", expect=0).data["actions"]
+    propose(world.net, [("constitutional", "First", node.cli(
+        "chain", "policy", *at, "--retry", "6s", expect=0).data["actions"])])
+    refuses(node.cli, [
+        (["chain", "policy", *at, "--retry", "7s"], USAGE, "would undo"),
+        (["proposal", "submit", "--as", "henry_dao", "--type", "constitutional", "--title",
+          "Second", "--action", *second], USAGE, "would undo"),
+        (["chain", "freeze", *at, "--from", "guard1"], 1, "chain upgrade")])
+    upgrade = ["chain", "upgrade", *at, "--payer", "deployer"]
+    run_actions(chain, node.cli(*upgrade, expect=0).data["actions"])
+    expect("version and network", (chain.call(old, "version()(uint64)"),
+                                   chain.call(old, "binding()(bytes32)")),
+           (3, "0x" + node.status()["genesis_hash"]))
+    expect("actions that remain", node.cli(*upgrade, expect=0).data["actions"], [])
