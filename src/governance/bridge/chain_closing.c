@@ -121,6 +121,8 @@ static void close_now(struct governance *g, struct chain_entry *c)
 	};
 
 	rotations_close(g, c);
+	chain_batches_turn(
+		g, c); /* Nothing is signed again for these contracts. */
 	c->s.open = false;
 	c->s.closed = true;
 	memset(&c->said, 0, sizeof(c->said));

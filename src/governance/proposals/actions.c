@@ -109,6 +109,17 @@ bool action_call_moves_assets(const struct action_call *call)
 		("safeBatchTransferFrom(address,address,uint256[],uint256[],"
 		 "bytes)"),
 		"setApprovalForAll(address,bool)",
+		"increaseApproval(address,uint256)",
+		"burn(uint256)",
+		"send(address,uint256,bytes)",
+		"authorizeOperator(address)",
+		"transferAndCall(address,uint256)",
+		"transferAndCall(address,uint256,bytes)",
+		"approveAndCall(address,uint256)",
+		"approveAndCall(address,uint256,bytes)",
+		"withdraw(uint256,address,address)",
+		"redeem(uint256,address,address)",
+		"approve(address,address,uint160,uint48)",
 	};
 
 	if (call->data.size < 4)

@@ -534,6 +534,27 @@ static void a_taken_nonce_is_reported_with_nothing_else(void **state)
 	assert_int_equal(decode(&tx, loose(&body)), ERR_MALFORMED);
 }
 
+static void a_loss_is_reported_with_only_its_number(void **state)
+{
+	Bcai__Tx__ChainReport report = BCAI__TX__CHAIN_REPORT__INIT;
+	Bcai__Tx__TxBody body = BCAI__TX__TX_BODY__INIT;
+	struct tx tx;
+
+	(void)state;
+	body.payload_case = BCAI__TX__TX_BODY__PAYLOAD_CHAIN_REPORT;
+	body.chain_report = &report;
+	report.chain = 1;
+	report.kind = SEEN_LOST;
+	report.number = 7;
+	assert_int_equal(decode(&tx, loose(&body)), ERR_OK);
+	assert_int_equal(payload_since(&tx.payload), PROTOCOL_LOST_DEPOSITS);
+	report.amount = 1;
+	assert_int_equal(decode(&tx, loose(&body)), ERR_MALFORMED);
+	report.amount = 0;
+	report.block = 1;
+	assert_int_equal(decode(&tx, loose(&body)), ERR_MALFORMED);
+}
+
 static enum err decode_many(size_t actions, size_t members)
 {
 	Bcai__Tx__TxBody body = BCAI__TX__TX_BODY__INIT;
@@ -641,6 +662,7 @@ int main(void)
 		cmocka_unit_test(an_action_has_one_encoding),
 		cmocka_unit_test(no_earlier_block_holds_an_implementation),
 		cmocka_unit_test(a_taken_nonce_is_reported_with_nothing_else),
+		cmocka_unit_test(a_loss_is_reported_with_only_its_number),
 		cmocka_unit_test(lists_within_actions_are_bounded),
 		cmocka_unit_test(a_full_arena_stops_actions_too),
 	};

@@ -86,6 +86,7 @@ static struct payload one_of(enum payload_kind kind)
 		break;
 	case PAYLOAD_CHAIN_WORD:
 		memset(&p.chain_word, 0x56, sizeof(p.chain_word));
+		p.chain_word.salted = true;
 		break;
 	case PAYLOAD_CHAIN_SIGN:
 		memset(&p.chain_sign, 0x57, sizeof(p.chain_sign));
@@ -245,6 +246,11 @@ static void assert_payload(const struct payload *a, const struct payload *b)
 		assert_memory_equal(&a->chain_word.contracts,
 				    &b->chain_word.contracts,
 				    sizeof(a->chain_word.contracts));
+		assert_true(a->chain_word.salted == b->chain_word.salted);
+		assert_true(a->chain_word.first_sequence ==
+			    b->chain_word.first_sequence);
+		assert_true(a->chain_word.first_total ==
+			    b->chain_word.first_total);
 		break;
 	case PAYLOAD_CHAIN_SIGN:
 		assert_true(a->chain_sign.chain == b->chain_sign.chain);
