@@ -26,6 +26,10 @@ static enum err check_sign(const struct payload_chain_sign *s,
 			       "chain signature: the EVM chain ID is missing, "
 			       "or kind %u is unknown",
 			       s->kind);
+	if (s->lost && s->kind != CHAIN_CANCEL)
+		return err_set(text, ERR_MALFORMED,
+			       "chain signature: only a cancellation can mark "
+			       "a chain batch as lost");
 	return ERR_OK;
 }
 
@@ -88,6 +92,7 @@ static bool take_sign(struct payload_chain_sign *out,
 	out->chain = pb->chain;
 	out->kind = pb->kind;
 	out->number = pb->number;
+	out->lost = pb->lost;
 	return data_take(out->digest.b, HASH_BYTES, pb->digest) &&
 	       data_take(out->signature.b, EVM_SIGNATURE_BYTES, pb->signature);
 }
@@ -174,6 +179,7 @@ static void give_sign(Bcai__Tx__ChainSign *pb,
 	pb->chain = s->chain;
 	pb->kind = s->kind;
 	pb->number = s->number;
+	pb->lost = s->lost;
 	pb->digest = data_lend(s->digest.b, HASH_BYTES);
 	pb->signature = data_lend(s->signature.b, EVM_SIGNATURE_BYTES);
 }

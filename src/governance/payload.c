@@ -97,6 +97,8 @@ uint32_t payload_since(const struct payload *p)
 		require(&since, PROTOCOL_GATEWAY_ROTATION);
 	if (reports_foreign_batch(p))
 		require(&since, PROTOCOL_FOREIGN_BATCHES);
+	if (p->kind == PAYLOAD_CHAIN_SIGN && p->chain_sign.lost)
+		require(&since, PROTOCOL_LOST_BATCHES);
 	if (attests_binding(p))
 		require(&since, PROTOCOL_BOUND_GATEWAYS);
 	if (p->kind == PAYLOAD_CHAIN_REPORT &&

@@ -207,6 +207,7 @@ struct payload_chain_sign {
 	uint64_t number; /* nonce, height of an anchor, epoch of a gateway */
 	struct hash digest;
 	struct evm_signature signature;
+	bool lost; /* of a cancellation; see governance_batch_has_expired */
 };
 
 struct payload_chain_report {

@@ -596,11 +596,11 @@ static bool is_only_cancelled(const struct chain_batch *b)
 	       b->settled.outcome == CHAIN_LOST;
 }
 
-/* Whether a settled chain batch ran, but could not run again on a chain that
- * has lost it. */
-static bool has_expired(const struct governance *g, const struct chain_batch *b)
+bool governance_batch_has_expired(const struct governance *g,
+				  const struct chain_batch *b)
 {
-	return !is_only_cancelled(b) && g->advance.time_ms >= cancel_ms(b) &&
+	return chain_outcome_is_reported(b->settled.outcome) &&
+	       !is_only_cancelled(b) && g->advance.time_ms >= cancel_ms(b) &&
 	       rule_applies(g, PROTOCOL_LOST_BATCHES);
 }
 
@@ -608,8 +608,9 @@ static bool has_expired(const struct governance *g, const struct chain_batch *b)
 enum chain_kind governance_batch_resend_kind(const struct governance *g,
 					     const struct chain_batch *b)
 {
-	return is_only_cancelled(b) || has_expired(g, b) ? CHAIN_CANCEL
-							 : CHAIN_BATCH;
+	return is_only_cancelled(b) || governance_batch_has_expired(g, b)
+		       ? CHAIN_CANCEL
+		       : CHAIN_BATCH;
 }
 
 bool chain_batch_again(const struct governance *g,
@@ -625,7 +626,7 @@ bool chain_batch_again(const struct governance *g,
 	    b->b.settled.outcome == CHAIN_ABANDONED ||
 	    b->b.nonce < c->first_nonce ||
 	    (kind == CHAIN_CANCEL) != cancelled ||
-	    (b->b.epoch == epoch && !has_expired(g, &b->b) &&
+	    (b->b.epoch == epoch && !governance_batch_has_expired(g, &b->b) &&
 	     (cancelled ? b->b.cancel_certified : b->b.certified)))
 		return false;
 	find_digests(g, b, epoch, &batch, &cancel);
@@ -653,7 +654,7 @@ void chain_batch_renew(struct governance *g, struct chain_batch_entry *b,
 		return;
 	/* One validator's signature must not erase that it was certified. */
 	if (b->b.epoch == governance_chain(g, b->b.chain)->epoch &&
-	    has_expired(g, &b->b)) {
+	    governance_batch_has_expired(g, &b->b)) {
 		const struct hash digest = b->b.cancel.digest;
 
 		b->b.cancel_certified = false;
@@ -915,7 +916,7 @@ void chain_batch_signed(struct governance *g, struct chain_batch_entry *b,
 		if (*certified)
 			signatures_drop(s);
 		changed(g, b, 0);
-		if (*certified && has_expired(g, &b->b))
+		if (*certified && governance_batch_has_expired(g, &b->b))
 			mark_lost(g, b);
 		return;
 	}

@@ -87,7 +87,11 @@ static enum err find_batch(const struct governance *g, struct subject *out,
 	out->digest = out->signatures->digest;
 	out->again =
 		chain_batch_again(g, b, (enum chain_kind)s->kind, &out->digest);
-	if (out->again) {
+	/* An ordinary cancellation may have been in transit while the chain
+	 * batch was settled. It is no evidence that the chain has lost
+	 * anything. */
+	if (out->again &&
+	    (s->lost || !governance_batch_has_expired(g, &b->b))) {
 		out->settled = false;
 		out->closed = NULL;
 	}

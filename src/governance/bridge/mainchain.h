@@ -255,10 +255,14 @@ const struct chain_batch *governance_batch_of(const struct governance *g,
 bool governance_batch_again(const struct governance *g, uint64_t chain,
 			    uint64_t nonce, enum chain_kind *kind,
 			    struct hash *digest);
+/* Whether a settled chain batch ran, but could not run again on a chain that
+ * has lost it. The state then accepts only signatures of its cancellation that
+ * have `lost` set, and a quorum of them changes the outcome to CHAIN_LOST.
+ * Always false before PROTOCOL_LOST_BATCHES. */
+bool governance_batch_has_expired(const struct governance *g,
+				  const struct chain_batch *b);
 /* The message that fills the nonce of a settled chain batch on a chain that has
- * lost it. From PROTOCOL_LOST_BATCHES on, this is always the cancellation once
- * the deadline has passed by 15 minutes. A quorum of such signatures changes
- * the outcome to CHAIN_LOST. */
+ * lost it. */
 enum chain_kind governance_batch_resend_kind(const struct governance *g,
 					     const struct chain_batch *b);
 /* Is that its digest, under the gateway's current epoch or any earlier one?

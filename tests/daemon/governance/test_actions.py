@@ -98,6 +98,10 @@ def test_actions_second_implementation(context):
         (2, f"call 1 {ADDRESS} 0x gas=9 code={HASH} implementation={ADDRESS}",
          wallet.action_call(1, address, 0, b"", 9, hash_, address)),
         (4, "override 300", wallet.action_override(300)),
+        (4, "reconcile 1 -2.5", wallet.action_reconcile(1, -2500000)),
+        (4, "close-chain 1", wallet.action_close_chain(1)),
+        (4, f"close-chain 1 stake-to={ADDRESS}",
+         wallet.action_close_chain(1, address)),
     ]
     names = ["standard", "technical", "emergency", "constitutional",
              "treasury", "parameter", "crosschain"]

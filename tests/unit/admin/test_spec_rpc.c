@@ -407,6 +407,7 @@ static void check_actions(struct fake *f)
 
 	action_samples(samples);
 	samples[ACTION_CALL - 1].call.implementation.b[0] = 1;
+	samples[ACTION_CALL - 1].call.require_true = true;
 	value = named_actions_value(ledger_governance(TALKATIVE.ledger(f)),
 				    &list);
 	check("actions", rpc_result_fields(RPC_PROPOSAL_GET), "actions", value);

@@ -90,7 +90,8 @@ static struct payload one_of(enum payload_kind kind)
 		break;
 	case PAYLOAD_CHAIN_SIGN:
 		memset(&p.chain_sign, 0x57, sizeof(p.chain_sign));
-		p.chain_sign.kind = CHAIN_ANCHOR;
+		p.chain_sign.kind = CHAIN_CANCEL;
+		p.chain_sign.lost = true;
 		break;
 	case PAYLOAD_CHAIN_REPORT:
 		p.chain_report = (struct payload_chain_report){
@@ -255,6 +256,7 @@ static void assert_payload(const struct payload *a, const struct payload *b)
 	case PAYLOAD_CHAIN_SIGN:
 		assert_true(a->chain_sign.chain == b->chain_sign.chain);
 		assert_true(a->chain_sign.number == b->chain_sign.number);
+		assert_true(a->chain_sign.lost == b->chain_sign.lost);
 		assert_int_equal(a->chain_sign.kind, b->chain_sign.kind);
 		assert_memory_equal(&a->chain_sign.digest,
 				    &b->chain_sign.digest, HASH_BYTES);

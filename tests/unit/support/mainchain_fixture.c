@@ -383,6 +383,22 @@ void chain_certify(struct test_chain *c, enum chain_kind kind, uint64_t nonce)
 				 ERR_OK);
 }
 
+enum err chain_sign_lost(struct test_chain *c, uint32_t seat, uint64_t nonce)
+{
+	struct payload p = {.kind = PAYLOAD_CHAIN_SIGN,
+			    .chain_sign = {.chain = CHAIN_MAIN,
+					   .kind = CHAIN_CANCEL,
+					   .number = nonce,
+					   .lost = true}};
+	const uint64_t epoch = governance_main_chain(c->n.g)->epoch;
+	struct hash domain;
+
+	governance_chain_domain(c->n.g, &domain, CHAIN_MAIN, epoch);
+	chain_cancel_digest(&p.chain_sign.digest, &domain, epoch, nonce);
+	evm_sign(&p.chain_sign.signature, c->keys[seat], &p.chain_sign.digest);
+	return apply(c, VALIDATOR + seat, &p, NULL);
+}
+
 void chain_agree(struct test_chain *c, const struct payload *report)
 {
 	for (uint32_t i = 0; i < 3; i++)

@@ -95,6 +95,8 @@ enum err chain_withdraw(struct test_chain *c, uint32_t account,
 			uint64_t amount);
 /* The first three validators sign the message. */
 void chain_certify(struct test_chain *c, enum chain_kind kind, uint64_t nonce);
+/* Sign the cancellation of a chain batch as one that the chain has lost. */
+enum err chain_sign_lost(struct test_chain *c, uint32_t seat, uint64_t nonce);
 /* The first three validators send the report. */
 void chain_agree(struct test_chain *c, const struct payload *report);
 /* The first validators propose one block each. */

@@ -185,13 +185,16 @@ static void a_lost_payment_can_be_cancelled_after_its_deadline(void **state)
 	/* A minority changes nothing, and cannot erase the others' signatures.
 	 */
 	for (uint32_t i = 0; i < 2; i++)
-		OK(chain_sign_as(&c, i, CHAIN_MAIN, kind, 0, &digest));
+		OK(chain_sign_lost(&c, i, 0));
 	assert_int_equal(chain_sign(&c, 3, CHAIN_MAIN, CHAIN_BATCH, 0),
 			 ERR_CHAIN_SETTLED);
 	assert_true(governance_batch(c.n.g, CHAIN_MAIN, 0)->certified);
 	assert_int_equal(gov_see(&c.n, number)->state, STATE_EXECUTED);
 
-	OK(chain_sign_as(&c, 2, CHAIN_MAIN, kind, 0, &digest));
+	/* This signature may date from before the settlement. */
+	assert_int_equal(chain_sign(&c, 2, CHAIN_MAIN, CHAIN_CANCEL, 0),
+			 ERR_CHAIN_SETTLED);
+	OK(chain_sign_lost(&c, 2, 0));
 	assert_int_equal(
 		governance_batch(c.n.g, CHAIN_MAIN, 0)->settled.outcome,
 		CHAIN_LOST);
@@ -214,7 +217,8 @@ static void a_lost_release_returns_the_stake(void **state)
 	wait_for_maturity(&c);
 	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_EXECUTED);
 	gov_sleep(&c.n, 15 * MS_DAY);
-	chain_certify(&c, CHAIN_CANCEL, 0);
+	for (uint32_t i = 0; i < 3; i++)
+		OK(chain_sign_lost(&c, i, 0));
 	assert_int_equal(governance_withdrawal(c.n.g, 1)->state,
 			 WITHDRAWAL_RETURNED);
 	assert_int_equal(stake_of(&c, ERIN), 100 * TOKEN);

@@ -95,7 +95,12 @@ static void sign_batch(struct test_chain *c, struct chance *r)
 		digest = b->signatures.digest;
 	}
 	for (uint32_t i = 0; i < validators; i++)
-		(void)chain_sign_as(c, i, CHAIN_MAIN, kind, nonce, &digest);
+		if (kind == CHAIN_CANCEL &&
+		    governance_batch_has_expired(c->n.g, b))
+			(void)chain_sign_lost(c, i, nonce);
+		else
+			(void)chain_sign_as(c, i, CHAIN_MAIN, kind, nonce,
+					    &digest);
 }
 
 static void act(struct test_chain *c, struct chance *r)
