@@ -248,20 +248,22 @@ def test_cost_of_short_ranges(ctx):
     assert point.seen["eth_getLogs"] < 90, point.seen
 
 
-def test_single_calls_behind_a_balancer(ctx):
+@pytest.mark.parametrize("lag", [3, 100])
+def test_single_calls_behind_a_balancer(ctx, lag):
     """Once a backend behind a load balancer has been seen to lag, the follower requests
-    no logs that this backend may lack."""
+    no logs that this backend may lack. On a fast chain, that can be over 64 blocks."""
     chain = chain_of(ctx, 10)
-    point = ctx.end_point(chain.url, "single", finality=0, lag=3)
+    chain.rpc("anvil_mine", hex(lag), hex(1))  # One second apart.
+    point = ctx.end_point(chain.url, "single", finality=0, lag=lag)
     tool = follow(ctx, point.url, poll=10, timeout=20000)
     wait_until("both nodes have answered", 30, lambda: point.requests > 25)
     # Worst case: the lagging backend gets every request for logs and no other.
     answers = point.answers
     point.answers = lambda questions, _lag: answers(
-        questions, 3 if questions[0]["method"] == "eth_getLogs" else 0)
+        questions, lag if questions[0]["method"] == "eth_getLogs" else 0)
     echo(chain, 1)
-    for _ in range(4):
-        chain.mine()
+    for blocks in (lag - 2, 1, 1, 1):
+        chain.rpc("anvil_mine", hex(blocks), hex(1))
         wait_until("the follower has polled", 30,
                    lambda n=point.requests: point.requests > n + 8)
     expect(tool, [1])
