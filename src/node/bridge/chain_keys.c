@@ -344,16 +344,18 @@ static bool update_stamp(struct chain_keys *k)
 
 /* --- Health --- */
 
-/* The epoch of a gateway as this node last read it; 1 if it is unknown. */
-static uint64_t seen_epoch(const struct mainchain *m, uint64_t chain)
+/* The epoch of a gateway as this node last read it, or else its first epoch. */
+static uint64_t seen_epoch(const struct mainchain *m,
+			   const struct chain_state *state)
 {
 	for (unsigned i = 0; i < m->count; i++) {
 		const struct chain_client *c = &m->clients[i];
 
-		if (c->config->chain_id == chain && c->head.at.epoch > 0)
+		if (c->config->chain_id == state->id &&
+		    c->head.at.epoch > state->first_epoch)
 			return c->head.at.epoch;
 	}
-	return 1;
+	return state->first_epoch;
 }
 
 static bool is_linked(const struct mainchain *m,
@@ -378,8 +380,10 @@ static bool is_needed(const struct mainchain *m,
 
 	for (uint32_t i = 0; i < governance_chain_count(g); i++) {
 		const struct chain_state *state = governance_chain_at(g, i);
+		uint64_t from = seen_epoch(m, state);
 
-		for (uint64_t epoch = seen_epoch(m, state->id);
+		/* After a recovery, the gateway can be ahead of the state. */
+		for (uint64_t epoch = from < state->epoch ? from : state->epoch;
 		     state->open && epoch <= state->epoch + 1; epoch++)
 			if (find_signer(&signer, m, state->id, epoch) !=
 				    UINT32_MAX &&
