@@ -6,6 +6,7 @@ libchain_a_SOURCES += src/chain/answer.c src/chain/answer.h
 libchain_a_SOURCES += src/chain/artefacts.h
 libchain_a_SOURCES += src/chain/budget.c src/chain/budget.h
 libchain_a_SOURCES += src/chain/contracts.c src/chain/contracts.h
+libchain_a_SOURCES += src/chain/call_result.c src/chain/call_result.h
 libchain_a_SOURCES += src/chain/describe.c src/chain/describe.h
 libchain_a_SOURCES += src/chain/evm_tx.c src/chain/evm_tx.h
 libchain_a_SOURCES += src/chain/fee_market.c src/chain/fee_market.h
@@ -70,4 +71,12 @@ check_PROGRAMS += test_chain_contracts
 TESTS += test_chain_contracts
 test_chain_contracts_SOURCES = tests/unit/chain/test_chain_contracts.c
 test_chain_contracts_LDADD = $(CHAIN_LIBS) $(CMOCKA_LIBS)
+endif
+
+if HAVE_CMOCKA
+check_PROGRAMS += test_call_result
+TESTS += test_call_result
+test_call_result_SOURCES = tests/unit/chain/test_call_result.c
+test_call_result_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
+test_call_result_LDADD = $(CHAIN_LIBS) $(CMOCKA_LIBS)
 endif

@@ -5,6 +5,7 @@
 #include "base/span.h"
 #include "chain/abi.h"
 #include "chain/artefacts.h"
+#include "chain/call_result.h"
 #include "chain/terms.h"
 
 #include <stdio.h>
@@ -150,30 +151,107 @@ static void put_group(struct text *t, const char *name,
 	}
 }
 
-/* In full: voters have to see whom they give the gateway to. */
-static void put_terms(struct text *t, const struct chain_terms *terms)
+/* The argument `fields` of amendTerms. */
+enum {
+	FIELD_RETRY = 1,
+	FIELD_DELAY = 2,
+	FIELD_SILENCE = 4,
+	FIELD_NOTICE = 8,
+	FIELD_GUARDS = 16,
+	FIELD_RECOVERY = 32,
+	FIELDS_ALL = 63,
+};
+
+/* Whether `field` is selected. If so, write the separator that precedes it. */
+static bool begin_field(struct text *t, size_t start, uint64_t fields,
+			uint64_t field)
 {
-	put_span(t, "retry ", terms->retry_s);
-	put_span(t, ", delay ", terms->delay_s);
-	put_group(t, ", guards ", &terms->guards);
-	put_group(t, ", recovery ", &terms->recovery);
-	if (terms->recovery.count == 0)
-		return;
-	put_span(t, ", silence ", terms->silence_s);
-	put_span(t, ", notice ", terms->notice_s);
+	if ((fields & field) && t->used > start)
+		put(t, ", ");
+	return (fields & field) != 0;
 }
 
-/* Called by a chain batch, or with an upgrade of the gateway. */
+/* In full: voters have to see whom they give the gateway to. */
+static void put_terms(struct text *t, const struct chain_terms *terms,
+		      uint64_t fields)
+{
+	const size_t start = t->used;
+
+	if (begin_field(t, start, fields, FIELD_RETRY))
+		put_span(t, "retry ", terms->retry_s);
+	if (begin_field(t, start, fields, FIELD_DELAY))
+		put_span(t, "delay ", terms->delay_s);
+	if (begin_field(t, start, fields, FIELD_GUARDS))
+		put_group(t, "guards ", &terms->guards);
+	if (begin_field(t, start, fields, FIELD_RECOVERY))
+		put_group(t, "recovery ", &terms->recovery);
+	if (begin_field(t, start, fields, FIELD_SILENCE))
+		put_span(t, "silence ", terms->silence_s);
+	if (begin_field(t, start, fields, FIELD_NOTICE))
+		put_span(t, "notice ", terms->notice_s);
+}
+
+/* Read the arguments of replaceGuards. */
+static bool read_guards(struct chain_group *out, struct reader *r)
+{
+	const uint64_t offset = word_read_u64(r), needed = word_read_u64(r);
+	struct reader list;
+	uint64_t count;
+
+	if (r->bad || offset > r->size || needed > CHAIN_GROUP_MAX)
+		return false;
+	reader_init(&list, r->data + offset, r->size - offset);
+	count = word_read_u64(&list);
+	if (count > CHAIN_GROUP_MAX)
+		return false;
+	out->count = (uint32_t)count;
+	out->needed = (uint32_t)needed;
+	for (uint32_t i = 0; i < out->count; i++)
+		word_read_address(&list, &out->member[i]);
+	return !list.bad;
+}
+
+/* A change of the gateway policy, by an action or together with an upgrade. */
 static bool put_new_terms(struct text *t, struct bytes data)
 {
+	uint64_t fields = FIELDS_ALL;
 	struct chain_terms terms;
 	struct reader r;
 
-	if (!abi_begin(&r, data, "setTerms(" CHAIN_TERMS_TYPE ")") ||
-	    !chain_terms_read(&terms, &r))
+	if (abi_begin(&r, data, "setTerms(" CHAIN_TERMS_TYPE ")")) {
+		if (!chain_terms_read(&terms, &r))
+			return false;
+		if (terms.recovery.count == 0)
+			fields -= FIELD_SILENCE + FIELD_NOTICE;
+		put(t, "setTerms(");
+	} else if (abi_begin(&r, data,
+			     "amendTerms(uint8," CHAIN_TERMS_TYPE ")")) {
+		fields = word_read_u64(&r);
+		if (fields > FIELDS_ALL || !chain_terms_read(&terms, &r))
+			return false;
+		put(t, "amendTerms(");
+	} else if (abi_begin(&r, data, "replaceGuards(address[],uint8)") &&
+		   read_guards(&terms.guards, &r)) {
+		fields = FIELD_GUARDS;
+		put(t, "replaceGuards(");
+	} else {
 		return false;
-	put(t, "setTerms(");
-	put_terms(t, &terms);
+	}
+	put_terms(t, &terms, fields);
+	put(t, ")");
+	return true;
+}
+
+/* The binding that accompanies an upgrade. */
+static bool put_bind(struct text *t, struct bytes data)
+{
+	struct reader r;
+
+	if (!abi_begin(&r, data, "bind(bytes32)") ||
+	    reader_left(&r) != HASH_BYTES)
+		return false;
+	put(t, "bind(");
+	put_hex(t, r.data, HASH_BYTES);
 	put(t, ")");
 	return true;
 }
@@ -185,7 +263,7 @@ static void put_dynamic(struct text *t, struct values *v, bool is_string)
 
 	if (v->r.bad)
 		return;
-	if (!is_string && put_new_terms(t, data))
+	if (!is_string && (put_new_terms(t, data) || put_bind(t, data)))
 		return;
 	if (!is_string) {
 		put_bytes(t, data, is_cut);
@@ -351,9 +429,139 @@ static bool put_function(struct text *t, struct bytes data)
 	return signature && put_named(t, signature, data, false);
 }
 
-void chain_call_describe(char *out, size_t size,
-			 const struct evm_address *target, struct bytes data,
-			 const struct chain_contracts *ours)
+/* ---- Explanations of calls to our own contracts ---- */
+
+static bool read_limit(struct evm_address *asset, struct u256 *most,
+		       struct bytes data)
+{
+	struct reader r;
+
+	if (!abi_begin(&r, data, "setLimit(address,uint112)"))
+		return false;
+	word_read_address(&r, asset);
+	read_copy(&r, most->b, U256_BYTES);
+	return reader_done(&r);
+}
+
+/* The unit of an asset that has 18 decimals; NULL for any other token. */
+static const char *own_unit(const struct evm_address *asset,
+			    const struct chain_contracts *ours)
+{
+	if (evm_address_is_zero(asset))
+		return " coins";
+	if (evm_address_equal(asset, &ours->vault))
+		return " tokens of stake";
+	return evm_address_equal(asset, &ours->token) ? " tokens" : NULL;
+}
+
+bool chain_call_limits_token(struct evm_address *token,
+			     const struct evm_address *target,
+			     struct bytes data,
+			     const struct chain_contracts *ours)
+{
+	struct u256 most;
+
+	return evm_address_equal(target, &ours->gateway) &&
+	       read_limit(token, &most, data) && !own_unit(token, ours);
+}
+
+static void explain_limit(struct text *t, struct bytes data,
+			  const struct chain_contracts *ours, int decimals)
+{
+	char amount[U256_DECIMAL_BYTES];
+	struct evm_address asset;
+	struct u256 most;
+	const char *unit;
+
+	if (!read_limit(&asset, &most, data))
+		return;
+	unit = own_unit(&asset, ours);
+	if (unit)
+		decimals = U256_COIN_PLACES;
+	else
+		unit = decimals < 0 ? " base units" : " tokens";
+	u256_format_decimal(amount, &most,
+			    decimals < 0 ? 0 : (unsigned)decimals);
+	put(t, ", which lets ");
+	put(t, amount);
+	put(t, unit);
+	put(t, " per day leave without the delay");
+}
+
+/* Lists every signer, because the signers control the funds afterwards. */
+static void explain_handover(struct text *t, struct reader *r)
+{
+	char text[U256_TEXT_BYTES];
+	struct reader signers;
+	struct bytes members;
+	struct u256 network;
+
+	read_copy(r, network.b, U256_BYTES);
+	members = abi_read_bytes(r);
+	if (r->bad)
+		return;
+	if (u256_is_zero(&network)) {
+		put(t, ", which calls off a pending handover");
+		return;
+	}
+	put(t, ", which gives the gateway and ALL FUNDS to that network after "
+	       "a notice of at least 7 days; its signers:");
+	reader_init(&signers, members.data, members.size);
+	while (reader_left(&signers) >= EVM_WORD_BYTES) {
+		struct evm_address signer;
+		struct u256 weight = {{0}};
+
+		read_copy(&signers, signer.b, EVM_ADDRESS_BYTES);
+		evm_address_format(text, &signer);
+		put(t, " ");
+		put(t, text);
+		read_copy(&signers, weight.b + EVM_ADDRESS_BYTES,
+			  U256_BYTES - EVM_ADDRESS_BYTES);
+		u256_format(text, &weight);
+		put(t, "=");
+		put(t, text);
+	}
+}
+
+static void explain_gateway_call(struct text *t, struct bytes data,
+				 const struct chain_contracts *ours,
+				 int decimals)
+{
+	struct reader r;
+
+	if (abi_begin(&r, data, "amendTerms(uint8," CHAIN_TERMS_TYPE ")"))
+		put(t, ", which leaves the rest of the policy unchanged");
+	else if (abi_begin(&r, data, "bind(bytes32)"))
+		put(t, ", which binds the gateway to the network with that "
+		       "genesis hash");
+	else if (abi_begin(&r, data, "handOver(bytes32,bytes,uint64,uint64)"))
+		explain_handover(t, &r);
+	else if (abi_begin(&r, data, "replaceGuards(address[],uint8)"))
+		put(t, ", which the current guards can postpone, but not "
+		       "prevent without the recovery set");
+	else
+		explain_limit(t, data, ours, decimals);
+}
+
+static void explain_treasury_call(struct text *t, struct bytes data)
+{
+	const struct chain_call outer = {.data = data};
+	const struct bytes inner = call_unwrap(&outer).data;
+
+	if (inner.data == data.data)
+		return;
+	put(t, ", which calls ");
+	if (!put_function(t, inner))
+		put(t, "that contract");
+	put(t, " as the owner of the treasury's assets, regardless of the "
+	       "limits");
+}
+
+void chain_call_describe_scaled(char *out, size_t size,
+				const struct evm_address *target,
+				struct bytes data,
+				const struct chain_contracts *ours,
+				int decimals)
 {
 	struct text t;
 
@@ -361,6 +569,17 @@ void chain_call_describe(char *out, size_t size,
 	put(&t, names_of(target, ours).prefix);
 	if (!put_new_terms(&t, data) && !put_function(&t, data))
 		put_bytes(&t, data, false);
+	else if (ours && evm_address_equal(target, &ours->gateway))
+		explain_gateway_call(&t, data, ours, decimals);
+	else if (ours && evm_address_equal(target, &ours->treasury))
+		explain_treasury_call(&t, data);
+}
+
+void chain_call_describe(char *out, size_t size,
+			 const struct evm_address *target, struct bytes data,
+			 const struct chain_contracts *ours)
+{
+	chain_call_describe_scaled(out, size, target, data, ours, -1);
 }
 
 json_t *chain_call_decode(const struct evm_address *target, struct bytes data,
@@ -421,6 +640,8 @@ static bool put_error(struct text *t, struct values *v)
 	if (reason.size == 0)
 		put(t, NO_REASON);
 	put_string(t, reason, is_cut);
+	if (reason.size == 5 && memcmp(reason.data, "GS104", 5) == 0)
+		put(t, ": the Safe has not enabled the caller as a module");
 	return true;
 }
 
@@ -449,6 +670,29 @@ static bool put_built_in(struct text *t, struct bytes data)
 	       (put_panic(t, &v) || put_named(t, "Panic(uint256)", data, true));
 }
 
+/* Add the meaning of an error whose name does not explain it. */
+static void explain_error(struct text *t, const char *signature)
+{
+	static const char *const ROWS[][2] = {
+		{"AlreadyBound()", "the gateway is already bound to a network"},
+		{"GroupsOverlap()",
+		 "an address is both a guard and in the recovery set"},
+		{"IsFrozen()", "the guards have frozen the gateway"},
+		{"NotTrue(address)", "the call did not return true"},
+		{"RecipientRefused(address)",
+		 "nobody could use funds at that address"},
+		{"WaitsFor(uint64)",
+		 "that earlier change of the gateway must be settled first"},
+	};
+
+	for (size_t i = 0; i < sizeof(ROWS) / sizeof(ROWS[0]); i++) {
+		if (strcmp(signature, ROWS[i][0]) != 0)
+			continue;
+		put(t, ": ");
+		put(t, ROWS[i][1]);
+	}
+}
+
 void chain_revert_describe(char *out, size_t size, struct bytes data)
 {
 	struct text t;
@@ -465,8 +709,10 @@ void chain_revert_describe(char *out, size_t size, struct bytes data)
 			const char *signature =
 				find(&CHAIN_ARTEFACTS[i].errors, data);
 
-			if (signature && put_named(&t, signature, data, true))
+			if (signature && put_named(&t, signature, data, true)) {
+				explain_error(&t, signature);
 				return;
+			}
 		}
 	}
 	put_bytes(&t, data, data.size == CHAIN_REASON_BYTES);

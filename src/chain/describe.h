@@ -13,12 +13,25 @@
 #include <jansson.h>
 
 /* What a call does: "Treasury.sendToken(0x…, 0x…, 1000)". The contract stands
- * there when `target` is one of `ours` (may be NULL). */
+ * there when `target` is one of `ours` (may be NULL). Calls that change who
+ * controls the funds are followed by an explanation. */
 void chain_call_describe(char *out, size_t size,
 			 const struct evm_address *target, struct bytes data,
 			 const struct chain_contracts *ours);
-/* The same in parts: {contract, function, arguments: [{type, value}]}, with
- * null for what is not known. A new reference. */
+/* Whether the call sets the limit of an asset whose decimals only the chain
+ * knows; `token` is then that asset. */
+bool chain_call_limits_token(struct evm_address *token,
+			     const struct evm_address *target,
+			     struct bytes data,
+			     const struct chain_contracts *ours);
+/* As chain_call_describe, with the decimals of that token; -1 if unknown. */
+void chain_call_describe_scaled(char *out, size_t size,
+				const struct evm_address *target,
+				struct bytes data,
+				const struct chain_contracts *ours,
+				int decimals);
+/* chain_call_describe in parts: {contract, function, arguments: [{type,
+ * value}]}, with null for what is not known. A new reference. */
 json_t *chain_call_decode(const struct evm_address *target, struct bytes data,
 			  const struct chain_contracts *ours);
 

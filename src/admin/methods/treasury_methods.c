@@ -192,7 +192,8 @@ static json_t *problem_value(enum err e)
 	return json_string(e == ERR_RATE_LIMITED ? "budget" : "unreadable");
 }
 
-static enum err push_balance(struct rpc_call *call, json_t *list,
+/* A balance names the Safe that owns it, if any. That field goes to `row`. */
+static enum err push_balance(struct rpc_call *call, json_t *row, json_t *list,
 			     uint64_t chain, const struct evm_address *token)
 {
 	const struct admin_server *s = call->server;
@@ -203,6 +204,10 @@ static enum err push_balance(struct rpc_call *call, json_t *list,
 		call->fetching = true;
 	if (e)
 		return e;
+	if (json_object_get(o, "safe")) {
+		json_put(row, "safe", json_incref(json_object_get(o, "safe")));
+		json_object_del(o, "safe");
+	}
 	json_put(o, "token",
 		 evm_address_is_zero(token) ? json_null()
 					    : json_address(token));
@@ -219,7 +224,8 @@ static json_t *chain_value(struct rpc_call *call, const struct chain_state *c,
 
 	find_tokens(&tokens, c, payments);
 	for (uint32_t i = 0; i < tokens.count; i++) {
-		enum err e = push_balance(call, list, c->id, &tokens.list[i]);
+		enum err e =
+			push_balance(call, o, list, c->id, &tokens.list[i]);
 
 		if (!problem)
 			problem = e;

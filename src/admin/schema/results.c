@@ -866,6 +866,10 @@ static const struct rpc_field TREASURY_GET[] = {
 	 "Symbol that the token contract reports; null if unknown"},
 	{"chains[].balances[].decimals", "number or null",
 	 "Number of decimal places of the token; null if unknown"},
+	{"chains[].safe", "address or absent",
+	 "Safe that owns the balances, if the treasury is its module; "
+	 "otherwise "
+	 "absent"},
 	{"chains[].balances[].read_ms", "time",
 	 "Time at which this node read the balance (evm-endpoints.md)"},
 	{"chains[].problem", "string or null",
@@ -1525,12 +1529,31 @@ static const struct rpc_field ACTION_SIMULATE[] = {
 	{"binds", "boolean",
 	 "Whether this network allows a call to require a specific proxy "
 	 "implementation"},
+	{"checks_results", "boolean or absent",
+	 "True if the network and the gateway support calls that must return "
+	 "true; otherwise absent"},
+	{"frozen", "boolean or absent",
+	 "True if the guards have frozen the gateway; otherwise absent"},
 	{"calls[].ok", "boolean or null",
-	 "Whether the call would succeed; null if the RPC endpoint cannot "
-	 "determine it"},
+	 "Whether the call would succeed; false if it reverts or returns "
+	 "false. Null if the RPC endpoint cannot determine it, or if an "
+	 "unknown function returns 0"},
 	{"calls[].reason", "string",
 	 "Reason why the call would fail; empty if it would succeed"},
 	{"calls[].words", "string", "Human-readable description of the call"},
+	{"calls[].reverted", "boolean or absent",
+	 "True if the call would revert; otherwise absent"},
+	{"calls[].returned", "number or absent",
+	 "0 or 1 if the call would return exactly that word; otherwise absent"},
+	{"calls[].boolean", "boolean or absent",
+	 "True if the selector is that of a well-known function that returns a "
+	 "boolean; otherwise absent"},
+	{"calls[].code_hash", "hash or absent",
+	 "Hash of the target's code, if the call's code hash is zero and the "
+	 "target has code; otherwise absent"},
+	{"calls[].decimals", "number or absent",
+	 "Decimal places of the third-party token whose limit the call sets; "
+	 "otherwise absent"},
 	{"calls[].gas_used", "decimal or null",
 	 "Gas that the call would use; null if unknown"},
 	{"calls[].implementation", "address or null",

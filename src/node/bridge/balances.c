@@ -1,5 +1,5 @@
 /* Reader of the treasury's balance of the native coin or a token, at the latest
- * block. */
+ * block. If the treasury is the module of a Safe, it is the Safe's balance. */
 #include "node/bridge/mainchain.h"
 
 #include "admin/json/json.h"
@@ -96,16 +96,26 @@ enum err balance_get(struct chain_client *c, json_t **result,
 		     const struct evm_address *token)
 {
 	bool is_coin = evm_address_is_zero(token);
+	const struct evm_address *safe = &c->contract_check.safe;
+	const bool has_safe = !evm_address_is_zero(safe);
 	const struct effect held = {
 		.kind = is_coin ? EFFECT_COINS : EFFECT_TOKENS,
 		.at = *token,
-		.who = client_state(c)->contracts.treasury,
+		.who = has_safe ? *safe : client_state(c)->contracts.treasury,
 	};
 	struct shared_read_request request = {.kind = INQUIRY_BALANCE,
 					      .calls = is_coin ? 1 : ANSWERS,
 					      .begin = ask,
 					      .subject = &held};
+	const struct evm_address key[] = {*token, held.who};
+	enum err e;
 
-	keccak256(&request.key, token->b, EVM_ADDRESS_BYTES);
-	return shared_read_get(c, result, &request, NULL);
+	/* A module's own balance is zero, which would misreport the funds. */
+	if (!c->contract_check.safe_known)
+		return ERR_CHAIN_ANSWER;
+	keccak256(&request.key, key, sizeof(key));
+	e = shared_read_get(c, result, &request, NULL);
+	if (!e && has_safe)
+		json_put(*result, "safe", json_address(safe));
+	return e;
 }

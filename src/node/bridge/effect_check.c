@@ -97,6 +97,28 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	free(b);
 }
 
+/* Drop the payments to a Safe and to its module, which passes coins on. The
+ * Safe pays them itself, so no balance grows by their amount. */
+static void drop_circular(struct effect_check *b)
+{
+	const struct evm_address *safe = &b->client->contract_check.safe;
+	const struct evm_address *module =
+		&b->client->config->contracts.treasury;
+	uint32_t kept = 0;
+
+	if (evm_address_is_zero(safe))
+		return;
+	for (uint32_t i = 0; i < b->count; i++) {
+		const struct effect *e = &b->effects[i];
+
+		if (!evm_address_equal(&e->who, safe) &&
+		    !(e->kind == EFFECT_COINS &&
+		      evm_address_equal(&e->who, module)))
+			b->effects[kept++] = *e;
+	}
+	b->count = kept;
+}
+
 void effect_check_begin(struct chain_client *c,
 			const struct payload_chain_report *r)
 {
@@ -119,6 +141,7 @@ void effect_check_begin(struct chain_client *c,
 	count = governance_batch_calls(g, batch, calls, &memory);
 	b->count = effects_of(b->effects, calls, count, &c->config->contracts);
 	free(memory);
+	drop_circular(b);
 	if (b->count == 0) {
 		free(b);
 		return;

@@ -3,6 +3,7 @@
 #include "admin/json/json.h"
 #include "base/hex.h"
 #include "chain/abi.h"
+#include "chain/call_result.h"
 #include "chain/values.h"
 
 #include <stdio.h>
@@ -46,6 +47,19 @@ static void from_micro(struct u256 *out, uint64_t micro)
 		out->b[--i] = (uint8_t)units;
 }
 
+static bool of_token(struct effect *out, const struct chain_call *call)
+{
+	struct reader r;
+
+	if (!abi_begin(&r, call->data, "transfer(address,uint256)"))
+		return false;
+	out->kind = EFFECT_TOKENS;
+	out->at = call->target;
+	word_read_address(&r, &out->who);
+	read_copy(&r, out->expected.b, U256_BYTES);
+	return reader_done(&r);
+}
+
 static bool of_treasury(struct effect *out, const struct chain_call *call)
 {
 	struct reader r;
@@ -57,7 +71,9 @@ static bool of_treasury(struct effect *out, const struct chain_call *call)
 		out->kind = EFFECT_TOKENS;
 		word_read_address(&r, &out->at);
 	} else {
-		return false;
+		const struct chain_call inner = call_unwrap(call);
+
+		return of_token(out, &inner);
 	}
 	word_read_address(&r, &out->who);
 	read_copy(&r, out->expected.b, U256_BYTES);
@@ -124,10 +140,12 @@ static bool effect_of(struct effect *out, const struct chain_call *call,
 		return of_vault(out, call, &ours->token);
 	if (evm_address_equal(&call->target, &ours->parameters))
 		return of_parameters(out, call);
+	if (call->data.size > 0)
+		return of_token(out, call);
 	out->kind = EFFECT_COINS;
 	out->who = call->target;
 	out->expected = call->value;
-	return call->data.size == 0 && !u256_is_zero(&call->value);
+	return !u256_is_zero(&call->value);
 }
 
 static bool is_sum(const struct effect *e)
@@ -168,7 +186,8 @@ uint32_t effects_of(struct effect out[LIMIT_ACTIONS],
 
 uint32_t effects_on_treasury(struct effect out[LIMIT_ACTIONS],
 			     const struct chain_call *calls, uint32_t count,
-			     const struct chain_contracts *ours)
+			     const struct chain_contracts *ours,
+			     const struct evm_address *holder)
 {
 	uint32_t found = 0;
 
@@ -180,7 +199,7 @@ uint32_t effects_on_treasury(struct effect out[LIMIT_ACTIONS],
 			    ? !of_treasury(&e, &calls[i])
 			    : u256_is_zero(&calls[i].value))
 			continue;
-		e.who = ours->treasury;
+		e.who = *holder;
 		e.is_stake = e.kind == EFFECT_TOKENS &&
 			     evm_address_equal(&e.at, &ours->token);
 		while (k < found && !is_same_thing(&out[k], &e))

@@ -32,10 +32,12 @@ struct effect {
 uint32_t effects_of(struct effect out[LIMIT_ACTIONS],
 		    const struct chain_call *calls, uint32_t count,
 		    const struct chain_contracts *ours);
-/* The treasury's own balances that pay for these calls; `expected` is void. */
+/* The balances that pay for these calls; `expected` is void. `holder` is the
+ * treasury, or the Safe whose module it is. */
 uint32_t effects_on_treasury(struct effect out[LIMIT_ACTIONS],
 			     const struct chain_call *calls, uint32_t count,
-			     const struct chain_contracts *ours);
+			     const struct chain_contracts *ours,
+			     const struct evm_address *holder);
 
 /* [method, params] that ask how it stands after a block, NULL: the latest; and
  * what the answer says. */

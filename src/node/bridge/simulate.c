@@ -11,10 +11,13 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/protocol.h"
+#include "chain/call_result.h"
 #include "chain/describe.h"
 #include "chain/values.h"
 #include "node/bridge/effects.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -28,13 +31,23 @@
 /* What the calls change, and what pays for that. */
 #define EFFECTS_MAX (2 * LIMIT_ACTIONS)
 
+#define DECIMALS_MAX 77u /* 10^78 does not fit into 256 bits */
+
+/* A call, and what was read from the chain in order to describe it. */
+struct simulated_call {
+	struct chain_call call; /* its data is owned */
+	bool has_code_hash;
+	struct hash code_hash; /* of the target, if the call names none */
+	int decimals;	       /* of the token whose limit it sets, or -1 */
+};
+
 struct simulation {
 	struct chain_client *client;
 	uint64_t ticket;
 	struct shared_read *shared; /* gets the answer instead; or NULL */
 	json_t *dry_run;	    /* owned questions, each asked once */
 	json_t *simulate;
-	json_t *words;		    /* owned; of each call */
+	struct simulated_call calls[LIMIT_ACTIONS];
 	uint32_t at[LIMIT_ACTIONS]; /* where its result stands */
 	uint32_t call_count;
 	uint32_t reads; /* where the first result of an effect stands */
@@ -60,7 +73,8 @@ static void finish(struct simulation *s, enum err e, const char *text,
 	}
 	json_decref(s->dry_run);
 	json_decref(s->simulate);
-	json_decref(s->words);
+	for (uint32_t i = 0; i < s->call_count; i++)
+		free((void *)s->calls[i].call.data.data);
 	free(s);
 }
 
@@ -82,13 +96,14 @@ static void add_call(json_t *list, const struct evm_address *from,
 			  json_quantity(gas)));
 }
 
-/* SPEC main-chain 3: a value comes from the treasury. */
+/* SPEC main-chain 3: a value comes from the treasury. The gas is that of
+ * gateway version 3, which is enough for a Safe. */
 static void add_provision(json_t *list, const struct chain_contracts *ours,
 			  const struct u256 *value)
 {
 	struct arena arena;
 	struct hash word;
-	struct chain_call call = {.target = ours->treasury, .gas = 50000};
+	struct chain_call call = {.target = ours->treasury, .gas = 150000};
 
 	memcpy(word.b, value->b, HASH_BYTES);
 	arena_init(&arena, 4096);
@@ -123,19 +138,64 @@ static json_t *simulate_params(struct simulation *s,
 
 /* --- What came of them --- */
 
+static void put_returned(json_t *o, const struct chain_call *call,
+			 const json_t *result)
+{
+	enum call_verdict verdict;
+	struct bytes returned;
+	const char *reason;
+	int bit;
+
+	if (!json_read_bytes(&returned, json_object_get(result, "returnData")))
+		returned = (struct bytes){NULL, 0};
+	verdict = call_result_evaluate(&reason, call, returned);
+	bit = call_result_bit(returned);
+	free((void *)returned.data);
+	json_put(o, "ok",
+		 verdict == CALL_DOUBTFUL
+			 ? json_null()
+			 : json_boolean(verdict == CALL_SUCCEEDED));
+	json_put(o, "reason", json_string(reason));
+	if (bit >= 0)
+		json_put(o, "returned", json_integer(bit));
+}
+
+static void put_outcome(json_t *o, const struct chain_call *call,
+			const json_t *result)
+{
+	struct err_text reason = {""};
+
+	if (strcmp(json_get_text(result, "status"), "0x1") == 0) {
+		put_returned(o, call, result);
+		return;
+	}
+	if (result)
+		dry_run_describe(&reason, json_get_text(result, "returnData"));
+	json_put(o, "ok", result ? json_false() : json_null());
+	json_put(o, "reason", json_text(reason.text, strlen(reason.text)));
+	if (result)
+		json_put(o, "reverted", json_true());
+}
+
 static json_t *call_result(const struct simulation *s, uint32_t i,
 			   const json_t *result)
 {
-	bool ok = strcmp(json_get_text(result, "status"), "0x1") == 0;
+	const struct simulated_call *c = &s->calls[i];
+	char words[ADMIN_CALL_WORDS_BYTES];
 	json_t *o = json_object();
-	struct err_text reason = {""};
 	uint64_t gas = 0;
 
-	if (result && !ok)
-		dry_run_describe(&reason, json_get_text(result, "returnData"));
-	json_put(o, "ok", result ? json_boolean(ok) : json_null());
-	json_put(o, "reason", json_text(reason.text, strlen(reason.text)));
-	json_put(o, "words", json_incref(json_array_get(s->words, i)));
+	put_outcome(o, &c->call, result);
+	chain_call_describe_scaled(words, sizeof(words), &c->call.target,
+				   c->call.data, &s->client->config->contracts,
+				   c->decimals);
+	json_put(o, "words", json_text(words, strlen(words)));
+	if (call_returns_of(c->call.data) == CALL_RETURNS_BOOLEAN)
+		json_put(o, "boolean", json_true());
+	if (c->has_code_hash)
+		json_put(o, "code_hash", json_hash(&c->code_hash));
+	if (c->decimals >= 0)
+		json_put(o, "decimals", json_integer(c->decimals));
 	json_put(o, "implementation",
 		 evm_address_is_zero(&s->behind[i])
 			 ? json_null()
@@ -213,11 +273,35 @@ static void on_simulated(void *context, enum err e, const json_t *result,
 	json_put(o, "binds",
 		 json_boolean(mainchain_protocol(s->client->main) >=
 			      PROTOCOL_PROXY_BINDING));
+	if (mainchain_protocol(s->client->main) >= PROTOCOL_TRUE_RESULTS &&
+	    s->client->head.version >= GATEWAY_SAFEGUARDS)
+		json_put(o, "checks_results", json_true());
+	if (s->client->head.safety.frozen_since_s != 0)
+		json_put(o, "frozen", json_true());
 	json_put(o, "calls", calls);
 	json_put(o, "changes", changes);
 	json_put(o, "treasury", treasury);
 	json_put(o, "read_ms", json_u64(clock_wall_ms()));
 	finish(s, ERR_OK, NULL, o);
+}
+
+/* An older gateway would take the flag for gas, and report too little gas. */
+static void check_gateway_version(struct simulation *s)
+{
+	const uint64_t version = head_version(s->client);
+
+	if (version == 0 || version >= GATEWAY_SAFEGUARDS)
+		return;
+	for (uint32_t i = 0; i < s->call_count; i++) {
+		if (!s->calls[i].call.require_true)
+			continue;
+		s->verdict.state = DRY_RUN_BAD;
+		snprintf(s->verdict.reason.text, sizeof(s->verdict.reason.text),
+			 "gateway version %" PRIu64
+			 " cannot check that a call returns true; see \"chain "
+			 "upgrade\"",
+			 version);
+	}
 }
 
 static void on_verdict(void *context, enum err e, const json_t *result,
@@ -231,6 +315,7 @@ static void on_verdict(void *context, enum err e, const json_t *result,
 		return;
 	}
 	dry_run_judge(&s->verdict, e, data, text);
+	check_gateway_version(s);
 	for (uint32_t i = 0; i < s->call_count; i++)
 		if (proxy_differs(&s->targets[i], &s->behind[i],
 				  &s->verdict.reason))
@@ -249,6 +334,66 @@ static bool may_be_proxy(const struct simulation *s, uint32_t i)
 	       (!evm_address_equal(&p->at, &ours->gateway) &&
 		!evm_address_equal(&p->at, &ours->parameters) &&
 		!evm_address_equal(&p->at, &ours->treasury));
+}
+
+static bool lacks_code_hash(const struct chain_call *call,
+			    const struct chain_contracts *ours)
+{
+	static const struct hash NONE;
+	struct reader r;
+
+	/* Payments never name a code hash, and need none. */
+	if (evm_address_equal(&call->target, &ours->treasury) &&
+	    (abi_begin(&r, call->data, "sendNative(address,uint256)") ||
+	     abi_begin(&r, call->data, "sendToken(address,address,uint256)")))
+		return false;
+	return hash_equal(&call->code_hash, &NONE);
+}
+
+/* Add the requests whose results read_details() takes, and return their number.
+ * `questions` may be NULL. */
+static uint32_t request_details(json_t *questions,
+				const struct chain_call *call,
+				const struct chain_contracts *ours)
+{
+	const bool needs_code = lacks_code_hash(call, ours);
+	struct evm_address token;
+	const bool needs_decimals = chain_call_limits_token(
+		&token, &call->target, call->data, ours);
+
+	if (questions && needs_code)
+		json_push(questions, json_pack("[s,[o,s]]", "eth_getCode",
+					       json_data(call->target.b,
+							 EVM_ADDRESS_BYTES),
+					       "latest"));
+	if (questions && needs_decimals)
+		json_push(questions,
+			  client_question_of(&token, "decimals()", NULL));
+	return (uint32_t)needs_code + needs_decimals;
+}
+
+/* Returns the position of the next result. */
+static size_t read_details(struct simulated_call *c, const json_t *answers,
+			   size_t at, const struct chain_contracts *ours)
+{
+	struct evm_address token;
+	struct bytes code;
+	uint64_t decimals;
+
+	if (lacks_code_hash(&c->call, ours) &&
+	    json_read_bytes(&code, json_array_get(answers, at++))) {
+		/* Call data for an account without code is a mistake, and the
+		 * hash of such an account depends on whether it exists. */
+		c->has_code_hash = code.size > 0;
+		keccak256(&c->code_hash, code.data, code.size);
+		free((void *)code.data);
+	}
+	if (chain_call_limits_token(&token, &c->call.target, c->call.data,
+				    ours) &&
+	    answer_u64(&decimals, json_array_get(answers, at++)) &&
+	    decimals <= DECIMALS_MAX)
+		c->decimals = (int)decimals;
+	return at;
 }
 
 static void on_before(void *context, enum err e, const json_t *answers,
@@ -274,14 +419,27 @@ static void on_before(void *context, enum err e, const json_t *answers,
 			       NULL);
 			return;
 		}
+		at = read_details(&s->calls[i], answers, at,
+				  &s->client->config->contracts);
 	}
 	client_ask(s->client, json_incref(s->dry_run), on_verdict, s);
+}
+
+static void copy_call(struct simulated_call *out, const struct chain_call *call)
+{
+	uint8_t *data = mem_alloc(call->data.size + 1);
+
+	if (call->data.size > 0)
+		memcpy(data, call->data.data, call->data.size);
+	*out = (struct simulated_call){.call = *call, .decimals = -1};
+	out->call.data.data = data;
 }
 
 static void begin(struct chain_client *c, const struct chain_batch_data *batch,
 		  uint64_t ticket, struct shared_read *shared)
 {
 	const struct chain_contracts *ours = &c->config->contracts;
+	const struct evm_address *safe = &c->contract_check.safe;
 	struct simulation *s = mem_alloc(sizeof(*s));
 	json_t *questions = json_array();
 
@@ -291,21 +449,16 @@ static void begin(struct chain_client *c, const struct chain_batch_data *batch,
 	s->call_count = batch->call_count;
 	s->change_count =
 		effects_of(s->effects, batch->calls, batch->call_count, ours);
-	s->effect_count =
-		s->change_count +
-		effects_on_treasury(s->effects + s->change_count, batch->calls,
-				    batch->call_count, ours);
+	s->effect_count = s->change_count;
+	if (c->contract_check.safe_known)
+		s->effect_count += effects_on_treasury(
+			s->effects + s->change_count, batch->calls,
+			batch->call_count, ours,
+			evm_address_is_zero(safe) ? &ours->treasury : safe);
 	s->dry_run = dry_run_question(batch, &ours->gateway);
 	s->simulate = simulate_params(s, batch);
-	s->words = json_array();
-	for (uint32_t i = 0; i < batch->call_count; i++) {
-		char words[ADMIN_CALL_WORDS_BYTES];
-
-		chain_call_describe(words, sizeof(words),
-				    &batch->calls[i].target,
-				    batch->calls[i].data, ours);
-		json_push(s->words, json_text(words, strlen(words)));
-	}
+	for (uint32_t i = 0; i < batch->call_count; i++)
+		copy_call(&s->calls[i], &batch->calls[i]);
 	for (uint32_t i = 0; i < s->effect_count; i++)
 		json_array_append_new(questions,
 				      effect_question(&s->effects[i], NULL));
@@ -315,6 +468,7 @@ static void begin(struct chain_client *c, const struct chain_batch_data *batch,
 		if (may_be_proxy(s, i))
 			json_array_append_new(
 				questions, proxy_question(&s->targets[i].at));
+		request_details(questions, &batch->calls[i], ours);
 	}
 	if (json_array_size(questions) == 0)
 		json_array_append_new(questions,
@@ -367,6 +521,9 @@ enum err simulate_shared(struct chain_client *c, json_t **result,
 		.subject = batch,
 	};
 
+	for (uint32_t i = 0; i < batch->call_count; i++)
+		request.calls += request_details(NULL, &batch->calls[i],
+						 &c->config->contracts);
 	name_batch(&request.key, batch);
 	return shared_read_get(c, result, &request, text);
 }

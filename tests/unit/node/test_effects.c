@@ -113,6 +113,36 @@ static void each_of_our_calls_has_its_effect(void **state)
 	}
 }
 
+static void a_safe_pays_in_place_of_its_module(void **state)
+{
+	const struct chain_contracts contracts = ours();
+	const struct hash pay[] = {word(9), word(70)};
+	const struct chain_call payment =
+		call(2, "sendNative(address,uint256)", pay, 2);
+	const struct evm_address safe = address(8);
+	struct effect e[LIMIT_ACTIONS];
+
+	(void)state;
+	assert_int_equal(effects_on_treasury(e, &payment, 1, &contracts, &safe),
+			 1);
+	assert_true(evm_address_equal(&e[0].who, &safe));
+}
+
+static void a_token_transfer_by_the_gateway_is_checked(void **state)
+{
+	const struct chain_contracts contracts = ours();
+	const struct hash pay[] = {word(9), word(70)};
+	const struct chain_call transfer =
+		call(7, "transfer(address,uint256)", pay, 2);
+	const struct u256 nothing = {{0}};
+	struct effect e[LIMIT_ACTIONS];
+
+	(void)state;
+	assert_int_equal(effects_of(e, &transfer, 1, &contracts), 1);
+	assert_true(evm_address_equal(&e[0].at, &transfer.target));
+	assert_false(effect_is_expected(&e[0], &nothing, &nothing));
+}
+
 static void other_calls_have_none_that_is_known(void **state)
 {
 	const struct chain_contracts contracts = ours();
@@ -215,6 +245,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(events_tell_of_their_own_contract_and_holder),
 		cmocka_unit_test(each_of_our_calls_has_its_effect),
+		cmocka_unit_test(a_safe_pays_in_place_of_its_module),
+		cmocka_unit_test(a_token_transfer_by_the_gateway_is_checked),
 		cmocka_unit_test(other_calls_have_none_that_is_known),
 		cmocka_unit_test(payments_to_one_are_summed_up),
 	};
