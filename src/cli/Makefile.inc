@@ -137,11 +137,13 @@ libcli_a_SOURCES = \
 	src/cli/setup/setup.c src/cli/setup/setup.h \
 	src/cli/signing/action_spec.c src/cli/signing/action_spec.h \
 	src/cli/signing/ballot_id.c src/cli/signing/ballot_id.h \
+	src/cli/signing/call_defaults.c src/cli/signing/call_defaults.h \
 	src/cli/signing/member_link.c src/cli/signing/member_link.h \
 	src/cli/signing/byte_budget.c src/cli/signing/byte_budget.h \
 	src/cli/signing/payload.c src/cli/signing/payload.h \
 	src/cli/signing/proxies.c src/cli/signing/proxies.h \
 	src/cli/signing/upgrades.c src/cli/signing/upgrades.h \
+	src/cli/signing/recipients.c src/cli/signing/recipients.h \
 	src/cli/signing/resolve_id.c src/cli/signing/resolve_id.h \
 	src/cli/signing/sign.c src/cli/signing/sign.h \
 	src/cli/signing/validator_change.c src/cli/signing/validator_change.h \

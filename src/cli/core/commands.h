@@ -275,12 +275,24 @@ extern const struct cli_action CLI_ACTION_FORMS[];
 	X("transfer CHAIN TOKEN|coin TO AMOUNT",                               \
 	  "Pay from the treasury on an EVM chain. AMOUNT is in base units: "   \
 	  "1.5e18 is 1.5 native coins")                                        \
-	X("call CHAIN TARGET DATA gas=N code=HASH [value=N] "                  \
-	  "[implementation=ADDRESS]",                                          \
+	X("call CHAIN TARGET DATA [gas=N] [code=HASH] [value=N] "              \
+	  "[implementation=ADDRESS] [returns=true|any] [sig=SIGNATURE]",       \
 	  "Call a contract with exactly this much gas, provided that its "     \
-	  "code has the given hash. The treasury pays the value. A proxy "     \
+	  "code has the given hash (default for both: from a simulation, "     \
+	  "with a margin for the gas). The treasury pays the value. A proxy "  \
 	  "must still point to the given implementation (default: its "        \
-	  "implementation at submission)")                                     \
+	  "implementation at submission). With returns=true the call fails "   \
+	  "unless it returns true (default: true for ERC-20 and Safe "         \
+	  "functions, for a SIGNATURE such as f(address)(bool), and if a "     \
+	  "simulation returns 0 or 1)")                                        \
+	X("reconcile CHAIN TOKENS",                                            \
+	  "Set the correction of the network's record of the vault balance, "  \
+	  "such as -12.5. It replaces the previous correction. The command "   \
+	  "health prints the action that is needed")                           \
+	X("close-chain CHAIN [stake-to=ADDRESS]",                              \
+	  "Give up the contracts on an EVM chain, so that it can open with "   \
+	  "new contracts. With stake-to, all tokens in the vault are paid to " \
+	  "ADDRESS. The treasury is not paid out")                             \
 	X("override NUMBER", "Override the council's veto of a proposal")
 
 /* X(symbol, number, description): the exit codes of the command line. */

@@ -325,7 +325,11 @@ void show_simulation(FILE *out, const json_t *s)
 		fprintf(out, "would change  %s: %s -> %s\n",
 			json_get_text(row, "what"), json_get_text(row, "from"),
 			json_get_text(row, "to"));
-	if (json_get_flag(s, "held"))
+	if (json_get_flag(s, "frozen"))
+		fputs("the gateway is frozen: it executes nothing, and lifting "
+		      "the freeze cancels what arrived in the meantime\n",
+		      out);
+	else if (json_get_flag(s, "held"))
 		fputs("the gateway would delay execution, as its policy "
 		      "requires\n",
 		      out);

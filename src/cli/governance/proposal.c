@@ -183,9 +183,9 @@ static int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 		"action", "SPEC", true,                                        \
 			"Action to execute if the proposal passes: text, "     \
 			"parameter, reputation, validators, council, "         \
-			"upgrade, transfer, call, override, registrars or "    \
-			"appeal, followed by its arguments; see ACTIONS in "   \
-			"man bcai-gov"                                         \
+			"upgrade, transfer, call, reconcile, close-chain, "    \
+			"override, registrars or appeal, followed by its "     \
+			"arguments; see ACTIONS in man bcai-gov"               \
 	}
 
 #define OPTION_ALLOW_UNSUPPORTED                                               \

@@ -6,6 +6,8 @@
 #include "base/hex.h"
 #include "base/nearest.h"
 #include "base/protocol.h"
+#include "chain/abi.h"
+#include "cli/signing/call_defaults.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
@@ -14,7 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define WORDS_MAX 8
+#define WORDS_MAX 10
 #define LINE_MAX  (2 * LIMIT_CALL_BYTES + 2048)
 
 /* One SPEC, taken apart at its blanks. */
@@ -25,6 +27,7 @@ struct spec {
 	char *words[WORDS_MAX]; /* in the arena; the first is the kind */
 	int count;
 	const char *form; /* what the kind takes, for errors */
+	struct call_omitted omitted;
 	struct err_text *text;
 };
 
@@ -395,26 +398,65 @@ static enum err read_implementation(struct spec *s, struct evm_address *out,
 	return e;
 }
 
+static enum err read_returns(struct spec *s, struct action_call *c,
+			     const char *word)
+{
+	c->require_true = strcmp(word, "true") == 0;
+	s->omitted.returns = false;
+	return c->require_true || strcmp(word, "any") == 0
+		       ? ERR_OK
+		       : bad(s, "returns= takes true or any, not", word);
+}
+
+/* Read "name(types)" or "name(types)(return types)", which must match the
+ * selector of the call's data. */
+static enum err read_signature(struct spec *s, const struct action_call *c,
+			       char *word)
+{
+	char *returns = strstr(word, ")(");
+	struct reader r;
+
+	if (returns) {
+		s->omitted.is_boolean = strcmp(returns, ")(bool)") == 0;
+		if (!s->omitted.is_boolean)
+			s->omitted.returns = false;
+		returns[1] = '\0';
+	}
+	return abi_begin(&r, c->data, word)
+		       ? ERR_OK
+		       : bad(s, "DATA does not start with the selector of",
+			     word);
+}
+
 static enum err read_call(struct spec *s, struct action *a)
 {
 	struct action_call *c = &a->call;
-	bool has_code = false;
 	enum err e = take_number(s, s->words[1], UINT64_MAX, &c->chain);
 
 	if (!e)
 		e = take_address(s, s->words[2], &c->target);
 	if (!e)
 		e = read_data(s, &c->data, s->words[3]);
+	s->omitted = (struct call_omitted){
+		.gas = true, .code = true, .returns = true};
 	for (int i = 4; !e && i < s->count; i++) {
-		const char *word = s->words[i];
+		char *word = s->words[i];
 
 		if (strncmp(word, "gas=", 4) == 0) {
 			e = take_number(s, word + 4, UINT64_MAX, &c->gas);
+			if (!e && c->gas == 0)
+				e = bad(s, "the gas must be above 0, not",
+					word + 4);
+			s->omitted.gas = false;
 		} else if (strncmp(word, "value=", 6) == 0) {
 			e = take_amount(s, word + 6, &c->value);
 		} else if (strncmp(word, "code=", 5) == 0) {
 			e = take_hash(s, without_0x(word + 5), &c->code_hash);
-			has_code = true;
+			s->omitted.code = false;
+		} else if (strncmp(word, "returns=", 8) == 0) {
+			e = read_returns(s, c, word + 8);
+		} else if (strncmp(word, "sig=", 4) == 0) {
+			e = read_signature(s, c, word + 4);
 		} else if (strncmp(word, "implementation=", 15) == 0) {
 			e = read_implementation(s, &c->implementation,
 						word + 15);
@@ -422,9 +464,42 @@ static enum err read_call(struct spec *s, struct action *a)
 			e = bad(s, "unknown argument", word);
 		}
 	}
-	if (!e && (c->gas == 0 || !has_code))
+	if (!e && !s->cli && (s->omitted.gas || s->omitted.code))
 		e = bad(s, "gas=N and code=HASH are required to call",
 			s->words[2]);
+	return e;
+}
+
+#define TOKEN_PLACES 6u
+
+static enum err read_reconcile(struct spec *s, struct action *a)
+{
+	const char *word = s->words[2];
+	const char *digits = word + (word[0] == '-' || word[0] == '+');
+	uint64_t micro;
+
+	if (!decimal_parse(&micro, cli_bytes(digits), TOKEN_PLACES) ||
+	    micro > (uint64_t)RECONCILE_MAX)
+		return bad(s, "invalid or out-of-range number of tokens", word);
+	a->reconcile.correction =
+		word[0] == '-' ? -(int64_t)micro : (int64_t)micro;
+	return take_number(s, s->words[1], UINT64_MAX, &a->reconcile.chain);
+}
+
+static enum err read_close_chain(struct spec *s, struct action *a)
+{
+	struct action_close_chain *c = &a->close_chain;
+	enum err e = take_number(s, s->words[1], UINT64_MAX, &c->chain);
+
+	if (e || s->count == 2)
+		return e;
+	if (strncmp(s->words[2], "stake-to=", 9) != 0)
+		return bad(s, "unknown argument", s->words[2]);
+	e = take_address(s, s->words[2] + 9, &c->stake_to);
+	/* Zeros would be signed as "no recipient". */
+	if (!e && evm_address_is_zero(&c->stake_to))
+		return bad(s, "stake-to cannot be the zero address",
+			   s->words[2] + 9);
 	return e;
 }
 
@@ -460,10 +535,15 @@ static const struct {
 	 "transfer CHAIN TOKEN|coin TO AMOUNT, with AMOUNT in base units, such "
 	 "as 1.5e18",
 	 read_transfer},
-	{ACTION_CALL, 6, 8,
-	 "call CHAIN TARGET DATA gas=N code=HASH [value=N] "
-	 "[implementation=ADDRESS]",
+	{ACTION_CALL, 4, 10,
+	 "call CHAIN TARGET DATA [gas=N] [code=HASH] [value=N] "
+	 "[implementation=ADDRESS] [returns=true|any] [sig=SIGNATURE]",
 	 read_call},
+	{ACTION_RECONCILE, 3, 3,
+	 "reconcile CHAIN TOKENS, with at most six decimals, such as -12.5",
+	 read_reconcile},
+	{ACTION_CLOSE_CHAIN, 2, 3, "close-chain CHAIN [stake-to=ADDRESS]",
+	 read_close_chain},
 	{ACTION_OVERRIDE, 2, 2, "override NUMBER", read_override},
 };
 
@@ -504,7 +584,8 @@ static enum err read_spec(struct spec *s, struct action *out, const char *spec)
 			       "--action '%.40s': unknown action; expected "
 			       "text, parameter, reputation, validators, "
 			       "council, registrars, appeal, upgrade, "
-			       "transfer, call or override",
+			       "transfer, call, reconcile, close-chain or "
+			       "override",
 			       spec);
 	return read_kind(s, out);
 }
@@ -523,6 +604,7 @@ enum err action_specs_take(struct cli *cli, const char *option,
 			   struct err_text *text)
 {
 	struct action *list = arena_alloc(arena, LIMIT_ACTIONS * sizeof(*list));
+	struct call_omitted omitted[LIMIT_ACTIONS];
 	const char *spec;
 	int at = 0;
 
@@ -544,7 +626,7 @@ enum err action_specs_take(struct cli *cli, const char *option,
 		e = read_spec(&s, &list[out->count], spec);
 		if (e)
 			return e;
-		out->count++;
+		omitted[out->count++] = s.omitted;
 	}
-	return ERR_OK;
+	return call_defaults_fill(cli, list, omitted, out->count, arena, text);
 }

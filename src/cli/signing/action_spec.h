@@ -9,8 +9,10 @@
  *	appeal ACT
  *	upgrade VERSION BUILD HEIGHT | cancel CURRENT_VERSION
  *	transfer CHAIN TOKEN|coin TO AMOUNT
- *	call CHAIN TARGET DATA gas=N code=HASH [value=N]
- *[implementation=ADDRESS] override NUMBER
+ *	call CHAIN TARGET DATA [NAME=VALUE…]
+ *	reconcile CHAIN TOKENS
+ *	close-chain CHAIN [stake-to=ADDRESS]
+ *	override NUMBER
  *
  * A name with blanks or commas stands in double quotes.
  * What it cannot read it explains, with the form that it would take. */
@@ -23,13 +25,15 @@
 #include "governance/proposals/actions.h"
 
 /* Parts of `out` live in the arena. Names of keys are looked up in `keys`.
+ * No node is used, so a call needs gas= and code=.
  * ERR_USAGE, ERR_KEY_UNKNOWN and what the keystore says; ERR_NO_MEMORY. */
 enum err action_spec_read(struct action *out, struct arena *arena,
 			  const char *keys, const char *spec,
 			  struct err_text *text) MUST_USE;
 
 /* The values of an option ("action", "revert"), in order; the caller finishes
- * `arena`. ERR_TOO_LARGE for more than 16. */
+ * `arena`. ERR_TOO_LARGE for more than 16. Calls get the defaults of
+ * call_defaults.h. */
 #define ACTION_SPECS_ARENA_BYTES (8u << 20) /* of what 16 words may hold */
 enum err action_specs_take(struct cli *cli, const char *option,
 			   struct action_list *out, struct arena *arena,

@@ -190,13 +190,12 @@ const char *payload_signed_name(uint32_t kind)
 static const char *seen_name(uint32_t kind)
 {
 	static const char *const names[] = {
-		[SEEN_BATCH] = "batch",
-		[SEEN_ANCHOR] = "anchor",
-		[SEEN_DEPOSIT] = "deposit",
-		[SEEN_TAKEN] = "taken",
+		[SEEN_BATCH] = "batch",	    [SEEN_ANCHOR] = "anchor",
+		[SEEN_DEPOSIT] = "deposit", [SEEN_TAKEN] = "taken",
+		[SEEN_LOST] = "lost",
 	};
 
-	return kind >= SEEN_BATCH && kind <= SEEN_TAKEN ? names[kind] : "?";
+	return kind >= SEEN_BATCH && kind <= SEEN_LOST ? names[kind] : "?";
 }
 
 static void tell_chain(FILE *out, const struct payload *p)
@@ -220,6 +219,12 @@ static void tell_chain(FILE *out, const struct payload *p)
 			"report that nonce %" PRIu64 " of chain %" PRIu64
 			" is already used",
 			p->chain_report.number, p->chain_report.chain);
+	} else if (p->kind == PAYLOAD_CHAIN_REPORT &&
+		   p->chain_report.kind == SEEN_LOST) {
+		fprintf(out,
+			"report that chain %" PRIu64
+			" has lost deposit %" PRIu64 " and all later deposits",
+			p->chain_report.chain, p->chain_report.number);
 	} else if (p->kind == PAYLOAD_CHAIN_REPORT) {
 		fprintf(out,
 			"report the %s %" PRIu64 " of chain %" PRIu64
@@ -492,6 +497,17 @@ static void put_sign(json_t *o, const struct payload_chain_sign *s)
 		 json_hex(s->signature.b, EVM_SIGNATURE_BYTES));
 }
 
+/* Each field is absent unless it is set. */
+static void put_binding(json_t *o, const struct payload_chain_word *w)
+{
+	if (w->salted)
+		json_put(o, "salted", json_true());
+	if (w->first_sequence)
+		json_put(o, "first_sequence", json_u64(w->first_sequence));
+	if (w->first_total)
+		json_put(o, "first_total", json_u64(w->first_total));
+}
+
 static void put_chain(json_t *o, const struct payload *p)
 {
 	json_t *contracts;
@@ -503,6 +519,7 @@ static void put_chain(json_t *o, const struct payload *p)
 		contracts = json_contracts(&p->chain_word.contracts);
 		json_object_update(o, contracts);
 		json_decref(contracts);
+		put_binding(o, &p->chain_word);
 	} else if (p->kind == PAYLOAD_CHAIN_SIGN) {
 		put_sign(o, &p->chain_sign);
 	} else if (p->kind == PAYLOAD_CHAIN_REPORT) {

@@ -10,6 +10,7 @@
 #include "cli/signing/byte_budget.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/proxies.h"
+#include "cli/signing/recipients.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/upgrades.h"
 #include "cli/signing/validator_change.h"
@@ -621,6 +622,8 @@ int cli_transact(struct cli *cli, const struct payload *payload,
 	enum err e = codec_tx_check_payload(payload, &text);
 
 	*result = NULL;
+	if (!e)
+		e = recipients_check(cli, payload, actions_of(payload), &text);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	if (payload->kind == PAYLOAD_SUBMIT)

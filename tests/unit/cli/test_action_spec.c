@@ -2,6 +2,7 @@
  * told when it cannot be read. */
 #include "admin/json/action_json.h"
 #include "cli/signing/action_spec.h"
+#include "cli/signing/recipients.h"
 
 #include "base/hex.h"
 #include "crypto/keystore.h"
@@ -52,6 +53,7 @@ static int tear_down(void **state)
 
 #define K64 "abababababababababababababababababababababababababababababababab"
 #define J64 "0101010101010101010101010101010101010101010101010101010101010101"
+#define Z40 "0000000000000000000000000000000000000000"
 #define A40 "cdcdcdcdcdcdcdcdcdcdcdcdcdcdcdcdcdcdcdcd"
 #define E40 "0xCdCDCdCdcdcdcdCdcDcDCdcDcDCdCdcdCdcDCDcD"
 
@@ -99,6 +101,24 @@ static void what_people_write_is_what_they_read_again(void **state)
 		 " value=0 implementation=" A40,
 		 "call " E40 " on chain 1: selector none, 0 bytes, 0 coins, "
 		 "gas 5, only if its implementation is " E40},
+		{"call 1 " A40 " 0x gas=5 code=" K64 " returns=true",
+		 "call " E40 " on chain 1: selector none, 0 bytes, 0 coins, "
+		 "gas 5; it must return true"},
+		{"call 1 " A40 " 0x18160ddd gas=5 code=" K64
+		 " returns=any sig=totalSupply()(uint256)",
+		 "call " E40
+		 " on chain 1: selector 18160ddd, 4 bytes, 0 coins, "
+		 "gas 5"},
+		{"reconcile 1 -12.500000",
+		 "set the correction of the vault balance on chain 1 to -12.5 "
+		 "tokens"},
+		{"reconcile 1 +3", "set the correction of the vault balance on "
+				   "chain 1 to 3 tokens"},
+		{"close-chain 1", "close chain 1 and give up its contracts, "
+				  "with all funds that they still contain"},
+		{"close-chain 1 stake-to=" A40,
+		 "close chain 1 and give up its contracts, after paying all "
+		 "tokens in the vault to " E40},
 		{"override 12", "override the veto of proposal #12"},
 	};
 
@@ -201,7 +221,16 @@ static void what_cannot_be_read_is_explained(void **state)
 		 "0000000000000000000000000000000000000000",
 		 "cannot be the zero address"},
 		{"override x", "expected: override NUMBER"},
-		{"parameter a b c d e f g h i", "too many arguments"},
+		{"call 1 " A40 " 0x gas=0 code=" K64, "must be above 0"},
+		{"call 1 " A40 " 0x returns=false", "takes true or any"},
+		{"call 1 " A40 " 0x18160ddd sig=f()(bool)",
+		 "does not start with the selector of \"f()\""},
+		{"reconcile 1 0.0000001", "number of tokens"},
+		{"reconcile 1 --1", "number of tokens"},
+		{"reconcile 1 2000000000000", "number of tokens"},
+		{"close-chain 1 " A40, "unknown argument"},
+		{"close-chain 1 stake-to=" Z40, "cannot be the zero address"},
+		{"parameter a b c d e f g h i j", "too many arguments"},
 	};
 
 	(void)state;
@@ -216,11 +245,48 @@ static void what_cannot_be_read_is_explained(void **state)
 	}
 }
 
+#define WORD(address)	   "000000000000000000000000" address
+#define VAULT		   "0300000000000000000000000000000000000000"
+#define CALL(target, data) "call 1 " target " " data " gas=5 code=" K64
+
+static void payments_that_nobody_could_use_are_recognised(void **state)
+{
+	static const struct chain_contracts OURS = {.vault = {{3}},
+						    .parameters = {{4}}};
+	static const char *const CASES[][2] = {
+		{"transfer 1 coin " A40 " 1", ""},
+		{"transfer 1 coin " Z40 " 1", "the address zero"},
+		{"transfer 1 " A40 " " A40 " 1", "the token's own contract"},
+		{"transfer 1 " A40 " " VAULT " 1", "the stake vault"},
+		{"transfer 1 coin 0400000000000000000000000000000000000000 1",
+		 "the parameters contract"},
+		{CALL(Z40, "0x") " value=1", "the address zero"},
+		{CALL(A40, "a9059cbb" WORD(Z40) K64), "the address zero"},
+		{CALL(A40, "a9059cbb" WORD(A40) K64),
+		 "the token's own contract"},
+		{CALL(A40, "a9059cbb" WORD(VAULT) K64), ""},
+		{CALL(A40, "a9059cbb"), ""},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		const char *problem;
+		struct action a;
+
+		assert_int_equal(
+			action_spec_read(&a, &arena, keys, CASES[i][0], NULL),
+			ERR_OK);
+		problem = recipient_problem(&a, &OURS);
+		assert_string_equal(problem ? problem : "", CASES[i][1]);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_people_write_is_what_they_read_again),
 		cmocka_unit_test(a_key_may_be_named),
+		cmocka_unit_test(payments_that_nobody_could_use_are_recognised),
 		cmocka_unit_test(members_are_sorted_whatever_their_order),
 		cmocka_unit_test(what_cannot_be_read_is_explained),
 	};

@@ -1,0 +1,142 @@
+#include "cli/signing/recipients.h"
+
+#include "admin/json/json.h"
+#include "chain/abi.h"
+#include "chain/call_result.h"
+#include "cli/core/network_rules.h"
+#include "cli/signing/sign.h"
+
+/* `token` is NULL for the native coin. */
+static const char *payment_problem(const struct evm_address *to,
+				   const struct evm_address *token,
+				   const struct chain_contracts *ours)
+{
+	if (evm_address_is_zero(to))
+		return "the address zero";
+	if (token && evm_address_equal(to, token))
+		return "the token's own contract";
+	if (ours && evm_address_equal(to, &ours->vault))
+		return "the stake vault";
+	if (ours && evm_address_equal(to, &ours->parameters))
+		return "the parameters contract";
+	return NULL;
+}
+
+/* A call may pay the vault, which replaces tokens that the vault has lost. */
+static const char *call_problem(const struct action_call *action)
+{
+	const struct chain_call outer = {.target = action->target,
+					 .data = action->data};
+	const struct chain_call call = call_unwrap(&outer);
+	struct evm_address to, token = call.target;
+	struct reader r;
+
+	if (!u256_is_zero(&action->value) &&
+	    evm_address_is_zero(&action->target))
+		return payment_problem(&action->target, NULL, NULL);
+	if (abi_begin(&r, call.data, "sendNative(address,uint256)"))
+		token = (struct evm_address){{0}};
+	else if (abi_begin(&r, call.data,
+			   "sendToken(address,address,uint256)") ||
+		 abi_begin(&r, call.data,
+			   "sendERC721(address,address,uint256)"))
+		word_read_address(&r, &token);
+	else if (!abi_begin(&r, call.data, "transfer(address,uint256)"))
+		return NULL;
+	word_read_address(&r, &to);
+	return r.bad ? NULL : payment_problem(&to, &token, NULL);
+}
+
+const char *recipient_problem(const struct action *action,
+			      const struct chain_contracts *ours)
+{
+	const struct action_transfer *t = &action->transfer;
+
+	if (action->kind == ACTION_TRANSFER)
+		return payment_problem(&t->to, t->has_token ? &t->token : NULL,
+				       ours);
+	return action->kind == ACTION_CALL ? call_problem(&action->call) : NULL;
+}
+
+/* The contracts of a chain, or of the main chain if `chain` is 0. Returns false
+ * if the node does not report them. */
+static bool find_contracts(struct cli *cli, struct chain_contracts *out,
+			   uint64_t chain)
+{
+	json_t *chains = cli_signs_offline(cli)
+				 ? NULL
+				 : rules_lookup(cli, "chain.status", NULL);
+	const json_t *row;
+	bool found = false;
+	size_t i;
+
+	json_array_foreach (chains, i, row) {
+		const json_t *c = json_object_get(row, "contracts");
+
+		if (chain ? json_get_number(row, "chain") != chain
+			  : !json_get_flag(row, "main"))
+			continue;
+		found = evm_address_parse(&out->vault,
+					  json_get_text(c, "vault")) &&
+			evm_address_parse(&out->token,
+					  json_get_text(c, "token")) &&
+			evm_address_parse(&out->parameters,
+					  json_get_text(c, "parameters"));
+	}
+	json_decref(chains);
+	return found;
+}
+
+static enum err check_withdrawal(struct cli *cli, const struct evm_address *to,
+				 struct err_text *text)
+{
+	struct chain_contracts ours = {0};
+
+	if (!find_contracts(cli, &ours, 0))
+		return ERR_OK;
+	if (evm_address_equal(to, &ours.vault) ||
+	    evm_address_equal(to, &ours.token))
+		return err_set(text, ERR_MALFORMED,
+			       "cannot withdraw to the vault or the token "
+			       "contract, because the tokens would be lost");
+	if (evm_address_equal(to, &ours.parameters))
+		return err_set(text, ERR_UNUSABLE_RECIPIENT,
+			       "cannot withdraw to the parameters contract, "
+			       "because the tokens would be lost");
+	return ERR_OK;
+}
+
+enum err recipients_check(struct cli *cli, const struct payload *payload,
+			  const struct action_list *actions,
+			  struct err_text *text)
+{
+	struct chain_contracts ours = {0};
+	bool is_requested = false, is_known = false;
+
+	if (payload->kind == PAYLOAD_WITHDRAW)
+		return check_withdrawal(cli, &payload->withdraw.to, text);
+	if (payload->kind == PAYLOAD_TRANSFER &&
+	    !public_key_is_usable(&payload->transfer.to))
+		return err_set(text, ERR_UNUSABLE_RECIPIENT,
+			       "the recipient is not a valid public key, so "
+			       "the stake would be lost; an EVM address cannot "
+			       "receive stake");
+	for (uint32_t i = 0; i < actions->count; i++) {
+		const struct action *a = &actions->list[i];
+		const char *problem;
+
+		/* All payments of a proposal are on one chain. */
+		if (a->kind == ACTION_TRANSFER && !is_requested) {
+			is_known =
+				find_contracts(cli, &ours, a->transfer.chain);
+			is_requested = true;
+		}
+		problem = recipient_problem(a, is_known ? &ours : NULL);
+		if (problem)
+			return err_set(text, ERR_UNUSABLE_RECIPIENT,
+				       "action %u pays to %s, where nobody "
+				       "could use the funds",
+				       i + 1, problem);
+	}
+	return ERR_OK;
+}

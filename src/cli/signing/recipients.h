@@ -1,0 +1,26 @@
+/* A check, before signing, that a transaction sends no funds to a recipient
+ * that nobody can control. It also protects users of networks whose protocol
+ * version accepts such recipients. */
+#ifndef BCAI_CLI_SIGNING_RECIPIENTS_H
+#define BCAI_CLI_SIGNING_RECIPIENTS_H
+
+#include "cli/core/cli.h"
+
+#include "governance/proposals/actions.h"
+
+/* Why the action would lose its funds, as a noun phrase for the recipient; NULL
+ * if it would not. `ours` is NULL if the chain's contracts are unknown. */
+const char *recipient_problem(const struct action *action,
+			      const struct chain_contracts *ours);
+
+/* Check the recipient of a stake transfer or a withdrawal, and the recipients
+ * in `actions`, which are the payload's. The network's own contracts are
+ * recognised only if a node is reachable.
+ *
+ * ERR_UNUSABLE_RECIPIENT
+ * ERR_MALFORMED  a withdrawal to the vault or the token, as in the ledger */
+enum err recipients_check(struct cli *cli, const struct payload *payload,
+			  const struct action_list *actions,
+			  struct err_text *text) MUST_USE;
+
+#endif
