@@ -12,6 +12,7 @@ WEB_FILES = \
 	src/web/lang/es.js \
 	src/web/lang/fr.js \
 	src/web/lib/agenda.js \
+	src/web/lib/chain-actions.js \
 	src/web/lib/checks.js \
 	src/web/lib/csv.js \
 	src/web/lib/discussion.js \
@@ -67,6 +68,7 @@ WEB_FILES = \
 	src/web/parts/ballot.js \
 	src/web/parts/basics.js \
 	src/web/parts/brief.js \
+	src/web/parts/chain-notices.js \
 	src/web/parts/composer.js \
 	src/web/parts/countdown.js \
 	src/web/parts/deposit.js \
@@ -81,6 +83,7 @@ WEB_FILES = \
 	src/web/parts/keyfile.js \
 	src/web/parts/list.js \
 	src/web/parts/name.js \
+	src/web/parts/own-calls.js \
 	src/web/parts/page.js \
 	src/web/parts/passkey.js \
 	src/web/parts/picker.js \

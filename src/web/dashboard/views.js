@@ -82,8 +82,12 @@ function peers({ peers: rows, cursor }, o) {
 /** @param {any} c */
 function chainState(c) {
 	if (!c.configured) return state("", "not configured on this node");
+	if (c.keys_stolen) return state("critical", "signing keys stolen");
+	if (c.frozen_since_ms) return state("critical", `frozen since ${moment(c.frozen_since_ms)}`);
+	if (c.closed) return state("warning", "closed");
 	if (!c.reachable) return state("critical", "unreachable");
 	if (c.problem) return state("critical", "cannot be used");
+	if (c.closing) return state("warning", "closing");
 	return c.open ? state("good", "open") : state("warning", "not open");
 }
 
@@ -91,7 +95,12 @@ function chainState(c) {
 const chains = (rows) =>
 	table(rows, "The network uses no EVM chain.", {
 		Chain: (c) => [c.chain, c.main && note("main chain")],
-		State: (c) => [chainState(c), note(c.problem), note(c.endpoint)],
+		State: (c) => [
+			chainState(c),
+			note(c.problem),
+			note(c.deposits_refused && `Deposits are unsafe: ${c.deposits_refused}`),
+			note(c.endpoint),
+		],
 		"Finalised / latest block": (c) => c.configured && `${decimal(c.final)} / ${decimal(c.head)}`,
 		"Not settled": (c) => decimal(BigInt(c.next_nonce) - BigInt(c.settled)),
 		Delayed: (c) => decimal(c.held),
@@ -109,7 +118,9 @@ const chains = (rows) =>
 
 /** @param {string} word */
 const outcome = (word) =>
-	state(word === "executed" ? "good" : word === "failed" ? "critical" : "", word);
+	word === "abandoned"
+		? state("warning", "abandoned, result unknown")
+		: state(word === "executed" ? "good" : ["failed", "lost"].includes(word) ? "critical" : "", word);
 
 /** @type {Panel["draw"]} */
 const executions = ({ executions: rows }, o) =>
@@ -140,7 +151,7 @@ const money = (amount, token, known) =>
 function treasury(t, o) {
 	/** @type {any[]} */
 	const held = t.chains.flatMap((/** @type {any} */ c) =>
-		c.balances.map((/** @type {any} */ each) => ({ ...each, chain: c.chain })),
+		c.balances.map((/** @type {any} */ each) => ({ ...each, chain: c.chain, safe: c.safe })),
 	);
 	return [
 		facts(
@@ -150,7 +161,7 @@ function treasury(t, o) {
 		h("h3", "", "On chains"),
 		table(held, "No on-chain balances are available.", {
 			Chain: (b) => b.chain,
-			Balance: (b) => money(b.amount, b.token, b),
+			Balance: (b) => [money(b.amount, b.token, b), b.safe && h("small", "", "in the Safe ", keyOf(b.safe))],
 			Read: (b) => `${roughly(Number(o.now_ms) - Number(b.read_ms))} ago`,
 		}),
 		t.chains.map(

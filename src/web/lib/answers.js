@@ -62,15 +62,24 @@
 /** @typedef {{token: Maybe, symbol: Maybe, decimals: number | null,
  *	amount: string, read_ms: string}} Balance */
 /** @typedef {{chain: string, address: string, problem: Maybe,
- *	balances: Balance[]}} Chain */
+ *	balances: Balance[], safe?: string}} Chain */
+/** @typedef {{chain: string, safe?: string, frozen_since_ms?: string,
+ *	contracts: {vault: string, parameters: string} | null,
+ *	handover_from_ms?: string, deposits_refused?: string,
+ *	keys_stolen?: boolean, closing?: boolean, closed?: boolean}} ChainStatus */
+/** @typedef {{ok: boolean | null, implementation: Maybe, gas_used: Maybe,
+ *	reverted?: boolean, returned?: number, boolean?: boolean,
+ *	code_hash?: string, decimals?: number}} SimulatedCall */
 
 /**
  * @typedef {{
  * "action.simulate": {ok: boolean, reason: string, held: boolean,
  *	changes: Change[], treasury: Change[], binds: boolean,
- *	calls: {implementation: Maybe}[]},
+ *	checks_results?: boolean, frozen?: boolean, calls: SimulatedCall[]},
  * "alert.list": Paged & {alerts: {kind: string, says: string,
  *	time_ms: Maybe, figures: Record<string, string>}[]},
+ * "chain.status": ChainStatus[],
+ * "execution.show": {state: string},
  * "council.act": CouncilAct & {actions: Action[], revert: Action[]},
  * "council.acts": Paged & {acts: CouncilAct[]},
  * "council.get": Body & {threshold_delayed: number},

@@ -13,6 +13,8 @@ import { recall, remember } from "./storage.js";
 
 /** @typedef {Awaited<ReturnType<typeof connect>>} Client */
 
+/** The version with the actions `reconcile` and `close-chain`. */
+const PROTOCOL_CHAIN_REPAIRS = 9;
 /** The version with names, the register, dates and ballots that name ids. */
 export const PROTOCOL_MEMBERS = 6;
 /** Own and contested key replacements: SPEC members 4.5 and 4.6. */
@@ -42,6 +44,7 @@ const since = (version) => () => session.client.protocol >= version;
 export const hasRegister = since(PROTOCOL_MEMBERS);
 export const hasKeyRecovery = since(PROTOCOL_KEY_RECOVERY);
 export const hasElectorates = since(PROTOCOL_ELECTORATES);
+export const hasChainRepairs = since(PROTOCOL_CHAIN_REPAIRS);
 export const hasHaltExtension = since(PROTOCOL_HALT_EXTENSION);
 
 /** Calls an RPC method. The result is not verified.

@@ -21,6 +21,7 @@ import {
 	said,
 } from "../parts/basics.js";
 import { brief, discussionLink } from "../parts/brief.js";
+import { outcomeNotice } from "../parts/chain-notices.js";
 import { depositNote } from "../parts/deposit.js";
 import { proposalEffects } from "../parts/effects.js";
 import { field, form, readText, submit, textarea } from "../parts/form.js";
@@ -132,7 +133,8 @@ export default async function proposalPage({ args }) {
 	const shown = await readProposal(args[0]);
 	const { state, description, actions } = shown;
 	const stoppable = !shown.ratifies && !shown.appeals;
-	const [warned, does, ballot, ...tools] = await Promise.all([
+	const [outcome, warned, does, ballot, ...tools] = await Promise.all([
+		outcomeNotice(shown),
 		warnings(shown),
 		proposalEffects(shown),
 		myBallot(shown),
@@ -159,6 +161,7 @@ export default async function proposalPage({ args }) {
 		),
 		["cancelled", "execution-failed"].includes(state) &&
 			quote(shown.reason),
+		outcome,
 		warned,
 		card(
 			"brief",

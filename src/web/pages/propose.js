@@ -1,5 +1,6 @@
 // Page for writing a proposal or editing a draft. The member previews it as
 // voters will see it, and signs the previewed content.
+import { checkRecipients, completeCalls } from "../lib/chain-actions.js";
 import { splitDiscussion } from "../lib/discussion.js";
 import { fill, focusOn, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
@@ -93,6 +94,8 @@ function steps(composer, proposal) {
 		submit(t("propose.preview")),
 		async () => {
 			const written = composer.read();
+			await checkRecipients(written.actions);
+			written.actions = await completeCalls(written.actions, written.type);
 			const shown = await preview(written);
 			fill(
 				place,

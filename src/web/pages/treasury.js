@@ -14,20 +14,40 @@ import {
 	quiet,
 	split,
 } from "../parts/basics.js";
+import { chainNotices, chainStatuses } from "../parts/chain-notices.js";
 import { pagedList } from "../parts/list.js";
 
-/** @import { Answers, Chain } from "../lib/answers.js" */
+/** @import { Answers, Chain, ChainStatus } from "../lib/answers.js" */
 
 /** @type {Record<string, string>} */
-const TONES = { pending: "warn", executed: "good", failed: "bad" };
+const TONES = {
+	pending: "warn",
+	executed: "good",
+	failed: "bad",
+	abandoned: "warn",
+	lost: "bad",
+};
 
 export const live = () => ({ types: [] });
 
-/** @param {Chain} held */
-const holdings = (held) =>
+/** Income belongs at the Safe's address, if there is a Safe.
+ * @param {Chain} held @param {ChainStatus} [status] */
+function addresses(held, status) {
+	const safe = held.safe ?? status?.safe;
+	return safe
+		? [
+				quiet(t("treasury.safe"), " ", address(safe)),
+				quiet(t("treasury.module"), " ", address(held.address)),
+			]
+		: quiet(t("treasury.address"), " ", address(held.address));
+}
+
+/** @param {Chain} held @param {ChainStatus} [status] */
+const holdings = (held, status) =>
 	card(
 		`chain-${held.chain}`,
 		t("chain", { chain: held.chain }),
+		chainNotices(status),
 		held.problem && notice("warn", t("treasury.unreadable")),
 		h(
 			"ul",
@@ -45,7 +65,7 @@ const holdings = (held) =>
 				),
 			),
 		),
-		quiet(t("treasury.address"), " ", address(held.address)),
+		addresses(held, status),
 	);
 
 /** @param {Answers["treasury.get"]} page */
@@ -74,10 +94,21 @@ const paid = ({ payments, chains }) =>
 	);
 
 export default async function treasury() {
-	const { chains, ledger, deposits } = await ask("treasury.get");
+	const [{ chains, ledger, deposits }, statuses] = await Promise.all([
+		ask("treasury.get"),
+		chainStatuses(),
+	]);
+	const closed = statuses.filter((each) => each.closed);
 	return [
 		h("h1", "", t("treasury.title")),
-		chains.length ? chains.map(holdings) : h("p", "", t("treasury.none")),
+		chains.map((held) =>
+			holdings(
+				held,
+				statuses.find((each) => each.chain === held.chain),
+			),
+		),
+		closed.flatMap(chainNotices),
+		!chains.length && !closed.length && h("p", "", t("treasury.none")),
 		!session.oneVoteEach &&
 			card(
 				"deposits",
@@ -87,7 +118,7 @@ export default async function treasury() {
 					[t("treasury.locked"), tokens(deposits)],
 				),
 			),
-		chains.length > 0 && [
+		chains.length + closed.length > 0 && [
 			h("h2", "", t("treasury.payments")),
 			await pagedList(
 				"treasury.get",

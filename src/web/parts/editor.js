@@ -10,7 +10,7 @@ import {
 	unitOf,
 } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
-import { hasRegister, session } from "../lib/session.js";
+import { hasChainRepairs, hasRegister, session } from "../lib/session.js";
 import { MECHANISMS, parameterName, parameterValue } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import { checksumAddress } from "../protocol/evm.js";
@@ -60,6 +60,8 @@ const KINDS_BY_TYPE = {
 		"validators",
 		"override",
 		"call",
+		"reconcile",
+		"close-chain",
 		"reputation",
 	],
 	treasury: ["transfer", "call", "text", "reputation"],
@@ -78,6 +80,8 @@ export const kindsFor = (type, { chains }) =>
 				registrars: hasRegister(),
 				transfer: chains.length > 0,
 				call: chains.length > 0,
+				reconcile: chains.length > 0 && hasChainRepairs(),
+				"close-chain": chains.length > 0 && hasChainRepairs(),
 			})[kind] ?? true,
 	);
 
@@ -299,6 +303,58 @@ function payment(action, { chains }) {
 	};
 }
 
+/** A field that a simulation fills in if it is left empty.
+ * @param {Maker} make @returns {Maker} */
+const automatic = (make) => (action, context) => {
+	const { element, read } = make(action, context);
+	const control = /** @type {HTMLInputElement} */ (element.querySelector("input"));
+	control.placeholder = t("edit.automatic");
+	return { element, read: () => (control.value.trim() ? read() : {}) };
+};
+
+/** A saved call keeps its choice; a new call has none.
+ * @type {Maker} */
+function requiredResult({ require_true }) {
+	const control = select(
+		"require_true",
+		[
+			["", t("edit.automatic")],
+			["true", t("yes")],
+			["false", t("no")],
+		],
+		`${require_true ?? ""}`,
+	);
+	return part("require_true", control, () =>
+		control.value ? control.value === "true" : undefined,
+	);
+}
+
+/** A signed number of tokens, as a direction and a magnitude.
+ * @type {Maker} */
+function correction(action) {
+	const micro = BigInt(action.correction ?? 0);
+	const sign = select(
+		"sign",
+		[
+			["1", "+"],
+			["-1", "−"],
+		],
+		micro < 0n ? "-1" : "1",
+	);
+	const size = numberInput("correction", micro < 0n ? -micro : micro, TOKEN_PLACES);
+	return {
+		element: h(
+			"div",
+			"sides",
+			field(t("edit.sign"), sign),
+			field(t("edit.correction"), size),
+		),
+		read: () => ({
+			correction: BigInt(sign.value) * readAmount(size, TOKEN_PLACES),
+		}),
+	};
+}
+
 /** @returns {Record<string, Maker[]>} */
 const makers = () => ({
 	text: [resolution],
@@ -325,10 +381,13 @@ const makers = () => ({
 		address("target"),
 		hex("data", /^([0-9a-f]{2})*$/),
 		number("value", COIN_PLACES, "coins"),
-		number("gas"),
-		hex("code_hash"),
+		automatic(number("gas")),
+		automatic(hex("code_hash")),
 		address("implementation", true),
+		requiredResult,
 	],
+	reconcile: [number("chain"), correction],
+	"close-chain": [number("chain"), address("stake_to", true)],
 	override: [number("proposal")],
 });
 

@@ -2,19 +2,22 @@
 // from the actions that the proposal id covers. Current values and simulation
 // results come from the node and are not verified.
 import { fill, h } from "../lib/dom.js";
-import { decimal } from "../lib/format.js";
+import { TOKEN_PLACES, decimal } from "../lib/format.js";
 import { ask, findMember, parameters } from "../lib/session.js";
 import { parameterName, parameterValue, points } from "../lib/units.js";
 import { rich, t, term } from "../lib/words.js";
+import { argumentsOf } from "../protocol/abi.js";
 import { actTitle } from "./acts.js";
 import { address, asset, money } from "./assets.js";
 import { facts, fold, link, notice, people, quiet, quote } from "./basics.js";
+import { chainStatuses } from "./chain-notices.js";
+import { describeOwnCall } from "./own-calls.js";
 import { explain } from "./problem.js";
 
-/** @import { Action, Chain, Change, Effect, Proposal } from "../lib/answers.js" */
+/** @import { Action, Answers, Chain, ChainStatus, Change, Effect, Proposal } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
 
-/** @typedef {{effect?: Effect, chains: Chain[],
+/** @typedef {{effect?: Effect, chains: Chain[], status?: ChainStatus,
  *	ahead: boolean}} Known */
 
 /** A chain's RPC endpoint may hang, and that must not delay the ballot form. */
@@ -55,13 +58,19 @@ const named = async (accounts) =>
 		: t("nobody");
 
 /** @param {any} call @param {Known} known */
-function describeCall(call, { effect, chains }) {
+function describeCall(call, { effect, chains, status }) {
 	const read = effect?.call;
 	const contract = read?.contract
 		? strong(term("contract", read.contract))
 		: address(call.target);
 	return [
 		sentence("does.call", { contract, chain: `${call.chain}` }),
+		read?.contract &&
+			describeOwnCall(read.contract, call.data, {
+				chain: `${call.chain}`,
+				chains,
+				status,
+			}),
 		read?.function
 			? h(
 					"p",
@@ -76,6 +85,7 @@ function describeCall(call, { effect, chains }) {
 			sentence("does.value", {
 				amount: money(call.value, asset(chains, call.chain, null)),
 			}),
+		call.require_true && quiet(t("does.requireTrue")),
 		fold(
 			t("details"),
 			facts(
@@ -151,6 +161,23 @@ const DESCRIBE = {
 			),
 	],
 	call: describeCall,
+	reconcile({ chain, correction }) {
+		const micro = BigInt(correction);
+		const size = decimal(micro < 0n ? -micro : micro, TOKEN_PLACES);
+		return sentence("does.reconcile", {
+			amount: strong(`${micro < 0n ? "−" : ""}${size}`),
+			chain: `${chain}`,
+		});
+	},
+	"close-chain": ({ chain, stake_to }) => [
+		sentence("does.closeChain", { chain: `${chain}` }),
+		notice(
+			"warn",
+			stake_to
+				? sentence("does.stakeTo", { to: address(stake_to) })
+				: t("does.stakeStays"),
+		),
+	],
 	override: ({ proposal }) =>
 		sentence("does.override", {
 			proposal: link(
@@ -196,17 +223,54 @@ function chainChange(changed, chains, chain, label) {
 	);
 }
 
-/** @param {Record<string, unknown>} subject
+/** The gateway executes a call that returns false, unless the action requires
+ * true. That is never presented as a success.
+ * @param {Answers["action.simulate"]} run */
+function verdict(run) {
+	if (!run.ok) return notice("bad", t("trial.fails"), code(run.reason));
+	if (run.calls.some((each) => each.ok === false))
+		return notice("bad", t("trial.false"));
+	if (run.frozen) return notice("bad", t("trial.frozen"));
+	if (run.calls.some((each) => each.returned === 0))
+		return notice("warn", t("trial.zero"));
+	return quiet(t("trial.ok"), " ", run.held && t("trial.held"));
+}
+
+/** Notes for which a call needs its simulation.
+ * @param {Action[]} actions the payments and calls
+ * @param {Answers["action.simulate"]} run */
+const callNotes = (actions, run) =>
+	run.calls.map(({ boolean, returned, decimals }, i) => {
+		const { data = "", require_true } = actions[i] ?? {};
+		const limit = argumentsOf(data, "setLimit(address,uint112)");
+		return [
+			boolean &&
+				returned === 1 &&
+				!require_true &&
+				notice(
+					"warn",
+					t(run.checks_results ? "trial.unchecked" : "trial.cannotCheck"),
+				),
+			limit &&
+				decimals !== undefined &&
+				sentence("trial.limit", {
+					amount: decimal(limit.integer(1), decimals),
+					token: address(limit.address(0)),
+				}),
+		];
+	});
+
+/** @param {Action[]} actions the payments and calls
+ * @param {Record<string, unknown>} subject
  * @param {Chain[]} chains @param {string} chain */
-function trialRun(subject, chains, chain) {
+function trialRun(actions, subject, chains, chain) {
 	const place = h("div", "stack", quiet(t("form.working")));
 	ask("action.simulate", subject).then(
 		(run) =>
 			fill(
 				place,
-				run.ok
-					? quiet(t("trial.ok"), " ", run.held && t("trial.held"))
-					: notice("bad", t("trial.fails"), code(run.reason)),
+				verdict(run),
+				callNotes(actions, run),
 				run.treasury.map((each) =>
 					chainChange(each, chains, chain, t("treasury.title")),
 				),
@@ -233,12 +297,12 @@ export const knownChains = (patienceMs = PATIENCE_MS) =>
  * @param {boolean} ahead whether they are yet to be carried out
  */
 export async function effects(actions, subject, ahead) {
-	const chain = actions.flatMap((each) =>
-		"chain" in each ? [`${each.chain}`] : [],
-	)[0];
-	const [preview, chains] = await Promise.all([
+	const calls = actions.filter(({ kind }) => ["transfer", "call"].includes(kind));
+	const chain = calls.length > 0 && `${calls[0].chain}`;
+	const [preview, chains, statuses] = await Promise.all([
 		ask("proposal.preview", subject).catch(() => null),
 		chain ? knownChains() : [],
+		calls.some(({ kind }) => kind === "call") ? chainStatuses() : [],
 	]);
 	const items = await Promise.all(
 		actions.map(async (action, i) =>
@@ -248,6 +312,7 @@ export async function effects(actions, subject, ahead) {
 				await DESCRIBE[action.kind](action, {
 					effect: preview?.effects[i],
 					chains,
+					status: statuses.find((each) => each.chain === chain),
 					ahead,
 				}),
 			),
@@ -258,7 +323,7 @@ export async function effects(actions, subject, ahead) {
 		ahead &&
 			preview?.error &&
 			notice("warn", t("does.blocked"), " ", explain(preview.error.name)),
-		ahead && chain && trialRun(subject, chains, chain),
+		ahead && chain && trialRun(calls, subject, chains, chain),
 	];
 }
 

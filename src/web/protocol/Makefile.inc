@@ -1,4 +1,5 @@
 WEB_FILES += \
+	src/web/protocol/abi.js \
 	src/web/protocol/actions.js \
 	src/web/protocol/argon2-worker.js \
 	src/web/protocol/bytes.js \

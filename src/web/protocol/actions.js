@@ -19,8 +19,10 @@ import * as pb from "./protobuf.js";
 
 const ACTIONS_MAX = 16;
 const SEATS_MAX = 32;
-// The layout's type number for a call with an implementation address.
-const BOUND_CALL = 136;
+// Flags that the layout adds to the type number of a call.
+const HAS_IMPLEMENTATION = 0x80;
+const REQUIRES_TRUE = 0x40;
+const NO_ADDRESS = `0x${"00".repeat(20)}`;
 export const CONTRIBUTIONS = ["code_commit", "bug_report", "security_audit",
 	"documentation", "community_support", "research", "governance_proposal"];
 
@@ -69,12 +71,35 @@ const token = {
 	write: (value) => value ? concat([1], fromHex(value)) : [0],
 	read: (reader) => reader.flag() ? address.read(reader) : null,
 };
-/** Present only if the action's type number is BOUND_CALL.
+/** Present only if the action's type number has HAS_IMPLEMENTATION.
  * @type {Field} */
 const implementation = {
 	...pb.hex(20, "0x"),
 	write: (value) => fromHex(value ?? ""),
 	read: () => null,
+};
+/** The layout has it in the type number. @type {Field} */
+const requireTrue = { ...pb.flag, write: () => [], read: () => false };
+/** Two's complement in the layout. @type {Field} */
+const signed = {
+	...pb.sint64,
+	write: (value) => fixed(BigInt.asUintN(64, BigInt(value)), 8),
+	read: (reader) => BigInt.asIntN(64, toInteger(reader.take(8))),
+};
+/** No address is empty in the message, and zeros in the layout.
+ * @type {Field} */
+const optionalAddress = {
+	...pb.hex(20, "0x"),
+	encode(value) {
+		const wire = pb.hex(20, "0x").encode(value);
+		demand(`0x${toHex(wire)}` !== NO_ADDRESS, "the address is zero");
+		return wire;
+	},
+	write: (value) => fromHex(value ?? NO_ADDRESS),
+	read(reader) {
+		const value = address.read(reader);
+		return value === NO_ADDRESS ? null : value;
+	},
 };
 /** @type {Field} */
 const members = {
@@ -108,11 +133,13 @@ const FIELDS = {
 	call: {
 		chain: positive, target: address, value: amount,
 		data: sized(pb.data(8192)), gas: positive, code_hash: key,
-		implementation,
+		implementation, require_true: requireTrue,
 	},
 	override: { proposal: u32 },
 	registrars: { members, threshold: u8 },
 	appeal: { act: u32 },
+	reconcile: { chain: positive, correction: signed },
+	"close-chain": { chain: positive, stake_to: optionalAddress },
 };
 const KINDS = Object.keys(FIELDS);
 
@@ -134,8 +161,9 @@ function writeAction(given) {
 	// Round-trip through protobuf, so that the layout matches exactly what is
 	// signed.
 	const action = actionList.decode(actionList.encode(given));
-	const number = action.implementation ? BOUND_CALL :
-		KINDS.indexOf(action.kind) + 1;
+	const number = KINDS.indexOf(action.kind) + 1 +
+		(action.implementation ? HAS_IMPLEMENTATION : 0) +
+		(action.require_true ? REQUIRES_TRUE : 0);
 	return concat([number], ...Object.entries(FIELDS[action.kind])
 		.map(([name, field]) => field.write(action[name])));
 }
@@ -143,13 +171,16 @@ function writeAction(given) {
 /** @param {Reader} reader */
 function readAction(reader) {
 	const number = reader.u8();
-	const kind = number === BOUND_CALL ? "call" : KINDS[number - 1];
-	demand(kind, `unknown action type ${number}`);
+	const flags = number & (HAS_IMPLEMENTATION | REQUIRES_TRUE);
+	const kind = KINDS[number - flags - 1];
+	demand(kind && (!flags || kind === "call"), `unknown action type ${number}`);
 	/** @type {Action} */
 	const action = { kind };
 	for (const [name, field] of Object.entries(FIELDS[kind]))
 		action[name] = field.read(reader);
-	if (number === BOUND_CALL)
+	if (flags & REQUIRES_TRUE)
+		action.require_true = true;
+	if (flags & HAS_IMPLEMENTATION)
 		action.implementation = address.read(reader);
 	return action;
 }

@@ -45,6 +45,17 @@ function integer(bits, decode) {
 
 export const u32 = integer(32, Number);
 export const u64 = integer(64, BigInt);
+/** A signed integer in zigzag encoding. @type {Kind} */
+export const sint64 = {
+	isVarint: true,
+	encode(value) {
+		const isNegative = String(value).startsWith("-");
+		const size = unsigned(typeof value === "number" ? Math.abs(value) :
+			String(value).replace(/^-/, ""), 64);
+		return unsigned(isNegative && size ? 2n * size - 1n : 2n * size, 64);
+	},
+	decode: (/** @type {bigint} */ wire) => (wire >> 1n) ^ -(wire & 1n),
+};
 // A time above Number.MAX_SAFE_INTEGER stays a bigint, to avoid rounding.
 export const time = integer(64, (wire) =>
 	wire > Number.MAX_SAFE_INTEGER ? wire : Number(wire));

@@ -17,6 +17,7 @@ from lib.decisions import FRIEND, call, open_chains, vote_for
 from lib.evm import COIN
 from lib.network import Failure
 from lib.pages import VOTERS, flip, network
+from lib.safeguards import TERMS, as_guard, set_delay, wait_status
 
 # A browser is much slower on a busy machine. Each wait also has its own
 # timeout.
@@ -305,6 +306,51 @@ def test_pages_treasury(context):
         expect("paid", chain.balance(FRIEND), 3 * COIN // 2)
         app.go("/treasury")
         app.look("treasury", "Pay the roofer", "Paid")
+
+
+@pytest.mark.slow
+def test_pages_contract_calls(context):
+    """The app completes a call from a simulation, refuses a payment that would be
+    lost, explains changes of the safeguards, and reports a frozen gateway."""
+    net = context.network(validators=1, chains=1, voters=VOTERS, params=PARAMS)
+    chain, = net.chains
+    open_chains(net)
+    with App(context, net) as app:
+        app.sign_in("cho")
+        app.go("/propose")
+        app.choose("Subject", "treasury")
+        app.enter("Title", "Approve")
+        app.press("+ Payment")
+        app.enter("Amount", "1")
+        app.enter("Recipient", chain.vault)
+        app.press("Preview")
+        app.says("Nobody could use funds at this address")
+        app.press("Remove")
+        app.press("+ Contract call")
+        app.enter("Chain ID", str(chain.id))
+        app.enter("Address of the contract", chain.token)
+        app.enter("Call data", chain.cast("calldata", "approve(address,uint256)", FRIEND, 1))
+        app.enter("Coins to send", "0")
+        app.press("Preview")
+        app.says("fails unless the contract returns", "it would succeed")
+        edit_without_change(app, net, "constitutional", *(
+            call(chain, chain.gateway, *words) for words in (
+                (f"amendTerms(uint8,{TERMS})", 2, "(0,172800,0,0,[],0,[],0)"),
+                ("setLimit(address,uint112)", chain.vault, 3 * COIN // 2),
+                ("replaceGuards(address[],uint8)", f"[{FRIEND}]", 1),
+                ("handOver(bytes32,bytes,uint64,uint64)", f"0x{HASH}", f"{FRIEND}{7:024x}", 1, 0))))
+        app.says("Delay of large payments\n2 days", "a total of 1.5 tokens",
+                 "Replaces the guards", "Gives all funds", "weight 7")
+        edit_without_change(app, net, "constitutional", f"reconcile {chain.id} -12.5")
+        app.says("to −12.5 tokens")
+        edit_without_change(app, net, "constitutional",
+                            f"close-chain {chain.id} stake-to={FRIEND}")
+        app.says("Gives up the network’s contracts", "are first paid to")
+        set_delay(chain)
+        as_guard(chain, "freeze()")
+        wait_status(net.nodes[0], "the gateway is frozen", lambda row: "frozen_since_ms" in row)
+        app.go("/treasury")
+        app.look("frozen", "The guards froze the funds", "Do not deposit tokens now")
 
 
 @pytest.mark.slow

@@ -41,10 +41,25 @@ ACTIONS, SIGNED_ACTIONS = zip(
     (dict(kind="registrars", members=UNSORTED, threshold=1),
      wallet.action_registrars([A, B], 1)),
     (dict(kind="appeal", act=4), wallet.action_appeal(4)))
+# A second list, because a proposal has at most 16 actions.
+CHAIN_ACTIONS, SIGNED_CHAIN_ACTIONS = zip(
+    (dict(CALL, require_true=True),
+     wallet.action_call(1, ADDRESS, 0, b"", 9, A, require_true=True)),
+    (dict(CALL, require_true=True, implementation=B[:20].hex()),
+     wallet.action_call(1, ADDRESS, 0, b"", 9, A, B[:20], require_true=True)),
+    (dict(kind="reconcile", chain=1, correction=str(-2**60)),
+     wallet.action_reconcile(1, -2**60)),
+    (dict(kind="reconcile", chain=1, correction=7), wallet.action_reconcile(1, 7)),
+    (dict(kind="reconcile", chain=1), wallet.action_reconcile(1, 0)),
+    (dict(kind="close-chain", chain=1), wallet.action_close_chain(1)),
+    (dict(kind="close-chain", chain=1, stake_to=ADDRESS.hex()),
+     wallet.action_close_chain(1, ADDRESS)))
 PAYLOADS = [
     ("submit", dict(type="treasury", draft=True, title="T", description=TEXT,
                     actions=ACTIONS, starts_ms=1, ends_ms=2),
      wallet.proposal(5, b"T", TEXT.encode(), True, SIGNED_ACTIONS, 1, 2)),
+    ("submit", dict(type="constitutional", title="T", actions=CHAIN_ACTIONS),
+     wallet.proposal(4, b"T", b"", False, SIGNED_CHAIN_ACTIONS)),
     ("publish", dict(proposal=3), wallet.publish(3)),
     ("amend", dict(proposal=3, title="T", description="D", actions=ACTIONS[:1],
                    starts_ms=1, ends_ms=2),
@@ -122,7 +137,7 @@ def check_decoding(browser):
                  layout.hex())
     for again, samples in (
             ("encodeActions(decodeActions(hex))",
-             [b"\1" + action.layout for action in SIGNED_ACTIONS]),
+             [b"\1" + action.layout for action in SIGNED_ACTIONS + SIGNED_CHAIN_ACTIONS]),
             ("toHex(encodeBody(decodeBody(fromHex(hex))))",
              [wallet.tx_body(A, 5, row[2], 9) for row in PAYLOADS])):
         expect_equal(again, browser.run("""
