@@ -136,7 +136,8 @@ static int refuse_deposit(const struct cli *cli, const char *reason)
 {
 	char message[ERR_TEXT_BYTES + 32];
 
-	snprintf(message, sizeof(message), "nothing was deposited: %s", reason);
+	snprintf(message, sizeof(message), "the deposit is refused: %s",
+		 reason);
 	return cli_fail_with(cli, ERR_WRONG_STATE, message,
 			     "\"chain doctor\" explains the problem");
 }

@@ -240,11 +240,10 @@ static enum err check_stake(struct check *c)
 	e = gateway_vault_is_short(&is_short, c->client, c->contracts,
 				   &c->text);
 	if (is_short)
-		add_finding(
-			c->findings, "vault tokens", false,
-			"the vault owns fewer tokens than it has recorded; "
-			"transfer the missing tokens directly to the vault, "
-			"or pass the constitutional action \"reconcile\"");
+		add_finding(c->findings, "vault tokens", false,
+			    "the vault owns fewer tokens than it has recorded, "
+			    "so deposits are refused; transfer the missing "
+			    "tokens directly to its address");
 	check_backing(c);
 	if (refused[0])
 		add_finding_warning(c->findings, "deposits", "refused: %s",

@@ -3,16 +3,17 @@ and the other operators. Skipped without anvil."""
 
 import json
 import pathlib
+import re
 
 import pytest
 
 from lib.assertions import expect, expect_in
 from lib.basics import Skip
-from lib.decisions import FRIEND, OTHER, PARAMS, open_chains, propose
+from lib.decisions import FRIEND, OTHER, PARAMS, decide, open_chains, propose
 from lib.endpoint import EndPoint
 from lib.evm import COIN, IMPLEMENTATION, find_program
 from lib.gateway_calls import later, run_actions, send_as, struct_hash, typed_digest
-from lib.network import refuses
+from lib.network import refuses, wait_until
 from lib.output import plain
 from lib.payments import EXECUTE
 
@@ -30,14 +31,16 @@ PRICED = ["--fee-cap-gwei", "50"]
 
 
 class World:
-    """A network of one validator, and funded keys on a chain that mines immediately."""
+    """A network of one validator, and funded keys on its chain. By default, the chain mines
+    each transaction immediately, and no other blocks."""
 
-    def __init__(self, context, *params):
+    def __init__(self, context, *params, interval_mining=False):
         self.folder = pathlib.Path(context.folder)
         self.net = context.network(chains=1, validators=1, params=[*PARAMS, *params])
         open_chains(self.net)
         self.node, self.chain = self.net.nodes[0], self.net.chains[0]
-        self.chain.rpc("evm_setAutomine", True)
+        if not interval_mining:
+            self.chain.rpc("evm_setAutomine", True)
         self.address = {}
         for name in ("deployer", "guard1", "guard2", "notary", "signer", "next"):
             self.address[name] = self.net.cli("key", "new", name, "--evm",
@@ -259,6 +262,17 @@ def test_guards_deployment_checks(context):
     for field in ("contracts", "start_block", "terms", "safe"):
         expect(field, adopted[field], made[field])
     expect_in(contracts["vault"], config.read_text())
+
+    # Give the network's own treasury the code of the module, for the doctor.
+    chain.rpc("anvil_setCode", chain.treasury, chain.cast("code", contracts["treasury"]).replace(
+        contracts["gateway"][2:].lower(), chain.gateway[2:].lower()))
+    failures = [findings(node)[0]]
+    for module in (chain.treasury, chain.gateway):
+        send_as(chain, safe, safe, chain.cast("calldata", "enableModule(address)", module))
+        failures.append(findings(node)[0])
+    expect("failures without a module, with the treasury, and with the gateway too",
+           failures, [{"safe"}, set(), {"safe"}])
+
     code = "0x" + chain.rpc("eth_getStorageAt", contracts["gateway"], IMPLEMENTATION,
                             "latest")[-40:]
     chain.rpc("anvil_setCode", chain.call(code, "safeguards()(address)"), "0x00")
@@ -290,7 +304,7 @@ def test_guards_policy_doctor_and_deposits(context):
     refuses(node.cli, [([*deposit[:2], FRIEND[2:].zfill(64), *deposit[3:]], USAGE,
                         "not a valid Ed25519")])
     node.cli("chain", "freeze", "--from", "guard1", expect=0)
-    refuses(node.cli, [(deposit, 1, "nothing was deposited")])
+    refuses(node.cli, [(deposit, 1, "the deposit is refused")])
     expect("freeze fails", "freeze" in findings(node)[0], True)
     node.cli("chain", "unfreeze", "--from", "guard1", expect=0)
 
@@ -298,7 +312,7 @@ def test_guards_policy_doctor_and_deposits(context):
               ZEROS)
     chain.rpc("anvil_setCode", node.rpc("chain.status")[0]["payer"]["address"],
               "0xef0100" + FRIEND[2:])
-    refuses(node.cli, [(deposit, 1, "nothing was deposited")])
+    refuses(node.cli, [(deposit, 1, "the deposit is refused")])
     expect("failures", {"vault tokens", "payer"} - findings(node)[0], set())
 
 
@@ -330,3 +344,28 @@ def test_guards_upgrade_from_version_2(context):
                                    chain.call(old, "binding()(bytes32)")),
            (3, "0x" + node.status()["genesis_hash"]))
     expect("actions that remain", node.cli(*upgrade, expect=0).data["actions"], [])
+
+
+@pytest.mark.slow
+def test_guards_new_contracts_after_closing(context):
+    """After `close-chain`, a deployment starts at the epoch and nonce that the network needs,
+    `chain adopt` rejects the old gateway, and the chain opens again and pays."""
+    world = World(context, interval_mining=True)
+    node, chain = world.node, world.chain
+    decide(world.net, [("constitutional", "Close", [f"close-chain {chain.id} stake-to={OTHER}"])])
+    wait_until("the chain is closed", 90, lambda: node.rpc("chain.status")[0].get("closed"), 0.5)
+    refuses(node.cli, [(["stake", "deposit", "none", "5", "--from", "faucet"], 1, "closed")])
+    config = pathlib.Path(node.folder, "config.yaml")
+    config.write_text(re.sub(r"(?m)^main_chain:\n( .*\n)*", "", config.read_text()))
+    common = ["--endpoint", chain.url, "--config", str(config)]
+    refuses(node.cli, [(["chain", "adopt", "--gateway", chain.gateway, *common], CHECK_FAILED,
+                        "the network needs epoch 2")])
+    made = node.cli("chain", "deploy", "--payer", "faucet", "--token", chain.token, *common,
+                    expect=0).data["contracts"]
+    node.cli("chain", "adopt", "--gateway", made["gateway"], *common, expect=0)
+    node.stop()
+    node.start()
+    open_chains(world.net)
+    chain.rpc("anvil_setBalance", made["treasury"], hex(COIN))
+    decide(world.net, [("treasury", "Coins", [f"transfer {chain.id} coin {FRIEND} 11"])])
+    expect("coins", chain.balance(FRIEND), 11)

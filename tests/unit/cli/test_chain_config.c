@@ -251,7 +251,7 @@ static void a_limit_with_a_unit_uses_the_decimals(void **state)
 		const char *amount;
 		int decimals;
 		const char *base_units; /* NULL: rejected */
-	} CASES[] = {
+	} LIMITS[] = {
 		{"2.5tokens", 6, "2500000"},
 		{"2.5 Tokens", 6, "2500000"},
 		{"1token", 18, "1000000000000000000"},
@@ -269,19 +269,19 @@ static void a_limit_with_a_unit_uses_the_decimals(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+	for (size_t i = 0; i < sizeof(LIMITS) / sizeof(LIMITS[0]); i++) {
 		char digits[U256_TEXT_BYTES];
 		struct err_text text;
 		struct u256 most;
 		enum err e =
-			limits_parse_amount(&most, CASES[i].amount, "token",
-					    CASES[i].decimals, &text);
+			limits_parse_amount(&most, LIMITS[i].amount, "token",
+					    LIMITS[i].decimals, &text);
 
-		assert_int_equal(e, CASES[i].base_units ? ERR_OK : ERR_USAGE);
+		assert_int_equal(e, LIMITS[i].base_units ? ERR_OK : ERR_USAGE);
 		if (e)
 			continue;
 		u256_format(digits, &most);
-		assert_string_equal(digits, CASES[i].base_units);
+		assert_string_equal(digits, LIMITS[i].base_units);
 	}
 }
 
