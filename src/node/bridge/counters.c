@@ -218,7 +218,8 @@ void reading_look(struct chain_client *c)
 		return;
 	switch (r->state) {
 	case READING_NONE:
-		if (!c->follower || !is_due(c) ||
+		/* The request depends on the gateway's version. */
+		if (!c->follower || c->head.version == 0 || !is_due(c) ||
 		    (c->range.uncertain && c->range.owned_by == 0))
 			return;
 		enter(r, READING_ASKING);
