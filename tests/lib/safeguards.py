@@ -2,6 +2,9 @@
 network did not decide. The messages are built with `cast`, not with the programs under
 test."""
 
+import json
+
+from lib.assertions import expect
 from lib.decisions import PARAMS, open_chains, propose, vote_for
 from lib.evm import COIN
 from lib.network import wait_until
@@ -61,7 +64,10 @@ def send_as(chain, sender, *words):
     """Send a transaction from any address, which anvil permits."""
     chain.rpc("anvil_impersonateAccount", sender)
     chain.rpc("anvil_setBalance", sender, hex(COIN))
-    chain.cast("send", "--unlocked", "--from", sender, *words)
+    # An estimate can be too low, because the gateway stores the time of the block.
+    receipt = json.loads(chain.cast(
+        "send", "--json", "--gas-limit", 2_000_000, "--unlocked", "--from", sender, *words))
+    expect(f"the status of {words}", receipt["status"], "0x1")
     chain.rpc("anvil_setBalance", sender, "0x0")
 
 

@@ -8,11 +8,11 @@ import pytest
 
 from lib.assertions import expect, expect_in
 from lib.decisions import FRIEND, decide
+from lib.evm import COIN
+from lib.payments import node_secret
 from lib.providers import configure
 from lib.relaying import pay, status
-from lib.payments import node_secret
-from lib.safeguards import (DAY_S, QUICK, chain_health, later, network, send_as, signers,
-                            wait_status)
+from lib.safeguards import QUICK, chain_health, network, send_as, signers, wait_status
 
 pytestmark = pytest.mark.idle
 
@@ -42,6 +42,12 @@ def hand_over(node, main, successor, epoch, nonce):
     return members
 
 
+def complete_handover(main, members):
+    notice_end = int(main.cast("call", main.gateway, "safety()")[2 + 64:2 + 128], 16)
+    main.rpc("evm_mine", notice_end)
+    main.send(main.gateway, "completeHandOver(bytes)", members)
+
+
 def test_gateway_changes_networks_only_by_a_handover(context):
     """A network with copied keys does not attest another network's gateway. After a handover
     it does, and ignores the earlier events, while the first network stops using it."""
@@ -57,8 +63,7 @@ def test_gateway_changes_networks_only_by_a_handover(context):
     members = hand_over(node, main, successor, 1, 0)
     row = wait_status(node, "the handover is seen", lambda row: "handover_from_ms" in row)
     expect_in("a handover is pending", row["deposits_refused"])
-    later(main, 7 * DAY_S)
-    main.send(main.gateway, "completeHandOver(bytes)", members)
+    complete_handover(main, members)
     wait_status(node, "the first network stops",
                 lambda row: "belongs to another network" in row.get("deposits_refused", ""))
     row = wait_status(successor, "the successor has verified the vault", lambda row: row["vault"])
@@ -73,8 +78,12 @@ def test_closed_chain_opens_again(context):
     """Validators do not attest the contracts of a closed chain again until the gateway starts
     at the network's next epoch and nonce."""
     net, node, main = network(context)
-    decide(net, [pay(main, FRIEND, 7)])
+    payer = status(node)["payer"]["address"]
+    main.rpc("anvil_setBalance", payer, "0x0")
+    decide(net, [pay(main, FRIEND, 7)], "queued")
     decide(net, [("constitutional", "Close", [f"close-chain {main.id}"])])
+    expect("closing, while the payment is not relayed", status(node)["closing"], True)
+    main.rpc("anvil_setBalance", payer, hex(COIN))
     row = wait_status(node, "the chain is closed",
                       lambda row: "the chain is closed" in row["problem"])
     expect("the status", (row["open"], row["closed"], row["first_epoch"], row["first_nonce"]),
@@ -82,8 +91,7 @@ def test_closed_chain_opens_again(context):
     expect("deposits", row["deposits_refused"], "the main chain is closed")
 
     members = hand_over(node, main, node, row["first_epoch"], row["first_nonce"])
-    later(main, 7 * DAY_S)
-    main.send(main.gateway, "completeHandOver(bytes)", members)
+    complete_handover(main, members)
     wait_status(node, "the chain is open", lambda row: row["open"] and row["vault"])
     decide(net, [pay(main, FRIEND, 5)])
     expect("both payments", main.balance(FRIEND), 12)

@@ -1,5 +1,5 @@
-"""Differences between Ethereum clients and accounts that must not stop the bridge unnoticed.
-Skipped without anvil."""
+"""Differences between Ethereum clients, accounts and gateway versions that must not stop the
+bridge unnoticed. Skipped without anvil."""
 
 import os
 import re
@@ -7,11 +7,11 @@ import re
 import pytest
 
 from lib.assertions import expect, expect_in
-from lib.decisions import FRIEND, decide, execution
+from lib.decisions import FRIEND, call, decide, execution
 from lib.network import wait_until
 from lib.providers import behind, use
 from lib.relaying import pay, status
-from lib.safeguards import chain_health, network, wait_status
+from lib.safeguards import chain_health, network, passed, wait_status
 
 pytestmark = pytest.mark.idle
 
@@ -50,3 +50,21 @@ def test_payer_with_a_delegation_fails_health(context):
     wait_status(node, "the code is seen", lambda row: row.get("payer_has_code"))
     expect("health", chain_health(node)["ok"], False)
     expect_in("EIP-7702", chain_health(node)["text"])
+
+
+@pytest.mark.slow
+def test_true_result_is_cancelled_on_an_older_gateway(context):
+    """A call that must return true is cancelled if the gateway cannot check that, so that it
+    blocks no payment. The RPC endpoint reports gateway version 2."""
+    net, node, main = network(context)
+    point, = behind(net, "plain")
+    point.lie = lambda value: (
+        {**value, "result": f"0x{2:064x}"} if value.get("result") == f"0x{3:064x}" else value)
+    use(node)
+    wait_status(node, "the version is read", lambda row: row.get("gateway_version") == "2")
+    number, = passed(net, ("constitutional", "Approve", [
+        call(main, main.token, "approve(address,uint256)", FRIEND, 0) + " returns=true"]))
+    net.wait_state(number, "expired", seconds=90)
+    expect("the flag", execution(net, number)["calls"][0]["require_true"], True)
+    expect("the signatures", execution(net, number)["signed"]["weight"], "0")
+    decide(net, [pay(main, FRIEND, 7)])

@@ -127,6 +127,13 @@ def released_gateway(context, chain):
         "contractAddress"][2:].rjust(64, "0")
 
 
+def unbind(chain, genesis):
+    """Clear the gateway's binding, which the first release did not store."""
+    slot, = [hex(slot) for slot in range(32) if chain.rpc(
+        "eth_getStorageAt", chain.gateway, hex(slot), "latest") == "0x" + genesis]
+    chain.rpc("anvil_setStorageAt", chain.gateway, slot, "0x" + "00" * 32)
+
+
 def turn_and_pay(net, epoch):
     """Change the validator set, then execute a payment that the new set signs."""
     main, = net.chains
@@ -144,10 +151,12 @@ def turn_and_pay(net, epoch):
 def test_rotations_of_a_released_gateway(context):
     """A gateway of the first release follows changes of the validator set, before and
     after a proposal upgrades it to the current code."""
-    net = context.network(chains=1, params=SHORT)
+    # Gateways for later protocol versions are salted, which the old code cannot verify.
+    net = context.network(chains=1, params=[*SHORT, "protocol=8"])
     main, = net.chains
     main.rpc("anvil_setStorageAt", main.gateway, CODE,
              released_gateway(context, main))
+    unbind(main, net.nodes[0].status()["genesis_hash"])
     open_chains(net)
     turn_and_pay(net, 1)
     words = ["chain", "upgrade", "--payer", "faucet"]

@@ -1,12 +1,16 @@
 """Differences between the vault and the ledger, and their repair. Skipped without anvil."""
 
+import contextlib
+
 import pytest
 
+from lib.anvil import Anvil
 from lib.assertions import expect, expect_in
 from lib.decisions import FRIEND, OTHER, decide
 from lib.evm import COIN
 from lib.network import wait_until
-from lib.relaying import pay, status
+from lib.providers import use
+from lib.relaying import make_keys, pay, status
 from lib.safeguards import chain_health, network, send_as, wait_status
 
 pytestmark = pytest.mark.idle
@@ -76,6 +80,8 @@ def test_deposit_after_a_rollback_is_credited(context):
     expect_in("the chain lost finalised deposits", node.log())
     deposit(net, "third", 30)
     wait_credited(node, "third", 30)
+    account = node.cli("voter", "show", "third", expect=0).data["account"]
+    expect("its claim", node.rpc("voter.power", account=account)["claim"], str(30 * MICRO))
 
 
 @pytest.mark.slow
@@ -86,3 +92,22 @@ def test_rollback_is_reported_before_version_9(context):
     wait_status(node, "the loss is reported",
                 lambda row: "lost finalised deposits" in row.get("deposits_refused", ""))
     expect_in("activates protocol version 9", chain_health(node)["text"])
+
+
+@pytest.mark.slow
+def test_unbacked_stake_fails_health_before_version_9(context):
+    """Before version 9, genesis stake can withdraw what members deposit into an unfunded vault.
+    The node reports that and refuses deposits."""
+    net = context.network(validators=1, params=["protocol=8"])
+    node, = net.nodes
+    with contextlib.closing(Anvil(context.folder, block_s=0.5)) as chain:
+        keys = make_keys(chain, node)
+        node.cli(*keys, "key", "link", "node", "--evm", "chain", expect=0)
+        node.cli(*keys, "--data-dir", node.folder, "chain", "deploy", "--endpoint", chain.url,
+                 "--payer", "payer", expect=0)
+        use(node, stagger_ms=500)
+        row = wait_status(node, "the chain is open", lambda row: row["open"])
+        expect("whether stake is unbacked", int(row["unbacked"]) > 0, True)
+        expect_in("is not backed by the vault", row["deposits_refused"])
+        wait_until("health reports it", 60,
+                   lambda: "is not backed by the vault" in chain_health(node)["text"])

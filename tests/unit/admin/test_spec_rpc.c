@@ -192,19 +192,26 @@ static void check(const char *of, const struct rpc_field *fields,
 }
 
 /* These fields need a history or version that the fixtures lack. They are
- * tested in test_cooperative_output.py, test_key_recovery.py, test_retired.py
- * and test_rules_explained.py. */
+ * tested in test_cooperative_output.py, test_retired.py,
+ * test_key_recovery.py, test_rules_explained.py,
+ * test_vault_checks.py, test_bindings.py and test_client_differences.py. */
 static bool is_tested_with_processes(const char *name)
 {
-	return strcmp(name, "waits_for_slot") == 0 ||
-	       strcmp(name, "reason_unavailable") == 0 ||
-	       strcmp(name, "voting_key") == 0 ||
-	       strcmp(name, "extended_ms") == 0 ||
-	       strcmp(name, "halted_ms") == 0 ||
-	       strcmp(name, "votes[].delegated") == 0 ||
-	       strcmp(name, "bytes_used") == 0 ||
-	       strcmp(name, "bytes_limit") == 0 ||
-	       strcmp(name, "guardians_from_ms") == 0;
+	static const char *const NAMES[] = {
+		"waits_for_slot",     "voting_key",
+		"bytes_used",	      "bytes_limit",
+		"guardians_from_ms",  "claim",
+		"[].unbacked",	      "[].closing",
+		"[].closed",	      "[].first_epoch",
+		"[].first_nonce",     "calls[].require_true",
+		"reason_unavailable", "extended_ms",
+		"halted_ms",	      "votes[].delegated",
+	};
+
+	for (size_t i = 0; i < sizeof(NAMES) / sizeof(NAMES[0]); i++)
+		if (strcmp(name, NAMES[i]) == 0)
+			return true;
+	return false;
 }
 
 /* Check that each of the fields has occurred at least once. */

@@ -303,7 +303,20 @@ static size_t get_chains(void *ctx, struct admin_chain *out, size_t max)
 				      .epoch = 1,
 				      .has_keys = true,
 				      .vault_known = true,
-				      .budget = 1};
+				      .budget = 1,
+				      .gateway_version = 3,
+				      .network = {{1}},
+				      .salted = true,
+				      .frozen_since_s = 1,
+				      .rotation_from_s = 1,
+				      .handover_from_s = 1,
+				      .safe = {{1}},
+				      .keys_stolen = true,
+				      .payer_has_code = true,
+				      .vault_tokens_known = true,
+				      .reconcile = "reconcile 1 -1.000000",
+				      .deposits_refused =
+					      "the gateway is frozen"};
 	return 1;
 }
 
@@ -366,8 +379,9 @@ static enum err get_balance(void *ctx, json_t **out, uint64_t chain,
 	(void)ctx;
 	(void)chain;
 	(void)token;
-	*out = json_pack("{s:s,s:i,s:n,s:s}", "amount", "1", "decimals", 18,
-			 "symbol", "read_ms", "1");
+	*out = json_pack("{s:s,s:i,s:n,s:s,s:s}", "amount", "1", "decimals", 18,
+			 "symbol", "read_ms", "1", "safe",
+			 "0x0000000000000000000000000000000000005afe");
 	return ERR_OK;
 }
 
