@@ -369,3 +369,41 @@ def test_guards_new_contracts_after_closing(context):
     chain.rpc("anvil_setBalance", made["treasury"], hex(COIN))
     decide(world.net, [("treasury", "Coins", [f"transfer {chain.id} coin {FRIEND} 11"])])
     expect("coins", chain.balance(FRIEND), 11)
+
+
+@pytest.mark.slow
+def test_guards_safe_balances_and_payment(context):
+    """A node reports the balance of the Safe whose module is the treasury, explains a module
+    that is not enabled, and simulates and executes a payment from the Safe."""
+    world = World(context, "treasury.delay_ms=1000", "treasury.voting_ms=7000")
+    node, chain, safe = world.node, world.chain, create_safe(world)
+    made = node.cli(*world.deploy_words(*SAFEGUARDS, "--token", chain.token, "--safe", safe),
+                    expect=0).data["contracts"]
+    # The running network's treasury becomes such a module, with its own gateway.
+    node.stop()
+    chain.rpc("anvil_setCode", chain.treasury, chain.cast("code", made["treasury"]).replace(
+        made["gateway"][2:].lower(), chain.gateway[2:].lower()))
+    chain.rpc("anvil_setBalance", chain.treasury, "0x0")
+    chain.rpc("anvil_setBalance", safe, hex(7 * COIN))
+    chain.rpc("evm_setIntervalMining", 1)
+    node.start()
+    wait_until("the Safe's balance is read", 60,
+               lambda: node.rpc("treasury.get")["chains"][0]["balances"])
+    row, = node.rpc("treasury.get")["chains"]
+    expect("the balance", (row["safe"].lower(), int(row["balances"][0]["amount"])),
+           (safe, 7 * COIN))
+    expect_in(f"{row['safe']} owns these funds", plain(world.net, "treasury"))
+
+    payment = f"transfer {chain.id} coin {FRIEND} {2 * COIN}"
+
+    def simulation():
+        return node.cli("proposal", "submit", "--as", "henry_dao", "--type", "treasury", "--title",
+                        "Pay", "--action", payment, "--dry-run", expect=0).data["simulation"]
+    expect_in("has not enabled the caller as a module", simulation()["reason"])
+    send_as(chain, safe, safe, chain.cast("calldata", "enableModule(address)", chain.treasury))
+    chain.rpc("anvil_setBalance", safe, hex(7 * COIN))
+    change, = simulation()["treasury"]
+    expect("the simulation", (change["holder"].lower(), change["from"], change["to"]),
+           (safe, "7", "5"))
+    decide(world.net, [("treasury", "Pay", [payment])])
+    expect("coins", (chain.balance(safe), chain.balance(FRIEND)), (5 * COIN, 2 * COIN))
