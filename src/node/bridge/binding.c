@@ -92,7 +92,8 @@ enum err binding_check_unused(const struct chain_client *c, uint64_t epoch,
 	    epoch != first_epoch)
 		return err_set(text, ERR_CHAIN_CONTRACTS,
 			       "the chain is closed; to open it again, deploy "
-			       "new contracts with \"chain deploy\"");
+			       "new contracts with \"chain deploy\", or else "
+			       "remove it from the configuration");
 	if (epoch != first_epoch || c->binding.first_nonce != first_nonce)
 		return err_set(text, ERR_CHAIN_CONTRACTS,
 			       "gateway: it starts at epoch %" PRIu64
