@@ -86,3 +86,22 @@ def test_delayed_changes_wait_for_earlier_ones(context):
     later(main, 2 * DAY_S)
     net.wait_state(second, "executed", seconds=90)
     expect("the limit", main.call(main.gateway, "limits(address)(uint112)", main.token), 1)
+
+
+@pytest.mark.slow
+def test_lost_batch_is_cancelled_after_its_deadline(context):
+    """A payment that the chain lost cannot be resent after its deadline. The operator's retry
+    fills its nonce with the cancellation, and the payment is no longer reported as made."""
+    net, node, main = network(context, "execution.window_ms=600000", clock=Clock(context))
+    first = main.block()
+    number, = decide(net, [pay(main, FRIEND, 7)])
+    main.rpc("anvil_reorg", main.block() - first, [])
+    wait_status(node, "the loss is reported", lambda row: "lost finalised" in row["problem"])
+    net.move_on(3600)
+    later(main, 3600)
+    wait_batch(net, number, "is recorded as lost", lambda row: row["state"] == "lost")
+    node.cli("execution", "retry", str(main.id), "0", expect=0)
+    wait_status(node, "the nonce is filled", lambda row: not row["problem"])
+    expect("the next nonce, and the payment", (
+        main.call(main.gateway, "nextNonce()(uint64)"), main.balance(FRIEND)), (1, 0))
+    expect("an alarm", "ALARM" in node.log(), False)

@@ -39,8 +39,8 @@ def submit_calls(net, programs, count, code):
         *["--action", action] * count, expect=code).data
 
 
-def network(context, validators):
-    net = context.network(chains=1, validators=validators, params=PARAMS)
+def network(context, validators, *params):
+    net = context.network(chains=1, validators=validators, params=[*PARAMS, *params])
     for node in net.nodes:
         use(node, stagger_ms=500)
     open_chains(net)
@@ -64,7 +64,8 @@ def test_certified_oversized_batch_is_cancelled_after_an_update(context):
     """Updated validators cancel a certified chain batch that cannot be sent, log
     the cause, and execute the payment that waited for it. The proposal's reason
     does not claim that a deadline passed."""
-    net = network(context, 2)
+    # Since protocol version 9, such a proposal is invalid in a block.
+    net = network(context, 2, "protocol=8")
     unbounded = variant_programs(context, net, "unbounded")
     restart(net, unbounded)
     large = submit_calls(net, unbounded, 16, 0)["proposal"]

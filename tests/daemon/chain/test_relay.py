@@ -81,8 +81,8 @@ def test_relay_simulated(context):
 
 @pytest.mark.slow
 def test_relay_vault_differs(context):
-    """While the vault holds another sum than the state says no stake is
-    released, and everybody is told; when it is right again it is"""
+    """While the vault counts less than the ledger, every node reports it and a
+    release is cancelled unsigned. Stake is released once the sums agree again."""
     net = context.network(chains=1, params=PARAMS)
     main, = net.chains
     open_chains(net)
@@ -93,21 +93,26 @@ def test_relay_vault_differs(context):
         "voter", "show", "mallory").data.get("stake_mature") == "50000000")
     total = main.call(main.vault, "total()(uint64)")
     slot = main.rpc("eth_getStorageAt", main.vault, "0x0", "latest")
-    wrong = (int(slot, 16) & ~(2 ** 64 - 1)) | (total + 1)
+    wrong = (int(slot, 16) & ~(2 ** 64 - 1)) | (total - 1)
     main.rpc("anvil_setStorageAt", main.vault, "0x" + "0" * 64,
              f"0x{wrong:064x}")
-    expect("total", main.call(main.vault, "total()(uint64)"), total + 1)
+    expect("total", main.call(main.vault, "total()(uint64)"), total - 1)
     wait_until("all have seen it", 60, lambda: all(
         not status(each)["vault"]["equal"] for each in net.nodes), 0.5)
     expect("health", node.rpc("node.health")["healthy"], False)
     node.cli("stake", "withdraw", OTHER, "20", "--as", "mallory", expect=0)
     row = wait_until("there is a batch", 60, lambda: next(iter(
         node.rpc("execution.list")["executions"]), None))
-    time.sleep(5)
-    expect("signatures", node.rpc(
-        "execution.show", chain=row["chain"], nonce=row["nonce"])
-        ["signed"]["weight"], "0")
+    wait_until("it is settled", SETTLED_S, lambda: status(node)["settled"] == "1", 0.5)
+    shown = node.rpc("execution.show", chain=row["chain"], nonce=row["nonce"])
+    expect("its state and signatures", (shown["state"], shown["signed"]["weight"]),
+           ("cancelled", "0"))
     main.rpc("anvil_setStorageAt", main.vault, "0x" + "0" * 64, slot)
+    wait_until("all have seen that", 60, lambda: all(
+        status(each)["vault"]["equal"] for each in net.nodes), 0.5)
+    wait_until("the returned stake is mature", 60, lambda: node.cli(
+        "voter", "show", "mallory").data.get("stake_mature") == "50000000")
+    node.cli("stake", "withdraw", OTHER, "20", "--as", "mallory", expect=0)
     wait_until("the tokens are there", SETTLED_S,
                lambda: main.tokens(OTHER) == 20 * COIN, 0.5)
 
