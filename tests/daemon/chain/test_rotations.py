@@ -159,8 +159,11 @@ def test_rotations_of_a_released_gateway(context):
     unbind(main, net.nodes[0].status()["genesis_hash"])
     open_chains(net)
     turn_and_pay(net, 1)
-    words = ["chain", "upgrade", "--payer", "faucet"]
     node = net.nodes[0]
+    # The faucet has already deployed the current code, which the command would reuse.
+    payer = node.cli("key", "new", "upgrader", "--evm", expect=0).data["address"]
+    main.rpc("anvil_setBalance", payer, hex(10 ** 18))
+    words = ["chain", "upgrade", "--payer", "upgrader"]
     plan = node.cli(*words, "--dry-run", expect=0).data
     expect("what a dry run makes", (plan["code"], plan["actions"]),
            (None, []))
