@@ -62,8 +62,15 @@ def test_true_result_is_cancelled_on_an_older_gateway(context):
         {**value, "result": f"0x{2:064x}"} if value.get("result") == f"0x{3:064x}" else value)
     use(node)
     wait_status(node, "the version is read", lambda row: row.get("gateway_version") == "2")
-    number, = passed(net, ("constitutional", "Approve", [
-        call(main, main.token, "approve(address,uint256)", FRIEND, 0) + " returns=true"]))
+    approve = call(main, main.token, "approve(address,uint256)", FRIEND, 0)
+    plain, required = (
+        node.cli("proposal", "submit", "--as", "henry_dao", "--type", "treasury", "--title", "T",
+                 "--action", approve + more, "--dry-run", expect=0)
+        for more in ("", " returns=true"))
+    expect("required by default", "require_true" in plain.data["actions"][0], False)
+    expect_in("chain upgrade", plain.err)
+    expect_in("chain upgrade", required.data["simulation"]["reason"])
+    number, = passed(net, ("constitutional", "Approve", [approve + " returns=true"]))
     net.wait_state(number, "expired", seconds=90)
     expect("the flag", execution(net, number)["calls"][0]["require_true"], True)
     expect("the signatures", execution(net, number)["signed"]["weight"], "0")

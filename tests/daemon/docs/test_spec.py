@@ -110,13 +110,13 @@ def test_spec_receipt(context):
             raise Failure(f"byte {place} of {len(proof)} may be changed")
 
 
-def documented(context, method, above):
+def documented(context, method, above, then=r"[`\[]"):
     """Return the result fields that doc/reference/rpc.md lists under the path
     `above`."""
     page = (context.source / "doc/reference/rpc.md").read_text()
     section = page.split(f"\n## {method}\n")[1].split("\n## ")[0]
     answer = section.split("\nAnswer:")[1]
-    return set(re.findall(rf"^\| `{re.escape(above)}(\w+)[`\[]", answer,
+    return set(re.findall(rf"^\| `{re.escape(above)}(\w+){then}", answer,
                           re.MULTILINE))
 
 
@@ -129,6 +129,13 @@ def test_spec_audit(context):
                      documented(context, "audit.tail", "entries[]."))
 
 
+def expect_fields(context, method, above, value):
+    """`value` has every documented field that cannot be absent, and no undocumented field."""
+    optional = documented(context, method, above, r"` \| [^|]* or absent ")
+    expect_equal(f"{method} {above}", set(value) - optional,
+                 documented(context, method, above) - optional)
+
+
 def test_spec_simulation(context):
     """The simulation of a payment has the fields that doc/reference/rpc.md lists."""
     net = context.network(chains=1)
@@ -139,10 +146,9 @@ def test_spec_simulation(context):
         "the chain is open", 60, lambda: net.nodes[0].rpc(
             "action.simulate", type="treasury", actions=layout.hex()), 0.3)
     method = "action.simulate"
-    expect_equal(method, set(answer), documented(context, method, ""))
+    expect_fields(context, method, "", answer)
     for name in ("calls", "changes"):
         if not answer[name]:
             raise Failure(f"no {name}: {answer}")
         for row in answer[name]:
-            expect_equal(name, set(row),
-                         documented(context, method, name + "[]."))
+            expect_fields(context, method, name + "[].", row)
