@@ -73,5 +73,5 @@ def test_true_result_is_cancelled_on_an_older_gateway(context):
     number, = passed(net, ("constitutional", "Approve", [approve + " returns=true"]))
     net.wait_state(number, "expired", seconds=90)
     expect("the flag", execution(net, number)["calls"][0]["require_true"], True)
-    expect("the signatures", execution(net, number)["signed"]["weight"], "0")
+    expect("the outcome", execution(net, number)["state"], "cancelled")
     decide(net, [pay(main, FRIEND, 7)])
