@@ -191,6 +191,10 @@ static void take(struct chain_client *c, const struct gateway_standing *now,
 
 	c->head.at = *now;
 	c->head.seen_ms = clock_mono_ms();
+	/* Version 1 is in place, so the next upgrade emits no digest, whatever
+	 * code the gateway had earlier. */
+	if (!now->has_terms)
+		c->digests_from = 0;
 	take_safety(c, safety);
 	if (now->next_nonce != before.next_nonce ||
 	    now->epoch != before.epoch || now->settled != before.settled ||
