@@ -5,7 +5,7 @@ supplies `keccak`, because Python's standard library lacks it."""
 from lib.wallet import fixed
 
 DOMAIN = (b"EIP712Domain(string name,string version,uint256 chainId,"
-          b"address verifyingContract)")
+          b"address verifyingContract,bytes32 salt)")
 ROTATE = b"Rotate(uint64 epoch,bytes32 members,uint64 nextEpoch)"
 
 
@@ -28,11 +28,11 @@ def members(keccak, validators, addresses):
         fixed(weight, 12) for key, weight in validators))
 
 
-def rotation_digest(keccak, chain, gateway, epoch, coming):
-    """The digest of the rotation from the signers of `epoch` to the signers
-    `coming`."""
+def rotation_digest(keccak, chain, gateway, genesis, epoch, coming):
+    """The digest of a salted gateway's rotation from the signers of `epoch` to
+    the signers `coming`."""
     domain = keccak(keccak(DOMAIN) + keccak(b"BCAI Governance") +
-                    keccak(b"1") + fixed(chain, 32) + bytes(12) + gateway)
+                    keccak(b"1") + fixed(chain, 32) + bytes(12) + gateway + genesis)
     return keccak(b"\x19\x01" + domain + keccak(
         keccak(ROTATE) + fixed(epoch, 32) + keccak(coming) +
         fixed(epoch + 1, 32)))

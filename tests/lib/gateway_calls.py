@@ -13,8 +13,8 @@ def struct_hash(chain, kind, *words):
         word[2:].rjust(64, "0") for word in words))
 
 
-def typed_digest(chain, gateway, kind, *words):
-    """The digest of a message for a gateway, salted if the gateway reports a salt."""
+def digest_of(chain, gateway, message):
+    """The digest of a struct hash for a gateway, salted if the gateway reports a salt."""
     domain = json.loads(chain.cast(
         "call", "--json", gateway,
         "eip712Domain()(bytes1,string,string,uint256,address,bytes32,uint256[])"))
@@ -23,7 +23,11 @@ def typed_digest(chain, gateway, kind, *words):
         chain, DOMAIN + (",bytes32 salt)" if salt else ")"),
         chain.cast("keccak", "BCAI Governance"), chain.cast("keccak", "1"),
         hex(chain.id), gateway, *salt)
-    return chain.cast("keccak", f"0x1901{separator[2:]}{struct_hash(chain, kind, *words)[2:]}")
+    return chain.cast("keccak", f"0x1901{separator[2:]}{message[2:]}")
+
+
+def typed_digest(chain, gateway, kind, *words):
+    return digest_of(chain, gateway, struct_hash(chain, kind, *words))
 
 
 def send_as(chain, sender, target, data, *options):

@@ -7,6 +7,7 @@ import json
 from lib.assertions import expect
 from lib.decisions import PARAMS, open_chains, propose, vote_for
 from lib.evm import COIN
+from lib.gateway_calls import digest_of, struct_hash
 from lib.network import wait_until
 from lib.payments import node_secret
 from lib.providers import use
@@ -15,7 +16,6 @@ from lib.relaying import status
 DAY_S = 86400
 TERMS = "(uint32,uint32,uint32,uint32,address[],uint8,address[],uint8)"
 CERTIFICATE = "(bytes,uint256,bytes)"
-DOMAIN = "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract"
 GUARD = "0x0000000000000000000000000000000000006a4d"
 OTHER_SECRET = "77" * 32
 QUICK = [*PARAMS, f"execution.window_ms={365 * DAY_S * 1000}", "anchor.checkpoints=10000", *(
@@ -81,11 +81,6 @@ def set_delay(chain, seconds=DAY_S):
             f"(0,{seconds},0,0,[{GUARD}],1,[],0)")
 
 
-def struct_hash(chain, kind, *words):
-    return chain.cast("keccak", chain.cast("keccak", kind) + "".join(
-        word[2:].rjust(64, "0") for word in words))
-
-
 def signers(chain, secret):
     """The signer set whose only signer has this key and the weight 100."""
     return chain.cast("wallet", "address", "0x" + secret) + f"{100:024x}"
@@ -93,12 +88,8 @@ def signers(chain, secret):
 
 def certificate(net, secret, message):
     """The certificate of the struct hash `message` by that signer set."""
-    chain, row = net.chains[0], status(net.nodes[0])
-    salt = ["0x" + row["network"]] if row.get("salted") else []
-    domain = struct_hash(
-        chain, DOMAIN + (",bytes32 salt)" if salt else ")"), chain.cast("keccak", "BCAI Governance"),
-        chain.cast("keccak", "1"), hex(chain.id), chain.gateway, *salt)
-    digest = chain.cast("keccak", f"0x1901{domain[2:]}{message[2:]}")
+    chain, = net.chains
+    digest = digest_of(chain, chain.gateway, message)
     return f"({signers(chain, secret)},1,0x{chain.sign(secret, bytes.fromhex(digest[2:])).hex()})"
 
 

@@ -23,6 +23,7 @@ def wait_delayed(net, number):
         row["relay"] or {}).get("held_until_ms"))
 
 
+@pytest.mark.slow
 def test_node_completes_its_delayed_rotation(context):
     """A payment waits for a delayed rotation and names it as the cause. The node submits the
     rotation again after the guards stop it, and completes it after the delay."""

@@ -229,6 +229,10 @@ def test_guards_deployment_checks(context):
         node.cli(*real, "--no-safeguards", expect=0)
     expect_in("capacity", node.cli(*words("--supply", str(10 ** 12), "--dry-run"),
                                    expect=0).data["warnings"][0])
+    faucet = node.cli("key", "show", "faucet", expect=0).data["address"]
+    expect("the trial's depositor", node.cli(*words(
+        "--token", chain.token, "--token-holder", faucet, "--dry-run"),
+        expect=0).data["trial_deposit_from"], faucet)
     expect("transactions", int(chain.cast("nonce", world.address["deployer"])), 0)
 
     safe = create_safe(world)
@@ -338,7 +342,7 @@ def test_guards_upgrade_from_version_2(context):
         (["proposal", "submit", "--as", "henry_dao", "--type", "constitutional", "--title",
           "Second", "--action", *second], USAGE, "would undo"),
         (["chain", "freeze", *at, "--from", "guard1"], 1, "chain upgrade")])
-    upgrade = ["chain", "upgrade", *at, "--payer", "deployer"]
+    upgrade = ["chain", "upgrade", *at, "--chain", str(chain.id), "--payer", "deployer"]
     run_actions(chain, node.cli(*upgrade, expect=0).data["actions"])
     expect("version and network", (chain.call(old, "version()(uint64)"),
                                    chain.call(old, "binding()(bytes32)")),

@@ -56,11 +56,11 @@ def test_mainchain_effects(context):
             main, main.parameters, "upgradeToAndCall(address,bytes)", patch,
             "0x")]),
         ("technical", "A stranger's contract", [call(
-            main, main.token, "approve(address,uint256)", faucet, 42)]),
+            main, main.token, "delegate(address)", faucet)]),
         ("treasury", "Several at once", [
             f"transfer {main.id} coin {OTHER} 5",
             f"transfer {main.id} {main.token} {OTHER} 6",
-            call(main, main.token, "totalSupply()", gas=50000),
+            call(main, main.token, "approve(address,uint256)", faucet, 42),
             f"transfer {main.id} coin {OTHER} 7"]),
         ("constitutional", "What an emergency may do", [allow(pause),
                                                         allow(unpause)]),
@@ -75,6 +75,8 @@ def test_mainchain_effects(context):
     expect("code of the proxy", main.cast("to-check-sum-address", "0x" + main
                                           .cast("storage", main.parameters,
                                                 IMPLEMENTATION)[-40:]), patch)
+    expect("delegate", main.call(main.token, "delegates(address)(address)",
+                                 main.gateway), faucet)
     expect("allowance", main.call(
         main.token, "allowance(address,address)(uint256)", main.gateway,
         faucet), 42)

@@ -12,7 +12,7 @@ from lib.clock import Clock
 from lib.decisions import (FRIEND, OTHER, PARAMS, call, decide, execution, open_chains,
                            propose, vote_for)
 from lib.evm import COIN, IMPLEMENTATION
-from lib.gateway_calls import typed_digest
+from lib.gateway_calls import later, typed_digest
 from lib.metrics import wait_for
 from lib.network import Failure, refuses, wait_until
 from lib.output import plain
@@ -62,11 +62,6 @@ def passed(net, proposals):
     numbers = propose(net, proposals)
     vote_for(net, numbers)
     return numbers
-
-
-def later(chain, seconds):
-    chain.rpc("evm_increaseTime", seconds)
-    chain.rpc("evm_mine")
 
 
 def wait_problem(net, number, words):

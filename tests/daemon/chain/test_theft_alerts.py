@@ -73,6 +73,7 @@ def test_forged_cancellation_raises_the_alarm(context):
     wait_theft(node, "accepted the cancellation of batch 0")
 
 
+@pytest.mark.slow
 def test_guards_and_thieves_cancel_delayed_batches(context):
     """A guard's stop of a delayed chain batch raises no alarm. A forged cancellation does."""
     net, node, main = network(context)

@@ -293,8 +293,8 @@ def test_spec_rotation(context):
     links = {key: payload[1] for key, kind, payload in follower.taken
              if kind == 21}
     coming = members(keccak, running.validators, links)
-    digest = rotation_digest(keccak, chain.id,
-                             bytes.fromhex(chain.gateway[2:]), 1, coming)
+    digest = rotation_digest(keccak, chain.id, bytes.fromhex(chain.gateway[2:]),
+                             follower.genesis.hash, 1, coming)
     signed = [payload[4] for _, kind, payload in follower.taken
               if kind == 23 and payload[2] == 4]
     if len(signed) < 3 or set(signed) != {digest}:

@@ -32,6 +32,7 @@ pytestmark = [pytest.mark.idle, pytest.mark.timeout(900)]
 
 BEAT = "consensus.heartbeat_ms=500"
 DAY_S = 86400
+RULES = 27  # The rules that a node evaluates itself.
 
 
 def network(context, *params, settings=(), **options):
@@ -57,7 +58,8 @@ def says(net, watch, wanted, *parts):
     firing = on([node], *(name for state, name in rows if state == "firing"))
     expect(f"firing in {shown}", watch.unexcused(firing, wanted), wanted)
     expect("the exit code", done.returncode, 6 if firing else 0)
-    rest = f"{24 - len(rows)} other rules are ok" if rows else "no alerts: all 24 rules are ok"
+    rest = (f"{RULES - len(rows)} other rules are ok" if rows
+            else f"no alerts: all {RULES} rules are ok")
     expect(f"missing in {shown}", [part for part in (*parts, rest) if part not in shown], [])
 
 
@@ -432,15 +434,15 @@ def test_rules_chain(context):
 
 @pytest.mark.slow
 def test_rules_vault(context):
-    """A vault balance that differs from the ledger raises ChainAlarm and
-    ChainUnusable until it is corrected."""
+    """A vault balance that differs from the ledger raises ChainAlarm,
+    ChainUnusable and DepositsUnsafe until it is corrected."""
     net, node, chain = chain_network(context)
     first = "0x" + "0" * 64
     with drill(context, net) as watch, watch.trouble(
-            on([node], "ChainAlarm", "ChainUnusable")) as fires:
+            on([node], "ChainAlarm", "ChainUnusable", "DepositsUnsafe")) as fires:
         right = chain.rpc("eth_getStorageAt", chain.vault, "0x0", "latest")
         chain.rpc("anvil_setStorageAt", chain.vault, first,
-                  f"0x{int(right, 16) + 1:064x}")
+                  f"0x{int(right, 16) - 1:064x}")
         fires()
         chain.rpc("anvil_setStorageAt", chain.vault, first, right)
 
