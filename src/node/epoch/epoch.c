@@ -257,9 +257,7 @@ bool epoch_may_name(struct node *n, uint64_t time_ms, struct hash *set_change)
 	if (!next || next->epoch != n->voters.epoch + 1 ||
 	    time_ms >= governance_next_until_ms(g))
 		return false;
-	/* A set whose rotations exist cannot lapse, so waiting would not help.
-	 */
-	if (!governance_next_is_committed(g) && !epoch_can_begin(n, next))
+	if (!epoch_can_begin(n, next))
 		return false;
 	if (set_change)
 		validator_set_hash(set_change, &n->genesis_hash, next);
