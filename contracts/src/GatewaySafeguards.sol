@@ -196,6 +196,8 @@ contract GatewaySafeguards is GatewayPolicy {
         _requireDue(recoveryFrom);
         if (keccak256(members) != recoveryMembers) revert MembersUnknown();
         Succession memory plan = recoveryPlan;
+        // During a freeze, a rotation can advance the epoch without ending the recovery.
+        if (plan.network != 0) _requireNoReplay(plan.network, recoveryEpoch);
         recoveryFrom = 0;
         _liftFreeze();
         if (plan.guards.length != 0) _setGuards(plan.guards, plan.guardsNeeded);
@@ -225,7 +227,7 @@ contract GatewaySafeguards is GatewayPolicy {
         if (network_ == 0) return;
         _requireMembers(members);
         _requireStart(epoch_, nonce);
-        _requireNoReplay(network_, epoch_, nonce);
+        _requireNoReplay(network_, epoch_);
         uint256 notice = current.notice > NOTICE_MIN ? current.notice : NOTICE_MIN;
         handover =
             HandOver(network_, keccak256(members), epoch_, nonce, uint64(block.timestamp + notice));
@@ -239,8 +241,8 @@ contract GatewaySafeguards is GatewayPolicy {
         HandOver memory h = handover;
         _requireDue(h.from);
         if (keccak256(members) != h.members) revert MembersUnknown();
-        // The network may have used more nonces during the notice period.
-        _requireNoReplay(h.network, h.epoch, h.nonce);
+        // A rotation may have advanced the epoch during the notice period.
+        _requireNoReplay(h.network, h.epoch);
         handover.from = 0;
         _takeOver(members, h.epoch, h.network, h.nonce);
     }
@@ -290,8 +292,8 @@ contract GatewaySafeguards is GatewayPolicy {
         }
     }
 
-    /// @dev During a freeze, any epoch and nonce are allowed, because a thief may have advanced
-    /// both beyond those of the network.
+    /// @dev During a freeze, a takeover that keeps the network may have any epoch, because a thief
+    /// may have advanced the gateway's epoch beyond that of the network.
     function _requireRecoverable(uint64 nextEpoch, Succession memory plan) private view {
         if (frozenSince != 0) {
             // Otherwise the same people could be two of the three parties.
@@ -300,13 +302,12 @@ contract GatewaySafeguards is GatewayPolicy {
         } else {
             _requireDue(heard + current.silence);
             if (plan.guards.length != 0) revert NotFrozen();
-            if (plan.network != 0) {
-                _requireNoReplay(plan.network, nextEpoch, plan.nonce);
-            } else if (nextEpoch <= epoch || nextEpoch - epoch > type(uint16).max) {
+            if (plan.network == 0 && (nextEpoch <= epoch || nextEpoch - epoch > type(uint16).max)) {
                 revert EpochNotAhead(epoch);
             }
         }
         _requireStart(nextEpoch, plan.nonce);
+        if (plan.network != 0) _requireNoReplay(plan.network, nextEpoch);
     }
 
     /// @dev Installs signers without a rotation, and voids all votes and requests.
@@ -324,7 +325,7 @@ contract GatewaySafeguards is GatewayPolicy {
         ++handovers;
         nextNonce = firstNonce = nonce;
         nextSince = uint64(block.timestamp);
-        (lastAnchor, heldCount, aheadCount, aheadEnd, lastLinked) = (0, 0, 0, 0, 0);
+        (lastAnchor, heldCount, aheadCount, lastLinked) = (0, 0, 0, 0);
         (rotationsHeld, guardsRequests) = (0, 0);
         firstSequence = StakeVault(vault).nextSequence();
         firstTotal = StakeVault(vault).total();
@@ -338,20 +339,18 @@ contract GatewaySafeguards is GatewayPolicy {
         emit Bound(network_, salted_);
     }
 
-    /// @dev A network that returns to the gateway must start with a new epoch or an unused
-    /// nonce, because its earlier certificates would otherwise be valid again.
-    function _requireNoReplay(bytes32 network_, uint64 epoch_, uint64 nonce) private view {
-        Position memory p = _reached(network_);
-        if (epoch_ <= p.epoch && nonce < p.nonce) revert WouldReplay(p.epoch, p.nonce);
+    /// @dev A network that returns to the gateway must start with a new epoch, because its earlier
+    /// certificates would otherwise be valid again. An unused nonce would not be enough, because
+    /// rotations and anchors have no nonce.
+    function _requireNoReplay(bytes32 network_, uint64 epoch_) private view {
+        uint64 highest = _reached(network_);
+        if (epoch_ <= highest) revert WouldReplay(highest);
     }
 
-    /// @dev The highest epoch and the first unused nonce in the domain salted with `network_`.
-    function _reached(bytes32 network_) private view returns (Position memory p) {
-        p = reached[network_];
-        if (!salted || network_ != network) return p;
-        if (epoch > p.epoch) p.epoch = epoch;
-        if (nextNonce > p.nonce) p.nonce = nextNonce;
-        if (aheadEnd > p.nonce) p.nonce = aheadEnd;
+    /// @dev The highest epoch in the domain salted with `network_`; 0 if that domain is unused.
+    function _reached(bytes32 network_) private view returns (uint64 highest) {
+        highest = reached[network_];
+        if (salted && network_ == network && epoch > highest) highest = epoch;
     }
 
     function _requireStart(uint64 epoch_, uint64 nonce) private pure {

@@ -36,9 +36,11 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
     }
 
     /// @dev The neighbours in a list of batches: a nonce plus 1, or 0 at an end of the list.
+    /// `previousSettledAt` is the last time at which a predecessor left the list; otherwise 0.
     struct Link {
         uint64 previous;
         uint64 next;
+        uint64 previousSettledAt;
     }
 
     /// @param firstAt the time of the first submission
@@ -82,11 +84,6 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
         uint64 epoch;
         uint64 nonce;
         uint64 from;
-    }
-
-    struct Position {
-        uint64 epoch;
-        uint64 nonce;
     }
 
     string internal constant DOMAIN_NAME = "BCAI Governance";
@@ -182,9 +179,6 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
     uint64 internal firstSequence;
     uint64 internal firstTotal;
 
-    /// @dev One more than the highest nonce that was accepted out of order.
-    uint64 internal aheadEnd;
-
     /// @dev The end of the list in `links`: a nonce plus 1, or 0 if the list is empty.
     uint64 internal lastLinked;
 
@@ -221,8 +215,9 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
 
     HandOver internal handover;
 
-    /// @dev For each network that the gateway has left while salted, how far it had come.
-    mapping(bytes32 network => Position) internal reached;
+    /// @dev The highest epoch that each network has had while salted, as of the last recovery or
+    /// handover.
+    mapping(bytes32 network => uint64) internal reached;
 
     /// @dev True while a batch is executing.
     bool internal transient running;
@@ -272,6 +267,9 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
     event Bound(bytes32 indexed network, bool salted);
     event GuardsRequested(address[] guards, uint8 needed);
 
+    /// @param nonce the nonce of the batch that made the request
+    event GuardsRequestWithdrawn(uint64 indexed nonce);
+
     /// @param request keccak256 of the ABI encoding of the guards and their threshold
     event GuardsApproval(bytes32 request, address indexed by);
 
@@ -300,8 +298,8 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
     error AlreadyBound(bytes32 network);
     error BindingRefused();
 
-    /// @notice The network has already used this epoch and nonce at this gateway.
-    error WouldReplay(uint64 epoch, uint64 nonce);
+    /// @notice The network has already reached this epoch at this gateway, and must start above it.
+    error WouldReplay(uint64 epoch);
 
     /// @notice An earlier delayed batch that calls the gateway must be settled first.
     error WaitsFor(uint64 nonce);

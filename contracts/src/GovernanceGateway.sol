@@ -4,7 +4,6 @@ pragma solidity ^0.8.28;
 import {IERC5267} from "@openzeppelin/contracts/interfaces/IERC5267.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {UUPSUpgradeable} from "@openzeppelin/contracts/proxy/utils/UUPSUpgradeable.sol";
-import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {MerkleProof} from "@openzeppelin/contracts/utils/cryptography/MerkleProof.sol";
 import {LowLevelCall} from "@openzeppelin/contracts/utils/LowLevelCall.sol";
 import {movesAssets} from "./AssetCalls.sol";
@@ -75,7 +74,7 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
     uint64 private constant REQUIRE_TRUE = 1 << 63;
 
     uint256 private constant REASON_MAX = 256;
-    /// @dev The gas cost of `Treasury.provide` from a Safe, with a margin.
+    /// @dev The gas cost of moving coins from or to a Safe through the treasury, with a margin.
     uint64 private constant PROVIDE_GAS = 150_000;
     /// @dev The overhead of a call: the value transfer, a new account, and the code after it.
     uint256 private constant CALL_GAS = 45_000;
@@ -137,16 +136,16 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
         _settle(batch, digest);
     }
 
-    /// @notice Cancel the next batch, or a delayed batch, with a certificate.
-    function cancel(uint64 nonce, Certificate calldata c) external {
+    /// @notice Cancel the next batch, or a delayed batch, with a certificate. If the batch has
+    /// requested other guards, this withdraws the request, even if the batch is already settled.
+    function cancel(uint64 nonce, Certificate calldata c) external notRunning {
         _requireTwoThirds(keccak256(abi.encode(CANCEL_TYPE, epoch, nonce)), c);
+        bool withdrawn = _withdrawRequest(nonce);
         if (_wait(nonce).heldUntil == 0) {
+            if (withdrawn) return;
             if (nonce != nextNonce) revert NonceNotNext(nextNonce);
             _advance();
         }
-        // Unlike the guards, the signers can withdraw a request to replace the guards.
-        bytes32 request = requestOf[_key(nonce)];
-        if (request != 0) delete requests[request];
         emit CancelledByCertificate(nonce);
         _end(nonce, queued(nonce), CANCELLED, "");
     }
@@ -190,6 +189,11 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
     /// `GuardsRequested` events since the last handover.
     function safety() external view returns (uint256[4] memory) {
         return [uint256(frozenSince), handover.from, rotationsHeld, guardsRequests];
+    }
+
+    /// @notice Whether a handover, or a recovery that names a network, is pending.
+    function handoverPending() external view returns (bool) {
+        return handover.from != 0 || (recoveryFrom != 0 && recoveryPlan.network != 0);
     }
 
     /// @notice The network that the gateway serves: its genesis hash, whether that hash salts
@@ -346,8 +350,17 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
             _call(a.target, a.value, a.gas, a.data);
         }
         if (beyond) revert BeyondLimit();
-        if (address(this).balance != 0) Address.sendValue(treasury, address(this).balance);
+        if (address(this).balance != 0) _returnCoins();
         running = false;
+    }
+
+    /// @dev Sends the gateway's coins to the treasury. If that fails, they wait for the next
+    /// batch, because a Safe that rejects coins could otherwise block every batch.
+    function _returnCoins() private {
+        address to = treasury;
+        assembly ("memory-safe") {
+            pop(call(PROVIDE_GAS, to, selfbalance(), 0, 0, 0, 0))
+        }
     }
 
     /// @dev The caller must be an account without code. A contract could relay while a target
@@ -419,9 +432,23 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
     function _unlink(uint64 nonce) private {
         Link memory link = links[_key(nonce)];
         if (link.previous != 0) links[_key(link.previous - 1)].next = link.next;
-        if (link.next != 0) links[_key(link.next - 1)].previous = link.previous;
+        if (link.next != 0) {
+            Link storage next = links[_key(link.next - 1)];
+            (next.previous, next.previousSettledAt) = (link.previous, uint64(block.timestamp));
+        }
         if (lastLinked == nonce + 1) lastLinked = link.previous;
         delete links[_key(nonce)];
+    }
+
+    /// @dev Returns whether the batch had requested other guards. Forgetting that makes a
+    /// cancellation count only once, so it cannot withdraw a later request for the same guards.
+    function _withdrawRequest(uint64 nonce) private returns (bool) {
+        bytes32 request = requestOf[_key(nonce)];
+        if (request == 0) return false;
+        delete requests[request];
+        delete requestOf[_key(nonce)];
+        emit GuardsRequestWithdrawn(nonce);
+        return true;
     }
 
     /// @dev Returns the time from which a failure is final, or 0 if the batch must be queued
@@ -436,7 +463,10 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
     {
         uint32 retry = current.retry;
         if (retry == 0 || _onlyReleases(batch)) return uint64(block.timestamp);
-        if (w.heldUntil != 0) return w.heldUntil + retry;
+        if (w.heldUntil != 0) {
+            uint64 unblocked = links[_key(batch.nonce)].previousSettledAt;
+            return (unblocked > w.heldUntil ? unblocked : w.heldUntil) + retry;
+        }
         uint64 since = w.queuedAt;
         if (since == 0 || queued(batch.nonce) != digest) return 0;
         if (!batch.emergency && since < nextSince) since = nextSince;
@@ -483,7 +513,6 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
         ) revert NonceNotNext(nextNonce);
         w.ahead = true;
         ++aheadCount;
-        if (batch.nonce >= aheadEnd) aheadEnd = batch.nonce + 1;
     }
 
     function _advance() private {

@@ -6,8 +6,9 @@ import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol
 import {IGoverned} from "./Treasury.sol";
 
 /// @title The part of the gateway that the vault reads.
-interface IFreezable {
+interface IGatewayStatus {
     function frozenSince() external view returns (uint64);
+    function handoverPending() external view returns (bool);
 }
 
 /// @title The vault for the stake of accounts on the governance network.
@@ -50,6 +51,7 @@ contract StakeVault is IGoverned {
     error AccountMissing();
     error AccountIsAnAddress();
     error IsFrozen();
+    error HandoverPending();
     error AmountRefused(uint256 amount);
     error ReceivedOther(uint256 received);
     error ReleaseToVault();
@@ -69,13 +71,15 @@ contract StakeVault is IGoverned {
 
     /// @notice Add stake for an account. Reverts while the gateway is frozen, and while the vault
     /// has fewer tokens than it owes, because the deposit would then cover the losses of others.
+    /// Also reverts while a handover is pending, because the next network would not credit it.
     /// @param account an Ed25519 public key. An EVM address is rejected, because nobody could use
     /// that account.
     /// @param amount in base units: a whole number of micro-tokens, and at least one token
     function deposit(bytes32 account, uint256 amount) external virtual {
         if (account == 0) revert AccountMissing();
         if (bytes12(account) == 0) revert AccountIsAnAddress();
-        if (IFreezable(gateway).frozenSince() != 0) revert IsFrozen();
+        if (IGatewayStatus(gateway).frozenSince() != 0) revert IsFrozen();
+        if (IGatewayStatus(gateway).handoverPending()) revert HandoverPending();
         _requireCovered();
         _take(account, amount);
     }

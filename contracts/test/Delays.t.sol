@@ -2,11 +2,11 @@
 pragma solidity ^0.8.28;
 
 import {GatewayState} from "../src/GatewayState.sol";
-import {Batch} from "../src/GovernanceGateway.sol";
+import {Action, Batch} from "../src/GovernanceGateway.sol";
 import {Terms} from "../src/Terms.sol";
 import {Treasury} from "../src/Treasury.sol";
 import {Protected} from "./Protected.sol";
-import {Echo} from "./Targets.sol";
+import {Diary, Echo} from "./Targets.sol";
 import {assertEq, assertTrue} from "./Vm.sol";
 
 /// @title Tests of which batches are delayed, and of their order, deadlines and results.
@@ -68,6 +68,41 @@ contract DelaysTest is Protected {
         _limitOf(700);
         _unfreeze();
         _enact(abi.encodeCall(safeguards.setLimit, (address(0), 6)));
+    }
+
+    /// @dev A delayed batch that calls the gateway, and fails while the diary is closed.
+    function _changeWith(Diary diary) private returns (Batch memory b) {
+        b = _decision(address(gateway), abi.encodeCall(safeguards.setLimit, (address(0), 1)));
+        Action memory change = b.actions[0];
+        b.actions = new Action[](2);
+        b.actions[0] = change;
+        b.actions[1] = Action(address(diary), 0, abi.encodeCall(diary.write, (0)), 100_000, 0);
+        _held(b);
+    }
+
+    function test_retryPeriodStartsAfterThePrecedingChange() public {
+        Diary diary = new Diary();
+        Batch memory first = _changeWith(diary);
+        Batch memory second = _changeWith(diary);
+        diary.close(true);
+        _skip(2 days + 6 hours);
+        _executeQueued(first);
+        bytes memory reason = abi.encodeWithSignature("Error(string)", "closed");
+        uint256 until = block.timestamp + 6 hours;
+        _refusesQueued(
+            second, abi.encodeWithSelector(GatewayState.StillTried.selector, until, reason)
+        );
+        diary.close(false);
+        _settlesAs(second, 1);
+        assertEq(diary.written(0), 1, "only the second batch was executed");
+    }
+
+    function test_emergencyBatchIsDelayedLikeAnyOther() public {
+        bytes4 approve = token.approve.selector;
+        _enact(abi.encodeCall(gateway.allowEmergency, (address(token), approve, true)));
+        Batch memory b = _decision(address(token), abi.encodeCall(token.approve, (PAYEE, 0)));
+        b.emergency = true;
+        _held(b);
     }
 
     function test_deadlineAppliesOnArrivalOnly() public {

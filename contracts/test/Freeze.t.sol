@@ -4,6 +4,7 @@ pragma solidity ^0.8.28;
 import {Takeover} from "../src/GatewaySafeguards.sol";
 import {GatewayState} from "../src/GatewayState.sol";
 import {Batch} from "../src/GovernanceGateway.sol";
+import {QuorumVerifier} from "../src/QuorumVerifier.sol";
 import {StakeVault} from "../src/StakeVault.sol";
 import {Terms} from "../src/Terms.sol";
 import {Treasury} from "../src/Treasury.sol";
@@ -192,16 +193,43 @@ contract FreezeTest is Protected {
         assertEq(gateway.recoveryFrom(), 0, "votes of the earlier freeze have lapsed");
     }
 
-    function test_recoverySetAloneCannotReplaceTheGuards() public {
+    /// @dev The recovery set and the signers that it has chosen are two of the three parties.
+    function test_unopposedRecoveryLeadsToAllFunds() public {
         _skip(180 days);
+        address[] memory guards = _group(0xc1, 1);
         Takeover memory t = _takeover(THIEVES, 2);
-        (t.guards, t.guardsNeeded) = (_group(0xc1, 1), 1);
+        (t.guards, t.guardsNeeded) = (guards, 1);
         _refusedAs(0xb1, _voteFor(t), GatewayState.NotFrozen.selector);
         _recover(_takeover(THIEVES, 2));
         _signAs(THIEVES);
         Batch memory theft = _held(_payment(100 ether));
         _stopAll();
         _settlesAs(theft, 3);
+
+        _freeze();
+        _held(_decision(address(gateway), abi.encodeCall(safeguards.replaceGuards, (guards, 1))));
+        _recoverySet(abi.encodeCall(safeguards.approveGuards, (guards, 1)));
+        _stopAll();
+        _refusedAs(0xa1, stopRecovery, GatewayState.NobodyNamed.selector);
+        _skip(30 days);
+        safeguards.completeGuards(guards, 1);
+        theft = _held(_payment(100 ether));
+        _skip(2 days);
+        _settlesAs(theft, 1);
+    }
+
+    /// @dev A known risk, and its remedy: signers that return to an epoch need new keys.
+    function test_returnToAnEpochRevivesCertificatesOfTheSameKeys() public {
+        bytes memory rotation = _rotation(THIEVES);
+        _rotate(_equal(4, THIEVES), 2);
+        _freeze();
+        uint256 snapshot = vm.snapshotState();
+        _recover(_takeover(HONEST, 1));
+        _refusedAs(ANYBODY, rotation, QuorumVerifier.MembersUnknown.selector);
+        vm.revertToState(snapshot);
+        _recover(_takeover(1, 1));
+        _as(ANYBODY, rotation);
+        assertTrue(safeguards.rotationFrom(keccak256(_signers(THIEVES))) != 0, "pending again");
     }
 
     function test_takeoverMustLeaveAUsableGateway() public {

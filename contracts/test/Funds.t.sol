@@ -36,9 +36,13 @@ contract FundsTest is IHook {
 
     receive() external payable {}
 
-    /// @dev The vault reads this from its gateway.
+    /// @dev The vault reads these two values from its gateway.
     function frozenSince() external pure returns (uint64) {
         return 0;
+    }
+
+    function handoverPending() external pure returns (bool) {
+        return false;
     }
 
     function setUp() public {

@@ -6,7 +6,7 @@ import {GatewayState} from "../src/GatewayState.sol";
 import {Action, Batch} from "../src/GovernanceGateway.sol";
 import {Terms} from "../src/Terms.sol";
 import {Protected} from "./Protected.sol";
-import {assertEq, assertTrue} from "./Vm.sol";
+import {assertEq, assertTrue, vm} from "./Vm.sol";
 
 /// @title Tests of replacing guards who block everything.
 contract GuardsTest is Protected {
@@ -95,6 +95,33 @@ contract GuardsTest is Protected {
         _areReplaced();
     }
 
+    function test_withoutRecoverySetEachRotationRestartsThe90Days() public {
+        _removeRecoverySet();
+        _freeze();
+        _request();
+        _skip(89 days);
+        _rotate(_equal(4, HONEST), 2);
+        _request();
+        assertEq(_from(), block.timestamp + 90 days, "a new period");
+    }
+
+    /// @dev After the thieves' rotation, only they can certify a rotation to honest keys.
+    function test_withoutRecoverySetThievesOutlastAFreeze() public {
+        _removeRecoverySet();
+        bytes memory honest = _rotation(HONEST);
+        _rotate(_equal(4, THIEVES), 2);
+        _freeze();
+        _request();
+        _refusedAs(ANYBODY, honest, GatewayState.EpochNotNext.selector);
+        _skip(90 days);
+        _stopAll();
+        _as(ANYBODY, completion);
+        _skip(1);
+        Batch memory theft = _held(_payment(100 ether));
+        _skip(2 days);
+        _settlesAs(theft, 1);
+    }
+
     function test_rotationVoidsARequestOfThieves() public {
         _removeRecoverySet();
         _freeze();
@@ -140,6 +167,30 @@ contract GuardsTest is Protected {
         assertTrue(!_isRequested(), "withdrawn");
     }
 
+    function test_signersWithdrawTheRequestOfAStoppedBatch() public {
+        _removeRecoverySet();
+        Batch memory b = _request();
+        _guards(abi.encodeCall(gateway.stop, (b.nonce)));
+        bytes memory cancellation = _cancelCall(b.nonce);
+        vm.recordLogs();
+        _as(ANYBODY, cancellation);
+        assertEq(vm.getRecordedLogs().length, 1, "the nonce is not settled again");
+        assertEq(gateway.nextNonce(), b.nonce + 1, "nonce");
+        _skip(90 days);
+        _refusedAs(ANYBODY, completion, GatewayState.NobodyNamed.selector);
+    }
+
+    function test_cancellationWithdrawsNoLaterRequest() public {
+        uint64 nonce = _request().nonce;
+        bytes memory cancellation = _cancelCall(nonce);
+        vm.expectEmit(address(gateway));
+        emit GatewayState.GuardsRequestWithdrawn(nonce);
+        _as(ANYBODY, cancellation);
+        _request();
+        _refusedAs(ANYBODY, cancellation, GatewayState.NonceNotNext.selector);
+        assertTrue(_isRequested(), "still open");
+    }
+
     function test_requestMustBeTheOnlyAction() public {
         Batch memory b = _decision(address(gateway), replacement);
         Action memory action = b.actions[0];
@@ -163,5 +214,21 @@ contract GuardsTest is Protected {
         t.recovery[0] = address(0xa3);
         _actionFails(abi.encodeCall(safeguards.setTerms, (t)), refusal);
         _actionFails(abi.encodeCall(safeguards.amendTerms, (32, t)), refusal);
+    }
+
+    function _mayNotCall(address target, bytes memory call) private {
+        for (uint160 who = 0xa1; who <= 0xb1; who += 0x10) {
+            vm.prank(address(who), address(who));
+            (bool done, bytes memory result) = target.call(call);
+            assertTrue(!done && bytes4(result) == GatewayState.OnlyGateway.selector, "refused");
+        }
+    }
+
+    function test_guardsAndRecoverySetMoveNoFunds() public {
+        _mayNotCall(address(treasury), abi.encodeCall(treasury.sendNative, (PAYEE, 1)));
+        _mayNotCall(address(treasury), abi.encodeCall(treasury.callAsset, (address(token), "")));
+        _mayNotCall(address(vault), abi.encodeCall(vault.release, (PAYEE, 1)));
+        _mayNotCall(address(gateway), abi.encodeCall(gateway.run, (_payment(1))));
+        _mayNotCall(address(gateway), abi.encodeCall(gateway.upgradeToAndCall, (PAYEE, "")));
     }
 }

@@ -5,6 +5,7 @@ import {Binding, GatewaySafeguards, Takeover} from "../src/GatewaySafeguards.sol
 import {GatewayState} from "../src/GatewayState.sol";
 import {Batch} from "../src/GovernanceGateway.sol";
 import {QuorumVerifier} from "../src/QuorumVerifier.sol";
+import {StakeVault} from "../src/StakeVault.sol";
 import {Terms} from "../src/Terms.sol";
 import {Protected} from "./Protected.sol";
 import {assertEq, assertTrue, vm} from "./Vm.sol";
@@ -151,26 +152,99 @@ contract HandoverTest is Protected {
         _refusedAs(ANYBODY, relay, QuorumVerifier.SignatureWrong.selector);
     }
 
-    function test_returningNetworkCannotReuseItsNonces() public {
-        _executes(_payment(1 ether));
+    /// @dev An unused nonce is not enough, because a rotation has no nonce.
+    function test_returningNetworkNeedsANewEpoch() public {
+        _rotate(_equal(4, HONEST), 2);
         _moveTo(SUCCESSOR, 1, 0);
-        bytes memory reason = abi.encodeWithSelector(GatewayState.WouldReplay.selector, 1, 2);
-        _failsForNow(_decision(address(gateway), _handOver(HOME, 1, 1)), reason);
+        _signAs(1);
+        bytes memory reason = abi.encodeWithSelector(GatewayState.WouldReplay.selector, 2);
+        _failsForNow(_decision(address(gateway), _handOver(HOME, 1, 100)), reason);
+        _failsForNow(_decision(address(gateway), _handOver(HOME, 2, 100)), reason);
         _skip(180 days);
+        Takeover memory t = _takeover(1, 2);
+        (t.network, t.nonce) = (HOME, 100);
+        _refusedAs(0xb1, _voteFor(t), GatewayState.WouldReplay.selector);
+        _moveTo(HOME, 3, 0);
+    }
+
+    function test_takeoverDuringAFreezeCannotRepeatAPayment() public {
+        Batch memory b = _payment(1 ether);
+        b.deadline = type(uint64).max;
+        bytes memory relay = _relayCall(b);
+        _as(ANYBODY, relay);
+        _freeze();
         Takeover memory t = _takeover(1, 1);
         t.network = HOME;
         _refusedAs(0xb1, _voteFor(t), GatewayState.WouldReplay.selector);
-        uint256 snapshot = vm.snapshotState();
-        _moveTo(HOME, 1, 2);
-        vm.revertToState(snapshot);
-        _moveTo(HOME, 2, 0);
+        t.epoch = 2;
+        _recover(t);
+        _refusedAs(ANYBODY, relay, GatewayState.EpochNotCurrent.selector);
     }
 
-    function test_noncesUsedDuringTheNoticeAreNotReused() public {
-        _enact(_handOver(HOME, 1, 1));
-        _executes(_payment(1 ether));
+    function test_epochReachedDuringTheNoticeIsNotReused() public {
+        _enact(_handOver(HOME, 2, 0));
+        _rotate(_equal(4, HONEST), 2);
         _skip(30 days);
         _refusedAs(ANYBODY, _completion(), GatewayState.WouldReplay.selector);
+
+        _freeze();
+        Takeover memory t = _takeover(1, 3);
+        t.network = HOME;
+        _recoverySet(_voteFor(t));
+        _rotate(_equal(4, 1), 3);
+        _skip(30 days);
+        _expect(GatewayState.WouldReplay.selector);
+        safeguards.completeRecovery(t.members);
+    }
+
+    function test_loweringTheEpochDoesNotForgetTheHighest() public {
+        _rotate(_equal(4, THIEVES), 2);
+        _freeze();
+        _recover(_takeover(1, 1));
+        _signAs(1);
+        bytes memory reason = abi.encodeWithSelector(GatewayState.WouldReplay.selector, 2);
+        _failsForNow(_decision(address(gateway), _handOver(HOME, 2, 0)), reason);
+    }
+
+    function _refusesDeposits() private {
+        _expect(StakeVault.HandoverPending.selector);
+        vault.deposit("bob", 1 ether);
+    }
+
+    /// @dev Releases continue, so the network itself must stop them.
+    function test_vaultRefusesDepositsWhileAHandoverIsPending() public {
+        _enact(_handOver(SUCCESSOR, 1, 0));
+        _refusesDeposits();
+        vault.fund(1 ether);
+        _executes(_decision(address(vault), abi.encodeCall(vault.release, (PAYEE, 1e6))));
+        _guards(abi.encodeCall(safeguards.stopRecovery, ()));
+        vault.deposit("bob", 1 ether);
+        _moveTo(SUCCESSOR, 1, 0);
+        vault.deposit("bob", 1 ether);
+    }
+
+    function test_vaultRefusesDepositsWhileAnotherNetworkTakesOver() public {
+        _skip(180 days);
+        Takeover memory t = _takeover(HONEST, 2);
+        _recoverySet(_voteFor(t));
+        vault.deposit("bob", 1 ether);
+        t.network = SUCCESSOR;
+        _recoverySet(_voteFor(t));
+        _refusesDeposits();
+        _skip(30 days);
+        safeguards.completeRecovery(t.members);
+        vault.deposit("bob", 1 ether);
+    }
+
+    /// @dev Routine changes of the validator set must not end a genuine handover.
+    function test_handoverSurvivesStopAllAndARotation() public {
+        _enact(_handOver(SUCCESSOR, 1, 0));
+        _stopAll();
+        _skip(1);
+        _rotate(_equal(4, HONEST), 2);
+        _skip(30 days);
+        _as(ANYBODY, _completion());
+        _signAs(1);
     }
 
     function test_guardsOrSignersCallOffAHandover() public {
@@ -205,7 +279,7 @@ contract HandoverTest is Protected {
         _freeze();
         _held(_payment(1));
         _cancel(1);
-        Takeover memory t = _takeover(HONEST, 1);
+        Takeover memory t = _takeover(HONEST, 2);
         t.network = HOME;
         _recover(t);
         _signAs(HONEST);

@@ -48,11 +48,16 @@ abstract contract Network {
     /// @dev Creates `count` signers of equal weight and deploys the contracts.
     function _start(uint256 count) internal {
         _setMembers(_equal(count, 1));
-        token = new GovernanceToken(address(this), 1_000_000 ether);
+        _createToken();
         Binding memory binding = _binding();
         salt = binding.salted ? binding.network : bytes32(0);
         _attach(_deploy(_packed(), 1, _terms(), binding));
         vm.deal(address(treasury), 100 ether);
+    }
+
+    function _createToken() internal {
+        bytes memory code = vm.getCode("GovernanceToken.sol:GovernanceToken");
+        token = GovernanceToken(_create(code, abi.encode(address(this), 1_000_000 ether)));
     }
 
     function _attach(address to) internal {

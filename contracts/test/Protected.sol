@@ -117,7 +117,12 @@ abstract contract Protected is Network {
     }
 
     function _cancel(uint64 nonce) internal {
-        gateway.cancel(nonce, _certify(_digest(_hashCancel(gateway.epoch(), nonce)), ALL));
+        _as(ANYBODY, _cancelCall(nonce));
+    }
+
+    function _cancelCall(uint64 nonce) internal view returns (bytes memory) {
+        bytes32 digest = _digest(_hashCancel(gateway.epoch(), nonce));
+        return abi.encodeCall(gateway.cancel, (nonce, _certify(digest, ALL)));
     }
 
     function _anchorCall(uint64 height) internal view returns (bytes memory) {

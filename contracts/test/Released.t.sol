@@ -6,7 +6,6 @@ import {Deployment} from "../src/Deployment.sol";
 import {Setup, Takeover} from "../src/GatewaySafeguards.sol";
 import {GatewayState} from "../src/GatewayState.sol";
 import {Batch} from "../src/GovernanceGateway.sol";
-import {GovernanceToken} from "../src/GovernanceToken.sol";
 import {StakeVault} from "../src/StakeVault.sol";
 import {SystemParameters} from "../src/SystemParameters.sol";
 import {Terms} from "../src/Terms.sol";
@@ -27,7 +26,7 @@ abstract contract ReleasedTest is Protected {
 
     function setUp() public virtual override {
         _setMembers(_equal(4, 1));
-        token = new GovernanceToken(address(this), 1_000_000 ether);
+        _createToken();
     }
 
     function _upgradeCall(bytes memory then) internal returns (bytes memory) {

@@ -95,6 +95,29 @@ contract RotationTest is Protected {
         _signAs(1);
     }
 
+    function test_onlyAChangeOfSignersEndsAStoppedRotation() public {
+        bytes memory rotation = _rotation(THIEVES);
+        for (uint256 i = 0; i < 3; ++i) {
+            _as(ANYBODY, rotation);
+            assertTrue(_from(THIEVES) != 0, "pending again");
+            _stopAll();
+            _skip(365 days);
+        }
+        _rotate(_equal(4, HONEST), 2);
+        _refusedAs(ANYBODY, rotation, GatewayState.EpochNotNext.selector);
+    }
+
+    function test_withoutRecoverySetAStoppedRotationCompletesAfter90Days() public {
+        Terms memory none;
+        _enact(abi.encodeCall(safeguards.amendTerms, (32, none)));
+        _as(ANYBODY, _rotation(THIEVES));
+        _stopAll();
+        _skip(90 days);
+        assertEq(_from(THIEVES), 0, "not reported as pending");
+        _as(ANYBODY, _completion(THIEVES));
+        _signAs(THIEVES);
+    }
+
     function test_freezeStopsRotationsUnlessGuardsApprove() public {
         bytes memory stolen = _rotation(THIEVES);
         _as(ANYBODY, stolen);

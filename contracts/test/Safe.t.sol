@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
+import {GatewayState} from "../src/GatewayState.sol";
 import {Batch} from "../src/GovernanceGateway.sol";
 import {Certificate} from "../src/QuorumVerifier.sol";
 import {SafeTreasury} from "../src/SafeTreasury.sol";
@@ -133,6 +134,51 @@ contract SafeTest is Protected {
         _executes(b);
         assertEq(safe.balance, 98 ether, "the Safe");
         assertEq(address(treasury).balance + address(gateway).balance, 0, "nothing stays behind");
+    }
+
+    /// @dev Code that reverts with this error.
+    function _rejecting(bytes4 refusal) private pure returns (bytes memory) {
+        return abi.encodePacked(hex"63", refusal, hex"60e01b5f5260045ffd");
+    }
+
+    /// @dev The owners can replace the Safe's code, and anybody can send coins to the gateway.
+    function test_safeThatRejectsCoinsBlocksNoOtherBatch() public {
+        token.approve(address(vault), 10 ether);
+        vault.deposit("alice", 10 ether);
+        bytes memory release = abi.encodeCall(vault.release, (PAYEE, 1e6));
+        bytes memory original = safe.code;
+        bytes[4] memory codes = [
+            _rejecting(0),
+            _rejecting(GatewayState.ActionFailed.selector),
+            _rejecting(GatewayState.BeyondLimit.selector),
+            bytes(hex"fe") // consumes all gas
+        ];
+        vm.deal(address(gateway), 1);
+        for (uint256 i = 0; i < codes.length; ++i) {
+            vm.etch(safe, codes[i]);
+            uint256 gas = gasleft();
+            _executes(_decision(address(vault), release));
+            assertTrue(gas - gasleft() < 1_000_000, "the Safe's gas is limited");
+            _enact(abi.encodeCall(safeguards.setLimit, (address(0), 1)));
+        }
+        assertEq(gateway.standing()[4], 0, "no batch is still delayed");
+        vm.etch(safe, original);
+        _executes(_decision(address(vault), release));
+        assertEq(safe.balance, 100 ether + 1, "the coin has followed");
+    }
+
+    /// @dev Known risks: the gateway does not restrain those who control the Safe.
+    function test_safesOwnersAndModulesAreTrustedWithItsFunds() public {
+        vm.prank(safe);
+        ISafe(safe).enableModule(address(this));
+        _freeze();
+        ISafe(safe).execTransactionFromModule(address(0xbad), 50 ether, "", 0);
+        assertEq(safe.balance, 50 ether, "spent during a freeze");
+        _unfreeze();
+        // Code that returns (true, "") and does nothing.
+        vm.etch(safe, hex"60015f52604060205260605ff3");
+        _executes(_payment(1 ether));
+        assertEq(PAYEE.balance, 0, "executed, but not paid");
     }
 
     function test_callsAsTheSafeAreDelayed() public {
