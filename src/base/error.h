@@ -182,9 +182,9 @@
 	  "replace the key by a proposal with the actions `validators add` "   \
 	  "and `validators remove`")                                           \
 	X(REPLACE_RATE, 314, "replace_rate_limited",                           \
-	  "the validator's key was already replaced in this governance epoch", \
-	  "wait for the next governance epoch (parameter epoch.length_ms), "   \
-	  "or replace the key by a proposal")                                  \
+	  "the validator's key was replaced too recently",                     \
+	  "wait for the next governance epoch, or for 30 days if an EVM "      \
+	  "chain is open; or replace the key by a proposal")                   \
 	X(INVALID_FINAL_TX, 315, "invalid_final_transaction",                  \
 	  "a finalised block contains an invalid transaction",                 \
 	  "keep a copy of db and notify the other operators; a node that "     \

@@ -152,6 +152,10 @@ uint32_t protocol_version_supported(void);
 /* Rotations wait until the next validator set is ready, so that a set that
  * never starts can lapse. SPEC main-chain 9. */
 #define PROTOCOL_READY_ROTATIONS 9u
+/* New addresses of more than a third of the weight cause a rotation
+ * immediately, and a single validator can seldom cause one. SPEC main-chain 9.
+ */
+#define PROTOCOL_ROTATION_LIMITS 9u
 /* The action `close-chain` gives up a chain's contracts. SPEC main-chain 10. */
 #define PROTOCOL_CLOSE_CHAIN 9u
 /* Payments, deposits and stake transfers to recipients that nobody can control

@@ -157,6 +157,7 @@ governance_tests = \
 	test_mainchain_cancel \
 	test_mainchain_claims \
 	test_mainchain_closing \
+	test_mainchain_rotation_limits \
 	test_mainchain_safety \
 	test_mainchain_walk \
 	test_mainchain_members \
@@ -289,6 +290,11 @@ test_mainchain_closing_SOURCES = tests/unit/governance/bridge/test_mainchain_clo
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_closing_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_mainchain_closing_LDADD = $(GOVERNANCE_TEST_LDADD)
+test_mainchain_rotation_limits_SOURCES = \
+	tests/unit/governance/bridge/test_mainchain_rotation_limits.c \
+	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
+test_mainchain_rotation_limits_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
+test_mainchain_rotation_limits_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_mainchain_safety_SOURCES = tests/unit/governance/bridge/test_mainchain_safety.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_safety_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)

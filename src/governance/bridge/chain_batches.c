@@ -541,11 +541,13 @@ bool chain_batch_had_digest(const struct governance *g,
 {
 	uint64_t first =
 		governance_chain_epoch_at(g, b->b.chain, b->b.made_height);
+	/* Until it expired, the current signers could sign it again too. */
+	const uint64_t end = governance_chain(g, b->b.chain)->epoch +
+			     governance_batch_has_expired(g, &b->b);
 
 	if (b->b.settled.outcome != CHAIN_PENDING && !b->calls_kept)
 		return first < b->b.epoch;
-	for (uint64_t epoch = first;
-	     epoch < governance_chain(g, b->b.chain)->epoch; epoch++) {
+	for (uint64_t epoch = first; epoch < end; epoch++) {
 		struct hash batch, cancel;
 
 		find_digests(g, b, epoch, &batch, &cancel);

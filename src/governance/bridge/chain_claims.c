@@ -97,6 +97,16 @@ void claim_add(struct governance *g, uint32_t account, uint64_t amount)
 			  claim.owed + amount - backed);
 }
 
+/* Tokens that stay behind in a vault that is given up must not entitle their
+ * depositor to other accounts' tokens in the next vault. */
+void claim_add_deposit(struct governance *g, uint32_t account, uint64_t amount)
+{
+	const struct chain_state *main = &g->chains.main->s;
+
+	if (!main->closing || !evm_address_is_zero(&main->stake_to))
+		claim_add(g, account, amount);
+}
+
 uint64_t claim_take(struct governance *g, uint32_t account, uint64_t amount)
 {
 	const struct claim claim = claim_of(g, account);

@@ -45,6 +45,26 @@ static bool drop_refund(struct governance *g, const struct chain_deposit *d)
 	return false;
 }
 
+/* Take back the claim of a lost deposit. A waiting withdrawal that has used the
+ * claim would be paid with other accounts' tokens, so it is returned. */
+static void revoke_claim(struct governance *g, uint32_t account,
+			 uint64_t amount)
+{
+	uint64_t rest = amount - claim_take(g, account, amount);
+
+	for (uint32_t n = g->chains.withdrawal_count; n > 0 && rest > 0; n--) {
+		struct withdrawal_entry *x = &g->chains.withdrawals[n - 1];
+		const uint64_t part = x->w.claimed < rest ? x->w.claimed : rest;
+
+		if (x->w.account != account ||
+		    x->w.state != WITHDRAWAL_WAITING || part == 0)
+			continue;
+		x->w.claimed -= part;
+		rest -= part;
+		withdrawal_return(g, x);
+	}
+}
+
 /* The account keeps its stake, because it may have voted with it or passed it
  * on, and because the deposit is usually mined again. */
 static void lose(struct governance *g, struct deposit_entry *d)
@@ -61,7 +81,7 @@ static void lose(struct governance *g, struct deposit_entry *d)
 	lost_deposit_add(&g->chains, (uint32_t)d->d.sequence);
 	vault_lose(g, d->d.amount);
 	if (event.account != NO_ACCOUNT)
-		claim_take(g, event.account, d->d.credited);
+		revoke_claim(g, event.account, d->d.credited);
 	deposit_changed(g, d);
 	event_add(g, &event);
 }
@@ -131,7 +151,7 @@ bool deposit_repeats(struct governance *g, const struct governance_context *ctx,
 	deposit_changed(g, lost);
 	account = credited_account(g, d);
 	if (account != NO_ACCOUNT) {
-		claim_add(g, account, d->credited);
+		claim_add_deposit(g, account, d->credited);
 		claim_trim(g, account, NO_ACCOUNT);
 	}
 	return true;

@@ -5,6 +5,7 @@
 #include "governance/bridge/chains.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "governance/internal.h"
 
 #include <stdlib.h>
@@ -13,6 +14,9 @@
 /* How long the next validator set waits for rotation signatures. After that its
  * epoch may begin, and signatures are still accepted. */
 #define ROTATION_WAIT_MS (10u * 60u * 1000u)
+/* For each validator within ROTATION_LIMIT_MS. The second corrects a mistake.
+ */
+#define ADDRESS_CHANGES_MAX 2u
 
 /* ---- For readers ---- */
 
@@ -190,8 +194,7 @@ static bool are_members(const struct governance *g,
 	return next->count == g->chains.seat_count;
 }
 
-/* The first open chain, or NULL. All open chains rotate together. */
-static const struct chain_entry *any_open_chain(const struct governance *g)
+const struct chain_entry *any_open_chain(const struct governance *g)
 {
 	for (uint32_t i = 0; i < g->chains.count; i++)
 		if (g->chains.list[i]->s.open)
@@ -310,21 +313,67 @@ bool rotations_are_due(const struct governance *g)
 	return true;
 }
 
+/* Whether the rotation gave the validator an address that was no signer. */
+static bool brings_address(const struct governance *g,
+			   const struct rotation_entry *e,
+			   const struct public_key *key)
+{
+	const struct validator_set *old =
+		governance_validators(g, e->r.signed_by);
+	const struct validator_set *next =
+		governance_validators(g, e->r.signed_by + 1);
+	const uint32_t at = validator_set_find(next, key);
+
+	if (at == next->count)
+		return false;
+	for (uint32_t i = 0; i < old->count; i++)
+		if (evm_address_equal(&e->before[i], &e->after[at]))
+			return false;
+	return true;
+}
+
+/* Whether recent rotations have already given the validator as many new
+ * addresses as it can ask for. */
+static bool is_at_address_limit(const struct governance *g, uint32_t seat)
+{
+	const struct chain_entry *c = any_open_chain(g);
+	uint32_t changes = 0;
+
+	for (uint64_t epoch = c ? c->s.epoch : 0;
+	     epoch > 0 && changes < ADDRESS_CHANGES_MAX; epoch--) {
+		const struct rotation_entry *e = rotation_of(g, c->s.id, epoch);
+
+		if (!e || later(governance_term(g, e->r.signed_by + 1)->made_ms,
+				ROTATION_LIMIT_MS) <= g->advance.time_ms)
+			break;
+		changes += brings_address(g, e,
+					  governance_seat_key(g, seat, NULL));
+	}
+	return changes == ADDRESS_CHANGES_MAX;
+}
+
+/* More than a third of the weight is never limited: its old keys may be part of
+ * a thief's quorum, and it could halt the network anyway. */
 bool seats_want_turn(const struct governance *g)
 {
 	const struct validators *v = &g->validators;
 	const struct chains *c = &g->chains;
+	const bool is_first_set =
+		v->terms[v->running]->made_ms < g->epoch_start_ms;
+	const bool has_limits = rule_applies(g, PROTOCOL_ROTATION_LIMITS);
+	uint64_t weight = 0;
 
-	if (!c->named || v->terms[v->running]->made_ms >= g->epoch_start_ms)
-		return false;
-	for (uint32_t i = 0; i < c->seat_count; i++) {
+	for (uint32_t i = 0; c->named && i < c->seat_count; i++) {
 		const struct evm_address *linked =
 			governance_address(g, c->seats[i].account);
 
-		if (linked && !evm_address_equal(linked, &c->seats[i].address))
+		if (!linked || evm_address_equal(linked, &c->seats[i].address))
+			continue;
+		if (is_first_set && !(has_limits && is_at_address_limit(g, i)))
 			return true;
+		weight += c->seats[i].weight;
 	}
-	return false;
+	return has_limits && weight * 3 > c->weight;
 }
 
 /* ---- The turn ---- */

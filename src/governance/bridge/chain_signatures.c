@@ -183,7 +183,7 @@ static enum err check_open(const struct governance *g, uint32_t account,
 	if (!hash_equal(&what->digest, &s->digest) && was_to_be_signed(g, s))
 		return err_set(text, ERR_WRONG_STATE,
 			       "the signature is for an earlier set of gateway "
-			       "signers");
+			       "signers, or for an expired chain batch");
 	if (!hash_equal(&what->digest, &s->digest))
 		return is_told(g, account, s)
 			       ? err_set(text, ERR_CHAIN_SETTLED,

@@ -304,7 +304,7 @@ static void credit(struct governance *g, const struct governance_context *ctx,
 	event_add(g, &event);
 	deposit_refund(g, ctx, d);
 	if (d->credited > 0)
-		claim_add(g, account, d->credited);
+		claim_add_deposit(g, account, d->credited);
 }
 
 static void settle(struct governance *g, const struct governance_context *ctx,

@@ -269,6 +269,9 @@ uint64_t vault_free(const struct chain_state *main);
 bool claims_begin(struct governance *g);
 /* Tokens for the account have become free in the vault. */
 void claim_add(struct governance *g, uint32_t account, uint64_t amount);
+/* The same for a deposit, unless it is too late for the last release of a
+ * closing chain. */
+void claim_add_deposit(struct governance *g, uint32_t account, uint64_t amount);
 /* Reduce the claim by up to `amount`. Returns the reduction. */
 uint64_t claim_take(struct governance *g, uint32_t account, uint64_t amount);
 /* Call when stake has left the account. The part of its claim that exceeds its
@@ -353,8 +356,12 @@ void seats_changed(struct governance *g);
 /* ---- Other members: chain_rotations.c ---- */
 
 struct validator_set;
-/* Has a validator of the running set linked another address, which no turn of
- * this governance epoch has brought to the gateways? */
+/* The period in which one validator can cause only a few rotations. Gateways
+ * delay each rotation by up to 7 days, and execute nothing meanwhile. */
+#define ROTATION_LIMIT_MS (30 * MS_DAY)
+/* The first open chain, or NULL. All open chains rotate together. */
+const struct chain_entry *any_open_chain(const struct governance *g);
+/* Whether validators' new addresses call for a new validator set now. */
 bool seats_want_turn(const struct governance *g);
 /* The next set is made: its members, for each open chain. True when the set is
  * to wait until those of now have signed them. */

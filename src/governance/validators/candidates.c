@@ -1,6 +1,7 @@
 #include "governance/validators/candidates.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "governance/internal.h"
 
 #include <inttypes.h>
@@ -268,6 +269,19 @@ static enum err check_owner(const struct governance *g,
 				 "pair of old and new keys");
 }
 
+/* Whether replacing this key would cause another rotation too soon. */
+static bool is_too_new_for_gateways(const struct governance *g,
+				    const struct candidate *x)
+{
+	const uint64_t epochs =
+		ROTATION_LIMIT_MS /
+		governance_param_global(&g->params, PARAM_EPOCH_MS);
+
+	return x->took_epoch > 0 &&
+	       g->accounts.epoch + 1 - x->took_epoch < epochs &&
+	       any_open_chain(g) && rule_applies(g, PROTOCOL_ROTATION_LIMITS);
+}
+
 enum err replace_check(const struct governance *g,
 		       const struct governance_context *ctx,
 		       const struct payload_replace *r, struct err_text *text)
@@ -290,6 +304,10 @@ enum err replace_check(const struct governance *g,
 		return err_set(text, ERR_REPLACE_RATE,
 			       "the old key itself replaced another key in "
 			       "this epoch");
+	if (is_too_new_for_gateways(g, x))
+		return err_set(text, ERR_REPLACE_RATE,
+			       "the old key itself replaced another key in "
+			       "the last 30 days, and an EVM chain is open");
 	return ctx->admits ? ERR_OK : check_owner(g, r, fresh, &x->owner, text);
 }
 

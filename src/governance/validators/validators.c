@@ -241,12 +241,6 @@ bool governance_next_awaits(const struct governance *g,
 	       !has_shown_life(g, key);
 }
 
-bool governance_next_is_committed(const struct governance *g)
-{
-	return rotations_are_made(g) &&
-	       rule_applies(g, PROTOCOL_READY_ROTATIONS);
-}
-
 enum validators_wait governance_validators_wait(const struct governance *g)
 {
 	return awaits_readiness(g) ? WAIT_SEEN : g->validators.wait;

@@ -74,9 +74,6 @@ uint64_t governance_next_until_ms(const struct governance *g);
  * a validator already. SPEC main-chain 9. */
 bool governance_next_awaits(const struct governance *g,
 			    const struct public_key *key);
-/* Whether the next set was found ready and has rotations. It cannot lapse, so a
- * proposer announces it regardless of which peers it is connected to. */
-bool governance_next_is_committed(const struct governance *g);
 
 /* Why a decided change is not yet part of a validator set. */
 enum validators_wait {

@@ -272,6 +272,84 @@ static void a_deposit_after_a_rollback_is_credited(void **state)
 	chain_fini(&c);
 }
 
+/* Alice has mature stake, so she can use a new claim immediately. */
+static void a_withdrawal_against_a_lost_deposit_is_returned(void **state)
+{
+	const struct payload loss = loss_from(2);
+	struct test_chain c;
+
+	(void)state;
+	start(&c);
+	chain_deposit_of(&c, BOB, 100 * TOKEN);
+	chain_deposit_of(&c, ALICE, 30 * TOKEN);
+	chain_deposit_of(&c, ALICE, 100 * TOKEN);
+	OK(chain_withdraw(&c, ALICE, 10 * TOKEN));
+	OK(chain_withdraw(&c, ALICE, 110 * TOKEN));
+	OK(chain_withdraw(&c, BOB, 40 * TOKEN));
+	chain_agree(&c, &loss);
+	for (uint32_t n = 1; n <= 3; n++)
+		assert_int_equal(governance_withdrawal(c.n.g, n)->state,
+				 n == 2 ? WITHDRAWAL_RETURNED
+					: WITHDRAWAL_WAITING);
+	assert_int_equal(withdrawable(&c, BOB), 60 * TOKEN);
+	assert_int_equal(withdrawable(&c, ALICE), 20 * TOKEN);
+
+	chain_deposit_of(&c, ALICE, 100 * TOKEN);
+	assert_int_equal(withdrawable(&c, ALICE), 120 * TOKEN);
+	assert_int_equal(stake_of(&c, ALICE), 50120 * TOKEN);
+	chain_fini(&c);
+}
+
+/* Alice must be the only registrar. */
+static void replace_key(struct test_chain *c, uint32_t account, uint8_t number)
+{
+	const uint8_t seed[SEED_BYTES] = {number};
+	struct secret_key *secret = secret_key_from_seed(seed);
+	const struct payload p = {
+		PAYLOAD_REGISTER_ACT,
+		.register_act = {
+			REGISTER_REPLACE,
+			.member = governance_account(c->n.g, account)->key,
+			.key = *secret_key_public(secret)}};
+
+	secret_key_free(&secret);
+	OK(gov_apply(&c->n, ALICE, &p, NULL));
+	chain_next_block(c, false, 30 * MS_DAY);
+	assert_true(public_key_equal(&governance_account(c->n.g, account)->key,
+				     &p.register_act.key));
+}
+
+/* The records of deposits name the key that the account had at the time. */
+static void a_claim_survives_a_key_replacement(void **state)
+{
+	const struct payload loss = loss_from(1);
+	struct public_key alice;
+	const struct action appoint = {ACTION_REGISTRARS,
+				       .registrars = {{&alice, 1}, 1}};
+	struct test_chain c;
+
+	(void)state;
+	test_key(&alice, ALICE);
+	chain_init_open(&c, NULL);
+	governance_set_protocol(c.n.g, PROTOCOL_BACKED_STAKE - 1);
+	OK(chain_execute(&c, appoint));
+	chain_deposit_of(&c, ERIN, 100 * TOKEN);
+	replace_key(&c, ERIN, 1);
+	chain_upgrade(&c);
+	assert_int_equal(withdrawable(&c, ERIN), 100 * TOKEN);
+
+	chain_deposit_of(&c, ERIN, 20 * TOKEN);
+	replace_key(&c, ERIN, 2);
+	assert_int_equal(withdrawable(&c, ERIN), 120 * TOKEN);
+	chain_agree(&c, &loss);
+	assert_int_equal(governance_claim(c.n.g, ERIN), 100 * TOKEN);
+	chain_deposit_of(&c, ERIN, 20 * TOKEN);
+	assert_int_equal(governance_claim(c.n.g, ERIN), 120 * TOKEN);
+	assert_int_equal(stake_of(&c, ERIN), 120 * TOKEN);
+	assert_int_equal(withdrawable(&c, ALICE), 0);
+	chain_fini(&c);
+}
+
 static struct public_key padded_address(void)
 {
 	struct public_key key = {{0}};
@@ -376,6 +454,9 @@ int main(void)
 		cmocka_unit_test(stake_goes_only_to_keys_that_can_sign),
 		cmocka_unit_test(
 			a_claim_that_is_missing_or_too_large_is_corrupt),
+		cmocka_unit_test(
+			a_withdrawal_against_a_lost_deposit_is_returned),
+		cmocka_unit_test(a_claim_survives_a_key_replacement),
 	};
 
 	if (crypto_init())

@@ -121,6 +121,26 @@ static void the_vault_is_paid_out_last_and_claims_survive(void **state)
 	chain_fini(&c);
 }
 
+static void a_deposit_that_misses_the_last_release_has_no_claim(void **state)
+{
+	struct test_chain c;
+
+	(void)state;
+	start(&c);
+	chain_deposit_of(&c, ERIN, 100 * TOKEN);
+	OK(close_chain(&c, CHAIN_MAIN, 0x44));
+	chain_deposit_of(&c, DAVE, 100 * TOKEN);
+	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_EXECUTED);
+	chain_next_block(&c, false, 10);
+	reopen(&c, 0, 0);
+	chain_deposit_of(&c, NO_ACCOUNT, 100 * TOKEN);
+	wait_for_maturity(&c);
+	assert_int_equal(stake_of(&c, DAVE), 100 * TOKEN);
+	assert_int_equal(governance_withdrawable(c.n.g, DAVE), 0);
+	assert_int_equal(governance_withdrawable(c.n.g, ERIN), 100 * TOKEN);
+	chain_fini(&c);
+}
+
 static void the_chain_stays_open_if_the_vault_was_not_paid_out(void **state)
 {
 	struct test_chain c;
@@ -336,6 +356,8 @@ int main(void)
 		cmocka_unit_test(each_epoch_keeps_its_contracts_and_signers),
 		cmocka_unit_test(closing_waits_for_a_rotation_that_was_created),
 		cmocka_unit_test(attestations_must_agree_on_the_binding),
+		cmocka_unit_test(
+			a_deposit_that_misses_the_last_release_has_no_claim),
 	};
 
 	if (crypto_init())

@@ -158,6 +158,19 @@ static void the_salt_is_the_last_field_of_the_domain(void **state)
 			    HASH_BYTES);
 }
 
+/* The proposal's state in the first `leaves` of the outcome tree; 0: all. */
+static uint8_t proven_state(const struct test_chain *c, uint32_t proposal,
+			    uint32_t leaves)
+{
+	uint8_t payload[OUTCOME_PAYLOAD_BYTES];
+	struct hash proof[OUTCOME_PROOF_MAX];
+	uint32_t count;
+
+	assert_true(governance_outcome_prove(c->n.g, proposal, leaves, payload,
+					     proof, &count));
+	return payload[3 * 32 - 1];
+}
+
 static void a_lost_payment_can_be_cancelled_after_its_deadline(void **state)
 {
 	const struct action pay = pay_on(CHAIN_MAIN, 1);
@@ -202,6 +215,34 @@ static void a_lost_payment_can_be_cancelled_after_its_deadline(void **state)
 	assert_int_equal(gov_see(&c.n, number)->reason, REASON_NOT_CARRIED_OUT);
 	assert_false(
 		governance_batch_again(c.n.g, CHAIN_MAIN, 0, &kind, &digest));
+	/* The proposal has two leaves, and the later one is proven. */
+	assert_int_equal(proven_state(&c, number, 1), STATE_EXECUTED);
+	assert_int_equal(proven_state(&c, number, 0), STATE_EXPIRED);
+	chain_fini(&c);
+}
+
+static void a_signature_that_arrives_after_expiry_is_no_misconduct(void **state)
+{
+	const struct action pay = pay_on(CHAIN_MAIN, 1);
+	enum chain_kind kind;
+	struct hash digest;
+	struct test_chain c;
+
+	(void)state;
+	start(&c);
+	chain_decide(&c, TYPE_TREASURY, &pay, 1);
+	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_EXECUTED);
+	chain_weigh(&c, 3, 2);
+	chain_propose_blocks(&c, 4);
+	chain_next_block(&c, false, 11 * 60 * MS_SECOND);
+	chain_next_block(&c, false, 10);
+	chain_next_block(&c, true, 10);
+	assert_true(
+		governance_batch_again(c.n.g, CHAIN_MAIN, 0, &kind, &digest));
+	assert_int_equal(kind, CHAIN_BATCH);
+	gov_sleep(&c.n, 15 * MS_DAY);
+	assert_int_equal(chain_sign_as(&c, 0, CHAIN_MAIN, kind, 0, &digest),
+			 ERR_WRONG_STATE);
 	chain_fini(&c);
 }
 
@@ -241,13 +282,12 @@ static void a_set_that_never_shows_life_lapses_without_a_rotation(void **state)
 	assert_int_equal(governance_validators_wait(c.n.g), WAIT_SEEN);
 	assert_null(governance_rotation(c.n.g, CHAIN_MAIN, 2));
 	assert_null(governance_next_validators(c.n.g));
-	assert_false(governance_next_is_committed(c.n.g));
 
 	chain_weigh(&c, 3, 0);
 	chain_next_block(&c, false, 10 * 60 * MS_SECOND);
 	chain_propose_blocks(&c, 3);
 	assert_int_equal(governance_validators(c.n.g, 1)->count, 3);
-	assert_true(governance_next_is_committed(c.n.g));
+	assert_int_equal(governance_next_until_ms(c.n.g), UINT64_MAX);
 	for (uint32_t i = 0; i < 3; i++)
 		OK(chain_sign_turn(&c, i, CHAIN_MAIN, 2));
 	chain_next_block(&c, false, MS_DAY);
@@ -300,6 +340,8 @@ int main(void)
 		cmocka_unit_test(
 			a_set_that_never_shows_life_lapses_without_a_rotation),
 		cmocka_unit_test(a_declaration_makes_the_next_set_ready),
+		cmocka_unit_test(
+			a_signature_that_arrives_after_expiry_is_no_misconduct),
 	};
 
 	if (crypto_init())
