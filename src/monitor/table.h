@@ -321,12 +321,14 @@
 	  "if its vault does not match the ledger.") \
 	X(CHAIN_KEYS_STOLEN, "bcai_chain_keys_stolen", GAUGE, FLAG, CHAIN, \
 	  "1 while keys that signed a message which the network did not " \
-	  "certify can still control the gateway.") \
+	  "certify can still control the gateway. Instead of 0, it is " \
+	  "absent on a node that does not read the gateway's events.") \
 	X(CHAIN_FROZEN, "bcai_chain_frozen", GAUGE, FLAG, CHAIN, \
 	  "1 while the guards have frozen the gateway.") \
 	X(CHAIN_DEPOSITS_UNSAFE, "bcai_chain_deposits_unsafe", GAUGE, FLAG, \
 	  CHAIN, \
-	  "1 while a deposit into the main chain's vault would be unsafe.") \
+	  "1 while a deposit into the main chain's vault would be unsafe. " \
+	  "Instead of 0, it is absent until the node has verified the vault.") \
 	X(CHAIN_LAG, "bcai_chain_lag_blocks", GAUGE, NONE, CHAIN, \
 	  "Number of finalised blocks of the chain whose events this node " \
 	  "has not read yet.") \

@@ -266,40 +266,76 @@ enum err rpc_CHAIN_STATUS_handler(struct rpc_call *call)
 
 /* --- Members --- */
 
-static json_t *member_value(const struct governance *g, uint32_t validator)
+/* `address` is NULL if the validator has none yet. */
+static json_t *member_value(const struct governance *g,
+			    const struct public_key *key, uint64_t weight,
+			    const struct evm_address *address)
 {
 	json_t *o = json_object();
-	struct evm_address address;
 	uint32_t account;
-	uint64_t weight;
-	const struct public_key *key =
-		governance_seat_key(g, validator, &weight);
 
 	json_put(o, "node_id", json_key(key));
 	json_put(o, "weight", json_u64(weight));
-	json_put(o, "address",
-		 governance_member_address(g, validator, &address)
-			 ? json_address(&address)
-			 : json_null());
+	json_put(o, "address", address ? json_address(address) : json_null());
 	json_put(o, "linked",
 		 json_boolean(governance_find_account(g, &account, key) &&
 			      governance_address(g, account)));
 	return o;
 }
 
+static json_t *current_members(const struct governance *g)
+{
+	json_t *list = json_array();
+
+	for (uint32_t i = 0; i < governance_seat_count(g); i++) {
+		struct evm_address address;
+		uint64_t weight;
+		const struct public_key *key =
+			governance_seat_key(g, i, &weight);
+		const bool known = governance_member_address(g, i, &address);
+
+		json_push(list, member_value(g, key, weight,
+					     known ? &address : NULL));
+	}
+	return list;
+}
+
+/* The list is empty if the state has no such gateway epoch. */
+static json_t *members_of_epoch(const struct governance *g, uint64_t chain,
+				uint64_t epoch)
+{
+	struct chain_signer signers[LIMIT_VALIDATORS];
+	const struct chain_state *state =
+		chain ? governance_chain(g, chain) : governance_main_chain(g);
+	const uint32_t count =
+		state && epoch <= state->epoch + 1
+			? governance_chain_signers(g, state->id, epoch, signers)
+			: 0;
+	json_t *list = json_array();
+
+	for (uint32_t i = 0; i < count; i++)
+		json_push(list, member_value(g, &signers[i].key,
+					     signers[i].member.weight,
+					     &signers[i].member.address));
+	return list;
+}
+
 enum err rpc_CHAIN_MEMBERS_handler(struct rpc_call *call)
 {
 	const struct governance *g = call_governance(call);
-	json_t *list = json_array();
+	const uint64_t epoch = call_number(call, "epoch", 0);
+	json_t *list = epoch ? members_of_epoch(
+				       g, call_number(call, "chain", 0), epoch)
+			     : current_members(g);
 	uint64_t at_ms;
 	bool fixed = governance_members_fixed(g, &at_ms);
 
-	for (uint32_t i = 0; i < governance_seat_count(g); i++)
-		json_push(list, member_value(g, i));
 	call->result = json_object();
 	json_put(call->result, "fixed", json_boolean(fixed));
 	json_put(call->result, "fixed_ms",
 		 at_ms ? json_u64(at_ms) : json_null());
+	if (epoch)
+		json_put(call->result, "epoch", json_u64(epoch));
 	put_node_names(list, "node_id", call);
 	json_put(call->result, "members", list);
 	return ERR_OK;

@@ -102,6 +102,13 @@ static const struct rpc_param CHAINS_PARAMS[] = {
 	 "List up to 16 signer rotations, starting at this gateway epoch "
 	 "(default: the rotations that have not reached the gateway)"},
 	PARAMS_END};
+static const struct rpc_param SIGNERS_PARAMS[] = {
+	{"epoch", RPC_NUMBER, false,
+	 "List the signers of this gateway epoch; the list is empty if the "
+	 "network has not decided on them (default: the current validators)"},
+	{"chain", RPC_NUMBER, false,
+	 "EVM chain ID to which `epoch` refers (default: the main chain)"},
+	PARAMS_END};
 static const struct rpc_param VOTES_PARAMS[] = {
 	{"proposal", RPC_NUMBER, true, "Proposal number"},
 	{"limit", RPC_NUMBER, false,
@@ -376,6 +383,7 @@ static const struct rpc_param *const METHOD_PARAMS[RPC_METHOD_COUNT] = {
 	[RPC_VOTER_FIND] = FIND_PARAMS,
 	[RPC_RECEIPT_GET] = RECEIPT_PARAMS,
 	[RPC_CHAIN_STATUS] = CHAINS_PARAMS,
+	[RPC_CHAIN_MEMBERS] = SIGNERS_PARAMS,
 	[RPC_NETWORK_GET] = NETWORK_PARAMS,
 	[RPC_STATE_PROOF] = KEYS_PARAMS,
 	[RPC_STATE_CLOSED] = CLOSED_PARAMS,

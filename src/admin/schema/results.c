@@ -1440,7 +1440,8 @@ static const struct rpc_field CHAIN_STATUS[] = {
 	 "there is none"},
 	{"[].deposits_refused", "string or absent",
 	 "Reason why a deposit would be unsafe; absent if this node knows of "
-	 "no reason"},
+	 "no reason. While `vault` is null, as on an observer, the node has "
+	 "checked neither the vault nor the gateway's events"},
 	{"[].closing", "boolean or absent",
 	 "True while the chain is being closed; otherwise absent"},
 	{"[].closed", "boolean or absent",
@@ -1461,8 +1462,11 @@ static const struct rpc_field CHAIN_MEMBERS[] = {
 	{"fixed_ms", "time or null",
 	 "Latest time at which the signer addresses will be fixed; null if "
 	 "unknown"},
+	{"epoch", "decimal or absent",
+	 "The requested gateway epoch; absent if none was requested"},
 	{"members[].node_id", "hash",
-	 "Public key of a validator in the current validator set"},
+	 "Public key of a validator in the current validator set, or in the "
+	 "set of that epoch"},
 	{"members[].node_id_name", "string or null",
 	 "Name of the node, from the genesis or its account; null if it has "
 	 "none"},

@@ -6,13 +6,16 @@
 
 /* A release is not signed while the vault differs from the ledger, and would
  * block every later chain batch. The check includes validators that signed it
- * earlier, because otherwise neither message might reach a quorum. */
+ * earlier, because otherwise neither message might reach a quorum. A release
+ * that former signers certified blocks nothing once the gateway has it. */
 static bool is_blocked_release(const struct chain_task *t)
 {
 	const struct chain_batch *b = task_batch(t);
+	const struct gateway_head *head = &t->client->head;
 
-	return b->proposal == 0 && !b->certified && !b->closed &&
-	       vault_differs(t->client);
+	return b->proposal == 0 && !b->certified && vault_differs(t->client) &&
+	       (!b->closed ||
+		(head->seen_ms != 0 && b->nonce >= head->at.next_nonce));
 }
 
 /* Wait until the chain batch is next, because an earlier one may upgrade the

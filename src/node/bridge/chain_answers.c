@@ -287,14 +287,17 @@ static void measure_client(struct readings *out, size_t i,
 	readings_set_at(out, METRIC_CHAIN_PROBLEM, i,
 			seen.reachable &&
 				(seen.problem[0] || vault_differs(c)));
+	/* A node that has not read the events must not report "all is well". */
 	if (client_is_open(c)) {
-		readings_set_at(out, METRIC_CHAIN_KEYS_STOLEN, i,
-				seen.keys_stolen);
+		if (seen.keys_stolen || c->handed != 0)
+			readings_set_at(out, METRIC_CHAIN_KEYS_STOLEN, i,
+					seen.keys_stolen);
 		if (c->head.seen_ms > 0)
 			readings_set_at(out, METRIC_CHAIN_FROZEN, i,
 					seen.frozen_since_s != 0);
 	}
-	if (client_is_open(c) && client_is_main(c))
+	if (client_is_open(c) && client_is_main(c) &&
+	    (seen.deposits_refused[0] || seen.vault_known))
 		readings_set_at(out, METRIC_CHAIN_DEPOSITS_UNSAFE, i,
 				seen.deposits_refused[0] != '\0');
 	if (c->follower)

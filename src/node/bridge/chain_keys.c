@@ -111,6 +111,38 @@ bool chain_keys_can_sign(const struct mainchain *m)
 	return m->key && is_current_signer(m, evm_key_address(m->key));
 }
 
+const struct evm_address *chain_keys_linked(const struct mainchain *m)
+{
+	const struct governance *g = governance_of(m);
+	uint32_t account;
+
+	return governance_find_account(g, &account,
+				       secret_key_public(m->node->key))
+		       ? governance_address(g, account)
+		       : NULL;
+}
+
+bool chain_keys_is_replaced(const struct mainchain *m)
+{
+	const struct governance *g = governance_of(m);
+	const struct evm_address *linked = chain_keys_linked(m);
+	const struct evm_address *own = evm_key_address(m->key);
+	struct evm_address signer;
+
+	if (!linked || evm_address_equal(linked, own))
+		return false;
+	for (uint32_t i = 0; i < governance_chain_count(g); i++) {
+		const struct chain_state *state = governance_chain_at(g, i);
+
+		for (uint64_t epoch = state->epoch + 1; epoch > 0; epoch--)
+			if (find_signer(&signer, m, state->id, epoch) !=
+				    UINT32_MAX &&
+			    evm_address_equal(&signer, own))
+				return true;
+	}
+	return is_current_signer(m, own);
+}
+
 uint32_t chain_keys_place(const struct chain_client *c, uint64_t epoch)
 {
 	struct evm_address address;
@@ -358,24 +390,12 @@ static uint64_t seen_epoch(const struct mainchain *m,
 	return state->first_epoch;
 }
 
-static bool is_linked(const struct mainchain *m,
-		      const struct evm_address *address)
-{
-	const struct governance *g = governance_of(m);
-	const struct evm_address *linked = NULL;
-	uint32_t account;
-
-	if (governance_find_account(g, &account,
-				    secret_key_public(m->node->key)))
-		linked = governance_address(g, account);
-	return linked && evm_address_equal(linked, address);
-}
-
 /* Whether a gateway knows this validator by the address, or will do so. */
 static bool is_needed(const struct mainchain *m,
 		      const struct evm_address *address)
 {
 	const struct governance *g = governance_of(m);
+	const struct evm_address *linked = chain_keys_linked(m);
 	struct evm_address signer;
 
 	for (uint32_t i = 0; i < governance_chain_count(g); i++) {
@@ -390,7 +410,8 @@ static bool is_needed(const struct mainchain *m,
 			    evm_address_equal(&signer, address))
 				return true;
 	}
-	return is_current_signer(m, address) || is_linked(m, address);
+	return is_current_signer(m, address) ||
+	       (linked && evm_address_equal(linked, address));
 }
 
 /* Whether the current signers include a key of this validator that the node
@@ -411,6 +432,21 @@ static bool lacks_key(const struct mainchain *m, struct err_text *text)
 	err_set(text, ERR_KEY_UNKNOWN,
 		"the gateways need the chain key %s, which this node lacks; "
 		"restore it with \"key import " CHAIN_KEY_RETIRED " FILE\"",
+		hex);
+	return true;
+}
+
+static bool has_replaced_key(const struct mainchain *m, struct err_text *text)
+{
+	char hex[EVM_ADDRESS_TEXT_BYTES];
+
+	if (!sync_is_current(m->node) || !chain_keys_is_replaced(m))
+		return false;
+	evm_address_format(hex, chain_keys_linked(m));
+	err_set(text, ERR_KEY_UNKNOWN,
+		"keys/chain.key has been replaced by %s and may be stolen, so "
+		"it is not linked again; restore the newer key, or run \"key "
+		"rotate chain\"",
 		hex);
 	return true;
 }
@@ -474,8 +510,8 @@ bool chain_keys_health(const struct mainchain *m, struct admin_check *out)
 		return false;
 	text = m->keys->problem;
 	out->name = "chain keys";
-	out->ok =
-		!text.text[0] && !lacks_key(m, &text) && !lacks_file(m, &text);
+	out->ok = !text.text[0] && !has_replaced_key(m, &text) &&
+		  !lacks_key(m, &text) && !lacks_file(m, &text);
 	if (out->ok)
 		describe_retired(m, &stored, &text);
 	memcpy(out->text, text.text, sizeof(out->text));
@@ -511,7 +547,7 @@ void chain_keys_poll(struct mainchain *m)
 	if (!k || k->job || now < k->poll_ms)
 		return;
 	k->poll_ms = now + POLL_MS;
-	missing = lacks_key(m, &text);
+	missing = has_replaced_key(m, &text) || lacks_key(m, &text);
 	if (missing && !k->logged_missing)
 		log_error(CHAIN, "%s", text.text);
 	k->logged_missing = missing;

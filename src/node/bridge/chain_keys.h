@@ -28,6 +28,12 @@ const struct evm_key *chain_keys_find(const struct mainchain *m,
 				      const struct evm_address *address);
 /* Whether this node has the key of its place among the current signers. */
 bool chain_keys_can_sign(const struct mainchain *m);
+/* The address that this validator has linked in the ledger, or NULL. */
+const struct evm_address *chain_keys_linked(const struct mainchain *m);
+/* Whether the current key is or was a signer, but the validator has linked
+ * another address since, as after a restore from an old backup. Requires a
+ * current key. */
+bool chain_keys_is_replaced(const struct mainchain *m);
 /* This validator's index among the signers of that gateway epoch; UINT32_MAX if
  * it is not among them or lacks the key. */
 uint32_t chain_keys_place(const struct chain_client *c, uint64_t epoch);

@@ -23,20 +23,9 @@ static bool same_contracts(const struct chain_contracts *a,
 
 /* --- What this validator says of it --- */
 
-static const struct evm_address *linked_address(const struct mainchain *m)
-{
-	const struct governance *g = ledger_governance(m->node->ledger);
-	uint32_t account;
-
-	return governance_find_account(g, &account,
-				       secret_key_public(m->node->key))
-		       ? governance_address(g, account)
-		       : NULL;
-}
-
 static bool is_linked(const struct mainchain *m)
 {
-	const struct evm_address *linked = linked_address(m);
+	const struct evm_address *linked = chain_keys_linked(m);
 
 	return linked && evm_address_equal(linked, evm_key_address(m->key));
 }
@@ -47,7 +36,7 @@ bool mainchain_is_late(const struct mainchain *m)
 	uint32_t seat = mainchain_seat(m);
 
 	return seat != UINT32_MAX && governance_members_fixed(g, NULL) &&
-	       (!linked_address(m) ||
+	       (!chain_keys_linked(m) ||
 		(is_linked(m) && !chain_keys_can_sign(m)));
 }
 
@@ -60,7 +49,7 @@ static bool may_link(const struct mainchain *m)
 	const struct public_key *own = secret_key_public(m->node->key);
 	bool turns = mainchain_protocol(m) >= PROTOCOL_VALIDATOR_CHANGES;
 
-	if (!m->key || is_linked(m))
+	if (!m->key || is_linked(m) || chain_keys_is_replaced(m))
 		return false;
 	for (uint32_t i = 0; turns && i < plan->count; i++)
 		if (public_key_equal(&plan->list[i].key, own))
@@ -90,7 +79,7 @@ static enum err check_key(const struct mainchain *m, struct err_text *text)
 	enum err e = m->key && !is_linked(m)
 			     ? own_txs_problem(m->own_txs, &link)
 			     : ERR_OK;
-	const struct evm_address *linked = linked_address(m);
+	const struct evm_address *linked = chain_keys_linked(m);
 	char ours[EVM_ADDRESS_TEXT_BYTES], theirs[EVM_ADDRESS_TEXT_BYTES];
 
 	if (mainchain_is_late(m) ||

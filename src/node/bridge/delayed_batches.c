@@ -3,6 +3,7 @@
  * delayed under one of this network's nonces. */
 #include "node/bridge/mainchain.h"
 
+#include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "chain/abi.h"
@@ -63,6 +64,7 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	/* It may have been settled between the two calls. */
 	t->hold.until_s = hash_equal(&digest, &NONE) ? 0 : wait[1];
 	t->hold.ahead = wait[2] != 0;
+	t->hold.may_settle = json_is_string(json_array_get(answers, 2));
 	if (t->hold.until_s != 0 && t->kind == CHAIN_BATCH) {
 		t->hold.epoch = epoch_of(t, &digest);
 		/* If the gateway's epoch is ahead, the digest may come from
@@ -83,6 +85,27 @@ static json_t *question(const struct chain_task *t, const char *function)
 	word_write_u64(&w, t->number);
 	return client_question(NULL, &t->client->config->contracts.gateway,
 			       (struct bytes){data, sizeof(data)}, NULL);
+}
+
+/* No view function shows that guards have stopped a chain batch in bulk, but
+ * gateway version 3 then accepts it before its delay ends, and cancels it. */
+static void ask_whether_stopped(json_t *questions, const struct chain_task *t)
+{
+	struct arena arena;
+	struct bytes data;
+
+	if (t->kind != CHAIN_BATCH || t->step != RELAY_HELD ||
+	    t->hold.epoch == 0 || t->client->head.version < GATEWAY_SAFEGUARDS)
+		return;
+	arena_init(&arena, TASK_CALL_BYTES);
+	data = task_call_data(t, &arena);
+	if (data.data)
+		json_array_append_new(
+			questions,
+			client_question(NULL,
+					&t->client->config->contracts.gateway,
+					data, NULL));
+	arena_fini(&arena);
 }
 
 /* The gateway's counters show when no request is needed. */
@@ -108,6 +131,7 @@ void hold_look(struct chain_task *t)
 	struct chain_client *c = t->client;
 	uint64_t again_ms =
 		chain_rpc_pace(c->rpc, AGAIN_TURNS * c->config->stagger_ms);
+	json_t *questions;
 
 	if (t->kind == CHAIN_ROTATE) {
 		rotation_hold_look(t);
@@ -116,7 +140,7 @@ void hold_look(struct chain_task *t)
 	if (!may_wait(t)) {
 		t->hold.seen_ms = 0;
 		t->hold.until_s = 0;
-		t->hold.ahead = false;
+		t->hold.ahead = t->hold.may_settle = false;
 		return;
 	}
 	if (t->hold.asking || (t->hold.asked_ms >= c->head.stirred_ms &&
@@ -124,8 +148,8 @@ void hold_look(struct chain_task *t)
 		return;
 	t->hold.asking = true;
 	t->hold.asked_ms = clock_mono_ms();
-	chain_rpc_batch(c->rpc,
-			json_pack("[o,o]", question(t, "waits(uint64)"),
-				  question(t, "queued(uint64)")),
-			on_answers, t);
+	questions = json_pack("[o,o]", question(t, "waits(uint64)"),
+			      question(t, "queued(uint64)"));
+	ask_whether_stopped(questions, t);
+	chain_rpc_each(c->rpc, questions, on_answers, t);
 }

@@ -108,12 +108,11 @@ static bool recovery_problem(const struct chain_client *c,
 		return false;
 	err_set(text, ERR_CHAIN_CONTRACTS,
 		"the recovery set has nominated new signers, who can take over "
-		"the gateway in %s; %s",
+		"the gateway permanently in %s; %s",
 		head_time_left(span, c, c->head.at.recovery_s),
 		c->head.safety.frozen_since_s != 0
 			? "the gateway is frozen, so only the guards can "
-			  "cancel "
-			  "the recovery"
+			  "cancel the recovery, with \"chain oppose\""
 			: "any chain batch or anchor accepted before then "
 			  "cancels the recovery");
 	return true;

@@ -21,6 +21,8 @@
 
 /* The first gateway version with bindings, freezes and delayed rotations. */
 #define GATEWAY_SAFEGUARDS 3u
+/* The size of an arena for task_call_data(). */
+#define TASK_CALL_BYTES (512u * 1024u)
 
 struct chain_client;
 
@@ -135,12 +137,19 @@ struct lost_deposits {
 	uint64_t shift;	 /* with which the sightings were numbered */
 };
 
-/* A forged rotation or cancellation. See `struct foreign` for chain batches. */
+enum forgery_kind {
+	FORGED_ROTATION,
+	FORGED_CANCELLATION,
+	FORGED_BATCH, /* under a nonce that the state had assigned */
+};
+
+/* A forgery for which the gateway's logs are the only evidence. See `struct
+ * foreign` for chain batches that the state records as foreign. */
 struct forgery {
 	uint64_t epoch; /* whose keys signed it; 0: there is none */
 	uint64_t block;
 	uint64_t seen_ms; /* wall clock */
-	bool is_rotation;
+	enum forgery_kind kind;
 	uint64_t number;     /* next gateway epoch, or nonce */
 	struct hash signers; /* of a rotation */
 	bool reported;
@@ -198,6 +207,7 @@ struct hold {
 	bool ahead;	  /* before its turn */
 	uint64_t until_s; /* by the chain's clock; 0: it is not held */
 	uint64_t epoch;	  /* in which it came; 0: another chain batch did */
+	bool may_settle;  /* executeQueued() would accept the chain batch now */
 	bool told;
 };
 
@@ -486,10 +496,15 @@ void theft_note_signers(struct chain_client *c, uint64_t epoch,
 /* Whether the state has exactly these signers for that gateway epoch. */
 bool signers_are_ours(const struct chain_client *c, uint64_t epoch,
 		      const struct hash *signers);
-void theft_on_log(struct chain_client *c, const struct chain_log *log);
-/* The gateway accepted a cancellation that this network did not certify. */
-void theft_note_cancellation(struct chain_client *c, uint64_t nonce,
-			     uint64_t block);
+/* Returns true if `log` is a Rotated event. */
+bool theft_on_log(struct chain_client *c, const struct chain_log *log);
+/* The gateway settled a nonce by a message that this network did not certify.
+ * `f.epoch` is the latest gateway epoch in which that can have happened. */
+void theft_note_settlement(struct chain_client *c, struct forgery f);
+/* Lower `epoch` to what the signers can have had before the last Rotated event.
+ */
+uint64_t theft_epoch_before_rotation(const struct chain_client *c,
+				     uint64_t epoch);
 /* Whether RotationHeld events are missing as of a finalised reading. */
 bool theft_misses_events(struct chain_client *c, const struct reading *r);
 void theft_look(struct chain_client *c);

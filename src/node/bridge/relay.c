@@ -20,7 +20,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#define CALL_BYTES   (512u * 1024u)
 #define REFUSALS_MAX 3u	   /* turns that a chain batch waits which would fail */
 #define AHEAD_MAX    1024u /* nonces that an emergency overtakes */
 #define RETRY_TURNS  8u	   /* times stagger_ms, between two tries at most */
@@ -86,8 +85,10 @@ static bool is_next(const struct chain_task *t)
 	const bool frozen = t->client->head.safety.frozen_since_s != 0;
 
 	if (t->step == RELAY_HELD)
-		return t->hold.epoch != 0 && !frozen &&
-		       t->client->head.at.time_s >= t->hold.until_s;
+		return t->hold.epoch != 0 &&
+		       (t->hold.may_settle ||
+			(!frozen &&
+			 t->client->head.at.time_s >= t->hold.until_s));
 	/* Past its deadline, a chain batch is of use only if it is delayed. */
 	if (t->kind == CHAIN_BATCH && !t->lost && task_batch(t)->cancelling)
 		return false;
@@ -151,7 +152,7 @@ static void send(struct chain_task *t)
 	struct arena arena;
 	struct bytes data;
 
-	arena_init(&arena, CALL_BYTES);
+	arena_init(&arena, TASK_CALL_BYTES);
 	data = task_call_data(t, &arena);
 	if (data.data) {
 		log_info(CHAIN, "chain %" PRIu64 ": %s %s %" PRIu64,
@@ -265,7 +266,7 @@ static void check(struct chain_task *t)
 	struct arena arena;
 	struct bytes data;
 
-	arena_init(&arena, CALL_BYTES);
+	arena_init(&arena, TASK_CALL_BYTES);
 	data = task_call_data(t, &arena);
 	if (data.data) {
 		t->accepted = false;

@@ -44,10 +44,12 @@ struct sighting {
 		CANCELLER_CERTIFICATE,
 		CANCELLER_NOTED,
 	} canceller;
-	uint64_t index;			 /* of that event, in its block */
-	uint64_t released;		 /* stake, by that chain batch */
-	uint64_t seen_ms;		 /* time of the day */
-	struct failures failures;	 /* to get its receipt */
+	bool replacement_noted;	  /* see is_unnoted_replacement() */
+	uint64_t epoch_max;	  /* the gateway's epoch was at most this */
+	uint64_t index;		  /* of that event, in its block */
+	uint64_t released;	  /* stake, by that chain batch */
+	uint64_t seen_ms;	  /* time of the day */
+	struct failures failures; /* to get its receipt */
 	struct chain_anchor_data anchor; /* its three hashes */
 	bool forged; /* that anchor; it stays here until the gateway drops it */
 	bool complete;
@@ -168,6 +170,36 @@ static bool is_suspect_cancellation(const struct sighting *s)
 	       b->nonce >= client_state(s->client)->first_nonce;
 }
 
+/* Whether the gateway settled a foreign chain batch under a nonce of the state,
+ * and theft.c does not know it yet. A node that was offline or has restarted
+ * sees the event only after the state has settled the nonce. */
+static bool is_unnoted_replacement(struct sighting *s)
+{
+	uint8_t memory[CHAIN_REASON_BYTES];
+	const struct chain_batch *b;
+	struct bytes reason;
+
+	if (s->report.kind != SEEN_BATCH || s->replacement_noted)
+		return false;
+	b = governance_batch(client_governance(s->client), s->report.chain,
+			     s->report.number);
+	reason = foreign_reason(memory, &s->digest);
+	return b && !b->foreign && b->settled.outcome == CHAIN_FAILED &&
+	       b->settled.reason_size == reason.size &&
+	       memcmp(b->settled.reason, reason.data, reason.size) == 0 &&
+	       s->has_digest && !is_ours(s);
+}
+
+static void note_forgery(const struct sighting *s, enum forgery_kind kind)
+{
+	theft_note_settlement(s->client, (struct forgery){
+						 .kind = kind,
+						 .number = s->report.number,
+						 .block = s->report.block,
+						 .epoch = s->epoch_max,
+					 });
+}
+
 static bool is_our_anchor(const struct sighting *s)
 {
 	const struct chain_anchor *a = governance_anchor(
@@ -268,7 +300,10 @@ static void on_log(void *context, const struct chain_log *log)
 		forget_predecessor(c);
 	if (c->range.left_at != 0 && log->block >= c->range.left_at)
 		return;
-	theft_on_log(c, log);
+	if (theft_on_log(c, log))
+		DL_FOREACH (c->sightings, s)
+			s->epoch_max =
+				theft_epoch_before_rotation(c, s->epoch_max);
 	note_version(c, log);
 	if (client_log_is(c, log, "CancelledByCertificate(uint64)", 2))
 		c->certified_cancel = log_topic_u64(log, 1) + 1;
@@ -282,6 +317,7 @@ static void on_log(void *context, const struct chain_log *log)
 	s->report.block = log->block;
 	s->report.tx = log->tx;
 	s->index = log->index;
+	s->epoch_max = UINT64_MAX;
 	if (!take_event(&s->report, s->reason, &event) ||
 	    (s->report.kind != SEEN_BATCH && !client_is_main(c)) ||
 	    (s->report.kind == SEEN_DEPOSIT &&
@@ -298,7 +334,8 @@ static void on_log(void *context, const struct chain_log *log)
 		if (c->certified_cancel == s->report.number + 1)
 			s->canceller = CANCELLER_CERTIFICATE;
 	}
-	if (is_settled(c, &s->report) && !is_suspect_cancellation(s)) {
+	if (is_settled(c, &s->report) && !is_suspect_cancellation(s) &&
+	    !is_unnoted_replacement(s)) {
 		free(s);
 		return;
 	}
@@ -509,7 +546,7 @@ static void check_cancellation(struct sighting *s)
 		if (!foreign_is_sure(c, s->seen_ms) || !head_is_seen(c, 1))
 			return;
 		s->canceller = CANCELLER_NOTED;
-		theft_note_cancellation(c, s->report.number, s->report.block);
+		note_forgery(s, FORGED_CANCELLATION);
 	} else if (!s->asking && clock_mono_ms() >= s->again_ms) {
 		s->asking = true;
 		chain_rpc_call(
@@ -672,6 +709,10 @@ static bool report(struct sighting *s)
 	if (s->report.kind == SEEN_DEPOSIT && c->lost_deposits.found &&
 	    mainchain_protocol(c->main) >= PROTOCOL_LOST_DEPOSITS)
 		return false;
+	/* A thief who owns the gateway could release and deposit the same
+	 * tokens repeatedly, and gain voting power each time. */
+	if (s->report.kind == SEEN_DEPOSIT && c->theft.signers.foreign)
+		return false;
 	/* Stake leaves behind the deposits that it came from. */
 	if (s->released > 0 && reports_open(c, SEEN_DEPOSIT, s->report.block))
 		return false;
@@ -701,6 +742,10 @@ void reports_look(struct chain_client *c)
 			break;
 		if (!is_settled(c, &s->report))
 			count += report(s);
+		if (is_unnoted_replacement(s)) {
+			s->replacement_noted = true;
+			note_forgery(s, FORGED_BATCH);
+		}
 		if (is_suspect_cancellation(s))
 			check_cancellation(s);
 		else if (is_settled(c, &s->report))

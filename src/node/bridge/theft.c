@@ -1,6 +1,8 @@
 /* Detection of rotations and cancellations that this network did not certify
  * (SPEC main-chain 5). Like a foreign chain batch (foreign.c), each shows that
- * keys with more than two thirds of the weight are stolen.
+ * keys with more than two thirds of the weight are stolen. A foreign chain
+ * batch that replaced one of the state's is tracked here too, because the state
+ * records only a failure, whose reason a payee could imitate.
  *
  * A handover or a request to replace the guards needs no check of its own,
  * because only a chain batch can start it. */
@@ -82,16 +84,19 @@ static bool signers_problem(const struct chain_client *c, struct err_text *text)
 
 static bool forgery_problem(const struct chain_client *c, struct err_text *text)
 {
+	static const char *const SUBJECTS[] = {
+		[FORGED_ROTATION] = "a rotation to epoch",
+		[FORGED_CANCELLATION] = "the cancellation of batch",
+		[FORGED_BATCH] = "batch",
+	};
 	const struct forgery *f = &c->theft.forgery;
 
 	if (f->epoch == 0 || !keys_still_count(c, f->epoch))
 		return false;
 	err_set(text, ERR_CHAIN_CONTRACTS,
 		"the gateway accepted %s %" PRIu64
-		", which this network did not certify: %s",
-		f->is_rotation ? "a rotation to epoch"
-			       : "the cancellation of batch",
-		f->number, theft_advice(c));
+		", which this network did not approve: %s",
+		SUBJECTS[f->kind], f->number, theft_advice(c));
 	return true;
 }
 
@@ -157,10 +162,10 @@ static void check_signers(struct chain_client *c)
 
 /* --- Events --- */
 
-/* Lower `epoch` to what the signers can have had before the last Rotated event.
- * A forgery is often noticed after that event, and a thief's own epochs must
+/* A forgery is often noticed after that event, and a thief's own epochs must
  * not be confused with the state's epochs of the same number. */
-static uint64_t before_rotation(const struct chain_client *c, uint64_t epoch)
+uint64_t theft_epoch_before_rotation(const struct chain_client *c,
+				     uint64_t epoch)
 {
 	const uint64_t next = c->theft.rotated.epoch;
 
@@ -171,30 +176,30 @@ static uint64_t before_rotation(const struct chain_client *c, uint64_t epoch)
 uint64_t theft_epoch_of_batch(const struct chain_client *c, uint64_t nonce,
 			      uint64_t epoch)
 {
-	return nonce < c->theft.rotated.used ? before_rotation(c, epoch)
-					     : epoch;
+	return nonce < c->theft.rotated.used
+		       ? theft_epoch_before_rotation(c, epoch)
+		       : epoch;
 }
 
 static void date_forgery(const struct chain_client *c, struct forgery *f)
 {
 	if (f->block <= c->theft.rotated.block)
-		f->epoch = before_rotation(c, f->epoch);
+		f->epoch = theft_epoch_before_rotation(c, f->epoch);
 }
 
-void theft_note_cancellation(struct chain_client *c, uint64_t nonce,
-			     uint64_t block)
+void theft_note_settlement(struct chain_client *c, struct forgery f)
 {
 	struct theft_watch *w = &c->theft;
 
 	/* Logs that are read again raise no second alarm. */
-	if (w->forgery.epoch != 0 && block <= w->forgery.block)
+	if (w->forgery.epoch != 0 && f.block <= w->forgery.block)
 		return;
-	w->forgery = (struct forgery){
-		.epoch = gateway_signing_epoch(c),
-		.block = block,
-		.number = nonce,
-	};
-	date_forgery(c, &w->forgery);
+	if (f.epoch > gateway_signing_epoch(c))
+		f.epoch = gateway_signing_epoch(c);
+	/* foreign.c may have raised the alarm for the same chain batch. */
+	f.reported = f.kind == FORGED_BATCH && c->foreign.epoch != 0 &&
+		     c->foreign.nonce >= f.number;
+	w->forgery = f;
 }
 
 static void on_rotation_held(struct chain_client *c,
@@ -204,7 +209,7 @@ static void on_rotation_held(struct chain_client *c,
 	struct forgery f = {
 		.block = log->block,
 		.seen_ms = clock_wall_ms(),
-		.is_rotation = true,
+		.kind = FORGED_ROTATION,
 		.number = log_topic_u64(log, 1),
 	};
 
@@ -226,14 +231,14 @@ static void on_rotation_held(struct chain_client *c,
 	mainchain_look(c->main);
 }
 
-void theft_on_log(struct chain_client *c, const struct chain_log *log)
+bool theft_on_log(struct chain_client *c, const struct chain_log *log)
 {
 	struct theft_watch *w = &c->theft;
 
 	if (client_log_is(c, log, "RotationHeld(uint64,bytes32,uint64)", 2))
 		on_rotation_held(c, log);
 	if (!client_log_is(c, log, "Rotated(uint64,bytes32)", 2))
-		return;
+		return false;
 	w->rotated.block = log->block;
 	w->rotated.epoch = log_topic_u64(log, 1);
 	w->rotated.used = c->foreign.used;
@@ -241,6 +246,7 @@ void theft_on_log(struct chain_client *c, const struct chain_log *log)
 	date_forgery(c, &w->suspect);
 	c->foreign.epoch =
 		theft_epoch_of_batch(c, c->foreign.nonce, c->foreign.epoch);
+	return true;
 }
 
 bool theft_misses_events(struct chain_client *c, const struct reading *r)

@@ -333,6 +333,7 @@ static void ask_late(struct fake *f, struct admin_client *c)
 		{RPC_STATE_PROOF, "\"keys\":[\"47\",\"00\"]"},
 		{RPC_CHAIN_STATUS, ""},
 		{RPC_CHAIN_MEMBERS, ""},
+		{RPC_CHAIN_MEMBERS, "\"chain\":31337,\"epoch\":1"},
 		{RPC_EXECUTION_LIST, ""},
 		{RPC_TREASURY_GET, ""},
 		{RPC_DELEGATE_LIST, ""},
