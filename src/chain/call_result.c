@@ -40,6 +40,18 @@ struct chain_call call_unwrap(const struct chain_call *call)
 	return r.bad ? *call : inner;
 }
 
+bool call_may_return_nothing(struct bytes data)
+{
+	const struct chain_call outer = {.data = data};
+	const struct bytes inner = call_unwrap(&outer).data;
+	struct reader r;
+
+	return abi_begin(&r, inner, "transfer(address,uint256)") ||
+	       abi_begin(&r, inner, "transferFrom(address,address,uint256)") ||
+	       abi_begin(&r, inner, "approve(address,uint256)") ||
+	       abi_begin(&r, inner, "approveAndCall(address,uint256,bytes)");
+}
+
 enum call_returns call_returns_of(struct bytes data)
 {
 	const struct chain_call outer = {.data = data};

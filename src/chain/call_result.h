@@ -18,6 +18,9 @@ enum call_returns {
 struct chain_call call_unwrap(const struct chain_call *call);
 
 enum call_returns call_returns_of(struct bytes data);
+/* Whether widely used tokens, such as USDT and all ERC-721 tokens, implement
+ * this function without its boolean result. */
+bool call_may_return_nothing(struct bytes data);
 
 /* 0 or 1 if `returned` is exactly that word; otherwise -1. */
 int call_result_bit(struct bytes returned);

@@ -128,8 +128,10 @@ static enum err fill_gas(const struct trial *t)
 	return ERR_OK;
 }
 
-static void fill_returns(const struct trial *t, bool is_declared)
+static void fill_returns(const struct trial *t,
+			 const struct call_omitted *omitted)
 {
+	const bool is_declared = omitted->is_boolean;
 	const enum call_returns known = call_returns_of(t->call->data);
 	const bool is_bit = json_object_get(t->result, "returned") != NULL;
 	const bool has_returned =
@@ -138,6 +140,10 @@ static void fill_returns(const struct trial *t, bool is_declared)
 	/* Tokens such as USDT, and ERC-721 tokens, return nothing. */
 	const bool is_boolean = is_declared || (known == CALL_RETURNS_BOOLEAN &&
 						(is_bit || !has_returned));
+	const bool is_certain =
+		is_declared ||
+		(known == CALL_RETURNS_BOOLEAN &&
+		 (is_bit || !call_may_return_nothing(t->call->data)));
 
 	if (known == CALL_RETURNS_BOOLEAN_FIRST) {
 		cli_note(
@@ -150,7 +156,15 @@ static void fill_returns(const struct trial *t, bool is_declared)
 	}
 	if (!is_boolean && !is_bit)
 		return;
-	if (!t->simulation) {
+	/* Scripts for earlier releases give both the gas and the code hash. A
+	 * guess must not make their calls fail. */
+	if (!omitted->gas && !omitted->code && !is_certain) {
+		cli_note(t->cli,
+			 "action %u would count as executed even if it returns "
+			 "false; add returns=true if the function returns a "
+			 "boolean",
+			 t->number);
+	} else if (!t->simulation) {
 		cli_note(t->cli,
 			 "action %u would count as executed even if it returns "
 			 "false; add returns=true if the network has protocol "
@@ -184,7 +198,7 @@ static enum err fill_call(const struct trial *t,
 	if (!e && omitted->gas)
 		e = fill_gas(t);
 	if (!e && omitted->returns)
-		fill_returns(t, omitted->is_boolean);
+		fill_returns(t, omitted);
 	return e;
 }
 

@@ -73,9 +73,11 @@ function gasFor(result, share) {
 }
 
 /** Tokens such as USDT have the selectors of ERC-20 but return nothing.
- * @param {SimulatedCall | undefined} result */
-const returnsBoolean = (result) =>
-	result?.returned !== undefined ||
+ * An unknown function that returns 0 or 1 may return a number, so the result
+ * alone does not change a call whose other values the proposer has chosen.
+ * @param {SimulatedCall | undefined} result @param {Action} action */
+const returnsBoolean = (result, { gas, code_hash }) =>
+	(result?.returned !== undefined && (result.boolean || !gas || !code_hash)) ||
 	Boolean(result?.boolean && (result.reverted || !result.gas_used));
 
 /** Fills in `gas`, `code_hash` and `require_true` where a call omits them.
@@ -107,7 +109,7 @@ export async function completeCalls(actions, type) {
 			gas: action.gas || gasFor(result, share),
 			require_true:
 				action.require_true ??
-				(Boolean(run?.checks_results) && returnsBoolean(result)),
+				(Boolean(run?.checks_results) && returnsBoolean(result, action)),
 		};
 	});
 }

@@ -52,6 +52,11 @@ def test_false_result_is_not_executed(context):
         returns(main, word)
         expect(f"{function[0]} {arguments} returns {word}",
                trial(node, call(main, function, arguments)), wanted)
+    returns(main, 0)
+    explicit = f"gas=90000 code={main.code_hash(TARGET)}"
+    expect("required results of calls with explicit values", [
+        trial(node, call(main, function, explicit))[0] for function in (["f()"], MODULE, TRANSFER)],
+        [False, True, True])
     main.rpc("anvil_setCode", TARGET, RETURNS_NOTHING)
     expect("a token without a result", trial(node, call(main, TRANSFER)), (False, True))
     main.rpc("anvil_setCode", TARGET, REVERTS)

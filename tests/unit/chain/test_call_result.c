@@ -113,6 +113,7 @@ static void call_asset_returns_what_the_inner_call_returns(void **state)
 	word_write_u64(&w, 64);
 	abi_write_bytes(&w, inner, sizeof(inner));
 	assert_int_equal(call_returns_of(written()), CALL_RETURNS_BOOLEAN);
+	assert_true(call_may_return_nothing(written()));
 	assert_describes(&OURS.treasury, -1,
 			 "which calls transfer(0x00000000000000000000000000000"
 			 "00000000009, 7) as the owner");
