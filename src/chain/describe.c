@@ -674,15 +674,21 @@ static bool put_built_in(struct text *t, struct bytes data)
 static void explain_error(struct text *t, const char *signature)
 {
 	static const char *const ROWS[][2] = {
-		{"AlreadyBound()", "the gateway is already bound to a network"},
+		{"AlreadyBound(bytes32)",
+		 "the gateway is already bound to a network"},
 		{"GroupsOverlap()",
 		 "an address is both a guard and in the recovery set"},
+		{"HandoverPending()",
+		 "the gateway is being handed over to another network"},
 		{"IsFrozen()", "the guards have frozen the gateway"},
 		{"NotTrue(address)", "the call did not return true"},
 		{"RecipientRefused(address)",
 		 "nobody could use funds at that address"},
 		{"WaitsFor(uint64)",
 		 "that earlier change of the gateway must be settled first"},
+		{"WouldReplay(uint64)",
+		 "the network has had this gateway epoch here; it must start "
+		 "with a later one"},
 	};
 
 	for (size_t i = 0; i < sizeof(ROWS) / sizeof(ROWS[0]); i++) {

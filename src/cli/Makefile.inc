@@ -12,6 +12,7 @@ libcli_a_SOURCES = \
 	src/cli/chain/chain_guards.c \
 	src/cli/chain/chain_handover.c \
 	src/cli/chain/chain_recover.c \
+	src/cli/chain/chain_signers.c \
 	src/cli/chain/chain_stop.c \
 	src/cli/chain/chain_terms.c \
 	src/cli/chain/chain_upgrade.c \
@@ -52,6 +53,7 @@ libcli_a_SOURCES = \
 	src/cli/evm/chain_config.c src/cli/evm/chain_config.h \
 	src/cli/evm/chain_members.c src/cli/evm/chain_members.h \
 	src/cli/evm/contract_code.c src/cli/evm/contract_code.h \
+	src/cli/evm/control_check.c src/cli/evm/control_check.h \
 	src/cli/evm/deploy.c src/cli/evm/deploy.h \
 	src/cli/evm/deploy_plan.c src/cli/evm/deploy_plan.h \
 	src/cli/evm/endpoint_probe.c src/cli/evm/endpoint_probe.h \
@@ -62,6 +64,7 @@ libcli_a_SOURCES = \
 	src/cli/evm/onboarding.c src/cli/evm/onboarding.h \
 	src/cli/evm/policy_race.c src/cli/evm/policy_race.h \
 	src/cli/evm/safety_check.c src/cli/evm/safety_check.h \
+	src/cli/evm/succession.c src/cli/evm/succession.h \
 	src/cli/evm/send_tx.c \
 	src/cli/evm/terms_spec.c src/cli/evm/terms_spec.h \
 	src/cli/evm/tx_journal.c src/cli/evm/tx_journal.h \

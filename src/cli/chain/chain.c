@@ -2,6 +2,7 @@
 #include "cli/core/cli.h"
 
 #include "cli/core/render.h"
+#include "cli/evm/gateway_state.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -97,7 +98,8 @@ static void show_money(const json_t *c)
 		       show_tokens(json_get_text(vault, "contract")),
 		       show_tokens(json_get_text(c, "vault_tokens")));
 	if (json_get_number(c, "unbacked"))
-		printf("  unbacked    %s of stake cannot be withdrawn\n",
+		printf("  unbacked    %s of stake have no tokens in the "
+		       "vault\n",
 		       show_tokens(json_get_text(c, "unbacked")));
 	if (json_get_text(c, "deposits_refused")[0])
 		printf("  deposits    refused: %s\n",
@@ -117,9 +119,10 @@ static void show_safeguards(const json_t *c)
 	if (json_get_text(c, "safe")[0])
 		printf("  Safe        %s\n", json_get_text(c, "safe"));
 	if (json_get_flag(c, "keys_stolen"))
-		puts("  ALARM       chain keys were stolen; the guards must "
-		     "run "
-		     "\"chain freeze\"");
+		printf("  ALARM       chain keys were stolen; the guards must "
+		       "run \"%s\"\n",
+		       gateway_stop_command(
+			       json_get_number(c, "gateway_version")));
 	for (size_t i = 0; i < sizeof(TIMES) / sizeof(TIMES[0]); i++)
 		if (json_get_number(c, TIMES[i][0]))
 			printf("  %s %s\n", TIMES[i][1],

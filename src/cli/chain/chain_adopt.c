@@ -13,6 +13,7 @@
 #include "cli/evm/gateway.h"
 #include "cli/evm/known_code.h"
 #include "cli/evm/onboarding.h"
+#include "cli/evm/succession.h"
 #include "cli/evm/terms_spec.h"
 
 #include <inttypes.h>
@@ -173,6 +174,26 @@ static enum err check_network(struct adoption *a)
 	return ERR_OK;
 }
 
+/* The genesis describes the stake only until the network has used a vault. */
+static void check_stake(struct adoption *a)
+{
+	const struct gateway_state *state = &a->state;
+	const char *file = cli_option(a->cli, "genesis");
+	char path[FILE_PATH_BYTES] = "";
+	const struct succession s = {
+		.vault = a->found.contracts.vault,
+		.network = state->binding.network,
+		.genesis = file ? file : path,
+		.total = state->first_total,
+		.first_sequence = state->first_sequence,
+	};
+
+	(void)!file_path(path, a->cli->data_dir, "genesis.json");
+	if (a->spec.epoch == DEPLOY_EPOCH && state->last_anchor == 0 &&
+	    state->next_nonce == state->binding.nonce)
+		succession_check(a->warnings, a->node.client, &s);
+}
+
 /* ---- Policy ---- */
 
 static void warn_if(struct adoption *a, enum err e)
@@ -229,6 +250,8 @@ static enum err adopt(struct adoption *a)
 		e = check_network(a);
 	if (!e)
 		e = read_policy(a);
+	if (!e && !a->spec.is_second)
+		check_stake(a);
 	if (e || a->cli->dry_run)
 		return e;
 	return onboarding_write(&a->node, a->cli, &a->found, &a->text);

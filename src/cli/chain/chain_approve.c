@@ -34,13 +34,8 @@ static enum err ask_next_signers(struct gateway *g, struct members *out)
 			       "the gateway's epoch %" PRIu64
 			       "; do not approve any pending rotation",
 			       g->state.epoch);
-	if (g->epoch == g->state.epoch + 1)
-		return members_ask(g->cli, out, &g->text);
-	return err_set(&g->text, ERR_NOT_FOUND,
-		       "the gateway is %" PRIu64
-		       " rotations behind the network; specify the signers of "
-		       "its next epoch with --members",
-		       g->epoch - g->state.epoch);
+	return members_ask_epoch(g->cli, out, g->known, g->state.epoch + 1,
+				 &g->text);
 }
 
 static enum err take_members(struct gateway *g, struct approval *a)
@@ -107,6 +102,7 @@ static enum err work(struct gateway *g, json_t *result)
 			"no node confirms that the network decided on "
 			"these signers; verify them with the validators' "
 			"operators, and confirm with --yes");
+	gateway_note_handover(g);
 	e = gateway_send(
 		g, result,
 		chain_encode_with_members(&g->arena, "approveRotation(bytes)",

@@ -9,6 +9,7 @@
 #include "cli/core/render.h"
 #include "cli/evm/chain_config.h"
 #include "cli/evm/chain_members.h"
+#include "cli/evm/control_check.h"
 #include "cli/evm/deploy.h"
 #include "cli/evm/endpoint_probe.h"
 #include "cli/evm/gateway.h"
@@ -171,19 +172,6 @@ static void check_owned(struct doctor *d, const char *name,
 
 /* ---- Members and money ---- */
 
-/* Validators have changed, and nobody has told the gateway yet. */
-static bool is_behind(struct doctor *d)
-{
-	struct hash word;
-	struct reader r;
-
-	if (chain_client_word(d->client, &word, &d->contracts.gateway,
-			      "epoch()", NULL) != ERR_OK)
-		return false;
-	reader_init(&r, word.b, HASH_BYTES);
-	return word_read_u64(&r) < json_get_number(d->chain, "epoch");
-}
-
 /* A set waits so long for these signatures, then it begins without. */
 #define SIGNED_AFTER_MS (10u * 60u * 1000u)
 
@@ -235,40 +223,79 @@ static void check_rotations(struct doctor *d)
 	}
 }
 
-static void check_members(struct doctor *d)
+/* The gateway's signers differ from the current validators. */
+static void explain_members(struct doctor *d, const struct control *c)
 {
-	struct members *m = mem_alloc(sizeof(*m));
-	struct err_text text = {""};
-	struct hash there, wanted;
-	enum err e = members_ask(d->cli, m, &text);
-
-	if (!e)
-		e = chain_client_word(d->client, &there, &d->contracts.gateway,
-				      "membersHash()", &text);
-	deploy_members_hash(&wanted, m->list, m->count);
-	if (e)
-		add_finding(d->findings, "members", false, "%s", text.text);
-	else if (hash_equal(&there, &wanted))
-		add_finding(d->findings, "members", true,
-			    "the gateway's signers match the %u validator%s",
-			    m->count, m->count == 1 ? "" : "s");
-	else if (json_get_number(d->chain, "rotation_from_ms"))
+	if (c->signers == CONTROL_FOREIGN)
+		add_finding(
+			d->findings, "members", false,
+			"the gateway has signers that this network did not "
+			"choose; unless the recovery set installed them, keys "
+			"were stolen: the guards must run \"%s\" immediately",
+			gateway_stop_command(c->state.version));
+	else if (c->signers == CONTROL_UNCHECKED)
+		add_finding(d->findings, "members", false,
+			    "the gateway's signers or their weights differ "
+			    "from the validator set");
+	else if (c->rotation_from_s)
 		add_finding_warning(
 			d->findings, "members",
 			"the rotation to the current validators is delayed "
 			"until %s; the guards can end the delay with "
 			"\"chain approve\"",
-			show_time(
-				json_get_number(d->chain, "rotation_from_ms")));
-	else if (!json_get_flag(d->chain, "keys_stolen") && is_behind(d))
+			show_time(c->rotation_from_s * 1000));
+	else
 		add_finding(d->findings, "members", false,
 			    "the gateway still has an earlier validator set; "
 			    "the current validators relay the signed rotation");
+}
+
+static void check_theft(struct doctor *d, const struct control *c)
+{
+	const char *problem = c->has_other_network ? NULL : control_problem(c);
+
+	if (json_get_flag(d->chain, "keys_stolen"))
+		problem = "the gateway has accepted a message that this "
+			  "network did not certify";
+	if (problem)
+		add_finding(d->findings, "theft", false,
+			    "%s; the guards must run \"%s\" immediately",
+			    problem, gateway_stop_command(c->state.version));
+	else if (json_get_flag(d->chain, "open") &&
+		 !json_get_text(d->chain, "signer")[0])
+		add_finding_warning(
+			d->findings, "events",
+			"this node does not read the gateway's "
+			"events, so it can miss a theft; check on a "
+			"validator");
+}
+
+static void check_members(struct doctor *d)
+{
+	struct members *m = mem_alloc(sizeof(*m));
+	struct control c = {.signers = CONTROL_UNCHECKED};
+	struct err_text text = {""};
+	struct hash wanted;
+	enum err e = members_ask(d->cli, m, &text);
+
+	if (!e && json_get_flag(d->chain, "open"))
+		e = control_read(&c, d->cli, d->client, d->chain,
+				 &d->contracts.gateway, &text);
+	else if (!e)
+		e = gateway_state_read(&c.state, d->client,
+				       &d->contracts.gateway, &text);
+	deploy_members_hash(&wanted, m->list, m->count);
+	if (e)
+		add_finding(d->findings, "members", false, "%s", text.text);
+	else if (hash_equal(&c.state.members, &wanted))
+		add_finding(d->findings, "members", true,
+			    "the gateway's signers match the %u validator%s",
+			    m->count, m->count == 1 ? "" : "s");
 	else
-		add_finding(d->findings, "members", false,
-			    "the gateway has signers that this network did not "
-			    "choose; if the chain is open, keys were stolen: "
-			    "the guards must run \"chain freeze\" immediately");
+		explain_members(d, &c);
+	if (e)
+		c = (struct control){.signers = CONTROL_UNCHECKED};
+	check_theft(d, &c);
 	free(m);
 }
 

@@ -8,6 +8,7 @@
 #include "cli/evm/binding.h"
 #include "cli/evm/chain_members.h"
 #include "cli/evm/gateway.h"
+#include "cli/evm/succession.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -15,6 +16,7 @@
 struct handover {
 	struct members members;
 	struct chain_takeover takeover;
+	bool is_pending; /* this handover is in its notice period */
 };
 
 static enum err take_options(struct gateway *g, struct handover *h)
@@ -41,16 +43,51 @@ static enum err take_options(struct gateway *g, struct handover *h)
 			      &g->text);
 }
 
-static enum err complete(struct gateway *g, json_t *result,
-			 const struct chain_takeover *t)
+/* Only the gateway's last HandingOver event names the pending handover. */
+static bool is_pending(struct gateway *g, const struct chain_takeover *t)
 {
+	struct hash network, members, from, wanted;
+	const json_t *last;
+	json_t *logs;
+	bool known;
+
+	if (!g->state.handover_from_s)
+		return false;
+	logs = gateway_logs(g->client, &g->contracts.gateway,
+			    "HandingOver(bytes32,bytes32,uint64)");
+	last = json_array_get(logs, json_array_size(logs) - 1);
+	known = gateway_log_topic(&network, last, 1) &&
+		gateway_log_word(&members, last, 0) &&
+		gateway_log_word(&from, last, 1) &&
+		abi_word_number(&from) == g->state.handover_from_s;
+	json_decref(logs);
+	if (!known) {
+		cli_note(g->cli, "the endpoint does not return the gateway's "
+				 "logs, so the pending handover may be for "
+				 "another network");
+		return true;
+	}
+	chain_members_hash(&wanted, t->members, t->member_count);
+	if (hash_equal(&network, &t->network) && hash_equal(&members, &wanted))
+		return true;
+	cli_note(g->cli,
+		 "a handover to another network or to other signers is "
+		 "pending; the guards can end it with \"chain oppose\"");
+	return false;
+}
+
+static enum err complete(struct gateway *g, json_t *result,
+			 const struct handover *h)
+{
+	const struct chain_takeover *t = &h->takeover;
 	const struct gateway_state *s = &g->state;
 	enum err e;
 
-	if (!s->handover_from_s)
-		return err_set(&g->text, ERR_USAGE,
-			       "no handover is pending; without --from, this "
-			       "command prints the proposal that starts it");
+	if (!h->is_pending)
+		return err_set(
+			&g->text, ERR_USAGE,
+			"this handover is not pending; without --from, this "
+			"command prints the proposal that starts it");
 	if (s->now_s < s->handover_from_s)
 		return err_set(&g->text, ERR_CHAIN_REVERTED,
 			       "the notice period of the handover ends at %s",
@@ -67,12 +104,29 @@ static enum err complete(struct gateway *g, json_t *result,
 	return e;
 }
 
-static const char *state_of(const struct gateway *g,
-			    const struct chain_takeover *t)
+static const char *state_of(const struct gateway *g, const struct handover *h)
 {
-	if (hash_equal(&g->state.binding.network, &t->network))
+	if (hash_equal(&g->state.binding.network, &h->takeover.network))
 		return "handed_over";
-	return g->state.handover_from_s ? "notice" : "not_decided";
+	return h->is_pending ? "notice" : "not_decided";
+}
+
+static enum err advance(struct gateway *g, json_t *result, struct handover *h)
+{
+	const struct chain_takeover *t = &h->takeover;
+	const enum err e = succession_check_planned(
+		result, g->client, &g->contracts.vault, &t->network,
+		g->cli->words[0], &g->text);
+
+	if (e)
+		return e;
+	h->is_pending = is_pending(g, t);
+	if (cli_option(g->cli, "from"))
+		return complete(g, result, h);
+	return h->is_pending
+		       ? ERR_OK
+		       : gateway_action(g, json_object_get(result, "actions"),
+					chain_encode_hand_over(&g->arena, t));
 }
 
 static enum err work(struct gateway *g, json_t *result)
@@ -87,19 +141,14 @@ static enum err work(struct gateway *g, json_t *result)
 		e = take_options(g, &h);
 	if (e)
 		return e;
-	if (hash_equal(&g->state.binding.network, &t->network))
-		e = ERR_OK;
-	else if (cli_option(g->cli, "from"))
-		e = complete(g, result, t);
-	else if (!g->state.handover_from_s)
-		e = gateway_action(g, actions,
-				   chain_encode_hand_over(&g->arena, t));
+	if (!hash_equal(&g->state.binding.network, &t->network))
+		e = advance(g, result, &h);
 	json_put(result, "network", json_hash(&t->network));
 	json_put(result, "members", members_value(&h.members));
 	json_put(result, "epoch", json_u64(t->epoch));
-	json_put(result, "state", json_string(state_of(g, t)));
+	json_put(result, "state", json_string(state_of(g, &h)));
 	json_put(result, "from_ms",
-		 g->state.handover_from_s
+		 h.is_pending && g->state.handover_from_s
 			 ? json_u64(g->state.handover_from_s * 1000)
 			 : json_null());
 	return e;
@@ -115,6 +164,7 @@ static void show(struct cli *cli, const json_t *result)
 	       json_get_text(result, "network"),
 	       json_get_text(result, "epoch"));
 	members_show(json_object_get(result, "members"));
+	gateway_show_warnings(result);
 	if (json_object_get(result, "data") && !gateway_show_sent(result))
 		return;
 	if (strcmp(state, "handed_over") == 0)
@@ -164,7 +214,9 @@ const struct cli_command COMMAND_CHAIN_HANDOVER = {
 		"least 7 days follows, in which the guards can end it with "
 		"\"chain oppose\". Then run the command with --from. The "
 		"successor gets the treasury and the vault, and this network "
-		"loses them. The successor needs protocol version 9 or "
+		"loses them. Given a genesis file, the command compares its "
+		"stake with the vault. The successor needs protocol version 9 "
+		"or "
 		"later.",
 	.options = CHAIN_HANDOVER_OPTIONS,
 	.run = cmd_CHAIN_HANDOVER,

@@ -8,11 +8,14 @@
 #include "cli/evm/binding.h"
 #include "cli/evm/chain_members.h"
 #include "cli/evm/gateway.h"
+#include "cli/evm/succession.h"
 #include "cli/evm/terms_spec.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+
+#define ROTATIONS_MAX 64u /* searched for earlier signers */
 
 struct recovery {
 	struct members members;
@@ -116,6 +119,99 @@ static enum err take_members(struct gateway *g, struct recovery *r)
 	return e;
 }
 
+/* ---- Replay ---- */
+
+/* Whether the gateway's signers of `epoch`, which have this hash, keep more
+ * than a third of the new weight. False if their addresses are unknown. */
+static bool keeps_keys(struct gateway *g, const struct recovery *r,
+		       uint64_t epoch, const struct hash *hash)
+{
+	unsigned __int128 kept = 0, total = 0;
+	struct members earlier;
+	struct hash decided;
+
+	if (hash_equal(hash, &r->hash))
+		return true;
+	if (!g->known ||
+	    members_ask_epoch(g->cli, &earlier, g->known, epoch, &g->text))
+		return false;
+	chain_members_hash(&decided, earlier.list, earlier.count);
+	for (uint32_t i = 0; i < r->members.count; i++) {
+		const struct chain_member *m = &r->members.list[i];
+
+		total += m->weight;
+		for (uint32_t k = 0; k < earlier.count; k++)
+			if (evm_address_equal(&m->address,
+					      &earlier.list[k].address))
+				kept += m->weight;
+	}
+	return hash_equal(&decided, hash) && kept * 3 > total;
+}
+
+/* Returns a gateway epoch, not below the new one, whose keys remain; or 0. */
+static uint64_t replayable_epoch(struct gateway *g, const struct recovery *r)
+{
+	uint64_t found = 0;
+	json_t *logs;
+
+	if (keeps_keys(g, r, g->state.epoch, &g->state.members))
+		return g->state.epoch;
+	logs = gateway_logs(g->client, &g->contracts.gateway,
+			    "Rotated(uint64,bytes32)");
+	for (size_t i = 0, searched = 0;
+	     !found && i < json_array_size(logs) && searched < ROTATIONS_MAX;
+	     i++) {
+		const json_t *log = json_array_get(logs, i);
+		struct hash epoch, members;
+
+		if (!gateway_log_topic(&epoch, log, 1) ||
+		    !gateway_log_word(&members, log, 0) ||
+		    abi_word_number(&epoch) < r->takeover.epoch)
+			continue;
+		searched++;
+		if (keeps_keys(g, r, abi_word_number(&epoch), &members))
+			found = abi_word_number(&epoch);
+	}
+	json_decref(logs);
+	return found;
+}
+
+/* A certificate does not name its signer set, so it is valid again whenever the
+ * gateway has its epoch and enough of its signers. */
+static enum err check_replay(struct gateway *g, const struct recovery *r)
+{
+	const struct chain_takeover *t = &r->takeover;
+	const struct chain_binding *binding = &g->state.binding;
+	uint64_t epoch;
+
+	if (t->epoch > g->state.epoch)
+		return ERR_OK;
+	if (!hash_is_zero(&t->network))
+		return binding->salted && hash_equal(&t->network,
+						     &binding->network)
+			       ? err_set(&g->text, ERR_USAGE,
+					 "the gateway already belongs to this "
+					 "network, so --epoch must be greater "
+					 "than %" PRIu64,
+					 g->state.epoch)
+			       : ERR_OK;
+	epoch = replayable_epoch(g, r);
+	if (epoch)
+		return err_set(
+			&g->text, ERR_USAGE,
+			"the signers of gateway epoch %" PRIu64
+			" would keep more than a third of the weight, so "
+			"old certificates could be used again; the "
+			"validators must first run \"key rotate chain\"",
+			epoch);
+	cli_note(g->cli,
+		 "the gateway has already reached epoch %" PRIu64
+		 ", so old certificates are valid again unless these signers "
+		 "have new keys; make sure that they ran \"key rotate chain\"",
+		 t->epoch);
+	return ERR_OK;
+}
+
 /* ---- Steps ---- */
 
 /* Whether the options agree with the pending recovery. They need not repeat its
@@ -176,10 +272,19 @@ static enum err nominate(struct gateway *g, json_t *result, struct recovery *r)
 			       g->state.version >= GATEWAY_WITH_FREEZE
 				       ? " unless the guards freeze the gateway"
 				       : "");
+	e = check_replay(g, r);
+	if (e)
+		return e;
 	if (g->state.frozen_since_s && hash_equal(&r->hash, &g->state.members))
 		cli_note(g->cli, "these are the gateway's current signers; if "
 				 "their keys were stolen, the validators must "
 				 "first run \"key rotate chain\"");
+	if (g->state.version >= GATEWAY_WITH_FREEZE)
+		cli_note(g->cli,
+			 "a completed recovery is final, because the new "
+			 "signers and the recovery set can replace the "
+			 "guards; guards who object must run "
+			 "\"chain oppose\" within the notice period");
 	e = gateway_send(g, result, encode_vote(g, &r->takeover));
 	if (!e)
 		e = read_notice(g, r);
@@ -224,6 +329,10 @@ static enum err work(struct gateway *g, json_t *result)
 		e = take_members(g, &r);
 	if (!e)
 		e = read_notice(g, &r);
+	if (!e && cli_option(g->cli, "successor"))
+		e = succession_check_planned(
+			result, g->client, &g->contracts.vault, &t->network,
+			cli_option(g->cli, "successor"), &g->text);
 	if (!e)
 		e = r.from_s ? complete(g, result, &r)
 			     : nominate(g, result, &r);
@@ -254,6 +363,7 @@ static void show(struct cli *cli, const json_t *result)
 	members_show(json_object_get(result, "members"));
 	if (json_object_get(result, "guards"))
 		terms_show_guards(result);
+	gateway_show_warnings(result);
 	if (!gateway_show_sent(result))
 		return;
 	if (strcmp(state, "wanted") == 0)

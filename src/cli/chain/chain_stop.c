@@ -46,6 +46,7 @@ static enum err work(struct gateway *g, json_t *result)
 	json_put(result, "still_held", json_null());
 	if (strcasecmp(g->cli->words[0], "all") != 0)
 		return stop_one(g, result);
+	gateway_note_handover(g);
 	e = gateway_send(g, result,
 			 chain_encode_call(&g->arena, "stopAll()", NULL, 0));
 	if (!e)

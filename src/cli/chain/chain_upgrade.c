@@ -3,6 +3,7 @@
  * Anyone can deploy the implementation and pay for it. The gateway switches to
  * it only when a constitutional proposal calls for the upgrade. */
 #include "chain/evm_tx.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/binding.h"
@@ -21,7 +22,7 @@ struct upgrade {
 	struct chain_terms terms;
 	struct evm_address code;
 	struct chain_paid paid;
-	struct hash network; /* to bind the gateway to; zeros: already bound */
+	struct hash network; /* to bind the gateway to; zeros: no binding */
 };
 
 static struct bytes new_code(void)
@@ -116,11 +117,32 @@ static enum err prepare(struct gateway *g, struct upgrade *u, json_t *actions)
 		u->is_first ? chain_encode_set_terms(&g->arena, &u->terms)
 			    : bind);
 	e = gateway_action(g, actions, upgrade);
-	return e || !u->is_first
+	return e || !u->is_first || !bind.data
 		       ? e
 		       : gateway_later_action(g, actions, bind, upgrade);
 }
 
+static bool node_uses_gateway(const struct gateway *g)
+{
+	json_t *chains = rules_lookup(g->cli, "chain.status", NULL);
+	struct chain_contracts contracts;
+	const json_t *row;
+	bool uses = false;
+	size_t i;
+
+	json_array_foreach (chains, i, row)
+		uses |= json_get_number(row, "chain") ==
+				chain_client_id(g->client) &&
+			json_get_contracts(json_object_get(row, "contracts"),
+					   &contracts) &&
+			evm_address_equal(&contracts.gateway,
+					  &g->contracts.gateway);
+	json_decref(chains);
+	return uses;
+}
+
+/* A binding is permanent, and validators stop using a gateway that is bound to
+ * another network. A node that merely happens to run is therefore no source. */
 static enum err take_network(struct gateway *g, struct upgrade *u)
 {
 	struct chain_binding binding;
@@ -128,16 +150,47 @@ static enum err take_network(struct gateway *g, struct upgrade *u)
 
 	if (!hash_is_zero(&g->state.binding.network))
 		return ERR_OK;
+	if (!cli_option(g->cli, "genesis") &&
+	    !cli_option(g->cli, "genesis-hash") && !node_uses_gateway(g)) {
+		cli_note(g->cli, "the gateway will not be bound to a network, "
+				 "because no node that uses it responds; start "
+				 "the node, or give --genesis FILE");
+		return ERR_OK;
+	}
 	e = binding_take(g->cli, &binding, &g->text);
 	u->network = binding.network;
 	return e;
+}
+
+static void note_consequences(const struct gateway *g, const struct upgrade *u)
+{
+	struct err_text overlap;
+
+	if (terms_check_disjoint(&u->terms, &overlap))
+		cli_note(g->cli,
+			 "%s; until then, no recovery is possible during a "
+			 "freeze",
+			 overlap.text);
+	if (g->state.version >= GATEWAY_WITH_FREEZE)
+		return;
+	if (u->terms.delay_s)
+		cli_note(
+			g->cli,
+			"after the upgrade, the gateway delays calls that move "
+			"or approve its own assets (such as approve, "
+			"setApprovalForAll, and ERC-4626 withdraw and redeem), "
+			"even in an emergency chain batch");
+	if (u->terms.guards.count && !u->terms.recovery.count)
+		cli_note(g->cli,
+			 "after the upgrade, the signers can overrule the "
+			 "guards "
+			 "after 90 days; set a recovery set to prevent that");
 }
 
 static enum err work(struct gateway *g, json_t *result)
 {
 	struct upgrade u = {.is_current = false};
 	json_t *actions = json_array();
-	struct err_text overlap;
 	enum err e = look_at_gateway(g, &u);
 
 	json_put(result, "actions", actions);
@@ -149,11 +202,7 @@ static enum err work(struct gateway *g, json_t *result)
 		e = gateway_action(g, actions, encode_bind(g, &u));
 	if (e)
 		return e;
-	if (terms_check_disjoint(&u.terms, &overlap))
-		cli_note(g->cli,
-			 "%s; until then, no recovery is possible during a "
-			 "freeze",
-			 overlap.text);
+	note_consequences(g, &u);
 	if (!hash_is_zero(&u.network))
 		json_put(result, "network", json_hash(&u.network));
 	json_put(result, "current", json_boolean(u.is_current));

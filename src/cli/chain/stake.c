@@ -5,8 +5,8 @@
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/evm/control_check.h"
 #include "cli/evm/deploy.h"
-#include "cli/evm/gateway_state.h"
 #include "cli/evm/tx_journal.h"
 #include "cli/signing/resolve_id.h"
 
@@ -79,23 +79,60 @@ struct deposit {
 	struct chain_client *client;
 	struct evm_key *from;
 	struct deploy_stake stake;
+	const char *unchecked; /* the risks that nobody has checked, or NULL */
 };
 
-/* The node does not see what the chain has not finalised yet, and a node of an
- * earlier release reports neither a freeze nor a short vault. */
-static enum err check_contracts(const struct deposit *d, struct err_text *text)
+/* Only a validator reads the contracts' events, and it needs some time after
+ * its start. A node of an earlier release looks for fewer signs of a theft. */
+static bool has_read_events(const json_t *chain)
 {
-	struct gateway_state state;
-	enum err e = gateway_state_read(&state, d->client,
-					&d->contracts.gateway, text);
-	bool is_short = false;
+	return json_is_object(json_object_get(chain, "vault")) &&
+	       json_get_flag(chain, "reachable") &&
+	       json_get_number(chain, "gateway_version") != 0;
+}
 
-	if (!e && state.frozen_since_s)
-		return err_set(text, ERR_WRONG_STATE,
-			       "the guards have frozen the gateway");
-	if (!e)
-		e = gateway_vault_is_short(&is_short, d->client, &d->contracts,
-					   text);
+static const char *unchecked_risks(const struct control *c, const json_t *chain)
+{
+	if (has_read_events(chain))
+		return NULL;
+	if (c->signers == CONTROL_UNCHECKED ||
+	    c->rotations == CONTROL_UNCHECKED)
+		return "forged rotations, other uses of stolen keys, and a "
+		       "difference between the vault and the ledger";
+	return "earlier uses of stolen keys, and a difference between the "
+	       "vault and the ledger";
+}
+
+static const char *gateway_obstacle(const struct gateway_state *s)
+{
+	if (s->frozen_since_s)
+		return "the guards have frozen the gateway";
+	if (s->recovery_from_s)
+		return "the recovery set has nominated new signers";
+	return s->handover_from_s ? "a handover is pending" : NULL;
+}
+
+/* Check the chain's latest block, which the node may not have read. */
+static enum err check_contracts(struct cli *cli, struct deposit *d,
+				const json_t *chain, struct err_text *text)
+{
+	struct control c;
+	bool is_short = false;
+	enum err e = control_read(&c, cli, d->client, chain,
+				  &d->contracts.gateway, text);
+
+	if (e)
+		return e;
+	if (control_problem(&c))
+		return err_set(text, ERR_WRONG_STATE, "%s",
+			       control_problem(&c));
+	d->unchecked = unchecked_risks(&c, chain);
+	if (d->is_backing)
+		return ERR_OK;
+	if (gateway_obstacle(&c.state))
+		return err_set(text, ERR_WRONG_STATE, "%s",
+			       gateway_obstacle(&c.state));
+	e = gateway_vault_is_short(&is_short, d->client, &d->contracts, text);
 	if (!e && is_short)
 		return err_set(
 			text, ERR_WRONG_STATE,
@@ -106,7 +143,7 @@ static enum err check_contracts(const struct deposit *d, struct err_text *text)
 /* Refuse a deposit that the depositor might not get back. Backing is the remedy
  * for unbacked stake and a short vault, so it is refused only when the vault
  * itself is at risk. */
-static enum err check_deposit(struct cli *cli, const struct deposit *d,
+static enum err check_deposit(struct cli *cli, struct deposit *d,
 			      const json_t *chain, struct err_text *text)
 {
 	const char *reason = json_get_text(chain, "deposits_refused");
@@ -119,7 +156,7 @@ static enum err check_deposit(struct cli *cli, const struct deposit *d,
 		return err_set(text, ERR_WRONG_STATE,
 			       "stolen keys can control the gateway");
 	if (d->is_backing)
-		return ERR_OK;
+		return check_contracts(cli, d, chain, text);
 	if (reason[0])
 		return err_set(text, ERR_WRONG_STATE, "%s", reason);
 	if (json_get_number(chain, "unbacked") &&
@@ -129,7 +166,7 @@ static enum err check_deposit(struct cli *cli, const struct deposit *d,
 			"%s of stake are unbacked and could withdraw this "
 			"deposit; back them with \"stake deposit none\"",
 			show_tokens(json_get_text(chain, "unbacked")));
-	return check_contracts(d, text);
+	return check_contracts(cli, d, chain, text);
 }
 
 static int refuse_deposit(const struct cli *cli, const char *reason)
@@ -161,6 +198,12 @@ static int open_chain(struct cli *cli, struct deposit *d)
 	json_decref(chains);
 	if (e == ERR_WRONG_STATE)
 		return refuse_deposit(cli, text.text);
+	if (!e && d->unchecked)
+		cli_note(
+			cli,
+			"not checked, because this node has not read the "
+			"contracts' events: %s; a validator's node checks them",
+			d->unchecked);
 	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
 }
 
@@ -209,6 +252,8 @@ static json_t *deposit_value(const struct deposit *d)
 		 d->is_backing ? json_null() : json_key(&d->account));
 	json_put(o, "amount", json_u64(d->stake.micro_tokens));
 	json_put(o, "chain", json_u64(chain_client_id(d->client)));
+	if (d->unchecked)
+		json_put(o, "unchecked", json_string(d->unchecked));
 	return o;
 }
 
@@ -333,7 +378,9 @@ const struct cli_command COMMAND_STAKE_DEPOSIT = {
 		   "the tokens back existing stake that did not come from a "
 		   "deposit, so that it can be withdrawn. The command refuses "
 		   "a deposit that might not be withdrawable, for example "
-		   "while the gateway is frozen.",
+		   "while the gateway is frozen. If the node is not a "
+		   "validator, the command names the risks that remain "
+		   "unchecked; use --dry-run to see them first.",
 	.options = DEPOSIT_OPTIONS,
 	.run = cmd_STAKE_DEPOSIT,
 };

@@ -142,6 +142,7 @@ enum cli_group {
 	X(CHAIN_DEPLOY) \
 	X(CHAIN_ADOPT) \
 	X(CHAIN_STATUS) \
+	X(CHAIN_SIGNERS) \
 	X(CHAIN_DOCTOR) \
 	X(CHAIN_UPGRADE) \
 	X(CHAIN_TERMS) \
@@ -283,8 +284,8 @@ extern const struct cli_action CLI_ACTION_FORMS[];
 	  "must still point to the given implementation (default: its "        \
 	  "implementation at submission). With returns=true the call fails "   \
 	  "unless it returns true (default: true for ERC-20 and Safe "         \
-	  "functions, for a SIGNATURE such as f(address)(bool), and if a "     \
-	  "simulation returns 0 or 1)")                                        \
+	  "functions, for a SIGNATURE such as f(address)(bool), and if gas "   \
+	  "or code is omitted and a simulation returns 0 or 1)")               \
 	X("reconcile CHAIN TOKENS",                                            \
 	  "Set the correction of the network's record of the vault balance, "  \
 	  "such as -12.5. It replaces the previous correction. The command "   \

@@ -1,6 +1,7 @@
 #include "cli/evm/chain_members.h"
 
 #include "base/sheet.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 
 #include <inttypes.h>
@@ -111,20 +112,14 @@ static enum err not_fixed(const json_t *result, struct err_text *text)
 			: "");
 }
 
-enum err members_ask(struct cli *cli, struct members *m, struct err_text *text)
+static enum err take_result(struct members *m, const json_t *result,
+			    struct err_text *text)
 {
-	struct admin_error error;
+	enum err e = json_get_flag(result, "fixed") ? ERR_OK
+						    : not_fixed(result, text);
 	const json_t *row;
-	json_t *result;
 	size_t i;
-	enum err e = cli_ask(cli, "chain.members", NULL, &result, &error);
 
-	m->count = 0;
-	m->missing = 0;
-	if (e)
-		return err_set(text, e, "%s", error.message);
-	if (!json_get_flag(result, "fixed"))
-		e = not_fixed(result, text);
 	json_array_foreach (json_object_get(result, "members"), i, row) {
 		struct evm_address address;
 
@@ -142,7 +137,49 @@ enum err members_ask(struct cli *cli, struct members *m, struct err_text *text)
 				"--evm\" and \"key link node --evm chain\"",
 				show_node(row, "node_id"));
 	}
+	return e;
+}
+
+enum err members_ask(struct cli *cli, struct members *m, struct err_text *text)
+{
+	struct admin_error error;
+	json_t *result;
+	enum err e = cli_ask(cli, "chain.members", NULL, &result, &error);
+
+	m->count = m->missing = 0;
+	if (e)
+		return err_set(text, e, "%s", error.message);
+	e = take_result(m, result, text);
 	json_decref(result);
+	return e;
+}
+
+enum err members_ask_epoch(struct cli *cli, struct members *m,
+			   const json_t *chain, uint64_t epoch,
+			   struct err_text *text)
+{
+	json_t *params = cli_params_number("epoch", epoch), *result;
+	enum err e;
+
+	json_put(params, "chain", json_u64(json_get_number(chain, "chain")));
+	result = rules_lookup(cli, "chain.members", params);
+	m->count = m->missing = 0;
+	/* A node of an earlier release reports only the current signers. */
+	if (json_object_get(result, "epoch"))
+		e = take_result(m, result, text);
+	else if (epoch == json_get_number(chain, "epoch"))
+		e = members_ask(cli, m, text);
+	else
+		e = err_set(text, ERR_NOT_READY,
+			    "the node does not report the signers of gateway "
+			    "epoch %" PRIu64 "; specify them with --members",
+			    epoch);
+	json_decref(result);
+	if (!e && m->count == 0)
+		return err_set(text, ERR_NOT_FOUND,
+			       "the network has no signers for gateway epoch "
+			       "%" PRIu64,
+			       epoch);
 	return e;
 }
 

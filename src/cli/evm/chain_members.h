@@ -22,6 +22,11 @@ enum err members_read(struct members *m, const char *path,
 /* From the node. ERR_NOT_READY until the state has fixed them. */
 enum err members_ask(struct cli *cli, struct members *m,
 		     struct err_text *text) MUST_USE;
+/* The signers that the network has decided on for a gateway epoch. `chain` is a
+ * row of chain.status. Returns ERR_NOT_FOUND if there are none. */
+enum err members_ask_epoch(struct cli *cli, struct members *m,
+			   const json_t *chain, uint64_t epoch,
+			   struct err_text *text) MUST_USE;
 /* Those of --members, else the node's. The error was told; the return is the
  * exit code. */
 int members_take(struct cli *cli, struct members *m);

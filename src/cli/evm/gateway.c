@@ -129,6 +129,23 @@ void gateway_show(const json_t *result)
 	       json_get_text(result, "chain"));
 }
 
+void gateway_show_warnings(const json_t *result)
+{
+	const json_t *item;
+	size_t i;
+
+	json_array_foreach (json_object_get(result, "warnings"), i, item)
+		printf("WARNING     %s\n", json_string_value(item));
+}
+
+void gateway_note_handover(const struct gateway *g)
+{
+	if (g->state.handover_from_s)
+		cli_note(g->cli, "a handover to another network is pending and "
+				 "continues; the guards can end it with "
+				 "\"chain oppose\"");
+}
+
 /* ---- Reading ---- */
 
 enum err gateway_terms(struct chain_terms *out, struct chain_client *c,

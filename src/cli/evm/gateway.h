@@ -80,6 +80,10 @@ struct chain_order gateway_order(const struct gateway *g);
 /* Print the gateway's address, and the result of gateway_send(),
  * respectively. */
 void gateway_show(const json_t *result);
+/* Print the result's `warnings`, if it has any. */
+void gateway_show_warnings(const json_t *result);
+/* Warn that a pending handover survives the command's transaction. */
+void gateway_note_handover(const struct gateway *g);
 /* Returns false if nothing was sent. */
 bool gateway_show_sent(const json_t *result);
 /* Whether gateway_send() sends transactions. */

@@ -1,13 +1,23 @@
 #include "cli/evm/gateway_state.h"
 
+#include "chain/values.h"
+
+#include <stdlib.h>
 #include <string.h>
 
 #define MICRO_TOKEN UINT64_C(1000000000000) /* in base units */
 
 /* The EVM words that standing(), safety() and binding() return. */
 enum { STANDING_HELD = 4, STANDING_RECOVERY, STANDING_TIME, STANDING_WORDS };
-enum { SAFETY_FROZEN, SAFETY_HANDOVER, SAFETY_WORDS };
-enum { BINDING_NETWORK, BINDING_SALTED, BINDING_NONCE, BINDING_WORDS };
+enum { SAFETY_FROZEN, SAFETY_HANDOVER, SAFETY_ROTATIONS, SAFETY_WORDS };
+enum {
+	BINDING_NETWORK,
+	BINDING_SALTED,
+	BINDING_NONCE,
+	BINDING_SEQUENCE,
+	BINDING_TOTAL,
+	BINDING_WORDS
+};
 
 /* A series of calls that ends at the first error. */
 struct reading {
@@ -16,6 +26,13 @@ struct reading {
 	struct err_text *text;
 	enum err error;
 };
+
+const char *gateway_stop_command(uint64_t version)
+{
+	return version == 0 || version >= GATEWAY_WITH_FREEZE
+		       ? "chain freeze"
+		       : "chain stop all";
+}
 
 static void read_words(struct reading *r, struct hash *out, size_t count,
 		       const char *function)
@@ -41,10 +58,13 @@ static void read_safety(struct reading *r, struct gateway_state *out)
 	read_words(r, safety, SAFETY_WORDS, "safety()");
 	out->frozen_since_s = abi_word_number(&safety[SAFETY_FROZEN]);
 	out->handover_from_s = abi_word_number(&safety[SAFETY_HANDOVER]);
+	out->rotations_held = abi_word_number(&safety[SAFETY_ROTATIONS]);
 	read_words(r, binding, BINDING_WORDS, "binding()");
 	out->binding.network = binding[BINDING_NETWORK];
 	out->binding.salted = !hash_is_zero(&binding[BINDING_SALTED]);
 	out->binding.nonce = abi_word_number(&binding[BINDING_NONCE]);
+	out->first_sequence = abi_word_number(&binding[BINDING_SEQUENCE]);
+	out->first_total = abi_word_number(&binding[BINDING_TOTAL]);
 }
 
 enum err gateway_state_read(struct gateway_state *out, struct chain_client *c,
@@ -141,4 +161,46 @@ enum err gateway_is_module(bool *is, struct chain_client *c,
 
 	*is = !hash_is_zero(&word);
 	return e;
+}
+
+json_t *gateway_logs(struct chain_client *c, const struct evm_address *contract,
+		     const char *event)
+{
+	struct err_text unused;
+	struct hash topic;
+	json_t *logs = NULL;
+
+	keccak256(&topic, event, strlen(event));
+	if (!chain_client_ask_once(
+		    c, &logs, "eth_getLogs",
+		    json_pack("[{sos[o]ssss}]", "address",
+			      json_data(contract->b, EVM_ADDRESS_BYTES),
+			      "topics", json_data(topic.b, HASH_BYTES),
+			      "fromBlock", "0x0", "toBlock", "latest"),
+		    &unused) &&
+	    json_is_array(logs))
+		return logs;
+	json_decref(logs);
+	return NULL;
+}
+
+bool gateway_log_topic(struct hash *out, const json_t *log, size_t index)
+{
+	return json_read_data(
+		out->b, HASH_BYTES,
+		json_array_get(json_object_get(log, "topics"), index));
+}
+
+bool gateway_log_word(struct hash *out, const json_t *log, size_t index)
+{
+	struct bytes data;
+	bool found;
+
+	if (!json_read_bytes(&data, json_object_get(log, "data")))
+		return false;
+	found = index < data.size / HASH_BYTES;
+	if (found)
+		memcpy(out->b, data.data + index * HASH_BYTES, HASH_BYTES);
+	free((void *)data.data);
+	return found;
 }

@@ -19,8 +19,14 @@ struct gateway_state {
 	uint64_t recovery_from_s; /* end of the notice period */
 	uint64_t handover_from_s; /* the same */
 	uint64_t frozen_since_s;
+	uint64_t rotations_held; /* RotationHeld events since the handover */
 	struct chain_binding binding;
+	uint64_t first_sequence,
+		first_total; /* of the vault, at the handover */
 };
+
+/* The command with which guards react to a theft. `version` is 0 if unknown. */
+const char *gateway_stop_command(uint64_t version);
 
 /* Returns ERR_CHAIN_CONTRACTS if there is no gateway at the address. */
 enum err gateway_state_read(struct gateway_state *out, struct chain_client *c,
@@ -43,5 +49,13 @@ enum err gateway_is_module(bool *is, struct chain_client *c,
 			   const struct evm_address *safe,
 			   const struct evm_address *module,
 			   struct err_text *text) MUST_USE;
+
+/* All logs of one event of a contract, oldest first, for the caller to free.
+ * Returns NULL if the RPC endpoint refuses; it may also omit old logs. */
+json_t *gateway_logs(struct chain_client *c, const struct evm_address *contract,
+		     const char *event);
+/* A topic, or an EVM word of the data, of one of those logs. */
+bool gateway_log_topic(struct hash *out, const json_t *log, size_t index);
+bool gateway_log_word(struct hash *out, const json_t *log, size_t index);
 
 #endif

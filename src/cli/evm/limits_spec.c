@@ -1,7 +1,7 @@
 #include "cli/evm/limits_spec.h"
 
-#include "chain/values.h"
 #include "cli/core/render.h"
+#include "cli/evm/gateway_state.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -197,27 +197,16 @@ static enum err add_logged(struct limits *l, struct chain_client *c,
 			   const struct evm_address *gateway,
 			   struct err_text *text)
 {
-	static const char EVENT[] = "LimitSet(address,uint256)";
-	struct hash topic;
-	json_t *logs;
+	json_t *logs = gateway_logs(c, gateway, "LimitSet(address,uint256)");
 	enum err e = ERR_OK;
 
-	keccak256(&topic, EVENT, strlen(EVENT));
-	l->partial = chain_client_ask_once(
-			     c, &logs, "eth_getLogs",
-			     json_pack("[{sos[o]ssss}]", "address",
-				       json_data(gateway->b, EVM_ADDRESS_BYTES),
-				       "topics", json_data(topic.b, HASH_BYTES),
-				       "fromBlock", "0x0", "toBlock", "latest"),
-			     text) != ERR_OK;
+	l->partial = !logs;
 	for (size_t i = 0; !e && i < json_array_size(logs); i++) {
-		const json_t *topics =
-			json_object_get(json_array_get(logs, i), "topics");
 		struct evm_address asset;
 		struct limit *limit;
+		struct hash topic;
 
-		if (!json_read_data(topic.b, HASH_BYTES,
-				    json_array_get(topics, 1)))
+		if (!gateway_log_topic(&topic, json_array_get(logs, i), 1))
 			continue;
 		asset = abi_word_address(&topic);
 		e = add_asset(&limit, l, c, &asset, text);

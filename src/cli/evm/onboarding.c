@@ -3,6 +3,7 @@
 #include "cli/core/network_rules.h"
 #include "cli/evm/chain_config.h"
 #include "cli/evm/endpoint_probe.h"
+#include "cli/evm/gateway.h"
 #include "cli/evm/terms_spec.h"
 
 #include <inttypes.h>
@@ -163,7 +164,6 @@ void onboarding_show(const json_t *value)
 {
 	const char *name;
 	json_t *item;
-	size_t i;
 
 	json_object_foreach (json_object_get(value, "contracts"), name, item)
 		printf("%-11s %s\n", name, json_string_value(item));
@@ -177,8 +177,7 @@ void onboarding_show(const json_t *value)
 	if (!json_get_flag(value, "takes_stake"))
 		puts("stake       not accepted: this is not the main chain, so "
 		     "its vault is closed");
-	json_array_foreach (json_object_get(value, "warnings"), i, item)
-		printf("WARNING     %s\n", json_string_value(item));
+	gateway_show_warnings(value);
 }
 
 void onboarding_show_config(const json_t *value)

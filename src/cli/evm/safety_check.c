@@ -111,14 +111,6 @@ static void check_control(struct check *c)
 {
 	const struct gateway_state *s = &c->state;
 
-	if (json_get_flag(c->chain, "keys_stolen"))
-		add_finding(c->findings, "theft", false,
-			    "the gateway has accepted a message that this "
-			    "network did not certify; the guards must run "
-			    "\"%s\" immediately",
-			    s->version >= GATEWAY_WITH_FREEZE
-				    ? "chain freeze"
-				    : "chain stop all");
 	if (s->frozen_since_s)
 		add_finding(
 			c->findings, "freeze", false,

@@ -297,6 +297,8 @@ def test_guards_policy_doctor_and_deposits(context):
     world = World(context)
     node, chain = world.node, world.chain
     expect("findings", findings(node), (set(), {"terms"}))
+    expect("signers", [(row["address"], row["weight"]) for row in node.cli(
+        "chain", "signers", expect=0).data], [(node.rpc("chain.status")[0]["signer"], "100")])
     proposals = [node.cli("chain", "policy", *words, expect=0).data["actions"] for words in (
         ["--recovery", "notary"],
         ["--limit", "stake=2.5 tokens", "--delay", "1h", "--guards", "guard1"])]
@@ -343,6 +345,9 @@ def test_guards_upgrade_from_version_2(context):
           "Second", "--action", *second], USAGE, "would undo"),
         (["chain", "freeze", *at, "--from", "guard1"], 1, "chain upgrade")])
     upgrade = ["chain", "upgrade", *at, "--chain", str(chain.id), "--payer", "deployer"]
+    expect("a binding to the network of a node that does not use the gateway",
+           "network" in node.cli(*upgrade, "--dry-run", expect=0).data, False)
+    upgrade += ["--genesis-hash", node.status()["genesis_hash"]]
     run_actions(chain, node.cli(*upgrade, expect=0).data["actions"])
     expect("version and network", (chain.call(old, "version()(uint64)"),
                                    chain.call(old, "binding()(bytes32)")),

@@ -1,0 +1,41 @@
+/* The `chain signers` command: the validators' addresses as gateway signers. */
+#include "cli/core/cli.h"
+
+#include "cli/core/render.h"
+
+static void show(struct cli *cli, const json_t *list)
+{
+	static const struct column COLUMNS[] = {
+		{"VALIDATOR", "node_id", CELL_NODE, NULL},
+		{"ADDRESS", "address", CELL_TEXT, NULL},
+		{"WEIGHT", "weight", CELL_NUMBER, NULL},
+		{"LINKED", "linked", CELL_FLAG, NULL},
+	};
+
+	SHOW_ROWS(cli, list, COLUMNS);
+}
+
+static int cmd_CHAIN_SIGNERS(struct cli *cli)
+{
+	json_t *result, *list;
+	int failed = cli_call(cli, "chain.members", NULL, &result);
+
+	if (failed)
+		return failed;
+	list = json_incref(json_object_get(result, "members"));
+	json_decref(result);
+	return cli_emit(cli, list, show);
+}
+
+const struct cli_command COMMAND_CHAIN_SIGNERS = {
+	.words = "chain signers",
+	.group = CLI_GROUP_CHAIN,
+	.arguments = "",
+	.doc = "List the validators' signing addresses and weights",
+	.details = "These are the signers that the network has decided on; "
+		   "\"chain doctor\" compares them with a gateway's signers. "
+		   "The address of a replaced chain key appears when the next "
+		   "consensus epoch begins. With -o csv, the output is a file "
+		   "for --members.",
+	.run = cmd_CHAIN_SIGNERS,
+};

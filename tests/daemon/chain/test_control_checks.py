@@ -1,0 +1,218 @@
+"""Checks of who controls a gateway, by commands and by nodes that lack part of the history.
+Skipped without anvil."""
+
+import pathlib
+
+import pytest
+
+from lib.assertions import expect, expect_in
+from lib.decisions import FRIEND, decide, execution, open_chains
+from lib.endpoint import EndPoint
+from lib.evm import COIN
+from lib.gateway_calls import run_actions
+from lib.metrics import wait_for
+from lib.network import refuses, wait_until
+from lib.payments import EXECUTE, node_secret, without_events
+from lib.providers import use
+from lib.relaying import known, pay, status, wait_batch
+from lib.safeguards import (DAY_S, GUARD, QUICK, TERMS, as_guard, certificate, forge_rotation,
+                            later, network, passed, send_as, set_delay, struct_hash, wait_status)
+
+pytestmark = pytest.mark.idle
+
+USAGE = 3
+NOTARY = "0x0000000000000000000000000000000000007a4d"
+ACTION = "Action(address target,uint256 value,bytes data,uint64 gas,bytes32 codeHash)"
+BATCH = "Batch(uint64 epoch,uint64 nonce,uint64 deadline,bool emergency,Action[] actions)"
+DEPOSIT = ["stake", "deposit", "jack_newcomer", "5", "--from", "faucet", "--dry-run"]
+
+
+def forge_batch(net, nonce):
+    """Execute a chain batch without actions, which the network did not decide."""
+    main, = net.chains
+    message = struct_hash(main, BATCH + ACTION, "0x1", hex(nonce), hex(2 ** 40), "0x0",
+                          main.cast("keccak", "0x"))
+    main.send(main.gateway, EXECUTE, f"(1,{nonce},{2 ** 40},false,[])",
+              certificate(net, node_secret(net.nodes[0], "chain"), message))
+
+
+def rotate_key(node):
+    return node.cli("--data-dir", node.folder, "--keys", f"{node.folder}/keys", "key", "rotate",
+                    "chain", "--timeout", "120", expect=0).data["address"]
+
+
+def doctor(node):
+    return {row["name"]: row for row in node.cli("chain", "doctor").data}
+
+
+def test_deposit_through_an_observer_is_checked_on_the_chain(context):
+    """An observer reads no events. The commands find a forged rotation on the chain, and
+    name what they could not check."""
+    net, node, main = network(context, observers=1)
+    observer = net.nodes[1]
+    expect("unchecked risks on a validator", node.cli(*DEPOSIT, expect=0).data.get("unchecked"),
+           None)
+    result = observer.cli(*DEPOSIT, expect=0)
+    expect_in("not checked", result.err)
+    expect("unchecked rotations", "forged rotations" in result.data["unchecked"], False)
+    expect("the doctor's warning", doctor(observer)["events"]["warning"], True)
+    gauges = (f"chain_keys_stolen:{main.id}", f"chain_deposits_unsafe:{main.id}")
+    wait_for(node, "the validator's gauges", lambda m: [m.get(name) for name in gauges] == [0, 0])
+    wait_for(observer, "the gauges are absent", lambda m: not any(name in m for name in gauges))
+
+    set_delay(main)
+    new = forge_rotation(net)
+    backing = [*DEPOSIT[:2], "none", *DEPOSIT[3:]]
+    refuses(observer.cli, [(words, 1, "a rotation is pending") for words in (DEPOSIT, backing)])
+    expect_in("a rotation is pending", doctor(observer)["theft"]["text"])
+    with EndPoint(main.url) as point:
+        point.lie = without_events(main, "RotationHeld(uint64,bytes32,uint64)")
+        expect_in("forged rotations", observer.cli(
+            *DEPOSIT, "--endpoint", point.url, expect=0).data["unchecked"])
+    as_guard(main, "approveRotation(bytes)", new)
+    refuses(observer.cli, [(DEPOSIT, 1, "the gateway has signers")])
+
+
+@pytest.mark.slow
+def test_deposits_are_not_credited_under_foreign_signers(context):
+    """A thief who owns the gateway gains no voting power by depositing the vault's tokens."""
+    net, node, main = network(context)
+    forge_rotation(net)
+    wait_status(node, "the signers are foreign", lambda row: "did not choose" in row["problem"])
+    key = net.cli("key", "new", "thief", expect=0).data["public_key"]
+    main.send(main.token, "approve(address,uint256)", main.vault, 100 * COIN)
+    main.send(main.vault, "deposit(bytes32,uint256)", "0x" + key, 100 * COIN)
+    block = main.block()
+    wait_status(node, "the deposit is finalised", lambda row: int(row["final"]) > block)
+    decide(net, [("constitutional", "Time passes", ["text nothing"])])
+    expect("the thief's stake", node.cli("voter", "show", "thief").data.get("stake"), None)
+
+
+@pytest.mark.slow
+def test_replaced_batch_is_reported_until_the_keys_change(context):
+    """A foreign chain batch that took the nonce of a payment raises the alarm again after a
+    restart, but not once the gateway has new keys."""
+    net, node, main = network(context)
+    payer = status(node)["payer"]["address"]
+    main.rpc("anvil_setBalance", payer, "0x0")
+    number, = passed(net, pay(main, FRIEND, 1))
+    wait_batch(net, number, "exists", lambda _: True)
+    forge_batch(net, 0)
+    net.wait_state(number, "execution-failed", seconds=90)
+    use(node)
+    wait_status(node, "the theft is reported again", lambda row: row.get("keys_stolen"))
+    wait_for(node, "the alert is counted", lambda m: m["chain_alerts_total:keys-stolen"] == 1)
+
+    main.rpc("anvil_setBalance", payer, hex(COIN))
+    rotate_key(node)
+    wait_status(node, "the theft has ended", lambda row: (
+        row["gateway_epoch"] == "2" and "keys_stolen" not in row))
+
+
+@pytest.mark.slow
+def test_restored_node_does_not_link_a_replaced_key(context):
+    """A node whose keys come from a backup made before a rotation keeps the newer link."""
+    net, node, _ = network(context)
+    keys = pathlib.Path(node.folder, "keys")
+    old = (keys / "chain.key").read_bytes()
+    new = rotate_key(node)
+    wait_status(node, "the gateway has rotated", lambda row: row["gateway_epoch"] == "2")
+    node.stop()
+    for path in keys.glob("chain.retired*"):
+        path.unlink()
+    (keys / "chain.key").write_bytes(old)
+    node.start()
+    wait_until("health names the newer key", 60, lambda: any(
+        f"replaced by {new}" in row["text"] and not row["ok"]
+        for row in node.rpc("node.health")["checks"]), 0.3)
+    decide(net, [("constitutional", "Time passes", ["text nothing"])])
+    expect("the signers", known(node), {new})
+    expect_in(f"replaced by {new}", str(node.rpc("node.health")["checks"]))
+
+
+@pytest.mark.slow
+def test_batches_stopped_in_bulk_are_settled_before_their_delay_ends(context):
+    """`stopAll` and the end of a freeze end the delayed proposals without the delay."""
+    net, _, main = network(context)
+    set_delay(main)
+    for calls in (["stopAll()"], ["freeze()", "unfreeze()"]):
+        number, = passed(net, pay(main, FRIEND, 1))
+        wait_batch(net, number, "is delayed", lambda row: (row["relay"] or {}).get("held_until_ms"))
+        for call in calls:
+            as_guard(main, call)
+        net.wait_state(number, "expired", seconds=90)
+        expect("the outcome", execution(net, number)["state"], "cancelled")
+    expect("the payments", main.balance(FRIEND), 0)
+
+
+@pytest.mark.slow
+def test_release_of_former_signers_does_not_block_payments(context):
+    """A release that was certified but not relayed before a rotation is cancelled if the vault
+    has come to differ from the ledger."""
+    net, node, main = network(context)
+    payer = status(node)["payer"]["address"]
+    main.rpc("anvil_setBalance", payer, "0x0")
+    node.cli("stake", "withdraw", FRIEND, "20", "--as", "grace_investor", expect=0)
+    wait_until("the release is certified", 90, lambda: [
+        row["state"] for row in node.rpc("execution.list")["executions"]] == ["certified"], 0.3)
+    send_as(main, main.vault, main.token, "transfer(address,uint256)", GUARD, COIN)
+    wait_status(node, "the difference is reported", lambda row: not row["vault"]["equal"])
+    rotate_key(node)
+    wait_status(node, "the signers have changed", lambda row: row["epoch"] == "2")
+    main.rpc("anvil_setBalance", payer, hex(COIN))
+    decide(net, [pay(main, FRIEND, 7)])
+    expect("the release", node.rpc("execution.show", chain=main.id, nonce=0)["state"], "cancelled")
+
+
+@pytest.mark.slow
+def test_guards_approve_when_the_gateway_is_two_rotations_behind(context):
+    """The node confirms the signers of each pending rotation in turn."""
+    net, node, main = network(context)
+    set_delay(main)
+    for epoch in ("2", "3"):
+        decide(net, [("constitutional", "Weight", [f"validators add {node.node_id} 10{epoch}"])])
+        wait_status(node, f"epoch {epoch} has begun", lambda row, e=epoch: row["epoch"] == e)
+    for epoch in ("2", "3"):
+        wait_status(node, "the rotation is delayed", lambda row, e=epoch: (
+            "rotation_from_ms" in row and int(row["gateway_epoch"]) + 1 == int(e)))
+        expect("the doctor's warning", doctor(node)["members"]["warning"], True)
+        vote = node.cli("chain", "approve", "--from", GUARD, expect=0).data
+        expect("the vote", (vote["certified"], vote["members"][0]["weight"]), (True, f"10{epoch}"))
+        as_guard(main, vote["data"])
+    expect("the gateway's epoch", main.call(main.gateway, "epoch()(uint64)"), 3)
+
+
+@pytest.mark.slow
+def test_takeovers_are_checked(context):
+    """A recovery cannot return to an epoch with that epoch's keys. A handover reports stake
+    that moved after the successor's genesis, and a pending handover to somebody else."""
+    net = context.network(chains=1, params=QUICK, validators=1)
+    node, main = net.nodes[0], net.chains[0]
+    open_chains(net)
+    successor = context.network(validators=1, chain_id="successor-1").nodes[0]
+    successor.stop()
+    send_as(main, main.gateway, main.gateway, f"setTerms({TERMS})",
+            f"(0,{DAY_S},{30 * DAY_S},{7 * DAY_S},[{GUARD}],1,[{NOTARY}],1)")
+    members = pathlib.Path(context.folder, "members.csv")
+    members.write_text(f"{status(node)['signer']},40\n{FRIEND},60\n")
+
+    def hand_over(genesis=f"{successor.folder}/genesis.json"):
+        return node.cli("chain", "handover", genesis, "--members", str(members), expect=0).data
+    expect("warnings", len(hand_over()["warnings"]), 1)
+    later(main, 3600)
+    node.cli(*DEPOSIT[:-1], expect=0)
+    _, sums, moved = hand_over()["warnings"]
+    expect_in("but the vault has", sums)
+    expect_in("after the time of the successor's genesis", moved)
+    other = hand_over("ab" * 32)
+    expect_in("was not compared", other["warnings"][1])
+    run_actions(main, other["actions"])
+    expect("states", (hand_over("ab" * 32)["state"], hand_over()["state"]),
+           ("notice", "not_decided"))
+
+    as_guard(main, "freeze()")
+    recover = ["chain", "recover", "--from", NOTARY]
+    named = [*recover, "--members", str(members), "--epoch", "1"]
+    refuses(node.cli, [(words, USAGE, "more than a third") for words in (recover, named)])
+    members.write_text(f"{status(node)['signer']},30\n{FRIEND},60\n")
+    expect_in("has already reached epoch 1", node.cli(*named, expect=0).err)
