@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
-import {IERC20Metadata} from "@openzeppelin/contracts/token/ERC20/extensions/IERC20Metadata.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {StakeVault} from "../src/StakeVault.sol";
 import {Treasury} from "../src/Treasury.sol";
@@ -27,9 +26,10 @@ contract FundsTest is IHook {
     /// @dev Micro-tokens in a token.
     uint64 private constant ONE = 1e6;
 
-    Treasury private treasury = new Treasury(address(this));
+    Treasury private treasury =
+        Treasury(payable(vm.deployCode("Treasury.sol:Treasury", abi.encode(this))));
     PlainToken private plain = new PlainToken();
-    StakeVault private vault = new StakeVault(address(this), plain);
+    StakeVault private vault = _newVault(address(plain));
     StakeVault private hooked;
     uint256 private depth;
     bool private releasing;
@@ -43,6 +43,10 @@ contract FundsTest is IHook {
 
     function handoverPending() external pure returns (bool) {
         return false;
+    }
+
+    function _newVault(address token) private returns (StakeVault) {
+        return StakeVault(vm.deployCode("StakeVault.sol:StakeVault", abi.encode(this, token)));
     }
 
     function setUp() public {
@@ -140,7 +144,7 @@ contract FundsTest is IHook {
 
     function test_shortVaultRefusesDepositsButNotFunding() public {
         SeizableToken token = new SeizableToken();
-        StakeVault short = new StakeVault(address(this), token);
+        StakeVault short = _newVault(address(token));
         token.approve(address(short), type(uint256).max);
         short.deposit(ACCOUNT, 9 * TOKEN);
         token.seize(address(short), 1);
@@ -219,7 +223,7 @@ contract FundsTest is IHook {
 
     function test_vaultTakesATokenWithoutReturnValue() public {
         SilentToken silent = new SilentToken();
-        StakeVault other = new StakeVault(address(this), IERC20Metadata(address(silent)));
+        StakeVault other = _newVault(address(silent));
         other.fund(5 * TOKEN);
         other.release(TO, 2);
         assertEq(silent.balanceOf(TO), 2 * MICRO, "released");
@@ -227,7 +231,7 @@ contract FundsTest is IHook {
 
     function test_vaultRefusesATokenThatReturnsFalse() public {
         FalseToken token = new FalseToken();
-        StakeVault other = new StakeVault(address(this), IERC20Metadata(address(token)));
+        StakeVault other = _newVault(address(token));
         vm.expectRevert(
             abi.encodeWithSelector(SafeERC20.SafeERC20FailedOperation.selector, address(token))
         );
@@ -236,7 +240,7 @@ contract FundsTest is IHook {
 
     function test_vaultRefusesATokenWithAFee() public {
         FeeToken fee = new FeeToken();
-        StakeVault other = new StakeVault(address(this), fee);
+        StakeVault other = _newVault(address(fee));
         fee.approve(address(other), type(uint256).max);
         vm.expectRevert(abi.encodeWithSelector(StakeVault.ReceivedOther.selector, 99 * TOKEN));
         other.fund(100 * TOKEN);
@@ -259,7 +263,7 @@ contract FundsTest is IHook {
 
     function _hooked() private returns (HookToken token) {
         token = new HookToken();
-        hooked = new StakeVault(address(this), token);
+        hooked = _newVault(address(token));
         token.approve(address(hooked), type(uint256).max);
         hooked.fund(10 * TOKEN);
         token.listen(this);

@@ -33,6 +33,9 @@ interface Vm {
         pure
         returns (bytes memory);
     function getCode(string calldata artifact) external view returns (bytes memory);
+    function deployCode(string calldata artifact, bytes calldata arguments)
+        external
+        returns (address);
     function snapshotState() external returns (uint256 id);
     function revertToState(uint256 id) external returns (bool done);
     function snapshotGasLastCall(string calldata group, string calldata name)
