@@ -301,6 +301,42 @@ groups:
           first_command: "bcai-gov chain status"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#chainalarm"
 
+      - alert: ChainKeysStolen
+        expr: |-
+          bcai_chain_keys_stolen > 0
+        for: 0s
+        labels:
+          severity: critical
+        annotations:
+          summary: "Stolen keys can control the gateway on chain {{ $labels.chain }}."
+          description: "The treasury and the voters' stake are at risk. Deposits are refused."
+          first_command: "bcai-gov chain status"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#chainkeysstolen"
+
+      - alert: GatewayFrozen
+        expr: |-
+          bcai_chain_frozen > 0
+        for: 0s
+        labels:
+          severity: warning
+        annotations:
+          summary: "The guards have frozen the gateway on chain {{ $labels.chain }}."
+          description: "Voting continues. Payments, withdrawals, deposits and anchors stop. Lifting the freeze cancels the chain batches that the gateway has delayed."
+          first_command: "bcai-gov chain status"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#gatewayfrozen"
+
+      - alert: DepositsUnsafe
+        expr: |-
+          bcai_chain_deposits_unsafe > 0
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "Deposits into the vault on chain {{ $labels.chain }} are unsafe."
+          description: "Voting continues. `bcai-gov stake deposit` refuses, and tokens that are deposited in another way may be lost."
+          first_command: "bcai-gov chain status"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#depositsunsafe"
+
       - alert: DetectorAlert
         expr: |-
           increase(bcai_detector_alerts_total[1h]) > 0
