@@ -39,12 +39,12 @@ static uint64_t vault_spare(const struct governance *g)
 
 static struct claim claim_of(const struct governance *g, uint32_t account)
 {
-	const struct claims *all = &g->chains.claims;
+	const struct vault_claims *all = &g->chains.claims;
 
 	return account < all->room ? all->list[account] : (struct claim){0};
 }
 
-static struct claim *claim_slot(struct claims *all, uint32_t account)
+static struct claim *claim_slot(struct vault_claims *all, uint32_t account)
 {
 	const uint32_t old = all->room;
 
@@ -61,7 +61,7 @@ static struct claim *claim_slot(struct claims *all, uint32_t account)
 static void claim_set(struct governance *g, uint32_t account, uint64_t backed,
 		      uint64_t owed)
 {
-	struct claims *all = &g->chains.claims;
+	struct vault_claims *all = &g->chains.claims;
 	const struct claim before = claim_of(g, account);
 	struct claim *claim;
 
@@ -274,7 +274,7 @@ void claim_record_write(struct writer *w, struct claim *claim)
 
 bool claim_record_load(struct governance *g, uint32_t account, struct reader *r)
 {
-	struct claims *all = &g->chains.claims;
+	struct vault_claims *all = &g->chains.claims;
 	struct claim *claim;
 	uint64_t stake;
 
@@ -295,7 +295,7 @@ bool claim_record_load(struct governance *g, uint32_t account, struct reader *r)
 
 bool claims_are_consistent(const struct governance *g)
 {
-	const struct claims *all = &g->chains.claims;
+	const struct vault_claims *all = &g->chains.claims;
 	const struct chain_state *main = governance_main_chain(g);
 
 	return !all->begun ||

@@ -156,7 +156,7 @@ struct claim {
 	bool stored;	 /* the account has a record */
 	uint32_t pending;
 };
-struct claims {
+struct vault_claims {
 	struct claim *list; /* Owned; by account. */
 	uint32_t room;
 	uint32_t records;
@@ -206,7 +206,7 @@ struct chains {
 	/* Owned; the numbers of lost deposits that may be mined again. */
 	uint32_t *lost;
 	uint32_t lost_count;
-	struct claims claims;
+	struct vault_claims claims;
 
 	struct withdrawal_entry *withdrawals; /* Owned; number n at [n - 1]. */
 	uint32_t withdrawal_count;
