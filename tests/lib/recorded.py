@@ -33,7 +33,7 @@ def remove_chains(book):
 class RecordedNetwork(Nodes):
     """A recorded network, unpacked and started with the current programs."""
 
-    def __init__(self, context, version, needs_chain=True):
+    def __init__(self, context, version, needs_chain=True, stagger_ms=None):
         has_evm = True
         try:
             evm.find_program("anvil")
@@ -58,6 +58,10 @@ class RecordedNetwork(Nodes):
             file.write(text.replace(json.loads(text)["dir"], folder))
         if not has_evm:
             remove_chains(pathlib.Path(book))
+        if stagger_ms:
+            for config in pathlib.Path(folder).glob("*/config.yaml"):
+                config.write_text(re.sub(r"stagger_ms: \d+", f"stagger_ms: {stagger_ms}",
+                                         config.read_text()))
         super().__init__(context.build, folder, os.path.join(folder, "keys"))
         context.networks.append(self)
         self.cli("testnet", "start", "--dir", folder, expect=0, timeout=120)

@@ -8,14 +8,14 @@ import re
 import pytest
 
 from lib.assertions import expect, expect_in
-from lib.basics import Skip
 from lib.decisions import FRIEND, OTHER, PARAMS, decide, open_chains, propose
 from lib.endpoint import EndPoint
-from lib.evm import COIN, IMPLEMENTATION, find_program
+from lib.evm import COIN, IMPLEMENTATION
 from lib.gateway_calls import later, run_actions, send_as, struct_hash, typed_digest
 from lib.network import refuses, wait_until
 from lib.output import plain
 from lib.payments import EXECUTE
+from lib.safe import create_safe
 
 pytestmark = pytest.mark.idle
 
@@ -180,22 +180,6 @@ def returning(word):
     return f"0x7f{word:064x}5f5260205ff3"
 
 
-def create_safe(world):
-    """A Safe 1.4.1 with one owner, from the bytecode that Safe publishes."""
-    packages = pathlib.Path(find_program("anvil")).parent.parent
-    artefacts = packages / "node_modules/@safe-global/safe-contracts/build/artifacts/contracts"
-    if not artefacts.exists():
-        raise Skip("the Safe contracts are not beside anvil: contracts/packages installs them")
-
-    def code(name):
-        return json.loads((artefacts / name).read_text())["bytecode"]
-    singleton = world.create(code("SafeL2.sol/SafeL2.json"))
-    safe = world.create(code("proxies/SafeProxy.sol/SafeProxy.json") + singleton[2:].zfill(64))
-    world.chain.send(safe, "setup(address[],uint256,address,bytes,address,address,uint256,"
-                     "address)", f"[{OTHER}]", 1, ZERO, "0x", ZERO, ZERO, 0, ZERO)
-    return safe
-
-
 def test_guards_deployment_checks(context):
     """A dry run and a real run both refuse missing or overlapping safeguards and tokens
     that the vault cannot take, before anything is sent. The deployed gateway has the
@@ -235,7 +219,7 @@ def test_guards_deployment_checks(context):
         expect=0).data["trial_deposit_from"], faucet)
     expect("transactions", int(chain.cast("nonce", world.address["deployer"])), 0)
 
-    safe = create_safe(world)
+    safe = create_safe(chain, OTHER)
     made = node.cli(*words(*SAFEGUARDS, "--token", chain.token, "--safe", safe, "--delay", "3d",
                            "--limit", f"{six}=2.5tokens"), expect=0).data
     contracts = made["contracts"]
@@ -385,7 +369,7 @@ def test_guards_safe_balances_and_payment(context):
     """A node reports the balance of the Safe whose module is the treasury, explains a module
     that is not enabled, and simulates and executes a payment from the Safe."""
     world = World(context, "treasury.delay_ms=1000", "treasury.voting_ms=7000")
-    node, chain, safe = world.node, world.chain, create_safe(world)
+    node, chain, safe = world.node, world.chain, create_safe(world.chain, OTHER)
     made = node.cli(*world.deploy_words(*SAFEGUARDS, "--token", chain.token, "--safe", safe),
                     expect=0).data["contracts"]
     # The running network's treasury becomes such a module, with its own gateway.
