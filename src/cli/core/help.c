@@ -140,7 +140,11 @@ static void print_actions(FILE *out)
 {
 	fputs("\nActions (SPEC):\n", out);
 	for (const struct cli_action *a = CLI_ACTION_FORMS; a->form; a++) {
-		fprintf(out, "  %s\n", a->form);
+		const size_t name = strcspn(a->form, " ");
+
+		fprintf(out, "  %.*s", (int)name, a->form);
+		(void)wrap(out, a->form + name, 2 + name, 4);
+		fputc('\n', out);
 		print_paragraph(out, a->doc, ACTION_COLUMN);
 	}
 }
