@@ -5,7 +5,7 @@
  *   {"secret", "chain", "nonce", "tip", "cap", "gas", "to" (or none), "value",
  *    "data"}                            a transaction; legacy without "tip"
  *   {"holder", "supply"}                creation of our token
- *   {"members": [{"secret", "weight"}], "token"}
+ *   {"members": [{"secret", "weight"}], "token", "implementation"}
  *                                       deployment of our contracts
  *   {"members", "gateway", "chain", "epoch", "nonce", "deadline", "emergency",
  *    "calls": [{"target", "value", "data", "gas", "code"}]}

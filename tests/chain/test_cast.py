@@ -8,6 +8,7 @@ import subprocess
 
 from lib.anvil import ACCOUNTS, KEYS, find_program, wait_until
 from lib.cast import cast
+from lib.context import SOURCE
 
 # Each starts cast once to four times; every run draws others.
 TRANSACTIONS = 150
@@ -212,7 +213,7 @@ class Payer:
         tx = self.codec(
             secret="0x" + KEYS[0], chain=self.chain.rpc("eth_chainId"),
             nonce=hex(self.chain.nonce(ACCOUNTS[0])), tip=hex(10 ** 9),
-            cap=hex(10 ** 11), gas=hex(8_000_000), value=hex(value), data=data,
+            cap=hex(10 ** 11), gas=hex(16_000_000), value=hex(value), data=data,
             **({"to": to} if to else {}))
         assert self.chain.rpc("eth_sendRawTransaction", tx["raw"]) == \
             tx["hash"]
@@ -256,7 +257,11 @@ def test_contracts(ctx):
     payer = Payer(ctx)
     token = payer.send(payer.codec(
         holder=ACCOUNTS[0], supply=hex(10 ** 24))["data"])["contractAddress"]
-    made = payer.send(payer.codec(members=payer.members, token=token)["data"])
+    with open(SOURCE / "contracts/artefacts.json") as file:
+        code = json.load(file)["GovernanceGateway"]["creation"]
+    made = payer.send(payer.codec(
+        members=payer.members, token=token,
+        implementation=payer.send(code)["contractAddress"])["data"])
     gateway = payer.ask(made["contractAddress"], "0x116191b6")
     treasury = payer.ask(gateway, "0x61d027b3")
     vault = payer.ask(gateway, "0xfbfa77cf")
