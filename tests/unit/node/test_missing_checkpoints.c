@@ -281,6 +281,12 @@ static bool was_asked_for_first(struct scene *s, void *context)
 	return p->asked[1] >= 2;
 }
 
+static bool has_third(struct scene *s, void *context)
+{
+	(void)context;
+	return has(s, key_checkpoint(3), NULL);
+}
+
 static void an_unavailable_certificate_blocks_no_other(void **state)
 {
 	struct peer *p = start();
@@ -295,7 +301,8 @@ static void an_unavailable_certificate_blocks_no_other(void **state)
 	restart(p);
 	/* It is requested again after the others. */
 	scene_wait(p->s, was_asked_for_first, p);
-	assert_true(has(p->s, key_checkpoint(3), NULL));
+	assert_true(p->asked[3] > 0);
+	scene_wait(p->s, has_third, NULL);
 	assert_false(has(p->s, key_checkpoint(1), NULL));
 	p->silent[1] = false;
 	scene_wait(p->s, has_all, NULL);
