@@ -148,6 +148,7 @@ def turn_and_pay(net, epoch):
            (9 * epoch, epoch + 1))
 
 
+@pytest.mark.slow
 def test_rotations_of_a_released_gateway(context):
     """A gateway of the first release follows changes of the validator set, before and
     after a proposal upgrades it to the current code."""
