@@ -144,9 +144,11 @@ static bool note_if_missing(struct node *n, uint64_t height)
 {
 	uint64_t own = n->checkpoints->first_own;
 
+	/* Read the note first, because the writer thread can replace it with
+	 * the certificate between the two reads. */
 	if (height <= commit_base(n) || (own > 0 && height >= own) ||
-	    is_stored(n, key_checkpoint(height)) ||
-	    is_stored(n, key_missing_checkpoint(height)))
+	    is_stored(n, key_missing_checkpoint(height)) ||
+	    is_stored(n, key_checkpoint(height)))
 		return false;
 	note_missing(n, height);
 	return true;

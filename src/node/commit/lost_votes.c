@@ -31,7 +31,9 @@ static void on_stored(struct node *n, struct pending_write *w)
 
 	if (w->dropped)
 		return;
-	l->tried = l->replay->count < CHECKPOINT_REPLAY_MAX;
+	/* Allow another replay: there may be more checkpoints, or an empty note
+	 * that was queued meanwhile may have overwritten a vote. */
+	l->tried = l->replay->count == 0;
 	free_replay(l);
 	l->stored(n);
 }
