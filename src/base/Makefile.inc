@@ -27,13 +27,14 @@ libbase_a_SOURCES = \
 	src/base/subprocess.c src/base/subprocess.h \
 	src/base/text.c src/base/text.h \
 	src/base/u128.c src/base/u128.h \
-	src/base/u256.c src/base/u256.h
+	src/base/u256.c src/base/u256.h \
+	src/base/work_timer.c src/base/work_timer.h
 SHEET_LIBS = libbase.a $(CSV_LIBS) $(UTF8PROC_LIBS)
 EXTRA_DIST += src/base/README.md
 
 if HAVE_CMOCKA
-check_PROGRAMS += test_base test_files test_json_bounds test_sheet
-TESTS += test_base test_files test_json_bounds test_sheet
+check_PROGRAMS += test_base test_files test_json_bounds test_sheet test_work_timer
+TESTS += test_base test_files test_json_bounds test_sheet test_work_timer
 test_base_SOURCES = tests/unit/base/test_base.c
 test_base_LDADD = libbase.a $(CMOCKA_LIBS)
 test_files_SOURCES = tests/unit/base/test_files.c
@@ -42,6 +43,8 @@ test_json_bounds_SOURCES = tests/unit/base/test_json_bounds.c
 test_json_bounds_LDADD = libbase.a $(CMOCKA_LIBS)
 test_sheet_SOURCES = tests/unit/base/test_sheet.c
 test_sheet_LDADD = $(SHEET_LIBS) $(CMOCKA_LIBS)
+test_work_timer_SOURCES = tests/unit/base/test_work_timer.c
+test_work_timer_LDADD = libbase.a $(CMOCKA_LIBS)
 
 # The second program is compiled without config.h, so it tests the fallbacks.
 check_PROGRAMS += test_libc test_libc_fallbacks

@@ -62,7 +62,7 @@ struct proving {
 	struct arena arena;
 	size_t bytes;
 	size_t record_bytes_max; /* longer records are omitted */
-	uint64_t until_us;
+	const struct work_timer *work;
 };
 
 /* Return a proof object that has no records yet. */
@@ -74,7 +74,7 @@ static json_t *proving_init(struct proving *p, const struct rpc_call *call,
 	*p = (struct proving){.server = call->server,
 			      .rows = json_array(),
 			      .record_bytes_max = SIZE_MAX,
-			      .until_us = call->began_us + PROOF_US};
+			      .work = &call->work};
 	arena_init(&p->arena, 2 * STATETREE_PROOF_BYTES_MAX);
 	json_put(o, "height", json_u64(c->height));
 	json_put(o, "certificate",
@@ -88,8 +88,8 @@ static json_t *proving_init(struct proving *p, const struct rpc_call *call,
 
 static bool has_room(const struct proving *p)
 {
-	return p->bytes == 0 ||
-	       (p->bytes < PROOF_BYTES && clock_mono_us() < p->until_us);
+	return p->bytes == 0 || (p->bytes < PROOF_BYTES &&
+				 !work_timer_exceeds(p->work, PROOF_US));
 }
 
 /* The caller must free `record`. Returns ERR_TOO_LARGE if the record was

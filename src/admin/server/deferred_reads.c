@@ -158,7 +158,7 @@ static bool try_again(struct admin_server *s, const struct put_off *p)
 	struct rpc_call call = {.server = s,
 				.method = rpc_method(p->method),
 				.params = p->params,
-				.began_us = clock_mono_us()};
+				.work = work_timer_start()};
 	enum err e;
 
 	/* A replay counts against the limit until its search ends, even if it

@@ -7,7 +7,6 @@
 
 #include "admin/json/json.h"
 #include "base/arena.h"
-#include "base/clock.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -117,7 +116,7 @@ enum err event_page_handler(struct rpc_call *call)
 	while (!e && p.height <= call->server->height &&
 	       json_array_size(p.events) < p.limit) {
 		e = add_block(call, &p);
-		if (clock_mono_us() - call->began_us > PAGE_US)
+		if (work_timer_exceeds(&call->work, PAGE_US))
 			break;
 	}
 	call->result = json_object();

@@ -2,7 +2,6 @@
 
 #include "admin/json/json.h"
 #include "admin/methods/state_methods.h"
-#include "base/clock.h"
 #include "base/limits.h"
 
 #include <inttypes.h>
@@ -244,7 +243,7 @@ enum err call_limit(struct rpc_call *call, uint32_t *limit)
 
 bool call_is_late(const struct rpc_call *call)
 {
-	return clock_mono_us() - call->began_us > CALL_US;
+	return work_timer_exceeds(&call->work, CALL_US);
 }
 
 enum err call_page(struct rpc_call *call, uint32_t *limit, uint64_t *cursor)
@@ -425,7 +424,7 @@ static enum err take_request(struct rpc_call *call, const json_t *line,
 void rpc_line(struct admin_conn *c, const char *text, size_t size)
 {
 	struct rpc_call call = {
-		.server = c->server, .conn = c, .began_us = clock_mono_us()};
+		.server = c->server, .conn = c, .work = work_timer_start()};
 	enum rpc_method_id method = RPC_METHOD_COUNT;
 	json_t *line, *no_params;
 	rpc_handler *extra = NULL;

@@ -13,6 +13,7 @@
 #include "admin/server/deferred_reads.h"
 #include "admin/server/public.h"
 #include "base/lasting.h"
+#include "base/work_timer.h"
 
 #include <ev.h>
 #include <jansson.h>
@@ -172,7 +173,7 @@ struct rpc_call {
 	 * with this error, whatever the handler returns. */
 	enum err unread;
 	uint32_t retry_after_ms;
-	uint64_t began_us;
+	struct work_timer work;
 	struct err_text text;
 };
 
