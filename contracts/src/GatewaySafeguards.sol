@@ -292,8 +292,9 @@ contract GatewaySafeguards is GatewayPolicy {
         }
     }
 
-    /// @dev During a freeze, a takeover that keeps the network may have any epoch, because a thief
-    /// may have advanced the gateway's epoch beyond that of the network.
+    /// @dev During a freeze, a takeover that keeps the network may lower the epoch, because a thief
+    /// may have advanced the gateway's epoch beyond that of the network. It cannot return to an
+    /// epoch from before the last handover, because the nonces of that time may be open again.
     function _requireRecoverable(uint64 nextEpoch, Succession memory plan) private view {
         if (frozenSince != 0) {
             // Otherwise the same people could be two of the three parties.
@@ -308,6 +309,7 @@ contract GatewaySafeguards is GatewayPolicy {
         }
         _requireStart(nextEpoch, plan.nonce);
         if (plan.network != 0) _requireNoReplay(plan.network, nextEpoch);
+        else if (nextEpoch <= epochBeforeHandover) revert WouldReplay(epochBeforeHandover);
     }
 
     /// @dev Installs signers without a rotation, and voids all votes and requests.
@@ -323,6 +325,7 @@ contract GatewaySafeguards is GatewayPolicy {
         _setMembersAtAnyEpoch(members, nextEpoch);
         if (network_ == 0) return;
         ++handovers;
+        epochBeforeHandover = reached[network_];
         nextNonce = firstNonce = nonce;
         nextSince = uint64(block.timestamp);
         (lastAnchor, heldCount, aheadCount, lastLinked) = (0, 0, 0, 0);

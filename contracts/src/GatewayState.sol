@@ -219,6 +219,10 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
     /// handover.
     mapping(bytes32 network => uint64) internal reached;
 
+    /// @dev The highest epoch that the current network had before the last handover; 0 if that
+    /// handover was its first.
+    uint64 internal epochBeforeHandover;
+
     /// @dev True while a batch is executing.
     bool internal transient running;
 

@@ -181,6 +181,29 @@ contract HandoverTest is Protected {
         _refusedAs(ANYBODY, relay, GatewayState.EpochNotCurrent.selector);
     }
 
+    /// @dev The handover opens nonce 0 again, so its old epoch must stay closed.
+    function test_takeoverCannotReturnToAnEpochBeforeAHandover() public {
+        Batch memory b = _payment(1 ether);
+        b.deadline = type(uint64).max;
+        bytes memory relay = _relayCall(b);
+        _as(ANYBODY, relay);
+        _moveTo(HOME, 5, 0);
+        _freeze();
+        _refusedAs(0xb1, _voteFor(_takeover(1, 1)), GatewayState.WouldReplay.selector);
+        _recover(_takeover(1, 2));
+        _refusedAs(ANYBODY, relay, GatewayState.EpochNotCurrent.selector);
+        _freeze();
+        _refusedAs(0xb1, _voteFor(_takeover(1, 1)), GatewayState.WouldReplay.selector);
+
+        // The epochs of one network do not restrict another network.
+        _unfreeze();
+        _skip(1);
+        _moveTo(SUCCESSOR, 5, 0);
+        _freeze();
+        _recover(_takeover(HONEST, 1));
+        _signAs(HONEST);
+    }
+
     function test_epochReachedDuringTheNoticeIsNotReused() public {
         _enact(_handOver(HOME, 2, 0));
         _rotate(_equal(4, HONEST), 2);

@@ -182,9 +182,7 @@ contract InvariantsTest is Protected {
         _some(seed, _firstGuard(), abi.encodeWithSignature(_isFrozen() ? "unfreeze()" : "freeze()"));
     }
 
-    /// @dev The recovery set votes, and the guards may object. A takeover that keeps the network
-    /// never returns to an epoch before the last handover, because the contracts allow that
-    /// and it can repeat a payment (see "Not answered here" in the threat model).
+    /// @dev The recovery set votes, and the guards may object.
     function recover(uint256 seed) external step {
         Takeover memory t = _takeover(_firstKey(_pick(seed, "signers", 3)), _anyEpoch(seed));
         if (_pick(seed, "keep", 2) == 0) t.network = _anyNetwork(seed);
@@ -310,7 +308,7 @@ contract InvariantsTest is Protected {
 
     function _guardsWithRecoverySet() private {
         _tryAll(_firstGuard(), abi.encodeCall(safeguards.freeze, ()));
-        _recoverySet(_voteFor(_takeover(40, 1)));
+        _recoverySet(_voteFor(_takeover(40, firstEpoch)));
         _cancel(gateway.nextNonce());
         _skip(30 days);
         safeguards.completeRecovery(_signers(40));
@@ -416,7 +414,8 @@ contract InvariantsTest is Protected {
     }
 
     function _anyEpoch(uint256 seed) private view returns (uint64) {
-        return _pick(seed, "epoch", 2) == 0 ? firstEpoch : gateway.epoch() + 1;
+        if (_pick(seed, "ahead", 2) == 0) return gateway.epoch() + 1;
+        return 1 + uint64(_pick(seed, "epoch", gateway.epoch()));
     }
 
     /// @dev A number below `count`. Hashing removes the fuzzer's bias towards special values.
