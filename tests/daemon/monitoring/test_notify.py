@@ -5,6 +5,7 @@ import ctypes
 import ctypes.util
 import email
 import errno
+import json
 import pathlib
 import re
 import shutil
@@ -16,7 +17,7 @@ import time
 
 import pytest
 
-from lib.assertions import require
+from lib.assertions import expect, require
 from lib.backups import at
 from lib.clock import Clock
 from lib.guide import follow
@@ -72,6 +73,18 @@ def wait_idle(node):
     wait_until("all is delivered", 60, lambda: '"outbox":[{' not in diaries(node))
 
 
+def wait_recorded(node, alert):
+    """Wait until alerts.json shows that both receivers have been sent, or have
+    skipped, every detector alert up to this one. Before that, a restart may
+    send an alert again. An empty outbox alone is not enough, because the file
+    is written in the background and may be older than the alert."""
+    def recorded():
+        states = json.loads(diaries(node))
+        return all(states[name].get("last_event", 0) >= alert and not states[name]["outbox"]
+                   for name in ("command", "webhook"))
+    wait_until(f"the delivery of alert {alert} is recorded", 90, recorded)
+
+
 def odd_proposal(node, title):
     """Submit a proposal whose title names a different parameter from the one it
     sets."""
@@ -81,11 +94,9 @@ def odd_proposal(node, title):
                     expect=0).data["proposal"]
 
 
-def wait_told(receiver, *proposals):
-    """Wait until the receiver has payload alerts for exactly these
-    proposals."""
-    wait_until(f"{proposals} are reported", 90, lambda: proposals == tuple(
-        message["evidence"]["proposal"] for message in of(receiver, "payload")))
+def reported(receiver):
+    """The proposals for which the receiver has payload alerts."""
+    return [message["evidence"]["proposal"] for message in of(receiver, "payload")]
 
 
 def test_notify_validator_failure(context):
@@ -155,9 +166,8 @@ def test_notify_detectors(context):
     receivers = {"webhook": hook.url, "command": command.path}
 
     def expect_told(*numbers):
-        for receiver in hook, command:
-            wait_told(receiver, *numbers)
-        wait_idle(node)
+        wait_recorded(node, other.rpc("alert.list")["alerts"][0]["alert"])
+        expect("reported proposals", [reported(hook), reported(command)], [list(numbers)] * 2)
 
     node.stop()
     odd_proposal(other, "of the past")
@@ -188,10 +198,6 @@ def test_notify_detectors(context):
     for leaves_out in {"omit": "[PAYLOAD]"}, {"severity": "warning"}:
         restart(node, **receivers, **leaves_out)
         odd_proposal(other, f"without {next(iter(leaves_out))}")
-        count = other.rpc("alert.list")["alerts"][0]["alert"]
-        wait_until("the alert is skipped", 60, lambda count=count:
-                   diaries(node).count(f'"last_event":{count}') == 2)
-        wait_idle(node)
         expect_told(first, second, third)
 
 
@@ -237,8 +243,8 @@ def test_notify_failing_receivers(context):
     hook.status, pings = 200, len(ping.told)
     command.does("")
     node.cli("monitor", "test", expect=0)
-    for receiver in hook, command:
-        wait_told(receiver, number)
+    wait_recorded(node, node.rpc("alert.list", proposal=number)["alerts"][0]["alert"])
+    expect("reported proposals", [reported(hook), reported(command)], [[number]] * 2)
     wait_until("health and pings recover", 30,
                lambda: health(node)["ok"] and len(ping.told) > pings + 1)
     for pid in pathlib.Path(f"{command.path}.pids").read_text().split():
