@@ -1,6 +1,7 @@
 """Voters who vote on and on, whatever happens to the nodes, and remember what
 they were told."""
 
+import contextlib
 import random
 import threading
 import time
@@ -36,6 +37,7 @@ class Load:
         self.refused = []
         self.lock = threading.Lock()
         self.ending = threading.Event()
+        self.resting = threading.Event()
         self.threads = [
             threading.Thread(target=self.run, args=(voters[i::threads], i))
             for i in range(threads)]
@@ -53,12 +55,26 @@ class Load:
             raise Failure(f"{len(self.refused)} refused, first: "
                           f"{self.refused[0]}")
 
+    @contextlib.contextmanager
+    def paused(self):
+        """Send nothing new. Transactions that are in progress still complete."""
+        self.resting.set()
+        try:
+            yield
+        finally:
+            self.resting.clear()
+
+    def wait_while_paused(self):
+        while self.resting.is_set() and not self.ending.wait(0.05):
+            pass
+
     def run(self, voters, number):
         chance = random.Random(number)
         # A ballot may be changed 16 times, so the load ends by itself.
         for proposal in self.proposals:
             for _ in range(16):
                 for voter in voters:
+                    self.wait_while_paused()
                     if self.ending.is_set():
                         return
                     due = time.monotonic() + max(self.every_s, EVERY_S)

@@ -270,10 +270,12 @@ class Nodes(CommandLine):
 
     def end_vote(self, number):
         """Move the clock past the end of the vote. On a network that takes the
-        step for a halt and extends the vote, continue in short steps."""
-        ends = set()
+        step for a halt and extends the vote, continue in short steps, with a
+        block after each."""
+        ends, stepped_at = set(), 0
 
         def ended():
+            nonlocal stepped_at
             node = self.alive[0]
             row = node.rpc("proposal.get", proposal=number)
             ends.add(row["voting_end_ms"])
@@ -283,8 +285,9 @@ class Nodes(CommandLine):
                 return row["state"] != "voting"
             if len(ends) <= 2:
                 self.move_on(left + 0.1)
-            elif now - int(node.rpc("node.status")["block_time_ms"]) / 1000 < 1:
+            elif int(node.rpc("node.status")["block_time_ms"]) / 1000 > stepped_at:
                 self.move_on(min(left + 0.1, SHORTER_THAN_A_HALT))
+                stepped_at = time.time() + self.ahead
             return False
         wait_until(f"the vote on proposal {number} is over", 120, ended, 0.1)
 

@@ -23,11 +23,11 @@ pytestmark = [pytest.mark.idle, pytest.mark.timeout(1200)]  # The first run buil
 NAMES = [f"voter{i}" for i in range(60)]
 STAKE = 1000
 PEOPLE = [*((name, STAKE, 1) for name in NAMES), ("chair", 10000000, 100)]
-# The first vote ends under today's protocol, where the clock can pass only a few
-# seconds per block without causing a halt. It must outlast the upgrade, but not by much.
-PARAMS = ["standard.delay_ms=0", "standard.voting_ms=600000",
-          "technical.delay_ms=0", "technical.voting_ms=120000",
-          "technical.timelock_ms=0", "consensus.heartbeat_ms=200"]
+# The first release has no halt.min_ms. With a heartbeat of an hour, the step of the clock
+# that ends the first vote is too short for a halt, and only transactions cause blocks.
+PARAMS = ["standard.delay_ms=0", "standard.voting_ms=3600000",
+          "technical.delay_ms=0", "technical.voting_ms=600000",
+          "technical.timelock_ms=0", "consensus.heartbeat_ms=3600000"]
 CHOICES = ["for", "against", "abstain"]
 
 
@@ -108,8 +108,10 @@ def takes_long_texts(node):
 
 
 def decide_version(net, version):
+    """Schedule the upgrade and return its height. The load must be paused, because the
+    proposal fails if the network reaches that height before the vote ends."""
     first = net.nodes[0]
-    height = first.height() + 100
+    height = first.height() + 40
     number = first.cli(
         "proposal", "submit", "--as", "chair", "--type", "technical", "--title",
         "Today's version", "--action", f"upgrade {version} {BUILD} {height}",
@@ -159,7 +161,8 @@ def test_rolling_upgrade(context):
         net.build = context.build
         version = first.status()["protocol"]["version"]
         expect("long texts before", takes_long_texts(first), False)
-        height = decide_version(net, version)
+        with voters.paused():
+            height = decide_version(net, version)
         wait_until("the new version has begun", 120,
                    lambda: first.height() > height)
         expect("long texts", takes_long_texts(first), True)

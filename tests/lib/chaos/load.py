@@ -1,10 +1,8 @@
 """A light load of transfers, proposals, amendments, cancellations and ballots."""
 
 import collections
-import contextlib
 import itertools
 import random
-import threading
 
 from lib.load import Load
 from lib.network import RpcError
@@ -35,16 +33,6 @@ class MixedLoad(Load):
     def __init__(self, network, accounts):
         super().__init__(network, accounts, None, threads=CLIENTS, excused=EXCUSED)
         self.counts = collections.Counter()
-        self.resting = threading.Event()
-
-    @contextlib.contextmanager
-    def paused(self):
-        """Send nothing new. Transactions that are in progress still complete."""
-        self.resting.set()
-        try:
-            yield
-        finally:
-            self.resting.clear()
 
     def run(self, voters, number):
         chance = random.Random(number)
@@ -66,8 +54,7 @@ class MixedLoad(Load):
 
     def send(self, kind, node, account, *words):
         self.ending.wait(PAUSE_S)
-        while self.resting.is_set() and not self.ending.wait(0.05):
-            pass
+        self.wait_while_paused()
         if self.ending.is_set():
             raise Unacknowledged
         result = node.cli("--timeout", "5", *map(str, words), "--as", account, timeout=60)
