@@ -20,9 +20,11 @@ def at(net, folder):
     return functools.partial(net.cli, "--data-dir", str(folder), expect=0)
 
 
-def wait_snapshot(folder):
-    wait_until("there is a snapshot", 60,
-               lambda: list(pathlib.Path(folder).glob("snapshots/[0-9]*")))
+def wait_snapshot(folder, height=1):
+    """Wait until the data directory has a state snapshot of at least this height."""
+    wait_until(f"there is a snapshot at or above height {height}", 60, lambda: [
+        path for path in pathlib.Path(folder).glob("snapshots/*")
+        if path.name.isdigit() and int(path.name) >= height])
 
 
 def copy(node, folder):

@@ -16,6 +16,8 @@ PARAMS = [f"{kind}.{name}" for kind in ("standard", "technical", "constitutional
           for name in ("delay_ms=0", "voting_ms=600000", "timelock_ms=0")]
 DELAYS = [f"register.{name}_ms={HOUR_S * 1000}"
           for name in ("replace_delay", "exclude_delay")]
+# The default on a test network is 10 s. A new epoch changes the state and resets budgets.
+LONG_EPOCH = f"epoch.length_ms={24 * HOUR_S * 1000}"
 
 
 class Club:

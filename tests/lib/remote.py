@@ -2,6 +2,15 @@
 
 import os
 
+from lib.basics import wait_until
+
+
+def wait_proven(node):
+    """Wait until the node's latest certified checkpoint covers all changes. Before that,
+    a client takes a falsified response for a newer state and shows the proven values."""
+    wait_until("a checkpoint covers all changes", 30,
+               lambda: node.rpc("state.proof", keys=[])["current"])
+
 
 class Member:
     """A machine with keys and no node."""

@@ -14,7 +14,7 @@ from lib.guide import follow
 from lib.liar import Liar, altered, error, paths
 from lib.load import Load
 from lib.network import CommandLine, Failure, Node, Nodes, refuses, wait_until
-from lib.remote import Member
+from lib.remote import Member, wait_proven
 
 VOTERS = [("ann", 9000000, 100), ("bob", 200000, 50), ("cy", 100000, 0)]
 CROWD = [(f"v{i}", 1000, 0) for i in range(30)]
@@ -26,11 +26,6 @@ PARAMS = ["checkpoint.ms=50", "consensus.heartbeat_ms=0",
 ZEROS = "00" * 32
 REPLAY, UNKNOWN_PROPOSAL = 403, 408
 WRONG_ROOT = "does not match the certified state root"
-
-
-def rest(node):
-    wait_until("a checkpoint covers all", 30,
-               lambda: node.rpc("state.proof", keys=[])["current"])
 
 
 def network(context, *params):
@@ -64,7 +59,7 @@ def history(net, cli):
     net.move_on(60)
     wait_until("the next epoch", 60, lambda: node.status()["epoch"] == "1")
     cli("vote", "2", "abstain", "--as", "v0")
-    rest(node)
+    wait_proven(node)
     return sent.data["tx"]
 
 
@@ -287,7 +282,7 @@ def test_remote_during_a_busy_vote(context):
         def before_a_checkpoint(field):
             def lie(answer):
                 node.cli("stake", "transfer", "cy", "1", "--as", "ann", expect=0)
-                rest(node)
+                wait_proven(node)
                 return altered(answer, ("choices", "for", field))
             return {"tally.get": as_lag(lie)}
 
@@ -352,7 +347,7 @@ def test_remote_register(context):
         catches_every_field(liar, deceived, rows)
         member("proposal", "submit", "--as", "ann", "--title", "A roof")
         net.wait_state(1, "voting")
-        rest(node)
+        wait_proven(node)
         for words, method, added in (
                 ("members acts 2", "register.act", {"contested": True}),
                 ("members show bob", "member.get", {"guardians_from_ms": "1"}),

@@ -43,7 +43,7 @@ def test_testnet_node_started_by_hand(context):
     with subprocess.Popen([os.path.join(net.build, "bcai-govd"), "--data-dir", node.folder],
                           stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as daemon:
         try:
-            wait_until("the node responds", 30, lambda: node.cli("status").code == 0)
+            wait_until("the node responds", 30, node.status)
             [row] = net.cli("testnet", "status", "--dir", net.folder, expect=0).data
             expect("the node", (row["state"], row["pid"]), ("running", daemon.pid))
             net.cli("testnet", "down", "--dir", net.folder, expect=0)

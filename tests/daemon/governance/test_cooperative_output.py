@@ -6,11 +6,11 @@ import time
 import pytest
 
 from lib.assertions import expect
-from lib.club import HOUR_S, cooperative, in_days
+from lib.club import HOUR_S, LONG_EPOCH, cooperative, in_days
 from lib.liar import Liar
 from lib.network import refuses
 from lib.output import printed, rows_of
-from lib.remote import Member
+from lib.remote import Member, wait_proven
 
 pytestmark = pytest.mark.idle
 
@@ -56,9 +56,10 @@ def test_minutes_include_proxies(context):
 @pytest.mark.slow
 def test_proxies_are_verified(context):
     """A remote client rejects invented proxies, and restores omitted proxies from the proof."""
-    club = cooperative(context)
+    club = cooperative(context, params=[LONG_EPOCH])
     number = vote_with_proxy(club)
     club.net.end_vote(int(number))
+    wait_proven(club.node)
     member = Member(club.net)
     truth = member("vote", "list", number).data
     expect("over HTTP", [row.get("delegated") for row in truth], [None, "1"])

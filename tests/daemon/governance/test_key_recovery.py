@@ -89,7 +89,8 @@ def test_seat_is_held_back(context):
     Member(club.net)("vote", str(number), "against", "--as", "ben")
     club.net.end_vote(number)
     club.net.move_on(24 * HOUR_S)
-    wait_until("the seat follows", 30, lambda: club.members("show", "phone")["registrar"])
+    wait_until("the seat follows", 30, lambda: club.node.rpc("member.get", name="ben")["registrar"])
+    expect("the seat of the new key", club.members("show", "phone")["registrar"], True)
     club.expect_text(["members", "show"], "  ben\n", absent=["seat"])
 
 

@@ -54,12 +54,12 @@ def change_timing(net):
 
 
 def expect_new_timing(node):
-    """The node reports the new values, and receives blocks while it is idle."""
+    """The node receives blocks while it is idle, and reports the new values."""
+    height = node.height()
+    wait_until(f"{node.name} has idle blocks", 30, lambda: node.height() >= height + 2)
     values = {row["name"]: int(row["value"]) for row in node.rpc("params.list")["params"]
               if row["name"] in NEW_TIMING and row["pending"] is None}
     expect(f"the timing on {node.name}", values, NEW_TIMING)
-    height = node.height()
-    wait_until(f"{node.name} has idle blocks", 30, lambda: node.height() >= height + 2)
 
 
 @pytest.mark.slow
@@ -77,6 +77,7 @@ def test_timing_change(context):
     first.start()
     # The next blocks need the votes of both restarted validators.
     net.nodes[1].stop()
+    turn(net, 1)
     for node in net.alive:
         expect_new_timing(node)
         expect("the consensus epoch", epoch_of(node), 1)

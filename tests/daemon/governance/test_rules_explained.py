@@ -5,8 +5,8 @@ import re
 
 import pytest
 
-from lib.assertions import expect, expect_in
-from lib.club import BOARD, HOUR_S, URL, cooperative, in_days
+from lib.assertions import expect, expect_in, require
+from lib.club import BOARD, HOUR_S, LONG_EPOCH, URL, cooperative, in_days
 from lib.network import refuses, wait_until
 from lib.output import finding
 from lib.upgrade import BUILD
@@ -15,6 +15,9 @@ pytestmark = pytest.mark.idle
 
 UPGRADE = ["proposal", "submit", "--as", "ana", "--title", "Upgrade", "--type", "technical",
            "--action"]
+# Only transactions and deadlines cause blocks, so the height does not depend on how long
+# the test's commands take.
+NO_IDLE_BLOCKS = [f"consensus.heartbeat_ms={HOUR_S * 1000}", "checkpoint.blocks=1"]
 
 
 def test_packed_appeal(context):
@@ -41,7 +44,7 @@ def test_packed_appeal(context):
 
 def test_invited_voter(context):
     """A person who was invited before a vote opened can accept and vote in it."""
-    club = cooperative(context)
+    club = cooperative(context, params=[LONG_EPOCH])
     before = club.open_vote()
     text = club.prints("members", "invite", "--as", "ana", "--url", URL)
     expect(text, "even if it is accepted later" in text, True)
@@ -69,7 +72,7 @@ def test_all_against(context):
 
 def test_halt_event(context):
     """`watch` reports by how much a halt extended the deadlines."""
-    club = cooperative(context, params=["protocol=9"])
+    club = cooperative(context, params=["protocol=9", f"halt.min_ms={24 * HOUR_S * 1000}"])
     number = club.open_vote()
     club.node.stop()
     club.net.move_on(48 * HOUR_S)
@@ -78,7 +81,7 @@ def test_halt_event(context):
     club.expect_text(["watch", "halt", "--from", 1, "--count", 1], "deadlines extended by 2 d")
     expect_in("after a halt; running deadlines are extended by", club.node.log())
     refuses(club.node.cli, [
-        (["watch", "evidence", "--timeout", "1"], 7, "stopped watching"),
+        (["watch", "evidence", "--timeout", "5"], 7, "stopped watching"),
         (["proposal", "cancel", str(number), "--as", "ana"], 1, "only until voting opens")])
 
 
@@ -108,10 +111,11 @@ def test_timing_change(context):
     expect("the effect", [effect[field] for field in ("when", "before", "after", "unit")],
            ["next_validators", "200", "400", "ms"])
     club.carry(club.run(*submit)["proposal"])
-    wait_until("the new value is in force", 30, lambda: re.search(
-        r"consensus\.delta_ms +400 +ms .* factor 4 +normal", club.prints("params")))
-    expect_in(": consensus.delta_ms is 400", club.node.log())
-    expect_in(" constitutional ", re.search(r"halt\.min_ms .*", club.prints("params"))[0][:150])
+    wait_until("the new value is in force", 30,
+               lambda: ": consensus.delta_ms is 400" in club.node.log())
+    table = club.prints("params")
+    require(re.search(r"consensus\.delta_ms +400 +ms .* factor 4 +normal", table), table)
+    expect_in(" constitutional ", re.search(r"halt\.min_ms .*", table)[0][:150])
 
 
 def test_setting_without_effect(context):
@@ -151,7 +155,7 @@ def test_upgrade_cancelled(context):
 def test_upgrade_mistakes(context):
     """Before version 9, an unsupported version and a cancellation are refused, also in a
     dry run. A height that is too near causes a warning, and explains the failure."""
-    club = cooperative(context, params=["protocol=8", "consensus.heartbeat_ms=3600000"])
+    club = cooperative(context, params=["protocol=8", *NO_IDLE_BLOCKS])
     unsupported = club.node.status()["protocol"]["version"] + 1
     later, far = (f"upgrade {n} {BUILD} 1000000" for n in (unsupported, unsupported + 9))
     for mode in [], ["--dry-run"]:
@@ -179,9 +183,9 @@ def test_upgrade_mistakes(context):
 
 def test_upgrade_activation(context):
     """The log and `health` report the height from which a new version is active."""
-    club = cooperative(context, params=["protocol=8", "consensus.heartbeat_ms=3600000"])
+    club = cooperative(context, params=["protocol=8", *NO_IDLE_BLOCKS])
     height = club.node.height() + 14
-    club.carry(club.run(*UPGRADE, f"upgrade 9 {BUILD} {height}")["proposal"])
+    club.carry(club.run(*UPGRADE, f"upgrade 9 {BUILD} {height}")["proposal"], ["ana"])
     club.expect_text(["status"], f"version 9 is scheduled for height {height}")
     number = club.open_vote()
     for _ in range(height - club.node.height() + 1):

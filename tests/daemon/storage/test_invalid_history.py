@@ -3,22 +3,22 @@
 import os
 
 from lib.assertions import require
-from lib.backups import at
+from lib.backups import at, wait_snapshot
 from lib.daemon import Daemon, peer_address
 from lib.metrics import Faulty
 from lib.network import wait_until
 
 # The signature that bad_validator.c accepts, in hex.
 FORGED_SIGNATURE = "46" * 64
+TRANSFER = ["stake", "transfer", "bob_dev", "1", "--as", "alice_whale"]
 
 
 def finalise_forgery(context, net):
     """Make the only validator finalise a forged transfer and certify a checkpoint
     after it. Return the words with which every report must name the transfer."""
     node = net.nodes[0]
-    transfer = ["stake", "transfer", "bob_dev", "1", "--as", "alice_whale"]
-    node.cli(*transfer, expect=0)
-    tx = node.cli("--dry-run", *transfer, expect=0).data
+    node.cli(*TRANSFER, expect=0)
+    tx = node.cli("--dry-run", *TRANSFER, expect=0).data
     signer = net.cli("key", "show", "alice_whale", expect=0).data["public_key"]
     with Faulty(context, node) as faulty:
         faulty.fault.write_text("lax")
@@ -44,6 +44,7 @@ def test_forged_transaction_in_history(context):
     node = net.nodes[0]
     genesis = ["--genesis-hash", node.status()["genesis_hash"]]
     report = finalise_forgery(context, net)
+    forged_at = int(report.split()[1][:-1])
     backup, late = (os.path.join(context.folder, name) for name in ("backup", "late"))
 
     check_refused(at(net, node.folder)("db", "check", expect=6), report)
@@ -52,9 +53,13 @@ def test_forged_transaction_in_history(context):
     restored = at(net, late + "-restored")("restore", backup).data
     # The forgery is either reported or among the blocks declared as unverified.
     require(restored["first_invalid"] == report or
-            int(restored["unverified_blocks"]) >= int(report.split()[1][:-1]), restored)
+            int(restored["unverified_blocks"]) >= forged_at, restored)
 
     node.start()
+    # The wipe helps only if the node has a snapshot that includes the forgery. It may have
+    # stopped before it made one, and then needs a new checkpoint.
+    node.cli(*TRANSFER, expect=0)
+    wait_snapshot(node.folder, forged_at)
     join = ["join", peer_address(node), *genesis, "--full"]
     at(net, late)(*join)
     for _ in range(2):
