@@ -11,7 +11,9 @@ import {
     HookToken,
     IHook,
     MisreportingToken,
+    PausableToken,
     PlainToken,
+    RoundingToken,
     SeizableToken,
     SilentToken
 } from "./Tokens.sol";
@@ -244,6 +246,42 @@ contract FundsTest is IHook {
         fee.approve(address(other), type(uint256).max);
         vm.expectRevert(abi.encodeWithSelector(StakeVault.ReceivedOther.selector, 99 * TOKEN));
         other.fund(100 * TOKEN);
+    }
+
+    function test_tokenThatRoundsIsPaidButIsNoStake() public {
+        RoundingToken token = new RoundingToken();
+        StakeVault other = _newVault(address(token));
+        token.approve(address(other), type(uint256).max);
+        vm.expectRevert(abi.encodeWithSelector(StakeVault.ReceivedOther.selector, TOKEN - 1));
+        other.deposit(ACCOUNT, TOKEN);
+        token.transfer(address(treasury), 100);
+        treasury.sendToken(address(token), TO, 40);
+        assertEq(token.balanceOf(TO), 39, "received");
+    }
+
+    function test_pausedTokenLeavesOnlyAfterThePause() public {
+        PausableToken token = new PausableToken();
+        StakeVault other = _newVault(address(token));
+        token.approve(address(other), type(uint256).max);
+        other.deposit(ACCOUNT, TOKEN);
+        token.transfer(address(treasury), 40);
+        token.pause(true);
+        bytes memory refusal = abi.encodeWithSignature("Error(string)", "paused");
+        vm.expectRevert(refusal);
+        other.release(TO, ONE);
+        vm.expectRevert(refusal);
+        treasury.sendToken(address(token), TO, 40);
+        token.pause(false);
+        other.release(TO, ONE);
+        treasury.sendToken(address(token), TO, 40);
+        assertEq(token.balanceOf(TO), TOKEN + 40, "received");
+    }
+
+    function test_treasuryPaysATokenWithOtherDecimals() public {
+        CoarseToken coarse = new CoarseToken();
+        coarse.transfer(address(treasury), 5e6);
+        treasury.sendToken(address(coarse), TO, 2e6);
+        assertEq(coarse.balanceOf(TO), 2e6, "base units");
     }
 
     function test_vaultRefusesOtherDecimals() public {

@@ -91,6 +91,9 @@ abstract contract ReleasedTest is Protected {
         _enact(bind);
         (bytes32 network, bool salted,,,) = gateway.binding();
         assertTrue(network == HOME && !salted, "binding");
+        // This certificate names no network, so any network with these keys can make it.
+        assertTrue(salt == 0, "signed without a salt");
+        _paysLater(_payment(1 ether));
         _failsForNow(
             _decision(address(gateway), abi.encodeCall(safeguards.bind, (SUCCESSOR))),
             abi.encodeWithSelector(GatewayState.AlreadyBound.selector, HOME)

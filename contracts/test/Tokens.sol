@@ -90,6 +90,27 @@ contract SeizableToken is PlainToken {
     }
 }
 
+/// @title A token that loses one base unit of each transfer, as share-based tokens can.
+contract RoundingToken is PlainToken {
+    function _update(address from, address to, uint256 amount) internal override {
+        super._update(from, to, from == address(0) ? amount : amount - 1);
+    }
+}
+
+/// @title A token whose issuer can stop all transfers.
+contract PausableToken is PlainToken {
+    bool private paused;
+
+    function pause(bool paused_) external {
+        paused = paused_;
+    }
+
+    function _update(address from, address to, uint256 amount) internal override {
+        require(!paused, "paused");
+        super._update(from, to, amount);
+    }
+}
+
 /// @title A token whose `transfer` succeeds but returns false.
 contract MisreportingToken is PlainToken {
     function transfer(address to, uint256 amount) public override returns (bool) {
