@@ -12,6 +12,7 @@ EXTRA_DIST += .ci/run \
 	scripts/coverage \
 	scripts/demo \
 	scripts/failed-cases \
+	scripts/lazy-libraries \
 	scripts/lint \
 	scripts/lint-older \
 	scripts/lint.h \

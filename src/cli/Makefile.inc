@@ -171,6 +171,8 @@ CLI_LIBS = libcli.a $(SHARED_LIBS) \
 bin_PROGRAMS += bcai-gov
 bcai_gov_SOURCES = src/cli/main.c
 bcai_gov_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
+# scripts/check sets CLI_TEST_LDFLAGS.
+bcai_gov_LDFLAGS = $(AM_LDFLAGS) $(CLI_TEST_LDFLAGS)
 bcai_gov_LDADD = $(CLI_LIBS)
 
 # "make reference" writes the generated pages into the source tree.
