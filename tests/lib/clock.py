@@ -18,6 +18,12 @@ class Clock:
             raise Failure(f"{library} is missing; build it with `make check TESTS=`")
         self.environment = {"BCAI_CLOCK_FILE": self.path, "LD_PRELOAD": library}
 
+    def for_all_processes(self):
+        """Apply the clock to every process that this test starts from now on. The test's
+        own process, which ends with the test, keeps the real time."""
+        os.environ.update(self.environment)
+        return self
+
     def set(self, seconds):
         """Set the offset from the real time, in seconds."""
         flags = os.O_WRONLY | os.O_CREAT

@@ -3,12 +3,19 @@
 import os
 import shutil
 
+from lib.clock import Clock
 from lib.network import Failure
 
 BUILD = "ab" * 32
 VOTERS = ["alice_whale", "bob_dev", "charlie_user", "diana_validator",
           "eve_researcher", "frank_community", "grace_investor"]
-PARAMS = ["technical.voting_ms=8000", "consensus.heartbeat_ms=100"]
+
+
+def upgrade_network(context, *params, **options):
+    """A network on which `decide_upgrade` ends a vote by moving the clock."""
+    return context.network(clock=Clock(context).for_all_processes(), params=[
+        "technical.voting_ms=60000", "technical.delay_ms=0", "technical.timelock_ms=0",
+        "consensus.heartbeat_ms=100", *params], **options)
 
 
 def later_programs(context, net):
@@ -43,6 +50,7 @@ def decide_upgrade(net, version, height):
         "--title", "The next version", *words, expect=0).data["proposal"]
     net.wait_state(number, "voting")
     net.vote([str(number), "for"], VOTERS)
+    net.end_vote(number)
     net.wait_state(number, "executed", seconds=60)
 
 

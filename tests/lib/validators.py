@@ -1,14 +1,15 @@
 """Changes of the validator set by vote, and the epochs that follow."""
 
+from lib.clock import Clock
 from lib.network import Failure, wait_until
 from lib.upgrade import VOTERS
 
 
-def open_network(context, **options):
-    """A network with short voting periods for changes of the validator set."""
-    return context.network(params=[
-        "technical.voting_ms=6000", "constitutional.voting_ms=6000",
-        "constitutional.delay_ms=0", "consensus.heartbeat_ms=100"], **options)
+def open_network(context, *params, **options):
+    """A network on which `accept` ends a vote by moving the clock."""
+    return context.network(clock=Clock(context).for_all_processes(), params=[
+        "constitutional.voting_ms=60000", "constitutional.delay_ms=0",
+        "consensus.heartbeat_ms=100", *params], **options)
 
 
 def submit(net, deed, key):
@@ -24,6 +25,8 @@ def submit(net, deed, key):
 
 def accept(net, number):
     net.vote([str(number), "for"], VOTERS)
+    if net.clock:
+        net.end_vote(number)
     net.wait_state(number, "executed", seconds=60)
 
 

@@ -8,6 +8,7 @@ import pytest
 
 from lib import invariants
 from lib.assertions import expect, expect_in
+from lib.clock import Clock
 from lib.daemon import Daemon
 from lib.decisions import VOTERS, open_chains
 from lib.joining import Joiner, Source, certified, copy_node, is_named
@@ -15,7 +16,7 @@ from lib.network import wait_until
 from lib.output import label, short_key
 
 pytestmark = pytest.mark.idle
-PARAMS = ["checkpoint.blocks=1", "proposal.max_open=100", "constitutional.voting_ms=6000",
+PARAMS = ["checkpoint.blocks=1", "proposal.max_open=100", "constitutional.voting_ms=60000",
           "constitutional.delay_ms=0", "constitutional.timelock_ms=0",
           "standard.delay_ms=7000000"]
 PEOPLE = [(name, 1000000, 100) for name in VOTERS[:3]]
@@ -34,6 +35,7 @@ def turn(net, node, weight):
                lambda: node.rpc("proposal.get", proposal=number)["state"] == "voting")
     for name, _, _ in PEOPLE:
         node.cli("--keys", net.keys, "vote", str(number), "for", "--as", name, expect=0)
+    net.move_on(60)
     wait_until("the next epoch", 60, lambda: int(node.status()["epoch"]) == 1)
 
 
@@ -58,7 +60,8 @@ def test_trusted_checkpoint_by_option(context):
     """Given two histories with one genesis, --trust identifies the true history
     and names the peer that serves the other; without --trust the join also
     fails."""
-    net = context.network(validators=1, voters=PEOPLE, params=PARAMS)
+    net = context.network(validators=1, voters=PEOPLE, params=PARAMS,
+                          clock=Clock(context).for_all_processes())
     first = net.nodes[0]
     joiner = Joiner(context, first)
     with Source(context, second_history(context, net)) as twin:

@@ -8,7 +8,7 @@ from lib import invariants
 from lib.assertions import expect
 from lib.joining import Joiner, Source, certified
 from lib.network import wait_until
-from lib.upgrade import PARAMS, decide_upgrade
+from lib.upgrade import decide_upgrade, upgrade_network
 
 pytestmark = pytest.mark.idle
 
@@ -21,7 +21,7 @@ def test_genesis_names_reach_a_joining_node(context):
     """A version 5 network rejects a long description as too large. After the upgrade to
     version 6, a node that joins by state sync knows the original, changed and freed
     names."""
-    net = context.network(validators=1, params=[*PARAMS, "protocol=5"])
+    net = upgrade_network(context, "protocol=5", validators=1)
     first = net.nodes[0]
     refused = first.cli("proposal", "submit", "--as", "henry_dao", "--title", "Statutes",
                         "--description", "x" * (16 * 1024 + 1), expect=1)

@@ -9,15 +9,15 @@ import pytest
 from lib import invariants
 from lib.network import Failure, wait_until
 from lib.output import short_key
-from lib.upgrade import (BUILD, PARAMS, decide_upgrade, later_programs,
-                         nobody_is_accused, replace_program)
+from lib.upgrade import (BUILD, decide_upgrade, later_programs, nobody_is_accused,
+                         replace_program, upgrade_network)
 
 pytestmark = pytest.mark.idle
 
 TOO_OLD = 22
 # In the first protocol versions, an upgrade activates at its height regardless of
 # how many validators support it.
-BY_HEIGHT = ["protocol=2"]
+BY_HEIGHT = "protocol=2"
 
 
 def start_alone(context, node):
@@ -39,7 +39,7 @@ def test_upgrade_missed(context):
     """A validator and a lagging observer that lack the approved version stop at its
     height and report which build they need. No evidence is raised, the other nodes
     continue, and both nodes resume once they are upgraded."""
-    net = context.network(observers=1, params=[*PARAMS, *BY_HEIGHT])
+    net = upgrade_network(context, BY_HEIGHT, observers=1)
     missed, behind = net.nodes[3:]
     folder = later_programs(context, net)
     behind.stop()
@@ -86,7 +86,7 @@ def test_upgrade_missed(context):
 def test_upgrade_missed_by_all(context):
     """If no node supports the approved version, the network halts before the upgrade
     height. It resumes without data loss once the nodes are upgraded."""
-    net = context.network(params=[*PARAMS, *BY_HEIGHT])
+    net = upgrade_network(context, BY_HEIGHT)
     folder = later_programs(context, net)
     height = net.nodes[0].height() + 250
     decide_upgrade(net, net.nodes[0].status()["protocol"]["version"] + 1,
@@ -125,7 +125,7 @@ def test_upgrade_with_an_epoch(context):
     names those validators. It activates with a new consensus epoch when the third
     validator upgrades. The fourth then stops with the reason, and resumes once it is
     upgraded."""
-    net = context.network(params=PARAMS)
+    net = upgrade_network(context)
     folder = later_programs(context, net)
     first, last = net.nodes[0], net.nodes[3]
     version = first.status()["protocol"]["version"] + 1

@@ -13,13 +13,16 @@ import pytest
 
 from lib import invariants
 from lib.assertions import expect
+from lib.clock import Clock
 from lib.load import Load
 from lib.network import Failure, Rpc, wait_until
 from lib.output import label
 from lib.upgrade import BUILD, VOTERS, decide_upgrade, nobody_is_accused
 from lib.validators import epoch_of
 
-PARAMS = ["technical.voting_ms=4000", "constitutional.voting_ms=4000",
+# After the ballots, the clock skips all but the last four seconds of a vote.
+SKIPPED_S = 60
+PARAMS = ["technical.voting_ms=60000", f"constitutional.voting_ms={1000 * (SKIPPED_S + 4)}",
           "constitutional.delay_ms=0", "standard.voting_ms=7000000",
           "proposal.max_open=100", "consensus.heartbeat_ms=3600000"]
 CROWD = [f"voter{i}" for i in range(60)]
@@ -33,7 +36,8 @@ class Changing:
     blocks."""
 
     def __init__(self, context, *params):
-        self.net = context.network(voters=PEOPLE, params=[*PARAMS, *params])
+        self.net = context.network(voters=PEOPLE, params=[*PARAMS, *params],
+                                   clock=Clock(context))
         self.decided = 0
 
     def decide(self):
@@ -48,6 +52,7 @@ class Changing:
             f"validators add {key} {weight}", expect=0).data["proposal"]
         self.net.wait_state(number, "voting")
         self.net.vote([str(number), "for"], VOTERS)
+        self.net.move_on(SKIPPED_S)
         return number
 
     def wait_epoch(self, epoch, nodes=None):
@@ -90,12 +95,12 @@ def open_vote(net):
 def pauses(node):
     """Return the seconds between consecutive blocks, and the longest interval
     around each epoch transition. All block times come from this machine's
-    clock."""
+    clock, and the time that the test skipped is left out."""
     with Rpc(node.socket, timeout=60) as connection:
         blocks = connection.call_many("block.get", [
             {"height": height} for height in range(1, node.height() + 1)])
     pairs = list(zip(blocks, blocks[1:]))
-    all_of_them = [(int(b["time_ms"]) - int(a["time_ms"])) / 1000
+    all_of_them = [(int(b["time_ms"]) - int(a["time_ms"])) / 1000 % SKIPPED_S
                    for a, b in pairs]
     return all_of_them, [max(all_of_them[i - 1:i + 3])
                          for i, (a, b) in enumerate(pairs)
@@ -172,7 +177,7 @@ def test_epochs_killed(context):
             number = changing.decide()
             other = net.nodes[(turn + 1) % 4]
             row = other.rpc("proposal.get", proposal=number)
-            moment = int(row["voting_end_ms"]) / 1000 + chance.uniform(-0.1, 0.4)
+            moment = int(row["voting_end_ms"]) / 1000 - net.ahead + chance.uniform(-0.1, 0.4)
             # Apply the full load from well before the epoch ends until all
             # nodes are back.
             time.sleep(max(0, moment - 1 - time.time()))

@@ -205,10 +205,7 @@ def test_proofs_of_epochs(context):
     """Every receipt of four epochs verifies with only the genesis, also in the
     second implementation and from a node that was offline, and `db check`
     verifies all epochs."""
-    net = context.network(params=[
-        "technical.voting_ms=4000", "constitutional.voting_ms=4000",
-        "constitutional.delay_ms=0", "consensus.heartbeat_ms=100",
-        "checkpoint.ms=200", "checkpoint.blocks=1"])
+    net = open_network(context, "checkpoint.ms=200", "checkpoint.blocks=1")
     first, away = net.nodes[0], net.nodes[3]
     for epoch, weight in enumerate((120, 140, 90), 1):
         decide(net, f"add KEY {weight}", first.node_id)

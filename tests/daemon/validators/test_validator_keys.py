@@ -23,7 +23,7 @@ pytestmark = pytest.mark.idle
 def stands_still(net, seconds):
     """Check that no new block is finalised, apart from blocks already in
     progress."""
-    since = time.time()
+    since = time.time() + net.ahead
     time.sleep(1 + seconds)
     if any(invariants.has_block_after(node, since) for node in net.alive):
         raise Failure("blocks became final without a quorum")
