@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/hex.h"
 #include "net/address.h"
+#include "net/internal.h"
 
 #include <arpa/inet.h>
 #include <netinet/in.h>
@@ -124,14 +125,18 @@ static void a_third_is_found_through_gossip(void **state)
 static void twenty_thousand_messages_arrive_without_a_stall(void **state)
 {
 	struct bench *b = *state;
-	uint64_t began, sent = 0;
+	struct expectation all = {1, 20000};
+	uint64_t sent = 0;
 	uint8_t message[200] = {1};
 
 	bench_start(b, 0);
 	bench_start(b, 1);
 	assert_true(bench_connect(b, 0, 1, PATIENCE_MS));
-	began = clock_mono_ms();
-	while (sent < 20000) {
+	/* The tick polls every socket, which would hide a lost edge. Without
+	 * it, the remaining messages would never arrive. */
+	ev_timer_stop(b->loop, &b->hosts[0].net->tick);
+	ev_timer_stop(b->loop, &b->hosts[1].net->tick);
+	while (sent < all.count) {
 		for (int i = 0; i < 100; i++, sent++)
 			assert_int_equal(net_send(b->hosts[0].net, &b->keys[1],
 						  NET_SYNC, WIRE_SYNC_BLOCKS,
@@ -139,9 +144,7 @@ static void twenty_thousand_messages_arrive_without_a_stall(void **state)
 					 ERR_OK);
 		ev_run(b->loop, EVRUN_NOWAIT);
 	}
-	assert_true(wait_received(b, 1, 20000));
-	/* A lost edge costs a second, until the tick looks again. */
-	assert_true(clock_mono_ms() - began < 5000);
+	assert_true(bench_run(b, has_received, &all, 6 * PATIENCE_MS));
 }
 
 static void replies_reach_a_peer_that_only_dialled_us(void **state)
