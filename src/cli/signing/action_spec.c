@@ -34,7 +34,7 @@ struct spec {
 static enum err bad(const struct spec *s, const char *what, const char *word)
 {
 	return err_set(s->text, ERR_USAGE,
-		       "--action '%s': %s \"%.40s\"; expected: %s", s->words[0],
+		       "--action '%s': %s \"%.66s\"; expected: %s", s->words[0],
 		       what, word, s->form);
 }
 
@@ -362,6 +362,9 @@ static enum err read_transfer(struct spec *s, struct action *a)
 	enum err e = take_number(s, s->words[1], UINT64_MAX, &t->chain);
 
 	t->has_token = strcmp(s->words[2], "coin") != 0;
+	if (!e && t->has_token && strlen(s->words[2]) < EVM_ADDRESS_BYTES)
+		e = bad(s, "the asset must be coin or a token's address, not",
+			s->words[2]);
 	if (!e && t->has_token)
 		e = take_address(s, s->words[2], &t->token);
 	if (!e)

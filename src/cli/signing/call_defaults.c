@@ -3,6 +3,7 @@
 #include "admin/json/json.h"
 #include "base/hex.h"
 #include "base/protocol.h"
+#include "chain/abi.h"
 #include "chain/call_result.h"
 #include "cli/signing/sign.h"
 
@@ -85,14 +86,16 @@ static enum err cannot_fill(const struct trial *t, const char *argument,
 		       t->number, argument, t->simulation ? why : t->problem);
 }
 
-static enum err fill_code(const struct trial *t)
+static enum err fill_code(const struct trial *t, bool lacks_gas)
 {
 	char hex[HASH_HEX_BYTES];
 
 	if (!json_get_hash(json_object_get(t->result, "code_hash"),
 			   &t->call->code_hash))
-		return cannot_fill(t, "code=HASH",
-				   "the node reports no code at the target");
+		return cannot_fill(
+			t, lacks_gas ? "code=HASH and gas=N" : "code=HASH",
+			"the node reports no code at the target; check its "
+			"address");
 	hash_hex(hex, &t->call->code_hash);
 	cli_note(t->cli, "action %u: code=%s, the hash of the target's code",
 		 t->number, hex);
@@ -190,10 +193,27 @@ static void fill_returns(const struct trial *t,
 	}
 }
 
+/* An approval by the gateway succeeds, but does not cover the treasury's
+ * tokens. */
+static void warn_of_sender(const struct trial *t)
+{
+	struct reader r;
+
+	if (abi_begin(&r, t->call->data, "transfer(address,uint256)") ||
+	    abi_begin(&r, t->call->data, "approve(address,uint256)"))
+		cli_note(t->cli,
+			 "action %u is a call by the gateway, so it does not "
+			 "affect "
+			 "the treasury's tokens; pay those with the action "
+			 "transfer, or call the treasury's "
+			 "callAsset(address,bytes)",
+			 t->number);
+}
+
 static enum err fill_call(const struct trial *t,
 			  const struct call_omitted *omitted)
 {
-	enum err e = omitted->code ? fill_code(t) : ERR_OK;
+	enum err e = omitted->code ? fill_code(t, omitted->gas) : ERR_OK;
 
 	if (!e && omitted->gas)
 		e = fill_gas(t);
@@ -245,6 +265,8 @@ enum err call_defaults_fill(struct cli *cli, struct action *actions,
 
 		at += actions[i].kind == ACTION_CALL ||
 		      actions[i].kind == ACTION_TRANSFER;
+		if (actions[i].kind == ACTION_CALL)
+			warn_of_sender(&t);
 		e = fill_call(&t, &omitted[i]);
 	}
 	if (!e && needs_values && cli->remote)

@@ -15,6 +15,8 @@ static const char *payment_problem(const struct evm_address *to,
 		return "the address zero";
 	if (token && evm_address_equal(to, token))
 		return "the token's own contract";
+	if (token && ours && evm_address_equal(to, &ours->token))
+		return "the contract of the network's token";
 	if (ours && evm_address_equal(to, &ours->vault))
 		return "the stake vault";
 	if (ours && evm_address_equal(to, &ours->parameters))

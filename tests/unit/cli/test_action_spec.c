@@ -210,7 +210,10 @@ static void what_cannot_be_read_is_explained(void **state)
 		{"transfer 1 coin " A40 " 1.5", "invalid amount \"1.5\""},
 		/* The check sum has "cE" at the end. */
 		{"transfer 1 coin 0x00000000000000000000000000000000000A11Ce 1",
-		 "or wrong checksum"},
+		 "or wrong checksum) "
+		 "\"0x00000000000000000000000000000000000A11Ce\""},
+		{"transfer 1 token " A40 " 1",
+		 "must be coin or a token's address, not \"token\""},
 		{"transfer 1 coin " A40 "0 1", "invalid address"},
 		{"call 1 " A40 " 0x gas=5 value=1",
 		 "gas=N and code=HASH are required"},
@@ -247,12 +250,13 @@ static void what_cannot_be_read_is_explained(void **state)
 
 #define WORD(address)	   "000000000000000000000000" address
 #define VAULT		   "0300000000000000000000000000000000000000"
+#define STAKE		   "0500000000000000000000000000000000000000"
 #define CALL(target, data) "call 1 " target " " data " gas=5 code=" K64
 
 static void payments_that_nobody_could_use_are_recognised(void **state)
 {
-	static const struct chain_contracts OURS = {.vault = {{3}},
-						    .parameters = {{4}}};
+	static const struct chain_contracts OURS = {
+		.vault = {{3}}, .parameters = {{4}}, .token = {{5}}};
 	static const char *const CASES[][2] = {
 		{"transfer 1 coin " A40 " 1", ""},
 		{"transfer 1 coin " Z40 " 1", "the address zero"},
@@ -260,6 +264,9 @@ static void payments_that_nobody_could_use_are_recognised(void **state)
 		{"transfer 1 " A40 " " VAULT " 1", "the stake vault"},
 		{"transfer 1 coin 0400000000000000000000000000000000000000 1",
 		 "the parameters contract"},
+		{"transfer 1 " A40 " " STAKE " 1",
+		 "the contract of the network's token"},
+		{"transfer 1 coin " STAKE " 1", ""},
 		{CALL(Z40, "0x") " value=1", "the address zero"},
 		{CALL(A40, "a9059cbb" WORD(Z40) K64), "the address zero"},
 		{CALL(A40, "a9059cbb" WORD(A40) K64),
