@@ -443,6 +443,20 @@ static bool read_limit(struct evm_address *asset, struct u256 *most,
 	return reader_done(&r);
 }
 
+static bool read_payment(struct evm_address *token, struct u256 *amount,
+			 struct bytes data)
+{
+	struct evm_address recipient;
+	struct reader r;
+
+	if (!abi_begin(&r, data, "sendToken(address,address,uint256)"))
+		return false;
+	word_read_address(&r, token);
+	word_read_address(&r, &recipient);
+	read_copy(&r, amount->b, U256_BYTES);
+	return reader_done(&r);
+}
+
 /* The unit of an asset that has 18 decimals; NULL for any other token. */
 static const char *own_unit(const struct evm_address *asset,
 			    const struct chain_contracts *ours)
@@ -454,15 +468,18 @@ static const char *own_unit(const struct evm_address *asset,
 	return evm_address_equal(asset, &ours->token) ? " tokens" : NULL;
 }
 
-bool chain_call_limits_token(struct evm_address *token,
-			     const struct evm_address *target,
-			     struct bytes data,
-			     const struct chain_contracts *ours)
+bool chain_call_needs_decimals(struct evm_address *token,
+			       const struct evm_address *target,
+			       struct bytes data,
+			       const struct chain_contracts *ours)
 {
-	struct u256 most;
+	struct u256 amount;
 
+	if (evm_address_equal(target, &ours->treasury))
+		return read_payment(token, &amount, data) &&
+		       !evm_address_equal(token, &ours->token);
 	return evm_address_equal(target, &ours->gateway) &&
-	       read_limit(token, &most, data) && !own_unit(token, ours);
+	       read_limit(token, &amount, data) && !own_unit(token, ours);
 }
 
 static void explain_limit(struct text *t, struct bytes data,
@@ -486,6 +503,25 @@ static void explain_limit(struct text *t, struct bytes data,
 	put(t, amount);
 	put(t, unit);
 	put(t, " per day leave without the delay");
+}
+
+static void explain_payment(struct text *t, struct bytes data,
+			    const struct chain_contracts *ours, int decimals)
+{
+	char whole[U256_DECIMAL_BYTES];
+	struct evm_address token;
+	struct u256 amount;
+
+	if (!read_payment(&token, &amount, data))
+		return;
+	if (evm_address_equal(&token, &ours->token))
+		decimals = U256_COIN_PLACES;
+	if (decimals < 0)
+		return;
+	u256_format_decimal(whole, &amount, (unsigned)decimals);
+	put(t, ", which pays ");
+	put(t, whole);
+	put(t, strcmp(whole, "1") == 0 ? " token" : " tokens");
 }
 
 /* Lists every signer, because the signers control the funds afterwards. */
@@ -543,13 +579,17 @@ static void explain_gateway_call(struct text *t, struct bytes data,
 		explain_limit(t, data, ours, decimals);
 }
 
-static void explain_treasury_call(struct text *t, struct bytes data)
+static void explain_treasury_call(struct text *t, struct bytes data,
+				  const struct chain_contracts *ours,
+				  int decimals)
 {
 	const struct chain_call outer = {.data = data};
 	const struct bytes inner = call_unwrap(&outer).data;
 
-	if (inner.data == data.data)
+	if (inner.data == data.data) {
+		explain_payment(t, data, ours, decimals);
 		return;
+	}
 	put(t, ", which calls ");
 	if (!put_function(t, inner))
 		put(t, "that contract");
@@ -572,7 +612,7 @@ void chain_call_describe_scaled(char *out, size_t size,
 	else if (ours && evm_address_equal(target, &ours->gateway))
 		explain_gateway_call(&t, data, ours, decimals);
 	else if (ours && evm_address_equal(target, &ours->treasury))
-		explain_treasury_call(&t, data);
+		explain_treasury_call(&t, data, ours, decimals);
 }
 
 void chain_call_describe(char *out, size_t size,

@@ -18,12 +18,12 @@
 void chain_call_describe(char *out, size_t size,
 			 const struct evm_address *target, struct bytes data,
 			 const struct chain_contracts *ours);
-/* Whether the call sets the limit of an asset whose decimals only the chain
+/* Whether the call pays or limits an asset whose decimals only the chain
  * knows; `token` is then that asset. */
-bool chain_call_limits_token(struct evm_address *token,
-			     const struct evm_address *target,
-			     struct bytes data,
-			     const struct chain_contracts *ours);
+bool chain_call_needs_decimals(struct evm_address *token,
+			       const struct evm_address *target,
+			       struct bytes data,
+			       const struct chain_contracts *ours);
 /* As chain_call_describe, with the decimals of that token; -1 if unknown. */
 void chain_call_describe_scaled(char *out, size_t size,
 				const struct evm_address *target,

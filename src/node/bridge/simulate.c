@@ -38,7 +38,7 @@ struct simulated_call {
 	struct chain_call call; /* its data is owned */
 	bool has_code_hash;
 	struct hash code_hash; /* of the target, if the call names none */
-	int decimals;	       /* of the token whose limit it sets, or -1 */
+	int decimals;	       /* of the token in its amount, or -1 */
 };
 
 struct simulation {
@@ -358,7 +358,7 @@ static uint32_t request_details(json_t *questions,
 {
 	const bool needs_code = lacks_code_hash(call, ours);
 	struct evm_address token;
-	const bool needs_decimals = chain_call_limits_token(
+	const bool needs_decimals = chain_call_needs_decimals(
 		&token, &call->target, call->data, ours);
 
 	if (questions && needs_code)
@@ -388,8 +388,8 @@ static size_t read_details(struct simulated_call *c, const json_t *answers,
 		keccak256(&c->code_hash, code.data, code.size);
 		free((void *)code.data);
 	}
-	if (chain_call_limits_token(&token, &c->call.target, c->call.data,
-				    ours) &&
+	if (chain_call_needs_decimals(&token, &c->call.target, c->call.data,
+				      ours) &&
 	    answer_u64(&decimals, json_array_get(answers, at++)) &&
 	    decimals <= DECIMALS_MAX)
 		c->decimals = (int)decimals;

@@ -187,6 +187,39 @@ static void limits_are_shown_in_the_decimals_of_their_asset(void **state)
 	}
 }
 
+static void token_payments_are_shown_in_whole_tokens(void **state)
+{
+	const struct {
+		struct evm_address token;
+		int decimals;
+		bool needs_decimals;
+		const char *words;
+	} ROWS[] = {
+		{ones(), 6, true, "1500000), which pays 1.5 tokens"},
+		{ones(), -1, true, "1500000)"},
+		{OURS.token, -1, false,
+		 "1500000), which pays 0.0000000000015 tokens"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(ROWS) / sizeof(*ROWS); i++) {
+		struct evm_address token;
+		char words[256];
+
+		begin("sendToken(address,address,uint256)");
+		word_write_address(&w, &ROWS[i].token);
+		word_write_u64(&w, 9);
+		word_write_u64(&w, 1500000);
+		assert_int_equal(chain_call_needs_decimals(&token,
+							   &OURS.treasury,
+							   written(), &OURS),
+				 ROWS[i].needs_decimals);
+		chain_call_describe_scaled(words, sizeof(words), &OURS.treasury,
+					   written(), &OURS, ROWS[i].decimals);
+		assert_string_equal(strstr(words, "1500000)"), ROWS[i].words);
+	}
+}
+
 static void errors_of_the_safeguards_are_explained(void **state)
 {
 	char words[256];
@@ -209,6 +242,7 @@ int main(void)
 		cmocka_unit_test(new_guards_and_signers_are_listed),
 		cmocka_unit_test(
 			limits_are_shown_in_the_decimals_of_their_asset),
+		cmocka_unit_test(token_payments_are_shown_in_whole_tokens),
 		cmocka_unit_test(errors_of_the_safeguards_are_explained),
 	};
 
