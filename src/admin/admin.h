@@ -268,6 +268,8 @@ struct admin_chain {
 	uint64_t rotation_from_s; /* end of the delay of our own rotation */
 	uint64_t handover_from_s; /* end of the notice of a handover */
 	struct evm_address safe;  /* from which the treasury pays */
+	const struct evm_address *assets; /* Borrowed from the configuration. */
+	unsigned asset_count;
 	bool keys_stolen;
 	bool payer_has_code;
 	bool vault_tokens_known;

@@ -48,12 +48,15 @@ static const struct member MEMBERS[CONFIG_CHAIN_VALUES] = {
 };
 
 #define ENDPOINTS "endpoints"
+#define ASSETS	  "assets"
 
 const char *config_chain_member(unsigned i)
 {
 	if (i < CONFIG_CHAIN_VALUES)
 		return MEMBERS[i].name;
-	return i == CONFIG_CHAIN_VALUES ? ENDPOINTS : NULL;
+	if (i == CONFIG_CHAIN_VALUES)
+		return ENDPOINTS;
+	return i == CONFIG_CHAIN_VALUES + 1 ? ASSETS : NULL;
 }
 
 bool config_chain_limits_of(struct config_limits *out, const char *key)
@@ -68,12 +71,12 @@ bool config_chain_limits_of(struct config_limits *out, const char *key)
 			return true;
 		}
 	}
-	return strcmp(key, ENDPOINTS) == 0;
+	return strcmp(key, ENDPOINTS) == 0 || strcmp(key, ASSETS) == 0;
 }
 
 /* --- As libcyaml reads it --- */
 
-static const cyaml_schema_value_t URL = {
+static const cyaml_schema_value_t LIST_ENTRY = {
 	CYAML_VALUE_STRING(CYAML_FLAG_POINTER, char, 1, 1024),
 };
 
@@ -103,8 +106,12 @@ static const cyaml_schema_field_t FIELDS[] = {
 	VALUE(12, "calls_per_day"),
 	CYAML_FIELD_SEQUENCE_COUNT(
 		ENDPOINTS, CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL,
-		struct config_chain_file, endpoints, endpoint_count, &URL, 0,
-		CONFIG_ENDPOINTS_MAX),
+		struct config_chain_file, endpoints, endpoint_count,
+		&LIST_ENTRY, 0, CONFIG_ENDPOINTS_MAX),
+	CYAML_FIELD_SEQUENCE_COUNT(
+		ASSETS, CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL,
+		struct config_chain_file, assets, asset_count, &LIST_ENTRY, 0,
+		CONFIG_ASSETS_MAX),
 	CYAML_FIELD_END,
 };
 
@@ -133,7 +140,7 @@ static enum err take_number(uint64_t *out, const struct member *m,
 	return ERR_OK;
 }
 
-static enum err take_address(struct evm_address *out, const struct member *m,
+static enum err take_address(struct evm_address *out, const char *name,
 			     const char *value, struct err_text *text)
 {
 	if (!evm_address_parse(out, value))
@@ -141,10 +148,10 @@ static enum err take_address(struct evm_address *out, const struct member *m,
 			       "%s: \"%.48s\" is not an address; expected 0x "
 			       "and 40 hex digits, in lower case or with a "
 			       "valid EIP-55 checksum",
-			       m->name, value);
+			       name, value);
 	if (evm_address_is_zero(out))
 		return err_set(text, ERR_CONFIG,
-			       "%s: the address must not be zero", m->name);
+			       "%s: the address must not be zero", name);
 	return ERR_OK;
 }
 
@@ -159,7 +166,7 @@ static enum err take_value(struct config_chain *c, const struct member *m,
 	case KIND_NUMBER:
 		return take_number(to, m, value, text);
 	case KIND_ADDRESS:
-		return take_address(to, m, value, text);
+		return take_address(to, m->name, value, text);
 	case KIND_KEY:
 		break;
 	}
@@ -212,6 +219,9 @@ enum err config_chain_take(struct config_chain **out,
 			    ": at least one RPC endpoint is required");
 	for (unsigned i = 0; e == ERR_OK && i < file->endpoint_count; i++)
 		e = take_endpoint(c, file->endpoints[i], text);
+	c->asset_count = file->asset_count;
+	for (unsigned i = 0; e == ERR_OK && i < file->asset_count; i++)
+		e = take_address(&c->assets[i], ASSETS, file->assets[i], text);
 	if (e != ERR_OK)
 		config_chain_free(&c);
 	*out = c;
@@ -277,7 +287,9 @@ static bool same_value(const struct config_chain *a,
 bool config_chain_equal(const struct config_chain *a,
 			const struct config_chain *b)
 {
-	bool same = a->endpoint_count == b->endpoint_count;
+	bool same = a->endpoint_count == b->endpoint_count &&
+		    a->asset_count == b->asset_count &&
+		    memcmp(a->assets, b->assets, sizeof(a->assets)) == 0;
 
 	for (unsigned i = 0; same && i < a->endpoint_count; i++)
 		same = strcmp(a->endpoints[i], b->endpoints[i]) == 0;
@@ -308,13 +320,18 @@ static void print_value(const struct config_chain *c, const struct member *m,
 
 void config_chain_print(const struct config_chain *c, FILE *out)
 {
-	char url[256];
+	char url[256], address[EVM_ADDRESS_TEXT_BYTES];
 
 	fputs("  - {", out);
 	for (unsigned i = 0; i < CONFIG_CHAIN_VALUES; i++) {
 		fprintf(out, "%s: ", MEMBERS[i].name);
 		print_value(c, &MEMBERS[i], out);
 		fputs(", ", out);
+	}
+	for (unsigned i = 0; i < c->asset_count; i++) {
+		evm_address_format(address, &c->assets[i]);
+		fprintf(out, "%s%s%s", i ? "" : ASSETS ": [", address,
+			i + 1 < c->asset_count ? ", " : "], ");
 	}
 	fputs(ENDPOINTS ": [", out);
 	for (unsigned i = 0; i < c->endpoint_count; i++) {

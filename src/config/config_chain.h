@@ -16,6 +16,7 @@
 
 #define CONFIG_CHAINS_MAX    4
 #define CONFIG_ENDPOINTS_MAX 8
+#define CONFIG_ASSETS_MAX    12
 
 struct config_chain {
 	uint64_t chain_id;
@@ -29,6 +30,9 @@ struct config_chain {
 	uint64_t start_block;	 /* no event of the contracts is older */
 	uint64_t stagger_ms;	 /* between one validator's try and the next */
 	uint64_t calls_per_day;	 /* to the end points; 0: no budget */
+	/* Tokens of which the node reports the treasury's balance. */
+	struct evm_address assets[CONFIG_ASSETS_MAX];
+	unsigned asset_count;
 };
 
 /* As libcyaml reads it. */
@@ -37,6 +41,8 @@ struct config_chain_file {
 	char *value[CONFIG_CHAIN_VALUES];
 	char **endpoints;
 	unsigned endpoint_count;
+	char **assets;
+	unsigned asset_count;
 };
 extern const cyaml_schema_value_t CONFIG_CHAIN_SCHEMA;
 

@@ -1,10 +1,13 @@
 /* Handler for treasury.get: the treasury's balances and approved payments. */
 #include "admin/methods/values.h"
 
+#include "base/arena.h"
+
 #include <stdlib.h>
 #include <string.h>
 
-#define BALANCES_MAX 8u /* per chain and response */
+#define BALANCES_MAX	      20u /* per chain and response */
+#define CONFIGURED_CHAINS_MAX 4u
 /* A cursor encodes the index of the chain and, in its low bits, the nonce of
  * the next row plus one. */
 #define NONCE_BITS 48
@@ -165,10 +168,27 @@ static void add_token(struct tokens *t, const struct evm_address *token)
 		t->list[t->count++] = *token;
 }
 
+static void add_configured(struct tokens *t, const struct admin_server *s,
+			   uint64_t chain)
+{
+	struct admin_chain *list =
+		mem_alloc(CONFIGURED_CHAINS_MAX * sizeof(*list));
+	const size_t count =
+		s->backend->chains(s->ctx, list, CONFIGURED_CHAINS_MAX);
+
+	for (size_t i = 0; i < count; i++) {
+		if (list[i].chain != chain)
+			continue;
+		for (unsigned k = 0; k < list[i].asset_count; k++)
+			add_token(t, &list[i].assets[k]);
+	}
+	free(list);
+}
+
 /* An EVM chain cannot list the tokens that an address owns, so collect the
  * tokens that this node knows of. */
-static void find_tokens(struct tokens *out, const struct chain_state *c,
-			const json_t *payments)
+static void find_tokens(struct tokens *out, const struct admin_server *s,
+			const struct chain_state *c, const json_t *payments)
 {
 	struct evm_address token;
 	const json_t *row;
@@ -176,6 +196,7 @@ static void find_tokens(struct tokens *out, const struct chain_state *c,
 
 	*out = (struct tokens){.count = 1};
 	add_token(out, &c->contracts.token);
+	add_configured(out, s, c->id);
 	json_array_foreach (payments, i, row) {
 		if (json_get_number(row, "chain") == c->id &&
 		    evm_address_parse(&token, json_get_text(row, "token")))
@@ -222,7 +243,7 @@ static json_t *chain_value(struct rpc_call *call, const struct chain_state *c,
 	enum err problem = ERR_OK;
 	struct tokens tokens;
 
-	find_tokens(&tokens, c, payments);
+	find_tokens(&tokens, call->server, c, payments);
 	for (uint32_t i = 0; i < tokens.count; i++) {
 		enum err e =
 			push_balance(call, o, list, c->id, &tokens.list[i]);

@@ -857,9 +857,9 @@ static const struct rpc_field TREASURY_GET[] = {
 	{"chains[].address", "address",
 	 "Address of the treasury contract on the chain"},
 	{"chains[].balances[].token", "address or null",
-	 "Token address; null for the native coin. Up to 8 balances are "
-	 "listed: the native coin, the network's token and the tokens of the "
-	 "payments on this page"},
+	 "Token address; null for the native coin. Up to 20 balances are "
+	 "listed: the native coin, the network's token, the tokens in the "
+	 "node's setting `assets` and the tokens of the payments on this page"},
 	{"chains[].balances[].amount", "decimal",
 	 "Balance at the chain's latest block, in base units"},
 	{"chains[].balances[].symbol", "string or null",
@@ -1556,8 +1556,8 @@ static const struct rpc_field ACTION_SIMULATE[] = {
 	 "Hash of the target's code, if the call's code hash is zero and the "
 	 "target has code; otherwise absent"},
 	{"calls[].decimals", "number or absent",
-	 "Decimal places of the third-party token whose limit the call sets; "
-	 "otherwise absent"},
+	 "Decimal places of the third-party token that the call pays or whose "
+	 "limit it sets; otherwise absent"},
 	{"calls[].gas_used", "decimal or null",
 	 "Gas that the call would use; null if unknown"},
 	{"calls[].implementation", "address or null",

@@ -254,7 +254,8 @@ static enum err adopt(struct adoption *a)
 		check_stake(a);
 	if (e || a->cli->dry_run)
 		return e;
-	return onboarding_write(&a->node, a->cli, &a->found, &a->text);
+	return onboarding_write(&a->node, a->cli, &a->found, &a->limits,
+				&a->text);
 }
 
 static void show(struct cli *cli, const json_t *o)

@@ -277,7 +277,9 @@ static enum err deploy(struct deploy *d)
 	e = deploy_contracts(&d->made, d->node.client, &d->spec, &d->text);
 	if (!e && d->made.transactions > 0)
 		e = read_back(d);
-	return e ? e : onboarding_write(&d->node, cli, &d->made, &d->text);
+	return e ? e
+		 : onboarding_write(&d->node, cli, &d->made, &d->limits,
+				    &d->text);
 }
 
 static json_t *deployed_value(const struct deploy *d)

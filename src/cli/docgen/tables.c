@@ -330,6 +330,10 @@ static const struct doc_setting CHAINS[] = {
 	{"vault", "Address of the vault contract", NULL},
 	{"parameters", "Address of the parameters contract", NULL},
 	{"token", "Address of the token contract", NULL},
+	{"assets",
+	 "List of up to 12 addresses of other tokens whose balances the node "
+	 "shows for the treasury",
+	 "none"},
 	{"payer", "Name of the EVM key that pays for gas", NULL},
 	{"fee_cap_gwei", "Maximum price per unit of gas, in gwei", NULL},
 	{"resend_ms",

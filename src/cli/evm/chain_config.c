@@ -45,6 +45,14 @@ void chain_section_write(FILE *out, int indent, const struct chain_section *s)
 	put_address(out, indent, "vault", &s->contracts.vault);
 	put_address(out, indent, "parameters", &s->contracts.parameters);
 	put_address(out, indent, "token", &s->contracts.token);
+	if (s->asset_count > 0)
+		fprintf(out, "%*sassets:\n", in, "");
+	for (unsigned i = 0; i < s->asset_count; i++) {
+		char text[EVM_ADDRESS_TEXT_BYTES];
+
+		evm_address_format(text, &s->assets[i]);
+		fprintf(out, "%*s- \"%s\"\n", in + 2, "", text);
+	}
 	fprintf(out, "%*spayer: %s\n%*sstart_block: %" PRIu64 "\n", in, "",
 		s->payer, in, "", s->start_block);
 	if (s->finality_depth)

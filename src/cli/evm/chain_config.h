@@ -17,7 +17,9 @@ struct chain_section {
 	struct chain_contracts contracts;
 	const char *payer; /* name of a key; borrowed */
 	uint64_t start_block;
-	uint64_t finality_depth; /* 0: the chain says what is final */
+	uint64_t finality_depth;	  /* 0: the chain says what is final */
+	const struct evm_address *assets; /* Borrowed. */
+	unsigned asset_count;
 	const char *more; /* further "key: value\n" lines, or NULL; borrowed */
 };
 

@@ -114,17 +114,23 @@ bool onboarding_is_test_chain(uint64_t chain)
 }
 
 enum err onboarding_write(struct onboarding *o, const struct cli *cli,
-			  const struct deployment *d, struct err_text *text)
+			  const struct deployment *d,
+			  const struct limits *limits, struct err_text *text)
 {
-	const struct chain_section section = {
+	struct evm_address assets[CONFIG_ASSETS_MAX];
+	struct chain_section section = {
 		.chain = d->chain,
 		.end_point = cli_option(cli, "endpoint"),
 		.contracts = d->contracts,
 		.payer = NODE_PAYER,
 		.start_block = d->block,
 		.finality_depth = o->finality_depth,
+		.assets = assets,
 	};
 
+	for (unsigned i = ASSETS_NAMED;
+	     i < limits->count && section.asset_count < CONFIG_ASSETS_MAX; i++)
+		assets[section.asset_count++] = limits->list[i].asset;
 	return chain_config_add(o->config, &section, &o->added, text);
 }
 

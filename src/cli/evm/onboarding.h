@@ -43,8 +43,11 @@ enum err onboarding_open(struct onboarding *o, struct deploy_spec *spec,
 			 struct cli *cli, struct err_text *text) MUST_USE;
 /* Whether the chain ID is one that local development chains use. */
 bool onboarding_is_test_chain(uint64_t chain);
+/* Add the chain to the configuration. The tokens in `limits` become its
+ * `assets`. */
 enum err onboarding_write(struct onboarding *o, const struct cli *cli,
 			  const struct deployment *d,
+			  const struct limits *limits,
 			  struct err_text *text) MUST_USE;
 
 /* The result of both commands, and its rows from the addresses to the

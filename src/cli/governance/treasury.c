@@ -58,6 +58,47 @@ static void show_chain(struct cli *cli, const json_t *chain)
 		printf("  warning   %s\n", problem_text(problem));
 }
 
+/* The balance of the asset of a payment; NULL if it is not listed. */
+static const json_t *balance_of(const json_t *treasury, const json_t *payment)
+{
+	const json_t *chain, *balance;
+	size_t i, k;
+
+	json_array_foreach (json_object_get(treasury, "chains"), i, chain) {
+		if (json_get_number(chain, "chain") !=
+		    json_get_number(payment, "chain"))
+			continue;
+		json_array_foreach (json_object_get(chain, "balances"), k,
+				    balance)
+			if (strcmp(json_get_text(balance, "token"),
+				   json_get_text(payment, "token")) == 0)
+				return balance;
+	}
+	return NULL;
+}
+
+/* Return a copy of the payments with the symbol and the decimals that the
+ * balances report for their tokens. */
+static json_t *payments_with_units(const json_t *treasury)
+{
+	json_t *payments =
+		json_deep_copy(json_object_get(treasury, "payments"));
+	json_t *payment;
+	size_t i;
+
+	json_array_foreach (payments, i, payment) {
+		const json_t *balance = balance_of(treasury, payment);
+
+		if (!balance)
+			continue;
+		json_object_set(payment, "symbol",
+				json_object_get(balance, "symbol"));
+		json_object_set(payment, "decimals",
+				json_object_get(balance, "decimals"));
+	}
+	return payments;
+}
+
 static void show_treasury(struct cli *cli, const json_t *t)
 {
 	static const struct column COLUMNS[] = {
@@ -67,7 +108,8 @@ static void show_treasury(struct cli *cli, const json_t *t)
 		{"TO", "to", CELL_TEXT, NULL},
 		{"AMOUNT", "amount", CELL_TEXT, amount_text},
 	};
-	const json_t *payments = json_object_get(t, "payments"), *chain;
+	json_t *payments = payments_with_units(t);
+	const json_t *chain;
 	size_t i;
 
 	printf("ledger      %s from forfeited deposits\n",
@@ -78,6 +120,7 @@ static void show_treasury(struct cli *cli, const json_t *t)
 		putchar('\n');
 		SHOW_ROWS(cli, payments, COLUMNS);
 	}
+	json_decref(payments);
 }
 
 static int cmd_TREASURY(struct cli *cli)
@@ -111,6 +154,11 @@ const struct cli_command COMMAND_TREASURY = {
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments = "",
 	.doc = "Show the treasury's balances and payments",
+	.details = "Shows the balances of the native coin, the network's "
+		   "token, the "
+		   "tokens of recent payments and the tokens in the node's "
+		   "setting "
+		   "\"assets\". The treasury may own other tokens.",
 	.options = CLI_LIST_OPTIONS,
 	.run = cmd_TREASURY,
 };

@@ -160,6 +160,8 @@ static void show_client(struct admin_chain *out, const struct chain_client *c)
 	chain_rpc_status(c->rpc, &rpc);
 	out->chain = c->config->chain_id;
 	out->contracts = c->config->contracts;
+	out->assets = c->config->assets;
+	out->asset_count = c->config->asset_count;
 	chain_url_redact(out->endpoint, sizeof(out->endpoint),
 			 c->config->endpoints[rpc.in_use]);
 	out->reachable = rpc.reachable;

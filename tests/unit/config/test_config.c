@@ -339,6 +339,7 @@ static void reloading_names_what_needs_a_restart(void **state)
 	"parameters: \"0x00000000000000000000000000000000000000a4\", "         \
 	"token: \"0x00000000000000000000000000000000000000a5\""
 #define CHAIN(id, more) "{chain_id: " #id ", " CHAIN_ADDRESSES ", " more "}"
+#define ASSET		"0x0000000000000000000000000000000000000066"
 #define SECRET_URL	"endpoints: [\"http://me:secret@h:8545/key-1?t=2\"]"
 
 static void chains_are_read_and_shown_without_their_secrets(void **state)
@@ -359,8 +360,10 @@ static void chains_are_read_and_shown_without_their_secrets(void **state)
 		ERR_OK);
 	assert_int_equal(
 		config_set_value(set, "main_chain",
-				 CHAIN(5, "endpoints: [\"https://x\"], "
-					  "calls_per_day: 30000"),
+				 CHAIN(5,
+				       "endpoints: [\"https://x\"], "
+				       "calls_per_day: 30000, assets: [" ASSET
+				       ", " ASSET "]"),
 				 CONFIG_FLAG, &text),
 		ERR_OK);
 	assert_int_equal(c->main_chain_count, 2);
@@ -369,11 +372,15 @@ static void chains_are_read_and_shown_without_their_secrets(void **state)
 	assert_int_equal(c->main_chain[0]->contracts.token.b[19], 0xa5);
 	assert_int_equal(c->main_chain[0]->calls_per_day, 0);
 	assert_int_equal(c->main_chain[1]->calls_per_day, 30000);
+	assert_int_equal(c->main_chain[0]->asset_count, 0);
+	assert_int_equal(c->main_chain[1]->asset_count, 2);
+	assert_int_equal(c->main_chain[1]->assets[1].b[19], 0x66);
 	assert_string_equal(c->main_chain[1]->payer, "payer");
 	out = open_memstream(&shown, &size);
 	config_print(set, out);
 	fclose(out);
 	assert_non_null(strstr(shown, "http://h:8545"));
+	assert_non_null(strstr(shown, "assets: [" ASSET ", " ASSET "], "));
 	assert_null(strstr(shown, "secret"));
 	assert_null(strstr(shown, "key-1"));
 	free(shown);
@@ -391,6 +398,8 @@ static void a_chain_that_is_none_says_what_is_wrong(void **state)
 		{CHAIN(1, "endpoints: [\"ws://me:secret@h\"]"),
 		 "endpoints: entry 1 must have the form http"},
 		{CHAIN(1, SECRET_URL ", stagger_ms: 1"), "stagger_ms"},
+		{CHAIN(1, SECRET_URL ", assets: [USDC]"),
+		 "assets: \"USDC\" is not an address"},
 		{"{chain_id: 1, " SECRET_URL "}", "gateway is missing"},
 		{"{chain_id: 1, gateway: \"0x12\"}", "gateway: \"0x12\""},
 		{"31337", "expected {chain_id"},
