@@ -39,7 +39,7 @@ export async function checkRecipients(actions) {
 	/** @param {Action} payment */
 	function paymentBurns({ chain, token, to }) {
 		const ours = chains.find((each) => each.chain === `${chain}`)?.contracts;
-		return ["0", token, ours?.vault, ours?.parameters].some(
+		return ["0", token, token && ours?.token, ours?.vault, ours?.parameters].some(
 			(each) => each && BigInt(each) === BigInt(to),
 		);
 	}

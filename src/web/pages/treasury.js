@@ -61,10 +61,12 @@ const holdings = (held, status) =>
 						"figure",
 						money(amount, asset([held], held.chain, token)),
 					),
-					quiet(moment(read_ms)),
+					// Any token contract can claim any symbol.
+					quiet(token && [address(token), h("br")], moment(read_ms)),
 				),
 			),
 		),
+		quiet(t("treasury.partial")),
 		addresses(held, status),
 	);
 

@@ -13,16 +13,26 @@ import { said } from "./basics.js";
  * @param {string} text */
 export const address = (text) => h("code", "", checksumAddress(text));
 
+/** @param {Chain[]} chains
+ * @param {Integer} chain @param {string | null | undefined} token */
+const balanceOf = (chains, chain, token) =>
+	chains
+		.find((each) => each.chain === `${chain}`)
+		?.balances.find(
+			(each) => each.token?.toLowerCase() === token?.toLowerCase(),
+		);
+
+/** Whether the treasury's balances give the decimals of a token.
+ * @param {Chain[]} chains @param {Integer} chain @param {string} token */
+export const isListed = (chains, chain, token) =>
+	typeof balanceOf(chains, chain, token)?.decimals === "number";
+
 /** The decimals and symbol of a token, or of the native coin if `token` is
  * empty.
  * @param {Chain[]} chains
  * @param {Integer} chain @param {string | null | undefined} token */
 export function asset(chains, chain, token) {
-	const known = chains
-		.find((each) => each.chain === `${chain}`)
-		?.balances.find(
-			(each) => each.token?.toLowerCase() === token?.toLowerCase(),
-		);
+	const known = balanceOf(chains, chain, token);
 	if (!token)
 		return {
 			places: COIN_PLACES,

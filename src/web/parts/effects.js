@@ -8,7 +8,7 @@ import { parameterName, parameterValue, points } from "../lib/units.js";
 import { rich, t, term } from "../lib/words.js";
 import { argumentsOf } from "../protocol/abi.js";
 import { actTitle } from "./acts.js";
-import { address, asset, money } from "./assets.js";
+import { address, asset, isListed, money } from "./assets.js";
 import { facts, fold, link, notice, people, quiet, quote } from "./basics.js";
 import { chainStatuses } from "./chain-notices.js";
 import { describeOwnCall } from "./own-calls.js";
@@ -22,6 +22,8 @@ import { explain } from "./problem.js";
 
 /** A chain's RPC endpoint may hang, and that must not delay the ballot form. */
 const PATIENCE_MS = 3000;
+/** These act on the tokens of their caller, which is the gateway. */
+const TOKEN_FUNCTIONS = ["transfer", "approve"];
 
 /** @param {Child} text */
 const strong = (text) => h("strong", "", text);
@@ -81,6 +83,8 @@ function describeCall(call, { effect, chains, status }) {
 					]),
 				)
 			: notice("warn", t("does.unreadable")),
+		TOKEN_FUNCTIONS.includes(read?.function ?? "") &&
+			notice("warn", t("does.asGateway")),
 		BigInt(call.value ?? 0) > 0n &&
 			sentence("does.value", {
 				amount: money(call.value, asset(chains, call.chain, null)),
@@ -152,8 +156,11 @@ const DESCRIBE = {
 			to: address(to),
 			chain: `${chain}`,
 		}),
+		// The summary omits quiet text, but must name a token without a symbol.
 		token &&
-			quiet(
+			h(
+				"p",
+				isListed(chains, chain, token) ? "quiet" : "",
 				rich("does.exactly", {
 					amount: decimal(amount),
 					token: address(token),
@@ -238,10 +245,10 @@ function verdict(run) {
 
 /** Notes for which a call needs its simulation.
  * @param {Action[]} actions the payments and calls
- * @param {Answers["action.simulate"]} run */
-const callNotes = (actions, run) =>
+ * @param {Answers["action.simulate"]} run @param {Chain[]} chains */
+const callNotes = (actions, run, chains) =>
 	run.calls.map(({ boolean, returned, decimals }, i) => {
-		const { data = "", require_true } = actions[i] ?? {};
+		const { data = "", require_true, chain, token, amount } = actions[i] ?? {};
 		const limit = argumentsOf(data, "setLimit(address,uint112)");
 		return [
 			boolean &&
@@ -257,6 +264,13 @@ const callNotes = (actions, run) =>
 					amount: decimal(limit.integer(1), decimals),
 					token: address(limit.address(0)),
 				}),
+			token &&
+				decimals !== undefined &&
+				!isListed(chains, chain, token) &&
+				sentence("trial.amount", {
+					amount: decimal(amount, decimals),
+					token: address(token),
+				}),
 		];
 	});
 
@@ -270,7 +284,7 @@ function trialRun(actions, subject, chains, chain) {
 			fill(
 				place,
 				verdict(run),
-				callNotes(actions, run),
+				callNotes(actions, run, chains),
 				run.treasury.map((each) =>
 					chainChange(each, chains, chain, t("treasury.title")),
 				),
