@@ -189,11 +189,11 @@ static void close_chain_words(char *out, const struct action_close_chain *c)
 	if (!evm_address_is_zero(&c->stake_to))
 		evm_address_format(to, &c->stake_to);
 	snprintf(out, ACTION_WORDS_BYTES,
-		 "close chain %" PRIu64 " and give up its contracts, %s%s",
+		 "close chain %" PRIu64 " and give up its contracts, %s%s%s",
 		 c->chain,
 		 to[0] ? "after paying all tokens in the vault to "
 		       : "with all funds that they still contain",
-		 to);
+		 to, to[0] ? "; funds in the treasury are lost" : "");
 }
 
 void action_words(char out[ACTION_WORDS_BYTES], const struct action *a)

@@ -15,6 +15,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #define WORDS_MAX 10
 #define LINE_MAX  (2 * LIMIT_CALL_BYTES + 2048)
@@ -136,6 +137,22 @@ static enum err take_amount(const struct spec *s, const char *word,
 {
 	return u256_parse_amount(out, word) ? ERR_OK
 					    : bad(s, "invalid amount", word);
+}
+
+/* An amount of the native coin: in base units, or as in "1.5coins". */
+static enum err take_coins(const struct spec *s, const char *word,
+			   struct u256 *out)
+{
+	const size_t digits = strspn(word, "0123456789.");
+	char scaled[U256_DECIMAL_BYTES + sizeof("e18")];
+
+	if (digits >= U256_DECIMAL_BYTES ||
+	    (strcasecmp(word + digits, "coin") != 0 &&
+	     strcasecmp(word + digits, "coins") != 0))
+		return take_amount(s, word, out);
+	snprintf(scaled, sizeof(scaled), "%.*se18", (int)digits, word);
+	return u256_parse_amount(out, scaled) ? ERR_OK
+					      : bad(s, "invalid amount", word);
 }
 
 static enum err take_points(const struct spec *s, const char *word,
@@ -370,7 +387,8 @@ static enum err read_transfer(struct spec *s, struct action *a)
 	if (!e)
 		e = take_address(s, s->words[3], &t->to);
 	if (!e)
-		e = take_amount(s, s->words[4], &t->amount);
+		e = t->has_token ? take_amount(s, s->words[4], &t->amount)
+				 : take_coins(s, s->words[4], &t->amount);
 	return e;
 }
 
@@ -452,7 +470,7 @@ static enum err read_call(struct spec *s, struct action *a)
 					word + 4);
 			s->omitted.gas = false;
 		} else if (strncmp(word, "value=", 6) == 0) {
-			e = take_amount(s, word + 6, &c->value);
+			e = take_coins(s, word + 6, &c->value);
 		} else if (strncmp(word, "code=", 5) == 0) {
 			e = take_hash(s, without_0x(word + 5), &c->code_hash);
 			s->omitted.code = false;

@@ -90,6 +90,8 @@ static void what_people_write_is_what_they_read_again(void **state)
 					     "from height 120000, build " K64},
 		{"transfer 1 coin 0x" A40 " 1500000000000000000",
 		 "transfer 1.5 coins on chain 1 to " E40},
+		{"transfer 1 coin 0x" A40 " 1.5coins",
+		 "transfer 1.5 coins on chain 1 to " E40},
 		{"transfer 1 coin 0x" A40 " 1.5e18",
 		 "transfer 1.5 coins on chain 1 to " E40},
 		{"transfer 5 " A40 " " A40 " 7",
@@ -118,7 +120,8 @@ static void what_people_write_is_what_they_read_again(void **state)
 				  "with all funds that they still contain"},
 		{"close-chain 1 stake-to=" A40,
 		 "close chain 1 and give up its contracts, after paying all "
-		 "tokens in the vault to " E40},
+		 "tokens in the vault to " E40
+		 "; funds in the treasury are lost"},
 		{"override 12", "override the veto of proposal #12"},
 	};
 
@@ -212,6 +215,9 @@ static void what_cannot_be_read_is_explained(void **state)
 		{"transfer 1 coin 0x00000000000000000000000000000000000A11Ce 1",
 		 "or wrong checksum) "
 		 "\"0x00000000000000000000000000000000000A11Ce\""},
+		{"transfer 1 coin " A40 " coins", "invalid amount \"coins\""},
+		{"transfer 1 " A40 " " A40 " 2coins",
+		 "invalid amount \"2coins\""},
 		{"transfer 1 token " A40 " 1",
 		 "must be coin or a token's address, not \"token\""},
 		{"transfer 1 coin " A40 "0 1", "invalid address"},
