@@ -313,7 +313,8 @@ bool rotations_are_due(const struct governance *g)
 	return true;
 }
 
-/* Whether the rotation gave the validator an address that was no signer. */
+/* Whether the rotation gave the validator a new address. The address of a
+ * validator that left is not new, because a replaced node key keeps it. */
 static bool brings_address(const struct governance *g,
 			   const struct rotation_entry *e,
 			   const struct public_key *key)
@@ -326,9 +327,13 @@ static bool brings_address(const struct governance *g,
 
 	if (at == next->count)
 		return false;
-	for (uint32_t i = 0; i < old->count; i++)
+	for (uint32_t i = 0; i < old->count; i++) {
+		const struct public_key *owner = &old->list[i].key;
+
 		if (evm_address_equal(&e->before[i], &e->after[at]))
-			return false;
+			return !public_key_equal(owner, key) &&
+			       validator_set_find(next, owner) < next->count;
+	}
 	return true;
 }
 

@@ -103,6 +103,27 @@ static void one_validator_cannot_keep_the_gateways_rotating(void **state)
 	}
 }
 
+static void exchanging_addresses_counts_for_both_validators(void **state)
+{
+	struct test_chain c;
+
+	(void)state;
+	start(&c, LIMITED);
+	link_key(&c, VALIDATOR, 20);
+	link_key(&c, VALIDATOR + 1, 21);
+	chain_weigh(&c, 3, 3);
+	assert_true(rotates(&c));
+	chain_next_block(&c, false, 31 * MS_DAY);
+	for (uint8_t day = 0; day < 3; day++) {
+		link_key(&c, VALIDATOR, 30);
+		link_key(&c, VALIDATOR + 1, 20 + day % 2);
+		link_key(&c, VALIDATOR, 21 - day % 2);
+		assert_int_equal(rotates(&c), day < 2);
+		chain_next_block(&c, false, MS_DAY);
+	}
+	chain_fini(&c);
+}
+
 static void the_limit_of_one_validator_does_not_delay_another(void **state)
 {
 	struct test_chain c;
@@ -193,6 +214,8 @@ int main(void)
 			one_validator_cannot_keep_the_gateways_rotating),
 		cmocka_unit_test(
 			the_limit_of_one_validator_does_not_delay_another),
+		cmocka_unit_test(
+			exchanging_addresses_counts_for_both_validators),
 		cmocka_unit_test(a_node_key_is_replaced_once_in_30_days),
 	};
 
