@@ -224,15 +224,22 @@ static enum err check_one_chain(const struct governance *g,
  * is for the certificate, for data and for what the gateway keeps back. */
 #define CALLS_GAS_MAX 12000000u
 
-static bool is_function(const struct action_call *call, const char *signature)
+#define SELECTOR_BYTES 4u
+
+static bool has_selector(struct bytes data, const char *signature)
 {
-	uint8_t selector[4];
+	uint8_t selector[SELECTOR_BYTES];
 	struct writer w;
 
 	writer_init(&w, selector, sizeof(selector));
 	write_selector(&w, signature);
-	return call->data.size >= sizeof(selector) &&
-	       memcmp(call->data.data, selector, sizeof(selector)) == 0;
+	return data.size >= sizeof(selector) &&
+	       memcmp(data.data, selector, sizeof(selector)) == 0;
+}
+
+static bool is_function(const struct action_call *call, const char *signature)
+{
+	return has_selector(call->data, signature);
 }
 
 /* To the gateway a call by itself is no stranger's: a chain batch within a
@@ -410,6 +417,61 @@ enum err chain_actions_check(const struct governance *g,
 	return err;
 }
 
+/* Return the call that accompanies upgradeToAndCall(address,bytes), or no bytes
+ * if the encoding is invalid. */
+static struct bytes call_of_upgrade(struct bytes data)
+{
+	struct bytes call = {NULL, 0};
+	struct reader r;
+	uint64_t offset;
+
+	reader_init(&r, data.data, data.size);
+	(void)read_lend(&r, SELECTOR_BYTES + EVM_WORD_BYTES);
+	offset = word_read_u64(&r);
+	if (r.bad)
+		return call;
+	reader_init(&r, data.data + SELECTOR_BYTES, data.size - SELECTOR_BYTES);
+	(void)read_lend(&r, offset);
+	call.size = word_read_u64(&r);
+	call.data = read_lend(&r, call.size);
+	return r.bad ? (struct bytes){NULL, 0} : call;
+}
+
+static bool binds_another_network(const struct governance *g, struct bytes data)
+{
+	while (has_selector(data, "upgradeToAndCall(address,bytes)"))
+		data = call_of_upgrade(data);
+	return has_selector(data, "bind(bytes32)") &&
+	       data.size >= SELECTOR_BYTES + HASH_BYTES &&
+	       memcmp(data.data + SELECTOR_BYTES, g->genesis.b, HASH_BYTES) !=
+		       0;
+}
+
+enum err chain_actions_admit(const struct governance *g,
+			     const struct action_list *actions,
+			     struct err_text *text)
+{
+	for (uint32_t i = 0; i < actions->count; i++) {
+		const struct action *a = &actions->list[i];
+		const struct chain_state *c =
+			a->kind == ACTION_CALL
+				? governance_chain(g, a->call.chain)
+				: NULL;
+
+		if (c &&
+		    evm_address_equal(&a->call.target, &c->contracts.gateway) &&
+		    binds_another_network(g, a->call.data))
+			return err_set(
+				text, ERR_ACTION_NOT_ALLOWED,
+				"action %u binds the gateway to a different "
+				"genesis hash, so this network could never "
+				"use it again; create the action with \"chain "
+				"upgrade\"",
+				i + 1);
+	}
+	return ERR_OK;
+}
+
 enum err governance_batch_check(const struct governance *g,
 				const struct chain_batch *b,
 				struct err_text *text)
@@ -417,12 +479,14 @@ enum err governance_batch_check(const struct governance *g,
 	const struct entry *e = entry_of(g, b->proposal);
 	struct action room[LIMIT_ACTIONS];
 	struct action_list actions;
+	enum err err;
 
 	if (!e)
 		return ERR_OK;
 	contents_actions(e, &actions, room);
-	return check_powers(governance_chain(g, b->chain), e->p.type, &actions,
-			    text);
+	err = check_powers(governance_chain(g, b->chain), e->p.type, &actions,
+			   text);
+	return err ? err : chain_actions_admit(g, &actions, text);
 }
 
 /* ---- Life ---- */

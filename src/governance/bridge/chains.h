@@ -410,6 +410,12 @@ enum err chain_actions_check(const struct governance *g,
 			     enum proposal_type type, uint64_t height,
 			     const struct action_list *actions,
 			     struct err_text *text);
+/* Refuse a call that binds a gateway to another network
+ * (ERR_ACTION_NOT_ALLOWED). This is a rule for admission and for signing; it
+ * does not affect the validity of a block. */
+enum err chain_actions_admit(const struct governance *g,
+			     const struct action_list *actions,
+			     struct err_text *text);
 /* The timelock is over: what it does goes to its chain. ERR_ACTION_NOT_ALLOWED,
  * ERR_TOO_LARGE by a version of the protocol that came after it was submitted.
  */

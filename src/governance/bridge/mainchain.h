@@ -271,8 +271,9 @@ enum chain_kind governance_batch_resend_kind(const struct governance *g,
 bool governance_batch_is(const struct governance *g,
 			 const struct chain_batch *b,
 			 const struct hash *digest);
-/* Is it for a proposal of its type? Whatever version is in force: no validator
- * has to sign away what all have in the vault. ERR_ACTION_NOT_ALLOWED. */
+/* Check that a validator may sign the chain batch, under any protocol version:
+ * its proposal's type permits its calls, and it binds the gateway to no other
+ * network. Returns ERR_ACTION_NOT_ALLOWED otherwise. */
 enum err governance_batch_check(const struct governance *g,
 				const struct chain_batch *b,
 				struct err_text *text) MUST_USE;

@@ -1,6 +1,7 @@
 #include "governance/proposals/contents.h"
 
 #include "base/arena.h"
+#include "governance/bridge/chains.h"
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
 
@@ -25,6 +26,8 @@ enum err contents_check(const struct governance *g,
 	if (!err && (ctx->admits || governance_protocol(g, x.height) >=
 					    PROTOCOL_CALL_DATA_LIMIT))
 		err = actions_admit(actions, text);
+	if (!err && ctx->admits)
+		err = chain_actions_admit(g, actions, text);
 	if (err || actions->count == 0)
 		return err;
 	return execute_preview(g, &x, actions, NULL, text);

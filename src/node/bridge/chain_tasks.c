@@ -297,6 +297,8 @@ static bool is_looked_at(struct chain_task *t)
 				   &why)) {
 		err_set(&t->problem, ERR_ACTION_NOT_ALLOWED,
 			"not signed: %.200s", why.text);
+		/* Otherwise later chain batches wait until its deadline. */
+		t->objects = true;
 		return false;
 	}
 	if (t->size.too_large || follows_emergency(t))

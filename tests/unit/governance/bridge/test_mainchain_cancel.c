@@ -4,6 +4,7 @@
 #include "tests/unit/support/mainchain_fixture.h"
 
 #include "base/protocol.h"
+#include "crypto/evm_word.h"
 #include "governance/internal.h"
 
 #include <setjmp.h>
@@ -645,9 +646,79 @@ static void large_calls_are_valid_in_a_block_but_not_admitted(void **state)
 	chain_fini(&c);
 }
 
+/* Write bind(network), inside `upgrades` nested calls of upgradeToAndCall. */
+static void write_bind(struct writer *w, const struct hash *network,
+		       unsigned upgrades)
+{
+	for (; upgrades > 0; upgrades--) {
+		write_bytes(w, "\x4f\x1e\xf2\x86", 4);
+		word_write_u64(w, 0xc0de);
+		word_write_u64(w, 2 * EVM_WORD_BYTES);
+		word_write_u64(w, (upgrades - 1) * (4 + 3 * EVM_WORD_BYTES) +
+					  4 + HASH_BYTES);
+	}
+	write_bytes(w, "\x70\x91\x52\xa1", 4);
+	word_write_hash(w, network);
+}
+
+static void binding_another_network_is_not_admitted_or_signed(void **state)
+{
+	static const struct hash OTHER = {{1}};
+	static const struct {
+		const struct hash *network;
+		unsigned upgrades;
+		size_t missing_bytes;
+		uint8_t target;
+		enum err result;
+	} cases[] = {
+		{&OTHER, 0, 0, 0x10, ERR_ACTION_NOT_ALLOWED},
+		{&OTHER, 1, 0, 0x10, ERR_ACTION_NOT_ALLOWED},
+		{&OTHER, 2, 0, 0x10, ERR_ACTION_NOT_ALLOWED},
+		{&test_genesis, 0, 0, 0x10, ERR_OK},
+		{&test_genesis, 1, 0, 0x10, ERR_OK},
+		{&OTHER, 0, 0, 0x99, ERR_OK}, /* a third party's contract */
+		{&OTHER, 0, 1, 0x10, ERR_OK}, /* the gateway rejects these */
+		{&OTHER, 1, 1, 0x10, ERR_OK},
+		{&OTHER, 1, 90, 0x10, ERR_OK},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+		struct action call = call_on(CHAIN_MAIN);
+		const struct payload p = {
+			.kind = PAYLOAD_SUBMIT,
+			.submit = {.type = TYPE_CONSTITUTIONAL,
+				   .title = text_of("Bind"),
+				   .actions = {&call, 1}}};
+		struct governance_context ctx = {.account = ALICE,
+						 .admits = true};
+		struct test_chain c;
+		uint8_t data[256];
+		struct writer w;
+
+		writer_init(&w, data, sizeof(data));
+		write_bind(&w, cases[i].network, cases[i].upgrades);
+		call.call.target = test_address(cases[i].target);
+		call.call.data =
+			(struct bytes){data, w.size - cases[i].missing_bytes};
+		start(&c, PROTOCOL_CANCELLATION);
+		ctx.height = c.n.height;
+		ctx.time_ms = c.n.time_ms;
+		assert_int_equal(governance_check(c.n.g, &ctx, &p, NULL),
+				 cases[i].result);
+		chain_decide(&c, TYPE_CONSTITUTIONAL, &call, 1);
+		assert_int_equal(
+			governance_batch_check(c.n.g, batch(&c, 0), NULL),
+			cases[i].result);
+		chain_fini(&c);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(
+			binding_another_network_is_not_admitted_or_signed),
 		cmocka_unit_test(
 			an_implementation_is_stored_but_not_in_the_digest),
 		cmocka_unit_test(
