@@ -16,6 +16,7 @@ libnode_a_SOURCES = \
 	src/node/bridge/binding.c \
 	src/node/bridge/bridge.h \
 	src/node/bridge/cancellations.c \
+	src/node/bridge/canceller.c \
 	src/node/bridge/chain_answers.c \
 	src/node/bridge/chain_keys.c src/node/bridge/chain_keys.h \
 	src/node/bridge/chain_tasks.c \
@@ -36,6 +37,7 @@ libnode_a_SOURCES = \
 	src/node/bridge/lost_batch.c \
 	src/node/bridge/lost_deposits.c \
 	src/node/bridge/mainchain.c src/node/bridge/mainchain.h \
+	src/node/bridge/observations.c \
 	src/node/bridge/proxy_check.c \
 	src/node/bridge/relay.c \
 	src/node/bridge/reports.c \

@@ -120,15 +120,26 @@ static void on_header(void *context, enum err e, const json_t *header,
 	mainchain_look(c->main);
 }
 
+/* Whether the vault has changed without a deposit or a chain batch. Tokens that
+ * were merely sent to it do not count, because anybody can send them. */
+static bool is_unexplained(const struct reading *before,
+			   const struct reading *now)
+{
+	return now->deposits == before->deposits &&
+	       now->gateway.settled == before->gateway.settled &&
+	       (now->total != before->total || now->tokens < before->tokens);
+}
+
 static void on_counts(void *context, enum err e, const json_t *answers,
 		      const char *data, const struct err_text *text)
 {
 	struct reading *r = &((struct chain_client *)context)->reading;
+	const json_t *header = json_array_get(answers, ASK_HEADER);
+	const struct reading before = *r;
 	size_t at = ASK_OPTIONAL;
 
 	(void)data;
-	if (e != ERR_OK ||
-	    !read_hash(&r->hash, json_array_get(answers, ASK_HEADER)) ||
+	if (e != ERR_OK || !read_hash(&r->hash, header) ||
 	    !answer_u64(&r->total, json_array_get(answers, ASK_TOTAL)) ||
 	    !answer_u64(&r->deposits, json_array_get(answers, ASK_SEQUENCE)) ||
 	    !read_optional(r, answers, &at) ||
@@ -137,6 +148,14 @@ static void on_counts(void *context, enum err e, const json_t *answers,
 		return;
 	}
 	r->failures.count = 0;
+	/* Gateway version 1 does not return the time. */
+	if (!r->gateway.has_terms &&
+	    !json_read_quantity(&r->gateway.time_s,
+				json_object_get(header, "timestamp")))
+		r->gateway.time_s = 0;
+	/* The block's finality is then awaited without the idle interval. */
+	if (is_unexplained(&before, r))
+		r->calm = false;
 	enter(r, READING_TAKEN);
 }
 
@@ -201,6 +220,9 @@ static void conclude(struct chain_client *c)
 
 	if (r->gateway.has_terms && c->digests_from == 0)
 		c->digests_from = r->block;
+	c->finalised.block = r->block;
+	c->finalised.epoch = r->gateway.epoch;
+	c->finalised.time_s = r->gateway.time_s;
 	if (client_is_main(c))
 		lost_deposits_compare(c, r);
 	r->calm = event_check_compare(c, r) &&

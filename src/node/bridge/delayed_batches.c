@@ -87,15 +87,33 @@ static json_t *question(const struct chain_task *t, const char *function)
 			       (struct bytes){data, sizeof(data)}, NULL);
 }
 
-/* No view function shows that guards have stopped a chain batch in bulk, but
- * gateway version 3 then accepts it before its delay ends, and cancels it. */
-static void ask_whether_stopped(json_t *questions, const struct chain_task *t)
+/* A request for other guards survives if the guards stop its chain batch, and
+ * the gateway then still accepts the cancellation, which withdraws it. */
+static bool may_withdraw_request(const struct chain_task *t)
+{
+	const struct gateway_head *head = &t->client->head;
+
+	return t->kind == CHAIN_CANCEL && !t->lost && task_is_certified(t) &&
+	       head->safety.guards_requests > 0 &&
+	       t->number < head->at.next_nonce;
+}
+
+/* Gateway version 3 accepts a chain batch that guards have stopped in bulk
+ * before its delay ends, and cancels it. */
+static bool may_be_stopped(const struct chain_task *t)
+{
+	return t->kind == CHAIN_BATCH && t->step == RELAY_HELD &&
+	       t->hold.epoch != 0 &&
+	       t->client->head.version >= GATEWAY_SAFEGUARDS;
+}
+
+/* No view function shows either condition, so the call is simulated. */
+static void ask_whether_accepted(json_t *questions, const struct chain_task *t)
 {
 	struct arena arena;
 	struct bytes data;
 
-	if (t->kind != CHAIN_BATCH || t->step != RELAY_HELD ||
-	    t->hold.epoch == 0 || t->client->head.version < GATEWAY_SAFEGUARDS)
+	if (!may_be_stopped(t) && !may_withdraw_request(t))
 		return;
 	arena_init(&arena, TASK_CALL_BYTES);
 	data = task_call_data(t, &arena);
@@ -116,7 +134,7 @@ static bool may_wait(const struct chain_task *t)
 	if (t->kind != CHAIN_BATCH && t->kind != CHAIN_CANCEL)
 		return false;
 	return t->number < at->next_nonce
-		       ? at->held > 0
+		       ? at->held > 0 || may_withdraw_request(t)
 		       : at->settled + at->held > at->next_nonce;
 }
 
@@ -150,6 +168,6 @@ void hold_look(struct chain_task *t)
 	t->hold.asked_ms = clock_mono_ms();
 	questions = json_pack("[o,o]", question(t, "waits(uint64)"),
 			      question(t, "queued(uint64)"));
-	ask_whether_stopped(questions, t);
+	ask_whether_accepted(questions, t);
 	chain_rpc_each(c->rpc, questions, on_answers, t);
 }

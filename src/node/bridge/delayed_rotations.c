@@ -1,8 +1,10 @@
 /* Tracking of this network's rotations while the gateway delays them (SPEC
  * main-chain 9). relay.c completes a rotation when its delay has passed, and
- * submits it again if the guards have stopped it. */
+ * submits it again if the guards have stopped it. No view function shows that
+ * the guards can no longer block it, so its completion is also simulated. */
 #include "node/bridge/mainchain.h"
 
+#include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/log.h"
@@ -12,8 +14,8 @@
 
 #define AGAIN_TURNS 8u /* times stagger_ms, while the gateway is idle */
 
-static void on_answer(void *context, enum err e, const json_t *answer,
-		      const char *data, const struct err_text *text)
+static void on_answers(void *context, enum err e, const json_t *answers,
+		       const char *data, const struct err_text *text)
 {
 	struct chain_task *t = context;
 	struct chain_client *c = t->client;
@@ -23,9 +25,12 @@ static void on_answer(void *context, enum err e, const json_t *answer,
 	(void)data;
 	(void)text;
 	t->hold.asking = false;
-	if (e != ERR_OK || !answer_u64(&until_s, answer))
+	if (e != ERR_OK || !answer_u64(&until_s, json_array_get(answers, 0)))
 		return;
-	if (until_s != 0 && until_s != t->hold.until_s)
+	t->hold.may_settle = json_is_string(json_array_get(answers, 1));
+	if (t->hold.may_settle)
+		until_s = c->head.at.time_s;
+	else if (until_s != 0 && until_s != t->hold.until_s)
 		log_info(CHAIN,
 			 "%s: the gateway delays the rotation to epoch %" PRIu64
 			 " for %s, unless the guards approve it earlier",
@@ -58,10 +63,12 @@ void rotation_hold_look(struct chain_task *t)
 	struct chain_client *c = t->client;
 	const uint64_t again_ms =
 		chain_rpc_pace(c->rpc, AGAIN_TURNS * c->config->stagger_ms);
+	struct arena arena;
 
 	if (c->head.safety.rotations_held == 0 ||
 	    task_epoch(t) != c->head.at.epoch) {
 		t->hold.until_s = 0;
+		t->hold.may_settle = false;
 		return;
 	}
 	if (t->hold.asking || (t->hold.asked_ms > c->head.stirred_ms &&
@@ -69,7 +76,14 @@ void rotation_hold_look(struct chain_task *t)
 		return;
 	t->hold.asking = true;
 	t->hold.asked_ms = clock_mono_ms();
-	client_ask(c, question(t), on_answer, t);
+	arena_init(&arena, TASK_CALL_BYTES);
+	chain_rpc_each(c->rpc,
+		       json_pack("[o,o]", question(t),
+				 client_question(
+					 NULL, &c->config->contracts.gateway,
+					 rotation_completion(t, &arena), NULL)),
+		       on_answers, t);
+	arena_fini(&arena);
 }
 
 struct bytes rotation_completion(const struct chain_task *t,

@@ -16,6 +16,7 @@
 #include <string.h>
 
 #define NONCE_TAKEN "NonceTaken(bytes32)"
+#define STORED_FILE "foreign"
 #define CUT_OFF_MS  60000u /* Dead connections time out much earlier. */
 
 struct bytes foreign_reason(uint8_t out[CHAIN_REASON_BYTES],
@@ -47,6 +48,7 @@ static void note(struct chain_client *c, uint64_t nonce, uint64_t epoch)
 
 	if (f->epoch != 0 && nonce <= f->nonce)
 		return;
+	epoch = observation_limit(&f->stored, c, STORED_FILE, nonce, epoch);
 	f->nonce = nonce;
 	f->epoch = theft_epoch_of_batch(c, nonce, epoch);
 	if (!foreign_problem(c, &text))
@@ -120,6 +122,7 @@ void foreign_look(struct chain_client *c)
 		return;
 	if (f->used > state->next_nonce && foreign_is_sure(c, f->used_ms))
 		foreign_note(c, f->used - 1);
+	observation_store(&f->stored, c, STORED_FILE, f->nonce, f->epoch);
 	/* Do not wait for finality. If the block is reverted, the only cost is
 	 * that an unused nonce is cancelled. */
 	if (mainchain_protocol(c->main) >= PROTOCOL_FOREIGN_BATCHES &&

@@ -77,6 +77,7 @@ bool safety_read(struct gateway_safety *out, const json_t *answer)
 		.frozen_since_s = word[0],
 		.handover_from_s = word[1],
 		.rotations_held = word[2],
+		.guards_requests = word[3],
 	};
 	return true;
 }

@@ -211,7 +211,7 @@ void lost_batches_sign(struct chain_client *c)
 	 */
 	if (kind == CHAIN_CANCEL && !b->foreign &&
 	    b->settled.outcome != CHAIN_CANCELLED &&
-	    c->head.at.time_s <= b->deadline_s)
+	    c->finalised.time_s <= b->deadline_s)
 		return;
 	place = chain_keys_place(c, epoch);
 	if (place == UINT32_MAX ||

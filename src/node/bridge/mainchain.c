@@ -53,7 +53,8 @@ static void forget_contracts(struct chain_client *c)
 	c->foreign = (struct foreign){0};
 	c->vault = (struct vault_check){0};
 	c->handed = c->aim = c->mark = c->whole = 0;
-	c->upgraded = c->digests_from = c->certified_cancel = 0;
+	c->upgraded = c->digests_from = c->certified_cancel = c->stop_vote = 0;
+	memset(&c->finalised, 0, sizeof(c->finalised));
 	c->missing = c->undone = c->lost = false;
 }
 

@@ -56,7 +56,8 @@ struct gateway_binding {
 struct gateway_safety {
 	uint64_t frozen_since_s;
 	uint64_t handover_from_s;
-	uint64_t rotations_held; /* number of RotationHeld events so far */
+	uint64_t rotations_held;  /* number of RotationHeld events so far */
+	uint64_t guards_requests; /* and of GuardsRequested events */
 };
 
 /* Looks that got no answer, in a row. */
@@ -155,8 +156,16 @@ struct forgery {
 	bool reported;
 };
 
+/* The gateway epoch in which the latest forgery of a kind was seen. */
+struct observation {
+	bool loaded;
+	uint64_t position; /* its nonce or EVM block */
+	uint64_t epoch;	   /* 0: nothing is stored */
+};
+
 struct theft_watch {
 	struct forgery forgery;
+	struct observation stored; /* of `forgery`, by its block */
 	/* A rotation that the state did not know when its event arrived. */
 	struct forgery suspect;
 	/* The gateway's signers, as the contract check last read them. */
@@ -197,6 +206,23 @@ struct foreign {
 	uint64_t looked;  /* at the state's chain batches below */
 	uint64_t nonce;	  /* of the latest, */
 	uint64_t epoch;	  /* and whose keys signed it; 0: there is none */
+	struct observation stored; /* of these two */
+};
+
+/* The search for whoever cancelled a chain batch at the gateway. */
+struct canceller {
+	struct chain_client *client;
+	uint64_t nonce;
+	uint64_t block;
+	struct hash tx;
+	enum canceller_kind {
+		CANCELLER_UNKNOWN,
+		CANCELLER_GUARDS, /* or at least, they may have */
+		CANCELLER_CERTIFICATE,
+	} kind;
+	bool has_stop_vote; /* a guard's vote precedes the event */
+	bool asking;
+	uint64_t since_ms, again_ms;
 };
 
 /* A nonce that the gateway has taken, or a rotation that it delays. */
@@ -207,7 +233,10 @@ struct hold {
 	bool ahead;	  /* before its turn */
 	uint64_t until_s; /* by the chain's clock; 0: it is not held */
 	uint64_t epoch;	  /* in which it came; 0: another chain batch did */
-	bool may_settle;  /* executeQueued() would accept the chain batch now */
+	/* The gateway would accept the call now, although the other fields do
+	 * not show it: it ends a stopped chain batch, withdraws a request for
+	 * other guards, or completes a rotation that the guards block. */
+	bool may_settle;
 	bool told;
 };
 
@@ -340,6 +369,11 @@ struct chain_client {
 	uint64_t upgraded; /* the last block that may have replaced version 1 */
 	uint64_t digests_from; /* a block with a later version; 0: none known */
 	uint64_t certified_cancel; /* 1 + nonce of the last such event */
+	uint64_t stop_vote;	   /* the same for a guard's Stopping event */
+	/* The gateway in the last block whose counters were compared. */
+	struct {
+		uint64_t block, epoch, time_s;
+	} finalised;
 	bool undone;	     /* the gateway has settled less than the state */
 	bool lost;	     /* chain batches that were final are not there */
 	uint64_t lost_nonce; /* the first of them */
@@ -474,6 +508,12 @@ bool cancellation_is_needed(const struct chain_task *t);
 /* Whether this validator withholds its signature from a CHAIN_CANCEL task. */
 bool cancellation_is_withheld(struct chain_task *t);
 
+/* --- canceller.c --- */
+
+/* Request what is needed to set k->kind, unless a request is in progress. The
+ * owner must call chain_rpc_forget() for `k` before freeing it. */
+void canceller_find(struct canceller *k);
+
 /* --- binding.c --- */
 
 bool binding_read(struct gateway_binding *out, const json_t *answer);
@@ -501,6 +541,9 @@ bool theft_on_log(struct chain_client *c, const struct chain_log *log);
 /* The gateway settled a nonce by a message that this network did not certify.
  * `f.epoch` is the latest gateway epoch in which that can have happened. */
 void theft_note_settlement(struct chain_client *c, struct forgery f);
+/* Whether the last forgery that this node has found, in this run or an earlier
+ * run, is in that block. */
+bool theft_was_found_in(struct chain_client *c, uint64_t block);
 /* Lower `epoch` to what the signers can have had before the last Rotated event.
  */
 uint64_t theft_epoch_before_rotation(const struct chain_client *c,
@@ -523,6 +566,19 @@ uint64_t theft_epoch_of_batch(const struct chain_client *c, uint64_t nonce,
 uint64_t gateway_signing_epoch(const struct chain_client *c);
 /* Whether the keys of that gateway epoch are enough for a certificate now. */
 bool keys_still_count(const struct chain_client *c, uint64_t epoch);
+
+/* --- observations.c --- */
+
+/* Read the file "chain-ID.NAME", once. The other two functions do that too. */
+void observation_load(struct observation *o, const struct chain_client *c,
+		      const char *name);
+/* Lower `epoch` to the stored epoch, unless `position` is after the stored
+ * position. */
+uint64_t observation_limit(struct observation *o, const struct chain_client *c,
+			   const char *name, uint64_t position, uint64_t epoch);
+/* Store the values unless `epoch` is 0 or the stored position is later. */
+void observation_store(struct observation *o, const struct chain_client *c,
+		       const char *name, uint64_t position, uint64_t epoch);
 
 /* --- lost_deposits.c --- */
 

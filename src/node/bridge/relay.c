@@ -42,6 +42,8 @@ bool relay_is_met(const struct chain_task *t)
 		return at->epoch >= t->number;
 	if (t->kind == CHAIN_ANCHOR)
 		return at->last_anchor >= t->number;
+	if (t->kind == CHAIN_CANCEL && t->hold.may_settle)
+		return false;
 	return (at->next_nonce > t->number || t->hold.ahead) &&
 	       t->hold.until_s == 0;
 }

@@ -37,13 +37,8 @@ struct sighting {
 	bool has_digest;
 	bool is_ours;  /* the chain batch has been identified as the state's */
 	bool nameless; /* its event has no digest, and none is known yet */
-	/* Who cancelled a chain batch that the state is not cancelling. */
-	enum canceller {
-		CANCELLER_UNKNOWN,
-		CANCELLER_GUARDS,
-		CANCELLER_CERTIFICATE,
-		CANCELLER_NOTED,
-	} canceller;
+	struct canceller canceller;
+	bool cancellation_noted;  /* see is_suspect_cancellation() */
 	bool replacement_noted;	  /* see is_unnoted_replacement() */
 	uint64_t epoch_max;	  /* the gateway's epoch was at most this */
 	uint64_t index;		  /* of that event, in its block */
@@ -83,9 +78,17 @@ static bool is_settled(const struct chain_client *c,
 
 /* --- Sightings --- */
 
+/* The state's chain batch with the nonce of a SEEN_BATCH sighting, or NULL. */
+static const struct chain_batch *batch_of(const struct sighting *s)
+{
+	return governance_batch(client_governance(s->client), s->report.chain,
+				s->report.number);
+}
+
 static void forget(struct chain_client *c, struct sighting *s)
 {
 	chain_rpc_forget(c->rpc, s);
+	chain_rpc_forget(c->rpc, &s->canceller);
 	DL_DELETE(c->sightings, s);
 	free(s);
 }
@@ -153,19 +156,19 @@ static bool is_ours(struct sighting *s)
 	return s->is_ours;
 }
 
-/* Whether the gateway cancelled a chain batch that the state is not cancelling,
- * and it is still unknown who did. */
+/* Whether the gateway cancelled a chain batch although the state has no
+ * certificate for that, and the cause is still unknown. A foreign chain batch
+ * has its own alarm. */
 static bool is_suspect_cancellation(const struct sighting *s)
 {
 	const struct chain_batch *b;
 
 	if (s->report.kind != SEEN_BATCH ||
 	    s->report.outcome != CHAIN_CANCELLED ||
-	    s->canceller == CANCELLER_GUARDS || s->canceller == CANCELLER_NOTED)
+	    s->canceller.kind == CANCELLER_GUARDS || s->cancellation_noted)
 		return false;
-	b = governance_batch(client_governance(s->client), s->report.chain,
-			     s->report.number);
-	return b && !b->cancelling && !b->cancel_certified &&
+	b = batch_of(s);
+	return b && !b->foreign && !b->cancel_certified &&
 	       b->settled.outcome != CHAIN_LOST &&
 	       b->nonce >= client_state(s->client)->first_nonce;
 }
@@ -181,8 +184,7 @@ static bool is_unnoted_replacement(struct sighting *s)
 
 	if (s->report.kind != SEEN_BATCH || s->replacement_noted)
 		return false;
-	b = governance_batch(client_governance(s->client), s->report.chain,
-			     s->report.number);
+	b = batch_of(s);
 	reason = foreign_reason(memory, &s->digest);
 	return b && !b->foreign && b->settled.outcome == CHAIN_FAILED &&
 	       b->settled.reason_size == reason.size &&
@@ -307,6 +309,8 @@ static void on_log(void *context, const struct chain_log *log)
 	note_version(c, log);
 	if (client_log_is(c, log, "CancelledByCertificate(uint64)", 2))
 		c->certified_cancel = log_topic_u64(log, 1) + 1;
+	if (client_log_is(c, log, "Stopping(uint64,address)", 3))
+		c->stop_vote = log_topic_u64(log, 1) + 1;
 	chain_event_decode(&event, log);
 	s = mem_alloc(sizeof(*s));
 	s->client = c;
@@ -331,8 +335,16 @@ static void on_log(void *context, const struct chain_log *log)
 	if (s->report.kind == SEEN_BATCH) {
 		s->has_digest = log->topic_count == DIGEST_TOPICS;
 		s->nameless = !s->has_digest && !may_lack_digest(s);
+		s->canceller = (struct canceller){
+			.client = c,
+			.nonce = s->report.number,
+			.block = log->block,
+			.tx = log->tx,
+			.has_stop_vote = c->stop_vote == s->report.number + 1,
+			.since_ms = s->since_ms,
+		};
 		if (c->certified_cancel == s->report.number + 1)
-			s->canceller = CANCELLER_CERTIFICATE;
+			s->canceller.kind = CANCELLER_CERTIFICATE;
 	}
 	if (is_settled(c, &s->report) && !is_suspect_cancellation(s) &&
 	    !is_unnoted_replacement(s)) {
@@ -382,7 +394,8 @@ static void on_reorg(void *context, uint64_t block)
 		c->lost_deposits.found = false;
 	if (c->mark > block)
 		c->mark = block;
-	c->certified_cancel = 0;
+	c->certified_cancel = c->stop_vote = 0;
+	memset(&c->finalised, 0, sizeof(c->finalised));
 	memset(&c->theft.held, 0, sizeof(c->theft.held));
 	/* A reading of a replaced block must not be compared. */
 	if (c->reading.state == READING_FINAL)
@@ -495,42 +508,18 @@ static void agree_on_fee(struct sighting *s, struct payload *p)
 
 /* --- Who cancelled --- */
 
-static void on_transaction(void *context, enum err e, const json_t *tx,
-			   const char *data, const struct err_text *text)
+/* A change of signers makes the state forget that the former signers certified
+ * a cancellation. The chain batch is then still being cancelled. */
+static bool may_have_former_certificate(const struct sighting *s)
 {
-	struct sighting *s = context;
-	struct chain_client *c = s->client;
-	struct evm_address to;
-	struct bytes input;
-	struct reader r;
+	const struct chain_batch *b = batch_of(s);
 
-	(void)data;
-	(void)text;
-	s->asking = false;
-	if (e != ERR_OK ||
-	    !json_read_bytes(&input, json_object_get(tx, "input"))) {
-		s->again_ms = clock_mono_ms() +
-			      client_interval_ms(c, s->since_ms, ASK_AGAIN_MS,
-						 ASK_SELDOM_MS);
-		return;
-	}
-	s->canceller =
-		json_read_data(to.b, EVM_ADDRESS_BYTES,
-			       json_object_get(tx, "to")) &&
-				evm_address_equal(
-					&to, &c->config->contracts.gateway) &&
-				abi_begin(
-					&r, input,
-					"cancel(uint64,(bytes,uint256,bytes))")
-			? CANCELLER_CERTIFICATE
-			: CANCELLER_GUARDS;
-	free((void *)(uintptr_t)input.data);
-	mainchain_look(c->main);
+	return b->cancelling &&
+	       governance_chain_epoch_at(client_governance(s->client), b->chain,
+					 b->made_height) != b->epoch;
 }
 
-/* Guards can cancel only a delayed chain batch, which has a digest. Gateway
- * version 3 has an event for the other cases; with version 2, only the
- * transaction shows them. */
+/* Guards can cancel only a delayed chain batch, which has a digest. */
 static void check_cancellation(struct sighting *s)
 {
 	static const struct hash NONE;
@@ -541,19 +530,26 @@ static void check_cancellation(struct sighting *s)
 		return;
 	}
 	if (!s->has_digest || hash_equal(&s->digest, &NONE))
-		s->canceller = CANCELLER_CERTIFICATE;
-	if (s->canceller == CANCELLER_CERTIFICATE) {
-		if (!foreign_is_sure(c, s->seen_ms) || !head_is_seen(c, 1))
-			return;
-		s->canceller = CANCELLER_NOTED;
-		note_forgery(s, FORGED_CANCELLATION);
-	} else if (!s->asking && clock_mono_ms() >= s->again_ms) {
-		s->asking = true;
-		chain_rpc_call(
-			c->rpc, "eth_getTransactionByHash",
-			json_pack("[o]", json_data(s->report.tx.b, HASH_BYTES)),
-			on_transaction, s);
+		s->canceller.kind = CANCELLER_CERTIFICATE;
+	if (s->canceller.kind == CANCELLER_UNKNOWN) {
+		canceller_find(&s->canceller);
+		return;
 	}
+	if (!foreign_is_sure(c, s->seen_ms) || !head_is_seen(c, 1))
+		return;
+	if (may_have_former_certificate(s)) {
+		/* That certificate is ruled out if a later block shows the
+		 * current signers, and no rotation lies between. */
+		if (c->finalised.block < s->report.block ||
+		    c->handed < c->finalised.block)
+			return;
+		s->cancellation_noted =
+			s->epoch_max != UINT64_MAX ||
+			c->finalised.epoch != batch_of(s)->epoch;
+	}
+	if (!s->cancellation_noted)
+		note_forgery(s, FORGED_CANCELLATION);
+	s->cancellation_noted = true;
 }
 
 /* --- Following --- */
@@ -826,7 +822,7 @@ void reports_read_again(struct chain_client *c, uint64_t from)
 	if (c->theft.held.block != 0 && c->theft.held.block < from)
 		from = c->theft.held.block;
 	c->theft.held.received = 0;
-	c->certified_cancel = 0;
+	c->certified_cancel = c->stop_vote = 0;
 	take_back(c, from);
 	chain_follower_close(&c->follower);
 	c->handed = 0;

@@ -18,6 +18,8 @@
  * can come between them. Such a pair must be read this often to count. */
 #define MIXED_READINGS 3u
 
+#define STORED_FILE "forged"
+
 /* --- Whose keys --- */
 
 bool signers_are_ours(const struct chain_client *c, uint64_t epoch,
@@ -196,10 +198,18 @@ void theft_note_settlement(struct chain_client *c, struct forgery f)
 		return;
 	if (f.epoch > gateway_signing_epoch(c))
 		f.epoch = gateway_signing_epoch(c);
+	f.epoch =
+		observation_limit(&w->stored, c, STORED_FILE, f.block, f.epoch);
 	/* foreign.c may have raised the alarm for the same chain batch. */
 	f.reported = f.kind == FORGED_BATCH && c->foreign.epoch != 0 &&
 		     c->foreign.nonce >= f.number;
 	w->forgery = f;
+}
+
+bool theft_was_found_in(struct chain_client *c, uint64_t block)
+{
+	observation_load(&c->theft.stored, c, STORED_FILE);
+	return c->theft.stored.position == block;
 }
 
 static void on_rotation_held(struct chain_client *c,
@@ -301,6 +311,7 @@ void theft_look(struct chain_client *c)
 	if (!log_range_is_certain(c))
 		return;
 	check_suspect(c);
+	observation_store(&c->theft.stored, c, STORED_FILE, f->block, f->epoch);
 	/* Logs that are still unread may show that the keys were replaced. */
 	if (f->reported || c->handed < c->aim || !forgery_problem(c, &text))
 		return;

@@ -1,0 +1,67 @@
+/* Stored observations of the gateway's epoch at the time of a forgery.
+ *
+ * The theft alert lasts while the keys of that epoch count. A restarted node
+ * cannot always determine the epoch again: the ledger records only its own
+ * epoch, which is ahead while a rotation is delayed, and the event of a later
+ * rotation may be out of range or not finalised yet. The node would then blame
+ * the new keys.
+ *
+ * A file contains the position and the epoch, in decimal. */
+#include "node/bridge/mainchain.h"
+
+#include "base/log.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#define FILE_BYTES 48u
+
+void observation_load(struct observation *o, const struct chain_client *c,
+		      const char *name)
+{
+	char path[FILE_PATH_BYTES], *rest;
+	uint8_t *data;
+	size_t size;
+
+	if (o->loaded)
+		return;
+	o->loaded = true;
+	client_path(path, c, name);
+	if (file_read(&data, &size, path, FILE_BYTES, NULL) != ERR_OK)
+		return;
+	o->position = strtoull((const char *)data, &rest, 10);
+	o->epoch = strtoull(rest, NULL, 10);
+	free(data);
+	/* The file is invalid, or about contracts that have been closed. */
+	if (o->epoch < client_state(c)->first_epoch)
+		o->position = o->epoch = 0;
+}
+
+uint64_t observation_limit(struct observation *o, const struct chain_client *c,
+			   const char *name, uint64_t position, uint64_t epoch)
+{
+	observation_load(o, c, name);
+	return o->epoch != 0 && position <= o->position && epoch > o->epoch
+		       ? o->epoch
+		       : epoch;
+}
+
+void observation_store(struct observation *o, const struct chain_client *c,
+		       const char *name, uint64_t position, uint64_t epoch)
+{
+	char path[FILE_PATH_BYTES], text[FILE_BYTES];
+	struct err_text problem = {""};
+	int size;
+
+	observation_load(o, c, name);
+	if (epoch == 0 || position < o->position ||
+	    (position == o->position && epoch == o->epoch))
+		return;
+	o->position = position;
+	o->epoch = epoch;
+	client_path(path, c, name);
+	size = snprintf(text, sizeof(text), "%" PRIu64 " %" PRIu64 "\n",
+			position, epoch);
+	if (file_replace(path, text, (size_t)size, 0600, &problem) != ERR_OK)
+		log_warn(CHAIN, "%s", problem.text);
+}

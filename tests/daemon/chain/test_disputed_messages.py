@@ -1,0 +1,175 @@
+"""Cancellations and rotations whose origin or effect the ledger alone does not show. Skipped
+without anvil."""
+
+import json
+import pathlib
+
+import pytest
+
+from lib.assertions import expect
+from lib.clock import Clock
+from lib.decisions import FRIEND, OTHER, call, decide, open_chains
+from lib.gateway_calls import struct_hash
+from lib.metrics import wait_for
+from lib.network import wait_until
+from lib.payments import EXECUTE, node_secret
+from lib.providers import use
+from lib.relaying import pay, wait_batch
+from lib.safeguards import (CERTIFICATE, DAY_S, GUARD, QUICK, TERMS, as_guard, certificate, later,
+                            network, passed, send_as, set_delay, signers, wait_status)
+
+pytestmark = [pytest.mark.idle, pytest.mark.slow]
+
+# The storage slot of a proxy's implementation address (ERC-1967).
+IMPLEMENTATION = "0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc"
+FORWARDER = "0x000000000000000000000000000000000000f04d"
+BATCH = ("Batch(uint64 epoch,uint64 nonce,uint64 deadline,bool emergency,Action[] actions)"
+         "Action(address target,uint256 value,bytes data,uint64 gas,bytes32 codeHash)")
+SHORT_WINDOW = "execution.window_ms=600000"
+
+
+def released_network(context, release, *params, **options):
+    """As lib.safeguards.network, but at protocol version 8 and with a released gateway."""
+    net = context.network(chains=1, params=[*QUICK, "protocol=8", *params], validators=1,
+                          **options)
+    (node,), (main,) = net.nodes, net.chains
+    node.stop()
+    code = json.loads(pathlib.Path(context.source, f"contracts/released/{release}.json")
+                      .read_text())["GovernanceGateway"]["creation"]
+    main.rpc("anvil_setStorageAt", main.gateway, IMPLEMENTATION,
+             "0x" + main.send("--create", code)["contractAddress"][2:].rjust(64, "0"))
+    node.start()
+    open_chains(net)
+    return net, node, main
+
+
+def delayed(net, *proposals):
+    """Pass the proposals, wait until the gateway delays them, and return their nonces."""
+    return [int(wait_batch(net, number, "is delayed", lambda row: (
+        row["relay"] or {}).get("held_until_ms"))["nonce"]) for number in passed(net, *proposals)]
+
+
+def cancellation(net, nonce, epoch=1):
+    """The call that cancels a nonce, signed with the node's current chain key."""
+    message = struct_hash(net.chains[0], "Cancel(uint64 epoch,uint64 nonce)", hex(epoch),
+                          hex(nonce))
+    return (f"cancel(uint64,{CERTIFICATE})", nonce,
+            certificate(net, node_secret(net.nodes[0], "chain"), message))
+
+
+def wait_outcome(node, nonce, state):
+    wait_until(f"batch {nonce} is {state}", 90, lambda: any(
+        (int(row["nonce"]), row["state"]) == (nonce, state)
+        for row in node.rpc("execution.list")["executions"]), 0.3)
+
+
+def wait_forged(node, nonce):
+    return wait_status(node, f"the forged cancellation of batch {nonce} is reported", lambda row: (
+        f"accepted the cancellation of batch {nonce}" in row.get("deposits_refused", "")))
+
+
+def test_alarm_names_the_keys_that_were_used(context):
+    """A forged cancellation raises the alarm after the deadline too, before and after a
+    rotation. A foreign chain batch of the old keys is not blamed on the new keys after a
+    restart."""
+    net, node, main = network(context, SHORT_WINDOW, clock=Clock(context))
+    set_delay(main)
+    first, second = delayed(net, pay(main, FRIEND, 1), pay(main, FRIEND, 2))
+    net.move_on(3 * 3600)
+    wait_until("the deadlines have passed", 60, lambda: all(
+        row["cancelling"] for row in node.rpc("execution.list")["executions"]), 0.3)
+    main.send(main.gateway, *cancellation(net, first))
+    wait_forged(node, first)
+
+    stolen = node_secret(node, "chain")
+    node.cli("--data-dir", node.folder, "--keys", f"{node.folder}/keys", "key", "rotate", "chain",
+             "--timeout", "120", expect=0)
+    wait_status(node, "the rotation is delayed", lambda row: "rotation_from_ms" in row)
+    message = struct_hash(main, BATCH, "0x1", "0x2", hex(2 ** 40), "0x0", main.cast("keccak", "0x"))
+    main.send(main.gateway, EXECUTE, f"(1,2,{2 ** 40},false,[])", certificate(net, stolen, message))
+    wait_outcome(node, 2, "executed")
+    as_guard(main, "approveRotation(bytes)", signers(main, node_secret(node, "chain")))
+    wait_status(node, "the theft has ended", lambda row: "keys_stolen" not in row)
+    use(node)
+    wait_for(node, "the logs are read", lambda m: m.get(f"chain_deposits_unsafe:{main.id}") == 0)
+    expect("alarms since the restart", wait_for(node, "metrics", bool).get(
+        "chain_alerts_total:keys-stolen", 0), 0)
+
+    main.send(main.gateway, *cancellation(net, second, epoch=2))
+    wait_forged(node, second)
+
+
+def test_version_2_cancellation_through_a_contract(context):
+    """A cancellation that another contract sends to gateway version 2 raises the alarm, unless
+    a guard has voted against the chain batch."""
+    net, node, main = released_network(context, "80ceb8d")
+    # This code calls the gateway with the data that it receives.
+    main.rpc("anvil_setCode", FORWARDER, f"0x365f5f375f5f365f5f73{main.gateway[2:]}5af100")
+    send_as(main, main.gateway, main.gateway, f"setTerms({TERMS})",
+            f"(0,{DAY_S},0,0,[{FORWARDER}],1,[],0)")
+    stopped, forged, doubtful = delayed(net, *(pay(main, FRIEND, n) for n in (1, 2, 3)))
+    send_as(main, GUARD, FORWARDER, "stop(uint64)", stopped)
+    wait_outcome(node, stopped, "cancelled")
+    send_as(main, GUARD, FORWARDER, *cancellation(net, forged))
+    wait_forged(node, forged)
+
+    send_as(main, GUARD, FORWARDER, "stopAll()")
+    send_as(main, GUARD, FORWARDER, *cancellation(net, doubtful))
+    wait_outcome(node, doubtful, "cancelled")
+    use(node)
+    wait_status(node, "the logs are read again", lambda row: row["vault"])
+    wait_forged(node, forged)
+    expect("alarms about the other two", [n for n in (stopped, doubtful)
+                                          if f"cancellation of batch {n}," in node.log()], [])
+
+
+def test_version_1_cancels_a_lost_batch(context):
+    """Gateway version 1 does not return the chain's time, but a chain batch that it has lost is
+    still cancelled after its deadline."""
+    net, node, main = released_network(context, "f22af8d", SHORT_WINDOW, clock=Clock(context))
+    decide(net, [("technical", "Version 9", [f"upgrade 9 {'ab' * 32} {node.height() + 40}"])])
+
+    def is_upgraded():
+        net.move_on(10)  # An idle network then makes a block.
+        return node.rpc("network.get")["protocol"] == 9
+    wait_until("version 9 is active", 90, is_upgraded)
+    first = main.block()
+    number, = decide(net, [pay(main, FRIEND, 7)])
+    main.rpc("anvil_reorg", main.block() - first, [])
+    wait_status(node, "the loss is reported", lambda row: "lost finalised" in row["problem"])
+    net.move_on(3600)
+    later(main, 3600)
+    wait_batch(net, number, "is recorded as lost", lambda row: row["state"] == "lost")
+    node.cli("execution", "retry", str(main.id), "0", expect=0)
+    wait_until("the nonce is filled", 90,
+               lambda: main.call(main.gateway, "nextNonce()(uint64)") == 1, 0.5)
+    expect("the payment", main.balance(FRIEND), 0)
+
+
+def test_guards_do_not_block_the_validators_for_ever(context):
+    """A cancellation withdraws a request for other guards although the guards have stopped its
+    chain batch. Without a recovery set, a rotation is completed after 90 days of a freeze."""
+    net, node, main = network(context)
+    set_delay(main)
+
+    def is_requested():
+        return int(main.cast("call", main.gateway, "guardsFrom(address[],uint8)", f"[{OTHER}]",
+                             1)[:66], 16) == 1
+    nonce, = delayed(net, ("constitutional", "Guards", [
+        call(main, main.gateway, "replaceGuards(address[],uint8)", f"[{OTHER}]", 1, gas=500000)]))
+    # No further block is finalised, so the ledger does not settle the chain batch.
+    use(node, finality_depth=100000)
+    as_guard(main, "stop(uint64)", nonce)
+    expect("the request", is_requested(), True)
+    wait_until("the node accepts the operator's cancellation", 60, lambda: node.cli(
+        "execution", "cancel", str(main.id), str(nonce)).code == 0, 0.5)
+    wait_until("the request is withdrawn", 90, lambda: not is_requested(), 0.5)
+
+    use(node, finality_depth=0)
+    as_guard(main, "freeze()")
+    decide(net, [("constitutional", "Weight", [f"validators add {node.node_id} 110"])])
+    wait_status(node, "the rotation is delayed", lambda row: "rotation_from_ms" in row)
+    later(main, 90 * DAY_S)
+    row = wait_status(node, "the rotation is completed", lambda row: row["gateway_epoch"] == "2")
+    expect("still frozen, and a theft", ("frozen_since_ms" in row, "keys_stolen" in row),
+           (True, False))
