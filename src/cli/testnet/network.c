@@ -621,8 +621,15 @@ static void write_http(FILE *f, const struct network *net,
 			net->certificate, net->dir);
 }
 
-static void write_chains(FILE *f, const struct network *net)
+static void write_chains(FILE *f, const struct network *net,
+			 const struct network_spec *spec)
 {
+	/* All polling intervals are multiples of stagger_ms. Only several
+	 * validators need it to be longer than a block, to relay in turn. */
+	const char *timing = spec->fast && spec->validators == 1
+				     ? "stagger_ms: 1000\nresend_ms: 5000\n"
+				     : "stagger_ms: 3000\nresend_ms: 5000\n";
+
 	if (net->chain_count > 0)
 		fputs("main_chain:\n", f);
 	for (uint32_t i = 0; i < net->chain_count; i++) {
@@ -633,7 +640,7 @@ static void write_chains(FILE *f, const struct network *net)
 			.contracts = c->contracts,
 			.payer = "payer",
 			.start_block = c->start_block,
-			.more = "stagger_ms: 3000\nresend_ms: 5000\n",
+			.more = timing,
 		};
 
 		chain_section_write(f, 2, &section);
@@ -659,7 +666,7 @@ static enum err write_config(const struct network *net, uint32_t index,
 		fprintf(f, "workers: %ld\n", workers < 1 ? 1 : workers);
 	if (spec->settings)
 		fputs(spec->settings, f);
-	write_chains(f, net);
+	write_chains(f, net, spec);
 	for (uint32_t i = 0, k = 0; i < net->count && k < 32; i++) {
 		if (i == index || net->nodes[i].observer)
 			continue;

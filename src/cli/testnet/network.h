@@ -48,6 +48,7 @@ struct network_spec {
 	uint32_t observers;
 	uint32_t chains; /* EVM chains beside the nodes */
 	bool tls;	 /* HTTPS, with a self-signed certificate */
+	bool fast;	 /* poll the chains more often, if possible */
 	/* Of the first node. NULL: any free port; "": no node listens. */
 	const char *http_listen;
 	/* Its accounts, parameters and chain id; the validators are added. */
