@@ -120,6 +120,11 @@ static void say_problem(char out[ERR_TEXT_BYTES], const struct chain_client *c)
 			"so "
 			"the gateway rejects chain batches from it; remove the "
 			"delegation or use another payer key");
+	if (!text.text[0] && c->contract_check.gateway_is_module)
+		err_set(&text, ERR_CHAIN_CONTRACTS,
+			"the gateway is a module of the Safe, so any proposal "
+			"can move the Safe's funds without a limit; the Safe's "
+			"owners must disable that module");
 	if (!text.text[0] && !rotations_problem(c, &text))
 		(void)relay_problem(c, &text);
 	if (!text.text[0] && mainchain_is_late(c->main))

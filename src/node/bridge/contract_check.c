@@ -136,8 +136,9 @@ enum {
 	ASK_PARAMETERS,
 	ASK_TOKEN,
 	ASK_BINDING, /* reverts before gateway version 3 */
-	/* Then, as far as they apply: the payer's code, the treasury's Safe,
-	 * and the gateway's next nonce and last anchor. */
+	/* Then, as far as they apply: the payer's code, the treasury's Safe
+	 * or whether the gateway is its module, and the gateway's next nonce
+	 * and last anchor. */
 	ASK_OPTIONAL,
 };
 
@@ -158,6 +159,23 @@ static json_t *code_question(const struct evm_address *address)
 {
 	return json_pack("[s,[o,s]]", "eth_getCode",
 			 json_data(address->b, EVM_ADDRESS_BYTES), "latest");
+}
+
+static json_t *module_question(const struct chain_client *c)
+{
+	uint8_t data[ABI_SELECTOR_BYTES + EVM_WORD_BYTES];
+	struct writer w;
+
+	writer_init(&w, data, sizeof(data));
+	abi_write_selector(&w, "isModuleEnabled(address)");
+	word_write_address(&w, &c->config->contracts.gateway);
+	return client_question(NULL, &c->contract_check.safe,
+			       (struct bytes){data, sizeof(data)}, NULL);
+}
+
+static bool has_safe(const struct chain_client *c)
+{
+	return !evm_address_is_zero(&c->contract_check.safe);
 }
 
 static json_t *questions(const struct chain_client *client)
@@ -187,6 +205,8 @@ static json_t *questions(const struct chain_client *client)
 	if (!client->contract_check.safe_known)
 		json_array_append_new(
 			list, client_question_of(&c->treasury, "safe()", NULL));
+	if (has_safe(client))
+		json_array_append_new(list, module_question(client));
 	if (!client_is_open(client)) {
 		json_array_append_new(
 			list,
@@ -216,8 +236,8 @@ static enum err first_error(const json_t *answers, struct err_text *text)
 	return ERR_OK;
 }
 
-/* Read the payer's code and the treasury's Safe. Returns the position of the
- * next result. */
+/* Read the payer's code, and the treasury's Safe or its module. Returns the
+ * position of the next result. */
 static size_t read_optional(struct chain_client *c, const json_t *answers)
 {
 	struct contract_check *check = &c->contract_check;
@@ -228,6 +248,13 @@ static size_t read_optional(struct chain_client *c, const json_t *answers)
 		const json_t *code = json_array_get(answers, at++);
 
 		check->payer_has_code = json_string_length(code) > strlen("0x");
+	}
+	if (has_safe(c)) {
+		uint64_t enabled;
+
+		if (answer_u64(&enabled, json_array_get(answers, at)))
+			check->gateway_is_module = enabled != 0;
+		return at + 1;
 	}
 	if (check->safe_known)
 		return at;
@@ -434,6 +461,7 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 {
 	struct chain_client *c = context;
 	struct err_text text = {""};
+	const bool had_safe = has_safe(c);
 	size_t counters_at = 0;
 
 	(void)data;
@@ -471,6 +499,9 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	if (e == ERR_OK)
 		open_sender(c);
 	note(c, e, &text);
+	/* The module can be requested only once the Safe is known. */
+	if (!had_safe && has_safe(c))
+		c->contract_check.again_ms = 0;
 	mainchain_look(c->main);
 }
 

@@ -41,6 +41,7 @@ struct contract_check {
 	bool payer_has_code;
 	bool safe_known;
 	struct evm_address safe; /* zeros: an ordinary treasury */
+	bool gateway_is_module;	 /* of that Safe */
 };
 
 /* The network to which a gateway belongs. All zeros if it is not bound. */
