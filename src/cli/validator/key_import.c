@@ -92,6 +92,10 @@ static enum err import_seed(struct cli *cli, struct bytes raw,
 			    2 * seed.size, 2u * SEED_BYTES);
 	if (!e)
 		e = store_seed(cli, seed.data, exported, origin, text);
+	if (!e && !cli_flag(cli, "evm") && strncmp(plain, "0x", 2) == 0)
+		cli_note(cli, "imported as an Ed25519 key; for the secret of "
+			      "an Ethereum wallet, import it under another "
+			      "name with --evm");
 	if (seed.data)
 		secret_wipe((void *)(uintptr_t)seed.data, seed.size);
 	free((void *)(uintptr_t)seed.data);

@@ -158,6 +158,8 @@ def test_files_key_import(context):
                          (["b", "--evm"], "0x" + payer["seed"])]:
         expect("address", here.cli("key", "import", *words, stdin=given,
                                    expect=0).data["address"], payer["address"])
+    expect("a note on a wallet's secret", "--evm" in here.cli(
+        "key", "import", "c", stdin="0x" + payer["seed"], expect=0).err, True)
     secret = {"BCAI_GOV_PASSPHRASE": "a long word"}
     here.cli("key", "import", "sealed", save(context, file), "--encrypt",
              environment=secret, expect=0)
