@@ -59,6 +59,7 @@ libcli_a_SOURCES = \
 	src/cli/evm/endpoint_probe.c src/cli/evm/endpoint_probe.h \
 	src/cli/evm/gateway.c src/cli/evm/gateway.h \
 	src/cli/evm/gateway_state.c src/cli/evm/gateway_state.h \
+	src/cli/evm/guards_requests.c src/cli/evm/guards_requests.h \
 	src/cli/evm/known_code.c src/cli/evm/known_code.h \
 	src/cli/evm/limits_spec.c src/cli/evm/limits_spec.h \
 	src/cli/evm/onboarding.c src/cli/evm/onboarding.h \

@@ -28,7 +28,10 @@ static void show_blocks(const json_t *c)
 		puts("  this node is not configured for this chain");
 		return;
 	}
-	printf("  endpoint    %s %s\n", json_get_text(c, "endpoint"),
+	/* A node does not reveal its RPC endpoint over HTTP. */
+	printf("  endpoint    %s %s\n",
+	       json_get_text(c, "endpoint")[0] ? json_get_text(c, "endpoint")
+					       : "(not disclosed)",
 	       json_get_flag(c, "reachable")	? show_mark(true)
 	       : json_get_text(c, "problem")[0] ? "not used ✗"
 						: "not contacted yet");
@@ -61,9 +64,10 @@ static void show_followers(const json_t *c)
 
 		if (json_get_flag(r, "certified"))
 			continue;
-		printf("  next set    signed by weight %s (%s required); %s "
-		       "missing\n",
-		       json_get_text(s, "weight"), json_get_text(s, "needed"),
+		printf("  next set    for gateway epoch %s, signed by weight "
+		       "%s (%s required); %s missing\n",
+		       json_get_text(r, "epoch"), json_get_text(s, "weight"),
+		       json_get_text(s, "needed"),
 		       show_some(json_array_size(json_object_get(r, "missing")),
 				 "signature"));
 	}
@@ -97,7 +101,7 @@ static void show_money(const json_t *c)
 		printf("              the contract counts %s and owns %s\n",
 		       show_tokens(json_get_text(vault, "contract")),
 		       show_tokens(json_get_text(c, "vault_tokens")));
-	if (json_get_number(c, "unbacked"))
+	if (json_get_number(c, "unbacked") && !json_get_flag(c, "closing"))
 		printf("  unbacked    %s of stake have no tokens in the "
 		       "vault\n",
 		       show_tokens(json_get_text(c, "unbacked")));
@@ -146,7 +150,7 @@ static void show_chains(struct cli *cli, const json_t *list)
 	(void)cli;
 	if (json_array_size(list) == 0)
 		puts("this network has no EVM chain; add one with \"chain "
-		     "deploy\"");
+		     "deploy\" or \"chain adopt\", and then restart the node");
 	json_array_foreach (list, i, c) {
 		printf("chain %s%s, %s\n", json_get_text(c, "chain"),
 		       json_get_flag(c, "main") ? " (the main chain)" : "",
@@ -156,7 +160,8 @@ static void show_chains(struct cli *cli, const json_t *list)
 			       "%s\n",
 			       json_get_text(c, "first_epoch"),
 			       json_get_text(c, "first_nonce"));
-		if (!json_get_flag(c, "open"))
+		/* The node counts the attestations of its own contracts. */
+		if (!json_get_flag(c, "open") && json_get_flag(c, "configured"))
 			printf("  attested    by %s so far\n",
 			       show_some(json_get_number(c, "said"),
 					 "validator"));

@@ -158,6 +158,13 @@ static enum err check_network(struct adoption *a)
 		return err_set(&a->text, ERR_CHECK_FAILED,
 			       "the gateway has been used and is not bound to "
 			       "this network");
+	if (ours.salted && !s->binding.salted)
+		json_push(
+			a->warnings,
+			json_string(
+				"the gateway accepts signatures of any network "
+				"with the same chain keys, because it was not "
+				"deployed for protocol version 9"));
 	if (!hash_equal(&s->members, &a->found.members))
 		return err_set(&a->text, ERR_CHECK_FAILED,
 			       "the gateway's signers or their weights differ "

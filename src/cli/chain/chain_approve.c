@@ -110,6 +110,16 @@ static enum err work(struct gateway *g, json_t *result)
 	json_put(result, "members", members_value(&a.members));
 	json_put(result, "epoch", json_u64(epoch));
 	json_put(result, "certified", json_boolean(a.certified));
+	if (a.certified && g->epoch > epoch)
+		json_put(result, "warnings",
+			 json_pack(
+				 "[o]",
+				 json_sprintf(
+					 "these are not the current validators "
+					 "yet, and may include replaced keys; "
+					 "repeat this command for %s",
+					 show_some(g->epoch - epoch,
+						   "further rotation"))));
 	json_put(result, "from_ms",
 		 from_s ? json_u64(from_s * 1000) : json_null());
 	json_put(result, "rotated",
@@ -128,6 +138,7 @@ static void show(struct cli *cli, const json_t *result)
 		       ? "as the network has decided ✓"
 		       : "NOT confirmed by the network ✗");
 	members_show(json_object_get(result, "members"));
+	gateway_show_warnings(result);
 	if (!gateway_show_sent(result))
 		return;
 	if (json_get_flag(result, "rotated"))

@@ -8,9 +8,11 @@
 #include "cli/evm/deploy_plan.h"
 #include "cli/evm/gateway.h"
 #include "cli/evm/onboarding.h"
+#include "cli/evm/succession.h"
 #include "cli/evm/terms_spec.h"
 #include "cli/setup/presets.h"
 #include "cli/signing/sign.h"
+#include "governance/token_text.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -156,6 +158,33 @@ static enum err check_safeguards(struct deploy *d)
 	return e;
 }
 
+/* Neither the salt nor the supply can be changed after the deployment. */
+static void warn_of_final_choices(struct deploy *d)
+{
+	const struct chain_binding *binding = &d->spec.binding;
+	const char *file = cli_option(d->cli, "genesis");
+	char path[FILE_PATH_BYTES] = "", amount[TOKEN_TEXT_BYTES];
+	uint64_t stake;
+
+	if (hash_is_zero(&binding->network))
+		return;
+	if (!binding->salted)
+		json_push(d->plan.warnings,
+			  json_string("the gateway will accept signatures of "
+				      "any network with the same chain keys; "
+				      "to prevent that, deploy through a "
+				      "running node with protocol version 9"));
+	if (d->spec.token || d->spec.is_second)
+		return;
+	(void)!file_path(path, d->cli->data_dir, "genesis.json");
+	stake = succession_genesis_stake(&binding->network, file ? file : path);
+	if (stake > d->spec.supply_tokens * 1000000)
+		json_push(d->plan.warnings,
+			  json_sprintf("the token's supply cannot back the "
+				       "genesis stake of %s; raise --supply",
+				       token_text(amount, stake)));
+}
+
 /* ---- Reading the result ---- */
 
 static bool have_given_limits(const struct limits *given,
@@ -238,6 +267,7 @@ static enum err plan(struct deploy *d)
 		return e;
 	if (!evm_address_is_zero(&d->made.contracts.gateway))
 		return read_back(d);
+	warn_of_final_choices(d);
 	e = check_safeguards(d);
 	if (!e)
 		e = chain_config_check(d->node.config, d->made.chain, &d->text);
@@ -290,6 +320,8 @@ static json_t *deployed_value(const struct deploy *d)
 	json_put(o, "transactions", json_count(d->made.transactions));
 	json_put(o, "gas", json_u64(d->made.gas));
 	json_put(o, "fee_wei", json_u128(d->made.fee_wei));
+	if (d->spec.token)
+		json_put(o, "token", json_address(d->spec.token));
 	if (d->plan.deposit_tried)
 		json_put(o, "trial_deposit_from",
 			 json_address(&d->plan.holder));
@@ -318,6 +350,11 @@ static void show(struct cli *cli, const json_t *o)
 	printf("chain       %s, %sgoverned by %s\n", json_get_text(o, "chain"),
 	       cli->dry_run ? "would be " : "",
 	       show_some(json_get_number(o, "members"), "validator"));
+	if (!json_is_object(json_object_get(o, "contracts")))
+		printf("token       %s\n",
+		       json_get_text(o, "token")[0]
+			       ? json_get_text(o, "token")
+			       : "a new token, whose supply goes to the payer");
 	onboarding_show(o);
 	if (json_get_text(o, "trial_deposit_from")[0])
 		printf("deposit     simulated successfully from %s\n",

@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "chain/rpc.h"
 #include "chain/values.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/chain_config.h"
@@ -223,9 +224,22 @@ static void check_rotations(struct doctor *d)
 	}
 }
 
+static bool lacks_signatures(const struct doctor *d, uint64_t epoch)
+{
+	const json_t *r;
+	size_t i;
+
+	json_array_foreach (json_object_get(d->chain, "rotations"), i, r)
+		if (json_get_number(r, "epoch") == epoch)
+			return !json_get_flag(r, "certified");
+	return false;
+}
+
 /* The gateway's signers differ from the current validators. */
 static void explain_members(struct doctor *d, const struct control *c)
 {
+	const uint64_t epoch = json_get_number(d->chain, "epoch");
+
 	if (c->signers == CONTROL_FOREIGN)
 		add_finding(
 			d->findings, "members", false,
@@ -237,6 +251,19 @@ static void explain_members(struct doctor *d, const struct control *c)
 		add_finding(d->findings, "members", false,
 			    "the gateway's signers or their weights differ "
 			    "from the validator set");
+	else if (c->state.epoch > epoch)
+		add_finding(
+			d->findings, "members", false,
+			"the gateway already has the next validator set, which "
+			"has not started yet; see \"validator status\"");
+	else if (c->rotation_from_s && epoch > c->state.epoch + 1)
+		add_finding_warning(
+			d->findings, "members",
+			"the first of %s to the current validators is delayed "
+			"until %s; the guards can end each delay with \"chain "
+			"approve\"",
+			show_some(epoch - c->state.epoch, "rotation"),
+			show_time(c->rotation_from_s * 1000));
 	else if (c->rotation_from_s)
 		add_finding_warning(
 			d->findings, "members",
@@ -244,6 +271,12 @@ static void explain_members(struct doctor *d, const struct control *c)
 			"until %s; the guards can end the delay with "
 			"\"chain approve\"",
 			show_time(c->rotation_from_s * 1000));
+	else if (lacks_signatures(d, c->state.epoch + 1))
+		add_finding(
+			d->findings, "members", false,
+			"the gateway still has an earlier validator set, which "
+			"has not signed the rotation; if its keys are lost, "
+			"the recovery set must run \"chain recover\"");
 	else
 		add_finding(d->findings, "members", false,
 			    "the gateway still has an earlier validator set; "
@@ -346,6 +379,21 @@ static void check_payer(struct doctor *d)
 			    show_amount(digits, WEI_PLACES, "coin"));
 }
 
+/* Only the node can compare its key files with the gateways' signers. */
+static void check_chain_keys(struct doctor *d)
+{
+	json_t *health = rules_lookup(d->cli, "node.health", NULL);
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (json_object_get(health, "checks"), i, row)
+		if (strcmp(json_get_text(row, "name"), "chain keys") == 0 &&
+		    !json_get_flag(row, "ok"))
+			add_finding(d->findings, "chain keys", false, "%s",
+				    json_get_text(row, "text"));
+	json_decref(health);
+}
+
 static void check_vault(struct doctor *d)
 {
 	const json_t *vault = json_object_get(d->chain, "vault");
@@ -409,6 +457,12 @@ static void check_chain(struct doctor *d)
 			    "the chain is closed; to open it again, remove it "
 			    "from the configuration and run \"chain deploy\" "
 			    "or \"chain adopt\"");
+	else if (!json_get_flag(d->chain, "open") &&
+		 !json_get_flag(d->chain, "configured"))
+		add_finding(
+			d->findings, "open", false,
+			"the chain is not open, and this node has no contracts "
+			"for it; run \"chain adopt\" and restart the node");
 	else if (!json_get_flag(d->chain, "open"))
 		add_finding(d->findings, "open", false,
 			    "contracts attested by %s, but more than two "
@@ -430,6 +484,7 @@ static void check_chain(struct doctor *d)
 	check_rotations(d);
 	if (d->client && d->validates)
 		check_payer(d);
+	check_chain_keys(d);
 	check_vault(d);
 	if (problem[0])
 		add_finding(d->findings, "node", false, "%s", problem);
@@ -517,7 +572,8 @@ const struct cli_command COMMAND_CHAIN_DOCTOR = {
 	.arguments = "",
 	.doc = "Diagnose problems with the node's EVM chains",
 	.details = "Checks each chain's RPC endpoints, contracts, gateway "
-		   "signers, safeguards, Safe, vault and payer. Exits with 6 "
+		   "signers, safeguards, Safe, vault, payer and chain keys. "
+		   "Exits with 6 "
 		   "if a check fails. A warning, marked \"!\", does not change "
 		   "the exit code.",
 	.options = CHAIN_DOCTOR_OPTIONS,

@@ -82,12 +82,13 @@ const struct cli_command COMMAND_CHAIN_FREEZE = {
 	.group = CLI_GROUP_CHAIN,
 	.arguments = "",
 	.doc = "Vote as a gateway guard to stop all payments",
-	.details =
-		"The gateway is frozen once the guards' threshold is "
-		"reached within 7 days. It then executes no chain batch, "
-		"accepts no anchor and stops pending rotations, until the "
-		"guards lift the freeze or the recovery set completes a "
-		"recovery. With --gateway and --endpoint, no node is needed.",
+	.details = "The gateway is frozen once the guards' threshold is "
+		   "reached within 7 days. It then executes no chain batch, "
+		   "accepts no anchor and stops pending rotations, until the "
+		   "guards lift the freeze or the recovery set completes a "
+		   "recovery. Without a recovery set, the signers can overrule "
+		   "a freeze after 90 days. With --gateway and --endpoint, no "
+		   "node is needed.",
 	.options = GUARD_OPTIONS,
 	.run = cmd_CHAIN_FREEZE,
 };

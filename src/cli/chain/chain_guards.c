@@ -6,11 +6,11 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/gateway.h"
+#include "cli/evm/guards_requests.h"
 #include "cli/evm/terms_spec.h"
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define GROUP_ARGUMENTS "(address[],uint8)"
@@ -29,29 +29,22 @@ static struct bytes encode(struct gateway *g, const struct replacement *r,
 
 static enum err read_progress(struct gateway *g, struct replacement *r)
 {
-	struct bytes words = {NULL, 0};
+	struct guards_request request;
 	struct chain_terms there;
-	struct reader reader;
 	enum err e = gateway_terms(&there, g->client, &g->contracts.gateway,
 				   &g->text);
 
 	if (!e)
-		e = chain_client_read(
-			g->client, &words, &g->contracts.gateway,
-			encode(g, r, "guardsFrom" GROUP_ARGUMENTS), &g->text);
+		e = guards_request_read(&request, g->client,
+					&g->contracts.gateway, &r->terms.guards,
+					&g->text);
 	if (e)
 		return e;
 	r->done = memcmp(&there.guards, &r->terms.guards,
 			 sizeof(there.guards)) == 0;
-	reader_init(&reader, words.data, words.size);
-	r->requested = word_read_u64(&reader) != 0;
-	r->from_s = word_read_u64(&reader);
-	free((void *)words.data);
-	return reader.bad
-		       ? err_set(&g->text, ERR_CHAIN_CONTRACTS,
-				 "the gateway returned an invalid result for "
-				 "guardsFrom()")
-		       : ERR_OK;
+	r->requested = request.is_open;
+	r->from_s = request.from_s;
+	return ERR_OK;
 }
 
 static enum err send_next(struct gateway *g, json_t *result,

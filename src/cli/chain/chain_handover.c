@@ -10,6 +10,7 @@
 #include "cli/evm/gateway.h"
 #include "cli/evm/succession.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -44,7 +45,8 @@ static enum err take_options(struct gateway *g, struct handover *h)
 }
 
 /* Only the gateway's last HandingOver event names the pending handover. */
-static bool is_pending(struct gateway *g, const struct chain_takeover *t)
+static bool is_pending(struct gateway *g, json_t *result,
+		       const struct chain_takeover *t)
 {
 	struct hash network, members, from, wanted;
 	const json_t *last;
@@ -62,9 +64,13 @@ static bool is_pending(struct gateway *g, const struct chain_takeover *t)
 		abi_word_number(&from) == g->state.handover_from_s;
 	json_decref(logs);
 	if (!known) {
-		cli_note(g->cli, "the endpoint does not return the gateway's "
-				 "logs, so the pending handover may be for "
-				 "another network");
+		if (!json_object_get(result, "warnings"))
+			json_put(result, "warnings", json_array());
+		json_push(json_object_get(result, "warnings"),
+			  json_string(
+				  "the endpoint does not return the gateway's "
+				  "logs, so the pending handover may be for "
+				  "another network or other signers"));
 		return true;
 	}
 	chain_members_hash(&wanted, t->members, t->member_count);
@@ -101,6 +107,14 @@ static enum err complete(struct gateway *g, json_t *result,
 		return err_set(&g->text, ERR_CHECK_FAILED,
 			       "the pending handover was completed, but it was "
 			       "for another network than the given one");
+	if (!e && gateway_sends(g) &&
+	    (s->epoch != t->epoch || s->binding.nonce != t->nonce))
+		return err_set(&g->text, ERR_CHECK_FAILED,
+			       "the pending handover was completed, but with "
+			       "gateway epoch %" PRIu64
+			       " and first nonce %" PRIu64
+			       ", which differ from the given values",
+			       s->epoch, s->binding.nonce);
 	return e;
 }
 
@@ -120,7 +134,7 @@ static enum err advance(struct gateway *g, json_t *result, struct handover *h)
 
 	if (e)
 		return e;
-	h->is_pending = is_pending(g, t);
+	h->is_pending = is_pending(g, result, t);
 	if (cli_option(g->cli, "from"))
 		return complete(g, result, h);
 	return h->is_pending

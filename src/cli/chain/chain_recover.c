@@ -81,6 +81,24 @@ static uint64_t default_epoch(const struct gateway *g, const struct recovery *r)
 	return cli_option(g->cli, "members") ? g->state.epoch + 1 : g->epoch;
 }
 
+/* A set waits up to ten minutes for signatures that lost keys cannot give. The
+ * current validator set then still contains those keys. */
+static enum err check_no_set_waits(struct gateway *g)
+{
+	const json_t *rotation;
+	size_t i;
+
+	json_array_foreach (json_object_get(g->known, "rotations"), i, rotation)
+		if (json_get_number(rotation, "epoch") > g->epoch)
+			return err_set(
+				&g->text, ERR_NOT_READY,
+				"the validator set is about to change, so the "
+				"current one may contain a lost key; wait "
+				"until \"chain signers\" shows every new "
+				"address, or give --members and --epoch");
+	return ERR_OK;
+}
+
 static enum err take_members(struct gateway *g, struct recovery *r)
 {
 	const char *file = cli_option(g->cli, "members");
@@ -88,14 +106,22 @@ static enum err take_members(struct gateway *g, struct recovery *r)
 	bool any_epoch = g->state.frozen_since_s || !hash_is_zero(&t->network);
 	enum err e;
 
-	if (!file && (!g->known || (!any_epoch && g->epoch <= g->state.epoch)))
-		return err_set(
-			&g->text, ERR_USAGE,
-			"%s; specify the new signers with --members",
-			g->known ? "the gateway already has the "
-				   "network's gateway epoch, or a later one"
-				 : "the validator set is unknown without "
-				   "a node");
+	if (!file && !g->known)
+		return err_set(&g->text, ERR_USAGE,
+			       "the validator set is unknown without a node; "
+			       "specify the new signers with --members");
+	if (!file && !any_epoch && g->epoch <= g->state.epoch)
+		return check_no_set_waits(g)
+			       ? ERR_NOT_READY
+			       : err_set(&g->text, ERR_USAGE,
+					 "the gateway already has the "
+					 "network's gateway "
+					 "epoch, or a later one; if keys were "
+					 "lost, "
+					 "replace them and wait until \"chain "
+					 "signers\" "
+					 "shows the new addresses, or give "
+					 "--members");
 	if (file && g->state.frozen_since_s && hash_is_zero(&t->network) &&
 	    !cli_option(g->cli, "epoch"))
 		return err_set(&g->text, ERR_USAGE,
@@ -258,6 +284,11 @@ static enum err nominate(struct gateway *g, json_t *result, struct recovery *r)
 
 	if (e)
 		return e;
+	if (g->state.recovery_from_s)
+		cli_note(g->cli, "the pending recovery, which \"chain policy\" "
+				 "shows, differs from this nomination; to "
+				 "complete it, give its signers with --members "
+				 "and its gateway epoch with --epoch");
 	if (!terms_group_has(&r->terms.recovery, &g->from))
 		return err_set(&g->text, ERR_USAGE,
 			       "this key is not in the recovery set; \"chain "
@@ -272,7 +303,9 @@ static enum err nominate(struct gateway *g, json_t *result, struct recovery *r)
 			       g->state.version >= GATEWAY_WITH_FREEZE
 				       ? " unless the guards freeze the gateway"
 				       : "");
-	e = check_replay(g, r);
+	e = cli_option(g->cli, "members") ? ERR_OK : check_no_set_waits(g);
+	if (!e)
+		e = check_replay(g, r);
 	if (e)
 		return e;
 	if (g->state.frozen_since_s && hash_equal(&r->hash, &g->state.members))

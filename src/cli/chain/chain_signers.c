@@ -34,8 +34,9 @@ const struct cli_command COMMAND_CHAIN_SIGNERS = {
 	.doc = "List the validators' signing addresses and weights",
 	.details = "These are the signers that the network has decided on; "
 		   "\"chain doctor\" compares them with a gateway's signers. "
-		   "The address of a replaced chain key appears when the next "
-		   "consensus epoch begins. With -o csv, the output is a file "
+		   "The address of a replaced chain key can wait for the next "
+		   "governance epoch, or for up to 30 days after two earlier "
+		   "changes. With -o csv, the output is a file "
 		   "for --members.",
 	.run = cmd_CHAIN_SIGNERS,
 };

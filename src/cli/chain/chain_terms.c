@@ -5,6 +5,7 @@
 #include "cli/core/render.h"
 #include "cli/evm/chain_members.h"
 #include "cli/evm/gateway.h"
+#include "cli/evm/guards_requests.h"
 #include "cli/evm/limits_spec.h"
 #include "cli/evm/policy_race.h"
 #include "cli/evm/terms_spec.h"
@@ -200,6 +201,9 @@ static enum err work(struct gateway *g, json_t *result)
 		e = gateway_number(g, &heard_s, "heard()", NULL, 0);
 	if (!e && s->recovery_from_s)
 		e = put_nomination(g, result);
+	if (!e)
+		e = guards_requests_put(result, g->client,
+					&g->contracts.gateway, s, &g->text);
 	if (e)
 		return e;
 	limits_put(result, &limits);
@@ -241,6 +245,27 @@ static void show_nomination(const json_t *o)
 	}
 }
 
+static void show_guards_requests(const json_t *result)
+{
+	const json_t *request;
+	size_t i;
+
+	json_array_foreach (json_object_get(result, "guards_requests"), i,
+			    request) {
+		if (json_get_number(request, "from_ms"))
+			show_time_of(request, "from_ms",
+				     "NEW GUARDS  requested by the signers; "
+				     "they can take over at");
+		else
+			puts("NEW GUARDS  requested by the signers; the "
+			     "recovery set has not approved them");
+		terms_show_guards(request);
+	}
+	if (json_get_flag(result, "guards_requests_unread"))
+		puts("NEW GUARDS  may be pending: not all of the signers' "
+		     "requests could be read from the gateway's logs");
+}
+
 static void show(struct cli *cli, const json_t *result)
 {
 	const json_t *actions = json_object_get(result, "actions");
@@ -266,6 +291,7 @@ static void show(struct cli *cli, const json_t *result)
 	show_time_of(
 		result, "handover_from_ms",
 		"HANDOVER    in progress: another network can take over at");
+	show_guards_requests(result);
 }
 
 static int cmd_CHAIN_TERMS(struct cli *cli)

@@ -268,8 +268,11 @@ const struct cli_command COMMAND_CHAIN_UPGRADE = {
 	.doc = "Deploy new gateway code and prepare its proposal",
 	.details = "Deploys the gateway implementation of this release and "
 		   "prints the command that submits the upgrade as a "
-		   "constitutional proposal, which also binds the gateway to "
-		   "this network. Install this release on all validators "
+		   "constitutional proposal. The proposal also stores this "
+		   "network's genesis hash in the gateway. Only nodes check "
+		   "that hash: the gateway still accepts signatures of any "
+		   "network with the same chain keys. Install this release on "
+		   "all validators "
 		   "first. The gateway does not change until "
 		   "that proposal is executed. --retry, --recovery, --silence "
 		   "and --notice apply only to a gateway of the first release, "

@@ -1,6 +1,7 @@
 /* Stake that changes hands, comes from the main chain or goes there. */
 #include "cli/signing/sign.h"
 
+#include "base/hex.h"
 #include "base/protocol.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
@@ -9,6 +10,7 @@
 #include "cli/evm/deploy.h"
 #include "cli/evm/tx_journal.h"
 #include "cli/signing/resolve_id.h"
+#include "governance/token_text.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -80,6 +82,7 @@ struct deposit {
 	struct evm_key *from;
 	struct deploy_stake stake;
 	const char *unchecked; /* the risks that nobody has checked, or NULL */
+	char warning[ERR_TEXT_BYTES]; /* why the tokens may be lost, or "" */
 };
 
 /* Only a validator reads the contracts' events, and it needs some time after
@@ -117,7 +120,7 @@ static enum err check_contracts(struct cli *cli, struct deposit *d,
 				const json_t *chain, struct err_text *text)
 {
 	struct control c;
-	bool is_short = false;
+	uint64_t shortage = 0;
 	enum err e = control_read(&c, cli, d->client, chain,
 				  &d->contracts.gateway, text);
 
@@ -132,8 +135,8 @@ static enum err check_contracts(struct cli *cli, struct deposit *d,
 	if (gateway_obstacle(&c.state))
 		return err_set(text, ERR_WRONG_STATE, "%s",
 			       gateway_obstacle(&c.state));
-	e = gateway_vault_is_short(&is_short, d->client, &d->contracts, text);
-	if (!e && is_short)
+	e = gateway_vault_shortage(&shortage, d->client, &d->contracts, text);
+	if (!e && shortage)
 		return err_set(
 			text, ERR_WRONG_STATE,
 			"the vault owns fewer tokens than it has recorded");
@@ -169,6 +172,76 @@ static enum err check_deposit(struct cli *cli, struct deposit *d,
 	return check_contracts(cli, d, chain, text);
 }
 
+/* Backing in excess of the unbacked stake belongs to nobody. A deposit counts
+ * only once it is finalised, so the vault may already contain an earlier one.
+ */
+static enum err warn_of_surplus(struct deposit *d, const json_t *chain,
+				struct err_text *text)
+{
+	const json_t *vault = json_object_get(chain, "vault");
+	const uint64_t unbacked = json_get_number(chain, "unbacked");
+	const uint64_t recorded = json_get_number(vault, "state");
+	char amount[TOKEN_TEXT_BYTES];
+	struct hash total;
+	uint64_t in_vault;
+	enum err e;
+
+	if (d->stake.micro_tokens > unbacked) {
+		snprintf(d->warning, sizeof(d->warning),
+			 "the node reports unbacked stake of only %s; the rest "
+			 "of this deposit belongs to no account, and nobody "
+			 "can withdraw it",
+			 token_text(amount, unbacked));
+		return ERR_OK;
+	}
+	if (!json_is_object(vault))
+		return ERR_OK;
+	e = chain_client_word(d->client, &total, &d->contracts.vault, "total()",
+			      text);
+	if (e)
+		return e;
+	in_vault = abi_word_number(&total);
+	if (in_vault > recorded &&
+	    in_vault - recorded > unbacked - d->stake.micro_tokens)
+		snprintf(d->warning, sizeof(d->warning),
+			 "the vault counts %s more than the ledger; if an "
+			 "earlier deposit for no account is not finalised yet, "
+			 "this one is too large, and nobody can withdraw the "
+			 "excess",
+			 token_text(amount, in_vault - recorded));
+	return ERR_OK;
+}
+
+/* A public key has no checksum, and many mistyped keys are valid. */
+static void warn_of_new_account(struct cli *cli, struct deposit *d)
+{
+	const char *word = cli->words[0];
+	struct admin_error error;
+	struct public_key typed;
+	json_t *voter = NULL;
+
+	if (hex_decode(typed.b, PUBLIC_KEY_BYTES, word, strlen(word)) &&
+	    cli_ask(cli, "voter.get", cli_params_text("account", word), &voter,
+		    &error) == ERR_UNKNOWN_ACCOUNT)
+		snprintf(d->warning, sizeof(d->warning),
+			 "no account has this key yet; compare all 64 digits, "
+			 "because a deposit for a mistyped key is lost");
+	json_decref(voter);
+}
+
+/* Only a user at a terminal must confirm, so that scripts keep working. */
+static int confirm_warning(const struct cli *cli, const struct deposit *d)
+{
+	if (!d->warning[0])
+		return CLI_EXIT_OK;
+	cli_note(cli, "warning: %s", d->warning);
+	if (cli->dry_run || !isatty(STDIN_FILENO) || !isatty(STDERR_FILENO) ||
+	    cli_confirm(cli, "Deposit anyway?"))
+		return CLI_EXIT_OK;
+	return cli_fail_with(cli, ERR_USAGE, "the deposit was not confirmed",
+			     "nothing was sent");
+}
+
 static int refuse_deposit(const struct cli *cli, const char *reason)
 {
 	char message[ERR_TEXT_BYTES + 32];
@@ -195,7 +268,16 @@ static int open_chain(struct cli *cli, struct deposit *d)
 		e = chain_client_open_known(&d->client, cli, c, &text);
 	if (!e)
 		e = check_deposit(cli, d, c, &text);
+	if (!e && d->is_backing)
+		e = warn_of_surplus(d, c, &text);
+	else if (!e)
+		warn_of_new_account(cli, d);
 	json_decref(chains);
+	if (e == ERR_NO_MAIN_CHAIN && !text.text[0])
+		return cli_fail_with(
+			cli, e, "the network has no open main chain",
+			"`bcai-gov chain status` shows whether a chain is "
+			"waiting for the validators' attestations");
 	if (e == ERR_WRONG_STATE)
 		return refuse_deposit(cli, text.text);
 	if (!e && d->unchecked)
@@ -204,12 +286,13 @@ static int open_chain(struct cli *cli, struct deposit *d)
 			"not checked, because this node has not read the "
 			"contracts' events: %s; a validator's node checks them",
 			d->unchecked);
-	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
+	return e ? cli_fail_code(cli, e, text.text) : confirm_warning(cli, d);
 }
 
 static int take_deposit(struct cli *cli, struct deposit *d)
 {
 	struct err_text text = {""};
+	struct evm_address address;
 	int failed;
 
 	if (!cli_option(cli, "from"))
@@ -221,6 +304,10 @@ static int take_deposit(struct cli *cli, struct deposit *d)
 	if (d->stake.micro_tokens < DEPLOY_DEPOSIT_MIN)
 		return cli_fail_code(cli, ERR_USAGE,
 				     "the minimum deposit is 1 token");
+	if (evm_address_parse(&address, cli->words[0]))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "an EVM address is not an account; give "
+				     "the account's name or public key");
 	d->is_backing = strcmp(cli->words[0], "none") == 0;
 	failed = d->is_backing
 			 ? CLI_EXIT_OK
@@ -254,6 +341,8 @@ static json_t *deposit_value(const struct deposit *d)
 	json_put(o, "chain", json_u64(chain_client_id(d->client)));
 	if (d->unchecked)
 		json_put(o, "unchecked", json_string(d->unchecked));
+	if (d->warning[0])
+		json_put(o, "warning", json_string(d->warning));
 	return o;
 }
 
@@ -276,9 +365,9 @@ static void show_deposit(struct cli *cli, const json_t *o)
 		printf("%s receives the stake once the validators have seen "
 		       "the deposit in a finalised block\n",
 		       who);
-	else
-		puts("the tokens back existing stake that did not come from a "
-		     "deposit");
+	else if (!json_object_get(o, "warning"))
+		puts("the tokens back existing stake once the validators have "
+		     "seen the deposit in a finalised block");
 }
 
 /* Beside the key that pays, under a name that only the same deposit has. */
@@ -380,7 +469,10 @@ const struct cli_command COMMAND_STAKE_DEPOSIT = {
 		   "a deposit that might not be withdrawable, for example "
 		   "while the gateway is frozen. If the node is not a "
 		   "validator, the command names the risks that remain "
-		   "unchecked; use --dry-run to see them first.",
+		   "unchecked; use --dry-run to see them first. It warns of a "
+		   "deposit for a public key without an account, and of more "
+		   "backing than is needed; at a terminal, it then asks for "
+		   "confirmation.",
 	.options = DEPOSIT_OPTIONS,
 	.run = cmd_STAKE_DEPOSIT,
 };

@@ -102,14 +102,16 @@ static enum err not_fixed(const json_t *result, struct err_text *text)
 	json_array_foreach (json_object_get(result, "members"), i, row)
 		if (!json_get_flag(row, "linked"))
 			missing = show_node(row, "node_id");
-	return err_set(
-		text, ERR_NOT_READY,
-		"validator %s has not linked an EVM address yet%s%s", missing,
-		json_is_string(until) ? "; the network stops waiting for it at "
-				      : "",
-		json_is_string(until)
-			? show_time(json_get_number(result, "fixed_ms"))
-			: "");
+	return err_set(text, ERR_NOT_READY,
+		       "validator %s has not linked an EVM address yet; its "
+		       "operator must run \"key link node --evm chain\"%s%s",
+		       missing,
+		       json_is_string(until)
+			       ? "; the network stops waiting for it at "
+			       : "",
+		       json_is_string(until)
+			       ? show_time(json_get_number(result, "fixed_ms"))
+			       : "");
 }
 
 static enum err take_result(struct members *m, const json_t *result,

@@ -88,7 +88,7 @@ static enum err check_safe(struct planning *p)
 {
 	const struct evm_address *safe = &p->spec->safe;
 	char shown[EVM_ADDRESS_TEXT_BYTES];
-	struct hash threshold;
+	struct hash threshold, owners[2]; /* an offset and a count */
 	bool unused;
 	enum err e;
 
@@ -102,6 +102,19 @@ static enum err check_safe(struct planning *p)
 	if (e == ERR_CHAIN_CONTRACTS || (!e && hash_is_zero(&threshold)))
 		return err_set(p->text, ERR_USAGE,
 			       "--safe: there is no Safe at %s on this chain",
+			       shown);
+	if (e)
+		return e;
+	e = chain_client_view(p->client, owners, 2, safe, "getOwners()", NULL,
+			      p->text);
+	/* The implementation behind a Safe's proxy has a threshold too, but its
+	 * getOwners() reverts or ends at an invalid opcode. */
+	if (e == ERR_CHAIN_CONTRACTS || e == ERR_CHAIN_REFUSED ||
+	    (!e && hash_is_zero(&owners[1])))
+		return err_set(p->text, ERR_USAGE,
+			       "--safe: %s reports no owners, who would have "
+			       "to enable the treasury; give the address of "
+			       "your Safe, not of its implementation",
 			       shown);
 	return e;
 }

@@ -9,7 +9,13 @@
 
 /* The EVM words that standing(), safety() and binding() return. */
 enum { STANDING_HELD = 4, STANDING_RECOVERY, STANDING_TIME, STANDING_WORDS };
-enum { SAFETY_FROZEN, SAFETY_HANDOVER, SAFETY_ROTATIONS, SAFETY_WORDS };
+enum {
+	SAFETY_FROZEN,
+	SAFETY_HANDOVER,
+	SAFETY_ROTATIONS,
+	SAFETY_REQUESTS,
+	SAFETY_WORDS
+};
 enum {
 	BINDING_NETWORK,
 	BINDING_SALTED,
@@ -59,6 +65,7 @@ static void read_safety(struct reading *r, struct gateway_state *out)
 	out->frozen_since_s = abi_word_number(&safety[SAFETY_FROZEN]);
 	out->handover_from_s = abi_word_number(&safety[SAFETY_HANDOVER]);
 	out->rotations_held = abi_word_number(&safety[SAFETY_ROTATIONS]);
+	out->guards_requests = abi_word_number(&safety[SAFETY_REQUESTS]);
 	read_words(r, binding, BINDING_WORDS, "binding()");
 	out->binding.network = binding[BINDING_NETWORK];
 	out->binding.salted = !hash_is_zero(&binding[BINDING_SALTED]);
@@ -112,19 +119,32 @@ enum err gateway_read_contracts(struct chain_contracts *out,
 					text);
 }
 
+/* A balance in whole micro-tokens, or UINT64_MAX if there are more. */
+static uint64_t micro_tokens(const struct hash *balance)
+{
+	unsigned __int128 units = 0;
+
+	for (size_t i = 0; i < HASH_BYTES; i++) {
+		units = units << 8 | balance->b[i];
+		if (units / MICRO_TOKEN > UINT64_MAX)
+			return UINT64_MAX;
+	}
+	return (uint64_t)(units / MICRO_TOKEN);
+}
+
 /* The balance is read on both sides of the total, because a deposit or a
  * release between two calls would otherwise look like a shortage. */
-enum err gateway_vault_is_short(bool *is, struct chain_client *c,
+enum err gateway_vault_shortage(uint64_t *out, struct chain_client *c,
 				const struct chain_contracts *contracts,
 				struct err_text *text)
 {
 	const struct hash vault = abi_address_word(&contracts->vault);
-	struct hash before, total, after, needed = {{0}};
-	unsigned __int128 units;
+	struct hash before, total, after;
+	uint64_t owned;
 	enum err e = chain_client_view(c, &before, 1, &contracts->token,
 				       "balanceOf(address)", &vault, text);
 
-	*is = false;
+	*out = 0;
 	if (!e)
 		e = chain_client_view(c, &total, 1, &contracts->vault,
 				      "total()", NULL, text);
@@ -133,11 +153,10 @@ enum err gateway_vault_is_short(bool *is, struct chain_client *c,
 				      "balanceOf(address)", &vault, text);
 	if (e)
 		return e;
-	units = (unsigned __int128)abi_word_number(&total) * MICRO_TOKEN;
-	for (size_t i = HASH_BYTES; units; units >>= 8)
-		needed.b[--i] = (uint8_t)units;
-	*is = hash_compare(&before, &needed) < 0 &&
-	      hash_compare(&after, &needed) < 0;
+	owned = micro_tokens(hash_compare(&before, &after) > 0 ? &before
+							       : &after);
+	if (owned < abi_word_number(&total))
+		*out = abi_word_number(&total) - owned;
 	return ERR_OK;
 }
 

@@ -19,7 +19,8 @@ struct gateway_state {
 	uint64_t recovery_from_s; /* end of the notice period */
 	uint64_t handover_from_s; /* the same */
 	uint64_t frozen_since_s;
-	uint64_t rotations_held; /* RotationHeld events since the handover */
+	uint64_t rotations_held;  /* RotationHeld events since the handover */
+	uint64_t guards_requests; /* GuardsRequested events, the same */
 	struct chain_binding binding;
 	uint64_t first_sequence,
 		first_total; /* of the vault, at the handover */
@@ -36,8 +37,8 @@ enum err gateway_state_read(struct gateway_state *out, struct chain_client *c,
 enum err gateway_read_contracts(struct chain_contracts *out,
 				struct chain_client *c,
 				struct err_text *text) MUST_USE;
-/* Check whether the vault owns fewer tokens than its total(). */
-enum err gateway_vault_is_short(bool *is, struct chain_client *c,
+/* The micro-tokens by which the vault's balance is below its total(), or 0. */
+enum err gateway_vault_shortage(uint64_t *out, struct chain_client *c,
 				const struct chain_contracts *contracts,
 				struct err_text *text) MUST_USE;
 /* The Safe from which a treasury pays; zeros for an ordinary treasury. */

@@ -6,8 +6,10 @@
 #include "cli/evm/binding.h"
 #include "cli/evm/chain_members.h"
 #include "cli/evm/gateway.h"
+#include "cli/evm/guards_requests.h"
 #include "cli/evm/known_code.h"
 #include "cli/evm/terms_spec.h"
+#include "governance/token_text.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -130,6 +132,20 @@ static void check_control(struct check *c)
 				    show_time(s->handover_from_s * 1000));
 }
 
+static enum err check_guards_requests(struct check *c)
+{
+	json_t *found = json_object();
+	const enum err e = guards_requests_put(
+		found, c->client, &c->contracts->gateway, &c->state, &c->text);
+
+	if (json_object_get(found, "guards_requests"))
+		add_finding_warning(c->findings, "new guards",
+				    "the signers have requested other guards; "
+				    "see \"chain policy\"");
+	json_decref(found);
+	return e;
+}
+
 /* ---- Treasury ---- */
 
 static enum err check_safe(struct check *c)
@@ -205,7 +221,9 @@ static void check_backing(struct check *c)
 {
 	const char *unbacked = json_get_text(c->chain, "unbacked");
 
-	if (!json_get_number(c->chain, "unbacked"))
+	/* A vault that is being given up must not be funded. */
+	if (!json_get_number(c->chain, "unbacked") ||
+	    json_get_flag(c->chain, "closing"))
 		return;
 	if (rules_protocol(c->cli) >= PROTOCOL_BACKED_STAKE)
 		add_finding_warning(c->findings, "backing",
@@ -224,18 +242,21 @@ static void check_backing(struct check *c)
 static enum err check_stake(struct check *c)
 {
 	const char *refused = json_get_text(c->chain, "deposits_refused");
-	bool is_short = false;
+	char amount[TOKEN_TEXT_BYTES], vault[EVM_ADDRESS_TEXT_BYTES];
+	uint64_t shortage = 0;
 	enum err e;
 
 	if (!json_get_flag(c->chain, "main"))
 		return ERR_OK;
-	e = gateway_vault_is_short(&is_short, c->client, c->contracts,
+	e = gateway_vault_shortage(&shortage, c->client, c->contracts,
 				   &c->text);
-	if (is_short)
+	evm_address_format(vault, &c->contracts->vault);
+	if (shortage)
 		add_finding(c->findings, "vault tokens", false,
 			    "the vault owns fewer tokens than it has recorded, "
-			    "so deposits are refused; transfer the missing "
-			    "tokens directly to its address");
+			    "so deposits are refused; transfer %s directly to "
+			    "%s, without \"stake deposit\"",
+			    token_text(amount, shortage), vault);
 	check_backing(c);
 	if (refused[0])
 		add_finding_warning(c->findings, "deposits", "refused: %s",
@@ -253,7 +274,7 @@ void safety_check(json_t *findings, struct cli *cli,
 	} STEPS[] = {
 		{"terms", check_terms}, {"network", check_binding},
 		{"safe", check_safe},	{"treasury", check_age},
-		{"stake", check_stake},
+		{"stake", check_stake}, {"new guards", check_guards_requests},
 	};
 	struct check c = {.findings = findings,
 			  .cli = cli,

@@ -33,6 +33,14 @@ static bool read_genesis(struct genesis_summary *out,
 	return hash_equal(&hash, &s->network);
 }
 
+uint64_t succession_genesis_stake(const struct hash *network, const char *file)
+{
+	const struct succession s = {.network = *network, .genesis = file};
+	struct genesis_summary genesis;
+
+	return read_genesis(&genesis, &s) ? genesis.stake : 0;
+}
+
 /* Backing credits no account, and the successor credits later deposits. */
 static bool is_predecessors_deposit(const json_t *log,
 				    const struct succession *s)

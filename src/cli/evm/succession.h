@@ -16,6 +16,10 @@ struct succession {
 	uint64_t first_sequence; /* the successor credits deposits from here */
 };
 
+/* The stake of a network's genesis in micro-tokens, or 0 if the file is not
+ * that network's genesis. */
+uint64_t succession_genesis_stake(const struct hash *network, const char *file);
+
 /* Compare the vault with the successor's genesis, and append a sentence to
  * `warnings` for each difference and for each check that is impossible. */
 void succession_check(json_t *warnings, struct chain_client *client,

@@ -212,7 +212,10 @@ const struct cli_command COMMAND_KEY_ROTATE = {
 		"command at the same time. The node may be running or stopped. "
 		"A running node loads the new key automatically, unless its "
 		"passphrase was typed at a terminal; then restart it. Each "
-		"further run creates another key and keeps all earlier keys.",
+		"further run creates another key and keeps all earlier keys. "
+		"From protocol version 9, a validator's address normally "
+		"changes at most twice in 30 days; the old key remains a "
+		"signer until it does.",
 	.no_dry_run = true,
 	.is_local = true,
 	.run = cmd_KEY_ROTATE,

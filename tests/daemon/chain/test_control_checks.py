@@ -128,6 +128,7 @@ def test_restored_node_does_not_link_a_replaced_key(context):
     decide(net, [("constitutional", "Time passes", ["text nothing"])])
     expect("the signers", known(node), {new})
     expect_in(f"replaced by {new}", str(node.rpc("node.health")["checks"]))
+    expect("the doctor's verdict on the keys", doctor(node)["chain keys"]["ok"], False)
 
 
 @pytest.mark.slow
@@ -175,8 +176,12 @@ def test_guards_approve_when_the_gateway_is_two_rotations_behind(context):
     for epoch in ("2", "3"):
         wait_status(node, "the rotation is delayed", lambda row, e=epoch: (
             "rotation_from_ms" in row and int(row["gateway_epoch"]) + 1 == int(e)))
-        expect("the doctor's warning", doctor(node)["members"]["warning"], True)
+        signers = doctor(node)["members"]
+        expect("the doctor's warning", signers["warning"], True)
         vote = node.cli("chain", "approve", "--from", GUARD, expect=0).data
+        expect("a further rotation is announced",
+               ("the first of 2 rotations" in signers["text"], "warnings" in vote),
+               (epoch == "2", epoch == "2"))
         expect("the vote", (vote["certified"], vote["members"][0]["weight"]), (True, f"10{epoch}"))
         as_guard(main, vote["data"])
     expect("the gateway's epoch", main.call(main.gateway, "epoch()(uint64)"), 3)

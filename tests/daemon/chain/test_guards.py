@@ -122,6 +122,9 @@ def test_guards_freeze_and_recover(context):
            [r["takeover_pending"] for r in g.vote("oppose")], [True, False])
     expect("state", g.run(*recover, "notary")["state"], "notice")
     later(g.chain, 7 * DAY_S)
+    expect_in("the pending recovery", g.net.cli(*g.words(
+        "recover", "--members", world.members("signer"), "--epoch", "2", "--from", "faucet"),
+        expect=USAGE).err)
     expect("state", g.run(*recover, "faucet")["state"], "recovered")
     policy = g.run("policy")
     expect("guards and freeze", ([a.lower() for a in policy["terms"]["guards"]["members"]],
@@ -154,10 +157,15 @@ def test_guards_approve_replace_and_hand_over(context):
         g.at, f"batchDigest({BATCH})(bytes32)", batch)))
     g.vote("stop", "0")
     expect("state", g.run("guards", FRIEND)["state"], "requested")
-    expect("state", g.run("guards", FRIEND, "--from", "notary")["state"], "notice")
+    expect_in("the recovery set has not approved", plain(g.net, *g.words("policy")))
+    approved = g.run("guards", FRIEND, "--from", "notary")
+    expect("state", approved["state"], "notice")
+    expect("the requests", g.run("policy")["guards_requests"],
+           [{"guards": approved["guards"], "from_ms": approved["from_ms"]}])
     refuses(g.net.cli, [(g.words("guards", FRIEND, "--from", "faucet"), 1, "ends at")])
     later(chain, 7 * DAY_S)
     expect("state", g.run("guards", FRIEND, "--from", "faucet", *PRICED)["state"], "replaced")
+    expect("a request is open", "guards_requests" in g.run("policy"), False)
 
     successor = ["--members", world.members("signer"), "--epoch", "4", "--first-nonce", "9"]
     handover = ["handover", SUCCESSOR, *successor]
@@ -213,6 +221,12 @@ def test_guards_deployment_checks(context):
         node.cli(*real, "--no-safeguards", expect=0)
     expect_in("capacity", node.cli(*words("--supply", str(10 ** 12), "--dry-run"),
                                    expect=0).data["warnings"][0])
+    small = plain(world.net, *words("--supply", "1000", "--dry-run"))
+    expect_in("cannot back the genesis stake", small)
+    expect_in("a new token", small)
+    expect_in("of any network", world.net.cli(*words(
+        "--dry-run", "--data-dir", str(world.folder), "--genesis-hash", SUCCESSOR),
+        expect=0).data["warnings"][0])
     faucet = node.cli("key", "show", "faucet", expect=0).data["address"]
     expect("the trial's depositor", node.cli(*words(
         "--token", chain.token, "--token-holder", faucet, "--dry-run"),
@@ -220,6 +234,8 @@ def test_guards_deployment_checks(context):
     expect("transactions", int(chain.cast("nonce", world.address["deployer"])), 0)
 
     safe = create_safe(chain, OTHER)
+    singleton = "0x" + chain.rpc("eth_getStorageAt", safe, "0x0", "latest")[-40:]
+    refuses(node.cli, [(words("--safe", singleton), USAGE, "reports no owners")])
     made = node.cli(*words(*SAFEGUARDS, "--token", chain.token, "--safe", safe, "--delay", "3d",
                            "--limit", f"{six}=2.5tokens"), expect=0).data
     contracts = made["contracts"]
@@ -292,7 +308,16 @@ def test_guards_policy_doctor_and_deposits(context):
 
     deposit = ["stake", "deposit", "jack_newcomer", "5", "--from", "faucet"]
     refuses(node.cli, [([*deposit[:2], FRIEND[2:].zfill(64), *deposit[3:]], USAGE,
-                        "not a valid Ed25519")])
+                        "not a valid Ed25519"),
+                       ([*deposit[:2], FRIEND, *deposit[3:]], USAGE, "is not an account")])
+
+    def warning(account):
+        return node.cli(*deposit[:2], account, *deposit[3:], "--dry-run",
+                        expect=0).data.get("warning", "")
+    expect_in("unbacked stake of only 0 tokens", warning("none"))
+    expect_in("no account has this key", warning(node.cli(
+        "key", "new", "stranger", expect=0).data["public_key"]))
+    expect("the warning for an account", warning(node.node_id), "")
     node.cli("chain", "freeze", "--from", "guard1", expect=0)
     refuses(node.cli, [(deposit, 1, "the deposit is refused")])
     expect("freeze fails", "freeze" in findings(node)[0], True)
@@ -303,7 +328,11 @@ def test_guards_policy_doctor_and_deposits(context):
     chain.rpc("anvil_setCode", node.rpc("chain.status")[0]["payer"]["address"],
               "0xef0100" + FRIEND[2:])
     refuses(node.cli, [(deposit, 1, "the deposit is refused")])
-    expect("failures", {"vault tokens", "payer"} - findings(node)[0], set())
+    failures = {row["name"]: row["text"] for row in node.cli("chain", "doctor").data
+                if not row["ok"]}
+    expect("failures", {"vault tokens", "payer"} - set(failures), set())
+    expect_in(f"transfer {chain.call(chain.vault, 'total()(uint64)') // 10 ** 6:,} tokens",
+              failures["vault tokens"])
 
 
 def test_guards_upgrade_from_version_2(context):

@@ -367,8 +367,10 @@ def test_safeguards_lost_keys(context):
                   expect=0).data["address"]
     loser.start()
     wait_until("there is a rotation", 60, lambda: status(node)["rotations"])
+    refuses(node.cli, [(["chain", "recover", "--from", "bank"], 6, "is about to change")])
     net.move_on(610)
     wait_until("the new address counts", 60, lambda: new in known(node))
+    expect_in("has not signed the rotation", str(node.cli("chain", "doctor").data))
     number, = passed(net, [pay(main, FRIEND, 7)])
     wait_problem(net, number, "chain recover")
     later(main, 30 * DAY_S)
