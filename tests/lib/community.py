@@ -12,7 +12,7 @@ from lib import evm
 from lib.anvil import KEYS, Anvil
 from lib.assertions import expect
 from lib.basics import wait_until
-from lib.clock import Clock
+from lib.chain_network import DAY_S, SharedClock
 from lib.evm import COIN
 from lib.founders import Founders
 from lib.network import NEVER_A_HALT_MS
@@ -20,20 +20,13 @@ from lib.procedure import Page, Party, row
 from lib.providers import configure
 from lib.relaying import status
 
-DAY_S = 86400
 # `chain deploy` does not treat this chain as a local test chain.
 CHAIN_ID = 11155111
 STAKE = 100000
+HELD_WORD = 4  # The number of delayed chain batches, in the result of `standing()`.
 PARAMS = [f"halt.min_ms={NEVER_A_HALT_MS}", "consensus.heartbeat_ms=500", "checkpoint.ms=500",
           "anchor.checkpoints=10000"]
 ADDRESS = re.compile(r"0x[0-9a-fA-F]{40}\b")
-
-
-def shared_clock(context):
-    """A clock for every process that the test starts from now on."""
-    clock = Clock(context)
-    os.environ.update(clock.environment)
-    return clock
 
 
 def proposal_number(output):
@@ -59,7 +52,7 @@ class Community(Founders):
         if predecessor:
             self.chain, self.keys = predecessor.chain, predecessor.keys
         else:
-            self.clock = shared_clock(context)
+            self.clock = SharedClock(context)
             self.anvil = Anvil(self.folder, block_s=0.25, chain=CHAIN_ID)
             self.chain = evm.Chain(self, {
                 "name": "anvil", "chain_id": CHAIN_ID, "endpoint": self.anvil.url,
@@ -148,7 +141,11 @@ class Community(Founders):
 
     def outwait_delay(self):
         """Wait until the gateway delays a chain batch, and move the clock past that delay."""
-        self.wait_status("a chain batch is delayed", lambda chain: int(chain.get("held") or 0))
+        # Ask the gateway, because a node may still report an earlier delay.
+        standing = {"to": self.chain.gateway, "data": self.chain.selector("standing()")}
+        wait_until("a chain batch is delayed", 90, lambda: int(self.chain.rpc(
+            "eth_call", standing, "latest")[2:][64 * HELD_WORD:][:64], 16), 0.2)
+        self.wait_status("the delay is reported", lambda chain: int(chain.get("held") or 0))
         self.later(2 * DAY_S + 1)
 
     def pay(self, recipient, wei):

@@ -3,9 +3,12 @@
 import concurrent.futures
 import itertools
 
-from lib.basics import wait_until
+from lib.chain_network import controls_time, open_chains, wait_outcome
 
-# Short enough for a test, long enough for eight voters on a busy machine.
+__all__ = ["FRIEND", "OTHER", "PARAMS", "VOTERS", "call", "cast_ballots", "decide", "execution",
+           "open_chains", "passed", "propose", "vote_for"]
+
+# For networks that vote in real time. Prefer `chain_network`, which has no such deadline.
 PARAMS = [f"{kind}.{name}={value}"
           for kind in ("technical", "emergency", "constitutional", "treasury",
                        "crosschain")
@@ -25,17 +28,6 @@ def call(chain, target, signature, *words, gas=200000, value=0):
     return (f"call {chain.id} {target} {data} gas={gas} "
             f"code={chain.code_hash(target)[2:]}"
             + (f" value={value}" if value else ""))
-
-
-def open_chains(net, seconds=60):
-    """Until every node knows that all chains are open, and sees them."""
-    def ready(node):
-        rows = node.rpc("chain.status")
-        return len(rows) == len(net.chains) and all(
-            row["open"] and row["reachable"] for row in rows)
-    for node in net.alive:
-        wait_until(f"{node.name} has its chains open", seconds,
-                   lambda: ready(node))
 
 
 def propose(net, proposals):
@@ -58,17 +50,37 @@ def propose(net, proposals):
                              proposals))
 
 
-def vote_for(net, numbers, voters=VOTERS):
+def cast_ballots(net, numbers, voters=None):
+    """Vote for the proposals. If the test controls the time, the largest holder votes alone."""
     for number in numbers:
         net.wait_state(number, "voting")
-    net.vote([w for number in numbers for w in (str(number), "for")], voters)
+    net.vote([w for number in numbers for w in (str(number), "for")],
+             voters or (VOTERS[:1] if controls_time(net) else VOTERS))
 
 
-def decide(net, proposals, state="executed", voters=VOTERS, seconds=120):
+def vote_for(net, numbers, voters=None):
+    """Vote for the proposals, and end their votes if the test controls the time."""
+    cast_ballots(net, numbers, voters)
+    if controls_time(net):
+        for number in reversed(numbers):
+            net.end_vote(number)
+
+
+def passed(net, *proposals):
+    """Submit the proposals, vote for them, and return their numbers."""
+    numbers = propose(net, proposals)
+    vote_for(net, numbers)
+    return numbers
+
+
+def decide(net, proposals, state="executed", voters=None, seconds=120):
     numbers = propose(net, proposals)
     vote_for(net, numbers, voters)
     for number in numbers:
-        net.wait_state(number, state, seconds=seconds)
+        if state == "queued":
+            net.wait_state(number, state, seconds=seconds)
+        else:
+            wait_outcome(net, number, state, seconds)
     return numbers
 
 

@@ -2,9 +2,10 @@
 
 import os
 
+from lib import chain_network
 from lib.assertions import expect
-from lib.decisions import FRIEND, PARAMS, open_chains, propose, vote_for
-from lib.network import wait_until
+from lib.chain_network import controls_time, open_chains, wait_anchored, wait_outcome
+from lib.decisions import FRIEND, PARAMS, cast_ballots, propose
 from lib.providers import behind
 
 # Very short governance epochs would make an idle network anchor continuously.
@@ -20,10 +21,10 @@ SETTLED = ["Settled(uint64,uint8,bytes)", "Settled(uint64,bytes32,uint8,bytes)"]
 
 
 def network(context, *params, **options):
-    net = context.network(chains=1, params=[*SHORT, *params], **options)
+    net = chain_network.network(context, *params, **options)
     if PROFILE:
         behind(net, PROFILE)
-    open_chains(net)
+        open_chains(net)
     return net
 
 
@@ -37,23 +38,28 @@ class Payments:
         self.count = 0
 
     def decide(self):
-        """Propose the next payment and vote for it. Returns the proposal's
-        number."""
+        """Propose the next payment and vote for it, without ending the vote.
+        Returns the proposal's number."""
         self.count += 1
         self.sum += self.count
         number, = propose(self.net, [(
             "treasury", f"Payment {self.count}",
             [f"transfer {self.main.id} coin {FRIEND} {self.count}"])])
-        vote_for(self.net, [number], ENOUGH)
+        cast_ballots(self.net, [number], None if controls_time(self.net) else ENOUGH)
         return number
+
+    def end_vote(self, number):
+        if controls_time(self.net):
+            self.net.end_vote(number)
+        self.net.wait_state(number, "queued", seconds=30)
 
     def queued(self):
         number = self.decide()
-        self.net.wait_state(number, "queued", seconds=30)
+        self.end_vote(number)
         return number
 
     def done(self, number, seconds=90):
-        self.net.wait_state(number, "executed", seconds=seconds)
+        wait_outcome(self.net, number, seconds=seconds)
         expect("the total paid", self.main.balance(FRIEND), self.sum)
         expect("the gateway's nonce",
                self.main.call(self.main.gateway, "nextNonce()(uint64)"),
@@ -64,8 +70,7 @@ def stop_blocks(pay):
     """Stop the chain's block production once no anchor is pending, because
     every payer would wait for that anchor."""
     if pay.count:
-        wait_until("the last payment is anchored", 90, lambda: pay.net.nodes[0]
-                   .cli("anchor", "prove", str(pay.count)).code == 0, 1)
+        wait_anchored(pay.net.nodes[0], pay.count)
     pay.main.rpc("evm_setIntervalMining", 0)
 
 
@@ -81,7 +86,7 @@ def node_secret(node, name):
 
 def without_events(chain, *events):
     """A `lie` for an EndPoint that removes the logs of these events."""
-    topics = {chain.cast("keccak", event) for event in events}
+    topics = {chain.keccak(event) for event in events}
 
     def lie(value):
         logs = value.get("result")

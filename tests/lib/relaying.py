@@ -34,6 +34,16 @@ def wait_batch(net, number, what, test, seconds=60):
                       0.2)
 
 
+def wait_problem(net, number, words):
+    return wait_batch(net, number, f"reports {words!r}", lambda row: words in (
+        row["relay"] or {}).get("problem", ""))
+
+
+def wait_delayed(net, number):
+    return wait_batch(net, number, "is delayed", lambda row: (
+        row["relay"] or {}).get("held_until_ms"))
+
+
 def pay(chain, to, amount):
     return ("treasury", "Coins", [f"transfer {chain.id} coin {to} {amount}"])
 

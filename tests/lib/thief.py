@@ -8,8 +8,6 @@ THIEF = "0x0000000000000000000000000000000000000bad"
 OWN_SECRET = "77" * 32
 BATCH = "(uint64,uint64,uint64,bool,(address,uint256,bytes,uint64,bytes32)[])"
 CERTIFICATE = "(bytes,uint256,bytes)"
-# An estimate can be too low, because the gateway stores the time of the block.
-GAS = ["--gas-limit", 2_000_000]
 
 
 def packed(signers):
@@ -43,26 +41,26 @@ class Thief:
         nonce = chain.call(chain.gateway, "nextNonce()(uint64)")
         batch = f"({self.epoch},{nonce},{2 ** 40},false,[{calls}])"
         digest = chain.call(chain.gateway, f"batchDigest({BATCH})(bytes32)", batch)
-        chain.send(*GAS, chain.gateway, EXECUTE, batch, self.certificate(self.signers, digest))
+        chain.send(chain.gateway, EXECUTE, batch, self.certificate(self.signers, digest))
         return batch
 
     def collect(self, batch):
         """Execute a chain batch that the gateway has delayed."""
-        self.chain.send(*GAS, self.chain.gateway, f"executeQueued({BATCH})", batch)
+        self.chain.send(self.chain.gateway, f"executeQueued({BATCH})", batch)
 
     def rotate(self):
         """Submit a rotation to the thief's own key."""
         chain = self.chain
         message = ("Rotate(uint64 epoch,bytes32 members,uint64 nextEpoch)", hex(self.epoch),
-                   chain.cast("keccak", packed(self.own)), hex(self.epoch + 1))
+                   chain.keccak(packed(self.own)), hex(self.epoch + 1))
         digest = typed_digest(chain, chain.gateway, *message)
         chain.send(
-            *GAS, chain.gateway,
+            chain.gateway,
             f"rotate(bytes,uint64,{CERTIFICATE},(uint256,address,bytes32,{CERTIFICATE}))",
             packed(self.own), self.epoch + 1, self.certificate(self.signers, digest),
             f"({chain.id},{chain.gateway},{struct_hash(chain, *message)},"
             f"{self.certificate(self.own, digest)})")
 
     def complete_rotation(self):
-        self.chain.send(*GAS, self.chain.gateway, "completeRotation(bytes)", packed(self.own))
+        self.chain.send(self.chain.gateway, "completeRotation(bytes)", packed(self.own))
         self.signers, self.epoch = self.own, self.epoch + 1

@@ -7,12 +7,13 @@ import shutil
 import pytest
 
 from lib.assertions import expect, expect_in
+from lib.chain_network import network, verified_network, wait_status
 from lib.decisions import FRIEND, decide
 from lib.evm import COIN
 from lib.payments import node_secret
 from lib.providers import configure
 from lib.relaying import pay, status
-from lib.safeguards import QUICK, chain_health, network, send_as, signers, wait_status
+from lib.safeguards import chain_health, send_as, signers
 
 pytestmark = pytest.mark.idle
 
@@ -20,7 +21,7 @@ pytestmark = pytest.mark.idle
 def second_network(context, first):
     """Start a network with another genesis, but with the chain keys and the contracts of the
     node `first`. Returns that network."""
-    net = context.network(validators=1, params=QUICK, chain_id="successor-1")
+    net = network(context, chains=0, validators=1, chain_id="successor-1")
     node, = net.nodes
     node.stop()
     for name in ("chain.key", "payer.key"):
@@ -51,7 +52,7 @@ def complete_handover(main, members):
 def test_gateway_changes_networks_only_by_a_handover(context):
     """A network with copied keys does not attest another network's gateway. After a handover
     it does, and ignores the earlier events, while the first network stops using it."""
-    net, node, main = network(context)
+    net, node, main = verified_network(context)
     decide(net, [pay(main, FRIEND, 7)])
     other = second_network(context, node)
     successor, = other.nodes
@@ -77,7 +78,7 @@ def test_gateway_changes_networks_only_by_a_handover(context):
 def test_closed_chain_opens_again(context):
     """Validators do not attest the contracts of a closed chain again until the gateway starts
     at the network's next epoch and nonce."""
-    net, node, main = network(context)
+    net, node, main = verified_network(context)
     payer = status(node)["payer"]["address"]
     main.rpc("anvil_setBalance", payer, "0x0")
     decide(net, [pay(main, FRIEND, 7)], "queued")

@@ -4,8 +4,9 @@ recipients that it refuses. Skipped without anvil."""
 import pytest
 
 from lib.assertions import expect, expect_in
+from lib.chain_network import verified_network, wait_outcome, wait_status
 from lib.decisions import FRIEND, OTHER, execution, vote_for
-from lib.safeguards import as_guard, network, set_delay, wait_status
+from lib.safeguards import as_guard, set_delay
 
 pytestmark = pytest.mark.idle
 
@@ -41,7 +42,7 @@ def trial(node, action):
 def test_false_result_is_not_executed(context):
     """A call that returned true when it was proposed fails if it returns false later. Its gas
     and code hash come from the simulation."""
-    net, node, main = network(context)
+    net, node, main = verified_network(context)
     for word, function, arguments, wanted in (
             (0, MODULE, "", (True, False)),
             (0, MODULE, "returns=any", (False, False)),
@@ -70,7 +71,7 @@ def test_false_result_is_not_executed(context):
            (main.code_hash(TARGET)[2:], True))
     returns(main, 0)
     vote_for(net, [number])
-    net.wait_state(number, "execution-failed", seconds=90)
+    wait_outcome(net, number, "execution-failed")
     expect_in("did not return true", execution(net, number)["settled"]["reason"])
 
     set_delay(main)
@@ -84,7 +85,7 @@ def test_false_result_is_not_executed(context):
 def test_older_network_is_warned(context):
     """Under protocol version 8 a call is signed without the requirement, a false result is still
     not shown as a success, and payments that would be lost are refused before signing."""
-    _, node, main = network(context, "protocol=8")
+    _, node, main = verified_network(context, "protocol=8")
     returns(main, 0)
     expect("the call", trial(node, call(main, MODULE)), (False, False))
     expect_in("chain upgrade", submit(node, call(main, MODULE), "--dry-run").err)

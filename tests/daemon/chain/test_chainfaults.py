@@ -12,14 +12,14 @@ import pytest
 
 from lib import invariants, wallet
 from lib.assertions import expect
-from lib.clock import Clock
+from lib.chain_network import wait_final, wait_outcome, wait_status
 from lib.decisions import FRIEND, execution
 from lib.endpoint import EndPoint
 from lib.evm import COIN
 from lib.network import Failure, wait_until
 from lib.output import plain
-from lib.payments import (EXECUTE, GWEI, PROFILE, SETTLED, Payments, blocks_again,
-                          network, node_secret, stop_blocks, without_events)
+from lib.payments import (EXECUTE, GWEI, PROFILE, SETTLED, Payments, blocks_again, network,
+                          node_secret, stop_blocks, without_events)
 from lib.providers import use
 
 pytestmark = pytest.mark.idle
@@ -33,7 +33,7 @@ def pending(chain):
     """Chain batches that wait for a block; no anchors."""
     pool = chain.rpc("txpool_content")["pending"]
     waiting = [tx for account in pool.values() for tx in account.values()]
-    execute = waiting and chain.cast("sig", EXECUTE)
+    execute = waiting and chain.selector(EXECUTE)
     return [tx for tx in waiting if tx["input"].startswith(execute)]
 
 
@@ -64,7 +64,7 @@ def fault_killed(pay):
     """The chain dies, the network goes on, and the chain comes back."""
     number = pay.decide()
     pay.main.kill()
-    pay.net.wait_state(number, "queued", seconds=30)
+    pay.end_vote(number)
     before = pay.net.nodes[0].height()
     pay.net.nodes[0].cli("delegate", "set", "alice_whale", "--as", "bob_dev",
                          expect=0)
@@ -78,7 +78,7 @@ def fault_hung(pay):
     """It takes connections and never answers."""
     number = pay.decide()
     pay.main.signal(signal.SIGSTOP)
-    pay.net.wait_state(number, "queued", seconds=30)
+    pay.end_vote(number)
     time.sleep(15)
     pay.main.signal(signal.SIGCONT)
     pay.done(number)
@@ -88,7 +88,7 @@ def fault_long_outage(pay):
     """An hour of the chain's time passes without us."""
     number = pay.decide()
     pay.main.kill()
-    pay.net.wait_state(number, "queued", seconds=30)
+    pay.end_vote(number)
     pay.main.start()
     pay.main.rpc("evm_increaseTime", 3600)
     pay.done(number)
@@ -299,7 +299,7 @@ def test_chainfaults_once(context):
 
 def failed_instead(chain):
     """Every batch that was executed is said to have failed."""
-    topics = {chain.cast("keccak", event) for event in SETTLED}
+    topics = {chain.keccak(event) for event in SETTLED}
 
     def lie(value):
         if topics.isdisjoint(value.get("topics", [])):
@@ -323,7 +323,7 @@ def test_chainfaults_liar(context):
         use(net.nodes[1], f"http://{two.place}")
         number = pay.queued()
         two.told = 0  # But of this one.
-        wait_until("both were lied to", 60, lambda: two.told > 0)
+        wait_final(net, "both were lied to", lambda: two.told > 0)
         time.sleep(3)
         for node in net.nodes:
             expect(f"state on {node.name}",
@@ -347,14 +347,13 @@ def test_chainfaults_left_out(context):
             use(node, f"http://{proxy.place}")
         proxy.lie = without_events(pay.main, *SETTLED)
         number = pay.queued()
-        wait_until("the endpoint's fault is reported", 60, lambda: "omits "
-                   "contract events" in net.nodes[1].rpc("chain.status")[0]["problem"])
+        wait_status(net.nodes[1], "the endpoint's fault is reported",
+                    lambda row: "omits contract events" in row["problem"])
         expect("its state", net.nodes[0].rpc(
             "proposal.get", proposal=number)["state"], "queued")
         proxy.lie = None
         pay.done(number)
-        wait_until("nothing is left out", 60, lambda: not net.nodes[1].rpc(
-            "chain.status")[0]["problem"])
+        wait_status(net.nodes[1], "nothing is left out", lambda row: not row["problem"])
 
 
 @pytest.mark.slow
@@ -363,23 +362,20 @@ def test_chainfaults_lost(context):
     it there again: nothing can follow what it lost"""
     net = network(context)
     pay = Payments(net)
-    first = pay.main.rpc("eth_blockNumber")
+    first = pay.main.block()
     pay.done(pay.queued())
-    depth = int(pay.main.rpc("eth_blockNumber"), 16) - int(first, 16)
-    pay.main.rpc("anvil_reorg", depth, [])
+    pay.main.replace_blocks_after(first)
     expect("what is paid without these blocks", pay.main.balance(FRIEND), 0)
     problem = "lost finalised batches"
     for node in net.nodes:
-        wait_until(f"{node.name} tells", 60, lambda: problem in node.rpc(
-            "chain.status")[0]["problem"])
+        wait_status(node, "the loss is reported", lambda row: problem in row["problem"])
     node = net.nodes[1]
     last = pay.queued()
     _, _, command = node.rpc("chain.status")[0]["problem"].partition("run: ")
     node.cli(*command.split(), expect=0)
     pay.done(last)
     for node in net.nodes:
-        wait_until(f"{node.name} is content", 60, lambda: problem not in
-                   node.rpc("chain.status")[0]["problem"])
+        wait_status(node, "the loss is repaired", lambda row: problem not in row["problem"])
     again = node.cli(*command.split())
     expect("once more", again.data["error"]["name"], "chain_settled")
     invariants.same_state_root(net.nodes)
@@ -387,7 +383,7 @@ def test_chainfaults_lost(context):
 
 def test_chainfaults_told(context):
     """That a chain is gone and back again stands in the log, once"""
-    net = network(context)
+    net = network(context, validators=1)
     node, chain = net.nodes[0], net.chains[0]
     gone = f"chain {chain.id}: {node.rpc('chain.status')[0]['endpoint']}: "
     chain.kill()
@@ -412,7 +408,7 @@ def test_chainfaults_killed(context):
             pay.main.rpc("anvil_setBalance", payer, "0x0")
     with provider(net) as proxy:
         use(node, f"http://{proxy.place}")
-        execute = pay.main.cast("sig", EXECUTE)[2:].encode()
+        execute = pay.main.selector(EXECUTE)[2:].encode()
 
         def die(question):
             """Once, when it sends the payment, and not an anchor."""
@@ -424,6 +420,7 @@ def test_chainfaults_killed(context):
         for moment in ("before", "after"):
             setattr(proxy, moment, die)
             number = pay.decide()
+            net.end_vote(number)
             wait_until(f"it dies {moment} the chain has it", 60,
                        lambda: not node.alive)
             setattr(proxy, moment, lambda question: False)
@@ -437,22 +434,15 @@ def test_chainfaults_expired(context):
     """What no chain could carry out in its time is cancelled there, the proposal
     says so, and the next payment goes through"""
     net = network(context, "execution.window_ms=60000")
-    clock = Clock(context)
-    for node in net.nodes:
-        node.stop()
-    for node in net.nodes:
-        node.start(ready=False, environment=clock.environment)
-    for node in net.nodes:
-        node.wait_ready()
     pay = Payments(net)
     number = pay.decide()
     pay.main.kill()
-    net.wait_state(number, "queued", seconds=30)
+    pay.end_vote(number)
     # A minute to do it in, a quarter of an hour, and some more.
-    clock.set(1000)
+    net.move_on(1000)
     pay.main.start()
     pay.main.rpc("evm_increaseTime", 1000)
-    net.wait_state(number, "expired", seconds=90)
+    wait_outcome(net, number, "expired")
     expect("what the chain made of it", execution(net, number)["state"],
            "cancelled")
     expect("what was paid", pay.main.balance(FRIEND), 0)

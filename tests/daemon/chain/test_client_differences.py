@@ -7,11 +7,12 @@ import re
 import pytest
 
 from lib.assertions import expect, expect_in
-from lib.decisions import FRIEND, call, decide, execution
+from lib.chain_network import verified_network, wait_outcome, wait_status
+from lib.decisions import FRIEND, call, decide, execution, passed
 from lib.network import wait_until
 from lib.providers import behind, use
 from lib.relaying import pay, status
-from lib.safeguards import chain_health, network, passed, wait_status
+from lib.safeguards import chain_health
 
 pytestmark = pytest.mark.idle
 
@@ -20,7 +21,7 @@ pytestmark = pytest.mark.idle
 def test_reports_agree_without_a_gas_price(context):
     """A payment settles with an unknown fee if one of two validators gets no
     `effectiveGasPrice`. This needs no rule of protocol version 9."""
-    net, _, main = network(context, "protocol=8", validators=2)
+    net, _, main = verified_network(context, "protocol=8", validators=2)
     behind(net, "plain")[0].lie = lambda value: {
         name: item for name, item in value.items() if name != "effectiveGasPrice"}
     number, = decide(net, [pay(main, FRIEND, 7)])
@@ -30,7 +31,7 @@ def test_reports_agree_without_a_gas_price(context):
 @pytest.mark.slow
 def test_new_validator_starts_at_the_last_settled_block(context):
     """A validator without a stored position does not read the logs that are settled."""
-    net, node, main = network(context)
+    net, node, main = verified_network(context)
     number, = decide(net, [pay(main, FRIEND, 7)])
     settled = int(execution(net, number)["settled"]["block"])
     node.stop()
@@ -46,7 +47,7 @@ def test_new_validator_starts_at_the_last_settled_block(context):
 @pytest.mark.slow
 def test_payer_with_a_delegation_fails_health(context):
     """The gateway rejects a payer that has an EIP-7702 delegation, so the node reports it."""
-    _, node, main = network(context)
+    _, node, main = verified_network(context)
     expect("health", chain_health(node)["ok"], True)
     main.rpc("anvil_setCode", status(node)["payer"]["address"], "0xef0100" + main.treasury[2:])
     use(node)
@@ -59,7 +60,7 @@ def test_payer_with_a_delegation_fails_health(context):
 def test_true_result_is_cancelled_on_an_older_gateway(context):
     """A call that must return true is cancelled if the gateway cannot check that, so that it
     blocks no payment. The RPC endpoint reports gateway version 2."""
-    net, node, main = network(context)
+    net, node, main = verified_network(context)
     point, = behind(net, "plain")
     point.lie = lambda value: (
         {**value, "result": f"0x{2:064x}"} if value.get("result") == f"0x{3:064x}" else value)
@@ -74,7 +75,7 @@ def test_true_result_is_cancelled_on_an_older_gateway(context):
     expect_in("chain upgrade", plain.err)
     expect_in("chain upgrade", required.data["simulation"]["reason"])
     number, = passed(net, ("constitutional", "Approve", [approve + " returns=true"]))
-    net.wait_state(number, "expired", seconds=90)
+    wait_outcome(net, number, "expired")
     expect("the flag", execution(net, number)["calls"][0]["require_true"], True)
     expect("the outcome", execution(net, number)["state"], "cancelled")
     decide(net, [pay(main, FRIEND, 7)])

@@ -6,17 +6,18 @@ import pathlib
 import pytest
 
 from lib.assertions import expect, expect_in
-from lib.decisions import FRIEND, decide, execution, open_chains
+from lib.chain_network import (DAY_S, network, verified_network, wait_final, wait_outcome,
+                               wait_status)
+from lib.decisions import FRIEND, decide, execution, passed
 from lib.endpoint import EndPoint
 from lib.evm import COIN
-from lib.gateway_calls import run_actions
+from lib.gateway_calls import later, run_actions, struct_hash
 from lib.metrics import wait_for
 from lib.network import refuses, wait_until
 from lib.payments import EXECUTE, node_secret, without_events
 from lib.providers import use
-from lib.relaying import known, pay, status, wait_batch
-from lib.safeguards import (DAY_S, GUARD, QUICK, TERMS, as_guard, certificate, forge_rotation,
-                            later, network, passed, send_as, set_delay, struct_hash, wait_status)
+from lib.relaying import known, pay, status, wait_batch, wait_delayed
+from lib.safeguards import GUARD, TERMS, as_guard, certificate, forge_rotation, send_as, set_delay
 
 pytestmark = pytest.mark.idle
 
@@ -31,7 +32,7 @@ def forge_batch(net, nonce):
     """Execute a chain batch without actions, which the network did not decide."""
     main, = net.chains
     message = struct_hash(main, BATCH + ACTION, "0x1", hex(nonce), hex(2 ** 40), "0x0",
-                          main.cast("keccak", "0x"))
+                          main.keccak("0x"))
     main.send(main.gateway, EXECUTE, f"(1,{nonce},{2 ** 40},false,[])",
               certificate(net, node_secret(net.nodes[0], "chain"), message))
 
@@ -48,7 +49,7 @@ def doctor(node):
 def test_deposit_through_an_observer_is_checked_on_the_chain(context):
     """An observer reads no events. The commands find a forged rotation on the chain, and
     name what they could not check."""
-    net, node, main = network(context, observers=1)
+    net, node, main = verified_network(context, observers=1)
     observer = net.nodes[1]
     expect("unchecked risks on a validator", node.cli(*DEPOSIT, expect=0).data.get("unchecked"),
            None)
@@ -76,7 +77,7 @@ def test_deposit_through_an_observer_is_checked_on_the_chain(context):
 @pytest.mark.slow
 def test_deposits_are_not_credited_under_foreign_signers(context):
     """A thief who owns the gateway gains no voting power by depositing the vault's tokens."""
-    net, node, main = network(context)
+    net, node, main = verified_network(context)
     forge_rotation(net)
     wait_status(node, "the signers are foreign", lambda row: "did not choose" in row["problem"])
     key = net.cli("key", "new", "thief", expect=0).data["public_key"]
@@ -92,13 +93,13 @@ def test_deposits_are_not_credited_under_foreign_signers(context):
 def test_replaced_batch_is_reported_until_the_keys_change(context):
     """A foreign chain batch that took the nonce of a payment raises the alarm again after a
     restart, but not once the gateway has new keys."""
-    net, node, main = network(context)
+    net, node, main = verified_network(context)
     payer = status(node)["payer"]["address"]
     main.rpc("anvil_setBalance", payer, "0x0")
     number, = passed(net, pay(main, FRIEND, 1))
     wait_batch(net, number, "exists", lambda _: True)
     forge_batch(net, 0)
-    net.wait_state(number, "execution-failed", seconds=90)
+    wait_outcome(net, number, "execution-failed")
     use(node)
     wait_status(node, "the theft is reported again", lambda row: row.get("keys_stolen"))
     wait_for(node, "the alert is counted", lambda m: m["chain_alerts_total:keys-stolen"] == 1)
@@ -112,7 +113,7 @@ def test_replaced_batch_is_reported_until_the_keys_change(context):
 @pytest.mark.slow
 def test_restored_node_does_not_link_a_replaced_key(context):
     """A node whose keys come from a backup made before a rotation keeps the newer link."""
-    net, node, _ = network(context)
+    net, node, _ = verified_network(context)
     keys = pathlib.Path(node.folder, "keys")
     old = (keys / "chain.key").read_bytes()
     new = rotate_key(node)
@@ -134,14 +135,14 @@ def test_restored_node_does_not_link_a_replaced_key(context):
 @pytest.mark.slow
 def test_batches_stopped_in_bulk_are_settled_before_their_delay_ends(context):
     """`stopAll` and the end of a freeze end the delayed proposals without the delay."""
-    net, _, main = network(context)
+    net, _, main = verified_network(context)
     set_delay(main)
     for calls in (["stopAll()"], ["freeze()", "unfreeze()"]):
         number, = passed(net, pay(main, FRIEND, 1))
-        wait_batch(net, number, "is delayed", lambda row: (row["relay"] or {}).get("held_until_ms"))
+        wait_delayed(net, number)
         for call in calls:
             as_guard(main, call)
-        net.wait_state(number, "expired", seconds=90)
+        wait_outcome(net, number, "expired")
         expect("the outcome", execution(net, number)["state"], "cancelled")
     expect("the payments", main.balance(FRIEND), 0)
 
@@ -150,12 +151,12 @@ def test_batches_stopped_in_bulk_are_settled_before_their_delay_ends(context):
 def test_release_of_former_signers_does_not_block_payments(context):
     """A release that was certified but not relayed before a rotation is cancelled if the vault
     has come to differ from the ledger."""
-    net, node, main = network(context)
+    net, node, main = verified_network(context)
     payer = status(node)["payer"]["address"]
     main.rpc("anvil_setBalance", payer, "0x0")
     node.cli("stake", "withdraw", FRIEND, "20", "--as", "grace_investor", expect=0)
-    wait_until("the release is certified", 90, lambda: [
-        row["state"] for row in node.rpc("execution.list")["executions"]] == ["certified"], 0.3)
+    wait_final(net, "the release is certified", lambda: [
+        row["state"] for row in node.rpc("execution.list")["executions"]] == ["certified"])
     send_as(main, main.vault, main.token, "transfer(address,uint256)", GUARD, COIN)
     wait_status(node, "the difference is reported", lambda row: not row["vault"]["equal"])
     rotate_key(node)
@@ -168,7 +169,7 @@ def test_release_of_former_signers_does_not_block_payments(context):
 @pytest.mark.slow
 def test_guards_approve_when_the_gateway_is_two_rotations_behind(context):
     """The node confirms the signers of each pending rotation in turn."""
-    net, node, main = network(context)
+    net, node, main = verified_network(context)
     set_delay(main)
     for epoch in ("2", "3"):
         decide(net, [("constitutional", "Weight", [f"validators add {node.node_id} 10{epoch}"])])
@@ -191,9 +192,8 @@ def test_guards_approve_when_the_gateway_is_two_rotations_behind(context):
 def test_takeovers_are_checked(context):
     """A recovery cannot return to an epoch with that epoch's keys. A handover reports stake
     that moved after the successor's genesis, and a pending handover to somebody else."""
-    net = context.network(chains=1, params=QUICK, validators=1)
+    net = network(context, validators=1)
     node, main = net.nodes[0], net.chains[0]
-    open_chains(net)
     successor = context.network(validators=1, chain_id="successor-1").nodes[0]
     successor.stop()
     send_as(main, main.gateway, main.gateway, f"setTerms({TERMS})",

@@ -7,31 +7,30 @@ import pathlib
 import pytest
 
 from lib.assertions import expect
-from lib.clock import Clock
-from lib.decisions import FRIEND, OTHER, call, decide, open_chains
-from lib.gateway_calls import struct_hash
-from lib.metrics import wait_for
+from lib.chain_network import DAY_S, network, verified_network, wait_final, wait_status
+from lib.decisions import FRIEND, OTHER, call, decide, passed
+from lib.endpoint import EndPoint
+from lib.evm import IMPLEMENTATION
+from lib.gateway_calls import later, struct_hash
+from lib.metrics import metrics
 from lib.network import wait_until
-from lib.payments import EXECUTE, node_secret
-from lib.providers import use
-from lib.relaying import pay, wait_batch
-from lib.safeguards import (CERTIFICATE, DAY_S, GUARD, QUICK, TERMS, as_guard, certificate, later,
-                            network, passed, send_as, set_delay, signers, wait_status)
+from lib.payments import EXECUTE, node_secret, without_events
+from lib.providers import configure, use
+from lib.relaying import pay, wait_delayed
+from lib.safeguards import (CERTIFICATE, GUARD, TERMS, as_guard, certificate, send_as,
+                            set_delay, signers)
 
 pytestmark = [pytest.mark.idle, pytest.mark.slow]
 
-# The storage slot of a proxy's implementation address (ERC-1967).
-IMPLEMENTATION = "0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc"
 FORWARDER = "0x000000000000000000000000000000000000f04d"
 BATCH = ("Batch(uint64 epoch,uint64 nonce,uint64 deadline,bool emergency,Action[] actions)"
          "Action(address target,uint256 value,bytes data,uint64 gas,bytes32 codeHash)")
 SHORT_WINDOW = "execution.window_ms=600000"
 
 
-def released_network(context, release, *params, **options):
-    """As lib.safeguards.network, but at protocol version 8 and with a released gateway."""
-    net = context.network(chains=1, params=[*QUICK, "protocol=8", *params], validators=1,
-                          **options)
+def released_network(context, release, *params):
+    """As `verified_network`, but at protocol version 8 and with a released gateway."""
+    net = network(context, "protocol=8", *params, validators=1)
     (node,), (main,) = net.nodes, net.chains
     node.stop()
     code = json.loads(pathlib.Path(context.source, f"contracts/released/{release}.json")
@@ -39,14 +38,13 @@ def released_network(context, release, *params, **options):
     main.rpc("anvil_setStorageAt", main.gateway, IMPLEMENTATION,
              "0x" + main.send("--create", code)["contractAddress"][2:].rjust(64, "0"))
     node.start()
-    open_chains(net)
+    wait_status(node, "the vault is verified", lambda row: row["vault"])
     return net, node, main
 
 
 def delayed(net, *proposals):
     """Pass the proposals, wait until the gateway delays them, and return their nonces."""
-    return [int(wait_batch(net, number, "is delayed", lambda row: (
-        row["relay"] or {}).get("held_until_ms"))["nonce"]) for number in passed(net, *proposals)]
+    return [int(wait_delayed(net, number)["nonce"]) for number in passed(net, *proposals)]
 
 
 def cancellation(net, nonce, epoch=1):
@@ -57,10 +55,10 @@ def cancellation(net, nonce, epoch=1):
             certificate(net, node_secret(net.nodes[0], "chain"), message))
 
 
-def wait_outcome(node, nonce, state):
-    wait_until(f"batch {nonce} is {state}", 90, lambda: any(
+def wait_settled(node, nonce, state):
+    wait_final(node.network, f"batch {nonce} is {state}", lambda: any(
         (int(row["nonce"]), row["state"]) == (nonce, state)
-        for row in node.rpc("execution.list")["executions"]), 0.3)
+        for row in node.rpc("execution.list")["executions"]))
 
 
 def wait_forged(node, nonce):
@@ -70,9 +68,8 @@ def wait_forged(node, nonce):
 
 def test_alarm_names_the_keys_that_were_used(context):
     """A forged cancellation raises the alarm after the deadline too, before and after a
-    rotation. A foreign chain batch of the old keys is not blamed on the new keys after a
-    restart."""
-    net, node, main = network(context, SHORT_WINDOW, clock=Clock(context))
+    rotation. After a restart, the old keys' forgeries are not blamed on the new keys."""
+    net, node, main = verified_network(context, SHORT_WINDOW)
     set_delay(main)
     first, second = delayed(net, pay(main, FRIEND, 1), pay(main, FRIEND, 2))
     net.move_on(3 * 3600)
@@ -85,15 +82,19 @@ def test_alarm_names_the_keys_that_were_used(context):
     node.cli("--data-dir", node.folder, "--keys", f"{node.folder}/keys", "key", "rotate", "chain",
              "--timeout", "120", expect=0)
     wait_status(node, "the rotation is delayed", lambda row: "rotation_from_ms" in row)
-    message = struct_hash(main, BATCH, "0x1", "0x2", hex(2 ** 40), "0x0", main.cast("keccak", "0x"))
+    message = struct_hash(main, BATCH, "0x1", "0x2", hex(2 ** 40), "0x0", main.keccak("0x"))
     main.send(main.gateway, EXECUTE, f"(1,2,{2 ** 40},false,[])", certificate(net, stolen, message))
-    wait_outcome(node, 2, "executed")
+    wait_settled(node, 2, "executed")
+    node.stop()
     as_guard(main, "approveRotation(bytes)", signers(main, node_secret(node, "chain")))
-    wait_status(node, "the theft has ended", lambda row: "keys_stolen" not in row)
-    use(node)
-    wait_for(node, "the logs are read", lambda m: m.get(f"chain_deposits_unsafe:{main.id}") == 0)
-    expect("alarms since the restart", wait_for(node, "metrics", bool).get(
-        "chain_alerts_total:keys-stolen", 0), 0)
+    # The node then knows as little as before the rotation's block is finalised.
+    point = EndPoint(main.url)
+    point.lie = without_events(main, "Rotated(uint64,bytes32)")
+    configure(node, point.url)
+    node.start()
+    wait_final(net, "the logs are read",
+               lambda: metrics(node).get(f"chain_deposits_unsafe:{main.id}") == 0)
+    expect("alarms since the restart", metrics(node).get("chain_alerts_total:keys-stolen", 0), 0)
 
     main.send(main.gateway, *cancellation(net, second, epoch=2))
     wait_forged(node, second)
@@ -109,13 +110,13 @@ def test_version_2_cancellation_through_a_contract(context):
             f"(0,{DAY_S},0,0,[{FORWARDER}],1,[],0)")
     stopped, forged, doubtful = delayed(net, *(pay(main, FRIEND, n) for n in (1, 2, 3)))
     send_as(main, GUARD, FORWARDER, "stop(uint64)", stopped)
-    wait_outcome(node, stopped, "cancelled")
+    wait_settled(node, stopped, "cancelled")
     send_as(main, GUARD, FORWARDER, *cancellation(net, forged))
     wait_forged(node, forged)
 
     send_as(main, GUARD, FORWARDER, "stopAll()")
     send_as(main, GUARD, FORWARDER, *cancellation(net, doubtful))
-    wait_outcome(node, doubtful, "cancelled")
+    wait_settled(node, doubtful, "cancelled")
     use(node)
     wait_status(node, "the logs are read again", lambda row: row["vault"])
     wait_forged(node, forged)
@@ -126,20 +127,20 @@ def test_version_2_cancellation_through_a_contract(context):
 def test_version_1_cancels_a_lost_batch(context):
     """Gateway version 1 does not return the chain's time, but a chain batch that it has lost is
     still cancelled after its deadline."""
-    net, node, main = released_network(context, "f22af8d", SHORT_WINDOW, clock=Clock(context))
+    net, node, main = released_network(context, "f22af8d", SHORT_WINDOW)
+    first = main.block()
+    decide(net, [pay(main, FRIEND, 7)])
+    main.replace_blocks_after(first)
+    wait_status(node, "the loss is reported", lambda row: "lost finalised" in row["problem"])
     decide(net, [("technical", "Version 9", [f"upgrade 9 {'ab' * 32} {node.height() + 40}"])])
 
     def is_upgraded():
-        net.move_on(10)  # An idle network then makes a block.
+        # A transaction makes a block without waiting for the heartbeat.
+        node.cli("stake", "transfer", "bob_dev", "1", "--as", "alice_whale", expect=0)
         return node.rpc("network.get")["protocol"] == 9
-    wait_until("version 9 is active", 90, is_upgraded)
-    first = main.block()
-    number, = decide(net, [pay(main, FRIEND, 7)])
-    main.rpc("anvil_reorg", main.block() - first, [])
-    wait_status(node, "the loss is reported", lambda row: "lost finalised" in row["problem"])
+    wait_until("version 9 is active", 120, is_upgraded)
     net.move_on(3600)
-    later(main, 3600)
-    wait_batch(net, number, "is recorded as lost", lambda row: row["state"] == "lost")
+    wait_settled(node, 0, "lost")
     node.cli("execution", "retry", str(main.id), "0", expect=0)
     wait_until("the nonce is filled", 90,
                lambda: main.call(main.gateway, "nextNonce()(uint64)") == 1, 0.5)
@@ -149,7 +150,7 @@ def test_version_1_cancels_a_lost_batch(context):
 def test_guards_do_not_block_the_validators_for_ever(context):
     """A cancellation withdraws a request for other guards although the guards have stopped its
     chain batch. Without a recovery set, a rotation is completed after 90 days of a freeze."""
-    net, node, main = network(context)
+    net, node, main = verified_network(context)
     set_delay(main)
 
     def is_requested():

@@ -4,30 +4,20 @@ and chain batches that must keep their order. Skipped without anvil."""
 import pytest
 
 from lib.assertions import expect
-from lib.clock import Clock
-from lib.decisions import FRIEND, OTHER, call, decide, execution
-from lib.relaying import pay, status, wait_batch
-from lib.safeguards import (DAY_S, as_guard, chain_health, later, network, passed, send_as,
-                            set_delay, wait_status)
+from lib.chain_network import DAY_S, verified_network, wait_outcome, wait_status
+from lib.decisions import FRIEND, OTHER, call, decide, execution, passed
+from lib.gateway_calls import later
+from lib.relaying import pay, status, wait_batch, wait_delayed, wait_problem
+from lib.safeguards import as_guard, chain_health, send_as, set_delay
 
 pytestmark = pytest.mark.idle
-
-
-def wait_problem(net, number, words):
-    return wait_batch(net, number, f"reports {words!r}", lambda row: words in (
-        row["relay"] or {}).get("problem", ""))
-
-
-def wait_delayed(net, number):
-    return wait_batch(net, number, "is delayed", lambda row: (
-        row["relay"] or {}).get("held_until_ms"))
 
 
 @pytest.mark.slow
 def test_node_completes_its_delayed_rotation(context):
     """A payment waits for a delayed rotation and names it as the cause. The node submits the
     rotation again after the guards stop it, and completes it after the delay."""
-    net, node, main = network(context)
+    net, node, main = verified_network(context)
     set_delay(main)
     send_as(main, main.gateway, main.gateway, "setLimit(address,uint112)", "0x" + "00" * 20, 100)
     decide(net, [("constitutional", "Weight", [f"validators add {node.node_id} 110"])])
@@ -40,7 +30,7 @@ def test_node_completes_its_delayed_rotation(context):
     wait_status(node, "the rotation is submitted again", lambda row: (
         int(row.get("rotation_from_ms", 0)) > int(first["rotation_from_ms"])))
     later(main, DAY_S)
-    net.wait_state(number, "executed", seconds=90)
+    wait_outcome(net, number)
     row = status(node)
     expect("the gateway", (row["gateway_epoch"], row.get("rotation_from_ms")), ("2", None))
     expect("an alarm", "ALARM" in node.log(), False)
@@ -50,19 +40,18 @@ def test_node_completes_its_delayed_rotation(context):
 def test_delayed_batch_outlives_its_deadline(context):
     """Validators execute a delayed payment after its deadline, unless their operators cancel
     it."""
-    net, node, main = network(context, "execution.window_ms=600000", clock=Clock(context))
+    net, node, main = verified_network(context, "execution.window_ms=600000")
     set_delay(main)
     kept, cancelled = passed(net, pay(main, FRIEND, 7), pay(main, OTHER, 9))
     wait_delayed(net, kept)
     nonce = wait_delayed(net, cancelled)["nonce"]
     net.move_on(3 * 3600)
-    later(main, 3 * 3600)
     for number in (kept, cancelled):
         wait_problem(net, number, "accepted the batch before its deadline")
     node.cli("execution", "cancel", str(main.id), nonce, expect=0)
-    net.wait_state(cancelled, "expired", seconds=90)
+    wait_outcome(net, cancelled, "expired")
     later(main, DAY_S)
-    net.wait_state(kept, "executed", seconds=90)
+    wait_outcome(net, kept)
     expect("the payments", (main.balance(FRIEND), main.balance(OTHER)), (7, 0))
     expect("an alarm", "ALARM" in node.log(), False)
 
@@ -71,7 +60,7 @@ def test_delayed_batch_outlives_its_deadline(context):
 def test_delayed_changes_wait_for_earlier_ones(context):
     """A change of the gateway whose delay ends first waits for the earlier change, and names
     it."""
-    net, _, main = network(context)
+    net, _, main = verified_network(context)
 
     def delayed_limit(most):
         number, = passed(net, ("constitutional", "Limit", [
@@ -85,7 +74,7 @@ def test_delayed_changes_wait_for_earlier_ones(context):
     later(main, DAY_S)
     wait_problem(net, second, f"waiting for delayed batch {execution(net, first)['nonce']}")
     later(main, 2 * DAY_S)
-    net.wait_state(second, "executed", seconds=90)
+    wait_outcome(net, second)
     expect("the limit", main.call(main.gateway, "limits(address)(uint112)", main.token), 1)
 
 
@@ -93,10 +82,10 @@ def test_delayed_changes_wait_for_earlier_ones(context):
 def test_lost_batch_is_cancelled_after_its_deadline(context):
     """A payment that the chain lost cannot be resent after its deadline. The operator's retry
     fills its nonce with the cancellation, and the payment is no longer reported as made."""
-    net, node, main = network(context, "execution.window_ms=600000", clock=Clock(context))
+    net, node, main = verified_network(context, "execution.window_ms=600000")
     first = main.block()
     number, = decide(net, [pay(main, FRIEND, 7)])
-    main.rpc("anvil_reorg", main.block() - first, [])
+    main.replace_blocks_after(first)
     wait_status(node, "the loss is reported", lambda row: "lost finalised" in row["problem"])
     net.move_on(3600)
     later(main, 3600)

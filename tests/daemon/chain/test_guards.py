@@ -8,7 +8,8 @@ import re
 import pytest
 
 from lib.assertions import expect, expect_in
-from lib.decisions import FRIEND, OTHER, PARAMS, decide, open_chains, propose
+from lib.chain_network import DAY_S, open_chains, verified_network, wait_status
+from lib.decisions import FRIEND, OTHER, decide, propose
 from lib.endpoint import EndPoint
 from lib.evm import COIN, IMPLEMENTATION
 from lib.gateway_calls import later, run_actions, send_as, struct_hash, typed_digest
@@ -19,7 +20,6 @@ from lib.safe import create_safe
 
 pytestmark = pytest.mark.idle
 
-DAY_S = 86400
 USAGE, CHECK_FAILED = 3, 6
 ZERO, ZEROS = "0x" + "00" * 20, "0x" + "00" * 32
 SUCCESSOR = "ab" * 32
@@ -36,9 +36,7 @@ class World:
 
     def __init__(self, context, *params, interval_mining=False):
         self.folder = pathlib.Path(context.folder)
-        self.net = context.network(chains=1, validators=1, params=[*PARAMS, *params])
-        open_chains(self.net)
-        self.node, self.chain = self.net.nodes[0], self.net.chains[0]
+        self.net, self.node, self.chain = verified_network(context, *params, stagger_ms=None)
         if not interval_mining:
             self.chain.rpc("evm_setAutomine", True)
         self.address = {}
@@ -129,7 +127,7 @@ def test_guards_freeze_and_recover(context):
     policy = g.run("policy")
     expect("guards and freeze", ([a.lower() for a in policy["terms"]["guards"]["members"]],
                                  "frozen_since_ms" in policy), ([FRIEND], False))
-    expect("signers", g.signers(), g.chain.cast("keccak", world.packed("next")))
+    expect("signers", g.signers(), g.chain.keccak(world.packed("next")))
 
 
 def test_guards_approve_replace_and_hand_over(context):
@@ -141,7 +139,7 @@ def test_guards_approve_replace_and_hand_over(context):
     approve = ["approve", "--members", world.members("next")]
     refuses(g.net.cli, [(g.words(*approve, "--from", "guard1"), 6, "no pending rotation")])
     rotation = ("Rotate(uint64 epoch,bytes32 members,uint64 nextEpoch)", "0x1",
-                chain.cast("keccak", world.packed("next")), "0x2")
+                chain.keccak(world.packed("next")), "0x2")
     digest = typed_digest(chain, g.at, *rotation)
     chain.send(g.at, f"rotate(bytes,uint64,{CERTIFICATE},(uint256,address,bytes32,"
                f"{CERTIFICATE}))", world.packed("next"), 2, world.certificate("signer", digest),
@@ -375,7 +373,7 @@ def test_guards_new_contracts_after_closing(context):
     world = World(context, interval_mining=True)
     node, chain = world.node, world.chain
     decide(world.net, [("constitutional", "Close", [f"close-chain {chain.id} stake-to={OTHER}"])])
-    wait_until("the chain is closed", 90, lambda: node.rpc("chain.status")[0].get("closed"), 0.5)
+    wait_status(node, "the chain is closed", lambda row: row.get("closed"))
     refuses(node.cli, [(["stake", "deposit", "none", "5", "--from", "faucet"], 1, "closed")])
     config = pathlib.Path(node.folder, "config.yaml")
     config.write_text(re.sub(r"(?m)^main_chain:\n( .*\n)*", "", config.read_text()))
@@ -397,7 +395,7 @@ def test_guards_new_contracts_after_closing(context):
 def test_guards_safe_balances_and_payment(context):
     """A node reports the balance of the Safe whose module is the treasury, explains a module
     that is not enabled, and simulates and executes a payment from the Safe."""
-    world = World(context, "treasury.delay_ms=1000", "treasury.voting_ms=7000")
+    world = World(context)
     node, chain, safe = world.node, world.chain, create_safe(world.chain, OTHER)
     made = node.cli(*world.deploy_words(*SAFEGUARDS, "--token", chain.token, "--safe", safe),
                     expect=0).data["contracts"]
@@ -429,3 +427,8 @@ def test_guards_safe_balances_and_payment(context):
            (safe, "7", "5"))
     decide(world.net, [("treasury", "Pay", [payment])])
     expect("coins", (chain.balance(safe), chain.balance(FRIEND)), (5 * COIN, 2 * COIN))
+
+    send_as(chain, safe, safe, chain.cast("calldata", "enableModule(address)", chain.gateway))
+    node.stop()
+    node.start()
+    wait_status(node, "the module is reported", lambda row: "gateway is a module" in row["problem"])

@@ -8,9 +8,10 @@ import pathlib
 import pytest
 
 from lib.assertions import expect
-from lib.decisions import FRIEND, decide, open_chains
+from lib.chain_network import network, wait_final
+from lib.decisions import FRIEND, decide
 from lib.network import wait_until
-from lib.relaying import SHORT, known, nobody_signed_another, pay, status
+from lib.relaying import known, nobody_signed_another, pay, status
 
 pytestmark = pytest.mark.idle
 
@@ -29,9 +30,9 @@ def rotate(node, **options):
 
 def wait_row(node, ok, text):
     """Wait until the row "chain keys" of `health` has this state and text."""
-    wait_until(f"{node.name} reports: {text}", 90, lambda: any(
+    wait_final(node.network, f"{node.name} reports: {text}", lambda: any(
         row["name"] == "chain keys" and row["ok"] == ok and text in row["text"]
-        for row in node.rpc("node.health")["checks"]), 0.3)
+        for row in node.rpc("node.health")["checks"]))
 
 
 def keys_in(net, folder):
@@ -45,9 +46,8 @@ def keys_in(net, folder):
 def test_all_validators_rotate_at_once(context):
     """All validators rotate together: running, stopped and twice. The gateway ends
     with only the new keys, and makes a payment."""
-    net = context.network(chains=1, params=SHORT)
+    net = network(context)
     main, = net.chains
-    open_chains(net)
     old = known(net.nodes[0])
     stopped = net.nodes[2:]
     for node in stopped:
@@ -76,9 +76,8 @@ def test_all_validators_rotate_at_once(context):
 def test_a_needed_key_is_not_lost_silently(context):
     """A node reports a needed key that was deleted, and loads it when it is imported.
     A running node keeps a key whose file is replaced without `key rotate`."""
-    net = context.network(validators=1, chains=1, params=SHORT)
+    net = network(context, validators=1)
     node, main = net.nodes[0], net.chains[0]
-    open_chains(net)
     first = status(node)["signer"]
     file = pathlib.Path(node.folder, "keys", "chain.key")
     saved = pathlib.Path(context.folder, "saved.key")
@@ -104,9 +103,8 @@ def test_a_needed_key_is_not_lost_silently(context):
 def test_encrypted_keys(context):
     """`key passwd chain` covers the retired keys. A node opens them at its start, and
     opens a new encrypted key while it runs."""
-    net = context.network(validators=1, chains=1, params=SHORT)
+    net = network(context, validators=1)
     node, main = net.nodes[0], net.chains[0]
-    open_chains(net)
     node.stop()
     rotate(node)
     secret = {"BCAI_GOV_PASSPHRASE": "correct horse"}

@@ -5,17 +5,15 @@ import pytest
 
 from lib import invariants
 from lib.assertions import expect, expect_in
-from lib.decisions import FRIEND, execution, open_chains, propose, vote_for
+from lib.chain_network import network, open_chains, wait_outcome
+from lib.decisions import FRIEND, execution, propose, vote_for
 from lib.network import CommandLine
-from lib.providers import use
 from lib.relaying import pay, wait_batch
 from lib.remote import Member
 from lib.upgrade import replace_program, variant_programs
 
 pytestmark = pytest.mark.idle
 
-PARAMS = [f"{kind}.{name}={value}" for kind in ("technical", "treasury")
-          for name, value in (("delay_ms", 1500), ("voting_ms", 7000), ("timelock_ms", 500))]
 CAUSE = "too large to send"
 REASON = "it was not executed on its chain"
 
@@ -39,25 +37,17 @@ def submit_calls(net, programs, count, code):
         *["--action", action] * count, expect=code).data
 
 
-def network(context, validators, *params):
-    net = context.network(chains=1, validators=validators, params=[*PARAMS, *params])
-    for node in net.nodes:
-        use(node, stagger_ms=500)
-    open_chains(net)
-    return net
-
-
 def test_large_calls_are_refused_at_submission(context):
     """The command line and the node each refuse more than 64 KiB of call data.
     Exactly 64 KiB is executed."""
-    net = network(context, 1)
+    net = network(context, validators=1)
     for programs in (context.build, variant_programs(context, net, "unbounded")):
         error = submit_calls(net, programs, 9, None)["error"]
         expect("the error", error["name"], "too_large")
         expect_in("73728 bytes of data", error["message"])
     number = submit_calls(net, context.build, 8, 0)["proposal"]
     vote_for(net, [number])
-    net.wait_state(number, "executed", seconds=60)
+    wait_outcome(net, number)
 
 
 def test_certified_oversized_batch_is_cancelled_after_an_update(context):
@@ -65,14 +55,14 @@ def test_certified_oversized_batch_is_cancelled_after_an_update(context):
     the cause, and execute the payment that waited for it. The proposal's reason
     does not claim that a deadline passed."""
     # Since protocol version 9, such a proposal is invalid in a block.
-    net = network(context, 2, "protocol=8")
+    net = network(context, "protocol=8", validators=2, stagger_ms=500)
     unbounded = variant_programs(context, net, "unbounded")
     restart(net, unbounded)
     large = submit_calls(net, unbounded, 16, 0)["proposal"]
     payment, = propose(net, [pay(net.chains[0], FRIEND, 7)])
     vote_for(net, [large, payment])
     wait_batch(net, large, "is refused by the sender", lambda batch: (
-        batch["state"] == "certified" and CAUSE in batch["relay"]["problem"]))
+        batch["state"] == "certified" and batch["relay"] and CAUSE in batch["relay"]["problem"]))
     wait_batch(net, payment, "is certified", lambda batch: batch["state"] == "certified")
 
     first, second = net.nodes
@@ -82,8 +72,8 @@ def test_certified_oversized_batch_is_cancelled_after_an_update(context):
         batch["relay"] and "signed the cancellation" in batch["relay"]["problem"]))
     second.stop()
     second.start()
-    net.wait_state(large, "expired", seconds=60)
-    net.wait_state(payment, "executed", seconds=60)
+    wait_outcome(net, large, "expired")
+    wait_outcome(net, payment)
     expect("the chain batch", execution(net, large)["state"], "cancelled")
     expect("the payment", net.chains[0].balance(FRIEND), 7)
     for node in net.nodes:

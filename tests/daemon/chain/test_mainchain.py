@@ -3,12 +3,14 @@ with `cast`. Skipped where there is no anvil."""
 
 import json
 import os
+import subprocess
 
 import pytest
 
 from lib import invariants
 from lib.assertions import expect
-from lib.decisions import FRIEND, OTHER, PARAMS, call, decide, execution, open_chains
+from lib.chain_network import network, wait_anchored, wait_final, wait_stake, wait_status
+from lib.decisions import FRIEND, OTHER, call, decide, execution
 from lib.endpoint import EndPoint
 from lib.evm import COIN, IMPLEMENTATION
 from lib.network import Failure, refuses, wait_until
@@ -33,12 +35,11 @@ def test_mainchain_effects(context):
     """Every kind of action takes effect on the chain it names: coins and
     tokens from the treasury, a parameter, a patch of a proxy, a call of a
     stranger's contract, several in one batch, and an emergency pause"""
-    net = context.network(chains=2, params=PARAMS)
+    net = network(context, chains=2)
     main, second = net.chains
-    open_chains(net)
     patch = new_parameters(context, main)
     faucet = net.cli("key", "show", "faucet", expect=0).data["address"]
-    pause, unpause = (main.cast("sig", f"{name}()")
+    pause, unpause = (main.selector(f"{name}()")
                       for name in ("pause", "unpause"))
 
     def allow(selector):
@@ -122,10 +123,10 @@ def test_mainchain_effects(context):
 
 def anchored(net, chain):
     """The height of an anchor that the validators have seen at finality."""
-    height = wait_until(
-        "an anchor is confirmed", 90,
+    height = wait_final(
+        net, "an anchor is confirmed",
         lambda: next((row["height"] for row in
-                      net.alive[0].rpc("anchor.list")["anchors"]
+                      net.nodes[1].rpc("anchor.list")["anchors"]
                       if row["state"] == "confirmed"), None))
     if chain.call(chain.gateway, "lastAnchor()(uint64)") < int(height):
         raise Failure("the gateway has no such anchor")
@@ -163,17 +164,11 @@ def promised(proof, chain, execution, anchor):
 def test_mainchain_proof(context):
     """An anchor on the chain is what the nodes stored, and a contract accepts
     the proof of how a proposal ended, but not of another end"""
-    net = context.network(chains=1, params=PARAMS)
+    net = network(context, validators=2)
     main, = net.chains
-    open_chains(net)
     number, = decide(net, [("treasury", "Coins", [
         f"transfer {main.id} coin {FRIEND} 9"])])
-
-    def prove():
-        """Nothing happens meanwhile; blocks bring the time."""
-        done = net.nodes[2].cli("anchor", "prove", str(number))
-        return done.data if done.code == 0 else None
-    proof = wait_until("the outcome is anchored", 40, prove, 0.5)
+    proof = wait_anchored(net.nodes[1], number)
     expect("state", proof["state"], "executed")
 
     def verify(payload):
@@ -187,7 +182,7 @@ def test_mainchain_proof(context):
     wrong[95] ^= 1
     expect("verifyOutcome of another end", verify("0x" + wrong.hex()),
            "false")
-    expect("the same by its height", net.nodes[2].cli(
+    expect("the same by its height", net.nodes[1].cli(
         "anchor", "prove", str(number), "--height", proof["height"],
         expect=0).data, proof)
     height = anchored(net, main)
@@ -210,14 +205,24 @@ def test_mainchain_proof(context):
         for name in ("checkpoint", "state_root", "outcome_root")])
 
 
+def interrupt_at(node, words, message):
+    """Run a command, and kill it when it prints `message`."""
+    net = node.network
+    with subprocess.Popen(
+            [os.path.join(net.build, "bcai-gov"), "--socket", node.socket, "--keys", net.keys,
+             *words, "--timeout", "90"], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
+            stderr=subprocess.PIPE, text=True) as command:
+        printed = any(message in line for line in command.stderr)
+        command.kill()
+    expect(f"whether the command printed {message!r}", printed, True)
+
+
 def test_mainchain_stake(context):
     """Tokens that are put into the vault become stake that votes, and leave it
     by a batch; the vault always holds what the state says, and what is too little
     for a new account goes back"""
-    net = context.network(chains=1,
-                          params=PARAMS + ["account.min_stake=2000000"])
+    net = network(context, "account.min_stake=2000000", validators=1, stagger_ms=500)
     main, = net.chains
-    open_chains(net)
     node = net.nodes[0]
     before = main.call(main.vault, "total()(uint64)")
     node.cli("key", "new", "mallory", expect=0)
@@ -232,11 +237,9 @@ def test_mainchain_stake(context):
     node.cli("stake", "deposit", "mallory", "1234.5", "--from", "faucet",
              expect=0)
     main.rpc("evm_setIntervalMining", 0)
-    late = node.cli("stake", "deposit", "none", "10", "--from", "faucet",
-                    "--timeout", "6")
-    expect("exit while nothing is mined", late.code, 7)
-    expect("the transaction is named meanwhile",
-           "waiting for transaction 0x" in late.err, True)
+    stalled = ["stake", "deposit", "none", "10", "--from", "faucet"]
+    node.cli(*stalled, "--timeout", "1", expect=7)
+    interrupt_at(node, stalled, "waiting for transaction 0x")
     main.rpc("evm_mine")
     main.rpc("evm_setIntervalMining", 1)
     with EndPoint(main.url) as proxy:
@@ -247,17 +250,17 @@ def test_mainchain_stake(context):
     expect("vault", main.call(main.vault, "total()(uint64)"),
            before + 1244500000)
     wallet = node.cli("key", "new", "wallet", "--evm", expect=0).data
-    def stake(member):
-        return int(node.cli("voter", "show", "mallory").data.get(member, -1))
-    wait_until("the deposit is credited and mature", 60,
-               lambda: stake("stake_mature") == 1234500000)
-    node.cli("stake", "withdraw", OTHER, "1000", "--as", "mallory", expect=0)
-    expect("stake at once", stake("stake"), 234500000)
-    node.cli("key", "link", "mallory", "--evm", "wallet", expect=0)
-    shown = node.cli("voter", "show", "mallory", expect=0).data
+    wait_stake(node, "mallory", 1234.5, "stake_mature")
+    # The withdrawal is listed only until its release is finalised.
+    with main.without_empty_blocks():
+        node.cli("stake", "withdraw", OTHER, "1000", "--as", "mallory", expect=0)
+        shown = node.cli("voter", "show", "mallory", expect=0).data
+    expect("stake at once", shown["stake"], "234500000")
     expect("on its way", [(row["amount"], int(row["to"], 16))
                           for row in shown["withdrawals"]],
            [("1000000000", int(OTHER, 16))])
+    node.cli("key", "link", "mallory", "--evm", "wallet", expect=0)
+    shown = node.cli("voter", "show", "mallory", expect=0).data
     expect("address", shown["eth_address"], wallet["address"])
     member = Member(net)
     expect("proven address", member("voter", "show", "mallory").data["eth_address"],
@@ -272,21 +275,21 @@ def test_mainchain_stake(context):
         expect("its id and signer",
                (tx["tx"], tx["account"] in [n.node_id for n in net.nodes]),
                (event["tx"], True))
-    wait_until("the tokens are there", 90,
-               lambda: main.tokens(OTHER) == 1000 * COIN, 0.5)
+    wait_final(net, "the tokens are there", lambda: main.tokens(OTHER) == 1000 * COIN)
     expect("vault", main.call(main.vault, "total()(uint64)"),
            before + 244500000)
-    expect("on its way at the end", wait_until(
-        "it is released", 30, lambda: not node.cli(
-            "voter", "show", "mallory").data["withdrawals"]), True)
+    wait_final(net, "the withdrawal is no longer listed", lambda: not node.rpc(
+        "voter.get", account=shown["account"])["withdrawals"])
     node.cli("key", "new", "too-poor", expect=0)
-    node.cli("stake", "deposit", "too-poor", "1", "--from", "faucet", expect=0)
-    expect("vault with the deposit", main.call(main.vault, "total()(uint64)"),
-           before + 245500000)
-    wait_until("the deposit has gone back", 90, lambda: main.call(
-        main.vault, "total()(uint64)") == before + 244500000, 0.5)
-    wait_until("state and vault agree", 60, lambda: all(
-        row["vault"]["equal"] for row in node.rpc("chain.status")))
+    with main.without_empty_blocks():
+        node.cli("stake", "deposit", "too-poor", "1", "--from", "faucet", expect=0)
+        expect("vault with the deposit", main.call(main.vault, "total()(uint64)"),
+               before + 245500000)
+    wait_final(net, "the deposit has gone back", lambda: main.call(
+        main.vault, "total()(uint64)") == before + 244500000)
+    total = str(before + 244500000)
+    wait_status(node, "state and vault agree", lambda row: row["vault"] == {
+        "state": total, "contract": total, "equal": True})
 
 
 def without_logs(answer):
@@ -331,7 +334,7 @@ def deploy_for_others(context, node, chain, payer):
                      address, weight in sorted([(FRIEND, 30), (OTHER, 70)]))
     expect("members", (made["members"], chain.call(
         made["contracts"]["gateway"], "membersHash()(bytes32)")),
-        (2, chain.cast("keccak", "0x" + packed)))
+        (2, chain.keccak("0x" + packed)))
     expect("whose tokens", chain.call(
         made["contracts"]["token"], "balanceOf(address)(uint256)", payer),
         5000 * COIN)
@@ -340,9 +343,8 @@ def deploy_for_others(context, node, chain, payer):
 def test_mainchain_deploy(context):
     """A deployment that broke off is run again and makes nothing twice; the
     doctor says what is wrong"""
-    net = context.network(chains=1, params=PARAMS)
+    net = network(context, validators=2)
     main, = net.chains
-    open_chains(net)
     node = net.nodes[0]
     config = os.path.join(context.folder, "node.yaml")
     with open(config, "w") as file:
@@ -421,9 +423,9 @@ def link(chain, node):
 def test_mainchain_joined(context):
     """A network that began without a chain gets one: validators link their
     addresses, one operator deploys, all take it into their configuration"""
-    other = context.network(chains=1, validators=1)
+    other = network(context, validators=1)
     chain, = other.chains
-    net = context.network(params=PARAMS)
+    net = network(context, chains=0)
     node = net.nodes[0]
     words = ["chain", "deploy", "--endpoint", chain.url, "--payer", "faucet",
              "--keys", other.keys]
@@ -432,6 +434,7 @@ def test_mainchain_joined(context):
     expect("exit before addresses are linked", early.code, 6)
     for each in net.nodes:
         expect("exit of key link", link(chain, each).code, 0)
+    invariants.height_everywhere(net.nodes)
     made = [node.cli(*words, "--token", chain.token, "--config", os.path.join(
         each.folder, "config.yaml"), expect=0).data for each in net.nodes]
     expect("contracts", [row["contracts"] for row in made],
@@ -455,9 +458,9 @@ def test_mainchain_joined(context):
 def test_mainchain_absent(context):
     """A validator who never links an address does not keep the others from
     their main chain; when he comes at last he counts from the next epoch on"""
-    other = context.network(chains=1, validators=1)
+    other = network(context, validators=1)
     chain, = other.chains
-    net = context.network(params=PARAMS + ["link.grace_ms=4000"])
+    net = network(context, "link.grace_ms=4000", chains=0)
     node, late = net.nodes[0], net.nodes[3]
     words = ["chain", "deploy", "--endpoint", chain.url, "--payer", "faucet",
              "--keys", other.keys, "--token", chain.token, "--config"]

@@ -6,28 +6,27 @@ import time
 
 import pytest
 
-from lib import invariants
+from lib import chain_network, invariants
 from lib.assertions import expect
-from lib.decisions import FRIEND, OTHER, decide, open_chains
+from lib.chain_network import open_chains, wait_final, wait_stake, wait_status
+from lib.decisions import FRIEND, OTHER, decide
 from lib.endpoint import CREDITS, DAY_S, PROFILES
 from lib.evm import COIN
 from lib.network import Failure, wait_until
 from lib.output import plain
-from lib.payments import SHORT, without_events
+from lib.payments import without_events
 from lib.providers import behind, use
 from lib.relaying import status
 
 pytestmark = pytest.mark.idle
 
 PATIENCE_S = 150
-QUICK = [*SHORT, "constitutional.delay_ms=1500",
-         "constitutional.voting_ms=8000", "treasury.voting_ms=8000"]
 
 
 def network(context, profile, validators=2, **values):
     """A network behind the given kind of provider. With two validators, every quorum
     needs both."""
-    net = context.network(chains=1, params=QUICK, validators=validators)
+    net = chain_network.network(context, validators=validators)
     points = behind(net, profile, **values)
     open_chains(net)
     return net, net.chains[0], points
@@ -39,28 +38,22 @@ def deposit(net):
                      "--endpoint", net.chains[0].url, expect=0)
 
 
-def wait_credited(net):
-    wait_until("the deposit is credited", PATIENCE_S, lambda: net.nodes[0].cli(
-        "voter", "show", "saver").data.get("stake") == "50000000", 1)
-
-
 def whole_path(context, profile, *refusals):
     """Run a deposit, a withdrawal, a payment, an anchor and a rotation through the
     provider, and check that it rejected requests for each of `refusals`."""
     net, main, points = network(context, profile)
     node = net.nodes[0]
     deposit(net)
-    wait_credited(net)
+    wait_stake(node, "saver", 50)
     node.cli("stake", "withdraw", OTHER, "20", "--as", "grace_investor",
              expect=0)
     decide(net, [
         ("constitutional", "Weight", [f"validators add {node.node_id} 110"]),
         ("treasury", "Coins", [f"transfer {main.id} coin {FRIEND} 7"])],
         seconds=PATIENCE_S)
-    wait_until("all is settled", PATIENCE_S,
-               lambda: status(node)["settled"] == "2", 0.5)
-    wait_until("an anchor is confirmed", PATIENCE_S, lambda: any(
-        row["block"] for row in node.rpc("anchor.list")["anchors"]), 0.5)
+    wait_status(node, "all is settled", lambda row: row["settled"] == "2", PATIENCE_S)
+    wait_final(net, "an anchor is confirmed", lambda: any(
+        row["block"] for row in node.rpc("anchor.list")["anchors"]), PATIENCE_S)
     wait_until("the gateway has turned", PATIENCE_S,
                lambda: main.call(main.gateway, "epoch()(uint64)") == 2, 1)
     expect("what was paid and released",
@@ -140,10 +133,10 @@ def test_providers_without_old_state(context):
     node, = net.nodes
     point.lie = without_events(main, "Deposited(uint64,bytes32,address,uint64)")
     deposit(net)
-    wait_until("the omission is reported", 90,
-               lambda: "omits contract events" in status(node)["problem"], 0.2)
+    wait_status(node, "the omission is reported",
+                lambda row: "omits contract events" in row["problem"])
     point.lie = None
-    wait_credited(net)
+    wait_stake(node, "saver", 50)
     point.profile.state = 1
     said = "check for missing events: missing trie node"
     wait_until("the problem is reported", 90, lambda: said in status(node)["problem"], 0.2)

@@ -2,48 +2,50 @@
 and a network that has none. Faults on the way: test_chainfaults.py."""
 
 import os
+import pathlib
 import re
 import shutil
-import signal
-import time
 
 import pytest
 
 from lib.assertions import expect
-from lib.decisions import (FRIEND, OTHER, PARAMS, VOTERS, call, decide, open_chains,
-                           propose, vote_for)
+from lib.chain_network import (network, open_chains, verified_network, wait_final, wait_outcome,
+                               wait_stake, wait_status)
+from lib.decisions import FRIEND, OTHER, call, decide, passed, propose, vote_for
 from lib.evm import COIN
 from lib.network import Failure, wait_until
 from lib.output import short_key
-from lib.relaying import batch, pay, status, wait_batch
+from lib.relaying import batch, pay, status, wait_batch, wait_problem
 
 pytestmark = pytest.mark.idle
 
-SETTLED_S = 90
 REFUSED = 1
+
+
+def without_chain(config):
+    return re.sub(r"main_chain:\n(  .*\n)+", "", config)
 
 
 @pytest.mark.slow
 def test_relay_cancelled(context):
     """The council vetoes what waits to be signed: it is cancelled on the chain,
     and the next batch goes through"""
-    net = context.network(
-        chains=1, params=PARAMS,
-        council="threshold=2 delayed=2 alice_whale,bob_dev,grace_investor")
+    net = network(context, validators=2,
+                  council="threshold=2 delayed=2 alice_whale,bob_dev,grace_investor")
     main, = net.chains
-    open_chains(net)
-    # Nobody signs before he has seen, or waited for, what would happen.
-    main.signal(signal.SIGSTOP)
-    number, = propose(net, [pay(main, FRIEND, 7)])
-    vote_for(net, [number], VOTERS)
+    # A veto is possible only until the chain batch is certified, which needs both validators.
+    absent = net.nodes[1]
+    text = pathlib.Path(absent.folder, "config.yaml").read_text()
+    configure(absent, without_chain(text))
+    number, = passed(net, pay(main, FRIEND, 7))
     wait_batch(net, number, "is there", lambda b: b["state"] == "signing")
     for member in ("alice_whale", "bob_dev"):
         net.nodes[0].cli("proposal", "veto", str(number), "--reason",
                          "Not so", "--as", member, expect=0)
     net.wait_state(number, "cancelled")
-    main.signal(signal.SIGCONT)
-    wait_batch(net, number, "is cancelled on the chain",
-               lambda b: b["state"] == "cancelled", SETTLED_S)
+    configure(absent, text)
+    wait_final(net, "the chain batch is cancelled on the chain",
+               lambda: batch(net.nodes[0], number)["state"] == "cancelled")
     expect("coins", main.balance(FRIEND), 0)
     decide(net, [pay(main, OTHER, 5)])
     expect("coins of the next", main.balance(OTHER), 5)
@@ -54,9 +56,8 @@ def test_relay_simulated(context):
     """What actions would do is said before anybody votes on them, with what
     they change; a batch that fails is tried, sent all the same, and settled
     with its reason"""
-    net = context.network(chains=1, params=PARAMS)
+    net = network(context, validators=2, stagger_ms=500)
     main, = net.chains
-    open_chains(net)
     number, too_much = propose(net, [
         ("treasury", "Good", [f"transfer {main.id} coin {FRIEND} 5",
                               f"transfer {main.id} {main.token} {OTHER} 6"]),
@@ -70,10 +71,10 @@ def test_relay_simulated(context):
     expect("outcome", (shown["ok"], shown["changes"]), (False, []))
     if "InsufficientBalance" not in shown["reason"]:
         raise Failure(f"the reason is {shown['reason']!r}")
-    vote_for(net, [too_much], VOTERS)
-    net.wait_state(too_much, "execution-failed", seconds=SETTLED_S)
-    settled = batch(net.nodes[3], too_much)["settled"]
-    told = net.nodes[2].rpc("proposal.get", proposal=too_much)["reason"]
+    vote_for(net, [too_much])
+    wait_outcome(net, too_much, "execution-failed")
+    settled = batch(net.nodes[1], too_much)["settled"]
+    told = net.nodes[0].rpc("proposal.get", proposal=too_much)["reason"]
     if "InsufficientBalance" not in settled["reason"] or \
             settled["reason"] not in told:
         raise Failure(f"the reason is {settled['reason']!r}, {told!r}")
@@ -82,39 +83,33 @@ def test_relay_simulated(context):
 @pytest.mark.slow
 def test_relay_vault_differs(context):
     """While the vault counts less than the ledger, every node reports it and a
-    release is cancelled unsigned. Stake is released once the sums agree again."""
-    net = context.network(chains=1, params=PARAMS)
-    main, = net.chains
-    open_chains(net)
-    node = net.nodes[0]
+    release is cancelled. Stake is released once the sums agree again."""
+    net, node, main = verified_network(context, validators=2)
     node.cli("key", "new", "mallory", expect=0)
     node.cli("stake", "deposit", "mallory", "50", "--from", "faucet", expect=0)
-    wait_until("the deposit is credited and mature", 60, lambda: node.cli(
-        "voter", "show", "mallory").data.get("stake_mature") == "50000000")
+    wait_stake(node, "mallory", 50, "stake_mature")
     total = main.call(main.vault, "total()(uint64)")
     slot = main.rpc("eth_getStorageAt", main.vault, "0x0", "latest")
     wrong = (int(slot, 16) & ~(2 ** 64 - 1)) | (total - 1)
     main.rpc("anvil_setStorageAt", main.vault, "0x" + "0" * 64,
              f"0x{wrong:064x}")
     expect("total", main.call(main.vault, "total()(uint64)"), total - 1)
-    wait_until("all have seen it", 60, lambda: all(
-        not status(each)["vault"]["equal"] for each in net.nodes), 0.5)
+    for each in net.nodes:
+        wait_status(each, "the difference is seen", lambda row: not row["vault"]["equal"])
     expect("health", node.rpc("node.health")["healthy"], False)
     node.cli("stake", "withdraw", OTHER, "20", "--as", "mallory", expect=0)
     row = wait_until("there is a batch", 60, lambda: next(iter(
         node.rpc("execution.list")["executions"]), None))
-    wait_until("it is settled", SETTLED_S, lambda: status(node)["settled"] == "1", 0.5)
+    wait_status(node, "it is settled", lambda seen: seen["settled"] == "1")
     shown = node.rpc("execution.show", chain=row["chain"], nonce=row["nonce"])
-    expect("its state and signatures", (shown["state"], shown["signed"]["weight"]),
-           ("cancelled", "0"))
+    expect("its state, and the tokens released", (shown["state"], main.tokens(OTHER)),
+           ("cancelled", 0))
     main.rpc("anvil_setStorageAt", main.vault, "0x" + "0" * 64, slot)
-    wait_until("all have seen that", 60, lambda: all(
-        status(each)["vault"]["equal"] for each in net.nodes), 0.5)
-    wait_until("the returned stake is mature", 60, lambda: node.cli(
-        "voter", "show", "mallory").data.get("stake_mature") == "50000000")
+    for each in net.nodes:
+        wait_status(each, "the sums agree", lambda row: row["vault"]["equal"])
+    wait_stake(node, "mallory", 50, "stake_mature")
     node.cli("stake", "withdraw", OTHER, "20", "--as", "mallory", expect=0)
-    wait_until("the tokens are there", SETTLED_S,
-               lambda: main.tokens(OTHER) == 20 * COIN, 0.5)
+    wait_final(net, "the tokens are there", lambda: main.tokens(OTHER) == 20 * COIN)
 
 
 @pytest.mark.slow
@@ -122,27 +117,24 @@ def test_relay_taking_power(context):
     """In a network of the first version a technical proposal may decide to use
     the gateway's own functions, and no validator signs that; from the version
     after it on it is refused, and a constitutional one may do it"""
-    net = context.network(chains=1, params=PARAMS + [
-        "protocol=1", "consensus.heartbeat_ms=100"])
-    main, = net.chains
-    open_chains(net)
+    net = network(context, "protocol=1", "consensus.heartbeat_ms=5000", validators=1)
+    node, main = net.nodes[0], net.chains[0]
     take = call(main, main.gateway, "allowEmergency(address,bytes4,bool)",
                 main.gateway, "0x4f1ef286", "true")
     net.cli("--socket", net.nodes[0].socket, "proposal", "submit", "--as",
             "henry_dao", "--type", "constitutional", "--title", "Too early",
             "--action", take, expect=REFUSED)
     taken, = propose(net, [("technical", "All of it", [take])])
-    vote_for(net, [taken], VOTERS)
-    wait_batch(net, taken, "is there", lambda b: b["state"] == "signing")
-    time.sleep(5)
-    shown = batch(net.nodes[0], taken)
-    expect("signatures", shown["signed"]["weight"], "0")
+    vote_for(net, [taken])
+    expect("signatures", wait_problem(net, taken, "not signed")["signed"]["weight"], "0")
 
-    height = net.nodes[0].height() + 700
+    # The upgrade must be executed below its height, which heartbeats alone reach in minutes.
+    height = node.height() + 50
     decide(net, [("technical", "The next version",
                   [f"upgrade 2 {'ab' * 32} {height}"])])
-    wait_until("the version is in force", 120,
-               lambda: min(node.height() for node in net.nodes) > height, 0.5)
+    expect("signatures since then", batch(node, taken)["signed"]["weight"], "0")
+    while node.height() <= height:
+        node.cli("stake", "transfer", "bob_dev", "1", "--as", "alice_whale", expect=0)
     refused = net.nodes[0].cli(
         "proposal", "submit", "--as", "henry_dao", "--type", "technical",
         "--title", "Again", "--action", take, expect=REFUSED)
@@ -180,10 +172,9 @@ def configure(node, text):
 def test_relay_unlinked(context):
     """A validator without a chain in its configuration does its part of
     everything else, and the others name it until it has one"""
-    net = context.network(chains=1, params=PARAMS)
+    net = context.network(chains=1)
     late = net.nodes[3]
-    text = begin_anew(net, lambda text: re.sub(r"main_chain:\n(  .*\n)+", "",
-                                               text))
+    text = begin_anew(net, without_chain)
     wait_until("the others name it", 30, lambda:
                "1 of the validators have not linked an EVM address yet, including "
                in (problem := status(net.nodes[0])["problem"]) and
@@ -197,7 +188,7 @@ def test_relay_unlinked(context):
 def test_relay_not_open(context):
     """As long as too few validators vouch for the same contracts the chain is
     not open, and its status says so"""
-    net = context.network(chains=1, params=PARAMS, validators=2)
+    net = context.network(chains=1, validators=2)
     last = net.nodes[-1]
     text = begin_anew(net, lambda text: re.sub(
         r"(parameters: )\S+", rf"\g<1>{net.chains[0].token}", text))

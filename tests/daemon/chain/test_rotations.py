@@ -1,6 +1,7 @@
 """Changes of the validator set, and the rotations of the gateway's signers that follow
 them. Skipped without anvil."""
 
+import copy
 import itertools
 import json
 import os
@@ -8,17 +9,25 @@ import signal
 
 import pytest
 
-from lib.assertions import expect
+from lib.assertions import expect, expect_in
+from lib.chain_network import network, open_chains, wait_status
 from lib.clock import Clock
-from lib.decisions import FRIEND, decide, open_chains, propose, vote_for
+from lib.decisions import FRIEND, decide, passed, propose, vote_for
 from lib.network import wait_until
-from lib.relaying import SHORT, known, nobody_signed_another
-from lib.validators import decide as decide_validators, epoch_of, expect_role
+from lib.providers import use
+from lib.relaying import known, nobody_signed_another
+from lib.validators import epoch_of, expect_role
 
 pytestmark = pytest.mark.idle
 
 # The storage slot of a proxy's implementation address (ERC-1967).
 CODE = "0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc"
+
+
+def set_weight(net, node, weight):
+    """Decide a validator's weight. This does not use the chains."""
+    number, = passed(net, ("constitutional", "Weight", [f"validators add {node.node_id} {weight}"]))
+    net.wait_state(number, "executed")
 
 
 def wait_epoch(net, epoch):
@@ -31,18 +40,16 @@ def test_rotations_after_a_chain_outage(context):
     """The validator set changes three times while the chain is unreachable. The gateway
     then applies each rotation in order, and payments approved before and after the
     changes are executed."""
-    net = context.network(chains=1, params=SHORT)
+    net = network(context, validators=2)
     main, = net.chains
-    open_chains(net)
     main.rpc("evm_setIntervalMining", 0)
-    main.signal(signal.SIGSTOP)
     before, = propose(net, [("treasury", "Before", [
         f"transfer {main.id} coin {FRIEND} 5"])])
+    main.signal(signal.SIGSTOP)
     vote_for(net, [before])
     net.wait_state(before, "queued", seconds=30)
     for epoch in (1, 2, 3):
-        decide_validators(net, f"add KEY {100 + 10 * epoch}",
-                          net.nodes[0].node_id)
+        set_weight(net, net.nodes[0], 100 + 10 * epoch)
         wait_epoch(net, epoch)
     main.signal(signal.SIGCONT)
     wait_until("the doctor says that the gateway is behind", 30, lambda: any(
@@ -61,8 +68,7 @@ def test_rotations_after_a_chain_outage(context):
 def test_rotations_to_another_address(context):
     """A validator replaces its chain key. From the next consensus epoch, the new key
     counts on every chain, even when a quorum needs it."""
-    net = context.network(chains=2, params=SHORT)
-    open_chains(net)
+    net = network(context, chains=2)
     one, gone = net.nodes[3], net.nodes[0]
     keys = os.path.join(one.folder, "keys")
     old = net.cli("--keys", keys, "key", "show", "chain",
@@ -93,7 +99,7 @@ def test_rotations_to_another_address(context):
 def test_rotations_to_a_new_validator(context):
     """A new validator links its EVM address before it joins the set. It then signs for
     the chain, and completes the quorum when another validator is down."""
-    net = context.network(chains=1, observers=1, params=SHORT)
+    net = network(context, observers=1)
     main, = net.chains
     first, new = net.nodes[0], net.nodes[4]
     keys = os.path.join(new.folder, "keys")
@@ -104,7 +110,7 @@ def test_rotations_to_a_new_validator(context):
     new.stop()
     new.start()
     open_chains(net)
-    decide_validators(net, "add KEY 100", new.node_id)
+    set_weight(net, new, 100)
     wait_epoch(net, 1)
     expect_role(new, "validator")
     wait_until("its address counts", 10, lambda: made["chain"] in known(first))
@@ -140,7 +146,7 @@ def turn_and_pay(net, epoch):
     expect("what the doctor says of the gateway", [
         row["text"] for row in net.nodes[1].cli("chain", "doctor").data
         if row["name"] == "gateway"], ["the code matches a known release"])
-    decide_validators(net, f"add KEY {100 + 10 * epoch}", net.nodes[0].node_id)
+    set_weight(net, net.nodes[0], 100 + 10 * epoch)
     wait_epoch(net, epoch)
     decide(net, [("treasury", "Coins", [f"transfer {main.id} coin {FRIEND} "
                                         "9"])])
@@ -153,11 +159,14 @@ def test_rotations_of_a_released_gateway(context):
     """A gateway of the first release follows changes of the validator set, before and
     after a proposal upgrades it to the current code."""
     # Gateways for later protocol versions are salted, which the old code cannot verify.
-    net = context.network(chains=1, params=[*SHORT, "protocol=8"])
+    net = network(context, "protocol=8")
     main, = net.chains
     main.rpc("anvil_setStorageAt", main.gateway, CODE,
              released_gateway(context, main))
     unbind(main, net.nodes[0].status()["genesis_hash"])
+    # A running node does not expect the gateway's version to decrease.
+    for node in net.nodes:
+        use(node)
     open_chains(net)
     turn_and_pay(net, 1)
     node = net.nodes[0]
@@ -197,26 +206,31 @@ def test_rotations_not_signed(context):
     """If too few validators sign a rotation, `chain doctor` names the missing
     validators, and after ten minutes it also gives the remedy. The epoch transition
     waits meanwhile."""
-    net = context.network(chains=1, params=SHORT)
-    open_chains(net)
+    net = network(context)
     idle = net.nodes[2:]
     for node in idle:
         without_chain(node)
-    decide_validators(net, "add KEY 120", net.nodes[0].node_id)
-    clock = Clock(context)
+    set_weight(net, net.nodes[0], 120)
+    wait_status(net.nodes[1], "two have signed", lambda row: [
+        rotation["signed"]["weight"] for rotation in row.get("rotations") or []] == ["200"])
 
-    def said(seconds):
-        clock.set(seconds)
-        return next(((row["ok"], row["text"]) for row in net.nodes[1].cli(
+    # Only the command's clock moves, because the nodes would stop waiting after ten minutes.
+    elsewhere = copy.copy(context)
+    elsewhere.folder = net.folder
+    clock = Clock(elsewhere)
+
+    def finding(seconds):
+        clock.set(net.ahead + seconds)
+        row, = (row for row in net.nodes[1].cli(
             "chain", "doctor", environment=clock.environment).data
-            if row["name"] == "next members"), None)
-    ok, text = wait_until("two have signed", 30, lambda: next(
-        (found for found in [said(0)] if "200 (267 required)" in found[1]),
-        None))
+            if row["name"] == "next members")
+        return row["ok"], row["text"]
+    ok, text = finding(0)
+    expect_in("200 (267 required)", text)
     expect("that it is in order to wait", ok, True)
     expect("who is missing", all(node.node_id[:6] in text for node in idle),
            True)
-    ok, text = said(660)
+    ok, text = finding(660)
     expect("that it is after 11 minutes", ok, False)
     expect("what to do then", "start these nodes" in text, True)
     expect("the epoch", epoch_of(net.nodes[0]), 0)
@@ -229,14 +243,13 @@ def lose(net, first, turn=None):
     """Replace all blocks after `first`, and wait until every node reports the loss. If
     `turn` is given, send this call data to the gateway before the nodes react."""
     main, = net.chains
-    main.rpc("anvil_reorg", main.block() - first, [])
+    main.replace_blocks_after(first)
     expect("coins and epoch without these blocks",
            (main.balance(FRIEND), gateway_epoch(main)), (0, 1))
     if turn:
         main.send(main.gateway, turn)
     for node in net.nodes:
-        wait_until(f"{node.name} reports the loss", 60, lambda node=node: LOST in
-                   node.rpc("chain.status")[0]["problem"])
+        wait_status(node, "the loss is reported", lambda row: LOST in row["problem"])
 
 
 def bring_again(node, main, nonce):
@@ -257,18 +270,17 @@ def pay_and_turn(net):
     """Pay 5 coins, then change the validator set and wait for the rotation. Returns the
     block number before the payment, and the call data of the rotation."""
     main, = net.chains
-    open_chains(net)
     first = main.block()
     decide(net, [("treasury", "Lost", [f"transfer {main.id} coin {FRIEND} "
                                        "5"])])
-    decide_validators(net, "add KEY 120", net.nodes[0].node_id)
+    set_weight(net, net.nodes[0], 120)
     wait_epoch(net, 1)
     wait_until("all see that the gateway has them", 60, lambda: all(
         node.rpc("chain.status")[0]["gateway_epoch"] == "2"
         for node in net.nodes))
     log, = main.rpc("eth_getLogs", {
         "address": main.gateway, "fromBlock": hex(first),
-        "topics": [main.cast("keccak", "Rotated(uint64,bytes32)")]})
+        "topics": [main.keccak("Rotated(uint64,bytes32)")]})
     return first, main.rpc("eth_getTransactionByHash",
                            log["transactionHash"])["input"]
 
@@ -289,7 +301,7 @@ def test_rotations_after_lost_blocks(context):
     """A chain loses a finalised payment and the rotation after it. The rotation is
     relayed again only after the payment, which the previous validators signed, is
     restored."""
-    net = context.network(chains=1, params=SHORT)
+    net = network(context, validators=2, stagger_ms=500)
     first, _ = pay_and_turn(net)
     lose(net, first)
     expect("the epoch while nobody was told", gateway_epoch(net.chains[0]), 1)
@@ -301,6 +313,6 @@ def test_rotations_replayed_too_early(context):
     """A chain loses a finalised payment and the rotation after it, and a third party
     replays the rotation first. The new validators sign the payment again, and it is
     paid once."""
-    net = context.network(chains=1, params=SHORT)
+    net = network(context, validators=2, stagger_ms=500)
     lose(net, *pay_and_turn(net))
     goes_on_behind(net)

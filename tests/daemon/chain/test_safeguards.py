@@ -8,9 +8,9 @@ import pytest
 
 from lib import invariants
 from lib.assertions import expect, expect_in
-from lib.clock import Clock
-from lib.decisions import (FRIEND, OTHER, PARAMS, call, decide, execution, open_chains,
-                           propose, vote_for)
+from lib.chain_network import (DAY_S, open_chains, verified_network, wait_anchored, wait_final,
+                               wait_outcome, wait_status)
+from lib.decisions import FRIEND, OTHER, call, decide, execution, passed, propose, vote_for
 from lib.evm import COIN, IMPLEMENTATION
 from lib.gateway_calls import later, typed_digest
 from lib.metrics import wait_for
@@ -18,16 +18,10 @@ from lib.network import Failure, refuses, wait_until
 from lib.output import plain
 from lib.payments import EXECUTE, GWEI, SETTLED, node_secret, without_events
 from lib.providers import behind, use
-from lib.relaying import known, pay, status, wait_batch
+from lib.relaying import known, pay, status, wait_batch, wait_delayed, wait_problem
 
 pytestmark = pytest.mark.idle
 
-DAY_S = 86400
-QUICK = PARAMS + [
-    f"{kind}.{name}={value}"
-    for kind in ("technical", "constitutional", "treasury", "emergency")
-    for name, value in (("delay_ms", 1500), ("voting_ms", 7000))] + [
-    f"execution.window_ms={365 * DAY_S * 1000}", "anchor.checkpoints=10000"]
 COUNCIL = ["alice_whale", "bob_dev", "grace_investor"]
 BATCH = "(uint64,uint64,uint64,bool,(address,uint256,bytes,uint64,bytes32)[])"
 THIEF = "0x0000000000000000000000000000000000000bad"
@@ -39,12 +33,7 @@ OMITTED = "omitted contract events"
 
 
 def network(context, validators=2, **options):
-    net = context.network(chains=1, params=QUICK, validators=validators,
-                          **options)
-    for node in net.nodes:
-        use(node, stagger_ms=1000)
-    open_chains(net)
-    return net, net.nodes[0], net.chains[0]
+    return verified_network(context, validators=validators, stagger_ms=1000, **options)
 
 
 def funded_key(net, name):
@@ -58,22 +47,6 @@ def new_terms(node, *words, more=()):
         "chain", "policy", *words, expect=0).data["actions"]])
 
 
-def passed(net, proposals):
-    numbers = propose(net, proposals)
-    vote_for(net, numbers)
-    return numbers
-
-
-def wait_problem(net, number, words):
-    return wait_batch(net, number, f"says {words!r}", lambda row: words in (
-        row["relay"] or {}).get("problem", ""))
-
-
-def wait_held(net, number):
-    return wait_batch(net, number, "is held", lambda row: (
-        row["relay"] or {}).get("held_until_ms"))
-
-
 @pytest.mark.slow
 def test_safeguards_retry_failing_payments(context):
     """A failing payment is retried until it succeeds, and an emergency batch overtakes
@@ -81,11 +54,11 @@ def test_safeguards_retry_failing_payments(context):
     net, node, main = network(context)
     decide(net, [new_terms(node, "--retry", "1h", more=[call(
         main, main.gateway, "allowEmergency(address,bytes4,bool)",
-        main.parameters, main.cast("sig", "pause()"), "true")])])
+        main.parameters, main.selector("pause()"), "true")])])
     main.rpc("anvil_setCode", FRIEND, REFUSING)
-    first, = passed(net, [pay(main, FRIEND, 7)])
+    first, = passed(net, pay(main, FRIEND, 7))
     wait_problem(net, first, "currently fails and is retried for")
-    never, = passed(net, [pay(main, OTHER, 10 ** 30)])
+    never, = passed(net, pay(main, OTHER, 10 ** 30))
     decide(net, [("emergency", "Pause", [
         call(main, main.parameters, "pause()")])], voters=["alice_whale"])
     expect("paused, and paid", (main.call(main.parameters, "paused()(bool)"),
@@ -95,8 +68,8 @@ def test_safeguards_retry_failing_payments(context):
     problem = wait_problem(net, never, ": InsufficientBalance")["relay"]["problem"]
     expect_in("is retried for another", problem)
     later(main, 3600)
-    net.wait_state(never, "execution-failed", seconds=90)
-    net.wait_state(first, "executed")
+    wait_outcome(net, never, "execution-failed")
+    wait_outcome(net, first)
     expect("what was paid", main.balance(FRIEND), 7)
     expect("that events seemed to be missing", OMITTED in node.log(), False)
     invariants.same_state_root(net.nodes)
@@ -110,7 +83,7 @@ def test_safeguards_emergencies_in_order(context):
     functions = ("pause()", "unpause()")
     decide(net, [("constitutional", "Allow", [
         call(main, main.gateway, "allowEmergency(address,bytes4,bool)",
-             main.parameters, main.cast("sig", function), "true")
+             main.parameters, main.selector(function), "true")
         for function in functions])])
     main.rpc("evm_setIntervalMining", 0)
     for function in functions:
@@ -119,7 +92,7 @@ def test_safeguards_emergencies_in_order(context):
     expect("its state", wait_problem(
         net, number, "not signed: waiting for emergency batch 1")["state"], "signing")
     main.rpc("evm_setIntervalMining", 1)
-    net.wait_state(number, "executed", node, seconds=90)
+    wait_outcome(net, number)
     expect("paused", main.call(main.parameters, "paused()(bool)"), "false")
 
 
@@ -137,11 +110,12 @@ def test_safeguards_delay_large_payments(context):
     terms, = decide(net, [new_terms(node, *limit)])
     expect_in(guard, execution(net, terms)["calls"][-1]["words"])
     expect_in("any 2 of these can cancel", plain(net, "chain", "policy"))
-    made, stopped, cancelled, small = passed(
+    made, stopped, cancelled, small = numbers = propose(
         net, [pay(main, FRIEND, amount) for amount in (100, 200, 400, 5)])
     shown = node.rpc("action.simulate", proposal=made)
     expect("what voters are told", (shown["ok"], shown["held"]), (True, True))
-    nonce = {n: wait_held(net, n)["nonce"] for n in (made, stopped, cancelled)}
+    vote_for(net, numbers)
+    nonce = {n: wait_delayed(net, n)["nonce"] for n in (made, stopped, cancelled)}
     expect_in("delayed until", plain(net, "execution", "list"))
     stop = ["chain", "stop", nonce[stopped], "--from"]
     refuses(node.cli, [([*stop, "faucet"], USAGE, "not a gateway guard")])
@@ -152,14 +126,13 @@ def test_safeguards_delay_large_payments(context):
         each.cli("execution", "cancel", str(main.id), nonce[cancelled],
                  expect=0)
     for number in (stopped, cancelled):
-        net.wait_state(number, "expired", seconds=90)
-    net.wait_state(small, "executed")
+        wait_outcome(net, number, "expired")
+    wait_outcome(net, small)
     wait_for(node, "what is held is not overdue", lambda m: (
         m["governance_proposals:queued"], m["governance_executions_due"]) == (1, 0))
     decide(net, [("constitutional", "Weight",
                   [f"validators add {node.node_id} 110"])])
-    wait_until("the gateway delays the rotation", 90,
-               lambda: "rotation_from_ms" in status(node), 1)
+    wait_status(node, "the gateway delays the rotation", lambda row: "rotation_from_ms" in row)
     expect("certified and rotated after each guard's approval", [
         (row["certified"], row["rotated"]) for row in (
             node.cli("chain", "approve", "--from", f"{member}_evm", expect=0).data
@@ -169,7 +142,7 @@ def test_safeguards_delay_large_payments(context):
         each.start()
     expect("what was paid so far", main.balance(FRIEND), 5)
     later(main, 2 * DAY_S)
-    net.wait_state(made, "executed", seconds=90)
+    wait_outcome(net, made)
     expect("what was paid", main.balance(FRIEND), 105)
     for words in ("ALARM", OMITTED):
         expect(words, words in node.log(), False)
@@ -224,23 +197,22 @@ def test_safeguards_stolen_keys(context):
                            "--retry", "1h", "--guards", guard,
                            "--limit", "stake=9e18")])
     steal(net, COIN)
-    wait_until("it is cancelled", 90, lambda: [
+    wait_final(net, "it is cancelled", lambda: [
         row["state"] for row in node.rpc("execution.list")["executions"]
-        if row["foreign"]] == ["cancelled"], 0.5)
+        if row["foreign"]] == ["cancelled"])
     expect_in("are stolen", status(node)["problem"])
     expect("health", node.rpc("node.health")["healthy"], False)
 
     main.rpc("anvil_setCode", FRIEND, REFUSING)
-    ours, = passed(net, [pay(main, FRIEND, 1)])
+    ours, = passed(net, pay(main, FRIEND, 1))
     wait_problem(net, ours, "currently fails")
     steal(net, 6, stake=3)
-    following, = passed(net, [pay(main, OTHER, 2)])
-    expect_in("NonceTaken", net.wait_state(ours, "execution-failed",
-                                           seconds=90)["reason"])
-    net.wait_state(following, "executed", seconds=90)
+    following, = passed(net, pay(main, OTHER, 2))
+    expect_in("NonceTaken", wait_outcome(net, ours, "execution-failed")["reason"])
+    wait_outcome(net, following)
     total = str(main.call(main.vault, "total()(uint64)"))
-    wait_until("the sums agree", 60, lambda: status(node)["vault"] == {
-        "state": total, "contract": total, "equal": True}, 0.5)
+    wait_status(node, "the sums agree", lambda row: row["vault"] == {
+        "state": total, "contract": total, "equal": True})
     expect("an alarm of the vault", "ALARM: the vault" in node.log(), False)
     invariants.same_state_root(net.nodes)
 
@@ -280,17 +252,16 @@ def test_safeguards_hidden_digest(context):
     point.lie = in_logs
     decide(net, [new_terms(node, "--retry", "1h")])
     main.rpc("anvil_setCode", FRIEND, REFUSING)
-    ours, = passed(net, [pay(main, FRIEND, 1)])
+    ours, = passed(net, pay(main, FRIEND, 1))
     wait_problem(net, ours, "currently fails")
     point.lie = in_receipts_too
     steal(net, 6)
-    wait_until("the omission is reported", 60, lambda: "identifies the "
-               "settled batch" in (status(node)["problem"] or ""), 0.5)
+    wait_status(node, "the omission is reported",
+                lambda row: "identifies the settled batch" in row["problem"])
     expect("its state", node.rpc("proposal.get", proposal=ours)["state"],
            "queued")
     point.lie = in_logs
-    expect_in("NonceTaken", net.wait_state(ours, "execution-failed",
-                                           seconds=90)["reason"])
+    expect_in("NonceTaken", wait_outcome(net, ours, "execution-failed")["reason"])
 
 
 @pytest.mark.slow
@@ -307,27 +278,25 @@ def test_safeguards_forged_anchors(context):
     heights = (int(ours["height"]), 10 ** 9)
     for height in heights:
         forge_anchor(net, height)
-    wait_until("both are reported", 60, lambda: all(
-        f"accepted anchor {height}," in node.log() for height in heights), 0.5)
+    wait_final(net, "both are reported", lambda: all(
+        f"accepted anchor {height}," in node.log() for height in heights))
     expect("where ours is said to stand", node.rpc("anchor.status")["block"],
            None)
     main.rpc("anvil_setBalance", payer, hex(COIN))
     use(node)
-    wait_until("the problem is reported again", 60,
-               lambda: "dropAnchor" in status(node)["problem"], 0.5)
+    wait_status(node, "the problem is reported again", lambda row: "dropAnchor" in row["problem"])
     number, = decide(net, [("constitutional", "Drop", [
         call(main, main.gateway, "dropAnchor(uint64,uint64)", height, 0)
         for height in heights])])
     expect("what is left to say", status(node)["problem"], "")
-    wait_until("anchors go on", 90, lambda: node.cli(
-        "anchor", "prove", str(number)).code == 0, 1)
+    wait_anchored(node, number)
 
 
 def test_safeguards_lost_keys(context):
     """A recovery that starts while the validators can still sign is reported, and their
     next certificate cancels it. When half of the keys are lost, the recovery set
     installs the new keys and payments resume."""
-    net, node, main = network(context, clock=Clock(context))
+    net, node, main = network(context)
     for name in ("notary", "auditor", "bank"):
         funded_key(net, name)
     decide(net, [new_terms(node, "--recovery", "notary, auditor, bank",
@@ -346,10 +315,7 @@ def test_safeguards_lost_keys(context):
         (["chain", "recover", "--from", "faucet", *coup], USAGE, "not in the recovery set"),
         (["chain", "recover", "--from", "bank"], USAGE, "already has the network's")])
 
-    def wait_anchored(number):
-        wait_until("nothing is on its way", 90, lambda: node.cli(
-            "anchor", "prove", str(number)).code == 0, 1)
-    wait_anchored(1)
+    wait_anchored(node, 1)
     later(main, 30 * DAY_S)
     expect("states", [recover(key, *coup) for key in ("notary", "bank")],
            ["wanted", "notice"])
@@ -371,7 +337,7 @@ def test_safeguards_lost_keys(context):
     net.move_on(610)
     wait_until("the new address counts", 60, lambda: new in known(node))
     expect_in("has not signed the rotation", str(node.cli("chain", "doctor").data))
-    number, = passed(net, [pay(main, FRIEND, 7)])
+    number, = passed(net, pay(main, FRIEND, 7))
     wait_problem(net, number, "chain recover")
     later(main, 30 * DAY_S)
     expect("states", [recover("auditor"), recover("bank")],
@@ -380,7 +346,7 @@ def test_safeguards_lost_keys(context):
                         "notice period ends at")])
     later(main, 7 * DAY_S)
     expect("state", recover("faucet", "--fee-cap-gwei", "50"), "recovered")
-    net.wait_state(number, "executed", seconds=90)
+    wait_outcome(net, number)
     expect("what was paid", main.balance(FRIEND), 7)
     expect("what is left to say", status(node)["problem"], "")
     invariants.same_state_root(net.nodes)
@@ -427,7 +393,7 @@ def test_safeguards_proxy(context):
                    f"proxy {late} has implementation" in each.log().lower(), 0.5)
     payers_have(COIN)
     for number, state in zip(numbers, ["expired"] * 2 + ["executed"] * 2):
-        net.wait_state(number, state, seconds=90)
+        wait_outcome(net, number, state)
     expect("who was called", [main.balance(proxy)
                               for proxy in (early, late, same)], [0, 0, 1])
     expect("what was swept", main.tokens(OTHER), 9)
@@ -456,7 +422,7 @@ def test_safeguards_deployed(context):
             said = chain.cast("call", vault, "fund(uint256)", COIN)
         except Failure as refusal:
             said = str(refusal)
-        expect_in(chain.cast("sig", "NoStakeOnThisChain()"), said)
+        expect_in(chain.selector("NoStakeOnThisChain()"), said)
     for options in [], ["--retry", "1m"]:
         expect("the output of the alias", node.cli("chain", "terms", *options, expect=0).data,
                node.cli("chain", "policy", *options, expect=0).data)

@@ -4,14 +4,14 @@ anvil."""
 import pytest
 
 from lib.assertions import expect, expect_in
-from lib.decisions import FRIEND
+from lib.chain_network import verified_network, wait_outcome, wait_status
+from lib.decisions import FRIEND, passed
 from lib.metrics import wait_for
 from lib.network import wait_until
 from lib.payments import without_events
 from lib.providers import behind, use
-from lib.relaying import pay, status, wait_batch
-from lib.safeguards import (as_guard, chain_health, forge_cancellation, forge_rotation, network,
-                            passed, set_delay, wait_status)
+from lib.relaying import pay, status, wait_batch, wait_delayed
+from lib.safeguards import as_guard, chain_health, forge_cancellation, forge_rotation, set_delay
 
 pytestmark = pytest.mark.idle
 
@@ -26,7 +26,7 @@ def wait_theft(node, words):
 def test_forged_rotation_raises_the_alarm(context):
     """A forged rotation is reported while it is pending, after a restart, and when it has
     taken effect. The node still sees a later freeze."""
-    net, node, main = network(context)
+    net, node, main = verified_network(context)
     set_delay(main)
     expect("deposits_refused", status(node).get("deposits_refused"), None)
     new = forge_rotation(net)
@@ -47,7 +47,7 @@ def test_forged_rotation_raises_the_alarm(context):
 @pytest.mark.slow
 def test_omitted_rotation_event_is_detected(context):
     """An RPC endpoint cannot hide a pending rotation by omitting its event."""
-    net, node, main = network(context)
+    net, node, main = verified_network(context)
     set_delay(main)
     point, = behind(net, "plain")
     wait_status(node, "the contracts' counters are read", lambda row: row["vault"])
@@ -63,11 +63,11 @@ def test_omitted_rotation_event_is_detected(context):
 def test_forged_cancellation_raises_the_alarm(context):
     """A forged cancellation of a chain batch that never reached the gateway is reported, also
     after a restart."""
-    net, node, main = network(context)
+    net, node, main = verified_network(context)
     main.rpc("anvil_setBalance", status(node)["payer"]["address"], "0x0")
     number, = passed(net, pay(main, FRIEND, 1))
     forge_cancellation(net, wait_batch(net, number, "exists", lambda _: True)["nonce"])
-    net.wait_state(number, "expired", seconds=90)
+    wait_outcome(net, number, "expired")
     wait_theft(node, "accepted the cancellation of batch 0")
     use(node)
     wait_theft(node, "accepted the cancellation of batch 0")
@@ -76,13 +76,12 @@ def test_forged_cancellation_raises_the_alarm(context):
 @pytest.mark.slow
 def test_guards_and_thieves_cancel_delayed_batches(context):
     """A guard's stop of a delayed chain batch raises no alarm. A forged cancellation does."""
-    net, node, main = network(context)
+    net, node, main = verified_network(context)
     set_delay(main)
     stopped, forged = passed(net, pay(main, FRIEND, 1), pay(main, FRIEND, 2))
-    nonce = {number: wait_batch(net, number, "is delayed", lambda row: (
-        row["relay"] or {}).get("held_until_ms"))["nonce"] for number in (stopped, forged)}
+    nonce = {number: wait_delayed(net, number)["nonce"] for number in (stopped, forged)}
     as_guard(main, "stop(uint64)", nonce[stopped])
-    net.wait_state(stopped, "expired", seconds=90)
+    wait_outcome(net, stopped, "expired")
     forge_cancellation(net, nonce[forged])
     wait_theft(node, f"accepted the cancellation of batch {nonce[forged]}")
     wait_until("the alarm is logged", 30, lambda: "ALARM" in node.log())

@@ -6,12 +6,13 @@ import pytest
 
 from lib.anvil import Anvil
 from lib.assertions import expect, expect_in
+from lib.chain_network import verified_network, wait_final, wait_stake, wait_status
 from lib.decisions import FRIEND, OTHER, decide
 from lib.evm import COIN
 from lib.network import wait_until
 from lib.providers import use
 from lib.relaying import make_keys, pay, status
-from lib.safeguards import chain_health, network, send_as, wait_status
+from lib.safeguards import chain_health, send_as
 
 pytestmark = pytest.mark.idle
 
@@ -26,18 +27,13 @@ def deposit(net, name, tokens):
     main.send(main.vault, "deposit(bytes32,uint256)", "0x" + key, tokens * COIN)
 
 
-def wait_credited(node, name, tokens):
-    wait_until(f"{name} is credited", 90, lambda: node.cli(
-        "voter", "show", name).data.get("stake") == str(tokens * MICRO), 0.5)
-
-
 def replace_deposit(net, tokens):
     """Make the chain lose a settled deposit of 100 tokens, and deposit `tokens` for another
     account under the same sequence number."""
     main, = net.chains
     before = main.rpc("evm_snapshot")
     deposit(net, "first", 100)
-    wait_credited(net.nodes[0], "first", 100)
+    wait_stake(net.nodes[0], "first", 100)
     height = main.block()
     main.rpc("evm_revert", before)
     deposit(net, "second", tokens)
@@ -47,7 +43,7 @@ def replace_deposit(net, tokens):
 def test_short_vault_blocks_only_releases_until_reconciled(context):
     """A vault that has lost tokens is reported. A release is cancelled, a payment goes on, and
     the action that the node prints repairs the ledger."""
-    net, node, main = network(context)
+    net, node, main = verified_network(context)
     total = int(status(node)["vault"]["contract"])
     send_as(main, main.vault, main.token, "transfer(address,uint256)", OTHER, 25 * COIN // 2)
     row = wait_status(node, "the difference is reported", lambda row: not row["vault"]["equal"])
@@ -64,22 +60,22 @@ def test_short_vault_blocks_only_releases_until_reconciled(context):
     row = wait_status(node, "the sums agree", lambda row: row["vault"]["equal"])
     expect("the unbacked stake", int(row["unbacked"]), 25 * MICRO // 2)
     node.cli(*withdraw, expect=0)
-    wait_until("the stake is released", 90, lambda: main.tokens(FRIEND) == 20 * COIN, 1)
+    wait_final(net, "the stake is released", lambda: main.tokens(FRIEND) == 20 * COIN)
 
 
 def test_deposit_after_a_rollback_is_credited(context):
     """A deposit that takes the sequence number of a lost deposit is credited, even with the
     same amount, and the sums agree afterwards."""
-    net, node, main = network(context)
+    net, node, main = verified_network(context)
     replace_deposit(net, 100)
-    wait_credited(node, "second", 100)
+    wait_stake(node, "second", 100)
     total = str(main.call(main.vault, "total()(uint64)"))
     row = wait_status(node, "the sums agree", lambda row: row["vault"] == {
         "state": total, "contract": total, "equal": True})
     expect("the unbacked stake", int(row["unbacked"]), 100 * MICRO)
     expect_in("the chain lost finalised deposits", node.log())
     deposit(net, "third", 30)
-    wait_credited(node, "third", 30)
+    wait_stake(node, "third", 30)
     account = node.cli("voter", "show", "third", expect=0).data["account"]
     expect("its claim", node.rpc("voter.power", account=account)["claim"], str(30 * MICRO))
 
@@ -87,7 +83,7 @@ def test_deposit_after_a_rollback_is_credited(context):
 @pytest.mark.slow
 def test_rollback_is_reported_before_version_9(context):
     """A network that cannot record lost deposits reports them and refuses new deposits."""
-    net, node, _ = network(context, "protocol=8")
+    net, node, _ = verified_network(context, "protocol=8")
     replace_deposit(net, 100)
     wait_status(node, "the loss is reported",
                 lambda row: "lost finalised deposits" in row.get("deposits_refused", ""))

@@ -138,7 +138,7 @@ def expect_fields(context, method, above, value):
 
 def test_spec_simulation(context):
     """The simulation of a payment has the fields that doc/reference/rpc.md lists."""
-    net = context.network(chains=1)
+    net = context.network(chains=1, validators=1)
     chain = net.chains[0]
     layout = (b"\1\7" + chain.id.to_bytes(8, "big") + b"\0" + b"\x11" * 20 +
               (1).to_bytes(32, "big"))

@@ -6,18 +6,21 @@ import re
 import pytest
 
 from lib.assertions import expect, expect_in
-from lib.community import printed_proposal, proposal_number, shared_clock
-from lib.decisions import FRIEND, OTHER, decide, open_chains, propose, vote_for
+from lib.chain_network import (SharedClock, open_chains, wait_anchored, wait_final, wait_outcome,
+                               wait_status)
+from lib.community import printed_proposal, proposal_number
+from lib.decisions import FRIEND, OTHER, cast_ballots, propose
 from lib.evm import COIN
-from lib.network import wait_until
-from lib.payments import ENOUGH
+from lib.network import SHORTER_THAN_A_HALT, wait_until
 from lib.procedure import Page, Party, row
 from lib.recorded import RecordedNetwork, records_with
-from lib.relaying import nobody_signed_another, status
+from lib.relaying import nobody_signed_another
 from lib.upgrade import BUILD
-from lib.validators import decide as decide_validators, epoch_of
+from lib.validators import epoch_of
 
 pytestmark = pytest.mark.idle
+
+SET_BACK_S = 120
 
 
 def inside(chain):
@@ -34,29 +37,68 @@ def inside(chain):
     }
 
 
-def anchors_go_on(chain):
-    """Wait for the next anchor. The recorded networks anchor every 60 s, and an anchor
-    may just have arrived."""
+def recorded_network(context, release):
+    """The validators of a recorded network, with a clock that the test controls."""
+    clock = SharedClock(context)
+    net = RecordedNetwork(context, release, stagger_ms=300)
+    net.clock = clock
+    clock.chains += net.chains
+    for node in net.nodes:
+        if node.role == "observer":
+            node.stop()
+    open_chains(net)
+    return net
+
+
+def anchors_go_on(net):
+    """Wait for the next anchor. An idle recorded network anchors after eight governance epochs,
+    which last 10 s each."""
+    chain, = net.chains
     last = chain.call(chain.gateway, "lastAnchor()(uint64)")
-    wait_until("another anchor is there", 60 + 60, lambda: chain.call(
-        chain.gateway, "lastAnchor()(uint64)") > last)
+
+    def created():
+        net.move_on(SHORTER_THAN_A_HALT)
+        return any(int(row["height"]) > last for row in net.nodes[0].rpc("anchor.list")["anchors"])
+    wait_until("the network creates another anchor", 120, created, 0.5)
+    wait_until("the gateway has it", 90,
+               lambda: chain.call(chain.gateway, "lastAnchor()(uint64)") > last, 0.2)
+
+
+def enact(net, submit):
+    """Pass the proposal whose number `submit` returns, and wait for its execution.
+
+    The recorded voting periods are as short as 8 s. Block time almost stops while the clock is
+    behind it, so the clock is set back while commands run."""
+    net.move_on(-SET_BACK_S)
+    number = submit()
+    net.move_on(SET_BACK_S)
+    net.wait_state(number, "voting", net.nodes[0])
+    net.move_on(-SET_BACK_S)
+    cast_ballots(net, [number])
+    net.move_on(SET_BACK_S)
+    net.end_vote(number)
+    wait_outcome(net, number, seconds=120)
+    return number
+
+
+def enact_actions(net, kind, *actions):
+    return enact(net, lambda: propose(net, [(kind, "A decision", actions)])[0])
 
 
 def test_released_contracts_are_upgraded(context):
     """A network of an earlier release votes to upgrade its gateway to the current code.
     Funds, stake and anchors are preserved, and payments, withdrawals, anchoring and
     validator changes continue."""
-    net = RecordedNetwork(context, "b154755")
+    net = recorded_network(context, "b154755")
     main, = net.chains
     node = net.nodes[0]
-    open_chains(net)
     made = node.cli("chain", "upgrade", "--payer", "faucet", "--retry", "5s",
                     "--recovery", FRIEND, "--silence", "60d", "--notice", "9d",
                     "--fee-cap-gwei", "50", expect=0).data
-    anchors_go_on(main)
+    anchors_go_on(net)
     before = inside(main)
     anchor = before.pop("anchor")
-    decide(net, [("constitutional", "New code", made["actions"])])
+    enact_actions(net, "constitutional", *made["actions"])
     expect("version", main.call(main.gateway, "version()(uint64)"), 3)
     expect("the network", main.call(main.gateway, "binding()(bytes32)"),
            "0x" + node.status()["genesis_hash"])
@@ -71,33 +113,23 @@ def test_released_contracts_are_upgraded(context):
     had = main.balance(FRIEND)
     node.cli("stake", "withdraw", OTHER, "20", "--as", "grace_investor",
              expect=0)
-    decide(net, [("treasury", "Coins", [f"transfer {main.id} coin {FRIEND} "
-                                        "7"])])
+    enact_actions(net, "treasury", f"transfer {main.id} coin {FRIEND} 7")
     expect("coins", main.balance(FRIEND) - had, 7)
-    wait_until("the stake is there", 90,
-               lambda: main.tokens(OTHER) == 20 * COIN)
-    anchors_go_on(main)
+    wait_final(net, "the stake is there", lambda: main.tokens(OTHER) == 20 * COIN)
+    anchors_go_on(net)
     epoch = main.call(main.gateway, "epoch()(uint64)")
-    decide_validators(net, "add KEY 120", node.node_id)
+    enact_actions(net, "constitutional", f"validators add {node.node_id} 120")
     wait_until("others are validators", 60, lambda: epoch_of(node) > 0)
-    wait_until("the gateway has them", 90, lambda: main.call(
+    wait_final(net, "the gateway has them", lambda: main.call(
         main.gateway, "epoch()(uint64)") == epoch + 1)
     expect("members have changed", main.call(
         main.gateway, "membersHash()(bytes32)") == before["members"], False)
 
 
-def enact(net, number):
-    """Vote for a proposal, skip the rest of its voting period, and wait for its execution."""
-    vote_for(net, [number], ENOUGH)
-    net.end_vote(number)
-    net.wait_state(number, "executed", seconds=120)
-
-
 def activate_version_9(net, step):
     node = net.nodes[0]
     height = node.height() + 150
-    enact(net, *propose(net, [("technical", "Version 9", [
-        step.action("upgrade", BUILD=BUILD, HEIGHT=height)])]))
+    enact_actions(net, "technical", step.action("upgrade", BUILD=BUILD, HEIGHT=height))
 
     def is_active():
         # An idle network would need minutes to reach the height.
@@ -112,22 +144,20 @@ def test_drill_upgrade_from_release(context, release):
     """The network of each release follows the guide to protocol version 9, a new gateway and
     safeguards. Funds, stake and anchors are preserved, a payment and a withdrawal are made, and
     the guard can freeze the gateway."""
-    clock = shared_clock(context)
-    net = RecordedNetwork(context, release, stagger_ms=300)
-    net.clock = clock
-    net.nodes[-1].stop()  # the observer
+    net = recorded_network(context, release)
     chain, node = net.chains[0], net.nodes[0]
     operator = Party(net.build, net.keys, node.folder)
     _install, activate, upgrade, protect, back = Page(
         "safeguards.md", {"KEY": "faucet"}).steps("Networks of an earlier release")
-    open_chains(net)
-    wait_until("there is an anchor", 120, lambda: chain.call(chain.gateway, "lastAnchor()(uint64)"))
+    if not chain.call(chain.gateway, "lastAnchor()(uint64)"):
+        anchors_go_on(net)
     before = inside(chain)
     height, anchor = before.pop("anchor")
     expect("something is inside", bool(before["coins"] and before["stake"]), True)
 
     def enact_printed(output):
-        enact(net, proposal_number(operator.run(f"{printed_proposal(output)} --as henry_dao")))
+        enact(net, lambda: proposal_number(
+            operator.run(f"{printed_proposal(output)} --as henry_dao")))
     with activate:
         activate_version_9(net, activate)
     with upgrade:
@@ -151,12 +181,10 @@ def test_drill_upgrade_from_release(context, release):
     expect("an earlier anchor", chain.cast(
         "call", chain.gateway, "anchored(uint64)(bytes32,bytes32,bytes32)", height), anchor)
     node.cli("stake", "withdraw", OTHER, "20", "--as", "ivy_observer", expect=0)
-    number, = propose(net, [("treasury", "Coins", [f"transfer {chain.id} coin {FRIEND} 7"])])
-    enact(net, number)
+    number = enact_actions(net, "treasury", f"transfer {chain.id} coin {FRIEND} 7")
     expect("coins", chain.balance(FRIEND), 7)
-    wait_until("the stake is released", 90, lambda: chain.tokens(OTHER) == 20 * COIN, 0.5)
-    wait_until("the payment is anchored", 90,
-               lambda: node.cli("anchor", "prove", str(number)).code == 0, 1)
+    wait_final(net, "the stake is released", lambda: chain.tokens(OTHER) == 20 * COIN)
+    wait_anchored(node, number)
     operator.run("bcai-gov chain freeze --from faucet")
-    wait_until("the freeze is seen", 90, lambda: "frozen_since_ms" in status(node), 0.2)
+    wait_status(node, "the freeze is seen", lambda row: "frozen_since_ms" in row)
     nobody_signed_another(net)

@@ -13,11 +13,12 @@ from lib.app import (DAY_S, HOSTILE, PARAMS, REVERSING, WARNING, App, account,
                      open_vote, run)
 from lib.assertions import expect
 from lib.browser import DESKTOP, PLAIN_HOST
+from lib.chain_network import wait_status
 from lib.decisions import FRIEND, call, open_chains, vote_for
 from lib.evm import COIN
 from lib.network import Failure
 from lib.pages import VOTERS, flip, network
-from lib.safeguards import TERMS, as_guard, set_delay, wait_status
+from lib.safeguards import TERMS, as_guard, set_delay
 
 # A browser is much slower on a busy machine. Each wait also has its own
 # timeout.
