@@ -3,7 +3,6 @@
 A vote stays open for minutes, and the test ends it by moving the clock. While the test waits for
 a finalised block, it mines the blocks that finality needs."""
 
-import os
 import time
 
 from lib.basics import wait_until
@@ -32,7 +31,7 @@ class SharedClock(Clock):
     def __init__(self, context):
         super().__init__(context)
         self.chains = []
-        os.environ.update(self.environment)
+        self.for_all_processes()
 
 
 def network(context, *params, chains=1, stagger_ms=None, **options):

@@ -433,15 +433,14 @@ def test_chainfaults_killed(context):
 def test_chainfaults_expired(context):
     """What no chain could carry out in its time is cancelled there, the proposal
     says so, and the next payment goes through"""
-    net = network(context, "execution.window_ms=60000")
+    net = network(context, "execution.window_ms=600000")
     pay = Payments(net)
     number = pay.decide()
     pay.main.kill()
     pay.end_vote(number)
-    # A minute to do it in, a quarter of an hour, and some more.
-    net.move_on(1000)
+    # Past the window and the quarter of an hour after it. The chain shares this clock.
+    net.move_on(1600)
     pay.main.start()
-    pay.main.rpc("evm_increaseTime", 1000)
     wait_outcome(net, number, "expired")
     expect("what the chain made of it", execution(net, number)["state"],
            "cancelled")
