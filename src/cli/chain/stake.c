@@ -229,14 +229,15 @@ static void warn_of_new_account(struct cli *cli, struct deposit *d)
 	json_decref(voter);
 }
 
-/* Only a user at a terminal must confirm, so that scripts keep working. */
+/* Only a user at a terminal must confirm, so that scripts keep working. A
+ * script that captures the result often leaves stdin and stderr unchanged. */
 static int confirm_warning(const struct cli *cli, const struct deposit *d)
 {
 	if (!d->warning[0])
 		return CLI_EXIT_OK;
 	cli_note(cli, "warning: %s", d->warning);
-	if (cli->dry_run || !isatty(STDIN_FILENO) || !isatty(STDERR_FILENO) ||
-	    cli_confirm(cli, "Deposit anyway?"))
+	if (cli->dry_run || !cli->terminal || !cli->progress ||
+	    !isatty(STDIN_FILENO) || cli_confirm(cli, "Deposit anyway?"))
 		return CLI_EXIT_OK;
 	return cli_fail_with(cli, ERR_USAGE, "the deposit was not confirmed",
 			     "nothing was sent");
