@@ -142,6 +142,11 @@ static enum err check_guards_requests(struct check *c)
 		add_finding_warning(c->findings, "new guards",
 				    "the signers have requested other guards; "
 				    "see \"chain policy\"");
+	else if (!e && json_get_flag(found, "guards_requests_unread"))
+		add_finding_warning(c->findings, "new guards",
+				    "a request for other guards may be open: "
+				    "not all of the signers' requests could be "
+				    "read from the gateway's logs");
 	json_decref(found);
 	return e;
 }
