@@ -63,6 +63,12 @@ class Programs:
                 capture_output=True, text=True, errors="replace", timeout=120)
         return done.returncode, done.stdout + done.stderr
 
+    def tight_limit(self, line):
+        """Return the first address space limit at which the command succeeds, plus
+        64 MiB, in KiB."""
+        return next(kib for kib in range(32 * KIB, ADDRESS_SPACE_KIB, 16 * KIB)
+                    if self.run(line, kib=kib)[0] == 0) + 64 * KIB
+
     def expect(self, line, code, *parts, **options):
         got, output = self.run(line, **options)
         if got != code or not all(part in output for part in parts):
@@ -318,10 +324,9 @@ def test_input_limits_of_memory(context):
     with Programs(context) as programs:
         programs.set_up_node()
         programs.write("large", 3 * GIB)
-        # The remaining cases fail while parsing. A lower limit makes them quick:
-        # the first at which the program starts, plus about 64 MiB.
-        low = next(kib for kib in range(32 * KIB, ADDRESS_SPACE_KIB, 16 * KIB)
-                   if programs.run("genesis show node/genesis.json", kib=kib)[0] == 0) + 64 * KIB
+        # The remaining cases fail while parsing. A lower limit makes them quick.
+        low = programs.tight_limit("genesis show node/genesis.json")
+        daemon_low = programs.tight_limit("bcai-govd --data-dir node --check-config")
         programs.write("rows.csv", "name,stake\n" + "a,1\n" * 4_000_000)
         programs.write("record.json", MANY)
         programs.write("wide/genesis.json", "\ufeff" + " " * (56 * MIB))
@@ -336,5 +341,5 @@ def test_input_limits_of_memory(context):
                                            "record.json", kib=low))["error"]
         assert error["name"] == "no_memory", error
         programs.expect("bcai-govd --data-dir wide --check-config", 1,
-                        "out of memory", "wide/genesis.json", kib=low)
+                        "out of memory", "wide/genesis.json", kib=daemon_low)
         programs.expect_unchanged(before)
