@@ -137,8 +137,9 @@ const struct doc_entry DOC_DAEMON_FILES[] = {
 		      "admin socket, and of who requested them"},
 	{"anchors.log",
 	 "Hash-chained log of anchors, in a network without a main chain"},
-	{"chain-ID.*", "Transactions sent to the EVM chain with this ID, and "
-		       "the position up to which the chain has been read"},
+	{"chain-ID.*", "Transactions sent to the EVM chain with this ID, the "
+		       "position up to which the chain has been read, and "
+		       "records of forged messages"},
 	{"admin.sock", "Admin socket"},
 	{NULL, NULL}};
 

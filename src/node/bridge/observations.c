@@ -6,20 +6,22 @@
  * rotation may be out of range or not finalised yet. The node would then blame
  * the new keys.
  *
- * A file contains the position and the epoch, in decimal. */
+ * A file contains the position and the epoch in decimal, and the genesis hash,
+ * because an observation of another network could suppress the alert. */
 #include "node/bridge/mainchain.h"
 
 #include "base/log.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
-#define FILE_BYTES 48u
+#define FILE_BYTES (48u + HASH_HEX_BYTES)
 
 void observation_load(struct observation *o, const struct chain_client *c,
 		      const char *name)
 {
-	char path[FILE_PATH_BYTES], *rest;
+	char path[FILE_PATH_BYTES], genesis[HASH_HEX_BYTES], *rest;
 	uint8_t *data;
 	size_t size;
 
@@ -30,11 +32,12 @@ void observation_load(struct observation *o, const struct chain_client *c,
 	if (file_read(&data, &size, path, FILE_BYTES, NULL) != ERR_OK)
 		return;
 	o->position = strtoull((const char *)data, &rest, 10);
-	o->epoch = strtoull(rest, NULL, 10);
-	free(data);
-	/* The file is invalid, or about contracts that have been closed. */
-	if (o->epoch < client_state(c)->first_epoch)
+	o->epoch = strtoull(rest, &rest, 10);
+	hash_hex(genesis, &c->main->node->genesis_hash);
+	/* The file is invalid, or about another network or closed contracts. */
+	if (!strstr(rest, genesis) || o->epoch < client_state(c)->first_epoch)
 		o->position = o->epoch = 0;
+	free(data);
 }
 
 uint64_t observation_limit(struct observation *o, const struct chain_client *c,
@@ -49,7 +52,7 @@ uint64_t observation_limit(struct observation *o, const struct chain_client *c,
 void observation_store(struct observation *o, const struct chain_client *c,
 		       const char *name, uint64_t position, uint64_t epoch)
 {
-	char path[FILE_PATH_BYTES], text[FILE_BYTES];
+	char path[FILE_PATH_BYTES], genesis[HASH_HEX_BYTES], text[FILE_BYTES];
 	struct err_text problem = {""};
 	int size;
 
@@ -60,8 +63,9 @@ void observation_store(struct observation *o, const struct chain_client *c,
 	o->position = position;
 	o->epoch = epoch;
 	client_path(path, c, name);
-	size = snprintf(text, sizeof(text), "%" PRIu64 " %" PRIu64 "\n",
-			position, epoch);
+	hash_hex(genesis, &c->main->node->genesis_hash);
+	size = snprintf(text, sizeof(text), "%" PRIu64 " %" PRIu64 " %s\n",
+			position, epoch, genesis);
 	if (file_replace(path, text, (size_t)size, 0600, &problem) != ERR_OK)
 		log_warn(CHAIN, "%s", problem.text);
 }
