@@ -39,6 +39,8 @@ def test_genesis_names_reach_a_joining_node(context):
     with Source(context, joiner.folder("joined"), alone=False) as joined:
         first.cli("members", "name", "alice_whale", "--as", "bob_dev", expect=0)
         wait_until("the joiner has all names", 30, lambda: names(joined) == wanted)
+        # A node that is still catching up reports that instead of a refusal.
+        wait_until("the joiner is ready", 30, lambda: joined.rpc("node.ready")["ready"])
         taken = net.cli("--socket", joined.socket, "members", "name", "HENRY_DAO",
                         "--as", "bob_dev", expect=1)
         expect("a name of the genesis", taken.data["error"]["name"], "name_taken")
