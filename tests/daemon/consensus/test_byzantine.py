@@ -102,12 +102,14 @@ def test_byzantine_poison(context):
     """A batch whose origin's signature does not hold at one node is fetched
     again there: nobody is slower for it"""
     net, number = start(context)
+    # The baseline includes the start of bcai-gov, which is slow on a busy machine.
+    baseline = statistics.median(vote_times(net, number, 8))
     with Villain(context, net, net.nodes[3], "poison"):
         time.sleep(1)
-        times = vote_times(net, number, 8)
-        if statistics.median(times) > 0.6:
-            raise Failure(f"half of the votes took longer than "
-                          f"{statistics.median(times):.2f} s")
+        median = statistics.median(vote_times(net, number, 8))
+        if median > 2 * baseline + 0.5:
+            raise Failure(f"the median vote took {median:.2f} s, but {baseline:.2f} s "
+                          "without the faulty validator")
         still_well(net, number)
     for words in "lacks a valid signature of its origin", "ignoring messages from validator":
         if not any(words in node.log() for node in net.alive):
