@@ -8,14 +8,45 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <zmq.h>
 #include <cmocka.h>
 
 #define PATIENCE_MS 10000u
 #define STRANGER    2
+
+/* While not 0, the time of the monotonic clock. The thread that authenticates
+ * peers reads it too. */
+static _Atomic uint64_t frozen_us;
+
+static uint64_t real_us(clockid_t id)
+{
+	struct timespec t;
+
+	clock_gettime(id, &t);
+	return (uint64_t)t.tv_sec * 1000000 + (uint64_t)t.tv_nsec / 1000;
+}
+
+uint64_t clock_mono_us(void)
+{
+	uint64_t frozen = frozen_us;
+
+	return frozen ? frozen : real_us(CLOCK_MONOTONIC);
+}
+
+uint64_t clock_mono_ms(void)
+{
+	return clock_mono_us() / 1000;
+}
+
+uint64_t clock_wall_ms(void)
+{
+	return real_us(CLOCK_REALTIME) / 1000;
+}
 
 static int setup(void **state)
 {
@@ -32,6 +63,7 @@ static int teardown(void **state)
 
 	bench_fini(b);
 	free(b);
+	frozen_us = 0;
 	return 0;
 }
 
@@ -125,6 +157,12 @@ static void greet(void *socket, const struct secret_key *key)
 	arena_fini(&arena);
 }
 
+static bool stranger_is_up(struct bench *b, void *context)
+{
+	(void)context;
+	return net_peer_is_up(b->hosts[0].net, &b->keys[STRANGER]);
+}
+
 static void greetings_of_one_we_dialled_are_limited(void **state)
 {
 	struct bench *b = *state;
@@ -150,6 +188,7 @@ static void greetings_of_one_we_dialled_are_limited(void **state)
 		if (i % 20 == 0)
 			ev_run(b->loop, EVRUN_NOWAIT);
 	}
+	assert_true(bench_run(b, stranger_is_up, NULL, PATIENCE_MS));
 	bench_sleep(b, 500);
 	assert_true(net_peer_is_up(b->hosts[0].net, &b->keys[STRANGER]));
 	assert_int_equal(b->hosts[0].ups, 1);
@@ -221,40 +260,53 @@ static void blame_20(struct host *h, const struct public_key *peer,
 	net_peer_penalise(h->net, peer, 20, "a bad vote");
 }
 
-static bool sent_five(struct bench *b, void *context)
+/* The number of messages from host 0 that host 1 has delivered or dropped. */
+static uint64_t arrived(struct bench *b)
 {
-	(void)context;
-	return b->hosts[1].received >= 5;
+	struct net_peer_info info;
+
+	assert_true(bench_info(b, 1, &b->keys[0], &info));
+	return b->hosts[1].received + info.dropped;
+}
+
+/* Send votes from host 0 to host 1, and wait until as many messages have
+ * arrived. The deadline is in real time, because the clock may be frozen. */
+static void send_votes(struct bench *b, unsigned count)
+{
+	uint64_t end_us =
+		real_us(CLOCK_MONOTONIC) + UINT64_C(1000) * PATIENCE_MS;
+	uint64_t expected = arrived(b) + count;
+
+	for (unsigned i = 0; i < count; i++)
+		assert_int_equal(net_send(b->hosts[0].net, &b->keys[1],
+					  NET_CONSENSUS, WIRE_VOTE, "v", 1),
+				 ERR_OK);
+	while (arrived(b) < expected) {
+		assert_true(real_us(CLOCK_MONOTONIC) < end_us);
+		ev_run(b->loop, EVRUN_ONCE);
+	}
 }
 
 static void a_validator_that_errs_is_not_heard_for_a_second(void **state)
 {
 	struct bench *b = *state;
 	struct net_peer_info info;
-	uint64_t began;
 
 	start_validators(b);
 	b->hosts[1].hook = blame_20;
-	for (int i = 0; i < 100; i++)
-		assert_int_equal(net_send(b->hosts[0].net, &b->keys[1],
-					  NET_CONSENSUS, WIRE_VOTE, "v", 1),
-				 ERR_OK);
-	assert_true(bench_run(b, sent_five, NULL, PATIENCE_MS));
-	began = clock_mono_ms();
-	bench_sleep(b, 300);
+	frozen_us = clock_mono_us();
+	send_votes(b, 100);
 	assert_int_equal(b->hosts[1].received, 5);
 	assert_true(bench_info(b, 1, &b->keys[0], &info));
 	assert_int_equal(info.state, NET_PEER_UP);
 	assert_in_range(info.dropped, 95, 96); /* A PING may be among them. */
 	b->hosts[1].hook = NULL;
-	while (b->hosts[1].received == 5) {
-		assert_true(clock_mono_ms() < began + PATIENCE_MS);
-		assert_int_equal(net_send(b->hosts[0].net, &b->keys[1],
-					  NET_CONSENSUS, WIRE_VOTE, "v", 1),
-				 ERR_OK);
-		bench_sleep(b, 20);
-	}
-	assert_in_range(clock_mono_ms() - began, 700, 3000);
+	frozen_us += 999000;
+	send_votes(b, 10);
+	assert_int_equal(b->hosts[1].received, 5);
+	frozen_us += 1000;
+	send_votes(b, 10);
+	assert_true(b->hosts[1].received >= 15);
 }
 
 #define NET_TEST(f) cmocka_unit_test_setup_teardown(f, setup, teardown)

@@ -231,11 +231,19 @@ static void a_client_without_a_key_stays_out(void **state)
 	assert_validators_still_talk(b);
 }
 
+static bool reports_wrong_key(struct bench *b, void *context)
+{
+	struct net_peer_info info;
+
+	(void)context;
+	return bench_info(b, 1, &b->keys[3], &info) &&
+	       strstr(info.last_error, "wrong key");
+}
+
 static void a_client_that_expects_another_server_gets_nowhere(void **state)
 {
 	struct bench *b = *state;
 	struct net_config c;
-	struct net_peer_info info;
 	char wrong[2 * PUBLIC_KEY_BYTES + NET_ADDRESS_BYTES];
 	const char *bootstrap[1] = {wrong};
 
@@ -248,17 +256,24 @@ static void a_client_that_expects_another_server_gets_nowhere(void **state)
 	c.bootstrap_count = 1;
 	host_start(b, 1, &c);
 	bench_sleep(b, 1500);
+	assert_true(bench_run(b, reports_wrong_key, NULL, PATIENCE_MS));
 	assert_false(net_peer_is_up(b->hosts[1].net, &b->keys[3]));
-	assert_true(bench_info(b, 1, &b->keys[3], &info));
-	assert_non_null(strstr(info.last_error, "wrong key"));
 	host_stop(&b->hosts[1]);
 	assert_validators_still_talk(b);
+}
+
+static bool refused_a_hello(struct bench *b, void *context)
+{
+	struct net_counters counters;
+
+	(void)context;
+	net_counters(b->hosts[0].net, &counters);
+	return counters.hello_refused > 0;
 }
 
 static void nobody_speaks_in_another_s_name(void **state)
 {
 	struct bench *b = *state;
-	struct net_counters counters;
 	struct raw r;
 
 	start_validator(b, 0, true);
@@ -266,11 +281,10 @@ static void nobody_speaks_in_another_s_name(void **state)
 	raw_open(&r, b, b->hosts[STRANGER].key, &b->keys[0], NULL);
 	raw_hello(&r, &b->keys[1], b->hosts[1].key, NET_PROTOCOL_VERSION);
 	raw_send(&r, WIRE_VOTE, "v", 1, 0);
+	assert_true(bench_run(b, refused_a_hello, NULL, PATIENCE_MS));
 	bench_sleep(b, 500);
 	assert_false(net_peer_is_up(b->hosts[0].net, &b->keys[1]));
 	assert_int_equal(b->hosts[0].received, 0);
-	net_counters(b->hosts[0].net, &counters);
-	assert_true(counters.hello_refused > 0);
 	raw_close(&r);
 	/* With its own record under the other's name. */
 	raw_open(&r, b, b->hosts[STRANGER].key, &b->keys[0], NULL);
@@ -352,6 +366,15 @@ static void a_claimed_routing_id_takes_nobody_s_place(void **state)
 	assert_validators_still_talk(b);
 }
 
+static bool counted_malformed(struct bench *b, void *context)
+{
+	struct net_counters counters;
+
+	(void)context;
+	net_counters(b->hosts[0].net, &counters);
+	return counters.malformed > 0;
+}
+
 static void messages_of_several_frames_are_cut_off(void **state)
 {
 	struct bench *b = *state;
@@ -366,6 +389,7 @@ static void messages_of_several_frames_are_cut_off(void **state)
 	for (int i = 0; i < 1000; i++)
 		raw_send(&r, WIRE_VOTE, "v", 1, ZMQ_SNDMORE);
 	raw_send(&r, WIRE_VOTE, "v", 1, 0);
+	assert_true(bench_run(b, counted_malformed, NULL, PATIENCE_MS));
 	bench_sleep(b, 500);
 	assert_int_equal(b->hosts[0].received, 0);
 	net_counters(b->hosts[0].net, &counters);
@@ -546,6 +570,20 @@ static void garbage_on_the_port_is_ignored(void **state)
 
 #define HALF_OPEN 2000
 
+/* Whether the node has closed the connection whose descriptor is `context`. */
+static bool is_closed(struct bench *b, void *context)
+{
+	const int *fd = context;
+	char bytes[64];
+	ssize_t n;
+
+	(void)b;
+	do
+		n = recv(*fd, bytes, sizeof(bytes), MSG_DONTWAIT);
+	while (n > 0);
+	return n == 0 || errno == ECONNRESET;
+}
+
 static void thousands_of_half_open_connections_stop_nobody(void **state)
 {
 	struct bench *b = *state;
@@ -565,15 +603,8 @@ static void thousands_of_half_open_connections_stop_nobody(void **state)
 		fds[count] = tcp_open(b);
 	assert_validators_still_talk(b);
 	/* They are thrown out when the handshake does not come. */
-	bench_sleep(b, 6500);
 	for (int i = 0; i < HALF_OPEN; i++) {
-		char byte[64];
-		ssize_t n;
-
-		do
-			n = recv(fds[i], byte, sizeof(byte), MSG_DONTWAIT);
-		while (n > 0);
-		assert_true(n == 0 || errno == ECONNRESET);
+		assert_true(bench_run(b, is_closed, &fds[i], PATIENCE_MS));
 		close(fds[i]);
 	}
 	free(fds);

@@ -419,6 +419,14 @@ static void hear(struct host *h, const struct public_key *peer, uint8_t kind,
 	heard->first[kind] = read_u32(&r);
 }
 
+static bool is_positive(struct scene *s, void *context)
+{
+	const uint32_t *count = context;
+
+	(void)s;
+	return *count > 0;
+}
+
 static bool is_linked(struct scene *s, void *context)
 {
 	return net_peer_is_up(s->node->net, context);
@@ -460,6 +468,7 @@ static void a_peer_in_an_ended_epoch_receives_its_seal(void **state)
 	assert_int_equal(heard.count[WIRE_CERTIFICATE], 0);
 	vote_in(s, 0, 0);
 	vote_in(s, 0, 0);
+	scene_wait(s, is_positive, &heard.count[WIRE_CERTIFICATE]);
 	bench_sleep(&s->b, 50);
 	assert_int_equal(heard.count[WIRE_CERTIFICATE], 1);
 	assert_int_equal(heard.first[WIRE_CERTIFICATE], 0x656e642e);
@@ -494,6 +503,7 @@ static void a_key_is_found_by_its_index_in_any_epoch(void **state)
 	assert_int_equal(heard.count[WIRE_ALIVE], 0);
 	assert_true(s->node->recall.calls[1][0].heard_ms > 0);
 	call(s, 0, ME, 0);
+	scene_wait(s, is_positive, &heard.count[WIRE_ALIVE]);
 	bench_sleep(&s->b, 50);
 	assert_int_equal(heard.count[WIRE_ALIVE], 1);
 	assert_int_equal(heard.first[WIRE_ALIVE], ME);

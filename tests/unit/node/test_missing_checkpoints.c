@@ -317,6 +317,14 @@ static bool is_over(struct scene *s, void *context)
 	return clock_mono_ms() >= *at_ms;
 }
 
+static bool was_asked_twice(struct scene *s, void *context)
+{
+	const struct peer *p = context;
+
+	(void)s;
+	return p->asked[1] >= 2;
+}
+
 static void an_unavailable_certificate_is_requested_less_often(void **state)
 {
 	struct peer *p = start();
@@ -329,6 +337,7 @@ static void an_unavailable_certificate_is_requested_less_often(void **state)
 	restart(p);
 	scene_wait(p->s, was_asked_for_first, p);
 	at_ms = clock_mono_ms() + 5000;
+	scene_wait(p->s, was_asked_twice, p);
 	scene_wait(p->s, is_over, &at_ms);
 	assert_int_equal(p->asked[1], 2);
 	end(p);
