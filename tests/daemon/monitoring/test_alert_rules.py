@@ -14,17 +14,16 @@ import subprocess
 
 import pytest
 
-from lib import invariants
+from lib import chain_network, invariants
 from lib.assertions import expect
 from lib.byzantine import Villain, contradict
 from lib.clock import Clock
-from lib.decisions import open_chains
 from lib.disk import SmallDisk, remove_sockets
 from lib.evm import COIN
 from lib.faultproxy import FaultProxy
 from lib.network import Failure, Skip, wait_until
 from lib.partition import Cables
-from lib.payments import SHORT, Payments, blocks_again, stop_blocks
+from lib.payments import Payments, blocks_again, stop_blocks
 from lib.prometheus import DRILL, GONE, LATENCY, OBSERVER_GONE, drill, on
 from lib.upgrade import decide_upgrade, later_programs, replace_program
 
@@ -397,9 +396,8 @@ def certify(net, days):
     net.nodes[0].signal(signal.SIGHUP)
 
 
-def chain_network(context):
-    net = network(context, *SHORT, validators=1, chains=1)
-    open_chains(net)
+def network_with_chain(context):
+    net = chain_network.network(context, validators=1, settings=[DRILL])
     return net, net.nodes[0], net.chains[0]
 
 
@@ -408,7 +406,7 @@ def test_rules_chain(context):
     """An unreachable RPC endpoint, a stuck payment and an empty payer account
     each raise their alert, and the Grafana dashboard's queries return
     data."""
-    net, node, chain = chain_network(context)
+    net, node, chain = network_with_chain(context)
     with drill(context, net) as watch:
         with watch.trouble(on([node], "ChainUnreachable")) as fires:
             chain.kill()
@@ -436,7 +434,7 @@ def test_rules_chain(context):
 def test_rules_vault(context):
     """A vault balance that differs from the ledger raises ChainAlarm,
     ChainUnusable and DepositsUnsafe until it is corrected."""
-    net, node, chain = chain_network(context)
+    net, node, chain = network_with_chain(context)
     first = "0x" + "0" * 64
     with drill(context, net) as watch, watch.trouble(
             on([node], "ChainAlarm", "ChainUnusable", "DepositsUnsafe")) as fires:

@@ -19,6 +19,7 @@ import pytest
 
 from lib import evm
 from lib.assertions import expect, expect_in
+from lib.clock import Clock
 from lib.club import BOARD, PARAMS, Club, cooperative, in_days
 from lib.decisions import FRIEND
 from lib.guide import follow
@@ -285,7 +286,8 @@ def test_postgres_executions(context):
     and fee."""
     evm.find_program("anvil")
     net = context.network(validators=1, chains=1, voters=[("ana", 1000000, 100)], params=[
-        "treasury.delay_ms=0", "treasury.voting_ms=15000", "treasury.timelock_ms=0"])
+        "treasury.delay_ms=0", "treasury.voting_ms=180000", "treasury.timelock_ms=0"],
+        clock=Clock(context))
     node = net.nodes[0]
     with Postgres(context.folder) as pg, Exporter(context, "--socket", node.socket) as exporter:
         exporter.level(pg, node)
@@ -293,6 +295,7 @@ def test_postgres_executions(context):
                  "--action", f"transfer {net.chains[0].id} coin {FRIEND} 5", expect=0)
         net.wait_state(1, "voting")
         net.vote(["1", "for"], ["ana"])
+        net.end_vote(1)
         net.wait_state(1, "executed", seconds=120)
         exporter.level(pg, node)
         shown = node.cli("execution", "show", "1", expect=0).data["settled"]

@@ -8,22 +8,16 @@ import signal
 
 import pytest
 
-from lib import invariants
+from lib import chain_network, invariants
 from lib.assertions import expect
 from lib.daemon import Daemon, peer_address
-from lib.decisions import FRIEND, PARAMS, VOTERS, decide, open_chains, propose, vote_for
+from lib.decisions import FRIEND, VOTERS, cast_ballots, open_chains, propose, vote_for
 from lib.load import Load
 from lib.network import Failure, Node, wait_until
 from lib.relaying import make_keys, nobody_signed_another
 from lib.validators import epoch_of
 
-SHORT = PARAMS + [f"{kind}.{name}={value}"
-                  for kind in ("constitutional", "treasury")
-                  for name, value in (("delay_ms", 500), ("voting_ms", 8000),
-                                      ("timelock_ms", 0))] + [
-    "standard.voting_ms=7000000", "anchor.ms=1000", "checkpoint.ms=500"]
-# Three large holders decide, so that votes can be short. Many small holders
-# keep the election busy.
+# Three large holders decide. Many small holders keep the election busy.
 ENOUGH = VOTERS[:3]
 PEOPLE = [(name, 5000000 if name in ENOUGH else 200000, 50) for name in VOTERS]
 CROWD = [(f"voter{i}", 1000 + i, 1) for i in range(60)]
@@ -67,16 +61,18 @@ class Payments:
                 [f"transfer {self.main.id} coin {FRIEND} {10 ** self.count}"])
 
     def begin(self):
-        """Propose a payment and vote for it. Returns the proposal's number."""
+        """Propose a payment and vote for it, without ending the vote. Returns the
+        proposal's number."""
         number, = propose(self.net, [self.action()])
-        vote_for(self.net, [number], ENOUGH)
+        cast_ballots(self.net, [number], ENOUGH)
         return number
 
     def wait_paid(self, *numbers):
         """Wait for these proposals, which must be the last open payments, and
         check the total."""
         for number in numbers:
-            self.net.wait_state(number, "executed", seconds=90)
+            self.net.end_vote(number)
+            chain_network.wait_outcome(self.net, number)
         expect("the total paid", self.main.balance(FRIEND),
                sum(10 ** i for i in range(1, self.count + 1)))
 
@@ -127,8 +123,11 @@ def anchor(node):
 def replace(net, work, old, new):
     """Add `new` by vote, then let `old` leave by its own command and stop it.
     Each epoch gets ballots and an anchor."""
-    decide(net, [("constitutional", f"{new.name} for {old.name}",
-                  [f"validators add {new.node_id} 100"])], voters=ENOUGH)
+    number, = propose(net, [("constitutional", f"{new.name} for {old.name}",
+                             [f"validators add {new.node_id} 100"])])
+    vote_for(net, [number], ENOUGH)
+    # This wait mines no blocks, because the chain may be suspended.
+    net.wait_state(number, "executed", seconds=120)
     has_role(new, "validator")
     anchor(new)
     work.wait_acknowledged(3)
@@ -243,8 +242,8 @@ def test_outlives_its_founders(context):
     every acknowledged ballot counts and the treasury keeps paying, also
     after a full restart; a node that joins afterwards can prove every
     epoch."""
-    net = context.network(chains=1, observers=4, params=SHORT,
-                          voters=PEOPLE + CROWD)
+    net = chain_network.network(context, "standard.voting_ms=7000000", observers=4,
+                                voters=PEOPLE + CROWD)
     pay = Payments(net)
     founders, others = net.nodes[:4], net.nodes[4:]
     for node in others:
@@ -262,6 +261,7 @@ def test_outlives_its_founders(context):
               every_s=2 * context.leisure_s) as work:
         for old, new in zip(founders, others):
             if old is founders[2]:
+                # This vote ends together with the vote on the next validator.
                 meanwhile = pay.begin()
             work.wait_acknowledged(3)
             with away(pay.main, context.soak and old in founders[1:3]):
@@ -269,6 +269,7 @@ def test_outlives_its_founders(context):
         work.wait_acknowledged(3)
     restart_all(others)
     after = pay.begin()
+    net.end_vote(after)
     newcomer_sees_all(context, net, others[0], genesis, work.acknowledged)
     pay.wait_paid(meanwhile, after)
     last = epoch_of(others[0])

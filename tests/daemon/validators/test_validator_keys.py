@@ -9,11 +9,10 @@ import time
 
 import pytest
 
-from lib import invariants
+from lib import chain_network, invariants
 from lib.assertions import expect
 from lib.decisions import FRIEND, decide, open_chains
 from lib.network import Failure, refuses, wait_until
-from lib.relaying import SHORT
 from lib.upgrade import nobody_is_accused
 from lib.validators import decide as decide_validators, expect_role, open_network, turn
 
@@ -72,6 +71,7 @@ def test_keys_stolen(context):
     if not lacks_owner(net, thief):
         raise Failure("doctor does not ask a founder for its owner")
     of_node(net, thief, "declare", "--owner", "owner", expect=0)
+    invariants.height_everywhere(net.nodes)
     if lacks_owner(net, thief):
         raise Failure("doctor asks for an owner although one is set")
     place = ["replace-key", thief.node_id, "--as", "henry_dao"]
@@ -238,9 +238,8 @@ def test_keys_moved_with_a_chain(context):
     """A moved validator of a network with a main chain refuses to start without
     its payer key; with that key it signs for the gateway and pays for the
     transaction when no other validator can."""
-    net = context.network(chains=1, params=SHORT)
+    net = chain_network.network(context)
     main, = net.chains
-    open_chains(net)
     node, gone = net.nodes[3], net.nodes[0]
     old = move(net, node)
     ended = start_in(context, node.folder)
