@@ -7,6 +7,7 @@ import time
 import pytest
 
 from lib.assertions import expect, expect_in
+from lib.clock import Clock
 from lib.daemon import Daemon, peer_address
 from lib.network import refuses, wait_until
 from lib.output import finding, for_people, label, short_key
@@ -45,18 +46,20 @@ def test_peers_labelled_alike(context):
 def test_peers_banned(context):
     """A banned peer stays disconnected until the ban expires or is lifted, even
     across a restart."""
-    net = context.network(validators=2, observers=1)
+    net = context.network(validators=2, observers=1, clock=Clock(context))
     node, _, guest = net.nodes
     connected(node, guest)
     before = time.time() * 1000
-    node.cli("peer", "ban", guest.node_id, "--for", "3", expect=0)
+    node.cli("peer", "ban", guest.node_id, "--for", "120", expect=0)
     after = time.time() * 1000
     row = row_of(node, guest)
     expect("connected", row["connected"], False)
-    expect("for three seconds",
-           before <= int(row["banned_until_ms"]) - 3000 <= after, True)
+    until_ms = int(row["banned_until_ms"])
+    expect("for two minutes", before <= until_ms - 120000 <= after, True)
+    # Skip all but the last three seconds of the ban.
+    net.move_on(until_ms / 1000 - 3 - time.time())
     connected(node, guest)
-    expect("the ban lasted its full time", time.time() * 1000 - before > 3000, True)
+    expect("the ban lasted its full time", (time.time() + net.ahead) * 1000 > until_ms, True)
 
     node.cli("peer", "ban", guest.node_id, expect=0)
     node.stop()
