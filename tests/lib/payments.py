@@ -5,13 +5,9 @@ import os
 from lib import chain_network
 from lib.assertions import expect
 from lib.chain_network import controls_time, open_chains, wait_anchored, wait_outcome
-from lib.decisions import FRIEND, PARAMS, cast_ballots, propose
+from lib.decisions import FRIEND, cast_ballots, propose
 from lib.providers import behind
 
-# Very short governance epochs would make an idle network anchor continuously.
-SHORT = PARAMS + ["treasury.delay_ms=1500", "treasury.voting_ms=5000",
-                  "treasury.timelock_ms=0", f"execution.window_ms={86400000}",
-                  "anchor.checkpoints=10000"]
 ENOUGH = ["alice_whale", "grace_investor", "henry_dao"]
 GWEI = 10 ** 9
 EXECUTE = "execute((uint64,uint64,uint64,bool,(address,uint256,bytes,uint64," \

@@ -4,15 +4,9 @@ import os
 
 from lib import invariants
 from lib.assertions import expect
-from lib.decisions import PARAMS
 from lib.evm import COIN
 from lib.network import Failure, wait_until
 from lib.upgrade import nobody_is_accused
-
-SHORT = PARAMS + [f"{kind}.{name}={value}"
-                  for kind in ("technical", "constitutional", "treasury")
-                  for name, value in (("delay_ms", 500), ("voting_ms", 8000))
-                  ] + ["consensus.heartbeat_ms=100", "anchor.ms=1000"]
 
 
 def status(node):
