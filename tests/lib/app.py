@@ -72,8 +72,8 @@ def open_vote(net, author, title, *words):
 
 
 class App(Browser):
-    def __init__(self, context, net, size=PHONE):
-        super().__init__(context, size=size, dark=size == DESKTOP)
+    def __init__(self, context, net, size=PHONE, full=False):
+        super().__init__(context, size=size, dark=size == DESKTOP, full=full)
         self.net = net
         self.size = size
         self.url = net.up["nodes"][-1]["http"]

@@ -83,7 +83,9 @@ def origin_of(url):
 class Browser:
     running = 0
 
-    def __init__(self, context, size=PHONE, dark=False, lang="en"):
+    def __init__(self, context, size=PHONE, dark=False, lang="en", full=False):
+        """Start Chromium's headless shell, or with `full` the whole browser. The shell
+        has the same engine and uses less CPU time, but has no notifications."""
         self.context = context
         self.selenium = import_selenium()
         self.folder = pathlib.Path(
@@ -92,7 +94,7 @@ class Browser:
         self.downloads.mkdir()
         self.origins = set()
         self.allowed = [REFUSAL]
-        self.driver = self.start()
+        self.driver = self.start(full)
         Browser.running += 1
         self.driver.set_script_timeout(3 * WAIT_S)
         self.devtools("Browser.setDownloadBehavior", behavior="allow",
@@ -101,10 +103,14 @@ class Browser:
         self.media(dark=dark)
         self.language(lang)
 
-    def start(self):
+    def start(self, full):
         webdriver = self.selenium.webdriver
         options = webdriver.ChromeOptions()
-        options.binary_location = find_program("chromium")
+        if full:
+            options.binary_location = find_program("chromium")
+        else:
+            options.binary_location = find_program("chromium-headless-shell")
+            options.set_capability("browserName", "chrome-headless-shell")
         options.accept_insecure_certs = True
         options.add_experimental_option("prefs", START_BLANK)
         options.ignore_local_proxy_environment_variables()

@@ -112,7 +112,7 @@ def test_news_in_the_browser(context):
     in a hidden tab."""
     net = cooperative(context, 1)
     open_vote(net, "ana", "Old news")
-    with App(context, net) as phone:
+    with App(context, net, full=True) as phone:
         def told():
             return phone.run("await Promise.all([poll(), poll()]); return shown.splice(0)")
 

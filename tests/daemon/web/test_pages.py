@@ -134,7 +134,7 @@ def test_pages_tokens(context):
     one signature."""
     net = network(context, "stake.maturity_ms=86400000")
     run(net, "stake", "transfer", "ana", "500", "--as", "cho")
-    with App(context, net) as app:
+    with App(context, net, full=True) as app:
         app.sign_in("ana")
         delegate_by_subject(app, net)
         overrule_the_delegate(app, net)
