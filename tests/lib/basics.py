@@ -23,11 +23,15 @@ class RpcError(Exception):
         self.data = error.get("data") or {}
 
 
-def wait_until(what, seconds, test, pause=0.05):
+def wait_until(what, seconds, test, pause=None):
     """Call `test` until it answers something true; its value is the result.
     Errors of a node that is not there yet count as not yet; that a question is
-    wrong, or the node fails at it, does not pass."""
-    end = time.monotonic() + seconds
+    wrong, or the node fails at it, does not pass.
+
+    The default pause between calls is 50 ms. It grows to 200 ms during a long wait,
+    which saves CPU time and delays the result by at most 5%."""
+    start = time.monotonic()
+    end = start + seconds
     last = None
     while True:
         try:
@@ -41,4 +45,5 @@ def wait_until(what, seconds, test, pause=0.05):
         if time.monotonic() > end:
             raise Failure(f"not within {seconds} s: {what}"
                           + (f" (last: {last})" if last else ""))
-        time.sleep(pause)
+        time.sleep(min(max((time.monotonic() - start) / 20, 0.05), 0.2)
+                   if pause is None else pause)
