@@ -140,6 +140,7 @@ libcli_a_SOURCES = \
 	src/cli/setup/presets.c src/cli/setup/presets.h \
 	src/cli/setup/setup.c src/cli/setup/setup.h \
 	src/cli/signing/action_spec.c src/cli/signing/action_spec.h \
+	src/cli/signing/assets.c src/cli/signing/assets.h \
 	src/cli/signing/ballot_id.c src/cli/signing/ballot_id.h \
 	src/cli/signing/call_defaults.c src/cli/signing/call_defaults.h \
 	src/cli/signing/member_link.c src/cli/signing/member_link.h \

@@ -66,7 +66,8 @@ static enum err check_stake(const struct governance *g, uint32_t account,
 	if (stake >= min)
 		return ERR_OK;
 	return err_set(text, ERR_BELOW_MINIMUM_STAKE,
-		       "the account has a stake of %s; a proposal requires %s",
+		       "the account has a mature stake of %s; a proposal "
+		       "requires %s",
 		       token_text(has, stake), token_text(needs, min));
 }
 

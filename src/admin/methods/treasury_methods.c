@@ -213,7 +213,16 @@ static json_t *problem_value(enum err e)
 	return json_string(e == ERR_RATE_LIMITED ? "budget" : "unreadable");
 }
 
-/* A balance names the Safe that owns it, if any. That field goes to `row`. */
+static void move_field(json_t *to, json_t *from, const char *name)
+{
+	if (!json_object_get(from, name))
+		return;
+	json_put(to, name, json_incref(json_object_get(from, name)));
+	json_object_del(from, name);
+}
+
+/* A balance describes the Safe that owns it, if any. Those fields go to `row`.
+ */
 static enum err push_balance(struct rpc_call *call, json_t *row, json_t *list,
 			     uint64_t chain, const struct evm_address *token)
 {
@@ -225,10 +234,8 @@ static enum err push_balance(struct rpc_call *call, json_t *row, json_t *list,
 		call->fetching = true;
 	if (e)
 		return e;
-	if (json_object_get(o, "safe")) {
-		json_put(row, "safe", json_incref(json_object_get(o, "safe")));
-		json_object_del(o, "safe");
-	}
+	move_field(row, o, "safe");
+	move_field(row, o, "module_enabled");
 	json_put(o, "token",
 		 evm_address_is_zero(token) ? json_null()
 					    : json_address(token));

@@ -870,6 +870,9 @@ static const struct rpc_field TREASURY_GET[] = {
 	 "Safe that owns the balances, if the treasury is its module; "
 	 "otherwise "
 	 "absent"},
+	{"chains[].module_enabled", "boolean or absent",
+	 "Whether the Safe lets the treasury pay; absent without a Safe, or if "
+	 "unknown"},
 	{"chains[].balances[].read_ms", "time",
 	 "Time at which this node read the balance (evm-endpoints.md)"},
 	{"chains[].problem", "string or null",

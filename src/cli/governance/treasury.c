@@ -51,6 +51,9 @@ static void show_chain(struct cli *cli, const json_t *chain)
 	if (json_get_text(chain, "safe")[0])
 		printf("  Safe      %s owns these funds\n",
 		       json_get_text(chain, "safe"));
+	if (json_is_false(json_object_get(chain, "module_enabled")))
+		puts("  warning   payments fail until the Safe's owners enable "
+		     "the treasury as a module");
 	json_array_foreach (json_object_get(chain, "balances"), i, row)
 		printf("  balance   %s, as of %s\n", amount_text(cli, row),
 		       show_time(json_get_number(row, "read_ms")));

@@ -101,6 +101,9 @@ static void show_main_chain(const json_t *v)
 		else
 			puts("in a chain batch; see execution list");
 	}
+	if (json_array_size(list) > 0)
+		puts("            the gateway may add a delay above its daily "
+		     "limit; see chain policy");
 }
 
 /* The rest of the line: what is left of it, and when. */

@@ -139,6 +139,20 @@ static enum err take_amount(const struct spec *s, const char *word,
 					    : bad(s, "invalid amount", word);
 }
 
+/* The general example, 1.5e18, would be wrong for many tokens. */
+static enum err take_tokens(const struct spec *s, const char *word,
+			    struct u256 *out)
+{
+	if (u256_parse_amount(out, word))
+		return ERR_OK;
+	return err_set(
+		s->text, ERR_USAGE,
+		"--action '%s': invalid amount \"%.66s\"; give base units: "
+		"1.5 tokens are 1.5e6 if the token has 6 decimals, and "
+		"1.5e18 if it has 18",
+		s->words[0], word);
+}
+
 /* An amount of the native coin: in base units, or as in "1.5coins". */
 static enum err take_coins(const struct spec *s, const char *word,
 			   struct u256 *out)
@@ -387,7 +401,7 @@ static enum err read_transfer(struct spec *s, struct action *a)
 	if (!e)
 		e = take_address(s, s->words[3], &t->to);
 	if (!e)
-		e = t->has_token ? take_amount(s, s->words[4], &t->amount)
+		e = t->has_token ? take_tokens(s, s->words[4], &t->amount)
 				 : take_coins(s, s->words[4], &t->amount);
 	return e;
 }

@@ -7,6 +7,7 @@
 #include "cli/core/input.h"
 #include "cli/core/render.h"
 #include "cli/signing/action_spec.h"
+#include "cli/signing/assets.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/sign.h"
 #include "governance/proposals/proposal.h"
@@ -124,15 +125,17 @@ static void tell_proposal(const struct reading *r, uint32_t number)
 }
 
 static int bind_ballot(struct cli *cli, struct ballot *b,
-		       const struct hash *genesis)
+		       const struct hash *genesis, struct assets *assets)
 {
 	struct reading r = {.shown = NULL};
 	int failed;
 
 	arena_init(&r.arena, ACTION_SPECS_ARENA_BYTES);
 	failed = read_proposal(cli, &r, b->proposal, genesis);
-	if (!failed && cli->format == FORMAT_TABLE)
+	if (!failed && cli->format == FORMAT_TABLE) {
 		tell_proposal(&r, b->proposal);
+		assets_print_payments(assets, cli, &r.actions);
+	}
 	if (!failed && b->has_id && !hash_equal(&b->id, &r.id))
 		failed = cli_fail_code(cli, ERR_OTHER_PROPOSAL,
 				       "the proposal's id does not match --id; "
@@ -152,6 +155,7 @@ static int bind_all(struct cli *cli, struct ballot *ballots, uint32_t count,
 {
 	const bool takes_ids =
 		json_get_number(network, "protocol") >= PROTOCOL_BALLOT_IDS;
+	struct assets assets = {0};
 	struct hash genesis;
 	int failed = CLI_EXIT_OK;
 
@@ -160,9 +164,11 @@ static int bind_all(struct cli *cli, struct ballot *ballots, uint32_t count,
 				     "the node's response has no genesis hash");
 	for (uint32_t i = 0; !failed && i < count; i++) {
 		if (takes_ids || ballots[i].has_id)
-			failed = bind_ballot(cli, &ballots[i], &genesis);
+			failed = bind_ballot(cli, &ballots[i], &genesis,
+					     &assets);
 		ballots[i].has_id = takes_ids;
 	}
+	assets_fini(&assets);
 	return failed;
 }
 

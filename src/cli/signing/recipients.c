@@ -4,6 +4,7 @@
 #include "chain/abi.h"
 #include "chain/call_result.h"
 #include "cli/core/network_rules.h"
+#include "cli/signing/assets.h"
 #include "cli/signing/sign.h"
 
 /* `token` is NULL for the native coin. */
@@ -60,10 +61,10 @@ const char *recipient_problem(const struct action *action,
 	return action->kind == ACTION_CALL ? call_problem(&action->call) : NULL;
 }
 
-/* The contracts of a chain, or of the main chain if `chain` is 0. Returns false
- * if the node does not report them. */
+/* The contracts of a chain. If *chain is 0, it is set to the main chain.
+ * Returns false if the node does not report the contracts. */
 static bool find_contracts(struct cli *cli, struct chain_contracts *out,
-			   uint64_t chain)
+			   uint64_t *chain)
 {
 	json_t *chains = cli_signs_offline(cli)
 				 ? NULL
@@ -75,9 +76,10 @@ static bool find_contracts(struct cli *cli, struct chain_contracts *out,
 	json_array_foreach (chains, i, row) {
 		const json_t *c = json_object_get(row, "contracts");
 
-		if (chain ? json_get_number(row, "chain") != chain
-			  : !json_get_flag(row, "main"))
+		if (*chain ? json_get_number(row, "chain") != *chain
+			   : !json_get_flag(row, "main"))
 			continue;
+		*chain = json_get_number(row, "chain");
 		found = evm_address_parse(&out->vault,
 					  json_get_text(c, "vault")) &&
 			evm_address_parse(&out->token,
@@ -89,12 +91,14 @@ static bool find_contracts(struct cli *cli, struct chain_contracts *out,
 	return found;
 }
 
-static enum err check_withdrawal(struct cli *cli, const struct evm_address *to,
+static enum err check_withdrawal(struct cli *cli, struct assets *assets,
+				 const struct evm_address *to,
 				 struct err_text *text)
 {
 	struct chain_contracts ours = {0};
+	uint64_t chain = 0;
 
-	if (!find_contracts(cli, &ours, 0))
+	if (!find_contracts(cli, &ours, &chain))
 		return ERR_OK;
 	if (evm_address_equal(to, &ours.vault) ||
 	    evm_address_equal(to, &ours.token))
@@ -105,18 +109,33 @@ static enum err check_withdrawal(struct cli *cli, const struct evm_address *to,
 		return err_set(text, ERR_UNUSABLE_RECIPIENT,
 			       "cannot withdraw to the parameters contract, "
 			       "because the tokens would be lost");
+	if (assets_has_token(assets, cli, chain, to))
+		return err_set(text, ERR_UNUSABLE_RECIPIENT,
+			       "cannot withdraw to another token's contract, "
+			       "because the tokens would be lost");
 	return ERR_OK;
 }
 
-enum err recipients_check(struct cli *cli, const struct payload *payload,
-			  const struct action_list *actions,
-			  struct err_text *text)
+/* The native coin is exempt, because a wrapped coin accepts it as a deposit. */
+static bool is_paid_to_token(struct cli *cli, struct assets *assets,
+			     const struct action *a)
+{
+	return a->kind == ACTION_TRANSFER && a->transfer.has_token &&
+	       assets_has_token(assets, cli, a->transfer.chain,
+				&a->transfer.to);
+}
+
+static enum err check_payload(struct cli *cli, struct assets *assets,
+			      const struct payload *payload,
+			      const struct action_list *actions,
+			      struct err_text *text)
 {
 	struct chain_contracts ours = {0};
 	bool is_requested = false, is_known = false;
 
 	if (payload->kind == PAYLOAD_WITHDRAW)
-		return check_withdrawal(cli, &payload->withdraw.to, text);
+		return check_withdrawal(cli, assets, &payload->withdraw.to,
+					text);
 	if (payload->kind == PAYLOAD_TRANSFER &&
 	    !public_key_is_usable(&payload->transfer.to))
 		return err_set(text, ERR_UNUSABLE_RECIPIENT,
@@ -129,11 +148,14 @@ enum err recipients_check(struct cli *cli, const struct payload *payload,
 
 		/* All payments of a proposal are on one chain. */
 		if (a->kind == ACTION_TRANSFER && !is_requested) {
-			is_known =
-				find_contracts(cli, &ours, a->transfer.chain);
+			uint64_t chain = a->transfer.chain;
+
+			is_known = find_contracts(cli, &ours, &chain);
 			is_requested = true;
 		}
 		problem = recipient_problem(a, is_known ? &ours : NULL);
+		if (!problem && is_paid_to_token(cli, assets, a))
+			problem = "another token's contract";
 		if (problem)
 			return err_set(text, ERR_UNUSABLE_RECIPIENT,
 				       "action %u pays to %s, where nobody "
@@ -141,4 +163,15 @@ enum err recipients_check(struct cli *cli, const struct payload *payload,
 				       i + 1, problem);
 	}
 	return ERR_OK;
+}
+
+enum err recipients_check(struct cli *cli, const struct payload *payload,
+			  const struct action_list *actions,
+			  struct err_text *text)
+{
+	struct assets assets = {0};
+	const enum err e = check_payload(cli, &assets, payload, actions, text);
+
+	assets_fini(&assets);
+	return e;
 }

@@ -14,8 +14,8 @@ const char *recipient_problem(const struct action *action,
 			      const struct chain_contracts *ours);
 
 /* Check the recipient of a stake transfer or a withdrawal, and the recipients
- * in `actions`, which are the payload's. The network's own contracts are
- * recognised only if a node is reachable.
+ * in `actions`, which are the payload's. The network's own contracts and the
+ * treasury's tokens are recognised only if a node is reachable.
  *
  * ERR_UNUSABLE_RECIPIENT
  * ERR_MALFORMED  a withdrawal to the vault or the token, as in the ledger */

@@ -13,8 +13,11 @@
 #define SYMBOL_BYTES 16u
 #define DECIMALS_MAX 77u /* 10^78 is more than 256 bits hold */
 
-/* Only ANSWER_AMOUNT is requested for the native coin. */
+/* The responses for a token. */
 enum { ANSWER_AMOUNT, ANSWER_DECIMALS, ANSWER_SYMBOL, ANSWERS };
+/* The responses for the native coin. The second is requested only from a Safe.
+ */
+enum { COIN_AMOUNT, COIN_MODULE, COIN_ANSWERS };
 
 static bool is_symbol(struct bytes text)
 {
@@ -47,8 +50,6 @@ static json_t *decimals_value(const json_t *answer)
 {
 	uint64_t decimals;
 
-	if (!answer)
-		return json_count(U256_COIN_PLACES);
 	return answer_u64(&decimals, answer) && decimals <= DECIMALS_MAX
 		       ? json_count(decimals)
 		       : json_null();
@@ -57,7 +58,9 @@ static json_t *decimals_value(const json_t *answer)
 static void on_answers(void *context, enum err e, const json_t *answers,
 		       const char *data, const struct err_text *text)
 {
+	const bool is_token = json_array_size(answers) == ANSWERS;
 	struct u256 amount;
+	uint64_t enabled;
 	json_t *o;
 
 	(void)data;
@@ -70,11 +73,28 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	o = json_object();
 	json_put(o, "amount", json_u256(&amount));
 	json_put(o, "decimals",
-		 decimals_value(json_array_get(answers, ANSWER_DECIMALS)));
+		 is_token ? decimals_value(
+				    json_array_get(answers, ANSWER_DECIMALS))
+			  : json_count(U256_COIN_PLACES));
 	json_put(o, "symbol",
 		 symbol_value(json_array_get(answers, ANSWER_SYMBOL)));
+	if (json_array_size(answers) == COIN_ANSWERS &&
+	    answer_u64(&enabled, json_array_get(answers, COIN_MODULE)))
+		json_put(o, "module_enabled", json_boolean(enabled != 0));
 	json_put(o, "read_ms", json_u64(clock_wall_ms()));
 	shared_read_end(context, ERR_OK, o);
+}
+
+static json_t *module_query(const struct chain_client *c)
+{
+	uint8_t data[ABI_SELECTOR_BYTES + EVM_WORD_BYTES];
+	struct writer w;
+
+	writer_init(&w, data, sizeof(data));
+	abi_write_selector(&w, "isModuleEnabled(address)");
+	word_write_address(&w, &c->config->contracts.treasury);
+	return client_question(NULL, &c->contract_check.safe,
+			       (struct bytes){data, sizeof(data)}, NULL);
 }
 
 static void ask(struct shared_read *q, const void *subject)
@@ -88,6 +108,8 @@ static void ask(struct shared_read *q, const void *subject)
 			  client_question_of(&held->at, "decimals()", NULL));
 		json_push(questions,
 			  client_question_of(&held->at, "symbol()", NULL));
+	} else if (!evm_address_is_zero(&q->client->contract_check.safe)) {
+		json_push(questions, module_query(q->client));
 	}
 	chain_rpc_each(q->client->rpc, questions, on_answers, q);
 }
@@ -103,8 +125,10 @@ enum err balance_get(struct chain_client *c, json_t **result,
 		.at = *token,
 		.who = has_safe ? *safe : client_state(c)->contracts.treasury,
 	};
+	const unsigned coin_calls = has_safe ? COIN_ANSWERS : 1;
 	struct shared_read_request request = {.kind = INQUIRY_BALANCE,
-					      .calls = is_coin ? 1 : ANSWERS,
+					      .calls = is_coin ? coin_calls
+							       : ANSWERS,
 					      .begin = ask,
 					      .subject = &held};
 	const struct evm_address key[] = {*token, held.who};

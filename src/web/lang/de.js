@@ -765,6 +765,7 @@ const phrases = {
 	"treasury.kept": "An die Kasse verfallen",
 	"treasury.locked": "Derzeit gebunden",
 	"treasury.module": "Kassenvertrag, der nur zahlen kann, solange das Safe ihn als Modul zulässt:",
+	"treasury.moduleOff": "Zahlungen schlagen fehl, bis die Eigentümer des Safe den Kassenvertrag als Modul zulassen.",
 	"treasury.none": "Dieses Netzwerk hat kein Guthaben auf einer Blockchain.",
 	"treasury.partial": "Weitere Token können hier fehlen, denn der Server zeigt nur die ihm bekannten.",
 	"treasury.payments": "Zahlungen",

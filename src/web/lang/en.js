@@ -764,6 +764,7 @@ const phrases = {
 	"treasury.kept": "Forfeited to the treasury",
 	"treasury.locked": "Currently locked",
 	"treasury.module": "Treasury contract, which can pay only while the Safe has enabled it as a module:",
+	"treasury.moduleOff": "Payments fail until the Safe’s owners enable the treasury contract as a module.",
 	"treasury.none": "This network has no funds on a blockchain.",
 	"treasury.partial": "Other tokens may be missing here, because the server lists only those that it knows.",
 	"treasury.payments": "Payments",

@@ -765,6 +765,7 @@ const phrases = {
 	"treasury.kept": "Perdidos a favor de la tesorería",
 	"treasury.locked": "Retenidos ahora",
 	"treasury.module": "Contrato de la tesorería, que solo puede pagar mientras el Safe lo tenga habilitado como módulo:",
+	"treasury.moduleOff": "Los pagos fallarán hasta que los propietarios del Safe habiliten el contrato de la tesorería como módulo.",
 	"treasury.none": "Esta red no tiene fondos en ninguna cadena.",
 	"treasury.partial": "Pueden faltar otros tokens, porque el servidor solo muestra los que conoce.",
 	"treasury.payments": "Pagos",

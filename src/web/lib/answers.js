@@ -62,7 +62,7 @@
 /** @typedef {{token: Maybe, symbol: Maybe, decimals: number | null,
  *	amount: string, read_ms: string}} Balance */
 /** @typedef {{chain: string, address: string, problem: Maybe,
- *	balances: Balance[], safe?: string}} Chain */
+ *	balances: Balance[], safe?: string, module_enabled?: boolean}} Chain */
 /** @typedef {{chain: string, safe?: string, frozen_since_ms?: string,
  *	contracts: {token: string, vault: string, parameters: string} | null,
  *	handover_from_ms?: string, deposits_refused?: string,

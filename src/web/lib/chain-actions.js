@@ -36,6 +36,16 @@ export async function checkRecipients(actions) {
 	const chains = payments.length
 		? await ask("chain.status").catch(() => [])
 		: [];
+	const treasury = payments.some(({ token }) => token)
+		? await ask("treasury.get").catch(() => null)
+		: null;
+	/** The native coin is exempt, because a wrapped coin accepts it as a deposit.
+	 * @param {Action} payment */
+	const paysToToken = ({ chain, token, to }) =>
+		token &&
+		treasury?.chains
+			.find((each) => each.chain === `${chain}`)
+			?.balances.some((each) => each.token && BigInt(each.token) === BigInt(to));
 	/** @param {Action} payment */
 	function paymentBurns({ chain, token, to }) {
 		const ours = chains.find((each) => each.chain === `${chain}`)?.contracts;
@@ -45,6 +55,7 @@ export async function checkRecipients(actions) {
 	}
 	if (
 		payments.some(paymentBurns) ||
+		payments.some(paysToToken) ||
 		actions.some((each) => each.kind === "call" && callBurns(each))
 	)
 		throw new Mistake("error.unusable_recipient");

@@ -48,6 +48,7 @@ const holdings = (held, status) =>
 		`chain-${held.chain}`,
 		t("chain", { chain: held.chain }),
 		chainNotices(status),
+		held.module_enabled === false && notice("warn", t("treasury.moduleOff")),
 		held.problem && notice("warn", t("treasury.unreadable")),
 		h(
 			"ul",

@@ -4,6 +4,7 @@ dashboard. Skipped without anvil or a browser."""
 import json
 import pathlib
 import re
+import subprocess
 
 import pytest
 
@@ -14,6 +15,7 @@ from lib.clock import Clock
 from lib.decisions import FRIEND, open_chains, vote_for
 from lib.evm import COIN
 from lib.gateway_calls import send_as
+from lib.network import wait_until
 from lib.output import plain
 from lib.pages import VOTERS
 from lib.safe import create_safe
@@ -63,9 +65,18 @@ def pay_from(context, net, safe, token):
     open_chains(net)
 
 
+def ballot_text(net, number):
+    """The text that `vote` prints before it signs a ballot."""
+    return subprocess.run(
+        [pathlib.Path(net.build, "bcai-gov"), "--socket", net.nodes[0].socket, "--keys", net.keys,
+         "vote", str(number), "for", "--as", "cho", "--dry-run"],
+        stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=60, check=True).stderr
+
+
 def test_safe_balances_and_token_payments(context):
     """A token with a limit is listed before its first payment, and a member can pay it from the
-    Safe in the web app. Payments are shown in whole tokens, also if their token is not listed."""
+    Safe in the web app. Payments are shown in whole tokens, also if their token is not listed.
+    Another token's contract is refused as a recipient, and a disabled module is reported."""
     net = context.network(validators=1, chains=1, voters=VOTERS, params=[
         *PARAMS, "treasury.delay_ms=0", "treasury.voting_ms=600000"], clock=Clock(context))
     chain, = net.chains
@@ -76,6 +87,12 @@ def test_safe_balances_and_token_payments(context):
     symbol = chain.call(listed, "symbol()(string)").strip('"')
     pay_from(context, net, safe, listed)
     expect_in(f"5,000 {symbol} ({listed})", plain(net, "treasury"))
+    expect("a warning", "warning" in plain(net, "treasury"), False)
+    for words in (["stake", "withdraw", listed, "1"],
+                  ["proposal", "submit", "--type", "treasury", "--title", "Lost", "--action",
+                   f"transfer {chain.id} {chain.token} {listed} 1"]):
+        expect_in("another token's contract",
+                  net.nodes[0].cli(*words, "--as", "cho", expect=1).data["error"]["message"])
 
     with App(context, net) as app:
         app.sign_in("cho")
@@ -88,8 +105,12 @@ def test_safe_balances_and_token_payments(context):
         app.choose("Subject", "treasury")
         app.enter("Title", "Pay the auditor")
         app.press("+ Payment")
-        app.choose("Currency", f"{chain.id} {listed.lower()}")
+        app.choose("Currency", f"{chain.id} {chain.token.lower()}")
         app.enter("Amount", "1500.25")
+        app.enter("Recipient", listed)
+        app.press("Preview")
+        app.says("Nobody could use funds at this address")
+        app.choose("Currency", f"{chain.id} {listed.lower()}")
         app.enter("Recipient", chain.token)
         app.press("Preview")
         app.says("Nobody could use funds at this address")
@@ -98,6 +119,7 @@ def test_safe_balances_and_token_payments(context):
         app.says(f"Pays 1,500.25 {symbol}", "it would succeed", f"3,499.75 {symbol}")
         app.press("Submit for a vote")
         vote_for(net, [1], ["cho"])
+        expect_in(f"action 1 pays 1500.25 {symbol}, according to the node", ballot_text(net, 1))
         net.end_vote(1)
         net.wait_state(1, "executed", seconds=120)
         expect("paid", chain.call(listed, "balanceOf(address)(uint256)", FRIEND), 1500_250000)
@@ -110,6 +132,7 @@ def test_safe_balances_and_token_payments(context):
             "--action", f"call {chain.id} {listed} {approve}", expect=0)
         expect_in("action 2 is a call by the gateway", submitted.err)
         expect_in("which pays 2.5 tokens", plain(net, "proposal", "show", "2"))
+        expect_in("action 1 pays 2.5 of that token", ballot_text(net, 2))
         app.go("/proposal/2")
         app.says(f"The payment is 2.5 whole tokens of {unlisted}", "The gateway makes this call")
         expect("mentions of the token in the summary and in the full list",
@@ -120,3 +143,24 @@ def test_safe_balances_and_token_payments(context):
         for text in ("7 coins", f"3,499.75 {symbol}", f"1,500.25 {symbol}",
                      f"in the Safe {safe[:6]}…{safe[-4:]}"):
             app.wait_text(text, "#page")
+
+        send_as(chain, safe, safe, chain.cast("calldata", "disableModule(address,address)",
+                                              f"0x{1:040x}", chain.treasury))
+        # A restart empties the node's cache of balances.
+        net.nodes[0].stop()
+        net.nodes[0].start()
+        wait_until("the disabled module is reported", 120,
+                   lambda: net.nodes[0].rpc("treasury.get")["chains"][0].get("module_enabled")
+                   is False)
+        expect_in("payments fail until the Safe's owners", plain(net, "treasury"))
+        app.open(f"{app.url}/#/treasury")
+        app.says("Payments fail until the Safe’s owners")
+
+    with chain.without_empty_blocks():
+        net.nodes[0].cli("stake", "withdraw", FRIEND, "1", "--as", "cho", expect=0)
+        expect_in("the gateway may add a delay", plain(net, "voter", "show", "cho"))
+    net.cli("key", "new", "newcomer", expect=0)
+    net.nodes[0].cli("stake", "transfer", "newcomer", "1", "--as", "cho", expect=0)
+    expect_in("has a mature stake of", net.nodes[0].cli(
+        "proposal", "submit", "--as", "newcomer", "--title", "Early",
+        expect=1).data["error"]["message"])

@@ -218,6 +218,8 @@ static void what_cannot_be_read_is_explained(void **state)
 		{"transfer 1 coin " A40 " coins", "invalid amount \"coins\""},
 		{"transfer 1 " A40 " " A40 " 2coins",
 		 "invalid amount \"2coins\""},
+		{"transfer 1 " A40 " " A40 " 1500tokens",
+		 "1.5e6 if the token has 6 decimals"},
 		{"transfer 1 token " A40 " 1",
 		 "must be coin or a token's address, not \"token\""},
 		{"transfer 1 coin " A40 "0 1", "invalid address"},

@@ -379,9 +379,10 @@ static enum err get_balance(void *ctx, json_t **out, uint64_t chain,
 	(void)ctx;
 	(void)chain;
 	(void)token;
-	*out = json_pack("{s:s,s:i,s:n,s:s,s:s}", "amount", "1", "decimals", 18,
-			 "symbol", "read_ms", "1", "safe",
-			 "0x0000000000000000000000000000000000005afe");
+	*out = json_pack("{s:s,s:i,s:n,s:s,s:s,s:b}", "amount", "1", "decimals",
+			 18, "symbol", "read_ms", "1", "safe",
+			 "0x0000000000000000000000000000000000005afe",
+			 "module_enabled", 1);
 	return ERR_OK;
 }
 

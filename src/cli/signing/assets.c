@@ -1,0 +1,125 @@
+#include "cli/signing/assets.h"
+
+#include "admin/json/json.h"
+#include "base/arena.h"
+#include "cli/core/network_rules.h"
+#include "cli/core/render.h"
+#include "cli/signing/sign.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+/* 10^78 does not fit into 256 bits. */
+#define DECIMALS_MAX 77
+
+void assets_fini(struct assets *assets)
+{
+	json_decref(assets->treasury);
+}
+
+static const json_t *find_chain(struct assets *assets, struct cli *cli,
+				uint64_t chain)
+{
+	const json_t *row;
+	size_t i;
+
+	if (!assets->is_requested && !cli_signs_offline(cli))
+		assets->treasury = rules_lookup(cli, "treasury.get", NULL);
+	assets->is_requested = true;
+	json_array_foreach (json_object_get(assets->treasury, "chains"), i, row)
+		if (json_get_number(row, "chain") == chain)
+			return row;
+	return NULL;
+}
+
+static const json_t *find_balance(const json_t *chain,
+				  const struct evm_address *token)
+{
+	struct evm_address listed;
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (json_object_get(chain, "balances"), i, row)
+		if (evm_address_parse(&listed, json_get_text(row, "token")) &&
+		    evm_address_equal(&listed, token))
+			return row;
+	return NULL;
+}
+
+bool assets_has_token(struct assets *assets, struct cli *cli, uint64_t chain,
+		      const struct evm_address *address)
+{
+	return find_balance(find_chain(assets, cli, chain), address) != NULL;
+}
+
+/* The field `decimals` of a balance or a simulated call; -1 if unknown. */
+static int decimals_of(const json_t *row)
+{
+	const json_t *field = json_object_get(row, "decimals");
+	const json_int_t value = json_integer_value(field);
+
+	return json_is_integer(field) && value >= 0 && value <= DECIMALS_MAX
+		       ? (int)value
+		       : -1;
+}
+
+/* A simulation reports the decimals of any token, but no symbol. */
+static int simulate_decimals(struct cli *cli, const struct action *payment)
+{
+	const struct action_list one = {.list = payment, .count = 1};
+	const size_t size = actions_size(&one);
+	uint8_t *layout = mem_alloc(size);
+	json_t *params = json_object(), *result;
+	struct writer w;
+	int decimals;
+
+	writer_init(&w, layout, size);
+	actions_write(&w, &one);
+	json_put(params, "actions", json_hex(layout, size));
+	json_put(params, "type", json_string("treasury"));
+	free(layout);
+	result = rules_lookup(cli, "action.simulate", params);
+	decimals = decimals_of(
+		json_array_get(json_object_get(result, "calls"), 0));
+	json_decref(result);
+	return decimals;
+}
+
+static void print_payment(struct assets *assets, struct cli *cli,
+			  const struct action *payment, uint32_t number)
+{
+	const struct action_transfer *t = &payment->transfer;
+	const json_t *chain = find_chain(assets, cli, t->chain);
+	const json_t *balance = find_balance(chain, &t->token);
+	const char *symbol = json_get_text(balance, "symbol");
+	char whole[U256_DECIMAL_BYTES], unit[32];
+	int decimals = decimals_of(balance);
+
+	/* Do not wait for an RPC endpoint again that has just failed. */
+	if (!balance && json_array_size(json_object_get(chain, "balances")))
+		decimals = simulate_decimals(cli, payment);
+	if (decimals < 0) {
+		fprintf(stderr,
+			"action %u: the node cannot report the token's "
+			"decimals\n",
+			number);
+		return;
+	}
+	u256_format_decimal(whole, &t->amount, (unsigned)decimals);
+	snprintf(unit, sizeof(unit), "%s",
+		 symbol[0] ? symbol : "of that token");
+	make_harmless(unit);
+	fprintf(stderr, "action %u pays %s %s, according to the node\n", number,
+		whole, unit);
+}
+
+void assets_print_payments(struct assets *assets, struct cli *cli,
+			   const struct action_list *actions)
+{
+	for (uint32_t i = 0; i < actions->count; i++) {
+		const struct action *a = &actions->list[i];
+
+		if (a->kind == ACTION_TRANSFER && a->transfer.has_token)
+			print_payment(assets, cli, a, i + 1);
+	}
+}

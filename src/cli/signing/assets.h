@@ -1,0 +1,29 @@
+/* The tokens that a node lists for the treasury, for checks and explanations
+ * before signing. The ledger does not record symbols or decimals, so they are
+ * unverified reports of the node. */
+#ifndef BCAI_CLI_SIGNING_ASSETS_H
+#define BCAI_CLI_SIGNING_ASSETS_H
+
+#include "cli/core/cli.h"
+
+#include "governance/proposals/actions.h"
+
+/* Initialise with zeros. The node is queried at most once, at the first use. */
+struct assets {
+	bool is_requested;
+	json_t *treasury; /* the result of treasury.get, or NULL */
+};
+
+void assets_fini(struct assets *assets);
+
+/* Whether the node lists `address` as a token on that EVM chain. Returns false
+ * when signing offline. */
+bool assets_has_token(struct assets *assets, struct cli *cli, uint64_t chain,
+		      const struct evm_address *address);
+
+/* Print the amount of each token payment in whole tokens to stderr, or that
+ * the token's decimals are unknown. */
+void assets_print_payments(struct assets *assets, struct cli *cli,
+			   const struct action_list *actions);
+
+#endif
