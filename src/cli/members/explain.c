@@ -8,7 +8,9 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define ACTS_PER_PAGE 200u
+#define ACTS_PER_PAGE	  200u
+#define CODE_GROUPS	  ((size_t)8)
+#define CODE_GROUP_DIGITS ((size_t)4)
 #define COUNCIL_SEAT_UNUSABLE                                                  \
 	"seat unusable: the key was replaced; a proposal can name the "        \
 	"current key"
@@ -122,6 +124,31 @@ void explain_replacement(struct cli *cli, FILE *out, const char *indent,
 			indent, json_get_number(act, "act"));
 }
 
+const char *explain_key_code(const char *key)
+{
+	static char code[CODE_GROUPS * (CODE_GROUP_DIGITS + 1)];
+	size_t used = 0;
+
+	for (size_t i = 0; i < CODE_GROUPS * CODE_GROUP_DIGITS && key[i]; i++) {
+		if (i > 0 && i % CODE_GROUP_DIGITS == 0)
+			code[used++] = ' ';
+		code[used++] = key[i];
+	}
+	code[used] = '\0';
+	return code;
+}
+
+void explain_request(struct cli *cli, const json_t *member, const char *new_key)
+{
+	cli_note(
+		cli,
+		"anyone can create such a request; approve it only if %s reads "
+		"out this code to you: %s",
+		show_account(cli, json_get_text(member, "account")),
+		explain_key_code(new_key));
+	explain_risks(cli, member, false);
+}
+
 /* --- Seats --- */
 
 /* Whether the body's list has a key that the member had before. */
@@ -165,6 +192,26 @@ static void warn_registrar(struct cli *cli, const char *who)
 			 who, protocol);
 }
 
+/* A recovery keeps the guardians only if the guardians who were in charge when
+ * it was proposed are still the list that the member named last. */
+static void warn_guardians(struct cli *cli, const json_t *member)
+{
+	const char *key = json_get_text(member, "account");
+	const uint64_t from_ms = explain_guardians_from_ms(cli, member);
+
+	cli_note(cli,
+		 "a recovery removes the guardians if a registrar proposes it, "
+		 "if it is contested, or if other guardians take over or are "
+		 "named while it is pending; %s must then name them again",
+		 show_account(cli, key));
+	if (from_ms > 0)
+		cli_note(
+			cli,
+			"%s changed guardians recently; the previous guardians "
+			"decide on a recovery that is proposed before %s",
+			show_account(cli, key), show_time(from_ms));
+}
+
 void explain_risks(struct cli *cli, const json_t *member, bool is_own)
 {
 	const char *key = json_get_text(member, "account");
@@ -186,11 +233,7 @@ void explain_risks(struct cli *cli, const json_t *member, bool is_own)
 		warn_registrar(cli, show_account(cli, key));
 	if (!is_own && json_get_number(member, "guardians_threshold") > 0 &&
 	    rules_protocol(cli) >= PROTOCOL_KEY_RECOVERY)
-		cli_note(cli,
-			 "a recovery removes the guardians if a registrar "
-			 "proposes it or if it is contested; %s must then name "
-			 "them again",
-			 show_account(cli, key));
+		warn_guardians(cli, member);
 }
 
 /* Every recovery on the way to the current key must release the seat, so the

@@ -15,6 +15,15 @@
 void explain_replacement(struct cli *cli, FILE *out, const char *indent,
 			 const json_t *act);
 
+/* The code by which people compare a new key, given in hex. It must equal
+ * fingerprint() of the web app. The result is valid until the next call. */
+const char *explain_key_code(const char *key);
+
+/* Print on stderr what a guardian or registrar must check before approving
+ * `new_key` for the member, followed by explain_risks(). */
+void explain_request(struct cli *cli, const json_t *member,
+		     const char *new_key);
+
 /* Warn on stderr if a seat of the member would not follow a new key
  * immediately, or if the member could lose their guardians. SPEC members 4.6,
  * 6.5. */

@@ -142,6 +142,10 @@ const struct cli_command COMMAND_MEMBERS_LEAVE = {
 	.group = CLI_GROUP_MEMBERS,
 	.arguments = "",
 	.doc = "Give up your membership",
+	.details =
+		"Takes effect immediately, without approvals. You can still "
+		"vote in votes that are already open, but not in later votes. "
+		"To undo it, appeal against the act with \"members appeal\".",
 	.options = CLI_SIGN_OPTIONS,
 	.run = cmd_MEMBERS_LEAVE,
 };
@@ -208,19 +212,20 @@ const struct cli_command COMMAND_MEMBERS_WITHDRAW = {
 
 /* --- Responses to an act --- */
 
-/* An approval can complete a replacement that costs its member a seat or their
- * guardians. */
+/* An approval can complete a replacement that its member never requested, or
+ * that costs them a seat or their guardians. */
 static void warn_about_risks(struct cli *cli, const json_t *act)
 {
 	json_t *member;
 
 	if (cli->command != CLI_MEMBERS_APPROVE ||
-	    !json_get_text(act, "new_key")[0])
+	    !json_get_flag(act, "pending") || !json_get_text(act, "new_key")[0])
 		return;
 	member = rules_lookup(
 		cli, "member.get",
 		cli_params_text("account", json_get_text(act, "account")));
-	explain_risks(cli, member, false);
+	explain_request(cli, member ? member : act,
+			json_get_text(act, "new_key"));
 	json_decref(member);
 }
 

@@ -15,10 +15,19 @@
 
 static void show_request(struct cli *cli, const json_t *o)
 {
-	printf("send this link to a guardian of %s, or to a registrar; it is "
+	const char *request = json_get_text(o, "request");
+	const bool has_address = request[0] != '/';
+
+	printf("read out this code to each person who approves the request: "
+	       "%s\n",
+	       explain_key_code(json_get_text(o, "new_key")));
+	if (!has_address)
+		puts("without --url, the request works only with \"members "
+		     "recover\", and not in a browser");
+	printf("send this %s to a guardian of %s, or to a registrar; it is "
 	       "not secret:\n%s\n",
-	       show_account(cli, json_get_text(o, "account")),
-	       json_get_text(o, "request"));
+	       has_address ? "link" : "request",
+	       show_account(cli, json_get_text(o, "account")), request);
 }
 
 static int emit_request(struct cli *cli, const char *url, struct key_request *r,
@@ -95,11 +104,10 @@ static int find_act(struct cli *cli, const struct key_request *r,
 	}
 	names_learn(member);
 	if (cli->format == FORMAT_TABLE) {
-		cli_note(cli,
-			 "anyone can create such a request; confirm that it "
-			 "comes from %s",
-			 show_account(cli, json_get_text(member, "account")));
-		explain_risks(cli, member, false);
+		json_t *new_key = json_key(&r->key);
+
+		explain_request(cli, member, json_string_value(new_key));
+		json_decref(new_key);
 	}
 	json_decref(member);
 	return CLI_EXIT_OK;
@@ -166,17 +174,21 @@ const struct cli_command COMMAND_MEMBERS_RECOVER = {
 	.doc = "Request or approve a new key for a lost or stolen key",
 	.details =
 		"The member runs \"members recover MEMBER --new-key KEY\", "
-		"which prints a request link. Each guardian or registrar "
+		"which prints a request link and a code. Each guardian or "
+		"registrar "
 		"then approves it with \"members recover REQUEST --as "
-		"KEY\". Anyone can create a request, so confirm with the "
-		"member before you approve. The current key can object during "
+		"KEY\". Anyone can create a request, so have the member read "
+		"out "
+		"the code before you approve. The current key can object "
+		"during "
 		"the delay. From protocol version 9, guardians or registrars "
 		"can then insist: they approve the same request again within "
 		"register.appeal_ms, even if a thief has changed the key. That "
 		"act is contested: it waits for register.contested_delay_ms, "
 		"and the key can stop it only by an appeal. A recovery that a "
 		"registrar proposes, or that is contested, removes the "
-		"member's guardians.",
+		"member's guardians. So does a recovery during which other "
+		"guardians take over or are named.",
 	.options = MEMBERS_RECOVER_OPTIONS,
 	.run = cmd_MEMBERS_RECOVER,
 };

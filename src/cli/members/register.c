@@ -98,9 +98,15 @@ int register_own_key(struct cli *cli, const char *name, struct secret_key **out)
 		return cli_fail_code(cli, ERR_USAGE,
 				     "the key name \"node\" is reserved for "
 				     "the node key; choose another name");
-	if (cli->dry_run ||
-	    keystore_info(&info, cli->keys, name, NULL) != ERR_KEY_UNKNOWN)
+	if (keystore_info(&info, cli->keys, name, NULL) != ERR_KEY_UNKNOWN)
 		return cli_open_key(cli, name, out);
+	if (cli->dry_run) {
+		e = err_set(&text, ERR_KEY_UNKNOWN,
+			    "%s; --dry-run creates no key, so first run "
+			    "`bcai-gov key new %s`",
+			    name, name);
+		return cli_fail_code(cli, e, text.text);
+	}
 	*out = secret_key_new();
 	e = store_key(cli, name, *out, &text);
 	if (e) {
@@ -202,20 +208,17 @@ static void add_support(char words[WORDS_BYTES], const json_t *act,
 			 json_get_number(support, "needed"), body);
 }
 
-static bool is_stayed(const json_t *act)
-{
-	uint32_t appeal = cli_named(json_get_text(act, "appeal_state"),
-				    proposal_state_name);
-
-	return appeal == STATE_SUBMITTED || appeal == STATE_VOTING ||
-	       appeal == STATE_QUEUED;
-}
-
 const char *register_state_words(struct cli *cli, const json_t *act)
 {
 	static char words[WORDS_BYTES];
 	const char *state = json_get_text(act, "state");
 	const char *failure = json_get_text(act, "failure");
+	const uint32_t appeal = cli_named(json_get_text(act, "appeal_state"),
+					  proposal_state_name);
+	const bool is_delayed = strcmp(state, "delayed") == 0;
+	const bool is_done = strcmp(state, "done") == 0;
+	const bool is_undecided =
+		appeal == STATE_SUBMITTED || appeal == STATE_VOTING;
 
 	(void)cli;
 	snprintf(words, sizeof(words), "%s%s%s", state, failure[0] ? ": " : "",
@@ -223,11 +226,21 @@ const char *register_state_words(struct cli *cli, const json_t *act)
 	if (strcmp(state, "open") == 0) {
 		add_support(words, act, "registrars");
 		add_support(words, act, "guardians");
-	} else if (strcmp(state, "delayed") == 0 && is_stayed(act)) {
+	} else if ((is_delayed || is_done) && appeal == STATE_QUEUED) {
+		snprintf(words, sizeof(words),
+			 "%s; appeal #%" PRIu64
+			 " has passed and awaits execution",
+			 is_done ? "done" : "suspended",
+			 json_get_number(act, "appeal"));
+	} else if (is_done && is_undecided) {
+		snprintf(words, sizeof(words),
+			 "done; appeal #%" PRIu64 " is not decided yet",
+			 json_get_number(act, "appeal"));
+	} else if (is_delayed && is_undecided) {
 		snprintf(words, sizeof(words),
 			 "suspended until the vote on appeal #%" PRIu64 " ends",
 			 json_get_number(act, "appeal"));
-	} else if (strcmp(state, "delayed") == 0) {
+	} else if (is_delayed) {
 		snprintf(words, sizeof(words), "takes effect %s",
 			 show_time(json_get_number(act, "due_ms")));
 	}
@@ -312,6 +325,9 @@ static void show_sent(struct cli *cli, const json_t *sent)
 	if (act)
 		register_tell_act(cli, stdout, act);
 	explain_replacement(cli, stdout, "", act);
+	if (strcmp(json_get_text(act, "kind"), "leave") == 0)
+		puts("leaving applies to votes that open later, not to votes "
+		     "that are already open");
 	cli_show_sent(cli, sent);
 }
 

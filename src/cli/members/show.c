@@ -52,8 +52,8 @@ static void show_guardians(struct cli *cli, const json_t *m)
 	else if (from_ms > 0)
 		fputs("guardians  none", stdout);
 	else if (explain_guardians_at_stake(cli, m))
-		puts("guardians  none; a recovery can remove them, so name "
-		     "them again with members guardians");
+		puts("guardians  none; a recovery can remove any that were "
+		     "named; choose guardians with members guardians");
 	if (from_ms > 0)
 		printf(" from %s; until then, the previous guardians may",
 		       show_time(from_ms));

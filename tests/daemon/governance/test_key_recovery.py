@@ -4,7 +4,7 @@ recovery against a thief, and the explanations that the commands print."""
 import pytest
 
 from lib.assertions import expect
-from lib.club import HOUR_S, cooperative
+from lib.club import HOUR_S, URL, cooperative
 from lib.network import refuses, wait_until
 from lib.remote import Member
 
@@ -125,3 +125,49 @@ def test_reserved_key(context):
         ["accept", link, "--as"], ["replace-key", "--as", "cho", "--new-key"])],
         ["key_reserved"] * 2)
     club.wait_done(1)
+
+
+def test_request_code(context):
+    """The member and every approver see the code that the web app shows for the new key, and a
+    request without an address is not called a link."""
+    club = cooperative(context, threshold=2, params=PERIODS)
+    recover = ["members", "recover", "dev", "--new-key", "phone"]
+    refuses(club.node.cli, [([*recover, "--dry-run"], 5, "--dry-run creates no key")])
+    link = request(club, "dev", "phone")
+    key = club.run("key", "show", "phone")["public_key"]
+    code = ": " + " ".join(key[i:i + 4] for i in range(0, 32, 4)) + "\n"
+    club.expect_text(recover, code, "not in a browser", absent=["this link"])
+    club.expect_text([*recover, "--url", URL], code, "this link", absent=["not in a browser"])
+    for words in ["recover", link, "--as", "ana"], ["approve", 1, "--as", "ben"]:
+        club.expect_text(["members", *words], "only if dev reads out this code to you" + code)
+
+
+def test_recently_changed_guardians(context):
+    """A recovery by the previous guardians removes the new guardians, as the command warns."""
+    club = cooperative(context, params=PERIODS)
+    recover = ["members", "recover", request(club, "ben", "phone"), "--as", "dev"]
+    club.members("guardians", "dev", "--as", "ben")
+    club.expect_text([*recover, "--dry-run"], "reads out", absent=["changed guardians recently"])
+    club.members("guardians", "cho", "--as", "ben")
+    club.expect_text(recover, "if other guardians take over", "ben changed guardians recently")
+    club.wait_done(1)
+    expect("the guardians", club.members("show", "phone")["guardians"], [])
+
+
+def test_state_of_an_appealed_act(context):
+    """The list of acts shows an appeal that is undecided, or that has passed but is not
+    executed yet."""
+    club = cooperative(context, params=[*PERIODS, f"standard.timelock_ms={DAY_MS}",
+                                        f"register.exclude_delay_ms={DAY_MS}"])
+    club.expect_text(["members", "leave", "--as", "dev"], "votes that are already open")
+    club.members("exclude", "cho", "--reason", "dues", "--as", "ana")
+    appeals = [club.members("appeal", act, "--as", "ben")["proposal"] for act in (1, 2)]
+    club.expect_text(["members", "acts"], "done; appeal #1 is not decided yet",
+                     "suspended until the vote on appeal #2 ends")
+    for number in appeals:
+        club.net.wait_state(number, "voting")
+        club.run("vote", number, "for", "--as", "ana")
+    club.net.end_vote(appeals[-1])
+    club.net.wait_state(appeals[-1], "queued")
+    club.expect_text(["members", "acts"], "done; appeal #1 has passed and awaits execution",
+                     "suspended; appeal #2 has passed and awaits execution")
