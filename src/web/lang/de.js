@@ -354,7 +354,7 @@ const phrases = {
 	"guardians.changed": "Die Vertrauenspersonen dieses Kontos wurden geändert. Für Anfragen, die vor dem {time} ihre erste Zustimmung erhalten, sind die bisherigen zuständig.",
 	"guardians.from": "Diese Liste gilt ab dem {time}. Bis dahin sind Ihre bisherigen Vertrauenspersonen zuständig.",
 	"guardians.gone": "Ihr Konto hat keine Vertrauenspersonen. Eine Wiederherstellung kann sie entfernen. Benennen Sie sie daher erneut.",
-	"guardians.removal": "Stimmt zuerst jemand von der Registerführung dem neuen Schlüssel zu oder muss die Anfrage nach einem Widerspruch wiederholt werden, werden die Vertrauenspersonen des Kontos entfernt und müssen neu benannt werden.",
+	"guardians.removal": "Stimmt zuerst jemand von der Registerführung dem neuen Schlüssel zu oder muss die Anfrage nach einem Widerspruch wiederholt werden, werden die Vertrauenspersonen des Kontos entfernt und müssen neu benannt werden. Das gilt auch, wenn sie während der Anfrage oder kurz davor geändert werden.",
 	"guardians.theft": "Zwei Regeln helfen, wenn Ihr Schlüssel gestohlen wird. Bestehen Ihre Vertrauenspersonen auf einem gestoppten Austausch, kann ihn nur noch ein Einspruch aufhalten. Und wenn Sie die Vertrauenspersonen ändern, bleiben die bisherigen noch {time} lang zuständig.",
 
 	"home.title": "Laufende Abstimmungen",

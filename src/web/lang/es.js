@@ -354,7 +354,7 @@ const phrases = {
 	"guardians.changed": "Las personas de confianza de esta cuenta han cambiado. Las anteriores deciden sobre toda solicitud que reciba su primera aprobación antes del {time}.",
 	"guardians.from": "Esta lista surte efecto el {time}. Hasta entonces deciden sus personas de confianza anteriores.",
 	"guardians.gone": "Su cuenta no tiene personas de confianza. Una recuperación puede eliminarlas, así que vuelva a elegirlas.",
-	"guardians.removal": "Si un registrador es el primero en aprobar la clave nueva, o si hay que repetir la solicitud tras una oposición, se eliminan las personas de confianza de la cuenta y hay que volver a elegirlas.",
+	"guardians.removal": "Si un registrador es el primero en aprobar la clave nueva, o si hay que repetir la solicitud tras una oposición, se eliminan las personas de confianza de la cuenta y hay que volver a elegirlas. Lo mismo ocurre si se cambian durante la solicitud o poco antes.",
 	"guardians.theft": "Dos reglas ayudan si le roban la clave. Si sus personas de confianza insisten en una sustitución detenida, solo un recurso puede volver a detenerla. Y si cambia de personas de confianza, las anteriores siguen en funciones durante {time}.",
 
 	"home.title": "Votaciones abiertas",

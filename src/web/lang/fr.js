@@ -354,7 +354,7 @@ const phrases = {
 	"guardians.changed": "Les personnes de confiance de ce compte ont changé. Les précédentes décident de toute demande qui reçoit sa première approbation avant le {time}.",
 	"guardians.from": "Cette liste prend effet le {time}. D’ici là, vos personnes de confiance précédentes restent en fonction.",
 	"guardians.gone": "Votre compte n’a pas de personnes de confiance. Une récupération peut les supprimer, désignez-les donc de nouveau.",
-	"guardians.removal": "Si un responsable du registre approuve la nouvelle clé en premier, ou si la demande doit être répétée après une opposition, les personnes de confiance du compte sont supprimées et doivent être désignées de nouveau.",
+	"guardians.removal": "Si un responsable du registre approuve la nouvelle clé en premier, ou si la demande doit être répétée après une opposition, les personnes de confiance du compte sont supprimées et doivent être désignées de nouveau. Il en va de même si elles sont modifiées pendant la demande ou peu avant.",
 	"guardians.theft": "Deux règles vous aident en cas de vol de votre clé. Si vos personnes de confiance insistent sur un remplacement arrêté, seul un recours peut l’arrêter de nouveau. Et si vous en changez, les précédentes restent en fonction pendant {time}.",
 
 	"home.title": "Scrutins en cours",
