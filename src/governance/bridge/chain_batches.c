@@ -237,19 +237,15 @@ static bool has_selector(struct bytes data, const char *signature)
 	       memcmp(data.data, selector, sizeof(selector)) == 0;
 }
 
-static bool is_function(const struct action_call *call, const char *signature)
-{
-	return has_selector(call->data, signature);
-}
-
 /* To the gateway a call by itself is no stranger's: a chain batch within a
  * chain batch would do what nobody has looked at. */
 static bool runs_a_batch(const struct chain_state *c,
 			 const struct action_call *call)
 {
 	return evm_address_equal(&call->target, &c->contracts.gateway) &&
-	       is_function(call, "run((uint64,uint64,uint64,bool,"
-				 "(address,uint256,bytes,uint64,bytes32)[]))");
+	       has_selector(call->data,
+			    "run((uint64,uint64,uint64,bool,"
+			    "(address,uint256,bytes,uint64,bytes32)[]))");
 }
 
 /* Gateway and treasury obey the gateway alone, and whoever gives them or the
@@ -260,9 +256,9 @@ static bool takes_power(const struct chain_contracts *ours,
 			const struct action_call *call)
 {
 	if (evm_address_equal(&call->target, &ours->parameters))
-		return !is_function(call, "set(bytes32,uint256)") &&
-		       !is_function(call, "pause()") &&
-		       !is_function(call, "unpause()");
+		return !has_selector(call->data, "set(bytes32,uint256)") &&
+		       !has_selector(call->data, "pause()") &&
+		       !has_selector(call->data, "unpause()");
 	return evm_address_equal(&call->target, &ours->gateway) ||
 	       evm_address_equal(&call->target, &ours->treasury);
 }
@@ -294,7 +290,7 @@ static bool leaves_stake(const struct governance *g,
 			 const struct action_call *call)
 {
 	return c != governance_main_chain(g) ||
-	       is_function(call, "sweep(address,address,uint256)");
+	       has_selector(call->data, "sweep(address,address,uint256)");
 }
 
 static enum err check_call(const struct chain_state *c, uint32_t number,

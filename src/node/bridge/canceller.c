@@ -59,23 +59,6 @@ static void on_votes(void *context, enum err e, const json_t *answers,
 	finish(k, kind);
 }
 
-/* `nonce` is the first argument, or NULL for a function that has none. */
-static json_t *vote_question(const struct chain_client *c, const char *function,
-			     const uint64_t *nonce,
-			     const struct evm_address *guard)
-{
-	uint8_t data[ABI_SELECTOR_BYTES + 2 * EVM_WORD_BYTES];
-	struct writer w;
-
-	writer_init(&w, data, sizeof(data));
-	abi_write_selector(&w, function);
-	if (nonce)
-		word_write_u64(&w, *nonce);
-	word_write_address(&w, guard);
-	return client_question(NULL, &c->config->contracts.gateway,
-			       (struct bytes){data, w.size}, NULL);
-}
-
 static bool read_terms(struct chain_terms *out, const json_t *answer)
 {
 	struct bytes raw;
@@ -95,6 +78,7 @@ static void on_terms(void *context, enum err e, const json_t *answer,
 {
 	struct canceller *k = context;
 	struct chain_client *c = k->client;
+	const struct evm_address *gateway = &c->config->contracts.gateway;
 	struct chain_terms terms;
 	json_t *questions;
 
@@ -104,18 +88,19 @@ static void on_terms(void *context, enum err e, const json_t *answer,
 		finish(k, CANCELLER_UNKNOWN);
 		return;
 	}
-	questions = json_pack("[o]",
-			      client_question_of(&c->config->contracts.gateway,
-						 "stoppedUpTo()", NULL));
+	questions = json_pack(
+		"[o]", client_question_of(gateway, "stoppedUpTo()", NULL));
 	for (uint32_t i = 0; i < terms.guards.count; i++) {
 		const struct evm_address *guard = &terms.guards.member[i];
 
 		json_array_append_new(
-			questions, vote_question(c, "stopping(uint64,address)",
-						 &k->nonce, guard));
+			questions, client_question_about(
+					   gateway, "stopping(uint64,address)",
+					   &k->nonce, guard));
 		json_array_append_new(
 			questions,
-			vote_question(c, "stoppingAll(address)", NULL, guard));
+			client_question_about(gateway, "stoppingAll(address)",
+					      NULL, guard));
 	}
 	chain_rpc_each(c->rpc, questions, on_votes, k);
 }

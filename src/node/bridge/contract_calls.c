@@ -39,6 +39,21 @@ json_t *client_question_of(const struct evm_address *to, const char *function,
 		NULL, to, (struct bytes){selector, sizeof(selector)}, block);
 }
 
+json_t *client_question_about(const struct evm_address *to,
+			      const char *function, const uint64_t *number,
+			      const struct evm_address *address)
+{
+	uint8_t data[ABI_SELECTOR_BYTES + 2 * EVM_WORD_BYTES];
+	struct writer w;
+
+	writer_init(&w, data, sizeof(data));
+	abi_write_selector(&w, function);
+	if (number)
+		word_write_u64(&w, *number);
+	word_write_address(&w, address);
+	return client_question(NULL, to, (struct bytes){data, w.size}, NULL);
+}
+
 void client_ask(struct chain_client *c, json_t *question, chain_rpc_done *done,
 		void *context)
 {

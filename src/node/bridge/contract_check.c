@@ -161,18 +161,6 @@ static json_t *code_question(const struct evm_address *address)
 			 json_data(address->b, EVM_ADDRESS_BYTES), "latest");
 }
 
-static json_t *module_question(const struct chain_client *c)
-{
-	uint8_t data[ABI_SELECTOR_BYTES + EVM_WORD_BYTES];
-	struct writer w;
-
-	writer_init(&w, data, sizeof(data));
-	abi_write_selector(&w, "isModuleEnabled(address)");
-	word_write_address(&w, &c->config->contracts.gateway);
-	return client_question(NULL, &c->contract_check.safe,
-			       (struct bytes){data, sizeof(data)}, NULL);
-}
-
 static bool has_safe(const struct chain_client *c)
 {
 	return !evm_address_is_zero(&c->contract_check.safe);
@@ -206,7 +194,11 @@ static json_t *questions(const struct chain_client *client)
 		json_array_append_new(
 			list, client_question_of(&c->treasury, "safe()", NULL));
 	if (has_safe(client))
-		json_array_append_new(list, module_question(client));
+		json_array_append_new(
+			list,
+			client_question_about(&client->contract_check.safe,
+					      "isModuleEnabled(address)", NULL,
+					      &c->gateway));
 	if (!client_is_open(client)) {
 		json_array_append_new(
 			list,

@@ -433,6 +433,11 @@ json_t *client_question(const struct evm_address *from,
 /* The same of a function without arguments, such as "epoch()". */
 json_t *client_question_of(const struct evm_address *to, const char *function,
 			   const uint64_t *block);
+/* The same at the latest block, for a function whose arguments are `number`
+ * (NULL if it has no such argument) and `address`. */
+json_t *client_question_about(const struct evm_address *to,
+			      const char *function, const uint64_t *number,
+			      const struct evm_address *address);
 /* Ask one such question; takes it. */
 void client_ask(struct chain_client *c, json_t *question, chain_rpc_done *done,
 		void *context);
