@@ -25,7 +25,9 @@ static void show_calls(const json_t *calls)
 static void show_blocks(const json_t *c)
 {
 	if (!json_get_flag(c, "configured")) {
-		puts("  this node is not configured for this chain");
+		puts("  this node is not configured for this chain; a "
+		     "validator "
+		     "needs \"chain adopt\" and then a restart");
 		return;
 	}
 	/* A node does not reveal its RPC endpoint over HTTP. */
@@ -122,7 +124,11 @@ static void show_safeguards(const json_t *c)
 
 	if (json_get_text(c, "safe")[0])
 		printf("  Safe        %s\n", json_get_text(c, "safe"));
-	if (json_get_flag(c, "keys_stolen"))
+	if (json_get_flag(c, "keys_stolen") &&
+	    json_get_number(c, "frozen_since_ms"))
+		puts("  ALARM       chain keys were stolen; the freeze must "
+		     "remain until the gateway has new keys");
+	else if (json_get_flag(c, "keys_stolen"))
 		printf("  ALARM       chain keys were stolen; the guards must "
 		       "run \"%s\"\n",
 		       gateway_stop_command(

@@ -233,8 +233,8 @@ static enum err read_policy(struct adoption *a)
 		json_push(a->warnings,
 			  json_sprintf("the gateway has %s", missing));
 	warn_if(a, terms_check_disjoint(t, &a->text));
-	warn_if(a, terms_check_signers(t, a->members.list, a->members.count,
-				       &a->text));
+	warn_if(a, terms_check_node_keys(a->cli, t, a->members.list,
+					 a->members.count, &a->text));
 	warn_if(a, terms_check_rollup(t, a->found.chain, &a->text));
 	return ERR_OK;
 }

@@ -150,8 +150,8 @@ static enum err check_safeguards(struct deploy *d)
 			       "cancel it");
 	e = terms_check_disjoint(t, &d->text);
 	if (!e)
-		e = terms_check_signers(t, d->members.list, d->members.count,
-					&d->text);
+		e = terms_check_node_keys(d->cli, t, d->members.list,
+					  d->members.count, &d->text);
 	if (!e && !cli_flag(d->cli, "no-safeguards"))
 		e = terms_check_rollup(t, chain_client_id(d->node.client),
 				       &d->text);

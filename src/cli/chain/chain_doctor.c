@@ -290,7 +290,14 @@ static void check_theft(struct doctor *d, const struct control *c)
 	if (json_get_flag(d->chain, "keys_stolen"))
 		problem = "the gateway has accepted a message that this "
 			  "network did not certify";
-	if (problem)
+	if (problem && c->state.frozen_since_s)
+		add_finding(
+			d->findings, "theft", false,
+			"%s; every validator must run \"key rotate chain\" "
+			"once, and the freeze must remain until the gateway "
+			"has the new keys",
+			problem);
+	else if (problem)
 		add_finding(d->findings, "theft", false,
 			    "%s; the guards must run \"%s\" immediately",
 			    problem, gateway_stop_command(c->state.version));
@@ -401,6 +408,14 @@ static void check_vault(struct doctor *d)
 
 	if (!json_get_flag(d->chain, "main") || !json_is_object(vault))
 		return;
+	if (json_get_flag(vault, "equal") &&
+	    (!d->client || !json_get_flag(d->chain, "reachable"))) {
+		add_finding_warning(d->findings, "stake",
+				    "not checked without an RPC endpoint; the "
+				    "vault matched the ledger at the node's "
+				    "last poll");
+		return;
+	}
 	if (json_get_flag(vault, "equal")) {
 		add_finding(d->findings, "stake", true,
 			    "the vault's total matches the ledger");
@@ -441,8 +456,29 @@ static void check_deposits(struct doctor *d)
 			    "constitutional proposal can release them");
 }
 
-static void check_chain(struct doctor *d)
+/* A node reads its chains from the configuration only when it starts. */
+static void report_unconfigured(struct doctor *d)
 {
+	struct config_set *set = config_new();
+	char path[FILE_PATH_BYTES];
+	const bool is_in_file =
+		!file_path(path, d->cli->data_dir, "config.yaml") &&
+		chain_config_read(set, path,
+				  json_get_number(d->chain, "chain"));
+
+	add_finding(d->findings, "config", false,
+		    "this validator does not sign or relay for the chain; %s",
+		    is_in_file ? "restart the node, which has not loaded the "
+				 "chain from config.yaml"
+			       : "run \"chain adopt\" and restart the node");
+	config_free(&set);
+}
+
+/* The node's chain keys serve all chains, so only the first chain has their
+ * row. */
+static void check_chain(struct doctor *d, bool is_first)
+{
+	const bool is_configured = json_get_flag(d->chain, "configured");
 	size_t before = json_array_size(d->findings);
 	const char *problem = json_get_text(d->chain, "problem");
 	const json_t *contracts = json_object_get(d->chain, "contracts");
@@ -457,8 +493,7 @@ static void check_chain(struct doctor *d)
 			    "the chain is closed; to open it again, remove it "
 			    "from the configuration and run \"chain deploy\" "
 			    "or \"chain adopt\"");
-	else if (!json_get_flag(d->chain, "open") &&
-		 !json_get_flag(d->chain, "configured"))
+	else if (!json_get_flag(d->chain, "open") && !is_configured)
 		add_finding(
 			d->findings, "open", false,
 			"the chain is not open, and this node has no contracts "
@@ -470,6 +505,8 @@ static void check_chain(struct doctor *d)
 			    "to every validator's configuration",
 			    show_some(json_get_number(d->chain, "said"),
 				      "validator"));
+	else if (d->validates && !is_configured)
+		report_unconfigured(d);
 	check_end_points(d);
 	if (d->client && has_contracts) {
 		check_proxy(d, "gateway", &d->contracts.gateway);
@@ -482,9 +519,10 @@ static void check_chain(struct doctor *d)
 		check_deposits(d);
 	}
 	check_rotations(d);
-	if (d->client && d->validates)
+	if (d->client && d->validates && is_configured)
 		check_payer(d);
-	check_chain_keys(d);
+	if (is_first)
+		check_chain_keys(d);
 	check_vault(d);
 	if (problem[0])
 		add_finding(d->findings, "node", false, "%s", problem);
@@ -540,10 +578,14 @@ static int examine(struct doctor *d, const json_t *chains)
 	int code;
 
 	if (json_array_size(chains) == 0)
-		return cli_fail_code(d->cli, ERR_NO_MAIN_CHAIN, NULL);
+		return cli_fail_with(
+			d->cli, ERR_NO_MAIN_CHAIN,
+			"the running node has no EVM chain",
+			"restart the node after `bcai-gov chain deploy` or "
+			"`bcai-gov chain adopt`");
 	d->findings = json_array();
 	json_array_foreach (chains, i, d->chain)
-		check_chain(d);
+		check_chain(d, i == 0);
 	well = are_findings_good(d->findings);
 	code = cli_emit(d->cli, d->findings, show_list);
 	return well ? code : CLI_EXIT_CHECK_FAILED;

@@ -95,19 +95,39 @@ const struct cli_command COMMAND_CHAIN_FREEZE = {
 
 /* ---- Unfreeze ---- */
 
+/* The reason why lifting the freeze may hand the funds to a thief, or NULL. */
+static const char *unfreeze_risk(const struct gateway *g)
+{
+	if (!g->known)
+		return "without a node, this command cannot check whether "
+		       "stolen keys still control the gateway; run \"chain "
+		       "doctor\" on a validator first";
+	if (json_get_flag(g->known, "keys_stolen"))
+		return "stolen keys can still control the gateway; replace "
+		       "them first";
+	return NULL;
+}
+
 static enum err unfreeze(struct gateway *g, json_t *result)
 {
-	if (g->state.frozen_since_s && json_get_flag(g->known, "keys_stolen") &&
-	    !g->cli->dry_run &&
-	    !cli_confirm(g->cli,
-			 "The node reports that stolen keys can still "
-			 "control the gateway. Lift the freeze anyway?"))
-		return err_set(&g->text, ERR_USAGE,
-			       "stolen keys can still control the gateway; "
-			       "replace them first, or confirm with --yes");
-	return vote(g, result, "unfreeze()",
-		    g->state.frozen_since_s ? NULL
-					    : "the gateway is not frozen");
+	const char *risk = unfreeze_risk(g);
+	char question[ERR_TEXT_BYTES] = "";
+
+	if (!g->state.frozen_since_s)
+		return vote(g, result, "unfreeze()",
+			    "the gateway is not frozen");
+	if (g->state.held)
+		cli_note(g->cli, "lifting the freeze cancels every delayed "
+				 "chain batch; \"execution list\" shows them");
+	if (risk)
+		snprintf(question, sizeof(question),
+			 "Warning: %s. Lift the freeze anyway?", risk);
+	if (risk && (g->cli->dry_run || g->cli->yes))
+		cli_note(g->cli, "warning: %s", risk);
+	else if (risk && !cli_confirm(g->cli, question))
+		return err_set(&g->text, ERR_USAGE, "%s, or confirm with --yes",
+			       risk);
+	return vote(g, result, "unfreeze()", NULL);
 }
 
 static void show_unfreeze(struct cli *cli, const json_t *result)
@@ -131,7 +151,8 @@ const struct cli_command COMMAND_CHAIN_UNFREEZE = {
 		   "within 7 days. That cancels every delayed chain batch and "
 		   "every pending rotation, recovery and handover. With "
 		   "--gateway and --endpoint, no node "
-		   "is needed.",
+		   "is needed, but the command then cannot check for stolen "
+		   "keys and asks for confirmation.",
 	.options = GUARD_OPTIONS,
 	.run = cmd_CHAIN_UNFREEZE,
 };

@@ -5,6 +5,7 @@
  * step is next. */
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/evm/chain_members.h"
 #include "cli/evm/gateway.h"
 #include "cli/evm/guards_requests.h"
 #include "cli/evm/terms_spec.h"
@@ -81,6 +82,16 @@ static const char *state_of(const struct replacement *r)
 	return r->from_s ? "notice" : "requested";
 }
 
+static void warn_of_node_keys(struct gateway *g, const struct chain_terms *t)
+{
+	struct members signers;
+	struct err_text why;
+
+	if (g->known && !members_ask(g->cli, &signers, &why) &&
+	    terms_check_node_keys(g->cli, t, signers.list, signers.count, &why))
+		cli_note(g->cli, "warning: %s", why.text);
+}
+
 static enum err work(struct gateway *g, json_t *result)
 {
 	struct replacement r = {.done = false};
@@ -96,8 +107,10 @@ static enum err work(struct gateway *g, json_t *result)
 				     &g->text);
 	if (!e)
 		e = terms_check_disjoint(&r.terms, &g->text);
-	if (!e)
+	if (!e) {
+		warn_of_node_keys(g, &r.terms);
 		e = read_progress(g, &r);
+	}
 	if (!e && !r.done && cli_option(g->cli, "from"))
 		e = send_next(g, result, &r);
 	else if (!e && !r.done && !r.requested)

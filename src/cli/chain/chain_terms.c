@@ -86,10 +86,10 @@ static enum err check_groups(struct gateway *g, const struct chain_terms *t,
 		cli_note(g->cli, "%s", g->text.text);
 	}
 	if (g->known && !members_ask(g->cli, &signers, &why) &&
-	    terms_check_signers(t, signers.list, signers.count, &why))
-		cli_note(g->cli, "%s", why.text);
+	    terms_check_node_keys(g->cli, t, signers.list, signers.count, &why))
+		cli_note(g->cli, "warning: %s", why.text);
 	if (terms_check_rollup(t, chain_client_id(g->client), &why))
-		cli_note(g->cli, "%s", why.text);
+		cli_note(g->cli, "warning: %s", why.text);
 	if (t->delay_s && json_get_flag(g->known, "main") &&
 	    !l->list[ASSET_STAKE].given &&
 	    u256_is_zero(&l->list[ASSET_STAKE].most))

@@ -166,6 +166,22 @@ static void show_trial(const json_t *s)
 		       json_get_text(s, "reason"));
 }
 
+/* The description of a call that the node cannot decode is only its data. */
+static void show_calls(const json_t *calls)
+{
+	const json_t *call;
+	size_t i;
+
+	json_array_foreach (calls, i, call) {
+		const char *words = json_get_text(call, "words");
+
+		printf("call      %-2zu %s\n", i + 1, words);
+		if (strncmp(words, "0x", 2) == 0)
+			printf("             to %s\n",
+			       json_get_text(call, "target"));
+	}
+}
+
 static void show_execution(struct cli *cli, const json_t *o)
 {
 	const json_t *who = json_object_get(json_object_get(o, "signed"),
@@ -184,7 +200,7 @@ static void show_execution(struct cli *cli, const json_t *o)
 		     "validators' keys, but not by this network");
 	else
 		puts("purpose   stake withdrawals that were due");
-	show_actions("call     ", json_object_get(o, "calls"));
+	show_calls(json_object_get(o, "calls"));
 	printf("deadline  %s\n", show_time(json_get_number(o, "deadline_ms")));
 	printf("signed    by weight %s (%s required)\n",
 	       json_get_text(json_object_get(o, "signed"), "weight"),

@@ -8,6 +8,7 @@
 #include "cli/core/render.h"
 #include "cli/evm/control_check.h"
 #include "cli/evm/deploy.h"
+#include "cli/evm/onboarding.h"
 #include "cli/evm/tx_journal.h"
 #include "cli/signing/resolve_id.h"
 #include "governance/token_text.h"
@@ -229,18 +230,36 @@ static void warn_of_new_account(struct cli *cli, struct deposit *d)
 	json_decref(voter);
 }
 
-/* Only a user at a terminal must confirm, so that scripts keep working. A
- * script that captures the result often leaves stdin and stderr unchanged. */
-static int confirm_warning(const struct cli *cli, const struct deposit *d)
+/* Backing that may be lost needs confirmation on a real chain. Earlier protocol
+ * versions are exempt, because their nodes may not report unbacked stake. */
+static bool risks_real_backing(struct cli *cli, const struct deposit *d)
 {
+	return d->is_backing &&
+	       !onboarding_is_test_chain(chain_client_id(d->client)) &&
+	       rules_protocol(cli) >= PROTOCOL_BACKED_STAKE;
+}
+
+/* Otherwise only a user at a terminal must confirm, so that scripts keep
+ * working. A script that captures the result often leaves stdin and stderr
+ * unchanged. */
+static int confirm_warning(struct cli *cli, const struct deposit *d)
+{
+	const bool is_interactive =
+		cli->terminal && cli->progress && isatty(STDIN_FILENO);
+
 	if (!d->warning[0])
 		return CLI_EXIT_OK;
 	cli_note(cli, "warning: %s", d->warning);
-	if (cli->dry_run || !cli->terminal || !cli->progress ||
-	    !isatty(STDIN_FILENO) || cli_confirm(cli, "Deposit anyway?"))
+	if (cli->dry_run || (!is_interactive && !risks_real_backing(cli, d)) ||
+	    cli_confirm(cli, "Deposit anyway?"))
 		return CLI_EXIT_OK;
-	return cli_fail_with(cli, ERR_USAGE, "the deposit was not confirmed",
-			     "nothing was sent");
+	return cli_fail_with(
+		cli, ERR_USAGE, "the deposit was not confirmed",
+		d->is_backing
+			? "nothing was sent; once earlier deposits are "
+			  "finalised, the row \"unbacked\" of \"chain status\" "
+			  "shows the amount to deposit; --yes overrides this"
+			: "nothing was sent");
 }
 
 static int refuse_deposit(const struct cli *cli, const char *reason)
@@ -431,8 +450,10 @@ static int cmd_STAKE_DEPOSIT(struct cli *cli)
 	json_t *o = failed ? NULL : deposit_value(&d);
 	enum err e = ERR_OK;
 
-	if (!failed && !cli->dry_run)
-		e = open_begun(cli, &d, &text);
+	if (!failed)
+		e = cli->dry_run
+			    ? deploy_check_balance(d.client, &d.stake, &text)
+			    : open_begun(cli, &d, &text);
 	if (!failed && !cli->dry_run && !e)
 		e = pay_in(&d, o, &text);
 	chain_client_close(&d.client);
@@ -473,7 +494,8 @@ const struct cli_command COMMAND_STAKE_DEPOSIT = {
 		   "unchecked; use --dry-run to see them first. It warns of a "
 		   "deposit for a public key without an account, and of more "
 		   "backing than is needed; at a terminal, it then asks for "
-		   "confirmation.",
+		   "confirmation. Except on a local test chain, a script "
+		   "needs --yes to deposit more backing than is needed.",
 	.options = DEPOSIT_OPTIONS,
 	.run = cmd_STAKE_DEPOSIT,
 };

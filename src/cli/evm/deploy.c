@@ -7,6 +7,7 @@
 #include "chain/values.h"
 #include "cli/evm/gateway_state.h"
 #include "cli/evm/known_code.h"
+#include "cli/core/render.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -573,12 +574,36 @@ static enum err approve_and_pay(struct chain_paid *out, struct chain_client *c,
 	}
 }
 
+enum err deploy_check_balance(struct chain_client *c,
+			      const struct deploy_stake *stake,
+			      struct err_text *text)
+{
+	const struct evm_address *from = evm_key_address(stake->key);
+	const struct hash owner = abi_address_word(from);
+	char shown[EVM_ADDRESS_TEXT_BYTES], digits[U256_TEXT_BYTES];
+	struct hash balance, needed;
+	struct u256 units;
+	enum err e = chain_client_view(c, &balance, 1, &stake->contracts->token,
+				       "balanceOf(address)", &owner, text);
+
+	put_units(&needed, stake->micro_tokens);
+	if (e || memcmp(balance.b, needed.b, HASH_BYTES) >= 0)
+		return e;
+	memcpy(units.b, balance.b, U256_BYTES);
+	u256_format(digits, &units);
+	evm_address_format(shown, from);
+	return err_set(text, ERR_CHAIN_REVERTED,
+		       "InsufficientBalance: %s has only %s", shown,
+		       show_amount(digits, WEI_PLACES, "token"));
+}
+
 enum err deploy_deposit(struct chain_paid *out, struct chain_client *c,
 			const struct deploy_stake *stake, struct err_text *text)
 {
 	struct chain_order approval = to_token(stake), payment = approval;
 	struct hash words[2];
 	struct arena arena;
+	uint64_t nonce;
 	enum err e;
 
 	arena_init(&arena, CALL_BYTES);
@@ -594,7 +619,12 @@ enum err deploy_deposit(struct chain_paid *out, struct chain_client *c,
 	} else {
 		payment.data = encode(&arena, "fund(uint256)", &words[1]);
 	}
-	e = approve_and_pay(out, c, &approval, &payment, text);
+	/* An interrupted run may already have spent the tokens. */
+	e = chain_order_begun(&payment, &nonce)
+		    ? ERR_OK
+		    : deploy_check_balance(c, stake, text);
+	if (!e)
+		e = approve_and_pay(out, c, &approval, &payment, text);
 	arena_fini(&arena);
 	return e;
 }

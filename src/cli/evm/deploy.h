@@ -100,6 +100,10 @@ struct deploy_stake {
 enum err deploy_deposit(struct chain_paid *out, struct chain_client *c,
 			const struct deploy_stake *stake,
 			struct err_text *text) MUST_USE;
+/* Returns ERR_CHAIN_REVERTED if the key owns too few tokens for the deposit. */
+enum err deploy_check_balance(struct chain_client *c,
+			      const struct deploy_stake *stake,
+			      struct err_text *text) MUST_USE;
 
 /* Send them to an address instead. */
 enum err deploy_pay(struct chain_client *c, const struct deploy_stake *stake,

@@ -67,6 +67,9 @@ static int open_gateway(struct gateway *g)
 			     ? CLI_EXIT_OK
 			     : cli_call(g->cli, "chain.status", NULL, &chains);
 
+	if (failed && cli_takes(g->cli, "gateway"))
+		cli_note(g->cli, "to use the gateway without a node, give "
+				 "--gateway and --endpoint");
 	if (failed)
 		return failed;
 	if (!e)

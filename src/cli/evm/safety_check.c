@@ -35,7 +35,7 @@ static void check_groups(struct check *c, const struct chain_terms *t)
 	if (terms_check_disjoint(t, &why))
 		add_finding_warning(c->findings, "groups", "%s", why.text);
 	if (!members_ask(c->cli, &signers, &why) &&
-	    terms_check_signers(t, signers.list, signers.count, &why))
+	    terms_check_node_keys(c->cli, t, signers.list, signers.count, &why))
 		add_finding_warning(c->findings, "groups", "%s", why.text);
 	if (terms_check_rollup(t, chain_client_id(c->client), &why))
 		add_finding_warning(c->findings, "delay", "%s", why.text);

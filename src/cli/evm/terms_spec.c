@@ -195,6 +195,10 @@ static enum err take_time(const struct cli *cli, const char *name,
 		return ERR_OK;
 	if (strcasecmp(spec, "none") != 0 && cli_duration(spec, &ms, text))
 		return ERR_USAGE;
+	if (least == 0 && ms / 1000 > most)
+		return err_set(text, ERR_USAGE,
+			       "--%s must be between 1s and %ud, or none", name,
+			       most / CHAIN_DAY_S);
 	if (ms / 1000 < least || ms / 1000 > most)
 		return err_set(text, ERR_USAGE,
 			       "--%s must be between %ud and %ud", name,
@@ -256,27 +260,41 @@ enum err terms_check_disjoint(const struct chain_terms *t,
 	return ERR_OK;
 }
 
-enum err terms_check_signers(const struct chain_terms *t,
-			     const struct chain_member *signers, uint32_t count,
-			     struct err_text *text)
+/* `role` names the validator's key that has this address. */
+static enum err check_separate(const struct chain_terms *t,
+			       const struct evm_address *address,
+			       const char *role, struct err_text *text)
 {
+	const bool is_guard = terms_group_has(&t->guards, address);
 	char shown[EVM_ADDRESS_TEXT_BYTES];
 
-	for (uint32_t i = 0; i < count; i++) {
-		bool is_guard =
-			terms_group_has(&t->guards, &signers[i].address);
+	if (!is_guard && !terms_group_has(&t->recovery, address))
+		return ERR_OK;
+	evm_address_format(shown, address);
+	return err_set(text, ERR_USAGE,
+		       "%s is both %s and %s, so one theft would take both; "
+		       "use a separate key",
+		       shown, role,
+		       is_guard ? "a guard" : "in the recovery set");
+}
 
-		if (!is_guard &&
-		    !terms_group_has(&t->recovery, &signers[i].address))
-			continue;
-		evm_address_format(shown, &signers[i].address);
-		return err_set(text, ERR_USAGE,
-			       "%s is both a validator's chain key and %s, so "
-			       "one theft would take both; use a separate key",
-			       shown,
-			       is_guard ? "a guard" : "in the recovery set");
-	}
-	return ERR_OK;
+enum err terms_check_node_keys(const struct cli *cli,
+			       const struct chain_terms *t,
+			       const struct chain_member *signers,
+			       uint32_t count, struct err_text *text)
+{
+	char keys[FILE_PATH_BYTES];
+	struct key_info payer;
+	enum err e = ERR_OK;
+
+	for (uint32_t i = 0; !e && i < count; i++)
+		e = check_separate(t, &signers[i].address,
+				   "a validator's chain key", text);
+	if (!e && !file_path(keys, cli->data_dir, "keys") &&
+	    !keystore_info_evm(&payer, keys, "payer", NULL))
+		e = check_separate(t, &payer.address, "this node's payer key",
+				   text);
+	return e;
 }
 
 enum err terms_check_rollup(const struct chain_terms *t, uint64_t chain,

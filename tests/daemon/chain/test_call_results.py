@@ -5,6 +5,7 @@ import pytest
 
 from lib.assertions import expect, expect_in
 from lib.chain_network import verified_network, wait_outcome, wait_status
+from lib.output import plain
 from lib.decisions import FRIEND, OTHER, execution, vote_for
 from lib.safeguards import as_guard, set_delay
 
@@ -73,6 +74,7 @@ def test_false_result_is_not_executed(context):
     vote_for(net, [number])
     wait_outcome(net, number, "execution-failed")
     expect_in("did not return true", execution(net, number)["settled"]["reason"])
+    expect_in(f"to {TARGET}", plain(net, "execution", "show", str(number)).lower())
 
     set_delay(main)
     as_guard(main, "freeze()")

@@ -15,6 +15,7 @@ from lib.community import (ADDRESS, CHAIN_ID, DAY_S, STAKE, Community, connected
                            unbacked)
 from lib.decisions import FRIEND, OTHER
 from lib.evm import COIN
+from lib.network import wait_until
 from lib.procedure import Page, row
 from lib.relaying import known, nobody_signed_another, status
 from lib.safe import create_safe, execute_as_safe
@@ -51,6 +52,31 @@ def withdraw(net, tokens):
     expect("tokens", net.chain.tokens(OTHER) - had, tokens * COIN)
 
 
+def expect_waiting_address_is_named(net):
+    """The third new address within 30 days always waits, and an earlier one may wait too."""
+    operator = net.operators[0]
+    for _ in range(3):
+        address = row(operator.run("bcai-gov key rotate chain"), "new key")
+        output = wait_until("the new address is linked", 60, lambda new=address: (
+            new in (text := operator.run("bcai-gov chain signers")) and text), 0.3)
+        if f"has linked {address}, which is not a signer yet" in output:
+            return
+    raise Failure(f"no address is waiting:\n{output}")
+
+
+def expect_forgotten_restart_is_named(net):
+    """A validator runs with the configuration that it had before `chain adopt`."""
+    node, config = net.nodes[-1], pathlib.Path(net.folders[-1], "config.yaml")
+    adopted = config.read_text()
+    node.stop()
+    config.write_text(adopted[:adopted.index("main_chain:")])
+    node.start()
+    config.write_text(adopted)
+    output = net.operators[-1].run("bcai-gov chain doctor", code=CHECK_FAILED)
+    expect_in("restart the node", row(output, "config"))
+    expect("the row of the payer", "payer" in failures(output), False)
+
+
 def test_drill_four_operators_deploy(context):
     """Four operators connect their network to a chain that requires safeguards. All see the same
     policy, the deployer keeps no tokens, and only a payment above the limit is delayed."""
@@ -64,9 +90,13 @@ def test_drill_four_operators_deploy(context):
     agreed = re.search(r"^gateway.*^limit +stake.*?\n", deployed, re.S | re.M)[0]
     for name in (f"{group}{number}" for group in net.groups for number in (1, 2, 3)):
         expect_in(net.values[name], agreed)
+    expect_in("restart the node", net.operators[0].run("bcai-gov chain doctor", code=1))
     for output in net.adopt():
         expect_in(agreed, output)
     net.guide.section("5. Back the genesis stake").expect_example(net.back_stake())
+    expect_in("was not confirmed", net.operators[0].run(
+        f"bcai-gov stake deposit none {STAKE} --from deployer", code=3))
+    expect("the vault's tokens", net.chain.tokens(net.chain.vault), STAKE * COIN)
     net.fund_treasury()
     expect("the deployer's tokens", net.chain.tokens(net.values["DEPLOYER"]), 0)
 
@@ -76,6 +106,8 @@ def test_drill_four_operators_deploy(context):
     net.wait_executed(large)
     expect("coins", net.chain.balance(FRIEND), 51 * COIN)
     expect_healthy(net)
+    expect_waiting_address_is_named(net)
+    expect_forgotten_restart_is_named(net)
 
 
 # --- Stolen and lost keys
@@ -111,6 +143,8 @@ def freeze_and_replace_keys(net, freeze, secure, replace, confirm):
         outputs = [freeze.run(guard, "chain freeze") for guard in net.groups["GUARD"][:2]]
         expect("frozen", [freeze.quotes("the gateway is frozen") in text for text in outputs],
                [False, True])
+    expect_in("the freeze must remain", row(
+        net.operators[0].run("bcai-gov chain doctor", code=CHECK_FAILED), "theft"))
     with secure:
         secure.skip("key passwd")  # These keys have no passphrase.
     addresses = set()

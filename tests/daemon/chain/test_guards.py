@@ -105,7 +105,9 @@ def test_guards_freeze_and_recover(context):
         (g.words("oppose", "--from", "guard1"), USAGE, "no recovery or handover"),
         (g.words(*recover, "notary"), USAGE, "only while the gateway is frozen")])
     expect("frozen after each vote", [r["frozen"] for r in g.vote("freeze")], [False, True])
-    expect("frozen after each vote", [r["frozen"] for r in g.vote("unfreeze")], [True, False])
+    refuses(g.net.cli, [(g.words("unfreeze", "--from", "guard1"), USAGE, "without a node")])
+    expect("frozen after each vote", [r["frozen"] for r in g.vote("unfreeze", "--yes")],
+           [True, False])
 
     g.run("freeze", "--from", "guard1")
     wallet = g.run("freeze", "--from", world.address["guard2"])
@@ -208,7 +210,10 @@ def test_guards_deployment_checks(context):
         (["--limit", "stake=0", "--limit", f"{six}=1000e18"], USAGE, "append the unit"),
         (["--limit", "stake=0", "--delay", "none"], USAGE, "no effect without"),
         (["--limit", "stake=0", "--guards", "guard1", "--recovery", "guard1"], USAGE, "must be disjoint"),
-        (["--recovery", "signer"], USAGE, "a validator's chain key")]
+        (["--recovery", "signer"], USAGE, "a validator's chain key"),
+        (["--limit", "stake=0", "--guards", node.rpc("chain.status")[0]["payer"]["address"],
+          "--data-dir", str(node.folder)], USAGE, "this node's payer key"),
+        (["--delay", "8d"], USAGE, "between 1s and 7d, or none")]
     refuses(node.cli, [(words(*more, *dry), code, says) for more, code, says in cases
                        for dry in ([], ["--dry-run"])])
     with EndPoint(chain.url) as arbitrum:
@@ -316,6 +321,16 @@ def test_guards_policy_doctor_and_deposits(context):
     expect_in("no account has this key", warning(node.cli(
         "key", "new", "stranger", expect=0).data["public_key"]))
     expect("the warning for an account", warning(node.node_id), "")
+    refuses(node.cli, [([*deposit[:-1], "notary", *dry], 1, "has only 0 tokens")
+                       for dry in ([], ["--dry-run"])])
+    expect("transactions of a key without tokens", int(chain.cast("nonce", world.address["notary"])), 0)
+    expect_in("warning: ", node.cli(
+        "chain", "guards", node.rpc("chain.status")[0]["signer"], expect=0).err)
+    with EndPoint(chain.url) as other_chain:
+        other_chain.own_eth_chainId = lambda _params, _head: hex(42161)
+        rows = node.cli("chain", "doctor", "--endpoint", other_chain.url).data
+    expect("the stake is unchecked without a usable endpoint",
+           [row.get("warning") for row in rows if row["name"] == "stake"], [True])
     node.cli("chain", "freeze", "--from", "guard1", expect=0)
     refuses(node.cli, [(deposit, 1, "the deposit is refused")])
     expect("freeze fails", "freeze" in findings(node)[0], True)
