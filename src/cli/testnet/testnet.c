@@ -38,6 +38,13 @@ static int fail(const struct cli *cli, enum err e, const struct err_text *text)
 
 /* --- Up --- */
 
+/* Whether KEY=VALUE names a setting that differs between the nodes. */
+static bool is_per_node(const char *pair)
+{
+	return strncmp(pair, "listen=", strlen("listen=")) == 0 ||
+	       strncmp(pair, "node_name=", strlen("node_name=")) == 0;
+}
+
 /* --set KEY=VALUE… as lines of YAML; the caller frees. */
 static enum err take_settings(struct cli *cli, char **out,
 			      const char **http_listen, struct err_text *text)
@@ -57,6 +64,13 @@ static enum err take_settings(struct cli *cli, char **out,
 			return err_set(text, ERR_USAGE,
 				       "--set takes KEY=VALUE, not \"%.64s\"",
 				       pair);
+		}
+		if (is_per_node(pair)) {
+			fclose(f);
+			return err_set(text, ERR_USAGE,
+				       "--set cannot change %.*s, because the "
+				       "test network chooses it for each node",
+				       (int)(equals - pair), pair);
 		}
 		if (strncmp(pair, "http.listen=", strlen("http.listen=")) == 0)
 			*http_listen = equals + 1;

@@ -349,6 +349,9 @@ def test_commands_local_network(context):
                      expect=6)
     if "ann" not in failed.data["error"]["message"]:
         raise Failure(f"{failed}")
+    failed = net.cli("testnet", "up", "--dir", other, "--set", "listen=127.0.0.1:0", expect=3)
+    if "cannot change listen" not in failed.data["error"]["message"]:
+        raise Failure(f"{failed}")
     # TERM comes to some before they have read that.
     context.codes |= {78, -signal.SIGTERM}
     failed = net.cli("testnet", "up", "--dir", other, "--set", "listn=1",
