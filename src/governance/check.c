@@ -414,11 +414,12 @@ static enum err refuse_probation(const struct governance *g,
 			       "before the end of the account's probation "
 			       "(register.probation_ms)",
 			       p->number);
-	return err_set(text, ERR_NOT_ELIGIBLE,
-		       "proposal %u concerns the membership register, and the "
-		       "account joined too recently; its probation "
-		       "(register.probation_ms) ends in %s",
-		       p->number, span_text(left, end_ms - now_ms));
+	return err_set(
+		text, ERR_NOT_ELIGIBLE,
+		"proposal %u concerns the membership register, and the "
+		"account joined too recently ever to vote on it; for later "
+		"proposals, its probation (register.probation_ms) ends in %s",
+		p->number, span_text(left, end_ms - now_ms));
 }
 
 static enum err check_voter(const struct governance *g,

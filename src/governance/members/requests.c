@@ -223,7 +223,8 @@ enum err register_object_check(const struct governance *g, uint32_t account,
 		return err_set(
 			text, ERR_UNAUTHORISED,
 			"only the author of an act, or the key that it would "
-			"replace, can object to it; other members can appeal");
+			"replace, can object to it; appeal against it instead "
+			"(bcai-gov members appeal)");
 	if (!register_act_is_pending(a))
 		return refuse_state(a, text);
 	if (a->is_contested && replaces_key_of(a, account))

@@ -61,7 +61,7 @@ static enum err refuse_start(const struct date_bounds *b,
 static enum err refuse_end(const struct date_bounds *b, enum proposal_type type,
 			   struct err_text *text)
 {
-	char min[SPAN_BYTES], max[SPAN_BYTES];
+	char min[SPAN_BYTES], max[SPAN_BYTES], delay[SPAN_BYTES];
 
 	span_text(min, b->voting_min_ms);
 	if (b->voting_min_ms == b->voting_max_ms)
@@ -71,9 +71,11 @@ static enum err refuse_end(const struct date_bounds *b, enum proposal_type type,
 			       proposal_type_name(type), min);
 	return err_set(text, ERR_BAD_DATES,
 		       "voting on a proposal of type %s must last between %s "
-		       "and %s",
+		       "and %s, counted from its opening, which is at least %s "
+		       "after submission",
 		       proposal_type_name(type), min,
-		       span_text(max, b->voting_max_ms));
+		       span_text(max, b->voting_max_ms),
+		       span_text(delay, b->delay_min_ms));
 }
 
 enum err dates_check(const struct governance_params *params,

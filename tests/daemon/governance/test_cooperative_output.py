@@ -117,7 +117,9 @@ def test_refused_ballots(context):
     refuses(club.node.cli, [
         ([*both, "phone"], 1, "cast this ballot with the former key, separately"),
         ([*both, "dev"], 1, "send that ballot separately"),
-        ([*both, "eva"], 1, "ends in 23 h")])
+        ([*both, "eva"], 1, "ends in 23 h"),
+        ([*both, "eva"], 1, "ever to vote on it; for later proposals"),
+        (["members", "object", "1", "--as", "cho"], 1, "appeal against it instead")])
     expect("the appeal", club.names("--not-voted", appeal), ["ana", "ben", "cho", "dev"])
     expect("the ordinary vote", [row["state"] for row in club.members(
         "list", "--not-voted", ordinary)], ["member"] * 5 + ["invited"])
@@ -137,6 +139,8 @@ def test_refused_proposals(context):
     submit = ["proposal", "submit", "--as", "ana", "--title", "A roof"]
     refuses(club.node.cli, [([*submit, "--until", in_days(3)], 1, "is fixed at 10 min"),
                             ([*submit, "--from", in_days(3)], 1, "do not choose a start"),
+                            ([*submit, "--type", "technical", "--until", in_days(400)], 1,
+                             "counted from its opening"),
                             ([*submit, "--type", "emergency"], 1, "has no council")])
     later = club.run(*submit, "--type", "technical", "--from", in_days(3))["proposal"]
     club.expect_text(["proposal", "show", later], "the total above is today's membership")
