@@ -7,6 +7,22 @@
 #include "cli/signing/assets.h"
 #include "cli/signing/sign.h"
 
+/* Ethereum's precompiled contracts have the addresses 0x1 to 0x11 and 0x100.
+ * Other chains use the addresses in between. */
+#define PRECOMPILE_LAST 0x100u
+
+static bool is_precompile(const struct evm_address *address)
+{
+	unsigned number = 0;
+
+	for (size_t i = 0; i < EVM_ADDRESS_BYTES; i++) {
+		number = number << 8 | address->b[i];
+		if (number > PRECOMPILE_LAST)
+			return false;
+	}
+	return number != 0;
+}
+
 /* `token` is NULL for the native coin. */
 static const char *payment_problem(const struct evm_address *to,
 				   const struct evm_address *token,
@@ -14,6 +30,8 @@ static const char *payment_problem(const struct evm_address *to,
 {
 	if (evm_address_is_zero(to))
 		return "the address zero";
+	if (is_precompile(to))
+		return "an address reserved for precompiled contracts";
 	if (token && evm_address_equal(to, token))
 		return "the token's own contract";
 	if (token && ours && evm_address_equal(to, &ours->token))
@@ -61,10 +79,11 @@ const char *recipient_problem(const struct action *action,
 	return action->kind == ACTION_CALL ? call_problem(&action->call) : NULL;
 }
 
-/* The contracts of a chain. If *chain is 0, it is set to the main chain.
+/* The contracts of a chain, and its Safe or zeros. If *chain is 0, it is set to
+ * the main chain.
  * Returns false if the node does not report the contracts. */
 static bool find_contracts(struct cli *cli, struct chain_contracts *out,
-			   uint64_t *chain)
+			   struct evm_address *safe, uint64_t *chain)
 {
 	json_t *chains = cli_signs_offline(cli)
 				 ? NULL
@@ -80,15 +99,33 @@ static bool find_contracts(struct cli *cli, struct chain_contracts *out,
 			   : !json_get_flag(row, "main"))
 			continue;
 		*chain = json_get_number(row, "chain");
-		found = evm_address_parse(&out->vault,
-					  json_get_text(c, "vault")) &&
-			evm_address_parse(&out->token,
-					  json_get_text(c, "token")) &&
-			evm_address_parse(&out->parameters,
-					  json_get_text(c, "parameters"));
+		found = json_get_contracts(c, out);
+		if (!evm_address_parse(safe, json_get_text(row, "safe")))
+			*safe = (struct evm_address){{0}};
 	}
 	json_decref(chains);
 	return found;
+}
+
+/* Funds at these addresses are not lost, because a proposal can move them, but
+ * the sender has probably made a mistake. Returns NULL for other addresses. */
+static const char *own_recipient(const struct evm_address *to,
+				 const struct chain_contracts *ours,
+				 const struct evm_address *safe)
+{
+	const bool has_safe = !evm_address_is_zero(safe);
+
+	if (evm_address_equal(to, &ours->gateway))
+		return "the gateway, where only a proposal with a call can "
+		       "move the funds";
+	if (evm_address_equal(to, &ours->treasury))
+		return has_safe ? "the treasury contract, where tokens remain "
+				  "until somebody calls forward(token) to move "
+				  "them to the Safe"
+				: "the network's own treasury";
+	if (has_safe && evm_address_equal(to, safe))
+		return "the Safe that is the network's own treasury";
+	return NULL;
 }
 
 static enum err check_withdrawal(struct cli *cli, struct assets *assets,
@@ -96,9 +133,16 @@ static enum err check_withdrawal(struct cli *cli, struct assets *assets,
 				 struct err_text *text)
 {
 	struct chain_contracts ours = {0};
+	struct evm_address safe = {{0}};
 	uint64_t chain = 0;
+	const char *own;
 
-	if (!find_contracts(cli, &ours, &chain))
+	if (is_precompile(to))
+		return err_set(text, ERR_UNUSABLE_RECIPIENT,
+			       "cannot withdraw to an address reserved for "
+			       "precompiled contracts, because the tokens "
+			       "would be lost");
+	if (!find_contracts(cli, &ours, &safe, &chain))
 		return ERR_OK;
 	if (evm_address_equal(to, &ours.vault) ||
 	    evm_address_equal(to, &ours.token))
@@ -113,6 +157,9 @@ static enum err check_withdrawal(struct cli *cli, struct assets *assets,
 		return err_set(text, ERR_UNUSABLE_RECIPIENT,
 			       "cannot withdraw to another token's contract, "
 			       "because the tokens would be lost");
+	own = own_recipient(to, &ours, &safe);
+	if (own)
+		cli_note(cli, "warning: the withdrawal goes to %s", own);
 	return ERR_OK;
 }
 
@@ -131,6 +178,7 @@ static enum err check_payload(struct cli *cli, struct assets *assets,
 			      struct err_text *text)
 {
 	struct chain_contracts ours = {0};
+	struct evm_address safe = {{0}};
 	bool is_requested = false, is_known = false;
 
 	if (payload->kind == PAYLOAD_WITHDRAW)
@@ -144,13 +192,13 @@ static enum err check_payload(struct cli *cli, struct assets *assets,
 			       "receive stake");
 	for (uint32_t i = 0; i < actions->count; i++) {
 		const struct action *a = &actions->list[i];
-		const char *problem;
+		const char *problem, *own = NULL;
 
 		/* All payments of a proposal are on one chain. */
 		if (a->kind == ACTION_TRANSFER && !is_requested) {
 			uint64_t chain = a->transfer.chain;
 
-			is_known = find_contracts(cli, &ours, &chain);
+			is_known = find_contracts(cli, &ours, &safe, &chain);
 			is_requested = true;
 		}
 		problem = recipient_problem(a, is_known ? &ours : NULL);
@@ -161,6 +209,11 @@ static enum err check_payload(struct cli *cli, struct assets *assets,
 				       "action %u pays to %s, where nobody "
 				       "could use the funds",
 				       i + 1, problem);
+		if (a->kind == ACTION_TRANSFER && is_known)
+			own = own_recipient(&a->transfer.to, &ours, &safe);
+		if (own)
+			cli_note(cli, "warning: action %u pays to %s", i + 1,
+				 own);
 	}
 	return ERR_OK;
 }

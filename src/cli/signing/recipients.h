@@ -15,7 +15,8 @@ const char *recipient_problem(const struct action *action,
 
 /* Check the recipient of a stake transfer or a withdrawal, and the recipients
  * in `actions`, which are the payload's. The network's own contracts and the
- * treasury's tokens are recognised only if a node is reachable.
+ * treasury's tokens are recognised only if a node is reachable. Prints a
+ * warning if the recipient is the gateway, the treasury or its Safe.
  *
  * ERR_UNUSABLE_RECIPIENT
  * ERR_MALFORMED  a withdrawal to the vault or the token, as in the ledger */

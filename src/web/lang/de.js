@@ -556,6 +556,7 @@ const phrases = {
 	"proposal.text": "Text",
 	"proposal.yours": "Ihr Antrag",
 
+	"propose.ownRecipient": "Eine Zahlung geht an das Gateway, den Kassenvertrag oder das Safe des Netzwerks selbst. Prüfen Sie den Empfänger.",
 	"propose.title": "Neuer Antrag",
 	"propose.actionsHint": "Optional. Aktionen, die Sie hier hinzufügen, werden bei Annahme automatisch ausgeführt.",
 	"propose.bounds": "In Ihrer Ortszeit. Vorlauf: {delay} bis {latest}. Dauer: {least} bis {most}.",

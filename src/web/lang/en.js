@@ -555,6 +555,7 @@ const phrases = {
 	"proposal.text": "Text",
 	"proposal.yours": "Your proposal",
 
+	"propose.ownRecipient": "A payment goes to the network’s own gateway, treasury contract or Safe. Check the recipient.",
 	"propose.title": "New proposal",
 	"propose.actionsHint": "Optional. Actions that you add here are carried out automatically if the proposal passes.",
 	"propose.bounds": "Times are in your local time zone. Voting can open {delay} to {latest} from now and can last {least} to {most}.",

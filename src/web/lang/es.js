@@ -556,6 +556,7 @@ const phrases = {
 	"proposal.text": "Texto",
 	"proposal.yours": "Su propuesta",
 
+	"propose.ownRecipient": "Un pago va a la pasarela, al contrato de la tesorería o al Safe de la propia red. Revise el destinatario.",
 	"propose.title": "Nueva propuesta",
 	"propose.actionsHint": "Opcional. Lo que añada aquí se ejecuta automáticamente si se aprueba.",
 	"propose.bounds": "En su hora local. Antelación: de {delay} a {latest}. Duración: de {least} a {most}.",

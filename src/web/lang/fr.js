@@ -556,6 +556,7 @@ const phrases = {
 	"proposal.text": "Texte",
 	"proposal.yours": "Votre proposition",
 
+	"propose.ownRecipient": "Un paiement est destiné à la passerelle, au contrat de la trésorerie ou au Safe du réseau lui-même. Vérifiez le destinataire.",
 	"propose.title": "Nouvelle proposition",
 	"propose.actionsHint": "Facultatif. Ce que vous ajoutez ici est exécuté automatiquement en cas d’adoption.",
 	"propose.bounds": "En heure locale. Préavis : de {delay} à {latest}. Durée : de {least} à {most}.",

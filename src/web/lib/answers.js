@@ -64,7 +64,8 @@
 /** @typedef {{chain: string, address: string, problem: Maybe,
  *	balances: Balance[], safe?: string, module_enabled?: boolean}} Chain */
 /** @typedef {{chain: string, safe?: string, frozen_since_ms?: string,
- *	contracts: {token: string, vault: string, parameters: string} | null,
+ *	contracts: {token: string, vault: string, parameters: string,
+ *	gateway: string, treasury: string} | null,
  *	handover_from_ms?: string, deposits_refused?: string,
  *	keys_stolen?: boolean, closing?: boolean, closed?: boolean}} ChainStatus */
 /** @typedef {{ok: boolean | null, implementation: Maybe, gas_used: Maybe,

@@ -17,6 +17,8 @@ const GAS_STEP = 10_000n;
 
 const NO_HASH = "0".repeat(64);
 const TRANSFER_DIGITS = 2 * 68;
+// Addresses up to this one are zero or reserved for precompiled contracts.
+const PRECOMPILE_LAST = 0x100n;
 
 /** @param {Action} call */
 function callBurns({ target, data, value }) {
@@ -24,12 +26,13 @@ function callBurns({ target, data, value }) {
 		data.length >= TRANSFER_DIGITS &&
 		argumentsOf(data, "transfer(address,uint256)");
 	return transfer
-		? [0n, BigInt(target)].includes(transfer.integer(0))
+		? transfer.integer(0) <= PRECOMPILE_LAST || transfer.integer(0) === BigInt(target)
 		: BigInt(value ?? 0) > 0n && BigInt(target) === 0n;
 }
 
 /** Throws if an action pays to an address that nobody can control. Networks with
- * an older protocol version would accept it.
+ * an older protocol version would accept it. Returns whether a payment goes to the
+ * gateway, the treasury or its Safe, which is probably a mistake but loses nothing.
  * @param {Action[]} actions */
 export async function checkRecipients(actions) {
 	const payments = actions.filter(({ kind }) => kind === "transfer");
@@ -49,7 +52,8 @@ export async function checkRecipients(actions) {
 	/** @param {Action} payment */
 	function paymentBurns({ chain, token, to }) {
 		const ours = chains.find((each) => each.chain === `${chain}`)?.contracts;
-		return ["0", token, token && ours?.token, ours?.vault, ours?.parameters].some(
+		if (BigInt(to) <= PRECOMPILE_LAST) return true;
+		return [token, token && ours?.token, ours?.vault, ours?.parameters].some(
 			(each) => each && BigInt(each) === BigInt(to),
 		);
 	}
@@ -59,6 +63,12 @@ export async function checkRecipients(actions) {
 		actions.some((each) => each.kind === "call" && callBurns(each))
 	)
 		throw new Mistake("error.unusable_recipient");
+	return payments.some(({ chain, to }) => {
+		const status = chains.find((each) => each.chain === `${chain}`);
+		return [status?.contracts?.gateway, status?.contracts?.treasury, status?.safe].some(
+			(each) => each && BigInt(each) === BigInt(to),
+		);
+	});
 }
 
 /** An equal share of the gas that the other actions leave.

@@ -94,14 +94,19 @@ function steps(composer, proposal) {
 		submit(t("propose.preview")),
 		async () => {
 			const written = composer.read();
-			await checkRecipients(written.actions);
+			const paysItself = await checkRecipients(written.actions);
 			written.actions = await completeCalls(written.actions, written.type);
 			const shown = await preview(written);
 			fill(
 				place,
 				form(
 					"propose",
-					[shown, await depositNote(), quiet(t("propose.final"))],
+					[
+						shown,
+						paysItself && notice("warn", t("propose.ownRecipient")),
+						await depositNote(),
+						quiet(t("propose.final")),
+					],
 					[
 						submit(t("propose.submit")),
 						submit(t("propose.draft"), "", "draft"),

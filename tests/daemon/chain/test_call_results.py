@@ -18,6 +18,7 @@ RETURNS_NOTHING, REVERTS = "0x00", "0x60006000fd"
 MODULE = ("execTransactionFromModule(address,uint256,bytes,uint8)", FRIEND, 5, "0x", 0)
 TRANSFER = ("transfer(address,uint256)", FRIEND, 5)
 ZERO = "0x" + "00" * 20
+PRECOMPILE = f"0x{1:040x}"
 
 
 def submit(node, action, *options, code=0):
@@ -92,9 +93,15 @@ def test_older_network_is_warned(context):
     expect("the call", trial(node, call(main, MODULE)), (False, False))
     expect_in("chain upgrade", submit(node, call(main, MODULE), "--dry-run").err)
     for asset, to in (("coin", ZERO), (main.token, main.token), (main.token, main.vault),
-                      ("coin", main.parameters)):
+                      ("coin", main.parameters), ("coin", PRECOMPILE)):
         expect(to, submit(node, f"transfer {main.id} {asset} {to} 1", code=1).data["error"]["name"],
                "unusable_recipient")
-    for words in (("withdraw", main.parameters), ("transfer", "00" * 12 + FRIEND[2:])):
+    for words in (("withdraw", main.parameters), ("withdraw", PRECOMPILE),
+                  ("transfer", "00" * 12 + FRIEND[2:])):
         expect(words[0], node.cli("stake", *words, "100", "--as", "alice_whale",
                                   expect=1).data["error"]["name"], "unusable_recipient")
+    for to, name in ((main.gateway, "the gateway"), (main.treasury, "the network's own treasury")):
+        expect_in(f"warning: action 1 pays to {name}",
+                  submit(node, f"transfer {main.id} coin {to} 1", "--dry-run").err)
+        expect_in(f"warning: the withdrawal goes to {name}", node.cli(
+            "stake", "withdraw", to, "100", "--as", "alice_whale", "--dry-run", expect=0).err)

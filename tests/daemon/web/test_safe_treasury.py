@@ -93,6 +93,10 @@ def test_safe_balances_and_token_payments(context):
                    f"transfer {chain.id} {chain.token} {listed} 1"]):
         expect_in("another token's contract",
                   net.nodes[0].cli(*words, "--as", "cho", expect=1).data["error"]["message"])
+    for to, warning in ((safe, "pays to the Safe"), (chain.treasury, "calls forward(token)")):
+        expect_in(warning, net.nodes[0].cli(
+            "proposal", "submit", "--type", "treasury", "--title", "Circle", "--action",
+            f"transfer {chain.id} {listed} {to} 1", "--as", "cho", "--dry-run", expect=0).err)
 
     with App(context, net) as app:
         app.sign_in("cho")
@@ -111,6 +115,13 @@ def test_safe_balances_and_token_payments(context):
         app.press("Preview")
         app.says("Nobody could use funds at this address")
         app.choose("Currency", f"{chain.id} {listed.lower()}")
+        app.enter("Recipient", safe)
+        app.press("Preview")
+        app.says("A payment goes to the network’s own")
+        app.press("Edit")
+        app.enter("Recipient", f"0x{1:040x}")
+        app.press("Preview")
+        app.says("Nobody could use funds at this address")
         app.enter("Recipient", chain.token)
         app.press("Preview")
         app.says("Nobody could use funds at this address")

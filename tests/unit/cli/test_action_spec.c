@@ -268,6 +268,12 @@ static void payments_that_nobody_could_use_are_recognised(void **state)
 	static const char *const CASES[][2] = {
 		{"transfer 1 coin " A40 " 1", ""},
 		{"transfer 1 coin " Z40 " 1", "the address zero"},
+		{"transfer 1 coin 0000000000000000000000000000000000000001 1",
+		 "an address reserved for precompiled contracts"},
+		{"transfer 1 coin 0000000000000000000000000000000000000100 1",
+		 "an address reserved for precompiled contracts"},
+		{"transfer 1 coin 0000000000000000000000000000000000000101 1",
+		 ""},
 		{"transfer 1 " A40 " " A40 " 1", "the token's own contract"},
 		{"transfer 1 " A40 " " VAULT " 1", "the stake vault"},
 		{"transfer 1 coin 0400000000000000000000000000000000000000 1",
