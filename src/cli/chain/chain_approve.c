@@ -13,6 +13,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#define PENDING_HINT                                                           \
+	"`bcai-gov chain doctor` on a node shows whether a rotation is "       \
+	"waiting for approval"
+
 struct approval {
 	struct members members;
 	struct hash hash;
@@ -48,6 +52,8 @@ static enum err take_members(struct gateway *g, struct approval *a)
 		chain_members_hash(&decided, a->members.list, a->members.count);
 	if (file)
 		e = members_read(&a->members, file, &g->text);
+	else if (e == ERR_NOT_FOUND)
+		g->hint = PENDING_HINT;
 	if (e)
 		return e;
 	chain_members_hash(&a->hash, a->members.list, a->members.count);
@@ -90,10 +96,12 @@ static enum err work(struct gateway *g, json_t *result)
 	if (e)
 		return e;
 	/* The recovery set can also approve a rotation that was stopped. */
-	if (from_s == 0 && a.is_guard)
+	if (from_s == 0 && a.is_guard) {
+		g->hint = PENDING_HINT;
 		return err_set(&g->text, ERR_NOT_READY,
 			       "the gateway has no pending rotation to these "
 			       "signers; a validator must relay it first");
+	}
 	if (!a.certified && !g->cli->dry_run &&
 	    !cli_confirm(g->cli, "No node confirms that the network decided on "
 				 "these signers. Give them control anyway?"))

@@ -310,6 +310,27 @@ static void check_theft(struct doctor *d, const struct control *c)
 			"validator");
 }
 
+/* The gateway has the signers that the network has decided on, but these can
+ * still include a key that its validator has replaced. */
+static void check_replaced_keys(struct doctor *d, uint32_t count)
+{
+	json_t *result = rules_lookup(d->cli, "chain.members", NULL);
+	const size_t before = json_array_size(d->findings);
+	struct err_text text;
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (json_object_get(result, "members"), i, row)
+		if (members_has_waiting_address(d->cli, row, &text))
+			add_finding_warning(d->findings, "members", "%s",
+					    text.text);
+	json_decref(result);
+	if (json_array_size(d->findings) == before)
+		add_finding(d->findings, "members", true,
+			    "the gateway's signers match the %u validator%s",
+			    count, count == 1 ? "" : "s");
+}
+
 static void check_members(struct doctor *d)
 {
 	struct members *m = mem_alloc(sizeof(*m));
@@ -328,9 +349,7 @@ static void check_members(struct doctor *d)
 	if (e)
 		add_finding(d->findings, "members", false, "%s", text.text);
 	else if (hash_equal(&c.state.members, &wanted))
-		add_finding(d->findings, "members", true,
-			    "the gateway's signers match the %u validator%s",
-			    m->count, m->count == 1 ? "" : "s");
+		check_replaced_keys(d, m->count);
 	else
 		explain_members(d, &c);
 	if (e)

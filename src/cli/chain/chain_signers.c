@@ -1,27 +1,8 @@
 /* The `chain signers` command: the validators' addresses as gateway signers. */
 #include "cli/core/cli.h"
 
-#include "cli/core/network_rules.h"
 #include "cli/core/render.h"
-
-#include <strings.h>
-
-/* A linked address can wait for days, while the old key remains a signer. */
-static void note_waiting_address(struct cli *cli, const json_t *row)
-{
-	const char *signer = json_get_text(row, "address");
-	json_t *account = rules_lookup(
-		cli, "voter.get",
-		cli_params_text("account", json_get_text(row, "node_id")));
-	const char *linked = json_get_text(account, "eth_address");
-
-	if (signer[0] && linked[0] && strcasecmp(signer, linked) != 0)
-		cli_note(cli,
-			 "validator %s has linked %s, which is not a signer "
-			 "yet; %s remains its signer until then",
-			 show_node(row, "node_id"), linked, signer);
-	json_decref(account);
-}
+#include "cli/evm/chain_members.h"
 
 static void show(struct cli *cli, const json_t *list)
 {
@@ -31,12 +12,14 @@ static void show(struct cli *cli, const json_t *list)
 		{"WEIGHT", "weight", CELL_NUMBER, NULL},
 		{"LINKED", "linked", CELL_FLAG, NULL},
 	};
+	struct err_text text;
 	const json_t *row;
 	size_t i;
 
 	SHOW_ROWS(cli, list, COLUMNS);
 	json_array_foreach (list, i, row)
-		note_waiting_address(cli, row);
+		if (members_has_waiting_address(cli, row, &text))
+			cli_note(cli, "%s", text.text);
 }
 
 static int cmd_CHAIN_SIGNERS(struct cli *cli)

@@ -1,6 +1,7 @@
 /* What was decided for chains, and what came of it there. */
 #include "cli/core/cli.h"
 
+#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 
@@ -34,6 +35,26 @@ static const char *unsettled_text(const json_t *row)
 	return NULL;
 }
 
+/* Whether the chain batch has no outcome yet and its gateway is frozen. */
+static bool is_frozen(struct cli *cli, const json_t *batch)
+{
+	const json_t *row;
+	bool frozen = false;
+	json_t *chains;
+	size_t i;
+
+	if (unsettled_text(batch) ||
+	    json_is_object(json_object_get(batch, "settled")))
+		return false;
+	chains = rules_lookup(cli, "chain.status", NULL);
+	json_array_foreach (chains, i, row)
+		if (json_get_number(row, "chain") ==
+		    json_get_number(batch, "chain"))
+			frozen = json_get_number(row, "frozen_since_ms") != 0;
+	json_decref(chains);
+	return frozen;
+}
+
 /* What came of it, or what keeps it. */
 static const char *news_text(struct cli *cli, const json_t *row)
 {
@@ -41,12 +62,15 @@ static const char *news_text(struct cli *cli, const json_t *row)
 	const json_t *relay = json_object_get(row, "relay");
 	static char cell[64];
 
-	(void)cli;
 	if (unsettled_text(row))
 		return unsettled_text(row);
 	if (json_get_text(settled, "reason")[0])
 		return json_get_text(settled, "reason");
 	if (json_get_number(relay, "held_until_ms")) {
+		if (is_frozen(cli, row))
+			return json_get_flag(row, "foreign")
+				       ? "UNAUTHORISED, the gateway is frozen"
+				       : "the gateway is frozen";
 		snprintf(cell, sizeof(cell), "%sdelayed until %s",
 			 json_get_flag(row, "foreign") ? "UNAUTHORISED, " : "",
 			 show_time(json_get_number(relay, "held_until_ms")));
@@ -137,7 +161,7 @@ static void show_reported(const json_t *o)
 		       json_get_text(r, "weight"), json_get_text(r, "total"));
 }
 
-static void show_relay(const json_t *r)
+static void show_relay(const json_t *r, bool frozen)
 {
 	if (!json_is_object(r))
 		return;
@@ -148,22 +172,22 @@ static void show_relay(const json_t *r)
 	if (json_get_text(r, "tx")[0])
 		printf(", last %s", json_get_text(r, "tx"));
 	putchar('\n');
-	if (json_get_number(r, "held_until_ms"))
+	if (json_get_number(r, "held_until_ms") && !frozen)
 		printf("delayed   by the gateway until %s\n",
 		       show_time(json_get_number(r, "held_until_ms")));
 	if (json_get_text(r, "problem")[0])
 		printf("problem   %s\n", json_get_text(r, "problem"));
 }
 
-static void show_trial(const json_t *s)
+static void show_trial(const json_t *s, bool frozen)
 {
 	if (!json_is_object(s))
 		return;
-	if (json_get_flag(s, "ok"))
-		printf("simulated it would succeed %s\n", show_mark(true));
-	else
+	if (!json_get_flag(s, "ok"))
 		printf("simulated it would FAIL %s  %s\n", show_mark(false),
 		       json_get_text(s, "reason"));
+	else if (!frozen)
+		printf("simulated it would succeed %s\n", show_mark(true));
 }
 
 /* The description of a call that the node cannot decode is only its data. */
@@ -187,6 +211,7 @@ static void show_execution(struct cli *cli, const json_t *o)
 	const json_t *who = json_object_get(json_object_get(o, "signed"),
 					    "validators"),
 		     *key;
+	const bool frozen = is_frozen(cli, o);
 	size_t i;
 
 	printf("chain %s, nonce %s: %s%s\n", json_get_text(o, "chain"),
@@ -212,8 +237,11 @@ static void show_execution(struct cli *cli, const json_t *o)
 	    !json_get_flag(o, "cancelling"))
 		printf("cancel    signed by weight %s\n",
 		       json_get_text(o, "cancel_weight"));
-	show_trial(json_object_get(o, "simulation"));
-	show_relay(json_object_get(o, "relay"));
+	if (frozen)
+		puts("FROZEN    the gateway executes nothing, and lifting the "
+		     "freeze cancels every delayed chain batch");
+	show_trial(json_object_get(o, "simulation"), frozen);
+	show_relay(json_object_get(o, "relay"), frozen);
 	show_reported(o);
 	if (unsettled_text(o))
 		printf("outcome   %s\n", unsettled_text(o));

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #define FILE_MAX (1u << 20)
 
@@ -197,7 +198,32 @@ int members_take(struct cli *cli, struct members *m)
 			 "%u of %u validators have not linked an EVM address; "
 			 "each gets a placeholder address that cannot sign",
 			 m->missing, m->count);
+	if (e == ERR_NOT_READY)
+		return cli_fail_with(
+			cli, e, text.text,
+			"run this command again when `bcai-gov chain signers` "
+			"shows that every validator has linked an address");
 	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
+}
+
+bool members_has_waiting_address(struct cli *cli, const json_t *row,
+				 struct err_text *text)
+{
+	const char *signer = json_get_text(row, "address");
+	json_t *account = rules_lookup(
+		cli, "voter.get",
+		cli_params_text("account", json_get_text(row, "node_id")));
+	const char *linked = json_get_text(account, "eth_address");
+	const bool waits =
+		signer[0] && linked[0] && strcasecmp(signer, linked) != 0;
+
+	if (waits)
+		snprintf(text->text, sizeof(text->text),
+			 "validator %s has linked %s, which is not a signer "
+			 "yet; %s remains its signer until then",
+			 show_node(row, "node_id"), linked, signer);
+	json_decref(account);
+	return waits;
 }
 
 json_t *members_value(const struct members *m)

@@ -31,6 +31,12 @@ enum err members_ask_epoch(struct cli *cli, struct members *m,
  * exit code. */
 int members_take(struct cli *cli, struct members *m);
 
+/* Whether the validator in a row of chain.members has linked an address that is
+ * not its signer yet. If so, `text` describes the two addresses. A linked
+ * address can wait for days, while the replaced key remains a signer. */
+bool members_has_waiting_address(struct cli *cli, const json_t *row,
+				 struct err_text *text);
+
 /* The signers as [{address, weight}], and the lines that print such a list in
  * the format of members_read(). */
 json_t *members_value(const struct members *m);

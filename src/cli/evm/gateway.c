@@ -115,8 +115,12 @@ int gateway_command(struct cli *cli, const char *key,
 		json_put(result, "chain", json_u64(chain_client_id(g.client)));
 		json_put(result, "gateway", json_address(&g.contracts.gateway));
 		e = work(&g, result);
-		code = e ? cli_fail_code(cli, e, g.text.text)
-			 : cli_emit(cli, json_incref(result), show);
+		if (!e)
+			code = cli_emit(cli, json_incref(result), show);
+		else if (g.hint)
+			code = cli_fail_with(cli, e, g.text.text, g.hint);
+		else
+			code = cli_fail_code(cli, e, g.text.text);
 	}
 	json_decref(result);
 	json_decref(g.known);

@@ -21,6 +21,7 @@ struct gateway {
 	struct evm_address from;    /* zeros: no sender was given */
 	struct arena arena;	    /* for call data */
 	struct err_text text;	    /* of the last error */
+	const char *hint; /* replaces that error's generic hint, or NULL */
 };
 
 /* Run a gateway command and return its exit code. Opens the gateway of --chain

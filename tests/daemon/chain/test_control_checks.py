@@ -14,6 +14,7 @@ from lib.evm import COIN
 from lib.gateway_calls import later, run_actions, struct_hash
 from lib.metrics import wait_for
 from lib.network import refuses, wait_until
+from lib.output import plain
 from lib.payments import EXECUTE, node_secret, without_events
 from lib.providers import use
 from lib.relaying import known, pay, status, wait_batch, wait_delayed
@@ -135,13 +136,19 @@ def test_restored_node_does_not_link_a_replaced_key(context):
 @pytest.mark.slow
 def test_batches_stopped_in_bulk_are_settled_before_their_delay_ends(context):
     """`stopAll` and the end of a freeze end the delayed proposals without the delay."""
-    net, _, main = verified_network(context)
+    net, node, main = verified_network(context)
     set_delay(main)
     for calls in (["stopAll()"], ["freeze()", "unfreeze()"]):
         number, = passed(net, pay(main, FRIEND, 1))
         wait_delayed(net, number)
         for call in calls:
             as_guard(main, call)
+            if call == "freeze()":
+                wait_status(node, "the freeze is seen", lambda row: "frozen_since_ms" in row)
+                shown = plain(net, "execution", "show", str(number))
+                expect(shown, [text in shown for text in ("FROZEN", "succeed", "gateway until")],
+                       [True, False, False])
+                expect_in("the gateway is frozen", plain(net, "execution", "list"))
         wait_outcome(net, number, "expired")
         expect("the outcome", execution(net, number)["state"], "cancelled")
     expect("the payments", main.balance(FRIEND), 0)
@@ -186,6 +193,7 @@ def test_guards_approve_when_the_gateway_is_two_rotations_behind(context):
         expect("the vote", (vote["certified"], vote["members"][0]["weight"]), (True, f"10{epoch}"))
         as_guard(main, vote["data"])
     expect("the gateway's epoch", main.call(main.gateway, "epoch()(uint64)"), 3)
+    expect_in("chain doctor", node.cli("chain", "approve", "--from", GUARD).data["error"]["hint"])
 
 
 @pytest.mark.slow

@@ -42,6 +42,18 @@ def keys_in(net, folder):
             if row["name"].startswith("chain")}
 
 
+def rotation_waits(node):
+    """Replace the chain key. Returns True if the doctor warns that the new address is waiting,
+    and False if it becomes a signer. The third new address within 30 days always waits."""
+    address = rotate(node)["address"]
+
+    def is_named():
+        return any(row.get("warning") and f"{address}, which is not a signer yet" in row["text"]
+                   for row in node.cli("chain", "doctor").data)
+    return wait_until("the address waits or is a signer", 120, lambda: (
+        "signer" if address in known(node) else is_named() and "waits"), 0.3) == "waits"
+
+
 @pytest.mark.slow
 def test_all_validators_rotate_at_once(context):
     """All validators rotate together: running, stopped and twice. The gateway ends
@@ -70,6 +82,8 @@ def test_all_validators_rotate_at_once(context):
     leaving = own(net.nodes[0], "validator", "leave", "--dry-run", expect=0)
     expect(leaving.err, "retired chain keys" in leaving.err, True)
     nobody_signed_another(net)
+    expect("the doctor warns of a waiting address",
+           any(rotation_waits(net.nodes[1]) for _ in range(3)), True)
 
 
 @pytest.mark.slow

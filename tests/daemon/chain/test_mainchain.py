@@ -432,6 +432,7 @@ def test_mainchain_joined(context):
     early = node.cli(*words, "--config", os.path.join(node.folder,
                                                       "config.yaml"))
     expect("exit before addresses are linked", early.code, 6)
+    expect("the hint names the command", "chain signers" in early.data["error"]["hint"], True)
     for each in net.nodes:
         expect("exit of key link", link(chain, each).code, 0)
     invariants.height_everywhere(net.nodes)
