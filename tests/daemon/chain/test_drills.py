@@ -318,6 +318,7 @@ def test_drill_token_and_safe(context):
     with guide.section("4. Let the members deposit") as step:
         step.run(net.members, "key new")
         step.skip("key import")  # The key `faucet` has the tokens.
+        step.skip("stake withdraw")  # The drill withdraws after the payment.
         step.run(net.members, "stake deposit", TOKENS=50000, WALLET="faucet")
         net.wait_status("the deposit is credited",
                         lambda chain: int(chain["vault"]["state"]) == 50010 * MICRO)
