@@ -240,7 +240,12 @@ static void explain_members(struct doctor *d, const struct control *c)
 {
 	const uint64_t epoch = json_get_number(d->chain, "epoch");
 
-	if (c->signers == CONTROL_FOREIGN)
+	if (c->signers == CONTROL_FOREIGN && c->state.frozen_since_s)
+		add_finding(d->findings, "members", false,
+			    "the gateway has signers that this network did not "
+			    "choose; unless the recovery set installed them, "
+			    "keys were stolen, and the freeze must remain");
+	else if (c->signers == CONTROL_FOREIGN)
 		add_finding(
 			d->findings, "members", false,
 			"the gateway has signers that this network did not "
@@ -430,7 +435,8 @@ static void check_vault(struct doctor *d)
 	if (json_get_flag(vault, "equal") &&
 	    (!d->client || !json_get_flag(d->chain, "reachable"))) {
 		add_finding_warning(d->findings, "stake",
-				    "not checked without an RPC endpoint; the "
+				    "not checked, because an RPC endpoint is "
+				    "unavailable; the "
 				    "vault matched the ledger at the node's "
 				    "last poll");
 		return;

@@ -105,6 +105,10 @@ static const char *unfreeze_risk(const struct gateway *g)
 	if (json_get_flag(g->known, "keys_stolen"))
 		return "stolen keys can still control the gateway; replace "
 		       "them first";
+	if (!json_get_text(g->known, "signer")[0])
+		return "this node does not read the gateway's events, so it "
+		       "can miss a theft; run \"chain doctor\" on a validator "
+		       "first";
 	return NULL;
 }
 

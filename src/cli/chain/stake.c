@@ -258,7 +258,9 @@ static int confirm_warning(struct cli *cli, const struct deposit *d)
 		d->is_backing
 			? "nothing was sent; once earlier deposits are "
 			  "finalised, the row \"unbacked\" of \"chain status\" "
-			  "shows the amount to deposit; --yes overrides this"
+			  "shows the amount to deposit; --yes overrides this, "
+			  "and resumes an interrupted deposit without paying "
+			  "twice"
 			: "nothing was sent");
 }
 

@@ -220,7 +220,7 @@ bool members_has_waiting_address(struct cli *cli, const json_t *row,
 	if (waits)
 		snprintf(text->text, sizeof(text->text),
 			 "validator %s has linked %s, which is not a signer "
-			 "yet; %s remains its signer until then",
+			 "yet; its signer is still %s",
 			 show_node(row, "node_id"), linked, signer);
 	json_decref(account);
 	return waits;

@@ -73,6 +73,17 @@ def test_deposit_through_an_observer_is_checked_on_the_chain(context):
             *DEPOSIT, "--endpoint", point.url, expect=0).data["unchecked"])
     as_guard(main, "approveRotation(bytes)", new)
     refuses(observer.cli, [(DEPOSIT, 1, "the gateway has signers")])
+    as_guard(main, "freeze()")
+    expect_in("the freeze must remain", doctor(observer)["members"]["text"])
+
+
+@pytest.mark.slow
+def test_unfreeze_through_an_observer_needs_confirmation(context):
+    """An observer that reports no theft does not prove that there was none."""
+    net, _, main = verified_network(context, observers=1)
+    set_delay(main)
+    as_guard(main, "freeze()")
+    refuses(net.nodes[1].cli, [(["chain", "unfreeze", "--from", "faucet"], 3, "can miss a theft")])
 
 
 @pytest.mark.slow

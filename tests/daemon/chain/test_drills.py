@@ -134,7 +134,7 @@ def wait_for_signers(net, step, addresses):
     """Wait until the network has these signers, which takes up to one governance epoch."""
     net.wait_long("the new signers", lambda: known(net.nodes[0]) >= addresses, DAY_S / 2)
     net.wait_output(step, net.operators[0], "chain signers",
-                    lambda output: addresses <= set(ADDRESS.findall(output)))
+                    lambda output: addresses <= set(re.findall(r"(0x\w+) .* yes$", output, re.M)))
 
 
 def freeze_and_replace_keys(net, freeze, secure, replace, confirm):
