@@ -297,9 +297,10 @@ class EndPoint:
         return self.ask({"jsonrpc": "2.0", "id": 0, "method": method,
                          "params": params}).get("result")
 
-    def answers(self, questions, lag):
-        head = None
-        if self.profile.finality is not None or self.profile.state or lag:
+    def answers(self, questions, lag, head=None):
+        """Answer as a backend that is `lag` blocks behind. With `head`, it stays at that
+        block even if the chain grows during the request."""
+        if head is None and (self.profile.finality is not None or self.profile.state or lag):
             head = max(int(self.ask_one("eth_blockNumber"), 16) - lag, 0)
         said, asked = {}, []
         for place, question in enumerate(questions):

@@ -120,7 +120,9 @@ def test_providers_cli_stale_estimate(context):
         def lagging(questions, _lag):
             nonces.extend(one for one in questions
                           if one["method"] == "eth_getTransactionCount")
-            return answers(questions, head() - approved if len(nonces) < 3 else 0)
+            if len(nonces) >= 3:
+                return answers(questions, 0)
+            return answers(questions, head() - approved, head=approved)
         point.answers = lagging
         node.cli(*deposit("ana", point.url), expect=0, timeout=180)
     expect("paid", paid(chain, payer), (14, 4))
