@@ -154,6 +154,9 @@ class Reader:
     def pause(self):
         if not self.seconds:
             return
+        # A proposal without a voting delay opens with the next block. If the clock moved
+        # first, the vote would start and end one step later.
+        wait_until("all due proposals have changed state", 20, self.nothing_is_due)
         self.moved += self.seconds
         self.clock.set(self.moved)
         wait_until("all due proposals have changed state", 20, self.nothing_is_due)
