@@ -29,6 +29,7 @@ WEB_FILES = \
 	src/web/lib/register.js \
 	src/web/lib/route.js \
 	src/web/lib/session.js \
+	src/web/lib/site.js \
 	src/web/lib/storage.js \
 	src/web/lib/units.js \
 	src/web/lib/voting.js \
@@ -69,6 +70,7 @@ WEB_FILES = \
 	src/web/parts/basics.js \
 	src/web/parts/brief.js \
 	src/web/parts/chain-notices.js \
+	src/web/parts/community.js \
 	src/web/parts/composer.js \
 	src/web/parts/countdown.js \
 	src/web/parts/deposit.js \

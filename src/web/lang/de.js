@@ -366,6 +366,7 @@ const phrases = {
 	"home.done": "Zurzeit wartet kein Antrag auf Ihre Stimme.",
 	"home.none": "Zurzeit läuft keine Abstimmung.",
 	"home.vote": "Lesen und abstimmen",
+	"home.results": "Letzte Ergebnisse",
 
 	"join.title": "Sie sind eingeladen",
 	"join.accept": "Einladung annehmen",
@@ -510,6 +511,7 @@ const phrases = {
 	"more.registrar": "Einladen, zustimmen, ausschließen",
 	"more.council": "Mitglieder und Vorgänge des Rats",
 	"more.treasury": "Bestände und Zahlungen",
+	"more.power": "Meine Stimme und meine Vertretungen",
 
 	"name.hint": "Ihr Name ist öffentlich. Wenn Sie ihn später ändern, bleibt er in älteren Einträgen erhalten.",
 	"name.unproven": "Dieses Gerät kann nicht prüfen, ob dieser Schlüssel {name} gehört: {account}. Gleichen Sie ihn zuerst mit dem Mitglied ab. Ist es der richtige Schlüssel?",
@@ -691,6 +693,15 @@ const phrases = {
 	"share.copied": "Link kopiert.",
 	"share.copy": "Link kopieren",
 
+	"site.contact": "Kontakt: {contact}",
+	"site.privacy": "Datenschutzhinweise",
+	"site.fingerprint": "Vergleichen Sie diesen Code mit dem, den Ihre Organisation veröffentlicht hat. Weichen sie ab, gehört diese Seite zu einem anderen Netzwerk.",
+
+	"trend.pass": "Wäre angenommen",
+	"trend.fail": "Wäre nicht angenommen",
+	"trend.quorum": "Quorum nicht erreicht",
+	"trend.empty": "Keine Stimmen abgegeben",
+
 	"standing.member": "Mitglied",
 	"standing.invited": "Eingeladen",
 	"standing.excluded": "Ausgeschlossen",
@@ -715,6 +726,7 @@ const phrases = {
 	"tab.proposals": "Anträge",
 	"tab.power": "Stimmrecht",
 	"tab.more": "Mehr",
+	"tab.members": "Mitglieder",
 
 	"tally.live": "Zwischenstand",
 	"tally.result": "Ergebnis",
@@ -744,6 +756,9 @@ const phrases = {
 
 	"text.all": "Ganzen Text lesen",
 	"text.contents": "Inhalt",
+	"text.image": "Bild",
+	"text.table": "Tabelle",
+	"text.plain": "Dieser Text wird ohne Formatierung angezeigt.",
 
 	"time.draft": "Verfällt ohne Einreichung am {end}",
 	"time.ended": "Beendet am {end}",
@@ -755,6 +770,8 @@ const phrases = {
 	"time.queued": "Ausführung ab {start}",
 	"time.until": "bis {end}",
 	"time.waiting": "Wartet auf den Beginn der Abstimmung",
+	"time.plannedStart": "Geplanter Beginn der Abstimmung: {time}",
+	"time.plannedEnd": "Geplantes Ende der Abstimmung: {time}",
 
 	"together.title": "Über mehrere zugleich abstimmen",
 	"together.hint": "Kreuzen Sie an, was Sie entschieden haben, und geben Sie am Ende alles zusammen ab.",

@@ -365,6 +365,7 @@ const phrases = {
 	"home.done": "No proposals need your vote right now.",
 	"home.none": "No vote is open at the moment.",
 	"home.vote": "Read and vote",
+	"home.results": "Recent results",
 
 	"join.title": "You are invited",
 	"join.accept": "Accept the invitation",
@@ -509,6 +510,7 @@ const phrases = {
 	"more.registrar": "Invite, approve, exclude",
 	"more.council": "Council members and their acts",
 	"more.treasury": "Balances and payments",
+	"more.power": "My vote and my delegates",
 
 	"name.hint": "Your name is public. If you change it later, it remains in older records.",
 	"name.unproven": "This device cannot check that this key belongs to {name}: {account}. Compare it with that member first. Is it the right key?",
@@ -690,6 +692,15 @@ const phrases = {
 	"share.copied": "Link copied.",
 	"share.copy": "Copy link",
 
+	"site.contact": "Contact: {contact}",
+	"site.privacy": "Privacy notice",
+	"site.fingerprint": "Compare this code with the one that your organisation has published. If they differ, this site belongs to another network.",
+
+	"trend.pass": "Would pass",
+	"trend.fail": "Would not pass",
+	"trend.quorum": "Quorum not reached",
+	"trend.empty": "No votes cast",
+
 	"standing.member": "Member",
 	"standing.invited": "Invited",
 	"standing.excluded": "Excluded",
@@ -714,6 +725,7 @@ const phrases = {
 	"tab.proposals": "Proposals",
 	"tab.power": "My power",
 	"tab.more": "More",
+	"tab.members": "Members",
 
 	"tally.live": "The count so far",
 	"tally.result": "Result",
@@ -743,6 +755,9 @@ const phrases = {
 
 	"text.all": "Read the whole text",
 	"text.contents": "Contents",
+	"text.image": "Image",
+	"text.table": "Table",
+	"text.plain": "This text is shown without formatting.",
 
 	"time.draft": "Expires on {end} unless it is submitted",
 	"time.ended": "Ended {end}",
@@ -754,6 +769,8 @@ const phrases = {
 	"time.queued": "To be carried out from {start}",
 	"time.until": "until {end}",
 	"time.waiting": "Waiting for voting to open",
+	"time.plannedStart": "Planned start of voting: {time}",
+	"time.plannedEnd": "Planned end of voting: {time}",
 
 	"together.title": "Vote on several at once",
 	"together.hint": "Make your choice on each proposal you have decided on, then cast all your votes together at the end.",

@@ -366,6 +366,7 @@ const phrases = {
 	"home.done": "No tiene votaciones pendientes.",
 	"home.none": "Ahora no hay votaciones abiertas.",
 	"home.vote": "Leer y votar",
+	"home.results": "Resultados recientes",
 
 	"join.title": "Tiene una invitación",
 	"join.accept": "Aceptar la invitación",
@@ -510,6 +511,7 @@ const phrases = {
 	"more.registrar": "Invitar, aprobar, excluir",
 	"more.council": "Miembros y actos del consejo",
 	"more.treasury": "Saldos y pagos",
+	"more.power": "Mi voto y mis delegados",
 
 	"name.hint": "Su nombre es público. Si lo cambia más adelante, permanece en los registros antiguos.",
 	"name.unproven": "Este dispositivo no puede comprobar que esta clave sea de {name}: {account}. Confírmela primero con esa persona. ¿Es la clave correcta?",
@@ -691,6 +693,15 @@ const phrases = {
 	"share.copied": "Enlace copiado.",
 	"share.copy": "Copiar enlace",
 
+	"site.contact": "Contacto: {contact}",
+	"site.privacy": "Aviso de privacidad",
+	"site.fingerprint": "Compare este código con el que ha publicado su organización. Si difieren, este sitio pertenece a otra red.",
+
+	"trend.pass": "Se aprobaría",
+	"trend.fail": "No se aprobaría",
+	"trend.quorum": "Sin cuórum",
+	"trend.empty": "Sin votos emitidos",
+
 	"standing.member": "Miembro",
 	"standing.invited": "Con invitación",
 	"standing.excluded": "Excluido",
@@ -715,6 +726,7 @@ const phrases = {
 	"tab.proposals": "Propuestas",
 	"tab.power": "Mi poder",
 	"tab.more": "Más",
+	"tab.members": "Miembros",
 
 	"tally.live": "Recuento provisional",
 	"tally.result": "Resultado",
@@ -744,6 +756,9 @@ const phrases = {
 
 	"text.all": "Leer todo el texto",
 	"text.contents": "Índice",
+	"text.image": "Imagen",
+	"text.table": "Tabla",
+	"text.plain": "Este texto se muestra sin formato.",
 
 	"time.draft": "Caduca el {end} si no se presenta",
 	"time.ended": "Terminó el {end}",
@@ -755,6 +770,8 @@ const phrases = {
 	"time.queued": "Se ejecuta desde el {start}",
 	"time.until": "hasta el {end}",
 	"time.waiting": "A la espera de que se abra la votación",
+	"time.plannedStart": "Inicio previsto de la votación: {time}",
+	"time.plannedEnd": "Fin previsto de la votación: {time}",
 
 	"together.title": "Votar varias a la vez",
 	"together.hint": "Marque las que haya decidido y emita los votos juntos al final.",

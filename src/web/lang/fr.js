@@ -366,6 +366,7 @@ const phrases = {
 	"home.done": "Aucune proposition n’attend votre vote.",
 	"home.none": "Aucun scrutin n’est ouvert.",
 	"home.vote": "Lire et voter",
+	"home.results": "Résultats récents",
 
 	"join.title": "Votre invitation",
 	"join.accept": "Accepter l’invitation",
@@ -510,6 +511,7 @@ const phrases = {
 	"more.registrar": "Inviter, approuver, exclure",
 	"more.council": "Sa composition et ses actes",
 	"more.treasury": "Soldes et paiements",
+	"more.power": "Ma voix et mes délégués",
 
 	"name.hint": "Votre nom est public. Si vous le modifiez, il reste dans les anciens enregistrements.",
 	"name.unproven": "Cet appareil ne peut pas vérifier que cette clé appartient à {name} : {account}. Vérifiez-la d’abord auprès de ce membre. Est-ce la bonne clé ?",
@@ -691,6 +693,15 @@ const phrases = {
 	"share.copied": "Lien copié.",
 	"share.copy": "Copier le lien",
 
+	"site.contact": "Contact : {contact}",
+	"site.privacy": "Politique de confidentialité",
+	"site.fingerprint": "Comparez ce code à celui que votre organisation a publié. S’ils diffèrent, ce site appartient à un autre réseau.",
+
+	"trend.pass": "Serait adoptée",
+	"trend.fail": "Ne serait pas adoptée",
+	"trend.quorum": "Quorum non atteint",
+	"trend.empty": "Aucun vote exprimé",
+
 	"standing.member": "Membre",
 	"standing.invited": "Invitation en cours",
 	"standing.excluded": "Exclu",
@@ -715,6 +726,7 @@ const phrases = {
 	"tab.proposals": "Propositions",
 	"tab.power": "Mon poids",
 	"tab.more": "Plus",
+	"tab.members": "Membres",
 
 	"tally.live": "Décompte en cours",
 	"tally.result": "Résultat",
@@ -744,6 +756,9 @@ const phrases = {
 
 	"text.all": "Lire tout le texte",
 	"text.contents": "Sommaire",
+	"text.image": "Image",
+	"text.table": "Tableau",
+	"text.plain": "Ce texte est affiché sans mise en forme.",
 
 	"time.draft": "Expire le {end} s’il n’est pas soumis",
 	"time.ended": "Close le {end}",
@@ -755,6 +770,8 @@ const phrases = {
 	"time.queued": "Exécution dès le {start}",
 	"time.until": "jusqu’au {end}",
 	"time.waiting": "En attente de l’ouverture du scrutin",
+	"time.plannedStart": "Début prévu du scrutin : {time}",
+	"time.plannedEnd": "Fin prévue du scrutin : {time}",
 
 	"together.title": "Voter sur plusieurs à la fois",
 	"together.hint": "Cochez vos choix, puis validez-les ensemble à la fin.",

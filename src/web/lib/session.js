@@ -5,6 +5,7 @@ import { keepKey, listKeys } from "./keyring.js";
 import { Mistake } from "./mistake.js";
 import { signingKey } from "./passkey.js";
 import { isKey } from "./route.js";
+import { loadFeatures, loadSite, uses } from "./site.js";
 import { recall, remember } from "./storage.js";
 
 /** @import { Payload } from "../protocol/tx.js" */
@@ -85,15 +86,17 @@ export async function askAll(method, params) {
 /** Connects. The first visit pins the genesis hash, and later visits must
  * match it. */
 async function start() {
+	const settings = loadSite();
 	const client = await connect({
 		genesisHash: recall("network") ?? undefined,
 	});
 	remember("network", client.genesisHash);
-	const [registrars, status] = await Promise.all([
-		client.call("registrars.get"),
+	const [status] = await Promise.all([
 		client.call("node.status"),
+		loadFeatures(client),
+		settings,
 	]);
-	session.oneVoteEach = registrars.one_member_one_vote;
+	session.oneVoteEach = !uses().tokens;
 	session.voters = status.voters;
 	session.client = client;
 }

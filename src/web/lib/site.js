@@ -1,0 +1,50 @@
+// The community's presentation, from the node's settings, and the features that
+// its network uses. Neither is verified, so they affect only the display.
+
+/** @import { Client } from "./session.js" */
+
+/** @typedef {"name" | "logo" | "welcome" | "contact" | "privacy_url"} Setting */
+
+/** @type {Partial<Record<Setting, string | null>>} */
+export const site = {};
+
+const features = {
+	tokens: true,
+	chains: true,
+	treasury: true,
+	council: true,
+	register: true,
+};
+let networkName = location.host;
+
+export const communityName = () => site.name || networkName;
+
+/** The features in use. Menus and forms omit the others. */
+export const uses = () => features;
+
+/** Loads the settings. The app works without them, so a failure is ignored. */
+export async function loadSite() {
+	try {
+		const response = await fetch("site.json");
+		if (response.ok) Object.assign(site, await response.json());
+	} catch {
+		// The network name and the default icon are shown.
+	}
+}
+
+/** @param {Client} client */
+export async function loadFeatures(client) {
+	networkName = client.chainId;
+	const [registrars, council, chains] = await Promise.all([
+		client.call("registrars.get", { proof: false }),
+		client.call("council.get", { proof: false }),
+		client.call("chain.status"),
+	]);
+	features.tokens = !registrars.one_member_one_vote;
+	features.chains = chains.length > 0;
+	// Forfeited deposits go to the treasury, even without a chain.
+	features.treasury = features.chains || features.tokens;
+	features.council = council.members.length > 0 || council.acts > 0;
+	features.register =
+		!features.tokens || registrars.members.length > 0 || registrars.acts > 0;
+}
