@@ -12,6 +12,7 @@ WEB_FILES = \
 	src/web/lang/es.js \
 	src/web/lang/fr.js \
 	src/web/lib/agenda.js \
+	src/web/lib/base.js \
 	src/web/lib/chain-actions.js \
 	src/web/lib/checks.js \
 	src/web/lib/csv.js \

@@ -2,6 +2,7 @@
 // embed.html#NUMBER/GENESIS_HASH/LANGUAGE. The embedding site chooses the URL
 // and could hijack clicks, so this page opens no keyring, stores nothing and
 // has no control that changes anything.
+import { BASE } from "./lib/base.js";
 import { byId, fill, h } from "./lib/dom.js";
 import { listen, markStale, news } from "./lib/live.js";
 import { Mistake } from "./lib/mistake.js";
@@ -52,7 +53,7 @@ const showOffline = (offline) =>
 
 async function start() {
 	if (!isKey(genesisHash)) throw new Mistake("error.link");
-	session.client = await connect({ genesisHash });
+	session.client = await connect({ base: BASE, genesisHash });
 	await page.show({ default: count, live });
 	// Embeds remain in old articles for years, so open no stream for a finished
 	// vote.

@@ -1,6 +1,7 @@
 // The keyring of this device, in IndexedDB. It can store several keys, because
 // people share devices and a new key must never overwrite another.
 import { keyFromSeed, newSeed } from "../protocol/keys.js";
+import { scoped } from "./base.js";
 import { Mistake } from "./mistake.js";
 
 /** @import { Bytes } from "../protocol/bytes.js" */
@@ -28,7 +29,7 @@ import { Mistake } from "./mistake.js";
 /** @returns {Promise<IDBDatabase>} */
 const openDatabase = () =>
 	new Promise((resolve, reject) => {
-		const request = indexedDB.open("bcai-gov", 1);
+		const request = indexedDB.open(scoped("bcai-gov"), 1);
 		request.onupgradeneeded = () =>
 			request.result.createObjectStore("keys", { keyPath: "account" });
 		request.onsuccess = () => resolve(request.result);

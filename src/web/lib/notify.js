@@ -2,6 +2,7 @@
 // feed is polled, because a hidden tab has no event stream and no event
 // announces that a vote is about to end.
 import { Refusal } from "../protocol/errors.js";
+import { scoped } from "./base.js";
 import { news } from "./live.js";
 import { Mistake } from "./mistake.js";
 import { fullLink } from "./route.js";
@@ -132,7 +133,7 @@ async function tellNews() {
 async function look() {
 	if (!session.client || !isNotifying()) return;
 	try {
-		await navigator.locks.request(SETTING, tellNews);
+		await navigator.locks.request(scoped(SETTING), tellNews);
 	} catch {
 		// Nothing was marked as shown, so the next poll tries again.
 	}

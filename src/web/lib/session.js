@@ -1,6 +1,7 @@
 // Session state: the connected network, the key in use and its account.
 import { connect } from "../protocol/client.js";
 import { CheckFailed, isRefusal } from "../protocol/errors.js";
+import { BASE } from "./base.js";
 import { keepKey, listKeys } from "./keyring.js";
 import { Mistake } from "./mistake.js";
 import { signingKey } from "./passkey.js";
@@ -88,6 +89,7 @@ export async function askAll(method, params) {
 async function start() {
 	const settings = loadSite();
 	const client = await connect({
+		base: BASE,
 		genesisHash: recall("network") ?? undefined,
 	});
 	remember("network", client.genesisHash);

@@ -1,13 +1,14 @@
 // Browser storage for settings and unsent texts. Failures are ignored, because
 // the app works without it. Keys must not be lost silently, so they are stored
 // by keyring.js.
+import { scoped } from "./base.js";
 
 /** @typedef {"localStorage" | "sessionStorage"} Place */
 
 /** @param {string} name @param {Place} place @returns {any} */
 export function recall(name, place = "localStorage") {
 	try {
-		return JSON.parse(window[place].getItem(name) ?? "null");
+		return JSON.parse(window[place].getItem(scoped(name)) ?? "null");
 	} catch {
 		return null;
 	}
@@ -17,8 +18,8 @@ export function recall(name, place = "localStorage") {
  * @param {Place} place */
 export function remember(name, value, place = "localStorage") {
 	try {
-		if (value === null) window[place].removeItem(name);
-		else window[place].setItem(name, JSON.stringify(value));
+		if (value === null) window[place].removeItem(scoped(name));
+		else window[place].setItem(scoped(name), JSON.stringify(value));
 	} catch {
 		// Storage is full or switched off.
 	}
