@@ -15,6 +15,7 @@ WEB_FILES = \
 	src/web/lib/base.js \
 	src/web/lib/chain-actions.js \
 	src/web/lib/checks.js \
+	src/web/lib/connection.js \
 	src/web/lib/csv.js \
 	src/web/lib/discussion.js \
 	src/web/lib/dom.js \
@@ -32,12 +33,16 @@ WEB_FILES = \
 	src/web/lib/session.js \
 	src/web/lib/site.js \
 	src/web/lib/storage.js \
+	src/web/lib/subjects.js \
 	src/web/lib/units.js \
+	src/web/lib/unsent.js \
+	src/web/lib/visit.js \
 	src/web/lib/voting.js \
 	src/web/lib/webauthn.js \
 	src/web/lib/words.js \
 	src/web/pages/account.js \
 	src/web/pages/act.js \
+	src/web/pages/backup.js \
 	src/web/pages/ballots.js \
 	src/web/pages/calendar.js \
 	src/web/pages/council.js \
@@ -67,6 +72,7 @@ WEB_FILES = \
 	src/web/parts/acts.js \
 	src/web/parts/alarms.js \
 	src/web/parts/assets.js \
+	src/web/parts/autosave.js \
 	src/web/parts/ballot.js \
 	src/web/parts/basics.js \
 	src/web/parts/brief.js \
@@ -77,6 +83,7 @@ WEB_FILES = \
 	src/web/parts/deposit.js \
 	src/web/parts/editor.js \
 	src/web/parts/effects.js \
+	src/web/parts/eviction.js \
 	src/web/parts/filter.js \
 	src/web/parts/form.js \
 	src/web/parts/frame.js \
@@ -86,6 +93,7 @@ WEB_FILES = \
 	src/web/parts/keyfile.js \
 	src/web/parts/list.js \
 	src/web/parts/name.js \
+	src/web/parts/outage.js \
 	src/web/parts/own-calls.js \
 	src/web/parts/page.js \
 	src/web/parts/passkey.js \
@@ -94,6 +102,7 @@ WEB_FILES = \
 	src/web/parts/prose.js \
 	src/web/parts/publish.js \
 	src/web/parts/share.js \
+	src/web/parts/steps.js \
 	src/web/parts/summary.js \
 	src/web/parts/tally.js \
 	src/web/parts/warnings.js

@@ -1,5 +1,6 @@
 // The keyring of this device, in IndexedDB. It can store several keys, because
 // people share devices and a new key must never overwrite another.
+import { fromHex } from "../protocol/bytes.js";
 import { keyFromSeed, newSeed } from "../protocol/keys.js";
 import { scoped } from "./base.js";
 import { Mistake } from "./mistake.js";
@@ -51,19 +52,44 @@ async function transact(mode, work) {
 	}).finally(() => database.close());
 }
 
+let persistent = false;
+
+/** Whether the browser has promised not to evict this site's storage, as of the
+ * last `listKeys`. */
+export const isPersistent = () => persistent;
+
 /** @returns {Promise<Entry[]>} */
-export const listKeys = () =>
-	transact("readonly", (keys) => keys.getAll()).catch(() => []);
+export async function listKeys() {
+	persistent = Boolean(await navigator.storage?.persisted?.().catch(() => false));
+	return transact("readonly", (keys) => keys.getAll()).catch(() => []);
+}
+
+/** Whether the browser may evict the only copy of a key. A passkey is a copy only
+ * if the key is derived from it. An entry that has neither a seed nor a passkey
+ * was opened from a key file.
+ * @param {Entry | undefined} entry */
+export const needsBackup = (entry) =>
+	!persistent && !entry?.file && Boolean(entry?.seed ?? entry?.passkey?.wrapped);
 
 /** Stores the entry and reads it back, because some browsers silently lose
  * keys.
- * @param {Entry} entry @returns {Promise<Entry>} */
-export async function keepKey(entry) {
-	const kept = await transact("readwrite", (keys) => keys.put(entry))
+ * @param {Entry} entry @returns {Promise<Entry | null>} */
+const store = (entry) =>
+	transact("readwrite", (keys) => keys.put(entry))
 		.then(() => transact("readonly", (keys) => keys.get(entry.account)))
+		.then((kept) => (kept?.key?.secret || kept?.passkey ? kept : null))
 		.catch(() => null);
-	if (!kept?.key && !kept?.passkey) throw new Mistake("key.notKept");
-	navigator.storage?.persist?.();
+
+/** Stores the entry. Some browsers can sign with a CryptoKey but cannot store it,
+ * so the second attempt stores the key as bytes.
+ * @param {Entry} entry @param {string} [seed] of the entry's key */
+export async function keepKey(entry, seed = entry.seed) {
+	let kept = await store(entry);
+	if (!kept && entry.key && seed)
+		kept = await store({ ...entry, key: { ...entry.key, secret: fromHex(seed) } });
+	if (!kept) throw new Mistake("key.notKept");
+	// Not awaited, because Firefox prompts the member.
+	navigator.storage?.persist?.().catch(() => null);
 	return kept;
 }
 

@@ -107,12 +107,14 @@ async function reopen() {
 }
 
 /** Sets the event filter. Every page receives events about proposals, about
- * acts on the member's own key, and about halts, which move all deadlines.
+ * acts on the member's own key, and about halts, which move all deadlines. If the
+ * filter is limited to the member, it also includes their ballots.
  * @param {Interest} interest the additional events of this page */
 export async function listen({ types, proposal, everybody } = { types: [] }) {
 	// The event that ends a replacement names the new key.
 	const narrow = !everybody && !session.me?.acts.length;
 	const own = session.entry ? ["register"] : [];
+	if (narrow && session.me) own.push("ballot");
 	// Older nodes refuse a filter with this type.
 	const halts = hasHaltExtension() ? ["halt"] : [];
 	const next = {

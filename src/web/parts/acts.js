@@ -157,7 +157,7 @@ export const keyCode = (key) =>
 /** A checkbox with which the approver confirms having spoken to the member,
  * because anybody can request a new key for any account. */
 export function vouching() {
-	const box = h("input", { type: "checkbox", name: "vouch" });
+	const box = h("input", { type: "checkbox", name: "vouch", "data-transient": true });
 	return {
 		element: h("div", "field", tick(box, t("recover.vouch"))),
 		demand() {

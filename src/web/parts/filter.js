@@ -24,7 +24,7 @@ export async function filtered(route, fields, list) {
 				value ? [[name, `${value}`]] : [],
 			),
 		));
-		history.replaceState(null, "", `#/${route.name}?${query}`);
+		history.replaceState(history.state, "", `#/${route.name}?${query}`);
 		const found = await list(query).catch(problem);
 		if (query === route.query) fill(results, found);
 	}

@@ -1,18 +1,20 @@
 // Form controls, input validation and forms that display the result of a
-// submission.
+// submission. Forms keep unsent input: see autosave.js.
 import { fill, h } from "../lib/dom.js";
 import { parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
-import { t } from "../lib/words.js";
-import { quiet, row } from "./basics.js";
+import { autosave, forgetInput } from "./autosave.js";
+import { row } from "./basics.js";
+import { waiting } from "./outage.js";
 import { problem } from "./problem.js";
 
 /** @import { Attributes, Child } from "../lib/dom.js" */
 
 /** @typedef {HTMLInputElement | HTMLTextAreaElement} TextControl */
 /** Gets the button's value and a way to show progress; its result is shown.
- * @typedef {(sent: {value: string, progress: (shown: Child) => void}) =>
- *	Promise<Child | void> | Child | void} Work */
+ * If it succeeds, the saved input is deleted, unless it has called `keep`.
+ * @typedef {(sent: {value: string, progress: (shown: Child) => void,
+ *	keep: () => void}) => Promise<Child | void> | Child | void} Work */
 
 let serial = 0;
 
@@ -78,8 +80,8 @@ export function readText(control, maxBytes, required = false) {
 	if (required && !text) throw new Mistake("form.empty", {}, control);
 	if (read < text.length)
 		throw new Mistake(
-			"form.tooLong",
-			{ count: [...text.slice(read)].length },
+			/\P{ASCII}/u.test(text) ? "form.tooManyBytes" : "form.tooLong",
+			{ count: [...text.slice(read)].length, bytes: maxBytes },
 			control,
 		);
 	return text;
@@ -124,9 +126,14 @@ async function run(element, status, work, value) {
 	const progress = (/** @type {Child} */ shown) => {
 		fill(status, shown);
 	};
-	progress(quiet(t("form.working")));
+	let sent = true;
+	const keep = () => {
+		sent = false;
+	};
+	progress(waiting());
 	try {
-		progress((await work({ value, progress })) ?? null);
+		progress((await work({ value, progress, keep })) ?? null);
+		if (sent) forgetInput(element);
 	} catch (error) {
 		const control = error instanceof Mistake && error.control;
 		progress(!control && problem(error));
@@ -160,6 +167,7 @@ export function form(name, fields, buttons, work) {
 		row(buttons),
 		status,
 	);
+	if (fields) autosave(element);
 	element.addEventListener("input", () => touch(element));
 	element.addEventListener("submit", (event) => {
 		event.preventDefault();

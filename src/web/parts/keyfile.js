@@ -1,7 +1,7 @@
 // Forms for saving and opening a key file. The command line reads the same
 // format.
 import { download, h } from "../lib/dom.js";
-import { keepKey, listKeys } from "../lib/keyring.js";
+import { keepKey, listKeys, needsBackup } from "../lib/keyring.js";
 import { Mistake } from "../lib/mistake.js";
 import { unlockSeed } from "../lib/passkey.js";
 import { go } from "../lib/route.js";
@@ -14,6 +14,7 @@ import {
 } from "../protocol/keyfile.js";
 import { keyFromSeed } from "../protocol/keys.js";
 import { button, card, quiet, row } from "./basics.js";
+import { evictionWarning } from "./eviction.js";
 import { field, form, input, submit } from "./form.js";
 
 /** @import { Child } from "../lib/dom.js" */
@@ -56,6 +57,7 @@ export function saveKeyCard({ seed, ...entry }, next = "/") {
 			card(
 				"save",
 				t("key.file"),
+				(!passkey || passkey.wrapped) && evictionWarning("keep"),
 				quiet(t("key.have")),
 				row(button(t("key.again"), () => save(account, file))),
 			)
@@ -66,6 +68,7 @@ export function saveKeyCard({ seed, ...entry }, next = "/") {
 	return card(
 		"save",
 		t("key.save"),
+		needsBackup({ ...entry, seed }) && evictionWarning("save"),
 		h("p", "", t(passkey ? "passkey.fileWhy" : "key.why")),
 		form(
 			"save",
@@ -125,13 +128,14 @@ export function openKeyCard(back) {
 					progressBar(progress),
 				);
 				const key = await keyFromSeed(seed);
-				await keepKey({
+				const entry = {
 					...(await stored(key.account)),
 					account: key.account,
 					key,
 					passkey: undefined,
 					file: inspectKeyFile(file).encrypted ? file : undefined,
-				});
+				};
+				await keepKey(entry, seed);
 				useKey(key.account);
 				go(back);
 			},

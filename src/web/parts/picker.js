@@ -55,6 +55,7 @@ export class Picker extends HTMLElement {
 	constructor(label, chosen = [], most = 1) {
 		super();
 		this.className = "stack";
+		this.dataset.saved = "members";
 		this.most = most;
 		this.chosen = chosen;
 		this.box.placeholder = t("picker.hint");
@@ -65,6 +66,16 @@ export class Picker extends HTMLElement {
 		// Enter in a search box must not sign the form around it.
 		this.box.onkeydown = (event) => event.key !== "Enter";
 		fill(this, field(label, this.box), this.found, this.shown);
+		this.draw();
+	}
+
+	/** The choice, for autosave.js. */
+	get value() {
+		return this.chosen.map(({ account, name }) => ({ account, name }));
+	}
+
+	set value(chosen) {
+		this.chosen = chosen;
 		this.draw();
 	}
 

@@ -1,0 +1,55 @@
+// Storage for form input that has not been sent. Each tab has its own copy, so
+// that two tabs do not overwrite each other. A member's latest input is also in
+// localStorage, where it survives closing the tab.
+import { recall, remember } from "./storage.js";
+
+/** The values of a form's controls, by name.
+ * @typedef {Record<string, unknown>} Values */
+
+const PREFIX = "unsent ";
+
+/** @param {unknown} a @param {unknown} b */
+export const isSame = (a, b) => JSON.stringify(a) === JSON.stringify(b);
+
+export class UnsentInput {
+	/** The values that were last read or written. @type {Values | null} */
+	values = null;
+
+	/** @param {string | undefined} account @param {string} subject */
+	constructor(account, subject) {
+		this.account = account;
+		this.name = `${PREFIX}${account ?? "visitor"} ${subject}`;
+	}
+
+	read() {
+		this.values = recall(this.name, "sessionStorage") ?? recall(this.name);
+		return this.values;
+	}
+
+	/** @param {Values} values */
+	write(values) {
+		this.values = values;
+		remember(this.name, values, "sessionStorage");
+		if (this.account) remember(this.name, values);
+	}
+
+	/** Deletes the input, but not different input from another tab. */
+	forget() {
+		remember(this.name, null, "sessionStorage");
+		if (isSame(recall(this.name), this.values)) remember(this.name, null);
+	}
+}
+
+/** Deletes all input of an account whose key leaves this device.
+ * @param {string} account */
+export function forgetUnsent(account) {
+	for (const place of [localStorage, sessionStorage])
+		for (const name of Object.keys(place))
+			if (name.startsWith(`${PREFIX}${account} `)) place.removeItem(name);
+}
+
+// Another tab has sent or discarded the input that this tab has, too.
+addEventListener("storage", ({ key, oldValue, newValue }) => {
+	if (key?.startsWith(PREFIX) && !newValue && sessionStorage.getItem(key) === oldValue)
+		sessionStorage.removeItem(key);
+});
