@@ -1,8 +1,8 @@
 // The monitored nodes and their polling. Requests go either through `bcai-gov
 // dashboard` or directly from the browser to each node.
 import { withoutOverrides } from "../parts/basics.js";
-import { Refusal } from "../protocol/errors.js";
-import { pause } from "../protocol/http.js";
+import { isRefusal, Refusal } from "../protocol/errors.js";
+import { backoffMs, pause, persist, refusalOf } from "../protocol/http.js";
 
 /** @typedef {{topic: string, question: string, level: string, answer: string,
  *	detail: string}} Line */
@@ -25,6 +25,7 @@ const PATIENCE_MS = 5000;
  * cause. */
 const CONSOLE_PATIENCE_MS = 35_000;
 const FRESH_MS = 8000;
+const RATE_LIMIT_PATIENCE_MS = 4000;
 const KEY = "dashboard-key";
 const OVERVIEW_BYTES = 64 << 10;
 /** Large enough for the overviews of 64 nodes. */
@@ -64,20 +65,28 @@ async function readJson({ body }) {
 export const ROOT = new URL("..", import.meta.url).href.slice(0, -1);
 
 /** @param {string} url @param {RequestInit} options @param {number} patienceMs */
-async function fetchJson(url, options, patienceMs) {
+async function fetchOnce(url, options, patienceMs) {
 	const signal = AbortSignal.timeout(patienceMs);
 	let response, answer;
 	try {
 		response = await fetch(url, { ...options, signal, cache: "no-store" });
 		answer = await readJson(response);
 	} catch {
+		if (response && !response.ok) throw refusalOf(response);
 		const why = response ? "the response cannot be read" : "connection failed";
 		throw new Refusal("unreachable", signal.aborted ? "request timed out" : why);
 	}
 	if (response.ok && answer) return answer;
-	const { message = `status ${response.status}`, data } = answer?.error ?? {};
-	throw new Refusal(data?.name ?? "unreachable", `${message}`.slice(0, MESSAGE_LETTERS));
+	const error = refusalOf(response, answer);
+	error.message = error.message.slice(0, MESSAGE_LETTERS);
+	throw error;
 }
+
+/** Retries after a rate limit, which is no sign of a failed node. Other errors
+ * are shown immediately, until a later poll succeeds.
+ * @type {typeof fetchOnce} */
+const fetchJson = (...request) =>
+	persist(RATE_LIMIT_PATIENCE_MS, () => fetchOnce(...request), ["too_many_requests"]);
 
 /** @param {string} base @returns {Ask} */
 const asker =
@@ -157,13 +166,16 @@ const watched = (label, ask) => ({
 /** @param {Watched} node @param {() => void} changed */
 async function followNode(node, changed) {
 	for (;;) {
+		let waitMs = 2 * EVERY_MS;
 		try {
 			take(node, { ...(await node.ask("node.overview")), access: "public" });
 		} catch (error) {
 			silence(node, messageOf(error));
+			if (isRefusal(error, "too_many_requests"))
+				waitMs = Math.max(waitMs, backoffMs(0, error.retryAfterMs));
 		}
 		changed();
-		await pause(2 * EVERY_MS);
+		await pause(waitMs);
 	}
 }
 

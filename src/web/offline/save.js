@@ -1,9 +1,19 @@
 // Export of a receipt as a copy of the offline page. Used by the app.
-import { Refusal } from "../protocol/errors.js";
+import { noResponse, persist, READ_PATIENCE_MS, refusalOf }
+	from "../protocol/http.js";
 import { contentOf } from "../protocol/proposal.js";
 import { enclose } from "./enclosure.js";
 
 /** @import { ReceiptFile } from "../protocol/receipt.js" */
+
+async function loadPage() {
+	const response = await fetch(new URL("../receipt.html", import.meta.url))
+		.catch(() => null);
+	const text = await response?.text().catch(() => "");
+	if (!response?.ok || !text)
+		throw response ? refusalOf(response) : noResponse();
+	return text;
+}
 
 /**
  * @param {ReceiptFile} file
@@ -13,10 +23,6 @@ import { enclose } from "./enclosure.js";
  * @returns {Promise<string>}
  */
 export async function receiptPage(file, { lang, proposals = [] } = {}) {
-	const response = await fetch(new URL("../receipt.html", import.meta.url))
-		.catch(() => null);
-	if (!response?.ok)
-		throw new Refusal("unreachable", "cannot load the receipt page");
-	return enclose(await response.text(),
+	return enclose(await persist(READ_PATIENCE_MS, loadPage),
 		{ file, lang, proposals: proposals.map(contentOf) });
 }

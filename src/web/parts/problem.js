@@ -15,6 +15,7 @@ const LIKE = {
 	not_ready: "busy",
 	shutting_down: "busy",
 	rate_limited: "busy",
+	too_many_requests: "busy",
 	too_many_connections: "busy",
 	replay: "busy",
 	nonce_too_far: "busy",

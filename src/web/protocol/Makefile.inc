@@ -20,6 +20,7 @@ WEB_FILES += \
 	src/web/protocol/receipt.js \
 	src/web/protocol/records.js \
 	src/web/protocol/sender.js \
+	src/web/protocol/sse.js \
 	src/web/protocol/state.js \
 	src/web/protocol/tally.js \
 	src/web/protocol/tx.js \

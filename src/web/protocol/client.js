@@ -3,19 +3,21 @@
 import { fromHex, toHex } from "./bytes.js";
 import { checking, demand } from "./errors.js";
 import { listen } from "./events.js";
-import { backoffMs, PASSING, pause, persist, request } from "./http.js";
+import { backoffMs, pause, persist, READ_PATIENCE_MS, request }
+	from "./http.js";
 import { Network } from "./network.js";
 import { checkProposal } from "./proposal.js";
 import { checkReceipt } from "./receipt.js";
 import { Sender } from "./sender.js";
 import { StateReader } from "./state.js";
 
-/** @import { Filter } from "./events.js" */
+/** @import { Filter, OnState } from "./events.js" */
 /** @import { Key } from "./keys.js" */
 /** @import { ReceiptFile } from "./receipt.js" */
 /** @import { Payload } from "./tx.js" */
 
-const READ_PATIENCE_MS = 1500;
+// Behind a load balancer, the next node may not have the latest block yet.
+const LAG_PATIENCE_MS = 1500;
 const RESULT_PATIENCE_MS = 10000;
 const CHECKPOINT_WAIT_MAX_MS = 5000;
 const CROWD_SPREAD_MS = 1000;
@@ -34,6 +36,8 @@ export class Client {
 		this.protocol = network.protocol;
 		/** The time limit for retrying a send or waiting for a checkpoint. */
 		this.patienceMs = 30000;
+		/** The time limit for retrying a read. */
+		this.readPatienceMs = READ_PATIENCE_MS;
 		this.clockOffsetMs = 0;
 		this.state = new StateReader(this);
 		/** The verified proofs of consensus epochs 1, 2 and so on.
@@ -69,14 +73,24 @@ export class Client {
 	 */
 	call(method, params = {}) {
 		const plain = PROVING.includes(method) ? { proof: false } : {};
-		return persist(READ_PATIENCE_MS,
+		return persist(this.readPatienceMs,
 			() => request(this.base, method, { ...plain, ...params }));
+	}
+
+	/**
+	 * Like `call`, for an item that may be in the latest block.
+	 * @param {string} method
+	 * @param {object} params
+	 */
+	callRecent(method, params) {
+		return persist(LAG_PATIENCE_MS, () => this.call(method, params),
+			["not_found"]);
 	}
 
 	/**
 	 * Signs and submits a transaction. Resolves when the node reports that
 	 * it is final and succeeded; `receipt` verifies that. After a `timeout`
-	 * it is safe to send the same payload again.
+	 * it is safe to repeat the payload as this key's next send.
 	 * @param {Key} key
 	 * @param {Payload} payload
 	 */
@@ -120,9 +134,8 @@ export class Client {
 	/** Fetches and verifies a receipt, with the epoch proofs that it needs.
 	 * @param {string} tx */
 	async receiptNow(tx) {
-		const { receipt, checkpoint_in_ms } = await persist(READ_PATIENCE_MS,
-			() => request(this.base, "receipt.get", { tx, when: true }),
-			[...PASSING, "not_found"]);
+		const { receipt, checkpoint_in_ms } =
+			await this.callRecent("receipt.get", { tx, when: true });
 		/** @type {ReceiptFile} */
 		const file = { tx, receipt };
 		const proven = await checkReceipt(file, this.genesisHash, undefined,
@@ -155,9 +168,11 @@ export class Client {
 	}
 
 	/**
+	 * Streams unverified events, and reconnects until the returned function
+	 * is called.
 	 * @param {Filter} filter
 	 * @param {(event: any) => void} onEvent
-	 * @param {(live: boolean) => void} [onState]
+	 * @param {OnState} [onState]
 	 */
 	events(filter, onEvent, onState) {
 		return listen(this.base, filter, onEvent, onState);
@@ -165,12 +180,20 @@ export class Client {
 }
 
 /**
- * SPEC proofs 1.1.
- * @param {{genesisHash?: string | null, base?: string}} [options] Without a
- *   hash the node is trusted on first use. Store `genesisHash` for later calls.
+ * Connects to a node and verifies its network's genesis: SPEC proofs 1.1.
+ * @param {object} [options]
+ * @param {string | null} [options.genesisHash] Without a hash the node is
+ *   trusted on first use. Store `genesisHash` for later calls.
+ * @param {string | URL} [options.base] The URL of the node's web app, which may
+ *   have a path (default: the page's origin).
+ * @param {number} [options.readPatienceMs] The time limit for retrying a read.
  */
-export async function connect({ genesisHash, base = "" } = {}) {
-	const answer = await persist(READ_PATIENCE_MS,
+export async function connect(
+	{ genesisHash, base: url = "", readPatienceMs = READ_PATIENCE_MS } = {}) {
+	const base = String(url).replace(/\/*([?#].*)?$/, "");
+	demand(/^https?:\/\//i.test(base) || globalThis.location,
+		"base must be a URL such as https://vote.example.org");
+	const answer = await persist(readPatienceMs,
 		() => request(base, "network.get", {}));
 	return checking("network", () => {
 		const client = new Client(base, new Network(fromHex(answer.head),
@@ -179,6 +202,7 @@ export async function connect({ genesisHash, base = "" } = {}) {
 			toHex(fromHex(genesisHash ?? answer.genesis_hash)),
 		"the node belongs to another network");
 		client.note(answer);
+		client.readPatienceMs = readPatienceMs;
 		return client;
 	});
 }

@@ -1,10 +1,25 @@
 // Subscription to a node's event stream. After a disconnection it resumes from
 // the last event received.
-import { backoffMs } from "./http.js";
+import { demand, Refusal } from "./errors.js";
+import { backoffMs, noResponse, refusalOf } from "./http.js";
+import { readMessages } from "./sse.js";
 
-/** @typedef {{types?: string[], account?: string, proposal?: number}} Filter */
+/**
+ * The parameters of the stream: SPEC http 4.
+ * @typedef {{types?: string[], account?: string, proposal?: number,
+ *   from_height?: number | string, from_position?: number}} Filter
+ */
+/**
+ * Called when the stream opens, and with the error when it breaks or cannot be
+ * opened. Tallies and pruned events are not replayed, so reload the data
+ * whenever the stream becomes live.
+ * @typedef {(live: boolean, error?: Refusal) => void} OnState
+ */
 
 const END_OF_BLOCK = 2 ** 32 - 1;
+const RETRY_MS = 1000;
+// A node sends a comment at least every 30 s.
+const SILENCE_MS = 75000;
 
 /** @param {Filter} filter @param {string} lastId HEIGHT:POSITION, or empty. */
 function queryOf(filter, lastId) {
@@ -21,49 +36,87 @@ function queryOf(filter, lastId) {
 	return query;
 }
 
+/** @param {string} url @param {AbortSignal} signal */
+async function openStream(url, signal) {
+	const type = "text/event-stream";
+	const response = await fetch(url,
+		{ signal, cache: "no-store", headers: { Accept: type } });
+	if (!response.ok || !response.body ||
+		!response.headers.get("Content-Type")?.startsWith(type))
+		throw refusalOf(response, await response.json().catch(() => null));
+	return { response, messages: readMessages(response.body) };
+}
+
 /**
  * @param {string} base
  * @param {Filter} filter
  * @param {(event: any) => void} onEvent
- * @param {(live: boolean) => void} [onState] Tallies and pruned events are not
- *   replayed, so reload the data whenever the stream becomes live.
+ * @param {OnState} [onState]
  * @returns {() => void} Closes the stream.
  */
 export function listen(base, filter, onEvent, onState) {
-	/** @type {EventSource} */
-	let source;
 	let lastId = "";
 	let failures = 0;
-	let timer = 0;
+	let retryMs = RETRY_MS;
+	let isClosed = false;
+	/** @type {AbortController} */
+	let connection;
+	/** @type {ReturnType<typeof setTimeout>} */
+	let timer;
 
-	function reopen() {
-		source.close();
-		timer = setTimeout(open, backoffMs(failures++, 1000));
-		onState?.(false);
-	}
-
-	function open() {
-		source = new EventSource(
-			`${base}/api/events?${queryOf(filter, lastId)}`);
-		source.onopen = () => onState?.(true);
-		source.onmessage = ({ data, lastEventId }) => {
-			failures = 0;
-			lastId = lastEventId || lastId;
-			onEvent(JSON.parse(data));
-		};
-		source.addEventListener("refused", ({ data }) => {
-			if (JSON.parse(data).error?.data?.name === "pruned")
-				lastId = "";
-			reopen();
-		});
-		// Browsers reconnect automatically, except after a status such as 503.
-		source.onerror = () => source.readyState === EventSource.CLOSED ?
-			reopen() : onState?.(false);
-	}
-
-	open();
-	return () => {
+	/** Replaces the pending timer. @param {number} ms @param {() => void} work */
+	function schedule(ms, work) {
 		clearTimeout(timer);
-		source.close();
+		if (!isClosed)
+			timer = setTimeout(work, ms);
+	}
+
+	/** Runs a callback separately, so that its exception is not mistaken for a
+	 * broken stream.
+	 * @param {() => void} callback */
+	const notify = (callback) => queueMicrotask(() => isClosed || callback());
+	const expectData = () => schedule(SILENCE_MS, () => connection.abort());
+
+	async function read() {
+		expectData();
+		const { response, messages } = await openStream(
+			`${base}/api/events?${queryOf(filter, lastId)}`, connection.signal);
+		notify(() => onState?.(true));
+		for await (const { data, event, id, retry } of messages) {
+			expectData();
+			const value = data && JSON.parse(data);
+			if (event === "refused")
+				throw refusalOf(response, value);
+			demand(!id || /^\d+:\d+$/.test(id), "an event has an invalid id");
+			lastId = id || lastId;
+			// Only the opening message has `retry`. A refusal can still follow it.
+			if (retry)
+				retryMs = Number(retry) || RETRY_MS;
+			else
+				failures = 0;
+			if (value)
+				notify(() => onEvent(value));
+		}
+	}
+
+	async function follow() {
+		connection = new AbortController();
+		const cause = await read().catch((error) => error);
+		const error = cause instanceof Refusal ? cause : noResponse();
+		connection.abort();
+		if (error.name === "pruned") {
+			lastId = "";
+			filter = { ...filter, from_height: 0, from_position: 0 };
+		}
+		schedule(backoffMs(failures++, Math.max(retryMs, error.retryAfterMs ?? 0)),
+			follow);
+		notify(() => onState?.(false, error));
+	}
+
+	follow();
+	return () => {
+		isClosed = true;
+		clearTimeout(timer);
+		connection.abort();
 	};
 }

@@ -3,17 +3,25 @@ import { isRefusal, Refusal } from "./errors.js";
 
 const ANSWER_MS = 30000;
 const PAUSE_MAX_MS = 10000;
+const RETRY_AFTER_MAX_MS = 300000;
+const TOO_MANY_REQUESTS = 429;
+/** The default time limit for retrying a read. */
+export const READ_PATIENCE_MS = 10000;
+/** Errors of rate limits. The request was not processed. */
+export const LIMITED = ["too_many_requests", "rate_limited"];
 /** Transient errors, which are worth retrying. */
-export const PASSING = ["unreachable", "timeout", "busy", "rate_limited",
+export const PASSING = [...LIMITED, "unreachable", "timeout", "busy",
 	"not_ready", "shutting_down", "too_many_connections"];
 
 /**
  * Exponential backoff, with jitter so that clients do not all retry
  * together.
  * @param {number} attempt From 0.
+ * @param {number} leastMs The delay that the server requested.
  */
 export function backoffMs(attempt, leastMs = 0) {
-	const ms = Math.min(Math.max(250 * 2 ** attempt, leastMs), PAUSE_MAX_MS);
+	const ms = Math.max(Math.min(250 * 2 ** attempt, PAUSE_MAX_MS),
+		Math.min(leastMs, RETRY_AFTER_MAX_MS));
 	return ms * (1 + Math.random() / 2);
 }
 
@@ -22,8 +30,40 @@ export function pause(ms) {
 	return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
+/** Reads Retry-After, which is a number of seconds or a date by the server's
+ * clock.
+ * @param {Headers} headers */
+function retryAfterMs(headers) {
+	const value = headers.get("Retry-After") ?? "";
+	if (/^\d+$/.test(value))
+		return 1000 * Number(value);
+	const now = Date.parse(headers.get("Date") ?? "") || Date.now();
+	return Math.max(Date.parse(value) - now, 0) || 0;
+}
+
+export function noResponse() {
+	return new Refusal("unreachable", "the node is not responding");
+}
+
 /**
- * @param {string} base The node's origin; empty for the page's own.
+ * Returns the error of a failed request. The response may come from a proxy
+ * or a captive portal instead of a node.
+ * @param {Response} response
+ * @param {any} [answer] The body, if it is JSON.
+ */
+export function refusalOf({ status, headers }, answer) {
+	const { message = `unexpected response with HTTP status ${status}`, data } =
+		answer?.error ?? {};
+	const name = status === TOO_MANY_REQUESTS ? "too_many_requests" : "unreachable";
+	return new Refusal(data?.name ?? name, message, {
+		hint: data?.hint, searchedFrom: data?.searched_from,
+		retryAfterMs: Number(data?.retry_after_ms) || retryAfterMs(headers),
+	});
+}
+
+/**
+ * @param {string} base The node's URL without a final slash; empty for the
+ *   page's origin.
  * @param {string} method
  * @param {object} params
  * @returns {Promise<any>}
@@ -39,24 +79,20 @@ export async function request(base, method, params) {
 			method: "POST", body, signal: abort.signal,
 			headers: { "Content-Type": "application/json" },
 		});
-		answer = await response.json();
+		answer = await response.json().catch(() => null);
 	} catch {
-		// This includes responses that are not JSON, such as a proxy's error
-		// page or a captive portal.
-		throw new Refusal("unreachable", "the node is not responding");
+		throw noResponse();
 	} finally {
 		clearTimeout(timer);
 	}
 	if (response.ok && answer)
 		return answer;
-	const { message = `status ${response.status}`, data } = answer?.error ?? {};
-	throw new Refusal(data?.name ?? "unreachable", message,
-		{ hint: data?.hint, retryAfterMs: data?.retry_after_ms,
-			searchedFrom: data?.searched_from });
+	throw refusalOf(response, answer);
 }
 
 /**
- * Retries until the call succeeds, fails permanently or runs out of time.
+ * Retries until the call succeeds, fails permanently or runs out of time. Fails
+ * immediately if the server requests a delay that exceeds the remaining time.
  * @template T
  * @param {number} patienceMs
  * @param {() => Promise<T>} work Must be safe to repeat.
@@ -67,9 +103,11 @@ export async function persist(patienceMs, work, passing = PASSING) {
 		try {
 			return await work();
 		} catch (error) {
-			if (!isRefusal(error, ...passing) || performance.now() >= end)
+			const leftMs = end - performance.now();
+			if (!isRefusal(error, ...passing) ||
+				leftMs <= Math.max(error.retryAfterMs ?? 0, 0))
 				throw error;
-			await pause(backoffMs(attempt, error.retryAfterMs));
+			await pause(Math.min(backoffMs(attempt, error.retryAfterMs), leftMs));
 		}
 	}
 }

@@ -29,12 +29,18 @@ const COST = { passes: 2, memoryKib: 64 * 1024 };
  * @param {OnProgress} [onProgress]
  * @returns {Promise<Bytes>}
  */
-function stretch(text, { passes, memoryKib, salt }, onProgress) {
+async function stretch(text, { passes, memoryKib, salt }, onProgress) {
 	const passphrase = utf8(text);
 	if (!passphrase.length || passphrase.length > PASSPHRASE_MAX)
 		throw new Refusal("key_no_passphrase",
 			`the passphrase must be 1 to ${PASSPHRASE_MAX} bytes long`);
-	const worker = new Worker(new URL("argon2-worker.js", import.meta.url),
+	if (typeof Worker === "undefined") {
+		// Node.js has no web workers. This variant yields to the event loop.
+		const { argon2idAsync } = await import("../vendor/hashes/argon2.js");
+		return argon2idAsync(passphrase, salt,
+			{ t: passes, m: memoryKib, p: 1, dkLen: 32, onProgress });
+	}
+	const worker = new Worker(new URL("./argon2-worker.js", import.meta.url),
 		{ type: "module" });
 	return new Promise((resolve, reject) => {
 		worker.onerror = () => reject(new Refusal("unreachable",

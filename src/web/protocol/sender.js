@@ -6,7 +6,7 @@
 // first. For any other transaction, a node could falsely report "replay" to
 // have it executed twice.
 import { isRefusal, Refusal } from "./errors.js";
-import { PASSING, persist, request } from "./http.js";
+import { LIMITED, PASSING, persist, request } from "./http.js";
 import { idsHash } from "./proposal.js";
 import { checkPayload, signTx } from "./tx.js";
 
@@ -110,19 +110,23 @@ export class Sender {
 		return { ...signed, nonce };
 	}
 
-	/** @param {Signed} signed */
-	async submit({ id, raw }) {
-		const { base } = this.client;
+	/** @param {Signed} signed @param {boolean} mayHaveArrived */
+	async submit({ id, raw }, mayHaveArrived) {
+		const { client } = this;
 		try {
-			return await request(base, "tx.submit",
+			return await request(client.base, "tx.submit",
 				{ tx: raw, timeout_ms: FINALITY_MS });
 		} catch (refusal) {
 			// A transaction that is already final gets these errors too, so
 			// look it up.
 			if (!isRefusal(refusal, "replay", "expired", "key_replaced"))
 				throw refusal;
-			return request(base, "tx.get", { tx: id }).catch((error) => {
-				throw isRefusal(error, ...PASSING) ? error : refusal;
+			const lookup = mayHaveArrived ?
+				client.callRecent("tx.get", { tx: id }) :
+				client.call("tx.get", { tx: id });
+			return lookup.catch((error) => {
+				throw isRefusal(error, ...PASSING) ?
+					new Refusal("timeout", error.message, error) : refusal;
 			});
 		}
 	}
@@ -137,14 +141,20 @@ export class Sender {
 		const signed = this.unsettled?.wish === wish ? this.unsettled.signed :
 			await this.sign(payload, highest);
 		const tx = signed.id;
+		let mayHaveArrived = signed === this.unsettled?.signed;
+		const submit = () => this.submit(signed, mayHaveArrived).catch((error) => {
+			mayHaveArrived ||= !isRefusal(error, ...LIMITED);
+			throw error;
+		});
 		this.unsettled = null;
-		const answer = await persist(this.client.patienceMs,
-			() => this.submit(signed)).catch((error) => {
+		const answer = await persist(this.client.patienceMs, submit).catch((error) => {
 			if (isRefusal(error, "replay"))
 				this.spent.add(signed.nonce);
 			if (!isRefusal(error, ...PASSING))
 				throw error;
 			this.unsettled = { wish, signed };
+			if (!mayHaveArrived)
+				throw error;
 			throw new Refusal("timeout",
 				`${error.message}; it may still become final`, { tx });
 		});

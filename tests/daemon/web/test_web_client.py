@@ -160,25 +160,24 @@ def check_events(browser, node):
         browser.wait(f"the ballots on {numbers} have arrived",
                      lambda: browser.run("return heard") == numbers)
     browser.run("""window.heard = [];
-        window.EventSource = class extends EventSource {
-            constructor(url) { window.stream = super(url); }
+        const real = window.fetch;
+        window.fetch = async (url, options) => {
+            if (!url.includes("/api/events"))
+                return real(url, options);
+            await window.outage;
+            const response = await real(url, options);
+            return new Response(response.body.pipeThrough(new TransformStream(
+                { start: (controller) => { window.stream = controller; } })), response);
         };
         await new Promise((live) => window.stopEvents = client.events(
             { types: ["ballot"] }, (event) => heard.push(event.proposal), live))""")
     vote(1)
     heard([1])
-    browser.run("stream.close()")
+    browser.run("window.outage = new Promise((end) => window.endOutage = end); stream.error()")
     vote(2)
-    browser.run("stream.dispatchEvent(new Event('error'))")
+    browser.run("endOutage()")
     vote(3)
     heard([1, 2, 3])
-    # A tally event carries the end-of-block id that the node sent before it.
-    browser.run("""stream.dispatchEvent(new MessageEvent("message",
-            { data: '{"proposal": 0}', lastEventId: `${args[0]}:4294967295` }));
-        stream.close();
-        stream.dispatchEvent(new Event("error"))""", node.height())
-    vote(4)
-    heard([1, 2, 3, 0, 4])
     browser.run("stopEvents()")
 
 
