@@ -11,6 +11,7 @@
 #define RESULTS_MAX   50u
 #define PROPOSALS_MAX 2048u /* twice as many as can be open */
 #define ACTS_MAX      20
+#define BODY_BYTES    192
 #define ENDING_MS     UINT64_C(86400000)
 
 const struct rpc_param NEWS_PARAMS[] = {
@@ -171,8 +172,11 @@ static struct atom_entry vote_entry(const struct news *n, const json_t *vote,
 }
 
 /* A passed proposal keeps the same entry while it is queued and executed. */
-static struct atom_entry result_entry(const struct news *n, const json_t *vote)
+static struct atom_entry result_entry(const struct news *n, const json_t *vote,
+				      char body[BODY_BYTES])
 {
+	const unsigned turnout_bp =
+		(unsigned)(json_get_number(vote, "turnout_ppm") / 100);
 	const struct words *w = n->feed.words;
 	struct atom_entry entry =
 		vote_entry(n, vote, json_get_text(vote, "state"), w->passed);
@@ -188,7 +192,10 @@ static struct atom_entry result_entry(const struct news *n, const json_t *vote)
 		entry.kind = "passed";
 		entry.time_ms = entry.deadline_ms;
 	}
-	entry.body = w->see_result;
+	snprintf(body, BODY_BYTES, "%s%u%s%02u%s. %s", w->turnout,
+		 turnout_bp / 100, w->decimal_mark, turnout_bp % 100,
+		 w->percent_sign, w->see_result);
+	entry.body = body;
 	entry.deadline_ms = 0;
 	return entry;
 }
@@ -196,11 +203,12 @@ static struct atom_entry result_entry(const struct news *n, const json_t *vote)
 static void add_vote(struct news *n, struct buffer *out, const json_t *vote)
 {
 	struct atom_entry entry;
+	char body[BODY_BYTES];
 
 	if (says(vote, "state", "voting")) {
 		entry = vote_entry(n, vote, "opened", n->feed.words->opened);
 	} else {
-		entry = result_entry(n, vote);
+		entry = result_entry(n, vote, body);
 		/* Proposals that were cancelled early sort among the open
 		 * votes. Do not count them, or they could displace open
 		 * votes. */

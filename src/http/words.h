@@ -11,6 +11,7 @@ struct words {
 	const char *tag, *votes, *ends, *read;
 	const char *opened, *ending;
 	const char *passed, *rejected, *cancelled, *expired, *see_result;
+	const char *turnout, *decimal_mark, *percent_sign;
 	const char *lent_for, *lent_against, *lent_abstain;
 	const char *replacing, *object, *object_until, *replaced, *appeal;
 };
