@@ -288,7 +288,11 @@ static json_t *summary_value(struct rpc_call *call, const struct proposal *p,
 
 json_t *proposal_value(struct rpc_call *call, const struct proposal *p)
 {
-	return summary_value(call, p, true);
+	json_t *o = summary_value(call, p, true);
+
+	if (json_get_flag(call->params, "tallies") && proposal_was_opened(p))
+		json_put(o, "tally", tally_value(call_governance(call), p));
+	return o;
 }
 
 enum err call_proposal(struct rpc_call *call, const struct proposal **out)

@@ -16,6 +16,11 @@
 /* --- Proposals --- */
 
 #define OPEN_STATES (1u << STATE_SUBMITTED | 1u << STATE_VOTING)
+/* A proposal that passed expires if its chain does not execute it. */
+#define ACCEPTED_STATES                                                        \
+	(1u << STATE_PASSED | 1u << STATE_QUEUED | 1u << STATE_EXECUTED |      \
+	 1u << STATE_EXECUTION_FAILED | 1u << STATE_EXPIRED)
+#define DECIDED_STATES (ACCEPTED_STATES | 1u << STATE_REJECTED)
 
 struct listing {
 	struct index_query query;
@@ -34,6 +39,10 @@ static enum err take_states(struct rpc_call *call, uint32_t *states)
 		return ERR_OK;
 	if (strcmp(name, "open") == 0)
 		*states = OPEN_STATES;
+	if (strcmp(name, "accepted") == 0)
+		*states = ACCEPTED_STATES;
+	if (strcmp(name, "decided") == 0)
+		*states = DECIDED_STATES;
 	for (uint32_t s = STATE_DRAFT; proposal_state_name(s); s++) {
 		if (strcmp(proposal_state_name(s), name) == 0)
 			*states = 1u << s;
@@ -220,6 +229,13 @@ json_t *place_value(const struct index_place *place)
 	return json_string(text);
 }
 
+/* Expired drafts share their state with proposals that passed and expired. */
+static bool lacks_result(const struct listing *l, const struct proposal *p)
+{
+	return (l->query.states & ACCEPTED_STATES) == ACCEPTED_STATES &&
+	       !proposal_was_opened(p);
+}
+
 /* The cursor is where the last row stands in its order, so nothing that comes
  * or goes meanwhile shifts a page. */
 enum err rpc_PROPOSAL_LIST_handler(struct rpc_call *call)
@@ -245,11 +261,15 @@ enum err rpc_PROPOSAL_LIST_handler(struct rpc_call *call)
 	at = l.place;
 	while ((more = index_next(&w, &at)) &&
 	       page_has_room(call, list, l.limit)) {
+		const struct proposal *p = governance_proposal(g, at.number);
+
 		l.place = at;
 		if (l.by_voter && !vote_waits_for(g, at.number, l.voter))
 			continue;
-		json_push(list, proposal_value(call, governance_proposal(
-							     g, at.number)));
+		if (!lacks_result(&l, p))
+			json_push(list, proposal_value(call, p));
+		else if (call_is_late(call))
+			break;
 	}
 	rows_end();
 	call->result = json_object();

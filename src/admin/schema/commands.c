@@ -44,9 +44,12 @@ static const struct rpc_param PAGE_PARAMS[] = {
 	PARAMS_END};
 static const struct rpc_param PROPOSALS_PARAMS[] = {
 	{"state", RPC_STRING, false,
-	 "Return only proposals in this state; open selects both submitted and "
-	 "voting"},
+	 "Return only proposals in this state; open selects submitted and "
+	 "voting, accepted selects all that passed and were not cancelled, and "
+	 "decided adds rejected to those"},
 	{"type", RPC_STRING, false, "Return only proposals of this type"},
+	{"tallies", RPC_BOOL, false,
+	 "Include the tally of each proposal, without proof (default: false)"},
 	{"proposer", RPC_HASH, false,
 	 "Return only proposals created by this account; requires sorting by "
 	 "number"},
@@ -132,6 +135,8 @@ static const struct rpc_param AGENDA_PARAMS[] = {
 	{"account", RPC_HASH, true, "Public key of the account"},
 	{"proposal", RPC_NUMBER, false,
 	 "Return only the proposal with this number, whatever its state"},
+	{"tallies", RPC_BOOL, false,
+	 "Include the tally of each proposal, without proof (default: false)"},
 	{"limit", RPC_NUMBER, false,
 	 "Maximum number of entries per page, 1 to 200 (default: 100)"},
 	{"cursor", RPC_STRING, false,

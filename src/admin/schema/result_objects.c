@@ -55,6 +55,8 @@ static const struct rpc_field PROPOSAL[] = {
 	 "Voting power cast, in millionths of the eligible total; null before "
 	 "voting opens"},
 	{"action_count", "number", "Number of actions in the proposal"},
+	{"tally", "tally or absent",
+	 "Tally; in a list, only with `tallies` and once voting has opened"},
 	{"waits_for_slot", "boolean or absent",
 	 "True if the planned start has passed, and voting opens when a "
 	 "reserved slot is free (governance.md 7)"},

@@ -514,7 +514,8 @@ static int cmd_PROPOSAL_LIST(struct cli *cli)
 static const struct cli_option PROPOSALS_OPTIONS[] = {
 	{"state", "STATE", false,
 	 "List only proposals in this state; \"open\" means submitted or "
-	 "voting"},
+	 "voting, \"accepted\" means passed, whether executed or not, and "
+	 "\"decided\" means accepted or rejected"},
 	{"open", NULL, false, "Same as --state open"},
 	{"type", "TYPE", false, "List only proposals of this type"},
 	{"proposer", "KEY", false,

@@ -285,6 +285,7 @@ static void ask_early(struct fake *f, struct admin_client *c)
 		{RPC_TALLY_GET, "\"proposal\":1"},
 		{RPC_PROPOSAL_GET, "\"proposal\":1"},
 		{RPC_PROPOSAL_LIST, ""},
+		{RPC_PROPOSAL_LIST, "\"tallies\":true"},
 		{RPC_VOTE_LIST, "\"proposal\":1"},
 		{RPC_CHAIN_STATUS, ""},
 		{RPC_CHAIN_MEMBERS, ""},
