@@ -49,6 +49,47 @@ async function receiptPage() {
 		.replace(/\{\{(\w+)\}\}/g, (_, name) => parts[name]);
 }
 
+// Replacements for dependencies that make up half of markdown-it. Browsers have
+// the table of character references, and lib/links.js handles addresses. The
+// parser passes only a single reference, such as "&auml;", to decodeHTMLStrict.
+const REPLACED = {
+	entities: `const known = new Map();
+		const area = document.createElement("textarea");
+		export function decodeHTMLStrict(reference) {
+			if (!known.has(reference)) {
+				area.innerHTML = reference;
+				known.set(reference, /.;$/s.test(area.value) ? reference : area.value);
+			}
+			return known.get(reference);
+		}`,
+	"linkify-it": "export class LinkifyIt {}",
+	"punycode.js": "export default {}",
+};
+
+async function markdownParser() {
+	const { outputFiles: [{ text }] } = await esbuild.build({
+		entryPoints: ["./markdown-it/dist/markdown-it.mjs"],
+		absWorkingDir: fs.realpathSync(process.env.NODE_PATH),
+		bundle: true, write: false, format: "esm", target: "es2022",
+		legalComments: "none",
+		plugins: [{
+			name: "replaced",
+			setup(build) {
+				build.onResolve({ filter: /./ }, ({ path }) =>
+					path in REPLACED ? { path, namespace: "replaced" } : undefined);
+				build.onLoad({ filter: /./, namespace: "replaced" }, ({ path }) =>
+					({ contents: REPLACED[path] }));
+			},
+		}],
+	});
+	return text;
+}
+
+settle("src/web/vendor/markdown-it/LICENSE",
+	["markdown-it/LICENSE", "mdurl/LICENSE", "uc.micro/LICENSE.txt"].map((path) =>
+		`${dirname(path)}\n\n${read(`${process.env.NODE_PATH}/${path}`)}`).join("\n\n"));
+markdownParser().then((text) => settle("src/web/vendor/markdown-it/index.js", text));
+
 const vendored = read("src/web/vendor/Makefile.inc")
 	.matchAll(/src\/web\/vendor\/(\w+\/\S+)/g);
 for (const [path, name] of vendored)

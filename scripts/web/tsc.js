@@ -20,7 +20,9 @@ const { options } = ts.convertCompilerOptionsFromJson({
 const host = ts.createCompilerHost(options);
 host.resolveModuleNameLiterals = (names, importer) => names.map(({ text }) =>
 	ts.resolveModuleName(
-		text.replace(/^.*\/vendor\//, `${process.env.NODE_PATH}/@noble/`),
+		text.replace(/^.*\/vendor\/markdown-it\/.*/,
+			`${process.env.NODE_PATH}/markdown-it/dist/markdown-it.mjs`)
+			.replace(/^.*\/vendor\//, `${process.env.NODE_PATH}/@noble/`),
 		importer, options, host));
 
 const found = ts.getPreEmitDiagnostics(
