@@ -23,7 +23,9 @@ WEB_FILES = \
 	src/web/lib/invitations.js \
 	src/web/lib/keyring.js \
 	src/web/lib/lead.js \
+	src/web/lib/links.js \
 	src/web/lib/live.js \
+	src/web/lib/markdown.js \
 	src/web/lib/mistake.js \
 	src/web/lib/notify-worker.js \
 	src/web/lib/notify.js \
@@ -77,6 +79,7 @@ WEB_FILES = \
 	src/web/parts/basics.js \
 	src/web/parts/brief.js \
 	src/web/parts/chain-notices.js \
+	src/web/parts/columns.js \
 	src/web/parts/community.js \
 	src/web/parts/composer.js \
 	src/web/parts/countdown.js \
@@ -91,6 +94,7 @@ WEB_FILES = \
 	src/web/parts/history.js \
 	src/web/parts/invited.js \
 	src/web/parts/keyfile.js \
+	src/web/parts/list-tally.js \
 	src/web/parts/list.js \
 	src/web/parts/name.js \
 	src/web/parts/outage.js \

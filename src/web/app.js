@@ -5,6 +5,7 @@ import { listen, news } from "./lib/live.js";
 import { watchFeed } from "./lib/notify.js";
 import { currentRoute, navigation, takeMessage } from "./lib/route.js";
 import { refreshSession, session } from "./lib/session.js";
+import { communityName } from "./lib/site.js";
 import { loadLanguage } from "./lib/words.js";
 import { showAlarms } from "./parts/alarms.js";
 import { notice } from "./parts/basics.js";
@@ -45,7 +46,7 @@ async function navigate() {
 	showAlarms();
 	fill(byId("page"), told, page);
 	byId("main").setAttribute("aria-busy", "false");
-	document.title = [heading?.textContent, session.client?.chainId]
+	document.title = [heading?.textContent, communityName()]
 		.filter(Boolean)
 		.map((part) => `\u2068${part}\u2069`)
 		.join(" · ");

@@ -786,6 +786,7 @@ const phrases = {
 	"text.image": "Bild",
 	"text.table": "Tabelle",
 	"text.plain": "Dieser Text wird ohne Formatierung angezeigt.",
+	"text.source": "Text ohne Formatierung",
 
 	"time.draft": "Verfällt ohne Einreichung am {end}",
 	"time.ended": "Beendet am {end}",

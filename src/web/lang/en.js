@@ -785,6 +785,7 @@ const phrases = {
 	"text.image": "Image",
 	"text.table": "Table",
 	"text.plain": "This text is shown without formatting.",
+	"text.source": "Text without formatting",
 
 	"time.draft": "Expires on {end} unless it is submitted",
 	"time.ended": "Ended {end}",

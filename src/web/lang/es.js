@@ -786,6 +786,7 @@ const phrases = {
 	"text.image": "Imagen",
 	"text.table": "Tabla",
 	"text.plain": "Este texto se muestra sin formato.",
+	"text.source": "Texto sin formato",
 
 	"time.draft": "Caduca el {end} si no se presenta",
 	"time.ended": "Terminó el {end}",

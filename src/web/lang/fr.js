@@ -786,6 +786,7 @@ const phrases = {
 	"text.image": "Image",
 	"text.table": "Tableau",
 	"text.plain": "Ce texte est affiché sans mise en forme.",
+	"text.source": "Texte sans mise en forme",
 
 	"time.draft": "Expire le {end} s’il n’est pas soumis",
 	"time.ended": "Close le {end}",

@@ -38,7 +38,9 @@ async function forKeyInUse(vote) {
 /** The open and upcoming votes, with an account's status in each.
  * @param {string} account */
 export const agendaOf = async (account) =>
-	(await askAll("voter.agenda", { account })).flatMap((page) => page.votes);
+	(await askAll("voter.agenda", { account, tallies: true })).flatMap(
+		(page) => page.votes,
+	);
 
 /** The agenda of the key in use. */
 export async function agenda() {

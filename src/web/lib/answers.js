@@ -10,7 +10,7 @@
  *	reason: string, title: string, proposer: string, proposer_name: Maybe,
  *	voting_start_ms: Maybe, voting_end_ms: Maybe, execute_after_ms: Maybe,
  *	expires_ms: Maybe, ended_ms: Maybe, snapshot_height: string,
- *	turnout_ppm: number | null}} Row */
+ *	turnout_ppm: number | null, tally?: Tally}} Row */
 /** @typedef {{required: string, reached: string, met: boolean}} Hurdle */
 /** @typedef {{weight: string, voters: number}} Sum */
 /** @typedef {{proposal: number, state: string, mechanism: string,

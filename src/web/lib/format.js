@@ -88,6 +88,15 @@ export function roughly(ms) {
 	return inUnit(Math.max(0, Math.floor(ms / size)), unit);
 }
 
+/** Like `roughly`, but with the hours of a period of days, so that a vote of one
+ * week does not begin with "6 days".
+ * @param {number} ms */
+export function timeLeft(ms) {
+	const [[, day], [, hour]] = TIME_UNITS;
+	const hours = ms >= 2 * day ? Math.floor((ms % day) / hour) : 0;
+	return roughly(ms) + (hours ? ` ${inUnit(hours, "hour")}` : "");
+}
+
 /** A date and time in the device's time zone, with the zone's name.
  * @param {Integer | null} ms */
 export const moment = (ms) =>

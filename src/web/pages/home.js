@@ -1,19 +1,25 @@
-// Home page: open votes, starting with those that need the member's ballot.
+// Home page: the community's welcome, the open votes and recent results. Votes
+// that need the member's ballot come first.
 import { agenda, waitsForMe } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
-import { session } from "../lib/session.js";
+import { ask, session } from "../lib/session.js";
+import { communityName, site } from "../lib/site.js";
 import { t } from "../lib/words.js";
 import { actsToApprove } from "../parts/acts.js";
-import { link, linkButton, notice, row } from "../parts/basics.js";
+import { link, linkButton, notice, row, said } from "../parts/basics.js";
+import { columns } from "../parts/columns.js";
 import { gate } from "../parts/gate.js";
 import { pagedList } from "../parts/list.js";
+import { prose } from "../parts/prose.js";
 import { summary } from "../parts/summary.js";
 
 /** @import { Row } from "../lib/answers.js" */
 
-export const live = () => ({ types: [] });
+const RESULTS_SHOWN = 3;
 
-/** @param {"waiting" | "voted" | "open" | "coming"} id
+export const live = () => ({ types: ["tally"] });
+
+/** @param {"waiting" | "voted" | "open" | "coming" | "results"} id
  * @param {Row[]} votes */
 const group = (id, votes) =>
 	votes.length > 0 &&
@@ -27,8 +33,8 @@ const group = (id, votes) =>
 const openVotes = () =>
 	pagedList(
 		"proposal.list",
-		{ state: "open", sort: "closing", ascending: true },
-		({ proposals }) => proposals.map((each) => summary(each, "h2")),
+		{ state: "open", sort: "closing", ascending: true, tallies: true },
+		({ proposals }) => proposals.map((each) => summary(each)),
 		t("home.none"),
 	);
 
@@ -60,15 +66,27 @@ async function myVotes() {
 }
 
 export default async function home() {
-	return [
-		h("h1", "", t("home.title")),
-		gate(),
-		(await myVotes()) ?? (await openVotes()),
-		h(
-			"p",
-			"row",
-			linkButton("/calendar", t("calendar.title")),
-			linkButton("/proposals", t("home.all")),
+	const [votes, { proposals: results }] = await Promise.all([
+		myVotes().then(
+			async (mine) => mine ?? [h("h2", "", t("home.title")), await openVotes()],
 		),
+		ask("proposal.list", {
+			state: "decided",
+			sort: "closing",
+			limit: RESULTS_SHOWN,
+			tallies: true,
+		}),
+	]);
+	const links = row(
+		linkButton("/calendar", t("calendar.title")),
+		linkButton("/proposals", t("home.all")),
+	);
+	return [
+		h("h1", "", said(communityName())),
+		site.welcome && h("div", { id: "welcome" }, prose(site.welcome, 2)),
+		gate(),
+		...(results.length
+			? [columns(votes, [group("results", results), links])]
+			: [...votes, links]),
 	];
 }

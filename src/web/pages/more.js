@@ -1,10 +1,11 @@
 // Menu of the pages that have no tab.
 import { h } from "../lib/dom.js";
 import { hasRegister, session } from "../lib/session.js";
+import { loadFeatures, uses } from "../lib/site.js";
 import { t } from "../lib/words.js";
 import { link } from "../parts/basics.js";
 
-/** @typedef {"account" | "ballots" | "calendar" | "lost" | "members" |
+/** @typedef {"account" | "ballots" | "calendar" | "lost" | "members" | "power" |
  *	"delegates" | "register" | "registrar" | "council" | "treasury"} Name */
 
 /** @param {(Name | false | undefined)[]} names */
@@ -24,21 +25,25 @@ const menu = (...names) =>
 	);
 
 export default async function more() {
+	// A vote may have appointed a council or opened a chain in the meantime.
+	await loadFeatures(session.client);
+	const { tokens, register, council, treasury } = uses();
 	return [
 		h("h1", "", t("tab.more")),
 		menu(
 			session.me?.registrar && "registrar",
 			"account",
+			!tokens && "power",
 			"ballots",
 			"calendar",
 			hasRegister() && "lost",
 		),
 		menu(
-			"members",
+			tokens && "members",
 			"delegates",
-			hasRegister() && "register",
-			"council",
-			"treasury",
+			hasRegister() && register && "register",
+			council && "council",
+			treasury && "treasury",
 		),
 	];
 }

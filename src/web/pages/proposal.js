@@ -22,17 +22,19 @@ import {
 } from "../parts/basics.js";
 import { brief, discussionLink } from "../parts/brief.js";
 import { outcomeNotice } from "../parts/chain-notices.js";
+import { columns } from "../parts/columns.js";
 import { depositNote } from "../parts/deposit.js";
 import { proposalEffects } from "../parts/effects.js";
 import { field, form, readText, submit, textarea } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
-import { prose } from "../parts/prose.js";
+import { prose, unformatted } from "../parts/prose.js";
 import { embedding, recordOffer } from "../parts/publish.js";
 import { pass } from "../parts/share.js";
 import {
 	deadline,
 	extensions,
 	labels,
+	plannedDates,
 	specialRules,
 } from "../parts/summary.js";
 import { Tally } from "../parts/tally.js";
@@ -118,14 +120,31 @@ async function councilTools({ proposal, state, vetoes }) {
 }
 
 /** @param {Proposal} shown */
-const sharing = ({ proposal, id }) => [
+const tallyCard = (shown) =>
+	shown.snapshot_height !== "0" &&
+	card(
+		"tally",
+		t(shown.state === "voting" ? "tally.live" : "tally.result"),
+		new Tally(shown),
+		row(linkButton(`/voters/${shown.proposal}`, t("voters.title"))),
+		recordOffer(shown),
+	);
+
+/** @param {Proposal} shown */
+const sharing = (shown) => [
 	form(
 		"share",
 		null,
 		[submit(t("share"), ""), button(t("print"), () => print())],
-		() => pass(fullLink(`/proposal/${proposal}`)),
+		() => pass(fullLink(`/proposal/${shown.proposal}`)),
 	),
-	quiet(t("proposal.id"), " ", h("code", "", id)),
+	h(
+		"div",
+		"",
+		shown.state !== "draft" && embedding(shown),
+		shown.description && fold(t("text.source"), unformatted(shown.description)),
+	),
+	quiet(t("proposal.id"), " ", h("code", "", shown.id)),
 ];
 
 /** @param {Route} route */
@@ -144,6 +163,7 @@ export default async function proposalPage({ args }) {
 	const { text, discussion } = splitDiscussion(description);
 	const { lead, rest } = splitLead(text);
 	const inFull = card("does", t("does.title"), does);
+	const inShort = brief(lead, inFull, Boolean(rest));
 	return [
 		labels(shown),
 		h("h1", { "data-id": shown.id }, said(shown.title)),
@@ -151,6 +171,7 @@ export default async function proposalPage({ args }) {
 			"div",
 			"field",
 			deadline(shown),
+			plannedDates(shown),
 			extensions(shown),
 			specialRules(shown),
 			quiet(
@@ -163,25 +184,14 @@ export default async function proposalPage({ args }) {
 			quote(shown.reason),
 		outcome,
 		warned,
-		card(
-			"brief",
-			t("brief.title"),
-			brief(lead, inFull),
-			discussionLink(discussion),
+		columns(
+			[
+				[...inShort, discussion].some(Boolean) &&
+					card("brief", t("brief.title"), inShort, discussionLink(discussion)),
+				rest && card("text", t("proposal.text"), prose(rest)),
+				actions.length > 0 && inFull,
+			],
+			[ballot, tools, tallyCard(shown), sharing(shown)],
 		),
-		rest && card("text", t("proposal.text"), prose(rest)),
-		actions.length > 0 && inFull,
-		ballot,
-		tools,
-		shown.snapshot_height !== "0" &&
-			card(
-				"tally",
-				t(state === "voting" ? "tally.live" : "tally.result"),
-				new Tally(shown),
-				row(linkButton(`/voters/${shown.proposal}`, t("voters.title"))),
-				recordOffer(shown),
-			),
-		sharing(shown),
-		state !== "draft" && embedding(shown),
 	];
 }

@@ -23,7 +23,7 @@ const STATES = [
 	"draft",
 ];
 
-export const live = () => ({ types: [] });
+export const live = () => ({ types: ["tally"] });
 
 /** @param {string} text */
 const folded = (text) =>
@@ -32,10 +32,12 @@ const folded = (text) =>
 /** @param {URLSearchParams} query */
 function list(query) {
 	const words = folded(query.get("search") ?? "").trim();
+	const state = query.get("state") ?? undefined;
 	return pagedList(
 		"proposal.list",
 		{
-			state: query.get("state") ?? undefined,
+			state: state === "passed" ? "accepted" : state,
+			tallies: true,
 			type: query.get("type") ?? undefined,
 			limit: words ? 200 : 25,
 		},
@@ -44,6 +46,7 @@ function list(query) {
 				.filter(({ title }) => folded(title).includes(words))
 				.map((each) => summary(each, "h2")),
 		t("nothingFound"),
+		"cards",
 	);
 }
 

@@ -1,4 +1,4 @@
-// The summary of a proposal: its effects and the author's first paragraph.
+// The summary of a proposal: the author's first paragraph and the effects.
 import { h } from "../lib/dom.js";
 import { t } from "../lib/words.js";
 import { quiet } from "./basics.js";
@@ -22,16 +22,26 @@ const gist = (parent) => [...parent.querySelectorAll(GIST)].map(shortCopy);
 
 /** Builds the summary by copying from the full list of effects, so that the
  * two always agree and no second request is needed.
- * @param {string} lead @param {Element} does the parent of that list */
-export function brief(lead, does) {
+ * @param {string} lead @param {Element} does the parent of that list
+ * @param {boolean} distant false if that list follows directly, so that copies
+ *   would only repeat it */
+export function brief(lead, does, distant = true) {
 	const actions = [...does.querySelectorAll(":scope > ul > li")];
 	const count = actions.length - ACTIONS_SHOWN;
+	const author =
+		lead && h("div", "field", quiet(t("brief.author")), prose(lead));
+	if (actions.length && !distant) return [author];
 	return [
-		gist(does),
-		actions.slice(0, ACTIONS_SHOWN).flatMap(gist),
-		count > 0 && h("strong", "", t("brief.more", { count })),
-		!does.querySelector("p, li") && h("p", "", t("does.nothing")),
-		lead && h("div", "field", quiet(t("brief.author")), prose(lead)),
+		author,
+		h(
+			"div",
+			"stack change",
+			h("strong", "", t("does.title")),
+			gist(does),
+			actions.slice(0, ACTIONS_SHOWN).flatMap(gist),
+			count > 0 && h("strong", "", t("brief.more", { count })),
+			!does.querySelector("p, li") && h("p", "", t("does.nothing")),
+		),
 	];
 }
 

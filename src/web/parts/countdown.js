@@ -1,5 +1,5 @@
 // An element that counts down to a deadline.
-import { roughly } from "../lib/format.js";
+import { timeLeft } from "../lib/format.js";
 import { session } from "../lib/session.js";
 
 /** The time left, by the node's clock. */
@@ -14,8 +14,8 @@ export class Countdown extends HTMLElement {
 
 	connectedCallback() {
 		const left = this.untilMs - session.client.now();
-		if (this.textContent !== roughly(left))
-			this.textContent = roughly(left);
+		if (this.textContent !== timeLeft(left))
+			this.textContent = timeLeft(left);
 		if (left > 0)
 			this.timer = setTimeout(
 				() => this.connectedCallback(),

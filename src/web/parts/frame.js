@@ -1,11 +1,13 @@
-// The header and footer of every page: network name, tabs and language
-// selector.
+// The header and footer of every page: the community's name and contact, the
+// tabs and the language selector.
 import { byId, fill, focusOn, h } from "../lib/dom.js";
 import { reload } from "../lib/route.js";
 import { session } from "../lib/session.js";
+import { communityName, site, uses } from "../lib/site.js";
 import { LANGUAGES, language, loadLanguage, t } from "../lib/words.js";
 import { fingerprint } from "../protocol/network.js";
-import { button, nameOf, notice, quiet, said } from "./basics.js";
+import { button, fold, nameOf, notice, quiet, said } from "./basics.js";
+import { contactLine, privacyLine } from "./community.js";
 import { select } from "./form.js";
 
 /** @import { Route } from "../lib/route.js" */
@@ -14,6 +16,7 @@ const ICONS = {
 	home: "M4 14v6h16v-6M8 10l3 3 6-8",
 	proposals: "M6 3h9l4 4v14H6zM10 12h5M10 16h5",
 	power: "M5 20v-7M12 20V4M19 20V9",
+	members: "M9 11a3 3 0 1 0 0-6 3 3 0 0 0 0 6M3 20c0-8 12-8 12 0M16 5a3 3 0 0 1 0 6M17 14c3 1 4 3 4 6",
 	more: "M4 6h16M4 12h16M4 18h16",
 	me: "M12 12a4 4 0 1 0 0-8 4 4 0 0 0 0 8M4 21c1-7 15-7 16 0",
 };
@@ -29,9 +32,18 @@ function icon(name) {
 	return fill(svg, path);
 }
 
+/** With one vote each, the members take the tab of the voting power.
+ * @param {Route} route */
+function currentTab({ name, tab }) {
+	if (uses().tokens) return tab;
+	if (["members", "member"].includes(name)) return "members";
+	return tab === "power" ? "more" : tab;
+}
+
 /** @param {string} current */
 function tabs(current) {
-	const names = /** @type {const} */ (["home", "proposals", "power", "more"]);
+	const third = uses().tokens ? "power" : "members";
+	const names = /** @type {const} */ (["home", "proposals", third, "more"]);
 	return h(
 		"nav",
 		{ id: "tabs", "aria-label": t("tab.label") },
@@ -43,7 +55,7 @@ function tabs(current) {
 					"aria-current": name === current && "true",
 				},
 				icon(name),
-				t(`tab.${name}`),
+				h("span", "", t(`tab.${name}`)),
 			),
 		),
 	);
@@ -68,10 +80,10 @@ export function showFrame(route) {
 			h(
 				"a",
 				{ id: "brand", href: "#/" },
-				h("img", { src: "icon.svg", alt: "", width: 28, height: 28 }),
-				said(client?.chainId ?? location.host),
+				h("img", { src: site.logo ?? "icon.svg", alt: "" }),
+				said(communityName()),
 			),
-			tabs(route.tab),
+			tabs(currentTab(route)),
 			h(
 				"a",
 				{ id: "me", href: entry ? "#/account" : "#/key" },
@@ -84,12 +96,25 @@ export function showFrame(route) {
 	);
 	fill(
 		byId("footer"),
-		client &&
-			quiet(
-				t("fingerprint"),
-				h("br"),
-				h("code", "", fingerprint(client.genesisHash)),
-			),
+		h(
+			"div",
+			"field quiet",
+			contactLine(),
+			privacyLine(),
+			client &&
+				fold(
+					t("fingerprint"),
+					h("code", "", fingerprint(client.genesisHash)),
+					quiet(t("site.fingerprint")),
+				),
+			client &&
+				h(
+					"p",
+					"printed",
+					`${t("fingerprint")}: `,
+					h("code", "", fingerprint(client.genesisHash)),
+				),
+		),
 		languageChoice(),
 	);
 }

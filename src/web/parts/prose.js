@@ -1,48 +1,26 @@
-// Rendering of a proposal's text. Lines that begin with # become headings, and
-// URLs become links that show their destination. No other markup is
-// interpreted.
+// Display of a text written in Markdown. A long text starts as an excerpt, with a
+// table of contents.
 import { focusOn, h } from "../lib/dom.js";
+import { TooComplex, markdown } from "../lib/markdown.js";
 import { t } from "../lib/words.js";
-import { button, fold, row, said, withoutOverrides } from "./basics.js";
+import { button, fold, quiet, row, said, withoutOverrides } from "./basics.js";
 
 /** Length of the excerpt. Only texts at least twice as long are shortened. */
 const OPENING = 900;
-/** Only ASCII hosts without a user name, because others can imitate another
- * site. */
-const ADDRESS =
-	/(https?:\/\/[a-z0-9.:-]*[a-z0-9](?:[/?#][^\s<>"]*?)?)(?=[.,;:!?)\]]{0,4}(?:[\s<>"]|$))/i;
 
 /** @param {string} text */
-const withLinks = (text) =>
-	text
-		.split(ADDRESS)
-		.map((part, i) =>
-			i % 2
-				? h(
-						"a",
-						{
-							href: part,
-							dir: "ltr",
-							target: "_blank",
-							rel: "noreferrer",
-						},
-						part,
-					)
-				: part,
-		);
+export const unformatted = (text) =>
+	h("p", { class: "unformatted", dir: "auto" }, withoutOverrides(text));
 
-/** @param {string} text */
-const blocks = (text) =>
-	text.split(/^#{1,6} (\S.*)$/m).flatMap((part, i) =>
-		i % 2
-			? [h("h3", { dir: "auto" }, part)]
-			: part
-					.split(/\n{2,}/)
-					.filter((each) => each.trim())
-					.map((each) =>
-						h("p", "", withLinks(each.replace(/^\n|\n$/g, ""))),
-					),
-	);
+/** @param {string} text @param {number} level */
+function blocks(text, level) {
+	try {
+		return markdown(text, level);
+	} catch (error) {
+		if (!(error instanceof TooComplex)) throw error;
+		return [quiet(t("text.plain")), unformatted(text)];
+	}
+}
 
 /** @param {HTMLElement[]} headings @param {(at: HTMLElement) => void} jump */
 const contents = (headings, jump) =>
@@ -58,10 +36,9 @@ const contents = (headings, jump) =>
 		),
 	);
 
-/** @param {string} written */
-export function prose(written) {
-	const text = withoutOverrides(written);
-	if (text.length < 2 * OPENING) return h("div", "prose", blocks(text));
+/** @param {string} text @param {number} level of the text's top headings */
+export function prose(text, level = 3) {
+	if (text.length < 2 * OPENING) return h("div", "prose", blocks(text, level));
 	const cut =
 		["\n", " "]
 			.map((gap) => text.lastIndexOf(gap, OPENING))
@@ -69,10 +46,10 @@ export function prose(written) {
 	const opening = h(
 		"div",
 		"prose opening",
-		blocks(`${text.slice(0, cut)} …`),
+		blocks(`${text.slice(0, cut)} …`, level),
 		row(button(t("text.all"), () => unfold(whole))),
 	);
-	const whole = h("div", "prose folded", blocks(text));
+	const whole = h("div", "prose folded", blocks(text, level));
 	/** @param {HTMLElement} at */
 	function unfold(at) {
 		opening.remove();
@@ -84,7 +61,7 @@ export function prose(written) {
 	return h(
 		"div",
 		"",
-		contents([...whole.querySelectorAll("h3")], unfold),
+		contents([...whole.querySelectorAll(/** @type {"h3"} */ ("h2, h3, h4"))], unfold),
 		opening,
 		whole,
 	);

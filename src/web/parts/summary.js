@@ -1,6 +1,6 @@
 // Summary cards of proposals, including the member's status in each vote.
 import { h } from "../lib/dom.js";
-import { moment, percent, roughly } from "../lib/format.js";
+import { moment, roughly } from "../lib/format.js";
 import { hasElectorates, session } from "../lib/session.js";
 import { power, tokens } from "../lib/units.js";
 import { rich, t, term } from "../lib/words.js";
@@ -15,6 +15,7 @@ import {
 	row,
 } from "./basics.js";
 import { Countdown } from "./countdown.js";
+import { ListTally } from "./list-tally.js";
 
 /** @import { Obstacle, Proposal, Row, Standing } from "../lib/answers.js" */
 
@@ -74,15 +75,16 @@ export function deadline(about) {
 				t("time.queued", { start: moment(about.execute_after_ms) }),
 			);
 		default:
-			return quiet(
-				t("time.ended", { end: moment(about.ended_ms) }),
-				about.turnout_ppm !== null &&
-					` · ${t("tally.turnout", {
-						share: percent(about.turnout_ppm, 1_000_000),
-					})}`,
-			);
+			return quiet(t("time.ended", { end: moment(about.ended_ms) }));
 	}
 }
+
+/** @param {Proposal} shown */
+export const plannedDates = ({ state, starts_ms, ends_ms }) =>
+	state === "draft" && [
+		starts_ms && quiet(t("time.plannedStart", { time: moment(starts_ms) })),
+		ends_ms && quiet(t("time.plannedEnd", { time: moment(ends_ms) })),
+	];
 
 /** The extensions of voting that the proposal's record shows.
  * @param {Proposal} shown */
@@ -186,5 +188,6 @@ export const summary = (about, heading = "h3") =>
 		labels(about),
 		h(heading, "", proposalLink(about)),
 		deadline(about),
+		about.tally && new ListTally(about.tally),
 		"may_vote" in about && myPart(about),
 	);

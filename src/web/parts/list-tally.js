@@ -1,0 +1,73 @@
+// The compact tally of a proposal in a list. It follows tally events. Only the
+// proposal's own page verifies the figures.
+import { fill, h } from "../lib/dom.js";
+import { decimal, percent, share } from "../lib/format.js";
+import { lastTally, news } from "../lib/live.js";
+import { session } from "../lib/session.js";
+import { CHOICES, weight } from "../lib/units.js";
+import { t } from "../lib/words.js";
+
+/** @import { Tally } from "../lib/answers.js" */
+
+/** @param {Tally} tally */
+function verdict({ state, quorum, would_pass }) {
+	if (!quorum.met && ["voting", "rejected"].includes(state))
+		return t("trend.quorum");
+	return state === "voting" && t(would_pass ? "trend.pass" : "trend.fail");
+}
+
+/** @param {Tally} tally */
+function figures(tally) {
+	const given = CHOICES.map((choice) => BigInt(tally.choices[choice].weight));
+	const cast = given.reduce((sum, each) => sum + each);
+	if (!cast) return h("small", "", t("trend.empty"));
+	const segments = CHOICES.map((choice, i) => {
+		const segment = h("div", { class: choice, hidden: !given[i] });
+		segment.style.flexGrow = `${100 * share(given[i], cast)}`;
+		return segment;
+	});
+	const legend = CHOICES.map((choice, i) =>
+		h(
+			"span",
+			{ class: choice, "data-choice": choice },
+			`${t(`choice.${choice}`)} `,
+			h(
+				"strong",
+				{ title: weight(given[i], tally) },
+				session.oneVoteEach ? decimal(given[i]) : percent(given[i], cast),
+			),
+		),
+	);
+	const turnout = t("tally.turnout", {
+		share: percent(cast, tally.eligible.weight),
+	});
+	return [
+		h("div", "meter stacked", segments),
+		h("p", "row legend", legend),
+		h("small", "", [verdict(tally), turnout].filter(Boolean).join(" · ")),
+	];
+}
+
+export class ListTally extends HTMLElement {
+	/** @param {Tally} tally */
+	constructor(tally) {
+		super();
+		this.className = "field";
+		this.proposal = tally.proposal;
+		fill(this, figures(tally));
+	}
+
+	connectedCallback() {
+		news.addEventListener("tally", this);
+		this.handleEvent();
+	}
+
+	disconnectedCallback() {
+		news.removeEventListener("tally", this);
+	}
+
+	handleEvent() {
+		if (lastTally?.proposal === this.proposal) fill(this, figures(lastTally));
+	}
+}
+customElements.define("gov-list-tally", ListTally);
