@@ -1,17 +1,23 @@
 // Entry point of the app. It loads the page that the URL fragment selects and
 // refreshes it after events.
+import { setOffline, watchConnection } from "./lib/connection.js";
 import { byId, fill, focusOn } from "./lib/dom.js";
+import { needsBackup } from "./lib/keyring.js";
 import { listen, news } from "./lib/live.js";
 import { watchFeed } from "./lib/notify.js";
 import { currentRoute, navigation, takeMessage } from "./lib/route.js";
 import { refreshSession, session } from "./lib/session.js";
 import { communityName } from "./lib/site.js";
+import { saveScroll, scrollPage } from "./lib/visit.js";
 import { loadLanguage } from "./lib/words.js";
 import { showAlarms } from "./parts/alarms.js";
 import { notice } from "./parts/basics.js";
-import { showFrame, showOffline } from "./parts/frame.js";
+import { contactLine } from "./parts/community.js";
+import { showFrame } from "./parts/frame.js";
+import { showOutage, unreachablePage } from "./parts/outage.js";
 import { Page } from "./parts/page.js";
 import { problemPage } from "./parts/problem.js";
+import { Refusal, isRefusal } from "./protocol/errors.js";
 
 /** The most recently requested page. An earlier, slower load must not replace
  * it.
@@ -19,21 +25,36 @@ import { problemPage } from "./parts/problem.js";
 let wanted;
 let loading = Promise.resolve();
 
+/** The pages that stay available while the key needs a backup. Both offer one. */
+const BEFORE_BACKUP = ["key", "join"];
+
+/** @param {Error} error */
+function failedImport(error) {
+	throw error instanceof TypeError ? new Refusal("unreachable", error.message) : error;
+}
+
 /** @param {Page} page */
 async function load(page) {
 	try {
-		const [view] = await Promise.all([
-			import(`./pages/${page.route.name}.js`),
+		const [requested] = await Promise.all([
+			import(`./pages/${page.route.name}.js`).catch(failedImport),
 			refreshSession(),
 		]);
+		const view =
+			needsBackup(session.entry) && !BEFORE_BACKUP.includes(page.route.name)
+				? await import("./pages/backup.js").catch(failedImport)
+				: requested;
 		if (page === wanted) await listen(view.live?.(page.route));
 		await page.show(view);
 	} catch (error) {
-		fill(page, problemPage(error));
+		const lost = isRefusal(error, "unreachable");
+		fill(page, lost ? unreachablePage() : problemPage(error), contactLine());
 	}
 }
 
-async function navigate() {
+/** @param {Event} [event] */
+async function navigate(event) {
+	saveScroll();
 	const first = !wanted;
 	const page = (wanted = new Page(currentRoute()));
 	const message = takeMessage();
@@ -43,6 +64,7 @@ async function navigate() {
 	const heading = page.querySelector("h1");
 	const told = message ? notice("good message", message) : null;
 	showFrame(page.route);
+	showOutage();
 	showAlarms();
 	fill(byId("page"), told, page);
 	byId("main").setAttribute("aria-busy", "false");
@@ -51,7 +73,7 @@ async function navigate() {
 		.map((part) => `\u2068${part}\u2069`)
 		.join(" · ");
 	if (!first) focusOn(told ?? heading);
-	scrollTo(0, 0);
+	scrollPage(event?.type !== "go");
 }
 
 async function refresh() {
@@ -67,9 +89,9 @@ async function refresh() {
 		showAlarms();
 		if (wanted?.view) await listen(wanted.view.live?.(wanted.route));
 		await wanted?.refresh();
-		showOffline(false);
+		setOffline(false);
 	} catch {
-		showOffline(true);
+		setOffline(true);
 	}
 }
 
@@ -77,7 +99,8 @@ await loadLanguage();
 addEventListener("hashchange", navigate);
 navigation.addEventListener("go", navigate);
 news.addEventListener("stale", refresh);
-news.addEventListener("open", () => showOffline(false));
-news.addEventListener("lost", () => showOffline(true));
+news.addEventListener("outage", showOutage);
+addEventListener("pagehide", saveScroll);
 await navigate();
+watchConnection();
 watchFeed();

@@ -1,6 +1,6 @@
 // The state of the connection to the node, and of the network as the node reports
 // it. The state is polled, because a halted network produces no events.
-import { news, staggered } from "./live.js";
+import { markStale, news, staggered } from "./live.js";
 import { session } from "./session.js";
 
 /** @typedef {"offline" | "halted" | "unready" | null} Outage */
@@ -28,6 +28,7 @@ async function readStatus() {
 		const { quorum, ready } = await session.client.call("node.status");
 		if (quorum === false) reported = "halted";
 		else reported = ready ? null : "unready";
+		if (offline) markStale();
 		setOffline(false);
 	} catch (error) {
 		if (/** @type {Error} */ (error).name === "unreachable") setOffline(true);

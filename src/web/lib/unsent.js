@@ -1,6 +1,7 @@
 // Storage for form input that has not been sent. Each tab has its own copy, so
 // that two tabs do not overwrite each other. A member's latest input is also in
 // localStorage, where it survives closing the tab.
+import { scoped } from "./base.js";
 import { recall, remember } from "./storage.js";
 
 /** The values of a form's controls, by name.
@@ -45,11 +46,11 @@ export class UnsentInput {
 export function forgetUnsent(account) {
 	for (const place of [localStorage, sessionStorage])
 		for (const name of Object.keys(place))
-			if (name.startsWith(`${PREFIX}${account} `)) place.removeItem(name);
+			if (name.startsWith(scoped(`${PREFIX}${account} `))) place.removeItem(name);
 }
 
 // Another tab has sent or discarded the input that this tab has, too.
 addEventListener("storage", ({ key, oldValue, newValue }) => {
-	if (key?.startsWith(PREFIX) && !newValue && sessionStorage.getItem(key) === oldValue)
-		sessionStorage.removeItem(key);
+	if (newValue || !key?.startsWith(scoped(PREFIX))) return;
+	if (sessionStorage.getItem(key) === oldValue) sessionStorage.removeItem(key);
 });

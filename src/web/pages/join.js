@@ -1,11 +1,12 @@
 // Invitation page: #/join/SEED/GENESIS_HASH.
 import { agendaOf } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
-import { keyFor, listKeys } from "../lib/keyring.js";
+import { keyFor, listKeys, needsBackup } from "../lib/keyring.js";
 import { derivedKeyFor, proofFor } from "../lib/passkey.js";
 import { fullLink, holdInvitation, isKey, reload } from "../lib/route.js";
 import { checkLink, findMember, session, useKey } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
+import { autosave, forgetInput } from "../parts/autosave.js";
 import {
 	button,
 	fold,
@@ -16,6 +17,8 @@ import {
 	row,
 	said,
 } from "../parts/basics.js";
+import { contactLine } from "../parts/community.js";
+import { evictionWarning, homeScreenHint } from "../parts/eviction.js";
 import { form, submit } from "../parts/form.js";
 import { insecure } from "../parts/gate.js";
 import { saveKeyCard } from "../parts/keyfile.js";
@@ -65,6 +68,7 @@ async function used(account) {
 		: notice(
 				"warn",
 				t("join.used"),
+				contactLine(),
 				row(
 					linkButton("/key", t("signIn")),
 					linkButton("/lost", t("lost.title")),
@@ -107,13 +111,16 @@ async function offer(seed) {
 		return notice(
 			"warn",
 			t("join.unknown"),
+			contactLine(),
 			row(button(t("again"), () => reload())),
 		);
 	if (invited.former_key) return used(invited.account);
 	if (invited.state !== "invited")
-		return notice("warn", t("error.invitation_void"));
+		return notice("warn", t("error.invitation_void"), contactLine());
 	const name = nameField();
 	const passkey = await passkeyChoice();
+	const fields = h("div", "stack", name.element, passkey.element);
+	autosave(fields, `invitation ${invitation.account}`);
 	return h(
 		"div",
 		"card",
@@ -130,12 +137,15 @@ async function offer(seed) {
 		form(
 			"join",
 			[
-				name.element,
-				passkey.element,
+				fields,
+				evictionWarning("new"),
 				quiet(t("join.key"), " ", t("ballot.public")),
 			],
 			submit(t("join.accept")),
-			() => accept(invitation, name.read(), passkey.read()),
+			async () => {
+				await accept(invitation, name.read(), passkey.read());
+				forgetInput(fields);
+			},
 		),
 		elsewhere(seed),
 	);
@@ -149,7 +159,8 @@ export default async function join({ args: [seed, network] }) {
 		return [
 			h("h1", "", t("join.last")),
 			saveKeyCard(session.entry),
-			row(linkButton("/", t("join.later"))),
+			homeScreenHint(),
+			!needsBackup(session.entry) && row(linkButton("/", t("join.later"))),
 		];
 	checkLink(network, isKey(seed));
 	return [heading, await offer(seed)];

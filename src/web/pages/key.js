@@ -10,6 +10,7 @@ import {
 	session,
 	useKey,
 } from "../lib/session.js";
+import { forgetUnsent } from "../lib/unsent.js";
 import { t } from "../lib/words.js";
 import {
 	badge,
@@ -21,6 +22,7 @@ import {
 	row,
 	split,
 } from "../parts/basics.js";
+import { homeScreenHint } from "../parts/eviction.js";
 import { form, submit } from "../parts/form.js";
 import { insecure, replacedKey } from "../parts/gate.js";
 import { openKeyCard, saveKeyCard } from "../parts/keyfile.js";
@@ -63,6 +65,7 @@ async function held(entry) {
 					go("/");
 				} else if (confirm(removalWarning(entry))) {
 					await dropKey(account);
+					forgetUnsent(account);
 					reload();
 				}
 			},
@@ -107,6 +110,7 @@ export default async function key({ query }) {
 	return [
 		heading,
 		entry && saveKeyCard(entry),
+		entry && homeScreenHint(),
 		entry && (await passkeyCard(entry)),
 		entry && card("keys", t("key.held"), h("ul", "lines", keys)),
 		session.me &&

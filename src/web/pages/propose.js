@@ -2,7 +2,7 @@
 // voters will see it, and signs the previewed content.
 import { checkRecipients, completeCalls } from "../lib/chain-actions.js";
 import { splitDiscussion } from "../lib/discussion.js";
-import { fill, focusOn, h } from "../lib/dom.js";
+import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
@@ -11,6 +11,7 @@ import { ask, askAll, parameters, sender, session } from "../lib/session.js";
 import { TYPES, tokens } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
 import { t, term } from "../lib/words.js";
+import { forgetInput } from "../parts/autosave.js";
 import {
 	button,
 	card,
@@ -27,6 +28,7 @@ import { effects, knownChains } from "../parts/effects.js";
 import { form, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
 import { prose } from "../parts/prose.js";
+import { Steps } from "../parts/steps.js";
 import { decodeActions, encodeActions } from "../protocol/actions.js";
 
 /** @import { Route } from "../lib/route.js" */
@@ -87,7 +89,6 @@ async function preview({
 
 /** @param {Composer} composer @param {number} [proposal] */
 function steps(composer, proposal) {
-	const place = h("div");
 	const writing = form(
 		"write",
 		composer,
@@ -97,8 +98,7 @@ function steps(composer, proposal) {
 			const paysItself = await checkRecipients(written.actions);
 			written.actions = await completeCalls(written.actions, written.type);
 			const shown = await preview(written);
-			fill(
-				place,
+			place.preview(
 				form(
 					"propose",
 					[
@@ -110,7 +110,7 @@ function steps(composer, proposal) {
 					[
 						submit(t("propose.submit")),
 						submit(t("propose.draft"), "", "draft"),
-						button(t("edit"), () => focusOn(fill(place, writing))),
+						button(t("edit"), () => place.edit()),
 					],
 					async ({ value }) => {
 						const number = await sign(
@@ -118,7 +118,7 @@ function steps(composer, proposal) {
 							proposal,
 							value === "draft",
 						);
-						composer.forget();
+						forgetInput(composer);
 						go(
 							`/proposal/${number}`,
 							t(value ? "saved" : "propose.submitted"),
@@ -126,10 +126,11 @@ function steps(composer, proposal) {
 					},
 				),
 			);
-			focusOn(shown);
 		},
 	);
-	return fill(place, writing);
+	/** @type {Steps} */
+	const place = new Steps(writing);
+	return place;
 }
 
 /** @param {string} proposer */

@@ -32,6 +32,8 @@ import { checkReceipt, parseReceiptFile } from "../protocol/receipt.js";
 
 /** @typedef {Awaited<ReturnType<typeof session.client.receipt>>} Receipt */
 
+export const live = () => ({ types: [] });
+
 /** @param {Receipt["proven"]} proven */
 const ballotsOf = ({ payload }) => payload?.vote?.ballots ?? [];
 
@@ -185,7 +187,7 @@ async function receiptOfBallot(proposal, account) {
 
 function fromFile() {
 	const chooser = h("input", { type: "file", name: "file" });
-	const result = h("div", "stack");
+	const result = h("div", { class: "stack", "data-touched": true });
 	return [
 		form(
 			"check",

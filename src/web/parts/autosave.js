@@ -96,10 +96,12 @@ class Autosave extends HTMLElement {
 		const unsent = new UnsentInput(account, subject ?? placeOf(parent));
 		const initial = valuesOf(parent);
 		this.unsent = unsent;
-		// Restoring a control can create later ones, so each is looked up again.
-		const complete = Object.entries(unsent.read() ?? {})
-			.map(([name, value]) => restore(controlsOf(parent).get(name), value))
-			.every(Boolean);
+		// Restoring a control can create other controls and options, so each is
+		// looked up again, and those that fail get a second attempt.
+		const fails = (/** @type {[string, unknown]} */ [name, value]) =>
+			!restore(controlsOf(parent).get(name), value);
+		const saved = Object.entries(unsent.read() ?? {});
+		const complete = !saved.filter(fails).filter(fails).length;
 		if (!complete || !isSame(valuesOf(parent), initial)) this.announce(complete);
 		else if (unsent.values) unsent.forget();
 		const save = () => {

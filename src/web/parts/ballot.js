@@ -1,13 +1,15 @@
 // The ballot form and the confirmation shown after voting.
 import { agenda, standingIn, waitsForMe } from "../lib/agenda.js";
 import { fill, focusOn, h, merge } from "../lib/dom.js";
-import { markStale, news, staggered } from "../lib/live.js";
+import { news, staggered } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
 import { session } from "../lib/session.js";
 import { CHOICES, weight } from "../lib/units.js";
+import { UnsentInput } from "../lib/unsent.js";
 import { cast, isCounted } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
+import { autosave, changed } from "./autosave.js";
 import {
 	button,
 	choiceBadge,
@@ -23,6 +25,7 @@ import {
 } from "./basics.js";
 import {
 	action,
+	cleanText,
 	field,
 	form,
 	readText,
@@ -36,35 +39,57 @@ import { lentNotices, obstacle } from "./summary.js";
 /** @import { Proposal, Standing } from "../lib/answers.js" */
 /** @import { Marked } from "../lib/voting.js" */
 
+/** @typedef {{choice: string, reason: string}} Choice */
+
 const REASON_BYTES = 1024;
 const FEW_CHANGES = 3;
 
+/** The subject under which a ballot's unsent input is saved. @param {Proposal} shown */
+const subjectOf = ({ proposal, id }) => `ballot ${proposal} ${id}`;
+
+/** @param {Choice | null} a @param {Choice | null} b */
+const isSameBallot = (a, b) => a?.choice === b?.choice && a?.reason === b?.reason;
+
+/** Deletes the saved input if it has been cast, even if the response was lost.
+ * @param {Proposal} shown @param {Choice} ballot */
+function forgetCast(shown, { choice, reason }) {
+	const unsent = new UnsentInput(session.entry?.account, subjectOf(shown));
+	const saved = unsent.read();
+	if (!saved?.[`choice-${shown.proposal}=${choice}`]) return;
+	if (cleanText(`${saved.reason}`, true) === reason) unsent.forget();
+}
+
 /** The three choices and a reason. Nothing is chosen beforehand.
- * @param {Proposal} shown */
-export function ballotPaper(shown) {
+ * @param {Proposal} shown @param {string} [oldReason] of the ballot to replace */
+export function ballotPaper(shown, oldReason) {
 	const name = `choice-${shown.proposal}`;
 	const boxes = CHOICES.map((value) =>
 		h("input", { type: "radio", name, value }),
 	);
-	const reason = textarea("reason", 3);
-	return {
-		element: h(
-			"fieldset",
-			"",
-			h("legend", "unseen", said(shown.title)),
-			h(
-				"div",
-				"choices",
-				CHOICES.map((choice, i) =>
-					tick(boxes[i], t(`choice.${choice}`), choice),
-				),
-			),
-			fold(t("ballot.addReason"), field(t("reason"), reason)),
+	const reason = textarea("reason", 3, oldReason);
+	const why = fold(
+		t(oldReason ? "ballot.keepReason" : "ballot.addReason"),
+		field(t("reason"), reason),
+	);
+	why.open = Boolean(oldReason);
+	const element = h(
+		"fieldset",
+		"",
+		h("legend", "unseen", said(shown.title)),
+		h(
+			"div",
+			"choices",
+			CHOICES.map((choice, i) => tick(boxes[i], t(`choice.${choice}`), choice)),
 		),
-		clear: () =>
-			boxes.forEach((box) => {
-				box.checked = false;
-			}),
+		why,
+	);
+	autosave(element, subjectOf(shown));
+	return {
+		element,
+		clear() {
+			for (const box of boxes) box.checked = false;
+			changed(element);
+		},
 		/** @returns {Marked[]} one, or none */
 		read: () =>
 			boxes
@@ -93,6 +118,41 @@ async function nextVote(marked) {
 				),
 			)
 		: h("p", "", t("home.done"));
+}
+
+/** Runs `check` after events that may be ballots, until `element` leaves the page.
+ * @param {Element} element @param {() => Promise<void>} check */
+function watch(element, check) {
+	const types = ["tally", "stale"];
+	const listener = staggered(() => {
+		// A failed check is repeated after the next event or reconnection.
+		if (element.isConnected) check().catch(() => null);
+		else for (const type of types) news.removeEventListener(type, listener);
+	}, 1000);
+	for (const type of types) news.addEventListener(type, listener);
+	return listener;
+}
+
+/** Withdraws the confirmation if one of its ballots has been replaced.
+ * @param {HTMLElement} place @param {Element} verdict @param {Marked[]} marked */
+async function checkOutcome(place, verdict, marked) {
+	const votes =
+		marked.length > 1 ? await agenda() : [await standingIn(marked[0].shown.proposal)];
+	// A node that lags still returns the ballot from before this one.
+	const known = (place instanceof Ballot ? place.standing.ballot?.changes : null) ?? -1;
+	const replaced = votes.find((vote) =>
+		marked.some(
+			(own) =>
+				own.shown.proposal === vote?.proposal &&
+				vote.ballot &&
+				vote.ballot.changes > known &&
+				!isSameBallot(vote.ballot, own),
+		),
+	);
+	if (!replaced || !verdict.isConnected) return;
+	if (place instanceof Ballot) place.update(replaced);
+	else fill(place, link("/ballots", t("ballots.title")));
+	place.prepend(h("p", { class: "notice info", role: "alert" }, t("ballot.replaced")));
 }
 
 /** @param {HTMLElement} place @param {string} tx @param {Marked[]} marked */
@@ -135,6 +195,8 @@ async function showOutcome(place, tx, marked) {
 		),
 	);
 	focusOn(verdict);
+	if (verdict.matches(".good"))
+		watch(verdict, () => checkOutcome(place, verdict, marked))();
 }
 
 /** A form that casts the ballots returned by `read` and shows the outcome in
@@ -150,6 +212,7 @@ export const ballotForm = (place, papers, read) =>
 			const marked = read();
 			if (!marked.length) throw new Mistake("ballot.choose");
 			const tx = await cast(marked);
+			for (const each of marked) forgetCast(each.shown, each);
 			progress(notice("info", t("ballot.checking")));
 			await showOutcome(place, tx, marked);
 		},
@@ -158,12 +221,8 @@ export const ballotForm = (place, papers, read) =>
 /** Shows the member's eligibility and ballot for one proposal. */
 export class Ballot extends HTMLElement {
 	lent = h("div", "stack");
-	/** A change of the count may be the delegate's ballot. */
-	onTally = staggered(async () => {
-		if (!this.lent.isConnected || !this.standing.lent.length) return;
-		const standing = await standingIn(this.shown.proposal).catch(markStale);
-		if (standing) merge(this.lent, h("div", "", lentNotices(standing)));
-	}, 1000);
+	/** Not on the page while the outcome of a vote is shown. */
+	body = h("div", "stack");
 
 	/** @param {Proposal} shown @param {Standing} standing */
 	constructor(shown, standing) {
@@ -175,18 +234,40 @@ export class Ballot extends HTMLElement {
 	}
 
 	connectedCallback() {
-		news.addEventListener("tally", this.onTally);
+		watch(this, () => this.refresh());
 	}
 
-	disconnectedCallback() {
-		news.removeEventListener("tally", this.onTally);
+	/** Follows ballots from other devices and from delegates, and the end of the
+	 * vote. A refresh of the page skips this element while it is in use. */
+	async refresh() {
+		const before = this.standing;
+		const isIdle = () =>
+			this.body.isConnected &&
+			this.standing === before &&
+			!this.querySelector("[aria-busy=true], .loud");
+		const standing = isIdle() && (await standingIn(this.shown.proposal));
+		if (!standing || !isIdle()) return;
+		if (
+			standing.may_vote === before.may_vote &&
+			isSameBallot(standing.ballot, before.ballot)
+		)
+			merge(this.lent, h("div", "", lentNotices(standing)));
+		else this.update(standing);
+	}
+
+	/** @param {Standing} standing */
+	update(standing) {
+		const hadFocus = this.contains(document.activeElement);
+		this.standing = standing;
+		this.draw();
+		this.tabIndex = -1;
+		if (hadFocus) this.focus({ preventScroll: true });
 	}
 
 	async reopen() {
 		const standing = await standingIn(this.shown.proposal);
 		if (!standing) throw new Mistake("error.wrong_state");
-		this.standing = standing;
-		this.draw();
+		this.update(standing);
 		this.querySelector("details")?.setAttribute("open", "");
 		this.querySelector("input")?.focus();
 	}
@@ -209,14 +290,16 @@ export class Ballot extends HTMLElement {
 
 	draw() {
 		const { ballot, may_vote, proposal, state } = this.standing;
-		const paper = ballotPaper(this.shown);
+		if (ballot) forgetCast(this.shown, ballot);
+		fill(this, this.body);
+		const paper = ballotPaper(this.shown, ballot?.reason);
 		const voting = may_vote && [
 			this.power(),
 			ballotForm(this, [paper.element], paper.read),
 		];
 		if (!ballot) {
 			fill(
-				this,
+				this.body,
 				fill(this.lent, lentNotices(this.standing)),
 				obstacle(this.standing.obstacle),
 				voting ||
@@ -232,7 +315,7 @@ export class Ballot extends HTMLElement {
 			return;
 		}
 		fill(
-			this,
+			this.body,
 			split(
 				[t("ballot.yours"), " ", choiceBadge(ballot.choice)],
 				link(

@@ -9,12 +9,14 @@ import { duration } from "../lib/format.js";
 import { LEAD_BYTES, joinLead, splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
 import { hasRegister, session } from "../lib/session.js";
-import { recall, remember } from "../lib/storage.js";
+import { uses } from "../lib/site.js";
+import { isTypeUsed, passingRules } from "../lib/subjects.js";
 import { t, term } from "../lib/words.js";
 import { utf8 } from "../protocol/bytes.js";
+import { autosave } from "./autosave.js";
 import { button, fold, quiet, row } from "./basics.js";
-import { ActionEditor, kindsFor } from "./editor.js";
-import { field, input, readText, readTime, select, textarea } from "./form.js";
+import { ActionList, kindsFor } from "./editor.js";
+import { field, input, readText, readTime, select, textarea, tick } from "./form.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 /** @import { Context } from "./editor.js" */
@@ -43,8 +45,7 @@ function textFields(description = "") {
 		: { description: text, discussion };
 }
 
-/** The fields of a proposal. Texts and dates are saved locally and survive
- * closing the tab. */
+/** The fields of a proposal. */
 export class Composer extends HTMLElement {
 	fields = {
 		type: select("type", []),
@@ -57,7 +58,7 @@ export class Composer extends HTMLElement {
 	};
 	usual = h("span");
 	bounds = quiet();
-	editors = h("div", "stack");
+	everything = h("input", { type: "checkbox", name: "everything" });
 	adders = row();
 
 	/** @param {Context} context
@@ -66,36 +67,44 @@ export class Composer extends HTMLElement {
 		super();
 		this.className = "stack";
 		this.context = context;
-		this.kept = `unsent ${session.me?.account} ${draft?.id ?? ""}`;
-		const before = recall(this.kept) ?? {
+		this.draft = draft;
+		this.actions = new ActionList(draft?.actions ?? [], context, () =>
+			focusOn(this.adders),
+		);
+		/** @type {Record<string, any>} */
+		const before = {
 			type: "standard",
 			...draft,
 			...textFields(draft?.description),
 			starts: localInput(draft?.starts_ms),
 			ends: localInput(draft?.ends_ms),
 		};
-		fill(
-			this.fields.type,
-			(draft ? [draft.type] : context.types).map((value) =>
-				h("option", { value }, term("type", value)),
-			),
-		);
-		const named = Object.entries(this.fields);
-		for (const [name, control] of named) control.value = before[name] ?? "";
-		// The saved type may no longer be open to this member.
-		if (!this.fields.type.value) this.fields.type.selectedIndex = 0;
-		this.oninput = () =>
-			remember(
-				this.kept,
-				Object.fromEntries(
-					named.map(([name, control]) => [name, control.value]),
-				),
-			);
+		this.offerTypes();
+		for (const [name, control] of Object.entries(this.fields))
+			control.value = before[name] ?? "";
+		this.everything.oninput = () => {
+			context.everything = this.everything.checked;
+			this.offerTypes();
+			this.showType();
+		};
 		this.fields.type.disabled = Boolean(draft);
 		this.fields.type.onchange = () => this.showType();
-		draft?.actions.forEach((each) => this.add(each));
 		this.draw();
 		this.showType();
+		// Earlier releases saved the texts under the same subject and names.
+		autosave(this, draft?.id ?? "");
+	}
+
+	offerTypes() {
+		const { types, everything } = this.context;
+		const chosen = this.fields.type.value;
+		const offered = types.filter((type) => everything || isTypeUsed(type));
+		fill(
+			this.fields.type,
+			(this.draft ? [this.draft.type] : offered).map((value) =>
+				h("option", { value, selected: value === chosen }, term("type", value)),
+			),
+		);
 	}
 
 	draw() {
@@ -121,8 +130,10 @@ export class Composer extends HTMLElement {
 				),
 			h("h2", "", t("does.title")),
 			quiet(t("propose.actionsHint")),
-			this.editors,
+			this.actions,
 			this.adders,
+			Object.values(uses()).includes(false) &&
+				tick(this.everything, t("propose.everything"), "quiet"),
 		);
 	}
 
@@ -161,6 +172,8 @@ export class Composer extends HTMLElement {
 	showType() {
 		fill(
 			this.usual,
+			passingRules(this.fields.type.value, this.context.rules),
+			" ",
 			t(
 				this.periods().delay ? "propose.usual" : "propose.atOnce",
 				this.periodWords(),
@@ -170,17 +183,8 @@ export class Composer extends HTMLElement {
 		fill(
 			this.adders,
 			kindsFor(this.fields.type.value, this.context).map((kind) =>
-				button(`+ ${term("kind", kind)}`, () =>
-					focusOn(this.add({ kind })),
-				),
+				button(`+ ${term("kind", kind)}`, () => this.actions.add(kind)),
 			),
-		);
-	}
-
-	/** @param {Record<string, any>} wanted */
-	add(wanted) {
-		return this.editors.appendChild(
-			new ActionEditor(wanted, this.context, () => focusOn(this.adders)),
 		);
 	}
 
@@ -227,14 +231,8 @@ export class Composer extends HTMLElement {
 			title: readText(title, TITLE_BYTES, true),
 			description: this.readDescription(),
 			...this.readDates(),
-			actions: [...this.editors.children].map((editor) =>
-				/** @type {ActionEditor} */ (editor).read(),
-			),
+			actions: this.actions.read(),
 		};
-	}
-
-	forget() {
-		remember(this.kept, null);
 	}
 }
 customElements.define("gov-composer", Composer);

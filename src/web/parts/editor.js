@@ -1,5 +1,5 @@
-// The fields of one action of a proposal.
-import { fill, h } from "../lib/dom.js";
+// The fields of the actions of a proposal.
+import { fill, focusOn, h } from "../lib/dom.js";
 import {
 	COIN_PLACES,
 	POINT_PLACES,
@@ -11,10 +11,13 @@ import {
 } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { hasChainRepairs, hasRegister, session } from "../lib/session.js";
+import { uses } from "../lib/site.js";
+import { isRuleUsed, isTypeUsed } from "../lib/subjects.js";
 import { MECHANISMS, parameterName, parameterValue } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import { checksumAddress } from "../protocol/evm.js";
 import { asset } from "./assets.js";
+import { changed } from "./autosave.js";
 import { button, row, withoutOverrides } from "./basics.js";
 import {
 	field,
@@ -29,10 +32,13 @@ import { Picker } from "./picker.js";
 /** @import { Action, Chain, Parameter } from "../lib/answers.js" */
 
 /** @typedef {{rules: Record<string, Parameter>,
- *	chains: Chain[], types: string[]}} Context */
+ *	chains: Chain[], types: string[], everything?: boolean}} Context
+ * With `everything`, features that the network does not use are offered too. */
 /** Form fields, and a reader that returns their part of the action.
  * @typedef {{element: HTMLElement, read: () => Record<string, any>}} Part */
 /** @typedef {(action: Record<string, any>, context: Context) => Part} Maker */
+/** The start of an editor: the index of an action of the draft, or a new action.
+ * @typedef {number | {kind: string, everything?: boolean}} Origin */
 
 const WORK = [
 	"community_support",
@@ -72,12 +78,15 @@ const KINDS_BY_TYPE = {
 };
 
 /** @param {string} type @param {Context} context */
-export const kindsFor = (type, { chains }) =>
+export const kindsFor = (type, { chains, everything = false }) =>
 	KINDS_BY_TYPE[type].filter(
 		(kind) =>
 			({
 				reputation: !session.oneVoteEach,
-				registrars: hasRegister(),
+				registrars: hasRegister() && (everything || uses().register),
+				council: everything || uses().council,
+				override: everything || uses().council,
+				validators: everything || isTypeUsed("technical"),
 				transfer: chains.length > 0,
 				call: chains.length > 0,
 				reconcile: chains.length > 0 && hasChainRepairs(),
@@ -232,7 +241,9 @@ function parameter(action, context) {
 				Number(a[0] === a[1]) - Number(b[0] === b[1]) ||
 				a[1].localeCompare(b[1]),
 		);
-	const key = select("key", all, action.key);
+	const isUsed = (/** @type {string[]} */ [name]) =>
+		action.everything || name === action.key || isRuleUsed(context.rules[name]);
+	const key = select("key", all.filter(isUsed), action.key);
 	const place = h("div", "field");
 	/** @param {any} [wanted] */
 	function draw(wanted) {
@@ -391,12 +402,14 @@ const makers = () => ({
 	override: [number("proposal")],
 });
 
-export class ActionEditor extends HTMLElement {
-	/** @param {Record<string, any>} action at least its kind
+class ActionEditor extends HTMLElement {
+	/** @param {Origin} origin
+	 * @param {Record<string, any>} action at least its kind
 	 * @param {Context} context @param {() => void} onRemoved */
-	constructor(action, context, onRemoved) {
+	constructor(origin, action, context, onRemoved) {
 		super();
 		this.kind = action.kind;
+		this.origin = origin;
 		this.parts = makers()[action.kind].map((make) => make(action, context));
 		fill(
 			this,
@@ -424,3 +437,53 @@ export class ActionEditor extends HTMLElement {
 	}
 }
 customElements.define("gov-action-editor", ActionEditor);
+
+/** The editors of all actions of a proposal. */
+export class ActionList extends HTMLElement {
+	/** @param {Action[]} drafted @param {Context} context
+	 * @param {() => void} onRemoved */
+	constructor(drafted, context, onRemoved) {
+		super();
+		this.className = "stack";
+		this.dataset.saved = "actions";
+		this.drafted = drafted;
+		this.context = context;
+		this.onRemoved = onRemoved;
+		this.value = drafted.map((_, index) => index);
+	}
+
+	editors() {
+		return /** @type {ActionEditor[]} */ ([...this.children]);
+	}
+
+	/** For autosave.js, which then restores the fields of each editor.
+	 * @returns {Origin[]} */
+	get value() {
+		return this.editors().map((editor) => editor.origin);
+	}
+
+	set value(origins) {
+		this.replaceChildren(...origins.map((origin) => this.editorFor(origin)));
+	}
+
+	/** @param {Origin} origin */
+	editorFor(origin) {
+		const action = typeof origin === "number" ? this.drafted[origin] : origin;
+		return new ActionEditor(origin, action, this.context, () => {
+			changed(this);
+			this.onRemoved();
+		});
+	}
+
+	/** @param {string} kind */
+	add(kind) {
+		const { everything } = this.context;
+		focusOn(this.appendChild(this.editorFor({ kind, everything })));
+		changed(this);
+	}
+
+	read() {
+		return this.editors().map((editor) => editor.read());
+	}
+}
+customElements.define("gov-action-list", ActionList);

@@ -64,15 +64,18 @@ export const tick = (box, label, tone = "") =>
 export const submit = (label, style = "primary", value = "") =>
 	h("button", { class: style, value }, label);
 
-/** Reads a text field, replacing characters that the ledger refuses with
- * spaces.
- * @param {TextControl} control @param {number} maxBytes */
+/** Replaces characters that the ledger refuses with spaces.
+ * @param {string} text @param {boolean} multiline */
+export function cleanText(text, multiline) {
+	const refused = multiline
+		? /(?![\n\t])\p{Cc}/gu
+		: /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu;
+	return text.replace(refused, " ").trim();
+}
+
+/** @param {TextControl} control @param {number} maxBytes */
 export function readText(control, maxBytes, required = false) {
-	const refused =
-		control instanceof HTMLInputElement
-			? /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu
-			: /(?![\n\t])\p{Cc}/gu;
-	const text = control.value.replace(refused, " ").trim();
+	const text = cleanText(control.value, control instanceof HTMLTextAreaElement);
 	const { read = 0 } = new TextEncoder().encodeInto(
 		text,
 		new Uint8Array(maxBytes),

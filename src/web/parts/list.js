@@ -1,6 +1,7 @@
 // A paginated list.
 import { focusOn, h } from "../lib/dom.js";
 import { ask } from "../lib/session.js";
+import { noteVisit } from "../lib/visit.js";
 import { t } from "../lib/words.js";
 import { quiet } from "./basics.js";
 import { action } from "./form.js";
@@ -29,12 +30,19 @@ export async function pagedList(method, params, draw, empty, style = "stack") {
 	}
 	const list = h("div", { class: style, "data-merge": true }, await next());
 	if (!list.firstChild) return quiet(empty);
+	// Back and a reload show as many pages as before, to restore the scroll position.
+	const name = `${method} ${JSON.stringify(params)}`;
+	let pages = 1;
+	const hasMore = () => Boolean(cursor);
+	for (; hasMore() && pages < (history.state?.[name] ?? 0); pages++)
+		list.append(...(await next()));
 	const whole = h("div", { class: "stack", "data-merge": !cursor }, list);
 	const more = action("more", t("showMore"), async () => {
 		// A refresh would cut the list back to its first page.
 		whole.setAttribute("data-touched", "");
 		const rows = await next();
 		list.append(...rows);
+		if (list.isConnected) noteVisit({ [name]: ++pages });
 		more.hidden = !cursor;
 		focusOn(rows[0] ?? list);
 	});

@@ -1,10 +1,11 @@
 // Notices about a lost connection or a halted network: the banner that stays at the
-// top of the window, and the explanation in a form that has to wait.
+// top of the window, the explanation in a form that has to wait, and the page that
+// could not be loaded.
 import { checkConnection, outage } from "../lib/connection.js";
 import { byId, fill, h } from "../lib/dom.js";
 import { hasHaltExtension } from "../lib/session.js";
 import { t } from "../lib/words.js";
-import { notice, quiet } from "./basics.js";
+import { button, notice, quiet, row } from "./basics.js";
 
 /** A submission normally takes less time. */
 const SLOW_MS = 2000;
@@ -36,4 +37,25 @@ export function waiting() {
 		return warn(reason, kind ? t(`outage.${kind}Wait`) : "");
 	}, SLOW_MS);
 	return [quiet(t("form.working")), reason];
+}
+
+/** Replaces a page that could not be loaded. A retry reloads the document, because
+ * browsers cache a failed import. It first checks the connection, because a reload
+ * without one ends on the browser's error page. */
+export function unreachablePage() {
+	const status = h("p", { role: "status" });
+	async function retry() {
+		if (!status.isConnected) return;
+		fill(status, t("form.working"));
+		const response = await fetch("./", { cache: "no-store" }).catch(() => null);
+		if (response?.ok && status.isConnected) location.reload();
+		else fill(status, t("outage.still"));
+	}
+	addEventListener("online", retry, { once: true });
+	return [
+		h("h1", "", t("error.title")),
+		notice("bad", t("error.unreachable")),
+		row(button(t("again"), retry, "primary")),
+		status,
+	];
 }

@@ -15,7 +15,6 @@ const LIKE = {
 	not_ready: "busy",
 	shutting_down: "busy",
 	rate_limited: "busy",
-	too_many_requests: "busy",
 	too_many_connections: "busy",
 	replay: "busy",
 	nonce_too_far: "busy",

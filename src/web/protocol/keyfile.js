@@ -99,13 +99,15 @@ function decode(file) {
 }
 
 /**
- * Keyboards write "ü" as one code point or as two, hence NFC: SPEC keys 2.
+ * Keyboards write "ü" as one code point or as two, hence NFC, and phones add a
+ * space after a word: SPEC keys 2.
  * @param {Sealed} sealed
  * @param {string} typed
  * @param {OnProgress} [onProgress]
  */
 async function unseal(sealed, typed, onProgress) {
-	const forms = [typed.normalize("NFC"), typed];
+	const forms = [typed.normalize("NFC"), typed,
+		(typed.trim() || typed).normalize("NFC")];
 	for (const passphrase of new Set(forms)) {
 		const key = await stretch(passphrase, sealed, onProgress);
 		const cipher = xsalsa20poly1305(key, sealed.nonce);
