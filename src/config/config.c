@@ -97,6 +97,14 @@ enum kind { KIND_TEXT, KIND_NUMBER, KIND_LIST, KIND_CHAINS };
 	X(ping_every, TEXT, "1m", 0, 0, "")                                    \
 	X(timeout_ms, NUMBER, "30000", 100, 120000, "")
 
+/* The same for "site.KEY". The HTTP listener validates the values. */
+#define SITE_TABLE(X)                                                          \
+	X(name, TEXT, "", 0, 0, "")                                            \
+	X(logo, TEXT, "", 0, 0, "")                                            \
+	X(welcome, TEXT, "", 0, 0, "")                                         \
+	X(contact, TEXT, "", 0, 0, "")                                         \
+	X(privacy_url, TEXT, "", 0, 0, "")
+
 enum config_key {
 #define CONFIG_ENUM(key, ...) KEY_##key,
 	CONFIG_TABLE(CONFIG_ENUM)
@@ -111,7 +119,10 @@ enum config_key {
 				ALERTS_TABLE(ALERTS_ENUM)
 #undef ALERTS_ENUM
 					KEY_dashboard_nodes,
-	KEY_COUNT
+#define SITE_ENUM(key, ...) KEY_site_##key,
+	SITE_TABLE(SITE_ENUM)
+#undef SITE_ENUM
+		KEY_COUNT
 };
 
 struct config_row {
@@ -137,6 +148,9 @@ static const struct config_row ROWS[KEY_COUNT] = {
 #undef ALERTS_ROW
 					CONFIG_ROW(dashboard.nodes, TEXT, "", 0,
 						   0, "")
+#define SITE_ROW(key, ...) CONFIG_ROW(site.key, __VA_ARGS__)
+						SITE_TABLE(SITE_ROW)
+#undef SITE_ROW
 #undef CONFIG_ROW
 };
 
@@ -148,7 +162,8 @@ static const struct section {
 	{"metrics", KEY_metrics_listen, KEY_http_listen},
 	{"http", KEY_http_listen, KEY_alerts_command},
 	{"alerts", KEY_alerts_command, KEY_dashboard_nodes},
-	{"dashboard", KEY_dashboard_nodes, KEY_COUNT},
+	{"dashboard", KEY_dashboard_nodes, KEY_site_name},
+	{"site", KEY_site_name, KEY_COUNT},
 };
 #define SECTION_COUNT (sizeof(SECTIONS) / sizeof(SECTIONS[0]))
 
@@ -177,6 +192,9 @@ static void *field(struct config *c, enum config_key key)
 #undef ALERTS_FIELD
 						[KEY_dashboard_nodes] =
 							&c->http.dashboard_nodes,
+#define SITE_FIELD(key, ...) [KEY_site_##key] = &c->http.site.key,
+		SITE_TABLE(SITE_FIELD)
+#undef SITE_FIELD
 	};
 
 	return fields[key];
@@ -1066,14 +1084,18 @@ bool config_needs_restart(const struct config_set *now,
 	return used > 0;
 }
 
-/* In quotes, so that what is printed can be read again. */
-static void print_quoted(const char *value, FILE *out)
+void config_print_quoted(const char *value, FILE *out)
 {
 	fputc('"', out);
 	for (; *value; value++) {
 		if (*value == '"' || *value == '\\')
 			fputc('\\', out);
-		fputc(*value, out);
+		if (*value == '\n')
+			fputs("\\n", out);
+		else if ((unsigned char)*value < ' ')
+			fprintf(out, "\\x%02x", (unsigned)*value);
+		else
+			fputc(*value, out);
 	}
 	fputc('"', out);
 }
@@ -1086,7 +1108,7 @@ static void print_text(enum config_key key, const char *value, FILE *out)
 		chain_url_redact(host, sizeof(host), value);
 		value = host;
 	}
-	print_quoted(value, out);
+	config_print_quoted(value, out);
 }
 
 void config_print_list(const struct config_list *list, const char *key,
@@ -1095,7 +1117,7 @@ void config_print_list(const struct config_list *list, const char *key,
 	fprintf(out, "%s:%s  # %s\n", key, list->count ? "" : " []", source);
 	for (unsigned i = 0; i < list->count; i++) {
 		fputs("  - ", out);
-		print_quoted(list->items[i], out);
+		config_print_quoted(list->items[i], out);
 		fputc('\n', out);
 	}
 }

@@ -115,4 +115,7 @@ void config_print(const struct config_set *set, FILE *out);
 void config_print_list(const struct config_list *list, const char *key,
 		       const char *source, FILE *out);
 
+/* Print `value` as a YAML string on one line. */
+void config_print_quoted(const char *value, FILE *out);
+
 #endif

@@ -113,6 +113,7 @@ enum err path_check_distinct(const struct config *c, struct err_text *text)
 		{"token_pin_file", c->token_pin_file},
 		{"http.cert", c->http.cert},
 		{"http.key", c->http.key},
+		{"site.logo", c->http.site.logo},
 		{"alerts.command", c->alerts.command},
 	};
 	enum err e = ERR_OK;

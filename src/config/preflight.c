@@ -434,6 +434,7 @@ static enum err check_inputs(const struct config *c, struct err_text *text)
 		{"http.cert", serves ? c->http.cert : ""},
 		{"http.key", serves ? c->http.key : ""},
 		{"http.web_root", serves ? c->http.web_root : ""},
+		{"site.logo", serves ? c->http.site.logo : ""},
 	};
 
 	for (size_t i = 0; i < sizeof(inputs) / sizeof(inputs[0]); i++) {

@@ -34,6 +34,7 @@ libhttp_a_SOURCES = \
 	src/http/server.h \
 	src/http/settings.h \
 	src/http/shards.c \
+	src/http/site.c src/http/site.h \
 	src/http/streams.c src/http/streams.h \
 	src/http/tallies.c src/http/tallies.h \
 	src/http/tls.c src/http/tls.h \

@@ -20,6 +20,9 @@
 #define POLICY_APP                                                             \
 	POLICY_UNFRAMED OWN_ORIGIN                                             \
 		"; worker-src 'self'; manifest-src 'self'; font-src 'self'"
+/* An SVG logo that is opened as a page must not run scripts in the origin that
+ * stores the keys. */
+#define POLICY_LOGO POLICY_UNFRAMED "; style-src 'unsafe-inline'; sandbox"
 
 const char ASSET_POLICY_DASHBOARD[] = POLICY_UNFRAMED OWN_ORIGIN;
 
@@ -171,9 +174,9 @@ static void set_dashboard_policy(struct request *r, const json_t *origins)
 
 static bool is_for_dashboard(const char *path)
 {
-	static const char *const BEGINNINGS[] = {"/dashboard/", "/lib/",
-						 "/parts/",	"/protocol/",
-						 "/app.css",	"/icon.svg"};
+	static const char *const BEGINNINGS[] = {
+		"/dashboard/", "/lib/",	    "/parts/",	"/protocol/",
+		"/app.css",    "/icon.svg", "/icon.png"};
 
 	for (size_t i = 0; i < sizeof(BEGINNINGS) / sizeof(BEGINNINGS[0]);
 	     i++) {
@@ -188,6 +191,8 @@ static struct buffer *stored_file(struct http_server *s, const char *path)
 	const char *root = s->settings->web_root;
 	struct buffer *file = root[0] ? from_folder(root, path) : NULL;
 
+	if (!file)
+		file = site_file(&s->site, path);
 	if (!file && (!root[0] || is_for_dashboard(path)))
 		return built_in(s, path);
 	return file;
@@ -234,10 +239,15 @@ enum err assets_serve(struct request *r, struct err_text *text)
 		return err_set(text, ERR_NOT_FOUND, "%.64s", path);
 	if (strcmp(r->path, "/dashboard") == 0)
 		move_links_up(&file);
-	reply_body(r, MHD_HTTP_OK, asset_media_type(path), file);
+	reply_body(r, MHD_HTTP_OK,
+		   file == s->site.logo ? s->site.logo_type
+					: asset_media_type(path),
+		   file);
 	reply_header(r, "Referrer-Policy", "no-referrer");
 	reply_header(r, "Cross-Origin-Opener-Policy", "same-origin");
-	if (strcmp(path, OFFLINE_PAGE) == 0)
+	if (file == s->site.logo)
+		reply_header(r, "Content-Security-Policy", POLICY_LOGO);
+	else if (strcmp(path, OFFLINE_PAGE) == 0)
 		set_offline_policy(r, file->data);
 	else if (strcmp(path, FRAMED_PAGE) == 0)
 		reply_header(r, "Content-Security-Policy", POLICY_FRAMED);

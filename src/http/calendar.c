@@ -39,7 +39,7 @@ static bool take_votes(struct digest *d, struct buffer *out, json_t *page)
 static void finish(struct digest *d, struct buffer *out,
 		   const struct buffer *votes)
 {
-	ical_begin(out, d->words);
+	ical_begin(out, d->words, d->site_name);
 	buffer_add(out, votes->data, votes->size);
 	ical_end(out);
 }

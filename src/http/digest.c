@@ -101,6 +101,7 @@ enum err digest_serve(struct request *r, const struct digest_format *format,
 			       "\"lang\" must be en, de, es or fr");
 	d->step = format->steps;
 	d->account = json_object_get(d->params, "account");
+	d->site_name = r->connection->server->settings->site.name;
 	d->seen = json_object();
 	snprintf(d->origin, sizeof(d->origin), "%s://%s",
 		 is_secure(r) ? "https" : "http", request_header(r, "Host"));

@@ -19,6 +19,7 @@ struct digest {
 	json_t *account; /* within `params`, or NULL */
 	json_t *seen;
 	const struct words *words;
+	const char *site_name; /* empty: not configured */
 	char origin[sizeof("https://") + HTTP_HOST_BYTES];
 };
 

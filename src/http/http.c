@@ -60,6 +60,8 @@ static enum err take_settings(struct http_server *s, struct err_text *text)
 	if (!e)
 		e = dashboard_origins(&s->dashboard_origins, c->dashboard_nodes,
 				      text);
+	if (!e)
+		e = site_load(&s->site, &c->site, text);
 	if (!e && c->web_root[0] && !file_is_there(c->web_root, "index.html"))
 		e = err_set(text, ERR_CONFIG,
 			    "http.web_root: there is no index.html in %s",
@@ -101,6 +103,7 @@ enum err http_check(const struct http_settings *settings,
 		e = tls_check_dates(s.tls, clock_wall_ms(), text);
 	if (!e && s.tls && tls_check_chain(s.tls, text))
 		fprintf(stderr, "warning: %s\n", text->text);
+	site_fini(&s.site);
 	tls_free(&s.tls);
 	json_decref(s.dashboard_origins);
 	return e;
@@ -333,6 +336,7 @@ static void close_server(struct http_server *s)
 	calls_free(&s->calls);
 	clients_fini(&s->clients);
 	assets_free(s);
+	site_fini(&s->site);
 	json_decref(s->dashboard_origins);
 	buffer_drop(&s->openapi);
 	tls_free(&s->tls);

@@ -55,19 +55,22 @@ static void put_time(struct buffer *out, const char *name, uint64_t ms)
 
 /* A calendar must have a component even if no vote is open, so it always
  * includes a time zone. */
-void ical_begin(struct buffer *out, const struct words *words)
+void ical_begin(struct buffer *out, const struct words *words, const char *name)
 {
-	buffer_print(out,
-		     "BEGIN:VCALENDAR\r\nVERSION:2.0\r\n"
-		     "PRODID:-//bcai-gov//deadlines//EN\r\n"
-		     "NAME:%s\r\nX-WR-CALNAME:%s\r\n"
-		     "REFRESH-INTERVAL;VALUE=DURATION:PT1H\r\n"
-		     "X-PUBLISHED-TTL:PT1H\r\n"
-		     "BEGIN:VTIMEZONE\r\nTZID:UTC\r\nBEGIN:STANDARD\r\n"
-		     "DTSTART:19700101T000000\r\n"
-		     "TZOFFSETFROM:+0000\r\nTZOFFSETTO:+0000\r\n"
-		     "END:STANDARD\r\nEND:VTIMEZONE\r\n",
-		     words->votes, words->votes);
+	struct buffer *title = buffer_new("", 0);
+
+	buffer_print(title, "%s%s%s", words->votes, name[0] ? " · " : "", name);
+	buffer_print(out, "BEGIN:VCALENDAR\r\nVERSION:2.0\r\n"
+			  "PRODID:-//bcai-gov//deadlines//EN\r\n");
+	put_text(out, "NAME", "", title->data);
+	put_text(out, "X-WR-CALNAME", "", title->data);
+	buffer_drop(&title);
+	buffer_print(out, "REFRESH-INTERVAL;VALUE=DURATION:PT1H\r\n"
+			  "X-PUBLISHED-TTL:PT1H\r\n"
+			  "BEGIN:VTIMEZONE\r\nTZID:UTC\r\nBEGIN:STANDARD\r\n"
+			  "DTSTART:19700101T000000\r\n"
+			  "TZOFFSETFROM:+0000\r\nTZOFFSETTO:+0000\r\n"
+			  "END:STANDARD\r\nEND:VTIMEZONE\r\n");
 }
 
 static void put_alarm(struct buffer *out, const char *before,

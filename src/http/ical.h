@@ -6,7 +6,9 @@
 #include "http/buffer.h"
 #include "http/words.h"
 
-void ical_begin(struct buffer *out, const struct words *words);
+/* `name` is the name of the community, or "". */
+void ical_begin(struct buffer *out, const struct words *words,
+		const char *name);
 /* `proposal` is a row of proposal.list; `origin` is like "https://host". */
 void ical_add_vote(struct buffer *out, const struct words *words,
 		   const json_t *proposal, const char *origin);

@@ -9,6 +9,7 @@
 #include "base/lasting.h"
 #include "http/calls.h"
 #include "http/clients.h"
+#include "http/site.h"
 #include "http/tls.h"
 #include "monitor/readings.h"
 
@@ -45,6 +46,7 @@ struct http_server {
 		*assets; /* by index in WEB_ASSETS; filled on first use */
 	struct buffer *openapi; /* built on first use */
 	json_t *dashboard_origins;
+	struct site site;
 
 	ev_io acceptable;
 	ev_timer accept_again;

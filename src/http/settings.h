@@ -4,6 +4,11 @@
 
 #include <stdint.h>
 
+/* The settings under `site:`. An empty string means that it is not set. */
+struct site_settings {
+	char *name, *logo, *welcome, *contact, *privacy_url;
+};
+
 /* No string is NULL. List items are separated by commas or spaces. */
 struct http_settings {
 	char *listen; /* empty: no listener */
@@ -12,6 +17,7 @@ struct http_settings {
 	char *trusted_proxies;
 	char *web_root;
 	char *dashboard_nodes; /* the key dashboard.nodes */
+	struct site_settings site;
 	uint64_t connections, idle_connections;
 	uint64_t timeout_ms;
 	/* 0: no limit. */

@@ -5,6 +5,7 @@ WEB_FILES = \
 	src/web/app.js \
 	src/web/embed.html \
 	src/web/embed.js \
+	src/web/icon.png \
 	src/web/icon.svg \
 	src/web/index.html \
 	src/web/lang/de.js \

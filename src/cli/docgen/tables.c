@@ -306,6 +306,23 @@ static const struct doc_setting HTTP[] = {
 	 "Transactions per second per client. 0 disables the limit", NULL},
 	{NULL, NULL, NULL}};
 
+static const struct doc_setting SITE[] = {
+	{"site.name",
+	 "Name of the community in the web app, the news feed and the "
+	 "calendar, up to 200 bytes",
+	 "the network name"},
+	{"site.logo",
+	 "Path of a PNG, JPEG, SVG or WebP file of up to 256 KiB. A square PNG "
+	 "image of 192 to 1024 pixels is also the home screen icon",
+	 "none"},
+	{"site.welcome", "Welcome text in Markdown, up to 4096 bytes", "none"},
+	{"site.contact",
+	 "Contact for members who need help: an e-mail address, a URL or one "
+	 "line of text",
+	 "none"},
+	{"site.privacy_url", "HTTP or HTTPS URL of the privacy notice", "none"},
+	{NULL, NULL, NULL}};
+
 static const struct doc_setting MONITORING[] = {
 	{"metrics.listen",
 	 "ADDRESS:PORT of a separate plain HTTP listener that serves only "
@@ -397,6 +414,10 @@ const struct doc_section DOC_SETTINGS[] = {
 	 "file, these keys may also be nested under http. A client is one IPv4 "
 	 "address or one IPv6 /64. A prefix is an IPv4 /24 or an IPv6 /48.",
 	 HTTP},
+	{"Community site",
+	 "These values are public. In the file, the keys may also be nested "
+	 "under site.",
+	 SITE},
 	{"Monitoring",
 	 "In the file, these keys may also be nested under metrics and "
 	 "dashboard.",

@@ -10,6 +10,7 @@
 #include "cli/evm/chain_client.h"
 #include "cli/setup/accounts.h"
 #include "cli/setup/setup.h"
+#include "config/config.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -59,7 +60,7 @@ static enum err take_settings(struct cli *cli, char **out,
 	while ((pair = cli_option_next(cli, "set", &at))) {
 		const char *equals = strchr(pair, '=');
 
-		if (!equals || strpbrk(pair, "\n\"")) {
+		if (!equals || pair[strcspn(pair, "=\n\"")] != '=') {
 			fclose(f);
 			return err_set(text, ERR_USAGE,
 				       "--set takes KEY=VALUE, not \"%.64s\"",
@@ -72,11 +73,14 @@ static enum err take_settings(struct cli *cli, char **out,
 				       "test network chooses it for each node",
 				       (int)(equals - pair), pair);
 		}
-		if (strncmp(pair, "http.listen=", strlen("http.listen=")) == 0)
+		if (strncmp(pair, "http.listen=", strlen("http.listen=")) ==
+		    0) {
 			*http_listen = equals + 1;
-		else
-			fprintf(f, "%.*s: \"%s\"\n", (int)(equals - pair), pair,
-				equals + 1);
+			continue;
+		}
+		fprintf(f, "%.*s: ", (int)(equals - pair), pair);
+		config_print_quoted(equals + 1, f);
+		fputc('\n', f);
 	}
 	fclose(f);
 	return ERR_OK;
