@@ -27,6 +27,9 @@ const WAITS = new Map([
 const operates = (o) => o.access === "operator";
 /** @param {string} words */
 const note = (words) => words && h("small", "", said(words));
+/** @param {any} node */
+const nodeName = ({ node_id, node_id_name }) =>
+	h("span", "", node_id_name && [said(node_id_name), " "], keyOf(node_id));
 
 /** @type {Panel["draw"]} */
 function validators({ validators: rows, epoch, may_fail, quorum, waits_for }, o) {
@@ -44,7 +47,7 @@ function validators({ validators: rows, epoch, may_fail, quorum, waits_for }, o)
 			waits_for && ` A change of the validator set is waiting: ${WAITS.get(waits_for) ?? waits_for}.`,
 		),
 		table(rows, "", {
-			Validator: (v) => [keyOf(v.node_id), v.node_id === o.node_id && note("this node")],
+			Validator: (v) => [nodeName(v), v.node_id === o.node_id && note("this node")],
 			State: (v) => [presenceOf(seat(v)?.presence), note(v.reason)],
 			Membership: (v) => v.state,
 			Weight: (v) => `${decimal(v.weight)} (${percent(v.weight, total)})`,
@@ -65,7 +68,7 @@ function peers({ peers: rows, cursor }, o) {
 			: state("warning", isBanned(p) ? "banned" : "not connected");
 	return [
 		table(rows, "The node has no known peers.", {
-			Peer: (p) => [keyOf(p.node_id), note(p.role)],
+			Peer: (p) => [nodeName(p), note(p.role)],
 			State: (p) => [link(p), note(p.last_error)],
 			Address: (p) => p.address && said(p.address),
 			Height: (p) => p.connected && decimal(p.height),
