@@ -268,6 +268,7 @@ const phrases = {
 	"edit.value": "Neuer Wert",
 	"edit.version": "Version",
 	"edit.weight": "Gewicht (0 entfernt den Prüfserver)",
+	"edit.current": "Aktueller Wert: {now}.",
 
 	"embed.code": "HTML zum Einfügen in Ihre Seite",
 	"embed.hint": "Besucher sehen den aktuellen Stand. Abstimmen kann dort niemand.",
@@ -605,6 +606,8 @@ const phrases = {
 	"propose.atLeast": "Mehrheit: mindestens {share} dafür, ohne Enthaltungen.",
 	"propose.quorum": "Quorum: {share} aller möglichen Stimmen (es zählen: {choices}).",
 	"propose.everything": "Auch Themen, Aktionen und Regeln anbieten, die diese Gemeinschaft nicht nutzt",
+	"propose.boundsWithin": "In Ihrer Ortszeit. Vorlauf: höchstens {latest}. Dauer: {least} bis {most}.",
+	"propose.boundsNoDelay": "In Ihrer Ortszeit. Die Abstimmung beginnt sofort. Dauer: {least} bis {most}.",
 
 	"receipt.title": "Quittung",
 	"receipt.changed": "Diese Stimme wurde durch eine spätere ersetzt.",

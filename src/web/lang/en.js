@@ -267,6 +267,7 @@ const phrases = {
 	"edit.value": "New value",
 	"edit.version": "Version",
 	"edit.weight": "Weight (0 removes the validator)",
+	"edit.current": "Current value: {now}.",
 
 	"embed.code": "HTML to paste into your page",
 	"embed.hint": "Visitors see the live count. Nobody can vote there.",
@@ -604,6 +605,8 @@ const phrases = {
 	"propose.atLeast": "Majority: at least {share} in favour, not counting abstentions.",
 	"propose.quorum": "Quorum: {share} of all possible votes (counting: {choices}).",
 	"propose.everything": "Also offer subjects, actions and rules that this community does not use",
+	"propose.boundsWithin": "Times are in your local time zone. Voting must open within {latest} and can last {least} to {most}.",
+	"propose.boundsNoDelay": "Times are in your local time zone. Voting opens immediately and can last {least} to {most}.",
 
 	"receipt.title": "Receipt",
 	"receipt.changed": "This ballot was replaced by a later one.",

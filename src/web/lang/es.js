@@ -268,6 +268,7 @@ const phrases = {
 	"edit.value": "Valor nuevo",
 	"edit.version": "Versión",
 	"edit.weight": "Peso (0 retira al validador)",
+	"edit.current": "Valor actual: {now}.",
 
 	"embed.code": "HTML para pegar en su página",
 	"embed.hint": "Los visitantes ven el recuento en directo. Allí nadie puede votar.",
@@ -605,6 +606,8 @@ const phrases = {
 	"propose.atLeast": "Mayoría: al menos {share} a favor, sin contar abstenciones.",
 	"propose.quorum": "Cuórum: {share} de todos los votos posibles (cuentan: {choices}).",
 	"propose.everything": "Ofrecer también temas, acciones y reglas que esta comunidad no usa",
+	"propose.boundsWithin": "En su hora local. Antelación: como máximo {latest}. Duración: de {least} a {most}.",
+	"propose.boundsNoDelay": "En su hora local. La votación se abre de inmediato. Duración: de {least} a {most}.",
 
 	"receipt.title": "Recibo",
 	"receipt.changed": "Este voto fue sustituido por otro posterior.",

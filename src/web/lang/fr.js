@@ -268,6 +268,7 @@ const phrases = {
 	"edit.value": "Nouvelle valeur",
 	"edit.version": "Version",
 	"edit.weight": "Poids (0 retire le validateur)",
+	"edit.current": "Valeur actuelle : {now}.",
 
 	"embed.code": "HTML à coller dans votre page",
 	"embed.hint": "Les visiteurs voient le décompte en direct. Personne ne peut y voter.",
@@ -605,6 +606,8 @@ const phrases = {
 	"propose.atLeast": "Majorité : au moins {share} pour, hors abstentions.",
 	"propose.quorum": "Quorum : {share} de toutes les voix possibles (comptent : {choices}).",
 	"propose.everything": "Proposer aussi les sujets, actions et règles que cette communauté n’utilise pas",
+	"propose.boundsWithin": "En heure locale. Préavis : {latest} au plus. Durée : de {least} à {most}.",
+	"propose.boundsNoDelay": "En heure locale. Le scrutin s’ouvre immédiatement. Durée : de {least} à {most}.",
 
 	"receipt.title": "Reçu",
 	"receipt.changed": "Ce bulletin a été remplacé par un bulletin plus récent.",

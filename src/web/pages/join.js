@@ -5,6 +5,7 @@ import { keyFor, listKeys, needsBackup } from "../lib/keyring.js";
 import { derivedKeyFor, proofFor } from "../lib/passkey.js";
 import { fullLink, holdInvitation, isKey, reload } from "../lib/route.js";
 import { checkLink, findMember, session, useKey } from "../lib/session.js";
+import { communityName } from "../lib/site.js";
 import { rich, t } from "../lib/words.js";
 import { autosave, forgetInput } from "../parts/autosave.js";
 import {
@@ -129,7 +130,7 @@ async function offer(seed) {
 			"",
 			rich("join.by", {
 				name: nameOf(invited.invited_by ?? "", invited.invited_by_name),
-				network: h("strong", "", said(session.client.chainId)),
+				network: h("strong", "", said(communityName())),
 			}),
 		),
 		await openVotes(invitation.account),

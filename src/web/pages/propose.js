@@ -71,11 +71,12 @@ async function preview({
 				true,
 			)),
 	);
+	const inShort = brief(lead, does, Boolean(rest));
 	return card(
 		"preview",
 		said(title),
-		h("h3", "", t("brief.title")),
-		brief(lead, does),
+		inShort.some(Boolean) && h("h3", "", t("brief.title")),
+		inShort,
 		discussionLink(discussion),
 		rest && [h("h3", "", t("proposal.text")), prose(rest)],
 		actions.length > 0 && [h("h3", "", t("does.title")), does],

@@ -179,7 +179,9 @@ export class Composer extends HTMLElement {
 				this.periodWords(),
 			),
 		);
-		fill(this.bounds, t("propose.bounds", this.periodWords()));
+		const { delay, latest } = this.periods();
+		const undelayed = latest ? "propose.boundsWithin" : "propose.boundsNoDelay";
+		fill(this.bounds, t(delay ? "propose.bounds" : undelayed, this.periodWords()));
 		fill(
 			this.adders,
 			kindsFor(this.fields.type.value, this.context).map((kind) =>

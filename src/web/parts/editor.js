@@ -251,11 +251,12 @@ function parameter(action, context) {
 		const [now, min, max] = [rule.value, rule.min, rule.max].map((each) =>
 			parameterValue(each, rule.unit),
 		);
+		const isChoice = ["0 or 1", "mechanism"].includes(rule.unit);
 		const made = valueMaker(rule)({ value: wanted ?? rule.value }, context);
 		fill(
 			place,
 			made.element,
-			h("small", "", t("edit.bounds", { now, min, max })),
+			h("small", "", t(isChoice ? "edit.current" : "edit.bounds", { now, min, max })),
 		);
 		return made;
 	}

@@ -1,12 +1,13 @@
 // The header and footer of every page: the community's name and contact, the
 // tabs and the language selector.
+import { setOffline } from "../lib/connection.js";
 import { byId, fill, focusOn, h } from "../lib/dom.js";
 import { reload } from "../lib/route.js";
 import { session } from "../lib/session.js";
 import { communityName, site, uses } from "../lib/site.js";
 import { LANGUAGES, language, loadLanguage, t } from "../lib/words.js";
 import { fingerprint } from "../protocol/network.js";
-import { button, fold, nameOf, notice, quiet, said } from "./basics.js";
+import { button, fold, nameOf, quiet, said } from "./basics.js";
 import { contactLine, privacyLine } from "./community.js";
 import { select } from "./form.js";
 
@@ -64,7 +65,14 @@ function tabs(current) {
 function languageChoice() {
 	const choice = select("language", Object.entries(LANGUAGES), language);
 	choice.setAttribute("aria-label", t("language"));
-	choice.onchange = () => loadLanguage(choice.value).then(() => reload());
+	choice.onchange = () =>
+		loadLanguage(choice.value).then(
+			() => reload(),
+			() => {
+				choice.value = language;
+				setOffline(true);
+			},
+		);
 	return choice;
 }
 
@@ -117,9 +125,4 @@ export function showFrame(route) {
 		),
 		languageChoice(),
 	);
-}
-
-/** @param {boolean} offline */
-export function showOffline(offline) {
-	fill(byId("offline"), offline && notice("warn", t("offline")));
 }
