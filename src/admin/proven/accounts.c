@@ -209,7 +209,7 @@ static void put_nonces(json_t *o, struct proven *s, uint32_t account,
 		put_budget(o, s, &r);
 }
 
-static json_t *linked_address(struct proven *s, uint32_t account)
+json_t *linked_address(struct proven *s, uint32_t account)
 {
 	const struct bytes record = record_numbered(s, RECORD_LINK, account);
 	struct evm_address address;
@@ -263,6 +263,10 @@ json_t *expect_voter(struct proven *s, const json_t *params, const json_t *said)
 	put_member_state(o, s, &a, said);
 	put_nonces(o, s, a.index, said);
 	json_put(o, "eth_address", linked_address(s, a.index));
+	json_put_flag(o, "wallet_recovery",
+		      record_numbered(s, RECORD_LINK, a.index).size >
+			      EVM_ADDRESS_BYTES);
+	expect_absent(o, said, (const char *const[]){"wallet_recovery", NULL});
 	json_put(o, "delegations", delegations_of(s, &a));
 	return o;
 }

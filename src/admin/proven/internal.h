@@ -76,6 +76,7 @@ void expect_absent(json_t *expected, const json_t *said,
 json_t *current_key(struct proven *s, uint32_t index);
 json_t *current_keys(struct proven *s, const uint32_t *list, uint32_t count);
 json_t *account_name(struct proven *s, const struct account_view *a);
+json_t *linked_address(struct proven *s, uint32_t account);
 bool account_is_eligible(struct proven *s, const struct account_view *a);
 bool counts_heads(const struct proven *s);
 

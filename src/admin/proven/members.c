@@ -53,8 +53,9 @@ void put_member_state(json_t *o, struct proven *s, const struct account_view *a,
 static json_t *act_value(struct proven *s, const struct register_act *a,
 			 const json_t *said)
 {
-	static const char *const OPTIONAL[] = {"own", "contested", "holds_seat",
-					       "appeal_until_ms", NULL};
+	static const char *const OPTIONAL[] = {
+		"own",	      "contested",	 "wallet",
+		"holds_seat", "appeal_until_ms", NULL};
 	json_t *o = json_object();
 
 	put_act_status(o, a);
@@ -219,6 +220,18 @@ static bool is_named(struct proven *s, const struct account_view *a,
 	return same;
 }
 
+/* An address is linked to at most one account. */
+static bool has_linked(struct proven *s, const struct account_view *a,
+		       const char *asked)
+{
+	json_t *address = linked_address(s, a->index);
+	bool same = json_is_string(address) &&
+		    strcasecmp(json_string_value(address), asked) == 0;
+
+	json_decref(address);
+	return same;
+}
+
 static bool is_registrar(struct proven *s, const struct account_view *a)
 {
 	const struct registrars all = record_registrars(s);
@@ -255,13 +268,17 @@ json_t *expect_member(struct proven *s, const json_t *params,
 		      const json_t *said)
 {
 	const char *name = json_string_value(json_object_get(params, "name"));
+	const char *address =
+		json_string_value(json_object_get(params, "address"));
 	struct account_view a;
 	struct public_key asked;
 	json_t *o, *guardians;
 
-	if (!record_account_of(
-		    s, &a, json_object_get(name ? said : params, "account")) ||
-	    (name && !is_named(s, &a, name)))
+	if (!record_account_of(s, &a,
+			       json_object_get(name || address ? said : params,
+					       "account")) ||
+	    (name && !is_named(s, &a, name)) ||
+	    (address && !has_linked(s, &a, address)))
 		return NULL;
 	o = member_value(s, &a, said);
 	json_put(o, "former_key",

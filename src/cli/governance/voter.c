@@ -90,7 +90,10 @@ static void show_main_chain(const json_t *v)
 	size_t i;
 
 	if (address[0])
-		printf("address     %s\n", address);
+		printf("address     %s%s\n", address,
+		       json_get_flag(v, "wallet_recovery")
+			       ? ", can replace the key"
+			       : "");
 	json_array_foreach (list, i, row) {
 		printf("%s%s to %s, ", i ? "            " : "withdrawal  ",
 		       show_tokens(json_get_text(row, "amount")),
