@@ -20,6 +20,7 @@ WEB_FILES = \
 	src/web/lib/csv.js \
 	src/web/lib/discussion.js \
 	src/web/lib/dom.js \
+	src/web/lib/figures.js \
 	src/web/lib/format.js \
 	src/web/lib/invitations.js \
 	src/web/lib/keyring.js \
@@ -58,6 +59,7 @@ WEB_FILES = \
 	src/web/pages/lost.js \
 	src/web/pages/member.js \
 	src/web/pages/members.js \
+	src/web/pages/minutes.js \
 	src/web/pages/missing.js \
 	src/web/pages/more.js \
 	src/web/pages/power.js \
@@ -84,6 +86,7 @@ WEB_FILES = \
 	src/web/parts/community.js \
 	src/web/parts/composer.js \
 	src/web/parts/countdown.js \
+	src/web/parts/counts.js \
 	src/web/parts/deposit.js \
 	src/web/parts/editor.js \
 	src/web/parts/effects.js \
@@ -106,6 +109,7 @@ WEB_FILES = \
 	src/web/parts/problem.js \
 	src/web/parts/prose.js \
 	src/web/parts/publish.js \
+	src/web/parts/result-record.js \
 	src/web/parts/share.js \
 	src/web/parts/steps.js \
 	src/web/parts/summary.js \

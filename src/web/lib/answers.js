@@ -14,7 +14,8 @@
 /** @typedef {{required: string, reached: string, met: boolean}} Hurdle */
 /** @typedef {{weight: string, voters: number}} Sum */
 /** @typedef {{proposal: number, state: string, mechanism: string,
- *	choices: Record<string, Sum>, floor: Hurdle, fixed_end?: boolean,
+ *	choices: Record<string, Sum & {direct: string, delegated: string}>,
+ *	floor: Hurdle, fixed_end?: boolean,
  *	eligible: Sum & {members_before_ms?: string, includes_invitations?: boolean},
  *	quorum: Hurdle & {counts_abstain: boolean, counts_against?: boolean},
  *	would_pass: boolean,
@@ -26,7 +27,8 @@
  *	accounts_names: Maybe[], reasons: string[], of_members: number,
  *	needed: number, overridden: boolean}}} Proposal */
 /** @typedef {{why: string, until_ms: Maybe, stake: Maybe}} Obstacle */
-/** @typedef {{choice: string, reason: string, weight: string}} Ballot */
+/** @typedef {{choice: string, reason: string, weight: string,
+ *	delegated?: string}} Ballot */
 /** @typedef {Row & {may_vote: boolean, obstacle: Obstacle | null,
  *	own: {weight: string} | null, borrowed: {counted: string} | null,
  *	ballot: Ballot & {changes: number, changes_left: number} | null,
@@ -107,7 +109,7 @@
  *	payments: {proposal: number, title: string, chain: string, token: Maybe,
  *	to: string, amount: string, made_ms: string, state: string}[]},
  * "vote.get": Ballot & {tx: Maybe},
- * "vote.list": Paged & {votes: (Who & Ballot & {delegated?: string})[]},
+ * "vote.list": Paged & {votes: (Who & Ballot)[]},
  * "voter.agenda": Paged & {votes: Standing[]},
  * "voter.ballots": Paged & {ballots: (Ballot & {proposal: number,
  *	title: string, state: string})[]},

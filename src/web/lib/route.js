@@ -8,7 +8,7 @@ import { recall, remember } from "./storage.js";
 /** Each file of pages/, under the tab that leads to it. */
 const PAGES = {
 	home: ["home", "together"],
-	proposals: ["proposals", "proposal", "voters", "propose"],
+	proposals: ["proposals", "proposal", "voters", "minutes", "propose"],
 	power: ["power", "delegates", "delegate", "ballots", "receipt"],
 	more: [
 		"more",

@@ -1,34 +1,37 @@
 // List of the ballots on a proposal, with CSV export.
 import { saveCsv } from "../lib/csv.js";
 import { h } from "../lib/dom.js";
-import { POINT_PLACES, TOKEN_PLACES, decimal } from "../lib/format.js";
-import { askAll, session } from "../lib/session.js";
+import { addsUp, countedWith, exact } from "../lib/figures.js";
+import { ask, askAll, session } from "../lib/session.js";
 import { weight } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
 import { t, term } from "../lib/words.js";
+import { CheckFailed } from "../protocol/errors.js";
 import {
+	card,
 	choiceBadge,
+	notice,
 	person,
 	proposalLink,
 	quiet,
 	quote,
 	split,
 } from "../parts/basics.js";
+import { countsTable, turnoutLine } from "../parts/counts.js";
 import { action } from "../parts/form.js";
 import { pagedList } from "../parts/list.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
 
-/** @type {Record<string, number>} */
-const PLACES = {
-	"token-weighted": TOKEN_PLACES,
-	"reputation-weighted": POINT_PLACES,
-};
-
 /** @param {Proposal} shown */
-async function save({ proposal, tally }) {
-	const pages = await askAll("vote.list", { proposal });
+async function save({ proposal }) {
+	const tally = await ask("tally.get", { proposal });
+	const votes = (await askAll("vote.list", { proposal })).flatMap((page) => page.votes);
+	const consistent = addsUp(votes, tally);
+	// Until voting ends, ballots can arrive between two requests.
+	if (!consistent && !["draft", "submitted", "voting"].includes(tally.state))
+		throw new CheckFailed("tally", "the ballots do not add up to the result");
 	saveCsv(`ballots-${proposal}.csv`, [
 		[
 			t("name"),
@@ -37,18 +40,19 @@ async function save({ proposal, tally }) {
 			t("voters.weight"),
 			t("reason"),
 			t("voters.delegated"),
+			t("counts.totalWeight"),
 		],
-		...pages
-			.flatMap((page) => page.votes)
-			.map((vote) => [
-				vote.name ?? "",
-				vote.account,
-				term("choice", vote.choice),
-				decimal(vote.weight, PLACES[tally.mechanism], false),
-				vote.reason,
-				decimal(vote.delegated ?? "0", PLACES[tally.mechanism], false),
-			]),
+		...votes.map((vote) => [
+			vote.name ?? "",
+			vote.account,
+			term("choice", vote.choice),
+			exact(vote.weight, tally),
+			vote.reason,
+			exact(vote.delegated ?? 0, tally),
+			exact(countedWith(vote), tally),
+		]),
 	]);
+	return !consistent && notice("warn", t("counts.changed"));
 }
 
 /** @param {Route} route */
@@ -57,6 +61,13 @@ export default async function voters({ args }) {
 	return [
 		h("h1", "", t("voters.title")),
 		h("p", "", proposalLink(shown)),
+		shown.snapshot_height !== "0" &&
+			card(
+				"counts",
+				t(shown.state === "voting" ? "tally.live" : "tally.result"),
+				h("p", "", turnoutLine(shown.tally)),
+				countsTable(shown.tally),
+			),
 		await pagedList(
 			"vote.list",
 			{ proposal: shown.proposal, limit: 100 },
@@ -89,7 +100,6 @@ export default async function voters({ args }) {
 			t("ballots.none"),
 			"card lines",
 		),
-		quiet(t("voters.own")),
 		action("csv", t("saveCsv"), () => save(shown)),
 	];
 }

@@ -1,8 +1,23 @@
 // An account's voting history.
-import { h } from "../lib/dom.js";
+import { fill, h } from "../lib/dom.js";
+import { ask, session } from "../lib/session.js";
+import { power, weight } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
-import { choiceBadge, link, proposalLink, quote, split } from "./basics.js";
+import { choiceBadge, link, proposalLink, quiet, quote, split } from "./basics.js";
 import { pagedList } from "./list.js";
+
+/** The unit of voting power depends on the proposal, so it is fetched later.
+ * @param {number} proposal @param {string} delegated */
+function delegatedNote(proposal, delegated) {
+	if (session.oneVoteEach)
+		return quiet(t("voters.delegate", { amount: power(delegated) }));
+	const note = quiet(t("counts.alsoDelegated"));
+	ask("tally.get", { proposal, proof: false }).then(
+		(tally) => fill(note, t("voters.delegate", { amount: weight(delegated, tally) })),
+		() => note,
+	);
+	return note;
+}
 
 /** Lists an account's ballots, each with a link to its receipt.
  * @param {string} account */
@@ -16,6 +31,7 @@ export const ballotHistory = (account) =>
 					"div",
 					"stack",
 					split(proposalLink(ballot), choiceBadge(ballot.choice)),
+					ballot.delegated && delegatedNote(ballot.proposal, ballot.delegated),
 					quote(ballot.reason),
 					split(
 						h("small", "", term("state", ballot.state)),

@@ -28,6 +28,13 @@ export function embedding({ proposal }) {
 	);
 }
 
+/** @param {number} proposal */
+const recordName = (proposal) => `vote-${proposal}.json`;
+
+/** @param {number} proposal */
+export const recountCommand = (proposal) =>
+	`bcai-gov tally ${proposal} --record ${recordName(proposal)} --genesis-hash ${session.client.genesisHash}`;
+
 /** @param {Proposal} shown */
 async function saveRecord({ proposal, id }) {
 	const { client } = session;
@@ -36,19 +43,14 @@ async function saveRecord({ proposal, id }) {
 		proposal,
 		id,
 	);
-	const name = `vote-${proposal}.json`;
-	download(name, JSON.stringify(file), "application/json");
+	download(recordName(proposal), JSON.stringify(file), "application/json");
 	return h(
 		"div",
 		"stack",
 		notice("good", t("record.checked", { count, time: moment(time_ms) })),
 		quiet(t("record.limits"), " ", !named && t("record.unnamed")),
 		quiet(t("record.recount")),
-		h(
-			"code",
-			"",
-			`bcai-gov tally ${proposal} --record ${name} --genesis-hash ${client.genesisHash}`,
-		),
+		h("code", "", recountCommand(proposal)),
 	);
 }
 

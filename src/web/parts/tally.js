@@ -1,5 +1,6 @@
 // The live tally of a proposal and its verification against state proofs.
 import { fill, h } from "../lib/dom.js";
+import { countsHeads, inShares, totalOf } from "../lib/figures.js";
 import { moment, percent, share } from "../lib/format.js";
 import { lastTally, markStale, news, staggered } from "../lib/live.js";
 import { session } from "../lib/session.js";
@@ -9,6 +10,7 @@ import { CheckFailed } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
 import { UNANIMITY_BP } from "../protocol/tally.js";
 import { badge, quiet, split } from "./basics.js";
+import { turnoutLine } from "./counts.js";
 import { Page } from "./page.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
@@ -29,15 +31,12 @@ function meter(tone, part) {
 
 /** @param {Figures} tally */
 function bars(tally) {
-	const cast = CHOICES.reduce(
-		(sum, choice) => sum + BigInt(tally.choices[choice].weight),
-		0n,
-	);
+	const cast = totalOf(tally, "weight");
 	return CHOICES.map((choice) => {
-		const { weight: given, voters: count } = tally.choices[choice];
+		const { weight: given, voters: count, direct, delegated } = tally.choices[choice];
 		// This voting power is shown as a share, and two percentages in one
 		// line would confuse, so show the number of ballots.
-		const amount = ["quadratic", "hybrid"].includes(tally.mechanism)
+		const amount = inShares(tally)
 			? t("tally.ballots", { count })
 			: weight(given, tally);
 		return h(
@@ -52,6 +51,15 @@ function bars(tally) {
 				h("strong", "whole", percent(given, cast)),
 			),
 			meter(choice, share(given, cast)),
+			BigInt(delegated) > 0n &&
+				h(
+					"small",
+					"",
+					t("counts.split", {
+						own: weight(direct, tally),
+						delegated: weight(delegated, tally),
+					}),
+				),
 		);
 	});
 }
@@ -84,7 +92,7 @@ function majorityPhrase({ threshold_bp, strict }) {
 }
 
 /** @param {Figures} tally */
-function conditions(tally) {
+export function conditions(tally) {
 	const { quorum, approval, floor, choices } = tally;
 	const decisive =
 		BigInt(choices.for.weight) + BigInt(choices.against.weight);
@@ -104,7 +112,7 @@ function conditions(tally) {
 			approval.met,
 			t(majorityPhrase(approval), {
 				needed:
-					session.oneVoteEach && approval.threshold_bp === 6667
+					countsHeads(tally) && approval.threshold_bp === 6667
 						? t("tally.twoThirds")
 						: percent(approval.threshold_bp),
 				reached: percent(choices.for.weight, decisive),
@@ -132,6 +140,8 @@ const essence = ({ choices, eligible, quorum, floor, approval, ...rest }) =>
 	[
 		...CHOICES.flatMap((each) => [
 			choices[each].weight,
+			choices[each].direct,
+			choices[each].delegated,
 			choices[each].voters,
 		]),
 		...[quorum, floor].flatMap((each) => [
@@ -148,6 +158,7 @@ const essence = ({ choices, eligible, quorum, floor, approval, ...rest }) =>
 		eligible.voters,
 		eligible.members_before_ms,
 		eligible.includes_invitations,
+		rest.mechanism,
 		rest.fixed_end,
 		rest.would_pass,
 	].join();
@@ -253,30 +264,15 @@ export class Tally extends HTMLElement {
 
 	draw() {
 		const { tally } = this;
-		/** @param {"voters" | "weight"} field */
-		const total = (field) =>
-			CHOICES.reduce(
-				(sum, choice) => sum + Number(tally.choices[choice][field]),
-				0,
-			);
-		// With one vote each, the weight also counts the represented members.
-		const count = total(
-			tally.mechanism === "one-member-one-vote" ? "weight" : "voters",
-		);
-		const represented = count - total("voters");
 		fill(
 			this,
 			h(
 				"p",
 				"",
-				t("tally.voters", { count, all: tally.eligible.voters }),
+				turnoutLine(tally),
 				" ",
-				represented > 0 && [
-					t("tally.delegated", { count: represented }),
-					" ",
-				],
 				tally.state === "voting" &&
-					count > 0 &&
+					totalOf(tally, "voters") > 0n &&
 					t(tally.would_pass ? "tally.wouldPass" : "tally.wouldFail"),
 			),
 			tally.eligible.includes_invitations && quiet(t("tally.invitations")),

@@ -1,0 +1,52 @@
+// Sums of a tally, and its voting power as plain numbers.
+import { POINT_PLACES, TOKEN_PLACES, decimal, percent } from "./format.js";
+import { CHOICES } from "./units.js";
+
+/** @import { Ballot, Tally } from "./answers.js" */
+/** @import { Integer } from "./format.js" */
+
+/** @type {Record<string, number>} */
+const PLACES = {
+	"token-weighted": TOKEN_PLACES,
+	"reputation-weighted": POINT_PLACES,
+};
+
+/** Whether voting power has no unit that a reader knows.
+ * @param {Tally} tally */
+export const inShares = ({ mechanism }) =>
+	["quadratic", "hybrid"].includes(mechanism);
+
+/** @param {Tally} tally */
+export const countsHeads = ({ mechanism }) => mechanism === "one-member-one-vote";
+
+/** The sum of a field over all choices.
+ * @param {Tally} tally @param {keyof Tally["choices"][string]} field */
+export const totalOf = (tally, field) =>
+	CHOICES.reduce((sum, each) => sum + BigInt(tally.choices[each][field]), 0n);
+
+/** The own and delegated voting power that counts with a ballot.
+ * @param {Ballot} ballot */
+export const countedWith = ({ weight, delegated = "0" }) =>
+	BigInt(weight) + BigInt(delegated);
+
+/** Voting power for a spreadsheet. @param {Integer} value @param {Tally} tally */
+export const exact = (value, tally) =>
+	decimal(value, PLACES[tally.mechanism], false);
+
+/** Voting power for a table whose caption gives the unit.
+ * @param {Integer} value @param {Tally} tally */
+export const readable = (value, tally) =>
+	inShares(tally)
+		? percent(value, tally.eligible.weight)
+		: decimal(value, PLACES[tally.mechanism]);
+
+/** @param {Ballot[]} ballots @param {Tally} tally */
+export const addsUp = (ballots, tally) =>
+	CHOICES.every((choice) => {
+		const { voters, weight } = tally.choices[choice];
+		const cast = ballots.filter((each) => each.choice === choice);
+		return (
+			cast.length === voters &&
+			cast.reduce((sum, each) => sum + countedWith(each), 0n) === BigInt(weight)
+		);
+	});

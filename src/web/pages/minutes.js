@@ -1,0 +1,104 @@
+// Results for the minutes: #/minutes/1,2,5 is the printable record of those
+// proposals, and #/minutes is a form to choose them.
+import { h } from "../lib/dom.js";
+import { moment } from "../lib/format.js";
+import { Mistake } from "../lib/mistake.js";
+import { fullLink, go } from "../lib/route.js";
+import { session } from "../lib/session.js";
+import { communityName } from "../lib/site.js";
+import { t, term } from "../lib/words.js";
+import { button, card, facts, linkButton, quiet, row, said } from "../parts/basics.js";
+import { form, submit, tick } from "../parts/form.js";
+import { pagedList } from "../parts/list.js";
+import { resultRecord } from "../parts/result-record.js";
+
+/** @import { Row } from "../lib/answers.js" */
+/** @import { Route } from "../lib/route.js" */
+
+/** Bounds the requests that one link causes. */
+const PROPOSALS_MAX = 50;
+
+/** @param {string} list such as "1,2,5" */
+function readNumbers(list) {
+	const words = list.split(/,|%2c/);
+	if (words.length > PROPOSALS_MAX || !words.every((each) => /^[1-9]\d{0,8}$/.test(each)))
+		throw new Mistake("minutes.invalid", { count: PROPOSALS_MAX });
+	return [...new Set(words.map(Number))];
+}
+
+/** @param {Row} about */
+const option = ({ proposal, title, state, voting_end_ms, ended_ms }) =>
+	tick(h("input", { type: "checkbox", name: "proposal", value: proposal }), [
+		said(title),
+		h(
+			"small",
+			"",
+			[
+				t("proposal.number", { number: proposal }),
+				term("state", state),
+				moment(state === "cancelled" ? ended_ms : voting_end_ms),
+			].join(" · "),
+		),
+	]);
+
+async function chooser() {
+	const list = await pagedList(
+		"proposal.list",
+		{ sort: "closing" },
+		({ proposals }) =>
+			proposals
+				.filter((each) => each.snapshot_height !== "0" && each.state !== "voting")
+				.map(option),
+		t("minutes.none"),
+	);
+	if (!list.querySelector("input")) return list;
+	// The list contains the form "Show more", so it cannot be inside this form.
+	const show = form("minutes", null, submit(t("minutes.show")), () => {
+		const ticked = [...list.querySelectorAll("input")].filter((each) => each.checked);
+		const numbers = readNumbers(ticked.map((each) => each.value).join());
+		go(`/minutes/${numbers.sort((a, b) => a - b)}`);
+	});
+	return [quiet(t("minutes.choose")), list, show];
+}
+
+/** @param {number[]} numbers */
+const verification = (numbers) =>
+	card(
+		"verification",
+		t("minutes.verification"),
+		h("p", "", t("minutes.proven")),
+		h("p", "", t("minutes.unproven")),
+		h(
+			"ol",
+			"",
+			h("li", "", t("minutes.stepNetwork")),
+			h("li", "", t("minutes.stepRun")),
+			h("li", "", t("minutes.stepCompare")),
+		),
+		facts(
+			[t("fingerprint"), h("code", "", session.client.genesisHash)],
+			[t("minutes.address"), h("code", "", fullLink(`/minutes/${numbers}`))],
+		),
+		h("div", "signatures", quiet(t("minutes.place")), quiet(t("minutes.signature"))),
+	);
+
+/** @param {Route} route */
+export default async function minutes({ args }) {
+	const title = h("h1", "", t("minutes.title"));
+	if (!args.length) return [title, await chooser()];
+	const numbers = readNumbers(args.join("/"));
+	const height = BigInt((await session.client.call("node.status")).height);
+	const records = [];
+	for (const number of numbers) records.push(await resultRecord(number, height));
+	const hasResult = records.some((each) => each.matches("article"));
+	return [
+		title,
+		h("p", "", h("strong", "", said(communityName()))),
+		row(
+			hasResult && button(t("print"), () => print(), "primary"),
+			linkButton("/minutes", t("minutes.others")),
+		),
+		records,
+		hasResult && verification(numbers),
+	];
+}

@@ -1,0 +1,66 @@
+// The turnout of a vote, and the table of its own and delegated votes.
+import { h } from "../lib/dom.js";
+import { countsHeads, inShares, readable, totalOf } from "../lib/figures.js";
+import { decimal, percent } from "../lib/format.js";
+import { CHOICES } from "../lib/units.js";
+import { t, term } from "../lib/words.js";
+
+/** @import { Tally } from "../lib/answers.js" */
+/** @import { Integer } from "../lib/format.js" */
+
+const COLUMNS = /** @type {const} */ (["voters", "direct", "delegated", "weight"]);
+
+/** @param {Tally} tally */
+export function turnoutLine(tally) {
+	const { voters: all, weight: base } = tally.eligible;
+	const cast = totalOf(tally, "weight");
+	const delegated = totalOf(tally, "delegated");
+	// Only with one vote each does the ledger know how many are represented.
+	const sentences = countsHeads(tally)
+		? [
+				t("tally.voters", { count: Number(cast), all }),
+				delegated && t("tally.delegated", { count: Number(delegated) }),
+			]
+		: [
+				t(delegated ? "counts.inPerson" : "tally.voters", {
+					count: Number(totalOf(tally, "voters")),
+					all,
+				}),
+				cast &&
+					t(delegated ? "counts.turnoutDelegated" : "counts.turnout", {
+						share: percent(cast, base),
+					}),
+			];
+	return sentences.filter(Boolean).join(" ");
+}
+
+/** @param {Tally} tally */
+export function countsTable(tally) {
+	/** @param {string} label @param {Integer[]} values in the order of COLUMNS */
+	const line = (label, [voters, ...powers]) =>
+		h(
+			"tr",
+			"",
+			h("th", { scope: "row" }, label),
+			h("td", "", decimal(voters)),
+			powers.map((each) => h("td", "", readable(each, tally))),
+		);
+	const headings = [t("voters.choice"), ...COLUMNS.map((each) => t(`counts.${each}`))];
+	const choices = CHOICES.map((choice) =>
+		line(t(`choice.${choice}`), COLUMNS.map((each) => tally.choices[choice][each])),
+	);
+	const sums = COLUMNS.map((each) => totalOf(tally, each));
+	return h(
+		"div",
+		// Long amounts scroll on a phone, which must also work by keyboard.
+		{ class: "counts", tabindex: 0 },
+		h(
+			"table",
+			"",
+			h("caption", "quiet", term("counts", inShares(tally) ? "shares" : tally.mechanism)),
+			h("thead", "", h("tr", "", headings.map((each) => h("th", { scope: "col" }, each)))),
+			h("tbody", "", choices),
+			h("tfoot", "", line(t("counts.weight"), sums)),
+		),
+	);
+}

@@ -1,0 +1,122 @@
+// The printable record of one ended vote. Its state, dates and figures come from
+// a state proof, and never from the node's unverified response.
+import { BASE } from "../lib/base.js";
+import { h } from "../lib/dom.js";
+import { countsHeads } from "../lib/figures.js";
+import { decimal, moment } from "../lib/format.js";
+import { session } from "../lib/session.js";
+import { CHOICES } from "../lib/units.js";
+import { readProposal } from "../lib/voting.js";
+import { t, term } from "../lib/words.js";
+import { CheckFailed } from "../protocol/errors.js";
+import { provenProposal } from "../protocol/proven.js";
+import { PROTOCOL_CLOSED_VOTES } from "../protocol/vote-record.js";
+import { facts, notice, proposalLink, quiet } from "./basics.js";
+import { countsTable, turnoutLine } from "./counts.js";
+import { proposalEffects } from "./effects.js";
+import { prose } from "./prose.js";
+import { recordOffer, recountCommand } from "./publish.js";
+import { specialRules } from "./summary.js";
+import { conditions } from "./tally.js";
+
+/** @import { Proposal, Tally } from "../lib/answers.js" */
+/** @import { Proven } from "./tally.js" */
+
+/** Converts a proven tally to the form of a response, with integers as text.
+ * @param {Proven["tally"]} tally @returns {Tally} */
+const asResponse = (tally) =>
+	JSON.parse(
+		JSON.stringify(tally, (_, value) =>
+			typeof value === "bigint" ? `${value}` : value,
+		),
+	);
+
+/** A proposal that has passed can have one of several later states.
+ * @param {Proven} proven */
+function decision({ state, tally, type, voting_start_ms, voting_end_ms, ended_ms }) {
+	const counted = tally?.would_pass ? "passed" : "rejected";
+	const outcome = ["rejected", "cancelled"].includes(state) ? state : counted;
+	return [
+		facts(
+			[t("tally.result"), h("strong", "outcome", term("state", outcome))],
+			[t("minutes.state"), state !== outcome && term("state", state)],
+			[t("minutes.type"), term("type", type)],
+			[t("minutes.opened"), moment(voting_start_ms)],
+			[t("minutes.closed"), moment(Math.min(voting_end_ms, ended_ms || Infinity))],
+		),
+		state === "cancelled" && notice("warn", t("minutes.cancelled")),
+	];
+}
+
+/** @param {Proposal} shown */
+async function resolution(shown) {
+	// With this state, there are no simulations or current values, which are
+	// not part of the decision.
+	const effects = await proposalEffects({ ...shown, state: "executed" });
+	const element = h("div", "stack", effects);
+	for (const each of element.querySelectorAll("details")) each.open = true;
+	return [h("h3", "", t("minutes.actions")), element];
+}
+
+/** @param {Proposal} shown */
+const count = (shown) =>
+	h(
+		"div",
+		"stack unbroken",
+		h("h3", "", t("minutes.count")),
+		h("p", "", turnoutLine(shown.tally), " ", term("counting", shown.tally.mechanism)),
+		shown.tally.eligible.includes_invitations && quiet(t("tally.invitations")),
+		specialRules(shown),
+		countsTable(shown.tally),
+		conditions(shown.tally),
+	);
+
+/** @param {Proposal} shown @param {{height: bigint, time_ms: number}} checkpoint */
+function evidence(shown, { height, time_ms }) {
+	const { proposal, id, tally } = shown;
+	const { genesisHash, protocol } = session.client;
+	const online = `bcai-gov proposal show ${proposal} --node ${location.origin}${BASE} --genesis-hash ${genesisHash}`;
+	const weights = CHOICES.map((each) => `${each} ${tally.choices[each].weight}`);
+	return h(
+		"div",
+		"stack unbroken evidence",
+		h("h3", "", t("minutes.evidence")),
+		h("p", "", t("minutes.checkpoint", { height: decimal(height), time: moment(time_ms) })),
+		facts(
+			[t("minutes.id"), h("code", "", id)],
+			[t("minutes.exact"), !countsHeads(tally) && h("code", "", weights.join(", "))],
+			[t("minutes.online"), h("code", "", online)],
+			[
+				t("minutes.offline"),
+				protocol >= PROTOCOL_CLOSED_VOTES && h("code", "", recountCommand(proposal)),
+			],
+		),
+		recordOffer(shown),
+	);
+}
+
+/** @param {number} number @param {bigint} minHeight the block that the proof covers */
+export async function resultRecord(number, minHeight) {
+	const text = await readProposal(number);
+	const { value, ...checkpoint } = await provenProposal(session.client, number, minHeight);
+	if (!value?.tally || value.state === "voting")
+		return notice("warn", t("minutes.noResult", { number }));
+	if (value.id !== text.id)
+		throw new CheckFailed("proposal", "the text differs from the ledger");
+	const shown = {
+		...text,
+		state: value.state,
+		ratifies: value.ratifies || null,
+		tally: asResponse(value.tally),
+	};
+	return h(
+		"article",
+		{ id: `result-${number}`, class: "card result-record" },
+		h("h2", "", t("proposal.number", { number }), " · ", proposalLink(shown)),
+		decision(value),
+		shown.description && [h("h3", "", t("proposal.text")), prose(shown.description)],
+		shown.actions.length > 0 && (await resolution(shown)),
+		count(shown),
+		evidence(shown, checkpoint),
+	);
+}
