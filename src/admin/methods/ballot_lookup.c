@@ -2,6 +2,7 @@
 
 #include "governance/voting/closed.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define FETCH_RETRY_MS 50u
@@ -55,5 +56,50 @@ enum err call_ballot(struct rpc_call *call, struct ballot_record *out,
 	    (!e && (out->nonce != held->nonce || out->height != held->height)))
 		return call_await_store(call) ? ERR_NOT_READY
 					      : ERR_DATA_DAMAGED;
+	return e;
+}
+
+/* A closed vote keeps its delegated power only in storage. A voter without any
+ * has no record. */
+static enum err find_delegated(struct rpc_call *call, struct power *out,
+			       const struct proposal *p, uint32_t account)
+{
+	const struct governance *g = call_governance(call);
+	const struct closed_vote *closed = governance_closed(g, p->number);
+	const struct admin_server *s = call->server;
+	struct admin_bytes raw = {NULL, 0};
+	struct governance_key key;
+	enum err e;
+
+	*out = (struct power){0};
+	if (!closed)
+		governance_carried_by(g, p->number, account, out);
+	if (!closed || closed->carried == 0)
+		return ERR_OK;
+	/* Until a vote is released, its last records may not be stored yet. */
+	if (governance_ballot_of(g, p->number, account, NULL) &&
+	    call_await_store(call))
+		return ERR_NOT_READY;
+	governance_key_carried(&key, p->number, account);
+	e = s->backend->state_record(s->ctx, (struct bytes){key.data, key.size},
+				     &raw);
+	if (!e)
+		e = carried_record_read(out,
+					(struct bytes){raw.data, raw.size});
+	free(raw.data);
+	if (!e || e == ERR_NOT_FOUND)
+		return ERR_OK;
+	return err_set(&call->text, e,
+		       "cannot read delegated power on proposal %u", p->number);
+}
+
+enum err call_put_delegated(struct rpc_call *call, json_t *o,
+			    const struct proposal *p, uint32_t account)
+{
+	struct power delegated;
+	const enum err e = find_delegated(call, &delegated, p, account);
+
+	if (!e)
+		put_delegated(o, p, &delegated);
 	return e;
 }

@@ -16,4 +16,10 @@ enum err call_ballot(struct rpc_call *call, struct ballot_record *out,
 		     struct admin_bytes *raw, uint32_t number,
 		     uint32_t account) MUST_USE;
 
+/* Add the field "delegated" (see put_delegated) for a ballot that call_ballot
+ * has found. Errors: ERR_NOT_READY, ERR_IO, ERR_DATA_DAMAGED. */
+enum err call_put_delegated(struct rpc_call *call, json_t *o,
+			    const struct proposal *p,
+			    uint32_t account) MUST_USE;
+
 #endif

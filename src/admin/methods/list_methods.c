@@ -320,14 +320,18 @@ typedef json_t *ballot_row(struct rpc_call *call, const struct proposal *p,
 static enum err push_ballot(struct rpc_call *call, json_t *list,
 			    ballot_row *row, uint32_t number, uint32_t account)
 {
-	const struct governance *g = call_governance(call);
+	const struct proposal *p =
+		governance_proposal(call_governance(call), number);
 	struct admin_bytes raw;
 	struct ballot_record b;
 	enum err e = find_ballot(call, &b, &raw, number, account);
 
-	if (!e)
-		json_push(list, row(call, governance_proposal(g, number),
-				    account, &b));
+	if (!e) {
+		json_t *o = row(call, p, account, &b);
+
+		e = call_put_delegated(call, o, p, account);
+		json_push(list, o);
+	}
 	free(raw.data);
 	return e;
 }
@@ -350,54 +354,6 @@ static json_t *ballot_value(struct rpc_call *call, const struct proposal *p,
 	json_put(o, "reason", json_text(b->reason.data, b->reason.size));
 	json_put(o, "proposal", json_count(p->number));
 	return o;
-}
-
-/* A closed vote keeps its delegated power only in storage. A voter without any
- * has no record. */
-static enum err find_delegated(struct rpc_call *call, struct power *out,
-			       const struct proposal *p, uint32_t account)
-{
-	const struct governance *g = call_governance(call);
-	const struct closed_vote *closed = governance_closed(g, p->number);
-	const struct admin_server *s = call->server;
-	struct admin_bytes raw = {NULL, 0};
-	struct governance_key key;
-	enum err e;
-
-	*out = (struct power){0};
-	if (!closed)
-		governance_carried_by(g, p->number, account, out);
-	if (!closed || closed->carried == 0)
-		return ERR_OK;
-	/* Until a vote is released, its last records may not be stored yet. */
-	if (governance_ballot_of(g, p->number, account, NULL) &&
-	    call_await_store(call))
-		return ERR_NOT_READY;
-	governance_key_carried(&key, p->number, account);
-	e = s->backend->state_record(s->ctx, (struct bytes){key.data, key.size},
-				     &raw);
-	if (!e)
-		e = carried_record_read(out,
-					(struct bytes){raw.data, raw.size});
-	free(raw.data);
-	if (!e || e == ERR_NOT_FOUND)
-		return ERR_OK;
-	return err_set(&call->text, e,
-		       "cannot read delegated power on proposal %u", p->number);
-}
-
-static enum err push_vote(struct rpc_call *call, json_t *list,
-			  const struct proposal *p, uint32_t account)
-{
-	struct power delegated;
-	enum err e = push_ballot(call, list, ballot_value, p->number, account);
-
-	if (!e)
-		e = find_delegated(call, &delegated, p, account);
-	if (!e)
-		put_delegated(json_array_get(list, json_array_size(list) - 1),
-			      p, &delegated);
-	return e;
 }
 
 /* Whose ballots stand at these positions: from memory while they are there. */
@@ -442,7 +398,8 @@ enum err rpc_VOTE_LIST_handler(struct rpc_call *call)
 	list = json_array();
 	for (uint32_t i = 0;
 	     !e && i < limit && page_has_room(call, list, limit); i++, at++)
-		e = push_vote(call, list, p, accounts[i]);
+		e = push_ballot(call, list, ballot_value, p->number,
+				accounts[i]);
 	rows_end();
 	call->result = json_object();
 	json_put(call->result, "votes", list);

@@ -167,6 +167,12 @@ static enum err find_standing(struct rpc_call *call, json_t **out,
 	enum err e = find_part(call, &part, p, account);
 
 	*out = e ? json_null() : standing_value(call, &part);
+	if (!e && part.has_voted && !proposal_is_open(p))
+		e = call_put_delegated(call, *out, p, account);
+	if (e) {
+		json_decref(*out);
+		*out = json_null();
+	}
 	free(part.raw.data);
 	return e;
 }
@@ -398,6 +404,7 @@ enum err rpc_VOTE_GET_handler(struct rpc_call *call)
 			    account);
 		json_put(call->result, "tx",
 			 is_pruned ? json_null() : json_hash(&tx));
+		e = call_put_delegated(call, call->result, p, account);
 	}
 	free(part.raw.data);
 	return e;

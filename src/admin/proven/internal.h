@@ -104,5 +104,8 @@ expectation expect_member, expect_member_row, expect_registrars,
 /* Returns true if the fields title, description and actions_layout of `said`
  * have the hashes in the proposal's record. */
 bool proposal_has_contents(const struct proposal *p, const json_t *said);
+/* Add the title, description and actions, as far as they are proven. */
+void expect_contents(json_t *o, struct proven *s, const struct proposal *p,
+		     const json_t *said);
 
 #endif

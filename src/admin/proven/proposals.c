@@ -200,6 +200,13 @@ static void put_reason(json_t *o, struct proven *s, const struct proposal *p,
 			 json_word(proposal_reason_text(p->reason)));
 }
 
+void expect_contents(json_t *o, struct proven *s, const struct proposal *p,
+		     const json_t *said)
+{
+	put_texts(o, s, p, said, true);
+	put_actions(o, s, p, said);
+}
+
 bool proposal_has_contents(const struct proposal *p, const json_t *said)
 {
 	json_t *o = json_object();
@@ -309,8 +316,7 @@ json_t *expect_proposal(struct proven *s, const json_t *params,
 	if (!record_proposal(s, &p, json_get_number(params, "proposal")))
 		return NULL;
 	o = row_of(s, &p, said);
-	put_texts(o, s, &p, said, true);
-	put_actions(o, s, &p, said);
+	expect_contents(o, s, &p, said);
 	if (record_account(s, &proposer, p.proposer))
 		json_put(o, "proposer_key",
 			 account_key_then(&proposer, p.number));
@@ -424,15 +430,6 @@ static json_t *ballot_value(struct proven *s, struct cast *c, const json_t *of,
 	return o;
 }
 
-json_t *expect_ballot(struct proven *s, const json_t *params,
-		      const json_t *said)
-{
-	struct cast c;
-
-	(void)said;
-	return ballot_value(s, &c, params, params);
-}
-
 static void expect_delegated(json_t *o, struct proven *s, struct cast *c,
 			     const json_t *said)
 {
@@ -447,6 +444,17 @@ static void expect_delegated(json_t *o, struct proven *s, struct cast *c,
 	    record_is_read(s, !carried_record_read(&delegated, record)))
 		put_delegated(o, &c->proposal, &delegated);
 	expect_absent(o, said, (const char *const[]){"delegated", NULL});
+}
+
+json_t *expect_ballot(struct proven *s, const json_t *params,
+		      const json_t *said)
+{
+	struct cast c;
+	json_t *o = ballot_value(s, &c, params, params);
+
+	if (o && c.is_known)
+		expect_delegated(o, s, &c, said);
+	return o;
 }
 
 json_t *expect_vote_row(struct proven *s, const json_t *params,
@@ -473,5 +481,7 @@ json_t *expect_cast_row(struct proven *s, const json_t *params,
 		put_identity(o, &c.proposal);
 		put_texts(o, s, &c.proposal, said, false);
 	}
+	if (o && c.is_known)
+		expect_delegated(o, s, &c, said);
 	return o;
 }

@@ -238,26 +238,32 @@ static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 {
 	json_t *params =
 		json_pack("{so}", "proposal", json_count(c->proposal.number));
-	json_t *o;
+	json_t *o, *contents = json_object();
 	enum err e;
 
 	rule_out_summary(c);
 	o = expect_tally(&c->state, params, texts);
+	expect_contents(contents, &c->state, &c->proposal, texts);
 	if (!o || c->lacking || c->state.torn || c->state.unreadable)
 		e = refute(c, "the vote record lacks part of the proposal");
-	else if (!texts_match(c, texts, o))
+	else if (!texts_match(c, texts, o) ||
+		 !json_object_get(contents, "actions") ||
+		 !json_is_string(json_object_get(contents, "description")))
 		e = refute(c, "the texts in the vote record do not match the "
 			      "certified proposal");
 	else
 		e = count(c);
 	json_decref(params);
 	if (e) {
+		json_decref(contents);
 		json_decref(o);
 		return e;
 	}
 	json_put(o, "id", json_hash(&c->proposal.id));
 	json_put(o, "checkpoint_height", json_u64(c->state.height));
 	json_put(o, "ballots", json_incref(c->ballots));
+	json_put(o, "ratifies", json_ordinal(c->proposal.ratifies));
+	json_object_update_new(o, contents);
 	*out = o;
 	return ERR_OK;
 }

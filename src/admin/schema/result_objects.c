@@ -561,6 +561,9 @@ static const struct rpc_field STANDING[] = {
 	 "Voting power delegated to the account, before the delegation cap"},
 	{"borrowed.counted", "decimal",
 	 "Part of `borrowed.weight` that counts after the delegation cap"},
+	{"delegated", "decimal or absent",
+	 "After voting has ended, the delegated voting power that counted with "
+	 "the account's ballot; absent if it is 0"},
 	FIELDS_END};
 
 static const struct rpc_field LOAN[] = {

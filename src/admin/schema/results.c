@@ -817,6 +817,9 @@ static const struct rpc_field VOTER_BALLOTS[] = {
 	{"ballots[].reason", "string",
 	 "Reason that the voter gave; may be empty"},
 	{"ballots[].title", "string", "Title of the proposal"},
+	{"ballots[].delegated", "decimal or absent",
+	 "Delegated voting power that counts with this ballot, after the "
+	 "delegation cap; absent if it is 0"},
 	{"cursor", "decimal or null",
 	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,
@@ -888,6 +891,9 @@ static const struct rpc_field VOTE_GET[] = {
 	 "ID of the transaction that cast the ballot, for use with `tx.get` "
 	 "and `receipt.get`; null if its block is pruned and no peer supplies "
 	 "it"},
+	{"delegated", "decimal or absent",
+	 "Delegated voting power that counts with this ballot, after the "
+	 "delegation cap; absent if it is 0"},
 	FIELD_PROOF,
 	FIELDS_END};
 

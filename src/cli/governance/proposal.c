@@ -676,15 +676,7 @@ static void show_proposal(struct cli *cli, const json_t *p)
 		       "\n",
 		       json_get_number(p, "appeals"));
 	show_vetoes(cli, json_object_get(p, "vetoes"));
-	printf("id        %s\n", json_get_text(p, "id"));
-	if (json_get_text(p, "description")[0]) {
-		fputs("\n    ", stdout);
-		put_indented(json_get_text(p, "description"), 4);
-	}
-	if (json_array_size(json_object_get(p, "actions")) > 0)
-		putchar('\n');
-	show_actions(ratifies ? "if rejected" : "action",
-		     json_object_get(p, "actions"));
+	tally_show_contents(p);
 	show_seats(cli, json_object_get(p, "actions"));
 	if (!ratifies)
 		show_preview(cli, p);

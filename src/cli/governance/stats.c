@@ -109,7 +109,8 @@ static void show_stats(struct cli *cli, const json_t *s)
 	puts(listed ? ")" : "");
 	if (json_get_number(ended, "votes") > 0)
 		printf("votes ended   %s, mean turnout %s of the voting power, "
-		       "%s of eligible accounts\n",
+		       "own and delegated; %s of eligible accounts cast a "
+		       "ballot\n",
 		       show_count(json_get_number(ended, "votes")),
 		       show_ppm(json_get_number(ended, "turnout_ppm")),
 		       show_percent(json_get_text(ended, "ballots"),

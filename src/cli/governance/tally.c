@@ -76,12 +76,48 @@ const char *tally_share(struct cli *cli, uint64_t proposal, const char *weight)
 	return parse_u128(total) > 0 ? show_percent(weight, total) : NULL;
 }
 
-const char *tally_share_cell(struct cli *cli, const json_t *row)
+static const char *share_cell(struct cli *cli, const json_t *row)
 {
 	const char *share = tally_share(cli, json_get_number(row, "proposal"),
 					json_get_text(row, "weight"));
 
 	return share ? share : "–";
+}
+
+static const char *delegated_cell(struct cli *cli, const json_t *row)
+{
+	const char *weight = json_get_text(row, "delegated"), *share;
+
+	if (!weight[0])
+		return "–";
+	if (cli_counts_heads(cli))
+		return show_thousands(weight);
+	share = tally_share(cli, json_get_number(row, "proposal"), weight);
+	return share ? share : "?";
+}
+
+static bool has_delegated(const json_t *list)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (list, i, row) {
+		if (json_get_text(row, "delegated")[0])
+			return true;
+	}
+	return false;
+}
+
+int tally_power_columns(struct cli *cli, struct column out[2],
+			const json_t *ballots)
+{
+	const bool heads = cli_counts_heads(cli);
+
+	out[0] = (struct column){heads ? "VOTES" : "SHARE", "weight",
+				 CELL_NUMBER, heads ? NULL : share_cell};
+	out[1] = (struct column){"DELEGATED", "delegated", CELL_NUMBER,
+				 delegated_cell};
+	return has_delegated(ballots) ? 2 : 1;
 }
 
 /* SPEC members 7.1: every weight is then a number of members. */
@@ -475,6 +511,21 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 	show_failed_upgrade(o);
 }
 
+void tally_show_contents(const json_t *o)
+{
+	const json_t *actions = json_object_get(o, "actions");
+
+	printf("id        %s\n", json_get_text(o, "id"));
+	if (json_get_text(o, "description")[0]) {
+		fputs("\n    ", stdout);
+		put_indented(json_get_text(o, "description"), 4);
+	}
+	if (json_array_size(actions) > 0)
+		putchar('\n');
+	show_actions(json_get_number(o, "ratifies") ? "if rejected" : "action",
+		     actions);
+}
+
 void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
 {
 	bool voting = strcmp(json_get_text(tally, "state"), "voting") == 0;
@@ -507,7 +558,10 @@ static void show_tally(struct cli *cli, const json_t *tally)
 
 static void show_recount(struct cli *cli, const json_t *tally)
 {
-	show_tally(cli, tally);
+	tally_show_headline(cli, tally);
+	tally_show_contents(tally);
+	putchar('\n');
+	tally_show_votes(cli, tally, cli_flag(cli, "explain"));
 	printf("recounted %s: the totals match those certified at height %s "
 	       "%s\n",
 	       show_some(json_array_size(json_object_get(tally, "ballots")),

@@ -4,6 +4,7 @@
 #define BCAI_CLI_GOVERNANCE_TALLY_H
 
 #include "cli/core/cli.h"
+#include "cli/core/render.h"
 
 /* Print a line such as `#41 "Raise the quorum"   VOTING   closes …` from a
  * proposal.get or tally.get result. */
@@ -11,6 +12,8 @@ void tally_show_headline(struct cli *cli, const json_t *o);
 /* Explain a vote that is still open although its end has passed. Prints nothing
  * for other proposals. `indent` is the width of the label column. */
 void tally_show_overdue(struct cli *cli, const json_t *o, int indent);
+/* Print a proposal's id, description and actions. */
+void tally_show_contents(const json_t *o);
 /* Print a tally.get result. `explain` adds the lines of --explain. */
 void tally_show_votes(struct cli *cli, const json_t *tally, bool explain);
 
@@ -18,7 +21,9 @@ void tally_show_votes(struct cli *cli, const json_t *tally, bool explain);
  * which is fetched from the node. Returns NULL if voting has not opened or the
  * request fails. The result is valid as long as that of show_percent(). */
 const char *tally_share(struct cli *cli, uint64_t proposal, const char *weight);
-/* Table cell for the "weight" of a row that also has a "proposal". */
-const char *tally_share_cell(struct cli *cli, const json_t *row);
+/* Write the table columns for the ballots' own voting power and, if there is
+ * any, their delegated voting power. Returns the number of columns. */
+int tally_power_columns(struct cli *cli, struct column out[2],
+			const json_t *ballots);
 
 #endif

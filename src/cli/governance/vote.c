@@ -70,44 +70,15 @@ const struct cli_command COMMAND_VOTE = {
 	.run = cmd_VOTE,
 };
 
-static const char *delegated_cell(struct cli *cli, const json_t *row)
-{
-	const char *weight = json_get_text(row, "delegated"), *share;
-
-	if (!weight[0])
-		return "–";
-	if (cli_counts_heads(cli))
-		return show_thousands(weight);
-	share = tally_share(cli, json_get_number(row, "proposal"), weight);
-	return share ? share : "?";
-}
-
-static bool has_delegated(const json_t *list)
-{
-	const json_t *row;
-	size_t i;
-
-	json_array_foreach (list, i, row) {
-		if (json_get_text(row, "delegated")[0])
-			return true;
-	}
-	return false;
-}
-
 static void show_votes(struct cli *cli, const json_t *list)
 {
 	const bool heads = cli_counts_heads(cli);
 	struct column columns[8] = {
 		{"ACCOUNT", "account", CELL_ACCOUNT, NULL},
 		{"CHOICE", "choice", CELL_TEXT, NULL},
-		{heads ? "VOTES" : "SHARE", "weight", CELL_NUMBER,
-		 heads ? NULL : tally_share_cell},
 	};
-	int count = 3;
+	int count = 2 + tally_power_columns(cli, columns + 2, list);
 
-	if (has_delegated(list))
-		columns[count++] = (struct column){"DELEGATED", "delegated",
-						   CELL_NUMBER, delegated_cell};
 	if (!heads)
 		columns[count++] =
 			(struct column){"TOKENS", "stake", CELL_TOKENS, NULL};

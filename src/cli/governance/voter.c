@@ -241,19 +241,19 @@ const struct cli_command COMMAND_VOTER_SHOW = {
 
 static void show_ballots(struct cli *cli, const json_t *list)
 {
-	const bool heads = cli_counts_heads(cli);
-	const struct column columns[] = {
+	struct column columns[8] = {
 		{"#", "proposal", CELL_NUMBER, NULL},
 		{"TYPE", "type", CELL_TEXT, NULL},
 		{"STATE", "state", CELL_TEXT, NULL},
 		{"CHOICE", "choice", CELL_TEXT, NULL},
-		{heads ? "VOTES" : "SHARE", "weight", CELL_NUMBER,
-		 heads ? NULL : tally_share_cell},
-		{"HEIGHT", "height", CELL_NUMBER, NULL},
-		{"CHANGES", "changes", CELL_NUMBER, NULL},
 	};
+	int count = 4 + tally_power_columns(cli, columns + 4, list);
 
-	SHOW_ROWS(cli, list, columns);
+	columns[count++] =
+		(struct column){"HEIGHT", "height", CELL_NUMBER, NULL};
+	columns[count++] =
+		(struct column){"CHANGES", "changes", CELL_NUMBER, NULL};
+	show_rows(cli, list, columns, count);
 }
 
 static int cmd_VOTER_BALLOTS(struct cli *cli)
@@ -274,7 +274,9 @@ const struct cli_command COMMAND_VOTER_BALLOTS = {
 	.arguments = "KEY|PUBKEY",
 	.doc = "List an account's ballots, newest proposal first",
 	.details = "SHARE is the account's own voting power, without "
-		   "delegations, as a share of that proposal's total. JSON, "
+		   "delegations, as a share of that proposal's total. "
+		   "DELEGATED is the delegated voting power that counts with "
+		   "the ballot, and appears only if there is any. JSON, "
 		   "CSV and TSV output has the exact weights.",
 	.options = CLI_LIST_OPTIONS,
 	.list = {RPC_VOTER_BALLOTS, "ballots[]"},

@@ -138,6 +138,23 @@ static void show_borrowed(struct cli *cli, const json_t *borrowed,
 	putchar('\n');
 }
 
+/* Print the delegated voting power that counts with a ballot, if any. */
+static void show_delegated(struct cli *cli, const json_t *o, bool heads)
+{
+	const char *weight = json_get_text(o, "delegated"), *share;
+
+	if (!weight[0])
+		return;
+	if (heads) {
+		printf("received    %s\n",
+		       show_some(json_get_number(o, "delegated"), "vote"));
+		return;
+	}
+	share = tally_share(cli, json_get_number(o, "proposal"), weight);
+	printf("received    %s of the voting power\n",
+	       share ? share : "an unknown share");
+}
+
 static void show_standing(struct cli *cli, const json_t *vote, bool heads)
 {
 	const json_t *own = json_object_get(vote, "own"), *loan;
@@ -155,6 +172,7 @@ static void show_standing(struct cli *cli, const json_t *vote, bool heads)
 	json_array_foreach (json_object_get(vote, "lent"), i, loan)
 		show_loan(cli, loan, proposal, heads);
 	show_borrowed(cli, json_object_get(vote, "borrowed"), proposal, heads);
+	show_delegated(cli, vote, heads);
 	if (json_get_text(vote, "voting_key")[0])
 		printf("key         this is a vote on the register, so only "
 		       "the former key %s casts the ballot\n",
@@ -188,10 +206,12 @@ void voter_show_ballot(struct cli *cli, const json_t *ballot)
 	show_choice(ballot);
 	put_power(cli, "own", ballot, json_get_number(ballot, "proposal"),
 		  cli_counts_heads(cli));
+	putchar('\n');
+	show_delegated(cli, ballot, cli_counts_heads(cli));
 	if (json_get_text(ballot, "tx")[0])
-		printf("\ntx          %s\n", json_get_text(ballot, "tx"));
+		printf("tx          %s\n", json_get_text(ballot, "tx"));
 	else
-		printf("\ntx          pruned with block %s; the ballot remains "
+		printf("tx          pruned with block %s; the ballot remains "
 		       "valid\n",
 		       show_thousands(json_get_text(ballot, "height")));
 }
