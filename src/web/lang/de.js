@@ -632,6 +632,7 @@ const phrases = {
 	"more.lost": "Konto wiederherstellen",
 	"more.members": "Liste aller Mitglieder",
 	"more.delegates": "Vertretungen und ihr Stimmverhalten",
+	"more.minutes": "Prüfbare Ergebnisse von Abstimmungen drucken",
 	"more.register": "Einladungen, neue Schlüssel, Ausschlüsse",
 	"more.registrar": "Einladen, zustimmen, ausschließen",
 	"more.council": "Mitglieder und Vorgänge des Rats",

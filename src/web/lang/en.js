@@ -631,6 +631,7 @@ const phrases = {
 	"more.lost": "Recover my account",
 	"more.members": "List of all members",
 	"more.delegates": "Delegates and their voting records",
+	"more.minutes": "Print a verifiable record of one or several votes",
 	"more.register": "Invitations, new keys, exclusions",
 	"more.registrar": "Invite, approve, exclude",
 	"more.council": "Council members and their acts",

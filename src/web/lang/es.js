@@ -632,6 +632,7 @@ const phrases = {
 	"more.lost": "Recuperar mi cuenta",
 	"more.members": "Lista de todos los miembros",
 	"more.delegates": "Delegados y su historial de votos",
+	"more.minutes": "Imprimir resultados verificables de las votaciones",
 	"more.register": "Invitaciones, claves nuevas, exclusiones",
 	"more.registrar": "Invitar, aprobar, excluir",
 	"more.council": "Miembros y actos del consejo",

@@ -632,6 +632,7 @@ const phrases = {
 	"more.lost": "Récupérer mon compte",
 	"more.members": "Liste de tous les membres",
 	"more.delegates": "Les délégués et leurs votes",
+	"more.minutes": "Imprimer les résultats vérifiables des scrutins",
 	"more.register": "Invitations, nouvelles clés, exclusions",
 	"more.registrar": "Inviter, approuver, exclure",
 	"more.council": "Sa composition et ses actes",

@@ -8,6 +8,8 @@ import { gate } from "../parts/gate.js";
 import { ballotHistory } from "../parts/history.js";
 import { lentNotices } from "../parts/summary.js";
 
+export const live = () => ({ types: [] });
+
 /** The open votes in which a delegate has cast the member's vote. */
 async function represented() {
 	const votes = (await agenda()).filter(({ lent }) => lent.some((each) => each.choice));

@@ -6,7 +6,7 @@ import { t } from "../lib/words.js";
 import { link } from "../parts/basics.js";
 
 /** @typedef {"account" | "ballots" | "calendar" | "lost" | "members" | "power" |
- *	"delegates" | "register" | "registrar" | "council" | "treasury"} Name */
+ *	"delegates" | "minutes" | "register" | "registrar" | "council" | "treasury"} Name */
 
 /** @param {(Name | false | undefined)[]} names */
 const menu = (...names) =>
@@ -41,6 +41,7 @@ export default async function more() {
 		menu(
 			tokens && "members",
 			"delegates",
+			"minutes",
 			hasRegister() && register && "register",
 			council && "council",
 			treasury && "treasury",

@@ -126,7 +126,11 @@ const tallyCard = (shown) =>
 		"tally",
 		t(shown.state === "voting" ? "tally.live" : "tally.result"),
 		new Tally(shown),
-		row(linkButton(`/voters/${shown.proposal}`, t("voters.title"))),
+		row(
+			linkButton(`/voters/${shown.proposal}`, t("voters.title")),
+			shown.state !== "voting" &&
+				linkButton(`/minutes/${shown.proposal}`, t("minutes.title")),
+		),
 		recordOffer(shown),
 	);
 

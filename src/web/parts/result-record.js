@@ -114,7 +114,7 @@ export async function resultRecord(number, minHeight) {
 		{ id: `result-${number}`, class: "card result-record" },
 		h("h2", "", t("proposal.number", { number }), " · ", proposalLink(shown)),
 		decision(value),
-		shown.description && [h("h3", "", t("proposal.text")), prose(shown.description)],
+		shown.description && [h("h3", "", t("proposal.text")), prose(shown.description, 4)],
 		shown.actions.length > 0 && (await resolution(shown)),
 		count(shown),
 		evidence(shown, checkpoint),
