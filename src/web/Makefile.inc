@@ -8,6 +8,7 @@ WEB_FILES = \
 	src/web/icon.png \
 	src/web/icon.svg \
 	src/web/index.html \
+	src/web/repair-link.html \
 	src/web/lang/de.js \
 	src/web/lang/en.js \
 	src/web/lang/es.js \
@@ -27,6 +28,7 @@ WEB_FILES = \
 	src/web/lib/lead.js \
 	src/web/lib/links.js \
 	src/web/lib/live.js \
+	src/web/lib/load-page.js \
 	src/web/lib/markdown.js \
 	src/web/lib/mistake.js \
 	src/web/lib/notify-worker.js \

@@ -4,6 +4,7 @@ import { setOffline, watchConnection } from "./lib/connection.js";
 import { byId, fill, focusOn } from "./lib/dom.js";
 import { needsBackup } from "./lib/keyring.js";
 import { listen, news } from "./lib/live.js";
+import { loadPage } from "./lib/load-page.js";
 import { watchFeed } from "./lib/notify.js";
 import { currentRoute, navigation, takeMessage } from "./lib/route.js";
 import { refreshSession, session } from "./lib/session.js";
@@ -37,7 +38,7 @@ function failedImport(error) {
 async function load(page) {
 	try {
 		const [requested] = await Promise.all([
-			import(`./pages/${page.route.name}.js`).catch(failedImport),
+			loadPage(page.route.name).catch(failedImport),
 			refreshSession(),
 		]);
 		const view =

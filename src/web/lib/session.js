@@ -1,6 +1,7 @@
 // Session state: the connected network, the key in use and its account.
 import { connect } from "../protocol/client.js";
 import { CheckFailed, isRefusal } from "../protocol/errors.js";
+import { persist, READ_PATIENCE_MS, request } from "../protocol/http.js";
 import { BASE } from "./base.js";
 import { keepKey, listKeys } from "./keyring.js";
 import { Mistake } from "./mistake.js";
@@ -49,11 +50,14 @@ export const hasElectorates = since(PROTOCOL_ELECTORATES);
 export const hasChainRepairs = since(PROTOCOL_CHAIN_REPAIRS);
 export const hasHaltExtension = since(PROTOCOL_HALT_EXTENSION);
 
-/** Calls an RPC method. The result is not verified.
+/** Calls an RPC method. The result is not verified. A call need not wait for
+ * the client to connect, which saves round trips at start-up.
  * @template {keyof Answers} Method
  * @param {Method} method @param {Record<string, any>} [params]
  * @returns {Promise<Answers[Method]>} */
-export const ask = (method, params) => session.client.call(method, params);
+export const ask = (method, params) =>
+	session.client?.call(method, params) ??
+	persist(READ_PATIENCE_MS, () => request(BASE, method, params ?? {}));
 
 /** A `catch` handler that turns the named errors into null.
  * @param {string[]} names */
@@ -66,7 +70,7 @@ export const noneIf =
 
 /** @param {string} account */
 export const findMember = (account) =>
-	ask("member.get", { account }).catch(noneIf("unknown_account"));
+	ask("member.get", { account, proof: false }).catch(noneIf("unknown_account"));
 
 /** Every page of a list.
  * @template {keyof Answers} Method
@@ -87,17 +91,17 @@ export async function askAll(method, params) {
 /** Connects. The first visit pins the genesis hash, and later visits must
  * match it. */
 async function start() {
-	const settings = loadSite();
-	const client = await connect({
+	const connecting = connect({
 		base: BASE,
 		genesisHash: recall("network") ?? undefined,
 	});
-	remember("network", client.genesisHash);
-	const [status] = await Promise.all([
-		client.call("node.status"),
-		loadFeatures(client),
-		settings,
+	const [client, status] = await Promise.all([
+		connecting,
+		ask("node.status"),
+		loadFeatures(connecting, ask),
+		loadSite(),
 	]);
+	remember("network", client.genesisHash);
 	session.oneVoteEach = !uses().tokens;
 	session.voters = status.voters;
 	session.client = client;
@@ -114,12 +118,14 @@ export function useKey(account) {
 
 /** @returns {Promise<void>} */
 export async function refreshSession() {
-	if (!session.client) await start();
 	const keys = isSecureContext ? await listKeys() : [];
 	const entry = keys.find((each) => each.account === chosen) ?? keys[0];
 	// A browser that fails to list its keys once must not change the choice.
 	const asked = (chosen = entry?.account ?? chosen);
-	const member = entry && (await findMember(entry.account));
+	const [member] = await Promise.all([
+		entry && findMember(entry.account),
+		session.client || start(),
+	]);
 	if (chosen !== asked) return refreshSession();
 	// Complete a replacement of the member's own key, even if its response was
 	// lost. This happens only once, so that the old key can still be chosen.

@@ -32,14 +32,16 @@ export async function loadSite() {
 	}
 }
 
-/** @param {Client} client */
-export async function loadFeatures(client) {
-	networkName = client.chainId;
-	const [registrars, council, chains] = await Promise.all([
-		client.call("registrars.get", { proof: false }),
-		client.call("council.get", { proof: false }),
-		client.call("chain.status"),
+/** @param {Client | Promise<Client>} connecting
+ * @param {typeof import("./session.js").ask} ask */
+export async function loadFeatures(connecting, ask) {
+	const [client, registrars, council, chains] = await Promise.all([
+		connecting,
+		ask("registrars.get", { proof: false }),
+		ask("council.get", { proof: false }),
+		ask("chain.status"),
 	]);
+	networkName = client.chainId;
 	features.tokens = !registrars.one_member_one_vote;
 	features.chains = chains.length > 0;
 	// Forfeited deposits go to the treasury, even without a chain.

@@ -25,7 +25,9 @@ export async function loadLanguage(chosen, keep = true) {
 		[chosen, recall("language"), ...navigator.languages.map(base)].find(
 			(code) => Object.keys(LANGUAGES).includes(code),
 		) ?? "en";
-	phrases = (await import(`../lang/${wanted}.js`)).default;
+	const { href } = new URL(`../lang/${wanted}.js`, import.meta.url);
+	// After an upgrade of the node, the file may lack phrases that this tab uses.
+	phrases = { ...phrases, ...(await import(href)).default };
 	language = document.documentElement.lang = wanted;
 	locale =
 		navigator.languages.find(

@@ -1,6 +1,6 @@
 // Menu of the pages that have no tab.
 import { h } from "../lib/dom.js";
-import { hasRegister, session } from "../lib/session.js";
+import { ask, hasRegister, session } from "../lib/session.js";
 import { loadFeatures, uses } from "../lib/site.js";
 import { t } from "../lib/words.js";
 import { link } from "../parts/basics.js";
@@ -26,7 +26,7 @@ const menu = (...names) =>
 
 export default async function more() {
 	// A vote may have appointed a council or opened a chain in the meantime.
-	await loadFeatures(session.client);
+	await loadFeatures(session.client, ask);
 	const { tokens, register, council, treasury } = uses();
 	return [
 		h("h1", "", t("tab.more")),

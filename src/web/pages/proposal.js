@@ -40,7 +40,7 @@ import {
 import { Tally } from "../parts/tally.js";
 import { warnings } from "../parts/warnings.js";
 
-/** @import { Proposal } from "../lib/answers.js" */
+/** @import { Answers, Proposal, Standing } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
 
 /** @param {Route} route */
@@ -50,9 +50,10 @@ export const live = ({ args }) => ({
 	proposal: /^\d{1,9}$/.test(args[0]) ? Number(args[0]) : undefined,
 });
 
-/** @param {Proposal} shown */
-async function myBallot(shown) {
-	const standing = shown.state !== "draft" && (await standingIn(shown.proposal));
+/** @param {Proposal} shown @param {Standing} [fetched] */
+async function myBallot(shown, fetched) {
+	const standing =
+		shown.state !== "draft" && (fetched ?? (await standingIn(shown.proposal)));
 	if (standing)
 		return card("ballot", t("ballot.title"), new Ballot(shown, standing));
 	return shown.state === "voting" && gate();
@@ -106,15 +107,15 @@ async function authorTools({ proposal, proposer, state }) {
 	);
 }
 
-/** @param {Proposal} shown */
-async function councilTools({ proposal, state, vetoes }) {
+/** @param {Proposal} shown @param {Answers["council.get"]} [fetched] */
+async function councilTools({ proposal, state, vetoes }, fetched) {
 	const account = session.me?.account;
 	return (
 		account &&
 		["submitted", "voting", "queued"].includes(state) &&
 		!vetoes.overridden &&
 		!vetoes.accounts.includes(account) &&
-		(await ask("council.get")).members.includes(account) &&
+		(fetched ?? (await ask("council.get"))).members.includes(account) &&
 		card("veto", t("council.title"), stopForm("veto", proposal))
 	);
 }
@@ -153,16 +154,25 @@ const sharing = (shown) => [
 
 /** @param {Route} route */
 export default async function proposalPage({ args }) {
-	const shown = await readProposal(args[0]);
+	const proposal = Number(args[0]);
+	// Fetching everything concurrently saves a round trip. A call that fails here
+	// is repeated below if the proposal needs it.
+	const later = () => undefined;
+	const [shown, alerts, standing, council] = await Promise.all([
+		readProposal(args[0]),
+		ask("alert.list", { proposal }).catch(later),
+		standingIn(proposal).catch(later),
+		session.me ? ask("council.get").catch(later) : undefined,
+	]);
 	const { state, description, actions } = shown;
 	const stoppable = !shown.ratifies && !shown.appeals;
 	const [outcome, warned, does, ballot, ...tools] = await Promise.all([
 		outcomeNotice(shown),
-		warnings(shown),
+		warnings(shown, alerts),
 		proposalEffects(shown),
-		myBallot(shown),
+		myBallot(shown, standing),
 		stoppable && authorTools(shown),
-		stoppable && councilTools(shown),
+		stoppable && councilTools(shown, council),
 	]);
 	const { text, discussion } = splitDiscussion(description);
 	const { lead, rest } = splitLead(text);

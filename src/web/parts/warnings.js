@@ -4,12 +4,13 @@ import { ask } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
 import { notice, person, quote } from "./basics.js";
 
-/** @import { Proposal } from "../lib/answers.js" */
+/** @import { Answers, Proposal } from "../lib/answers.js" */
 
 /** Fetches the detector alerts and returns the notices to show.
- * @param {Proposal} shown */
-export async function warnings({ proposal, vetoes }) {
-	const { alerts } = await ask("alert.list", { proposal });
+ * @param {Proposal} shown
+ * @param {Answers["alert.list"]} [fetched] its alerts, if the caller has them */
+export async function warnings({ proposal, vetoes }, fetched) {
+	const { alerts } = fetched ?? (await ask("alert.list", { proposal }));
 	const findings = new Set(
 		alerts.map(({ kind, says }) => term("alert", kind, says)),
 	);
