@@ -25,7 +25,7 @@ PKG_CHECK_MODULES([CURL], [libcurl >= 7.88])
 PKG_CHECK_MODULES([JANSSON], [jansson >= 2.14])
 PKG_CHECK_MODULES([LIBCYAML], [libcyaml >= 1.3])
 PKG_CHECK_MODULES([LIBPQ], [libpq >= 12])
-PKG_CHECK_MODULES([MICROHTTPD], [libmicrohttpd >= 0.9.75 gnutls >= 3.7])
+PKG_CHECK_MODULES([MICROHTTPD], [libmicrohttpd >= 0.9.75 gnutls >= 3.7 zlib])
 PKG_CHECK_MODULES([UTF8PROC], [libutf8proc >= 2.6])
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1.5], [have_cmocka=yes],
 	[have_cmocka=no])
@@ -71,6 +71,13 @@ AS_IF([test -z "$PROTOC"],
 AC_PATH_PROG([PROTOC_GEN_C], [protoc-gen-c])
 AS_IF([test -z "$PROTOC_GEN_C"],
 	[AC_MSG_ERROR([protoc-gen-c not found; install protobuf-c-compiler])])
+
+dnl src/web/bundle.sh needs these two.
+AC_PATH_PROG([ESBUILD], [esbuild])
+AS_IF([test -z "$ESBUILD"],
+	[AC_MSG_ERROR([esbuild not found; install esbuild 0.17 or later])])
+AC_PATH_PROG([BROTLI], [brotli])
+AS_IF([test -z "$BROTLI"], [AC_MSG_ERROR([brotli not found; install brotli])])
 
 dnl The project's flags are in OUR_CFLAGS; CFLAGS is reserved for the user.
 OUR_CFLAGS="-std=gnu11 -Wall -Wextra -Wconversion -Wshadow -Wswitch-enum"

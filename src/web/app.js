@@ -20,6 +20,9 @@ import { Page } from "./parts/page.js";
 import { problemPage } from "./parts/problem.js";
 import { Refusal, isRefusal } from "./protocol/errors.js";
 
+// For tests and the browser's console, which cannot import a module of a bundle.
+export { session, useKey } from "./lib/session.js";
+
 /** The most recently requested page. An earlier, slower load must not replace
  * it.
  * @type {Page | undefined} */

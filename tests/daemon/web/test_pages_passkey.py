@@ -181,7 +181,8 @@ def test_pages_passkey(context):
     """A passkey derives a key and restores it in an empty browser, or wraps a
     key from a file; signing requires the passkey, and the key file still
     works if the passkey is lost."""
-    net = cooperative(context, 1)
+    # The app is served unbundled, because this test calls its modules.
+    net = cooperative(context, 1, settings=[f"http.web_root={context.source}/src/web"])
     with Phone(context, net) as phone:
         phone.sign_in("ana")
         join(phone, invite(phone, "Zoë")["Zoë"])
