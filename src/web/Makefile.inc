@@ -17,12 +17,14 @@ WEB_FILES = \
 	src/web/lib/base.js \
 	src/web/lib/chain-actions.js \
 	src/web/lib/checks.js \
+	src/web/lib/confirmed.js \
 	src/web/lib/connection.js \
 	src/web/lib/csv.js \
 	src/web/lib/discussion.js \
 	src/web/lib/dom.js \
 	src/web/lib/figures.js \
 	src/web/lib/format.js \
+	src/web/lib/holdings.js \
 	src/web/lib/invitations.js \
 	src/web/lib/keyring.js \
 	src/web/lib/lead.js \
@@ -44,6 +46,7 @@ WEB_FILES = \
 	src/web/lib/unsent.js \
 	src/web/lib/visit.js \
 	src/web/lib/voting.js \
+	src/web/lib/wallets.js \
 	src/web/lib/webauthn.js \
 	src/web/lib/words.js \
 	src/web/pages/account.js \
@@ -76,6 +79,7 @@ WEB_FILES = \
 	src/web/pages/together.js \
 	src/web/pages/treasury.js \
 	src/web/pages/voters.js \
+	src/web/pages/wallet.js \
 	src/web/parts/acts.js \
 	src/web/parts/alarms.js \
 	src/web/parts/assets.js \
@@ -116,5 +120,10 @@ WEB_FILES = \
 	src/web/parts/steps.js \
 	src/web/parts/summary.js \
 	src/web/parts/tally.js \
+	src/web/parts/wallet-basics.js \
+	src/web/parts/wallet-connection.js \
+	src/web/parts/wallet-deposit.js \
+	src/web/parts/wallet-recovery.js \
+	src/web/parts/wallet-stake.js \
 	src/web/parts/warnings.js
 EXTRA_DIST += $(WEB_FILES) src/web/README.md src/web/lib/answers.js

@@ -223,6 +223,7 @@ const phrases = {
 	"deposit.approved": "Schritt 2 von 2: Der Betrag ist freigegeben. Zahlen Sie ihn jetzt ein.",
 	"deposit.approving": "Schritt 1 von 2: Die Freigabe wartet auf einen Block.",
 	"deposit.begin": "Einzahlung beginnen",
+	"deposit.checkFile": "Prüfen Sie, ob Ihre Schlüsseldatei wirklich in Ihren Downloads liegt: Manche Wallet-Apps blockieren Downloads.",
 	"deposit.contracts": "Vertragsadressen",
 	"deposit.credited": "Ihrem Konto gutgeschrieben: {amount}.",
 	"deposit.discard": "Einzahlung verwerfen",
@@ -638,6 +639,7 @@ const phrases = {
 	"more.council": "Mitglieder und Vorgänge des Rats",
 	"more.treasury": "Bestände und Zahlungen",
 	"more.power": "Meine Stimme und meine Vertretungen",
+	"more.wallet": "Token einzahlen und abheben",
 
 	"name.hint": "Ihr Name ist öffentlich. Wenn Sie ihn später ändern, bleibt er in älteren Einträgen erhalten.",
 	"name.unproven": "Dieses Gerät kann nicht prüfen, ob dieser Schlüssel {name} gehört: {account}. Gleichen Sie ihn zuerst mit dem Mitglied ab. Ist es der richtige Schlüssel?",

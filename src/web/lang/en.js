@@ -222,6 +222,7 @@ const phrases = {
 	"deposit.approved": "Step 2 of 2: the amount is approved. Now deposit it.",
 	"deposit.approving": "Step 1 of 2: the approval is waiting for a block.",
 	"deposit.begin": "Start the deposit",
+	"deposit.checkFile": "Check that your key file really is in your downloads: some wallet apps block downloads.",
 	"deposit.contracts": "Contract addresses",
 	"deposit.credited": "Your account was credited with {amount}.",
 	"deposit.discard": "Discard this deposit",
@@ -637,6 +638,7 @@ const phrases = {
 	"more.council": "Council members and their acts",
 	"more.treasury": "Balances and payments",
 	"more.power": "My vote and my delegates",
+	"more.wallet": "Deposit and withdraw tokens",
 
 	"name.hint": "Your name is public. If you change it later, it remains in older records.",
 	"name.unproven": "This device cannot check that this key belongs to {name}: {account}. Compare it with that member first. Is it the right key?",

@@ -223,6 +223,7 @@ const phrases = {
 	"deposit.approved": "Paso 2 de 2: el importe está autorizado. Ahora deposítelo.",
 	"deposit.approving": "Paso 1 de 2: la autorización espera un bloque.",
 	"deposit.begin": "Iniciar el depósito",
+	"deposit.checkFile": "Compruebe que su archivo de clave está en sus descargas: algunas aplicaciones de cartera las bloquean.",
 	"deposit.contracts": "Direcciones de los contratos",
 	"deposit.credited": "Abonado en su cuenta: {amount}.",
 	"deposit.discard": "Descartar este depósito",
@@ -638,6 +639,7 @@ const phrases = {
 	"more.council": "Miembros y actos del consejo",
 	"more.treasury": "Saldos y pagos",
 	"more.power": "Mi voto y mis delegados",
+	"more.wallet": "Depositar y retirar tokens",
 
 	"name.hint": "Su nombre es público. Si lo cambia más adelante, permanece en los registros antiguos.",
 	"name.unproven": "Este dispositivo no puede comprobar que esta clave sea de {name}: {account}. Confírmela primero con esa persona. ¿Es la clave correcta?",

@@ -223,6 +223,7 @@ const phrases = {
 	"deposit.approved": "Étape 2 sur 2 : le montant est autorisé. Déposez-le maintenant.",
 	"deposit.approving": "Étape 1 sur 2 : l’autorisation attend un bloc.",
 	"deposit.begin": "Commencer le dépôt",
+	"deposit.checkFile": "Vérifiez que votre fichier de clé est bien dans vos téléchargements : certaines applications de portefeuille les bloquent.",
 	"deposit.contracts": "Adresses des contrats",
 	"deposit.credited": "Votre compte a été crédité de {amount}.",
 	"deposit.discard": "Abandonner ce dépôt",
@@ -638,6 +639,7 @@ const phrases = {
 	"more.council": "Sa composition et ses actes",
 	"more.treasury": "Soldes et paiements",
 	"more.power": "Ma voix et mes délégués",
+	"more.wallet": "Déposer et retirer des jetons",
 
 	"name.hint": "Votre nom est public. Si vous le modifiez, il reste dans les anciens enregistrements.",
 	"name.unproven": "Cet appareil ne peut pas vérifier que cette clé appartient à {name} : {account}. Vérifiez-la d’abord auprès de ce membre. Est-ce la bonne clé ?",

@@ -49,7 +49,7 @@
  *	new_key: Maybe, ground: string, registrars: Say, guardians: Say,
  *	appeal: number | null, appeal_state: Maybe, may_appeal: boolean,
  *	member_may_appeal: boolean, own?: boolean, contested?: boolean,
- *	holds_seat?: boolean, appeal_until_ms?: string}} Act */
+ *	wallet?: boolean, holds_seat?: boolean, appeal_until_ms?: string}} Act */
 /** @typedef {AnyAct & {title: string, ratification: number | null,
  *	ratification_state: Maybe}} CouncilAct */
 /** @typedef {{members: string[], members_names: Maybe[],
@@ -116,7 +116,7 @@
  * "voter.get": {participation: Participation, stake_mature: string,
  *	stake_locked: string, delegations_received: {weight: string}},
  * "voter.power": {obstacle: Obstacle | null, eligible: boolean, stake: string,
- *	reputation: string, locked: string,
+ *	reputation: string, locked: string, withdrawable?: string,
  *	maturing: {amount: string, mature_ms: string}[],
  *	matured: {amount: string, mature_ms: string}[], undated: string,
  *	lent: (Delegation & {stake: string})[],

@@ -9,7 +9,7 @@ import { recall, remember } from "./storage.js";
 const PAGES = {
 	home: ["home", "together"],
 	proposals: ["proposals", "proposal", "voters", "minutes", "propose"],
-	power: ["power", "delegates", "delegate", "ballots", "receipt"],
+	power: ["power", "wallet", "delegates", "delegate", "ballots", "receipt"],
 	more: [
 		"more",
 		"account",

@@ -12,6 +12,7 @@ const features = {
 	tokens: true,
 	chains: true,
 	treasury: true,
+	wallet: false,
 	council: true,
 	register: true,
 };
@@ -44,6 +45,7 @@ export async function loadFeatures(connecting, ask) {
 	networkName = client.chainId;
 	features.tokens = !registrars.one_member_one_vote;
 	features.chains = chains.length > 0;
+	features.wallet = features.tokens && features.chains;
 	// Forfeited deposits go to the treasury, even without a chain.
 	features.treasury = features.chains || features.tokens;
 	features.council = council.members.length > 0 || council.acts > 0;

@@ -93,6 +93,7 @@ async function replacementNotes(act) {
 	const insist =
 		!pending && (await mayInsist(await replacementsOf(account), new_key));
 	return [
+		act.wallet && notice("info", t("act.wallet")),
 		act.own && notice("info", t("act.own")),
 		act.contested && pending && notice("warn", t("act.contested")),
 		insist && notice("info", t("act.insist")),

@@ -13,6 +13,7 @@ import {
 	session,
 	useKey,
 } from "../lib/session.js";
+import { uses } from "../lib/site.js";
 import { rich, t } from "../lib/words.js";
 import {
 	actDue,
@@ -59,10 +60,14 @@ async function makeKey(old, withPasskey) {
 	go("/lost");
 }
 
+const walletChoice = () =>
+	uses().wallet && hasKeyRecovery() && row(linkButton("/wallet", t("lost.wallet")));
+
 async function begin() {
 	const passkey = await passkeyChoice();
 	const who = new Picker(t("lost.who"));
 	return [
+		walletChoice(),
 		h("p", "", t("lost.how")),
 		link("/key", t("lost.haveFile")),
 		passkey.element && link("/key", t("passkey.have")),
@@ -90,6 +95,8 @@ async function request(entry, old) {
 		proofFor(session.client, entry, old),
 	]);
 	const act = acts.find((each) => each.new_key === account);
+	if (act?.wallet && act.pending)
+		return notice("info", t("wallet.recovering", { time: moment(act.due_ms) }));
 	const insist = await mayInsist(acts, account);
 	// A thief may have named the listed guardians, and they are not in charge of
 	// a request from before they take over: SPEC members 4.3.
@@ -105,6 +112,7 @@ async function request(entry, old) {
 	const changed = fromMs > begunMs;
 	const helpers = changed ? [] : member.guardians;
 	return [
+		walletChoice(),
 		card(
 			"request",
 			rich("act.replace", { name: nameOf(old, member.name) }),

@@ -6,7 +6,7 @@ import { t } from "../lib/words.js";
 import { link } from "../parts/basics.js";
 
 /** @typedef {"account" | "ballots" | "calendar" | "lost" | "members" | "power" |
- *	"delegates" | "minutes" | "register" | "registrar" | "council" | "treasury"} Name */
+ *	"delegates" | "minutes" | "register" | "registrar" | "council" | "treasury" | "wallet"} Name */
 
 /** @param {(Name | false | undefined)[]} names */
 const menu = (...names) =>
@@ -27,13 +27,14 @@ const menu = (...names) =>
 export default async function more() {
 	// A vote may have appointed a council or opened a chain in the meantime.
 	await loadFeatures(session.client, ask);
-	const { tokens, register, council, treasury } = uses();
+	const { tokens, register, council, treasury, wallet } = uses();
 	return [
 		h("h1", "", t("tab.more")),
 		menu(
 			session.me?.registrar && "registrar",
 			"account",
 			!tokens && "power",
+			wallet && "wallet",
 			"ballots",
 			"calendar",
 			hasRegister() && "lost",

@@ -3,6 +3,7 @@ import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { reload } from "../lib/route.js";
 import { ask, send, session } from "../lib/session.js";
+import { uses } from "../lib/site.js";
 import { points, power, tokens } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import {
@@ -128,7 +129,10 @@ export default async function statement() {
 		heading,
 		obstacle(mine.obstacle),
 		balance(mine),
-		row(linkButton("/ballots", t("ballots.title"))),
+		row(
+			uses().wallet && linkButton("/wallet", t("power.wallet")),
+			linkButton("/ballots", t("ballots.title")),
+		),
 		card(
 			"lent",
 			t("power.lent"),

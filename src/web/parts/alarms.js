@@ -1,5 +1,6 @@
 // Warnings shown above every page when the member faces a key replacement or an
 // exclusion.
+import { confirmed } from "../lib/confirmed.js";
 import { byId, fill, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { reload } from "../lib/route.js";
@@ -18,13 +19,14 @@ function due({ state, appeal_state, due_ms }) {
 }
 
 /** @param {Act} act */
-const objection = ({ act }) =>
+const objection = ({ act, wallet }) =>
 	action(
 		"object",
 		t("alarm.object"),
 		async () => {
-			await send({ register_object: { act } });
-			reload(t(hasKeyRecovery() ? "alarm.objectedForNow" : "alarm.objected"));
+			await confirmed(await send({ register_object: { act } }));
+			const stopped = hasKeyRecovery() ? "alarm.objectedForNow" : "alarm.objected";
+			reload(t(wallet ? "alarm.walletStopped" : stopped));
 		},
 		"danger",
 	);
@@ -37,9 +39,9 @@ const replacement = (act) =>
 		h(
 			"p",
 			"",
-			rich("alarm.replaceBy", {
-				name: person(act.author, act.author_name),
-			}),
+			act.wallet
+				? t("alarm.wallet")
+				: rich("alarm.replaceBy", { name: person(act.author, act.author_name) }),
 			" ",
 			due(act),
 		),

@@ -1,6 +1,7 @@
 // Notices that explain why a visitor cannot sign.
 import { h } from "../lib/dom.js";
 import { hasElectorates, hasRegister, session } from "../lib/session.js";
+import { uses } from "../lib/site.js";
 import { t } from "../lib/words.js";
 import { linkButton, notice, row } from "./basics.js";
 
@@ -25,10 +26,12 @@ export function gate() {
 		);
 	const back = new URLSearchParams({ back: location.hash.slice(1) });
 	const why = session.replaced ? replacedKey() : "gate.unknown";
+	const offersWallet = uses().wallet && !session.replaced;
 	return notice(
 		"info",
-		t(session.entry ? why : "gate.noKey"),
+		offersWallet ? t("gate.wallet") : t(session.entry ? why : "gate.noKey"),
 		row(
+			offersWallet && linkButton("/wallet", t("deposit.title"), "primary"),
 			linkButton(`/key?${back}`, t("signIn")),
 			hasRegister() && linkButton("/lost", t("lost.title")),
 		),

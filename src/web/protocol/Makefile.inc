@@ -5,6 +5,8 @@ WEB_FILES += \
 	src/web/protocol/bytes.js \
 	src/web/protocol/certificates.js \
 	src/web/protocol/client.js \
+	src/web/protocol/deposit-tracking.js \
+	src/web/protocol/deposit.js \
 	src/web/protocol/errors.js \
 	src/web/protocol/events.js \
 	src/web/protocol/evm.js \
@@ -24,5 +26,9 @@ WEB_FILES += \
 	src/web/protocol/state.js \
 	src/web/protocol/tally.js \
 	src/web/protocol/tx.js \
-	src/web/protocol/vote-record.js
+	src/web/protocol/vault-checks.js \
+	src/web/protocol/vault-records.js \
+	src/web/protocol/vote-record.js \
+	src/web/protocol/wallet-link.js \
+	src/web/protocol/wallet.js
 EXTRA_DIST += src/web/protocol/README.md

@@ -68,7 +68,9 @@ const BODY = pb.message({
 		title, actions: required(actions), revert: required(actions),
 	})],
 	council_approve: [20, inOrder({ act: u32 })],
-	link: [21, inOrder({ address, signature: required(signature) })],
+	link: [21, inOrder({
+		address, signature: required(signature), recovery: pb.flag,
+	})],
 	withdraw: [25, inOrder({ to: address, amount })],
 	set_name: [30, inOrder({ name })],
 	accept: [31, inOrder({
@@ -83,6 +85,9 @@ const BODY = pb.message({
 	register_approve: [34, inOrder({ act: u32 })],
 	register_object: [35, inOrder({ act: u32 })],
 	resign: [36, inOrder({})],
+	recover: [37, inOrder({
+		member: required(key), address, signature: required(signature),
+	})],
 });
 
 /** @param {Payload} payload One whose fields keep their bounds. */

@@ -1,0 +1,144 @@
+// The cards that link a wallet to an account, and replace a lost key with it.
+import { confirmed } from "../lib/confirmed.js";
+import { h } from "../lib/dom.js";
+import { duration, moment } from "../lib/format.js";
+import { keyFor, listKeys } from "../lib/keyring.js";
+import { derivedKeyFor, signingKey } from "../lib/passkey.js";
+import { reload } from "../lib/route.js";
+import { findMember, hasKeyRecovery, sender, session, useKey } from "../lib/session.js";
+import { rich, t } from "../lib/words.js";
+import { provenRegisterAct } from "../protocol/proven.js";
+import { recoverKey, signLink } from "../protocol/wallet-link.js";
+import { facts, linkButton, notice, person, quiet, row } from "./basics.js";
+import { action, form, submit } from "./form.js";
+import { saveKeyCard } from "./keyfile.js";
+import { waiting } from "./outage.js";
+import { passkeyChoice } from "./passkey.js";
+import { hex, prompting, stageCard } from "./wallet-basics.js";
+
+/** @import { Holder, Holdings } from "../lib/holdings.js" */
+/** @import { Entry } from "../lib/keyring.js" */
+/** @import { Wallet } from "../protocol/wallet.js" */
+
+/** @param {Holdings["rules"]} rules */
+const delayOf = (rules) => ({ delay: duration(rules["register.replace_delay_ms"].value) });
+
+/** @param {Holder} mine @param {Wallet} wallet */
+function linkForm(mine, wallet) {
+	const isLinked = mine.address === wallet.address;
+	if (isLinked && !hasKeyRecovery()) return null;
+	const recovery = hasKeyRecovery() && !(isLinked && mine.recovery);
+	const toggle = recovery ? "wallet.allow" : "wallet.forbid";
+	return action(
+		"wallet-link",
+		t(isLinked ? toggle : "wallet.link"),
+		prompting(async ({ progress }) => {
+			// A passkey prompt needs the focus, which the wallet's window takes.
+			const send = await sender();
+			const payload = await signLink(session.client, wallet, mine.account, recovery);
+			progress(waiting());
+			await confirmed(await send(payload));
+			reload(t(isLinked ? "saved" : "wallet.linked"));
+		}),
+		mine.address ? "" : "primary",
+	);
+}
+
+/** @param {Holdings} holdings */
+export const linkCard = ({ mine, wallet, other, rules }) =>
+	mine &&
+	stageCard(
+		"link",
+		[wallet?.address],
+		t("wallet.linkTitle"),
+		mine.address && facts([t("wallet.address"), hex(mine.address)]),
+		mine.recovery
+			? notice("good", t("wallet.recoveryOn"))
+			: notice("warn", t("wallet.recoveryOff")),
+		hasKeyRecovery() && quiet(t("wallet.linkWhy", delayOf(rules))),
+		wallet && !other && linkForm(mine, wallet),
+	);
+
+/** @param {Holder} holder */
+async function newKeyForm({ account, name }) {
+	const passkey = await passkeyChoice();
+	return form("wallet-new-key", passkey.element, submit(t("lost.make"), ""), async () => {
+		const entry = await (passkey.read()
+			? derivedKeyFor(session.client, name ?? "", "replaces", account)
+			: keyFor("replaces", account));
+		useKey(entry.account);
+		reload();
+	});
+}
+
+/** @param {Holder} holder @param {Wallet} wallet @param {Entry} entry the new key */
+const requestForm = (holder, wallet, entry) =>
+	action(
+		"wallet-recover",
+		t("wallet.recover"),
+		prompting(async () => {
+			const { client } = session;
+			const key = await signingKey(client, entry);
+			await confirmed(await recoverKey(client, wallet, holder.account, key));
+			reload();
+		}),
+		"primary",
+	);
+
+/** The steps for a wallet that is linked to the account of another key.
+ * @param {Holdings} holdings @param {Holder} other */
+async function otherAccount({ wallet, rules }, other) {
+	const { account, name, recovery } = other;
+	const isHere = (await listKeys()).some((each) => each.account === account);
+	const successor = session.entry?.replaces === account ? session.entry : null;
+	const canRecover = recovery && wallet;
+	const use = () => {
+		useKey(account);
+		reload();
+	};
+	const nextStep = async (/** @type {Wallet} */ signer) => {
+		if (!successor) return newKeyForm(other);
+		return successor.seed
+			? notice("info", t("wallet.saveFirst"))
+			: requestForm(other, signer, successor);
+	};
+	return [
+		stageCard(
+			"recovery",
+			[account, wallet?.address],
+			t("wallet.key"),
+			h("p", "", rich("wallet.belongs", { name: person(account, name) })),
+			isHere
+				? action("wallet-use", t("key.use"), use, "primary")
+				: row(linkButton("/key?back=/wallet", t("signIn"))),
+			recovery
+				? h("p", "", t("wallet.recoverHow", delayOf(rules)))
+				: notice("warn", t("wallet.cannotRecover")),
+			canRecover && (await nextStep(wallet)),
+		),
+		canRecover && successor?.seed && saveKeyCard(successor, "/wallet"),
+	];
+}
+
+/** The pending act that gives an account the key in use. */
+async function pendingReplacement() {
+	const { client, entry, me } = session;
+	if (!entry?.replaces || me) return null;
+	const member = await findMember(entry.replaces);
+	const act = member?.acts.find((each) => each.wallet && each.new_key === entry.account);
+	const proven = act && (await provenRegisterAct(client, act.act));
+	return proven?.value?.new_key === entry.account ? act : null;
+}
+
+/** @param {Holdings} holdings */
+export async function recoveryCards(holdings) {
+	const act = await pendingReplacement();
+	if (!act) return holdings.other && otherAccount(holdings, holdings.other);
+	return stageCard(
+		"recovery",
+		[],
+		t("wallet.key"),
+		notice("info", t("wallet.recovering", { time: moment(act.due_ms) })),
+		quiet(t("lost.later")),
+	);
+}
