@@ -31,6 +31,9 @@ EXTRA_DIST += .ci/run \
 	scripts/screenshots \
 	scripts/soak \
 	scripts/sources \
+	scripts/wallet/.npmrc \
+	scripts/wallet/package-lock.json \
+	scripts/wallet/package.json \
 	scripts/web/.npmrc \
 	scripts/web/copies.js \
 	scripts/web/eslint.js \

@@ -54,6 +54,7 @@ def fetch_tools():
                               capture_output=True, text=True, check=False).stdout.strip()
     run("scripts/prometheus")
     run("scripts/npm-packages", "axe")
+    run("scripts/npm-packages", "wallet")
     if not os.environ.get("BCAI_GOV_EVM_BIN") and (evm := run("contracts/packages")):
         os.environ["BCAI_GOV_EVM_BIN"] = os.path.join(evm, "bin")
 
