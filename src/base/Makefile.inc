@@ -9,6 +9,7 @@ libbase_a_SOURCES = \
 	src/base/container.c src/base/container.h \
 	src/base/error.c src/base/error.h \
 	src/base/files.c src/base/files.h \
+	src/base/fold.c src/base/fold.h \
 	src/base/hex.c src/base/hex.h \
 	src/base/histogram.c src/base/histogram.h \
 	src/base/json_bounds.c src/base/json_bounds.h \

@@ -108,6 +108,17 @@ note(const struct sheet *s, unsigned line, const char *format, ...)
 		s->format.note(sentence.text);
 }
 
+void sheet_note(const struct sheet *s, size_t row, const char *format, ...)
+{
+	char cause[ERR_TEXT_BYTES];
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(cause, sizeof(cause), format, args);
+	va_end(args);
+	note(s, sheet_line(s, row), "%s", cause);
+}
+
 /* --- Text that stays text --- */
 
 static bool is_formula(const char *cell)
@@ -165,6 +176,14 @@ static unsigned rank_in(const char *words, const char *word)
 		words += size + (words[size] == '|');
 	}
 	return 0;
+}
+
+bool sheet_is_word(const char *cell, const char *words)
+{
+	char word[WORD_BYTES];
+
+	fold(word, cell);
+	return word[0] && rank_in(words, word) > 0;
 }
 
 static void match_cell(struct header *h, const struct sheet_format *f,
@@ -428,10 +447,8 @@ static enum err refuse_total(const struct sheet *s, struct err_text *text)
 {
 	for (unsigned c = 0; s->count > 1 && c < s->format.column_count; c++) {
 		const char *cell = sheet_cell(s, s->count - 1, c);
-		char word[WORD_BYTES];
 
-		fold(word, cell);
-		if (rank_in(TOTALS, word))
+		if (sheet_is_word(cell, TOTALS))
 			return sheet_fail(
 				s, s->count - 1, text,
 				"\"%s\" looks like a totals row; delete it, or "
@@ -650,6 +667,16 @@ bool sheet_has(const struct sheet *s, unsigned column)
 	return s->header.columns[column].rank > 0;
 }
 
+const char *sheet_title(const struct sheet *s, unsigned column)
+{
+	return s->header.columns[column].name;
+}
+
+const char *sheet_origin(const struct sheet *s)
+{
+	return s->origin;
+}
+
 unsigned sheet_line(const struct sheet *s, size_t row)
 {
 	assert(row < s->count);
@@ -680,6 +707,13 @@ const char *sheet_field(const struct sheet *s, size_t row, unsigned index)
 	return field_of(&s->rows[row], index);
 }
 
+const char *sheet_fields(const struct sheet *s, size_t row, unsigned *count)
+{
+	assert(row < s->count);
+	*count = s->rows[row].count;
+	return s->rows[row].cells;
+}
+
 void sheet_leave_out(struct sheet *s, unsigned column, const char *words)
 {
 	size_t kept = 0;
@@ -688,10 +722,8 @@ void sheet_leave_out(struct sheet *s, unsigned column, const char *words)
 		return;
 	for (size_t row = 0; row < s->count; row++) {
 		const char *cell = sheet_cell(s, row, column);
-		char word[WORD_BYTES];
 
-		fold(word, cell);
-		if (!rank_in(words, word)) {
+		if (!sheet_is_word(cell, words)) {
 			s->rows[kept++] = s->rows[row];
 			continue;
 		}
@@ -703,10 +735,9 @@ void sheet_leave_out(struct sheet *s, unsigned column, const char *words)
 	s->count = kept;
 }
 
-enum err sheet_once(struct sheet *s, size_t row, unsigned column,
-		    struct bytes identity, struct err_text *text)
+unsigned sheet_seen(struct sheet *s, size_t row, unsigned set,
+		    struct bytes identity)
 {
-	const char *headers = s->format.columns[column].headers;
 	struct seen *fresh = mem_alloc(sizeof(*fresh) + identity.size);
 	struct seen *const *node;
 	const struct seen *seen;
@@ -714,19 +745,30 @@ enum err sheet_once(struct sheet *s, size_t row, unsigned column,
 	fresh->size = identity.size;
 	fresh->line = sheet_line(s, row);
 	memcpy(fresh->identity, identity.data, identity.size);
-	node = tsearch(fresh, &s->seen[column], compare_seen);
+	node = tsearch(fresh, &s->seen[set], compare_seen);
 	seen = node ? *node : NULL;
 	if (seen == fresh)
-		return ERR_OK;
+		return 0;
 	free(fresh);
 	if (!seen)
 		mem_exhausted();
+	return seen->line;
+}
+
+enum err sheet_once(struct sheet *s, size_t row, unsigned column,
+		    struct bytes identity, struct err_text *text)
+{
+	const char *headers = s->format.columns[column].headers;
+	const unsigned line = sheet_seen(s, row, column, identity);
+
+	if (!line)
+		return ERR_OK;
 	if (!sheet_cell(s, row, column)[0])
-		return sheet_fail(
-			s, row, text, "duplicate %.*s, first seen on line %u",
-			(int)strcspn(headers, "|"), headers, seen->line);
+		return sheet_fail(s, row, text,
+				  "duplicate %.*s, first seen on line %u",
+				  (int)strcspn(headers, "|"), headers, line);
 	return sheet_fail(s, row, text,
 			  "duplicate %s \"%.70s\", first seen on line %u",
 			  s->header.columns[column].name,
-			  sheet_cell(s, row, column), seen->line);
+			  sheet_cell(s, row, column), line);
 }

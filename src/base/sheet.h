@@ -10,7 +10,7 @@
 #include "base/bytes.h"
 #include "base/error.h"
 
-#define SHEET_COLUMNS_MAX 8u /* that a caller may want */
+#define SHEET_COLUMNS_MAX 16u /* that a caller may want */
 
 enum sheet_flag {
 	SHEET_REQUIRED = 1, /* the header must have it */
@@ -48,6 +48,9 @@ void sheet_free(struct sheet **sheet);
 /* Rows count from 0, below the header; `column` indexes format->columns. */
 size_t sheet_rows(const struct sheet *s);
 bool sheet_has(const struct sheet *s, unsigned column);
+/* The column's header as the file spells it, or "" if the file lacks it. */
+const char *sheet_title(const struct sheet *s, unsigned column);
+const char *sheet_origin(const struct sheet *s);
 unsigned sheet_line(const struct sheet *s, size_t row);
 /* The cell without surrounding blanks, or "" if the file lacks the column.
  * Borrowed. */
@@ -58,6 +61,8 @@ const char *sheet_cell(const struct sheet *s, size_t row, unsigned column);
 unsigned sheet_width(const struct sheet *s);
 const char *sheet_header(const struct sheet *s, unsigned index);
 const char *sheet_field(const struct sheet *s, size_t row, unsigned index);
+/* The row up to its last filled cell, as *count consecutive strings. */
+const char *sheet_fields(const struct sheet *s, size_t row, unsigned *count);
 
 /* A cell of a column with SHEET_NUMBERS, times 10^places; 0 when empty. */
 enum err sheet_number(const struct sheet *s, uint64_t *out, size_t row,
@@ -71,6 +76,14 @@ unsigned sheet_places(const struct sheet *s, unsigned column);
 enum err sheet_once(struct sheet *s, size_t row, unsigned column,
 		    struct bytes identity, struct err_text *text) MUST_USE;
 
+/* Add a value to one of SHEET_COLUMNS_MAX sets. Returns the line that added it
+ * before, or 0. sheet_once uses the set with the number of its column. */
+unsigned sheet_seen(struct sheet *s, size_t row, unsigned set,
+		    struct bytes identity);
+
+/* Whether the cell matches one of `words` (same syntax as `headers`). */
+bool sheet_is_word(const char *cell, const char *words);
+
 /* Remove the rows whose cell matches one of `words` (same syntax as `headers`),
  * with a note for each. Later rows are renumbered. */
 void sheet_leave_out(struct sheet *s, unsigned column, const char *words);
@@ -80,6 +93,10 @@ void sheet_leave_out(struct sheet *s, unsigned column, const char *words);
 enum err sheet_fail(const struct sheet *s, size_t row, struct err_text *text,
 		    const char *format, ...)
 	__attribute__((format(printf, 4, 5)));
+
+/* Pass a message of the same form to the format's `note`. */
+void sheet_note(const struct sheet *s, size_t row, const char *format, ...)
+	__attribute__((format(printf, 3, 4)));
 
 /* Whether a spreadsheet would run this text as a formula, or convert it to a
  * number, date or boolean. Writers prefix such text with an apostrophe, which

@@ -31,6 +31,8 @@ libcli_a_SOURCES = \
 	src/cli/core/network_rules.c src/cli/core/network_rules.h \
 	src/cli/core/node.c \
 	src/cli/core/options.c src/cli/core/options.h \
+	src/cli/core/people.c src/cli/core/people.h \
+	src/cli/core/people_words.h \
 	src/cli/core/process.c src/cli/core/process.h \
 	src/cli/core/render.c src/cli/core/render.h \
 	src/cli/data/backup_create.c \
@@ -99,6 +101,7 @@ libcli_a_SOURCES = \
 	src/cli/members/invitations.c src/cli/members/invitations.h \
 	src/cli/members/invite.c \
 	src/cli/members/list.c \
+	src/cli/members/listed.c src/cli/members/listed.h \
 	src/cli/members/members.c \
 	src/cli/members/recover.c \
 	src/cli/members/register.c src/cli/members/register.h \

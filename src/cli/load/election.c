@@ -3,8 +3,9 @@
 #include "base/arena.h"
 #include "base/numeral.h"
 #include "cli/core/input.h"
+#include "cli/core/people.h"
+#include "cli/core/people_words.h"
 #include "crypto/keyed_uthash.h"
-#include "governance/members/name.h"
 #include "governance/prose.h"
 #include "governance/types.h"
 
@@ -58,7 +59,9 @@ static void forget(struct entry **table)
 
 enum { VOTER, PROPOSAL, CHOICE, POWER, POSITION, COLUMN_COUNT };
 static const struct sheet_column COLUMNS[COLUMN_COUNT] = {
-	[VOTER] = {"voter|account|address|name", SHEET_REQUIRED | SHEET_FILLED},
+	[VOTER] = {"voter|account|address|name|" WORDS_KEY "|" WORDS_NAME
+		   "|" WORDS_ROLE "|" WORDS_MAIL,
+		   SHEET_REQUIRED | SHEET_FILLED},
 	[PROPOSAL] = {PROPOSAL_HEADERS, SHEET_REQUIRED | SHEET_FILLED},
 	[CHOICE] = {"choice|vote", SHEET_REQUIRED | SHEET_FILLED},
 	[POWER] = {"vp|votingpower|power|weight",
@@ -70,6 +73,7 @@ struct reading {
 	struct sheet *sheet;
 	struct election *election;
 	struct entry *proposals;
+	struct entry *addresses; /* folded keys and EVM addresses */
 	uint32_t proposal_room;
 	unsigned dropped; /* last digits of each power */
 };
@@ -94,11 +98,12 @@ static void note_namesakes(const struct cli *cli, const struct sheet *s)
 
 	for (size_t row = 0; !note.text[0] && row < sheet_rows(s); row++) {
 		const char *name = sheet_cell(s, row, VOTER);
-		char folded[NAME_FOLDED_BYTES];
+		char *folded;
 		const struct entry *known;
 
-		if (!name_fold(folded, cli_bytes(name)))
+		if (people_hex_digits(name))
 			continue;
+		folded = people_fold(name);
 		known = find(voters, folded);
 		if (!known)
 			insert(&voters, folded, (uint32_t)row);
@@ -108,6 +113,7 @@ static void note_namesakes(const struct cli *cli, const struct sheet *s)
 				"\"%s\" is spelt differently on line %u; each "
 				"spelling of a name counts as a separate voter",
 				name, sheet_line(s, known->index));
+		free(folded);
 	}
 	if (note.text[0])
 		cli_note(cli, "%s", note.text);
@@ -187,11 +193,32 @@ static enum err take_power(const struct reading *r, uint64_t *out, size_t row,
 	return ERR_OK;
 }
 
+/* All spellings of a key or an EVM address are one voter. The first spelling is
+ * used, because the voter's key in the replay is derived from it. */
+static const char *take_voter(struct reading *r, size_t row)
+{
+	const char *cell = sheet_cell(r->sheet, row, VOTER);
+	const char *digits = people_hex_digits(cell);
+	const struct entry *known;
+	char *folded;
+
+	if (!digits)
+		return cell;
+	folded = people_fold(cell);
+	known = find(r->addresses, folded);
+	if (!known)
+		insert(&r->addresses, folded, (uint32_t)row);
+	free(folded);
+	if (known)
+		return r->election->ballots[known->index].voter;
+	return strlen(cell) > NAME_BYTES ? digits : cell;
+}
+
 static enum err take_ballot(struct reading *r, size_t row,
 			    struct err_text *text)
 {
 	struct election *e = r->election;
-	const char *voter = sheet_cell(r->sheet, row, VOTER);
+	const char *voter = take_voter(r, row);
 	char rooms[2][NAME_BYTES];
 	const char *proposal =
 		without_point(rooms[0], sheet_cell(r->sheet, row, PROPOSAL));
@@ -256,6 +283,7 @@ enum err election_load(struct cli *cli, struct election *out, const char *path,
 		note_namesakes(cli, r.sheet);
 	sheet_free(&r.sheet);
 	forget(&r.proposals);
+	forget(&r.addresses);
 	if (e)
 		election_free(out);
 	return e;

@@ -6,6 +6,7 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/members/explain.h"
+#include "cli/members/listed.h"
 #include "cli/signing/resolve_id.h"
 
 #include <inttypes.h>
@@ -43,7 +44,9 @@ static void show_act(struct cli *cli, const json_t *act)
 		{"INVITATION", "invitation", CELL_TEXT, NULL},
 		{"STATE", "state", CELL_TEXT, NULL},
 		{"NAME", "name", CELL_TEXT, NULL},
+		{"FROM INVITATION FILE", NULL, CELL_TEXT, listed_text},
 	};
+	const int all = sizeof(INVITATIONS) / sizeof(INVITATIONS[0]);
 	const json_t *invitations = json_object_get(act, "invitations"), *key;
 	size_t i;
 
@@ -65,7 +68,44 @@ static void show_act(struct cli *cli, const json_t *act)
 		       json_get_number(act, "appeal"),
 		       json_get_text(act, "appeal_state"));
 	if (json_array_size(invitations) > 0)
-		SHOW_ROWS(cli, invitations, INVITATIONS);
+		show_rows(cli, invitations, INVITATIONS,
+			  cli_option(cli, "invitations") ? all : all - 1);
+}
+
+static void note_unlisted(struct cli *cli, const json_t *invitations)
+{
+	const json_t *row;
+	size_t i, count = 0;
+
+	json_array_foreach (invitations, i, row)
+		count += !listed_text(cli, row)[0];
+	if (count > 0)
+		cli_note(cli,
+			 "--invitations names nobody for %s of this act; ask "
+			 "its author before you approve it",
+			 show_some(count, "invitation"));
+}
+
+static int review_act(struct cli *cli)
+{
+	json_t *act = NULL;
+	uint64_t number;
+	int failed;
+
+	if (cli->word_count == 0 || !cli_shown_number(cli->words[0], &number))
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"--invitations needs the number of an act");
+	failed = cli_call(cli, "register.act", cli_params_number("act", number),
+			  &act);
+	if (!failed)
+		failed = listed_add(cli, json_object_get(act, "invitations"));
+	if (!failed) {
+		note_unlisted(cli, json_object_get(act, "invitations"));
+		failed = cli_emit(cli, json_incref(act), show_act);
+	}
+	json_decref(act);
+	return failed;
 }
 
 static int cmd_MEMBERS_ACTS(struct cli *cli)
@@ -73,6 +113,8 @@ static int cmd_MEMBERS_ACTS(struct cli *cli)
 	json_t *params;
 	int failed;
 
+	if (cli_option(cli, "invitations"))
+		return review_act(cli);
 	if (cli->word_count > 0)
 		return cli_show_numbered(cli, "register.act", "act", show_act);
 	params = json_object();
@@ -93,6 +135,7 @@ static const struct cli_option MEMBERS_ACTS_OPTIONS[] = {
 	{"about", "MEMBER", false, "List only acts about this member"},
 	{"waiting-for", "MEMBER", false,
 	 "List only acts that this registrar or guardian can approve"},
+	OPTION_INVITATIONS,
 	OPTION_LIMIT,
 	OPTIONS_END};
 

@@ -3,52 +3,42 @@
 #include "base/arena.h"
 #include "cli/core/csv.h"
 #include "cli/core/input.h"
+#include "cli/core/people.h"
 #include "cli/core/render.h"
-#include "cli/setup/accounts.h"
 #include "cli/signing/member_link.h"
-#include "governance/members/name.h"
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
-#define LINK_HEADERS "invitationlink"
+/* The web app names the column in the registrar's language. */
+#define LINK_HEADERS "invitationlink|link|lien|enlace"
+#define KEY_HEADER   "invitationkey"
 
 /* --- The list --- */
 
-enum { NAME, FIRST_NAME, MAIL, LINK, ACCOUNT, STATE, ELIGIBLE, LIST_COLUMNS };
-
-static void add_folded(struct hasher *h, const char *cell)
+bool invitations_is_secret(const char *cell)
 {
-	char folded[NAME_FOLDED_BYTES];
-
-	if (name_fold(folded, cli_bytes(cell)))
-		cell = folded;
-	hasher_add(h, cell, strlen(cell) + 1);
+	return strstr(cell, "#/join/") != NULL;
 }
 
-/* Reject duplicate people. Two rows may share a name or an email address, but
- * not both. Without an email address, rows with the same name must differ in
- * some other cell. */
-static enum err check_person(struct sheet *list, size_t row,
-			     struct err_text *text)
+static bool has_invitations(const struct sheet *list)
 {
-	struct hasher h;
-	struct hash person;
-
-	if (!sheet_cell(list, row, NAME)[0] &&
-	    !sheet_cell(list, row, ACCOUNT)[0])
-		return sheet_fail(list, row, text, "the name is empty");
-	hasher_init(&h, "bcai-gov/list-row/1");
-	if (sheet_cell(list, row, MAIL)[0]) {
-		for (unsigned column = NAME; column <= MAIL; column++)
-			add_folded(&h, sheet_cell(list, row, column));
-	} else {
-		for (unsigned i = 0; i < sheet_width(list); i++)
-			add_folded(&h, sheet_field(list, row, i));
+	for (unsigned i = 0; i < sheet_width(list); i++) {
+		if (sheet_is_word(sheet_header(list, i),
+				  "invitationlink|" KEY_HEADER))
+			return true;
 	}
-	hasher_final(&h, &person);
-	return sheet_once(list, row, NAME, (struct bytes){person.b, HASH_BYTES},
-			  text);
+	for (size_t row = 0; row < sheet_rows(list); row++) {
+		unsigned count;
+		const char *cell = sheet_fields(list, row, &count);
+
+		for (; count > 0; count--, cell += strlen(cell) + 1) {
+			if (invitations_is_secret(cell))
+				return true;
+		}
+	}
+	return false;
 }
 
 static void note_missing_mail(const struct cli *cli, const struct sheet *list,
@@ -57,10 +47,10 @@ static void note_missing_mail(const struct cli *cli, const struct sheet *list,
 	size_t count = 0, first = 0;
 
 	for (size_t row = 0; row < sheet_rows(list); row++) {
-		if (!sheet_cell(list, row, MAIL)[0] && count++ == 0)
+		if (!sheet_cell(list, row, PEOPLE_MAIL)[0] && count++ == 0)
 			first = row;
 	}
-	if (count > 0 && sheet_has(list, MAIL))
+	if (count > 0 && sheet_has(list, PEOPLE_MAIL))
 		cli_note(cli,
 			 "%s:%u: no email address (%s in total); deliver those "
 			 "links another way",
@@ -71,36 +61,20 @@ static void note_missing_mail(const struct cli *cli, const struct sheet *list,
 enum err invitations_read_list(struct cli *cli, struct sheet **out,
 			       const char *path, struct err_text *text)
 {
-	static const struct sheet_column COLUMNS[LIST_COLUMNS] = {
-		[NAME] = {ACCOUNTS_NAME_HEADERS
-			  "|lastname|surname|familyname|nachname|apellidos",
-			  SHEET_REQUIRED},
-		[FIRST_NAME] = {"firstname|givenname|vorname|prenom", 0},
-		[MAIL] = {"email|mail|emailaddress|emailadresse|courriel|"
-			  "correo|correoelectronico",
-			  0},
-		[LINK] = {LINK_HEADERS, 0},
-		/* Columns in the output of `members list` and `voter list`. */
-		[ACCOUNT] = {"account", 0},
-		[STATE] = {"state", 0},
-		[ELIGIBLE] = {"eligible", 0},
-	};
-	enum err e = input_sheet(cli, out, path, COLUMNS, LIST_COLUMNS, text);
+	enum err e = input_sheet(cli, out, path, PEOPLE_COLUMNS,
+				 PEOPLE_MEMBER_COLUMNS, text);
 
 	if (e)
 		return e;
-	if (sheet_has(*out, LINK))
+	if (has_invitations(*out))
 		return err_set(text, ERR_USAGE,
-			       "%s already contains invitation links; pass it "
-			       "as --file to resume sending them",
+			       "%s already contains invitations; to resume "
+			       "sending them, pass the file of links as --file",
 			       path);
-	sheet_leave_out(*out, STATE, ACCOUNTS_OUTSIDE_STATES);
-	sheet_leave_out(*out, ELIGIBLE, ACCOUNTS_NOT_ELIGIBLE);
-	if (sheet_rows(*out) == 0)
+	e = people_check(*out, text);
+	if (!e && sheet_rows(*out) == 0)
 		return err_set(text, ERR_MALFORMED,
 			       "%s contains no people to invite", path);
-	for (size_t row = 0; !e && row < sheet_rows(*out); row++)
-		e = check_person(*out, row, text);
 	if (!e)
 		note_missing_mail(cli, *out, path);
 	return e;
@@ -108,18 +82,21 @@ enum err invitations_read_list(struct cli *cli, struct sheet **out,
 
 /* --- Writing --- */
 
-static json_t *new_link(const char *url, const struct hash *genesis)
+static json_t *new_link(const char *url, const struct hash *genesis,
+			const char *name)
 {
 	struct invitation invitation = {.genesis = *genesis};
 	char link[MEMBER_LINK_BYTES];
 
 	random_bytes(invitation.seed, SEED_BYTES);
 	invitation_write(link, url, &invitation);
+	if (name)
+		invitation_suggest_name(link, name);
 	return json_text(link, strlen(link));
 }
 
 static json_t *new_rows(const struct sheet *list, const char *url,
-			const struct hash *genesis)
+			const struct hash *genesis, bool with_names)
 {
 	const unsigned width = list ? sheet_width(list) : 0;
 	json_t *rows = json_array(), *cells = json_array();
@@ -129,35 +106,45 @@ static json_t *new_rows(const struct sheet *list, const char *url,
 	json_push(cells, json_string(INVITATIONS_LINK_HEADER));
 	json_push(rows, cells);
 	for (size_t row = 0; row < (list ? sheet_rows(list) : 1); row++) {
+		char *name = list && with_names ? people_name(list, row) : NULL;
+
 		cells = json_array();
 		for (unsigned i = 0; i < width; i++)
 			json_push(cells,
 				  json_string(sheet_field(list, row, i)));
-		json_push(cells, new_link(url, genesis));
+		json_push(cells, new_link(url, genesis, name));
+		free(name);
 		json_push(rows, cells);
 	}
 	return rows;
+}
+
+/* Takes ownership of `rows`. */
+static enum err create_file(const struct cli *cli, const char *path,
+			    json_t *rows, struct err_text *text)
+{
+	char *data = NULL;
+	size_t size = 0;
+	FILE *out = open_memstream(&data, &size);
+	enum err e;
+
+	if (out)
+		csv_write_texts(cli, out, rows);
+	json_decref(rows);
+	e = !out || fclose(out) ? ERR_NO_MEMORY
+				: file_create(path, data, size, 0600, text);
+	free(data);
+	return e;
 }
 
 enum err invitations_create(const struct cli *cli, const char *path,
 			    const struct sheet *list, const char *url,
 			    const struct hash *genesis, struct err_text *text)
 {
-	char *data = NULL;
-	size_t size = 0;
-	FILE *out = open_memstream(&data, &size);
-	json_t *rows;
-	enum err e;
-
-	if (!out)
-		return ERR_NO_MEMORY;
-	rows = new_rows(list, url, genesis);
-	csv_write_texts(cli, out, rows);
-	json_decref(rows);
-	e = fclose(out) ? ERR_NO_MEMORY
-			: file_create(path, data, size, 0600, text);
-	free(data);
-	return e;
+	return create_file(
+		cli, path,
+		new_rows(list, url, genesis, cli_flag(cli, "suggest-names")),
+		text);
 }
 
 /* --- Reading --- */
@@ -165,6 +152,18 @@ enum err invitations_create(const struct cli *cli, const char *path,
 const char *invitations_link(const struct invitations *all, size_t row)
 {
 	return sheet_cell(all->sheet, row, 0);
+}
+
+static enum err read_key(struct invitations *all, size_t row,
+			 struct err_text *text)
+{
+	if (!people_key(&all->keys[row], invitations_link(all, row)))
+		return sheet_fail(
+			all->sheet, row, text,
+			"invalid invitation key: expected 64 hex digits");
+	return sheet_once(all->sheet, row, 0,
+			  (struct bytes){all->keys[row].b, PUBLIC_KEY_BYTES},
+			  text);
 }
 
 static enum err read_link(struct invitations *all, size_t row,
@@ -190,23 +189,45 @@ static enum err read_link(struct invitations *all, size_t row,
 	return ERR_OK;
 }
 
+static enum err read_file(struct cli *cli, struct invitations *out,
+			  const char *path, const struct sheet_column *column,
+			  const struct hash *genesis, struct err_text *text)
+{
+	bool is_review;
+	enum err e;
+
+	*out = (struct invitations){.sheet = NULL};
+	e = input_sheet(cli, &out->sheet, path, column, 1, text);
+	if (e)
+		return e;
+	is_review = sheet_is_word(sheet_title(out->sheet, 0), KEY_HEADER);
+	out->count = sheet_rows(out->sheet);
+	out->keys = mem_alloc((out->count + 1) * sizeof(*out->keys));
+	for (size_t row = 0; !e && row < out->count; row++)
+		e = is_review ? read_key(out, row, text)
+			      : read_link(out, row, genesis, text);
+	return e;
+}
+
 enum err invitations_read(struct cli *cli, struct invitations *out,
 			  const char *path, const struct hash *genesis,
 			  struct err_text *text)
 {
 	static const struct sheet_column COLUMN = {
 		LINK_HEADERS, SHEET_REQUIRED | SHEET_FILLED};
-	enum err e;
 
-	*out = (struct invitations){.sheet = NULL};
-	e = input_sheet(cli, &out->sheet, path, &COLUMN, 1, text);
-	if (e)
-		return e;
-	out->count = sheet_rows(out->sheet);
-	out->keys = mem_alloc((out->count + 1) * sizeof(*out->keys));
-	for (size_t row = 0; !e && row < out->count; row++)
-		e = read_link(out, row, genesis, text);
-	return e;
+	return read_file(cli, out, path, &COLUMN, genesis, text);
+}
+
+enum err invitations_read_any(struct cli *cli, struct invitations *out,
+			      const char *path, const struct hash *genesis,
+			      struct err_text *text)
+{
+	static const struct sheet_column COLUMN = {
+		"invitationlink|" KEY_HEADER "|" LINK_HEADERS,
+		SHEET_REQUIRED | SHEET_FILLED};
+
+	return read_file(cli, out, path, &COLUMN, genesis, text);
 }
 
 void invitations_fini(struct invitations *all)
@@ -228,4 +249,72 @@ bool invitations_are_of(const struct invitations *all, const struct sheet *list)
 		}
 	}
 	return true;
+}
+
+/* --- The review file --- */
+
+static bool is_link_column(const struct sheet *s, unsigned index)
+{
+	return strcmp(sheet_header(s, index), sheet_title(s, 0)) == 0;
+}
+
+static json_t *review_row(const struct invitations *all, size_t row)
+{
+	json_t *cells = json_array();
+
+	for (unsigned i = 0; i < sheet_width(all->sheet); i++) {
+		const char *cell = sheet_field(all->sheet, row, i);
+
+		if (is_link_column(all->sheet, i))
+			json_push(cells, json_key(&all->keys[row]));
+		else
+			json_push(cells, json_string(invitations_is_secret(cell)
+							     ? ""
+							     : cell));
+	}
+	return cells;
+}
+
+static bool is_review_of(struct cli *cli, const char *path,
+			 const struct invitations *all)
+{
+	static const struct sheet_column COLUMN = {KEY_HEADER, SHEET_REQUIRED};
+	struct invitations old;
+	struct err_text ignored;
+	const bool same =
+		!read_file(cli, &old, path, &COLUMN, NULL, &ignored) &&
+		old.count == all->count &&
+		memcmp(old.keys, all->keys, all->count * sizeof(*all->keys)) ==
+			0;
+
+	invitations_fini(&old);
+	return same;
+}
+
+enum err invitations_create_review(struct cli *cli, const char *path,
+				   const struct invitations *all,
+				   struct err_text *text)
+{
+	json_t *rows, *header;
+
+	if (is_review_of(cli, path, all))
+		return ERR_OK;
+	if (access(path, F_OK) == 0)
+		return err_set(text, ERR_USAGE,
+			       "%s exists and is not the review file of these "
+			       "invitations; give --review-file another name",
+			       path);
+	rows = json_array();
+	header = json_array();
+	for (unsigned i = 0; i < sheet_width(all->sheet); i++) {
+		const char *title = sheet_header(all->sheet, i);
+
+		if (is_link_column(all->sheet, i))
+			title = "invitation_key";
+		json_push(header, json_string(title));
+	}
+	json_push(rows, header);
+	for (size_t row = 0; row < all->count; row++)
+		json_push(rows, review_row(all, row));
+	return create_file(cli, path, rows, text);
 }

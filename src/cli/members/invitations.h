@@ -3,7 +3,10 @@
  *
  * The file is meant as input for a mail merge. It is the only copy of the
  * secret links and the only record of who received which invitation, so it is
- * never overwritten. */
+ * never overwritten.
+ *
+ * A review file has the invitations' public keys instead of the links, so it
+ * can be given to the other registrars. */
 #ifndef BCAI_CLI_MEMBERS_INVITATIONS_H
 #define BCAI_CLI_MEMBERS_INVITATIONS_H
 
@@ -37,8 +40,20 @@ enum err invitations_create(const struct cli *cli, const char *path,
 enum err invitations_read(struct cli *cli, struct invitations *out,
 			  const char *path, const struct hash *genesis,
 			  struct err_text *text) MUST_USE;
+/* Like invitations_read(), but also accepts a review file. */
+enum err invitations_read_any(struct cli *cli, struct invitations *out,
+			      const char *path, const struct hash *genesis,
+			      struct err_text *text) MUST_USE;
+/* Create the review file of an invitation file. An existing file is an error,
+ * unless it is a review file of the same invitations. */
+enum err invitations_create_review(struct cli *cli, const char *path,
+				   const struct invitations *all,
+				   struct err_text *text) MUST_USE;
 void invitations_fini(struct invitations *all);
 
+/* Whether a cell contains the secret link of any invitation. */
+bool invitations_is_secret(const char *cell);
+/* The link, or in a review file the public key. */
 const char *invitations_link(const struct invitations *all, size_t row);
 /* Whether the file was created from exactly this list. */
 bool invitations_are_of(const struct invitations *all,

@@ -20,7 +20,7 @@
 
 struct inviting {
 	struct cli *cli;
-	const char *url, *path;
+	const char *url, *path, *review_path;
 	char own_path[FILE_PATH_BYTES];
 	uint64_t expires_ms;
 	struct hash genesis;
@@ -69,6 +69,10 @@ static int take_options(struct inviting *v)
 		e = err_set(&text, ERR_USAGE,
 			    "--url is required: give the address at which "
 			    "members open the web app");
+	v->review_path = cli_option(v->cli, "review-file");
+	if (!e && v->review_path && strcmp(v->review_path, "-") == 0)
+		e = err_set(&text, ERR_USAGE,
+			    "--review-file must name a file, and cannot be -");
 	if (!e && until)
 		e = date_parse(&v->expires_ms, until, DATE_DAY_END, &text);
 	if (!e && from)
@@ -117,6 +121,9 @@ static int open_file(struct inviting *v)
 			    "%s was created from a different list; omit --from "
 			    "to resume it, or give the new list its own --file",
 			    v->path);
+	if (!e && v->review_path && !v->cli->dry_run)
+		e = invitations_create_review(v->cli, v->review_path, &v->file,
+					      &text);
 	v->unsent = v->file.count;
 	return e ? cli_fail_code(v->cli, e, text.text) : CLI_EXIT_OK;
 }
@@ -350,6 +357,12 @@ static const struct cli_option MEMBERS_INVITE_OPTIONS[] = {
 	{"file", "FILE.csv", false,
 	 "File to write the links to; an existing file is resumed; required "
 	 "with --from (default: a new file in the key directory)"},
+	{"review-file", "FILE.csv", false,
+	 "Also write the list without the secret links, for the registrars who "
+	 "approve it"},
+	{"suggest-names", NULL, false,
+	 "Put each person's name into their new link, so that the web app "
+	 "offers it when they join"},
 	{"url", "URL", false,
 	 "Address at which members open the web app (default: the address of "
 	 "--node)"},

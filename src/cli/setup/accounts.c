@@ -1,14 +1,15 @@
 #include "cli/setup/accounts.h"
 
-#include "base/hex.h"
 #include "base/protocol.h"
 #include "base/text.h"
 #include "cli/core/input.h"
+#include "cli/core/people.h"
 #include "cli/core/render.h"
 #include "cli/setup/setup.h"
 #include "crypto/keystore.h"
 #include "governance/members/name.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define TOKEN_PLACES 6u
@@ -26,32 +27,11 @@ static const char DEMO_VOTERS[] = "name,stake,reputation\n"
 				  "ivy_observer,0,0\n"
 				  "jack_newcomer,10,0\n";
 
-/* With one member, one vote, the columns from STAKE on are ignored. */
-enum {
-	NAME,
-	KEY,
-	STATE,
-	ELIGIBLE,
-	STAKE,
-	REPUTATION,
-	PARTICIPATION,
-	COLUMN_COUNT
-};
-static const struct sheet_column COLUMNS[COLUMN_COUNT] = {
-	[NAME] = {ACCOUNTS_NAME_HEADERS, 0},
-	[KEY] = {"key|publickey|pubkey|account|schlussel|cle|clave", 0},
-	[STATE] = {"state", 0},
-	[ELIGIBLE] = {"eligible", 0},
-	[STAKE] = {"stake|tokens",
-		   SHEET_REQUIRED | SHEET_FILLED | SHEET_NUMBERS},
-	[REPUTATION] = {"reputation|points", SHEET_NUMBERS},
-	[PARTICIPATION] = {"participation", 0},
-};
-
 struct list {
 	struct cli *cli;
 	struct genesis *genesis;
 	struct sheet *sheet;
+	char *name; /* Owned; the full name in the current row. */
 	const char *keys;
 	struct progress *making; /* NULL: do not create missing keys */
 	uint64_t made;
@@ -60,12 +40,6 @@ struct list {
 	struct err_text *text;
 };
 
-static bool read_key(struct public_key *out, const char *cell)
-{
-	cell += strncasecmp(cell, "0x", 2) == 0 ? 2 : 0;
-	return hex_decode(out->b, PUBLIC_KEY_BYTES, cell, strlen(cell));
-}
-
 /* Prefix the error `why` with the file and line of the row. */
 static enum err at_row(const struct list *l, size_t row, enum err code,
 		       const struct err_text *why)
@@ -73,14 +47,6 @@ static enum err at_row(const struct list *l, size_t row, enum err code,
 	if (code)
 		sheet_fail(l->sheet, row, l->text, "%s", why->text);
 	return code;
-}
-
-static void note_row(const struct list *l, size_t row, const char *sentence)
-{
-	struct err_text note;
-
-	sheet_fail(l->sheet, row, &note, "%s", sentence);
-	cli_note(l->cli, "%s", note.text);
 }
 
 static enum err make_key(struct list *l, struct public_key *out,
@@ -96,19 +62,36 @@ static enum err make_key(struct list *l, struct public_key *out,
 	return e;
 }
 
+/* A key file can also be named after the name column alone. */
+static bool key_of_short_name(const struct list *l, struct public_key *out,
+			      size_t row)
+{
+	const char *name = sheet_cell(l->sheet, row, PEOPLE_NAME);
+	char file[KEY_NAME_BYTES];
+	struct key_info info;
+
+	keystore_name_for(file, name);
+	if (!*name || keystore_info(&info, l->keys, file, NULL))
+		return false;
+	*out = info.public_key;
+	sheet_note(l->sheet, row, "using %s.key for %s", file, l->name);
+	return true;
+}
+
 static enum err key_of_name(struct list *l, struct public_key *out, size_t row)
 {
-	const char *name = sheet_cell(l->sheet, row, NAME);
 	struct err_text why = {""};
 	char file[KEY_NAME_BYTES];
 	struct key_info info;
 	enum err e;
 
-	keystore_name_for(file, name);
+	keystore_name_for(file, l->name);
 	e = keystore_info(&info, l->keys, file, &why);
 	*out = info.public_key;
 	if (e == ERR_KEY_UNKNOWN && l->making)
 		e = make_key(l, out, file, &why);
+	else if (e == ERR_KEY_UNKNOWN && key_of_short_name(l, out, row))
+		e = ERR_OK;
 	else if (e == ERR_KEY_UNKNOWN)
 		err_set(&why, e,
 			"no %s.key in %s; add the public key in a column "
@@ -128,7 +111,7 @@ static enum err check_name(struct list *l, size_t row, const char *name)
 		if (name_fold(folded, cli_bytes(name)))
 			name = folded;
 	}
-	return sheet_once(l->sheet, row, NAME, cli_bytes(name), l->text);
+	return sheet_once(l->sheet, row, PEOPLE_NAME, cli_bytes(name), l->text);
 }
 
 /* In a list of stakes without a key column, a name primarily identifies a key
@@ -138,7 +121,7 @@ static bool names_key_file(const struct list *l, const char *name)
 {
 	struct key_info info;
 
-	return !l->heads && !sheet_has(l->sheet, KEY) &&
+	return !l->heads && !sheet_has(l->sheet, PEOPLE_KEY) &&
 	       keystore_name_valid(name) &&
 	       (l->making || !keystore_info(&info, l->keys, name, NULL));
 }
@@ -146,7 +129,7 @@ static bool names_key_file(const struct list *l, const char *name)
 static enum err key_once(struct list *l, size_t row,
 			 const struct public_key *key)
 {
-	return sheet_once(l->sheet, row, KEY,
+	return sheet_once(l->sheet, row, PEOPLE_KEY,
 			  (struct bytes){key->b, PUBLIC_KEY_BYTES}, l->text);
 }
 
@@ -172,16 +155,16 @@ static enum err take_nameless(struct list *l, size_t row,
 static enum err take_identity(struct list *l, size_t row,
 			      struct public_key *key, const char **name)
 {
-	const char *given = sheet_cell(l->sheet, row, KEY);
+	const char *given = sheet_cell(l->sheet, row, PEOPLE_KEY);
 	enum err e = ERR_OK;
 
-	*name = sheet_cell(l->sheet, row, NAME);
+	*name = l->name;
 	if (!given[0] && !**name)
 		return sheet_fail(l->sheet, row, l->text,
 				  "the row has neither a name nor a key");
-	if (read_key(key, *name))
+	if (people_key(key, *name))
 		*name = "";
-	if (given[0] && !read_key(key, given))
+	if (given[0] && !people_key(key, given))
 		return sheet_fail(
 			l->sheet, row, l->text,
 			"invalid public key \"%.70s\": expected 64 hex digits",
@@ -201,19 +184,19 @@ static enum err take_amounts(struct list *l, size_t row, uint64_t *stake,
 			     uint64_t *reputation)
 {
 	/* `voter list -o tsv` counts in micro-tokens and milli-points. */
-	bool least = sheet_cell(l->sheet, row, PARTICIPATION)[0] == '{';
+	bool least = sheet_cell(l->sheet, row, PEOPLE_PARTICIPATION)[0] == '{';
 
-	if (sheet_has(l->sheet, REPUTATION) && !l->told_empty &&
-	    !sheet_cell(l->sheet, row, REPUTATION)[0]) {
-		note_row(l, row,
-			 "empty reputation cells count as 0, in this row and "
-			 "the following ones");
+	if (sheet_has(l->sheet, PEOPLE_REPUTATION) && !l->told_empty &&
+	    !sheet_cell(l->sheet, row, PEOPLE_REPUTATION)[0]) {
+		sheet_note(l->sheet, row,
+			   "empty reputation cells count as 0, in this row and "
+			   "the following ones");
 		l->told_empty = true;
 	}
-	if (sheet_number(l->sheet, stake, row, STAKE, least ? 0 : TOKEN_PLACES,
-			 l->text))
+	if (sheet_number(l->sheet, stake, row, PEOPLE_STAKE,
+			 least ? 0 : TOKEN_PLACES, l->text))
 		return ERR_MALFORMED;
-	return sheet_number(l->sheet, reputation, row, REPUTATION,
+	return sheet_number(l->sheet, reputation, row, PEOPLE_REPUTATION,
 			    least ? 0 : POINT_PLACES, l->text);
 }
 
@@ -249,29 +232,28 @@ static void suggest_preset(struct err_text *text)
 /* If `path` is NULL, read the demo voters. */
 static enum err take_list(struct list *l, const char *path)
 {
-	struct sheet_format format = {.columns = COLUMNS};
+	struct sheet_format format = {.columns = PEOPLE_COLUMNS};
 	const char *origin = path ? text_origin(path) : "demo";
 	enum err e;
 
 	l->heads = setup_counts_heads(l->genesis);
-	format.column_count = l->heads ? STAKE : COLUMN_COUNT;
-	e = path ? input_sheet(l->cli, &l->sheet, path, COLUMNS,
+	format.column_count =
+		l->heads ? PEOPLE_MEMBER_COLUMNS : PEOPLE_HOLDER_COLUMNS;
+	e = path ? input_sheet(l->cli, &l->sheet, path, PEOPLE_COLUMNS,
 			       format.column_count, l->text)
 		 : sheet_parse(&l->sheet, cli_bytes(DEMO_VOTERS), origin,
 			       &format, l->text);
 	if (e == ERR_MALFORMED)
 		suggest_preset(l->text);
-	if (!e && !sheet_has(l->sheet, NAME) && !sheet_has(l->sheet, KEY))
-		e = err_set(l->text, ERR_GENESIS,
-			    "%s has no column \"name\" or \"key\"", origin);
 	if (!e)
-		sheet_leave_out(l->sheet, STATE, ACCOUNTS_OUTSIDE_STATES);
-	if (!e && l->heads)
-		sheet_leave_out(l->sheet, ELIGIBLE, ACCOUNTS_NOT_ELIGIBLE);
+		e = people_check(l->sheet, l->text);
 	if (!e && sheet_rows(l->sheet) == 0)
 		cli_note(l->cli, "%s has a header row but no accounts", origin);
-	for (size_t row = 0; !e && row < sheet_rows(l->sheet); row++)
+	for (size_t row = 0; !e && row < sheet_rows(l->sheet); row++) {
+		l->name = people_name(l->sheet, row);
 		e = take_row(l, row);
+		free(l->name);
+	}
 	sheet_free(&l->sheet);
 	return e == ERR_MALFORMED ? ERR_GENESIS : e;
 }

@@ -9,16 +9,6 @@
 
 #include "ledger/genesis.h"
 
-/* Accepted headers of the name column, for struct sheet_column. */
-#define ACCOUNTS_NAME_HEADERS                                                  \
-	"name|fullname|membername|nom|nombre|member|mitglied|membre|miembro"
-
-/* Lists exported by bcai-gov also contain former and future members. These
- * values of the columns `state` and `eligible` mark the rows that
- * sheet_leave_out skips. */
-#define ACCOUNTS_OUTSIDE_STATES "invited|withdrawn|expired|excluded|left"
-#define ACCOUNTS_NOT_ELIGIBLE	"no|false"
-
 /* Apply --accounts FILE, if given. A row without a public key refers by its
  * name to a key in cli->keys. */
 enum err accounts_for_genesis(struct cli *cli, struct genesis *genesis,

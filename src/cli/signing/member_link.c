@@ -2,6 +2,7 @@
 
 #include "base/assert.h"
 #include "base/hex.h"
+#include "base/limits.h"
 #include "governance/members/members.h"
 
 #include <stdio.h>
@@ -49,6 +50,15 @@ void invitation_write(char out[MEMBER_LINK_BYTES], const char *url,
 	write_part(at, invitation->genesis.b, HASH_BYTES);
 }
 
+void invitation_suggest_name(char link[MEMBER_LINK_BYTES], const char *name)
+{
+	const size_t used = strlen(link), size = strlen(name);
+
+	if (size > 0 && size <= LIMIT_NAME_BYTES && !strchr(name, '@') &&
+	    used + 2 * size + 2 <= MEMBER_LINK_BYTES)
+		write_part(link + used, name, size);
+}
+
 void key_request_write(char out[MEMBER_LINK_BYTES], const char *url,
 		       const struct key_request *request)
 {
@@ -93,6 +103,13 @@ static const char *read_part(const char *at, void *part, size_t size)
 	return at + 2 * size;
 }
 
+static const char *skip_suggested_name(const char *at)
+{
+	return at && *at == '/'
+		       ? at + 1 + strspn(at + 1, "0123456789abcdefABCDEF")
+		       : at;
+}
+
 /* Allow trailing punctuation, because the link may have ended a sentence. */
 static bool is_end(const char *at)
 {
@@ -107,7 +124,8 @@ enum err invitation_read(struct invitation *out, char url[MEMBER_URL_BYTES],
 	bool is_whole;
 
 	at = read_part(at, out->seed, SEED_BYTES);
-	is_whole = is_end(read_part(at, out->genesis.b, HASH_BYTES));
+	at = read_part(at, out->genesis.b, HASH_BYTES);
+	is_whole = is_end(skip_suggested_name(at));
 	if (is_whole)
 		memcpy(url, plain, strlen(plain) + 1);
 	secret_wipe(plain, sizeof(plain));

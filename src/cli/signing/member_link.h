@@ -31,6 +31,9 @@ enum err member_link_check_url(const char *url, struct err_text *text) MUST_USE;
 
 void invitation_write(char out[MEMBER_LINK_BYTES], const char *url,
 		      const struct invitation *invitation);
+/* Append "/" and a name in hex, which the web app offers to the new member. A
+ * name that is too long or contains an email address is omitted. */
+void invitation_suggest_name(char link[MEMBER_LINK_BYTES], const char *name);
 /* ERR_USAGE if the link is invalid. The error text never quotes the link,
  * because it is secret. */
 enum err invitation_read(struct invitation *out, char url[MEMBER_URL_BYTES],
