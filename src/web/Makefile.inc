@@ -23,6 +23,7 @@ WEB_FILES = \
 	src/web/lib/discussion.js \
 	src/web/lib/dom.js \
 	src/web/lib/figures.js \
+	src/web/lib/fold.js \
 	src/web/lib/format.js \
 	src/web/lib/holdings.js \
 	src/web/lib/invitations.js \
@@ -36,12 +37,16 @@ WEB_FILES = \
 	src/web/lib/notify-worker.js \
 	src/web/lib/notify.js \
 	src/web/lib/passkey.js \
+	src/web/lib/people-words.js \
+	src/web/lib/people.js \
 	src/web/lib/register.js \
 	src/web/lib/route.js \
 	src/web/lib/session.js \
+	src/web/lib/sheet.js \
 	src/web/lib/site.js \
 	src/web/lib/storage.js \
 	src/web/lib/subjects.js \
+	src/web/lib/suggested-name.js \
 	src/web/lib/units.js \
 	src/web/lib/unsent.js \
 	src/web/lib/visit.js \
@@ -102,8 +107,11 @@ WEB_FILES = \
 	src/web/parts/frame.js \
 	src/web/parts/gate.js \
 	src/web/parts/history.js \
+	src/web/parts/invite-form.js \
+	src/web/parts/invite-review.js \
 	src/web/parts/invited.js \
 	src/web/parts/keyfile.js \
+	src/web/parts/list-input.js \
 	src/web/parts/list-tally.js \
 	src/web/parts/list.js \
 	src/web/parts/name.js \

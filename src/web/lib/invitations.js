@@ -1,13 +1,21 @@
 // Creation of invitations. Their secrets are stored on this device, indexed by
-// public key.
+// public key, in the order of the registrar's list.
 import { isRefusal } from "../protocol/errors.js";
 import { keyFromSeed, newSeed } from "../protocol/keys.js";
 import { Mistake } from "./mistake.js";
 import { fullLink } from "./route.js";
 import { send, session } from "./session.js";
 import { recall, remember } from "./storage.js";
+import { nameSuffix } from "./suggested-name.js";
 
-/** @returns {Record<string, {label: string, link: string} | undefined>} */
+/** @import { People } from "./people.js" */
+
+/** An invitation with its row of the list. Only a list's first invitation has
+ * `columns`, and a list without a header has neither `columns` nor `cells`.
+ * @typedef {{label: string, link: string, cells?: string[],
+ *	columns?: string[]}} Held */
+
+/** @returns {Record<string, Held>} */
 export const heldInvitations = () => recall("invitations") ?? {};
 
 /** @param {string[]} accounts */
@@ -17,27 +25,44 @@ export function forgetInvitations(accounts) {
 	remember("invitations", held);
 }
 
-/** @param {string} label */
-async function newSecret(label) {
+async function newSecret() {
 	const seed = newSeed();
 	const link = fullLink(`/join/${seed}/${session.client.genesisHash}`);
-	return [(await keyFromSeed(seed)).account, { label, link }];
+	return { account: (await keyFromSeed(seed)).account, link };
 }
 
 /** The last attempt, reused on a retry so that nobody is invited twice.
- * @type {{list: string, secrets: unknown[][]} | undefined} */
+ * @type {{rows: string, secrets: {account: string, link: string}[]} | undefined} */
 let unsettled;
+
+/** @param {People} list */
+const rowsOf = ({ people }) => JSON.stringify(people.map(({ cells }) => cells));
+
+/** @param {People} list */
+export const isRetry = (list) => unsettled?.rows === rowsOf(list);
 
 /** Creates invitations. The secrets are stored before the act is sent,
  * because no other copy exists.
- * @param {string[]} labels whom each is for; they stay on this device
- * @param {number} expires_ms */
-export async function invite(labels, expires_ms) {
-	const list = labels.join("\n");
-	const triedBefore = unsettled?.list === list;
+ * @param {People} list it stays on this device
+ * @param {number} expires_ms @param {boolean} suggestNames */
+export async function invite(list, expires_ms, suggestNames) {
+	const { people, columns } = list;
+	const triedBefore = isRetry(list);
 	if (!unsettled || !triedBefore)
-		unsettled = { list, secrets: await Promise.all(labels.map(newSecret)) };
-	const made = Object.fromEntries(unsettled.secrets);
+		unsettled = {
+			rows: rowsOf(list),
+			secrets: await Promise.all(people.map(newSecret)),
+		};
+	/** @type {Record<string, Held>} */
+	const made = {};
+	unsettled.secrets.forEach(({ account, link }, i) => {
+		const { label, name, cells } = people[i];
+		made[account] = {
+			label,
+			link: suggestNames ? link + nameSuffix(name) : link,
+			...(columns.length > 0 && (i === 0 ? { cells, columns } : { cells })),
+		};
+	});
 	const keys = Object.keys(made).sort();
 	remember("invitations", { ...heldInvitations(), ...made });
 	if (!heldInvitations()[keys[0]]) throw new Mistake("key.notKept");

@@ -1,15 +1,19 @@
 // List of members, with who invited each of them.
 import { h } from "../lib/dom.js";
-import { t, term } from "../lib/words.js";
-import { nameOf, person } from "../parts/basics.js";
+import { ask } from "../lib/session.js";
+import { locale, t, term } from "../lib/words.js";
+import { nameOf, person, quiet } from "../parts/basics.js";
 import { filtered } from "../parts/filter.js";
 import { field, input, select } from "../parts/form.js";
 import { pagedList } from "../parts/list.js";
 
-/** @import { Member } from "../lib/answers.js" */
+/** @import { Answers, Member } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
 
 const STATES = ["invited", "excluded", "left", "withdrawn", "expired"];
+/** Sorting needs the entire list, so it is given up after this many requests. */
+const SORTED_PAGES_MAX = 6;
+const PAGE_SIZE = 200;
 
 /** @param {Member} member */
 const line = ({ account, name, invited_by, invited_by_name }) =>
@@ -27,19 +31,55 @@ const line = ({ account, name, invited_by, invited_by_name }) =>
 			),
 	);
 
-/** @param {URLSearchParams} query */
-const list = (query) =>
-	pagedList(
+/** All matching members, or null if that takes too many requests.
+ * @param {Record<string, unknown>} filter */
+async function allMembers(filter) {
+	const members = [];
+	let cursor;
+	for (let i = 0; i < SORTED_PAGES_MAX; i++) {
+		/** @type {Answers["member.list"]} */
+		const page = await ask("member.list", { ...filter, limit: PAGE_SIZE, cursor });
+		members.push(...page.members);
+		cursor = page.cursor;
+		if (!cursor) return members;
+	}
+	return null;
+}
+
+/** Members without a name come last. @param {Member[]} members */
+function sorted(members) {
+	const { compare } = new Intl.Collator(locale, { numeric: true });
+	members.sort(
+		(a, b) => Number(!a.name) - Number(!b.name) || compare(a.name ?? "", b.name ?? ""),
+	);
+	return [
+		quiet(t("members.count", { count: members.length })),
+		h("div", "card lines", members.map(line)),
+	];
+}
+
+/** @param {Record<string, unknown>} filter */
+const unsorted = async (filter) => [
+	quiet(t("members.unsorted")),
+	await pagedList(
 		"member.list",
-		{
-			search: query.get("search")?.trim() || undefined,
-			state: query.get("state") ?? "member",
-			limit: 50,
-		},
+		{ ...filter, limit: 50 },
 		({ members }) => members.map(line),
 		t("nothingFound"),
 		"card lines",
-	);
+	),
+];
+
+/** @param {URLSearchParams} query */
+async function list(query) {
+	const filter = {
+		search: query.get("search")?.trim() || undefined,
+		state: query.get("state") ?? "member",
+	};
+	const members = await allMembers(filter);
+	if (members?.length === 0) return quiet(t("nothingFound"));
+	return h("div", "stack", members ? sorted(members) : await unsorted(filter));
+}
 
 /** @param {Route} route */
 export default async function memberList(route) {

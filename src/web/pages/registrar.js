@@ -1,8 +1,6 @@
 // Page for registrars: approve acts, invite members and exclude members.
 import { h } from "../lib/dom.js";
 import { duration } from "../lib/format.js";
-import { invite } from "../lib/invitations.js";
-import { Mistake } from "../lib/mistake.js";
 import { parameters, send, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import {
@@ -12,61 +10,12 @@ import {
 	showOwnAct,
 } from "../parts/acts.js";
 import { card, linkButton, notice, quiet, row } from "../parts/basics.js";
-import {
-	field,
-	form,
-	input,
-	readText,
-	readTime,
-	submit,
-	textarea,
-} from "../parts/form.js";
+import { field, form, readText, submit, textarea } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
+import { inviteForm } from "../parts/invite-form.js";
 import { Picker } from "../parts/picker.js";
 
-const INVITATIONS_MAX = 1000;
-
 export const live = () => ({ types: ["register"], everybody: true });
-
-function inviting() {
-	const names = textarea("labels", 4);
-	const until = input("until", { type: "date" });
-	return card(
-		"invite",
-		t("registrar.invite"),
-		form(
-			"invite",
-			[
-				field(t("registrar.whom"), names, t("registrar.whomHint")),
-				field(t("registrar.expires"), until, t("optional")),
-			],
-			submit(t("registrar.make")),
-			async () => {
-				const lines = names.value
-					.split("\n")
-					.map((line) => line.trim());
-				const whom = lines.filter(Boolean);
-				if (!whom.length || whom.length > INVITATIONS_MAX)
-					throw new Mistake(
-						"registrar.count",
-						{ count: INVITATIONS_MAX },
-						names,
-					);
-				const twice = lines.findIndex(
-					(line, i) => line && lines.indexOf(line) < i,
-				);
-				if (twice >= 0)
-					throw new Mistake(
-						"registrar.twice",
-						{ line: twice + 1 },
-						names,
-					);
-				await invite(whom, readTime(until, session.client.now()));
-				await showOwnAct();
-			},
-		),
-	);
-}
 
 /** @param {string} time from the approval until it takes effect */
 function excluding(time) {
@@ -111,7 +60,7 @@ export default async function registrar() {
 	return [
 		heading,
 		waiting,
-		inviting(),
+		card("invite", t("registrar.invite"), inviteForm()),
 		excluding(duration(rules["register.exclude_delay_ms"].value)),
 		quiet(t("registrar.lost")),
 		row(linkButton("/register", t("register.title"))),

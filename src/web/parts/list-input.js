@@ -1,0 +1,56 @@
+// Components shared by the forms that read a list of people: the file field and
+// the reader's messages.
+import { fill, h } from "../lib/dom.js";
+import { Mistake } from "../lib/mistake.js";
+import { ListError } from "../lib/sheet.js";
+import { rich } from "../lib/words.js";
+import { notice, said } from "./basics.js";
+import { field } from "./form.js";
+import { problem } from "./problem.js";
+
+/** @import { Note } from "../lib/sheet.js" */
+
+export const LIST_SIZE_MAX = 1 << 20;
+
+/** @param {Note} note */
+const sentence = ({ phrase, line, value = "" }) =>
+	h("p", "", rich(phrase, { line, value: said(`${value}`) }));
+
+/** @param {string} tone @param {Note[]} notes */
+export const noteList = (tone, notes) =>
+	notes.length > 0 && notice(tone, notes.map(sentence));
+
+/** @param {unknown} error */
+export const listProblem = (error) =>
+	error instanceof ListError ? noteList("bad", [error.note]) : problem(error);
+
+/** Decodes UTF-8, or UTF-16 with a byte order mark. A code page is never guessed.
+ * @param {File} file */
+async function textOf(file) {
+	if (file.size > LIST_SIZE_MAX) throw new Mistake("list.tooLarge");
+	const bytes = new Uint8Array(await file.arrayBuffer());
+	const mark = `${bytes.subarray(0, 2)}`;
+	const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[mark];
+	const text = new TextDecoder(encoding).decode(bytes);
+	if (text.includes("\0") || text.includes("\ufffd")) throw new Mistake("list.encoding");
+	return text;
+}
+
+/** @param {string} label @param {(text: string) => void} use may throw */
+export function listFile(label, use) {
+	const status = h("div", { role: "status" });
+	const control = h("input", { type: "file", name: "list" });
+	control.onchange = async () => {
+		const file = control.files?.[0];
+		fill(status);
+		try {
+			if (file) use(await textOf(file));
+		} catch (error) {
+			fill(status, listProblem(error));
+			status.setAttribute("data-touched", "");
+		}
+		// Allow the same file to be chosen again after a correction.
+		control.value = "";
+	};
+	return h("div", "", field(label, control), status);
+}
