@@ -36,6 +36,7 @@ import {
 	submit,
 	textarea,
 } from "../parts/form.js";
+import { invitationReview } from "../parts/invite-review.js";
 import { invitationList } from "../parts/invited.js";
 import { explain } from "../parts/problem.js";
 
@@ -206,6 +207,7 @@ export default async function actPage({ args }) {
 		actByline(act),
 		particulars(act),
 		await replacementNotes(act),
+		invitationReview(act),
 		await approval(act),
 		act.invitations.length > 0 && invitationList(act),
 		retraction(act),

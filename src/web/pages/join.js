@@ -1,4 +1,4 @@
-// Invitation page: #/join/SEED/GENESIS_HASH.
+// Invitation page: #/join/SEED/GENESIS_HASH[/NAME].
 import { agendaOf } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
 import { keyFor, listKeys, needsBackup } from "../lib/keyring.js";
@@ -6,6 +6,7 @@ import { derivedKeyFor, proofFor } from "../lib/passkey.js";
 import { fullLink, holdInvitation, isKey, reload } from "../lib/route.js";
 import { checkLink, findMember, session, useKey } from "../lib/session.js";
 import { communityName } from "../lib/site.js";
+import { nameSuffix, suggestedName } from "../lib/suggested-name.js";
 import { rich, t } from "../lib/words.js";
 import { autosave, forgetInput } from "../parts/autosave.js";
 import {
@@ -79,13 +80,13 @@ async function used(account) {
 
 /** Offers the full link for another browser. A mail app's "open in browser"
  * would pass on the current URL, which no longer contains the secret.
- * @param {string} seed */
-const elsewhere = (seed) =>
+ * @param {string} seed @param {string} name */
+const elsewhere = (seed, name) =>
 	fold(
 		t("join.elsewhere"),
 		shareBox(
 			t("link"),
-			fullLink(`/join/${seed}/${session.client.genesisHash}`),
+			fullLink(`/join/${seed}/${session.client.genesisHash}${nameSuffix(name)}`),
 		),
 	);
 
@@ -104,8 +105,8 @@ async function openVotes(invitation) {
 	];
 }
 
-/** @param {string} seed */
-async function offer(seed) {
+/** @param {string} seed @param {string} suggested a name, or "" */
+async function offer(seed, suggested) {
 	const invitation = await keyFromSeed(seed);
 	const invited = await findMember(invitation.account);
 	if (!invited)
@@ -118,7 +119,7 @@ async function offer(seed) {
 	if (invited.former_key) return used(invited.account);
 	if (invited.state !== "invited")
 		return notice("warn", t("error.invitation_void"), contactLine());
-	const name = nameField();
+	const name = nameField(suggested);
 	const passkey = await passkeyChoice();
 	const fields = h("div", "stack", name.element, passkey.element);
 	autosave(fields, `invitation ${invitation.account}`);
@@ -148,12 +149,12 @@ async function offer(seed) {
 				forgetInput(fields);
 			},
 		),
-		elsewhere(seed),
+		elsewhere(seed, suggested),
 	);
 }
 
 /** @param {Route} route */
-export default async function join({ args: [seed, network] }) {
+export default async function join({ args: [seed, network, name] }) {
 	const heading = h("h1", "", t("join.title"));
 	if (!isSecureContext) return [heading, insecure()];
 	if (!seed && session.entry && session.me)
@@ -164,5 +165,5 @@ export default async function join({ args: [seed, network] }) {
 			!needsBackup(session.entry) && row(linkButton("/", t("join.later"))),
 		];
 	checkLink(network, isKey(seed));
-	return [heading, await offer(seed)];
+	return [heading, await offer(seed, suggestedName(name))];
 }

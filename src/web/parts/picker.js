@@ -1,12 +1,13 @@
 // A search field for selecting members.
 import { checkName } from "../lib/checks.js";
 import { fill, h } from "../lib/dom.js";
+import { foldText } from "../lib/fold.js";
 import { shortKey } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { isKey } from "../lib/route.js";
 import { ask, findMember } from "../lib/session.js";
 import { t } from "../lib/words.js";
-import { button, quiet, said } from "./basics.js";
+import { button, notice, quiet, said } from "./basics.js";
 import { field, input } from "./form.js";
 import { problem } from "./problem.js";
 
@@ -44,6 +45,11 @@ const describe = ({ account, name }) => [
 	h("code", "quiet", shortKey(account)),
 ];
 
+/** Names that differ only in accents are different names: SPEC members 2.2.
+ * @param {Who[]} found */
+const hasLookAlikes = (found) =>
+	new Set(found.map(({ name }) => foldText(name ?? ""))).size < found.length;
+
 /** Chooses up to `most` members by name or key. */
 export class Picker extends HTMLElement {
 	timer = 0;
@@ -79,27 +85,21 @@ export class Picker extends HTMLElement {
 		this.draw();
 	}
 
+	/** @param {Who[]} found */
+	matches(found) {
+		if (!found.length) return quiet(t("picker.none"));
+		return [
+			hasLookAlikes(found) && notice("warn", t("picker.alike")),
+			...found.map((who) =>
+				button(describe(who), () => this.choose([...this.without(who), who]), "entry"),
+			),
+		];
+	}
+
 	async suggest() {
 		const text = this.box.value.trim();
 		const shown =
-			text &&
-			(await search(text).then(
-				(found) =>
-					found.length
-						? found.map((who) =>
-								button(
-									describe(who),
-									() =>
-										this.choose([
-											...this.without(who),
-											who,
-										]),
-									"entry",
-								),
-							)
-						: quiet(t("picker.none")),
-				problem,
-			));
+			text && (await search(text).then((found) => this.matches(found), problem));
 		if (text === this.box.value.trim()) fill(this.found, shown);
 	}
 
