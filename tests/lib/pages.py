@@ -34,7 +34,7 @@ def cooperative(context, threshold, *params, **options):
 
 def invite(desk, *labels):
     desk.go("/registrar")
-    desk.enter("People to invite", "\n".join(labels))
+    desk.enter("Whom to invite", "\n".join(labels))
     desk.press("Make invitations")
     desk.press("Save as spreadsheet")
     rows = csv.DictReader(desk.download(".csv").read_text("utf-8-sig").splitlines())

@@ -21,7 +21,7 @@ def invite_with_a_lost_answer(desk):
     """The act is finalised but the response is lost. A second attempt that is
     refused must not discard the invitation links."""
     desk.go("/registrar")
-    desk.enter("People to invite", "Yann")
+    desk.enter("Whom to invite", "Yann")
     patience = "(await import(document.scripts[0].src)).session.client.patienceMs = args[0]"
     desk.run(patience, 0)
     desk.lie("tx.submit", "throw new Error('lost')")
