@@ -10,10 +10,8 @@ import { t } from "./words.js";
 
 /** @typedef {ReturnType<typeof parser.parse>[number]} Token */
 
-/** A short text can expand to millions of empty table cells, or repeat a long
- * link definition, so both the tokens and the output are limited. */
+/** A short text can expand to so many elements that the page freezes. */
 const TOKENS_MAX = 60_000;
-const LINK_CHARACTERS_MAX = 500_000;
 const NESTING_MAX = 20;
 /** A line of at least this length is assumed to be wrapped by an editor, and is
  * joined to the next. Shorter lines, as in an address, keep their breaks. */
@@ -51,7 +49,6 @@ const cellsOf = (line) =>
 
 class Renderer {
 	tokens = 0;
-	linkCharacters = 0;
 	lineLength = 0;
 	insideLink = false;
 	/** The source levels of the headings that enclose the current section.
@@ -165,8 +162,6 @@ class Renderer {
 		const [address, title] = [attribute, "title"].map((name) =>
 			safe(token.attrGet(name)),
 		);
-		this.linkCharacters += address.length + title.length;
-		if (this.linkCharacters > LINK_CHARACTERS_MAX) throw new TooComplex();
 		return [
 			...(this.insideLink
 				? [...label, ` (${address})`]

@@ -86,7 +86,7 @@ export default async function home() {
 		site.welcome && h("div", { id: "welcome" }, prose(site.welcome, 2)),
 		gate(),
 		...(results.length
-			? [columns(votes, [group("results", results), links])]
+			? [columns(votes, [group("results", results)], [links])]
 			: [...votes, links]),
 	];
 }

@@ -205,7 +205,8 @@ export default async function proposalPage({ args }) {
 				rest && card("text", t("proposal.text"), prose(rest)),
 				actions.length > 0 && inFull,
 			],
-			[ballot, tools, tallyCard(shown), sharing(shown)],
+			[ballot, tools, tallyCard(shown)],
+			sharing(shown),
 		),
 	];
 }

@@ -3,12 +3,13 @@ import { h } from "../lib/dom.js";
 
 /** @import { Child } from "../lib/dom.js" */
 
-/** @param {Child[]} wide @param {Child[]} narrow */
-export const columns = (wide, narrow) =>
+/** @param {Child[]} wide @param {Child[]} narrow
+ * @param {Child[]} last below the wide column, or at the end on a phone */
+export const columns = (wide, narrow, last) =>
 	h(
 		"div",
 		{ class: "columns", "data-merge": true },
-		[wide, narrow].map((children) =>
+		[wide, narrow, last].map((children) =>
 			h("div", { class: "stack", "data-merge": true }, ...children),
 		),
 	);
