@@ -38,6 +38,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/values.h \
 	src/admin/methods/voter_methods.c \
 	src/admin/schema/commands.c src/admin/schema/commands.h \
+	src/admin/schema/enums.c src/admin/schema/enums.h \
 	src/admin/schema/event_fields.c \
 	src/admin/schema/result_objects.c \
 	src/admin/schema/results.c src/admin/schema/results.h \

@@ -21,10 +21,20 @@ static const struct rpc_field REFUSAL[] = {
 	 "searched, so they may contain the transaction"},
 	FIELDS_END};
 
-static const struct rpc_field TALLY_EVENT[] = {{"type", "string", "tally"},
+static const struct rpc_field TALLY_EVENT[] = {{"type", "string", "Event type"},
 					       {"proposal", "number", ""},
 					       {"tally", "tally", ""},
 					       FIELDS_END};
+
+static const char *stream_event_name(uint32_t type)
+{
+	if (type == EVENT_TALLY)
+		return "tally";
+	return type == ADMIN_EVENT_PEER ? NULL : admin_event_name(type);
+}
+
+static const struct rpc_enum EVENT_TYPE = {"event_type", stream_event_name,
+					   NULL};
 
 static json_t *content(const char *doc, const char *type, json_t *schema)
 {
@@ -40,10 +50,11 @@ static json_t *refusal(const char *doc)
 static json_t *operation(const char *id, const char *doc, const char *type,
 			 json_t *schema)
 {
-	return json_pack("{s:s, s:s, s:{s:o, s:o}}", "operationId", id,
+	return json_pack("{s:s, s:s, s:{s:o, s:o, s:o}}", "operationId", id,
 			 "summary", doc, "responses", "200",
-			 content("Successful response", type, schema),
-			 "default", refusal("Any other error"));
+			 content("Successful response", type, schema), "429",
+			 refusal(error_name(ERR_HTTP_LIMIT)), "default",
+			 refusal("Any other error"));
 }
 
 static void add_errors(json_t *op, const enum err *errors)
@@ -65,6 +76,15 @@ static void add_errors(json_t *op, const enum err *errors)
 	}
 }
 
+static json_t *query_schema(const struct rpc_param *p)
+{
+	json_t *schema = schema_of_param(p);
+
+	if (p == STREAM_PARAMS) /* `types` */
+		json_put(schema, "items", schema_of_word(EVENT_TYPE.name));
+	return schema;
+}
+
 /* `p` may be NULL. */
 static json_t *get_path(json_t *op, const struct rpc_param *p)
 {
@@ -74,7 +94,7 @@ static json_t *get_path(json_t *op, const struct rpc_param *p)
 		json_push(list, json_pack("{s:s, s:s, s:b, s:b, s:o}", "name",
 					  p->name, "in", "query", "required",
 					  p->required, "explode", false,
-					  "schema", schema_of_param(p)));
+					  "schema", query_schema(p)));
 	json_put(op, "parameters", list);
 	return json_pack("{s:o}", "get", op);
 }
@@ -117,10 +137,9 @@ static json_t *paths_value(void)
 		const char *path, *type, *word, *doc;
 		const struct rpc_param *params;
 	} OWN[] = {
-		{"/api/events", TYPE_EVENTS, "string",
-		 "Stream server-sent events. The data of each event follows "
-		 "the schema event.TYPE. Send the Last-Event-ID header to "
-		 "resume a stream.",
+		{"/api/events", TYPE_EVENTS, "stream_event",
+		 "Stream server-sent events. The schema describes the data of "
+		 "one event. Send the Last-Event-ID header to resume a stream.",
 		 STREAM_PARAMS},
 		{"/api/calendar.ics", "text/calendar", "string",
 		 "Get the deadlines of open and upcoming votes as an iCalendar "
@@ -157,21 +176,56 @@ static json_t *paths_value(void)
 	return paths;
 }
 
+static json_t *event_schema(uint32_t type)
+{
+	const bool is_tally = type == EVENT_TALLY;
+	json_t *schema = schema_of_fields(is_tally ? TALLY_EVENT
+						   : rpc_event_fields(type));
+
+	json_put(json_object_get(schema, "properties"), "type",
+		 json_pack("{s:s, s:s}", "type", "string", "const",
+			   stream_event_name(type)));
+	json_put(schema, "description",
+		 json_sprintf("Sent when %s", is_tally ? "a tally changed"
+						       : rpc_event_doc(type)));
+	return schema;
+}
+
+/* Add the schema of each event type, and their union. */
+static void add_events(json_t *schemas)
+{
+	json_t *variants = json_array(), *mapping = json_object();
+
+	for (uint32_t type = 0; type <= EVENT_TALLY; type++) {
+		const char *word = stream_event_name(type);
+		json_t *variant;
+		char name[64];
+
+		if (!word)
+			continue;
+		snprintf(name, sizeof(name), "event.%s", word);
+		json_put(schemas, name, event_schema(type));
+		variant = schema_of_word(name);
+		json_object_set(mapping, word,
+				json_object_get(variant, "$ref"));
+		json_push(variants, variant);
+	}
+	json_put(schemas, EVENT_TYPE.name, schema_of_enum(&EVENT_TYPE));
+	json_put(schemas, "stream_event",
+		 json_pack("{s:o, s:{s:s, s:o}}", "oneOf", variants,
+			   "discriminator", "propertyName", "type", "mapping",
+			   mapping));
+}
+
 static json_t *schemas_value(void)
 {
 	json_t *schemas = json_object();
-	char name[64];
 
 	for (const struct rpc_object *o = rpc_objects(); o->name; o++)
 		json_put(schemas, o->name, schema_of_fields(o->fields));
-	for (uint32_t type = 0; type < ADMIN_EVENT_TYPES; type++) {
-		snprintf(name, sizeof(name), "event.%s",
-			 admin_event_name(type));
-		if (type != ADMIN_EVENT_PEER)
-			json_put(schemas, name,
-				 schema_of_fields(rpc_event_fields(type)));
-	}
-	json_put(schemas, "event.tally", schema_of_fields(TALLY_EVENT));
+	for (const struct rpc_enum *e = rpc_enums(); e->name; e++)
+		json_put(schemas, e->name, schema_of_enum(e));
+	add_events(schemas);
 	json_put(schemas, "refusal", schema_of_fields(REFUSAL));
 	return schemas;
 }
@@ -180,13 +234,18 @@ static struct buffer *document(void)
 {
 	struct buffer *text = buffer_new("", 0);
 	json_t *info = json_pack(
-		"{s:s, s:s, s:s}", "title", "bcai-gov", "version",
+		"{s:s, s:s, s:s, s:{s:s, s:s}}", "title", "bcai-gov", "version",
 		PACKAGE_VERSION, "description",
 		"The public API of a BCAI governance node. Each RPC method "
 		"also accepts POST with its parameters as a JSON object. Later "
-		"releases may add fields to responses.");
-	json_t *all = json_pack("{s:s, s:o, s:o, s:{s:o}}", "openapi", "3.1.0",
-				"info", info, "paths", paths_value(),
+		"releases may add fields, event types and enumeration values.",
+		"license", "name", "Apache License 2.0", "identifier",
+		"Apache-2.0");
+	/* The server's URL is relative to this document, so that it includes a
+	 * proxy's path prefix. No route needs credentials. */
+	json_t *all = json_pack("{s:s, s:o, s:[{s:s}], s:[], s:o, s:{s:o}}",
+				"openapi", "3.1.0", "info", info, "servers",
+				"url", "..", "security", "paths", paths_value(),
 				"components", "schemas", schemas_value());
 
 	buffer_add_json(text, all);

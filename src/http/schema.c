@@ -33,12 +33,25 @@ json_t *schema_of_word(const char *word)
 			 size);
 }
 
+json_t *schema_of_enum(const struct rpc_enum *e)
+{
+	json_t *values = json_array();
+	const char *value;
+
+	for (size_t i = 0; (value = rpc_enum_value(e, i)); i++)
+		json_push(values, json_string(value));
+	return json_pack("{s:s, s:o}", "type", "string", "enum", values);
+}
+
 json_t *schema_of_param(const struct rpc_param *param)
 {
-	json_t *schema = param->kind == RPC_STRINGS
-				 ? json_pack("{s:s, s:o}", "type", "array",
-					     "items", schema_of_word("string"))
-				 : schema_of_word(rpc_kind_name(param->kind));
+	const char *word = rpc_enum_of_param(param);
+	json_t *schema =
+		param->kind == RPC_STRINGS
+			? json_pack("{s:s, s:o}", "type", "array", "items",
+				    schema_of_word("string"))
+			: schema_of_word(word ? word
+					      : rpc_kind_name(param->kind));
 
 	json_put(schema, "description", json_string(param->doc));
 	return schema;

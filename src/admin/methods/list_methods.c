@@ -1,6 +1,7 @@
 /* Lists of proposals and of ballots, by pages, from indexes. */
 #include "admin/methods/ballot_lookup.h"
 #include "admin/methods/values.h"
+#include "admin/schema/enums.h"
 #include "admin/schema/unknown_name.h"
 #include "admin/server/rows.h"
 
@@ -14,13 +15,6 @@
 #include <time.h>
 
 /* --- Proposals --- */
-
-#define OPEN_STATES (1u << STATE_SUBMITTED | 1u << STATE_VOTING)
-/* A proposal that passed expires if its chain does not execute it. */
-#define ACCEPTED_STATES                                                        \
-	(1u << STATE_PASSED | 1u << STATE_QUEUED | 1u << STATE_EXECUTED |      \
-	 1u << STATE_EXECUTION_FAILED | 1u << STATE_EXPIRED)
-#define DECIDED_STATES (ACCEPTED_STATES | 1u << STATE_REJECTED)
 
 struct listing {
 	struct index_query query;
@@ -37,16 +31,7 @@ static enum err take_states(struct rpc_call *call, uint32_t *states)
 	*states = 0;
 	if (!name)
 		return ERR_OK;
-	if (strcmp(name, "open") == 0)
-		*states = OPEN_STATES;
-	if (strcmp(name, "accepted") == 0)
-		*states = ACCEPTED_STATES;
-	if (strcmp(name, "decided") == 0)
-		*states = DECIDED_STATES;
-	for (uint32_t s = STATE_DRAFT; proposal_state_name(s); s++) {
-		if (strcmp(proposal_state_name(s), name) == 0)
-			*states = 1u << s;
-	}
+	*states = proposal_filter_states(name);
 	return *states ? ERR_OK
 		       : unknown_name_error(&call->text, ERR_RPC_PARAMS,
 					    "state", name, proposal_state_name);

@@ -21,7 +21,8 @@ static const struct rpc_field TX_EVENT[] = {
 static const struct rpc_field PROPOSAL_EVENT[] = {
 	{"", "event", ""},
 	{"proposal", "number", "Proposal number"},
-	{"state", "string", "Proposal state, as in the `proposal` object"},
+	{"state", "proposal_state",
+	 "Proposal state, as in the `proposal` object"},
 	{"reason", "string or absent",
 	 "Change other than a change of state: \"amended\" (the text changed) "
 	 "or \"end moved\" (the end of voting changed); otherwise absent"},
@@ -33,7 +34,8 @@ static const struct rpc_field BALLOT_EVENT[] = {
 	{"", "event", ""},
 	{"proposal", "number", "Proposal number"},
 	{"account", "hash", "Public key of the voter"},
-	{"choice", "string", "Choice on the ballot: for, against or abstain"},
+	{"choice", "ballot_choice",
+	 "Choice on the ballot: for, against or abstain"},
 	FIELDS_END};
 
 static const struct rpc_field DELEGATION_EVENT[] = {
@@ -58,7 +60,8 @@ static const struct rpc_field DEPOSIT_EVENT[] = {
 	{"", "event", ""},
 	{"proposal", "number", "Proposal number"},
 	{"account", "hash", "Public key of the account that owns the deposit"},
-	{"what", "string", "Change to the deposit: locked, returned or burnt"},
+	{"what", "deposit_change",
+	 "Change to the deposit: locked, returned or burnt"},
 	{"amount", "decimal", "Amount of the deposit, in micro-tokens"},
 	FIELDS_END};
 
@@ -74,7 +77,7 @@ static const struct rpc_field VETO_EVENT[] = {
 static const struct rpc_field ACT_EVENT[] = {
 	{"", "event", ""},
 	{"act", "number", "Number of the council act"},
-	{"state", "string",
+	{"state", "act_state",
 	 "New state of the act: open, delayed, done, failed or expired"},
 	{"author", "hash",
 	 "Public key of the council member that proposed the act"},
@@ -86,7 +89,7 @@ static const struct rpc_field ACT_EVENT[] = {
 static const struct rpc_field REGISTER_EVENT[] = {
 	{"", "event", ""},
 	{"act", "number", "Number of the register act"},
-	{"state", "string",
+	{"state", "register_state",
 	 "New state of the act: open, delayed, done, failed, expired, "
 	 "objected, retracted or overturned"},
 	{"account", "hash",
@@ -97,7 +100,7 @@ static const struct rpc_field REGISTER_EVENT[] = {
 static const struct rpc_field MEMBER_EVENT[] = {
 	{"", "event", ""},
 	{"account", "hash", "Public key of the member"},
-	{"step", "string",
+	{"step", "member_step",
 	 "Change to the member: joined, named, guardians, key, excluded, left "
 	 "or restored"},
 	{"act", "number or absent",
@@ -172,7 +175,7 @@ static const struct rpc_field ALERT_EVENT[] = {
 	{"", "event", ""},
 	{"alert", "number or null",
 	 "Number of the detector alert; null for kind equivocation"},
-	{"kind", "string", "Kind of alert, as in `alert.list`"},
+	{"kind", "alert_kind", "Kind of alert, as in `alert.list`"},
 	{"proposal", "number or null",
 	 "Number of the proposal that the alert concerns; null if there is "
 	 "none"},
@@ -195,7 +198,8 @@ static const struct rpc_field PEER_EVENT[] = {
 static const struct rpc_field EVIDENCE_EVENT[] = {
 	{"", "event", ""},
 	{"signer", "hash", "Public key of the offending validator"},
-	{"kind", "string", "Kind of misbehaviour, as in `evidence.list`"},
+	{"kind", "evidence_kind",
+	 "Kind of misbehaviour, as in `evidence.list`"},
 	FIELDS_END};
 
 static const struct {

@@ -11,13 +11,13 @@ static const struct rpc_field PROPOSAL[] = {
 	{"id", "hash",
 	 "Proposal ID, a hash that covers the proposer, type, text and "
 	 "actions"},
-	{"type", "string",
+	{"type", "proposal_type",
 	 "Proposal type: standard, technical, emergency, constitutional, "
 	 "treasury, parameter or crosschain"},
-	{"mechanism", "string",
+	{"mechanism", "mechanism",
 	 "Voting mechanism: token-weighted, quadratic, reputation-weighted, "
 	 "hybrid or one-member-one-vote"},
-	{"state", "string",
+	{"state", "proposal_state",
 	 "Proposal state: draft, submitted, voting, passed, rejected, "
 	 "cancelled, expired, queued, executed or execution-failed"},
 	{"reason", "string",
@@ -77,8 +77,9 @@ static const struct rpc_field CHOICE[] = {
 
 static const struct rpc_field TALLY[] = {
 	{"proposal", "number", "Proposal number"},
-	{"state", "string", "Proposal state, as in the `proposal` object"},
-	{"mechanism", "string",
+	{"state", "proposal_state",
+	 "Proposal state, as in the `proposal` object"},
+	{"mechanism", "mechanism",
 	 "Voting mechanism, as in the `proposal` object. All voting power in "
 	 "the tally is in the integer units of this mechanism (governance.md "
 	 "6)"},
@@ -126,7 +127,7 @@ static const struct rpc_field TALLY[] = {
 	FIELDS_END};
 
 static const struct rpc_field ACTION[] = {
-	{"kind", "string",
+	{"kind", "action_kind",
 	 "Kind of action: text, parameter, reputation, validators, council, "
 	 "upgrade, transfer, call, override, registrars or appeal. Each "
 	 "optional field is present only for the kinds that its description "
@@ -143,7 +144,7 @@ static const struct rpc_field ACTION[] = {
 	{"name", "string or null or absent",
 	 "For kind reputation: the member name of the recipient; null if it "
 	 "has none"},
-	{"contribution", "string or absent",
+	{"contribution", "contribution or absent",
 	 "For kind reputation: the type of contribution, one of code_commit, "
 	 "bug_report, security_audit, documentation, community_support, "
 	 "research or governance_proposal"},
@@ -211,7 +212,7 @@ static const struct rpc_field ACTION[] = {
 static const struct rpc_field ACT[] = {
 	{"act", "number", "Number of the council act"},
 	{"title", "string", "Title of the act"},
-	{"state", "string",
+	{"state", "act_state",
 	 "State of the act: open, delayed, done, failed or expired"},
 	{"author", "hash",
 	 "Public key of the council member that proposed the act"},
@@ -235,7 +236,7 @@ static const struct rpc_field ACT[] = {
 	{"ratification", "number or null",
 	 "Number of the proposal in which the voters ratify the act; null if "
 	 "there is none"},
-	{"ratification_state", "string or null",
+	{"ratification_state", "proposal_state or null",
 	 "State of the ratification proposal; null if there is none"},
 	{"revert_failure", "string or null",
 	 "Name of the error that prevented the act from being reverted; null "
@@ -247,7 +248,7 @@ static const struct rpc_field MEMBER[] = {
 	{"name", "string or null",
 	 "Member name of the account; null if it has none"},
 	{"index", "number", "Index of the account in the account table"},
-	{"state", "string",
+	{"state", "member_state",
 	 "Membership state: member, excluded or left for a member; invited, "
 	 "withdrawn or expired for an invitation; outside for an account that "
 	 "is not a member"},
@@ -276,9 +277,9 @@ static const struct rpc_field MEMBER[] = {
 
 static const struct rpc_field REGISTER_ACT[] = {
 	{"act", "number", "Number of the register act"},
-	{"kind", "string",
+	{"kind", "register_kind",
 	 "Kind of act: invite, withdraw, replace, exclude or leave"},
-	{"state", "string",
+	{"state", "register_state",
 	 "State of the act: open, delayed, done, failed, expired, objected, "
 	 "retracted or overturned"},
 	{"pending", "boolean", "Whether the act is open or delayed"},
@@ -338,7 +339,7 @@ static const struct rpc_field REGISTER_ACT[] = {
 	{"appeal", "number or null",
 	 "Number of the latest proposal that appeals against the act; null if "
 	 "there is none"},
-	{"appeal_state", "string or null",
+	{"appeal_state", "proposal_state or null",
 	 "State of the appeal proposal; null if there is none"},
 	{"may_appeal", "boolean",
 	 "Whether other members can currently appeal against the act"},
@@ -454,7 +455,8 @@ static const struct rpc_field ANCHOR[] = {
 static const struct rpc_field DELEGATION[] = {
 	{"serial", "number",
 	 "Number that identifies the delegation among those of its principal"},
-	{"kind", "string", "Kind of delegation: full, conditional or limited"},
+	{"kind", "delegation_kind",
+	 "Kind of delegation: full, conditional or limited"},
 	{"principal", "hash", "Public key of the delegating account"},
 	{"principal_name", "string or null",
 	 "Member name of `principal`; null if there is none"},
@@ -463,7 +465,7 @@ static const struct rpc_field DELEGATION[] = {
 	 "nobody"},
 	{"target_name", "string or null",
 	 "Member name of `target`; null if there is none"},
-	{"types[]", "string",
+	{"types[]", "proposal_type",
 	 "Proposal types to which a conditional delegation applies; empty for "
 	 "other kinds"},
 	{"amount", "decimal or null",
@@ -498,7 +500,8 @@ static const struct rpc_field OBSTACLE[] = {
 	FIELDS_END};
 
 static const struct rpc_field BALLOT[] = {
-	{"choice", "string", "Choice on the ballot: for, against or abstain"},
+	{"choice", "ballot_choice",
+	 "Choice on the ballot: for, against or abstain"},
 	{"reason", "string", "Reason that the voter gave; may be empty"},
 	{"stake", "decimal",
 	 "The account's own stake at the voting-power snapshot, in "
@@ -548,7 +551,7 @@ static const struct rpc_field STANDING[] = {
 	 "it has not been cast"},
 	{"lent[].carrier_name", "string or null",
 	 "Member name of `carrier`; null if there is none"},
-	{"lent[].choice", "string or null",
+	{"lent[].choice", "ballot_choice or null",
 	 "Choice of `carrier`: for, against or abstain; null if the voting "
 	 "power has not been cast"},
 	{"borrowed", "object or null",

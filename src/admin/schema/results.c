@@ -395,7 +395,7 @@ static const struct rpc_field VALIDATOR_LIST[] = {
 	{"offences[].node_id_name", "string or null",
 	 "Name of the node, from the genesis or its account; null if it has "
 	 "none"},
-	{"offences[].kind", "string",
+	{"offences[].kind", "evidence_kind",
 	 "Kind of misbehaviour, as in `evidence.list`"},
 	{"offences[].epoch", "number",
 	 "Consensus epoch in which the misbehaviour occurred"},
@@ -447,7 +447,7 @@ static const struct rpc_field VALIDATOR_HISTORY[] = {
 
 static const struct rpc_field EVIDENCE_LIST[] = {
 	{"evidence[].id", "hash", "ID of the evidence"},
-	{"evidence[].kind", "string",
+	{"evidence[].kind", "evidence_kind",
 	 "Kind of misbehaviour: two_proposals, two_notarize, two_finalize, "
 	 "nullify_finalize, invalid_batch or false_vouch"},
 	{"evidence[].signer", "hash", "Public key of the offending validator"},
@@ -580,7 +580,7 @@ static const struct rpc_field PROPOSAL_PREVIEW[] = {
 	{"changes[].to", "string", "Human-readable new value"},
 	{"changes[].when", "string",
 	 "Human-readable time at which the change would take effect"},
-	{"effects[].kind", "string",
+	{"effects[].kind", "action_kind",
 	 "Kind of the action. Every action has a row, even if the actions are "
 	 "not executable"},
 	{"effects[].when", "string",
@@ -658,7 +658,7 @@ static const struct rpc_field TALLY_GET[] = {
 	{"", "tally", ""},
 	FIELD_EXTENDED,
 	FIELD_HALTED,
-	{"type", "string", "Proposal type, as in the `proposal` object"},
+	{"type", "proposal_type", "Proposal type, as in the `proposal` object"},
 	{"title", "string", "Title of the proposal"},
 	{"reason", "string",
 	 "Reason for the proposal's outcome, as in the `proposal` object"},
@@ -689,7 +689,7 @@ static const struct rpc_field TALLY_GET[] = {
 	 "delegated voting power are listed"},
 	{"carriers[].name", "string or null",
 	 "Member name of the account; null if it has none"},
-	{"carriers[].choice", "string",
+	{"carriers[].choice", "ballot_choice",
 	 "Choice on the ballot: for, against or abstain"},
 	{"carriers[].carried", "decimal",
 	 "Delegated voting power that the delegate cast"},
@@ -702,7 +702,7 @@ static const struct rpc_field VOTE_LIST[] = {
 	{"votes[].account", "hash", "Public key of the voter"},
 	{"votes[].name", "string or null",
 	 "Member name of the account; null if it has none"},
-	{"votes[].choice", "string",
+	{"votes[].choice", "ballot_choice",
 	 "Choice on the ballot: for, against or abstain"},
 	{"votes[].weight", "decimal",
 	 "The voter's own voting power under the proposal's mechanism, without "
@@ -735,7 +735,8 @@ static const struct rpc_field VOTER_GET[] = {
 	{"account", "hash", "Public key of the account"},
 	{"name", "string or null",
 	 "Member name of the account; null if it has none"},
-	{"state", "string", "Membership state, as in the `member` object"},
+	{"state", "member_state",
+	 "Membership state, as in the `member` object"},
 	{"one_member_one_vote", "boolean",
 	 "Whether the network uses one member, one vote, in which case a stake "
 	 "of 1 is one vote"},
@@ -756,7 +757,7 @@ static const struct rpc_field VOTER_GET[] = {
 	 "Amount of the withdrawal, in micro-tokens"},
 	{"withdrawals[].due_ms", "time",
 	 "Time at which the stake leaves the network"},
-	{"withdrawals[].state", "string",
+	{"withdrawals[].state", "withdrawal_state",
 	 "State of the withdrawal: waiting or leaving"},
 	{"quadratic", "decimal",
 	 "Voting power of the mature stake under the quadratic mechanism"},
@@ -799,11 +800,11 @@ static const struct rpc_field VOTER_GET[] = {
 
 static const struct rpc_field VOTER_BALLOTS[] = {
 	{"ballots[].proposal", "number", "Proposal number"},
-	{"ballots[].type", "string",
+	{"ballots[].type", "proposal_type",
 	 "Proposal type, as in the `proposal` object"},
-	{"ballots[].state", "string",
+	{"ballots[].state", "proposal_state",
 	 "Proposal state, as in the `proposal` object"},
-	{"ballots[].choice", "string",
+	{"ballots[].choice", "ballot_choice",
 	 "Choice on the ballot: for, against or abstain"},
 	{"ballots[].weight", "decimal",
 	 "The account's own voting power under the proposal's mechanism, "
@@ -914,7 +915,7 @@ static const struct rpc_field DELEGATE_LIST[] = {
 	 "Voting record of the account"},
 	{"delegates[].ballots[].proposal", "number",
 	 "Proposal number; there is one row for each proposal in `votes`"},
-	{"delegates[].ballots[].choice", "string or null",
+	{"delegates[].ballots[].choice", "ballot_choice or null",
 	 "The delegate's choice: for, against or abstain; null if the delegate "
 	 "did not vote"},
 	{"delegates[].ballots[].reason", "string",
@@ -1022,7 +1023,7 @@ static const struct rpc_field PARAMS_LIST[] = {
 	{"params[].step", "decimal or null",
 	 "Largest increase or decrease allowed in one change; null if "
 	 "unlimited, or limited by a factor (governance.md 12.1)"},
-	{"params[].class", "string",
+	{"params[].class", "parameter_class",
 	 "Class that determines how the parameter can be changed: normal, "
 	 "fixed or emergency (governance.md 12)"},
 	{"params[].pending", "decimal or null",
@@ -1099,7 +1100,7 @@ static const struct rpc_field REGISTER_ACT[] = {
 	 "account yet"},
 	{"invitations[].name", "string or null",
 	 "Member name of the account; null if it has none"},
-	{"invitations[].state", "string or null",
+	{"invitations[].state", "member_state or null",
 	 "Membership state, as in the `member` object; null if the invitation "
 	 "has no account yet"},
 	FIELD_PROOF,
@@ -1160,7 +1161,7 @@ static const struct rpc_field STATS_GET[] = {
 	 "Number of proposals in state submitted or voting"},
 	{"states{}", "number", "Number of proposals, by state"},
 	{"types{}.proposals", "number", "Number of proposals of the type"},
-	{"types{}.mechanism", "string",
+	{"types{}.mechanism", "mechanism",
 	 "Voting mechanism for the type, as in the `proposal` object"},
 	{"types{}.states{}", "number",
 	 "Number of proposals of the type, by state"},
@@ -1176,9 +1177,9 @@ static const struct rpc_field STATS_GET[] = {
 	{"turnout[].proposal", "number",
 	 "Proposal number. The last 20 completed votes are listed, newest "
 	 "first"},
-	{"turnout[].type", "string",
+	{"turnout[].type", "proposal_type",
 	 "Proposal type, as in the `proposal` object"},
-	{"turnout[].state", "string",
+	{"turnout[].state", "proposal_state",
 	 "Proposal state, as in the `proposal` object"},
 	{"turnout[].voting_end_ms", "time", "Time at which voting ended"},
 	{"turnout[].turnout_ppm", "number",
@@ -1197,7 +1198,7 @@ static const struct rpc_field STATS_GET[] = {
 static const struct rpc_field ALERT_LIST[] = {
 	{"alerts[].alert", "number or null",
 	 "Number of the detector alert; null for kind equivocation"},
-	{"alerts[].kind", "string",
+	{"alerts[].kind", "alert_kind",
 	 "Kind of alert: the name of the detector, or equivocation"},
 	{"alerts[].says", "string",
 	 "Human-readable description of this kind of alert"},
@@ -1220,13 +1221,13 @@ static const struct rpc_field ALERT_LIST[] = {
 	 "without a name"},
 	{"alerts[].figures{}", "decimal",
 	 "Measurements that triggered the alert, by name"},
-	{"alerts[].finding", "string or absent",
+	{"alerts[].finding", "payload_finding or absent",
 	 "Problem found in the proposal's action; present only for kind "
 	 "payload"},
 	{"alerts[].evidence", "hash or absent",
 	 "ID of the evidence in `evidence.list`; present only for kind "
 	 "equivocation"},
-	{"alerts[].evidence_kind", "string or absent",
+	{"alerts[].evidence_kind", "evidence_kind or absent",
 	 "Kind of misbehaviour, as in `evidence.list`; present only for kinds "
 	 "equivocation, validator-removed and validator-needed"},
 	{"cursor", "decimal or null",
@@ -1597,7 +1598,7 @@ static const struct rpc_field OUTCOME_PROOF[] = {
 	{"proof[]", "data", "Hashes of the Merkle proof, 32 bytes each"},
 	{"outcome_root", "hash",
 	 "Root of the tree of proposal outcomes, to which the proof leads"},
-	{"state", "string",
+	{"state", "proposal_state",
 	 "Final state of the proposal, as in the `proposal` object"},
 	{"ended_ms", "time",
 	 "Time at which the proposal reached its final state"},

@@ -2,6 +2,7 @@
 
 #include "admin/admin.h"
 #include "admin/schema/commands.h"
+#include "admin/schema/enums.h"
 #include "admin/schema/results.h"
 #include "base/error.h"
 #include "cli/core/commands.h"
@@ -147,6 +148,9 @@ static void put_type(FILE *out, const char *type)
 	if (is_object_name(type, size)) {
 		put_link(out, type);
 		type += size;
+	} else if (rpc_enum_of_type(type)) {
+		fprintf(out, "[%.*s](#enumerations)", (int)size, type);
+		type += size;
 	}
 	fputs(type, out);
 }
@@ -207,8 +211,11 @@ static void write_method(FILE *out, enum rpc_method_id id)
 		      "|---|---|---|---|\n",
 		      out);
 	for (const struct rpc_param *p = m->params; p->name; p++) {
-		fprintf(out, "| `%s` | %s | %s | ", p->name,
-			rpc_kind_name(p->kind), p->required ? "yes" : "no");
+		const char *type = rpc_enum_of_param(p);
+
+		fprintf(out, "| `%s` | ", p->name);
+		put_type(out, type ? type : rpc_kind_name(p->kind));
+		fprintf(out, " | %s | ", p->required ? "yes" : "no");
 		markdown_cell(out, p->doc);
 		fputs(" |\n", out);
 	}
@@ -298,7 +305,8 @@ static void write_rpc_head(FILE *out)
 	      "| data | like hex, with the prefix `0x` that EVM chains use |\n"
 	      "| address | `0x` and 40 hex digits, in mixed case (EIP-55) |\n"
 	      "| string, boolean, object | the JSON type of that name |\n"
-	      "| any other name | one of the shared [objects](#objects) |\n"
+	      "| any other name | one of the shared [objects](#objects), or a "
+	      "string from an [enumeration](#enumerations) |\n"
 	      "| … or null, … or absent | the field is null, or omitted, if it "
 	      "has no value |\n",
 	      out);
@@ -329,6 +337,21 @@ static void write_events(FILE *out)
 	}
 }
 
+static void write_enums(FILE *out)
+{
+	fputs("\n# Enumerations\n\nLater releases may add values.\n\n"
+	      "| type | values |\n|---|---|\n",
+	      out);
+	for (const struct rpc_enum *e = rpc_enums(); e->name; e++) {
+		const char *value;
+
+		fprintf(out, "| %s |", e->name);
+		for (size_t i = 0; (value = rpc_enum_value(e, i)); i++)
+			fprintf(out, "%s `%s`", i ? "," : "", value);
+		fputs(" |\n", out);
+	}
+}
+
 static void write_rpc(FILE *out)
 {
 	write_rpc_head(out);
@@ -342,6 +365,7 @@ static void write_rpc(FILE *out)
 		write_fields(out, o->fields);
 	}
 	write_events(out);
+	write_enums(out);
 }
 
 /* --- Completion --- */

@@ -8,6 +8,7 @@
 #include "tests/unit/support/talkative_fixture.h"
 
 #include "admin/json/action_json.h"
+#include "admin/schema/enums.h"
 #include "admin/schema/results.h"
 #include "admin/methods/values.h"
 #include "admin/proven/proven.h"
@@ -72,6 +73,15 @@ static bool is_word(const json_t *value, size_t size, const char *digits)
 	       strspn(text, digits) == strlen(text);
 }
 
+static bool is_value_of(const struct rpc_enum *e, const char *text)
+{
+	for (size_t i = 0; text && rpc_enum_value(e, i); i++) {
+		if (strcmp(rpc_enum_value(e, i), text) == 0)
+			return true;
+	}
+	return false;
+}
+
 static bool fits(const char *type, const json_t *value)
 {
 	static const char HEX[] = "0123456789abcdef";
@@ -81,6 +91,8 @@ static bool fits(const char *type, const json_t *value)
 #define IS(word) (size == strlen(word) && memcmp(type, word, size) == 0)
 	if (json_is_null(value))
 		return strstr(type, "or null");
+	if (rpc_enum_of_type(type))
+		return is_value_of(rpc_enum_of_type(type), text);
 	if (IS("number"))
 		return json_is_integer(value);
 	if (IS("boolean"))

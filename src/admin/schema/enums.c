@@ -1,0 +1,134 @@
+#include "admin/schema/enums.h"
+
+#include "consensus/evidence.h"
+#include "governance/bridge/mainchain.h"
+#include "governance/detectors/detect.h"
+#include "governance/detectors/detect_payload.h"
+#include "governance/governance.h"
+#include "governance/members/members.h"
+#include "governance/proposals/actions.h"
+#include "governance/query/index.h"
+
+#include <string.h>
+
+static const struct {
+	const char *name;
+	uint32_t states;
+} GROUPS[] = {
+	{"open", OPEN_STATES},
+	{"accepted", ACCEPTED_STATES},
+	{"decided", DECIDED_STATES},
+};
+
+#define GROUP_COUNT ((uint32_t)(sizeof(GROUPS) / sizeof(GROUPS[0])))
+
+uint32_t proposal_filter_states(const char *name)
+{
+	for (uint32_t i = 0; i < GROUP_COUNT; i++) {
+		if (strcmp(GROUPS[i].name, name) == 0)
+			return GROUPS[i].states;
+	}
+	for (uint32_t s = STATE_DRAFT; proposal_state_name(s); s++) {
+		if (strcmp(proposal_state_name(s), name) == 0)
+			return 1u << s;
+	}
+	return 0;
+}
+
+static const char *filter_name(uint32_t i)
+{
+	return i < GROUP_COUNT ? GROUPS[i].name
+			       : proposal_state_name(i - GROUP_COUNT);
+}
+
+static const char *evidence_name(uint32_t kind)
+{
+	return kind >= 1 && kind <= EVIDENCE_KINDS
+		       ? evidence_kind_name((enum evidence_kind)kind)
+		       : NULL;
+}
+
+static const char *class_name(uint32_t class)
+{
+	return class <= PARAM_EMERGENCY
+		       ? governance_param_class_name((enum param_class) class)
+		       : NULL;
+}
+
+static const struct rpc_enum ENUMS[] = {
+	{"act_state", act_state_name, NULL},
+	{"action_kind", action_kind_name, NULL},
+	{"alert_kind", detector_name, "equivocation"},
+	{"ballot_choice", choice_name, NULL},
+	{"contribution", contribution_name, NULL},
+	{"delegation_kind", delegation_kind_name, NULL},
+	{"deposit_change", deposit_event_name, NULL},
+	{"evidence_kind", evidence_name, NULL},
+	{"mechanism", mechanism_name, NULL},
+	{"member_state", member_state_name, NULL},
+	{"member_step", member_step_name, NULL},
+	{"parameter_class", class_name, NULL},
+	{"payload_finding", payload_finding_name, NULL},
+	{"proposal_filter", filter_name, NULL},
+	{"proposal_order", proposal_order_name, NULL},
+	{"proposal_state", proposal_state_name, NULL},
+	{"proposal_type", proposal_type_name, NULL},
+	{"register_kind", register_kind_name, NULL},
+	{"register_state", register_state_name, NULL},
+	{"withdrawal_state", withdrawal_state_name, NULL},
+	{NULL, NULL, NULL},
+};
+
+static const struct {
+	enum rpc_method_id method;
+	const char *param, *type;
+} PARAMS[] = {
+	{RPC_ALERT_LIST, "kind", "alert_kind"},
+	{RPC_MEMBER_LIST, "state", "member_state"},
+	{RPC_PROPOSAL_LIST, "sort", "proposal_order"},
+	{RPC_PROPOSAL_LIST, "state", "proposal_filter"},
+	{RPC_PROPOSAL_LIST, "type", "proposal_type"},
+	{RPC_PROPOSAL_PREVIEW, "type", "proposal_type"},
+};
+
+const struct rpc_enum *rpc_enums(void)
+{
+	return ENUMS;
+}
+
+const struct rpc_enum *rpc_enum_of_type(const char *type)
+{
+	const size_t size = strcspn(type, " ");
+
+	for (const struct rpc_enum *e = ENUMS; e->name; e++) {
+		if (strlen(e->name) == size && memcmp(e->name, type, size) == 0)
+			return e;
+	}
+	return NULL;
+}
+
+const char *rpc_enum_of_param(const struct rpc_param *param)
+{
+	for (size_t i = 0; i < sizeof(PARAMS) / sizeof(PARAMS[0]); i++) {
+		const struct rpc_param *p =
+			rpc_method(PARAMS[i].method)->params;
+
+		while (p->name && strcmp(p->name, PARAMS[i].param) != 0)
+			p++;
+		if (p == param)
+			return PARAMS[i].type;
+	}
+	return NULL;
+}
+
+const char *rpc_enum_value(const struct rpc_enum *e, size_t index)
+{
+	/* The numbers fit into a byte, and may have gaps. */
+	for (uint32_t number = 0; number <= UINT8_MAX; number++) {
+		const char *value = e->name_of(number);
+
+		if (value && index-- == 0)
+			return value;
+	}
+	return index == 0 ? e->extra : NULL;
+}
