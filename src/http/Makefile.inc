@@ -13,6 +13,7 @@ libhttp_a_SOURCES = \
 	src/http/console.c src/http/console.h \
 	src/http/dashboard.c src/http/dashboard.h \
 	src/http/digest.c src/http/digest.h \
+	src/http/encoding.c src/http/encoding.h \
 	src/http/event.c src/http/event.h \
 	src/http/feed.c src/http/feed.h \
 	src/http/handshake.c \
@@ -42,12 +43,14 @@ libhttp_a_SOURCES = \
 nodist_libhttp_a_SOURCES = web_assets.c
 libhttp_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS) $(MICROHTTPD_CFLAGS)
 HTTP_LIBS = libhttp.a $(MICROHTTPD_LIBS)
-EXTRA_DIST += src/http/README.md src/http/embed.sh
+EXTRA_DIST += src/http/README.md src/http/embed.sh src/web/bundle.sh
 
 CLEANFILES += web_assets.c
-web_assets.c: $(WEB_FILES) src/http/embed.sh Makefile
-	$(AM_V_GEN)$(SHELL) $(srcdir)/src/http/embed.sh $(srcdir) \
-		$(WEB_FILES) >$@.tmp && mv $@.tmp $@
+web_assets.c: $(WEB_FILES) src/web/bundle.sh src/http/embed.sh Makefile
+	$(AM_V_GEN)ESBUILD='$(ESBUILD)' BROTLI='$(BROTLI)' \
+		$(SHELL) $(srcdir)/src/web/bundle.sh $(srcdir) $@.files $(WEB_FILES) && \
+		$(SHELL) $(srcdir)/src/http/embed.sh $@.files >$@.tmp && \
+		rm -r $@.files && mv $@.tmp $@
 
 HTTP_TEST_LIBS = libhttp.a libadmin.a libmonitor.a $(GENESIS_LIBS) $(PROTO_LIBS) \
 	$(JANSSON_LIBS) $(EV_LIBS)

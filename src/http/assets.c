@@ -4,13 +4,18 @@
 
 #include "base/arena.h"
 #include "base/files.h"
+#include "http/encoding.h"
 #include "http/server.h"
+#include "http/words.h"
 
 #include <gnutls/crypto.h>
 
-#define FILE_BYTES   (4u << 20)
-#define OFFLINE_PAGE "/receipt.html"
-#define FRAMED_PAGE  "/embed.html"
+#define FILE_BYTES	  (4u << 20)
+#define OFFLINE_PAGE	  "/receipt.html"
+#define FRAMED_PAGE	  "/embed.html"
+#define REPAIR_PAGE	  "/repair-link.html"
+#define VERSIONS	  "/v/"
+#define BUNDLE_PATH_BYTES 128u
 #define POLICY_BASE                                                            \
 	"default-src 'none'; base-uri 'none'; form-action 'none'; "            \
 	"img-src 'self' data:"
@@ -227,27 +232,17 @@ static void move_links_up(struct buffer **page)
 	*page = moved;
 }
 
-enum err assets_serve(struct request *r, struct err_text *text)
+static void set_policy(struct request *r, const char *path,
+		       const struct buffer *file)
 {
-	struct http_server *s = r->connection->server;
-	const char *path = strcmp(r->path, "/") == 0	 ? "/index.html"
-			   : asset_is_dashboard(r->path) ? ASSET_DASHBOARD
-							 : r->path;
-	struct buffer *file = file_at(s, path);
+	const struct http_server *s = r->connection->server;
 
-	if (!file)
-		return err_set(text, ERR_NOT_FOUND, "%.64s", path);
-	if (strcmp(r->path, "/dashboard") == 0)
-		move_links_up(&file);
-	reply_body(r, MHD_HTTP_OK,
-		   file == s->site.logo ? s->site.logo_type
-					: asset_media_type(path),
-		   file);
 	reply_header(r, "Referrer-Policy", "no-referrer");
 	reply_header(r, "Cross-Origin-Opener-Policy", "same-origin");
 	if (file == s->site.logo)
 		reply_header(r, "Content-Security-Policy", POLICY_LOGO);
-	else if (strcmp(path, OFFLINE_PAGE) == 0)
+	else if (strcmp(path, OFFLINE_PAGE) == 0 ||
+		 strcmp(path, REPAIR_PAGE) == 0)
 		set_offline_policy(r, file->data);
 	else if (strcmp(path, FRAMED_PAGE) == 0)
 		reply_header(r, "Content-Security-Policy", POLICY_FRAMED);
@@ -255,6 +250,97 @@ enum err assets_serve(struct request *r, struct err_text *text)
 		set_dashboard_policy(r, s->dashboard_origins);
 	else
 		reply_header(r, "Content-Security-Policy", POLICY_APP);
+}
+
+/* Takes the reference to `file`. Only a file that the server also keeps is
+ * compressed, because a file request costs its client too little to pay for
+ * compressing each time. */
+static void send_file(struct request *r, const char *path, struct buffer *file)
+{
+	const struct site *site = &r->connection->server->site;
+	const char *type =
+		file == site->logo ? site->logo_type : asset_media_type(path);
+	struct buffer *packed = NULL;
+
+	if (file->references > 1 && request_accepts(r, "gzip"))
+		packed = encoding_gzip(file, GZIP_SMALL);
+	reply_encoded(r, type, packed ? packed : file, packed ? "gzip" : NULL);
+	set_policy(r, path, file);
 	buffer_drop(&file);
+}
+
+/* Serve /v/VERSION/NAME. Returns false if there is no such bundle. Another
+ * version is requested by a tab that was opened before an upgrade, or during a
+ * rolling upgrade. It gets the current file, which must then not be cached. */
+static bool serve_bundle(struct request *r)
+{
+	struct http_server *s = r->connection->server;
+	char path[BUNDLE_PATH_BYTES], brotli_path[sizeof(path) + sizeof(".br")];
+	struct buffer *brotli;
+	const char *name;
+
+	if (strncmp(r->path, VERSIONS, strlen(VERSIONS)) != 0)
+		return false;
+	name = strchrnul(r->path + strlen(VERSIONS), '/');
+	snprintf(path, sizeof(path), VERSIONS "%s%s", WEB_VERSION, name);
+	snprintf(brotli_path, sizeof(brotli_path), "%s.br", path);
+	brotli = built_in(s, brotli_path);
+	if (!brotli)
+		return false;
+	if (request_accepts(r, "br"))
+		reply_encoded(r, asset_media_type(path), brotli, "br");
+	else
+		send_file(r, path, built_in(s, path));
+	buffer_drop(&brotli);
+	reply_header(r, "Cache-Control",
+		     strcmp(path, r->path) == 0 ? "max-age=31536000, immutable"
+						: "no-store");
+	return true;
+}
+
+/* Let the browser fetch its probable language together with the bundle. */
+static void preload_language(struct request *r)
+{
+	const char *list = request_header(r, "Accept-Language");
+	const struct words *words = NULL;
+	char link[BUNDLE_PATH_BYTES], tag[4];
+
+	for (size_t size; list && !words && (size = list_word(&list));
+	     list += size) {
+		snprintf(tag, sizeof(tag), "%.*s", (int)strcspn(list, "-;, "),
+			 list);
+		words = words_find(tag);
+	}
+	snprintf(link, sizeof(link), "<v/%s/lang/%s.js>; rel=modulepreload",
+		 WEB_VERSION, words ? words->tag : "en");
+	reply_header(r, "Link", link);
+	reply_header(r, "Vary", "Accept-Encoding, Accept-Language");
+}
+
+enum err assets_serve(struct request *r, struct err_text *text)
+{
+	struct http_server *s = r->connection->server;
+	const char *path = strcmp(r->path, "/") == 0	 ? "/index.html"
+			   : asset_is_dashboard(r->path) ? ASSET_DASHBOARD
+							 : r->path;
+	struct buffer *file;
+
+	if (!s->settings->web_root[0] && serve_bundle(r))
+		return ERR_OK;
+	file = file_at(s, path);
+	if (file) {
+		if (strcmp(r->path, "/dashboard") == 0)
+			move_links_up(&file);
+		send_file(r, path, file);
+		if (!s->settings->web_root[0] &&
+		    strcmp(path, "/index.html") == 0)
+			preload_language(r);
+		return ERR_OK;
+	}
+	if (!strchr(path, '#') && !strstr(path, "%23"))
+		return err_set(text, ERR_NOT_FOUND, "%.64s", path);
+	/* This path may contain the secret of an invitation. */
+	send_file(r, REPAIR_PAGE, built_in(s, REPAIR_PAGE));
+	reply_header(r, "Cache-Control", "no-store");
 	return ERR_OK;
 }

@@ -16,6 +16,8 @@ struct asset {
 
 extern const struct asset WEB_ASSETS[];
 extern const size_t WEB_ASSET_COUNT;
+/* The bundles are below /v/WEB_VERSION/, each with a Brotli copy FILE.br. */
+extern const char WEB_VERSION[];
 /* The dashboard's content security policy. It ends with connect-src, so that
  * origins can be appended. */
 extern const char ASSET_POLICY_DASHBOARD[];

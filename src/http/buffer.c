@@ -25,9 +25,11 @@ struct buffer *buffer_share(struct buffer *b)
 
 void buffer_drop(struct buffer **b)
 {
-	if (*b && --(*b)->references == 0) {
-		free((*b)->data);
-		free(*b);
+	for (struct buffer *at = *b, *next; at && --at->references == 0;
+	     at = next) {
+		next = at->gzip;
+		free(at->data);
+		free(at);
 	}
 	*b = NULL;
 }

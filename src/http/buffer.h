@@ -4,6 +4,7 @@
 #define BCAI_HTTP_BUFFER_H
 
 #include <jansson.h>
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -13,6 +14,8 @@ struct buffer {
 	uint32_t references;
 	uint32_t holders; /* connections charged for its memory */
 	char etag[35];	  /* empty until buffer_etag() is called */
+	bool is_gzip_tried;
+	struct buffer *gzip; /* Owned; set by encoding_gzip(). */
 };
 
 struct buffer *buffer_new(const void *data, size_t size);

@@ -74,12 +74,29 @@ static struct answer wrap_error(const json_t *error)
 	return a;
 }
 
+/* The general hints of these errors describe the admin socket's framing. */
+static const char *http_hint(enum err code)
+{
+	if (code == ERR_RPC_PARSE)
+		return "send the parameters as one JSON object in the request "
+		       "body";
+	if (code == ERR_RPC_TOO_LARGE)
+		return "split it into smaller requests; the limit for a "
+		       "request body is 1023 KiB";
+	return NULL;
+}
+
 struct answer answer_of_error(enum err code, const char *text,
 			      uint32_t retry_after_ms)
 {
 	json_t *error = rpc_error_value(code, text, retry_after_ms, 0);
-	struct answer a = wrap_error(error);
+	const char *hint = http_hint(code);
+	struct answer a;
 
+	if (hint)
+		json_put(json_object_get(error, "data"), "hint",
+			 json_string(hint));
+	a = wrap_error(error);
 	json_decref(error);
 	return a;
 }

@@ -307,6 +307,7 @@ static struct MHD_Daemon *start_daemon(struct console *c, int fd)
 			MHD_USE_ITC,
 		0, NULL, NULL, on_data, c, MHD_OPTION_LISTEN_SOCKET, fd,
 		MHD_OPTION_STRICT_FOR_CLIENT, mhd_strictness(),
+		MHD_OPTION_URI_LOG_CALLBACK, mhd_skip_cookies, NULL,
 		MHD_OPTION_NOTIFY_COMPLETED, on_end, NULL,
 		MHD_OPTION_CONNECTION_LIMIT, CONNECTIONS,
 		MHD_OPTION_CONNECTION_TIMEOUT, IDLE_S, MHD_OPTION_END);

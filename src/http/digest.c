@@ -84,6 +84,26 @@ static bool is_secure(const struct request *r)
 	return r->connection->server->tls != NULL;
 }
 
+static enum err set_origin(struct digest *d, const struct request *r,
+			   struct err_text *text)
+{
+	const char *prefix = request_header(r, "X-Forwarded-Prefix");
+	size_t size;
+
+	if (!r->connection->is_proxy || !prefix || !prefix[0])
+		prefix = "/";
+	if (!is_path_prefix(prefix))
+		return err_set(
+			text, ERR_HTTP_REQUEST,
+			"X-Forwarded-Prefix must be a path such as /vote");
+	size = strlen(prefix);
+	size -= prefix[size - 1] == '/';
+	snprintf(d->origin, sizeof(d->origin), "%s://%.*s%.*s",
+		 is_secure(r) ? "https" : "http", (int)r->host_size, r->host,
+		 (int)size, prefix);
+	return ERR_OK;
+}
+
 enum err digest_serve(struct request *r, const struct digest_format *format,
 		      struct err_text *text)
 {
@@ -103,8 +123,8 @@ enum err digest_serve(struct request *r, const struct digest_format *format,
 	d->account = json_object_get(d->params, "account");
 	d->site_name = r->connection->server->settings->site.name;
 	d->seen = json_object();
-	snprintf(d->origin, sizeof(d->origin), "%s://%s",
-		 is_secure(r) ? "https" : "http", request_header(r, "Host"));
-	go_on(r, "");
-	return ERR_OK;
+	e = set_origin(d, r, text);
+	if (!e)
+		go_on(r, "");
+	return e;
 }

@@ -20,7 +20,8 @@ struct digest {
 	json_t *seen;
 	const struct words *words;
 	const char *site_name; /* empty: not configured */
-	char origin[sizeof("https://") + HTTP_HOST_BYTES];
+	/* The URL of the app, without a final slash. */
+	char origin[sizeof("https://") + HTTP_HOST_BYTES + HTTP_PREFIX_BYTES];
 };
 
 struct digest_step {

@@ -1,20 +1,19 @@
 #!/bin/sh
-# Print the C source of WEB_ASSETS (assets.h). Each file is looked for in the
-# build directory, then in the sources.
+# Print the C source of WEB_ASSETS (assets.h).
 #
-# usage: embed.sh SRCDIR src/web/FILE...
+# usage: embed.sh DIRECTORY
+#
+# DIRECTORY is the output of src/web/bundle.sh.
 set -eu
 
-srcdir=$1
-shift
+cd "$1"
 echo '#include "http/assets.h"'
-echo "const size_t WEB_ASSET_COUNT = $#;"
+echo "const char WEB_VERSION[] = \"$(ls v)\";"
+echo "const size_t WEB_ASSET_COUNT = $(find . -type f | wc -l);"
 echo 'const struct asset WEB_ASSETS[] = {'
-for name; do
-	file=$name
-	[ -f "$file" ] || file=$srcdir/$name
+find . -type f | LC_ALL=C sort | while read -r file; do
 	size=$(wc -c <"$file")
-	echo "{\"/${name##*src/web/}\", \"\""
+	echo "{\"${file#.}\", \"\""
 	od -An -v -to1 "$file" | sed -e 'y/ /\\/' -e 's/.*/"&"/'
 	echo ", $size},"
 done

@@ -54,6 +54,22 @@ enum err head_check(const struct head *head, bool may_have_body,
 	return head->length > HTTP_BODY_BYTES ? ERR_RPC_TOO_LARGE : ERR_OK;
 }
 
+const char *target_path(const char *target, const char **host, size_t *size)
+{
+	if (strncasecmp(target, "http://", 7) != 0 &&
+	    strncasecmp(target, "https://", 8) != 0)
+		return target;
+	*host = strchr(target, '/') + 2;
+	*size = strcspn(*host, "/");
+	return (*host)[*size] ? *host + *size : "/";
+}
+
+bool is_path_prefix(const char *prefix)
+{
+	return prefix[0] == '/' && strlen(prefix) < HTTP_PREFIX_BYTES &&
+	       is_made_of(prefix, LETTERS DIGITS "/-._~%");
+}
+
 bool host_name(char out[HTTP_HOST_BYTES], const char *host, size_t size)
 {
 	char *colon;
@@ -65,6 +81,9 @@ bool host_name(char out[HTTP_HOST_BYTES], const char *host, size_t size)
 	colon = strrchr(out, ':');
 	if (colon && is_made_of(colon + 1, DIGITS))
 		*colon = '\0';
+	size = strlen(out);
+	if (size > 0 && out[0] != '[' && out[size - 1] == '.')
+		out[size - 1] = '\0';
 	if (out[0] != '[')
 		return is_made_of(out, LETTERS DIGITS ".-_");
 	return strcmp(out + 1 + strspn(out + 1, DIGITS "abcdefABCDEF:."),

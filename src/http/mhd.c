@@ -15,6 +15,32 @@ int mhd_strictness(void)
 	return is_before_1_0() ? 0 : 1;
 }
 
+static const char EMPTY_COOKIE[] = "Cookie";
+
+/* The library copies the first Cookie header and allocates 64 bytes for each
+ * cookie, which can more than triple the memory that a head needs. No option
+ * disables that, so an empty header is inserted before the client's.
+ *
+ * Its value must point into the request line, because version 1.0 takes the end
+ * of the last value as a position in its read buffer. */
+void *mhd_skip_cookies(void *arg, const char *target,
+		       struct MHD_Connection *mhd)
+{
+	(void)arg;
+	if (target && target[0])
+		MHD_set_connection_value(mhd, MHD_HEADER_KIND, EMPTY_COOKIE,
+					 target + strlen(target));
+	return NULL;
+}
+
+size_t mhd_head_size(struct MHD_Connection *mhd)
+{
+	const union MHD_ConnectionInfo *info = MHD_get_connection_info(
+		mhd, MHD_CONNECTION_INFO_REQUEST_HEADER_SIZE);
+
+	return info ? info->header_size : 0;
+}
+
 /* Version 0.9 misreads three kinds of header lines, each of which could forge
  * or hide a Content-Length, and its API reports none of them. It parses the
  * head in place, so they show in the addresses of names and values:
@@ -43,6 +69,8 @@ static enum MHD_Result check_line(void *arg, enum MHD_ValueKind kind,
 	struct layout *layout = arg;
 
 	(void)kind;
+	if (name == EMPTY_COOKIE)
+		return MHD_YES;
 	if ((uintptr_t)name > (uintptr_t)value)
 		layout->fault = "a header is folded over several lines";
 	check_gap(layout, (uintptr_t)name, 1);
@@ -53,13 +81,12 @@ static enum MHD_Result check_line(void *arg, enum MHD_ValueKind kind,
 /* `verb` is the library's string, and so the start of the head. */
 static const char *layout_fault(struct MHD_Connection *mhd, const char *verb)
 {
-	const union MHD_ConnectionInfo *info = MHD_get_connection_info(
-		mhd, MHD_CONNECTION_INFO_REQUEST_HEADER_SIZE);
+	const size_t size = mhd_head_size(mhd);
 	struct layout layout = {0};
 
 	MHD_get_connection_values(mhd, MHD_HEADER_KIND, check_line, &layout);
-	if (info)
-		check_gap(&layout, (uintptr_t)verb + info->header_size, 2);
+	if (size)
+		check_gap(&layout, (uintptr_t)verb + size, 2);
 	return layout.fault;
 }
 

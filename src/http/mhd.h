@@ -12,6 +12,14 @@
 /* The value of MHD_OPTION_STRICT_FOR_CLIENT that every server must set. */
 int mhd_strictness(void);
 
+/* The callback for MHD_OPTION_URI_LOG_CALLBACK that every server must set. It
+ * keeps the library from parsing cookies, and logs nothing. */
+void *mhd_skip_cookies(void *arg, const char *target,
+		       struct MHD_Connection *mhd);
+
+/* The size in bytes of the current request's head. */
+size_t mhd_head_size(struct MHD_Connection *mhd);
+
 /* Read the headers of the current request into `out` and validate them
  * (SPEC http 5). Returns the errors of head_check(). After an error the
  * connection must be closed, because the end of the body is unknown.

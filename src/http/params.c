@@ -45,6 +45,15 @@ static json_t *typed_value(enum rpc_kind kind, const char *word)
 	return NULL;
 }
 
+static const char *expected_value(enum rpc_kind kind)
+{
+	if (kind == RPC_BOOL)
+		return "true or false";
+	if (kind == RPC_HASH)
+		return "a hash of 64 hexadecimal digits";
+	return kind == RPC_NUMBER ? "a number" : "valid UTF-8";
+}
+
 enum err params_add(json_t *params, const struct rpc_param *known,
 		    const char *name, const char *value, struct err_text *text)
 {
@@ -62,8 +71,8 @@ enum err params_add(json_t *params, const struct rpc_param *known,
 		return ERR_OK;
 	typed = typed_value(known->kind, value);
 	if (!typed)
-		return err_set(text, ERR_RPC_PARAMS, "\"%s\" must be a %s",
-			       name, rpc_kind_name(known->kind));
+		return err_set(text, ERR_RPC_PARAMS, "\"%s\" must be %s", name,
+			       expected_value(known->kind));
 	json_put(params, name, typed);
 	return ERR_OK;
 }

@@ -3,6 +3,11 @@
 #include "http/server.h"
 
 #include "base/assert.h"
+#include "http/encoding.h"
+
+/* Smaller responses take only a few packets, so compression would cost CPU
+ * time without saving a round trip. */
+#define GZIP_BYTES_MIN 4096u
 
 static const struct {
 	enum err code;
@@ -74,8 +79,11 @@ void reply_with(struct request *r, unsigned status, const char *type,
 		reply_header(r, "Strict-Transport-Security",
 			     "max-age=31536000");
 	/* There are no cookies and no sessions: only signatures authorise. */
-	if (r->route->class != ROUTE_FILE && r->route->class != ROUTE_METRICS)
+	if (r->route->class != ROUTE_FILE && r->route->class != ROUTE_METRICS) {
 		reply_header(r, "Access-Control-Allow-Origin", "*");
+		reply_header(r, "Access-Control-Expose-Headers",
+			     "ETag, Retry-After");
+	}
 	connection_resume(r->connection);
 }
 
@@ -93,8 +101,8 @@ static void drop_body(void *arg)
 	buffer_drop(&body);
 }
 
-void reply_body(struct request *r, unsigned status, const char *type,
-		struct buffer *body)
+static void reply_bytes(struct request *r, unsigned status, const char *type,
+			struct buffer *body)
 {
 	const bool has_etag =
 		status == MHD_HTTP_OK && strcmp(r->verb, "POST") != 0;
@@ -111,6 +119,30 @@ void reply_body(struct request *r, unsigned status, const char *type,
 		reply_header(r, "ETag", buffer_etag(body));
 	connection_allow(r->connection, body->size);
 	connection_hold(r->connection, body);
+}
+
+void reply_encoded(struct request *r, const char *type, struct buffer *body,
+		   const char *coding)
+{
+	reply_bytes(r, MHD_HTTP_OK, type, body);
+	reply_header(r, "Vary", "Accept-Encoding");
+	if (coding)
+		reply_header(r, "Content-Encoding", coding);
+}
+
+void reply_body(struct request *r, unsigned status, const char *type,
+		struct buffer *body)
+{
+	struct buffer *packed = NULL;
+
+	if (status != MHD_HTTP_OK || body->size < GZIP_BYTES_MIN ||
+	    r->route->class == ROUTE_METRICS) {
+		reply_bytes(r, status, type, body);
+		return;
+	}
+	if (request_accepts(r, "gzip"))
+		packed = encoding_gzip(body, GZIP_FAST);
+	reply_encoded(r, type, packed ? packed : body, packed ? "gzip" : NULL);
 }
 
 void reply_answer(void *r, const struct answer *answer)

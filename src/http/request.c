@@ -7,15 +7,29 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "http/encoding.h"
 #include "http/mhd.h"
 #include "http/params.h"
 
 #define CROWDED_RETRY_MS 5000u
+#define LARGE_HEAD_BYTES 2048u
 
 const char *request_header(const struct request *r, const char *name)
 {
 	return MHD_lookup_connection_value(r->connection->mhd, MHD_HEADER_KIND,
 					   name);
+}
+
+bool request_accepts(const struct request *r, const char *coding)
+{
+	return encoding_is_accepted(request_header(r, "Accept-Encoding"),
+				    coding);
+}
+
+static struct connection *connection_of(struct MHD_Connection *mhd)
+{
+	return MHD_get_connection_info(mhd, MHD_CONNECTION_INFO_SOCKET_CONTEXT)
+		->socket_context;
 }
 
 /* --- The head --- */
@@ -32,13 +46,14 @@ static enum MHD_Result on_proxy_header(void *arg, enum MHD_ValueKind kind,
 	return MHD_YES;
 }
 
-static bool is_our_host(const struct http_server *s, const char *host)
+static bool is_our_host(const struct http_server *s, const char *host,
+			size_t size)
 {
 	char name[HTTP_HOST_BYTES];
 
 	/* The metrics listener accepts any host, because Prometheus uses
 	 * whatever name its operator configured. */
-	return host_name(name, host, strlen(host)) &&
+	return host_name(name, host, size) &&
 	       (s->metrics.is_alone ||
 		host_is_listed(name, s->settings->hosts) ||
 		(s->tls && tls_has_name(s->tls, name)));
@@ -52,8 +67,19 @@ static enum err take_head(struct request *r, struct err_text *text)
 
 	if (e)
 		return e;
-	if (!is_our_host(c->server, head.host))
-		return err_set(text, ERR_HTTP_HOST, "\"%.64s\"", head.host);
+	if (mhd_head_size(c->mhd) > LARGE_HEAD_BYTES)
+		shards_expect_large_heads(c->server);
+	if (!r->host) {
+		r->host = head.host;
+		r->host_size = strlen(head.host);
+		/* libmicrohttpd 0.9 keeps the spaces after a value. */
+		while (r->host_size && strchr(" \t", r->host[r->host_size - 1]))
+			r->host_size--;
+	}
+	if (!is_our_host(c->server, r->host, r->host_size))
+		return err_set(text, ERR_HTTP_HOST, "\"%.*s\"",
+			       r->host_size < 64 ? (int)r->host_size : 64,
+			       r->host);
 	r->client = c->peer;
 	if (c->is_proxy) {
 		MHD_get_connection_values(c->mhd, MHD_HEADER_KIND,
@@ -73,12 +99,10 @@ static struct request *begin(struct MHD_Connection *mhd, const char *verb,
 	struct err_text text = {""};
 	enum err e;
 
-	r->connection =
-		MHD_get_connection_info(mhd, MHD_CONNECTION_INFO_SOCKET_CONTEXT)
-			->socket_context;
+	r->connection = connection_of(mhd);
 	r->verb = verb;
-	r->path = path;
-	r->route = route_find(path);
+	r->path = target_path(path, &r->host, &r->host_size);
+	r->route = route_find(r->path);
 	connection_set_idle(r->connection, false);
 	connection_allow(r->connection, 0);
 	e = take_head(r, &text);
@@ -211,14 +235,16 @@ void request_on_end(void *arg, struct MHD_Connection *mhd, void **state,
 		    enum MHD_RequestTerminationCode why)
 {
 	struct request *r = *state;
-	struct connection *c;
+	struct connection *c = connection_of(mhd);
 
 	(void)arg;
-	(void)mhd;
 	(void)why;
-	if (!r)
+	/* The head was never completed, possibly because it did not fit. */
+	if (!r) {
+		if (c)
+			shards_expect_large_heads(c->server);
 		return;
-	c = r->connection;
+	}
 	metrics_on_end(r);
 	calls_cancel(c->server->calls, &r->waiter);
 	if (r->release)

@@ -42,6 +42,7 @@ struct http_server {
 	struct calls *calls;
 	struct streams *streams;
 	struct shard *shards;
+	uint64_t large_heads_until_ms;
 	struct buffer *
 		*assets; /* by index in WEB_ASSETS; filled on first use */
 	struct buffer *openapi; /* built on first use */
@@ -96,6 +97,8 @@ enum route_class {
 struct request {
 	struct connection *connection;
 	const char *verb, *path; /* Borrowed. */
+	const char *host;	 /* Borrowed, and not terminated. */
+	size_t host_size;
 	const struct route *route;
 	size_t body_size; /* the body itself is the connection's `held` */
 	bool is_served;	  /* the route's handler has run */
@@ -136,6 +139,8 @@ void shards_add(struct connection *c, const struct sockaddr *address,
 void shard_wake(struct shard *shard);
 /* Later connections go to new shards, which use the current certificate. */
 void shards_retire(struct http_server *s);
+/* Give later connections the buffer for large request heads. */
+void shards_expect_large_heads(struct http_server *s);
 void shards_close(struct http_server *s);
 
 /* --- handshake.c --- */
@@ -183,6 +188,8 @@ void request_on_end(void *arg, struct MHD_Connection *mhd, void **state,
 		    enum MHD_RequestTerminationCode why);
 /* Returns NULL if the header is absent. */
 const char *request_header(const struct request *r, const char *name);
+/* Returns true if the client accepts this content coding. */
+bool request_accepts(const struct request *r, const char *coding);
 /* Combine the query string and the body into a new parameter object. */
 enum err request_params(const struct request *r, json_t **out,
 			const struct rpc_param *known,
@@ -192,11 +199,16 @@ enum err request_params(const struct request *r, json_t **out,
 void request_ask(struct request *r, enum rpc_method_id method, json_t *params,
 		 void (*done)(void *r, const struct answer *answer));
 
-/* --- reply.c: call exactly one of the first five per request --- */
+/* --- reply.c: call exactly one of the first six per request --- */
 /* Takes ownership of `response`. */
 void reply_with(struct request *r, unsigned status, const char *type,
 		struct MHD_Response *response);
 void reply_empty(struct request *r, unsigned status, const char *type);
+/* Respond with 200 and a `body` that already has the content coding `coding`,
+ * or none if that is NULL. */
+void reply_encoded(struct request *r, const char *type, struct buffer *body,
+		   const char *coding);
+/* Compresses a large `body` if the client accepts that. */
 void reply_body(struct request *r, unsigned status, const char *type,
 		struct buffer *body);
 void reply_answer(void *r, const struct answer *answer);

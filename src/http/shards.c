@@ -12,14 +12,22 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
+#include "base/clock.h"
 #include "http/mhd.h"
 
 #include <unistd.h>
 #include <utlist.h>
 
 #define SHARD_CONNECTIONS 64u
-#define CONNECTION_BYTES  7168 /* for the heads of a request and its reply */
 #define TLS_PRIORITIES	  "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2:-RSA"
+
+/* Each connection has a buffer of a fixed size for the heads of a request and
+ * its response. A busy listener saves memory with small buffers, unless it has
+ * recently received a large head (SPEC http 5). */
+#define LARGE_BUFFER_BYTES 16384u
+#define SMALL_BUFFER_BYTES 7168u
+#define BUSY_CONNECTIONS   256u
+#define LARGE_HEADS_MS	   86400000u
 
 struct shard {
 	struct http_server *server;
@@ -29,6 +37,7 @@ struct shard {
 	struct connection *pending;  /* added but not started, newest first */
 	struct connection *greeting; /* in their TLS handshake */
 	uint32_t count;		     /* includes the pending connections */
+	size_t buffer_bytes;
 	bool is_retired;
 	struct shard *prev, *next;
 };
@@ -103,7 +112,8 @@ static void run(struct shard *shard)
 		shard_wake(shard);
 	else
 		release_pending(shard);
-	if (shard->is_retired && shard->count == 0)
+	if (shard->count == 0 &&
+	    (shard->is_retired || shard->buffer_bytes == SMALL_BUFFER_BYTES))
 		shard_free(shard);
 }
 
@@ -169,18 +179,33 @@ static struct MHD_Daemon *start_daemon(struct shard *shard,
 		0, NULL, NULL, request_on_data, NULL,
 		MHD_OPTION_NOTIFY_COMPLETED, request_on_end, NULL,
 		MHD_OPTION_NOTIFY_CONNECTION, on_connection, shard,
-		MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)CONNECTION_BYTES,
+		MHD_OPTION_CONNECTION_MEMORY_LIMIT, shard->buffer_bytes,
+		MHD_OPTION_URI_LOG_CALLBACK, mhd_skip_cookies, NULL,
 		MHD_OPTION_STRICT_FOR_CLIENT, mhd_strictness(),
 		MHD_OPTION_SIGPIPE_HANDLED_BY_APP, 1, MHD_OPTION_ARRAY,
 		tls ? secure : plain, MHD_OPTION_END);
 }
 
-static struct shard *shard_new(struct http_server *s)
+void shards_expect_large_heads(struct http_server *s)
+{
+	s->large_heads_until_ms = clock_mono_ms() + LARGE_HEADS_MS;
+}
+
+static size_t buffer_bytes(const struct http_server *s)
+{
+	if (s->connection_count <= BUSY_CONNECTIONS ||
+	    clock_mono_ms() < s->large_heads_until_ms)
+		return LARGE_BUFFER_BYTES;
+	return SMALL_BUFFER_BYTES;
+}
+
+static struct shard *shard_new(struct http_server *s, size_t bytes)
 {
 	struct shard *shard = mem_alloc(sizeof(*shard));
 	const union MHD_DaemonInfo *info;
 
 	shard->server = s;
+	shard->buffer_bytes = bytes;
 	shard->daemon = start_daemon(shard, s->tls);
 	if (!shard->daemon) {
 		free(shard);
@@ -199,13 +224,14 @@ void shards_add(struct connection *c, const struct sockaddr *address,
 		socklen_t size)
 {
 	struct shard *shard = c->server->shards;
+	const size_t bytes = buffer_bytes(c->server);
 	const int fd = c->fd;
 
-	while (shard &&
-	       (shard->is_retired || shard->count == SHARD_CONNECTIONS))
+	while (shard && (shard->is_retired || shard->buffer_bytes != bytes ||
+			 shard->count == SHARD_CONNECTIONS))
 		shard = shard->next;
 	if (!shard)
-		shard = shard_new(c->server);
+		shard = shard_new(c->server, bytes);
 	if (!shard) {
 		close(fd);
 		connection_free(c);

@@ -236,6 +236,11 @@ static enum err check_params(struct rpc_call *call)
 			return err_set(&call->text, ERR_RPC_PARAMS,
 				       "%s has no parameter \"%.64s\"",
 				       call->method->name, name);
+		if (p->kind == RPC_STRINGS && !kind_fits(p->kind, value))
+			return err_set(
+				&call->text, ERR_RPC_PARAMS,
+				"parameter \"%s\" must be a list of strings",
+				name);
 		if (!kind_fits(p->kind, value))
 			return err_set(&call->text, ERR_RPC_PARAMS,
 				       "parameter \"%s\" must be of type %s",

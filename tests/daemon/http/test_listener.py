@@ -146,12 +146,13 @@ def test_listener_hides_endpoints(context):
 
 
 def test_listener_files(context):
-    """The web app is served unmodified with its content security policy, and
+    """The web app is served with its content security policy, and
     http.web_root can replace it."""
     node = context.network(validators=1).nodes[0]
     web = Listener(node)
     page = web.get("/?from=mail")
-    expect("the page", page.body, (context.source / "src/web/index.html").read_bytes())
+    expect("the page", re.sub(rb'"v/\w+/', b'"', page.body),
+           (context.source / "src/web/index.html").read_bytes())
     policy = page.headers["Content-Security-Policy"]
     expect(policy, ("script-src 'self';" in policy, "unsafe" in policy), (True, False))
     replies = web.raw((

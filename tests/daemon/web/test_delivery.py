@@ -1,0 +1,126 @@
+"""Browser tests of the app's size, installation, upgrades, path prefixes and cookies."""
+
+import contextlib
+import pathlib
+import re
+import shutil
+import socket
+import subprocess
+from collections.abc import Iterator
+
+import pytest
+
+from lib.app import App, run
+from lib.browser import find_program
+from lib.context import Context
+from lib.network import Network
+from lib.visit import network_with_vote, visit
+
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
+FRONTEND = """defaults
+    mode http
+    timeout connect 60s
+    timeout client 60s
+    timeout server 60s
+    option forwardfor
+global
+    maxconn 100
+frontend members
+    bind fd@{fd}
+    use_backend %[path,field(2,/)]
+"""
+BACKEND = """backend {name}
+    http-request redirect location /{name}/ if {{ path /{name} }}
+    http-request replace-path ^/{name}(/.*) \\1
+    http-request set-header X-Forwarded-Prefix /{name}
+    server node {address}
+"""
+# Holds back the responses to each group until the whole group has been requested, so
+# the page loads only if it sends these calls concurrently.
+CONCURRENT = """for (const group of [
+    ["network.get", "node.status", "registrars.get", "member.get"],
+    ["proposal.get", "alert.list", "voter.agenda"],
+]) {
+    const next = window.fetch, missing = new Set(group), all = Promise.withResolvers();
+    window.fetch = async (url, options) => {
+        if (missing.delete(`${url}`.split("/").pop())) {
+            if (!missing.size) all.resolve();
+            await all.promise;
+        }
+        return next(url, options);
+    };
+}"""
+
+
+@contextlib.contextmanager
+def haproxy(context: Context, **networks: Network) -> Iterator[str]:
+    """Serve each network under /NAME/, and yield the proxy's URL."""
+    program = shutil.which("/usr/sbin/haproxy") or find_program("haproxy")
+    config = pathlib.Path(context.folder, "haproxy.cfg")
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        config.write_text(FRONTEND.format(fd=listener.fileno()) + "".join(
+            BACKEND.format(name=name, address=net.up["nodes"][0]["http"].split("/")[2])
+            for name, net in networks.items()))
+        with subprocess.Popen([program, "-db", "-f", config],
+                              pass_fds=[listener.fileno()]) as process:
+            try:
+                yield f"http://127.0.0.1:{listener.getsockname()[1]}"
+            finally:
+                process.kill()
+
+
+def test_delivery_budget(context: Context) -> None:
+    """The app is small, cached and installable, and an open tab needs no further files."""
+    with App(context, network_with_vote(context), full=True) as app:
+        app.sign_in("ana")
+        assert app.devtools("Page.getInstallabilityErrors") == {"installabilityErrors": []}
+        app.before_pages(CONCURRENT)
+        first, second = visit(app, cached=False), visit(app, cached=True)
+        assert 50_000 < first.size < 150_000, first
+        assert len(first.transfers) <= 26, first
+        assert second.size < 25_000, second
+        assert not [url for url, _ in second.transfers if url.endswith((".js", ".css"))]
+        # After an upgrade, the node no longer has the scripts of this tab's version.
+        app.devtools("Network.setBlockedURLs", urls=["*.js"])
+        app.vote("For")
+        app.says("Your vote was counted")
+        app.go("/members")
+        app.says("cho")
+
+
+def test_delivery_behind_proxy(context: Context) -> None:
+    """Two networks work under two paths of a host with many cookies, and share no storage."""
+    coop, club = (network_with_vote(context, "http.trusted_proxies=127.0.0.1", f"site.name={name}")
+                  for name in ("Riverside", "Chess club"))
+    with haproxy(context, coop=coop, club=club) as host, App(context, coop) as app:
+        app.devtools("Network.setCookies", cookies=[
+            {"name": f"c{n:03}", "value": "x" * 48, "url": host} for n in range(150)])
+        app.url = f"{host}/coop"
+        app.sign_in("ana")
+        assert app.run("return document.cookie.length") > 8192
+        app.go("/proposal/1")
+        app.vote("For")
+        app.look("path-prefix", "Your vote was counted")
+        embed = re.findall(r'src="(.*?)"', app.run(
+            "return document.querySelector('[name=snippet]').value"))[0]
+        for name in ("feed.atom", "calendar.ics"):
+            assert f"{app.url}/#/proposal/1" in app.run(
+                "return (await fetch(args[0])).text()", f"api/{name}")
+
+        app.url = f"{host}/club"
+        link = re.findall(r"http://[^']*", str(run(
+            club, "members", "invite", "--as", "ana", "--url", app.url)))[0]
+        page, fragment = link.split("#")
+        for escaped in (fragment, fragment.replace("/", "%2F")):
+            app.open(f"{page}%23{escaped}")
+            app.wait("the link is repaired", lambda: app.driver.current_url == f"{page}#/join")
+            app.says("invites you", "Chess club")
+        assert app.run("return (await import('./lib/keyring.js')).listKeys()") == []
+
+        app.open(f"{host}/coop#/proposal/1")
+        app.wait_text("ana", "#me")
+        app.open(embed)
+        app.says("Repair the roof")
+        for path in ("dashboard", "dashboard/"):
+            app.open(f"{host}/coop/{path}")
+            app.wait_text("node0")
