@@ -14,16 +14,18 @@ const UNANIMITY_BP = 10_000;
 /** The parameters that have no effect without a feature.
  * @type {[keyof ReturnType<typeof uses>, RegExp][]} */
 const FEATURE_RULES = [
-	["tokens", /^(stake|reputation)\.|\.(min_stake|deposit|mechanism|weight_|sybil_)/],
+	["tokens", /^(stake\.|reputation\.|tokens_)|\.(min_stake|deposit|mechanism|weight_|sybil_)/],
 	["chains", /^(execution|link|anchor)\./],
 	["council", /^council\./],
 	["register", /^invitation\.|^register\.exclude/],
 ];
 
-/** @param {string} type */
+/** The treasury type is always used: a resolution about money needs its majority,
+ * even if the network pays nothing itself.
+ * @param {string} type */
 export function isTypeUsed(type) {
-	const { tokens, chains, treasury } = uses();
-	return { treasury, crosschain: chains, technical: tokens || chains }[type] ?? true;
+	const { tokens, chains } = uses();
+	return { crosschain: chains, technical: tokens || chains }[type] ?? true;
 }
 
 /** @param {Parameter} rule */

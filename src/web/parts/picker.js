@@ -86,7 +86,7 @@ export class Picker extends HTMLElement {
 	}
 
 	/** @param {Who[]} found */
-	matches(found) {
+	suggestions(found) {
 		if (!found.length) return quiet(t("picker.none"));
 		return [
 			hasLookAlikes(found) && notice("warn", t("picker.alike")),
@@ -99,7 +99,7 @@ export class Picker extends HTMLElement {
 	async suggest() {
 		const text = this.box.value.trim();
 		const shown =
-			text && (await search(text).then((found) => this.matches(found), problem));
+			text && (await search(text).then((found) => this.suggestions(found), problem));
 		if (text === this.box.value.trim()) fill(this.found, shown);
 	}
 

@@ -439,7 +439,7 @@ def doubt_an_old_name(app, net):
 
 def check_patience(app, net):
     """With 10,000 voters and the longest random delay, an event triggers no
-    immediate request other than for proofs."""
+    immediate request other than for proofs. The node's status is polled anyway."""
     app.go("/proposal/1")
     app.says("This device has checked these figures")
     app.run("""(await import(document.scripts[0].src)).session.voters = 10000;
@@ -449,7 +449,7 @@ def check_patience(app, net):
     run(net, "proposal", "veto", 1, "--as", "ben", "--reason", "Too dear")
     app.says("2 of 3 members")
     time.sleep(1)
-    asked = app.run("return asked.filter((method) => method !== 'state.proof')")
+    asked = set(app.run("return asked")) - {"state.proof", "node.status"}
     if asked:
         raise Failure(f"an event made the page call {asked} immediately")
 
