@@ -98,7 +98,7 @@ static enum err check(void *context, const atomic_bool *stop,
 				 text);
 }
 
-/* An account keeps its index and its key for ever. */
+/* A key identifies its account permanently, also after a replacement. */
 static bool take_signers(const struct node *n, struct block_range *x)
 {
 	const struct governance *g = ledger_governance(n->ledger);
@@ -106,10 +106,10 @@ static bool take_signers(const struct node *n, struct block_range *x)
 	for (; x->signer_count > 0; x->signer_count--) {
 		const struct block_range_signer *s =
 			&x->signers[x->signer_count - 1];
-		const struct governance_account *account =
-			governance_account(g, s->account);
+		uint32_t account;
 
-		if (!account || !public_key_equal(&account->key, &s->key))
+		if (!governance_find_account(g, &account, &s->key) ||
+		    account != s->account)
 			return false;
 	}
 	free(x->signers);
