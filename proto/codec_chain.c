@@ -72,6 +72,21 @@ static bool take_address(struct evm_address *out, ProtobufCBinaryData data)
 	return data_take(out->b, EVM_ADDRESS_BYTES, data);
 }
 
+static bool take_link(struct payload_link *out, const Bcai__Tx__Link *pb)
+{
+	out->recovery = pb->recovery;
+	return take_address(&out->address, pb->address) &&
+	       data_take(out->signature.b, EVM_SIGNATURE_BYTES, pb->signature);
+}
+
+static bool take_recover(struct payload_recover *out,
+			 const Bcai__Tx__Recover *pb)
+{
+	return data_take(out->member.b, PUBLIC_KEY_BYTES, pb->member) &&
+	       take_address(&out->address, pb->address) &&
+	       data_take(out->signature.b, EVM_SIGNATURE_BYTES, pb->signature);
+}
+
 static bool take_word(struct payload_chain_word *out,
 		      const Bcai__Tx__ChainWord *pb)
 {
@@ -137,9 +152,9 @@ static bool take_report(struct payload_chain_report *out,
 bool codec_take_chain(struct payload *out, const Bcai__Tx__TxBody *pb)
 {
 	if (out->kind == PAYLOAD_LINK)
-		return take_address(&out->link.address, pb->link->address) &&
-		       data_take(out->link.signature.b, EVM_SIGNATURE_BYTES,
-				 pb->link->signature);
+		return take_link(&out->link, pb->link);
+	if (out->kind == PAYLOAD_RECOVER)
+		return take_recover(&out->recover, pb->recover);
 	if (out->kind == PAYLOAD_CHAIN_WORD)
 		return take_word(&out->chain_word, pb->chain_word);
 	if (out->kind == PAYLOAD_CHAIN_SIGN)
@@ -155,6 +170,14 @@ bool codec_take_chain(struct payload *out, const Bcai__Tx__TxBody *pb)
 static ProtobufCBinaryData address_of(const struct evm_address *a)
 {
 	return data_lend(a->b, EVM_ADDRESS_BYTES);
+}
+
+static void give_recover(Bcai__Tx__Recover *pb, const struct payload_recover *r)
+{
+	bcai__tx__recover__init(pb);
+	pb->member = data_lend(r->member.b, PUBLIC_KEY_BYTES);
+	pb->address = address_of(&r->address);
+	pb->signature = data_lend(r->signature.b, EVM_SIGNATURE_BYTES);
 }
 
 static void give_word(Bcai__Tx__ChainWord *pb,
@@ -215,7 +238,11 @@ void codec_give_chain(Bcai__Tx__TxBody *body, union codec_chain_part *part,
 		part->link.address = address_of(&p->link.address);
 		part->link.signature =
 			data_lend(p->link.signature.b, EVM_SIGNATURE_BYTES);
+		part->link.recovery = p->link.recovery;
 		body->link = &part->link;
+	} else if (p->kind == PAYLOAD_RECOVER) {
+		give_recover(&part->recover, &p->recover);
+		body->recover = &part->recover;
 	} else if (p->kind == PAYLOAD_CHAIN_WORD) {
 		give_word(&part->chain_word, &p->chain_word);
 		body->chain_word = &part->chain_word;

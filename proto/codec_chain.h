@@ -19,6 +19,7 @@ bool codec_take_chain(struct payload *out, const Bcai__Tx__TxBody *pb);
 /* The message to pack; it points into `payload`. */
 union codec_chain_part {
 	Bcai__Tx__Link link;
+	Bcai__Tx__Recover recover;
 	Bcai__Tx__ChainWord chain_word;
 	Bcai__Tx__ChainSign chain_sign;
 	Bcai__Tx__ChainReport chain_report;

@@ -237,6 +237,7 @@ enum err codec_tx_check_payload(const struct payload *payload,
 	case PAYLOAD_COUNCIL_APPROVE:
 		return ERR_OK;
 	case PAYLOAD_LINK:
+	case PAYLOAD_RECOVER:
 	case PAYLOAD_CHAIN_WORD:
 	case PAYLOAD_CHAIN_SIGN:
 	case PAYLOAD_CHAIN_REPORT:
@@ -459,6 +460,7 @@ static enum err take_payload(struct payload *out, struct budget *b,
 		out->council_approve.act = pb->council_approve->act;
 		break;
 	case BCAI__TX__TX_BODY__PAYLOAD_LINK:
+	case BCAI__TX__TX_BODY__PAYLOAD_RECOVER:
 	case BCAI__TX__TX_BODY__PAYLOAD_CHAIN_WORD:
 	case BCAI__TX__TX_BODY__PAYLOAD_CHAIN_SIGN:
 	case BCAI__TX__TX_BODY__PAYLOAD_CHAIN_REPORT:
@@ -792,6 +794,7 @@ static bool give_payload(struct parts *p, struct arena *arena,
 		p->body.council_approve = &p->council_approve;
 		return true;
 	case PAYLOAD_LINK:
+	case PAYLOAD_RECOVER:
 	case PAYLOAD_CHAIN_WORD:
 	case PAYLOAD_CHAIN_SIGN:
 	case PAYLOAD_CHAIN_REPORT:

@@ -126,6 +126,8 @@ uint32_t protocol_version_supported(void);
 /* A member can replace their own key, and a replacement can be repeated against
  * an objection. SPEC members 4.5, 4.6. */
 #define PROTOCOL_KEY_RECOVERY 9u
+/* A linked address can replace the account's key. SPEC members 4.7. */
+#define PROTOCOL_WALLET_RECOVERY 9u
 /* Undoing an invitation also removes members who were excluded or had left. */
 #define PROTOCOL_FULL_UNINVITE 9u
 /* Fast growth of the membership raises a detector alert. */

@@ -18,6 +18,7 @@ libcli_a_SOURCES = \
 	src/cli/chain/chain_upgrade.c \
 	src/cli/chain/execution.c \
 	src/cli/chain/stake.c \
+	src/cli/chain/wallet.c \
 	src/cli/core/args.c \
 	src/cli/core/cli.h \
 	src/cli/core/commands.c src/cli/core/commands.h \

@@ -99,6 +99,9 @@ static uint32_t apply_checked(struct governance *g,
 	case PAYLOAD_LINK:
 		link_apply(g, ctx, &payload->link);
 		break;
+	case PAYLOAD_RECOVER:
+		wallet_recover_apply(g, ctx, &payload->recover);
+		break;
 	case PAYLOAD_CHAIN_WORD:
 		chain_word_apply(g, ctx, &payload->chain_word);
 		break;

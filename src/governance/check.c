@@ -587,6 +587,8 @@ static enum err check_payload(const struct governance *g,
 		return transfer_check(g, ctx, &payload->transfer, text);
 	case PAYLOAD_LINK:
 		return link_check(g, ctx, &payload->link, text);
+	case PAYLOAD_RECOVER:
+		return wallet_recover_check(g, ctx, &payload->recover, text);
 	case PAYLOAD_CHAIN_WORD:
 		return chain_word_check(g, ctx, &payload->chain_word, text);
 	case PAYLOAD_CHAIN_SIGN:

@@ -163,6 +163,8 @@ struct governance_context {
 	bool admits;
 	uint64_t clock_ms; /* at admission, the node's; else 0 */
 	bool former_key;   /* signed by a key that the account has no more */
+	/* The signer of a PAYLOAD_RECOVER, which has no account; else NULL. */
+	const struct public_key *new_key;
 };
 
 /* Would governance_apply accept this now? Changes nothing. Exact refusals,

@@ -99,6 +99,8 @@ uint32_t payload_since(const struct payload *p)
 		require(&since, PROTOCOL_FOREIGN_BATCHES);
 	if (p->kind == PAYLOAD_CHAIN_SIGN && p->chain_sign.lost)
 		require(&since, PROTOCOL_LOST_BATCHES);
+	if (p->kind == PAYLOAD_LINK && p->link.recovery)
+		require(&since, PROTOCOL_WALLET_RECOVERY);
 	if (attests_binding(p))
 		require(&since, PROTOCOL_BOUND_GATEWAYS);
 	if (p->kind == PAYLOAD_CHAIN_REPORT &&

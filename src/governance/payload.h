@@ -39,7 +39,8 @@
 	X(REGISTER_ACT, 33, "register act", PROTOCOL_MEMBERS, false)           \
 	X(REGISTER_APPROVE, 34, "members approve", PROTOCOL_MEMBERS, false)    \
 	X(REGISTER_OBJECT, 35, "members object", PROTOCOL_MEMBERS, false)      \
-	X(RESIGN, 36, "members leave", PROTOCOL_MEMBERS, false)
+	X(RESIGN, 36, "members leave", PROTOCOL_MEMBERS, false)                \
+	X(RECOVER, 37, "key recover", PROTOCOL_WALLET_RECOVERY, false)
 
 enum payload_kind {
 #define PAYLOAD_ENUM(symbol, number, name, since, automatic)                   \
@@ -189,6 +190,13 @@ static inline bool chain_outcome_is_reported(enum chain_outcome outcome)
 struct payload_link {
 	struct evm_address address;
 	struct evm_signature signature; /* of the link message */
+	bool recovery; /* the address can replace the account's key */
+};
+
+struct payload_recover {	  /* signed by the new key */
+	struct public_key member; /* the account's current key */
+	struct evm_address address;
+	struct evm_signature signature; /* of wallet_recover_digest */
 };
 
 struct payload_chain_word {
@@ -308,6 +316,7 @@ struct payload {
 		struct payload_council_act council_act;
 		struct payload_council_approve council_approve;
 		struct payload_link link;
+		struct payload_recover recover;
 		struct payload_chain_word chain_word;
 		struct payload_chain_sign chain_sign;
 		struct payload_chain_report chain_report;

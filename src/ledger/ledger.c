@@ -569,26 +569,51 @@ static enum err check_key(const struct ledger *l,
 	return ERR_KEY_REPLACED;
 }
 
+static enum err check_nonce(const struct ledger *l, uint32_t account,
+			    const struct tx *tx, struct err_text *text)
+{
+	enum err err = nonce_check(&l->windows[account], tx->nonce);
+
+	if (err)
+		return err_set(text, err,
+			       "nonce %llu; the next free nonce is %llu",
+			       (unsigned long long)tx->nonce,
+			       (unsigned long long)l->windows[account].base);
+	return ERR_OK;
+}
+
+/* SPEC members 4.7. Anybody can sign such a transaction, so it uses the
+ * account's nonce only if it succeeds. */
+static enum err find_recovered(const struct ledger *l,
+			       struct governance_context *ctx,
+			       const struct tx *tx, struct err_text *text)
+{
+	enum err err;
+
+	if (!governance_find_account(l->governance, &ctx->account,
+				     tx_payer(tx)))
+		return err_set(text, ERR_UNKNOWN_ACCOUNT,
+			       "the key to be replaced has no account");
+	ctx->new_key = &tx->account;
+	err = check_nonce(l, ctx->account, tx, text);
+	return err ? err
+		   : governance_check(l->governance, ctx, &tx->payload, text);
+}
+
 static enum err find_signer(const struct ledger *l,
 			    struct governance_context *ctx, const struct tx *tx,
 			    struct err_text *text)
 {
 	enum err err;
 
+	if (tx->payload.kind == PAYLOAD_RECOVER)
+		return find_recovered(l, ctx, tx, text);
 	if (!governance_find_account(l->governance, &ctx->account,
 				     &tx->account))
 		return err_set(text, ERR_UNKNOWN_ACCOUNT,
 			       "the signer has no account");
 	err = check_key(l, ctx, tx, text);
-	if (err)
-		return err;
-	err = nonce_check(&l->windows[ctx->account], tx->nonce);
-	if (err)
-		return err_set(
-			text, err, "nonce %llu; the next free nonce is %llu",
-			(unsigned long long)tx->nonce,
-			(unsigned long long)l->windows[ctx->account].base);
-	return ERR_OK;
+	return err ? err : check_nonce(l, ctx->account, tx, text);
 }
 
 /* SPEC members 9: before version 6 a long description is above the bound of a
@@ -830,7 +855,7 @@ enum err ledger_apply_tx(struct ledger *l, enum err *code, const struct tx *tx,
 			       (unsigned long long)tx->valid_until_ms,
 			       (unsigned long long)l->block.time_ms);
 	err = find_signer(l, &ctx, tx, text);
-	if (err == ERR_REPLAY)
+	if (err == ERR_REPLAY && !ctx.new_key)
 		governance_note_replay(l->governance, ctx.account);
 	if (err)
 		return err;

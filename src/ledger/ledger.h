@@ -139,7 +139,8 @@ bool ledger_work_some(struct ledger *l, uint32_t budget);
  * is its result; when that is not ERR_OK nothing but the nonce changed. Any
  * other return is a transaction without effect or result, which leaves no
  * trace in the block: ERR_EXPIRED (by block time), ERR_UNKNOWN_ACCOUNT,
- * ERR_REPLAY, ERR_NONCE_TOO_FAR. */
+ * ERR_KEY_REPLACED, ERR_REPLAY, ERR_NONCE_TOO_FAR, and every refusal of a
+ * PAYLOAD_RECOVER. */
 enum err ledger_apply_tx(struct ledger *l, enum err *code, const struct tx *tx,
 			 struct tx_place place, struct err_text *text) MUST_USE;
 

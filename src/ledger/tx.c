@@ -3,6 +3,7 @@
 #include "base/assert.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/members/members.h"
+#include "governance/members/wallets.h"
 
 #include <string.h>
 
@@ -109,8 +110,17 @@ void tx_join(struct writer *w, struct bytes body,
 	write_bytes(w, signature->b, SIGNATURE_BYTES);
 }
 
+const struct public_key *tx_payer(const struct tx *tx)
+{
+	return tx->payload.kind == PAYLOAD_RECOVER ? &tx->payload.recover.member
+						   : &tx->account;
+}
+
 static bool payload_is_signed(const struct tx *tx, const struct hash *genesis)
 {
+	if (tx->payload.kind == PAYLOAD_RECOVER)
+		return wallet_recover_is_signed(&tx->payload.recover, genesis,
+						&tx->account, tx->nonce);
 	return member_key_is_proven(&tx->payload, genesis, &tx->account) &&
 	       (tx->payload.kind != PAYLOAD_LINK ||
 		chain_link_is_signed(&tx->payload.link, genesis, &tx->account));

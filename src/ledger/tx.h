@@ -41,6 +41,10 @@ void tx_join(struct writer *w, struct bytes body,
  * Both cost as much as a hundred ballots: before a block, and in workers. */
 bool tx_is_signed(const struct tx *tx, const struct hash *genesis);
 
+/* The key of the account whose nonce and limits the transaction uses. It is the
+ * signer, except in a recovery by a wallet. */
+const struct public_key *tx_payer(const struct tx *tx);
+
 /* The signer of a canonical body, which starts with field 1: 0x0a, 0x20, key.
  * False when it does not. */
 bool tx_body_account(struct public_key *out, struct bytes body);

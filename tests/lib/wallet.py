@@ -159,9 +159,14 @@ def council_approve(act):
     return field_bytes(20, field_number(1, act), True)
 
 
-def link(address, signature):
-    return field_bytes(21, field_bytes(1, address) +
-                       field_bytes(2, signature), True)
+def link(address, signature, recovery=False):
+    return field_bytes(21, field_bytes(1, address) + field_bytes(2, signature) +
+                       field_number(3, int(recovery)), True)
+
+
+def recover(member: bytes, address: bytes, signature: bytes) -> bytes:
+    return field_bytes(37, field_bytes(1, member) + field_bytes(2, address) +
+                       field_bytes(3, signature), True)
 
 
 def chain_sign(chain, kind, number_of, digest, signature):

@@ -4,6 +4,7 @@
 #include "governance/accounts/budget.h"
 
 #include "base/arena.h"
+#include "governance/members/wallets.h"
 #include "ledger/ledger.h"
 
 #include <stdlib.h>
@@ -70,6 +71,7 @@ static json_t *withdrawals_value(const struct governance *g, uint32_t account)
 		    w->state == WITHDRAWAL_RETURNED)
 			continue;
 		row = json_object();
+		json_put(row, "number", json_count(w->number));
 		json_put(row, "to", json_address(&w->to));
 		json_put(row, "amount", json_u64(w->amount));
 		json_put(row, "due_ms", json_u64(w->due_ms));
@@ -141,6 +143,8 @@ enum err rpc_VOTER_GET_handler(struct rpc_call *call)
 	json_put(o, "lots", lots_value(g, account));
 	json_put(o, "withdrawals", withdrawals_value(g, account));
 	json_put(o, "eth_address", linked_value(g, &key));
+	json_put_flag(o, "wallet_recovery",
+		      governance_wallet_may_recover(g, account));
 	json_put(o, "nonce",
 		 json_u64(ledger_nonces(call_ledger(call), account).base));
 	json_put(o, "nonces_used",

@@ -2,6 +2,7 @@
 #include "admin/methods/values.h"
 #include "admin/schema/unknown_name.h"
 #include "admin/server/rows.h"
+#include "governance/bridge/mainchain.h"
 #include "governance/query/voter_power.h"
 
 #include <string.h>
@@ -200,15 +201,36 @@ enum err rpc_MEMBER_LIST_handler(struct rpc_call *call)
 
 /* --- One --- */
 
+static enum err take_linked(struct rpc_call *call, uint32_t *account,
+			    const char *text)
+{
+	struct evm_address address;
+
+	if (!evm_address_parse(&address, text))
+		return err_set(
+			&call->text, ERR_RPC_PARAMS,
+			"\"address\" must be 0x and 40 hex digits, either with "
+			"a valid checksum or all in one case");
+	*account = governance_linked_account(call_governance(call), &address);
+	if (*account == NO_ACCOUNT)
+		return err_set(&call->text, ERR_UNKNOWN_ACCOUNT,
+			       "no account has linked the address %s", text);
+	return ERR_OK;
+}
+
 static enum err take_member(struct rpc_call *call, uint32_t *account)
 {
 	const char *name = call_text(call, "name");
+	const char *address = call_text(call, "address");
 	bool by_key;
 	enum err e = call_account(call, "account", account, &by_key);
 
-	if (by_key == (name != NULL))
-		return err_set(&call->text, ERR_RPC_PARAMS,
-			       "give either \"account\" or \"name\"");
+	if (by_key + (name != NULL) + (address != NULL) != 1)
+		return err_set(
+			&call->text, ERR_RPC_PARAMS,
+			"give either \"account\" or \"name\" or \"address\"");
+	if (address)
+		return take_linked(call, account, address);
 	if (!name)
 		return e;
 	e = governance_find_name(call_governance(call), account,

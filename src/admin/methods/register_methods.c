@@ -51,6 +51,7 @@ void put_act_terms(json_t *o, const struct register_act *a)
 	json_put(o, "ground", json_text(a->ground, strlen(a->ground)));
 	json_put_flag(o, "own", a->is_own);
 	json_put_flag(o, "contested", a->is_contested);
+	json_put_flag(o, "wallet", a->by_wallet);
 	json_put_flag(o, "holds_seat", a->holds_seat);
 }
 

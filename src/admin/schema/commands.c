@@ -215,6 +215,9 @@ static const struct rpc_param MEMBER_PARAMS[] = {
 	 "this or `name`"},
 	{"name", RPC_STRING, false,
 	 "Name of the member, ignoring case; give either this or `account`"},
+	{"address", RPC_STRING, false,
+	 "EVM address that the account has linked; give this instead of "
+	 "`account` and `name`"},
 	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param REGISTER_PARAMS[] = {

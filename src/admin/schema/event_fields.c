@@ -101,8 +101,8 @@ static const struct rpc_field MEMBER_EVENT[] = {
 	{"", "event", ""},
 	{"account", "hash", "Public key of the member"},
 	{"step", "member_step",
-	 "Change to the member: joined, named, guardians, key, excluded, left "
-	 "or restored"},
+	 "Change to the member: joined, named, guardians, key, excluded, left, "
+	 "restored or wallet"},
 	{"act", "number or absent",
 	 "Number of the register act that caused the change; absent if no act "
 	 "caused it"},

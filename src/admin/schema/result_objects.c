@@ -303,6 +303,8 @@ static const struct rpc_field REGISTER_ACT[] = {
 	{"contested", "boolean or absent",
 	 "True if the replacement was repeated after an objection, so that "
 	 "only an appeal can stop it"},
+	{"wallet", "boolean or absent",
+	 "True if the account's linked address requested the replacement"},
 	{"holds_seat", "boolean or absent",
 	 "True while a registrar's seat would not yet follow the new key"},
 	{"appeal_until_ms", "decimal or absent",

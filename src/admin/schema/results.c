@@ -751,6 +751,8 @@ static const struct rpc_field VOTER_GET[] = {
 	{"lots[].amount", "decimal",
 	 "Amount of a stake lot that has not matured, in micro-tokens"},
 	{"lots[].mature_ms", "time", "Time at which the lot matures"},
+	{"withdrawals[].number", "number",
+	 "Number of the withdrawal among all withdrawals of the network"},
 	{"withdrawals[].to", "address",
 	 "Recipient on the main chain of a stake withdrawal in progress"},
 	{"withdrawals[].amount", "decimal",
@@ -775,6 +777,8 @@ static const struct rpc_field VOTER_GET[] = {
 	 "from governance"},
 	{"eth_address", "address or null",
 	 "EVM address linked to the account; null if it has none"},
+	{"wallet_recovery", "boolean or absent",
+	 "True if the linked address can replace the account's key"},
 	{"nonce", "decimal", "Lowest unused nonce of the account"},
 	{"nonces_used", "decimal",
 	 "Bitmap of used nonces: bit i is set if `nonce` + i is used "

@@ -143,6 +143,7 @@ enum cli_group {
 	X(KEY_ATTACH) \
 	X(KEY_CHECK) \
 	X(KEY_LINK) \
+	X(KEY_RECOVER) \
 	X(CHAIN_DEPLOY) \
 	X(CHAIN_ADOPT) \
 	X(CHAIN_STATUS) \

@@ -73,6 +73,13 @@ static void explain_stopped(struct cli *cli, FILE *out, const char *indent,
 	const uint64_t protocol = rules_protocol(cli);
 	uint64_t window_ms;
 
+	if (json_get_flag(act, "wallet")) {
+		fprintf(out,
+			"%sstopping this act turned recovery by the wallet "
+			"off; \"key link --recovery\" turns it on\n",
+			indent);
+		return;
+	}
 	if (protocol > 0 && protocol < PROTOCOL_KEY_RECOVERY &&
 	    has(act, "state", "objected"))
 		fprintf(out,
@@ -326,6 +333,7 @@ bool explain_guardians_at_stake(struct cli *cli, const json_t *member)
 		if (has(act, "kind", "replace") &&
 		    (has(act, "state", "overturned") ||
 		     (!json_get_flag(act, "own") &&
+		      !json_get_flag(act, "wallet") &&
 		      json_get_number(act, "appeal_until_ms") > 0)))
 			found = true;
 	}

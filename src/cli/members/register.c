@@ -181,6 +181,9 @@ const char *register_act_words(struct cli *cli, const json_t *act)
 	if (json_get_flag(act, "own"))
 		snprintf(words, sizeof(words), "%s replaces their own key",
 			 who);
+	else if (json_get_flag(act, "wallet"))
+		snprintf(words, sizeof(words),
+			 "the linked wallet replaces the key of %s", who);
 	else if (strcmp(kind, "replace") == 0)
 		snprintf(words, sizeof(words), "replace the key of %s%s", who,
 			 json_get_flag(act, "contested") ? " (contested)" : "");
@@ -257,21 +260,24 @@ void register_tell_act(struct cli *cli, FILE *out, const json_t *act)
 /* --- Sending --- */
 
 /* Find the act just proposed, by author and nonce, among the newest acts. After
- * an own replacement, the signing key is the act's old key. */
-static json_t *find_proposed(struct cli *cli, uint64_t nonce)
+ * an own replacement, the signing key is the act's old key. A wallet's act is
+ * signed by its new key. */
+static json_t *find_proposed(struct cli *cli, const char *name, uint64_t nonce)
 {
 	struct public_key author, key;
 	struct admin_error error;
 	json_t *page, *row, *found = NULL;
 	size_t i;
 
-	if (cli_find_key(&author, cli->keys, cli_option(cli, "as"), NULL) ||
+	if (cli_find_key(&author, cli->keys, name, NULL) ||
 	    cli_ask(cli, "register.acts", NULL, &page, &error))
 		return NULL;
 	json_array_foreach (json_object_get(page, "acts"), i, row) {
 		const char *signer =
 			json_get_flag(row, "own") ? "old_key" : "author";
 
+		if (json_get_flag(row, "wallet"))
+			signer = "new_key";
 		if (!found && json_get_number(row, "nonce") == nonce &&
 		    json_get_key(json_object_get(row, signer), &key) &&
 		    public_key_equal(&author, &key))
@@ -293,29 +299,39 @@ static json_t *find_numbered(struct cli *cli, uint32_t number)
 	return act;
 }
 
-int register_transact(struct cli *cli, const struct payload *payload,
-		      json_t **sent)
+void register_add_act(struct cli *cli, const struct payload *payload,
+		      json_t *sent)
 {
-	int failed = cli_transact(cli, payload, sent);
 	json_t *act;
 
-	if (failed || !json_is_string(json_object_get(*sent, "height")))
-		return failed;
-	json_object_del(*sent, "proposal");
+	if (!json_is_string(json_object_get(sent, "height")))
+		return;
+	json_object_del(sent, "proposal");
 	if (payload->kind == PAYLOAD_REGISTER_APPROVE)
 		act = find_numbered(cli, payload->register_approve.act);
 	else if (payload->kind == PAYLOAD_REGISTER_OBJECT)
 		act = find_numbered(cli, payload->register_object.act);
 	else
-		act = find_proposed(cli, json_get_number(*sent, "nonce"));
+		act = find_proposed(
+			cli, cli->signer ? cli->signer : cli_option(cli, "as"),
+			json_get_number(sent, "nonce"));
 	if (!act) {
 		cli_note(cli, "cannot fetch the act from the node; find it "
 			      "with members acts");
-		return CLI_EXIT_OK;
+		return;
 	}
-	json_object_set(*sent, "act", json_object_get(act, "act"));
-	json_put(*sent, "register_act", act);
-	return CLI_EXIT_OK;
+	json_object_set(sent, "act", json_object_get(act, "act"));
+	json_put(sent, "register_act", act);
+}
+
+int register_transact(struct cli *cli, const struct payload *payload,
+		      json_t **sent)
+{
+	int failed = cli_transact(cli, payload, sent);
+
+	if (!failed)
+		register_add_act(cli, payload, *sent);
+	return failed;
 }
 
 static void show_sent(struct cli *cli, const json_t *sent)

@@ -31,6 +31,9 @@ int register_prove_key(struct cli *cli, struct signature *out,
  * "register_act" (the current state of the act). */
 int register_transact(struct cli *cli, const struct payload *payload,
 		      json_t **sent);
+/* Add those two fields to the result of a transaction that was sent. */
+void register_add_act(struct cli *cli, const struct payload *payload,
+		      json_t *sent);
 int register_transact_show(struct cli *cli, const struct payload *payload);
 
 /* Describe an act ("exclude NAME") and its state ("open, 1 of 2 registrars").

@@ -167,6 +167,8 @@ static void show_tx(struct cli *cli, const json_t *o)
 		    (json_is_string(value) && json_string_length(value) > 0))
 			show_line(cli, i, value);
 	}
+	if (json_get_flag(o, "recovery"))
+		puts("recovery     the address can replace the account's key");
 	tx_show_ballots(o);
 	list_actions("action", json_object_get(o, "actions"));
 	list_actions("revert", json_object_get(o, "revert"));
@@ -258,9 +260,7 @@ static int decode(struct cli *cli, struct bytes raw)
 		if (!known)
 			json_put(o, "tx", json_null());
 		json_put(o, "signature_valid",
-			 known ? json_boolean(sign_verify(&tx.account, tx.id.b,
-							  HASH_BYTES,
-							  &tx.signature))
+			 known ? json_boolean(tx_is_signed(&tx, &genesis))
 			       : json_null());
 	}
 	arena_fini(&arena);

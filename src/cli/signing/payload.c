@@ -203,6 +203,14 @@ static void tell_chain(FILE *out, const struct payload *p)
 	if (p->kind == PAYLOAD_LINK) {
 		fputs("link the address ", out);
 		tell_address(out, &p->link.address);
+		if (p->link.recovery)
+			fputs(", and allow it to replace the account's key",
+			      out);
+	} else if (p->kind == PAYLOAD_RECOVER) {
+		fputs("become the key of the account ", out);
+		tell_key(out, &p->recover.member);
+		fputs(", authorised by ", out);
+		tell_address(out, &p->recover.address);
 	} else if (p->kind == PAYLOAD_CHAIN_WORD) {
 		fprintf(out,
 			"attest that the gateway contract on chain %" PRIu64
@@ -390,6 +398,7 @@ void payload_tell(FILE *out, const struct payload *p, const char *recipient)
 			p->council_approve.act);
 		break;
 	case PAYLOAD_LINK:
+	case PAYLOAD_RECOVER:
 	case PAYLOAD_CHAIN_WORD:
 	case PAYLOAD_CHAIN_SIGN:
 	case PAYLOAD_CHAIN_REPORT:
@@ -514,6 +523,10 @@ static void put_chain(json_t *o, const struct payload *p)
 
 	if (p->kind == PAYLOAD_LINK) {
 		json_put(o, "address", json_address(&p->link.address));
+		json_put_flag(o, "recovery", p->link.recovery);
+	} else if (p->kind == PAYLOAD_RECOVER) {
+		json_put(o, "member", json_key(&p->recover.member));
+		json_put(o, "address", json_address(&p->recover.address));
 	} else if (p->kind == PAYLOAD_CHAIN_WORD) {
 		json_put(o, "chain", json_u64(p->chain_word.chain));
 		contracts = json_contracts(&p->chain_word.contracts);
@@ -639,6 +652,7 @@ void payload_put(json_t *o, const struct payload *p)
 		json_put(o, "act", json_count(p->council_approve.act));
 		break;
 	case PAYLOAD_LINK:
+	case PAYLOAD_RECOVER:
 	case PAYLOAD_CHAIN_WORD:
 	case PAYLOAD_CHAIN_SIGN:
 	case PAYLOAD_CHAIN_REPORT:

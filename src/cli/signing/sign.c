@@ -234,10 +234,7 @@ int cli_network_now(struct cli *cli, uint64_t *ms)
 /* The name of the key that signs; NULL: none was given. */
 static const char *signer_name(const struct cli *cli)
 {
-	if (cli->signer)
-		return cli->signer;
-	return cli->command == CLI_KEY_LINK ? cli->words[0]
-					    : cli_option(cli, "as");
+	return cli->signer ? cli->signer : cli_option(cli, "as");
 }
 
 static int ask_nonce(struct cli *cli, struct signer *s)
@@ -257,7 +254,7 @@ static int ask_nonce(struct cli *cli, struct signer *s)
 
 static int prepare(struct cli *cli, struct signer *s)
 {
-	uint64_t seconds = VALID_DEFAULT_S, nonce = 0;
+	uint64_t seconds = VALID_DEFAULT_S;
 	struct err_text text = {""};
 	const char *as = signer_name(cli);
 	int failed;
@@ -265,7 +262,7 @@ static int prepare(struct cli *cli, struct signer *s)
 
 	/* Some commands sign more than one transaction. */
 	if (!e && cli_takes(cli, "nonce"))
-		e = cli_number(cli, "nonce", UINT64_MAX, &nonce, &text);
+		e = cli_number(cli, "nonce", UINT64_MAX, &s->nonce, &text);
 	if (!e && !as)
 		e = err_set(&text, ERR_USAGE,
 			    "--as is required: give the name of the signing "
@@ -278,9 +275,8 @@ static int prepare(struct cli *cli, struct signer *s)
 	if (!failed)
 		failed = cli_network(cli, &s->genesis, &s->now_ms);
 	s->valid_until_ms = s->now_ms + seconds * 1000;
-	s->nonce_given =
+	s->nonce_given |=
 		cli_takes(cli, "nonce") && cli_option(cli, "nonce") != NULL;
-	s->nonce = nonce;
 	if (!failed && !s->nonce_given)
 		failed = ask_nonce(cli, s);
 	return failed;
@@ -580,9 +576,8 @@ static bool is_agreed(const struct cli *cli)
 }
 
 static int transact(struct cli *cli, const struct payload *payload,
-		    json_t **result)
+		    struct signer s, json_t **result)
 {
-	struct signer s = {.key = NULL};
 	struct arena arena;
 	int failed;
 
@@ -645,7 +640,18 @@ int cli_transact(struct cli *cli, const struct payload *payload,
 	else if (payload->kind == PAYLOAD_AMEND)
 		failed = complete_actions(cli, &bound, &bound.amend.actions,
 					  room, bound.amend.ends_ms);
-	return failed ? failed : transact(cli, &bound, result);
+	return failed ? failed
+		      : transact(cli, &bound, (struct signer){.key = NULL},
+				 result);
+}
+
+int cli_transact_with_nonce(struct cli *cli, const struct payload *payload,
+			    uint64_t nonce, json_t **result)
+{
+	const struct signer s = {.nonce = nonce, .nonce_given = true};
+
+	*result = NULL;
+	return transact(cli, payload, s, result);
 }
 
 void cli_show_sent(struct cli *cli, const json_t *value)

@@ -47,6 +47,9 @@ int cli_network_now(struct cli *cli, uint64_t *ms);
  * return is the exit code. */
 int cli_transact(struct cli *cli, const struct payload *payload,
 		 json_t **result);
+/* The same for a payload without actions that is valid with only one nonce. */
+int cli_transact_with_nonce(struct cli *cli, const struct payload *payload,
+			    uint64_t nonce, json_t **result);
 
 /* What tx.submit answered, for people. */
 void cli_show_sent(struct cli *cli, const json_t *value);

@@ -10,7 +10,6 @@
 #include "cli/validator/key_rotate.h"
 #include "crypto/chain_keystore.h"
 #include "crypto/token.h"
-#include "governance/bridge/mainchain.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -403,80 +402,4 @@ const struct cli_command COMMAND_KEY_EXPORT = {
 	.details = "Asks for confirmation first, because anyone who has the "
 		   "seed can sign with the key. Works offline.",
 	.run = cmd_KEY_EXPORT,
-};
-
-/* Returns an exit code. */
-static int sign_link(struct payload *out, struct cli *cli, const char *name,
-		     const struct hash *digest)
-{
-	struct passphrase *pin = NULL;
-	struct err_text text = {""};
-	struct evm_key *key = NULL;
-	struct key_info info;
-	int failed;
-
-	if (!keystore_info_evm(&info, cli->keys, name, NULL) && info.token[0]) {
-		enum err e = input_pin(&pin, name, &text);
-
-		if (!e)
-			e = token_sign_evm(&out->link.signature, &info, pin,
-					   digest, &text);
-		passphrase_free(&pin);
-		out->link.address = info.address;
-		return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
-	}
-	failed = cli_open_evm_key(cli, name, &key);
-	if (failed)
-		return failed;
-	out->link.address = *evm_key_address(key);
-	evm_sign(&out->link.signature, key, digest);
-	evm_key_free(&key);
-	return CLI_EXIT_OK;
-}
-
-/* By both signatures: the address signs a text that names the account, and the
- * account signs the transaction that holds it. */
-static int cmd_KEY_LINK(struct cli *cli)
-{
-	struct payload payload = {.kind = PAYLOAD_LINK};
-	const char *name = cli_option(cli, "evm");
-	char words[CHAIN_LINK_TEXT_BYTES];
-	struct public_key account;
-	struct hash genesis, digest;
-	uint64_t now_ms;
-	int failed;
-
-	if (!name)
-		return cli_fail_code(
-			cli, ERR_USAGE,
-			"--evm is required: the EVM key of the address to "
-			"link; create one with key new --evm");
-	failed = cli_public_key(cli, cli->words[0], &account);
-	if (!failed)
-		failed = cli_network(cli, &genesis, &now_ms);
-	if (failed)
-		return failed;
-	evm_personal_digest(&digest, words,
-			    chain_link_text(words, &genesis, &account));
-	failed = sign_link(&payload, cli, name, &digest);
-	return failed ? failed : cli_transact_show(cli, &payload);
-}
-
-static const struct cli_option LINK_OPTIONS[] = {
-	{"evm", "KEY", false, "EVM key of the address to link (required)"},
-	OPTION_VALID,
-	OPTION_NONCE,
-	OPTIONS_END};
-
-const struct cli_command COMMAND_KEY_LINK = {
-	.words = "key link",
-	.group = CLI_GROUP_KEYS,
-	.arguments_min = 1,
-	.arguments_max = 1,
-	.arguments = "NAME",
-	.doc = "Link a main-chain address to an account",
-	.details = "Sends a transaction that both the account's key NAME and "
-		   "the EVM key sign.",
-	.options = LINK_OPTIONS,
-	.run = cmd_KEY_LINK,
 };

@@ -50,9 +50,10 @@ static bool is_right(const struct payload *p)
 		return p->register_act.kind == REGISTER_REPLACE;
 	return p->kind == PAYLOAD_REGISTER_OBJECT ||
 	       p->kind == PAYLOAD_REGISTER_APPROVE ||
-	       p->kind == PAYLOAD_ACCEPT || p->kind == PAYLOAD_RESIGN ||
-	       p->kind == PAYLOAD_UNDELEGATE || p->kind == PAYLOAD_VETO ||
-	       p->kind == PAYLOAD_COUNCIL_APPROVE || p->kind == PAYLOAD_LEAVE;
+	       p->kind == PAYLOAD_RECOVER || p->kind == PAYLOAD_ACCEPT ||
+	       p->kind == PAYLOAD_RESIGN || p->kind == PAYLOAD_UNDELEGATE ||
+	       p->kind == PAYLOAD_VETO || p->kind == PAYLOAD_COUNCIL_APPROVE ||
+	       p->kind == PAYLOAD_LEAVE;
 }
 
 bool budget_always_charges(const struct payload *payload, size_t size)

@@ -107,6 +107,12 @@ const struct evm_address *governance_address(const struct governance *g,
 	return link ? &link->address : NULL;
 }
 
+uint32_t governance_linked_account(const struct governance *g,
+				   const struct evm_address *address)
+{
+	return links_find(&g->chains.links, address);
+}
+
 /* ---- Transactions ---- */
 
 size_t chain_link_text(char out[CHAIN_LINK_TEXT_BYTES],
@@ -126,12 +132,10 @@ bool chain_link_is_signed(const struct payload_link *l,
 			  const struct hash *genesis,
 			  const struct public_key *account)
 {
-	char text[CHAIN_LINK_TEXT_BYTES];
-	size_t size = chain_link_text(text, genesis, account);
 	struct evm_address signer;
 	struct hash digest;
 
-	evm_personal_digest(&digest, text, size);
+	wallet_link_digest(&digest, genesis, account, l->recovery);
 	return evm_recover(&signer, &digest, &l->signature) &&
 	       evm_address_equal(&signer, &l->address);
 }
@@ -143,10 +147,11 @@ enum err link_check(const struct governance *g,
 	uint32_t holder = links_find(&g->chains.links, &l->address);
 	char label[NODE_LABEL_BYTES];
 
-	if (holder == ctx->account)
+	if (holder == ctx->account &&
+	    l->recovery == governance_wallet_may_recover(g, holder))
 		return err_set(text, ERR_CHAIN_SETTLED,
 			       "the address is already linked to this account");
-	if (holder != NO_ACCOUNT)
+	if (holder != NO_ACCOUNT && holder != ctx->account)
 		return err_set(text, ERR_ADDRESS_TAKEN,
 			       "the address is linked to account %s",
 			       account_label(label, g, holder));
@@ -161,18 +166,29 @@ enum err link_check(const struct governance *g,
 				: "the gateway signers were fixed without this "
 				  "validator; it can link an address with the "
 				  "next set of signers");
-	return ERR_OK;
+	return l->recovery ? member_check_rekey(g, ctx->account,
+						OWN_REPLACEMENTS_MAX, text)
+			   : ERR_OK;
 }
 
 void link_apply(struct governance *g, const struct governance_context *ctx,
 		const struct payload_link *l)
 {
+	struct links *all = &g->chains.links;
+	const bool is_new = links_find(all, &l->address) == NO_ACCOUNT;
+	const bool moves_signer =
+		is_new && seat_of(g, ctx->account) < LIMIT_VALIDATORS;
 	struct link *link;
 
-	if (seat_of(g, ctx->account) < LIMIT_VALIDATORS)
+	wallet_object(g, ctx->account);
+	if (moves_signer)
 		seats_name(g);
-	link = links_put(&g->chains.links, ctx->account, &l->address);
+	link = is_new ? links_put(all, ctx->account, &l->address)
+		      : link_of(all, ctx->account);
+	if (link->recovery || l->recovery)
+		member_tell(g, ctx->account, MEMBER_STEP_WALLET, 0);
+	link->recovery = l->recovery;
 	pending_chain(g, PENDING_LINK, ctx->account, 0, &link->pending);
-	if (seat_of(g, ctx->account) < LIMIT_VALIDATORS)
+	if (moves_signer)
 		members_linked(g, ctx->time_ms);
 }

@@ -820,6 +820,8 @@ void chain_record_write(struct governance *g, const struct pending *p,
 		link->pending = 0;
 		governance_key_link(key, p->number);
 		write_bytes(w, link->address.b, EVM_ADDRESS_BYTES);
+		if (link->recovery)
+			write_u8(w, 1);
 	}
 }
 
@@ -862,7 +864,10 @@ bool chain_record_load(struct governance *g, uint8_t kind, struct reader *key,
 		if (first >= g->accounts.count ||
 		    links_find(&g->chains.links, &address) != NO_ACCOUNT)
 			return false;
-		links_put(&g->chains.links, (uint32_t)first, &address);
+		links_put(&g->chains.links, (uint32_t)first, &address)
+			->recovery = reader_left(&r) > 0;
+		if (reader_left(&r) > 0 && read_u8(&r) != 1)
+			return false;
 	}
 	return reader_done(key) && reader_done(&r);
 }

@@ -115,6 +115,7 @@ struct chain_entry {
 struct link {
 	uint32_t account;
 	struct evm_address address;
+	bool recovery; /* the address can replace the account's key */
 	uint32_t pending;
 };
 struct links {

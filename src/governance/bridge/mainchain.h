@@ -187,6 +187,9 @@ const struct public_key *governance_seat_key(const struct governance *g,
 /* The address that an account has linked; NULL: none. */
 const struct evm_address *governance_address(const struct governance *g,
 					     uint32_t account);
+/* The account to which the address is linked, or NO_ACCOUNT. */
+uint32_t governance_linked_account(const struct governance *g,
+				   const struct evm_address *address);
 /* SPEC main-chain 1: may gateways be made with the members? Until then *at_ms
  * (may be NULL) says when that will be at the latest; 0: nobody knows. */
 bool governance_members_fixed(const struct governance *g, uint64_t *at_ms);

@@ -26,7 +26,9 @@ libgovernance_a_SOURCES += \
 	src/governance/members/removals.c \
 	src/governance/members/replacements.c \
 	src/governance/members/reserved_keys.c \
-	src/governance/members/requests.c
+	src/governance/members/requests.c \
+	src/governance/members/wallets.c \
+	src/governance/members/wallets.h
 EXTRA_DIST += src/governance/members/README.md \
 	src/governance/members/name_table.pl
 
@@ -61,4 +63,8 @@ check_PROGRAMS += test_register_recovery
 TESTS += test_register_recovery
 test_register_recovery_SOURCES = tests/unit/governance/members/test_register_recovery.c $(MEMBERS_FIXTURE)
 test_register_recovery_LDADD = $(test_ledger_LDADD)
+check_PROGRAMS += test_wallet_recovery
+TESTS += test_wallet_recovery
+test_wallet_recovery_SOURCES = tests/unit/governance/members/test_wallet_recovery.c $(MEMBERS_FIXTURE)
+test_wallet_recovery_LDADD = $(test_ledger_LDADD)
 endif

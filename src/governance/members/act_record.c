@@ -13,7 +13,8 @@
 #define FLAG_OWN	2u
 #define FLAG_CONTESTED	4u
 #define FLAG_HOLDS_SEAT 8u
-#define FLAGS_ALL	15u
+#define FLAG_WALLET	16u
+#define FLAGS_ALL	31u
 
 void register_act_keep(struct register_act *a, struct bytes ground,
 		       const struct public_key *keys)
@@ -56,6 +57,7 @@ static void write_tail(struct writer *w, const struct register_act *a)
 {
 	write_varint(w, (a->has_guardians ? FLAG_GUARDIANS : 0) |
 				(a->is_own ? FLAG_OWN : 0) |
+				(a->by_wallet ? FLAG_WALLET : 0) |
 				(a->is_contested ? FLAG_CONTESTED : 0) |
 				(a->holds_seat ? FLAG_HOLDS_SEAT : 0));
 	write_varint(w, a->not_registrars);
@@ -130,6 +132,7 @@ static void read_tail(struct reader *r, struct register_act *a)
 	a->is_own = (flags & FLAG_OWN) != 0;
 	a->is_contested = (flags & FLAG_CONTESTED) != 0;
 	a->holds_seat = (flags & FLAG_HOLDS_SEAT) != 0;
+	a->by_wallet = (flags & FLAG_WALLET) != 0;
 	a->not_registrars = read_varint(r);
 	a->appeal_until_ms = read_varint(r);
 	if (a->has_guardians)
@@ -149,6 +152,10 @@ static bool is_possible(const struct register_act *a)
 
 	if (a->kind == REGISTER_INVITE && a->state != REGISTER_OVERTURNED &&
 	    made != (a->state == REGISTER_DONE))
+		return false;
+	if (a->by_wallet &&
+	    (a->is_own || a->is_contested || a->author != a->member ||
+	     a->state == REGISTER_OPEN))
 		return false;
 	return register_kind_name(a->kind) && register_state_name(a->state) &&
 	       a->approvals[0] == a->author &&

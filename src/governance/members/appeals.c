@@ -191,5 +191,7 @@ void overturn_apply(struct governance *g, uint32_t number)
 	if (a->state == REGISTER_DONE)
 		register_effect_of(a)->undo(g, a);
 	register_become(g, a, REGISTER_OVERTURNED, g->advance.time_ms);
+	if (a->by_wallet)
+		wallet_revoke(g, a->member);
 	registrars_follow_keys(g);
 }

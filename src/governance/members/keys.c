@@ -168,9 +168,11 @@ enum err member_check_declare(const struct governance *g, uint32_t account,
 	    is_node(g, account))
 		return err;
 	if ((governance_counts_heads(g) && x->eligible) ||
+	    governance_wallet_may_recover(g, account) ||
 	    governance_guardians_at(g, account, g->advance.time_ms)->count > 0)
 		return err_set(text, ERR_KEY_FIXED,
-			       "the account has guardians or a member's vote, "
+			       "the account has guardians, a recovery wallet "
+			       "or a member's vote, "
 			       "so its key must remain replaceable; give the "
 			       "node a key of its own");
 	return ERR_OK;

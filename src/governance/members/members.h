@@ -193,9 +193,10 @@ struct register_act {
 	uint32_t previous_pending;	    /* the same among those pending */
 	uint32_t previous_replacement;	    /* see last_replacement */
 
-	/* Replace, from version 9 on. SPEC members 4.5, 4.6, 6.5. */
+	/* Replace, from version 9 on. SPEC members 4.5 to 4.7, 6.5. */
 	bool is_own;	   /* signed by the key that it replaces */
 	bool is_contested; /* repeated after an objection */
+	bool by_wallet;	   /* requested by the linked address */
 	bool holds_seat;   /* a registrar's seat does not follow it yet */
 	bool has_guardians;
 	struct guardian_set
@@ -255,9 +256,11 @@ enum member_step {
 	MEMBER_STEP_EXCLUDED = 5,
 	MEMBER_STEP_LEFT = 6,
 	MEMBER_STEP_RESTORED = 7,
+	MEMBER_STEP_WALLET = 8, /* the address that can replace the key */
 };
 
-/* "joined", "named", "guardians", "key", "excluded", "left", "restored". */
+/* "joined", "named", "guardians", "key", "excluded", "left", "restored",
+ * "wallet". */
 const char *member_step_name(uint32_t step);
 
 /* ---- For the ledger ---- */

@@ -8,6 +8,7 @@
 
 #include "governance/members/form.h"
 #include "governance/members/members.h"
+#include "governance/members/wallets.h"
 #include "governance/payload.h"
 #include "governance/proposals/deadlines.h"
 
@@ -155,6 +156,9 @@ uint32_t member_count_seated(const struct governance *g, struct key_list seats,
 
 /* ---- replacements.c ---- */
 
+/* A thief must not be able to use up the key changes that a recovery needs. */
+#define OWN_REPLACEMENTS_MAX (LIMIT_FORMER_KEYS / 2)
+
 /* Set the fields that version 9 adds to a replacement that is being
  * proposed. */
 void replacement_classify(const struct governance *g, struct register_act *a);
@@ -171,8 +175,8 @@ bool replacement_was_undone(const struct register_act *a);
 const struct register_act *replacement_to(const struct governance *g,
 					  uint32_t account,
 					  const struct public_key *key);
-/* The latest replacement by registrars or guardians that leads to the account's
- * current key, or NULL. */
+/* The latest replacement by registrars, guardians or the wallet that leads to
+ * the account's current key, or NULL. */
 const struct register_act *latest_recovery(const struct governance *g,
 					   uint32_t account);
 /* Whether the key's holder replaced it with a key of their own choice. */
@@ -265,6 +269,12 @@ bool register_do_next_due(struct governance *g);
 
 /* ---- requests.c ---- */
 
+/* ERR_MEMBER_RATE if the act would exceed a quota of its author. */
+enum err register_check_pace(const struct governance *g,
+			     const struct register_act *a,
+			     struct err_text *text);
+/* Add a checked act, taking ownership of its ground and keys. */
+void register_propose(struct governance *g, const struct register_act *draft);
 enum err register_act_check(const struct governance *g,
 			    const struct governance_context *ctx,
 			    const struct payload_register_act *p,
@@ -284,6 +294,20 @@ enum err resign_check(const struct governance *g,
 		      const struct governance_context *ctx,
 		      struct err_text *text);
 void resign_apply(struct governance *g, const struct governance_context *ctx);
+
+/* ---- wallets.c ---- */
+
+enum err wallet_recover_check(const struct governance *g,
+			      const struct governance_context *ctx,
+			      const struct payload_recover *p,
+			      struct err_text *text);
+void wallet_recover_apply(struct governance *g,
+			  const struct governance_context *ctx,
+			  const struct payload_recover *p);
+/* Turn recovery by the wallet off, and make its pending replacement fail. */
+void wallet_revoke(struct governance *g, uint32_t account);
+/* Object to the wallet's pending replacement, if there is one. */
+void wallet_object(struct governance *g, uint32_t account);
 
 /* ---- appeals.c ---- */
 

@@ -179,7 +179,7 @@ governance_register_support(const struct governance *g,
 	struct register_support s = {0};
 	uint32_t by_registrars[REGISTER_APPROVALS], count = 0;
 
-	if (a->kind == REGISTER_LEAVE || a->is_own)
+	if (a->kind == REGISTER_LEAVE || a->is_own || a->by_wallet)
 		return s;
 	for (uint32_t i = 0; i < a->approval_count; i++) {
 		s.guardians += counts_as_guardian(g, a, a->approvals[i]);
@@ -209,7 +209,7 @@ bool register_is_approved(const struct governance *g,
 {
 	const struct register_support s = governance_register_support(g, a);
 
-	return a->kind == REGISTER_LEAVE || a->is_own ||
+	return a->kind == REGISTER_LEAVE || a->is_own || a->by_wallet ||
 	       register_support_has_registrars(&s) ||
 	       register_support_has_guardians(&s);
 }

@@ -1,9 +1,6 @@
 /* The act that replaces an account's key: by the key's holder, or as a recovery
- * by registrars or guardians. SPEC members 4.3, 4.5, 4.6. */
+ * by registrars, guardians or the wallet. SPEC members 4.3, 4.5 to 4.7. */
 #include "governance/internal.h"
-
-/* A thief must not be able to use up the key changes that a recovery needs. */
-#define OWN_REPLACEMENTS_MAX (LIMIT_FORMER_KEYS / 2)
 
 /* ---- Executed replacements ---- */
 
@@ -87,6 +84,8 @@ static bool leads_to_current_key(const struct governance *g, uint32_t account,
 
 bool replacement_was_stopped(const struct register_act *a)
 {
+	if (a->by_wallet)
+		return false; /* Nobody can insist on it. */
 	return a->state == REGISTER_OBJECTED ||
 	       (a->state == REGISTER_FAILED && a->failure == ERR_KEY_REPLACED);
 }
@@ -208,7 +207,8 @@ static enum err check_old_key(const struct governance *g,
 	uint32_t account;
 
 	if (a->is_contested ||
-	    (!a->is_own && leads_to_current_key(g, a->member, &a->old_key)))
+	    (!a->is_own && !a->by_wallet &&
+	     leads_to_current_key(g, a->member, &a->old_key)))
 		return ERR_OK;
 	return member_find_signing(g, &account, &a->old_key, text);
 }
@@ -242,8 +242,9 @@ static enum err check_replace(const struct governance *g,
 		err = member_check_joined(g, a->member, text);
 	if (!err)
 		err = member_check_rekey(g, a->member,
-					 a->is_own ? OWN_REPLACEMENTS_MAX
-						   : LIMIT_FORMER_KEYS,
+					 a->is_own || a->by_wallet
+						 ? OWN_REPLACEMENTS_MAX
+						 : LIMIT_FORMER_KEYS,
 					 text);
 	if (!err)
 		err = member_check_new_key(g, &a->new_key,
@@ -252,7 +253,8 @@ static enum err check_replace(const struct governance *g,
 }
 
 /* The account may have been in a thief's hands, so its guardians are kept only
- * if they carried out the recovery themselves. */
+ * if they carried out the recovery themselves. The thief may also have linked a
+ * wallet. */
 static void secure_account(struct governance *g, struct register_act *a)
 {
 	const struct register_support s = governance_register_support(g, a);
@@ -265,6 +267,7 @@ static void secure_account(struct governance *g, struct register_act *a)
 		a->has_guardians = true;
 	}
 	a->holds_seat = !register_support_has_guardians(&s);
+	wallet_revoke(g, a->member);
 	if (is_decisive(a))
 		fail_rivals(g, a, false);
 	if (p->guardians.count + p->former_guardians.count > 0 &&
@@ -274,7 +277,11 @@ static void secure_account(struct governance *g, struct register_act *a)
 
 static void replace(struct governance *g, struct register_act *a)
 {
-	if (rule_applies(g, PROTOCOL_KEY_RECOVERY) && !a->is_own)
+	if (a->by_wallet)
+		a->holds_seat = true;
+	else if (a->is_own)
+		wallet_object(g, a->member);
+	else if (rule_applies(g, PROTOCOL_KEY_RECOVERY))
 		secure_account(g, a);
 	a->old_key = g->accounts.list[a->member].key;
 	member_set_key(g, a->member, &a->new_key);
@@ -303,6 +310,7 @@ static void give_back(struct governance *g, const struct register_act *a)
 	member_tell(g, a->member, MEMBER_STEP_KEY, a->number);
 	if (!rule_applies(g, PROTOCOL_KEY_RECOVERY))
 		return;
+	wallet_revoke(g, a->member);
 	undo_resignation(g, a);
 	/* A thief has the key from before an own replacement too, so a pending
 	 * recovery is still needed then. */

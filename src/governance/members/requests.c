@@ -69,8 +69,9 @@ static enum err check_room(const struct governance *g,
 	return ERR_OK;
 }
 
-static enum err check_pace(const struct governance *g,
-			   const struct register_act *a, struct err_text *text)
+enum err register_check_pace(const struct governance *g,
+			     const struct register_act *a,
+			     struct err_text *text)
 {
 	uint64_t acts = governance_param_global(&g->params,
 						PARAM_REGISTER_MAX_PER_EPOCH);
@@ -108,17 +109,14 @@ enum err register_act_check(const struct governance *g,
 	if (!err && a.member != NO_ACCOUNT && !a.is_own)
 		err = check_room(g, &a, text);
 	if (!err)
-		err = check_pace(g, &a, text);
+		err = register_check_pace(g, &a, text);
 	register_act_fini(&a);
 	return err;
 }
 
-void register_act_apply(struct governance *g,
-			const struct governance_context *ctx,
-			const struct payload_register_act *p)
+void register_propose(struct governance *g, const struct register_act *draft)
 {
-	const struct register_act draft = draft_act(g, ctx, p);
-	struct register_act *a = register_add(g, &draft);
+	struct register_act *a = register_add(g, draft);
 	uint64_t expiry_ms =
 		governance_param_global(&g->params, PARAM_REGISTER_EXPIRY_MS);
 
@@ -128,8 +126,17 @@ void register_act_apply(struct governance *g,
 	member_quota_use(g, a->author, QUOTA_ACTS, 1);
 	if (a->kind == REGISTER_INVITE)
 		member_quota_use(g, a->author, QUOTA_INVITATIONS, a->count);
-	register_become(g, a, REGISTER_OPEN, later(ctx->time_ms, expiry_ms));
+	register_become(g, a, REGISTER_OPEN, later(a->created_ms, expiry_ms));
 	register_consider(g, a);
+}
+
+void register_act_apply(struct governance *g,
+			const struct governance_context *ctx,
+			const struct payload_register_act *p)
+{
+	const struct register_act draft = draft_act(g, ctx, p);
+
+	register_propose(g, &draft);
 }
 
 /* ---- Leaving ---- */
@@ -245,4 +252,7 @@ void register_object_apply(struct governance *g, uint32_t account,
 			replaces_key_of(a, account) ? REGISTER_OBJECTED
 						    : REGISTER_RETRACTED,
 			g->advance.time_ms);
+	/* The thief of a wallet gets only one attempt. */
+	if (a->by_wallet)
+		wallet_revoke(g, a->member);
 }

@@ -222,7 +222,7 @@ static void take_tx(void *context, uint32_t index, struct bytes raw)
 	if (!c->txs_fit)
 		return;
 	c->x->signers[c->x->signer_count++] =
-		(struct block_range_signer){r->account, tx.account};
+		(struct block_range_signer){r->account, *tx_payer(&tx)};
 	blockstore_put_tx(&c->records, &r->id, c->header.height, index);
 }
 

@@ -53,10 +53,10 @@ static enum txpool_limit limit_of(void *context, const struct tx *tx)
 {
 	const struct node *n = context;
 
-	if (public_key_equal(&tx->account, secret_key_public(n->key)))
+	if (public_key_equal(tx_payer(tx), secret_key_public(n->key)))
 		return TXPOOL_UNLIMITED;
 	if (tx->raw.size > BUDGET_EXEMPT_BYTES ||
-	    ledger_is_charged(n->ledger, account_of(n, &tx->account), tx))
+	    ledger_is_charged(n->ledger, account_of(n, tx_payer(tx)), tx))
 		return TXPOOL_BUDGET;
 	return TXPOOL_ALLOWANCE;
 }

@@ -353,8 +353,8 @@ static void finish(struct txpool *pool, struct pooled *p,
 
 	answer_all(pool, p, outcome);
 	if (p->reserved > 0)
-		allowance_settle(&pool->allowances, &p->tx.account, p->reserved,
-				 wasted_bytes(p, outcome), now_ms);
+		allowance_settle(&pool->allowances, &p->slot.account,
+				 p->reserved, wasted_bytes(p, outcome), now_ms);
 	take_out(pool, p);
 	no_longer_accepting(pool, p);
 	if (p->state != POOLED_CHECKING)
@@ -364,7 +364,7 @@ static void finish(struct txpool *pool, struct pooled *p,
 	expiry_remove(pool, p);
 	HASH_DEL(pool->by_id, p);
 	pool->bytes -= cost_of(p);
-	quota_end(&pool->quotas, &p->tx.account, now_ms,
+	quota_end(&pool->quotas, &p->slot.account, now_ms,
 		  outcome->refused != ERR_BAD_SIGNATURE);
 	free(p->way.refusals);
 	free(p->decided);
@@ -469,7 +469,7 @@ static enum err reserve_bytes(struct txpool *pool, struct pooled *p,
 			      uint64_t now_ms, uint32_t *retry_after_ms,
 			      struct err_text *text)
 {
-	const struct public_key *account = &p->tx.account;
+	const struct public_key *account = &p->slot.account;
 	size_t pending = 0, size = p->tx.raw.size;
 	enum err e;
 
@@ -639,7 +639,7 @@ static void keep_signed_part(struct payload *p)
 	} else if (p->kind == PAYLOAD_REGISTER_ACT) {
 		p->register_act.keys = (struct key_list){NULL, 0};
 		p->register_act.ground = (struct bytes){NULL, 0};
-	} else if (p->kind != PAYLOAD_LINK) {
+	} else if (p->kind != PAYLOAD_LINK && p->kind != PAYLOAD_RECOVER) {
 		memset(p, 0, sizeof(*p));
 	}
 }
@@ -659,7 +659,7 @@ static void keep(struct txpool *pool, const struct tx *tx, bool until_final,
 	keep_signed_part(&p->tx.payload);
 	p->tx.body = (struct bytes){NULL, 0};
 	p->came_ms = p->since_ms = clock_mono_ms();
-	p->slot = (struct slot){tx->account, tx->nonce};
+	p->slot = (struct slot){*tx_payer(tx), tx->nonce};
 	expiry_add(pool, p);
 	HASH_ADD(hh, pool->by_id, tx.id, sizeof(p->tx.id), p);
 	pool->bytes += cost_of(p);
@@ -672,7 +672,7 @@ static enum err admit_rates(struct txpool *pool, const struct tx *tx,
 			    struct bucket *source, uint32_t *retry_after_ms,
 			    struct err_text *text)
 {
-	const struct slot slot = {tx->account, tx->nonce};
+	const struct slot slot = {*tx_payer(tx), tx->nonce};
 	uint64_t rate = pool->config.source_rate, now = clock_mono_ms();
 	bool limited = !pool->config.is_syncing(pool->config.context);
 
@@ -689,7 +689,7 @@ static enum err admit_rates(struct txpool *pool, const struct tx *tx,
 			       (unsigned long long)rate);
 	}
 	pool->quotas.paused = !limited;
-	return quota_take(&pool->quotas, &tx->account, now, retry_after_ms,
+	return quota_take(&pool->quotas, tx_payer(tx), now, retry_after_ms,
 			  text);
 }
 

@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "governance/accounts/budget.h"
 #include "governance/bridge/mainchain.h"
+#include "governance/members/wallets.h"
 #include "node/mempool/allowance.h"
 #include "node/mempool/txpool.h"
 #include "proto/codec_tx.h"
@@ -257,6 +258,32 @@ static void a_link_is_signed_by_its_address_too(void **state)
 	submit(f, 2, (struct want){.nonce = 1, .link = &link}, NULL);
 	settle(f);
 	assert_answer(f, 2, ERR_BAD_SIGNATURE);
+	assert_int_equal(txpool_ready_count(f->pool), 1);
+	evm_key_free(&key);
+}
+
+static void new_keys_share_the_nonces_of_the_recovered_account(void **state)
+{
+	const uint8_t secret[EVM_SECRET_BYTES] = {[31] = 1};
+	struct evm_key *key = evm_key_from_secret(secret);
+	struct payload p = {PAYLOAD_RECOVER,
+			    .recover = {.address = *evm_key_address(key)}};
+	struct fixture *f = *state;
+	struct hash digest;
+
+	start(f, 0, 0);
+	for (uint64_t ticket = 1; ticket <= 2; ticket++) {
+		secret_key_free(&f->key);
+		f->key = secret_key_new();
+		wallet_recover_digest(&digest, &f->genesis, &p.recover.member,
+				      secret_key_public(f->key), 0);
+		evm_sign(&p.recover.signature, key, &digest);
+		submit(f, ticket, (struct want){.payload = &p}, NULL);
+	}
+	submit(f, 3, (struct want){.nonce = 1, .payload = &p}, NULL);
+	settle(f);
+	assert_answer(f, 2, ERR_RATE_LIMITED);
+	assert_answer(f, 3, ERR_BAD_SIGNATURE);
 	assert_int_equal(txpool_ready_count(f->pool), 1);
 	evm_key_free(&key);
 }
@@ -782,6 +809,7 @@ int main(void)
 		POOL_TEST(a_new_key_without_proof_is_never_sealed),
 		POOL_TEST(good_ones_are_taken_and_forged_ones_are_not),
 		POOL_TEST(a_link_is_signed_by_its_address_too),
+		POOL_TEST(new_keys_share_the_nonces_of_the_recovered_account),
 		POOL_TEST(accepted_is_said_when_it_would_outlast_a_crash),
 		POOL_TEST(who_validates_seals_what_it_forwarded),
 		POOL_TEST(one_transaction_an_account_and_nonce_is_pooled),

@@ -83,6 +83,10 @@ static struct payload one_of(enum payload_kind kind)
 		break;
 	case PAYLOAD_LINK:
 		memset(&p.link, 0x55, sizeof(p.link));
+		p.link.recovery = true;
+		break;
+	case PAYLOAD_RECOVER:
+		memset(&p.recover, 0x59, sizeof(p.recover));
 		break;
 	case PAYLOAD_CHAIN_WORD:
 		memset(&p.chain_word, 0x56, sizeof(p.chain_word));
@@ -137,7 +141,8 @@ static const enum payload_kind KINDS[] = {PAYLOAD_SUBMIT,
 					  PAYLOAD_CHAIN_WORD,
 					  PAYLOAD_CHAIN_SIGN,
 					  PAYLOAD_CHAIN_REPORT,
-					  PAYLOAD_WITHDRAW};
+					  PAYLOAD_WITHDRAW,
+					  PAYLOAD_RECOVER};
 #define KIND_COUNT (sizeof(KINDS) / sizeof(KINDS[0]))
 
 static void assert_text(struct bytes a, struct bytes b)
@@ -241,6 +246,10 @@ static void assert_payload(const struct payload *a, const struct payload *b)
 		break;
 	case PAYLOAD_LINK:
 		assert_memory_equal(&a->link, &b->link, sizeof(a->link));
+		break;
+	case PAYLOAD_RECOVER:
+		assert_memory_equal(&a->recover, &b->recover,
+				    sizeof(a->recover));
 		break;
 	case PAYLOAD_CHAIN_WORD:
 		assert_true(a->chain_word.chain == b->chain_word.chain);

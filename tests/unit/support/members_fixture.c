@@ -163,10 +163,11 @@ static enum err apply_to(struct ledger *l, const struct tx *tx)
 enum err club_apply(uint32_t who, struct payload payload)
 {
 	struct tx tx = tx_of(who, 0, payload);
+	uint32_t account;
 	enum err err;
 
-	if (index_of(who) != NO_ACCOUNT)
-		tx.nonce = ledger_nonces(club->l, index_of(who)).base;
+	if (governance_find_account(gov(), &account, tx_payer(&tx)))
+		tx.nonce = ledger_nonces(club->l, account).base;
 	tx.valid_until_ms = club->time_ms;
 	err = apply_to(club->l, &tx);
 	assert_int_equal(apply_to(twin, &tx), err);
@@ -268,6 +269,19 @@ struct payload replace(uint32_t who, uint32_t by)
 				.register_act = {REGISTER_REPLACE,
 						 .member = account_key(who),
 						 .key = account_key(by)}};
+}
+
+struct payload link_wallet(uint32_t wallet, bool recovery)
+{
+	return (struct payload){PAYLOAD_LINK, .link = {{{1, (uint8_t)wallet}},
+						       .recovery = recovery}};
+}
+
+struct payload recover_by_wallet(uint32_t who, uint32_t wallet)
+{
+	return (struct payload){PAYLOAD_RECOVER,
+				.recover = {account_key(who),
+					    .address = {{1, (uint8_t)wallet}}}};
 }
 
 struct payload exclude(uint32_t who)

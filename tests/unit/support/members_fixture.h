@@ -85,6 +85,9 @@ struct payload guardians(uint32_t first, uint32_t count, uint32_t threshold);
 struct payload invite(uint32_t first, uint32_t count);
 struct payload withdraw(uint32_t first, uint32_t count);
 struct payload replace(uint32_t who, uint32_t by);
+struct payload link_wallet(uint32_t wallet, bool recovery);
+/* The new key sends this payload. */
+struct payload recover_by_wallet(uint32_t who, uint32_t wallet);
 struct payload exclude(uint32_t who);
 struct payload approve(uint32_t act);
 struct payload object(uint32_t act);

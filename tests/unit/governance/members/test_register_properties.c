@@ -108,7 +108,7 @@ static struct model {
 
 /* Ballots that the runs together have accepted. */
 static struct {
-	unsigned former_keys, removed, invited, delegated;
+	unsigned former_keys, removed, invited, delegated, wallets;
 } seen;
 
 static uint32_t current_key(const struct person *x)
@@ -159,7 +159,7 @@ static uint64_t last_recovery_ms(const struct person *x)
 static void model_execute(const struct register_act *a, uint64_t height)
 {
 	struct person *x = subject_of(a);
-	const bool by_others = a->author != a->member;
+	const bool by_others = a->author != a->member || a->by_wallet;
 
 	if (a->kind == REGISTER_INVITE) {
 		add_person(model.invitation_of[a->number],
@@ -170,6 +170,7 @@ static void model_execute(const struct register_act *a, uint64_t height)
 		x->keys[x->key_count++] =
 			(struct link){number_of(&a->new_key), a->number,
 				      by_others ? club->time_ms : 0};
+		seen.wallets += a->by_wallet;
 		if (by_others)
 			x->handover_height = height;
 	} else if (a->kind == REGISTER_EXCLUDE) {
@@ -370,6 +371,16 @@ static void send_replacement(void)
 		club_send(authors[below(3)], replace(old, fresh_key(person)));
 }
 
+static void send_by_wallet(void)
+{
+	const uint32_t person = anybody(), key = some_key(person);
+
+	if (below(2))
+		club_send(key, link_wallet(person, below(8) > 0));
+	else
+		club_send(fresh_key(person), recover_by_wallet(key, person));
+}
+
 static void send_about_act(void)
 {
 	const uint32_t act = recent(governance_register_count(gov()), 3);
@@ -436,7 +447,7 @@ static void send_ballot(void)
 
 static void send_any(void)
 {
-	const uint32_t kind = below(40), who = some_key(anybody());
+	const uint32_t kind = below(42), who = some_key(anybody());
 
 	if (kind < 2)
 		send_invitation_act();
@@ -457,6 +468,8 @@ static void send_any(void)
 		send_delegation();
 	else if (kind < 24)
 		club_wait(MS_SECOND * (uint64_t)below(5));
+	else if (kind < 26)
+		send_by_wallet();
 	else
 		send_ballot();
 }
@@ -490,7 +503,7 @@ static void every_vote_counts_each_person_once(void **state)
 	/* A single run need not reach every case. */
 	if (!getenv("REGISTER_RUNS"))
 		assert_true(seen.former_keys && seen.removed && seen.invited &&
-			    seen.delegated);
+			    seen.delegated && seen.wallets);
 }
 
 /* ---- A minority with all registrar seats ----
@@ -531,7 +544,7 @@ static void attack_once(void)
 	const uint32_t who = hostile_key(), key = next_key++;
 	const struct register_act *a = act_of(act);
 
-	switch (below(10)) {
+	switch (below(11)) {
 	case 0:
 		try_act(invite(key, 1));
 		club_apply(key, accept_as(next_key++, ""));
@@ -564,6 +577,11 @@ static void attack_once(void)
 		break;
 	case 8:
 		club_apply(who, appeal(act));
+		break;
+	case 9:
+		club_apply(who, link_wallet(key, true));
+		if (who >= FIRST_KEY)
+			club_apply(key, recover_by_wallet(who, key));
 		break;
 	default:
 		club_apply(who, set_parameter(TYPE_CONSTITUTIONAL,

@@ -60,7 +60,7 @@ static void send_any(void)
 	uint32_t who = somebody(), other = somebody(), registrar = below(3);
 	uint32_t stranger = MEMBERS + below(PEOPLE - MEMBERS);
 
-	switch (below(20)) {
+	switch (below(21)) {
 	case 0:
 		club_apply(registrar, invite(stranger, 2));
 		break;
@@ -97,6 +97,10 @@ static void send_any(void)
 	case 11:
 		club_apply(who, below(3) ? any_change(proposal)
 					 : any_proposal(other));
+		break;
+	case 12:
+		club_apply(other, link_wallet(other, below(4) > 0));
+		club_apply(stranger, recover_by_wallet(3 + who, 3 + who));
 		break;
 	default:
 		club_apply(who, ballot(proposal,
