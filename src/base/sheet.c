@@ -2,15 +2,16 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
+#include "base/fold.h"
 #include "base/numeral.h"
 #include "base/rows.h"
 #include "base/text.h"
 
 #include <search.h>
 #include <stdarg.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <utf8proc.h>
 
 /* On a tie the first separator wins. A single-column list is therefore split at
  * tabs, and "Lee, Ann" stays one cell. */
@@ -147,19 +148,12 @@ static const char *without_guard(const char *cell)
 /* "Public Key" as "publickey"; "" for what is too long to be a header. */
 static void fold(char out[WORD_BYTES], const char *cell)
 {
-	utf8proc_uint8_t *folded = NULL;
+	char *folded = strlen(cell) < WORD_BYTES ? fold_text(cell) : NULL;
 	size_t size = 0;
 
-	if (strlen(cell) < WORD_BYTES &&
-	    utf8proc_map((const utf8proc_uint8_t *)cell, 0, &folded,
-			 UTF8PROC_NULLTERM | UTF8PROC_DECOMPOSE |
-				 UTF8PROC_COMPAT | UTF8PROC_CASEFOLD |
-				 UTF8PROC_STRIPMARK | UTF8PROC_IGNORE) ==
-		    UTF8PROC_ERROR_NOMEM)
-		mem_exhausted();
-	for (const uint8_t *c = folded; c && *c && size + 1 < WORD_BYTES; c++) {
-		if (!strchr(" \n_-.:*#", *c))
-			out[size++] = (char)*c;
+	for (const char *c = folded; c && *c && size + 1 < WORD_BYTES; c++) {
+		if (!strchr(" _-.:*#", *c))
+			out[size++] = *c;
 	}
 	out[size] = '\0';
 	free(folded);
@@ -397,6 +391,16 @@ static void keep_row(struct sheet *s, const struct rows *r)
 	s->rows[s->count++] = copy_row(r);
 }
 
+static bool is_same_text(const char *a, const char *b)
+{
+	char *left = fold_text(a), *right = fold_text(b);
+	const bool same = strcmp(left, right) == 0;
+
+	free(left);
+	free(right);
+	return same;
+}
+
 /* Two concatenated lists contain the entire header twice. If the row has other
  * cells too, the supposed header may be a person whose role is "Member". */
 static enum err check_second_header(const struct sheet *s, const struct rows *r,
@@ -406,7 +410,7 @@ static enum err check_second_header(const struct sheet *s, const struct rows *r,
 	bool same = r->filled == s->head.count;
 
 	for (unsigned i = 0; same && i < r->filled; i++) {
-		same = strcasecmp(without_guard(r->cells[i]), header) == 0;
+		same = is_same_text(without_guard(r->cells[i]), header);
 		header += strlen(header) + 1;
 	}
 	if (same || !s->header.line)

@@ -125,7 +125,7 @@ function repeatsHeader({ line, cells }, header) {
 	const differs = (/** @type {number} */ i) =>
 		asWord(cells[i]) !== asWord(header.cells[i]);
 	if (Object.values(header.at).some(differs)) return false;
-	if (cells.join("\n").toLowerCase() !== header.cells.join("\n").toLowerCase())
+	if (cells.map(foldText).join("\n") !== header.cells.map(foldText).join("\n"))
 		throw new ListError("list.headerTwice", line, header.line);
 	return true;
 }

@@ -1,5 +1,6 @@
 // List of proposals, filtered by state, subject and title.
 import { h } from "../lib/dom.js";
+import { foldText } from "../lib/fold.js";
 import { TYPES } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import { linkButton } from "../parts/basics.js";
@@ -25,13 +26,9 @@ const STATES = [
 
 export const live = () => ({ types: ["tally"] });
 
-/** @param {string} text */
-const folded = (text) =>
-	text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
-
 /** @param {URLSearchParams} query */
 function list(query) {
-	const words = folded(query.get("search") ?? "").trim();
+	const words = foldText(query.get("search") ?? "");
 	const state = query.get("state") ?? undefined;
 	return pagedList(
 		"proposal.list",
@@ -43,7 +40,7 @@ function list(query) {
 		},
 		({ proposals }) =>
 			proposals
-				.filter(({ title }) => folded(title).includes(words))
+				.filter(({ title }) => foldText(title).includes(words))
 				.map((each) => summary(each, "h2")),
 		t("nothingFound"),
 		"cards",
