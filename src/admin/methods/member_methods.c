@@ -2,6 +2,7 @@
 #include "admin/methods/values.h"
 #include "admin/schema/unknown_name.h"
 #include "admin/server/rows.h"
+#include "base/fold.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/query/voter_power.h"
 
@@ -78,12 +79,20 @@ static enum err take_states(struct rpc_call *call, uint32_t *states)
 				  member_state_name);
 }
 
+static bool search_form(char out[NAME_FOLDED_BYTES], const char *name)
+{
+	if (!name_fold(out, text_bytes(name)))
+		return false;
+	fold_accents(out);
+	return true;
+}
+
 static enum err take_folded(struct rpc_call *call, const char *name,
 			    char out[NAME_FOLDED_BYTES])
 {
 	const char *given = call_text(call, name);
 
-	if (!given || name_fold(out, text_bytes(given)))
+	if (!given || search_form(out, given))
 		return ERR_OK;
 	return err_set(&call->text, ERR_RPC_PARAMS,
 		       "\"%s\" is not a valid part of a member name", name);
@@ -142,7 +151,7 @@ static bool fits_name(const struct filter *f, const char *name)
 
 	if (!f->prefix[0] && !f->part[0])
 		return true;
-	return name_fold(folded, text_bytes(name)) &&
+	return search_form(folded, name) &&
 	       strncmp(folded, f->prefix, strlen(f->prefix)) == 0 &&
 	       strstr(folded, f->part);
 }

@@ -191,9 +191,11 @@ static const struct rpc_param MEMBERS_PARAMS[] = {
 	 "Return only entries in this membership state (default: all states "
 	 "except outside)"},
 	{"prefix", RPC_STRING, false,
-	 "Return only members whose name starts with this text, ignoring case"},
+	 "Return only members whose name starts with this text, ignoring case "
+	 "and accents"},
 	{"search", RPC_STRING, false,
-	 "Return only members whose name contains this text, ignoring case"},
+	 "Return only members whose name contains this text, ignoring case and "
+	 "accents"},
 	{"not_voted", RPC_NUMBER, false,
 	 "Return only members who can vote on this proposal and have not "
 	 "voted, including invitations that can vote once accepted; the "
