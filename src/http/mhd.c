@@ -33,6 +33,13 @@ void *mhd_skip_cookies(void *arg, const char *target,
 	return NULL;
 }
 
+/* Later versions parse every Cookie header, and a browser sends up to 180
+ * cookies. */
+size_t mhd_large_buffer_bytes(void)
+{
+	return strverscmp(MHD_get_version(), "1.0.2") > 0 ? 32768 : 16384;
+}
+
 size_t mhd_head_size(struct MHD_Connection *mhd)
 {
 	const union MHD_ConnectionInfo *info = MHD_get_connection_info(

@@ -13,9 +13,13 @@
 int mhd_strictness(void);
 
 /* The callback for MHD_OPTION_URI_LOG_CALLBACK that every server must set. It
- * keeps the library from parsing cookies, and logs nothing. */
+ * keeps versions up to 1.0.2 from parsing cookies, and logs nothing. */
 void *mhd_skip_cookies(void *arg, const char *target,
 		       struct MHD_Connection *mhd);
+
+/* The memory that a connection needs for a browser's request with 8 KiB of
+ * cookies. */
+size_t mhd_large_buffer_bytes(void);
 
 /* The size in bytes of the current request's head. */
 size_t mhd_head_size(struct MHD_Connection *mhd);

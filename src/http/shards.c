@@ -24,7 +24,6 @@
 /* Each connection has a buffer of a fixed size for the heads of a request and
  * its response. A busy listener saves memory with small buffers, unless it has
  * recently received a large head (SPEC http 5). */
-#define LARGE_BUFFER_BYTES 16384u
 #define SMALL_BUFFER_BYTES 7168u
 #define BUSY_CONNECTIONS   256u
 #define LARGE_HEADS_MS	   86400000u
@@ -195,7 +194,7 @@ static size_t buffer_bytes(const struct http_server *s)
 {
 	if (s->connection_count <= BUSY_CONNECTIONS ||
 	    clock_mono_ms() < s->large_heads_until_ms)
-		return LARGE_BUFFER_BYTES;
+		return mhd_large_buffer_bytes();
 	return SMALL_BUFFER_BYTES;
 }
 

@@ -44,10 +44,11 @@ done
 } >lib/load-page.js
 
 LINK='(src|href)="([a-z/-]+\.(js|css))"'
+# Browsers run Argon2 in a worker, which imports the source file.
 # shellcheck disable=SC2046,SC2086 # These file names contain no spaces.
 "$ESBUILD" $(sed -En "s,.*$LINK.*,\2,p" $PAGES | sort -u) lang/*.js \
 	--bundle --minify --format=esm --target=es2022 --charset=utf8 \
-	--legal-comments=eof '--external:node:*' --log-level=warning \
+	--legal-comments=eof '--external:*/argon2.js' --log-level=warning \
 	--outbase=. --outdir="$work/bundles"
 
 cd "$work/bundles"

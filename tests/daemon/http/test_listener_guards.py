@@ -78,7 +78,7 @@ def test_listener_framing(context):
     expect_malformed_heads_refused(web.raw)
     # libmicrohttpd rejects these requests itself, and version 0.9.75 then sends
     # the response head twice.
-    for rest, status in [(b"Cookie: " + b"c" * 17000, 431), (b"Content-Length: +2\r\n\r\n", 400),
+    for rest, status in [(b"Cookie: " + b"c" * 33000, 431), (b"Content-Length: +2\r\n\r\n", 400),
                          (CHUNKED + b"\r\nzz\r\n", 400)]:
         expect(rest[:40], set(statuses(web.raw(POST + HOST + rest + LAST))), {status})
     expect("GET with a body", web.ask("GET", "/ready", "{}").refusal, (400, "bad_request"))

@@ -15,7 +15,8 @@ from lib.listener import Listener
 SITE = {"name": 'Zoë\'s "Co-op"; <b>', "welcome": '# Hello\n\n\t"Vote" \\* here',
         "contact": "desk@example.org", "privacy_url": "https://example.org/privacy?a=b"}
 SVG = b'<?xml version="1.0"?>\n<svg xmlns="http://www.w3.org/2000/svg"/>'
-COOKIES = {"Cookie": "; ".join(f"c{n:03}=ab" for n in range(911))}
+# 8 KiB in as many cookies as browsers keep for a domain.
+COOKIES = {"Cookie": "; ".join(f"c{n:03}={n:039}" for n in range(180))}
 
 
 def check_settings(context: Context, folder: str, logo: pathlib.Path) -> None:
