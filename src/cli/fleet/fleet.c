@@ -77,6 +77,27 @@ static enum err connect_to(struct admin_client **client,
 	return e ? admin_error_set(error, e, text.text) : ERR_OK;
 }
 
+/* Retry after a rate limit of the node or its proxy, which is no sign of a
+ * failed node. Other errors are shown until a later poll succeeds. */
+static enum err call_http(const struct fleet *f, struct transport *transport,
+			  const char *method, const json_t *params,
+			  json_t **result, struct admin_error *error)
+{
+	const uint64_t until_ms = clock_mono_ms() + f->patience_ms;
+
+	for (;;) {
+		const enum err e =
+			transport_call(transport, method, params,
+				       f->patience_ms, result, error);
+
+		if ((e != ERR_HTTP_LIMIT && e != ERR_UNREACHABLE) ||
+		    error->retry_after_ms == 0 || f->is_ending ||
+		    clock_mono_ms() + error->retry_after_ms > until_ms)
+			return e;
+		clock_sleep_ms(error->retry_after_ms);
+	}
+}
+
 static enum err ask_overview(struct watched *w, json_t **overview,
 			     struct admin_error *error)
 {
@@ -85,8 +106,8 @@ static enum err ask_overview(struct watched *w, json_t **overview,
 	enum err e;
 
 	if (w->transport)
-		return transport_call(w->transport, method, NULL, patience_ms,
-				      overview, error);
+		return call_http(w->fleet, w->transport, method, NULL, overview,
+				 error);
 	if (!w->client && connect_to(&w->client, w, error))
 		return error->code;
 	e = admin_client_call(w->client, method, NULL, patience_ms, overview,
@@ -175,8 +196,8 @@ static enum err call_url(const struct watched *w, enum rpc_method_id method,
 	e = transport_new(&transport, w->given, w->fleet->ca_file, &text);
 	if (e)
 		return admin_error_set(error, e, text.text);
-	e = transport_call(transport, rpc_method(method)->name, params,
-			   w->fleet->patience_ms, result, error);
+	e = call_http(w->fleet, transport, rpc_method(method)->name, params,
+		      result, error);
 	transport_free(&transport);
 	return e;
 }

@@ -9,6 +9,7 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/operate/event_names.h"
+#include "cli/remote/remote.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -199,6 +200,15 @@ static void note_break(struct stream *s, uint64_t height)
 	}
 }
 
+static bool can_resume(const struct stream *s, enum err e)
+{
+	if (s->until_ms && clock_mono_ms() >= s->until_ms)
+		return false;
+	return e == ERR_UNREACHABLE || e == ERR_RPC_SLOW_READER ||
+	       (s->cli->remote &&
+		(e == ERR_NOT_READY || remote_is_overloaded(e)));
+}
+
 static int cmd_WATCH(struct cli *cli)
 {
 	struct stream s = {.cli = cli};
@@ -230,8 +240,7 @@ static int cmd_WATCH(struct cli *cli)
 				"stopped watching because --timeout expired",
 				"without --timeout, watch runs until it is "
 				"interrupted or has printed --count events");
-		if (!begun ||
-		    (e != ERR_UNREACHABLE && e != ERR_RPC_SLOW_READER))
+		if (!begun || !can_resume(&s, e))
 			return cli_fail(cli, &error);
 		note_break(&s, error.from_height);
 		cli_note(cli, "%s; resuming at height %llu", error.message,

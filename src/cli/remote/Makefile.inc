@@ -4,6 +4,7 @@ libcli_a_SOURCES += \
 	src/cli/remote/internal.h \
 	src/cli/remote/known.c \
 	src/cli/remote/remote.c src/cli/remote/remote.h \
+	src/cli/remote/retry.c \
 	src/cli/remote/sse.c src/cli/remote/sse.h \
 	src/cli/remote/state.c \
 	src/cli/remote/transport.c src/cli/remote/transport.h \

@@ -183,24 +183,52 @@ static void take_accepted(struct remote *r, const struct hash *id,
 	remote_unproven(r, "tx.submit", "that it was accepted");
 }
 
+static enum err decode_submitted(const struct remote *r, struct final *f,
+				 const json_t *params, struct err_text *text)
+{
+	struct tx tx;
+	const enum err e =
+		codec_tx_decode(&tx, &f->arena, &r->trust.hash,
+				proof_bytes(&f->arena, params, "tx"), text);
+
+	if (!e)
+		f->id = tx.id;
+	return e;
+}
+
+bool history_find_submitted(struct remote *r, const json_t *params,
+			    json_t **answer)
+{
+	struct final *f = final_new(NULL);
+	enum err e = decode_submitted(r, f, params, NULL);
+	json_t *query = json_pack("{so}", "tx", json_hash(&f->id));
+
+	if (!e)
+		e = remote_call(r, "tx.get", query, answer);
+	json_decref(query);
+	final_free(f);
+	if (e)
+		return false;
+	json_object_del(*answer, "raw");
+	if (json_is_null(json_object_get(*answer, "proposal")))
+		json_object_del(*answer, "proposal");
+	return true;
+}
+
 enum err history_submitted(struct remote *r, const json_t *params,
 			   json_t **answer)
 {
 	struct final *f = final_new(NULL);
 	struct err_text text = {""};
-	struct tx tx;
-	enum err e =
-		codec_tx_decode(&tx, &f->arena, &r->trust.hash,
-				proof_bytes(&f->arena, params, "tx"), &text);
+	enum err e = decode_submitted(r, f, params, &text);
 
 	if (e) {
 		e = remote_refute(
 			r, "the node accepted an invalid transaction: %s",
 			text.text);
 	} else if (strcmp(json_get_text(params, "wait"), "accepted") == 0) {
-		take_accepted(r, &tx.id, answer);
+		take_accepted(r, &f->id, answer);
 	} else {
-		f->id = tx.id;
 		e = check_final(r, "tx.submit", f, answer);
 	}
 	final_free(f);

@@ -26,11 +26,15 @@ struct trust {
 	uint64_t epoch;		  /* consensus epoch of that checkpoint */
 };
 
+/* Extra time, so that the node's own timeout error can arrive first. */
+#define REMOTE_GRACE_MS 1000u
+
 struct remote {
 	struct cli *cli;
 	struct transport *transport; /* Owned, as are the JSON values. */
 	struct trust trust;
 	uint64_t until_ms; /* monotonic deadline of the current request */
+	uint64_t outage_since_ms; /* 0 while the node responds */
 	struct admin_error error;
 	bool caught;	       /* verification failed; no more requests */
 	json_t *closed;	       /* verified records, by proposal */
@@ -45,12 +49,21 @@ struct remote {
 	json_t *unproven; /* by method: field names, or true for all */
 };
 
-/* --- remote.c --- */
+/* --- retry.c --- */
 
-/* Call a method without verification. Retries until the deadline while the node
- * returns a retry delay. Borrows `params`. */
+/* Call a method without verification, with retries. Borrows `params`. */
 enum err remote_call(struct remote *r, const char *method, const json_t *params,
 		     json_t **result) MUST_USE;
+/* Like remote_call() for tx.submit, but recovers a lost response. Returns
+ * ERR_UNREACHABLE if that fails. */
+enum err remote_submit(struct remote *r, const json_t *params,
+		       json_t **result) MUST_USE;
+/* Take the result of each attempt. Returns true, after a pause, if the error is
+ * transient and there is time for another attempt. */
+bool remote_retries(struct remote *r, enum err e);
+
+/* --- remote.c --- */
+
 /* Sleep for `ms`. Returns false, without sleeping, if that would pass the
  * deadline. */
 bool remote_pause(const struct remote *r, uint64_t ms);
@@ -126,5 +139,10 @@ typedef enum err remote_check(struct remote *r, const json_t *params,
 			      json_t **answer);
 remote_check history_submitted, history_tx, history_receipt, history_checkpoint,
 	history_epochs;
+
+/* Look up the transaction in the `params` of tx.submit. If the node reports it
+ * as final, set *answer to the unverified result of that method. */
+bool history_find_submitted(struct remote *r, const json_t *params,
+			    json_t **answer);
 
 #endif

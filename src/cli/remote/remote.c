@@ -9,8 +9,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Extra time, so that the node's own timeout error can arrive first. */
-#define GRACE_MS 1000u
 #define STALE_MS 60000u
 
 /* --- For the other files --- */
@@ -21,20 +19,6 @@ bool remote_pause(const struct remote *r, uint64_t ms)
 		return false;
 	clock_sleep_ms(ms);
 	return true;
-}
-
-enum err remote_call(struct remote *r, const char *method, const json_t *params,
-		     json_t **result)
-{
-	enum err e;
-
-	do
-		e = transport_call(r->transport, method, params,
-				   r->cli->timeout_ms + GRACE_MS, result,
-				   &r->error);
-	while (e && r->error.retry_after_ms > 0 &&
-	       remote_pause(r, r->error.retry_after_ms));
-	return e;
 }
 
 enum err remote_refute(struct remote *r, const char *format, ...)
@@ -181,10 +165,13 @@ static enum err subscribe(struct remote *r, json_t *params, json_t **result)
 		json_decref(status);
 	}
 	admin_client_close(&r->cli->client);
-	if (!e)
+	if (e)
+		return e;
+	do
 		e = transport_subscribe(r->transport, &r->cli->client, params,
-					r->cli->timeout_ms + GRACE_MS,
+					r->cli->timeout_ms + REMOTE_GRACE_MS,
 					&r->error);
+	while (remote_retries(r, e));
 	if (e)
 		return e;
 	cli_note(r->cli,
@@ -212,7 +199,8 @@ static enum err ask(struct remote *r, enum rpc_method_id id, json_t *params,
 		return state_ask(r, id, params, result);
 	if (id == RPC_TX_SUBMIT)
 		remote_forget_lookups(r);
-	e = remote_call(r, method, params, result);
+	e = id == RPC_TX_SUBMIT ? remote_submit(r, params, result)
+				: remote_call(r, method, params, result);
 	if (!e && CHECKS[id])
 		return CHECKS[id](r, params, result);
 	if (e == ERR_RPC_FORBIDDEN)

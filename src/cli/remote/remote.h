@@ -35,4 +35,7 @@ enum err remote_ask_unproven(struct remote *r, const char *method,
 enum err remote_network(struct remote *r, struct hash *genesis,
 			struct err_text *text) MUST_USE;
 
+/* Whether the error means that the node cannot take requests at the moment. */
+bool remote_is_overloaded(enum err code);
+
 #endif

@@ -14,11 +14,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ANSWER_BYTES_MAX (32u << 20)
-#define CA_BYTES_MAX	 (16u << 20)
-#define CONNECT_MS	 10000L
-#define POLL_MS		 1000u
-#define HTTP_OK		 200
+#define ANSWER_BYTES_MAX     (32u << 20)
+#define CA_BYTES_MAX	     (16u << 20)
+#define CONNECT_MS	     10000L
+#define POLL_MS		     1000u
+#define HTTP_OK		     200
+#define HTTP_TOO_MANY	     429
+#define HTTP_BAD_GATEWAY     502
+#define HTTP_GATEWAY_TIMEOUT 504
+#define RETRY_AFTER_MAX_S    86400
 
 struct exchange {
 	CURL *easy;
@@ -34,6 +38,7 @@ struct transport {
 	struct curl_blob ca; /* Owned: the content of ca_file, or zeros. */
 	struct curl_slist *headers;
 	struct exchange calls; /* keeps its connection */
+	bool may_recover;
 };
 
 /* --- Addresses --- */
@@ -157,6 +162,33 @@ static long status_of(const struct exchange *x)
 	return status;
 }
 
+static bool is_proxy_failure(long status)
+{
+	return status == HTTP_TOO_MANY ||
+	       (status >= HTTP_BAD_GATEWAY && status <= HTTP_GATEWAY_TIMEOUT);
+}
+
+static bool is_transient(const struct exchange *x, CURLcode code)
+{
+	return code == CURLE_COULDNT_CONNECT || code == CURLE_GOT_NOTHING ||
+	       code == CURLE_SEND_ERROR || code == CURLE_RECV_ERROR ||
+	       code == CURLE_PARTIAL_FILE || code == CURLE_HTTP2 ||
+	       code == CURLE_HTTP2_STREAM || is_proxy_failure(status_of(x));
+}
+
+/* A rate limit without Retry-After counts as one second. */
+static uint32_t retry_after_ms(const struct exchange *x)
+{
+	curl_off_t seconds = 0;
+
+	curl_easy_getinfo(x->easy, CURLINFO_RETRY_AFTER, &seconds);
+	if (seconds <= 0)
+		seconds = status_of(x) == HTTP_TOO_MANY ? 1 : 0;
+	return 1000 * (uint32_t)(seconds < RETRY_AFTER_MAX_S
+					 ? seconds
+					 : RETRY_AFTER_MAX_S);
+}
+
 static enum err unreachable(struct admin_error *error,
 			    const struct transport *t, const char *why,
 			    const char *hint)
@@ -258,6 +290,14 @@ static enum err take_value(json_t **result, json_t *value, bool is_error,
 	return e;
 }
 
+/* Some proxies also send an `error` object, but without a name. */
+static bool is_node_error(const json_t *body)
+{
+	const json_t *error = json_object_get(body, "error");
+
+	return json_get_text(json_object_get(error, "data"), "name")[0] != '\0';
+}
+
 static enum err take_answer(const struct transport *t, const struct exchange *x,
 			    json_t **result, struct admin_error *error)
 {
@@ -270,14 +310,19 @@ static enum err take_answer(const struct transport *t, const struct exchange *x,
 			      JSON_BOUNDS_VALUES, "the node's response", &text))
 		return admin_error_set(error, ERR_CHECK_FAILED, text.text);
 	body = json_loadb(x->body, x->size, JSON_REJECT_DUPLICATES, NULL);
-	if (status == HTTP_OK ? body != NULL
-			      : json_is_object(json_object_get(body, "error")))
+	if (status == HTTP_OK ? body != NULL : is_node_error(body))
 		return take_value(result, body, status != HTTP_OK, error);
 	json_decref(body);
 	snprintf(why, sizeof(why),
 		 "HTTP status %ld, and the body is not a node's response",
 		 status);
-	return unreachable(error, t, why, NULL);
+	if (!is_proxy_failure(status))
+		return unreachable(error, t, why, NULL);
+	unreachable(error, t, why,
+		    "a proxy limits requests or cannot reach the node; try "
+		    "again later");
+	error->retry_after_ms = retry_after_ms(x);
+	return ERR_UNREACHABLE;
 }
 
 /* --- Calls --- */
@@ -360,8 +405,14 @@ enum err transport_call(struct transport *t, const char *method,
 	curl_easy_setopt(x->easy, CURLOPT_POSTFIELDS, body ? body : "{}");
 	code = curl_easy_perform(x->easy);
 	free(body);
+	t->may_recover = is_transient(x, code);
 	return code ? broke(error, t, x, code)
 		    : take_answer(t, x, result, error);
+}
+
+bool transport_may_recover(const struct transport *t)
+{
+	return t->may_recover;
 }
 
 /* --- Events --- */
@@ -471,6 +522,7 @@ enum err transport_subscribe(struct transport *t, struct admin_client **out,
 	curl_easy_setopt(s->exchange.easy, CURLOPT_WRITEDATA, s);
 	curl_multi_add_handle(s->multi, s->exchange.easy);
 	e = await(s, 0, timeout_ms, error);
+	t->may_recover = is_transient(&s->exchange, s->code);
 	if (e)
 		stream_close(s);
 	else

@@ -20,6 +20,9 @@ const char *transport_url(const struct transport *t);
 enum err transport_call(struct transport *t, const char *method,
 			const json_t *params, uint64_t timeout_ms,
 			json_t **result, struct admin_error *error) MUST_USE;
+/* Whether the last call or subscription failed in a way that a restart or an
+ * overload explains, unlike an unknown host or an invalid certificate. */
+bool transport_may_recover(const struct transport *t);
 /* Open an event stream; `params` are those of events.subscribe. Read *out with
  * admin_client_next(), and close it before freeing the transport. */
 enum err transport_subscribe(struct transport *t, struct admin_client **out,
