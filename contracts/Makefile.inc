@@ -1,3 +1,15 @@
+# Written by contracts/build.
+abidir = $(pkgdatadir)/abi
+dist_abi_DATA = \
+	contracts/abi/Deployment.json \
+	contracts/abi/ERC1967Proxy.json \
+	contracts/abi/GovernanceGateway.json \
+	contracts/abi/GovernanceToken.json \
+	contracts/abi/SafeTreasury.json \
+	contracts/abi/StakeVault.json \
+	contracts/abi/SystemParameters.json \
+	contracts/abi/Treasury.json
+
 EXTRA_DIST += contracts/README.md \
 	contracts/.npmrc \
 	contracts/artefacts.js \

@@ -1,5 +1,5 @@
 // Print artefacts.json: the parts of the compiled contracts that the daemon
-// needs, in a stable order.
+// needs, in a stable order. Also write each contract's ABI to FORGE-OUT-DIR/abi.
 //
 // usage: node artefacts.js FORGE-OUT-DIR
 //
@@ -42,7 +42,8 @@ function abiOf(name) {
 	if (name === "GatewaySafeguards")
 		return [];
 	if (name === "GovernanceGateway")
-		return [...compiled(name).abi, ...compiled("GatewaySafeguards").abi];
+		return [...compiled(name).abi, ...compiled("GatewaySafeguards").abi
+			.filter((item) => item.type !== "constructor")];
 	return compiled(name).abi;
 }
 
@@ -63,5 +64,16 @@ function describe(name) {
 	return contract;
 }
 
+// One entry a line. The gateway's two parts share some entries.
+function writeAbi(name) {
+	const lines = new Set(abiOf(name).map((item) => `\t${JSON.stringify(item)}`));
+	if (lines.size)
+		fs.writeFileSync(path.join(out, "abi", `${name}.json`),
+			`[\n${[...lines].join(",\n")}\n]\n`);
+}
+
+fs.rmSync(path.join(out, "abi"), { recursive: true, force: true });
+fs.mkdirSync(path.join(out, "abi"));
+CONTRACTS.forEach(writeAbi);
 console.log(JSON.stringify(Object.fromEntries(
 	CONTRACTS.map((name) => [name, describe(name)])), null, "\t"));

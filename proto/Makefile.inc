@@ -3,7 +3,9 @@ PB_PROTOS = proto/tx.proto proto/wire.proto
 PB_SOURCES = proto/tx.pb-c.c proto/wire.pb-c.c
 PB_INCLUDES = proto/tx.pb-c.h proto/wire.pb-c.h
 
-EXTRA_DIST += $(PB_PROTOS) proto/README.md
+protodir = $(pkgdatadir)/proto
+dist_proto_DATA = $(PB_PROTOS)
+EXTRA_DIST += proto/README.md
 BUILT_SOURCES += $(PB_INCLUDES)
 CLEANFILES += $(PB_SOURCES) $(PB_INCLUDES)
 
