@@ -43,17 +43,18 @@ def pytest_configure(config):
             "TESTS=`, or name another directory with --build=DIR")
     if config.option.results:
         config.pluginmanager.register(reporting.Results(config.option.results))
-    fetch_tools()
+    fetch_tools(slow="not slow" not in config.option.markexpr)
 
 
-def fetch_tools():
+def fetch_tools(slow):
     """Fill the user's cache now, because a test has no network but its loopback.
     A test that needs a missing tool is skipped with the reason."""
     def run(script, *arguments):
         return subprocess.run([SOURCE / script, *arguments], stdin=subprocess.DEVNULL,
                               capture_output=True, text=True, check=False).stdout.strip()
     run("scripts/prometheus")
-    run("scripts/npm-packages", "axe")
+    for name in ("axe", "openapi", "web") if slow else ("axe",):
+        run("scripts/npm-packages", name)
     run("scripts/npm-packages", "wallet")
     if not os.environ.get("BCAI_GOV_EVM_BIN") and (evm := run("contracts/packages")):
         os.environ["BCAI_GOV_EVM_BIN"] = os.path.join(evm, "bin")

@@ -113,7 +113,10 @@ static void add_field(json_t *schema, const struct rpc_field *field)
 		if (may_be_absent)
 			own = json_pack("{s:[o, {s:i}]}", "anyOf", own,
 					"maxProperties", 0);
-		json_push(member(schema, "allOf", json_array()), own);
+		if (json_object_size(schema) == 0 && !field[1].name)
+			json_object_update_new(schema, own); /* the only row */
+		else
+			json_push(member(schema, "allOf", json_array()), own);
 		return;
 	}
 	for (const char *path = field->name; *path; path += *path == '.')

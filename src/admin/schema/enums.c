@@ -1,5 +1,6 @@
 #include "admin/schema/enums.h"
 
+#include "admin/admin.h"
 #include "consensus/evidence.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/detectors/detect.h"
@@ -58,7 +59,7 @@ static const char *class_name(uint32_t class)
 static const struct rpc_enum ENUMS[] = {
 	{"act_state", act_state_name, NULL},
 	{"action_kind", action_kind_name, NULL},
-	{"alert_kind", detector_name, "equivocation"},
+	{"alert_kind", detector_name, ADMIN_ALERT_EQUIVOCATION},
 	{"ballot_choice", choice_name, NULL},
 	{"contribution", contribution_name, NULL},
 	{"delegation_kind", delegation_kind_name, NULL},

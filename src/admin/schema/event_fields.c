@@ -174,8 +174,10 @@ static const struct rpc_field SETTING_EVENT[] = {
 static const struct rpc_field ALERT_EVENT[] = {
 	{"", "event", ""},
 	{"alert", "number or null",
-	 "Number of the detector alert; null for kind equivocation"},
-	{"kind", "alert_kind", "Kind of alert, as in `alert.list`"},
+	 "Number of the detector alert; null if no detector raised it"},
+	{"kind", "string",
+	 "Kind of alert, as in `alert.list`, or a problem that this node found "
+	 "on an EVM chain, such as vault-differs"},
 	{"proposal", "number or null",
 	 "Number of the proposal that the alert concerns; null if there is "
 	 "none"},

@@ -476,6 +476,13 @@ static void results_have_the_documented_fields(void **state)
 static struct admin_event event_of(enum admin_event_type type)
 {
 	static const struct public_key PEER = {.b = {2}};
+	static const char *const REASONS[ADMIN_EVENT_TYPES] = {
+		[ADMIN_EVENT_ACT] = "done",
+		[ADMIN_EVENT_DEPOSIT] = "locked",
+		[ADMIN_EVENT_EVIDENCE] = "false_vouch",
+		[ADMIN_EVENT_MEMBER] = "joined",
+		[ADMIN_EVENT_REGISTER] = "done",
+	};
 
 	return (struct admin_event){
 		.type = type,
@@ -487,7 +494,7 @@ static struct admin_event event_of(enum admin_event_type type)
 		.state = STATE_VOTING,
 		.choice = CHOICE_FOR,
 		.has_tx = true,
-		.reason = "made",
+		.reason = REASONS[type] ? REASONS[type] : "made",
 		.told_by = &PEER,
 	};
 }
