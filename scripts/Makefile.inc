@@ -19,8 +19,13 @@ EXTRA_DIST += .ci/run \
 	scripts/lint.h \
 	scripts/mutants \
 	scripts/npm-packages \
+	scripts/openapi/.npmrc \
+	scripts/openapi/package-lock.json \
+	scripts/openapi/package.json \
+	scripts/openapi/validate.js \
 	scripts/package \
 	scripts/package-check \
+	scripts/package-npm \
 	scripts/prometheus \
 	scripts/ruff/.npmrc \
 	scripts/ruff/check.js \
@@ -37,6 +42,7 @@ EXTRA_DIST += .ci/run \
 	scripts/web/.npmrc \
 	scripts/web/copies.js \
 	scripts/web/eslint.js \
+	scripts/web/library.js \
 	scripts/web/package-lock.json \
 	scripts/web/package.json \
 	scripts/web/tsc.js

@@ -12,6 +12,7 @@ WEB_FILES += \
 	src/web/protocol/evm.js \
 	src/web/protocol/hash.js \
 	src/web/protocol/http.js \
+	src/web/protocol/index.js \
 	src/web/protocol/keyfile.js \
 	src/web/protocol/keys.js \
 	src/web/protocol/merkle.js \

@@ -1,0 +1,27 @@
+// Public interface of the npm package. The app imports the modules directly.
+export { decodeActions, encodeActions } from "./actions.js";
+export { fromHex, toHex } from "./bytes.js";
+export { connect } from "./client.js";
+export { Depositor, tokenBalance } from "./deposit.js";
+export { CheckFailed, isRefusal, Refusal } from "./errors.js";
+export { checksumAddress } from "./evm.js";
+export { inspectKeyFile, readKeyFile, writeKeyFile } from "./keyfile.js";
+export { accountOf, keyFromSeed, newSeed } from "./keys.js";
+export { fingerprint } from "./network.js";
+export { CHOICES, proposalId, TYPES } from "./proposal.js";
+export * from "./proven.js";
+export { checkReceipt, parseReceiptFile } from "./receipt.js";
+export { recordKey } from "./records.js";
+export { checkPayload, checkSignedTx, decodeBody, possessionProof, signTx }
+	from "./tx.js";
+export { provenMainChain, provenWithdrawals } from "./vault-records.js";
+export { voteRecord } from "./vote-record.js";
+export { connectWallet, reconnectWallet, Wallet } from "./wallet.js";
+export { holderOf, provenHolder, recoverKey, signLink } from "./wallet-link.js";
+
+/** @typedef {import("./client.js").Client} Client */
+/** @typedef {import("./events.js").Filter} Filter */
+/** @typedef {import("./keys.js").Key} Key */
+/** @typedef {import("./receipt.js").Proven} Proven */
+/** @typedef {import("./receipt.js").ReceiptFile} ReceiptFile */
+/** @typedef {import("./tx.js").Payload} Payload */
