@@ -205,19 +205,28 @@ static void check(const char *of, const struct rpc_field *fields,
 
 /* These fields need a history or version that the fixtures lack. They are
  * tested in test_cooperative_output.py, test_retired.py,
- * test_key_recovery.py, test_rules_explained.py,
+ * test_key_recovery.py, test_wallet_recovery.py, test_rules_explained.py,
  * test_vault_checks.py, test_bindings.py and test_client_differences.py. */
 static bool is_tested_with_processes(const char *name)
 {
 	static const char *const NAMES[] = {
-		"waits_for_slot",     "voting_key",
-		"bytes_used",	      "bytes_limit",
-		"guardians_from_ms",  "claim",
-		"[].unbacked",	      "[].closing",
-		"[].closed",	      "[].first_epoch",
-		"[].first_nonce",     "calls[].require_true",
-		"reason_unavailable", "extended_ms",
-		"halted_ms",	      "votes[].delegated",
+		"waits_for_slot",
+		"voting_key",
+		"bytes_used",
+		"bytes_limit",
+		"guardians_from_ms",
+		"wallet_recovery",
+		"claim",
+		"[].unbacked",
+		"[].closing",
+		"[].closed",
+		"[].first_epoch",
+		"[].first_nonce",
+		"calls[].require_true",
+		"reason_unavailable",
+		"extended_ms",
+		"halted_ms",
+		"votes[].delegated",
 	};
 
 	for (size_t i = 0; i < sizeof(NAMES) / sizeof(NAMES[0]); i++)
@@ -537,6 +546,7 @@ static void optional_fields_have_the_documented_types(void **state)
 					 .ground = ground,
 					 .is_own = true,
 					 .is_contested = true,
+					 .by_wallet = true,
 					 .holds_seat = true,
 					 .appeal_until_ms = 1};
 	struct proposal p = {.state = STATE_VOTING,
