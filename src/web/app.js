@@ -32,7 +32,7 @@ let loading = Promise.resolve();
 /** The pages that stay available while the key needs a backup. Both offer one. */
 const BEFORE_BACKUP = ["key", "join"];
 
-/** @param {Error} error */
+/** @param {Error} error @returns {never} */
 function failedImport(error) {
 	throw error instanceof TypeError ? new Refusal("unreachable", error.message) : error;
 }
@@ -44,6 +44,7 @@ async function load(page) {
 			loadPage(page.route.name).catch(failedImport),
 			refreshSession(),
 		]);
+		/** @type {import("./parts/page.js").View} */
 		const view =
 			needsBackup(session.entry) && !BEFORE_BACKUP.includes(page.route.name)
 				? await import("./pages/backup.js").catch(failedImport)
