@@ -160,7 +160,7 @@ function singleColumn(text) {
 /** Throws a ListError for a list that must be corrected.
  * @param {string} input @returns {People} */
 export function readPeople(input) {
-	const text = input.replace(/^\ufeff/, "").replace(/\r\n?/g, "\n");
+	const text = input.replace(/\ufeff/g, "").replace(/\r\n?/g, "\n");
 	const { header, rows, notes } = readSheet(text, COLUMNS) ?? singleColumn(text);
 	const comparison = new Comparison();
 	const people = [];
