@@ -13,17 +13,41 @@
 #define LOCK_WAIT_MS  3000u
 #define LOCK_AGAIN_MS 50u
 
+/* Releases that support this protocol version report delegated power in
+ * vote.list, whichever version their network runs. */
+#define REPORTS_DELEGATED 9u
+
 static const char TABLES[] =
 #include "cli/postgres/tables.inc"
 	;
 
+static const char EXPORT_ROW[] = "SELECT to_json(e) FROM export e";
+
+/* From version 1 to 2. The lower state_height causes a refresh, which fetches
+ * the null values, even if there is no new block. */
+static const char UPGRADE[] =
+	"BEGIN; ALTER TABLE ballots ADD delegated numeric DEFAULT 0;"
+	" ALTER TABLE ballots ALTER delegated DROP DEFAULT;"
+	" UPDATE ballots b SET delegated = NULL FROM proposals p"
+	" WHERE p.proposal = b.proposal AND (p.state = 'voting'"
+	" OR tally #>> ARRAY['choices', choice, 'delegated'] <> '0');"
+	" CREATE INDEX ballots_delegated_idx ON ballots (proposal, choice)"
+	" WHERE delegated > 0;"
+	" CREATE INDEX ballots_unknown_idx ON ballots (proposal)"
+	" WHERE delegated IS NULL;"
+	" COMMENT ON COLUMN ballots.delegated IS 'Delegated voting power that"
+	" counts with the ballot. Null until the node has reported it.';"
+	" UPDATE export SET schema_version = 2,"
+	" state_height = state_height - (state_height > 0)::integer; COMMIT";
+
 /* The keep-alives end the session of a vanished client, which releases its
- * lock. */
+ * lock. The refresh steps read bcai.has_delegated. */
 static const char SESSION[] =
 	"SELECT set_config('search_path', quote_ident($1), false),"
 	" set_config('standard_conforming_strings', 'on', false),"
 	" set_config('default_transaction_isolation', 'read committed', false),"
 	" set_config('statement_timeout', '0', false),"
+	" set_config('bcai.has_delegated', $2, false),"
 	" set_config('jit', 'off', false),"
 	" set_config('cursor_tuple_fraction', '1', false),"
 	" set_config('tcp_keepalives_idle', '30', false),"
@@ -165,7 +189,7 @@ static enum err check(const json_t *row, const char *name, const json_t *status,
 			error, ERR_DATABASE, HINT,
 			"table %s.export was not created by bcai-gov export",
 			name);
-	if (version != SCHEMA_VERSION)
+	if (version > SCHEMA_VERSION)
 		return export_refuse(
 			error, ERR_DATA_NEWER,
 			"install a newer release, or choose another --schema",
@@ -200,14 +224,33 @@ static void take_cursor(struct export_cursor *out, const json_t *row)
 				      &out->state_height);
 }
 
+/* Upgrade an older schema, and read the rows of `export` again. */
+static enum err upgrade(struct database *db, json_t **rows)
+{
+	enum err e;
+
+	if (json_get_number(json_array_get(*rows, 0), "schema_version") ==
+	    SCHEMA_VERSION)
+		return ERR_OK;
+	json_decref(*rows);
+	*rows = NULL;
+	e = database_run(db, UPGRADE);
+	return e ? e : database_ask(db, EXPORT_ROW, NULL, rows);
+}
+
 enum err schema_open(struct export_cursor *out, struct database *db,
 		     const char *name, const json_t *status, uint64_t from,
 		     struct admin_error *error)
 {
+	const bool has_delegated =
+		json_get_number(json_object_get(status, "protocol"),
+				"version") >= REPORTS_DELEGATED;
 	json_t *rows = NULL;
 	bool exists = false;
-	enum err e =
-		database_ask(db, SESSION, (const char *[]){name, NULL}, NULL);
+	enum err e = database_ask(
+		db, SESSION,
+		(const char *[]){name, has_delegated ? "on" : "off", NULL},
+		NULL);
 
 	if (!e)
 		e = lock(db, name, error);
@@ -219,10 +262,11 @@ enum err schema_open(struct export_cursor *out, struct database *db,
 	if (!e && !exists)
 		e = create(db, name, status, from);
 	if (!e)
-		e = database_ask(db, "SELECT to_json(e) FROM export e", NULL,
-				 &rows);
+		e = database_ask(db, EXPORT_ROW, NULL, &rows);
 	if (!e)
 		e = check(json_array_get(rows, 0), name, status, from, error);
+	if (!e)
+		e = upgrade(db, &rows);
 	if (!e)
 		take_cursor(out, json_array_get(rows, 0));
 	if (!e && from && from != out->first_height)

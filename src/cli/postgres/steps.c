@@ -133,16 +133,28 @@
 	"'choices', 'eligible', 'quorum', 'floor', 'approval']) k)" \
 	ROWS " WHERE proposal = " BIGINT("proposal")
 
+/* A node omits "delegated" if it is 0, but an older release always omits it. */
+#define HAS_DELEGATED "current_setting('bcai.has_delegated')::boolean"
+
+/* Requests for the selected ballots b, of at most one page each. */
+#define BALLOT_PAGES(from) \
+	"SELECT json_build_object('proposal', b.proposal," \
+	" 'cursor', min(b.position)::text," \
+	" 'limit', max(b.position) - min(b.position) + 1) FROM " from \
+	" GROUP BY b.proposal, b.position / 200"
+
 #define STORE_BALLOTS \
 	UPSERT("ballots AS b", "1, 2", \
 	       BIGINT("proposal") "," BIGINT("position") "," \
 	       TEXT("account") "," TEXT("choice") "," NUMBER("weight") "," \
 	       NUMBER("stake") "," NUMBER("reputation") "," \
-	       BIGINT("height") "," BIGINT("changes") "," TEXT("reason")) \
+	       BIGINT("height") "," BIGINT("changes") "," TEXT("reason") "," \
+	       "coalesce(" NUMBER("delegated") "," \
+	       " CASE WHEN " HAS_DELEGATED " THEN 0 END)") \
 	" ON CONFLICT (proposal, position) DO UPDATE" \
 	" SET account = excluded.account, choice = excluded.choice," \
 	" weight = excluded.weight, stake = excluded.stake," \
-	" reputation = excluded.reputation," \
+	" reputation = excluded.reputation, delegated = excluded.delegated," \
 	" height = excluded.height, changes = excluded.changes," \
 	" reason = excluded.reason WHERE b IS DISTINCT FROM excluded"
 
@@ -221,12 +233,8 @@ const struct refresh_step REFRESH_STEPS[] = {
 	 * position. Fetch the changed ballots first, at most one page per
 	 * request. */
 	{"ballots", " ballot ",
-	 "SELECT json_build_object('proposal', b.proposal,"
-	 " 'cursor', min(b.position)::text,"
-	 " 'limit', max(b.position) - min(b.position) + 1)"
-	 " FROM " NEW " e JOIN ballots b USING (proposal, account)"
-	 " WHERE type = 'ballot' AND b.height <= e.height AND NOT " FIRST
-	 " GROUP BY b.proposal, b.position / 200",
+	 BALLOT_PAGES(NEW " e JOIN ballots b USING (proposal, account)"
+	 " WHERE type = 'ballot' AND b.height <= e.height AND NOT " FIRST),
 	 "vote.list", "votes", true, STORE_BALLOTS},
 	/* Then fetch new ballots. If a key was replaced, fetch all ballots,
 	 * because the join above may have missed some. */
@@ -237,6 +245,22 @@ const struct refresh_step REFRESH_STEPS[] = {
 	 " FROM proposals p WHERE snapshot_height IS NOT NULL AND (" FIRST
 	 " OR proposal IN (SELECT proposal FROM " NEW " e"
 	 " WHERE type = 'ballot'))",
+	 "vote.list", "votes", true, STORE_BALLOTS},
+	/* A new ballot can take power from delegates that no event names. A
+	 * ballot's delegated power never grows, so a sum that equals the tally
+	 * contains no stale row. */
+	{"ballots", " ballot ",
+	 BALLOT_PAGES("ballots b JOIN (SELECT p.proposal, c.key AS choice"
+	 " FROM proposals p, jsonb_each(tally -> 'choices') c"
+	 " WHERE proposal IN (SELECT proposal FROM " NEW " e"
+	 " WHERE type = 'ballot') AND (c.value ->> 'delegated')::numeric <>"
+	 " (SELECT sum(delegated) FROM ballots d WHERE d.proposal = p.proposal"
+	 " AND d.choice = c.key AND delegated > 0)) stale"
+	 " USING (proposal, choice) WHERE delegated > 0"),
+	 "vote.list", "votes", true, STORE_BALLOTS},
+	/* Rows from before an upgrade of the schema or of the node. */
+	{"ballots", " block ",
+	 BALLOT_PAGES("ballots b WHERE delegated IS NULL AND " HAS_DELEGATED),
 	 "vote.list", "votes", true, STORE_BALLOTS},
 
 	{"validators", " block ",

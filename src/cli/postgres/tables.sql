@@ -1,4 +1,5 @@
--- Definition of a new schema. Any change other than to comments requires a new SCHEMA_VERSION.
+-- Definition of a new schema. Any change other than to comments requires a new SCHEMA_VERSION,
+-- and an upgrade in schema.c.
 
 CREATE DOMAIN hash AS text COLLATE "C";
 COMMENT ON DOMAIN hash IS 'A hash, an id or a public key: 64 lower-case hex digits.';
@@ -195,13 +196,18 @@ CREATE TABLE ballots (
     height bigint NOT NULL,
     changes integer NOT NULL,
     reason text NOT NULL,
+    delegated numeric,
     PRIMARY KEY (proposal, position)
 );
+CREATE INDEX ballots_delegated_idx ON ballots (proposal, choice) WHERE delegated > 0;
+CREATE INDEX ballots_unknown_idx ON ballots (proposal) WHERE delegated IS NULL;
 CREATE INDEX ON ballots (account, proposal);
 CREATE INDEX ON ballots (height);
 COMMENT ON TABLE ballots IS 'The ballots that count: one for each voter and proposal.';
 COMMENT ON COLUMN ballots.position IS 'Order in which the voters cast their first ballot, starting at 0.';
 COMMENT ON COLUMN ballots.weight IS 'The voter''s own voting power at the snapshot, excluding delegated power.';
+COMMENT ON COLUMN ballots.delegated IS
+    'Delegated voting power that counts with the ballot. Null until the node has reported it.';
 
 CREATE TABLE delegations (
     principal hash,
