@@ -90,7 +90,7 @@ export default async function minutes({ args }) {
 	const height = BigInt((await session.client.call("node.status")).height);
 	const records = [];
 	for (const number of numbers) records.push(await resultRecord(number, height));
-	const hasResult = records.some((each) => each.matches("article"));
+	const hasResult = records.some((each) => each.matches(".result-record"));
 	return [
 		title,
 		h("p", "", h("strong", "", said(communityName()))),

@@ -11,7 +11,7 @@ import { t, term } from "../lib/words.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
 import { PROTOCOL_CLOSED_VOTES } from "../protocol/vote-record.js";
-import { facts, notice, proposalLink, quiet } from "./basics.js";
+import { facts, notice, quiet, said } from "./basics.js";
 import { countsTable, turnoutLine } from "./counts.js";
 import { proposalEffects } from "./effects.js";
 import { prose } from "./prose.js";
@@ -110,9 +110,9 @@ export async function resultRecord(number, minHeight) {
 		tally: asResponse(value.tally),
 	};
 	return h(
-		"article",
+		"section",
 		{ id: `result-${number}`, class: "card result-record" },
-		h("h2", "", t("proposal.number", { number }), " · ", proposalLink(shown)),
+		h("h2", "", t("proposal.number", { number }), " · ", said(shown.title)),
 		decision(value),
 		shown.description && [h("h3", "", t("proposal.text")), prose(shown.description, 4)],
 		shown.actions.length > 0 && (await resolution(shown)),
