@@ -227,6 +227,8 @@ static bool is_tested_with_processes(const char *name)
 		"extended_ms",
 		"halted_ms",
 		"votes[].delegated",
+		"ballots[].delegated",
+		"delegated",
 	};
 
 	for (size_t i = 0; i < sizeof(NAMES) / sizeof(NAMES[0]); i++)
