@@ -619,7 +619,7 @@ const phrases = {
 	"minutes.signature": "Unterschrift",
 	"minutes.state": "Stand bei der Prüfung",
 	"minutes.stepCompare": "Vergleichen Sie Fingerabdruck, Text, Summen und Ergebnis in der Ausgabe mit diesem Dokument.",
-	"minutes.stepNetwork": "Besorgen Sie den Fingerabdruck des Netzwerks aus vertrauenswürdiger Quelle. Er muss dem Wert nach --genesis-hash gleichen.",
+	"minutes.stepNetwork": "Besorgen Sie den Fingerabdruck des Netzwerks aus vertrauenswürdiger Quelle. Der lange Code am Ende jedes Befehls muss damit beginnen.",
 	"minutes.stepRun": "Geben Sie auf einem Rechner mit dem Programm bcai-gov einen Befehl aus den „Prüfdaten“ in einer Zeile ein. Er meldet einen Fehler, wenn ein Nachweis ungültig ist.",
 	"minutes.type": "Thema",
 	"minutes.unproven": "Er hat weder die Stimmzettel nachgezählt noch Unterschriften, Identitäten oder Vertretungen der Abstimmenden geprüft. Ungeprüft sind auch der Name der Gemeinschaft sowie Namen, Einheiten und Erläuterungen, die der Server einem Beschlussvorschlag hinzufügt. Ein Ausdruck lässt sich ändern. Prüfen Sie ihn daher wie folgt.",

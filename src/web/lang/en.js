@@ -618,7 +618,7 @@ const phrases = {
 	"minutes.signature": "Signature",
 	"minutes.state": "Status when verified",
 	"minutes.stepCompare": "Compare the fingerprint, text, totals and result that the command prints with this record.",
-	"minutes.stepNetwork": "Get the network’s fingerprint from a source that you trust. It must equal the value after --genesis-hash.",
+	"minutes.stepNetwork": "Get the network’s fingerprint from a source that you trust. The long code at the end of each command must begin with it.",
 	"minutes.stepRun": "On a computer with the program bcai-gov, enter a command from “Verification data” as one line. It reports an error if a proof is invalid.",
 	"minutes.type": "Subject",
 	"minutes.unproven": "It did not recount the ballots, or check voters’ signatures, identities or delegations. The community’s name is not verified, nor are the names, units and explanations that the server adds to a proposed decision. A printout can be altered, so verify it as follows.",

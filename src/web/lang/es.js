@@ -619,7 +619,7 @@ const phrases = {
 	"minutes.signature": "Firma",
 	"minutes.state": "Estado al verificar",
 	"minutes.stepCompare": "Compare con este documento la huella, el texto, los totales y el resultado que muestra el comando.",
-	"minutes.stepNetwork": "Obtenga la huella de la red de una fuente de confianza. Debe ser igual al valor que sigue a --genesis-hash.",
+	"minutes.stepNetwork": "Obtenga la huella de la red de una fuente de confianza. El código largo al final de cada comando debe empezar por ella.",
 	"minutes.stepRun": "En un equipo con el programa bcai-gov, escriba en una línea un comando de «Datos de verificación». Dará un error si una prueba no es válida.",
 	"minutes.type": "Tema",
 	"minutes.unproven": "No recontó las papeletas ni comprobó las firmas, identidades o delegaciones de los votantes. Tampoco están verificados el nombre de la comunidad ni los nombres, unidades y explicaciones que el servidor añade a una decisión propuesta. Un impreso se puede alterar, así que verifíquelo como sigue.",

@@ -619,7 +619,7 @@ const phrases = {
 	"minutes.signature": "Signature",
 	"minutes.state": "État lors de la vérification",
 	"minutes.stepCompare": "Comparez à ce document l’empreinte, le texte, les totaux et le résultat qu’affiche la commande.",
-	"minutes.stepNetwork": "Obtenez l’empreinte du réseau d’une source de confiance. Elle doit être égale à la valeur qui suit --genesis-hash.",
+	"minutes.stepNetwork": "Obtenez l’empreinte du réseau d’une source de confiance. Le long code à la fin de chaque commande doit commencer par elle.",
 	"minutes.stepRun": "Sur un ordinateur doté du programme bcai-gov, saisissez sur une ligne une commande des « Données de vérification ». Elle signale une erreur si une preuve est invalide.",
 	"minutes.type": "Sujet",
 	"minutes.unproven": "Il n’a ni recompté les bulletins ni contrôlé les signatures, identités ou délégations des votants. Le nom de la communauté n’est pas vérifié, pas plus que les noms, unités et explications que le serveur ajoute à une décision proposée. Un imprimé peut être modifié. Vérifiez-le donc comme suit.",

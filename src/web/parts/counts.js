@@ -8,7 +8,8 @@ import { t, term } from "../lib/words.js";
 /** @import { Tally } from "../lib/answers.js" */
 /** @import { Integer } from "../lib/format.js" */
 
-const COLUMNS = /** @type {const} */ (["voters", "direct", "delegated", "weight"]);
+/** The total is first, because a phone may not show the last columns. */
+const COLUMNS = /** @type {const} */ (["weight", "direct", "delegated", "voters"]);
 
 /** @param {Tally} tally */
 export function turnoutLine(tally) {
@@ -37,13 +38,14 @@ export function turnoutLine(tally) {
 /** @param {Tally} tally */
 export function countsTable(tally) {
 	/** @param {string} label @param {Integer[]} values in the order of COLUMNS */
-	const line = (label, [voters, ...powers]) =>
+	const line = (label, values) =>
 		h(
 			"tr",
 			"",
 			h("th", { scope: "row" }, label),
-			h("td", "", decimal(voters)),
-			powers.map((each) => h("td", "", readable(each, tally))),
+			values.map((each, i) =>
+				h("td", "", COLUMNS[i] === "voters" ? decimal(each) : readable(each, tally)),
+			),
 		);
 	const headings = [t("voters.choice"), ...COLUMNS.map((each) => t(`counts.${each}`))];
 	const choices = CHOICES.map((choice) =>

@@ -39,7 +39,8 @@ function decision({ state, tally, type, voting_start_ms, voting_end_ms, ended_ms
 	return [
 		facts(
 			[t("tally.result"), h("strong", "outcome", term("state", outcome))],
-			[t("minutes.state"), state !== outcome && term("state", state)],
+			// "Carried out" would suggest that somebody has acted on a resolution.
+			[t("minutes.state"), ![outcome, "executed"].includes(state) && term("state", state)],
 			[t("minutes.type"), term("type", type)],
 			[t("minutes.opened"), moment(voting_start_ms)],
 			[t("minutes.closed"), moment(Math.min(voting_end_ms, ended_ms || Infinity))],
@@ -80,7 +81,7 @@ function evidence(shown, { height, time_ms }) {
 	return h(
 		"div",
 		"stack unbroken evidence",
-		h("h3", "", t("minutes.evidence")),
+		h("h3", "", t("minutes.evidence"), " · ", t("proposal.number", { number: proposal })),
 		h("p", "", t("minutes.checkpoint", { height: decimal(height), time: moment(time_ms) })),
 		facts(
 			[t("minutes.id"), h("code", "", id)],
