@@ -53,7 +53,7 @@
 /** @typedef {AnyAct & {title: string, ratification: number | null,
  *	ratification_state: Maybe}} CouncilAct */
 /** @typedef {{members: string[], members_names: Maybe[],
- *	threshold: number}} Body */
+ *	threshold: number, acts: number}} Body */
 /** @typedef {{name: string, value: string, unit: string, min: string,
  *	max: string, class: string}} Parameter */
 /** @typedef {{when: string, before: Maybe, after: Maybe, unit: Maybe,
@@ -102,7 +102,8 @@
  * "register.act": Act & {invitations: {invitation: string, account: Maybe,
  *	name: Maybe, state: Maybe}[]},
  * "register.acts": Paged & {acts: Act[]},
- * "registrars.get": Body,
+ * "node.status": {voters: number},
+ * "registrars.get": Body & {one_member_one_vote: boolean},
  * "stats.get": {deposit_next: string},
  * "tally.get": Tally,
  * "treasury.get": Paged & {ledger: string, deposits: string, chains: Chain[],
