@@ -38,7 +38,7 @@ export async function votingKey(current, sinceMs) {
 export async function mayInsist(acts, key) {
 	const last = acts.find((act) => act.new_key === key);
 	const stopped = last?.state === "objected" || last?.failure === "key_replaced";
-	if (!last || !stopped || !hasKeyRecovery()) return false;
+	if (!last || last.wallet || !stopped || !hasKeyRecovery()) return false;
 	const windowMs = Number((await parameters())["register.appeal_ms"].value);
 	return (
 		session.client.now() < Number(last.created_ms) + windowMs &&

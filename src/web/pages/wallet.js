@@ -56,18 +56,20 @@ function schedulePoll(isPending) {
 
 /** The cards, with the holder's next step first. @param {Holdings} holdings */
 async function cards(holdings) {
-	const { wallet, mine, status } = holdings;
+	const { wallet, mine, status, progress } = holdings;
 	const needsLink = wallet && !mine?.address;
+	const deposit = await depositCards(holdings);
 	return h(
 		"div",
 		"",
 		chainNotices(/** @type {ChainStatus | undefined} */ (status)),
 		!wallet && connectionCard(holdings),
 		await recoveryCards(holdings),
+		progress && deposit,
 		needsLink && linkCard(holdings),
-		await depositCards(holdings),
 		stakeCard(holdings),
 		withdrawalsCard(holdings),
+		!progress && deposit,
 		withdrawCard(holdings),
 		!needsLink && linkCard(holdings),
 		wallet && connectionCard(holdings),

@@ -41,9 +41,18 @@ async function newKeyCard() {
 	);
 }
 
-/** @param {Holdings} holdings @param {Depositor} depositor @param {Wallet} wallet */
-function amountCard({ chain, status, rules, balance, mine }, depositor, wallet) {
-	const least = minimumDeposit(BigInt(rules["account.min_stake"].value), Boolean(mine));
+/** @param {Holdings["chain"]} chain */
+const contracts = (chain) =>
+	fold(
+		t("deposit.contracts"),
+		quiet(t("deposit.proven", { chain: `${chain.id}` })),
+		facts([t("deposit.vault"), hex(chain.vault)], [t("deposit.token"), hex(chain.token)]),
+	);
+
+/** @param {Holdings} holdings @param {Depositor} depositor @param {Wallet} wallet
+ * @param {bigint} least */
+function amountCard({ chain, status, rules, balance, mine }, depositor, wallet, least) {
+	const kept = { amount: tokens(rules["account.min_stake"].value) };
 	const amount = amountField(t("deposit.amount"), least, balance);
 	return stageCard(
 		"deposit",
@@ -56,6 +65,7 @@ function amountCard({ chain, status, rules, balance, mine }, depositor, wallet) 
 			}),
 		),
 		!hasReadEvents(status) && notice("warn", t("deposit.partlyChecked")),
+		!mine && notice("warn", t("deposit.kept", kept)),
 		!mine && session.entry?.file && notice("info", t("deposit.checkFile")),
 		facts(
 			[t("deposit.from"), hex(wallet.address)],
@@ -71,11 +81,7 @@ function amountCard({ chain, status, rules, balance, mine }, depositor, wallet) 
 				reload();
 			}),
 		),
-		fold(
-			t("deposit.contracts"),
-			quiet(t("deposit.proven", { chain: `${chain.id}` })),
-			facts([t("deposit.vault"), hex(chain.vault)], [t("deposit.token"), hex(chain.token)]),
-		),
+		contracts(chain),
 	);
 }
 
@@ -138,12 +144,21 @@ function progressCard({ chain, wallet }, depositor, progress) {
  * copy of the key.
  * @param {Holdings} holdings */
 export async function depositCards(holdings) {
-	const { chain, wallet, depositor, progress, other } = holdings;
+	const { chain, wallet, depositor, progress, other, rules, balance, mine } = holdings;
 	const { entry } = session;
 	if (depositor && progress) return progressCard(holdings, depositor, progress);
-	if (!wallet || !chain.open) return null;
-	if (!depositor) return !other?.recovery && newKeyCard();
+	if (!wallet || !chain.open || (!depositor && other?.recovery)) return null;
+	const least = minimumDeposit(BigInt(rules["account.min_stake"].value), Boolean(mine));
+	if (balance < least)
+		return stageCard(
+			"deposit",
+			[],
+			t("deposit.title"),
+			h("p", "", t("deposit.tooFew", { amount: tokens(least), balance: tokens(balance) })),
+			contracts(chain),
+		);
+	if (!depositor) return newKeyCard();
 	return entry?.seed
 		? [notice("info", t("wallet.saveFirst")), saveKeyCard(entry, "/wallet")]
-		: amountCard(holdings, depositor, wallet);
+		: amountCard(holdings, depositor, wallet, least);
 }

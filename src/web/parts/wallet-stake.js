@@ -41,11 +41,12 @@ export const stakeCard = ({ mine }) =>
 /** @param {Holdings} holdings @param {Account} mine @param {Wallet} wallet */
 function withdrawForm({ rules }, mine, wallet) {
 	const least = BigInt(rules["account.min_stake"].value);
-	const field = amountField(t("withdraw.amount"), least, BigInt(mine.power.withdrawable ?? 0));
+	const most = BigInt(mine.power.withdrawable ?? 0);
+	const field = amountField(t("withdraw.amount"), least, most);
 	const buttons = [submit(t("withdraw.send"), ""), field.all];
 	return form("wallet-withdraw", field.element, buttons, async () => {
 		const amount = field.read();
-		const rest = mine.stake - amount;
+		const rest = most - amount;
 		const question = [t("withdraw.sure", { amount: tokens(amount), address: wallet.address })];
 		if (rest > 0n && rest < least) question.push(t("withdraw.dust", { amount: tokens(rest) }));
 		await wallet.check();
@@ -62,12 +63,13 @@ export function withdrawCard(holdings) {
 	const { chain, mine, wallet, rules } = holdings;
 	if (!mine?.stake || !chain.open) return null;
 	const { withdrawable = "0" } = mine.power;
+	const kept = { amount: tokens(rules["account.min_stake"].value) };
 	return stageCard(
 		"withdraw",
-		[wallet?.address, mine.stake],
+		[wallet?.address],
 		t("withdraw.title"),
 		quiet(t("withdraw.how", { delay: duration(rules["stake.maturity_ms"].value) })),
-		BigInt(withdrawable) < mine.stake && quiet(t("withdraw.limits")),
+		BigInt(withdrawable) < mine.stake && quiet(t("withdraw.limits"), " ", t("withdraw.kept", kept)),
 		wallet
 			? BigInt(withdrawable) > 0n && withdrawForm(holdings, mine, wallet)
 			: h("p", "", t("withdraw.connect")),
