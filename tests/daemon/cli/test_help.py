@@ -114,7 +114,7 @@ def test_help_aliases(program):
     (["hel"], ["help"]),
     (["help", "gov"], ["governance"]),
     (["help", "--a"], ["--all"]),
-    (["key", "rec"], ["recover-sign-log"]),
+    (["key", "rec"], ["recover-sign-log", "recover"]),
     (["chain", "policy", "--ret"], ["--retry"]),
     (["chain", "terms", "--ret"], ["--retry"]),
 ])
