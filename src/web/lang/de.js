@@ -50,7 +50,7 @@ const phrases = {
 	"act.insist": "Dieser Austausch wurde gestoppt. Wurde der alte Schlüssel gestohlen, können die Vertrauenspersonen oder die Registerführung darauf bestehen, indem sie den Link der Anfrage erneut öffnen.",
 	"act.leave": "Austritt von {name}",
 	"act.appeal": "Einspruch",
-	"act.appealTitle": "Vorgang {number} des Registers aufheben",
+	"act.appealTitle": "Aufheben: {act} (Vorgang {number})",
 	"act.appealUntil": "Ende der Einspruchsfrist",
 	"act.appealWhat": "Alle Mitglieder stimmen über die Aufhebung ab. Ist der Vorgang noch nicht wirksam, ruht er bis zum Ende der Abstimmung.",
 	"act.appealWho": "Die Mitglieder stimmen über die Aufhebung ab. Kürzliche Aufnahmen, Ausschlüsse und Wiederherstellungen von Schlüsseln zählen dabei nicht. Ist der Vorgang noch nicht wirksam, ruht er bis zum Ende der Abstimmung.",
@@ -1001,7 +1001,7 @@ const phrases = {
 	"veto.count": "Vetos von Ratsmitgliedern: {count}. Nötig, um den Antrag zu stoppen: {needed}.",
 	"veto.overridden": "Die Mitglieder haben das Veto des Rats überstimmt.",
 
-	"voters.title": "Wer wie gestimmt hat",
+	"voters.title": "Alle Stimmen",
 	"voters.choice": "Stimme",
 	"voters.delegated": "Übertragenes Gewicht",
 	"voters.delegate": "Als Vertretung: {amount}",

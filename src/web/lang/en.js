@@ -49,7 +49,7 @@ const phrases = {
 	"act.insist": "This replacement was stopped. If the old key was stolen, the guardians or registrars can insist by opening the link of the request again.",
 	"act.leave": "Resignation of {name}",
 	"act.appeal": "Appeal",
-	"act.appealTitle": "Overturn act {number} of the register",
+	"act.appealTitle": "Overturn: {act} (act {number})",
 	"act.appealUntil": "End of the appeal period",
 	"act.appealWhat": "All members will vote on whether to overturn this act. If it has not taken effect yet, it is suspended until the vote ends.",
 	"act.appealWho": "The members will vote on whether to overturn this act. Recent admissions, exclusions and key recoveries do not count in that vote. If the act has not taken effect yet, it is suspended until the vote ends.",
@@ -61,7 +61,7 @@ const phrases = {
 	"act.number": "Act {number}",
 	"act.own": "This replacement was signed with the account’s previous key, so it needed no other approval.",
 	"act.retract": "Withdraw this act",
-	"act.toVote": "Take it to a vote",
+	"act.toVote": "Start an appeal",
 	"act.wallet": "This replacement was requested with the account’s linked wallet, so it needs no other approval.",
 
 	"actState.open": "Needs approval",
@@ -1000,7 +1000,7 @@ const phrases = {
 	"veto.count": "Vetoes by council members: {count}. Needed to stop the proposal: {needed}.",
 	"veto.overridden": "The voters overruled the council’s veto.",
 
-	"voters.title": "Who voted how",
+	"voters.title": "All ballots",
 	"voters.choice": "Choice",
 	"voters.delegated": "Delegated weight",
 	"voters.delegate": "As a delegate: {amount}",

@@ -50,7 +50,7 @@ const phrases = {
 	"act.insist": "Esta sustitución se ha detenido. Si la clave antigua fue robada, las personas de confianza o los registradores pueden insistir abriendo de nuevo el enlace de la solicitud.",
 	"act.leave": "Baja de {name}",
 	"act.appeal": "Recurso",
-	"act.appealTitle": "Anular el acto {number} del registro",
+	"act.appealTitle": "Anular: {act} (acto {number})",
 	"act.appealUntil": "Fin del plazo de recurso",
 	"act.appealWhat": "Todos los miembros votarán si se anula este acto. Si aún no ha surtido efecto, queda suspendido hasta el final de la votación.",
 	"act.appealWho": "Los miembros votarán si se anula este acto. Las altas, exclusiones y recuperaciones de clave recientes no cuentan en esa votación. Si el acto aún no ha surtido efecto, queda suspendido hasta el final de la votación.",
@@ -1001,7 +1001,7 @@ const phrases = {
 	"veto.count": "Vetos de miembros del consejo: {count}. Necesarios para detener la propuesta: {needed}.",
 	"veto.overridden": "Los votantes levantaron el veto del consejo.",
 
-	"voters.title": "Quién votó qué",
+	"voters.title": "Todos los votos",
 	"voters.choice": "Voto",
 	"voters.delegated": "Peso delegado",
 	"voters.delegate": "Como delegado: {amount}",

@@ -50,7 +50,7 @@ const phrases = {
 	"act.insist": "Ce remplacement a été arrêté. Si l’ancienne clé a été volée, les personnes de confiance ou les responsables du registre peuvent insister en rouvrant le lien de la demande.",
 	"act.leave": "Départ de {name}",
 	"act.appeal": "Recours",
-	"act.appealTitle": "Annuler l’acte {number} du registre",
+	"act.appealTitle": "Annuler : {act} (acte {number})",
 	"act.appealUntil": "Fin du délai de recours",
 	"act.appealWhat": "Tous les membres voteront sur l’annulation de cet acte. S’il n’a pas encore pris effet, il est suspendu jusqu’à la fin du scrutin.",
 	"act.appealWho": "Les membres voteront sur l’annulation de cet acte. Les admissions, exclusions et récupérations de clé récentes ne comptent pas dans ce scrutin. Si l’acte n’a pas encore pris effet, il est suspendu jusqu’à la fin du scrutin.",
@@ -1001,7 +1001,7 @@ const phrases = {
 	"veto.count": "Vetos du conseil : {count}. Il en faut {needed} pour arrêter la proposition.",
 	"veto.overridden": "Les votants ont levé le veto du conseil.",
 
-	"voters.title": "Qui a voté quoi",
+	"voters.title": "Tous les votes",
 	"voters.choice": "Choix",
 	"voters.delegated": "Poids délégué",
 	"voters.delegate": "Comme délégué : {amount}",

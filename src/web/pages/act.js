@@ -168,7 +168,10 @@ async function appeal(act) {
 	)
 		return null;
 	const title = input("title", {
-		value: t("act.appealTitle", { number: act.act }),
+		value: t("act.appealTitle", {
+			number: act.act,
+			act: `${h("span", "", actTitle(act)).textContent}`,
+		}),
 	});
 	const reason = textarea("reason", 4);
 	return fold(

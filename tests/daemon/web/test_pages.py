@@ -101,7 +101,7 @@ def overrule_the_delegate(app, net):
     app.look("proposal", both=True)
     app.vote("For")
     app.says("Your vote was counted", "2 of 3 members")
-    app.press("Who voted how")
+    app.press("All ballots")
     app.look("voters", "It pays off", HOSTILE)
     app.press("Save as spreadsheet")
     rows = csv.DictReader(app.download(".csv").read_text("utf-8-sig").splitlines())

@@ -168,7 +168,7 @@ def lose_the_key(phone, desk, net):
     phone.go("/")
     phone.press("See the act, or appeal")
     phone.press("New key for")
-    phone.press("Take it to a vote")
+    phone.press("Start an appeal")
     phone.press("Submit for a vote")
     phone.says(f"this act is overturned: New key for {NAME}")
 
@@ -219,7 +219,7 @@ def exclude_and_appeal(desk, net):
     desk.press("Use this key", "#wanted")
     desk.says("Your exclusion has been requested")
     desk.press("See the act, or appeal")
-    desk.press("Take it to a vote")
+    desk.press("Start an appeal")
     desk.press("Submit for a vote")
     desk.look("appeal", "this act is overturned", "You joined too recently")
     net.vote(["1", "for"], ["cho", "dev"])

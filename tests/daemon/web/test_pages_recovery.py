@@ -120,7 +120,7 @@ def test_pages_contested(context):
         app.look("contested", "Only an appeal to the members can stop it")
         app.lacks("That was not me")
         app.press("See the act, or appeal")
-        app.press("Take it to a vote")
+        app.press("Start an appeal")
         app.press("Submit for a vote")
         app.says("It is suspended until the appeal ends")
 
@@ -186,5 +186,5 @@ def test_pages_recovery_in_version_8(context):
         app.go("/act/1")
         app.lacks("insist")
         vouch(app, link)
-        app.press("Take it to a vote")
+        app.press("Start an appeal")
         app.says("All members will vote")
