@@ -54,6 +54,9 @@ window.fetch = async (url, options) => {
     const answer = await response.json();
     return Response.json(await lies[method](answer) ?? answer);
 };"""
+# Headless Chromium never grants persistent storage, so every new key would need a
+# key file, which takes seconds to encrypt.
+PERSISTENT = "if (navigator.storage) navigator.storage.persisted = async () => true;"
 
 
 def run(net, *words, **options):
@@ -78,7 +81,7 @@ class App(Browser):
         self.size = size
         self.url = net.up["nodes"][-1]["http"]
         self.timezone("Europe/Berlin")
-        self.before_pages(LIAR)
+        self.before_pages(LIAR + PERSISTENT)
 
     def __exit__(self, kind, error, traceback):
         try:

@@ -501,6 +501,7 @@ const phrases = {
 	"storage.links": "Das betrifft auch diese Links, die sich nicht wiederherstellen lassen. Speichern Sie jetzt die Tabelle oder versenden Sie die Links.",
 	"storage.install": "Website zum Home-Bildschirm hinzufügen",
 	"storage.installHow": "Eine installierte App verliert ihre Daten seltener. Wählen Sie im Browser- oder Teilen-Menü „Zum Home-Bildschirm“ oder „Installieren“. Auf iPhone und iPad hat die App einen eigenen Speicher und startet ohne Ihren Schlüssel: Speichern Sie erst die Schlüsseldatei und öffnen Sie sie dann in der App. Links in Nachrichten öffnen sich weiterhin im Browser.",
+	"storage.newFile": "Deshalb müssen Sie im nächsten Schritt eine Schlüsseldatei speichern.",
 	"outage.still": "Es besteht weiterhin keine Verbindung.",
 	"outage.halted": "Laut Server steht das Netzwerk still. Zurzeit können keine Stimmen erfasst werden.",
 	"outage.extended": "Ein längerer Stillstand verlängert laufende Abstimmungen.",

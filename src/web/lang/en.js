@@ -500,6 +500,7 @@ const phrases = {
 	"storage.links": "That includes these links, which cannot be recovered. Save the spreadsheet or send the links now.",
 	"storage.install": "Add this site to your home screen",
 	"storage.installHow": "An installed app is less likely to lose its data. Choose “Add to Home Screen” or “Install” in your browser’s menu or share menu. On an iPhone or iPad the app has separate storage and starts without your key: save your key file first, then open it in the app. Links in messages still open in the browser.",
+	"storage.newFile": "You will therefore have to save a key file in the next step.",
 	"outage.still": "There is still no connection.",
 	"outage.halted": "The server reports that the network is halted. No votes can be recorded for now.",
 	"outage.extended": "A long halt extends open votes.",

@@ -501,6 +501,7 @@ const phrases = {
 	"storage.links": "Eso incluye estos enlaces, que no se pueden recuperar. Guarde la hoja de cálculo o envíelos ahora.",
 	"storage.install": "Añadir este sitio a la pantalla de inicio",
 	"storage.installHow": "Es menos probable que una aplicación instalada pierda sus datos. Elija «Añadir a pantalla de inicio» o «Instalar» en el menú del navegador o de compartir. En un iPhone o iPad la aplicación tiene su propio almacenamiento y empieza sin su clave: guarde primero el archivo de clave y ábralo después en la aplicación. Los enlaces de los mensajes se siguen abriendo en el navegador.",
+	"storage.newFile": "Por eso tendrá que guardar un archivo de clave en el siguiente paso.",
 	"outage.still": "Sigue sin haber conexión.",
 	"outage.halted": "El servidor indica que la red está detenida. Por ahora no se pueden registrar votos.",
 	"outage.extended": "Una parada larga prorroga las votaciones abiertas.",

@@ -501,6 +501,7 @@ const phrases = {
 	"storage.links": "Ces liens en font partie et ne peuvent pas être récupérés. Enregistrez le tableau ou envoyez-les maintenant.",
 	"storage.install": "Ajouter ce site à l’écran d’accueil",
 	"storage.installHow": "Une application installée risque moins de perdre ses données. Choisissez « Sur l’écran d’accueil » ou « Installer » dans le menu du navigateur ou de partage. Sur iPhone et iPad, l’application a son propre stockage et démarre sans votre clé : enregistrez d’abord votre fichier de clé, puis ouvrez-le dans l’application. Les liens des messages s’ouvrent toujours dans le navigateur.",
+	"storage.newFile": "Vous devrez donc enregistrer un fichier de clé à l’étape suivante.",
 	"outage.still": "Il n’y a toujours pas de connexion.",
 	"outage.halted": "Le serveur signale que le réseau est à l’arrêt. Aucun vote ne peut être enregistré pour le moment.",
 	"outage.extended": "Un arrêt de longue durée prolonge les scrutins en cours.",

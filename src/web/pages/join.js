@@ -140,7 +140,7 @@ async function offer(seed, suggested) {
 			"join",
 			[
 				fields,
-				evictionWarning("new"),
+				evictionWarning(passkey.element ? "new" : "newFile"),
 				quiet(t("join.key"), " ", t("ballot.public")),
 			],
 			submit(t("join.accept")),

@@ -7,7 +7,7 @@ import { t } from "../lib/words.js";
 import { fold, notice } from "./basics.js";
 
 /** A warning, or false if storage is persistent.
- * @param {"save" | "new" | "keep" | "links"} advice */
+ * @param {"save" | "new" | "newFile" | "keep" | "links"} advice */
 export function evictionWarning(advice) {
 	return (
 		!isPersistent() &&

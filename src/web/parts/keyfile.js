@@ -32,9 +32,10 @@ export function progressBar(progress) {
 	};
 }
 
-/** @param {string} name @param {string} autocomplete */
+/** Transient, because an extension that reveals passwords changes the type.
+ * @param {string} name @param {string} autocomplete */
 export const secret = (name, autocomplete) =>
-	input(name, { type: "password", autocomplete });
+	input(name, { type: "password", autocomplete, "data-transient": true });
 
 /** @param {string} account @param {Uint8Array} file */
 const save = (account, file) =>

@@ -133,7 +133,7 @@ def vote_during_a_halt(app: App, net: Network) -> None:
     net.nodes[0].stop()
     app.wait("the quorum is lost", lambda: not net.nodes[1].status()["ready"])
     app.run("dispatchEvent(new Event('online'))")
-    app.look("halted", "network is halted")
+    app.look("halted", "network is halted", both=True)
     app.vote("Abstain")
     app.wait_text("Nothing is confirmed yet", "#ballot")
     expect("the banner is in view",
