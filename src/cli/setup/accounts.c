@@ -1,5 +1,6 @@
 #include "cli/setup/accounts.h"
 
+#include "base/arena.h"
 #include "base/protocol.h"
 #include "base/text.h"
 #include "cli/core/input.h"
@@ -11,6 +12,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <utf8proc.h>
 
 #define TOKEN_PLACES 6u
 #define POINT_PLACES 3u
@@ -62,20 +64,32 @@ static enum err make_key(struct list *l, struct public_key *out,
 	return e;
 }
 
-/* A key file can also be named after the name column alone. */
-static bool key_of_short_name(const struct list *l, struct public_key *out,
-			      size_t row)
+static bool key_of_composed(const struct list *l, struct public_key *out,
+			    size_t row, const char *name)
 {
-	const char *name = sheet_cell(l->sheet, row, PEOPLE_NAME);
+	char *composed = (char *)utf8proc_NFC((const uint8_t *)name);
 	char file[KEY_NAME_BYTES];
 	struct key_info info;
 
-	keystore_name_for(file, name);
+	if (!composed)
+		mem_exhausted();
+	keystore_name_for(file, composed);
+	free(composed);
 	if (!*name || keystore_info(&info, l->keys, file, NULL))
 		return false;
 	*out = info.public_key;
 	sheet_note(l->sheet, row, "using %s.key for %s", file, l->name);
 	return true;
+}
+
+/* A list from macOS can have decomposed accents, and a key file can be named
+ * after the name column alone. */
+static bool key_of_variant(const struct list *l, struct public_key *out,
+			   size_t row)
+{
+	return key_of_composed(l, out, row, l->name) ||
+	       key_of_composed(l, out, row,
+			       sheet_cell(l->sheet, row, PEOPLE_NAME));
 }
 
 static enum err key_of_name(struct list *l, struct public_key *out, size_t row)
@@ -90,7 +104,7 @@ static enum err key_of_name(struct list *l, struct public_key *out, size_t row)
 	*out = info.public_key;
 	if (e == ERR_KEY_UNKNOWN && l->making)
 		e = make_key(l, out, file, &why);
-	else if (e == ERR_KEY_UNKNOWN && key_of_short_name(l, out, row))
+	else if (e == ERR_KEY_UNKNOWN && key_of_variant(l, out, row))
 		e = ERR_OK;
 	else if (e == ERR_KEY_UNKNOWN)
 		err_set(&why, e,

@@ -1,0 +1,112 @@
+"""Lists of people on the command line, review files, and the search for members."""
+
+import json
+import pathlib
+import re
+from typing import Any
+
+from lib.assertions import expect
+from lib.club import URL, cooperative
+from lib.inputs import accounts_of, init_words, key_of, people, save
+from lib.network import refuses
+from lib.output import rows_of
+from lib.people_cases import ADDRESS, CASES, KEY, Case, messages_in
+
+SOURCES = pathlib.Path(__file__).parents[3] / "src"
+
+
+def read(path: str) -> str:
+    return pathlib.Path(path).read_text("utf-8")
+
+
+def check_messages(case: Case, done: Any) -> None:
+    output = done.err if case.names else done.data["error"]["message"]
+    expect(case.text, messages_in(output), case.messages)
+
+
+def test_lists_vocabulary() -> None:
+    """Both readers know the same words, including the web app's terms for states."""
+    macros = read(f"{SOURCES}/cli/core/people_words.h").replace("\\\n", "")
+    in_c = {name: re.sub(r'["\s]', "", words).split("|")
+            for name, words in re.findall(r"#define WORDS_(\w+)(.*)", macros)}
+    in_js = {name: words.split() for name, words in re.findall(
+        r"(\w+) = words\(`([^`]*)", read(f"{SOURCES}/web/lib/people-words.js"))}
+    expect("the words", in_js, in_c)
+    plain = str.maketrans("üóé", "uoe", " ")
+    terms = [term.lower().translate(plain) for path in SOURCES.glob("web/lang/??.js")
+             for term in re.findall(
+                 r'"standing\.(?:invited|excluded|left|withdrawn|expired|outside)": "(.*)"',
+                 read(str(path)))]
+    expect("unknown terms", (len(terms), set(terms) - set(in_c["FORMER"])), (24, set()))
+
+
+def test_lists_genesis(context: Any) -> None:
+    names = {name for case in CASES for name in case.names or []}
+    here = people(context, *(re.sub(r'[ ,"=+]', "_", name) for name in names))
+    for case in CASES:
+        words = init_words(context, "--preset", "members", "--accounts",
+                           save(context, case.text))
+        check_messages(case, here.cli(*words, expect=0 if case.names else 6))
+        if case.names:
+            accounts = json.loads(read(f"{words[1]}/genesis.json"))["accounts"]
+            expect(case.text, [row["name"] for row in accounts], case.names)
+    holders = save(context, "Name,Vorname,stake,status\nZed,Al,1,\nAnn,Bo,1,deceased\n")
+    expect("a key file named after one column", accounts_of(context, here, holders),
+           [("Al Zed", key_of(here, "Zed"), "1000000", "0")])
+    [account] = accounts_of(context, here, save(context, "name,stake\nHu\u0300ng,1\n"))
+    expect("decomposed accents", account[1], key_of(here, "Hùng"))
+
+
+def test_lists_invite(context: Any) -> None:
+    club = cooperative(context)
+    for case in CASES:
+        path = save(context, case.text)
+        check_messages(case, club.node.cli(
+            "members", "invite", "--as", "ana", "--url", URL, "--from", path, "--file",
+            f"{path}.csv", "--suggest-names", expect=0 if case.names else 1))
+        if case.names:
+            links = [row["invitation_link"] for row in rows_of(read(f"{path}.csv"))]
+            expect(case.text, [bytes.fromhex(link.split("/")[-1]).decode()
+                               for link in links], case.names)
+
+    names = ["Éva Kovács", "eva kovacs", "Søren"]
+    for number, (link, name) in enumerate(zip(links, names, strict=True)):
+        club.members("accept", link, "--name", name, "--as", f"k{number}")
+    for text, found in ("kovacs", names[:2]), ("ÉVA", names[:2]), ("sore", names[2:]):
+        expect(text, set(club.names("--search", text)), set(found))
+    expect("a prefix", len(club.node.rpc("member.list", prefix="eva")["members"]), 2)
+
+
+def test_lists_review(context: Any) -> None:
+    """A review file names the people of a pending act, and contains no secret."""
+    club = cooperative(context, threshold=2)
+    path = save(context, "Name,Link\nZed,zed.example\nAnn,\n")
+    links, review = f"{path}.links", f"{path}.review"
+    for _ in range(2):
+        club.invite("--from", path, "--file", links, "--review-file", review)
+    secrets = re.findall(r"#/join/(\w+)", read(links))
+    expect("secrets", [secret in read(review) for secret in secrets], [False, False])
+    keys = [row["invitation_key"] for row in rows_of(read(review))]
+    for file in links, review:
+        rows = club.members("acts", 1, "--invitations", file)["invitations"]
+        expect(file, {row["invitation"]: row["list_Name"] for row in rows},
+               {keys[0]: "Zed", keys[1]: "Ann"})
+    altered = save(context, read(review).replace(keys[1], KEY))
+    club.expect_text(["members", "acts", 1, "--invitations", altered],
+                     "Zed, zed.example", "nobody for 1 invitation", absent=["Ann"])
+    invite = ["members", "invite", "--as", "ana", "--url", URL, "--file"]
+    refuses(club.node.cli, [
+        ([*invite, links, "--review-file", links], 3, "another name"),
+        ([*invite, f"{path}.new", "--from", review], 3, "already contains"),
+        (["members", "acts", "--invitations", review], 3, "number of an act")])
+
+
+def test_lists_replay_addresses(context: Any) -> None:
+    """Every spelling of an address is one voter, who has one ballot per proposal."""
+    here = people(context)
+    text = f"bip,Mitglied,choice,vp\n1,0x{ADDRESS},1,5\n2, {ADDRESS.upper()} ,1,5\n"
+    path = save(context, text)
+    here.cli("replay", path, "--voters-file", f"{path}.csv", expect=0)
+    expect("voters", read(f"{path}.csv").lower().count(ADDRESS), 1)
+    twice = save(context, text.replace("\n2,", "\n1,"))
+    refuses(here.cli, [(["replay", twice, "--voters-file", f"{twice}.csv"], 1, "duplicate")])

@@ -1,0 +1,128 @@
+"""Browser test of registrars' lists, from the preview to the list of members."""
+
+from typing import Any
+
+import pytest
+
+from lib.app import HOSTILE, REVERSING, App, run
+from lib.assertions import expect
+from lib.inputs import save
+from lib.output import rows_of
+from lib.pages import cooperative
+from lib.people_cases import CASES, KEY, Case
+
+pytestmark = pytest.mark.timeout(900)
+
+READ = """const { readInvitees } = await import("/lib/people.js");
+const brief = (notes) => notes.map(({ phrase, line }) => `${phrase.slice(5)}:${line}`)
+    .sort().join(" ");
+try {
+    const { people, skipped, doubts } = readInvitees(args[0]);
+    return [people.map(({ name }) => name), brief([...skipped, ...doubts])];
+} catch (error) {
+    return [null, brief([error.note])];
+}"""
+WITHOUT_HEADER = [
+    Case("Zed\n\nLee, Ann\nBo <b@x>", ["Zed", "Lee, Ann", "Bo <b@x>"]),
+    Case("Zoë\nzoe", None, "duplicate:2"),
+    Case("a@x; b@x; c@x", None, "several:1"),
+    Case("Ann\nZed\tResigned", None, "needsHeader:2"),
+    Case("Ann\nZed (deceased)", None, "needsHeader:2"),
+]
+NAMES = ["Éva Kovács", "Zed", "Mara Lind", "Tom", "Ann", "Søren", "Bo"]
+TABLE = "Name\tE-Mail\tStatus\n" + "".join(
+    f"{name}\tm{i}@example.org\t\n" for i, name in enumerate(NAMES))
+
+
+def names_in(app: App, css: str) -> list[str]:
+    texts = app.run("return [...document.querySelectorAll(args[0])]"
+                    ".map((each) => each.textContent)", css)
+    return [text.split(" · ")[0] for text in texts]
+
+
+def preview_and_invite(app: App) -> None:
+    app.go("/registrar")
+    app.choose("Whom to invite", TABLE + "mara lind\tM2@example.org\t")
+    app.refuses("Make invitations", "Correct the list")
+    app.says("Line 9 is a duplicate of line 4")
+    app.enter("Or open", save(app.context, TABLE.encode("cp1252")))
+    app.says("CSV UTF-8")
+    text = f"{TABLE}Gus\t\tResigned\n{HOSTILE}\t\t{REVERSING}\n"
+    app.enter("Or open", save(app.context, text.encode("utf-16")))
+    app.says("8 people will be invited")
+    app.driver.refresh()
+    app.look("invite-preview", "8 people will be invited", "Line 9 is left out", both=True)
+    expect("the preview", names_in(app, ".invitees li"), [*NAMES, HOSTILE])
+    app.refuses("Make invitations", "Check these lines first")
+    app.press("I have checked")
+    app.press("Put each name")
+    app.press("Make invitations")
+    app.says("The links are stored only on this device")
+    expect("the act", names_in(app, "#invitations strong bdi"), [*NAMES, HOSTILE])
+
+
+def save_files(app: App) -> tuple[list[str], str]:
+    """Return the links and the review file. The command line reads both files."""
+    files = []
+    for button in "Save as spreadsheet", "Save review file":
+        app.press(button)
+        path = app.download(".csv")
+        files.append(path.read_text("utf-8"))
+        expect(button, [row["Name"] for row in rows_of(files[-1])], [*NAMES, f"'{HOSTILE}"])
+        rows = run(app.net, "members", "acts", 1, "--invitations", path)["invitations"]
+        expect(button, {row["list_Name"] for row in rows}, {*NAMES, HOSTILE})
+    links = [row["invitation_link"] for row in rows_of(files[0])]
+    expect("secrets", [link for link in links if link.split("/")[-3] in files[1]], [])
+    app.go("/registrar")
+    app.choose("Whom to invite", files[0])
+    app.says("contains a secret invitation link")
+    app.choose("Whom to invite", "soren")
+    app.says("already has a link for soren")
+    return links, files[1]
+
+
+def review_and_approve(app: App, review: str) -> None:
+    app.go("/act/1")
+    app.lacks("Mara Lind")
+    altered = review.replace(rows_of(review)[1]["invitation_key"], KEY)
+    app.enter("Review file", save(app.context, altered))
+    app.says("names nobody for 1 invitation", "1 person in the file is not invited")
+    app.enter("Review file", save(app.context, review))
+    app.look("invite-review", "names a person for every invitation")
+    expect("the review", names_in(app, "#invitations strong bdi"), [*NAMES, HOSTILE])
+    app.press("Approve")
+    app.says("Saved")
+
+
+def find_members(app: App) -> None:
+    app.go("/members")
+    app.look("members-sorted", "7 people")
+    expect("the members", names_in(app, ".lines strong"),
+           ["ana", "Änne", "ben", "cho", "dev", "eva kovacs", "Éva Kovács"])
+    app.enter("Search", "kovacs")
+    app.says("2 people")
+    app.lie("member.list", "answer.cursor = '0'")
+    app.go("/members")
+    app.says("too large to sort", "Show more")
+    app.lie()
+    app.go("/registrar")
+    app.enter("Member", "eva", "#exclude")
+    app.says("Éva Kovács", "almost the same")
+
+
+@pytest.mark.slow
+def test_pages_lists(context: Any) -> None:
+    net = cooperative(context, 2)
+    with App(context, net) as app:
+        app.sign_in("ana")
+        for case in CASES + WITHOUT_HEADER:
+            expect(case.text, app.run(READ, case.text), [case.names, case.messages])
+        preview_and_invite(app)
+        links, review = save_files(app)
+        app.sign_in("ben")
+        review_and_approve(app, review)
+        app.go(links[0])
+        expect("the suggested name", app.value("[name=name]"), NAMES[0])
+        for i, name in enumerate([NAMES[0], "eva kovacs", "Änne"]):
+            run(net, "members", "accept", links[i], "--name", name, "--as", f"k{i}")
+        find_members(app)
