@@ -31,7 +31,7 @@ class Votes(Club):
         self.heads = heads
         if heads:
             super().__init__(context, voters=[(name, 1, 0) for name in NAMES], params=PARAMS,
-                             preset="members", registrars="ana")
+                             preset="members", registrars="ana", council="threshold=1 ben")
         else:
             super().__init__(
                 context,

@@ -17,7 +17,7 @@ from lib.pages import flip
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 UNITS = {"token-weighted": 10**6, "reputation-weighted": 1000, "one-member-one-vote": 1}
-POWERS = ("direct", "delegated", "weight")
+POWERS = ("weight", "direct", "delegated")
 TEXTS = "return [...document.querySelectorAll(args[0])].map((each) => each.innerText)"
 
 
@@ -42,7 +42,7 @@ def check_table(app: App, within: str, tally: Json) -> None:
             {name: total(tally, name) for name in ("voters", *POWERS)}]
     expect(within, app.run(TEXTS, f"{within} .counts td"), [
         cell for row in rows
-        for cell in (str(row["voters"]), *(amount(tally, row[name]) for name in POWERS))])
+        for cell in (*(amount(tally, row[name]) for name in POWERS), str(row["voters"]))])
 
 
 def check_card(app: App, tally: Json) -> None:
@@ -138,6 +138,16 @@ def resist_false_responses(app: App, votes: Votes) -> None:
     expect("saved files", list(app.downloads.iterdir()), [])
 
 
+def check_vetoed_vote(app: App, votes: Votes) -> None:
+    number = votes.propose("standard")
+    votes.run("vote", number, "for", "--as", votes.roles[0])
+    votes.run("proposal", "veto", number, "--reason", "Unlawful", "--as", "ben")
+    app.go(f"/minutes/{number}")
+    app.says("the count below has no effect")
+    expect("result", app.text(".outcome"), "Cancelled")
+    check_table(app, f"#result-{number}", votes.run("tally", number))
+
+
 def check_open_vote(app: App, votes: Votes) -> None:
     for path, words in (("", "No vote has ended"), ("/1", "no. 1 is omitted"),
                         ("/1,x", "between 1 and 50"), ("/1/2", "between 1 and 50")):
@@ -184,3 +194,4 @@ def test_pages_figures(context: Any, heads: bool) -> None:
             app.media()
         if heads:
             resist_false_responses(app, votes)
+            check_vetoed_vote(app, votes)
