@@ -142,6 +142,7 @@ def check_vetoed_vote(app: App, votes: Votes) -> None:
     number = votes.propose("standard")
     votes.run("vote", number, "for", "--as", votes.roles[0])
     votes.run("proposal", "veto", number, "--reason", "Unlawful", "--as", "ben")
+    votes.net.end_vote(number)
     app.go(f"/minutes/{number}")
     app.says("the count below has no effect")
     expect("result", app.text(".outcome"), "Cancelled")
