@@ -16,10 +16,11 @@ pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 
 MATURITY_S = 3600
 DUST = 999
-# The report of a node that has not read the contracts' events.
+# The report of a node that has not read the contracts' events. The only genuine chain batch is
+# the withdrawal.
 OBSERVER = """for (const name of ["deposits_refused", "keys_stolen", "frozen_since_ms", "vault"])
     delete answer[0][name];
-answer[0].next_nonce = "0";"""
+answer[0].next_nonce = "1";"""
 # The calls of a tab that has missed the pending deposit, or a change of the address or the chain.
 SECOND_TAB = """const [{ connect }, { Depositor }, { Wallet }] = await Promise.all(
     ["client", "deposit", "wallet"].map((name) => import(`/protocol/${name}.js`)));
@@ -135,15 +136,20 @@ def request_replacement(app: App) -> None:
 
 
 def replace_key(old: App, new: App, wallet: BrowserWallet) -> None:
-    """The current key stops the first request, but not the second."""
+    """The current key stops the first request, but not the second. The new key has a passkey."""
+    new.url = new.url.replace("127.0.0.1", "localhost")
+    new.devtools("WebAuthn.enable")
+    new.devtools("WebAuthn.addVirtualAuthenticator", options={
+        "protocol": "ctap2", "ctap2Version": "ctap2_1", "transport": "internal", "hasPrf": True,
+        "hasResidentKey": True, "hasUserVerification": True, "isUserVerified": True})
     new.go("/lost")
     wallet.attach(new)
     new.press("Replace my key with my linked wallet")
     new.press("Connect Test Wallet")
     new.says("This wallet is linked to the account")
-    new.lacks("Create my voting key")
+    new.lacks("Deposit tokens")
+    new.press("Protect my key with a passkey")
     new.press("Make a new key")
-    save_key(new)
     request_replacement(new)
     old.wait_text("Your linked wallet has requested a new key", "#alarms")
     old.press("That was not me", "#alarms")
@@ -155,12 +161,12 @@ def replace_key(old: App, new: App, wallet: BrowserWallet) -> None:
     new.go("/wallet")
     request_replacement(new)
     reload(new, "Your new key takes effect on")
-    new.lacks("Start the deposit")
+    new.lacks("Deposit tokens")
     new.net.move_on(DAY_S)
     new.says("Counts now\n1,500.125 tokens")
     old.wait_text("Your account has a new key", "#alarms")
     old.says("This wallet is linked to the account")
-    old.lacks("Deposit of")
+    old.wait("the old key is offered no deposit", lambda: "Deposit" not in old.text("main"))
 
 
 def withdraw(app: App, wallet: BrowserWallet) -> None:
@@ -180,35 +186,33 @@ def withdraw(app: App, wallet: BrowserWallet) -> None:
     app.look("wallet-paid", "In the wallet\n1,499.125 tokens", "must keep 1 token")
 
 
-def test_pages_wallet_journey(context: Any) -> None:
+def check_journey(app: App, chain: Chain) -> None:
     """A holder with only a wallet deposits, votes, replaces a lost key and withdraws."""
-    net, chain = start(context)
+    net = app.net
     owned = 1500_125 * COIN // 1000 + DUST
-    with App(context, net) as app:
-        # The wallet page must insist on a key file even where other pages do not.
-        app.before_pages("navigator.storage.persisted = async () => true")
-        wait_funded(app)
-        app.go("/")
-        app.press("Deposit tokens")
-        app.says("No wallet was found")
-        with BrowserWallet(app, chain) as wallet:
-            wallet.fund(owned)
-            connect_and_make_key(app, wallet)
-            deposit_with_reloads(app, wallet)
-            coins = chain.balance(wallet.address)
-            app.look("wallet-credited", "Counts now\n0 tokens", "Counts from", "No wallet can")
-            app.press("Link the connected wallet")
-            app.says("Your wallet is linked", "This address can replace your voting key")
-            net.move_on(2 * MATURITY_S)
-            app.says("Counts now\n1,500.125 tokens")
-            app.go(f"/proposal/{open_vote(net, 'cho', 'A new logo')}")
-            app.vote("For")
-            app.says("Your vote was counted")
-            with App(context, net) as new:
-                replace_key(app, new, wallet)
-                withdraw(new, wallet)
-            expect("the wallet's tokens", chain.tokens(wallet.address), owned - COIN)
-            expect("the wallet's coins", chain.balance(wallet.address), coins)
+    # The wallet page must insist on a key file even where other pages do not.
+    app.before_pages("if (navigator.storage) navigator.storage.persisted = async () => true")
+    app.go("/")
+    app.press("Deposit tokens")
+    app.says("No wallet was found")
+    with BrowserWallet(app, chain) as wallet:
+        wallet.fund(owned)
+        connect_and_make_key(app, wallet)
+        deposit_with_reloads(app, wallet)
+        coins = chain.balance(wallet.address)
+        app.look("wallet-credited", "Counts now\n0 tokens", "Counts from", "No wallet can")
+        app.press("Link the connected wallet")
+        app.says("Your wallet is linked", "This address can replace your voting key")
+        net.move_on(2 * MATURITY_S)
+        app.says("Counts now\n1,500.125 tokens")
+        app.go(f"/proposal/{open_vote(net, 'cho', 'A new logo')}")
+        app.vote("For")
+        app.says("Your vote was counted")
+        with App(app.context, net) as new:
+            replace_key(app, new, wallet)
+            withdraw(new, wallet)
+        expect("the wallet's tokens", chain.tokens(wallet.address), owned - COIN)
+        expect("the wallet's coins", chain.balance(wallet.address), coins)
 
 
 def check_wallet_changes(app: App, wallet: BrowserWallet) -> None:
@@ -277,7 +281,7 @@ def check_unsafe_vault(app: App, wallet: BrowserWallet) -> None:
     set_delay(chain)
     forge_rotation(app.net)
     refused("a rotation is pending")
-    forge_cancellation(app.net, 0)
+    forge_cancellation(app.net, 1)
     refused("has accepted a chain batch")
     as_guard(chain, "freeze()")
     refused("The funds are frozen")
@@ -289,11 +293,10 @@ def check_unsafe_vault(app: App, wallet: BrowserWallet) -> None:
     expect("transactions", len(wallet.prompts()), sent)
 
 
-def test_pages_wallet_failures(context: Any) -> None:
+def check_failures(app: App, chain: Chain) -> None:
     """No failure of the wallet or the chain causes a second deposit, or an unsafe deposit."""
-    net, chain = start(context)
-    with App(context, net) as app, BrowserWallet(app, chain, legacy=True) as wallet:
-        wait_funded(app)
+    app.wipe()
+    with BrowserWallet(app, chain, legacy=True) as wallet:
         app.sign_in("ana")
         app.go("/power")
         app.press("Deposit or withdraw")
@@ -304,3 +307,11 @@ def test_pages_wallet_failures(context: Any) -> None:
         check_wallet_changes(app, wallet)
         check_failed_transactions(app, wallet)
         check_unsafe_vault(app, wallet)
+
+
+def test_pages_wallet(context: Any) -> None:
+    net, chain = start(context)
+    with App(context, net) as app:
+        wait_funded(app)
+        check_journey(app, chain)
+        check_failures(app, chain)
