@@ -101,9 +101,14 @@ def check_heads(web: Listener) -> None:
     # Without headers, the empty cookie of mhd.c is the last value in the read buffer.
     for size in range(6000, 16000, 1000):
         assert web.raw(b"GET /" + b"a" * size + b" HTTP/1.0\r\n\r\nmore")[9:12] == b"421"
+
+
+def check_cookies(web: Listener) -> None:
+    """A busy listener switches to large buffers after the first head that does not fit."""
     with contextlib.ExitStack() as idle:
         for _ in range(260):
             idle.enter_context(web.connect())
+        assert web.raw(f"GET / HTTP/1.1\r\nCookie: {COOKIES['Cookie']}".encode())[9:12] == b"431"
         assert web.get("/", COOKIES).status == 200
 
 
@@ -113,7 +118,8 @@ def test_listener_delivery(context: Context) -> None:
     node = context.network(validators=1, settings=[
         "log_level=debug", "http.trusted_proxies=127.0.0.2"]).nodes[0]
     web, proxy = Listener(node), Listener(node, "127.0.0.2")
-    assert web.get("/site.json", COOKIES).data == dict.fromkeys([*SITE, "logo"])
+    assert web.get("/site.json").data == dict.fromkeys([*SITE, "logo"])
+    check_cookies(web)
     check_codings(web)
     check_heads(web)
     assert [b'/vote/"' in each.get("/api/feed.atom", {"X-Forwarded-Prefix": "/vote/"}).body

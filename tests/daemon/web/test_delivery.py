@@ -86,6 +86,9 @@ def test_delivery_budget(context: Context) -> None:
         app.says("Your vote was counted")
         app.go("/members")
         app.says("cho")
+        # A page without a manifest shows that Chromium does report such errors.
+        app.open(f"{app.url}/receipt.html")
+        assert app.devtools("Page.getInstallabilityErrors")["installabilityErrors"]
 
 
 def test_delivery_behind_proxy(context: Context) -> None:
