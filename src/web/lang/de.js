@@ -438,6 +438,7 @@ const phrases = {
 	"guardians.gone": "Ihr Konto hat keine Vertrauenspersonen. Eine Wiederherstellung kann sie entfernen. Benennen Sie sie daher erneut.",
 	"guardians.removal": "Stimmt zuerst jemand von der Registerführung dem neuen Schlüssel zu oder muss die Anfrage nach einem Widerspruch wiederholt werden, werden die Vertrauenspersonen des Kontos entfernt und müssen neu benannt werden. Das gilt auch, wenn sie während der Anfrage oder kurz davor geändert werden.",
 	"guardians.theft": "Zwei Regeln helfen, wenn Ihr Schlüssel gestohlen wird. Bestehen Ihre Vertrauenspersonen auf einem gestoppten Austausch, kann ihn nur noch ein Einspruch aufhalten. Und wenn Sie die Vertrauenspersonen ändern, bleiben die bisherigen noch {time} lang zuständig.",
+	"guardians.stolen": "Wenn Ihr Schlüssel gestohlen wird",
 
 	"home.title": "Laufende Abstimmungen",
 	"home.waiting": "{count} Antrag wartet auf Ihre Stimme|{count} Anträge warten auf Ihre Stimme",

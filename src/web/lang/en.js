@@ -437,6 +437,7 @@ const phrases = {
 	"guardians.gone": "Your account has no guardians. A recovery can remove them, so choose your guardians again.",
 	"guardians.removal": "If a registrar is the first to approve a new key, or the request has to be repeated after an objection, the account’s guardians are removed and must be chosen again. This also applies if the guardians are changed during the request or shortly before it.",
 	"guardians.theft": "Two rules help if your key is stolen. If your guardians insist on a replacement that was stopped, only an appeal can stop it again. And after you change your guardians, the previous ones stay in charge for {time}.",
+	"guardians.stolen": "If your key is stolen",
 
 	"home.title": "Open votes",
 	"home.waiting": "{count} proposal needs your vote|{count} proposals need your vote",

@@ -438,6 +438,7 @@ const phrases = {
 	"guardians.gone": "Su cuenta no tiene personas de confianza. Una recuperación puede eliminarlas, así que vuelva a elegirlas.",
 	"guardians.removal": "Si un registrador es el primero en aprobar la clave nueva, o si hay que repetir la solicitud tras una oposición, se eliminan las personas de confianza de la cuenta y hay que volver a elegirlas. Lo mismo ocurre si se cambian durante la solicitud o poco antes.",
 	"guardians.theft": "Dos reglas ayudan si le roban la clave. Si sus personas de confianza insisten en una sustitución detenida, solo un recurso puede volver a detenerla. Y si cambia de personas de confianza, las anteriores siguen en funciones durante {time}.",
+	"guardians.stolen": "Si le roban la clave",
 
 	"home.title": "Votaciones abiertas",
 	"home.waiting": "{count} propuesta espera su voto|{count} propuestas esperan su voto",

@@ -438,6 +438,7 @@ const phrases = {
 	"guardians.gone": "Votre compte n’a pas de personnes de confiance. Une récupération peut les supprimer, désignez-les donc de nouveau.",
 	"guardians.removal": "Si un responsable du registre approuve la nouvelle clé en premier, ou si la demande doit être répétée après une opposition, les personnes de confiance du compte sont supprimées et doivent être désignées de nouveau. Il en va de même si elles sont modifiées pendant la demande ou peu avant.",
 	"guardians.theft": "Deux règles vous aident en cas de vol de votre clé. Si vos personnes de confiance insistent sur un remplacement arrêté, seul un recours peut l’arrêter de nouveau. Et si vous en changez, les précédentes restent en fonction pendant {time}.",
+	"guardians.stolen": "En cas de vol de votre clé",
 
 	"home.title": "Scrutins en cours",
 	"home.waiting": "{count} proposition attend votre vote|{count} propositions attendent votre vote",

@@ -5,6 +5,7 @@ import { TOKEN_PLACES } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
 import { ask, send, session } from "../lib/session.js";
+import { isTypeUsed } from "../lib/subjects.js";
 import { TYPES } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import {
@@ -34,7 +35,9 @@ function extent() {
 		"kind",
 		kinds.map((each) => [each, term("delegate", each)]),
 	);
-	const boxes = TYPES.map((value) => h("input", { type: "checkbox", value }));
+	const boxes = TYPES.filter(isTypeUsed).map((value) =>
+		h("input", { type: "checkbox", value }),
+	);
 	const amount = input("amount", { inputmode: "decimal" });
 	const subjects = h(
 		"fieldset",

@@ -12,7 +12,7 @@ import {
 } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { noRegister } from "../parts/acts.js";
-import { notice } from "../parts/basics.js";
+import { fold, notice } from "../parts/basics.js";
 import { field, form, select, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
 import { Picker } from "../parts/picker.js";
@@ -71,9 +71,10 @@ export default async function guardians() {
 	return [
 		heading,
 		h("p", "", t("guardians.what", { time })),
-		hasKeyRecovery() && h("p", "", t("guardians.theft", { time })),
 		fromMs > session.client.now() &&
 			notice("info", t("guardians.from", { time: moment(fromMs) })),
 		naming(session.me),
+		hasKeyRecovery() &&
+			fold(t("guardians.stolen"), h("p", "", t("guardians.theft", { time }))),
 	];
 }

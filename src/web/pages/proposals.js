@@ -1,6 +1,7 @@
 // List of proposals, filtered by state, subject and title.
 import { h } from "../lib/dom.js";
 import { foldText } from "../lib/fold.js";
+import { isTypeUsed } from "../lib/subjects.js";
 import { TYPES } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import { linkButton } from "../parts/basics.js";
@@ -67,7 +68,7 @@ export default async function proposalList(route) {
 			route,
 			[
 				field(t("filter.state"), among("state", STATES)),
-				field(t("subject"), among("type", TYPES)),
+				field(t("subject"), among("type", TYPES.filter(isTypeUsed))),
 				field(
 					t("filter.search"),
 					input("search", {

@@ -62,6 +62,13 @@ function tabs(current) {
 	);
 }
 
+/** Reuses the image, which would otherwise be requested for every page. */
+function logo() {
+	const src = site.logo ?? "icon.svg";
+	const shown = document.querySelector("#brand img");
+	return shown?.getAttribute("src") === src ? shown : h("img", { src, alt: "" });
+}
+
 function languageChoice() {
 	const choice = select("language", Object.entries(LANGUAGES), language);
 	choice.setAttribute("aria-label", t("language"));
@@ -88,7 +95,7 @@ export function showFrame(route) {
 			h(
 				"a",
 				{ id: "brand", href: "#/" },
-				h("img", { src: site.logo ?? "icon.svg", alt: "" }),
+				logo(),
 				said(communityName()),
 			),
 			tabs(currentTab(route)),
