@@ -481,7 +481,7 @@ static enum err reserve_bytes(struct txpool *pool, struct pooled *p,
 	}
 	if (pending > 0 &&
 	    pending + size > pool->config.rules->budget_left(
-				     pool->config.context, account)) {
+				     pool->config.context, tx_payer(&p->tx))) {
 		*retry_after_ms = BUSY_RETRY_MS;
 		return err_set(text, ERR_RATE_LIMITED,
 			       "the account's %zu bytes in the mempool may use "
@@ -644,6 +644,22 @@ static void keep_signed_part(struct payload *p)
 	}
 }
 
+/* A wallet's requests count under a name derived from the account's key. The
+ * thief of a wallet could otherwise use up the quota and the allowance that the
+ * key needs to unlink the wallet. */
+static struct slot slot_of(const struct tx *tx)
+{
+	struct slot slot = {*tx_payer(tx), tx->nonce};
+	struct hash name;
+
+	if (tx->payload.kind == PAYLOAD_RECOVER) {
+		hash_bytes(&name, "bcai-gov/wallet-slot/1", slot.account.b,
+			   PUBLIC_KEY_BYTES);
+		memcpy(slot.account.b, name.b, PUBLIC_KEY_BYTES);
+	}
+	return slot;
+}
+
 static void keep(struct txpool *pool, const struct tx *tx, bool until_final,
 		 uint64_t ticket)
 {
@@ -659,7 +675,7 @@ static void keep(struct txpool *pool, const struct tx *tx, bool until_final,
 	keep_signed_part(&p->tx.payload);
 	p->tx.body = (struct bytes){NULL, 0};
 	p->came_ms = p->since_ms = clock_mono_ms();
-	p->slot = (struct slot){*tx_payer(tx), tx->nonce};
+	p->slot = slot_of(tx);
 	expiry_add(pool, p);
 	HASH_ADD(hh, pool->by_id, tx.id, sizeof(p->tx.id), p);
 	pool->bytes += cost_of(p);
@@ -672,7 +688,7 @@ static enum err admit_rates(struct txpool *pool, const struct tx *tx,
 			    struct bucket *source, uint32_t *retry_after_ms,
 			    struct err_text *text)
 {
-	const struct slot slot = {*tx_payer(tx), tx->nonce};
+	const struct slot slot = slot_of(tx);
 	uint64_t rate = pool->config.source_rate, now = clock_mono_ms();
 	bool limited = !pool->config.is_syncing(pool->config.context);
 
@@ -689,7 +705,7 @@ static enum err admit_rates(struct txpool *pool, const struct tx *tx,
 			       (unsigned long long)rate);
 	}
 	pool->quotas.paused = !limited;
-	return quota_take(&pool->quotas, tx_payer(tx), now, retry_after_ms,
+	return quota_take(&pool->quotas, &slot.account, now, retry_after_ms,
 			  text);
 }
 

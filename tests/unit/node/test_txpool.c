@@ -288,6 +288,37 @@ static void new_keys_share_the_nonces_of_the_recovered_account(void **state)
 	evm_key_free(&key);
 }
 
+/* Requests that expire in a batch create no act to which the key can object. */
+static void a_wallet_cannot_use_up_the_limits_of_the_key(void **state)
+{
+	const uint8_t secret[EVM_SECRET_BYTES] = {[31] = 1};
+	struct evm_key *key = evm_key_from_secret(secret);
+	struct fixture *f = *state;
+	struct secret_key *owner = f->key;
+	struct payload p = {.kind = PAYLOAD_RECOVER};
+	struct hash digest;
+
+	p.recover.member = *secret_key_public(owner);
+	p.recover.address = *evm_key_address(key);
+	start(f, 0, 0);
+	f->key = secret_key_new();
+	for (uint64_t nonce = 0; nonce <= 64; nonce++) {
+		wallet_recover_digest(&digest, &f->genesis, &p.recover.member,
+				      secret_key_public(f->key), nonce);
+		evm_sign(&p.recover.signature, key, &digest);
+		submit(f, nonce + 1,
+		       (struct want){.nonce = nonce, .payload = &p}, NULL);
+	}
+	settle(f);
+	secret_key_free(&f->key);
+	evm_key_free(&key);
+	f->key = owner;
+	assert_answer(f, 65, ERR_RATE_LIMITED);
+	submit(f, 66, (struct want){.nonce = 0}, NULL);
+	settle(f);
+	assert_int_equal(txpool_ready_count(f->pool), 65);
+}
+
 static void who_validates_seals_what_it_forwarded(void **state)
 {
 	struct fixture *f = *state;
@@ -810,6 +841,7 @@ int main(void)
 		POOL_TEST(good_ones_are_taken_and_forged_ones_are_not),
 		POOL_TEST(a_link_is_signed_by_its_address_too),
 		POOL_TEST(new_keys_share_the_nonces_of_the_recovered_account),
+		POOL_TEST(a_wallet_cannot_use_up_the_limits_of_the_key),
 		POOL_TEST(accepted_is_said_when_it_would_outlast_a_crash),
 		POOL_TEST(who_validates_seals_what_it_forwarded),
 		POOL_TEST(one_transaction_an_account_and_nonce_is_pooled),
