@@ -219,6 +219,21 @@ static void warn_guardians(struct cli *cli, const json_t *member)
 			show_account(cli, key), show_time(from_ms));
 }
 
+/* A thief of the old key may have linked the wallet. */
+static void warn_wallet(struct cli *cli, const char *key)
+{
+	json_t *voter = rules_lookup(cli, "voter.get",
+				     json_pack("{ss}", "account", key));
+
+	if (json_get_flag(voter, "wallet_recovery"))
+		cli_note(cli,
+			 "warning: the wallet %s can also replace the new key; "
+			 "if it is not yours, link another address with \"key "
+			 "link\"",
+			 json_get_text(voter, "eth_address"));
+	json_decref(voter);
+}
+
 void explain_risks(struct cli *cli, const json_t *member, bool is_own)
 {
 	const char *key = json_get_text(member, "account");
@@ -236,6 +251,8 @@ void explain_risks(struct cli *cli, const json_t *member, bool is_own)
 			 "cannot be used; a proposal must name the new key",
 			 show_account(cli, key));
 	json_decref(council);
+	if (is_own)
+		warn_wallet(cli, key);
 	if (!is_own && json_get_flag(member, "registrar"))
 		warn_registrar(cli, show_account(cli, key));
 	if (!is_own && json_get_number(member, "guardians_threshold") > 0 &&

@@ -1,6 +1,7 @@
 """Replacement of a lost key by the linked wallet, on networks without registrars."""
 
 import os
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import pytest
@@ -20,9 +21,10 @@ LINK = ["key", "link", "ana", "--evm", "purse"]
 RECOVER = ["key", "recover", "phone", "--evm", "purse"]
 
 
-def holders(context: Any) -> tuple[Club, str]:
+def holders(context: Any, **options: int) -> tuple[Club, str]:
     """A token network, and the address of the EVM key "purse"."""
-    club = Club(context, voters=[("ana", 50000, 0), ("ben", 50000, 0)], params=[*PARAMS, *DELAYS])
+    club = Club(context, voters=[("ana", 50000, 0), ("ben", 50000, 0)], params=[*PARAMS, *DELAYS],
+                **options)
     return club, club.run("key", "new", "purse", "--evm")["address"]
 
 
@@ -68,6 +70,38 @@ def test_wallet_commands(context: Any) -> None:
     remote("stake", "transfer", "ben", "1", "--as", "phone")
     expect("the old key", club.refusal("stake", "transfer", "ben", 1, "--as", "ana"),
            "key_replaced")
+    club.expect_text(["members", "replace-key", "--as", "phone", "--new-key", "tablet"],
+                     f"the wallet {address} can also replace")
+
+
+@pytest.mark.slow
+def test_wallet_through_observer(context: Any) -> None:
+    """An observer forwards a request from a key without an account. Of rival requests
+    one succeeds, and all nodes agree on the new key, also after a restart."""
+    club, address = holders(context, validators=4, observers=1)
+    nodes = club.net.nodes
+    club.node = nodes[4]
+    link = [*LINK, "--recovery"]
+    for words in link, RECOVER, ["members", "object", "1", "--as", "ana"], link:
+        height = int(club.run(*words)["height"])
+        wait_until("every node has the block", 60,
+                   lambda height=height: all(node.height() >= height for node in nodes))
+    for node in nodes:
+        club.run("key", "new", f"rival{node.index}")
+    raws = [club.run("key", "recover", f"rival{node.index}", "--evm", "purse", "--dry-run")["raw"]
+            for node in nodes]
+    with ThreadPoolExecutor(len(nodes)) as pool:
+        results = pool.map(lambda node, raw: node.cli("tx", "submit", raw).data, nodes, raws)
+    names = [(row.get("error") or row["result"])["name"] for row in results]
+    # The observer's request can occupy the nonce in a validator's mempool.
+    expect("the rivals", [name for name in names if name not in ("replay", "rate_limited")], ["ok"])
+    nodes[0].stop()
+    nodes[0].start()
+    club.wait_done(2)
+    key = club.node.rpc("register.act", act=2)["new_key"]
+    for node in nodes:
+        wait_until("the new key", 60,
+                   lambda node=node: node.rpc("member.get", address=address)["account"] == key)
 
 
 @pytest.mark.slow
