@@ -30,6 +30,7 @@ struct seen {
 
 /* A row, tried as the header. */
 struct header {
+	unsigned filled; /* cells up to the last that is not empty */
 	char separator;
 	unsigned line; /* 0: the file has no header */
 	unsigned width;
@@ -216,6 +217,24 @@ static void take_by_place(struct sheet *s, char separator)
 	}
 }
 
+/* Whether `row` is data below `above`, although it contains header words. An
+ * example is "Ann,email,member" below "name,contact,role". */
+static bool is_data_below(const struct header *row, const struct header *above)
+{
+	const unsigned rank = above->columns[0].rank;
+
+	if (!rank || !above->line || row->separator != above->separator ||
+	    row->filled > above->filled ||
+	    (row->columns[0].rank && row->columns[0].rank <= rank))
+		return false;
+	for (unsigned c = 0; c < SHEET_COLUMNS_MAX; c++) {
+		if (row->columns[c].rank &&
+		    row->columns[c].cell == above->columns[0].cell)
+			return false;
+	}
+	return true;
+}
+
 /* The header is the earliest row that names most of the wanted columns. */
 static void try_separator(struct sheet *s, const char *plain, char separator)
 {
@@ -226,10 +245,13 @@ static void try_separator(struct sheet *s, const char *plain, char separator)
 	for (unsigned n = 0; n <= TITLE_ROWS_MAX && rows_next(&r); n++) {
 		struct header h = {.separator = separator,
 				   .line = r.line,
+				   .filled = r.filled,
 				   .width = r.count};
 
 		for (unsigned i = 0; i < r.filled; i++)
 			match_cell(&h, &s->format, r.cells[i], i);
+		if (is_data_below(&h, best))
+			continue;
 		if (h.found > best->found ||
 		    (h.found == best->found && h.line < best->line))
 			s->header = h;
@@ -264,7 +286,7 @@ static enum err check_header(const struct sheet *s, struct err_text *text)
 				    "the columns, such as \"%.*s\", separated "
 				    "by commas, semicolons or tabs",
 				    size, wanted->headers);
-		if (h->columns[c].twice)
+		if (h->columns[c].twice && !(wanted->flags & SHEET_LOOSE))
 			return fail(s, h->line, text,
 				    "two columns are named \"%s\"",
 				    h->columns[c].name);
@@ -343,7 +365,8 @@ static enum err check_row(const struct sheet *s, const struct rows *r,
 			"put quotes around a cell that contains the separator",
 			early ? s->first_width : r->count, h->width);
 	for (unsigned c = 0; c < s->format.column_count; c++) {
-		if (!sheet_has(s, c))
+		if (!sheet_has(s, c) ||
+		    s->format.columns[c].flags & SHEET_LOOSE)
 			continue;
 		if (h->columns[c].cell >= r->count)
 			return fail(s, r->line, text,

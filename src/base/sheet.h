@@ -16,6 +16,7 @@ enum sheet_flag {
 	SHEET_REQUIRED = 1, /* the header must have it */
 	SHEET_FILLED = 2,   /* if it is there, none of its cells is empty */
 	SHEET_NUMBERS = 4,  /* used to detect the file's decimal mark */
+	SHEET_LOOSE = 8, /* may be repeated, or missing at the end of a row */
 };
 
 struct sheet_column {

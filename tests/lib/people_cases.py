@@ -26,6 +26,9 @@ CASES = [
     Case("Nombre;Apellidos;Correo\nAna;Gil;a@x\n", ["Ana Gil"]),
     Case("Member,Prénom,Nom\tde famille\n17,Luc,Roy\nMEMBER,PRÉNOM,NOM DE FAMILLE", ["Luc Roy"]),
     Case("name,first name,surname\nBob Ek,Robert,Ek\n", ["Bob Ek"]),
+    Case("name,contact,role\nAnn,post,chair\nZed,email,member\nBo,post,clerk\n",
+         ["Ann", "Zed", "Bo"]),
+    Case("Name,Our club\nmember,email\nAnn,a@x\n", ["Ann"], "aboveHeader:1"),
     # States.
     Case("Name,State\nAnn,Member\nZed,Resigned\nAnn,deceased\nBo,left\n", ["Ann"],
          "skipped:3 skipped:4 skipped:5"),

@@ -321,6 +321,20 @@ static enum err check_row(struct sheet *list, size_t row, struct err_text *text)
 	return e;
 }
 
+/* A holder who cannot vote still owns the tokens, so a list of stakes loses
+ * only the rows that an export marks as former or future accounts. */
+static void leave_out_former(struct sheet *list)
+{
+	if (!sheet_has(list, PEOPLE_STAKE)) {
+		sheet_leave_out(list, PEOPLE_STATE, WORDS_FORMER);
+		sheet_leave_out(list, PEOPLE_STATUS, WORDS_FORMER);
+		sheet_leave_out(list, PEOPLE_ELIGIBLE, WORDS_NO);
+	} else {
+		sheet_leave_out(list, PEOPLE_STATE,
+				"invited|withdrawn|expired|excluded|left");
+	}
+}
+
 enum err people_check(struct sheet *list, struct err_text *text)
 {
 	enum err e = ERR_OK;
@@ -330,11 +344,7 @@ enum err people_check(struct sheet *list, struct err_text *text)
 		return err_set(text, ERR_MALFORMED,
 			       "%s has no column \"name\" or \"key\"",
 			       sheet_origin(list));
-	sheet_leave_out(list, PEOPLE_STATE, WORDS_FORMER);
-	sheet_leave_out(list, PEOPLE_STATUS, WORDS_FORMER);
-	/* A holder who cannot vote still owns the tokens. */
-	if (!sheet_has(list, PEOPLE_STAKE))
-		sheet_leave_out(list, PEOPLE_ELIGIBLE, WORDS_NO);
+	leave_out_former(list);
 	for (size_t row = 0; !e && row < sheet_rows(list); row++)
 		e = check_row(list, row, text);
 	return e;

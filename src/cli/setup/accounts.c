@@ -246,14 +246,20 @@ static void suggest_preset(struct err_text *text)
 /* If `path` is NULL, read the demo voters. */
 static enum err take_list(struct list *l, const char *path)
 {
-	struct sheet_format format = {.columns = PEOPLE_COLUMNS};
+	struct sheet_column columns[PEOPLE_HOLDER_COLUMNS];
+	struct sheet_format format = {.columns = columns};
 	const char *origin = path ? text_origin(path) : "demo";
 	enum err e;
 
 	l->heads = setup_counts_heads(l->genesis);
+	/* Columns that do not affect the genesis need not be well formed. */
+	memcpy(columns, PEOPLE_COLUMNS, sizeof(columns));
+	columns[PEOPLE_MAIL].flags |= SHEET_LOOSE;
+	if (!l->heads)
+		columns[PEOPLE_STATUS].flags |= SHEET_LOOSE;
 	format.column_count =
 		l->heads ? PEOPLE_MEMBER_COLUMNS : PEOPLE_HOLDER_COLUMNS;
-	e = path ? input_sheet(l->cli, &l->sheet, path, PEOPLE_COLUMNS,
+	e = path ? input_sheet(l->cli, &l->sheet, path, columns,
 			       format.column_count, l->text)
 		 : sheet_parse(&l->sheet, cli_bytes(DEMO_VOTERS), origin,
 			       &format, l->text);

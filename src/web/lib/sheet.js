@@ -95,6 +95,22 @@ function locate({ cells }, columns) {
 	);
 }
 
+/** Whether `row` is data below `above`, although it contains header words. An
+ * example is "Ann,email,member" below "name,contact,role".
+ * @param {Header} row @param {Header} above @param {Columns} columns */
+function isDataBelow(row, above, columns) {
+	const [[first, headers]] = Object.entries(columns);
+	const rank = (/** @type {Header} */ { at, cells }) =>
+		first in at ? headers.indexOf(asWord(cells[at[first]])) : Infinity;
+	return (
+		row.line > above.line &&
+		row.separator === above.separator &&
+		row.cells.length <= above.cells.length &&
+		rank(row) > rank(above) &&
+		!Object.values(row.at).includes(above.at[first])
+	);
+}
+
 /** The earliest row that names the most columns.
  * @param {string} text @param {string} separators @param {Columns} columns */
 function findHeader(text, separators, columns) {
@@ -107,6 +123,7 @@ function findHeader(text, separators, columns) {
 				at: locate(row, columns),
 			})),
 		)
+		.filter((row, _, all) => !all.some((above) => isDataBelow(row, above, columns)))
 		.sort((a, b) => found(b) - found(a) || a.line - b.line)
 		.find(found);
 }

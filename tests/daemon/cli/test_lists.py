@@ -50,11 +50,19 @@ def test_lists_genesis(context: Any) -> None:
         if case.names:
             accounts = json.loads(read(f"{words[1]}/genesis.json"))["accounts"]
             expect(case.text, [row["name"] for row in accounts], case.names)
-    holders = save(context, "Name,Vorname,stake,status\nZed,Al,1,\nAnn,Bo,1,deceased\n")
+    holders = save(context, "Name,Vorname,stake,state\nZed,Al,1,\nAnn,Bo,1,left\n")
     expect("a key file named after one column", accounts_of(context, here, holders),
            [("Al Zed", key_of(here, "Zed"), "1000000", "0")])
     [account] = accounts_of(context, here, save(context, "name,stake\nHu\u0300ng,1\n"))
     expect("decomposed accents", account[1], key_of(here, "Hùng"))
+
+
+def test_lists_holders_keep_their_stake(context: Any) -> None:
+    here = people(context, "Ann", "Zed")
+    for rest in ("status\nAnn,1,resigned\nZed,2", "state\nAnn,1,member\nZed,2,outside",
+                 "email,email\nAnn,1,a@x,b@x\nZed,2"):
+        accounts = accounts_of(context, here, save(context, f"name,stake,{rest}\n"))
+        expect(rest, [row[2] for row in accounts], ["1000000", "2000000"])
 
 
 def test_lists_invite(context: Any) -> None:
