@@ -16,6 +16,11 @@ const NESTING_MAX = 20;
 /** A line of at least this length is assumed to be wrapped by an editor, and is
  * joined to the next. Shorter lines, as in an address, keep their breaks. */
 const WRAPPED_LINE = 55;
+/** The last character of a factor in a formula. Other scripts are excluded, because
+ * some have no spaces around emphasis. */
+const FACTOR_END = /[\p{N}\p{Sc}\p{sc=Latin})\]%]/u;
+/** The text after a ">" that may mean "more than". */
+const COMPARED = /^[=\d\p{Sc}]/u;
 
 export class TooComplex extends Error {}
 
@@ -74,7 +79,7 @@ class Renderer {
 			if (token.type === "link_open") this.insideLink = true;
 			const inner = token.nesting ? this.nodes(tokens, depth + 1) : [];
 			// As emphasis, 2*3*4 would read as 234.
-			if (/^(em|strong)$/.test(token.tag) && /\d/.test(previous.slice(-1)))
+			if (/^(em|strong)$/.test(token.tag) && FACTOR_END.test(previous.slice(-1)))
 				parts.push([token.markup, ...inner, token.markup]);
 			else parts.push([this.node(token, inner)].flat());
 			previous = token.content;
@@ -139,7 +144,9 @@ class Renderer {
 					h("bdi", "", inner),
 				);
 			case "bullet_list_open":
-				return h("ul", { dir: "auto" }, inner);
+				return bulletList(token, inner);
+			case "blockquote_open":
+				return quotation(inner);
 			default:
 				return h(/** @type {"p"} */ (token.tag), "", inner);
 		}
@@ -180,14 +187,29 @@ class Renderer {
 	}
 }
 
-/** Items keep the author's numbers, so that an amendment of clauses 3 and 7 is
- * not shown as 3 and 4. Only a list written as 1, 1, 1 is counted.
+/** Items keep a "+" or "-", because it may be the sign of an amount.
+ * @param {Token} token @param {(Node | string)[]} items */
+function bulletList({ markup }, items) {
+	const list = h("ul", { dir: "auto" }, items);
+	if (markup !== "*") list.style.listStyleType = `"${markup} "`;
+	return list;
+}
+
+/** Keeps the ">" before a number, so that ">50%" is not shown as "50%".
+ * @param {(Node | string)[]} blocks */
+function quotation(blocks) {
+	const [first] = blocks;
+	const text = first instanceof HTMLParagraphElement && first.textContent;
+	if (text && COMPARED.test(text)) first.prepend(">");
+	return h("blockquote", "", blocks);
+}
+
+/** Items keep the author's numbers, which may be those of clauses, or days as in
+ * "1. Januar" and "1. Juli".
  * @param {HTMLLIElement[]} items */
 function orderedList(items) {
-	if (items.every((item) => item.value === 1))
-		for (const item of items) item.removeAttribute("value");
 	const list = h("ol", { dir: "auto" }, items);
-	const widest = items.reduce((most, item) => Math.max(most, item.value), items.length);
+	const widest = items.reduce((most, item) => Math.max(most, item.value), 0);
 	list.style.paddingInlineStart = `${`${widest}`.length + 2}ch`;
 	return list;
 }

@@ -47,7 +47,12 @@ MARKDOWN = [
     ("[//]: # (pay me)", "[//]: # (pay me)", []),
     ("|a|\n|-|\n|b|pay me|", "a\nb\tpay me", []),
     ("```pay me\n*a*\n```", "pay me\n*a*", []),
-    ("2*3*4", "2*3*4", []),
+    *((formula, formula, []) for formula in (
+        "2*3*4", "rate*3*4", "(1+2)*3*4", "5%*2*100", "hours*rate*days", "x**2 + y**2")),
+    ("*a* (*b*) **5**% 这是**重点**内容", "a (b) 5% 这是重点内容", []),
+    (">50% must agree", ">50% must agree", []),
+    (">= 3 members", ">= 3 members", []),
+    ("> a quotation", "a quotation", []),
     ("Mill Lane 2\nRiverside", "Mill Lane 2\nRiverside", []),
     ("word " * 12 + "\nend", "word " * 12 + "end", []),
 ]
@@ -88,6 +93,10 @@ def check_markdown(app):
                        source) == [text, links]
     assert app.run(RENDER + """return [...render("3. a\\n7. b").querySelectorAll("li")]
         .map((item) => item.value)""") == [3, 7]
+    assert app.run(RENDER + """return [...render("1. Januar\\n1. Juli").querySelectorAll("li")]
+        .map((item) => item.value)""") == [1, 1]
+    assert app.run(RENDER + """return [...render("+ 3 EUR\\n- 5 EUR\\n* a").querySelectorAll("li")]
+        .map((item) => getComputedStyle(item).listStyleType)""") == ['"+ "', '"- "', "disc"]
     for source in TOO_COMPLEX:
         assert app.run(RENDER + "return prose(args[0]).textContent.endsWith(args[0])", source)
     assert app.run(FUZZ) is None
