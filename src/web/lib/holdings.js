@@ -2,10 +2,11 @@
 // the chain and this browser's storage, so the page resumes after a reload.
 import { Depositor, tokenBalance } from "../protocol/deposit.js";
 import { Refusal } from "../protocol/errors.js";
+import { provenRegisterAct } from "../protocol/proven.js";
 import { mainChainStatus, provenWithdrawals } from "../protocol/vault-records.js";
 import { holderOf, provenHolder } from "../protocol/wallet-link.js";
 import { Mistake } from "./mistake.js";
-import { ask, parameters, session } from "./session.js";
+import { ask, findMember, parameters, session } from "./session.js";
 import { recall, remember } from "./storage.js";
 import { currentWallet } from "./wallets.js";
 
@@ -99,6 +100,19 @@ async function ownAccount() {
 	return { ...holder, power, withdrawals };
 }
 
+/** The pending act that gives an account the key in use. A key file does not record
+ * that account, so the wallet's link is the fallback.
+ * @param {Holder | null | undefined} linked */
+async function pendingReplacement(linked) {
+	const { client, entry, me } = session;
+	const account = entry?.replaces ?? linked?.account;
+	if (!entry || !account || me) return null;
+	const member = await findMember(account);
+	const act = member?.acts.find((each) => each.wallet && each.new_key === entry.account);
+	const proven = act && (await provenRegisterAct(client, act.act));
+	return proven?.value?.new_key === entry.account ? act : null;
+}
+
 /** `other` is the account of another key to which the wallet is linked.
  * @param {MainChain} chain */
 export async function loadHoldings(chain) {
@@ -114,5 +128,6 @@ export async function loadHoldings(chain) {
 		side.connected && holderOf(client, side.connected.address),
 	]);
 	const other = linked?.account === entry?.account ? null : linked;
-	return { ...side, chain, status, rules, depositor, mine, other };
+	const replacement = await pendingReplacement(other);
+	return { ...side, chain, status, rules, depositor, mine, other, replacement };
 }

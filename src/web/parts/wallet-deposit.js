@@ -147,6 +147,8 @@ export async function depositCards(holdings) {
 	const { chain, wallet, depositor, progress, other, rules, balance, mine } = holdings;
 	const { entry } = session;
 	if (depositor && progress) return progressCard(holdings, depositor, progress);
+	// The network would refund a deposit for a key that is reserved for a replacement.
+	if (holdings.replacement) return null;
 	if (!wallet || !chain.open || (!depositor && other?.recovery)) return null;
 	const least = minimumDeposit(BigInt(rules["account.min_stake"].value), Boolean(mine));
 	if (balance < least)

@@ -5,9 +5,8 @@ import { duration, moment } from "../lib/format.js";
 import { keyFor, listKeys } from "../lib/keyring.js";
 import { derivedKeyFor, signingKey } from "../lib/passkey.js";
 import { reload } from "../lib/route.js";
-import { findMember, hasKeyRecovery, sender, session, useKey } from "../lib/session.js";
+import { hasKeyRecovery, sender, session, useKey } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
-import { provenRegisterAct } from "../protocol/proven.js";
 import { recoverKey, signLink } from "../protocol/wallet-link.js";
 import { facts, linkButton, notice, person, quiet, row } from "./basics.js";
 import { action, form, submit } from "./form.js";
@@ -120,19 +119,9 @@ async function otherAccount({ wallet, rules }, other) {
 	];
 }
 
-/** The pending act that gives an account the key in use. */
-async function pendingReplacement() {
-	const { client, entry, me } = session;
-	if (!entry?.replaces || me) return null;
-	const member = await findMember(entry.replaces);
-	const act = member?.acts.find((each) => each.wallet && each.new_key === entry.account);
-	const proven = act && (await provenRegisterAct(client, act.act));
-	return proven?.value?.new_key === entry.account ? act : null;
-}
-
 /** @param {Holdings} holdings */
 export async function recoveryCards(holdings) {
-	const act = await pendingReplacement();
+	const act = holdings.replacement;
 	if (!act) return holdings.other && otherAccount(holdings, holdings.other);
 	return stageCard(
 		"recovery",

@@ -160,6 +160,9 @@ def replace_key(old: App, new: App, wallet: BrowserWallet) -> None:
     old.says("This address can replace your voting key")
     new.go("/wallet")
     request_replacement(new)
+    # A key that is restored from its file has no record of the account that it replaces.
+    new.run("""const { keepKey, listKeys } = await import("/lib/keyring.js");
+        await keepKey({ ...(await listKeys())[0], replaces: undefined })""")
     reload(new, "Your new key takes effect on")
     new.lacks("Deposit tokens")
     new.net.move_on(DAY_S)
