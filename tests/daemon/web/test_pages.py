@@ -177,6 +177,7 @@ def write_statutes(app, net):
     app.press("+ Change of a rule")
     app.choose("Rule", "standard.quorum_bp")
     app.enter("New value in per cent", "12,5")
+    app.press("Also offer")
     app.press("+ Registrars")
     app.pick("Members", "ana")
     app.enter("Approvals needed", "1")
