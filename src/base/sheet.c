@@ -160,13 +160,22 @@ static void fold(char out[WORD_BYTES], const char *cell)
 	free(folded);
 }
 
+static bool is_spelling(const char *header, size_t size, const char *word)
+{
+	for (size_t i = 0; i < size; i++) {
+		if (header[i] != '_' && (!*word || header[i] != *word++))
+			return false;
+	}
+	return *word == '\0';
+}
+
 /* The 1-based position of the word in "a|b|c", or 0 if it is absent. */
 static unsigned rank_in(const char *words, const char *word)
 {
 	for (unsigned rank = 1; *words; rank++) {
 		size_t size = strcspn(words, "|");
 
-		if (size == strlen(word) && memcmp(words, word, size) == 0)
+		if (is_spelling(words, size, word))
 			return rank;
 		words += size + (words[size] == '|');
 	}
@@ -282,8 +291,9 @@ static enum err check_header(const struct sheet *s, struct err_text *text)
 
 		if (!h->separator)
 			return fail(s, 1, text,
-				    "no header row: the first row must name "
-				    "the columns, such as \"%.*s\", separated "
+				    "no header row with a column such as "
+				    "\"%.*s\": the first row must name the "
+				    "columns, separated "
 				    "by commas, semicolons or tabs",
 				    size, wanted->headers);
 		if (h->columns[c].twice && !(wanted->flags & SHEET_LOOSE))

@@ -22,7 +22,8 @@ enum sheet_flag {
 struct sheet_column {
 	/* Accepted headers, such as "stake|tokens". Use only lower-case letters
 	 * and digits, because matching ignores case, accents, blanks and
-	 * punctuation. The first alternative that the file contains is used. */
+	 * punctuation. The first alternative that the file contains is used.
+	 * Underscores are allowed, and matter only in error messages. */
 	const char *headers;
 	unsigned flags;
 };

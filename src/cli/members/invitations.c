@@ -12,8 +12,8 @@
 #include <unistd.h>
 
 /* The web app names the column in the registrar's language. */
-#define LINK_HEADERS "invitationlink|link|lien|enlace"
-#define KEY_HEADER   "invitationkey"
+#define LINK_HEADERS INVITATIONS_LINK_HEADER "|link|lien|enlace"
+#define KEY_HEADER   "invitation_key"
 
 /* --- The list --- */
 
@@ -26,7 +26,7 @@ static bool has_invitations(const struct sheet *list)
 {
 	for (unsigned i = 0; i < sheet_width(list); i++) {
 		if (sheet_is_word(sheet_header(list, i),
-				  "invitationlink|" KEY_HEADER))
+				  INVITATIONS_LINK_HEADER "|" KEY_HEADER))
 			return true;
 	}
 	for (size_t row = 0; row < sheet_rows(list); row++) {
@@ -224,7 +224,7 @@ enum err invitations_read_any(struct cli *cli, struct invitations *out,
 			      struct err_text *text)
 {
 	static const struct sheet_column COLUMN = {
-		"invitationlink|" KEY_HEADER "|" LINK_HEADERS,
+		INVITATIONS_LINK_HEADER "|" KEY_HEADER "|" LINK_HEADERS,
 		SHEET_REQUIRED | SHEET_FILLED};
 
 	return read_file(cli, out, path, &COLUMN, genesis, text);
@@ -310,7 +310,7 @@ enum err invitations_create_review(struct cli *cli, const char *path,
 		const char *title = sheet_header(all->sheet, i);
 
 		if (is_link_column(all->sheet, i))
-			title = "invitation_key";
+			title = KEY_HEADER;
 		json_push(header, json_string(title));
 	}
 	json_push(rows, header);

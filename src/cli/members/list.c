@@ -25,6 +25,14 @@ static void show_members(struct cli *cli, const json_t *list)
 		  cli_option(cli, "invitations") ? all : all - 1);
 }
 
+/* The node knows only public names, and must not learn what the files contain.
+ */
+static const char *local_search(const struct cli *cli)
+{
+	return cli_option(cli, "invitations") ? cli_option(cli, "search")
+					      : NULL;
+}
+
 static int take_filter(struct cli *cli, json_t *params)
 {
 	const char *state = cli_option(cli, "state");
@@ -40,7 +48,7 @@ static int take_filter(struct cli *cli, json_t *params)
 		json_put(params, "not_voted", json_u64(number));
 	if (state)
 		json_put(params, "state", json_text(state, strlen(state)));
-	if (search)
+	if (search && !local_search(cli))
 		json_put(params, "search", json_text(search, strlen(search)));
 	return id_put_account(cli, params, "invited-by", "invited_by");
 }
@@ -49,6 +57,7 @@ static int cmd_MEMBERS_LIST(struct cli *cli)
 {
 	struct err_text text = {""};
 	json_t *params, *members = NULL;
+	const char *search = local_search(cli);
 	uint64_t limit = 0;
 	int failed;
 
@@ -57,10 +66,13 @@ static int cmd_MEMBERS_LIST(struct cli *cli)
 	params = json_object();
 	failed = take_filter(cli, params);
 	if (!failed)
-		failed = cli_call_pages(cli, "member.list", json_incref(params),
-					"members", limit, &members);
+		failed =
+			cli_call_pages(cli, "member.list", json_incref(params),
+				       "members", search ? 0 : limit, &members);
 	if (!failed)
 		failed = listed_add(cli, members);
+	if (!failed && search)
+		listed_search(members, search, limit);
 	if (!failed)
 		failed = cli_emit(cli, json_incref(members), show_members);
 	json_decref(members);
@@ -76,7 +88,8 @@ static const struct cli_option MEMBERS_LIST_OPTIONS[] = {
 	 "List only entries in this state: member, invited, excluded, left, "
 	 "withdrawn, expired or outside"},
 	{"search", "TEXT", false,
-	 "List only names that contain this text, ignoring case and accents"},
+	 "List only names that contain this text, ignoring case and accents; "
+	 "with --invitations, also search the files' columns, word by word"},
 	{"invited-by", "MEMBER", false,
 	 "List only members invited by this registrar"},
 	OPTION_INVITATIONS,

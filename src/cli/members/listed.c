@@ -1,10 +1,12 @@
 #include "cli/members/listed.h"
 
+#include "base/fold.h"
 #include "base/hex.h"
 #include "cli/core/csv.h"
 #include "cli/members/invitations.h"
 #include "cli/members/register.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define LISTED_BYTES 128
@@ -73,6 +75,61 @@ int listed_add(struct cli *cli, json_t *rows)
 	return failed;
 }
 
+static bool is_listed(const char *field)
+{
+	return strncmp(field, CSV_LISTED_PREFIX, strlen(CSV_LISTED_PREFIX)) ==
+	       0;
+}
+
+static bool has_word(json_t *row, const char *word)
+{
+	const char *field;
+	json_t *cell;
+
+	json_object_foreach (row, field, cell) {
+		char *folded;
+		bool found;
+
+		if (!json_is_string(cell) ||
+		    (!is_listed(field) && strcmp(field, "name") != 0))
+			continue;
+		folded = fold_text(json_string_value(cell));
+		found = strstr(folded, word) != NULL;
+		free(folded);
+		if (found)
+			return true;
+	}
+	return false;
+}
+
+static bool has_words(json_t *row, const char *search)
+{
+	char *words = fold_text(search), *rest = NULL;
+	const char *word = strtok_r(words, " ,", &rest);
+	bool all;
+
+	while (word && has_word(row, word))
+		word = strtok_r(NULL, " ,", &rest);
+	all = word == NULL;
+	free(words);
+	return all;
+}
+
+void listed_search(json_t *rows, const char *search, uint64_t limit)
+{
+	json_t *found = json_array(), *row;
+	size_t i;
+
+	json_array_foreach (rows, i, row) {
+		if ((limit == 0 || json_array_size(found) < limit) &&
+		    has_words(row, search))
+			json_push(found, json_incref(row));
+	}
+	json_array_clear(rows);
+	json_array_extend(rows, found);
+	json_decref(found);
+}
+
 /* Join as many complete cells as fit. */
 const char *listed_text(struct cli *cli, const json_t *row)
 {
@@ -85,9 +142,8 @@ const char *listed_text(struct cli *cli, const json_t *row)
 	json_object_foreach ((json_t *)(uintptr_t)row, name, cell) {
 		size_t used = strlen(out), size = json_string_length(cell);
 
-		if (strncmp(name, CSV_LISTED_PREFIX,
-			    strlen(CSV_LISTED_PREFIX)) == 0 &&
-		    size > 0 && used + size + 2 < sizeof(out))
+		if (is_listed(name) && size > 0 &&
+		    used + size + 2 < sizeof(out))
 			snprintf(out + used, sizeof(out) - used, "%s%s",
 				 used ? ", " : "", json_string_value(cell));
 	}

@@ -17,6 +17,11 @@
  * exit code. */
 int listed_add(struct cli *cli, json_t *rows);
 
+/* Keep the first `limit` rows (0: all) that have every word of `search` in the
+ * public name or in an added cell. Words are matched separately, because a
+ * list may split a name into several columns. */
+void listed_search(json_t *rows, const char *search, uint64_t limit);
+
 /* The added cells as one table cell, valid until the next call. */
 const char *listed_text(struct cli *cli, const json_t *row);
 

@@ -106,7 +106,23 @@ def test_lists_review(context: Any) -> None:
     refuses(club.node.cli, [
         ([*invite, links, "--review-file", links], 3, "another name"),
         ([*invite, f"{path}.new", "--from", review], 3, "already contains"),
+        (["members", "list", "--invitations", save(context, "Name\nZed\n")], 1,
+         'a column such as "invitation_link"'),
         (["members", "acts", "--invitations", review], 3, "number of an act")])
+
+
+def test_lists_search_invitations(context: Any) -> None:
+    """People without a public name are found by their row in the file of links."""
+    club = cooperative(context)
+    path = save(context, "Vorname;Nachname;Email\nSeán;O\u2019Brien;s@x.org\nHans;Groß;h@x.org\n")
+    links = f"{path}.links"
+    club.invite("--from", path, "--file", links)
+    search = ["list", "--invitations", links, "--search"]
+    for text, found in (("sean o'brien", ["Seán"]), ("GROSS, Hans", ["Hans"]), ("h@x", ["Hans"]),
+                        ("ana", ["ana"]), ("sean gross", []), ("join", [])):
+        expect(text, [row["name"] or row["list_Vorname"]
+                      for row in club.members(*search, text)], found)
+    expect("the limit counts matches", len(club.members(*search, "x.org", "--limit", 1)), 1)
 
 
 def test_lists_replay_addresses(context: Any) -> None:
