@@ -5,7 +5,7 @@ import { checking, demand } from "./errors.js";
 import { listen } from "./events.js";
 import { backoffMs, pause, persist, READ_PATIENCE_MS, request }
 	from "./http.js";
-import { Network } from "./network.js";
+import { demandGenesisHash, Network } from "./network.js";
 import { checkProposal } from "./proposal.js";
 import { checkReceipt } from "./receipt.js";
 import { Sender } from "./sender.js";
@@ -193,6 +193,8 @@ export async function connect(
 	const base = String(url).replace(/\/*([?#].*)?$/, "");
 	demand(/^https?:\/\//i.test(base) || globalThis.location,
 		"base must be a URL such as https://vote.example.org");
+	if (genesisHash !== undefined && genesisHash !== null)
+		demandGenesisHash(genesisHash);
 	const answer = await persist(readPatienceMs,
 		() => request(base, "network.get", {}));
 	return checking("network", () => {

@@ -11,6 +11,13 @@ import { hash } from "./hash.js";
 
 const VALIDATORS_MAX = 128;
 
+/** Rejects a mistyped argument, which must not be reported as a failed proof.
+ * @param {string} genesisHash */
+export function demandGenesisHash(genesisHash) {
+	demand(/^(0x)?[0-9a-f]{64}$/i.test(genesisHash),
+		"genesisHash must have 64 hex digits");
+}
+
 /** The first 128 bits, for people to compare. @param {string} genesisHash */
 export function fingerprint(genesisHash) {
 	return genesisHash.slice(0, 32).replace(/.{4}(?!$)/g, "$& ");

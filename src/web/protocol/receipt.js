@@ -6,7 +6,7 @@ import { CheckFailed, checking, demand, isRefusal, Refusal }
 	from "./errors.js";
 import { hash } from "./hash.js";
 import { climbList } from "./merkle.js";
-import { Network } from "./network.js";
+import { demandGenesisHash, Network } from "./network.js";
 import { checkSignedTx, decodeBody } from "./tx.js";
 
 /** @import { Bytes } from "./bytes.js" */
@@ -145,6 +145,8 @@ function knownPayload(body) {
  * @returns {Promise<Proven>}
  */
 export async function checkReceipt(file, genesisHash, onStep, reach) {
+	if (genesisHash !== null)
+		demandGenesisHash(genesisHash);
 	/** @type {Step[]} */
 	const steps = [];
 	/** @template T @param {Step} name @param {() => T | Promise<T>} work */

@@ -121,8 +121,10 @@ def check_lies_about_texts(browser):
         await meddling("network.get",
             async (ask) => ({ ...await ask(), protocol: 5 }), () => client.send(
                 eve, { vote: { ballots: [{ proposal: 2, choice: "for" }] } })),
-        await outcome(() => connect({ genesisHash: newSeed() }))]"""),
-        ["other_proposal", "malformed id", "check_failed network"])
+        await outcome(() => connect({ genesisHash: newSeed() })),
+        await outcome(() => connect({ genesisHash: newSeed().slice(2) })),
+        await outcome(() => checkReceipt({ receipt: "" }, ""))]"""),
+        ["other_proposal", "malformed id", "check_failed network", "malformed", "malformed"])
 
 
 def check_lies_about_state(browser):
