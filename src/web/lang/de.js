@@ -720,6 +720,7 @@ const phrases = {
 	"propose.everything": "Auch Themen, Aktionen und Regeln anbieten, die diese Gemeinschaft nicht nutzt",
 	"propose.boundsWithin": "In Ihrer Ortszeit. Vorlauf: höchstens {latest}. Dauer: {least} bis {most}.",
 	"propose.boundsNoDelay": "In Ihrer Ortszeit. Die Abstimmung beginnt sofort. Dauer: {least} bis {most}.",
+	"propose.duplicate": "Sie haben bereits einen Antrag mit diesem Titel eingereicht:",
 
 	"receipt.title": "Quittung",
 	"receipt.changed": "Diese Stimme wurde durch eine spätere ersetzt.",
@@ -828,6 +829,7 @@ const phrases = {
 	"rekey.ready": "Prüfen Sie, ob Sie die neue Schlüsseldatei und ihr Passwort haben. Der Austausch gilt sofort. Die alte Schlüsseldatei taugt danach nur noch für Einsprüche.",
 	"rekey.saveFirst": "Ihr neuer Schlüssel liegt auf diesem Gerät, gilt aber noch nicht. Speichern Sie zuerst seine Schlüsseldatei.",
 	"rekey.what": "Ersetzen Sie Ihren Schlüssel, wenn ihn jemand anderes haben könnte oder Sie Ihr Passwort vergessen haben. Sie brauchen keine Zustimmung und behalten Ihr Konto und Ihr Stimmrecht.",
+	"rekey.wallet": "Die verknüpfte Wallet {address} kann auch Ihren neuen Schlüssel ersetzen. Gehört sie nicht Ihnen, ändern Sie danach die Verknüpfung.",
 
 	"rule.mechanism": "Zählweise",
 	"rule.weight_tokens": "Gewicht der Token",

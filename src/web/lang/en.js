@@ -719,6 +719,7 @@ const phrases = {
 	"propose.everything": "Also offer subjects, actions and rules that this community does not use",
 	"propose.boundsWithin": "Times are in your local time zone. Voting must open within {latest} and can last {least} to {most}.",
 	"propose.boundsNoDelay": "Times are in your local time zone. Voting opens immediately and can last {least} to {most}.",
+	"propose.duplicate": "You have already submitted a proposal with this title:",
 
 	"receipt.title": "Receipt",
 	"receipt.changed": "This ballot was replaced by a later one.",
@@ -827,6 +828,7 @@ const phrases = {
 	"rekey.ready": "Check that you have the new key file and its passphrase. The replacement takes effect immediately, and your old key file can then no longer be used for your account, except in appeals.",
 	"rekey.saveFirst": "Your new key is stored on this device, but is not valid yet. Save its key file first.",
 	"rekey.what": "Replace your key if somebody else may have it, or if you have forgotten your passphrase. You need no approval, and you keep your account and your right to vote.",
+	"rekey.wallet": "The linked wallet {address} can also replace your new key. If it is not yours, change the link afterwards.",
 
 	"rule.mechanism": "Counting method",
 	"rule.weight_tokens": "Weight of tokens",

@@ -720,6 +720,7 @@ const phrases = {
 	"propose.everything": "Ofrecer también temas, acciones y reglas que esta comunidad no usa",
 	"propose.boundsWithin": "En su hora local. Antelación: como máximo {latest}. Duración: de {least} a {most}.",
 	"propose.boundsNoDelay": "En su hora local. La votación se abre de inmediato. Duración: de {least} a {most}.",
+	"propose.duplicate": "Ya ha presentado una propuesta con este título:",
 
 	"receipt.title": "Recibo",
 	"receipt.changed": "Este voto fue sustituido por otro posterior.",
@@ -828,6 +829,7 @@ const phrases = {
 	"rekey.ready": "Compruebe que tiene el nuevo archivo de clave y su contraseña. La sustitución surte efecto de inmediato, y el archivo antiguo solo servirá después para recursos.",
 	"rekey.saveFirst": "Su clave nueva está guardada en este dispositivo, pero aún no es válida. Guarde primero su archivo de clave.",
 	"rekey.what": "Sustituya su clave si otra persona puede tenerla o si ha olvidado su contraseña. No necesita aprobación y conserva su cuenta y su derecho a voto.",
+	"rekey.wallet": "La cartera vinculada {address} también puede sustituir su nueva clave. Si no es suya, cambie el vínculo después.",
 
 	"rule.mechanism": "Método de recuento",
 	"rule.weight_tokens": "Peso de los tokens",

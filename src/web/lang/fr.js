@@ -720,6 +720,7 @@ const phrases = {
 	"propose.everything": "Proposer aussi les sujets, actions et règles que cette communauté n’utilise pas",
 	"propose.boundsWithin": "En heure locale. Préavis : {latest} au plus. Durée : de {least} à {most}.",
 	"propose.boundsNoDelay": "En heure locale. Le scrutin s’ouvre immédiatement. Durée : de {least} à {most}.",
+	"propose.duplicate": "Vous avez déjà soumis une proposition portant ce titre :",
 
 	"receipt.title": "Reçu",
 	"receipt.changed": "Ce bulletin a été remplacé par un bulletin plus récent.",
@@ -828,6 +829,7 @@ const phrases = {
 	"rekey.ready": "Vérifiez que vous avez le nouveau fichier de clé et son mot de passe. Le remplacement prend effet immédiatement, et l’ancien fichier ne servira plus que pour les recours.",
 	"rekey.saveFirst": "Votre nouvelle clé est conservée sur cet appareil, mais n’est pas encore valable. Enregistrez d’abord son fichier de clé.",
 	"rekey.what": "Remplacez votre clé si quelqu’un d’autre peut l’avoir ou si vous avez oublié votre mot de passe. Aucune approbation n’est requise, et vous gardez votre compte et votre droit de vote.",
+	"rekey.wallet": "Le portefeuille lié {address} peut aussi remplacer votre nouvelle clé. S’il n’est pas le vôtre, modifiez ensuite ce lien.",
 
 	"rule.mechanism": "Mode de décompte",
 	"rule.weight_tokens": "Poids des jetons",

@@ -2,7 +2,7 @@
 import { connect } from "../protocol/client.js";
 import { CheckFailed, isRefusal } from "../protocol/errors.js";
 import { persist, READ_PATIENCE_MS, request } from "../protocol/http.js";
-import { BASE } from "./base.js";
+import { BASE, adoptRootStorage } from "./base.js";
 import { keepKey, listKeys } from "./keyring.js";
 import { Mistake } from "./mistake.js";
 import { signingKey } from "./passkey.js";
@@ -101,6 +101,8 @@ async function start() {
 		loadFeatures(connecting, ask),
 		loadSite(),
 	]);
+	if (!recall("network") && adoptRootStorage(client.genesisHash))
+		chosen = recall("account");
 	remember("network", client.genesisHash);
 	session.oneVoteEach = !uses().tokens;
 	session.voters = status.voters;

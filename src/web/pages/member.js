@@ -61,7 +61,8 @@ export default async function profile({ args }) {
 			...acts.map(actCard),
 		],
 		h("h2", "", t("member.ballots")),
-		quiet(t("member.tookPart", voter.participation)),
+		voter.participation.eligible > 0 &&
+			quiet(t("member.tookPart", voter.participation)),
 		ballots,
 	];
 }

@@ -88,6 +88,17 @@ async function preview({
 	);
 }
 
+/** After a lost response and a reload, the restored form may already be submitted.
+ * @param {string} title */
+async function duplicateNotice(title) {
+	const { proposals } = await ask("proposal.list", {
+		proposer: session.me?.account,
+		state: "open",
+	});
+	const twin = proposals.find((each) => each.title === title);
+	return twin && notice("warn", t("propose.duplicate"), proposalLink(twin));
+}
+
 /** @param {Composer} composer @param {number} [proposal] */
 function steps(composer, proposal) {
 	const writing = form(
@@ -105,6 +116,7 @@ function steps(composer, proposal) {
 					[
 						shown,
 						paysItself && notice("warn", t("propose.ownRecipient")),
+						await duplicateNotice(written.title),
 						await depositNote(),
 						quiet(t("propose.final")),
 					],

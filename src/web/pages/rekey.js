@@ -66,12 +66,18 @@ export default async function rekey() {
 	if (!me) return [heading, gate()];
 	if (!hasKeyRecovery())
 		return [heading, notice("info", t("rekey.none"), link("/lost", t("lost.title")))];
-	const [keys, council] = await Promise.all([listKeys(), ask("council.get")]);
+	const [keys, council, voter] = await Promise.all([
+		listKeys(),
+		ask("council.get"),
+		ask("voter.get", { account: me.account }),
+	]);
 	const successor = keys.find((each) => each.succeeds === me.account);
 	return [
 		heading,
 		h("p", "", t("rekey.what")),
 		council.members.includes(me.account) && notice("warn", t("rekey.council")),
+		voter.wallet_recovery &&
+			notice("warn", t("rekey.wallet", { address: `${voter.eth_address}` })),
 		successor
 			? finishing(me.account, successor)
 			: await making(me.account, me.name ?? ""),

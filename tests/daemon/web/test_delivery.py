@@ -50,6 +50,16 @@ CONCURRENT = """for (const group of [
         return next(url, options);
     };
 }"""
+# Leaves the browser's storage as an earlier release wrote it under a path.
+MOVE_TO_ROOT_STORAGE = """const keyring = await import("./lib/keyring.js");
+const [entry] = await keyring.listKeys();
+const network = localStorage.getItem("/coop/ network");
+await keyring.dropKey(entry.account);
+localStorage.setItem("/coop/ shares-root", "");
+await keyring.keepKey(entry);
+localStorage.clear();
+localStorage.setItem("network", network);
+localStorage.setItem("account", JSON.stringify(entry.account));"""
 
 
 @contextlib.contextmanager
@@ -122,6 +132,10 @@ def test_delivery_behind_proxy(context: Context) -> None:
 
         app.open(f"{host}/coop#/proposal/1")
         app.wait_text("ana", "#me")
+        app.run(MOVE_TO_ROOT_STORAGE)
+        for path, user in (("club", "Sign in"), ("coop", "ana")):
+            app.open(f"{host}/{path}/")
+            app.wait_text(user, "#me")
         app.open(embed)
         app.says("Repair the roof")
         for path in ("dashboard", "dashboard/"):

@@ -94,7 +94,8 @@ def overrule_the_delegate(app, net):
     run(net, "vote", number, "against", "--as", "ben", "--reason", REVERSING)
     run(net, "proposal", "veto", number, "--as", "cho", "--reason", REVERSING)
     app.says("Your delegate ben voted Against with your 12,000 tokens. "
-             "You have 19 hours left to vote yourself instead.", "1 of 3 members has voted",
+             "You have 19 hours left to vote yourself instead.",
+             "1 of 3 members has cast a ballot",
              "Vetoes by council members: 1")
     app.keys(" off")
     expect("typing goes on", app.value("[name=reason]"), "It pays off")

@@ -165,6 +165,12 @@ def test_pages_community(context):
         assert ballot["x"] == tally["x"] > text["x"] + text["width"]
         app.resize(app.size)
 
+        open_vote(net, "dev", "A cargo bike")
+        app.go("/propose")
+        app.enter("Title", "A cargo bike")
+        app.press("Preview")
+        app.says("already submitted a proposal with this title")
+
         hostile = "\n\n".join(form.format(REVERSING) for form in (
             "{}", "### {}", "- {}", "`{}`", "    {}", "|{}|\n|-|", "[{}](https://example.org)"))
         app.go(f"/proposal/{open_vote(net, 'ana', 'Markup', '--description', hostile)}")

@@ -208,6 +208,8 @@ def check_journey(app: App, chain: Chain) -> None:
         app.says("Your wallet is linked", "This address can replace your voting key")
         net.move_on(2 * MATURITY_S)
         app.says("Counts now\n1,500.125 tokens")
+        app.go("/rekey")
+        app.says("can also replace your new key")
         app.go(f"/proposal/{open_vote(net, 'cho', 'A new logo')}")
         app.vote("For")
         app.says("Your vote was counted")
