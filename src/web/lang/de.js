@@ -317,6 +317,7 @@ const phrases = {
 	"edit.stake_to": "Adresse, die die Token des Tresors erhält (optional)",
 	"edit.target": "Adresse des Vertrags",
 	"edit.text": "Wortlaut",
+	"edit.textHint": "Der genaue Wortlaut des Beschlusses, als reiner Text ohne Markdown.",
 	"edit.threshold": "Nötige Zustimmungen",
 	"edit.threshold_delayed": "Nötige Zustimmungen nach einer Wartefrist",
 	"edit.to": "Empfängeradresse",
@@ -422,6 +423,7 @@ const phrases = {
 	"gate.unknown": "Zu diesem Schlüssel gibt es noch kein Konto. Falls Sie eingeladen wurden, öffnen Sie den Einladungslink.",
 	"gate.waiting": "Ihr neuer Schlüssel gilt noch nicht.",
 	"gate.wallet": "Um mitzumachen, zahlen Sie Token aus Ihrer Wallet ein oder melden Sie sich mit Ihrem Schlüssel an.",
+	"gate.depositing": "Sie haben eine Einzahlung begonnen. Prüfen Sie deren Stand, bevor Sie weitere Token senden.",
 
 	"gateway.closed": "Das Netzwerk hat seine Verträge auf Blockchain {chain} aufgegeben.",
 	"gateway.closing": "Das Netzwerk gibt diese Verträge auf. Es bewilligt keine neuen Zahlungen.",
@@ -570,6 +572,7 @@ const phrases = {
 	"lent.voted": "Ihre Vertretung {name} hat mit Ihren {amount} gestimmt: {choice}.",
 	"lent.votedOne": "Ihre Vertretung {name} hat für Sie gestimmt: {choice}.",
 	"lent.waiting": "Ihre Vertretung {name} hat noch nicht abgestimmt.",
+	"lent.upcoming": "{name} kann für Sie abstimmen, sobald die Abstimmung beginnt.",
 
 	"lost.title": "Schlüssel verloren",
 	"lost.anew": "Anderes Konto",
@@ -585,6 +588,7 @@ const phrases = {
 	"lost.probation": "Für Einsprüche und andere Abstimmungen über das Register gilt eine weitere Wartefrist.",
 	"lost.request": "Ihre Anfrage",
 	"lost.send": "Senden Sie den Link an diese Personen. Lesen Sie ihnen dann am Telefon oder persönlich den Code vor.",
+	"lost.approved": "Ihre Anfrage ist bestätigt. Kommen Sie nach dem {time} wieder.",
 	"lost.wallet": "Schlüssel mit meiner verknüpften Wallet ersetzen",
 	"lost.who": "Wer sind Sie?",
 
@@ -610,7 +614,7 @@ const phrases = {
 	"minutes.evidence": "Prüfdaten",
 	"minutes.exact": "Genaue Summen („weight“ mit der Option -o json)",
 	"minutes.id": "Fingerabdruck des Antrags („id“)",
-	"minutes.invalid": "Wählen Sie 1 bis {count} Anträge. Trennen Sie deren Nummern in einem Link mit Kommas.",
+	"minutes.invalid": "Wählen Sie 1 bis {count} Anträge.",
 	"minutes.none": "Bisher ist keine Abstimmung beendet.",
 	"minutes.noResult": "Antrag Nr. {number} fehlt, weil dazu kein geprüftes Abstimmungsergebnis vorliegt.",
 	"minutes.offline": "Nachzählen ohne Server (vollständiges Protokoll herunterladen und aufbewahren)",

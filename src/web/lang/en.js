@@ -316,6 +316,7 @@ const phrases = {
 	"edit.stake_to": "Address that receives the vault’s tokens (optional)",
 	"edit.target": "Address of the contract",
 	"edit.text": "Wording",
+	"edit.textHint": "The exact wording of the decision, as plain text without Markdown.",
 	"edit.threshold": "Approvals needed",
 	"edit.threshold_delayed": "Approvals needed after a waiting period",
 	"edit.to": "Recipient’s address",
@@ -421,6 +422,7 @@ const phrases = {
 	"gate.unknown": "This key has no account here yet. If you were invited, open your invitation link.",
 	"gate.waiting": "Your new key is not valid yet.",
 	"gate.wallet": "To take part, deposit tokens from your wallet, or sign in with your key.",
+	"gate.depositing": "You have started a deposit. Check its progress before you send more tokens.",
 
 	"gateway.closed": "The network has given up its contracts on chain {chain}.",
 	"gateway.closing": "The network is giving up these contracts. It approves no new payments.",
@@ -569,6 +571,7 @@ const phrases = {
 	"lent.voted": "Your delegate {name} voted {choice} with your {amount}.",
 	"lent.votedOne": "Your delegate {name} voted {choice} on your behalf.",
 	"lent.waiting": "Your delegate {name} has not voted yet.",
+	"lent.upcoming": "Your delegate {name} can vote for you when voting opens.",
 
 	"lost.title": "Lost key",
 	"lost.anew": "Another account",
@@ -584,6 +587,7 @@ const phrases = {
 	"lost.probation": "For appeals and other votes on the register, a further waiting period applies.",
 	"lost.request": "Your request",
 	"lost.send": "Send the link to these people. Then call or meet them and read out the code.",
+	"lost.approved": "Your request is approved. Come back after {time}.",
 	"lost.wallet": "Replace my key with my linked wallet",
 	"lost.who": "Who are you?",
 
@@ -609,7 +613,7 @@ const phrases = {
 	"minutes.evidence": "Verification data",
 	"minutes.exact": "Exact totals (“weight” with the option -o json)",
 	"minutes.id": "Fingerprint of the proposal (“id”)",
-	"minutes.invalid": "Choose between 1 and {count} proposals. In a link, separate their numbers with commas.",
+	"minutes.invalid": "Choose between 1 and {count} proposals.",
 	"minutes.none": "No vote has ended yet.",
 	"minutes.noResult": "Proposal no. {number} is omitted, because there is no verified result of a vote on it.",
 	"minutes.offline": "Recount without a server (download the full record and keep it with the minutes)",

@@ -317,6 +317,7 @@ const phrases = {
 	"edit.stake_to": "Dirección que recibe los tokens de la bóveda (opcional)",
 	"edit.target": "Dirección del contrato",
 	"edit.text": "Redacción",
+	"edit.textHint": "La redacción exacta de la decisión, en texto simple sin Markdown.",
 	"edit.threshold": "Aprobaciones necesarias",
 	"edit.threshold_delayed": "Aprobaciones necesarias tras un plazo de espera",
 	"edit.to": "Dirección de destino",
@@ -422,6 +423,7 @@ const phrases = {
 	"gate.unknown": "Esta clave aún no tiene cuenta. Si recibió una invitación, abra su enlace.",
 	"gate.waiting": "Su clave nueva aún no es válida.",
 	"gate.wallet": "Para participar, deposite tokens desde su cartera o entre con su clave.",
+	"gate.depositing": "Ha iniciado un depósito. Compruebe su estado antes de enviar más tokens.",
 
 	"gateway.closed": "La red ha abandonado sus contratos en la cadena {chain}.",
 	"gateway.closing": "La red está abandonando estos contratos. No aprueba pagos nuevos.",
@@ -570,6 +572,7 @@ const phrases = {
 	"lent.voted": "Su delegado {name} votó {choice} con sus {amount}.",
 	"lent.votedOne": "Su delegado {name} votó {choice} en su nombre.",
 	"lent.waiting": "Su delegado {name} aún no ha votado.",
+	"lent.upcoming": "{name} podrá votar por usted cuando se abra la votación.",
 
 	"lost.title": "Clave perdida",
 	"lost.anew": "Otra cuenta",
@@ -585,6 +588,7 @@ const phrases = {
 	"lost.probation": "Para los recursos y otras votaciones sobre el registro se aplica un plazo de espera adicional.",
 	"lost.request": "Su solicitud",
 	"lost.send": "Envíe el enlace a estas personas. Luego léales el código por teléfono o en persona.",
+	"lost.approved": "Su solicitud está aprobada. Vuelva después del {time}.",
 	"lost.wallet": "Sustituir mi clave con mi cartera vinculada",
 	"lost.who": "¿Quién es usted?",
 
@@ -610,7 +614,7 @@ const phrases = {
 	"minutes.evidence": "Datos de verificación",
 	"minutes.exact": "Totales exactos («weight» con la opción -o json)",
 	"minutes.id": "Huella de la propuesta («id»)",
-	"minutes.invalid": "Elija entre 1 y {count} propuestas. En un enlace, separe sus números con comas.",
+	"minutes.invalid": "Elija entre 1 y {count} propuestas.",
 	"minutes.none": "Aún no ha terminado ninguna votación.",
 	"minutes.noResult": "Se omite la propuesta n.º {number} porque no tiene un resultado de votación verificado.",
 	"minutes.offline": "Recuento sin servidor (descargue el acta completa y consérvela)",

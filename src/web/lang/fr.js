@@ -317,6 +317,7 @@ const phrases = {
 	"edit.stake_to": "Adresse qui reçoit les jetons du coffre (facultatif)",
 	"edit.target": "Adresse du contrat",
 	"edit.text": "Libellé",
+	"edit.textHint": "Le libellé exact de la décision, en texte brut sans Markdown.",
 	"edit.threshold": "Approbations requises",
 	"edit.threshold_delayed": "Approbations requises après un délai d’attente",
 	"edit.to": "Adresse du destinataire",
@@ -422,6 +423,7 @@ const phrases = {
 	"gate.unknown": "Cette clé n’a pas encore de compte. Si vous avez une invitation, ouvrez son lien.",
 	"gate.waiting": "Votre nouvelle clé n’est pas encore valable.",
 	"gate.wallet": "Pour participer, déposez des jetons depuis votre portefeuille ou connectez-vous avec votre clé.",
+	"gate.depositing": "Vous avez commencé un dépôt. Vérifiez son état avant d’envoyer d’autres jetons.",
 
 	"gateway.closed": "Le réseau a abandonné ses contrats sur la chaîne {chain}.",
 	"gateway.closing": "Le réseau abandonne ces contrats. Il n’approuve plus de paiements.",
@@ -570,6 +572,7 @@ const phrases = {
 	"lent.voted": "Votre délégué {name} a voté {choice} avec vos {amount}.",
 	"lent.votedOne": "Votre délégué {name} a voté {choice} en votre nom.",
 	"lent.waiting": "Votre délégué {name} n’a pas encore voté.",
+	"lent.upcoming": "{name} pourra voter pour vous dès l’ouverture du vote.",
 
 	"lost.title": "Clé perdue",
 	"lost.anew": "Autre compte",
@@ -585,6 +588,7 @@ const phrases = {
 	"lost.probation": "Pour les recours et autres scrutins sur le registre, un délai d’attente supplémentaire s’applique.",
 	"lost.request": "Votre demande",
 	"lost.send": "Envoyez le lien à ces personnes. Lisez-leur ensuite le code, par téléphone ou en personne.",
+	"lost.approved": "Votre demande est approuvée. Revenez après le {time}.",
 	"lost.wallet": "Remplacer ma clé avec mon portefeuille lié",
 	"lost.who": "Qui êtes-vous ?",
 
@@ -610,7 +614,7 @@ const phrases = {
 	"minutes.evidence": "Données de vérification",
 	"minutes.exact": "Totaux exacts (« weight » avec l’option -o json)",
 	"minutes.id": "Empreinte de la proposition (« id »)",
-	"minutes.invalid": "Choisissez de 1 à {count} propositions. Dans un lien, séparez leurs numéros par des virgules.",
+	"minutes.invalid": "Choisissez de 1 à {count} propositions.",
 	"minutes.none": "Aucun scrutin n’est encore terminé.",
 	"minutes.noResult": "La proposition nº {number} est omise, faute de résultat de scrutin vérifié.",
 	"minutes.offline": "Recomptage sans serveur (téléchargez le procès-verbal complet et conservez-le)",
