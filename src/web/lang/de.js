@@ -814,6 +814,7 @@ const phrases = {
 	"list.unknownState": "Zeilen mit „{value}“, etwa Zeile {line}, sind enthalten. Prüfen Sie, ob diese Personen Mitglieder sind.",
 	"list.unused": "Diese Spalten entscheiden nicht, wer eingeladen wird: {value}",
 	"list.width": "Zeile {line} hat nicht dieselben Spalten wie die Kopfzeile.",
+	"list.isMember": "Zeile {line}: Ein Mitglied heißt bereits {value}. Eine zweite Einladung gibt eine zweite Stimme.",
 
 	"review.badKey": "Zeile {line} hat einen ungültigen oder doppelten Einladungsschlüssel.",
 	"review.complete": "Die Datei nennt zu jeder Einladung unten eine Person. Sie beweist nicht, wer die Links erhält.",

@@ -813,6 +813,7 @@ const phrases = {
 	"list.unknownState": "Lines marked “{value}”, such as line {line}, are included. Check that these people are members.",
 	"list.unused": "These columns do not decide who is invited: {value}",
 	"list.width": "Line {line} does not have the same columns as the header.",
+	"list.isMember": "Line {line}: a member is already named {value}. A second invitation gives a second vote.",
 
 	"review.badKey": "Line {line} has an invalid or repeated invitation key.",
 	"review.complete": "The file names a person for every invitation below. It cannot prove who receives the links.",

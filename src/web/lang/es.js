@@ -814,6 +814,7 @@ const phrases = {
 	"list.unknownState": "Se incluyen las líneas con «{value}», como la {line}. Compruebe que esas personas son miembros.",
 	"list.unused": "Estas columnas no deciden a quién se invita: {value}",
 	"list.width": "La línea {line} no tiene las mismas columnas que el encabezado.",
+	"list.isMember": "Línea {line}: ya hay un miembro llamado {value}. Una segunda invitación da un segundo voto.",
 
 	"review.badKey": "La línea {line} tiene una clave de invitación no válida o repetida.",
 	"review.complete": "El archivo nombra a una persona para cada invitación de abajo. No prueba quién recibe los enlaces.",

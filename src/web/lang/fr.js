@@ -814,6 +814,7 @@ const phrases = {
 	"list.unknownState": "Les lignes indiquant « {value} », comme la ligne {line}, sont incluses. Vérifiez que ces personnes sont membres.",
 	"list.unused": "Ces colonnes ne déterminent pas qui est invité : {value}",
 	"list.width": "La ligne {line} n’a pas les mêmes colonnes que l’en-tête.",
+	"list.isMember": "Ligne {line} : un membre s’appelle déjà {value}. Une seconde invitation donne une seconde voix.",
 
 	"review.badKey": "La ligne {line} a une clé d’invitation invalide ou répétée.",
 	"review.complete": "Le fichier nomme une personne pour chaque invitation ci-dessous. Il ne prouve pas qui reçoit les liens.",

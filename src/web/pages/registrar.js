@@ -60,7 +60,7 @@ export default async function registrar() {
 	return [
 		heading,
 		waiting,
-		card("invite", t("registrar.invite"), inviteForm()),
+		card("invite", t("registrar.invite"), await inviteForm()),
 		excluding(duration(rules["register.exclude_delay_ms"].value)),
 		quiet(t("registrar.lost")),
 		row(linkButton("/register", t("register.title"))),

@@ -4,7 +4,7 @@ import { foldText } from "../lib/fold.js";
 import { heldInvitations, invite, isRetry } from "../lib/invitations.js";
 import { Mistake } from "../lib/mistake.js";
 import { describePerson, readInvitees } from "../lib/people.js";
-import { session } from "../lib/session.js";
+import { askAll, session } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
 import { showOwnAct } from "./acts.js";
 import { quiet, said } from "./basics.js";
@@ -14,9 +14,23 @@ import { LIST_SIZE_MAX, listFile, listProblem, noteList } from "./list-input.js"
 /** @import { People } from "../lib/people.js" */
 
 const INVITATIONS_MAX = 1000;
+/** In a larger network, loading all names would take too many requests. */
+const COMPARED_ACCOUNTS_MAX = 5000;
 
-/** @param {string} text */
-function check(text) {
+async function memberNames() {
+	const pages =
+		session.voters > COMPARED_ACCOUNTS_MAX
+			? []
+			: await askAll("member.list", { state: "member" });
+	return new Set(
+		pages.flatMap(({ members }) =>
+			members.flatMap(({ name }) => (name ? foldText(name) : [])),
+		),
+	);
+}
+
+/** @param {string} text @param {Set<string>} members their folded names */
+function check(text, members) {
 	if (text.length > LIST_SIZE_MAX) throw new Mistake("list.tooLarge");
 	const list = readInvitees(text);
 	if (list.people.length > INVITATIONS_MAX)
@@ -26,7 +40,9 @@ function check(text) {
 		Object.values(heldInvitations()).map(({ label }) => foldText(label)),
 	);
 	for (const { line, label } of list.people)
-		if (earlier.has(foldText(label)))
+		if (members.has(foldText(label)))
+			list.doubts.push({ phrase: "list.isMember", line, value: label });
+		else if (earlier.has(foldText(label)))
 			list.doubts.push({ phrase: "list.invitedBefore", line, value: label });
 	return list;
 }
@@ -48,8 +64,9 @@ const preview = ({ columns, unused, people, skipped, doubts }) => [
 	noteList("warn", doubts),
 ];
 
-/** The list's controls and its preview, which follows every change. */
-function listField() {
+/** The list's controls and its preview, which follows every change.
+ * @param {Set<string>} members */
+function listField(members) {
 	const text = textarea("labels", 6);
 	const confirmed = h("input", { type: "checkbox", name: "confirmed" });
 	const shown = h("div", { id: "list-preview", class: "stack", "data-transient": true });
@@ -58,7 +75,7 @@ function listField() {
 	function update() {
 		fill(shown);
 		try {
-			const list = check(text.value);
+			const list = check(text.value, members);
 			if (text.value.trim()) fill(shown, preview(list));
 			if (list.doubts.length > 0)
 				shown.append(h("div", "field", tick(confirmed, t("list.confirm"))));
@@ -91,8 +108,8 @@ function listField() {
 	return { elements: [entry, file, shown], read };
 }
 
-export function inviteForm() {
-	const list = listField();
+export async function inviteForm() {
+	const list = listField(await memberNames());
 	const suggest = h("input", { type: "checkbox", name: "suggest" });
 	const until = input("until", { type: "date" });
 	return form(

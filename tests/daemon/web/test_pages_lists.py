@@ -76,8 +76,8 @@ def save_files(app: App) -> tuple[list[str], str]:
     app.go("/registrar")
     app.choose("Whom to invite", files[0])
     app.says("contains a secret invitation link")
-    app.choose("Whom to invite", "soren")
-    app.says("already has a link for soren")
+    app.choose("Whom to invite", "soren\nCHO")
+    app.says("already has a link for soren", "a member is already named CHO")
     return links, files[1]
 
 
