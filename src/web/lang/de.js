@@ -107,6 +107,7 @@ const phrases = {
 	"ballot.borrowed": "An Sie übertragenes Stimmgewicht: {amount}.",
 	"ballot.cast": "Stimme abgeben|Stimmen abgeben",
 	"ballot.change": "Stimme ändern",
+	"ballot.oldKey": "Ihre Stimme bleibt gültig. Sie können sie nicht ändern, weil die Abstimmung begann, bevor Sie Ihren neuen Schlüssel erhielten.",
 	"ballot.changesLeft": "Noch {count} Änderung möglich.|Noch {count} Änderungen möglich.",
 	"ballot.checked": "Dieses Gerät hat die Quittung geprüft.",
 	"ballot.checking": "Gesendet. Die Quittung wird geprüft …",

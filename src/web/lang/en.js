@@ -106,6 +106,7 @@ const phrases = {
 	"ballot.borrowed": "As a delegate, you also vote with {amount}.",
 	"ballot.cast": "Cast my vote|Cast my votes",
 	"ballot.change": "Change my vote",
+	"ballot.oldKey": "Your ballot remains valid. You cannot change it, because this vote opened before you got your new key.",
 	"ballot.changesLeft": "{count} change left.|{count} changes left.",
 	"ballot.checked": "This device has checked the receipt.",
 	"ballot.checking": "Sent. Checking the receipt…",

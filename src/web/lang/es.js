@@ -107,6 +107,7 @@ const phrases = {
 	"ballot.borrowed": "Como delegado, vota además con {amount}.",
 	"ballot.cast": "Emitir mi voto|Emitir mis votos",
 	"ballot.change": "Cambiar mi voto",
+	"ballot.oldKey": "Su voto sigue siendo válido. No puede cambiarlo porque la votación se abrió antes de que recibiera su nueva clave.",
 	"ballot.changesLeft": "Queda {count} cambio.|Quedan {count} cambios.",
 	"ballot.checked": "Este dispositivo ha comprobado el recibo.",
 	"ballot.checking": "Enviado. Comprobando el recibo…",

@@ -107,6 +107,7 @@ const phrases = {
 	"ballot.borrowed": "En tant que délégué, vous votez aussi avec {amount}.",
 	"ballot.cast": "Valider mon vote|Valider mes votes",
 	"ballot.change": "Modifier mon vote",
+	"ballot.oldKey": "Votre bulletin reste valable. Vous ne pouvez pas le modifier, car ce vote a été ouvert avant l’obtention de votre nouvelle clé.",
 	"ballot.changesLeft": "Il reste {count} modification.|Il reste {count} modifications.",
 	"ballot.checked": "Cet appareil a vérifié le reçu.",
 	"ballot.checking": "Envoyé. Vérification du reçu…",

@@ -7,7 +7,7 @@ import { mainChainStatus, provenWithdrawals } from "../protocol/vault-records.js
 import { holderOf, provenHolder } from "../protocol/wallet-link.js";
 import { Mistake } from "./mistake.js";
 import { ask, findMember, parameters, session } from "./session.js";
-import { recall, remember } from "./storage.js";
+import { depositName, recall, remember } from "./storage.js";
 import { currentWallet } from "./wallets.js";
 
 /** @import { Journal } from "../protocol/deposit.js" */
@@ -20,7 +20,7 @@ const WITHDRAWALS_SHOWN = 20;
 
 /** @param {string} account @returns {Journal} */
 function journalOf(account) {
-	const name = `deposit/${session.client.genesisHash}/${account}`;
+	const name = depositName(session.client.genesisHash, account);
 	return {
 		read: () => recall(name),
 		write(plan) {

@@ -5,6 +5,10 @@ import { scoped } from "./base.js";
 
 /** @typedef {"localStorage" | "sessionStorage"} Place */
 
+/** The name under which an account's current deposit is stored.
+ * @param {string} genesisHash @param {string} account */
+export const depositName = (genesisHash, account) => `deposit/${genesisHash}/${account}`;
+
 /** @param {string} name @param {Place} place @returns {any} */
 export function recall(name, place = "localStorage") {
 	try {

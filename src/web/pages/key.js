@@ -10,6 +10,7 @@ import {
 	session,
 	useKey,
 } from "../lib/session.js";
+import { uses } from "../lib/site.js";
 import { forgetUnsent } from "../lib/unsent.js";
 import { t } from "../lib/words.js";
 import {
@@ -90,8 +91,9 @@ const newcomers = async () =>
 	card(
 		"new",
 		t("key.none"),
+		uses().wallet && row(linkButton("/wallet", t("deposit.title"))),
 		hasRegister() && [
-			h("p", "", t("key.invited")),
+			uses().register && h("p", "", t("key.invited")),
 			link("/lost", t("lost.title")),
 		],
 		!session.oneVoteEach && [

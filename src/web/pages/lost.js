@@ -111,20 +111,15 @@ async function request(entry, old) {
 	const fromMs = Number(member.guardians_from_ms);
 	const changed = fromMs > begunMs;
 	const helpers = changed ? [] : member.guardians;
+	const hasHelpers = changed || helpers.length + registrars.members.length > 0;
 	return [
 		walletChoice(),
 		card(
 			"request",
 			rich("act.replace", { name: nameOf(old, member.name) }),
-			h(
-				"p",
-				"",
-				t(
-					changed || helpers.length + registrars.members.length
-						? "lost.send"
-						: "lost.nobody",
-				),
-			),
+			act?.state === "delayed"
+				? notice("info", t("lost.approved", { time: moment(act.due_ms) }))
+				: h("p", "", t(hasHelpers ? "lost.send" : "lost.nobody")),
 			facts(
 				[
 					t("guardians.title"),

@@ -326,7 +326,11 @@ export class Ballot extends HTMLElement {
 			quote(ballot.reason),
 			state === "voting" &&
 				ballot.changes_left <= FEW_CHANGES &&
-				quiet(t("ballot.changesLeft", { count: ballot.changes_left })),
+				quiet(
+					this.standing.obstacle?.why === "new_key"
+						? t("ballot.oldKey")
+						: t("ballot.changesLeft", { count: ballot.changes_left }),
+				),
 			voting && fold(t("ballot.change"), voting),
 		);
 	}

@@ -182,7 +182,10 @@ const members = (name, most) => (action) => {
 /** @type {Maker} */
 function resolution(action) {
 	const control = textarea("text", 3, action.text);
-	return part("text", control, () => readText(control, 1024, true));
+	return {
+		element: field(t("edit.text"), control, t("edit.textHint")),
+		read: () => ({ text: readText(control, 1024, true) }),
+	};
 }
 
 /** @type {Maker} */

@@ -2,6 +2,7 @@
 import { h } from "../lib/dom.js";
 import { hasElectorates, hasRegister, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
+import { depositName, recall } from "../lib/storage.js";
 import { t } from "../lib/words.js";
 import { linkButton, notice, row } from "./basics.js";
 
@@ -13,6 +14,9 @@ export const insecure = () =>
 /** The phrase about what a replaced key can still do. */
 export const replacedKey = () =>
 	hasElectorates() ? "gate.replacedMostly" : "gate.replaced";
+
+const hasStartedDeposit = () =>
+	session.entry && recall(depositName(session.client.genesisHash, session.entry.account));
 
 /** A notice with the reason why the visitor cannot sign, or false if they
  * can. */
@@ -27,6 +31,8 @@ export function gate() {
 	const back = new URLSearchParams({ back: location.hash.slice(1) });
 	const why = session.replaced ? replacedKey() : "gate.unknown";
 	const offersWallet = uses().wallet && !session.replaced;
+	if (offersWallet && hasStartedDeposit())
+		return notice("info", t("gate.depositing"), row(linkButton("/wallet", t("wallet.title"))));
 	return notice(
 		"info",
 		offersWallet ? t("gate.wallet") : t(session.entry ? why : "gate.noKey"),

@@ -41,6 +41,12 @@ export const labels = ({ state, type, proposal }) =>
 		),
 	);
 
+/** The end of voting, unless the proposal ended before that. @param {Row} about */
+const closedMs = ({ voting_end_ms, ended_ms }) =>
+	voting_end_ms && (!ended_ms || Number(voting_end_ms) < Number(ended_ms))
+		? voting_end_ms
+		: ended_ms;
+
 /** @param {Row} about */
 export function deadline(about) {
 	const end = moment(about.voting_end_ms);
@@ -75,7 +81,7 @@ export function deadline(about) {
 				t("time.queued", { start: moment(about.execute_after_ms) }),
 			);
 		default:
-			return quiet(t("time.ended", { end: moment(about.ended_ms) }));
+			return quiet(t("time.ended", { end: moment(closedMs(about)) }));
 	}
 }
 
@@ -141,7 +147,9 @@ export const lentNotices = (vote) =>
 	vote.lent.map((part) => {
 		if (!part.carrier || !part.choice)
 			return quiet(
-				rich("lent.waiting", { name: person(part.to, part.to_name) }),
+				rich(vote.state === "submitted" ? "lent.upcoming" : "lent.waiting", {
+					name: person(part.to, part.to_name),
+				}),
 			);
 		const words = {
 			name: person(part.carrier, part.carrier_name),

@@ -39,7 +39,7 @@ export const stakeCard = ({ mine }) =>
 	);
 
 /** @param {Holdings} holdings @param {Account} mine @param {Wallet} wallet */
-function withdrawForm({ rules }, mine, wallet) {
+function withdrawForm({ rules, depositor, progress }, mine, wallet) {
 	const least = BigInt(rules["account.min_stake"].value);
 	const most = BigInt(mine.power.withdrawable ?? 0);
 	const field = amountField(t("withdraw.amount"), least, most);
@@ -54,6 +54,9 @@ function withdrawForm({ rules }, mine, wallet) {
 		const sent = await send({ withdraw: { to: wallet.address, amount } });
 		field.clear();
 		await confirmed(sent);
+		// An earlier deposit's confirmation would look like the outcome of this withdrawal.
+		if (progress?.stage === "settled" && progress.credited === BigInt(progress.plan.amount))
+			depositor?.dismiss(progress.plan);
 		reload(t("withdraw.accepted"));
 	});
 }

@@ -125,6 +125,9 @@ def deposit_with_reloads(app: App, wallet: BrowserWallet) -> None:
         wallet.release()
     app.says("the tokens are in the vault")
     app.lacks("was credited")
+    app.go("/")
+    app.look("wallet-started", "You have started a deposit")
+    app.press("Wallet")
     says_when_final(app, "credited with 1,500.125 tokens")
     expect("transactions", len(wallet.prompts()), 2)
     expect("the wallet's tokens", chain.tokens(wallet.address), DUST)
@@ -196,6 +199,9 @@ def check_journey(app: App, chain: Chain) -> None:
     # The wallet page must insist on a key file even where other pages do not.
     app.before_pages("if (navigator.storage) navigator.storage.persisted = async () => true")
     app.go("/")
+    app.says("Deposit tokens")
+    app.go("/key")
+    app.lacks("invitation")
     app.press("Deposit tokens")
     app.says("No wallet was found")
     with BrowserWallet(app, chain) as wallet:
@@ -245,6 +251,17 @@ def check_wallet_changes(app: App, wallet: BrowserWallet) -> None:
     wallet.select_chain(chain.id)
 
 
+def check_withdrawal_clears_deposit(app: App) -> None:
+    """Restores the deposit's confirmation afterwards."""
+    stored = app.run("window.confirm = () => true; return { ...localStorage }")
+    enter(app, "Tokens to withdraw", "1")
+    app.press("Withdraw")
+    app.says("Your withdrawal was accepted", "Waiting until")
+    app.lacks("was credited")
+    app.run("Object.assign(localStorage, args[0])", stored)
+    reload(app, "was credited")
+
+
 def check_failed_transactions(app: App, wallet: BrowserWallet) -> None:
     """The deposit reverts, is cancelled, and is then sped up."""
     chain = wallet.chain
@@ -266,6 +283,7 @@ def check_failed_transactions(app: App, wallet: BrowserWallet) -> None:
     expect("the wallet's tokens", chain.tokens(wallet.address), 90 * COIN)
     app.press("Connect the browser’s wallet")
     app.says("In the wallet")
+    check_withdrawal_clears_deposit(app)
     app.press("Make another deposit")
 
 
