@@ -37,11 +37,21 @@ function failedImport(error) {
 	throw error instanceof TypeError ? new Refusal("unreachable", error.message) : error;
 }
 
+/** A proposal's stream does not depend on the member's account, so it opens
+ * while the session loads. That saves up to one round trip.
+ * @param {Page} page */
+async function loadView({ route }) {
+	const view = await loadPage(route.name).catch(failedImport);
+	const interest = !session.client && route.name === "proposal" && view.live?.(route);
+	if (interest) listen(interest);
+	return view;
+}
+
 /** @param {Page} page */
 async function load(page) {
 	try {
 		const [requested] = await Promise.all([
-			loadPage(page.route.name).catch(failedImport),
+			loadView(page),
 			refreshSession(),
 		]);
 		/** @type {import("./parts/page.js").View} */

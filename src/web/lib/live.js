@@ -2,7 +2,10 @@
 // complete tally, so it needs no further request. Any other event marks the
 // page as stale. All clients receive it at the same time, so each reloads after
 // a random delay whose range grows with the number of voters.
+import { listen as openStream } from "../protocol/events.js";
+import { BASE } from "./base.js";
 import { hasHaltExtension, session } from "./session.js";
+import { recall } from "./storage.js";
 
 /** @import { Tally } from "./answers.js" */
 
@@ -51,6 +54,7 @@ export const markStale = staggered(() => document.hidden || tell("stale"));
 let filter = { types: [] };
 /** @type {(() => void) | undefined} */
 let stop;
+let opening = Promise.resolve();
 let allActs = false;
 let lostTimer = 0;
 /** Whether events may have been missed. */
@@ -99,7 +103,7 @@ async function reopen() {
 	// A hidden tab has no stream, because a browser allows only six connections
 	// to a host.
 	if (document.hidden || !filter.types.length) return;
-	stop = session.client.events(filter, onEvent, onState);
+	stop = openStream(BASE, filter, onEvent, onState);
 	gap = await new Promise((resolve) => {
 		news.addEventListener("open", () => resolve(false), { once: true });
 		setTimeout(resolve, OPENING_MS, true);
@@ -113,10 +117,12 @@ async function reopen() {
 export async function listen({ types, proposal, everybody } = { types: [] }) {
 	// The event that ends a replacement names the new key.
 	const narrow = !everybody && !session.me?.acts.length;
-	const own = session.entry ? ["register"] : [];
+	// Before the session has loaded, the filter is a guess that a later call corrects.
+	const early = !session.client;
+	const own = (early ? recall("account") : session.entry) ? ["register"] : [];
 	if (narrow && session.me) own.push("ballot");
 	// Older nodes refuse a filter with this type.
-	const halts = hasHaltExtension() ? ["halt"] : [];
+	const halts = early || hasHaltExtension() ? ["halt"] : [];
 	const next = {
 		types: [...new Set(["proposal", ...own, ...halts, ...types])],
 		proposal,
@@ -125,8 +131,9 @@ export async function listen({ types, proposal, everybody } = { types: [] }) {
 	allActs = types.includes("register");
 	if (JSON.stringify(next) !== JSON.stringify(filter)) {
 		filter = next;
-		await reopen();
+		opening = reopen();
 	}
+	await opening;
 }
 
 document.addEventListener("visibilitychange", async () => {
