@@ -28,6 +28,7 @@ man_MANS =
 include src/base/Makefile.inc
 include src/monitor/Makefile.inc
 include src/crypto/Makefile.inc
+include src/counting/Makefile.inc
 include src/governance/Makefile.inc
 include src/governance/members/Makefile.inc
 include src/chain/Makefile.inc
