@@ -12,12 +12,13 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define COUNT_OPTIONS_MAX 256U
-#define COUNT_BALLOTS_MAX (UINT32_C(1) << 24)
-#define COUNT_WEIGHT_MAX  (UINT64_C(1) << 60) /* of all ballots together */
-#define COUNT_MONEY_MAX	  (UINT64_C(1) << 60) /* of a budget or a cost */
-#define COUNT_WORK_LIMIT  (UINT64_C(1) << 36)
-#define COUNT_NO_OPTION	  UINT32_MAX
+#define COUNT_OPTIONS_MAX	 256U
+#define COUNT_BALLOTS_MAX	 (UINT32_C(1) << 24)
+#define COUNT_WEIGHT_MAX	 (UINT64_C(1) << 60) /* of all ballots together */
+#define COUNT_MONEY_MAX		 (UINT64_C(1) << 60) /* of a budget or a cost */
+#define COUNT_WORK_LIMIT	 (UINT64_C(1) << 36)
+#define COUNT_MONEY_DECIMALS_MAX 18U
+#define COUNT_NO_OPTION		 UINT32_MAX
 
 /* An allowance that count_run() uses up in well under a millisecond. */
 #define COUNT_SLICE_WORK 16384U
@@ -53,7 +54,22 @@
 	X(FEWEST_VOTES, "fewest-votes", "fewest votes")                        \
 	X(REACHED_QUOTA, "reached-quota", "reached the quota")                 \
 	X(REMAINING, "remaining", "no more candidates than seats remain")      \
-	X(MOST_VOTES, "most-votes", "most votes")
+	X(MOST_VOTES, "most-votes", "most votes")                              \
+	X(FITS, "fits", "most votes, and the cost fits the budget")            \
+	X(OVER_BUDGET, "over-budget", "the cost exceeds the remaining budget") \
+	X(STOPPED, "stopped", "the selection stopped at an earlier project")   \
+	X(BEST_VALUE, "best-value",                                            \
+	  "most effective votes among the affordable projects")                \
+	X(UNAFFORDABLE, "unaffordable",                                        \
+	  "its supporters' remaining shares are below the cost")               \
+	X(BELOW_QUORUM, "below-quorum",                                        \
+	  "too few prefer it to the default option")                           \
+	X(BELOW_MAJORITY, "below-majority",                                    \
+	  "it lacks the required majority over the default option")            \
+	X(BEATS_ALL, "beats-all", "preferred to every remaining option")       \
+	X(STRONGEST_PATHS, "strongest-paths",                                  \
+	  "no remaining option beats it by a stronger path")                   \
+	X(DEFAULT_WINS, "default-wins", "no other option remains")
 
 #define COUNT_TIES(X)                                                          \
 	X(NONE, "none")                                                        \
@@ -86,6 +102,13 @@ enum count_tie {
 #undef COUNT_ENUM
 };
 
+/* How Equal Shares spends the money that its first run leaves. */
+enum count_completion {
+	COUNT_COMPLETION_ADD1, /* raise the shares until they would overspend */
+	COUNT_COMPLETION_EXHAUSTIVE, /* or until no further project fits */
+	COUNT_COMPLETION_NONE,
+};
+
 struct count_ratio {
 	uint32_t numerator, denominator;
 };
@@ -111,11 +134,16 @@ struct count_rules {
 	uint64_t budget;
 	uint64_t costs[COUNT_OPTIONS_MAX];
 	bool stop_at_first_misfit; /* greedy */
+	/* The budget and the costs are in 10^-money_decimals of a whole unit.
+	 * This affects only the increment of Equal Shares. */
+	uint32_t money_decimals;
+	enum count_completion completion; /* Equal Shares */
 
 	/* Schulze. The quorum and the ratios need a default option. */
 	uint32_t default_option; /* or COUNT_NO_OPTION */
 	uint64_t quorum; /* weight that must prefer an option to the default */
 	struct count_ratio ratios[COUNT_OPTIONS_MAX]; /* at least 1:1 */
+	bool strict_ratios; /* a ratio must be exceeded, not only reached */
 };
 
 /* `value` is 1 for a choice or an approval, the score or the points (0 equals
@@ -153,8 +181,8 @@ struct count_round {
 };
 
 struct count_result {
-	uint64_t ballots, weight; /* including blank ballots */
-	unsigned decimals; /* of the figures in `rounds`, and of `share` */
+	uint64_t ballots, weight;  /* including blank ballots */
+	unsigned decimals;	   /* of the figures in `rounds` */
 	struct count_list winners; /* in order of election */
 	struct count_round *rounds;
 	uint32_t round_count;
@@ -162,8 +190,11 @@ struct count_result {
 	/* Schulze: [a * options + b] is the weight that prefers a to b. NULL
 	 * for other methods. */
 	uint64_t *pairwise;
-	uint64_t spent;		 /* budgets */
-	unsigned __int128 share; /* Equal Shares */
+	uint64_t spent; /* budgets */
+	/* Equal Shares: the money of one unit of weight, in units of
+	 * 10^-share_decimals of the budget's unit. */
+	unsigned __int128 share;
+	unsigned share_decimals; /* at most 37 */
 	bool bounded;		 /* a limit cut an iteration short */
 };
 

@@ -40,6 +40,10 @@ struct count {
  * and `next`. It reads no ballots, and returns false if memory runs out. */
 bool count_stv_start(struct count *c);
 bool count_meek_start(struct count *c);
+bool count_totals_start(struct count *c);
+bool count_schulze_start(struct count *c);
+bool count_greedy_start(struct count *c);
+bool count_equal_shares_start(struct count *c);
 
 /* Zeroed memory that count_free() releases, or NULL. For start functions. */
 void *count_alloc(struct count *c, size_t items, size_t item_bytes);
