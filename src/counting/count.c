@@ -111,10 +111,13 @@ static bool start_method(struct count *c)
 	case COUNT_APPROVAL:
 	case COUNT_SCORE:
 	case COUNT_POINTS:
+		return count_totals_start(c);
 	case COUNT_SCHULZE:
+		return count_schulze_start(c);
 	case COUNT_GREEDY:
+		return count_greedy_start(c);
 	case COUNT_EQUAL_SHARES:
-		break;
+		return count_equal_shares_start(c);
 	}
 	return false;
 }

@@ -52,6 +52,10 @@ static enum err check_numbers(const struct count_rules *r, struct err_text *why)
 		{"the budget", is_budget, r->budget, 1, COUNT_MONEY_MAX},
 		{"stopping at the first project that does not fit",
 		 m == COUNT_GREEDY, r->stop_at_first_misfit, 0, 1},
+		{"the number of decimals of money", is_budget,
+		 r->money_decimals, 0, COUNT_MONEY_DECIMALS_MAX},
+		{"the completion", m == COUNT_EQUAL_SHARES, r->completion, 0,
+		 COUNT_COMPLETION_NONE},
 		/* Numbered from 1, so that COUNT_NO_OPTION wraps to 0. */
 		{"the default option", m == COUNT_SCHULZE,
 		 (uint32_t)(r->default_option + 1),
@@ -127,6 +131,9 @@ static enum err check_default_option(const struct count_rules *r,
 	if (!has_default && r->quorum != 0)
 		return err_set(why, ERR_MALFORMED,
 			       "a quorum needs a default option");
+	if (!has_default && r->strict_ratios)
+		return err_set(why, ERR_MALFORMED,
+			       "strict ratios need a default option");
 	for (uint32_t i = 0; i < r->options; i++) {
 		struct count_ratio ratio = r->ratios[i];
 
