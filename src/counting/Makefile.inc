@@ -17,3 +17,18 @@ libcounting_a_SOURCES = \
 	src/counting/totals.c src/counting/totals.h
 COUNTING_LIBS = libcounting.a libbase.a
 EXTRA_DIST += src/counting/README.md
+
+check_PROGRAMS += tests/bench/counting
+tests_bench_counting_SOURCES = tests/bench/counting.c
+tests_bench_counting_LDADD = $(COUNTING_LIBS)
+
+if HAVE_CMOCKA
+check_PROGRAMS += test_counting_engine test_counting_properties test_counting_ranked
+TESTS += test_counting_engine test_counting_properties test_counting_ranked
+test_counting_engine_SOURCES = tests/unit/counting/test_counting_engine.c
+test_counting_engine_LDADD = $(COUNTING_LIBS) $(CMOCKA_LIBS)
+test_counting_properties_SOURCES = tests/unit/counting/test_counting_properties.c
+test_counting_properties_LDADD = $(COUNTING_LIBS) $(CMOCKA_LIBS)
+test_counting_ranked_SOURCES = tests/unit/counting/test_counting_ranked.c
+test_counting_ranked_LDADD = $(COUNTING_LIBS) $(CMOCKA_LIBS)
+endif

@@ -38,5 +38,5 @@ bench: all tests/bench/bench_governance$(EXEEXT) \
 	tests/bench/closing$(EXEEXT) tests/bench/floor$(EXEEXT) \
 	tests/bench/checking$(EXEEXT) tests/bench/abuse$(EXEEXT) \
 	tests/bench/delay-proxy$(EXEEXT) tests/bench/scale$(EXEEXT) \
-	tests/daemon/programs/clockstep.so
+	tests/bench/counting$(EXEEXT) tests/daemon/programs/clockstep.so
 	$(srcdir)/tests/bench/run $(builddir) $(FIGURES)
