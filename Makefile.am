@@ -57,6 +57,7 @@ include src/node/monitor/Makefile.inc
 include src/node/notify/Makefile.inc
 include src/cli/Makefile.inc
 include src/cli/postgres/Makefile.inc
+include src/cli/elections/Makefile.inc
 include src/cli/fleet/Makefile.inc
 include src/cli/remote/Makefile.inc
 include src/cli/bundle/Makefile.inc

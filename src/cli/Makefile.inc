@@ -176,7 +176,7 @@ libcli_a_SOURCES = \
 	src/cli/validator/validators.c
 libcli_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS) $(LIBCYAML_CFLAGS)
 CLI_LIBS = libcli.a $(SHARED_LIBS) \
-	$(HTTP_LIBS) libadmin.a libmonitor.a $(CHAIN_LIBS) $(NET_LIBS) $(GENESIS_LIBS) $(STORAGE_LIBS) \
+	$(HTTP_LIBS) libadmin.a libcounting.a libmonitor.a $(CHAIN_LIBS) $(NET_LIBS) $(GENESIS_LIBS) $(STORAGE_LIBS) \
 	$(PROTO_LIBS) $(JANSSON_LIBS) $(EV_LIBS) $(LIBCYAML_LIBS) $(M_LIBS) \
 	$(PTHREAD_LIBS) $(CSV_LIBS)
 

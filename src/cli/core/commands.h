@@ -84,6 +84,7 @@ enum cli_group {
 	X(DELEGATE_LIST) \
 	X(STAKE_TRANSFER) \
 	X(TALLY) \
+	X(COUNT) \
 	X(VOTER_SHOW) \
 	X(VOTER_POWER) \
 	X(VOTER_AGENDA) \

@@ -1,0 +1,16 @@
+libcli_a_SOURCES += \
+	src/cli/elections/ballot_clean.c \
+	src/cli/elections/ballot_clean.h \
+	src/cli/elections/ballot_file.c \
+	src/cli/elections/ballot_file.h \
+	src/cli/elections/count_command.c \
+	src/cli/elections/count_setup.c \
+	src/cli/elections/count_setup.h \
+	src/cli/elections/read_blt.c \
+	src/cli/elections/read_csv.c \
+	src/cli/elections/read_debian.c \
+	src/cli/elections/read_pabulib.c \
+	src/cli/elections/parser.c \
+	src/cli/elections/parser.h \
+	src/cli/elections/result.c \
+	src/cli/elections/result.h

@@ -1,0 +1,40 @@
+/* The state and the checks that the readers of ballot files share. */
+#ifndef BCAI_CLI_ELECTIONS_PARSER_H
+#define BCAI_CLI_ELECTIONS_PARSER_H
+
+#include "cli/elections/ballot_file.h"
+
+struct parser {
+	struct ballot_file *file;
+	const struct ballot_hints *hints;
+	char *rest; /* the unread text, which a reader may overwrite */
+	unsigned line;
+	struct err_text *text;
+};
+
+/* Every function here that returns false has set r->text. */
+bool read_blt(struct parser *r);
+bool read_csv(struct parser *r);
+bool read_debian(struct parser *r);
+bool read_pabulib(struct parser *r);
+
+/* Report an error in the current line. Returns false. */
+bool parser_fail(struct parser *r, const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
+/* The next line that is not blank, trimmed; NULL at the end. */
+char *parser_line(struct parser *r);
+/* Replace *out with a copy of `name` on one line. */
+bool parser_name(struct parser *r, char **out, const char *name);
+/* Append an option. `name` may be NULL. */
+bool parser_option(struct parser *r, const char *name);
+/* Parse a whole number. `subject` names it in the error. */
+bool parser_number(struct parser *r, uint64_t *out, const char *word,
+		   const char *subject);
+/* Append a ballot without marks. */
+bool parser_ballot(struct parser *r, uint64_t weight);
+/* Add a mark to the last ballot, unless `value` is 0. */
+bool parser_mark(struct parser *r, uint32_t option, uint64_t value);
+/* Add `voter` to the object `seen`, and refuse a repeat. */
+bool parser_voter(struct parser *r, json_t *seen, const char *voter);
+
+#endif

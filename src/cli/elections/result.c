@@ -1,0 +1,434 @@
+#include "cli/elections/result.h"
+
+#include "base/arena.h"
+#include "cli/core/render.h"
+#include "counting/count.h"
+
+#include <string.h>
+
+/* Wider pairwise tables are printed in several blocks. */
+#define PAIRWISE_COLUMNS 8u
+
+struct phrase {
+	const char *word, *text;
+};
+
+static const struct phrase METHODS[] = {
+	{"single", "Single choice"},
+	{"approval", "Approval voting"},
+	{"score", "Score voting"},
+	{"points", "Points"},
+	{"stv", "Scottish STV"},
+	{"irv", "Instant run-off"},
+	{"meek", "Meek STV"},
+	{"schulze", "Schulze method"},
+	{"greedy", "Greedy selection"},
+	{"equal-shares", "Method of Equal Shares"},
+	{NULL, NULL},
+};
+static const struct phrase STEPS[] = {
+	{"surplus", "transfer from"},
+	{"iterate", "transfer surpluses"},
+	{NULL, NULL},
+};
+static const struct phrase TIES[] = {
+	{"earlier-round", "the votes of an earlier round"},
+	{"cost", "the lower cost"},
+	{"votes", "the number of votes"},
+	{"order", "the tie order"},
+	{NULL, NULL},
+};
+#define REASON_PHRASE(symbol, name, text) {name, text},
+static const struct phrase REASONS[] = {
+	COUNT_REASONS(REASON_PHRASE){NULL, NULL}};
+
+static const char *phrase(const struct phrase *list, const json_t *object,
+			  const char *field)
+{
+	const char *word = json_get_text(object, field);
+
+	while (list->word && strcmp(list->word, word) != 0)
+		list++;
+	return list->word ? list->text : word;
+}
+
+static json_t *item(const json_t *object, const char *list, size_t index)
+{
+	return json_array_get(json_object_get(object, list), index);
+}
+
+static size_t length(const json_t *object, const char *list)
+{
+	return json_array_size(json_object_get(object, list));
+}
+
+static bool lists(const json_t *object, const char *list, size_t option)
+{
+	for (size_t i = 0; i < length(object, list); i++) {
+		if (json_integer_value(item(object, list, i)) ==
+		    (json_int_t)option + 1)
+			return true;
+	}
+	return false;
+}
+
+/* The results of figure(), key() and label() last until their next call. */
+static const char *figure(const json_t *value)
+{
+	static char shown[160];
+	const char *text =
+		json_is_string(value) ? json_string_value(value) : "0";
+	const size_t size = strcspn(text, ".");
+	char whole[40];
+
+	snprintf(whole, sizeof(whole), "%.*s", (int)size, text);
+	snprintf(shown, sizeof(shown), "%s%s", show_thousands(whole),
+		 text + size);
+	return shown;
+}
+
+static const char *key(const json_t *result, size_t option)
+{
+	static char number[24];
+	const char *id = json_get_text(item(result, "options", option), "id");
+
+	snprintf(number, sizeof(number), "%zu", option + 1);
+	return *id ? id : number;
+}
+
+static const char *label(const json_t *result, size_t option)
+{
+	static char shown[2048];
+	const json_t *entry = item(result, "options", option);
+	const char *name = json_get_text(entry, "name");
+
+	if (*name)
+		snprintf(shown, sizeof(shown), "%s (%s)", name,
+			 key(result, option));
+	else
+		snprintf(shown, sizeof(shown), "%s %s",
+			 json_object_get(entry, "id") ? "project" : "option",
+			 key(result, option));
+	return shown;
+}
+
+static void show_list(const json_t *result, const char *lead,
+		      const json_t *numbers)
+{
+	const json_t *number;
+	size_t i;
+
+	json_array_foreach (numbers, i, number) {
+		fputs(i ? ", " : lead, stdout);
+		put_folded(
+			label(result, (size_t)json_integer_value(number) - 1));
+	}
+	if (i)
+		putchar('\n');
+}
+
+static const char *outcome(const json_t *result, size_t option)
+{
+	if (lists(result, "winners", option))
+		return json_object_get(result, "budget") ? "funded" : "elected";
+	return json_get_flag(item(result, "options", option), "withdrawn")
+		       ? "withdrawn"
+		       : "";
+}
+
+static void show_heading(const json_t *result)
+{
+	const uint64_t seats = json_get_number(result, "seats");
+
+	if (*json_get_text(result, "title")) {
+		put_folded(json_get_text(result, "title"));
+		putchar('\n');
+	}
+	printf("%s: %s, ", phrase(METHODS, result, "method"),
+	       show_some(length(result, "options"), "option"));
+	if (seats)
+		printf("%s, ", show_some(seats, "seat"));
+	printf("total ballot weight %s\n",
+	       figure(json_object_get(result, "weight")));
+	for (size_t i = 0; i < length(result, "options"); i++) {
+		if (json_get_flag(item(result, "options", i), "withdrawn")) {
+			fputs("Withdrawn: ", stdout);
+			put_folded(label(result, i));
+			putchar('\n');
+		}
+	}
+	for (size_t i = 0; json_is_string(item(result, "assumptions", i));
+	     i++) {
+		fputs(i ? "  " : "\nAssumptions\n  ", stdout);
+		put_folded(json_string_value(item(result, "assumptions", i)));
+		putchar('\n');
+	}
+	putchar('\n');
+}
+
+static void show_totals(const json_t *result)
+{
+	const bool budget = json_object_get(result, "budget");
+	struct table *t = table_new(budget ? 4 : 3);
+
+	table_head(t, (const char *[]){"option", "total", budget ? "cost" : "",
+				       ""});
+	table_right(t, 1);
+	if (budget)
+		table_right(t, 2);
+	for (size_t i = 0; i < length(result, "totals"); i++) {
+		table_cell(t, label(result, i));
+		table_cell(t, figure(item(result, "totals", i)));
+		if (budget)
+			table_cell(t, figure(json_object_get(
+					      item(result, "options", i),
+					      "cost")));
+		table_cell(t, outcome(result, i));
+	}
+	table_print(&t, stdout);
+	putchar('\n');
+}
+
+static void show_pairwise(const json_t *result, size_t first)
+{
+	const size_t count = length(result, "pairwise");
+	const size_t end = count - first > PAIRWISE_COLUMNS
+				   ? first + PAIRWISE_COLUMNS
+				   : count;
+	struct table *t = table_new((int)(end - first) + 1);
+
+	puts("Weight that prefers the row to the column (* wins the pair)");
+	table_cell(t, "");
+	for (size_t b = first; b < end; b++) {
+		table_right(t, (int)(b - first) + 1);
+		table_cell(t, key(result, b));
+	}
+	for (size_t a = 0; a < count; a++) {
+		table_cell(t, label(result, a));
+		for (size_t b = first; b < end; b++) {
+			uint64_t wins = 0, losses = 0;
+			char cell[32];
+
+			json_get_u64(
+				json_array_get(item(result, "pairwise", a), b),
+				&wins);
+			json_get_u64(
+				json_array_get(item(result, "pairwise", b), a),
+				&losses);
+			snprintf(cell, sizeof(cell), "%s%s",
+				 wins > losses ? "*" : "", show_count(wins));
+			table_cell(t, a == b ? "–" : cell);
+		}
+	}
+	table_print(&t, stdout);
+	putchar('\n');
+}
+
+static void show_default(const json_t *result)
+{
+	fputs("Default option: ", stdout);
+	put_folded(
+		label(result, json_get_number(result, "default_option") - 1));
+	printf("; quorum %s\n", figure(json_object_get(result, "quorum")));
+	for (size_t i = 0; i < length(result, "options"); i++) {
+		const char *ratio =
+			json_get_text(item(result, "options", i), "ratio");
+
+		if (*ratio && strcmp(ratio, "1:1") != 0) {
+			printf("Majority of %s %s required for ",
+			       json_get_flag(result, "strict_ratios")
+				       ? "more than"
+				       : "at least",
+			       ratio);
+			put_folded(label(result, i));
+			putchar('\n');
+		}
+	}
+	putchar('\n');
+}
+
+static void vote_row(struct table *t, const char *name, const json_t *votes,
+		     const char *state)
+{
+	table_cell(t, "");
+	table_cell(t, name);
+	table_cell(t, figure(votes));
+	table_cell(t, state);
+}
+
+/* `gone` marks the options that were withdrawn or excluded earlier. */
+static void show_votes(const json_t *result, const json_t *round,
+		       const bool *gone)
+{
+	struct table *t = table_new(4);
+
+	table_right(t, 2);
+	for (size_t i = 0; i < length(result, "options"); i++) {
+		if (!gone[i])
+			vote_row(t, label(result, i), item(round, "votes", i),
+				 lists(round, "elected", i)    ? "elected"
+				 : lists(round, "excluded", i) ? "excluded"
+							       : "");
+	}
+	vote_row(t, "exhausted", json_object_get(round, "exhausted"), "");
+	vote_row(t, "quota", json_object_get(round, "quota"), "");
+	table_print(&t, stdout);
+}
+
+static void show_round(const json_t *result, const json_t *round,
+		       const bool *gone)
+{
+	const uint64_t option = json_get_number(round, "option");
+	const json_t *amount = json_object_get(round, "amount");
+
+	printf("Round %s: %s", show_count(json_get_number(round, "round")),
+	       phrase(STEPS, round, "step"));
+	if (option) {
+		putchar(' ');
+		put_folded(label(result, option - 1));
+	}
+	printf(": %s", phrase(REASONS, round, "reason"));
+	if (amount)
+		printf(" (%s %s)",
+		       json_object_get(result, "budget") ? "cost"
+		       : strcmp(json_get_text(result, "method"), "meek") == 0
+			       ? "surplus"
+			       : "votes",
+		       figure(amount));
+	putchar('\n');
+	if (*json_get_text(round, "tie"))
+		printf("  TIE, decided by %s\n", phrase(TIES, round, "tie"));
+	if (length(round, "votes")) {
+		show_votes(result, round, gone);
+	} else if (!option ||
+		   length(round, "elected") + length(round, "excluded") > 1) {
+		show_list(result,
+			  "  elected: ", json_object_get(round, "elected"));
+		show_list(result,
+			  "  excluded: ", json_object_get(round, "excluded"));
+	}
+}
+
+static void show_rounds(const json_t *result)
+{
+	const size_t count = length(result, "options");
+	bool *gone = mem_alloc(count + 1);
+
+	for (size_t i = 0; i < count; i++)
+		gone[i] =
+			json_get_flag(item(result, "options", i), "withdrawn");
+	for (size_t r = 0; r < length(result, "rounds"); r++) {
+		const json_t *round = item(result, "rounds", r);
+
+		show_round(result, round, gone);
+		if (length(round, "votes") || r + 1 == length(result, "rounds"))
+			putchar('\n');
+		for (size_t i = 0; i < count; i++)
+			gone[i] = gone[i] || lists(round, "excluded", i);
+	}
+	free(gone);
+}
+
+static void show_budget(const json_t *result)
+{
+	const json_t *share = json_object_get(result, "share");
+
+	printf("Spent: %s", figure(json_object_get(result, "spent")));
+	printf(" of %s\n", figure(json_object_get(result, "budget")));
+	if (share) {
+		const char *shown = figure(share);
+		size_t size = strlen(shown);
+
+		while (memchr(shown, '.', size) &&
+		       strchr("0.", shown[size - 1]))
+			size--;
+		printf("Share for each unit of weight: %.*s\n", (int)size,
+		       shown);
+	}
+}
+
+json_t *result_warnings(const json_t *result)
+{
+	json_t *warnings = json_array();
+	size_t ties = 0, first = 0;
+
+	for (size_t r = 0; r < length(result, "rounds"); r++) {
+		if (strcmp(json_get_text(item(result, "rounds", r), "tie"),
+			   "order") == 0 &&
+		    ties++ == 0)
+			first = r + 1;
+	}
+	if (ties)
+		json_push(warnings,
+			  json_format(
+				  "TIE: the tie order decided round %zu%s%s. "
+				  "Another order may give other winners.",
+				  first, ties > 1 ? " and " : "",
+				  ties > 1 ? show_some(ties - 1, "later round")
+					   : ""));
+	if (json_get_flag(result, "bounded"))
+		json_push(warnings,
+			  json_string(
+				  "LIMIT: the count reached its work limit. An "
+				  "unlimited count may give other winners."));
+	return warnings;
+}
+
+void result_show(struct cli *cli, const json_t *result)
+{
+	const size_t winners = length(result, "winners");
+	const uint64_t seats = json_get_number(result, "seats");
+	json_t *warnings = result_warnings(result);
+
+	show_heading(result);
+	if (length(result, "totals"))
+		show_totals(result);
+	for (size_t i = 0; i < length(result, "pairwise");
+	     i += PAIRWISE_COLUMNS)
+		show_pairwise(result, i);
+	if (json_get_number(result, "default_option"))
+		show_default(result);
+	show_rounds(result);
+	if (json_object_get(result, "budget"))
+		show_budget(result);
+	show_list(result, winners == 1 ? "Winner: " : "Winners: ",
+		  json_object_get(result, "winners"));
+	if (winners == 0)
+		puts("Winners: none");
+	if (winners < seats)
+		printf("Unfilled: %s\n", show_some(seats - winners, "seat"));
+	for (size_t i = 0; i < json_array_size(warnings); i++) {
+		color_begin(cli, COLOR_YELLOW);
+		puts(json_string_value(json_array_get(warnings, i)));
+		color_end(cli);
+	}
+	json_decref(warnings);
+}
+
+json_t *result_rows(const json_t *result)
+{
+	json_t *rows = json_array();
+
+	for (size_t i = 0; i < length(result, "options"); i++) {
+		const json_t *option = item(result, "options", i);
+		json_t *row = json_object();
+
+		json_put(row, "option", json_cstring(key(result, i)));
+		json_put(row, "name",
+			 json_cstring(json_get_text(option, "name")));
+		json_put(row, "outcome", json_string(outcome(result, i)));
+		json_put(row, "round", json_null());
+		for (size_t r = 0; r < length(result, "rounds"); r++) {
+			const json_t *round = item(result, "rounds", r);
+
+			if (lists(round, "elected", i) ||
+			    lists(round, "excluded", i))
+				json_put(row, "round", json_count(r + 1));
+		}
+		if (item(result, "totals", i))
+			json_put(row, "total",
+				 json_incref(item(result, "totals", i)));
+		json_push(rows, row);
+	}
+	return rows;
+}
