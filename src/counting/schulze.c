@@ -38,7 +38,8 @@ static bool end_row(struct count *c)
 	struct schulze *s = c->state;
 
 	c->work += c->rules.options;
-	s->row = (s->row + 1) % c->rules.options;
+	if (++s->row == c->rules.options)
+		s->row = 0;
 	return s->row == 0;
 }
 
