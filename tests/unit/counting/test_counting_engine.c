@@ -1,5 +1,6 @@
 /* Validation, limits and work accounting of the counting engine. */
 #include "counting/count.h"
+#include "counting/method.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -189,6 +190,8 @@ static void a_count_ends_exactly_when_its_work_is_granted(void **state)
 		assert_null(count_result(c));
 		assert_int_equal(count_run(c, 1), work == total);
 		assert_int_equal(count_work(c), work);
+		/* The pass pauses: each ballot costs two units. */
+		assert_true(c->cursor <= work / 2);
 	}
 	assert_true(count_run(c, 1));
 	assert_int_equal(count_work(c), total);
