@@ -80,6 +80,10 @@ check_PROGRAMS += tests/fuzz/replay_people
 tests_fuzz_replay_people_SOURCES = tests/fuzz/fuzz_people.c tests/fuzz/replay.c
 tests_fuzz_replay_people_LDADD = $(CLI_LIBS)
 
+check_PROGRAMS += tests/fuzz/replay_ballot_file
+tests_fuzz_replay_ballot_file_SOURCES = tests/fuzz/fuzz_ballot_file.c tests/fuzz/replay.c
+tests_fuzz_replay_ballot_file_LDADD = $(CLI_LIBS)
+
 check_PROGRAMS += tests/fuzz/replay_proof
 tests_fuzz_replay_proof_SOURCES = tests/fuzz/fuzz_proof.c tests/fuzz/replay.c
 tests_fuzz_replay_proof_LDADD = $(CLI_LIBS)
@@ -170,6 +174,10 @@ noinst_PROGRAMS += tests/fuzz/fuzz_people
 tests_fuzz_fuzz_people_SOURCES = tests/fuzz/fuzz_people.c
 tests_fuzz_fuzz_people_LDADD = $(CLI_LIBS)
 tests_fuzz_fuzz_people_LDFLAGS = $(LIBFUZZER_LINK)
+noinst_PROGRAMS += tests/fuzz/fuzz_ballot_file
+tests_fuzz_fuzz_ballot_file_SOURCES = tests/fuzz/fuzz_ballot_file.c
+tests_fuzz_fuzz_ballot_file_LDADD = $(CLI_LIBS)
+tests_fuzz_fuzz_ballot_file_LDFLAGS = $(LIBFUZZER_LINK)
 noinst_PROGRAMS += tests/fuzz/fuzz_backup
 tests_fuzz_fuzz_backup_SOURCES = tests/fuzz/fuzz_backup.c
 tests_fuzz_fuzz_backup_LDADD = $(bcai_govd_LDADD)

@@ -14,3 +14,4 @@ libcli_a_SOURCES += \
 	src/cli/elections/parser.h \
 	src/cli/elections/result.c \
 	src/cli/elections/result.h
+EXTRA_DIST += src/cli/elections/README.md

@@ -48,6 +48,7 @@ struct file_option {
 	char *name; /* Owned, or NULL. */
 	char *id;   /* Owned; NULL except in Pabulib files. */
 	uint64_t cost;
+	unsigned line;
 	bool withdrawn;
 };
 

@@ -320,8 +320,17 @@ static void set_money(struct setup *s)
 	json_decref(costs);
 	s->rules->budget = f->budget;
 	s->rules->money_decimals = f->money_places;
-	for (uint32_t i = 0; i < f->option_count; i++)
-		s->rules->costs[i] = f->options[i].cost;
+	for (uint32_t i = 0; i < f->option_count; i++) {
+		const struct file_option *o = &f->options[i];
+
+		s->rules->costs[i] = o->cost;
+		if (!s->error && !given(s, "costs") &&
+		    (o->cost == 0 || o->cost > COUNT_MONEY_MAX))
+			s->error = err_set(s->text, ERR_MALFORMED,
+					   "%s:%u: the cost must be above 0 "
+					   "and at most 2^60 units",
+					   f->origin, o->line);
+	}
 }
 
 static void set_min_support(struct setup *s, bool follows_file)
@@ -491,7 +500,7 @@ static void refuse_unused(struct setup *s)
 	const bool has_default = s->rules->default_option != COUNT_NO_OPTION;
 
 	only_if(s, "seats", !budget, "counts without a budget");
-	only_if(s, "budget", budget, "counts that fund projects");
+	only_if(s, "budget", budget, "counts without seats");
 	only_if(s, "costs", budget, "counts with a budget");
 	only_if(s, "min-support", budget, "counts with a budget");
 	only_if(s, "misfit", method == COUNT_GREEDY, "greedy selection");

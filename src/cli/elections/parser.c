@@ -52,7 +52,7 @@ bool parser_option(struct parser *r, const char *name)
 	if (f->option_count == BALLOT_FILE_OPTIONS_MAX)
 		return parser_fail(r, "the file has more than %u options",
 				   BALLOT_FILE_OPTIONS_MAX);
-	f->option_count++;
+	f->options[f->option_count++].line = r->line;
 	return !name ||
 	       parser_name(r, &f->options[f->option_count - 1].name, name);
 }

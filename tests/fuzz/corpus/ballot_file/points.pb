@@ -1,0 +1,12 @@
+META
+key;value
+budget;90,50
+vote_type;cumulative
+PROJECTS
+project_id;cost
+a;60
+b;50
+VOTES
+voter_id;vote;points;weight
+1;a,b,a;1,2,3;2
+2;b;5;1
