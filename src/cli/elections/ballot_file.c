@@ -60,7 +60,7 @@ static bool is_blt_header(const char *line)
 		if (!strspn(line, DIGITS))
 			return false;
 		line += strspn(line, DIGITS);
-		line += strspn(line, " \t");
+		line += strspn(line, " \t\xc2\xa0");
 	}
 	return strchr("\n#/[", line[strspn(line, ", ")]) != NULL;
 }

@@ -22,6 +22,20 @@ bool parser_fail(struct parser *r, const char *format, ...)
 	return false;
 }
 
+static char *with_plain_spaces(char *line)
+{
+	char *to = line;
+
+	for (const char *c = line; *c; c++) {
+		const bool no_break = c[0] == '\xc2' && c[1] == '\xa0';
+
+		*to++ = (char)(no_break ? ' ' : *c);
+		c += no_break;
+	}
+	*to = '\0';
+	return line;
+}
+
 char *parser_line(struct parser *r)
 {
 	while (r->rest && *r->rest) {
@@ -29,7 +43,7 @@ char *parser_line(struct parser *r)
 
 		r->line++;
 		if (*line)
-			return line;
+			return with_plain_spaces(line);
 	}
 	return NULL;
 }

@@ -54,6 +54,7 @@ struct csv {
 	struct rows rows;
 	struct csv_column columns[COLUMNS_MAX];
 	unsigned width;
+	unsigned required; /* cells in a row; the last choices may be absent */
 	unsigned roles[VOTES + 1]; /* columns of each role */
 	bool choices;
 	bool has_words, has_scores; /* marks such as x; numbers above 1 */
@@ -262,10 +263,21 @@ static bool strip_question(struct csv *c)
 	return true;
 }
 
-/* The option from 1, or 0. Case, accents and spacing do not matter. */
-static uint32_t find_option(const struct csv *c, const char *name)
+/* Case, accents, spacing and a final full stop do not distinguish names. */
+static char *name_key(const char *name)
 {
 	char *key = fold_text(name);
+	const size_t size = strlen(key);
+
+	if (size > 1 && key[size - 1] == '.')
+		key[size - 1] = '\0';
+	return key;
+}
+
+/* The option from 1, or 0. */
+static uint32_t find_option(const struct csv *c, const char *name)
+{
+	char *key = name_key(name);
 	const uint32_t number = (uint32_t)json_get_number(c->folded, key);
 
 	free(key);
@@ -282,7 +294,7 @@ static bool add_option(struct csv *c, const char *name)
 	if (!parser_option(c->r,
 			   name + (*name == '\'' && sheet_needs_guard(name))))
 		return false;
-	key = fold_text(name);
+	key = name_key(name);
 	json_put(c->folded, key, json_integer(c->r->file->option_count));
 	free(key);
 	return true;
@@ -369,7 +381,12 @@ static bool read_header(struct csv *c)
 			    ordinal_of(c->columns[i].header);
 	c->choices = hints->layout ? hints->layout == LAYOUT_CHOICES
 				   : ordinals || c->roles[VOTES] == 1;
+	c->required = c->width;
 	if (c->choices) {
+		while (c->required > 1 &&
+		       c->columns[c->required - 1].role == VOTES &&
+		       c->columns[c->required - 2].role == VOTES)
+			c->required--;
 		f->kind = hints->expected == MARKS_RANKS || c->roles[VOTES] > 1
 				  ? MARKS_RANKS
 				  : MARKS_APPROVALS;
@@ -453,7 +470,9 @@ static bool parse_name(struct csv *c, uint64_t *number, const char *name)
 	if (json_array_size(c->r->hints->candidates))
 		return parser_fail(c->r, "no --candidate names \"%.60s\"",
 				   name);
-	if (!name[strspn(name, DIGITS ".")])
+	if (!name[strspn(name, DIGITS ".")] ||
+	    (c->roles[VOTES] > 1 &&
+	     (sheet_is_word(name, YES_WORDS) || ordinal_of(name))))
 		return parser_fail(c->r,
 				   "%.20s may be a rank, a score or an option; "
 				   "use --layout ranks or scores, or list the "
@@ -543,7 +562,7 @@ static bool read_row(struct csv *c)
 	bool ok = true;
 
 	c->r->line = row->line;
-	if (row->filled > c->width || row->count < c->width)
+	if (row->filled > c->width || row->count < c->required)
 		return parser_fail(c->r,
 				   "the row has %u cells but the header has "
 				   "%u; keep empty cells, and put quotes "
@@ -555,7 +574,7 @@ static bool read_row(struct csv *c)
 					   c->columns[i].header);
 	}
 	ok = ok && parser_ballot(c->r, weight);
-	for (unsigned i = 0; ok && i < c->width; i++)
+	for (unsigned i = 0; ok && i < row->filled; i++)
 		ok = read_cell(c, i, row->cells[i]);
 	return ok;
 }

@@ -41,6 +41,8 @@ def test_count_same_rankings(context: Any) -> None:
         (BLT.replace("\n", ",,\r\n").encode("utf-16"), "--format blt"),
         (BLT.replace('"', "").rstrip(), ""),
         (BLT.replace('"\n"', '" "'), ""),
+        (BLT.replace(" ", "\u00a0"), ""),
+        ("count,1st,2nd,3rd\n4,Ann,Bo\n3,Bo.,Zoë\n2,Zoë,Bo,Ann\n", ""),
         (seed("ranks.csv").replace("000", ""), ""),
         ("Poll\nWeight;Q [Ann];Q [Bo];Q [Zoë];Town\n4;1st;2nd;;a\n"
          "3;;First choice;Rank 2;b\n2;-;2;1;c\n", "--ignore-column town"),
@@ -111,6 +113,7 @@ def test_count_refusals(context: Any) -> None:
         (seed("scores.csv"), "stv", ":2: 5 in the column"),
         ("1,2\n2,1\n", "stv", ":1: the first row looks like a ballot"),
         ("Choice 1,Choice 2\n2,1\n", "stv", ":2: 2 may be a rank"),
+        ("Choice 1,Choice 2\nx,\n", "approval", ":2: x may be a rank"),
         ('id,Vote\n1,"Lee, Ann"\n', "approval", "may be one name or several"),
         ("voter,A,B\nu,1,\nU,,1\n", "single", ':3: voter "u" already'),
         ("voter,A,B\nu,1,2\nTotal,1,2\n", "score", ':3: "Total"'),
