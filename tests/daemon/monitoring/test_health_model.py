@@ -68,12 +68,8 @@ def test_health_frozen_validator(context):
     first.cli("validator", "can-stop", "--wait", "--timeout", "60", expect=0)
 
     frozen.signal(signal.SIGSTOP)
-
-    def names_only_frozen():
-        refusal = first.cli("validator", "can-stop", expect=6).data
-        print(refusal["text"])
-        return list(missing(refusal)) == [frozen.node_id]
-    wait_until("the refusal names the frozen validator", 60, names_only_frozen)
+    refusal = first.cli("validator", "can-stop", expect=6).data
+    expect(f"missing validators ({refusal['text']})", list(missing(refusal)), [frozen.node_id])
     for node in (first, observer):
         wait_until(f"{node.name} has no margin", 60, lambda n=node: (
             list(missing(n.rpc("validator.list"))) == [frozen.node_id]))
