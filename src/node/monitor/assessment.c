@@ -342,6 +342,25 @@ static uint64_t weight_of(const struct electorate *voters,
 	return weight;
 }
 
+/* Nodes detect a hung validator at slightly different times. If a peer has lost
+ * a validator whose reports are also overdue here, discount that validator
+ * instead of blaming the peer. Returns false if there is no such validator. */
+static bool discount_hung(enum absence *absences, const struct health_facts *f,
+			  const struct status_report *report)
+{
+	for (uint32_t v = 0; v < f->voters->count; v++) {
+		const struct peer_facts *p = &f->validators[v];
+
+		if (absences[v] == ABSENCE_NONE && p->has_report &&
+		    p->report_age_ms >= ASSESSMENT_TIMEOUT_MS / 2 &&
+		    !voter_set_has(&report->online, v)) {
+			absences[v] = ABSENCE_UNRESPONSIVE;
+			return true;
+		}
+	}
+	return false;
+}
+
 /* Discount one validator that reaches a quorum only with this node. Returns
  * false if there is none. */
 static bool discount_dependent(enum absence *absences,
@@ -355,11 +374,12 @@ static bool discount_dependent(enum absence *absences,
 			continue;
 		if (p->report.epoch != f->voters->epoch)
 			absences[v] = ABSENCE_UNCONFIRMED;
-		else if (weight_of(f->voters, absences, &p->report.online) <
+		else if (weight_of(f->voters, absences, &p->report.online) >=
 			 electorate_quorum(f->voters))
+			continue;
+		else if (!discount_hung(absences, f, &p->report))
 			absences[v] = ABSENCE_CUT_OFF;
-		if (absences[v] != ABSENCE_NONE)
-			return true;
+		return true;
 	}
 	return false;
 }

@@ -254,6 +254,16 @@ static void stopping_needs_the_others_to_reach_each_other(void **state)
 	expect(CONDITION_READY, 1);
 }
 
+static void the_first_to_detect_a_hang_is_not_blamed(void **state)
+{
+	(void)state;
+	facts.validators[3].report_age_ms = ASSESSMENT_TIMEOUT_MS - 1;
+	sees(1, 0x07, true);
+	assert_int_equal(weight_without_self(AGE_NEVER), 2);
+	assert_int_equal(absences[1], ABSENCE_NONE);
+	assert_int_equal(absences[3], ABSENCE_UNRESPONSIVE);
+}
+
 static void a_newcomer_counts_if_it_is_in_sync(void **state)
 {
 	struct peer_facts *peer = &facts.validators[1];
@@ -285,6 +295,7 @@ int main(void)
 		TEST(a_refused_duplicate_reports_no_lost_quorum),
 		TEST(stopping_needs_recent_votes),
 		TEST(stopping_needs_the_others_to_reach_each_other),
+		TEST(the_first_to_detect_a_hang_is_not_blamed),
 		TEST(a_newcomer_counts_if_it_is_in_sync),
 	};
 
