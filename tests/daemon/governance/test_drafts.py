@@ -90,7 +90,8 @@ def test_drafts_validity(context):
            {name for name, options in book.commands.items()
             if "--valid" in options and
             # Validator commands use the node key; test_members.py covers `members`.
-            not name.startswith(("validator ", "members "))})
+            # `key recover` has no --nonce; test_wallet_recovery.py covers it.
+            not name.startswith(("validator ", "members ", "key recover"))})
 
     late = sign("vote 1 for", "--valid", "1")
     wait_until("its time is over", 10, lambda: int(

@@ -53,6 +53,8 @@ def test_wallet_commands(context: Any) -> None:
     expect("after the objection", club.refusal(*RECOVER), "unauthorised")
     club.run(*LINK, "--recovery")
     raw = node.rpc("tx.get", tx=stolen["tx"])["raw"]
+    assert int(club.run("tx", "decode", raw)["valid_until_ms"]) <= (
+        int(node.status()["now_ms"]) + 61_000)
     expect("a replay", club.refusal("tx", "submit", raw), "replay")
     club.expect_text(["tx", "decode", raw], "key recover", address)
 
