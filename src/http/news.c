@@ -80,7 +80,8 @@ static bool take_status(struct digest *d, struct buffer *out, json_t *status)
 		.words = d->words,
 		.origin = d->origin,
 		.network = json_get_text(status, "genesis_hash"),
-		.name = d->site_name[0] ? d->site_name : json_get_text(status, "chain_id"),
+		.name = d->site_name[0] ? d->site_name
+					: json_get_text(status, "chain_id"),
 		.account = json_get_text(d->params, "account"),
 	};
 	return false;
