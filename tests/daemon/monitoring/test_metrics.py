@@ -76,6 +76,10 @@ def test_metrics_validators(context):
     wait_for(first, "the frozen one is offline", lambda m: (
         m[OFFLINE], m[MAY_FAIL]) == (1, 0)
         and m["views_failed_total:leader-offline"] > 0)
+    # Votes count for 3 delta + 2 drift after a block, and so does the first later vote.
+    wait_for(first, "blocks without it", lambda m: m["finalised_height"] >= height + 5)
+    too_late_ms = int(first.status()["block_time_ms"]) + 3 * 1000 + 2 * 200
+    wait_until("its votes would be late", 60, lambda: int(first.status()["now_ms"]) > too_late_ms)
     fourth.signal(signal.SIGCONT)
     seen = wait_for(fourth, "it signs again and counts its missed blocks", lambda m: (
         m["validator_last_signed_height"] > height + 3 and m[MISSED] > 0
