@@ -139,6 +139,7 @@ def test_safe_balances_and_token_payments(context):
         approve = chain.cast("calldata", "approve(address,uint256)", FRIEND, 1)
         submitted = net.nodes[0].cli(
             "proposal", "submit", "--as", "cho", "--type", "treasury", "--title", "Another token",
+            "--description", "A summary.\n\nThe details.",
             "--action", f"transfer {chain.id} {unlisted} {FRIEND} 2.5e6",
             "--action", f"call {chain.id} {listed} {approve}", expect=0)
         expect_in("action 2 is a call by the gateway", submitted.err)
