@@ -12,6 +12,7 @@ libcli_a_SOURCES += \
 	src/cli/elections/read_pabulib.c \
 	src/cli/elections/parser.c \
 	src/cli/elections/parser.h \
+	src/cli/elections/plausibility.c \
 	src/cli/elections/result.c \
 	src/cli/elections/result.h
 EXTRA_DIST += src/cli/elections/README.md

@@ -166,10 +166,14 @@ static enum err choose_kind(struct ballot_file *f, enum mark_kind *kind,
 		fits = f->kind != MARKS_RANKS;
 	}
 	if (!fits)
-		return err_set(text, ERR_USAGE,
-			       "%s has %s, which --method %s cannot count",
-			       f->origin, KINDS[f->kind],
-			       count_method_name(method));
+		return err_set(
+			text, ERR_USAGE,
+			"%s has %s, which --method %s cannot count%s",
+			f->origin, KINDS[f->kind], count_method_name(method),
+			f->format == BALLOTS_CSV && f->kind == MARKS_SCORES
+				? "; use --layout ranks if the numbers are "
+				  "ranks"
+				: "");
 	if (note && *kind != f->kind)
 		ballot_file_note(f, "%s", note);
 	return ERR_OK;

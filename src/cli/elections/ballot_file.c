@@ -142,6 +142,7 @@ enum err ballot_file_parse(struct ballot_file **out, struct bytes raw,
 	if (ok && r.file->format != BALLOTS_BLT &&
 	    (r.file->ballot_count == 0 || r.file->option_count == 0))
 		ok = parser_fail(&r, "the file has no ballots, or no options");
+	ok = ok && parser_check_plausible(&r);
 	free(plain);
 	if (!ok)
 		ballot_file_free(&r.file);

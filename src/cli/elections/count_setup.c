@@ -362,6 +362,20 @@ static void set_min_support(struct setup *s, bool follows_file)
 		f,
 		"Projects with a total below %s are withdrawn (--min-support).",
 		show_count(least));
+	for (uint32_t i = 0; i < f->option_count; i++) {
+		const struct file_option *o = &f->options[i];
+
+		if (totals[i] >= least)
+			continue;
+		if (o->id)
+			ballot_file_note(f, "Project %.60s had a total of %s.",
+					 o->id,
+					 show_count((uint64_t)totals[i]));
+		else
+			ballot_file_note(f, "Option %u had a total of %s.",
+					 i + 1,
+					 show_count((uint64_t)totals[i]));
+	}
 }
 
 /* These two return Pabulib's name of the rule that they set. */

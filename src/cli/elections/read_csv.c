@@ -25,7 +25,10 @@
 #define VOTER_WORDS                                                            \
 	"voter|voterid|id|ballotid|respondent|respondentid|responseid|member|" \
 	"memberid|account|user|userid|username|email|emailaddress|"            \
-	"emailadresse|wahler|electeur|votante"
+	"emailadresse|wahler|electeur|votante|memberno|membernr|membernumber|" \
+	"membershipid|membershipno|membershipnumber|voterno|voternumber|"      \
+	"ballotno|ballotnumber|mitglied|mitgliedsnr|mitgliedsnummer|membre|"   \
+	"adherent|socio"
 #define NAME_WORDS "name|votername|fullname|yourname|nom|nombre"
 #define OTHER_WORDS                                                            \
 	"timestamp|time|date|starttime|completiontime|lastmodifiedtime|"       \
@@ -38,7 +41,14 @@
 #define YES_WORDS   "x|yes|y|true|checked|approve|ja|wahr|oui|vrai|si|✓|✔"
 #define NO_WORDS    "no|n|false|unchecked|nein|falsch|non|faux"
 #define EMPTY_WORDS "undervote|skipped|n/a|null"
-#define TOTAL_WORDS "total|totals|grandtotal|sum|summe|gesamt|somme|suma"
+#define TOTAL_WORDS                                                            \
+	"total|totals|grandtotal|sum|summe|gesamt|somme|suma|subtotal|"        \
+	"totalvotes"
+#define FIGURE_WORDS "average|cost|costs|kosten|cout"
+#define BLANK_WORDS                                                            \
+	"abstain|abstained|abstention|blank|spoiled|spoilt|invalid|novote|"    \
+	"nopreference|enthaltung|ungultig|voteblanc|nul|abstencion|enblanco|"  \
+	"nulo"
 
 enum role { UNNAMED, IGNORED, WEIGHT, VOTER, NAME, VOTES };
 
@@ -222,7 +232,9 @@ static bool assign_roles(struct csv *c)
 		return parser_fail(c->r, "several columns look like weights; "
 					 "use --ignore-column");
 	return c->roles[VOTES] ||
-	       parser_fail(c->r, "no column has options or choices");
+	       parser_fail(c->r, "no column has options or choices; name a "
+				 "column of votes \"Choice\", because "
+				 "\"Votes\" and \"Count\" are weights");
 }
 
 /* Form tools name the columns of a grid "Question [Row]". Keep the row. */
@@ -319,6 +331,14 @@ static bool number_options(struct csv *c)
 
 		if (column->role != VOTES)
 			continue;
+		if (!listed && sheet_is_word(column->header,
+					     "ballot1|voter1|member1|paper1"))
+			return parser_fail(
+				c->r,
+				"the column \"%.60s\" looks like a ballot; "
+				"transpose the table so that each row is a "
+				"ballot, or use --candidate",
+				column->header);
 		if (!listed && !add_option(c, column->header))
 			return false;
 		column->number = find_option(c, column->header);
@@ -424,7 +444,9 @@ static bool parse_value(struct csv *c, uint64_t *value, const char *cell,
 	if (!strspn(cell, DIGITS "-"))
 		return parser_fail(c->r,
 				   "\"%.30s\" in the column \"%.30s\" is not a "
-				   "%s; see --layout and --ignore-column",
+				   "%s; if it is a vote, leave out the columns "
+				   "of other questions and data with "
+				   "--ignore-column, or see --layout",
 				   cell, header,
 				   ranks ? "rank" : "score or mark");
 	return parser_number(c->r, value, cell, header);
@@ -450,8 +472,10 @@ static bool read_value(struct csv *c, const struct csv_column *column,
 				   cell, column->header, f->option_count);
 	c->has_scores = c->has_scores || value > 1;
 	if (c->has_scores && c->has_words)
-		return parser_fail(c->r, "the table mixes marks such as \"x\" "
-					 "with numbers above 1");
+		return parser_fail(
+			c->r, "the table mixes marks such as \"x\" with "
+			      "numbers above 1; delete any totals row, and use "
+			      "--ignore-column for columns without votes");
 	return parser_mark(c->r, column->number, value);
 }
 
@@ -467,6 +491,13 @@ static bool parse_name(struct csv *c, uint64_t *number, const char *name)
 				 f->options[*number - 1].name);
 	if (*number || !*name || sheet_is_word(name, EMPTY_WORDS))
 		return true;
+	if (sheet_is_word(name, BLANK_WORDS)) {
+		ballot_file_note(f,
+				 "\"%.60s\", first on line %u, counts as an "
+				 "empty cell, not as an option (--candidate).",
+				 name, c->r->line);
+		return true;
+	}
 	if (json_array_size(c->r->hints->candidates))
 		return parser_fail(c->r, "no --candidate names \"%.60s\"",
 				   name);
@@ -537,6 +568,12 @@ static bool read_cell(struct csv *c, unsigned index, char *cell)
 		return parser_fail(c->r,
 				   "\"%s\" looks like a totals row; delete it",
 				   cell);
+	if (index == 0 && column->role != VOTES && !c->choices &&
+	    strchr("AaCcKk", *cell) && sheet_is_word(cell, FIGURE_WORDS))
+		return parser_fail(
+			c->r,
+			"the row \"%s\" does not look like a ballot; delete it",
+			cell);
 	if (column->role == UNNAMED)
 		return parser_fail(c->r,
 				   "column %u has no header; name it, or use "

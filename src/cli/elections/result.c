@@ -178,7 +178,10 @@ static void show_totals(const json_t *result)
 		table_right(t, 2);
 	for (size_t i = 0; i < length(result, "totals"); i++) {
 		table_cell(t, label(result, i));
-		table_cell(t, figure(item(result, "totals", i)));
+		table_cell(t, json_get_flag(item(result, "options", i),
+					    "withdrawn")
+				      ? "–"
+				      : figure(item(result, "totals", i)));
 		if (budget)
 			table_cell(t, figure(json_object_get(
 					      item(result, "options", i),
