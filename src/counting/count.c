@@ -30,8 +30,6 @@ enum err count_new(struct count **out, const struct count_rules *rules,
 	c->store.has_values = rules->method == COUNT_SCHULZE ||
 			      rules->method == COUNT_SCORE ||
 			      rules->points != 0;
-	for (uint32_t i = 0; i < rules->options; i++)
-		c->tie_position[rules->tie_order[i]] = (uint8_t)i;
 	*out = c;
 	return ERR_OK;
 }

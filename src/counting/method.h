@@ -19,7 +19,6 @@ struct count {
 	struct count_rules rules;
 	struct count_store store;
 	struct count_result result;
-	uint8_t tie_position[COUNT_OPTIONS_MAX]; /* inverse of the tie order */
 	bool marked[COUNT_OPTIONS_MAX]; /* on at least one stored ballot */
 
 	/* Written by the method. */
@@ -69,12 +68,6 @@ void count_list_add(struct count_list *list, uint32_t option);
 
 /* Append `option` to the winners and to the options that `round` elects. */
 void count_elect(struct count *c, struct count_round *round, uint32_t option);
-
-/* Whether the tie order favours option `a` over `b`. */
-static inline bool count_favours(const struct count *c, uint32_t a, uint32_t b)
-{
-	return c->tie_position[a] < c->tie_position[b];
-}
 
 /* Call this only between passes, where the work does not depend on the order of
  * the ballots. A method that stops iterating because of it sets `bounded`. */
