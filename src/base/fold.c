@@ -5,6 +5,10 @@
 #include <string.h>
 #include <utf8proc.h>
 
+/* utf8proc sorts combining marks in quadratic time, so text that is longer than
+ * any name is decomposed in pieces. */
+#define PIECE_BYTES 1024U
+
 /* In ascending order. No replacement is longer than its original in UTF-8. */
 static const struct {
 	int32_t first, last;
@@ -75,17 +79,41 @@ static void squeeze_blanks(char *text)
 	*out = '\0';
 }
 
-char *fold_text(const char *text)
+static char *decompose(const char *text, size_t size)
 {
 	utf8proc_uint8_t *mapped = NULL;
-	char *folded;
 
-	if (utf8proc_map((const utf8proc_uint8_t *)text, 0, &mapped,
-			 UTF8PROC_NULLTERM | UTF8PROC_DECOMPOSE |
-				 UTF8PROC_COMPAT | UTF8PROC_CASEFOLD |
-				 UTF8PROC_IGNORE) == UTF8PROC_ERROR_NOMEM)
+	if (utf8proc_map((const utf8proc_uint8_t *)text, (utf8proc_ssize_t)size,
+			 &mapped,
+			 UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT |
+				 UTF8PROC_CASEFOLD | UTF8PROC_IGNORE) ==
+	    UTF8PROC_ERROR_NOMEM)
 		mem_exhausted();
-	folded = mapped ? (char *)mapped : mem_copy(text, strlen(text) + 1);
+	return mapped ? (char *)mapped
+		      : memcpy(mem_alloc(size + 1), text, size);
+}
+
+char *fold_text(const char *text)
+{
+	char *folded = mem_grow(NULL, 0, 1);
+	size_t used = 0;
+
+	*folded = '\0';
+	while (*text) {
+		size_t size = strnlen(text, PIECE_BYTES);
+
+		while (((unsigned char)text[size] & 0xc0) == 0x80)
+			size++;
+
+		char *piece = decompose(text, size);
+		const size_t added = strlen(piece);
+
+		folded = mem_grow(folded, used + 1, used + added + 1);
+		memcpy(folded + used, piece, added + 1);
+		free(piece);
+		used += added;
+		text += size;
+	}
 	fold_accents(folded);
 	squeeze_blanks(folded);
 	return folded;
