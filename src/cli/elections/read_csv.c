@@ -616,6 +616,25 @@ static bool read_row(struct csv *c)
 	return ok;
 }
 
+/* Undeclared options are numbered as they first appear. As a tie order, that
+ * would let the first voter decide, so sort them by their folded names. */
+static void order_ties_by_name(struct csv *c)
+{
+	struct ballot_file *f = c->r->file;
+	const char *name, *other;
+	const json_t *number, *unused;
+
+	json_object_foreach (c->folded, name, number) {
+		uint32_t position = 0;
+
+		json_object_foreach (c->folded, other, unused)
+			position += strcmp(other, name) < 0;
+		f->tie_order[position] =
+			(uint32_t)json_integer_value(number) - 1;
+	}
+	f->tie_count = f->option_count;
+}
+
 static const char *layout_note(const struct csv *c)
 {
 	if (c->choices)
@@ -645,6 +664,8 @@ bool read_csv(struct parser *r)
 		ok = parser_fail(r, "%s", c.rows.fault);
 	if (r->file->kind == MARKS_SCORES && !c.has_scores)
 		r->file->kind = MARKS_APPROVALS;
+	if (ok && c.choices && !json_array_size(r->hints->candidates))
+		order_ties_by_name(&c);
 	ballot_file_note(r->file, "%s", layout_note(&c));
 	for (unsigned i = 0; i < c.width; i++) {
 		free(c.columns[i].header);
