@@ -21,7 +21,7 @@ const struct cli_option CLI_COUNT_OPTIONS[] = {
 	 "Withdraw these options, given by number, project id or name"},
 	{"tie-order", "LIST", true,
 	 "Options in the order in which a tie favours them (default: the "
-	 "file's order)"},
+	 "file's order of options, or alphabetical if it declares none)"},
 	{"overvote", "RULE", false,
 	 "At a rank with several marks, stop the ballot or skip the rank "
 	 "(default: stop)"},
