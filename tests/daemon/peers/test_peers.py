@@ -20,7 +20,7 @@ def row_of(node, other):
 
 def connected(node, other):
     wait_until(f"{node.name} is connected with {other.name}", 30,
-               lambda: row_of(node, other)["connected"])
+               lambda: (row_of(node, other) or {}).get("connected"))
 
 
 def test_peers_labelled_alike(context):
