@@ -56,7 +56,8 @@ struct waiter {
  * may have caused that, in a block that is not durable yet. */
 struct deferred {
 	uint64_t ticket;
-	uint64_t height; /* that must be durable first */
+	uint64_t height;	 /* that must be durable first */
+	uint64_t durable_height; /* at the submission */
 	struct hash id;
 	enum err code;
 	struct err_text text;
@@ -269,7 +270,12 @@ static void refuse_used(struct txpool *pool, uint64_t ticket,
 		return;
 	}
 	d = mem_alloc(sizeof(*d));
-	*d = (struct deferred){ticket, height, *id, code, *text, NULL, NULL};
+	*d = (struct deferred){.ticket = ticket,
+			       .height = height,
+			       .durable_height = rules->durable_height(context),
+			       .id = *id,
+			       .code = code,
+			       .text = *text};
 	DL_APPEND(pool->deferred, d);
 	pool->deferred_count++;
 }
@@ -295,11 +301,15 @@ static bool answer_deferred(struct txpool *pool)
 	struct deferred *d;
 
 	while ((d = pop_deferred(pool, height))) {
-		if (pool->config.find_final(context, d->ticket, &d->id, &final))
-			pool->config.answer(context, d->ticket, &final);
-		else
+		if (!pool->config.find_final(context, d->ticket, &d->id,
+					     &final))
 			refuse(pool, d->ticket, &d->id, d->code, d->text.text,
 			       0);
+		else if (final.height > d->durable_height)
+			pool->config.answer(context, d->ticket, &final);
+		else
+			refuse_used_now(pool, d->ticket, &d->id, d->code,
+					d->text);
 		free(d);
 		if (clock_mono_us() >= until_us)
 			break;

@@ -37,7 +37,8 @@ struct fixture {
 	unsigned int answers;
 	struct txpool_outcome outcome[ANSWERS_MAX]; /* by ticket */
 	bool answered[ANSWERS_MAX];
-	char text[128]; /* of the last one */
+	char text[128];	       /* of the last one */
+	uint64_t blocks_since; /* after the finalised transaction */
 };
 
 static enum err admit(void *context, const struct tx *tx, struct err_text *text)
@@ -81,7 +82,8 @@ static bool find_final(void *context, uint64_t ticket, const struct hash *id,
 	(void)ticket;
 	if (f->is_slow)
 		clock_sleep_ms(2);
-	*out = (struct txpool_outcome){.id = *id, .height = f->durable};
+	*out = (struct txpool_outcome){.id = *id,
+				       .height = f->durable - f->blocks_since};
 	return f->is_final && f->durable == f->applied;
 }
 
@@ -646,6 +648,13 @@ static void a_used_nonce_is_answered_without_sealing(void **state)
 		submit(f, ++ticket, (struct want){.number = 1}, NULL);
 		assert_answer(f, ticket, f->is_final ? ERR_REPLAY : f->admit);
 	}
+	/* A later block in progress does not turn a replay into a success. */
+	f->blocks_since = 1;
+	f->applied++;
+	submit(f, ++ticket, (struct want){.number = 1}, NULL);
+	f->durable++;
+	settle(f);
+	assert_answer(f, ticket, ERR_REPLAY);
 	f->applied++;
 	submit(f, ++ticket, (struct want){.number = 1}, NULL);
 	txpool_free(&f->pool);
