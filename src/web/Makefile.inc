@@ -22,6 +22,7 @@ WEB_FILES = \
 	src/web/lib/csv.js \
 	src/web/lib/discussion.js \
 	src/web/lib/dom.js \
+	src/web/lib/elections.js \
 	src/web/lib/figures.js \
 	src/web/lib/fold.js \
 	src/web/lib/format.js \
@@ -36,6 +37,7 @@ WEB_FILES = \
 	src/web/lib/mistake.js \
 	src/web/lib/notify-worker.js \
 	src/web/lib/notify.js \
+	src/web/lib/on-demand.js \
 	src/web/lib/passkey.js \
 	src/web/lib/people-words.js \
 	src/web/lib/people.js \

@@ -6,8 +6,9 @@ import { needsBackup } from "./lib/keyring.js";
 import { listen, news } from "./lib/live.js";
 import { loadPage } from "./lib/load-page.js";
 import { watchFeed } from "./lib/notify.js";
+import { failedImport } from "./lib/on-demand.js";
 import { currentRoute, navigation, takeMessage } from "./lib/route.js";
-import { refreshSession, session } from "./lib/session.js";
+import { refreshSession, session, useKey } from "./lib/session.js";
 import { communityName } from "./lib/site.js";
 import { saveScroll, scrollPage } from "./lib/visit.js";
 import { loadLanguage } from "./lib/words.js";
@@ -18,10 +19,10 @@ import { showFrame } from "./parts/frame.js";
 import { showOutage, unreachablePage } from "./parts/outage.js";
 import { Page } from "./parts/page.js";
 import { problemPage } from "./parts/problem.js";
-import { Refusal, isRefusal } from "./protocol/errors.js";
+import { isRefusal } from "./protocol/errors.js";
 
 // For tests and the browser's console, which cannot import a module of a bundle.
-export { session, useKey } from "./lib/session.js";
+Object.assign(window, { bcai: { session, useKey } });
 
 /** The most recently requested page. An earlier, slower load must not replace
  * it.
@@ -32,18 +33,10 @@ let loading = Promise.resolve();
 /** The pages that stay available while the key needs a backup. Both offer one. */
 const BEFORE_BACKUP = ["key", "join"];
 
-/** @param {Error} error @returns {never} */
-function failedImport(error) {
-	throw error instanceof TypeError ? new Refusal("unreachable", error.message) : error;
-}
-
-/** A proposal's stream does not depend on the member's account, so it opens
- * while the session loads. That saves up to one round trip.
- * @param {Page} page */
+/** @param {Page} page */
 async function loadView({ route }) {
 	const view = await loadPage(route.name).catch(failedImport);
-	const interest = !session.client && route.name === "proposal" && view.live?.(route);
-	if (interest) listen(interest);
+	if (view.sameStreamForAll && !session.client) listen(view.live?.(route));
 	return view;
 }
 
@@ -57,7 +50,7 @@ async function load(page) {
 		/** @type {import("./parts/page.js").View} */
 		const view =
 			needsBackup(session.entry) && !BEFORE_BACKUP.includes(page.route.name)
-				? await import("./pages/backup.js").catch(failedImport)
+				? await loadPage("backup").catch(failedImport)
 				: requested;
 		if (page === wanted) await listen(view.live?.(page.route));
 		await page.show(view);
@@ -110,12 +103,18 @@ async function refresh() {
 	}
 }
 
-await loadLanguage();
-addEventListener("hashchange", navigate);
-navigation.addEventListener("go", navigate);
-news.addEventListener("stale", refresh);
-news.addEventListener("outage", showOutage);
-addEventListener("pagehide", saveScroll);
-await navigate();
-watchConnection();
-watchFeed();
+async function start() {
+	await loadLanguage();
+	addEventListener("hashchange", navigate);
+	navigation.addEventListener("go", navigate);
+	news.addEventListener("stale", refresh);
+	news.addEventListener("outage", showOutage);
+	addEventListener("pagehide", saveScroll);
+	await navigate();
+	watchConnection();
+	watchFeed();
+}
+
+// Not awaited: a script that is loaded on demand imports this bundle, and would wait
+// for it forever.
+start();

@@ -10,6 +10,8 @@ set -eu
 export LC_ALL=C
 
 PAGES="index.html embed.html"
+# Modules that get a script of their own, which a first visit does not load.
+ON_DEMAND="election/index.js pages/wallet.js"
 
 srcdir=$1
 rm -rf "$2"
@@ -31,27 +33,44 @@ grep -rlF --include='*.js' import.meta.url . | while read -r file; do
 	sed -i "s|import\.meta\.url|new URL(\"$url\", &).href|g" "$file"
 done
 
-# The bundle contains every page, so an open tab needs no further page from a
-# node that has been upgraded since.
+# app.js contains all other pages, so that they work in an open tab after an
+# upgrade of the node.
 {
-	echo 'const PAGES = {'
+	echo 'const PAGES = {};'
 	for file in pages/*.js; do
-		name=${file#pages/}
-		echo "\"${name%.js}\": () => import(\"../$file\"),"
+		name=$(basename "$file" .js)
+		case " $ON_DEMAND " in
+		*" $file "*) echo "PAGES.$name = () => import('../$file');" ;;
+		*) echo "import * as $name from '../$file'; PAGES.$name = () => $name;" ;;
+		esac
 	done
-	echo '};'
-	echo 'export const loadPage = (name) => PAGES[name]();'
+	echo 'export const loadPage = async (name) => PAGES[name]();'
 } >lib/load-page.js
 
-LINK='(src|href)="([a-z/-]+\.(js|css))"'
 # Browsers run Argon2 in a worker, which imports the source file.
-# shellcheck disable=SC2046,SC2086 # These file names contain no spaces.
-"$ESBUILD" $(sed -En "s,.*$LINK.*,\2,p" $PAGES | sort -u) lang/*.js \
-	--bundle --minify --format=esm --target=es2022 --charset=utf8 \
-	--legal-comments=eof '--external:*/argon2.js' --log-level=warning \
-	--outbase=. --outdir="$work/bundles"
+bundle() {
+	"$ESBUILD" "$@" --bundle --minify --format=esm --target=es2022 \
+		--charset=utf8 --legal-comments=eof '--external:*/argon2.js' \
+		--log-level=warning --outbase=. --outdir="$work/bundles"
+}
 
+LINK='(src|href)="([a-z/-]+\.(js|css))"'
+bundle app.css embed.js lang/*.js lang/*/*.js
+
+# The app must start from one file with a fixed name, because during a rolling
+# upgrade each request may reach another version. If every on-demand module
+# imports the app, esbuild puts the entire app into one shared chunk, which then
+# replaces the entry point. The other chunks keep the hash in their names, so
+# that scripts of different versions are never combined.
+for file in $ON_DEMAND; do
+	echo 'import "../app.js";' >>"$file"
+done
+bundle app.js --splitting
 cd "$work/bundles"
+shared=$(grep -Eo 'chunk-[A-Z0-9]+\.js' app.js)
+mv "$shared" app.js
+sed -i "s/$shared/app.js/g" ./*.js
+
 version=$(find . -type f | sort | xargs sha256sum | sha256sum | cut -c 1-16)
 find . -type f -exec "$BROTLI" --best {} +
 cd "$out"

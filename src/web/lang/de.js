@@ -907,6 +907,7 @@ const phrases = {
 	"state.queued": "Angenommen, wird ausgeführt",
 	"state.executed": "Ausgeführt",
 	"state.execution-failed": "Ausführung gescheitert",
+	"state.counting": "Wird ausgezählt",
 
 	"tab.label": "Hauptmenü",
 	"tab.home": "Abstimmen",
@@ -1093,5 +1094,8 @@ const phrases = {
 	"work.bug_report": "Fehlerbericht",
 	"work.security_audit": "Sicherheitsprüfung",
 	"work.governance_proposal": "Antrag",
+	"electionChoice.for": "Gewählt",
+	"electionChoice.against": "Keine davon",
+	"electionChoice.abstain": "Leer",
 };
 export default phrases;

@@ -906,6 +906,7 @@ const phrases = {
 	"state.queued": "Passed, to be carried out",
 	"state.executed": "Carried out",
 	"state.execution-failed": "Could not be carried out",
+	"state.counting": "Being counted",
 
 	"tab.label": "Main menu",
 	"tab.home": "Vote",
@@ -1092,5 +1093,8 @@ const phrases = {
 	"work.bug_report": "bug report",
 	"work.security_audit": "security audit",
 	"work.governance_proposal": "proposal",
+	"electionChoice.for": "Voted",
+	"electionChoice.against": "None of these",
+	"electionChoice.abstain": "Blank",
 };
 export default phrases;

@@ -907,6 +907,7 @@ const phrases = {
 	"state.queued": "Aprobada, por ejecutar",
 	"state.executed": "Ejecutada",
 	"state.execution-failed": "No se pudo ejecutar",
+	"state.counting": "En recuento",
 
 	"tab.label": "Menú principal",
 	"tab.home": "Votar",
@@ -1093,5 +1094,8 @@ const phrases = {
 	"work.bug_report": "informe de error",
 	"work.security_audit": "auditoría de seguridad",
 	"work.governance_proposal": "propuesta",
+	"electionChoice.for": "Voto emitido",
+	"electionChoice.against": "Ninguna de estas",
+	"electionChoice.abstain": "En blanco",
 };
 export default phrases;

@@ -907,6 +907,7 @@ const phrases = {
 	"state.queued": "Adoptée, à exécuter",
 	"state.executed": "Exécutée",
 	"state.execution-failed": "Exécution échouée",
+	"state.counting": "Dépouillement en cours",
 
 	"tab.label": "Menu principal",
 	"tab.home": "Voter",
@@ -1093,5 +1094,8 @@ const phrases = {
 	"work.bug_report": "signalement d’erreur",
 	"work.security_audit": "audit de sécurité",
 	"work.governance_proposal": "proposition",
+	"electionChoice.for": "A voté",
+	"electionChoice.against": "Aucune de ces options",
+	"electionChoice.abstain": "Blanc",
 };
 export default phrases;

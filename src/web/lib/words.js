@@ -3,7 +3,8 @@
 import { recall, remember } from "./storage.js";
 
 /** @typedef {typeof import("../lang/en.js").default} Phrases */
-/** @typedef {keyof Phrases} Phrase */
+/** @typedef {keyof Phrases | keyof typeof import("../lang/election/en.js").default |
+ *	keyof typeof import("../lang/voting/en.js").default} Phrase */
 
 export const LANGUAGES = {
 	de: "Deutsch",
@@ -13,10 +14,22 @@ export const LANGUAGES = {
 };
 
 /** @type {Record<string, string>} */
-let phrases = {};
+const phrases = {};
 export let language = "en";
 /** The language with the browser's region, for numbers and dates. */
 export let locale = "en";
+
+/** @param {string} path below lang/, without the extension */
+async function addPhrases(path) {
+	const { href } = new URL(`../lang/${path}.js`, import.meta.url);
+	// After an upgrade of the node, the file may lack phrases that this tab uses.
+	Object.assign(phrases, (await import(href)).default);
+}
+
+/** Loads further phrases in the current language. Call it for every page that needs
+ * them, because the language can change.
+ * @param {string} directory in lang/ */
+export const loadPhrases = (directory) => addPhrases(`${directory}/${language}`);
 
 /** @param {string} [chosen] else the last choice, or the browser's */
 export async function loadLanguage(chosen, keep = true) {
@@ -25,9 +38,7 @@ export async function loadLanguage(chosen, keep = true) {
 		[chosen, recall("language"), ...navigator.languages.map(base)].find(
 			(code) => Object.keys(LANGUAGES).includes(code),
 		) ?? "en";
-	const { href } = new URL(`../lang/${wanted}.js`, import.meta.url);
-	// After an upgrade of the node, the file may lack phrases that this tab uses.
-	phrases = { ...phrases, ...(await import(href)).default };
+	await addPhrases(wanted);
 	language = document.documentElement.lang = wanted;
 	locale =
 		navigator.languages.find(

@@ -43,6 +43,8 @@ import { warnings } from "../parts/warnings.js";
 /** @import { Answers, Proposal, Standing } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
 
+export const sameStreamForAll = true;
+
 /** @param {Route} route */
 export const live = ({ args }) => ({
 	types: ["tally", "alert", "veto"],

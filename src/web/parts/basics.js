@@ -27,10 +27,15 @@ export const notice = (tone, ...children) =>
 /** @param {string} tone @param {string} text */
 export const badge = (tone, text) => h("span", `badge ${tone}`, text);
 
-/** @param {string | null} choice */
-export const choiceBadge = (choice) =>
+/** In an election, "for" is a ballot with marks, and "against" rejects all options.
+ * @param {string} choice @param {unknown} [election] truthy in an election */
+export const choiceName = (choice, election) =>
+	term(election ? "electionChoice" : "choice", choice);
+
+/** @param {string | null} choice @param {unknown} [election] */
+export const choiceBadge = (choice, election) =>
 	choice
-		? badge(choice, term("choice", choice))
+		? badge(choice, choiceName(choice, election))
 		: badge("plain", t("choice.none"));
 
 /** @param {string} title @param {Child[]} children */

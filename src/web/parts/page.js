@@ -9,9 +9,10 @@ import { problemPage } from "./problem.js";
 /** @import { Route } from "../lib/route.js" */
 
 /** A module in pages/. If it exports `live`, the page is refreshed after
- * events.
+ * events. With `sameStreamForAll`, the stream does not depend on the account, and
+ * opens while the session loads to save a round trip.
  * @typedef {{default: (route: Route) => Promise<Child>,
- *	live?: (route: Route) => Interest}} View */
+ *	live?: (route: Route) => Interest, sameStreamForAll?: boolean}} View */
 
 /** Identifies the content that a signature on this page would agree to.
  * @param {Element} page */

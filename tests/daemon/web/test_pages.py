@@ -444,7 +444,7 @@ def check_patience(app, net):
     immediate request other than for proofs. The node's status is polled anyway."""
     app.go("/proposal/1")
     app.says("This device has checked these figures")
-    app.run("""(await import(document.scripts[0].src)).session.voters = 10000;
+    app.run("""window.bcai.session.voters = 10000;
         Math.random = () => 0.999""")
     app.driver.execute_script("asked.length = 0")
     run(net, "vote", 1, "for", "--as", "ben")

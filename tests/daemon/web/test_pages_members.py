@@ -22,7 +22,7 @@ def invite_with_a_lost_answer(desk):
     refused must not discard the invitation links."""
     desk.go("/registrar")
     desk.enter("Whom to invite", "Yann")
-    patience = "(await import(document.scripts[0].src)).session.client.patienceMs = args[0]"
+    patience = "window.bcai.session.client.patienceMs = args[0]"
     desk.run(patience, 0)
     desk.lie("tx.submit", "throw new Error('lost')")
     desk.press("Make invitations")

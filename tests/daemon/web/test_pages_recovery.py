@@ -16,7 +16,7 @@ return (await listKeys()).map((entry) => entry.account)"""
 # Another device that has the key file args[0] replaces that key.
 REKEY_ELSEWHERE = """for (const name of ["bytes", "keyfile", "keys", "tx"])
     Object.assign(window, await import(`/protocol/${name}.js`));
-const { client } = (await import(document.scripts[0].src)).session;
+const { client } = window.bcai.session;
 const old = await keyFromSeed(await readKeyFile(fromHex(args[0]), ""));
 const fresh = await keyFromSeed(newSeed());
 await client.send(old, { register_act: { kind: "replace", member: old.account,
@@ -85,7 +85,7 @@ def request_new_key(app, name):
 
 
 def use_key(app, key):
-    app.run("(await import(document.scripts[0].src)).useKey(args[0])", key)
+    app.run("window.bcai.useKey(args[0])", key)
 
 
 def test_pages_contested(context):

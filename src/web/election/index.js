@@ -1,0 +1,2 @@
+// The exports that `loadElections` in lib/elections.js returns.
+export * from "./voting.js";

@@ -1,0 +1,2 @@
+// Ballots and consent in elections.
+export {};
