@@ -3,6 +3,7 @@
 #include "base/assert.h"
 #include "governance/members/form.h"
 #include "governance/prose.h"
+#include "governance/voting/marks.h"
 #include "proto/codec_action.h"
 #include "proto/codec_chain.h"
 #include "proto/codec_members.h"
@@ -115,6 +116,9 @@ static enum err check_ballots(const struct payload_vote *vote,
 				       "allowed together with ids_hash",
 				       i);
 		err = check_reason(vote->ballots[i].reason, text);
+		if (!err)
+			err = marks_check_form(vote->ballots[i].choice,
+					       vote->ballots[i].marks, text);
 		if (err)
 			return err;
 	}
@@ -288,6 +292,7 @@ static enum err take_ballots(struct payload *out, struct budget *b,
 			.choice = ballot->choice,
 			.reason = data_text(ballot->reason),
 			.has_id = ballot->id.len > 0,
+			.marks = {ballot->marks.data, ballot->marks.len},
 		};
 		if (ballots[i].has_id &&
 		    !data_take(ballots[i].id.b, HASH_BYTES, ballot->id))
@@ -695,6 +700,8 @@ static bool give_vote(struct parts *p, struct arena *arena,
 		bcai__tx__ballot__init(&ballots[i]);
 		ballots[i].proposal = vote->ballots[i].proposal;
 		ballots[i].choice = vote->ballots[i].choice;
+		ballots[i].marks = data_lend(vote->ballots[i].marks.data,
+					     vote->ballots[i].marks.size);
 		if (vote->ballots[i].has_id)
 			ballots[i].id =
 				data_lend(vote->ballots[i].id.b, HASH_BYTES);

@@ -19,6 +19,7 @@ enum tag {
 	BALLOT_CHOICE = NUMBER(2),
 	BALLOT_REASON = BYTES(3),
 	BALLOT_ID = BYTES(4),
+	BALLOT_MARKS = BYTES(5),
 };
 _Static_assert(BODY_VOTE < 0x80, "each tag is one byte");
 
@@ -80,6 +81,7 @@ static bool take_ballot(struct ballot *out, struct bytes raw)
 	out->choice = (uint32_t)take_number(&r, BALLOT_CHOICE, UINT32_MAX);
 	out->reason = take_bytes(&r, BALLOT_REASON);
 	out->has_id = take_hash(&out->id, &r, BALLOT_ID);
+	out->marks = take_bytes(&r, BALLOT_MARKS);
 	return reader_done(&r);
 }
 

@@ -11,10 +11,10 @@
 #include "ledger/tx.h"
 
 /* Decode tx->body into the account, nonce, expiry and payload of `tx`. The
- * payload borrows from the body and the arena. Choices and reasons are not
- * validated, nor is the rule that ids and ids_hash exclude each other. Returns
- * false, leaving those fields undefined, if the body is not a vote with 1 to
- * LIMIT_TX_BALLOTS ballots or if the arena is full. */
+ * payload borrows from the body and the arena. Choices, reasons and marks are
+ * not validated, nor is the rule that ids and ids_hash exclude each other.
+ * Returns false, leaving those fields undefined, if the body is not a vote with
+ * 1 to LIMIT_TX_BALLOTS ballots or if the arena is full. */
 bool codec_vote_read(struct tx *tx, struct arena *arena) MUST_USE;
 
 #endif

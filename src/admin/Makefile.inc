@@ -4,6 +4,7 @@ libadmin_a_SOURCES = \
 	src/admin/client.c src/admin/client.h \
 	src/admin/json/action_json.c src/admin/json/action_json.h \
 	src/admin/json/count_json.c src/admin/json/count_json.h \
+	src/admin/json/marks_json.c src/admin/json/marks_json.h \
 	src/admin/json/effects_json.c src/admin/json/effects_json.h \
 	src/admin/json/genesis_json.h \
 	src/admin/json/json.c src/admin/json/json.h \

@@ -97,6 +97,8 @@ uint32_t protocol_version_supported(void);
 
 /* Each account has a budget of transaction bytes. SPEC governance 18. */
 #define PROTOCOL_BYTE_BUDGET 9u
+/* A ballot can mark the options of an election. */
+#define PROTOCOL_BALLOT_MARKS 9u
 /* Only an account that may propose can amend a draft. */
 #define PROTOCOL_AMEND_STANDING 9u
 /* Constitutional proposals and appeals have their own voting slots. SPEC

@@ -88,6 +88,9 @@ libgovernance_a_SOURCES = \
 	src/governance/voting/closed.h \
 	src/governance/voting/closing.c src/governance/voting/closing.h \
 	src/governance/voting/ids_hash.c src/governance/voting/ids_hash.h \
+	src/governance/voting/mark_store.c src/governance/voting/mark_store.h \
+	src/governance/voting/marked.c src/governance/voting/marked.h \
+	src/governance/voting/marks.c src/governance/voting/marks.h \
 	src/governance/voting/tally.c src/governance/voting/tally.h \
 	src/governance/voting/voters.c src/governance/voting/voters.h
 GOVERNANCE_LIBS = libgovernance.a $(CRYPTO_LIBS)

@@ -60,6 +60,16 @@ static bool has_ballot_id(const struct payload *p)
 	return false;
 }
 
+static bool has_marks(const struct payload *p)
+{
+	if (p->kind != PAYLOAD_VOTE || p->vote.count > LIMIT_TX_BALLOTS)
+		return false;
+	for (uint32_t i = 0; i < p->vote.count; i++)
+		if (p->vote.ballots[i].marks.size > 0)
+			return true;
+	return false;
+}
+
 static bool reports_foreign_batch(const struct payload *p)
 {
 	return p->kind == PAYLOAD_CHAIN_REPORT &&
@@ -112,6 +122,8 @@ uint32_t payload_since(const struct payload *p)
 		require(&since, PROTOCOL_VOTE_DATES);
 	if (has_ballot_id(p))
 		require(&since, PROTOCOL_BALLOT_IDS);
+	if (has_marks(p))
+		require(&since, PROTOCOL_BALLOT_MARKS);
 	if (p->kind == PAYLOAD_VOTE && p->vote.has_ids_hash)
 		require(&since, PROTOCOL_IDS_HASH);
 	return since;

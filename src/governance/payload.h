@@ -90,7 +90,8 @@ struct ballot {
 	uint32_t choice; /* enum choice, unchecked */
 	struct bytes reason;
 	bool has_id;
-	struct hash id; /* of the proposal that the voter read */
+	struct hash id;	    /* of the proposal that the voter read */
+	struct bytes marks; /* in an election; see voting/marks.h */
 };
 
 struct payload_vote {

@@ -182,7 +182,7 @@ static void vote(struct bench *b, uint32_t account, uint32_t first,
 		 uint32_t count)
 {
 	struct payload p = {.kind = PAYLOAD_VOTE};
-	struct ballot ballots[BALLOTS_A_TX];
+	struct ballot ballots[BALLOTS_A_TX] = {0};
 
 	memset(ballots, 0, sizeof(ballots));
 	for (uint32_t i = 0; i < count; i++) {

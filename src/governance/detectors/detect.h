@@ -136,7 +136,8 @@ struct watch_group {
 	uint64_t origin; /* a funder, or a span of birth heights */
 	bool by_funder;
 	uint8_t choice;
-	uint8_t size; /* bits of the stake: like balances */
+	uint16_t option; /* their leading option, from 1; 0 without marks */
+	uint8_t size;	 /* bits of the stake: like balances */
 	uint8_t names;
 	uint32_t account[WATCH_NAMES]; /* the first of them */
 	uint32_t count;
@@ -170,6 +171,8 @@ struct watch_ballot {
 	bool early;	  /* it voted before that, too */
 	uint32_t funder;  /* NO_ACCOUNT: made by the genesis */
 	uint64_t birth;	  /* span of heights in which the account was made */
+	/* The leading options, from 1; 0 without marks or without a funder. */
+	uint16_t from_option, to_option;
 	struct power power;
 	unsigned __int128 weight; /* in the proposal's mechanism */
 	struct power burdened;	  /* with what it carries by now; if late */
@@ -217,6 +220,7 @@ struct watch_end {
 	uint64_t past[WATCH_PAST]; /* tokens cast in the last of these */
 	uint32_t past_count;
 	struct detect_limits limits;
+	bool is_election;
 };
 
 /* What fires now and has not fired before: kind, accounts and figures of each.

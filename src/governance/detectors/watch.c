@@ -161,15 +161,16 @@ void watch_delegations(struct governance *g, uint32_t account,
 }
 
 void watch_ballot(struct governance *g, struct entry *e,
-		  const struct governance_context *ctx, enum choice from,
-		  enum choice to, const struct power *power)
+		  const struct governance_context *ctx,
+		  const struct governance_ballot *from, const struct ballot *to,
+		  const struct power *power)
 {
 	struct governance_account *a = &g->accounts.list[ctx->account];
 	struct watch *w = e->watching.watch;
 	struct watch_ballot b = {
 		.account = ctx->account,
-		.from = (uint8_t)from,
-		.to = (uint8_t)to,
+		.from = from ? (uint8_t)from->choice : 0,
+		.to = (uint8_t)to->choice,
 		.late = late_is(e, ctx->time_ms),
 		.funder = a->funder,
 		.power = *power,

@@ -10,7 +10,9 @@
 #include "governance/detectors/submissions.h"
 #include "governance/proposals/actions.h"
 
+struct ballot;
 struct governance;
+struct governance_ballot;
 struct governance_context;
 struct entry;
 
@@ -58,11 +60,12 @@ void watch_payload(struct governance *g, struct entry *e, struct bytes title,
 		   struct bytes description, const struct action_list *actions);
 /* The vote opened: rules, totals and snapshot stand in the proposal. */
 void watch_open(struct governance *g, struct entry *e);
-/* A ballot of an account with that power is about to replace `from` (0: none)
- * by `to`. */
+/* A ballot of an account with that power is about to replace `from` (NULL:
+ * none) by `to`. */
 void watch_ballot(struct governance *g, struct entry *e,
-		  const struct governance_context *ctx, enum choice from,
-		  enum choice to, const struct power *power);
+		  const struct governance_context *ctx,
+		  const struct governance_ballot *from, const struct ballot *to,
+		  const struct power *power);
 /* The vote is about to close: raise what fires. True when that prolonged it:
  * once a vote, for detectors that may. */
 bool watch_closing(struct governance *g, struct entry *e);

@@ -1,6 +1,7 @@
 #include "governance/internal.h"
 
 #include "base/arena.h"
+#include "governance/voting/mark_store.h"
 #include "base/prefetch.h"
 #include "base/radix.h"
 #include "governance/members/records.h"
@@ -283,6 +284,7 @@ static void flush_ballot(struct output *out, struct entry *e,
 		.tokens = p->tokens,
 		.reputation = p->reputation,
 		.reason = {p->text, p->size},
+		.marks = mark_store_get(e->ballots.marks, p->position),
 	};
 
 	b->pending = 0;

@@ -5,6 +5,7 @@
 #include "governance/members/records.h"
 #include "governance/records/account_record.h"
 #include "governance/records/runs.h"
+#include "governance/voting/mark_store.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -19,6 +20,13 @@ struct loaded_ballot {
 	uint64_t reputation;
 };
 
+/* Separate from the ballot, so that ordinary ballots need no space for it. */
+struct loaded_marks {
+	size_t offset; /* in mark_bytes */
+	uint32_t size;
+	uint32_t position;
+};
+
 struct loaded_carried {
 	struct power power;
 	uint32_t account;
@@ -27,6 +35,9 @@ struct loaded_carried {
 struct load {
 	struct runs ballots; /* of struct loaded_ballot */
 	struct runs carried; /* of struct loaded_carried */
+	struct runs marks;   /* of struct loaded_marks */
+	uint8_t *mark_bytes; /* Owned. */
+	size_t mark_bytes_size;
 	uint8_t globals[GLOBALS_RECORD_BYTES];
 	size_t globals_size;
 	bool has_globals;
@@ -46,6 +57,8 @@ void load_fini(struct governance *g)
 	if (g->load) {
 		runs_fini(&g->load->ballots);
 		runs_fini(&g->load->carried);
+		runs_fini(&g->load->marks);
+		free(g->load->mark_bytes);
 	}
 	free(g->load);
 	g->load = NULL;
@@ -70,6 +83,19 @@ static enum err load_account(struct governance *g, struct reader *key,
 	return ERR_OK;
 }
 
+static void load_marks(struct load *l, uint32_t number,
+		       const struct ballot_record *record)
+{
+	struct loaded_marks *m = runs_add(&l->marks, number, sizeof(*m));
+
+	m->offset = l->mark_bytes_size;
+	m->size = (uint32_t)record->marks.size;
+	m->position = record->position;
+	l->mark_bytes_size += m->size;
+	l->mark_bytes = mem_grow(l->mark_bytes, m->offset, l->mark_bytes_size);
+	memcpy(l->mark_bytes + m->offset, record->marks.data, m->size);
+}
+
 static enum err load_ballot(struct governance *g, struct reader *key,
 			    struct bytes value, struct err_text *text)
 {
@@ -89,6 +115,8 @@ static enum err load_ballot(struct governance *g, struct reader *key,
 	ballot_set(&b->ballot, account, record.choice, record.changes);
 	b->ballot.nonce = record.nonce;
 	b->ballot.height = record.height;
+	if (record.marks.size > 0)
+		load_marks(g->load, number, &record);
 	ballot_enlist(g, account);
 	if (g->accounts.list[account].first_vote == 0)
 		g->accounts.list[account].first_vote = number;
@@ -303,6 +331,26 @@ static bool take_ballots(struct governance *g, struct entry *e,
 	return true;
 }
 
+/* Call after take_ballots, which sorts the ballots and checks their positions.
+ */
+static void take_marks(struct load *l, struct entry *e,
+		       const struct loaded_ballot *ballots)
+{
+	const struct run run = runs_take(&l->marks, e->p.number);
+	const struct loaded_marks *list = run.list;
+
+	for (uint32_t i = 0; i < run.count; i++) {
+		const struct loaded_marks *m = &list[i];
+		const struct loaded_ballot *b = &ballots[m->position];
+		const struct bytes marks = {l->mark_bytes + m->offset, m->size};
+		const struct power own = {b->tokens, power_quadratic(b->tokens),
+					  b->reputation};
+
+		mark_store_set(&e->ballots.marks, m->position, marks, &own);
+	}
+	free(run.list);
+}
+
 /* Only who voted carries. */
 static bool take_carried(struct entry *e, const struct run *run,
 			 struct tally *sum)
@@ -364,6 +412,8 @@ static bool take_tally(struct governance *g, struct entry *e)
 		    (seems_closed(e) || is_same_tally(&sum, &e->p.tally)) &&
 		    is_part_of(&e->p.tally, &e->p.total);
 
+	if (good)
+		take_marks(g->load, e, ballots.list);
 	free(ballots.list);
 	free(carried.list);
 	return good;

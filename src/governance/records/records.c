@@ -1,5 +1,7 @@
 #include "governance/internal.h"
 
+#include "governance/voting/marks.h"
+
 #include <string.h>
 
 #define RECORD_VERSION	 4
@@ -202,6 +204,24 @@ void ballot_record_write(struct writer *w, const struct ballot_record *b)
 	write_varint(w, b->reputation);
 	write_varint(w, b->reason.size);
 	write_bytes(w, b->reason.data, b->reason.size);
+	if (b->marks.size > 0) {
+		write_varint(w, b->marks.size);
+		write_bytes(w, b->marks.data, b->marks.size);
+	}
+}
+
+/* The record of a ballot without marks ends after the reason. */
+static struct bytes read_marks(struct reader *r, enum choice choice)
+{
+	struct bytes marks = {NULL, 0};
+
+	if (reader_left(r) == 0)
+		return marks;
+	marks.size = (size_t)read_varint_max(r, MARKS_BYTES_MAX);
+	marks.data = read_lend(r, marks.size);
+	r->bad = r->bad || marks.size == 0 ||
+		 marks_check_form(choice, marks, NULL) != ERR_OK;
+	return marks;
 }
 
 enum err ballot_record_read(struct ballot_record *out, struct bytes value)
@@ -223,6 +243,7 @@ enum err ballot_record_read(struct ballot_record *out, struct bytes value)
 		return ERR_DATA_DAMAGED;
 	out->reason.size = (size_t)reason;
 	out->reason.data = read_lend(&r, out->reason.size);
+	out->marks = read_marks(&r, out->choice);
 	if (out->choice == 0 || position >= LIMIT_ACCOUNTS ||
 	    out->tokens > LIMIT_STAKE_TOTAL ||
 	    out->reputation > LIMIT_REPUTATION_TOTAL)

@@ -119,6 +119,7 @@ struct ballot_record {
 	uint64_t tokens;   /* what the account had at the snapshot */
 	uint64_t reputation;
 	struct bytes reason;
+	struct bytes marks; /* in an election; see voting/marks.h */
 };
 
 /* As stored under RECORD_EDGES. */

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/prefetch.h"
 #include "crypto/table_hash.h"
+#include "governance/voting/mark_store.h"
 
 #include <string.h>
 
@@ -28,6 +29,7 @@ void ballots_fini(struct ballots *b)
 {
 	mem_release(b->list, b->capacity * sizeof(*b->list));
 	mem_release(b->slots, b->slot_count * sizeof(*b->slots));
+	mark_store_free(&b->marks);
 	memset(b, 0, sizeof(*b));
 }
 

@@ -6,12 +6,15 @@
 
 #include "governance/governance.h"
 
+struct mark_store;
+
 struct ballots {
 	struct governance_ballot *list; /* Owned; by position. */
 	uint32_t count;
 	uint32_t capacity;
 	uint32_t *slots; /* Owned; tag and position, open addressing; 0: free */
-	uint32_t slot_count; /* a power of two, or 0 */
+	uint32_t slot_count;	  /* a power of two, or 0 */
+	struct mark_store *marks; /* Owned; NULL in an ordinary vote. */
 };
 
 /* The fields that share a word; each must be within its limit. */

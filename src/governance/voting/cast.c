@@ -1,5 +1,7 @@
 #include "governance/voting/cast.h"
 
+#include "governance/voting/mark_store.h"
+
 void cast_graph(struct carry_graph *out, const struct governance *g,
 		const struct proposal *p)
 {
@@ -132,7 +134,7 @@ void cast_ballot(struct governance *g, const struct governance_context *ctx,
 
 	assert(e->p.state == STATE_VOTING);
 	accounts_power_in(&g->accounts, ctx->account, &e->p, &power);
-	watch_ballot(g, e, ctx, held ? held->choice : 0, choice, &power);
+	watch_ballot(g, e, ctx, held, ballot, &power);
 	if (held) {
 		replace(e, held, choice, &power);
 	} else {
@@ -145,6 +147,8 @@ void cast_ballot(struct governance *g, const struct governance_context *ctx,
 	}
 	held->nonce = ctx->nonce;
 	held->height = ctx->height;
+	mark_store_set(&e->ballots.marks, (uint32_t)(held - e->ballots.list),
+		       ballot->marks, &power);
 	pending_ballot(g, e, held, &power, ballot->reason);
 	pending_proposal(g, e);
 	event.changes = held->changes;

@@ -5,13 +5,14 @@
 #define BCAI_NODE_SYNC_BALLOT_MESSAGE_H
 
 #include "db/ballot_index.h"
+#include "governance/voting/marks.h"
 
 #define BALLOT_MESSAGE_PLACE_BYTES 9u
 /* A piece ends with the record that reaches this size, or with the vote's last
  * record. Verifying a full piece takes about a millisecond. */
 #define BALLOT_MESSAGE_BYTES_FULL 24576u
 #define BALLOT_MESSAGE_BYTES_MAX                                               \
-	(BALLOT_MESSAGE_BYTES_FULL + 2u * LIMIT_REASON_BYTES)
+	(BALLOT_MESSAGE_BYTES_FULL + 2u * LIMIT_REASON_BYTES + MARKS_BYTES_MAX)
 
 void ballot_message_place_write(struct writer *w,
 				const struct vote_place *place);

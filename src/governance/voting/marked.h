@@ -1,0 +1,31 @@
+/* Ballots with marks: their validity in an election, and their weight in its
+ * count. The rules are in doc/spec/elections.md. */
+#ifndef BCAI_GOVERNANCE_VOTING_MARKED_H
+#define BCAI_GOVERNANCE_VOTING_MARKED_H
+
+#include "governance/governance.h"
+#include "governance/voting/marks.h"
+
+struct marked_ballot {
+	uint32_t account;
+	/* Own power, plus delegated power as far as it counts. The powers of
+	 * all marked ballots add up to the tally of CHOICE_FOR. */
+	struct power power;
+	unsigned __int128 weight; /* tally_weight() of `power`, not scaled */
+	struct marks marks;
+};
+
+/* Read the ballot at `position`, from 0 to governance_ballot_count(). Returns
+ * false if it has no marks, or if the vote is closed (closed.h). The power is
+ * final once voting has ended, and needs no voting-power snapshot. */
+bool governance_marked_ballot(const struct governance *g,
+			      struct marked_ballot *out, uint32_t number,
+			      uint32_t position);
+
+/* The encoded marks of the ballot that governance_ballot_at() returns, lent
+ * until the next change. After the vote is released, only the ballot's record
+ * has them. */
+struct bytes governance_ballot_marks(const struct governance *g,
+				     uint32_t number, uint32_t position);
+
+#endif
