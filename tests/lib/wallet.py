@@ -86,9 +86,15 @@ def field_bytes(tag, data, always=False):
     return number(tag << 3 | 2) + number(len(data)) + data
 
 
-def ballot(proposal, choice, reason=b"", its_id=b""):
+def marks(values: dict[int, int]) -> bytes:
+    """Encode a value for each marked option. Options are numbered from 1."""
+    return b"".join(bytes([option - 1]) + number(value)
+                    for option, value in sorted(values.items()))
+
+
+def ballot(proposal, choice, reason=b"", its_id=b"", its_marks=b""):
     return (field_number(1, proposal) + field_number(2, choice) +
-            field_bytes(3, reason) + field_bytes(4, its_id))
+            field_bytes(3, reason) + field_bytes(4, its_id) + field_bytes(5, its_marks))
 
 
 def vote(ballots, its_ids_hash=b""):

@@ -10,6 +10,48 @@ static void decode_valid(struct marks *out, struct bytes encoded)
 	assert(err == ERR_OK);
 }
 
+/* floor(part * 10^18 / whole), by long division, because a hybrid weight leaves
+ * room only for a factor of 10^6 (base/limits.h). */
+static uint64_t share_of(unsigned __int128 part, unsigned __int128 whole)
+{
+	const uint32_t radix = 1000000;
+	uint64_t share = 0;
+
+	for (int digit = 0; whole > 0 && digit < 3; digit++) {
+		part *= radix;
+		share = share * radix + (uint64_t)(part / whole);
+		part %= whole;
+	}
+	return share;
+}
+
+uint64_t marked_weight(const struct proposal *p, const struct power *power)
+{
+	const struct power *total = &p->total.power;
+	const unsigned __int128 weight = tally_weight(&p->rules, total, power);
+
+	if (p->rules.mechanism == MECHANISM_HYBRID)
+		return share_of(weight, tally_weight(&p->rules, total, total));
+	return (uint64_t)weight;
+}
+
+struct marked_unit marked_unit(enum mechanism mechanism)
+{
+	switch (mechanism) {
+	case MECHANISM_HEADS:
+		return (struct marked_unit){"members", 0};
+	case MECHANISM_TOKEN:
+		return (struct marked_unit){"tokens", 6};
+	case MECHANISM_REPUTATION:
+		return (struct marked_unit){"reputation", 3};
+	case MECHANISM_QUADRATIC:
+		return (struct marked_unit){"weight", 9};
+	case MECHANISM_HYBRID:
+		break;
+	}
+	return (struct marked_unit){"weight", 16}; /* all power is 100 */
+}
+
 struct bytes governance_ballot_marks(const struct governance *g,
 				     uint32_t number, uint32_t position)
 {
@@ -39,6 +81,6 @@ bool governance_marked_ballot(const struct governance *g,
 			      &delegated->power);
 		power_add(&out->power, &counted);
 	}
-	out->weight = tally_weight(&e->p.rules, &e->p.total.power, &out->power);
+	out->weight = marked_weight(&e->p, &out->power);
 	return true;
 }

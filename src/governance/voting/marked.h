@@ -11,9 +11,20 @@ struct marked_ballot {
 	/* Own power, plus delegated power as far as it counts. The powers of
 	 * all marked ballots add up to the tally of CHOICE_FOR. */
 	struct power power;
-	unsigned __int128 weight; /* tally_weight() of `power`, not scaled */
+	uint64_t weight; /* marked_weight() of `power` */
 	struct marks marks;
 };
+
+/* The weight that a part of the proposal's total power has in the count.
+ * Disjoint parts add up to at most COUNT_WEIGHT_MAX. SPEC elections 2.4. */
+uint64_t marked_weight(const struct proposal *p, const struct power *power);
+
+/* For display: a weight is in 10^-decimals of the unit. */
+struct marked_unit {
+	const char *name; /* "members", "tokens", "reputation" or "weight" */
+	unsigned decimals;
+};
+struct marked_unit marked_unit(enum mechanism mechanism);
 
 /* Read the ballot at `position`, from 0 to governance_ballot_count(). Returns
  * false if it has no marks, or if the vote is closed (closed.h). The power is
