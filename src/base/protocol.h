@@ -174,5 +174,7 @@ uint32_t protocol_version_supported(void);
 /* Calls that move the gateway's own assets need a proposal type that may pay.
  * SPEC main-chain 5. */
 #define PROTOCOL_ASSET_CALLS 9u
+/* Each block spends a fixed amount of work on counting elections. */
+#define PROTOCOL_ELECTION_COUNTS 9u
 
 #endif

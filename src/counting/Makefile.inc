@@ -4,6 +4,7 @@ libcounting_a_SOURCES = \
 	src/counting/budget.c src/counting/budget.h \
 	src/counting/contest.c src/counting/contest.h \
 	src/counting/count.c src/counting/count.h \
+	src/counting/encoding.c src/counting/encoding.h \
 	src/counting/equal_shares.c \
 	src/counting/fraction.c src/counting/fraction.h \
 	src/counting/greedy.c \

@@ -56,6 +56,7 @@ libgovernance_a_SOURCES = \
 	src/governance/detectors/submissions.c src/governance/detectors/submissions.h \
 	src/governance/detectors/watch.c src/governance/detectors/watch.h \
 	src/governance/detectors/watch_records.c \
+	src/governance/elections/progress.c src/governance/elections/progress.h \
 	src/governance/proposals/actions.c src/governance/proposals/actions.h \
 	src/governance/proposals/contents.c src/governance/proposals/contents.h \
 	src/governance/proposals/council.c src/governance/proposals/council.h \
@@ -93,7 +94,7 @@ libgovernance_a_SOURCES = \
 	src/governance/voting/marks.c src/governance/voting/marks.h \
 	src/governance/voting/tally.c src/governance/voting/tally.h \
 	src/governance/voting/voters.c src/governance/voting/voters.h
-GOVERNANCE_LIBS = libgovernance.a $(CRYPTO_LIBS)
+GOVERNANCE_LIBS = libgovernance.a libcounting.a $(CRYPTO_LIBS)
 EXTRA_DIST += src/governance/README.md src/governance/detectors/README.md
 
 check_PROGRAMS += tests/bench/bench_governance

@@ -208,6 +208,8 @@ void governance_note_replay(struct governance *g, uint32_t account);
  * the running deadlines. */
 void governance_note_gap(struct governance *g, uint64_t since_ms,
 			 uint64_t time_ms);
+/* Report the digest of the next block, from which tie orders are drawn. */
+void governance_note_digest(struct governance *g, const struct hash *digest);
 /* A block begins: forget the last block's events, then do everything due at
  * `time_ms`, ordered by (deadline, number), as governance_work. Call it first
  * for every block, with times that never fall. */
@@ -255,6 +257,7 @@ enum governance_event_kind {
 	EVENT_CHAIN_CLOSED = 27, /* the chain of id `amount` is closed */
 	EVENT_DEPOSIT_LOST = 28, /* the chain lost deposit `other` of `amount`,
 				    which had credited `account` */
+	EVENT_COUNTED = 30,	 /* an election has `amount` winners */
 };
 
 /* In an EVENT_PARAMETER, the index of network parameter 0. */

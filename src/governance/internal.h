@@ -34,6 +34,8 @@ struct entry {
 	uint8_t *actions;      /* Owned; their layout; NULL: none, or no use */
 	size_t actions_size;
 	struct entry_texts texts;
+	/* Owned; NULL unless it is an election whose voting has opened. */
+	struct election_progress *progress;
 	struct carry carry;
 	struct largest carriers; /* places in carry.list; for readers */
 	struct watching watching;
@@ -45,6 +47,7 @@ struct entry {
 	uint32_t pending_texts;
 	uint32_t pending_actions;
 	uint32_t pending_reason;
+	uint32_t pending_progress;
 };
 
 enum pending_kind {
@@ -56,6 +59,7 @@ enum pending_kind {
 	PENDING_EDGES,
 	PENDING_CARRIED,
 	PENDING_WATCH,
+	PENDING_PROGRESS,
 	PENDING_VETO,
 	PENDING_ACT,
 	/* Those of chains.h. */
@@ -263,6 +267,7 @@ struct governance {
 	struct casting casting;
 	struct ids_hash_cache last_paper;
 	struct closing closing;
+	struct counter *counter; /* Owned; the counts of elections. */
 
 	struct entry *entries; /* Owned; number n stands at [n - 1]. */
 	uint32_t entry_count;
@@ -283,6 +288,7 @@ struct governance {
 	struct offences offences;
 	struct {
 		enum advance_phase phase;
+		struct hash digest; /* of the block */
 		uint64_t height;
 		uint64_t time_ms;
 		uint32_t lots; /* that matured, of so much together */
@@ -350,6 +356,7 @@ void pending_register(struct governance *g, uint32_t act);
 void pending_carried(struct governance *g, const struct entry *e,
 		     struct carried *carried);
 void pending_edges(struct governance *g, uint32_t account);
+void pending_progress(struct governance *g, struct entry *e);
 void pending_watch(struct governance *g, struct entry *e);
 /* Of a chain: a place, number or account; a chain batch's nonce, too. */
 void pending_chain(struct governance *g, enum pending_kind kind,
@@ -406,6 +413,9 @@ void work_finish(struct governance *g);
 void set_state(struct governance *g, struct entry *e, enum proposal_state to);
 void end_proposal(struct governance *g, struct entry *e, enum proposal_state to,
 		  enum proposal_reason reason, uint64_t time_ms);
+/* End the state `counting`: pass with REASON_NONE, and otherwise reject. */
+void end_counting(struct governance *g, struct entry *e,
+		  enum proposal_reason reason);
 /* Submit it: its rules and times as they are planned. */
 void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms);
 /* Block times are far from the end of 64 bits; a hostile one must not wrap. */

@@ -34,6 +34,7 @@ static const char *const state_names[] = {
 	[STATE_QUEUED] = "queued",
 	[STATE_EXECUTED] = "executed",
 	[STATE_EXECUTION_FAILED] = "execution-failed",
+	[STATE_COUNTING] = "counting",
 };
 
 static const char *const choice_names[] = {

@@ -59,6 +59,10 @@
 	PARAM_AGAINST_ROW(X, CONSTITUTIONAL, "constitutional")                 \
 	PARAM_AGAINST_ROW(X, TREASURY, "treasury")                             \
 	PARAM_AGAINST_ROW(X, PARAMETER, "parameter")                           \
-	PARAM_AGAINST_ROW(X, CROSSCHAIN, "crosschain")
+	PARAM_AGAINST_ROW(X, CROSSCHAIN, "crosschain")                         \
+	X(ELECTION_WORK, "election.work_per_block", "units", 64,               \
+	  UINT64_C(1) << 26, UINT64_C(1) << 19, 0, PARAM_NORMAL,               \
+	  PROTOCOL_ELECTION_COUNTS,                                            \
+	  "work that each block spends on counting elections")
 
 #endif

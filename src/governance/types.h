@@ -48,8 +48,9 @@ enum proposal_state {
 	STATE_QUEUED = 8, /* passed; its actions wait for the timelock */
 	STATE_EXECUTED = 9,
 	STATE_EXECUTION_FAILED = 10,
+	STATE_COUNTING = 11, /* an election, between voting and its result */
 };
-#define PROPOSAL_STATES 10
+#define PROPOSAL_STATES 11
 
 enum choice {
 	CHOICE_FOR = 1,

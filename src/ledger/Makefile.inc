@@ -27,7 +27,7 @@ libledger_a_SOURCES = \
 
 EXTRA_DIST += src/ledger/README.md
 
-LEDGER_LIBS = libledger.a libconsensus.a libgovernance.a $(CRYPTO_LIBS)
+LEDGER_LIBS = libledger.a libconsensus.a libgovernance.a libcounting.a $(CRYPTO_LIBS)
 
 noinst_LIBRARIES += libgenesis.a
 libgenesis_a_SOURCES = src/admin/json/genesis_json.c src/admin/json/genesis_json.h

@@ -237,7 +237,7 @@ static enum err find_tree(struct rpc_call *call, struct anchored_tree *out,
 		       "there is no anchor at this height");
 }
 
-static json_t *proof_value(const uint8_t payload[OUTCOME_PAYLOAD_BYTES],
+static json_t *proof_value(const uint8_t *payload, size_t size,
 			   const struct hash *proof, uint32_t count)
 {
 	json_t *o = json_object(), *list = json_array();
@@ -247,11 +247,11 @@ static json_t *proof_value(const uint8_t payload[OUTCOME_PAYLOAD_BYTES],
 	for (uint32_t i = 0; i < count; i++)
 		json_push(list, data_value(proof[i].b, HASH_BYTES));
 	/* SPEC main-chain 6: number, id, state, reason, end. */
-	reader_init(&r, payload, OUTCOME_PAYLOAD_BYTES);
+	reader_init(&r, payload, size);
 	read_lend(&r, 2 * EVM_WORD_BYTES);
 	state = word_read_u64(&r);
 	read_lend(&r, EVM_WORD_BYTES);
-	json_put(o, "payload", data_value(payload, OUTCOME_PAYLOAD_BYTES));
+	json_put(o, "payload", data_value(payload, size));
 	json_put(o, "proof", list);
 	json_put(o, "state", json_word(proposal_state_name((uint32_t)state)));
 	json_put(o, "ended_ms", json_u64(word_read_u64(&r)));
@@ -262,7 +262,8 @@ enum err rpc_OUTCOME_PROOF_handler(struct rpc_call *call)
 {
 	const struct governance *g = call_governance(call);
 	uint64_t height = call_number(call, "height", 0);
-	uint8_t payload[OUTCOME_PAYLOAD_BYTES];
+	uint8_t payload[OUTCOME_PAYLOAD_BYTES_MAX];
+	size_t size;
 	struct hash proof[OUTCOME_PROOF_MAX];
 	struct anchored_tree tree = {.leaves = 0};
 	const struct proposal *proposal;
@@ -279,16 +280,16 @@ enum err rpc_OUTCOME_PROOF_handler(struct rpc_call *call)
 		return err_set(
 			&call->text, ERR_NOT_FOUND,
 			"no anchor has been confirmed on the main chain yet");
-	if ((height && tree.leaves == 0) ||
-	    !governance_outcome_prove(g, proposal->number, tree.leaves, payload,
-				      proof, &count))
+	size = governance_outcome_prove(g, proposal->number, tree.leaves,
+					payload, proof, &count);
+	if ((height && tree.leaves == 0) || size == 0)
 		return err_set(&call->text, ERR_NOT_FOUND,
 			       height ? "the proposal had not ended at the "
 					"height of the anchor"
 				      : "the proposal has not ended yet");
 	if (!height)
 		governance_outcome_root(g, &tree.root);
-	call->result = proof_value(payload, proof, count);
+	call->result = proof_value(payload, size, proof, count);
 	json_put(call->result, "height",
 		 height ? json_u64(height) : json_null());
 	json_put(call->result, "outcome_root", json_hash(&tree.root));

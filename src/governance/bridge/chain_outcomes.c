@@ -3,6 +3,7 @@
 #include "governance/bridge/chains.h"
 
 #include "base/arena.h"
+#include "governance/elections/progress.h"
 #include "governance/internal.h"
 
 #include <stdlib.h>
@@ -17,18 +18,37 @@ void outcomes_fini(struct outcomes *o)
 
 /* ---- The tree ---- */
 
-static void payload_write(uint8_t out[OUTCOME_PAYLOAD_BYTES],
-			  const struct outcome *o, const struct hash *id)
+/* Two EVM words: the winners as a bit set, and the hash of the result. */
+static void winners_write(uint8_t *out, const struct election_progress *p)
+{
+	const size_t set_bytes = COUNT_OPTIONS_MAX / 8;
+
+	memset(out, 0, set_bytes);
+	for (uint32_t i = 0; i < p->winners.count; i++) {
+		const uint8_t option = p->winners.options[i];
+
+		out[set_bytes - 1 - option / 8] |= (uint8_t)(1u << option % 8);
+	}
+	memcpy(out + set_bytes, p->result_hash.b, HASH_BYTES);
+}
+
+/* Returns the size of the payload. */
+static size_t payload_write(uint8_t out[OUTCOME_PAYLOAD_BYTES_MAX],
+			    const struct outcome *o, const struct entry *e)
 {
 	const struct chain_outcome_data data = {
 		.proposal = o->proposal,
-		.id = *id,
+		.id = e->p.id,
 		.state = o->state,
 		.reason = o->reason,
 		.ended_ms = o->ended_ms,
 	};
 
 	chain_outcome_payload(out, &data);
+	if (!e->progress || !e->progress->counted)
+		return OUTCOME_PAYLOAD_BYTES;
+	winners_write(out + OUTCOME_PAYLOAD_BYTES, e->progress);
+	return OUTCOME_PAYLOAD_BYTES_MAX;
 }
 
 static void join(struct hash *out, const struct hash *a, const struct hash *b)
@@ -52,14 +72,13 @@ static uint32_t put(struct outcomes *o, size_t level, uint32_t place,
 	return place;
 }
 
-static void grow(struct outcomes *o, uint32_t index, const struct hash *id)
+static void grow(struct outcomes *o, uint32_t index, const struct entry *e)
 {
-	uint8_t payload[OUTCOME_PAYLOAD_BYTES];
+	uint8_t payload[OUTCOME_PAYLOAD_BYTES_MAX];
 	struct hash hash;
 	size_t level = 0;
 
-	payload_write(payload, &o->list[index], id);
-	keccak256(&hash, payload, sizeof(payload));
+	keccak256(&hash, payload, payload_write(payload, &o->list[index], e));
 	keccak256(&hash, hash.b, HASH_BYTES);
 	/* Each that completes a pair makes the one above. */
 	while (put(o, level, index, &hash) % 2 == 1) {
@@ -134,11 +153,11 @@ static uint32_t prove(const struct outcomes *o, struct hash *proof,
 	return size + 1;
 }
 
-bool governance_outcome_prove(const struct governance *g, uint32_t proposal,
-			      uint32_t leaves,
-			      uint8_t payload[OUTCOME_PAYLOAD_BYTES],
-			      struct hash proof[OUTCOME_PROOF_MAX],
-			      uint32_t *proof_count)
+size_t governance_outcome_prove(const struct governance *g, uint32_t proposal,
+				uint32_t leaves,
+				uint8_t payload[OUTCOME_PAYLOAD_BYTES_MAX],
+				struct hash proof[OUTCOME_PROOF_MAX],
+				uint32_t *proof_count)
 {
 	const struct outcomes *o = &g->chains.outcomes;
 	const struct entry *e = entry_of(g, proposal);
@@ -149,10 +168,9 @@ bool governance_outcome_prove(const struct governance *g, uint32_t proposal,
 	while (at > leaves)
 		at = o->list[at - 1].before;
 	if (at == 0)
-		return false;
-	payload_write(payload, &o->list[at - 1], &e->p.id);
+		return 0;
 	*proof_count = prove(o, proof, 0, leaves, at - 1);
-	return true;
+	return payload_write(payload, &o->list[at - 1], e);
 }
 
 /* ---- New ones ---- */
@@ -174,7 +192,7 @@ void outcome_plant(struct governance *g, uint32_t index)
 
 	o->list[index].before = e->outcome;
 	e->outcome = index + 1;
-	grow(o, index, &e->p.id);
+	grow(o, index, e);
 }
 
 void outcome_add(struct governance *g, const struct entry *e)

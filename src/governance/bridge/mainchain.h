@@ -405,7 +405,9 @@ const struct chain_withdrawal *governance_withdrawal(const struct governance *g,
 /* ---- The outcome tree: SPEC main-chain 6 ---- */
 
 #define OUTCOME_PAYLOAD_BYTES 160
-#define OUTCOME_PROOF_MAX     32
+/* The outcome of a counted election has two more words. */
+#define OUTCOME_PAYLOAD_BYTES_MAX (OUTCOME_PAYLOAD_BYTES + 64)
+#define OUTCOME_PROOF_MAX	  32
 struct chain_outcome_data {
 	uint64_t proposal; /* its number */
 	struct hash id;
@@ -417,12 +419,12 @@ struct chain_outcome_data {
 void chain_outcome_payload(uint8_t out[OUTCOME_PAYLOAD_BYTES],
 			   const struct chain_outcome_data *o);
 /* The latest outcome of a proposal among the first `leaves` (0: all) with its
- * proof; false when it has none there. */
-bool governance_outcome_prove(const struct governance *g, uint32_t proposal,
-			      uint32_t leaves,
-			      uint8_t payload[OUTCOME_PAYLOAD_BYTES],
-			      struct hash proof[OUTCOME_PROOF_MAX],
-			      uint32_t *proof_count);
+ * proof. Returns the size of the payload, or 0 if it has no outcome there. */
+size_t governance_outcome_prove(const struct governance *g, uint32_t proposal,
+				uint32_t leaves,
+				uint8_t payload[OUTCOME_PAYLOAD_BYTES_MAX],
+				struct hash proof[OUTCOME_PROOF_MAX],
+				uint32_t *proof_count);
 void governance_outcome_root(const struct governance *g, struct hash *out);
 /* How many leaves the tree had when the anchor of this height was made. */
 uint32_t governance_anchor_leaves(const struct governance *g, uint64_t height);

@@ -13,6 +13,7 @@ static const char *const reason_texts[] = {
 	[REASON_NOT_CARRIED_OUT] = "it was not executed on its chain",
 	[REASON_ABANDONED] = "its chain was closed, and the result is unknown",
 	[REASON_BELOW_STAKE] = "its proposer no longer has the minimum stake",
+	[REASON_NO_WINNER] = "no option won",
 };
 
 const char *proposal_reason_text(uint32_t reason)
@@ -89,6 +90,11 @@ bool proposal_is_open(const struct proposal *p)
 	return p->state == STATE_SUBMITTED || p->state == STATE_VOTING;
 }
 
+bool proposal_needs_ballots(const struct proposal *p)
+{
+	return p->state == STATE_VOTING || p->state == STATE_COUNTING;
+}
+
 bool proposal_was_opened(const struct proposal *p)
 {
 	return p->state != STATE_DRAFT && p->state != STATE_SUBMITTED &&
@@ -106,6 +112,7 @@ uint64_t proposal_deadline_ms(const struct proposal *p)
 		return p->voting_end_ms;
 	case STATE_QUEUED:
 		return p->on_chain ? 0 : p->execute_after_ms;
+	case STATE_COUNTING:
 	case STATE_EXECUTED:
 	case STATE_EXECUTION_FAILED:
 	case STATE_PASSED:
@@ -123,6 +130,7 @@ bool proposal_needs_actions(const struct proposal *p)
 	case STATE_DRAFT:
 	case STATE_SUBMITTED:
 	case STATE_VOTING:
+	case STATE_COUNTING:
 	case STATE_PASSED:
 	case STATE_QUEUED:
 		return p->action_count > 0;
@@ -145,8 +153,9 @@ static const unsigned may_become[] = {
 	[STATE_DRAFT] =
 		TO(STATE_SUBMITTED) | TO(STATE_CANCELLED) | TO(STATE_EXPIRED),
 	[STATE_SUBMITTED] = TO(STATE_VOTING) | TO(STATE_CANCELLED),
-	[STATE_VOTING] =
-		TO(STATE_PASSED) | TO(STATE_REJECTED) | TO(STATE_CANCELLED),
+	[STATE_VOTING] = TO(STATE_PASSED) | TO(STATE_REJECTED) |
+			 TO(STATE_CANCELLED) | TO(STATE_COUNTING),
+	[STATE_COUNTING] = TO(STATE_PASSED) | TO(STATE_REJECTED),
 	[STATE_PASSED] = TO(STATE_QUEUED) | TO(STATE_CANCELLED),
 	[STATE_QUEUED] = TO(STATE_EXECUTED) | TO(STATE_EXECUTION_FAILED) |
 			 TO(STATE_CANCELLED) | TO(STATE_EXPIRED),

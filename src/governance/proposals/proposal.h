@@ -23,9 +23,10 @@ enum proposal_reason {
 	REASON_EXECUTION = 8,	/* an action could not be done: `failure` */
 	REASON_NOT_CARRIED_OUT = 10, /* its chain batch was cancelled */
 	REASON_ABANDONED = 11, /* its chain was closed; the result is unknown */
+	REASON_NO_WINNER = 12, /* of an election */
 };
 
-#define REASON_LAST REASON_ABANDONED
+#define REASON_LAST REASON_NO_WINNER
 
 struct proposal {
 	uint32_t number; /* 1, 2, 3, ... in order of creation */
@@ -90,6 +91,8 @@ void proposal_snapshot(struct snapshot *out, const struct proposal *p);
 bool proposal_has_fixed_end(const struct proposal *p);
 /* Submitted or in voting. */
 bool proposal_is_open(const struct proposal *p);
+/* Whether its ballots must stay in the state: in voting or counting. */
+bool proposal_needs_ballots(const struct proposal *p);
 /* Voting opened once: the snapshot is there. */
 bool proposal_was_opened(const struct proposal *p);
 /* When block time moves it on by itself: expiry, opening or end; 0: never. */

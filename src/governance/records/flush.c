@@ -4,6 +4,7 @@
 #include "governance/voting/mark_store.h"
 #include "base/prefetch.h"
 #include "base/radix.h"
+#include "governance/elections/progress.h"
 #include "governance/members/records.h"
 #include "governance/records/account_record.h"
 
@@ -152,6 +153,14 @@ void pending_watch(struct governance *g, struct entry *e)
 	struct pending *p = pending_at(g, &e->watching.pending);
 
 	p->kind = PENDING_WATCH;
+	p->number = e->p.number;
+}
+
+void pending_progress(struct governance *g, struct entry *e)
+{
+	struct pending *p = pending_at(g, &e->pending_progress);
+
+	p->kind = PENDING_PROGRESS;
 	p->number = e->p.number;
 }
 
@@ -404,6 +413,14 @@ static void flush_watch(struct output *out, struct entry *e)
 	emit(out);
 }
 
+static void flush_progress(struct output *out, struct entry *e)
+{
+	e->pending_progress = 0;
+	governance_key_vote(&out->key, RECORD_PROGRESS, e->p.number);
+	progress_record_write(&out->w, e->progress);
+	emit(out);
+}
+
 static void flush_alerts(struct governance *g, struct output *out)
 {
 	struct watchers *w = &g->watchers;
@@ -475,6 +492,9 @@ static void flush_pending(struct governance *g, struct output *out,
 		break;
 	case PENDING_WATCH:
 		flush_watch(out, e);
+		break;
+	case PENDING_PROGRESS:
+		flush_progress(out, e);
 		break;
 	case PENDING_VETO:
 		flush_veto(out, e, p);

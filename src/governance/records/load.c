@@ -437,6 +437,8 @@ static bool is_consistent(const struct governance *g, const struct proposal *p)
 	case STATE_SUBMITTED:
 		return p->reason == REASON_NONE && p->ended_ms == 0 &&
 		       proposal_deadline_ms(p) > 0;
+	case STATE_COUNTING:
+		return p->reason == REASON_NONE && p->ended_ms == 0;
 	case STATE_QUEUED:
 		return p->reason == REASON_NONE && p->ended_ms == 0 &&
 		       p->action_count > 0 && p->execute_after_ms > 0;

@@ -51,12 +51,14 @@ enum governance_record {
 	RECORD_TERM = 'e', /* epoch(4): its validators; of 0: the genesis */
 	RECORD_REGISTRARS = 'g', /* - */
 	RECORD_VOTERS = 'h',	 /* number(4) page(4): of a closed vote */
+	RECORD_PROGRESS = 'l',	 /* number(4): of an election */
 	RECORD_OFFENCE = 'o',	 /* index(4): the evidence against it */
 	RECORD_PRESENCE = 'p',	 /* -: which validators were seen, and when */
 	RECORD_ROTATION = 'r',	 /* chain(8) epoch(8): its next members */
 	RECORD_ANCHORS_SUMMARY = 'w', /* page(4): replaces its anchors */
 	RECORD_TEXTS_SUMMARY = 'x',   /* number(4): replaces its texts */
 	RECORD_ANCHOR_PAGE = 'y',     /* page(4): stored, never in the state */
+	RECORD_COUNT_RESULT = 'z',    /* number(4): likewise */
 };
 
 struct governance_key {

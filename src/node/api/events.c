@@ -193,6 +193,9 @@ static void tell_change(struct telling *t, const struct stored_event *stored)
 	case EVENT_HALT:
 		ev.type = ADMIN_EVENT_HALT;
 		break;
+	case EVENT_COUNTED:
+		ev.reason = "counted";
+		break;
 	case EVENT_END_MOVED:
 		ev.reason = "end moved";
 		break;

@@ -807,7 +807,7 @@ static void what_an_override_brings_back_happens_once(void **state)
  * was vetoed. */
 static void an_override_is_an_outcome(void **state)
 {
-	uint8_t payload[OUTCOME_PAYLOAD_BYTES];
+	uint8_t payload[OUTCOME_PAYLOAD_BYTES_MAX];
 	struct hash proof[OUTCOME_PROOF_MAX];
 	struct test_chain c;
 	uint32_t size, number;

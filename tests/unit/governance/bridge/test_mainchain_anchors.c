@@ -195,7 +195,7 @@ static struct hash climb(struct hash h, const struct hash *proof,
 static void every_outcome_is_proven_in_every_tree(void **state)
 {
 	enum { MANY = 70 };
-	uint8_t payload[OUTCOME_PAYLOAD_BYTES];
+	uint8_t payload[OUTCOME_PAYLOAD_BYTES_MAX];
 	struct hash leaves[MANY + 1], proof[OUTCOME_PROOF_MAX], root;
 	struct governance_params params;
 	struct test_chain c;
@@ -245,7 +245,7 @@ static void every_outcome_is_proven_in_every_tree(void **state)
 
 static void a_payload_says_how_it_ended(void **state)
 {
-	uint8_t payload[OUTCOME_PAYLOAD_BYTES];
+	uint8_t payload[OUTCOME_PAYLOAD_BYTES_MAX];
 	struct hash proof[OUTCOME_PROOF_MAX], id;
 	struct test_chain c;
 	struct reader r;
@@ -259,7 +259,7 @@ static void a_payload_says_how_it_ended(void **state)
 	assert_int_equal(gov_see(&c.n, number)->state, STATE_REJECTED);
 	assert_true(governance_outcome_prove(c.n.g, number, 0, payload, proof,
 					     &size));
-	reader_init(&r, payload, sizeof(payload));
+	reader_init(&r, payload, OUTCOME_PAYLOAD_BYTES);
 	assert_int_equal(word_read_u64(&r), number);
 	read_copy(&r, id.b, HASH_BYTES);
 	assert_memory_equal(&id, &gov_see(&c.n, number)->id, HASH_BYTES);

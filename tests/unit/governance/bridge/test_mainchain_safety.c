@@ -162,7 +162,7 @@ static void the_salt_is_the_last_field_of_the_domain(void **state)
 static uint8_t proven_state(const struct test_chain *c, uint32_t proposal,
 			    uint32_t leaves)
 {
-	uint8_t payload[OUTCOME_PAYLOAD_BYTES];
+	uint8_t payload[OUTCOME_PAYLOAD_BYTES_MAX];
 	struct hash proof[OUTCOME_PROOF_MAX];
 	uint32_t count;
 
