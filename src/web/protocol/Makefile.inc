@@ -2,11 +2,14 @@ WEB_FILES += \
 	src/web/protocol/abi.js \
 	src/web/protocol/actions.js \
 	src/web/protocol/argon2-worker.js \
+	src/web/protocol/ballot-kind.js \
 	src/web/protocol/bytes.js \
 	src/web/protocol/certificates.js \
 	src/web/protocol/client.js \
 	src/web/protocol/deposit-tracking.js \
 	src/web/protocol/deposit.js \
+	src/web/protocol/election-result.js \
+	src/web/protocol/election.js \
 	src/web/protocol/errors.js \
 	src/web/protocol/events.js \
 	src/web/protocol/evm.js \
@@ -15,6 +18,7 @@ WEB_FILES += \
 	src/web/protocol/index.js \
 	src/web/protocol/keyfile.js \
 	src/web/protocol/keys.js \
+	src/web/protocol/marks.js \
 	src/web/protocol/merkle.js \
 	src/web/protocol/network.js \
 	src/web/protocol/proposal.js \

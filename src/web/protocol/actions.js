@@ -3,6 +3,7 @@
 // hashed (SPEC governance 11).
 import { blob, concat, fixed, fromHex, Reader, toHex, toInteger }
 	from "./bytes.js";
+import { decodeElection, encodeElection } from "./election.js";
 import { demand } from "./errors.js";
 import * as pb from "./protobuf.js";
 
@@ -140,8 +141,29 @@ const FIELDS = {
 	appeal: { act: u32 },
 	reconcile: { chain: positive, correction: signed },
 	"close-chain": { chain: positive, stake_to: optionalAddress },
+	election: {
+		definition: sized({
+			encode: (election) => encodeElection(election, encodeOptionActions),
+			decode: (wire) => decodeElection(wire, (layout) => readActions(layout, true)),
+		}),
+	},
 };
 const KINDS = Object.keys(FIELDS);
+const NESTED = "an option cannot contain an election";
+
+/** @param {Action[]} actions */
+function encodeOptionActions(actions) {
+	demand(actions.every(({ kind }) => kind !== "election"), NESTED);
+	return encodeActions(actions);
+}
+
+// An election's fields are one byte string in both encodings, but are not nested in
+// an Action.
+/** @param {Action} action */
+const fieldsOf = ({ kind, ...fields }) =>
+	kind === "election" ? { definition: fields } : fields;
+/** @param {string} kind @param {Record<string, any>} fields @returns {Action} */
+const actionOf = (kind, fields) => ({ kind, ...fields.definition ?? fields });
 
 const oneof = pb.inOrder(Object.fromEntries(
 	KINDS.map((kind) => [kind, pb.inOrder(FIELDS[kind])])));
@@ -149,11 +171,8 @@ const oneof = pb.inOrder(Object.fromEntries(
 /** The field of a transaction that holds actions. */
 export const actionList = pb.repeated({
 	isMessage: true,
-	encode: ({ kind, ...fields }) => oneof.encode({ [kind]: fields }),
-	decode(wire) {
-		const [kind, fields] = pb.chosen(oneof.decode(wire));
-		return { kind, ...fields };
-	},
+	encode: (action) => oneof.encode({ [action.kind]: fieldsOf(action) }),
+	decode: (wire) => actionOf(...pb.chosen(oneof.decode(wire))),
 }, ACTIONS_MAX);
 
 /** @param {Action} given */
@@ -165,19 +184,18 @@ function writeAction(given) {
 		(action.implementation ? HAS_IMPLEMENTATION : 0) +
 		(action.require_true ? REQUIRES_TRUE : 0);
 	return concat([number], ...Object.entries(FIELDS[action.kind])
-		.map(([name, field]) => field.write(action[name])));
+		.map(([name, field]) => field.write(fieldsOf(action)[name])));
 }
 
-/** @param {Reader} reader */
-function readAction(reader) {
+/** @param {Reader} reader @param {boolean} inOption */
+function readAction(reader, inOption) {
 	const number = reader.u8();
 	const flags = number & (HAS_IMPLEMENTATION | REQUIRES_TRUE);
 	const kind = KINDS[number - flags - 1];
 	demand(kind && (!flags || kind === "call"), `unknown action type ${number}`);
-	/** @type {Action} */
-	const action = { kind };
-	for (const [name, field] of Object.entries(FIELDS[kind]))
-		action[name] = field.read(reader);
+	demand(!inOption || kind !== "election", NESTED);
+	const action = actionOf(kind, Object.fromEntries(
+		Object.entries(FIELDS[kind]).map(([name, field]) => [name, field.read(reader)])));
 	if (flags & REQUIRES_TRUE)
 		action.require_true = true;
 	if (flags & HAS_IMPLEMENTATION)
@@ -191,12 +209,17 @@ export function encodeActions(actions) {
 	return toHex(concat([actions.length], ...actions.map(writeAction)));
 }
 
+/** The caller checks that the encoding is canonical.
+ * @param {string} layout @param {boolean} inOption */
+function readActions(layout, inOption) {
+	const reader = new Reader(fromHex(layout || "00"));
+	return reader.list(reader.u8(), ACTIONS_MAX, () => readAction(reader, inOption));
+}
+
 /** @param {string} layout In hex; empty for none. */
 export function decodeActions(layout) {
-	const reader = new Reader(fromHex(layout || "00"));
-	const actions = reader.list(reader.u8(), ACTIONS_MAX,
-		() => readAction(reader));
-	demand(encodeActions(actions) === toHex(reader.bytes),
+	const actions = readActions(layout, false);
+	demand(encodeActions(actions) === toHex(fromHex(layout || "00")),
 		"the encoding of the actions is not canonical");
 	return actions;
 }

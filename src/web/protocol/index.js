@@ -1,8 +1,11 @@
 // Public interface of the npm package. The app imports the modules directly.
 export { decodeActions, encodeActions } from "./actions.js";
+export { ballotKind } from "./ballot-kind.js";
 export { fromHex, toHex } from "./bytes.js";
 export { connect } from "./client.js";
 export { Depositor, tokenBalance } from "./deposit.js";
+export { METHODS } from "./election.js";
+export { checkElectionResult, provenElection } from "./election-result.js";
 export { CheckFailed, isRefusal, Refusal } from "./errors.js";
 export { checksumAddress } from "./evm.js";
 export { inspectKeyFile, readKeyFile, writeKeyFile } from "./keyfile.js";
@@ -20,8 +23,10 @@ export { connectWallet, reconnectWallet, Wallet } from "./wallet.js";
 export { holderOf, provenHolder, recoverKey, signLink } from "./wallet-link.js";
 
 /** @typedef {import("./client.js").Client} Client */
+/** @typedef {import("./election.js").Election} Election */
 /** @typedef {import("./events.js").Filter} Filter */
 /** @typedef {import("./keys.js").Key} Key */
+/** @typedef {import("./marks.js").Mark} Mark */
 /** @typedef {import("./receipt.js").Proven} Proven */
 /** @typedef {import("./receipt.js").ReceiptFile} ReceiptFile */
 /** @typedef {import("./tx.js").Payload} Payload */

@@ -15,6 +15,7 @@ import { demand, Refusal } from "./errors.js";
  * @property {boolean} [isVarint]
  * @property {boolean} [isMessage] Written even when it is empty.
  * @property {boolean} [isRequired] The default is not allowed.
+ * @property {boolean} [isOptional] Decoding omits it instead of giving the default.
  * @property {number} [repeats] The value is a list of at most so many.
  * @property {(values: any[]) => any[]} [arrange] Puts that list in order.
  */
@@ -237,7 +238,7 @@ function decodeMessage(fields, bytes) {
 			value[name] = found;
 		else if (found.length)
 			value[name] = found[0];
-		else if (!kind.isMessage)
+		else if (!kind.isMessage && !kind.isOptional)
 			value[name] = kind.decode(kind.isVarint ? 0n : concat());
 	}
 	demand(tag === null, "a field is unknown, repeated or out of order");

@@ -2,7 +2,9 @@
 // members 10. New fields are appended to a record (SPEC ledger 11.1), so
 // trailing bytes are allowed.
 import { concat, fixed, fromUtf8, Reader, toHex, utf8 } from "./bytes.js";
+import { readElectionSummary } from "./election.js";
 import { demand } from "./errors.js";
+import { decodeMarks } from "./marks.js";
 import { CHOICES, TYPES } from "./proposal.js";
 
 /** @import { Bytes } from "./bytes.js" */
@@ -10,7 +12,7 @@ import { CHOICES, TYPES } from "./proposal.js";
 /** @typedef {ReturnType<typeof decodeProposal>} ProposalRecord */
 
 const STATES = ["draft", "submitted", "voting", "passed", "rejected",
-	"cancelled", "expired", "queued", "executed", "execution-failed"];
+	"cancelled", "expired", "queued", "executed", "execution-failed", "counting"];
 const MECHANISMS = ["token-weighted", "quadratic", "reputation-weighted",
 	"hybrid", "one-member-one-vote"];
 const STANDINGS = ["none", "invited", "excluded", "left", "withdrawn"];
@@ -112,6 +114,7 @@ export function decodeProposal(record) {
 		ends_ms: reader.left && reader.time(),
 		appeals: reader.left && reader.u32(),
 		electorate_ms: reader.left && reader.time(),
+		...reader.left ? { election: readElectionSummary(reader) } : {},
 	};
 }
 
@@ -145,6 +148,7 @@ export function decodeBallot(record) {
 		stake: reader.varint(),
 		reputation: reader.varint(),
 		reason: fromUtf8(reader.sized()),
+		...reader.left ? { marks: decodeMarks(reader.sized()) } : {},
 	};
 }
 

@@ -5,21 +5,24 @@ import { concat, equal, fromHex, Reader, toHex, varint } from "./bytes.js";
 import { demand } from "./errors.js";
 import { hash } from "./hash.js";
 import { sign, verify } from "./keys.js";
+import { decodeMarks, encodeMarks } from "./marks.js";
 import { CHOICES, TYPES } from "./proposal.js";
 import * as pb from "./protobuf.js";
 
 /** @import { Bytes, Integer } from "./bytes.js" */
 /** @import { Key } from "./keys.js" */
+/** @import { Mark } from "./marks.js" */
 
 /**
  * @typedef {{proposal: number, choice: string, reason?: string,
- *   id?: string | null}} Ballot
+ *   id?: string | null, marks?: Mark[]}} Ballot
  */
 /** @typedef {{ballots: Ballot[], ids_hash?: string | null}} Vote */
+/** @typedef {{proposal: number, id: string, accept: boolean}} Consent */
 /**
  * An object with one property, named as in BODY below. Fields with default
  * values may be omitted.
- * @typedef {{vote?: Vote, [kind: string]: any}} Payload
+ * @typedef {{vote?: Vote, consent?: Consent, [kind: string]: any}} Payload
  */
 /**
  * @typedef {{account: string, nonce: Integer, valid_until_ms: Integer,
@@ -43,6 +46,7 @@ const content = {
 };
 const ballot = inOrder({
 	proposal: u32, choice: pb.named(CHOICES), reason, id: pb.hex(32),
+	marks: { encode: encodeMarks, decode: decodeMarks, isOptional: true },
 });
 
 const BODY = pb.message({
@@ -88,19 +92,22 @@ const BODY = pb.message({
 	recover: [37, inOrder({
 		member: required(key), address, signature: required(signature),
 	})],
+	consent: [38, inOrder({ proposal: u32, id: required(pb.hex(32)), accept: pb.flag })],
 });
 
 /** @param {Payload} payload One whose fields keep their bounds. */
-function checkIds({ vote }) {
+function checkVote({ vote }) {
 	demand(!vote?.ids_hash || !vote.ballots.some(({ id }) => id),
 		"a vote cannot have both ballot ids and ids_hash");
+	demand(!vote?.ballots.some(({ choice, marks }) => marks?.length && choice !== "for"),
+		'only a ballot with the choice "for" can mark options');
 }
 
 /** @param {Body} body @returns {Bytes} */
 export function encodeBody({ payload, ...envelope }) {
 	pb.chosen(payload);
 	const bytes = BODY.encode({ ...payload, ...envelope });
-	checkIds(payload);
+	checkVote(payload);
 	return bytes;
 }
 
@@ -109,7 +116,7 @@ export function decodeBody(bytes) {
 	const { account, nonce, valid_until_ms, ...payload } =
 		pb.decodeCanonical(BODY, pb.atMost(bytes, TX_MAX, "bytes"));
 	pb.chosen(payload);
-	checkIds(payload);
+	checkVote(payload);
 	return { account, nonce, valid_until_ms, payload };
 }
 

@@ -25,7 +25,7 @@ function readEnded(client, number) {
 		const { records: [record, closed, , , , summary], ...read } =
 			await client.state.readAll(keys, 0);
 		const proposal = record && decodeProposal(record);
-		if (!proposal?.snapshot_height || proposal.state === "voting")
+		if (!proposal?.snapshot_height || ["voting", "counting"].includes(proposal.state))
 			throw new Refusal("not_ready", "no checkpoint covers the vote's end yet");
 		return { ...read, proposal, vote: closed && decodeClosed(closed),
 			summary: summary && decodeTextSummary(summary) };
