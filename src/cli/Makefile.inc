@@ -152,6 +152,7 @@ libcli_a_SOURCES = \
 	src/cli/signing/call_defaults.c src/cli/signing/call_defaults.h \
 	src/cli/signing/member_link.c src/cli/signing/member_link.h \
 	src/cli/signing/byte_budget.c src/cli/signing/byte_budget.h \
+	src/cli/signing/mark_text.c src/cli/signing/mark_text.h \
 	src/cli/signing/payload.c src/cli/signing/payload.h \
 	src/cli/signing/proxies.c src/cli/signing/proxies.h \
 	src/cli/signing/upgrades.c src/cli/signing/upgrades.h \

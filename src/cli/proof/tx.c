@@ -5,6 +5,7 @@
 #include "cli/core/input.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/signing/mark_text.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
 #include "proto/codec_tx.h"
@@ -106,6 +107,7 @@ void tx_show_ballots(const json_t *o)
 		       json_get_text(row, "reason")[0] ? ", reason: " : "");
 		put_folded(json_get_text(row, "reason"));
 		putchar('\n');
+		marks_print(stdout, json_object_get(row, "marks"));
 		if (json_get_text(row, "id")[0])
 			printf("%-12s %s\n", "proposal id",
 			       json_get_text(row, "id"));

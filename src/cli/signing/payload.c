@@ -1,8 +1,10 @@
 #include "cli/signing/payload.h"
 
 #include "admin/json/action_json.h"
+#include "admin/json/marks_json.h"
 #include "base/hex.h"
 #include "cli/core/render.h"
+#include "cli/signing/mark_text.h"
 #include "governance/members/members.h"
 
 #include <inttypes.h>
@@ -82,6 +84,12 @@ static void tell_vote(FILE *out, const struct payload_vote *vote)
 			tell_bytes(out, b->reason);
 		}
 		fputc('\n', out);
+		if (b->marks.size > 0) {
+			json_t *marks = json_marks(b->marks);
+
+			marks_print(out, marks);
+			json_decref(marks);
+		}
 	}
 	if (vote->has_ids_hash) {
 		char hash[HASH_HEX_BYTES];
@@ -443,6 +451,8 @@ static json_t *ballots_value(const struct payload_vote *vote)
 		json_put(row, "choice",
 			 choice ? json_string(choice) : json_count(b->choice));
 		json_put(row, "reason", bytes_text(b->reason));
+		if (b->marks.size > 0)
+			json_put(row, "marks", json_marks(b->marks));
 		if (b->has_id)
 			json_put(row, "id", json_hash(&b->id));
 		json_push(list, row);
