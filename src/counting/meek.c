@@ -16,6 +16,12 @@
 #define ITERATIONS_MAX	    10000U
 #define ITERATIONS_AT_LIMIT 4U
 
+/* The largest weight for which the reference rule applies unchanged. It covers
+ * every election with one vote for each ballot. */
+#define REFERENCE_WEIGHT_MAX COUNT_BALLOTS_MAX
+/* Above it, a stalled surplus must be within this fraction of all votes. */
+#define STALL_DIVISOR 1000000U
+
 struct meek {
 	struct contest contest;
 	uint64_t keep[COUNT_OPTIONS_MAX];
@@ -122,6 +128,17 @@ static struct count_round *exclude_lowest(struct meek *m, struct count *c,
 			       tied > 1 ? COUNT_TIE_ORDER : COUNT_TIE_NONE);
 }
 
+/* With token-sized weights, a voter could make a large surplus stall for one
+ * iteration, and so let the tie order exclude a strong candidate. */
+static bool has_stalled(const struct meek *m, unsigned __int128 surplus)
+{
+	unsigned __int128 valid = m->contest.valid;
+
+	return m->iterations > 1 && surplus >= m->previous_surplus &&
+	       (valid / MEEK_ONE <= REFERENCE_WEIGHT_MAX ||
+		surplus <= valid / STALL_DIVISOR);
+}
+
 static void end_iteration(struct count *c)
 {
 	struct meek *m = c->state;
@@ -140,8 +157,7 @@ static void end_iteration(struct count *c)
 					COUNT_REASON_REACHED_QUOTA,
 					COUNT_NO_OPTION);
 		contest_elect(t, c, round, t->quota);
-	} else if (surplus < NEGLIGIBLE_SURPLUS ||
-		   (m->iterations > 1 && surplus >= m->previous_surplus)) {
+	} else if (surplus < NEGLIGIBLE_SURPLUS || has_stalled(m, surplus)) {
 		round = exclude_lowest(m, c, surplus);
 	} else if (m->iterations >= limit) {
 		/* The surplus may still be large. As a margin it would let the
