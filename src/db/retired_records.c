@@ -2,6 +2,7 @@
 #include "db/retired_records.h"
 
 #include "db/stored_state.h"
+#include "governance/elections/progress.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -45,6 +46,23 @@ static enum err page_hash(struct store *s, struct hash *out, uint32_t page)
 	return e;
 }
 
+static enum err result_hash(struct store *s, struct hash *out, uint32_t number)
+{
+	struct election_progress progress;
+	uint8_t *data;
+	size_t size;
+	enum err e = get(s, &data, &size,
+			 (struct retired_id){RECORD_PROGRESS, number});
+
+	if (!e)
+		e = progress_record_read(&progress, (struct bytes){data, size});
+	free(data);
+	if (e)
+		return e;
+	*out = progress.result_hash;
+	return progress.counted ? ERR_OK : ERR_NOT_FOUND;
+}
+
 static enum err proposal_hash(struct store *s, struct hash *out,
 			      struct retired_id id)
 {
@@ -75,6 +93,8 @@ static enum err expected_hash(struct store *s, struct hash *out,
 
 	if (id.kind == RECORD_ANCHOR_PAGE)
 		return page_hash(s, out, id.number);
+	if (id.kind == RECORD_COUNT_RESULT)
+		return result_hash(s, out, id.number);
 	e = get(s, &data, &size,
 		(struct retired_id){RECORD_TEXTS_SUMMARY, id.number});
 	if (!e)
@@ -103,6 +123,8 @@ static bool has_hash(uint8_t kind, struct bytes record,
 
 	if (kind == RECORD_ANCHOR_PAGE)
 		anchor_page_hash(&hash, record);
+	else if (kind == RECORD_COUNT_RESULT)
+		progress_result_hash(&hash, record);
 	else if (kind == RECORD_TEXTS &&
 		 texts_record_read(&title, &text, record) == ERR_OK)
 		proposal_text_hash(&hash, title, text);
@@ -185,15 +207,20 @@ static enum err check_record(struct retired_count *count, struct store *s,
 			       : "cannot be read");
 }
 
+static uint8_t summary_kind(uint8_t kind)
+{
+	if (kind == RECORD_COUNT_RESULT)
+		return RECORD_PROGRESS;
+	return kind == RECORD_ANCHOR_PAGE ? RECORD_ANCHORS_SUMMARY
+					  : RECORD_TEXTS_SUMMARY;
+}
+
 static enum err check_kind(struct retired_count *count, struct store *s,
 			   uint8_t kind, struct err_text *text)
 {
 	struct vote_numbers numbers;
-	enum err e = stored_state_numbers(s, &numbers,
-					  kind == RECORD_ANCHOR_PAGE
-						  ? RECORD_ANCHORS_SUMMARY
-						  : RECORD_TEXTS_SUMMARY,
-					  text);
+	enum err e =
+		stored_state_numbers(s, &numbers, summary_kind(kind), text);
 
 	for (uint32_t i = 0; !e && i < numbers.count; i++)
 		e = check_record(count, s,
@@ -207,7 +234,8 @@ enum err retired_check(struct retired_count *out, struct store *s,
 		       struct err_text *text)
 {
 	static const uint8_t KINDS[] = {RECORD_TEXTS, RECORD_ACTIONS,
-					RECORD_REASON, RECORD_ANCHOR_PAGE};
+					RECORD_REASON, RECORD_ANCHOR_PAGE,
+					RECORD_COUNT_RESULT};
 	enum err e = ERR_OK;
 
 	memset(out, 0, sizeof(*out));

@@ -95,7 +95,7 @@ struct walk {
 	store_visit visit;
 	void *context;
 	/* The numbers whose records are stored but have left the state. */
-	struct vote_numbers closed, texts, actions, pages;
+	struct vote_numbers closed, texts, actions, pages, elections;
 	struct store_key next; /* where to scan from; size 0: nowhere */
 	struct ballot_run_counts runs;
 	uint32_t merged;       /* of those votes */
@@ -134,6 +134,8 @@ static const struct vote_numbers *removed_of(const struct walk *w, uint8_t kind)
 		return &w->texts;
 	if (kind == RECORD_ACTIONS)
 		return &w->actions;
+	if (kind == RECORD_COUNT_RESULT)
+		return &w->elections;
 	return kind == RECORD_ANCHOR_PAGE ? &w->pages : NULL;
 }
 
@@ -210,6 +212,9 @@ enum err stored_state_each(struct store *s, store_visit visit, void *context,
 		e = stored_state_numbers(s, &w.pages, RECORD_ANCHORS_SUMMARY,
 					 text);
 	if (!e)
+		e = stored_state_numbers(s, &w.elections, RECORD_PROGRESS,
+					 text);
+	if (!e)
 		e = ballot_run_counts_read(&w.runs, s, text);
 	set_stop(&w);
 	while (!e && w.next.size > 0) {
@@ -227,6 +232,7 @@ enum err stored_state_each(struct store *s, store_visit visit, void *context,
 	free(w.texts.list);
 	free(w.actions.list);
 	free(w.pages.list);
+	free(w.elections.list);
 	return e;
 }
 

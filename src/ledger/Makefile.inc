@@ -47,7 +47,7 @@ release_later_SOURCES = $(release_now_SOURCES) $(libgovernance_a_SOURCES) \
 	$(libledger_a_SOURCES) $(libgenesis_a_SOURCES) \
 	tests/unit/support/later/governance/params_later.h
 release_later_CPPFLAGS = -I$(srcdir)/tests/unit/support/later $(AM_CPPFLAGS)
-release_later_LDADD = libconsensus.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
+release_later_LDADD = libconsensus.a libcounting.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_tx
 TESTS += test_tx

@@ -62,10 +62,18 @@ static const char *const *goal_members(const struct goal_of *g)
 	return g->kind == GOAL_PROPOSAL ? PROPOSAL : NODE;
 }
 
+/* The position of a state in a proposal's life. The numbers of the states are
+ * in that order, except that counting directly follows voting. */
+static uint32_t stage_of(uint32_t state)
+{
+	return state == STATE_COUNTING ? 2 * STATE_VOTING + 1 : 2 * state;
+}
+
 /* What was passed stays so, whatever becomes of its actions. */
 static bool is_in_state(uint32_t state, uint32_t goal)
 {
-	return state == goal || (goal == STATE_PASSED && state >= STATE_QUEUED);
+	return state == goal || (goal == STATE_PASSED &&
+				 stage_of(state) >= stage_of(STATE_QUEUED));
 }
 
 /* A node is synced with a block or two to go. Whoever waited for it wants to
@@ -101,7 +109,7 @@ static bool may_come_back(const json_t *o, uint32_t goal)
 
 	return json_get_flag(vetoes, "cancelled_it") &&
 	       (goal == STATE_PASSED ||
-		(goal >= STATE_QUEUED &&
+		(stage_of(goal) >= stage_of(STATE_QUEUED) &&
 		 json_get_number(o, "action_count") > 0));
 }
 
@@ -119,7 +127,8 @@ static bool is_missed(const struct goal_of *g, const json_t *o)
 		return false;
 	return json_get_number(o, "ended_ms") > 0 ||
 	       (goal != STATE_CANCELLED && goal != STATE_EXPIRED &&
-		state_number(json_get_text(o, "state")) > goal);
+		stage_of(state_number(json_get_text(o, "state"))) >
+			stage_of(goal));
 }
 
 static void tell_where(char *out, size_t size, const struct goal_of *g,
@@ -151,6 +160,8 @@ static int fail_missed(const struct cli *cli, const struct goal_of *g,
 		[STATE_SUBMITTED] = {"is waiting for voting to open",
 				     "be in the state submitted"},
 		[STATE_VOTING] = {"is open for voting", "open for voting"},
+		[STATE_COUNTING] = {"is being counted",
+				    "be in the state counting"},
 		[STATE_PASSED] = {"has passed", "pass"},
 		[STATE_REJECTED] = {"was rejected", "be rejected"},
 		[STATE_CANCELLED] = {"was cancelled", "be cancelled"},

@@ -61,7 +61,7 @@ bool closed_record_load(struct governance *g, struct entry *e,
 	struct closed_vote vote;
 
 	if (closed_record_read(&vote, value) || e->ballots.count > 0 ||
-	    e->p.state == STATE_VOTING)
+	    proposal_needs_ballots(&e->p))
 		return false;
 	for (uint32_t i = 0; i < vote.carrier_count; i++)
 		if (vote.carriers[i].account >= g->accounts.count)
@@ -133,7 +133,7 @@ static bool fits_version(const struct governance *g, const struct entry *e)
 	if (!g->closing.begun)
 		return !e->closed;
 	if (!e->closed)
-		return e->p.state == STATE_VOTING || e->ballots.count == 0;
+		return proposal_needs_ballots(&e->p) || e->ballots.count == 0;
 	return voters_count(&e->closed->voters) ==
 	       (watch_reaches(g, e) ? e->closed->vote.ballots : 0);
 }

@@ -9,7 +9,8 @@
 bool retired_kind_is_known(uint8_t kind)
 {
 	return kind == RECORD_TEXTS || kind == RECORD_ACTIONS ||
-	       kind == RECORD_REASON || kind == RECORD_ANCHOR_PAGE;
+	       kind == RECORD_REASON || kind == RECORD_ANCHOR_PAGE ||
+	       kind == RECORD_COUNT_RESULT;
 }
 
 struct bytes retired_key(struct governance_key *room, struct retired_id id)
@@ -32,6 +33,8 @@ const char *retired_name(struct retired_id id)
 {
 	if (id.kind == RECORD_TEXTS)
 		return "the description of proposal";
+	if (id.kind == RECORD_COUNT_RESULT)
+		return "the count of election";
 	if (id.kind == RECORD_ACTIONS)
 		return "the action list of proposal";
 	return id.kind == RECORD_REASON ? "the cancellation reason of proposal"

@@ -86,7 +86,7 @@ static bool take_next(struct governance *g)
 	if (e->closed) {
 		if (!watch_reaches(g, e))
 			go_to(c, CLOSING_FORGET);
-	} else if (e->p.state != STATE_VOTING && e->ballots.count > 0) {
+	} else if (!proposal_needs_ballots(&e->p) && e->ballots.count > 0) {
 		c->made = mem_alloc(sizeof(*c->made));
 		c->made->vote.ballots = e->ballots.count;
 		c->made->vote.carried = e->carry.count;

@@ -10,6 +10,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/protocol.h"
+#include "counting/encoding.h"
 #include "node/driver/drive.h"
 #include "node/sync/ballot_fetch.h"
 #include "node/sync/ballot_message.h"
@@ -34,10 +35,14 @@
 _Static_assert(BALLOT_MESSAGE_PLACE_BYTES + GOVERNANCE_RECORD_BYTES_MAX <=
 		       LIMIT_MESSAGE_BYTES,
 	       "a record fits into one message");
+_Static_assert(BALLOT_MESSAGE_PLACE_BYTES +
+			       COUNT_RESULT_BYTES(COUNT_OPTIONS_MAX) <=
+		       LIMIT_MESSAGE_BYTES,
+	       "the result of a count fits into one message");
 
 /* Reasons come first, because lists of proposals show them. */
 static const uint8_t KINDS[] = {RECORD_REASON, RECORD_TEXTS, RECORD_ACTIONS,
-				RECORD_ANCHOR_PAGE};
+				RECORD_COUNT_RESULT, RECORD_ANCHOR_PAGE};
 
 enum fetch_step { FETCH_CHOOSE, FETCH_ASK, FETCH_WAIT, FETCH_WRITE };
 

@@ -247,6 +247,8 @@ bool is_retired(const struct disk *d, const struct record *r)
 {
 	struct texts_summary summary;
 
+	if (r->key[0] == RECORD_COUNT_RESULT)
+		return true;
 	if (r->key[0] != RECORD_TEXTS && r->key[0] != RECORD_REASON &&
 	    r->key[0] != RECORD_ACTIONS)
 		return false;
