@@ -122,6 +122,11 @@ static bool take_native(struct action *out, const Bcai__Tx__Action *pb)
 		out->close_chain.chain = pb->close_chain->chain;
 		return take_optional_address(&out->close_chain.stake_to,
 					     pb->close_chain->stake_to);
+	case ACTION_ELECTION:
+		out->election.definition =
+			(struct bytes){pb->election->definition.data,
+				       pb->election->definition.len};
+		return true;
 	case ACTION_REGISTRARS:
 	case ACTION_COUNCIL:
 	case ACTION_TRANSFER:
@@ -228,6 +233,7 @@ union part {
 	Bcai__Tx__AppealAction appeal;
 	Bcai__Tx__ReconcileAction reconcile;
 	Bcai__Tx__CloseChainAction close_chain;
+	Bcai__Tx__ElectionAction election;
 };
 
 static bool give_council(Bcai__Tx__CouncilAction *pb, struct arena *arena,
@@ -332,6 +338,11 @@ static bool give_part(union part *p, struct arena *arena,
 		bcai__tx__reconcile_action__init(&p->reconcile);
 		p->reconcile.chain = a->reconcile.chain;
 		p->reconcile.correction = a->reconcile.correction;
+		return true;
+	case ACTION_ELECTION:
+		bcai__tx__election_action__init(&p->election);
+		p->election.definition = data_lend(a->election.definition.data,
+						   a->election.definition.size);
 		return true;
 	case ACTION_CLOSE_CHAIN:
 		bcai__tx__close_chain_action__init(&p->close_chain);

@@ -239,6 +239,7 @@ enum err codec_tx_check_payload(const struct payload *payload,
 	case PAYLOAD_COUNCIL_ACT:
 		return check_council_act(&payload->council_act, text);
 	case PAYLOAD_COUNCIL_APPROVE:
+	case PAYLOAD_CONSENT:
 		return ERR_OK;
 	case PAYLOAD_LINK:
 	case PAYLOAD_RECOVER:
@@ -357,6 +358,15 @@ static enum err take_transfer(struct payload_transfer *out,
 	return take_key(&out->to, pb->to) ? ERR_OK : ERR_MALFORMED;
 }
 
+static enum err take_consent(struct payload_consent *out,
+			     const Bcai__Tx__Consent *pb)
+{
+	out->proposal = pb->proposal;
+	out->accept = pb->accept != 0;
+	return data_take(out->id.b, HASH_BYTES, pb->id) ? ERR_OK
+							: ERR_MALFORMED;
+}
+
 static enum err take_council_act(struct payload_council_act *out,
 				 struct arena *arena,
 				 const Bcai__Tx__CouncilAct *pb)
@@ -463,6 +473,10 @@ static enum err take_payload(struct payload *out, struct budget *b,
 	case BCAI__TX__TX_BODY__PAYLOAD_COUNCIL_APPROVE:
 		part = &pb->council_approve->base;
 		out->council_approve.act = pb->council_approve->act;
+		break;
+	case BCAI__TX__TX_BODY__PAYLOAD_CONSENT:
+		part = &pb->consent->base;
+		err = take_consent(&out->consent, pb->consent);
 		break;
 	case BCAI__TX__TX_BODY__PAYLOAD_LINK:
 	case BCAI__TX__TX_BODY__PAYLOAD_RECOVER:
@@ -646,6 +660,7 @@ struct parts {
 		Bcai__Tx__ProposalVeto veto;
 		Bcai__Tx__CouncilAct council_act;
 		Bcai__Tx__CouncilApprove council_approve;
+		Bcai__Tx__Consent consent;
 		union codec_chain_part chain;
 		union codec_validators_part validators;
 		union codec_members_part members;
@@ -799,6 +814,13 @@ static bool give_payload(struct parts *p, struct arena *arena,
 		bcai__tx__council_approve__init(&p->council_approve);
 		p->council_approve.act = payload->council_approve.act;
 		p->body.council_approve = &p->council_approve;
+		return true;
+	case PAYLOAD_CONSENT:
+		bcai__tx__consent__init(&p->consent);
+		p->consent.proposal = payload->consent.proposal;
+		p->consent.id = data_lend(payload->consent.id.b, HASH_BYTES);
+		p->consent.accept = payload->consent.accept;
+		p->body.consent = &p->consent;
 		return true;
 	case PAYLOAD_LINK:
 	case PAYLOAD_RECOVER:

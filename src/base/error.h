@@ -384,6 +384,10 @@
 	  "the key is reserved for an invitation or a key replacement",        \
 	  "wait until the act has ended and can no longer be repeated; "       \
 	  "`bcai-gov members acts` lists the acts")                            \
+	X(TOO_FEW_ELECTED, 465, "too_few_elected",                             \
+	  "fewer candidates were elected than the office's threshold",         \
+	  "the office is unchanged; hold another election with more "          \
+	  "consenting candidates")                                             \
 	/* Keys. */                                                            \
 	X(KEY_UNKNOWN, 500, "key_unknown", "key not found",                    \
 	  "`bcai-gov key list` lists the keys; use --keys to select another "  \

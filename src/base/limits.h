@@ -49,7 +49,12 @@
 #define LIMIT_EVIDENCE_BYTES   4096u /* in a transaction */
 #define LIMIT_VALIDITY_MS      (UINT64_C(24) * 3600 * 1000)
 
-/* Only a transaction with a longer description than this may be larger. */
+/* The size of an election's definition, and the actions of its winners. */
+#define LIMIT_ELECTION_BYTES   131072u
+#define LIMIT_EXECUTED_ACTIONS 64u
+
+/* Only a transaction with a longer description or election may be larger. */
+#define LIMIT_SHORT_ELECTION_BYTES    (32u * 1024u)
 #define LIMIT_SHORT_DESCRIPTION_BYTES (16u * 1024u)
 #define LIMIT_SHORT_TX_BYTES	      (64u * 1024u)
 /* A larger transaction is not evidence of a false vouch (ledger/vouch.h). */

@@ -174,6 +174,8 @@ uint32_t protocol_version_supported(void);
 /* Calls that move the gateway's own assets need a proposal type that may pay.
  * SPEC main-chain 5. */
 #define PROTOCOL_ASSET_CALLS 9u
+/* The action `election`, and the consent of candidates. SPEC elections 1. */
+#define PROTOCOL_ELECTIONS 9u
 /* Each block spends a fixed amount of work on counting elections. */
 #define PROTOCOL_ELECTION_COUNTS 9u
 

@@ -118,9 +118,9 @@ static void write_call(struct writer *w, const struct chain_call *c)
 
 static void write_batch(struct writer *w, const struct chain_batch_data *b)
 {
-	size_t tuple = w->size, calls_at, first, at[LIMIT_ACTIONS];
+	size_t tuple = w->size, calls_at, first, at[LIMIT_EXECUTED_ACTIONS];
 
-	assert(b->call_count <= LIMIT_ACTIONS);
+	assert(b->call_count <= LIMIT_EXECUTED_ACTIONS);
 	word_write_u64(w, b->epoch);
 	word_write_u64(w, b->nonce);
 	word_write_u64(w, b->deadline_s);

@@ -21,6 +21,12 @@ libgovernance_a_SOURCES = \
 	src/governance/accounts/snapshot.h \
 	src/governance/accounts/stake.c src/governance/accounts/stake.h \
 	src/governance/accounts/transfer.c \
+	src/governance/elections/consent.c src/governance/elections/consent.h \
+	src/governance/elections/definition.c src/governance/elections/definition.h \
+	src/governance/elections/enact.c src/governance/elections/enact.h \
+	src/governance/elections/layout.c \
+	src/governance/elections/summary.c src/governance/elections/summary.h \
+	src/governance/elections/validity.c \
 	src/governance/bridge/anchor_pages.c \
 	src/governance/bridge/chain_anchors.c \
 	src/governance/bridge/chain_batches.c \

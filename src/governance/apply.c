@@ -1,5 +1,6 @@
 #include "governance/delegation/delegate.h"
 #include "governance/voting/cast.h"
+#include "governance/elections/consent.h"
 
 static uint32_t apply_submit(struct governance *g,
 			     const struct governance_context *ctx,
@@ -84,6 +85,9 @@ static uint32_t apply_checked(struct governance *g,
 		for (uint32_t i = 0; i < payload->vote.count; i++)
 			cast_ballot(g, ctx, &payload->vote.ballots[i]);
 		break;
+	case PAYLOAD_CONSENT:
+		consent_apply(g, ctx, &payload->consent);
+		return payload->consent.proposal;
 	case PAYLOAD_VETO:
 		veto_apply(g, ctx, &payload->veto);
 		return payload->veto.proposal;

@@ -3,6 +3,7 @@
 #include "governance/proposals/dates.h"
 #include "governance/query/voter_power.h"
 #include "governance/token_text.h"
+#include "governance/elections/consent.h"
 
 #include <inttypes.h>
 
@@ -31,6 +32,7 @@ enum err check_title(struct bytes title, struct err_text *text)
 
 static enum err check_texts(const struct governance *g, uint32_t account,
 			    struct bytes title, struct bytes description,
+			    const struct action_list *actions,
 			    struct err_text *text)
 {
 	uint64_t max = governance_param_global(&g->params,
@@ -40,7 +42,7 @@ static enum err check_texts(const struct governance *g, uint32_t account,
 	if (err == ERR_OK)
 		err = check_text("description", description,
 				 LIMIT_DESCRIPTION_BYTES, false, text);
-	if (err == ERR_OK && description.size > LIMIT_SHORT_DESCRIPTION_BYTES)
+	if (err == ERR_OK && payload_contents_are_long(description, actions))
 		err = member_quota_check(g, account, QUOTA_LONG_TEXTS, 1, max,
 					 text);
 	return err;
@@ -217,7 +219,8 @@ static enum err check_submit(const struct governance *g,
 	if (!proposal_type_name(s->type))
 		return err_set(text, ERR_MALFORMED, "unknown proposal type %u",
 			       s->type);
-	err = check_texts(g, ctx->account, s->title, s->description, text);
+	err = check_texts(g, ctx->account, s->title, s->description,
+			  &s->actions, text);
 	if (err == ERR_OK)
 		err = check_contents(g, ctx, &s->actions, s->type, text);
 	if (err == ERR_OK)
@@ -273,8 +276,8 @@ static enum err check_amend(const struct governance *g,
 			    const struct payload_amend *a,
 			    struct err_text *text)
 {
-	enum err err =
-		check_texts(g, ctx->account, a->title, a->description, text);
+	enum err err = check_texts(g, ctx->account, a->title, a->description,
+				   &a->actions, text);
 
 	if (err == ERR_OK)
 		err = actions_check_form(&a->actions, text);
@@ -576,6 +579,8 @@ static enum err check_payload(const struct governance *g,
 		return check_cancel(g, ctx, &payload->cancel, text);
 	case PAYLOAD_VOTE:
 		return check_vote(g, ctx, &payload->vote, text);
+	case PAYLOAD_CONSENT:
+		return consent_check(g, ctx, &payload->consent, text);
 	case PAYLOAD_VETO:
 		return veto_check(g, ctx, &payload->veto, text);
 	case PAYLOAD_COUNCIL_ACT:

@@ -313,6 +313,7 @@ const char *governance_event_name(uint32_t kind)
 		[EVENT_HALT] = "halt",
 		[EVENT_CHAIN_CLOSED] = "chain_closed",
 		[EVENT_DEPOSIT_LOST] = "deposit_lost",
+		[EVENT_CONSENT] = "consent",
 		[EVENT_COUNTED] = "counted",
 	};
 

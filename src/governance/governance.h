@@ -257,7 +257,10 @@ enum governance_event_kind {
 	EVENT_CHAIN_CLOSED = 27, /* the chain of id `amount` is closed */
 	EVENT_DEPOSIT_LOST = 28, /* the chain lost deposit `other` of `amount`,
 				    which had credited `account` */
-	EVENT_COUNTED = 30,	 /* an election has `amount` winners */
+	/* The candidate `account`, option `other` from 1, consented (`amount`
+	   1) or declined (0). */
+	EVENT_CONSENT = 29,
+	EVENT_COUNTED = 30, /* an election has `amount` winners */
 };
 
 /* In an EVENT_PARAMETER, the index of network parameter 0. */

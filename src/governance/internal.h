@@ -33,6 +33,8 @@ struct entry {
 	struct closed *closed; /* Owned; NULL unless its vote is closed */
 	uint8_t *actions;      /* Owned; their layout; NULL: none, or no use */
 	size_t actions_size;
+	/* Owned; set while `actions` is an election. It has no tie order. */
+	struct count_rules *count_rules;
 	struct entry_texts texts;
 	/* Owned; NULL unless it is an election whose voting has opened. */
 	struct election_progress *progress;

@@ -33,13 +33,23 @@ bool payload_kind_is_automatic(enum payload_kind kind)
 	return kind_of(kind)->automatic;
 }
 
+bool payload_contents_are_long(struct bytes description,
+			       const struct action_list *actions)
+{
+	return description.size > LIMIT_SHORT_DESCRIPTION_BYTES ||
+	       (actions_are_election(actions) &&
+		actions->list[0].election.definition.size >
+			LIMIT_SHORT_ELECTION_BYTES);
+}
+
 bool payload_is_long(const struct payload *p)
 {
 	if (p->kind == PAYLOAD_SUBMIT)
-		return p->submit.description.size >
-		       LIMIT_SHORT_DESCRIPTION_BYTES;
+		return payload_contents_are_long(p->submit.description,
+						 &p->submit.actions);
 	return p->kind == PAYLOAD_AMEND &&
-	       p->amend.description.size > LIMIT_SHORT_DESCRIPTION_BYTES;
+	       payload_contents_are_long(p->amend.description,
+					 &p->amend.actions);
 }
 
 static bool has_dates(const struct payload *p)

@@ -40,7 +40,8 @@
 	X(REGISTER_APPROVE, 34, "members approve", PROTOCOL_MEMBERS, false)    \
 	X(REGISTER_OBJECT, 35, "members object", PROTOCOL_MEMBERS, false)      \
 	X(RESIGN, 36, "members leave", PROTOCOL_MEMBERS, false)                \
-	X(RECOVER, 37, "key recover", PROTOCOL_WALLET_RECOVERY, false)
+	X(RECOVER, 37, "key recover", PROTOCOL_WALLET_RECOVERY, false)         \
+	X(CONSENT, 38, "election consent", PROTOCOL_ELECTIONS, false)
 
 enum payload_kind {
 #define PAYLOAD_ENUM(symbol, number, name, since, automatic)                   \
@@ -133,6 +134,12 @@ struct payload_council_act { /* includes the author's approval */
 
 struct payload_council_approve {
 	uint32_t act;
+};
+
+struct payload_consent {
+	uint32_t proposal;
+	struct hash id; /* of the proposal that the candidate read */
+	bool accept;
 };
 
 /* Payloads for EVM chains: doc/spec/main-chain.md, 4. */
@@ -316,6 +323,7 @@ struct payload {
 		struct payload_veto veto;
 		struct payload_council_act council_act;
 		struct payload_council_approve council_approve;
+		struct payload_consent consent;
 		struct payload_link link;
 		struct payload_recover recover;
 		struct payload_chain_word chain_word;
@@ -339,7 +347,10 @@ struct payload {
  * that is not in the table. */
 uint32_t payload_since(const struct payload *p);
 
-/* Whether the description exceeds LIMIT_SHORT_DESCRIPTION_BYTES. */
+/* Whether the description exceeds LIMIT_SHORT_DESCRIPTION_BYTES, or an election
+ * LIMIT_SHORT_ELECTION_BYTES. */
+bool payload_contents_are_long(struct bytes description,
+			       const struct action_list *actions);
 bool payload_is_long(const struct payload *p);
 
 #endif

@@ -225,7 +225,7 @@ static void take_calls(struct chain_batch_data *b, struct chain_call *calls,
 static json_t *batch(struct arena *a, const json_t *o)
 {
 	struct evm_signature signatures[LIMIT_VALIDATORS];
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct evm_address gateway = address(o, "gateway");
 	struct chain_batch_data b = {
 		.epoch = number(o, "epoch"),

@@ -4,6 +4,7 @@
 #include "base/protocol.h"
 #include "governance/network_params.h"
 #include "governance/prose.h"
+#include "admin/json/definition_json.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -220,6 +221,9 @@ void action_words(char out[ACTION_WORDS_BYTES], const struct action *a)
 	case ACTION_REGISTRARS:
 		registrars_words(out, &a->registrars);
 		return;
+	case ACTION_ELECTION:
+		definition_words(out, &a->election);
+		return;
 	case ACTION_APPEAL:
 		snprintf(out, ACTION_WORDS_BYTES, "overturn register act #%u",
 			 a->appeal.act);
@@ -342,6 +346,9 @@ static void put_action(json_t *o, const struct action *a)
 	case ACTION_REGISTRARS:
 		json_put(o, "members", keys_value(a->registrars.members));
 		json_put(o, "threshold", json_count(a->registrars.threshold));
+		break;
+	case ACTION_ELECTION:
+		definition_put(o, &a->election);
 		break;
 	case ACTION_APPEAL:
 		json_put(o, "act", json_count(a->appeal.act));

@@ -638,7 +638,7 @@ static json_t *calls_value(struct rpc_call *call, const struct chain_batch *b)
 		governance_chain_contracts(g, b->chain, b->epoch);
 	struct admin_bytes record = {NULL, 0};
 	struct action room[LIMIT_ACTIONS];
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct action_list actions;
 	uint8_t *memory;
 	uint32_t count;
@@ -745,7 +745,7 @@ static enum err simulate(struct rpc_call *call, const struct preview *p)
 {
 	const struct chain_state *c =
 		governance_chain(call_governance(call), chain_of(&p->actions));
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct chain_batch_data batch = {
 		.emergency = p->x.type == TYPE_EMERGENCY, .calls = calls};
 	uint8_t *memory;

@@ -99,7 +99,7 @@ static enum err push_payments(struct rpc_call *call, json_t *list,
 		call_governance(call), chain->id, b->epoch);
 	struct admin_bytes record = {NULL, 0};
 	struct action room[LIMIT_ACTIONS];
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct action_list actions;
 	uint8_t *memory = NULL;
 	uint32_t count = 0;

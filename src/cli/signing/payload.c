@@ -65,6 +65,15 @@ void payload_tell_actions(FILE *out, const struct action_list *actions)
 	}
 }
 
+static void print_consent(FILE *out, const struct payload_consent *c)
+{
+	char id[HASH_HEX_BYTES];
+
+	hash_hex(id, &c->id);
+	fprintf(out, "%s the candidacy in proposal #%" PRIu32 " with id %s\n",
+		c->accept ? "accept" : "decline", c->proposal, id);
+}
+
 static void tell_vote(FILE *out, const struct payload_vote *vote)
 {
 	for (uint32_t i = 0; i < vote->count; i++) {
@@ -392,6 +401,9 @@ void payload_tell(FILE *out, const struct payload *p, const char *recipient)
 		tell_recipient(out, &p->transfer.to, recipient);
 		fputc('\n', out);
 		break;
+	case PAYLOAD_CONSENT:
+		print_consent(out, &p->consent);
+		break;
 	case PAYLOAD_VETO:
 		fprintf(out, "veto proposal #%" PRIu32 ", reason: ",
 			p->veto.proposal);
@@ -648,6 +660,11 @@ void payload_put(json_t *o, const struct payload *p)
 	case PAYLOAD_TRANSFER:
 		json_put(o, "to", json_key(&p->transfer.to));
 		json_put(o, "amount", json_u64(p->transfer.amount));
+		break;
+	case PAYLOAD_CONSENT:
+		json_put(o, "proposal", json_count(p->consent.proposal));
+		json_put(o, "proposal_id", json_hash(&p->consent.id));
+		json_put(o, "accept", json_boolean(p->consent.accept));
 		break;
 	case PAYLOAD_VETO:
 		json_put(o, "proposal", json_count(p->veto.proposal));

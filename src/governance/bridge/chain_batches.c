@@ -7,6 +7,7 @@
 #include "crypto/evm_word.h"
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
+#include "governance/elections/enact.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -17,6 +18,10 @@
  * use costs nothing. */
 #define PAY_GAS	      600000u
 #define PAY_GAS_FIRST 100000u /* before PROTOCOL_PAYMENT_GAS */
+
+/* Of all that one does. Ethereum gives a transaction 2^24 (EIP-7825); the rest
+ * is for the certificate, for data and for what the gateway keeps back. */
+#define CALLS_GAS_MAX 12000000u
 
 /* ---- For readers ---- */
 
@@ -49,6 +54,16 @@ const struct chain_batch *governance_batch_of(const struct governance *g,
 uint64_t chain_pay_gas(uint32_t protocol)
 {
 	return protocol >= PROTOCOL_PAYMENT_GAS ? PAY_GAS : PAY_GAS_FIRST;
+}
+
+/* The winners of an election can have more payments than fit with `most` gas
+ * each. They then share the limit equally. SPEC elections 1.5. */
+static uint64_t gas_per_payment(const struct action_list *actions,
+				uint64_t most)
+{
+	return actions->count * most > CALLS_GAS_MAX
+		       ? CALLS_GAS_MAX / actions->count
+		       : most;
 }
 
 static void write_selector(struct writer *w, const char *signature)
@@ -120,9 +135,10 @@ static void give_release(struct chain_call *out, struct writer *w,
 
 uint32_t chain_calls_of(const struct chain_contracts *contracts,
 			const struct action_list *actions, uint64_t pay_gas,
-			struct chain_call out[LIMIT_ACTIONS], uint8_t **memory)
+			struct chain_call out[LIMIT_EXECUTED_ACTIONS],
+			uint8_t **memory)
 {
-	size_t size = LIMIT_ACTIONS * PAY_BYTES + actions_size(actions);
+	size_t size = actions->count * PAY_BYTES + actions_size(actions);
 	uint32_t count = 0;
 	struct writer w;
 
@@ -133,7 +149,8 @@ uint32_t chain_calls_of(const struct chain_contracts *contracts,
 
 		if (a->kind == ACTION_TRANSFER)
 			give_transfer(&out[count++], &w, contracts,
-				      &a->transfer, pay_gas);
+				      &a->transfer,
+				      gas_per_payment(actions, pay_gas));
 		else if (a->kind == ACTION_CALL)
 			give_call(&out[count++], &w, &a->call);
 	}
@@ -143,19 +160,19 @@ uint32_t chain_calls_of(const struct chain_contracts *contracts,
 
 static uint32_t calls_of(const struct governance *g,
 			 const struct chain_batch_entry *b,
-			 struct chain_call out[LIMIT_ACTIONS], uint8_t **memory)
+			 struct chain_call out[LIMIT_EXECUTED_ACTIONS],
+			 uint8_t **memory)
 {
 	const struct entry *e = entry_of(g, b->b.proposal);
 	const struct chain_contracts *contracts =
 		governance_chain_contracts(g, b->b.chain, b->b.epoch);
-	struct action room[LIMIT_ACTIONS];
-	struct action_list actions;
+	struct enactment enacted;
 	struct writer w;
 
 	if (e) {
-		contents_actions(e, &actions, room);
-		return chain_calls_of(contracts, &actions, b->b.pay_gas, out,
-				      memory);
+		enactment_of(&enacted, g, e);
+		return chain_calls_of(contracts, &enacted.actions, b->b.pay_gas,
+				      out, memory);
 	}
 	*memory = mem_alloc(LIMIT_ACTIONS * PAY_BYTES);
 	writer_init(&w, *memory, LIMIT_ACTIONS * PAY_BYTES);
@@ -169,7 +186,7 @@ static uint32_t calls_of(const struct governance *g,
 
 uint32_t governance_batch_calls(const struct governance *g,
 				const struct chain_batch *b,
-				struct chain_call out[LIMIT_ACTIONS],
+				struct chain_call out[LIMIT_EXECUTED_ACTIONS],
 				uint8_t **memory)
 {
 	return calls_of(g, chain_batch_of(g, b->chain, b->nonce), out, memory);
@@ -219,10 +236,6 @@ static enum err check_one_chain(const struct governance *g,
 			       id, c == g->chains.main ? "" : " not");
 	return ERR_OK;
 }
-
-/* Of all that one does. Ethereum gives a transaction 2^24 (EIP-7825); the rest
- * is for the certificate, for data and for what the gateway keeps back. */
-#define CALLS_GAS_MAX 12000000u
 
 #define SELECTOR_BYTES 4u
 
@@ -328,12 +341,13 @@ static bool burns_funds(const struct chain_contracts *ours,
 }
 
 /* That counts towards what all of them may have. */
-static uint64_t gas_counted(const struct action *a, uint32_t protocol)
+static uint64_t gas_counted(const struct action_list *actions,
+			    const struct action *a, uint32_t protocol)
 {
 	if (a->kind == ACTION_CALL)
 		return a->call.gas;
 	return a->kind == ACTION_TRANSFER && protocol >= PROTOCOL_PAYMENT_GAS
-		       ? chain_pay_gas(protocol)
+		       ? gas_per_payment(actions, chain_pay_gas(protocol))
 		       : 0;
 }
 
@@ -349,7 +363,7 @@ static enum err check_calls(const struct governance *g,
 
 	for (uint32_t i = 0; i < actions->count; i++) {
 		const struct action *a = &actions->list[i];
-		uint64_t gas = gas_counted(a, protocol);
+		uint64_t gas = gas_counted(actions, a, protocol);
 		enum err err =
 			a->kind == ACTION_CALL
 				? check_call(
@@ -473,16 +487,15 @@ enum err governance_batch_check(const struct governance *g,
 				struct err_text *text)
 {
 	const struct entry *e = entry_of(g, b->proposal);
-	struct action room[LIMIT_ACTIONS];
-	struct action_list actions;
+	struct enactment enacted;
 	enum err err;
 
 	if (!e)
 		return ERR_OK;
-	contents_actions(e, &actions, room);
-	err = check_powers(governance_chain(g, b->chain), e->p.type, &actions,
-			   text);
-	return err ? err : chain_actions_admit(g, &actions, text);
+	enactment_of(&enacted, g, e);
+	err = check_powers(governance_chain(g, b->chain), e->p.type,
+			   &enacted.actions, text);
+	return err ? err : chain_actions_admit(g, &enacted.actions, text);
 }
 
 /* ---- Life ---- */
@@ -565,7 +578,7 @@ static void find_digests(const struct governance *g,
 			 const struct chain_batch_entry *b, uint64_t epoch,
 			 struct hash *batch, struct hash *cancel)
 {
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct chain_batch_data data = {
 		.epoch = epoch,
 		.nonce = b->b.nonce,
@@ -815,12 +828,20 @@ static void end_abandoned(struct governance *g, struct entry *e)
 	end_proposal(g, e, STATE_EXPIRED, REASON_ABANDONED, g->advance.time_ms);
 }
 
+static enum err check_type(const struct entry *e, uint32_t protocol)
+{
+	struct action room[LIMIT_ACTIONS];
+	struct action_list actions;
+
+	contents_actions(e, &actions, room);
+	return actions_check(&actions, e->p.type, protocol, NULL);
+}
+
 /* One that a veto stopped and an override brought back has a chain batch
  * already: what is to happen once waits until it is known that this did not. */
 enum err chain_carry(struct governance *g, struct entry *e, uint64_t time_ms)
 {
-	struct action room[LIMIT_ACTIONS];
-	struct action_list actions;
+	struct enactment enacted;
 	struct chain_batch_entry *b = e->batch;
 	struct chain_entry *c;
 	uint32_t protocol = governance_protocol(g, g->advance.height), i = 0;
@@ -838,20 +859,20 @@ enum err chain_carry(struct governance *g, struct entry *e, uint64_t time_ms)
 		end_abandoned(g, e);
 		return ERR_OK;
 	}
-	contents_actions(e, &actions, room);
-	while (chain_named(&actions.list[i]) == 0)
+	enactment_of(&enacted, g, e);
+	while (chain_named(&enacted.actions.list[i]) == 0)
 		i++;
-	c = chain_of(g, chain_named(&actions.list[i]));
+	c = chain_of(g, chain_named(&enacted.actions.list[i]));
 	err = chain_check_usable(g, c->s.id, NULL);
 	if (!err && protocol >= PROTOCOL_ASSET_CALLS)
-		err = actions_check(&actions, e->p.type, protocol, NULL);
+		err = check_type(e, protocol);
 	if (!err && protocol >= PROTOCOL_CALL_DATA_LIMIT)
-		err = actions_admit(&actions, NULL);
+		err = actions_admit(&enacted.actions, NULL);
 	if (!err && protocol >= PROTOCOL_OWN_CONTRACTS)
-		err = check_powers(&c->s, e->p.type, &actions, NULL);
+		err = check_powers(&c->s, e->p.type, &enacted.actions, NULL);
 	if (!err && protocol >= PROTOCOL_PAYMENT_GAS)
-		err = check_calls(g, &c->s, e->p.type, &actions, protocol,
-				  NULL);
+		err = check_calls(g, &c->s, e->p.type, &enacted.actions,
+				  protocol, NULL);
 	if (err)
 		return err;
 	b = chain_batch_add(g, c);
@@ -1023,7 +1044,7 @@ static void tell_proposal(struct governance *g,
 /* A proposal's actions are forgotten when it ends. */
 static void keep_calls(const struct governance *g, struct chain_batch_entry *b)
 {
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct chain_batch_data data = {.calls = calls};
 	uint8_t *memory;
 

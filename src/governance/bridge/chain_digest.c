@@ -107,9 +107,9 @@ static void call_hash(struct hash *out, const struct chain_call *c)
 
 void chain_calls_hash(struct hash *out, const struct chain_batch_data *b)
 {
-	struct hash calls[LIMIT_ACTIONS];
+	struct hash calls[LIMIT_EXECUTED_ACTIONS];
 
-	assert(b->call_count <= LIMIT_ACTIONS);
+	assert(b->call_count <= LIMIT_EXECUTED_ACTIONS);
 	for (uint32_t i = 0; i < b->call_count; i++)
 		call_hash(&calls[i], &b->calls[i]);
 	keccak256(out, calls, b->call_count * sizeof(calls[0]));

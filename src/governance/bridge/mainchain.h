@@ -284,7 +284,7 @@ enum err governance_batch_check(const struct governance *g,
  * calls point into. Only while it is not settled. */
 uint32_t governance_batch_calls(const struct governance *g,
 				const struct chain_batch *b,
-				struct chain_call out[LIMIT_ACTIONS],
+				struct chain_call out[LIMIT_EXECUTED_ACTIONS],
 				uint8_t **memory);
 
 /* The gas of a payment or release, in a chain batch that this version of the
@@ -294,7 +294,8 @@ uint64_t chain_pay_gas(uint32_t protocol);
  * executes itself call nothing. Memory as above. */
 uint32_t chain_calls_of(const struct chain_contracts *contracts,
 			const struct action_list *actions, uint64_t pay_gas,
-			struct chain_call out[LIMIT_ACTIONS], uint8_t **memory);
+			struct chain_call out[LIMIT_EXECUTED_ACTIONS],
+			uint8_t **memory);
 
 struct chain_anchor {
 	struct chain_anchor_data data;

@@ -123,6 +123,7 @@ static void names_of(struct names *n, const struct action *a)
 			names_add(n, a->close_chain.stake_to.b,
 				  EVM_ADDRESS_BYTES);
 		break;
+	case ACTION_ELECTION:
 	case ACTION_RECONCILE:
 	case ACTION_TEXT:
 	case ACTION_PARAMETER:

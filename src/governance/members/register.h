@@ -182,6 +182,9 @@ const struct register_act *latest_recovery(const struct governance *g,
 /* Whether the key's holder replaced it with a key of their own choice. */
 bool key_was_given_up(const struct governance *g, uint32_t account,
 		      const struct public_key *key);
+/* Whether only the key's holder has changed the account's key since. */
+bool key_leads_to_current(const struct governance *g, uint32_t account,
+			  const struct public_key *key);
 
 /* ---- Effects of acts: invitations.c, replacements.c, removals.c ---- */
 

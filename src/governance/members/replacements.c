@@ -64,9 +64,8 @@ bool replacement_was_undone(const struct register_act *a)
 	       a->appeal_until_ms > 0;
 }
 
-/* Whether only the key's holder has changed the account's key since. */
-static bool leads_to_current_key(const struct governance *g, uint32_t account,
-				 const struct public_key *key)
+bool key_leads_to_current(const struct governance *g, uint32_t account,
+			  const struct public_key *key)
 {
 	const struct public_key *at = &g->accounts.list[account].key;
 
@@ -208,7 +207,7 @@ static enum err check_old_key(const struct governance *g,
 
 	if (a->is_contested ||
 	    (!a->is_own && !a->by_wallet &&
-	     leads_to_current_key(g, a->member, &a->old_key)))
+	     key_leads_to_current(g, a->member, &a->old_key)))
 		return ERR_OK;
 	return member_find_signing(g, &account, &a->old_key, text);
 }

@@ -4,6 +4,7 @@
 #include "base/protocol.h"
 #include "governance/members/form.h"
 #include "governance/prose.h"
+#include "governance/elections/definition.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -23,6 +24,7 @@ static const char *const kind_names[] = {
 	[ACTION_APPEAL] = "appeal",
 	[ACTION_RECONCILE] = "reconcile",
 	[ACTION_CLOSE_CHAIN] = "close-chain",
+	[ACTION_ELECTION] = "election",
 };
 
 static const char *const contribution_names[] = {
@@ -153,6 +155,7 @@ static unsigned types_of(const struct action *a, uint32_t protocol)
 	switch (a->kind) {
 	case ACTION_TEXT:
 	case ACTION_REPUTATION:
+	case ACTION_ELECTION:
 		return DECISIONS;
 	case ACTION_PARAMETER:
 		return parameter_types(&a->parameter, protocol);
@@ -289,6 +292,20 @@ static enum err check_reconcile(const struct action_reconcile *r,
 	return ERR_OK;
 }
 
+static enum err check_election(struct bytes layout, struct err_text *text)
+{
+	struct election_definition d;
+
+	if (layout.size > LIMIT_ELECTION_BYTES)
+		return err_set(text, ERR_TOO_LARGE,
+			       "the election has %zu bytes; the limit is %u",
+			       layout.size, LIMIT_ELECTION_BYTES);
+	if (!election_read(&d, layout))
+		return err_set(text, ERR_MALFORMED,
+			       "the election has an invalid encoding");
+	return election_check(&d, text);
+}
+
 static enum err check_one(const struct action *a, struct err_text *text)
 {
 	switch (a->kind) {
@@ -337,6 +354,8 @@ static enum err check_one(const struct action *a, struct err_text *text)
 			return err_set(text, ERR_MALFORMED,
 				       "close-chain requires a chain ID");
 		return ERR_OK;
+	case ACTION_ELECTION:
+		return check_election(a->election.definition, text);
 	case ACTION_APPEAL:
 	case ACTION_OVERRIDE:
 		return ERR_OK;
@@ -369,6 +388,7 @@ static bool is_same_thing(const struct action *a, const struct action *b)
 	case ACTION_REPUTATION:
 	case ACTION_TRANSFER:
 	case ACTION_APPEAL:
+	case ACTION_ELECTION:
 	case ACTION_CALL:
 		break;
 	}
@@ -387,6 +407,12 @@ enum err actions_check_form(const struct action_list *actions,
 
 		if (err)
 			return err;
+		if (actions->list[i].kind == ACTION_ELECTION &&
+		    actions->count > 1)
+			return err_set(
+				text, ERR_MALFORMED,
+				"an election must be the only action of its "
+				"proposal; attach actions to its options");
 		for (uint32_t k = 0; k < i; k++)
 			if (is_same_thing(&actions->list[k], &actions->list[i]))
 				return err_set(text, ERR_MALFORMED,
@@ -429,6 +455,8 @@ static uint32_t kind_since(enum action_kind kind)
 		return PROTOCOL_RECONCILE;
 	case ACTION_CLOSE_CHAIN:
 		return PROTOCOL_CLOSE_CHAIN;
+	case ACTION_ELECTION:
+		return PROTOCOL_ELECTIONS;
 	}
 	return PROTOCOL_VERSION_FIRST;
 }
@@ -471,6 +499,7 @@ enum err actions_check(const struct action_list *actions,
 		       enum proposal_type type, uint32_t protocol,
 		       struct err_text *text)
 {
+	struct election_definition election;
 	enum err err = actions_check_form(actions, text);
 
 	for (uint32_t i = 0; !err && i < actions->count; i++) {
@@ -512,6 +541,8 @@ enum err actions_check(const struct action_list *actions,
 			      i + 1, action_kind_name(a->kind),
 			      proposal_type_name(type), types);
 	}
+	if (!err && election_of_actions(&election, actions))
+		err = election_check_type(&election, type, protocol, text);
 	return err;
 }
 
@@ -562,6 +593,15 @@ static void write_call(struct writer *w, const struct action_call *c)
 		write_bytes(w, c->implementation.b, EVM_ADDRESS_BYTES);
 }
 
+/* The end of an action's layout, which write_one() leaves out because it can
+ * exceed ACTION_BYTES_MAX. */
+static struct bytes tail_of(const struct action *a)
+{
+	return a->kind == ACTION_ELECTION
+		       ? a->election.definition
+		       : (struct bytes){(const uint8_t *)"", 0};
+}
+
 static void write_one(struct writer *w, const struct action *a)
 {
 	write_u8(w, (uint8_t)(a->kind |
@@ -604,6 +644,9 @@ static void write_one(struct writer *w, const struct action *a)
 	case ACTION_REGISTRARS:
 		write_registrars(w, &a->registrars);
 		break;
+	case ACTION_ELECTION:
+		write_u32(w, (uint32_t)a->election.definition.size);
+		break;
 	case ACTION_APPEAL:
 		write_u32(w, a->appeal.act);
 		break;
@@ -621,8 +664,12 @@ static void write_one(struct writer *w, const struct action *a)
 void actions_write(struct writer *w, const struct action_list *actions)
 {
 	write_u8(w, (uint8_t)actions->count);
-	for (uint32_t i = 0; i < actions->count; i++)
+	for (uint32_t i = 0; i < actions->count; i++) {
+		struct bytes tail = tail_of(&actions->list[i]);
+
 		write_one(w, &actions->list[i]);
+		write_bytes(w, tail.data, tail.size);
+	}
 }
 
 /* A council of 32 is the longest but for a call's data. */
@@ -630,6 +677,8 @@ _Static_assert(4 + LIMIT_COUNCIL * PUBLIC_KEY_BYTES <= ACTION_BYTES_MAX &&
 		       8 + LIMIT_ACTION_TEXT_BYTES <= ACTION_BYTES_MAX &&
 		       128 + LIMIT_CALL_BYTES <= ACTION_BYTES_MAX,
 	       "every action fits");
+_Static_assert(6 + LIMIT_ELECTION_BYTES <= ACTIONS_BYTES_MAX,
+	       "an election fits");
 
 size_t actions_size(const struct action_list *actions)
 {
@@ -642,7 +691,7 @@ size_t actions_size(const struct action_list *actions)
 		writer_init(&w, bytes, sizeof(bytes));
 		write_one(&w, &actions->list[i]);
 		assert(!w.bad);
-		size += w.size;
+		size += w.size + tail_of(&actions->list[i]).size;
 	}
 	return size;
 }
@@ -655,6 +704,7 @@ void actions_hash(struct hash *out, const struct action_list *actions)
 	hasher_init(&h, "bcai-gov/actions/1");
 	hasher_add(&h, &count, sizeof(count));
 	for (uint32_t i = 0; i < actions->count; i++) {
+		struct bytes tail = tail_of(&actions->list[i]);
 		uint8_t bytes[ACTION_BYTES_MAX];
 		struct writer w;
 
@@ -662,6 +712,7 @@ void actions_hash(struct hash *out, const struct action_list *actions)
 		write_one(&w, &actions->list[i]);
 		assert(!w.bad);
 		hasher_add(&h, bytes, w.size);
+		hasher_add(&h, tail.data, tail.size);
 	}
 	hasher_final(&h, out);
 }
@@ -763,6 +814,9 @@ static void read_one(struct reader *r, struct action *a)
 	case ACTION_REGISTRARS:
 		read_registrars(r, &a->registrars);
 		return;
+	case ACTION_ELECTION:
+		a->election.definition = read_blob(r, LIMIT_ELECTION_BYTES);
+		return;
 	case ACTION_APPEAL:
 		a->appeal.act = read_u32(r);
 		return;
@@ -778,8 +832,8 @@ static void read_one(struct reader *r, struct action *a)
 	r->bad = true;
 }
 
-bool actions_read(struct action_list *out, struct action room[LIMIT_ACTIONS],
-		  struct bytes raw)
+bool actions_decode(struct action_list *out, struct action room[LIMIT_ACTIONS],
+		    struct bytes raw)
 {
 	struct reader r;
 
@@ -790,5 +844,12 @@ bool actions_read(struct action_list *out, struct action room[LIMIT_ACTIONS],
 		return false;
 	for (uint32_t i = 0; i < out->count && !r.bad; i++)
 		read_one(&r, &room[i]);
-	return reader_done(&r) && actions_check_form(out, NULL) == ERR_OK;
+	return reader_done(&r);
+}
+
+bool actions_read(struct action_list *out, struct action room[LIMIT_ACTIONS],
+		  struct bytes raw)
+{
+	return actions_decode(out, room, raw) &&
+	       actions_check_form(out, NULL) == ERR_OK;
 }

@@ -26,8 +26,9 @@ enum action_kind {
 	ACTION_APPEAL = 11,
 	ACTION_RECONCILE = 12,
 	ACTION_CLOSE_CHAIN = 13,
+	ACTION_ELECTION = 14,
 };
-#define ACTION_KINDS 13
+#define ACTION_KINDS 14
 
 /* What reputation is given for. */
 enum contribution {
@@ -123,6 +124,10 @@ struct action_close_chain {
 	struct evm_address stake_to;
 };
 
+struct action_election {
+	struct bytes definition; /* its layout: elections/definition.h */
+};
+
 struct action {
 	enum action_kind kind;
 	union {
@@ -139,8 +144,14 @@ struct action {
 		struct action_appeal appeal;
 		struct action_reconcile reconcile;
 		struct action_close_chain close_chain;
+		struct action_election election;
 	};
 };
+
+static inline bool actions_are_election(const struct action_list *actions)
+{
+	return actions->count == 1 && actions->list[0].kind == ACTION_ELECTION;
+}
 
 /* "parameter", "code_commit"; NULL for a number that is none. The other way:
  * 0 for an unknown word. */
@@ -188,6 +199,9 @@ void actions_write(struct writer *w, const struct action_list *actions);
  * is not the layout of actions whose form is good. */
 bool actions_read(struct action_list *out, struct action room[LIMIT_ACTIONS],
 		  struct bytes raw);
+/* The same without the check of their form. */
+bool actions_decode(struct action_list *out, struct action room[LIMIT_ACTIONS],
+		    struct bytes raw);
 
 /* H("bcai-gov/actions/1", layout). */
 void actions_hash(struct hash *out, const struct action_list *actions);

@@ -4,6 +4,7 @@
 #include "governance/bridge/chains.h"
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
+#include "governance/elections/definition.h"
 
 #include <stdlib.h>
 
@@ -26,8 +27,13 @@ enum err contents_check(const struct governance *g,
 	if (!err && (ctx->admits || governance_protocol(g, x.height) >=
 					    PROTOCOL_CALL_DATA_LIMIT))
 		err = actions_admit(actions, text);
-	if (!err && ctx->admits)
-		err = chain_actions_admit(g, actions, text);
+	if (!err && ctx->admits) {
+		struct action_list all;
+		struct action *memory = election_flatten(&all, actions);
+
+		err = chain_actions_admit(g, &all, text);
+		free(memory);
+	}
 	if (err || actions->count == 0)
 		return err;
 	return execute_preview(g, &x, actions, NULL, text);
@@ -49,7 +55,7 @@ uint8_t *contents_pack(const struct action_list *actions, size_t *size)
 void contents_unpack(struct action_list *out, struct action room[LIMIT_ACTIONS],
 		     const uint8_t *raw, size_t size)
 {
-	bool good = actions_read(out, room, (struct bytes){raw, size});
+	bool good = actions_decode(out, room, (struct bytes){raw, size});
 
 	assert(good);
 }
@@ -59,6 +65,47 @@ void contents_drop(struct entry *e)
 	free(e->actions);
 	e->actions = NULL;
 	e->actions_size = 0;
+	free(e->count_rules);
+	e->count_rules = NULL;
+}
+
+/* The summary before any consent or result; zeros for other actions. */
+static struct election_summary summary_of(const struct action_list *actions)
+{
+	struct election_definition d;
+
+	if (!election_of_actions(&d, actions))
+		return (struct election_summary){0};
+	return (struct election_summary){
+		.options = (uint16_t)d.option_count,
+		.seats = (uint16_t)d.seats,
+		.method = (uint8_t)d.method,
+		.office = (uint8_t)d.office,
+	};
+}
+
+static bool summary_matches(const struct election_summary *s,
+			    const struct action_list *actions)
+{
+	const struct election_summary own = summary_of(actions);
+
+	return s->options == own.options && s->seats == own.seats &&
+	       s->method == own.method && s->office == own.office;
+}
+
+/* Every ballot is checked against these rules, so they are decoded only once.
+ */
+static void cache_count_rules(struct entry *e)
+{
+	struct election_definition d;
+
+	if (!contents_election(e, &d))
+		return;
+	e->count_rules = mem_take(sizeof(*e->count_rules));
+	election_count_rules(e->count_rules, &d);
+	for (uint32_t i = 0; i < d.option_count; i++)
+		e->count_rules->withdrawn[i] =
+			election_is_withdrawn(&e->p.election, i);
 }
 
 static void set_actions(struct governance *g, struct entry *e,
@@ -69,10 +116,12 @@ static void set_actions(struct governance *g, struct entry *e,
 	contents_drop(e);
 	e->p.action_count = actions->count;
 	e->p.appeals = appeal_of(actions);
+	e->p.election = summary_of(actions);
 	actions_hash(&e->p.actions_hash, actions);
 	if (actions->count == 0 && !had)
 		return;
 	e->actions = contents_pack(actions, &e->actions_size);
+	cache_count_rules(e);
 	pending_actions(g, e, (struct bytes){e->actions, e->actions_size});
 }
 
@@ -97,6 +146,15 @@ void contents_actions(const struct entry *e, struct action_list *out,
 		contents_unpack(out, room, e->actions, e->actions_size);
 }
 
+bool contents_election(const struct entry *e, struct election_definition *out)
+{
+	struct action room[LIMIT_ACTIONS];
+	struct action_list actions;
+
+	contents_actions(e, &actions, room);
+	return election_of_actions(out, &actions);
+}
+
 bool contents_load(struct entry *e, struct bytes actions)
 {
 	struct action room[LIMIT_ACTIONS];
@@ -107,11 +165,14 @@ bool contents_load(struct entry *e, struct bytes actions)
 		return false;
 	actions_hash(&hash, &list);
 	if (!hash_equal(&hash, &e->p.actions_hash) ||
-	    list.count != e->p.action_count || appeal_of(&list) != e->p.appeals)
+	    list.count != e->p.action_count ||
+	    appeal_of(&list) != e->p.appeals ||
+	    !summary_matches(&e->p.election, &list))
 		return false;
 	if (proposal_needs_actions(&e->p)) {
 		e->actions = mem_copy(actions.data, actions.size);
 		e->actions_size = actions.size;
+		cache_count_rules(e);
 	}
 	return true;
 }

@@ -8,6 +8,7 @@
 #include "governance/proposals/actions.h"
 #include "governance/proposals/proposal.h"
 
+struct election_definition;
 struct entry;
 struct governance;
 struct governance_context;
@@ -32,6 +33,8 @@ void contents_set(struct governance *g, struct entry *e, struct bytes title,
 /* The actions that are kept; none when they are of no use any more. */
 void contents_actions(const struct entry *e, struct action_list *out,
 		      struct action room[LIMIT_ACTIONS]);
+/* False unless the actions that are kept are an election. */
+bool contents_election(const struct entry *e, struct election_definition *out);
 void contents_drop(struct entry *e);
 
 /* Take actions back from their record. False: they are not the proposal's. */

@@ -4,6 +4,7 @@
 #include "base/hex.h"
 #include "base/protocol.h"
 #include "governance/internal.h"
+#include "governance/elections/enact.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -21,7 +22,7 @@ struct stage {
 	const struct execution *x;
 	struct governance_params params;
 	struct settings settings;
-	struct award awards[LIMIT_ACTIONS + 1];
+	struct award awards[LIMIT_EXECUTED_ACTIONS + 1];
 	uint32_t award_count;
 	uint32_t overrides[LIMIT_ACTIONS]; /* numbers of proposals */
 	uint32_t override_count;
@@ -615,6 +616,23 @@ static enum err stage_close_chain(const struct stage *s, struct change *out,
 	return close_chain_check(s->g, a, text);
 }
 
+/* An election is only previewed. Execution gets the winners' actions instead.
+ */
+static enum err stage_election(const struct stage *s, struct change *out,
+			       const struct action_election *a,
+			       struct err_text *text)
+{
+	struct election_definition d;
+	bool is_valid = election_read(&d, a->definition);
+
+	assert(is_valid);
+	*out = (struct change){.what = "election",
+			       .to = "the winners",
+			       .when = "after the count"};
+	snprintf(out->from, sizeof(out->from), "%u options", d.option_count);
+	return election_check_effects(s->g, s->x, &d, text);
+}
+
 static enum err stage_one(struct stage *s, struct change *out,
 			  const struct action_list *actions, uint32_t place,
 			  struct err_text *text)
@@ -644,6 +662,8 @@ static enum err stage_one(struct stage *s, struct change *out,
 		return stage_override(s, out, &a->override, text);
 	case ACTION_REGISTRARS:
 		return stage_registrars(s, out, &a->registrars, text);
+	case ACTION_ELECTION:
+		return stage_election(s, out, &a->election, text);
 	case ACTION_APPEAL:
 		return stage_appeal(s, out, &a->appeal, text);
 	case ACTION_RECONCILE:
@@ -670,6 +690,8 @@ static enum err stage_all(struct stage *s, const struct action_list *actions,
 		struct change change;
 
 		err = stage_one(s, &change, actions, i, &why);
+		if (err && actions_are_election(actions))
+			return err_set(text, err, "%s", why.text);
 		if (err)
 			return err_set(text, err, "action %u: %s", i + 1,
 				       why.text);
@@ -696,8 +718,7 @@ static struct stage *stage_new(const struct governance *g,
 }
 
 enum err execute_preview(const struct governance *g, const struct execution *x,
-			 const struct action_list *actions,
-			 struct change out[LIMIT_ACTIONS],
+			 const struct action_list *actions, struct change *out,
 			 struct err_text *text)
 {
 	struct stage *s = stage_new(g, x);
@@ -841,12 +862,11 @@ enum err execute_proposal(struct governance *g, const struct entry *e,
 				    .height = height,
 				    .time_ms = time_ms,
 				    .decided = true};
-	struct action room[LIMIT_ACTIONS];
-	struct action_list actions;
+	struct enactment enacted;
+	enum err err = enactment_of(&enacted, g, e);
 
-	contents_actions(e, &actions, room);
-	assert(actions.count == e->p.action_count);
-	return execute_actions(g, &x, &actions, text);
+	assert(e->actions);
+	return err ? err : execute_actions(g, &x, &enacted.actions, text);
 }
 
 void params_turn(struct governance *g)

@@ -35,8 +35,7 @@ struct change {
  * ERR_BAD_ELECTORATE (no validator would stay), ERR_UPGRADE. `out` (may be
  * NULL) gets a change for each action. */
 enum err execute_preview(const struct governance *g, const struct execution *x,
-			 const struct action_list *actions,
-			 struct change out[LIMIT_ACTIONS],
+			 const struct action_list *actions, struct change *out,
 			 struct err_text *text) MUST_USE;
 
 /* Do it: every action, or none. None of them is a chain's. */

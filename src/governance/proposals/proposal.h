@@ -8,6 +8,7 @@
 #include "crypto/sign.h"
 #include "governance/accounts/snapshot.h"
 #include "governance/voting/tally.h"
+#include "governance/elections/summary.h"
 
 /* Why a proposal ended as it did. Stored. */
 enum proposal_reason {
@@ -68,7 +69,13 @@ struct proposal {
 	struct power_sum total; /* of everybody eligible */
 
 	struct tally tally;
+	struct election_summary election;
 };
+
+static inline bool proposal_is_election(const struct proposal *p)
+{
+	return p->election.options > 0;
+}
 
 /* "quorum not met"; "" for REASON_NONE; NULL for a number that is none. */
 const char *proposal_reason_text(uint32_t reason);

@@ -510,7 +510,7 @@ static void read_rules(struct reader *r, struct rules *rules)
 static bool has_tail(const struct proposal *p)
 {
 	return p->starts_ms > 0 || p->ends_ms > 0 || p->appeals > 0 ||
-	       p->electorate_ms > 0;
+	       p->electorate_ms > 0 || proposal_is_election(p);
 }
 
 void proposal_record_write(struct writer *w, const struct proposal *p)
@@ -549,8 +549,10 @@ void proposal_record_write(struct writer *w, const struct proposal *p)
 		write_u64(w, p->ends_ms);
 		write_u32(w, p->appeals);
 	}
-	if (p->electorate_ms > 0)
+	if (p->electorate_ms > 0 || proposal_is_election(p))
 		write_u64(w, p->electorate_ms);
+	if (proposal_is_election(p))
+		election_summary_write(w, &p->election);
 }
 
 enum err proposal_record_read(struct proposal *out, uint32_t number,
@@ -597,7 +599,10 @@ enum err proposal_record_read(struct proposal *out, uint32_t number,
 		out->appeals = read_u32(&r);
 		if (reader_left(&r) > 0) {
 			out->electorate_ms = read_u64(&r);
-			r.bad |= out->electorate_ms == 0;
+			if (reader_left(&r) > 0 && out->action_count == 1)
+				election_summary_read(&r, &out->election);
+			else
+				r.bad |= out->electorate_ms == 0;
 		}
 		r.bad |= !has_tail(out);
 	}

@@ -196,6 +196,10 @@ static void tell_change(struct telling *t, const struct stored_event *stored)
 	case EVENT_COUNTED:
 		ev.reason = "counted";
 		break;
+	case EVENT_CONSENT:
+		ev.reason = e->amount ? "candidate consented"
+				      : "candidate declined";
+		break;
 	case EVENT_END_MOVED:
 		ev.reason = "end moved";
 		break;

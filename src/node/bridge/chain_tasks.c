@@ -126,8 +126,8 @@ bool task_is_wanted(const struct chain_client *c, enum chain_kind kind,
 /* --- Calling the gateway --- */
 
 void task_batch_data(struct chain_batch_data *out,
-		     struct chain_call calls[LIMIT_ACTIONS], uint8_t **memory,
-		     const struct chain_task *t)
+		     struct chain_call calls[LIMIT_EXECUTED_ACTIONS],
+		     uint8_t **memory, const struct chain_task *t)
 {
 	const struct governance *g = client_governance(t->client);
 	const struct chain_batch *b = task_batch(t);
@@ -153,7 +153,7 @@ void task_batch_digest(struct hash *out, const struct chain_task *t,
 		       uint64_t epoch)
 {
 	const struct chain_state *c = client_state(t->client);
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct chain_batch_data data;
 	struct hash domain;
 	uint8_t *memory;
@@ -194,7 +194,7 @@ struct bytes task_call_data(const struct chain_task *t, struct arena *arena)
 		.count = gateway_members(t->client, task_epoch(t), members,
 					 signatures, s),
 	};
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct chain_batch_data batch;
 	uint8_t *memory = NULL;
 	struct bytes data;
@@ -247,7 +247,7 @@ static void tell_dry_run(struct chain_task *t)
 static bool share_a_target(const struct chain_task *a,
 			   const struct chain_task *b)
 {
-	struct chain_call calls[2][LIMIT_ACTIONS];
+	struct chain_call calls[2][LIMIT_EXECUTED_ACTIONS];
 	struct chain_batch_data data[2];
 	uint8_t *memory[2];
 	bool shared = false;
@@ -409,7 +409,7 @@ static struct chain_task *add(struct chain_client *c, enum chain_kind kind,
 
 static bool requires_true(const struct chain_task *t)
 {
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct chain_batch_data batch;
 	uint8_t *memory;
 	bool required = false;

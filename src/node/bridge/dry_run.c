@@ -110,7 +110,7 @@ json_t *dry_run_question(const struct chain_batch_data *batch,
 void dry_run_ask(struct chain_task *t)
 {
 	struct chain_client *c = t->client;
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct chain_batch_data batch;
 	uint8_t *memory;
 

@@ -15,7 +15,7 @@
 struct effect_check {
 	struct chain_client *client;
 	uint64_t nonce;
-	struct effect effects[LIMIT_ACTIONS];
+	struct effect effects[LIMIT_EXECUTED_ACTIONS];
 	uint32_t count;
 };
 
@@ -126,7 +126,7 @@ void effect_check_begin(struct chain_client *c,
 	const struct governance *g = client_governance(c);
 	const struct chain_batch *batch =
 		governance_batch(g, c->config->chain_id, nonce);
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct effect_check *b;
 	json_t *questions;
 	uint64_t before = block - 1;

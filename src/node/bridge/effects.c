@@ -160,7 +160,7 @@ static bool is_same_thing(const struct effect *a, const struct effect *b)
 	       hash_equal(&a->key, &b->key);
 }
 
-uint32_t effects_of(struct effect out[LIMIT_ACTIONS],
+uint32_t effects_of(struct effect out[LIMIT_EXECUTED_ACTIONS],
 		    const struct chain_call *calls, uint32_t count,
 		    const struct chain_contracts *ours)
 {
@@ -184,7 +184,7 @@ uint32_t effects_of(struct effect out[LIMIT_ACTIONS],
 	return found;
 }
 
-uint32_t effects_on_treasury(struct effect out[LIMIT_ACTIONS],
+uint32_t effects_on_treasury(struct effect out[LIMIT_EXECUTED_ACTIONS],
 			     const struct chain_call *calls, uint32_t count,
 			     const struct chain_contracts *ours,
 			     const struct evm_address *holder)

@@ -29,12 +29,12 @@ struct effect {
 
 /* Those of a chain batch that are known; what several calls do to the same
  * thing is one effect. */
-uint32_t effects_of(struct effect out[LIMIT_ACTIONS],
+uint32_t effects_of(struct effect out[LIMIT_EXECUTED_ACTIONS],
 		    const struct chain_call *calls, uint32_t count,
 		    const struct chain_contracts *ours);
 /* The balances that pay for these calls; `expected` is void. `holder` is the
  * treasury, or the Safe whose module it is. */
-uint32_t effects_on_treasury(struct effect out[LIMIT_ACTIONS],
+uint32_t effects_on_treasury(struct effect out[LIMIT_EXECUTED_ACTIONS],
 			     const struct chain_call *calls, uint32_t count,
 			     const struct chain_contracts *ours,
 			     const struct evm_address *holder);

@@ -54,7 +54,7 @@ static bool take_rotation(struct key_proof *out, const struct governance *g,
 static bool take_batch(struct key_proof *out, const struct governance *g,
 		       const struct chain_batch *b, const struct hash *wanted)
 {
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct chain_batch_data data = {
 		.epoch = b->epoch,
 		.nonce = b->nonce,

@@ -68,10 +68,10 @@ void lost_batch_free(struct lost_batch **l)
 
 uint32_t lost_batch_calls(const struct lost_batch *l,
 			  const struct chain_contracts *contracts,
-			  struct chain_call out[LIMIT_ACTIONS],
+			  struct chain_call out[LIMIT_EXECUTED_ACTIONS],
 			  uint8_t **memory)
 {
-	struct action room[LIMIT_ACTIONS];
+	struct action room[LIMIT_EXECUTED_ACTIONS];
 	struct action_list actions;
 
 	return actions_read(&actions, room,

@@ -247,7 +247,7 @@ struct proxy {
 };
 
 struct proxy_check {
-	struct proxy list[LIMIT_ACTIONS];
+	struct proxy list[LIMIT_EXECUTED_ACTIONS];
 	uint32_t count;
 	bool asking;
 	uint64_t asked_ms;
@@ -670,8 +670,8 @@ struct bytes task_call_data(const struct chain_task *t, struct arena *arena);
 /* What a chain batch does. The caller frees *memory, which `calls` point into.
  */
 void task_batch_data(struct chain_batch_data *out,
-		     struct chain_call calls[LIMIT_ACTIONS], uint8_t **memory,
-		     const struct chain_task *t);
+		     struct chain_call calls[LIMIT_EXECUTED_ACTIONS],
+		     uint8_t **memory, const struct chain_task *t);
 /* Its digest, as members of that epoch of the gateway sign it. */
 void task_batch_digest(struct hash *out, const struct chain_task *t,
 		       uint64_t epoch);
@@ -800,7 +800,7 @@ bool lost_batch_is_nowhere(const struct chain_task *t);
 /* What the proposal calls; memory as of task_batch_data. */
 uint32_t lost_batch_calls(const struct lost_batch *l,
 			  const struct chain_contracts *contracts,
-			  struct chain_call out[LIMIT_ACTIONS],
+			  struct chain_call out[LIMIT_EXECUTED_ACTIONS],
 			  uint8_t **memory);
 
 /* --- counters.c, event_check.c, vault_check.c --- */

@@ -84,7 +84,7 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 void proxy_check_init(struct chain_task *t)
 {
 	struct proxy_check *p = &t->proxies;
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct chain_batch_data batch;
 	uint8_t *memory;
 

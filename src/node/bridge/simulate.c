@@ -29,7 +29,7 @@
 /* Each reader of the socket may ask, and end points count questions. */
 #define SIMULATIONS_MAX 8u
 /* What the calls change, and what pays for that. */
-#define EFFECTS_MAX (2 * LIMIT_ACTIONS)
+#define EFFECTS_MAX (2 * LIMIT_EXECUTED_ACTIONS)
 
 #define DECIMALS_MAX 77u /* 10^78 does not fit into 256 bits */
 
@@ -47,8 +47,8 @@ struct simulation {
 	struct shared_read *shared; /* gets the answer instead; or NULL */
 	json_t *dry_run;	    /* owned questions, each asked once */
 	json_t *simulate;
-	struct simulated_call calls[LIMIT_ACTIONS];
-	uint32_t at[LIMIT_ACTIONS]; /* where its result stands */
+	struct simulated_call calls[LIMIT_EXECUTED_ACTIONS];
+	uint32_t at[LIMIT_EXECUTED_ACTIONS]; /* where its result stands */
 	uint32_t call_count;
 	uint32_t reads; /* where the first result of an effect stands */
 	struct effect effects[EFFECTS_MAX];
@@ -56,8 +56,9 @@ struct simulation {
 	bool known[EFFECTS_MAX]; /* `before` is */
 	uint32_t effect_count;
 	uint32_t change_count; /* of these; the rest are the treasury's */
-	struct proxy targets[LIMIT_ACTIONS];	  /* of each call */
-	struct evm_address behind[LIMIT_ACTIONS]; /* zeros: it is no proxy */
+	struct proxy targets[LIMIT_EXECUTED_ACTIONS]; /* of each call */
+	struct evm_address
+		behind[LIMIT_EXECUTED_ACTIONS]; /* zeros: it is no proxy */
 	struct dry_run verdict;
 };
 

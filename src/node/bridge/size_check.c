@@ -16,7 +16,7 @@
 static size_t execute_size(const struct chain_task *t, uint64_t epoch)
 {
 	struct chain_member members[LIMIT_VALIDATORS];
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct chain_batch_data batch;
 	uint8_t *memory;
 	size_t size;

@@ -434,8 +434,8 @@ static void ask_standing(struct fake *f, struct admin_client *c,
 
 static void check_actions(struct fake *f)
 {
-	struct action samples[ACTION_KINDS];
-	const struct action_list list = {samples, ACTION_KINDS};
+	struct action samples[ACTION_SAMPLES];
+	const struct action_list list = {samples, ACTION_SAMPLES};
 	json_t *value;
 
 	action_samples(samples);

@@ -558,7 +558,7 @@ static void the_size_bound_is_that_of_a_full_certificate(void **state)
 	const struct chain_certificate c = {.members = all,
 					    .signature = signed_by,
 					    .count = LIMIT_VALIDATORS};
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	const struct chain_batch_data batch = {.calls = calls,
 					       .call_count = LIMIT_ACTIONS};
 	struct arena a;

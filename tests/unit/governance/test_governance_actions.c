@@ -70,7 +70,7 @@ static void each_type_contains_what_its_row_says(void **state)
 		 "nyyyyny"},
 		{"override", ACTION_OVERRIDE, NULL, false, "nnnynnn"},
 	};
-	struct action samples[ACTION_KINDS];
+	struct action samples[ACTION_SAMPLES];
 
 	(void)state;
 	action_samples(samples);
@@ -102,7 +102,7 @@ static void each_type_contains_what_its_row_says(void **state)
 
 static void a_refusal_names_the_types_that_may(void **state)
 {
-	struct action samples[ACTION_KINDS];
+	struct action samples[ACTION_SAMPLES];
 	struct action_list list = {samples, 2};
 	struct err_text text;
 
@@ -120,14 +120,14 @@ static void every_bound_of_an_action_is_exact(void **state)
 {
 	static uint8_t letters[LIMIT_CALL_BYTES + 1];
 	static struct public_key members[LIMIT_COUNCIL + 1];
-	struct action s[ACTION_KINDS], a;
+	struct action s[ACTION_SAMPLES], a;
 
 	(void)state;
 	action_samples(s);
 	memset(letters, 'a', sizeof(letters));
 	for (uint32_t i = 0; i <= LIMIT_COUNCIL; i++)
 		members[i].b[0] = (uint8_t)i;
-	for (uint32_t i = 0; i < ACTION_KINDS; i++)
+	for (uint32_t i = 0; i < ACTION_SAMPLES; i++)
 		assert_int_equal(form_of(&s[i]), ERR_OK);
 
 	a = s[ACTION_TEXT - 1];
@@ -160,7 +160,7 @@ static void every_bound_of_an_action_is_exact(void **state)
 	assert_int_equal(form_of(&a), ERR_OK);
 	a.council.count++;
 	assert_int_equal(form_of(&a), ERR_TOO_LARGE);
-	for (uint32_t i = 0; i < ACTION_KINDS; i++) {
+	for (uint32_t i = 0; i < ACTION_SAMPLES; i++) {
 		a = s[i];
 		a.kind = (enum action_kind)(i ? 0 : ACTION_KINDS + 1);
 		assert_int_equal(form_of(&a), ERR_MALFORMED);
@@ -207,7 +207,7 @@ static void a_council_s_thresholds_fit_its_members(void **state)
 		{3, 3, 3, ERR_OK},	  {3, 4, 1, ERR_MALFORMED},
 		{3, 2, 3, ERR_MALFORMED}, {3, 3, 1, ERR_OK},
 	};
-	struct action s[ACTION_KINDS];
+	struct action s[ACTION_SAMPLES];
 	struct action *a = &s[ACTION_COUNCIL - 1];
 	struct public_key turned[2] = {{{2}}, {{1}}};
 
@@ -228,7 +228,7 @@ static void a_council_s_thresholds_fit_its_members(void **state)
 
 static void what_needs_a_number_has_one(void **state)
 {
-	struct action s[ACTION_KINDS], a;
+	struct action s[ACTION_SAMPLES], a;
 
 	(void)state;
 	action_samples(s);
@@ -258,11 +258,11 @@ static void what_needs_a_number_has_one(void **state)
 /* Two awards, texts, transfers or calls may be alike. */
 static void one_thing_is_set_once(void **state)
 {
-	struct action s[ACTION_KINDS];
+	struct action s[ACTION_SAMPLES];
 
 	(void)state;
 	action_samples(s);
-	for (uint32_t i = 0; i < ACTION_KINDS; i++) {
+	for (uint32_t i = 0; i < ACTION_SAMPLES; i++) {
 		struct action pair[2] = {s[i], s[i]};
 		const struct action_list list = {pair, 2};
 		bool sets = s[i].kind == ACTION_PARAMETER ||
@@ -281,7 +281,7 @@ static void one_thing_is_set_once(void **state)
 
 static void the_actions_of_version_9_have_a_fixed_layout(void **state)
 {
-	struct action s[ACTION_KINDS], room[LIMIT_ACTIONS];
+	struct action s[ACTION_SAMPLES], room[LIMIT_ACTIONS];
 	struct action_list list = {&s[ACTION_RECONCILE - 1], 1}, back;
 	uint8_t raw[ACTION_BYTES_MAX];
 	struct writer w;
@@ -316,7 +316,7 @@ static void the_actions_of_version_9_have_a_fixed_layout(void **state)
 static void sixteen_actions_and_no_more(void **state)
 {
 	struct action many[LIMIT_ACTIONS + 1];
-	struct action s[ACTION_KINDS];
+	struct action s[ACTION_SAMPLES];
 	struct action_list list = {many, LIMIT_ACTIONS};
 
 	(void)state;
@@ -345,8 +345,8 @@ static struct bytes layout_of(const struct action_list *list)
 
 static void what_is_written_is_read_again(void **state)
 {
-	struct action s[ACTION_KINDS], room[LIMIT_ACTIONS];
-	const struct action_list list = {s, ACTION_KINDS};
+	struct action s[ACTION_SAMPLES], room[LIMIT_ACTIONS];
+	const struct action_list list = {s, ACTION_SAMPLES};
 	struct action_list back;
 	struct hash a, b;
 	struct bytes raw, again;
@@ -355,7 +355,7 @@ static void what_is_written_is_read_again(void **state)
 	action_samples(s);
 	raw = layout_of(&list);
 	assert_true(actions_read(&back, room, raw));
-	assert_int_equal(back.count, ACTION_KINDS);
+	assert_int_equal(back.count, ACTION_SAMPLES);
 	again = layout_of(&back);
 	assert_int_equal(again.size, raw.size);
 	assert_memory_equal(again.data, raw.data, raw.size);
@@ -375,8 +375,8 @@ static void what_is_written_is_read_again(void **state)
 /* Whatever byte is changed: it reads as other actions, or not at all. */
 static void a_layout_is_read_whole_or_not_at_all(void **state)
 {
-	struct action s[ACTION_KINDS], room[LIMIT_ACTIONS];
-	const struct action_list list = {s, ACTION_KINDS};
+	struct action s[ACTION_SAMPLES], room[LIMIT_ACTIONS];
+	const struct action_list list = {s, ACTION_SAMPLES};
 	struct action_list back;
 	struct bytes raw;
 	uint8_t *copy;
@@ -437,7 +437,7 @@ static enum err amend_with(struct test_gov *n, uint32_t number,
 
 static void the_id_of_a_proposal_binds_its_actions(void **state)
 {
-	struct action s[ACTION_KINDS];
+	struct action s[ACTION_SAMPLES];
 	struct payload payload;
 	struct test_gov n;
 	struct hash plain, one;
@@ -463,7 +463,7 @@ static void the_id_of_a_proposal_binds_its_actions(void **state)
 
 static void a_draft_is_amended_within_its_type(void **state)
 {
-	struct action s[ACTION_KINDS];
+	struct action s[ACTION_SAMPLES];
 	struct payload payload;
 	struct test_gov n;
 	uint32_t number;
@@ -507,7 +507,7 @@ static void a_draft_is_published_as_its_actions_stand(void **state)
 
 static void without_a_main_chain_nothing_is_sent_there(void **state)
 {
-	struct action s[ACTION_KINDS];
+	struct action s[ACTION_SAMPLES];
 	struct payload payload;
 	struct test_gov n;
 
@@ -533,7 +533,7 @@ static void without_a_main_chain_nothing_is_sent_there(void **state)
 
 static void actions_survive_a_restart(void **state)
 {
-	struct action s[ACTION_KINDS], room[LIMIT_ACTIONS];
+	struct action s[ACTION_SAMPLES], room[LIMIT_ACTIONS];
 	const uint8_t key[] = {'Y', 0, 0, 0, 1};
 	struct map map = {0}, again = {0};
 	struct action_list list;
@@ -571,7 +571,7 @@ static void actions_survive_a_restart(void **state)
 
 static void actions_of_no_use_are_not_kept(void **state)
 {
-	struct action s[ACTION_KINDS], room[LIMIT_ACTIONS];
+	struct action s[ACTION_SAMPLES], room[LIMIT_ACTIONS];
 	struct action_list list;
 	struct governance *back;
 	struct payload payload;
@@ -600,7 +600,7 @@ static void actions_of_no_use_are_not_kept(void **state)
 static void damaged_actions_are_refused(void **state)
 {
 	const uint8_t key[] = {'Y', 0, 0, 0, 1};
-	struct action s[ACTION_KINDS];
+	struct action s[ACTION_SAMPLES];
 	struct payload payload;
 	struct map_record *record;
 	struct map map = {0};

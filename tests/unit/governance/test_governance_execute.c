@@ -484,7 +484,7 @@ static void the_last_validator_may_be_replaced(void **state)
 
 static void a_council_is_named_and_dismissed(void **state)
 {
-	struct action s[ACTION_KINDS];
+	struct action s[ACTION_SAMPLES];
 	struct action *a = &s[ACTION_COUNCIL - 1];
 	const struct council *c;
 	struct test_gov n;
@@ -570,7 +570,7 @@ static void a_version_counts_from_its_height_on(void **state)
 
 static void what_is_not_executed_here_is_refused(void **state)
 {
-	struct action s[ACTION_KINDS];
+	struct action s[ACTION_SAMPLES];
 	struct test_gov n;
 
 	(void)state;
@@ -616,7 +616,7 @@ static void a_preview_says_what_would_change(void **state)
 
 static void settle_everything(struct test_gov *n)
 {
-	struct action s[ACTION_KINDS];
+	struct action s[ACTION_SAMPLES];
 
 	action_samples(s);
 	test_key(&s[ACTION_REPUTATION - 1].reputation.account, BOB);
@@ -738,7 +738,7 @@ static const struct governance_event *the_event(const struct test_gov *n,
 static void what_is_settled_is_told_once_when_it_is_in_force(void **state)
 {
 	const struct action now = set_param("proposal.max_open", 4);
-	struct action s[ACTION_KINDS];
+	struct action s[ACTION_SAMPLES];
 	const struct governance_event *e;
 	struct test_gov n;
 

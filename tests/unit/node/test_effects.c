@@ -100,7 +100,7 @@ static void each_of_our_calls_has_its_effect(void **state)
 		 "0.000000000000000003"},
 	};
 	char words[EFFECT_WORDS_BYTES];
-	struct effect e[LIMIT_ACTIONS];
+	struct effect e[LIMIT_EXECUTED_ACTIONS];
 
 	(void)state;
 	for (size_t i = 0; i < sizeof(ROWS) / sizeof(ROWS[0]); i++) {
@@ -120,7 +120,7 @@ static void a_safe_pays_in_place_of_its_module(void **state)
 	const struct chain_call payment =
 		call(2, "sendNative(address,uint256)", pay, 2);
 	const struct evm_address safe = address(8);
-	struct effect e[LIMIT_ACTIONS];
+	struct effect e[LIMIT_EXECUTED_ACTIONS];
 
 	(void)state;
 	assert_int_equal(effects_on_treasury(e, &payment, 1, &contracts, &safe),
@@ -135,7 +135,7 @@ static void a_token_transfer_by_the_gateway_is_checked(void **state)
 	const struct chain_call transfer =
 		call(7, "transfer(address,uint256)", pay, 2);
 	const struct u256 nothing = {{0}};
-	struct effect e[LIMIT_ACTIONS];
+	struct effect e[LIMIT_EXECUTED_ACTIONS];
 
 	(void)state;
 	assert_int_equal(effects_of(e, &transfer, 1, &contracts), 1);
@@ -153,7 +153,7 @@ static void other_calls_have_none_that_is_known(void **state)
 		call(4, "get(bytes32)", pay, 1),
 		{.target = address(7)},
 	};
-	struct effect e[LIMIT_ACTIONS];
+	struct effect e[LIMIT_EXECUTED_ACTIONS];
 
 	(void)state;
 	assert_int_equal(effects_of(e, calls, 4, &contracts), 0);
@@ -170,7 +170,7 @@ static void payments_to_one_are_summed_up(void **state)
 		call(2, "sendNative(address,uint256)", pay, 2),
 	};
 	struct u256 before = number(100), after = number(500);
-	struct effect e[LIMIT_ACTIONS];
+	struct effect e[LIMIT_EXECUTED_ACTIONS];
 
 	(void)state;
 	assert_int_equal(effects_of(e, calls, 3, &contracts), 2);

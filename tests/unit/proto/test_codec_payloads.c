@@ -376,8 +376,8 @@ static struct hash hash_of(const struct action_list *list)
 
 static void actions_are_decoded_as_they_were_signed(void **state)
 {
-	struct action samples[ACTION_KINDS];
-	const struct action_list all = {samples, ACTION_KINDS};
+	struct action samples[ACTION_SAMPLES];
+	const struct action_list all = {samples, ACTION_SAMPLES};
 	struct hash want;
 	struct payload p = {.kind = PAYLOAD_SUBMIT};
 	struct hash got;
@@ -610,7 +610,7 @@ static void lists_within_actions_are_bounded(void **state)
 
 static void a_full_arena_stops_actions_too(void **state)
 {
-	struct action samples[ACTION_KINDS];
+	struct action samples[ACTION_SAMPLES];
 	struct payload p = {.kind = PAYLOAD_SUBMIT};
 	struct codec_tx_request request = {
 		.key = alice, .genesis = &GENESIS, .payload = &p};
@@ -621,7 +621,7 @@ static void a_full_arena_stops_actions_too(void **state)
 	action_samples(samples);
 	p.submit.type = TYPE_TREASURY;
 	p.submit.title = text("All of them");
-	p.submit.actions = (struct action_list){samples, ACTION_KINDS};
+	p.submit.actions = (struct action_list){samples, ACTION_SAMPLES};
 	raw = sign(&p);
 	for (size_t limit = 0; limit < 8000; limit += 8) {
 		struct arena tight;

@@ -81,6 +81,9 @@ static struct payload one_of(enum payload_kind kind)
 	case PAYLOAD_COUNCIL_APPROVE:
 		p.council_approve.act = 4294967295;
 		break;
+	case PAYLOAD_CONSENT:
+		p.consent = (struct payload_consent){300, {{1, 2, 3}}, true};
+		break;
 	case PAYLOAD_LINK:
 		memset(&p.link, 0x55, sizeof(p.link));
 		p.link.recovery = true;
@@ -142,7 +145,8 @@ static const enum payload_kind KINDS[] = {PAYLOAD_SUBMIT,
 					  PAYLOAD_CHAIN_SIGN,
 					  PAYLOAD_CHAIN_REPORT,
 					  PAYLOAD_WITHDRAW,
-					  PAYLOAD_RECOVER};
+					  PAYLOAD_RECOVER,
+					  PAYLOAD_CONSENT};
 #define KIND_COUNT (sizeof(KINDS) / sizeof(KINDS[0]))
 
 static void assert_text(struct bytes a, struct bytes b)
@@ -243,6 +247,11 @@ static void assert_payload(const struct payload *a, const struct payload *b)
 	case PAYLOAD_COUNCIL_APPROVE:
 		assert_int_equal(a->council_approve.act,
 				 b->council_approve.act);
+		break;
+	case PAYLOAD_CONSENT:
+		assert_int_equal(a->consent.proposal, b->consent.proposal);
+		assert_true(hash_equal(&a->consent.id, &b->consent.id));
+		assert_int_equal(a->consent.accept, b->consent.accept);
 		break;
 	case PAYLOAD_LINK:
 		assert_memory_equal(&a->link, &b->link, sizeof(a->link));

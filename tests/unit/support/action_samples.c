@@ -9,10 +9,10 @@ static struct bytes of(const char *text)
 	return (struct bytes){(const uint8_t *)text, strlen(text)};
 }
 
-void action_samples(struct action out[ACTION_KINDS])
+void action_samples(struct action out[ACTION_SAMPLES])
 {
-	memset(out, 0, ACTION_KINDS * sizeof(*out));
-	for (uint32_t i = 0; i < ACTION_KINDS; i++)
+	memset(out, 0, ACTION_SAMPLES * sizeof(*out));
+	for (uint32_t i = 0; i < ACTION_SAMPLES; i++)
 		out[i].kind = (enum action_kind)(i + 1);
 	out[ACTION_TEXT - 1].text.text = of("Resolved:\nto t\xc3\xa9st");
 	out[ACTION_PARAMETER - 1].parameter.key = of("proposal.max_open");

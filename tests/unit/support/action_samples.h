@@ -4,7 +4,10 @@
 
 #include "governance/proposals/actions.h"
 
-/* In order of their kinds, 1 to ACTION_KINDS. */
-void action_samples(struct action out[ACTION_KINDS]);
+/* Every kind but the election, which cannot share a list with other actions. */
+#define ACTION_SAMPLES (ACTION_KINDS - 1)
+
+/* In order of their kinds, 1 to ACTION_SAMPLES. */
+void action_samples(struct action out[ACTION_SAMPLES]);
 
 #endif

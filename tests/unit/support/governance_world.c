@@ -209,7 +209,7 @@ static void random_action(struct action *a, struct random_tx *tx,
 {
 	uint32_t two = chance_below(c, 2) * 2;
 
-	a->kind = (enum action_kind)(1 + chance_below(c, ACTION_KINDS));
+	a->kind = (enum action_kind)(1 + chance_below(c, ACTION_CLOSE_CHAIN));
 	if (a->kind == ACTION_TEXT) {
 		a->text.text = text_of(tx->title);
 	} else if (a->kind == ACTION_PARAMETER) {

@@ -263,7 +263,7 @@ static void a_decision_becomes_a_batch_that_two_thirds_certify(void **state)
 		{.kind = ACTION_TEXT, .text = {text_of("For the work")}},
 		call_on(CHAIN_MAIN),
 	};
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	const struct chain_batch *b;
 	struct test_chain c;
 	uint8_t *memory;

@@ -103,7 +103,7 @@ static void an_implementation_is_stored_but_not_in_the_digest(void **state)
 {
 	struct action a = call_on(CHAIN_MAIN);
 	const struct action_list one = {&a, 1};
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct hash plain;
 	uint8_t *memory;
 	struct test_chain c;
@@ -300,7 +300,7 @@ static void an_incomplete_cancellation_ends_with_its_epoch(void **state)
 
 static void a_nonce_used_by_others_gets_a_foreign_chain_batch(void **state)
 {
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	uint8_t *memory;
 	uint32_t number;
 	struct test_chain c;

@@ -382,7 +382,7 @@ static struct hash digest_of(const struct chain_batch *b, uint64_t epoch,
 static void what_a_chain_lost_is_signed_once_more(void **state)
 {
 	const struct action action = call_on(CHAIN_MAIN);
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	const struct chain_batch *b;
 	struct hash old, digest, wanted;
 	struct test_chain c;
@@ -446,7 +446,7 @@ static void what_a_chain_lost_is_signed_once_more(void **state)
 static struct chain_call payment_of(const struct test_chain *c, uint64_t nonce,
 				    uint64_t gas, uint8_t **memory)
 {
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 
 	assert_int_equal(governance_batch_calls(
 				 c->n.g,

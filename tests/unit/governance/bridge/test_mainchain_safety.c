@@ -112,7 +112,7 @@ static void
 a_required_result_is_signed_as_the_highest_bit_of_the_gas(void **state)
 {
 	struct action action = call_on(CHAIN_MAIN);
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct chain_batch_data data = {
 		.epoch = 1, .calls = calls, .call_count = 1};
 	const struct chain_batch *b;

@@ -145,7 +145,7 @@ static void a_deposit_makes_an_account_or_backs_the_rest(void **state)
 /* SPEC main-chain 7. The sender is that of chain_seen. */
 static void what_credits_nobody_goes_back(void **state)
 {
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	const struct chain_withdrawal *x;
 	const struct chain_batch *b;
 	struct test_chain c;
@@ -254,7 +254,7 @@ static void nothing_leaves_for_the_vault_or_the_token(void **state)
 static void what_is_due_leaves_together_or_comes_back(void **state)
 {
 	const struct chain_withdrawal *x;
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	const struct chain_batch *b;
 	struct test_chain c;
 	uint8_t *memory;
@@ -332,7 +332,7 @@ static void a_deposit_joins_the_last_of_too_many_lots(void **state)
  * calls in the order that was signed. */
 static void what_leaves_together_stands_by_number(void **state)
 {
-	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct test_chain c;
 	uint8_t *memory;
 
