@@ -3,6 +3,7 @@
 #include "governance/proposals/dates.h"
 #include "governance/query/voter_power.h"
 #include "governance/token_text.h"
+#include "governance/voting/marked.h"
 #include "governance/elections/consent.h"
 
 #include <inttypes.h>
@@ -375,6 +376,8 @@ static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 				"a ballot cannot have a proposal id when the "
 				"transaction has a hash of all ids");
 		err = check_reason(b->reason, text);
+		if (err == ERR_OK)
+			err = marks_check_form(b->choice, b->marks, text);
 		if (err != ERR_OK)
 			return err;
 		for (uint32_t k = 0; *may_repeat && k < i; k++)
@@ -558,8 +561,14 @@ static enum err check_vote(const struct governance *g,
 	fetch_standing(g, ctx->account, v);
 	if (v->has_ids_hash)
 		err = ids_hash_check(g, v, text);
-	for (uint32_t i = 0; err == ERR_OK && i < v->count; i++)
-		err = check_ballot(g, ctx, &v->ballots[i], text);
+	for (uint32_t i = 0; err == ERR_OK && i < v->count; i++) {
+		const struct ballot *b = &v->ballots[i];
+
+		err = check_ballot(g, ctx, b, text);
+		if (err == ERR_OK)
+			err = marked_check(entry_of(g, b->proposal), b->choice,
+					   b->marks, text);
+	}
 	return err;
 }
 
@@ -645,6 +654,13 @@ enum err governance_check_version(const struct governance *g, uint64_t height,
 
 	if (payload_since(payload) <= governance_protocol(g, height))
 		return ERR_OK;
+	if (payload->kind == PAYLOAD_VOTE &&
+	    payload_since(payload) == PROTOCOL_BALLOT_MARKS)
+		return err_set(text, ERR_MALFORMED,
+			       "a ballot with marks requires protocol version "
+			       "%u, but the network runs version %u",
+			       PROTOCOL_BALLOT_MARKS,
+			       governance_protocol(g, height));
 	if (!name)
 		return err_set(text, ERR_MALFORMED,
 			       "unknown transaction kind %u",

@@ -128,7 +128,8 @@ bool watch_count(struct watch *w, const struct watch_ballot *b)
 		watch_count_late(w, b);
 		kept = true;
 	}
-	if (b->funder != NO_ACCOUNT && b->from != b->to) {
+	if (b->funder != NO_ACCOUNT &&
+	    (b->from != b->to || b->from_option != b->to_option)) {
 		watch_count_groups(w, b);
 		kept = true;
 	}

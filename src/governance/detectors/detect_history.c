@@ -80,6 +80,9 @@ bool detect_dormant(const struct watch_end *end, struct alert *out)
 	for (uint32_t c = 0; c < CHOICES; c++) {
 		const struct watch_woken *w = &end->watch->woken[c];
 
+		/* These ballots may support opposing options. */
+		if (end->is_election && c + 1 == CHOICE_FOR)
+			continue;
 		if (w->voters < end->limits.dormant_accounts ||
 		    w->weight * 10000 < cast * end->limits.dormant_share_bp ||
 		    w->weight == 0)

@@ -16,7 +16,8 @@ static struct watch_group *group_find(struct watch *w,
 
 		if (g->origin == like->origin &&
 		    g->by_funder == like->by_funder &&
-		    g->choice == like->choice && g->size == like->size)
+		    g->choice == like->choice && g->option == like->option &&
+		    g->size == like->size)
 			return g;
 	}
 	return NULL;
@@ -78,9 +79,11 @@ void watch_count_groups(struct watch *w, const struct watch_ballot *b)
 		like.origin = funder ? b->funder : b->birth;
 		if (b->from) {
 			like.choice = b->from;
+			like.option = b->from_option;
 			group_remove(w, like, b);
 		}
 		like.choice = b->to;
+		like.option = b->to_option;
 		group_add(w, like, b);
 	}
 }

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "governance/detectors/detect_payload.h"
+#include "governance/voting/marked.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -160,6 +161,16 @@ void watch_delegations(struct governance *g, uint32_t account,
 	}
 }
 
+static uint16_t leading_option(const struct governance *g,
+			       const struct entry *e,
+			       const struct governance_ballot *ballot)
+{
+	const uint32_t position = (uint32_t)(ballot - e->ballots.list);
+
+	return marked_leading_option(
+		e, governance_ballot_marks(g, e->p.number, position));
+}
+
 void watch_ballot(struct governance *g, struct entry *e,
 		  const struct governance_context *ctx,
 		  const struct governance_ballot *from, const struct ballot *to,
@@ -182,6 +193,10 @@ void watch_ballot(struct governance *g, struct entry *e,
 		late_weigh(g, e, &b);
 	if (a->funder != NO_ACCOUNT)
 		b.birth = a->birth / limit(g, PARAM_DETECT_SYBIL_BLOCKS);
+	if (a->funder != NO_ACCOUNT && proposal_is_election(&e->p)) {
+		b.from_option = from ? leading_option(g, e, from) : 0;
+		b.to_option = marked_leading_option(e, to->marks);
+	}
 	b.has_history = has_history(g, w, ctx->account);
 	b.woke = !b.has_history && voted_before(g, w, ctx->account);
 	if (a->first_vote == 0 || e->p.number < a->first_vote)
@@ -327,6 +342,7 @@ static void end_init(struct watch_end *end, const struct governance *g,
 	end->rules = &e->p.rules;
 	end->total = &e->p.total.power;
 	end->tally = &e->p.tally;
+	end->is_election = proposal_is_election(&e->p);
 	end->ended = w->ended;
 	end->past_count = w->ended < WATCH_PAST ? w->ended : WATCH_PAST;
 	for (uint32_t i = 0; i < end->past_count; i++) {

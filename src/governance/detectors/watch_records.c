@@ -110,6 +110,29 @@ static void read_late(struct reader *r, const struct governance *g,
 	}
 }
 
+/* CHOICE_FOR with a leading option, which follows. SPEC elections 2.5. */
+#define CHOICE_WITH_OPTION 4u
+
+static void write_group_choice(struct writer *w,
+			       const struct watch_group *group)
+{
+	write_u8(w, group->option ? CHOICE_WITH_OPTION : group->choice);
+	if (group->option)
+		write_u8(w, (uint8_t)(group->option - 1));
+}
+
+static void read_group_choice(struct reader *r, const struct entry *e,
+			      struct watch_group *group)
+{
+	group->choice = read_u8(r);
+	if (group->choice == CHOICE_WITH_OPTION) {
+		group->choice = CHOICE_FOR;
+		group->option = (uint16_t)(read_u8(r) + 1);
+	}
+	r->bad |= !choice_is_known(group->choice) ||
+		  group->option > e->p.election.options;
+}
+
 static void write_groups(struct writer *w, const struct watch *watch)
 {
 	write_u8(w, watch->group_count);
@@ -118,7 +141,7 @@ static void write_groups(struct writer *w, const struct watch *watch)
 
 		write_u64(w, group->origin);
 		write_u8(w, group->by_funder);
-		write_u8(w, group->choice);
+		write_group_choice(w, group);
 		write_u8(w, group->size);
 		write_u32(w, group->count);
 		write_u128(w, group->weight);
@@ -129,7 +152,7 @@ static void write_groups(struct writer *w, const struct watch *watch)
 }
 
 static void read_groups(struct reader *r, const struct governance *g,
-			struct watch *watch)
+			const struct entry *e, struct watch *watch)
 {
 	watch->group_count = read_max(r, WATCH_GROUPS);
 	for (uint8_t i = 0; i < watch->group_count; i++) {
@@ -137,7 +160,7 @@ static void read_groups(struct reader *r, const struct governance *g,
 
 		group->origin = read_u64(r);
 		group->by_funder = read_max(r, 1);
-		group->choice = read_choice(r);
+		read_group_choice(r, e, group);
 		group->size = read_max(r, 64);
 		group->count = read_u32(r);
 		group->weight = read_u128(r);
@@ -189,7 +212,7 @@ static void read_running(struct reader *r, const struct governance *g,
 	if (watch->late && !r->bad)
 		read_late(r, g, e, watch);
 	if (!r->bad)
-		read_groups(r, g, watch);
+		read_groups(r, g, e, watch);
 }
 
 /* Put it at its place among the ended; the others may come later. */

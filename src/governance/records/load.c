@@ -6,6 +6,7 @@
 #include "governance/records/account_record.h"
 #include "governance/records/runs.h"
 #include "governance/voting/mark_store.h"
+#include "governance/voting/marked.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -891,6 +892,9 @@ enum err governance_load_finish(struct governance *g, struct err_text *text)
 		return damaged(text, "some ballots belong to no proposal");
 	if (!closed_are_whole(g))
 		return damaged(text, "ballots do not add up to their tally");
+	if (!marked_are_valid(g))
+		return damaged(text,
+			       "the marks of a ballot do not fit its proposal");
 	if (!register_is_whole(g))
 		return damaged(text, "the membership records are inconsistent");
 	watchers_resume(g);

@@ -10,6 +10,74 @@ static void decode_valid(struct marks *out, struct bytes encoded)
 	assert(err == ERR_OK);
 }
 
+enum err marked_check(const struct entry *e, uint32_t choice,
+		      struct bytes marks, struct err_text *text)
+{
+	struct count_ballot ballot;
+	struct marks decoded;
+	struct err_text why;
+
+	if (marks.size == 0 &&
+	    (choice != CHOICE_FOR || !proposal_is_election(&e->p)))
+		return ERR_OK;
+	if (marks.size == 0)
+		return err_set(text, ERR_MALFORMED,
+			       "proposal %u is an election, so a ballot "
+			       "\"for\" must mark at least one option; use "
+			       "\"election vote\" or reload the web app",
+			       e->p.number);
+	if (!e->count_rules)
+		return err_set(text, ERR_MALFORMED,
+			       "proposal %u is not an election, so its ballots "
+			       "cannot mark options",
+			       e->p.number);
+	decode_valid(&decoded, marks);
+	ballot = (struct count_ballot){1, decoded.list, decoded.count};
+	if (count_check_ballot(e->count_rules, &ballot, &why))
+		return err_set(text, ERR_MALFORMED, "proposal %u: %s",
+			       e->p.number, why.text);
+	return ERR_OK;
+}
+
+static bool has_valid_marks(const struct entry *e)
+{
+	if (!proposal_is_election(&e->p))
+		return !e->ballots.marks;
+	for (uint32_t i = 0; i < e->ballots.count; i++)
+		if (marked_check(e, e->ballots.list[i].choice,
+				 mark_store_get(e->ballots.marks, i), NULL))
+			return false;
+	return true;
+}
+
+bool marked_are_valid(const struct governance *g)
+{
+	for (uint32_t i = 0; i < g->entry_count; i++)
+		if (!has_valid_marks(&g->entries[i]))
+			return false;
+	return true;
+}
+
+uint16_t marked_leading_option(const struct entry *e, struct bytes marks)
+{
+	const enum count_method method =
+		(enum count_method)e->p.election.method;
+	const bool ranked =
+		count_method_is_transferable(method) || method == COUNT_SCHULZE;
+	const struct count_mark *best = NULL;
+	struct marks decoded;
+
+	decode_valid(&decoded, marks);
+	for (size_t i = 0; i < decoded.count; i++) {
+		const struct count_mark *m = &decoded.list[i];
+
+		if (!best ||
+		    (ranked ? m->value < best->value : m->value > best->value))
+			best = m;
+	}
+	return best ? (uint16_t)(best->option + 1) : 0;
+}
+
 /* floor(part * 10^18 / whole), by long division, because a hybrid weight leaves
  * room only for a factor of 10^6 (base/limits.h). */
 static uint64_t share_of(unsigned __int128 part, unsigned __int128 whole)

@@ -39,4 +39,18 @@ bool governance_marked_ballot(const struct governance *g,
 struct bytes governance_ballot_marks(const struct governance *g,
 				     uint32_t number, uint32_t position);
 
+/* ---- Inside the governance ---- */
+
+struct entry;
+
+/* Check a well-formed ballot against its proposal, which must be submitted, in
+ * voting or being counted. Fails with ERR_MALFORMED. SPEC elections 2.2. */
+MUST_USE enum err marked_check(const struct entry *e, uint32_t choice,
+			       struct bytes marks, struct err_text *text);
+/* Whether all loaded ballots pass that check. */
+bool marked_are_valid(const struct governance *g);
+/* The option that valid marks favour most, from 1; 0 without marks. SPEC
+ * elections 2.5. */
+uint16_t marked_leading_option(const struct entry *e, struct bytes marks);
+
 #endif
