@@ -1,5 +1,6 @@
 /* Properties of all counting methods, on seeded random elections. */
 #include "counting/count.h"
+#include "counting/encoding.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -164,6 +165,8 @@ static void check_same_result(const struct election *e,
 
 	CHECK(e, same_list(&a->winners, &b->winners));
 	CHECK(e, a->weight == b->weight && a->bounded == b->bounded);
+	CHECK(e, a->decimals == b->decimals &&
+			 a->share_decimals == b->share_decimals);
 	CHECK(e, a->spent == b->spent && a->share == b->share);
 	CHECK(e, same_array(a->totals, b->totals, n * sizeof(*a->totals)));
 	CHECK(e, same_array(a->pairwise, b->pairwise,
@@ -180,6 +183,56 @@ static void check_same_result(const struct election *e,
 		CHECK(e, same_list(&x->elected, &y->elected));
 		CHECK(e, same_list(&x->excluded, &y->excluded));
 		CHECK(e, same_array(x->votes, y->votes, n * sizeof(*x->votes)));
+	}
+}
+
+/* A damaged encoding is refused, or is the only encoding of another result. */
+static void check_damaged(struct election *e, uint8_t *raw, size_t size)
+{
+	uint8_t again[COUNT_RESULT_BYTES(OPTIONS_MAX)];
+	const uint32_t n = e->rules.options;
+	const uint32_t at = below(e, (uint32_t)size);
+	struct count_result decoded;
+	struct writer w;
+
+	CHECK(e, count_result_read(&decoded, n, (struct bytes){raw, at}) !=
+			 ERR_OK);
+	raw[at] = (uint8_t)(below(e, 2) ? below(e, 256) : 0);
+	if (count_result_read(&decoded, n, (struct bytes){raw, size}))
+		return;
+	writer_init(&w, again, sizeof(again));
+	count_result_write(&w, &decoded, n);
+	CHECK(e, w.size == size && memcmp(raw, again, size) == 0);
+	count_result_fini(&decoded);
+}
+
+static void a_result_has_one_encoding(void **state)
+{
+	uint8_t raw[COUNT_RESULT_BYTES(OPTIONS_MAX)];
+	struct count_result decoded;
+	struct election e;
+	struct writer w;
+
+	(void)state;
+	for (enum count_method m = 0; count_method_name(m); m++) {
+		for (uint16_t seed = 0; seed < SEEDS; seed++) {
+			random_election(&e, m, seed);
+			for (uint32_t i = 0; i < e.ballot_count; i++)
+				e.ballots[i].weight <<= seed % 54;
+
+			struct count *c = run(&e, add_plain, UINT64_MAX);
+			const uint32_t n = e.rules.options;
+
+			writer_init(&w, raw, COUNT_RESULT_BYTES(n));
+			count_result_write(&w, count_result(c), n);
+			CHECK(&e,
+			      !count_result_read(&decoded, n,
+						 (struct bytes){raw, w.size}));
+			check_same_result(&e, count_result(c), &decoded);
+			check_damaged(&e, raw, w.size);
+			count_result_fini(&decoded);
+			count_free(c);
+		}
 	}
 }
 
@@ -308,6 +361,7 @@ static void instant_run_off_elects_the_winner_of_stv(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_result_has_one_encoding),
 		cmocka_unit_test(a_ballot_of_weight_w_equals_w_ballots),
 		cmocka_unit_test(
 			order_and_slicing_change_neither_result_nor_work),
