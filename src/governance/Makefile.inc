@@ -62,6 +62,9 @@ libgovernance_a_SOURCES = \
 	src/governance/detectors/submissions.c src/governance/detectors/submissions.h \
 	src/governance/detectors/watch.c src/governance/detectors/watch.h \
 	src/governance/detectors/watch_records.c \
+	src/governance/elections/count_job.c src/governance/elections/count_job.h \
+	src/governance/elections/counter.c src/governance/elections/counter.h \
+	src/governance/elections/counter_load.c \
 	src/governance/elections/progress.c src/governance/elections/progress.h \
 	src/governance/proposals/actions.c src/governance/proposals/actions.h \
 	src/governance/proposals/contents.c src/governance/proposals/contents.h \
@@ -109,6 +112,10 @@ tests_bench_bench_governance_SOURCES = tests/bench/bench_governance.c \
 tests_bench_bench_governance_LDADD = $(GOVERNANCE_LIBS)
 
 if HAVE_CMOCKA
+check_PROGRAMS += test_election_count
+TESTS += test_election_count
+test_election_count_SOURCES = tests/unit/governance/elections/test_election_count.c $(MEMBERS_FIXTURE)
+test_election_count_LDADD = $(test_ledger_LDADD)
 # Shared test code is compiled once; each test lists the headers that it uses.
 GOVERNANCE_FIXTURE = tests/unit/support/governance_fixture.h
 GOVERNANCE_RECOUNT = tests/unit/support/governance_recount.h

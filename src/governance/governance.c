@@ -1,4 +1,5 @@
 #include "governance/accounts/stake.h"
+#include "governance/elections/counter.h"
 #include "governance/internal.h"
 
 #include "base/arena.h"
@@ -30,6 +31,7 @@ struct governance *governance_new(const struct hash *genesis,
 	g->params_pending = true;
 	g->settings_pending = true;
 	g->index = index_new();
+	g->counter = counter_new();
 	return g;
 }
 
@@ -40,6 +42,7 @@ static void entry_fini(struct entry *e)
 	contents_drop(e);
 	entry_texts_fini(&e->texts);
 	free(e->watching.watch);
+	free(e->progress);
 	carry_fini(&e->carry);
 	largest_fini(&e->carriers);
 }
@@ -54,6 +57,7 @@ void governance_free(struct governance **g)
 	load_fini(old);
 	pending_fini(old);
 	closing_fini(&old->closing);
+	counter_free(old->counter);
 	accounts_fini(&old->accounts);
 	edges_fini(&old->edges);
 	for (uint32_t i = 0; i < old->entry_count; i++)
@@ -255,6 +259,8 @@ uint64_t governance_next_deadline_ms(const struct governance *g)
 		next = members_next_ms(g);
 	if (closing_chains_next_ms(g) < next)
 		next = closing_chains_next_ms(g);
+	if (counter_next_ms(g) < next)
+		next = counter_next_ms(g);
 	if (rotations_next_ms(g) < next)
 		next = rotations_next_ms(g);
 	if (governance_next_until_ms(g) < next)

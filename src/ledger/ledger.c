@@ -749,6 +749,7 @@ void ledger_block_begin(struct ledger *l, const struct ledger_block *block)
 		governance_note_seal(l->governance);
 	governance_note_gap(l->governance, l->globals.last.time_ms,
 			    block->time_ms);
+	governance_note_digest(l->governance, &block->digest);
 	governance_advance(l->governance, block->height, block->time_ms);
 }
 

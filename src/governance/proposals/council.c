@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "governance/accounts/stake.h"
+#include "governance/elections/enact.h"
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
 
@@ -65,9 +66,15 @@ static bool contains_override(const struct entry *e)
 	return false;
 }
 
+static bool is_in_progress(const struct proposal *p)
+{
+	return proposal_is_open(p) || p->state == STATE_COUNTING ||
+	       p->state == STATE_QUEUED;
+}
+
 static enum err check_vetoable(const struct entry *e, struct err_text *text)
 {
-	if (!proposal_is_open(&e->p) && e->p.state != STATE_QUEUED)
+	if (!is_in_progress(&e->p))
 		return err_set(text, ERR_WRONG_STATE, "proposal %u is %s",
 			       e->p.number, proposal_state_name(e->p.state));
 	if (e->p.on_chain && (e->batch->b.certified || e->batch->b.closed))
@@ -166,8 +173,7 @@ enum err override_check(const struct governance *g, uint32_t number,
 	    (e->p.state == STATE_CANCELLED && e->p.reason != REASON_VETOED))
 		return err_set(text, ERR_WRONG_STATE,
 			       "proposal %u has not been vetoed", number);
-	if (e->p.state != STATE_CANCELLED && !proposal_is_open(&e->p) &&
-	    e->p.state != STATE_QUEUED)
+	if (e->p.state != STATE_CANCELLED && !is_in_progress(&e->p))
 		return err_set(text, ERR_WRONG_STATE, "proposal %u is %s",
 			       number, proposal_state_name(e->p.state));
 	return ERR_OK;
@@ -199,7 +205,7 @@ void override_apply(struct governance *g, uint32_t number, uint64_t height,
 		return;
 	repay(g, e, height, time_ms);
 	e->p.reason = REASON_NONE;
-	if (e->p.action_count == 0) {
+	if (!entry_has_effect(e)) {
 		end_proposal(g, e, STATE_PASSED, REASON_NONE, time_ms);
 		return;
 	}

@@ -4,6 +4,8 @@
 #include "governance/voting/cast.h"
 
 #include "governance/accounts/stake.h"
+#include "governance/elections/counter.h"
+#include "governance/elections/enact.h"
 #include "governance/proposals/execute.h"
 
 uint64_t later(uint64_t time_ms, uint64_t by_ms)
@@ -64,11 +66,13 @@ void set_state(struct governance *g, struct entry *e, enum proposal_state to)
 
 	assert(proposal_may_become(e->p.state, to));
 	if (e->p.state == STATE_VOTING) {
-		watch_ended(g, e, to == STATE_PASSED || to == STATE_REJECTED);
+		watch_ended(g, e, to != STATE_CANCELLED);
 		voters_fini(&e->carry.voters);
 		closing_note(g, e->p.number);
 		accounts_release(&g->accounts, e->p.snapshot_height);
 	}
+	if (e->p.state == STATE_COUNTING)
+		closing_note(g, e->p.number);
 	entry_delist(g, e);
 	e->p.state = to;
 	entry_enlist(g, e);
@@ -131,6 +135,8 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	g->globals_pending = true;
 	set_state(g, e, STATE_VOTING);
 	watch_open(g, e);
+	if (proposal_is_election(&e->p))
+		counter_open(g, e);
 }
 
 static enum proposal_reason reason_of(enum tally_verdict verdict)
@@ -169,7 +175,7 @@ static void pass(struct governance *g, struct entry *e, uint64_t time_ms)
 {
 	if (is_vetoed(g, e)) {
 		end_vetoed(g, e, time_ms);
-	} else if (e->p.action_count > 0 && e->p.ratifies == 0) {
+	} else if (entry_has_effect(e) && e->p.ratifies == 0) {
 		queue(g, e, time_ms);
 	} else {
 		deposit_return(g, e);
@@ -198,20 +204,34 @@ static void close_voting(struct governance *g, struct entry *e,
 	if (watch_closing(g, e))
 		return;
 	governance_evaluate(g, &result, &e->p);
-	if (result.would_pass)
-		pass(g, e, time_ms);
-	else
+	if (!result.would_pass) {
 		reject(g, e, result.verdict, time_ms);
+	} else if (proposal_is_election(&e->p)) {
+		set_state(g, e, STATE_COUNTING);
+		counter_add(g, e);
+	} else {
+		pass(g, e, time_ms);
+	}
+}
+
+void end_counting(struct governance *g, struct entry *e,
+		  enum proposal_reason reason)
+{
+	if (reason == REASON_NONE) {
+		pass(g, e, g->advance.time_ms);
+		return;
+	}
+	deposit_return(g, e);
+	end_proposal(g, e, STATE_REJECTED, reason, g->advance.time_ms);
 }
 
 /* The timelock is over. */
 static void execute(struct governance *g, struct entry *e, uint64_t time_ms)
 {
-	struct action room[LIMIT_ACTIONS];
-	struct action_list actions;
+	struct enactment effect;
 
-	contents_actions(e, &actions, room);
-	if (actions_need_chain(&actions)) {
+	if (enactment_of(&effect, g, e) == ERR_OK &&
+	    actions_need_chain(&effect.actions)) {
 		enum err err = chain_carry(g, e, time_ms);
 
 		if (!err)
@@ -304,6 +324,7 @@ void governance_advance(struct governance *g, uint64_t height, uint64_t time_ms)
 	g->accounts.matured_count = 0;
 	validators_advance(g);
 	anchors_advance(g);
+	counter_begin_block(g);
 	if (time_ms > g->epoch_start_ms &&
 	    time_ms - g->epoch_start_ms >= length_ms)
 		begin_turn(g, length_ms);
@@ -355,7 +376,7 @@ static void advance_one(struct governance *g)
 		    members_do_next_due(g, g->advance.time_ms) ||
 		    withdrawals_do_next_due(g, g->advance.time_ms) ||
 		    chain_batches_do_next_due(g, g->advance.time_ms) ||
-		    closing_chains_do_next_due(g))
+		    closing_chains_do_next_due(g) || counter_work_some(g))
 			break;
 		g->accounts.opening = 0;
 		g->advance.phase = ADVANCE_DONE;

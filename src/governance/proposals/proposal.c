@@ -131,9 +131,12 @@ bool proposal_needs_actions(const struct proposal *p)
 	case STATE_SUBMITTED:
 	case STATE_VOTING:
 	case STATE_COUNTING:
-	case STATE_PASSED:
 	case STATE_QUEUED:
 		return p->action_count > 0;
+	case STATE_PASSED: /* An election that ends here has nothing to execute.
+			    */
+		return p->action_count > 0 &&
+		       !(proposal_is_election(p) && p->ended_ms > 0);
 	case STATE_CANCELLED: /* A veto may be overridden. */
 		return p->action_count > 0 && p->reason == REASON_VETOED;
 	case STATE_EXECUTED:

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "governance/accounts/stake.h"
+#include "governance/elections/counter.h"
 #include "governance/members/records.h"
 #include "governance/records/account_record.h"
 #include "governance/records/runs.h"
@@ -694,6 +695,17 @@ static enum err load_voters(struct governance *g, struct reader *key,
 	return ERR_OK;
 }
 
+static enum err load_progress(struct governance *g, struct reader *key,
+			      struct bytes value, struct err_text *text)
+{
+	struct entry *e = entry_of(g, read_u32(key));
+
+	if (!reader_done(key) || !e || !counter_load(g, e, value))
+		return damaged(text,
+			       "the progress record of an election is invalid");
+	return ERR_OK;
+}
+
 static enum err load_replays(struct governance *g, struct reader *key,
 			     struct bytes value, struct err_text *text)
 {
@@ -799,6 +811,7 @@ enum err governance_load(struct governance *g, struct bytes key,
 		[RECORD_CARRIED] = load_carried,
 		[RECORD_CLOSED] = load_closed,
 		[RECORD_VOTERS] = load_voters,
+		[RECORD_PROGRESS] = load_progress,
 		[RECORD_EDGES] = load_edges,
 		[RECORD_PARAMS] = load_params,
 		[RECORD_GLOBALS] = load_globals,
@@ -882,6 +895,9 @@ enum err governance_load_finish(struct governance *g, struct err_text *text)
 		return damaged(text, "a veto is missing");
 	if (l->actions != l->with_actions)
 		return damaged(text, "the actions of a proposal are missing");
+	if (!counter_load_finish(g))
+		return damaged(text,
+			       "the progress record of an election is missing");
 	if (!chains_load_finish(g))
 		return damaged(text, "the EVM chain records are inconsistent");
 	if (!g->validators.begun &&

@@ -4,6 +4,7 @@
 
 #include "base/arena.h"
 #include "base/protocol.h"
+#include "governance/elections/counter.h"
 #include "governance/internal.h"
 
 #include <stdlib.h>
@@ -104,6 +105,9 @@ bool retiring_some(struct governance *g, const struct closing_host *host,
 {
 	if (!version_retires(g))
 		return true;
+	/* A result can be large, so each gets a slice of its own. */
+	if (counter_store_result(g, host))
+		return false;
 	while (budget > 0) {
 		struct entry *e = take_next(g);
 		uint32_t units = PROPOSAL_UNITS;
