@@ -31,6 +31,11 @@ tests_bench_scale_SOURCES = tests/bench/scale.c \
 	tests/bench/scale_costs.c tests/bench/scale_costs.h $(SIM_SCALE)
 tests_bench_scale_LDADD = $(SIM_LIBS) $(ZMQ_LIBS)
 
+EXTRA_DIST += tests/bench/election.py
+check_PROGRAMS += tests/bench/election-state
+tests_bench_election_state_SOURCES = tests/bench/election_state.c
+tests_bench_election_state_LDADD = $(tests_bench_lists_LDADD)
+
 # make bench, or make bench FIGURES="limit idle"
 .PHONY: bench
 bench: all tests/bench/bench_governance$(EXEEXT) \
@@ -38,5 +43,6 @@ bench: all tests/bench/bench_governance$(EXEEXT) \
 	tests/bench/closing$(EXEEXT) tests/bench/floor$(EXEEXT) \
 	tests/bench/checking$(EXEEXT) tests/bench/abuse$(EXEEXT) \
 	tests/bench/delay-proxy$(EXEEXT) tests/bench/scale$(EXEEXT) \
+	tests/bench/election-state$(EXEEXT) \
 	tests/bench/counting$(EXEEXT) tests/daemon/programs/clockstep.so
 	$(srcdir)/tests/bench/run $(builddir) $(FIGURES)
