@@ -95,7 +95,7 @@ libcli_a_SOURCES = \
 	src/cli/load/load.c \
 	src/cli/load/load_http.c src/cli/load/load_http.h \
 	src/cli/load/replay.c src/cli/load/replay.h \
-	src/cli/load/replay_history.c \
+	src/cli/load/replay_history.c src/cli/load/replay_marks.c \
 	src/cli/members/accept.c \
 	src/cli/members/acts.c \
 	src/cli/members/explain.c src/cli/members/explain.h \

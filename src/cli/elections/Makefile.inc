@@ -4,6 +4,8 @@ libcli_a_SOURCES += \
 	src/cli/elections/ballot_file.c \
 	src/cli/elections/ballot_file.h \
 	src/cli/elections/count_command.c \
+	src/cli/elections/count_report.c \
+	src/cli/elections/count_report.h \
 	src/cli/elections/count_setup.c \
 	src/cli/elections/count_setup.h \
 	src/cli/elections/read_blt.c \

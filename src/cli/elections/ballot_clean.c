@@ -236,6 +236,18 @@ enum err ballots_clean(struct ballot_file *f, const struct clean_rules *rules,
 	return ERR_OK;
 }
 
+struct count_ballot ballots_get(struct count_mark marks[COUNT_OPTIONS_MAX],
+				const struct ballot_file *f, size_t index)
+{
+	const struct file_ballot *b = &f->ballots[index];
+	const struct file_mark *from = f->marks + b->first;
+
+	assert(b->count <= COUNT_OPTIONS_MAX);
+	for (uint32_t m = 0; m < b->count; m++)
+		marks[m] = (struct count_mark){from[m].option, from[m].value};
+	return (struct count_ballot){b->weight, marks, b->count};
+}
+
 enum err ballots_count(struct count **out, const struct ballot_file *f,
 		       const struct count_rules *rules, struct err_text *text)
 {
@@ -248,20 +260,12 @@ enum err ballots_count(struct count **out, const struct ballot_file *f,
 	if (e)
 		return e == ERR_MALFORMED ? ERR_USAGE : e;
 	for (uint32_t i = 0; i < f->ballot_count; i++) {
-		const struct file_ballot *b = &f->ballots[i];
-		const struct file_mark *from = f->marks + b->first;
+		const struct count_ballot b = ballots_get(marks, f, i);
 
-		assert(b->count <= COUNT_OPTIONS_MAX);
-		for (uint32_t m = 0; m < b->count; m++)
-			marks[m] = (struct count_mark){from[m].option,
-						       from[m].value};
-		e = count_add(
-			*out,
-			&(struct count_ballot){b->weight, marks, b->count},
-			&why);
+		e = count_add(*out, &b, &why);
 		if (e)
-			return err_set(text, e, "%s:%u: %s", f->origin, b->line,
-				       why.text);
+			return err_set(text, e, "%s:%u: %s", f->origin,
+				       f->ballots[i].line, why.text);
 	}
 	e = count_start(*out, text);
 	if (!e)

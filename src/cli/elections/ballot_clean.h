@@ -24,6 +24,10 @@ struct clean_rules {
 enum err ballots_clean(struct ballot_file *f, const struct clean_rules *rules,
 		       struct err_text *text) MUST_USE;
 
+/* A cleaned ballot, which borrows `marks`. */
+struct count_ballot ballots_get(struct count_mark marks[COUNT_OPTIONS_MAX],
+				const struct ballot_file *f, size_t index);
+
 /* Count cleaned ballots. The caller frees *out, also after an error. An error
  * in a ballot names its line. */
 enum err ballots_count(struct count **out, const struct ballot_file *f,

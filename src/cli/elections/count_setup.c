@@ -9,45 +9,26 @@
 #include <stdarg.h>
 #include <strings.h>
 
-#define METHODS                                                                \
-	"stv, meek, irv, schulze, single, approval, score, points, greedy or " \
-	"equal-shares"
-
 const struct cli_option CLI_COUNT_OPTIONS[] = {
-	{"method", "NAME", false, "Counting method (required): " METHODS},
-	{"seats", "N", false,
-	 "Number of winners (default: from the file, otherwise 1)"},
+	{"method", "NAME", false,
+	 "Counting method (required): " CLI_COUNT_METHODS},
+	OPTIONS_BALLOT_FILE,
 	{"withdraw", "LIST", true,
 	 "Withdraw these options, given by number, project id or name"},
 	{"tie-order", "LIST", true,
 	 "Options in the order in which a tie favours them (default: the "
 	 "file's order of options, or alphabetical if it declares none)"},
-	{"overvote", "RULE", false,
-	 "At a rank with several marks, stop the ballot or skip the rank "
-	 "(default: stop)"},
-	{"max-skipped", "N", false,
-	 "End a ballot after more than N consecutive empty ranks (default: no "
-	 "limit)"},
 	{"max-choices", "N", false,
 	 "Refuse the file if a ballot marks more than N options"},
 	{"max-score", "N", false, "Refuse the file if a score exceeds N"},
 	{"points", "N", false,
 	 "Refuse the file if a ballot distributes more than N points"},
-	{"budget", "AMOUNT", false, "Money to spend (default: from the file)"},
-	{"costs", "LIST", true,
-	 "Cost of each option, in order (default: from the file)"},
-	{"misfit", "RULE", false,
-	 "At a project that exceeds the remaining budget, skip or stop "
-	 "(default: the file's rule, otherwise skip)"},
 	{"min-support", "N", false,
 	 "Withdraw projects with fewer than N votes or points (default: the "
 	 "file's rule)"},
 	{"completion", "RULE", false,
 	 "Completion of Equal Shares: add1, exhaustive or none (default: "
 	 "add1)"},
-	{"default-option", "OPTION", false,
-	 "Schulze's default option, or none (default: the last option of a "
-	 "Debian sheet, otherwise none)"},
 	{"quorum", "WEIGHT", false,
 	 "Weight that must prefer an option to the default option (default: "
 	 "0)"},
@@ -56,14 +37,6 @@ const struct cli_option CLI_COUNT_OPTIONS[] = {
 	 "1:1)"},
 	{"strict-ratios", NULL, false,
 	 "Require that each ratio is exceeded, not only reached"},
-	{"format", "NAME", false,
-	 "File format: blt, pabulib, csv or debian (default: detected)"},
-	{"layout", "NAME", false,
-	 "Content of a CSV file's cells: ranks, scores or choices (default: by "
-	 "the header and the method)"},
-	{"candidate", "NAME", true,
-	 "Declare an option of a CSV file; other names are then refused"},
-	{"ignore-column", "HEADER", true, "Ignore a column of a CSV file"},
 	OPTIONS_END,
 };
 
@@ -91,9 +64,10 @@ refuse(struct setup *s, const char *format, ...)
 
 /* --- Values of options --- */
 
+/* `replay` takes only some of the options. */
 static bool given(const struct setup *s, const char *name)
 {
-	return cli_flag(s->cli, name);
+	return cli_takes(s->cli, name) && cli_flag(s->cli, name);
 }
 
 static void only_if(struct setup *s, const char *name, bool applies,
@@ -106,7 +80,7 @@ static void only_if(struct setup *s, const char *name, bool applies,
 /* The position of the value in "a, b, c", from 1; 0 if it is not given. */
 static unsigned keyword(struct setup *s, const char *name, const char *words)
 {
-	const char *value = cli_option(s->cli, name);
+	const char *value = given(s, name) ? cli_option(s->cli, name) : NULL;
 	const char *at = words;
 
 	for (unsigned position = 1; value && *at; position++) {
@@ -123,7 +97,7 @@ static unsigned keyword(struct setup *s, const char *name, const char *words)
 
 static uint64_t number(struct setup *s, const char *name, uint64_t otherwise)
 {
-	if (!s->error)
+	if (!s->error && given(s, name))
 		s->error = cli_number(s->cli, name, UINT64_MAX, &otherwise,
 				      s->text);
 	return otherwise;
@@ -144,7 +118,8 @@ static json_t *values(const struct setup *s, const char *name,
 	json_t *list = json_array();
 	const char *value;
 
-	for (int at = 0; (value = cli_option_next(s->cli, name, &at));) {
+	for (int at = 0;
+	     given(s, name) && (value = cli_option_next(s->cli, name, &at));) {
 		char *copy = mem_copy(value, strlen(value) + 1);
 
 		for (char *rest = copy; rest;)
@@ -477,7 +452,8 @@ static void set_schulze(struct setup *s)
 	}
 	if (given(s, "quorum"))
 		set_quorum(s, cli_option(s->cli, "quorum"));
-	for (int at = 0; (value = cli_option_next(s->cli, "ratio", &at));)
+	for (int at = 0; given(s, "ratio") &&
+			 (value = cli_option_next(s->cli, "ratio", &at));)
 		set_ratio(s, value);
 	s->rules->strict_ratios = given(s, "strict-ratios");
 	if (f->format == BALLOTS_DEBIAN && !given(s, "quorum"))
@@ -561,7 +537,8 @@ enum err count_setup(const struct cli *cli, struct ballot_file **file,
 
 	*file = NULL;
 	if (!name || !count_method_parse(&method, name))
-		return err_set(text, ERR_USAGE, "give --method " METHODS);
+		return err_set(text, ERR_USAGE,
+			       "give --method " CLI_COUNT_METHODS);
 	load(&s, path, method);
 	*file = s.file;
 	if (!s.error)

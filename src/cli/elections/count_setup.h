@@ -6,6 +6,40 @@
 #include "cli/core/cli.h"
 #include "cli/elections/ballot_clean.h"
 
+#define CLI_COUNT_METHODS                                                      \
+	"stv, meek, irv, schulze, single, approval, score, points, greedy or " \
+	"equal-shares"
+
+/* The options that `replay` shares. */
+/* clang-format off */
+#define OPTIONS_BALLOT_FILE \
+	{"seats", "N", false, \
+	 "Number of winners (default: from the file, otherwise 1)"}, \
+	{"overvote", "RULE", false, \
+	 "At a rank with several marks, stop the ballot or skip the rank " \
+	 "(default: stop)"}, \
+	{"max-skipped", "N", false, \
+	 "End a ballot after more than N consecutive empty ranks (default: no " \
+	 "limit)"}, \
+	{"budget", "AMOUNT", false, "Money to spend (default: from the file)"}, \
+	{"costs", "LIST", true, \
+	 "Cost of each option, in order (default: from the file)"}, \
+	{"misfit", "RULE", false, \
+	 "At a project that exceeds the remaining budget, skip or stop " \
+	 "(default: the file's rule, otherwise skip)"}, \
+	{"default-option", "OPTION", false, \
+	 "Schulze's default option, or none (default: the last option of a " \
+	 "Debian sheet, otherwise none)"}, \
+	{"format", "NAME", false, \
+	 "File format: blt, pabulib, csv or debian (default: detected)"}, \
+	{"layout", "NAME", false, \
+	 "Content of a CSV file's cells: ranks, scores or choices (default: by " \
+	 "the header and the method)"}, \
+	{"candidate", "NAME", true, \
+	 "Declare an option of a CSV file; other names are then refused"}, \
+	{"ignore-column", "HEADER", true, "Ignore a column of a CSV file"}
+/* clang-format on */
+
 extern const struct cli_option CLI_COUNT_OPTIONS[];
 
 /* Read and clean the file, and derive its rules. The caller frees *file, also

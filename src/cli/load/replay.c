@@ -3,6 +3,8 @@
 
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/elections/count_report.h"
+#include "cli/elections/count_setup.h"
 #include "cli/setup/setup.h"
 
 #include "base/arena.h"
@@ -19,6 +21,7 @@
 #define IN_FLIGHT      2048u
 #define ANSWER_MS      60000u
 #define VALID_MS       (3600 * MS_SECOND)
+#define ARENA_BYTES    (1u << 20)
 #define KEY_TEXT_BYTES 512u
 #define KEY_NAME_VOTER "%s-%s"
 
@@ -88,6 +91,8 @@ static const struct {
 
 static uint64_t rule_value(const struct replay *r, size_t i)
 {
+	if (i + 1 == RULE_COUNT && r->file)
+		return replay_marks_voting_ms(r);
 	return i + 1 == RULE_COUNT && !r->independent ? history_voting_ms(r)
 						      : RULES[i].value;
 }
@@ -217,6 +222,8 @@ enum err replay_submit(struct replay *r, const struct secret_key *key,
 
 	payload.submit.type = TYPE_STANDARD;
 	payload.submit.title = cli_bytes(r->election.proposals[proposal].title);
+	if (r->file)
+		payload.submit.actions = (struct action_list){&r->action, 1};
 	return bulk_add(&r->bulk, key, nonce, &payload, &r->text);
 }
 
@@ -227,8 +234,13 @@ enum err replay_ballot(struct replay *r, const struct secret_key *key,
 		&r->lab, r->election.proposals[b->proposal].number, b->choice);
 	const struct payload payload = {.kind = PAYLOAD_VOTE,
 					.vote = {&ballot, 1}};
+	uint8_t marks[MARKS_BYTES_MAX];
+	enum err e = ERR_OK;
 
-	return bulk_add(&r->bulk, key, nonce, &payload, &r->text);
+	if (r->file)
+		e = replay_marks_encode(r, &ballot.marks, marks,
+					(size_t)(b - r->election.ballots));
+	return e ? e : bulk_add(&r->bulk, key, nonce, &payload, &r->text);
 }
 
 static enum err submit_proposals(struct replay *r)
@@ -542,6 +554,11 @@ static void show_voters(struct cli *cli, const json_t *o)
 	json_array_foreach (json_object_get(o, "params"), i, row) {
 		printf(" \\\n    --param %s", json_string_value(row));
 	}
+	if (cli_flag(cli, "method")) {
+		puts("\nThen repeat this command with --network testnet in "
+		     "place of --voters-file.");
+		return;
+	}
 	printf("\nbcai-gov replay %s --network testnet%s\n", cli->words[0],
 	       cli_flag(cli, "independent") ? " --independent" : "");
 }
@@ -556,46 +573,79 @@ static enum err run(struct replay *r, json_t **out, bool *equal)
 		e = submit_proposals(r);
 	if (!e)
 		e = r->independent ? submit_ballots(r) : history_run(r);
-	return e ? e : report(r, out, equal);
+	if (e)
+		return e;
+	return r->file ? replay_marks_verify(r, out) : report(r, out, equal);
+}
+
+static bool has_ballot_suffix(const char *path)
+{
+	const char *dot = strrchr(path, '.');
+
+	return dot && (!strcasecmp(dot, ".blt") || !strcasecmp(dot, ".pb"));
+}
+
+static enum err load(struct replay *r, const char *path)
+{
+	static const struct cli_option FILE_OPTIONS[] = {OPTIONS_BALLOT_FILE,
+							 OPTIONS_END};
+	const char *titles = cli_option(r->cli, "titles");
+	bool has_marks = cli_flag(r->cli, "method");
+	enum err e;
+
+	for (const struct cli_option *o = FILE_OPTIONS; o->name; o++)
+		has_marks |= cli_flag(r->cli, o->name);
+	r->independent = has_marks || cli_flag(r->cli, "independent");
+	if (has_marks && titles)
+		return err_set(&r->text, ERR_USAGE,
+			       "--titles does not apply to a ballot file");
+	if (has_marks)
+		return replay_marks_load(r, path);
+	e = election_load(r->cli, &r->election, path, &r->text);
+	if (e && has_ballot_suffix(path))
+		return err_set(&r->text, ERR_USAGE,
+			       "give --method " CLI_COUNT_METHODS);
+	if (!e && titles)
+		e = election_load_titles(r->cli, &r->election, titles,
+					 &r->text);
+	if (!e && !r->independent)
+		history_voters(r);
+	return e;
 }
 
 static int cmd_REPLAY(struct cli *cli)
 {
 	const char *seed = cli_option(cli, "seed");
-	const char *titles = cli_option(cli, "titles");
 	const char *voters = cli_option(cli, "voters-file");
 	struct replay r = {.cli = cli, .seed = seed ? seed : DEFAULT_SEED};
 	bool equal = true;
-	json_t *value = NULL, *shown;
+	json_t *value = NULL;
 	int code;
-	enum err e = election_load(cli, &r.election, cli->words[0], &r.text);
+	enum err e;
 
-	if (e)
-		return cli_fail_code(cli, e, r.text.text);
-	if (titles)
-		e = election_load_titles(cli, &r.election, titles, &r.text);
-	r.independent = cli_flag(cli, "independent");
-	if (!e && !r.independent)
-		history_voters(&r);
-	if (!e && voters)
-		e = write_voters(&r, voters);
-	else if (!e)
-		e = run(&r, &value, &equal);
+	arena_init(&r.arena, ARENA_BYTES);
+	e = load(&r, cli->words[0]);
+	if (!e)
+		e = voters ? write_voters(&r, voters) : run(&r, &value, &equal);
 	if (r.bulk.arena)
 		bulk_fini(&r.bulk);
 	if (r.lab.net)
 		lab_close(&r.lab);
-	shown = voters && !e ? voters_value(&r, voters) : NULL;
-	history_fini(&r);
-	election_free(&r.election);
 	if (e) {
 		json_decref(value);
-		return cli_fail_code(cli, e, r.text.text);
+		code = cli_fail_code(cli, e, r.text.text);
+	} else if (voters) {
+		code = cli_emit(cli, voters_value(&r, voters), show_voters);
+	} else if (r.file) {
+		code = count_report(cli, r.file, value);
+	} else {
+		code = cli_emit(cli, value, show_report);
 	}
-	if (!value)
-		return cli_emit(cli, shown, show_voters);
-	code = cli_emit(cli, value, show_report);
-	return equal ? code : CLI_EXIT_CHECK_FAILED;
+	history_fini(&r);
+	election_free(&r.election);
+	ballot_file_free(&r.file);
+	arena_fini(&r.arena);
+	return e || equal ? code : CLI_EXIT_CHECK_FAILED;
 }
 
 static const struct cli_option REPLAY_OPTIONS[] = {
@@ -619,6 +669,10 @@ static const struct cli_option REPLAY_OPTIONS[] = {
 	{"voters-file", "FILE.csv", false,
 	 "Write the voters to a file for testnet up --voters instead of "
 	 "running the replay"},
+	{"method", "NAME", false,
+	 "Replay a BLT, Pabulib or CSV ballot file with this counting "
+	 "method: " CLI_COUNT_METHODS},
+	OPTIONS_BALLOT_FILE,
 	OPTIONS_END};
 
 const struct cli_command COMMAND_REPLAY = {
@@ -626,13 +680,15 @@ const struct cli_command COMMAND_REPLAY = {
 	.group = CLI_GROUP_MEASURE,
 	.arguments_min = 1,
 	.arguments_max = 1,
-	.arguments = "FILE.csv",
+	.arguments = "FILE",
 	.doc = "Replay a recorded election and compare the totals",
-	.details = "Casts the ballots of FILE.csv on a local test network and "
+	.details = "Casts the ballots of FILE on a local test network and "
 		   "compares the tallies of every running node with the totals "
 		   "in the file. The file has the columns proposal, voter, "
 		   "choice (for, against or abstain, or 1 to 3) and power; the "
-		   "output of vote list -o csv is also accepted. Exits with 6 "
+		   "output of vote list -o csv is also accepted. With "
+		   "--method, FILE is a ballot file as for count, and every "
+		   "round is compared with an offline count. Exits with 6 "
 		   "if any total differs.",
 	.options = REPLAY_OPTIONS,
 	.no_dry_run = true,

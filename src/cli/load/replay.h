@@ -1,16 +1,20 @@
-/* What the two ways of replaying an election share.
+/* State shared by the modes of `replay`.
  *
  * With history (replay_history.c) each voter has one account, and one
  * proposal follows the other in the order of the file. Independent
  * (replay.c), each ballot has an account of its own, and all proposals are
- * open at once. */
+ * open at once. A ballot file (replay_marks.c) is one independent proposal. */
 #ifndef BCAI_CLI_REPLAY_H
 #define BCAI_CLI_REPLAY_H
 
+#include "base/arena.h"
+#include "cli/elections/ballot_file.h"
 #include "cli/load/bulk.h"
 #include "cli/load/election.h"
 #include "cli/load/lab.h"
 #include "crypto/keystore.h"
+#include "governance/proposals/actions.h"
+#include "governance/voting/marks.h"
 
 #define REPLAY_PROPOSER	  "proposer"
 #define REPLAY_RESERVE	  "reserve"
@@ -34,7 +38,11 @@ struct replay {
 	bool independent;
 	struct replay_voter *voters; /* owned; unless independent */
 	uint32_t voter_count;
-	uint32_t *voter_of; /* owned; by ballot */
+	uint32_t *voter_of;	  /* owned; by ballot */
+	struct ballot_file *file; /* Owned; NULL without --method. */
+	struct count_rules rules; /* of the file */
+	struct action action;	  /* the file's election, in `arena` */
+	struct arena arena;
 	uint64_t started_ms;
 	struct err_text text;
 };
@@ -67,5 +75,16 @@ uint64_t history_reserve(const struct replay *r);
 uint64_t history_voting_ms(const struct replay *r);
 /* Proposal after proposal, each to its end. */
 enum err history_run(struct replay *r) MUST_USE;
+
+/* --- replay_marks.c --- */
+/* Read a ballot file, and list its ballots in r->election. */
+MUST_USE enum err replay_marks_load(struct replay *r, const char *path);
+uint64_t replay_marks_voting_ms(const struct replay *r);
+MUST_USE enum err replay_marks_encode(struct replay *r, struct bytes *out,
+				      uint8_t buffer[MARKS_BYTES_MAX],
+				      size_t ballot);
+/* Wait for the count. Fails with ERR_CHECK_FAILED unless every running node has
+ * the result of the offline count. The caller frees *out in either case. */
+MUST_USE enum err replay_marks_verify(struct replay *r, json_t **out);
 
 #endif
