@@ -181,6 +181,7 @@ int main(int argc, char **argv)
 	require(argc == 5 ? crypto_init() : ERR_USAGE);
 	arena_init(&arena, CODEC_TX_ARENA_BYTES);
 	store_batch_init(&batch);
+	genesis_init(&genesis);
 	require(genesis_json_read(&genesis, argv[1], &why));
 	require(store_open(&store, argv[4], &why));
 	require(ledger_new(&ledger, &genesis, &SINK, &why));

@@ -119,7 +119,7 @@ static void token_weights_cannot_stall_a_large_meek_surplus(void **state)
 	const char *ballots = "7000000000ABD 2500000001BD 499999999C";
 
 	(void)state;
-	expect(COUNT_MEEK, 3, "ABCD", ballots, "count+A+B exclude-C elect+D");
+	expect(COUNT_MEEK, 3, "ABCD", ballots, "count+A+B iterate+D");
 	expect(COUNT_STV, 3, "ABCD", ballots, "count+A+B surplus>A+D");
 }
 
