@@ -1,5 +1,13 @@
 WEB_FILES += \
+	src/web/election/ballot.js \
+	src/web/election/consent.js \
+	src/web/election/details.js \
 	src/web/election/index.js \
+	src/web/election/mark-sheet.js \
+	src/web/election/markers.js \
+	src/web/election/marks.js \
+	src/web/election/order.js \
+	src/web/election/ranking.js \
 	src/web/election/results.css \
 	src/web/election/voting.css \
 	src/web/election/voting.js \

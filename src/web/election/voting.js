@@ -1,2 +1,5 @@
 // Ballots and consent in elections.
-export {};
+export { electionBallot, electionFormat } from "./ballot.js";
+export { consentCard, consentPrompts } from "./consent.js";
+export { marksList, marksText } from "./marks.js";
+export { voterOrder } from "./order.js";

@@ -28,8 +28,9 @@
  *	needed: number, overridden: boolean}}} Proposal */
 /** @typedef {{why: string, until_ms: Maybe, stake: Maybe}} Obstacle */
 /** @typedef {{choice: string, reason: string, weight: string,
- *	delegated?: string}} Ballot */
+ *	delegated?: string, marks?: import("../protocol/marks.js").Mark[]}} Ballot */
 /** @typedef {Row & {may_vote: boolean, obstacle: Obstacle | null,
+ *	candidacy?: {option: number, consent: "pending" | "accepted" | "declined"},
  *	own: {weight: string} | null, borrowed: {counted: string} | null,
  *	ballot: Ballot & {changes: number, changes_left: number} | null,
  *	lent: {to: string, to_name: Maybe, stake: string, carrier: Maybe,

@@ -15,7 +15,7 @@ import { t } from "./words.js";
 /** @import { Answers, Who } from "./answers.js" */
 
 /** A proof that covers this block is no older than what the page shows. */
-const nodeHeight = async () =>
+export const nodeHeight = async () =>
 	BigInt((await session.client.call("node.status")).height);
 
 /** Asks the member to confirm a key. A name cannot be proven before the first

@@ -3,9 +3,16 @@ import { CheckFailed, Refusal } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
 import { hasRegister, send, session } from "./session.js";
 
+/** @import { Mark } from "../protocol/marks.js" */
 /** @import { Proposal } from "./answers.js" */
 
-/** @typedef {{shown: Proposal, choice: string, reason: string}} Marked */
+/** @typedef {{choice: string, reason: string, marks?: Mark[]}} Choice */
+/** @typedef {Choice & {shown: Proposal}} Marked */
+
+/** @param {Mark[]} [a] @param {Mark[]} [b] both in ascending order of option */
+export const areSameMarks = (a = [], b = []) =>
+	a.length === b.length &&
+	a.every(({ option, value }, i) => option === b[i].option && value === b[i].value);
 
 /** Fetches a proposal whose id is verified against its text and actions.
  * @param {number | string} number @returns {Promise<Proposal>} */
@@ -39,11 +46,12 @@ export async function cast(marked) {
 			.filter(({ shown }) => !hasRegister() || shown.actions.length)
 			.map(({ shown }) => proveText(shown)),
 	);
-	const ballots = marked.map(({ shown, choice, reason }) => ({
+	const ballots = marked.map(({ shown, choice, reason, marks }) => ({
 		proposal: shown.proposal,
 		id: shown.id,
 		choice,
 		reason,
+		marks,
 	}));
 	return (await send({ vote: { ballots } })).tx;
 }

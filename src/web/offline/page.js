@@ -1,5 +1,7 @@
 // Script of the offline receipt page. It verifies a receipt and shows the
 // result.
+import { decodeActions } from "../protocol/actions.js";
+import { ballotKind, byPreference } from "../protocol/ballot-kind.js";
 import { CheckFailed, demand } from "../protocol/errors.js";
 import { fingerprint } from "../protocol/network.js";
 import { idsHash, proposalId } from "../protocol/proposal.js";
@@ -8,6 +10,7 @@ import { checkReceipt, decodeTextFile, FILE_MAX, parseReceiptFile }
 import { enclosureOf, parseEnclosure } from "./enclosure.js";
 import { WORDS } from "./words.js";
 
+/** @import { Election } from "../protocol/election.js" */
 /** @import { Content } from "../protocol/proposal.js" */
 /** @import { Proven } from "../protocol/receipt.js" */
 /** @import { Ballot, Vote } from "../protocol/tx.js" */
@@ -63,12 +66,41 @@ function idOrNothing(content, genesisHash) {
 	}
 }
 
+/** @param {Content | undefined} content @returns {Election | undefined} */
+function electionOf(content) {
+	try {
+		return /** @type {any} */ (decodeActions(content?.actions_layout ?? "")
+			.find(({ kind }) => kind === "election"));
+	} catch {
+		// The receipt is valid even if this page cannot decode the actions.
+		return undefined;
+	}
+}
+
+/** Without a verified definition, marks are shown as numbers.
+ * @param {Ballot} ballot @param {Election | undefined} election */
+function choiceRows({ choice, marks }, election) {
+	if (!marks)
+		return rows({ choice: word(election && choice !== "for" ? `${choice}All` : choice) });
+	const kind = election ? ballotKind(election) : "numbers";
+	const isTicked = kind === "single" || kind === "approval";
+	const lines = (election ? byPreference(election, marks) : marks).map(({ option, value }) => {
+		const line = element("dd", kind === "ranking" ? `${value}. ` : "");
+		line.append(element("bdi", election?.options[option - 1]?.label ?? `#${option}`),
+			isTicked || kind === "ranking" ? "" : `: ${value}`);
+		return line;
+	});
+	return [element("dt", word(isTicked ? "ticked" : kind)), ...lines];
+}
+
 /** @param {Ballot} ballot @param {Map<unknown, Content>} proposals By id. */
-function describeBallot({ proposal, choice, reason, id }, proposals) {
+function describeBallot(ballot, proposals) {
+	const { proposal, reason, id } = ballot;
 	const content = proposals.get(id);
 	const list = element("dl", "");
-	list.append(...rows({ proposal, subject: content?.title,
-		choice: word(choice), reason, proposalId: content ? "" : id }));
+	list.append(...rows({ proposal, subject: content?.title }),
+		...choiceRows(ballot, electionOf(content)),
+		...rows({ reason, proposalId: content ? "" : id }));
 	if (!content?.description)
 		return [list];
 	const text = element("details", "");

@@ -5,12 +5,12 @@ import { moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
 import { ask, findMember, session } from "../lib/session.js";
-import { proveText, readProposal } from "../lib/voting.js";
+import { areSameMarks, proveText, readProposal } from "../lib/voting.js";
 import { language, t } from "../lib/words.js";
 import { receiptPage } from "../offline/save.js";
+import { ballotLines } from "../parts/ballot.js";
 import {
 	button,
-	choiceBadge,
 	facts,
 	link,
 	notice,
@@ -19,7 +19,6 @@ import {
 	quiet,
 	quote,
 	row,
-	split,
 } from "../parts/basics.js";
 import { field, form, submit } from "../parts/form.js";
 import { CheckFailed, Refusal } from "../protocol/errors.js";
@@ -52,7 +51,8 @@ async function lookUp(ballot, { account, tx, code, payload }) {
 		throw new CheckFailed("proposal", "the ballot is for another text");
 	// If the lookup failed, the ballot may have been replaced.
 	const stands = latest?.tx === tx;
-	return { ballot, shown, stands, later: !stands && latest?.tx };
+	const lines = await ballotLines(proposalLink(shown), shown, ballot);
+	return { ballot, shown, lines, stands, later: !stands && latest?.tx };
 }
 
 /** Checks the texts against `ids_hash`, which can only verify all of them
@@ -125,11 +125,11 @@ async function show(receipt) {
 		h(
 			"ul",
 			"card lines",
-			items.map(({ ballot, shown, later }) =>
+			items.map(({ ballot, lines, later }) =>
 				h(
 					"li",
 					"stack",
-					split(proposalLink(shown), choiceBadge(ballot.choice)),
+					lines,
 					quote(ballot.reason),
 					later &&
 						notice(
@@ -154,7 +154,7 @@ async function show(receipt) {
 }
 
 /** Fetches a ballot's receipt. The transaction id comes from the node, so the
- * receipt is checked against the account, proposal and choice.
+ * receipt is checked against the account, proposal, choice and marks.
  * @param {number} proposal @param {string} account */
 async function receiptOfBallot(proposal, account) {
 	const told = await ask("vote.get", { proposal, account });
@@ -175,7 +175,9 @@ async function receiptOfBallot(proposal, account) {
 		owners[0] !== owners[1] ||
 		!ballotsOf(receipt.proven).some(
 			(ballot) =>
-				ballot.proposal === proposal && ballot.choice === told.choice,
+				ballot.proposal === proposal &&
+				ballot.choice === told.choice &&
+				areSameMarks(ballot.marks, told.marks),
 		)
 	)
 		throw new CheckFailed(

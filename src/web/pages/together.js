@@ -4,12 +4,12 @@ import { agenda, voter, waitsForMe } from "../lib/agenda.js";
 import { fill, h } from "../lib/dom.js";
 import { readProposal } from "../lib/voting.js";
 import { t } from "../lib/words.js";
-import { ballotForm, ballotPaper } from "../parts/ballot.js";
+import { ballotForm, ballotPaper, formatOf } from "../parts/ballot.js";
 import { button, card, notice, quiet, row, said } from "../parts/basics.js";
 import { proposalEffects } from "../parts/effects.js";
 import { gate } from "../parts/gate.js";
 import { prose } from "../parts/prose.js";
-import { deadline, labels, lentNotices, specialRules } from "../parts/summary.js";
+import { deadline, labels, specialRules } from "../parts/summary.js";
 import { warnings } from "../parts/warnings.js";
 
 /** @import { Standing } from "../lib/answers.js" */
@@ -19,9 +19,10 @@ const AT_ONCE = 20;
 /** @param {Standing} vote */
 async function item(vote) {
 	const shown = await readProposal(vote.proposal);
-	const paper = ballotPaper(shown);
+	const format = await formatOf(shown);
+	const paper = ballotPaper(shown, format);
 	return {
-		read: paper.read,
+		...paper,
 		element: card(
 			`proposal-${shown.proposal}`,
 			said(shown.title),
@@ -31,7 +32,7 @@ async function item(vote) {
 			await warnings(shown),
 			prose(shown.description),
 			await proposalEffects(shown),
-			lentNotices(vote),
+			format.lent(vote),
 			paper.element,
 			row(button(t("together.skip"), paper.clear)),
 		),
@@ -51,11 +52,7 @@ export default async function together() {
 		fill(
 			place,
 			quiet(t("together.hint")),
-			ballotForm(
-				place,
-				items.map((each) => each.element),
-				() => items.flatMap((each) => each.read()),
-			),
+			ballotForm(place, items),
 		),
 	];
 }

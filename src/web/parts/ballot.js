@@ -1,13 +1,14 @@
 // The ballot form and the confirmation shown after voting.
 import { agenda, standingIn, waitsForMe } from "../lib/agenda.js";
 import { fill, focusOn, h, merge } from "../lib/dom.js";
+import { definitionOf, loadElections } from "../lib/elections.js";
 import { news, staggered } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
 import { session } from "../lib/session.js";
 import { CHOICES, weight } from "../lib/units.js";
 import { UnsentInput } from "../lib/unsent.js";
-import { cast, isCounted } from "../lib/voting.js";
+import { areSameMarks, cast, isCounted } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
 import { autosave, changed } from "./autosave.js";
 import {
@@ -37,9 +38,20 @@ import { problem } from "./problem.js";
 import { lentNotices, obstacle } from "./summary.js";
 
 /** @import { Proposal, Standing } from "../lib/answers.js" */
-/** @import { Marked } from "../lib/voting.js" */
+/** @import { Child } from "../lib/dom.js" */
+/** @import { Choice, Marked } from "../lib/voting.js" */
+/** @import { Phrase } from "../lib/words.js" */
+/** @import { Mark } from "../protocol/marks.js" */
 
-/** @typedef {{choice: string, reason: string}} Choice */
+/**
+ * The parts of a ballot that differ between ordinary votes and elections.
+ * @typedef {object} Format
+ * @property {(name: string, marks?: Mark[]) => {element: Child, clear(): void,
+ *	read(): Omit<Choice, "reason">[]}} controls `read` returns one choice, or none.
+ * @property {Phrase} missing The error message if nothing is chosen.
+ * @property {(standing: Standing) => Child} lent Notes on the member's delegates.
+ * @property {(marks?: Mark[]) => Child} [describe]
+ */
 
 const REASON_BYTES = 1024;
 const FEW_CHANGES = 3;
@@ -48,57 +60,83 @@ const FEW_CHANGES = 3;
 const subjectOf = ({ proposal, id }) => `ballot ${proposal} ${id}`;
 
 /** @param {Choice | null} a @param {Choice | null} b */
-const isSameBallot = (a, b) => a?.choice === b?.choice && a?.reason === b?.reason;
+const isSameBallot = (a, b) =>
+	a?.choice === b?.choice && a?.reason === b?.reason && areSameMarks(a?.marks, b?.marks);
 
 /** Deletes the saved input if it has been cast, even if the response was lost.
  * @param {Proposal} shown @param {Choice} ballot */
-function forgetCast(shown, { choice, reason }) {
+function forgetCast(shown, { choice, reason, marks }) {
 	const unsent = new UnsentInput(session.entry?.account, subjectOf(shown));
 	const saved = unsent.read();
 	if (!saved?.[`choice-${shown.proposal}=${choice}`]) return;
+	if (marks && !areSameMarks(marks, /** @type {Mark[]} */ (saved.marks))) return;
 	if (cleanText(`${saved.reason}`, true) === reason) unsent.forget();
 }
 
-/** The three choices and a reason. Nothing is chosen beforehand.
- * @param {Proposal} shown @param {string} [oldReason] of the ballot to replace */
-export function ballotPaper(shown, oldReason) {
-	const name = `choice-${shown.proposal}`;
-	const boxes = CHOICES.map((value) =>
-		h("input", { type: "radio", name, value }),
-	);
-	const reason = textarea("reason", 3, oldReason);
+/** @type {Format} */
+const FOR_OR_AGAINST = {
+	missing: "ballot.choose",
+	lent: lentNotices,
+	controls(name) {
+		const boxes = CHOICES.map((value) => h("input", { type: "radio", name, value }));
+		return {
+			element: h(
+				"div",
+				"choices",
+				CHOICES.map((choice, i) => tick(boxes[i], t(`choice.${choice}`), choice)),
+			),
+			clear() {
+				for (const box of boxes) box.checked = false;
+			},
+			read: () => boxes.filter((box) => box.checked).map((box) => ({ choice: box.value })),
+		};
+	},
+};
+
+/** @param {Proposal} shown @returns {Promise<Format>} */
+export const formatOf = async (shown) =>
+	definitionOf(shown) ? (await loadElections()).electionFormat(shown) : FOR_OR_AGAINST;
+
+/** A ballot's choice beside `title`, or its marks below `title`.
+ * @param {Node} title @param {Proposal} shown @param {Omit<Choice, "reason">} ballot */
+export async function ballotLines(title, shown, { choice, marks }) {
+	const definition = definitionOf(shown);
+	return definition && marks
+		? [h("p", "", title), (await loadElections()).marksList(definition, marks)]
+		: [split(title, choiceBadge(choice, Boolean(definition)))];
+}
+
+/** The controls of a ballot and its reason.
+ * @param {Proposal} shown @param {Format} format
+ * @param {Choice | null} [old] the ballot to replace */
+export function ballotPaper(shown, format, old) {
+	const controls = format.controls(`choice-${shown.proposal}`, old?.marks);
+	const reason = textarea("reason", 3, old?.reason);
 	const why = fold(
-		t(oldReason ? "ballot.keepReason" : "ballot.addReason"),
+		t(old?.reason ? "ballot.keepReason" : "ballot.addReason"),
 		field(t("reason"), reason),
 	);
-	why.open = Boolean(oldReason);
+	why.open = Boolean(old?.reason);
 	const element = h(
 		"fieldset",
 		"",
 		h("legend", "unseen", said(shown.title)),
-		h(
-			"div",
-			"choices",
-			CHOICES.map((choice, i) => tick(boxes[i], t(`choice.${choice}`), choice)),
-		),
+		controls.element,
 		why,
 	);
 	autosave(element, subjectOf(shown));
 	return {
 		element,
+		missing: format.missing,
 		clear() {
-			for (const box of boxes) box.checked = false;
+			controls.clear();
 			changed(element);
 		},
 		/** @returns {Marked[]} one, or none */
 		read: () =>
-			boxes
-				.filter((box) => box.checked)
-				.map((box) => ({
-					shown,
-					choice: box.value,
-					reason: readText(reason, REASON_BYTES),
-				})),
+			controls
+				.read()
+				.map((chosen) => ({ shown, ...chosen, reason: readText(reason, REASON_BYTES) })),
 	};
 }
 
@@ -158,6 +196,9 @@ async function checkOutcome(place, verdict, marked) {
 /** @param {HTMLElement} place @param {string} tx @param {Marked[]} marked */
 async function showOutcome(place, tx, marked) {
 	const count = marked.length;
+	const lines = await Promise.all(
+		marked.map((each) => ballotLines(said(each.shown.title), each.shown, each)),
+	);
 	const [verdict, next] = await Promise.all([
 		isCounted(tx).then(
 			(counted) =>
@@ -165,9 +206,7 @@ async function showOutcome(place, tx, marked) {
 					? notice(
 							"good",
 							h("strong", "", t("ballot.counted", { count })),
-							marked.map(({ shown, choice }) =>
-								split(said(shown.title), choiceBadge(choice)),
-							),
+							lines,
 							quiet(t("ballot.checked")),
 						)
 					: notice(
@@ -199,18 +238,17 @@ async function showOutcome(place, tx, marked) {
 		watch(verdict, () => checkOutcome(place, verdict, marked))();
 }
 
-/** A form that casts the ballots returned by `read` and shows the outcome in
- * `place`.
- * @param {HTMLElement} place @param {HTMLElement[]} papers
- * @param {() => Marked[]} read */
-export const ballotForm = (place, papers, read) =>
+/** A form that casts the completed ballots and shows the outcome in `place`.
+ * @param {HTMLElement} place
+ * @param {{element: HTMLElement, missing: Phrase, read(): Marked[]}[]} papers */
+export const ballotForm = (place, papers) =>
 	form(
 		"vote",
-		[papers, quiet(t("ballot.public"))],
+		[papers.map(({ element }) => element), quiet(t("ballot.public"))],
 		submit(t("ballot.cast", { count: papers.length })),
 		async ({ progress }) => {
-			const marked = read();
-			if (!marked.length) throw new Mistake("ballot.choose");
+			const marked = papers.flatMap((paper) => paper.read());
+			if (!marked.length) throw new Mistake(papers[0].missing);
 			const tx = await cast(marked);
 			for (const each of marked) forgetCast(each.shown, each);
 			progress(notice("info", t("ballot.checking")));
@@ -225,10 +263,11 @@ export class Ballot extends HTMLElement {
 	body = h("div", "stack");
 
 	/** @param {Proposal} shown @param {Standing} standing */
-	constructor(shown, standing) {
+	constructor(shown, standing, format = FOR_OR_AGAINST) {
 		super();
 		this.className = "stack";
 		this.shown = shown;
+		this.format = format;
 		this.standing = standing;
 		this.draw();
 	}
@@ -251,7 +290,7 @@ export class Ballot extends HTMLElement {
 			standing.may_vote === before.may_vote &&
 			isSameBallot(standing.ballot, before.ballot)
 		)
-			merge(this.lent, h("div", "", lentNotices(standing)));
+			merge(this.lent, h("div", "", this.format.lent(standing)));
 		else this.update(standing);
 	}
 
@@ -292,15 +331,14 @@ export class Ballot extends HTMLElement {
 		const { ballot, may_vote, proposal, state } = this.standing;
 		if (ballot) forgetCast(this.shown, ballot);
 		fill(this, this.body);
-		const paper = ballotPaper(this.shown, ballot?.reason);
 		const voting = may_vote && [
 			this.power(),
-			ballotForm(this, [paper.element], paper.read),
+			ballotForm(this, [ballotPaper(this.shown, this.format, ballot)]),
 		];
 		if (!ballot) {
 			fill(
 				this.body,
-				fill(this.lent, lentNotices(this.standing)),
+				fill(this.lent, this.format.lent(this.standing)),
 				obstacle(this.standing.obstacle),
 				voting ||
 					(!this.standing.obstacle &&
@@ -317,12 +355,17 @@ export class Ballot extends HTMLElement {
 		fill(
 			this.body,
 			split(
-				[t("ballot.yours"), " ", choiceBadge(ballot.choice)],
+				[
+					t("ballot.yours"),
+					" ",
+					!ballot.marks && choiceBadge(ballot.choice, Boolean(definitionOf(this.shown))),
+				],
 				link(
 					`/receipt/${proposal}/${session.entry?.account}`,
 					t("receipt.title"),
 				),
 			),
+			this.format.describe?.(ballot.marks),
 			quote(ballot.reason),
 			state === "voting" &&
 				ballot.changes_left <= FEW_CHANGES &&

@@ -341,6 +341,17 @@ export async function effects(actions, subject, ahead) {
 	];
 }
 
+/** Describes resolutions and payments, which needs no request. Returns null if there
+ * is any other action.
+ * @param {Action[]} actions @param {Chain[]} chains */
+export function plainEffects(actions, chains) {
+	if (!actions.every(({ kind }) => ["text", "transfer"].includes(kind))) return null;
+	const items = actions.map(
+		(action) => /** @type {Child} */ (DESCRIBE[action.kind](action, { chains, ahead: false })),
+	);
+	return h("ul", "lines", items.map((item) => h("li", "stack", item)));
+}
+
 /** @param {Proposal} shown */
 export async function proposalEffects({ proposal, actions, state, ratifies }) {
 	const ahead = ["draft", "submitted", "voting", "queued"].includes(state);

@@ -57,6 +57,6 @@ async function saveRecord({ proposal, id }) {
 /** @param {Proposal} shown one whose voting has opened */
 export const recordOffer = (shown) =>
 	session.client.protocol >= PROTOCOL_CLOSED_VOTES &&
-	(shown.state === "voting"
+	(["voting", "counting"].includes(shown.state)
 		? quiet(t("record.later"))
 		: action("record", t("record.save"), () => saveRecord(shown)));

@@ -1,0 +1,103 @@
+// The consent of candidates for an office: their own form, and the notes for voters.
+import { standingIn } from "../lib/agenda.js";
+import { nodeHeight } from "../lib/checks.js";
+import { confirmed } from "../lib/confirmed.js";
+import { fill, h } from "../lib/dom.js";
+import { definitionOf } from "../lib/elections.js";
+import { news } from "../lib/live.js";
+import { reload } from "../lib/route.js";
+import { send, session } from "../lib/session.js";
+import { rich, t } from "../lib/words.js";
+import { card, linkButton, notice, row, said } from "../parts/basics.js";
+import { form, submit } from "../parts/form.js";
+import { problem } from "../parts/problem.js";
+import { provenProposal } from "../protocol/proven.js";
+import { labelOf } from "./marks.js";
+
+/** @import { Proposal, Standing } from "../lib/answers.js" */
+
+/** Keeps the notes on missing consent current while the member fills in a ballot, which
+ * a refresh of the page skips. The element itself shows only errors. */
+export class ConsentNotes extends HTMLElement {
+	/** @type {Map<number, HTMLElement>} */
+	notes = new Map();
+	listener = () => this.refresh().catch((error) => fill(this, problem(error)));
+
+	/** @param {Proposal} shown */
+	constructor({ proposal }) {
+		super();
+		this.proposal = proposal;
+	}
+
+	/** @param {number} option */
+	noteFor(option) {
+		const note = h("p", { hidden: true });
+		this.notes.set(option, note);
+		return note;
+	}
+
+	connectedCallback() {
+		news.addEventListener("stale", this.listener);
+		this.listener();
+	}
+
+	disconnectedCallback() {
+		news.removeEventListener("stale", this.listener);
+	}
+
+	async refresh() {
+		const { value } = await provenProposal(session.client, this.proposal, await nodeHeight());
+		if (!value?.election) return;
+		fill(this);
+		for (const [option, note] of this.notes) {
+			const hasDeclined = value.election.declined.includes(option);
+			note.hidden = value.election.consented.includes(option);
+			note.className = `consent ${hasDeclined ? "bad" : "warn"}`;
+			fill(note, t(hasDeclined ? "mark.declined" : "mark.pending"));
+		}
+	}
+}
+customElements.define("gov-consent-notes", ConsentNotes);
+
+/** The form of a candidate who can still accept or decline. @param {Proposal} shown */
+export async function consentCard(shown) {
+	const { proposal, id } = shown;
+	const definition = definitionOf(shown);
+	const standing = definition.office && session.me ? await standingIn(proposal) : null;
+	if (!standing?.candidacy) return null;
+	const { option, consent } = standing.candidacy;
+	const office = definition.office === "council" ? "consent.council" : "consent.registrars";
+	return card(
+		"consent",
+		t("consent.title"),
+		h("p", "", rich(office, { label: said(labelOf(definition, option)) })),
+		notice(consent === "pending" ? "warn" : "info", t(`consent.${consent}`)),
+		form(
+			"consent",
+			null,
+			[
+				consent !== "accepted" && submit(t("consent.accept"), "primary", "accept"),
+				consent === "pending" && submit(t("consent.decline"), ""),
+				consent === "accepted" && submit(t("consent.withdraw"), ""),
+			],
+			async ({ value }) => {
+				const accept = value === "accept";
+				await confirmed(await send({ consent: { proposal, id, accept } }));
+				reload(t("saved"));
+			},
+		),
+	);
+}
+
+/** @param {Standing[]} votes the member's agenda */
+export const consentPrompts = (votes) =>
+	votes
+		.filter(({ candidacy }) => candidacy?.consent === "pending")
+		.map(({ proposal, title }) =>
+			notice(
+				"warn",
+				h("strong", "", rich("consent.prompt", { title: said(title) })),
+				h("p", "", t("consent.pending")),
+				row(linkButton(`/proposal/${proposal}`, t("consent.answer"), "primary")),
+			),
+		);

@@ -1,0 +1,78 @@
+// The details of an option: its cost, description, candidate and actions.
+import { fill, h } from "../lib/dom.js";
+import { decimal } from "../lib/format.js";
+import { findMember } from "../lib/session.js";
+import { rich, t } from "../lib/words.js";
+import { fold, person, quiet, said } from "../parts/basics.js";
+import { effects, knownChains, plainEffects } from "../parts/effects.js";
+import { problem } from "../parts/problem.js";
+import { unformatted } from "../parts/prose.js";
+import { encodeActions } from "../protocol/actions.js";
+
+/** @import { Action } from "../lib/answers.js" */
+/** @import { Child } from "../lib/dom.js" */
+/** @import { Election } from "../protocol/election.js" */
+
+/** With more options, details that need a request are loaded only near the viewport. */
+const LOADED_AT_ONCE = 12;
+const UNFOLDED_LENGTH = 200;
+
+/** An amount in the unit of a budget.
+ * @param {Election} definition @param {bigint} amount */
+export const cost = ({ decimals, unit }, amount) => `${decimal(amount, decimals)} ${unit}`.trim();
+
+/** @param {Child} placeholder @param {boolean} isLazy @param {() => Promise<Child>} load */
+function loaded(placeholder, isLazy, load) {
+	const place = h("div", "stack", placeholder);
+	const start = async () => fill(place, await load().catch(problem));
+	const observer = new IntersectionObserver(
+		(entries) => {
+			if (!entries.some((each) => each.isIntersecting)) return;
+			observer.disconnect();
+			start();
+		},
+		{ rootMargin: "100%" },
+	);
+	if (isLazy) observer.observe(place);
+	else start();
+	return place;
+}
+
+/** The proposer writes the label, so the account that would get the seat is named too.
+ * @param {string} account @param {string | null} [name] */
+const accountLine = (account, name) => quiet(rich("mark.account", { name: person(account, name) }));
+
+/** @param {string} text */
+const description = (text) =>
+	text.length > UNFOLDED_LENGTH
+		? fold(t("mark.description"), unformatted(text))
+		: text && unformatted(text);
+
+/** @param {Election} definition @param {{type: string}} proposal
+ * @returns {Promise<(option: number) => Child>} */
+export async function optionDetails(definition, { type }) {
+	const { options } = definition;
+	const isLazy = options.length > LOADED_AT_ONCE;
+	const pays = options.some(({ actions }) => actions.some(({ kind }) => kind === "transfer"));
+	const chains = pays ? await knownChains() : [];
+	/** @param {Action[]} actions */
+	const describe = (actions) =>
+		plainEffects(actions, chains) ??
+		loaded(quiet(t("form.working")), isLazy, () =>
+			effects(actions, { type, actions: encodeActions(actions) }, false),
+		);
+	return (number) => {
+		const option = options[number - 1];
+		const { account, actions } = option;
+		return [
+			option.cost > 0n &&
+				h("p", "", rich("mark.cost", { amount: said(cost(definition, option.cost)) })),
+			description(option.description),
+			account &&
+				loaded(accountLine(account), isLazy, async () =>
+					accountLine(account, (await findMember(account))?.name),
+				),
+			actions.length > 0 && h("div", "change", quiet(t("mark.actions")), describe(actions)),
+		];
+	};
+}

@@ -1,0 +1,44 @@
+// Descriptions of a ballot's marks, with the most preferred option first.
+import { h } from "../lib/dom.js";
+import { t } from "../lib/words.js";
+import { said, withoutOverrides } from "../parts/basics.js";
+import { ballotKind, byPreference } from "../protocol/ballot-kind.js";
+
+/** @import { Election } from "../protocol/election.js" */
+/** @import { Mark } from "../protocol/marks.js" */
+
+/** A refused ballot can mark an option that does not exist.
+ * @param {Election} definition @param {number} option */
+export const labelOf = ({ options }, option) =>
+	withoutOverrides(options[option - 1]?.label ?? `#${option}`);
+
+/** The text before a mark's label, the label, and the text after it.
+ * @param {Election} definition @param {Mark} mark */
+function wording(definition, { option, value: count }) {
+	const kind = ballotKind(definition);
+	return [
+		kind === "ranking" ? `${count}. ` : "",
+		labelOf(definition, option),
+		kind === "score" || kind === "points"
+			? ` (${t(`mark.${kind}`, { count, most: definition.max_score })})`
+			: "",
+	];
+}
+
+/** @param {Election} definition @param {Mark[]} [marks] */
+export const marksText = (definition, marks = []) =>
+	byPreference(definition, marks)
+		.map((mark) => wording(definition, mark).join(""))
+		.join("; ");
+
+/** @param {Election} definition @param {Mark[]} [marks] */
+export const marksList = (definition, marks = []) =>
+	marks.length > 0 &&
+	h(
+		"ul",
+		"marks",
+		byPreference(definition, marks).map((mark) => {
+			const [before, label, after] = wording(definition, mark);
+			return h("li", "", before, said(label), after);
+		}),
+	);
