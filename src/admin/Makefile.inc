@@ -8,6 +8,7 @@ libadmin_a_SOURCES = \
 	src/admin/json/count_json.c src/admin/json/count_json.h \
 	src/admin/json/marks_json.c src/admin/json/marks_json.h \
 	src/admin/json/effects_json.c src/admin/json/effects_json.h \
+	src/admin/json/election_json.c src/admin/json/election_json.h \
 	src/admin/json/genesis_json.h \
 	src/admin/json/json.c src/admin/json/json.h \
 	src/admin/json/json_file.c src/admin/json/json_file.h \
@@ -21,6 +22,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/council_methods.c \
 	src/admin/methods/delegate_methods.c \
 	src/admin/methods/delegation_methods.c \
+	src/admin/methods/election_methods.c src/admin/methods/election_methods.h \
 	src/admin/methods/epoch_methods.c \
 	src/admin/methods/find_methods.c \
 	src/admin/methods/governance_methods.c \
@@ -42,6 +44,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/values.h \
 	src/admin/methods/voter_methods.c \
 	src/admin/schema/commands.c src/admin/schema/commands.h \
+	src/admin/schema/election_fields.c src/admin/schema/election_fields.h \
 	src/admin/schema/enums.c src/admin/schema/enums.h \
 	src/admin/schema/event_fields.c \
 	src/admin/schema/result_objects.c \

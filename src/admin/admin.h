@@ -421,13 +421,26 @@ struct admin_event {
 	uint32_t count;
 	uint32_t code;
 	uint32_t proposal;
-	uint32_t state;	    /* enum proposal_state */
-	uint32_t choice;    /* enum choice */
-	bool has_tx;	    /* a transaction did it, not time */
+	uint32_t state;	 /* enum proposal_state */
+	uint32_t choice; /* enum choice */
+	bool has_tx;	 /* a transaction did it, not time */
+	bool is_election;
+	uint16_t option;    /* of a consent, from 1; otherwise 0 */
+	struct bytes marks; /* Borrowed while the sink runs. */
 	const char *reason; /* borrowed; NULL for none */
 	/* Borrowed; the peer on whose word alone it rests, or NULL. */
 	const struct public_key *told_by;
 };
+
+/* Copies of events, which own their marks. All zeros is an empty list. */
+struct admin_events {
+	struct admin_event *list;
+	size_t count, capacity;
+};
+
+void admin_events_add(struct admin_events *events,
+		      const struct admin_event *event);
+void admin_events_fini(struct admin_events *events);
 
 /* True when somebody listens: building events may be skipped otherwise. */
 bool admin_has_subscribers(const struct admin_server *server);

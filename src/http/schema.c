@@ -11,6 +11,7 @@ static const struct {
 	{"number", "integer", NULL},
 	{"boolean", "boolean", NULL},
 	{"object", "object", NULL},
+	{"array", "array", NULL},
 	{"decimal", "string", "^[0-9]+$"},
 	{"time", "string", "^[0-9]+$"},
 	{"hash", "string", "^[0-9a-fA-F]{64}$"},

@@ -35,7 +35,7 @@ static json_t *number(uint32_t option)
 					 : json_integer(option + 1);
 }
 
-static json_t *numbers(const uint8_t *options, uint32_t count)
+json_t *json_count_options(const uint8_t *options, uint32_t count)
 {
 	json_t *list = json_array();
 
@@ -65,9 +65,10 @@ static json_t *round_json(const struct count_rules *rules,
 		json_put(out, "amount",
 			 figure(r->amount,
 				result->decimals + rules->money_decimals));
-	json_put(out, "elected", numbers(r->elected.options, r->elected.count));
+	json_put(out, "elected",
+		 json_count_options(r->elected.options, r->elected.count));
 	json_put(out, "excluded",
-		 numbers(r->excluded.options, r->excluded.count));
+		 json_count_options(r->excluded.options, r->excluded.count));
 	json_put(out, "tie",
 		 r->tie == COUNT_TIE_NONE
 			 ? json_null()
@@ -100,22 +101,24 @@ static json_t *options_json(const struct count_rules *rules)
 	return list;
 }
 
-static json_t *pairwise_json(const uint64_t *weights, uint32_t count)
+static json_t *pairwise_json(const uint64_t *weights, uint32_t count,
+			     uint32_t first, uint32_t end)
 {
 	json_t *rows = json_array();
 
-	for (uint32_t a = 0; a < count; a++) {
+	for (uint32_t a = first; a < count && a < end; a++) {
 		json_t *row = json_array();
 
 		for (uint32_t b = 0; b < count; b++)
-			json_push(row, json_u64(*weights++));
+			json_push(row, json_u64(weights[a * count + b]));
 		json_push(rows, row);
 	}
 	return rows;
 }
 
-json_t *json_count_result(const struct count_rules *rules,
-			  const struct count_result *result)
+json_t *json_count_page(const struct count_rules *rules,
+			const struct count_result *result, uint32_t first,
+			uint32_t end)
 {
 	json_t *out = json_object();
 	json_t *rounds = json_array();
@@ -126,18 +129,21 @@ json_t *json_count_result(const struct count_rules *rules,
 	json_put(out, "ballots", json_count(result->ballots));
 	json_put(out, "weight", json_u64(result->weight));
 	json_put(out, "winners",
-		 numbers(result->winners.options, result->winners.count));
+		 json_count_options(result->winners.options,
+				    result->winners.count));
 	json_put(out, "options", options_json(rules));
-	json_put(out, "tie_order", numbers(rules->tie_order, rules->options));
+	json_put(out, "tie_order",
+		 json_count_options(rules->tie_order, rules->options));
 	if (result->totals)
 		json_put(out, "totals",
 			 figures(result->totals, rules->options, 0));
-	for (uint32_t i = 0; i < result->round_count; i++)
+	for (uint32_t i = first; i < result->round_count && i < end; i++)
 		json_push(rounds, round_json(rules, result, i));
 	json_put(out, "rounds", rounds);
 	if (result->pairwise) {
 		json_put(out, "pairwise",
-			 pairwise_json(result->pairwise, rules->options));
+			 pairwise_json(result->pairwise, rules->options, first,
+				       end));
 		json_put(out, "default_option", number(rules->default_option));
 		json_put(out, "quorum", json_u64(rules->quorum));
 		json_put(out, "strict_ratios",
@@ -155,4 +161,10 @@ json_t *json_count_result(const struct count_rules *rules,
 						       rules->money_decimals));
 	json_put(out, "bounded", json_boolean(result->bounded));
 	return out;
+}
+
+json_t *json_count_result(const struct count_rules *rules,
+			  const struct count_result *result)
+{
+	return json_count_page(rules, result, 0, UINT32_MAX);
 }

@@ -1,5 +1,6 @@
 #include "admin/methods/ballot_lookup.h"
 
+#include "admin/json/election_json.h"
 #include "governance/voting/closed.h"
 
 #include <stdlib.h>
@@ -102,4 +103,18 @@ enum err call_put_delegated(struct rpc_call *call, json_t *o,
 	if (!e)
 		put_delegated(o, p, &delegated);
 	return e;
+}
+
+enum err call_put_counted(struct rpc_call *call, json_t *o,
+			  const struct proposal *p, uint32_t account,
+			  const struct ballot_record *b)
+{
+	struct power delegated;
+	const enum err e = find_delegated(call, &delegated, p, account);
+
+	if (e)
+		return e;
+	put_delegated(o, p, &delegated);
+	election_put_ballot(o, p, b, &delegated);
+	return ERR_OK;
 }

@@ -21,5 +21,10 @@ enum err call_ballot(struct rpc_call *call, struct ballot_record *out,
 enum err call_put_delegated(struct rpc_call *call, json_t *o,
 			    const struct proposal *p,
 			    uint32_t account) MUST_USE;
+/* The same, followed by "counted" and "marks" if the proposal is an election.
+ */
+enum err call_put_counted(struct rpc_call *call, json_t *o,
+			  const struct proposal *p, uint32_t account,
+			  const struct ballot_record *b) MUST_USE;
 
 #endif

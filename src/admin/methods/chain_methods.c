@@ -4,6 +4,7 @@
 
 #include "admin/methods/values.h"
 #include "base/arena.h"
+#include "governance/elections/enact.h"
 #include "governance/validators/validators.h"
 #include "ledger/ledger.h"
 
@@ -637,9 +638,8 @@ static json_t *calls_value(struct rpc_call *call, const struct chain_batch *b)
 	const struct chain_contracts *ours =
 		governance_chain_contracts(g, b->chain, b->epoch);
 	struct admin_bytes record = {NULL, 0};
-	struct action room[LIMIT_ACTIONS];
 	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
-	struct action_list actions;
+	struct enactment enacted;
 	uint8_t *memory;
 	uint32_t count;
 	json_t *list;
@@ -647,11 +647,11 @@ static json_t *calls_value(struct rpc_call *call, const struct chain_batch *b)
 	count = governance_batch_calls(g, b, calls, &memory);
 	if (count == 0 && b->proposal != 0 &&
 	    stored_actions(call, b->proposal, &record) == ERR_OK &&
-	    actions_read(&actions, room,
-			 (struct bytes){record.data, record.size})) {
+	    !enactment_read(&enacted, g, governance_proposal(g, b->proposal),
+			    (struct bytes){record.data, record.size})) {
 		free(memory);
-		count = chain_calls_of(ours, &actions, b->pay_gas, calls,
-				       &memory);
+		count = chain_calls_of(ours, &enacted.actions, b->pay_gas,
+				       calls, &memory);
 	}
 	list = call_list(call, calls, count, ours);
 	free(memory);

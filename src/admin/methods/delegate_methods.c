@@ -2,6 +2,7 @@
  * recent ballots. */
 #include "admin/methods/ballot_lookup.h"
 
+#include "admin/json/election_json.h"
 #include "governance/delegation/ranking.h"
 
 #include <inttypes.h>
@@ -49,6 +50,11 @@ static enum err push_ballot(struct rpc_call *call, json_t *list,
 		 e ? json_null() : json_word(choice_name(b.choice)));
 	json_put(o, "reason",
 		 e ? json_string("") : json_text(b.reason.data, b.reason.size));
+	json_put_flag(o, "election",
+		      proposal_is_election(governance_proposal(
+			      call_governance(call), number)));
+	if (!e)
+		election_put_marks(o, b.marks);
 	json_push(list, o);
 	free(raw.data);
 	return e == ERR_NOT_FOUND ? ERR_OK : e;

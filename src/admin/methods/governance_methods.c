@@ -2,11 +2,13 @@
 #include "admin/json/action_json.h"
 #include "admin/server/server.h"
 
+#include "admin/methods/election_methods.h"
 #include "admin/methods/retired_lookup.h"
 #include "admin/methods/values.h"
 #include "admin/proven/compare.h"
 #include "admin/server/rows.h"
 #include "base/arena.h"
+#include "governance/elections/enact.h"
 #include "governance/governance.h"
 #include "governance/proposals/slots.h"
 #include "ledger/ledger.h"
@@ -95,6 +97,7 @@ json_t *tally_value_of(const struct proposal *p, const struct power_sum *total)
 	json_put(o, "approval", part);
 	json_put_flag(o, "fixed_end", proposal_has_fixed_end(p));
 	json_put(o, "would_pass", json_boolean(r.would_pass));
+	election_put_summary(o, p);
 	return o;
 }
 
@@ -137,6 +140,7 @@ static void put_actions(struct rpc_call *call, json_t *o,
 	struct admin_bytes record = {NULL, 0};
 	struct action room[LIMIT_ACTIONS];
 	struct action_list list = {NULL, 0};
+	struct enactment enacted;
 
 	if (p->action_count == 0 || stored_actions(call, p->number, &record) ||
 	    !actions_read(&list, room,
@@ -147,6 +151,10 @@ static void put_actions(struct rpc_call *call, json_t *o,
 	json_put(o, "actions_layout",
 		 list.count > 0 ? json_hex(record.data, record.size)
 				: json_string(""));
+	if (list.count > 0 && proposal_is_election(p) &&
+	    !enactment_read(&enacted, call_governance(call), p,
+			    (struct bytes){record.data, record.size}))
+		list = enacted.actions;
 	json_put(o, "validators", upshot_value(call, p, &list));
 	free(record.data);
 }
@@ -206,8 +214,8 @@ static json_t *failure_value(struct rpc_call *call, const struct proposal *p)
 
 /* The reason of a cancellation is somebody's own words, if any; that of a
  * failure names the error. */
-static void put_reason(struct rpc_call *call, json_t *o,
-		       const struct proposal *p)
+void put_proposal_reason(struct rpc_call *call, json_t *o,
+			 const struct proposal *p)
 {
 	const char *text = proposal_reason_text(p->reason);
 	const char *released = proven_released_reason(p->reason);
@@ -231,7 +239,7 @@ static void put_row_reason(struct rpc_call *call, json_t *o,
 {
 	const bool had_failed = call->unread != ERR_OK;
 
-	put_reason(call, o, p);
+	put_proposal_reason(call, o, p);
 	if (had_failed ||
 	    (call->unread != ERR_NOT_READY && call->unread != ERR_DATA_DAMAGED))
 		return;
@@ -265,7 +273,7 @@ static json_t *summary_value(struct rpc_call *call, const struct proposal *p,
 	if (is_row)
 		put_row_reason(call, o, p);
 	else
-		put_reason(call, o, p);
+		put_proposal_reason(call, o, p);
 	put_title(call, o, p, false);
 	put_account(o, "proposer", g, p->proposer);
 	json_put(o, "submitted_ms", json_time(p->submitted_ms));
@@ -283,6 +291,7 @@ static json_t *summary_value(struct rpc_call *call, const struct proposal *p,
 			 : json_null());
 	json_put(o, "action_count", json_count(p->action_count));
 	put_waiting(call, o, p);
+	call_put_election(call, o, p);
 	return o;
 }
 
@@ -441,13 +450,14 @@ enum err rpc_TALLY_GET_handler(struct rpc_call *call)
 	call->result = tally_value(g, p);
 	json_put(call->result, "type", json_word(proposal_type_name(p->type)));
 	put_title(call, call->result, p, false);
-	put_reason(call, call->result, p);
+	put_proposal_reason(call, call->result, p);
 	json_put(call->result, "voting_start_ms",
 		 json_time(p->voting_start_ms));
 	json_put(call->result, "voting_end_ms", json_time(p->voting_end_ms));
 	json_put(call->result, "ended_ms", json_time(p->ended_ms));
 	json_put(call->result, "snapshot_height", json_u64(p->snapshot_height));
 	put_waiting(call, call->result, p);
+	call_put_election(call, call->result, p);
 	put_extension(call->result, p);
 	if (p->state == STATE_VOTING)
 		json_put(call->result, "not_voted", not_voted(g, p));

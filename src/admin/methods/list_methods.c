@@ -1,5 +1,6 @@
 /* Lists of proposals and of ballots, by pages, from indexes. */
 #include "admin/methods/ballot_lookup.h"
+#include "admin/methods/election_methods.h"
 #include "admin/methods/values.h"
 #include "admin/schema/enums.h"
 #include "admin/schema/unknown_name.h"
@@ -314,7 +315,7 @@ static enum err push_ballot(struct rpc_call *call, json_t *list,
 	if (!e) {
 		json_t *o = row(call, p, account, &b);
 
-		e = call_put_delegated(call, o, p, account);
+		e = call_put_counted(call, o, p, account, &b);
 		json_push(list, o);
 	}
 	free(raw.data);
@@ -409,6 +410,7 @@ static json_t *cast_value(struct rpc_call *call, const struct proposal *p,
 	json_put(o, "nonce", json_u64(b->nonce));
 	json_put(o, "reason", json_text(b->reason.data, b->reason.size));
 	put_title(call, o, p, false);
+	call_put_election(call, o, p);
 	return o;
 }
 

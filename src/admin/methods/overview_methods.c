@@ -74,7 +74,8 @@ static json_t *alerts_value(const struct admin_overview *o)
 static const char *standing_of(const json_t *tally)
 {
 	if (json_get_flag(tally, "would_pass"))
-		return "would pass";
+		return json_object_get(tally, "election") ? "would be counted"
+							  : "would pass";
 	return json_get_flag(json_object_get(tally, "quorum"), "met")
 		       ? "would fail"
 		       : "no quorum yet";

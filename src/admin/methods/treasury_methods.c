@@ -2,6 +2,7 @@
 #include "admin/methods/values.h"
 
 #include "base/arena.h"
+#include "governance/elections/enact.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -98,9 +99,8 @@ static enum err push_payments(struct rpc_call *call, json_t *list,
 	const struct chain_contracts *contracts = governance_chain_contracts(
 		call_governance(call), chain->id, b->epoch);
 	struct admin_bytes record = {NULL, 0};
-	struct action room[LIMIT_ACTIONS];
 	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
-	struct action_list actions;
+	struct enactment enacted;
 	uint8_t *memory = NULL;
 	uint32_t count = 0;
 	enum err e;
@@ -108,12 +108,14 @@ static enum err push_payments(struct rpc_call *call, json_t *list,
 	if (b->proposal == 0)
 		return ERR_OK;
 	e = stored_actions(call, b->proposal, &record);
-	if (!e && !actions_read(&actions, room,
-				(struct bytes){record.data, record.size}))
-		e = ERR_DATA_DAMAGED;
 	if (!e)
-		count = chain_calls_of(contracts, &actions, b->pay_gas, calls,
-				       &memory);
+		e = enactment_read(
+			&enacted, call_governance(call),
+			governance_proposal(call_governance(call), b->proposal),
+			(struct bytes){record.data, record.size});
+	if (!e)
+		count = chain_calls_of(contracts, &enacted.actions, b->pay_gas,
+				       calls, &memory);
 	for (uint32_t i = 0; i < count; i++) {
 		json_t *o = payment_of(call->server, &calls[i], contracts);
 

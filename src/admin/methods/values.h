@@ -71,6 +71,9 @@ void put_title(struct rpc_call *call, json_t *o, const struct proposal *p,
 /* The parameter `proposal`. ERR_UNKNOWN_PROPOSAL. */
 enum err call_proposal(struct rpc_call *call,
 		       const struct proposal **out) MUST_USE;
+/* Add "reason", the explanation of the proposal's final state. */
+void put_proposal_reason(struct rpc_call *call, json_t *o,
+			 const struct proposal *p);
 /* A row of proposal.list. */
 json_t *proposal_value(struct rpc_call *call, const struct proposal *p);
 json_t *tally_value(const struct governance *g, const struct proposal *p);

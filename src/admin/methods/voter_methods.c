@@ -2,6 +2,7 @@
  * and vote.get. */
 #include "admin/methods/ballot_lookup.h"
 
+#include "admin/methods/election_methods.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/delegation/ranking.h"
 #include "governance/query/voter_power.h"
@@ -105,6 +106,7 @@ static json_t *ballot_value(const struct part *x)
 				    : 0));
 	json_put(o, "height", json_u64(b->height));
 	json_put(o, "nonce", json_u64(b->nonce));
+	election_put_marks(o, b->marks);
 	return o;
 }
 
@@ -169,6 +171,8 @@ static enum err find_standing(struct rpc_call *call, json_t **out,
 	*out = e ? json_null() : standing_value(call, &part);
 	if (!e && part.has_voted && !proposal_is_open(p))
 		e = call_put_delegated(call, *out, p, account);
+	if (!e)
+		e = call_put_candidacy(call, *out, p, account);
 	if (e) {
 		json_decref(*out);
 		*out = json_null();
@@ -404,7 +408,8 @@ enum err rpc_VOTE_GET_handler(struct rpc_call *call)
 			    account);
 		json_put(call->result, "tx",
 			 is_pruned ? json_null() : json_hash(&tx));
-		e = call_put_delegated(call, call->result, p, account);
+		e = call_put_counted(call, call->result, p, account,
+				     &part.ballot);
 	}
 	free(part.raw.data);
 	return e;

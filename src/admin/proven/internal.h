@@ -85,6 +85,12 @@ bool counts_heads(const struct proven *s);
 void put_member_state(json_t *o, struct proven *s, const struct account_view *a,
 		      const json_t *said);
 
+/* --- elections.c --- */
+
+void expect_summary(json_t *o, const struct proposal *p, const json_t *said);
+/* Add the winners' labels to the summary, from "actions_layout" in `o`. */
+void expect_labels(json_t *o, const struct proposal *p);
+
 /* --- The rows of the table; see struct proven_method --- */
 
 typedef json_t *expectation(struct proven *s, const json_t *params,
@@ -94,6 +100,8 @@ expectation expect_voter, expect_holder, expect_power, expect_delegation;
 /* proposals.c */
 expectation expect_proposal, expect_proposal_row, expect_tally, expect_ballot,
 	expect_vote_row, expect_cast_row;
+/* elections.c */
+expectation expect_election;
 /* settings.c */
 expectation expect_network, expect_param, expect_stats, expect_chain,
 	expect_council, expect_council_act, expect_council_row;
@@ -107,5 +115,8 @@ bool proposal_has_contents(const struct proposal *p, const json_t *said);
 /* Add the title, description and actions, as far as they are proven. */
 void expect_contents(json_t *o, struct proven *s, const struct proposal *p,
 		     const json_t *said);
+/* Return the number, id, type, state, reason, title and actions. */
+json_t *expect_heading(struct proven *s, const struct proposal *p,
+		       const json_t *said);
 
 #endif

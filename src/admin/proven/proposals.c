@@ -1,6 +1,7 @@
 /* Expected responses for proposals, tallies and ballots. */
 #include "admin/proven/internal.h"
 
+#include "admin/json/election_json.h"
 #include "admin/proven/compare.h"
 #include "base/arena.h"
 #include "base/hex.h"
@@ -230,6 +231,19 @@ static void put_identity(json_t *o, const struct proposal *p)
 	json_put(o, "state", json_word(proposal_state_name(p->state)));
 }
 
+json_t *expect_heading(struct proven *s, const struct proposal *p,
+		       const json_t *said)
+{
+	json_t *o = json_object();
+
+	put_identity(o, p);
+	json_put(o, "id", json_hash(&p->id));
+	put_reason(o, s, p, said);
+	put_texts(o, s, p, said, false);
+	put_actions(o, s, p, said);
+	return o;
+}
+
 static void put_course(json_t *o, struct proven *s, const struct proposal *p,
 		       const json_t *said)
 {
@@ -248,6 +262,7 @@ static json_t *tally_of(struct proven *s, const struct proposal *p,
 		proposal_was_opened(p) ? p->total : record_totals(s).eligible;
 	json_t *o = tally_value_of(p, &total);
 
+	expect_summary(o, p, said);
 	expect_absent(o, said, (const char *const[]){"fixed_end", NULL});
 	expect_absent(json_object_get(o, "quorum"),
 		      json_object_get(said, "quorum"),
@@ -286,6 +301,7 @@ static json_t *row_of(struct proven *s, const struct proposal *p,
 		 proposal_was_opened(p) ? json_count(tally_turnout(&result))
 					: json_null());
 	json_put(o, "action_count", json_count(p->action_count));
+	expect_summary(o, p, said);
 	return o;
 }
 
@@ -317,6 +333,7 @@ json_t *expect_proposal(struct proven *s, const json_t *params,
 		return NULL;
 	o = row_of(s, &p, said);
 	expect_contents(o, s, &p, said);
+	expect_labels(o, &p);
 	if (record_account(s, &proposer, p.proposer))
 		json_put(o, "proposer_key",
 			 account_key_then(&proposer, p.number));
@@ -430,12 +447,12 @@ static json_t *ballot_value(struct proven *s, struct cast *c, const json_t *of,
 	return o;
 }
 
-static void expect_delegated(json_t *o, struct proven *s, struct cast *c,
-			     const json_t *said)
+static void expect_counted(json_t *o, struct proven *s, struct cast *c,
+			   const json_t *said)
 {
 	struct bytes record = {NULL, 0};
 	struct governance_key key;
-	struct power delegated;
+	struct power delegated = {0};
 
 	governance_key_carried(&key, c->proposal.number, c->voter.index);
 	if (!power_is_zero(&c->proposal.tally.carried[c->ballot.choice - 1]))
@@ -443,7 +460,11 @@ static void expect_delegated(json_t *o, struct proven *s, struct cast *c,
 	if (record.data &&
 	    record_is_read(s, !carried_record_read(&delegated, record)))
 		put_delegated(o, &c->proposal, &delegated);
-	expect_absent(o, said, (const char *const[]){"delegated", NULL});
+	if (!s->unreadable)
+		election_put_ballot(o, &c->proposal, &c->ballot, &delegated);
+	expect_absent(
+		o, said,
+		(const char *const[]){"delegated", "counted", "marks", NULL});
 }
 
 json_t *expect_ballot(struct proven *s, const json_t *params,
@@ -453,7 +474,7 @@ json_t *expect_ballot(struct proven *s, const json_t *params,
 	json_t *o = ballot_value(s, &c, params, params);
 
 	if (o && c.is_known)
-		expect_delegated(o, s, &c, said);
+		expect_counted(o, s, &c, said);
 	return o;
 }
 
@@ -466,7 +487,7 @@ json_t *expect_vote_row(struct proven *s, const json_t *params,
 	if (o && c.is_known) {
 		json_put(o, "reputation", json_u64(c.ballot.reputation));
 		json_put(o, "position", json_count(c.ballot.position));
-		expect_delegated(o, s, &c, said);
+		expect_counted(o, s, &c, said);
 	}
 	return o;
 }
@@ -479,9 +500,10 @@ json_t *expect_cast_row(struct proven *s, const json_t *params,
 
 	if (o) {
 		put_identity(o, &c.proposal);
+		expect_summary(o, &c.proposal, said);
 		put_texts(o, s, &c.proposal, said, false);
 	}
 	if (o && c.is_known)
-		expect_delegated(o, s, &c, said);
+		expect_counted(o, s, &c, said);
 	return o;
 }

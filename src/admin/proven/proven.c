@@ -9,6 +9,7 @@ static const struct proven_method METHODS[RPC_METHOD_COUNT] = {
 	[RPC_PROPOSAL_GET] = {expect_proposal, NULL, false},
 	[RPC_PROPOSAL_LIST] = {expect_proposal_row, "proposals", false},
 	[RPC_TALLY_GET] = {expect_tally, NULL, false},
+	[RPC_ELECTION_GET] = {expect_election, NULL, false},
 	[RPC_VOTE_GET] = {expect_ballot, NULL, false},
 	[RPC_VOTE_LIST] = {expect_vote_row, "votes", false},
 	[RPC_VOTER_GET] = {expect_voter, NULL, false},

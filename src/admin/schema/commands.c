@@ -117,6 +117,15 @@ static const struct rpc_param SIGNERS_PARAMS[] = {
 	{"chain", RPC_NUMBER, false,
 	 "EVM chain ID to which `epoch` refers (default: the main chain)"},
 	PARAMS_END};
+static const struct rpc_param ELECTION_PARAMS[] = {
+	{"proposal", RPC_NUMBER, true, "Proposal number"},
+	{"limit", RPC_NUMBER, false,
+	 "Maximum number of rounds and of pairwise rows per page, 1 to 200 "
+	 "(default: 200)"},
+	{"cursor", RPC_STRING, false,
+	 "The `cursor` of the previous response; omit it for the first page"},
+	PARAM_PROOF,
+	PARAMS_END};
 static const struct rpc_param VOTES_PARAMS[] = {
 	{"proposal", RPC_NUMBER, true, "Proposal number"},
 	{"limit", RPC_NUMBER, false,
@@ -372,6 +381,7 @@ static const struct rpc_param *const METHOD_PARAMS[RPC_METHOD_COUNT] = {
 	[RPC_VALIDATOR_CAN_STOP] = CAN_STOP_PARAMS,
 	[RPC_VALIDATOR_HISTORY] = HISTORY_PARAMS,
 	[RPC_TALLY_GET] = PROPOSAL_PARAMS,
+	[RPC_ELECTION_GET] = ELECTION_PARAMS,
 	[RPC_VOTE_LIST] = VOTES_PARAMS,
 	[RPC_VOTER_GET] = ACCOUNT_PARAMS,
 	[RPC_VOTER_BALLOTS] = BALLOTS_PARAMS,
@@ -470,6 +480,9 @@ static const enum err *method_errors(enum rpc_method_id id)
 						   ERR_NOT_READY, ERR_OK};
 	static const enum err PREVIEW_ERRORS[] = {
 		ERR_UNKNOWN_PROPOSAL, ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_OK};
+	static const enum err ELECTION_ERRORS[] = {
+		ERR_UNKNOWN_PROPOSAL, ERR_NOT_FOUND, ERR_NOT_READY,
+		ERR_DATA_DAMAGED,     ERR_IO,	     ERR_OK};
 	static const enum err VOTES_ERRORS[] = {ERR_UNKNOWN_PROPOSAL,
 						ERR_NOT_READY, ERR_DATA_DAMAGED,
 						ERR_IO, ERR_OK};
@@ -565,6 +578,7 @@ static const enum err *method_errors(enum rpc_method_id id)
 		[RPC_PROPOSAL_PREVIEW] = PREVIEW_ERRORS,
 		[RPC_VALIDATOR_HISTORY] = HISTORY_ERRORS,
 		[RPC_TALLY_GET] = PROPOSAL_ERRORS,
+		[RPC_ELECTION_GET] = ELECTION_ERRORS,
 		[RPC_VOTE_LIST] = VOTES_ERRORS,
 		[RPC_ALERT_LIST] = PROPOSAL_ERRORS,
 		[RPC_MEMBER_LIST] = MEMBERS_ERRORS,

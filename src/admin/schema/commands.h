@@ -81,6 +81,10 @@ enum rpc_role {
 	  "now.")                                                              \
 	X(TALLY_GET, "tally.get", RPC_READ, false,                             \
 	  "Return the current tally of a proposal.")                           \
+	X(ELECTION_GET, "election.get", RPC_READ, false,                       \
+	  "Return an election with its options, consents, winners and the "    \
+	  "rounds of its count. The error is `not_found` for an ordinary "     \
+	  "proposal.")                                                         \
 	X(VOTE_LIST, "vote.list", RPC_READ, false,                             \
 	  "List the counted ballots of a proposal.")                           \
 	X(VOTER_GET, "voter.get", RPC_READ, false,                             \

@@ -2,6 +2,7 @@
 
 #include "admin/admin.h"
 #include "consensus/evidence.h"
+#include "counting/count.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/detectors/detect.h"
 #include "governance/detectors/detect_payload.h"
@@ -56,6 +57,11 @@ static const char *class_name(uint32_t class)
 		       : NULL;
 }
 
+static const char *method_name(uint32_t method)
+{
+	return count_method_name((enum count_method)method);
+}
+
 static const struct rpc_enum ENUMS[] = {
 	{"act_state", act_state_name, NULL},
 	{"action_kind", action_kind_name, NULL},
@@ -64,6 +70,7 @@ static const struct rpc_enum ENUMS[] = {
 	{"contribution", contribution_name, NULL},
 	{"delegation_kind", delegation_kind_name, NULL},
 	{"deposit_change", deposit_event_name, NULL},
+	{"election_method", method_name, NULL},
 	{"evidence_kind", evidence_name, NULL},
 	{"mechanism", mechanism_name, NULL},
 	{"member_state", member_state_name, NULL},

@@ -1,6 +1,7 @@
 /* Descriptions and field tables of the event types. */
 #include "admin/schema/results.h"
 
+#include "admin/schema/election_fields.h"
 #include "base/assert.h"
 
 static const struct rpc_field BLOCK_EVENT[] = {
@@ -24,10 +25,19 @@ static const struct rpc_field PROPOSAL_EVENT[] = {
 	{"state", "proposal_state",
 	 "Proposal state, as in the `proposal` object"},
 	{"reason", "string or absent",
-	 "Change other than a change of state: \"amended\" (the text changed) "
-	 "or \"end moved\" (the end of voting changed); otherwise absent"},
+	 "Change other than a change of state: \"amended\" (the text changed), "
+	 "\"end moved\" (the end of voting changed), \"consent accepted\", "
+	 "\"consent declined\" or \"counted\" (the count of an election "
+	 "ended); otherwise absent"},
 	{"voting_end_ms", "time or absent",
 	 "New end of voting; present only if `reason` is \"end moved\""},
+	{"election", "boolean or absent",
+	 "True if the proposal is an election and not a draft; `election.get` "
+	 "returns its options and winners"},
+	{"account", "hash or absent",
+	 "Public key of the candidate; present only for a consent"},
+	{"option", "number or absent",
+	 "Number of the candidate's option; present only for a consent"},
 	FIELDS_END};
 
 static const struct rpc_field BALLOT_EVENT[] = {
@@ -36,6 +46,10 @@ static const struct rpc_field BALLOT_EVENT[] = {
 	{"account", "hash", "Public key of the voter"},
 	{"choice", "ballot_choice",
 	 "Choice on the ballot: for, against or abstain"},
+	{"election", "boolean or absent",
+	 "True if the proposal is an election, in which against rejects all "
+	 "options"},
+	FIELD_MARKS(""),
 	FIELDS_END};
 
 static const struct rpc_field DELEGATION_EVENT[] = {

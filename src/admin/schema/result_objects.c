@@ -1,6 +1,8 @@
 /* Field tables of the named objects that several responses share. */
 #include "admin/schema/results.h"
 
+#include "admin/schema/election_fields.h"
+
 static const struct rpc_field OUTCOME[] = {
 	{"code", "number", "Error number; 0 for success"},
 	{"name", "string", "Error name; ok for success"},
@@ -18,7 +20,8 @@ static const struct rpc_field PROPOSAL[] = {
 	 "Voting mechanism: token-weighted, quadratic, reputation-weighted, "
 	 "hybrid or one-member-one-vote"},
 	{"state", "proposal_state",
-	 "Proposal state: draft, submitted, voting, passed, rejected, "
+	 "Proposal state: draft, submitted, voting, counting, passed, "
+	 "rejected, "
 	 "cancelled, expired, queued, executed or execution-failed"},
 	{"reason", "string",
 	 "Human-readable reason why the proposal was rejected, was cancelled, "
@@ -63,6 +66,7 @@ static const struct rpc_field PROPOSAL[] = {
 	{"reason_unavailable", "boolean or absent",
 	 "True in a row of a list if the node has yet to fetch the reason for "
 	 "the cancellation from its peers; `reason` is then a placeholder"},
+	FIELD_ELECTION(""),
 	FIELDS_END};
 
 static const struct rpc_field CHOICE[] = {
@@ -123,7 +127,9 @@ static const struct rpc_field TALLY[] = {
 	 "is enough"},
 	{"approval.met", "boolean", "Whether the approval threshold is met"},
 	{"would_pass", "boolean",
-	 "Whether the proposal would pass if voting closed now"},
+	 "Whether the proposal would pass if voting closed now; for an "
+	 "election, whether its marks would be counted"},
+	FIELD_ELECTION(""),
 	FIELDS_END};
 
 static const struct rpc_field ACTION[] = {
@@ -516,6 +522,7 @@ static const struct rpc_field BALLOT[] = {
 	 "Number of times that the ballot can still be replaced"},
 	{"height", "decimal", "Height of the block that contains the ballot"},
 	{"nonce", "decimal", "Nonce of the transaction that cast the ballot"},
+	FIELD_MARKS(""),
 	FIELDS_END};
 
 static const struct rpc_field STANDING[] = {
@@ -569,6 +576,9 @@ static const struct rpc_field STANDING[] = {
 	{"delegated", "decimal or absent",
 	 "After voting has ended, the delegated voting power that counted with "
 	 "the account's ballot; absent if it is 0"},
+	{"candidacy", "candidacy or absent",
+	 "The account's nomination for an office; absent unless it is a "
+	 "candidate and can still accept or decline"},
 	FIELDS_END};
 
 static const struct rpc_field LOAN[] = {
@@ -636,6 +646,9 @@ const struct rpc_object *rpc_objects(void)
 		{"tally", TALLY},
 		{"choice", CHOICE},
 		{"action", ACTION},
+		{"election", ELECTION_FIELDS},
+		{"mark", MARK_FIELDS},
+		{"candidacy", CANDIDACY_FIELDS},
 		{"act", ACT},
 		{"member", MEMBER},
 		{"register_act", REGISTER_ACT},

@@ -1,5 +1,7 @@
 #include "admin/schema/results.h"
 
+#include "admin/schema/election_fields.h"
+
 #include "base/assert.h"
 
 static const struct rpc_field NOTHING[] = {FIELDS_END};
@@ -153,7 +155,8 @@ static const struct rpc_field NODE_OVERVIEW[] = {
 	 "Voting power cast, in millionths of the eligible total"},
 	{"votes[].standing", "string",
 	 "Outcome if voting closed now: \"would pass\", \"would fail\" or \"no "
-	 "quorum yet\""},
+	 "quorum yet\". An election has \"would be counted\" instead of "
+	 "\"would pass\""},
 	{"votes[].tally", "tally", "Tally of the proposal"},
 	{"roots[].height", "decimal",
 	 "Height to which the root refers. The latest certified checkpoint, if "
@@ -726,6 +729,8 @@ static const struct rpc_field VOTE_LIST[] = {
 	{"votes[].delegated", "decimal or absent",
 	 "Delegated voting power that counts with this ballot, after the "
 	 "delegation cap; absent if it is 0"},
+	FIELD_COUNTED("votes[]."),
+	FIELD_MARKS("votes[]."),
 	{"cursor", "decimal or null",
 	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,
@@ -825,6 +830,9 @@ static const struct rpc_field VOTER_BALLOTS[] = {
 	{"ballots[].delegated", "decimal or absent",
 	 "Delegated voting power that counts with this ballot, after the "
 	 "delegation cap; absent if it is 0"},
+	FIELD_ELECTION("ballots[]."),
+	FIELD_COUNTED("ballots[]."),
+	FIELD_MARKS("ballots[]."),
 	{"cursor", "decimal or null",
 	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,
@@ -899,6 +907,7 @@ static const struct rpc_field VOTE_GET[] = {
 	{"delegated", "decimal or absent",
 	 "Delegated voting power that counts with this ballot, after the "
 	 "delegation cap; absent if it is 0"},
+	FIELD_COUNTED(""),
 	FIELD_PROOF,
 	FIELDS_END};
 
@@ -924,6 +933,10 @@ static const struct rpc_field DELEGATE_LIST[] = {
 	 "did not vote"},
 	{"delegates[].ballots[].reason", "string",
 	 "Reason that the delegate gave; may be empty"},
+	{"delegates[].ballots[].election", "boolean or absent",
+	 "True if the proposal is an election, in which against rejects all "
+	 "options"},
+	FIELD_MARKS("delegates[].ballots[]."),
 	{"cursor", "string or null",
 	 "Cursor for the next page; null on the last page"},
 	FIELDS_END};
@@ -1751,6 +1764,7 @@ const struct rpc_field *rpc_result_fields(enum rpc_method_id id)
 		[RPC_PROPOSAL_GET] = PROPOSAL_GET,
 		[RPC_PROPOSAL_PREVIEW] = PROPOSAL_PREVIEW,
 		[RPC_TALLY_GET] = TALLY_GET,
+		[RPC_ELECTION_GET] = ELECTION_GET_FIELDS,
 		[RPC_VOTE_LIST] = VOTE_LIST,
 		[RPC_VOTER_GET] = VOTER_GET,
 		[RPC_VOTER_BALLOTS] = VOTER_BALLOTS,

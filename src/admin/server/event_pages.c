@@ -6,22 +6,28 @@
 #include "admin/server/server.h"
 
 #include "admin/json/json.h"
-#include "base/arena.h"
 
-#include <stdlib.h>
 #include <string.h>
 
-#define PAGE_US 1500u
+#define PAGE_US		 1500u
+#define PAGE_MARKS_BYTES 4096u /* encoded; about 50 KiB of JSON */
 
 struct page {
 	uint64_t height, position; /* of the next event */
 	uint64_t types, limit;
 	json_t *events;
+	size_t marks_bytes;
 };
+
+static bool is_full(const struct page *p)
+{
+	return json_array_size(p->events) >= p->limit ||
+	       p->marks_bytes >= PAGE_MARKS_BYTES;
+}
 
 static void forget_block(struct block_events *b)
 {
-	free(b->list);
+	admin_events_fini(&b->events);
 	memset(b, 0, sizeof(*b));
 }
 
@@ -35,11 +41,7 @@ static void gather(void *arg, const struct admin_event *event)
 {
 	struct block_events *b = arg;
 
-	if (b->count == b->capacity) {
-		b->capacity = 2 * b->capacity + 64;
-		b->list = mem_resize(b->list, b->capacity * sizeof(*b->list));
-	}
-	b->list[b->count++] = *event;
+	admin_events_add(&b->events, event);
 	if (event->told_by)
 		b->told_by = *event->told_by;
 }
@@ -60,15 +62,17 @@ static enum err read_block(struct rpc_call *call, struct block_events *out,
 /* Returns false if the page fills up before the end of the block. */
 static bool add_events(struct page *p, const struct block_events *b)
 {
-	for (; p->position < b->count; p->position++) {
-		struct admin_event event = b->list[p->position];
+	for (; p->position < b->events.count; p->position++) {
+		struct admin_event event = b->events.list[p->position];
 
-		if (json_array_size(p->events) >= p->limit)
+		if (is_full(p))
 			return false;
 		if (event.told_by)
 			event.told_by = &b->told_by;
-		if (p->types >> event.type & 1)
+		if (p->types >> event.type & 1) {
 			json_push(p->events, event_value(&event));
+			p->marks_bytes += event.marks.size;
+		}
 	}
 	p->height++;
 	p->position = 0;
@@ -113,8 +117,7 @@ enum err event_page_handler(struct rpc_call *call)
 	};
 	enum err e = ERR_OK;
 
-	while (!e && p.height <= call->server->height &&
-	       json_array_size(p.events) < p.limit) {
+	while (!e && p.height <= call->server->height && !is_full(&p)) {
 		e = add_block(call, &p);
 		if (work_timer_exceeds(&call->work, PAGE_US))
 			break;

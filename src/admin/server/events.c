@@ -6,6 +6,7 @@
  * is no gap at the change-over, and one sequence counts both. */
 #include "admin/server/server.h"
 
+#include "admin/json/election_json.h"
 #include "admin/json/json.h"
 #include "admin/schema/unknown_name.h"
 #include "base/arena.h"
@@ -29,6 +30,29 @@ static const char *const TYPE_NAMES[ADMIN_EVENT_TYPES] = {
 const char *admin_event_name(uint32_t type)
 {
 	return type < ADMIN_EVENT_TYPES ? TYPE_NAMES[type] : NULL;
+}
+
+void admin_events_add(struct admin_events *events,
+		      const struct admin_event *event)
+{
+	const struct bytes marks = event->marks;
+	struct admin_event *copy;
+
+	if (events->count == events->capacity) {
+		events->capacity = 2 * events->capacity + 64;
+		events->list = mem_resize(events->list,
+					  events->capacity * sizeof(*copy));
+	}
+	copy = &events->list[events->count++];
+	*copy = *event;
+	copy->marks.data = marks.size ? mem_copy(marks.data, marks.size) : NULL;
+}
+
+void admin_events_fini(struct admin_events *events)
+{
+	for (size_t i = 0; i < events->count; i++)
+		free((void *)(uintptr_t)events->list[i].marks.data);
+	free(events->list);
 }
 
 static void put_reason(json_t *o, const char *name, const char *reason)
@@ -133,12 +157,19 @@ json_t *event_value(const struct admin_event *e)
 		put_reason(o, "reason", e->reason);
 		if (e->amount > 0) /* the end of voting has moved */
 			json_put(o, "voting_end_ms", json_u64(e->amount));
+		json_put_flag(o, "election", e->is_election);
+		if (e->option > 0) {
+			json_put(o, "account", json_key(&e->account));
+			json_put(o, "option", json_count(e->option));
+		}
 		break;
 	case ADMIN_EVENT_BALLOT:
 		json_put(o, "proposal", json_count(e->proposal));
 		json_put(o, "account", json_key(&e->account));
 		put_word(o, "choice", choice_name(e->choice));
 		json_put(o, "tx", json_hash(&e->hash));
+		json_put_flag(o, "election", e->is_election);
+		election_put_marks(o, e->marks);
 		break;
 	case ADMIN_EVENT_CHECKPOINT:
 		json_put(o, "state_root", json_hash(&e->hash));

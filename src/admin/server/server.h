@@ -110,8 +110,7 @@ struct older_calls {
 /* The events of one block, by position. */
 struct block_events {
 	uint64_t height; /* 0: none */
-	struct admin_event *list;
-	size_t count, capacity;
+	struct admin_events events;
 	struct public_key told_by;
 };
 

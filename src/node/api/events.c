@@ -107,6 +107,14 @@ static uint32_t executed_proposal(const struct telling *t)
 	return 0;
 }
 
+static bool is_election(const struct telling *t, uint32_t number)
+{
+	const struct proposal *p =
+		governance_proposal(ledger_governance(t->n->ledger), number);
+
+	return p && proposal_is_election(p);
+}
+
 static void tell_change(struct telling *t, const struct stored_event *stored)
 {
 	const struct governance_event *e = &stored->event;
@@ -116,6 +124,8 @@ static void tell_change(struct telling *t, const struct stored_event *stored)
 	ev.account = account_key(t, e->account);
 	ev.proposal = e->proposal;
 	ev.state = e->state;
+	/* An amendment must not change the earlier events of a draft. */
+	ev.is_election = e->state != STATE_DRAFT && is_election(t, e->proposal);
 	ev.amount = e->amount;
 	ev.has_tx = stored->result < b->result_count;
 	if (ev.has_tx)
@@ -195,10 +205,12 @@ static void tell_change(struct telling *t, const struct stored_event *stored)
 		break;
 	case EVENT_COUNTED:
 		ev.reason = "counted";
+		ev.amount = 0;
 		break;
 	case EVENT_CONSENT:
-		ev.reason = e->amount ? "candidate consented"
-				      : "candidate declined";
+		ev.reason = e->amount ? "consent accepted" : "consent declined";
+		ev.option = (uint16_t)e->other;
+		ev.amount = 0;
 		break;
 	case EVENT_END_MOVED:
 		ev.reason = "end moved";
@@ -237,6 +249,8 @@ static void tell_ballots(struct telling *t, struct bytes raw,
 		ev.account = tx.account;
 		ev.proposal = tx.payload.vote.ballots[i].proposal;
 		ev.choice = tx.payload.vote.ballots[i].choice;
+		ev.marks = tx.payload.vote.ballots[i].marks;
+		ev.is_election = is_election(t, ev.proposal);
 		tell(t, &ev);
 	}
 }
@@ -290,25 +304,14 @@ enum err backend_events_at(void *ctx, uint64_t height, admin_event_sink *sink,
 
 /* --- As they happen --- */
 
-struct event_list {
-	struct admin_event *list;
-	size_t count, room;
-};
-
 static void gather(void *arg, const struct admin_event *event)
 {
-	struct event_list *l = arg;
-
-	if (l->count == l->room) {
-		l->room = 2 * l->room + 64;
-		l->list = mem_resize(l->list, l->room * sizeof(*l->list));
-	}
-	l->list[l->count++] = *event;
+	admin_events_add(arg, event);
 }
 
 void backend_publish(struct node *n, uint64_t height)
 {
-	struct event_list l = {0};
+	struct admin_events l = {0};
 
 	if (!admin_has_subscribers(n->admin) ||
 	    backend_events_at(n, height, gather, &l) == ERR_OK) {
@@ -322,7 +325,7 @@ void backend_publish(struct node *n, uint64_t height)
 				  (unsigned long long)height);
 		admin_publish_later(n->admin, height);
 	}
-	free(l.list);
+	admin_events_fini(&l);
 }
 
 void backend_publish_peer(struct node *n, const struct public_key *peer,

@@ -1,8 +1,8 @@
 /* Tests of doc/reference/rpc.md against the server. Every field of a result or
  * event must be documented with its type, and every documented field must
  * occur. JSON that the node builds itself is tested in tests/daemon: the
- * entries of audit.tail and action.simulate in test_spec.py, and state.closed
- * in test_remote.py. */
+ * entries of audit.tail and action.simulate in test_spec.py, state.closed
+ * in test_remote.py, and elections in test_election_api.py. */
 #include "tests/unit/support/action_samples.h"
 #include "tests/unit/support/ledger_fixture.h"
 #include "tests/unit/support/talkative_fixture.h"
@@ -206,7 +206,8 @@ static void check(const char *of, const struct rpc_field *fields,
 /* These fields need a history or version that the fixtures lack. They are
  * tested in test_cooperative_output.py, test_retired.py,
  * test_key_recovery.py, test_wallet_recovery.py, test_rules_explained.py,
- * test_vault_checks.py, test_bindings.py and test_client_differences.py. */
+ * test_vault_checks.py, test_bindings.py, test_election_api.py and
+ * test_client_differences.py. */
 static bool is_tested_with_processes(const char *name)
 {
 	static const char *const NAMES[] = {
@@ -229,6 +230,17 @@ static bool is_tested_with_processes(const char *name)
 		"votes[].delegated",
 		"ballots[].delegated",
 		"delegated",
+		"election",
+		"candidacy",
+		"counted",
+		"marks[]",
+		"votes[].counted",
+		"votes[].marks[]",
+		"ballots[].election",
+		"ballots[].counted",
+		"ballots[].marks[]",
+		"delegates[].ballots[].election",
+		"delegates[].ballots[].marks[]",
 	};
 
 	for (size_t i = 0; i < sizeof(NAMES) / sizeof(NAMES[0]); i++)
@@ -472,7 +484,7 @@ static void results_have_the_documented_fields(void **state)
 		const struct rpc_method *m = rpc_method((enum rpc_method_id)i);
 
 		if (i != RPC_STATE_CLOSED && i != RPC_AUDIT_TAIL &&
-		    i != RPC_ACTION_SIMULATE)
+		    i != RPC_ACTION_SIMULATE && i != RPC_ELECTION_GET)
 			expect_seen(m->name,
 				    rpc_result_fields((enum rpc_method_id)i));
 	}
@@ -505,6 +517,9 @@ static struct admin_event event_of(enum admin_event_type type)
 		.state = STATE_VOTING,
 		.choice = CHOICE_FOR,
 		.has_tx = true,
+		.is_election = true,
+		.option = 1,
+		.marks = {(const uint8_t *)"\2\1", 2},
 		.reason = REASONS[type] ? REASONS[type] : "made",
 		.told_by = &PEER,
 	};
@@ -575,8 +590,10 @@ static void optional_fields_have_the_documented_types(void **state)
 static void every_documented_object_field_has_occurred(void **state)
 {
 	(void)state;
-	for (const struct rpc_object *o = rpc_objects(); o->name; o++)
-		expect_seen(o->name, o->fields);
+	for (const struct rpc_object *o = rpc_objects(); o->name; o++) {
+		if (!is_tested_with_processes(o->name))
+			expect_seen(o->name, o->fields);
+	}
 }
 
 int main(void)

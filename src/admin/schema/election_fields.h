@@ -1,0 +1,35 @@
+/* Field tables of election.get, and of the objects that describe elections. */
+#ifndef BCAI_ADMIN_SCHEMA_ELECTION_FIELDS_H
+#define BCAI_ADMIN_SCHEMA_ELECTION_FIELDS_H
+
+#include "admin/schema/results.h"
+
+#define FIELD_ELECTION(prefix)                                                 \
+	{                                                                      \
+		prefix "election", "election or absent",                       \
+			"Summary of the election; absent for an ordinary "     \
+			"proposal. In an election, the choices decide only "   \
+			"whether the marks are counted: for is a ballot with " \
+			"marks, against rejects all options, and abstain is "  \
+			"blank"                                                \
+	}
+#define FIELD_MARKS(prefix)                                                    \
+	{                                                                      \
+		prefix "marks[]", "mark or absent",                            \
+			"Marks in ascending order of option; absent unless "   \
+			"the proposal is an election and the choice is for"    \
+	}
+#define FIELD_COUNTED(prefix)                                                  \
+	{                                                                      \
+		prefix "counted", "decimal or absent",                         \
+			"Own and delegated weight of the ballot in the unit "  \
+			"of the count, which includes only ballots with "      \
+			"marks; absent unless the proposal is an election"     \
+	}
+
+extern const struct rpc_field ELECTION_GET_FIELDS[];
+extern const struct rpc_field ELECTION_FIELDS[];
+extern const struct rpc_field MARK_FIELDS[];
+extern const struct rpc_field CANDIDACY_FIELDS[];
+
+#endif
