@@ -17,7 +17,7 @@
 const struct rpc_param NEWS_PARAMS[] = {
 	{"account", RPC_HASH, false,
 	 "Add entries for this account: reminders to vote, ballots of its "
-	 "delegates, and replacements of its key"},
+	 "delegates, nominations, and replacements of its key"},
 	{"lang", RPC_STRING, false, "Language: en, de, es or fr (default: en)"},
 	{NULL, RPC_STRING, false, NULL},
 };
@@ -178,17 +178,27 @@ static struct atom_entry result_entry(const struct news *n, const json_t *vote,
 {
 	const unsigned turnout_bp =
 		(unsigned)(json_get_number(vote, "turnout_ppm") / 100);
+	const json_t *election = json_object_get(vote, "election");
 	const struct words *w = n->feed.words;
 	struct atom_entry entry =
 		vote_entry(n, vote, json_get_text(vote, "state"), w->passed);
 
 	entry.time_ms = json_get_number(vote, "ended_ms");
 	if (says(vote, "state", "rejected")) {
-		entry.headline = w->rejected;
+		entry.headline = election ? w->no_winner : w->rejected;
 	} else if (says(vote, "state", "cancelled")) {
 		entry.headline = w->cancelled;
 	} else if (says(vote, "state", "expired")) {
 		entry.headline = w->expired;
+	} else if (says(vote, "state", "counting")) {
+		entry.headline = w->counting;
+		entry.time_ms = entry.deadline_ms;
+	} else if (election && says(vote, "state", "execution-failed")) {
+		entry.headline = w->not_executed;
+	} else if (election) {
+		entry.kind = "counted";
+		entry.headline = w->elected;
+		entry.time_ms = entry.deadline_ms;
 	} else {
 		entry.kind = "passed";
 		entry.time_ms = entry.deadline_ms;
@@ -201,10 +211,34 @@ static struct atom_entry result_entry(const struct news *n, const json_t *vote,
 	return entry;
 }
 
+/* The title of an election, followed by the labels of its first winners. */
+static struct buffer *title_with_winners(const json_t *vote)
+{
+	const json_t *election = json_object_get(vote, "election");
+	const json_t *labels = json_object_get(election, "labels");
+	const size_t shown = json_array_size(labels);
+	const size_t all =
+		json_array_size(json_object_get(election, "winners"));
+	const char *title = json_get_text(vote, "title");
+	struct buffer *out = buffer_new(title, strlen(title));
+
+	for (size_t i = 0; i < shown; i++) {
+		const json_t *label = json_array_get(labels, i);
+
+		buffer_print(out, "%s", i == 0 ? " → " : " · ");
+		buffer_add(out, json_string_value(label),
+			   json_string_length(label));
+	}
+	if (shown > 0 && shown < all)
+		buffer_print(out, " (+%zu)", all - shown);
+	return out;
+}
+
 static void add_vote(struct news *n, struct buffer *out, const json_t *vote)
 {
 	struct atom_entry entry;
 	char body[BODY_BYTES];
+	struct buffer *title = NULL;
 
 	if (says(vote, "state", "voting")) {
 		entry = vote_entry(n, vote, "opened", n->feed.words->opened);
@@ -216,7 +250,12 @@ static void add_vote(struct news *n, struct buffer *out, const json_t *vote)
 		n->results +=
 			json_get_number(vote, "voting_end_ms") <= n->now_ms;
 	}
+	if (entry.headline == n->feed.words->elected) {
+		title = title_with_winners(vote);
+		entry.title = title->data;
+	}
 	add_entry(n, out, &entry);
+	buffer_drop(&title);
 }
 
 static json_t *ask_votes(const struct digest *d)
@@ -266,11 +305,18 @@ static void add_delegates(struct news *n, struct buffer *out,
 {
 	const struct words *w = n->feed.words;
 	struct atom_entry entry;
+	const bool is_election = json_object_get(vote, "election") != NULL;
 	const json_t *part;
 	size_t i;
 
 	json_array_foreach (json_object_get(vote, "lent"), i, part) {
-		if (says(part, "choice", "for"))
+		if (is_election && says(part, "choice", "for"))
+			entry = vote_entry(n, vote, "delegate-marks",
+					   w->lent_marks);
+		else if (is_election && says(part, "choice", "against"))
+			entry = vote_entry(n, vote, "delegate-none",
+					   w->lent_none);
+		else if (says(part, "choice", "for"))
 			entry = vote_entry(n, vote, "delegate-for",
 					   w->lent_for);
 		else if (says(part, "choice", "against"))
@@ -286,12 +332,25 @@ static void add_delegates(struct news *n, struct buffer *out,
 	}
 }
 
+static void add_nomination(struct news *n, struct buffer *out,
+			   const json_t *vote)
+{
+	struct atom_entry entry =
+		vote_entry(n, vote, "nominated", n->feed.words->consent);
+
+	entry.account = n->feed.account;
+	entry.time_ms = json_get_number(vote, "submitted_ms");
+	if (says(json_object_get(vote, "candidacy"), "consent", "pending"))
+		add_entry(n, out, &entry);
+}
+
 static bool take_agenda(struct digest *d, struct buffer *out, json_t *page)
 {
 	const json_t *vote;
 	size_t i;
 
 	json_array_foreach (json_object_get(page, "votes"), i, vote) {
+		add_nomination((struct news *)d, out, vote);
 		add_delegates((struct news *)d, out, vote);
 		add_ending((struct news *)d, out, vote);
 	}

@@ -21,6 +21,13 @@ static const struct words LANGUAGES[] = {
 		.lent_for = "Your delegate voted in favour: ",
 		.lent_against = "Your delegate voted against: ",
 		.lent_abstain = "Your delegate abstained: ",
+		.counting = "Ballots are being counted: ",
+		.elected = "Election result: ",
+		.no_winner = "Election without a winner: ",
+		.not_executed = "The election result could not take effect: ",
+		.consent = "You are nominated. Accept or decline: ",
+		.lent_marks = "Your delegate voted in the election: ",
+		.lent_none = "Your delegate rejected all options: ",
 		.replacing = "Your key is about to be replaced",
 		.object = "If you did not request this, stop it in the app.",
 		.object_until = "If you did not request this, stop it in the "
@@ -46,6 +53,15 @@ static const struct words LANGUAGES[] = {
 		.lent_for = "Ihre Vertretung stimmte dafür: ",
 		.lent_against = "Ihre Vertretung stimmte dagegen: ",
 		.lent_abstain = "Ihre Vertretung enthielt sich: ",
+		.counting = "Die Stimmen werden ausgezählt: ",
+		.elected = "Wahlergebnis: ",
+		.no_winner = "Keine Option wurde gewählt: ",
+		.not_executed =
+			"Das Wahlergebnis konnte nicht umgesetzt werden: ",
+		.consent = "Sie sind nominiert. Nehmen Sie an oder lehnen Sie "
+			   "ab: ",
+		.lent_marks = "Ihre Vertretung hat gewählt: ",
+		.lent_none = "Ihre Vertretung lehnte alle Optionen ab: ",
 		.replacing = "Ihr Schlüssel soll ersetzt werden",
 		.object = "Falls Sie das nicht beantragt haben, stoppen Sie es "
 			  "in der App.",
@@ -74,6 +90,15 @@ static const struct words LANGUAGES[] = {
 		.lent_for = "Su delegado votó a favor: ",
 		.lent_against = "Su delegado votó en contra: ",
 		.lent_abstain = "Su delegado se abstuvo: ",
+		.counting = "Recuento en curso: ",
+		.elected = "Resultado de la elección: ",
+		.no_winner = "Elección sin ganador: ",
+		.not_executed =
+			"No se pudo aplicar el resultado de la elección: ",
+		.consent =
+			"Han propuesto su candidatura. Acéptela o recházela: ",
+		.lent_marks = "Su delegado votó en la elección: ",
+		.lent_none = "Su delegado rechazó todas las opciones: ",
 		.replacing = "Van a sustituir su clave",
 		.object = "Si no lo ha solicitado, deténgalo en la aplicación.",
 		.object_until = "Si no lo ha solicitado, deténgalo en la "
@@ -101,6 +126,15 @@ static const struct words LANGUAGES[] = {
 		.lent_for = "Votre délégué a voté pour : ",
 		.lent_against = "Votre délégué a voté contre : ",
 		.lent_abstain = "Votre délégué s’est abstenu : ",
+		.counting = "Dépouillement en cours : ",
+		.elected = "Résultat de l’élection : ",
+		.no_winner = "Élection sans gagnant : ",
+		.not_executed =
+			"Le résultat de l’élection n’a pas pu être appliqué : ",
+		.consent = "Votre candidature est proposée. Acceptez ou "
+			   "refusez : ",
+		.lent_marks = "Votre délégué a voté à l’élection : ",
+		.lent_none = "Votre délégué a rejeté toutes les options : ",
 		.replacing = "Votre clé va être remplacée",
 		.object = "Si vous ne l’avez pas demandé, arrêtez-le dans "
 			  "l’appli.",
