@@ -22,6 +22,7 @@ libcli_a_SOURCES = \
 	src/cli/core/args.c \
 	src/cli/core/cli.h \
 	src/cli/core/commands.c src/cli/core/commands.h \
+	src/cli/core/choices.c src/cli/core/choices.h \
 	src/cli/core/csv.c src/cli/core/csv.h \
 	src/cli/core/date.c src/cli/core/date.h \
 	src/cli/core/emit.c \
@@ -153,6 +154,8 @@ libcli_a_SOURCES = \
 	src/cli/signing/member_link.c src/cli/signing/member_link.h \
 	src/cli/signing/byte_budget.c src/cli/signing/byte_budget.h \
 	src/cli/signing/mark_text.c src/cli/signing/mark_text.h \
+	src/cli/signing/election_text.c src/cli/signing/election_text.h \
+	src/cli/signing/verified_proposal.c src/cli/signing/verified_proposal.h \
 	src/cli/signing/payload.c src/cli/signing/payload.h \
 	src/cli/signing/proxies.c src/cli/signing/proxies.h \
 	src/cli/signing/upgrades.c src/cli/signing/upgrades.h \

@@ -145,6 +145,11 @@ enum err cli_ask(struct cli *cli, const char *method, json_t *params,
  * for show_simulation; NULL when they are for none. `params` of
  * action.simulate are stolen. */
 json_t *cli_simulate(struct cli *cli, const json_t *actions, json_t *params);
+#define CLI_PAGE_ROWS 200u /* the most rows that a node returns in one page */
+/* Like cli_call(), but wait for data that the node is still fetching. Borrows
+ * `params`, and sets its cursor for the next page, or removes it at the end. */
+int cli_next_page(struct cli *cli, const char *method, json_t *params,
+		  json_t **page);
 /* All pages of a list, at most `limit` rows (0: all). */
 int cli_call_pages(struct cli *cli, const char *method, json_t *params,
 		   const char *member, uint64_t limit, json_t **list);

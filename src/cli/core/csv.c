@@ -8,6 +8,8 @@
 #include "cli/core/names.h"
 #include "cli/core/render.h"
 #include "governance/prose.h"
+#include "cli/core/choices.h"
+#include "base/u128.h"
 
 #include <csv.h>
 #include <stdio.h>
@@ -40,8 +42,9 @@ static const char *const TOKENS[] = {"stake",
 				     NULL};
 static const char *const POINTS[] = {"reputation", "points",
 				     "reputation_decay.left", NULL};
-static const char *const PROSE[] = {"name",   "title", "reason", "description",
-				    "ground", "text",  "words",	 NULL};
+static const char *const PROSE[] = {"name",	   "title",  "reason",
+				    "description", "ground", "text",
+				    "words",	   "label",  NULL};
 static const char *const ACCOUNTS[] = {"account", "proposer", "principal",
 				       "target",  "author",   "owner",
 				       "signer",  NULL};
@@ -186,6 +189,7 @@ static json_t *cell_of(struct cli *cli, const char *path, const json_t *value,
 {
 	char room[CELL_BYTES];
 	const char *digits = digits_of(room, value);
+	struct numeral weight;
 
 	if (digits && !is_among(path, PROSE) && !ends_with(path, "_name"))
 		return number_cell(cli, digits,
@@ -193,6 +197,12 @@ static json_t *cell_of(struct cli *cli, const char *path, const json_t *value,
 				   : ends_with(path, "_bp")
 					   ? 2
 					   : places_of(path, parent));
+	if (cli->command == CLI_ELECTION_SHOW && is(path, "total") &&
+	    json_is_string(value) &&
+	    numeral_read(&weight, json_string_value(value), '.')) {
+		u128_format(room, weight.digits);
+		return number_cell(cli, room, weight.places);
+	}
 	if (json_is_number(value))
 		return real_cell(cli, json_number_value(value));
 	if (json_is_boolean(value))
@@ -261,8 +271,10 @@ static void put_name(struct cli *cli, json_t *row, const char *path,
 		json_put(row, header, text_cell(name ? name : ""));
 }
 
+/* `subject` is the enclosing object that describes an election, or NULL. */
 static void flatten(struct cli *cli, json_t *row, const char *path,
-		    const json_t *value, const json_t *parent)
+		    const json_t *value, const json_t *parent,
+		    const json_t *subject)
 {
 	const char *dot = path[0] ? "." : "", *member;
 	char below[PATH_BYTES];
@@ -272,6 +284,10 @@ static void flatten(struct cli *cli, json_t *row, const char *path,
 	if (json_is_string(value) &&
 	    strncmp(path, CSV_LISTED_PREFIX, strlen(CSV_LISTED_PREFIX)) == 0) {
 		json_put(row, path, text_cell(json_string_value(value)));
+	} else if (is(path, "choice") && json_is_string(value)) {
+		json_put(row, path, text_cell(choice_text(subject, parent)));
+	} else if (is(path, "marks")) {
+		json_put(row, path, text_cell(choice_marks(value)));
 	} else if (json_is_object(value)) {
 		json_object_foreach ((json_t *)(uintptr_t)value, member, item) {
 			/* The released columns have no node names. */
@@ -280,13 +296,15 @@ static void flatten(struct cli *cli, json_t *row, const char *path,
 				continue;
 			snprintf(below, sizeof(below), "%.180s%s%.64s", path,
 				 dot, member);
-			flatten(cli, row, below, item, value);
+			flatten(cli, row, below, item, value,
+				json_object_get(value, "election") ? value
+								   : subject);
 		}
 	} else if (json_is_object(json_array_get(value, 0))) {
 		json_array_foreach (value, i, item) {
 			snprintf(below, sizeof(below), "%.180s%s%zu", path, dot,
 				 i + 1);
-			flatten(cli, row, below, item, value);
+			flatten(cli, row, below, item, value, subject);
 		}
 	} else {
 		put_cell(cli, row, path[0] ? path : "value", value, parent);
@@ -299,7 +317,7 @@ static json_t *row_of(struct cli *cli, const json_t *value)
 {
 	json_t *row = json_object();
 
-	flatten(cli, row, "", value, NULL);
+	flatten(cli, row, "", value, NULL, NULL);
 	return row;
 }
 

@@ -12,7 +12,6 @@
 
 #define FETCH_WAIT_MS 5000u
 #define PROBE_MS      1000u
-#define PAGE	      200u /* the most rows a node gives at once */
 
 /* A command with such an option of its own has its own use for it. */
 static bool names_network(const struct cli *cli)
@@ -169,6 +168,22 @@ static int call_page(struct cli *cli, const char *method, json_t *params,
 	return CLI_EXIT_OK;
 }
 
+int cli_next_page(struct cli *cli, const char *method, json_t *params,
+		  json_t **page)
+{
+	struct admin_error lacking = {.code = ERR_OK};
+	uint64_t wait_ms = cli->timeout_ms;
+	const int failed =
+		call_page(cli, method, params, &wait_ms, page, &lacking);
+	json_t *cursor = json_object_get(*page, "cursor");
+
+	if (json_is_string(cursor))
+		json_object_set(params, "cursor", cursor);
+	else
+		json_object_del(params, "cursor");
+	return lacking.code ? cli_fail(cli, &lacking) : failed;
+}
+
 int cli_call_pages_held(struct cli *cli, const char *method, json_t *params,
 			const char *member, uint64_t limit, uint64_t wait_ms,
 			json_t **list, struct admin_error *lacking)
@@ -182,11 +197,13 @@ int cli_call_pages_held(struct cli *cli, const char *method, json_t *params,
 	if (!params)
 		params = json_object();
 	for (;;) {
-		uint64_t left = limit ? limit - json_array_size(all) : PAGE;
+		uint64_t left =
+			limit ? limit - json_array_size(all) : CLI_PAGE_ROWS;
 		json_t *cursor;
 
 		json_put(params, "limit",
-			 json_count(left < PAGE ? left : PAGE));
+			 json_count(left < CLI_PAGE_ROWS ? left
+							 : CLI_PAGE_ROWS));
 		failed = call_page(cli, method, params, &wait_ms, &result,
 				   lacking);
 		if (failed || lacking->code)

@@ -26,6 +26,23 @@ void ballot_file_note(struct ballot_file *f, const char *format, ...)
 	json_push(f->notes, json_cstring(sentence));
 }
 
+bool ballot_file_set_places(struct ballot_file *f, uint64_t places)
+{
+	if (places > BALLOT_FILE_PLACES_MAX)
+		return false;
+	for (; f->money_places < places; f->money_places++) {
+		if (__builtin_mul_overflow(f->budget, 10, &f->budget))
+			return false;
+		for (uint32_t i = 0; i < f->option_count; i++) {
+			uint64_t *cost = &f->options[i].cost;
+
+			if (__builtin_mul_overflow(*cost, 10, cost))
+				return false;
+		}
+	}
+	return true;
+}
+
 bool ballot_file_set_money(struct ballot_file *f, uint64_t *amount,
 			   const char *word)
 {
@@ -39,19 +56,8 @@ bool ballot_file_set_money(struct ballot_file *f, uint64_t *amount,
 		n = comma;
 	for (; n.places > 0 && n.digits % 10 == 0; n.places--)
 		n.digits /= 10;
-	if (n.places > BALLOT_FILE_PLACES_MAX)
-		return false;
-	for (; f->money_places < n.places; f->money_places++) {
-		if (__builtin_mul_overflow(f->budget, 10, &f->budget))
-			return false;
-		for (uint32_t i = 0; i < f->option_count; i++) {
-			uint64_t *cost = &f->options[i].cost;
-
-			if (__builtin_mul_overflow(*cost, 10, cost))
-				return false;
-		}
-	}
-	return numeral_scale(amount, n, f->money_places);
+	return ballot_file_set_places(f, n.places) &&
+	       numeral_scale(amount, n, f->money_places);
 }
 
 static bool is_blt_header(const char *line)
@@ -113,6 +119,16 @@ static bool check_lines(struct parser *r)
 	return true;
 }
 
+struct ballot_file *ballot_file_new(const char *origin)
+{
+	struct ballot_file *f = mem_alloc(sizeof(*f));
+
+	f->origin = text_origin(origin);
+	f->notes = json_array();
+	f->marks = mem_grow(NULL, 0, sizeof(*f->marks));
+	return f;
+}
+
 enum err ballot_file_parse(struct ballot_file **out, struct bytes raw,
 			   const char *origin, const struct ballot_hints *hints,
 			   struct err_text *text)
@@ -133,10 +149,7 @@ enum err ballot_file_parse(struct ballot_file **out, struct bytes raw,
 	if (e)
 		return e;
 	r.rest = plain;
-	r.file = mem_alloc(sizeof(*r.file));
-	r.file->origin = text_origin(origin);
-	r.file->notes = json_array();
-	r.file->marks = mem_grow(NULL, 0, sizeof(*r.file->marks));
+	r.file = ballot_file_new(origin);
 	r.file->format = hints->format ? hints->format : detect(plain, origin);
 	ok = check_lines(&r) && READERS[r.file->format](&r);
 	if (ok && r.file->format != BALLOTS_BLT &&

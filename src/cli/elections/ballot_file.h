@@ -73,6 +73,8 @@ struct ballot_file {
 	uint32_t option_count;
 	uint32_t tie_order[BALLOT_FILE_OPTIONS_MAX]; /* most favoured first */
 	uint32_t tie_count;
+	uint64_t work_limit;	 /* 0: not stated */
+	uint32_t default_option; /* from 1; 0: not stated */
 
 	bool has_budget;
 	uint64_t budget;
@@ -105,6 +107,7 @@ struct ballot_hints {
 enum err ballot_file_parse(struct ballot_file **out, struct bytes raw,
 			   const char *origin, const struct ballot_hints *hints,
 			   struct err_text *text) MUST_USE;
+struct ballot_file *ballot_file_new(const char *origin); /* empty */
 void ballot_file_free(struct ballot_file **file);
 
 void ballot_file_note(struct ballot_file *f, const char *format, ...)
@@ -115,5 +118,7 @@ void ballot_file_note(struct ballot_file *f, const char *format, ...)
  * it is invalid, ambiguous or too large; the amounts are then unspecified. */
 bool ballot_file_set_money(struct ballot_file *f, uint64_t *amount,
 			   const char *word);
+/* Rescale all amounts to at least `places` decimal places; fails likewise. */
+bool ballot_file_set_places(struct ballot_file *f, uint64_t places);
 
 #endif

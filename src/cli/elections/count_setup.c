@@ -445,6 +445,8 @@ static void set_schulze(struct setup *s)
 	if (value && strcmp(value, "none") != 0)
 		s->rules->default_option =
 			find_option(s, "default-option", value);
+	if (!value && f->default_option)
+		s->rules->default_option = f->default_option - 1;
 	if (!value && f->format == BALLOTS_DEBIAN) {
 		s->rules->default_option = f->option_count - 1;
 		ballot_file_note(f, "The last option is the default option "
@@ -476,6 +478,8 @@ static void set_limits(struct setup *s)
 	only_if(s, "points", has_points, "ballots with points");
 	only_if(s, "max-score", rules->method == COUNT_SCORE,
 		"--method score without a budget");
+	if (s->file->work_limit)
+		rules->work_limit = s->file->work_limit;
 	rules->max_choices = positive(s, "max-choices", 0);
 	if (has_points)
 		rules->points = positive(s, "points", UINT32_MAX);
@@ -509,7 +513,8 @@ static void set_rules(struct setup *s, enum count_method method)
 	struct ballot_file *f = s->file;
 
 	if (f->kind != MARKS_RANKS && !count_method_is_budget(method) &&
-	    (f->has_budget || given(s, "budget")) && !given(s, "seats")) {
+	    (f->has_budget || given(s, "budget")) && !given(s, "seats") &&
+	    (!f->seats || given(s, "budget"))) {
 		method = COUNT_GREEDY;
 		ballot_file_note(f, "There is a budget, so projects are funded "
 				    "in the order of their totals; --seats "

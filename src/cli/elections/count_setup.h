@@ -28,8 +28,8 @@
 	 "At a project that exceeds the remaining budget, skip or stop " \
 	 "(default: the file's rule, otherwise skip)"}, \
 	{"default-option", "OPTION", false, \
-	 "Schulze's default option, or none (default: the last option of a " \
-	 "Debian sheet, otherwise none)"}, \
+	 "Schulze's default option, or none (default: from the file, where it " \
+	 "is the last option of a Debian sheet)"}, \
 	{"format", "NAME", false, \
 	 "File format: blt, pabulib, csv or debian (default: detected)"}, \
 	{"layout", "NAME", false, \

@@ -161,11 +161,19 @@ static bool read_settings(struct blt *b, char *line)
 			ok = read_tie_order(b, setting);
 		} else if (strcmp(name, "nick") == 0) {
 			ok = read_nicknames(b, setting);
+		} else if (strcmp(name, "default") == 0 && setting) {
+			ok = read_candidate(b, &b->r->file->default_option,
+					    text_trim(setting));
+			b->r->file->default_option++;
+		} else if (strcmp(name, "work_limit") == 0 && setting) {
+			ok = parser_number(b->r, &b->r->file->work_limit,
+					   text_trim(setting), name);
 		} else if (!b->has_ignored) {
 			b->has_ignored = true;
 			ballot_file_note(b->r->file,
 					 "[%.40s] on line %u is ignored: only "
-					 "[withdrawn], [tie] and [nick] apply.",
+					 "[withdrawn], [tie], [default], "
+					 "[work_limit] and [nick] apply.",
 					 name, b->r->line);
 		}
 	}

@@ -5,6 +5,7 @@
 #include "admin/json/json.h"
 #include "base/rows.h"
 #include "base/text.h"
+#include "base/arena.h"
 
 #include <strings.h>
 
@@ -22,6 +23,12 @@ struct declared {
 	unsigned line; /* 0: not declared */
 };
 
+/* A list of project ids in META, which precedes the projects. */
+struct listed {
+	char *ids; /* Owned, or NULL. */
+	unsigned line;
+};
+
 struct pabulib {
 	struct parser *r;
 	struct rows rows;
@@ -31,6 +38,7 @@ struct pabulib {
 	json_t *keys, *voters;
 	json_t *projects; /* id: number from 1 */
 	struct declared num_projects, num_votes;
+	struct listed tie_order, withdrawn;
 	bool has_type;
 };
 
@@ -78,6 +86,69 @@ static bool read_declared(struct pabulib *p, struct declared *d)
 			     p->rows.cells[0]);
 }
 
+/* The keys that `election export` adds to the format. */
+static bool read_extension(struct pabulib *p, const char *key,
+			   const char *value)
+{
+	const bool is_order = !strcmp(key, "tie_order");
+	uint64_t number;
+
+	if (is_order || !strcmp(key, "withdrawn_projects"))
+		*(is_order ? &p->tie_order : &p->withdrawn) = (struct listed){
+			mem_copy(value, strlen(value) + 1), p->r->line};
+	if (!strcmp(key, "money_decimals") &&
+	    !(parse_u64(value, &number) &&
+	      ballot_file_set_places(p->r->file, number)))
+		return parser_fail(p->r,
+				   "money_decimals is invalid or too large");
+	if (!strcmp(key, "work_limit"))
+		return parser_number(p->r, &p->r->file->work_limit, value, key);
+	if (strcmp(key, "seats") != 0)
+		return true;
+	if (!parse_u64(value, &number) || number == 0 ||
+	    number > BALLOT_FILE_OPTIONS_MAX)
+		return parser_fail(p->r,
+				   "the number of seats must be from 1 to %u",
+				   BALLOT_FILE_OPTIONS_MAX);
+	p->r->file->seats = (uint32_t)number;
+	return true;
+}
+
+static bool read_listed(struct pabulib *p, struct listed list,
+			uint32_t *options, uint32_t *count)
+{
+	bool seen[BALLOT_FILE_OPTIONS_MAX + 1] = {false};
+
+	while (list.ids) {
+		const char *id = text_trim(strsep(&list.ids, ","));
+		const uint32_t number =
+			(uint32_t)json_get_number(p->projects, id);
+
+		p->r->line = list.line;
+		if (!number || seen[number])
+			return parser_fail(
+				p->r,
+				"project \"%.40s\" is unknown or repeated", id);
+		seen[number] = true;
+		options[(*count)++] = number - 1;
+	}
+	return true;
+}
+
+static bool apply_lists(struct pabulib *p)
+{
+	struct ballot_file *f = p->r->file;
+	uint32_t withdrawn[BALLOT_FILE_OPTIONS_MAX], count = 0;
+
+	if (!read_listed(p, p->withdrawn, withdrawn, &count) ||
+	    !read_listed(p, p->tie_order, f->tie_order, &f->tie_count))
+		return false;
+	for (uint32_t i = 0; i < count; i++)
+		f->options[withdrawn[i]].withdrawn = true;
+	return f->tie_count == 0 || f->tie_count == f->option_count ||
+	       parser_fail(p->r, "tie_order must list each project once");
+}
+
 static bool read_meta(struct pabulib *p)
 {
 	struct parser *r = p->r;
@@ -111,7 +182,7 @@ static bool read_meta(struct pabulib *p)
 		return parser_number(r, &f->min_support, value, key);
 	if (!strcasecmp(key, "default_score") && strcmp(value, "0") != 0)
 		return parser_fail(r, "only a default_score of 0 is supported");
-	return true;
+	return read_extension(p, key, value);
 }
 
 static bool require(struct pabulib *p, enum field field)
@@ -279,6 +350,9 @@ bool read_pabulib(struct parser *r)
 	if (ok && p.section != VOTES)
 		ok = parser_fail(r, "the section %s is missing",
 				 SECTIONS[p.section + 1]);
+	ok = ok && apply_lists(&p);
+	free(p.tie_order.ids);
+	free(p.withdrawn.ids);
 	rows_fini(&p.rows);
 	json_decref(p.keys);
 	json_decref(p.voters);

@@ -3,11 +3,14 @@
 #include "base/arena.h"
 #include "cli/core/render.h"
 #include "counting/count.h"
+#include "cli/elections/decimal.h"
+#include "base/numeral.h"
 
 #include <string.h>
 
 /* Wider pairwise tables are printed in several blocks. */
-#define PAIRWISE_COLUMNS 8u
+#define PAIRWISE_COLUMNS    8u
+#define WEIGHT_DECIMALS_MAX 18u
 
 struct phrase {
 	const char *word, *text;
@@ -87,6 +90,37 @@ static const char *figure(const json_t *value)
 	return shown;
 }
 
+/* A copy of a figure, in the unit of weight that people use. */
+static json_t *in_units(const json_t *result, const json_t *value,
+			bool is_per_unit)
+{
+	uint64_t shift = json_get_number(result, "weight_decimals");
+	struct numeral n;
+
+	if (shift == 0 || shift > WEIGHT_DECIMALS_MAX ||
+	    !json_is_string(value) ||
+	    !numeral_read(&n, json_string_value(value), '.'))
+		return json_deep_copy(value);
+	for (; shift > 0; shift--) {
+		if (!is_per_unit)
+			n.places++;
+		else if (n.places > 0)
+			n.places--;
+		else
+			n.digits *= 10;
+	}
+	return json_string(decimal_text(n.digits, n.places));
+}
+
+static const char *weight(const json_t *result, const json_t *value)
+{
+	json_t *scaled = in_units(result, value, false);
+	const char *shown = figure(scaled);
+
+	json_decref(scaled);
+	return shown;
+}
+
 static const char *key(const json_t *result, size_t option)
 {
 	static char number[24];
@@ -139,6 +173,7 @@ static const char *outcome(const json_t *result, size_t option)
 static void show_heading(const json_t *result)
 {
 	const uint64_t seats = json_get_number(result, "seats");
+	const char *unit = json_get_text(result, "weight_unit");
 
 	if (*json_get_text(result, "title")) {
 		put_folded(json_get_text(result, "title"));
@@ -148,8 +183,11 @@ static void show_heading(const json_t *result)
 	       show_some(length(result, "options"), "option"));
 	if (seats)
 		printf("%s, ", show_some(seats, "seat"));
-	printf("total ballot weight %s\n",
-	       figure(json_object_get(result, "weight")));
+	printf("total ballot weight %s",
+	       weight(result, json_object_get(result, "weight")));
+	if (*unit && strcmp(unit, "weight") != 0)
+		printf(" (%s)", unit);
+	putchar('\n');
 	for (size_t i = 0; i < length(result, "options"); i++) {
 		if (json_get_flag(item(result, "options", i), "withdrawn")) {
 			fputs("Withdrawn: ", stdout);
@@ -178,10 +216,11 @@ static void show_totals(const json_t *result)
 		table_right(t, 2);
 	for (size_t i = 0; i < length(result, "totals"); i++) {
 		table_cell(t, label(result, i));
-		table_cell(t, json_get_flag(item(result, "options", i),
-					    "withdrawn")
-				      ? "–"
-				      : figure(item(result, "totals", i)));
+		table_cell(
+			t,
+			json_get_flag(item(result, "options", i), "withdrawn")
+				? "–"
+				: weight(result, item(result, "totals", i)));
 		if (budget)
 			table_cell(t, figure(json_object_get(
 					      item(result, "options", i),
@@ -210,7 +249,7 @@ static void show_pairwise(const json_t *result, size_t first)
 		table_cell(t, label(result, a));
 		for (size_t b = first; b < end; b++) {
 			uint64_t wins = 0, losses = 0;
-			char cell[32];
+			char cell[168];
 
 			json_get_u64(
 				json_array_get(item(result, "pairwise", a), b),
@@ -219,7 +258,11 @@ static void show_pairwise(const json_t *result, size_t first)
 				json_array_get(item(result, "pairwise", b), a),
 				&losses);
 			snprintf(cell, sizeof(cell), "%s%s",
-				 wins > losses ? "*" : "", show_count(wins));
+				 wins > losses ? "*" : "",
+				 weight(result,
+					json_array_get(
+						item(result, "pairwise", a),
+						b)));
 			table_cell(t, a == b ? "–" : cell);
 		}
 	}
@@ -250,12 +293,12 @@ static void show_default(const json_t *result)
 	putchar('\n');
 }
 
-static void vote_row(struct table *t, const char *name, const json_t *votes,
+static void vote_row(struct table *t, const char *name, const char *votes,
 		     const char *state)
 {
 	table_cell(t, "");
 	table_cell(t, name);
-	table_cell(t, figure(votes));
+	table_cell(t, votes);
 	table_cell(t, state);
 }
 
@@ -268,13 +311,16 @@ static void show_votes(const json_t *result, const json_t *round,
 	table_right(t, 2);
 	for (size_t i = 0; i < length(result, "options"); i++) {
 		if (!gone[i])
-			vote_row(t, label(result, i), item(round, "votes", i),
+			vote_row(t, label(result, i),
+				 weight(result, item(round, "votes", i)),
 				 lists(round, "elected", i)    ? "elected"
 				 : lists(round, "excluded", i) ? "excluded"
 							       : "");
 	}
-	vote_row(t, "exhausted", json_object_get(round, "exhausted"), "");
-	vote_row(t, "quota", json_object_get(round, "quota"), "");
+	vote_row(t, "exhausted",
+		 weight(result, json_object_get(round, "exhausted")), "");
+	vote_row(t, "quota", weight(result, json_object_get(round, "quota")),
+		 "");
 	table_print(&t, stdout);
 }
 
@@ -297,7 +343,9 @@ static void show_round(const json_t *result, const json_t *round,
 		       : strcmp(json_get_text(result, "method"), "meek") == 0
 			       ? "surplus"
 			       : "votes",
-		       figure(amount));
+		       json_object_get(result, "budget")
+			       ? figure(amount)
+			       : weight(result, amount));
 	putchar('\n');
 	if (*json_get_text(round, "tie"))
 		printf("  TIE, decided by %s\n", phrase(TIES, round, "tie"));
@@ -334,7 +382,8 @@ static void show_rounds(const json_t *result)
 
 static void show_budget(const json_t *result)
 {
-	const json_t *share = json_object_get(result, "share");
+	json_t *share =
+		in_units(result, json_object_get(result, "share"), true);
 
 	printf("Spent: %s", figure(json_object_get(result, "spent")));
 	printf(" of %s\n", figure(json_object_get(result, "budget")));
@@ -348,6 +397,7 @@ static void show_budget(const json_t *result)
 		printf("Share for each unit of weight: %.*s\n", (int)size,
 		       shown);
 	}
+	json_decref(share);
 }
 
 json_t *result_warnings(const json_t *result)
@@ -430,7 +480,8 @@ json_t *result_rows(const json_t *result)
 		}
 		if (item(result, "totals", i))
 			json_put(row, "total",
-				 json_incref(item(result, "totals", i)));
+				 in_units(result, item(result, "totals", i),
+					  false));
 		json_push(rows, row);
 	}
 	return rows;

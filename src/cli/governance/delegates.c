@@ -3,6 +3,7 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/resolve_id.h"
+#include "cli/core/choices.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -29,7 +30,7 @@ static const char *lately_text(struct cli *cli, const json_t *row)
 	(void)cli;
 	text[0] = '\0';
 	json_array_foreach (json_object_get(row, "ballots"), i, ballot) {
-		const char *choice = json_get_text(ballot, "choice");
+		const char *choice = choice_text(ballot, ballot);
 		size_t used = strlen(text);
 
 		snprintf(text + used, sizeof(text) - used, "%s#%" PRIu64 " %s",

@@ -16,6 +16,7 @@
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
 #include "cli/signing/validator_change.h"
+#include "cli/elections/summary.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -128,10 +129,8 @@ int proposal_send(struct cli *cli, const struct payload *payload)
 	return failed || !result ? failed : emit_submitted(cli, result);
 }
 
-/* What can be said of the words alone. */
-static enum err read_submit(struct cli *cli, struct payload_submit *s,
-			    char **description, struct arena *arena,
-			    struct err_text *text)
+enum err proposal_read_options(struct cli *cli, struct payload_submit *s,
+			       char **description, struct err_text *text)
 {
 	const char *type = cli_option(cli, "type");
 	const char *title = cli_option(cli, "title");
@@ -143,21 +142,24 @@ static enum err read_submit(struct cli *cli, struct payload_submit *s,
 					  type, proposal_type_name);
 	if (!title)
 		return err_set(text, ERR_USAGE, "--title is required");
-	e = action_specs_take(cli, "action", &s->actions, arena, text);
-	if (!e)
-		e = actions_check(&s->actions, s->type, PROTOCOL_VERSION, text);
-	if (!e)
-		e = actions_admit(&s->actions, text);
-	if (!e)
-		e = policy_race_check_actions(cli, &s->actions, text);
-	if (!e)
-		e = take_description(cli, description, text);
+	e = take_description(cli, description, text);
 	if (!e)
 		e = take_dates(cli, &s->starts_ms, &s->ends_ms, text);
 	s->draft = cli_flag(cli, "draft");
 	s->title = cli_bytes(title);
 	s->description = cli_bytes(*description);
 	return e;
+}
+
+enum err proposal_check_actions(struct cli *cli, const struct payload_submit *s,
+				struct err_text *text)
+{
+	enum err e =
+		actions_check(&s->actions, s->type, PROTOCOL_VERSION, text);
+
+	if (!e)
+		e = actions_admit(&s->actions, text);
+	return e ? e : policy_race_check_actions(cli, &s->actions, text);
 }
 
 static int cmd_PROPOSAL_SUBMIT(struct cli *cli)
@@ -170,7 +172,12 @@ static int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 	int failed;
 
 	arena_init(&arena, ACTION_SPECS_ARENA_BYTES);
-	e = read_submit(cli, &payload.submit, &description, &arena, &text);
+	e = proposal_read_options(cli, &payload.submit, &description, &text);
+	if (!e)
+		e = action_specs_take(cli, "action", &payload.submit.actions,
+				      &arena, &text);
+	if (!e)
+		e = proposal_check_actions(cli, &payload.submit, &text);
 	failed = e ? cli_fail_code(cli, e, text.text)
 		   : proposal_send(cli, &payload);
 	free(description);
@@ -201,21 +208,7 @@ static const struct cli_option PROPOSE_OPTIONS[] = {
 	{"type", "TYPE", false,
 	 "Proposal type: standard, technical, emergency, constitutional, "
 	 "treasury, parameter or crosschain (default: standard)"},
-	{"title", "TEXT", false,
-	 "Title: one line, at most 200 bytes (required)"},
-	{"description", "TEXT", false, "Description of the proposal"},
-	{"description-file", "FILE", false,
-	 "Read the description from a file, or from standard input with -"},
-	{"from", "DATE", false,
-	 "When voting opens, in local time, such as 2027-03-01 or \"1 March "
-	 "2027 18:00\"; \"none\" uses the delay of the proposal type (default: "
-	 "none)"},
-	{"until", "DATE", false,
-	 "When voting closes; a date without a time means the end of that day; "
-	 "\"none\" uses the voting period of the proposal type (default: "
-	 "none)"},
-	{"draft", NULL, false,
-	 "Save as a draft, to be submitted later with proposal publish"},
+	OPTIONS_PROPOSAL,
 	OPTION_ACTION,
 	OPTION_ALLOW_UNSUPPORTED,
 	OPTION_VALID,
@@ -447,12 +440,22 @@ static const char *state_text(struct cli *cli, const json_t *row)
 		       : json_get_text(row, "state");
 }
 
+static const char *type_text(struct cli *cli, const json_t *row)
+{
+	static char text[48];
+
+	(void)cli;
+	snprintf(text, sizeof(text), "%s%s", json_get_text(row, "type"),
+		 json_object_get(row, "election") ? " election" : "");
+	return text;
+}
+
 static void show_proposals(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
 		{"#", "proposal", CELL_NUMBER, NULL},
 		{"STATE", "state", CELL_TEXT, state_text},
-		{"TYPE", "type", CELL_TEXT, NULL},
+		{"TYPE", "type", CELL_TEXT, type_text},
 		{"VOTING ENDS", "voting_end_ms", CELL_TIME, NULL},
 		{"TURNOUT", "turnout_ppm", CELL_PPM, NULL},
 		{"PROPOSER", "proposer", CELL_ACCOUNT, NULL},
@@ -676,7 +679,7 @@ static void show_proposal(struct cli *cli, const json_t *p)
 		       "\n",
 		       json_get_number(p, "appeals"));
 	show_vetoes(cli, json_object_get(p, "vetoes"));
-	tally_show_contents(p);
+	tally_show_contents(cli, p, NULL);
 	show_seats(cli, json_object_get(p, "actions"));
 	if (!ratifies)
 		show_preview(cli, p);
@@ -688,6 +691,7 @@ static void show_proposal(struct cli *cli, const json_t *p)
 		putchar('\n');
 		tally_show_votes(cli, json_object_get(p, "tally"), false);
 	}
+	summary_show_outcome(p);
 }
 
 static int cmd_PROPOSAL_SHOW(struct cli *cli)

@@ -14,6 +14,8 @@
 #include "cli/core/render.h"
 #include "cli/signing/sign.h"
 #include "governance/voting/tally.h"
+#include "cli/elections/summary.h"
+#include "cli/core/choices.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -127,6 +129,14 @@ static bool counts_heads(const json_t *tally)
 		      "one-member-one-vote") == 0;
 }
 
+/* In an election, the three choices decide only whether the marks are counted.
+ */
+static const char *wording(const json_t *tally, const char *ordinary,
+			   const char *in_election)
+{
+	return json_object_get(tally, "election") ? in_election : ordinary;
+}
+
 static void show_heads(const json_t *tally, const char *choice,
 		       const char *base)
 {
@@ -141,13 +151,14 @@ static void show_heads(const json_t *tally, const char *choice,
 }
 
 static void show_choice(struct cli *cli, const json_t *tally,
-			const char *choice, enum color color)
+			const char *choice, const char *in_election,
+			enum color color)
 {
 	const char *weight = choice_weight(tally, choice, "weight");
 	const char *base =
 		json_get_text(json_object_get(tally, "eligible"), "weight");
 
-	printf("%-8s ", choice);
+	printf("%-8s ", wording(tally, choice, in_election));
 	color_begin(cli, color);
 	fputs(show_bar(weight, base), stdout);
 	color_end(cli);
@@ -206,8 +217,10 @@ static const char *approval_rule(const json_t *tally)
 
 static const char *floor_ballots(const json_t *tally)
 {
-	return is(tally, "quorum", "counts_against") ? "voted"
-						     : "voted for or abstained";
+	return is(tally, "quorum", "counts_against")
+		       ? "voted"
+		       : wording(tally, "voted for or abstained",
+				 "marked options or voted blank");
 }
 
 static const char *quorum_ballots(const json_t *tally)
@@ -215,8 +228,12 @@ static const char *quorum_ballots(const json_t *tally)
 	const bool abstain = is(tally, "quorum", "counts_abstain");
 
 	if (is(tally, "quorum", "counts_against"))
-		return abstain ? "every ballot" : "\"for\" and \"against\"";
-	return abstain ? "\"for\" and \"abstain\"" : "only \"for\"";
+		return abstain ? "every ballot"
+			       : wording(tally, "\"for\" and \"against\"",
+					 "\"marked\" and \"none\"");
+	return abstain ? wording(tally, "\"for\" and \"abstain\"",
+				 "\"marked\" and \"blank\"")
+		       : wording(tally, "only \"for\"", "only \"marked\"");
 }
 
 static void show_verdict(struct cli *cli, bool good)
@@ -250,7 +267,8 @@ static void show_rules(struct cli *cli, const json_t *tally)
 				   json_get_number(quorum, "bp")),
 	       show_rule(json_get_number(quorum, "bp")));
 	show_verdict(cli, is(tally, "quorum", "met"));
-	printf("    approval %s of for+against, needs %s ", share,
+	printf("    approval %s of %s, needs %s ", share,
+	       wording(tally, "for+against", "marked+none"),
 	       approval_rule(tally));
 	show_verdict(cli, is(tally, "approval", "met"));
 	if (strcmp(json_get_text(floor, "required"), "0") != 0) {
@@ -283,8 +301,9 @@ static void show_rules_in_heads(struct cli *cli, const json_t *tally)
 	       show_count(json_get_number(quorum, "reached")),
 	       show_count(json_get_number(quorum, "required")));
 	show_verdict(cli, is(tally, "quorum", "met"));
-	printf("    approval %s of %s for+against, needs %s ",
+	printf("    approval %s of %s %s, needs %s ",
 	       show_count(heads_of(tally, "for")), show_count(cast),
+	       wording(tally, "for+against", "marked+none"),
 	       approval_rule(tally));
 	show_verdict(cli, is(tally, "approval", "met"));
 	if (json_get_number(floor, "required") > 0) {
@@ -405,8 +424,7 @@ static void show_carriers(struct cli *cli, const json_t *tally)
 
 		printf("%s%s %s %s", i ? ", " : "delegated power cast by ",
 		       show_account(cli, json_get_text(row, "account")),
-		       show_percent(carried, base),
-		       json_get_text(row, "choice"));
+		       show_percent(carried, base), choice_text(tally, row));
 		if (strcmp(carried, counted) != 0)
 			printf(" (capped at %s)", show_percent(counted, base));
 	}
@@ -511,7 +529,8 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 	show_failed_upgrade(o);
 }
 
-void tally_show_contents(const json_t *o)
+void tally_show_contents(struct cli *cli, const json_t *o,
+			 const json_t *consents)
 {
 	const json_t *actions = json_object_get(o, "actions");
 
@@ -522,6 +541,8 @@ void tally_show_contents(const json_t *o)
 	}
 	if (json_array_size(actions) > 0)
 		putchar('\n');
+	if (summary_show_definition(cli, o, consents))
+		return;
 	show_actions(json_get_number(o, "ratifies") ? "if rejected" : "action",
 		     actions);
 }
@@ -530,9 +551,9 @@ void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
 {
 	bool voting = strcmp(json_get_text(tally, "state"), "voting") == 0;
 
-	show_choice(cli, tally, "for", COLOR_GREEN);
-	show_choice(cli, tally, "against", COLOR_RED);
-	show_choice(cli, tally, "abstain", COLOR_DIM);
+	show_choice(cli, tally, "for", "marked", COLOR_GREEN);
+	show_choice(cli, tally, "against", "none", COLOR_RED);
+	show_choice(cli, tally, "abstain", "blank", COLOR_DIM);
 	if (counts_heads(tally))
 		show_rules_in_heads(cli, tally);
 	else
@@ -546,22 +567,27 @@ void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
 		show_not_voted(cli, tally);
 	if (voting)
 		printf("if it closed now: %s\n",
-		       json_get_flag(tally, "would_pass") ? "WOULD PASS"
-							  : "WOULD NOT PASS");
+		       json_get_flag(tally, "would_pass")
+			       ? wording(tally, "WOULD PASS",
+					 "WOULD BE COUNTED")
+			       : wording(tally, "WOULD NOT PASS",
+					 "WOULD NOT BE COUNTED"));
 }
 
 static void show_tally(struct cli *cli, const json_t *tally)
 {
 	tally_show_headline(cli, tally);
 	tally_show_votes(cli, tally, cli_flag(cli, "explain"));
+	summary_show_outcome(tally);
 }
 
 static void show_recount(struct cli *cli, const json_t *tally)
 {
 	tally_show_headline(cli, tally);
-	tally_show_contents(tally);
+	tally_show_contents(cli, tally, NULL);
 	putchar('\n');
 	tally_show_votes(cli, tally, cli_flag(cli, "explain"));
+	summary_show_outcome(tally);
 	printf("recounted %s: the totals match those certified at height %s "
 	       "%s\n",
 	       show_some(json_array_size(json_object_get(tally, "ballots")),

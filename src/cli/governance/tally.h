@@ -12,8 +12,10 @@ void tally_show_headline(struct cli *cli, const json_t *o);
 /* Explain a vote that is still open although its end has passed. Prints nothing
  * for other proposals. `indent` is the width of the label column. */
 void tally_show_overdue(struct cli *cli, const json_t *o, int indent);
-/* Print a proposal's id, description and actions. */
-void tally_show_contents(const json_t *o);
+/* Print a proposal's id, description and actions or election. `consents` is
+ * that field of election.get, or NULL. */
+void tally_show_contents(struct cli *cli, const json_t *o,
+			 const json_t *consents);
 /* Print a tally.get result. `explain` adds the lines of --explain. */
 void tally_show_votes(struct cli *cli, const json_t *tally, bool explain);
 

@@ -6,6 +6,9 @@
 #include "cli/governance/tally.h"
 #include "cli/signing/ballot_id.h"
 #include "cli/signing/resolve_id.h"
+#include "cli/elections/summary.h"
+
+#define FOR_ELECTIONS "; for an election, use `election vote`"
 
 static int cmd_VOTE(struct cli *cli)
 {
@@ -17,9 +20,10 @@ static int cmd_VOTE(struct cli *cli)
 	int failed = CLI_EXIT_OK;
 
 	if (cli->word_count % 2 != 0 || count > LIMIT_TX_BALLOTS)
-		return cli_fail_code(cli, ERR_USAGE,
-				     "give a proposal number and a choice for "
-				     "each ballot, at most 128 pairs");
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"give a proposal number and a choice for "
+			"each ballot, at most 128 pairs" FOR_ELECTIONS);
 	for (uint32_t i = 0; i < count; i++) {
 		const char *choice = cli->words[2 * i + 1];
 
@@ -29,9 +33,9 @@ static int cmd_VOTE(struct cli *cli)
 		ballots[i].choice = cli_named(choice, choice_name);
 		ballots[i].reason = reason;
 		if (ballots[i].choice == 0)
-			return cli_fail_code(
-				cli, ERR_USAGE,
-				"the choice must be for, against or abstain");
+			return cli_fail_code(cli, ERR_USAGE,
+					     "the choice must be for, against "
+					     "or abstain" FOR_ELECTIONS);
 	}
 	/* Without a key that error comes first, and no node is asked. */
 	if (cli_option(cli, "as"))
@@ -65,7 +69,8 @@ const struct cli_command COMMAND_VOTE = {
 		   "Ballots are public. In a vote on the register, an account "
 		   "whose key was recently recovered votes with its former "
 		   "key; \"voter power\" names that key. Cast such a ballot "
-		   "separately from other ballots.",
+		   "separately from other ballots. For an election, use "
+		   "\"election vote\".",
 	.options = VOTE_OPTIONS,
 	.run = cmd_VOTE,
 };
@@ -75,7 +80,7 @@ static void show_votes(struct cli *cli, const json_t *list)
 	const bool heads = cli_counts_heads(cli);
 	struct column columns[8] = {
 		{"ACCOUNT", "account", CELL_ACCOUNT, NULL},
-		{"CHOICE", "choice", CELL_TEXT, NULL},
+		{"CHOICE", "choice", CELL_TEXT, summary_ballot_cell},
 	};
 	int count = 2 + tally_power_columns(cli, columns + 2, list);
 

@@ -8,6 +8,8 @@
 #include "cli/governance/voter_power.h"
 #include "cli/signing/byte_budget.h"
 #include "cli/signing/resolve_id.h"
+#include "cli/elections/summary.h"
+#include "cli/core/choices.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -27,8 +29,7 @@ static void show_recent_ballots(const json_t *list)
 
 	json_array_foreach (list, i, row) {
 		printf("%s#%" PRIu64 " %s", i ? ", " : "ballots     ",
-		       json_get_number(row, "proposal"),
-		       json_get_text(row, "choice"));
+		       json_get_number(row, "proposal"), choice_text(row, row));
 	}
 	if (json_array_size(list) > 0)
 		putchar('\n');
@@ -245,7 +246,7 @@ static void show_ballots(struct cli *cli, const json_t *list)
 		{"#", "proposal", CELL_NUMBER, NULL},
 		{"TYPE", "type", CELL_TEXT, NULL},
 		{"STATE", "state", CELL_TEXT, NULL},
-		{"CHOICE", "choice", CELL_TEXT, NULL},
+		{"CHOICE", "choice", CELL_TEXT, summary_ballot_cell},
 	};
 	int count = 4 + tally_power_columns(cli, columns + 4, list);
 

@@ -5,6 +5,8 @@
 #include "cli/core/render.h"
 #include "cli/governance/tally.h"
 #include "cli/signing/resolve_id.h"
+#include "cli/elections/summary.h"
+#include "cli/core/choices.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -79,24 +81,31 @@ static void put_power(struct cli *cli, const char *label, const json_t *power,
 		printf(" (%s of the voting power)", share);
 }
 
-static void show_loan(struct cli *cli, const json_t *loan, uint64_t proposal,
+static void show_loan(struct cli *cli, const json_t *loan, const json_t *vote,
 		      bool heads)
 {
 	const char *carrier = json_get_text(loan, "carrier");
 
-	put_power(cli, "delegated", loan, proposal, heads);
+	put_power(cli, "delegated", loan, json_get_number(vote, "proposal"),
+		  heads);
 	printf(" to %s: ", show_account(cli, json_get_text(loan, "to")));
 	if (carrier[0])
-		printf("%s voted %s; your own ballot would override that\n",
-		       show_account(cli, carrier),
-		       json_get_text(loan, "choice"));
+		printf(json_object_get(vote, "election")
+			       ? "%s voted (%s); your own ballot would "
+				 "override that\n"
+			       : "%s voted %s; your own ballot would override "
+				 "that\n",
+		       show_account(cli, carrier), choice_text(vote, loan));
 	else
 		puts("no delegate has voted yet");
 }
 
-static void show_choice(const json_t *ballot)
+static void show_choice(struct cli *cli, const json_t *subject,
+			const json_t *ballot)
 {
-	printf("ballot      %s, in block %s\n", json_get_text(ballot, "choice"),
+	const char *choice = summary_ballot(cli, subject, ballot);
+
+	printf("ballot      %s, in block %s\n", choice,
 	       show_count(json_get_number(ballot, "height")));
 	if (json_get_text(ballot, "reason")[0]) {
 		fputs("reason      ", stdout);
@@ -121,6 +130,23 @@ static void show_heading(const json_t *vote)
 		       show_time(json_get_number(vote, "voting_end_ms")));
 	else
 		printf("state       %s\n", state);
+}
+
+static void show_election(const json_t *vote)
+{
+	const json_t *election = json_object_get(vote, "election");
+	const json_t *candidacy = json_object_get(vote, "candidacy");
+	const uint64_t number = json_get_number(vote, "proposal");
+
+	if (election)
+		printf("election    %s, %s; see election show %" PRIu64 "\n",
+		       json_get_text(election, "method"),
+		       show_some(json_get_number(election, "options"),
+				 "option"),
+		       number);
+	if (candidacy)
+		printf("candidacy   %s; see election consent %" PRIu64 "\n",
+		       json_get_text(candidacy, "consent"), number);
 }
 
 static void show_borrowed(struct cli *cli, const json_t *borrowed,
@@ -164,13 +190,14 @@ static void show_standing(struct cli *cli, const json_t *vote, bool heads)
 	size_t i;
 
 	show_heading(vote);
+	show_election(vote);
 	tally_show_overdue(cli, vote, 12);
 	if (json_is_object(own)) {
 		put_power(cli, "own", own, proposal, heads);
 		putchar('\n');
 	}
 	json_array_foreach (json_object_get(vote, "lent"), i, loan)
-		show_loan(cli, loan, proposal, heads);
+		show_loan(cli, loan, vote, heads);
 	show_borrowed(cli, json_object_get(vote, "borrowed"), proposal, heads);
 	show_delegated(cli, vote, heads);
 	if (json_get_text(vote, "voting_key")[0])
@@ -181,7 +208,7 @@ static void show_standing(struct cli *cli, const json_t *vote, bool heads)
 	    strcmp(json_get_text(obstacle, "why"), "new_key") != 0)
 		show_obstacle(obstacle, heads);
 	if (json_is_object(ballot))
-		show_choice(ballot);
+		show_choice(cli, vote, ballot);
 	else if (json_get_flag(vote, "may_vote"))
 		puts("ballot      none yet");
 }
@@ -203,7 +230,7 @@ void voter_show_agenda(struct cli *cli, const json_t *list)
 
 void voter_show_ballot(struct cli *cli, const json_t *ballot)
 {
-	show_choice(ballot);
+	show_choice(cli, ballot, ballot);
 	put_power(cli, "own", ballot, json_get_number(ballot, "proposal"),
 		  cli_counts_heads(cli));
 	putchar('\n');

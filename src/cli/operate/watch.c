@@ -10,6 +10,7 @@
 #include "cli/core/render.h"
 #include "cli/operate/event_names.h"
 #include "cli/remote/remote.h"
+#include "cli/core/choices.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -67,7 +68,13 @@ static void show_event(struct cli *cli, const json_t *e)
 	json_object_foreach ((json_t *)(uintptr_t)e, name, value) {
 		if (is_shown_elsewhere(e, name))
 			continue;
-		if (json_is_string(value))
+		if (strcmp(name, "choice") == 0)
+			show_text(cli, name, choice_text(e, e));
+		else if (strcmp(name, "marks") == 0)
+			printf("  marks %s", choice_marks(value));
+		else if (strcmp(name, "election") == 0)
+			fputs("  election", stdout);
+		else if (json_is_string(value))
 			show_text(cli, name, json_string_value(value));
 		else if (json_is_integer(value))
 			printf("  %s %lld", name,

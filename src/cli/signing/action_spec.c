@@ -614,6 +614,10 @@ static enum err read_spec(struct spec *s, struct action *out, const char *spec)
 	if (s->count > 0)
 		out->kind =
 			(enum action_kind)action_kind_from_name(s->words[0]);
+	if (out->kind == ACTION_ELECTION)
+		return err_set(
+			s->text, ERR_USAGE,
+			"an election is not an --action; use election create");
 	if (s->count == 0 || out->kind == 0)
 		return err_set(s->text, ERR_USAGE,
 			       "--action '%.40s': unknown action; expected "
@@ -634,20 +638,20 @@ enum err action_spec_read(struct action *out, struct arena *arena,
 	return read_spec(&s, out, spec);
 }
 
-enum err action_specs_take(struct cli *cli, const char *option,
+enum err action_specs_read(struct cli *cli, const json_t *specs,
 			   struct action_list *out, struct arena *arena,
 			   struct err_text *text)
 {
 	struct action *list = arena_alloc(arena, LIMIT_ACTIONS * sizeof(*list));
 	struct call_omitted omitted[LIMIT_ACTIONS];
-	const char *spec;
-	int at = 0;
 
 	out->list = list;
 	out->count = 0;
 	if (!list)
 		return ERR_NO_MEMORY;
-	while ((spec = cli_option_next(cli, option, &at)) != NULL) {
+	while (out->count < json_array_size(specs)) {
+		const char *spec =
+			json_string_value(json_array_get(specs, out->count));
 		struct spec s = {.arena = arena,
 				 .keys = cli->keys,
 				 .cli = cli,
@@ -664,4 +668,20 @@ enum err action_specs_take(struct cli *cli, const char *option,
 		omitted[out->count++] = s.omitted;
 	}
 	return call_defaults_fill(cli, list, omitted, out->count, arena, text);
+}
+
+enum err action_specs_take(struct cli *cli, const char *option,
+			   struct action_list *out, struct arena *arena,
+			   struct err_text *text)
+{
+	json_t *specs = json_array();
+	const char *spec;
+	enum err e;
+
+	/* Invalid UTF-8 is kept, so that the action's check refuses it. */
+	for (int at = 0; (spec = cli_option_next(cli, option, &at));)
+		json_push(specs, json_string_nocheck(spec));
+	e = action_specs_read(cli, specs, out, arena, text);
+	json_decref(specs);
+	return e;
 }

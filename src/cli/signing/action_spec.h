@@ -39,6 +39,11 @@ enum err action_specs_take(struct cli *cli, const char *option,
 			   struct action_list *out, struct arena *arena,
 			   struct err_text *text) MUST_USE;
 
+/* The same for a list of strings. */
+enum err action_specs_read(struct cli *cli, const json_t *specs,
+			   struct action_list *out, struct arena *arena,
+			   struct err_text *text) MUST_USE;
+
 /* The version of an "upgrade cancel" that names no version. upgrades_check()
  * replaces it before signing. */
 #define UPGRADE_VERSION_IN_FORCE UINT32_MAX

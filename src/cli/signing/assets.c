@@ -85,6 +85,18 @@ static int simulate_decimals(struct cli *cli, const struct action *payment)
 	return decimals;
 }
 
+int assets_decimals(struct assets *assets, struct cli *cli,
+		    const struct action *payment)
+{
+	const json_t *chain = find_chain(assets, cli, payment->transfer.chain);
+	const json_t *balance = find_balance(chain, &payment->transfer.token);
+
+	/* Do not wait for an RPC endpoint again that has just failed. */
+	if (!balance && json_array_size(json_object_get(chain, "balances")))
+		return simulate_decimals(cli, payment);
+	return decimals_of(balance);
+}
+
 static void print_payment(struct assets *assets, struct cli *cli,
 			  const struct action *payment, uint32_t number)
 {
@@ -93,11 +105,8 @@ static void print_payment(struct assets *assets, struct cli *cli,
 	const json_t *balance = find_balance(chain, &t->token);
 	const char *symbol = json_get_text(balance, "symbol");
 	char whole[U256_DECIMAL_BYTES], unit[32];
-	int decimals = decimals_of(balance);
+	const int decimals = assets_decimals(assets, cli, payment);
 
-	/* Do not wait for an RPC endpoint again that has just failed. */
-	if (!balance && json_array_size(json_object_get(chain, "balances")))
-		decimals = simulate_decimals(cli, payment);
 	if (decimals < 0) {
 		fprintf(stderr,
 			"action %u: the node cannot report the token's "

@@ -21,6 +21,10 @@ void assets_fini(struct assets *assets);
 bool assets_has_token(struct assets *assets, struct cli *cli, uint64_t chain,
 		      const struct evm_address *address);
 
+/* The decimals of the token that a transfer pays, or -1 if they are unknown. */
+int assets_decimals(struct assets *assets, struct cli *cli,
+		    const struct action *payment);
+
 /* Print the amount of each token payment in whole tokens to stderr, or that
  * the token's decimals are unknown. */
 void assets_print_payments(struct assets *assets, struct cli *cli,

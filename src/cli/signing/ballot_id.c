@@ -1,25 +1,17 @@
 #include "cli/signing/ballot_id.h"
 
 #include "base/assert.h"
-#include "base/clock.h"
 #include "base/hex.h"
 #include "base/protocol.h"
 #include "cli/core/input.h"
-#include "cli/core/render.h"
-#include "cli/signing/action_spec.h"
-#include "cli/signing/assets.h"
-#include "cli/signing/payload.h"
 #include "cli/signing/sign.h"
 #include "governance/proposals/proposal.h"
+#include "cli/signing/verified_proposal.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
-/* A node reads proposal texts from its store, which can briefly lag its
- * state. */
-#define READ_TRIES    20
-#define READ_AGAIN_MS 100u
 /* With fewer ballots than this, each keeps its id and can be verified on its
  * own. */
 #define HASHED_BALLOTS_MIN 8u
@@ -48,101 +40,41 @@ static enum err take_pins(struct cli *cli, struct ballot *ballots,
 
 /* --- One proposal --- */
 
-struct reading {
-	json_t *shown;
-	struct arena arena;
-	struct action_list actions;
-	struct hash id;
-};
-
-/* Compute the id from the proposal's contents. Returns false if it differs from
- * the id that the node reports. */
-static bool compute_id(struct reading *r, const struct hash *genesis)
+static int check_election(struct cli *cli, const struct ballot *b)
 {
-	struct proposal p = {
-		.nonce = json_get_number(r->shown, "nonce"),
-		.type = proposal_type_from_name(
-			json_get_text(r->shown, "type")),
-	};
-	struct public_key proposer;
+	struct err_text message;
 
-	r->actions.count = 0;
-	if (proposal_actions(r->shown, &r->actions, &r->arena, NULL) ||
-	    !json_get_key(json_object_get(r->shown, "proposer_key"),
-			  &proposer) ||
-	    !json_get_hash(json_object_get(r->shown, "id"), &p.id))
-		return false;
-	actions_hash(&p.actions_hash, &r->actions);
-	proposal_text_hash(&p.text_hash,
-			   cli_bytes(json_get_text(r->shown, "title")),
-			   cli_bytes(json_get_text(r->shown, "description")));
-	proposal_compute_id(&r->id, genesis, &proposer, &p);
-	return hash_equal(&r->id, &p.id);
-}
-
-static int read_proposal(struct cli *cli, struct reading *r, uint32_t number,
-			 const struct hash *genesis)
-{
-	struct admin_error error;
-
-	for (int i = 0; i < READ_TRIES; i++) {
-		json_decref(r->shown);
-		arena_reset(&r->arena);
-		if (cli_ask(cli, "proposal.get",
-			    cli_params_number("proposal", number), &r->shown,
-			    &error))
-			return error.code == ERR_CHECK_FAILED
-				       ? cli_fail(cli, &error)
-				       : cli_refused(cli, &error);
-		if (compute_id(r, genesis))
-			return CLI_EXIT_OK;
-		clock_sleep_ms(READ_AGAIN_MS);
-	}
-	return cli_fail_code(cli, ERR_CHECK_FAILED,
-			     "the proposal text returned by the node does not "
-			     "match the proposal's id; nothing was signed");
-}
-
-/* Indent the text so that it cannot be mistaken for this program's output. */
-static void tell_text(const char *text)
-{
-	char *copy = mem_copy(text, strlen(text) + 1), *rest = copy;
-
-	make_harmless(copy);
-	while (rest && *rest)
-		fprintf(stderr, "    %s\n", strsep(&rest, "\n"));
-	free(copy);
-}
-
-static void tell_proposal(const struct reading *r, uint32_t number)
-{
-	fprintf(stderr, "proposal #%" PRIu32 " reads:\n", number);
-	tell_text(json_get_text(r->shown, "title"));
-	tell_text(json_get_text(r->shown, "description"));
-	if (json_get_number(r->shown, "ratifies"))
-		fputs("  if rejected:\n", stderr);
-	payload_tell_actions(stderr, &r->actions);
+	if (b->choice == CHOICE_AGAINST)
+		cli_note(cli,
+			 "proposal #%" PRIu32 " is an election, so \"against\" "
+			 "means none of its options",
+			 b->proposal);
+	if (b->choice != CHOICE_FOR)
+		return CLI_EXIT_OK;
+	err_set(&message, ERR_USAGE,
+		"proposal #%" PRIu32 " is an election, so a ballot must mark "
+		"options; nothing was signed",
+		b->proposal);
+	return cli_fail_with(cli, ERR_USAGE, message.text,
+			     "use `bcai-gov election vote NUMBER OPTION…`");
 }
 
 static int bind_ballot(struct cli *cli, struct ballot *b,
 		       const struct hash *genesis, struct assets *assets)
 {
-	struct reading r = {.shown = NULL};
+	struct verified_proposal r;
 	int failed;
 
-	arena_init(&r.arena, ACTION_SPECS_ARENA_BYTES);
-	failed = read_proposal(cli, &r, b->proposal, genesis);
-	if (!failed && cli->format == FORMAT_TABLE) {
-		tell_proposal(&r, b->proposal);
-		assets_print_payments(assets, cli, &r.actions);
-	}
-	if (!failed && b->has_id && !hash_equal(&b->id, &r.id))
-		failed = cli_fail_code(cli, ERR_OTHER_PROPOSAL,
-				       "the proposal's id does not match --id; "
-				       "nothing was signed");
+	verified_proposal_init(&r, b->proposal);
+	failed = verified_proposal_fetch(&r, cli, genesis);
+	if (!failed)
+		failed = verified_proposal_present(&r, cli, assets,
+						   b->has_id ? &b->id : NULL);
+	if (!failed && r.actions.count > 0 &&
+	    r.actions.list[0].kind == ACTION_ELECTION)
+		failed = check_election(cli, b);
 	b->id = r.id;
-	json_decref(r.shown);
-	arena_fini(&r.arena);
+	verified_proposal_fini(&r);
 	return failed;
 }
 

@@ -6,6 +6,7 @@
 #include "cli/core/render.h"
 #include "cli/signing/mark_text.h"
 #include "governance/members/members.h"
+#include "cli/signing/election_text.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -56,7 +57,12 @@ static void tell_dates(FILE *out, uint64_t starts_ms, uint64_t ends_ms)
 void payload_tell_actions(FILE *out, const struct action_list *actions)
 {
 	char words[ACTION_WORDS_BYTES];
+	struct election_definition election;
 
+	if (election_of_actions(&election, actions)) {
+		election_print(out, NULL, &election, NULL);
+		return;
+	}
 	for (uint32_t i = 0; i < actions->count; i++) {
 		action_words(words, &actions->list[i]);
 		fprintf(out, "  %u. %s\n", i + 1, words);
@@ -78,7 +84,8 @@ static void tell_vote(FILE *out, const struct payload_vote *vote)
 {
 	for (uint32_t i = 0; i < vote->count; i++) {
 		const struct ballot *b = &vote->ballots[i];
-		const char *choice = choice_name(b->choice);
+		const char *choice = b->marks.size > 0 ? "with marks"
+						       : choice_name(b->choice);
 
 		fprintf(out, "vote %s on proposal #%" PRIu32,
 			choice ? choice : "?", b->proposal);

@@ -620,6 +620,13 @@ static int complete_actions(struct cli *cli, const struct payload *payload,
 	return CLI_EXIT_OK;
 }
 
+int cli_complete_submit(struct cli *cli, struct payload *payload,
+			struct action *room)
+{
+	return complete_actions(cli, payload, &payload->submit.actions, room,
+				payload->submit.ends_ms);
+}
+
 int cli_transact(struct cli *cli, const struct payload *payload,
 		 json_t **result)
 {
@@ -635,8 +642,7 @@ int cli_transact(struct cli *cli, const struct payload *payload,
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	if (payload->kind == PAYLOAD_SUBMIT)
-		failed = complete_actions(cli, &bound, &bound.submit.actions,
-					  room, bound.submit.ends_ms);
+		failed = cli_complete_submit(cli, &bound, room);
 	else if (payload->kind == PAYLOAD_AMEND)
 		failed = complete_actions(cli, &bound, &bound.amend.actions,
 					  room, bound.amend.ends_ms);

@@ -47,7 +47,13 @@ int cli_network_now(struct cli *cli, uint64_t *ms);
  * return is the exit code. */
 int cli_transact(struct cli *cli, const struct payload *payload,
 		 json_t **result);
-/* The same for a payload without actions that is valid with only one nonce. */
+/* Check a submission's actions against the network and fill in their defaults,
+ * as cli_transact() does. The payload then borrows `room`. Returns the exit
+ * code. */
+int cli_complete_submit(struct cli *cli, struct payload *payload,
+			struct action *room);
+/* Like cli_transact(), for a payload without actions that is valid with only
+ * one nonce. */
 int cli_transact_with_nonce(struct cli *cli, const struct payload *payload,
 			    uint64_t nonce, json_t **result);
 

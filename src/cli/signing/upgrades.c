@@ -73,7 +73,8 @@ static int check_version(struct cli *cli, uint32_t version,
 		return cli_fail_with(cli, ERR_UPGRADE, message,
 				     "correct the version, or upgrade the "
 				     "network to version 9 first");
-	if (is_final && !cli_flag(cli, "allow-unsupported"))
+	if (is_final && !(cli_takes(cli, "allow-unsupported") &&
+			  cli_flag(cli, "allow-unsupported")))
 		return cli_fail_with(
 			cli, ERR_UPGRADE, message,
 			"correct the version, or install a release that "

@@ -1,0 +1,83 @@
+#include "cli/elections/fetch.h"
+
+#include "cli/signing/sign.h"
+
+/* Each page has at least one round or one row of the pairwise table. */
+#define PAGES_MAX (4 * COUNT_OPTIONS_MAX)
+
+static int read_definition(struct cli *cli, struct fetched_election *e)
+{
+	const char *file = cli_takes(cli, "definition")
+				   ? cli_option(cli, "definition")
+				   : NULL;
+	struct err_text text = {""};
+	struct hash genesis;
+	uint64_t now_ms;
+	int failed;
+
+	if (cli_word_ordinal(cli, 0, "proposals", &e->proposal.number, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	if (!file && cli_signs_offline(cli))
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"without a node, give --definition with the saved "
+			"output of `proposal show NUMBER -o json`");
+	failed = cli_network(cli, &genesis, &now_ms);
+	if (!failed)
+		failed = file ? verified_proposal_load(&e->proposal, cli,
+						       &genesis, file)
+			      : verified_proposal_fetch(&e->proposal, cli,
+							&genesis);
+	if (failed || election_of_actions(&e->definition, &e->proposal.actions))
+		return failed;
+	err_set(&text, ERR_USAGE, "proposal #%u is not an election",
+		e->proposal.number);
+	return cli_fail_with(
+		cli, ERR_USAGE, text.text,
+		"use `bcai-gov proposal show` and `bcai-gov vote`");
+}
+
+int election_run(struct cli *cli,
+		 int (*command)(struct cli *, struct fetched_election *))
+{
+	struct fetched_election e = {.state = NULL};
+	int failed;
+
+	verified_proposal_init(&e.proposal, 0);
+	failed = read_definition(cli, &e);
+	if (!failed)
+		failed = command(cli, &e);
+	json_decref(e.state);
+	verified_proposal_fini(&e.proposal);
+	return failed;
+}
+
+static void append(json_t *state, const json_t *page, const char *list)
+{
+	json_array_extend(
+		json_object_get(json_object_get(state, "result"), list),
+		json_object_get(json_object_get(page, "result"), list));
+}
+
+int election_fetch_state(struct cli *cli, struct fetched_election *e)
+{
+	json_t *params = cli_params_number("proposal", e->proposal.number);
+	int failed = cli_next_page(cli, "election.get", params, &e->state);
+
+	for (unsigned i = 0; !failed && json_object_get(params, "cursor");
+	     i++) {
+		json_t *page = NULL;
+
+		failed = i < PAGES_MAX ? cli_next_page(cli, "election.get",
+						       params, &page)
+				       : cli_fail_code(cli, ERR_CHECK_FAILED,
+						       "the node's result has "
+						       "too many pages");
+		append(e->state, page, "rounds");
+		append(e->state, page, "pairwise");
+		json_decref(page);
+	}
+	json_decref(params);
+	json_object_del(e->state, "cursor");
+	return failed;
+}

@@ -1,0 +1,21 @@
+/* The election that a command's first argument names. Functions print their
+ * errors and return the exit code. */
+#ifndef BCAI_CLI_ELECTIONS_FETCH_H
+#define BCAI_CLI_ELECTIONS_FETCH_H
+
+#include "cli/signing/verified_proposal.h"
+#include "governance/elections/definition.h"
+
+struct fetched_election {
+	struct verified_proposal proposal;
+	struct election_definition definition; /* borrows from `proposal` */
+	json_t *state; /* election.get with all pages; NULL until fetched */
+};
+
+/* Read the definition from the node or from --definition, verify it against the
+ * proposal's id, and call `command` with it. */
+int election_run(struct cli *cli,
+		 int (*command)(struct cli *, struct fetched_election *));
+int election_fetch_state(struct cli *cli, struct fetched_election *e);
+
+#endif

@@ -1,0 +1,121 @@
+/* The command `election show`: the definition, the turnout and the count. */
+#include "cli/elections/fetch.h"
+#include "cli/elections/marking.h"
+#include "cli/elections/result.h"
+#include "cli/elections/summary.h"
+#include "cli/governance/tally.h"
+
+#include <string.h>
+
+/* The result in the form that result.h takes; only the options before the
+ * count. */
+static json_t *named_result(const struct fetched_election *e)
+{
+	const json_t *counted = json_object_get(e->state, "result");
+	json_t *result = json_is_object(counted) ? json_deep_copy(counted)
+						 : json_object();
+	json_t *options = json_array();
+
+	for (uint32_t i = 0; i < e->definition.option_count; i++) {
+		const struct bytes label = e->definition.options[i].label;
+		json_t *option = json_object();
+
+		json_object_update(
+			option,
+			json_array_get(json_object_get(result, "options"), i));
+		json_put(option, "name", json_text(label.data, label.size));
+		json_push(options, option);
+	}
+	json_put(result, "options", options);
+	/* The count's winner does not win if the proposal was rejected. */
+	json_object_del(result, "winners");
+	json_object_set(result, "winners",
+			json_object_get(e->state, "winners"));
+	json_object_set(result, "weight_unit",
+			json_object_get(e->state, "weight_unit"));
+	json_object_set(result, "weight_decimals",
+			json_object_get(e->state, "weight_decimals"));
+	return result;
+}
+
+static void show_tie_order(const json_t *order)
+{
+	const json_t *number;
+	size_t i;
+
+	json_array_foreach (order, i, number)
+		printf("%s%" JSON_INTEGER_FORMAT,
+		       i ? ", " : "ties      favour the options in the order ",
+		       json_integer_value(number));
+	if (i > 0)
+		putchar('\n');
+}
+
+static void show_election(struct cli *cli, const json_t *view)
+{
+	const json_t *proposal = json_object_get(view, "proposal");
+	const json_t *election = json_object_get(view, "election");
+	const json_t *order = json_object_get(election, "tie_order");
+
+	tally_show_headline(cli, proposal);
+	tally_show_contents(cli, proposal,
+			    json_object_get(election, "consents"));
+	show_tie_order(order);
+	putchar('\n');
+	if (json_is_array(order))
+		tally_show_votes(cli, json_object_get(proposal, "tally"),
+				 false);
+	if (json_is_object(json_object_get(election, "result"))) {
+		putchar('\n');
+		result_show(cli, json_object_get(view, "result"));
+	}
+	summary_show_status(election);
+	if (strcmp(json_get_text(election, "state"), "voting") == 0)
+		printf("vote     bcai-gov election vote %s\n",
+		       json_get_text(view, "usage"));
+}
+
+static int show(struct cli *cli, struct fetched_election *e)
+{
+	const int failed = election_fetch_state(cli, e);
+	json_t *result, *view;
+
+	if (failed)
+		return failed;
+	if (cli->format == FORMAT_JSON || cli->format == FORMAT_NDJSON)
+		return cli_emit(cli, json_incref(e->state), show_election);
+	result = named_result(e);
+	if (cli->format == FORMAT_TABLE) {
+		view = json_pack("{sOsOsOso}", "proposal", e->proposal.shown,
+				 "election", e->state, "result", result,
+				 "usage",
+				 json_format("%u %s", e->proposal.number,
+					     marking_usage(&e->definition)));
+	} else {
+		view = result_rows(result);
+		for (size_t i = 0; i < json_array_size(view); i++)
+			json_put(
+				json_array_get(view, i), "state",
+				json_cstring(json_get_text(e->state, "state")));
+	}
+	json_decref(result);
+	return cli_emit(cli, view, show_election);
+}
+
+static int cmd_ELECTION_SHOW(struct cli *cli)
+{
+	return election_run(cli, show);
+}
+
+const struct cli_command COMMAND_ELECTION_SHOW = {
+	.words = "election show",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "NUMBER",
+	.doc = "Show an election's options and its count",
+	.details =
+		"Prints each round with its reason. There is no result while "
+		"voting is open. CSV and TSV output has a row for each option.",
+	.run = cmd_ELECTION_SHOW,
+};

@@ -1,0 +1,138 @@
+#include "cli/elections/summary.h"
+
+#include "cli/core/choices.h"
+#include "cli/core/network_rules.h"
+#include "cli/core/render.h"
+#include "cli/elections/marking.h"
+#include "cli/signing/action_spec.h"
+#include "cli/signing/election_text.h"
+#include "cli/signing/payload.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+static bool read_definition(struct election_definition *out,
+			    struct arena *arena, const json_t *proposal)
+{
+	struct action_list actions = {NULL, 0};
+
+	arena_init(arena, ACTION_SPECS_ARENA_BYTES);
+	return !proposal_actions(proposal, &actions, arena, NULL) &&
+	       election_of_actions(out, &actions);
+}
+
+bool summary_show_definition(struct cli *cli, const json_t *proposal,
+			     const json_t *consents)
+{
+	struct election_definition d;
+	struct arena arena;
+	const bool is_election = read_definition(&d, &arena, proposal);
+
+	if (is_election)
+		election_print(stdout, cli, &d, consents);
+	arena_fini(&arena);
+	return is_election;
+}
+
+void summary_show_status(const json_t *o)
+{
+	static const char *const SENTENCES[PROPOSAL_STATES + 1] = {
+		[STATE_DRAFT] = "none yet: the election is a draft",
+		[STATE_SUBMITTED] = "none yet: voting has not opened",
+		[STATE_VOTING] =
+			"none yet: the marks are counted after voting ends",
+		[STATE_COUNTING] = "none yet: the count is in progress",
+		[STATE_REJECTED] =
+			"no option wins, because the election was rejected",
+		[STATE_CANCELLED] =
+			"has no effect, because the election was cancelled",
+		[STATE_EXPIRED] =
+			"has no effect, because the election has expired",
+		[STATE_QUEUED] = "takes effect when the proposal is executed",
+		[STATE_EXECUTION_FAILED] =
+			"has not taken effect, because the execution failed",
+	};
+	const char *sentence = SENTENCES[cli_named(json_get_text(o, "state"),
+						   proposal_state_name)];
+
+	if (sentence)
+		printf("result   %s\n", sentence);
+}
+
+void summary_show_outcome(const json_t *o)
+{
+	const json_t *election = json_object_get(o, "election"), *winner;
+	const uint64_t number = json_get_number(o, "proposal");
+	size_t i;
+
+	if (!election)
+		return;
+	json_array_foreach (json_object_get(election, "winners"), i, winner) {
+		const char *label = json_string_value(
+			json_array_get(json_object_get(election, "labels"), i));
+
+		fputs(i ? ", " : "winners  ", stdout);
+		put_folded(label ? label : "option");
+		printf(label ? " (%" JSON_INTEGER_FORMAT ")"
+			     : " %" JSON_INTEGER_FORMAT,
+		       json_integer_value(winner));
+	}
+	if (i > 0)
+		putchar('\n');
+	summary_show_status(o);
+	printf("details  bcai-gov election show %" PRIu64 "\n", number);
+}
+
+/* The last definition is cached, because a list needs it for every row. Returns
+ * NULL if the node does not provide it. */
+static const struct election_definition *definition_of(struct cli *cli,
+						       uint64_t number)
+{
+	static struct election_definition d;
+	static struct arena arena;
+	static uint64_t cached;
+	static bool is_known;
+
+	if (number != cached) {
+		json_t *proposal =
+			rules_lookup(cli, "proposal.get",
+				     cli_params_number("proposal", number));
+
+		arena_fini(&arena);
+		is_known = read_definition(&d, &arena, proposal);
+		cached = number;
+		json_decref(proposal);
+	}
+	return is_known ? &d : NULL;
+}
+
+const char *summary_ballot(struct cli *cli, const json_t *subject,
+			   const json_t *ballot)
+{
+	static char *text;
+	const json_t *list = json_object_get(ballot, "marks");
+	const struct election_definition *d;
+	struct marks marks;
+	size_t size;
+	FILE *out;
+
+	if (!list)
+		return choice_text(subject, ballot);
+	d = definition_of(cli, json_get_number(subject, "proposal"));
+	if (!d || !marking_from_json(&marks, d, list))
+		return choice_marks(list);
+	free(text);
+	out = open_memstream(&text, &size);
+	if (!out)
+		mem_exhausted();
+	marking_print(out, d, &marks);
+	if (fclose(out) != 0)
+		mem_exhausted();
+	return text;
+}
+
+const char *summary_ballot_cell(struct cli *cli, const json_t *row)
+{
+	return summary_ballot(cli, row, row);
+}

@@ -1,0 +1,26 @@
+/* Elections and their ballots in the output of commands that also handle
+ * ordinary proposals. */
+#ifndef BCAI_CLI_ELECTIONS_SUMMARY_H
+#define BCAI_CLI_ELECTIONS_SUMMARY_H
+
+#include "cli/core/cli.h"
+
+/* Print the definition in a result of proposal.get. Returns false for an
+ * ordinary proposal. `consents` is as for election_print(). */
+bool summary_show_definition(struct cli *cli, const json_t *proposal,
+			     const json_t *consents);
+/* Explain why an election in this `state` has no result, or no effect. */
+void summary_show_status(const json_t *o);
+/* Print the winners in a proposal or tally, and the commands for elections.
+ * Prints nothing for an ordinary proposal. */
+void summary_show_outcome(const json_t *o);
+
+/* The ballot's marks with the labels of the options, or else its choice.
+ * `subject` is the ballot or the row that contains it, and has `proposal`. The
+ * text is valid until the next call. */
+const char *summary_ballot(struct cli *cli, const json_t *subject,
+			   const json_t *ballot);
+/* The same as a callback for a table's column. */
+const char *summary_ballot_cell(struct cli *cli, const json_t *row);
+
+#endif

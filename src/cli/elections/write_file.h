@@ -1,0 +1,17 @@
+/* Writers of BLT and Pabulib files, from which `count` obtains the same rules
+ * and ballots again. */
+#ifndef BCAI_CLI_ELECTIONS_WRITE_FILE_H
+#define BCAI_CLI_ELECTIONS_WRITE_FILE_H
+
+#include "cli/elections/ballot_file.h"
+#include "counting/count.h"
+
+/* `f` has a title, names, and ballots whose marks are sorted by rank. The
+ * default tie order 1, 2, 3, ... is not written. */
+void write_blt(FILE *out, const struct ballot_file *f,
+	       const struct count_rules *rules);
+/* This format cannot express equal ranks. */
+void write_pabulib(FILE *out, const struct ballot_file *f,
+		   const struct count_rules *rules);
+
+#endif

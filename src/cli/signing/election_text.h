@@ -1,0 +1,15 @@
+/* An election's definition as text: its rules, and each option with its effect.
+ */
+#ifndef BCAI_CLI_SIGNING_ELECTION_TEXT_H
+#define BCAI_CLI_SIGNING_ELECTION_TEXT_H
+
+#include "cli/core/cli.h"
+#include "governance/elections/definition.h"
+
+/* `cli` supplies the names of accounts, and `consents` is that field of
+ * election.get. Both may be NULL. */
+void election_print(FILE *out, const struct cli *cli,
+		    const struct election_definition *d,
+		    const json_t *consents);
+
+#endif

@@ -1,0 +1,33 @@
+/* A proposal whose id has been computed from its contents, never taken from the
+ * node (SPEC members 1.1). Functions print their errors and return the exit
+ * code. */
+#ifndef BCAI_CLI_SIGNING_VERIFIED_PROPOSAL_H
+#define BCAI_CLI_SIGNING_VERIFIED_PROPOSAL_H
+
+#include "base/arena.h"
+#include "cli/signing/assets.h"
+
+struct verified_proposal {
+	uint32_t number;
+	json_t *shown; /* the result of proposal.get */
+	struct arena arena;
+	struct action_list actions;
+	struct hash id;
+};
+
+void verified_proposal_init(struct verified_proposal *r, uint32_t number);
+void verified_proposal_fini(struct verified_proposal *r);
+
+/* Read the proposal from the node, or from a saved result of proposal.get. */
+int verified_proposal_fetch(struct verified_proposal *r, struct cli *cli,
+			    const struct hash *genesis);
+int verified_proposal_load(struct verified_proposal *r, struct cli *cli,
+			   const struct hash *genesis, const char *path);
+
+/* Print the contents on stderr before signing. Fails if the id differs from
+ * `expected`, which may be NULL. */
+int verified_proposal_present(const struct verified_proposal *r,
+			      struct cli *cli, struct assets *assets,
+			      const struct hash *expected);
+
+#endif
