@@ -1,10 +1,13 @@
 #include "admin/proven/recount.h"
 
+#include "admin/json/marks_json.h"
 #include "admin/proven/internal.h"
 #include "admin/proven/proof.h"
+#include "admin/proven/recount_marks.h"
 #include "base/arena.h"
 #include "base/hex.h"
 #include "governance/records/retired.h"
+#include "governance/voting/marked.h"
 #include "ledger/treestream.h"
 
 #include <stdlib.h>
@@ -20,6 +23,8 @@ struct recount {
 	json_t *closed; /* the set of its B and C records */
 	struct tally tally;
 	json_t *ballots;
+	struct election_progress progress;
+	struct count *marks; /* Owned; NULL unless an election was counted. */
 	struct err_text *text;
 };
 
@@ -86,7 +91,8 @@ static enum err take_proofs(struct recount *c, const json_t *proofs,
 	if (!record_proposal(&c->state, &c->proposal, number))
 		return refute(c, "the vote record is for a different proposal");
 	if (!proposal_was_opened(&c->proposal) ||
-	    c->proposal.state == STATE_VOTING)
+	    c->proposal.state == STATE_VOTING ||
+	    c->proposal.state == STATE_COUNTING)
 		return refute(c, "the vote record is not for a completed vote");
 	for (size_t i = 1; !e && i < json_array_size(proofs); i++)
 		e = take_proof(c, json_array_get(proofs, i));
@@ -168,8 +174,13 @@ static bool count_ballot(struct recount *c, uint32_t index, struct bytes record)
 	json_put(o, "weight", weight_of(&c->proposal, &own));
 	json_put(o, "delegated", weight_of(&c->proposal, &carried));
 	json_put(o, "reason", json_text(b.reason.data, b.reason.size));
+	if (b.marks.size > 0)
+		json_put(o, "marks", json_marks(b.marks));
 	json_push(c->ballots, o);
-	return true;
+	power_add(&own, &carried);
+	return !c->marks || b.marks.size == 0 ||
+	       recount_marks_add(c->marks, b.marks,
+				 marked_weight(&c->proposal, &own));
 }
 
 static bool count_record(struct recount *c, const char *hex)
@@ -209,6 +220,32 @@ static enum err count(struct recount *c)
 					 "certified tally");
 	}
 	return ERR_OK;
+}
+
+/* SPEC proofs 6.6. */
+static enum err count_election(struct recount *c, const json_t *contents)
+{
+	const struct proposal *p = &c->proposal;
+	const struct bytes record =
+		record_numbered(&c->state, RECORD_PROGRESS, p->number);
+	static const struct option_set NOBODY;
+	enum err e;
+
+	if (!record.data || progress_record_read(&c->progress, record))
+		return refute(c, "the vote record lacks the election's tie "
+				 "order and result");
+	if (!c->progress.counted &&
+	    memcmp(&p->election.winners, &NOBODY, sizeof(NOBODY)) == 0)
+		return count(c);
+	c->marks = recount_marks_new(p, &c->progress,
+				     json_get_text(contents, "actions_layout"));
+	if (!c->marks)
+		return refute(c, "the election in the vote record is invalid");
+	e = count(c);
+	if (!e && !recount_marks_match(c->marks, p, &c->progress))
+		return refute(c, "the marks on the ballots do not give the "
+				 "certified result");
+	return e;
 }
 
 /* A proposal whose texts are in the state has no summary, and a file from an
@@ -251,6 +288,8 @@ static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 		 !json_is_string(json_object_get(contents, "description")))
 		e = refute(c, "the texts in the vote record do not match the "
 			      "certified proposal");
+	else if (proposal_is_election(&c->proposal))
+		e = count_election(c, contents);
 	else
 		e = count(c);
 	json_decref(params);
@@ -264,6 +303,8 @@ static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 	json_put(o, "ballots", json_incref(c->ballots));
 	json_put(o, "ratifies", json_ordinal(c->proposal.ratifies));
 	json_object_update_new(o, contents);
+	json_put_flag(o, "marks_recounted", c->marks != NULL);
+	expect_labels(o, &c->proposal);
 	*out = o;
 	return ERR_OK;
 }
@@ -295,6 +336,7 @@ enum err recount_record(json_t **out, const json_t *file, uint64_t number,
 	json_decref(c->state.records);
 	json_decref(c->closed);
 	json_decref(c->ballots);
+	count_free(c->marks);
 	genesis_fini(&c->head);
 	free(c);
 	return e;

@@ -594,6 +594,10 @@ static void show_recount(struct cli *cli, const json_t *tally)
 			 "ballot"),
 	       show_thousands(json_get_text(tally, "checkpoint_height")),
 	       show_mark(true));
+	if (json_get_flag(tally, "marks_recounted"))
+		printf("recounted the marks: all rounds match the certified "
+		       "result %s\n",
+		       show_mark(true));
 }
 
 static enum err read_record(json_t **file, const char *path,
