@@ -69,6 +69,12 @@ TESTS += test_ledger
 test_ledger_SOURCES = tests/unit/ledger/test_ledger.c $(LEDGER_FIXTURE)
 test_ledger_LDADD = $(LEDGER_LIBS) $(CMOCKA_LIBS)
 
+check_PROGRAMS += test_marked_ballots
+TESTS += test_marked_ballots
+test_marked_ballots_SOURCES = tests/unit/governance/test_marked_ballots.c \
+	$(MEMBERS_FIXTURE)
+test_marked_ballots_LDADD = $(test_ledger_LDADD)
+
 check_PROGRAMS += test_budget
 TESTS += test_budget
 test_budget_SOURCES = tests/unit/ledger/test_budget.c $(MEMBERS_FIXTURE)

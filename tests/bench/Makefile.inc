@@ -17,6 +17,10 @@ check_PROGRAMS += tests/bench/checking
 tests_bench_checking_SOURCES = tests/bench/checking.c
 tests_bench_checking_LDADD = $(tests_bench_lists_LDADD)
 
+check_PROGRAMS += tests/bench/marking
+tests_bench_marking_SOURCES = tests/bench/marking.c
+tests_bench_marking_LDADD = $(PROTO_LIBS) $(LEDGER_LIBS)
+
 check_PROGRAMS += tests/bench/abuse
 tests_bench_abuse_SOURCES = tests/bench/abuse.c
 tests_bench_abuse_LDADD = $(PROTO_LIBS) $(LEDGER_LIBS)
@@ -43,6 +47,7 @@ bench: all tests/bench/bench_governance$(EXEEXT) \
 	tests/bench/closing$(EXEEXT) tests/bench/floor$(EXEEXT) \
 	tests/bench/checking$(EXEEXT) tests/bench/abuse$(EXEEXT) \
 	tests/bench/delay-proxy$(EXEEXT) tests/bench/scale$(EXEEXT) \
+	tests/bench/marking$(EXEEXT) \
 	tests/bench/election-state$(EXEEXT) \
 	tests/bench/counting$(EXEEXT) tests/daemon/programs/clockstep.so
 	$(srcdir)/tests/bench/run $(builddir) $(FIGURES)

@@ -9,6 +9,8 @@
 #include "db/ballot_packing.h"
 #include "db/ballot_pages.h"
 #include "db/stored_state.h"
+#include "governance/elections/definition.h"
+#include "governance/voting/marks.h"
 #include "node/sync/closed_ballots.h"
 
 #include <setjmp.h>
@@ -191,15 +193,54 @@ static void submit(struct pair *p, uint32_t account)
 	assert_int_equal(apply(p, account, payload), ERR_OK);
 }
 
+static void submit_election(struct pair *p, uint32_t account)
+{
+	static const uint8_t LABELS[] = "ABCDEFGHIJKLMNOP";
+	struct election_definition d = {COUNT_APPROVAL, .seats = 1,
+					.option_count = sizeof(LABELS) - 1};
+	struct action action;
+	const struct payload payload = {PAYLOAD_SUBMIT,
+					.submit = {TYPE_STANDARD,
+						   .title = text_of("It"),
+						   .actions = {&action, 1}}};
+	struct arena arena;
+
+	for (uint32_t i = 0; i < d.option_count; i++)
+		d.options[i].label = (struct bytes){LABELS + i, 1};
+	arena_init(&arena, LIMIT_MESSAGE_BYTES);
+	assert_int_equal(election_pack(&action, &arena, &d, NULL), ERR_OK);
+	assert_int_equal(apply(p, account, payload), ERR_OK);
+	arena_fini(&arena);
+}
+
+/* About half of these records are too long for a run. */
+static struct bytes
+random_marks(struct pair *p, uint8_t buffer[MARKS_BYTES_MAX], uint32_t number)
+{
+	const uint32_t options =
+		governance_proposal(ledger_governance(p->plain.l), number)
+			->election.options;
+	const size_t count = options ? 1 + chance_below(p->c, options) : 0;
+
+	for (size_t i = 0; i < count; i++) {
+		buffer[2 * i] = (uint8_t)i;
+		buffer[2 * i + 1] = 1;
+	}
+	return (struct bytes){buffer, 2 * count};
+}
+
 static enum err vote(struct pair *p, uint32_t account, uint32_t number,
 		     bool is_long)
 {
-	const struct ballot b = {
+	uint8_t buffer[MARKS_BYTES_MAX];
+	struct ballot b = {
 		.proposal = number,
 		.choice = 1 + chance_below(p->c, CHOICES),
 		.reason = text_of(is_long ? "Long enough to be hashed in a leaf"
 					  : "")};
 
+	if (b.choice == CHOICE_FOR)
+		b.marks = random_marks(p, buffer, number);
 	return apply(p, account,
 		     (struct payload){.kind = PAYLOAD_VOTE,
 				      .vote = {.ballots = &b, .count = 1}});
@@ -382,6 +423,29 @@ static void reads_do_not_depend_on_how_ballots_are_stored(void **state)
 	assert_same(p);
 	assert_true(runs > 0 && records(p, "n") > 0);
 	assert_int_equal(records(p, "o"), 0);
+	assert_int_equal(check(p), ERR_OK);
+	pair_free(p);
+}
+
+static void marks_survive_runs_pages_and_restarts(void **state)
+{
+	struct pair *p = pair_new(*state, PROTOCOL_BALLOT_MARKS);
+
+	begin(p, 1);
+	submit_election(p, 0);
+	end(p);
+	for (int i = 0; i < 3; i++) {
+		first_vote_by(p, PEOPLE, false);
+		assert_same(p);
+		assert_int_equal(restart(p), ERR_OK);
+	}
+	assert_true(records(p, "o") > 0 && records(p, "sB") > 0);
+	while (!governance_closed(ledger_governance(p->plain.l), 1)) {
+		begin(p, VOTING_MS / 10);
+		end(p);
+	}
+	assert_same(p);
+	assert_true(records(p, "n") > 0);
 	assert_int_equal(check(p), ERR_OK);
 	pair_free(p);
 }
@@ -581,6 +645,8 @@ int main(void)
 		cmocka_unit_test_prestate(
 			a_ballot_is_invisible_until_its_block_is_written, &c),
 		cmocka_unit_test_prestate(runs_may_follow_single_records, &c),
+		cmocka_unit_test_prestate(marks_survive_runs_pages_and_restarts,
+					  &c),
 		cmocka_unit_test_prestate(a_corrupt_run_is_detected_at_start_up,
 					  &c),
 		cmocka_unit_test_prestate(
