@@ -55,7 +55,8 @@ bundle() {
 }
 
 LINK='(src|href)="([a-z/-]+\.(js|css))"'
-bundle app.css embed.js lang/*.js lang/*/*.js
+# The embedded page imports the few election modules that it needs directly.
+bundle app.css embed.js lang/*.js lang/*/*.js '--external:*/election/index.js'
 
 # The app must start from one file with a fixed name, because during a rolling
 # upgrade each request may reach another version. If every on-demand module

@@ -2,14 +2,19 @@
 // embed.html#NUMBER/GENESIS_HASH/LANGUAGE. The embedding site chooses the URL
 // and could hijack clicks, so this page opens no keyring, stores nothing and
 // has no control that changes anything.
+import { countChart } from "./election/charts.js";
+import { ElectionOutcome, hasClosed } from "./election/outcome.js";
+import { winnerList } from "./election/winners.js";
 import { BASE } from "./lib/base.js";
 import { byId, fill, h } from "./lib/dom.js";
+import { definitionOf, withElection } from "./lib/elections.js";
 import { listen, markStale, news } from "./lib/live.js";
 import { Mistake } from "./lib/mistake.js";
 import { isKey, navigation } from "./lib/route.js";
 import { session } from "./lib/session.js";
+import { UNDECIDED } from "./lib/units.js";
 import { readProposal } from "./lib/voting.js";
-import { loadLanguage, t } from "./lib/words.js";
+import { loadLanguage, loadPhrases, t } from "./lib/words.js";
 import { notice, row, said } from "./parts/basics.js";
 import { Page } from "./parts/page.js";
 import { problem } from "./parts/problem.js";
@@ -31,11 +36,16 @@ async function count() {
 	const href = `./#/proposal/${shown.proposal}`;
 	session.oneVoteEach = shown.tally.mechanism === "one-member-one-vote";
 	session.voters = shown.tally.eligible.voters;
-	undecided = ["draft", "submitted", "voting"].includes(shown.state);
+	undecided = UNDECIDED.includes(shown.state);
+	const definition = definitionOf(shown);
+	if (definition) await loadPhrases("election");
 	return [
-		labels(shown),
+		labels(withElection(shown, shown)),
 		h("h1", { "data-id": shown.id }, said(shown.title)),
 		deadline(shown),
+		definition &&
+			hasClosed(shown) &&
+			new ElectionOutcome(shown, definition, (each) => [winnerList(each), countChart(each)]),
 		shown.snapshot_height !== "0" && new Tally(shown),
 		row(
 			h(

@@ -51,13 +51,15 @@ function voteRow({ proposal, title, tally, ...vote }, { now_ms }) {
 			BigInt(tally.quorum.required),
 			`Turnout ${percent(vote.turnout_ppm, 1e6)}, quorum ${percent(tally.quorum.bp)}`,
 		),
-		gauge(
-			"good",
-			"Share in favour",
-			yes,
-			yes + no,
-			yes + no ? `For ${percent(yes, yes + no)}` : "No votes for or against",
-		),
+		tally.election
+			? h("small", "", "Election: the options are counted after voting ends")
+			: gauge(
+					"good",
+					"Share in favour",
+					yes,
+					yes + no,
+					yes + no ? `For ${percent(yes, yes + no)}` : "No votes for or against",
+				),
 	);
 }
 

@@ -1,16 +1,31 @@
 WEB_FILES += \
 	src/web/election/ballot.js \
+	src/web/election/cards.js \
+	src/web/election/charts.js \
 	src/web/election/consent.js \
+	src/web/election/cost.js \
 	src/web/election/details.js \
+	src/web/election/edit-budget.js \
+	src/web/election/edit-office.js \
+	src/web/election/edit-options.js \
+	src/web/election/editor.js \
+	src/web/election/figures.js \
 	src/web/election/index.js \
 	src/web/election/mark-sheet.js \
 	src/web/election/markers.js \
 	src/web/election/marks.js \
+	src/web/election/option-list.js \
 	src/web/election/order.js \
+	src/web/election/outcome.js \
+	src/web/election/preview.js \
 	src/web/election/ranking.js \
 	src/web/election/results.css \
+	src/web/election/rounds.js \
+	src/web/election/rules.js \
+	src/web/election/shapes.js \
 	src/web/election/voting.css \
 	src/web/election/voting.js \
+	src/web/election/winners.js \
 	src/web/lang/election/de.js \
 	src/web/lang/election/en.js \
 	src/web/lang/election/es.js \

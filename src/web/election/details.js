@@ -1,6 +1,5 @@
 // The details of an option: its cost, description, candidate and actions.
 import { fill, h } from "../lib/dom.js";
-import { decimal } from "../lib/format.js";
 import { findMember } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
 import { fold, person, quiet, said } from "../parts/basics.js";
@@ -8,6 +7,7 @@ import { effects, knownChains, plainEffects } from "../parts/effects.js";
 import { problem } from "../parts/problem.js";
 import { unformatted } from "../parts/prose.js";
 import { encodeActions } from "../protocol/actions.js";
+import { cost } from "./cost.js";
 
 /** @import { Action } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
@@ -16,10 +16,6 @@ import { encodeActions } from "../protocol/actions.js";
 /** With more options, details that need a request are loaded only near the viewport. */
 const LOADED_AT_ONCE = 12;
 const UNFOLDED_LENGTH = 200;
-
-/** An amount in the unit of a budget.
- * @param {Election} definition @param {bigint} amount */
-export const cost = ({ decimals, unit }, amount) => `${decimal(amount, decimals)} ${unit}`.trim();
 
 /** @param {Child} placeholder @param {boolean} isLazy @param {() => Promise<Child>} load */
 function loaded(placeholder, isLazy, load) {
@@ -49,10 +45,12 @@ const description = (text) =>
 		: text && unformatted(text);
 
 /** @param {Election} definition @param {{type: string}} proposal
+ * @param {boolean} won true for a list of winners, which shows the cost itself and may be
+ *	printed
  * @returns {Promise<(option: number) => Child>} */
-export async function optionDetails(definition, { type }) {
+export async function optionDetails(definition, { type }, won = false) {
 	const { options } = definition;
-	const isLazy = options.length > LOADED_AT_ONCE;
+	const isLazy = !won && options.length > LOADED_AT_ONCE;
 	const pays = options.some(({ actions }) => actions.some(({ kind }) => kind === "transfer"));
 	const chains = pays ? await knownChains() : [];
 	/** @param {Action[]} actions */
@@ -65,14 +63,14 @@ export async function optionDetails(definition, { type }) {
 		const option = options[number - 1];
 		const { account, actions } = option;
 		return [
-			option.cost > 0n &&
+			!won && option.cost > 0n &&
 				h("p", "", rich("mark.cost", { amount: said(cost(definition, option.cost)) })),
 			description(option.description),
 			account &&
 				loaded(accountLine(account), isLazy, async () =>
 					accountLine(account, (await findMember(account))?.name),
 				),
-			actions.length > 0 && h("div", "change", quiet(t("mark.actions")), describe(actions)),
+			actions.length > 0 && h("div", "change", !won && quiet(t("mark.actions")), describe(actions)),
 		];
 	};
 }

@@ -6,7 +6,7 @@ import { rich, t } from "../lib/words.js";
 import { button, quiet, said } from "../parts/basics.js";
 import { input } from "../parts/form.js";
 import { ballotKind } from "../protocol/ballot-kind.js";
-import { cost } from "./details.js";
+import { cost } from "./cost.js";
 import { valueMarker } from "./markers.js";
 import { labelOf, marksList } from "./marks.js";
 import { voterOrder } from "./order.js";

@@ -574,6 +574,7 @@ const phrases = {
 	"lent.votedOne": "Ihre Vertretung {name} hat für Sie gestimmt: {choice}.",
 	"lent.waiting": "Ihre Vertretung {name} hat noch nicht abgestimmt.",
 	"lent.upcoming": "{name} kann für Sie abstimmen, sobald die Abstimmung beginnt.",
+	"lent.marked": "Ihre Vertretung {name} hat für Sie gewählt.",
 
 	"lost.title": "Schlüssel verloren",
 	"lost.anew": "Anderes Konto",
@@ -1097,5 +1098,14 @@ const phrases = {
 	"electionChoice.for": "Gewählt",
 	"electionChoice.against": "Keine davon",
 	"electionChoice.abstain": "Leer",
+	"election.title": "Wahl",
+	"election.new": "Neue Wahl",
+	"election.instead": "Mehrere Optionen, Personen oder Projekte? Legen Sie eine Wahl an.",
+	"election.options": "{count} Option|{count} Optionen",
+	"election.winners": "Gewonnen hat: {names}|Gewonnen haben: {names}",
+	"election.others": "und {count} weitere",
+	"electionState.passed": "Entschieden",
+	"electionState.queued": "Entschieden, wird umgesetzt",
+	"electionState.rejected": "Kein Gewinner",
 };
 export default phrases;

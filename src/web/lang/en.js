@@ -573,6 +573,7 @@ const phrases = {
 	"lent.votedOne": "Your delegate {name} voted {choice} on your behalf.",
 	"lent.waiting": "Your delegate {name} has not voted yet.",
 	"lent.upcoming": "Your delegate {name} can vote for you when voting opens.",
+	"lent.marked": "Your delegate {name} has marked a ballot on your behalf.",
 
 	"lost.title": "Lost key",
 	"lost.anew": "Another account",
@@ -1096,5 +1097,14 @@ const phrases = {
 	"electionChoice.for": "Voted",
 	"electionChoice.against": "None of these",
 	"electionChoice.abstain": "Blank",
+	"election.title": "Election",
+	"election.new": "New election",
+	"election.instead": "Several options, candidates or projects? Create an election.",
+	"election.options": "{count} option|{count} options",
+	"election.winners": "Winner: {names}|Winners: {names}",
+	"election.others": "and {count} more",
+	"electionState.passed": "Decided",
+	"electionState.queued": "Decided, to be carried out",
+	"electionState.rejected": "No winner",
 };
 export default phrases;

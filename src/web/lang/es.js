@@ -574,6 +574,7 @@ const phrases = {
 	"lent.votedOne": "Su delegado {name} votó {choice} en su nombre.",
 	"lent.waiting": "Su delegado {name} aún no ha votado.",
 	"lent.upcoming": "{name} podrá votar por usted cuando se abra la votación.",
+	"lent.marked": "{name} ha rellenado una papeleta en su nombre.",
 
 	"lost.title": "Clave perdida",
 	"lost.anew": "Otra cuenta",
@@ -1097,5 +1098,14 @@ const phrases = {
 	"electionChoice.for": "Voto emitido",
 	"electionChoice.against": "Ninguna de estas",
 	"electionChoice.abstain": "En blanco",
+	"election.title": "Elección",
+	"election.new": "Nueva elección",
+	"election.instead": "¿Varias opciones, candidaturas o proyectos? Cree una elección.",
+	"election.options": "{count} opción|{count} opciones",
+	"election.winners": "Gana: {names}|Ganan: {names}",
+	"election.others": "y {count} más",
+	"electionState.passed": "Decidida",
+	"electionState.queued": "Decidida, pendiente de ejecución",
+	"electionState.rejected": "Sin ganador",
 };
 export default phrases;

@@ -574,6 +574,7 @@ const phrases = {
 	"lent.votedOne": "Votre délégué {name} a voté {choice} en votre nom.",
 	"lent.waiting": "Votre délégué {name} n’a pas encore voté.",
 	"lent.upcoming": "{name} pourra voter pour vous dès l’ouverture du vote.",
+	"lent.marked": "{name} a rempli un bulletin en votre nom.",
 
 	"lost.title": "Clé perdue",
 	"lost.anew": "Autre compte",
@@ -1097,5 +1098,14 @@ const phrases = {
 	"electionChoice.for": "A voté",
 	"electionChoice.against": "Aucune de ces options",
 	"electionChoice.abstain": "Blanc",
+	"election.title": "Élection",
+	"election.new": "Nouvelle élection",
+	"election.instead": "Plusieurs options, candidatures ou projets ? Créez une élection.",
+	"election.options": "{count} option|{count} options",
+	"election.winners": "Gagnant : {names}|Gagnants : {names}",
+	"election.others": "et {count} de plus",
+	"electionState.passed": "Décidée",
+	"electionState.queued": "Décidée, à exécuter",
+	"electionState.rejected": "Aucun gagnant",
 };
 export default phrases;

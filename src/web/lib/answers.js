@@ -6,11 +6,13 @@
 /** @typedef {{account: string, name: Maybe}} Who */
 /** @typedef {{voted: number, eligible: number}} Participation */
 /** @typedef {import("../protocol/actions.js").Action} Action */
+/** Present only for an election.
+ * @typedef {{options: number, winners?: number[] | null, labels?: string[]}} Summary */
 /** @typedef {{proposal: number, id: string, type: string, state: string,
  *	reason: string, title: string, proposer: string, proposer_name: Maybe,
  *	voting_start_ms: Maybe, voting_end_ms: Maybe, execute_after_ms: Maybe,
  *	expires_ms: Maybe, ended_ms: Maybe, snapshot_height: string,
- *	turnout_ppm: number | null, tally?: Tally}} Row */
+ *	turnout_ppm: number | null, tally?: Tally, election?: Summary}} Row */
 /** @typedef {{required: string, reached: string, met: boolean}} Hurdle */
 /** @typedef {{weight: string, voters: number}} Sum */
 /** @typedef {{proposal: number, state: string, mechanism: string,
@@ -18,7 +20,7 @@
  *	floor: Hurdle, fixed_end?: boolean,
  *	eligible: Sum & {members_before_ms?: string, includes_invitations?: boolean},
  *	quorum: Hurdle & {counts_abstain: boolean, counts_against?: boolean},
- *	would_pass: boolean,
+ *	would_pass: boolean, election?: Summary,
  *	approval: {threshold_bp: number, strict: boolean, met: boolean}}} Tally */
 /** @typedef {Row & {description: string, actions: Action[], tally: Tally,
  *	extended_ms?: string, halted_ms?: string,
@@ -83,11 +85,13 @@
  * "alert.list": Paged & {alerts: {kind: string, says: string,
  *	time_ms: Maybe, figures: Record<string, string>}[]},
  * "chain.status": ChainStatus[],
+ * "election.get": Paged & {state: string, work: string, result: any},
  * "execution.show": {state: string},
  * "council.act": CouncilAct & {actions: Action[], revert: Action[]},
  * "council.acts": Paged & {acts: CouncilAct[]},
  * "council.get": Body & {threshold_delayed: number},
- * "delegate.list": Paged & {votes: {proposal: number, title: string}[],
+ * "delegate.list": Paged & {votes: {proposal: number, title: string,
+ *	election?: Summary}[],
  *	delegates: (Who & {principals: number, stake: string,
  *	participation: Participation,
  *	ballots: {proposal: number, choice: Maybe, reason: string}[]})[]},
@@ -114,7 +118,7 @@
  * "vote.list": Paged & {votes: (Who & Ballot)[]},
  * "voter.agenda": Paged & {votes: Standing[]},
  * "voter.ballots": Paged & {ballots: (Ballot & {proposal: number,
- *	title: string, state: string})[]},
+ *	title: string, state: string, election?: Summary})[]},
  * "voter.get": {participation: Participation, stake_mature: string,
  *	eth_address: Maybe, wallet_recovery?: boolean,
  *	stake_locked: string, delegations_received: {weight: string}},

@@ -10,6 +10,19 @@ import { loadPhrases } from "./words.js";
 export const definitionOf = ({ actions }) =>
 	actions.find(({ kind }) => kind === "election");
 
+/** The actions of a proposal, or those of all options of an election.
+ * @param {{actions: Action[]}} proposal @returns {Action[]} */
+export const possibleActions = ({ actions }) =>
+	actions.flatMap((action) => action.options?.flatMap(possibleActions) ?? action);
+
+/** Marks a row or a tally as an election according to the verified actions, so that a
+ * node cannot present an election as an ordinary vote, or the reverse.
+ * @template {object} T @param {T} unverified @param {{actions: Action[]}} proposal */
+export function withElection(unverified, proposal) {
+	const definition = definitionOf(proposal);
+	return { ...unverified, election: definition && { options: definition.options.length } };
+}
+
 export async function loadElections() {
 	const [code] = await Promise.all([
 		import("../election/index.js"),

@@ -11,6 +11,10 @@ const PLACES = {
 	"reputation-weighted": POINT_PLACES,
 };
 
+/** The decimals of voting power in tokens or reputation points.
+ * @param {{mechanism: string}} tally @returns {number | undefined} */
+export const weightPlaces = ({ mechanism }) => PLACES[mechanism];
+
 /** Whether voting power has no unit that a reader knows.
  * @param {Tally} tally */
 export const inShares = ({ mechanism }) =>

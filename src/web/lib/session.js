@@ -26,6 +26,7 @@ const PROTOCOL_KEY_RECOVERY = 9;
 const PROTOCOL_ELECTORATES = 9;
 /** A halt extends running deadlines: SPEC governance 19. */
 const PROTOCOL_HALT_EXTENSION = 9;
+const PROTOCOL_ELECTIONS = 9;
 
 export const session = {
 	/** Set before any page is shown. */
@@ -48,6 +49,7 @@ export const hasRegister = since(PROTOCOL_MEMBERS);
 export const hasKeyRecovery = since(PROTOCOL_KEY_RECOVERY);
 export const hasElectorates = since(PROTOCOL_ELECTORATES);
 export const hasChainRepairs = since(PROTOCOL_CHAIN_REPAIRS);
+export const hasElections = since(PROTOCOL_ELECTIONS);
 export const hasHaltExtension = since(PROTOCOL_HALT_EXTENSION);
 
 /** Calls an RPC method. The result is not verified. A call need not wait for

@@ -24,6 +24,8 @@ export const TYPES = [
 	"emergency",
 ];
 export const CHOICES = /** @type {const} */ (["for", "against", "abstain"]);
+/** The states of a proposal that has no result yet. */
+export const UNDECIDED = ["draft", "submitted", "voting", "counting"];
 export const MECHANISMS = [
 	"token-weighted",
 	"quadratic",

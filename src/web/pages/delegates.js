@@ -14,6 +14,7 @@ import {
 	split,
 } from "../parts/basics.js";
 import { pagedList } from "../parts/list.js";
+import { marksLine } from "../parts/marks-line.js";
 
 /** @import { Answers } from "../lib/answers.js" */
 
@@ -46,8 +47,9 @@ const cards = ({ delegates, votes }) =>
 							"stack",
 							split(
 								proposalLink(vote),
-								choiceBadge(ballot.choice),
+								choiceBadge(ballot.choice, vote.election),
 							),
+							marksLine(ballot),
 							quote(ballot.reason),
 						)
 					);

@@ -2,7 +2,8 @@
 // that need the member's ballot come first.
 import { agenda, waitsForMe } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
-import { ask, session } from "../lib/session.js";
+import { loadElections } from "../lib/elections.js";
+import { ask, hasElections, session } from "../lib/session.js";
 import { communityName, site } from "../lib/site.js";
 import { t } from "../lib/words.js";
 import { actsToApprove } from "../parts/acts.js";
@@ -44,7 +45,9 @@ async function myVotes() {
 	if (!session.me && !votes.length) return null;
 	const waiting = votes.filter(waitsForMe);
 	const rest = votes.filter((vote) => !vote.may_vote && !vote.ballot);
+	const isAsked = votes.some(({ candidacy }) => candidacy?.consent === "pending");
 	return [
+		isAsked && h("div", "stack", (await loadElections()).consentPrompts(votes)),
 		group("waiting", waiting) || notice("good", t("home.done")),
 		waiting.length > 1 && row(linkButton("/together", t("together.title"))),
 		session.entry?.seed &&
@@ -66,7 +69,7 @@ async function myVotes() {
 }
 
 export default async function home() {
-	const [votes, { proposals: results }] = await Promise.all([
+	const [votes, { proposals: decided }, counting] = await Promise.all([
 		myVotes().then(
 			async (mine) => mine ?? [h("h2", "", t("home.title")), await openVotes()],
 		),
@@ -76,7 +79,9 @@ export default async function home() {
 			limit: RESULTS_SHOWN,
 			tallies: true,
 		}),
+		hasElections() ? ask("proposal.list", { state: "counting", tallies: true }) : null,
 	]);
+	const results = [...(counting?.proposals ?? []), ...decided];
 	const links = row(
 		linkButton("/calendar", t("calendar.title")),
 		linkButton("/proposals", t("home.all")),

@@ -6,8 +6,9 @@ import { Mistake } from "../lib/mistake.js";
 import { fullLink, go } from "../lib/route.js";
 import { session } from "../lib/session.js";
 import { communityName } from "../lib/site.js";
-import { t, term } from "../lib/words.js";
-import { button, card, facts, linkButton, quiet, row, said } from "../parts/basics.js";
+import { UNDECIDED } from "../lib/units.js";
+import { t } from "../lib/words.js";
+import { button, card, facts, linkButton, quiet, row, said, stateName } from "../parts/basics.js";
 import { form, submit, tick } from "../parts/form.js";
 import { pagedList } from "../parts/list.js";
 import { resultRecord } from "../parts/result-record.js";
@@ -27,7 +28,7 @@ function readNumbers(list) {
 }
 
 /** @param {Row} about */
-const option = ({ proposal, title, state, voting_end_ms, ended_ms }) =>
+const option = ({ proposal, title, state, election, voting_end_ms, ended_ms }) =>
 	tick(h("input", { type: "checkbox", name: "proposal", value: proposal }), [
 		said(title),
 		h(
@@ -35,7 +36,7 @@ const option = ({ proposal, title, state, voting_end_ms, ended_ms }) =>
 			"",
 			[
 				t("proposal.number", { number: proposal }),
-				term("state", state),
+				stateName({ state, election }),
 				moment(state === "cancelled" ? ended_ms : voting_end_ms),
 			].join(" · "),
 		),
@@ -47,7 +48,7 @@ async function chooser() {
 		{ sort: "closing" },
 		({ proposals }) =>
 			proposals
-				.filter((each) => each.snapshot_height !== "0" && each.state !== "voting")
+				.filter((each) => each.snapshot_height !== "0" && !UNDECIDED.includes(each.state))
 				.map(option),
 		t("minutes.none"),
 	);

@@ -3,9 +3,11 @@
 import { standingIn } from "../lib/agenda.js";
 import { splitDiscussion } from "../lib/discussion.js";
 import { h } from "../lib/dom.js";
+import { definitionOf, loadElections, withElection } from "../lib/elections.js";
 import { splitLead } from "../lib/lead.js";
 import { fullLink, reload } from "../lib/route.js";
 import { ask, send, session } from "../lib/session.js";
+import { UNDECIDED } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
 import { Ballot } from "../parts/ballot.js";
@@ -20,7 +22,7 @@ import {
 	row,
 	said,
 } from "../parts/basics.js";
-import { brief, discussionLink } from "../parts/brief.js";
+import { authorsLead, brief, discussionLink } from "../parts/brief.js";
 import { outcomeNotice } from "../parts/chain-notices.js";
 import { columns } from "../parts/columns.js";
 import { depositNote } from "../parts/deposit.js";
@@ -41,6 +43,7 @@ import { Tally } from "../parts/tally.js";
 import { warnings } from "../parts/warnings.js";
 
 /** @import { Answers, Proposal, Standing } from "../lib/answers.js" */
+/** @import { Child } from "../lib/dom.js" */
 /** @import { Route } from "../lib/route.js" */
 
 export const sameStreamForAll = true;
@@ -52,13 +55,39 @@ export const live = ({ args }) => ({
 	proposal: /^\d{1,9}$/.test(args[0]) ? Number(args[0]) : undefined,
 });
 
-/** @param {Proposal} shown @param {Standing} [fetched] */
-async function myBallot(shown, fetched) {
-	const standing =
-		shown.state !== "draft" && (fetched ?? (await standingIn(shown.proposal)));
-	if (standing)
-		return card("ballot", t("ballot.title"), new Ballot(shown, standing));
-	return shown.state === "voting" && gate();
+/** @param {Proposal} shown @param {Child} paper nothing if the reader has no ballot */
+const ballotCard = ({ state }, paper) =>
+	paper ? card("ballot", t("ballot.title"), paper) : state === "voting" && gate();
+
+/** @param {Child[]} inShort @param {string} discussion @param {string} rest */
+const textCards = (inShort, discussion, rest) => [
+	[...inShort, discussion].some(Boolean) &&
+		card("brief", t("brief.title"), ...inShort, discussionLink(discussion)),
+	rest && card("text", t("proposal.text"), prose(rest)),
+];
+
+/** The cards in which an election and an ordinary vote differ. The ballot of an
+ * election needs the wide column.
+ * @param {Proposal} shown @param {Standing} [fetched] */
+async function content(shown, fetched) {
+	const { text, discussion } = splitDiscussion(shown.description);
+	const { lead, rest } = splitLead(text);
+	const [standing, elections, does] = await Promise.all([
+		shown.state === "draft" ? undefined : (fetched ?? standingIn(shown.proposal)),
+		definitionOf(shown) ? loadElections() : null,
+		!definitionOf(shown) && proposalEffects(shown),
+	]);
+	if (elections) {
+		const { first, paper, last } = await elections.electionCards(shown, standing);
+		const texts = textCards([authorsLead(lead)], discussion, rest);
+		return { wide: [...first, texts, ballotCard(shown, paper), ...last] };
+	}
+	const inFull = card("does", t("does.title"), does);
+	const texts = textCards(brief(lead, inFull, Boolean(rest)), discussion, rest);
+	return {
+		wide: [texts, shown.actions.length > 0 && inFull],
+		narrow: ballotCard(shown, standing && new Ballot(shown, standing)),
+	};
 }
 
 /** @param {"cancel" | "veto"} kind @param {number} proposal */
@@ -114,7 +143,7 @@ async function councilTools({ proposal, state, vetoes }, fetched) {
 	const account = session.me?.account;
 	return (
 		account &&
-		["submitted", "voting", "queued"].includes(state) &&
+		["submitted", "voting", "counting", "queued"].includes(state) &&
 		!vetoes.overridden &&
 		!vetoes.accounts.includes(account) &&
 		(fetched ?? (await ask("council.get"))).members.includes(account) &&
@@ -127,11 +156,13 @@ const tallyCard = (shown) =>
 	shown.snapshot_height !== "0" &&
 	card(
 		"tally",
-		t(shown.state === "voting" ? "tally.live" : "tally.result"),
+		definitionOf(shown)
+			? t("count.turnout")
+			: t(shown.state === "voting" ? "tally.live" : "tally.result"),
 		new Tally(shown),
 		row(
 			linkButton(`/voters/${shown.proposal}`, t("voters.title")),
-			shown.state !== "voting" &&
+			!UNDECIDED.includes(shown.state) &&
 				linkButton(`/minutes/${shown.proposal}`, t("minutes.title")),
 		),
 		recordOffer(shown),
@@ -166,22 +197,16 @@ export default async function proposalPage({ args }) {
 		standingIn(proposal).catch(later),
 		session.me ? ask("council.get").catch(later) : undefined,
 	]);
-	const { state, description, actions } = shown;
 	const stoppable = !shown.ratifies && !shown.appeals;
-	const [outcome, warned, does, ballot, ...tools] = await Promise.all([
+	const [outcome, warned, { wide, narrow }, ...tools] = await Promise.all([
 		outcomeNotice(shown),
 		warnings(shown, alerts),
-		proposalEffects(shown),
-		myBallot(shown, standing),
+		content(shown, standing),
 		stoppable && authorTools(shown),
 		stoppable && councilTools(shown, council),
 	]);
-	const { text, discussion } = splitDiscussion(description);
-	const { lead, rest } = splitLead(text);
-	const inFull = card("does", t("does.title"), does);
-	const inShort = brief(lead, inFull, Boolean(rest));
 	return [
-		labels(shown),
+		labels(withElection(shown, shown)),
 		h("h1", { "data-id": shown.id }, said(shown.title)),
 		h(
 			"div",
@@ -196,19 +221,10 @@ export default async function proposalPage({ args }) {
 				}),
 			),
 		),
-		["cancelled", "execution-failed"].includes(state) &&
+		["cancelled", "execution-failed"].includes(shown.state) &&
 			quote(shown.reason),
 		outcome,
 		warned,
-		columns(
-			[
-				[...inShort, discussion].some(Boolean) &&
-					card("brief", t("brief.title"), inShort, discussionLink(discussion)),
-				rest && card("text", t("proposal.text"), prose(rest)),
-				actions.length > 0 && inFull,
-			],
-			[ballot, tools, tallyCard(shown)],
-			sharing(shown),
-		),
+		columns(wide, [narrow, tools, tallyCard(shown)], sharing(shown)),
 	];
 }

@@ -1,10 +1,11 @@
 // List of proposals, filtered by state, subject and title.
 import { h } from "../lib/dom.js";
 import { foldText } from "../lib/fold.js";
+import { hasElections } from "../lib/session.js";
 import { isTypeUsed } from "../lib/subjects.js";
 import { TYPES } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
-import { linkButton } from "../parts/basics.js";
+import { linkButton, row } from "../parts/basics.js";
 import { filtered } from "../parts/filter.js";
 import { field, input, select } from "../parts/form.js";
 import { pagedList } from "../parts/list.js";
@@ -14,6 +15,7 @@ import { summary } from "../parts/summary.js";
 
 const STATES = [
 	"voting",
+	"counting",
 	"submitted",
 	"passed",
 	"queued",
@@ -62,7 +64,10 @@ export default async function proposalList(route) {
 			"div",
 			"row spread",
 			h("h1", "", t("tab.proposals")),
-			linkButton("/propose", t("propose.title")),
+			row(
+				linkButton("/propose", t("propose.title")),
+				hasElections() && linkButton("/propose?election", t("election.new")),
+			),
 		),
 		await filtered(
 			route,

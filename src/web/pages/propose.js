@@ -3,11 +3,12 @@
 import { checkRecipients, completeCalls } from "../lib/chain-actions.js";
 import { splitDiscussion } from "../lib/discussion.js";
 import { h } from "../lib/dom.js";
+import { definitionOf, loadElections, possibleActions } from "../lib/elections.js";
 import { moment } from "../lib/format.js";
 import { splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
-import { ask, askAll, parameters, sender, session } from "../lib/session.js";
+import { ask, askAll, hasElections, parameters, sender, session } from "../lib/session.js";
 import { TYPES, tokens } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
 import { t, term } from "../lib/words.js";
@@ -16,12 +17,13 @@ import {
 	button,
 	card,
 	facts,
+	link,
 	notice,
 	proposalLink,
 	quiet,
 	said,
 } from "../parts/basics.js";
-import { brief, discussionLink } from "../parts/brief.js";
+import { authorsLead, brief, discussionLink } from "../parts/brief.js";
 import { Composer } from "../parts/composer.js";
 import { depositNote } from "../parts/deposit.js";
 import { effects, knownChains } from "../parts/effects.js";
@@ -61,17 +63,16 @@ async function preview({
 	const layout = encodeActions(actions);
 	const { text, discussion } = splitDiscussion(description);
 	const { lead, rest } = splitLead(text);
-	const does = h(
-		"div",
-		"stack",
-		actions.length > 0 &&
-			(await effects(
-				decodeActions(layout),
-				{ type, actions: layout },
-				true,
-			)),
-	);
-	const inShort = brief(lead, does, Boolean(rest));
+	const decoded = decodeActions(layout);
+	const definition = definitionOf({ actions: decoded });
+	const does = definition
+		? await (await loadElections()).electionPreview(definition, type)
+		: h(
+				"div",
+				"stack",
+				actions.length > 0 && (await effects(decoded, { type, actions: layout }, true)),
+			);
+	const inShort = definition ? [authorsLead(lead)] : brief(lead, does, Boolean(rest));
 	return card(
 		"preview",
 		said(title),
@@ -79,7 +80,7 @@ async function preview({
 		inShort,
 		discussionLink(discussion),
 		rest && [h("h3", "", t("proposal.text")), prose(rest)],
-		actions.length > 0 && [h("h3", "", t("does.title")), does],
+		actions.length > 0 && [h("h3", "", t(definition ? "elect.rules" : "does.title")), does],
 		facts(
 			[t("subject"), term("type", type)],
 			[t("propose.starts"), starts_ms > 0 && moment(starts_ms)],
@@ -107,7 +108,11 @@ function steps(composer, proposal) {
 		submit(t("propose.preview")),
 		async () => {
 			const written = composer.read();
-			const paysItself = await checkRecipients(written.actions);
+			const paysItself = await checkRecipients(possibleActions(written));
+			if (composer.election) {
+				await composer.election.fields.checkNames?.();
+				await (await loadElections()).completeOptions(definitionOf(written), written.type);
+			}
 			written.actions = await completeCalls(written.actions, written.type);
 			const shown = await preview(written);
 			place.preview(
@@ -167,8 +172,10 @@ async function typesFor(rules, account) {
 }
 
 /** @param {Route} route */
-export default async function propose({ args }) {
-	const heading = h("h1", "", t(args[0] ? "propose.edit" : "propose.title"));
+export default async function propose({ args, query }) {
+	const purpose = hasElections() && !args[0] ? query.get("election") : null;
+	const fresh = purpose === null ? "propose.title" : "election.new";
+	const heading = h("h1", "", t(args[0] ? "propose.edit" : fresh));
 	if (!session.me) return [heading, gate()];
 	const { account, state } = session.me;
 	const [rules, chains, voter, draft] = await Promise.all([
@@ -193,10 +200,16 @@ export default async function propose({ args }) {
 		];
 	if (draft && (draft.state !== "draft" || draft.proposer !== account))
 		throw new Mistake("error.wrong_state");
-	const types = await typesFor(rules, account);
+	const context = { rules, chains, types: await typesFor(rules, account) };
+	const definition = draft && definitionOf(draft);
+	const elections = definition || purpose !== null ? await loadElections() : undefined;
+	const election = elections?.electionEditor(context, purpose, definition);
+	if (elections && !election) return [heading, elections.purposeMenu()];
+	if (election && !draft) heading.textContent = term("purpose", election.purpose);
 	return [
 		heading,
+		hasElections() && !draft && !election && link("/propose?election", t("election.instead")),
 		!draft && (await drafts(account)),
-		steps(new Composer({ rules, chains, types }, draft), draft?.proposal),
+		steps(new Composer(context, draft, election), draft?.proposal),
 	];
 }

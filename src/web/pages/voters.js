@@ -1,31 +1,45 @@
 // List of the ballots on a proposal, with CSV export.
 import { saveCsv } from "../lib/csv.js";
 import { h } from "../lib/dom.js";
+import { definitionOf, loadElections, withElection } from "../lib/elections.js";
 import { addsUp, countedWith, exact } from "../lib/figures.js";
 import { ask, askAll, session } from "../lib/session.js";
 import { weight } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
-import { t, term } from "../lib/words.js";
+import { t } from "../lib/words.js";
 import { CheckFailed } from "../protocol/errors.js";
 import {
 	card,
 	choiceBadge,
+	choiceName,
 	notice,
 	person,
 	proposalLink,
 	quiet,
 	quote,
+	said,
 	split,
 } from "../parts/basics.js";
 import { countsTable, turnoutLine } from "../parts/counts.js";
 import { action } from "../parts/form.js";
 import { pagedList } from "../parts/list.js";
 
-/** @import { Proposal } from "../lib/answers.js" */
+/** @import { Ballot, Proposal } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
 
+/** Returns a function that names a ballot's marks, or null for an ordinary vote.
+ * @param {Proposal} shown */
+async function marksReader(shown) {
+	const definition = definitionOf(shown);
+	if (!definition) return null;
+	const { marksText } = await loadElections();
+	return (/** @type {Ballot} */ { marks }) => (marks ? marksText(definition, marks) : "");
+}
+
 /** @param {Proposal} shown */
-async function save({ proposal }) {
+async function save(shown) {
+	const { proposal } = shown;
+	const marksOf = await marksReader(shown);
 	const tally = await ask("tally.get", { proposal });
 	const votes = (await askAll("vote.list", { proposal })).flatMap((page) => page.votes);
 	const consistent = addsUp(votes, tally);
@@ -41,15 +55,17 @@ async function save({ proposal }) {
 			t("reason"),
 			t("voters.delegated"),
 			t("counts.totalWeight"),
+			...(marksOf ? [t("count.marks")] : []),
 		],
 		...votes.map((vote) => [
 			vote.name ?? "",
 			vote.account,
-			term("choice", vote.choice),
+			choiceName(vote.choice, marksOf),
 			exact(vote.weight, tally),
 			vote.reason,
 			exact(vote.delegated ?? 0, tally),
 			exact(countedWith(vote), tally),
+			...(marksOf ? [marksOf(vote)] : []),
 		]),
 	]);
 	return !consistent && notice("warn", t("counts.changed"));
@@ -58,15 +74,17 @@ async function save({ proposal }) {
 /** @param {Route} route */
 export default async function voters({ args }) {
 	const shown = await readProposal(args[0]);
+	const marksOf = await marksReader(shown);
+	const heading = shown.state === "voting" ? "tally.live" : "tally.result";
 	return [
 		h("h1", "", t("voters.title")),
 		h("p", "", proposalLink(shown)),
 		shown.snapshot_height !== "0" &&
 			card(
 				"counts",
-				t(shown.state === "voting" ? "tally.live" : "tally.result"),
+				t(marksOf ? "count.turnout" : heading),
 				h("p", "", turnoutLine(shown.tally)),
-				countsTable(shown.tally),
+				countsTable(withElection(shown.tally, shown)),
 			),
 		await pagedList(
 			"vote.list",
@@ -86,8 +104,9 @@ export default async function voters({ args }) {
 										weight(vote.weight, shown.tally),
 									),
 							],
-							choiceBadge(vote.choice),
+							choiceBadge(vote.choice, marksOf),
 						),
+						marksOf && vote.marks && h("p", "", said(marksOf(vote))),
 						vote.delegated &&
 							quiet(
 								t("voters.delegate", {

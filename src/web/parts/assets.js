@@ -15,7 +15,7 @@ export const address = (text) => h("code", "", checksumAddress(text));
 
 /** @param {Chain[]} chains
  * @param {Integer} chain @param {string | null | undefined} token */
-const balanceOf = (chains, chain, token) =>
+export const balanceOf = (chains, chain, token) =>
 	chains
 		.find((each) => each.chain === `${chain}`)
 		?.balances.find(

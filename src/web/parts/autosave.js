@@ -27,15 +27,16 @@ const property = ({ type }) =>
 function controlsOf(parent) {
 	/** @type {Map<string, HTMLInputElement>} */
 	const controls = new Map();
+	const seen = new Map();
 	for (const each of parent.querySelectorAll(CONTROLS)) {
 		const control = /** @type {HTMLInputElement} */ (each);
 		if (control.closest(NEVER) || control.closest("[data-autosave]") !== parent)
 			continue;
 		const option = property(control) === "checked" ? `=${control.value}` : "";
 		const name = (control.dataset.saved ?? control.name) + option;
-		let unique = name;
-		for (let n = 2; controls.has(unique); n++) unique = `${name} ${n}`;
-		controls.set(unique, control);
+		const count = (seen.get(name) ?? 0) + 1;
+		seen.set(name, count);
+		controls.set(count > 1 ? `${name} ${count}` : name, control);
 	}
 	return controls;
 }

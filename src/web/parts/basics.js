@@ -27,6 +27,10 @@ export const notice = (tone, ...children) =>
 /** @param {string} tone @param {string} text */
 export const badge = (tone, text) => h("span", `badge ${tone}`, text);
 
+/** @param {{state: string, election?: unknown}} proposal */
+export const stateName = ({ state, election }) =>
+	term(election ? "electionState" : "state", state, term("state", state));
+
 /** In an election, "for" is a ballot with marks, and "against" rejects all options.
  * @param {string} choice @param {unknown} [election] truthy in an election */
 export const choiceName = (choice, election) =>

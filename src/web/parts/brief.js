@@ -20,6 +20,10 @@ const shortCopy = (part) =>
 /** @param {Element} parent */
 const gist = (parent) => [...parent.querySelectorAll(GIST)].map(shortCopy);
 
+/** @param {string} lead */
+export const authorsLead = (lead) =>
+	lead && h("div", "field", quiet(t("brief.author")), prose(lead));
+
 /** Builds the summary by copying from the full list of effects, so that the
  * two always agree and no second request is needed.
  * @param {string} lead @param {Element} does the parent of that list
@@ -28,8 +32,7 @@ const gist = (parent) => [...parent.querySelectorAll(GIST)].map(shortCopy);
 export function brief(lead, does, distant = true) {
 	const actions = [...does.querySelectorAll(":scope > ul > li")];
 	const count = actions.length - ACTIONS_SHOWN;
-	const author =
-		lead && h("div", "field", quiet(t("brief.author")), prose(lead));
+	const author = authorsLead(lead);
 	if (actions.length && !distant) return [author];
 	return [
 		author,

@@ -1,5 +1,6 @@
 // Notices about the state of an EVM chain's contracts, and about proposals whose
 // result on the chain is unknown. The node's reports are not verified.
+import { possibleActions } from "../lib/elections.js";
 import { moment } from "../lib/format.js";
 import { ask } from "../lib/session.js";
 import { t } from "../lib/words.js";
@@ -33,7 +34,7 @@ export const chainNotices = (status) =>
 /** "Expired" alone would suggest that nothing was paid.
  * @param {Proposal} shown */
 export async function outcomeNotice({ proposal, state, actions }) {
-	const isForChain = actions.some(({ kind }) =>
+	const isForChain = possibleActions({ actions }).some(({ kind }) =>
 		["transfer", "call"].includes(kind),
 	);
 	if (state !== "expired" || !isForChain) return null;

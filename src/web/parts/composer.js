@@ -18,7 +18,8 @@ import { button, fold, quiet, row } from "./basics.js";
 import { ActionList, kindsFor } from "./editor.js";
 import { field, input, readText, readTime, select, textarea, tick } from "./form.js";
 
-/** @import { Proposal } from "../lib/answers.js" */
+/** @import { ElectionEditor } from "../election/editor.js" */
+/** @import { Action, Proposal } from "../lib/answers.js" */
 /** @import { Context } from "./editor.js" */
 
 /** @typedef {ReturnType<Composer["read"]>} Written */
@@ -62,18 +63,20 @@ export class Composer extends HTMLElement {
 	adders = row();
 
 	/** @param {Context} context
-	 * @param {Proposal} [draft] */
-	constructor(context, draft) {
+	 * @param {Proposal} [draft]
+	 * @param {ElectionEditor} [election] replaces the list of actions */
+	constructor(context, draft, election) {
 		super();
 		this.className = "stack";
 		this.context = context;
 		this.draft = draft;
-		this.actions = new ActionList(draft?.actions ?? [], context, () =>
+		this.election = election;
+		this.actions = new ActionList(draft && !election ? draft.actions : [], context, () =>
 			focusOn(this.adders),
 		);
 		/** @type {Record<string, any>} */
 		const before = {
-			type: "standard",
+			type: election?.type ?? "standard",
 			...draft,
 			...textFields(draft?.description),
 			starts: localInput(draft?.starts_ms),
@@ -92,11 +95,12 @@ export class Composer extends HTMLElement {
 		this.draw();
 		this.showType();
 		// Earlier releases saved the texts under the same subject and names.
-		autosave(this, draft?.id ?? "");
+		autosave(this, draft?.id ?? (election ? `election ${election.purpose}` : ""));
 	}
 
 	offerTypes() {
-		const { types, everything } = this.context;
+		const { everything } = this.context;
+		const { types } = this.election ?? this.context;
 		const chosen = this.fields.type.value;
 		const offered = types.filter((type) => everything || isTypeUsed(type));
 		fill(
@@ -110,13 +114,16 @@ export class Composer extends HTMLElement {
 	draw() {
 		const { type, title, lead, description, discussion, starts, ends } =
 			this.fields;
+		const texts = [
+			field(t("proposal.text"), description, t("propose.textHint")),
+			field(t("discussion.label"), discussion, t("discussion.hint")),
+		];
 		fill(
 			this,
 			field(t("subject"), type, this.usual),
 			field(t("propose.heading"), title),
 			field(t("brief.title"), lead, t("brief.hint")),
-			field(t("proposal.text"), description, t("propose.textHint")),
-			field(t("discussion.label"), discussion, t("discussion.hint")),
+			this.election && !this.draft ? fold(t("elect.texts"), texts) : texts,
 			hasRegister() &&
 				fold(
 					t("propose.dates"),
@@ -128,11 +135,14 @@ export class Composer extends HTMLElement {
 					),
 					this.bounds,
 				),
-			h("h2", "", t("does.title")),
-			quiet(t("propose.actionsHint")),
-			this.actions,
-			this.adders,
-			Object.values(uses()).includes(false) &&
+			this.election ?? [
+				h("h2", "", t("does.title")),
+				quiet(t("propose.actionsHint")),
+				this.actions,
+				this.adders,
+			],
+			(!this.election || this.election.purpose === "choice") &&
+				Object.values(uses()).includes(false) &&
 				tick(this.everything, t("propose.everything"), "quiet"),
 		);
 	}
@@ -170,9 +180,11 @@ export class Composer extends HTMLElement {
 	}
 
 	showType() {
+		this.election?.update(this.fields.type.value);
 		fill(
 			this.usual,
 			passingRules(this.fields.type.value, this.context.rules),
+			this.election && ` ${t("elect.passing")}`,
 			" ",
 			t(
 				this.periods().delay ? "propose.usual" : "propose.atOnce",
@@ -233,7 +245,7 @@ export class Composer extends HTMLElement {
 			title: readText(title, TITLE_BYTES, true),
 			description: this.readDescription(),
 			...this.readDates(),
-			actions: this.actions.read(),
+			actions: /** @type {Action[]} */ ((this.election ?? this.actions).read()),
 		};
 	}
 }

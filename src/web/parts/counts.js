@@ -4,6 +4,7 @@ import { countsHeads, inShares, readable, totalOf } from "../lib/figures.js";
 import { decimal, percent } from "../lib/format.js";
 import { CHOICES } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
+import { choiceName } from "./basics.js";
 
 /** @import { Tally } from "../lib/answers.js" */
 /** @import { Integer } from "../lib/format.js" */
@@ -49,7 +50,7 @@ export function countsTable(tally) {
 		);
 	const headings = [t("voters.choice"), ...COLUMNS.map((each) => t(`counts.${each}`))];
 	const choices = CHOICES.map((choice) =>
-		line(t(`choice.${choice}`), COLUMNS.map((each) => tally.choices[choice][each])),
+		line(choiceName(choice, tally.election), COLUMNS.map((each) => tally.choices[choice][each])),
 	);
 	const sums = COLUMNS.map((each) => totalOf(tally, each));
 	return h(

@@ -77,6 +77,9 @@ const KINDS_BY_TYPE = {
 	emergency: ["parameter", "call"],
 };
 
+/** @param {string} type @param {string} kind */
+export const allowsKind = (type, kind) => KINDS_BY_TYPE[type].includes(kind);
+
 /** @param {string} type @param {Context} context */
 export const kindsFor = (type, { chains, everything = false }) =>
 	KINDS_BY_TYPE[type].filter(
@@ -97,7 +100,7 @@ export const kindsFor = (type, { chains, everything = false }) =>
 /** A number field. A value with three decimals gets a trailing 0, because
  * "1.125" would be refused as ambiguous.
  * @param {string} name @param {any} value @param {number} places */
-const numberInput = (name, value, places) =>
+export const numberInput = (name, value, places) =>
 	input(name, {
 		inputmode: places ? "decimal" : "numeric",
 		value:
@@ -146,7 +149,7 @@ const hex =
 	};
 
 /** @param {string} name @returns {Maker} */
-const address =
+export const address =
 	(name, optional = false) =>
 	(action) => {
 		const control = input(name, {

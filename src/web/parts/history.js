@@ -2,9 +2,10 @@
 import { fill, h } from "../lib/dom.js";
 import { ask, session } from "../lib/session.js";
 import { power, weight } from "../lib/units.js";
-import { t, term } from "../lib/words.js";
-import { choiceBadge, link, proposalLink, quiet, quote, split } from "./basics.js";
+import { t } from "../lib/words.js";
+import { choiceBadge, link, proposalLink, quiet, quote, split, stateName } from "./basics.js";
 import { pagedList } from "./list.js";
+import { marksLine } from "./marks-line.js";
 
 /** The unit of voting power depends on the proposal, so it is fetched later.
  * @param {number} proposal @param {string} delegated */
@@ -30,11 +31,12 @@ export const ballotHistory = (account) =>
 				h(
 					"div",
 					"stack",
-					split(proposalLink(ballot), choiceBadge(ballot.choice)),
+					split(proposalLink(ballot), choiceBadge(ballot.choice, ballot.election)),
+					marksLine(ballot),
 					ballot.delegated && delegatedNote(ballot.proposal, ballot.delegated),
 					quote(ballot.reason),
 					split(
-						h("small", "", term("state", ballot.state)),
+						h("small", "", stateName(ballot)),
 						link(
 							`/receipt/${ballot.proposal}/${account}`,
 							t("receipt.title"),

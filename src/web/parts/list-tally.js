@@ -16,10 +16,22 @@ function verdict({ state, quorum, would_pass }) {
 	return state === "voting" && t(would_pass ? "trend.pass" : "trend.fail");
 }
 
+/** An election has no running result.
+ * @param {Tally} tally @param {number} count of options @param {bigint} cast */
+const electionFigures = (tally, count, cast) =>
+	[
+		t("election.options", { count }),
+		t("tally.turnout", { share: percent(cast, tally.eligible.weight) }),
+		!tally.quorum.met && verdict(tally),
+	]
+		.filter(Boolean)
+		.join(" · ");
+
 /** @param {Tally} tally */
 function figures(tally) {
 	const given = CHOICES.map((choice) => BigInt(tally.choices[choice].weight));
 	const cast = given.reduce((sum, each) => sum + each);
+	if (tally.election) return h("small", "", electionFigures(tally, tally.election.options, cast));
 	if (!cast) return h("small", "", t("trend.empty"));
 	const segments = CHOICES.map((choice, i) => {
 		const segment = h("div", { class: choice, hidden: !given[i] });

@@ -53,6 +53,7 @@ const hasLookAlikes = (found) =>
 /** Chooses up to `most` members by name or key. */
 export class Picker extends HTMLElement {
 	timer = 0;
+	names = new Map();
 	box = input("who", { type: "search" });
 	found = h("div", { class: "stack matches", "aria-live": "polite" });
 	shown = h("div", { class: "stack", "aria-live": "polite" });
@@ -83,6 +84,14 @@ export class Picker extends HTMLElement {
 	set value(chosen) {
 		this.chosen = chosen;
 		this.draw();
+	}
+
+	/** Shows the names of members who were given only by key. The saved value stays
+	 * the same. */
+	async loadNames() {
+		for (const { account } of this.chosen)
+			this.names.set(account, (await findMember(account).catch(() => null))?.name);
+		if (this.names.size) this.drawChosen();
 	}
 
 	/** @param {Who[]} found */
@@ -119,13 +128,17 @@ export class Picker extends HTMLElement {
 
 	draw() {
 		fill(this.found);
+		this.drawChosen();
+	}
+
+	drawChosen() {
 		fill(
 			this.shown,
 			this.chosen.map((who) =>
 				h(
 					"div",
 					"row spread change",
-					h("strong", "", describe(who)),
+					h("strong", "", describe({ ...who, name: who.name ?? this.names.get(who.account) })),
 					button(t("remove"), () => this.choose(this.without(who))),
 				),
 			),

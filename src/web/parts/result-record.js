@@ -2,16 +2,17 @@
 // a state proof, and never from the node's unverified response.
 import { BASE } from "../lib/base.js";
 import { h } from "../lib/dom.js";
+import { definitionOf, loadElections, withElection } from "../lib/elections.js";
 import { countsHeads } from "../lib/figures.js";
 import { decimal, moment } from "../lib/format.js";
 import { session } from "../lib/session.js";
-import { CHOICES } from "../lib/units.js";
+import { CHOICES, UNDECIDED } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
 import { t, term } from "../lib/words.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
 import { PROTOCOL_CLOSED_VOTES } from "../protocol/vote-record.js";
-import { facts, notice, quiet, said } from "./basics.js";
+import { facts, notice, quiet, said, stateName } from "./basics.js";
 import { countsTable, turnoutLine } from "./counts.js";
 import { proposalEffects } from "./effects.js";
 import { prose } from "./prose.js";
@@ -33,14 +34,17 @@ const asResponse = (tally) =>
 
 /** A proposal that has passed can have one of several later states.
  * @param {Proven} proven */
-function decision({ state, tally, type, voting_start_ms, voting_end_ms, ended_ms }) {
+function decision({ state, tally, type, election, voting_start_ms, voting_end_ms, ended_ms }) {
 	const counted = tally?.would_pass ? "passed" : "rejected";
 	const outcome = ["rejected", "cancelled"].includes(state) ? state : counted;
 	return [
 		facts(
-			[t("tally.result"), h("strong", "outcome", term("state", outcome))],
+			[t("tally.result"), h("strong", "outcome", stateName({ state: outcome, election }))],
 			// "Carried out" would suggest that somebody has acted on a resolution.
-			[t("minutes.state"), ![outcome, "executed"].includes(state) && term("state", state)],
+			[
+				t("minutes.state"),
+				![outcome, "executed"].includes(state) && stateName({ state, election }),
+			],
 			[t("minutes.type"), term("type", type)],
 			[t("minutes.opened"), moment(voting_start_ms)],
 			[t("minutes.closed"), moment(Math.min(voting_end_ms, ended_ms || Infinity))],
@@ -64,7 +68,7 @@ const count = (shown) =>
 	h(
 		"div",
 		"stack unbroken",
-		h("h3", "", t("minutes.count")),
+		h("h3", "", t(shown.tally.election ? "count.turnout" : "minutes.count")),
 		h("p", "", turnoutLine(shown.tally), " ", term("counting", shown.tally.mechanism)),
 		shown.tally.eligible.includes_invitations && quiet(t("tally.invitations")),
 		specialRules(shown),
@@ -76,7 +80,7 @@ const count = (shown) =>
 function evidence(shown, { height, time_ms }) {
 	const { proposal, id, tally } = shown;
 	const { genesisHash, protocol } = session.client;
-	const online = `bcai-gov proposal show ${proposal} --node ${location.origin}${BASE} --genesis-hash ${genesisHash}`;
+	const online = `bcai-gov ${tally.election ? "election" : "proposal"} show ${proposal} --node ${location.origin}${BASE} --genesis-hash ${genesisHash}`;
 	const weights = CHOICES.map((each) => `${each} ${tally.choices[each].weight}`);
 	return h(
 		"div",
@@ -100,7 +104,7 @@ function evidence(shown, { height, time_ms }) {
 export async function resultRecord(number, minHeight) {
 	const text = await readProposal(number);
 	const { value, ...checkpoint } = await provenProposal(session.client, number, minHeight);
-	if (!value?.tally || value.state === "voting")
+	if (!value?.tally || UNDECIDED.includes(value.state))
 		return notice("warn", t("minutes.noResult", { number }));
 	if (value.id !== text.id)
 		throw new CheckFailed("proposal", "the text differs from the ledger");
@@ -108,7 +112,7 @@ export async function resultRecord(number, minHeight) {
 		...text,
 		state: value.state,
 		ratifies: value.ratifies || null,
-		tally: asResponse(value.tally),
+		tally: withElection(asResponse(value.tally), text),
 	};
 	return h(
 		"section",
@@ -116,7 +120,9 @@ export async function resultRecord(number, minHeight) {
 		h("h2", "", t("proposal.number", { number }), " · ", said(shown.title)),
 		decision(value),
 		shown.description && [h("h3", "", t("proposal.text")), prose(shown.description, 4)],
-		shown.actions.length > 0 && (await resolution(shown)),
+		definitionOf(shown)
+			? await (await loadElections()).electionRecord(shown, checkpoint.height)
+			: shown.actions.length > 0 && (await resolution(shown)),
 		count(shown),
 		evidence(shown, checkpoint),
 	);

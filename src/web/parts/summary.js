@@ -7,12 +7,15 @@ import { rich, t, term } from "../lib/words.js";
 import {
 	badge,
 	choiceBadge,
+	choiceName,
 	linkButton,
 	notice,
 	person,
 	proposalLink,
 	quiet,
 	row,
+	said,
+	stateName,
 } from "./basics.js";
 import { Countdown } from "./countdown.js";
 import { ListTally } from "./list-tally.js";
@@ -22,6 +25,7 @@ import { ListTally } from "./list-tally.js";
 /** @type {Record<string, string>} */
 const TONES = {
 	voting: "info",
+	counting: "info",
 	submitted: "warn",
 	passed: "good",
 	queued: "good",
@@ -31,13 +35,14 @@ const TONES = {
 };
 
 /** @param {Row} about */
-export const labels = ({ state, type, proposal }) =>
+export const labels = ({ state, type, proposal, election }) =>
 	row(
-		badge(TONES[state] ?? "plain", term("state", state)),
+		badge(TONES[state] ?? "plain", stateName({ state, election })),
 		h(
 			"span",
 			"quiet",
 			`${t("proposal.number", { number: proposal })} · ${term("type", type)}`,
+			election && ` · ${t("election.title")}`,
 		),
 	);
 
@@ -153,7 +158,7 @@ export const lentNotices = (vote) =>
 			);
 		const words = {
 			name: person(part.carrier, part.carrier_name),
-			choice: h("strong", "", term("choice", part.choice)),
+			choice: h("strong", "", choiceName(part.choice, vote.election)),
 			amount: power(part.stake),
 			time: new Countdown(vote.voting_end_ms),
 		};
@@ -163,7 +168,9 @@ export const lentNotices = (vote) =>
 			h(
 				"p",
 				"",
-				rich(plain ? "lent.votedOne" : "lent.voted", words),
+				vote.election && part.choice === "for"
+					? rich("lent.marked", words)
+					: rich(plain ? "lent.votedOne" : "lent.voted", words),
 				" ",
 				vote.may_vote && rich("lent.override", words),
 			),
@@ -173,7 +180,7 @@ export const lentNotices = (vote) =>
 /** @param {Standing} vote */
 function myPart(vote) {
 	if (vote.ballot)
-		return row(t("ballot.yours"), choiceBadge(vote.ballot.choice));
+		return row(t("ballot.yours"), choiceBadge(vote.ballot.choice, vote.election));
 	return [
 		obstacle(vote.obstacle),
 		lentNotices(vote),
@@ -188,6 +195,21 @@ function myPart(vote) {
 	];
 }
 
+/** The node sends only the first labels, and none while it lacks the definition.
+ * @param {Row} about */
+function winnersLine({ election }) {
+	if (!election?.winners || !election.labels) return null;
+	const count = election.winners.length;
+	const others = count - election.labels.length;
+	const names = h("strong", "", election.labels.map((each, i) => [i > 0 && ", ", said(each)]));
+	return h(
+		"p",
+		"",
+		rich("election.winners", { count, names }),
+		others > 0 && ` ${t("election.others", { count: others })}`,
+	);
+}
+
 /** @param {Row | Standing} about @param {"h2" | "h3"} heading */
 export const summary = (about, heading = "h3") =>
 	h(
@@ -196,6 +218,7 @@ export const summary = (about, heading = "h3") =>
 		labels(about),
 		h(heading, "", proposalLink(about)),
 		deadline(about),
+		winnersLine(about),
 		about.tally && new ListTally(about.tally),
 		"may_vote" in about && myPart(about),
 	);

@@ -1,15 +1,16 @@
 // The live tally of a proposal and its verification against state proofs.
 import { fill, h } from "../lib/dom.js";
+import { withElection } from "../lib/elections.js";
 import { countsHeads, inShares, totalOf } from "../lib/figures.js";
 import { moment, percent, share } from "../lib/format.js";
 import { lastTally, markStale, news, staggered } from "../lib/live.js";
 import { session } from "../lib/session.js";
-import { CHOICES, tokens, weight } from "../lib/units.js";
+import { CHOICES, UNDECIDED, tokens, weight } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
 import { UNANIMITY_BP } from "../protocol/tally.js";
-import { badge, quiet, split } from "./basics.js";
+import { badge, choiceName, quiet, split } from "./basics.js";
 import { turnoutLine } from "./counts.js";
 import { Page } from "./page.js";
 
@@ -19,11 +20,10 @@ import { Page } from "./page.js";
 
 /** Proofs lag behind the live count by a checkpoint. */
 const PROOF_LAG_MS = 3000;
-const UNDECIDED = ["draft", "submitted", "voting"];
 
 /** A decorative bar. The text beside it gives the same value.
  * @param {string} tone @param {number} part */
-function meter(tone, part) {
+export function meter(tone, part) {
 	const bar = h("div");
 	bar.style.width = `${Math.min(part, 1) * 100}%`;
 	return h("div", `meter ${tone}`, bar);
@@ -44,7 +44,7 @@ function bars(tally) {
 			{ "data-choice": choice },
 			split(
 				[
-					h("strong", "", t(`choice.${choice}`)),
+					h("strong", "", choiceName(choice, tally.election)),
 					" ",
 					h("span", "quiet", amount),
 				],
@@ -85,8 +85,18 @@ function countingPhrase(abstain, against) {
 	return abstain ? "tally.quorumAbstain" : "tally.quorumFor";
 }
 
-/** @param {Figures["approval"]} approval */
-function majorityPhrase({ threshold_bp, strict }) {
+/** @param {Figures} tally @param {boolean} abstain whether abstentions count
+ * @param {{needed: string, reached: string}} amounts */
+function participation({ election, quorum }, abstain, amounts) {
+	if (!election) return t(countingPhrase(abstain, quorum.counts_against), amounts);
+	const counts = { for: true, against: quorum.counts_against, abstain };
+	const names = CHOICES.filter((each) => counts[each]).map((each) => choiceName(each, true));
+	return t("count.quorum", { ...amounts, choices: names.join(", ") });
+}
+
+/** @param {Figures} tally */
+function majorityPhrase({ election, approval: { threshold_bp, strict } }) {
+	if (election) return strict && threshold_bp < UNANIMITY_BP ? "count.moreThan" : "count.atLeast";
 	if (threshold_bp === UNANIMITY_BP) return "tally.unanimous";
 	return strict ? "tally.moreThan" : "tally.atLeast";
 }
@@ -102,15 +112,15 @@ export function conditions(tally) {
 		condition(
 			t("tally.quorum"),
 			quorum.met,
-			t(countingPhrase(quorum.counts_abstain, quorum.counts_against), {
+			participation(tally, quorum.counts_abstain, {
 				needed: weight(quorum.required, tally),
 				reached: weight(quorum.reached, tally),
 			}),
 		),
 		condition(
-			t("tally.majority"),
+			t(tally.election ? "count.acceptance" : "tally.majority"),
 			approval.met,
-			t(majorityPhrase(approval), {
+			t(majorityPhrase(tally), {
 				needed:
 					countsHeads(tally) && approval.threshold_bp === 6667
 						? t("tally.twoThirds")
@@ -122,7 +132,7 @@ export function conditions(tally) {
 			condition(
 				t("tally.floor"),
 				floor.met,
-				t(countingPhrase(true, quorum.counts_against), {
+				participation(tally, true, {
 					needed: tokens(floor.required),
 					reached: tokens(floor.reached),
 				}),
@@ -250,7 +260,8 @@ export class Tally extends HTMLElement {
 
 	proofLine() {
 		const proven = this.proven;
-		if (!proven?.value?.tally) return t("tally.unproven");
+		if (!proven?.value?.tally || (proven.value.election && !this.confirmed()))
+			return t("tally.unproven");
 		const time = moment(proven.time_ms);
 		const { choices } = proven.value.tally;
 		return this.confirmed()
@@ -263,7 +274,8 @@ export class Tally extends HTMLElement {
 	}
 
 	draw() {
-		const { tally } = this;
+		const tally = withElection(this.tally, this.proposal);
+		const trend = tally.would_pass ? "tally.wouldPass" : "tally.wouldFail";
 		fill(
 			this,
 			h(
@@ -273,7 +285,7 @@ export class Tally extends HTMLElement {
 				" ",
 				tally.state === "voting" &&
 					totalOf(tally, "voters") > 0n &&
-					t(tally.would_pass ? "tally.wouldPass" : "tally.wouldFail"),
+					t(tally.election ? "count.later" : trend),
 			),
 			tally.eligible.includes_invitations && quiet(t("tally.invitations")),
 			bars(tally),

@@ -1,0 +1,93 @@
+// The parts of the proposal page and of the minutes that are specific to elections.
+import { h } from "../lib/dom.js";
+import { definitionOf } from "../lib/elections.js";
+import { rich, t, term } from "../lib/words.js";
+import { card, fold, link, notice, quiet } from "../parts/basics.js";
+import { CheckFailed } from "../protocol/errors.js";
+import { electionBallot } from "./ballot.js";
+import { countChart } from "./charts.js";
+import { consentCard } from "./consent.js";
+import { optionDetails } from "./details.js";
+import { contenders, labelList } from "./figures.js";
+import { optionList, optionsTitle } from "./option-list.js";
+import { ElectionOutcome, hasClosed, provenOutcome } from "./outcome.js";
+import { electionRules, tieOrder } from "./rules.js";
+import { winnerList } from "./winners.js";
+
+/** @import { Proposal, Standing } from "../lib/answers.js" */
+/** @import { Election } from "../protocol/election.js" */
+/** @import { Outcome } from "./outcome.js" */
+
+/** @param {Election} definition */
+function affectedPage({ office, asset_decimals }) {
+	if (office) return link(office === "council" ? "/council" : "/register", term("kind", office));
+	return asset_decimals > 0 && link("/treasury", t("treasury.title"));
+}
+
+/** Whether the result has been carried out.
+ * @param {Proposal} shown @param {Election} definition */
+function effectNotice({ state }, definition) {
+	const text = term("effect", state, "");
+	const tone = { queued: "info", executed: "plain" }[state] ?? "bad";
+	return text && notice(tone, h("p", "", text, " ", affectedPage(definition)));
+}
+
+/** @param {Proposal} shown @param {boolean} printed */
+async function renderer(shown, printed) {
+	const details = await optionDetails(definitionOf(shown), shown, true);
+	return (/** @type {Outcome} */ outcome) => [
+		winnerList(outcome, details),
+		outcome.result && h("h3", "", t("count.details")),
+		countChart(outcome, printed),
+	];
+}
+
+/** @param {Proposal} shown @param {Election} definition */
+const resultCard = async (shown, definition) =>
+	card(
+		"result",
+		t("tally.result"),
+		effectNotice(shown, definition),
+		new ElectionOutcome(shown, definition, await renderer(shown, false)),
+	);
+
+/** The cards before the text, the ballot, and the cards after the ballot.
+ * @param {Proposal} shown @param {Standing | null} [standing] */
+export async function electionCards(shown, standing) {
+	const definition = definitionOf(shown);
+	const isOpen = ["draft", "submitted", "voting"].includes(shown.state);
+	const isOnBallot = standing?.may_vote && !standing.ballot;
+	const [result, consent, paper, options] = await Promise.all([
+		hasClosed(shown) && resultCard(shown, definition),
+		consentCard(shown),
+		standing && electionBallot(shown, standing),
+		!isOnBallot && optionList(definition, shown.type, isOpen ? shown : undefined),
+	]);
+	const title = optionsTitle(definition);
+	return {
+		first: [result, consent],
+		paper,
+		last: [
+			options && !result && card("options", title, options),
+			card(
+				"rules",
+				t("elect.rules"),
+				electionRules(definition),
+				h("div", "", result && fold(title, options), tieOrder(shown, definition)),
+			),
+		],
+	};
+}
+
+/** @param {Proposal} shown @param {bigint} minHeight of a proof that it has ended */
+export async function electionRecord(shown, minHeight) {
+	const definition = definitionOf(shown);
+	const outcome = await provenOutcome(shown, definition, minHeight);
+	if (!outcome) throw new CheckFailed("election", "the result differs from the ledger");
+	return [
+		h("h3", "", t("election.title")),
+		electionRules(definition),
+		quiet(rich("count.contenders", { names: labelList(outcome, contenders(outcome)) })),
+		(await renderer(shown, true))(outcome),
+	];
+}

@@ -1,0 +1,66 @@
+// The fields of an election to the council or of the registrars.
+import { h } from "../lib/dom.js";
+import { t } from "../lib/words.js";
+import { quiet } from "../parts/basics.js";
+import { field, select } from "../parts/form.js";
+import { Picker } from "../parts/picker.js";
+import { OPTIONS_MAX } from "../protocol/marks.js";
+import { readWhole, wholeInput } from "./edit-options.js";
+
+/** @import { Who } from "../lib/answers.js" */
+/** @import { Election } from "../protocol/election.js" */
+/** @import { Fields } from "./editor.js" */
+
+/** @param {unknown} _context @param {Election} [draft] @returns {Fields} */
+export function officeFields(_context, draft) {
+	const drafted = draft?.options ?? [];
+	const office = select(
+		"office",
+		[
+			["council", t("kind.council")],
+			["registrars", t("kind.registrars")],
+		],
+		draft?.office,
+	);
+	const picker = new Picker(
+		t("elect.candidates"),
+		drafted.map(({ account }) => ({ account: `${account}`, name: null })),
+		OPTIONS_MAX,
+	);
+	const threshold = wholeInput("threshold", draft?.threshold);
+	const delayed = wholeInput("threshold_delayed", draft?.threshold_delayed);
+	const delayedField = field(t("edit.threshold_delayed"), delayed, t("elect.delayedHint"));
+	const update = () => {
+		delayedField.hidden = office.value !== "council";
+	};
+	office.onchange = update;
+	picker.loadNames();
+	/** @param {Who} who */
+	const candidate = ({ account, name }) =>
+		drafted.find((each) => each.account === account) ?? {
+			label: name ?? account,
+			description: "",
+			account,
+			actions: [],
+		};
+	return {
+		content: [field(t("elect.office"), office), picker, quiet(t("elect.consentHint"))],
+		rules: [
+			h("h2", "", t("elect.officeRules")),
+			field(t("edit.threshold"), threshold, t("elect.thresholdHint")),
+			delayedField,
+		],
+		update,
+		checkNames: () => picker.checkNames(),
+		read({ seats }) {
+			picker.read();
+			const needed = readWhole(threshold, seats, Math.floor(seats / 2) + 1);
+			return {
+				office: office.value,
+				threshold: needed,
+				threshold_delayed: office.value === "council" ? readWhole(delayed, needed, needed) : 0,
+				options: picker.chosen.map(candidate),
+			};
+		},
+	};
+}

@@ -1,0 +1,34 @@
+// The options of an election with their details, for readers without a ballot.
+import { h } from "../lib/dom.js";
+import { t } from "../lib/words.js";
+import { said } from "../parts/basics.js";
+import { ConsentNotes } from "./consent.js";
+import { optionDetails } from "./details.js";
+import { voterOrder } from "./order.js";
+
+/** @import { Proposal } from "../lib/answers.js" */
+/** @import { Election } from "../protocol/election.js" */
+
+/** @param {Election} definition */
+export const optionsTitle = ({ office, budget }) =>
+	t((office && "elect.candidates") || (budget ? "elect.projects" : "elect.options"));
+
+/** @param {Election} definition @param {string} type
+ * @param {Proposal} [open] the proposal until voting ends; the list then has the voter's
+ *	order and shows missing consent */
+export async function optionList(definition, type, open) {
+	const { options, office } = definition;
+	const details = await optionDetails(definition, { type });
+	const consents = open && office ? new ConsentNotes(open) : null;
+	const order = open ? voterOrder(open, options.length) : options.map((_, i) => i + 1);
+	/** @param {number} option */
+	const item = (option) =>
+		h(
+			"li",
+			"stack",
+			h("strong", "", said(options[option - 1].label)),
+			details(option),
+			consents?.noteFor(option),
+		);
+	return h("div", "", h("ul", "lines", order.map(item)), consents);
+}

@@ -1,0 +1,54 @@
+// The method and the rules of an election, in words.
+import { h } from "../lib/dom.js";
+import { decimal } from "../lib/format.js";
+import { session } from "../lib/session.js";
+import { t, term } from "../lib/words.js";
+import { facts, quiet, said } from "../parts/basics.js";
+import { problem } from "../parts/problem.js";
+import { provenElection } from "../protocol/election-result.js";
+import { cost } from "./cost.js";
+import { lazyFold } from "./shapes.js";
+
+/** @import { Proposal } from "../lib/answers.js" */
+/** @import { Election } from "../protocol/election.js" */
+
+/** @param {Election} definition */
+const officeRules = ({ office, threshold, threshold_delayed }) =>
+	office &&
+	quiet(
+		t("elect.replaces", { count: threshold }),
+		" ",
+		office === "council"
+			? t("council.rule", { now: threshold, later: threshold_delayed })
+			: t("register.rule", { count: threshold }),
+	);
+
+/** @param {Election} definition */
+export function electionRules(definition) {
+	const { method, office, budget, options, default_option } = definition;
+	const ifSet = (/** @type {number} */ value) => value > 0 && decimal(value);
+	return [
+		h("p", "", h("strong", "", term("method", method)), ". ", term("methodHint", method)),
+		facts(
+			[t("elect.office"), office && term("kind", office)],
+			[t(office ? "elect.seats" : "elect.winners"), ifSet(definition.seats)],
+			[t("elect.budget"), budget > 0n && said(cost(definition, budget))],
+			[t("elect.maxScore"), ifSet(definition.max_score)],
+			[t("elect.points"), ifSet(definition.points)],
+			[t("elect.maxChoices"), ifSet(definition.max_choices)],
+			[t("elect.stop"), definition.stop_at_first_misfit && t("yes")],
+			[t("elect.default"), default_option !== null && said(options[default_option - 1].label)],
+		),
+		officeRules(definition),
+	];
+}
+
+/** @param {Proposal} shown @param {Election} definition */
+export function tieOrder({ proposal, snapshot_height }, { options }) {
+	async function list() {
+		const { value } = await provenElection(session.client, proposal, snapshot_height);
+		const items = value?.tie_order?.map((each) => h("li", "", said(options[each - 1].label)));
+		return [quiet(t("elect.tieHint")), h("ol", "steps", items)];
+	}
+	return snapshot_height !== "0" && lazyFold(t("elect.tieOrder"), () => list().catch(problem));
+}

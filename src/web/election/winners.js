@@ -1,0 +1,103 @@
+// The winners of an election, with the reason why each won, or why nobody did.
+import { h } from "../lib/dom.js";
+import { rich, t, term } from "../lib/words.js";
+import { notice, quiet, said } from "../parts/basics.js";
+import { label, labelList, votes } from "./figures.js";
+import { cost } from "./cost.js";
+
+/** @import { Child } from "../lib/dom.js" */
+/** @import { Count, Outcome, Round } from "./outcome.js" */
+
+/** @param {Count} count @param {Round} round @param {number} option */
+function reasonForWin(count, round, option) {
+	const { totals, rounds, winners } = count.result;
+	const place = winners.indexOf(option) + 1;
+	const total = votes(count, (round.votes ?? totals)?.[option - 1] ?? "0");
+	if (round.quota)
+		return t(round.step === "count" ? "won.first" : "won.transfers", {
+			round: round.round,
+			total,
+			quota: votes(count, round.quota),
+		});
+	switch (round.reason) {
+		case "most-votes":
+			return t(place === 1 ? "won.most" : "won.place", { total, place });
+		case "fits":
+			return t("won.fits", { total, place: rounds.indexOf(round) + 1 });
+		case "best-value":
+			return t("won.shares", { total });
+		case "beats-all":
+			// Options that lose to the default option are dropped before this comparison.
+			return t(round.round === 1 ? "won.beatsAll" : "won.beatsRest");
+		default:
+			return term("won", round.reason);
+	}
+}
+
+/** @param {Outcome} outcome @param {number} option */
+function explanation(outcome, option) {
+	const { result } = outcome;
+	const round = result?.rounds.find(({ elected }) => elected.includes(option));
+	if (!result || !round) return null;
+	const tie = round.option === option && round.tie && term("tie", round.tie);
+	return h("p", "", reasonForWin({ ...outcome, result }, round, option), " ", tie);
+}
+
+/** @param {Outcome} outcome */
+function reasonForNoWinner({ state, tally, counted, result }) {
+	if (state !== "rejected") return t("count.stopped");
+	if (!tally.quorum.met || !tally.floor.met) return t("count.noQuorum");
+	if (!counted) return t("count.notAccepted");
+	return result && t(result.winners.length ? "count.notApproved" : "count.noSupport");
+}
+
+/** @param {Outcome} outcome */
+function remarks(outcome) {
+	const { definition, winners, withdrawn, counted, result, tieOrder } = outcome;
+	const vacant = winners.length && definition.seats - winners.length;
+	return [
+		vacant > 0 && notice("warn", t("count.vacant", { count: vacant })),
+		winners.length > 0 &&
+			winners.length < definition.threshold &&
+			notice("bad", t("effect.tooFew", { count: definition.threshold })),
+		withdrawn.length > 0 &&
+			quiet(rich("count.withdrawn", { names: labelList(outcome, withdrawn) })),
+		result?.rounds.some(({ tie }) => tie === "order") &&
+			notice("info", h("p", "", rich("count.tie", { names: labelList(outcome, tieOrder) }))),
+		result?.bounded && notice("warn", t("count.bounded")),
+		counted && !result && notice("warn", t("count.noRounds")),
+	];
+}
+
+/** @param {Outcome} outcome
+ * @param {(option: number) => Child} [details] shown below a winner */
+export function winnerList(outcome, details) {
+	const { definition, winners } = outcome;
+	const isBudget = definition.budget > 0n;
+	const kind = (isBudget && "funded") || (definition.office ? "elected" : "winners");
+	/** @param {number} option */
+	const item = (option) =>
+		h(
+			"li",
+			"notice good",
+			h(
+				"div",
+				"row spread",
+				h("strong", "winner", label(outcome, option)),
+				isBudget && said(cost(definition, definition.options[option - 1].cost)),
+			),
+			explanation(outcome, option),
+			details?.(option),
+		);
+	return h(
+		"div",
+		"stack",
+		winners.length
+			? [
+					h("strong", "", t(`count.${kind}`, { count: winners.length })),
+					h("ol", "stack winners", winners.map(item)),
+				]
+			: notice("bad", h("strong", "", t("count.nobody")), reasonForNoWinner(outcome)),
+		remarks(outcome),
+	);
+}
