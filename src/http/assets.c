@@ -180,8 +180,8 @@ static void set_dashboard_policy(struct request *r, const json_t *origins)
 static bool is_for_dashboard(const char *path)
 {
 	static const char *const BEGINNINGS[] = {
-		"/dashboard/", "/lib/",	    "/parts/",	"/protocol/",
-		"/app.css",    "/icon.svg", "/icon.png"};
+		"/dashboard/", "/lib/",	    "/parts/",	 "/protocol/",
+		"/app.css",    "/icon.svg", "/icon.png", "/election/"};
 
 	for (size_t i = 0; i < sizeof(BEGINNINGS) / sizeof(BEGINNINGS[0]);
 	     i++) {
