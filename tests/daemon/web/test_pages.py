@@ -398,7 +398,8 @@ def test_pages_lies(context):
 def check_languages(app):
     expect("phrases whose values differ from the English ones", app.run(r"""
         const [en, ...others] = await Promise.all(["en", "de", "es", "fr"].map(
-            async (code) => (await import(`/lang/${code}.js`)).default));
+            async (code) => Object.assign({}, ...await Promise.all(["", "election/", "voting/"].map(
+                async (part) => (await import(`/lang/${part}${code}.js`)).default)))));
         const values = (text) => [...new Set(text.match(/\{\w+\}/g))].sort().join();
         return others.flatMap((other) => Object.keys(en).filter((key) =>
             values(en[key]) !== values(other[key])));"""), [])
