@@ -296,6 +296,18 @@ test_mainchain_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_mainchain_anchors_SOURCES = tests/unit/governance/bridge/test_mainchain_anchors.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_anchors_LDADD = $(GOVERNANCE_TEST_LDADD)
+DEFINITION_FIXTURE = tests/unit/support/definition_fixture.c tests/unit/support/definition_fixture.h
+check_PROGRAMS += test_election_definition test_election_effects test_election_payments
+TESTS += test_election_definition test_election_effects test_election_payments
+test_election_definition_SOURCES = tests/unit/governance/elections/test_election_definition.c \
+	$(DEFINITION_FIXTURE) tests/unit/support/action_samples.c $(ACTION_SAMPLES)
+test_election_definition_LDADD = $(test_admin_LDADD)
+test_election_effects_SOURCES = tests/unit/governance/elections/test_election_effects.c \
+	$(DEFINITION_FIXTURE) $(MEMBERS_FIXTURE)
+test_election_effects_LDADD = $(test_ledger_LDADD)
+test_election_payments_SOURCES = tests/unit/governance/elections/test_election_payments.c \
+	$(DEFINITION_FIXTURE) $(MAINCHAIN_FIXTURE)
+test_election_payments_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_mainchain_cancel_SOURCES = tests/unit/governance/bridge/test_mainchain_cancel.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_cancel_LDADD = $(GOVERNANCE_TEST_LDADD)

@@ -54,6 +54,8 @@ static json_t *alert_value(const struct governance *g, const struct alert *a)
 		if (*name)
 			json_put(figures, name, json_u128(a->figure[i]));
 	}
+	if (a->kind == DETECT_PAYLOAD && a->figure[2] > 0)
+		json_put(figures, "option", json_u128(a->figure[2]));
 	json_put(o, "figures", figures);
 	if (a->kind == DETECT_PAYLOAD)
 		json_put(o, "finding",

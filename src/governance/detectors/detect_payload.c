@@ -1,8 +1,10 @@
 #include "governance/detectors/detect_payload.h"
 
 #include "governance/params.h"
+#include "governance/elections/definition.h"
 
 #include <string.h>
+#include <stdlib.h>
 
 /* People compare the first and the last characters. */
 #define ALIKE_HEAD 2
@@ -231,6 +233,9 @@ struct look {
 	const struct payload_view *v;
 	struct text_names text;
 	struct names all; /* of all actions */
+	/* In an election: the first identifiers of all options. */
+	uint32_t rival_count;
+	struct bytes rivals[ELECTION_ACTIONS_MAX];
 };
 
 static bool resembles_any(const struct look *l, struct bytes name)
@@ -244,6 +249,9 @@ static bool resembles_any(const struct look *l, struct bytes name)
 			return true;
 	for (uint32_t i = 0; i < l->all.count; i++)
 		if (is_alike(name, l->all.list[i]))
+			return true;
+	for (uint32_t i = 0; i < l->rival_count; i++)
+		if (is_alike(name, l->rivals[i]))
 			return true;
 	return false;
 }
@@ -289,18 +297,11 @@ static enum payload_finding find(const struct look *l, const struct action *a)
 	return unnamed ? FINDING_DISAGREES : FINDING_NONE;
 }
 
-bool detect_payload(const struct payload_view *v, struct alert *out)
+static bool find_first(const struct look *l, const struct action_list *actions,
+		       struct alert *out)
 {
-	struct look l = {.v = v, .text.protocol = v->protocol};
-
-	if (v->actions->count == 0)
-		return false;
-	read_text(&l.text, v->title);
-	read_text(&l.text, v->description);
-	for (uint32_t i = 0; i < v->actions->count; i++)
-		names_of(&l.all, &v->actions->list[i]);
-	for (uint32_t i = 0; i < v->actions->count; i++) {
-		enum payload_finding finding = find(&l, &v->actions->list[i]);
+	for (uint32_t i = 0; i < actions->count; i++) {
+		enum payload_finding finding = find(l, &actions->list[i]);
 
 		if (finding == FINDING_NONE)
 			continue;
@@ -311,4 +312,87 @@ bool detect_payload(const struct payload_view *v, struct alert *out)
 		return true;
 	}
 	return false;
+}
+
+/* ---- Elections ---- */
+
+/* A candidate counts as an action that seats the candidate's key. */
+static struct action_list actions_of_option(const struct election_definition *d,
+					    uint32_t option,
+					    struct action room[LIMIT_ACTIONS])
+{
+	if (d->office == OFFICE_NONE)
+		return election_option_actions(&d->options[option], room);
+	room[0] = (struct action){
+		.kind = ACTION_COUNCIL,
+		.council = {.members = &d->options[option].account,
+			    .count = 1}};
+	return (struct action_list){room, 1};
+}
+
+static void collect_rivals(struct look *l, const struct election_definition *d,
+			   const struct action_list *all)
+{
+	for (uint32_t i = 0; d->office != OFFICE_NONE && i < d->option_count;
+	     i++)
+		l->rivals[l->rival_count++] = (struct bytes){
+			d->options[i].account.b, PUBLIC_KEY_BYTES};
+	for (uint32_t i = 0; i < all->count; i++) {
+		struct names own = {0};
+
+		names_of(&own, &all->list[i]);
+		for (uint32_t k = 0;
+		     k < own.count && l->rival_count < ELECTION_ACTIONS_MAX;
+		     k++)
+			l->rivals[l->rival_count++] = own.list[k];
+	}
+}
+
+/* Each option is compared with its own text. If that names nothing, the
+ * proposal's text applies, unless it has too many identifiers to read. */
+static bool find_in_options(const struct look *proposal,
+			    const struct election_definition *d,
+			    struct alert *out)
+{
+	struct look l = {.v = proposal->v, .all = proposal->text.names};
+	struct action_list all;
+	struct action *memory = election_flatten(&all, l.v->actions);
+	bool found = false;
+
+	collect_rivals(&l, d, &all);
+	for (uint32_t i = 0; !found && i < d->option_count; i++) {
+		struct action room[LIMIT_ACTIONS];
+		const struct action_list actions =
+			actions_of_option(d, i, room);
+
+		if (actions.count == 0)
+			continue;
+		l.text = (struct text_names){.protocol = l.v->protocol};
+		read_text(&l.text, d->options[i].label);
+		read_text(&l.text, d->options[i].description);
+		if (l.text.names.count == 0 && !l.text.any_parameter &&
+		    proposal->text.names.count < NAMES_MAX)
+			l.text = proposal->text;
+		found = find_first(&l, &actions, out);
+		if (found)
+			out->figure[2] = i + 1;
+	}
+	free(memory);
+	return found;
+}
+
+bool detect_payload(const struct payload_view *v, struct alert *out)
+{
+	struct look l = {.v = v, .text.protocol = v->protocol};
+	struct election_definition election;
+
+	if (v->actions->count == 0)
+		return false;
+	read_text(&l.text, v->title);
+	read_text(&l.text, v->description);
+	if (election_of_actions(&election, v->actions))
+		return find_in_options(&l, &election, out);
+	for (uint32_t i = 0; i < v->actions->count; i++)
+		names_of(&l.all, &v->actions->list[i]);
+	return find_first(&l, v->actions, out);
 }

@@ -35,7 +35,8 @@ struct payload_view {
 	uint32_t known_count;
 };
 
-/* True: `out` has the kind, the action's number from 1, and the finding. */
+/* True: `out` has the kind, the action's number from 1, the finding and, in an
+ * election, the option's number from 1. */
 bool detect_payload(const struct payload_view *v, struct alert *out);
 
 #endif

@@ -3,6 +3,9 @@
  * own acts, so recent admissions, exclusions and key replacements have no
  * effect on such a vote. SPEC members 5.4, 7.4. */
 #include "governance/internal.h"
+#include "governance/elections/definition.h"
+
+#include <stdlib.h>
 
 /* Accounts counted in one unit of governance_work. */
 #define CENSUS_SLICE 128u
@@ -15,12 +18,28 @@ static bool concerns_register(const struct action *a)
 			governance_param_find_bytes(a->parameter.key)));
 }
 
-static bool any_concerns_register(const struct action_list *actions)
+/* The subjects of a proposal. An election has those of all its options. */
+struct subjects {
+	bool has_register;
+	uint32_t other; /* the first action on anything else, from 1; or 0 */
+};
+
+static struct subjects subjects_of(const struct action_list *actions)
 {
-	for (uint32_t i = 0; i < actions->count; i++)
-		if (concerns_register(&actions->list[i]))
-			return true;
-	return false;
+	struct election_definition d;
+	struct action_list all;
+	struct action *memory = election_flatten(&all, actions);
+	struct subjects s = {.has_register = election_of_actions(&d, actions) &&
+					     d.office == OFFICE_REGISTRARS};
+
+	for (uint32_t i = 0; i < all.count; i++) {
+		if (concerns_register(&all.list[i]))
+			s.has_register = true;
+		else if (s.other == 0)
+			s.other = i + 1;
+	}
+	free(memory);
+	return s;
 }
 
 /* Never 0, because 0 marks an ordinary vote. */
@@ -38,19 +57,19 @@ enum err electorate_check(const struct governance *g, uint64_t time_ms,
 			  const struct action_list *actions,
 			  struct err_text *text)
 {
-	if (!rule_applies(g, PROTOCOL_ELECTORATES) ||
-	    !any_concerns_register(actions) ||
+	const struct subjects s = subjects_of(actions);
+
+	if (!rule_applies(g, PROTOCOL_ELECTORATES) || !s.has_register ||
+	    s.other == 0 ||
 	    joins_since(&g->roll, before_probation(g, time_ms)) == 0)
 		return ERR_OK;
-	for (uint32_t i = 0; i < actions->count; i++)
-		if (!concerns_register(&actions->list[i]))
-			return err_set(text, ERR_ACTION_NOT_ALLOWED,
-				       "action %u needs a proposal of its own, "
-				       "because new members can vote on it but "
-				       "not yet on the registrars and their "
-				       "rules",
-				       i + 1);
-	return ERR_OK;
+	return err_set(
+		text, ERR_ACTION_NOT_ALLOWED,
+		"action %u%s needs a proposal of its own, because new members "
+		"can vote on it but not yet on the registrars and their rules",
+		s.other,
+		actions_are_election(actions) ? ", counted over all options,"
+					      : "");
 }
 
 uint64_t electorate_time(const struct governance *g, const struct entry *e)
@@ -61,7 +80,7 @@ uint64_t electorate_time(const struct governance *g, const struct entry *e)
 
 	contents_actions(e, &actions, room);
 	if (!rule_applies(g, PROTOCOL_ELECTORATES) ||
-	    !any_concerns_register(&actions))
+	    !subjects_of(&actions).has_register)
 		return 0;
 	return before_probation(g, act ? act->created_ms : e->p.submitted_ms);
 }

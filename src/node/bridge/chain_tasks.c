@@ -141,10 +141,7 @@ void task_batch_data(struct chain_batch_data *out,
 		.calls = calls,
 		.call_count =
 			t->lost && t->lost->actions
-				? lost_batch_calls(
-					  t->lost,
-					  &t->client->config->contracts, calls,
-					  memory)
+				? lost_batch_calls(t, calls, memory)
 				: governance_batch_calls(g, b, calls, memory),
 	};
 }

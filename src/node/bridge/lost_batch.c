@@ -15,6 +15,7 @@
 #include "node/commit/commit.h"
 #include "node/sync/closed_ballots.h"
 #include "proto/codec_tx.h"
+#include "governance/elections/enact.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -66,19 +67,19 @@ void lost_batch_free(struct lost_batch **l)
 	*l = NULL;
 }
 
-uint32_t lost_batch_calls(const struct lost_batch *l,
-			  const struct chain_contracts *contracts,
+uint32_t lost_batch_calls(const struct chain_task *t,
 			  struct chain_call out[LIMIT_EXECUTED_ACTIONS],
 			  uint8_t **memory)
 {
-	struct action room[LIMIT_EXECUTED_ACTIONS];
-	struct action_list actions;
+	const struct lost_batch *l = t->lost;
+	const struct governance *g = client_governance(t->client);
+	struct enactment enacted;
 
-	return actions_read(&actions, room,
-			    (struct bytes){l->actions, l->actions_size})
-		       ? chain_calls_of(contracts, &actions, l->pay_gas, out,
-					memory)
-		       : 0;
+	enactment_read(&enacted, g,
+		       governance_proposal(g, task_batch(t)->proposal),
+		       (struct bytes){l->actions, l->actions_size});
+	return chain_calls_of(&t->client->config->contracts, &enacted.actions,
+			      l->pay_gas, out, memory);
 }
 
 /* --- Signatures --- */

@@ -798,8 +798,7 @@ void lost_batches_sign(struct chain_client *c);
 /* All blocks are read, and too few of these members have signed it. */
 bool lost_batch_is_nowhere(const struct chain_task *t);
 /* What the proposal calls; memory as of task_batch_data. */
-uint32_t lost_batch_calls(const struct lost_batch *l,
-			  const struct chain_contracts *contracts,
+uint32_t lost_batch_calls(const struct chain_task *t,
 			  struct chain_call out[LIMIT_EXECUTED_ACTIONS],
 			  uint8_t **memory);
 

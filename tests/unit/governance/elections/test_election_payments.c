@@ -1,0 +1,76 @@
+/* Tests of the chain batch that pays a budget. SPEC elections 1.5. */
+#include "tests/unit/support/definition_fixture.h"
+#include "tests/unit/support/mainchain_fixture.h"
+
+#include <stdlib.h>
+
+/* Project i pays the address whose last byte is i. */
+static enum err propose_budget(struct test_chain *c, uint64_t chain,
+			       uint32_t *number)
+{
+	struct election_definition *d = definition_begin(COUNT_GREEDY, 100);
+	struct action action = pay_on(chain, 1);
+
+	d->budget = LIMIT_EXECUTED_ACTIONS;
+	d->decimals = d->asset_decimals = 18;
+	for (uint32_t i = 0; i < d->option_count; i++) {
+		action.transfer.to.b[EVM_ADDRESS_BYTES - 1] = (uint8_t)i;
+		definition_attach(i, action, 1);
+	}
+	action = definition_action();
+	return chain_propose(c, TYPE_TREASURY, &action, 1, number);
+}
+
+static void assert_pays(uint32_t first, uint32_t count, uint64_t gas)
+{
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
+	struct test_chain c;
+	uint8_t *memory = NULL;
+	uint32_t number = 0;
+
+	chain_init_open(&c, NULL);
+	chain_upgrade(&c);
+	assert_int_equal(propose_budget(&c, CHAIN_OTHER, &number),
+			 ERR_NO_MAIN_CHAIN);
+	assert_int_equal(propose_budget(&c, CHAIN_MAIN, &number), ERR_OK);
+	gov_finish(&c.n, number);
+
+	const struct payload vote = definition_ballot(number, first, count);
+
+	for (uint32_t who = ALICE; who <= DAVE; who++)
+		assert_int_equal(gov_apply(&c.n, who, &vote, NULL), ERR_OK);
+	gov_finish(&c.n, number);
+	assert_int_equal(gov_see(&c.n, number)->state, STATE_QUEUED);
+	assert_null(governance_batch_of(c.n.g, number));
+	gov_finish(&c.n, number);
+	chain_certify(&c, CHAIN_BATCH, 0);
+	assert_int_equal(governance_batch_calls(
+				 c.n.g, governance_batch_of(c.n.g, number),
+				 calls, &memory),
+			 count);
+	for (uint32_t i = 0; i < count; i++) {
+		assert_int_equal(calls[i].data.data[4 + 31], first + i);
+		assert_int_equal(calls[i].gas, gas);
+	}
+	free(memory);
+	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_EXECUTED);
+	assert_int_equal(gov_see(&c.n, number)->state, STATE_EXECUTED);
+	chain_fini(&c);
+}
+
+static void the_winners_share_the_gas_of_one_chain_batch(void **state)
+{
+	(void)state;
+	assert_pays(97, 3, 600000);
+	assert_pays(0, 21, 571428);
+	assert_pays(30, 64, 187500);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_winners_share_the_gas_of_one_chain_batch),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
