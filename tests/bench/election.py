@@ -9,6 +9,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterator
+from typing import NamedTuple
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent))
 from lib import processes
@@ -21,6 +22,11 @@ SECONDS_MAX = 150
 VOTING_S = 1200
 PARAMS = ["standard.delay_ms=0", f"standard.voting_ms={VOTING_S * 1000}", "technical.delay_ms=0",
           "standard.quorum_bp=100", "proposal.deposit=0", "consensus.heartbeat_ms=0"]
+
+
+class Sample(NamedTuple):
+    height: int
+    ms: float
 
 
 def prepare(net: Network, voters: int) -> Iterator[str]:
@@ -41,15 +47,16 @@ def prepare(net: Network, voters: int) -> Iterator[str]:
     return iter(ballots.split())
 
 
-def finality_ms(node: Node, ballot: str, due: float) -> float:
-    if node.rpc("tx.submit", tx=ballot)["result"]["code"] != 0:
+def submit(node: Node, ballot: str, due: float) -> Sample:
+    response = node.rpc("tx.submit", tx=ballot)
+    if response["result"]["code"] != 0:
         raise SystemExit("bench: a ballot was rejected")
-    return 1000 * (time.monotonic() - due)
+    return Sample(int(response["height"]), 1000 * (time.monotonic() - due))
 
 
-def measure(net: Network, ballots: Iterator[str], wait: Callable[[], object]) -> list[float]:
+def measure(net: Network, ballots: Iterator[str], wait: Callable[[], object]) -> list[Sample]:
     """Send ballots at a fixed rate until `wait` returns. Latency counts from the due time."""
-    sent: list[concurrent.futures.Future[float]] = []
+    sent: list[concurrent.futures.Future[Sample]] = []
     with concurrent.futures.ThreadPoolExecutor(100) as pool:
         waiting = pool.submit(wait)
         began = time.monotonic()
@@ -57,9 +64,16 @@ def measure(net: Network, ballots: Iterator[str], wait: Callable[[], object]) ->
             due = began + len(sent) / RATE
             time.sleep(max(0, due - time.monotonic()))
             node = net.nodes[len(sent) % len(net.nodes)]
-            sent.append(pool.submit(finality_ms, node, next(ballots), due))
+            sent.append(pool.submit(submit, node, next(ballots), due))
         waiting.result()
     return [each.result() for each in sent]
+
+
+def closing_height(node: Node) -> int:
+    """The block that ends the count, and removes the ballots from the state."""
+    ended_ms = int(node.rpc("proposal.get", proposal=1)["ended_ms"])
+    return next(height for height in range(node.height(), 0, -1)
+                if int(node.rpc("block.get", height=height)["time_ms"]) == ended_ms)
 
 
 def run(build: str, work: str, show: Callable[..., None]) -> None:
@@ -72,11 +86,15 @@ def run(build: str, work: str, show: Callable[..., None]) -> None:
         usual = measure(net, ballots, lambda: time.sleep(15))
         net.move_on(VOTING_S)
         during = measure(net, ballots, lambda: net.wait_state(1, "passed", seconds=120))
+        closing = closing_height(net.nodes[0])
     show("election_count_s", len(during) / RATE, "s", 1)
+    counting = [each for each in during if each.height < closing]
     p99 = {}
-    for name, latencies in ("usual", usual), ("counting", during):
+    for name, samples in ("usual", usual), ("counting", counting), ("with_closing", during):
+        latencies = [each.ms for each in samples]
         p99[name] = statistics.quantiles(latencies, n=100, method="inclusive")[-1]
         show(f"election_{name}_p50_ms", statistics.median(latencies), "ms", 1)
         show(f"election_{name}_p99_ms", p99[name], "ms", 1)
         show(f"election_{name}_max_ms", max(latencies), "ms", 1)
     show("election_p99_ratio", p99["counting"] / p99["usual"], "times", 2)
+    show("election_with_closing_p99_ratio", p99["with_closing"] / p99["usual"], "times", 2)

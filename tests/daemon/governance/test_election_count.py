@@ -1,0 +1,65 @@
+"""A long count on a real node, and its rounds on a node that joins afterwards."""
+
+import os
+
+import pytest
+
+from lib import elections, wallet
+from lib.context import Context
+from lib.daemon import Daemon
+from lib.ended_votes import VOTERS, network
+from lib.joining import Joiner, certified
+from lib.network import Node, wait_until
+
+OPTIONS = 256
+
+
+def await_checkpoint(node: Node, number: int) -> None:
+    wait_until("a checkpoint covers the proposal", 30, lambda: (
+        node.rpc("tally.get", proposal=number, proof=True)["proof"] or {}).get("current"))
+
+
+def tie_order(node: Node, number: int) -> list[int]:
+    """SPEC elections 3.1."""
+    proposal = node.rpc("proposal.get", proposal=number)
+    block = node.rpc("block.get", height=int(proposal["snapshot_height"]))
+    seed = bytes.fromhex(proposal["id"] + block["digest"])
+    return sorted(range(1, OPTIONS + 1), key=lambda option: wallet.keyed(
+        b"bcai-gov/tie-order/1", seed + bytes([option - 1])))
+
+
+@pytest.mark.slow
+def test_election_rounds_after_state_sync(context: Context) -> None:
+    """An idle network without a heartbeat finishes a count of many blocks. The result is
+    larger than any state record, and survives a state sync, a backup and a restore."""
+    net = network(context, "consensus.heartbeat_ms=0", "checkpoint.blocks=1",
+                  "standard.quorum_bp=100", "standard.mechanism=4", validators=1)
+    node = net.nodes[0]
+    number = elections.create(node, VOTERS[0], "schulze",
+                              [f"Option {i}" for i in range(OPTIONS)], seats=2)
+    net.wait_state(number, "voting")
+    await_checkpoint(node, number)
+    order = tie_order(node, number)
+    assert node.rpc("election.get", proposal=number)["tie_order"] == order
+    elections.vote(node, number, VOTERS[0], *order)
+    elections.vote(node, number, VOTERS[1], *order)
+    elections.vote(node, number, VOTERS[2], *reversed(order))
+    net.end_vote(number)
+    node.cli("wait", "proposal", str(number), "passed", expect=0)
+    await_checkpoint(node, number)
+    shown = node.rpc("election.get", proposal=number)
+    assert shown["winners"] == order[:2]
+    assert int(shown["work"]) > 30 * 2**19
+    payload = node.rpc("outcome.proof", proposal=number)["payload"]
+    assert int(payload[-128:-64], 16) == sum(1 << option - 1 for option in order[:2])
+
+    joiner = Joiner(context, node)
+    joiner.join_at("guest", [node], certified(node))
+    backup, restored = (os.path.join(context.folder, name) for name in ("backup", "restored"))
+    with Daemon(context, joiner.folder("guest")) as guest:
+        wait_until("all is fetched", 60, lambda: "fetched the texts of all" in guest.text())
+        assert guest.rpc("election.get", proposal=number) == shown
+        net.cli("--socket", guest.socket, "backup", "create", backup, expect=0)
+    net.cli("--data-dir", restored, "restore", backup, expect=0)
+    checked = net.cli("--data-dir", restored, "db", "check", expect=0).data
+    assert (int(checked["retired_records"]), int(checked["lacking_records"])) == (3, 0)
