@@ -259,11 +259,10 @@ static void a_change_of_marks_is_a_free_but_limited_change(void **state)
 	assert_bytes(governance_ballot_marks(gov(), number, 0), A_THEN_B);
 }
 
-/* Load the governance with other marks in the ballots of one proposal. */
+/* Load the ledger with other marks in the ballots of one proposal. */
 static enum err load_with(uint32_t number, struct bytes marks)
 {
-	struct governance *g = governance_new(
-		&club->hash, &club->genesis.governance, START_MS);
+	struct ledger *l = ledger_open(&club->hash, &club->genesis);
 	struct disk *d = &club->disk;
 	enum err err = ERR_OK;
 
@@ -283,12 +282,11 @@ static enum err load_with(uint32_t number, struct bytes marks)
 			ballot_record_write(&w, &record);
 			value = (struct bytes){altered, w.size};
 		}
-		if (governance_owns_key(key))
-			err = governance_load(g, key, value, NULL);
+		err = ledger_load(l, key, value, NULL);
 	}
 	if (!err)
-		err = governance_load_finish(g, NULL);
-	governance_free(&g);
+		err = ledger_load_finish(l, NULL);
+	ledger_free(&l);
 	return err;
 }
 
