@@ -498,7 +498,7 @@ static void write_completion_head(FILE *out)
 	      "\"$cur\")); return ;;\n"
 	      "\t--state) COMPREPLY=($(compgen -W \"draft submitted voting "
 	      "passed rejected cancelled expired queued executed "
-	      "execution-failed\" -- \"$cur\")); return ;;\n"
+	      "execution-failed counting\" -- \"$cur\")); return ;;\n"
 	      "\t--kind) COMPREPLY=($(compgen -W \"" ALERT_WORDS
 		      ADMIN_ALERT_EQUIVOCATION "\" -- \"$cur\")); return ;;\n"
 	      "\t--sort) COMPREPLY=($(compgen -W \"number submitted closing "
@@ -539,7 +539,7 @@ static void write_completion_words(FILE *out)
 	      "\t\twatch*) words=\"" EVENT_WORDS "\" ;;\n"
 	      "\t\twait*) words=\"height synced proposal draft submitted "
 	      "voting passed rejected cancelled expired queued executed "
-	      "execution-failed\" ;;\n"
+	      "execution-failed counting\" ;;\n"
 	      "\t\t\"log level\"*) words=\"error warn info debug\" ;;\n"
 	      "\t\tblock*) words=latest ;;\n"
 	      "\t\t*) COMPREPLY=($(compgen -f -- \"$cur\")); return ;;\n"

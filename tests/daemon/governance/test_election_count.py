@@ -23,7 +23,7 @@ def tie_order(node: Node, number: int) -> list[int]:
     """SPEC elections 3.1."""
     proposal = node.rpc("proposal.get", proposal=number)
     block = node.rpc("block.get", height=int(proposal["snapshot_height"]))
-    seed = bytes.fromhex(proposal["id"] + block["digest"])
+    seed = bytes.fromhex(proposal["id"] + block["hash"])
     return sorted(range(1, OPTIONS + 1), key=lambda option: wallet.keyed(
         b"bcai-gov/tie-order/1", seed + bytes([option - 1])))
 
