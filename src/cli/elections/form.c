@@ -260,11 +260,6 @@ static enum err read_row(struct form *form, struct sheet *sheet, size_t row,
 	}
 	if (e || !*sheet_cell(sheet, row, COST))
 		return e;
-	if (sheet_is_word(label, "total|totals|sum|summe|gesamt|suma|somme"))
-		return sheet_fail(sheet, row, text,
-				  "\"%s\" looks like a sum; delete the row, or "
-				  "rename the option",
-				  label);
 	e = sheet_number(sheet, &cost, row, COST, places, text);
 	if (!e)
 		set_field(option, COST, decimal_text(cost, places));

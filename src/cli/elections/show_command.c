@@ -56,6 +56,7 @@ static void show_election(struct cli *cli, const json_t *view)
 	const json_t *proposal = json_object_get(view, "proposal");
 	const json_t *election = json_object_get(view, "election");
 	const json_t *order = json_object_get(election, "tie_order");
+	const json_t *counted = json_object_get(election, "result");
 
 	tally_show_headline(cli, proposal);
 	tally_show_contents(cli, proposal,
@@ -65,11 +66,18 @@ static void show_election(struct cli *cli, const json_t *view)
 	if (json_is_array(order))
 		tally_show_votes(cli, json_object_get(proposal, "tally"),
 				 false);
-	if (json_is_object(json_object_get(election, "result"))) {
+	if (json_is_object(counted)) {
 		putchar('\n');
 		result_show(cli, json_object_get(view, "result"));
+	} else if (json_is_array(json_object_get(election, "winners"))) {
+		puts("result   the count has just ended; run this command "
+		     "again");
 	}
 	summary_show_status(election);
+	if (strcmp(json_get_text(election, "state"), "rejected") == 0 &&
+	    json_array_size(json_object_get(counted, "winners")) > 0)
+		puts("         an option led the count, but its own support "
+		     "missed the approval threshold");
 	if (strcmp(json_get_text(election, "state"), "voting") == 0)
 		printf("vote     bcai-gov election vote %s\n",
 		       json_get_text(view, "usage"));

@@ -5,6 +5,7 @@ import shlex
 import time
 
 from lib.assertions import expect
+from lib.elections import create
 from lib.network import refuses, wait_until
 from lib.usage import Help
 
@@ -61,6 +62,8 @@ SIGNED = [
     "council act --title T --action 'parameter proposal.max_open=1' "
     "--revert 'parameter proposal.max_open=3'",
     "council approve 1", "key link bob_dev --evm wallet",
+    "election create --title T --method single --option A --option B",
+    "election consent 2", "election vote 2 1",
 ]
 
 
@@ -71,6 +74,7 @@ def test_drafts_validity(context):
                                                 "standard.voting_ms=600000"])
     node = net.nodes[0]
     net.propose("henry_dao")
+    create(node, "alice_whale", "single", ["bob_dev", "henry_dao"], "--draft", office="council")
     node.cli("key", "new", "wallet", "--evm", expect=0)
 
     def sign(line, *words):
