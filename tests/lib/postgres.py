@@ -20,6 +20,14 @@ SETTINGS = {"listen_addresses": "", "shared_buffers": "32MB", "max_connections":
             "dynamic_shared_memory_type": "mmap", "timezone": "UTC"}
 # Only the role `guarded` needs a password.
 ACCESS = "local all guarded scram-sha-256\nlocal all all trust\n"
+# Turns the export's schema into that of version 2.
+TO_SCHEMA_2 = """
+    DROP VIEW ballot_marks, mark_history;
+    DROP TABLE elections, election_options, election_rounds, election_pairs;
+    ALTER TABLE proposals DROP election_method;
+    ALTER TABLE ballots DROP marks, DROP counted;
+    UPDATE export SET schema_version = 2;
+"""
 
 
 def find_programs():

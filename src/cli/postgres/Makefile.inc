@@ -9,15 +9,18 @@ libcli_a_SOURCES += \
 	src/cli/postgres/steps.c src/cli/postgres/steps.h
 libcli_a_CFLAGS += $(LIBPQ_CFLAGS)
 CLI_LIBS += $(LIBPQ_LIBS)
-EXTRA_DIST += src/cli/postgres/README.md src/cli/postgres/tables.sql
+EXTRA_DIST += src/cli/postgres/README.md src/cli/postgres/tables.sql \
+	src/cli/postgres/elections.sql
 
-# The tables, as a C string.
-BUILT_SOURCES += cli/postgres/tables.inc
-CLEANFILES += cli/postgres/tables.inc
-cli/postgres/tables.inc: $(srcdir)/src/cli/postgres/tables.sql
+# The tables, as C strings.
+SQL_STRINGS = cli/postgres/tables.inc cli/postgres/elections.inc
+BUILT_SOURCES += $(SQL_STRINGS)
+CLEANFILES += $(SQL_STRINGS)
+$(SQL_STRINGS): $(srcdir)/src/cli/postgres/tables.sql \
+		$(srcdir)/src/cli/postgres/elections.sql
 	$(AM_V_GEN)$(MKDIR_P) cli/postgres && \
 	sed -e 's/[\\"]/\\&/g' -e 's/.*/"&\\n"/' \
-		$(srcdir)/src/cli/postgres/tables.sql > $@.new && mv $@.new $@
+		$(srcdir)/src/$(@:.inc=.sql) > $@.new && mv $@.new $@
 
 if HAVE_CMOCKA
 check_PROGRAMS += test_postgres_words

@@ -21,12 +21,14 @@ static const char TABLES[] =
 #include "cli/postgres/tables.inc"
 	;
 
+static const char ELECTIONS[] =
+#include "cli/postgres/elections.inc"
+	;
+
 static const char EXPORT_ROW[] = "SELECT to_json(e) FROM export e";
 
-/* From version 1 to 2. The lower state_height causes a refresh, which fetches
- * the null values, even if there is no new block. */
-static const char UPGRADE[] =
-	"BEGIN; ALTER TABLE ballots ADD delegated numeric DEFAULT 0;"
+static const char DELEGATED[] =
+	"ALTER TABLE ballots ADD delegated numeric DEFAULT 0;"
 	" ALTER TABLE ballots ALTER delegated DROP DEFAULT;"
 	" UPDATE ballots b SET delegated = NULL FROM proposals p"
 	" WHERE p.proposal = b.proposal AND (p.state = 'voting'"
@@ -36,8 +38,18 @@ static const char UPGRADE[] =
 	" CREATE INDEX ballots_unknown_idx ON ballots (proposal)"
 	" WHERE delegated IS NULL;"
 	" COMMENT ON COLUMN ballots.delegated IS 'Delegated voting power that"
-	" counts with the ballot. Null until the node has reported it.';"
-	" UPDATE export SET schema_version = 2,"
+	" counts with the ballot. Null until the node has reported it.'";
+
+/* By the version that they start from. */
+static const char *const UPGRADES[SCHEMA_VERSION] = {
+	[1] = DELEGATED,
+	[2] = ELECTIONS,
+};
+
+/* The lower state_height causes a refresh, which fetches the missing values,
+ * even if there is no new block. */
+static const char END_UPGRADE[] =
+	"UPDATE export SET schema_version = schema_version + 1,"
 	" state_height = state_height - (state_height > 0)::integer; COMMIT";
 
 /* The keep-alives end the session of a vanished client, which releases its
@@ -143,6 +155,8 @@ static enum err create(struct database *db, const char *name,
 	if (!e)
 		e = database_run(db, TABLES);
 	if (!e)
+		e = database_run(db, ELECTIONS);
+	if (!e)
 		e = database_ask(
 			db,
 			"INSERT INTO export VALUES ($1::integer, $2, $3,"
@@ -227,14 +241,21 @@ static void take_cursor(struct export_cursor *out, const json_t *row)
 /* Upgrade an older schema, and read the rows of `export` again. */
 static enum err upgrade(struct database *db, json_t **rows)
 {
-	enum err e;
+	uint64_t version =
+		json_get_number(json_array_get(*rows, 0), "schema_version");
+	enum err e = ERR_OK;
 
-	if (json_get_number(json_array_get(*rows, 0), "schema_version") ==
-	    SCHEMA_VERSION)
+	if (version == SCHEMA_VERSION)
 		return ERR_OK;
 	json_decref(*rows);
 	*rows = NULL;
-	e = database_run(db, UPGRADE);
+	for (; !e && version < SCHEMA_VERSION; version++) {
+		e = database_run(db, "BEGIN");
+		if (!e)
+			e = database_run(db, UPGRADES[version]);
+		if (!e)
+			e = database_run(db, END_UPGRADE);
+	}
 	return e ? e : database_ask(db, EXPORT_ROW, NULL, rows);
 }
 

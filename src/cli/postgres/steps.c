@@ -150,13 +150,52 @@
 	       NUMBER("stake") "," NUMBER("reputation") "," \
 	       BIGINT("height") "," BIGINT("changes") "," TEXT("reason") "," \
 	       "coalesce(" NUMBER("delegated") "," \
-	       " CASE WHEN " HAS_DELEGATED " THEN 0 END)") \
+	       " CASE WHEN " HAS_DELEGATED " THEN 0 END), j -> 'marks'," \
+	       NUMBER("counted")) \
 	" ON CONFLICT (proposal, position) DO UPDATE" \
 	" SET account = excluded.account, choice = excluded.choice," \
 	" weight = excluded.weight, stake = excluded.stake," \
 	" reputation = excluded.reputation, delegated = excluded.delegated," \
 	" height = excluded.height, changes = excluded.changes," \
+	" marks = excluded.marks, counted = excluded.counted," \
 	" reason = excluded.reason WHERE b IS DISTINCT FROM excluded"
+
+/* --- Elections: each row j is a page of election.get --- */
+
+#define IS_FIRST_PAGE " WHERE j ? 'definition'"
+
+#define INSERT_ELECTIONS \
+	"INSERT INTO elections SELECT r.proposal," DEEP("definition,method") "," \
+	" (j -> 'definition') - ARRAY['kind', 'words', 'method', 'options']," \
+	" r.weight_unit, r.weight_decimals, r.tie_order, r.winners," \
+	" r.result - ARRAY['method', 'options', 'tie_order', 'winners'," \
+	" 'totals', 'rounds', 'pairwise']" \
+	ROWS ", jsonb_populate_record(NULL::elections, j) r" IS_FIRST_PAGE
+
+#define INSERT_OPTIONS \
+	"INSERT INTO election_options SELECT " BIGINT("proposal") ", n," \
+	" o ->> 'label', o ->> 'description', (o ->> 'cost')::numeric," \
+	" o ->> 'account', o -> 'actions'," \
+	" (SELECT c ->> 'consent' FROM jsonb_array_elements(j -> 'consents') c" \
+	" WHERE c -> 'option' = to_jsonb(n)), j -> 'withdrawn' @> to_jsonb(n)," \
+	" (j #> '{result,totals}' ->> (n::integer - 1))::numeric," \
+	" nullif(j -> 'winners', 'null') @> to_jsonb(n)" \
+	ROWS ", jsonb_array_elements(j #> '{definition,options}')" \
+	" WITH ORDINALITY options (o, n)"
+
+#define INSERT_ROUNDS \
+	"INSERT INTO election_rounds SELECT r.*" \
+	ROWS ", jsonb_array_elements(j #> '{result,rounds}') step," \
+	" jsonb_populate_record(NULL::election_rounds," \
+	" step || jsonb_build_object('proposal', j -> 'proposal')) r"
+
+#define INSERT_PAIRS \
+	"INSERT INTO election_pairs SELECT " BIGINT("proposal") "," \
+	BIGINT("offset") " + n, rival, weight::numeric" \
+	ROWS ", jsonb_array_elements(j #> '{result,pairwise}')" \
+	" WITH ORDINALITY matrix (line, n), jsonb_array_elements_text(line)" \
+	" WITH ORDINALITY cells (weight, rival)" \
+	" WHERE " BIGINT("offset") " + n <> rival"
 
 #define DELEGATORS NAMED_BY("'delegation', 'member'")
 
@@ -228,6 +267,19 @@ const struct refresh_step REFRESH_STEPS[] = {
 	 " OR state = 'voting' AND EXISTS (SELECT FROM " NEW " e"
 	 " WHERE type IN ('delegation', 'member')))",
 	 "tally.get", NULL, false, STORE_TALLIES},
+
+	/* Delete the elections that changed, and fetch all that are missing. A
+	 * draft is left out, because it can stop being an election. */
+	{"elections", " proposal ",
+	 "DELETE FROM elections WHERE proposal IN"
+	 " (SELECT proposal FROM " NEW " e WHERE type = 'proposal')"},
+	{"elections", " block ",
+	 "SELECT json_build_object('proposal', proposal) FROM proposals p"
+	 " WHERE election_method IS NOT NULL AND state <> 'draft' AND NOT EXISTS"
+	 " (SELECT FROM elections e WHERE e.proposal = p.proposal)",
+	 "election.get", NULL, true,
+	 "WITH e AS (" INSERT_ELECTIONS "), o AS (" INSERT_OPTIONS "),"
+	 " r AS (" INSERT_ROUNDS ") " INSERT_PAIRS},
 
 	/* The cursor of vote.list is a position, and a changed ballot keeps its
 	 * position. Fetch the changed ballots first, at most one page per

@@ -1,5 +1,5 @@
--- Definition of a new schema. Any change other than to comments requires a new SCHEMA_VERSION,
--- and an upgrade in schema.c.
+-- Definition of a new schema, which elections.sql continues. Any change other than to comments
+-- requires a new SCHEMA_VERSION, and an upgrade in schema.c.
 
 CREATE DOMAIN hash AS text COLLATE "C";
 COMMENT ON DOMAIN hash IS 'A hash, an id or a public key: 64 lower-case hex digits.';

@@ -14,7 +14,7 @@ from lib.liar import Liar
 from lib.listener import Listener
 from lib.network import refuses
 from lib.output import rows_of
-from lib.postgres import Postgres
+from lib.postgres import TO_SCHEMA_2, Postgres
 from lib.remote import Member, wait_proven
 
 pytestmark = [pytest.mark.idle, pytest.mark.slow, pytest.mark.timeout(900)]
@@ -25,7 +25,7 @@ READERS: dict[str, Any] = {
     "tsv": lambda text: list(csv.DictReader(text.splitlines(), delimiter="\t",
                                             quoting=csv.QUOTE_NONE)),
 }
-VERSION_1 = "ALTER TABLE ballots DROP delegated; UPDATE export SET schema_version = 1"
+VERSION_1 = TO_SCHEMA_2 + "ALTER TABLE ballots DROP delegated; UPDATE export SET schema_version = 1"
 
 
 def expect_printed(votes: Votes, text: str, pattern: str, power: int, tally: Json) -> None:
