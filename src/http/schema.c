@@ -108,6 +108,9 @@ static void add_field(json_t *schema, const struct rpc_field *field)
 	const bool may_be_absent = strstr(field->type, " or absent") != NULL;
 	json_t *own = schema_of_word(field->type);
 
+	if (strstr(field->type, " or number"))
+		own = json_pack("{s:[o, o]}", "anyOf", own,
+				schema_of_word("number"));
 	if (strstr(field->type, " or null"))
 		own = or_null(own);
 	if (!field->name[0]) {

@@ -135,7 +135,8 @@ static const struct rpc_field TALLY[] = {
 static const struct rpc_field ACTION[] = {
 	{"kind", "action_kind",
 	 "Kind of action: text, parameter, reputation, validators, council, "
-	 "upgrade, transfer, call, override, registrars or appeal. Each "
+	 "upgrade, transfer, call, override, registrars, appeal, reconcile, "
+	 "close-chain or election. Each "
 	 "optional field is present only for the kinds that its description "
 	 "names"},
 	{"words", "string", "Human-readable description of the action"},
@@ -154,8 +155,9 @@ static const struct rpc_field ACTION[] = {
 	 "For kind reputation: the type of contribution, one of code_commit, "
 	 "bug_report, security_audit, documentation, community_support, "
 	 "research or governance_proposal"},
-	{"points", "decimal or absent",
-	 "For kind reputation: the award, in milli-points"},
+	{"points", "decimal or number or absent",
+	 "For kind reputation: the award, in milli-points, as a string. For "
+	 "kind election: the number of points that a ballot distributes, or 0"},
 	{"node_id", "hash or absent",
 	 "For kind validators: the public key of the validator"},
 	{"weight", "decimal or absent",
@@ -213,6 +215,48 @@ static const struct rpc_field ACTION[] = {
 	 "absent if they stay there"},
 	{"proposal", "number or absent",
 	 "For kind override: the number of the vetoed proposal"},
+	{"method", "election_method or absent",
+	 "For kind election: the counting method"},
+	{"seats", "number or absent",
+	 "For kind election: the number of seats; 0 for a budget"},
+	{"max_choices", "number or absent",
+	 "For kind election: the most marks on a ballot; 0 for no limit"},
+	{"max_score", "number or absent",
+	 "For kind election: the highest score; 0 unless the method is score"},
+	{"default_option", "number or null or absent",
+	 "For kind election: the number of the Schulze method's default "
+	 "option; null if there is none"},
+	{"budget", "decimal or absent",
+	 "For kind election: the budget, in 10^-`decimals` of `unit`; 0 if "
+	 "there is none"},
+	{"decimals", "number or absent",
+	 "For kind election: the decimal places of the budget and the costs"},
+	{"asset_decimals", "number or absent",
+	 "For kind election: the decimal places of the asset that a budget "
+	 "pays; 0 without payments"},
+	{"unit", "string or absent",
+	 "For kind election: the unit of the budget; may be empty"},
+	{"stop_at_first_misfit", "boolean or absent",
+	 "For kind election: whether greedy selection stops at the first "
+	 "project that does not fit"},
+	{"office", "string or null or absent",
+	 "For kind election: council or registrars, whose new thresholds are "
+	 "`threshold` and `threshold_delayed`; null if no office is filled"},
+	{"options[]", "option or absent",
+	 "For kind election: the options, which are numbered from 1"},
+	FIELDS_END};
+
+static const struct rpc_field OPTION[] = {
+	{"label", "string", "Label of the option"},
+	{"description", "string", "Description of the option; may be empty"},
+	{"cost", "decimal",
+	 "Cost, on the scale of the election's `budget`; 0 without a budget"},
+	{"account", "hash or null",
+	 "Public key of the candidate; null if no office is filled"},
+	{"name", "string or null or absent",
+	 "Member name of the candidate, if there is one"},
+	{"actions[]", "action",
+	 "Actions that are executed only if the option wins"},
 	FIELDS_END};
 
 static const struct rpc_field ACT[] = {
@@ -646,6 +690,7 @@ const struct rpc_object *rpc_objects(void)
 		{"tally", TALLY},
 		{"choice", CHOICE},
 		{"action", ACTION},
+		{"option", OPTION},
 		{"election", ELECTION_FIELDS},
 		{"mark", MARK_FIELDS},
 		{"candidacy", CANDIDACY_FIELDS},

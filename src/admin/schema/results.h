@@ -15,6 +15,7 @@
  *
  * `type` is a type defined in doc/reference/rpc.md or the name of an object,
  * optionally followed by " or null" or " or absent". Code parses it.
+ * "decimal or number" is for a field whose type depends on another field.
  *
  * `doc` must be understandable on its own, because OpenAPI viewers show it
  * without the neighbouring fields. It states when the field is null or

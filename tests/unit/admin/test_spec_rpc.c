@@ -13,6 +13,7 @@
 #include "admin/methods/values.h"
 #include "admin/proven/proven.h"
 #include "base/hex.h"
+#include "governance/elections/definition.h"
 
 /* --- Comparison with the documentation --- */
 
@@ -91,6 +92,8 @@ static bool fits(const char *type, const json_t *value)
 #define IS(word) (size == strlen(word) && memcmp(type, word, size) == 0)
 	if (json_is_null(value))
 		return strstr(type, "or null");
+	if (json_is_integer(value) && strstr(type, " or number"))
+		return true;
 	if (rpc_enum_of_type(type))
 		return is_value_of(rpc_enum_of_type(type), text);
 	if (IS("number"))
@@ -459,6 +462,30 @@ static void check_actions(struct fake *f)
 	json_decref(value);
 }
 
+static void check_election_action(struct fake *f)
+{
+	struct action samples[ACTION_SAMPLES];
+	const struct action_list first = {samples, 1};
+	struct election_definition d = {.seats = 1, .option_count = 1};
+	struct arena arena;
+	json_t *value;
+
+	action_samples(samples);
+	arena_init(&arena, 1u << 20);
+	d.options[0].label = (struct bytes){(const uint8_t *)"yes", 3};
+	assert_int_equal(
+		election_pack_actions(&d.options[0], &arena, &first, NULL),
+		ERR_OK);
+	assert_int_equal(election_pack(&samples[0], &arena, &d, NULL), ERR_OK);
+	value = named_actions_value(ledger_governance(TALKATIVE.ledger(f)),
+				    &first);
+	check("actions", rpc_result_fields(RPC_PROPOSAL_GET), "actions", value);
+	/* Only candidates have it; see test_election_api.py. */
+	see(find(object_of("option"), "name"));
+	json_decref(value);
+	arena_fini(&arena);
+}
+
 static void results_have_the_documented_fields(void **state)
 {
 	struct fake *f = talkative_open();
@@ -480,6 +507,7 @@ static void results_have_the_documented_fields(void **state)
 	history_of_members();
 	ask_register(f, c);
 	check_actions(f);
+	check_election_action(f);
 	for (int i = 0; i < RPC_METHOD_COUNT; i++) {
 		const struct rpc_method *m = rpc_method((enum rpc_method_id)i);
 
