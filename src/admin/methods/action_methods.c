@@ -63,6 +63,20 @@ static enum err take_type(struct rpc_call *call, struct preview *p)
 				"\"type\"");
 }
 
+static void take_winners(struct rpc_call *call, struct preview *p,
+			 struct bytes layout)
+{
+	static const struct option_set NONE;
+	const struct governance *g = call_governance(call);
+	const struct proposal *proposal = governance_proposal(
+		g, (uint32_t)json_get_number(call->params, "proposal"));
+
+	p->enacted.actions = p->actions;
+	if (proposal && !call_text(call, "actions") &&
+	    memcmp(&proposal->election.winners, &NONE, sizeof(NONE)) != 0)
+		p->failure = enactment_read(&p->enacted, g, proposal, layout);
+}
+
 enum err take_preview(struct rpc_call *call, struct preview *p)
 {
 	const char *digits = call_text(call, "actions");
@@ -83,11 +97,12 @@ enum err take_preview(struct rpc_call *call, struct preview *p)
 		if (!hex_decode(p->layout, layout.size, digits, strlen(digits)))
 			layout.size = 0;
 	}
-	return actions_read(&p->actions, p->room, layout)
-		       ? ERR_OK
-		       : err_set(&call->text, ERR_RPC_PARAMS,
-				 "\"actions\" is not a valid encoding of "
-				 "actions");
+	if (!actions_read(&p->actions, p->room, layout))
+		return err_set(
+			&call->text, ERR_RPC_PARAMS,
+			"\"actions\" is not a valid encoding of actions");
+	take_winners(call, p, layout);
+	return ERR_OK;
 }
 
 static json_t *change_value(struct change *c)
@@ -120,7 +135,8 @@ static json_t *refusal_value(enum err e, const struct err_text *text)
 enum err rpc_PROPOSAL_PREVIEW_handler(struct rpc_call *call)
 {
 	struct preview *p = mem_alloc(sizeof(*p));
-	struct change *changes = mem_alloc(LIMIT_ACTIONS * sizeof(*changes));
+	struct change *changes =
+		mem_alloc(LIMIT_EXECUTED_ACTIONS * sizeof(*changes));
 	struct err_text why = {""};
 	json_t *list = json_array();
 	enum err e = take_preview(call, p), refused = ERR_OK;
@@ -132,10 +148,14 @@ enum err rpc_PROPOSAL_PREVIEW_handler(struct rpc_call *call)
 			&why);
 	if (!e && !refused && !p->x.decided)
 		refused = actions_admit(&p->actions, &why);
+	if (!e && !refused && p->failure)
+		refused = err_set(&why, p->failure,
+				  "the winners cannot take office");
 	if (!e && !refused)
 		refused = execute_preview(call_governance(call), &p->x,
-					  &p->actions, changes, &why);
-	for (uint32_t i = 0; !e && !refused && i < p->actions.count; i++)
+					  &p->enacted.actions, changes, &why);
+	for (uint32_t i = 0; !e && !refused && i < p->enacted.actions.count;
+	     i++)
 		json_push(list, change_value(&changes[i]));
 	if (!e) {
 		call->result = json_object();
@@ -146,7 +166,7 @@ enum err rpc_PROPOSAL_PREVIEW_handler(struct rpc_call *call)
 		json_put(call->result, "effects", effects_value(call, p));
 		json_put(call->result, "validators",
 			 refused ? json_null()
-				 : outlook_value(call, &p->actions));
+				 : outlook_value(call, &p->enacted.actions));
 	} else {
 		json_decref(list);
 	}

@@ -743,14 +743,18 @@ static enum err ask_chain(struct rpc_call *call, uint64_t chain,
 
 static enum err simulate(struct rpc_call *call, const struct preview *p)
 {
-	const struct chain_state *c =
-		governance_chain(call_governance(call), chain_of(&p->actions));
+	const struct chain_state *c = governance_chain(
+		call_governance(call), chain_of(&p->enacted.actions));
 	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct chain_batch_data batch = {
 		.emergency = p->x.type == TYPE_EMERGENCY, .calls = calls};
 	uint8_t *memory;
 	enum err e;
 
+	if (actions_are_election(&p->enacted.actions))
+		return err_set(&call->text, ERR_RPC_PARAMS,
+			       "the election has no winners; give an option's "
+			       "\"actions\" to simulate them");
 	if (!c || !c->open)
 		return err_set(&call->text, ERR_NO_MAIN_CHAIN,
 			       "the actions do not target an EVM chain that "
@@ -758,7 +762,7 @@ static enum err simulate(struct rpc_call *call, const struct preview *p)
 	batch.epoch = c->epoch;
 	batch.nonce = c->next_nonce;
 	batch.call_count =
-		chain_calls_of(&c->contracts, &p->actions,
+		chain_calls_of(&c->contracts, &p->enacted.actions,
 			       chain_pay_gas(governance_protocol(
 				       call_governance(call), p->x.height)),
 			       calls, &memory);

@@ -106,15 +106,30 @@ void put_node_names(const json_t *rows, const char *field,
 		put_node_name(row, field, call);
 }
 
+static void name_actions(const json_t *actions, const struct governance *g)
+{
+	json_t *action;
+	size_t i;
+
+	json_array_foreach (actions, i, action) {
+		put_name(action, "account", g);
+		put_name(action, "members", g);
+	}
+}
+
 json_t *named_actions_value(const struct governance *g,
 			    const struct action_list *actions)
 {
-	json_t *list = actions_value(actions), *action;
+	json_t *list = actions_value(actions), *option;
+	const json_t *options =
+		json_object_get(json_array_get(list, 0), "options");
 	size_t i;
 
-	json_array_foreach (list, i, action) {
-		put_name(action, "account", g);
-		put_name(action, "members", g);
+	name_actions(list, g);
+	json_array_foreach (options, i, option) {
+		if (json_is_string(json_object_get(option, "account")))
+			put_name(option, "account", g);
+		name_actions(json_object_get(option, "actions"), g);
 	}
 	return list;
 }

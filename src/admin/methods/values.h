@@ -7,6 +7,7 @@
 #include "governance/bridge/mainchain.h"
 #include "governance/members/members.h"
 #include "governance/proposals/execute.h"
+#include "governance/elections/enact.h"
 
 static inline const struct ledger *call_ledger(const struct rpc_call *call)
 {
@@ -121,6 +122,10 @@ struct preview {
 	struct action room[LIMIT_ACTIONS];
 	struct action_list actions;
 	struct execution x;
+	/* The same actions, except that the winners replace a counted election.
+	 */
+	struct enactment enacted;
+	enum err failure; /* of that replacement */
 };
 /* The actions that a call with the parameters of proposal.preview means;
  * p->layout is the caller's, also after an error. */

@@ -29,17 +29,33 @@ static bool changes_policy(const json_t *action, uint64_t chain,
 		abi_begin(&unused, data, AMEND_TERMS));
 }
 
+static bool any_changes_policy(const json_t *actions, uint64_t chain,
+			       const struct evm_address *gateway)
+{
+	const json_t *action;
+	size_t i;
+
+	json_array_foreach (actions, i, action)
+		if (changes_policy(action, chain, gateway))
+			return true;
+	return false;
+}
+
 static bool is_rival(struct cli *cli, uint64_t number, uint64_t chain,
 		     const struct evm_address *gateway)
 {
 	json_t *proposal = rules_lookup(cli, "proposal.get",
 					cli_params_number("proposal", number));
-	const json_t *action;
-	bool is = false;
+	const json_t *actions = json_object_get(proposal, "actions");
+	const json_t *options =
+		json_object_get(json_array_get(actions, 0), "options");
+	const json_t *option;
+	bool is = any_changes_policy(actions, chain, gateway);
 	size_t i;
 
-	json_array_foreach (json_object_get(proposal, "actions"), i, action)
-		is |= changes_policy(action, chain, gateway);
+	json_array_foreach (options, i, option)
+		is |= any_changes_policy(json_object_get(option, "actions"),
+					 chain, gateway);
 	json_decref(proposal);
 	return is;
 }

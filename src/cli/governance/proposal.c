@@ -191,7 +191,8 @@ static int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 			"Action to execute if the proposal passes: text, "     \
 			"parameter, reputation, validators, council, "         \
 			"upgrade, transfer, call, reconcile, close-chain, "    \
-			"override, registrars or appeal, followed by its "     \
+			"override, registrars, appeal or election, followed "  \
+			"by its "                                              \
 			"arguments; see ACTIONS in man bcai-gov"               \
 	}
 

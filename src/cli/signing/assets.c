@@ -5,6 +5,7 @@
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/signing/sign.h"
+#include "governance/elections/definition.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -85,6 +86,19 @@ static int simulate_decimals(struct cli *cli, const struct action *payment)
 	return decimals;
 }
 
+/* All projects of a budget pay in one token, which needs one simulation. */
+static int unlisted_decimals(struct assets *assets, struct cli *cli,
+			     const struct action *payment)
+{
+	const struct action_transfer *t = &payment->transfer;
+
+	if (t->chain != assets->simulated.chain ||
+	    !evm_address_equal(&t->token, &assets->simulated.token))
+		assets->decimals = simulate_decimals(cli, payment);
+	assets->simulated = *t;
+	return assets->decimals;
+}
+
 int assets_decimals(struct assets *assets, struct cli *cli,
 		    const struct action *payment)
 {
@@ -93,7 +107,7 @@ int assets_decimals(struct assets *assets, struct cli *cli,
 
 	/* Do not wait for an RPC endpoint again that has just failed. */
 	if (!balance && json_array_size(json_object_get(chain, "balances")))
-		return simulate_decimals(cli, payment);
+		return unlisted_decimals(assets, cli, payment);
 	return decimals_of(balance);
 }
 
@@ -122,13 +136,35 @@ static void print_payment(struct assets *assets, struct cli *cli,
 		whole, unit);
 }
 
-void assets_print_payments(struct assets *assets, struct cli *cli,
-			   const struct action_list *actions)
+/* `option` is 0 outside an election. */
+static void print_payments(struct assets *assets, struct cli *cli,
+			   const struct action_list *actions, uint32_t option)
 {
 	for (uint32_t i = 0; i < actions->count; i++) {
 		const struct action *a = &actions->list[i];
 
-		if (a->kind == ACTION_TRANSFER && a->transfer.has_token)
-			print_payment(assets, cli, a, i + 1);
+		if (a->kind != ACTION_TRANSFER || !a->transfer.has_token)
+			continue;
+		if (option > 0)
+			fprintf(stderr, "option %u: ", option);
+		print_payment(assets, cli, a, i + 1);
+	}
+}
+
+void assets_print_payments(struct assets *assets, struct cli *cli,
+			   const struct action_list *actions)
+{
+	struct election_definition d;
+
+	if (!election_of_actions(&d, actions)) {
+		print_payments(assets, cli, actions, 0);
+		return;
+	}
+	for (uint32_t i = 0; i < d.option_count; i++) {
+		struct action room[LIMIT_ACTIONS];
+		const struct action_list own =
+			election_option_actions(&d.options[i], room);
+
+		print_payments(assets, cli, &own, i + 1);
 	}
 }

@@ -12,6 +12,9 @@
 struct assets {
 	bool is_requested;
 	json_t *treasury; /* the result of treasury.get, or NULL */
+	/* The last payment that was simulated, and its token's decimals. */
+	struct action_transfer simulated;
+	int decimals;
 };
 
 void assets_fini(struct assets *assets);

@@ -6,6 +6,9 @@
 #include "cli/core/network_rules.h"
 #include "cli/signing/assets.h"
 #include "cli/signing/sign.h"
+#include "governance/elections/definition.h"
+
+#include <stdio.h>
 
 /* Ethereum's precompiled contracts have the addresses 0x1 to 0x11 and 0x100.
  * Other chains use the addresses in between. */
@@ -172,14 +175,56 @@ static bool is_paid_to_token(struct cli *cli, struct assets *assets,
 				&a->transfer.to);
 }
 
+/* The contracts of the chain that was looked up last. */
+struct known_chain {
+	uint64_t id;
+	bool is_known;
+	struct chain_contracts ours;
+	struct evm_address safe;
+};
+
+static enum err check_actions(struct cli *cli, struct assets *assets,
+			      struct known_chain *chain, const char *prefix,
+			      const struct action_list *actions,
+			      struct err_text *text)
+{
+	for (uint32_t i = 0; i < actions->count; i++) {
+		const struct action *a = &actions->list[i];
+		const char *problem, *own = NULL;
+
+		if (a->kind == ACTION_TRANSFER &&
+		    a->transfer.chain != chain->id) {
+			chain->id = a->transfer.chain;
+			chain->is_known = find_contracts(
+				cli, &chain->ours, &chain->safe, &chain->id);
+		}
+		problem = recipient_problem(a, chain->is_known ? &chain->ours
+							       : NULL);
+		if (!problem && is_paid_to_token(cli, assets, a))
+			problem = "another token's contract";
+		if (problem)
+			return err_set(text, ERR_UNUSABLE_RECIPIENT,
+				       "%saction %u pays to %s, where nobody "
+				       "could use the funds",
+				       prefix, i + 1, problem);
+		if (a->kind == ACTION_TRANSFER && chain->is_known)
+			own = own_recipient(&a->transfer.to, &chain->ours,
+					    &chain->safe);
+		if (own)
+			cli_note(cli, "warning: %saction %u pays to %s", prefix,
+				 i + 1, own);
+	}
+	return ERR_OK;
+}
+
 static enum err check_payload(struct cli *cli, struct assets *assets,
 			      const struct payload *payload,
 			      const struct action_list *actions,
 			      struct err_text *text)
 {
-	struct chain_contracts ours = {0};
-	struct evm_address safe = {{0}};
-	bool is_requested = false, is_known = false;
+	struct election_definition d;
+	struct known_chain chain = {0};
+	enum err e = ERR_OK;
 
 	if (payload->kind == PAYLOAD_WITHDRAW)
 		return check_withdrawal(cli, assets, &payload->withdraw.to,
@@ -190,32 +235,18 @@ static enum err check_payload(struct cli *cli, struct assets *assets,
 			       "the recipient is not a valid public key, so "
 			       "the stake would be lost; an EVM address cannot "
 			       "receive stake");
-	for (uint32_t i = 0; i < actions->count; i++) {
-		const struct action *a = &actions->list[i];
-		const char *problem, *own = NULL;
+	if (!election_of_actions(&d, actions))
+		return check_actions(cli, assets, &chain, "", actions, text);
+	for (uint32_t i = 0; !e && i < d.option_count; i++) {
+		struct action room[LIMIT_ACTIONS];
+		const struct action_list own =
+			election_option_actions(&d.options[i], room);
+		char prefix[32];
 
-		/* All payments of a proposal are on one chain. */
-		if (a->kind == ACTION_TRANSFER && !is_requested) {
-			uint64_t chain = a->transfer.chain;
-
-			is_known = find_contracts(cli, &ours, &safe, &chain);
-			is_requested = true;
-		}
-		problem = recipient_problem(a, is_known ? &ours : NULL);
-		if (!problem && is_paid_to_token(cli, assets, a))
-			problem = "another token's contract";
-		if (problem)
-			return err_set(text, ERR_UNUSABLE_RECIPIENT,
-				       "action %u pays to %s, where nobody "
-				       "could use the funds",
-				       i + 1, problem);
-		if (a->kind == ACTION_TRANSFER && is_known)
-			own = own_recipient(&a->transfer.to, &ours, &safe);
-		if (own)
-			cli_note(cli, "warning: action %u pays to %s", i + 1,
-				 own);
+		snprintf(prefix, sizeof(prefix), "option %u: ", i + 1);
+		e = check_actions(cli, assets, &chain, prefix, &own, text);
 	}
-	return ERR_OK;
+	return e;
 }
 
 enum err recipients_check(struct cli *cli, const struct payload *payload,

@@ -17,6 +17,7 @@
 #include "crypto/keystore.h"
 #include "governance/proposals/actions.h"
 #include "proto/codec_tx.h"
+#include "cli/signing/option_trial.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -592,6 +593,8 @@ static int transact(struct cli *cli, const struct payload *payload,
 		cli->has_shown = true;
 	if (!failed && !cli->dry_run && cli->format == FORMAT_TABLE)
 		tell_trial(cli, payload, &arena);
+	if (!failed && !cli->offline && cli->format == FORMAT_TABLE)
+		option_trial_warn(cli, actions_of(payload));
 	if (!failed && cli->dry_run)
 		failed = sign_dry(cli, &s, payload, &arena);
 	else if (!failed && !is_agreed(cli))

@@ -351,5 +351,7 @@ int main(void)
 		cmocka_unit_test(the_payload_detector_reads_every_option),
 	};
 
+	if (crypto_init())
+		return 1;
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

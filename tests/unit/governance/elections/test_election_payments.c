@@ -72,5 +72,7 @@ int main(void)
 		cmocka_unit_test(the_winners_share_the_gas_of_one_chain_batch),
 	};
 
+	if (crypto_init())
+		return 1;
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

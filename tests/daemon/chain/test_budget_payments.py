@@ -1,0 +1,104 @@
+"""Budget elections that pay their winners from the treasury."""
+
+import json
+from pathlib import Path
+
+import pytest
+
+from lib import elections, invariants
+from lib.assertions import expect, expect_in
+from lib.chain_network import network, wait_outcome, wait_status
+from lib.context import Context
+from lib.decisions import execution
+from lib.network import Network
+
+pytestmark = pytest.mark.idle
+
+COIN = 10 ** 18
+
+
+def payee(option: int) -> str:
+    return f"0x{option:04x}{'77' * 18}"
+
+
+def projects(costs: list[str]) -> list[dict[str, str]]:
+    return [{"label": f"Project {option}", "cost": cost, "payee": payee(option)}
+            for option, cost in enumerate(costs, 1)]
+
+
+def fund(net: Network, number: int, *options: int) -> None:
+    net.wait_state(number, "voting")
+    elections.vote(net.nodes[0], number, "alice_whale", *options)
+    net.end_vote(number)
+    wait_outcome(net, number)
+
+
+def test_budget_pays_only_its_winners(context: Context, tmp_path: Path) -> None:
+    """Three of five projects are paid, in an amended draft. After the chain has lost the
+    payments, a restarted node sends the same chain batch again."""
+    net = network(context, "treasury.voting_ms=60000", validators=1)
+    node, chain = net.nodes[0], net.chains[0]
+    first, funds = chain.block(), chain.balance(chain.treasury)
+    number = elections.create(node, "henry_dao", "greedy", projects(["1.5", "9", "2", "1", "3"]),
+                              "--chain", str(chain.id), "--draft", type="treasury", budget="4")
+    definition, = node.rpc("proposal.get", proposal=number)["actions"]
+    definition["budget"] = str(2 * int(definition["budget"]))
+    (tmp_path / "election.json").write_text(json.dumps(definition))
+    node.cli("proposal", "amend", str(number), "--as", "henry_dao",
+             "--action", f"election {tmp_path / 'election.json'}", expect=0)
+    node.cli("proposal", "publish", str(number), "--as", "henry_dao", expect=0)
+    fund(net, number, 1, 2, 3, 5)
+
+    def balances() -> list[int]:
+        return [chain.balance(payee(option)) for option in range(1, 6)]
+
+    paid = [3 * COIN // 2, 0, 2 * COIN, 0, 3 * COIN]
+    expect("the payments", balances(), paid)
+    expect("the treasury", chain.balance(chain.treasury), funds - sum(paid))
+    changes = node.rpc("proposal.preview", proposal=number)["changes"]
+    expect("the preview", [row["to"].lower() for row in changes], [payee(1), payee(3), payee(5)])
+
+    node.stop()
+    node.start()
+    chain.replace_blocks_after(first)
+    expect("the payments without these blocks", balances(), [0] * 5)
+    status = wait_status(node, "the loss is reported",
+                         lambda row: "lost finalised batches" in row["problem"])
+    node.cli(*status["problem"].partition("run: ")[2].split(), expect=0)
+    wait_status(node, "the winners are paid again", lambda _: balances() == paid)
+
+
+@pytest.mark.slow
+def test_budget_pays_64_of_256_projects(context: Context) -> None:
+    """The largest budget fits into one EVM transaction. Before signing, the command line
+    reports payments that would fail."""
+    net = network(context, "treasury.voting_ms=60000", validators=2, stagger_ms=500)
+    node, chain = net.nodes[0], net.chains[0]
+    number = elections.create(node, "henry_dao", "greedy", projects(["1"] * 256),
+                              "--chain", str(chain.id), "--token", chain.token,
+                              "--token-decimals", "18", type="treasury", budget="64")
+    funds = chain.tokens(chain.treasury)
+    fund(net, number, *range(193, 257))
+    expect("the treasury", chain.tokens(chain.treasury), funds - 64 * COIN)
+    expect("the payments", [chain.tokens(payee(n)) for n in (192, 193, 256)], [0, COIN, COIN])
+    expect("the calls", len(execution(net, number)["calls"]), 64)
+    simulation = node.rpc("action.simulate", proposal=number)
+    expect("the simulation", (simulation["ok"], len(simulation["calls"])), (True, 64))
+    invariants.same_state_root(net.nodes)
+
+    coins = chain.balance(chain.treasury) // COIN
+    options = projects([str(coins), "1", "1"])
+    chain.rpc("anvil_setCode", payee(2), "0x5f5ffd")  # Every call reverts.
+
+    def try_out(code: int | None) -> str:
+        form = {"title": "Too much", "type": "treasury", "method": "greedy",
+                "budget": str(coins + 1), "options": options}
+        return str(node.cli("election", "create", "--as", "henry_dao", "--file", "-", "--chain",
+                            str(chain.id), "--dry-run", "-o", "table", stdin=json.dumps(form),
+                            expect=code).err)
+
+    warnings = try_out(0)
+    expect_in("option 2 would fail", warnings)
+    expect_in("in total would fail", warnings)
+    options[2]["payee"] = chain.vault
+    expect_in("option 3: action 1 pays to", try_out(None))
