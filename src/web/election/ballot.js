@@ -11,6 +11,7 @@ import { ConsentNotes } from "./consent.js";
 import { optionDetails } from "./details.js";
 import { MarkSheet } from "./mark-sheet.js";
 import { marksList } from "./marks.js";
+import { electionRules } from "./rules.js";
 
 /** @import { Proposal, Standing } from "../lib/answers.js" */
 /** @import { Format } from "../parts/ballot.js" */
@@ -63,6 +64,7 @@ export async function electionFormat(shown) {
 		missing: "mark.choose",
 		lent: (standing) => [lentNotices(standing), delegateBallots(standing)],
 		describe: (marks) => marksList(definition, marks),
+		rules: () => electionRules(definition),
 		controls(name, marks = []) {
 			const consents = definition.office ? new ConsentNotes(shown) : null;
 			const about = (/** @type {number} */ option) =>

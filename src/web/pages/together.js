@@ -31,7 +31,7 @@ async function item(vote) {
 			specialRules(shown),
 			await warnings(shown),
 			prose(shown.description),
-			await proposalEffects(shown),
+			format.rules?.() ?? (await proposalEffects(shown)),
 			format.lent(vote),
 			paper.element,
 			row(button(t("together.skip"), paper.clear)),

@@ -51,6 +51,7 @@ import { lentNotices, obstacle } from "./summary.js";
  * @property {Phrase} missing The error message if nothing is chosen.
  * @property {(standing: Standing) => Child} lent Notes on the member's delegates.
  * @property {(marks?: Mark[]) => Child} [describe]
+ * @property {() => Child} [rules] The method and the rules of an election.
  */
 
 const REASON_BYTES = 1024;
