@@ -547,6 +547,8 @@ const phrases = {
 	"passkey.protect": "Schlüssel mit Passkey schützen",
 	"passkey.protected": "Ein Passkey schützt Ihren Schlüssel",
 	"passkey.refused": "Der Passkey wurde nicht bestätigt; nichts wurde gesendet. Versuchen Sie es erneut. Ist er verloren, öffnen Sie unter „Mein Schlüssel“ Ihre Schlüsseldatei.",
+	"passkey.refusedSetup": "Der Passkey wurde nicht bestätigt. Versuchen Sie es erneut oder fahren Sie ohne Passkey fort.",
+	"passkey.refusedSignIn": "Der Passkey wurde nicht bestätigt. Versuchen Sie es erneut oder öffnen Sie unten Ihre Schlüsseldatei.",
 	"passkey.removeSure": "Zum Anmelden brauchen Sie dann Ihren Passkey oder eine Schlüsseldatei. Entfernen?",
 	"passkey.signIn": "Mit Passkey anmelden",
 	"passkey.stays": "Dieser Passkey entsperrt Ihren Schlüssel nur in dem Browser, in dem Sie ihn eingerichtet haben. In einem anderen Browser oder nach dem Löschen der Browserdaten öffnen Sie Ihre Schlüsseldatei.",

@@ -546,6 +546,8 @@ const phrases = {
 	"passkey.protect": "Protect my key with a passkey",
 	"passkey.protected": "A passkey protects your key",
 	"passkey.refused": "The passkey was not confirmed, so nothing was sent. Try again. If it is lost, open your key file under “My key”.",
+	"passkey.refusedSetup": "The passkey was not confirmed. Try again, or continue without a passkey.",
+	"passkey.refusedSignIn": "The passkey was not confirmed. Try again, or open your key file below.",
 	"passkey.removeSure": "To sign in again you will need your passkey or a key file. Remove the key?",
 	"passkey.signIn": "Sign in with a passkey",
 	"passkey.stays": "This passkey unlocks your key only in the browser where you set it up. In another browser, or if the browser data is cleared, open your key file.",

@@ -547,6 +547,8 @@ const phrases = {
 	"passkey.protect": "Proteger mi clave con una llave de acceso",
 	"passkey.protected": "Una llave de acceso protege su clave",
 	"passkey.refused": "No se confirmó la llave de acceso y no se envió nada. Inténtelo de nuevo. Si la perdió, abra su archivo de clave en «Mi clave».",
+	"passkey.refusedSetup": "No se confirmó la llave de acceso. Inténtelo de nuevo o continúe sin llave de acceso.",
+	"passkey.refusedSignIn": "No se confirmó la llave de acceso. Inténtelo de nuevo o abra abajo su archivo de clave.",
 	"passkey.removeSure": "Para volver a entrar necesitará su llave de acceso o un archivo de clave. ¿Quitar la clave?",
 	"passkey.signIn": "Entrar con una llave de acceso",
 	"passkey.stays": "Esta llave de acceso solo desbloquea su clave en el navegador donde la configuró. En otro navegador, o si se borran sus datos, abra su archivo de clave.",

@@ -547,6 +547,8 @@ const phrases = {
 	"passkey.protect": "Protéger ma clé par une clé d’accès",
 	"passkey.protected": "Une clé d’accès protège votre clé",
 	"passkey.refused": "La clé d’accès n’a pas été confirmée ; rien n’a été envoyé. Réessayez. Si elle est perdue, ouvrez votre fichier de clé dans « Ma clé ».",
+	"passkey.refusedSetup": "La clé d’accès n’a pas été confirmée. Réessayez ou continuez sans clé d’accès.",
+	"passkey.refusedSignIn": "La clé d’accès n’a pas été confirmée. Réessayez ou ouvrez votre fichier de clé ci-dessous.",
 	"passkey.removeSure": "Pour vous reconnecter, il vous faudra votre clé d’accès ou un fichier de clé. Retirer la clé ?",
 	"passkey.signIn": "Se connecter avec une clé d’accès",
 	"passkey.stays": "Cette clé d’accès ne déverrouille votre clé que dans le navigateur où vous l’avez créée. Dans un autre navigateur, ou si ses données sont effacées, ouvrez votre fichier de clé.",
