@@ -1,6 +1,7 @@
 """Budget elections that pay their winners from the treasury."""
 
 import json
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -90,15 +91,19 @@ def test_budget_pays_64_of_256_projects(context: Context) -> None:
     options = projects([str(coins), "1", "1"])
     chain.rpc("anvil_setCode", payee(2), "0x5f5ffd")  # Every call reverts.
 
-    def try_out(code: int | None) -> str:
+    def try_out(is_valid: bool) -> str:
         form = {"title": "Too much", "type": "treasury", "method": "greedy",
                 "budget": str(coins + 1), "options": options}
-        return str(node.cli("election", "create", "--as", "henry_dao", "--file", "-", "--chain",
-                            str(chain.id), "--dry-run", "-o", "table", stdin=json.dumps(form),
-                            expect=code).err)
+        done = subprocess.run(
+            [Path(net.build, "bcai-gov"), "--socket", node.socket, "--keys", net.keys,
+             "election", "create", "--as", "henry_dao", "--file", "-", "--chain", str(chain.id),
+             "--dry-run"],
+            input=json.dumps(form), capture_output=True, text=True, timeout=150, check=False)
+        expect(done.stderr, done.returncode == 0, is_valid)
+        return done.stderr
 
-    warnings = try_out(0)
+    warnings = try_out(is_valid=True)
     expect_in("option 2 would fail", warnings)
     expect_in("in total would fail", warnings)
     options[2]["payee"] = chain.vault
-    expect_in("option 3: action 1 pays to", try_out(None))
+    expect_in("option 3: action 1 pays to", try_out(is_valid=False))

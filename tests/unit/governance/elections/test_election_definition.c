@@ -339,9 +339,38 @@ static void the_payload_detector_reads_every_option(void **state)
 	assert_finding(TEXT(""), FINDING_RESEMBLES, 30);
 }
 
+static void a_corrupt_summary_is_refused(void **state)
+{
+	/* Offset and value. The first case changes nothing. */
+	static const uint8_t CASES[][2] = {{0, 1},  {0, 0},  {0, 11}, {1, 1},
+					   {4, 4},  {5, 3},  {5, 0},  {6, 9},
+					   {38, 1}, {70, 4}, {70, 3}};
+	const struct election_summary valid = {.options = 3,
+					       .seats = 1,
+					       .office = OFFICE_COUNCIL,
+					       .consented = {{3}},
+					       .winners = {{1}}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		struct election_summary back;
+		uint8_t bytes[128];
+		struct writer w;
+		struct reader r;
+
+		writer_init(&w, bytes, sizeof(bytes));
+		election_summary_write(&w, &valid);
+		bytes[CASES[i][0]] = CASES[i][1];
+		reader_init(&r, bytes, w.size);
+		election_summary_read(&r, &back);
+		assert_int_equal(reader_done(&r), i == 0);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_corrupt_summary_is_refused),
 		cmocka_unit_test(the_layout_is_that_of_the_specification),
 		cmocka_unit_test(invalid_rules_are_refused_with_their_cause),
 		cmocka_unit_test(options_cannot_nest_or_avoid_a_majority),

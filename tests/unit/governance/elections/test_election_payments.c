@@ -53,6 +53,9 @@ static void assert_pays(uint32_t first, uint32_t count, uint64_t gas)
 		assert_int_equal(calls[i].gas, gas);
 	}
 	free(memory);
+	/* This fixture never closes a vote, and a state with the ballots of an
+	 * ended election is invalid. */
+	c.restarts = false;
 	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_EXECUTED);
 	assert_int_equal(gov_see(&c.n, number)->state, STATE_EXECUTED);
 	chain_fini(&c);
