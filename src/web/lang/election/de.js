@@ -153,8 +153,6 @@ const phrases = {
 	"step.elect": "Es sind nicht mehr Optionen als Sitze übrig.",
 	"tie.order": "Bei Gleichstand entschied die ausgeloste Reihenfolge.",
 	"tie.earlier-round": "Bei Gleichstand entschieden die Stimmen einer früheren Runde.",
-	"tie.cost": "Bei Gleichstand entschieden die geringeren Kosten.",
-	"tie.votes": "Bei Gleichstand entschied die Stimmenzahl.",
 	"weighted.one-member-one-vote": "Jedes Mitglied zählt einmal. Delegierte Stimmen sind enthalten.",
 	"weighted.token-weighted": "Jeder Token zählt als eine Stimme.",
 	"weighted.reputation-weighted": "Jeder Reputationspunkt zählt als eine Stimme.",

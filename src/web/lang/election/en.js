@@ -151,8 +151,6 @@ const phrases = {
 	"step.elect": "No more options than seats remain.",
 	"tie.order": "A tie was decided by the drawn order.",
 	"tie.earlier-round": "A tie was decided by the votes of an earlier round.",
-	"tie.cost": "A tie was decided by the lower cost.",
-	"tie.votes": "A tie was decided by the number of votes.",
 	"weighted.one-member-one-vote": "Each member counts once. The figures include delegated votes.",
 	"weighted.token-weighted": "Each token counts as one vote.",
 	"weighted.reputation-weighted": "Each reputation point counts as one vote.",

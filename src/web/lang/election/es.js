@@ -153,8 +153,6 @@ const phrases = {
 	"step.elect": "No quedan más opciones que puestos.",
 	"tie.order": "Un empate se decidió por el orden sorteado.",
 	"tie.earlier-round": "Un empate se decidió por los votos de una ronda anterior.",
-	"tie.cost": "Un empate se decidió por el menor coste.",
-	"tie.votes": "Un empate se decidió por el número de votos.",
 	"weighted.one-member-one-vote": "Cada miembro cuenta una vez. Las cifras incluyen los votos delegados.",
 	"weighted.token-weighted": "Cada token cuenta como un voto.",
 	"weighted.reputation-weighted": "Cada punto de reputación cuenta como un voto.",

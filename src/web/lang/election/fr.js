@@ -153,8 +153,6 @@ const phrases = {
 	"step.elect": "Il ne reste pas plus d’options que de sièges.",
 	"tie.order": "Une égalité a été tranchée par l’ordre tiré au sort.",
 	"tie.earlier-round": "Une égalité a été tranchée par les voix d’un tour précédent.",
-	"tie.cost": "Une égalité a été tranchée par le coût le plus bas.",
-	"tie.votes": "Une égalité a été tranchée par le nombre de voix.",
 	"weighted.one-member-one-vote": "Chaque membre compte une fois. Les chiffres incluent les voix déléguées.",
 	"weighted.token-weighted": "Chaque jeton compte pour une voix.",
 	"weighted.reputation-weighted": "Chaque point de réputation compte pour une voix.",
