@@ -54,8 +54,17 @@ def await_checkpoint(node: Node) -> None:
     wait_until("the checkpoint is current", 60, is_current)
 
 
+def all_rows(node: Node | Daemon, method: str, field: str) -> list[Any]:
+    page = node.rpc(method, proposal=1)
+    rows = list(page[field])
+    while page["cursor"]:
+        page = node.rpc(method, proposal=1, cursor=page["cursor"])
+        rows += page[field]
+    return rows
+
+
 def listed_marks(node: Node | Daemon) -> list[Any]:
-    return [row.get("marks") for row in node.rpc("vote.list", proposal=1)["votes"]]
+    return [row.get("marks") for row in all_rows(node, "vote.list", "votes")]
 
 
 def test_marks_receipt(context: Any) -> None:
@@ -105,7 +114,7 @@ def vote_record(node: Node, letters: str) -> Any:
         "accounts_hash": genesis["accounts_hash"],
         "epochs": [],
         "proofs": [node.rpc("state.proof", keys=keys)],
-        "closed": node.rpc("state.closed", proposal=1)["records"],
+        "closed": all_rows(node, "state.closed", "records"),
         "texts": node.rpc("proposal.get", proposal=1),
     }
 
