@@ -1,9 +1,12 @@
 // The parts of the proposal page and of the minutes that are specific to elections.
-import { h } from "../lib/dom.js";
+import { nodeHeight } from "../lib/checks.js";
+import { fill, h } from "../lib/dom.js";
 import { definitionOf } from "../lib/elections.js";
+import { session } from "../lib/session.js";
 import { rich, t, term } from "../lib/words.js";
 import { card, fold, link, notice, quiet } from "../parts/basics.js";
 import { CheckFailed } from "../protocol/errors.js";
+import { provenProposal } from "../protocol/proven.js";
 import { electionBallot } from "./ballot.js";
 import { countChart } from "./charts.js";
 import { consentCard } from "./consent.js";
@@ -24,12 +27,20 @@ function affectedPage({ office, asset_decimals }) {
 	return asset_decimals > 0 && link("/treasury", t("treasury.title"));
 }
 
-/** Whether the result has been carried out.
+/** Whether the result has been carried out. The notice stays empty without a proof; the
+ * tally reads the same record and reports an invalid proof.
  * @param {Proposal} shown @param {Election} definition */
-function effectNotice({ state }, definition) {
-	const text = term("effect", state, "");
-	const tone = { queued: "info", executed: "plain" }[state] ?? "bad";
-	return text && notice(tone, h("p", "", text, " ", affectedPage(definition)));
+function effectNotice({ proposal }, definition) {
+	const place = h("div", "stack");
+	async function prove() {
+		const { value } = await provenProposal(session.client, proposal, await nodeHeight());
+		const state = `${value?.state}`;
+		const text = term("effect", state, "");
+		const tone = { queued: "info", executed: "plain" }[state] ?? "bad";
+		fill(place, text && notice(tone, h("p", "", text, " ", affectedPage(definition))));
+	}
+	prove().catch(() => null);
+	return place;
 }
 
 /** @param {Proposal} shown @param {boolean} printed */

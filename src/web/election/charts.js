@@ -14,9 +14,16 @@ import { bar, lazyFold, matrix } from "./shapes.js";
 const PAIRWISE_SHOWN = 12;
 
 /** @param {Count} count @param {number} option */
-function reasonForLoss({ result }, option) {
+function reasonForLoss({ definition, result }, option) {
 	const round = result.rounds.find(({ excluded }) => excluded.includes(option));
-	return round && term("loss", round.reason);
+	// Equal Shares reports the budget that was left in the end, but the cause is that the
+	// supporters could not pay.
+	const lacksShares =
+		definition.method === "equal-shares" &&
+		round?.reason === "over-budget" &&
+		!result.bounded &&
+		definition.options[option - 1].cost <= definition.budget;
+	return round && term("loss", lacksShares ? "unaffordable" : round.reason);
 }
 
 /** @param {Count} count @param {string[]} totals */

@@ -4,7 +4,7 @@ import { parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { t, term } from "../lib/words.js";
 import { changed } from "../parts/autosave.js";
-import { button, fold, row } from "../parts/basics.js";
+import { button, fold, quiet, row } from "../parts/basics.js";
 import { ActionList, allowsKind, kindsFor } from "../parts/editor.js";
 import { field, input, readText, textarea, tick } from "../parts/form.js";
 import { OPTIONS_MAX } from "../protocol/marks.js";
@@ -185,9 +185,12 @@ class ChoiceEditor extends OptionEditor {
 /** @param {Context} context @param {Election} [draft] @returns {Fields} */
 export function choiceFields(context, draft) {
 	const list = new OptionList("option", (i) => new ChoiceEditor(context, draft, i), draft);
+	const hint = quiet(t("elect.defaultHint"));
 	return {
 		content: list,
+		rules: hint,
 		update({ type, method }) {
+			hint.hidden = method !== "schulze";
 			list.dataset.method = method;
 			list.update(kindsFor(type, context).filter((kind) => kind !== "override"));
 		},

@@ -165,7 +165,7 @@ const tallyCard = (shown) =>
 			!UNDECIDED.includes(shown.state) &&
 				linkButton(`/minutes/${shown.proposal}`, t("minutes.title")),
 		),
-		recordOffer(shown),
+		shown.state !== "counting" && recordOffer(shown),
 	);
 
 /** @param {Proposal} shown */

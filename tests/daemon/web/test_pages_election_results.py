@@ -48,7 +48,7 @@ CASES = [
     Case("score", ["1=5 2=4", "2=3"], ["Birch"], ["highest total: 7"]),
     Case("points", ["3=10", "1=9 3=1"], TREES[2:], ["highest total: 11"]),
     Case("greedy", APPROVED, TREES[:2], ["100 EUR of 100 EUR", "cost more than the remaining"], 0),
-    Case("equal-shares", APPROVED, TREES[:1] + TREES[2:], ["19.50 EUR left", "(votes: 1)"], 0),
+    Case("equal-shares", APPROVED, TREES[:1] + TREES[2:], ["19.50 EUR left", "shares left"], 0),
 ]
 
 
@@ -144,7 +144,7 @@ def read_charts(app: App) -> None:
     app.go("/proposal/1")
     app.press("Next round")
     app.press("All rounds")
-    app.look("election-rounds", "The surplus of 1 moves", "Birch has the fewest votes", both=True)
+    app.look("election-rounds", "The surplus of 1 moves", "Birch has the fewest votes")
     expect("round 2", texts(app, ".bars strong"), ["2", "1", "0.99999"])
 
 
@@ -159,7 +159,8 @@ def read_elsewhere(app: App, net: Network) -> None:
     app.press("Save as spreadsheet")
     rows = csv.DictReader(app.download(".csv").read_text("utf-8-sig").splitlines())
     expect("ballots", sorted((row["Choice"], row["Marked options"]) for row in rows),
-           [("Voted", "Alder (5 of 5); Birch (4 of 5)"), ("Voted", "Birch (3 of 5)")])
+           [("Options marked", "Alder (5 of 5); Birch (4 of 5)"),
+            ("Options marked", "Birch (3 of 5)")])
     app.go("/minutes/1,12")
     app.look("election-minutes", "0.99999", "did not reach the majority", "election show 1")
     app.lacks("in favour")
@@ -179,6 +180,9 @@ def distrust_the_node(app: App) -> None:
     app.go("/proposal/7")
     app.says("does not have the details")
     expect("proven winners", texts(app, ".winner"), ["Birch"])
+    app.lie("proposal.get", "answer.state = 'executed'")
+    app.go("/proposal/11")
+    app.says("The result could not be carried out")
     # A count of four ballots ends within one block.
     app.run("""lies["proposal.get"] = lies["election.get"] = (answer) =>
         ({ ...answer, state: "counting", work: "4500", election: undefined,
@@ -199,6 +203,9 @@ def test_pages_election_results(context: Context) -> None:
             expect("method", definition(net, number)["method"], case.method)
             cast(net, number, case.ballots)
         office, rule = create_office(app, net), create_rule_change(app, net)
+        # This result has two pages.
+        large = create(net.nodes[0], "ben", "schulze", [f"Tree {n}" for n in range(1, 101)])
+        cast(net, large, ["100 1"])
         opposed, ignored = (create(net.nodes[0], "ben", "single", TREES) for _ in range(2))
         cast(net, opposed, ["--none", "--none", "1", "--abstain"])
         app.go("/")
@@ -221,6 +228,8 @@ def test_pages_election_results(context: Context) -> None:
             app.go(f"/proposal/{number}")
             app.says(reason)
             expect("winners", texts(app, ".winner, .chart .good"), [])
+        app.go(f"/proposal/{large}")
+        app.wait_text("Tree 100", ".winner")
         read_charts(app)
         distrust_the_node(app)
         read_elsewhere(app, net)
@@ -246,7 +255,7 @@ def test_pages_budget_pays(context: Context) -> None:
         app.refuses("Preview", "without thousands separators")
         app.enter("Cost", "1.5")
         app.driver.refresh()
-        app.look("election-create-budget", "Project 4", both=True)
+        app.look("election-create-budget", "Project 4")
         app.press("Preview")
         app.press("Save as draft")
         app.press("Edit", "#author")

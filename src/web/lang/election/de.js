@@ -78,6 +78,7 @@ const phrases = {
 	"elect.lowFunds": "Die Kasse enthält nur {amount}, weniger als das Budget.",
 	"elect.texts": "Längeren Text oder Link hinzufügen",
 	"elect.tieHint": "Diese Reihenfolge wurde zu Beginn der Abstimmung ausgelost. Entscheidet nichts anderes einen Gleichstand, geht der frühere Eintrag vor.",
+	"elect.defaultHint": "Sie können oben eine Standardoption festlegen, etwa „Keine Änderung“.",
 	"count.turnout": "Beteiligung",
 	"count.later": "Die Optionen werden nach Ende der Abstimmung ausgezählt.",
 	"count.acceptance": "Annahme der Wahl",

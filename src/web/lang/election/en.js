@@ -76,6 +76,7 @@ const phrases = {
 	"elect.lowFunds": "The treasury has only {amount}, which is less than the budget.",
 	"elect.texts": "Add a longer text or a link",
 	"elect.tieHint": "This order was drawn when voting opened. If nothing else decides a tie, the earlier entry is favoured.",
+	"elect.defaultHint": "You can mark one option above as the default, for example “No change”.",
 	"count.turnout": "Turnout",
 	"count.later": "The options are counted after voting ends.",
 	"count.acceptance": "Acceptance",

@@ -78,6 +78,7 @@ const phrases = {
 	"elect.lowFunds": "La tesorería solo tiene {amount}, menos que el presupuesto.",
 	"elect.texts": "Añadir un texto más largo o un enlace",
 	"elect.tieHint": "Este orden se sorteó al abrirse la votación. Si nada más decide un empate, se favorece a la entrada anterior.",
+	"elect.defaultHint": "Arriba puede marcar una opción por defecto, por ejemplo «Sin cambios».",
 	"count.turnout": "Participación",
 	"count.later": "Las opciones se cuentan al terminar la votación.",
 	"count.acceptance": "Aceptación",

@@ -78,6 +78,7 @@ const phrases = {
 	"elect.lowFunds": "La trésorerie ne contient que {amount}, soit moins que le budget.",
 	"elect.texts": "Ajouter un texte plus long ou un lien",
 	"elect.tieHint": "Cet ordre a été tiré au sort à l’ouverture du vote. Si rien d’autre ne tranche une égalité, la première entrée est favorisée.",
+	"elect.defaultHint": "Vous pouvez désigner ci-dessus une option par défaut, par exemple « Aucun changement ».",
 	"count.turnout": "Participation",
 	"count.later": "Les options sont dépouillées à la fin du vote.",
 	"count.acceptance": "Acceptation",
