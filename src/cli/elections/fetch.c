@@ -73,6 +73,10 @@ int election_fetch_state(struct cli *cli, struct fetched_election *e)
 				       : cli_fail_code(cli, ERR_CHECK_FAILED,
 						       "the node's result has "
 						       "too many pages");
+		if (!failed && !json_is_object(json_object_get(page, "result")))
+			failed = cli_fail_code(cli, ERR_CHECK_FAILED,
+					       "a page of the node's result is "
+					       "missing or invalid");
 		append(e->state, page, "rounds");
 		append(e->state, page, "pairwise");
 		json_decref(page);
