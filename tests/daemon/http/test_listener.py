@@ -23,39 +23,13 @@ from lib.guide import follow
 from lib.inputs import key_of
 from lib.listener import Listener
 from lib.network import wait_until
+from lib.openapi import faults
 
 pytestmark = pytest.mark.idle
 
 PRIVATE = {"node.alerts", "node.metrics",
            "validator.can_stop",
            "node.health", "peer.list", "db.stats", "events.subscribe", "events.unsubscribe"}
-KINDS = {dict: "object", list: "array", str: "string", int: "integer", bool: "boolean",
-         type(None): "null"}
-
-
-def faults(value, schema, named):
-    """Yield the schema violations of a value. Supports only the keywords that
-    openapi.json uses."""
-    if "$ref" in schema:
-        yield from faults(value, named[schema["$ref"].rpartition("/")[2]], named)
-    for part in schema.get("allOf", []):
-        yield from faults(value, part, named)
-    if "anyOf" in schema and all(list(faults(value, part, named)) for part in schema["anyOf"]):
-        yield f"{value} is none of {schema}"
-    if KINDS[type(value)] not in schema.get("type", KINDS.values()):
-        yield f"{value} is no {schema['type']}"
-    if isinstance(value, str) and not re.search(schema.get("pattern", ""), value):
-        yield f"{value} is not like {schema['pattern']}"
-    if isinstance(value, list):
-        for item in value:
-            yield from faults(item, schema.get("items", {}), named)
-    if isinstance(value, dict):
-        yield from (f"no {name}" for name in schema.get("required", []) if name not in value)
-        if len(value) > schema.get("maxProperties", len(value)):
-            yield "too many members"
-        others = schema.get("additionalProperties", {})
-        for name, member in value.items():
-            yield from faults(member, schema.get("properties", {}).get(name, others), named)
 
 
 @pytest.mark.core
