@@ -11,10 +11,12 @@ import { possessionProof } from "../protocol/tx.js";
 import { xsalsa20poly1305 } from "../vendor/ciphers/salsa.js";
 import { keepKey, listKeys } from "./keyring.js";
 import { Mistake } from "./mistake.js";
+import { site } from "./site.js";
 import { askPasskey, makePasskey, randomBytes } from "./webauthn.js";
 
 /** @import { Bytes } from "../protocol/bytes.js" */
 /** @import { Entry, Passkey, Purpose } from "./keyring.js" */
+/** @import { Phrase } from "./words.js" */
 
 /** @typedef {{genesisHash: string, chainId: string}} Network */
 
@@ -39,7 +41,7 @@ const cipher = (secret, nonce) =>
  * @param {Network} network @param {number} kind @param {string} name */
 function make(network, kind, name) {
 	const user = concat([kind], randomBytes(16));
-	const label = [name, network.chainId, toHex(user.slice(-2))];
+	const label = [name, site.name || network.chainId, toHex(user.slice(-2))];
 	return makePasskey(
 		prfInput(network),
 		user,
@@ -80,7 +82,7 @@ export async function derivedKeyFor(network, name, purpose, account) {
 		(each) => each[purpose] === account && each.passkey,
 	);
 	if (!made) return newDerivedKey(network, name, { [purpose]: account });
-	await unlockSeed(network, made);
+	await unlockSeed(network, made, "passkey.refusedSetup");
 	return made;
 }
 
@@ -98,7 +100,7 @@ export async function wrapKey(network, name, entry, seed) {
  * an existing key.
  * @param {Network} network */
 export async function choosePasskey(network) {
-	const { id, user, secret } = await askPasskey(prfInput(network));
+	const { id, user, secret } = await askPasskey(prfInput(network), "passkey.refusedSignIn");
 	return { id, seed: user[0] === WRAPS ? null : derive(secret) };
 }
 
@@ -111,10 +113,11 @@ function unwrap(secret, { nonce, box }) {
 	}
 }
 
-/** @param {Network} network @param {Entry} entry one with a passkey */
-export async function unlockSeed(network, { account, passkey }) {
+/** @param {Network} network @param {Entry} entry one with a passkey
+ * @param {Phrase} refused the error message for a cancelled prompt */
+export async function unlockSeed(network, { account, passkey }, refused = "passkey.refused") {
 	const { id, wrapped } = /** @type {Passkey} */ (passkey);
-	const { secret } = await askPasskey(prfInput(network), id);
+	const { secret } = await askPasskey(prfInput(network), refused, id);
 	const seed = wrapped ? unwrap(secret, wrapped) : derive(secret);
 	if (accountOf(seed) !== account) throw new Mistake("passkey.wrong");
 	return seed;

@@ -5,6 +5,7 @@ import { utf8 } from "../protocol/bytes.js";
 import { Mistake } from "./mistake.js";
 
 /** @import { Bytes } from "../protocol/bytes.js" */
+/** @import { Phrase } from "./words.js" */
 
 /** @typedef {{id: Bytes, user: Bytes, secret: Bytes}} Answer */
 
@@ -31,21 +32,22 @@ export async function hasPasskeys() {
 
 /** Awaits a credential. Browsers report a cancelled prompt and a missing
  * passkey alike.
- * @param {Promise<Credential | null>} request */
-async function answered(request) {
+ * @param {Promise<Credential | null>} request @param {Phrase} refused */
+async function answered(request, refused) {
 	const credential = await request.catch((error) => {
 		if (error.name !== "NotAllowedError") throw error;
 	});
-	if (!credential) throw new Mistake("passkey.refused");
+	if (!credential) throw new Mistake(refused);
 	return /** @type {PublicKeyCredential} */ (credential);
 }
 
 /** Gets a passkey's secret. User verification is always required, because a
  * security key returns a different secret without it.
  * @param {string} input of the PRF
+ * @param {Phrase} refused the error message for a cancelled prompt
  * @param {Bytes} [id] without one, the member chooses
  * @returns {Promise<Answer>} */
-export async function askPasskey(input, id) {
+export async function askPasskey(input, refused, id) {
 	const credential = await answered(
 		navigator.credentials.get({
 			publicKey: {
@@ -55,6 +57,7 @@ export async function askPasskey(input, id) {
 				extensions: { prf: { eval: { first: utf8(input) } } },
 			},
 		}),
+		refused,
 	);
 	const { userHandle } = /** @type {AuthenticatorAssertionResponse} */ (
 		credential.response
@@ -92,6 +95,7 @@ export async function makePasskey(input, user, name) {
 				extensions: { prf: {} },
 			},
 		}),
+		"passkey.refusedSetup",
 	);
-	return askPasskey(input, new Uint8Array(rawId));
+	return askPasskey(input, "passkey.refusedSetup", new Uint8Array(rawId));
 }

@@ -1,6 +1,6 @@
 // Summary cards of proposals, including the member's status in each vote.
 import { h } from "../lib/dom.js";
-import { moment, roughly } from "../lib/format.js";
+import { moment, timeLeft } from "../lib/format.js";
 import { hasElectorates, session } from "../lib/session.js";
 import { power, tokens } from "../lib/units.js";
 import { rich, t, term } from "../lib/words.js";
@@ -100,9 +100,9 @@ export const plannedDates = ({ state, starts_ms, ends_ms }) =>
 /** The extensions of voting that the proposal's record shows.
  * @param {Proposal} shown */
 export const extensions = ({ halted_ms, extended_ms }) => [
-	halted_ms && quiet(t("time.halted", { time: roughly(Number(halted_ms)) })),
+	halted_ms && quiet(t("time.halted", { time: timeLeft(Number(halted_ms)) })),
 	extended_ms &&
-		quiet(t("time.extended", { time: roughly(Number(extended_ms)) })),
+		quiet(t("time.extended", { time: timeLeft(Number(extended_ms)) })),
 ];
 
 /** The rules in which a vote differs from an ordinary vote.

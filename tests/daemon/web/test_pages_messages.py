@@ -1,0 +1,68 @@
+"""Browser tests of the texts for passkey prompts and for extended votes."""
+
+import datetime
+
+import pytest
+
+from lib.app import DAY_S, App, open_vote
+from lib.assertions import expect
+from lib.context import Context
+from lib.pages import NAME, cooperative, invite
+
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
+PROTECT = "Protect my key with a passkey"
+WITHOUT = "Try again, or continue without a passkey"
+
+
+def cancel_next_prompt(app: App, method: str) -> None:
+    app.run("""navigator.credentials[args[0]] = async () => {
+        delete navigator.credentials[args[0]];
+        throw new DOMException("cancelled", "NotAllowedError");
+    };""", method)
+
+
+def test_pages_passkey_prompts(context: Context) -> None:
+    """A passkey has the community's name, and the advice after a cancelled prompt
+    is one that the member can follow."""
+    net = cooperative(context, 1, settings=["site.name=Food Co-op"])
+    with App(context, net) as app:
+        app.sign_in("ana")
+        link = invite(app, NAME)[NAME]
+        app.url = app.url.replace("127.0.0.1", "localhost")
+        app.go("/key")
+        cancel_next_prompt(app, "get")
+        app.refuses("Sign in with a passkey", "open your key file below")
+
+        app.devtools("WebAuthn.enable")
+        authenticator = app.devtools("WebAuthn.addVirtualAuthenticator", options={
+            "protocol": "ctap2", "ctap2Version": "ctap2_1", "transport": "internal", "hasPrf": True,
+            "hasResidentKey": True, "hasUserVerification": True, "isUserVerified": True})
+        app.go(link)
+        app.press(PROTECT)
+        app.enter("Your name", "ben")
+        for method in ("create", "get"):
+            cancel_next_prompt(app, method)
+            app.refuses("Accept", WITHOUT)
+        app.look("passkey-cancelled")
+        app.press("Accept")
+        app.says("Another member has that name")
+        passkeys = app.devtools("WebAuthn.getCredentials", **authenticator)["credentials"]
+        expect("labels", {each["userName"].split(" · ")[1] for each in passkeys}, {"Food Co-op"})
+
+        # This attempt uses the passkey of the previous attempt.
+        app.enter("Your name", NAME)
+        cancel_next_prompt(app, "get")
+        app.refuses("Accept", WITHOUT)
+        app.press(PROTECT)
+        app.press("Accept")
+        app.says("You are a member now")
+
+
+def test_pages_extension_has_hours(context: Context) -> None:
+    net = cooperative(context, 1, f"halt.min_ms={DAY_S * 1000}", "protocol=9")
+    end = datetime.datetime.now(datetime.UTC) + datetime.timedelta(days=5)
+    number = open_vote(net, "ana", "A cargo bike", "--until", f"{end:%FT%RZ}")
+    net.move_on(3 * DAY_S - 1800)
+    with App(context, net) as app:
+        app.go(f"/proposal/{number}")
+        app.look("extended", "extended by 2 days 23 hours")
