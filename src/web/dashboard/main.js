@@ -1,7 +1,7 @@
 // Entry point and router of the dashboard. `#/NODE/VIEW` shows one view of a
 // node, where NODE counts from 1. Without a fragment, the page lists all nodes.
-import { byId, focusOn, h } from "../lib/dom.js";
-import { badge, notice, quiet, said, withoutOverrides } from "../parts/basics.js";
+import { byId, focusOn, h, withoutOverrides } from "../lib/dom.js";
+import { badge, notice, quiet, said } from "../parts/basics.js";
 import { confirmAction } from "./actions.js";
 import { ROOT, follow, messageOf, nodes, overviewOf, source, takeKey } from "./nodes.js";
 import { fiveLines, nodeRows } from "./overview.js";

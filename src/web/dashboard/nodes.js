@@ -1,6 +1,6 @@
 // The monitored nodes and their polling. Requests go either through `bcai-gov
 // dashboard` or directly from the browser to each node.
-import { withoutOverrides } from "../parts/basics.js";
+import { withoutOverrides } from "../lib/dom.js";
 import { isRefusal, Refusal } from "../protocol/errors.js";
 import { backoffMs, pause, persist, refusalOf } from "../protocol/http.js";
 

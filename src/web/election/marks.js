@@ -1,7 +1,7 @@
 // Descriptions of a ballot's marks, with the most preferred option first.
-import { h } from "../lib/dom.js";
+import { h, withoutOverrides } from "../lib/dom.js";
 import { t } from "../lib/words.js";
-import { said, withoutOverrides } from "../parts/basics.js";
+import { said } from "../parts/basics.js";
 import { ballotKind, byPreference } from "../protocol/ballot-kind.js";
 
 /** @import { Election } from "../protocol/election.js" */

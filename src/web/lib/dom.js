@@ -5,6 +5,11 @@
 /** @typedef {Record<string, string | number | boolean | undefined |
  *	((event: any) => unknown)>} Attributes */
 
+/** Removes the bidirectional controls that could reorder the surrounding text.
+ * @param {string} text */
+export const withoutOverrides = (text) =>
+	text.replace(/[\u202a-\u202e\u2066-\u2069]/g, "");
+
 /** @param {Child[]} children */
 const present = (children) =>
 	/** @type {(Node | string)[]} */ (children.flat(2).filter(Boolean));

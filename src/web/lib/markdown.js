@@ -4,7 +4,7 @@
 // A ballot signs the whole text. Parts that Markdown normally hides, such as
 // link titles, link definitions and surplus table cells, are therefore shown.
 import MarkdownIt from "../vendor/markdown-it/index.js";
-import { h } from "./dom.js";
+import { h, withoutOverrides } from "./dom.js";
 import { labelledLink, withLinks } from "./links.js";
 import { t } from "./words.js";
 
@@ -42,7 +42,7 @@ parser.block.State = class extends parser.block.State {
 
 /** Removes bidirectional controls, which character references can produce.
  * @param {unknown} text */
-const safe = (text) => `${text ?? ""}`.replace(/[\u202a-\u202e\u2066-\u2069]/g, "");
+const safe = (text) => withoutOverrides(`${text ?? ""}`);
 
 /** @param {string} line of a table @returns {string[]} */
 const cellsOf = (line) =>

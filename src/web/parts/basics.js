@@ -1,5 +1,5 @@
 // Basic UI components used by all pages.
-import { h } from "../lib/dom.js";
+import { h, withoutOverrides } from "../lib/dom.js";
 import { shortKey } from "../lib/format.js";
 import { t, term } from "../lib/words.js";
 
@@ -66,10 +66,6 @@ export const button = (label, onclick, style = "") =>
  * characters are removed, because an unpaired one could end the isolation.
  * @param {string} text */
 export const said = (text) => h("bdi", "", withoutOverrides(text));
-
-/** @param {string} text */
-export const withoutOverrides = (text) =>
-	text.replace(/[\u202a-\u202e\u2066-\u2069]/g, "");
 
 /** @param {string | null | undefined} text */
 export const quote = (text) =>

@@ -1,5 +1,5 @@
 // The fields of the actions of a proposal.
-import { fill, focusOn, h } from "../lib/dom.js";
+import { fill, focusOn, h, withoutOverrides } from "../lib/dom.js";
 import {
 	COIN_PLACES,
 	POINT_PLACES,
@@ -18,7 +18,7 @@ import { t, term } from "../lib/words.js";
 import { checksumAddress } from "../protocol/evm.js";
 import { asset } from "./assets.js";
 import { changed } from "./autosave.js";
-import { button, row, withoutOverrides } from "./basics.js";
+import { button, row } from "./basics.js";
 import {
 	field,
 	input,

@@ -1,9 +1,9 @@
 // Display of a text written in Markdown. A long text starts as an excerpt, with a
 // table of contents.
-import { focusOn, h } from "../lib/dom.js";
+import { focusOn, h, withoutOverrides } from "../lib/dom.js";
 import { TooComplex, markdown } from "../lib/markdown.js";
 import { t } from "../lib/words.js";
-import { button, fold, quiet, row, said, withoutOverrides } from "./basics.js";
+import { button, fold, quiet, row, said } from "./basics.js";
 
 /** Length of the excerpt. Only texts at least twice as long are shortened. */
 const OPENING = 900;
