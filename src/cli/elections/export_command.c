@@ -200,7 +200,8 @@ static int export_ballots(struct export_job *x)
 		return cli_fail_code(x->cli, ERR_USAGE, x->text.text);
 	if (!json_is_object(x->result)) {
 		err_set(&x->text, ERR_WRONG_STATE,
-			"the election has not been counted; its state is %s",
+			"the node has no count of this election; its state is "
+			"%s",
 			json_get_text(x->election->state, "state"));
 		return cli_fail_with(
 			x->cli, ERR_WRONG_STATE, x->text.text,

@@ -70,8 +70,8 @@ static void show_election(struct cli *cli, const json_t *view)
 		putchar('\n');
 		result_show(cli, json_object_get(view, "result"));
 	} else if (json_is_array(json_object_get(election, "winners"))) {
-		puts("result   the count has just ended; run this command "
-		     "again");
+		puts("result   the node did not return the rounds; try again, "
+		     "or see the winners with `tally`");
 	}
 	summary_show_status(election);
 	if (strcmp(json_get_text(election, "state"), "rejected") == 0 &&

@@ -682,7 +682,8 @@ static void show_proposal(struct cli *cli, const json_t *p)
 	show_vetoes(cli, json_object_get(p, "vetoes"));
 	tally_show_contents(cli, p, NULL);
 	show_seats(cli, json_object_get(p, "actions"));
-	if (!ratifies)
+	if (!ratifies && (!json_object_get(p, "election") ||
+			  strcmp(json_get_text(p, "state"), "queued") == 0))
 		show_preview(cli, p);
 	if (strcmp(json_get_text(p, "state"), "executed") == 0)
 		validator_change_show_result(stdout,

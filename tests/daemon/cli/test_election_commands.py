@@ -156,7 +156,7 @@ def test_election_ballots(context: Context) -> None:
     ]])
     refuses(node.cli, [
         (["election", "vote", "1", "Bo", "--as", "bob", "--id", "0" * 64], 1, "not match --id"),
-        (["election", "export", "1"], 1, "not been counted"),
+        (["election", "export", "1"], 1, "has no count"),
         (["election", "export", "2", "--format", "blt"], 3, "cannot express"),
         (["election", "show", "9"], 5, "9")])
 
@@ -305,3 +305,18 @@ def test_election_payees(context: Context) -> None:
     net.end_vote(1)
     net.wait_state(1, "executed", seconds=120)
     assert [net.chains[0].balance(payee) for payee in (PAYEE, other)] == [15 * 10**17, 0]
+
+
+def test_election_file_extensions(context: Context) -> None:
+    """`count` applies the keys that an export adds to Pabulib, and refuses damaged keys."""
+    def count(line: str) -> Any:
+        return CommandLine(context.build).cli(
+            "count", "-", "--method", "approval",
+            stdin=f"META\nbudget;1\n{line}\nPROJECTS\nproject_id;cost\na;1\nb;1\n"
+                  "VOTES\nvoter_id;vote\n1;a,b\n").data
+
+    assert count("tie_order;b,a")["winners"] == count("withdrawn_projects;a")["winners"] == ["b"]
+    assert count("seats;2")["winners"] == ["a", "b"]
+    for line in ("tie_order;a", "tie_order;a,a", "withdrawn_projects;c", "seats;0",
+                 "money_decimals;19", "work_limit;x"):
+        assert "stdin:3" in count(line)["error"]["message"]
