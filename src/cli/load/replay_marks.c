@@ -9,6 +9,7 @@
 #include "cli/core/render.h"
 #include "cli/elections/count_setup.h"
 #include "governance/elections/definition.h"
+#include "governance/elections/progress.h"
 
 #include <inttypes.h>
 
@@ -222,6 +223,7 @@ static enum err recount(struct replay *r, json_t **out, const json_t *election)
 		r->rules.tie_order[i] =
 			(uint8_t)(json_integer_value(json_array_get(order, i)) -
 				  1);
+	r->rules.work_limit = ELECTION_WORK_LIMIT;
 	e = ballots_count(&count, r->file, &r->rules, &r->text);
 	if (!e)
 		*out = json_count_result(&r->rules, count_result(count));

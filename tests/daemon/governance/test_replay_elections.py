@@ -1,0 +1,201 @@
+"""Ballot files that `replay` sends through a network."""
+
+import concurrent.futures
+import csv
+import json
+import pathlib
+import shutil
+
+import pytest
+
+from lib import invariants
+from lib.clock import Clock
+from lib.joining import Joiner
+from lib.network import CommandLine, Skip, refuses, wait_until
+
+# Cleo is withdrawn, and the last ballot is blank.
+BOARD = """4 2
+-3
+9 3 1 2 0
+3 2 0
+4 4 3 0
+1 0
+0
+"Ann"
+"Ben"
+"Cleo"
+"Dev"
+"Board"
+"""
+PROJECTS = """Street,Weight,Roof,Pond,Bench
+North,5,x,,
+South,3,,x,
+East,2,,,x
+"""
+REAL_ELECTIONS = {
+    "single": ("single-choice/poland-wroclaw-2016-rejon-nr-13-250.pb", "--seats", "1"),
+    "approval": ("approval/poland-gdynia-2020-babie-doly-large.pb", "--seats", "1"),
+    "score": ("score/starvote-9mm3519w.csv",),
+    "points": ("score/poland-czestochowa-2024-bleszno.pb", "--seats", "1"),
+    "stv": ("stv-scottish/shetland-2017-ward7.blt",),
+    "irv": ("irv/pierce-county-executive-2008.blt",),
+    "meek": ("stv-meek/medical-sciences-se-2022.blt",),
+    "schulze": ("schulze/debian-2016-vote-004.txt",),
+    "greedy": ("approval/poland-gdynia-2020-babie-doly-large.pb",),
+    "equal-shares": ("equal-shares/netherlands-assen-2024.pb",),
+}
+
+
+def write(context, name, text):
+    path = pathlib.Path(context.folder, name)
+    path.write_text(text)
+    return str(path)
+
+
+def network_for(context, replays, params=(), **options):
+    """Start a network with the voters of all replays, on which the test ends the votes."""
+    path = pathlib.Path(context.folder, "voters.csv")
+    voters = {("chair", "0.01", "0")}
+    for words in replays:
+        path.unlink(missing_ok=True)
+        advice = CommandLine(context.build).cli(
+            "replay", *words, "--voters-file", str(path), expect=0).data
+        voters |= set(map(tuple, csv.reader(path.read_text().splitlines()[1:])))
+    return context.network(
+        clock=Clock(context), voters=sorted(voters), **options,
+        params=[*advice["params"], "standard.voting_ms=600000", "standard.quorum_bp=1", *params])
+
+
+def start(pool, net, number, words):
+    """Start a replay, and return its future once all its ballots are final."""
+    method = words[words.index("--method") + 1]
+    ballots = len(list(pathlib.Path(net.keys).glob(f"{method}-*.key")))
+    assert ballots
+    future = pool.submit(net.cli, "replay", *words, "--network", net.folder, timeout=280)
+
+    def has_all_ballots():
+        assert not future.done(), future.result()
+        tally = net.nodes[0].rpc("tally.get", proposal=number)
+        return int(tally["choices"]["for"]["voters"]) == ballots
+
+    wait_until(f"the {method} ballots are final", 120, has_all_ballots)
+    return future
+
+
+def test_replay_ballot_files(context):
+    """A replay reports the winners, and fails if the network counts other weights."""
+    board = write(context, "board.blt", BOARD)
+    projects = write(context, "projects.csv", PROJECTS)
+    replays = [
+        [board, "--method", "stv", "--format", "blt", "--overvote", "skip", "--max-skipped", "1"],
+        [board, "--method", "schulze", "--seats", "1", "--default-option", "Dev"],
+        [projects, "--method", "greedy", "--layout", "scores", "--ignore-column", "Street",
+         "--candidate", "Roof", "--candidate", "Pond", "--candidate", "Bench",
+         "--budget", "100.5", "--costs", "60,50,10", "--misfit", "stop"]]
+    net = network_for(context, replays, validators=1)
+    altered = [write(context, "altered.blt", BOARD.replace("9 3", "8 3")), "--method", "stv"]
+    with concurrent.futures.ThreadPoolExecutor(4) as pool, net:
+        futures = [start(pool, net, number, words)
+                   for number, words in enumerate([*replays, altered], 1)]
+        net.end_vote(4)
+        *results, mismatch = [future.result() for future in futures]
+    assert [result.data.get("winners") for result in results] == [[1, 2], [1], [1]], results
+    assert "Not sent: 1 ballot without marks or weight." in results[0].data["assumptions"]
+    assert mismatch.code == 6
+    assert "differs from the offline count" in mismatch.data["error"]["message"]
+    refuses(net.cli, [
+        (["replay", board], 3, "give --method"),
+        (["replay", projects, "--seats", "2"], 3, "give --method"),
+        (["replay", *altered, "--titles", projects], 3, "--titles does not apply")])
+
+
+@pytest.mark.slow
+def test_replay_ballot_file_on_a_new_network(context):
+    """With 120 options, the result has several pages."""
+    names = "".join(f'"Candidate {number}"\n' for number in range(1, 121))
+    path = write(context, "long.blt", f'120 1\n3 120 1 0\n2 1 0\n0\n{names}"Long"\n')
+    result = CommandLine(context.build).cli("replay", path, "--method", "schulze", expect=0).data
+    assert (result["winners"], result["nodes"], len(result["pairwise"])) == ([120], 4, 120)
+
+
+def assert_official(method, result, expected):
+    if method in ("single", "approval", "points"):
+        totals = expected["totals"]
+        assert result["totals"] == [str(totals[option["id"]]) for option in result["options"]]
+        assert result["winners"] == [max(totals, key=totals.get)]
+    elif method == "irv":
+        assert result["winners"] == [expected["winner"]]
+    else:
+        official = expected["official"] if method == "equal-shares" else expected
+        assert sorted(result["winners"]) == sorted(official["winners"])
+    if method == "stv":
+        assert [step["votes"] for step in result["rounds"] if "votes" in step] == expected["stages"]
+
+
+def recount_export(context, node, result):
+    path = f"{context.folder}/{result['method']}.export"
+    node.cli("election", "export", str(result["proposal"]), path, expect=0)
+    return node.cli("count", path, "--method", result["method"], expect=0).data["rounds"]
+
+
+def interrupt_counts(context, net, numbers):
+    """Kill one validator and rebuild another from a snapshot. While both are down, the network
+    and its counts are halted."""
+    first, _, killed, rebuilt = net.nodes
+
+    def are_counting(node):
+        rows = [node.rpc("election.get", proposal=number) for number in numbers]
+        return all(row["state"] == "counting" and int(row["work"]) > 0 for row in rows)
+
+    wait_until("all counts have begun", 30, lambda: are_counting(first))
+    begun = first.height()
+    wait_until("a checkpoint", 30, lambda: int(first.rpc("checkpoint.get")["height"]) >= begun)
+    killed.kill()
+    rebuilt.stop()
+    joiner = Joiner(context, first)
+    assert int(joiner.join("joined", [first]).data["snapshot"]["height"]) >= begun
+    assert are_counting(first)
+    shutil.rmtree(f"{rebuilt.folder}/db")
+    shutil.move(joiner.folder("joined/db"), rebuilt.folder)
+    rebuilt.start()
+    assert int(rebuilt.status()["first_height"]) > begun
+    killed.start()
+
+
+def speed_up_counts(net, voter):
+    """Raise the work per block by an ordinary vote, which the counts must not hold up."""
+    number = net.nodes[0].cli(
+        "proposal", "submit", "--as", "proposer", "--type", "parameter", "--title", "Faster",
+        "--action", "parameter election.work_per_block=524288", expect=0).data["proposal"]
+    net.wait_state(number, "voting")
+    net.vote([str(number), "for"], [voter])
+    net.end_vote(number)
+    net.wait_state(number, "executed")
+
+
+@pytest.mark.slow
+def test_replay_real_elections_with_faults(context):
+    """A real election of each method gives its official result on four validators, although
+    one is killed and another is rebuilt from a state snapshot during all the counts."""
+    root = context.source.parent / "shared" / "data" / "elections"
+    if not root.is_dir():
+        raise Skip("no election data at ../shared/data/elections")
+    replays = [[str(root / path), "--method", method, *options]
+               for method, (path, *options) in REAL_ELECTIONS.items()]
+    net = network_for(context, replays, preset="tokens", params=[
+        "election.work_per_block=64", "checkpoint.blocks=8",
+        "parameter.quorum_bp=1", "parameter.delay_ms=0",
+        "parameter.voting_ms=600000", "parameter.timelock_ms=0"])
+    with concurrent.futures.ThreadPoolExecutor(len(replays)) as pool, net:
+        futures = [start(pool, net, number, words) for number, words in enumerate(replays, 1)]
+        net.end_vote(len(replays))
+        interrupt_counts(context, net, range(1, len(replays) + 1))
+        speed_up_counts(net, "chair")
+        for words, future in zip(replays, futures, strict=True):
+            result = future.result()
+            assert result.code == 0, result
+            assert result.data["nodes"] == 4
+            expected = pathlib.Path(words[0]).with_suffix(".expected.json")
+            assert_official(words[2], result.data, json.loads(expected.read_bytes()))
+            assert recount_export(context, net.nodes[3], result.data) == result.data["rounds"]
+        invariants.same_state_root(net.nodes)
