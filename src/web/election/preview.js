@@ -3,7 +3,7 @@ import { completeCalls } from "../lib/chain-actions.js";
 import { h } from "../lib/dom.js";
 import { Mistake } from "../lib/mistake.js";
 import { ask } from "../lib/session.js";
-import { rich, t } from "../lib/words.js";
+import { rich } from "../lib/words.js";
 import { asset, balanceOf, money } from "../parts/assets.js";
 import { notice } from "../parts/basics.js";
 import { knownChains } from "../parts/effects.js";
