@@ -15,7 +15,7 @@
 
 #define VOTING_MS	 10000U
 #define VOTING_BALLOT_MS 4U
-#define STALL_MS	 60000U
+#define STALL_MS	 120000U
 #define POLL_MS		 100U
 
 static char *copy_text(const char *text)
@@ -184,23 +184,32 @@ static enum err fetch(struct replay *r, json_t **out, uint32_t node)
 	return e;
 }
 
+static bool is_undecided(const json_t *election)
+{
+	const char *state = json_get_text(election, "state");
+
+	return strcmp(state, "voting") == 0 || strcmp(state, "counting") == 0;
+}
+
 /* Fetch the election once the node has counted it. A count may take any time,
  * provided that it makes progress. */
 static enum err await_count(struct replay *r, json_t **out, uint32_t node)
 {
 	const char *name = r->lab.net->nodes[node].name;
-	uint64_t work = 0, progress_ms = clock_mono_ms();
+	uint64_t until_ms =
+		clock_mono_ms() + replay_marks_voting_ms(r) + STALL_MS;
+	uint64_t work = 0;
 	enum err e;
 
-	while (!(e = fetch(r, out, node)) &&
-	       strcmp(json_get_text(*out, "state"), "counting") == 0) {
+	while (!(e = fetch(r, out, node)) && is_undecided(*out)) {
 		if (json_get_number(*out, "work") != work)
-			progress_ms = clock_mono_ms();
+			until_ms = clock_mono_ms() + STALL_MS;
 		work = json_get_number(*out, "work");
-		if (clock_mono_ms() - progress_ms > STALL_MS)
-			return err_set(&r->text, ERR_TIMEOUT,
-				       "timeout: the count on %s has stalled",
-				       name);
+		if (clock_mono_ms() > until_ms)
+			return err_set(
+				&r->text, ERR_TIMEOUT,
+				"timeout: the election is still %s on %s",
+				json_get_text(*out, "state"), name);
 		json_decref(*out);
 		clock_sleep_ms(POLL_MS);
 	}
@@ -247,24 +256,34 @@ static enum err compare(struct replay *r, json_t *expected,
 	return ERR_OK;
 }
 
+/* Nodes that were restarted during the count have new process ids. */
+static enum err reload_nodes(struct replay *r)
+{
+	const char *dir = cli_option(r->cli, "network");
+
+	return dir ? network_load(r->lab.net, dir, &r->text) : ERR_OK;
+}
+
 enum err replay_marks_verify(struct replay *r, json_t **out)
 {
 	const uint32_t number = r->election.proposals->number;
-	uint32_t compared = 0;
+	uint32_t compared = 1;
+	json_t *election;
 	enum err e;
 
 	cli_note(r->cli, "waiting for the result of proposal %" PRIu32, number);
-	e = lab_wait_ended(&r->lab, number,
-			   replay_marks_voting_ms(r) + STALL_MS, &r->text);
-	/* The first node always takes part: it has received every query. */
-	for (uint32_t i = 0; !e && i < r->lab.net->count; i++) {
-		json_t *election;
-
-		if (i > 0 && !network_is_running(&r->lab.net->nodes[i]))
+	e = await_count(r, &election, 0);
+	if (!e)
+		e = recount(r, out, election);
+	if (!e)
+		e = compare(r, *out, election, 0);
+	json_decref(election);
+	if (!e)
+		e = reload_nodes(r);
+	for (uint32_t i = 1; !e && i < r->lab.net->count; i++) {
+		if (!network_is_running(&r->lab.net->nodes[i]))
 			continue;
 		e = await_count(r, &election, i);
-		if (!e && i == 0)
-			e = recount(r, out, election);
 		if (!e)
 			e = compare(r, *out, election, i);
 		json_decref(election);

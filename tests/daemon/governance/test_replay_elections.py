@@ -1,10 +1,11 @@
 """Ballot files that `replay` sends through a network."""
 
-import concurrent.futures
+import contextlib
 import csv
 import json
 import pathlib
 import shutil
+import subprocess
 
 import pytest
 
@@ -66,20 +67,27 @@ def network_for(context, replays, params=(), **options):
         params=[*advice["params"], "standard.voting_ms=600000", "standard.quorum_bp=1", *params])
 
 
-def start(pool, net, number, words):
-    """Start a replay, and return its future once all its ballots are final."""
-    method = words[words.index("--method") + 1]
-    ballots = len(list(pathlib.Path(net.keys).glob(f"{method}-*.key")))
-    assert ballots
-    future = pool.submit(net.cli, "replay", *words, "--network", net.folder, timeout=280)
+@contextlib.contextmanager
+def replaying(net, replays):
+    """Run the replays until their ballots are final, end their votes, and yield the processes."""
+    with contextlib.ExitStack() as stack:
+        processes = []
+        for words in replays:
+            process = stack.enter_context(subprocess.Popen(
+                [f"{net.build}/bcai-gov", "-o", "json", "replay", *words, "--network", net.folder],
+                stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
+            stack.callback(process.kill)
+            assert any("waiting for the result" in line for line in process.stderr), \
+                process.stdout.read()
+            processes.append(process)
+        net.end_vote(len(replays))
+        yield processes
 
-    def has_all_ballots():
-        assert not future.done(), future.result()
-        tally = net.nodes[0].rpc("tally.get", proposal=number)
-        return int(tally["choices"]["for"]["voters"]) == ballots
 
-    wait_until(f"the {method} ballots are final", 120, has_all_ballots)
-    return future
+def result_of(process, code=0):
+    output, _ = process.communicate(timeout=120)
+    assert process.returncode == code, output
+    return json.loads(output)
 
 
 def test_replay_ballot_files(context):
@@ -94,15 +102,11 @@ def test_replay_ballot_files(context):
          "--budget", "100.5", "--costs", "60,50,10", "--misfit", "stop"]]
     net = network_for(context, replays, validators=1)
     altered = [write(context, "altered.blt", BOARD.replace("9 3", "8 3")), "--method", "stv"]
-    with concurrent.futures.ThreadPoolExecutor(4) as pool, net:
-        futures = [start(pool, net, number, words)
-                   for number, words in enumerate([*replays, altered], 1)]
-        net.end_vote(4)
-        *results, mismatch = [future.result() for future in futures]
-    assert [result.data.get("winners") for result in results] == [[1, 2], [1], [1]], results
-    assert "Not sent: 1 ballot without marks or weight." in results[0].data["assumptions"]
-    assert mismatch.code == 6
-    assert "differs from the offline count" in mismatch.data["error"]["message"]
+    with replaying(net, [*replays, altered]) as (*faithful, mismatched):
+        results = [result_of(process) for process in faithful]
+        assert "differs from the offline count" in result_of(mismatched, 6)["error"]["message"]
+    assert [result["winners"] for result in results] == [[1, 2], [1], [1]]
+    assert "Not sent: 1 ballot without marks or weight." in results[0]["assumptions"]
     refuses(net.cli, [
         (["replay", board], 3, "give --method"),
         (["replay", projects, "--seats", "2"], 3, "give --method"),
@@ -134,7 +138,7 @@ def assert_official(method, result, expected):
 
 def recount_export(context, node, result):
     path = f"{context.folder}/{result['method']}.export"
-    node.cli("election", "export", str(result["proposal"]), path, expect=0)
+    node.cli("election", "export", str(result["proposal"]), "--file", path, expect=0)
     return node.cli("count", path, "--method", result["method"], expect=0).data["rounds"]
 
 
@@ -162,15 +166,16 @@ def interrupt_counts(context, net, numbers):
     killed.start()
 
 
-def speed_up_counts(net, voter):
+def speed_up_counts(net):
     """Raise the work per block by an ordinary vote, which the counts must not hold up."""
     number = net.nodes[0].cli(
         "proposal", "submit", "--as", "proposer", "--type", "parameter", "--title", "Faster",
         "--action", "parameter election.work_per_block=524288", expect=0).data["proposal"]
     net.wait_state(number, "voting")
-    net.vote([str(number), "for"], [voter])
+    net.vote([str(number), "for"], ["chair"])
     net.end_vote(number)
     net.wait_state(number, "executed")
+    net.move_on(86400)  # The parameter changes with the next epoch.
 
 
 @pytest.mark.slow
@@ -186,16 +191,13 @@ def test_replay_real_elections_with_faults(context):
         "election.work_per_block=64", "checkpoint.blocks=8",
         "parameter.quorum_bp=1", "parameter.delay_ms=0",
         "parameter.voting_ms=600000", "parameter.timelock_ms=0"])
-    with concurrent.futures.ThreadPoolExecutor(len(replays)) as pool, net:
-        futures = [start(pool, net, number, words) for number, words in enumerate(replays, 1)]
-        net.end_vote(len(replays))
+    with replaying(net, replays) as processes:
         interrupt_counts(context, net, range(1, len(replays) + 1))
-        speed_up_counts(net, "chair")
-        for words, future in zip(replays, futures, strict=True):
-            result = future.result()
-            assert result.code == 0, result
-            assert result.data["nodes"] == 4
-            expected = pathlib.Path(words[0]).with_suffix(".expected.json")
-            assert_official(words[2], result.data, json.loads(expected.read_bytes()))
-            assert recount_export(context, net.nodes[3], result.data) == result.data["rounds"]
-        invariants.same_state_root(net.nodes)
+        speed_up_counts(net)
+        results = [result_of(process) for process in processes]
+    for (path, _, method, *_), result in zip(replays, results, strict=True):
+        assert result["nodes"] == 4
+        expected = pathlib.Path(path).with_suffix(".expected.json")
+        assert_official(method, result, json.loads(expected.read_bytes()))
+        assert recount_export(context, net.nodes[3], result) == result["rounds"]
+    invariants.same_state_root(net.nodes)
