@@ -10,7 +10,7 @@ import tempfile
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(TESTS))
 
-from lib import invariants, processes, public_names  # noqa: E402
+from lib import elections, invariants, processes, public_names  # noqa: E402
 from lib.basics import wait_until  # noqa: E402
 from lib.network import Network  # noqa: E402
 
@@ -29,7 +29,32 @@ QUERIES = {
     "amount-delegations": "delegate list frank_community",
     "council-act": "council show 1",
     "block": "block 3",
+    "council-election": "election show 7",
+    "rankings": "vote list 7",
+    "budget-election": "election show 8",
 }
+
+
+def hold_elections(network: Network) -> dict[str, str]:
+    """Elect a council and pay a project. Return a transaction ID for each receipt."""
+    node = network.nodes[0]
+    voters = ["alice_whale", "bob_dev", "henry_dao", "diana_validator"]
+    council = elections.create(node, "alice_whale", "stv", voters, office="council", seats=2)
+    sent = {}
+    for candidate in voters[:3]:
+        sent["consent"] = elections.consent(node, council, candidate)["tx"]
+    network.wait_state(council, "voting")
+    for index, voter in enumerate(voters):
+        sent["ranking"] = elections.vote(node, council, voter, 4, index % 2 + 1, 3)["tx"]
+
+    projects = [{"label": label, "cost": "1", "payee": RECIPIENT} for label in ("Roof", "Pond")]
+    budget = elections.create(node, "alice_whale", "equal-shares", projects, budget="1.5")
+    network.wait_state(budget, "voting")
+    for voter in voters:
+        elections.vote(node, budget, voter, "Roof")
+    for number in council, budget:
+        network.wait_state(number, "executed", seconds=120)
+    return sent
 
 
 def make_history(network: Network) -> dict[str, str]:
@@ -77,7 +102,7 @@ def make_history(network: Network) -> dict[str, str]:
     # Proposal 6 would ratify the council's act. Nobody votes, so the act is reverted.
     for number, state in (1, "passed"), (2, "executed"), (3, "executed"), (6, "rejected"):
         wait_for(number, state)
-    return sent
+    return sent | hold_elections(network)
 
 
 def stored_file(entry: tarfile.TarInfo) -> tarfile.TarInfo | None:
@@ -90,7 +115,8 @@ def stored_file(entry: tarfile.TarInfo) -> tarfile.TarInfo | None:
 
 def record_data(build: str, work: pathlib.Path, out: pathlib.Path) -> None:
     files = {"version": public_names.run(f"{build}/bcai-gov", "version")}
-    periods = [f"{kind}.voting_ms={VOTING_MS}" for kind in ("standard", "parameter", "treasury")]
+    periods = [f"{kind}.voting_ms={VOTING_MS}"
+               for kind in ("standard", "parameter", "treasury", "constitutional")]
     with Network(build, str(work / "net"), observers=1, chains=1, council=COUNCIL,
                  params=periods) as network:
         node = network.nodes[0]
