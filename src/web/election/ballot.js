@@ -30,7 +30,7 @@ function controls(name, sheet) {
 		return tick(boxes[i], [label, hint], choice === "for" ? "info" : choice);
 	});
 	return {
-		element: [h("div", { class: "choices", oninput }, choices), sheet],
+		element: [h("div", { class: "change mark-choice", oninput }, choices), sheet],
 		clear() {
 			boxes[0].checked = true;
 			sheet.hidden = false;

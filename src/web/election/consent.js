@@ -16,6 +16,11 @@ import { labelOf } from "./marks.js";
 
 /** @import { Proposal, Standing } from "../lib/answers.js" */
 
+/** The last proven answers, by proposal id. A refreshed page starts with them, so that
+ * the options do not shift under the member's finger.
+ * @type {Map<string, {consented: number[], declined: number[]}>} */
+const answers = new Map();
+
 /** Keeps the notes on missing consent current while the member fills in a ballot, which
  * a refresh of the page skips. The element itself shows only errors. */
 export class ConsentNotes extends HTMLElement {
@@ -24,9 +29,10 @@ export class ConsentNotes extends HTMLElement {
 	listener = () => this.refresh().catch((error) => fill(this, problem(error)));
 
 	/** @param {Proposal} shown */
-	constructor({ proposal }) {
+	constructor({ proposal, id }) {
 		super();
 		this.proposal = proposal;
+		this.proposalId = id;
 	}
 
 	/** @param {number} option */
@@ -38,6 +44,7 @@ export class ConsentNotes extends HTMLElement {
 
 	connectedCallback() {
 		news.addEventListener("stale", this.listener);
+		this.draw();
 		this.listener();
 	}
 
@@ -47,13 +54,19 @@ export class ConsentNotes extends HTMLElement {
 
 	async refresh() {
 		const { value } = await provenProposal(session.client, this.proposal, await nodeHeight());
-		if (!value?.election) return;
+		if (value?.election) answers.set(value.id, value.election);
 		fill(this);
+		this.draw();
+	}
+
+	draw() {
+		const known = answers.get(this.proposalId);
+		if (!known) return;
 		for (const [option, note] of this.notes) {
-			const hasDeclined = value.election.declined.includes(option);
-			note.hidden = value.election.consented.includes(option);
+			const hasDeclined = known.declined.includes(option);
+			note.hidden = known.consented.includes(option);
 			note.className = `consent ${hasDeclined ? "bad" : "warn"}`;
-			fill(note, t(hasDeclined ? "mark.declined" : "mark.pending"));
+			fill(note, !note.hidden && t(hasDeclined ? "mark.declined" : "mark.pending"));
 		}
 	}
 }

@@ -21,11 +21,18 @@ import { Ranking } from "./ranking.js";
 const SHORT_LIST = 12;
 
 /** @param {Election} definition */
+function seatsPhrase({ office }) {
+	if (!office) return "mark.seats";
+	return office === "council" ? "mark.council" : "mark.registrars";
+}
+
+/** @param {Election} definition */
 function instructions(definition) {
-	const { method, max_score, max_choices, points, budget, default_option } = definition;
+	const { method, seats, max_score, max_choices, points, budget, default_option } = definition;
 	const kind = ballotKind(definition);
 	const limit = kind !== "single" && max_choices > 0 && t("mark.limit", { count: max_choices });
 	return [
+		seats > 0 && h("strong", "", t(seatsPhrase(definition), { count: seats })),
 		h("p", "", t(`mark.how.${kind}`, { count: max_score || points }), " ", limit),
 		kind === "ranking" && quiet(t(method === "schulze" ? "mark.ties" : "mark.transfers")),
 		default_option !== null &&

@@ -12,6 +12,9 @@ import { spoken, symbolButton } from "./markers.js";
 /** @import { Mark } from "../protocol/marks.js" */
 /** @import { Marker } from "./markers.js" */
 
+/** Longer menus are filled on use, because 256 full menus take seconds to draw. */
+const SHORT_MENU = 20;
+
 /** The two places where an option appears: among all options, and in the ranking. */
 class Entry {
 	/** @param {Ranking} ranking @param {number} option @param {string} label */
@@ -23,7 +26,8 @@ class Entry {
 		this.badge = h("span", "badge info");
 		this.control = tick(this.box, said(label));
 		this.control.append(this.badge);
-		this.menu = h("select");
+		const expand = () => this.fillMenu(ranking.rankOf(option), 1, ranking.groups.length);
+		this.menu = h("select", { onfocus: expand, onpointerdown: expand });
 		this.menu.onchange = () => ranking.move(option, Number(this.menu.value));
 		this.tie = h("input", { type: "checkbox" });
 		this.tie.onchange = () => ranking.toggleTie(option);
@@ -42,14 +46,22 @@ class Entry {
 
 	/** @param {number} rank 0 for none @param {number} ranks */
 	show(rank, ranks) {
-		const { menu } = this;
 		this.box.checked = rank > 0;
 		this.badge.hidden = !rank;
 		if (!rank) return;
-		fill(this.badge, t("mark.rank", { rank }));
-		while (menu.length < ranks) menu.add(new Option(`${menu.length + 1}`));
-		menu.length = ranks;
-		menu.selectedIndex = rank - 1;
+		const text = t("mark.rank", { rank });
+		if (this.badge.textContent !== text) fill(this.badge, text);
+		if (ranks <= SHORT_MENU || this.menu === document.activeElement) this.fillMenu(rank, 1, ranks);
+		else this.fillMenu(rank, rank, rank);
+	}
+
+	/** @param {number} rank @param {number} first @param {number} last */
+	fillMenu(rank, first, last) {
+		const { menu } = this;
+		const length = last - first + 1;
+		if (menu.length !== length || menu.options[0].value !== `${first}`)
+			fill(menu, Array.from({ length }, (_, i) => new Option(`${first + i}`)));
+		if (menu.value !== `${rank}`) menu.value = `${rank}`;
 	}
 }
 
@@ -149,7 +161,7 @@ export class Ranking {
 				return line;
 			}),
 		);
-		// Inserting a line with a long menu is slow, so lines in place are left there.
+		// Lines that are in place stay there, which keeps a long ranking responsive.
 		for (const { line } of entries) if (!lines.includes(line)) line.remove();
 		lines.forEach((line, i) => {
 			if (list.children[i] !== line) list.insertBefore(line, list.children[i] ?? null);

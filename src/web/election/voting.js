@@ -1,5 +1,4 @@
 // Ballots and consent in elections.
-export { electionBallot, electionFormat } from "./ballot.js";
-export { consentCard, consentPrompts } from "./consent.js";
+export { electionFormat } from "./ballot.js";
+export { consentPrompts } from "./consent.js";
 export { marksList, marksText } from "./marks.js";
-export { voterOrder } from "./order.js";
