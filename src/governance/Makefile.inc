@@ -26,6 +26,7 @@ libgovernance_a_SOURCES = \
 	src/governance/elections/enact.c src/governance/elections/enact.h \
 	src/governance/elections/layout.c \
 	src/governance/elections/summary.c src/governance/elections/summary.h \
+	src/governance/elections/support.c src/governance/elections/support.h \
 	src/governance/elections/validity.c \
 	src/governance/bridge/anchor_pages.c \
 	src/governance/bridge/chain_anchors.c \
@@ -305,6 +306,11 @@ test_election_definition_LDADD = $(test_admin_LDADD)
 test_election_effects_SOURCES = tests/unit/governance/elections/test_election_effects.c \
 	$(DEFINITION_FIXTURE) $(MEMBERS_FIXTURE)
 test_election_effects_LDADD = $(test_ledger_LDADD)
+check_PROGRAMS += test_election_rules
+TESTS += test_election_rules
+test_election_rules_SOURCES = tests/unit/governance/elections/test_election_rules.c \
+	$(DEFINITION_FIXTURE) $(MEMBERS_FIXTURE)
+test_election_rules_LDADD = $(test_ledger_LDADD)
 test_election_payments_SOURCES = tests/unit/governance/elections/test_election_payments.c \
 	$(DEFINITION_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_election_payments_LDADD = $(GOVERNANCE_TEST_LDADD)

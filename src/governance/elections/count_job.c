@@ -3,9 +3,11 @@
 
 #include "base/arena.h"
 #include "governance/elections/progress.h"
+#include "governance/elections/support.h"
 #include "governance/internal.h"
 #include "governance/voting/marked.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 /* These costs are part of the protocol. */
@@ -24,7 +26,11 @@ static void require(enum err err)
 static void create_count(struct count_job *job, const struct entry *e)
 {
 	struct count_rules rules = *e->count_rules;
+	struct election_definition d;
+	const bool is_election = contents_election(e, &d);
 
+	assert(is_election);
+	job->support = support_new(&d);
 	memcpy(rules.tie_order, e->progress->tie_order, rules.options);
 	rules.work_limit = ELECTION_WORK_LIMIT;
 	require(count_new(&job->count, &rules, NULL));
@@ -44,6 +50,8 @@ static void load_ballot(struct count_job *job, const struct governance *g)
 
 	job->load_work += MARK_WORK * b.marks.count;
 	require(count_add(job->count, &ballot, NULL));
+	if (job->support)
+		support_add(job->support, &b);
 }
 
 const struct count_result *count_job_run(struct count_job *job,
@@ -74,4 +82,6 @@ void count_job_fini(struct count_job *job)
 {
 	count_free(job->count);
 	job->count = NULL;
+	free(job->support);
+	job->support = NULL;
 }

@@ -9,6 +9,7 @@
 #include "counting/count.h"
 
 struct governance;
+struct support;
 
 /* Set `number` in a zeroed job. It has no memory before its first work. */
 struct count_job {
@@ -17,7 +18,8 @@ struct count_job {
 	uint64_t load_work;
 	uint64_t work; /* granted so far, up to that of the complete job */
 	bool started;
-	struct count *count; /* Owned. */
+	struct count *count;	 /* Owned. */
+	struct support *support; /* Owned; NULL without restricted actions. */
 };
 
 /* Grant more work. Returns the result if the job has ended, and otherwise NULL.

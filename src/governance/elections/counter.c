@@ -4,11 +4,10 @@
 #include "base/arena.h"
 #include "counting/encoding.h"
 #include "governance/elections/count_job.h"
-#include "governance/elections/enact.h"
 #include "governance/elections/progress.h"
+#include "governance/elections/support.h"
 #include "governance/internal.h"
 #include "governance/records/retired.h"
-#include "governance/voting/marked.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -120,19 +119,23 @@ static void encode_result(struct counter *c, struct entry *e,
 	c->results = mem_resize(u, sizeof(*u) + w.size);
 }
 
-static uint64_t weight_against(const struct proposal *p)
+/* SPEC elections 3.5. Restricted actions imply a single seat. */
+static enum proposal_reason rejection_of(const struct count_job *job,
+					 const struct proposal *p,
+					 const struct count_list *winners)
 {
-	struct power against = p->tally.choice[CHOICE_AGAINST - 1].power;
-
-	power_add(&against, &p->tally.carried[CHOICE_AGAINST - 1]);
-	return marked_weight(p, &against);
+	if (winners->count == 0)
+		return REASON_NO_WINNER;
+	if (!job->support)
+		return REASON_NONE;
+	return proposal_reason_of(
+		support_verdict(job->support, p, winners->options[0]));
 }
 
-/* SPEC elections 3.5. */
 static void declare(struct governance *g, struct entry *e,
-		    const struct count_result *result)
+		    const struct count_result *result,
+		    enum proposal_reason reason)
 {
-	enum proposal_reason reason = REASON_NONE;
 	struct governance_event event = {
 		.kind = EVENT_COUNTED,
 		.proposal = e->p.number,
@@ -140,12 +143,11 @@ static void declare(struct governance *g, struct entry *e,
 		.state = e->p.state,
 	};
 
-	if (result->winners.count == 0)
-		reason = REASON_NO_WINNER;
-	else if (!election_accept_result(e, result, weight_against(&e->p)))
-		reason = REASON_NOT_APPROVED;
-	else
+	if (reason == REASON_NONE)
 		e->progress->winners = result->winners;
+	for (uint32_t i = 0; i < e->progress->winners.count; i++)
+		option_set_put(&e->p.election.winners,
+			       e->progress->winners.options[i], true);
 	e->progress->counted = true;
 	encode_result(g->counter, e, result);
 	event.amount = e->progress->winners.count;
@@ -185,7 +187,7 @@ bool counter_work_some(struct governance *g)
 		c->served++;
 		return true;
 	}
-	declare(g, e, result);
+	declare(g, e, result, rejection_of(job, &e->p, &result->winners));
 	count_job_fini(job);
 	memmove(job, job + 1, (--c->length - c->served) * sizeof(*job));
 	return true;

@@ -77,8 +77,7 @@ void election_count_rules(struct count_rules *out,
 			  const struct election_definition *d);
 struct action_list election_option_actions(const struct election_option *option,
 					   struct action room[LIMIT_ACTIONS]);
-/* Whether the option wins only if its own support meets the approval threshold.
- */
+/* Whether the option wins only if its own support passes the tally. */
 bool election_option_needs_approval(const struct election_option *option);
 /* An upper bound on the sum of values[i] over the winners i. Saturates. */
 uint64_t election_winners_bound(const struct election_definition *d,

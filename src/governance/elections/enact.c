@@ -70,41 +70,6 @@ enum err election_check_effects(const struct governance *g,
 	return check_award_caps(g, d, text);
 }
 
-static uint64_t support_of(const struct election_definition *d,
-			   const struct count_result *result, uint32_t option)
-{
-	if (d->method == COUNT_SCHULZE)
-		return result->pairwise[option * d->option_count +
-					d->default_option - 1];
-	return (uint64_t)result->totals[option];
-}
-
-bool election_accept_result(struct entry *e, const struct count_result *result,
-			    uint64_t against)
-{
-	struct election_definition d;
-	struct option_set winners = {0};
-	bool is_election = contents_election(e, &d);
-
-	assert(is_election);
-	for (uint32_t i = 0; i < result->winners.count; i++) {
-		uint32_t option = result->winners.options[i];
-
-		option_set_put(&winners, option, true);
-		if (!election_option_needs_approval(&d.options[option]))
-			continue;
-
-		uint64_t support = support_of(&d, result, option);
-
-		if (!tally_approves(&e->p.rules, support,
-				    (unsigned __int128)result->weight -
-					    support + against))
-			return false;
-	}
-	e->p.election.winners = winners;
-	return true;
-}
-
 bool entry_has_effect(const struct entry *e)
 {
 	struct election_definition d;

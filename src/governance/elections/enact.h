@@ -16,12 +16,6 @@ MUST_USE enum err election_check_effects(const struct governance *g,
 					 const struct election_definition *d,
 					 struct err_text *text);
 
-/* Record the winners of a finished count in the proposal. Returns false, and
- * records nothing, if the winner needs the type's approval and lacks it.
- * `against` is the weight of the AGAINST ballots, on the scale of the count. */
-bool election_accept_result(struct entry *e, const struct count_result *result,
-			    uint64_t against);
-
 /* Whether a proposal that has passed has anything to execute. */
 bool entry_has_effect(const struct entry *e);
 

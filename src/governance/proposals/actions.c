@@ -75,7 +75,8 @@ uint32_t contribution_from_name(const char *name)
 static bool is_rule_of_all_votes(size_t index)
 {
 	return index == PARAM_HALT_MIN_MS || index == PARAM_VOTE_FIXED_END ||
-	       index == PARAM_VOTE_IGNORE_UNOPPOSED;
+	       index == PARAM_VOTE_IGNORE_UNOPPOSED ||
+	       index == PARAM_ELECTION_WORK;
 }
 
 /* The rules of constitutional proposals are changed by those alone: a lower
@@ -100,39 +101,39 @@ static unsigned parameter_types(const struct action_parameter *p,
 
 bool action_call_moves_assets(const struct action_call *call)
 {
-	static const char *const functions[] = {
-		"transfer(address,uint256)",
-		"transferFrom(address,address,uint256)",
-		"approve(address,uint256)",
-		"increaseAllowance(address,uint256)",
-		"safeTransferFrom(address,address,uint256)",
-		"safeTransferFrom(address,address,uint256,bytes)",
-		"safeTransferFrom(address,address,uint256,uint256,bytes)",
-		("safeBatchTransferFrom(address,address,uint256[],uint256[],"
-		 "bytes)"),
-		"setApprovalForAll(address,bool)",
-		"increaseApproval(address,uint256)",
-		"burn(uint256)",
-		"send(address,uint256,bytes)",
-		"authorizeOperator(address)",
-		"transferAndCall(address,uint256)",
-		"transferAndCall(address,uint256,bytes)",
-		"approveAndCall(address,uint256)",
-		"approveAndCall(address,uint256,bytes)",
-		"withdraw(uint256,address,address)",
-		"redeem(uint256,address,address)",
-		"approve(address,address,uint160,uint48)",
+	/* Precomputed, because a short `publish` can check 512 calls. */
+	static const uint32_t selectors[] = {
+		0xa9059cbb, /* transfer(address,uint256) */
+		0x23b872dd, /* transferFrom(address,address,uint256) */
+		0x095ea7b3, /* approve(address,uint256) */
+		0x39509351, /* increaseAllowance(address,uint256) */
+		0x42842e0e, /* safeTransferFrom(address,address,uint256) */
+		0xb88d4fde, /* safeTransferFrom with data */
+		0xf242432a, /* safeTransferFrom of ERC-1155 */
+		0x2eb2c2d6, /* safeBatchTransferFrom of ERC-1155 */
+		0xa22cb465, /* setApprovalForAll(address,bool) */
+		0xd73dd623, /* increaseApproval(address,uint256) */
+		0x42966c68, /* burn(uint256) */
+		0x9bd9bbc6, /* send(address,uint256,bytes) */
+		0x959b8c3f, /* authorizeOperator(address) */
+		0x1296ee62, /* transferAndCall(address,uint256) */
+		0x4000aea0, /* transferAndCall(address,uint256,bytes) */
+		0x3177029f, /* approveAndCall(address,uint256) */
+		0xcae9ca51, /* approveAndCall(address,uint256,bytes) */
+		0xb460af94, /* withdraw(uint256,address,address) */
+		0xba087652, /* redeem(uint256,address,address) */
+		0x87517c45, /* approve(address,address,uint160,uint48) */
 	};
+	struct reader r;
 
-	if (call->data.size < 4)
-		return false;
-	for (size_t i = 0; i < sizeof(functions) / sizeof(*functions); i++) {
-		struct hash hash;
+	reader_init(&r, call->data.data, call->data.size);
 
-		keccak256(&hash, functions[i], strlen(functions[i]));
-		if (memcmp(call->data.data, hash.b, 4) == 0)
+	const uint32_t selector = read_u32(&r);
+
+	for (size_t i = 0; !r.bad && i < sizeof(selectors) / sizeof(*selectors);
+	     i++)
+		if (selector == selectors[i])
 			return true;
-	}
 	return false;
 }
 

@@ -139,23 +139,6 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 		counter_open(g, e);
 }
 
-static enum proposal_reason reason_of(enum tally_verdict verdict)
-{
-	switch (verdict) {
-	case TALLY_PASSES:
-		return REASON_NONE;
-	case TALLY_NO_POWER:
-		return REASON_NO_POWER;
-	case TALLY_BELOW_QUORUM:
-		return REASON_BELOW_QUORUM;
-	case TALLY_BELOW_FLOOR:
-		return REASON_BELOW_FLOOR;
-	case TALLY_NOT_APPROVED:
-		break;
-	}
-	return REASON_NOT_APPROVED;
-}
-
 static void end_vetoed(struct governance *g, struct entry *e, uint64_t time_ms)
 {
 	set_state(g, e, STATE_PASSED);
@@ -193,7 +176,8 @@ static void reject(struct governance *g, struct entry *e,
 		deposit_return(g, e);
 	if (e->p.ratifies > 0)
 		e->p.failure = act_revert(g, e, g->advance.height, time_ms);
-	end_proposal(g, e, STATE_REJECTED, reason_of(verdict), time_ms);
+	end_proposal(g, e, STATE_REJECTED, proposal_reason_of(verdict),
+		     time_ms);
 }
 
 static void close_voting(struct governance *g, struct entry *e,

@@ -16,6 +16,23 @@ static const char *const reason_texts[] = {
 	[REASON_NO_WINNER] = "no option won",
 };
 
+enum proposal_reason proposal_reason_of(enum tally_verdict verdict)
+{
+	switch (verdict) {
+	case TALLY_PASSES:
+		return REASON_NONE;
+	case TALLY_NO_POWER:
+		return REASON_NO_POWER;
+	case TALLY_BELOW_QUORUM:
+		return REASON_BELOW_QUORUM;
+	case TALLY_BELOW_FLOOR:
+		return REASON_BELOW_FLOOR;
+	case TALLY_NOT_APPROVED:
+		break;
+	}
+	return REASON_NOT_APPROVED;
+}
+
 const char *proposal_reason_text(uint32_t reason)
 {
 	if (reason >= sizeof(reason_texts) / sizeof(reason_texts[0]))

@@ -77,6 +77,8 @@ static inline bool proposal_is_election(const struct proposal *p)
 	return p->election.options > 0;
 }
 
+/* REASON_NONE for TALLY_PASSES. */
+enum proposal_reason proposal_reason_of(enum tally_verdict verdict);
 /* "quorum not met"; "" for REASON_NONE; NULL for a number that is none. */
 const char *proposal_reason_text(uint32_t reason);
 

@@ -221,12 +221,6 @@ static bool meets_approval(const struct standing *s, const struct rules *rules)
 		       rules->approval_strict);
 }
 
-bool tally_approves(const struct rules *rules, unsigned __int128 yes,
-		    unsigned __int128 no)
-{
-	return meets_approval(&(struct standing){.yes = yes, .no = no}, rules);
-}
-
 static bool passes(const struct standing *s, const struct rules *rules)
 {
 	return meets_quorum(s, rules) && meets_floor(s, rules) &&

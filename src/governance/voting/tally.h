@@ -110,9 +110,6 @@ unsigned __int128 tally_weight(const struct rules *rules,
 			       const struct power *total,
 			       const struct power *p);
 
-/* Whether these weights meet the approval threshold. */
-bool tally_approves(const struct rules *rules, unsigned __int128 yes,
-		    unsigned __int128 no);
 /* Would it pass? As tally_evaluate says, and cheap. */
 bool tally_would_pass(const struct tally *t, const struct rules *rules,
 		      const struct power *total);

@@ -169,7 +169,7 @@ def interrupt_counts(context, net, numbers):
 def speed_up_counts(net):
     """Raise the work per block by an ordinary vote, which the counts must not hold up."""
     number = net.nodes[0].cli(
-        "proposal", "submit", "--as", "proposer", "--type", "parameter", "--title", "Faster",
+        "proposal", "submit", "--as", "proposer", "--type", "constitutional", "--title", "Faster",
         "--action", "parameter election.work_per_block=524288", expect=0).data["proposal"]
     net.wait_state(number, "voting")
     net.vote([str(number), "for"], ["chair"])
@@ -189,8 +189,8 @@ def test_replay_real_elections_with_faults(context):
                for method, (path, *options) in REAL_ELECTIONS.items()]
     net = network_for(context, replays, preset="tokens", params=[
         "election.work_per_block=64", "checkpoint.blocks=8",
-        "parameter.quorum_bp=1", "parameter.delay_ms=0",
-        "parameter.voting_ms=600000", "parameter.timelock_ms=0"])
+        "constitutional.quorum_bp=1", "constitutional.delay_ms=0",
+        "constitutional.voting_ms=600000", "constitutional.timelock_ms=0"])
     with replaying(net, replays) as processes:
         interrupt_counts(context, net, range(1, len(replays) + 1))
         speed_up_counts(net)
