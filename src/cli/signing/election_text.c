@@ -102,7 +102,7 @@ static void print_actions(FILE *out, const struct cli *cli,
 	}
 	if (election_option_needs_approval(option))
 		fputs(INDENT "wins only if its own support meets the approval "
-			     "threshold\n",
+			     "threshold and the quorum\n",
 		      out);
 }
 

@@ -101,7 +101,7 @@ const phrases = {
 	"count.stopped": "Die Wahl wurde beendet, bevor ein Ergebnis feststand.",
 	"count.noQuorum": "Die nötige Beteiligung wurde nicht erreicht, daher wurden die Optionen nicht ausgezählt.",
 	"count.notAccepted": "Zu wenige haben die Wahl angenommen, daher wurden die Optionen nicht ausgezählt.",
-	"count.notApproved": "Die führende Option hat die für ihre Wirkung nötige Mehrheit verfehlt. Es ändert sich nichts.",
+	"count.notApproved": "Die führende Option hat die für ihre Wirkung nötige Mehrheit oder das Quorum verfehlt. Es ändert sich nichts.",
 	"count.noSupport": "Keine wählbare Option hatte genug Unterstützung.",
 	"count.vacant": "{count} Sitz bleibt frei, weil keine weitere wählbare Option genug Unterstützung hatte.|{count} Sitze bleiben frei, weil keine weitere wählbare Option genug Unterstützung hatte.",
 	"count.withdrawn": "Nicht berücksichtigt, da die Kandidatur nicht angenommen wurde: {names}.",

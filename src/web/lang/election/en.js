@@ -99,7 +99,7 @@ const phrases = {
 	"count.stopped": "The election was stopped before it had a result.",
 	"count.noQuorum": "The required participation was not reached, so the options were not counted.",
 	"count.notAccepted": "Too few voters accepted the election, so the options were not counted.",
-	"count.notApproved": "The leading option did not reach the majority that its effects need. Nothing changes.",
+	"count.notApproved": "The leading option did not reach the majority or the quorum that its effects need. Nothing changes.",
 	"count.noSupport": "No eligible option had enough support.",
 	"count.vacant": "{count} seat stays vacant, because no other eligible option had enough support.|{count} seats stay vacant, because no other eligible option had enough support.",
 	"count.withdrawn": "Withdrawn, because they did not accept their candidacy: {names}.",

@@ -101,7 +101,7 @@ const phrases = {
 	"count.stopped": "La elección se detuvo antes de tener un resultado.",
 	"count.noQuorum": "No se alcanzó la participación necesaria, así que no se contaron las opciones.",
 	"count.notAccepted": "Muy pocos votantes aceptaron la elección, así que no se contaron las opciones.",
-	"count.notApproved": "La opción en cabeza no alcanzó la mayoría que exigen sus efectos. Nada cambia.",
+	"count.notApproved": "La opción en cabeza no alcanzó la mayoría o el cuórum que exigen sus efectos. Nada cambia.",
 	"count.noSupport": "Ninguna opción elegible tuvo apoyo suficiente.",
 	"count.vacant": "Queda {count} puesto vacante porque ninguna otra opción elegible tuvo apoyo suficiente.|Quedan {count} puestos vacantes porque ninguna otra opción elegible tuvo apoyo suficiente.",
 	"count.withdrawn": "Candidaturas retiradas por falta de aceptación: {names}.",

@@ -101,7 +101,7 @@ const phrases = {
 	"count.stopped": "L’élection a été arrêtée avant d’avoir un résultat.",
 	"count.noQuorum": "La participation requise n’a pas été atteinte : les options n’ont pas été dépouillées.",
 	"count.notAccepted": "Trop peu de votants ont accepté l’élection : les options n’ont pas été dépouillées.",
-	"count.notApproved": "L’option en tête n’a pas atteint la majorité qu’exigent ses effets. Rien ne change.",
+	"count.notApproved": "L’option en tête n’a pas atteint la majorité ou le quorum qu’exigent ses effets. Rien ne change.",
 	"count.noSupport": "Aucune option éligible n’a reçu assez de soutien.",
 	"count.vacant": "{count} siège reste vacant, faute de soutien suffisant pour une autre option éligible.|{count} sièges restent vacants, faute de soutien suffisant pour une autre option éligible.",
 	"count.withdrawn": "Candidatures retirées faute d’acceptation : {names}.",
