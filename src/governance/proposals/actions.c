@@ -108,15 +108,18 @@ bool action_call_moves_assets(const struct action_call *call)
 		0x095ea7b3, /* approve(address,uint256) */
 		0x39509351, /* increaseAllowance(address,uint256) */
 		0x42842e0e, /* safeTransferFrom(address,address,uint256) */
-		0xb88d4fde, /* safeTransferFrom with data */
-		0xf242432a, /* safeTransferFrom of ERC-1155 */
-		0x2eb2c2d6, /* safeBatchTransferFrom of ERC-1155 */
-		0xa22cb465, /* setApprovalForAll(address,bool) */
-		0xd73dd623, /* increaseApproval(address,uint256) */
-		0x42966c68, /* burn(uint256) */
-		0x9bd9bbc6, /* send(address,uint256,bytes) */
-		0x959b8c3f, /* authorizeOperator(address) */
-		0x1296ee62, /* transferAndCall(address,uint256) */
+		/* safeTransferFrom(address,address,uint256,bytes) */
+		0xb88d4fde,
+		/* safeTransferFrom(address,address,uint256,uint256,bytes) */
+		0xf242432a,
+		/* safeBatchTransferFrom(address,address,uint256[],uint256[],bytes)
+		 */
+		0x2eb2c2d6, 0xa22cb465, /* setApprovalForAll(address,bool) */
+		0xd73dd623,		/* increaseApproval(address,uint256) */
+		0x42966c68,		/* burn(uint256) */
+		0x9bd9bbc6,		/* send(address,uint256,bytes) */
+		0x959b8c3f,		/* authorizeOperator(address) */
+		0x1296ee62,		/* transferAndCall(address,uint256) */
 		0x4000aea0, /* transferAndCall(address,uint256,bytes) */
 		0x3177029f, /* approveAndCall(address,uint256) */
 		0xcae9ca51, /* approveAndCall(address,uint256,bytes) */
@@ -452,6 +455,7 @@ static uint32_t kind_since(enum action_kind kind)
 	case ACTION_REGISTRARS:
 	case ACTION_APPEAL:
 		return PROTOCOL_MEMBERS;
+	/* NOLINTNEXTLINE(bugprone-branch-clone): each rule has its version. */
 	case ACTION_RECONCILE:
 		return PROTOCOL_RECONCILE;
 	case ACTION_CLOSE_CHAIN:

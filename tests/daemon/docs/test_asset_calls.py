@@ -21,5 +21,8 @@ def test_asset_calls_agree():
     assert len(gateway) >= 20
     assert functions("src/governance/proposals/actions.c",
                      "bool action_call_moves_assets", "};") == gateway
+    # That unit test checks the ledger's precomputed selectors.
+    assert functions("tests/unit/governance/elections/test_election_rules.c",
+                     "functions[]", "};") == gateway
     assert functions("doc/spec/main-chain.md", "**The gateway's own tokens.**",
                      "**True results.**") == gateway
