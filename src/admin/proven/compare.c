@@ -161,6 +161,12 @@ bool answer_defies_later(const json_t *said, const json_t *expected,
 {
 	if (!expected)
 		return tell(text, "", said, NULL);
+	/* A result never changes, so lag cannot explain a wrong hash. */
+	if (json_is_null(json_object_get(expected, "result_layout"))) {
+		err_set(text, ERR_CHECK_FAILED,
+			"the result does not match its proven hash");
+		return true;
+	}
 	if (voters_of(said) <= voters_of(expected))
 		return false;
 	err_set(text, ERR_CHECK_FAILED,

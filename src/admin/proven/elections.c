@@ -135,9 +135,13 @@ json_t *expect_election(struct proven *s, const json_t *params,
 	if (!s->head ||
 	    (is_counted && json_is_null(json_object_get(said, "result"))))
 		return o;
-	if (!is_counted || !put_result(o, records, params, said)) {
+	if (!is_counted) {
 		json_put(o, "result", json_null());
 		json_put(o, "cursor", json_null());
+	} else if (!put_result(o, records, params, said)) {
+		/* See answer_defies_later(). */
+		json_put(o, "result", json_null());
+		json_put(o, "result_layout", json_null());
 	}
 	return o;
 }

@@ -149,6 +149,9 @@ static void put_actions(json_t *o, struct proven *s, const struct proposal *p,
 
 	if (p->action_count > 0)
 		record = record_numbered(s, RECORD_ACTIONS, p->number);
+	/* Decoding a large election takes the node milliseconds. */
+	if (s->enough)
+		return;
 	if (p->action_count > 0 && !record.data && p->ended_ms > 0) {
 		put_retired_actions(o, p, said);
 		return;

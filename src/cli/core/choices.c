@@ -3,6 +3,13 @@
 #include "cli/core/cli.h"
 #include "counting/count.h"
 
+bool choice_in_election(const json_t *subject)
+{
+	const json_t *election = json_object_get(subject, "election");
+
+	return json_is_object(election) || json_is_true(election);
+}
+
 const char *choice_text(const json_t *subject, const json_t *ballot)
 {
 	static const char *const IN_ELECTIONS[] = {
@@ -13,10 +20,11 @@ const char *choice_text(const json_t *subject, const json_t *ballot)
 	const char *name = json_get_text(ballot, "choice");
 	const uint32_t choice = cli_named(name, choice_name);
 	/* A tally's carriers also have `counted`, but no `proposal`. */
-	const bool is_election = json_object_get(subject, "election") ||
-				 json_object_get(ballot, "marks") ||
-				 (json_object_get(ballot, "counted") &&
-				  json_object_get(ballot, "proposal"));
+	const bool is_election =
+		choice_in_election(subject) ||
+		json_is_array(json_object_get(ballot, "marks")) ||
+		(*json_get_text(ballot, "counted") &&
+		 json_object_get(ballot, "proposal"));
 
 	return is_election && choice ? IN_ELECTIONS[choice] : name;
 }

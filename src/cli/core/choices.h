@@ -4,6 +4,11 @@
 #define BCAI_CLI_CORE_CHOICES_H
 
 #include <jansson.h>
+#include <stdbool.h>
+
+/* Whether a response or row belongs to an election. The presence of a field
+ * does not show that, because verification sets an invented field to null. */
+bool choice_in_election(const json_t *subject);
 
 /* The choice of `ballot`; in an election "marked", "none of these" or "blank".
  * `subject` is the ballot or the row that contains it. */

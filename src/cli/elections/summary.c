@@ -1,12 +1,12 @@
 #include "cli/elections/summary.h"
 
 #include "cli/core/choices.h"
-#include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/elections/marking.h"
 #include "cli/signing/action_spec.h"
 #include "cli/signing/election_text.h"
 #include "cli/signing/payload.h"
+#include "cli/signing/verified_proposal.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -60,51 +60,63 @@ void summary_show_status(const json_t *o)
 		printf("result   %s\n", sentence);
 }
 
-void summary_show_outcome(const json_t *o)
-{
-	const json_t *election = json_object_get(o, "election"), *winner;
-	const uint64_t number = json_get_number(o, "proposal");
-	size_t i;
-
-	if (!election)
-		return;
-	json_array_foreach (json_object_get(election, "winners"), i, winner) {
-		const char *label = json_string_value(
-			json_array_get(json_object_get(election, "labels"), i));
-
-		fputs(i ? ", " : "winners  ", stdout);
-		put_folded(label ? label : "option");
-		printf(label ? " (%" JSON_INTEGER_FORMAT ")"
-			     : " %" JSON_INTEGER_FORMAT,
-		       json_integer_value(winner));
-	}
-	if (i > 0)
-		putchar('\n');
-	summary_show_status(o);
-	printf("details  bcai-gov election show %" PRIu64 "\n", number);
-}
-
 /* The last definition is cached, because a list needs it for every row. Returns
- * NULL if the node does not provide it. */
+ * NULL unless the node provides a definition that matches the proposal's id. */
 static const struct election_definition *definition_of(struct cli *cli,
 						       uint64_t number)
 {
+	static struct verified_proposal proposal;
 	static struct election_definition d;
-	static struct arena arena;
-	static uint64_t cached;
 	static bool is_known;
 
-	if (number != cached) {
-		json_t *proposal =
-			rules_lookup(cli, "proposal.get",
-				     cli_params_number("proposal", number));
-
-		arena_fini(&arena);
-		is_known = read_definition(&d, &arena, proposal);
-		cached = number;
-		json_decref(proposal);
+	if (number != proposal.number) {
+		verified_proposal_fini(&proposal);
+		verified_proposal_init(&proposal, (uint32_t)number);
+		is_known = verified_proposal_lookup(&proposal, cli) &&
+			   election_of_actions(&d, &proposal.actions);
 	}
 	return is_known ? &d : NULL;
+}
+
+/* The `labels` of a response are not used, because they may be unproven. */
+static void show_winners(const json_t *winners,
+			 const struct election_definition *d)
+{
+	const json_t *winner;
+	size_t i;
+
+	json_array_foreach (winners, i, winner) {
+		const uint32_t n = (uint32_t)json_integer_value(winner);
+
+		fputs(i ? ", " : "winners  ", stdout);
+		if (d && n >= 1 && n <= d->option_count)
+			printf("%.*s (%u)", (int)d->options[n - 1].label.size,
+			       (const char *)d->options[n - 1].label.data, n);
+		else
+			printf("option %u", n);
+	}
+	putchar('\n');
+}
+
+void summary_show_outcome(struct cli *cli, const json_t *o)
+{
+	const json_t *winners =
+		json_object_get(json_object_get(o, "election"), "winners");
+	const uint64_t number = json_get_number(o, "proposal");
+	struct election_definition d;
+	struct arena arena;
+
+	if (!choice_in_election(o))
+		return;
+	if (json_is_array(winners) && cli) {
+		show_winners(winners, definition_of(cli, number));
+	} else if (json_is_array(winners)) {
+		show_winners(winners,
+			     read_definition(&d, &arena, o) ? &d : NULL);
+		arena_fini(&arena);
+	}
+	summary_show_status(o);
+	printf("details  bcai-gov election show %" PRIu64 "\n", number);
 }
 
 const char *summary_ballot(struct cli *cli, const json_t *subject,
@@ -117,7 +129,7 @@ const char *summary_ballot(struct cli *cli, const json_t *subject,
 	size_t size;
 	FILE *out;
 
-	if (!list)
+	if (!json_is_array(list))
 		return choice_text(subject, ballot);
 	d = definition_of(cli, json_get_number(subject, "proposal"));
 	if (!d || !marking_from_json(&marks, d, list))

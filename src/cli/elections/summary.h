@@ -12,8 +12,9 @@ bool summary_show_definition(struct cli *cli, const json_t *proposal,
 /* Explain why an election in this `state` has no result, or no effect. */
 void summary_show_status(const json_t *o);
 /* Print the winners in a proposal or tally, and the commands for elections.
- * Prints nothing for an ordinary proposal. */
-void summary_show_outcome(const json_t *o);
+ * Prints nothing for an ordinary proposal. `cli` is NULL for a verified vote
+ * record, which contains the definition. */
+void summary_show_outcome(struct cli *cli, const json_t *o);
 
 /* The ballot's marks with the labels of the options, or else its choice.
  * `subject` is the ballot or the row that contains it, and has `proposal`. The

@@ -16,6 +16,7 @@
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
 #include "cli/signing/validator_change.h"
+#include "cli/core/choices.h"
 #include "cli/elections/summary.h"
 
 #include <inttypes.h>
@@ -447,7 +448,7 @@ static const char *type_text(struct cli *cli, const json_t *row)
 
 	(void)cli;
 	snprintf(text, sizeof(text), "%s%s", json_get_text(row, "type"),
-		 json_object_get(row, "election") ? " election" : "");
+		 choice_in_election(row) ? " election" : "");
 	return text;
 }
 
@@ -682,7 +683,7 @@ static void show_proposal(struct cli *cli, const json_t *p)
 	show_vetoes(cli, json_object_get(p, "vetoes"));
 	tally_show_contents(cli, p, NULL);
 	show_seats(cli, json_object_get(p, "actions"));
-	if (!ratifies && (!json_object_get(p, "election") ||
+	if (!ratifies && (!choice_in_election(p) ||
 			  strcmp(json_get_text(p, "state"), "queued") == 0))
 		show_preview(cli, p);
 	if (strcmp(json_get_text(p, "state"), "executed") == 0)
@@ -693,7 +694,7 @@ static void show_proposal(struct cli *cli, const json_t *p)
 		putchar('\n');
 		tally_show_votes(cli, json_object_get(p, "tally"), false);
 	}
-	summary_show_outcome(p);
+	summary_show_outcome(cli, p);
 }
 
 static int cmd_PROPOSAL_SHOW(struct cli *cli)

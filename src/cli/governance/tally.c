@@ -134,7 +134,7 @@ static bool counts_heads(const json_t *tally)
 static const char *wording(const json_t *tally, const char *ordinary,
 			   const char *in_election)
 {
-	return json_object_get(tally, "election") ? in_election : ordinary;
+	return choice_in_election(tally) ? in_election : ordinary;
 }
 
 static void show_heads(const json_t *tally, const char *choice,
@@ -578,7 +578,7 @@ static void show_tally(struct cli *cli, const json_t *tally)
 {
 	tally_show_headline(cli, tally);
 	tally_show_votes(cli, tally, cli_flag(cli, "explain"));
-	summary_show_outcome(tally);
+	summary_show_outcome(cli, tally);
 }
 
 static void show_recount(struct cli *cli, const json_t *tally)
@@ -587,7 +587,7 @@ static void show_recount(struct cli *cli, const json_t *tally)
 	tally_show_contents(cli, tally, NULL);
 	putchar('\n');
 	tally_show_votes(cli, tally, cli_flag(cli, "explain"));
-	summary_show_outcome(tally);
+	summary_show_outcome(NULL, tally);
 	printf("recounted %s: the totals match those certified at height %s "
 	       "%s\n",
 	       show_some(json_array_size(json_object_get(tally, "ballots")),

@@ -90,7 +90,7 @@ static void show_loan(struct cli *cli, const json_t *loan, const json_t *vote,
 		  heads);
 	printf(" to %s: ", show_account(cli, json_get_text(loan, "to")));
 	if (carrier[0])
-		printf(json_object_get(vote, "election")
+		printf(choice_in_election(vote)
 			       ? "%s voted (%s); your own ballot would "
 				 "override that\n"
 			       : "%s voted %s; your own ballot would override "
@@ -138,7 +138,7 @@ static void show_election(const json_t *vote)
 	const json_t *candidacy = json_object_get(vote, "candidacy");
 	const uint64_t number = json_get_number(vote, "proposal");
 
-	if (election)
+	if (choice_in_election(vote))
 		printf("election    %s, %s; see election show %" PRIu64 "\n",
 		       json_get_text(election, "method"),
 		       show_some(json_get_number(election, "options"),

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "cli/core/input.h"
 #include "cli/core/names.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/signing/action_spec.h"
 #include "cli/signing/election_text.h"
@@ -80,6 +81,19 @@ int verified_proposal_fetch(struct verified_proposal *r, struct cli *cli,
 	return cli_fail_code(cli, ERR_CHECK_FAILED,
 			     "the proposal text returned by the node does not "
 			     "match the proposal's id; nothing was signed");
+}
+
+bool verified_proposal_lookup(struct verified_proposal *r, struct cli *cli)
+{
+	json_t *network = rules_lookup(cli, "network.get", NULL);
+	struct hash genesis;
+	const bool has_genesis = json_get_hash(
+		json_object_get(network, "genesis_hash"), &genesis);
+
+	json_decref(network);
+	r->shown = rules_lookup(cli, "proposal.get",
+				cli_params_number("proposal", r->number));
+	return has_genesis && compute_id(r, &genesis);
 }
 
 int verified_proposal_load(struct verified_proposal *r, struct cli *cli,

@@ -24,6 +24,10 @@ int verified_proposal_fetch(struct verified_proposal *r, struct cli *cli,
 int verified_proposal_load(struct verified_proposal *r, struct cli *cli,
 			   const struct hash *genesis, const char *path);
 
+/* One attempt to fetch, for output that can do without the proposal. Prints no
+ * error, and returns whether it succeeded. */
+bool verified_proposal_lookup(struct verified_proposal *r, struct cli *cli);
+
 /* Print the contents on stderr before signing. Fails if the id differs from
  * `expected`, which may be NULL. */
 int verified_proposal_present(const struct verified_proposal *r,
