@@ -67,6 +67,15 @@ static bool is(const char *path, const char *member)
 	return true;
 }
 
+/* Whether any part of the path is `member`. */
+static bool is_within(const char *path, const char *member)
+{
+	const char *at = strstr(path, member);
+
+	return at && (at == path || at[-1] == '.') &&
+	       strchr(".", at[strlen(member)]);
+}
+
 static bool is_among(const char *path, const char *const *members)
 {
 	while (*members && !is(path, *members))
@@ -78,6 +87,9 @@ static bool is_among(const char *path, const char *const *members)
  * because its token's decimals are unknown here. */
 static unsigned places_of(const char *path, const json_t *parent)
 {
+	/* The points of a ballot are not reputation. */
+	if (strcmp(json_get_text(parent, "kind"), "election") == 0)
+		return 0;
 	if (is(path, "amount")) {
 		if (json_object_get(parent, "token"))
 			return 0;
@@ -297,8 +309,7 @@ static void flatten(struct cli *cli, json_t *row, const char *path,
 			snprintf(below, sizeof(below), "%.180s%s%.64s", path,
 				 dot, member);
 			flatten(cli, row, below, item, value,
-				json_object_get(value, "election") ? value
-								   : subject);
+				choice_in_election(value) ? value : subject);
 		}
 	} else if (json_is_object(json_array_get(value, 0))) {
 		json_array_foreach (value, i, item) {
@@ -417,6 +428,22 @@ static void drop_stake_of_heads(struct cli *cli, json_t *columns)
 	}
 }
 
+void csv_move_elections_last(json_t *columns)
+{
+	json_t *before = json_copy(columns), *unused;
+	const char *header;
+
+	json_object_foreach (before, header, unused) {
+		if (is_within(header, "election") ||
+		    is_within(header, "candidacy") || is(header, "marks") ||
+		    strcmp(header, "counted") == 0) {
+			json_object_del(columns, header);
+			json_put(columns, header, json_null());
+		}
+	}
+	json_decref(before);
+}
+
 /* Each row is built twice, to avoid a second copy of a long list in memory. */
 static void print_list(struct cli *cli, const json_t *list)
 {
@@ -428,6 +455,7 @@ static void print_list(struct cli *cli, const json_t *list)
 	json_array_foreach (list, i, item)
 		json_object_update_missing_new(columns, row_of(cli, item));
 	drop_stake_of_heads(cli, columns);
+	csv_move_elections_last(columns);
 	print_row(cli, columns, NULL);
 	json_array_foreach (list, i, item) {
 		json_t *row = row_of(cli, item);
@@ -456,7 +484,7 @@ void csv_print(struct cli *cli, const json_t *value)
 {
 	const json_t *list = value;
 
-	if (cli->command == CLI_REPLAY)
+	if (cli->command == CLI_REPLAY && !json_is_array(value))
 		list = json_object_get(value, "proposals");
 	else if (cli->command == CLI_HEALTH)
 		list = json_object_get(value, "checks");

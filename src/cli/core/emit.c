@@ -109,6 +109,7 @@ static void print_rows(const json_t *list)
 	json_array_foreach (list, i, row)
 		json_object_update_missing(columns, row);
 	move_names_last(columns);
+	csv_move_elections_last(columns);
 	json_object_foreach (columns, name, unused) {
 		(void)unused;
 		printf("%s%s", gap, name);

@@ -232,7 +232,8 @@ static enum err read_json(struct form *form, const char *plain,
 /* --- Spreadsheets --- */
 
 static const struct sheet_column COLUMNS[FIELDS] = {
-	[LABEL] = {"label|option|project|candidate|name|title",
+	/* Beside a column with names, "option" usually contains numbers. */
+	[LABEL] = {"label|project|candidate|name|title|option",
 		   SHEET_REQUIRED | SHEET_FILLED},
 	[DESCRIPTION] = {"description", 0},
 	[COST] = {"cost|price|amount", SHEET_NUMBERS},
@@ -258,6 +259,11 @@ static enum err read_row(struct form *form, struct sheet *sheet, size_t row,
 		if (*sheet_cell(sheet, row, field))
 			set_field(option, field, sheet_cell(sheet, row, field));
 	}
+	/* A second action would become part of a resolution's text. */
+	if (!e && strchr(sheet_cell(sheet, row, ACTIONS), '\n'))
+		return sheet_fail(sheet, row, text,
+				  "the action has several lines; use a JSON "
+				  "file for several actions");
 	if (e || !*sheet_cell(sheet, row, COST))
 		return e;
 	e = sheet_number(sheet, &cost, row, COST, places, text);

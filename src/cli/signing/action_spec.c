@@ -12,6 +12,7 @@
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
 #include "admin/json/action_parse.h"
+#include "base/json_bounds.h"
 #include "base/text.h"
 
 #include <stdio.h>
@@ -557,8 +558,12 @@ static enum err read_election(struct spec *s, struct action *a)
 
 	if (e)
 		return e;
-	value = json_loads(content, JSON_REJECT_DUPLICATES, &error);
+	e = json_bounds_check(cli_bytes(content), JSON_BOUNDS_VALUES,
+			      text_origin(path), s->text);
+	value = e ? NULL : json_loads(content, JSON_REJECT_DUPLICATES, &error);
 	free(content);
+	if (e)
+		return e;
 	if (!value)
 		e = err_set(&why, ERR_MALFORMED, "line %d: %s", error.line,
 			    error.text);

@@ -79,6 +79,9 @@ def test_election_sources(context: Context) -> None:
     read = sign("--file", "-", stdin=json.dumps(form), expect=0).data
     assert (read["title"], read["actions"]) == ("T", [election])
 
+    numbered = sign("--method", "stv", "--file", "-", stdin="Option,Name\n1,Ann\n", expect=0)
+    assert numbered.data["actions"][0]["options"][0]["label"] == "Ann"
+
     guide = Path(context.source, "doc/guide/elections.md").read_text("utf-8")
     example = sign("--file", "-", stdin=re.findall(r"```json(.*?)```", guide, re.S)[0], expect=0)
     assert example.data["actions"][0]["default_option"] == 3
@@ -116,6 +119,7 @@ def test_election_creation_mistakes(context: Context) -> None:
     ]])
     for content, text in [
             ("label,cost\nA,1\nA,2\n", "stdin:3"),
+            ('label,cost,action\nA,1,"text B\ntext C"\n', "stdin:2: the action has several"),
             ("label,cost\nA,1\nB,\n", "stdin:3: the cost is missing"),
             ("label,cost\nA,1\nB,2\nTotal,3\n", "totals row"),
             ("label;cost\nA;1.500\n", "--decimal"),
@@ -272,6 +276,55 @@ def test_election_remote(context: Context) -> None:
         path = Path(context.folder, "partial")
         refuses(member, [(["election", "export", "1", "--file", str(path)], 6, "incomplete")])
         assert not path.exists()
+
+
+def test_election_invented_fields(context: Context) -> None:
+    """A node that omits the proof cannot rename a winner, hide a result, or make an ordinary
+    ballot look like that of an election."""
+    net = network(context)
+    node = net.nodes[0]
+    create(node, "ann", "single", ["Roof", "Pond"])
+    net.wait_state(net.propose("ann"), "voting")
+    for name in "ann", "bob":
+        vote(node, 1, name, "Roof")
+    node.cli("vote", "2", "against", "--as", "ann", expect=0)
+    net.end_vote(1)
+    wait_result(node, 1)
+    wait_proven(node)
+    with Liar(net.up["nodes"][0]["http"]) as liar:
+        def shown(words: str, method: str, code: int = 0, **fields: Any) -> str:
+            liar.lies[method] = lambda response: {**response, **fields, "proof": None}
+            return str(plain(net, "--node", liar.url, *words.split(), code=code,
+                             environment={"no_proxy": "*"}))
+
+        renamed = {**node.rpc("tally.get", proposal=1)["election"], "labels": ["Pond"]}
+        assert "winners  Roof (1)" in shown("tally 1", "tally.get", election=renamed)
+        assert "marked" not in shown("tally 2", "tally.get", election=renamed)
+        assert "against" in shown("voter ballot ann 2", "vote.get", marks=[], counted="1")
+        shown("election show 1", "election.get", 6, result_layout="00")
+        layout = show(node, 1)["actions_layout"].replace(b"Roof".hex(), b"Pool".hex())
+        assert "winners  option 1" in shown("tally 1", "proposal.get", state="draft",
+                                            actions_layout=layout)
+
+
+def test_election_columns(context: Context) -> None:
+    """An election shifts no column of a list, and its points are not scaled like reputation."""
+    net = network(context)
+    node = net.nodes[0]
+
+    def headers() -> list[str]:
+        return [plain(net, "-o", form, *words.split()).splitlines()[0] for form in ("csv", "tsv")
+                for words in ("proposal list", "voter ballots bob", "voter agenda bob")]
+
+    node.cli("delegate", "set", "bob", "--as", "cy", expect=0)
+    net.wait_state(net.propose("ann"), "voting")
+    node.cli("vote", "1", "for", "--as", "bob", expect=0)
+    before = headers()
+    net.wait_state(create(node, "ann", "points", ["A", "B"], points=5), "voting")
+    vote(node, 2, "bob", "A=5")
+    for old, new in zip(before, headers(), strict=True):
+        assert new.startswith(old) and "election" in new
+    assert {"field": "actions.1.points", "value": "5"} in rows(net, "proposal", "show", "2")
 
 
 def test_election_without_majority(context: Context) -> None:

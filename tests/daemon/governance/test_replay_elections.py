@@ -73,8 +73,9 @@ def replaying(net, replays):
     with contextlib.ExitStack() as stack:
         processes = []
         for words in replays:
+            output = [] if "-o" in words else ["-o", "json"]
             process = stack.enter_context(subprocess.Popen(
-                [f"{net.build}/bcai-gov", "-o", "json", "replay", *words, "--network", net.folder],
+                [f"{net.build}/bcai-gov", *output, "replay", *words, "--network", net.folder],
                 stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
             stack.callback(process.kill)
             assert any("waiting for the result" in line for line in process.stderr), \
@@ -102,7 +103,9 @@ def test_replay_ballot_files(context):
          "--budget", "100.5", "--costs", "60,50,10", "--misfit", "stop"]]
     net = network_for(context, replays, validators=1)
     altered = [write(context, "altered.blt", BOARD.replace("9 3", "8 3")), "--method", "stv"]
-    with replaying(net, [*replays, altered]) as (*faithful, mismatched):
+    as_csv = [*replays[1], "-o", "csv"]
+    with replaying(net, [*replays, altered, as_csv]) as (*faithful, mismatched, sheet):
+        assert "\n1,Ann,elected" in sheet.communicate(timeout=120)[0]
         results = [result_of(process) for process in faithful]
         assert "differs from the offline count" in result_of(mismatched, 6)["error"]["message"]
     assert [result["winners"] for result in results] == [[1, 2], [1], [1]]
