@@ -47,7 +47,7 @@ const cards = ({ delegates, votes }) =>
 							"stack",
 							split(
 								proposalLink(vote),
-								choiceBadge(ballot.choice, vote.election),
+								choiceBadge(ballot.choice, ballot.election),
 							),
 							marksLine(ballot),
 							quote(ballot.reason),
