@@ -312,7 +312,10 @@ static enum err give_tokens(struct testchain *c, struct chain_client *client,
 	struct chain_paid paid;
 	enum err e = deploy_pay(client, &order, &c->contracts.treasury, text);
 
-	order.micro_tokens = spec->stake;
+	/* Members have a micro-token each, less than the vault accepts. */
+	order.micro_tokens = spec->stake < DEPLOY_DEPOSIT_MIN
+				     ? DEPLOY_DEPOSIT_MIN
+				     : spec->stake;
 	if (!e && spec->stake)
 		e = deploy_deposit(&paid, client, &order, text);
 	return e;
