@@ -3,6 +3,8 @@ libcli_a_SOURCES += \
 	src/cli/elections/ballot_clean.h \
 	src/cli/elections/ballot_file.c \
 	src/cli/elections/ballot_file.h \
+	src/cli/elections/caveats.c \
+	src/cli/elections/caveats.h \
 	src/cli/elections/count_command.c \
 	src/cli/elections/count_report.c \
 	src/cli/elections/count_report.h \

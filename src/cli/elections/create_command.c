@@ -143,6 +143,9 @@ static enum err read_budget(struct creation *c)
 
 	if (read_amount(c, &budget, cli_option(c->cli, "budget")))
 		return locate(c, ERR_USAGE, "--budget");
+	if (c->has_payee && d->unit.size > 0 && !cli_flag(c->cli, "token"))
+		cli_note(c->cli, "warning: --unit converts nothing; a cost of "
+				 "1 pays 1 native coin");
 	d->decimals = budget.places;
 	for (uint32_t i = 0; i < d->option_count; i++) {
 		if (read_amount(

@@ -3,6 +3,7 @@
 #include "admin/json/count_json.h"
 #include "cli/core/render.h"
 #include "cli/elections/ballot_clean.h"
+#include "cli/elections/caveats.h"
 #include "cli/elections/fetch.h"
 #include "cli/elections/marking.h"
 #include "cli/elections/parser.h"
@@ -194,6 +195,7 @@ static int save(struct export_job *x)
 
 static int export_ballots(struct export_job *x)
 {
+	const char *caveat = caveat_of_result(x->election->state);
 	int failed;
 
 	if (choose_format(x))
@@ -216,6 +218,8 @@ static int export_ballots(struct export_job *x)
 			"the node's ballots are incomplete or do not give the "
 			"ledger's result; nothing was written",
 			"try again, or use another node");
+	if (caveat)
+		cli_note(x->cli, "result on the ledger: %s", caveat);
 	return save(x);
 }
 

@@ -170,6 +170,40 @@ static const char *outcome(const json_t *result, size_t option)
 		       : "";
 }
 
+/* A figure in units of 10^-WEIGHT_DECIMALS_MAX, or 0 if it is malformed. */
+static unsigned __int128 fixed_point(const json_t *value)
+{
+	struct numeral n;
+
+	if (!json_is_string(value) ||
+	    !numeral_read(&n, json_string_value(value), '.'))
+		return 0;
+	for (; n.places < WEIGHT_DECIMALS_MAX; n.places++)
+		n.digits *= 10;
+	return n.digits;
+}
+
+/* Blank ballots are part of the total weight, but of no round of transfers. */
+static void show_blank_weight(const json_t *result)
+{
+	const json_t *round = item(result, "rounds", 0);
+	const unsigned __int128 total =
+		fixed_point(json_object_get(result, "weight"));
+	unsigned __int128 counted =
+		fixed_point(json_object_get(round, "exhausted"));
+	json_t *blank;
+
+	for (size_t i = 0; i < length(round, "votes"); i++)
+		counted += fixed_point(item(round, "votes", i));
+	if (length(round, "votes") == 0 || counted >= total)
+		return;
+	blank = json_string(decimal_text(total - counted, WEIGHT_DECIMALS_MAX));
+	printf("Not counted: weight %s, which is blank or only for withdrawn "
+	       "options\n",
+	       weight(result, blank));
+	json_decref(blank);
+}
+
 static void show_heading(const json_t *result)
 {
 	const uint64_t seats = json_get_number(result, "seats");
@@ -195,6 +229,7 @@ static void show_heading(const json_t *result)
 			putchar('\n');
 		}
 	}
+	show_blank_weight(result);
 	for (size_t i = 0; json_is_string(item(result, "assumptions", i));
 	     i++) {
 		fputs(i ? "  " : "\nAssumptions\n  ", stdout);

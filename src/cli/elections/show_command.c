@@ -74,10 +74,6 @@ static void show_election(struct cli *cli, const json_t *view)
 		     "or see the winners with `tally`");
 	}
 	summary_show_status(election);
-	if (strcmp(json_get_text(election, "state"), "rejected") == 0 &&
-	    json_array_size(json_object_get(counted, "winners")) > 0)
-		puts("         an option led the count, but its own support "
-		     "missed the approval threshold or the quorum");
 	if (strcmp(json_get_text(election, "state"), "voting") == 0)
 		printf("vote     bcai-gov election vote %s\n",
 		       json_get_text(view, "usage"));

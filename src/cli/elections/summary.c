@@ -2,6 +2,7 @@
 
 #include "cli/core/choices.h"
 #include "cli/core/render.h"
+#include "cli/elections/caveats.h"
 #include "cli/elections/marking.h"
 #include "cli/signing/action_spec.h"
 #include "cli/signing/election_text.h"
@@ -37,27 +38,30 @@ bool summary_show_definition(struct cli *cli, const json_t *proposal,
 
 void summary_show_status(const json_t *o)
 {
-	static const char *const SENTENCES[PROPOSAL_STATES + 1] = {
-		[STATE_DRAFT] = "none yet: the election is a draft",
-		[STATE_SUBMITTED] = "none yet: voting has not opened",
-		[STATE_VOTING] =
-			"none yet: the marks are counted after voting ends",
-		[STATE_COUNTING] = "none yet: the count is in progress",
-		[STATE_REJECTED] =
-			"no option wins, because the election was rejected",
-		[STATE_CANCELLED] =
-			"has no effect, because the election was cancelled",
-		[STATE_EXPIRED] =
-			"has no effect, because the election has expired",
-		[STATE_QUEUED] = "takes effect when the proposal is executed",
-		[STATE_EXECUTION_FAILED] =
-			"has not taken effect, because the execution failed",
-	};
-	const char *sentence = SENTENCES[cli_named(json_get_text(o, "state"),
-						   proposal_state_name)];
+	const char *sentence = caveat_of_result(o);
 
 	if (sentence)
 		printf("result   %s\n", sentence);
+}
+
+json_t *summary_enacted_actions(const json_t *proposal)
+{
+	const json_t *election = json_object_get(proposal, "election"), *winner;
+	json_t *actions = json_object_get(proposal, "actions");
+	const json_t *options =
+		json_object_get(json_array_get(actions, 0), "options");
+	size_t i;
+
+	if (!json_is_object(election))
+		return json_incref(actions);
+	actions = json_array();
+	json_array_foreach (json_object_get(election, "winners"), i, winner) {
+		const json_t *option = json_array_get(
+			options, (size_t)json_integer_value(winner) - 1);
+
+		json_array_extend(actions, json_object_get(option, "actions"));
+	}
+	return actions;
 }
 
 /* The last definition is cached, because a list needs it for every row. Returns

@@ -15,6 +15,9 @@ void summary_show_status(const json_t *o);
  * Prints nothing for an ordinary proposal. `cli` is NULL for a verified vote
  * record, which contains the definition. */
 void summary_show_outcome(struct cli *cli, const json_t *o);
+/* The actions of an ordinary proposal, or of an election's winners. The caller
+ * owns the list. */
+json_t *summary_enacted_actions(const json_t *proposal);
 
 /* The ballot's marks with the labels of the options, or else its choice.
  * `subject` is the ballot or the row that contains it, and has `proposal`. The

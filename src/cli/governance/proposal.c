@@ -17,6 +17,7 @@
 #include "cli/signing/sign.h"
 #include "cli/signing/validator_change.h"
 #include "cli/core/choices.h"
+#include "cli/elections/caveats.h"
 #include "cli/elections/summary.h"
 
 #include <inttypes.h>
@@ -289,6 +290,7 @@ static int fill_amend(struct cli *cli, struct payload_amend *a,
 	a->description =
 		cli_bytes(description ? description
 				      : json_get_text(*shown, "description"));
+	caveat_warn_of_amendment(cli, *shown);
 	return CLI_EXIT_OK;
 }
 
@@ -555,7 +557,7 @@ static void show_preview(struct cli *cli, const json_t *p)
 	uint64_t number = json_get_number(p, "proposal");
 	const json_t *actions = json_object_get(p, "actions");
 	struct admin_error error;
-	json_t *preview, *simulation;
+	json_t *preview, *enacted, *simulation;
 
 	for (size_t i = 0; i < sizeof(ENDED) / sizeof(ENDED[0]); i++)
 		if (strcmp(json_get_text(p, "state"), ENDED[i]) == 0)
@@ -567,11 +569,13 @@ static void show_preview(struct cli *cli, const json_t *p)
 	show_changes(preview);
 	validator_change_show(stdout, json_object_get(preview, "validators"));
 	json_decref(preview);
-	simulation = cli_simulate(cli, actions,
+	enacted = summary_enacted_actions(p);
+	simulation = cli_simulate(cli, enacted,
 				  cli_params_number("proposal", number));
 	if (simulation)
 		show_simulation(stdout, simulation);
 	json_decref(simulation);
+	json_decref(enacted);
 }
 
 /* What a chain has made of it, or how far it is on the way there and what keeps

@@ -1,0 +1,78 @@
+#include "cli/elections/caveats.h"
+
+#include "cli/core/network_rules.h"
+#include "cli/core/render.h"
+#include "governance/proposals/proposal.h"
+
+#include <string.h>
+
+static const char *rejection(const json_t *o)
+{
+	const json_t *tally = json_object_get(o, "tally");
+
+	if (strcmp(json_get_text(o, "reason"),
+		   proposal_reason_text(REASON_NO_WINNER)) == 0)
+		return "the count gave no winner";
+	/* Only an election that passes its tally is counted. */
+	if (json_is_object(json_object_get(o, "result")) ||
+	    json_get_flag(tally ? tally : o, "would_pass"))
+		return "no option wins: an option led the count, but its own "
+		       "support missed the approval threshold or the quorum";
+	return "no option wins, because the election was rejected";
+}
+
+/* Only a result of election.get has these fields. */
+static bool has_too_few_winners(const json_t *o)
+{
+	return json_array_size(json_object_get(o, "winners")) <
+	       json_get_number(json_object_get(o, "definition"), "threshold");
+}
+
+const char *caveat_of_result(const json_t *o)
+{
+	static const char *const SENTENCES[PROPOSAL_STATES + 1] = {
+		[STATE_DRAFT] = "none yet: the election is a draft",
+		[STATE_SUBMITTED] = "none yet: voting has not opened",
+		[STATE_VOTING] =
+			"none yet: the marks are counted after voting ends",
+		[STATE_COUNTING] = "none yet: the count is in progress",
+		[STATE_CANCELLED] =
+			"has no effect, because the election was cancelled",
+		[STATE_EXPIRED] =
+			"has no effect, because the election has expired",
+		[STATE_QUEUED] = "takes effect only if the execution succeeds",
+		[STATE_EXECUTION_FAILED] =
+			"has not taken effect, because the execution failed",
+	};
+	const uint32_t state =
+		cli_named(json_get_text(o, "state"), proposal_state_name);
+
+	if (state == STATE_REJECTED)
+		return rejection(o);
+	if (state == STATE_QUEUED && has_too_few_winners(o))
+		return "cannot take effect, because fewer candidates won than "
+		       "an act needs";
+	return SENTENCES[state];
+}
+
+void caveat_warn_of_amendment(struct cli *cli, const json_t *draft)
+{
+	const uint64_t number = json_get_number(draft, "proposal");
+	json_t *election, *row;
+	size_t i, accepted = 0;
+
+	if (!json_is_object(json_object_get(draft, "election")) ||
+	    strcmp(json_get_text(draft, "state"), "draft") != 0)
+		return;
+	election = rules_lookup(cli, "election.get",
+				cli_params_number("proposal", number));
+	json_array_foreach (json_object_get(election, "consents"), i, row)
+		accepted +=
+			strcmp(json_get_text(row, "consent"), "accepted") == 0;
+	if (accepted > 0)
+		cli_note(cli,
+			 "warning: an amendment clears all consents; %s must "
+			 "consent again",
+			 show_some(accepted, "candidate"));
+	json_decref(election);
+}

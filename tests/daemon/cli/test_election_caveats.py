@@ -1,0 +1,69 @@
+"""Elections whose result or effect differs from what a user would expect."""
+
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from lib import chain_network
+from lib.clock import Clock
+from lib.context import Context
+from lib.elections import consent, create, vote
+from lib.network import Network
+from lib.output import plain
+
+VOTERS = [("ann", 1, 0), ("bob", 1, 0), ("cy", 1, 0)]
+
+
+def notes(net: Network, *words: str) -> str:
+    """The standard error of a command that succeeds."""
+    return subprocess.run(
+        [Path(net.build, "bcai-gov"), "--data-dir", net.nodes[0].folder, "--keys", net.keys,
+         *words], stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=60,
+        check=True).stderr
+
+
+def test_election_without_enough_consents(context: Context) -> None:
+    """Cleared consents, uncounted ballots and a council that cannot be seated are reported."""
+    net = context.network(validators=1, voters=VOTERS, preset="members", clock=Clock(context),
+                          params=["constitutional.delay_ms=0", "constitutional.voting_ms=600000",
+                                  "constitutional.timelock_ms=86400000"])
+    node = net.nodes[0]
+    create(node, "ann", "stv", ["ann", "bob"], "--draft", office="council", seats=2)
+    amend = ["proposal", "amend", "1", "--as", "ann", "--title"]
+    assert "consent again" not in notes(net, *amend, "Board")
+    consent(node, 1, "bob")
+    assert "1 candidate must consent again" in notes(net, *amend, "Council")
+    consent(node, 1, "ann")
+    node.cli("proposal", "publish", "1", "--as", "ann", expect=0)
+    create(node, "bob", "single", ["ann", "bob"], office="council")
+    for number in (1, 2):
+        net.wait_state(number, "voting")
+        vote(node, number, "ann", "ann")
+        vote(node, number, "bob", "bob")
+    net.end_vote(2)
+    net.wait_state(1, "queued")
+    net.wait_state(2, "rejected")
+
+    text = plain(net, "election", "show", "1")
+    assert "Not counted: weight 1," in text
+    assert "cannot take effect" in text
+    assert "cannot take effect" in notes(net, "election", "export", "1")
+    for command in ("tally", "proposal show", "election show"):
+        assert "the count gave no winner" in plain(net, *command.split(), "2")
+
+
+@pytest.mark.slow
+def test_members_budget_exceeds_treasury(context: Context) -> None:
+    """Members have a main chain, and their queued payments are simulated. Needs anvil."""
+    net = chain_network.network(context, "treasury.timelock_ms=86400000", validators=1,
+                                voters=VOTERS, preset="members")
+    payee = "0x" + "12" * 20
+    assert "--unit converts nothing" in notes(net, *(
+        "election create --as ann --title T --method greedy --budget 1400 --unit EUR "
+        f"--option A --cost 700 --payee {payee} --option B --cost 700 --payee {payee}").split())
+    net.wait_state(1, "voting")
+    vote(net.nodes[0], 1, "ann", "A", "B")
+    net.end_vote(1)
+    net.wait_state(1, "queued")
+    assert "InsufficientBalance" in plain(net, "proposal", "show", "1")
