@@ -37,7 +37,7 @@ def fund(net: Network, number: int, *options: int) -> None:
 def test_budget_pays_only_its_winners(context: Context, tmp_path: Path) -> None:
     """Three of five projects are paid, in an amended draft. After the chain has lost the
     payments, a restarted node sends the same chain batch again."""
-    net = network(context, "treasury.voting_ms=60000", validators=1)
+    net = network(context, validators=1)
     node, chain = net.nodes[0], net.chains[0]
     first, funds = chain.block(), chain.balance(chain.treasury)
     number = elections.create(node, "henry_dao", "greedy", projects(["1.5", "9", "2", "1", "3"]),
@@ -73,7 +73,7 @@ def test_budget_pays_only_its_winners(context: Context, tmp_path: Path) -> None:
 def test_budget_pays_64_of_256_projects(context: Context) -> None:
     """The largest budget fits into one EVM transaction. Before signing, the command line
     reports payments that would fail."""
-    net = network(context, "treasury.voting_ms=60000", validators=2, stagger_ms=500)
+    net = network(context, validators=2, stagger_ms=500)
     node, chain = net.nodes[0], net.chains[0]
     number = elections.create(node, "henry_dao", "greedy", projects(["1"] * 256),
                               "--chain", str(chain.id), "--token", chain.token,

@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 
 from lib.clock import Clock
+from lib.club import LONG_EPOCH
 from lib.context import Context
 from lib.elections import consent, create, show, vote, wait_result
 from lib.liar import Liar, altered
@@ -19,7 +20,7 @@ from lib.output import plain
 from lib.remote import Member, wait_proven
 
 VOTERS = [("ann", 400000.5, 100), ("bob", 300000, 100), ("cy", 20000, 100), ("di", 10000, 100)]
-PARAMS = ["proposal.max_open=20", "checkpoint.ms=200",
+PARAMS = ["proposal.max_open=20", "checkpoint.ms=200", LONG_EPOCH,
           *(f"{kind}.{rule}" for kind in ("standard", "constitutional", "treasury", "parameter")
             for rule in ("delay_ms=0", "voting_ms=600000", "timelock_ms=0"))]
 PAYEE, TOKEN = "0x" + "12" * 20, "0x" + "34" * 20

@@ -5,18 +5,15 @@ import os
 import pytest
 
 from lib import elections, wallet
+from lib.club import LONG_EPOCH
 from lib.context import Context
 from lib.daemon import Daemon
 from lib.ended_votes import VOTERS, network
 from lib.joining import Joiner, certified
 from lib.network import Node, wait_until
+from lib.remote import wait_proven
 
 OPTIONS = 256
-
-
-def await_checkpoint(node: Node, number: int) -> None:
-    wait_until("a checkpoint covers the proposal", 30, lambda: (
-        node.rpc("tally.get", proposal=number, proof=True)["proof"] or {}).get("current"))
 
 
 def tie_order(node: Node, number: int) -> list[int]:
@@ -32,13 +29,13 @@ def tie_order(node: Node, number: int) -> list[int]:
 def test_election_rounds_after_state_sync(context: Context) -> None:
     """An idle network without a heartbeat finishes a count of many blocks. The result is
     larger than any state record, and survives a state sync, a backup and a restore."""
-    net = network(context, "consensus.heartbeat_ms=0", "checkpoint.blocks=1",
+    net = network(context, "consensus.heartbeat_ms=0", "checkpoint.blocks=1", LONG_EPOCH,
                   "standard.quorum_bp=100", "standard.mechanism=4", validators=1)
     node = net.nodes[0]
     number = elections.create(node, VOTERS[0], "schulze",
                               [f"Option {i}" for i in range(OPTIONS)], seats=2)
     net.wait_state(number, "voting")
-    await_checkpoint(node, number)
+    wait_proven(node)
     order = tie_order(node, number)
     assert node.rpc("election.get", proposal=number)["tie_order"] == order
     elections.vote(node, number, VOTERS[0], *order)
@@ -46,7 +43,7 @@ def test_election_rounds_after_state_sync(context: Context) -> None:
     elections.vote(node, number, VOTERS[2], *reversed(order))
     net.end_vote(number)
     node.cli("wait", "proposal", str(number), "passed", expect=0)
-    await_checkpoint(node, number)
+    wait_proven(node)
     shown = node.rpc("election.get", proposal=number)
     assert shown["winners"] == order[:2]
     assert int(shown["work"]) > 30 * 2**19

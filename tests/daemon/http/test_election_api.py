@@ -202,7 +202,7 @@ def test_election_while_counting(context: Any) -> None:
 @pytest.mark.slow
 def test_election_pages(context: Any) -> None:
     """The largest results come in bounded pages, which a remote client verifies and joins."""
-    club = cooperative(context)
+    club = cooperative(context, params=[LONG_EPOCH])
     api = Api(club)
     numbers = [api.open(method, MANY, seats=3) for method in ("schulze", "stv")]
     orders = {name: [*range(first, 257), *range(1, first)]
