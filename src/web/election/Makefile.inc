@@ -24,7 +24,6 @@ WEB_FILES += \
 	src/web/election/rules.js \
 	src/web/election/shapes.js \
 	src/web/election/voting.css \
-	src/web/election/voting.js \
 	src/web/election/winners.js \
 	src/web/lang/election/de.js \
 	src/web/lang/election/en.js \

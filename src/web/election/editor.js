@@ -2,7 +2,7 @@
 import { fill, h } from "../lib/dom.js";
 import { Mistake } from "../lib/mistake.js";
 import { t, term } from "../lib/words.js";
-import { fold, link } from "../parts/basics.js";
+import { fold, link, quiet } from "../parts/basics.js";
 import { field, tick } from "../parts/form.js";
 import { OPTIONS_MAX } from "../protocol/marks.js";
 import { budgetFields } from "./edit-budget.js";
@@ -121,6 +121,7 @@ export class ElectionEditor extends HTMLElement {
 			field(t("elect.points"), points, this.purpose === "budget" && t("elect.pointsHint")),
 			field(t("elect.maxChoices"), max_choices, t("elect.maxChoicesHint")),
 			tick(stop, t("elect.stop")),
+			quiet(t("elect.noMinimum")),
 			this.fields.rules,
 		);
 	}

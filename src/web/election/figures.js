@@ -1,6 +1,6 @@
 // The figures of a count, which are decimal strings, as text and as proportions.
 import { weightPlaces } from "../lib/figures.js";
-import { decimal, share } from "../lib/format.js";
+import { decimal } from "../lib/format.js";
 import { said } from "../parts/basics.js";
 
 /** @import { Count, Outcome } from "./outcome.js" */
@@ -20,9 +20,9 @@ export function scaled(figure) {
 export function votes({ tally, result }, figure) {
 	if (tally.mechanism === "one-member-one-vote") return decimal(scaled(figure), PLACES);
 	const places = weightPlaces(tally);
-	return places
-		? decimal(figure.split(".")[0], places)
-		: decimal(Math.round(share(scaled(figure), scaled(result.weight)) * 10_000), 2);
+	if (places) return decimal(figure.split(".")[0], places);
+	const hundredths = (scaled(figure) * 10_000n) / (scaled(result.weight) || 1n);
+	return hundredths || !scaled(figure) ? decimal(hundredths, 2) : `< ${decimal(1, 2)}`;
 }
 
 /** @param {string[]} figures */

@@ -25,7 +25,15 @@ function wording(definition, { option, value: count }) {
 	];
 }
 
-/** @param {Election} definition @param {Mark[]} [marks] */
+/** Each label is isolated, or a right-to-left label would reorder ranks and scores.
+ * @param {Election} definition @param {Mark[]} marks */
+const isolated = (definition, marks) =>
+	byPreference(definition, marks).map((mark) => {
+		const [before, label, after] = wording(definition, mark);
+		return [before, said(label), after];
+	});
+
+/** For files only. @param {Election} definition @param {Mark[]} [marks] */
 export const marksText = (definition, marks = []) =>
 	byPreference(definition, marks)
 		.map((mark) => wording(definition, mark).join(""))
@@ -34,11 +42,8 @@ export const marksText = (definition, marks = []) =>
 /** @param {Election} definition @param {Mark[]} [marks] */
 export const marksList = (definition, marks = []) =>
 	marks.length > 0 &&
-	h(
-		"ul",
-		"marks",
-		byPreference(definition, marks).map((mark) => {
-			const [before, label, after] = wording(definition, mark);
-			return h("li", "", before, said(label), after);
-		}),
-	);
+	h("ul", "marks", isolated(definition, marks).map((mark) => h("li", "", mark)));
+
+/** @param {Election} definition @param {Mark[]} marks */
+export const marksInline = (definition, marks) =>
+	isolated(definition, marks).flatMap((mark, i) => [i > 0 && "; ", ...mark]);

@@ -3,7 +3,7 @@ import { completeCalls } from "../lib/chain-actions.js";
 import { h } from "../lib/dom.js";
 import { Mistake } from "../lib/mistake.js";
 import { ask } from "../lib/session.js";
-import { rich } from "../lib/words.js";
+import { rich, t } from "../lib/words.js";
 import { asset, balanceOf, money } from "../parts/assets.js";
 import { notice } from "../parts/basics.js";
 import { knownChains } from "../parts/effects.js";
@@ -39,6 +39,14 @@ async function lowFunds({ options, budget, decimals, asset_decimals }) {
 	return notice("warn", h("p", "", rich("elect.lowFunds", { amount })));
 }
 
+/** The form checks each option, but not the limits on all options together. The
+ * node refuses a definition that exceeds them as an invalid parameter.
+ * @param {{name: string}} error */
+const refusal = (error) =>
+	error.name === "invalid_params"
+		? notice("bad", h("p", "", t("error.malformed"), " ", t("elect.limits")))
+		: problem(error);
+
 /** @param {Election & Action} definition @param {string} type */
 export async function electionPreview(definition, type) {
 	const [options, { error }, funds] = await Promise.all([
@@ -50,5 +58,5 @@ export async function electionPreview(definition, type) {
 		lowFunds(definition),
 	]);
 	const heading = h("h3", "", optionsTitle(definition));
-	return h("div", "stack", electionRules(definition), heading, options, error && problem(error), funds);
+	return h("div", "stack", electionRules(definition), heading, options, error && refusal(error), funds);
 }

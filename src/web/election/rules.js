@@ -39,6 +39,7 @@ export function electionRules(definition) {
 			[t("elect.stop"), definition.stop_at_first_misfit && t("yes")],
 			[t("elect.default"), default_option !== null && said(options[default_option - 1].label)],
 		),
+		definition.seats !== 1 && !default_option && quiet(t("elect.noMinimum")),
 		officeRules(definition),
 	];
 }

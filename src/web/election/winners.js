@@ -6,7 +6,7 @@ import { label, labelList, votes } from "./figures.js";
 import { cost } from "./cost.js";
 
 /** @import { Child } from "../lib/dom.js" */
-/** @import { Count, Outcome, Result, Round } from "./outcome.js" */
+/** @import { Count, Outcome, Round } from "./outcome.js" */
 
 /** @param {Count} count @param {Round} round @param {number} option */
 function reasonForWin(count, round, option) {
@@ -35,10 +35,12 @@ function reasonForWin(count, round, option) {
 }
 
 /** Whether the tie order may have changed the winners. Equal totals among winners alone,
- * or among losers alone, affect only the order of the list.
- * @param {Result} result @param {Round} round */
-function isDrawn({ totals, winners }, { tie, option, reason }) {
-	if (tie !== "order") return false;
+ * or among losers alone, affect only the order of the list, unless a loser ends the count.
+ * @param {Outcome} outcome @param {Round} round */
+function isDrawn({ definition, result }, { tie, option, reason }) {
+	if (!result || tie !== "order") return false;
+	const { totals, winners } = result;
+	if (reason === "over-budget" && definition.stop_at_first_misfit) return true;
 	if (!totals || !option || reason === "best-value") return true;
 	const isRival = (/** @type {string} */ total, /** @type {number} */ i) =>
 		total === totals[option - 1] && !winners.includes(i + 1);
@@ -50,7 +52,7 @@ function explanation(outcome, option) {
 	const { result } = outcome;
 	const round = result?.rounds.find(({ elected }) => elected.includes(option));
 	if (!result || !round) return null;
-	const tie = round.option === option && isDrawn(result, round) && t("tie.order");
+	const tie = round.option === option && isDrawn(outcome, round) && t("tie.order");
 	return h("p", "", reasonForWin({ ...outcome, result }, round, option), " ", tie);
 }
 
@@ -73,7 +75,7 @@ function remarks(outcome) {
 			notice("bad", t("effect.tooFew", { count: definition.threshold })),
 		withdrawn.length > 0 &&
 			quiet(rich("count.withdrawn", { names: labelList(outcome, withdrawn) })),
-		result?.rounds.some((round) => isDrawn(result, round)) &&
+		result?.rounds.some((round) => isDrawn(outcome, round)) &&
 			notice("info", h("p", "", rich("count.tie", { names: labelList(outcome, tieOrder) }))),
 		result?.bounded && notice("warn", t("count.bounded")),
 		counted && !result && notice("warn", t("count.noRounds")),

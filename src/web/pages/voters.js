@@ -17,29 +17,20 @@ import {
 	proposalLink,
 	quiet,
 	quote,
-	said,
 	split,
 } from "../parts/basics.js";
 import { countsTable, turnoutLine } from "../parts/counts.js";
 import { action } from "../parts/form.js";
 import { pagedList } from "../parts/list.js";
 
-/** @import { Ballot, Proposal } from "../lib/answers.js" */
+/** @import { Proposal } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
-
-/** Returns a function that names a ballot's marks, or null for an ordinary vote.
- * @param {Proposal} shown */
-async function marksReader(shown) {
-	const definition = definitionOf(shown);
-	if (!definition) return null;
-	const { marksText } = await loadElections();
-	return (/** @type {Ballot} */ { marks }) => (marks ? marksText(definition, marks) : "");
-}
 
 /** @param {Proposal} shown */
 async function save(shown) {
 	const { proposal } = shown;
-	const marksOf = await marksReader(shown);
+	const definition = definitionOf(shown);
+	const elections = definition ? await loadElections() : null;
 	const tally = await ask("tally.get", { proposal });
 	const votes = (await askAll("vote.list", { proposal })).flatMap((page) => page.votes);
 	const consistent = addsUp(votes, tally);
@@ -55,17 +46,17 @@ async function save(shown) {
 			t("reason"),
 			t("voters.delegated"),
 			t("counts.totalWeight"),
-			...(marksOf ? [t("count.marks")] : []),
+			...(definition ? [t("count.marks")] : []),
 		],
 		...votes.map((vote) => [
 			vote.name ?? "",
 			vote.account,
-			choiceName(vote.choice, marksOf),
+			choiceName(vote.choice, definition),
 			exact(vote.weight, tally),
 			vote.reason,
 			exact(vote.delegated ?? 0, tally),
 			exact(countedWith(vote), tally),
-			...(marksOf ? [marksOf(vote)] : []),
+			...(elections ? [elections.marksText(definition, vote.marks)] : []),
 		]),
 	]);
 	return !consistent && notice("warn", t("counts.changed"));
@@ -74,7 +65,8 @@ async function save(shown) {
 /** @param {Route} route */
 export default async function voters({ args }) {
 	const shown = await readProposal(args[0]);
-	const marksOf = await marksReader(shown);
+	const definition = definitionOf(shown);
+	const elections = definition ? await loadElections() : null;
 	const heading = shown.state === "voting" ? "tally.live" : "tally.result";
 	return [
 		h("h1", "", t("voters.title")),
@@ -82,7 +74,7 @@ export default async function voters({ args }) {
 		shown.snapshot_height !== "0" &&
 			card(
 				"counts",
-				t(marksOf ? "count.turnout" : heading),
+				t(definition ? "count.turnout" : heading),
 				h("p", "", turnoutLine(shown.tally)),
 				countsTable(withElection(shown.tally, shown)),
 			),
@@ -104,9 +96,9 @@ export default async function voters({ args }) {
 										weight(vote.weight, shown.tally),
 									),
 							],
-							choiceBadge(vote.choice, marksOf),
+							choiceBadge(vote.choice, definition),
 						),
-						marksOf && vote.marks && h("p", "", said(marksOf(vote))),
+						vote.marks && h("p", "", elections?.marksInline(definition, vote.marks)),
 						vote.delegated &&
 							quiet(
 								t("voters.delegate", {

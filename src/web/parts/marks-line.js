@@ -2,7 +2,7 @@
 import { fill } from "../lib/dom.js";
 import { definitionOf, loadElections } from "../lib/elections.js";
 import { readProposal } from "../lib/voting.js";
-import { quiet, said } from "./basics.js";
+import { quiet } from "./basics.js";
 import { explain } from "./problem.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
@@ -20,7 +20,7 @@ export function marksLine({ proposal, marks }) {
 	const reading = elections.get(proposal) ?? readProposal(proposal);
 	elections.set(proposal, reading);
 	Promise.all([reading, loadElections()])
-		.then(([shown, { marksText }]) => fill(line, said(marksText(definitionOf(shown), marks))))
+		.then(([shown, { marksInline }]) => fill(line, marksInline(definitionOf(shown), marks)))
 		.catch((error) => {
 			elections.delete(proposal);
 			fill(line, explain(error.name));

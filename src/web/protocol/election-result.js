@@ -16,6 +16,7 @@ const REASONS = ["no-support", "first-preferences", "largest-surplus", "fewest-v
 	"reached-quota", "remaining", "most-votes", "fits", "over-budget", "stopped",
 	"best-value", "unaffordable", "below-quorum", "below-majority", "beats-all",
 	"strongest-paths", "default-wins"];
+const FIGURE = /^(0|[1-9]\d*)(\.\d+)?$/;
 const TIES = [null, "earlier-round", "cost", "votes", "order"];
 /** @type {Record<string, number>} */
 const VOTE_DECIMALS = { stv: 5, meek: 9 };
@@ -70,9 +71,10 @@ export async function provenElection(client, number, minHeight) {
 const placesOf = (text) => String(text).split(".")[1]?.length ?? 0;
 
 /** The number of places is checked, because it is not part of a figure's encoding.
+ * Padding is refused, so that equal figures are equal strings.
  * @param {unknown} text @param {number} places */
 function parseFigure(text, places) {
-	demand(typeof text === "string" && placesOf(text) === places,
+	demand(typeof text === "string" && FIGURE.test(text) && placesOf(text) === places,
 		`expected a figure with ${places} decimal places`);
 	return unsigned(text.replace(".", ""), 128);
 }

@@ -94,7 +94,7 @@ def create_office(app: App, net: Network) -> int:
         app.pick("Candidates", name)
     app.refuses("Preview", "The list has only 2 entries")
     app.enter("Seats", "2")
-    app.look("election-create-office")
+    app.look("election-create-office", "can be won with one vote")
     app.press("Preview")
     app.press("Save as draft")
     app.press("Edit", "#author")
@@ -154,8 +154,10 @@ def read_elsewhere(app: App, net: Network) -> None:
     app.lacks("Against")
     app.go("/ballots")
     app.says("1. Alder; 2. Birch", "None of these")
+    assert "Birch" in texts(app, "main bdi"), "each label is isolated from its rank"
     app.go("/voters/7")
     app.look("election-voters", "Birch (3 of 5)", "Blank")
+    assert "Birch" in texts(app, "main bdi"), "each label is isolated from its score"
     app.press("Save as spreadsheet")
     rows = csv.DictReader(app.download(".csv").read_text("utf-8-sig").splitlines())
     expect("ballots", sorted((row["Choice"], row["Marked options"]) for row in rows),
@@ -169,6 +171,26 @@ def read_elsewhere(app: App, net: Network) -> None:
     app.axe()
 
 
+def check_rare_results(app: App) -> None:
+    """The results are constructed, because a network draws its own tie order."""
+    texts_by_rule, small = app.run("""const words = await import("/lib/words.js");
+        await words.loadLanguage("en", false);
+        await words.loadPhrases("election");
+        const { winnerList } = await import("/election/winners.js");
+        const { votes } = await import("/election/figures.js");
+        const round = { option: 1, reason: "over-budget", tie: "order" };
+        const outcome = { winners: [], withdrawn: [], tieOrder: [1, 2],
+            tally: { mechanism: "quadratic" },
+            result: { weight: "30000", totals: ["1", "1"], winners: [], rounds: [round] } };
+        const options = [{ label: "A" }, { label: "B" }];
+        return [[true, false].map((stop_at_first_misfit) =>
+            winnerList({ ...outcome, definition: { options, stop_at_first_misfit } }).textContent),
+            ["0", "2", "10000"].map((figure) => votes(outcome, figure))]""")
+    expect("a tie between losers matters if it stops the selection",
+           ["had a tie" in text for text in texts_by_rule], [True, False])
+    expect("scaled voting power", small, ["0", "< 0.01", "33.33"])
+
+
 def distrust_the_node(app: App) -> None:
     for path, change in (("/proposal/7", "answer.result.totals[0] = '6'"),
                          ("/minutes/7", "answer.result.winners = [1]")):
@@ -179,7 +201,7 @@ def distrust_the_node(app: App) -> None:
     app.lie("election.get", "answer.result = null; answer.winners = [1]")
     app.go("/proposal/7")
     app.says("does not have the details")
-    expect("proven winners", texts(app, ".winner"), ["Birch"])
+    app.wait("the proven winner is shown", lambda: texts(app, ".winner") == ["Birch"])
     app.lie("proposal.get", "answer.state = 'executed'")
     app.go("/proposal/11")
     app.says("The result could not be carried out")
@@ -215,7 +237,8 @@ def test_pages_election_results(context: Context) -> None:
         app.wait_text("Election: the options are counted after voting ends")
         app.go(f"/proposal/{office}")
         app.press("Order for ties")
-        app.look("election-open", "Has not accepted yet", "was drawn when voting opened")
+        app.look("election-open", "Has not accepted yet", "was drawn when voting opened",
+                 "can be won with one vote")
         net.end_vote(ignored)
         app.look("election-office", "did not accept their candidacy: cho",
                  "current office holders remain", "could not be carried out")
@@ -234,14 +257,23 @@ def test_pages_election_results(context: Context) -> None:
         app.go("/delegates")
         app.says("None of these", "1. Tree 100; 2. Tree 1")
         read_charts(app)
+        check_rare_results(app)
         distrust_the_node(app)
         read_elsewhere(app, net)
 
 
+def refuse_too_many_payments(app: App, payee: str) -> None:
+    app.go("/propose?election=budget")
+    app.run("document.querySelector('gov-option-list').value = Array(65).fill(-1)")
+    app.run(FILL, {"title": ["Many"], "budget": ["65"], "label": list(range(65)),
+                   "cost": ["1"] * 65, "to": [payee] * 65})
+    app.refuses("Preview", "at most 64 payments")
+
+
 def test_pages_budget_pays(context: Context) -> None:
     """A budget vote that is created and cast in the browser pays three projects on anvil."""
-    net = chain_network.network(context, *PARAMS, "treasury.mechanism=1", validators=1,
-                                voters=VOTERS)
+    net = chain_network.network(context, *PARAMS, "treasury.mechanism=1",
+                                "treasury.voting_ms=540000", validators=1, voters=VOTERS)
     chain, = net.chains
     projects = ["Roof", "Garden", "Library", "Fountain"]
     payees = [f"0x{digit * 40}" for digit in "1234"]
@@ -280,3 +312,4 @@ def test_pages_budget_pays(context: Context) -> None:
         app.press("Treasury", "#result")
         app.wait("three payments are listed", lambda: app.text("main").count("Paid") == 3)
         app.lacks(payees[3])
+        refuse_too_many_payments(app, payees[0])

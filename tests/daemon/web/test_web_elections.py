@@ -38,7 +38,7 @@ const { result } = await client.call("election.get", { proposal });
 const check = () => checkElectionResult(result, shown, value);
 await check();
 const changes = (old) => typeof old !== "string" ? [typeof old === "boolean" ? !old : old + 1] :
-    [`1${old}`, old.includes(".") ? old.replace(".", "") : `0.${old}`];
+    [`1${old}`, `${old}.`, old.includes(".") ? old.replace(".", "") : `0.${old}`];
 const unnoticed = [];
 async function alter(parent) {
     for (const [name, old] of Object.entries(parent)) {
