@@ -5,8 +5,8 @@ import { definitionOf } from "../lib/elections.js";
 import { session } from "../lib/session.js";
 import { rich, t, term } from "../lib/words.js";
 import { card, fold, link, notice, quiet } from "../parts/basics.js";
+import { provenElection } from "../protocol/election-result.js";
 import { CheckFailed } from "../protocol/errors.js";
-import { provenProposal } from "../protocol/proven.js";
 import { electionBallot } from "./ballot.js";
 import { countChart } from "./charts.js";
 import { consentCard } from "./consent.js";
@@ -28,13 +28,15 @@ function affectedPage({ office, asset_decimals }) {
 }
 
 /** Whether the result has been carried out. The notice stays empty without a proof; the
- * tally reads the same record and reports an invalid proof.
+ * outcome reads the same records and reports an invalid proof.
  * @param {Proposal} shown @param {Election} definition */
 function effectNotice({ proposal }, definition) {
 	const place = h("div", "stack");
 	async function prove() {
-		const { value } = await provenProposal(session.client, proposal, await nodeHeight());
-		const state = `${value?.state}`;
+		const { value } = await provenElection(session.client, proposal, await nodeHeight());
+		// An office with too few winners fails only when the timelock has ended.
+		const hasTooFew = value?.winners && value.winners.length < definition.threshold;
+		const state = hasTooFew && value.state === "queued" ? "impossible" : `${value?.state}`;
 		const text = term("effect", state, "");
 		const tone = { queued: "info", executed: "plain" }[state] ?? "bad";
 		fill(place, text && notice(tone, h("p", "", text, " ", affectedPage(definition))));

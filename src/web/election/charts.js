@@ -129,6 +129,7 @@ export function countChart(outcome, printed = false) {
 			"stack chart",
 			definition.budget > 0n && budgetBar(outcome),
 			chartOf({ ...outcome, result }, printed),
+			definition.method === "equal-shares" && quiet(t("count.shares")),
 			quiet(term("weighted", tally.mechanism, t("weighted.other"))),
 		)
 	);

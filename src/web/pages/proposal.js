@@ -221,8 +221,10 @@ export default async function proposalPage({ args }) {
 				}),
 			),
 		),
-		["cancelled", "execution-failed"].includes(shown.state) &&
-			quote(shown.reason),
+		shown.state === "cancelled" && quote(shown.reason),
+		shown.state === "execution-failed" &&
+			shown.reason &&
+			fold(t("details"), h("code", { lang: "en" }, said(shown.reason))),
 		outcome,
 		warned,
 		columns(wide, [narrow, tools, tallyCard(shown)], sharing(shown)),

@@ -41,7 +41,7 @@ export const explain = (name) =>
 
 /** @param {unknown} error */
 export function problem(error) {
-	if (error instanceof Mistake) return notice("bad", error.message);
+	if (error instanceof Mistake) return notice("bad mistake", error.message);
 	const { name, message } = /** @type {Error} */ (error);
 	const details = fold(
 		t("details"),

@@ -197,7 +197,8 @@ function myPart(vote) {
 
 /** The node sends only the first labels, and none while it lacks the definition.
  * @param {Row} about */
-function winnersLine({ election }) {
+function winnersLine({ election, state }) {
+	if (!["passed", "queued", "executed"].includes(state)) return null;
 	if (!election?.winners || !election.labels) return null;
 	const count = election.winners.length;
 	const others = count - election.labels.length;

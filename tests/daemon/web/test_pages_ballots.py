@@ -105,6 +105,7 @@ def rank_with_ties(app: App, net: Network) -> int:
     app.go(f"/proposal/{number}")
     app.refuses(CAST, "Mark at least one option")
     tick(app, *PLACES, "Further discussion")
+    app.lacks("Mark at least one option")
     for option in 2, 3:
         app.press("Equal to", f"[data-ranked='{option}']")
     app.press("↓", "[data-ranked='1']")

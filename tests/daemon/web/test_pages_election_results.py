@@ -48,7 +48,8 @@ CASES = [
     Case("score", ["1=5 2=4", "2=3"], ["Birch"], ["highest total: 7"]),
     Case("points", ["3=10", "1=9 3=1"], TREES[2:], ["highest total: 11"]),
     Case("greedy", APPROVED, TREES[:2], ["100 EUR of 100 EUR", "cost more than the remaining"], 0),
-    Case("equal-shares", APPROVED, TREES[:1] + TREES[2:], ["19.50 EUR left", "shares left"], 0),
+    Case("equal-shares", APPROVED, TREES[:1] + TREES[2:],
+         ["19.50 EUR left", "shares left", "raises all shares"], 0),
 ]
 
 
@@ -152,6 +153,7 @@ def read_elsewhere(app: App, net: Network) -> None:
     app.go("/proposals")
     app.look("election-list", "Winners: Alder, Birch", "No winner")
     app.lacks("Against")
+    app.lacks("Winner: ben")
     app.go("/ballots")
     app.says("1. Alder; 2. Birch", "None of these")
     assert "Birch" in texts(app, "main bdi"), "each label is isolated from its rank"
@@ -217,7 +219,8 @@ def distrust_the_node(app: App) -> None:
 
 def test_pages_election_results(context: Context) -> None:
     """An election of each method is created on a phone, and its proven result is explained."""
-    net = cooperative(context, 1, "treasury.delay_ms=0", "treasury.voting_ms=70200000")
+    net = cooperative(context, 1, "treasury.delay_ms=0", "treasury.voting_ms=70200000",
+                      "constitutional.timelock_ms=3600000")
     with App(context, net) as app:
         app.sign_in("ana")
         for case in CASES:
@@ -241,7 +244,12 @@ def test_pages_election_results(context: Context) -> None:
                  "can be won with one vote")
         net.end_vote(ignored)
         app.look("election-office", "did not accept their candidacy: cho",
-                 "current office holders remain", "could not be carried out")
+                 "current office holders remain", "The result cannot take effect")
+        net.move_on(3601)
+        app.says("The result could not be carried out")
+        app.lacks("fewer candidates were elected")
+        app.press("Technical details")
+        app.says("fewer candidates were elected")
         for number, case in enumerate(CASES, 1):
             app.go(f"/proposal/{number}")
             app.look(f"election-result-{case.method}", *case.texts, "has checked this result")

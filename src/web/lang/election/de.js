@@ -126,6 +126,8 @@ const phrases = {
 	"count.winsPair": "(gewinnt)",
 	"count.spent": "{spent} von {budget} vergeben, {left} übrig.",
 	"count.contenders": "Wählbar: {names}",
+	"count.shares": "Jede Stimme erhält zunächst den gleichen Anteil am Budget. Um mehr Projekte zu finanzieren, werden alle Anteile erhöht, solange die Auswahl ins Budget passt. Die Summe der Anteile kann daher das Budget übersteigen.",
+	"effect.impossible": "Das Ergebnis kann nicht wirksam werden, weil zu wenige Kandidierende gewählt wurden.",
 	"effect.queued": "Das Ergebnis ist noch nicht umgesetzt.",
 	"effect.executed": "Das Ergebnis ist wirksam geworden.",
 	"effect.execution-failed": "Das Ergebnis konnte nicht umgesetzt werden.",

@@ -124,6 +124,8 @@ const phrases = {
 	"count.winsPair": "(wins)",
 	"count.spent": "{spent} of {budget} allocated, {left} left.",
 	"count.contenders": "Eligible: {names}",
+	"count.shares": "Each vote starts with an equal share of the budget. To fund more projects, the count raises all shares for as long as the selection fits the budget. The shares can therefore add up to more than the budget.",
+	"effect.impossible": "The result cannot take effect, because too few candidates were elected.",
 	"effect.queued": "The result has not taken effect yet.",
 	"effect.executed": "The result has taken effect.",
 	"effect.execution-failed": "The result could not be carried out.",

@@ -126,6 +126,8 @@ const phrases = {
 	"count.winsPair": "(gana)",
 	"count.spent": "Asignado: {spent} de {budget}. Resto: {left}.",
 	"count.contenders": "Elegibles: {names}",
+	"count.shares": "Cada voto empieza con una parte igual del presupuesto. Para financiar más proyectos, el recuento aumenta todas las partes mientras la selección quepa en el presupuesto. Por eso, las partes pueden sumar más que el presupuesto.",
+	"effect.impossible": "El resultado no puede aplicarse porque no se eligieron suficientes candidatos.",
 	"effect.queued": "El resultado aún no se ha aplicado.",
 	"effect.executed": "El resultado se ha aplicado.",
 	"effect.execution-failed": "No se pudo aplicar el resultado.",

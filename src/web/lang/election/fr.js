@@ -126,6 +126,8 @@ const phrases = {
 	"count.winsPair": "(gagne)",
 	"count.spent": "Attribué : {spent} sur {budget}. Reste : {left}.",
 	"count.contenders": "Éligibles : {names}",
+	"count.shares": "Chaque voix reçoit d’abord une part égale du budget. Pour financer plus de projets, toutes les parts sont augmentées tant que la sélection tient dans le budget. Leur somme peut donc dépasser le budget.",
+	"effect.impossible": "Le résultat ne peut pas prendre effet, car trop peu de candidats ont été élus.",
 	"effect.queued": "Le résultat n’a pas encore pris effet.",
 	"effect.executed": "Le résultat a pris effet.",
 	"effect.execution-failed": "Le résultat n’a pas pu être exécuté.",
