@@ -1,7 +1,7 @@
 /* Stable names of the counting methods and of the parts of a result. */
 #include "counting/count.h"
 
-#include <string.h>
+#include <strings.h>
 
 #define NAME(symbol, name)	   name,
 #define REASON(symbol, name, text) {name, text},
@@ -23,7 +23,7 @@ const char *count_method_name(enum count_method method)
 bool count_method_parse(enum count_method *out, const char *name)
 {
 	for (size_t i = 0; i < METHOD_COUNT; i++) {
-		if (strcmp(name, METHODS[i]) == 0) {
+		if (strcasecmp(name, METHODS[i]) == 0) {
 			*out = (enum count_method)i;
 			return true;
 		}

@@ -96,7 +96,7 @@ def test_replay_ballot_files(context):
     board = write(context, "board.blt", BOARD)
     projects = write(context, "projects.csv", PROJECTS)
     replays = [
-        [board, "--method", "stv", "--format", "blt", "--overvote", "skip", "--max-skipped", "1"],
+        [board, "--method", "STV", "--format", "blt", "--overvote", "skip", "--max-skipped", "1"],
         [board, "--method", "schulze", "--seats", "1", "--default-option", "Dev"],
         [projects, "--method", "greedy", "--layout", "scores", "--ignore-column", "Street",
          "--candidate", "Roof", "--candidate", "Pond", "--candidate", "Bench",
