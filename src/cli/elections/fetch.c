@@ -59,6 +59,12 @@ static void append(json_t *state, const json_t *page, const char *list)
 		json_object_get(json_object_get(page, "result"), list));
 }
 
+void election_append_page(json_t *state, const json_t *page)
+{
+	append(state, page, "rounds");
+	append(state, page, "pairwise");
+}
+
 int election_fetch_state(struct cli *cli, struct fetched_election *e)
 {
 	json_t *params = cli_params_number("proposal", e->proposal.number);
@@ -77,8 +83,7 @@ int election_fetch_state(struct cli *cli, struct fetched_election *e)
 			failed = cli_fail_code(cli, ERR_CHECK_FAILED,
 					       "a page of the node's result is "
 					       "missing or invalid");
-		append(e->state, page, "rounds");
-		append(e->state, page, "pairwise");
+		election_append_page(e->state, page);
 		json_decref(page);
 	}
 	json_decref(params);

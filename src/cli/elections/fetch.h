@@ -17,5 +17,7 @@ struct fetched_election {
 int election_run(struct cli *cli,
 		 int (*command)(struct cli *, struct fetched_election *));
 int election_fetch_state(struct cli *cli, struct fetched_election *e);
+/* Add a later page of election.get to the first page. */
+void election_append_page(json_t *state, const json_t *page);
 
 #endif

@@ -8,6 +8,7 @@
 #include "base/clock.h"
 #include "cli/core/render.h"
 #include "cli/elections/count_setup.h"
+#include "cli/elections/fetch.h"
 #include "governance/elections/definition.h"
 #include "governance/elections/progress.h"
 
@@ -163,22 +164,17 @@ static enum err fetch(struct replay *r, json_t **out, uint32_t node)
 {
 	enum err e = lab_call(&r->lab, node, "election.get", proposal_params(r),
 			      out, &r->text);
-	json_t *result = json_object_get(*out, "result");
 	json_t *page = json_incref(*out);
 
 	while (json_is_string(json_object_get(page, "cursor"))) {
-		json_t *params = proposal_params(r), *more;
+		json_t *params = proposal_params(r);
 
 		json_object_set(params, "cursor",
 				json_object_get(page, "cursor"));
 		json_decref(page);
 		e = lab_call(&r->lab, node, "election.get", params, &page,
 			     &r->text);
-		more = json_object_get(page, "result");
-		json_array_extend(json_object_get(result, "rounds"),
-				  json_object_get(more, "rounds"));
-		json_array_extend(json_object_get(result, "pairwise"),
-				  json_object_get(more, "pairwise"));
+		election_append_page(*out, page);
 	}
 	json_decref(page);
 	return e;
