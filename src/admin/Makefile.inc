@@ -3,7 +3,6 @@ libadmin_a_SOURCES = \
 	src/admin/admin.h \
 	src/admin/client.c src/admin/client.h \
 	src/admin/json/action_json.c src/admin/json/action_json.h \
-	src/admin/json/action_parse.c src/admin/json/action_parse.h \
 	src/admin/json/definition_json.c src/admin/json/definition_json.h \
 	src/admin/json/count_json.c src/admin/json/count_json.h \
 	src/admin/json/marks_json.c src/admin/json/marks_json.h \

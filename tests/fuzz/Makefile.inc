@@ -128,11 +128,6 @@ tests_fuzz_replay_network_file_SOURCES = \
 	tests/fuzz/fuzz_network_file.c tests/fuzz/replay.c
 tests_fuzz_replay_network_file_LDADD = $(CLI_LIBS)
 
-check_PROGRAMS += tests/fuzz/replay_action_json
-tests_fuzz_replay_action_json_SOURCES = \
-	tests/fuzz/fuzz_action_json.c tests/fuzz/replay.c
-tests_fuzz_replay_action_json_LDADD = $(CLI_LIBS)
-
 check_PROGRAMS += tests/fuzz/replay_count_result
 tests_fuzz_replay_count_result_SOURCES = \
 	tests/fuzz/fuzz_count_result.c tests/fuzz/replay.c
@@ -149,10 +144,6 @@ tests_fuzz_replay_marking_SOURCES = \
 tests_fuzz_replay_marking_LDADD = $(CLI_LIBS)
 
 if LIBFUZZER
-noinst_PROGRAMS += tests/fuzz/fuzz_action_json
-tests_fuzz_fuzz_action_json_SOURCES = tests/fuzz/fuzz_action_json.c
-tests_fuzz_fuzz_action_json_LDADD = $(CLI_LIBS)
-tests_fuzz_fuzz_action_json_LDFLAGS = $(LIBFUZZER_LINK)
 noinst_PROGRAMS += tests/fuzz/fuzz_count_result
 tests_fuzz_fuzz_count_result_SOURCES = tests/fuzz/fuzz_count_result.c
 tests_fuzz_fuzz_count_result_LDADD = $(CLI_LIBS)

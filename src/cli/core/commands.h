@@ -305,10 +305,6 @@ extern const struct cli_action CLI_ACTION_FORMS[];
 	  "Give up the contracts on an EVM chain, so that it can open with "   \
 	  "new contracts. With stake-to, all tokens in the vault are paid to " \
 	  "ADDRESS. The treasury is not paid out")                             \
-	X("election FILE",                                                     \
-	  "Hold the election whose action is in FILE, as proposal show "       \
-	  "prints it in JSON. Use this to amend a draft, and election create " \
-	  "for a new election")                                                \
 	X("override NUMBER", "Override the council's veto of a proposal")
 
 /* X(symbol, number, description): the exit codes of the command line. */

@@ -11,9 +11,6 @@
 #include "cli/signing/payload.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
-#include "admin/json/action_parse.h"
-#include "base/json_bounds.h"
-#include "base/text.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -21,7 +18,6 @@
 #include <strings.h>
 
 #define WORDS_MAX 10
-#define FILE_MAX  (4u << 20)
 #define LINE_MAX  (2 * LIMIT_CALL_BYTES + 2048)
 
 /* One SPEC, taken apart at its blanks. */
@@ -547,36 +543,6 @@ static enum err read_override(struct spec *s, struct action *a)
 	return take_u32(s, s->words[1], &a->override.proposal);
 }
 
-static enum err read_election(struct spec *s, struct action *a)
-{
-	const char *path = s->words[1];
-	struct err_text why = {""};
-	json_error_t error;
-	char *content;
-	json_t *value;
-	enum err e = text_read_once(&content, path, FILE_MAX, NULL, s->text);
-
-	if (e)
-		return e;
-	e = json_bounds_check(cli_bytes(content), JSON_BOUNDS_VALUES,
-			      text_origin(path), s->text);
-	value = e ? NULL : json_loads(content, JSON_REJECT_DUPLICATES, &error);
-	free(content);
-	if (e)
-		return e;
-	if (!value)
-		e = err_set(&why, ERR_MALFORMED, "line %d: %s", error.line,
-			    error.text);
-	else if (strcmp(json_get_text(value, "kind"), "election") != 0)
-		e = err_set(&why, ERR_MALFORMED,
-			    "expected the election action of \"proposal show "
-			    "-o json\"; for other files, use election create");
-	else
-		e = action_from_json(a, s->arena, value, &why);
-	json_decref(value);
-	return e ? err_set(s->text, e, "%s: %s", path, why.text) : ERR_OK;
-}
-
 /* ---- The table ---- */
 
 static const struct {
@@ -614,7 +580,6 @@ static const struct {
 	{ACTION_CLOSE_CHAIN, 2, 3, "close-chain CHAIN [stake-to=ADDRESS]",
 	 read_close_chain},
 	{ACTION_OVERRIDE, 2, 2, "override NUMBER", read_override},
-	{ACTION_ELECTION, 2, 2, "election FILE", read_election},
 };
 
 static enum err read_kind(struct spec *s, struct action *out)
@@ -654,9 +619,13 @@ static enum err read_spec(struct spec *s, struct action *out, const char *spec)
 			       "--action '%.40s': unknown action; expected "
 			       "text, parameter, reputation, validators, "
 			       "council, registrars, appeal, upgrade, "
-			       "transfer, call, reconcile, close-chain, "
-			       "election or override",
+			       "transfer, call, reconcile, close-chain or "
+			       "override",
 			       spec);
+	if (out->kind == ACTION_ELECTION)
+		return err_set(s->text, ERR_USAGE,
+			       "--action cannot define an election; use "
+			       "election create");
 	return read_kind(s, out);
 }
 

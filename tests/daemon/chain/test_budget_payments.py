@@ -34,19 +34,15 @@ def fund(net: Network, number: int, *options: int) -> None:
     wait_outcome(net, number)
 
 
-def test_budget_pays_only_its_winners(context: Context, tmp_path: Path) -> None:
+def test_budget_pays_only_its_winners(context: Context) -> None:
     """Three of five projects are paid, in an amended draft. After the chain has lost the
     payments, a restarted node sends the same chain batch again."""
     net = network(context, validators=1)
     node, chain = net.nodes[0], net.chains[0]
     first, funds = chain.block(), chain.balance(chain.treasury)
     number = elections.create(node, "henry_dao", "greedy", projects(["1.5", "9", "2", "1", "3"]),
-                              "--chain", str(chain.id), "--draft", type="treasury", budget="4")
-    definition, = node.rpc("proposal.get", proposal=number)["actions"]
-    definition["budget"] = str(2 * int(definition["budget"]))
-    (tmp_path / "election.json").write_text(json.dumps(definition))
-    node.cli("proposal", "amend", str(number), "--as", "henry_dao",
-             "--action", f"election {tmp_path / 'election.json'}", expect=0)
+                              "--chain", str(chain.id), "--draft", type="treasury", budget="8")
+    node.cli("proposal", "amend", str(number), "--as", "henry_dao", "--title", "Works", expect=0)
     node.cli("proposal", "publish", str(number), "--as", "henry_dao", expect=0)
     fund(net, number, 1, 2, 3, 5)
 

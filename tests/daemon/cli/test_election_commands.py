@@ -148,6 +148,7 @@ def test_election_ballots(context: Context) -> None:
         ("vote 1 Bo", "election vote"),
         ("election vote 3 1", "not an election"),
         ("election consent 1", "no office"),
+        ("proposal submit --title T --action election", "use election create"),
         ("election vote 1", "supports no option"),
         ("election vote 1 6", "from 1 to 5"),
         ("election vote 1 1", "several options"),

@@ -1,6 +1,5 @@
 /* Tests of an election's layout, validity and JSON form, and of the payload
  * detector on options. SPEC elections 1. */
-#include "admin/json/action_parse.h"
 #include "base/hex.h"
 #include "governance/detectors/detect_payload.h"
 #include "proto/codec_tx.h"
@@ -198,7 +197,6 @@ static void assert_same(const struct action *a, const struct action *b)
 			    a->election.definition.size);
 }
 
-/* Through JSON, and through a transaction. */
 static void assert_round_trips(void)
 {
 	const struct action action = definition_action();
@@ -207,17 +205,12 @@ static void assert_round_trips(void)
 					     .title = TEXT("T"),
 					     .actions = {&action, 1}}};
 	const struct hash genesis = {{0}};
-	json_t *value = action_value(&action);
-	struct action back;
 	struct arena arena;
 	struct bytes body;
 	struct writer w;
 	struct tx tx;
 
 	arena_init(&arena, (size_t)CODEC_TX_ARENA_BYTES);
-	assert_int_equal(action_from_json(&back, &arena, value, NULL), ERR_OK);
-	json_decref(value);
-	assert_same(&action, &back);
 	assert_int_equal(codec_tx_encode_body(&body, &arena, &p,
 					      &(struct public_key){{1}}, 1, 1,
 					      NULL),
@@ -260,43 +253,6 @@ static void definitions_survive_encoding(void **state)
 		if (kind != ACTION_APPEAL && kind != ACTION_OVERRIDE)
 			definition_attach(kind, sample(kind), 1);
 	assert_round_trips();
-}
-
-static void mistakes_in_json_are_refused(void **state)
-{
-	static const char *const CASES[][3] = {
-		{"seat", "2", "unknown field \"seat\""},
-		{"seats", "4294967297", "less than 2^32"},
-		{"seats", "-1", "integer"},
-		{"budget", "\"1.5\"", "integer"},
-		{"method", "\"borda\"", "counting method"},
-		{"office", "\"\"", "council or registrars"},
-		{"default_option", "0", "from 1"},
-		{"stop_at_first_misfit", "1", "true or false"},
-		{"options", "{}", "a list"},
-		{"options", "[7]", "option 1: \"label\""},
-		{"options",
-		 "[{\"label\":\"A\",\"actions\":[{\"kind\":\"election\"}]}]",
-		 "option 1: action 1: \"kind\""},
-	};
-	struct arena arena;
-
-	(void)state;
-	arena_init(&arena, 1U << 16);
-	definition_begin(COUNT_SINGLE, 2);
-	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
-		struct action action = definition_action();
-		json_t *value = action_value(&action);
-		struct err_text why = {""};
-
-		json_put(value, CASES[i][0],
-			 json_loads(CASES[i][1], JSON_DECODE_ANY, NULL));
-		assert_int_equal(action_from_json(&action, &arena, value, &why),
-				 ERR_MALFORMED);
-		assert_non_null(strstr(why.text, CASES[i][2]));
-		json_decref(value);
-	}
-	arena_fini(&arena);
 }
 
 static void assert_finding(struct bytes description,
@@ -376,7 +332,6 @@ int main(void)
 		cmocka_unit_test(options_cannot_nest_or_avoid_a_majority),
 		cmocka_unit_test(every_result_of_a_budget_can_be_paid),
 		cmocka_unit_test(definitions_survive_encoding),
-		cmocka_unit_test(mistakes_in_json_are_refused),
 		cmocka_unit_test(the_payload_detector_reads_every_option),
 	};
 
