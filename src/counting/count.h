@@ -206,6 +206,7 @@ const char *count_reason_text(enum count_reason reason);
 const char *count_tie_name(enum count_tie tie);
 
 bool count_method_is_budget(enum count_method method);
+bool count_method_is_ranked(enum count_method method);
 /* STV, instant run-off and Meek, whose ballots are strict rankings. */
 bool count_method_is_transferable(enum count_method method);
 

@@ -14,6 +14,11 @@ bool count_method_is_transferable(enum count_method method)
 	       method == COUNT_MEEK;
 }
 
+bool count_method_is_ranked(enum count_method method)
+{
+	return method == COUNT_SCHULZE || count_method_is_transferable(method);
+}
+
 void count_rules_init(struct count_rules *rules, enum count_method method,
 		      uint32_t options)
 {

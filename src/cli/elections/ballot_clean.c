@@ -149,7 +149,7 @@ static enum err choose_kind(struct ballot_file *f, enum mark_kind *kind,
 	bool fits;
 
 	*kind = MARKS_APPROVALS;
-	if (count_method_is_transferable(method) || method == COUNT_SCHULZE) {
+	if (count_method_is_ranked(method)) {
 		*kind = MARKS_RANKS;
 		fits = f->kind != MARKS_APPROVALS || method == COUNT_SCHULZE;
 		note = "A higher score is a better rank, and options without a "

@@ -186,10 +186,8 @@ static void load(struct setup *s, const char *path, enum count_method method)
 		.encoding = encoding ? encoding : TEXT_ENCODING_UNNAMED,
 		.decimal = s->cli->decimal,
 		.layout = keyword(s, "layout", "ranks, scores, choices"),
-		.expected = count_method_is_transferable(method) ||
-					    method == COUNT_SCHULZE
-				    ? MARKS_RANKS
-				    : MARKS_SCORES,
+		.expected = count_method_is_ranked(method) ? MARKS_RANKS
+							   : MARKS_SCORES,
 		.ignored = ignored,
 		.candidates = candidates,
 	};

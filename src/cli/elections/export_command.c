@@ -26,7 +26,7 @@ static enum err choose_format(struct export_job *x)
 {
 	const char *name = cli_option(x->cli, "format");
 	const enum count_method method = x->rules.method;
-	const bool is_ranked = marking_is_ranked(method);
+	const bool is_ranked = count_method_is_ranked(method);
 	const bool is_blt = name ? strcmp(name, "blt") == 0 : is_ranked;
 	struct ballot_file *f = x->builder.file;
 

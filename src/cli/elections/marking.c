@@ -6,11 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-bool marking_is_ranked(enum count_method method)
-{
-	return method == COUNT_SCHULZE || count_method_is_transferable(method);
-}
-
 static bool has_values(const struct election_definition *d)
 {
 	return d->method == COUNT_SCORE || d->points > 0;
@@ -20,7 +15,7 @@ const char *marking_usage(const struct election_definition *d)
 {
 	if (d->method == COUNT_SCHULZE)
 		return "FIRST SECOND EQUAL+EQUAL …";
-	if (marking_is_ranked(d->method))
+	if (count_method_is_ranked(d->method))
 		return "FIRST SECOND …";
 	if (has_values(d))
 		return d->points ? "OPTION=POINTS …" : "OPTION=SCORE …";
@@ -156,7 +151,7 @@ enum err marking_read(struct marks *out, const struct election_definition *d,
 	out->count = 0;
 	for (int i = 0; !e && i < count; i++) {
 		const uint32_t rank =
-			marking_is_ranked(d->method) ? (uint32_t)i + 1 : 1;
+			count_method_is_ranked(d->method) ? (uint32_t)i + 1 : 1;
 		char *copy = mem_copy(words[i], strlen(words[i]) + 1);
 
 		if (has_values(d))
@@ -211,7 +206,7 @@ static int compare_marks(const void *left, const void *right, void *is_ranked)
 
 void marking_sort(struct marks *marks, enum count_method method)
 {
-	bool is_ranked = marking_is_ranked(method);
+	bool is_ranked = count_method_is_ranked(method);
 
 	qsort_r(marks->list, marks->count, sizeof(marks->list[0]),
 		compare_marks, &is_ranked);
@@ -227,7 +222,7 @@ void marking_print(FILE *out, const struct election_definition *d,
 		const struct count_mark mark = sorted.list[i];
 		const struct bytes label = d->options[mark.option].label;
 
-		if (i > 0 && marking_is_ranked(d->method))
+		if (i > 0 && count_method_is_ranked(d->method))
 			fputs(mark.value == sorted.list[i - 1].value ? " = "
 								     : " > ",
 			      out);

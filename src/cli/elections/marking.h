@@ -27,7 +27,6 @@ bool marking_from_json(struct marks *out, const struct election_definition *d,
 /* The arguments that `election vote` takes after the proposal's number. */
 const char *marking_usage(const struct election_definition *d);
 
-bool marking_is_ranked(enum count_method method);
 /* Sort by rank or by descending score, then by option. */
 void marking_sort(struct marks *marks, enum count_method method);
 /* Print `Cy (3) > Ann (1)` or `Ann (1): 5, Cy (3): 2`, without a newline. The

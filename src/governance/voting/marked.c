@@ -62,8 +62,7 @@ uint16_t marked_leading_option(const struct entry *e, struct bytes marks)
 {
 	const enum count_method method =
 		(enum count_method)e->p.election.method;
-	const bool ranked =
-		count_method_is_transferable(method) || method == COUNT_SCHULZE;
+	const bool ranked = count_method_is_ranked(method);
 	const struct count_mark *best = NULL;
 	struct marks decoded;
 
