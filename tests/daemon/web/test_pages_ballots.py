@@ -14,7 +14,7 @@ from lib.network import Network
 from lib.pages import cooperative
 
 # A browser is much slower on a busy machine. Each wait also has its own timeout.
-pytestmark = [pytest.mark.timeout(900), pytest.mark.slow]
+pytestmark = pytest.mark.timeout(900)
 CAST = "Cast my vote"
 COUNTED = "Your vote was counted"
 RESTORED = "Your earlier input has been restored"

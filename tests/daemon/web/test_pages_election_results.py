@@ -15,7 +15,7 @@ from lib.evm import COIN
 from lib.network import Network
 from lib.pages import VOTERS, cooperative
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
+pytestmark = pytest.mark.timeout(900)
 MEMBERS = ("ana", "ben", "cho", "dev")
 TREES = ["Alder", "Birch", HOSTILE]
 RANKED = ["1 2", "1 2", "1 2", "3"]
