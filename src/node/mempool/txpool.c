@@ -237,18 +237,18 @@ static bool is_used(enum err e)
 	return e == ERR_REPLAY || e == ERR_KEY_REPLACED;
 }
 
-static void refuse_used_now(struct txpool *pool, uint64_t ticket,
-			    const struct hash *id, enum err code,
-			    struct err_text text)
+static void refuse_replay(struct txpool *pool, uint64_t ticket,
+			  const struct hash *id,
+			  const struct txpool_outcome *outcome)
 {
-	struct txpool_outcome final;
+	struct err_text text;
+	enum err code =
+		err_set(&text, ERR_REPLAY,
+			"this transaction was already finalised in "
+			"block %llu with result %s",
+			(unsigned long long)outcome->height,
+			error_name(error_from_number((int)outcome->code)));
 
-	if (pool->config.find_final(pool->config.context, ticket, id, &final))
-		code = err_set(&text, ERR_REPLAY,
-			       "this transaction was already finalised in "
-			       "block %llu with result %s",
-			       (unsigned long long) final.height,
-			       error_name(error_from_number((int) final.code)));
 	refuse(pool, ticket, id, code, text.text, 0);
 }
 
@@ -262,7 +262,12 @@ static void refuse_used(struct txpool *pool, uint64_t ticket,
 	struct deferred *d;
 
 	if (height <= rules->durable_height(context)) {
-		refuse_used_now(pool, ticket, id, code, *text);
+		struct txpool_outcome final;
+
+		if (pool->config.find_final(context, ticket, id, &final))
+			refuse_replay(pool, ticket, id, &final);
+		else
+			refuse(pool, ticket, id, code, text->text, 0);
 		return;
 	}
 	if (pool->deferred_count == DEFERRED_MAX) {
@@ -308,8 +313,7 @@ static bool answer_deferred(struct txpool *pool)
 		else if (final.height > d->durable_height)
 			pool->config.answer(context, d->ticket, &final);
 		else
-			refuse_used_now(pool, d->ticket, &d->id, d->code,
-					d->text);
+			refuse_replay(pool, d->ticket, &d->id, &final);
 		free(d);
 		if (clock_mono_us() >= until_us)
 			break;
