@@ -853,22 +853,6 @@ enum err execute_actions(struct governance *g, const struct execution *x,
 	return err;
 }
 
-enum err execute_proposal(struct governance *g, const struct entry *e,
-			  uint64_t height, uint64_t time_ms,
-			  struct err_text *text)
-{
-	const struct execution x = {.type = e->p.type,
-				    .proposer = e->p.proposer,
-				    .height = height,
-				    .time_ms = time_ms,
-				    .decided = true};
-	struct enactment enacted;
-	enum err err = enactment_of(&enacted, g, e);
-
-	assert(e->actions);
-	return err ? err : execute_actions(g, &x, &enacted.actions, text);
-}
-
 void params_turn(struct governance *g)
 {
 	const struct governance_params before = g->params;

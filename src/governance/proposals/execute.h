@@ -43,14 +43,6 @@ enum err execute_actions(struct governance *g, const struct execution *x,
 			 const struct action_list *actions,
 			 struct err_text *text) MUST_USE;
 
-/* The same for a proposal's own actions, in the block of this height and time.
- * Errors
- * as of execute_preview: the proposal's execution has failed. */
-struct entry;
-enum err execute_proposal(struct governance *g, const struct entry *e,
-			  uint64_t height, uint64_t time_ms,
-			  struct err_text *text) MUST_USE;
-
 /* Whose weight one of these actions is about: who has the validator's place by
  * now, so that a new key is no way around a vote; unless another of them is
  * about that one. */

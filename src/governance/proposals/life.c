@@ -212,19 +212,23 @@ void end_counting(struct governance *g, struct entry *e,
 /* The timelock is over. */
 static void execute(struct governance *g, struct entry *e, uint64_t time_ms)
 {
+	const struct execution x = {.type = e->p.type,
+				    .proposer = e->p.proposer,
+				    .height = g->advance.height,
+				    .time_ms = time_ms,
+				    .decided = true};
 	struct enactment effect;
+	enum err err = enactment_of(&effect, g, e);
 
-	if (enactment_of(&effect, g, e) == ERR_OK &&
-	    actions_need_chain(&effect.actions)) {
-		enum err err = chain_carry(g, e, time_ms);
-
+	assert(e->actions);
+	if (!err && actions_need_chain(&effect.actions)) {
+		err = chain_carry(g, e, time_ms);
 		if (!err)
 			return;
-		e->p.failure = err;
-	} else {
-		e->p.failure = execute_proposal(g, e, g->advance.height,
-						time_ms, NULL);
+	} else if (!err) {
+		err = execute_actions(g, &x, &effect.actions, NULL);
 	}
+	e->p.failure = err;
 	deposit_return(g, e);
 	if (e->p.failure == ERR_OK)
 		end_proposal(g, e, STATE_EXECUTED, REASON_NONE, time_ms);
