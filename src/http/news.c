@@ -193,6 +193,10 @@ static struct atom_entry result_entry(const struct news *n, const json_t *vote,
 	} else if (says(vote, "state", "counting")) {
 		entry.headline = w->counting;
 		entry.time_ms = entry.deadline_ms;
+	} else if (json_get_flag(election, "too_few_elected")) {
+		entry.kind = "execution-failed";
+		entry.headline = w->not_executed;
+		entry.time_ms = entry.deadline_ms;
 	} else if (election && says(vote, "state", "execution-failed")) {
 		entry.headline = w->not_executed;
 	} else if (election) {

@@ -42,6 +42,9 @@ void election_put_summary(json_t *o, const struct proposal *p)
 void election_put_labels(json_t *o, const struct proposal *p,
 			 const struct election_definition *d)
 {
+	json_t *summary = json_object_get(o, "election");
+	const size_t elected =
+		json_array_size(json_object_get(summary, "winners"));
 	json_t *labels = json_array();
 
 	for (uint32_t i = 0; i < d->option_count &&
@@ -53,9 +56,11 @@ void election_put_labels(json_t *o, const struct proposal *p,
 			json_push(labels, json_text(label.data, label.size));
 	}
 	if (json_array_size(labels) > 0)
-		json_put(json_object_get(o, "election"), "labels", labels);
+		json_put(summary, "labels", labels);
 	else
 		json_decref(labels);
+	if (elected > 0 && elected < d->threshold)
+		json_put(summary, "too_few_elected", json_true());
 }
 
 void election_put_marks(json_t *o, struct bytes marks)

@@ -13,7 +13,8 @@
 
 /* Add the summary "election", unless the proposal is an ordinary one. */
 void election_put_summary(json_t *o, const struct proposal *p);
-/* Add the winners' labels to that summary, if it has winners. */
+/* Add the fields that need the definition to that summary, if it has winners:
+ * "labels" and "too_few_elected". */
 void election_put_labels(json_t *o, const struct proposal *p,
 			 const struct election_definition *d);
 

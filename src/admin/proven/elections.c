@@ -39,7 +39,8 @@ void expect_summary(json_t *o, const struct proposal *p, const json_t *said)
 	summary = json_object_get(o, "election");
 	if (json_is_null(json_object_get(summary, "winners")))
 		expect_absent(summary, json_object_get(said, "election"),
-			      (const char *const[]){"labels", NULL});
+			      (const char *const[]){"labels", "too_few_elected",
+						    NULL});
 	expect_absent(o, said, (const char *const[]){"election", NULL});
 }
 

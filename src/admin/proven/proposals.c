@@ -337,6 +337,10 @@ json_t *expect_proposal(struct proven *s, const json_t *params,
 	o = row_of(s, &p, said);
 	expect_contents(o, s, &p, said);
 	expect_labels(o, &p);
+	if (json_object_get(json_object_get(o, "election"), "labels"))
+		expect_absent(json_object_get(o, "election"),
+			      json_object_get(said, "election"),
+			      (const char *const[]){"too_few_elected", NULL});
 	if (record_account(s, &proposer, p.proposer))
 		json_put(o, "proposer_key",
 			 account_key_then(&proposer, p.number));

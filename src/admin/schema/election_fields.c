@@ -12,6 +12,10 @@ const struct rpc_field ELECTION_FIELDS[] = {
 	{"labels[]", "string or absent",
 	 "Labels of the first eight `winners`; absent without winners, in a "
 	 "nested tally, and while the node lacks the definition"},
+	{"too_few_elected", "boolean or absent",
+	 "True if an office has fewer winners than its threshold, so that "
+	 "the result cannot take effect; absent otherwise, and without "
+	 "`labels`"},
 	FIELDS_END};
 
 const struct rpc_field MARK_FIELDS[] = {
