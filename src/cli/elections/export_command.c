@@ -140,12 +140,11 @@ static bool verify(struct export_job *x)
 {
 	struct count_rules plain = x->rules;
 
-	if (!recounts(x, &x->rules))
-		return false;
 	for (uint32_t i = 0; i < plain.options; i++)
 		plain.tie_order[i] = (uint8_t)i;
-	if (recounts(x, &plain))
-		x->rules = plain;
+	if (!recounts(x, &plain))
+		return recounts(x, &x->rules);
+	x->rules = plain;
 	return true;
 }
 
