@@ -1,6 +1,7 @@
 #include "admin/proven/recount.h"
 
 #include "admin/json/marks_json.h"
+#include "admin/json/count_json.h"
 #include "admin/proven/internal.h"
 #include "admin/proven/proof.h"
 #include "admin/proven/recount_marks.h"
@@ -23,6 +24,7 @@ struct recount {
 	json_t *closed; /* the set of its B and C records */
 	struct tally tally;
 	json_t *ballots;
+	struct count_rules rules;
 	struct election_progress progress;
 	struct count *marks; /* Owned; NULL unless an election was counted. */
 	struct err_text *text;
@@ -237,7 +239,7 @@ static enum err count_election(struct recount *c, const json_t *contents)
 	if (!c->progress.counted &&
 	    memcmp(&p->election.winners, &NOBODY, sizeof(NOBODY)) == 0)
 		return count(c);
-	c->marks = recount_marks_new(p, &c->progress,
+	c->marks = recount_marks_new(&c->rules, p, &c->progress,
 				     json_get_text(contents, "actions_layout"));
 	if (!c->marks)
 		return refute(c, "the election in the vote record is invalid");
@@ -304,6 +306,9 @@ static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 	json_put(o, "ratifies", json_ordinal(c->proposal.ratifies));
 	json_object_update_new(o, contents);
 	json_put_flag(o, "marks_recounted", c->marks != NULL);
+	if (c->marks)
+		json_put(o, "result",
+			 json_count_result(&c->rules, count_result(c->marks)));
 	expect_labels(o, &c->proposal);
 	*out = o;
 	return ERR_OK;

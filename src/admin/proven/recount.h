@@ -11,8 +11,9 @@
 
 /* Verify the untrusted vote record `file`, whose validator set proofs are
  * `epochs`. The caller owns *out, which contains the proven fields of
- * tally.get, `id`, `checkpoint_height` and `ballots`. Returns ERR_CHECK_FAILED
- * with a text that names the failed check. */
+ * tally.get, `id`, `checkpoint_height` and `ballots`, and the `result` of a
+ * counted election. Returns ERR_CHECK_FAILED with a text that names the failed
+ * check. */
 enum err recount_record(json_t **out, const json_t *file, uint64_t number,
 			const struct epoch_proofs *epochs,
 			const struct hash *genesis,

@@ -35,22 +35,22 @@ static bool read_rules(struct count_rules *out, const char *actions_hex)
 	return valid;
 }
 
-struct count *recount_marks_new(const struct proposal *p,
+struct count *recount_marks_new(struct count_rules *rules,
+				const struct proposal *p,
 				const struct election_progress *progress,
 				const char *actions_hex)
 {
-	struct count_rules rules;
 	struct count *count;
 
-	if (!read_rules(&rules, actions_hex) ||
-	    rules.options != progress->options)
+	if (!read_rules(rules, actions_hex) ||
+	    rules->options != progress->options)
 		return NULL;
-	for (uint32_t i = 0; i < rules.options; i++) {
-		rules.withdrawn[i] = election_is_withdrawn(&p->election, i);
-		rules.tie_order[i] = progress->tie_order[i];
+	for (uint32_t i = 0; i < rules->options; i++) {
+		rules->withdrawn[i] = election_is_withdrawn(&p->election, i);
+		rules->tie_order[i] = progress->tie_order[i];
 	}
-	rules.work_limit = ELECTION_WORK_LIMIT;
-	return succeeds(count_new(&count, &rules, NULL)) ? count : NULL;
+	rules->work_limit = ELECTION_WORK_LIMIT;
+	return succeeds(count_new(&count, rules, NULL)) ? count : NULL;
 }
 
 bool recount_marks_add(struct count *count, struct bytes marks, uint64_t weight)

@@ -9,7 +9,8 @@
 /* Start a count with the ledger's rules. `actions_hex` is the proposal's
  * verified layout of actions. Returns NULL if that is no valid election. Free
  * with count_free(). */
-struct count *recount_marks_new(const struct proposal *p,
+struct count *recount_marks_new(struct count_rules *rules,
+				const struct proposal *p,
 				const struct election_progress *progress,
 				const char *actions_hex);
 /* Returns false if the ballot breaks the rules. */

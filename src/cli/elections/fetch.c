@@ -1,5 +1,6 @@
 #include "cli/elections/fetch.h"
 
+#include "cli/core/network_rules.h"
 #include "cli/signing/sign.h"
 
 /* Each page has at least one round or one row of the pairwise table. */
@@ -63,6 +64,32 @@ void election_append_page(json_t *state, const json_t *page)
 {
 	append(state, page, "rounds");
 	append(state, page, "pairwise");
+}
+
+json_t *election_lookup_counted(struct cli *cli, uint64_t number)
+{
+	json_t *state = rules_lookup(cli, "election.get",
+				     cli_params_number("proposal", number));
+	json_t *page = json_incref(state);
+
+	for (unsigned i = 0;
+	     i < PAGES_MAX && json_is_object(json_object_get(page, "result"));
+	     i++) {
+		json_t *cursor = json_object_get(page, "cursor"), *params;
+
+		if (!json_is_string(cursor)) {
+			json_decref(page);
+			return state;
+		}
+		params = cli_params_number("proposal", number);
+		json_put(params, "cursor", json_incref(cursor));
+		json_decref(page);
+		page = rules_lookup(cli, "election.get", params);
+		election_append_page(state, page);
+	}
+	json_decref(page);
+	json_decref(state);
+	return NULL;
 }
 
 int election_fetch_state(struct cli *cli, struct fetched_election *e)

@@ -17,6 +17,9 @@ struct fetched_election {
 int election_run(struct cli *cli,
 		 int (*command)(struct cli *, struct fetched_election *));
 int election_fetch_state(struct cli *cli, struct fetched_election *e);
+/* All pages of election.get, or NULL unless the node returns a complete result.
+ * Prints no error. */
+json_t *election_lookup_counted(struct cli *cli, uint64_t number);
 /* Add a later page of election.get to the first page. */
 void election_append_page(json_t *state, const json_t *page);
 

@@ -435,15 +435,33 @@ static void show_budget(const json_t *result)
 	json_decref(share);
 }
 
+/* Where totals alone rank the options, a tie among winners only orders them. */
+static bool is_tie_of_winners(const json_t *result, const json_t *round)
+{
+	const json_t *total =
+		item(result, "totals", json_get_number(round, "option") - 1);
+
+	if (!total ||
+	    strcmp(json_get_text(result, "method"), "equal-shares") == 0)
+		return false;
+	for (size_t i = 0; i < length(result, "totals"); i++) {
+		if (json_equal(item(result, "totals", i), total) &&
+		    !lists(result, "winners", i))
+			return false;
+	}
+	return true;
+}
+
 json_t *result_warnings(const json_t *result)
 {
 	json_t *warnings = json_array();
 	size_t ties = 0, first = 0;
 
 	for (size_t r = 0; r < length(result, "rounds"); r++) {
-		if (strcmp(json_get_text(item(result, "rounds", r), "tie"),
-			   "order") == 0 &&
-		    ties++ == 0)
+		const json_t *round = item(result, "rounds", r);
+
+		if (strcmp(json_get_text(round, "tie"), "order") == 0 &&
+		    !is_tie_of_winners(result, round) && ties++ == 0)
 			first = r + 1;
 	}
 	if (ties)

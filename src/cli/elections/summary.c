@@ -3,7 +3,9 @@
 #include "cli/core/choices.h"
 #include "cli/core/render.h"
 #include "cli/elections/caveats.h"
+#include "cli/elections/fetch.h"
 #include "cli/elections/marking.h"
+#include "cli/elections/result.h"
 #include "cli/signing/action_spec.h"
 #include "cli/signing/election_text.h"
 #include "cli/signing/payload.h"
@@ -102,6 +104,26 @@ static void show_winners(const json_t *winners,
 	putchar('\n');
 }
 
+static void show_warnings(const json_t *warnings)
+{
+	for (size_t i = 0; i < json_array_size(warnings); i++)
+		printf("warning  %s\n",
+		       json_string_value(json_array_get(warnings, i)));
+}
+
+/* Only the rounds show a tie or the work limit. */
+static void warn_of_count(struct cli *cli, uint64_t number, bool has_winners)
+{
+	json_t *election = election_lookup_counted(cli, number);
+	json_t *warnings = result_warnings(json_object_get(election, "result"));
+
+	if (!election && has_winners)
+		puts("ties     unknown: the node returned no valid rounds");
+	show_warnings(warnings);
+	json_decref(warnings);
+	json_decref(election);
+}
+
 void summary_show_outcome(struct cli *cli, const json_t *o)
 {
 	const json_t *winners =
@@ -119,6 +141,11 @@ void summary_show_outcome(struct cli *cli, const json_t *o)
 			     read_definition(&d, &arena, o) ? &d : NULL);
 		arena_fini(&arena);
 	}
+	if (!cli)
+		show_warnings(json_object_get(o, "warnings"));
+	else if (json_is_array(winners) ||
+		 strcmp(json_get_text(o, "state"), "rejected") == 0)
+		warn_of_count(cli, number, json_is_array(winners));
 	summary_show_status(o);
 	printf("details  bcai-gov election show %" PRIu64 "\n", number);
 }

@@ -14,6 +14,7 @@
 #include "cli/core/render.h"
 #include "cli/signing/sign.h"
 #include "governance/voting/tally.h"
+#include "cli/elections/result.h"
 #include "cli/elections/summary.h"
 #include "cli/core/choices.h"
 
@@ -642,6 +643,11 @@ static int recount(struct cli *cli, const char *path)
 	if (!e)
 		e = recount_record(&tally, file, number, &epochs, &genesis,
 				   &text);
+	if (json_get_flag(tally, "marks_recounted")) {
+		json_put(tally, "warnings",
+			 result_warnings(json_object_get(tally, "result")));
+		json_object_del(tally, "result");
+	}
 	epochs_free(&epochs);
 	json_decref(file);
 	return e ? cli_fail_code(cli, e, text.text)

@@ -304,6 +304,8 @@ def test_election_invented_fields(context: Context) -> None:
         assert "marked" not in shown("tally 2", "tally.get", election=renamed)
         assert "against" in shown("voter ballot ann 2", "vote.get", marks=[], counted="1")
         shown("election show 1", "election.get", 6, result_layout="00")
+        shown("tally 1", "election.get", 6, result_layout="00")
+        assert "ties     unknown" in shown("tally 1", "election.get", result=None)
         layout = show(node, 1)["actions_layout"].replace(b"Roof".hex(), b"Pool".hex())
         assert "winners  option 1" in shown("tally 1", "proposal.get", state="draft",
                                             actions_layout=layout)

@@ -14,6 +14,7 @@ from lib.ended_votes import NAMES, network
 from lib.joining import Joiner, cut_off
 from lib.mark_vectors import INVALID, VALID, as_json
 from lib.network import CommandLine, Node, wait_until
+from lib.output import plain
 from lib.pruning import restart, wait_pruned
 
 FOR, AGAINST = 1, 2
@@ -140,6 +141,23 @@ def test_marks_recount(context: Any) -> None:
     offline(node, vote_record(node, "PbRYXx"), *words, code=6)
     record["closed"][1]["value"] = record["closed"][1]["value"][:-4] + "0001"
     offline(node, record, *words, code=6)
+
+
+def test_marks_tie(context: Any) -> None:
+    """Summaries report a deciding tie, even on the second page of the rounds."""
+    net = network(context, "checkpoint.blocks=1", "standard.quorum_bp=500", validators=1)
+    node = net.nodes[0]
+    labels = [f"Option {option}" for option in range(1, 203)]
+    net.wait_state(elections.create(node, NAMES[0], "score", labels, max_score=202, seats=201),
+                   "voting")
+    for name in NAMES[:4]:
+        elections.vote(node, 1, name, *(f"{n}={max(n, 2)}" for n in range(1, 203)))
+    net.end_vote(1)
+    net.wait_state(1, "passed")
+    await_checkpoint(node)
+    for text in (plain(net, "tally", "1"), plain(net, "proposal", "show", "1"),
+                 offline_text(node, vote_record(node, "PbRYXxl"), "tally", "1", "--record")):
+        assert "TIE: the tie order decided round 201." in text
 
 
 @pytest.mark.slow
