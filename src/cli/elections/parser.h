@@ -19,6 +19,8 @@ bool read_debian(struct parser *r);
 bool read_pabulib(struct parser *r);
 /* After a reader: refuse or note numbers that are probably not votes. */
 bool parser_check_plausible(struct parser *r);
+/* For a table with a column for each option: refuse transposed rankings. */
+bool parser_check_orientation(struct parser *r);
 
 /* Report an error in the current line. Returns false. */
 bool parser_fail(struct parser *r, const char *format, ...)

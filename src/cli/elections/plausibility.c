@@ -4,7 +4,7 @@
 /* With fewer ballots, a pattern occurs by chance too often. */
 #define PATTERN_BALLOTS	     3u
 #define WEAK_PATTERN_BALLOTS 6u
-/* A column is off the scale at this multiple of all other scores. */
+/* A row or column is off the scale at this multiple of all other scores. */
 #define OFF_SCALE 3u
 
 struct score_column {
@@ -64,6 +64,74 @@ static bool has_only_rankings(const struct ballot_file *f)
 			seen[value] = true;
 		}
 	}
+	return true;
+}
+
+/* Whether every option with n marks has each value from 1 to n, and there are
+ * more marks than options. */
+static bool has_ranked_columns(const struct ballot_file *f)
+{
+	for (uint32_t option = 0; option < f->option_count; option++) {
+		bool seen[BALLOT_FILE_OPTIONS_MAX + 1] = {false};
+		uint32_t filled = 0;
+
+		for (uint32_t i = 0; i < f->mark_count; i++) {
+			const uint32_t value = f->marks[i].value;
+
+			if (f->marks[i].option != option)
+				continue;
+			if (value > BALLOT_FILE_OPTIONS_MAX || seen[value])
+				return false;
+			seen[value] = true;
+			filled++;
+		}
+		if (memchr(seen + 1, false, filled))
+			return false;
+	}
+	return f->mark_count > f->option_count;
+}
+
+bool parser_check_orientation(struct parser *r)
+{
+	const struct ballot_file *f = r->file;
+
+	if (f->ballot_count > BALLOT_FILE_OPTIONS_MAX ||
+	    !has_ranked_columns(f) || has_only_rankings(f))
+		return true;
+	r->line = f->options[0].line;
+	return parser_fail(
+		r,
+		"the columns are rankings but the rows are not; transpose the "
+		"table so that each row is a ballot, or use --candidate");
+}
+
+/* A first row of costs or maximum scores has no cell below any other score. */
+static bool check_first_scores(struct parser *r)
+{
+	struct ballot_file *f = r->file;
+	const uint32_t count = f->ballots[0].count;
+	uint64_t lowest = UINT64_MAX, highest = 0, others = 0;
+
+	for (uint32_t i = 0; i < f->mark_count; i++) {
+		const uint32_t value = f->marks[i].value;
+		uint64_t *top = i < count ? &highest : &others;
+
+		if (value > *top)
+			*top = value;
+		if (i < count && value < lowest)
+			lowest = value;
+	}
+	if (count < f->option_count || !others || lowest < others)
+		return true;
+	r->line = f->ballots[0].line;
+	if (highest > OFF_SCALE * others && r->hints->layout != LAYOUT_SCORES)
+		return parser_fail(r, "the row is far above all other scores, "
+				      "like costs or units; delete it, or use "
+				      "--layout scores if it is a ballot");
+	ballot_file_note(f,
+			 "Line %u counts as a ballot, although it may list "
+			 "costs or maximum scores.",
+			 r->line);
 	return true;
 }
 
@@ -148,5 +216,5 @@ bool parser_check_plausible(struct parser *r)
 			f, "Check the ballots: the first number of each line "
 			   "is read as its weight, not as a candidate.");
 	return f->format != BALLOTS_CSV || f->kind != MARKS_SCORES ||
-	       check_scores(r);
+	       (check_first_scores(r) && check_scores(r));
 }

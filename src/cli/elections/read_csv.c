@@ -44,7 +44,20 @@
 #define TOTAL_WORDS                                                            \
 	"total|totals|grandtotal|sum|summe|gesamt|somme|suma|subtotal|"        \
 	"totalvotes"
-#define FIGURE_WORDS "average|cost|costs|kosten|cout"
+#define FIGURE_WORDS                                                           \
+	"average|cost|costs|kosten|cout|unit|units|einheit|unite|"             \
+	"unidad|scale|maximum|maxpoints|maxscore|outof"
+#define UNIT_WORDS                                                             \
+	"unit|units|text|string|name|names|candidate|candidatename|option|"    \
+	"response|number|integer|rank|score|points|pts|stars|%|punkte|"        \
+	"puntos|texte|texto|nom|nombre"
+#define OPTION_WORDS                                                           \
+	"candidate|candidates|candidatename|nominee|option|options|project|"   \
+	"projects|projectid|kandidat|projekt|candidat|projet|"                 \
+	"candidato|opcion|proyecto"
+#define FIRST_BALLOT_WORDS                                                     \
+	"ballot1|voter1|member1|paper1|respondent1|judge1|stimmzettel1|"       \
+	"wahler1|bulletin1|electeur1|papeleta1|votante1"
 #define BLANK_WORDS                                                            \
 	"abstain|abstained|abstention|blank|spoiled|spoilt|invalid|novote|"    \
 	"nopreference|enthaltung|ungultig|voteblanc|nul|abstencion|enblanco|"  \
@@ -66,6 +79,8 @@ struct csv {
 	unsigned width;
 	unsigned required; /* cells in a row; the last choices may be absent */
 	unsigned roles[VOTES + 1]; /* columns of each role */
+	unsigned identified;	   /* rows after the first that name a voter */
+	bool is_first_identified;
 	bool choices;
 	bool has_words, has_scores; /* marks such as x; numbers above 1 */
 	json_t *folded;		    /* folded name: option from 1 */
@@ -326,13 +341,19 @@ static bool number_options(struct csv *c)
 	if (!named)
 		return parser_fail(c->r, "the first row looks like a ballot; "
 					 "add a header that names the options");
+	if (!listed && sheet_is_word(c->columns[0].header, OPTION_WORDS))
+		return parser_fail(c->r,
+				   "the column \"%.30s\" suggests that rows "
+				   "are options; transpose the table so that "
+				   "each row is a ballot, or use --candidate",
+				   c->columns[0].header);
 	for (unsigned i = 0; i < c->width; i++) {
 		struct csv_column *column = &c->columns[i];
 
 		if (column->role != VOTES)
 			continue;
-		if (!listed && sheet_is_word(column->header,
-					     "ballot1|voter1|member1|paper1"))
+		if (!listed &&
+		    sheet_is_word(column->header, FIRST_BALLOT_WORDS))
 			return parser_fail(
 				c->r,
 				"the column \"%.60s\" looks like a ballot; "
@@ -468,7 +489,8 @@ static bool read_value(struct csv *c, const struct csv_column *column,
 		return parser_fail(c->r,
 				   "%.20s in the column \"%.30s\" is not a "
 				   "rank from 1 to %u; use --layout scores, or "
-				   "--layout ranks (0 is then unranked)",
+				   "--layout ranks (0 is then unranked); if "
+				   "rows are options, transpose the table",
 				   cell, column->header, f->option_count);
 	c->has_scores = c->has_scores || value > 1;
 	if (c->has_scores && c->has_words)
@@ -557,6 +579,40 @@ static bool read_voter(struct csv *c, json_t *seen, const char *cell)
 	return ok;
 }
 
+static bool is_unit(const char *cell)
+{
+	const char last = cell[strlen(cell) - 1];
+
+	return (strchr("([<", *cell) && strchr(")]>", last)) ||
+	       !cell[strspn(cell, "-:")] || sheet_is_word(cell, UNIT_WORDS);
+}
+
+/* The row below the header may describe the columns instead of voting. */
+static bool check_first_row(struct csv *c, unsigned index, const char *cell)
+{
+	const struct csv_column *column = &c->columns[index];
+
+	if (column->role == VOTES && is_unit(cell) && !find_option(c, cell))
+		return parser_fail(c->r,
+				   "\"%.30s\" looks like a unit or a second "
+				   "header; delete the row%s",
+				   cell,
+				   c->choices ? ", or use --candidate" : "");
+	if (index == 0 && column->role != VOTES && ordinal_of(cell) == 1 &&
+	    !strcasestr(cell, "vote") && strchr(cell, ' '))
+		return parser_fail(
+			c->r,
+			"\"%.30s\" suggests that rows are ranks; transpose the "
+			"table so that each row is a ballot",
+			cell);
+	return true;
+}
+
+static bool identifies_voter(const struct csv *c, enum role role)
+{
+	return role == VOTER || (role == NAME && !c->roles[VOTER]);
+}
+
 static bool read_cell(struct csv *c, unsigned index, char *cell)
 {
 	const struct csv_column *column = &c->columns[index];
@@ -568,18 +624,22 @@ static bool read_cell(struct csv *c, unsigned index, char *cell)
 		return parser_fail(c->r,
 				   "\"%s\" looks like a totals row; delete it",
 				   cell);
-	if (index == 0 && column->role != VOTES && !c->choices &&
-	    strchr("AaCcKk", *cell) && sheet_is_word(cell, FIGURE_WORDS))
+	if (index == 0 && column->role != VOTES &&
+	    (c->r->file->ballot_count == 1 ||
+	     (!c->choices && strchr("AaCcKk", *cell))) &&
+	    sheet_is_word(cell, FIGURE_WORDS))
 		return parser_fail(
 			c->r,
 			"the row \"%s\" does not look like a ballot; delete it",
 			cell);
+	if (c->r->file->ballot_count == 1 && !check_first_row(c, index, cell))
+		return false;
 	if (column->role == UNNAMED)
 		return parser_fail(c->r,
 				   "column %u has no header; name it, or use "
 				   "--ignore-column ''",
 				   index + 1);
-	if (column->role == VOTER || (column->role == NAME && !c->roles[VOTER]))
+	if (identifies_voter(c, column->role))
 		return read_voter(c, column->voters, cell);
 	if (column->role != VOTES)
 		return true;
@@ -590,6 +650,18 @@ static bool read_cell(struct csv *c, unsigned index, char *cell)
 				   cell);
 	return c->choices ? read_names(c, column->number, cell)
 			  : read_value(c, column, cell);
+}
+
+static bool has_voter(const struct csv *c)
+{
+	for (unsigned i = 0; i < c->rows.filled; i++) {
+		const char *cell = c->rows.cells[i];
+
+		if (identifies_voter(c, c->columns[i].role) &&
+		    cell[strspn(cell, "-")])
+			return true;
+	}
+	return false;
 }
 
 static bool read_row(struct csv *c)
@@ -610,6 +682,10 @@ static bool read_row(struct csv *c)
 			ok = parser_number(c->r, &weight, row->cells[i],
 					   c->columns[i].header);
 	}
+	if (c->r->file->ballot_count == 0)
+		c->is_first_identified = has_voter(c);
+	else
+		c->identified += has_voter(c);
 	ok = ok && parser_ballot(c->r, weight);
 	for (unsigned i = 0; ok && i < row->filled; i++)
 		ok = read_cell(c, i, row->cells[i]);
@@ -651,6 +727,34 @@ static const char *layout_note(const struct csv *c)
 		       : "Columns are options and cells are marks.";
 }
 
+/* Some transposed tables and rows of units cannot be distinguished from
+ * ballots, so the interpretation is reported. */
+static bool conclude_rows(struct csv *c)
+{
+	struct ballot_file *f = c->r->file;
+
+	if (f->ballot_count == 0)
+		return true;
+	c->r->line = f->ballots[0].line;
+	if (!c->is_first_identified && c->identified > 1 &&
+	    c->identified == f->ballot_count - 1)
+		return parser_fail(
+			c->r,
+			"only this row has no voter, so it looks like units or "
+			"a second header; delete it, or name its voter");
+	ballot_file_note(f,
+			 "Every row from line %u to line %u is a ballot, not "
+			 "an option or a row of units.",
+			 c->r->line, f->ballots[f->ballot_count - 1].line);
+	if (c->choices || json_array_size(c->r->hints->candidates))
+		return true;
+	ballot_file_note(f,
+			 "\"%.60s\" is an option; if it is a voter, transpose "
+			 "the table.",
+			 f->options[0].name);
+	return parser_check_orientation(c->r);
+}
+
 bool read_csv(struct parser *r)
 {
 	struct csv c = {
@@ -667,6 +771,7 @@ bool read_csv(struct parser *r)
 	if (ok && c.choices && !json_array_size(r->hints->candidates))
 		order_ties_by_name(&c);
 	ballot_file_note(r->file, "%s", layout_note(&c));
+	ok = ok && conclude_rows(&c);
 	for (unsigned i = 0; i < c.width; i++) {
 		free(c.columns[i].header);
 		json_decref(c.columns[i].voters);

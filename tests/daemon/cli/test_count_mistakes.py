@@ -35,6 +35,48 @@ def test_count_doubtful_numbers(context: Any) -> None:
     assert count(context, "A,B\n5,0\n0,4\n5,4\n", "score")["totals"] == ["10", "8"]
 
 
+def test_count_transposed_or_units(context: Any) -> None:
+    """Transposed tables and rows of units are refused, unless they are confirmed."""
+    ranks = "Name,Tom,Sue,Kim\nAnn,1,1,2\nBo,2,2,1\n"
+    costs = "A,B\n60,30\n0,1\n1,1\n"
+    units = "Vote\n(name)\nAnn\n"
+    refuses(people(context).cli, [
+        (command(context, content, options), 1, message) for content, options, message in [
+            (ranks, "stv", ":1: the columns are rankings"),
+            (ranks, "schulze --layout ranks", ":1: the columns are rankings"),
+            ("Name,Tom,Sue\nAnn,3,1\nBo,2,2\nCy,1,3\n", "stv", "transpose the"),
+            ("Project,Tom,Sue\n1,5,0\n2,3,4\n", "score", ':1: the column "Project" suggests'),
+            ("Option,Tom,Sue\nAnn,x,\n", "approval --ignore-column Option", "transpose the"),
+            ("Name,Tom,Sue\n1st choice,Ann,Bo\n", "stv --layout choices", "rows are ranks"),
+            (units, "single", ':2: "(name)" looks like a unit'),
+            ("1st,2nd\ntext,text\nAnn,Bo\n", "stv", ':2: "text" looks like a unit'),
+            ("A,B\npoints,points\n1,5\n", "score", ':2: "points" looks like a unit'),
+            ("Voter,A,B\nUnit,1,1\nu,0,1\n", "approval", ':2: the row "Unit"'),
+            ("Voter,Vote\n,pick one\nu,Ann\nv,Bo\n", "single", ":2: only this row has no voter"),
+            (costs, "score", ":2: the row is far above"),
+        ]])
+    declared = "schulze --candidate Tom --candidate Sue --candidate Kim"
+    assert count(context, ranks, declared)["weight"] == "2"
+    assert count(context, costs, "score --layout scores")["totals"] == ["61", "32"]
+    declared = "single --candidate (name) --candidate Ann"
+    assert count(context, units, declared)["totals"] == ["1", "1"]
+
+
+def test_count_states_interpretation(context: Any) -> None:
+    """A table that may be transposed or begin with units is counted with a statement."""
+    result = count(context, "Name,Tom,Sue\nMax,5,5\nAnn,4,0\nBo,3,5\n", "score")
+    for note in ("from line 2 to line 4 is a ballot", '"Tom" is an option', "maximum scores"):
+        assert note in " ".join(result["assumptions"])
+
+
+def test_count_tie_of_winners(context: Any) -> None:
+    """A tie causes no warning if all tied options win."""
+    for options, warnings in [("approval", 1), ("approval --seats 2", 0),
+                              ("greedy --costs 1,1,1 --budget 1", 1),
+                              ("greedy --costs 1,1,1 --budget 2", 0)]:
+        assert len(count(context, "A,B,C\nx,x,\n", options)["warnings"]) == warnings, options
+
+
 def test_count_abstentions(context: Any) -> None:
     """Abstentions cannot win, unless they are declared as an option."""
     votes = "Vote\nAnn\nAbstain\nAbstain\nspoiled\n"
