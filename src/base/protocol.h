@@ -162,6 +162,9 @@ uint32_t protocol_version_supported(void);
  * immediately, and a single validator can seldom cause one. SPEC main-chain 9.
  */
 #define PROTOCOL_ROTATION_LIMITS 9u
+/* New signers get an anchor of their own, even if they inherited a pending one.
+ * SPEC main-chain 6. */
+#define PROTOCOL_INHERITED_ANCHORS 9u
 /* The action `close-chain` gives up a chain's contracts. SPEC main-chain 10. */
 #define PROTOCOL_CLOSE_CHAIN 9u
 /* Payments, deposits and stake transfers to recipients that nobody can control

@@ -210,6 +210,20 @@ void governance_note_checkpoint(struct governance *g, uint64_t height,
 /* Well within the shortest silence after which a recovery set may speak. */
 #define SIGN_OF_LIFE_MS (7 * MS_DAY)
 
+/* The latest gateway epoch for which the anchor provides a key proof. An anchor
+ * that was pending during a rotation can be settled by a transaction of the old
+ * signers, which drops its signatures while the rotation still needs them. */
+static uint64_t proven_epoch(const struct governance *g,
+			     const struct chain_anchor *a)
+{
+	if (a->settled.outcome == CHAIN_PENDING ||
+	    governance_protocol(g, g->advance.height) <
+		    PROTOCOL_INHERITED_ANCHORS)
+		return a->data.epoch;
+	return governance_chain_epoch_at(g, g->chains.main->s.id,
+					 a->made_height);
+}
+
 /* Gateways wait for anything that new members sign, and take a long silence for
  * lost keys: a network with nothing to say has to speak, too. */
 static bool is_awaited(const struct governance *g,
@@ -218,7 +232,7 @@ static bool is_awaited(const struct governance *g,
 	if (g->chains.checkpoints == 0 ||
 	    governance_protocol(g, g->advance.height) < PROTOCOL_IDLE_ANCHORS)
 		return false;
-	if (g->chains.main->s.epoch > (last ? last->a.data.epoch : 1))
+	if (g->chains.main->s.epoch > (last ? proven_epoch(g, &last->a) : 1))
 		return true;
 	return last && g->advance.time_ms - last->a.made_ms >= SIGN_OF_LIFE_MS;
 }

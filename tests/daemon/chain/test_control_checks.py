@@ -123,6 +123,35 @@ def test_replaced_batch_is_reported_until_the_keys_change(context):
 
 
 @pytest.mark.slow
+def test_rotation_follows_an_anchor_stored_by_the_old_key(context):
+    """The anchor that was pending during a key change settles before the rotation is relayed, so
+    the new key needs another anchor as its proof."""
+    net, node, main = verified_network(context)
+
+    def anchors():
+        return {int(row["height"]): row["state"] for row in node.rpc("anchor.list")["anchors"]}
+
+    def stored():
+        call = {"to": main.gateway, "data": main.keccak("lastAnchor()")[:10]}
+        return int(main.rpc("eth_call", call, "latest"), 16)
+
+    use(node, finality_depth=10000)
+    decide(net, [("constitutional", "An outcome to anchor", ["text nothing"])])
+    height = wait_until("the gateway has the anchor", 60, stored)
+    payer = status(node)["payer"]["address"]
+    main.rpc("anvil_setBalance", payer, "0x0")
+    rotate_key(node)
+    wait_status(node, "the ledger has the new key", lambda row: row["epoch"] == "2")
+    expect("the anchors", anchors().keys(), {height})
+
+    use(node, finality_depth=8)
+    wait_final(net, "the anchor is settled", lambda: anchors()[height] == "confirmed")
+    use(node)  # Forget the proof that was built while the anchor was pending.
+    main.rpc("anvil_setBalance", payer, hex(COIN))
+    wait_status(node, "the gateway has rotated", lambda row: row["gateway_epoch"] == "2")
+
+
+@pytest.mark.slow
 def test_restored_node_does_not_link_a_replaced_key(context):
     """A node whose keys come from a backup made before a rotation keeps the newer link."""
     net, node, _ = verified_network(context)

@@ -218,6 +218,42 @@ static void new_signers_and_an_idle_week_each_cause_an_anchor(void **state)
 	}
 }
 
+static void settle_anchor(struct test_chain *c, uint32_t index)
+{
+	const struct payload p =
+		chain_seen(CHAIN_MAIN, SEEN_ANCHOR,
+			   governance_anchor_at(c->n.g, index)->data.height);
+
+	for (uint32_t i = 0;
+	     governance_anchor_at(c->n.g, index)->settled.outcome ==
+	     CHAIN_PENDING;
+	     i++)
+		assert_int_equal(chain_report(c, i, &p), ERR_OK);
+}
+
+static void an_inherited_anchor_is_followed_by_one_more(void **state)
+{
+	struct test_chain c;
+
+	(void)state;
+	for (uint32_t more = 0; more <= 1; more++) {
+		start(&c, PROTOCOL_IDLE_ANCHORS);
+		turn(&c, 2);
+		assert_int_equal(anchors_after(&c, 10), 1);
+		turn(&c, 1);
+		/* A restart would require the records of the later versions. */
+		c.restarts = false;
+		governance_set_protocol(c.n.g,
+					PROTOCOL_INHERITED_ANCHORS - 1 + more);
+		assert_int_equal(anchors_after(&c, 10), 1);
+		settle_anchor(&c, 0);
+		assert_int_equal(anchors_after(&c, 10), 1 + more);
+		settle_anchor(&c, more);
+		assert_int_equal(anchors_after(&c, 10), 1 + more);
+		chain_fini(&c);
+	}
+}
+
 static void a_chain_batch_is_found_by_its_digest_of_any_epoch(void **state)
 {
 	struct hash first;
@@ -738,6 +774,7 @@ int main(void)
 		cmocka_unit_test(the_constitution_sweeps_the_main_vault),
 		cmocka_unit_test(
 			new_signers_and_an_idle_week_each_cause_an_anchor),
+		cmocka_unit_test(an_inherited_anchor_is_followed_by_one_more),
 		cmocka_unit_test(stolen_stake_is_written_off),
 		cmocka_unit_test(impossible_records_are_refused),
 		cmocka_unit_test(chain_batches_are_settled_in_any_order),
