@@ -22,6 +22,7 @@ libgovernance_a_SOURCES = \
 	src/governance/accounts/stake.c src/governance/accounts/stake.h \
 	src/governance/accounts/transfer.c \
 	src/governance/elections/consent.c src/governance/elections/consent.h \
+	src/governance/elections/current_rules.h \
 	src/governance/elections/definition.c src/governance/elections/definition.h \
 	src/governance/elections/enact.c src/governance/elections/enact.h \
 	src/governance/elections/layout.c \

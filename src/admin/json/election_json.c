@@ -3,6 +3,7 @@
 #include "admin/json/count_json.h"
 #include "admin/json/marks_json.h"
 #include "counting/encoding.h"
+#include "governance/elections/current_rules.h"
 #include "governance/voting/marked.h"
 
 /* A result can have 65,000 figures, which would block the event loop. */
@@ -156,15 +157,12 @@ bool election_put_result(json_t *o, const struct election_records *records,
 	struct hash hash;
 
 	progress_result_hash(&hash, records->result);
-	election_count_rules(&rules, records->definition);
+	election_current_rules(&rules, records->definition,
+			       &records->proposal->election);
 	if (!hash_equal(&hash, &records->progress->result_hash) ||
 	    count_result_read(&result, rules.options, records->result))
 		return false;
-	for (uint32_t i = 0; i < rules.options; i++) {
-		rules.tie_order[i] = records->progress->tie_order[i];
-		rules.withdrawn[i] =
-			election_is_withdrawn(&records->proposal->election, i);
-	}
+	memcpy(rules.tie_order, records->progress->tie_order, rules.options);
 	put_page(o, &rules, &result, params);
 	count_result_fini(&result);
 	return true;

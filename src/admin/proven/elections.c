@@ -21,14 +21,18 @@ static uint8_t *take_hex(struct bytes *out, const json_t *o, const char *name)
 	return data;
 }
 
-static bool read_definition(struct election_definition *out,
-			    struct bytes layout)
+uint8_t *take_definition(struct election_definition *out, const json_t *o)
 {
 	struct action room[LIMIT_ACTIONS];
 	struct action_list list;
+	struct bytes layout;
+	uint8_t *memory = take_hex(&layout, o, "actions_layout");
 
-	return actions_decode(&list, room, layout) &&
-	       election_of_actions(out, &list);
+	if (actions_decode(&list, room, layout) &&
+	    election_of_actions(out, &list))
+		return memory;
+	free(memory);
+	return NULL;
 }
 
 void expect_summary(json_t *o, const struct proposal *p, const json_t *said)
@@ -47,13 +51,12 @@ void expect_summary(json_t *o, const struct proposal *p, const json_t *said)
 void expect_labels(json_t *o, const struct proposal *p)
 {
 	struct election_definition definition;
-	struct bytes layout;
 	uint8_t *memory;
 
 	if (!proposal_is_election(p))
 		return;
-	memory = take_hex(&layout, o, "actions_layout");
-	if (read_definition(&definition, layout))
+	memory = take_definition(&definition, o);
+	if (memory)
 		election_put_labels(o, p, &definition);
 	free(memory);
 }
@@ -64,14 +67,12 @@ static bool put_result(json_t *o, struct election_records records,
 		       const json_t *params, const json_t *said)
 {
 	struct election_definition definition;
-	struct bytes layout;
-	uint8_t *actions = take_hex(&layout, o, "actions_layout");
+	uint8_t *actions = take_definition(&definition, o);
 	uint8_t *result = take_hex(&records.result, said, "result_layout");
 	bool is_valid;
 
 	records.definition = &definition;
-	is_valid = read_definition(&definition, layout) &&
-		   election_put_result(o, &records, params);
+	is_valid = actions && election_put_result(o, &records, params);
 	if (is_valid)
 		json_put(o, "result_layout",
 			 json_hex(records.result.data, records.result.size));

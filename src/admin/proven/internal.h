@@ -87,6 +87,11 @@ void put_member_state(json_t *o, struct proven *s, const struct account_view *a,
 
 /* --- elections.c --- */
 
+struct election_definition;
+
+/* Decode "actions_layout" in `o`. Returns the memory that `out` borrows, which
+ * the caller frees, or NULL unless the actions are an election. */
+uint8_t *take_definition(struct election_definition *out, const json_t *o);
 void expect_summary(json_t *o, const struct proposal *p, const json_t *said);
 /* Add the winners' labels to the summary, from "actions_layout" in `o`. */
 void expect_labels(json_t *o, const struct proposal *p);

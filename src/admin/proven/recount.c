@@ -239,8 +239,7 @@ static enum err count_election(struct recount *c, const json_t *contents)
 	if (!c->progress.counted &&
 	    memcmp(&p->election.winners, &NOBODY, sizeof(NOBODY)) == 0)
 		return count(c);
-	c->marks = recount_marks_new(&c->rules, p, &c->progress,
-				     json_get_text(contents, "actions_layout"));
+	c->marks = recount_marks_new(&c->rules, p, &c->progress, contents);
 	if (!c->marks)
 		return refute(c, "the election in the vote record is invalid");
 	e = count(c);

@@ -1,8 +1,8 @@
 #include "admin/proven/recount_marks.h"
 
-#include "base/hex.h"
+#include "admin/proven/internal.h"
 #include "counting/encoding.h"
-#include "governance/elections/definition.h"
+#include "governance/elections/current_rules.h"
 #include "governance/voting/marks.h"
 
 #include <stdlib.h>
@@ -15,40 +15,24 @@ static bool succeeds(enum err err)
 	return err == ERR_OK;
 }
 
-static bool read_rules(struct count_rules *out, const char *actions_hex)
-{
-	const size_t digits = strlen(actions_hex);
-	uint8_t *layout = mem_alloc(digits / 2 + 1);
-	struct election_definition definition;
-	struct action room[LIMIT_ACTIONS];
-	struct action_list actions;
-	const bool valid =
-		hex_decode(layout, digits / 2, actions_hex, digits) &&
-		actions_read(&actions, room,
-			     (struct bytes){layout, digits / 2}) &&
-		election_of_actions(&definition, &actions) &&
-		election_check(&definition, NULL) == ERR_OK;
-
-	if (valid)
-		election_count_rules(out, &definition);
-	free(layout);
-	return valid;
-}
-
 struct count *recount_marks_new(struct count_rules *rules,
 				const struct proposal *p,
 				const struct election_progress *progress,
-				const char *actions_hex)
+				const json_t *contents)
 {
+	struct election_definition definition;
+	uint8_t *layout = take_definition(&definition, contents);
+	const bool is_valid = layout &&
+			      election_check(&definition, NULL) == ERR_OK &&
+			      definition.option_count == progress->options;
 	struct count *count;
 
-	if (!read_rules(rules, actions_hex) ||
-	    rules->options != progress->options)
+	if (is_valid)
+		election_current_rules(rules, &definition, &p->election);
+	free(layout);
+	if (!is_valid)
 		return NULL;
-	for (uint32_t i = 0; i < rules->options; i++) {
-		rules->withdrawn[i] = election_is_withdrawn(&p->election, i);
-		rules->tie_order[i] = progress->tie_order[i];
-	}
+	memcpy(rules->tie_order, progress->tie_order, rules->options);
 	rules->work_limit = ELECTION_WORK_LIMIT;
 	return succeeds(count_new(&count, rules, NULL)) ? count : NULL;
 }

@@ -6,13 +6,15 @@
 #include "governance/elections/progress.h"
 #include "governance/proposals/proposal.h"
 
-/* Start a count with the ledger's rules. `actions_hex` is the proposal's
- * verified layout of actions. Returns NULL if that is no valid election. Free
+#include <jansson.h>
+
+/* Set `rules` to the ledger's, and start a count. `contents` has the proposal's
+ * verified "actions_layout". Returns NULL if that is no valid election. Free
  * with count_free(). */
 struct count *recount_marks_new(struct count_rules *rules,
 				const struct proposal *p,
 				const struct election_progress *progress,
-				const char *actions_hex);
+				const json_t *contents);
 /* Returns false if the ballot breaks the rules. */
 bool recount_marks_add(struct count *count, struct bytes marks,
 		       uint64_t weight);

@@ -4,7 +4,7 @@
 #include "governance/bridge/chains.h"
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
-#include "governance/elections/definition.h"
+#include "governance/elections/current_rules.h"
 
 #include <stdlib.h>
 
@@ -102,10 +102,7 @@ static void cache_count_rules(struct entry *e)
 	if (!contents_election(e, &d))
 		return;
 	e->count_rules = mem_take(sizeof(*e->count_rules));
-	election_count_rules(e->count_rules, &d);
-	for (uint32_t i = 0; i < d.option_count; i++)
-		e->count_rules->withdrawn[i] =
-			election_is_withdrawn(&e->p.election, i);
+	election_current_rules(e->count_rules, &d, &e->p.election);
 }
 
 static void set_actions(struct governance *g, struct entry *e,
