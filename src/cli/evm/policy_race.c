@@ -85,7 +85,8 @@ enum err policy_race_check(struct cli *cli, uint64_t chain,
 			   const struct evm_address *gateway,
 			   struct err_text *text)
 {
-	static const char *const STATES[] = {"open", "passed", "queued"};
+	static const char *const STATES[] = {"open", "counting", "passed",
+					     "queued"};
 	uint64_t rival = 0;
 
 	if (cli->yes || cli->offline)

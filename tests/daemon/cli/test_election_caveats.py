@@ -9,7 +9,7 @@ from lib import chain_network
 from lib.clock import Clock
 from lib.context import Context
 from lib.elections import consent, create, vote
-from lib.network import Network
+from lib.network import Network, refuses
 from lib.output import plain
 
 VOTERS = [("ann", 1, 0), ("bob", 1, 0), ("cy", 1, 0)]
@@ -67,3 +67,21 @@ def test_members_budget_exceeds_treasury(context: Context) -> None:
     net.end_vote(1)
     net.wait_state(1, "queued")
     assert "InsufficientBalance" in plain(net, "proposal", "show", "1")
+
+
+@pytest.mark.slow
+def test_policy_change_during_count(context: Context) -> None:
+    """An election in its count still conflicts with another policy change. Needs anvil."""
+    net = chain_network.network(context, "election.work_per_block=64", validators=1,
+                                voters=VOTERS, preset="members")
+    node, chain = net.nodes[0], net.chains[0]
+    set_terms = f"call {chain.id} {chain.gateway} 0xbebaf35e gas=100000"
+    options = [{"label": "Change", "actions": [set_terms]}, *(f"Keep {n}" for n in range(255))]
+    create(node, "ann", "schulze", options, type="constitutional", default_option=2)
+    net.wait_state(1, "voting")
+    for name in "ann", "bob":
+        vote(node, 1, name, *range(1, 257))
+    net.end_vote(1)
+    net.wait_state(1, "counting")
+    refuses(node.cli, [(["proposal", "submit", "--as", "bob", "--type", "constitutional",
+                         "--title", "Second", "--action", set_terms], 3, "would undo")])
