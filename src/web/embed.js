@@ -39,10 +39,11 @@ async function count() {
 	undecided = UNDECIDED.includes(shown.state);
 	const definition = definitionOf(shown);
 	if (definition) await loadPhrases("election");
+	const about = withElection(shown, shown);
 	return [
-		labels(withElection(shown, shown)),
+		labels(about),
 		h("h1", { "data-id": shown.id }, said(shown.title)),
-		deadline(shown),
+		deadline(about),
 		definition &&
 			hasClosed(shown) &&
 			new ElectionOutcome(shown, definition, (each) => [winnerList(each), countChart(each)]),

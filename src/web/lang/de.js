@@ -1108,6 +1108,7 @@ const phrases = {
 	"election.others": "und {count} weitere",
 	"electionState.passed": "Entschieden",
 	"electionState.queued": "Entschieden, wird umgesetzt",
+	"electionState.too-few": "Zu wenige gewählt",
 	"electionState.rejected": "Kein Gewinner",
 };
 export default phrases;

@@ -1107,6 +1107,7 @@ const phrases = {
 	"election.others": "and {count} more",
 	"electionState.passed": "Decided",
 	"electionState.queued": "Decided, to be carried out",
+	"electionState.too-few": "Too few elected",
 	"electionState.rejected": "No winner",
 };
 export default phrases;

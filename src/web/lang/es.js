@@ -1108,6 +1108,7 @@ const phrases = {
 	"election.others": "y {count} más",
 	"electionState.passed": "Decidida",
 	"electionState.queued": "Decidida, pendiente de ejecución",
+	"electionState.too-few": "Elegidos insuficientes",
 	"electionState.rejected": "Sin ganador",
 };
 export default phrases;

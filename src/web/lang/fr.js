@@ -1108,6 +1108,7 @@ const phrases = {
 	"election.others": "et {count} de plus",
 	"electionState.passed": "Décidée",
 	"electionState.queued": "Décidée, à exécuter",
+	"electionState.too-few": "Trop peu d’élus",
 	"electionState.rejected": "Aucun gagnant",
 };
 export default phrases;

@@ -17,10 +17,16 @@ export const possibleActions = ({ actions }) =>
 
 /** Marks a row or a tally as an election according to the verified actions, so that a
  * node cannot present an election as an ordinary vote, or the reverse.
- * @template {object} T @param {T} unverified @param {{actions: Action[]}} proposal */
+ * @template {{election?: {winners?: number[] | null}}} T
+ * @param {T} unverified @param {{actions: Action[]}} proposal */
 export function withElection(unverified, proposal) {
 	const definition = definitionOf(proposal);
-	return { ...unverified, election: definition && { options: definition.options.length } };
+	const elected = unverified.election?.winners?.length ?? 0;
+	const election = definition && {
+		options: definition.options.length,
+		too_few_elected: elected > 0 && elected < definition.threshold,
+	};
+	return { ...unverified, election };
 }
 
 export async function loadElections() {

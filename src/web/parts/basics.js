@@ -27,9 +27,21 @@ export const notice = (tone, ...children) =>
 /** @param {string} tone @param {string} text */
 export const badge = (tone, text) => h("span", `badge ${tone}`, text);
 
-/** @param {{state: string, election?: unknown}} proposal */
-export const stateName = ({ state, election }) =>
-	term(election ? "electionState" : "state", state, term("state", state));
+/** @typedef {{state: string, election?: import("../lib/answers.js").Summary}} Status */
+
+/** An election with too few winners for its office stays queued until the timelock ends,
+ * although its execution is certain to fail.
+ * @param {Status} proposal */
+export const shownState = ({ state, election }) =>
+	state === "queued" && election?.too_few_elected ? "too-few" : state;
+
+/** @param {Status} proposal */
+export const stateName = (proposal) =>
+	term(
+		proposal.election ? "electionState" : "state",
+		shownState(proposal),
+		term("state", proposal.state),
+	);
 
 /** In an election, "for" is a ballot with marks, and "against" rejects all options.
  * @param {string} choice @param {unknown} [election] truthy in an election */

@@ -118,7 +118,7 @@ export async function resultRecord(number, minHeight) {
 		"section",
 		{ id: `result-${number}`, class: "card result-record" },
 		h("h2", "", t("proposal.number", { number }), " · ", said(shown.title)),
-		decision(value),
+		decision(withElection(value, text)),
 		shown.description && [h("h3", "", t("proposal.text")), prose(shown.description, 4)],
 		definitionOf(shown)
 			? await (await loadElections()).electionRecord(shown, checkpoint.height)

@@ -15,6 +15,7 @@ import {
 	quiet,
 	row,
 	said,
+	shownState,
 	stateName,
 } from "./basics.js";
 import { Countdown } from "./countdown.js";
@@ -31,13 +32,14 @@ const TONES = {
 	queued: "good",
 	executed: "good",
 	rejected: "bad",
+	"too-few": "bad",
 	"execution-failed": "bad",
 };
 
 /** @param {Row} about */
 export const labels = ({ state, type, proposal, election }) =>
 	row(
-		badge(TONES[state] ?? "plain", stateName({ state, election })),
+		badge(TONES[shownState({ state, election })] ?? "plain", stateName({ state, election })),
 		h(
 			"span",
 			"quiet",
@@ -55,7 +57,7 @@ const closedMs = ({ voting_end_ms, ended_ms }) =>
 /** @param {Row} about */
 export function deadline(about) {
 	const end = moment(about.voting_end_ms);
-	switch (about.state) {
+	switch (shownState(about)) {
 		case "voting":
 			return h(
 				"p",
@@ -198,7 +200,7 @@ function myPart(vote) {
 /** The node sends only the first labels, and none while it lacks the definition.
  * @param {Row} about */
 function winnersLine({ election, state }) {
-	if (!["passed", "queued", "executed"].includes(state)) return null;
+	if (!["passed", "queued", "executed"].includes(shownState({ state, election }))) return null;
 	if (!election?.winners || !election.labels) return null;
 	const count = election.winners.length;
 	const others = count - election.labels.length;

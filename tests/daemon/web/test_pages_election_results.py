@@ -137,6 +137,17 @@ def create_rule_change(app: App, net: Network) -> int:
     return number
 
 
+def read_too_few_elected(app: App, number: int) -> None:
+    """Nothing announces the execution of a queued election that is certain to fail."""
+    feed = app.run("return (await fetch('api/feed.atom')).text()")
+    assert "could not take effect: The new council" in feed, feed
+    for path in ("/proposals", "/ballots", f"/minutes/{number}", f"/proposal/{number}"):
+        app.go(path)
+        app.says("Too few elected")
+        for promise in ("Decided, to be carried out", "To be carried out from", "Winner: ben"):
+            app.lacks(promise)
+
+
 def read_charts(app: App) -> None:
     app.go("/proposal/4")
     app.find(".matrix")
@@ -245,6 +256,7 @@ def test_pages_election_results(context: Context) -> None:
         net.end_vote(ignored)
         app.look("election-office", "did not accept their candidacy: cho",
                  "current office holders remain", "The result cannot take effect")
+        read_too_few_elected(app, office)
         net.move_on(3601)
         app.says("The result could not be carried out")
         app.lacks("fewer candidates were elected")
