@@ -3,12 +3,12 @@
 import { setOffline, watchConnection } from "./lib/connection.js";
 import { byId, fill, focusOn } from "./lib/dom.js";
 import { needsBackup } from "./lib/keyring.js";
-import { listen, news } from "./lib/live.js";
+import { listen, markStale, news } from "./lib/live.js";
 import { loadPage } from "./lib/load-page.js";
 import { watchFeed } from "./lib/notify.js";
 import { failedImport } from "./lib/on-demand.js";
 import { currentRoute, navigation, takeMessage } from "./lib/route.js";
-import { refreshSession, session, useKey } from "./lib/session.js";
+import { hasAccountChanged, refreshSession, session, useKey } from "./lib/session.js";
 import { communityName } from "./lib/site.js";
 import { saveScroll, scrollPage } from "./lib/visit.js";
 import { loadLanguage } from "./lib/words.js";
@@ -103,10 +103,18 @@ async function refresh() {
 	}
 }
 
+/** A stream's filter depends on the account, so the account is read before the stream
+ * opens, and no event reports a change in between. */
+async function catchUp() {
+	await loading;
+	if (await hasAccountChanged().catch(() => true)) markStale();
+}
+
 async function start() {
 	await loadLanguage();
 	addEventListener("hashchange", navigate);
 	navigation.addEventListener("go", navigate);
+	news.addEventListener("open", catchUp);
 	news.addEventListener("stale", refresh);
 	news.addEventListener("outage", showOutage);
 	addEventListener("pagehide", saveScroll);

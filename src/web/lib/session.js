@@ -90,6 +90,12 @@ export async function askAll(method, params) {
 	return pages;
 }
 
+/** The response from start-up, until the session is next refreshed.
+ * @type {Answers["council.get"] | undefined} */
+let initialCouncil;
+
+export const readCouncil = async () => initialCouncil ?? ask("council.get", { proof: false });
+
 /** Connects. The first visit pins the genesis hash, and later visits must
  * match it. */
 async function start() {
@@ -97,7 +103,7 @@ async function start() {
 		base: BASE,
 		genesisHash: recall("network") ?? undefined,
 	});
-	const [client, status] = await Promise.all([
+	const [client, status, { council }] = await Promise.all([
 		connecting,
 		ask("node.status"),
 		loadFeatures(connecting, ask),
@@ -109,6 +115,7 @@ async function start() {
 	session.oneVoteEach = !uses().tokens;
 	session.voters = status.voters;
 	session.client = client;
+	initialCouncil = council;
 }
 
 /** A tab keeps its key, whichever another tab chooses. */
@@ -122,6 +129,7 @@ export function useKey(account) {
 
 /** @returns {Promise<void>} */
 export async function refreshSession() {
+	initialCouncil = undefined;
 	const keys = isSecureContext ? await listKeys() : [];
 	const entry = keys.find((each) => each.account === chosen) ?? keys[0];
 	// A browser that fails to list its keys once must not change the choice.
@@ -144,6 +152,17 @@ export async function refreshSession() {
 	session.entry = entry;
 	session.replaced = member?.former_key ? member : null;
 	session.me = member && !member.former_key ? member : null;
+}
+
+/** Whether the node's record of the account differs from the session's. */
+export async function hasAccountChanged() {
+	const key = session.entry?.account;
+	if (!key) return false;
+	const member = await findMember(key);
+	return (
+		key === session.entry?.account &&
+		JSON.stringify(member) !== JSON.stringify(session.me ?? session.replaced)
+	);
 }
 
 /** Returns a `send` function for several transactions. It prompts for the

@@ -34,7 +34,8 @@ export async function loadSite() {
 }
 
 /** @param {Client | Promise<Client>} connecting
- * @param {typeof import("./session.js").ask} ask */
+ * @param {typeof import("./session.js").ask} ask
+ * @returns the response that the first page can reuse */
 export async function loadFeatures(connecting, ask) {
 	const [client, registrars, council, chains] = await Promise.all([
 		connecting,
@@ -51,4 +52,5 @@ export async function loadFeatures(connecting, ask) {
 	features.council = council.members.length > 0 || council.acts > 0;
 	features.register =
 		!features.tokens || registrars.members.length > 0 || registrars.acts > 0;
+	return { council };
 }

@@ -10,7 +10,6 @@ import {
 	ask,
 	hasElectorates,
 	hasKeyRecovery,
-	refreshSession,
 	session,
 	useKey,
 } from "../lib/session.js";
@@ -163,9 +162,6 @@ async function request(entry, old) {
 
 /** @param {Route} route */
 export default async function lost({ args }) {
-	// The session is read before the event stream opens, so no event reports a
-	// replacement that took effect in between.
-	if (session.entry?.replaces && !session.me) await refreshSession();
 	const { entry, me, replaced } = session;
 	const heading = h("h1", "", t("lost.title"));
 	if (!entry?.replaces || replaced || args[0] === "anew")

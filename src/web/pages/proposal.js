@@ -6,7 +6,7 @@ import { h } from "../lib/dom.js";
 import { definitionOf, loadElections, withElection } from "../lib/elections.js";
 import { splitLead } from "../lib/lead.js";
 import { fullLink, reload } from "../lib/route.js";
-import { ask, send, session } from "../lib/session.js";
+import { ask, readCouncil, send, session } from "../lib/session.js";
 import { UNDECIDED } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
@@ -146,7 +146,7 @@ async function councilTools({ proposal, state, vetoes }, fetched) {
 		["submitted", "voting", "counting", "queued"].includes(state) &&
 		!vetoes.overridden &&
 		!vetoes.accounts.includes(account) &&
-		(fetched ?? (await ask("council.get"))).members.includes(account) &&
+		(fetched ?? (await readCouncil())).members.includes(account) &&
 		card("veto", t("council.title"), stopForm("veto", proposal))
 	);
 }
@@ -195,7 +195,7 @@ export default async function proposalPage({ args }) {
 		readProposal(args[0]),
 		ask("alert.list", { proposal }).catch(later),
 		standingIn(proposal).catch(later),
-		session.me ? ask("council.get").catch(later) : undefined,
+		session.me ? readCouncil().catch(later) : undefined,
 	]);
 	const stoppable = !shown.ratifies && !shown.appeals;
 	const [outcome, warned, { wide, narrow }, ...tools] = await Promise.all([
@@ -205,13 +205,14 @@ export default async function proposalPage({ args }) {
 		stoppable && authorTools(shown),
 		stoppable && councilTools(shown, council),
 	]);
+	const about = withElection(shown, shown);
 	return [
-		labels(withElection(shown, shown)),
+		labels(about),
 		h("h1", { "data-id": shown.id }, said(shown.title)),
 		h(
 			"div",
 			"field",
-			deadline(shown),
+			deadline(about),
 			plannedDates(shown),
 			extensions(shown),
 			specialRules(shown),

@@ -89,6 +89,7 @@ def test_delivery_budget(context: Context) -> None:
         assert 50_000 < first.size < 150_000, first
         assert len(first.transfers) <= 26, first
         assert second.size < 25_000, second
+        assert sum("council.get" in url for url, _ in second.transfers) == 1, second
         assert not [url for url, _ in second.transfers if url.endswith((".js", ".css"))]
         # After an upgrade, the node no longer has the scripts of this tab's version.
         app.devtools("Network.setBlockedURLs", urls=["*.js"])

@@ -1,6 +1,8 @@
 """Browser tests of own and contested key replacements."""
 
+import contextlib
 import pathlib
+from collections.abc import Iterator
 
 import pytest
 
@@ -21,6 +23,32 @@ const old = await keyFromSeed(await readKeyFile(fromHex(args[0]), ""));
 const fresh = await keyFromSeed(newSeed());
 await client.send(old, { register_act: { kind: "replace", member: old.account,
     key: fresh.account, proof: await possessionProof(fresh, old.account, client.genesisHash) } });"""
+# Delays the event stream until `openStream()`. The app's one-second limit for opening
+# it is disabled, because reaching that limit also refreshes the page.
+LATE_STREAM = """if (sessionStorage.lateStream) {
+    delete sessionStorage.lateStream;
+    const { fetch, setTimeout } = window, gate = Promise.withResolvers();
+    window.setTimeout = (work, ms, ...rest) => ms === 1000 ? 0 : setTimeout(work, ms, ...rest);
+    window.fetch = async (url, options) => {
+        if (`${url}`.includes("api/events")) await gate.promise;
+        return fetch(url, options);
+    };
+    window.openStream = () => {
+        window.setTimeout = setTimeout;
+        gate.resolve();
+    };
+}"""
+
+
+@contextlib.contextmanager
+def before_stream_opens(app: App) -> Iterator[None]:
+    """Reload the page, and run the block between reading the account and opening the stream."""
+    app.before_pages(LATE_STREAM)
+    app.run("sessionStorage.lateStream = true")
+    app.driver.refresh()
+    app.wait("the account is read", lambda: app.run("return Boolean(window.bcai?.session.entry)"))
+    yield
+    app.run("openStream()")
 
 
 def current_key(net, name):
@@ -140,14 +168,23 @@ def test_pages_replaced_key(context):
         link = request_new_key(app, "ben")
         app.sign_in("ana")
         vouch(app, link)
-        net.move_on(3 * DAY_S + 1)
+        act = app.driver.current_url
+        new_key = link.split("/")[-3]
+        use_key(app, new_key)
+        app.go("/lost")
+        with before_stream_opens(app):
+            net.move_on(3 * DAY_S + 1)
+            app.wait("the key is replaced", lambda: current_key(net, "ben") == new_key)
+        app.look("recovered-while-loading", "You have access to your account again")
+        use_key(app, account(net, "ana"))
+        app.go(act)
         app.says("End of the appeal period", "ben has a new key, and cannot act as a "
                  "registrar until the appeal period")
         run(net, "members", "appeal", 3, "--as", "dev")
         net.wait_state(1, "voting")
         ordinary = open_vote(net, "dev", "A cargo bike")
 
-        use_key(app, link.split("/")[-3])
+        use_key(app, new_key)
         app.go("/proposal/1")
         app.says("Only your previous key can vote here")
         app.lacks("Cast my vote")
@@ -164,6 +201,11 @@ def test_pages_replaced_key(context):
         app.go(f"/proposal/{ordinary}")
         app.says("This key was replaced")
         app.lacks("Cast my vote")
+
+        use_key(app, account(net, "ana"))
+        with before_stream_opens(app):
+            app.run(REKEY_ELSEWHERE, pathlib.Path(net.keys, "ana.key").read_bytes().hex())
+        app.wait_text("Your account has a new key", "#alarms")
 
 
 def test_pages_recovery_in_version_8(context):
