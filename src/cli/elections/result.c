@@ -310,7 +310,10 @@ static void show_default(const json_t *result)
 	fputs("Default option: ", stdout);
 	put_folded(
 		label(result, json_get_number(result, "default_option") - 1));
-	printf("; quorum %s\n", figure(json_object_get(result, "quorum")));
+	if (json_get_number(result, "quorum") > 0)
+		printf("; quorum %s",
+		       figure(json_object_get(result, "quorum")));
+	putchar('\n');
 	for (size_t i = 0; i < length(result, "options"); i++) {
 		const char *ratio =
 			json_get_text(item(result, "options", i), "ratio");
