@@ -3,6 +3,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/json_bounds.h"
 #include "cli/core/epochs.h"
 #include "cli/core/input.h"
 #include "cli/core/options.h"
@@ -198,6 +199,36 @@ static bool is_id(const char *word)
 	       access(word, F_OK) != 0;
 }
 
+/* Replace a page that the web app saved by the receipt file inside it
+ * (src/web/offline/enclosure.js). Other input is unchanged. An error frees
+ * *data. */
+static enum err unwrap_page(uint8_t **data, size_t *size, struct err_text *text)
+{
+	static const char SLOT[] = "type=\"application/json\" id=\"enclosed\">";
+	const uint8_t *slot = memmem(*data, *size, SLOT, strlen(SLOT));
+	json_t *enclosure = NULL;
+	struct bytes json;
+	const uint8_t *end;
+
+	/* A binary receipt can contain any text. */
+	if (!slot || **data != '<')
+		return ERR_OK;
+	json.data = slot + strlen(SLOT);
+	end = memchr(json.data, '<', (size_t)(*data + *size - json.data));
+	json.size = end ? (size_t)(end - json.data) : 0;
+	if (!json_bounds_check(json, JSON_BOUNDS_VALUES, "the page", NULL))
+		enclosure =
+			json_loadb((const char *)json.data, json.size, 0, NULL);
+	free(*data);
+	*data = (uint8_t *)json_dumps(json_object_get(enclosure, "file"), 0);
+	json_decref(enclosure);
+	if (!*data)
+		return err_set(text, ERR_MALFORMED,
+			       "the page does not contain a complete receipt");
+	*size = strlen((const char *)*data);
+	return ERR_OK;
+}
+
 static int cmd_RECEIPT_VERIFY(struct cli *cli)
 {
 	struct err_text text = {""};
@@ -221,6 +252,8 @@ static int cmd_RECEIPT_VERIFY(struct cli *cli)
 	arena_init(&arena, INPUT_ARENA_MAX);
 	if (!e)
 		e = input_load(cli->words[0], &data, &size, &text);
+	if (!e)
+		e = unwrap_page(&data, &size, &text);
 	if (!e) {
 		file = json_loadb((const char *)data, size, 0, NULL);
 		e = input_unpack_from(cli->words[0], data, size, "receipt",
@@ -272,7 +305,8 @@ const struct cli_command COMMAND_RECEIPT_VERIFY = {
 	.arguments_max = 1,
 	.arguments = "FILE|-",
 	.doc = "Verify a transaction receipt",
-	.details = "Exits with 6 if the receipt is invalid. Works offline.",
+	.details = "FILE can also be a receipt page saved by the web app. "
+		   "Exits with 6 if the receipt is invalid. Works offline.",
 	.options = VERIFY_OPTIONS,
 	.run = cmd_RECEIPT_VERIFY,
 };

@@ -252,7 +252,16 @@ def test_web_receipts(context):
 
         net.down()
         saved = path.with_suffix(".html")
+        verify = ("receipt", "verify", str(saved), "--genesis-hash", genesis)
+        digits = file["receipt"]
+        middle = len(digits) // 2
+        forged = digits[:middle] + f"{int(digits[middle], 16) ^ 1:x}" + digits[middle + 1:]
+        saved.write_text(page.replace(digits, forged), "utf-8")
+        net.cli(*verify, expect=6)
+        saved.write_text(page[:page.index(digits)], "utf-8")
+        assert "a complete receipt" in str(net.cli(*verify, expect=1).data)
         saved.write_text(page, "utf-8")
+        expect_equal("the saved page", net.cli(*verify, expect=0).data, shown)
         browser.before_pages(WITHOUT_WEBCRYPTO)
         browser.open(saved.as_uri())
         check_saved_page(browser, genesis)
