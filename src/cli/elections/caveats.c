@@ -21,9 +21,11 @@ static const char *rejection(const json_t *o)
 	return "no option wins, because the election was rejected";
 }
 
-/* Only a result of election.get has these fields. */
+/* A result of election.get has the definition; others have a summary. */
 static bool has_too_few_winners(const json_t *o)
 {
+	if (json_get_flag(json_object_get(o, "election"), "too_few_elected"))
+		return true;
 	return json_array_size(json_object_get(o, "winners")) <
 	       json_get_number(json_object_get(o, "definition"), "threshold");
 }

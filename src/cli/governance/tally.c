@@ -526,6 +526,10 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 		show_when("closed", closed_ms(o), true);
 	putchar('\n');
 	show_extension(o);
+	if (strcmp(state, "queued") == 0 &&
+	    json_get_number(o, "execute_after_ms"))
+		printf("timelock  until %s\n",
+		       show_time(json_get_number(o, "execute_after_ms")));
 	tally_show_overdue(cli, o, 10);
 	show_failed_upgrade(o);
 }

@@ -47,7 +47,9 @@ def test_election_without_enough_consents(context: Context) -> None:
 
     text = plain(net, "election", "show", "1")
     assert "Not counted: weight 1," in text
-    assert "cannot take effect" in text
+    for shown in text, plain(net, "proposal", "show", "1"):
+        assert "cannot take effect" in shown
+        assert "\ntimelock  until 2" in shown
     assert "cannot take effect" in notes(net, "election", "export", "1")
     for command in ("tally", "proposal show", "election show"):
         assert "the count gave no winner" in plain(net, *command.split(), "2")
