@@ -114,7 +114,7 @@ const phrases = {
 	"ballot.choose": "Wählen Sie zuerst Dafür, Dagegen oder Enthaltung.",
 	"ballot.counted": "Ihre Stimme wurde gezählt|Ihre {count} Stimmen wurden gezählt",
 	"ballot.next": "Weiter: {title}",
-	"ballot.none": "Sie haben nicht selbst abgestimmt.",
+	"ballot.none": "Sie haben nicht selbst abgestimmt. Diese Seite zeigt nicht, ob jemand für Sie abgestimmt hat.",
 	"ballot.own": "Ihr Stimmgewicht: {amount}.",
 	"ballot.public": "Die Stimmen sind öffentlich: Alle können sehen, wie Sie gestimmt haben.",
 	"ballot.soon": "Sobald die Abstimmung beginnt, stimmen Sie hier ab.",

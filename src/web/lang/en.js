@@ -113,7 +113,7 @@ const phrases = {
 	"ballot.choose": "Choose for, against or abstain first.",
 	"ballot.counted": "Your vote was counted|Your {count} votes were counted",
 	"ballot.next": "Next: {title}",
-	"ballot.none": "You did not vote yourself.",
+	"ballot.none": "You did not vote yourself. This page does not show whether a delegate voted for you.",
 	"ballot.own": "You vote with {amount}.",
 	"ballot.public": "Ballots are public: anybody can see how you voted.",
 	"ballot.soon": "You can vote here once voting opens.",

@@ -114,7 +114,7 @@ const phrases = {
 	"ballot.choose": "Elija primero a favor, en contra o abstención.",
 	"ballot.counted": "Su voto se ha contado|Sus {count} votos se han contado",
 	"ballot.next": "Siguiente: {title}",
-	"ballot.none": "No votó personalmente.",
+	"ballot.none": "No votó personalmente. Esta página no muestra si alguien votó en su nombre.",
 	"ballot.own": "Vota con {amount}.",
 	"ballot.public": "Los votos son públicos: cualquiera puede ver qué votó.",
 	"ballot.soon": "Podrá votar aquí cuando se abra la votación.",

@@ -114,7 +114,7 @@ const phrases = {
 	"ballot.choose": "Choisissez d’abord pour, contre ou abstention.",
 	"ballot.counted": "Votre vote a été compté|Vos {count} votes ont été comptés",
 	"ballot.next": "Suivant : {title}",
-	"ballot.none": "Vous n’avez pas voté vous-même.",
+	"ballot.none": "Vous n’avez pas voté vous-même. Cette page n’indique pas si quelqu’un a voté en votre nom.",
 	"ballot.own": "Vous votez avec {amount}.",
 	"ballot.public": "Les votes sont publics : tout le monde peut voir le vôtre.",
 	"ballot.soon": "Vous pourrez voter ici dès l’ouverture du scrutin.",
