@@ -103,6 +103,12 @@ static enum ballot_format detect(const char *at, const char *origin)
 
 static bool check_lines(struct parser *r)
 {
+	if (*r->rest == '{' &&
+	    r->rest[1 + strspn(r->rest + 1, " \t\n")] == '"') {
+		r->line = 1;
+		return parser_fail(r, "the file is JSON; recount a vote record "
+				      "with tally --record");
+	}
 	for (const char *at = r->rest; *at; at += *at == '\n') {
 		const size_t size = strcspn(at, "\n");
 

@@ -26,6 +26,7 @@ def test_count_doubtful_numbers(context: Any) -> None:
     wrong = [
         ("Voter,A,B\nCost,60,30\nu,1,\n", ':2: the row "Cost"'),
         ("Name,Ballot 1,Ballot 2\nAnn,1,2\n", "transpose"),
+        ('{\n "proposal": 1\n}', "tally --record"),
         ("Member No.,A,B\n7,1,0\n7,0,1\n", ':3: voter "7" already'),
     ]
     refuses(people(context).cli, [(command(context, content, "score"), 1, message)
