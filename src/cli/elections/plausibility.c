@@ -95,7 +95,9 @@ bool parser_check_orientation(struct parser *r)
 {
 	const struct ballot_file *f = r->file;
 
-	if (f->ballot_count > BALLOT_FILE_OPTIONS_MAX ||
+	/* A few scores form this pattern by chance. */
+	if (f->kind == MARKS_SCORES ||
+	    f->ballot_count > BALLOT_FILE_OPTIONS_MAX ||
 	    !has_ranked_columns(f) || has_only_rankings(f))
 		return true;
 	r->line = f->options[0].line;

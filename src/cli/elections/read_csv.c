@@ -45,7 +45,7 @@
 	"total|totals|grandtotal|sum|summe|gesamt|somme|suma|subtotal|"        \
 	"totalvotes"
 #define FIGURE_WORDS                                                           \
-	"average|cost|costs|kosten|cout|unit|units|einheit|unite|"             \
+	"average|cost|costs|kosten|cout|unit|units|einheit|"                   \
 	"unidad|scale|maximum|maxpoints|maxscore|outof"
 #define UNIT_WORDS                                                             \
 	"unit|units|text|string|name|names|candidate|candidatename|option|"    \
@@ -581,9 +581,9 @@ static bool read_voter(struct csv *c, json_t *seen, const char *cell)
 
 static bool is_unit(const char *cell)
 {
-	const char last = cell[strlen(cell) - 1];
+	const char *close = strpbrk(cell, ")]>");
 
-	return (strchr("([<", *cell) && strchr(")]>", last)) ||
+	return (strchr("([<", *cell) && close && !close[1]) ||
 	       !cell[strspn(cell, "-:")] || sheet_is_word(cell, UNIT_WORDS);
 }
 
@@ -593,11 +593,12 @@ static bool check_first_row(struct csv *c, unsigned index, const char *cell)
 	const struct csv_column *column = &c->columns[index];
 
 	if (column->role == VOTES && is_unit(cell) && !find_option(c, cell))
-		return parser_fail(c->r,
-				   "\"%.30s\" looks like a unit or a second "
-				   "header; delete the row%s",
-				   cell,
-				   c->choices ? ", or use --candidate" : "");
+		return parser_fail(
+			c->r,
+			"\"%.30s\" looks like a unit or a second "
+			"header; delete the row if it is not a ballot, or %s",
+			cell,
+			c->choices ? "use --candidate" : "correct the cell");
 	if (index == 0 && column->role != VOTES && ordinal_of(cell) == 1 &&
 	    !strcasestr(cell, "vote") && strchr(cell, ' '))
 		return parser_fail(

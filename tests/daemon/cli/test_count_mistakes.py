@@ -63,6 +63,15 @@ def test_count_transposed_or_units(context: Any) -> None:
     assert count(context, units, declared)["totals"] == ["1", "1"]
 
 
+def test_count_accepts_lookalikes(context: Any) -> None:
+    """Ballots that only resemble a transposed table or a row of units are counted."""
+    for content, method, totals in [
+            ("Vote\n(a) Roof (2027)\n(b) Pool\n(a) Roof (2027)\n", "single", ["2", "1"]),
+            ("Voter,A,B\nu,3,3\nv,2,1\nw,1,2\n", "score", ["6", "6"]),
+            ("Voter,A,B\nUnite,x,\nv,x,x\n", "approval", ["2", "1"])]:
+        assert count(context, content, method)["totals"] == totals
+
+
 def test_count_states_interpretation(context: Any) -> None:
     """A table that may be transposed or begin with units is counted with a statement."""
     result = count(context, "Name,Tom,Sue\nMax,5,5\nAnn,4,0\nBo,3,5\n", "score")

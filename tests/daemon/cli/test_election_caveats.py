@@ -87,3 +87,4 @@ def test_policy_change_during_count(context: Context) -> None:
     net.wait_state(1, "counting")
     refuses(node.cli, [(["proposal", "submit", "--as", "bob", "--type", "constitutional",
                          "--title", "Second", "--action", set_terms], 3, "would undo")])
+    assert node.rpc("proposal.get", proposal=1)["state"] == "counting"
