@@ -14,8 +14,8 @@ const struct rpc_field ELECTION_FIELDS[] = {
 	 "nested tally, and while the node lacks the definition"},
 	{"too_few_elected", "boolean or absent",
 	 "True if an office has fewer winners than its threshold, so that "
-	 "the result cannot take effect; absent otherwise, and without "
-	 "`labels`"},
+	 "the result cannot take effect; absent otherwise, and whenever "
+	 "`labels` is absent"},
 	FIELDS_END};
 
 const struct rpc_field MARK_FIELDS[] = {
