@@ -17,7 +17,7 @@ import { countsTable, turnoutLine } from "./counts.js";
 import { proposalEffects } from "./effects.js";
 import { prose } from "./prose.js";
 import { recordOffer, recountCommand } from "./publish.js";
-import { specialRules } from "./summary.js";
+import { extensions, specialRules } from "./summary.js";
 import { conditions } from "./tally.js";
 
 /** @import { Proposal, Tally } from "../lib/answers.js" */
@@ -51,6 +51,17 @@ function decision({ state, tally, type, election, voting_start_ms, voting_end_ms
 		),
 		state === "cancelled" && notice("warn", t("minutes.cancelled")),
 	];
+}
+
+/** A halt lengthens the stored voting period, so only a fixed end reveals it.
+ * @param {Proven} proven */
+function provenExtensions({ rules, voting_start_ms, voting_end_ms, ends_ms }) {
+	const regular = voting_start_ms + rules.voting_ms;
+	const isFixed = rules.fixed_end && ends_ms > voting_start_ms;
+	return extensions({
+		halted_ms: isFixed && regular > ends_ms ? `${regular - ends_ms}` : undefined,
+		extended_ms: voting_end_ms > regular ? `${voting_end_ms - regular}` : undefined,
+	});
 }
 
 /** @param {Proposal} shown */
@@ -119,6 +130,7 @@ export async function resultRecord(number, minHeight) {
 		{ id: `result-${number}`, class: "card result-record" },
 		h("h2", "", t("proposal.number", { number }), " · ", said(shown.title)),
 		decision(withElection(value, text)),
+		provenExtensions(value),
 		shown.description && [h("h3", "", t("proposal.text")), prose(shown.description, 4)],
 		definitionOf(shown)
 			? await (await loadElections()).electionRecord(shown, checkpoint.height)

@@ -100,7 +100,7 @@ export const plannedDates = ({ state, starts_ms, ends_ms }) =>
 	];
 
 /** The extensions of voting that the proposal's record shows.
- * @param {Proposal} shown */
+ * @param {Pick<Proposal, "halted_ms" | "extended_ms">} shown */
 export const extensions = ({ halted_ms, extended_ms }) => [
 	halted_ms && quiet(t("time.halted", { time: timeLeft(Number(halted_ms)) })),
 	extended_ms &&

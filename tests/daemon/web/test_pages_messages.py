@@ -1,12 +1,14 @@
 """Browser tests of the texts for passkey prompts and for extended votes."""
 
 import datetime
+import time
 
 import pytest
 
-from lib.app import DAY_S, App, open_vote
+from lib.app import DAY_S, App, open_vote, run
 from lib.assertions import expect
 from lib.context import Context
+from lib.network import Network, wait_until
 from lib.pages import NAME, cooperative, invite
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
@@ -58,6 +60,13 @@ def test_pages_passkey_prompts(context: Context) -> None:
         app.says("You are a member now")
 
 
+def pass_time(net: Network, seconds: int) -> None:
+    net.move_on(seconds)
+    now_ms = (time.time() + net.ahead) * 1000 - 60_000
+    wait_until("a block has the new time", 60,
+               lambda: int(net.nodes[0].rpc("node.status")["block_time_ms"]) > now_ms)
+
+
 def test_pages_extension_has_hours(context: Context) -> None:
     net = cooperative(context, 1, f"halt.min_ms={DAY_S * 1000}", "protocol=9")
     end = datetime.datetime.now(datetime.UTC) + datetime.timedelta(days=5)
@@ -66,3 +75,26 @@ def test_pages_extension_has_hours(context: Context) -> None:
     with App(context, net) as app:
         app.go(f"/proposal/{number}")
         app.look("extended", "extended by 2 days 23 hours")
+        for _ in range(6):
+            pass_time(net, DAY_S - 3600)  # too short to count as another halt
+        net.wait_state(number, "rejected")
+        app.go(f"/minutes/{number}")
+        app.says("extended by 2 days 23 hours because of a network outage")
+        app.lacks("after a late change")
+
+
+def test_minutes_report_late_change(context: Context) -> None:
+    """The change of outcome adds 1.5 days, and its late-swing alert adds 2."""
+    net = cooperative(context, 1, f"standard.voting_ms={10 * DAY_S * 1000}",
+                      "standard.late_window_bp=2000")
+    number = open_vote(net, "ana", "A cargo bike")
+    run(net, "vote", str(number), "against", "--as", "ana")
+    net.move_on(9 * DAY_S + 1800)
+    for name in "ben", "cho":
+        run(net, "vote", str(number), "for", "--as", name)
+    net.end_vote(number)
+    with App(context, net) as app:
+        for page in "proposal", "minutes":
+            app.go(f"/{page}/{number}")
+            app.says("extended by 3 days 12 hours, after a late change")
+            app.lacks("network outage")
