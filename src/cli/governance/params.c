@@ -103,8 +103,10 @@ static const char *readable(const json_t *row, const char *field, bool heads)
 		exact_duration(text, sizeof(text), value);
 	else if (strcmp(unit, "bp") == 0)
 		return show_bp(value);
+	else if (heads && strcmp(unit, "mechanism") == 0)
+		return "overridden by members.equal";
 	else if (heads)
-		return text; /* Tokens, points and mechanisms are unused. */
+		return text; /* Tokens and points are unused. */
 	else if (strcmp(unit, "micro-tokens") == 0)
 		return show_tokens(digits);
 	else if (strcmp(unit, "milli-points") == 0)

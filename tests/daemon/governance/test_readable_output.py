@@ -150,6 +150,13 @@ def test_readable_params(context):
     check_readable(table(net, "params", "--defaults"), "DEFAULT")
 
 
+def test_readable_params_of_members(context):
+    """With one vote for each member, the mechanisms of the proposal types do not apply."""
+    net = context.network(validators=1, voters=[("ann", 1, 0)], preset="members")
+    expect("mechanisms", {row["READABLE"] for row in table(net, "params")
+                          if row["UNIT"] == "mechanism"}, {"overridden by members.equal"})
+
+
 def test_readable_params_of_later_versions(context):
     """The `params` table marks a parameter only until the network reaches the protocol
     version that introduced it, and JSON output is never marked."""
