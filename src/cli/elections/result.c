@@ -219,7 +219,7 @@ static void show_heading(const json_t *result)
 		printf("%s, ", show_some(seats, "seat"));
 	printf("total ballot weight %s",
 	       weight(result, json_object_get(result, "weight")));
-	if (*unit && strcmp(unit, "weight") != 0)
+	if (*unit)
 		printf(" (%s)", unit);
 	putchar('\n');
 	for (size_t i = 0; i < length(result, "options"); i++) {

@@ -7,6 +7,19 @@
 
 #include <string.h>
 
+/* The node names the unit of two mechanisms only "weight". */
+static const char *weight_unit(const struct fetched_election *e)
+{
+	const char *mechanism = json_get_text(
+		json_object_get(e->proposal.shown, "tally"), "mechanism");
+
+	if (strcmp(mechanism, mechanism_name(MECHANISM_HYBRID)) == 0)
+		return "percent of all voting power";
+	if (strcmp(mechanism, mechanism_name(MECHANISM_QUADRATIC)) == 0)
+		return "quadratic voting power";
+	return json_get_text(e->state, "weight_unit");
+}
+
 /* The result in the form that result.h takes; only the options before the
  * count. */
 static json_t *named_result(const struct fetched_election *e)
@@ -31,8 +44,7 @@ static json_t *named_result(const struct fetched_election *e)
 	json_object_del(result, "winners");
 	json_object_set(result, "winners",
 			json_object_get(e->state, "winners"));
-	json_object_set(result, "weight_unit",
-			json_object_get(e->state, "weight_unit"));
+	json_put(result, "weight_unit", json_cstring(weight_unit(e)));
 	json_object_set(result, "weight_decimals",
 			json_object_get(e->state, "weight_decimals"));
 	return result;

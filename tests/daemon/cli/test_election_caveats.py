@@ -55,6 +55,21 @@ def test_election_without_enough_consents(context: Context) -> None:
         assert "the count gave no winner" in plain(net, *command.split(), "2")
 
 
+def test_weights_have_a_unit(context: Context) -> None:
+    """One of two equal accounts votes. Its quadratic power is 1.048576 * sqrt(1,000,000)."""
+    net = context.network(validators=1, voters=[("ann", 1000000, 500), ("bob", 1000000, 500)],
+                          clock=Clock(context),
+                          params=["standard.delay_ms=0", "standard.voting_ms=600000",
+                                  "technical.delay_ms=0", "technical.voting_ms=600000"])
+    for kind, weight in (("standard", "1,048.576 (quadratic voting power)"),
+                         ("technical", "50 (percent of all voting power)")):
+        number = create(net.nodes[0], "ann", "single", ["Oak", "Elm"], type=kind)
+        net.wait_state(number, "voting")
+        vote(net.nodes[0], number, "bob", "Oak")
+        net.end_vote(number)
+        assert f"total ballot weight {weight}" in plain(net, "election", "show", str(number))
+
+
 @pytest.mark.slow
 def test_members_budget_exceeds_treasury(context: Context) -> None:
     """Members have a main chain, and their queued payments are simulated. Needs anvil."""
