@@ -264,6 +264,9 @@ def test_election_altered_responses(context: Any) -> None:
                      "vote.get": lambda answer: {**answer, "marks": ranking(1)}}
         expect_in("election", str(member("tally", "2", expect=6)))
         expect_in("marks", str(member("voter", "ballot", "ana", "2", expect=6)))
+        liar.lies = {"proposal.get": lambda answer: {
+            **answer, "election": {**answer["election"], "too_few_elected": True}}}
+        expect_in("too_few_elected", str(member("proposal", "show", "1", expect=6)))
 
 
 @pytest.mark.slow
