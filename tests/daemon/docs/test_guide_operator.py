@@ -88,9 +88,11 @@ def test_guide_operator(context):
                 output, code = super().run(command)
             # The pages omit the shell's job notices, such as "[1] 4711".
             output = re.sub(r"^\[\d+\].*\n", "", output, flags=re.M)
-            # This row needs a block after the first checkpoint, which the network may have made.
-            if command.endswith(" doctor"):
-                output = re.sub(r"\n✓ owner +no owner key is set.*", "", output)
+            # `join` connects with a temporary key, which `doctor` counts as a peer
+            # until the node detects the closed connection, within a second.
+            if "/guest join " in command:
+                super().run("until bcai-gov --data-dir library health | grep ' 3 connected'; "
+                            "do sleep 0.2; done")
             if "\nhalt.min_ms " in output:
                 output = re.sub(r"\nhalt\.min_ms .*", "", output).replace(
                     "2 parameters changed", "1 parameter changed")
