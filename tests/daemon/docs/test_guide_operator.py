@@ -23,6 +23,11 @@ PAGES = [f"doc/operations/{name}.md" for name in
 LEARNT = [r"^\w+ +([0-9a-f]{64})  ", r"^node +([0-9a-f]{64}) \(observer\)",
           r"^short hash +(\S+)", r"^genesis hash +(\S+)"]
 
+# The page shows `doctor` on a steady network. A node takes about a second to receive
+# its peers' states and times, and to drop the temporary peer that `join` leaves.
+WAIT_UNTIL_STEADY = ("until bcai-gov --data-dir library health | "
+                     "grep -qz ' 4 online.* 4 connected.* clock agrees'; do sleep 0.2; done")
+
 
 def shortened(key):
     """A key in the short form that bcai-gov prints in tables."""
@@ -81,6 +86,8 @@ def test_guide_operator(context):
             # A step of one day would count as a halt and extend every vote.
             command = command.replace(
                 "genesis make ", f"genesis make --param halt.min_ms={NEVER_A_HALT_MS} ")
+            if command.endswith(" doctor"):
+                super().run(WAIT_UNTIL_STEADY)
             if " wait proposal " in command:
                 with days:
                     output, code = super().run(command)
@@ -88,11 +95,6 @@ def test_guide_operator(context):
                 output, code = super().run(command)
             # The pages omit the shell's job notices, such as "[1] 4711".
             output = re.sub(r"^\[\d+\].*\n", "", output, flags=re.M)
-            # `join` connects with a temporary key, which `doctor` counts as a peer
-            # until the node detects the closed connection, within a second.
-            if "/guest join " in command:
-                super().run("until bcai-gov --data-dir library health | grep ' 3 connected'; "
-                            "do sleep 0.2; done")
             if "\nhalt.min_ms " in output:
                 output = re.sub(r"\nhalt\.min_ms .*", "", output).replace(
                     "2 parameters changed", "1 parameter changed")
