@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-/* The node names the unit of two mechanisms only "weight". */
+/* The node reports the unit of quadratic and hybrid weights as "weight". */
 static const char *weight_unit(const struct fetched_election *e)
 {
 	const char *mechanism = json_get_text(
