@@ -289,7 +289,7 @@ static enum err read_candidate(struct creation *c, struct election_option *out,
 		return *account ? err_set(&c->text, ERR_USAGE,
 					  "a candidate's account needs "
 					  "--office; without an office, give "
-					  "only a label")
+					  "only a label, as with --option")
 				: ERR_OK;
 	/* An invitation link contains a secret, which a label would publish. */
 	if (out->label.size == 0 && !strchr(account, '/'))
