@@ -115,7 +115,7 @@ def test_timing_change(context):
                lambda: ": consensus.delta_ms is 400" in club.node.log())
     table = club.prints("params")
     require(re.search(r"consensus\.delta_ms +400 +ms .* factor 4 +normal", table), table)
-    expect_in(" constitutional ", re.search(r"halt\.min_ms .*", table)[0][:150])
+    require(re.search(r"halt\.min_ms .* any +constitutional ", table), table)
 
 
 def test_setting_without_effect(context):
