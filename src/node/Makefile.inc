@@ -2,6 +2,7 @@ noinst_LIBRARIES += libnode.a
 libnode_a_SOURCES = \
 	src/node/background_job.c src/node/background_job.h \
 	src/node/signer.c src/node/signer.h \
+	src/node/stop_signals.c src/node/stop_signals.h \
 	src/node/names.c src/node/names.h \
 	src/node/node.c src/node/node.h \
 	src/node/open.c src/node/open.h \

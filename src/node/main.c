@@ -16,6 +16,7 @@
 #include "http/http.h"
 #include "node/api/listener.h"
 #include "node/node.h"
+#include "node/stop_signals.h"
 
 #include <argp.h>
 #include <errno.h>
@@ -234,14 +235,6 @@ static int exit_code(enum err e)
 	return EXIT_FAILURE;
 }
 
-static void on_stop(struct ev_loop *loop, ev_signal *w, int events)
-{
-	(void)loop;
-	(void)events;
-	log_info(NODE, "stopping on signal %d", w->signum);
-	node_stop(w->data);
-}
-
 struct daemon {
 	struct arguments *arguments;
 	struct config_set *started; /* what the node runs with */
@@ -332,13 +325,13 @@ static int run(struct daemon *daemon)
 {
 	struct ev_loop *loop = ev_default_loop(EVFLAG_AUTO);
 	const struct config *config = config_get(daemon->started);
-	ev_signal term, interrupt, hup;
+	ev_signal hup;
 	struct err_text text = {""};
 	struct node *node = NULL;
 	enum err e;
 
 	listeners_await(&daemon->listeners, config);
-	e = node_new(&node, loop, config, &text);
+	e = node_new(&node, loop, config, stop_signals_catch, &text);
 	if (e == ERR_OK)
 		e = listeners_attach(&daemon->listeners, node, &text);
 	if (e != ERR_OK) {
@@ -352,13 +345,8 @@ static int run(struct daemon *daemon)
 	}
 	listen_check_record(daemon->started);
 	mem_on_exhaustion(NULL);
-	ev_signal_init(&term, on_stop, SIGTERM);
-	ev_signal_init(&interrupt, on_stop, SIGINT);
 	ev_signal_init(&hup, on_hup, SIGHUP);
-	term.data = interrupt.data = node;
 	hup.data = daemon;
-	ev_signal_start(loop, &term);
-	ev_signal_start(loop, &interrupt);
 	ev_signal_start(loop, &hup);
 	hold_hup(SIG_UNBLOCK);
 	/* It may have found at once why it must not run. */
@@ -367,15 +355,14 @@ static int run(struct daemon *daemon)
 	daemon->again = node_starts_over(node);
 	if (daemon->again) { /* As before the first. */
 		hold_hup(SIG_BLOCK);
-		ev_signal_stop(loop, &term);
-		ev_signal_stop(loop, &interrupt);
 		ev_signal_stop(loop, &hup);
-		container_exit_on_signals();
 	} else {
 		signal(SIGHUP, SIG_IGN);
 	}
 	e = node_stopped_by(node);
 	node_free(&node);
+	if (stop_signals_release(daemon->again))
+		daemon->again = false;
 	ev_loop_destroy(loop);
 	take_over(daemon, daemon->started);
 	return exit_code(e);

@@ -23,9 +23,13 @@ struct arena;
 struct node;
 
 /* Open everything and join the loop; the configuration is borrowed for the
- * node's life. The error says which of the exit codes is due. */
+ * node's life. The error says which of the exit codes is due.
+ *
+ * `on_loaded` may be NULL. It is called after state sync and the loading of the
+ * state, which can take long, and before the admin socket is created. */
 enum err node_new(struct node **out, struct ev_loop *loop,
-		  const struct config *config, struct err_text *text) MUST_USE;
+		  const struct config *config, void (*on_loaded)(struct node *),
+		  struct err_text *text) MUST_USE;
 /* Load the stored state as node_new does, but from a temporary copy, so that
  * nothing in the data directory changes. A preflight_data_check. */
 enum err node_check_data(const struct config *config,

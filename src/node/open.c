@@ -741,7 +741,8 @@ static enum err open_admin(struct node *n, struct err_text *text)
 	return e;
 }
 
-static enum err open_all(struct node *n, struct err_text *text)
+static enum err open_all(struct node *n, void (*on_loaded)(struct node *),
+			 struct err_text *text)
 {
 	enum err e = data_lock_take(&n->lock, n->config->data_dir, text);
 
@@ -794,6 +795,8 @@ static enum err open_all(struct node *n, struct err_text *text)
 		e = restore_pools(n, text);
 	if (e == ERR_OK)
 		e = open_net(n, text);
+	if (e == ERR_OK && on_loaded)
+		on_loaded(n);
 	if (e == ERR_OK)
 		e = open_admin(n, text);
 	if (e == ERR_OK)
@@ -802,7 +805,8 @@ static enum err open_all(struct node *n, struct err_text *text)
 }
 
 enum err node_new(struct node **out, struct ev_loop *loop,
-		  const struct config *config, struct err_text *text)
+		  const struct config *config, void (*on_loaded)(struct node *),
+		  struct err_text *text)
 {
 	struct node *n = mem_alloc(sizeof(*n));
 	struct err_text link;
@@ -814,7 +818,7 @@ enum err node_new(struct node **out, struct ev_loop *loop,
 		log_warn(NODE, REHEARSAL_EFFECT);
 	arena_init(&n->arena, LIMIT_DECODE_BYTES);
 	arena_init(&n->arena_in, LIMIT_DECODE_BYTES);
-	e = open_all(n, text);
+	e = open_all(n, on_loaded, text);
 	if (e != ERR_OK) {
 		if (n->lock)
 			node_keep_reason(n, e, text->text);

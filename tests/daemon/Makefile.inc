@@ -42,23 +42,11 @@ tests_daemon_programs_unbounded_gov_LDFLAGS = $(UNBOUNDED_WRAPS)
 tests_daemon_programs_unbounded_gov_LDADD = $(CLI_LIBS)
 
 # For LD_PRELOAD; never with the flags of sanitizers or coverage.
-check_DATA += tests/daemon/programs/clockstep.so
-CLEANFILES += tests/daemon/programs/clockstep.so
-EXTRA_DIST += tests/daemon/programs/clockstep.c
-tests/daemon/programs/clockstep.so: tests/daemon/programs/clockstep.c
-	$(AM_V_CCLD)$(MKDIR_P) tests/daemon/programs && \
-		$(CC) -O2 -shared -fPIC -o $@ $(srcdir)/tests/daemon/programs/clockstep.c
-
-check_DATA += tests/daemon/programs/slowsync.so
-CLEANFILES += tests/daemon/programs/slowsync.so
-EXTRA_DIST += tests/daemon/programs/slowsync.c
-tests/daemon/programs/slowsync.so: tests/daemon/programs/slowsync.c
-	$(AM_V_CCLD)$(MKDIR_P) tests/daemon/programs && \
-		$(CC) -O2 -shared -fPIC -o $@ $(srcdir)/tests/daemon/programs/slowsync.c
-
-check_DATA += tests/daemon/programs/killstep.so
-CLEANFILES += tests/daemon/programs/killstep.so
-EXTRA_DIST += tests/daemon/programs/killstep.c
-tests/daemon/programs/killstep.so: tests/daemon/programs/killstep.c
-	$(AM_V_CCLD)$(MKDIR_P) tests/daemon/programs && \
-		$(CC) -O2 -shared -fPIC -o $@ $(srcdir)/tests/daemon/programs/killstep.c
+PRELOADED = tests/daemon/programs/clockstep.so tests/daemon/programs/killstep.so \
+	tests/daemon/programs/shortpages.so tests/daemon/programs/slowsync.so \
+	tests/daemon/programs/socketsignal.so
+check_DATA += $(PRELOADED)
+CLEANFILES += $(PRELOADED)
+EXTRA_DIST += $(PRELOADED:.so=.c)
+.c.so:
+	$(AM_V_CCLD)$(MKDIR_P) $(@D) && $(CC) -O2 -shared -fPIC -o $@ $<

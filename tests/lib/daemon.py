@@ -4,6 +4,7 @@ import os
 import subprocess
 
 from lib.network import STOP_S, Failure, Rpc
+from lib.preload import preload
 from lib.processes import how
 
 
@@ -56,6 +57,20 @@ class Daemon:
         would also move the position at which the daemon writes."""
         with open(self.log_file, errors="replace") as file:
             return file.read()
+
+
+def run_until_signal(context, folder, *, at_listen=0, at_unlink=0):
+    """Run a daemon that receives these signals when it creates and removes its admin
+    socket. Check that it exits with 0, and return its log."""
+    done = subprocess.run(
+        [os.path.join(context.build, "bcai-govd"), "--data-dir", folder,
+         "--set", "listen=127.0.0.1:0", "--set", "http.listen=", "--set", "log_file="],
+        env={**os.environ, "LD_PRELOAD": preload(context, "socketsignal.so"),
+             "BCAI_SIGNAL_AT_LISTEN": f"{at_listen:d}", "BCAI_SIGNAL_AT_UNLINK": f"{at_unlink:d}"},
+        stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=90, check=False)
+    if done.returncode != 0:
+        raise Failure(f"the daemon ended {how(done.returncode)}: {done.stderr}")
+    return done.stderr
 
 
 def main_chain(url):

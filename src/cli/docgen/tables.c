@@ -84,7 +84,9 @@ const struct doc_entry DOC_DAEMON_OPTIONS[] = {
 	{NULL, NULL}};
 
 const struct doc_entry DOC_DAEMON_SIGNALS[] = {
-	{"TERM, INT", "Finish pending work, flush data to disk and stop"},
+	{"TERM, INT", "Finish pending work, flush data to disk and stop. "
+		      "Before the admin socket exists, for example during "
+		      "state sync, exit immediately, which is also safe"},
 	{"HUP",
 	 "Reload the configuration and the TLS certificate, and reopen "
 	 "log_file. Changes to log_level, log_format, log_file and node_name "

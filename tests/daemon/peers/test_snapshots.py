@@ -5,6 +5,7 @@ import json
 import os
 import random
 import shutil
+import signal
 import time
 
 import pytest
@@ -12,6 +13,7 @@ import pytest
 from lib import invariants
 from lib.assertions import expect
 from lib.clock import Clock
+from lib.daemon import run_until_signal
 from lib.decisions import VOTERS
 from lib.joining import Joiner, Large, Source, address, certified, is_named, row_of
 from lib.listener import Listener
@@ -203,7 +205,7 @@ def test_snapshots_three_ways(context):
 def test_snapshots_by_the_daemon(context):
     """If all peers have pruned, a validator that lost its database runs state
     sync automatically and signs again, but a node that joined with --full or
-    already has blocks does not."""
+    already has blocks does not. SIGTERM cancels the restart for state sync."""
     net = context.network(settings=["keep=2s"], params=[
         "checkpoint.blocks=1", "proposal.max_open=100", "standard.voting_ms=7000000"])
     first, lost = net.nodes[0], net.nodes[3]
@@ -235,6 +237,9 @@ def test_snapshots_by_the_daemon(context):
             time.sleep(2)
             expect(f"{name} started over, and kept its blocks",
                    (RESTART in node.text(), node.height() in heights), (False, True))
+    os.remove(joiner.folder("auditor/from-genesis"))
+    log = run_until_signal(context, joiner.folder("auditor"), at_unlink=signal.SIGTERM)
+    expect(log, (RESTART in log, log.count("started as")), (True, 1))
 
 
 @pytest.mark.slow

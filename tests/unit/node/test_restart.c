@@ -112,9 +112,9 @@ static void an_unusable_sign_log_stops_only_a_validator(void **state)
 	assert_int_equal(s->node->me, 0);
 	node_free(&s->node);
 	break_sign_log(s);
-	assert_int_equal(
-		node_new(&s->node, s->b.loop, config_get(s->config), &text),
-		ERR_DATA_DAMAGED);
+	assert_int_equal(node_new(&s->node, s->b.loop, config_get(s->config),
+				  NULL, &text),
+			 ERR_DATA_DAMAGED);
 	scene_free(s);
 }
 

@@ -78,7 +78,7 @@ static void start(struct scene *s)
 	char *listen = s->b.hosts[s->me].listen;
 	struct err_text text = {""};
 
-	if (node_new(&s->node, s->b.loop, config_get(s->config), &text) !=
+	if (node_new(&s->node, s->b.loop, config_get(s->config), NULL, &text) !=
 	    ERR_OK)
 		fail_msg("the node does not start: %s", text.text);
 	snprintf(listen, NET_ADDRESS_BYTES, "%s",
