@@ -2,12 +2,40 @@
 
 #include <string.h>
 
+/* A remote node could return cursors forever. */
+#define PAGES_MAX 1000U
+
 json_t *rules_lookup(struct cli *cli, const char *method, json_t *params)
 {
 	struct admin_error error;
 	json_t *result = NULL;
 
 	return cli_ask(cli, method, params, &result, &error) ? NULL : result;
+}
+
+json_t *rules_lookup_rows(struct cli *cli, const char *method, json_t *params,
+			  const char *field)
+{
+	json_t *rows = json_array();
+	bool complete = false;
+
+	json_put(params, "limit", json_count(CLI_PAGE_ROWS));
+	for (unsigned i = 0; !complete && i < PAGES_MAX; i++) {
+		json_t *page = rules_lookup(cli, method, json_copy(params));
+		json_t *cursor = json_object_get(page, "cursor");
+
+		if (!page)
+			break;
+		json_array_extend(rows, json_object_get(page, field));
+		complete = !json_is_string(cursor);
+		json_object_set(params, "cursor", cursor);
+		json_decref(page);
+	}
+	json_decref(params);
+	if (complete)
+		return rows;
+	json_decref(rows);
+	return NULL;
 }
 
 uint64_t rules_protocol(struct cli *cli)

@@ -9,6 +9,12 @@
 /* The method's result, owned by the caller, or NULL. `params` is stolen. */
 json_t *rules_lookup(struct cli *cli, const char *method, json_t *params);
 
+/* The rows in `field` of all pages of a list, or NULL if a page is missing.
+ * Even a short list can have several pages, because the node limits their time.
+ */
+json_t *rules_lookup_rows(struct cli *cli, const char *method, json_t *params,
+			  const char *field);
+
 /* The protocol version, or 0 if the node does not report it. */
 uint64_t rules_protocol(struct cli *cli);
 

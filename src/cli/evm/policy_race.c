@@ -64,20 +64,21 @@ static bool is_rival(struct cli *cli, uint64_t number, uint64_t chain,
 static uint64_t find_rival(struct cli *cli, const char *state, uint64_t chain,
 			   const struct evm_address *gateway)
 {
-	json_t *page = rules_lookup(
+	json_t *rows = rules_lookup_rows(
 		cli, "proposal.list",
-		json_pack("{ssss}", "state", state, "type", "constitutional"));
+		json_pack("{ssss}", "state", state, "type", "constitutional"),
+		"proposals");
 	const json_t *row;
 	uint64_t rival = 0;
 	size_t i;
 
-	json_array_foreach (json_object_get(page, "proposals"), i, row) {
+	json_array_foreach (rows, i, row) {
 		uint64_t number = json_get_number(row, "proposal");
 
 		if (!rival && is_rival(cli, number, chain, gateway))
 			rival = number;
 	}
-	json_decref(page);
+	json_decref(rows);
 	return rival;
 }
 

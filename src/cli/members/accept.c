@@ -40,7 +40,7 @@ static void show_open_votes(const json_t *agenda, bool may_vote)
 	const json_t *vote;
 	size_t i, count = 0;
 
-	json_array_foreach (json_object_get(agenda, "votes"), i, vote) {
+	json_array_foreach (agenda, i, vote) {
 		if (strcmp(json_get_text(vote, "state"), "voting") != 0 ||
 		    json_get_flag(vote, "may_vote") != may_vote)
 			continue;
@@ -62,10 +62,10 @@ static void show_joined(struct cli *cli, const json_t *o)
 	}
 	printf("account %s\n", json_get_text(o, "account"));
 	if (json_get_number(o, "height") > 0) {
-		json_t *agenda = rules_lookup(
+		json_t *agenda = rules_lookup_rows(
 			cli, "voter.agenda",
-			cli_params_text("account",
-					json_get_text(o, "account")));
+			cli_params_text("account", json_get_text(o, "account")),
+			"votes");
 
 		show_open_votes(agenda, true);
 		show_open_votes(agenda, false);

@@ -8,7 +8,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define ACTS_PER_PAGE	  200u
 #define CODE_GROUPS	  ((size_t)8)
 #define CODE_GROUP_DIGITS ((size_t)4)
 #define COUNCIL_SEAT_UNUSABLE                                                  \
@@ -33,14 +32,13 @@ static bool lists(const json_t *body, const char *key)
 	return false;
 }
 
-/* A page with the newest acts about the account that `o` names, or NULL. */
+/* The acts about the account that `o` names, or NULL. */
 static json_t *acts_about(struct cli *cli, const json_t *o)
 {
 	json_t *params =
 		cli_params_text("account", json_get_text(o, "account"));
 
-	json_put(params, "limit", json_count(ACTS_PER_PAGE));
-	return rules_lookup(cli, "register.acts", params);
+	return rules_lookup_rows(cli, "register.acts", params, "acts");
 }
 
 /* --- Replacements --- */
@@ -48,11 +46,11 @@ static json_t *acts_about(struct cli *cli, const json_t *o)
 /* Whether a later act keeps a repetition of `act` from being contested. */
 static bool is_superseded(struct cli *cli, const json_t *act)
 {
-	json_t *page = acts_about(cli, act), *other;
-	bool superseded = !page;
+	json_t *acts = acts_about(cli, act), *other;
+	bool superseded = !acts;
 	size_t i;
 
-	json_array_foreach (json_object_get(page, "acts"), i, other) {
+	json_array_foreach (acts, i, other) {
 		if (json_get_number(other, "act") >
 			    json_get_number(act, "act") &&
 		    has(other, "new_key", json_get_text(act, "new_key")))
@@ -63,7 +61,7 @@ static bool is_superseded(struct cli *cli, const json_t *act)
 			    json_get_number(act, "due_ms"))
 			superseded = true;
 	}
-	json_decref(page);
+	json_decref(acts);
 	return superseded;
 }
 
@@ -162,20 +160,20 @@ void explain_request(struct cli *cli, const json_t *member, const char *new_key)
 static bool lists_former_key(struct cli *cli, const json_t *body,
 			     const json_t *member)
 {
-	json_t *page, *act;
+	json_t *acts, *act;
 	bool is_listed = false;
 	size_t i;
 
 	if (json_array_size(json_object_get(body, "members")) == 0 ||
 	    lists(body, json_get_text(member, "account")))
 		return false;
-	page = acts_about(cli, member);
-	json_array_foreach (json_object_get(page, "acts"), i, act) {
+	acts = acts_about(cli, member);
+	json_array_foreach (acts, i, act) {
 		if (lists(body, json_get_text(act, "old_key")) ||
 		    lists(body, json_get_text(act, "new_key")))
 			is_listed = true;
 	}
-	json_decref(page);
+	json_decref(acts);
 	return is_listed;
 }
 
@@ -265,14 +263,14 @@ void explain_risks(struct cli *cli, const json_t *member, bool is_own)
 static const char *held_seat(struct cli *cli, const json_t *member)
 {
 	static char text[192];
-	json_t *page = acts_about(cli, member), *act;
+	json_t *acts = acts_about(cli, member), *act;
 	uint64_t number = 0, until_ms = 0, pending = 0;
 	char later[64] = "";
 	size_t i;
 
-	if (!page)
+	if (!acts)
 		return "seat unusable: the list has a former key";
-	json_array_foreach (json_object_get(page, "acts"), i, act) {
+	json_array_foreach (acts, i, act) {
 		if (has(act, "kind", "replace") &&
 		    json_get_flag(act, "pending"))
 			pending = json_get_number(act, "act");
@@ -282,7 +280,7 @@ static const char *held_seat(struct cli *cli, const json_t *member)
 		number = json_get_number(act, "act");
 		until_ms = json_get_number(act, "appeal_until_ms");
 	}
-	json_decref(page);
+	json_decref(acts);
 	if (number == 0)
 		return "seat unusable: the list has a former key; a "
 		       "constitutional proposal can name the current key";
@@ -341,12 +339,12 @@ const char *explain_former_council_seat(struct cli *cli, const json_t *member)
 
 bool explain_guardians_at_stake(struct cli *cli, const json_t *member)
 {
-	json_t *page = acts_about(cli, member), *act;
+	json_t *acts = acts_about(cli, member), *act;
 	bool found = false;
 	size_t i;
 
 	/* Only an act that was done from version 9 on has an appeal period. */
-	json_array_foreach (json_object_get(page, "acts"), i, act) {
+	json_array_foreach (acts, i, act) {
 		if (has(act, "kind", "replace") &&
 		    (has(act, "state", "overturned") ||
 		     (!json_get_flag(act, "own") &&
@@ -354,7 +352,7 @@ bool explain_guardians_at_stake(struct cli *cli, const json_t *member)
 		      json_get_number(act, "appeal_until_ms") > 0)))
 			found = true;
 	}
-	json_decref(page);
+	json_decref(acts);
 	return found;
 }
 

@@ -2,7 +2,7 @@
 // account's current key, but in a vote on the register a replaced key may cast
 // the ballot instead: SPEC members 5.4.
 import { votingKey } from "./register.js";
-import { ask, askAll, hasElectorates, session } from "./session.js";
+import { ask, askRows, hasElectorates, session } from "./session.js";
 
 /** @import { Standing } from "./answers.js" */
 
@@ -37,10 +37,7 @@ async function forKeyInUse(vote) {
 
 /** The open and upcoming votes, with an account's status in each.
  * @param {string} account */
-export const agendaOf = async (account) =>
-	(await askAll("voter.agenda", { account, tallies: true })).flatMap(
-		(page) => page.votes,
-	);
+export const agendaOf = (account) => askRows("voter.agenda", "votes", { account, tallies: true });
 
 /** The agenda of the key in use. */
 export async function agenda() {

@@ -1,15 +1,13 @@
 // Queries about a member's key replacements. They use the node's unverified list
 // of acts, and only decide what a page offers. The ledger enforces the rules.
-import { askAll, hasKeyRecovery, parameters, session } from "./session.js";
+import { askRows, hasKeyRecovery, parameters, session } from "./session.js";
 
 /** @import { Act } from "./answers.js" */
 
 /** The replacements of a member's key in any state, newest first.
  * @param {string} account a current or former key */
 export const replacementsOf = async (account) =>
-	(await askAll("register.acts", { account }))
-		.flatMap((page) => page.acts)
-		.filter((act) => act.kind === "replace");
+	(await askRows("register.acts", "acts", { account })).filter((act) => act.kind === "replace");
 
 /** The key that casts the member's ballot in a vote on the register: SPEC
  * members 5.4.

@@ -74,6 +74,8 @@ export const noneIf =
 export const findMember = (account) =>
 	ask("member.get", { account, proof: false }).catch(noneIf("unknown_account"));
 
+const PAGE_ROWS = 200;
+
 /** Every page of a list.
  * @template {keyof Answers} Method
  * @param {Method} method @param {Record<string, any>} params */
@@ -83,11 +85,28 @@ export async function askAll(method, params) {
 	let cursor;
 	do {
 		/** @type {any} */
-		const page = await ask(method, { ...params, limit: 200, cursor });
+		const page = await ask(method, { ...params, limit: PAGE_ROWS, cursor });
 		pages.push(page);
 		cursor = page.cursor;
 	} while (cursor);
 	return pages;
+}
+
+/** The rows in `field` of a list: all, or the first `count`. Even a short list can have
+ * several pages, because the node limits their time.
+ * @template {keyof Answers} Method @template {keyof Answers[Method]} Field
+ * @param {Method} method @param {Field} field @param {Record<string, any>} params */
+export async function askRows(method, field, params, count = Infinity) {
+	const rows = [];
+	let cursor;
+	do {
+		const limit = Math.min(count - rows.length, PAGE_ROWS);
+		/** @type {any} */
+		const page = await ask(method, { ...params, limit, cursor });
+		rows.push(...page[field]);
+		cursor = page.cursor;
+	} while (cursor && rows.length < count);
+	return /** @type {Answers[Method][Field]} */ (rows);
 }
 
 /** The response from start-up, until the session is next refreshed.

@@ -3,7 +3,7 @@
 import { agenda, waitsForMe } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
 import { loadElections } from "../lib/elections.js";
-import { ask, hasElections, session } from "../lib/session.js";
+import { askRows, hasElections, session } from "../lib/session.js";
 import { communityName, site } from "../lib/site.js";
 import { t } from "../lib/words.js";
 import { actsToApprove } from "../parts/acts.js";
@@ -30,6 +30,10 @@ const group = (id, votes) =>
 		h("h2", "", t(`home.${id}`, { count: votes.length })),
 		votes.map((vote) => summary(vote)),
 	);
+
+/** @param {Record<string, string>} filter @param {number} [count] */
+const proposalsWith = (filter, count) =>
+	askRows("proposal.list", "proposals", { ...filter, tallies: true }, count);
 
 const openVotes = () =>
 	pagedList(
@@ -69,19 +73,14 @@ async function myVotes() {
 }
 
 export default async function home() {
-	const [votes, { proposals: decided }, counting] = await Promise.all([
+	const [votes, decided, counting] = await Promise.all([
 		myVotes().then(
 			async (mine) => mine ?? [h("h2", "", t("home.title")), await openVotes()],
 		),
-		ask("proposal.list", {
-			state: "decided",
-			sort: "closing",
-			limit: RESULTS_SHOWN,
-			tallies: true,
-		}),
-		hasElections() ? ask("proposal.list", { state: "counting", tallies: true }) : null,
+		proposalsWith({ state: "decided", sort: "closing" }, RESULTS_SHOWN),
+		hasElections() ? proposalsWith({ state: "counting" }) : [],
 	]);
-	const results = [...(counting?.proposals ?? []), ...decided];
+	const results = [...counting, ...decided];
 	const links = row(
 		linkButton("/calendar", t("calendar.title")),
 		linkButton("/proposals", t("home.all")),

@@ -1,7 +1,7 @@
 // Public profile of one member.
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
-import { ask, session } from "../lib/session.js";
+import { ask, askRows, session } from "../lib/session.js";
 import { power } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import { actCard } from "../parts/acts.js";
@@ -22,10 +22,10 @@ import { ballotHistory } from "../parts/history.js";
 export default async function profile({ args }) {
 	const member = await ask("member.get", { account: args[0] });
 	const { account, state, invited_by } = member;
-	const [voter, ballots, { acts }] = await Promise.all([
+	const [voter, ballots, acts] = await Promise.all([
 		ask("voter.get", { account }),
 		ballotHistory(account),
-		ask("register.acts", { account }),
+		askRows("register.acts", "acts", { account }),
 	]);
 	return [
 		h("h1", "", nameOf(account, member.name)),

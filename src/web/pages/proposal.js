@@ -6,7 +6,7 @@ import { h } from "../lib/dom.js";
 import { definitionOf, loadElections, withElection } from "../lib/elections.js";
 import { splitLead } from "../lib/lead.js";
 import { fullLink, reload } from "../lib/route.js";
-import { ask, readCouncil, send, session } from "../lib/session.js";
+import { askRows, readCouncil, send, session } from "../lib/session.js";
 import { UNDECIDED } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
@@ -193,7 +193,7 @@ export default async function proposalPage({ args }) {
 	const later = () => undefined;
 	const [shown, alerts, standing, council] = await Promise.all([
 		readProposal(args[0]),
-		ask("alert.list", { proposal }).catch(later),
+		askRows("alert.list", "alerts", { proposal }).catch(later),
 		standingIn(proposal).catch(later),
 		session.me ? readCouncil().catch(later) : undefined,
 	]);

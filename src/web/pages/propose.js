@@ -8,7 +8,7 @@ import { moment } from "../lib/format.js";
 import { splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
-import { ask, askAll, hasElections, parameters, sender, session } from "../lib/session.js";
+import { ask, askRows, hasElections, parameters, sender, session } from "../lib/session.js";
 import { TYPES, tokens } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
 import { t, term } from "../lib/words.js";
@@ -92,7 +92,7 @@ async function preview({
 /** After a lost response and a reload, the restored form may already be submitted.
  * @param {string} title */
 async function duplicateNotice(title) {
-	const { proposals } = await ask("proposal.list", {
+	const proposals = await askRows("proposal.list", "proposals", {
 		proposer: session.me?.account,
 		state: "open",
 	});
@@ -153,9 +153,7 @@ function steps(composer, proposal) {
 
 /** @param {string} proposer */
 async function drafts(proposer) {
-	const mine = (
-		await askAll("proposal.list", { proposer, state: "draft" })
-	).flatMap((page) => page.proposals);
+	const mine = await askRows("proposal.list", "proposals", { proposer, state: "draft" });
 	return (
 		mine.length > 0 &&
 		card("drafts", t("propose.drafts"), mine.map(proposalLink))

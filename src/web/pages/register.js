@@ -1,7 +1,7 @@
 // The registrars and their acts.
 import { h } from "../lib/dom.js";
 import { duration, moment } from "../lib/format.js";
-import { ask, hasElectorates, hasRegister, session } from "../lib/session.js";
+import { ask, askRows, hasElectorates, hasRegister, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { actCard, heldSeats, noRegister } from "../parts/acts.js";
 import {
@@ -19,8 +19,7 @@ export const live = () => ({ types: ["register", "alert"], everybody: true });
 /** The latest membership-growth alert. It is shown for as long as the
  * invitations that caused it may be open to appeal. */
 async function growthWarning() {
-	const query = { kind: "membership-growth", limit: 1 };
-	const [alert] = (await ask("alert.list", query)).alerts;
+	const [alert] = await askRows("alert.list", "alerts", { kind: "membership-growth" }, 1);
 	if (!alert) return null;
 	const { new_members, other_members, window_ms } = alert.figures;
 	return (

@@ -3,7 +3,7 @@ import { saveCsv } from "../lib/csv.js";
 import { h } from "../lib/dom.js";
 import { definitionOf, loadElections, withElection } from "../lib/elections.js";
 import { addsUp, countedWith, exact } from "../lib/figures.js";
-import { ask, askAll, session } from "../lib/session.js";
+import { ask, askRows, session } from "../lib/session.js";
 import { weight } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
 import { t } from "../lib/words.js";
@@ -32,7 +32,7 @@ async function save(shown) {
 	const definition = definitionOf(shown);
 	const elections = definition ? await loadElections() : null;
 	const tally = await ask("tally.get", { proposal });
-	const votes = (await askAll("vote.list", { proposal })).flatMap((page) => page.votes);
+	const votes = await askRows("vote.list", "votes", { proposal });
 	const consistent = addsUp(votes, tally);
 	// Until voting ends, ballots can arrive between two requests.
 	if (!consistent && !["draft", "submitted", "voting"].includes(tally.state))

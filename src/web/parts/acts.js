@@ -6,7 +6,7 @@ import { replacementsOf } from "../lib/register.js";
 import { go } from "../lib/route.js";
 import {
 	ask,
-	askAll,
+	askRows,
 	hasKeyRecovery,
 	hasRegister,
 	session,
@@ -77,7 +77,7 @@ export async function actsToApprove() {
 	const approver = session.me?.account;
 	const acts =
 		approver && hasRegister()
-			? (await ask("register.acts", { approver })).acts
+			? await askRows("register.acts", "acts", { approver })
 			: [];
 	return (
 		acts.length > 0 &&
@@ -96,8 +96,8 @@ export async function actsToApprove() {
 export async function mayApprove({ act, account, kind }) {
 	const { me } = session;
 	if (!me || me.registrar || kind !== "replace") return Boolean(me?.registrar);
-	const pages = await askAll("register.acts", { account, approver: me.account });
-	return pages.some(({ acts }) => acts.some((each) => each.act === act));
+	const acts = await askRows("register.acts", "acts", { account, approver: me.account });
+	return acts.some((each) => each.act === act);
 }
 
 /** Notices about registrars who cannot act, because their seat has not followed

@@ -4,7 +4,7 @@ import { foldText } from "../lib/fold.js";
 import { heldInvitations, invite, isRetry } from "../lib/invitations.js";
 import { Mistake } from "../lib/mistake.js";
 import { describePerson, readInvitees } from "../lib/people.js";
-import { askAll, session } from "../lib/session.js";
+import { askRows, session } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
 import { showOwnAct } from "./acts.js";
 import { quiet, said } from "./basics.js";
@@ -18,15 +18,11 @@ const INVITATIONS_MAX = 1000;
 const COMPARED_ACCOUNTS_MAX = 5000;
 
 async function memberNames() {
-	const pages =
+	const members =
 		session.voters > COMPARED_ACCOUNTS_MAX
 			? []
-			: await askAll("member.list", { state: "member" });
-	return new Set(
-		pages.flatMap(({ members }) =>
-			members.flatMap(({ name }) => (name ? foldText(name) : [])),
-		),
-	);
+			: await askRows("member.list", "members", { state: "member" });
+	return new Set(members.flatMap(({ name }) => (name ? foldText(name) : [])));
 }
 
 /** @param {string} text @param {Set<string>} members their folded names */

@@ -8,6 +8,10 @@ import { action } from "./form.js";
 
 /** @import { Answers } from "../lib/answers.js" */
 
+const ROWS_SHOWN = 25;
+/** After this many calls, a list shows the rows that it has, to limit the delay. */
+const CALLS_TO_FILL = 5;
+
 /**
  * Lists the results of a paginated RPC method, with a "Show more" button.
  * @template {keyof Answers} Method
@@ -18,15 +22,23 @@ import { action } from "./form.js";
 export async function pagedList(method, params, draw, empty, style = "stack") {
 	/** @type {string | undefined} */
 	let cursor;
+	const size = Number(params.limit ?? ROWS_SHOWN);
 	// The node ends a page early when it runs out of time, so a page can be
-	// empty.
+	// short or empty.
 	async function next() {
-		for (;;) {
-			const page = await ask(method, { limit: 25, ...params, cursor });
-			const rows = draw(page);
-			cursor = /** @type {{cursor?: string}} */ (page).cursor;
-			if (rows.length || !cursor) return rows;
+		/** @type {HTMLElement[]} */
+		const rows = [];
+		// If a call fails, the next attempt must start at the same row.
+		let position = cursor;
+		for (let calls = 0; rows.length < (calls < CALLS_TO_FILL ? size : 1); calls++) {
+			const limit = size - rows.length;
+			const page = await ask(method, { ...params, limit, cursor: position });
+			rows.push(...draw(page));
+			position = /** @type {{cursor?: string}} */ (page).cursor;
+			if (!position) break;
 		}
+		cursor = position;
+		return rows;
 	}
 	const list = h("div", { class: style, "data-merge": true }, await next());
 	if (!list.firstChild) return quiet(empty);

@@ -1,6 +1,6 @@
 // Warnings on a proposal: council vetoes and detector alerts.
 import { h } from "../lib/dom.js";
-import { ask } from "../lib/session.js";
+import { askRows } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
 import { notice, person, quote } from "./basics.js";
 
@@ -8,9 +8,9 @@ import { notice, person, quote } from "./basics.js";
 
 /** Fetches the detector alerts and returns the notices to show.
  * @param {Proposal} shown
- * @param {Answers["alert.list"]} [fetched] its alerts, if the caller has them */
+ * @param {Answers["alert.list"]["alerts"]} [fetched] its alerts, if the caller has them */
 export async function warnings({ proposal, vetoes }, fetched) {
-	const { alerts } = fetched ?? (await ask("alert.list", { proposal }));
+	const alerts = fetched ?? (await askRows("alert.list", "alerts", { proposal }));
 	const findings = new Set(
 		alerts.map(({ kind, says }) => term("alert", kind, says)),
 	);

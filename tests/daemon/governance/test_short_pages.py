@@ -1,0 +1,66 @@
+"""Clients of a busy node, whose time limit ends every page of a list after one row."""
+
+import pytest
+
+from lib import chain_network
+from lib.app import App, open_vote
+from lib.club import LONG_EPOCH, cooperative
+from lib.network import refuses
+from lib.pages import network
+from lib.preload import preload
+
+
+def shorten_pages(context, net):
+    """Restart the node with short pages. The network must have several proposals."""
+    node = net.nodes[0]
+    libraries = f"{net.clock.environment['LD_PRELOAD']}:{preload(context, 'shortpages.so')}"
+    node.stop()
+    node.start(environment={"LD_PRELOAD": libraries})
+    page = node.rpc("proposal.list")
+    assert len(page["proposals"]) == 1
+    assert page["cursor"]
+
+
+def test_new_member_sees_all_open_votes(context):
+    club = cooperative(context, params=[LONG_EPOCH])
+    club.open_vote()
+    link = club.prints("members", "invite", "--as", "ana", "--url",
+                       "https://vote.example.org").split()[-1]
+    club.open_vote()
+    club.open_vote()
+    shorten_pages(context, club.net)
+    club.expect_text(["members", "accept", link, "--as", "eva"],
+                     "you can vote: #2 #3\n", "you cannot vote: #1\n")
+
+
+@pytest.mark.slow
+def test_conflicting_policy_change_on_a_later_page(context):
+    """Needs anvil."""
+    net = chain_network.network(context, validators=1, voters=[("ann", 1, 0)], preset="members")
+    node, chain = net.nodes[0], net.chains[0]
+    submit = ["proposal", "submit", "--as", "ann", "--type", "constitutional", "--title", "Policy",
+              "--action", f"call {chain.id} {chain.gateway} 0xbebaf35e gas=100000"]
+    node.cli(*submit, expect=0)
+    net.propose("ann", kind="constitutional")
+    shorten_pages(context, net)
+    refuses(node.cli, [(submit, 3, "proposal #1 also changes the gateway policy")])
+
+
+@pytest.mark.slow
+def test_app_reads_later_pages(context):
+    net = network(context)
+    for title in "First roof", "Second roof", "Third roof", "Fourth roof":
+        last = open_vote(net, "cho", title)
+    net.end_vote(last)
+    for title in "First bike", "Second bike":
+        open_vote(net, "cho", title)
+    shorten_pages(context, net)
+    with App(context, net) as app:
+        app.go("/")
+        app.says("First bike", "Second bike", "Second roof", "Third roof", "Fourth roof")
+        app.lacks("First roof")
+        app.sign_in("cho")
+        app.go("/propose")
+        app.enter("Title", "First bike")
+        app.press("Preview")
+        app.says("already submitted a proposal with this title")
