@@ -8,7 +8,7 @@ import os
 import re
 import time
 
-from lib import evm
+from lib import evm, invariants
 from lib.anvil import KEYS, Anvil
 from lib.assertions import expect
 from lib.basics import wait_until
@@ -85,8 +85,7 @@ class Community(Founders):
         wait_until("the chain has the new time", 60, lambda: int(self.chain.rpc(
             "eth_getBlockByNumber", "latest", False)["timestamp"], 16) >= now - 1, 0.1)
         for node in self.alive:
-            wait_until(f"{node.name} has the new time", 60,
-                       lambda node=node: int(node.status()["block_time_ms"]) >= now * 1000, 0.1)
+            invariants.wait_block_after(node, now)
 
     def wait_long(self, what, test, step_s):
         """Wait for something that takes hours or days: move the clock after every few blocks."""

@@ -30,6 +30,11 @@ def has_block_after(node, moment):
     return int(node.status()["block_time_ms"]) > moment * 1000
 
 
+def wait_block_after(node, moment):
+    wait_until(f"{node.name} has a block with the new time", 60,
+               lambda: has_block_after(node, moment), 0.1)
+
+
 def same_history(nodes, seconds=40):
     """No two nodes differ at a height, and each block names its parent."""
     top = height_everywhere(nodes, seconds)

@@ -8,7 +8,7 @@ import pytest
 from lib.app import DAY_S, App, open_vote, run
 from lib.assertions import expect
 from lib.context import Context
-from lib.network import Network, wait_until
+from lib.invariants import wait_block_after
 from lib.pages import NAME, cooperative, invite
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
@@ -60,13 +60,6 @@ def test_pages_passkey_prompts(context: Context) -> None:
         app.says("You are a member now")
 
 
-def pass_time(net: Network, seconds: int) -> None:
-    net.move_on(seconds)
-    now_ms = (time.time() + net.ahead) * 1000 - 60_000
-    wait_until("a block has the new time", 60,
-               lambda: int(net.nodes[0].rpc("node.status")["block_time_ms"]) > now_ms)
-
-
 def test_pages_extension_has_hours(context: Context) -> None:
     net = cooperative(context, 1, f"halt.min_ms={DAY_S * 1000}", "protocol=9")
     end = datetime.datetime.now(datetime.UTC) + datetime.timedelta(days=5)
@@ -76,7 +69,8 @@ def test_pages_extension_has_hours(context: Context) -> None:
         app.go(f"/proposal/{number}")
         app.look("extended", "extended by 2 days 23 hours")
         for _ in range(6):
-            pass_time(net, DAY_S - 3600)  # too short to count as another halt
+            net.move_on(DAY_S - 3600)  # too short to count as another halt
+            wait_block_after(net.nodes[0], time.time() + net.ahead - 60)
         net.wait_state(number, "rejected")
         app.go(f"/minutes/{number}")
         app.says("extended by 2 days 23 hours because of a network outage")
