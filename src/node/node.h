@@ -26,7 +26,8 @@ struct node;
  * node's life. The error says which of the exit codes is due.
  *
  * `on_loaded` may be NULL. It is called after state sync and the loading of the
- * state, which can take long, and before the admin socket is created. */
+ * state and keys, which can take long or prompt for a passphrase, and before
+ * the admin socket is created. */
 enum err node_new(struct node **out, struct ev_loop *loop,
 		  const struct config *config, void (*on_loaded)(struct node *),
 		  struct err_text *text) MUST_USE;

@@ -795,12 +795,12 @@ static enum err open_all(struct node *n, void (*on_loaded)(struct node *),
 		e = restore_pools(n, text);
 	if (e == ERR_OK)
 		e = open_net(n, text);
+	if (e == ERR_OK)
+		e = mainchain_open(n, text);
 	if (e == ERR_OK && on_loaded)
 		on_loaded(n);
 	if (e == ERR_OK)
 		e = open_admin(n, text);
-	if (e == ERR_OK)
-		e = mainchain_open(n, text);
 	return e;
 }
 

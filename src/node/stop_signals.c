@@ -6,6 +6,7 @@
 
 #include <signal.h>
 #include <stdatomic.h>
+#include <unistd.h>
 
 static atomic_int caught;
 static struct ev_loop *default_loop;
@@ -45,9 +46,12 @@ void stop_signals_catch(struct node *node)
 
 bool stop_signals_release(bool restarting)
 {
-	set_handler(restarting ? SIG_DFL : SIG_IGN);
-	if (restarting)
+	if (!restarting)
+		set_handler(SIG_IGN);
+	else if (getpid() == 1) /* SIG_DFL would discard the signal. */
 		container_exit_on_signals();
+	else
+		set_handler(SIG_DFL);
 	ev_async_stop(default_loop, &wakeup);
 	return caught != 0;
 }
