@@ -18,7 +18,7 @@ from lib import evm, processes
 from lib.basics import Failure, RpcError, Skip, wait_until
 
 __all__ = ["CommandLine", "Failure", "Network", "Node", "Nodes", "Result",
-           "Rpc", "RpcError", "Skip", "refuses", "wait_until"]
+           "Rpc", "RpcError", "Skip", "all_rows", "refuses", "wait_until"]
 
 # In which a node that is told to stop has done so, however busy the machine.
 STOP_S = 30
@@ -176,6 +176,16 @@ class Node:
             return ""
         with open(self.log_file, errors="replace") as file:
             return file.read()
+
+
+def all_rows(call, method, field, **params):
+    """The rows of all pages. A busy node can end even a short page early."""
+    rows = []
+    while params.get("cursor", "") is not None:
+        page = call(method, **params)
+        rows += page[field]
+        params["cursor"] = page["cursor"]
+    return rows
 
 
 class CommandLine:

@@ -10,8 +10,8 @@
 json_t *rules_lookup(struct cli *cli, const char *method, json_t *params);
 
 /* The rows in `field` of all pages of a list, or NULL if a page is missing.
- * Even a short list can have several pages, because the node limits their time.
- */
+ * Even a short list can have several pages, because the node limits the time
+ * per page. `params` is stolen and must not be NULL. */
 json_t *rules_lookup_rows(struct cli *cli, const char *method, json_t *params,
 			  const char *field);
 

@@ -93,7 +93,7 @@ export async function askAll(method, params) {
 }
 
 /** The rows in `field` of a list: all, or the first `count`. Even a short list can have
- * several pages, because the node limits their time.
+ * several pages, because the node limits the time per page.
  * @template {keyof Answers} Method @template {keyof Answers[Method]} Field
  * @param {Method} method @param {Field} field @param {Record<string, any>} params */
 export async function askRows(method, field, params, count = Infinity) {

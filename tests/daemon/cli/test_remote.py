@@ -244,7 +244,8 @@ def test_remote_half_truths(context):
         member = Member(net, liar.url)
         cursors = iter(["0", None])
         liar.lies = {
-            "vote.list": lambda a: {**a, "votes": a["votes"] * 2, "cursor": next(cursors)},
+            "vote.list": lambda a: {**a, "votes": a["votes"] * 2,
+                                    "cursor": a["cursor"] or next(cursors)},
             "tx.get": lambda a: {**a, "ballots": [{"proposal": 2, "choice": "for"}]},
             "tally.get": changing("not_voted", 0, "name"),
             "proposal.get": lambda a: {**a, "cursor": {"account": ann, "name": "bob"}},

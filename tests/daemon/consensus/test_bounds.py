@@ -11,7 +11,7 @@ import pytest
 from lib import invariants, wallet
 from lib.assertions import expect
 from lib.ballots import signed, voting
-from lib.network import Failure, Rpc, wait_until
+from lib.network import Failure, Rpc, all_rows, wait_until
 
 
 def test_bounds_interval(context):
@@ -97,8 +97,8 @@ def test_bounds_connection_rate(context):
             raise Failure("another connection was refused")
         time.sleep(2 * wait_ms / 1000)
         connection.call("tx.submit", tx=raws[4], wait="accepted")
-    wait_until("all five count", 20, lambda: len(node.rpc(
-        "vote.list", proposal=number)["votes"]) == 5)
+    wait_until("all five count", 20, lambda: len(all_rows(
+        node.rpc, "vote.list", "votes", proposal=number)) == 5)
 
 
 @pytest.mark.slow

@@ -13,7 +13,7 @@ from lib.daemon import Daemon
 from lib.ended_votes import NAMES, network
 from lib.joining import Joiner, cut_off
 from lib.mark_vectors import INVALID, VALID, as_json
-from lib.network import CommandLine, Node, wait_until
+from lib.network import CommandLine, Node, all_rows, wait_until
 from lib.output import plain
 from lib.pruning import restart, wait_pruned
 
@@ -55,17 +55,8 @@ def await_checkpoint(node: Node) -> None:
     wait_until("the checkpoint is current", 60, is_current)
 
 
-def all_rows(node: Node | Daemon, method: str, field: str) -> list[Any]:
-    page = node.rpc(method, proposal=1)
-    rows = list(page[field])
-    while page["cursor"]:
-        page = node.rpc(method, proposal=1, cursor=page["cursor"])
-        rows += page[field]
-    return rows
-
-
 def listed_marks(node: Node | Daemon) -> list[Any]:
-    return [row.get("marks") for row in all_rows(node, "vote.list", "votes")]
+    return [row.get("marks") for row in all_rows(node.rpc, "vote.list", "votes", proposal=1)]
 
 
 def test_marks_receipt(context: Any) -> None:
@@ -114,8 +105,8 @@ def vote_record(node: Node, letters: str) -> Any:
         "head": genesis["head"],
         "accounts_hash": genesis["accounts_hash"],
         "epochs": [],
-        "proofs": [node.rpc("state.proof", keys=keys)],
-        "closed": all_rows(node, "state.closed", "records"),
+        "proofs": [node.rpc("state.proof", keys=[key]) for key in keys],
+        "closed": all_rows(node.rpc, "state.closed", "records", proposal=1),
         "texts": node.rpc("proposal.get", proposal=1),
     }
 

@@ -14,7 +14,7 @@ from lib.daemon import Daemon, peer_address
 from lib.ended_votes import NAMES, PEOPLE, VOTERS, network
 from lib.liar import Liar
 from lib.modules import modules
-from lib.network import wait_until
+from lib.network import all_rows, wait_until
 from lib.remote import Member
 
 FETCHED = "fetched the texts of all ended proposals"
@@ -53,7 +53,7 @@ def upgrade(net):
 
 def responses(node):
     return [node.rpc("proposal.get", proposal=1), node.rpc("tally.get", proposal=1),
-            node.rpc("proposal.list")["proposals"][-1]]
+            all_rows(node.rpc, "proposal.list", "proposals")[-1]]
 
 
 def is_in_state(node, key):

@@ -1,4 +1,4 @@
-"""Clients of a busy node, whose time limit ends every page of a list after one row."""
+"""Clients of a busy node, whose time limit ends each page of proposals after one row."""
 
 import pytest
 

@@ -14,7 +14,7 @@ from lib.club import BOARD, LONG_EPOCH, PARAMS, Club, cooperative
 from lib.inputs import key_of
 from lib.liar import Liar, altered, paths
 from lib.listener import Listener
-from lib.network import wait_until
+from lib.network import all_rows, wait_until
 from lib.openapi import faults
 from lib.postgres import TO_SCHEMA_2, Postgres
 from lib.remote import Member, wait_proven
@@ -84,7 +84,7 @@ def open_council(api: Api) -> int:
 
 
 def expect_ballots(api: Api, number: int) -> None:
-    rows = api("vote.list", proposal=number)["votes"]
+    rows = all_rows(api, "vote.list", "votes", proposal=number)
     expect("ballots", [(row["choice"], row["counted"], row.get("marks")) for row in rows],
            [("for", "2", ranking(3, 2)), ("for", "1", ranking(2)), ("against", "1", None)])
     for row in (api("vote.get", proposal=number, account="ana"),

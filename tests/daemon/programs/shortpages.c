@@ -5,7 +5,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#define DELAY_US 3100
+#define DELAY_US 3100 /* more than CALL_US in src/admin/server/rpc.c */
 
 int getrusage(__rusage_who_t who, struct rusage *usage)
 {

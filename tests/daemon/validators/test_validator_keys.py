@@ -78,6 +78,8 @@ def test_keys_stolen(context):
     thief.signal(signal.SIGCONT)
     turn(net, 1)
     expect_role(thief, "observer")
+    invariants.height_everywhere(net.nodes)
+    wait_until("the thief's node is in sync", 30, lambda: thief.status()["synced"])
     refuses(lambda *words, **options: of_node(net, thief, *words, **options), [
         (["declare"], 1, "permanently replaced"),
         (["leave", "--yes"], 1, "no weight")])
