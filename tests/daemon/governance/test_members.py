@@ -17,7 +17,7 @@ from lib.assertions import expect
 from lib.clock import Clock
 from lib.club import BOARD, HOUR_S, PARAMS, URL, Club, cooperative, in_days
 from lib.guide import follow, ignoring_halts
-from lib.network import refuses, wait_until
+from lib.network import all_rows, refuses, wait_until
 from lib.output import printed, rows_of
 
 pytestmark = pytest.mark.idle
@@ -122,15 +122,6 @@ def test_register_list_stays_text(context):
            ["Al", "'01067", "home", "work", "'50"])
 
 
-def pages(node, method, member, **params):
-    rows = []
-    while params.get("cursor", "") is not None:
-        page = node.rpc(method, **params)
-        rows += page[member]
-        params["cursor"] = page["cursor"]
-    return rows
-
-
 def test_register_names(context):
     """Member names work wherever an account is expected, and an ambiguous name is
     rejected."""
@@ -143,7 +134,7 @@ def test_register_names(context):
     club.members("name", "--remove", "--as", "dev")
     expect("the names", club.names("--limit", 4), ["ana", "Ruiz, Ben", "ben", None])
     expect("a part", club.names("--search", "BEN"), ["Ruiz, Ben", "ben"])
-    expect("a prefix", len(pages(club.node, "member.list", "members", prefix="BE")), 1)
+    expect("a prefix", len(all_rows(club.node.rpc, "member.list", "members", prefix="BE")), 1)
     refuses(club.node.cli, [
         (["stake", "transfer", "ben", "1", "--as", "ana"], 3, "key:ben or member:ben"),
         (["voter", "show", "ben"], 3, "key:ben or member:ben"),
@@ -162,7 +153,7 @@ def test_register_names(context):
                          club.run(*watch, "proposal")["title"]), ("ana", "A roof"))
     expect("without", "name" in club.run(*watch, "delegation", "--no-names"), False)
 
-    ranked = pages(club.node, "voter.list", "voters", limit=70)
+    ranked = all_rows(club.node.rpc, "voter.list", "voters", limit=70)
     expect("each once", len({row["account"] for row in ranked}), club.run("stats")["accounts"])
     expect("in a spreadsheet", len(rows_of(printed(club.node, "csv", "voter", "list"))), len(ranked))
     expect("all voters", [row["stake"] for row in club.run("voter", "list", "--limit", 0)],
@@ -175,8 +166,8 @@ def test_register_lost_key(context):
     club = cooperative(context, threshold=2)
     club.members("guardians", "ben", "cho", "--threshold", 2, "--as", "dev")
     guardian = club.members("show", "cho")["account"]
-    expect("whom cho guards", [row["name"] for row in pages(
-        club.node, "member.list", "members", guarded_by=guardian)], ["dev"])
+    expect("whom cho guards", [row["name"] for row in all_rows(
+        club.node.rpc, "member.list", "members", guarded_by=guardian)], ["dev"])
     forged = club.members("recover", "dev", "--new-key", "thief")["request"]
     club.members("recover", forged, "--as", "ana")
     expect("the objection",
@@ -204,8 +195,8 @@ def test_register_lost_key(context):
     club.run("vote", club.open_vote(), "for", "--as", "phone")
     club.members("guardians", "--remove", "--as", "phone")
     expect("no guardians", club.members("show", "dev")["guardians"], [])
-    expect("page by page", [row["act"] for row in pages(
-        club.node, "register.acts", "acts", account=asked["account"], limit=1)], [2, 1])
+    expect("page by page", [row["act"] for row in all_rows(
+        club.node.rpc, "register.acts", "acts", account=asked["account"], limit=1)], [2, 1])
 
     secret = club.folder / "passphrase"
     secret.touch(0o600)

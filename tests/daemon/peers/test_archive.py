@@ -12,7 +12,7 @@ import pytest
 from lib.assertions import expect, expect_in
 from lib.daemon import Daemon
 from lib.joining import Joiner, address, certified
-from lib.network import CommandLine, Rpc, refuses, wait_until
+from lib.network import CommandLine, Rpc, all_rows, refuses, wait_until
 from lib.output import label, short_key
 from lib.payments import Payments, network as chain_network
 
@@ -164,12 +164,7 @@ def test_archive_pruned(context):
 
 
 def pages(node, begins):
-    found, more = [], {}
-    while more.get("cursor", True):
-        page = node.rpc("tx.find", begins=begins, limit=1, **more)
-        found += page["txs"]
-        more = {"cursor": page["cursor"]}
-    return found
+    return all_rows(node.rpc, "tx.find", "txs", begins=begins, limit=1)
 
 
 @pytest.mark.slow

@@ -13,7 +13,7 @@ from lib.assertions import expect
 from lib.daemon import Daemon, peer_address
 from lib.decisions import FRIEND, VOTERS, cast_ballots, open_chains, propose, vote_for
 from lib.load import Load
-from lib.network import Failure, Node, wait_until
+from lib.network import Failure, Node, all_rows, wait_until
 from lib.relaying import make_keys, nobody_signed_another
 from lib.validators import epoch_of
 
@@ -154,11 +154,7 @@ def validators_of_all_epochs(node):
 
 def ballots(node, proposal):
     """The counted choice of each account."""
-    page = node.rpc("vote.list", proposal=proposal)
-    rows = page["votes"]
-    while page["cursor"]:
-        page = node.rpc("vote.list", proposal=proposal, cursor=page["cursor"])
-        rows += page["votes"]
+    rows = all_rows(node.rpc, "vote.list", "votes", proposal=proposal)
     return {row["account"]: row["choice"] for row in rows}
 
 
