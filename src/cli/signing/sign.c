@@ -26,6 +26,7 @@
 
 #define VALID_DEFAULT_S 3600u
 #define REPLAY_TRIES	3
+#define SYNC_POLL_MS	100u
 
 struct signer {
 	const struct secret_key *key;
@@ -512,6 +513,28 @@ static bool waits_for_node(const struct payload *payload,
 	return true;
 }
 
+/* A node that is catching up reports nonces that its next blocks use. */
+static int wait_in_sync(struct cli *cli, uint64_t until_ms)
+{
+	for (bool is_first = true;; is_first = false) {
+		json_t *status;
+		const int failed = cli_call(cli, "node.status", NULL, &status);
+		const bool synced = json_get_flag(status, "synced");
+
+		json_decref(status);
+		if (failed || synced)
+			return failed;
+		if (clock_mono_ms() >= until_ms)
+			return cli_fail_code(cli, ERR_NOT_READY,
+					     "the nonce was already used, and "
+					     "the node cannot report the next "
+					     "one until it is in sync");
+		if (is_first)
+			cli_note(cli, "waiting until the node is in sync");
+		clock_sleep_ms(SYNC_POLL_MS);
+	}
+}
+
 /* Another transaction of the account may have taken the nonce meanwhile. A
  * remote node could say so to get the same payment signed twice. */
 static int submit(struct cli *cli, struct signer *s,
@@ -533,7 +556,10 @@ static int submit(struct cli *cli, struct signer *s,
 		    (e != ERR_REPLAY &&
 		     !waits_for_node(payload, &error, until_ms)))
 			break;
-		failed = ask_nonce(cli, s);
+		failed = e == ERR_REPLAY ? wait_in_sync(cli, until_ms)
+					 : CLI_EXIT_OK;
+		if (!failed)
+			failed = ask_nonce(cli, s);
 		if (failed)
 			return failed;
 		if (e == ERR_REPLAY && s->nonce == used)
