@@ -14,6 +14,58 @@
 #define NONCE_BITS 48
 #define NONCE_MASK ((UINT64_C(1) << NONCE_BITS) - 1)
 
+/* --- Tokens --- */
+
+struct tokens {
+	struct evm_address list[BALANCES_MAX]; /* zero: native coin */
+	uint32_t count;
+};
+
+static void add_token(struct tokens *t, const struct evm_address *token)
+{
+	for (uint32_t i = 0; i < t->count; i++)
+		if (evm_address_equal(&t->list[i], token))
+			return;
+	if (t->count < BALANCES_MAX)
+		t->list[t->count++] = *token;
+}
+
+static void add_configured(struct tokens *t, const struct admin_server *s,
+			   uint64_t chain)
+{
+	struct admin_chain *list =
+		mem_alloc(CONFIGURED_CHAINS_MAX * sizeof(*list));
+	const size_t count =
+		s->backend->chains(s->ctx, list, CONFIGURED_CHAINS_MAX);
+
+	for (size_t i = 0; i < count; i++) {
+		if (list[i].chain != chain)
+			continue;
+		for (unsigned k = 0; k < list[i].asset_count; k++)
+			add_token(t, &list[i].assets[k]);
+	}
+	free(list);
+}
+
+/* An EVM chain cannot list the tokens that an address owns, so start with the
+ * tokens that this node knows of. The caller frees the array, which has the
+ * order of the chains. */
+static struct tokens *known_tokens(const struct admin_server *s,
+				   const struct governance *g)
+{
+	const uint32_t count = governance_chain_count(g);
+	struct tokens *all = mem_alloc(count * sizeof(*all));
+
+	for (uint32_t i = 0; i < count; i++) {
+		const struct chain_state *c = governance_chain_at(g, i);
+
+		all[i].count = 1;
+		add_token(&all[i], &c->contracts.token);
+		add_configured(&all[i], s, c->id);
+	}
+	return all;
+}
+
 /* --- Payments --- */
 
 static const char *payment_state(enum chain_outcome outcome)
@@ -91,8 +143,11 @@ static void put_batch(struct rpc_call *call, json_t *o,
 	put_settled(o, &b->settled);
 }
 
-static enum err push_payments(struct rpc_call *call, json_t *list,
-			      const struct chain_state *chain, uint64_t nonce)
+/* Add the batch's tokens to `tokens`, and its payments to `list` if not NULL.
+ */
+static enum err scan_batch(struct rpc_call *call, json_t *list,
+			   struct tokens *tokens,
+			   const struct chain_state *chain, uint64_t nonce)
 {
 	const struct chain_batch *b =
 		governance_batch(call_governance(call), chain->id, nonce);
@@ -117,8 +172,13 @@ static enum err push_payments(struct rpc_call *call, json_t *list,
 		count = chain_calls_of(contracts, &enacted.actions, b->pay_gas,
 				       calls, &memory);
 	for (uint32_t i = 0; i < count; i++) {
-		json_t *o = payment_of(call->server, &calls[i], contracts);
+		json_t *o =
+			list ? payment_of(call->server, &calls[i], contracts)
+			     : NULL;
+		struct evm_address token;
 
+		if (chain_call_token(&token, &calls[i], contracts))
+			add_token(tokens, &token);
 		if (!o)
 			continue;
 		put_batch(call, o, b);
@@ -129,82 +189,43 @@ static enum err push_payments(struct rpc_call *call, json_t *list,
 	return e;
 }
 
-/* Scan at most `limit` chain batches. Sets *cursor to 0 after the last page. */
+/* Scan at most `limit` chain batches. Sets *cursor to 0 after the last page.
+ *
+ * Clients take the balances from the first page, so its tokens must not depend
+ * on the node's load. When that page runs out of time, the scan continues for
+ * tokens only, which avoids the cost of decoding and formatting the calls. */
 static enum err list_payments(struct rpc_call *call, json_t *list,
-			      uint64_t *cursor, uint32_t limit)
+			      struct tokens *tokens, uint64_t *cursor,
+			      uint32_t limit)
 {
 	const struct governance *g = call_governance(call);
 	uint32_t place = (uint32_t)(*cursor >> NONCE_BITS), looked = 0;
 	uint64_t above = *cursor ? *cursor & NONCE_MASK : NONCE_MASK;
+	const bool is_first = *cursor == 0;
 	enum err e = ERR_OK;
 
+	*cursor = 0;
 	for (; place < governance_chain_count(g); place++, above = NONCE_MASK) {
 		const struct chain_state *c = governance_chain_at(g, place);
 
 		if (above > c->next_nonce)
 			above = c->next_nonce;
 		for (; !e && above > 0; above--, looked++) {
-			*cursor = (uint64_t)place << NONCE_BITS | above;
-			if (looked == limit || (looked && call_is_late(call)))
+			if (list && (looked == limit ||
+				     (looked && call_is_late(call)))) {
+				*cursor = (uint64_t)place << NONCE_BITS | above;
+				list = NULL;
+			}
+			if (looked == limit || (!list && !is_first))
 				return ERR_OK;
-			e = push_payments(call, list, c, above - 1);
+			e = scan_batch(call, list, &tokens[place], c,
+				       above - 1);
 		}
 	}
-	*cursor = 0;
 	return e;
 }
 
 /* --- Balances --- */
-
-struct tokens {
-	struct evm_address list[BALANCES_MAX]; /* zero: native coin */
-	uint32_t count;
-};
-
-static void add_token(struct tokens *t, const struct evm_address *token)
-{
-	for (uint32_t i = 0; i < t->count; i++)
-		if (evm_address_equal(&t->list[i], token))
-			return;
-	if (t->count < BALANCES_MAX)
-		t->list[t->count++] = *token;
-}
-
-static void add_configured(struct tokens *t, const struct admin_server *s,
-			   uint64_t chain)
-{
-	struct admin_chain *list =
-		mem_alloc(CONFIGURED_CHAINS_MAX * sizeof(*list));
-	const size_t count =
-		s->backend->chains(s->ctx, list, CONFIGURED_CHAINS_MAX);
-
-	for (size_t i = 0; i < count; i++) {
-		if (list[i].chain != chain)
-			continue;
-		for (unsigned k = 0; k < list[i].asset_count; k++)
-			add_token(t, &list[i].assets[k]);
-	}
-	free(list);
-}
-
-/* An EVM chain cannot list the tokens that an address owns, so collect the
- * tokens that this node knows of. */
-static void find_tokens(struct tokens *out, const struct admin_server *s,
-			const struct chain_state *c, const json_t *payments)
-{
-	struct evm_address token;
-	const json_t *row;
-	size_t i;
-
-	*out = (struct tokens){.count = 1};
-	add_token(out, &c->contracts.token);
-	add_configured(out, s, c->id);
-	json_array_foreach (payments, i, row) {
-		if (json_get_number(row, "chain") == c->id &&
-		    evm_address_parse(&token, json_get_text(row, "token")))
-			add_token(out, &token);
-	}
-}
 
 static json_t *problem_value(enum err e)
 {
@@ -246,16 +267,14 @@ static enum err push_balance(struct rpc_call *call, json_t *row, json_t *list,
 }
 
 static json_t *chain_value(struct rpc_call *call, const struct chain_state *c,
-			   const json_t *payments)
+			   const struct tokens *tokens)
 {
 	json_t *o = json_object(), *list = json_array();
 	enum err problem = ERR_OK;
-	struct tokens tokens;
 
-	find_tokens(&tokens, call->server, c, payments);
-	for (uint32_t i = 0; i < tokens.count; i++) {
+	for (uint32_t i = 0; i < tokens->count; i++) {
 		enum err e =
-			push_balance(call, o, list, c->id, &tokens.list[i]);
+			push_balance(call, o, list, c->id, &tokens->list[i]);
 
 		if (!problem)
 			problem = e;
@@ -272,18 +291,20 @@ enum err rpc_TREASURY_GET_handler(struct rpc_call *call)
 	const struct governance *g = call_governance(call);
 	json_t *o = json_object();
 	json_t *payments = json_array(), *chains = json_array();
+	struct tokens *tokens = known_tokens(call->server, g);
 	uint64_t cursor = 0;
 	uint32_t limit;
 	enum err e = call_page(call, &limit, &cursor);
 
 	if (!e)
-		e = list_payments(call, payments, &cursor, limit);
+		e = list_payments(call, payments, tokens, &cursor, limit);
 	for (uint32_t i = 0; !e && i < governance_chain_count(g); i++) {
 		const struct chain_state *c = governance_chain_at(g, i);
 
 		if (c->open)
-			json_push(chains, chain_value(call, c, payments));
+			json_push(chains, chain_value(call, c, &tokens[i]));
 	}
+	free(tokens);
 	json_put(o, "ledger", json_u64(governance_treasury(g)));
 	json_put(o, "deposits", json_u64(index_deposits(governance_index(g))));
 	json_put(o, "chains", chains);

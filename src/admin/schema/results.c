@@ -954,7 +954,9 @@ static const struct rpc_field TREASURY_GET[] = {
 	{"chains[].balances[].token", "address or null",
 	 "Token address; null for the native coin. Up to 20 balances are "
 	 "listed: the native coin, the network's token, the tokens in the "
-	 "node's setting `assets` and the tokens of the payments on this page"},
+	 "node's setting `assets` and the tokens of the payments on this page. "
+	 "The first page has the tokens of all `limit` chain batches, even if "
+	 "its payments end earlier"},
 	{"chains[].balances[].amount", "decimal",
 	 "Balance at the chain's latest block, in base units"},
 	{"chains[].balances[].symbol", "string or null",

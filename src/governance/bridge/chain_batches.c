@@ -23,6 +23,8 @@
  * is for the certificate, for data and for what the gateway keeps back. */
 #define CALLS_GAS_MAX 12000000u
 
+#define SEND_TOKEN "sendToken(address,address,uint256)"
+
 /* ---- For readers ---- */
 
 struct chain_batch_entry *chain_batch_of(const struct governance *g,
@@ -82,7 +84,7 @@ static void give_transfer(struct chain_call *out, struct writer *w,
 	size_t size = w->size;
 
 	if (t->has_token) {
-		write_selector(w, "sendToken(address,address,uint256)");
+		write_selector(w, SEND_TOKEN);
 		word_write_address(w, &t->token);
 	} else {
 		write_selector(w, "sendNative(address,uint256)");
@@ -94,6 +96,21 @@ static void give_transfer(struct chain_call *out, struct writer *w,
 		.data = {data, w->size - size},
 		.gas = gas,
 	};
+}
+
+bool chain_call_token(struct evm_address *out, const struct chain_call *call,
+		      const struct chain_contracts *contracts)
+{
+	struct hash selector;
+	struct reader r;
+
+	keccak256(&selector, SEND_TOKEN, strlen(SEND_TOKEN));
+	if (!evm_address_equal(&call->target, &contracts->treasury) ||
+	    call->data.size < 4 || memcmp(call->data.data, selector.b, 4) != 0)
+		return false;
+	reader_init(&r, call->data.data + 4, call->data.size - 4);
+	word_read_address(&r, out);
+	return !r.bad;
 }
 
 static void give_call(struct chain_call *out, struct writer *w,

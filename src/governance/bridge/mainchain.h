@@ -296,6 +296,9 @@ uint32_t chain_calls_of(const struct chain_contracts *contracts,
 			const struct action_list *actions, uint64_t pay_gas,
 			struct chain_call out[LIMIT_EXECUTED_ACTIONS],
 			uint8_t **memory);
+/* Return true and the token if the call pays tokens from the treasury. */
+bool chain_call_token(struct evm_address *out, const struct chain_call *call,
+		      const struct chain_contracts *contracts);
 
 struct chain_anchor {
 	struct chain_anchor_data data;

@@ -5,6 +5,7 @@ import pytest
 from lib import chain_network
 from lib.app import App, open_vote
 from lib.club import LONG_EPOCH, cooperative
+from lib.decisions import FRIEND, call, passed
 from lib.network import refuses
 from lib.pages import network
 from lib.preload import preload
@@ -44,6 +45,25 @@ def test_conflicting_policy_change_on_a_later_page(context):
     net.propose("ann", kind="constitutional")
     shorten_pages(context, net)
     refuses(node.cli, [(submit, 3, "proposal #1 also changes the gateway policy")])
+
+
+@pytest.mark.slow
+def test_treasury_has_the_token_of_a_later_page(context):
+    """Needs anvil."""
+    net = chain_network.network(context, validators=1)
+    node, chain = net.nodes[0], net.chains[0]
+    token = "0x" + "77" * 20
+    chain.rpc("anvil_setCode", token, chain.rpc("eth_getCode", chain.token, "latest"))
+    for payment in (("sendToken(address,address,uint256)", token, FRIEND, 0),
+                    ("sendNative(address,uint256)", FRIEND, 1)):
+        number, = passed(net, ("constitutional", "Pay", [call(chain, chain.treasury, *payment)]))
+        chain_network.wait_outcome(net, number)
+    shorten_pages(context, net)
+    page = node.rpc("treasury.get")
+    assert [row["token"] for row in page["payments"]] == [None]
+    assert [row["token"] for row in page["chains"][0]["balances"]] == [None, chain.token, token]
+    payments = node.cli("treasury", expect=0).data["payments"]
+    assert [row["token"] for row in payments] == [None, token]
 
 
 @pytest.mark.slow
