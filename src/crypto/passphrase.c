@@ -8,6 +8,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <signal.h>
 #include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
@@ -205,24 +206,55 @@ static enum err read_line(struct passphrase *p, int fd)
 	}
 }
 
+/* The terminal of the current prompt and its settings before the prompt. */
+static int prompt_fd;
+static struct termios prompt_settings;
+
+static void restore_and_raise(int number)
+{
+	/* In a background job, the call would stop the process with SIGTTOU. */
+	if (tcgetpgrp(prompt_fd) == getpgrp())
+		tcsetattr(prompt_fd, TCSAFLUSH, &prompt_settings);
+	signal(number, SIG_DFL);
+	raise(number);
+}
+
+/* Signals whose handler is not `old` keep their handler. */
+static void replace_handlers(void (*old)(int), void (*new)(int))
+{
+	static const int FATAL[] = {SIGHUP, SIGINT, SIGQUIT, SIGTERM};
+
+	for (size_t i = 0; i < sizeof(FATAL) / sizeof(FATAL[0]); i++) {
+		struct sigaction action;
+
+		if (sigaction(FATAL[i], NULL, &action) == 0 &&
+		    action.sa_handler == old)
+			signal(FATAL[i], new);
+	}
+}
+
 static enum err ask_once(struct passphrase *p, int fd, const char *prompt)
 {
-	struct termios was, silent;
-	enum err e;
+	struct termios silent;
+	enum err e = ERR_KEY_NO_PASSPHRASE;
 
-	if (tcgetattr(fd, &was) != 0)
-		return ERR_KEY_NO_PASSPHRASE;
-	silent = was;
-	/* Signals off, too: a Ctrl-C must not leave the terminal silent. */
+	if (tcgetattr(fd, &prompt_settings) != 0)
+		return e;
+	prompt_fd = fd;
+	silent = prompt_settings;
+	/* Ctrl-C ends the line, not the process, so that the caller cleans up.
+	 */
 	silent.c_lflag &= ~(tcflag_t)(ECHO | ISIG);
 	silent.c_lflag |= ICANON;
-	if (tcsetattr(fd, TCSAFLUSH, &silent) != 0)
-		return ERR_KEY_NO_PASSPHRASE;
-	e = file_write_all(fd, prompt, strlen(prompt)) ? read_line(p, fd)
-						       : ERR_KEY_NO_PASSPHRASE;
+	silent.c_cc[VEOL] = CONTROL_C;
+	replace_handlers(SIG_DFL, restore_and_raise);
+	if (tcsetattr(fd, TCSAFLUSH, &silent) == 0 &&
+	    file_write_all(fd, prompt, strlen(prompt)))
+		e = read_line(p, fd);
 	if (!file_write_all(fd, "\n", 1))
 		e = ERR_KEY_NO_PASSPHRASE;
-	tcsetattr(fd, TCSAFLUSH, &was);
+	tcsetattr(fd, TCSAFLUSH, &prompt_settings);
+	replace_handlers(restore_and_raise, SIG_DFL);
 	return e;
 }
 
