@@ -6,11 +6,38 @@
 #include "cli/core/options.h"
 #include "cli/data/history.h"
 #include "db/blockstore.h"
+#include "db/stored_state.h"
 #include "storage/reserve.h"
 #include "storage/store_wipe.h"
 
 #include <stdio.h>
 #include <stdlib.h>
+
+static bool ignore_record(void *context, struct bytes key, struct bytes value)
+{
+	(void)context;
+	(void)key;
+	(void)value;
+	return false;
+}
+
+static bool lacks_records(struct store *s, const char *kind)
+{
+	return store_last(s, (struct bytes){(const uint8_t *)kind, 1},
+			  ignore_record, NULL, NULL) == ERR_NOT_FOUND;
+}
+
+/* Without a complete state and without blocks, there is nothing to verify. */
+static enum err check_initialised(struct store *s, const char *path,
+				  struct err_text *text)
+{
+	if (!lacks_records(s, STORED_STATE_READY) || !lacks_records(s, "h"))
+		return ERR_OK;
+	return err_set(text, ERR_NOT_FOUND,
+		       "%s contains no ledger, for example because the first "
+		       "start was interrupted; start the node",
+		       path);
+}
 
 static enum err open_store(struct stopped_node *n, const char *dir,
 			   struct err_text *text)
@@ -27,6 +54,8 @@ static enum err open_store(struct stopped_node *n, const char *dir,
 				    text);
 	if (!e)
 		e = store_claim(n->store, &n->hash, text);
+	if (!e)
+		e = check_initialised(n->store, path, text);
 	if (!e)
 		e = blockstore_base(n->store, &n->base);
 	return e ? e
