@@ -361,8 +361,10 @@ static int run(struct daemon *daemon)
 	}
 	e = node_stopped_by(node);
 	node_free(&node);
-	if (stop_signals_release(daemon->again))
+	if (stop_signals_release(daemon->again) && daemon->again) {
+		log_info(NODE, "not restarting, because a stop signal arrived");
 		daemon->again = false;
+	}
 	ev_loop_destroy(loop);
 	take_over(daemon, daemon->started);
 	return exit_code(e);
