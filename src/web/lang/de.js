@@ -602,6 +602,7 @@ const phrases = {
 	"mechanism.hybrid": "nach Token und Ansehen",
 
 	"member.ballots": "Stimmzettel",
+	"member.delegated": "An dieses Mitglied übertragen",
 	"member.invitedBy": "Eingeladen von",
 	"member.joined": "Beigetreten",
 	"member.registrar": "Registerführung",

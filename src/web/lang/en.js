@@ -601,6 +601,7 @@ const phrases = {
 	"mechanism.hybrid": "by tokens and reputation",
 
 	"member.ballots": "Ballots",
+	"member.delegated": "Delegated to this member",
 	"member.invitedBy": "Invited by",
 	"member.joined": "Joined",
 	"member.registrar": "Registrar",

@@ -602,6 +602,7 @@ const phrases = {
 	"mechanism.hybrid": "por tokens y reputación",
 
 	"member.ballots": "Votos",
+	"member.delegated": "Delegado en este miembro",
 	"member.invitedBy": "Invitación de",
 	"member.joined": "Alta",
 	"member.registrar": "Registrador",

@@ -602,6 +602,7 @@ const phrases = {
 	"mechanism.hybrid": "par jetons et réputation",
 
 	"member.ballots": "Bulletins",
+	"member.delegated": "Délégué à ce membre",
 	"member.invitedBy": "Sur invitation de",
 	"member.joined": "Adhésion",
 	"member.registrar": "Responsable du registre",

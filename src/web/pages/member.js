@@ -49,7 +49,7 @@ export default async function profile({ args }) {
 					member.joined_ms && moment(member.joined_ms),
 				],
 				[t("power.own"), power(voter.stake_mature)],
-				[t("power.borrowed"), power(voter.delegations_received.weight)],
+				[t("member.delegated"), power(voter.delegations_received.weight)],
 				[t("key.public"), h("code", "", account)],
 			),
 		),

@@ -47,9 +47,9 @@ async function chooser() {
 		"proposal.list",
 		{ sort: "closing" },
 		({ proposals }) =>
-			proposals
-				.filter((each) => each.snapshot_height !== "0" && !UNDECIDED.includes(each.state))
-				.map(option),
+			proposals.map(
+				(each) => each.snapshot_height !== "0" && !UNDECIDED.includes(each.state) && option(each),
+			),
 		t("minutes.none"),
 	);
 	if (!list.querySelector("input")) return list;

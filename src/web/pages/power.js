@@ -103,9 +103,9 @@ const lenders = (account) =>
 		"delegation.list",
 		{ account, received: true },
 		({ delegations }) =>
-			delegations
-				.filter((each) => !each.expired)
-				.map((each) =>
+			delegations.map(
+				(each) =>
+					!each.expired &&
 					split(
 						[
 							person(each.principal, each.principal_name),
@@ -113,7 +113,7 @@ const lenders = (account) =>
 						],
 						each.amount && tokens(each.amount),
 					),
-				),
+			),
 		t("nothingFound"),
 		"lines",
 	);

@@ -42,9 +42,7 @@ function list(query) {
 			limit: words ? 200 : 25,
 		},
 		({ proposals }) =>
-			proposals
-				.filter(({ title }) => foldText(title).includes(words))
-				.map((each) => summary(each, "h2")),
+			proposals.map((each) => foldText(each.title).includes(words) && summary(each, "h2")),
 		t("nothingFound"),
 		"cards",
 	);

@@ -16,7 +16,7 @@ const CALLS_TO_FILL = 5;
  * Lists the results of a paginated RPC method, with a "Show more" button.
  * @template {keyof Answers} Method
  * @param {Method} method @param {Record<string, unknown>} params
- * @param {(page: Answers[Method]) => HTMLElement[]} draw
+ * @param {(page: Answers[Method]) => (HTMLElement | false)[]} draw returns false for a hidden row
  * @param {string} empty the text for an empty list
  */
 export async function pagedList(method, params, draw, empty, style = "stack") {
@@ -30,10 +30,13 @@ export async function pagedList(method, params, draw, empty, style = "stack") {
 		const rows = [];
 		// If a call fails, the next attempt must start at the same row.
 		let position = cursor;
-		for (let calls = 0; rows.length < (calls < CALLS_TO_FILL ? size : 1); calls++) {
-			const limit = size - rows.length;
+		let missing = size;
+		for (let calls = 0; !rows.length || (missing > 0 && calls < CALLS_TO_FILL); calls++) {
+			const limit = missing > 0 ? missing : size;
 			const page = await ask(method, { ...params, limit, cursor: position });
-			rows.push(...draw(page));
+			const drawn = draw(page);
+			missing -= drawn.length;
+			rows.push(...drawn.flatMap((each) => each || []));
 			position = /** @type {{cursor?: string}} */ (page).cursor;
 			if (!position) break;
 		}
