@@ -513,7 +513,8 @@ static bool waits_for_node(const struct payload *payload,
 	return true;
 }
 
-/* A node that is catching up reports nonces that its next blocks use. */
+/* A node that is catching up may report a nonce that is already used in a
+ * block that it has not applied. */
 static int wait_in_sync(struct cli *cli, uint64_t until_ms)
 {
 	for (bool is_first = true;; is_first = false) {
@@ -525,10 +526,11 @@ static int wait_in_sync(struct cli *cli, uint64_t until_ms)
 		if (failed || synced)
 			return failed;
 		if (clock_mono_ms() >= until_ms)
-			return cli_fail_code(cli, ERR_NOT_READY,
-					     "the nonce was already used, and "
-					     "the node cannot report the next "
-					     "one until it is in sync");
+			return cli_fail_code(
+				cli, ERR_NOT_READY,
+				"the nonce was already used, and the node did "
+				"not catch up within --timeout to report a "
+				"free nonce");
 		if (is_first)
 			cli_note(cli, "waiting until the node is in sync");
 		clock_sleep_ms(SYNC_POLL_MS);
@@ -545,14 +547,15 @@ static int submit(struct cli *cli, struct signer *s,
 	struct admin_error error;
 	enum err e = ERR_OK;
 
-	for (int replays = 0; replays < REPLAY_TRIES;
-	     replays += e == ERR_REPLAY) {
+	for (int replays = 0;;) {
 		uint64_t used = s->nonce;
 		int failed;
 
 		arena_reset(arena);
 		e = attempt(cli, s, payload, arena, result, &error);
+		replays += e == ERR_REPLAY;
 		if (!e || s->nonce_given || cli->remote ||
+		    replays == REPLAY_TRIES ||
 		    (e != ERR_REPLAY &&
 		     !waits_for_node(payload, &error, until_ms)))
 			break;

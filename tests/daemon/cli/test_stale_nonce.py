@@ -44,5 +44,5 @@ def test_used_nonce_waits_for_sync(context, catches_up):
     if catches_up:
         assert result.code == 0, result.out
     else:
-        assert result.data["error"]["name"] == "not_ready"
+        assert (result.code, result.data["error"]["name"]) == (6, "not_ready")
     assert int(node.cli("voter", "show", "voter1").data["nonce"]) == USED_NONCES + catches_up
