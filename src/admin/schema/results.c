@@ -956,7 +956,7 @@ static const struct rpc_field TREASURY_GET[] = {
 	 "listed: the native coin, the network's token, the tokens in the "
 	 "node's setting `assets` and the tokens of the payments on this page. "
 	 "The first page has the tokens of all `limit` chain batches, even if "
-	 "its payments end earlier"},
+	 "the node's time limit shortens `payments`"},
 	{"chains[].balances[].amount", "decimal",
 	 "Balance at the chain's latest block, in base units"},
 	{"chains[].balances[].symbol", "string or null",

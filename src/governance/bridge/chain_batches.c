@@ -104,9 +104,11 @@ bool chain_call_token(struct evm_address *out, const struct chain_call *call,
 	struct hash selector;
 	struct reader r;
 
-	keccak256(&selector, SEND_TOKEN, strlen(SEND_TOKEN));
 	if (!evm_address_equal(&call->target, &contracts->treasury) ||
-	    call->data.size < 4 || memcmp(call->data.data, selector.b, 4) != 0)
+	    call->data.size < 4)
+		return false;
+	keccak256(&selector, SEND_TOKEN, strlen(SEND_TOKEN));
+	if (memcmp(call->data.data, selector.b, 4) != 0)
 		return false;
 	reader_init(&r, call->data.data + 4, call->data.size - 4);
 	word_read_address(&r, out);
