@@ -174,7 +174,7 @@ function treasury(t, o) {
 				c.problem && state("warning", `Chain ${c.chain}: a balance is missing (${c.problem})`),
 		),
 		h("h3", "", "Latest payments"),
-		table(t.payments, t.cursor ? "The latest chain batches contain no payments." : "No payments have been approved.", {
+		table(t.payments, t.cursor ? "No payments were found on the first page." : "No payments have been approved.", {
 			Proposal: (p) => [`#${p.proposal} `, said(p.title)],
 			Amount: (p) =>
 				money(p.amount, p.token, held.find((b) => b.chain === p.chain && b.token === p.token)),

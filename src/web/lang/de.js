@@ -980,6 +980,7 @@ const phrases = {
 	"treasury.none": "Dieses Netzwerk hat kein Guthaben auf einer Blockchain.",
 	"treasury.partial": "Weitere Token können hier fehlen, denn der Server zeigt nur die ihm bekannten.",
 	"treasury.payments": "Zahlungen",
+	"treasury.read": "Stand:",
 	"treasury.safe": "Adresse des Safe mit diesen Mitteln:",
 	"treasury.unreadable": "Dieser Server kann die Bestände gerade nicht lesen. Versuchen Sie es später.",
 

@@ -979,6 +979,7 @@ const phrases = {
 	"treasury.none": "This network has no funds on a blockchain.",
 	"treasury.partial": "Other tokens may be missing here, because the server lists only those that it knows.",
 	"treasury.payments": "Payments",
+	"treasury.read": "Last checked:",
 	"treasury.safe": "Address of the Safe with these funds:",
 	"treasury.unreadable": "This server cannot read the balances now. Try again later.",
 

@@ -980,6 +980,7 @@ const phrases = {
 	"treasury.none": "Esta red no tiene fondos en ninguna cadena.",
 	"treasury.partial": "Pueden faltar otros tokens, porque el servidor solo muestra los que conoce.",
 	"treasury.payments": "Pagos",
+	"treasury.read": "Última consulta:",
 	"treasury.safe": "Dirección del Safe con estos fondos:",
 	"treasury.unreadable": "Este servidor no puede leer los saldos ahora. Pruebe más tarde.",
 

@@ -980,6 +980,7 @@ const phrases = {
 	"treasury.none": "Ce réseau ne détient de fonds sur aucune chaîne.",
 	"treasury.partial": "D’autres jetons peuvent manquer ici, car le serveur n’affiche que ceux qu’il connaît.",
 	"treasury.payments": "Paiements",
+	"treasury.read": "Dernière lecture :",
 	"treasury.safe": "Adresse du Safe qui détient ces fonds :",
 	"treasury.unreadable": "Ce serveur ne peut pas lire les soldes. Réessayez plus tard.",
 

@@ -47,9 +47,9 @@ async function chooser() {
 		"proposal.list",
 		{ sort: "closing" },
 		({ proposals }) =>
-			proposals.map(
-				(each) => each.snapshot_height !== "0" && !UNDECIDED.includes(each.state) && option(each),
-			),
+			proposals
+				.filter((each) => each.snapshot_height !== "0" && !UNDECIDED.includes(each.state))
+				.map(option),
 		t("minutes.none"),
 	);
 	if (!list.querySelector("input")) return list;

@@ -63,7 +63,7 @@ const holdings = (held, status) =>
 						money(amount, asset([held], held.chain, token)),
 					),
 					// Any token contract can claim any symbol.
-					quiet(token && [address(token), h("br")], moment(read_ms)),
+					quiet(token && [address(token), h("br")], t("treasury.read"), " ", moment(read_ms)),
 				),
 			),
 		),

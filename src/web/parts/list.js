@@ -16,7 +16,8 @@ const CALLS_TO_FILL = 5;
  * Lists the results of a paginated RPC method, with a "Show more" button.
  * @template {keyof Answers} Method
  * @param {Method} method @param {Record<string, unknown>} params
- * @param {(page: Answers[Method]) => (HTMLElement | false)[]} draw returns false for a hidden row
+ * @param {(page: Answers[Method]) => (HTMLElement | false)[]} draw returns false for a row that
+ *	is hidden but counts towards the page size
  * @param {string} empty the text for an empty list
  */
 export async function pagedList(method, params, draw, empty, style = "stack") {
