@@ -2,6 +2,7 @@
 
 import os
 import pty
+import select
 import signal
 import subprocess
 import termios
@@ -28,12 +29,16 @@ def test_interrupted_passphrase_prompt_restores_the_terminal(context, typed):
     folder = os.path.join(context.folder, "node")
     CommandLine(context.build).cli("--data-dir", folder, "init", "--chain-id", "one", "--encrypt",
                                    environment={"BCAI_GOV_PASSPHRASE": "a long secret"}, expect=0)
-    keyboard, terminal = pty.openpty()
+    try:
+        keyboard, terminal = pty.openpty()
+    except OSError:
+        pytest.skip("cannot open a pseudo-terminal")
     settings = termios.tcgetattr(terminal)
     daemon = subprocess.Popen(
         ["setsid", "--ctty", f"{context.build}/bcai-govd", "--data-dir", folder,
          "--set", "listen=127.0.0.1:0", "--set", "http.listen="], stdin=terminal)
     try:
+        assert select.select([keyboard], [], [], 60)[0], "no prompt appeared"
         assert os.read(keyboard, 100).startswith(b"Passphrase")
         assert not termios.tcgetattr(terminal)[3] & termios.ECHO
         if typed:

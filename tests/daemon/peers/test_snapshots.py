@@ -240,6 +240,7 @@ def test_snapshots_by_the_daemon(context):
     os.remove(joiner.folder("auditor/from-genesis"))
     log = run_until_signal(context, joiner.folder("auditor"), at_unlink=signal.SIGTERM)
     expect(log, (RESTART in log, log.count("started as")), (True, 1))
+    assert "not restarting" in log
 
 
 @pytest.mark.slow

@@ -507,6 +507,13 @@ def test_pages_visitor(context):
         app.lacks("guest49")
         app.press("Show more")
         app.says("ben", "guest49")
+        # A search does not read on after a full page that has a match.
+        app.lie("proposal.list", """const [roof] = answer.proposals;
+            answer.proposals.push(...Array(199).fill({ ...roof, title: "Other" }));
+            answer.cursor = "0";""")
+        app.go("/proposals?search=roof")
+        app.says("Mend the roof", "Show more")
+        assert app.text("main").count("Mend the roof") == 1
         app.lie()
         make_and_remove_a_key(app)
         app.sign_in("ana")
