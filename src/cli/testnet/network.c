@@ -302,7 +302,7 @@ static enum err tell_end(const struct network_node *n, struct err_text *text)
 		       reason);
 }
 
-/* What a node is waited for: it answers `method`, and so. */
+/* A condition on a node's response to `method`. */
 struct goal {
 	const char *method;
 	bool (*is_reached)(const json_t *answer);
@@ -320,6 +320,12 @@ static bool is_ready(const json_t *answer)
 	return json_get_flag(answer, "ready");
 }
 
+static bool are_validators_online(const json_t *status)
+{
+	return json_get_number(status, "weight_online") ==
+	       json_get_number(status, "weight_total");
+}
+
 static bool are_chains_open(const json_t *answer)
 {
 	size_t open = 0, i;
@@ -334,6 +340,8 @@ static bool are_chains_open(const json_t *answer)
 
 static const struct goal UP = {"node.status", is_up, "is not ready"};
 static const struct goal READY = {"node.ready", is_ready, "is not ready"};
+static const struct goal ALL_ONLINE = {"node.status", are_validators_online,
+				       "still reports a validator as offline"};
 static const struct goal CHAINS_OPEN = {
 	"chain.status", are_chains_open,
 	"is still waiting for its EVM chain to open: more than two thirds of "
@@ -804,8 +812,10 @@ static enum err make_chains(struct network *net,
 	return e;
 }
 
-/* Until every node is that far. */
-static enum err wait_all(const struct network *net, const struct goal *goal,
+/* Wait until all nodes reach the first goal, then the next, within one timeout.
+ * `goals` ends with NULL. */
+static enum err wait_all(const struct network *net,
+			 const struct goal *const *goals,
 			 struct progress *progress, struct err_text *text)
 {
 	const struct cli *cli = progress->cli;
@@ -814,19 +824,25 @@ static enum err wait_all(const struct network *net, const struct goal *goal,
 		(cli->timeout_given ? cli->timeout_ms : READY_TIMEOUT_MS);
 	enum err e = ERR_OK;
 
-	for (uint32_t i = 0; !e && i < net->count; i++) {
-		e = wait_for(&net->nodes[i], goal, deadline, text);
-		progress_step(progress, i + 1);
+	for (; !e && *goals; goals++) {
+		for (uint32_t i = 0; !e && i < net->count; i++) {
+			e = wait_for(&net->nodes[i], *goals, deadline, text);
+			if (!e && !goals[1])
+				progress_step(progress, i + 1);
+		}
 	}
 	if (!e)
 		progress_end(progress, net->count);
 	return e;
 }
 
-/* Start all, and wait until all are ready. */
+/* UP comes first, because nodes that fail to start can leave the others without
+ * a quorum, and a timeout would hide their error. READY needs only a quorum, so
+ * it does not show that the network tolerates the loss of a validator. */
 static enum err start_all(struct network *net, const struct cli *cli,
 			  struct err_text *text)
 {
+	const struct goal *const goals[] = {&UP, &READY, &ALL_ONLINE, NULL};
 	struct progress progress;
 	enum err e = ERR_OK;
 
@@ -835,20 +851,21 @@ static enum err start_all(struct network *net, const struct cli *cli,
 		e = spawn(&net->nodes[i], text);
 	if (!e)
 		e = network_save(net, text);
-	return e ? e : wait_all(net, &READY, &progress, text);
+	return e ? e : wait_all(net, goals, &progress, text);
 }
 
 /* What is decided for a chain before it is open is refused. */
 static enum err open_chains(const struct network *net, const struct cli *cli,
 			    struct err_text *text)
 {
+	const struct goal *const goals[] = {&CHAINS_OPEN, NULL};
 	struct progress progress;
 
 	progress_begin(&progress, cli,
 		       net->chain_count > 1 ? "connecting to the EVM chains"
 					    : "connecting to the EVM chain",
 		       "nodes", net->count);
-	return wait_all(net, &CHAINS_OPEN, &progress, text);
+	return wait_all(net, goals, &progress, text);
 }
 
 /* Somebody else may take a port between our look and the node's bind. */

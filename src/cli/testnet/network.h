@@ -57,10 +57,10 @@ struct network_spec {
 	const char *settings;
 };
 
-/* Make chains, folders, keys, genesis and configuration, start all, wait until
- * every node is ready and the chains are open, write testnet.json. What was
- * started is ended again when it fails. ERR_FILE_EXISTS when there is a network
- * in the folder already. */
+/* Create the EVM chains, directories, keys, genesis and configuration, start
+ * the nodes and write testnet.json. Waits until every node is ready and reports
+ * all validators online and the chains open. Stops all processes on failure.
+ * Returns ERR_FILE_EXISTS if the directory already contains a network. */
 enum err network_up(struct network *net, const struct cli *cli,
 		    const struct network_spec *spec,
 		    struct err_text *text) MUST_USE;

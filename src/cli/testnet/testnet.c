@@ -198,6 +198,11 @@ static int cmd_TESTNET_UP(struct cli *cli)
 	if (!e)
 		value = network_value(net);
 	free(net);
+	if (e == ERR_TIMEOUT && text.text[0])
+		return cli_fail_with(
+			cli, e, text.text,
+			"start-up timed out, so the network was stopped; read "
+			"its logs, then use a new --dir for the next attempt");
 	if (e)
 		return fail(cli, e, &text);
 	return cli_emit(cli, value, show_network);
@@ -243,8 +248,9 @@ const struct cli_command COMMAND_TESTNET_UP = {
 	.doc = "Create and start a local test network",
 	.details = "Creates keys, a genesis and a data directory for each "
 		   "node, starts the nodes in the background and waits until "
-		   "they are ready (at most 120 seconds unless --timeout is "
-		   "given). The keys have no passphrase.",
+		   "each is ready and reports all validators online (at most "
+		   "120 seconds unless --timeout is given). The keys have no "
+		   "passphrase.",
 	.options = UP_OPTIONS,
 	.no_dry_run = true,
 	.run = cmd_TESTNET_UP,

@@ -1,7 +1,9 @@
 """Local test networks: start-up, start-up failures and confirmation prompts."""
 
 import os
+import pathlib
 import pty
+import shutil
 import signal
 import socket
 import subprocess
@@ -25,6 +27,40 @@ while [ ! -e {folder}/node3/config.yaml ]; do sleep 0.02; done
 kill -STOP $!
 wait
 """
+
+
+def failed_start(context, nodes, action, code):
+    """Return the error of a `testnet up` whose daemon wrapper runs the shell command
+    `action` for the nodes that match the pattern `nodes`. $2 is the data directory."""
+    shutil.copy(os.path.join(context.build, "bcai-gov"), context.folder)
+    wrapper = pathlib.Path(context.folder, "bcai-govd")
+    wrapper.write_text(f'#!/bin/sh\ncase $2 in */{nodes}) {action} ;; esac\n'
+                       f'exec "{context.build}/bcai-govd" "$@"\n')
+    wrapper.chmod(0o700)
+    return CommandLine(context.folder).cli(
+        "testnet", "up", "--dir", os.path.join(context.folder, "net"), "--timeout", "10",
+        expect=code).data["error"]
+
+
+def test_testnet_validators_are_online(context):
+    """Every node reports all validators online when `testnet up` returns."""
+    for node in context.network(observers=1).nodes:
+        assert node.rpc("node.status")["weight_online"] == "400", node.name
+
+
+def test_testnet_validator_stays_offline(context):
+    """A quorum makes every node ready, but is not enough for `testnet up`."""
+    error = failed_start(context, "node3", 'echo "role: observer" >>"$2/config.yaml"', 7)
+    assert error["message"].startswith("node0 still reports a validator as offline"), error
+    assert "the network was stopped" in error["hint"], error
+
+
+def test_testnet_other_nodes_exit(context):
+    """If node0 has no quorum because other nodes failed to start, `testnet up` reports
+    their error instead of a timeout."""
+    context.codes.add(1)
+    error = failed_start(context, "node[23]", "echo cannot start; exit 1", 6)
+    assert error["message"] == "node2 exited: cannot start", error
 
 
 def test_testnet_one_validator(context):
