@@ -7,6 +7,7 @@ fails if a voting period would end before the reader reaches the next ballot.
 
 With GUIDE_WRITE=1, the tests write the real output into the pages instead."""
 
+import json
 import os
 import signal
 import subprocess
@@ -15,12 +16,25 @@ import pytest
 
 from lib.evm import find_program
 from lib.guide import READER_S, follow
-from lib.network import Skip
+from lib.network import Skip, wait_until
+from lib.page import Shell
 from lib.processes import left_behind
 
 pytestmark = pytest.mark.idle
 
 QUICKSTART = "doc/guide/quickstart.md"
+
+
+class ReconnectedShell(Shell):
+    """The quick start shows `testnet status` with all peers connected. A restarted node
+    can be in sync a moment earlier, and the simulated reader takes no real time."""
+
+    def run(self, command):
+        if command.startswith("bcai-gov testnet status "):
+            wait_until("every node has three peers", 20, lambda: all(
+                row["peers"] == 3
+                for row in json.loads(Shell.run(self, f"{command} -o json")[0])))
+        return super().run(command)
 
 
 def follow_chapter(context, page, title, pause, names=None, **options):
@@ -51,7 +65,8 @@ def test_guide_readme(context):
 def test_guide_quickstart(context):
     """A slow reader can complete the vote in the quick start."""
     context.codes.add(-signal.SIGKILL)  # The page kills a validator.
-    follow_chapter(context, QUICKSTART, "Vote on a local network", READER_S)
+    follow_chapter(context, QUICKSTART, "Vote on a local network", READER_S,
+                   shell_class=ReconnectedShell)
 
 
 @pytest.mark.core
