@@ -338,7 +338,7 @@ static bool are_chains_open(const json_t *answer)
 	return open > 0 && open == json_array_size(answer);
 }
 
-static const struct goal UP = {"node.status", is_up, "is not ready"};
+static const struct goal UP = {"node.status", is_up, "does not respond"};
 static const struct goal READY = {"node.ready", is_ready, "is not ready"};
 static const struct goal ALL_ONLINE = {"node.status", are_validators_online,
 				       "still reports a validator as offline"};
@@ -364,16 +364,24 @@ static bool has_reached(const struct network_node *n, const struct goal *goal)
 	return yes;
 }
 
-/* Until the node is that far, it ends, or time is up. */
-static enum err wait_for(const struct network_node *n, const struct goal *goal,
+/* Wait until nodes[index] reaches the goal. Fails as soon as any of the nodes
+ * has exited, because the goal can depend on all of them. */
+static enum err wait_for(const struct network_node *nodes, uint32_t count,
+			 uint32_t index, const struct goal *goal,
 			 uint64_t deadline_ms, struct err_text *text)
 {
+	const struct network_node *n = &nodes[index];
+
 	while (!has_reached(n, goal)) {
-		if (!network_is_running(n))
-			return tell_end(n, text);
+		for (uint32_t i = 0; i < count; i++) {
+			if (!network_is_running(&nodes[i]))
+				return tell_end(&nodes[i], text);
+		}
 		if (clock_mono_ms() > deadline_ms)
-			return err_set(text, ERR_TIMEOUT, "%s %s; see %s/log",
-				       n->name, goal->missed, n->dir);
+			return err_set(text, ERR_TIMEOUT, "%s %s; see %s/log%s",
+				       n->name, goal->missed, n->dir,
+				       count > 1 ? " and the other nodes' logs"
+						 : "");
 		clock_sleep_ms(POLL_MS);
 	}
 	return ERR_OK;
@@ -392,7 +400,7 @@ enum err network_start(struct network *net, uint32_t index, uint64_t timeout_ms,
 	if (!e)
 		e = network_save(net, text);
 	if (!e)
-		e = wait_for(n, &UP, clock_mono_ms() + timeout_ms, text);
+		e = wait_for(n, 1, 0, &UP, clock_mono_ms() + timeout_ms, text);
 	return e;
 }
 
@@ -824,10 +832,11 @@ static enum err wait_all(const struct network *net,
 		(cli->timeout_given ? cli->timeout_ms : READY_TIMEOUT_MS);
 	enum err e = ERR_OK;
 
-	for (; !e && *goals; goals++) {
+	for (size_t g = 0; !e && goals[g]; g++) {
 		for (uint32_t i = 0; !e && i < net->count; i++) {
-			e = wait_for(&net->nodes[i], *goals, deadline, text);
-			if (!e && !goals[1])
+			e = wait_for(net->nodes, net->count, i, goals[g],
+				     deadline, text);
+			if (!e && g == 0)
 				progress_step(progress, i + 1);
 		}
 	}
@@ -836,13 +845,12 @@ static enum err wait_all(const struct network *net,
 	return e;
 }
 
-/* UP comes first, because nodes that fail to start can leave the others without
- * a quorum, and a timeout would hide their error. READY needs only a quorum, so
- * it does not show that the network tolerates the loss of a validator. */
+/* READY needs only a quorum, so it does not show that the network tolerates the
+ * loss of a validator. */
 static enum err start_all(struct network *net, const struct cli *cli,
 			  struct err_text *text)
 {
-	const struct goal *const goals[] = {&UP, &READY, &ALL_ONLINE, NULL};
+	const struct goal *const goals[] = {&READY, &ALL_ONLINE, NULL};
 	struct progress progress;
 	enum err e = ERR_OK;
 
@@ -909,11 +917,12 @@ enum err network_up(struct network *net, const struct cli *cli,
 		 spec->genesis->chain_id);
 	e = state_path(path, net->dir);
 	if (!e && access(path, F_OK) == 0)
-		e = err_set(text, ERR_FILE_EXISTS,
-			    "%s already contains a network; restart it with "
-			    "testnet start, or delete it with testnet down "
-			    "--remove",
-			    net->dir);
+		e = err_set(
+			text, ERR_FILE_EXISTS,
+			"%s already contains a network; restart it with "
+			"testnet start, or delete the directory and all its "
+			"files with testnet down --remove",
+			net->dir);
 	if (!e)
 		e = file_path(net->keys, net->dir, "keys");
 	if (!e)

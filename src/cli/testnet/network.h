@@ -58,9 +58,9 @@ struct network_spec {
 };
 
 /* Create the EVM chains, directories, keys, genesis and configuration, start
- * the nodes and write testnet.json. Waits until every node is ready and reports
- * all validators online and the chains open. Stops all processes on failure.
- * Returns ERR_FILE_EXISTS if the directory already contains a network. */
+ * the nodes and write testnet.json. Wait until every node is ready and reports
+ * all validators online, and until the chains are open. On failure, stop all
+ * processes. ERR_FILE_EXISTS if the directory already contains a network. */
 enum err network_up(struct network *net, const struct cli *cli,
 		    const struct network_spec *spec,
 		    struct err_text *text) MUST_USE;

@@ -32,8 +32,8 @@ static int fail(const struct cli *cli, enum err e, const struct err_text *text)
 	return cli_fail_with(
 		cli, e, text->text,
 		strstr(text->text, strerror(EADDRINUSE))
-			? "another program uses the port; stop that program, "
-			  "or configure a different port"
+			? "another node or another program uses the port; "
+			  "stop it, or configure a different port"
 			: "resolve the cause, then run the command again");
 }
 
@@ -201,8 +201,9 @@ static int cmd_TESTNET_UP(struct cli *cli)
 	if (e == ERR_TIMEOUT && text.text[0])
 		return cli_fail_with(
 			cli, e, text.text,
-			"start-up timed out, so the network was stopped; read "
-			"its logs, then use a new --dir for the next attempt");
+			"the network was stopped; a slow machine may need a "
+			"larger --timeout. Before you try again, delete its "
+			"directory or choose another --dir");
 	if (e)
 		return fail(cli, e, &text);
 	return cli_emit(cli, value, show_network);
@@ -353,7 +354,8 @@ static int cmd_TESTNET_DOWN(struct cli *cli)
 static const struct cli_option DOWN_OPTIONS[] = {
 	OPTION_DIR,
 	{"remove", NULL, false,
-	 "Also delete the network's directory, including its keys"},
+	 "Also delete the network's directory with everything in it, including "
+	 "the keys and any files of your own"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_TESTNET_DOWN = {

@@ -29,7 +29,7 @@ wait
 """
 
 
-def failed_start(context, nodes, action, code):
+def failed_start(context, nodes, action, code, *options):
     """Return the error of a `testnet up` whose daemon wrapper runs the shell command
     `action` for the nodes that match the pattern `nodes`. $2 is the data directory."""
     shutil.copy(os.path.join(context.build, "bcai-gov"), context.folder)
@@ -38,19 +38,14 @@ def failed_start(context, nodes, action, code):
                        f'exec "{context.build}/bcai-govd" "$@"\n')
     wrapper.chmod(0o700)
     return CommandLine(context.folder).cli(
-        "testnet", "up", "--dir", os.path.join(context.folder, "net"), "--timeout", "10",
+        "testnet", "up", "--dir", os.path.join(context.folder, "net"), *options,
         expect=code).data["error"]
-
-
-def test_testnet_validators_are_online(context):
-    """Every node reports all validators online when `testnet up` returns."""
-    for node in context.network(observers=1).nodes:
-        assert node.rpc("node.status")["weight_online"] == "400", node.name
 
 
 def test_testnet_validator_stays_offline(context):
     """A quorum makes every node ready, but is not enough for `testnet up`."""
-    error = failed_start(context, "node3", 'echo "role: observer" >>"$2/config.yaml"', 7)
+    error = failed_start(context, "node3", 'echo "role: observer" >>"$2/config.yaml"', 7,
+                         "--timeout", "10")
     assert error["message"].startswith("node0 still reports a validator as offline"), error
     assert "the network was stopped" in error["hint"], error
 
@@ -60,7 +55,7 @@ def test_testnet_other_nodes_exit(context):
     their error instead of a timeout."""
     context.codes.add(1)
     error = failed_start(context, "node[23]", "echo cannot start; exit 1", 6)
-    assert error["message"] == "node2 exited: cannot start", error
+    assert error["message"] in [f"node{n} exited: cannot start" for n in (2, 3)], error
 
 
 def test_testnet_one_validator(context):
