@@ -12,6 +12,7 @@
 #include "cli/setup/setup.h"
 #include "config/config.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <signal.h>
@@ -174,6 +175,21 @@ static enum err up(struct cli *cli, struct network *net,
 	return e;
 }
 
+static bool has_files(const char *path)
+{
+	DIR *dir = opendir(path);
+	const struct dirent *entry;
+	bool found = false;
+
+	if (!dir)
+		return false;
+	while (!found && (entry = readdir(dir)))
+		found = strcmp(entry->d_name, ".") != 0 &&
+			strcmp(entry->d_name, "..") != 0;
+	closedir(dir);
+	return found;
+}
+
 static int cmd_TESTNET_UP(struct cli *cli)
 {
 	struct network *net = mem_alloc(sizeof(*net));
@@ -187,6 +203,11 @@ static int cmd_TESTNET_UP(struct cli *cli)
 	dir = dir ? dir : DEFAULT_DIR;
 	genesis_init(genesis);
 	fresh = access(dir, F_OK) != 0;
+	if (has_files(dir))
+		cli_note(cli,
+			 "warning: %s is not empty; testnet down --remove "
+			 "deletes everything in it",
+			 dir);
 	e = up(cli, net, genesis, &text);
 	genesis_fini(genesis);
 	/* What is left of a failure is in the way of the next try; the logs of
@@ -239,7 +260,8 @@ static const struct cli_option UP_OPTIONS[] = {
 	 "Like --main-chain, with a second EVM chain"},
 	{"tls", NULL, false, "Serve HTTPS with a self-signed certificate"},
 	{"set", "KEY=VALUE", true,
-	 "Add this setting to the configuration of every node"},
+	 "Add this setting to the configuration of every node; "
+	 "http.listen applies only to node0"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_TESTNET_UP = {

@@ -53,9 +53,24 @@ def test_testnet_validator_stays_offline(context):
 def test_testnet_other_nodes_exit(context):
     """If node0 has no quorum because other nodes failed to start, `testnet up` reports
     their error instead of a timeout."""
-    context.codes.add(1)
+    # The remaining nodes can be stopped before they have a signal handler.
+    context.codes.update({1, -signal.SIGTERM})
     error = failed_start(context, "node[23]", "echo cannot start; exit 1", 6)
     assert error["message"] in [f"node{n} exited: cannot start" for n in (2, 3)], error
+
+
+@pytest.mark.parametrize("files", [[], [".notes"]])
+def test_testnet_directory_in_use(context, files):
+    """`testnet up` warns about existing files, which `down --remove` would delete."""
+    folder = pathlib.Path(context.folder, "net")
+    folder.mkdir(mode=0o700)
+    for name in files:
+        (folder / name).touch()
+    done = subprocess.run(
+        [os.path.join(context.build, "bcai-gov"), "testnet", "up", "--dir", folder,
+         "--validators", "1"], check=True, capture_output=True, text=True)
+    CommandLine(context.build).cli("testnet", "down", "--dir", str(folder), expect=0)
+    assert ("is not empty" in done.stderr) == bool(files), done.stderr
 
 
 def test_testnet_one_validator(context):
