@@ -539,8 +539,8 @@ enum err cli_number(const struct cli *cli, const char *name, uint64_t max,
 	if (!parse_u64(given, value) || *value > max)
 		return err_set(
 			text, ERR_USAGE,
-			"--%s must be a number up to %llu, not \"%.32s\"", name,
-			(unsigned long long)max, given);
+			"--%s must be a whole number up to %llu, not \"%.32s\"",
+			name, (unsigned long long)max, given);
 	return ERR_OK;
 }
 

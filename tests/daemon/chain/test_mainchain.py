@@ -321,7 +321,7 @@ def deploy_for_others(context, node, chain, payer):
     refuses(node.cli, [
         (words[:4], 3, "--payer KEY are required"),
         ([*words, "--token", "none"], 3, '--token: "none" is not an EVM'),
-        ([*words, "--supply", "much"], 3, "--supply must be a number up to"),
+        ([*words, "--supply", "much"], 3, "--supply must be a whole number up to"),
         ([*words, "--members", "none.csv"], 5, "none.csv"),
         ([*words, "--members", write("bad.csv", f"{FRIEND},30\nme,70\n")], 3,
          "bad.csv:2: invalid EVM address"),

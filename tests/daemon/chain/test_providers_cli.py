@@ -145,7 +145,7 @@ def test_providers_cli_refused(context):
             raise Refusal("own", -32000, "invalid opcode: TSTORE")
     with EndPoint(chain.url, "legacy") as point:
         refused(point, 1, "--finality-depth N")
-        refused(point, 3, "must be a number up to", "--finality-depth", "100001")
+        refused(point, 3, "must be a whole number up to", "--finality-depth", "100001")
     with EndPoint(chain.url) as point:
         point.lie = lambda value: {**value, "gasLimit": hex(5_000_000)} \
             if "gasLimit" in value else value
@@ -239,7 +239,7 @@ def test_providers_cli_gaps(context):
         point.profile.tip = 600 * GWEI
         words = deposit(key, point.url)
         refuses(node.cli, [(words, 1, "500 gwei; raise it with --fee-cap-gwei"),
-                           ([*words, "--fee-cap-gwei", "x"], 3, "a number")])
+                           ([*words, "--fee-cap-gwei", "x"], 3, "a whole number")])
         node.cli(*words, "--fee-cap-gwei", "700", expect=0)
 
     def narrow(key, point):

@@ -55,8 +55,8 @@ def test_load_leaves_nothing(context):
     refuses(lambda *words, **options: here.cli(
         "load", *words, environment=environment, **options), [
         (["--clients", "0"], 3, "--in-flight must be at least 1"),
-        (["--rate", "fast"], 3, "--rate must be a number up to"),
-        (["--ballots-per-tx", "129"], 3, "--ballots-per-tx must be a number up to"),
+        (["--rate", "fast"], 3, "--rate must be a whole number up to"),
+        (["--ballots-per-tx", "129"], 3, "--ballots-per-tx must be a whole number up to"),
         (["--bystanders", "3", "--delegating", "5"], 3,
          "must not exceed --bystanders, which is 3"),
         (["--network", place, "--bystanders", "3"], 3,

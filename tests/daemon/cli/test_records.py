@@ -76,7 +76,7 @@ def test_records_of_operators(context):
                                     expect=0).data, rows[1:])
     refuses(node.cli, [
         (["audit", "tail", "--count", "0"], 3, '"count" must be between 1 and'),
-        (["audit", "tail", "--count", "few"], 3, "--count must be a number"),
+        (["audit", "tail", "--count", "few"], 3, "--count must be a whole number"),
     ])
 
     def logs(*words):
@@ -103,7 +103,7 @@ def test_records_of_operators(context):
     refuses(net.cli, [
         ([*words, net.folder, "2"], 3,
          'unknown node "2": expected a number from 0 to 1'),
-        ([*words, net.folder, "--lines", "few"], 3, "--lines must be a number"),
+        ([*words, net.folder, "--lines", "few"], 3, "--lines must be a whole number"),
         ([*words, context.folder], 5, "contains no test network"),
     ])
 

@@ -103,7 +103,7 @@ def test_drafts_validity(context):
     vote = ["vote", "1", "for", "--as", "bob_dev", "--valid"]
     refuses(node.cli, [
         (["tx", "submit", late["raw"]], 1, "has expired"),
-        ([*vote, "86401"], 3, "--valid must be a number up to 86400"),
-        ([*vote, "long"], 3, "--valid must be a number up to 86400"),
+        ([*vote, "86401"], 3, "--valid must be a whole number up to 86400"),
+        ([*vote, "long"], 3, "--valid must be a whole number up to 86400"),
     ])
     node.cli(*vote, "86400", expect=0)

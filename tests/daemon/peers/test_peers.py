@@ -88,7 +88,7 @@ def test_peers_removed(context):
         (["peer", "remove", nobody], 5, "unknown peer"),
         (["peer", "remove", "guest"], 3, "not a peer's public key"),
         (["peer", "ban", nobody], 5, "unknown peer"),
-        (["peer", "ban", nobody, "--for", "ever"], 3, "--for must be a number"),
+        (["peer", "ban", nobody, "--for", "ever"], 3, "--for must be a whole number"),
         (["peer", "unban", nobody], 5, "unknown peer"),
         (["peer", "add", "guest"], 3, "invalid peer address guest: expected KEY@HOST:PORT"),
     ])
