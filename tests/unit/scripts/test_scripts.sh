@@ -246,6 +246,10 @@ reason: no address here
 [  PASSED  ] 1 test(s).
 [  SKIPPED ] 1 test(s), listed below:
 [  SKIPPED ] a_lookup_ends' 'a_lookup_ends: no address here'
+counts "cmocka summaries with a group name are counted" "1 2 3" \
+	'[  PASSED  ] 1 test(s).
+[  SKIPPED ] governance replay: 3 test(s), listed below:
+[  FAILED  ] governance replay: 2 test(s), listed below:'
 
 counts "a case skipped without a reason has failed" "0 2 1" \
 '[==========] Running 2 test(s).
