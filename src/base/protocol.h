@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 /* The highest version that this program supports. */
-#define PROTOCOL_VERSION 9u
+#define PROTOCOL_VERSION 10u
 /* The version of a network whose genesis names none. */
 #define PROTOCOL_VERSION_FIRST 1u
 
@@ -181,5 +181,11 @@ uint32_t protocol_version_supported(void);
 #define PROTOCOL_ELECTIONS 9u
 /* Each block spends a fixed amount of work on counting elections. */
 #define PROTOCOL_ELECTION_COUNTS 9u
+
+/* --- Version 10 --- */
+
+/* Governance time advances with every block, however slow the network is. SPEC
+ * governance 19. */
+#define PROTOCOL_TIME_ADVANCES 10u
 
 #endif
