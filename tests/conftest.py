@@ -1,5 +1,6 @@
 """Options and fixtures of the process tests. See doc/internals/testing.md."""
 
+import gc
 import os
 import pathlib
 import shutil
@@ -17,6 +18,10 @@ from lib.context import SOURCE, Context
 SOAK_TIMEOUT_S = 7200 + 60 * int(os.environ.get("SOAK_CHAOS_MINUTES", "0"))
 # Time for a test to clean up after its timeout, before it is killed.
 CLEANUP_S = 120
+COMPAT = SOURCE / "tests/compat"
+# Directories whose tests are mostly short. They run last, so that a run does not
+# end by waiting for one long test.
+SHORT = ("cli", "governance", "http")
 FAILED = pytest.StashKey[bool]()
 
 
@@ -43,19 +48,20 @@ def pytest_configure(config):
             "TESTS=`, or name another directory with --build=DIR")
     if config.option.results:
         config.pluginmanager.register(reporting.Results(config.option.results))
-    fetch_tools(slow="not slow" not in config.option.markexpr)
+    fetch_tools(config.option.markexpr)
 
 
-def fetch_tools(slow):
+def fetch_tools(markers):
     """Fill the user's cache now, because a test has no network but its loopback.
     A test that needs a missing tool is skipped with the reason."""
     def run(script, *arguments):
         return subprocess.run([SOURCE / script, *arguments], stdin=subprocess.DEVNULL,
                               capture_output=True, text=True, check=False).stdout.strip()
-    run("scripts/prometheus")
-    for name in ("axe", "openapi", "web") if slow else ("axe",):
-        run("scripts/npm-packages", name)
-    run("scripts/npm-packages", "wallet")
+    run("scripts/npm-packages", "axe")
+    if markers != "quick":
+        run("scripts/prometheus")
+        for name in ("wallet",) if "not slow" in markers else ("wallet", "openapi", "web"):
+            run("scripts/npm-packages", name)
     if not os.environ.get("BCAI_GOV_EVM_BIN") and (evm := run("contracts/packages")):
         os.environ["BCAI_GOV_EVM_BIN"] = os.path.join(evm, "bin")
 
@@ -66,9 +72,26 @@ def pytest_report_header(config):
     return [f"build: {config.option.build}", f"loopback: {loopback}"]
 
 
+def pytest_ignore_collect(collection_path, config):
+    """Skip the modules that lack a rare marker, because every worker imports all others."""
+    marker = config.option.markexpr
+    if marker in ("quick", "core", "root") and collection_path.match("test_*.py") and \
+            collection_path.resolve().parent != COMPAT:
+        return f"mark.{marker}" not in collection_path.read_text("utf-8") or None
+    return None
+
+
+def pytest_collection_finish():
+    # Otherwise the garbage collector of each forked test copies pytest's memory.
+    gc.freeze()
+
+
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(config, items):
+    items.sort(key=lambda item: item.path.parent.name in SHORT)
     for item in items:
+        if item.path.resolve().parent == COMPAT and not item.get_closest_marker("slow"):
+            item.add_marker(pytest.mark.quick)
         if item.get_closest_marker("root"):
             item.add_marker(pytest.mark.slow)
             item.add_marker(pytest.mark.skipif(

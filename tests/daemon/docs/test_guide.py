@@ -56,6 +56,7 @@ def find_packages(context):
 
 
 @pytest.mark.core
+@pytest.mark.quick
 def test_guide_readme(context):
     """The example in README.md prints the tally that the page shows."""
     follow_chapter(context, "README.md", "Example", READER_S)
@@ -70,6 +71,7 @@ def test_guide_quickstart(context):
 
 
 @pytest.mark.core
+@pytest.mark.quick
 def test_guide_quickstart_chain(context):
     """A slow reader can complete the payment in the quick start. Needs anvil."""
     find_packages(context)

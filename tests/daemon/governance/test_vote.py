@@ -15,6 +15,7 @@ LONG = ["standard.voting_ms=1500000"]
 
 
 @pytest.mark.core
+@pytest.mark.quick
 def test_vote_end_to_end(context):
     """A proposal submitted on one node and voted on over all four passes,
     and every node tells the same tally, state and history"""
@@ -53,6 +54,7 @@ def test_vote_end_to_end(context):
 
 
 @pytest.mark.core
+@pytest.mark.quick
 def test_vote_receipt(context):
     """A receipt from one node verifies offline with nothing but the genesis,
     and a changed one does not"""

@@ -129,6 +129,7 @@ def vote_together(app, net):
            ("abstain", "against", two["tx"]))
 
 
+@pytest.mark.quick
 def test_pages_tokens(context, record_property):
     """A token holder checks her voting power, delegates it, overrides her
     delegate while live updates arrive, and votes on several proposals with

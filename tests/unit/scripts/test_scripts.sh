@@ -168,6 +168,16 @@ for words in "demo --nonsense" "demo absent.csv" "check --nonsense" "check --onl
 	result $? "$words is refused with a message that names the argument"
 done
 
+"$scripts/check" --process --slow >"$work/out" 2>&1
+[ $? = 2 ] && grep -q 'cannot be combined' "$work/out"
+result $? "check runs only one part at a time"
+
+"$scripts/check" --help | sed -nE 's/^  (quick|process|slow|   ) +//p' | xargs -n 1 |
+	sort -u >"$work/out"
+sed -nE 's/^\t+([^ #]+ )?step ([a-z-]+) .*/\2/p' "$scripts/check" | sort -u |
+	diff - "$work/out" && grep -qx unit "$work/out"
+result $? "check --help lists the steps of the three parts"
+
 # A machine without dpkg, played by an empty PATH folder.
 mkdir -p "$work/bin"
 for tool in dirname sed awk sort tr mktemp id cat; do
