@@ -40,6 +40,32 @@ enum err error_from_number(int number)
 	return row ? row->code : ERR_RPC_INTERNAL;
 }
 
+bool error_leaves_outcome_unknown(enum err code)
+{
+	static const enum err CODES[] = {
+		/* The node stopped waiting, or failed. */
+		ERR_TIMEOUT,
+		ERR_SHUTTING_DOWN,
+		ERR_ALREADY_KNOWN,
+		ERR_RPC_INTERNAL,
+		ERR_NO_MEMORY,
+		ERR_IO,
+		ERR_DISK_FULL,
+		ERR_DATA_DAMAGED,
+		/* The client received no valid response. */
+		ERR_UNREACHABLE,
+		ERR_RPC_PARSE,
+		ERR_RPC_SLOW_READER,
+		ERR_CHECK_FAILED,
+	};
+
+	for (size_t i = 0; i < sizeof(CODES) / sizeof(CODES[0]); i++) {
+		if (CODES[i] == code)
+			return true;
+	}
+	return false;
+}
+
 const struct error_info *error_table(size_t *count)
 {
 	*count = TABLE_ROWS;

@@ -10,6 +10,7 @@
 #ifndef BCAI_BASE_ERROR_H
 #define BCAI_BASE_ERROR_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 /* X(symbol, number, name, sentence, hint) */
@@ -594,6 +595,18 @@ const char *error_name(enum err code);
 
 /* The code with this number, or ERR_RPC_INTERNAL. */
 enum err error_from_number(int number);
+
+/* Whether a transaction may take effect although its submission ended with
+ * this error. Any other error means that this submission has no effect, now or
+ * later; it does not cover other submissions of the same bytes.
+ * SPEC transactions 5. */
+bool error_leaves_outcome_unknown(enum err code);
+
+/* The context of ERR_RATE_LIMITED if a pending transaction has the nonce.
+ * Clients recognise the case by this text. */
+#define ERROR_NONCE_PENDING                                                    \
+	"the mempool already has another transaction from this account with "  \
+	"the same nonce"
 
 /* All rows, in the order of the table. */
 const struct error_info *error_table(size_t *count);

@@ -497,6 +497,11 @@ static bool restore_block(void *context, struct bytes key, struct bytes value)
 	return true;
 }
 
+static void restore_own_txs(void *txpool, const struct pooled_batch *batch)
+{
+	txpool_restore(txpool, (struct bytes){batch->raw, batch->size});
+}
+
 static enum err restore_pools(struct node *n, struct err_text *text)
 {
 	const struct bytes nothing = {NULL, 0};
@@ -512,6 +517,9 @@ static enum err restore_pools(struct node *n, struct err_text *text)
 	if (e == ERR_OK && r.invalid.count > 0)
 		e = store_write(n->store, invalid, 1, true, text);
 	store_batch_fini(&r.invalid);
+	if (node_is_validator(n))
+		batchpool_each_of(n->batches, n->epoch.origin, restore_own_txs,
+				  n->txpool);
 	if (e == ERR_OK)
 		e = store_scan(n->store,
 			       (struct bytes){(const uint8_t *)"c", 1}, nothing,

@@ -4,7 +4,9 @@
  *
  * One validator's word is not enough to tell a client that its transaction is
  * refused: it may lie, lag behind, or have no room. Validators of more than f
- * weight must give the same reason, or all of them some reason. */
+ * weight must give the same reason, or all of them some reason. Even then the
+ * outcome is unknown if an attempt got no response, because a validator accepts
+ * silently. */
 #include "node/state.h"
 
 #include "node/mempool/forward.h"
@@ -54,6 +56,7 @@ static bool send_tx(struct node *n, const struct tx *tx, struct tx_way *way)
 		way->limited_ms = 0;
 	}
 	way->is_unanswered = true;
+	way->copies++;
 	return true;
 }
 
@@ -199,7 +202,6 @@ static enum err verdict(const struct node *n, const struct tx_way *way)
 
 static void note_refused(struct tx_way *way, enum err code)
 {
-	way->is_unanswered = false;
 	voter_set_add(&way->refused, way->at);
 	if (code == ERR_RATE_LIMITED && way->limited_ms == 0)
 		way->limited_ms = clock_mono_ms();
@@ -217,6 +219,23 @@ static bool stays_limited(const struct node *n, const struct tx_way *way)
 		       electorate_faulty(&n->voters);
 }
 
+/* A copy that was accepted usually reaches a block soon, which gives the client
+ * a certain outcome. */
+static bool awaits_copy(struct tx_way *way)
+{
+	if (way->verdict_ms == 0)
+		way->verdict_ms = clock_mono_ms();
+	return way->copies > 0 &&
+	       clock_mono_ms() - way->verdict_ms < FORWARD_LIMITED_MS;
+}
+
+void forward_note_response(struct tx_way *way, int32_t code)
+{
+	if (way->copies > 0 &&
+	    !error_leaves_outcome_unknown(error_from_number(code)))
+		way->copies--;
+}
+
 static void on_refusal(struct node *n, const struct wire_tx_result *m,
 		       const struct tx *tx, struct tx_way *way)
 {
@@ -228,6 +247,8 @@ static void on_refusal(struct node *n, const struct wire_tx_result *m,
 	if (!forward_is_own_trouble(code))
 		add_refusal(way, code);
 	outcome.refused = verdict(n, way);
+	if (outcome.refused != ERR_OK && awaits_copy(way))
+		return;
 	if (outcome.refused == ERR_OK && send_tx(n, tx, way))
 		return;
 	if (outcome.refused == ERR_OK && stays_limited(n, way) &&
@@ -244,7 +265,7 @@ static void on_refusal(struct node *n, const struct wire_tx_result *m,
 	if (outcome.refused == code && m->text.size > 0)
 		memcpy(text, m->text.data, m->text.size);
 	outcome.text = text;
-	txpool_decided(n->txpool, &outcome);
+	txpool_give_up(n->txpool, &outcome);
 }
 
 void forward_on_result(struct node *n, const struct public_key *peer,
@@ -259,18 +280,21 @@ void forward_on_result(struct node *n, const struct public_key *peer,
 				  NULL) != ERR_OK)
 		return;
 	tx = txpool_find(n->txpool, &m.id, &way);
-	if (!tx)
+	if (!tx || m.code == ERR_OK)
 		return;
 	if (!voter_set_has(&way->tried, way->at) ||
 	    !public_key_equal(peer, &n->voters.voters[way->at].key)) {
 		tx_relay_on_result(n, peer, &m);
 		return;
 	}
+	if (way->is_unanswered)
+		forward_note_response(way, m.code);
+	way->is_unanswered = false;
 	/* The transaction itself may have used the nonce or replaced the key.
 	 * This node's own state decides, now or when the block has arrived. */
 	if (m.code == ERR_REPLAY || m.code == ERR_KEY_REPLACED)
 		(void)txpool_drop_if_used(n->txpool, &m.id);
-	else if (m.code != ERR_OK)
+	else
 		on_refusal(n, &m, tx, way);
 }
 

@@ -47,6 +47,8 @@ void forward_answer(struct node *n, uint64_t ticket,
  * rejection. */
 void forward_report(struct node *n, const struct public_key *peer,
 		    const struct txpool_outcome *outcome);
+/* Count a peer's error response. Call at most once for each copy sent. */
+void forward_note_response(struct tx_way *way, int32_t code);
 /* Whether a rejection concerns only the peer, and not the transaction. */
 bool forward_is_own_trouble(enum err e);
 

@@ -318,6 +318,7 @@ bool tx_relay_send(struct node *n, const struct tx *tx)
 {
 	struct relayed *r = find(n, &tx->id);
 	const struct relay_offer *offer;
+	struct tx_way *way;
 	uint8_t *body;
 	enum err e;
 
@@ -334,9 +335,12 @@ bool tx_relay_send(struct node *n, const struct tx *tx)
 	e = net_send(n->net, &offer->peer, wire_kind_class(WIRE_TX_RELAY),
 		     WIRE_TX_RELAY, body, 1 + tx->raw.size);
 	free(body);
-	if (e == ERR_OK)
-		note_attempt(r, &offer->peer);
-	return e == ERR_OK;
+	if (e != ERR_OK)
+		return false;
+	note_attempt(r, &offer->peer);
+	txpool_find(n->txpool, &tx->id, &way);
+	way->copies++;
+	return true;
 }
 
 bool tx_relay_all_refused(const struct node *n, const struct hash *id)
@@ -405,7 +409,7 @@ static void on_refusal(struct node *n, const struct relayed *r,
 			code == ERR_RATE_LIMITED ? FORWARD_RETRY_MS : 0;
 	}
 	if (outcome.refused != ERR_OK)
-		txpool_decided(n->txpool, &outcome);
+		txpool_give_up(n->txpool, &outcome);
 }
 
 void tx_relay_on_result(struct node *n, const struct public_key *peer,
@@ -413,18 +417,21 @@ void tx_relay_on_result(struct node *n, const struct public_key *peer,
 {
 	struct relayed *r = find(n, &m->id);
 	struct attempt *a = r ? find_attempt(r, peer) : NULL;
+	struct tx_way *way;
 
 	/* This node has verified the encoding and the signature itself. */
 	if (!a || a->refused || m->code == ERR_OK ||
 	    m->code == ERR_BAD_SIGNATURE || m->code == ERR_MALFORMED)
 		return;
+	a->refused = true;
+	txpool_find(n->txpool, &m->id, &way);
+	forward_note_response(way, m->code);
 	/* The transaction itself may have used the nonce or replaced the key.
 	 */
 	if (m->code == ERR_REPLAY || m->code == ERR_KEY_REPLACED) {
 		(void)txpool_drop_if_used(n->txpool, &m->id);
 		return;
 	}
-	a->refused = true;
 	on_refusal(n, r, peer, m);
 }
 

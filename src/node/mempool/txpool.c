@@ -6,6 +6,7 @@
 #include "base/protocol.h"
 #include "crypto/keyed_uthash.h"
 #include "governance/accounts/budget.h"
+#include "ledger/batch.h"
 #include "node/mempool/allowance.h"
 #include "node/mempool/quota.h"
 #include "proto/codec_tx.h"
@@ -19,9 +20,9 @@
 
 #define BUSY_RETRY_MS 250u
 #define SLOT_RETRY_MS 1000u
-#define SLOT_TEXT                                                              \
-	"the mempool already has another transaction from this account with "  \
-	"the same nonce"
+#define STOPPED_TEXT                                                           \
+	"the outcome of the transaction is unknown, because it may still be "  \
+	"finalised; repeat it only with the same nonce"
 
 /* Long descriptions pass a node one by one, so that each meets a state that has
  * counted those before it; and beyond a few only with pauses, so that ballots
@@ -252,9 +253,10 @@ static void refuse_replay(struct txpool *pool, uint64_t ticket,
 	refuse(pool, ticket, id, code, text.text, 0);
 }
 
+/* `if_full` is the response if no more tickets can wait for the disk. */
 static void refuse_used(struct txpool *pool, uint64_t ticket,
 			const struct hash *id, enum err code,
-			const struct err_text *text)
+			const struct err_text *text, enum err if_full)
 {
 	const struct txpool_rules *rules = pool->config.rules;
 	void *context = pool->config.context;
@@ -271,7 +273,7 @@ static void refuse_used(struct txpool *pool, uint64_t ticket,
 		return;
 	}
 	if (pool->deferred_count == DEFERRED_MAX) {
-		refuse(pool, ticket, id, ERR_BUSY, NULL, BUSY_RETRY_MS);
+		refuse(pool, ticket, id, if_full, NULL, BUSY_RETRY_MS);
 		return;
 	}
 	d = mem_alloc(sizeof(*d));
@@ -394,12 +396,15 @@ void txpool_free(struct txpool **ppool)
 	if (!pool)
 		return;
 	while ((d = pop_deferred(pool, UINT64_MAX))) {
-		refuse(pool, d->ticket, &d->id, ERR_SHUTTING_DOWN, NULL, 0);
+		refuse(pool, d->ticket, &d->id, ERR_SHUTTING_DOWN, STOPPED_TEXT,
+		       0);
 		free(d);
 	}
 	HASH_ITER (hh, pool->by_id, p, next) {
 		const struct txpool_outcome outcome = {
-			.id = p->tx.id, .refused = ERR_SHUTTING_DOWN};
+			.id = p->tx.id,
+			.refused = ERR_SHUTTING_DOWN,
+			.text = STOPPED_TEXT};
 
 		finish(pool, p, &outcome);
 	}
@@ -441,12 +446,18 @@ static void now_kept(struct txpool *pool, struct pooled *p)
 	}
 }
 
-static bool is_slot_taken(const struct txpool *pool, const struct slot *slot)
+static bool is_slot_taken(const struct txpool *pool, const struct slot *slot,
+			  struct err_text *text)
 {
+	char id[HASH_HEX_BYTES];
 	struct pooled *p;
 
 	HASH_FIND(by_slot, pool->by_slot, slot, sizeof(*slot), p);
-	return p != NULL;
+	if (!p)
+		return false;
+	hash_hex(id, &p->tx.id);
+	err_set(text, ERR_RATE_LIMITED, ERROR_NONCE_PENDING ": %s", id);
+	return true;
 }
 
 static void queue(struct txpool *pool, struct pooled *p, uint64_t now_ms)
@@ -517,9 +528,9 @@ static enum err admit_signed(struct txpool *pool, struct pooled *p,
 {
 	enum err e;
 
-	if (is_slot_taken(pool, &p->slot)) {
+	if (is_slot_taken(pool, &p->slot, text)) {
 		*retry_after_ms = SLOT_RETRY_MS;
-		return err_set(text, ERR_RATE_LIMITED, "%s", SLOT_TEXT);
+		return ERR_RATE_LIMITED;
 	}
 	e = reserve_bytes(pool, p, now_ms, retry_after_ms, text);
 	if (e == ERR_OK && p->is_long && !take_long_turn(pool, now_ms)) {
@@ -674,18 +685,15 @@ static struct slot slot_of(const struct tx *tx)
 	return slot;
 }
 
-static void keep(struct txpool *pool, const struct tx *tx, bool until_final,
-		 uint64_t ticket)
+static struct pooled *add(struct txpool *pool, const struct tx *tx)
 {
 	struct pooled *p = mem_alloc(sizeof(*p) + tx->raw.size);
 
 	memcpy(p->raw, tx->raw.data, tx->raw.size);
 	p->tx = *tx;
 	p->tx.raw.data = p->raw;
-	p->is_long = payload_is_long(&tx->payload);
 	p->charge = budget_charge_of(&tx->payload, tx->raw.size);
 	p->is_automatic = payload_kind_is_automatic(tx->payload.kind);
-	p->limit = pool->config.rules->limit_of(pool->config.context, tx);
 	keep_signed_part(&p->tx.payload);
 	p->tx.body = (struct bytes){NULL, 0};
 	p->came_ms = p->since_ms = clock_mono_ms();
@@ -693,6 +701,16 @@ static void keep(struct txpool *pool, const struct tx *tx, bool until_final,
 	expiry_add(pool, p);
 	HASH_ADD(hh, pool->by_id, tx.id, sizeof(p->tx.id), p);
 	pool->bytes += cost_of(p);
+	return p;
+}
+
+static void keep(struct txpool *pool, const struct tx *tx, bool until_final,
+		 uint64_t ticket)
+{
+	struct pooled *p = add(pool, tx);
+
+	p->is_long = payload_is_long(&tx->payload);
+	p->limit = pool->config.rules->limit_of(pool->config.context, tx);
 	add_waiter(pool, p, until_final, ticket);
 	queue_check(pool, p);
 }
@@ -706,9 +724,9 @@ static enum err admit_rates(struct txpool *pool, const struct tx *tx,
 	uint64_t rate = pool->config.source_rate, now = clock_mono_ms();
 	bool limited = !pool->config.is_syncing(pool->config.context);
 
-	if (is_slot_taken(pool, &slot)) {
+	if (is_slot_taken(pool, &slot, text)) {
 		*retry_after_ms = SLOT_RETRY_MS;
-		return err_set(text, ERR_RATE_LIMITED, "%s", SLOT_TEXT);
+		return ERR_RATE_LIMITED;
 	}
 	if (limited && source && rate > 0 &&
 	    !bucket_take(source, now, 1, rate, rate)) {
@@ -743,7 +761,7 @@ void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 		return;
 	e = pool->config.rules->admit(context, &tx, &text);
 	if (is_used(e)) {
-		refuse_used(pool, ticket, &tx.id, e, &text);
+		refuse_used(pool, ticket, &tx.id, e, &text, ERR_BUSY);
 		return;
 	}
 	if (e == ERR_OK && pool->bytes + raw.size > pool->config.bytes_max)
@@ -779,16 +797,62 @@ const struct tx *txpool_peek(const struct txpool *pool)
 	return pool->ready ? &pool->ready->tx : NULL;
 }
 
-void txpool_pop(struct txpool *pool, uint64_t batch, uint64_t now_ms)
+static void now_sent(struct txpool *pool, struct pooled *p, uint64_t batch,
+		     uint64_t now_ms)
 {
-	struct pooled *p = pool->ready;
-
-	assert(p);
 	take_out(pool, p);
 	p->state = POOLED_SENT;
 	p->since_ms = now_ms;
 	p->batch = batch;
+	p->way.copies += batch != 0;
 	DL_APPEND(pool->sent, p);
+}
+
+void txpool_pop(struct txpool *pool, uint64_t batch, uint64_t now_ms)
+{
+	assert(pool->ready);
+	now_sent(pool, pool->ready, batch, now_ms);
+}
+
+/* The ledger's rules are not checked, because the batch goes into a block
+ * whatever they return. */
+static void restore_tx(struct txpool *pool, struct bytes raw, uint64_t batch)
+{
+	const uint64_t now_ms = clock_mono_ms();
+	uint32_t retry_after_ms;
+	struct pooled *p;
+	struct slot slot;
+	struct tx tx;
+
+	arena_reset(&pool->arena);
+	if (codec_tx_decode_as(&tx, &pool->arena, &pool->config.genesis, raw,
+			       protocol_version_supported(), NULL) != ERR_OK ||
+	    join_known(pool, &tx, true, 0))
+		return;
+	slot = slot_of(&tx);
+	pool->quotas.paused = true;
+	if (is_slot_taken(pool, &slot, NULL) ||
+	    quota_take(&pool->quotas, &slot.account, now_ms, &retry_after_ms,
+		       NULL) != ERR_OK)
+		return;
+	p = add(pool, &tx);
+	now_ready(pool, p, now_ms);
+	now_sent(pool, p, batch, now_ms);
+}
+
+void txpool_restore(struct txpool *pool, struct bytes raw_batch)
+{
+	struct arena arena;
+	struct batch batch;
+
+	arena_init(&arena, CODEC_BATCH_ARENA_BYTES);
+	if (batch_parse(&batch, &arena, raw_batch, NULL) == ERR_OK) {
+		for (uint32_t i = 0; i < batch.count; i++)
+			restore_tx(pool, batch.txs[i], batch.sequence);
+		if (pool->kept < batch.sequence)
+			pool->kept = batch.sequence;
+	}
+	arena_fini(&arena);
 }
 
 void txpool_kept(struct txpool *pool, uint64_t batch)
@@ -824,7 +888,7 @@ void txpool_forget_ways(struct txpool *pool)
 
 	HASH_ITER (hh, pool->by_id, p, next) {
 		free(p->way.refusals);
-		memset(&p->way, 0, sizeof(p->way));
+		p->way = (struct tx_way){.copies = p->way.copies};
 	}
 }
 
@@ -861,13 +925,26 @@ void txpool_stale(struct txpool *pool, uint64_t before_ms, uint64_t now_ms,
 	}
 }
 
-void txpool_decided(struct txpool *pool, const struct txpool_outcome *outcome)
+/* Whether no later block can apply a transaction that a finalised state refuses
+ * for this reason. A replaced key can be restored, except an invitation's. */
+static bool is_permanent(const struct pooled *p, enum err e)
 {
-	struct pooled *p;
+	return e == ERR_REPLAY || e == ERR_EXPIRED ||
+	       (e == ERR_KEY_REPLACED && p->tx.payload.kind == PAYLOAD_ACCEPT);
+}
 
-	HASH_FIND(hh, pool->by_id, &outcome->id, sizeof(outcome->id), p);
-	if (!p)
-		return;
+/* ERR_TIMEOUT, because clients of every release treat it as unknown. */
+static enum err set_unknown(struct err_text *text, enum err refusal)
+{
+	return err_set(text, ERR_TIMEOUT,
+		       "the transaction was rejected with %s, but a peer that "
+		       "received it earlier may still have it finalised",
+		       error_name(refusal));
+}
+
+static void decide(struct txpool *pool, struct pooled *p,
+		   const struct txpool_outcome *outcome)
+{
 	if (p->state == POOLED_CHECKING) {
 		if (!p->decided)
 			p->decided = mem_copy(outcome, sizeof(*outcome));
@@ -875,6 +952,38 @@ void txpool_decided(struct txpool *pool, const struct txpool_outcome *outcome)
 		return;
 	}
 	finish(pool, p, outcome);
+}
+
+void txpool_give_up(struct txpool *pool, const struct txpool_outcome *refusal)
+{
+	struct txpool_outcome outcome = *refusal;
+	struct err_text text;
+	struct pooled *p;
+
+	HASH_FIND(hh, pool->by_id, &outcome.id, sizeof(outcome.id), p);
+	if (!p)
+		return;
+	if (p->way.copies > 0) {
+		outcome.refused = set_unknown(&text, refusal->refused);
+		outcome.text = text.text;
+		outcome.retry_after_ms = 0;
+	}
+	decide(pool, p, &outcome);
+}
+
+void txpool_decided(struct txpool *pool, const struct txpool_outcome *outcome)
+{
+	struct pooled *p;
+
+	HASH_FIND(hh, pool->by_id, &outcome->id, sizeof(outcome->id), p);
+	if (!p)
+		return;
+	/* A block that skips the transaction consumes only one copy. */
+	if (outcome->refused != ERR_OK && !is_permanent(p, outcome->refused) &&
+	    p->way.copies > 1)
+		txpool_give_up(pool, outcome);
+	else
+		decide(pool, p, outcome);
 }
 
 bool txpool_drop_if_used(struct txpool *pool, const struct hash *id)
@@ -897,6 +1006,8 @@ bool txpool_drop_if_used(struct txpool *pool, const struct hash *id)
 			pool->config.context, &tx, &text);
 	if (!is_used(outcome.refused))
 		return false;
+	if (p->way.copies > 0 && !is_permanent(p, outcome.refused))
+		outcome.refused = set_unknown(&text, outcome.refused);
 	waiters = p->waiters;
 	p->waiters = NULL;
 	finish(pool, p, &outcome);
@@ -905,7 +1016,7 @@ bool txpool_drop_if_used(struct txpool *pool, const struct hash *id)
 
 		waiters = w->next;
 		refuse_used(pool, w->ticket, &outcome.id, outcome.refused,
-			    &text);
+			    &text, ERR_TIMEOUT);
 		free(w);
 	}
 	return true;

@@ -53,6 +53,10 @@ struct tx_way {
 	struct voter_set refused;
 	uint64_t limited_ms;
 	uint64_t relay_refused_ms; /* a relay's first rejection, or 0 */
+	uint64_t verdict_ms; /* when enough validators had refused it, or 0 */
+	/* The copies that were sealed or sent, in any epoch, and not refused.
+	 * Each of them can still reach a block. */
+	uint32_t copies;
 };
 
 /* The limits that apply to the pending bytes of a transaction. */
@@ -110,6 +114,9 @@ void txpool_free(struct txpool **pool);
  * Ticket 0: nobody waits. */
 void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 		   uint64_t ticket, struct bucket *source);
+/* Add the transactions of a verified batch that this validator sealed before a
+ * restart, so that their nonces count as pending again. */
+void txpool_restore(struct txpool *pool, struct bytes raw_batch);
 /* Hand new submissions to the workers, and spend about a millisecond answering
  * the tickets that waited for a block to become durable. Call once per
  * event-loop iteration. Returns true if more of those tickets are due; the loop
@@ -146,9 +153,12 @@ void txpool_stale(struct txpool *pool, uint64_t before_ms, uint64_t now_ms,
 		  void (*visit)(void *context, const struct tx *tx),
 		  void *context);
 
-/* A final block decided it, or a validator refused it: answer and forget.
+/* A finalised block applied or skipped the transaction: answer and forget it.
  * Nothing happens when it is not in the pool. */
 void txpool_decided(struct txpool *pool, const struct txpool_outcome *outcome);
+/* Like txpool_decided(), for a refusal by peers. While a copy can still reach a
+ * block, the outcome is unknown, and is reported as ERR_TIMEOUT. */
+void txpool_give_up(struct txpool *pool, const struct txpool_outcome *refusal);
 /* If the latest state has used the nonce of this forwarded transaction or has
  * replaced its key, answer and forget it and return true. No validator would
  * put it into a block any more. */

@@ -273,6 +273,83 @@ a_rate_limit_is_not_reported_while_a_validator_is_silent(void **state)
 	end(&w);
 }
 
+/* Refuse until the observer gives up, skipping its wait for a block. */
+static enum err refuse_to_the_end(struct waiting *w)
+{
+	struct tx_way *way;
+
+	while (txpool_find(w->s->node->txpool, &w->tx, &way)) {
+		if (!way->is_unanswered)
+			time_out(w);
+		if (way->verdict_ms > 0)
+			way->verdict_ms -= FORWARD_LIMITED_MS;
+		refuse(w, way->at, ERR_NOT_VOTING);
+	}
+	return told(w);
+}
+
+static void a_refusal_is_uncertain_while_a_copy_may_be_held(void **state)
+{
+	enum { SILENT, STOPPED, NEW_EPOCH, BUSY, CASES };
+	const uint64_t weights[VOTERS] = {1, 1, 1, 1};
+
+	(void)state;
+	for (int first = 0; first < CASES; first++) {
+		struct waiting w = submit(weights);
+
+		if (first == SILENT)
+			time_out(&w);
+		else if (first == NEW_EPOCH)
+			txpool_forget_ways(w.s->node->txpool);
+		else
+			refuse(&w, way_of(&w)->at,
+			       first == BUSY ? ERR_BUSY : ERR_SHUTTING_DOWN);
+		assert_int_equal(refuse_to_the_end(&w),
+				 first == BUSY ? ERR_NOT_VOTING : ERR_TIMEOUT);
+		end(&w);
+	}
+}
+
+static void a_skipped_copy_decides_only_for_a_permanent_reason(void **state)
+{
+	const enum err skipped[] = {ERR_EXPIRED, ERR_KEY_REPLACED};
+	const enum err reported[] = {ERR_EXPIRED, ERR_TIMEOUT};
+	const uint64_t weights[VOTERS] = {1, 1, 1, 1};
+
+	(void)state;
+	for (size_t i = 0; i < 2; i++) {
+		struct waiting w = submit(weights);
+		const struct txpool_outcome skip = {.id = w.tx,
+						    .refused = skipped[i]};
+
+		time_out(&w);
+		txpool_decided(w.s->node->txpool, &skip);
+		assert_int_equal(told(&w), reported[i]);
+		end(&w);
+	}
+}
+
+static bool has_batch(struct scene *s, void *context)
+{
+	(void)context;
+	return batchpool_count(s->node->batches) > 0;
+}
+
+static void a_sealed_transaction_is_pending_after_a_restart(void **state)
+{
+	const uint64_t weights[VOTERS] = {1, 1, 1, 1};
+	struct waiting w = {.s = scene_new(weights, VOTERS, 0)};
+
+	(void)state;
+	/* The batch is written immediately only if a ticket waits for it. */
+	txpool_submit(w.s->node->txpool, scene_tx(w.s, &w.tx), false, 1, NULL);
+	scene_wait(w.s, has_batch, NULL);
+	scene_restart(w.s);
+	assert_non_null(way_of(&w));
+	assert_int_equal(txpool_ready_count(w.s->node->txpool), 0);
+	scene_free(w.s);
+}
+
 /* --- Relays: one validator, which is offline, and two other observers --- */
 
 #define ORIGIN 2u
@@ -475,6 +552,26 @@ static void only_a_lasting_refusal_by_a_relay_is_reported(void **state)
 	scene_free(w.s);
 }
 
+static void a_relay_that_was_silent_leaves_the_outcome_unknown(void **state)
+{
+	struct waiting w = {.s = scene_with_relay(1)};
+	struct arrivals at_origin = {0}, at_relay = {0};
+	struct tx_way *way;
+
+	(void)state;
+	watch(w.s, ORIGIN, &at_origin);
+	watch(w.s, RELAY, &at_relay);
+	relay(w.s, ORIGIN, scene_tx(w.s, &w.tx), 1);
+	scene_wait(w.s, is_nonzero, &at_relay.txs);
+	time_out(&w);
+	txpool_find(w.s->node->txpool, &w.tx, &way);
+	way->relay_refused_ms = clock_mono_ms() - FORWARD_LIMITED_MS;
+	refuse(&w, RELAY, ERR_NOT_VOTING);
+	scene_wait(w.s, is_nonzero, &at_origin.results);
+	assert_int_equal(at_origin.code, ERR_TIMEOUT);
+	scene_free(w.s);
+}
+
 /* The batches of a large block do not fit into a sync response. */
 static void an_observer_takes_missing_batches_from_a_relay(void **state)
 {
@@ -531,6 +628,14 @@ int main(void)
 		cmocka_unit_test(
 			an_observer_takes_missing_batches_from_a_relay),
 		cmocka_unit_test(one_validator_cannot_cause_the_advice_to_wipe),
+		cmocka_unit_test(
+			a_refusal_is_uncertain_while_a_copy_may_be_held),
+		cmocka_unit_test(
+			a_skipped_copy_decides_only_for_a_permanent_reason),
+		cmocka_unit_test(
+			a_sealed_transaction_is_pending_after_a_restart),
+		cmocka_unit_test(
+			a_relay_that_was_silent_leaves_the_outcome_unknown),
 		cmocka_unit_test(refusals_count_by_validator_weight),
 		cmocka_unit_test(repeated_refusals_by_one_validator_count_once),
 		cmocka_unit_test(the_only_connected_validator_also_counts_once),
