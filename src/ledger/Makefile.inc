@@ -13,6 +13,7 @@ libledger_a_SOURCES = \
 	src/ledger/ledger.c src/ledger/ledger.h \
 	src/ledger/merkle.c src/ledger/merkle.h \
 	src/ledger/pool.c src/ledger/pool.h \
+	src/ledger/preset.c src/ledger/preset.h \
 	src/ledger/receipt.c src/ledger/receipt.h \
 	src/ledger/receipt_make.c \
 	src/ledger/snapshot.c src/ledger/snapshot.h \

@@ -2,6 +2,7 @@
 
 #include "base/assert.h"
 #include "governance/params.h"
+#include "ledger/preset.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -18,42 +19,19 @@ static size_t type_param(uint32_t type, const char *name)
 	return index;
 }
 
-/* Change a period unless --fast has shortened it. */
-static void set_period(struct governance_params *p, size_t index, uint64_t ms)
-{
-	struct governance_param_info info;
-
-	governance_param_info(&info, index);
-	if (p->value[index] == info.value_default)
-		p->value[index] = ms;
-}
-
-/* doc/concepts.md gives the reason for each value. */
-static void preset_tokens(struct governance_params *p)
-{
-	for (uint32_t type = 1; type <= PROPOSAL_TYPES; type++) {
-		p->value[type_param(type, "mechanism")] = MECHANISM_TOKEN;
-		p->value[type_param(type, "carry_cap_bp")] = BP_ONE;
-		if (type == TYPE_EMERGENCY)
-			continue;
-		set_period(p, type_param(type, "delay_ms"), 3 * MS_DAY);
-		set_period(p, type_param(type, "timelock_ms"), 2 * MS_DAY);
-	}
-}
-
 enum err presets_apply(struct genesis *genesis, const char *name,
 		       struct err_text *text)
 {
-	if (strcmp(name, "members") == 0)
-		genesis_preset_members(genesis);
-	else if (strcmp(name, "tokens") == 0)
-		preset_tokens(&genesis->governance);
-	else
-		return err_set(text, ERR_USAGE,
-			       "unknown --preset \"%.32s\": the presets are "
-			       "members and tokens",
-			       name);
-	return ERR_OK;
+	for (enum preset p = PRESET_NONE + 1; p < PRESET_COUNT; p++) {
+		if (strcmp(name, preset_name(p)) == 0) {
+			preset_apply(genesis, p);
+			return ERR_OK;
+		}
+	}
+	return err_set(text, ERR_USAGE,
+		       "unknown --preset \"%.32s\": the presets are "
+		       "members and tokens",
+		       name);
 }
 
 /* A parameter's value in the result of params.list; 0 if it is missing. */

@@ -1,0 +1,55 @@
+#include "ledger/preset.h"
+
+#include "base/assert.h"
+
+static size_t type_param(uint32_t type, enum param_type which)
+{
+	return PARAM_GLOBALS + (type - 1) * PARAM_TYPES + which;
+}
+
+/* Change a period unless --fast has shortened it. */
+static void set_period(struct governance_params *p, size_t index, uint64_t ms)
+{
+	if (governance_param_is_default(index, p->value[index]))
+		p->value[index] = ms;
+}
+
+/* doc/concepts.md gives the reason for each value. */
+static void apply_tokens(struct genesis *genesis)
+{
+	struct governance_params *p = &genesis->governance;
+
+	for (uint32_t t = 1; t <= PROPOSAL_TYPES; t++) {
+		p->value[type_param(t, PARAM_TYPE_MECHANISM)] = MECHANISM_TOKEN;
+		p->value[type_param(t, PARAM_TYPE_CARRY_CAP_BP)] = BP_ONE;
+		if (t == TYPE_EMERGENCY)
+			continue;
+		set_period(p, type_param(t, PARAM_TYPE_DELAY_MS), 3 * MS_DAY);
+		set_period(p, type_param(t, PARAM_TYPE_TIMELOCK_MS),
+			   2 * MS_DAY);
+	}
+}
+
+static const struct {
+	const char *name;
+	void (*apply)(struct genesis *genesis);
+} PRESETS[] = {
+	[PRESET_NONE] = {"none", NULL},
+	[PRESET_MEMBERS] = {"members", genesis_preset_members},
+	[PRESET_TOKENS] = {"tokens", apply_tokens},
+};
+static_assert(sizeof(PRESETS) / sizeof(*PRESETS) == PRESET_COUNT,
+	      "every preset needs a row");
+
+const char *preset_name(enum preset preset)
+{
+	assert(preset < PRESET_COUNT);
+	return PRESETS[preset].name;
+}
+
+void preset_apply(struct genesis *genesis, enum preset preset)
+{
+	assert(preset < PRESET_COUNT);
+	if (PRESETS[preset].apply)
+		PRESETS[preset].apply(genesis);
+}
