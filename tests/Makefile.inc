@@ -1,6 +1,7 @@
 include tests/sim/Makefile.inc
 include tests/daemon/Makefile.inc
 include tests/chain/Makefile.inc
+include tests/generator/Makefile.inc
 include tests/fuzz/Makefile.inc
 include tests/bench/Makefile.inc
 

@@ -1,0 +1,201 @@
+/* Proposals and ballots. */
+#include "tests/generator/internal.h"
+
+#define RECENT_PROPOSALS 48U
+#define BALLOTS_MAX	 12U
+#define ACTIONS_MAX	 3U
+
+static uint32_t oldest_recent(const struct generator *gen)
+{
+	const uint32_t count = governance_proposal_count(gen->g);
+
+	return count > RECENT_PROPOSALS ? count - RECENT_PROPOSALS : 1;
+}
+
+const struct proposal *gen_proposal(struct generator *gen,
+				    bool (*filter)(const struct proposal *p))
+{
+	const struct proposal *p, *chosen = NULL;
+	uint32_t matches = 0;
+
+	for (uint32_t n = oldest_recent(gen);
+	     (p = governance_proposal(gen->g, n)); n++)
+		if (filter(p) && gen_owner(gen, p->proposer) &&
+		    gen_one_in(gen, ++matches))
+			chosen = p;
+	return chosen;
+}
+
+static bool is_draft(const struct proposal *p)
+{
+	return p->state == STATE_DRAFT;
+}
+
+bool gen_action_text(struct generator *gen, struct action *a)
+{
+	a->text.text = gen_text(gen_one_in(gen, 2) ? "Agreed" : "Noted");
+	return true;
+}
+
+static struct bytes description(struct generator *gen)
+{
+	const size_t size = gen_one_in(gen, 60)
+				    ? LIMIT_SHORT_DESCRIPTION_BYTES + 1
+				    : 1 + gen_roll(gen, 80);
+
+	return (struct bytes){memset(gen_alloc(gen, size), 'd', size), size};
+}
+
+static bool choose_actions(struct generator *gen, struct action_list *out)
+{
+	struct action *list = gen_alloc(gen, ACTIONS_MAX * sizeof(*list));
+
+	out->list = list;
+	out->count = gen_one_in(gen, 4) ? gen_roll(gen, ACTIONS_MAX + 1) : 1;
+	for (uint32_t i = 0; i < out->count; i++) {
+		const enum action_kind kind = i > 0 && gen_one_in(gen, 2)
+						      ? list[0].kind
+						      : gen_action_kind(gen);
+
+		if (!gen_action(gen, &list[i], kind))
+			return false;
+	}
+	return true;
+}
+
+/* A type that allows the actions, if there is any. */
+static uint32_t choose_type(struct generator *gen,
+			    const struct action_list *actions)
+{
+	uint32_t type = 1 + gen_roll(gen, PROPOSAL_TYPES);
+
+	for (uint32_t i = 0; i < PROPOSAL_TYPES &&
+			     actions_check(actions, type, gen->protocol, NULL);
+	     i++)
+		type = type % PROPOSAL_TYPES + 1;
+	return type;
+}
+
+static void choose_dates(struct generator *gen, uint64_t *starts_ms,
+			 uint64_t *ends_ms)
+{
+	if (gen_one_in(gen, 8))
+		*starts_ms = gen->now_ms + 2000 + gen_roll(gen, 3000);
+	if (gen_one_in(gen, 6))
+		*ends_ms = gen->now_ms + 6000 + gen_roll(gen, 8000);
+}
+
+struct actor *gen_submit(struct generator *gen, struct payload *p)
+{
+	struct payload_submit *s = &p->submit;
+
+	if (!choose_actions(gen, &s->actions))
+		return NULL;
+	s->type = choose_type(gen, &s->actions);
+	s->draft = gen_one_in(gen, 7);
+	s->title = gen_text("Motion");
+	s->description = description(gen);
+	choose_dates(gen, &s->starts_ms, &s->ends_ms);
+	if (s->actions.list[0].kind == ACTION_APPEAL && gen_one_in(gen, 2))
+		return gen_appellant(gen, s->actions.list[0].appeal.act);
+	return gen_member(gen);
+}
+
+/* Set `number` and return the proposer, or sometimes another member. */
+static struct actor *act_on(struct generator *gen, uint32_t *number,
+			    const struct proposal *target)
+{
+	if (!target)
+		return NULL;
+	*number = target->number;
+	return gen_one_in(gen, 6) ? gen_member(gen)
+				  : gen_owner(gen, target->proposer);
+}
+
+struct actor *gen_publish(struct generator *gen, struct payload *p)
+{
+	return act_on(gen, &p->publish.proposal, gen_proposal(gen, is_draft));
+}
+
+struct actor *gen_amend(struct generator *gen, struct payload *p)
+{
+	const struct proposal *draft = gen_proposal(gen, is_draft);
+
+	if (!draft || !choose_actions(gen, &p->amend.actions))
+		return NULL;
+	p->amend.title = gen_text("Amended motion");
+	p->amend.description = description(gen);
+	choose_dates(gen, &p->amend.starts_ms, &p->amend.ends_ms);
+	return act_on(gen, &p->amend.proposal, draft);
+}
+
+struct actor *gen_cancel(struct generator *gen, struct payload *p)
+{
+	const struct proposal *target = gen_proposal(
+		gen, gen_one_in(gen, 2) ? is_draft : proposal_is_open);
+
+	if (gen_one_in(gen, 2))
+		p->cancel.reason = gen_text("No longer needed");
+	return act_on(gen, &p->cancel.proposal, target);
+}
+
+/* Most proposals are uncontested, so that a few ballots pass them. */
+static void fill_ballot(struct generator *gen, struct ballot *out,
+			const struct proposal *p)
+{
+	struct dice mood = gen_dice_for(gen, TOPIC_PROPOSAL, p->number);
+
+	out->proposal = p->number;
+	out->choice =
+		dice_one_in(&mood, 5) ? 1 + gen_roll(gen, CHOICES) : CHOICE_FOR;
+	if (gen_one_in(gen, 8))
+		out->reason = gen_text("See the minutes");
+	if (proposal_is_election(p) && out->choice == CHOICE_FOR)
+		out->marks = gen_marks(gen, &p->election);
+}
+
+static bool wants_to_vote(struct generator *gen, uint32_t account,
+			  const struct proposal *p)
+{
+	if (!proposal_is_open(p) || !gen_owner(gen, p->proposer))
+		return false;
+	return gen_one_in(gen, 100) ||
+	       (governance_may_vote(gen->g, p, account) &&
+		!governance_ballot_of(gen->g, p->number, account, NULL));
+}
+
+struct actor *gen_vote(struct generator *gen, struct payload *p)
+{
+	struct ballot *ballots = gen_alloc(gen, BALLOTS_MAX * sizeof(*ballots));
+	struct actor *voter = gen_member(gen);
+	const uint32_t account = gen_account(gen, &voter->key);
+	struct payload_vote *v = &p->vote;
+	const struct public_key *former;
+	const struct proposal *target;
+	struct hash ids[BALLOTS_MAX];
+
+	if (account == NO_ACCOUNT)
+		return NULL;
+	v->ballots = ballots;
+	v->has_ids_hash = gen_one_in(gen, 4);
+	for (uint32_t n = oldest_recent(gen);
+	     v->count < BALLOTS_MAX &&
+	     (target = governance_proposal(gen->g, n));
+	     n++) {
+		struct ballot *b = &ballots[v->count];
+
+		if (!wants_to_vote(gen, account, target))
+			continue;
+		fill_ballot(gen, b, target);
+		b->has_id = !v->has_ids_hash &&
+			    (b->marks.size > 0 || gen_one_in(gen, 2));
+		b->id = ids[v->count++] = target->id;
+	}
+	if (v->count == 0)
+		return NULL;
+	if (v->has_ids_hash)
+		proposal_ids_hash(&v->ids_hash, ids, v->count);
+	target = governance_proposal(gen->g, ballots[0].proposal);
+	former = governance_voting_former_key(gen->g, target, account);
+	return former ? gen_find(gen, former) : voter;
+}
