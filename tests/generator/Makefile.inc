@@ -17,3 +17,17 @@ libgenerator_a_SOURCES = \
 	tests/generator/stake.c \
 	tests/generator/validators.c
 GENERATOR_LIBS = libgenerator.a $(PROTO_LIBS)
+
+if HAVE_CMOCKA
+check_PROGRAMS += test_ledger_walk ledger_replay
+TESTS += test_ledger_walk tests/generator/walk/test_replay.sh
+test_ledger_walk_SOURCES = tests/generator/walk/test_ledger_walk.c \
+	tests/generator/walk/records.c tests/generator/walk/records.h \
+	tests/generator/walk/twins.c tests/generator/walk/twins.h \
+	tests/generator/walk/walk.c tests/generator/walk/walk.h
+test_ledger_walk_LDADD = $(GENERATOR_LIBS) $(CMOCKA_LIBS)
+ledger_replay_SOURCES = tests/generator/walk/replay.c tests/generator/walk/trace.h
+ledger_replay_LDADD = $(PROTO_LIBS)
+endif
+
+EXTRA_DIST += tests/generator/README.md tests/generator/walk/test_replay.sh

@@ -1,0 +1,180 @@
+/* Tests of the ledger under generated transactions, and of the generator's
+ * coverage. ../README.md lists the environment variables. */
+#include "tests/generator/walk/walk.h"
+
+#include "governance/members/members.h"
+
+#include <inttypes.h>
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdlib.h>
+
+#include <cmocka.h>
+
+#pragma GCC diagnostic error "-Wswitch"
+#pragma GCC diagnostic error "-Wswitch-enum"
+
+/* This many consecutive seeds combine each preset with each version. */
+#define COMBINATIONS	   (PRESET_COUNT * (PROTOCOL_VERSION - WALK_PROTOCOL_MIN + 1))
+#define COVERAGE_SEEDS_MAX (40 * PRESET_COUNT)
+
+/* The kinds that a preset's rules refuse. All other kinds must take effect. */
+static struct walk_kinds forbidden_by(enum preset preset)
+{
+	switch (preset) {
+	case PRESET_MEMBERS:
+		return (struct walk_kinds){
+			.payloads = WALK_BIT(PAYLOAD_TRANSFER) |
+				    WALK_BIT(PAYLOAD_WITHDRAW),
+			.actions = WALK_BIT(ACTION_REPUTATION),
+		};
+	case PRESET_NONE:
+	case PRESET_TOKENS:
+	case PRESET_COUNT:
+		break;
+	}
+	return (struct walk_kinds){0};
+}
+
+/* A kind or an event that the walks have not reached yet, or NULL. */
+static const char *missing(const struct walk_totals *t,
+			   const struct walk_kinds *forbidden)
+{
+	const uint64_t payloads = t->effective.payloads |
+				  (t->forbidden.payloads & forbidden->payloads);
+	const uint64_t actions = t->effective.actions |
+				 (t->forbidden.actions & forbidden->actions);
+
+	for (uint32_t k = 1; k < 64; k++) {
+		if (payload_kind_name(k) && !(payloads & WALK_BIT(k)))
+			return payload_kind_name(k);
+		if (action_kind_name(k) && !(actions & WALK_BIT(k)))
+			return action_kind_name(k);
+		if (register_kind_name(k) &&
+		    !(t->effective.register_acts & WALK_BIT(k)))
+			return register_kind_name(k);
+	}
+	if (t->halts == 0)
+		return "halt";
+	if (t->timing_changes == 0)
+		return "timing change";
+	if (t->validator_changes == 0)
+		return "validator change";
+	return t->upgrades == 0 ? "version activation" : NULL;
+}
+
+static uint64_t setting(const char *name, uint64_t fallback)
+{
+	const char *text = getenv(name);
+	uint64_t value;
+	char *end;
+
+	if (!text)
+		return fallback;
+	value = strtoull(text, &end, 10);
+	if (end == text || *end)
+		fail_msg("%s must be a whole number", name);
+	return value;
+}
+
+static void print_totals(const char *name, const struct walk_totals *t)
+{
+	print_message("%s: %u of %u transactions succeeded, %u proposals "
+		      "executed, %u validator changes, %u timing changes, %u "
+		      "upgrades, %u halts\n",
+		      name, t->successes, t->transactions, t->executions,
+		      t->validator_changes, t->timing_changes, t->upgrades,
+		      t->halts);
+}
+
+static void test_a_reloaded_ledger_agrees(void **state)
+{
+	const uint64_t runs = setting("WALK_RUNS", COMBINATIONS);
+	const char *trace = getenv("WALK_TRACE");
+	struct walk_options options = {
+		.seed = setting("WALK_SEED", COVERAGE_SEEDS_MAX),
+		.protocol_max = (uint32_t)setting("WALK_PROTOCOL_MAX",
+						  PROTOCOL_VERSION),
+		.trace = trace ? fopen(trace, "wb") : NULL,
+	};
+	struct walk_totals totals = {0};
+
+	(void)state;
+	assert_true(!trace || options.trace);
+	assert_in_range(options.protocol_max, WALK_PROTOCOL_MIN,
+			PROTOCOL_VERSION);
+	for (uint64_t i = 0; i < runs; i++, options.seed++) {
+		/* An assertion in the ledger does not print the seed. */
+		print_message("WALK_SEED=%" PRIu64 "\n", options.seed);
+		walk_run(&totals, &options);
+	}
+	if (options.trace)
+		assert_int_equal(fclose(options.trace), 0);
+	print_totals("all presets", &totals);
+	assert_true(totals.successes > totals.transactions / 2);
+}
+
+/* The number of seeds adapts, because any new rule changes every history. */
+static void test_every_kind_takes_effect_under_every_preset(void **state)
+{
+	(void)state;
+	for (enum preset preset = 0; preset < PRESET_COUNT; preset++) {
+		const struct walk_kinds forbidden = forbidden_by(preset);
+		struct walk_options options = {preset, PROTOCOL_VERSION};
+		struct walk_totals t = {0};
+
+		for (; missing(&t, &forbidden); options.seed += PRESET_COUNT) {
+			if (options.seed >= COVERAGE_SEEDS_MAX)
+				fail_msg("preset %s: no walk reached \"%s\"",
+					 preset_name(preset),
+					 missing(&t, &forbidden));
+			assert_int_equal(walk_preset(options.seed), preset);
+			walk_run(&t, &options);
+		}
+		print_totals(preset_name(preset), &t);
+		assert_int_equal(t.effective.payloads & forbidden.payloads, 0);
+		assert_int_equal(t.effective.actions & forbidden.actions, 0);
+	}
+}
+
+static void test_few_transactions_change_a_live_network_safely(void **state)
+{
+	struct walk_options options = {0, PROTOCOL_VERSION, .live_nodes = true};
+	struct walk_totals totals = {0};
+
+	(void)state;
+	for (; options.seed < COMBINATIONS; options.seed++)
+		walk_run(&totals, &options);
+	print_totals("live nodes", &totals);
+	assert_true(totals.executions >= 4 * COMBINATIONS);
+	assert_true(totals.validator_changes >= COMBINATIONS / 3);
+	assert_true(totals.timing_changes >= COMBINATIONS / 3);
+	assert_true(totals.upgrades >= COMBINATIONS / 3);
+}
+
+static void test_a_seed_determines_the_history(void **state)
+{
+	const struct walk_options options = {PRESET_COUNT, PROTOCOL_VERSION};
+	struct walk_totals first = {0}, second = {0};
+
+	(void)state;
+	walk_run(&first, &options);
+	walk_run(&second, &options);
+	assert_true(hash_equal(&first.root, &second.root));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(test_a_reloaded_ledger_agrees),
+		cmocka_unit_test(
+			test_every_kind_takes_effect_under_every_preset),
+		cmocka_unit_test(
+			test_few_transactions_change_a_live_network_safely),
+		cmocka_unit_test(test_a_seed_determines_the_history),
+	};
+
+	if (crypto_init())
+		return EXIT_FAILURE;
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

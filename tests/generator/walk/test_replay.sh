@@ -1,0 +1,25 @@
+#!/bin/sh
+# Tests of ledger_replay: it accepts a recorded walk, and fails for a wrong root
+# and for an incomplete trace.
+set -eu
+
+trace=$(mktemp)
+trap 'rm -f "$trace"' EXIT
+
+fails_with() {
+	if output=$(./ledger_replay 2>&1); then
+		echo "replay succeeded, but should have reported: $1" >&2
+		exit 1
+	fi
+	echo "$output" | grep "$1"
+}
+
+CMOCKA_TEST_FILTER='*reloaded*' WALK_RUNS=2 WALK_TRACE=$trace \
+	./test_ledger_walk >/dev/null 2>&1
+./ledger_replay <"$trace"
+{
+	head -c -32 "$trace"
+	printf '%032d' 0
+} | fails_with 'the state roots differ'
+head -c -1 "$trace" | fails_with 'truncated'
+fails_with 'no block' </dev/null

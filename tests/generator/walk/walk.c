@@ -1,0 +1,343 @@
+#include "tests/generator/walk/walk.h"
+
+#include "base/assert.h"
+#include "governance/bridge/mainchain.h"
+#include "governance/members/members.h"
+#include "proto/codec_tx.h"
+#include "tests/generator/walk/twins.h"
+
+#include <stdlib.h>
+
+#define START_MS      UINT64_C(1800000000000)
+#define BLOCKS	      120U
+#define BLOCK_TXS     20U /* generated, at most */
+#define NODES	      6U
+#define DELAYED_MAX   8U
+#define PROPOSALS_MAX (BLOCKS * BLOCK_TXS)
+
+struct walk {
+	const struct walk_options *options;
+	struct walk_totals *totals;
+	struct dice dice;
+	struct secret_key *nodes[NODES];
+	struct generator *generator;
+	struct genesis genesis;
+	struct twins twins;
+	struct ledger *ledger; /* the running twin */
+	const struct governance *g;
+	struct ledger_block block;
+	struct arena arena;
+	struct {
+		uint8_t *data; /* Owned; NULL if the slot is free. */
+		size_t size;
+	} delayed[DELAYED_MAX];
+	uint64_t actions[PROPOSALS_MAX + 1]; /* kinds, by proposal number */
+	uint64_t verified; /* transaction kinds with a checked signature */
+};
+
+/* Combinations that the genesis check refuses are left out. */
+static void vary_timing(struct walk *w)
+{
+	for (size_t i = 0; i < NETWORK_PARAM_COUNT; i++) {
+		struct network_params *params = &w->genesis.network;
+		const uint64_t old = params->value[i];
+		const uint64_t value = old * dice_roll(&w->dice, 5);
+
+		if (dice_one_in(&w->dice, 2) &&
+		    !network_param_set(params, i, value, NULL) &&
+		    genesis_check(&w->genesis, NULL))
+			params->value[i] = old;
+	}
+}
+
+static void start(struct walk *w)
+{
+	const struct walk_options *o = w->options;
+	const uint32_t versions = o->protocol_max - WALK_PROTOCOL_MIN + 1;
+	const struct generator_options options = {
+		.seed = o->seed,
+		.preset = walk_preset(o->seed),
+		.protocol = WALK_PROTOCOL_MIN +
+			    (uint32_t)(o->seed / PRESET_COUNT % versions),
+		.protocol_max = o->protocol_max,
+		.time_ms = START_MS,
+		.nodes = w->nodes,
+		.node_count = NODES,
+		.validator_count =
+			o->live_nodes ? 4 : 1 + dice_roll(&w->dice, 4),
+		.live_nodes = o->live_nodes,
+	};
+
+	for (uint8_t i = 0; i < NODES; i++)
+		w->nodes[i] = secret_key_from_seed((uint8_t[SEED_BYTES]){i});
+	w->generator = generator_new(&options);
+	generator_genesis(w->generator, &w->genesis);
+	if (!o->live_nodes)
+		vary_timing(w);
+	twins_init(&w->twins, &w->genesis, o->seed, o->trace);
+	w->ledger = w->twins.running.ledger;
+	w->g = ledger_governance(w->ledger);
+	w->block.time_ms = START_MS;
+	arena_init(&w->arena, 2 * CODEC_TX_ARENA_BYTES);
+}
+
+static void finish(struct walk *w)
+{
+	ledger_root(w->ledger, &w->totals->root);
+	for (size_t i = 0; i < DELAYED_MAX; i++)
+		free(w->delayed[i].data);
+	arena_fini(&w->arena);
+	twins_fini(&w->twins);
+	genesis_fini(&w->genesis);
+	generator_free(&w->generator);
+	for (size_t i = 0; i < NODES; i++)
+		secret_key_free(&w->nodes[i]);
+}
+
+/* ---- Totals ---- */
+
+static uint64_t kinds_of(const struct action_list *actions)
+{
+	uint64_t kinds = 0;
+
+	for (uint32_t i = 0; i < actions->count; i++)
+		kinds |= WALK_BIT(actions->list[i].kind);
+	return kinds;
+}
+
+static void count_tx(struct walk *w, const struct payload *p, enum err result)
+{
+	const uint32_t newest = governance_proposal_count(w->g);
+	struct walk_totals *t = w->totals;
+
+	assert(p->kind < 64 && newest <= PROPOSALS_MAX);
+	t->transactions++;
+	if (result == ERR_EQUAL_VOTES) {
+		t->forbidden.payloads |= WALK_BIT(p->kind);
+		if (p->kind == PAYLOAD_SUBMIT && p->submit.actions.count == 1)
+			t->forbidden.actions |= kinds_of(&p->submit.actions);
+	}
+	if (result)
+		return;
+	t->successes++;
+	t->effective.payloads |= WALK_BIT(p->kind);
+	if (p->kind == PAYLOAD_SUBMIT)
+		w->actions[newest] = kinds_of(&p->submit.actions);
+	if (p->kind == PAYLOAD_AMEND)
+		w->actions[p->amend.proposal] = kinds_of(&p->amend.actions);
+}
+
+static void count_epoch(struct walk *w, uint32_t epoch)
+{
+	const struct validator_set *old =
+		governance_validators(w->g, epoch - 1);
+	const struct validator_set *now = governance_validators(w->g, epoch);
+
+	w->totals->upgrades += now->protocol > old->protocol;
+	w->totals->validator_changes += now->count != old->count;
+}
+
+static void count_event(struct walk *w, const struct governance_event *e)
+{
+	struct walk_totals *t = w->totals;
+
+	if (e->kind == EVENT_STATE && e->state == STATE_EXECUTED) {
+		t->effective.actions |= w->actions[e->proposal];
+		t->executions++;
+	}
+	if (e->kind == EVENT_REGISTER && e->amount == REGISTER_DONE)
+		t->effective.register_acts |=
+			WALK_BIT(governance_register_act(w->g, e->from)->kind);
+	if (e->kind == EVENT_VALIDATORS && e->from == VALIDATORS_BEGUN)
+		count_epoch(w, (uint32_t)e->amount);
+	t->halts += e->kind == EVENT_HALT;
+	t->timing_changes += e->kind == EVENT_PARAMETER &&
+			     e->from >= EVENT_NETWORK_PARAMETER;
+}
+
+/* ---- Transactions ---- */
+
+static void apply(struct walk *w, struct bytes raw)
+{
+	const struct hash *genesis = ledger_genesis_hash(w->ledger);
+	const uint32_t protocol = governance_protocol(w->g, w->block.height);
+	struct err_text why = {""};
+	struct tx tx;
+
+	twins_require(&w->twins,
+		      !codec_tx_decode_as(&tx, &w->arena, genesis, raw,
+					  protocol, &why),
+		      why.text);
+	if (!(w->verified & WALK_BIT(tx.payload.kind)))
+		twins_require(&w->twins, tx_is_signed(&tx, genesis),
+			      "a signature is invalid");
+	w->verified |= WALK_BIT(tx.payload.kind);
+	count_tx(w, &tx.payload, twins_apply(&w->twins, &tx));
+	arena_reset(&w->arena);
+}
+
+/* A transaction that already waits in the chosen slot is lost. */
+static void delay(struct walk *w, struct bytes raw)
+{
+	const uint32_t slot = dice_roll(&w->dice, DELAYED_MAX);
+
+	free(w->delayed[slot].data);
+	w->delayed[slot].data = mem_copy(raw.data, raw.size);
+	w->delayed[slot].size = raw.size;
+}
+
+static void apply_delayed(struct walk *w)
+{
+	for (size_t i = 0; i < DELAYED_MAX; i++) {
+		if (!w->delayed[i].data || dice_one_in(&w->dice, 2))
+			continue;
+		apply(w,
+		      (struct bytes){w->delayed[i].data, w->delayed[i].size});
+		free(w->delayed[i].data);
+		w->delayed[i].data = NULL;
+	}
+}
+
+static void generate(struct walk *w)
+{
+	const bool is_late =
+		dice_one_in(&w->dice, w->options->live_nodes ? 2 : 12);
+	struct generated_tx tx;
+
+	if (!generator_next(w->generator, &tx, w->ledger,
+			    ledger_genesis_hash(w->ledger), w->block.time_ms,
+			    5 * MS_SECOND))
+		return;
+	if (!is_late)
+		apply(w, tx.raw);
+	if (is_late || dice_one_in(&w->dice, 50))
+		delay(w, tx.raw);
+}
+
+/* ---- Live nodes ---- */
+
+/* Send the declaration that a real node would send automatically. */
+static void declare(struct walk *w, const struct secret_key *node)
+{
+	struct payload p = {.kind = PAYLOAD_DECLARE,
+			    .declare.protocol = w->options->protocol_max};
+	struct codec_tx_request request = {
+		.key = node,
+		.genesis = ledger_genesis_hash(w->ledger),
+		.payload = &p,
+		.valid_until_ms = w->block.time_ms,
+	};
+	uint32_t account;
+	struct bytes raw;
+
+	if (!governance_find_account(w->g, &account, secret_key_public(node)) ||
+	    !governance_last_checkpoint(w->g, &p.declare.height,
+					&p.declare.checkpoint))
+		return;
+	request.nonce = ledger_nonces(w->ledger, account).base;
+	twins_require(&w->twins,
+		      !codec_tx_sign(&raw, NULL, &w->arena, &request, NULL),
+		      "failed to sign a declaration");
+	apply(w, raw);
+}
+
+static void check_live_nodes(const struct walk *w)
+{
+	const struct settings *s = governance_settings(w->g);
+	const struct twins *t = &w->twins;
+	uint32_t elected = 0;
+
+	for (size_t i = 0; i < NODES; i++) {
+		const struct public_key *key = secret_key_public(w->nodes[i]);
+		const bool validates =
+			validator_plan_weight(&s->validators, key) > 0;
+
+		twins_require(t, validates || i >= GENERATOR_KEPT_NODES,
+			      "a kept node was removed");
+		twins_require(t, !governance_offence(w->g, key),
+			      "a node was accused");
+		elected += validates;
+	}
+	twins_require(t, elected == s->validators.count,
+		      "a key without a node was elected");
+	twins_require(t, s->upgrade.version <= w->options->protocol_max,
+		      "an unsupported version was scheduled");
+	twins_require(t, governance_chain_count(w->g) == 0,
+		      "an EVM chain was attested");
+}
+
+/* ---- Blocks ---- */
+
+static uint64_t choose_gap(struct walk *w)
+{
+	static const uint32_t HALTS_MS[] = {2, 20000, 300000, 40 * MS_DAY};
+	const uint64_t due_ms = governance_next_deadline_ms(w->g);
+	const uint64_t now_ms = w->block.time_ms;
+	struct dice *dice = &w->dice;
+
+	if (w->options->live_nodes)
+		return dice_roll(dice, 1300);
+	if (dice_one_in(dice, 50)) {
+		const uint32_t scale =
+			dice_roll(dice, sizeof(HALTS_MS) / sizeof(*HALTS_MS));
+
+		return 10 * MS_SECOND + dice_roll(dice, HALTS_MS[scale]);
+	}
+	/* A block at a deadline, or 1 ms on either side. */
+	if (due_ms > now_ms && due_ms < now_ms + 5000 && dice_one_in(dice, 6))
+		return due_ms - now_ms - 1 + dice_roll(dice, 3);
+	return dice_one_in(dice, 10) ? 0 : dice_roll(dice, 2000);
+}
+
+static void choose_header(struct walk *w)
+{
+	struct ledger_block *b = &w->block;
+	const uint64_t name[] = {htobe64(w->options->seed), htobe64(b->height)};
+
+	b->epoch += b->seals;
+	b->height++;
+	b->view += 1 + dice_roll(&w->dice, 2);
+	b->time_ms += choose_gap(w);
+	b->proposer = dice_roll(&w->dice,
+				governance_validators(w->g, b->epoch)->count);
+	b->seals = !b->seals && governance_next_validators(w->g) &&
+		   b->time_ms < governance_next_until_ms(w->g) &&
+		   dice_one_in(&w->dice, 2);
+	hash_bytes(&b->digest, "walk/block", name, sizeof(name));
+}
+
+static void fill_block(struct walk *w)
+{
+	const bool live = w->options->live_nodes;
+
+	apply_delayed(w);
+	for (uint32_t n = dice_roll(&w->dice, live ? 3 : BLOCK_TXS); n > 0; n--)
+		generate(w);
+	if (live && w->block.height % 2 == 0)
+		declare(w, w->nodes[w->block.height / 2 % NODES]);
+}
+
+void walk_run(struct walk_totals *totals, const struct walk_options *options)
+{
+	struct walk *w = mem_alloc(sizeof(*w));
+
+	w->options = options;
+	w->totals = totals;
+	w->dice.state = ~options->seed;
+	start(w);
+	while (w->block.height < BLOCKS) {
+		const struct ledger_update *update;
+
+		choose_header(w);
+		twins_begin(&w->twins, &w->block);
+		if (!w->block.seals)
+			fill_block(w);
+		update = twins_end(&w->twins);
+		for (size_t i = 0; i < update->event_count; i++)
+			count_event(w, &update->events[i]);
+		if (options->live_nodes)
+			check_live_nodes(w);
+	}
+	finish(w);
+	free(w);
+}

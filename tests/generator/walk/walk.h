@@ -1,0 +1,45 @@
+/* A seeded history of generated transactions, applied to twin ledgers. It takes
+ * the place of consensus: it chooses block times, proposers and epoch ends, and
+ * delays, repeats and loses transactions. */
+#ifndef BCAI_TESTS_GENERATOR_WALK_WALK_H
+#define BCAI_TESTS_GENERATOR_WALK_WALK_H
+
+#include "tests/generator/generator.h"
+
+#include <stdio.h>
+
+#define WALK_PROTOCOL_MIN 8U
+
+struct walk_options {
+	uint64_t seed; /* also selects the preset and the protocol version */
+	uint32_t protocol_max;
+	/* Few transactions and no halts, with checks of the generator's
+	 * guarantees for real nodes. */
+	bool live_nodes;
+	FILE *trace; /* may be NULL */
+};
+
+/* Sets of kinds, in which kind k is WALK_BIT(k). */
+#define WALK_BIT(kind) (UINT64_C(1) << (kind))
+struct walk_kinds {
+	uint64_t payloads, actions, register_acts;
+};
+
+/* Totals over any number of walks. Start from {0}. */
+struct walk_totals {
+	struct walk_kinds effective; /* succeeded, executed or done */
+	struct walk_kinds forbidden; /* refused by a rule of the preset */
+	uint32_t transactions, successes, executions;
+	uint32_t halts, timing_changes, validator_changes, upgrades;
+	struct hash root; /* at the end of the last walk */
+};
+
+static inline enum preset walk_preset(uint64_t seed)
+{
+	return (enum preset)(seed % PRESET_COUNT);
+}
+
+/* A failure prints the seed and aborts. */
+void walk_run(struct walk_totals *totals, const struct walk_options *options);
+
+#endif
