@@ -1,5 +1,6 @@
-/* Opening and closing the parts of a node, in an order that leaves nothing
- * half open. */
+/* Start-up and shutdown of a node. Start-up has three steps: load_data reads
+ * the data directory, open_modules opens every module, and only then does
+ * resume_work pass stored batches and blocks to them. */
 #include "node/state.h"
 
 #include "node/open.h"
@@ -357,7 +358,7 @@ static bool is_syncing(void *context)
 	const struct node *n = context;
 
 	/* What is read back at the start was counted when it came. */
-	return n->sync.syncing || !n->net;
+	return n->sync.syncing || n->phase == NODE_RESUMING;
 }
 
 static enum err open_pools(struct node *n, struct err_text *text)
@@ -502,13 +503,15 @@ static void restore_own_txs(void *txpool, const struct pooled_batch *batch)
 	txpool_restore(txpool, (struct bytes){batch->raw, batch->size});
 }
 
-static enum err restore_pools(struct node *n, struct err_text *text)
+/* Stored work takes the same paths as new work, so it can reach any module. */
+static enum err resume_work(struct node *n, struct err_text *text)
 {
 	const struct bytes nothing = {NULL, 0};
 	struct restoring r = {.n = n, .job = write_job_new()};
 	const struct store_batch *invalid[] = {&r.invalid};
 	enum err e;
 
+	n->phase = NODE_RESUMING;
 	store_batch_init(&r.invalid);
 	e = store_scan(n->store, (struct bytes){(const uint8_t *)"u", 1},
 		       nothing, 0, restore_batch, &r, text);
@@ -529,6 +532,7 @@ static enum err restore_pools(struct node *n, struct err_text *text)
 		e = checkpoints_restore(n, text);
 	if (e == ERR_OK)
 		e = evidence_restore(n, text);
+	n->phase = NODE_RUNNING;
 	return e;
 }
 
@@ -749,8 +753,7 @@ static enum err open_admin(struct node *n, struct err_text *text)
 	return e;
 }
 
-static enum err open_all(struct node *n, void (*on_loaded)(struct node *),
-			 struct err_text *text)
+static enum err load_data(struct node *n, struct err_text *text)
 {
 	enum err e = data_lock_take(&n->lock, n->config->data_dir, text);
 
@@ -775,8 +778,15 @@ static enum err open_all(struct node *n, void (*on_loaded)(struct node *),
 				  text);
 	if (e == ERR_OK)
 		e = writeahead_restore(n, text);
-	if (e != ERR_OK)
-		return e;
+	return e;
+}
+
+/* A module may read the store and arm timers here, but must start no work. */
+static enum err open_modules(struct node *n, void (*on_loaded)(struct node *),
+			     struct err_text *text)
+{
+	enum err e;
+
 	drive_init(n);
 	commit_init(n);
 	checkpoints_init(n);
@@ -800,8 +810,6 @@ static enum err open_all(struct node *n, void (*on_loaded)(struct node *),
 	if (e == ERR_OK)
 		e = pruning_open(n, text);
 	if (e == ERR_OK)
-		e = restore_pools(n, text);
-	if (e == ERR_OK)
 		e = open_net(n, text);
 	if (e == ERR_OK)
 		e = mainchain_open(n, text);
@@ -809,7 +817,13 @@ static enum err open_all(struct node *n, void (*on_loaded)(struct node *),
 		on_loaded(n);
 	if (e == ERR_OK)
 		e = open_admin(n, text);
-	return e;
+	if (e != ERR_OK)
+		return e;
+	sync_init(n);
+	serve_init(n);
+	sign_recovery_init(n);
+	notify_open(n);
+	return ERR_OK;
 }
 
 enum err node_new(struct node **out, struct ev_loop *loop,
@@ -826,7 +840,12 @@ enum err node_new(struct node **out, struct ev_loop *loop,
 		log_warn(NODE, REHEARSAL_EFFECT);
 	arena_init(&n->arena, LIMIT_DECODE_BYTES);
 	arena_init(&n->arena_in, LIMIT_DECODE_BYTES);
-	e = open_all(n, on_loaded, text);
+	n->phase = NODE_OPENING;
+	e = load_data(n, text);
+	if (e == ERR_OK)
+		e = open_modules(n, on_loaded, text);
+	if (e == ERR_OK)
+		e = resume_work(n, text);
 	if (e != ERR_OK) {
 		if (n->lock)
 			node_keep_reason(n, e, text->text);
@@ -837,9 +856,6 @@ enum err node_new(struct node **out, struct ev_loop *loop,
 	if (store_check_link(node_path(n, "snapshots"), &link))
 		log_warn(NODE, "cannot store state snapshots: %s", link.text);
 	reserve_maintain(config->data_dir, store_size(n->store));
-	sync_init(n);
-	serve_init(n);
-	sign_recovery_init(n);
 	net_set_first(n->net, commit_base(n) + 1);
 	net_set_height(n->net, ledger_last_block(n->ledger)->height);
 	log_info(NODE, "started as %s of network %s at height %llu, %s%s",
@@ -849,7 +865,6 @@ enum err node_new(struct node **out, struct ev_loop *loop,
 		 net_is_hidden(n->net) ? "connecting only to its sentries"
 				       : "listening on ",
 		 net_listen_address(n->net));
-	notify_open(n);
 	upgrade_remind(n);
 	epoch_look(n);
 	drive_start(n);

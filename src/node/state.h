@@ -146,6 +146,7 @@ struct node {
 	struct ev_timer stop_soon; /* when its caller has been answered */
 	struct arena arena;	   /* for encoding one message */
 	struct arena arena_in;	   /* for decoding one */
+	enum node_phase phase;
 	bool stopping;
 	bool starts_over;
 	uint64_t join_again_ms; /* monotonic; not before */

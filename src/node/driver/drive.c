@@ -567,6 +567,7 @@ void drive_event(struct node *n, struct consensus_event *ev)
 	struct consensus_update up;
 	enum err e;
 
+	assert(n->phase != NODE_OPENING);
 	if (n->stopping)
 		return;
 	ev->now_ms = clock_mono_ms();

@@ -14,6 +14,7 @@ static enum err admit(void *context, const struct tx *tx, struct err_text *text)
 	struct node *n = context;
 	enum err e;
 
+	assert(n->phase != NODE_OPENING);
 	if (n->stopping)
 		return ERR_SHUTTING_DOWN;
 	if (store_writer_error(n->writer, NULL) != ERR_OK)

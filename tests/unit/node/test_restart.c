@@ -118,6 +118,32 @@ static void an_unusable_sign_log_stops_only_a_validator(void **state)
 	scene_free(s);
 }
 
+/* A node that no longer validates submits the transactions of its unfinished
+ * batches again. */
+static void an_expired_batch_does_not_prevent_a_start(void **state)
+{
+	struct scene *s = scene_new(ALONE, 1, 0);
+	struct store_batch stored;
+	const struct store_batch *list[] = {&stored};
+	struct batch_ref ref;
+
+	(void)state;
+	store_batch_init(&stored);
+	back_ms = 3600000;
+	blockstore_put_unfinished(&stored, &ref, scene_batch(s, 1, &ref));
+	back_ms = 0;
+	blockstore_put_unfinished(&stored, &ref, scene_batch(s, 2, &ref));
+	assert_int_equal(store_write(s->node->store, list, 1, true, NULL),
+			 ERR_OK);
+	store_batch_fini(&stored);
+	assert_int_equal(config_set_value(s->config, "role", "observer",
+					  CONFIG_FLAG, NULL),
+			 ERR_OK);
+	scene_restart(s);
+	assert_int_equal(txpool_count(s->node->txpool), 1);
+	scene_free(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -125,6 +151,7 @@ int main(void)
 		cmocka_unit_test(a_clock_set_back_repeats_no_sequence),
 		cmocka_unit_test(an_observer_has_its_sign_log_open),
 		cmocka_unit_test(an_unusable_sign_log_stops_only_a_validator),
+		cmocka_unit_test(an_expired_batch_does_not_prevent_a_start),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
