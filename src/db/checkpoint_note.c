@@ -5,6 +5,8 @@
 
 #include <stdlib.h>
 
+#define ATTESTATION_DOMAIN "bcai-gov/checkpoint-note/1"
+
 void checkpoint_note_put(struct store_batch *to, const struct hash *genesis,
 			 const struct checkpoint *own,
 			 const struct signature *signature)
@@ -56,4 +58,26 @@ bool checkpoint_note_is_signed(const struct checkpoint_note *note,
 	checkpoint_sign_bytes(message, &note->digest);
 	return note->has_signature &&
 	       sign_verify(key, message, sizeof(message), &note->signature);
+}
+
+void checkpoint_note_attest(struct signature *out, const struct secret_key *key,
+			    const struct hash *genesis,
+			    const struct checkpoint *own)
+{
+	struct hash digest, message;
+
+	checkpoint_digest(&digest, genesis, own);
+	hash_bytes(&message, ATTESTATION_DOMAIN, digest.b, HASH_BYTES);
+	sign_message(out, secret_key_transport(key), message.b, HASH_BYTES);
+}
+
+bool checkpoint_note_is_attested(const struct checkpoint_note *note,
+				 const struct secret_key *key)
+{
+	struct hash message;
+
+	hash_bytes(&message, ATTESTATION_DOMAIN, note->digest.b, HASH_BYTES);
+	return note->has_signature &&
+	       sign_verify(secret_key_public(secret_key_transport(key)),
+			   message.b, HASH_BYTES, &note->signature);
 }

@@ -222,6 +222,8 @@ check_PROGRAMS += test_missing_checkpoints
 TESTS += test_missing_checkpoints
 test_missing_checkpoints_SOURCES = tests/unit/node/test_missing_checkpoints.c \
 	$(NODE_FIXTURE)
+test_missing_checkpoints_LDFLAGS = $(AM_LDFLAGS) \
+	-Wl,--wrap=token_read_pin,--wrap=token_sign_often
 test_missing_checkpoints_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_pacing

@@ -66,7 +66,8 @@ struct wanted {
 	size_t peers; /* there are */
 	/* Used if this node is a validator of its epoch and has its record. */
 	struct slot slot;
-	bool polled; /* the request went to all validators */
+	bool polled;   /* the request went to all validators */
+	bool attested; /* its note allows a new signature */
 };
 
 struct checkpoints_state {
@@ -156,11 +157,13 @@ static void note_own(struct node *n, const struct checkpoint *own)
 {
 	struct write_job *job = write_job_new();
 	struct signature signature;
-	const bool is_signed = epoch_me(n, own->epoch) != CONSENSUS_OBSERVER &&
-			       checkpoints_sign(n, &signature, own);
+	const bool votes = epoch_me(n, own->epoch) != CONSENSUS_OBSERVER;
 
+	if (votes && !checkpoints_sign(n, &signature, own))
+		checkpoint_note_attest(&signature, n->key, &n->genesis_hash,
+				       own);
 	checkpoint_note_put(&job->changes, &n->genesis_hash, own,
-			    is_signed ? &signature : NULL);
+			    votes ? &signature : NULL);
 	drive_write_later(n, &job, NULL, NULL);
 }
 
@@ -382,6 +385,16 @@ static void vote_again(struct node *n, const struct slot *s)
 		tell_vote(n, &s->own);
 }
 
+/* Cast the vote that the token had not signed before a restart, or before the
+ * checkpoint lost its slot. */
+static void vote_on_wanted(struct node *n)
+{
+	struct wanted *w = &n->checkpoints->wanted;
+
+	if (w->attested && w->height > commit_base(n))
+		vote(n, &w->slot);
+}
+
 void checkpoints_on_signature(struct node *n)
 {
 	for (unsigned i = 0; i < SLOTS; i++) {
@@ -394,6 +407,9 @@ void checkpoints_on_signature(struct node *n)
 		vote(n, s);
 		look(n, s);
 	}
+	vote_on_wanted(n);
+	if (n->checkpoints->wanted.attested)
+		look(n, &n->checkpoints->wanted.slot);
 	lost_votes_on_signature(&n->checkpoints->lost_votes);
 }
 
@@ -708,6 +724,9 @@ static void want(struct node *n, uint64_t height)
 				 &note.record);
 	if (recall_vote(n, &own, &note))
 		add_vote(n, &w->slot, &own);
+	else
+		w->attested = checkpoint_note_is_attested(&note, n->key);
+	vote_on_wanted(n);
 }
 
 static bool take_missing(void *context, struct bytes key, struct bytes value)

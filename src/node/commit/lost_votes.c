@@ -102,6 +102,7 @@ static bool lacks_vote(struct node *n, uint64_t height)
 
 	return checkpoint_note_get(n->store, &note, &n->genesis_hash, height) &&
 	       !checkpoint_note_is_signed(&note, secret_key_public(n->key)) &&
+	       !checkpoint_note_is_attested(&note, n->key) &&
 	       !blockstore_header(n->store, &header, height) &&
 	       epoch_me(n, header.epoch) != CONSENSUS_OBSERVER;
 }

@@ -4,11 +4,13 @@
 #include "tests/unit/support/node_fixture.h"
 
 #include "base/clock.h"
+#include "crypto/token.h"
 #include "db/checkpoint_note.h"
 #include "net/codec.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 #include <cmocka.h>
@@ -561,6 +563,113 @@ static void no_second_checkpoint_is_signed_for_one_height(void **state)
 	end(p);
 }
 
+/* The key in the simulated token, or NULL while the token is removed. */
+static const struct secret_key *_Atomic token_key;
+
+__typeof__(token_read_pin) read_no_pin __asm__("__wrap_token_read_pin");
+__typeof__(token_sign_often) sign_in_token __asm__("__wrap_token_sign_often");
+
+enum err read_no_pin(struct passphrase **out, const char *file,
+		     struct err_text *text)
+{
+	(void)file;
+	(void)text;
+	*out = NULL;
+	return ERR_OK;
+}
+
+enum err sign_in_token(struct signature *out, const struct key_info *key,
+		       const struct passphrase *pin, struct bytes message,
+		       struct err_text *text)
+{
+	const struct secret_key *secret = atomic_load(&token_key);
+
+	(void)key;
+	(void)pin;
+	if (!secret)
+		return err_set(text, ERR_TOKEN, "the token is removed");
+	sign_message(out, secret, message.data, message.size);
+	return ERR_OK;
+}
+
+/* Restart with the node key in the token, and with a new transport key. */
+static void attach_token(struct scene *s)
+{
+	struct secret_key *transport = secret_key_new();
+	struct key_info info = {.kind = KEY_ED25519,
+				.public_key = s->b.keys[s->me],
+				.token = "pkcs11:object=node?module-name=test"};
+	char keys[FILE_PATH_BYTES];
+
+	assert_int_equal(file_path(keys, s->folder, "keys"), ERR_OK);
+	assert_int_equal(transport_cert_issue(&info.cert, s->b.hosts[s->me].key,
+					      secret_key_public(transport),
+					      clock_wall_ms(), NULL),
+			 ERR_OK);
+	assert_int_equal(
+		keystore_attach_node(keys, &info, transport, true, NULL),
+		ERR_OK);
+	secret_key_free(&transport);
+	scene_restart(s);
+}
+
+/* A node whose token has signed none of its checkpoints. */
+static struct peer *start_without_token(void)
+{
+	struct peer *p = calloc(1, sizeof(*p));
+
+	atomic_store(&token_key, NULL);
+	p->s = scene_new(WEIGHTS, VOTERS, ME);
+	attach_token(p->s);
+	import_blocks(p->s, HEIGHTS);
+	scene_restart(p->s);
+	return p;
+}
+
+/* Two other validators keep voting, so a quorum needs the node's vote. */
+static bool is_third_certified(struct scene *s, void *peer)
+{
+	struct checkpoint_note note;
+
+	for (uint64_t h = 2; h <= 3; h++) {
+		if (!checkpoint_note_get(s->node->store, &note, &s->genesis, h))
+			continue;
+		vote_as(peer, 0, h, &note.digest);
+		vote_as(peer, 1, h, &note.digest);
+	}
+	return has_third(s, NULL);
+}
+
+static void a_token_signs_after_a_restart_without_old_blocks(void **state)
+{
+	struct peer *p = start_without_token();
+
+	(void)state;
+	commit_set_base(p->s->node, 1);
+	atomic_store(&token_key, p->s->b.hosts[ME].key);
+	scene_wait(p->s, is_third_certified, p);
+	assert_true(has(p->s, key_checkpoint(2), NULL));
+	end(p);
+}
+
+static void an_attestation_binds_its_record_and_transport_key(void **state)
+{
+	struct peer *p = start_without_token();
+	struct checkpoint_note note, altered;
+
+	(void)state;
+	assert_true(checkpoint_note_get(p->s->node->store, &note,
+					&p->s->genesis, 1));
+	assert_true(checkpoint_note_is_attested(&note, p->s->node->key));
+	assert_false(checkpoint_note_is_signed(&note, &p->s->b.keys[ME]));
+	altered = note;
+	altered.digest.b[0] ^= 1;
+	assert_false(checkpoint_note_is_attested(&altered, p->s->node->key));
+	attach_token(p->s);
+	assert_false(checkpoint_note_is_attested(&note, p->s->node->key));
+	end(p);
+}
+
 static void note_certificate(struct host *h, const struct public_key *from,
 			     uint8_t kind, struct bytes body)
 {
@@ -623,6 +732,10 @@ int main(void)
 		cmocka_unit_test(votes_that_were_never_stored_are_recomputed),
 		cmocka_unit_test(a_note_of_another_key_is_not_voted_for),
 		cmocka_unit_test(no_second_checkpoint_is_signed_for_one_height),
+		cmocka_unit_test(
+			a_token_signs_after_a_restart_without_old_blocks),
+		cmocka_unit_test(
+			an_attestation_binds_its_record_and_transport_key),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
