@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "db/stored_state.h"
+#include "ledger/statetree_undo.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -355,10 +356,14 @@ static bool add_record(void *context, struct bytes key, struct bytes record)
 
 static enum err write_state(struct making *m, const struct snapshot_order *o)
 {
-	enum err e = stored_state_each(o->view, add_record, m, m->text);
+	struct undo_merge merge = {.visit = add_record, .context = m};
 	struct writer head;
 	size_t room;
+	enum err e;
 
+	undo_merge_begin(&merge, o->undo);
+	e = stored_state_each(o->view, undo_merge_add, &merge, m->text);
+	undo_merge_end(&merge);
 	if (!e)
 		e = m->error ? m->error : flush(m);
 	if (e)

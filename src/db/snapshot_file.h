@@ -72,7 +72,8 @@ struct snapshot_pace {
 struct snapshot_order {
 	const char *data_dir;
 	const struct hash *genesis;
-	struct store *view; /* as of the checkpoint's block */
+	struct store *view; /* as of the checkpoint's block, or later */
+	struct bytes undo;  /* leads from a later view to the checkpoint */
 	struct block_header header;
 	struct bytes certificate;
 	struct snapshot_pace *pace; /* NULL: at full speed */

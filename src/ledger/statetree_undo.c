@@ -91,3 +91,71 @@ bool undo_pin(struct statetree *t, uint32_t *version, struct hash *root,
 	free(made);
 	return !r.bad;
 }
+
+struct undo_entry {
+	struct bytes key, record;
+};
+
+static int compare_entries(const void *left, const void *right)
+{
+	const struct bytes a = ((const struct undo_entry *)left)->key;
+	const struct bytes b = ((const struct undo_entry *)right)->key;
+	const int order =
+		memcmp(a.data, b.data, a.size < b.size ? a.size : b.size);
+
+	return order ? order : (a.size > b.size) - (a.size < b.size);
+}
+
+void undo_merge_begin(struct undo_merge *m, struct bytes list)
+{
+	struct undo_entry entry;
+	struct reader r;
+
+	reader_init(&r, list.data, list.size);
+	while (read_entry(&r, &entry.key, &entry.record)) {
+		if ((m->count & (m->count - 1)) == 0)
+			m->entries = mem_resize(
+				m->entries, 2 * (m->count + 1) * sizeof(entry));
+		m->entries[m->count++] = entry;
+	}
+	if (m->count > 1)
+		qsort(m->entries, m->count, sizeof(entry), compare_entries);
+}
+
+static void emit(struct undo_merge *m, const struct undo_entry *entry)
+{
+	if (!m->stopped)
+		m->stopped = !m->visit(m->context, entry->key, entry->record);
+}
+
+static void emit_next_listed(struct undo_merge *m)
+{
+	const struct undo_entry *entry = &m->entries[m->next++];
+
+	if (entry->record.data)
+		emit(m, entry);
+}
+
+bool undo_merge_add(void *merge, struct bytes key, struct bytes record)
+{
+	const struct undo_entry later = {key, record};
+	struct undo_merge *m = merge;
+	int order = -1;
+
+	while (order < 0 && m->next < m->count) {
+		order = compare_entries(&m->entries[m->next], &later);
+		if (order <= 0)
+			emit_next_listed(m);
+	}
+	if (order != 0)
+		emit(m, &later);
+	return !m->stopped;
+}
+
+void undo_merge_end(struct undo_merge *m)
+{
+	while (m->next < m->count)
+		emit_next_listed(m);
+	free(m->entries);
+	m->entries = NULL;
+}

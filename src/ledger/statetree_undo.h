@@ -18,4 +18,21 @@ struct bytes undo_find(struct bytes list, struct bytes key);
 bool undo_pin(struct statetree *t, uint32_t *version, struct hash *root,
 	      struct bytes list) MUST_USE;
 
+/* A filter that turns the later state's records into the earlier state's, both
+ * in ascending order. `visit` returns false to stop. */
+struct undo_merge {
+	bool (*visit)(void *context, struct bytes key, struct bytes record);
+	void *context;
+	struct undo_entry *entries; /* owned; they borrow from the list */
+	size_t count, next;
+	bool stopped;
+};
+
+/* Set `visit` and `context` in a zeroed struct first. */
+void undo_merge_begin(struct undo_merge *m, struct bytes list);
+/* Pass the next record of the later state. Returns false after a stop. */
+bool undo_merge_add(void *merge, struct bytes key, struct bytes record);
+/* Visit the remaining records, and free the entries. */
+void undo_merge_end(struct undo_merge *m);
+
 #endif

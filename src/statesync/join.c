@@ -39,23 +39,35 @@ static enum err take(struct join_peers *s, struct snapshot_file **file,
 static enum err without_offer(const struct join_peers *s, bool begun,
 			      struct err_text *text)
 {
-	const struct join_source *faulty = NULL;
-	bool reached = false, doubted = false;
+	const struct join_source *faulty = NULL, *outdated = NULL;
+	bool reached = false, doubted = false, dropped = false;
 	enum err e = ERR_NO_SOURCE;
 
 	for (size_t i = s->count; i-- > 0;) {
 		const struct join_source *p = &s->list[i];
 
 		reached |= p->up && !p->dropped;
+		dropped |= p->dropped;
 		doubted |= p->named && p->offer.height > 0 && !p->confirmed;
 		if (p->peer->fault.text[0])
 			faulty = p;
+		if (p->vouched && !p->confirmed && !p->dropped &&
+		    p->offer.height > 0)
+			outdated = p;
 	}
+	if (outdated)
+		return err_set(
+			text, ERR_NO_SOURCE,
+			"peer %s matches the trusted checkpoint, but its "
+			"snapshot is from an earlier consensus epoch; "
+			"any transaction triggers a new snapshot",
+			outdated->name);
 	if (reached && !begun)
 		e = s->order->witness_count > 0 &&
 				    (doubted || !s->order->may_replay)
 			    ? ERR_CHECK_FAILED
 			    : ERR_OK;
+	s->result->inconclusive = e == ERR_CHECK_FAILED && !dropped;
 	if (e && faulty)
 		return err_set(text, e, "peer %s %.180s", faulty->name,
 			       faulty->peer->fault.text);

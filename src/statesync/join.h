@@ -69,6 +69,8 @@ struct join_result {
 	struct checkpoint checkpoint; /* of height 0: no peer has a snapshot */
 	bool compared;		      /* with all witnesses */
 	bool connected;		      /* to any peer; also set after an error */
+	/* ERR_CHECK_FAILED is due to missing data, not to a conflict. */
+	bool inconclusive;
 	uint64_t bytes;
 	uint32_t chunks;
 	uint32_t resumed; /* chunks kept from an earlier run */

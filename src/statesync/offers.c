@@ -118,12 +118,14 @@ static enum err confirm(struct join_peers *s, struct join_source *p,
 	struct err_text why = {""};
 	enum err e = ERR_OK;
 
-	p->confirmed = p->vouched && p->offer.epoch >= p->vouched_epoch;
-	if (p->confirmed)
-		return ERR_OK;
-	for (size_t i = 0; !e && i < s->order->witness_count; i++)
+	for (size_t i = 0; !e && !p->vouched && i < s->order->witness_count;
+	     i++)
 		e = witness_compare(s, p, &s->order->witnesses[i], &why);
-	p->confirmed = p->vouched = e == ERR_OK;
+	p->vouched = e == ERR_OK;
+	/* Validators of an earlier epoch may have left, and could sign any
+	 * state. A full replay uses no snapshot. */
+	p->confirmed = p->vouched && (s->order->compare_only ||
+				      p->offer.epoch >= p->vouched_epoch);
 	if (e == ERR_NOT_FOUND)
 		join_source_name(s, p, "%s", why.text);
 	if (e != ERR_CHECK_FAILED)
@@ -138,15 +140,17 @@ static enum err examine(struct join_peers *s, struct join_source *p,
 			struct err_text *text)
 {
 	const struct bytes answer = offer_ask(p)->answer;
+	const bool compares =
+		s->order->compare_only && offer_ask(p)->state == ASK_NONE;
 
 	/* Take ownership: the peer may disconnect during further requests. */
 	offer_ask(p)->answer.data = NULL;
-	p->offer.height = 0;
+	p->offer = (struct checkpoint){.height = 0};
 	p->confirmed = false;
 	if (answer.data)
 		take_offer(s, p, answer);
 	free((void *)answer.data);
-	return p->offer.height > 0 ? confirm(s, p, text) : ERR_OK;
+	return p->offer.height > 0 || compares ? confirm(s, p, text) : ERR_OK;
 }
 
 /* Epochs before a trusted checkpoint are verified against the state during
@@ -214,7 +218,9 @@ enum err offers_choose(struct join_peers *s, struct join_source **out,
 	for (size_t i = 0; !e && i < s->count; i++) {
 		struct join_source *p = &s->list[i];
 
-		if (p->confirmed && follows_base(p, &s->order->base) &&
+		if (p->confirmed &&
+		    (s->order->compare_only ||
+		     follows_base(p, &s->order->base)) &&
 		    is_better(p, best, begun))
 			best = p;
 	}

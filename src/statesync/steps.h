@@ -14,7 +14,7 @@ bool offers_prove(struct join_peers *s, struct join_source *p, uint32_t epoch);
 enum err offers_choose(struct join_peers *s, struct join_source **out,
 		       uint64_t begun, struct err_text *text) MUST_USE;
 
-/* Check that the peer's offer is on the history of the trusted checkpoint.
+/* Check that the peer's validator sets lead to the trusted checkpoint.
  * Returns ERR_CHECK_FAILED if the history differs, and ERR_NOT_FOUND if the
  * peer cannot prove it. `text` is worded to follow the peer's name. */
 enum err witness_compare(struct join_peers *s, struct join_source *p,

@@ -5,6 +5,7 @@
 #include "statesync/steps.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
 /* About ten seconds of requests. */
 #define WALK_MAX UINT64_C(200000)
@@ -33,15 +34,24 @@ static enum err cannot(const struct comparison *c, const char *why)
 		       c->says, c->witness->height, why);
 }
 
-/* Validators of an earlier epoch may have left, and could sign anything. */
-static enum err check_epoch(const struct comparison *c, uint32_t epoch)
+/* The caller owns the response, so that it outlives further requests. */
+static bool fetch(const struct comparison *c, struct bytes *out,
+		  enum snapshot_topic topic, uint64_t height)
+{
+	if (!join_source_call(c->sources, c->peer, out, topic, height))
+		return false;
+	out->data = mem_copy(out->data, out->size);
+	return true;
+}
+
+/* The trusted checkpoint's epoch may be later than that of the peer's offer. */
+static enum err prove_epoch(const struct comparison *c, uint32_t epoch)
 {
 	if (epoch > c->peer->vouched_epoch)
 		c->peer->vouched_epoch = epoch;
-	return c->peer->offer.epoch >= epoch
+	return offers_prove(c->sources, c->peer, epoch)
 		       ? ERR_OK
-		       : cannot(c, "its snapshot is from an earlier consensus "
-				   "epoch");
+		       : cannot(c, "it did not prove that consensus epoch");
 }
 
 /* A walk along parent hashes, starting at a trusted block. */
@@ -56,7 +66,7 @@ struct walk {
 static enum err begin_walk(const struct comparison *c, struct walk *w,
 			   uint32_t epoch)
 {
-	enum err e = check_epoch(c, epoch);
+	enum err e = prove_epoch(c, epoch);
 
 	w->epoch = epoch;
 	w->done = epoch == 0; /* The genesis names them. */
@@ -106,8 +116,7 @@ static enum err by_headers(const struct comparison *c, struct hash block)
 	enum err e = ERR_OK;
 
 	while (!e && !w.done) {
-		if (!join_source_call(c->sources, c->peer, &answer,
-				      SNAPSHOT_HEADERS, w.height))
+		if (!fetch(c, &answer, SNAPSHOT_HEADERS, w.height))
 			return cannot(c, "it does not have the blocks; use a "
 					 "recent checkpoint for --trust");
 		reader_init(&r, answer.data, answer.size);
@@ -115,6 +124,7 @@ static enum err by_headers(const struct comparison *c, struct hash block)
 			block_header_read(&r, &header);
 			e = step_down(c, &w, &header);
 		}
+		free((void *)answer.data);
 	}
 	return e;
 }
@@ -152,7 +162,7 @@ static enum err by_checkpoint(const struct comparison *c,
 	enum err e = check_record(c, k);
 
 	if (!e)
-		e = check_epoch(c, k->epoch);
+		e = prove_epoch(c, k->epoch);
 	if (e)
 		return e;
 	if (!epoch_chain_certifies(lineage, &shown->certificate))
@@ -183,10 +193,12 @@ enum err witness_compare(struct join_peers *s, struct join_source *p,
 
 	if (e)
 		return e;
-	if (join_source_call(s, p, &answer, SNAPSHOT_CHECKPOINT, w->height)) {
-		if (shown_checkpoint_read(&shown, answer))
-			return by_checkpoint(&c, &shown);
-		c.unsure = true;
+	if (fetch(&c, &answer, SNAPSHOT_CHECKPOINT, w->height)) {
+		c.unsure = !shown_checkpoint_read(&shown, answer);
+		e = c.unsure ? ERR_OK : by_checkpoint(&c, &shown);
+		free((void *)answer.data);
+		if (!c.unsure)
+			return e;
 	}
 	return w->anchor ? cannot(&c, "it has no checkpoint at that height")
 			 : by_headers(&c, w->hash);

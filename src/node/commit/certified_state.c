@@ -306,6 +306,14 @@ void certified_state_open(struct node *n)
 	}
 }
 
+struct bytes certified_state_undo_at_start(const struct node *n)
+{
+	const struct past *p = newest(n->certified);
+
+	return p ? (struct bytes){p->undo.data, p->undo.size}
+		 : (struct bytes){NULL, 0};
+}
+
 static void write_last_undo(struct node *n)
 {
 	struct store_batch batch;

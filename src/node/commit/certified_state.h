@@ -11,6 +11,9 @@ struct node;
 /* Call both while the store and ledger are open and the writer is stopped. */
 void certified_state_open(struct node *n);
 void certified_state_close(struct node *n);
+/* The undo list from the stored state to the last checkpoint (borrowed). It is
+ * empty if there is none. Call before the first block is applied. */
+struct bytes certified_state_undo_at_start(const struct node *n);
 
 /* Call right after the state root of this checkpoint was computed. */
 void certified_state_on_checkpoint(struct node *n, uint64_t height);

@@ -10,6 +10,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "node/background_job.h"
+#include "node/commit/certified_state.h"
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"
 #include "node/state.h"
@@ -55,6 +56,9 @@ struct kept {
 struct snapshots {
 	struct pin pins[PINS_MAX];
 	size_t pin_count;
+	/* The view of a pin from start-up is later than its checkpoint. */
+	uint64_t undo_height;
+	struct bytes undo; /* Owned. */
 	struct kept files[FILES_MAX];
 	size_t file_count;
 
@@ -328,6 +332,8 @@ static void make(struct node *n, struct pin *pin)
 		return;
 	s->order.certificate = (struct bytes){raw, size};
 	s->order.view = pin->view;
+	s->order.undo =
+		height == s->undo_height ? s->undo : (struct bytes){NULL, 0};
 	s->order.pace = &s->pace;
 	s->pace.paused_ms = 0;
 	pin->view = NULL;
@@ -501,6 +507,22 @@ static enum err adopt(struct node *n, uint64_t height, struct err_text *text)
 	return e;
 }
 
+/* Pins do not survive a restart, and an idle network makes no new checkpoint.
+ * A checkpoint of the last block is computed again, and pinned then. */
+static void pin_last_checkpoint(struct node *n)
+{
+	const struct bytes undo = certified_state_undo_at_start(n);
+	const uint64_t height = ledger_checkpoint_height(n->ledger);
+	struct snapshots *s = n->snapshots;
+
+	if (undo.size == 0 || height <= newest_height(s) ||
+	    height < commit_base(n))
+		return;
+	s->undo_height = height;
+	s->undo = (struct bytes){mem_copy(undo.data, undo.size), undo.size};
+	s->pins[s->pin_count++] = (struct pin){height, store_view(n->store), 0};
+}
+
 void snapshots_open(struct node *n)
 {
 	const char *dir = n->config->data_dir;
@@ -522,6 +544,7 @@ void snapshots_open(struct node *n)
 				": %s",
 				height, text.text);
 	}
+	pin_last_checkpoint(n);
 }
 
 void snapshots_close(struct node *n)
@@ -538,6 +561,7 @@ void snapshots_close(struct node *n)
 		drop_pin(s, 0);
 	while (s->file_count > 0)
 		snapshot_file_close(&s->files[--s->file_count].file);
+	free((void *)s->undo.data);
 	free(s);
 	n->snapshots = NULL;
 }

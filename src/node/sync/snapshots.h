@@ -8,6 +8,7 @@
 struct admin_check;
 struct node;
 
+/* Call after certified_state_open. */
 void snapshots_open(struct node *n);
 /* Call after the writer has stopped and before the store is closed. */
 void snapshots_close(struct node *n);

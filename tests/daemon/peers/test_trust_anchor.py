@@ -3,6 +3,7 @@ histories."""
 
 import os
 import pathlib
+import shutil
 
 import pytest
 
@@ -54,6 +55,40 @@ def second_history(context, net):
     folder = copy_node(first.folder, os.path.join(context.folder, "twin"))
     first.start()
     return folder
+
+
+def test_join_after_a_restart(context):
+    """A restarted peer serves its newest checkpoint. If a peer has no recent snapshot,
+    `join` reports that instead of a forgery, and `join --full` works."""
+    net = context.network(validators=1, voters=PEOPLE,
+                          params=[*PARAMS, "consensus.heartbeat_ms=200",
+                                  "epoch.length_ms=86400000"],
+                          clock=Clock(context).for_all_processes())
+    joiner = Joiner(context, net.nodes[0])
+    net.nodes[0].stop()
+    with Source(context, net.nodes[0].folder) as peer:
+        propose(net, peer, "First")
+        certified(peer)
+        peer.behave("outdated")
+        joiner.join("early", [peer])
+        turn(net, peer, 7)
+        propose(net, peer, "Last")
+        newest = certified(peer)
+        trust = ["--trust", f"{newest['height']}:{newest['digest']}"]
+        for how, code in ("outdated", 7), ("empty", 6):
+            peer.behave(how)
+            refusal = joiner.join("refused", [peer], *trust, expect=code).out
+            expect_in("any transaction triggers a new snapshot", refusal)
+            assert "verification failed" not in refusal and "do not rely" not in refusal
+            expect_in("the history matches", joiner.join(how, [peer], "--full", *trust).err)
+            joiner.is_refused([peer], ["--full", "--trust", f"{newest['height']}:{'ab' * 32}"],
+                              6, "do not trust peer")
+        peer.behave("")
+        wait_until("an idle block", 30, lambda: peer.height() > int(newest["height"]))
+    shutil.rmtree(os.path.join(peer.folder, "snapshots"))
+    with Source(context, peer.folder) as restarted:
+        snapshot = joiner.join("late", [restarted], *trust).data["snapshot"]
+        expect("the snapshot", snapshot["height"], newest["height"])
 
 
 def test_trusted_checkpoint_by_option(context):

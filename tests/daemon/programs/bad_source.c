@@ -6,6 +6,8 @@
  *   size                        list a wrong size for the first chunk
  *   silent, exit, none          after two good chunks: stop responding, exit,
  *                               or report that there is no snapshot
+ *   outdated                    keep repeating the next offer
+ *   empty                       offer no snapshot
  *   slow                        delay each chunk by 30 ms */
 #include "base/clock.h"
 #include "base/files.h"
@@ -25,6 +27,16 @@ typedef enum err sender(struct net *net, const struct public_key *peer,
 sender real_send __asm__("__real_net_send");
 sender bad_send __asm__("__wrap_net_send");
 
+static const void *repeat_offer(const void *data, size_t *size)
+{
+	static struct bytes first;
+
+	if (!first.data)
+		first = (struct bytes){mem_copy(data, *size), *size};
+	*size = first.size;
+	return first.data;
+}
+
 /* Returns the new size of the response, or 0 to send nothing. */
 static size_t spoil(const char *how, uint8_t *answer, size_t size)
 {
@@ -37,6 +49,10 @@ static size_t spoil(const char *how, uint8_t *answer, size_t size)
 		answer[topic == SNAPSHOT_HEAD ? BODY_AT + 20 : size - 1] ^= 1;
 	if (topic == SNAPSHOT_HEAD && strcmp(how, "size") == 0)
 		answer[BODY_AT + 9] ^= 1;
+	if (topic == SNAPSHOT_OFFER && strcmp(how, "empty") == 0) {
+		answer[SNAPSHOT_QUESTION_BYTES] = SNAPSHOT_NONE;
+		return BODY_AT;
+	}
 	if (topic == SNAPSHOT_OFFER)
 		chunks = 0;
 	if (topic != SNAPSHOT_CHUNK)
@@ -65,6 +81,9 @@ enum err bad_send(struct net *net, const struct public_key *peer,
 	if (kind != WIRE_SNAPSHOT || size <= BODY_AT ||
 	    file_read(&how, &how_size, getenv("BCAI_BAD_SOURCE"), 16, NULL))
 		return real_send(net, peer, class_, kind, data, size);
+	if (*(const uint8_t *)data == SNAPSHOT_OFFER &&
+	    strcmp((const char *)how, "outdated") == 0)
+		data = repeat_offer(data, &size);
 	answer = mem_copy(data, size);
 	size = spoil((const char *)how, answer, size);
 	if (size > 0)

@@ -208,9 +208,56 @@ static void an_undo_list_gives_the_old_state_and_keeps_the_tree(void **state)
 	statetree_free(&t);
 }
 
+static bool append_record(void *writer, struct bytes key, struct bytes record)
+{
+	undo_write(writer, key, record);
+	return true;
+}
+
+/* Each of four keys is absent or has one of two records, before and after. */
+static void a_merged_undo_list_gives_the_earlier_records(void **state)
+{
+	static const uint8_t TEXT[] = "abc";
+	const struct bytes keys[] = {
+		{TEXT, 1}, {TEXT, 2}, {TEXT + 1, 2}, {TEXT + 2, 1}};
+	const struct bytes records[] = {{NULL, 0}, {TEXT, 0}, {TEXT, 3}};
+
+	(void)state;
+	for (unsigned pair = 0; pair < 81 * 81; pair++) {
+		struct writer list, expected, found;
+		struct undo_merge m = {.visit = append_record,
+				       .context = &found};
+		unsigned before[4], after[4];
+		uint8_t raw[3][64];
+
+		writer_init(&list, raw[0], sizeof(raw[0]));
+		writer_init(&expected, raw[1], sizeof(raw[1]));
+		writer_init(&found, raw[2], sizeof(raw[2]));
+		for (unsigned i = 4, rest = pair; i-- > 0; rest /= 9) {
+			before[i] = rest % 3;
+			after[i] = rest / 3 % 3;
+			if (before[i] != after[i])
+				undo_write(&list, keys[i], records[before[i]]);
+		}
+		undo_merge_begin(&m, (struct bytes){list.data, list.size});
+		for (unsigned i = 0; i < 4; i++) {
+			if (before[i])
+				undo_write(&expected, keys[i],
+					   records[before[i]]);
+			if (after[i])
+				assert_true(undo_merge_add(&m, keys[i],
+							   records[after[i]]));
+		}
+		undo_merge_end(&m);
+		assert_int_equal(found.size, expected.size);
+		assert_memory_equal(found.data, expected.data, found.size);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_merged_undo_list_gives_the_earlier_records),
 		cmocka_unit_test(
 			versions_prove_their_records_in_any_release_order),
 		cmocka_unit_test(
