@@ -4,10 +4,10 @@ import json
 import os
 import random
 import subprocess
-import time
 
 from lib.network import Failure, wait_until
 from lib.processes import dismiss
+from lib.stopwatch import Moment
 
 PARAMS = ["standard.voting_ms=7000000", "proposal.max_open=100"]
 VOTERS = [(f"voter{i}", 1000 + i, 1) for i in range(8)] + \
@@ -60,14 +60,14 @@ def vote_times(net, number, voters=6):
     times = []
     for i in range(voters):
         node = net.alive[i % len(net.alive)]
-        since = time.monotonic()
+        since = Moment(net.alive)
         result = node.cli("--timeout", "20", "vote", str(number),
                           random.choice(["for", "against"]),
                           "--as", f"voter{i}")
         if result.code != 0:
             raise Failure(f"{node.name}: a vote ends with exit {result.code}: "
                           f"{result.out}")
-        times.append(time.monotonic() - since)
+        times.append(Moment(net.alive).since(since))
     print("votes took " + ", ".join(f"{t:.2f}" for t in times) + " s")
     return times
 

@@ -5,16 +5,9 @@ import itertools
 
 from lib.chain_network import controls_time, open_chains, wait_outcome
 
-__all__ = ["FRIEND", "OTHER", "PARAMS", "VOTERS", "call", "cast_ballots", "decide", "execution",
+__all__ = ["FRIEND", "OTHER", "VOTERS", "call", "cast_ballots", "decide", "execution",
            "open_chains", "passed", "propose", "vote_for"]
 
-# For networks that vote in real time. Prefer `chain_network`, which has no such deadline.
-PARAMS = [f"{kind}.{name}={value}"
-          for kind in ("technical", "emergency", "constitutional", "treasury",
-                       "crosschain")
-          for name, value in (("delay_ms", 3000), ("voting_ms", 12000),
-                              ("timelock_ms", 500))] + [
-    "proposal.max_open=16"]
 VOTERS = ["alice_whale", "bob_dev", "charlie_user", "diana_validator",
           "eve_researcher", "frank_community", "grace_investor", "henry_dao"]
 # Who gets paid.

@@ -16,10 +16,18 @@ from lib.page import Reader, Shell
 from lib.usage import RECORD
 
 READER_S = 60
+# Pages with an EVM chain use short votes, and cast their ballots in the command that
+# submits the proposal. A busy machine gets more time for that command, but the vote
+# still ends before the reader's next command.
+CHAIN_VOTING_MS = (READER_S - 5) * 1000
 WRAPPER = """#!/bin/sh
 case " $* " in
 *" protocol="*) ;;
 *" testnet up "*) set -- "$@" --param halt.min_ms={never} ;;
+esac
+case " $* " in
+*" testnet up "*" --fast --main-chain "*)
+    set -- "$@" --param treasury.voting_ms={voting} --param constitutional.voting_ms={voting} ;;
 esac
 exec {program} "$@"
 """
@@ -31,7 +39,8 @@ def ignoring_halts(context):
     wrapper = pathlib.Path(context.folder, ".wrapper", "bcai-gov")
     wrapper.parent.mkdir(exist_ok=True)
     wrapper.write_text(WRAPPER.format(
-        never=NEVER_A_HALT_MS, program=shlex.quote(os.path.join(context.build, "bcai-gov"))))
+        never=NEVER_A_HALT_MS, voting=CHAIN_VOTING_MS,
+        program=shlex.quote(os.path.join(context.build, "bcai-gov"))))
     wrapper.chmod(0o755)
     return wrapper.parent
 

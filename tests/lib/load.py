@@ -7,6 +7,7 @@ import threading
 import time
 
 from lib.network import Failure, wait_until
+from lib.stopwatch import Moment
 
 # From one ballot of a client to its next, at least: with quick blocks they would
 # take all processors, and run out of ballots before the test ends.
@@ -33,6 +34,7 @@ class Load:
         self.excused = {"shutting_down", *excused}
         self.acknowledged = []
         self.times = []
+        self.moments = [Moment(network.nodes)]
         self.choices = {}
         self.refused = []
         self.lock = threading.Lock()
@@ -101,7 +103,8 @@ class Load:
         with self.lock:
             if result.code == 0:
                 self.choices[proposal, voter] = {choice}
-                self.times.append(time.monotonic())
+                self.moments.append(Moment(self.network.nodes))
+                self.times.append(self.moments[-1].time)
                 self.acknowledged.append((
                     result.data["tx"], int(result.data["height"]),
                     int(result.data["index"]),
@@ -116,10 +119,11 @@ class Load:
                                      f"{result.out} {result.err}"))
 
     def longest_wait(self, since, until):
-        """The longest time between two ballots becoming final."""
-        times = [since] + [t for t in list(self.times) if since < t < until] \
-            + [until]
-        return max(b - a for a, b in zip(times, times[1:]))
+        """The longest time between two ballots becoming final, without the time
+        that the nodes waited for a CPU."""
+        moments = [*self.moments, Moment(self.network.nodes)]
+        return max(0, *(min(b.time, until) - max(a.time, since) - b.starved_since(a)
+                        for a, b in zip(moments, moments[1:])))
 
     def wait_acknowledged(self, more, seconds=60):
         """Until `more` further ballots are final."""

@@ -278,6 +278,10 @@ class Nodes(CommandLine):
         self.ahead += seconds
         self.clock.set(self.ahead)
 
+    def step_until(self, what, step_s, test):
+        """Move the clock by `step_s` at a time until `test` passes."""
+        return wait_until(what, 120, lambda: test() or self.move_on(step_s), 0.2)
+
     def end_vote(self, number):
         """Move the clock past the end of the vote. On a network that takes the
         step for a halt and extends the vote, continue in short steps, with a

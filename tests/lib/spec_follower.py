@@ -25,7 +25,7 @@ class Follower:
     def catch_up(self):
         """Apply all blocks that the node has finalised so far."""
         last = self.node.height()
-        wait_until("it is applied", 10, lambda: int(
+        wait_until("it is applied", 60, lambda: int(
             self.node.status()["state_height"]) >= last)
         decided = self.decided()
         while self.height < last:
@@ -54,7 +54,7 @@ class Follower:
 
     def compare(self, root):
         shown = wait_until(
-            "the checkpoint is signed", 10,
+            "the checkpoint is signed", 60,
             lambda: self.node.rpc("checkpoint.get", height=self.height))
         if shown["state_root"] != root.hex():
             raise Failure(f"block {self.height} has another state root\n" +

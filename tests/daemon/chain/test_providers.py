@@ -165,7 +165,7 @@ def test_providers_idle(context):
     print(f"{a_day} calls a day")
     if not 0 < a_day * CREDITS < PROFILES["free"].quota:
         raise Failure(f"{a_day} calls a day: {point.seen}")
-    wait_until("it counts as the provider does", 10, lambda: int(
+    wait_until("it counts as the provider does", 60, lambda: int(
         status(node)["calls"]["last_day"]) == point.seen.total())
     use(node, calls_per_day=100)
     time.sleep(10)

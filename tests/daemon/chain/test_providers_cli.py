@@ -14,7 +14,7 @@ import pytest
 
 from lib.assertions import expect
 from lib.endpoint import GWEI, PROFILES, EndPoint, Refusal
-from lib.decisions import PARAMS, open_chains
+from lib.decisions import open_chains
 from lib.evm import COIN
 from lib.network import Failure, refuses
 
@@ -24,7 +24,7 @@ SEND, RECEIPT = b"eth_sendRawTransaction", b"eth_getTransactionReceipt"
 
 
 def start(context):
-    net = context.network(chains=1, validators=1, params=PARAMS)
+    net = context.network(chains=1, validators=1)
     open_chains(net)
     net.chains[0].rpc("anvil_mine", 20)  # More blocks than any profile keeps state for.
     return net.nodes[0], net.chains[0]

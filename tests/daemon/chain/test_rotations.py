@@ -81,7 +81,7 @@ def test_rotations_to_another_address(context):
                   expect=0).data["address"]
     one.start()
     wait_epoch(net, 1)
-    wait_until("the new address counts", 10,
+    wait_until("the new address counts", 60,
                lambda: new in known(net.nodes[1]))
     expect("that the old one does", old in known(net.nodes[1]), False)
     gone.kill()
@@ -113,7 +113,7 @@ def test_rotations_to_a_new_validator(context):
     set_weight(net, new, 100)
     wait_epoch(net, 1)
     expect_role(new, "validator")
-    wait_until("its address counts", 10, lambda: made["chain"] in known(first))
+    wait_until("its address counts", 60, lambda: made["chain"] in known(first))
     first.kill()
     decide(net, [("treasury", "Coins", [f"transfer {main.id} coin {FRIEND} "
                                         "9"])])

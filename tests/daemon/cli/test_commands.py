@@ -12,6 +12,7 @@ import pytest
 from lib import invariants
 from lib.network import Failure, Rpc, wait_until
 from lib.output import plain
+from lib.stopwatch import Moment
 
 pytestmark = pytest.mark.idle
 
@@ -113,10 +114,10 @@ def peer_height_delay(net, voter):
     polls = []
 
     def shown():
-        polls.append(time.monotonic())
+        polls.append(Moment(net.nodes))
         return all(int(entry["height"]) >= top for entry in node.cli("peers", expect=0).data)
     wait_until("the peers' new heights are shown", 30, shown)
-    return polls[-1] - polls[0]
+    return polls[-1].since(polls[0])
 
 
 def test_commands_cancelled(context):

@@ -14,6 +14,7 @@ import time
 import pytest
 
 from lib import invariants
+from lib.clock import Clock
 from lib.network import Failure, wait_until
 from lib.processes import how
 
@@ -152,9 +153,9 @@ def test_events_killed(context):
     """A node and the watchers on it are killed at drawn moments; what they
     wrote down has no gap and no double, is the log, and is what a node that
     was never killed tells"""
-    net = context.network(params=["standard.voting_ms=10000",
+    net = context.network(params=["standard.voting_ms=120000",
                                   "proposal.max_open=1000",
-                                  "consensus.interval_ms=100"])
+                                  "consensus.interval_ms=100"], clock=Clock(context))
     dice = seed_of(context)
     victim = net.nodes[1]
     watchers = [Watcher(net, victim, TYPES), Watcher(net, victim, TYPES),
@@ -182,6 +183,7 @@ def test_events_killed(context):
             watcher.pause(0.3)
         for _ in range(dice.randrange(3)):
             act(net, dice, proposals)
+        net.move_on(25)  # Some votes end during a fault.
         time.sleep(dice.random() * 0.5)
         if not victim.alive:
             victim.start(ready=dice.random() < 0.5)
@@ -192,6 +194,8 @@ def test_events_killed(context):
     # The last transaction may be final on one node only.
     invariants.height_everywhere(net.nodes)
     for number in proposals:
+        net.step_until(f"proposal {number} has ended", 60, lambda: net.nodes[0].rpc(
+            "proposal.get", proposal=number)["ended_ms"])
         net.wait_state(number, "passed" if net.nodes[0].rpc(
             "tally.get", proposal=number)["would_pass"] else "rejected")
     top = invariants.height_everywhere(net.nodes)

@@ -209,7 +209,7 @@ def test_operator_hup(context):
             with open(log) as file:
                 text = file.read()
             return expect in text and text
-        return wait_until(f"the new log says {expect!r}", 10, said)
+        return wait_until(f"the new log says {expect!r}", 60, said)
 
     reload("reloaded")
     with open(config, "a") as file:

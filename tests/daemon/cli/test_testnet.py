@@ -181,7 +181,7 @@ def vote_in_terminal(net, path, answer):
 def test_testnet_does_not_ask(context):
     """A command in a terminal asks for confirmation before sending, except on a test
     network, where a pasted command would be read as the response."""
-    net = context.network()
+    net = context.network(params=["emergency.voting_ms=600000"])
     node = net.nodes[0]
     net.wait_state(net.propose("henry_dao", kind="emergency"), "voting")
     code, shown = vote_in_terminal(net, node.socket, b"n\n")

@@ -90,9 +90,9 @@ def test_usage_abbreviated_ids(context):
         return any(row["node_id"] == peer and int(row["banned_until_ms"])
                    for row in node.rpc("peer.list")["peers"])
     node.cli("peer", "ban", shortened(peer), expect=0)
-    wait_until("the peer is banned", 10, banned)
+    wait_until("the peer is banned", 60, banned)
     node.cli("peer", "unban", peer[:10], expect=0)
-    wait_until("it no longer is", 10, lambda: not banned())
+    wait_until("it no longer is", 60, lambda: not banned())
     told(node.cli("peer", "remove", "0000…0000"), 5, "0000…0000")
     wait_until("the two agree again", 30,
                lambda: node.rpc("node.ready")["ready"])

@@ -12,6 +12,7 @@ from lib import invariants, wallet
 from lib.assertions import expect
 from lib.ballots import signed, voting
 from lib.network import Failure, Rpc, all_rows, wait_until
+from lib.stopwatch import Moment
 
 
 def test_bounds_interval(context):
@@ -117,11 +118,11 @@ def test_bounds_another_validator(context):
     wait_until("all are connected", 30, lambda: all(
         node.status()["peers"] >= 4 for node in net.nodes))
     raws = [signed(net, number, "bob_dev", i) for i in range(12)]
-    since = time.monotonic()
+    since = Moment(net.nodes)
     with Rpc(observer.socket) as connection:
         answers = connection.call_many(
             "tx.submit", [{"tx": raw} for raw in raws])
-    took = time.monotonic() - since
+    took = Moment(net.nodes).since(since)
     print(f"12 transactions took {took:.2f} s")
     if any(answer["result"]["name"] not in ("ok", "older_ballot")
            for answer in answers):

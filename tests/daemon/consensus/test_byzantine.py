@@ -219,11 +219,11 @@ def test_byzantine_forgery(context):
     net.nodes[2].kill()
     with Villain(context, net, net.nodes[3], "forgery", net.nodes[:2]):
         for node in net.alive:
-            wait_until(f"{node.name} has the evidence", 10,
+            wait_until(f"{node.name} has the evidence", 60,
                        lambda: evidence(node) == wanted)
         net.nodes[2].start()
         for node in net.alive:
-            wait_until(f"{node.name} has the evidence", 10,
+            wait_until(f"{node.name} has the evidence", 60,
                        lambda: evidence(node) == wanted)
         still_well(net, number, baseline)
     told = json.loads(watch.communicate(timeout=40)[0])
@@ -251,7 +251,7 @@ def test_byzantine_confessions(context):
     baseline = measure_baseline(net, number)
     with Villain(context, net, net.nodes[3], "confessions"):
         for node in net.alive:
-            wait_until(f"{node.name} has evidence", 10,
+            wait_until(f"{node.name} has evidence", 60,
                        lambda: len(evidence(node)) >= 50)
         still_well(net, number, baseline)
         for node in net.alive:

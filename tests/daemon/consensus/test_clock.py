@@ -11,6 +11,7 @@ from lib.faults import PARAMS, VOTERS, never_long, settle, start
 from lib.load import Load
 from lib.network import Failure, wait_until
 from lib.output import finding, label
+from lib.stopwatch import Moment
 
 
 def restart(net, index, clock, seconds):
@@ -90,7 +91,9 @@ def test_clock_behind(context):
     wait_measured(victim, "is 10 min 0 s behind")
     net.nodes[0].kill()
     number = net.propose("proposer", title="Ends in time")
-    net.wait_state(number, "voting")
+    for node in net.alive:
+        wait_until(f"voting has started on {node.name}", 30, lambda node=node: node.rpc(
+            "proposal.get", proposal=number)["state"] != "submitted")
     began = time.monotonic()
     net.wait_state(number, "rejected", seconds=40)
     print(f"it ended after {time.monotonic() - began:.1f} s")
@@ -169,10 +172,10 @@ def test_clock_all_ahead(context):
     ahead = int(net.nodes[0].status()["block_time_ms"]) / 1000 - time.time()
     if ahead < 3500:
         raise Failure(f"block time is only {ahead:.1f} s ahead")
-    since = time.monotonic()
+    since = Moment(net.nodes)
     for voter, *_ in VOTERS[:20]:
         invariants.vote(net.nodes[0], voter, number, "for")
-    took = time.monotonic() - since
+    took = Moment(net.nodes).since(since)
     print(f"20 votes became final in {took:.1f} s")
     if took > 20:
         raise Failure("the network stands still")

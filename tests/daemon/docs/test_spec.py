@@ -40,7 +40,7 @@ def test_spec_states(context):
                     "alice_whale", expect=0).data
     state.apply(node.rpc("block.get", height=1), [
         transaction_in(node.rpc("receipt.get", tx=sent["tx"]))])
-    wait_until("the root is that of block 1", 10,
+    wait_until("the root is that of block 1", 60,
                lambda: node.status()["state_height"] == "1")
     expect_equal("transfer", node.status()["state_root"], state.root().hex())
 

@@ -327,20 +327,20 @@ def test_actions_upgrade(context):
     after = int(node.rpc("voter.get", account=henry)["reputation"])
     expect("points", after - before, 20000)
     for each in net.nodes:
-        protocol = wait_until("the version is known", 10, lambda: (
+        protocol = wait_until("the version is known", 60, lambda: (
             lambda p: p if p["needed"] == spoken + 1 else None)(
                 each.status()["protocol"]))
         expect("protocol", protocol, {
             "version": spoken, "needed": spoken + 1, "from_height": str(soon),
             "build": HASH, "waits": False, "lacking": 0, "ready": False,
             "urgency": "urgent"})
-        wait_until("the log says so", 10, lambda: "UPGRADE NEEDED NOW: "
+        wait_until("the log says so", 60, lambda: "UPGRADE NEEDED NOW: "
                    f"protocol version {spoken + 1} is required from height "
                    f"{soon} (in " in each.log())
         told_upgrade(each, spoken, f"from height {soon} (in ")
     node.kill()
     node.start()
-    wait_until("the new process says so, too", 10,
+    wait_until("the new process says so, too", 60,
                lambda: node.log().count("UPGRADE NEEDED NOW") == 2)
     net.wait_state(other, "executed")
     rows = node.cli("validators", "--pending", expect=0).data

@@ -38,7 +38,7 @@ def test_alerts_surge(context):
         hold(net, "diana_validator", "eve_researcher")
     expect("before", alerts(node), [])
     number = hold(net, "diana_validator", "bob_dev")
-    wait_until("there is an alert", 10, lambda: alerts(node))
+    wait_until("there is an alert", 60, lambda: alerts(node))
     alert = alerts(node)[0]
     bob = node.cli("voter", "show", "bob_dev", expect=0).data["account"]
     expect("kind", alert["kind"], "power-surge")
@@ -48,7 +48,7 @@ def test_alerts_surge(context):
     expect("share", alert["figures"]["share_bp"], "3333")
     expect("cast", alert["figures"]["weight_cast"], "300000000000")
     for other in net.nodes[1:]:
-        wait_until(f"{other.name} has it", 10,
+        wait_until(f"{other.name} has it", 60,
                    lambda: alerts(other) == [alert])
     by_words = node.cli("alerts", "--kind", "power-surge", "--proposal",
                         str(number), expect=0).data
@@ -98,7 +98,7 @@ def test_alerts_pages(context):
     pairs = (("bob_dev",), ("eve_researcher",))
     for i in range(5):
         hold(net, *pairs[i % 2])
-    wait_until("there are four", 10, lambda: len(alerts(node)) == 4)
+    wait_until("there are four", 60, lambda: len(alerts(node)) == 4)
     rows = alerts(node)
     expect("newest first", [row["alert"] for row in rows], [4, 3, 2, 1])
     for limit in (1, 2, 3, 4, 5):

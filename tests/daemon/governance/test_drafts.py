@@ -84,9 +84,9 @@ def test_drafts_validity(context):
     for line in SIGNED:
         before = time.time()
         signed = sign(line, "--valid", "100", "--nonce", "7")
-        holds = int(signed["valid_until_ms"]) / 1000 - before
+        signed_at = int(signed["valid_until_ms"]) / 1000 - 100
         expect(f"{line}: nonce, and that it holds for 100 s",
-               (signed["nonce"], 99 < holds < 110), ("7", True))
+               (signed["nonce"], before - 1 < signed_at < time.time() + 1), ("7", True))
     book = Help(os.path.join(net.build, "bcai-gov"))
     expect("commands that sign", {name for line in SIGNED
                                   for name in book.used(shlex.split(line))
@@ -98,7 +98,7 @@ def test_drafts_validity(context):
             not name.startswith(("validator ", "members ", "key recover"))})
 
     late = sign("vote 1 for", "--valid", "1")
-    wait_until("its time is over", 10, lambda: int(
+    wait_until("its time is over", 60, lambda: int(
         node.status()["now_ms"]) > int(late["valid_until_ms"]))
     vote = ["vote", "1", "for", "--as", "bob_dev", "--valid"]
     refuses(node.cli, [

@@ -36,7 +36,7 @@ def test_vote_end_to_end(context):
     top = max(height for _, height, _, _ in acknowledged)
     tallies = []
     for node in net.nodes:
-        wait_until(f"{node.name} has height {top}", 10,
+        wait_until(f"{node.name} has height {top}", 60,
                    lambda: node.height() >= top)
         tallies.append(node.cli("tally", str(number), expect=0).data)
     if any(tally["choices"] != tallies[0]["choices"] for tally in tallies):

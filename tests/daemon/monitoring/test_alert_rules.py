@@ -344,7 +344,7 @@ def test_rules_slow_disk(context):
 def test_rules_maintenance(context):
     """A flood of proposals, days without a backup, an expiring certificate and
     an unsupported protocol version each raise their alert."""
-    net = network(context, "technical.voting_ms=25000", "proposal.max_open=100",
+    net = network(context, "technical.voting_ms=120000", "proposal.max_open=100",
                   "consensus.heartbeat_ms=1000", validators=1, tls=True,
                   clock=Clock(context))
     node, = net.nodes

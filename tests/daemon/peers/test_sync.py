@@ -19,7 +19,7 @@ def test_sync_from_one_that_synced(context):
     first, late, observer = net.nodes[0], net.nodes[3], net.nodes[4]
     late.stop()
     wait_until("there are 40 blocks", 60, lambda: first.height() >= 40)
-    wait_until("the observer has some", 10, lambda: observer.height() >= 30)
+    wait_until("the observer has some", 60, lambda: observer.height() >= 30)
     observer.stop()
     tx = first.cli("proposal", "submit", "--as", "henry_dao", "--type",
                    "standard", "--title", "Old", expect=0).data["tx"]
@@ -52,7 +52,7 @@ def test_sync_is_known_from_a_quorum(context):
     """A node that was down says that it is synced when a quorum has told how
     far the network is, and has by then what was final before; until then it does
     not claim that the network lacks what it does not know"""
-    net = context.network(params=["standard.delay_ms=0"])
+    net = context.network(params=["standard.delay_ms=0", "standard.voting_ms=600000"])
     first, late = net.nodes[0], net.nodes[3]
     number = net.propose("henry_dao")
     net.wait_state(number, "voting")

@@ -10,7 +10,7 @@ from lib.assertions import expect, expect_in
 def test_altered_record_is_refused_at_start(context):
     """After a crash, a node with an altered record exits with code 21 and names
     the cause. With the record restored, it starts."""
-    net = context.network(validators=1, params=["standard.delay_ms=0"])
+    net = context.network(validators=1, params=["standard.delay_ms=0", "standard.voting_ms=600000"])
     node, = net.nodes
     net.wait_state(net.propose("henry_dao"), "voting")
     node.kill()

@@ -6,14 +6,17 @@ import random
 import pytest
 
 from lib import invariants, stores
-from lib.network import Failure, wait_until
+from lib.clock import Clock
+from lib.network import Failure
 
 VOTERS = ["alice_whale", "bob_dev", "charlie_user", "diana_validator",
           "eve_researcher", "frank_community", "grace_investor", "henry_dao"]
-PARAMS = ["standard.delay_ms=500", "parameter.delay_ms=500",
-          "standard.voting_ms=4000", "parameter.voting_ms=4000",
-          "parameter.timelock_ms=1000", "epoch.length_ms=3000",
-          "stake.maturity_ms=2000", "proposal.max_open=100",
+# The clock moves by this much after each transaction, so a vote lasts for 30 of them.
+STEP_S = 4
+PARAMS = ["standard.delay_ms=8000", "parameter.delay_ms=8000",
+          "standard.voting_ms=120000", "parameter.voting_ms=120000",
+          "parameter.timelock_ms=30000", "epoch.length_ms=90000",
+          "stake.maturity_ms=60000", "proposal.max_open=100",
           "proposal.deposit=100000000"]
 
 
@@ -35,7 +38,7 @@ def something(dice, node, opened):
         node.cli("delegate", "set", other, "--as", voter,
                  *dice.choice([[], ["--types", "standard"],
                                ["--amount", str(dice.randrange(1, 5000))],
-                               ["--expires", "5s"]]))
+                               ["--expires", "150s"]]))
     elif what == 3:
         node.cli("delegate", "clear", "--all", "--as", voter)
     elif opened:
@@ -52,17 +55,18 @@ def test_roots_of_every_way(context):
     seed = int(os.environ.get("DAEMON_SEED", random.randrange(1 << 30)))
     print(f"DAEMON_SEED={seed}")
     dice = random.Random(seed)
-    net = context.network(validators=4, observers=1, params=PARAMS)
+    net = context.network(validators=4, observers=1, params=PARAMS, clock=Clock(context))
     late, restarted = net.nodes[4], net.nodes[3]
     late.kill()
     opened = []
     for step in range(context.rounds(120, 1200)):
         something(dice, dice.choice(net.nodes[:3]), opened)
+        net.move_on(STEP_S)
         if step % 20 == 10:
             restarted.kill()
             restarted.start()
     for number in opened:
-        wait_until(f"proposal {number} is decided", 30, lambda: (
+        net.step_until(f"proposal {number} is decided", 30, lambda: (
             net.nodes[0].rpc("proposal.get", proposal=number)["ended_ms"]))
     late.start()
     invariants.height_everywhere(net.nodes)
@@ -92,7 +96,7 @@ def change_record(folder, prefix, change):
 def test_roots_differ(context):
     """A node whose state is not what a quorum signed stops and says so, and
     the others go on"""
-    net = context.network(params=["standard.delay_ms=0"])
+    net = context.network(params=["standard.delay_ms=0", "standard.voting_ms=600000"])
     first, other = net.nodes[0], net.nodes[3]
     number = net.propose("henry_dao")
     net.wait_state(number, "voting")

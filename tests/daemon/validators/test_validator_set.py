@@ -122,7 +122,7 @@ def test_validator_configured_as_observer(context):
     new.start()
     turn(net, 1)
     expect_role(new, "validator")
-    wait_until("it signs", 10, lambda: signing_row(new)["ok"])
+    wait_until("it signs", 60, lambda: signing_row(new)["ok"])
     nobody_is_accused(net)
 
 

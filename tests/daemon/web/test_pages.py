@@ -14,6 +14,7 @@ from lib.app import (DAY_S, HOSTILE, PARAMS, REVERSING, WARNING, App, account,
 from lib.assertions import expect
 from lib.browser import DESKTOP, PLAIN_HOST
 from lib.chain_network import wait_status
+from lib.clock import Clock
 from lib.decisions import FRIEND, call, open_chains, vote_for
 from lib.evm import COIN
 from lib.network import Failure
@@ -270,7 +271,7 @@ def test_pages_treasury(context):
     """A payment proposed in the browser shows the balances before and after it,
     and is executed on a real EVM chain."""
     net = context.network(validators=1, chains=1, voters=VOTERS, params=[
-        *PARAMS, "treasury.delay_ms=0", "treasury.voting_ms=12000"])
+        *PARAMS, "treasury.delay_ms=0", "treasury.voting_ms=600000"], clock=Clock(context))
     chain, = net.chains
     open_chains(net)
     with App(context, net) as app:
@@ -307,6 +308,7 @@ def test_pages_treasury(context):
                 app, net, "constitutional", "council threshold=2 delayed=1 ana,ben",
                 f"validators add {HASH} 7", "parameter standard.voting_ms=5400000",
                 "parameter standard.mechanism=1")
+        net.end_vote(1)
         net.wait_state(1, "executed", seconds=120)
         expect("paid", chain.balance(FRIEND), 3 * COIN // 2)
         app.go("/treasury")

@@ -78,7 +78,8 @@ def test_safe_balances_and_token_payments(context):
     Safe in the web app. Payments are shown in whole tokens, also if their token is not listed.
     Another token's contract is refused as a recipient, and a disabled module is reported."""
     net = context.network(validators=1, chains=1, voters=VOTERS, params=[
-        *PARAMS, "treasury.delay_ms=0", "treasury.voting_ms=600000"], clock=Clock(context))
+        *PARAMS, "treasury.delay_ms=0", "treasury.voting_ms=600000",
+        "stake.maturity_ms=3600000"], clock=Clock(context))
     chain, = net.chains
     open_chains(net)
     safe = chain.cast("to-check-sum-address", create_safe(chain, FRIEND))
