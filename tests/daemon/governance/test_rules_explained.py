@@ -132,12 +132,13 @@ def test_upgrade_cancelled(context):
     """`health` points out a mistyped version, and a proposal cancels the upgrade."""
     club = cooperative(context)
     upgrade = ["--type", "technical", "--action"]
+    version = club.node.rpc("network.get")["protocol"]
     mistyped = f"upgrade 90 {BUILD} 1000000"
     refuses(club.node.cli, [([*UPGRADE, "upgrade cancel"], 1, "no upgrade is scheduled")])
     club.expect_text([*UPGRADE, mistyped, "--dry-run"], "warning: version 90 may be mistyped")
     club.carry(club.open_vote(*upgrade, mistyped))
     refuses(club.node.cli, [([*UPGRADE, "upgrade cancel 90"], 1, "not the scheduled version")])
-    club.run(*UPGRADE, "upgrade cancel 9", "--dry-run")
+    club.run(*UPGRADE, f"upgrade cancel {version}", "--dry-run")
 
     def health():
         return finding(club.node.cli("health").data["checks"], "upgrade")["text"]
@@ -145,7 +146,7 @@ def test_upgrade_cancelled(context):
     number = club.open_vote(*upgrade, "upgrade cancel")
     club.expect_text(["proposal", "show", number], "cancel the scheduled upgrade", "(immediately)")
     club.carry(number)
-    expect("afterwards", health(), "none scheduled; protocol version 9")
+    expect("afterwards", health(), f"none scheduled; protocol version {version}")
     wait_until("the log withdraws its warning", 30,
                lambda: "upgrade no longer needed: protocol version 90" in club.node.log())
     club.expect_text(["watch", "setting", "--from", 1, "--count", 2],

@@ -13,7 +13,7 @@ from lib.decisions import FRIEND, OTHER, cast_ballots, propose
 from lib.evm import COIN
 from lib.network import SHORTER_THAN_A_HALT, wait_until
 from lib.procedure import Page, Party, row
-from lib.recorded import RecordedNetwork, records_with
+from lib.recorded import RecordedNetwork
 from lib.relaying import nobody_signed_another
 from lib.upgrade import BUILD
 from lib.validators import epoch_of
@@ -126,22 +126,36 @@ def test_released_contracts_are_upgraded(context):
         main.gateway, "membersHash()(bytes32)") == before["members"], False)
 
 
-def activate_version_9(net, step):
+def activate_newest_version(net, step):
     node = net.nodes[0]
+    version = node.status()["protocol"]["version"]
     height = node.height() + 150
     enact_actions(net, "technical", step.action("upgrade", BUILD=BUILD, HEIGHT=height))
 
     def is_active():
         # An idle network would need minutes to reach the height.
         node.cli("stake", "transfer", "bob_dev", "1", "--as", "alice_whale")
-        return all(each.rpc("network.get")["protocol"] == 9 for each in net.alive)
-    wait_until("version 9 is active", 180, is_active)
+        return all(each.rpc("network.get")["protocol"] == version for each in net.alive)
+    wait_until(f"version {version} is active", 180, is_active)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("release", records_with("names.txt"))
+def test_upgrade_with_current_contracts(context):
+    """The network of release 0.2.0 activates the newest protocol version, and still pays."""
+    net = recorded_network(context, "f7d55c8")
+    chain, = net.chains
+    _install, activate, *_ = Page("safeguards.md", {}).steps("Networks of an earlier release")
+    activate_newest_version(net, activate)
+    had = chain.balance(FRIEND)
+    enact_actions(net, "treasury", f"transfer {chain.id} coin {FRIEND} 7")
+    expect("coins", chain.balance(FRIEND) - had, 7)
+    nobody_signed_another(net)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("release", ["f22af8d", "80ceb8d"])
 def test_drill_upgrade_from_release(context, release):
-    """The network of each release follows the guide to protocol version 9, a new gateway and
+    """The network of a 0.1.0 release follows the guide to the newest protocol, a new gateway and
     safeguards. Funds, stake and anchors are preserved, a payment and a withdrawal are made, and
     the guard can freeze the gateway."""
     net = recorded_network(context, release)
@@ -159,7 +173,7 @@ def test_drill_upgrade_from_release(context, release):
         enact(net, lambda: proposal_number(
             operator.run(f"{printed_proposal(output)} --as henry_dao")))
     with activate:
-        activate_version_9(net, activate)
+        activate_newest_version(net, activate)
     with upgrade:
         enact_printed(upgrade.run(operator, "chain upgrade"))
     with protect:
