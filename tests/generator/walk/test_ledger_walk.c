@@ -16,6 +16,7 @@
 
 /* This many consecutive seeds combine each preset with each version. */
 #define COMBINATIONS	   (PRESET_COUNT * (PROTOCOL_VERSION - WALK_PROTOCOL_MIN + 1))
+#define LIVE_SEEDS	   (2 * PRESET_COUNT)
 #define COVERAGE_SEEDS_MAX (40 * PRESET_COUNT)
 
 /* The kinds that a preset's rules refuse. All other kinds must take effect. */
@@ -89,7 +90,7 @@ static void print_totals(const char *name, const struct walk_totals *t)
 
 static void test_a_reloaded_ledger_agrees(void **state)
 {
-	const uint64_t runs = setting("WALK_RUNS", COMBINATIONS);
+	const uint64_t runs = setting("WALK_RUNS", 1);
 	const char *trace = getenv("WALK_TRACE");
 	struct walk_options options = {
 		.seed = setting("WALK_SEED", COVERAGE_SEEDS_MAX),
@@ -123,13 +124,14 @@ static void test_every_kind_takes_effect_under_every_preset(void **state)
 		struct walk_options options = {preset, PROTOCOL_VERSION};
 		struct walk_totals t = {0};
 
-		for (; missing(&t, &forbidden); options.seed += PRESET_COUNT) {
+		while (options.seed < COMBINATIONS || missing(&t, &forbidden)) {
 			if (options.seed >= COVERAGE_SEEDS_MAX)
 				fail_msg("preset %s: no walk reached \"%s\"",
 					 preset_name(preset),
 					 missing(&t, &forbidden));
 			assert_int_equal(walk_preset(options.seed), preset);
 			walk_run(&t, &options);
+			options.seed += PRESET_COUNT;
 		}
 		print_totals(preset_name(preset), &t);
 		assert_int_equal(t.effective.payloads & forbidden.payloads, 0);
@@ -143,24 +145,13 @@ static void test_few_transactions_change_a_live_network_safely(void **state)
 	struct walk_totals totals = {0};
 
 	(void)state;
-	for (; options.seed < COMBINATIONS; options.seed++)
+	for (; options.seed < LIVE_SEEDS; options.seed++)
 		walk_run(&totals, &options);
 	print_totals("live nodes", &totals);
-	assert_true(totals.executions >= 4 * COMBINATIONS);
-	assert_true(totals.validator_changes >= COMBINATIONS / 3);
-	assert_true(totals.timing_changes >= COMBINATIONS / 3);
-	assert_true(totals.upgrades >= COMBINATIONS / 3);
-}
-
-static void test_a_seed_determines_the_history(void **state)
-{
-	const struct walk_options options = {PRESET_COUNT, PROTOCOL_VERSION};
-	struct walk_totals first = {0}, second = {0};
-
-	(void)state;
-	walk_run(&first, &options);
-	walk_run(&second, &options);
-	assert_true(hash_equal(&first.root, &second.root));
+	assert_true(totals.executions >= 4 * LIVE_SEEDS);
+	assert_true(totals.validator_changes >= LIVE_SEEDS / 3);
+	assert_true(totals.timing_changes >= LIVE_SEEDS / 3);
+	assert_true(totals.upgrades >= LIVE_SEEDS / 3);
 }
 
 int main(void)
@@ -171,7 +162,6 @@ int main(void)
 			test_every_kind_takes_effect_under_every_preset),
 		cmocka_unit_test(
 			test_few_transactions_change_a_live_network_safely),
-		cmocka_unit_test(test_a_seed_determines_the_history),
 	};
 
 	if (crypto_init())

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Tests of ledger_replay: it accepts a recorded walk, and fails for a wrong root
-# and for an incomplete trace.
+# and for an incomplete trace. Also checks that a seed determines the trace.
 set -eu
 
 trace=$(mktemp)
@@ -14,8 +14,13 @@ fails_with() {
 	echo "$output" | grep "$1"
 }
 
-CMOCKA_TEST_FILTER='*reloaded*' WALK_RUNS=2 WALK_TRACE=$trace \
-	./test_ledger_walk >/dev/null 2>&1
+record() {
+	CMOCKA_TEST_FILTER='*reloaded*' WALK_TRACE=/dev/fd/3 \
+		./test_ledger_walk 3>&1 >/dev/null 2>&1
+}
+
+record >"$trace"
+record | cmp - "$trace"
 ./ledger_replay <"$trace"
 {
 	head -c -32 "$trace"

@@ -83,7 +83,6 @@ static void start(struct walk *w)
 
 static void finish(struct walk *w)
 {
-	ledger_root(w->ledger, &w->totals->root);
 	for (size_t i = 0; i < DELAYED_MAX; i++)
 		free(w->delayed[i].data);
 	arena_fini(&w->arena);

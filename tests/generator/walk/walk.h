@@ -31,7 +31,6 @@ struct walk_totals {
 	struct walk_kinds forbidden; /* refused by a rule of the preset */
 	uint32_t transactions, successes, executions;
 	uint32_t halts, timing_changes, validator_changes, upgrades;
-	struct hash root; /* at the end of the last walk */
 };
 
 static inline enum preset walk_preset(uint64_t seed)
