@@ -162,7 +162,9 @@ libcli_a_SOURCES = \
 	src/cli/signing/option_trial.c src/cli/signing/option_trial.h \
 	src/cli/signing/recipients.c src/cli/signing/recipients.h \
 	src/cli/signing/resolve_id.c src/cli/signing/resolve_id.h \
+	src/cli/signing/nonce.c src/cli/signing/nonce.h \
 	src/cli/signing/sign.c src/cli/signing/sign.h \
+	src/cli/signing/submission.c src/cli/signing/submission.h \
 	src/cli/signing/validator_change.c src/cli/signing/validator_change.h \
 	src/cli/testnet/network.c src/cli/testnet/network.h \
 	src/cli/testnet/testchain.c src/cli/testnet/testchain.h \

@@ -5,6 +5,7 @@
 #include "base/owner.h"
 #include "cli/core/help.h"
 #include "cli/remote/remote.h"
+#include "cli/signing/submission.h"
 #include "crypto/sign.h"
 
 #include <locale.h>
@@ -102,6 +103,8 @@ int main(int argc, char **argv)
 	} else {
 		code = run_guarded(&cli);
 	}
+	if (code != CLI_EXIT_OK)
+		submission_remind();
 	cli_free(&cli);
 	return code;
 }

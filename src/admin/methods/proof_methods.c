@@ -130,6 +130,8 @@ static json_t *block_value(const struct admin_block *b)
 
 		json_put(row, "tx", json_hash(&b->txs[i].id));
 		json_put(row, "result", json_outcome(b->txs[i].code));
+		json_put(row, "account_index", json_count(b->txs[i].account));
+		json_put(row, "nonce", json_u64(b->txs[i].nonce));
 		json_push(list, row);
 	}
 	json_put(o, "txs", list);

@@ -1350,6 +1350,9 @@ static const struct rpc_field BLOCK_GET[] = {
 	{"txs[].tx", "hash",
 	 "ID of a transaction that the block applied, in execution order"},
 	{"txs[].result", "outcome", "Result of the transaction"},
+	{"txs[].account_index", "number",
+	 "Index of the account whose nonce the transaction used"},
+	{"txs[].nonce", "decimal", "Nonce of the transaction"},
 	{"final_height", "decimal or null",
 	 "Height of the block, this one or a descendant, whose signatures "
 	 "finalise this block; null if the signatures are not stored yet"},

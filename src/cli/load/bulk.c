@@ -228,7 +228,6 @@ static void ask_outcome(struct sender *s, struct bulk_item *item)
 			    "\"tx.get\",\"params\":{\"tx\":\"%s\"}}\n",
 			    item - s->bulk->items, item->tx);
 
-	item->resent = false;
 	admin_client_queue(s->clients[item->via], line, (size_t)size);
 }
 
@@ -237,7 +236,10 @@ static void finish(struct sender *s, struct bulk_item *item, uint64_t now,
 {
 	if (item->state != BULK_SENT)
 		return;
-	if (item->resent && item->code == ERR_REPLAY) {
+	if (state == BULK_REFUSED &&
+	    error_leaves_outcome_unknown(error_from_number(item->code)))
+		item->may_be_held = true;
+	if (item->may_be_held && item->code == ERR_REPLAY) {
 		ask_outcome(s, item);
 		return;
 	}
@@ -249,10 +251,15 @@ static void finish(struct sender *s, struct bulk_item *item, uint64_t now,
 	}
 	item->state = state;
 	item->done_us = now;
-	if (state == BULK_FINAL)
+	if (state == BULK_FINAL) {
 		s->run->final++;
-	else
+	} else if (item->may_be_held) {
+		item->state = BULK_UNKNOWN;
+		item->code = ERR_TIMEOUT;
+		s->run->unknown++;
+	} else {
 		s->run->refused++;
+	}
 }
 
 /* An answer that is not in our server's usual words. */
@@ -325,7 +332,7 @@ static void lose_client(struct sender *s, uint32_t lost, uint64_t now)
 		if (item->state != BULK_SENT || item->via != lost)
 			continue;
 		s->flying--;
-		item->resent = true;
+		item->may_be_held = true;
 		try_again(s, item, now);
 	}
 }
@@ -399,6 +406,33 @@ static void wait_some(struct sender *s, uint64_t until_us)
 	ppoll(s->polls, s->client_count, &t, NULL);
 }
 
+static uint32_t count_done(const struct bulk_run *run)
+{
+	return run->final + run->refused + run->unknown;
+}
+
+static void note_unknown(const struct bulk *b, const struct cli *cli)
+{
+	const char *first = NULL;
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < b->count; i++) {
+		const struct bulk_item *item = &b->items[i];
+		const bool is_unknown =
+			item->state == BULK_SENT ||
+			(item->may_be_held && item->state != BULK_FINAL);
+
+		if (is_unknown && count++ == 0)
+			first = item->tx;
+	}
+	if (first)
+		cli_note(cli,
+			 "transactions with an unknown outcome: %" PRIu32
+			 "; the first is %s; they may still be finalised, so "
+			 "repeat the run on a new test network",
+			 count, first);
+}
+
 static enum err send_all(struct sender *s, struct err_text *text)
 {
 	struct bulk_run *run = s->run;
@@ -410,8 +444,8 @@ static enum err send_all(struct sender *s, struct err_text *text)
 		progress_begin(&progress, run->cli, run->what, "tx",
 			       s->bulk->count);
 	run->started_us = last_us;
-	while (run->final + run->refused < s->bulk->count) {
-		uint32_t done = run->final + run->refused;
+	while (count_done(run) < s->bulk->count) {
+		uint32_t done = count_done(run);
 		uint64_t now = clock_mono_us();
 		uint64_t wait = send_due(s, now);
 		enum err e = pump_all(s, text);
@@ -431,7 +465,7 @@ static enum err send_all(struct sender *s, struct err_text *text)
 				       s->flying);
 		if (run->what)
 			progress_step(&progress, done);
-		if (run->final + run->refused == done)
+		if (count_done(run) == done)
 			wait_some(s, now + wait);
 	}
 	run->ended_us = clock_mono_us();
@@ -446,7 +480,7 @@ enum err bulk_send(struct bulk *b, struct bulk_run *run, struct err_text *text)
 	struct sender *s = mem_alloc(sizeof(*s));
 	enum err e;
 
-	run->final = run->refused = run->lost = 0;
+	run->final = run->refused = run->unknown = run->lost = 0;
 	s->bulk = b;
 	s->run = run;
 	s->retry_room = b->count + 1;
@@ -458,6 +492,7 @@ enum err bulk_send(struct bulk *b, struct bulk_run *run, struct err_text *text)
 		run->ended_us = clock_mono_us();
 	for (uint32_t i = 0; i < s->client_count; i++)
 		admin_client_close(&s->clients[i]);
+	note_unknown(b, run->cli);
 	free(s->retries);
 	free(s);
 	return e;

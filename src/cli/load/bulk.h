@@ -17,6 +17,7 @@ enum bulk_state {
 	BULK_SENT,
 	BULK_FINAL,   /* `code` is its outcome */
 	BULK_REFUSED, /* `code` says why */
+	BULK_UNKNOWN, /* it may be finalised; `code` is ERR_TIMEOUT */
 };
 
 struct bulk_item {
@@ -31,7 +32,7 @@ struct bulk_item {
 	uint64_t height;
 	uint64_t due_us;  /* when it was meant to be sent */
 	uint64_t done_us; /* when its answer came */
-	bool resent;	  /* the node that had it ended */
+	bool may_be_held; /* an attempt ended with an unknown outcome */
 	char tx[2 * HASH_BYTES + 1];
 };
 
@@ -65,7 +66,7 @@ struct bulk_run {
 	uint64_t timeout_ms; /* for the answers after the last was sent */
 	/* Set by bulk_send. */
 	uint64_t started_us, sent_us, ended_us;
-	uint32_t final, refused;
+	uint32_t final, refused, unknown;
 	uint32_t lost; /* connections, each with a node that ended */
 };
 

@@ -401,6 +401,9 @@ static enum err delegate_some(struct load *l, uint64_t from, uint64_t to)
 	}
 	if (!e)
 		e = send(l, &run);
+	if (!e && run.unknown > 0)
+		e = err_set(&l->text, ERR_TIMEOUT,
+			    "the outcome of some delegations is unknown");
 	if (!e && run.refused > 0)
 		e = err_set(&l->text, ERR_CHECK_FAILED,
 			    "%" PRIu32 " delegations were rejected",
@@ -551,7 +554,7 @@ static json_t *refusals_value(const struct bulk *b)
 	for (uint32_t i = 0; i < b->count; i++) {
 		const char *name;
 
-		if (b->items[i].code == 0)
+		if (b->items[i].code == 0 || b->items[i].state == BULK_UNKNOWN)
 			continue;
 		name = error_name(error_from_number(b->items[i].code));
 		json_put(o, name,
@@ -601,14 +604,15 @@ static json_t *figures(const struct load *l, const struct bulk_run *run)
 			l->bulk.items[i].code == 0;
 	json_put(o, "submitted", json_count(l->bulk.count));
 	json_put(o, "finalised", json_count(good));
-	json_put(o, "refused", json_count(l->bulk.count - good));
+	json_put(o, "refused", json_count(l->bulk.count - good - run->unknown));
 	json_put(o, "refusals", refusals_value(&l->bulk));
 	json_put(o, "seconds", json_real((double)all / 1e6));
 	json_put(o, "submitted_per_s",
 		 json_real(per_second(l->bulk.count, sending)));
 	json_put(o, "finalised_per_s", json_real(per_second(good, all)));
 	json_put(o, "refused_per_s",
-		 json_real(per_second(l->bulk.count - good, all)));
+		 json_real(
+			 per_second(l->bulk.count - good - run->unknown, all)));
 	json_put(o, "ballots_per_s",
 		 json_real(per_second(good * l->ballots, all)));
 	json_put(o, "latency_ms", latency_value(&l->bulk));
@@ -619,6 +623,7 @@ static json_t *figures(const struct load *l, const struct bulk_run *run)
 	json_put(o, "nodes", json_count(l->lab.net->count));
 	json_put(o, "clients", json_count(l->clients));
 	json_put(o, "ballots_per_tx", json_count(l->ballots));
+	json_put(o, "unknown", json_count(run->unknown));
 	return o;
 }
 

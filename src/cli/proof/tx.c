@@ -8,6 +8,7 @@
 #include "cli/signing/mark_text.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
+#include "cli/signing/submission.h"
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>
@@ -304,28 +305,24 @@ const struct cli_command COMMAND_TX_DECODE = {
 
 static int cmd_TX_SUBMIT(struct cli *cli)
 {
-	struct admin_error error;
+	struct submission sent;
 	struct err_text text = {""};
 	struct bytes raw = {NULL, 0};
-	json_t *result;
-	int code;
+	struct hash genesis;
+	json_t *result = NULL;
+	uint64_t now_ms;
+	int failed;
 	enum err e = input_take(cli->words[0], "raw", &raw, &text);
 
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	if (cli->dry_run)
 		return decode(cli, raw);
-	e = cli_submit(cli, raw, &result, &error);
+	failed = cli_network(cli, &genesis, &now_ms);
+	if (!failed && submission_send(cli, &sent, &result, &genesis, raw))
+		failed = submission_fail(cli, &sent);
 	free((void *)(uintptr_t)raw.data);
-	if (e)
-		return cli_refused(cli, &error);
-	code = (int)json_integer_value(
-		json_object_get(json_object_get(result, "result"), "code"));
-	if (code == 0)
-		return cli_emit(cli, result, show_tx);
-	json_decref(result);
-	admin_error_set(&error, error_from_number(code), NULL);
-	return cli_refused(cli, &error);
+	return failed ? failed : cli_emit(cli, result, show_tx);
 }
 
 const struct cli_command COMMAND_TX_SUBMIT = {

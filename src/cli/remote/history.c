@@ -231,6 +231,10 @@ enum err history_submitted(struct remote *r, const json_t *params,
 	} else {
 		e = check_final(r, "tx.submit", f, answer);
 	}
+	/* The error of a request for a proof is no refusal of the transaction.
+	 */
+	if (e && !error_leaves_outcome_unknown(e))
+		e = remote_lacks(r, "the proof of the transaction's result");
 	final_free(f);
 	return e;
 }

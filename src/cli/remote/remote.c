@@ -272,6 +272,17 @@ enum err remote_ask_unproven(struct remote *r, const char *method,
 	return e;
 }
 
+json_t *remote_peek(struct remote *r, const char *method, json_t *params)
+{
+	json_t *result = NULL;
+
+	r->until_ms = clock_mono_ms() + r->cli->timeout_ms;
+	if (!r->caught && remote_call(r, method, params, &result))
+		result = NULL;
+	json_decref(params);
+	return result;
+}
+
 /* --- What was proven --- */
 
 /* SPEC proofs 4.5. */

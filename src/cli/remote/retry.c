@@ -86,19 +86,16 @@ enum err remote_submit(struct remote *r, const json_t *params, json_t **result)
 
 	do {
 		e = call_once(r, "tx.submit", params, result);
-		if (e == ERR_UNREACHABLE || e == ERR_SHUTTING_DOWN)
+		if (error_leaves_outcome_unknown(e))
 			lost = r->error;
 	} while (remote_retries(r, e));
-	if (!e || !lost.code)
+	if (!e || !lost.code || e == ERR_TIMEOUT)
 		return e;
 	/* A transaction that is already final gets these errors too. */
-	if (e == ERR_REPLAY || e == ERR_EXPIRED || e == ERR_KEY_REPLACED) {
-		if (history_find_submitted(r, params, result))
-			return ERR_OK;
-	} else if (!is_outage(r, e) && r->error.retry_after_ms == 0) {
-		return e;
-	}
-	/* The outcome is unknown, so a refusal must not be reported. */
+	if ((e == ERR_REPLAY || e == ERR_EXPIRED || e == ERR_KEY_REPLACED) &&
+	    history_find_submitted(r, params, result))
+		return ERR_OK;
+	/* The refusal of a retry does not cover the earlier attempt. */
 	admin_error_set(&r->error, ERR_UNREACHABLE, NULL);
 	snprintf(r->error.message, sizeof(r->error.message), "%s",
 		 lost.message);

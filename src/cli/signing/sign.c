@@ -8,10 +8,12 @@
 #include "cli/core/render.h"
 #include "cli/remote/remote.h"
 #include "cli/signing/byte_budget.h"
+#include "cli/signing/nonce.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/proxies.h"
 #include "cli/signing/recipients.h"
 #include "cli/signing/resolve_id.h"
+#include "cli/signing/submission.h"
 #include "cli/signing/upgrades.h"
 #include "cli/signing/validator_change.h"
 #include "crypto/keystore.h"
@@ -26,14 +28,13 @@
 
 #define VALID_DEFAULT_S 3600u
 #define REPLAY_TRIES	3
-#define SYNC_POLL_MS	100u
 
 struct signer {
 	const struct secret_key *key;
 	struct secret_key *opened; /* Owned; NULL: the key was lent. */
 	struct hash genesis;
 	uint64_t now_ms;
-	uint64_t nonce;
+	struct nonce_choice choice;
 	uint64_t valid_until_ms;
 	bool nonce_given;
 };
@@ -239,21 +240,6 @@ static const char *signer_name(const struct cli *cli)
 	return cli->signer ? cli->signer : cli_option(cli, "as");
 }
 
-static int ask_nonce(struct cli *cli, struct signer *s)
-{
-	char account[2 * PUBLIC_KEY_BYTES + 1];
-	struct admin_error error;
-	json_t *voter;
-
-	hex_encode(account, secret_key_public(s->key)->b, PUBLIC_KEY_BYTES);
-	if (cli_ask(cli, "voter.get", cli_params_text("account", account),
-		    &voter, &error))
-		return cli_refused(cli, &error);
-	s->nonce = json_get_number(voter, "nonce");
-	json_decref(voter);
-	return CLI_EXIT_OK;
-}
-
 static int prepare(struct cli *cli, struct signer *s)
 {
 	uint64_t seconds = VALID_DEFAULT_S;
@@ -264,7 +250,8 @@ static int prepare(struct cli *cli, struct signer *s)
 
 	/* Some commands sign more than one transaction. */
 	if (!e && cli_takes(cli, "nonce"))
-		e = cli_number(cli, "nonce", UINT64_MAX, &s->nonce, &text);
+		e = cli_number(cli, "nonce", UINT64_MAX, &s->choice.nonce,
+			       &text);
 	if (!e && !as)
 		e = err_set(&text, ERR_USAGE,
 			    "--as is required: give the name of the signing "
@@ -280,7 +267,8 @@ static int prepare(struct cli *cli, struct signer *s)
 	s->nonce_given |=
 		cli_takes(cli, "nonce") && cli_option(cli, "nonce") != NULL;
 	if (!failed && !s->nonce_given)
-		failed = ask_nonce(cli, s);
+		failed = nonce_choose(cli, &s->choice,
+				      secret_key_public(s->key));
 	return failed;
 }
 
@@ -427,61 +415,15 @@ static int dry_run(struct cli *cli, const struct signer *s, struct bytes raw,
 	return cli_emit(cli, o, show_dry);
 }
 
-/* An answer has the same members, whatever was waited for. */
-static void fill_in(json_t *result)
-{
-	static const char *const LATER[] = {"height", "index", "result"};
-
-	for (size_t i = 0; i < sizeof(LATER) / sizeof(LATER[0]); i++) {
-		if (!json_object_get(result, LATER[i]))
-			json_put(result, LATER[i], json_null());
-	}
-}
-
-enum err cli_submit(struct cli *cli, struct bytes raw, json_t **result,
-		    struct admin_error *error)
-{
-	json_t *params = json_object();
-	enum err e;
-
-	json_put(params, "tx", json_hex(raw.data, raw.size));
-	json_put(params, "wait",
-		 json_string(cli->finalized ? "finalized" : "accepted"));
-	json_put(params, "timeout_ms",
-		 json_integer((json_int_t)(cli->timeout_ms < 600000
-						   ? cli->timeout_ms
-						   : 600000)));
-	e = cli_ask(cli, "tx.submit", params, result, error);
-	if (!e)
-		fill_in(*result);
-	return e;
-}
-
-/* An outcome that is an error reads like a refusal. */
-static enum err outcome(json_t **result, struct admin_error *error)
-{
-	const json_t *o = json_object_get(*result, "result");
-	int code = (int)json_integer_value(json_object_get(o, "code"));
-
-	if (!o || code == 0)
-		return ERR_OK;
-	admin_error_set(error, error_from_number(code), NULL);
-	error->number = code;
-	json_decref(*result);
-	*result = NULL;
-	return error->code;
-}
-
-/* One signature and its fate. */
 static enum err attempt(struct cli *cli, const struct signer *s,
 			const struct payload *payload, struct arena *arena,
-			json_t **result, struct admin_error *error)
+			json_t **result, struct submission *sent)
 {
 	struct codec_tx_request request = {
 		.key = s->key,
 		.genesis = &s->genesis,
 		.payload = payload,
-		.nonce = s->nonce,
+		.nonce = s->choice.nonce,
 		.valid_until_ms = s->valid_until_ms,
 	};
 	struct err_text text = {""};
@@ -489,15 +431,15 @@ static enum err attempt(struct cli *cli, const struct signer *s,
 	enum err e = codec_tx_sign(&raw, NULL, arena, &request, &text);
 
 	*result = NULL;
+	*sent = (struct submission){.is_unknown = false};
 	if (e)
-		return admin_error_set(error, e, text.text);
-	e = cli_submit(cli, raw, result, error);
-	return e ? e : outcome(result, error);
+		return admin_error_set(&sent->error, e, text.text);
+	return submission_send(cli, sent, result, &s->genesis, raw);
 }
 
 /* The node signs for these accounts, too, so one of its own transactions may
- * wait with the nonce. For others that refusal keeps a command which is
- * repeated from paying twice. True after a pause. */
+ * wait with the nonce. None of these kinds can take effect twice. Returns true
+ * after a pause. */
 static bool waits_for_node(const struct payload *payload,
 			   const struct admin_error *error, uint64_t until_ms)
 {
@@ -513,80 +455,46 @@ static bool waits_for_node(const struct payload *payload,
 	return true;
 }
 
-/* A node that is catching up may report a nonce that is already used in a
- * block that it has not applied. */
-static int wait_in_sync(struct cli *cli, uint64_t until_ms)
-{
-	for (bool is_first = true;; is_first = false) {
-		json_t *status;
-		const int failed = cli_call(cli, "node.status", NULL, &status);
-		const bool synced = json_get_flag(status, "synced");
-
-		json_decref(status);
-		if (failed || synced)
-			return failed;
-		if (clock_mono_ms() >= until_ms)
-			return cli_fail_code(
-				cli, ERR_NOT_READY,
-				"the nonce was already used, and the node did "
-				"not catch up within --timeout to report a "
-				"free nonce");
-		if (is_first)
-			cli_note(cli, "waiting until the node is in sync");
-		clock_sleep_ms(SYNC_POLL_MS);
-	}
-}
-
-/* Another transaction of the account may have taken the nonce meanwhile. A
- * remote node could say so to get the same payment signed twice. */
 static int submit(struct cli *cli, struct signer *s,
 		  const struct payload *payload, struct arena *arena,
 		  json_t **result)
 {
 	const uint64_t until_ms = clock_mono_ms() + cli->timeout_ms;
-	struct admin_error error;
+	struct submission sent;
 	enum err e = ERR_OK;
 
 	for (int replays = 0;;) {
-		uint64_t used = s->nonce;
 		int failed;
 
 		arena_reset(arena);
-		e = attempt(cli, s, payload, arena, result, &error);
-		replays += e == ERR_REPLAY;
-		if (!e || s->nonce_given || cli->remote ||
-		    replays == REPLAY_TRIES ||
-		    (e != ERR_REPLAY &&
-		     !waits_for_node(payload, &error, until_ms)))
+		e = attempt(cli, s, payload, arena, result, &sent);
+		if (!e || s->nonce_given)
 			break;
-		failed = e == ERR_REPLAY ? wait_in_sync(cli, until_ms)
-					 : CLI_EXIT_OK;
-		if (!failed)
-			failed = ask_nonce(cli, s);
+		if (e == ERR_REPLAY && ++replays < REPLAY_TRIES)
+			failed = nonce_replace(cli, &s->choice, &s->genesis,
+					       payload, &sent.error);
+		else if (!cli->remote &&
+			 waits_for_node(payload, &sent.error, until_ms))
+			failed = nonce_choose(cli, &s->choice,
+					      secret_key_public(s->key));
+		else
+			break;
 		if (failed)
 			return failed;
-		if (e == ERR_REPLAY && s->nonce == used)
-			s->nonce++;
 	}
-	if (cli->remote && (e == ERR_UNREACHABLE || e == ERR_TIMEOUT) &&
-	    cli_takes(cli, "nonce"))
-		cli_note(cli,
-			 "the transaction may have reached the node; if you "
-			 "retry, add --nonce %" PRIu64
-			 " so that it cannot be executed twice",
-			 s->nonce);
 	if (e == ERR_BYTE_BUDGET)
-		byte_budget_explain(cli, secret_key_public(s->key), &error);
+		byte_budget_explain(cli, secret_key_public(s->key),
+				    &sent.error);
 	if (!e)
-		json_put(*result, "nonce", json_u64(s->nonce));
-	return e ? cli_refused(cli, &error) : CLI_EXIT_OK;
+		json_put(*result, "nonce", json_u64(s->choice.nonce));
+	return e ? submission_fail(cli, &sent) : CLI_EXIT_OK;
 }
 
 static int sign_dry(struct cli *cli, const struct signer *s,
 		    const struct payload *payload, struct arena *arena)
 {
 	struct codec_tx_request request = {s->key, &s->genesis, payload,
-					   s->nonce, s->valid_until_ms};
+					   s->choice.nonce, s->valid_until_ms};
 	struct err_text text = {""};
 	struct bytes raw;
 	enum err e = codec_tx_sign(&raw, NULL, arena, &request, &text);
@@ -686,7 +594,7 @@ int cli_transact(struct cli *cli, const struct payload *payload,
 int cli_transact_with_nonce(struct cli *cli, const struct payload *payload,
 			    uint64_t nonce, json_t **result)
 {
-	const struct signer s = {.nonce = nonce, .nonce_given = true};
+	const struct signer s = {.choice.nonce = nonce, .nonce_given = true};
 
 	*result = NULL;
 	return transact(cli, payload, s, result);

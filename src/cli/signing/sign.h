@@ -62,11 +62,6 @@ void cli_show_sent(struct cli *cli, const json_t *value);
 /* Sign, send, and show what the network said; the exit code. */
 int cli_transact_show(struct cli *cli, const struct payload *payload);
 
-/* Hand a SignedTx to the node and wait as --wait and --timeout say. *result is
- * what tx.submit answered; the error is not told. */
-enum err cli_submit(struct cli *cli, struct bytes raw, json_t **result,
-		    struct admin_error *error) MUST_USE;
-
 /* What a transaction says. */
 struct tx;
 json_t *tx_value(const struct tx *tx);

@@ -1,0 +1,231 @@
+#include "cli/signing/nonce.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/hex.h"
+#include "cli/remote/remote.h"
+#include "cli/signing/resolve_id.h"
+#include "proto/codec_tx.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#define POLL_MS 200u
+/* The time for a node that has just started to learn its peers' heights. */
+#define CONNECT_MS 1000u
+
+/* A response that only guides the search, and needs no proof; or NULL. */
+static json_t *peek(struct cli *cli, const char *method, json_t *params)
+{
+	struct admin_error error;
+	json_t *result;
+
+	if (cli->remote)
+		return remote_peek(cli->remote, method, params);
+	return cli_ask(cli, method, params, &result, &error) ? NULL : result;
+}
+
+/* A node of a halted network may not be in sync either, but has nothing to
+ * fetch, and must accept transactions. */
+static bool is_catching_up(const json_t *status, uint64_t waited_ms)
+{
+	if (json_get_flag(status, "stranded"))
+		return false;
+	return json_get_number(status, "sync_target") >
+		       json_get_number(status, "height") ||
+	       (waited_ms < CONNECT_MS &&
+		json_get_number(status, "mempool") == 0);
+}
+
+/* Returns false after --timeout. `is_stale`: the node has reported a nonce that
+ * was already used. */
+static bool wait_in_sync(struct cli *cli, uint64_t *height, bool is_stale)
+{
+	const uint64_t start_ms = clock_mono_ms();
+
+	for (unsigned polls = 0;; polls++) {
+		json_t *status = peek(cli, "node.status", json_object());
+		const uint64_t waited_ms = clock_mono_ms() - start_ms;
+		const bool waits =
+			status && !json_get_flag(status, "synced") &&
+			(is_stale || is_catching_up(status, waited_ms));
+
+		*height = json_get_number(status, "height");
+		json_decref(status);
+		if (!waits || waited_ms >= cli->timeout_ms)
+			return !waits;
+		if (polls == CONNECT_MS / POLL_MS)
+			cli_note(cli, "waiting until the node is in sync");
+		clock_sleep_ms(POLL_MS);
+	}
+}
+
+int nonce_choose(struct cli *cli, struct nonce_choice *out,
+		 const struct public_key *key)
+{
+	struct admin_error error;
+	json_t *voter;
+
+	out->key = *key;
+	/* The nonce of a node that stays behind may still be right. */
+	(void)wait_in_sync(cli, &out->height, false);
+	if (cli_ask(cli, "voter.get", id_params_account(key), &voter, &error))
+		return cli_refused(cli, &error);
+	out->account = json_get_number(voter, "index");
+	out->nonce = json_get_number(voter, "nonce");
+	json_decref(voter);
+	return CLI_EXIT_OK;
+}
+
+/* --- The rival: the finalised transaction that used the nonce --- */
+
+struct search {
+	const struct nonce_choice *choice;
+	const struct hash *genesis;
+	uint64_t until_ms;
+	struct arena arena; /* owns the rival's data */
+	struct tx rival;
+	bool has_failed;
+};
+
+/* With --node, the response of tx.get is proven by a receipt. */
+static bool fetch_rival(struct cli *cli, struct search *s, const char *id)
+{
+	struct admin_error error;
+	const char *hex;
+	json_t *found;
+	uint8_t *raw;
+	size_t size;
+	bool is_decoded;
+
+	if (cli_ask(cli, "tx.get", cli_params_text("tx", id), &found, &error))
+		return false;
+	hex = json_get_text(found, "raw");
+	size = strlen(hex) / 2;
+	arena_reset(&s->arena);
+	raw = arena_alloc(&s->arena, size + 1);
+	is_decoded = raw && hex_decode(raw, size, hex, strlen(hex)) &&
+		     !codec_tx_decode(&s->rival, &s->arena, s->genesis,
+				      (struct bytes){raw, size}, NULL);
+	s->has_failed =
+		json_get_number(json_object_get(found, "result"), "code") != 0;
+	json_decref(found);
+	return is_decoded && s->rival.nonce == s->choice->nonce &&
+	       public_key_equal(tx_payer(&s->rival), &s->choice->key);
+}
+
+/* Nodes before release 0.3.0 list only the ids. */
+static bool may_be_rival(const json_t *row, const struct nonce_choice *choice)
+{
+	return !json_object_get(row, "nonce") ||
+	       (json_get_number(row, "nonce") == choice->nonce &&
+		json_get_number(row, "account_index") == choice->account);
+}
+
+static bool find_rival(struct cli *cli, struct search *s)
+{
+	uint64_t height = s->choice->height;
+	bool found = false;
+
+	while (!found && clock_mono_ms() < s->until_ms) {
+		json_t *block = peek(cli, "block.get",
+				     cli_params_number("height", ++height));
+		const json_t *row;
+		size_t i;
+
+		if (!block)
+			break;
+		json_array_foreach (json_object_get(block, "txs"), i, row) {
+			if (!found && may_be_rival(row, s->choice) &&
+			    clock_mono_ms() < s->until_ms)
+				found = fetch_rival(cli, s,
+						    json_get_text(row, "tx"));
+		}
+		json_decref(block);
+	}
+	return found;
+}
+
+/* A second transaction of these kinds replaces the first, or is refused. */
+static bool is_idempotent(const struct payload *p)
+{
+	return p->kind == PAYLOAD_VOTE || p->kind == PAYLOAD_DECLARE ||
+	       p->kind == PAYLOAD_LEAVE;
+}
+
+/* Whether two runs of one command could have produced these payloads. Their
+ * bytes can differ, because dates and defaults depend on the time. */
+static bool may_be_same_request(const struct payload *a,
+				const struct payload *b)
+{
+	if (a->kind != b->kind)
+		return false;
+	if (a->kind == PAYLOAD_TRANSFER)
+		return a->transfer.amount == b->transfer.amount &&
+		       public_key_equal(&a->transfer.to, &b->transfer.to);
+	return a->kind != PAYLOAD_SUBMIT ||
+	       (a->submit.title.size == b->submit.title.size &&
+		memcmp(a->submit.title.data, b->submit.title.data,
+		       a->submit.title.size) == 0);
+}
+
+static int fail_repeated(const struct cli *cli, const struct tx *rival)
+{
+	char id[HASH_HEX_BYTES], message[ERR_TEXT_BYTES];
+
+	hash_hex(id, &rival->id);
+	snprintf(message, sizeof(message),
+		 "nonce %" PRIu64
+		 " was used by transaction %s, which succeeded "
+		 "and may be an earlier run of this command",
+		 rival->nonce, id);
+	return cli_fail_with(
+		cli, ERR_REPLAY, message,
+		"check it with `bcai-gov tx show`; running the command "
+		"again signs an additional transaction");
+}
+
+static int check_rival(struct cli *cli, struct search *s,
+		       const struct payload *payload,
+		       const struct admin_error *refusal)
+{
+	int failed = CLI_EXIT_OK;
+
+	s->until_ms = clock_mono_ms() + cli->timeout_ms;
+	arena_init(&s->arena, CODEC_TX_ARENA_BYTES + LIMIT_TX_BYTES);
+	if (!find_rival(cli, s))
+		failed = cli_refused(cli, refusal);
+	else if (!s->has_failed && !is_idempotent(payload) &&
+		 may_be_same_request(payload, &s->rival.payload))
+		failed = fail_repeated(cli, &s->rival);
+	arena_fini(&s->arena);
+	return failed;
+}
+
+int nonce_replace(struct cli *cli, struct nonce_choice *choice,
+		  const struct hash *genesis, const struct payload *payload,
+		  const struct admin_error *refusal)
+{
+	const struct nonce_choice used = *choice;
+	struct search search = {.choice = &used, .genesis = genesis};
+	int failed = CLI_EXIT_OK;
+
+	if (!wait_in_sync(cli, &choice->height, true))
+		return cli_fail_with(
+			cli, ERR_NOT_READY,
+			"the nonce was already used, and the node did not "
+			"catch up within --timeout",
+			"wait until the node is in sync, and check whether an "
+			"earlier run of this command took effect before you "
+			"repeat it");
+	/* A remote node could collect ballots with higher nonces, and use them
+	 * to override a later ballot. */
+	if (cli->remote || !is_idempotent(payload))
+		failed = check_rival(cli, &search, payload, refusal);
+	if (!failed)
+		failed = nonce_choose(cli, choice, &used.key);
+	if (!failed && choice->nonce <= used.nonce)
+		choice->nonce = used.nonce + 1;
+	return failed;
+}

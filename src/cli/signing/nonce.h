@@ -1,0 +1,27 @@
+/* Choice of a transaction's nonce, and the conditions for signing again after
+ * `replay`. SPEC transactions 4. */
+#ifndef BCAI_CLI_NONCE_H
+#define BCAI_CLI_NONCE_H
+
+#include "cli/core/cli.h"
+#include "governance/payload.h"
+
+struct nonce_choice {
+	struct public_key key;
+	uint64_t account; /* the index of the key's account */
+	uint64_t nonce;
+	uint64_t height; /* at which the nonce was unused */
+};
+
+/* Choose the key's lowest unused nonce, after waiting for a node that is
+ * catching up. Reports an error, and returns the exit code. */
+int nonce_choose(struct cli *cli, struct nonce_choice *out,
+		 const struct public_key *key);
+/* Choose another nonce after the refusal `replay`, if `payload` cannot take
+ * effect twice as a result. Otherwise reports the refusal. Returns the exit
+ * code. */
+int nonce_replace(struct cli *cli, struct nonce_choice *choice,
+		  const struct hash *genesis, const struct payload *payload,
+		  const struct admin_error *refusal);
+
+#endif

@@ -1,0 +1,287 @@
+#include "cli/signing/submission.h"
+
+#include "base/arena.h"
+#include "base/hex.h"
+#include "cli/core/render.h"
+#include "proto/codec_tx.h"
+
+#include <inttypes.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define WAIT_MAX_MS 600000u
+/* A longer transaction is printed only in JSON. */
+#define SHOWN_BYTES_MAX 512u
+#define REPORT_BYTES	4096u
+
+/* --- The report of an unknown outcome --- */
+
+static bool prints_json(const struct cli *cli)
+{
+	return cli->format == FORMAT_JSON || cli->format == FORMAT_NDJSON;
+}
+
+static void describe_repeat(char out[REPORT_BYTES / 2], const struct cli *cli,
+			    const struct submission *s)
+{
+	const size_t size = REPORT_BYTES / 2;
+	char hex[2 * SHOWN_BYTES_MAX + 1];
+
+	if (cli->command == CLI_TX_SUBMIT) {
+		snprintf(out, size,
+			 "it is safe to submit the same bytes again");
+	} else if (cli_takes(cli, "nonce")) {
+		snprintf(out, size,
+			 "if you repeat the command, add --nonce %" PRIu64
+			 " so that it cannot be executed twice",
+			 s->nonce);
+	} else if (s->raw.size <= SHOWN_BYTES_MAX) {
+		hex_encode(hex, s->raw.data, s->raw.size);
+		snprintf(out, size,
+			 "it is safe to send it again with `bcai-gov tx submit "
+			 "%s`",
+			 hex);
+	} else {
+		snprintf(out, size, "check it before you repeat the command");
+	}
+}
+
+static char *unknown_as_json(const struct cli *cli, const struct submission *s,
+			     const char *hint)
+{
+	const struct admin_error *e = &s->error;
+	json_t *o = json_object(), *line = json_object();
+	char *text;
+
+	json_put(o, "code", json_integer(e->number));
+	json_put(o, "name", json_cstring(e->name));
+	json_put(o, "message", json_text(e->message, strlen(e->message)));
+	json_put(o, "hint", json_cstring(hint));
+	if (e->retry_after_ms)
+		json_put(o, "retry_after_ms", json_integer(e->retry_after_ms));
+	json_put(o, "outcome", json_cstring("unknown"));
+	json_put(o, "tx", json_hash(&s->id));
+	if (s->valid_until_ms) {
+		json_put(o, "nonce", json_u64(s->nonce));
+		json_put(o, "valid_until_ms", json_u64(s->valid_until_ms));
+	}
+	json_put(o, "raw", json_hex(s->raw.data, s->raw.size));
+	json_put(line, "error", o);
+	text = json_dumps(line, cli->format == FORMAT_JSON ? JSON_INDENT(2)
+							   : JSON_COMPACT);
+	json_decref(line);
+	return text;
+}
+
+/* Formatted in advance, because a signal handler can only write. */
+struct report {
+	char note[REPORT_BYTES];
+	char *json; /* owned; NULL unless the output is JSON */
+};
+
+static void report_unknown(struct report *out, const struct cli *cli,
+			   const struct submission *s)
+{
+	char id[HASH_HEX_BYTES], repeat[REPORT_BYTES / 2];
+
+	hash_hex(id, &s->id);
+	describe_repeat(repeat, cli, s);
+	snprintf(out->note, sizeof(out->note),
+		 "bcai-gov: the outcome is unknown: the transaction may have "
+		 "been finalised, or may still be until %s\n"
+		 "  check: bcai-gov tx show %s\n  hint: %s",
+		 s->valid_until_ms ? show_time(s->valid_until_ms)
+				   : "it expires",
+		 id, repeat);
+	out->json = prints_json(cli) ? unknown_as_json(cli, s, repeat) : NULL;
+}
+
+static void write_line(int fd, const char *text)
+{
+	const char *const parts[] = {text, "\n"};
+
+	for (size_t i = 0; text && text[0] && i < 2; i++) {
+		if (write(fd, parts[i], strlen(parts[i])) < 0)
+			return;
+	}
+}
+
+static void report_write(const struct report *report)
+{
+	write_line(STDERR_FILENO, report->note);
+	write_line(STDOUT_FILENO, report->json);
+}
+
+/* --- Signals --- */
+
+static struct report last_success;
+static const struct report *_Atomic on_interrupt = &last_success;
+
+static void interrupt(int number)
+{
+	report_write(on_interrupt);
+	raise(number);
+	/* The default action does not end a container's first process. */
+	_exit(128 + number);
+}
+
+static void catch_signals(void)
+{
+	static const int SIGNALS[] = {SIGINT, SIGTERM, SIGHUP};
+	const struct sigaction action = {
+		.sa_handler = interrupt,
+		.sa_flags = (int)(SA_RESETHAND | SA_NODEFER)};
+	struct sigaction old;
+
+	for (size_t i = 0; i < sizeof(SIGNALS) / sizeof(SIGNALS[0]); i++) {
+		if (sigaction(SIGNALS[i], NULL, &old) == 0 &&
+		    old.sa_handler != SIG_IGN)
+			sigaction(SIGNALS[i], &action, NULL);
+	}
+}
+
+void submission_remind(void)
+{
+	report_write(&last_success);
+}
+
+/* --- Sending --- */
+
+/* The node validates the bytes, because it may know more kinds than this
+ * release. */
+static void identify(struct submission *s, const struct hash *genesis)
+{
+	struct signature signature;
+	struct arena arena;
+	struct bytes body;
+	struct tx tx;
+
+	if (tx_split(&body, &signature, s->raw, NULL) == ERR_OK)
+		tx_compute_id(&s->id, genesis, body);
+	arena_init(&arena, CODEC_TX_ARENA_BYTES);
+	if (codec_tx_decode(&tx, &arena, genesis, s->raw, NULL) == ERR_OK) {
+		s->nonce = tx.nonce;
+		s->valid_until_ms = tx.valid_until_ms;
+	}
+	arena_fini(&arena);
+}
+
+static enum err call_node(struct cli *cli, struct submission *s,
+			  json_t **result)
+{
+	json_t *params = json_object();
+	enum err e;
+	int code;
+
+	json_put(params, "tx", json_hex(s->raw.data, s->raw.size));
+	json_put(params, "wait",
+		 json_string(cli->finalized ? "finalized" : "accepted"));
+	json_put(params, "timeout_ms",
+		 json_count(cli->timeout_ms < WAIT_MAX_MS ? cli->timeout_ms
+							  : WAIT_MAX_MS));
+	e = cli_ask(cli, "tx.submit", params, result, &s->error);
+	s->is_unknown = error_leaves_outcome_unknown(e);
+	code = (int)json_integer_value(
+		json_object_get(json_object_get(*result, "result"), "code"));
+	if (e || code == 0)
+		return e;
+	admin_error_set(&s->error, error_from_number(code), NULL);
+	s->error.number = code;
+	json_decref(*result);
+	*result = NULL;
+	return s->error.code;
+}
+
+static void succeed(const struct cli *cli, const struct submission *s,
+		    json_t *result)
+{
+	/* The output has the same fields with either value of --wait. */
+	static const char *const LATER[] = {"height", "index", "result"};
+	char id[HASH_HEX_BYTES];
+
+	for (size_t i = 0; i < sizeof(LATER) / sizeof(LATER[0]); i++) {
+		if (!json_object_get(result, LATER[i]))
+			json_put(result, LATER[i], json_null());
+	}
+	hash_hex(id, &s->id);
+	snprintf(last_success.note, sizeof(last_success.note),
+		 "bcai-gov: the command did not complete, but its transaction "
+		 "%s was %s",
+		 id, cli->finalized ? "finalised" : "accepted");
+	if (!cli->finalized && s->valid_until_ms)
+		cli_note(
+			cli,
+			"the transaction expires at %s; if it is not finalised "
+			"by then, sign it again with the same nonce, %" PRIu64,
+			show_time(s->valid_until_ms), s->nonce);
+}
+
+enum err submission_send(struct cli *cli, struct submission *out,
+			 json_t **result, const struct hash *genesis,
+			 struct bytes raw)
+{
+	static struct report interrupted;
+	enum err e;
+
+	*out = (struct submission){.raw = raw};
+	identify(out, genesis);
+	admin_error_set(&out->error, ERR_TIMEOUT, "a signal ended the wait");
+	report_unknown(&interrupted, cli, out);
+	fflush(stdout);
+	on_interrupt = &interrupted;
+	catch_signals();
+	e = call_node(cli, out, result);
+	if (!e)
+		succeed(cli, out, *result);
+	on_interrupt = &last_success;
+	free(interrupted.json);
+	return e;
+}
+
+/* --- Failures --- */
+
+static int fail_unknown(const struct cli *cli, const struct submission *s)
+{
+	const enum cli_exit code = cli_exit_of(s->error.code);
+	struct report report;
+
+	if (!prints_json(cli))
+		cli_note(cli, "%s", s->error.message);
+	/* The hints of other errors invite a plain retry. */
+	if (s->error.code == ERR_TIMEOUT || s->error.code == ERR_CHECK_FAILED)
+		cli_note(cli, "%s", s->error.hint);
+	report_unknown(&report, cli, s);
+	report_write(&report);
+	free(report.json);
+	return (int)(code == CLI_EXIT_REFUSED ? CLI_EXIT_UNREACHABLE : code);
+}
+
+int submission_fail(struct cli *cli, struct submission *s)
+{
+	struct admin_error *error = &s->error;
+
+	if (s->is_unknown)
+		return fail_unknown(cli, s);
+	if (error->code == ERR_RATE_LIMITED &&
+	    strstr(error->message, ERROR_NONCE_PENDING)) {
+		/* People would be shown the delay instead of the hint. */
+		if (!prints_json(cli))
+			error->retry_after_ms = 0;
+		snprintf(
+			error->hint, sizeof(error->hint),
+			"the pending transaction may be an earlier run of this "
+			"command; wait until `bcai-gov tx show` finds it, and "
+			"check its contents");
+	}
+	/* The node checks the expiry before the nonce. */
+	if (error->code == ERR_EXPIRED && cli->command == CLI_TX_SUBMIT)
+		snprintf(
+			error->hint, sizeof(error->hint),
+			"an earlier submission may have been finalised; if you "
+			"sign it again, use --nonce %" PRIu64,
+			s->nonce);
+	return cli_refused(cli, error);
+}

@@ -1,0 +1,139 @@
+"""The outcomes of a submission: finalised, refused or unknown. None of them pays twice."""
+
+import json
+import os
+import signal
+import socket
+import subprocess
+import tempfile
+
+from lib.inputs import key_of
+from lib.remote import Member
+from lib.unsteady import Fault, UnsteadyProxy
+
+TOKEN = 1_000_000
+
+
+def pay(amount):
+    return ["stake", "transfer", "bob_dev", str(amount), "--as", "alice_whale"]
+
+
+def stake(net):
+    return int(net.nodes[0].rpc("voter.get", account=key_of(net, "bob_dev"))["stake"])
+
+
+def intercepted(net, words, method, meddle):
+    """Run a command through a relay, and return its exit code and output. The first call of
+    `method` gets the response meddle(forward, process); None closes the connection."""
+    with tempfile.TemporaryDirectory() as folder, socket.socket(socket.AF_UNIX) as node, \
+            socket.create_server(f"{folder}/s", family=socket.AF_UNIX) as listener:
+        node.connect(net.nodes[0].socket)
+        process = subprocess.Popen(
+            [os.path.join(net.build, "bcai-gov"), "-o", "json", "--keys", net.keys,
+             "--socket", f"{folder}/s", *words], stdout=subprocess.PIPE)
+        with listener.accept()[0] as client, client.makefile("rb") as requests, \
+                node.makefile("rb") as responses:
+            for line in requests:
+                def forward(line=line):
+                    node.sendall(line)
+                    return json.loads(responses.readline())
+
+                if json.loads(line)["method"] == method:
+                    method, response = None, meddle(forward, process)
+                else:
+                    response = forward()
+                if response is None:
+                    break
+                client.sendall(json.dumps(response).encode() + b"\n")
+        output = process.communicate()[0]
+    return process.returncode, json.loads(output)
+
+
+def failing(code):
+    return lambda forward, _: {"jsonrpc": "2.0", "id": forward()["id"],
+                               "error": {"code": code, "message": "failed"}}
+
+
+def disconnect(forward, _):
+    forward()
+
+
+def terminate(forward, process):
+    forward()
+    process.terminate()
+    process.wait()
+
+
+def test_unknown_outcomes(context):
+    net = context.network(validators=1, params=["checkpoint.ms=50"])
+    node, before = net.nodes[0], stake(net)
+    shutting_down, timeout, disk_full = failing(101), failing(102), failing(705)
+    cases = [(shutting_down, 2), (timeout, 7), (disk_full, 2), (disconnect, 2),
+             (terminate, -signal.SIGTERM)]
+    for meddle, expected in cases:
+        code, output = intercepted(net, pay(1), "tx.submit", meddle)
+        error = output["error"]
+        assert (code, error["outcome"]) == (expected, "unknown")
+        assert node.rpc("tx.get", tx=error["tx"])["raw"] == error["raw"]
+        assert f"--nonce {error['nonce']} " in error["hint"]
+        node.cli(*pay(1), "--nonce", error["nonce"], expect=1)
+
+    signed = node.cli(*pay(1), "--dry-run", expect=0).data
+    code, output = intercepted(net, ["tx", "submit", signed["raw"]], "tx.submit", shutting_down)
+    assert (code, output["error"]["tx"]) == (2, signed["tx"])
+
+    proxy = UnsteadyProxy(net.up["nodes"][0]["http"])
+    refusal = {"error": {"code": 430, "message": "no", "data": {"name": "not_enough_stake"}}}
+    proxy.plan({"tx.submit": [Fault(delivered=True),
+                              Fault(422, body=json.dumps(refusal).encode())]})
+    assert Member(net, proxy.url)(*pay(1), expect=2).data["error"]["outcome"] == "unknown"
+    assert stake(net) - before == (len(cases) + 2) * TOKEN
+
+
+def test_used_nonce_is_replaced_only_for_another_request(context):
+    net = context.network(validators=1, params=["checkpoint.ms=50"])
+    node, before, rivals = net.nodes[0], stake(net), []
+
+    def overtake():
+        rivals.append(node.cli(*pay(1), "--valid", "600", expect=0).data["tx"])
+
+    def overtake_first(forward, _):
+        overtake()
+        return forward()
+
+    code, output = intercepted(net, pay(1), "tx.submit", overtake_first)
+    assert (code, output["error"]["name"]) == (1, "replay")
+    assert rivals[0] in output["error"]["message"]
+    assert intercepted(net, pay(10), "tx.submit", overtake_first)[0] == 0
+    assert stake(net) - before == 12 * TOKEN
+
+    proxy = UnsteadyProxy(net.up["nodes"][0]["http"])
+    member = Member(net, proxy.url)
+
+    class Overtaking(list):
+        """Faults whose request reaches the node after a rival transaction."""
+
+        def pop(self, index):
+            overtake()
+            return super().pop(index)
+
+    for amount, expected in (1, 1), (100, 0):
+        proxy.plan({"tx.submit": Overtaking([None])})
+        member(*pay(amount), expect=expected)
+    assert stake(net) - before == 114 * TOKEN
+
+    behind = {**node.status(), "synced": False, "sync_target": "1000"}
+    proxy.plan({"node.status": [Fault(200, body=json.dumps(behind).encode())] * 2})
+    member(*pay(1))
+    assert proxy.requests["node.status"][2].time < proxy.requests["voter.get"][-1].time
+
+
+def test_pending_nonce_is_named(context):
+    net = context.network(validators=2)
+    node = net.nodes[0]
+    net.nodes[1].stop()
+    first = node.cli(*pay(1), "--wait", "accepted", "--valid", "600", expect=0)
+    assert "expires at" in first.err
+    error = node.cli(*pay(1), expect=1).data["error"]
+    assert first.data["tx"] in error["message"]
+    assert "try again" not in error["hint"]
