@@ -371,6 +371,7 @@ const phrases = {
 	"error.proposal_rate_limited": "Sie haben das Limit für diese Aktion erreicht. Versuchen Sie es später erneut.",
 	"error.pruned": "Dieser Server speichert den Eintrag nicht mehr. Fragen Sie Ihre Organisation nach einem Archivserver.",
 	"error.stake_unbacked": "Der Tresor hat keine Token für diesen Anteil. Heben Sie weniger ab oder warten Sie, bis der Tresor gefüllt ist.",
+	"error.replay": "Eine frühere Anfrage von Ihnen wurde ausgeführt, möglicherweise dieselbe. Prüfen Sie das, bevor Sie sie erneut senden.",
 	"error.timeout": "Der Server hat nicht rechtzeitig geantwortet. Ihre Anfrage kann trotzdem noch ausgeführt werden. Sie können sie von dieser Seite aus gefahrlos erneut senden.",
 	"error.too_large": "Ihre Eingabe ist zu lang. Bitte kürzen Sie sie.",
 	"error.too_many_changes": "Sie können Ihre Stimme nicht noch einmal ändern. Ihre letzte Stimme bleibt gültig.",

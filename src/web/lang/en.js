@@ -370,6 +370,7 @@ const phrases = {
 	"error.proposal_rate_limited": "You have reached the limit for this action. Try again later.",
 	"error.pruned": "This server no longer stores that record. Ask your organisation for the address of an archive server.",
 	"error.stake_unbacked": "The vault has no tokens for this stake. Withdraw less, or wait until the vault is funded.",
+	"error.replay": "An earlier request of yours has gone through, and may be the same as this one. Check before you send it again.",
 	"error.timeout": "The server did not respond in time. Your request may still go through. It is safe to send it again from this page.",
 	"error.too_large": "Your entry is too long. Shorten it.",
 	"error.too_many_changes": "You cannot change your vote again. Your last ballot remains valid.",

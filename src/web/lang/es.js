@@ -371,6 +371,7 @@ const phrases = {
 	"error.proposal_rate_limited": "Ha alcanzado el límite por ahora. Reinténtelo más tarde.",
 	"error.pruned": "Este servidor ya no guarda ese dato. Pida a su organización la dirección de un servidor de archivo.",
 	"error.stake_unbacked": "La bóveda no tiene tokens para esta participación. Retire menos o espere a que tenga fondos.",
+	"error.replay": "Una solicitud suya anterior ya se completó y puede ser esta misma. Compruébelo antes de reenviarla.",
 	"error.timeout": "El servidor no respondió a tiempo. Su solicitud aún puede completarse. Puede reenviarla sin riesgo desde esta página.",
 	"error.too_large": "El texto es demasiado largo. Acórtelo.",
 	"error.too_many_changes": "No puede volver a cambiar su voto. Su último voto sigue siendo válido.",

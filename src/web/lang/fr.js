@@ -371,6 +371,7 @@ const phrases = {
 	"error.proposal_rate_limited": "Vous avez atteint la limite pour l’instant. Réessayez plus tard.",
 	"error.pruned": "Ce serveur ne conserve plus cette donnée. Demandez à votre organisation l’adresse d’un serveur d’archives.",
 	"error.stake_unbacked": "Le coffre n’a pas de jetons pour cette participation. Retirez moins ou attendez qu’il soit approvisionné.",
+	"error.replay": "Une de vos demandes précédentes a abouti, peut-être la même. Vérifiez avant de la renvoyer.",
 	"error.timeout": "Le serveur n’a pas répondu à temps. Votre demande peut encore aboutir. Vous pouvez la renvoyer sans risque depuis cette page.",
 	"error.too_large": "Votre saisie est trop longue. Raccourcissez-la.",
 	"error.too_many_changes": "Vous ne pouvez plus modifier votre vote. Votre dernier bulletin reste valable.",

@@ -133,6 +133,11 @@ async function start() {
 	remember("network", client.genesisHash);
 	session.oneVoteEach = !uses().tokens;
 	session.voters = status.voters;
+	const pending = `pending/${client.genesisHash}/`;
+	client.journal = {
+		load: (account) => recall(pending + account, "sessionStorage"),
+		save: (account, value) => remember(pending + account, value, "sessionStorage"),
+	};
 	session.client = client;
 	initialCouncil = council;
 }

@@ -16,7 +16,6 @@ const LIKE = {
 	shutting_down: "busy",
 	rate_limited: "busy",
 	too_many_connections: "busy",
-	replay: "busy",
 	nonce_too_far: "busy",
 	older_ballot: "busy",
 	validity_too_long: "expired",

@@ -45,6 +45,9 @@ export class Client {
 		this.epochProofs = [];
 		/** @type {Map<string, Sender>} */
 		this.senders = new Map();
+		/** Keeps payments and proposals with an unknown outcome for a later client.
+		 * @type {import("./sender.js").Journal | null} */
+		this.journal = null;
 	}
 
 	/** The current time by the node's clock, because a phone's may be days
@@ -93,11 +96,13 @@ export class Client {
 	 * it is safe to repeat the payload as this key's next send.
 	 * @param {Key} key
 	 * @param {Payload} payload
+	 * @param {{nonce?: bigint | number | string}} [options] With the `nonce`
+	 *   of a `timeout`, any client can safely repeat the payload.
 	 */
-	send(key, payload) {
+	send(key, payload, { nonce } = {}) {
 		const sender = this.senders.get(key.account) ?? new Sender(this, key);
 		this.senders.set(key.account, sender);
-		return sender.send(payload);
+		return sender.send(payload, nonce === undefined ? nonce : BigInt(nonce));
 	}
 
 	/** Fetches a proposal and checks that its id matches its text and

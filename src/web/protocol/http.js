@@ -8,7 +8,7 @@ const TOO_MANY_REQUESTS = 429;
 /** The default time limit for retrying a read. */
 export const READ_PATIENCE_MS = 10000;
 /** Errors of rate limits. The request was not processed. */
-export const LIMITED = ["too_many_requests", "rate_limited"];
+const LIMITED = ["too_many_requests", "rate_limited"];
 /** Transient errors, which are worth retrying. */
 export const PASSING = [...LIMITED, "unreachable", "timeout", "busy",
 	"not_ready", "shutting_down", "too_many_connections"];

@@ -1,21 +1,41 @@
 // Submission of one key's transactions, each executed at most once: SPEC
 // transactions 4 and 5.
 //
-// If a response is lost, the same bytes are sent again. Only ballots are ever
-// signed a second time, which is safe because the second ballot replaces the
-// first. For any other transaction, a node could falsely report "replay" to
-// have it executed twice.
-import { isRefusal, Refusal } from "./errors.js";
-import { LIMITED, PASSING, persist, request } from "./http.js";
+// A submission ends as finalised, refused or unknown ("timeout"). A transaction
+// whose outcome is unknown keeps its nonce when it is repeated. Another nonce is
+// used only for a ballot, which replaces the first, or if a receipt proves that
+// a different request used the nonce: a node could falsely report "replay".
+import { CheckFailed, isRefusal, Refusal } from "./errors.js";
+import { PASSING, persist, request } from "./http.js";
+import { caughtUp, findRival, mayBeSameRequest } from "./nonce.js";
 import { idsHash } from "./proposal.js";
 import { checkPayload, signTx } from "./tx.js";
 
 /** @import { Client } from "./client.js" */
 /** @import { Key } from "./keys.js" */
 /** @import { Payload } from "./tx.js" */
-/** @typedef {{id: string, raw: string, nonce: bigint}} Signed */
+/** @typedef {{id: string, raw: string, nonce: bigint, untilMs?: number}} Signed */
+/**
+ * @typedef {object} Pending A request without a certain outcome.
+ * @property {Signed} signed Its latest transaction.
+ * @property {string[]} arrived The ids of its transactions that may have reached
+ *   a node. They all have the same nonce.
+ * @property {number} [height] A height at which the nonce was unused.
+ * @property {boolean} [addsUp] A second execution would add to the first.
+ * @property {boolean} [isRestored] It comes from the journal.
+ */
+/**
+ * @typedef {object} Journal Storage for an account's pending requests.
+ * @property {(account: string) => any} load Returns the saved value, or null.
+ * @property {(account: string, value: unknown) => void} save
+ */
 /** @typedef {{tx: string, height: string, [member: string]: any}} Sent */
 
+// The same errors as in error_leaves_outcome_unknown() in base/error.c.
+const UNKNOWN = ["timeout", "shutting_down", "already_known", "internal",
+	"no_memory", "io_error", "disk_full", "data_damaged", "unreachable",
+	"parse_error", "slow_reader", "check_failed"];
+const BALLOT_OUTDATED = ["replay", "older_ballot", "expired"];
 const VALID_MS = 600000;
 const FINALITY_MS = 20000;
 const VERSION_WITH_IDS = 6;
@@ -39,6 +59,22 @@ function fitToVersion(payload, protocol) {
 	return { vote: { ballots: bare, ids_hash: idsHash(ids) } };
 }
 
+/** @param {Refusal} cause @param {Pending} pending */
+function unknownOutcome(cause, { signed, arrived }) {
+	const tx = arrived[arrived.length - 1] ?? signed.id;
+	const nonce = String(signed.nonce);
+	const error = new Refusal("timeout",
+		`${cause.message}; transaction ${tx} may still become final`,
+		{ tx, hint: `repeat it only with nonce ${nonce}` });
+	return Object.assign(error, { cause, nonce, raw: signed.raw });
+}
+
+/** @param {string} tx */
+function alreadyExecuted(tx) {
+	return new Refusal("replay",
+		`transaction ${tx} succeeded, and may be the same request`, { tx });
+}
+
 export class Sender {
 	/** @param {Client} client @param {Key} key */
 	constructor(client, key) {
@@ -50,12 +86,12 @@ export class Sender {
 		 * have seen them yet.
 		 * @type {Set<bigint>} */
 		this.spent = new Set();
-		/**
-		 * The last transaction, while its outcome is unknown. If the member
-		 * retries the same payload, these bytes are sent again.
-		 * @type {{wish: string, signed: Signed} | null}
-		 */
-		this.unsettled = null;
+		/** By encoded payload.
+		 * @type {Map<string, Pending>} */
+		this.pending = new Map();
+		for (const [wish, { signed, ...rest }] of client.journal?.load(key.account) ?? [])
+			this.pending.set(wish, { ...rest, isRestored: true,
+				signed: { ...signed, nonce: BigInt(signed.nonce) } });
 		/**
 		 * The nonce of the last signed ballot. The ballot with the highest
 		 * nonce counts, and a node could have withheld this one, so later
@@ -65,15 +101,9 @@ export class Sender {
 	}
 
 	/** Sends transactions one at a time, in call order.
-	 * @param {Payload} payload */
-	send(payload) {
-		const sent = this.queue.then(() => this.attempt(payload, false))
-			.catch((error) => {
-				if (payload.vote &&
-					isRefusal(error, "replay", "older_ballot", "expired"))
-					return this.attempt(payload, true);
-				throw error;
-			});
+	 * @param {Payload} payload @param {bigint} [nonce] */
+	send(payload, nonce) {
+		const sent = this.queue.then(() => this.sendNow(payload, nonce));
 		this.queue = sent.catch(() => null);
 		return sent;
 	}
@@ -95,73 +125,171 @@ export class Sender {
 		return nonce;
 	}
 
-	/** @param {Payload} payload @param {boolean} highest */
-	async sign(payload, highest) {
+	/** @param {Payload} payload @param {boolean} highest @param {bigint} [given]
+	 * @returns {Promise<Signed>} */
+	async sign(payload, highest, given) {
 		const { client } = this;
 		const least = payload.vote ? this.ballotNonce : 0n;
 		const [nonce] = await Promise.all(
-			[this.freeNonce(highest, least), client.refresh()]);
+			[given ?? this.freeNonce(highest, least), client.refresh()]);
+		const untilMs = client.now() + VALID_MS;
 		const signed = await signTx(this.key, client.genesisHash, {
-			nonce, valid_until_ms: client.now() + VALID_MS,
+			nonce, valid_until_ms: untilMs,
 			payload: fitToVersion(payload, client.protocol),
 		});
-		if (payload.vote)
+		if (payload.vote && nonce > this.ballotNonce)
 			this.ballotNonce = nonce;
-		return { ...signed, nonce };
+		return { ...signed, nonce, untilMs };
 	}
 
-	/** @param {Signed} signed @param {boolean} mayHaveArrived */
-	async submit({ id, raw }, mayHaveArrived) {
-		const { client } = this;
-		try {
-			return await request(client.base, "tx.submit",
-				{ tx: raw, timeout_ms: FINALITY_MS });
-		} catch (refusal) {
-			// A transaction that is already final gets these errors too, so
-			// look it up.
-			if (!isRefusal(refusal, "replay", "expired", "key_replaced"))
-				throw refusal;
-			const lookup = mayHaveArrived ?
-				client.callRecent("tx.get", { tx: id }) :
-				client.call("tx.get", { tx: id });
-			return lookup.catch((error) => {
-				throw isRefusal(error, ...PASSING) ?
-					new Refusal("timeout", error.message, error) : refusal;
+	/** Returns the finalised transaction among `ids`, or null. Throws "timeout"
+	 * if the node cannot search all blocks that may contain it.
+	 * @param {string[]} ids @param {Pending} pending */
+	async lookUp(ids, { arrived, height = Infinity }) {
+		const call = arrived.length > 0 ? "callRecent" : "call";
+		for (const tx of new Set(ids)) {
+			const found = await this.client[call]("tx.get", { tx }).catch((error) => {
+				if (!isRefusal(error, "not_found") || Number(error.searchedFrom) > height + 1)
+					throw new Refusal("timeout", error.message, error);
 			});
+			if (found)
+				return { ...found, tx };
+		}
+		return null;
+	}
+
+	/** @param {Pending} pending */
+	async submit(pending) {
+		const { id, raw } = pending.signed;
+		try {
+			const answer = await request(this.client.base, "tx.submit",
+				{ tx: raw, timeout_ms: FINALITY_MS });
+			if (!answer.result)
+				throw new Refusal("unreachable", "the response has no result");
+			return { ...answer, tx: id };
+		} catch (refusal) {
+			if (isRefusal(refusal, ...UNKNOWN) && !pending.arrived.includes(id))
+				pending.arrived.push(id);
+			// A transaction that is already final gets these errors too.
+			const found = isRefusal(refusal, "replay", "expired", "key_replaced") &&
+				await this.lookUp([...pending.arrived, id], pending);
+			if (!found)
+				throw refusal;
+			if (pending.isRestored && !found.result.code)
+				throw alreadyExecuted(found.tx);
+			return found;
 		}
 	}
 
-	/**
-	 * @param {Payload} payload
-	 * @param {boolean} highest
-	 * @returns {Promise<Sent>}
-	 */
-	async attempt(payload, highest) {
-		const wish = checkPayload(payload);
-		const signed = this.unsettled?.wish === wish ? this.unsettled.signed :
-			await this.sign(payload, highest);
-		const tx = signed.id;
-		let mayHaveArrived = signed === this.unsettled?.signed;
-		const submit = () => this.submit(signed, mayHaveArrived).catch((error) => {
-			mayHaveArrived ||= !isRefusal(error, ...LIMITED);
-			throw error;
-		});
-		this.unsettled = null;
-		const answer = await persist(this.client.patienceMs, submit).catch((error) => {
-			if (isRefusal(error, "replay"))
-				this.spent.add(signed.nonce);
-			if (!isRefusal(error, ...PASSING))
+	/** Submits with retries. Throws "timeout" if the outcome is unknown.
+	 * @param {Pending} pending @returns {Promise<Sent>} */
+	async deliver(pending) {
+		const answer = await persist(this.client.patienceMs, () => this.submit(pending))
+			.catch((error) => {
+				// The refusal of a retry does not cover an earlier attempt, unless
+				// the nonce is used.
+				if (isRefusal(error, "replay"))
+					this.spent.add(pending.signed.nonce);
+				else if (pending.arrived.length > 0 || isRefusal(error, "timeout"))
+					throw unknownOutcome(error, pending);
 				throw error;
-			this.unsettled = { wish, signed };
-			if (!mayHaveArrived)
-				throw error;
-			throw new Refusal("timeout",
-				`${error.message}; it may still become final`, { tx });
-		});
-		this.spent.add(signed.nonce);
+			});
+		this.spent.add(pending.signed.nonce);
 		if (answer.result.code)
 			throw new Refusal(answer.result.name,
-				`the transaction was refused in block ${answer.height}`, { tx });
-		return { ...answer, tx };
+				`the transaction was refused in block ${answer.height}`, { tx: answer.tx });
+		return answer;
+	}
+
+	/** Saves each transaction as arrived, because the page may close while it is
+	 * being sent. */
+	saveJournal() {
+		const kept = [...this.pending].filter(([, { addsUp }]) => addsUp)
+			.map(([wish, { signed, arrived, ...rest }]) => [wish, { ...rest,
+				arrived: [...new Set([...arrived, signed.id])],
+				signed: { ...signed, nonce: String(signed.nonce) } }]);
+		this.client.journal?.save(this.key.account, kept.length > 0 ? kept : null);
+	}
+
+	/** @param {string} wish @param {Pending} pending */
+	async track(wish, pending) {
+		// After "for", "against", a second "for" is a new request, not a retry.
+		for (const [other, { addsUp }] of this.pending)
+			if (!addsUp)
+				this.pending.delete(other);
+		this.pending.set(wish, pending);
+		this.saveJournal();
+		try {
+			const sent = await this.deliver(pending);
+			this.pending.delete(wish);
+			return sent;
+		} catch (error) {
+			if (!isRefusal(error, ...PASSING))
+				this.pending.delete(wish);
+			throw error;
+		} finally {
+			this.saveJournal();
+		}
+	}
+
+	/** @param {Payload} payload @param {boolean} highest @param {bigint} [nonce]
+	 * @returns {Promise<Pending>} */
+	async prepare(payload, highest, nonce) {
+		// Ballots save this request, because they can always be signed again.
+		const height = payload.vote ? undefined : await caughtUp(this.client, false);
+		const { transfer, withdraw, submit, council_act } = payload;
+		return {
+			signed: await this.sign(payload, highest, nonce), arrived: [], height,
+			addsUp: Boolean(transfer ?? withdraw ?? submit ?? council_act),
+		};
+	}
+
+	/** Replaces an expired transaction by one with the same nonce.
+	 * @param {Pending} pending @param {Payload} payload */
+	async renew(pending, payload) {
+		const { nonce, untilMs = Infinity } = pending.signed;
+		if (this.client.now() <= untilMs)
+			return;
+		const { block_time_ms } = await this.client.call("node.status");
+		if (Number(block_time_ms) > untilMs && !await this.lookUp(pending.arrived, pending))
+			pending.arrived = [];
+		pending.signed = await this.sign(payload, false, nonce);
+	}
+
+	/** Throws unless it is harmless to sign with another nonce after `error`.
+	 * @param {any} error @param {Pending} pending @param {Payload} payload */
+	async demandHarmless(error, { signed, height = 0 }, payload) {
+		if (payload.vote && isRefusal(error.cause ?? error, ...BALLOT_OUTDATED)) {
+			await caughtUp(this.client, isRefusal(error, "replay"));
+			return;
+		}
+		if (!isRefusal(error, "replay") || error.tx)
+			throw error;
+		await caughtUp(this.client, true);
+		const rival = await findRival(this.client, this.key.account, signed.nonce, height)
+			.catch((failure) => { throw failure instanceof CheckFailed ? failure : error; });
+		if (!rival)
+			throw error;
+		if (!rival.hasFailed && mayBeSameRequest(payload, rival.payload))
+			throw alreadyExecuted(rival.tx);
+	}
+
+	/** @param {Payload} payload @param {bigint} [nonce] */
+	async sendNow(payload, nonce) {
+		const wish = checkPayload(payload);
+		const earlier = this.pending.get(wish);
+		const pending = earlier && (nonce === undefined || nonce === earlier.signed.nonce) ?
+			earlier : await this.prepare(payload, false, nonce);
+		await this.renew(pending, payload).catch((error) => {
+			throw pending.arrived.length > 0 ? unknownOutcome(error, pending) : error;
+		});
+		try {
+			return await this.track(wish, pending);
+		} catch (error) {
+			if (nonce !== undefined)
+				throw error;
+			await this.demandHarmless(error, pending, payload);
+			return this.track(wish, await this.prepare(payload, Boolean(payload.vote)));
+		}
 	}
 }

@@ -3,7 +3,7 @@
 import { Reader } from "./bytes.js";
 import { isRefusal } from "./errors.js";
 import { checksumAddress } from "./evm.js";
-import { persist } from "./http.js";
+import { caughtUp } from "./nonce.js";
 import { provenAccount } from "./proven.js";
 import { recordKey } from "./records.js";
 import { Sender } from "./sender.js";
@@ -73,6 +73,7 @@ export async function signLink(client, wallet, account, recovery) {
  * @returns {Promise<{tx: string}>} `client.receipt` proves the result.
  */
 export async function recoverKey(client, wallet, member, newKey) {
+	await caughtUp(client, false);
 	const nonce = BigInt((await client.call("voter.get", { account: member })).nonce);
 	const signature = await wallet.signText([
 		"bcai-gov replace voting key", `network ${client.genesisHash}`,
@@ -83,7 +84,6 @@ export async function recoverKey(client, wallet, member, newKey) {
 		nonce, valid_until_ms: client.now() + VALID_MS,
 		payload: { recover: { member, address: wallet.address, signature } },
 	});
-	const sender = new Sender(client, newKey);
-	await persist(client.patienceMs, () => sender.submit({ ...signed, nonce }, true));
+	await new Sender(client, newKey).deliver({ signed: { ...signed, nonce }, arrived: [] });
 	return { tx: signed.id };
 }

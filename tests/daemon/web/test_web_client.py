@@ -69,6 +69,44 @@ def check_sending(browser, node):
                  before + 111)
 
 
+def check_unknown_outcomes(browser, node):
+    """An unknown outcome survives a refused retry, other sends, its expiry and a new
+    client. An outdated nonce is replaced only if another request used it."""
+    bob = browser.run("return bob.account")
+    before = int(node.rpc("voter.get", account=bob)["stake"])
+    expect_equal("outcomes", browser.run("""
+        let saved = "null", last;
+        const fresh = async () => Object.assign(await connect(), { patienceMs: 0, journal: {
+            load: () => JSON.parse(saved), save: (_, v) => { saved = JSON.stringify(v); } } });
+        const pay = (via, amount, options) => () => via
+            .send(alice, { transfer: { to: bob.account, amount } }, options)
+            .catch((error) => { throw last = error; });
+        const failing = (name) => async (ask) => (await ask(), { error: { data: { name } } });
+        const one = await fresh(), seen = {};
+        seen.disk = await meddling("tx.submit", failing("disk_full"), pay(one, 1));
+        seen.retry = await meddling("tx.submit", failing("not_enough_stake"), pay(one, 1));
+        const { tx, nonce } = last;
+        seen.nonce = await outcome(pay(await connect(), 1, { nonce }));
+        seen.reload = [await outcome(pay(await fresh(), 1)), last.tx === tx];
+        await pay(one, 10)();
+        one.clockOffsetMs += 3600000;
+        seen.later = (await pay(one, 1)()).tx === tx;
+        for (const [name, rival, own] of [["same", 100, 100], ["other", 1000, 10000]]) {
+            const payload = { transfer: { to: bob.account, amount: rival } };
+            const { raw } = await one.senders.get(alice.account).sign(payload, false);
+            let calls = 0;
+            seen[name] = await meddling("tx.submit", async (ask) => {
+                if (calls++ === 0)
+                    await client.call("tx.submit", { tx: raw });
+                return ask();
+            }, pay(await connect(), own));
+        }
+        return seen"""), {"disk": "timeout", "retry": "timeout", "nonce": "replay",
+                          "reload": ["replay", True], "later": True,
+                          "same": "replay", "other": "ok"})
+    expect_equal("paid", int(node.rpc("voter.get", account=bob)["stake"]), before + 11111)
+
+
 def check_records(browser, node):
     """Verify state records after a ballot from another device has left a gap in
     the nonces."""
@@ -275,6 +313,7 @@ def test_web_client(context):
         open_votes(browser, net)
         check_tallies(browser, node)
         check_sending(browser, node)
+        check_unknown_outcomes(browser, node)
         check_records(browser, node)
         check_withheld_ballot(browser)
         check_lies_about_texts(browser)
