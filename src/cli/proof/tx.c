@@ -311,14 +311,15 @@ static int cmd_TX_SUBMIT(struct cli *cli)
 	struct hash genesis;
 	json_t *result = NULL;
 	uint64_t now_ms;
-	int failed;
+	int failed = CLI_EXIT_OK;
 	enum err e = input_take(cli->words[0], "raw", &raw, &text);
 
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	if (cli->dry_run)
 		return decode(cli, raw);
-	failed = cli_network(cli, &genesis, &now_ms);
+	if (!cli->remote || cli_known_network(cli, &genesis, &text))
+		failed = cli_network(cli, &genesis, &now_ms);
 	if (!failed && submission_send(cli, &sent, &result, &genesis, raw))
 		failed = submission_fail(cli, &sent);
 	free((void *)(uintptr_t)raw.data);
