@@ -72,7 +72,7 @@ def test_fault_load_command(context):
     if work.returncode != 0:
         raise Failure(f"exit {work.returncode}: {out} {told}")
     figures = json.loads(out)
-    if figures["nodes_lost"] == 0 or figures["refused"] \
+    if figures["nodes_lost"] == 0 or figures["refused"] or figures["unknown"] \
             or figures["finalised"] != figures["submitted"] \
             or re.search(r"\.\d{12}", out):
         raise Failure(out)
