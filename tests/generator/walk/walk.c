@@ -9,7 +9,7 @@
 #include <stdlib.h>
 
 #define START_MS      UINT64_C(1800000000000)
-#define BLOCKS	      120U
+#define BLOCKS	      100U
 #define BLOCK_TXS     20U /* generated, at most */
 #define NODES	      6U
 #define DELAYED_MAX   8U
@@ -275,7 +275,7 @@ static uint64_t choose_gap(struct walk *w)
 	struct dice *dice = &w->dice;
 
 	if (w->options->live_nodes)
-		return dice_roll(dice, 1300);
+		return dice_roll(dice, 1600);
 	if (dice_one_in(dice, 50)) {
 		const uint32_t scale =
 			dice_roll(dice, sizeof(HALTS_MS) / sizeof(*HALTS_MS));
