@@ -221,6 +221,10 @@ void governance_advance(struct governance *g, uint64_t height,
 bool governance_work(struct governance *g, uint32_t budget);
 /* The block time at which the next thing falls due; 0 when nothing will. */
 uint64_t governance_next_deadline_ms(const struct governance *g);
+/* The time at which the state needs a block after the block of `last_ms`, or 0.
+ * Without a heartbeat this can be before the next deadline, so that idle time
+ * is not taken for a halt. SPEC governance 19. */
+uint64_t governance_next_block_ms(const struct governance *g, uint64_t last_ms);
 
 /* ---- Events of the block ---- */
 

@@ -131,7 +131,8 @@ static void arm_deadline(struct node *n, uint64_t due_ms)
 uint64_t node_next_deadline_ms(const struct node *n)
 {
 	uint64_t rules =
-		governance_next_deadline_ms(ledger_governance(n->ledger));
+		governance_next_block_ms(ledger_governance(n->ledger),
+					 ledger_last_block(n->ledger)->time_ms);
 	uint64_t checkpoint = ledger_checkpoint_deadline_ms(n->ledger);
 
 	return checkpoint && (!rules || checkpoint < rules) ? checkpoint

@@ -123,8 +123,8 @@ class Register:
     def begin(self, height, time_ms, halt_ms):
         """Extend the deadlines after a halt and process the acts that are due.
         Returns whether the block has an event: members.md 3.2"""
-        self.height, self.time_ms = height, time_ms
         moved = [act for act in self.acts if halt_ms and self.extend(act, halt_ms)]
+        self.height, self.time_ms = height, time_ms
         due = [act for act in self.acts if act.deadline() <= time_ms]
         for act in sorted(due, key=Act.deadline):
             if act.holds_seat:
@@ -139,7 +139,7 @@ class Register:
         """Returns whether a deadline of the act moved: governance.md 19"""
         if act.state <= DELAYED:
             act.due_ms += halt_ms
-        elif act.appeal_until_ms > self.time_ms - halt_ms:
+        elif act.appeal_until_ms > self.time_ms:  # still that of the previous block
             act.appeal_until_ms += halt_ms
         else:
             return False

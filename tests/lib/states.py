@@ -154,15 +154,24 @@ class State:
         return self.make_checkpoint(height, int(block["epoch"]), time_ms)
 
     def halt_ms(self, time_ms):
-        """The length of the halt that ends with this block, or 0: governance.md 19"""
-        if self.electorates.running.version < 9:
+        """The time by which this block extends deadlines, or 0: governance.md 19"""
+        version, network = self.electorates.running.version, self.genesis.network
+        if version < 9:
             return 0
-        gap = time_ms - int.from_bytes(self.last[20:28], "big")
-        least = self.genesis.governance["halt.min_ms"]
-        heartbeat = self.genesis.network["consensus.heartbeat_ms"]
-        missed = any(act.deadline() < time_ms - least for act in self.register.acts)
-        is_halt = gap > least and (gap > 2 * heartbeat if heartbeat else missed)
-        return gap if is_halt else 0
+        last_ms = int.from_bytes(self.last[20:28], "big")
+        heartbeat = network["consensus.heartbeat_ms"]
+        deadlines = [act.deadline() for act in self.register.acts if act.deadline() < 2**64]
+        regular, elapsed = 2 * heartbeat, 0
+        if version >= 10:
+            delta = max(network["consensus.delta_ms"],
+                        min(network["consensus.delta_max_ms"], 60_000))
+            regular = 2 * max(heartbeat, network["consensus.interval_ms"]) + 12 * delta
+            elapsed = 5000
+            deadlines = [min(due, last_ms + 3_600_000) for due in deadlines]
+        limit = max(self.genesis.governance["halt.min_ms"], regular)
+        missed = any(due < time_ms - limit for due in deadlines)
+        gap = time_ms - last_ms
+        return gap - elapsed if gap > limit and (heartbeat or missed) else 0
 
     def names_next(self, block):
         """Whether the block commits to the next validator set. Its hash reveals

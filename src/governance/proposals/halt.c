@@ -5,37 +5,82 @@
 
 /* Proposals or acts examined in one unit of governance_work. */
 #define HALT_SLICE 32u
+/* The part of a halt that counts as elapsed time. It is below the minimum of
+ * halt.min_ms. */
+#define HALT_ELAPSED_MS (5 * MS_SECOND)
+/* Four views that each run until their progress timeout. */
+#define SLOW_BLOCK_DELTAS 12u
+/* A generous consensus.delta_max_ms must not hide long halts. */
+#define SLOW_DELTA_MAX_MS (60 * MS_SECOND)
+/* The longest idle time without a heartbeat while a deadline is running. */
+#define QUIET_MAX_MS MS_HOUR
 
-/* An idle network without a heartbeat makes a block only when a deadline is
- * due, so only a missed deadline shows that it could not. */
+/* The next block's version counts, because a network can halt at the upgrade
+ * itself. */
+static bool next_block_has(const struct governance *g, uint32_t rule)
+{
+	return governance_protocol(g, g->advance.height + 1) >= rule;
+}
+
+uint64_t governance_next_block_ms(const struct governance *g, uint64_t last_ms)
+{
+	const uint64_t due_ms = governance_next_deadline_ms(g);
+	const uint64_t quiet_ms = later(last_ms, QUIET_MAX_MS);
+
+	if (due_ms > quiet_ms && next_block_has(g, PROTOCOL_TIME_ADVANCES) &&
+	    g->settings.network.value[NETWORK_CONSENSUS_HEARTBEAT_MS] == 0)
+		return quiet_ms;
+	return due_ms;
+}
+
+/* The longest wait for a block that the timing parameters explain. */
+static uint64_t regular_wait_ms(const struct governance *g)
+{
+	const uint64_t *value = g->settings.network.value;
+	uint64_t pace_ms = value[NETWORK_CONSENSUS_HEARTBEAT_MS];
+	uint64_t delta_ms = value[NETWORK_CONSENSUS_DELTA_MAX_MS];
+
+	if (!next_block_has(g, PROTOCOL_TIME_ADVANCES))
+		return 2 * pace_ms;
+	if (pace_ms < value[NETWORK_CONSENSUS_INTERVAL_MS])
+		pace_ms = value[NETWORK_CONSENSUS_INTERVAL_MS];
+	if (delta_ms > SLOW_DELTA_MAX_MS)
+		delta_ms = SLOW_DELTA_MAX_MS;
+	if (delta_ms < value[NETWORK_CONSENSUS_DELTA_MS])
+		delta_ms = value[NETWORK_CONSENSUS_DELTA_MS];
+	return 2 * pace_ms + SLOW_BLOCK_DELTAS * delta_ms;
+}
+
+/* An idle network without a heartbeat makes a block only when the state needs
+ * one, so only the delay of that block shows a halt. */
 static bool is_halt(const struct governance *g, uint64_t since_ms,
 		    uint64_t time_ms)
 {
-	uint64_t heartbeat_ms =
-		g->settings.network.value[NETWORK_CONSENSUS_HEARTBEAT_MS];
-	uint64_t min_ms =
+	uint64_t limit_ms =
 		governance_param_global(&g->params, PARAM_HALT_MIN_MS);
 	uint64_t due_ms;
 
-	if (time_ms - since_ms <= min_ms)
+	if (limit_ms < regular_wait_ms(g))
+		limit_ms = regular_wait_ms(g);
+	if (time_ms - since_ms <= limit_ms)
 		return false;
-	if (heartbeat_ms > 0)
-		return time_ms - since_ms > 2 * heartbeat_ms;
-	due_ms = governance_next_deadline_ms(g);
-	return due_ms > 0 && time_ms > later(due_ms, min_ms);
+	if (g->settings.network.value[NETWORK_CONSENSUS_HEARTBEAT_MS] > 0)
+		return true;
+	due_ms = governance_next_block_ms(g, since_ms);
+	return due_ms > 0 && time_ms > later(due_ms, limit_ms);
 }
 
 void governance_note_gap(struct governance *g, uint64_t since_ms,
 			 uint64_t time_ms)
 {
 	work_finish(g);
-	/* The next block's version counts, because a network can halt at the
-	 * upgrade itself. */
-	if (governance_protocol(g, g->advance.height + 1) >=
-		    PROTOCOL_HALT_EXTENSION &&
-	    is_halt(g, since_ms, time_ms))
-		g->halt = (struct halt){.since_ms = since_ms,
-					.length_ms = time_ms - since_ms};
+	if (!next_block_has(g, PROTOCOL_HALT_EXTENSION) ||
+	    !is_halt(g, since_ms, time_ms))
+		return;
+	g->halt = (struct halt){.since_ms = since_ms,
+				.length_ms = time_ms - since_ms};
+	if (next_block_has(g, PROTOCOL_TIME_ADVANCES))
+		g->halt.length_ms -= HALT_ELAPSED_MS;
 }
 
 static bool extend_proposal(struct governance *g, struct entry *e)

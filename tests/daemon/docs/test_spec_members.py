@@ -152,10 +152,11 @@ def test_spec_register(context, protocol):
         ([3, 3, 6, 3, 7, 5, 3, 3], True))
 
 
-def test_spec_halt(context):
+@pytest.mark.parametrize("protocol", [9, 10])
+def test_spec_halt(context, protocol):
     """The state root after a halt, a change of guardians, a member's own key
     replacement and a recovery can be computed from the specification."""
-    club = Club(context, 9)
+    club = Club(context, protocol)
     first, second, third = club.members
     own, recovered = Key(), Key()
     club.send(third, wallet.guardians([first.public], 1))

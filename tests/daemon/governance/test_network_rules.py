@@ -136,7 +136,7 @@ def test_halt_keeps_deadlines(context):
     wait_until("the ballot counts", 30, lambda: int(node.rpc(
         "tally.get", proposal=number)["choices"]["for"]["weight"]) > 0)
     moved_ms = int(node.rpc("proposal.get", proposal=number)["voting_end_ms"]) - end_ms
-    require(moved_ms >= 1000 * HOUR_S, f"the end of the vote moved by {moved_ms} ms")
+    require(moved_ms >= 1000 * (HOUR_S - 5), f"the end of the vote moved by {moved_ms} ms")
 
 
 def upgrade_row(node):

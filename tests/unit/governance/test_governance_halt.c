@@ -6,6 +6,7 @@
 
 #define HALT_MS	    (3 * MS_DAY)
 #define MIN_MS	    (10 * MS_SECOND)
+#define ELAPSED_MS  (5 * MS_SECOND)
 #define VOTING_MS   (20 * MS_SECOND)
 #define TIMELOCK_MS MS_SECOND
 
@@ -256,6 +257,86 @@ static void only_a_running_appeal_period_is_extended(void **state)
 	assert_does(6, appeal(late));
 }
 
+static void the_limit_follows_the_timing_from_version_10_on(void **state)
+{
+	static const struct {
+		const char *parameter;
+		uint64_t value, limit_ms;
+	} CASES[] = {
+		{"consensus.heartbeat_ms", 5000, 70000},
+		{"consensus.heartbeat_ms", MS_HOUR, 2 * MS_HOUR + 60000},
+		{"consensus.heartbeat_ms", 0, VOTING_MS + 60012},
+		{"consensus.interval_ms", 10500, 81000},
+		{"consensus.delta_ms", MS_HOUR, 12 * MS_HOUR + 10000},
+		{"consensus.delta_max_ms", 1, 12400},
+		{"consensus.delta_max_ms", MS_HOUR, 730000},
+		{"halt.min_ms", MS_DAY, MS_DAY},
+	};
+
+	for (size_t i = 0; i < 2 * sizeof(CASES) / sizeof(CASES[0]); i++) {
+		const uint64_t gap_ms = CASES[i / 2].limit_ms + i % 2;
+		const uint64_t by_ms = i % 2 ? gap_ms - ELAPSED_MS : 0;
+		uint64_t end_ms;
+
+		plan(PROTOCOL_TIME_ADVANCES, 5000);
+		set(CASES[i / 2].parameter, CASES[i / 2].value);
+		world_start(club);
+		end_ms = proposal_of(open_vote(0, submit()))->voting_end_ms;
+		assert_int_equal(gap(gap_ms), by_ms);
+		assert_int_equal(proposal_of(1)->voting_end_ms, end_ms + by_ms);
+		club_close(state);
+	}
+}
+
+static void a_vote_ends_even_if_every_gap_is_a_halt(void **state)
+{
+	for (uint64_t heartbeat_ms = 0; heartbeat_ms <= 1; heartbeat_ms++) {
+		start(PROTOCOL_TIME_ADVANCES, heartbeat_ms);
+		open_vote(0, submit());
+		for (uint64_t ms = VOTING_MS; ms > 0; ms -= ELAPSED_MS) {
+			assert_int_equal(left_ms(1), ms);
+			assert_int_equal(gap(HALT_MS), HALT_MS - ELAPSED_MS);
+		}
+		assert_int_equal(proposal_of(1)->state, STATE_REJECTED);
+		club_close(state);
+	}
+}
+
+static void an_objection_after_a_halt_counts_in_version_10(void **state)
+{
+	uint32_t act;
+
+	(void)state;
+	plan(PROTOCOL_TIME_ADVANCES, MS_HOUR);
+	set("register.replace_delay_ms", ELAPSED_MS + 1);
+	world_start(club);
+	act = enact(replace(5, 50));
+	club_begin(HALT_MS);
+	assert_int_equal(club_apply(5, object(act)), ERR_OK);
+	club_end();
+	assert_int_equal(act_of(act)->state, REGISTER_OBJECTED);
+}
+
+static void a_quiet_vote_needs_hourly_blocks_from_version_10_on(void **state)
+{
+	for (uint32_t protocol = 9; protocol <= 10; protocol++) {
+		plan(protocol, 0);
+		set("standard.voting_ms", 7 * MS_DAY);
+		world_start(club);
+		assert_int_equal(governance_next_block_ms(gov(), club->time_ms),
+				 0);
+		open_vote(0, submit());
+		assert_int_equal(
+			governance_next_block_ms(gov(), club->time_ms) -
+				club->time_ms,
+			protocol == 10 ? MS_HOUR : 7 * MS_DAY);
+		assert_int_equal(gap(MS_HOUR + MIN_MS), 0);
+		assert_int_equal(gap(HALT_MS),
+				 protocol == 10 ? HALT_MS - ELAPSED_MS : 0);
+		club_close(state);
+	}
+}
+
 #define TEST(name) cmocka_unit_test_teardown(name, club_close)
 
 int main(void)
@@ -272,6 +353,12 @@ int main(void)
 		cmocka_unit_test(
 			an_objection_after_a_halt_counts_from_version_9_on),
 		TEST(only_a_running_appeal_period_is_extended),
+		cmocka_unit_test(
+			the_limit_follows_the_timing_from_version_10_on),
+		cmocka_unit_test(a_vote_ends_even_if_every_gap_is_a_halt),
+		TEST(an_objection_after_a_halt_counts_in_version_10),
+		cmocka_unit_test(
+			a_quiet_vote_needs_hourly_blocks_from_version_10_on),
 	};
 
 	return cmocka_run_group_tests_name("governance halts", tests, NULL,
