@@ -6,6 +6,7 @@ CONSENSUS_SOURCES = \
 	consensus/consensus.c consensus/consensus.h \
 	consensus/electorate.c consensus/electorate.h \
 	consensus/evidence.c consensus/evidence.h \
+	consensus/latency.c \
 	consensus/mutant.h \
 	consensus/output.c \
 	consensus/reasons.c consensus/reasons.h \
@@ -31,7 +32,7 @@ tests_unit_libconsensus_bench_a_SOURCES = tests/unit/support/consensus_bench.c
 CONSENSUS_TESTS = test_consensus test_consensus_clocks \
 	test_consensus_edges test_consensus_host \
 	test_consensus_messages test_consensus_parts test_consensus_reasons \
-	test_consensus_recall test_consensus_large \
+	test_consensus_recall test_consensus_large test_consensus_latency \
 	test_consensus_scars test_consensus_seal test_consensus_signer
 check_PROGRAMS += $(CONSENSUS_TESTS)
 TESTS += $(CONSENSUS_TESTS)
@@ -48,6 +49,9 @@ test_consensus_host_LDADD = $(CONSENSUS_TEST_LIBS)
 test_consensus_large_SOURCES = tests/unit/consensus/test_consensus_large.c \
 	$(CONSENSUS_BENCH)
 test_consensus_large_LDADD = $(CONSENSUS_TEST_LIBS)
+test_consensus_latency_SOURCES = tests/unit/consensus/test_consensus_latency.c \
+	$(CONSENSUS_BENCH)
+test_consensus_latency_LDADD = $(CONSENSUS_TEST_LIBS)
 test_consensus_signer_SOURCES = tests/unit/consensus/test_consensus_signer.c \
 	$(CONSENSUS_BENCH)
 test_consensus_signer_LDADD = $(CONSENSUS_TEST_LIBS)

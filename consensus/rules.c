@@ -106,6 +106,7 @@ void rules_certified(struct consensus *c, struct slot *s, enum vote_kind kind)
 {
 	const struct certificate *certificate = slot_certificate(s, kind);
 
+	latency_certified(c, s, kind);
 	if (contradicts(s))
 		c->forked = true;
 	if (kind == VOTE_FINALIZE && s->view > c->final_view)
@@ -303,6 +304,8 @@ static enum consensus_reason judge(struct consensus *c, struct slot *s,
 
 void rules_nullify(struct consensus *c, enum consensus_reason why)
 {
+	if (why == WHY_PROPOSAL_LATE)
+		latency_start(c, ROUND_TIMEOUT);
 	/* The last view of the window is never skipped: there would be no
 	 * place for the next one. */
 	if (c->view + 1 >= c->views.limit)
@@ -589,6 +592,8 @@ void rules_settle(struct consensus *c)
 			return;
 		}
 		s = views_slot(&c->views, c->view);
+		if (s->blocks[0].held || c->build == BUILD_SIGNING)
+			latency_start(c, ROUND_PROPOSAL);
 		timers_run(c);
 		consider(c, s);
 		if (c->view == s->view)

@@ -94,6 +94,11 @@ struct reasons {
 	size_t news_count;
 };
 
+struct latency {
+	uint64_t by_leader_ms[VOTERS_MAX]; /* Estimates of delta. */
+	uint64_t delta_ms; /* The lower bound that they put on delta. */
+};
+
 struct consensus {
 	struct consensus_config config;
 	struct electorate voters;
@@ -149,6 +154,7 @@ struct consensus {
 	uint64_t seen[VOTERS_MAX];
 	uint64_t answered_ms[VOTERS_MAX];
 
+	struct latency latency;
 	struct output out;
 	struct reasons reasons;
 };
@@ -294,6 +300,13 @@ void rules_set_root(struct consensus *c, const struct consensus_root *root,
 /* Set the current view; `entry_view` is the one whose certificate led there,
  * or 0. */
 void rules_go_to(struct consensus *c, uint64_t view, uint64_t entry_view);
+
+/* latency.c */
+/* Start timing the votes of the current view. A repeated call has no effect. */
+void latency_start(struct consensus *c, enum round_start start);
+/* Account for a new certificate, before it changes the current view. */
+void latency_certified(struct consensus *c, const struct slot *s,
+		       enum vote_kind kind);
 
 /* timers.c */
 uint64_t timers_delta(const struct consensus *c);

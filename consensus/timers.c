@@ -11,8 +11,8 @@
 #define REBROADCAST_VIEWS 12u
 #define RESEND_SHIFT	  3u
 
-/* SPEC consensus 9: grows with the views since the last finalised one, is
- * capped, and nothing but a finalisation resets it. */
+/* SPEC consensus 9: the larger of the back-off and the measured latency, up to
+ * the maximum. */
 uint64_t timers_delta(const struct consensus *c)
 {
 	uint64_t shift = (c->view - c->root.view - 1) / BACKOFF_VIEWS;
@@ -21,6 +21,8 @@ uint64_t timers_delta(const struct consensus *c)
 	if (shift > BACKOFF_SHIFT)
 		shift = BACKOFF_SHIFT;
 	delta_ms = c->config.delta_ms << shift;
+	if (delta_ms < c->latency.delta_ms)
+		delta_ms = c->latency.delta_ms;
 	return delta_ms < c->config.delta_max_ms ? delta_ms
 						 : c->config.delta_max_ms;
 }
@@ -106,11 +108,7 @@ bool timers_nullify_heard(const struct consensus *c)
 {
 	const struct slot *s = views_peek(&c->views, c->view);
 
-	for (uint32_t i = 0; s && i < c->voters.count; i++) {
-		if (slot_has_voted(s, i, VOTE_NULLIFY))
-			return true;
-	}
-	return false;
+	return s && views_has_vote(&c->views, s, VOTE_NULLIFY);
 }
 
 /* Is there a block above the root that has to become final? What is certified
@@ -154,9 +152,19 @@ static uint64_t empty_wait(const struct consensus *c)
 	return may_finalise ? timers_delta(c) : timers_delta(c) / 2;
 }
 
+/* SPEC consensus 10: on a slow network, a second block for the same heartbeat
+ * would noticeably delay the next payload. */
+static bool is_heartbeat_under_way(const struct consensus *c)
+{
+	return c->latency.delta_ms > c->config.delta_ms &&
+	       c->view - 1 > c->root.view &&
+	       slot_notarized(views_peek(&c->views, c->view - 1));
+}
+
 bool timers_empty_allowed(const struct consensus *c)
 {
-	if (timers_heartbeat_due(c) || timers_nullify_heard(c))
+	if ((timers_heartbeat_due(c) && !is_heartbeat_under_way(c)) ||
+	    timers_nullify_heard(c))
 		return true;
 	return c->clock_ms != CONSENSUS_NEVER &&
 	       c->now_ms - c->clock_ms >= empty_wait(c);

@@ -79,6 +79,7 @@ static void slot_reset(struct slot *s, uint64_t view, size_t voters)
 	memset(s->accused, 0, voters);
 	s->wants = false;
 	s->asked_proofs = false;
+	s->round_start = ROUND_NONE;
 	s->used = true;
 	s->view = view;
 }
@@ -161,6 +162,16 @@ uint64_t views_weight(const struct views *v, const struct slot *s,
 		voter_set_add(who, i);
 	}
 	return weight;
+}
+
+bool views_has_vote(const struct views *v, const struct slot *s,
+		    enum vote_kind kind)
+{
+	for (uint32_t i = 0; i < v->voters->count; i++) {
+		if (slot_has_voted(s, i, kind))
+			return true;
+	}
+	return false;
 }
 
 void views_missing(const struct views *v, const struct slot *s,

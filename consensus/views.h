@@ -29,6 +29,9 @@ struct held_block {
 	struct signature signature;
 };
 
+/* The event from which a view's votes are timed, in order of precedence. */
+enum round_start { ROUND_NONE, ROUND_TIMEOUT, ROUND_PROPOSAL };
+
 struct slot {
 	bool used;
 	uint64_t view;
@@ -38,6 +41,8 @@ struct slot {
 	bool wants; /* Block `wanted` must be had. */
 	bool asked_proofs;
 	struct hash wanted;
+	enum round_start round_start;
+	uint64_t round_ms;    /* The time of that event. */
 	bool has[VOTE_KINDS]; /* Certificates. */
 	struct certificate certificates[VOTE_KINDS];
 	/* Arrays by voter, owned by struct views. */
@@ -79,6 +84,10 @@ void slot_record(struct slot *s, const struct vote *vote);
 /* Weight of the recorded votes that say exactly this; and who they are. */
 uint64_t views_weight(const struct views *v, const struct slot *s,
 		      const struct statement *what, struct voter_set *who);
+
+/* Whether any validator's vote of this kind is recorded. */
+bool views_has_vote(const struct views *v, const struct slot *s,
+		    enum vote_kind kind);
 
 /* Those whose recorded vote of this kind would count and is not there. */
 void views_missing(const struct views *v, const struct slot *s,
