@@ -150,10 +150,13 @@ void node_update_work(struct node *n)
 		n->batches,
 		governance_protocol(ledger_governance(n->ledger),
 				    ledger_last_block(n->ledger)->height + 1));
+	/* A finalised block that is not applied yet may meet the state's needs.
+	 */
 	has_work = batchpool_has_work(n->batches) ||
-		   epoch_may_name(n, clocks_now_ms(n), NULL) ||
-		   epoch_wants_blocks(n) ||
-		   (due > 0 && due <= clocks_now_ms(n));
+		   (!n->commit.queue &&
+		    (epoch_may_name(n, clocks_now_ms(n), NULL) ||
+		     epoch_wants_blocks(n) ||
+		     (due > 0 && due <= clocks_now_ms(n))));
 	arm_deadline(n, due);
 	/* Further blocks would only lengthen a queue that cannot be applied. */
 	drive_set_work(n, has_work && !commit_is_blocked(n));

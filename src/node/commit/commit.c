@@ -24,9 +24,14 @@
 
 static void on_more(struct ev_loop *loop, ev_timer *w, int events)
 {
+	struct node *n = w->data;
+
 	(void)loop;
 	(void)events;
-	commit_run(w->data);
+	commit_run(n);
+	/* The batches of a finalised block are no work while it waits. */
+	if (n->commit.queue && !n->commit.apply)
+		node_update_work(n);
 }
 
 void commit_init(struct node *n)

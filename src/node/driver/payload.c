@@ -408,11 +408,20 @@ static void list_ancestors(struct node *n, const struct hash *parent,
 	}
 }
 
-static bool deadline_is_due(struct node *n, uint64_t wall_ms)
+/* The state does not show yet what the blocks that wait to be applied achieve.
+ */
+static bool state_needs_block(struct node *n, const struct consensus_ask *ask,
+			      uint64_t wall_ms)
 {
-	uint64_t due = node_next_deadline_ms(n);
+	const uint64_t due = node_next_deadline_ms(n);
+	const bool parent_meets_deadline =
+		ask->parent_time_ms >= due &&
+		ask->parent_time_ms > ledger_last_block(n->ledger)->time_ms;
 
-	return due > 0 && due <= wall_ms;
+	if (n->commit.queue)
+		return false;
+	return (due > 0 && due <= wall_ms && !parent_meets_deadline) ||
+	       epoch_wants_blocks(n);
 }
 
 static void build(struct node *n, const struct consensus_ask *ask,
@@ -429,7 +438,7 @@ static void build(struct node *n, const struct consensus_ask *ask,
 	ev->built.time_ms =
 		wall > ask->parent_time_ms ? wall : ask->parent_time_ms + 1;
 	ev->built.nothing = count == 0 && !ask->may_be_empty &&
-			    !deadline_is_due(n, wall) && !epoch_wants_blocks(n);
+			    !state_needs_block(n, ask, wall);
 	if (epoch_may_name(n, ev->built.time_ms, &ev->built.set_change))
 		ev->built.nothing = false;
 	else

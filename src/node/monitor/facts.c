@@ -32,12 +32,14 @@ bool monitor_has_seat(const struct node *n)
 /* An observer waits for a block after it has forwarded a transaction. */
 uint64_t facts_waited_ms(const struct node *n)
 {
-	const uint64_t work_ms =
+	uint64_t work_ms =
 		n->drive.work_told ? n->drive.work_ms : n->forward.waits_ms;
 
 	/* The node then reports no work to consensus, but still waits. */
 	if (commit_is_blocked(n))
 		return facts_since_block_ms(n);
+	if (!n->drive.work_told && work_ms == 0 && n->commit.queue)
+		work_ms = n->commit.queue->came_ms;
 	if (!n->drive.work_told && work_ms == 0)
 		return 0;
 	return clock_span_ms(

@@ -146,6 +146,24 @@ static void finality_waits_until_the_own_vote_is_durable(void **state)
 	scene_free(s);
 }
 
+/* Consensus would otherwise make empty blocks until the disk has caught up. */
+static void a_block_that_waits_for_the_disk_is_no_work(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
+	const struct made_block b = propose_held(s);
+	struct commit_item item = {.header = b.header,
+				   .digest = b.digest,
+				   .release_after = UINT64_MAX};
+
+	(void)state;
+	assert_true(s->node->drive.work_told);
+	commit_push(s->node, &item);
+	ev_invoke(s->node->loop, &s->node->commit.more, EV_TIMER);
+	assert_false(s->node->drive.work_told);
+	assert_int_equal(ledger_last_block(s->node->ledger)->height, 0);
+	scene_free(s);
+}
+
 /* This happens if the database was lost but the sign log was kept. */
 static void an_own_block_without_its_payload_is_tolerated(void **state)
 {
@@ -167,6 +185,7 @@ int main(void)
 		cmocka_unit_test(a_vote_waits_until_it_is_durable),
 		cmocka_unit_test(a_block_of_a_newer_version_gets_no_vote),
 		cmocka_unit_test(finality_waits_until_the_own_vote_is_durable),
+		cmocka_unit_test(a_block_that_waits_for_the_disk_is_no_work),
 		cmocka_unit_test(an_own_block_without_its_payload_is_tolerated),
 	};
 
