@@ -392,6 +392,30 @@ groups:
           first_command: "bcai-gov alerts"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#detectoralert"
 
+      - alert: HardwareKeySlow
+        expr: |-
+          bcai_signing_recent_seconds > 0.15
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The token of the node key takes {{ $value | humanizeDuration }} on average for a signature."
+          description: "Ballots that are sent to this validator are confirmed late. If a quorum needs a slow validator, all ballots are."
+          first_command: "bcai-gov health"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#hardwarekeyslow"
+
+      - alert: HaltsRepeated
+        expr: |-
+          bcai_halts_recent > 2
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Halts have extended the running deadlines {{ $value }} times in the last hour."
+          description: "Votes and timelocks end later than announced. On protocol version 9 they may not end at all."
+          first_command: "bcai-gov health"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#haltsrepeated"
+
       - alert: HealthCheckFailing
         expr: |-
           bcai_health_uncovered_failures > 0

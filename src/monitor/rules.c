@@ -488,6 +488,37 @@ static const struct rule RULES[RULE_COUNT] = {
 		"the voting period or the timelock ends.",
 	.wake = "Do not page. Review the alert during working hours.",
 },
+[RULE_HARDWARE_KEY_SLOW] = {
+	"HardwareKeySlow", SEVERITY_WARNING,
+	.when = {METRIC_SIGNING_RECENT, TEST_ABOVE, 0.15},
+	.for_s = 10 * MINUTE,
+	.summary = "The token of the node key takes {value} on average for a "
+		"signature.",
+	.voters = "Ballots that are sent to this validator are confirmed late. "
+		"If a quorum needs a slow validator, all ballots are.",
+	.command = "bcai-gov health",
+	.then = "Check the connection to the token, and whether another "
+		"program uses it. If the device is that slow, see "
+		"[Signing time](operations/hardware-keys.md#signing-time).",
+	.wake = "Page only if ValidatorNotSigning follows.",
+},
+[RULE_HALTS_REPEATED] = {
+	"HaltsRepeated", SEVERITY_WARNING, .is_public = true,
+	.when = {METRIC_HALTS_RECENT, TEST_ABOVE, 2},
+	.for_s = MINUTE,
+	.summary = "Halts have extended the running deadlines {value} times "
+		"in the last hour.",
+	.voters = "Votes and timelocks end later than announced. On protocol "
+		"version 9 they may not end at all.",
+	.command = "bcai-gov health",
+	.then = "Either the network keeps losing its quorum, or its blocks are "
+		"so slow that the gaps count as "
+		"[halts](operations/availability.md#if-the-network-halts). "
+		"Check the rows `quorum`, `signing` and `storage` on each "
+		"validator. If the network is only slow, upgrade it to "
+		"protocol version 10 or raise `halt.min_ms`.",
+	.wake = "Page only if an urgent decision is waiting.",
+},
 [RULE_CHECK_FAILING] = {
 	"HealthCheckFailing", SEVERITY_WARNING,
 	.when = {METRIC_CHECKS_FAILING, TEST_ABOVE, 0},

@@ -381,7 +381,18 @@
 	X(TLS_EXPIRES_IN, "bcai_tls_certificate_expires_in_seconds", GAUGE, \
 	  SECONDS, NONE, \
 	  "Time until the HTTP listener's TLS certificate expires. Negative " \
-	  "if it has expired. Absent without TLS.")
+	  "if it has expired. Absent without TLS.") \
+	/* Lasting delays. */ \
+	X(SIGNING_RECENT, "bcai_signing_recent_seconds", GAUGE, SECONDS, NONE, \
+	  "Mean time that the token of the node key took for a signature in " \
+	  "the last minute. 0 if it made none, or if the key is in a file.") \
+	X(CONSENSUS_DELTA, "bcai_consensus_delta_seconds", GAUGE, SECONDS, \
+	  NONE, \
+	  "Message delay from which the consensus timeouts derive now. It " \
+	  "exceeds consensus.delta_ms while votes are slow or views fail.") \
+	X(HALTS_RECENT, "bcai_halts_recent", GAUGE, NONE, NONE, \
+	  "Halts that extended deadlines in the last hour, up to 16. Counts " \
+	  "only blocks that this node has applied since its start.")
 
 #define LABEL_VALUE(symbol, text) symbol,
 #define LABEL_VALUES(symbol, name, values) \

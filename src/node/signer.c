@@ -42,6 +42,7 @@ struct call {
 	struct key_info key;
 	char pin_file[FILE_PATH_BYTES];
 	struct request request;
+	uint64_t took_us;
 	enum err error;
 	struct err_text text;
 };
@@ -54,6 +55,7 @@ struct signer {
 	size_t turn;	     /* the lane of the current or the last call */
 	uint64_t started_ms; /* monotonic; 0: no call is in progress */
 	ev_timer probe;
+	struct histogram durations;
 
 	struct call call;
 	pthread_t thread;
@@ -70,6 +72,7 @@ struct signer {
 /* The PIN file is read each time, so that correcting it needs no restart. */
 static void call_token(struct call *c)
 {
+	const uint64_t start_us = clock_mono_us();
 	struct request *r = &c->request;
 	struct passphrase *pin = NULL;
 
@@ -79,6 +82,7 @@ static void call_token(struct call *c)
 					    (struct bytes){r->message, r->size},
 					    &c->text);
 	passphrase_free(&pin);
+	c->took_us = clock_mono_us() - start_us;
 }
 
 static bool await_call(struct signer *s)
@@ -185,6 +189,8 @@ static void on_done(struct ev_loop *loop, ev_async *w, int events)
 	}
 	if (s->state != TOKEN_WORKS)
 		log_info(NODE, "the token of the node key is signing");
+	else
+		histogram_add(&s->durations, s->call.took_us);
 	s->state = TOKEN_WORKS;
 	lane->wanted.size = 0;
 	lane->results[lane->result_count++ % RESULTS] = s->call.request;
@@ -217,6 +223,11 @@ enum token_state signer_state(const struct signer *s, struct err_text *text)
 	if (text && s->state > TOKEN_WORKS)
 		*text = s->problem;
 	return s->state;
+}
+
+const struct histogram *signer_durations(const struct signer *s)
+{
+	return &s->durations;
 }
 
 /* --- Life cycle --- */

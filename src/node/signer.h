@@ -8,6 +8,7 @@
 #define BCAI_NODE_SIGNER_H
 
 #include "base/bytes.h"
+#include "base/histogram.h"
 #include "crypto/sign.h"
 
 struct ev_loop;
@@ -46,5 +47,8 @@ bool signer_sign(struct signer *s, struct signature *out,
 		 enum signer_purpose purpose, struct bytes message) MUST_USE;
 /* Unless the key can sign, `text` receives the cause. It may be NULL. */
 enum token_state signer_state(const struct signer *s, struct err_text *text);
+/* The durations of the token's signatures. The first after a start or a failure
+ * is left out, because it includes the login. */
+const struct histogram *signer_durations(const struct signer *s);
 
 #endif

@@ -154,8 +154,7 @@ static const struct rpc_field EPOCH_EVENT[] = {
 
 static const struct rpc_field HALT_EVENT[] = {
 	{"", "event", ""},
-	{"extended_ms", "decimal",
-	 "Length of the halt, by which the deadlines moved"},
+	{"extended_ms", "decimal", "Time by which the deadlines moved"},
 	FIELDS_END};
 
 static const struct rpc_field PARAMETER_EVENT[] = {

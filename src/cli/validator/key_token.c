@@ -1,6 +1,7 @@
 /* The commands `key attach` and `key check`. */
 #include "cli/validator/key_token.h"
 
+#include "base/clock.h"
 #include "cli/core/input.h"
 #include "cli/core/options.h"
 #include "cli/validator/key.h"
@@ -8,6 +9,7 @@
 #include "cli/validator/key_token_node.h"
 #include "crypto/chain_keystore.h"
 #include "crypto/token.h"
+#include "monitor/rules.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -102,8 +104,29 @@ const struct cli_command COMMAND_KEY_ATTACH = {
 static void show_check(struct cli *cli, const json_t *o)
 {
 	(void)cli;
-	printf("%s: the token returned a valid signature\n",
-	       json_get_text(o, "name"));
+	printf("%s: the token returned a valid signature in %s ms\n",
+	       json_get_text(o, "name"), json_get_text(o, "signing_ms"));
+}
+
+/* Time a signature as it is made in use: a node stays logged in for its node
+ * key, and every other key logs in each time. */
+static enum err time_signature(uint64_t *out_ms, const struct key_info *key,
+			       const struct passphrase *pin,
+			       struct err_text *text)
+{
+	static const uint8_t PROBE[] = "bcai-gov/token-probe/1";
+	const struct bytes message = {PROBE, sizeof(PROBE) - 1};
+	uint64_t start_ms = clock_mono_ms();
+	struct signature signature;
+	enum err e = token_check(key, pin, text);
+
+	for (int i = 0; !e && i < 2 && transport_cert_is_set(&key->cert); i++) {
+		start_ms = clock_mono_ms();
+		e = token_sign_often(&signature, key, pin, message, text);
+	}
+	*out_ms = clock_mono_ms() - start_ms;
+	token_log_out();
+	return e;
 }
 
 static int cmd_KEY_CHECK(struct cli *cli)
@@ -111,6 +134,7 @@ static int cmd_KEY_CHECK(struct cli *cli)
 	struct passphrase *pin = NULL;
 	struct err_text text = {""};
 	struct key_info key;
+	uint64_t took_ms = 0;
 	json_t *o;
 	enum err e = keystore_info(&key, cli->keys, cli->words[0], &text);
 
@@ -120,7 +144,7 @@ static int cmd_KEY_CHECK(struct cli *cli)
 					   "the key \"%s\" is not in a token",
 					   key.name);
 	if (!e)
-		e = token_check(&key, pin, &text);
+		e = time_signature(&took_ms, &key, pin, &text);
 	passphrase_free(&pin);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
@@ -128,9 +152,15 @@ static int cmd_KEY_CHECK(struct cli *cli)
 		cli_note(cli,
 			 "the node's token_pin_file was not used; \"bcai-gov "
 			 "health\" shows whether the node can sign");
+	if (transport_cert_is_set(&key.cert) &&
+	    (double)took_ms / 1000 >
+		    rule_get(RULE_HARDWARE_KEY_SLOW)->when.threshold)
+		cli_note(cli, "this signing time slows finality; use a faster "
+			      "token, or see doc/operations/hardware-keys.md");
 	o = json_object();
 	json_put(o, "name", json_cstring(key.name));
 	json_put(o, "pkcs11_uri", json_cstring(key.token));
+	json_put(o, "signing_ms", json_u64(took_ms));
 	return cli_emit(cli, o, show_check);
 }
 
@@ -141,8 +171,9 @@ const struct cli_command COMMAND_KEY_CHECK = {
 	.arguments_max = 1,
 	.arguments = "NAME",
 	.doc = "Verify that a key's PKCS#11 token can sign",
-	.details = "Logs in to the token and verifies a test signature. Works "
-		   "offline.",
+	.details = "Logs in to the token, verifies a test signature and prints "
+		   "the time that it took. For the node key, that time "
+		   "excludes the login. Works offline.",
 	.run = cmd_KEY_CHECK,
 };
 

@@ -14,6 +14,7 @@
 #include "node/driver/clocks.h"
 #include "node/driver/sign_recovery.h"
 #include "node/epoch/upgrade.h"
+#include "node/monitor/delays.h"
 #include "node/monitor/facts.h"
 #include "node/monitor/monitor.h"
 #include "node/monitor/peer_reports.h"
@@ -195,6 +196,8 @@ static void check_signing(struct admin_check *out, const struct diagnosis *d)
 	append(out, "%s", signing_text(waits, d));
 	if (token == TOKEN_FAILS)
 		append(out, "; its token also fails: %s", cause.text);
+	else
+		delays_describe_signing(out, n);
 }
 
 #define AWAY_NAMED 2u
@@ -477,6 +480,8 @@ static void check_storage(struct admin_check *out, const struct diagnosis *d)
 		  store_writer_queued_bytes(n->writer), 256);
 	if (d->result.condition == CONDITION_DISK_STALLED)
 		fail_row(out, d, CONDITION_DISK_STALLED);
+	else
+		delays_describe_disk(out, n);
 }
 
 #define MIB (1u << 20)

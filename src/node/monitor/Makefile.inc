@@ -2,6 +2,7 @@ libnode_a_SOURCES += \
 	src/node/monitor/alerts.c src/node/monitor/alerts.h \
 	src/node/monitor/assessment.c src/node/monitor/assessment.h \
 	src/node/monitor/coverage.c src/node/monitor/coverage.h \
+	src/node/monitor/delays.c src/node/monitor/delays.h \
 	src/node/monitor/facts.c src/node/monitor/facts.h \
 	src/node/monitor/peer_reports.c src/node/monitor/peer_reports.h \
 	src/node/monitor/hooks.c src/node/monitor/hooks.h \

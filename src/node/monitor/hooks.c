@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "node/commit/commit.h"
 #include "node/driver/clocks.h"
+#include "node/monitor/delays.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -127,13 +128,15 @@ void monitor_on_final(struct node *n, const struct commit_item *item)
 {
 	const struct block_header *h = &item->header;
 	const uint64_t *params = ledger_params(n->ledger)->value;
+	struct consensus_status c;
 
 	if (!n->monitor->has_caught_up || h->epoch != n->voters.epoch)
 		return;
+	consensus_status(n->consensus, &c);
 	note_passed_over(n, item);
 	missed_blocks_block(&n->monitor->attendance, h, &item->digest,
 			    is_own(n, h->proposer),
-			    3 * params[NETWORK_CONSENSUS_DELTA_MS] +
+			    3 * c.delta_ms +
 				    2 * params[NETWORK_CONSENSUS_DRIFT_MS]);
 }
 
@@ -146,6 +149,7 @@ void monitor_on_applied(struct node *n, const struct ledger_update *up,
 		counts[up->results[i].code == ERR_OK ? TX_RESULT_APPLIED
 						     : TX_RESULT_FAILED]++;
 	counts[TX_RESULT_REFUSED] += refused;
+	delays_on_applied(n, up);
 	rule_changes_log(n, up);
 }
 

@@ -11,6 +11,7 @@
 #include "node/state.h"
 
 #define RECENT_SECONDS 60u
+#define RECENT_HALTS   16u
 
 /* A histogram's totals at each of the last RECENT_SECONDS seconds. */
 struct recent {
@@ -48,7 +49,9 @@ struct monitor {
 
 	struct histogram finality;
 	int64_t clock_ms; /* last network time minus monotonic time */
-	struct recent recent_finality, recent_disk;
+	struct recent recent_finality, recent_disk, recent_signing;
+	uint64_t halts;
+	uint64_t halt_ms[RECENT_HALTS]; /* a ring of their block times */
 
 	uint64_t transactions[LABEL_RESULT_COUNT];
 	uint64_t equivocations;
@@ -66,6 +69,10 @@ static inline double seconds_of(uint64_t ms)
 {
 	return (double)ms / 1000;
 }
+
+/* Mean over the last minute in seconds, or 0 without an observation. */
+double recent_mean(const struct recent *r, uint64_t second,
+		   const struct histogram *h);
 
 /* --- facts.c --- */
 

@@ -10,6 +10,7 @@
 #include "node/driver/clocks.h"
 #include "node/epoch/upgrade.h"
 #include "node/monitor/alerts.h"
+#include "node/monitor/delays.h"
 #include "node/monitor/facts.h"
 #include "node/notify/notify.h"
 #include "node/pruning/pruning.h"
@@ -46,10 +47,10 @@ void monitor_close(struct node *n)
 	n->monitor = NULL;
 }
 
-/* Mean over the last minute. This second's slot still contains the totals of
+/* This second's slot still contains the totals of
  * one minute ago. */
-static double recent_mean(const struct recent *r, uint64_t second,
-			  const struct histogram *h)
+double recent_mean(const struct recent *r, uint64_t second,
+		   const struct histogram *h)
 {
 	const uint64_t count = h->count - r->at[second % RECENT_SECONDS].count;
 	const uint64_t us = h->sum_us - r->at[second % RECENT_SECONDS].sum_us;
@@ -214,6 +215,7 @@ void monitor_read(struct node *n, struct readings *out)
 	monitor_read_proposals(n, out);
 	mainchain_measure(n, out);
 	read_token(n, out);
+	delays_read(n, out);
 	readings_set_counts(out, METRIC_CHAIN_ALERTS, n->monitor->chain_alerts);
 	listeners_measure(n->listeners, out);
 	notify_read(n, out);
@@ -237,6 +239,8 @@ void monitor_on_second(struct node *n)
 	monitor_read(n, &m->latest);
 	recent_note(&m->recent_finality, m->seconds, &m->latest.finality);
 	recent_note(&m->recent_disk, m->seconds, &m->latest.disk_sync);
+	recent_note(&m->recent_signing, m->seconds,
+		    signer_durations(n->signer));
 	m->seconds++;
 	listeners_publish(n->listeners, &m->latest);
 }

@@ -337,6 +337,8 @@ def test_rules_slow_disk(context):
     with drill(context, net) as watch, watch.trouble(on([node], "DiskSlow")) as fires:
         slow.touch()
         fires()
+        row, = (row for row in node.rpc("node.health")["checks"] if row["name"] == "storage")
+        expect("the row storage", (row["ok"], "slows finality" in row["text"]), (True, True))
         slow.unlink()
 
 

@@ -61,6 +61,8 @@ TROUBLES = [
     ("GatewayFrozen", 0, {'chain_frozen chain="1"': 1}),
     ("DepositsUnsafe", 3600, {'chain_deposits_unsafe chain="1"': 1}),
     ("DetectorAlert", 0, {'detector_alerts_total kind="replay"': 1}),
+    ("HardwareKeySlow", 600, {"signing_recent_seconds": 0.16}),
+    ("HaltsRepeated", 60, {"halts_recent": 3}),
     ("HealthCheckFailing", 120, {"health_uncovered_failures": 1}),
     (GONE, 60, {"readings_age_seconds": 31, "is_validator": 1}),
     (OBSERVER_GONE, 60, {"readings_age_seconds": 31, "is_validator": 0}),

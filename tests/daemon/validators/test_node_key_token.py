@@ -67,8 +67,10 @@ def test_node_key_moves_into_token(context):
     peer_key = move(context, node)
     expect_in("key check node", own(node, "config", "check", expect=0).err)
     expect_in("was not contacted", own(node, "doctor").out)
+    expect_in("signing_ms", own(node, "key", "check", "node", expect=0).out)
     start(node)
     pay(node)
+    expect_in("a signature takes", node.cli("health").out)
     with node.token.removed():
         wait_signing(node, "not present")
         wait_alert(node, True)

@@ -118,6 +118,9 @@ static void released_names_keep_their_kind_and_label(void **state)
 		"bcai_http_connections_max gauge -",
 		"bcai_http_streams gauge -",
 		"bcai_tls_certificate_expires_in_seconds gauge -",
+		"bcai_signing_recent_seconds gauge -",
+		"bcai_consensus_delta_seconds gauge -",
+		"bcai_halts_recent gauge -",
 	};
 	const size_t count = sizeof(RELEASED) / sizeof(RELEASED[0]);
 

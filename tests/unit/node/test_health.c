@@ -338,11 +338,58 @@ static void stopping_considers_the_next_validator_set(void **state)
 	scene_free(s);
 }
 
+static double reading(struct scene *s, enum metric metric)
+{
+	struct readings readings;
+
+	monitor_read(s->node, &readings);
+	return readings_get(&readings, metric, 0);
+}
+
+static void slow_signatures_warn_for_a_minute(void **state)
+{
+	struct scene *s = scene_new(ALONE, 1, 0);
+	struct histogram *h =
+		(struct histogram *)signer_durations(s->node->signer);
+
+	(void)state;
+	histogram_add(h, 100000);
+	expect(s, "signing", true, "a signature takes 100.0 ms");
+	assert_false(look(s, "signing").is_warning);
+	histogram_add(h, 900000);
+	expect(s, "signing", true, "500.0 ms, which slows finality");
+	assert_true(look(s, "signing").is_warning);
+	assert_int_equal(1000 * reading(s, METRIC_SIGNING_RECENT), 500);
+	for (uint32_t i = 0; i < RECENT_SECONDS; i++)
+		monitor_on_second(s->node);
+	assert_false(look(s, "signing").is_warning);
+	scene_free(s);
+}
+
+static void only_halts_of_the_last_hour_are_counted(void **state)
+{
+	struct scene *s = scene_new(ALONE, 1, 0);
+	const struct governance_event event = {.kind = EVENT_HALT};
+	struct ledger_update up = {.events = &event, .event_count = 1};
+
+	(void)state;
+	up.block.time_ms = clock_wall_ms() - 2 * MS_HOUR;
+	for (uint32_t i = 0; i < 2 * RECENT_HALTS; i++) {
+		monitor_on_applied(s->node, &up, 0);
+		assert_int_equal(reading(s, METRIC_HALTS_RECENT),
+				 i < RECENT_HALTS ? i : RECENT_HALTS);
+		up.block.time_ms = clock_wall_ms();
+	}
+	scene_free(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_validator_that_signs_is_healthy),
 		cmocka_unit_test(a_validator_without_its_sign_log_is_unhealthy),
+		cmocka_unit_test(slow_signatures_warn_for_a_minute),
+		cmocka_unit_test(only_halts_of_the_last_hour_are_counted),
 		cmocka_unit_test(an_observer_need_not_sign),
 		cmocka_unit_test(an_open_chain_that_is_not_loaded_is_reported),
 		cmocka_unit_test(reports_of_later_releases_are_understood),
