@@ -11,20 +11,28 @@
 #define REBROADCAST_VIEWS 12u
 #define RESEND_SHIFT	  3u
 
-/* SPEC consensus 9: the larger of the back-off and the measured latency, up to
- * the maximum. */
-uint64_t timers_delta(const struct consensus *c)
+static uint64_t capped(const struct consensus *c, uint64_t delta_ms)
+{
+	return delta_ms < c->config.delta_max_ms ? delta_ms
+						 : c->config.delta_max_ms;
+}
+
+/* SPEC consensus 9: the same on all nodes with the same view and root. */
+static uint64_t backoff_delta(const struct consensus *c)
 {
 	uint64_t shift = (c->view - c->root.view - 1) / BACKOFF_VIEWS;
-	uint64_t delta_ms;
 
 	if (shift > BACKOFF_SHIFT)
 		shift = BACKOFF_SHIFT;
-	delta_ms = c->config.delta_ms << shift;
-	if (delta_ms < c->latency.delta_ms)
-		delta_ms = c->latency.delta_ms;
-	return delta_ms < c->config.delta_max_ms ? delta_ms
-						 : c->config.delta_max_ms;
+	return capped(c, c->config.delta_ms << shift);
+}
+
+uint64_t timers_delta(const struct consensus *c)
+{
+	const uint64_t backoff_ms = backoff_delta(c);
+
+	return c->latency.delta_ms > backoff_ms ? capped(c, c->latency.delta_ms)
+						: backoff_ms;
 }
 
 /* Does more than f of the weight, hence an honest node, say NULLIFY here? */
@@ -76,7 +84,7 @@ static uint64_t go_on_wait(const struct consensus *c)
 {
 	uint64_t shift = doublings(c) / 2;
 
-	return shift == 0 ? 0 : timers_delta(c) << shift;
+	return shift == 0 ? 0 : backoff_delta(c) << shift;
 }
 
 /* Blocks that are notarized one after the other and never final use up the
@@ -140,6 +148,21 @@ static bool is_working(const struct consensus *c)
 	       late_views(c) > 0;
 }
 
+static bool is_adapted(const struct consensus *c)
+{
+	return c->latency.delta_ms > c->config.delta_ms;
+}
+
+/* Whether the previous view is on its way to a finalization on a slow network.
+ */
+static bool awaits_slow_finalization(const struct consensus *c)
+{
+	const struct slot *s = views_peek(&c->views, c->view - 1);
+
+	return is_adapted(c) && c->view - 1 > c->root.view &&
+	       slot_notarized(s) && !views_has_vote(&c->views, s, VOTE_NULLIFY);
+}
+
 /* SPEC consensus 10: the FINALIZE votes for the previous view may take a whole
  * delta, and an empty block before then would only delay the next payload. */
 static uint64_t empty_wait(const struct consensus *c)
@@ -149,21 +172,19 @@ static uint64_t empty_wait(const struct consensus *c)
 		s && is_leader(c) &&
 		slot_has_voted(s, c->config.me, VOTE_FINALIZE);
 
-	return may_finalise ? timers_delta(c) : timers_delta(c) / 2;
-}
-
-/* SPEC consensus 10: on a slow network, a second block for the same heartbeat
- * would noticeably delay the next payload. */
-static bool is_heartbeat_under_way(const struct consensus *c)
-{
-	return c->latency.delta_ms > c->config.delta_ms &&
-	       c->view - 1 > c->root.view &&
-	       slot_notarized(views_peek(&c->views, c->view - 1));
+	if (awaits_slow_finalization(c))
+		return timers_delta(c);
+	/* The host needs a moment to withdraw the work that was just finalised.
+	 */
+	if (is_adapted(c) && c->finalised_ms > c->clock_ms)
+		return c->finalised_ms - c->clock_ms + backoff_delta(c) / 2;
+	/* Other nodes may not have adapted, and would time out first. */
+	return may_finalise ? backoff_delta(c) : backoff_delta(c) / 2;
 }
 
 bool timers_empty_allowed(const struct consensus *c)
 {
-	if ((timers_heartbeat_due(c) && !is_heartbeat_under_way(c)) ||
+	if ((timers_heartbeat_due(c) && !awaits_slow_finalization(c)) ||
 	    timers_nullify_heard(c))
 		return true;
 	return c->clock_ms != CONSENSUS_NEVER &&

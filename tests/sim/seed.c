@@ -443,7 +443,8 @@ static void check_quiet(struct world *w)
 	}
 	if (w->failed || w->config.heartbeat_ms != 0)
 		return;
-	world_run(w, w->now_ms + QUIET_MS);
+	/* An epoch may still need blocks, under timeouts that shrink slowly. */
+	world_run(w, w->now_ms + 4 * QUIET_MS);
 	messages = w->messages;
 	world_run(w, w->now_ms + QUIET_MS);
 	if (!w->failed && w->messages != messages)

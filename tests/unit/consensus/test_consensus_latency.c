@@ -168,6 +168,22 @@ static void a_slow_network_makes_one_block_per_heartbeat(void **state)
 	}
 }
 
+static void a_leader_does_not_outwait_nodes_that_have_not_adapted(void **state)
+{
+	(void)state;
+	bench_init(&b, 0);
+	bench_start(&b);
+	last.view = 0;
+	finalise(3, 400);
+	bench_work(&b, true);
+	bench_step(&b, &(struct consensus_event){
+			       .kind = CONSENSUS_BUILT,
+			       .built = {.view = 4, .nothing = true}});
+	bench_wait(&b, BASE_MS);
+	assert_true(delta_ms() > 2 * (uint64_t)BASE_MS);
+	assert_non_null(bench_asked(&b, ASK_BUILD));
+}
+
 #define TEST(name) cmocka_unit_test_teardown(name, end)
 
 int main(void)
@@ -175,6 +191,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(delta_stays_adapted_and_shrinks_again),
 		cmocka_unit_test(a_slow_network_makes_one_block_per_heartbeat),
+		TEST(a_leader_does_not_outwait_nodes_that_have_not_adapted),
 		TEST(delta_does_not_exceed_its_maximum),
 		TEST(views_without_a_proposal_show_the_delay),
 		TEST(one_faulty_leader_does_not_raise_delta),
