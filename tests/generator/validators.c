@@ -115,6 +115,9 @@ bool gen_action_validators(struct generator *gen, struct action *a)
 
 	a->validators.key = node->key;
 	a->validators.weight = gen_one_in(gen, 6) ? 2 : 1;
+	/* A live node that may be faulty stays below a third of the weight. */
+	if (gen->options.live_nodes && may_remove(gen, node))
+		a->validators.weight = 1;
 	if (current > 0 && may_remove(gen, node) && gen_one_in(gen, 2))
 		a->validators.weight = 0;
 	return a->validators.weight != current;
