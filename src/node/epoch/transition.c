@@ -176,7 +176,7 @@ static void begin(struct node *n, const struct consensus_config *c)
 
 void transition_if_due(struct node *n)
 {
-	const struct electorate old = n->voters;
+	struct electorate old;
 	struct consensus_config c;
 	bool observed = !node_is_validator(n);
 
@@ -185,6 +185,7 @@ void transition_if_due(struct node *n)
 	     * durable. */
 	    upgrade_is_beyond(n, ledger_last_block(n->ledger)->height + 1))
 		return;
+	old = n->voters;
 	if (!epoch_enter_next(n))
 		return;
 	drive_configure(n, &c);
