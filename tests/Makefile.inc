@@ -1,4 +1,5 @@
 include tests/sim/Makefile.inc
+include tests/nodesim/Makefile.inc
 include tests/daemon/Makefile.inc
 include tests/chain/Makefile.inc
 include tests/generator/Makefile.inc

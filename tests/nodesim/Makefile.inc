@@ -1,0 +1,50 @@
+check_PROGRAMS += nodesim
+nodesim_SOURCES = \
+	tests/nodesim/clients.c \
+	tests/nodesim/clients.h \
+	tests/nodesim/clock.c \
+	tests/nodesim/database.c \
+	tests/nodesim/directed.c \
+	tests/nodesim/disk.c \
+	tests/nodesim/disk.h \
+	tests/nodesim/faults.c \
+	tests/nodesim/faults.h \
+	tests/nodesim/host.c \
+	tests/nodesim/host.h \
+	tests/nodesim/keys.c \
+	tests/nodesim/keys.h \
+	tests/nodesim/liveness.c \
+	tests/nodesim/liveness.h \
+	tests/nodesim/loop.c \
+	tests/nodesim/loop.h \
+	tests/nodesim/main.c \
+	tests/nodesim/net_api.c \
+	tests/nodesim/network.c \
+	tests/nodesim/network.h \
+	tests/nodesim/operator.c \
+	tests/nodesim/operator.h \
+	tests/nodesim/oracle.c \
+	tests/nodesim/oracle.h \
+	tests/nodesim/planted.c \
+	tests/nodesim/planted.h \
+	tests/nodesim/reports.c \
+	tests/nodesim/reports.h \
+	tests/nodesim/run.c \
+	tests/nodesim/run.h \
+	tests/nodesim/scenario.h \
+	tests/nodesim/search.c \
+	tests/nodesim/sim.c \
+	tests/nodesim/sim.h \
+	tests/nodesim/task.c \
+	tests/nodesim/task.h \
+	tests/nodesim/threads.c \
+	tests/nodesim/world.c \
+	tests/nodesim/world.h
+nodesim_LDADD = libgenerator.a libnode.a $(CLI_LIBS)
+nodesim_LDFLAGS = $(AM_LDFLAGS) -Wl,@nodesim.wraps
+EXTRA_nodesim_DEPENDENCIES = nodesim.wraps
+CLEANFILES += nodesim.wraps
+
+nodesim.wraps: $(nodesim_SOURCES)
+	$(AM_V_GEN)(cd $(srcdir) && \
+		sed -n 's/^WRAP(\(.*\));$$/--wrap=\1/p' $(nodesim_SOURCES)) >$@

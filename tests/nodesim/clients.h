@@ -1,0 +1,50 @@
+/* Submissions of transactions, and the invariants of their outcomes. */
+#ifndef BCAI_NODESIM_CLIENTS_H
+#define BCAI_NODESIM_CLIENTS_H
+
+#include "admin/admin.h"
+#include "ledger/ledger.h"
+#include "tests/nodesim/host.h"
+
+struct submission {
+	struct host *host;
+	unsigned data_losses; /* of the host at that time */
+	enum admin_wait wait;
+	struct bytes raw;
+	struct hash id;
+	uint64_t sent;
+	bool is_repetition, was_repeated;
+
+	uint64_t answered; /* the time, or 0 */
+	enum err error;
+
+	/* The truth. */
+	bool was_skipped; /* by a block, without a result */
+	uint64_t height;  /* 0: it has no result */
+	enum err code;
+	uint32_t proposal;
+};
+
+/* Sign with the key's next nonce, submit, and do not wait. The node must be
+ * running. */
+const struct submission *clients_send(struct host *h,
+				      const struct secret_key *key,
+				      const struct payload *payload,
+				      enum admin_wait wait, uint64_t validity);
+/* The same for a transaction that is valid in every state. */
+const struct submission *clients_probe(struct host *h);
+extern const struct payload PROBE_PAYLOAD;
+/* Whether the node has reported that the transaction is finalised. */
+bool clients_is_confirmed(const struct submission *s);
+
+/* Submit generated transactions to random nodes, one per `interval` on average.
+ * The interval 0 stops. */
+void clients_generate(uint64_t interval);
+
+void clients_on_result(uint64_t height, const struct ledger_result *result);
+/* An accepted transaction that is still valid, and yet in no block; or NULL. */
+const struct submission *clients_find_lost(void);
+unsigned clients_number(const struct submission *s);
+unsigned clients_finalised_count(void);
+
+#endif

@@ -1,0 +1,306 @@
+#include "tests/nodesim/network.h"
+
+#include "base/log.h"
+#include "tests/nodesim/task.h"
+
+#include <sodium.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define PING_INTERVAL	(5 * SECOND)
+#define SILENCE_TIMEOUT (15 * SECOND)
+#define DRAIN_MAX	64u
+/* A packet kind beside those of enum wire_kind. */
+#define CLOSE 0
+
+struct packet {
+	struct packet *next;
+	uint64_t arrival;
+	const struct host *from;
+	uint8_t kind;
+	size_t size;
+	uint8_t body[];
+};
+
+/* The body of HELLO and PING. */
+struct ping {
+	uint64_t height, first;
+	int64_t clock_ms;
+};
+
+/* One direction of a connection. */
+static struct link {
+	bool is_open, is_blocked;
+	uint64_t ping_due;
+	uint64_t timeout; /* when the receiver notices a silent end; 0: none */
+	uint64_t last_arrival[NET_CLASSES];
+} links[HOSTS][HOSTS];
+
+static struct net *nets[HOSTS];
+struct network network;
+
+static struct link *link_of(const struct host *from, const struct host *to)
+{
+	return &links[from - hosts][to - hosts];
+}
+
+void network_stall(const struct host *from, const struct host *to,
+		   uint64_t until)
+{
+	uint64_t *last = link_of(from, to)->last_arrival;
+
+	for (unsigned i = 0; i < NET_CLASSES; i++)
+		until = last[i] > until ? last[i] : until;
+	for (unsigned i = 0; i < NET_CLASSES; i++)
+		last[i] = until;
+}
+
+static void trace(const struct packet *p)
+{
+	const uint64_t key[2] = {sim.trace, p->arrival};
+
+	crypto_shorthash((uint8_t *)&sim.trace, p->body, p->size,
+			 (const uint8_t *)key);
+}
+
+static void post(const struct host *from, const struct host *to,
+		 enum net_class class_, uint8_t kind, struct bytes body)
+{
+	struct net *net = nets[to - hosts];
+	uint64_t *last = &link_of(from, to)->last_arrival[class_];
+	const uint64_t arrival = sim.now + sim_delay(network.delay);
+	struct packet *p, **place;
+
+	if (!net)
+		return;
+	if (kind == WIRE_HELLO || kind == CLOSE)
+		network_stall(from, to, arrival);
+	*last = arrival > *last ? arrival : *last;
+	place = &net->inbox;
+	while (*place && (*place)->arrival <= *last)
+		place = &(*place)->next;
+	p = mem_take(sizeof(*p) + body.size);
+	*p = (struct packet){*place, *last, from, kind, body.size};
+	if (body.size > 0)
+		memcpy(p->body, body.data, body.size);
+	*place = p;
+	trace(p);
+	loop_signal_at(net->loop, &net->readable, p->arrival);
+}
+
+/* Twins ignore the messages from which correct processes learn that they share
+ * a key. Returns false to drop the message. */
+static bool blind_twin(uint8_t kind, struct bytes *body)
+{
+	if (kind == WIRE_RECORDS) /* Keep only the prefix with the epoch. */
+		body->size = body->size >= 4 && body->data[0] == 0 ? 4 : 0;
+	return kind != WIRE_ALIVE && kind != WIRE_EVIDENCE;
+}
+
+void network_send(const struct net *net, unsigned identity,
+		  enum net_class class_, uint8_t kind, struct bytes body)
+{
+	EACH_HOST (to) {
+		if (to->identity != identity ||
+		    !link_of(net->host, to)->is_open ||
+		    (to->is_byzantine && !blind_twin(kind, &body)) ||
+		    (network.drops && network.drops(net->host, to, kind)))
+			continue;
+		post(net->host, to, class_, kind, body);
+	}
+}
+
+static void receive_ping(struct peer *peer, const struct packet *p)
+{
+	const int64_t error_ms = (int64_t)(network.delay / MS) + 1;
+	struct ping ping;
+
+	memcpy(&ping, p->body, sizeof(ping));
+	peer->height = ping.height;
+	peer->first = ping.first;
+	peer->has_clock = true;
+	peer->clock = (struct net_clock){ping.clock_ms - error_ms,
+					 ping.clock_ms + error_ms};
+}
+
+static void receive(struct net *net, const struct packet *p)
+{
+	const struct net_callbacks *c = &net->callbacks;
+	struct peer *peer = &net->peers[p->from->identity];
+	const unsigned bit = 1u << (p->from - hosts);
+	void (*notify)(void *, const struct public_key *) = NULL;
+
+	if (log_enabled(LOG_NET, LOG_DEBUG))
+		sim_log("receives %s from %s",
+			p->kind == CLOSE ? "close" : wire_kind_name(p->kind),
+			p->from->name);
+	if (p->kind == WIRE_HELLO) {
+		notify = peer->connections ? c->on_peer_again : c->on_peer_up;
+		peer->connections |= bit;
+		receive_ping(peer, p);
+	} else if (!(peer->connections & bit)) {
+		return;
+	} else if (p->kind == CLOSE) {
+		peer->connections &= ~bit;
+		notify = peer->connections ? NULL : c->on_peer_down;
+	} else if (p->kind == WIRE_PING) {
+		receive_ping(peer, p);
+	} else {
+		c->on_message(c->context, host_key(p->from), p->kind,
+			      (struct bytes){p->body, p->size});
+	}
+	if (notify)
+		notify(c->context, host_key(p->from));
+}
+
+static void on_readable(struct ev_loop *loop, ev_async *w, int events)
+{
+	struct net *net = w->data;
+
+	for (unsigned i = 0;
+	     i < DRAIN_MAX && net->inbox && net->inbox->arrival <= sim.now;
+	     i++) {
+		struct packet *p = net->inbox;
+
+		net->inbox = p->next;
+		receive(net, p);
+		free(p);
+	}
+	if (net->inbox)
+		loop_signal_at(loop, w, net->inbox->arrival);
+}
+
+void network_plug(struct net *net)
+{
+	nets[net->host - hosts] = net;
+	ev_async_init(&net->readable, on_readable);
+	net->readable.data = net;
+	ev_async_start(net->loop, &net->readable);
+}
+
+/* The receiver gets only a prefix of the messages that are on their way. */
+static void close_link(const struct host *from, const struct host *to,
+		       bool is_silent)
+{
+	struct link *link = link_of(from, to);
+	struct net *net = nets[to - hosts];
+	bool is_lost = false;
+
+	if (!link->is_open)
+		return;
+	link->is_open = false;
+	for (struct packet **place = &net->inbox, *p; (p = *place);) {
+		const bool is_affected = p->from == from && p->kind != CLOSE;
+
+		is_lost = is_lost || (is_affected && sim_one_in(2));
+		if (is_affected && is_lost) {
+			*place = p->next;
+			free(p);
+		} else {
+			place = &p->next;
+		}
+	}
+	if (is_silent)
+		link->timeout = sim.now + SILENCE_TIMEOUT;
+	else
+		post(from, to, NET_CONTROL, CLOSE, (struct bytes){0});
+}
+
+static void disconnect(const struct host *a, const struct host *b,
+		       bool is_silent)
+{
+	close_link(a, b, is_silent);
+	close_link(b, a, is_silent);
+}
+
+void network_disconnect(const struct host *a, const struct host *b)
+{
+	disconnect(a, b, false);
+}
+
+void network_block(const struct host *a, const struct host *b)
+{
+	link_of(a, b)->is_blocked = link_of(b, a)->is_blocked = true;
+	disconnect(a, b, !sim.is_steady && sim_one_in(2));
+}
+
+void network_isolate(const struct host *h)
+{
+	sim_log("isolate %s", h->name);
+	EACH_HOST (other)
+		network_block(h, other);
+}
+
+void network_heal(void)
+{
+	EACH_HOST (a) {
+		EACH_HOST (b)
+			link_of(a, b)->is_blocked = false;
+	}
+}
+
+void network_unplug(const struct host *h, bool is_silent)
+{
+	EACH_HOST (other)
+		disconnect(h, other, is_silent);
+	nets[h - hosts] = NULL;
+}
+
+static void send_ping(const struct host *from, const struct host *to)
+{
+	struct link *link = link_of(from, to);
+	const struct net *net = nets[from - hosts];
+	const struct ping ping = {
+		net->height, net->first,
+		(int64_t)(host_wall_ms(from) - host_uptime(to) / MS)};
+
+	post(from, to, NET_CONTROL, link->is_open ? WIRE_PING : WIRE_HELLO,
+	     (struct bytes){(const uint8_t *)&ping, sizeof(ping)});
+	link->is_open = true;
+	link->timeout = 0;
+	link->ping_due = sim.now + PING_INTERVAL;
+}
+
+static bool responds(const struct host *h)
+{
+	return nets[h - hosts] && h->frozen_until <= sim.now;
+}
+
+static void maintain(const struct host *from, const struct host *to)
+{
+	struct link *link = link_of(from, to);
+
+	if (link->timeout > 0 && sim.now >= link->timeout) {
+		link->timeout = 0;
+		post(from, to, NET_CONTROL, CLOSE, (struct bytes){0});
+	}
+	if (link->is_open && sim.now > link->ping_due + SILENCE_TIMEOUT)
+		network_disconnect(from, to);
+	if (link->is_blocked || !responds(from) || !responds(to))
+		return;
+	if (link->is_open) {
+		if (sim.now >= link->ping_due || nets[to - hosts]->wants_clocks)
+			send_ping(from, to);
+	} else if (from->identity != to->identity && sim_one_in(3)) {
+		send_ping(from, to);
+		send_ping(to, from);
+	}
+}
+
+void *network_run(void *unused)
+{
+	for (;;) {
+		bool is_active = false;
+
+		EACH_HOST (to) {
+			if (!responds(to))
+				continue;
+			EACH_HOST (from)
+				maintain(from, to);
+			nets[to - hosts]->wants_clocks = false;
+			is_active = true;
+		}
+		task_sleep(is_active ? 100 * MS : SECOND);
+	}
+	return NULL;
+}

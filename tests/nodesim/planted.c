@@ -1,0 +1,91 @@
+/* The two missing syncs are in disk.c and database.c. */
+#include "tests/nodesim/planted.h"
+
+#include "db/checkpoint_note.h"
+#include "node/api/backend.h"
+#include "node/api/health.h"
+#include "node/monitor/assessment.h"
+#include "node/state.h"
+#include "storage/store_tail.h"
+#include "tests/nodesim/sim.h"
+
+enum planted planted;
+
+#define PLANTED_NAME(symbol, name) [PLANTED_##symbol] = (name),
+const char *const PLANTED_NAMES[PLANTED_COUNT] = {PLANTED_FAULTS(PLANTED_NAME)};
+
+WRAP(store_tail_mend);
+enum err wrap_store_tail_mend(size_t *cut, const char *folder,
+			      struct err_text *text)
+{
+	*cut = 0;
+	return planted == PLANTED_TORN_TAIL_KEPT
+		       ? ERR_OK
+		       : real_store_tail_mend(cut, folder, text);
+}
+
+WRAP(writeahead_restore);
+enum err wrap_writeahead_restore(struct node *n, struct err_text *text)
+{
+	return planted == PLANTED_PAYLOADS_NOT_RESTORED
+		       ? ERR_OK
+		       : real_writeahead_restore(n, text);
+}
+
+WRAP(electorate_quorum);
+uint64_t wrap_electorate_quorum(const struct electorate *e)
+{
+	return planted == PLANTED_SMALL_QUORUM ? (e->total + 1) / 2
+					       : real_electorate_quorum(e);
+}
+
+WRAP(checkpoint_note_put);
+void wrap_checkpoint_note_put(struct store_batch *to,
+			      const struct hash *genesis,
+			      const struct checkpoint *own,
+			      const struct signature *signature)
+{
+	if (planted != PLANTED_NO_CHECKPOINT_NOTES)
+		real_checkpoint_note_put(to, genesis, own, signature);
+}
+
+WRAP(backend_answer);
+void wrap_backend_answer(void *node, uint64_t ticket,
+			 const struct txpool_outcome *outcome)
+{
+	struct txpool_outcome reported = *outcome;
+
+	if (planted == PLANTED_PENDING_IS_REFUSED &&
+	    outcome->refused == ERR_SHUTTING_DOWN)
+		reported.refused = ERR_BUSY;
+	real_backend_answer(node, ticket, &reported);
+}
+
+WRAP(governance_note_gap);
+void wrap_governance_note_gap(struct governance *g, uint64_t since_ms,
+			      uint64_t time_ms)
+{
+	if (planted == PLANTED_EVERY_GAP_IS_A_HALT)
+		since_ms -= HOUR / MS;
+	real_governance_note_gap(g, since_ms, time_ms);
+}
+
+WRAP(health_is_ready);
+enum err wrap_health_is_ready(const struct node *n, struct err_text *text)
+{
+	return planted == PLANTED_ALWAYS_READY ? ERR_OK
+					       : real_health_is_ready(n, text);
+}
+
+WRAP(assessment_without_self);
+uint64_t wrap_assessment_without_self(enum absence absences[VOTERS_MAX],
+				      const struct assessment *a,
+				      const struct health_facts *f,
+				      uint64_t max_age_ms)
+{
+	const uint64_t weight =
+		real_assessment_without_self(absences, a, f, max_age_ms);
+
+	return planted == PLANTED_CAN_STOP_COUNTS_ITSELF ? a->online_weight
+							 : weight;
+}

@@ -1,0 +1,29 @@
+/* Deliberate bugs, which show that the search finds faults. They are injected
+ * between the product's object files, so its sources contain no trace of them.
+ */
+#ifndef BCAI_NODESIM_PLANTED_H
+#define BCAI_NODESIM_PLANTED_H
+
+#define PLANTED_FAULTS(X)                                                      \
+	X(UNSYNCED_SIGN_LOG, "unsynced-sign-log")                              \
+	X(UNSYNCED_STORE, "unsynced-store")                                    \
+	X(TORN_TAIL_KEPT, "torn-tail-kept")                                    \
+	X(PAYLOADS_NOT_RESTORED, "payloads-not-restored")                      \
+	X(SMALL_QUORUM, "small-quorum")                                        \
+	X(NO_CHECKPOINT_NOTES, "no-checkpoint-notes")                          \
+	X(PENDING_IS_REFUSED, "pending-is-refused")                            \
+	X(EVERY_GAP_IS_A_HALT, "every-gap-is-a-halt")                          \
+	X(ALWAYS_READY, "always-ready")                                        \
+	X(CAN_STOP_COUNTS_ITSELF, "can-stop-counts-itself")
+
+enum planted {
+	PLANTED_NOTHING,
+#define PLANTED_ENUM(symbol, name) PLANTED_##symbol,
+	PLANTED_FAULTS(PLANTED_ENUM) PLANTED_COUNT
+#undef PLANTED_ENUM
+};
+
+extern enum planted planted;
+extern const char *const PLANTED_NAMES[PLANTED_COUNT];
+
+#endif
