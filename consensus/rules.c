@@ -583,6 +583,7 @@ void rules_settle(struct consensus *c)
 	do {
 		if (output_has_room(c)) {
 			recall_run(c);
+			sign_delayed(c);
 			follow(c);
 		}
 		if (c->root.seals && !MUTANT(SEAL_SIGNS))

@@ -172,6 +172,9 @@ static bool sign(struct consensus *c, const struct statement *what,
 	refusal = sign_refusal(c, what);
 	if (refusal == WHY_NONE && must_wait(c, what))
 		refusal = WHY_SIGNER;
+	if (refusal == WHY_SIGNER && what->kind == VOTE_NOTARIZE &&
+	    c->delayed.view == 0)
+		c->delayed = *what;
 	reasons_judge(c, (enum consensus_matter)matter, what->view,
 		      refusal ? refusal : WHY_SIGNED);
 	if (refusal != WHY_NONE)
@@ -218,6 +221,37 @@ bool sign_notarize(struct consensus *c, struct slot *s,
 	init_statement(c, &what, VOTE_NOTARIZE, s->view);
 	what.digest = block->digest;
 	return cast(c, s, &what, block);
+}
+
+/* SPEC consensus 11: a faster quorum may finalise every block before this
+ * node's token responds. The vote is sent anyway, because peers regard a
+ * validator without votes as offline. It has passed the gate in its own view,
+ * and is the node's only vote there. */
+void sign_delayed(struct consensus *c)
+{
+	struct vote vote = {.what = c->delayed, .voter = c->config.me};
+	const uint64_t view = vote.what.view;
+	uint8_t bytes[STATEMENT_BYTES];
+	const struct hash *notarized;
+	struct slot *s;
+
+	if (view == 0 || view > c->root.view)
+		return;
+	s = views_slot(&c->views, view);
+	notarized = slot_notarized(s);
+	if (notarized && hash_equal(notarized, &vote.what.digest) &&
+	    !s->voted[vote.voter] && sign_blocked(c) == WHY_NONE &&
+	    view >= c->from_view) {
+		if (awaits_signer(c, &vote.what))
+			return;
+		statement_bytes(bytes, &c->config.genesis, &vote.what);
+		c->config.sign(c->config.context, bytes, sizeof(bytes),
+			       &vote.signature);
+		record_vote(c, &vote, NULL);
+		slot_record(s, &vote);
+		output_vote(c, CONSENSUS_ALL, &vote);
+	}
+	c->delayed.view = 0;
 }
 
 /* The record of the leader's own NOTARIZE holds the proposal too, so that one

@@ -151,6 +151,8 @@ struct consensus {
 	uint64_t build_on_view;	 /* ...and what to build on. */
 	struct hash build_on;
 	struct block_header built;
+	/* The oldest NOTARIZE that waited for the signer; view 0: none. */
+	struct statement delayed;
 	uint64_t seen[VOTERS_MAX];
 	uint64_t answered_ms[VOTERS_MAX];
 
@@ -213,6 +215,7 @@ bool sign_notarize(struct consensus *c, struct slot *s,
 /* `why` goes to the judgement. */
 bool sign_nullify(struct consensus *c, uint64_t view,
 		  enum consensus_reason why);
+void sign_delayed(struct consensus *c);
 bool sign_finalize(struct consensus *c, struct slot *s);
 /* What keeps this node from signing anything at all, or WHY_NONE. */
 enum consensus_reason sign_blocked(const struct consensus *c);

@@ -229,6 +229,17 @@ static void timeouts_adapt_on_protocol_8(void)
 	check_timeouts_adapt(8);
 }
 
+static void a_single_token_validator_counts_as_online(void)
+{
+	plan_with(PROTOCOL_VERSION, NODES);
+	hosts[3].token_delay = 114 * MS;
+	start();
+	for (unsigned i = 0; i < 12; i++) {
+		EXPECT(reports_can_stop(hosts));
+		EXPECT(!reports_health_row(hosts, "validators").is_warning);
+	}
+}
+
 /* Each transaction needs a block, and its checkpoint may need another. */
 static void check_slow_disks(unsigned validators)
 {
@@ -271,6 +282,7 @@ const struct directed_test DIRECTED_TESTS[] = {
 	TEST(a_vote_ends_with_long_timeouts_and_an_absent_leader),
 	TEST(timeouts_adapt_and_shrink_again),
 	TEST(timeouts_adapt_on_protocol_8),
+	TEST(a_single_token_validator_counts_as_online),
 	TEST(a_slow_disk_causes_no_empty_blocks),
 	TEST(four_slow_disks_cause_no_empty_blocks),
 };
