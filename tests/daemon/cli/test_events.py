@@ -115,7 +115,7 @@ def is_the_log(node, events, top):
             raise Failure(f"block {height}: {here[0]} is not {block}")
         told = [{"tx": e["tx"], "result": e["result"]} for e in here
                 if e["type"] == "tx"]
-        if told != block["txs"]:
+        if told != [{"tx": row["tx"], "result": row["result"]} for row in block["txs"]]:
             raise Failure(f"transactions of {height}: {told}, not "
                           f"{block['txs']}")
 
