@@ -285,8 +285,8 @@ def test_byzantine_refusals(context):
 
 
 def test_byzantine_refusals_of_many(context):
-    """What validators of more than f weight give as their reason, an observer
-    tells its client"""
+    """An observer reports the reason that validators with more than f of the weight give.
+    The outcome is unknown if another validator has accepted the transaction."""
     net, number = start(context, observers=1)
     observer = net.nodes[4]
     liars = net.nodes[2:4]
@@ -296,8 +296,11 @@ def test_byzantine_refusals_of_many(context):
             Villain(context, net, liars[1], "refusals", [observer]):
         result = observer.cli("--timeout", "25", "vote", str(number), "for",
                               "--as", "voter1")
-        if result.code == 0 or result.data["error"]["name"] != "not_voting":
-            raise Failure(f"two of four refused: {result.out}")
+        error = result.data["error"]
+        if error["name"] == "not_voting":
+            assert [node.status()["mempool"] for node in net.nodes[:2]] == [0, 0]
+        else:
+            assert error["outcome"] == "unknown" and "not_voting" in error["message"], error
 
 
 def ticks(pid):
