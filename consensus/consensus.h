@@ -57,6 +57,7 @@ struct consensus_config {
 
 	uint64_t delta_ms;     /* The bound hoped for on one message. */
 	uint64_t delta_max_ms; /* Back-off never passes it. */
+	bool ignores_latency;  /* To simulate releases before 0.3.0. */
 	uint64_t heartbeat_ms; /* An empty block when idle so long; 0: never. */
 	uint64_t interval_ms;  /* Least time between two blocks; may be 0. */
 	uint64_t drift_ms;     /* How far ahead of our clock a block may be. */

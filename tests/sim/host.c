@@ -729,6 +729,7 @@ static bool configure(struct world *w, struct instance *i, uint32_t number,
 	config->me = i->voter;
 	config->delta_ms = w->config.delta_ms;
 	config->delta_max_ms = 16 * w->config.delta_ms;
+	config->ignores_latency = w->config.unadapted >> (i - w->instances) & 1;
 	config->heartbeat_ms = w->config.heartbeat_ms;
 	config->interval_ms = w->config.interval_ms;
 	config->drift_ms = DRIFT_MS;

@@ -551,6 +551,12 @@ bool seed_run(uint64_t seed, uint64_t steps_max, FILE *trace,
 	/* The validators then take turns, as they do in large sets. */
 	if (seed % 5 == 4)
 		config.announcers = 1;
+	/* Networks in which all or some nodes time out like older releases.
+	 * With adapted timeouts, the window would hardly ever run short. */
+	if (seed % 8 == 1)
+		config.unadapted = UINT32_MAX;
+	else if (seed % 8 == 2)
+		config.unadapted = (uint32_t)(seed / 8);
 	world_init(&w, &config, seed);
 	w.trace = trace;
 	play(&w, seed, seed % 2 != 0 ? &more : NULL,

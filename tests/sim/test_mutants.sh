@@ -14,11 +14,12 @@ search() {
 	case $1 in
 	forget-nullify) seed=39 ;;
 	log-once) seed=51 ;;
-	send-early) seed=33 ;;
-	forget-header) seed=112397 ;;
+	send-early) seed=50839 ;;
+	no-standstill) seed=1339 ;;
+	forget-header) seed=3 ;;
 	drop-notarization) seed=5024772 ;;
 	impatient) seed=881 ;;
-	log-trusted) seed=648 ;;
+	log-trusted) seed=132 ;;
 	stay-in-last-view) seed=2385 ;;
 	*) seed= ;;
 	esac

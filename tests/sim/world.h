@@ -189,6 +189,7 @@ struct world_config {
 	uint32_t twin;
 	uint64_t weights[WORLD_INSTANCES];
 	uint64_t delta_ms;
+	uint32_t unadapted; /* Bit by instance: its delta only backs off. */
 	uint64_t heartbeat_ms;
 	uint64_t interval_ms;
 	uint32_t window;
