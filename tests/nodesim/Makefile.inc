@@ -5,6 +5,7 @@ nodesim_SOURCES = \
 	tests/nodesim/clock.c \
 	tests/nodesim/database.c \
 	tests/nodesim/directed.c \
+	tests/nodesim/directed.h \
 	tests/nodesim/disk.c \
 	tests/nodesim/disk.h \
 	tests/nodesim/faults.c \
@@ -37,6 +38,8 @@ nodesim_SOURCES = \
 	tests/nodesim/sim.h \
 	tests/nodesim/task.c \
 	tests/nodesim/task.h \
+	tests/nodesim/test_restarts.c \
+	tests/nodesim/test_slowness.c \
 	tests/nodesim/threads.c \
 	tests/nodesim/world.c \
 	tests/nodesim/world.h

@@ -62,9 +62,9 @@ static uint64_t parse_number(struct argp_state *state, const char *text,
 static const struct directed_test *parse_test(struct argp_state *state,
 					      const char *name)
 {
-	for (size_t i = 0; i < DIRECTED_TEST_COUNT; i++) {
-		if (strcmp(DIRECTED_TESTS[i].name, name) == 0)
-			return &DIRECTED_TESTS[i];
+	for (size_t i = 0; i < directed_test_count; i++) {
+		if (strcmp(directed_tests[i].name, name) == 0)
+			return &directed_tests[i];
 	}
 	argp_error(state, "unknown test \"%s\"; --directed prints the names",
 		   name);
@@ -96,8 +96,8 @@ static error_t on_option(int key, char *value, struct argp_state *state)
 		options.first = parse_number(state, value, 0, UINT64_MAX);
 		break;
 	case 'd':
-		options.tests = DIRECTED_TESTS;
-		options.test_count = DIRECTED_TEST_COUNT;
+		options.tests = directed_tests;
+		options.test_count = directed_test_count;
 		break;
 	case 't':
 		options.tests = parse_test(state, value);

@@ -12,7 +12,8 @@ struct directed_test {
 	const char *name;
 	void (*run)(void);
 };
-extern const struct directed_test DIRECTED_TESTS[];
-extern const size_t DIRECTED_TEST_COUNT;
+#define DIRECTED_TESTS_MAX 256u
+extern struct directed_test directed_tests[DIRECTED_TESTS_MAX];
+extern size_t directed_test_count;
 
 #endif

@@ -1,0 +1,94 @@
+/* Directed tests of restarts, downtimes and lost data. */
+#include "tests/nodesim/directed.h"
+
+DIRECTED_TEST(a_former_validator_starts_with_an_expired_batch)
+{
+	struct host *former = &hosts[3];
+
+	plan();
+	start();
+	network_isolate(former);
+	have_accepted(former, 10 * SECOND);
+	leave(former);
+	task_sleep(20 * SECOND);
+	network_heal();
+	EXPECT(AWAIT(!node_is_validator(former->node), MINUTE));
+	task_sleep(SECOND);
+	restart(former);
+	EXPECT(liveness_check_finality());
+}
+
+static bool delays_checkpoint_votes;
+
+WRAP(signer_sign);
+bool wrap_signer_sign(struct signer *s, struct signature *out,
+		      enum signer_purpose purpose, struct bytes message)
+{
+	return !(delays_checkpoint_votes && purpose == SIGNER_CHECKPOINT) &&
+	       real_signer_sign(s, out, purpose, message);
+}
+
+DIRECTED_TEST(tokens_sign_a_checkpoint_after_a_restart)
+{
+	uint64_t before;
+
+	plan();
+	set_token_delays(20 * MS);
+	start();
+	for (struct host *h = &hosts[2]; h < hosts + FOUNDERS; h++) {
+		finalise(hosts, 3);
+		host_kill(h);
+		operator_wipe(h, false);
+		host_start(h);
+		EXPECT(liveness_check_finality() && commit_base(h->node) > 0);
+	}
+	delays_checkpoint_votes = true;
+	before = oracle.checkpoint_height;
+	finalise(hosts, 2);
+	task_sleep(12 * SECOND);
+	EXPECT(before < oracle.checkpoint_height &&
+	       oracle.checkpoint_height < oracle.height);
+	EACH_NODE (h)
+		restart(h);
+	delays_checkpoint_votes = false;
+	liveness_check_checkpoints();
+}
+
+DIRECTED_TEST(a_stopping_node_leaves_the_outcome_unknown)
+{
+	const struct submission *s;
+
+	plan();
+	start();
+	network_isolate(hosts);
+	s = clients_probe(hosts);
+	task_sleep(SECOND);
+	host_stop(hosts);
+	EXPECT(s->answered && error_leaves_outcome_unknown(s->error));
+	faults_end(NULL);
+	EXPECT(AWAIT(s->height, MINUTE));
+}
+
+DIRECTED_TEST(an_observer_catches_up_after_two_hours)
+{
+	plan_with(PROTOCOL_VERSION, 1);
+	start();
+	for (unsigned i = 1; i < NODES; i++)
+		host_cut_power(&hosts[i]);
+	task_sleep(2 * HOUR);
+	host_start(&hosts[1]);
+	EXPECT(liveness_check_finality());
+	liveness_check_checkpoints();
+}
+
+DIRECTED_TEST(twins_are_excluded)
+{
+	plan();
+	hosts[TWINNED].is_byzantine = hosts[NODES].is_byzantine = true;
+	hosts[NODES].clock_error_ms = 20;
+	world_start();
+	EXPECT(AWAIT(oracle.evidence > 0 &&
+			     !oracle_is_validator(&hosts[TWINNED]),
+		     LIVENESS_LIMIT));
+	finalise(hosts, 1);
+}
