@@ -92,3 +92,26 @@ DIRECTED_TEST(twins_are_excluded)
 		     LIVENESS_LIMIT));
 	finalise(hosts, 1);
 }
+
+static bool withholds_checkpoints(const struct host *from,
+				  const struct host *to, uint8_t kind)
+{
+	return to == hosts &&
+	       (kind == WIRE_CHECKPOINT || kind == WIRE_CHECKPOINT_VOTE);
+}
+
+DIRECTED_TEST(an_archive_gets_the_last_certificate_before_a_long_halt)
+{
+	plan();
+	for (unsigned i = 1; i < NODES; i++)
+		host_configure(&hosts[i], "keep", "60s");
+	start();
+	network.drops = withholds_checkpoints;
+	finalise(hosts, 4);
+	task_sleep(3 * SECOND);
+	sim.now += HOUR;
+	finalise(hosts, 8);
+	network.drops = NULL;
+	liveness_check_checkpoints();
+	EXPECT(AWAIT(commit_base(hosts[1].node) > 0, LIVENESS_LIMIT));
+}

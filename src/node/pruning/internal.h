@@ -23,6 +23,8 @@ struct prune_state {
 	struct err_text trouble; /* of the last step; "": none */
 	struct lasting failing;
 	uint64_t opened_ms;	 /* monotonic */
+	uint64_t block_ms;	 /* the time of the last applied block */
+	uint64_t resumes_ms;	 /* monotonic; nothing expires before */
 	bool checks_archives;	 /* this run has pruned block 1 */
 	uint64_t waits_since_ms; /* monotonic; 0: not waiting for a snapshot */
 };

@@ -25,7 +25,8 @@
 #define RELISTED_MAX 4096u
 #define PEERS_MAX    256u /* connected peers are listed first */
 /* Time after the start for peers to connect. */
-#define CONNECT_MS 3000u
+#define CONNECT_MS	  3000u
+#define HALT_PAUSE_MS_MAX 600000u
 
 static void end_round(struct node *n, bool more)
 {
@@ -219,6 +220,8 @@ static uint64_t old_until_ms(const struct node *n, struct prune_state *p)
 	p->mark.clock_ms =
 		forecast_clock(p->mark.clock_ms, now, mono - p->clock_mono_ms);
 	p->clock_mono_ms = mono;
+	if (mono < p->resumes_ms)
+		return 0;
 	if (now > p->mark.clock_ms)
 		now = p->mark.clock_ms;
 	if (now > commit_durable_time_ms(n))
@@ -263,11 +266,26 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 	drive_write(n, &nothing, on_settled, NULL, NULL);
 }
 
+/* After a gap longer than `keep`, all earlier blocks expire together. Peers
+ * first need time to fetch the last of them, and their certificates. */
+static void pause_after_halt(const struct node *n, struct prune_state *p)
+{
+	const uint64_t block_ms = ledger_last_block(n->ledger)->time_ms;
+	const uint64_t keep = n->config->keep_ms;
+
+	if (block_ms - p->block_ms > keep)
+		p->resumes_ms = clock_mono_ms() + (keep / 2 < HALT_PAUSE_MS_MAX
+							   ? keep / 2
+							   : HALT_PAUSE_MS_MAX);
+	p->block_ms = block_ms;
+}
+
 void pruning_on_block(struct node *n, const struct batch_ref *refs,
 		      size_t count)
 {
 	struct prune_state *p = &n->keep->pruning;
 
+	pause_after_halt(n, p);
 	if (!p->in_round)
 		return;
 	if (p->relisted_count + count > p->relisted_room) {
@@ -356,6 +374,7 @@ enum err pruning_open(struct node *n, struct err_text *text)
 	ev_timer_init(&p->timer, on_timer, 0, 0);
 	p->timer.data = n;
 	p->opened_ms = clock_mono_ms();
+	p->block_ms = ledger_last_block(n->ledger)->time_ms;
 	p->step.store = n->store;
 	p->step.genesis = &n->genesis_hash;
 	strcpy(p->step.journal, node_path(n, "anchors.log"));
