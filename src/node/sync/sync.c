@@ -193,7 +193,7 @@ static void look_at_peers(struct node *n)
 	if (now < n->sync.looked_ms + LOOK_MS)
 		return;
 	n->sync.looked_ms = now;
-	peers = mem_alloc(LOOK_MAX * sizeof(*peers));
+	peers = mem_take(LOOK_MAX * sizeof(*peers));
 	count = net_peers(n->net, peers, LOOK_MAX);
 	for (size_t i = 0; i < count && i < LOOK_MAX; i++) {
 		if (peers[i].state != NET_PEER_UP)
