@@ -214,7 +214,13 @@ int wrap_fsync(int fd)
 WRAP(fdatasync);
 int wrap_fdatasync(int fd)
 {
-	return planted == PLANTED_UNSYNCED_SIGN_LOG ? 0 : wrap_fsync(fd);
+	char magic[8];
+
+	if (planted == PLANTED_UNSYNCED_SIGN_LOG &&
+	    pread(fd, magic, sizeof(magic), 0) == sizeof(magic) &&
+	    memcmp(magic, "bcaisign", sizeof(magic)) == 0)
+		return 0;
+	return wrap_fsync(fd);
 }
 
 /* Each node's reserve file would occupy real space. */

@@ -76,6 +76,9 @@ static void release_process(struct host *h, bool loses_power)
 	network_unplug(h, loses_power);
 	database_abandon(h);
 	disk_close_all(h);
+	/* Reusing the largest allocation saves many page faults. */
+	if (h->node)
+		consensus_free(&h->node->consensus);
 	h->node = NULL;
 	h->met_full_disk = false;
 }

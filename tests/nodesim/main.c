@@ -18,6 +18,8 @@ static const struct argp_option OPTIONS[] = {
 	{"seeds", 'n', "COUNT", 0, "Run this many seeds (default: 20)"},
 	{"first", 'f', "SEED", 0, "Begin with this seed (default: 1)"},
 	{"seed", 's', "SEED", 0, "Replay one seed, and print the merged logs"},
+	{"seconds", 'S', "COUNT", 0,
+	 "Extend each seed with idle time to this length (default: 200)"},
 	{"directed", 'd', NULL, 0, "Run all directed tests"},
 	{"test", 't', "NAME", 0,
 	 "Run one directed test, and print the merged logs"},
@@ -94,6 +96,9 @@ static error_t on_option(int key, char *value, struct argp_state *state)
 		/* fall through */
 	case 'f':
 		options.first = parse_number(state, value, 0, UINT64_MAX);
+		break;
+	case 'S':
+		scenario_seconds = parse_number(state, value, 0, 3600);
 		break;
 	case 'd':
 		options.tests = directed_tests;

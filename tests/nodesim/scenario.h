@@ -3,9 +3,12 @@
 #define BCAI_NODESIM_SCENARIO_H
 
 #include <stddef.h>
+#include <stdint.h>
 
 /* A random network under random load and faults. */
 void scenario_search(void);
+/* The network idles until this time before the last check. */
+extern uint64_t scenario_seconds;
 
 /* A test that arranges one situation, and so does not depend on a seed. */
 struct directed_test {

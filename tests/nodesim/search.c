@@ -10,9 +10,11 @@
 #include "tests/nodesim/world.h"
 
 #define OLDEST_PROTOCOL 8u
-#define RUN_TIME	(200 * SECOND)
+#define ARCHIVES	2u
 
-/* The first host keeps all blocks, so that no node is stranded permanently. */
+uint64_t scenario_seconds = 200;
+
+/* Every quorum has an archive node, so that no node is stranded permanently. */
 static void choose_network(enum preset preset)
 {
 	const bool has_many_tokens = sim_one_in(4);
@@ -32,7 +34,7 @@ static void choose_network(enum preset preset)
 		h->sync_delay = UINT64_C(200) << sim_below(8);
 		if (has_many_tokens || sim_one_in(6))
 			h->token_delay = MS << sim_below(7);
-		if (h > hosts && sim_one_in(3))
+		if (h >= hosts + ARCHIVES && sim_one_in(3))
 			host_configure(h, "keep", "10s");
 	}
 	hosts[TWINNED].is_byzantine = hosts[NODES].is_byzantine = sim_one_in(6);
@@ -42,7 +44,7 @@ static void choose_network(enum preset preset)
  * data, that node can only be the one which lost them. */
 static void recover_without_one(struct host *unreliable)
 {
-	struct host *absent = &hosts[1 + sim_below(NODES - 1)];
+	struct host *absent = &hosts[ARCHIVES + sim_below(NODES - ARCHIVES)];
 
 	if (unreliable->data_losses > 0 || unreliable->is_byzantine)
 		absent = unreliable;
@@ -76,7 +78,7 @@ void scenario_search(void)
 	task_sleep(sim_below(10 * SECOND));
 	faults_inject(unreliable, fault_time);
 	clients_generate(0);
-	end = sim.now - fault_time + RUN_TIME;
+	end = sim.now - fault_time + scenario_seconds * SECOND;
 
 	recover_without_one(unreliable);
 	/* Older protocol versions count a slow block as a halt. */
