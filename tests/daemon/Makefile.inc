@@ -7,6 +7,7 @@ tests_daemon_programs_liar_LDADD = $(NET_LIBS) $(CRYPTO_LIBS)
 
 check_PROGRAMS += tests/daemon/programs/byzantine
 tests_daemon_programs_byzantine_SOURCES = tests/daemon/programs/byzantine.c \
+	tests/daemon/programs/byzantine.h tests/daemon/programs/byzantine_main.c \
 	$(VOUCH_FIXTURE)
 tests_daemon_programs_byzantine_LDADD = $(NET_LIBS) $(LEDGER_LIBS) $(PROTO_LIBS) \
 	$(CRYPTO_LIBS)

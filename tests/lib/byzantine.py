@@ -7,7 +7,6 @@ import subprocess
 
 from lib.network import Failure, wait_until
 from lib.processes import dismiss
-from lib.stopwatch import Moment
 
 PARAMS = ["standard.voting_ms=7000000", "proposal.max_open=100"]
 VOTERS = [(f"voter{i}", 1000 + i, 1) for i in range(8)] + \
@@ -54,22 +53,16 @@ def start(context, params=(), **options):
     return net, number
 
 
-def vote_times(net, number, voters=6):
-    """Submit votes to each node in turn, and return the seconds that each
-    took."""
-    times = []
+def cast_ballots(net, number, voters=6):
+    """Submit a ballot to each node in turn, and wait until it is finalised."""
     for i in range(voters):
         node = net.alive[i % len(net.alive)]
-        since = Moment(net.alive)
         result = node.cli("--timeout", "20", "vote", str(number),
                           random.choice(["for", "against"]),
                           "--as", f"voter{i}")
         if result.code != 0:
             raise Failure(f"{node.name}: a vote ends with exit {result.code}: "
                           f"{result.out}")
-        times.append(Moment(net.alive).since(since))
-    print("votes took " + ", ".join(f"{t:.2f}" for t in times) + " s")
-    return times
 
 
 def evidence(node):

@@ -9,9 +9,6 @@ PARAMS = ["standard.voting_ms=7000000", "proposal.max_open=100"]
 # progress.
 VOTERS = [(f"voter{i}", 1000 + i, 1) for i in range(120)] + \
     [("proposer", 1000000, 10), ("witness", 5000, 5)]
-# The longest acceptable pause while three of four validators run, even on a
-# busy machine.
-STAND_S = 5
 
 
 def open_votes(net, proposals):
@@ -36,14 +33,6 @@ def load(net, numbers, first=0, count=120, **options):
 def settle(net, numbers, acknowledged):
     invariants.all_hold(net, "witness", numbers[0], acknowledged)
     invariants.same_state_root(net.alive)
-
-
-def never_long(waits):
-    """Fail if any of these pauses in finalisation exceeds STAND_S."""
-    print(f"the longest wait was {max(waits):.1f} s")
-    if max(waits) > STAND_S:
-        raise Failure(f"three of four were running, but the network halted for "
-                      f"{max(waits):.1f} s")
 
 
 def signs(node):

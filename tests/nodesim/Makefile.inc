@@ -1,5 +1,7 @@
 check_PROGRAMS += nodesim
 nodesim_SOURCES = \
+	$(VOUCH_FIXTURE) \
+	tests/daemon/programs/byzantine.c \
 	tests/nodesim/clients.c \
 	tests/nodesim/clients.h \
 	tests/nodesim/clock.c \
@@ -14,6 +16,8 @@ nodesim_SOURCES = \
 	tests/nodesim/host.h \
 	tests/nodesim/keys.c \
 	tests/nodesim/keys.h \
+	tests/nodesim/latency.c \
+	tests/nodesim/latency.h \
 	tests/nodesim/liveness.c \
 	tests/nodesim/liveness.h \
 	tests/nodesim/loop.c \
@@ -38,8 +42,13 @@ nodesim_SOURCES = \
 	tests/nodesim/sim.h \
 	tests/nodesim/task.c \
 	tests/nodesim/task.h \
+	tests/nodesim/test_attacks.c \
+	tests/nodesim/test_epochs.c \
+	tests/nodesim/test_monitoring.c \
+	tests/nodesim/test_pauses.c \
 	tests/nodesim/test_restarts.c \
 	tests/nodesim/test_slowness.c \
+	tests/nodesim/test_submissions.c \
 	tests/nodesim/threads.c \
 	tests/nodesim/world.c \
 	tests/nodesim/world.h

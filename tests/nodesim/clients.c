@@ -80,6 +80,18 @@ const struct submission *clients_probe(struct host *h)
 			    ADMIN_WAIT_FINALIZED, HOUR);
 }
 
+const struct submission *clients_repeat(const struct submission *s)
+{
+	struct submission draft = *s;
+
+	REQUIRE(host_enter(s->host), "running: %s does not respond",
+		s->host->name);
+	draft.is_repetition = true;
+	s = submit(draft, "repetition");
+	host_leave();
+	return s;
+}
+
 bool clients_is_confirmed(const struct submission *s)
 {
 	return s->answered && !s->error && s->height;

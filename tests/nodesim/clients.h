@@ -34,6 +34,8 @@ const struct submission *clients_send(struct host *h,
 /* The same for a transaction that is valid in every state. */
 const struct submission *clients_probe(struct host *h);
 extern const struct payload PROBE_PAYLOAD;
+/* Submit a finalised transaction to its node again. */
+const struct submission *clients_repeat(const struct submission *s);
 /* Whether the node has reported that the transaction is finalised. */
 bool clients_is_confirmed(const struct submission *s);
 

@@ -4,15 +4,12 @@ tables, formats, what is shown before it is sent, and local networks."""
 import json
 import os
 import signal
-import statistics
 import time
 
 import pytest
 
-from lib import invariants
 from lib.network import Failure, Rpc, wait_until
 from lib.output import plain
-from lib.stopwatch import Moment
 
 pytestmark = pytest.mark.idle
 
@@ -97,27 +94,9 @@ def test_commands_promised_json(context):
     for entry in node.cli("peers", expect=0).data:
         if entry["connected"] and entry["version"] != status["version"]:
             raise Failure(f"a peer of unknown version: {entry}")
-    # Pings alone would report each height up to five seconds late. A stall of the machine
-    # delays one measurement, which does not move the median.
-    delays = [peer_height_delay(net, voter)
-              for voter in ("eve_researcher", "charlie_user", "grace_investor")]
-    if statistics.median(delays) > 1:
-        raise Failure(f"the peers' new heights were shown after {delays} s")
-
-
-def peer_height_delay(net, voter):
-    """Cast a ballot, and return the seconds for which `peers` shows an older height although
-    every node has the ballot's block."""
-    node = net.nodes[0]
-    top = int(node.cli("vote", "1", "for", "--as", voter, expect=0).data["height"])
-    invariants.height_everywhere(net.nodes)
-    polls = []
-
-    def shown():
-        polls.append(Moment(net.nodes))
-        return all(int(entry["height"]) >= top for entry in node.cli("peers", expect=0).data)
-    wait_until("the peers' new heights are shown", 30, shown)
-    return polls[-1].since(polls[0])
+    top = node.height()
+    wait_until("the peers' heights are shown", 30, lambda: all(
+        int(entry["height"]) >= top for entry in node.cli("peers", expect=0).data))
 
 
 def test_commands_cancelled(context):

@@ -401,8 +401,6 @@ def test_operator_standstill(context):
             "others in turn; this node has seen no new finalised block for"
         if is_observer and said not in sent.data["error"]["message"]:
             raise Failure(f"the observer says {sent.data}")
-        if not finality(node)["ok"]:
-            raise Failure("it stands still at once")
     for node in asked:
         wait_until(f"{node.name} says that nothing becomes final", 60,
                    lambda n=node: not finality(n)["ok"])

@@ -12,7 +12,6 @@ from lib import invariants, wallet
 from lib.assertions import expect
 from lib.ballots import signed, voting
 from lib.network import Failure, Rpc, all_rows, wait_until
-from lib.stopwatch import Moment
 
 
 def test_bounds_interval(context):
@@ -100,35 +99,6 @@ def test_bounds_connection_rate(context):
         connection.call("tx.submit", tx=raws[4], wait="accepted")
     wait_until("all five count", 20, lambda: len(all_rows(
         node.rpc, "vote.list", "votes", proposal=number)) == 5)
-
-
-@pytest.mark.slow
-def test_bounds_another_validator(context):
-    """What a validator cannot take, an observer hands to another one at
-    once"""
-    net, number = voting(context, observers=1)
-    observer = net.nodes[4]
-    for node in net.nodes[:3]:
-        node.stop()
-        with open(os.path.join(node.folder, "config.yaml"), "a") as file:
-            file.write("account_rate: 1\n")
-        node.start(ready=False)
-    for node in net.nodes[:3]:
-        node.wait_ready()
-    wait_until("all are connected", 30, lambda: all(
-        node.status()["peers"] >= 4 for node in net.nodes))
-    raws = [signed(net, number, "bob_dev", i) for i in range(12)]
-    since = Moment(net.nodes)
-    with Rpc(observer.socket) as connection:
-        answers = connection.call_many(
-            "tx.submit", [{"tx": raw} for raw in raws])
-    took = Moment(net.nodes).since(since)
-    print(f"12 transactions took {took:.2f} s")
-    if any(answer["result"]["name"] not in ("ok", "older_ballot")
-           for answer in answers):
-        raise Failure(f"{answers}")
-    if took > 1.5:
-        raise Failure(f"it took {took:.1f} s: the observer waited")
 
 
 @pytest.mark.slow

@@ -6,32 +6,20 @@ import os
 import random
 import shutil
 import signal
-import statistics
 import subprocess
 import time
 
 import pytest
 
 from lib import invariants
-from lib.byzantine import Villain, evidence, start, vote_times
+from lib.byzantine import Villain, cast_ballots, evidence, start
 from lib.network import Failure, Rpc, wait_until
 from lib.processes import dismiss
 
-# The time that a faulty validator may add to a vote.
-DELAY_S = 4
 
-
-def measure_baseline(net, number, voters=3):
-    """The median seconds of a vote before the attack. This includes the start of bcai-gov,
-    which is slow on a busy machine."""
-    return statistics.median(vote_times(net, number, voters))
-
-
-def still_well(net, number, baseline):
-    """Check that votes are finalised in time, and that all nodes agree."""
-    slowest = max(vote_times(net, number))
-    if slowest > 2 * baseline + DELAY_S:
-        raise Failure(f"a vote took {slowest:.1f} s, but {baseline:.2f} s before the attack")
+def still_well(net, number):
+    """Check that votes are finalised, and that all nodes agree."""
+    cast_ballots(net, number)
     invariants.all_hold(net, "witness", number)
     invariants.same_state_root(net.alive)
 
@@ -41,17 +29,16 @@ def test_byzantine_twins(context):
     """Two batches of one sequence stop no leader, not even after a restart of
     all"""
     net, number = start(context)
-    baseline = measure_baseline(net, number)
     with Villain(context, net, net.nodes[3], "twins"):
         time.sleep(1)
-        still_well(net, number, baseline)
+        still_well(net, number)
         for node in net.alive:
             node.kill()
     for node in net.nodes[:3]:
         node.start(ready=False)
     for node in net.nodes[:3]:
         node.wait_ready()
-    still_well(net, number, baseline)
+    still_well(net, number)
 
 
 def is_told_final(error):
@@ -107,16 +94,11 @@ def test_byzantine_copies(context):
 @pytest.mark.slow
 def test_byzantine_poison(context):
     """A batch whose origin's signature does not hold at one node is fetched
-    again there: nobody is slower for it"""
+    again there"""
     net, number = start(context)
-    baseline = measure_baseline(net, number, 8)
     with Villain(context, net, net.nodes[3], "poison"):
         time.sleep(1)
-        median = statistics.median(vote_times(net, number, 8))
-        if median > 2 * baseline + 0.5:
-            raise Failure(f"the median vote took {median:.2f} s, but {baseline:.2f} s "
-                          "without the faulty validator")
-        still_well(net, number, baseline)
+        still_well(net, number)
     for words in "lacks a valid signature of its origin", "ignoring messages from validator":
         if not any(words in node.log() for node in net.alive):
             raise Failure(f"no node's log contains {words!r}")
@@ -126,10 +108,9 @@ def test_byzantine_poison(context):
 def test_byzantine_blocks(context):
     """2,100 blocks that nobody asked for keep no block out"""
     net, number = start(context)
-    baseline = measure_baseline(net, number)
     with Villain(context, net, net.nodes[3], "blocks"):
         time.sleep(1)
-        still_well(net, number, baseline)
+        still_well(net, number)
 
 
 def certified(node):
@@ -141,18 +122,17 @@ def test_byzantine_checkpoints(context):
     """Votes for checkpoints far ahead, forged or not, keep none from being
     certified"""
     net, number = start(context)
-    baseline = measure_baseline(net, number)
     with Villain(context, net, net.nodes[3], "checkpoints"):
         time.sleep(1)
         height = max(node.height() for node in net.alive)
-        vote_times(net, number)
+        cast_ballots(net, number)
         # One is due with the first block that comes later than this.
         time.sleep(2)
-        vote_times(net, number)
+        cast_ballots(net, number)
         for node in net.alive:
             wait_until(f"{node.name} has a checkpoint above {height}", 20,
                        lambda: certified(node) > height)
-        still_well(net, number, baseline)
+        still_well(net, number)
 
 
 @pytest.mark.core
@@ -163,7 +143,7 @@ def test_byzantine_mangled(context):
     net, number = start(context, observers=1)
     observer = net.nodes[4]
     observer.kill()
-    baseline = measure_baseline(net, number, 6)
+    cast_ballots(net, number)
     tx = net.nodes[0].cli("vote", str(number), "for", "--as", "witness",
                           expect=0).data["tx"]
     victims = [net.nodes[0], observer]
@@ -180,7 +160,7 @@ def test_byzantine_mangled(context):
                    lambda: observer.rpc("tx.get", tx=tx))
         observer.cli("receipt", "get", tx, "--file",
                      os.path.join(context.folder, "receipt"), expect=0)
-        still_well(net, number, baseline)
+        still_well(net, number)
 
 
 @pytest.mark.slow
@@ -188,11 +168,10 @@ def test_byzantine_misname(context):
     """A leader's block that lists a batch under another sequence does not
     become final, and whoever joins later gets the whole chain"""
     net, number = start(context, observers=1)
-    baseline = measure_baseline(net, number)
     observer = net.nodes[4]
     observer.kill()
     with Villain(context, net, net.nodes[3], "misname"):
-        still_well(net, number, baseline)
+        still_well(net, number)
         refused = "the block payload does not match the hash in the header"
         if any(refused in node.log() for node in net.alive):
             raise Failure("the villain's header does not match its payload")
@@ -207,7 +186,6 @@ def test_byzantine_forgery(context):
     on every node, also on one that never got the batch or was away, and after
     a restart; who watches alerts is told"""
     net, number = start(context, observers=1)
-    baseline = measure_baseline(net, number)
     wanted = [("invalid_batch", net.nodes[3].node_id)]
     watch = subprocess.Popen(
         [os.path.join(net.build, "bcai-gov"), "--socket",
@@ -225,7 +203,7 @@ def test_byzantine_forgery(context):
         for node in net.alive:
             wait_until(f"{node.name} has the evidence", 60,
                        lambda: evidence(node) == wanted)
-        still_well(net, number, baseline)
+        still_well(net, number)
     told = json.loads(watch.communicate(timeout=40)[0])
     if watch.returncode != 0:
         raise Failure(f"watch: exit {watch.returncode}")
@@ -248,12 +226,11 @@ def test_byzantine_confessions(context):
     """Two hundred pieces of evidence that a validator made against itself are
     kept as far as they tell something, and harm nobody"""
     net, number = start(context)
-    baseline = measure_baseline(net, number)
     with Villain(context, net, net.nodes[3], "confessions"):
         for node in net.alive:
             wait_until(f"{node.name} has evidence", 60,
                        lambda: len(evidence(node)) >= 50)
-        still_well(net, number, baseline)
+        still_well(net, number)
         for node in net.alive:
             if len(evidence(node)) != 64:
                 raise Failure(f"{node.name} keeps {len(evidence(node))}")
@@ -322,27 +299,26 @@ def test_byzantine_questions(context):
     """A stranger that asks for the chain without end gets its share and no
     more"""
     net, number = start(context, observers=1)
-    baseline = measure_baseline(net, number, 6)
+    cast_ballots(net, number)
     with Villain(context, net, net.nodes[4], "questions", net.nodes[:1]):
         share = cost(net.nodes[0], 4)
         print(f"it costs {share:.2f} of a core")
         if share > 0.25:
             raise Failure(f"a stranger's questions cost {share:.2f} cores")
-        still_well(net, number, baseline)
+        still_well(net, number)
 
 
 @pytest.mark.slow
 def test_byzantine_votes(context):
     """Thousands of votes a second with bad signatures cost a validator little,
-    and slow nobody down"""
+    and stop nobody"""
     net, number = start(context)
-    baseline = measure_baseline(net, number)
     with Villain(context, net, net.nodes[3], "votes"):
         share = cost(net.nodes[0], 4)
         print(f"they cost {share:.2f} of a core")
         if share > 0.3:
             raise Failure(f"bad votes cost {share:.2f} cores")
-        still_well(net, number, baseline)
+        still_well(net, number)
 
 
 @pytest.mark.slow
@@ -350,7 +326,6 @@ def test_byzantine_heights(context):
     """A stranger that claims the highest of heights stops no validator, and no
     observer takes it for the truth"""
     net, number = start(context, observers=2)
-    baseline = measure_baseline(net, number)
     stranger = net.nodes[4]
     stranger.stop()
     words = [os.path.join(context.build, "tests/daemon/programs", "liar"),
@@ -363,7 +338,7 @@ def test_byzantine_heights(context):
                                stderr=subprocess.DEVNULL)
     try:
         time.sleep(3)
-        still_well(net, number, baseline)
+        still_well(net, number)
         for node in net.alive:
             status = node.status()
             if not status["synced"] or int(status["sync_target"]) > 2**32:

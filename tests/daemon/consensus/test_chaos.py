@@ -7,7 +7,6 @@ import time
 
 from lib import invariants
 from lib.chaos.faults import NodeFaults
-from lib.faults import STAND_S
 from lib.load import Load
 from lib.network import Failure
 from lib.partition import VOTERS, boot, finish, start
@@ -15,18 +14,16 @@ from lib.partition import VOTERS, boot, finish, start
 
 def test_chaos(context):
     """Any fault after any other, one node at a time, loses nothing, and the
-    three others never wait long"""
+    three others continue to finalise ballots"""
     seed = int(os.environ.get("DAEMON_SEED", time.time()))
     print(f"DAEMON_SEED={seed}")
     chance = random.Random(seed)
     net, proxy, cables = start(context, ["proposal.max_open=100"])
-    waits = [0]  # Only of faults that hit a whole network.
-    told = []
     whole = True
     with proxy:
         numbers = [boot(net)]
         numbers += [net.propose("proposer")
-                    for _ in range(40 if context.soak else 2)]
+                    for _ in range(40 if context.soak else 4)]
         for number in numbers:
             net.wait_state(number, "voting")
         faults = NodeFaults(net, proxy, cables, chance)
@@ -38,22 +35,17 @@ def test_chaos(context):
             for _ in range(context.rounds(8, 100)):
                 node = chance.choice(net.nodes)
                 fault = chance.choice(kinds)
-                told.append(f"{fault.__name__} {node.name}")
-                since = time.monotonic()
+                print(fault.__name__, node.name)
                 mend = fault(node)
                 time.sleep(chance.uniform(0.1, 3))
-                waits.append(work.longest_wait(since, time.monotonic())
-                             if whole else 0)
+                if whole:
+                    # More than the clients can have had in progress.
+                    work.wait_acknowledged(5)
                 mend()
                 whole = chance.random() < 0.7
                 if whole:
                     invariants.height_everywhere(net.nodes)
         finish(net, proxy, numbers[0], work.acknowledged)
-    print(f"{len(work.acknowledged)} ballots; the longest wait was "
-          f"{max(waits):.1f} s; {', '.join(told[:20])}")
     for node in net.nodes:
         if node.rpc("evidence.list")["evidence"]:
             raise Failure("somebody contradicted itself")
-    if max(waits) > STAND_S:
-        raise Failure(f"three of four stood still: "
-                      f"{told[:waits.index(max(waits))]}")

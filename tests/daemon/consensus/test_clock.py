@@ -7,11 +7,10 @@ import pytest
 
 from lib import invariants
 from lib.clock import Clock
-from lib.faults import PARAMS, VOTERS, never_long, settle, start
+from lib.faults import PARAMS, VOTERS, settle, start
 from lib.load import Load
 from lib.network import Failure, wait_until
 from lib.output import finding, label
-from lib.stopwatch import Moment
 
 
 def restart(net, index, clock, seconds):
@@ -101,40 +100,6 @@ def test_clock_behind(context):
 
 
 @pytest.mark.slow
-def test_clock_steps(context):
-    """A validator whose clock jumps ahead or back stops nobody and signs
-    nothing wrong, and with the right time it counts again"""
-    net, numbers = start(context, proposals=3)
-    clock = Clock(context)
-    victim = net.nodes[3]
-    victim.stop()
-    victim.start(environment=clock.environment)
-    waits = []
-    # A ballot that took its validity from a clock an hour behind has expired.
-    with Load(net, [name for name, *_ in VOTERS[:120]], numbers, threads=4,
-              pinned=True, excused=["expired"], every_s=context.leisure_s) as work:
-        for seconds in (3600, -3600, 5, -5):
-            work.wait_acknowledged(5)
-            since = time.monotonic()
-            clock.set(seconds)
-            before = time.time()
-            shown = int(victim.status()["now_ms"]) / 1000
-            if not before - 2 <= shown - seconds <= time.time() + 2:
-                raise Failure(f"its clock is {shown - before} s off, not {seconds}")
-            time.sleep(4)
-            waits.append(work.longest_wait(since, time.monotonic()))
-            invariants.height_everywhere(net.nodes)
-            clock.set(0)
-    never_long(waits)
-    settle(net, numbers, work.acknowledged)
-    for node in net.nodes:
-        if node.rpc("evidence.list")["evidence"]:
-            raise Failure("somebody contradicted itself")
-    net.nodes[0].kill()  # Now all three others are needed.
-    invariants.goes_on(net, "witness", numbers[1])
-
-
-@pytest.mark.slow
 def test_clock_idle(context):
     """A node that is an hour ahead neither moves block time nor makes an idle
     network end a vote before its time"""
@@ -146,6 +111,10 @@ def test_clock_idle(context):
     number = net.propose("proposer", title="Ends in time")
     net.wait_state(number, "voting")
     clock.set(7200)
+    before = time.time()
+    shown = int(victim.status()["now_ms"]) / 1000
+    if not before - 2 <= shown - 7200 <= time.time() + 2:
+        raise Failure(f"its clock is {shown - before} s off, not 7200")
     time.sleep(6)
     for node in net.nodes[:3]:
         ahead = int(node.status()["block_time_ms"]) / 1000 - time.time()
@@ -172,13 +141,8 @@ def test_clock_all_ahead(context):
     ahead = int(net.nodes[0].status()["block_time_ms"]) / 1000 - time.time()
     if ahead < 3500:
         raise Failure(f"block time is only {ahead:.1f} s ahead")
-    since = Moment(net.nodes)
     for voter, *_ in VOTERS[:20]:
         invariants.vote(net.nodes[0], voter, number, "for")
-    took = Moment(net.nodes).since(since)
-    print(f"20 votes became final in {took:.1f} s")
-    if took > 20:
-        raise Failure("the network stands still")
     says = "ahead of the validators' clocks"
     wait_until("all logs tell that block time is ahead", 30, lambda: all(
         f"min {says}" in node.log() or f"s {says}" in node.log()

@@ -12,7 +12,7 @@ import pytest
 
 from lib import invariants
 from lib.daemon import Daemon, peer_address
-from lib.faults import PARAMS, VOTERS, load, never_long, settle, start
+from lib.faults import PARAMS, VOTERS, load, settle, start
 from lib.load import Load
 from lib.network import Failure, RpcError, wait_until
 from lib.processes import dismiss
@@ -33,19 +33,6 @@ def test_fault_kill_each(context):
             invariants.height_everywhere(net.nodes)
     settle(net, numbers, work.acknowledged)
     print(f"{rounds} rounds, {len(work.acknowledged)} ballots kept")
-
-
-def freeze(net, work, node, seconds):
-    """Stop a node so long, and answer the longest time in which nothing
-    became final through the others."""
-    since = time.monotonic()
-    node.signal(signal.SIGSTOP)
-    node.alive = False
-    time.sleep(seconds)
-    longest = work.longest_wait(since, time.monotonic())
-    node.signal(signal.SIGCONT)
-    node.alive = True
-    return longest
 
 
 @pytest.mark.slow
@@ -80,37 +67,23 @@ def test_fault_load_command(context):
 
 @pytest.mark.slow
 def test_fault_frozen(context):
-    """Each node in turn frozen with SIGSTOP under load never makes the others
-    wait for more than a few seconds, and catches up when it goes on"""
+    """While each node in turn is frozen with SIGSTOP under load, the others finalise
+    ballots. The node catches up when it continues."""
     net, numbers = start(context, proposals=40 if context.soak else 3)
-    waits = []
     with Load(net, [name for name, *_ in VOTERS[:120]], numbers, threads=4,
               pinned=True, every_s=context.leisure_s) as work:
         for turn in range(context.rounds(4, 40)):
             node = net.nodes[turn % len(net.nodes)]
             work.wait_acknowledged(3)
-            # Beyond 15 s the others give the connection up.
-            waits.append(freeze(net, work, node,
-                                20 if context.soak and turn % 5 == 4 else 4))
+            node.signal(signal.SIGSTOP)
+            node.alive = False
+            if context.soak and turn % 5 == 4:
+                time.sleep(20)  # After 15 s, the others close the connection.
+            work.wait_acknowledged(12)
+            node.signal(signal.SIGCONT)
+            node.alive = True
             invariants.height_everywhere(net.nodes)
     settle(net, numbers, work.acknowledged)
-    never_long(waits)
-
-
-@pytest.mark.slow
-def test_fault_frozen_in_a_row(context):
-    """A node that has just thawed counts at once: the next may freeze while
-    it is still catching up"""
-    net, numbers = start(context, proposals=15 if context.soak else 3)
-    waits = []
-    with Load(net, [name for name, *_ in VOTERS[:120]], numbers, threads=4,
-              pinned=True) as work:
-        work.wait_acknowledged(3)
-        for turn in range(context.rounds(8, 100)):
-            node = net.nodes[turn % len(net.nodes)]
-            waits.append(freeze(net, work, node, 1 + turn % 3))
-    settle(net, numbers, work.acknowledged)
-    never_long(waits)
 
 
 @pytest.mark.slow
@@ -134,13 +107,10 @@ def test_fault_liar(context):
                 raise Failure(f"the liar is not connected: {said}")
         time.sleep(1)
         with load(net, numbers) as work:
-            since = time.monotonic()
             work.wait_acknowledged(60)
-            longest = work.longest_wait(since, time.monotonic())
         settle(net, numbers, work.acknowledged)
     finally:
         dismiss(process)
-    never_long([longest])
 
 
 @pytest.mark.slow

@@ -42,13 +42,9 @@ def names(values):
 
 @pytest.mark.slow
 def test_metrics_validators(context):
-    """Healthy validators miss no blocks although certificates omit one of them,
-    a frozen validator does, two failures show as a lost quorum, and an
-    observer exports no validator metrics."""
-    net = context.network(observers=1, params=[
-        "consensus.heartbeat_ms=200", "consensus.delta_ms=1000",
-        "consensus.drift_ms=200"])
-    first, second, third, fourth, observer = net.nodes
+    """Counters are exported from the start, and only validators export validator metrics."""
+    net = context.network(validators=1, observers=1)
+    first, observer = net.nodes
     table = reference(context)
     counters = {name for name, (kind, _) in table.items() if kind == "counter"}
     own = {name for name, (_, only) in table.items() if only}
@@ -56,42 +52,6 @@ def test_metrics_validators(context):
     expect("a validator's series", own - names(metrics(first)), set())
     expect("on an observer", own & names(metrics(observer)), set())
     expect("its role", metrics(observer)["is_validator"], 0)
-
-    net.propose("henry_dao")
-    for node in net.nodes[:4]:
-        seen = wait_for(node, "it signs", lambda m: m[SIGNED] >= 20
-                        and m["transactions_total:applied"]
-                        and m["validator_turns_made_total"] >= 3)
-        expect(node.name, [seen[name] for name in (
-            MISSED, OFFLINE, MAY_FAIL, "signing_enabled", "online_weight",
-            "transactions_total:applied", "state_root_mismatches_total")],
-            [0, 0, 1, 1, seen["validators_weight"], 1, 0])
-        if not (seen["finality_seconds_count"] >= 15
-                and seen["disk_sync_seconds_count"] >= 20
-                and 0 < seen["finality_recent_seconds"] < 10):
-            raise Failure(f"{node.name}: {seen}")
-
-    fourth.signal(signal.SIGSTOP)
-    height = first.height()
-    wait_for(first, "the frozen one is offline", lambda m: (
-        m[OFFLINE], m[MAY_FAIL]) == (1, 0)
-        and m["views_failed_total:leader-offline"] > 0)
-    # Votes count for 3 delta + 2 drift after a block, and so does the first later vote.
-    wait_for(first, "blocks without it", lambda m: m["finalised_height"] >= height + 5)
-    too_late_ms = int(first.status()["block_time_ms"]) + 3 * 1000 + 2 * 200
-    wait_until("its votes would be late", 60, lambda: int(first.status()["now_ms"]) > too_late_ms)
-    fourth.signal(signal.SIGCONT)
-    seen = wait_for(fourth, "it signs again and counts its missed blocks", lambda m: (
-        m["validator_last_signed_height"] > height + 3 and m[MISSED] > 0
-        and m[IN_A_ROW] == 0 and m["validator_turns_failed_total"] > 0))
-    expect("recently", seen["validator_missed_recent"], seen[MISSED])
-    wait_for(first, "all are online", lambda m: m[MAY_FAIL] == 1)
-
-    third.kill()
-    fourth.kill()
-    wait_for(second, "the network has halted", lambda m: (m[OFFLINE], m[MAY_FAIL]) == (2, -1)
-             and m["finality_overdue_seconds"] > 1)
-    wait_for(observer, "also for an observer", lambda m: m["finality_overdue_seconds"] > 1)
 
 
 @pytest.mark.slow

@@ -1,19 +1,9 @@
-/* A validator that does not keep the rules.
- *
- * usage: byzantine ATTACK DATA-FOLDER GENESIS-HASH INDEX/COUNT
- * PUBKEY@HOST:PORT...
- *
- * It speaks with the key of a stopped node, validator INDEX of COUNT (of an
- * observer's key: a stranger, whatever the INDEX), proves it like
- * any node, waits until every peer named is up, does its worst, says "done" on
- * its output and stays connected until it is ended. The nodes it attacks are
- * real ones; each attack is one that a correct node must survive. */
+#include "tests/daemon/programs/byzantine.h"
+
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
-#include "base/hex.h"
 #include "consensus/certificate.h"
-#include "crypto/keystore.h"
 #include "ledger/batch_fault.h"
 #include "ledger/checkpoint.h"
 #include "net/net.h"
@@ -25,7 +15,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PEERS_MAX  16
 #define TICK_S	   0.02
 #define VALID_MS   600000u
 #define ARENA_SIZE (4u * LIMIT_MESSAGE_BYTES)
@@ -63,9 +52,10 @@ struct villain {
 	uint32_t me, validators;
 	uint64_t view; /* as told last; so the epoch */
 	uint32_t epoch;
-	struct public_key peers[PEERS_MAX];
+	const struct public_key *peers;
 	size_t peer_count;
 	bool done;
+	void (*on_done)(void);
 	struct arena arena;  /* emptied before each strike and message */
 	struct bytes answer; /* to whoever asks for blocks; owned */
 	struct turn turn;
@@ -645,7 +635,7 @@ static const struct attack ATTACKS[] = {
 	 .first_only = true},
 };
 
-/* --- The program --- */
+/* --- The event loop --- */
 
 static bool may_begin(const struct villain *v)
 {
@@ -670,8 +660,7 @@ static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
 	if (!v->attack->strike(v) || v->done)
 		return;
 	v->done = true;
-	printf("done\n");
-	fflush(stdout);
+	v->on_done();
 }
 
 static void on_message(void *context, const struct public_key *peer,
@@ -699,72 +688,43 @@ static const struct attack *find_attack(const char *name)
 	return NULL;
 }
 
-static enum err start(struct villain *v, struct ev_loop *loop, char **words,
-		      int count, struct err_text *text)
+enum err byzantine_run(const struct byzantine_options *o, struct err_text *text)
 {
+	struct villain v = {.attack = find_attack(o->attack),
+			    .genesis = o->genesis,
+			    .key = o->key,
+			    .me = o->index,
+			    .validators = o->validators,
+			    .peers = o->peers,
+			    .peer_count = o->peer_count,
+			    .on_done = o->on_done};
 	const struct net_config config = {
-		.loop = loop,
-		.key = v->key,
-		.genesis = v->genesis,
+		.loop = ev_loop_new(0),
+		.key = o->key,
+		.genesis = o->genesis,
 		.version = "0.0.0",
-		.bootstrap = (const char *const *)words,
-		.bootstrap_count = (size_t)count,
-		.validators = v->peers,
-		.validator_count = (size_t)count,
-		.callbacks = {.context = v,
+		.bootstrap = o->addresses,
+		.bootstrap_count = o->addresses ? o->peer_count : 0,
+		.validators = o->peers,
+		.validator_count = o->peer_count,
+		.callbacks = {.context = &v,
 			      .on_message = on_message,
 			      .on_peer_up = on_peer_up},
 	};
-	char address[NET_ADDRESS_BYTES];
-	enum err e = ERR_OK;
-
-	for (int i = 0; e == ERR_OK && i < count; i++)
-		e = net_address_parse(&v->peers[i], address, words[i], text);
-	v->peer_count = (size_t)count;
-	return e == ERR_OK ? net_new(&v->net, &config, text) : e;
-}
-
-static int usage(void)
-{
-	fprintf(stderr, "usage: byzantine ATTACK DATA-FOLDER GENESIS-HASH "
-			"INDEX/COUNT PUBKEY@HOST:PORT...\nattacks:");
-	for (size_t i = 0; i < sizeof(ATTACKS) / sizeof(ATTACKS[0]); i++)
-		fprintf(stderr, " %s", ATTACKS[i].name);
-	fprintf(stderr, "\n");
-	return 2;
-}
-
-int main(int argc, char **argv)
-{
-	struct ev_loop *loop = ev_default_loop(0);
-	struct err_text text = {""};
-	struct villain v = {.attack = argc > 1 ? find_attack(argv[1]) : NULL};
-	char folder[4096], *rest;
 	ev_timer tick;
 	enum err e;
 
-	if (argc < 6 || argc - 5 > PEERS_MAX || !v.attack ||
-	    !hex_decode(v.genesis.b, HASH_BYTES, argv[3], strlen(argv[3])))
-		return usage();
-	snprintf(folder, sizeof(folder), "%s/keys", argv[2]);
-	v.me = (uint32_t)strtoul(argv[4], &rest, 10);
-	if (*rest != '/')
-		return usage();
-	v.validators = (uint32_t)strtoul(rest + 1, NULL, 10);
-	e = crypto_init();
-	if (e == ERR_OK)
-		e = keystore_open(&v.key, folder, "node", NULL, &text);
-	if (e == ERR_OK)
-		e = start(&v, loop, argv + 5, argc - 5, &text);
-	if (e != ERR_OK) {
-		fprintf(stderr, "%s: %s\n", error_name(e), text.text);
-		return 1;
-	}
+	if (!v.attack)
+		return err_set(text, ERR_NOT_FOUND, "unknown attack %s",
+			       o->attack);
+	e = net_new(&v.net, &config, text);
+	if (e != ERR_OK)
+		return e;
 	v.author = secret_key_new();
 	arena_init(&v.arena, ARENA_SIZE);
 	ev_timer_init(&tick, on_tick, TICK_S, TICK_S);
 	tick.data = &v;
-	ev_timer_start(loop, &tick);
-	ev_run(loop, 0);
-	return 0;
+	ev_timer_start(config.loop, &tick);
+	ev_run(config.loop, 0);
+	return ERR_OK;
 }

@@ -5,7 +5,6 @@ import random
 import re
 import shutil
 import signal
-import statistics
 import threading
 import time
 
@@ -15,7 +14,7 @@ from lib import invariants
 from lib.assertions import expect
 from lib.clock import Clock
 from lib.load import Load
-from lib.network import Failure, Rpc, wait_until
+from lib.network import Failure, wait_until
 from lib.output import label
 from lib.upgrade import BUILD, VOTERS, decide_upgrade, nobody_is_accused
 from lib.validators import epoch_of
@@ -92,46 +91,6 @@ def open_vote(net):
     return number
 
 
-def pauses(node):
-    """Return the seconds between consecutive blocks, and the longest interval
-    around each epoch transition. All block times come from this machine's
-    clock, and the time that the test skipped is left out."""
-    with Rpc(node.socket, timeout=60) as connection:
-        blocks = connection.call_many("block.get", [
-            {"height": height} for height in range(1, node.height() + 1)])
-    pairs = list(zip(blocks, blocks[1:]))
-    all_of_them = [(int(b["time_ms"]) - int(a["time_ms"])) / 1000 % SKIPPED_S
-                   for a, b in pairs]
-    return all_of_them, [max(all_of_them[i - 1:i + 3])
-                         for i, (a, b) in enumerate(pairs)
-                         if a["epoch"] != b["epoch"]]
-
-
-@pytest.mark.slow
-def test_epochs_of_weights(context):
-    """New weights take effect on all nodes in the next epoch, and a transition
-    typically delays ballots by less than a second."""
-    changing = Changing(context)
-    net = changing.net
-    with Load(net, CROWD, [open_vote(net) for _ in range(3)]) as work:
-        work.wait_acknowledged(10)
-        since = time.monotonic()
-        changing.turn(5)
-        work.wait_acknowledged(5)
-        print(f"the longest wait for a ballot was "
-              f"{work.longest_wait(since, time.monotonic()):.2f} s")
-    everywhere, at_turns = pauses(net.nodes[0])
-    # A busy machine may delay some transitions, but not most.
-    pause = statistics.median(at_turns)
-    print(f"show: {pause:.2f} s without a block at an epoch transition (median of "
-          f"{len(at_turns)}, at most {max(at_turns):.2f} s), "
-          f"{statistics.median(everywhere):.2f} s elsewhere")
-    if pause >= 1:
-        raise Failure(f"the epoch transitions took {at_turns}")
-    changing.check(work.acknowledged)
-    invariants.same_state_root(net.nodes)
-
-
 @pytest.mark.slow
 def test_epochs_after_an_upgrade(context):
     """In a network founded with protocol version 2, a vote on validators takes
@@ -170,7 +129,7 @@ def test_epochs_killed(context):
     net = changing.net
     chance = random.Random(10)
     with Load(net, CROWD, [open_vote(net) for _ in range(4)]) as work:
-        for turn in range(context.rounds(5, 100)):
+        for turn in range(context.rounds(2, 100)):
             node = net.nodes[turn % 4]
             epoch = epoch_of(node)
             work.every_s = 2 * context.leisure_s
@@ -183,7 +142,7 @@ def test_epochs_killed(context):
             time.sleep(max(0, moment - 1 - time.time()))
             work.every_s = 0
             time.sleep(max(0, moment - time.time()))
-            killed = net.nodes if turn % 5 == 4 else [node]
+            killed = net.nodes if turn % 5 == 1 else [node]
             for each in killed:
                 each.kill()
             changing.wait_epoch(epoch + 1)
