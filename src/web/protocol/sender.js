@@ -186,11 +186,11 @@ export class Sender {
 	async deliver(pending) {
 		const answer = await persist(this.client.patienceMs, () => this.submit(pending))
 			.catch((error) => {
-				// The refusal of a retry does not cover an earlier attempt, unless
-				// the nonce is used.
 				if (isRefusal(error, "replay"))
 					this.spent.add(pending.signed.nonce);
-				else if (pending.arrived.length > 0 || isRefusal(error, "timeout"))
+				// The refusal of a retry does not cover an earlier attempt. Even after
+				// "replay", the lookup may have reached a node that is behind.
+				if ((pending.arrived.length > 0 && !error.tx) || isRefusal(error, "timeout"))
 					throw unknownOutcome(error, pending);
 				throw error;
 			});
@@ -259,17 +259,24 @@ export class Sender {
 	/** Throws unless it is harmless to sign with another nonce after `error`.
 	 * @param {any} error @param {Pending} pending @param {Payload} payload */
 	async demandHarmless(error, { signed, height = 0 }, payload) {
-		if (payload.vote && isRefusal(error.cause ?? error, ...BALLOT_OUTDATED)) {
-			await caughtUp(this.client, isRefusal(error, "replay"));
+		const { client } = this;
+		const refusal = error.cause ?? error;
+		const isUnknown = refusal !== error;
+		const catchUp = () => caughtUp(client, isRefusal(refusal, "replay"))
+			.catch((failure) => { throw isUnknown ? error : failure; });
+		if (payload.vote && isRefusal(refusal, ...BALLOT_OUTDATED)) {
+			await catchUp();
 			return;
 		}
-		if (!isRefusal(error, "replay") || error.tx)
+		if (!isRefusal(refusal, "replay") || refusal.tx)
 			throw error;
-		await caughtUp(this.client, true);
-		const rival = await findRival(this.client, this.key.account, signed.nonce, height)
+		await catchUp();
+		const rival = await findRival(client, this.key.account, signed.nonce, height)
 			.catch((failure) => { throw failure instanceof CheckFailed ? failure : error; });
 		if (!rival)
 			throw error;
+		this.pending.delete(checkPayload(payload));
+		this.saveJournal();
 		if (!rival.hasFailed && mayBeSameRequest(payload, rival.payload))
 			throw alreadyExecuted(rival.tx);
 	}

@@ -70,8 +70,8 @@ def check_sending(browser, node):
 
 
 def check_unknown_outcomes(browser, node):
-    """An unknown outcome survives a refused retry, other sends, its expiry and a new
-    client. An outdated nonce is replaced only if another request used it."""
+    """An unknown outcome survives a refused retry, a lagging node, other sends, its expiry
+    and a new client. An outdated nonce is replaced only if another request used it."""
     bob = browser.run("return bob.account")
     before = int(node.rpc("voter.get", account=bob)["stake"])
     expect_equal("outcomes", browser.run("""
@@ -85,12 +85,15 @@ def check_unknown_outcomes(browser, node):
         const one = await fresh(), seen = {};
         seen.disk = await meddling("tx.submit", failing("disk_full"), pay(one, 1));
         seen.retry = await meddling("tx.submit", failing("not_enough_stake"), pay(one, 1));
+        seen.lagging = await meddling("tx.get", failing("not_found"), pay(one, 1));
         const { tx, nonce } = last;
         seen.nonce = await outcome(pay(await connect(), 1, { nonce }));
         seen.reload = [await outcome(pay(await fresh(), 1)), last.tx === tx];
         await pay(one, 10)();
         one.clockOffsetMs += 3600000;
         seen.later = (await pay(one, 1)()).tx === tx;
+        // With the same expiry time, the rival would be the very same transaction.
+        one.now = () => client.now() - 60000;
         for (const [name, rival, own] of [["same", 100, 100], ["other", 1000, 10000]]) {
             const payload = { transfer: { to: bob.account, amount: rival } };
             const { raw } = await one.senders.get(alice.account).sign(payload, false);
@@ -102,7 +105,7 @@ def check_unknown_outcomes(browser, node):
             }, pay(await connect(), own));
         }
         return seen"""), {"disk": "timeout", "retry": "timeout", "nonce": "replay",
-                          "reload": ["replay", True], "later": True,
+                          "lagging": "timeout", "reload": ["replay", True], "later": True,
                           "same": "replay", "other": "ok"})
     expect_equal("paid", int(node.rpc("voter.get", account=bob)["stake"]), before + 11111)
 
