@@ -55,18 +55,18 @@ static enum err without_offer(const struct join_peers *s, bool begun,
 		    p->offer.height > 0)
 			outdated = p;
 	}
-	if (outdated)
+	if (reached && !begun)
+		e = s->order->witness_count > 0 &&
+				    (doubted || !s->order->may_replay)
+			    ? ERR_CHECK_FAILED
+			    : ERR_OK;
+	if (e && outdated)
 		return err_set(
 			text, ERR_NO_SOURCE,
 			"peer %s matches the trusted checkpoint, but its "
 			"snapshot is from an earlier consensus epoch; "
 			"any transaction triggers a new snapshot",
 			outdated->name);
-	if (reached && !begun)
-		e = s->order->witness_count > 0 &&
-				    (doubted || !s->order->may_replay)
-			    ? ERR_CHECK_FAILED
-			    : ERR_OK;
 	s->result->inconclusive = e == ERR_CHECK_FAILED && !dropped;
 	if (e && faulty)
 		return err_set(text, e, "peer %s %.180s", faulty->name,

@@ -180,9 +180,10 @@ static bool follows_base(const struct join_source *p,
 static bool is_better(const struct join_source *p,
 		      const struct join_source *best, uint64_t begun)
 {
-	if (!best || best->offer.height == begun)
+	if (!best || (begun > 0 && best->offer.height == begun))
 		return !best;
-	return p->offer.height == begun || p->offer.height > best->offer.height;
+	return (begun > 0 && p->offer.height == begun) ||
+	       p->offer.height > best->offer.height;
 }
 
 /* Sets *again if this took long, or a false offer ended the wait for others. */

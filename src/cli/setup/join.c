@@ -526,9 +526,8 @@ static int fail(const struct joining *j, enum err e)
 			j->cli, e, j->text.text,
 			"the comparison is incomplete, and found no conflict; "
 			"check the trusted checkpoint, use a more recent one, "
-			"or "
-			"name more peers; on an idle network, any transaction "
-			"triggers a new snapshot");
+			"or name more peers; on an idle network, any "
+			"transaction triggers a new snapshot");
 	if (e != ERR_TIMEOUT && !(e == ERR_NO_SOURCE && j->is_unanswered))
 		return cli_fail_code(j->cli, e, j->text.text);
 	if (j->is_unanswered && j->node_key)
