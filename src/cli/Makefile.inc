@@ -236,6 +236,11 @@ TESTS += test_founders
 test_founders_SOURCES = tests/unit/cli/test_founders.c
 test_founders_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
 
+check_PROGRAMS += test_load_outcomes
+TESTS += test_load_outcomes
+test_load_outcomes_SOURCES = tests/unit/cli/test_load_outcomes.c
+test_load_outcomes_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
+
 check_PROGRAMS += test_history
 TESTS += test_history
 test_history_SOURCES = tests/unit/cli/test_history.c $(EPOCHS_FIXTURE)

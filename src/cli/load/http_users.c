@@ -69,7 +69,8 @@ struct person {
 	const char *const *request;	       /* of that act */
 	uint64_t act_us, request_us, click_us; /* when they were due */
 	uint32_t receipts_asked;
-	bool is_reusing; /* reusing a connection that may just have closed */
+	bool is_reusing;  /* reusing a connection that may just have closed */
+	bool may_be_held; /* a submission ended with an unknown outcome */
 	bool has_arrived, has_heard;
 };
 
@@ -207,15 +208,28 @@ static bool is_submitting(const struct person *p)
 	return strcmp(*p->request, SUBMIT) == 0;
 }
 
+static bool is_certain_refusal(const char *body)
+{
+	json_t *o = json_loads(body, 0, NULL);
+	const json_int_t code = json_integer_value(
+		json_object_get(json_object_get(o, "error"), "code"));
+
+	json_decref(o);
+	return code != 0 &&
+	       !error_leaves_outcome_unknown(error_from_number((int)code));
+}
+
 /* Count a failed request and abandon the current action. */
 static void count_failure(struct person *p, unsigned status)
 {
 	struct http_users_report *r = p->crowd->report;
+	const bool is_unknown = is_submitting(p) && p->may_be_held;
 	char name[64];
 
+	r->unknown += is_unknown;
 	if (status == 0) {
 		r->lost++;
-	} else {
+	} else if (!is_unknown) {
 		snprintf(name, sizeof(name), "%.*s %u",
 			 (int)strcspn(*p->request, "?"), *p->request, status);
 		json_put(r->refusals, name,
@@ -306,6 +320,9 @@ static void on_answer(struct http_connection *link, unsigned status,
 	struct person *p = link->owner;
 	uint64_t now_us = clock_mono_us();
 
+	if (is_submitting(p) && status != 200 &&
+	    (status == 0 || !is_certain_refusal(body)))
+		p->may_be_held = true;
 	if (status == 0 && p->is_reusing) {
 		ask(p); /* once more, as browsers do */
 		return;

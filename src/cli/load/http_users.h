@@ -29,6 +29,7 @@ struct http_users_report {
 	struct latencies receipt;  /* from the click to a full receipt */
 	json_t *refusals;	   /* counts by method and status */
 	uint64_t requests, refused, lost, streams_lost;
+	uint64_t unknown; /* failed submissions that may still be finalised */
 	uint64_t tallies; /* tally events received */
 	uint64_t heard;	  /* users who saw the tally change after voting */
 };

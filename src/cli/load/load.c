@@ -354,6 +354,9 @@ static enum err make_proposals(struct load *l)
 	secret_key_free(&key);
 	if (!e)
 		e = send(l, &run);
+	if (!e && run.unknown > 0)
+		e = err_set(&l->text, ERR_TIMEOUT,
+			    "the outcome of some proposals is unknown");
 	for (uint32_t i = 0; !e && i < l->proposal_count; i++) {
 		l->proposals[i] = l->bulk.items[i].proposal;
 		if (l->bulk.items[i].code == ERR_BYTE_BUDGET)

@@ -160,6 +160,7 @@ enum err load_http_run(json_t **figures, const struct lab *lab,
 	json_put(o, "peak_rss_mb", peak_mb_value(observer->pid));
 	json_put(o, "cpu_s_of",
 		 cpu_value(before, usage_now(lab->net, observer->pid)));
+	json_put(o, "unknown", json_count(report.unknown));
 	*figures = o;
 	return ERR_OK;
 }
@@ -181,6 +182,9 @@ void load_http_show(struct cli *cli, const json_t *figures)
 	printf("ballots    %s finalised, %s with a receipt, %s in the tally\n",
 	       count_of(o, "finalised"), count_of(o, "receipts"),
 	       count_of(o, "counted"));
+	if (json_get_number(o, "unknown") > 0)
+		printf("unknown    %s may still be finalised\n",
+		       show_some(json_get_number(o, "unknown"), "ballot"));
 	printf("streams    %s saw the tally change, %s tally events received, "
 	       "%s lost\n",
 	       count_of(o, "heard"), count_of(o, "tallies"),
