@@ -46,6 +46,7 @@ nodesim_SOURCES = \
 	tests/nodesim/test_epochs.c \
 	tests/nodesim/test_monitoring.c \
 	tests/nodesim/test_pauses.c \
+	tests/nodesim/test_forwarding.c \
 	tests/nodesim/test_restarts.c \
 	tests/nodesim/test_slowness.c \
 	tests/nodesim/test_submissions.c \

@@ -343,9 +343,9 @@ void forward_report(struct node *n, const struct public_key *peer,
 
 	if (outcome->refused == ERR_OK)
 		return;
-	/* An honest observer forwards what it checked itself. */
-	if (outcome->refused == ERR_BAD_SIGNATURE ||
-	    outcome->refused == ERR_MALFORMED)
+	/* The error code proves no fault, because the ledger's rules use the
+	 * same codes, and the peer has checked them against another state. */
+	if (outcome->is_invalid)
 		net_peer_penalise(n->net, peer, 20,
 				  "forwarded an invalid transaction");
 	if (outcome->text)

@@ -501,7 +501,8 @@ static enum err reserve(struct node *n, const struct public_key *peer,
 void tx_relay_on_tx(struct node *n, const struct public_key *peer,
 		    struct bytes body)
 {
-	struct txpool_outcome outcome = {.refused = ERR_MALFORMED};
+	struct txpool_outcome outcome = {.refused = ERR_MALFORMED,
+					 .is_invalid = true};
 	struct signature signature;
 	struct bytes raw, signed_part;
 	struct relayed *r;
@@ -529,6 +530,7 @@ void tx_relay_on_tx(struct node *n, const struct public_key *peer,
 	}
 	outcome.refused = reserve(n, peer, &outcome.id, body);
 	if (outcome.refused != ERR_OK) {
+		outcome.is_invalid = false;
 		forward_report(n, peer, &outcome);
 		return;
 	}

@@ -225,6 +225,7 @@ static void refuse(struct txpool *pool, uint64_t ticket, const struct hash *id,
 		return;
 	if (id)
 		outcome.id = *id;
+	outcome.is_invalid = !id && code == ERR_MALFORMED;
 	outcome.retry_after_ms = retry_after_ms;
 	pool->config.answer(pool->config.context, ticket, &outcome);
 }
@@ -544,7 +545,8 @@ static void end_check(struct txpool *pool, struct pooled *p, bool good,
 		      uint64_t now_ms)
 {
 	struct txpool_outcome outcome = {.id = p->tx.id,
-					 .refused = ERR_BAD_SIGNATURE};
+					 .refused = ERR_BAD_SIGNATURE,
+					 .is_invalid = !good};
 	struct err_text text;
 
 	if (p->decided) {

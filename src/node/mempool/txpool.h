@@ -33,6 +33,8 @@ struct txpool_outcome {
 	uint32_t index;
 	uint32_t code;
 	uint32_t proposal;
+	/* Its encoding or a signature is invalid, whatever the state. */
+	bool is_invalid;
 };
 
 /* An observer's forwarding of one transaction. */
