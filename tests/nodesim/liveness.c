@@ -114,8 +114,10 @@ bool liveness_check_vote(struct host *h, uint64_t tolerance)
 
 	REQUIRE(AWAIT(s->answered || lacks_quorum(), LIVENESS_LIMIT),
 		"finality: %s does not finalise a proposal", h->name);
-	if (!s->proposal)
+	if (lacks_quorum())
 		return false;
+	REQUIRE(s->proposal, "set-up: the timed proposal failed with %s",
+		error_name(s->error ? s->error : s->code));
 	vote = oracle_vote(s->proposal);
 	AWAIT(vote->closed_ms || lacks_quorum(), LIVENESS_LIMIT);
 	if (lacks_quorum())

@@ -16,7 +16,7 @@ void liveness_check_checkpoints(void);
 /* Every accepted transaction is finalised, or has become invalid. */
 void liveness_check_accepted(void);
 /* A new vote ends at its planned time, at most `tolerance` late. Returns false
- * if the parameters in force refuse the proposal, or the quorum is lost. */
+ * if the quorum is lost. */
 bool liveness_check_vote(struct host *h, uint64_t tolerance);
 
 #endif

@@ -75,7 +75,7 @@ static void record_votes(const struct governance *g)
 static void record_block(struct ledger *l, const struct ledger_update *up)
 {
 	const struct governance *g = ledger_governance(l);
-	const uint32_t epoch = governance_running_epoch(g);
+	const uint32_t epoch = up->block.epoch + up->block.seals;
 	const uint64_t height = up->block.height;
 
 	REQUIRE(height < HEIGHTS_MAX, "pace: more than %u blocks", HEIGHTS_MAX);

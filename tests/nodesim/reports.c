@@ -19,6 +19,7 @@ struct outage {
 	unsigned connected; /* can exchange messages and store blocks */
 	unsigned voting;    /* can also sign */
 	uint32_t epoch;
+	bool has_stalled_disk;
 };
 
 static unsigned bit_of(const struct host *h)
@@ -98,6 +99,7 @@ static void disable(struct outage *o, struct host *h)
 	} else {
 		sim_log("stall the disk of %s", h->name);
 		h->disk_stalled_until = NEVER;
+		o->has_stalled_disk = true;
 	}
 }
 
@@ -190,11 +192,13 @@ bool reports_check_outage(void)
 	sim_log("check the reports");
 	for (uint64_t i = sim_below(4); i > 0; i--)
 		disable(&o, &hosts[sim_below(NODES)]);
-	/* Messages from before the outage are still on their way. */
-	task_sleep(10 * network.delay + 500 * MS);
+	/* Earlier messages are on their way, and tokens are probed every
+	 * second. */
+	task_sleep(10 * network.delay + 2 * SECOND);
 	/* Without regular votes, nothing reveals a stalled disk this early. */
-	if (oracle.heartbeat_ms > 0 &&
-	    oracle.heartbeat_ms <= CONFIRMATION / 2 / MS)
+	if (!o.has_stalled_disk ||
+	    (oracle.heartbeat_ms > 0 &&
+	     oracle.heartbeat_ms <= CONFIRMATION / 2 / MS))
 		check_can_stop(&o, &hosts[sim_below(FOUNDERS)], false);
 	EACH_NODE (h)
 		probes[h->identity] = responds(h) ? clients_probe(h) : NULL;

@@ -86,7 +86,7 @@ void scenario_search(void)
 		     liveness_check_vote(
 			     hosts, oracle.protocol >= PROTOCOL_TIME_ADVANCES
 					    ? 20 * SECOND
-					    : LIVENESS_LIMIT);
+					    : MINUTE);
 	recover();
 	liveness_check_accepted();
 	checked_reports = reports_check_outage();

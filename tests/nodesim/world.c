@@ -33,6 +33,7 @@ void world_plan(enum preset preset, uint32_t protocol, unsigned validators)
 		.seed = sim_below(UINT64_MAX),
 		.preset = preset,
 		.protocol = protocol,
+		.protocol_max = sim_one_in(2) ? protocol : PROTOCOL_VERSION,
 		.time_ms = sim_wall_ms(),
 		.nodes = keys,
 		.node_count = NODES,
