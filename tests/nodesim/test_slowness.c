@@ -31,11 +31,20 @@ DIRECTED_TEST(a_vote_ends_with_long_timeouts_and_an_absent_leader)
 /* The timeout shows in the cost of a leader that has just failed. */
 static void check_timeouts_adapt(uint32_t protocol)
 {
+	uint64_t total = 0;
+
 	plan_with(protocol, FOUNDERS);
 	set_token_delays(400 * MS);
 	start();
 	finalise(hosts, 3);
-	EXPECT(finalise(hosts, 12) <= 4 * SECOND);
+	/* A transaction that just misses a block waits for two blocks. */
+	for (unsigned i = 0; i < 12; i++) {
+		const uint64_t latency = finalise(hosts, 1);
+
+		EXPECT(latency <= 5 * SECOND);
+		total += latency;
+	}
+	EXPECT(total / 12 <= 3500 * MS);
 	EXPECT(reports_health_row(hosts, "signing").is_warning);
 	set_token_delays(MS);
 	task_sleep(5 * MINUTE);
