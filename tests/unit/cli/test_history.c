@@ -250,8 +250,10 @@ static void make_snapshot(struct world *w, uint32_t h)
 {
 	const struct store_key key = key_checkpoint(h);
 	char dir[] = "/tmp/bcai-history-XXXXXX";
-	struct snapshot_order order = {
-		mkdtemp(dir), &w->hash, w->store, w->headers[h], {NULL, 0}};
+	struct snapshot_order order = {.data_dir = mkdtemp(dir),
+				       .genesis = &w->hash,
+				       .view = w->store,
+				       .header = w->headers[h]};
 	atomic_bool stop = false;
 	struct hash root;
 	uint8_t *raw;
