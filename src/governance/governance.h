@@ -257,7 +257,7 @@ enum governance_event_kind {
 				`account` is its member, or else its author */
 	EVENT_MEMBER =
 		25, /* `from`: enum member_step; `amount`: by which act, or 0 */
-	EVENT_HALT = 26,	 /* running deadlines moved by `amount` ms */
+	EVENT_HALT = 26,	 /* deadlines moved by at least `amount` ms */
 	EVENT_CHAIN_CLOSED = 27, /* the chain of id `amount` is closed */
 	EVENT_DEPOSIT_LOST = 28, /* the chain lost deposit `other` of `amount`,
 				    which had credited `account` */

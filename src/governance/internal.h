@@ -242,11 +242,14 @@ void offences_settle(struct governance *g);
 struct halt {
 	uint64_t since_ms;	  /* time of the last block before the halt */
 	uint64_t length_ms;	  /* 0: there is none */
+	uint64_t loss_max_ms;	  /* the most time that a deadline loses */
 	uint32_t proposals, acts; /* examined so far */
 	bool extended;
 };
 /* Do one unit of that work. Returns false if none was left. */
 bool halt_extend_some(struct governance *g);
+/* The time by which the halt moves a running deadline. */
+uint64_t halt_extension_ms(const struct halt *h, uint64_t due_ms);
 
 struct load; /* load.c's */
 

@@ -18,8 +18,8 @@
 	  "governance epoch, not counting ballots, objections and appeals")    \
 	X(HALT_MIN_MS, "halt.min_ms", "ms", 10 * MS_SECOND, 365 * MS_DAY,      \
 	  10 * MS_SECOND, 0, PARAM_NORMAL, PROTOCOL_HALT_EXTENSION,            \
-	  "longest gap between two blocks that does not extend running "       \
-	  "deadlines; at least two heartbeats apply")                          \
+	  "gaps between blocks up to this length never extend running "        \
+	  "deadlines; the consensus timing can raise the limit")               \
 	X(REGISTER_PROBATION_MS, "register.probation_ms", "ms", 0,             \
 	  365 * MS_DAY, 30 * MS_DAY, 30 * MS_DAY, PARAM_NORMAL,                \
 	  PROTOCOL_ELECTORATES,                                                \

@@ -120,10 +120,11 @@ class Register:
     def account(self, key):
         return self.state.accounts[self.state.indexes[key]]
 
-    def begin(self, height, time_ms, halt_ms):
+    def begin(self, height, time_ms, halt_ms, loss_max_ms):
         """Extend the deadlines after a halt and process the acts that are due.
         Returns whether the block has an event: members.md 3.2"""
-        moved = [act for act in self.acts if halt_ms and self.extend(act, halt_ms)]
+        moved = [act for act in self.acts
+                 if halt_ms and self.extend(act, halt_ms, loss_max_ms)]
         self.height, self.time_ms = height, time_ms
         due = [act for act in self.acts if act.deadline() <= time_ms]
         for act in sorted(due, key=Act.deadline):
@@ -135,12 +136,15 @@ class Register:
                 self.end(act, EXPIRED)
         return bool(moved or due)
 
-    def extend(self, act, halt_ms):
+    def extend(self, act, halt_ms, loss_max_ms):
         """Returns whether a deadline of the act moved: governance.md 19"""
+        def extension(due_ms):
+            return halt_ms - min(loss_max_ms, (max(0, due_ms - self.time_ms) + 1) // 2)
+
         if act.state <= DELAYED:
-            act.due_ms += halt_ms
+            act.due_ms += extension(act.due_ms)
         elif act.appeal_until_ms > self.time_ms:  # still that of the previous block
-            act.appeal_until_ms += halt_ms
+            act.appeal_until_ms += extension(act.appeal_until_ms)
         else:
             return False
         return True

@@ -141,7 +141,7 @@ class State:
             if key and key not in self.indexes:
                 self.add_empty(key, height)
             validate.decide(action)
-        fell_due = self.register.begin(height, time_ms, self.halt_ms(time_ms))
+        fell_due = self.register.begin(height, time_ms, *self.halt(time_ms))
         for raw, row in zip(transactions, block["txs"]):
             self.take(raw, int(row["result"]["code"]), height, time_ms)
         validate.end(height, time_ms, named, self.indexes.get)
@@ -153,25 +153,26 @@ class State:
             self.count(height, block["txs"])
         return self.make_checkpoint(height, int(block["epoch"]), time_ms)
 
-    def halt_ms(self, time_ms):
-        """The time by which this block extends deadlines, or 0: governance.md 19"""
+    def halt(self, time_ms):
+        """The length of the halt before this block, or 0, and the most time that a
+        deadline loses in it: governance.md 19"""
         version, network = self.electorates.running.version, self.genesis.network
         if version < 9:
-            return 0
+            return 0, 0
         last_ms = int.from_bytes(self.last[20:28], "big")
         heartbeat = network["consensus.heartbeat_ms"]
         deadlines = [act.deadline() for act in self.register.acts if act.deadline() < 2**64]
         regular, elapsed = 2 * heartbeat, 0
         if version >= 10:
-            delta = max(network["consensus.delta_ms"],
-                        min(network["consensus.delta_max_ms"], 60_000))
+            delta = min(max(network["consensus.delta_ms"],
+                            network["consensus.delta_max_ms"]), 60_000)
             regular = 2 * max(heartbeat, network["consensus.interval_ms"]) + 12 * delta
             elapsed = 5000
             deadlines = [min(due, last_ms + 3_600_000) for due in deadlines]
         limit = max(self.genesis.governance["halt.min_ms"], regular)
         missed = any(due < time_ms - limit for due in deadlines)
         gap = time_ms - last_ms
-        return gap - elapsed if gap > limit and (heartbeat or missed) else 0
+        return (gap, elapsed) if gap > limit and (heartbeat or missed) else (0, 0)
 
     def names_next(self, block):
         """Whether the block commits to the next validator set. Its hash reveals

@@ -154,7 +154,9 @@ static const struct rpc_field EPOCH_EVENT[] = {
 
 static const struct rpc_field HALT_EVENT[] = {
 	{"", "event", ""},
-	{"extended_ms", "decimal", "Time by which the deadlines moved"},
+	{"extended_ms", "decimal",
+	 "Time by which the deadlines moved; from protocol version 10, a "
+	 "deadline with less than 10 s left moved by up to 5 s more"},
 	FIELDS_END};
 
 static const struct rpc_field PARAMETER_EVENT[] = {

@@ -221,15 +221,17 @@ void register_consider(struct governance *g, struct register_act *a)
 				later(g->advance.time_ms, delay_ms));
 }
 
-bool register_extend(struct governance *g, struct register_act *a,
-		     uint64_t since_ms, uint64_t by_ms)
+bool register_extend(struct governance *g, struct register_act *a)
 {
+	const struct halt *h = &g->halt;
+	const uint64_t appeal_ms =
+		a->state == REGISTER_DONE ? governance_appeal_end_ms(g, a) : 0;
+
 	if (register_act_is_pending(a))
-		a->due_ms = later(a->due_ms, by_ms);
-	else if (a->state == REGISTER_DONE &&
-		 governance_appeal_end_ms(g, a) > since_ms)
+		a->due_ms = later(a->due_ms, halt_extension_ms(h, a->due_ms));
+	else if (appeal_ms > h->since_ms)
 		a->appeal_until_ms =
-			later(governance_appeal_end_ms(g, a), by_ms);
+			later(appeal_ms, halt_extension_ms(h, appeal_ms));
 	else
 		return false;
 	register_arm(g, a);

@@ -262,10 +262,9 @@ void register_become(struct governance *g, struct register_act *a,
 /* It has one more approval. */
 void register_consider(struct governance *g, struct register_act *a);
 
-/* Move the act's running deadline after a halt that began at `since_ms`.
+/* Move the act's running deadline after the halt in g->halt.
  * Returns false if the act has no such deadline. */
-bool register_extend(struct governance *g, struct register_act *a,
-		     uint64_t since_ms, uint64_t by_ms);
+bool register_extend(struct governance *g, struct register_act *a);
 
 /* False when no act is due. */
 bool register_do_next_due(struct governance *g);

@@ -532,7 +532,7 @@ void council_approve_apply(struct governance *g,
 	consider(g, e, ctx->height, ctx->time_ms);
 }
 
-bool acts_extend(struct governance *g, uint64_t by_ms)
+bool acts_extend(struct governance *g)
 {
 	bool any = false;
 
@@ -541,7 +541,9 @@ bool acts_extend(struct governance *g, uint64_t by_ms)
 
 		if (!is_open(&e->act))
 			continue;
-		e->act.due_ms = later(e->act.due_ms, by_ms);
+		e->act.due_ms =
+			later(e->act.due_ms,
+			      halt_extension_ms(&g->halt, e->act.due_ms));
 		deadlines_set(&g->acts.deadlines, e->act.number, e->act.due_ms);
 		pending_act(g, e);
 		any = true;

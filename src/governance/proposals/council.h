@@ -70,9 +70,9 @@ enum err council_approve_check(const struct governance *g,
 void council_approve_apply(struct governance *g,
 			   const struct governance_context *ctx,
 			   const struct payload_council_approve *a);
-/* Move the deadlines of all open and delayed acts. Returns false if there is
- * none. */
-bool acts_extend(struct governance *g, uint64_t by_ms);
+/* Move the deadlines of all open and delayed acts after the halt in g->halt.
+ * Returns false if there is none. */
+bool acts_extend(struct governance *g);
 /* The next act that falls due at this time; false when none does. */
 bool acts_do_next_due(struct governance *g, uint64_t height, uint64_t time_ms);
 /* The act's ratification vote is over. */

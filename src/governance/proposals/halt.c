@@ -1,16 +1,16 @@
-/* Extension of running deadlines after a halt of the network, so that a halt
- * does not use up anybody's time to vote, veto, object or appeal. SPEC
- * governance 19. */
+/* Extension of running deadlines after a halt of the network, so that members
+ * can still vote, veto, object or appeal when it resumes. SPEC governance 19.
+ */
 #include "governance/internal.h"
 
 /* Proposals or acts examined in one unit of governance_work. */
 #define HALT_SLICE 32u
-/* The part of a halt that counts as elapsed time. It is below the minimum of
+/* The most time that a deadline loses in a halt. It is below the minimum of
  * halt.min_ms. */
 #define HALT_ELAPSED_MS (5 * MS_SECOND)
 /* Four views that each run until their progress timeout. */
 #define SLOW_BLOCK_DELTAS 12u
-/* A generous consensus.delta_max_ms must not hide long halts. */
+/* Generous consensus timeouts must not hide long halts. */
 #define SLOW_DELTA_MAX_MS (60 * MS_SECOND)
 /* The longest idle time without a heartbeat while a deadline is running. */
 #define QUIET_MAX_MS MS_HOUR
@@ -44,10 +44,10 @@ static uint64_t regular_wait_ms(const struct governance *g)
 		return 2 * pace_ms;
 	if (pace_ms < value[NETWORK_CONSENSUS_INTERVAL_MS])
 		pace_ms = value[NETWORK_CONSENSUS_INTERVAL_MS];
-	if (delta_ms > SLOW_DELTA_MAX_MS)
-		delta_ms = SLOW_DELTA_MAX_MS;
 	if (delta_ms < value[NETWORK_CONSENSUS_DELTA_MS])
 		delta_ms = value[NETWORK_CONSENSUS_DELTA_MS];
+	if (delta_ms > SLOW_DELTA_MAX_MS)
+		delta_ms = SLOW_DELTA_MAX_MS;
 	return 2 * pace_ms + SLOW_BLOCK_DELTAS * delta_ms;
 }
 
@@ -80,7 +80,21 @@ void governance_note_gap(struct governance *g, uint64_t since_ms,
 	g->halt = (struct halt){.since_ms = since_ms,
 				.length_ms = time_ms - since_ms};
 	if (next_block_has(g, PROTOCOL_TIME_ADVANCES))
-		g->halt.length_ms -= HALT_ELAPSED_MS;
+		g->halt.loss_max_ms = HALT_ELAPSED_MS;
+}
+
+/* A deadline keeps half of a short remainder, because the resuming block
+ * processes deadlines before its transactions. The loss is rounded up, so that
+ * the deadline expires even if every gap is a halt. */
+uint64_t halt_extension_ms(const struct halt *h, uint64_t due_ms)
+{
+	const uint64_t left_ms =
+		due_ms > h->since_ms ? due_ms - h->since_ms : 0;
+	uint64_t loss_ms = left_ms - left_ms / 2;
+
+	if (loss_ms > h->loss_max_ms)
+		loss_ms = h->loss_max_ms;
+	return h->length_ms - loss_ms;
 }
 
 static bool extend_proposal(struct governance *g, struct entry *e)
@@ -91,7 +105,7 @@ static bool extend_proposal(struct governance *g, struct entry *e)
 	/* An emergency vote whose outcome is settled ends 1 ms later. */
 	if (p->state == STATE_VOTING &&
 	    p->voting_end_ms > later(h->since_ms, 1)) {
-		vote_extend(g, e, h->length_ms);
+		vote_extend(g, e, halt_extension_ms(h, p->voting_end_ms));
 		return true;
 	}
 	/* It opens in this block, which also writes its record. */
@@ -104,7 +118,8 @@ static bool extend_proposal(struct governance *g, struct entry *e)
 	if (p->state != STATE_QUEUED || p->on_chain)
 		return false;
 	entry_delist(g, e);
-	p->execute_after_ms = later(p->execute_after_ms, h->length_ms);
+	p->execute_after_ms = later(p->execute_after_ms,
+				    halt_extension_ms(h, p->execute_after_ms));
 	entry_enlist(g, e);
 	pending_proposal(g, e);
 	return true;
@@ -118,8 +133,8 @@ static bool extend_next(struct governance *g)
 	if (h->proposals < g->entry_count)
 		h->extended |= extend_proposal(g, entry_of(g, ++h->proposals));
 	else if (h->acts < g->roll.count)
-		h->extended |= register_extend(g, register_act_of(g, ++h->acts),
-					       h->since_ms, h->length_ms);
+		h->extended |=
+			register_extend(g, register_act_of(g, ++h->acts));
 	else
 		return false;
 	return true;
@@ -131,7 +146,7 @@ bool halt_extend_some(struct governance *g)
 	const struct governance_event event = {
 		.kind = EVENT_HALT,
 		.account = NO_ACCOUNT,
-		.amount = h->length_ms,
+		.amount = h->length_ms - h->loss_max_ms,
 	};
 	uint32_t done = 0;
 
@@ -141,7 +156,7 @@ bool halt_extend_some(struct governance *g)
 		done++;
 	if (done == HALT_SLICE)
 		return true;
-	if (acts_extend(g, h->length_ms) || h->extended)
+	if (acts_extend(g) || h->extended)
 		event_add(g, &event);
 	*h = (struct halt){0};
 	return true;

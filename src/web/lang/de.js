@@ -877,7 +877,7 @@ const phrases = {
 	"rule.vote.ignore_unopposed": "Keine Verlängerung ohne Gegenstimme",
 	"rule.emergency.council_only": "Nur der Rat stellt Notfallanträge",
 	"rule.account.bytes_per_epoch": "Datenmenge je Konto und Zeitraum, in Byte",
-	"rule.halt.min_ms": "Längster Ausfall ohne Fristverlängerung",
+	"rule.halt.min_ms": "Ausfälle bis zu dieser Dauer verlängern Fristen nie",
 	"rule.detect.growth_members": "Wachstumswarnung: Mindestzahl neuer Mitglieder",
 	"rule.detect.growth_bp": "Wachstumswarnung: Anteil neuer Mitglieder",
 

@@ -876,7 +876,7 @@ const phrases = {
 	"rule.vote.ignore_unopposed": "No extension without a vote against",
 	"rule.emergency.council_only": "Only the council can submit emergency proposals",
 	"rule.account.bytes_per_epoch": "Data per account and period, in bytes",
-	"rule.halt.min_ms": "Longest outage that does not extend deadlines",
+	"rule.halt.min_ms": "Outages up to this length never extend deadlines",
 	"rule.detect.growth_members": "Growth warning: least number of new members",
 	"rule.detect.growth_bp": "Growth warning: share of new members",
 

@@ -877,7 +877,7 @@ const phrases = {
 	"rule.vote.ignore_unopposed": "Sin prórroga si no hay votos en contra",
 	"rule.emergency.council_only": "Solo el consejo presenta propuestas de emergencia",
 	"rule.account.bytes_per_epoch": "Datos por cuenta y periodo, en bytes",
-	"rule.halt.min_ms": "Interrupción máxima que no prorroga los plazos",
+	"rule.halt.min_ms": "Las interrupciones de hasta esta duración nunca prorrogan los plazos",
 	"rule.detect.growth_members": "Aviso de crecimiento: mínimo de miembros nuevos",
 	"rule.detect.growth_bp": "Aviso de crecimiento: proporción de miembros nuevos",
 

@@ -877,7 +877,7 @@ const phrases = {
 	"rule.vote.ignore_unopposed": "Pas de prolongation sans vote contre",
 	"rule.emergency.council_only": "Seul le conseil soumet des propositions d’urgence",
 	"rule.account.bytes_per_epoch": "Données par compte et par période, en octets",
-	"rule.halt.min_ms": "Panne maximale sans prolongation des délais",
+	"rule.halt.min_ms": "Les pannes de cette durée ou moins ne prolongent jamais les délais",
 	"rule.detect.growth_members": "Alerte de croissance : minimum de nouveaux membres",
 	"rule.detect.growth_bp": "Alerte de croissance : part de nouveaux membres",
 

@@ -186,7 +186,7 @@ static void the_council_can_veto_after_a_halt_in_the_timelock(void **state)
 	assert_int_equal(proposal_of(number)->reason, REASON_VETOED);
 }
 
-static void a_council_act_keeps_its_delay(void **state)
+static void start_council_act(uint32_t protocol)
 {
 	const struct action raise = {
 		ACTION_PARAMETER, .parameter = {words("proposal.max_open"), 4}};
@@ -199,12 +199,17 @@ static void a_council_act_keeps_its_delay(void **state)
 				.revert = {&revert, 1}},
 	};
 
-	(void)state;
-	plan(PROTOCOL_HALT_EXTENSION, 2000);
+	plan(protocol, 2000);
 	council_set(&club->genesis.council,
 		    &(struct action_council){keys_of(3, 3).list, 3, 3, 2});
 	world_start(club);
 	assert_does(3, act);
+}
+
+static void a_council_act_keeps_its_delay(void **state)
+{
+	(void)state;
+	start_council_act(PROTOCOL_HALT_EXTENSION);
 	assert_int_equal(gap(HALT_MS), HALT_MS);
 	assert_does(4, ((struct payload){PAYLOAD_COUNCIL_APPROVE,
 					 .council_approve = {1}}));
@@ -267,7 +272,7 @@ static void the_limit_follows_the_timing_from_version_10_on(void **state)
 		{"consensus.heartbeat_ms", MS_HOUR, 2 * MS_HOUR + 60000},
 		{"consensus.heartbeat_ms", 0, VOTING_MS + 60012},
 		{"consensus.interval_ms", 10500, 81000},
-		{"consensus.delta_ms", MS_HOUR, 12 * MS_HOUR + 10000},
+		{"consensus.delta_ms", MS_HOUR, 730000},
 		{"consensus.delta_max_ms", 1, 12400},
 		{"consensus.delta_max_ms", MS_HOUR, 730000},
 		{"halt.min_ms", MS_DAY, MS_DAY},
@@ -290,12 +295,18 @@ static void the_limit_follows_the_timing_from_version_10_on(void **state)
 
 static void a_vote_ends_even_if_every_gap_is_a_halt(void **state)
 {
+	static const uint64_t LEFT_MS[] = {
+		20000, 15000, 10000, 5000, 2500, 1250, 625, 312,
+		156,   78,    39,    19,   9,	 4,    2,   1};
+
 	for (uint64_t heartbeat_ms = 0; heartbeat_ms <= 1; heartbeat_ms++) {
 		start(PROTOCOL_TIME_ADVANCES, heartbeat_ms);
 		open_vote(0, submit());
-		for (uint64_t ms = VOTING_MS; ms > 0; ms -= ELAPSED_MS) {
-			assert_int_equal(left_ms(1), ms);
-			assert_int_equal(gap(HALT_MS), HALT_MS - ELAPSED_MS);
+		for (size_t i = 0; i < sizeof(LEFT_MS) / sizeof(LEFT_MS[0]);
+		     i++) {
+			assert_int_equal(proposal_of(1)->state, STATE_VOTING);
+			assert_int_equal(left_ms(1), LEFT_MS[i]);
+			club_wait(HALT_MS);
 		}
 		assert_int_equal(proposal_of(1)->state, STATE_REJECTED);
 		club_close(state);
@@ -308,13 +319,61 @@ static void an_objection_after_a_halt_counts_in_version_10(void **state)
 
 	(void)state;
 	plan(PROTOCOL_TIME_ADVANCES, MS_HOUR);
-	set("register.replace_delay_ms", ELAPSED_MS + 1);
+	set("register.replace_delay_ms", 4000);
 	world_start(club);
 	act = enact(replace(5, 50));
 	club_begin(HALT_MS);
 	assert_int_equal(club_apply(5, object(act)), ERR_OK);
 	club_end();
 	assert_int_equal(act_of(act)->state, REGISTER_OBJECTED);
+}
+
+static void a_last_second_ballot_and_veto_survive_a_halt(void **state)
+{
+	const struct payload veto = {PAYLOAD_VETO, .veto = {1, words("No")}};
+
+	(void)state;
+	start(PROTOCOL_TIME_ADVANCES, 2000);
+	open_vote(0, set_parameter(TYPE_PARAMETER, "proposal.max_open", 4));
+	club_wait(VOTING_MS - 2);
+	club_begin(HALT_MS);
+	assert_int_equal(club_apply(1, ballot(1, CHOICE_FOR)), ERR_OK);
+	club_end();
+	while (proposal_of(1)->state == STATE_VOTING)
+		run_until(proposal_of(1)->voting_end_ms);
+	club_begin(HALT_MS);
+	assert_int_equal(left_ms(1), TIMELOCK_MS / 2);
+	assert_int_equal(club_apply(3, veto), ERR_OK);
+	club_end();
+	assert_int_equal(proposal_of(1)->reason, REASON_VETOED);
+}
+
+static void a_short_council_delay_is_halved_by_a_halt(void **state)
+{
+	(void)state;
+	start_council_act(PROTOCOL_TIME_ADVANCES);
+	assert_does(4, ((struct payload){PAYLOAD_COUNCIL_APPROVE,
+					 .council_approve = {1}}));
+	club_wait(governance_act(gov(), 1)->due_ms - club->time_ms - 801);
+	club_wait(HALT_MS);
+	assert_int_equal(governance_act(gov(), 1)->state, ACT_DELAYED);
+	assert_int_equal(governance_act(gov(), 1)->due_ms, club->time_ms + 400);
+}
+
+static void a_short_appeal_period_is_halved_by_a_halt(void **state)
+{
+	uint32_t act;
+
+	(void)state;
+	plan(PROTOCOL_TIME_ADVANCES, 2000);
+	set("register.appeal_ms", 4000);
+	world_start(club);
+	act = enact(exclude(5));
+	club_wait(DELAY_MS);
+	club_wait(HALT_MS);
+	assert_int_equal(governance_appeal_end_ms(gov(), act_of(act)),
+			 club->time_ms + 2000);
+	assert_does(5, appeal(act));
 }
 
 static void a_quiet_vote_needs_hourly_blocks_from_version_10_on(void **state)
@@ -357,6 +416,9 @@ int main(void)
 			the_limit_follows_the_timing_from_version_10_on),
 		cmocka_unit_test(a_vote_ends_even_if_every_gap_is_a_halt),
 		TEST(an_objection_after_a_halt_counts_in_version_10),
+		TEST(a_last_second_ballot_and_veto_survive_a_halt),
+		TEST(a_short_council_delay_is_halved_by_a_halt),
+		TEST(a_short_appeal_period_is_halved_by_a_halt),
 		cmocka_unit_test(
 			a_quiet_vote_needs_hourly_blocks_from_version_10_on),
 	};
