@@ -210,26 +210,35 @@ static enum err read_line(struct passphrase *p, int fd)
 static int prompt_fd;
 static struct termios prompt_settings;
 
+static const int FATAL[] = {SIGHUP, SIGINT, SIGQUIT, SIGTERM};
+#define FATAL_COUNT (sizeof(FATAL) / sizeof(FATAL[0]))
+static struct sigaction previous_actions[FATAL_COUNT];
+
+static void restore_handlers(void)
+{
+	for (size_t i = 0; i < FATAL_COUNT; i++)
+		sigaction(FATAL[i], &previous_actions[i], NULL);
+}
+
 static void restore_and_raise(int number)
 {
 	/* In a background job, the call would stop the process with SIGTTOU. */
 	if (tcgetpgrp(prompt_fd) == getpgrp())
 		tcsetattr(prompt_fd, TCSAFLUSH, &prompt_settings);
-	signal(number, SIG_DFL);
+	restore_handlers();
 	raise(number);
 }
 
-/* Signals whose handler is not `old` keep their handler. */
-static void replace_handlers(void (*old)(int), void (*new)(int))
+/* A one-shot handler (SA_RESETHAND) is expected to end the process, like the
+ * default action. Other handlers stay, because the prompt outlives them. */
+static void replace_handlers(void)
 {
-	static const int FATAL[] = {SIGHUP, SIGINT, SIGQUIT, SIGTERM};
-
-	for (size_t i = 0; i < sizeof(FATAL) / sizeof(FATAL[0]); i++) {
-		struct sigaction action;
-
-		if (sigaction(FATAL[i], NULL, &action) == 0 &&
-		    action.sa_handler == old)
-			signal(FATAL[i], new);
+	for (size_t i = 0; i < FATAL_COUNT; i++)
+		sigaction(FATAL[i], NULL, &previous_actions[i]);
+	for (size_t i = 0; i < FATAL_COUNT; i++) {
+		if (previous_actions[i].sa_handler == SIG_DFL ||
+		    ((unsigned)previous_actions[i].sa_flags & SA_RESETHAND))
+			signal(FATAL[i], restore_and_raise);
 	}
 }
 
@@ -247,14 +256,14 @@ static enum err ask_once(struct passphrase *p, int fd, const char *prompt)
 	silent.c_lflag &= ~(tcflag_t)(ECHO | ISIG);
 	silent.c_lflag |= ICANON;
 	silent.c_cc[VEOL] = CONTROL_C;
-	replace_handlers(SIG_DFL, restore_and_raise);
+	replace_handlers();
 	if (tcsetattr(fd, TCSAFLUSH, &silent) == 0 &&
 	    file_write_all(fd, prompt, strlen(prompt)))
 		e = read_line(p, fd);
 	if (!file_write_all(fd, "\n", 1))
 		e = ERR_KEY_NO_PASSPHRASE;
 	tcsetattr(fd, TCSAFLUSH, &prompt_settings);
-	replace_handlers(restore_and_raise, SIG_DFL);
+	restore_handlers();
 	return e;
 }
 

@@ -8,6 +8,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <setjmp.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -685,6 +686,17 @@ static void the_environment_gives_a_passphrase_when_no_file_does(void **state)
 	unsetenv(PASSPHRASE_ENVIRONMENT);
 }
 
+/* A one-shot handler, like the CLI's after a submission. */
+static void exit_with_echo_state(int number)
+{
+	struct termios t;
+
+	(void)number;
+	_exit(tcgetattr(open("/dev/tty", O_RDWR), &t) == 0 && (t.c_lflag & ECHO)
+		      ? 15
+		      : 11);
+}
+
 /* In a child with its own terminal: 0 when the passphrase is "typed it" and
  * the terminal echoes again. */
 static int ask_in_child(const char *terminal, bool confirm)
@@ -695,6 +707,10 @@ static int ask_in_child(const char *terminal, bool confirm)
 	size_t size;
 	enum err e;
 
+	sigaction(SIGTERM,
+		  &(struct sigaction){.sa_handler = exit_with_echo_state,
+				      .sa_flags = (int)SA_RESETHAND},
+		  NULL);
 	setsid();
 	fd = open(terminal, O_RDWR);
 	if (fd < 0 || ioctl(fd, TIOCSCTTY, 0) != 0)
@@ -730,6 +746,7 @@ static void type_at(int master, const char *prompt, const char *line,
 	assert_true(write(master, line, strlen(line)) > 0);
 }
 
+/* If `first` has no newline, SIGTERM ends the prompt. */
 static int run_on_terminal(const char *first, const char *second, char *shown,
 			   size_t capacity)
 {
@@ -746,6 +763,8 @@ static int run_on_terminal(const char *first, const char *second, char *shown,
 	if (child == 0)
 		_exit(ask_in_child(ptsname(master), second != NULL));
 	type_at(master, "Passphrase: ", first, shown, capacity);
+	if (!strchr(first, '\n'))
+		kill(child, SIGTERM);
 	if (second)
 		type_at(master, "Repeat the passphrase: ", second, shown,
 			capacity);
@@ -778,6 +797,7 @@ static void the_terminal_asks_without_echo_and_echoes_afterwards(void **state)
 		run_on_terminal("typed it\n", "typed at\n", shown, 512), 12);
 	assert_int_equal(run_on_terminal("\n", NULL, shown, 512), 12);
 	assert_int_equal(run_on_terminal("half\003\n", NULL, shown, 512), 12);
+	assert_int_equal(run_on_terminal("half", NULL, shown, 512), 15);
 }
 
 #define IN_FOLDER(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
