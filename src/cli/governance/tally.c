@@ -462,7 +462,7 @@ void tally_show_overdue(struct cli *cli, const json_t *o, int indent)
 	printf("%-*sno block has closed this vote yet%s\n", indent, "overdue",
 	       rules_protocol(cli) >= PROTOCOL_HALT_EXTENSION
 		       ? "; if the network is halted, the vote is extended "
-			 "when it resumes"
+			 "when it resumes, but only after a long halt"
 		       : "; if the network is halted, the vote closes when it "
 			 "resumes");
 }

@@ -85,7 +85,8 @@ def test_halt_event(context):
         (["proposal", "cancel", str(number), "--as", "ana"], 1, "only until voting opens")])
 
 
-@pytest.mark.parametrize(("protocol", "outcome"), [(8, "closes"), (9, "is extended")])
+@pytest.mark.parametrize(("protocol", "outcome"), [
+    (8, "closes when"), (9, "is extended when it resumes, but only after a long halt")])
 def test_overdue_vote(context, protocol, outcome):
     """A vote whose end passes during a halt is shown as not closed."""
     club = cooperative(context, params=[f"protocol={protocol}"], validators=2)
@@ -94,7 +95,7 @@ def test_overdue_vote(context, protocol, outcome):
     club.net.nodes[1].stop()
     club.net.move_on(90 * 24 * HOUR_S)
     for words in ["tally", number], ["voter", "agenda", "ana"]:
-        club.expect_text(words, "no block has closed this vote yet", f"the vote {outcome} when")
+        club.expect_text(words, "no block has closed this vote yet", f"the vote {outcome}")
 
 
 def test_timing_change(context):
