@@ -12,6 +12,7 @@
 #include "cli/signing/ballot_id.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
+#include "cli/signing/submission.h"
 #include "ledger/receipt.h"
 #include "proto/codec_tx.h"
 
@@ -37,6 +38,8 @@ static int fetch_receipt(struct cli *cli, json_t *params, json_t **out)
 
 	for (;;) {
 		e = cli_ask(cli, "receipt.get", json_copy(params), out, &error);
+		if (e)
+			submission_explain_missing(&error);
 		if (e != ERR_NOT_READY || clock_mono_ms() >= until)
 			return e ? cli_fail(cli, &error) : CLI_EXIT_OK;
 		clock_sleep_ms(AGAIN_MS);

@@ -205,10 +205,12 @@ static int cmd_TX_SHOW(struct cli *cli)
 	int failed;
 	json_t *params = id_params(cli, ID_TX, cli->words[0], &failed);
 
-	if (!failed)
-		failed = cli_call(cli, "tx.get", params, &o);
 	if (failed)
 		return failed;
+	if (cli_ask(cli, "tx.get", params, &o, &error)) {
+		submission_explain_missing(&error);
+		return cli_fail(cli, &error);
+	}
 	arena_init(&arena, INPUT_ARENA_MAX);
 	if (!cli_ask(cli, "node.status", NULL, &status, &error)) {
 		json_get_hash(json_object_get(status, "genesis_hash"),

@@ -14,6 +14,8 @@
 #define POLL_MS 200u
 /* The time for a node that has just started to learn its peers' heights. */
 #define CONNECT_MS 1000u
+/* The longest search whose only purpose is to explain a refusal. */
+#define EXPLAIN_MS 10000u
 
 /* A response that only guides the search, and needs no proof; or NULL. */
 static json_t *peek(struct cli *cli, const char *method, json_t *params)
@@ -86,7 +88,8 @@ struct search {
 	uint64_t until_ms;
 	struct arena arena; /* owns the rival's data */
 	struct tx rival;
-	bool has_failed;
+	uint64_t height;
+	int result;
 };
 
 /* With --node, the response of tx.get is proven by a receipt. */
@@ -108,8 +111,9 @@ static bool fetch_rival(struct cli *cli, struct search *s, const char *id)
 	is_decoded = raw && hex_decode(raw, size, hex, strlen(hex)) &&
 		     !codec_tx_decode(&s->rival, &s->arena, s->genesis,
 				      (struct bytes){raw, size}, NULL);
-	s->has_failed =
-		json_get_number(json_object_get(found, "result"), "code") != 0;
+	s->height = json_get_number(found, "height");
+	s->result = (int)json_integer_value(
+		json_object_get(json_object_get(found, "result"), "code"));
 	json_decref(found);
 	return is_decoded && s->rival.nonce == s->choice->nonce &&
 	       public_key_equal(tx_payer(&s->rival), &s->choice->key);
@@ -123,14 +127,15 @@ static bool may_be_rival(const json_t *row, const struct nonce_choice *choice)
 		json_get_number(row, "account_index") == choice->account);
 }
 
-static bool find_rival(struct cli *cli, struct search *s)
+/* Search from `height`, upwards if `step` is 1 and downwards if it is -1. */
+static bool find_rival(struct cli *cli, struct search *s, uint64_t height,
+		       int step)
 {
-	uint64_t height = s->choice->height;
 	bool found = false;
 
-	while (!found && clock_mono_ms() < s->until_ms) {
+	while (!found && height > 0 && clock_mono_ms() < s->until_ms) {
 		json_t *block = peek(cli, "block.get",
-				     cli_params_number("height", ++height));
+				     cli_params_number("height", height));
 		const json_t *row;
 		size_t i;
 
@@ -143,6 +148,7 @@ static bool find_rival(struct cli *cli, struct search *s)
 						    json_get_text(row, "tx"));
 		}
 		json_decref(block);
+		height += (uint64_t)step;
 	}
 	return found;
 }
@@ -170,20 +176,47 @@ static bool may_be_same_request(const struct payload *a,
 		       a->submit.title.size) == 0);
 }
 
-static int fail_repeated(const struct cli *cli, const struct tx *rival)
+static int fail_with_rival(const struct cli *cli, const struct search *s,
+			   const struct payload *payload)
 {
+	const char *hint =
+		"this request cannot take effect with that nonce; sign it with "
+		"the next free nonce, which `bcai-gov voter show` prints";
+	const char *verdict = "succeeded and is a different request";
 	char id[HASH_HEX_BYTES], message[ERR_TEXT_BYTES];
 
-	hash_hex(id, &rival->id);
+	if (s->result) {
+		verdict = "failed with ";
+	} else if (may_be_same_request(payload, &s->rival.payload)) {
+		verdict = "succeeded and may be an earlier run of this command";
+		hint = "check it with `bcai-gov tx show`; signing without "
+		       "--nonce, or with another nonce, would execute an "
+		       "additional transaction";
+	}
+	hash_hex(id, &s->rival.id);
 	snprintf(message, sizeof(message),
-		 "nonce %" PRIu64
-		 " was used by transaction %s, which succeeded "
-		 "and may be an earlier run of this command",
-		 rival->nonce, id);
+		 "nonce %" PRIu64 " was used in block %" PRIu64
+		 " by transaction %s, which %s%s",
+		 s->rival.nonce, s->height, id, verdict,
+		 s->result ? error_name(error_from_number(s->result)) : "");
+	return cli_fail_with(cli, ERR_REPLAY, message, hint);
+}
+
+/* The node's message and hint suggest the next nonce, which could pay twice. */
+static int fail_without_rival(const struct cli *cli,
+			      const struct admin_error *refusal)
+{
+	struct admin_error error = *refusal;
+	char *advice = strstr(error.message, "; the next free nonce");
+
+	if (advice)
+		*advice = '\0';
 	return cli_fail_with(
-		cli, ERR_REPLAY, message,
-		"check it with `bcai-gov tx show`; running the command "
-		"again signs an additional transaction");
+		cli, ERR_REPLAY, error.message,
+		"an earlier run of this command, even with another transaction "
+		"id, may have used the nonce and taken effect; check the "
+		"effect itself, such as the balance, because another nonce "
+		"could execute the request twice");
 }
 
 static int check_rival(struct cli *cli, struct search *s,
@@ -194,12 +227,69 @@ static int check_rival(struct cli *cli, struct search *s,
 
 	s->until_ms = clock_mono_ms() + cli->timeout_ms;
 	arena_init(&s->arena, CODEC_TX_ARENA_BYTES + LIMIT_TX_BYTES);
-	if (!find_rival(cli, s))
-		failed = cli_refused(cli, refusal);
-	else if (!s->has_failed && !is_idempotent(payload) &&
+	if (!find_rival(cli, s, s->choice->height + 1, 1))
+		failed = fail_without_rival(cli, refusal);
+	else if (!s->result && !is_idempotent(payload) &&
 		 may_be_same_request(payload, &s->rival.payload))
-		failed = fail_repeated(cli, &s->rival);
+		failed = fail_with_rival(cli, s, payload);
 	arena_fini(&s->arena);
+	return failed;
+}
+
+static uint64_t peek_number(struct cli *cli, const char *method, json_t *params,
+			    const char *field)
+{
+	json_t *result = peek(cli, method, params);
+	const uint64_t number = json_get_number(result, field);
+
+	json_decref(result);
+	return number;
+}
+
+static int explain_used(struct cli *cli, const struct hash *genesis,
+			const struct tx *tx, const struct admin_error *refusal)
+{
+	struct nonce_choice used = {.key = *tx_payer(tx), .nonce = tx->nonce};
+	struct search s = {.choice = &used, .genesis = genesis};
+	char id[HASH_HEX_BYTES];
+	bool found;
+	int failed;
+
+	arena_init(&s.arena, CODEC_TX_ARENA_BYTES + LIMIT_TX_BYTES);
+	hash_hex(id, &tx->id);
+	/* The node recognises the same bytes, however old their block is. */
+	found = strstr(refusal->message, "already finalised") &&
+		fetch_rival(cli, &s, id);
+	if (!found) {
+		const uint64_t latest =
+			peek_number(cli, "block.get", json_object(), "height");
+
+		used.account =
+			peek_number(cli, "voter.get",
+				    id_params_account(&used.key), "index");
+		s.until_ms = clock_mono_ms() + (cli->timeout_ms < EXPLAIN_MS
+							? cli->timeout_ms
+							: EXPLAIN_MS);
+		found = find_rival(cli, &s, latest, -1);
+	}
+	failed = found ? fail_with_rival(cli, &s, &tx->payload)
+		       : fail_without_rival(cli, refusal);
+	arena_fini(&s.arena);
+	return failed;
+}
+
+int nonce_fail_used(struct cli *cli, const struct hash *genesis,
+		    struct bytes raw, const struct admin_error *refusal)
+{
+	struct arena arena;
+	struct tx tx;
+	int failed;
+
+	arena_init(&arena, CODEC_TX_ARENA_BYTES);
+	failed = codec_tx_decode(&tx, &arena, genesis, raw, NULL)
+			 ? fail_without_rival(cli, refusal)
+			 : explain_used(cli, genesis, &tx, refusal);
+	arena_fini(&arena);
 	return failed;
 }
 

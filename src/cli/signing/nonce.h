@@ -23,5 +23,9 @@ int nonce_choose(struct cli *cli, struct nonce_choice *out,
 int nonce_replace(struct cli *cli, struct nonce_choice *choice,
 		  const struct hash *genesis, const struct payload *payload,
 		  const struct admin_error *refusal);
+/* Report the refusal `replay` of the SignedTx `raw`, with the transaction that
+ * used its nonce if a short search finds it. Returns the exit code. */
+int nonce_fail_used(struct cli *cli, const struct hash *genesis,
+		    struct bytes raw, const struct admin_error *refusal);
 
 #endif

@@ -5,6 +5,7 @@
 #include "cli/core/render.h"
 #include "cli/signing/member_link.h"
 #include "cli/signing/sign.h"
+#include "cli/signing/submission.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -290,6 +291,8 @@ static enum err find(struct cli *cli, enum id_kind kind, const char *word,
 			snprintf(error->hint, sizeof(error->hint), "%s",
 				 error_info(ERR_PRUNED)->hint);
 		}
+		if (e && kind == ID_TX)
+			submission_explain_missing(error);
 	} else if (e == ERR_RPC_METHOD) {
 		e = cli_error_set(
 			error, ERR_USAGE,

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/hex.h"
 #include "cli/core/render.h"
+#include "cli/signing/nonce.h"
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>
@@ -33,6 +34,13 @@ static void describe_repeat(char out[REPORT_BYTES / 2], const struct cli *cli,
 	if (cli->command == CLI_TX_SUBMIT) {
 		snprintf(out, size,
 			 "it is safe to submit the same bytes again");
+	} else if (cli_takes(cli, "nonce") && cli_option(cli, "nonce")) {
+		snprintf(out, size,
+			 "an earlier run with this nonce may be executed "
+			 "instead, under its own id; repeat the command with "
+			 "--nonce %" PRIu64
+			 " to learn which transaction used the nonce",
+			 s->nonce);
 	} else if (cli_takes(cli, "nonce")) {
 		snprintf(out, size,
 			 "if you repeat the command, add --nonce %" PRIu64
@@ -226,7 +234,7 @@ enum err submission_send(struct cli *cli, struct submission *out,
 	static struct report interrupted;
 	enum err e;
 
-	*out = (struct submission){.raw = raw};
+	*out = (struct submission){.raw = raw, .genesis = *genesis};
 	identify(out, genesis);
 	admin_error_set(&out->error, ERR_TIMEOUT, "a signal ended the wait");
 	report_unknown(&interrupted, cli, out);
@@ -250,13 +258,49 @@ static int fail_unknown(const struct cli *cli, const struct submission *s)
 
 	if (!prints_json(cli))
 		cli_note(cli, "%s", s->error.message);
-	/* The hints of other errors invite a plain retry. */
-	if (s->error.code == ERR_TIMEOUT || s->error.code == ERR_CHECK_FAILED)
+	/* The hints of other errors invite a plain retry, or repeat the report.
+	 */
+	if (s->error.code == ERR_CHECK_FAILED)
 		cli_note(cli, "%s", s->error.hint);
 	report_unknown(&report, cli, s);
 	report_write(&report);
 	free(report.json);
 	return (int)(code == CLI_EXIT_REFUSED ? CLI_EXIT_UNREACHABLE : code);
+}
+
+static void explain_pending(const struct cli *cli, struct submission *s)
+{
+	const struct admin_error original = s->error;
+	const char *pending = strstr(original.message, ERROR_NONCE_PENDING);
+	struct admin_error *error = &s->error;
+
+	if (!pending)
+		return;
+	/* People would be shown the delay instead of the hint. */
+	if (!prints_json(cli))
+		error->retry_after_ms = 0;
+	snprintf(error->message, sizeof(error->message), "%s", pending);
+	snprintf(error->hint, sizeof(error->hint),
+		 "the pending transaction may be an earlier run of this "
+		 "command; wait until `bcai-gov tx show` finds it, and "
+		 "check its contents");
+}
+
+void submission_explain_missing(struct admin_error *error)
+{
+	if (error->code != ERR_NOT_FOUND)
+		return;
+	/* A longer message states the limits of the search. */
+	if (strcmp(error->message, error_info(ERR_NOT_FOUND)->sentence) == 0)
+		snprintf(error->message, sizeof(error->message),
+			 "not found: according to this node, the transaction "
+			 "is in no finalised block");
+	snprintf(error->hint, sizeof(error->hint),
+		 "%s; the transaction may be pending and still take effect, or "
+		 "another run of its command may have been finalised under "
+		 "another id; repeat that command only with the same --nonce",
+		 error->searched_from ? "query an archive node for older blocks"
+				      : "check the id");
 }
 
 int submission_fail(struct cli *cli, struct submission *s)
@@ -265,23 +309,18 @@ int submission_fail(struct cli *cli, struct submission *s)
 
 	if (s->is_unknown)
 		return fail_unknown(cli, s);
-	if (error->code == ERR_RATE_LIMITED &&
-	    strstr(error->message, ERROR_NONCE_PENDING)) {
-		/* People would be shown the delay instead of the hint. */
-		if (!prints_json(cli))
-			error->retry_after_ms = 0;
-		snprintf(
-			error->hint, sizeof(error->hint),
-			"the pending transaction may be an earlier run of this "
-			"command; wait until `bcai-gov tx show` finds it, and "
-			"check its contents");
-	}
+	if (error->code == ERR_REPLAY)
+		return nonce_fail_used(cli, &s->genesis, s->raw, error);
+	if (error->code == ERR_RATE_LIMITED)
+		explain_pending(cli, s);
 	/* The node checks the expiry before the nonce. */
-	if (error->code == ERR_EXPIRED && cli->command == CLI_TX_SUBMIT)
-		snprintf(
-			error->hint, sizeof(error->hint),
-			"an earlier submission may have been finalised; if you "
-			"sign it again, use --nonce %" PRIu64,
-			s->nonce);
+	if (error->code == ERR_EXPIRED &&
+	    (cli->command == CLI_TX_SUBMIT || cli_takes(cli, "nonce")))
+		snprintf(error->hint, sizeof(error->hint),
+			 "sign it again with the same nonce (--nonce %" PRIu64
+			 "), because an earlier submission may have been "
+			 "finalised; if it was just signed, check the clock of "
+			 "the machine that signed it",
+			 s->nonce);
 	return cli_refused(cli, error);
 }

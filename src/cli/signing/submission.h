@@ -7,6 +7,7 @@
 
 struct submission {
 	struct bytes raw; /* borrowed */
+	struct hash genesis;
 	struct hash id;
 	uint64_t nonce;
 	uint64_t valid_until_ms; /* 0: `raw` cannot be decoded */
@@ -27,5 +28,8 @@ int submission_fail(struct cli *cli, struct submission *s);
 /* Name the last transaction that succeeded, if any. Call when a command fails,
  * so that its failure is not taken for a refusal of that transaction. */
 void submission_remind(void);
+/* Reword `not_found` for a transaction id, so that it is not taken for proof
+ * that nothing was sent. Other errors are not changed. */
+void submission_explain_missing(struct admin_error *error);
 
 #endif

@@ -20,9 +20,6 @@
 
 #define BUSY_RETRY_MS 250u
 #define SLOT_RETRY_MS 1000u
-#define STOPPED_TEXT                                                           \
-	"the outcome of the transaction is unknown, because it may still be "  \
-	"finalised; repeat it only with the same nonce"
 
 /* Long descriptions pass a node one by one, so that each meets a state that has
  * counted those before it; and beyond a few only with pauses, so that ballots
@@ -60,6 +57,7 @@ struct deferred {
 	uint64_t height;	 /* that must be durable first */
 	uint64_t durable_height; /* at the submission */
 	struct hash id;
+	uint64_t nonce;
 	enum err code;
 	struct err_text text;
 	struct deferred *prev, *next;
@@ -256,7 +254,7 @@ static void refuse_replay(struct txpool *pool, uint64_t ticket,
 
 /* `if_full` is the response if no more tickets can wait for the disk. */
 static void refuse_used(struct txpool *pool, uint64_t ticket,
-			const struct hash *id, enum err code,
+			const struct hash *id, uint64_t nonce, enum err code,
 			const struct err_text *text, enum err if_full)
 {
 	const struct txpool_rules *rules = pool->config.rules;
@@ -282,6 +280,7 @@ static void refuse_used(struct txpool *pool, uint64_t ticket,
 			       .height = height,
 			       .durable_height = rules->durable_height(context),
 			       .id = *id,
+			       .nonce = nonce,
 			       .code = code,
 			       .text = *text};
 	DL_APPEND(pool->deferred, d);
@@ -388,8 +387,23 @@ static void finish(struct txpool *pool, struct pooled *p,
 	free(p);
 }
 
+/* Older clients print only this text, so it includes the id and the nonce. */
+static const char *describe_stop(struct err_text *text, const struct hash *id,
+				 uint64_t nonce)
+{
+	char hex[HASH_HEX_BYTES];
+
+	hash_hex(hex, id);
+	err_set(text, ERR_SHUTTING_DOWN,
+		"transaction %s may still be finalised; repeat it only with "
+		"the same nonce (--nonce %llu)",
+		hex, (unsigned long long)nonce);
+	return text->text;
+}
+
 void txpool_free(struct txpool **ppool)
 {
+	struct err_text text;
 	struct txpool *pool = *ppool;
 	struct pooled *p, *next;
 	struct deferred *d;
@@ -397,15 +411,15 @@ void txpool_free(struct txpool **ppool)
 	if (!pool)
 		return;
 	while ((d = pop_deferred(pool, UINT64_MAX))) {
-		refuse(pool, d->ticket, &d->id, ERR_SHUTTING_DOWN, STOPPED_TEXT,
-		       0);
+		refuse(pool, d->ticket, &d->id, ERR_SHUTTING_DOWN,
+		       describe_stop(&text, &d->id, d->nonce), 0);
 		free(d);
 	}
 	HASH_ITER (hh, pool->by_id, p, next) {
 		const struct txpool_outcome outcome = {
 			.id = p->tx.id,
 			.refused = ERR_SHUTTING_DOWN,
-			.text = STOPPED_TEXT};
+			.text = describe_stop(&text, &p->tx.id, p->slot.nonce)};
 
 		finish(pool, p, &outcome);
 	}
@@ -763,7 +777,7 @@ void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 		return;
 	e = pool->config.rules->admit(context, &tx, &text);
 	if (is_used(e)) {
-		refuse_used(pool, ticket, &tx.id, e, &text, ERR_BUSY);
+		refuse_used(pool, ticket, &tx.id, tx.nonce, e, &text, ERR_BUSY);
 		return;
 	}
 	if (e == ERR_OK && pool->bytes + raw.size > pool->config.bytes_max)
@@ -1017,8 +1031,8 @@ bool txpool_drop_if_used(struct txpool *pool, const struct hash *id)
 		struct waiter *w = waiters;
 
 		waiters = w->next;
-		refuse_used(pool, w->ticket, &outcome.id, outcome.refused,
-			    &text, ERR_TIMEOUT);
+		refuse_used(pool, w->ticket, &outcome.id, tx.nonce,
+			    outcome.refused, &text, ERR_TIMEOUT);
 		free(w);
 	}
 	return true;

@@ -76,7 +76,8 @@ def test_unknown_outcomes(context):
         assert (code, error["outcome"]) == (expected, "unknown")
         assert node.rpc("tx.get", tx=error["tx"])["raw"] == error["raw"]
         assert f"--nonce {error['nonce']} " in error["hint"]
-        node.cli(*pay(1), "--nonce", error["nonce"], expect=1)
+        repeated = node.cli(*pay(1), "--nonce", error["nonce"], expect=1).data["error"]
+        assert f"{error['tx']}, which succeeded" in repeated["message"]
 
     signed = node.cli(*pay(1), "--dry-run", expect=0).data
     code, output = intercepted(net, ["tx", "submit", signed["raw"]], "tx.submit", shutting_down)
@@ -128,6 +129,31 @@ def test_used_nonce_is_replaced_only_for_another_request(context):
     assert proxy.requests["node.status"][2].time < proxy.requests["voter.get"][-1].time
 
 
+def test_given_nonce_names_the_transaction_that_used_it(context):
+    net = context.network(validators=1, params=["checkpoint.ms=50"])
+    node, again = net.nodes[0], [*pay(1), "--nonce", "0"]
+    first = intercepted(net, [*again, "--valid", "600"], "tx.submit", terminate)[1]["error"]
+    assert "an earlier run" in first["hint"]
+    node.cli(*pay(2), expect=0)
+    second = node.cli(*again, "--dry-run", expect=0).data
+    for run in node.cli, Member(net, UnsteadyProxy(net.up["nodes"][0]["http"]).url):
+        for words in again, ["tx", "submit", second["raw"]], ["tx", "submit", first["raw"]]:
+            error = run(*words, expect=1).data["error"]
+            assert error["name"] == "replay" and "next free" not in str(error)
+            assert f"{first['tx']}, which succeeded and may be an earlier" in error["message"]
+        error = run(*pay(3), "--nonce", "0", expect=1).data["error"]
+        assert "different request" in error["message"] and "next free" in error["hint"]
+        error = run("tx", "show", second["tx"], expect=5).data["error"]
+        assert "in no finalised block" in error["message"] and "another id" in error["hint"]
+
+    pruned, expired = failing(709), failing(405)
+    code, output = intercepted(net, again, "block.get", pruned)
+    assert code == 1 and "next free" not in str(output)
+    assert "another transaction id" in output["error"]["hint"]
+    error = intercepted(net, again, "tx.submit", expired)[1]["error"]
+    assert "same nonce (--nonce 0)" in error["hint"]
+
+
 def test_pending_nonce_is_named(context):
     net = context.network(validators=2)
     node = net.nodes[0]
@@ -137,3 +163,20 @@ def test_pending_nonce_is_named(context):
     error = node.cli(*pay(1), expect=1).data["error"]
     assert first.data["tx"] in error["message"]
     assert "try again" not in error["hint"]
+    assert error["message"].startswith("the mempool already has")
+    for word in first.data["tx"], first.data["tx"][:12]:
+        assert "still take effect" in node.cli("tx", "show", word, expect=5).data["error"]["hint"]
+    late = node.cli(*pay(1), "--nonce", "1", "--timeout", "1", expect=7)
+    assert "outcome is unknown" in late.err and "may still complete" not in late.err
+
+    signed = late.data["error"]
+    with socket.socket(socket.AF_UNIX) as client, client.makefile("rb") as responses:
+        client.connect(node.socket)
+        for number, wait in enumerate(["finalized", "accepted"]):
+            client.sendall(json.dumps({"jsonrpc": "2.0", "id": number, "method": "tx.submit",
+                                       "params": {"tx": signed["raw"], "wait": wait}}).encode()
+                           + b"\n")
+        assert json.loads(responses.readline())["id"] == 1
+        node.stop()
+        message = json.loads(responses.readline())["error"]["message"]
+    assert signed["tx"] in message and "(--nonce 1)" in message
