@@ -53,7 +53,8 @@
 	  "try again later; `bcai-gov ready` shows whether the node is still " \
 	  "starting or catching up")                                           \
 	X(SHUTTING_DOWN, 101, "shutting_down", "the node is shutting down",    \
-	  "try again after it has restarted, or use another node")             \
+	  "wait for its restart, or use another node; repeat a transaction "   \
+	  "only with the same nonce")                                          \
 	X(TIMEOUT, 102, "timeout", "the operation timed out",                  \
 	  "it may still complete, so check before you repeat it; `bcai-gov "   \
 	  "health` shows whether the network is making progress")              \
@@ -207,14 +208,16 @@
 	  "network's genesis hash")                                            \
 	X(REPLAY, 403, "replay",                                               \
 	  "the transaction's nonce has already been used",                     \
-	  "check whether the transaction already took effect; if not, sign "   \
-	  "it with the next free nonce, which `bcai-gov voter show` prints")   \
+	  "an earlier attempt may have taken effect under another id; check "  \
+	  "the account with `bcai-gov voter show` before you sign with a new " \
+	  "nonce")                                                             \
 	X(NONCE_TOO_FAR, 404, "nonce_too_far",                                 \
 	  "the nonce is 64 or more above the account's lowest unused nonce",   \
 	  "wait until earlier transactions are finalised, or use the next "    \
 	  "free nonce, which `bcai-gov voter show` prints")                    \
 	X(EXPIRED, 405, "expired", "the transaction has expired",              \
-	  "sign it again; if it was just signed, check the clock of the "      \
+	  "sign it again with the same nonce; if it was just signed, check "   \
+	  "the clock of the "                                                  \
 	  "machine that signed it")                                            \
 	X(VALIDITY_TOO_LONG, 406, "validity_too_long",                         \
 	  "the transaction's expiry time (valid_until) is more than 24 hours " \
