@@ -33,3 +33,15 @@ DIRECTED_TEST(a_refusal_by_a_ledger_rule_costs_no_penalty)
 	host_leave();
 	EXPECT(AWAIT(was_refused, SECOND));
 }
+
+/* An observer that is elected while it forwards a transaction has this mark. */
+DIRECTED_TEST(a_validator_forgets_its_wait_as_an_observer)
+{
+	plan();
+	world_set("consensus.heartbeat_ms", 0);
+	start();
+	hosts->node->forward.waits_ms = host_uptime(hosts) / MS;
+	task_sleep(2 * MINUTE);
+	EXPECT(reports_health_row(hosts, "finality").ok);
+	EXPECT(reports_can_stop(hosts));
+}

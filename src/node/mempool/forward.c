@@ -123,7 +123,6 @@ static void follow_token(struct node *n, uint64_t now_ms)
 	n->forward.lacks_token = signer_state(n->signer, NULL) == TOKEN_FAILS;
 	if (!lacked_token || !builds_batches(n))
 		return;
-	n->forward.waits_ms = 0;
 	txpool_take_back(n->txpool, now_ms);
 }
 
@@ -132,8 +131,10 @@ void forward_stale(struct node *n)
 	uint64_t now = clock_mono_ms();
 
 	follow_token(n, now);
-	if (builds_batches(n))
+	if (builds_batches(n)) {
+		n->forward.waits_ms = 0;
 		return;
+	}
 	if (txpool_count(n->txpool) == 0)
 		n->forward.waits_ms = 0;
 	else if (n->forward.waits_ms == 0)
