@@ -73,6 +73,7 @@ struct snapshots {
 	struct snapshot_file *made;
 	struct snapshot_file *removed;
 	uint64_t began_ms;
+	uint64_t ticks; /* seconds in which the event loop has run since then */
 	struct lasting failing;
 	/* Why the last attempt failed; empty if it succeeded. */
 	struct err_text failure;
@@ -284,9 +285,12 @@ static void on_made(void *context, enum err e, const char *text)
 	struct node *n = context;
 	struct snapshots *s = n->snapshots;
 	const uint64_t now = clock_mono_ms(), height = making_height(s);
+	const uint64_t took_ms =
+		clock_span_ms(s->began_ms + s->pace.paused_ms, now);
+	/* A suspension of the process must not lengthen the pauses. */
+	const uint64_t awake_ms = 1000 * (s->ticks + 1);
 
-	rest(s, clock_span_ms(s->began_ms + s->pace.paused_ms, now),
-	     e != ERR_OK);
+	rest(s, took_ms < awake_ms ? took_ms : awake_ms, e != ERR_OK);
 	/* Keep the pin for a retry: an idle network may not make another
 	 * checkpoint for a long time. */
 	if (e && s->pin_count == 0) {
@@ -341,6 +345,7 @@ static void make(struct node *n, struct pin *pin)
 		drop_pin(s, 0);
 	s->hurried = false;
 	s->began_ms = clock_mono_ms();
+	s->ticks = 0;
 	node_reset_longest_turn(n);
 	background_job_start(&s->chore, n->loop, make_work, on_made, n);
 }
@@ -377,6 +382,7 @@ void snapshots_on_second(struct node *n)
 
 	atomic_store(&s->pace.busy, results != s->results);
 	s->results = results;
+	s->ticks++;
 	while (s->pin_count > 1 &&
 	       clock_mono_ms() > s->pins[0].outdated_ms + PIN_MS)
 		drop_pin(s, 0);
