@@ -56,13 +56,18 @@ enum err join_undo(const char *data_dir, struct err_text *text)
 	return e ? e : file_remove_tree(data_dir, INSTALLING, text);
 }
 
+bool join_is_installing(const char *data_dir)
+{
+	return file_is_there(data_dir, INSTALLING);
+}
+
 enum err join_look(enum join_stage *out, const char *data_dir,
 		   struct err_text *text)
 {
 	char db[FILE_PATH_BYTES];
 	enum err e = file_path(db, data_dir, "db");
 
-	if (!e && file_is_there(data_dir, INSTALLING))
+	if (!e && join_is_installing(data_dir))
 		e = join_undo(data_dir, text);
 	if (!e && store_exists(db))
 		*out = file_is_there(data_dir, INSTALLED) ? JOIN_INSTALLED

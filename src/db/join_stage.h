@@ -31,6 +31,8 @@ enum join_stage {
 	JOIN_INSTALLED, /* a store from an unfinished join */
 	JOIN_HAS_STORE,
 };
+/* Whether the store is the incomplete result of an interrupted state sync. */
+bool join_is_installing(const char *data_dir);
 /* Determine the stage; call this first. Removes a store that a join left half
  * written. */
 enum err join_look(enum join_stage *out, const char *data_dir,

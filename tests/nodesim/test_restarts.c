@@ -1,6 +1,9 @@
 /* Directed tests of restarts, downtimes and lost data. */
 #include "tests/nodesim/directed.h"
 
+#include "node/sync/snapshots.h"
+#include "tests/nodesim/disk.h"
+
 DIRECTED_TEST(a_former_validator_starts_with_an_expired_batch)
 {
 	struct host *former = &hosts[3];
@@ -114,4 +117,39 @@ DIRECTED_TEST(an_archive_gets_the_last_certificate_before_a_long_halt)
 	network.drops = NULL;
 	liveness_check_checkpoints();
 	EXPECT(AWAIT(commit_base(hosts[1].node) > 0, LIVENESS_LIMIT));
+}
+
+DIRECTED_TEST(an_interrupted_state_sync_is_not_reported_as_damage)
+{
+	struct host *h = &hosts[FOUNDERS];
+
+	plan();
+	start();
+	finalise(hosts, 3);
+	for (unsigned syncs = 1; syncs <= 24; syncs++) {
+		host_kill(h);
+		operator_wipe(h, false);
+		host_start(h);
+		for (unsigned i = 0; i < syncs; i++)
+			disk_await_sync(h, MINUTE);
+		host_cut_power(h);
+		operator_back_up(h);
+	}
+}
+
+DIRECTED_TEST(snapshots_continue_after_a_suspension_inside_one)
+{
+	struct host *h = &hosts[FOUNDERS];
+
+	plan();
+	host_configure(h, "keep", "10s");
+	world_start();
+	EXPECT(AWAIT(h->node, MINUTE));
+	clients_probe(hosts);
+	while (!file_is_there(h->name, SNAPSHOT_FOLDER) && sim.now < MINUTE)
+		disk_await_sync(h, SECOND);
+	EXPECT(!snapshots_newest(h->node));
+	sim.now += HOUR;
+	finalise(hosts, 30);
+	EXPECT(commit_base(h->node) > 10);
 }

@@ -6,6 +6,7 @@
 #include "cli/core/options.h"
 #include "cli/data/history.h"
 #include "db/blockstore.h"
+#include "db/join_stage.h"
 #include "db/stored_state.h"
 #include "storage/reserve.h"
 #include "storage/store_wipe.h"
@@ -48,6 +49,11 @@ static enum err open_store(struct stopped_node *n, const char *dir,
 	genesis_hash(&n->hash, &n->genesis);
 	if (!e && !store_exists(path))
 		e = err_set(text, ERR_NOT_FOUND, "%s contains no database",
+			    path);
+	if (!e && join_is_installing(dir))
+		e = err_set(text, ERR_NOT_FOUND,
+			    "%s contains no ledger, because a state sync was "
+			    "interrupted; start the node, or run join again",
 			    path);
 	if (!e)
 		e = reserve_explain(store_open(&n->store, path, text), dir,
