@@ -40,10 +40,10 @@ def taken(call, method, params, take):
         return None
 
 
-def before_or_after(node, slow, words, *questions):
+def before_or_after(node, slow, words, *questions, settle=lambda: None):
     """Check that, while the command runs, each query returns either its result before
     the command or its result after it. A query is (method, parameters, function that
-    extracts the result)."""
+    extracts the result). `settle` waits for effects in later blocks."""
     def watch(*question):
         with Rpc(node.socket, timeout=60) as connection:
             seen = []
@@ -59,6 +59,7 @@ def before_or_after(node, slow, words, *questions):
         try:
             slow.touch()
             node.cli(*words, expect=0)
+            settle()
         finally:
             slow.unlink()
             done.set()
@@ -88,8 +89,8 @@ def test_unstored_texts(context):
     slow = slow_disk(context, node)
     ana = {"account": node.rpc("proposal.get", proposal=1)["proposer"]}
 
-    def during(words, *questions):
-        before_or_after(node, slow, [*words.split(), "--as", "ana"], *questions)
+    def during(words, *questions, **options):
+        before_or_after(node, slow, [*words.split(), "--as", "ana"], *questions, **options)
     ballots = (("vote.list", {"proposal": 1}, members("votes")),
                ("voter.ballots", ana, members("ballots")))
     during("vote 1 for --reason First", *ballots)
@@ -103,7 +104,8 @@ def test_unstored_texts(context):
     during("proposal amend 2 --title New", listed, shown)
     during("proposal cancel 2 --reason Mine", listed, shown)
     during("proposal submit --title Open",
-           ("node.overview", {}, lambda answer: [row["title"] for row in answer["votes"]]))
+           ("node.overview", {}, lambda answer: [row["title"] for row in answer["votes"]]),
+           settle=lambda: net.wait_state(3, "voting"))
     before_or_after(node, slow, ["proposal", "submit", "--draft", "--title", "Less", "--as", "ana",
                                  "--type", "parameter",
                                  "--action", "parameter account.min_stake=10000000"],
