@@ -153,3 +153,30 @@ DIRECTED_TEST(snapshots_continue_after_a_suspension_inside_one)
 	finalise(hosts, 30);
 	EXPECT(commit_base(h->node) > 10);
 }
+
+/* Whether the node has just left a view of validator 3 that is not finalised.
+ */
+static bool has_left_view_of_last_founder(const struct node *n)
+{
+	const uint64_t view = consensus_view(n->consensus) - 1;
+
+	return view > consensus_root(n->consensus)->view &&
+	       electorate_leader(&n->voters, view) == hosts[3].node->me;
+}
+
+/* The tokens leave time to kill the voters before they sign FINALIZE. */
+DIRECTED_TEST(restarted_voters_serve_an_empty_block_without_its_leader)
+{
+	plan();
+	set_token_delays(90 * MS);
+	start();
+	host_kill(hosts);
+	task_sleep(10 * SECOND);
+	EXPECT(AWAIT(!has_left_view_of_last_founder(hosts[1].node), MINUTE));
+	EXPECT(AWAIT(has_left_view_of_last_founder(hosts[1].node), MINUTE));
+	task_sleep(10 * MS);
+	EACH_NODE (h)
+		host_kill(h);
+	faults_end(&hosts[3]);
+	EXPECT(liveness_check_finality());
+}

@@ -274,6 +274,7 @@ static void on_block_request(struct node *n, const struct public_key *peer,
 	uint8_t header[BLOCK_HEADER_BYTES];
 	struct wire_block_request m;
 	struct wire_block answer = {.certificate = {NULL, 0}};
+	const struct block_header *known;
 	const struct pooled_block *b;
 	struct err_text text = {""};
 	struct writer w;
@@ -284,12 +285,15 @@ static void on_block_request(struct node *n, const struct public_key *peer,
 		return;
 	}
 	b = blockpool_find(n->blocks, &m.digest);
-	if (!b)
+	/* After a restart, a voter has an empty block only as a header from its
+	 * sign log. */
+	known = b ? &b->header : consensus_block(n->consensus, &m.digest);
+	if (!known || (!b && !hash_is_zero(&known->payload)))
 		return;
 	writer_init(&w, header, sizeof(header));
-	block_header_write(&w, &b->header);
+	block_header_write(&w, known);
 	answer.header = (struct bytes){header, w.size};
-	answer.payload = blockpool_payload(b);
+	answer.payload = b ? blockpool_payload(b) : blockpool_encode(NULL, 0);
 	send_body(
 		n, peer, WIRE_BLOCK,
 		wire_encode_block(node_arena(n, LIMIT_MESSAGE_BYTES), &answer));
