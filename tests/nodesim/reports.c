@@ -1,6 +1,7 @@
 #include "tests/nodesim/reports.h"
 
 #include "node/api/backend.h"
+#include "node/state.h"
 #include "tests/nodesim/clients.h"
 #include "tests/nodesim/liveness.h"
 #include "tests/nodesim/network.h"
@@ -183,12 +184,29 @@ static void check_can_stop(const struct outage *o, struct host *h,
 			h->name);
 }
 
+/* A validator that is recovering its signing history counts as failed too. */
+static bool is_any_recovering(void)
+{
+	char text[ERR_TEXT_BYTES];
+
+	EACH_NODE (h) {
+		if (h->node &&
+		    (h->node->voters.epoch != oracle.validators.epoch ||
+		     sign_recovery_waits(h->node, text)))
+			return true;
+	}
+	return false;
+}
+
 bool reports_check_outage(void)
 {
 	const unsigned all = liveness_enabled_hosts();
-	struct outage o = {all, all, oracle.validators.epoch};
+	struct outage o = {all, all};
 	const struct submission *probes[NODES] = {0};
 
+	REQUIRE(AWAIT(!is_any_recovering(), LIVENESS_LIMIT),
+		"finality: a validator does not resume signing");
+	o.epoch = oracle.validators.epoch;
 	sim_log("check the reports");
 	for (uint64_t i = sim_below(4); i > 0; i--)
 		disable(&o, &hosts[sim_below(NODES)]);
