@@ -2,6 +2,7 @@
 
 import os
 import random
+import subprocess
 
 import pytest
 
@@ -103,10 +104,15 @@ def test_roots_differ(context):
     other.kill()
     # The nonces that the proposer used above its base: one more.
     change_record(other.folder, b"sN", lambda v: v[:-1] + bytes([v[-1] ^ 4]))
-    other.start(ready=False)
-    other.alive = False
-    first.cli("vote", str(number), "for", "--as", "bob_dev", expect=0)
-    other.wait_gone(30, code=21)
+    # If a checkpoint is due, the daemon exits before `testnet start` could return.
+    with open(other.log_file, "a") as log, subprocess.Popen(
+            [os.path.join(context.build, "bcai-govd"), "--data-dir", other.folder],
+            stdin=subprocess.DEVNULL, stderr=log) as daemon:
+        try:
+            first.cli("vote", str(number), "for", "--as", "bob_dev", expect=0)
+            assert daemon.wait(60) == 21
+        finally:
+            daemon.kill()
     with open(os.path.join(other.folder, "log")) as file:
         if "differs from the state that a quorum" not in file.read():
             raise Failure("it did not say why it stopped")
