@@ -4,7 +4,15 @@ and compares their output with the page.
 A ```console block has commands after "$ ", each followed by its output. A
 ```sh block is for pasting; a block without a language directly after it
 shows the end of its output. A ```shell block needs root or changes the
-machine, and is not run."""
+machine, and is not run.
+
+In the output of a ```console block, a line "…" stands for any number of
+omitted lines. A command whose whole output is omitted must exit with 0.
+
+A ```console block between the lines "<!-- test" and "-->" is hidden from the
+reader, and is only for set-up and waiting. Its commands take none of the
+reader's time. One that shows no output may print anything, but must exit
+with 0."""
 
 import fcntl
 import io
@@ -47,6 +55,8 @@ VOLATILE = [
     (r" +", " "),
 ]
 
+OMITTED = "…"
+HIDDEN = re.compile(r"(^<!-- test\b.*?-->)", re.S | re.M)
 BLOCK = re.compile(r"^```console\n(?P<console>.*?)^```\n|"
                    r"^```sh\n(?P<sh>.*?)^```\n"
                    r"(?:\n```\n(?P<shown>.*?)^```\n)?", re.S | re.M)
@@ -56,6 +66,16 @@ def settled(text):
     for pattern, word in VOLATILE:
         text = re.sub(pattern, word, text)
     return [line.rstrip() for line in text.strip().splitlines()]
+
+
+def matches(shown, output, code=0):
+    """Whether the page's text describes the result of a command."""
+    lines = settled(shown)
+    if lines == [OMITTED]:
+        return code == 0
+    pattern = "".join(r"(?:.*\n)*" if line.strip() == OMITTED else re.escape(line) + "\n"
+                      for line in lines)
+    return bool(re.fullmatch(pattern, "".join(f"{line}\n" for line in settled(output))))
 
 
 def told(command, output, code, shown):
@@ -140,13 +160,14 @@ class Reader:
         self.wrong = []
         self.identifiers = Identifiers(settled)
 
-    def run(self, command):
+    def run(self, command, hidden=False):
         for said, meant in self.names.items():
             command = command.replace(said, meant)
         output, code = self.shell.run(command)
         # Drop the shell's notice of a background job.
         output = re.sub(r"(?m)^\[\d+\] \d+$\n?", "", output)
-        self.pause()
+        if not hidden:
+            self.pause()
         for said, meant in self.names.items():
             output = output.replace(meant, said)
         return output, code
@@ -175,16 +196,19 @@ class Reader:
     # --- The two kinds of blocks. Each method returns the block with the real
     # output.
 
-    def console(self, block):
+    def console(self, block, hidden=False):
         written = ""
         for step in re.findall(r"^\$ .*\n(?:(?!\$ ).*\n)*", block, re.M):
             command, shown = re.fullmatch(
                 r"\$ (.*\n(?:> .*\n)*)((?:.*\n)*)", step).groups()
             command = command.replace("\n> ", "\n").rstrip("\n")
-            output, code = self.run(command)
+            output, code = self.run(command, hidden)
             self.identifiers.note(output, shown)
-            if settled(shown) != settled(output):
+            wanted = OMITTED if hidden and not shown else shown
+            if not matches(wanted, output, code):
                 self.wrong.append(told(command, output, code, shown))
+            elif OMITTED in wanted.split():
+                output = shown
             written += "$ " + command.replace("\n", "\n> ") + "\n" + output
         return f"```console\n{written}```\n"
 
@@ -207,6 +231,10 @@ class Reader:
 
     def follow(self, text):
         """Run all blocks, and return the text with the real output."""
-        return BLOCK.sub(lambda m: self.console(m["console"])
+        return "".join(self.blocks(part, bool(HIDDEN.match(part)))
+                       for part in HIDDEN.split(text))
+
+    def blocks(self, text, hidden):
+        return BLOCK.sub(lambda m: self.console(m["console"], hidden)
                          if m["console"] is not None
                          else self.sh(m["sh"], m["shown"]), text)
