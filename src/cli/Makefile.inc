@@ -37,6 +37,8 @@ libcli_a_SOURCES = \
 	src/cli/core/people_words.h \
 	src/cli/core/process.c src/cli/core/process.h \
 	src/cli/core/render.c src/cli/core/render.h \
+	src/cli/core/effects.c src/cli/core/findings.c src/cli/core/progress.c \
+	src/cli/core/table.c src/cli/core/terminal.c \
 	src/cli/data/backup_create.c \
 	src/cli/data/backup_stream.c src/cli/data/backup_stream.h \
 	src/cli/data/backup_verify.c src/cli/data/backup_verify.h \

@@ -1,0 +1,79 @@
+/* Output of actions and of their previewed or simulated effects. */
+#include "cli/core/render.h"
+
+#include <stdio.h>
+
+void show_changes(const json_t *preview)
+{
+	const json_t *list = json_object_get(preview, "changes"), *row;
+	const json_t *error = json_object_get(preview, "error");
+	size_t i;
+
+	if (json_is_object(error))
+		printf("execution would fail now: %s\n%s\n",
+		       json_get_text(error, "message"),
+		       json_get_text(error, "hint"));
+	json_array_foreach (list, i, row) {
+		const char *from = json_get_text(row, "from");
+
+		printf("would change  %s: %s%s%s (%s)\n",
+		       json_get_text(row, "what"), from, from[0] ? " -> " : "",
+		       json_get_text(row, "to"), json_get_text(row, "when"));
+	}
+}
+
+/* The calls that were tried, each with how it went; then what is different. */
+static void show_calls(FILE *out, const json_t *list)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (list, i, row) {
+		const char *reason = json_get_text(row, "reason");
+
+		fprintf(out, "on the chain  %s %s%s%s\n",
+			json_is_null(json_object_get(row, "ok"))
+				? "?"
+				: show_mark(json_get_flag(row, "ok")),
+			json_get_text(row, "words"), reason[0] ? ": " : "",
+			reason);
+	}
+}
+
+void show_simulation(FILE *out, const json_t *s)
+{
+	const json_t *error = json_object_get(s, "error"), *row;
+	size_t i;
+
+	if (error) {
+		fprintf(out, "on the chain  not simulated: %s\n",
+			json_get_text(error, "message"));
+		return;
+	}
+	show_calls(out, json_object_get(s, "calls"));
+	json_array_foreach (json_object_get(s, "changes"), i, row)
+		fprintf(out, "would change  %s: %s -> %s\n",
+			json_get_text(row, "what"), json_get_text(row, "from"),
+			json_get_text(row, "to"));
+	if (json_get_flag(s, "frozen"))
+		fputs("the gateway is frozen: it executes nothing, and lifting "
+		      "the freeze cancels what arrived in the meantime\n",
+		      out);
+	else if (json_get_flag(s, "held"))
+		fputs("the gateway would delay execution, as its policy "
+		      "requires\n",
+		      out);
+	if (!json_get_flag(s, "ok"))
+		fprintf(out, "execution would FAIL on the chain now: %s\n",
+			json_get_text(s, "reason"));
+}
+
+void show_actions(const char *label, const json_t *list)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (list, i, row)
+		printf("%s %-2zu %s\n", label, i + 1,
+		       json_get_text(row, "words"));
+}
