@@ -18,6 +18,7 @@ struct export_job {
 	const struct fetched_election *election;
 	const json_t *result; /* of the ledger */
 	struct count_rules rules;
+	bool with_tie_order;   /* only if needed: few programs read it */
 	struct parser builder; /* owns its file */
 	struct err_text text;
 };
@@ -116,36 +117,54 @@ static int fetch_ballots(struct export_job *x)
 		  : cli_fail_code(x->cli, ERR_CHECK_FAILED, x->text.text);
 }
 
-/* Whether the ballots give every figure of the ledger's result under `rules`.
- */
-static bool recounts(struct export_job *x, const struct count_rules *rules)
+/* Candidates who are elected together with equal votes follow the tie order,
+ * although the round records no tie. */
+static bool elects_equals(const struct count_list *elected,
+			  const unsigned __int128 *votes)
+{
+	for (uint32_t i = 1; votes && i < elected->count; i++)
+		if (votes[elected->options[i]] ==
+		    votes[elected->options[i - 1]])
+			return true;
+	return false;
+}
+
+/* The order also sorts the rounds of options without votes, and affects the
+ * work of a count. */
+static bool uses_tie_order(const struct count_result *result)
+{
+	const unsigned __int128 *votes = NULL;
+	uint32_t unsupported = 0;
+
+	for (uint32_t i = 0; i < result->round_count; i++) {
+		const struct count_round *round = &result->rounds[i];
+
+		if (round->votes)
+			votes = round->votes;
+		if (round->tie == COUNT_TIE_ORDER ||
+		    elects_equals(&round->elected, votes))
+			return true;
+		unsupported += round->reason == COUNT_REASON_NO_SUPPORT;
+	}
+	return result->bounded || (result->totals && unsupported > 1);
+}
+
+/* Whether the ballots give every figure of the ledger's result. */
+static bool verify(struct export_job *x)
 {
 	struct count *count = NULL;
 	bool is_equal = false;
 
-	if (!ballots_count(&count, x->builder.file, rules, &x->text)) {
+	if (!ballots_count(&count, x->builder.file, &x->rules, &x->text)) {
 		json_t *result =
 			json_count_result(&x->rules, count_result(count));
 
 		is_equal = json_equal(result, x->result);
+		x->with_tie_order = uses_tie_order(count_result(count));
 		json_decref(result);
 	}
 	count_free(count);
 	return is_equal;
-}
-
-/* Few programs read a tie order, so it is kept only if the result depends on
- * it. */
-static bool verify(struct export_job *x)
-{
-	struct count_rules plain = x->rules;
-
-	for (uint32_t i = 0; i < plain.options; i++)
-		plain.tie_order[i] = (uint8_t)i;
-	if (!recounts(x, &plain))
-		return recounts(x, &x->rules);
-	x->rules = plain;
-	return true;
 }
 
 static void show_saved(struct cli *cli, const json_t *saved)
@@ -171,8 +190,8 @@ static int save(struct export_job *x)
 
 	if (!out)
 		mem_exhausted();
-	(f->format == BALLOTS_BLT ? write_blt : write_pabulib)(out, f,
-							       &x->rules);
+	(f->format == BALLOTS_BLT ? write_blt : write_pabulib)(
+		out, f, &x->rules, x->with_tie_order);
 	if (is_stdout)
 		return fflush(out) != 0 || ferror(out)
 			       ? cli_fail_code(

@@ -5,15 +5,6 @@
 
 #include <inttypes.h>
 
-static bool has_tie_order(const struct count_rules *rules)
-{
-	for (uint32_t i = 0; i < rules->options; i++) {
-		if (rules->tie_order[i] != i)
-			return true;
-	}
-	return false;
-}
-
 static void write_withdrawn(FILE *out, const struct count_rules *rules,
 			    const char *first, const char *between)
 {
@@ -47,10 +38,10 @@ static void write_name(FILE *out, const char *prefix, const char *name,
 /* --- BLT --- */
 
 void write_blt(FILE *out, const struct ballot_file *f,
-	       const struct count_rules *rules)
+	       const struct count_rules *rules, bool with_tie_order)
 {
 	fprintf(out, "%u %u\n", rules->options, rules->seats);
-	if (has_tie_order(rules)) {
+	if (with_tie_order) {
 		/* Droop's extension lists the least favoured option first. */
 		fputs("[tie", out);
 		for (uint32_t i = rules->options; i > 0; i--)
@@ -112,7 +103,7 @@ static const char *rule_name(const struct ballot_file *f,
 }
 
 static void write_meta(FILE *out, const struct ballot_file *f,
-		       const struct count_rules *rules)
+		       const struct count_rules *rules, bool with_tie_order)
 {
 	const struct {
 		const char *key;
@@ -142,7 +133,7 @@ static void write_meta(FILE *out, const struct ballot_file *f,
 	if (rules->work_limit != COUNT_WORK_LIMIT)
 		fprintf(out, "work_limit;%" PRIu64 "\n", rules->work_limit);
 	write_withdrawn(out, rules, "withdrawn_projects;", ",");
-	if (has_tie_order(rules)) {
+	if (with_tie_order) {
 		for (uint32_t i = 0; i < rules->options; i++)
 			fprintf(out, "%s%d", i ? "," : "tie_order;",
 				rules->tie_order[i] + 1);
@@ -162,11 +153,11 @@ static void write_marks(FILE *out, const struct ballot_file *f,
 
 /* The format requires a budget, so each seat costs 1. */
 void write_pabulib(FILE *out, const struct ballot_file *f,
-		   const struct count_rules *rules)
+		   const struct count_rules *rules, bool with_tie_order)
 {
 	const bool has_weights = f->weight != f->ballot_count;
 
-	write_meta(out, f, rules);
+	write_meta(out, f, rules, with_tie_order);
 	fputs("PROJECTS\nproject_id;cost;name\n", out);
 	for (uint32_t i = 0; i < rules->options; i++) {
 		fprintf(out, "%u;", i + 1);

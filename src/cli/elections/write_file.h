@@ -6,12 +6,11 @@
 #include "cli/elections/ballot_file.h"
 #include "counting/count.h"
 
-/* `f` has a title, names, and ballots whose marks are sorted by rank. The
- * default tie order 1, 2, 3, ... is not written. */
+/* `f` has a title, names, and ballots whose marks are sorted by rank. */
 void write_blt(FILE *out, const struct ballot_file *f,
-	       const struct count_rules *rules);
+	       const struct count_rules *rules, bool with_tie_order);
 /* This format cannot express equal ranks. */
 void write_pabulib(FILE *out, const struct ballot_file *f,
-		   const struct count_rules *rules);
+		   const struct count_rules *rules, bool with_tie_order);
 
 #endif
