@@ -221,7 +221,9 @@ bool proposal_has_contents(const struct proposal *p, const json_t *said)
 		put_retired_actions(o, p, said);
 		has = has && json_object_get(o, "actions");
 	} else {
-		has = has && text_of(said, "actions_layout").size == 0;
+		const char *layout = json_get_text(said, "actions_layout");
+
+		has = has && (!*layout || strcmp(layout, "00") == 0);
 	}
 	json_decref(o);
 	return has;

@@ -1,10 +1,11 @@
 """A long count on a real node, and its rounds on a node that joins afterwards."""
 
 import os
+import struct
 
 import pytest
 
-from lib import elections, wallet
+from lib import elections, receipts, wallet
 from lib.club import LONG_EPOCH
 from lib.context import Context
 from lib.daemon import Daemon
@@ -16,11 +17,27 @@ from lib.remote import wait_proven
 OPTIONS = 256
 
 
+def proven_digest(node: Node, height: int) -> bytes:
+    """SPEC proofs 7.4, for a network with one validator and one epoch."""
+    genesis = bytes.fromhex(node.status()["genesis_hash"])
+    block = node.rpc("block.get", height=height)
+    view = int(block["view"])
+    parent_view = int(node.rpc("block.get", height=height - 1)["view"]) if height > 1 else 0
+    header = struct.pack(">IQQQ32sQI32s64x", 0, view, height, parent_view,
+                         bytes.fromhex(block["parent"]), int(block["time_ms"]), 0,
+                         bytes.fromhex(block["payload_root"]))
+    digest: bytes = wallet.keyed(b"bcai-gov/block/1", genesis + header)
+    statement = b"bcai-gov/vote/1\0" + genesis + struct.pack(">IQB", 0, view, 4) + digest
+    [vote] = block["signatures"]
+    receipts.check_signature(bytes.fromhex(vote["node_id"]), statement,
+                             bytes.fromhex(vote["signature"]))
+    return digest
+
+
 def tie_order(node: Node, number: int) -> list[int]:
     """SPEC elections 3.1."""
     proposal = node.rpc("proposal.get", proposal=number)
-    block = node.rpc("block.get", height=int(proposal["snapshot_height"]))
-    seed = bytes.fromhex(proposal["id"] + block["hash"])
+    seed = bytes.fromhex(proposal["id"]) + proven_digest(node, int(proposal["snapshot_height"]))
     return sorted(range(1, OPTIONS + 1), key=lambda option: wallet.keyed(
         b"bcai-gov/tie-order/1", seed + bytes([option - 1])))
 

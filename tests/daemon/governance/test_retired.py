@@ -172,7 +172,7 @@ def test_retired_vote_record(context, protocol):
     for number, reason in ("1", ["--reason", REASON]), ("2", []):
         proposer = NAMES[-int(number)]
         node.cli("proposal", "submit", "--as", proposer, "--title", "Roof", "--description",
-                 "It leaks", "--action", "text Repair", expect=0)
+                 "It leaks", *(["--action", "text Repair"] if reason else []), expect=0)
         net.wait_state(int(number), "voting")
         net.vote([number, "for"], VOTERS[:2])
         # A vote can be cancelled only if its proposer lacks the minimum stake.
@@ -202,6 +202,9 @@ def test_retired_vote_record(context, protocol):
     if protocol == 9:
         for name in "title", "description", "actions_layout", "reason":
             recount(1, {**files[0], "texts": {**files[0]["texts"], name: "00"}}, 6)
+        assert files[1]["texts"]["actions_layout"] == ""
+        for layout, code in ("00", 0), ("0000", 6):
+            recount(2, {**files[1], "texts": {**files[1]["texts"], "actions_layout": layout}}, code)
 
 
 def test_snapshot_failure_in_health(context):

@@ -1,7 +1,10 @@
 /* Tests of the tables in doc/spec against the code. Authors of clients rely on
  * the documented order, bounds and numbers. */
 #include "base/arena.h"
+#include "base/hex.h"
+#include "counting/encoding.h"
 #include "governance/bridge/mainchain.h"
+#include "governance/elections/progress.h"
 #include "governance/governance.h"
 #include "governance/proposals/actions.h"
 #include "governance/network_params.h"
@@ -195,6 +198,44 @@ static void enumeration_values_are_in_the_specification(void **state)
 	}
 }
 
+static void the_election_vector_is_in_the_specification(void **state)
+{
+	static const struct count_mark marks[] = {{0, 1}, {1, 1}, {2, 1}};
+	const struct count_ballot ballot = {300, marks, 3};
+	struct election_progress p = {.options = 3};
+	uint8_t encoded[COUNT_RESULT_BYTES(3)];
+	char digits[2 * sizeof(encoded) + 1];
+	struct count_rules rules;
+	struct hash id, block;
+	struct count *count;
+	struct writer w;
+	struct table t;
+
+	(void)state;
+	memset(&id, 0x11, sizeof(id));
+	memset(&block, 0x22, sizeof(block));
+	progress_draw_tie_order(&p, &id, &block);
+	count_rules_init(&rules, COUNT_APPROVAL, p.options);
+	memcpy(rules.tie_order, p.tie_order, p.options);
+	assert_int_equal(count_new(&count, &rules, NULL), ERR_OK);
+	assert_int_equal(count_add(count, &ballot, NULL), ERR_OK);
+	assert_int_equal(count_start(count, NULL), ERR_OK);
+	assert_true(count_run(count, UINT64_MAX));
+	writer_init(&w, encoded, sizeof(encoded));
+	count_result_write(&w, count_result(count), p.options);
+	count_free(count);
+	progress_result_hash(&p.result_hash, (struct bytes){encoded, w.size});
+
+	table_begin(&t);
+	fprintf(t.out, "| tie order | %d, %d, %d |\n", p.tie_order[0] + 1,
+		p.tie_order[1] + 1, p.tie_order[2] + 1);
+	hex_encode(digits, encoded, w.size);
+	fprintf(t.out, "| encoded result | `%s` |\n", digits);
+	hex_encode(digits, p.result_hash.b, HASH_BYTES);
+	fprintf(t.out, "| result hash | `%s` |\n", digits);
+	table_expect(&t, "elections");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -205,6 +246,7 @@ int main(void)
 		cmocka_unit_test(
 			the_parameters_of_types_are_in_the_specification),
 		cmocka_unit_test(enumeration_values_are_in_the_specification),
+		cmocka_unit_test(the_election_vector_is_in_the_specification),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
