@@ -168,6 +168,8 @@ libcli_a_SOURCES = \
 	src/cli/signing/sign.c src/cli/signing/sign.h \
 	src/cli/signing/submission.c src/cli/signing/submission.h \
 	src/cli/signing/validator_change.c src/cli/signing/validator_change.h \
+	src/cli/testnet/chains.c src/cli/testnet/internal.h \
+	src/cli/testnet/manifest.c src/cli/testnet/processes.c \
 	src/cli/testnet/network.c src/cli/testnet/network.h \
 	src/cli/testnet/testchain.c src/cli/testnet/testchain.h \
 	src/cli/testnet/testnet.c \

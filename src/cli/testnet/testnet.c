@@ -175,7 +175,8 @@ static enum err up(struct cli *cli, struct network *net,
 	return e;
 }
 
-static bool has_files(const char *path)
+/* False for an existing network, which network_up() refuses. */
+static bool has_foreign_files(const char *path)
 {
 	DIR *dir = opendir(path);
 	const struct dirent *entry;
@@ -186,6 +187,7 @@ static bool has_files(const char *path)
 	while (!found && (entry = readdir(dir)))
 		found = strcmp(entry->d_name, ".") != 0 &&
 			strcmp(entry->d_name, "..") != 0;
+	found = found && faccessat(dirfd(dir), CLI_TESTNET_FILE, F_OK, 0) != 0;
 	closedir(dir);
 	return found;
 }
@@ -203,7 +205,7 @@ static int cmd_TESTNET_UP(struct cli *cli)
 	dir = dir ? dir : DEFAULT_DIR;
 	genesis_init(genesis);
 	fresh = access(dir, F_OK) != 0;
-	if (has_files(dir))
+	if (has_foreign_files(dir))
 		cli_note(cli,
 			 "warning: %s is not empty; testnet down --remove "
 			 "deletes everything in it",
