@@ -6,9 +6,7 @@ import csv
 import json
 import os
 import pathlib
-import socket
 import subprocess
-import threading
 import time
 
 import pytest
@@ -19,6 +17,7 @@ from lib.club import BOARD, HOUR_S, PARAMS, URL, Club, cooperative, in_days
 from lib.guide import follow, ignoring_halts
 from lib.network import all_rows, refuses, wait_until
 from lib.output import printed, rows_of
+from lib.socket_relay import relayed
 
 pytestmark = pytest.mark.idle
 
@@ -258,15 +257,8 @@ def test_register_signed_offline(context):
             ("5", True))
 
 
-def relay_with_other_title(listener, path):
-    """Relay one connection to the node, and alter the proposal title in the
-    responses."""
-    with listener.accept()[0] as client, socket.socket(socket.AF_UNIX) as node:
-        node.connect(path)
-        with client.makefile("rb") as questions, node.makefile("rb") as answers:
-            for question in questions:
-                node.sendall(question)
-                client.sendall(answers.readline().replace(b"A roof", b"A pool"))
+def with_other_title(_, forward):
+    return json.loads(json.dumps(forward()).replace("A roof", "A pool"))
 
 
 def test_register_ballot_id(context):
@@ -283,12 +275,8 @@ def test_register_ballot_id(context):
     vote = ["vote", number, "for", "--as", "ben"]
     expect("the id", club.run(*vote, "--dry-run")["ballots"][0]["id"], shown["id"])
     expect("another id", club.refusal(*vote, "--id", "ab" * 32), "other_proposal")
-    with socket.socket(socket.AF_UNIX) as listener:
-        listener.bind(str(club.folder / "relay"))
-        listener.listen()
-        threading.Thread(target=relay_with_other_title, daemon=True,
-                         args=(listener, club.node.socket)).start()
-        refuses(club.net.cli, [([*vote, "--socket", listener.getsockname()], 6,
+    with relayed(club.node, with_other_title) as path:
+        refuses(club.net.cli, [([*vote, "--socket", path], 6,
                                 "does not match the proposal's id")])
     club.run(*vote, "--id", shown["id"])
     expect("the ballots", [(row["name"], row["changes"]) for row in
