@@ -153,6 +153,7 @@ libcli_a_SOURCES = \
 	src/cli/signing/assets.c src/cli/signing/assets.h \
 	src/cli/signing/ballot_id.c src/cli/signing/ballot_id.h \
 	src/cli/signing/call_defaults.c src/cli/signing/call_defaults.h \
+	src/cli/signing/declaration.c src/cli/signing/declaration.h \
 	src/cli/signing/member_link.c src/cli/signing/member_link.h \
 	src/cli/signing/byte_budget.c src/cli/signing/byte_budget.h \
 	src/cli/signing/mark_text.c src/cli/signing/mark_text.h \

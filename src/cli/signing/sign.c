@@ -8,6 +8,7 @@
 #include "cli/core/render.h"
 #include "cli/remote/remote.h"
 #include "cli/signing/byte_budget.h"
+#include "cli/signing/declaration.h"
 #include "cli/signing/nonce.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/proxies.h"
@@ -26,8 +27,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define VALID_DEFAULT_S 3600u
-#define REPLAY_TRIES	3
+#define VALID_DEFAULT_S	  3600u
+#define REPLAY_TRIES	  3
+#define DECLARATION_TRIES 10
 
 struct signer {
 	const struct secret_key *key;
@@ -455,15 +457,29 @@ static bool waits_for_node(const struct payload *payload,
 	return true;
 }
 
+/* A declaration is valid for two checkpoints. On a busy network, entering a
+ * passphrase or waiting for an unresponsive validator takes longer. */
+static int renew_declaration(struct cli *cli, struct signer *s,
+			     struct payload_declare *d)
+{
+	const int failed = declaration_fill(cli, d);
+
+	return failed ? failed
+		      : nonce_choose(cli, &s->choice,
+				     secret_key_public(s->key));
+}
+
 static int submit(struct cli *cli, struct signer *s,
-		  const struct payload *payload, struct arena *arena,
+		  const struct payload *request, struct arena *arena,
 		  json_t **result)
 {
+	struct payload current = *request;
+	const struct payload *payload = &current;
 	const uint64_t until_ms = clock_mono_ms() + cli->timeout_ms;
 	struct submission sent;
 	enum err e = ERR_OK;
 
-	for (int replays = 0;;) {
+	for (int replays = 0, renewals = 0;;) {
 		int failed;
 
 		arena_reset(arena);
@@ -473,6 +489,10 @@ static int submit(struct cli *cli, struct signer *s,
 		if (e == ERR_REPLAY && ++replays < REPLAY_TRIES)
 			failed = nonce_replace(cli, &s->choice, &s->genesis,
 					       payload, &sent.error);
+		else if (e == ERR_NOT_LEVEL &&
+			 payload->kind == PAYLOAD_DECLARE && !sent.is_unknown &&
+			 ++renewals < DECLARATION_TRIES)
+			failed = renew_declaration(cli, s, &current.declare);
 		else if (!cli->remote &&
 			 waits_for_node(payload, &sent.error, until_ms))
 			failed = nonce_choose(cli, &s->choice,

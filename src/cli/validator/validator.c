@@ -1,6 +1,7 @@
 /* The `validator` commands that use the node's own key: declare the node,
  * replace another validator's key, leave the validator set, and move the
  * validator to another machine. */
+#include "cli/signing/declaration.h"
 #include "cli/signing/sign.h"
 
 #include "base/arena.h"
@@ -131,31 +132,6 @@ static enum err take_declaration(struct cli *cli, char host[ADDRESS_HOST_BYTES],
 	return ERR_OK;
 }
 
-/* Fill in the latest checkpoint and the protocol version of the queried
- * node. */
-static int fill_declaration(struct cli *cli, struct payload_declare *d)
-{
-	json_t *list, *status;
-	int failed = cli_call(cli, "validator.list", json_object(), &list);
-
-	if (failed)
-		return failed;
-	d->height = json_get_number(list, "checkpoint_height");
-	if (!json_get_hash(json_object_get(list, "checkpoint"), &d->checkpoint))
-		failed = cli_fail_code(cli, ERR_NOT_READY,
-				       "the network has no checkpoint yet, and "
-				       "a declaration must refer to one");
-	json_decref(list);
-	if (!failed)
-		failed = cli_call(cli, "node.status", NULL, &status);
-	if (failed)
-		return failed;
-	d->protocol = (uint32_t)json_get_number(
-		json_object_get(status, "protocol"), "version");
-	json_decref(status);
-	return CLI_EXIT_OK;
-}
-
 static int refuse_if_hidden(struct cli *cli)
 {
 	json_t *status;
@@ -195,7 +171,7 @@ static int cmd_VALIDATOR_DECLARE(struct cli *cli)
 	if (!failed)
 		failed = sign_as_node(cli);
 	if (!failed)
-		failed = fill_declaration(cli, &p.declare);
+		failed = declaration_fill(cli, &p.declare);
 	return failed ? failed : cli_transact_show(cli, &p);
 }
 
@@ -326,7 +302,7 @@ static int declare_first(struct cli *cli)
 	struct payload p = {.kind = PAYLOAD_DECLARE};
 	bool finalized = cli->finalized;
 	json_t *result;
-	int failed = fill_declaration(cli, &p.declare);
+	int failed = declaration_fill(cli, &p.declare);
 
 	if (failed || cli->dry_run)
 		return failed;

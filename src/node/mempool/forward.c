@@ -295,7 +295,8 @@ void forward_on_result(struct node *n, const struct public_key *peer,
 	 * This node's own state decides, now or when the block has arrived. */
 	if (m.code == ERR_REPLAY || m.code == ERR_KEY_REPLACED)
 		(void)txpool_drop_if_used(n->txpool, &m.id);
-	else
+	else if (m.code != ERR_NOT_LEVEL ||
+		 !txpool_drop_if_used(n->txpool, &m.id))
 		on_refusal(n, &m, tx, way);
 }
 

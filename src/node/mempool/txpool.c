@@ -1020,6 +1020,13 @@ bool txpool_drop_if_used(struct txpool *pool, const struct hash *id)
 	if (outcome.refused == ERR_OK)
 		outcome.refused = pool->config.rules->admit(
 			pool->config.context, &tx, &text);
+	/* The checkpoint of this declaration was recent at its admission, and
+	 * never becomes recent again. */
+	if (outcome.refused == ERR_NOT_LEVEL) {
+		outcome.text = text.text;
+		finish(pool, p, &outcome);
+		return true;
+	}
 	if (!is_used(outcome.refused))
 		return false;
 	if (p->way.copies > 0 && !is_permanent(p, outcome.refused))

@@ -161,9 +161,9 @@ void txpool_decided(struct txpool *pool, const struct txpool_outcome *outcome);
 /* Like txpool_decided(), for a refusal by peers. While a copy can still reach a
  * block, the outcome is unknown, and is reported as ERR_TIMEOUT. */
 void txpool_give_up(struct txpool *pool, const struct txpool_outcome *refusal);
-/* If the latest state has used the nonce of this forwarded transaction or has
- * replaced its key, answer and forget it and return true. No validator would
- * put it into a block any more. */
+/* If the latest state has used the nonce of this forwarded transaction,
+ * replaced its key or outdated its checkpoint, answer and forget it and return
+ * true. No validator would put it into a block any more. */
 bool txpool_drop_if_used(struct txpool *pool, const struct hash *id);
 /* Answer and forget what expired before `block_time_ms`. */
 void txpool_expire(struct txpool *pool, uint64_t block_time_ms);

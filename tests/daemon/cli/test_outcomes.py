@@ -5,10 +5,11 @@ import os
 import signal
 import socket
 import subprocess
-import tempfile
 
+from lib.basics import wait_until
 from lib.inputs import key_of
 from lib.remote import Member
+from lib.socket_relay import listening, serve
 from lib.unsteady import Fault, UnsteadyProxy
 
 TOKEN = 1_000_000
@@ -25,26 +26,19 @@ def stake(net):
 def intercepted(net, words, method, meddle):
     """Run a command through a relay, and return its exit code and output. The first call of
     `method` gets the response meddle(forward, process); None closes the connection."""
-    with tempfile.TemporaryDirectory() as folder, socket.socket(socket.AF_UNIX) as node, \
-            socket.create_server(f"{folder}/s", family=socket.AF_UNIX) as listener:
-        node.connect(net.nodes[0].socket)
+    pending = [method]
+
+    def respond(called, forward):
+        if called not in pending:
+            return forward()
+        pending.clear()
+        return meddle(forward, process)
+
+    with listening() as listener:
         process = subprocess.Popen(
             [os.path.join(net.build, "bcai-gov"), "-o", "json", "--keys", net.keys,
-             "--socket", f"{folder}/s", *words], stdout=subprocess.PIPE)
-        with listener.accept()[0] as client, client.makefile("rb") as requests, \
-                node.makefile("rb") as responses:
-            for line in requests:
-                def forward(line=line):
-                    node.sendall(line)
-                    return json.loads(responses.readline())
-
-                if json.loads(line)["method"] == method:
-                    method, response = None, meddle(forward, process)
-                else:
-                    response = forward()
-                if response is None:
-                    break
-                client.sendall(json.dumps(response).encode() + b"\n")
+             "--socket", listener.getsockname(), *words], stdout=subprocess.PIPE)
+        serve(listener, net.nodes[0].socket, respond)
         output = process.communicate()[0]
     return process.returncode, json.loads(output)
 
@@ -180,3 +174,25 @@ def test_pending_nonce_is_named(context):
         node.stop()
         message = json.loads(responses.readline())["error"]["message"]
     assert signed["tx"] in message and "(--nonce 1)" in message
+
+
+def test_outdated_declaration_is_signed_again(context):
+    net = context.network(validators=1, params=["checkpoint.ms=500", "consensus.heartbeat_ms=100"])
+    node, responses = net.nodes[0], []
+
+    def pass_checkpoint():
+        before = node.rpc("validator.list")["checkpoint"]
+        wait_until("a new checkpoint", 60,
+                   lambda: node.rpc("validator.list")["checkpoint"] != before)
+
+    def delay(forward, _):
+        pass_checkpoint()
+        pass_checkpoint()
+        responses.append(forward())
+        return responses[0]
+
+    pass_checkpoint()
+    code, output = intercepted(net, ["--data-dir", node.folder, "validator", "declare"],
+                               "tx.submit", delay)
+    assert responses[0]["error"]["data"]["name"] == "not_level"
+    assert code == 0, output

@@ -704,6 +704,24 @@ static void a_forwarded_transaction_ends_when_its_nonce_is_used(void **state)
 	assert_answer(f, 1, ERR_REPLAY);
 }
 
+static void an_outdated_declaration_is_refused_despite_copies(void **state)
+{
+	struct fixture *f = *state;
+	struct tx_way *way;
+	struct hash id;
+
+	start(f, 0, 0);
+	submit(f, 1, (struct want){.number = 1}, NULL);
+	settle(f);
+	id = txpool_peek(f->pool)->id;
+	txpool_pop(f->pool, 0, 0);
+	txpool_find(f->pool, &id, &way);
+	way->copies = 1;
+	f->admit = ERR_NOT_LEVEL;
+	assert_true(txpool_drop_if_used(f->pool, &id));
+	assert_answer(f, 1, ERR_NOT_LEVEL);
+}
+
 /* An amendment of a little more than 16,000 bytes. */
 static struct want large(uint64_t nonce)
 {
@@ -840,6 +858,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		POOL_TEST(a_used_nonce_is_answered_without_sealing),
 		POOL_TEST(a_forwarded_transaction_ends_when_its_nonce_is_used),
+		POOL_TEST(an_outdated_declaration_is_refused_despite_copies),
 		POOL_TEST(deferred_tickets_are_answered_in_slices),
 		POOL_TEST(pending_bytes_count_towards_the_budget),
 		POOL_TEST(pending_withdrawals_count_with_their_surcharge),
