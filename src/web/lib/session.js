@@ -76,19 +76,21 @@ export const findMember = (account) =>
 
 const PAGE_ROWS = 200;
 
-/** Every page of a list.
+/** The pages of a list: all, or until no row is missing.
  * @template {keyof Answers} Method
- * @param {Method} method @param {Record<string, any>} params */
-export async function askAll(method, params) {
+ * @param {Method} method @param {Record<string, any>} params
+ * @param {(pages: any[]) => number} missingRows */
+export async function askAll(method, params, missingRows = () => Infinity) {
 	/** @type {Answers[Method][]} */
 	const pages = [];
 	let cursor;
 	do {
+		const limit = Math.min(missingRows(pages), PAGE_ROWS);
 		/** @type {any} */
-		const page = await ask(method, { ...params, limit: PAGE_ROWS, cursor });
+		const page = await ask(method, { ...params, limit, cursor });
 		pages.push(page);
 		cursor = page.cursor;
-	} while (cursor);
+	} while (cursor && missingRows(pages) > 0);
 	return pages;
 }
 
@@ -97,16 +99,11 @@ export async function askAll(method, params) {
  * @template {keyof Answers} Method @template {keyof Answers[Method]} Field
  * @param {Method} method @param {Field} field @param {Record<string, any>} params */
 export async function askRows(method, field, params, count = Infinity) {
-	const rows = [];
-	let cursor;
-	do {
-		const limit = Math.min(count - rows.length, PAGE_ROWS);
-		/** @type {any} */
-		const page = await ask(method, { ...params, limit, cursor });
-		rows.push(...page[field]);
-		cursor = page.cursor;
-	} while (cursor && rows.length < count);
-	return /** @type {Answers[Method][Field]} */ (rows);
+	/** @type {any[]} */
+	const pages = await askAll(method, params, (read) =>
+		read.reduce((left, page) => left - page[field].length, count),
+	);
+	return /** @type {Answers[Method][Field]} */ (pages.flatMap((page) => page[field]));
 }
 
 /** The response from start-up, until the session is next refreshed.
