@@ -1,5 +1,5 @@
 """Wide-area benchmark: validators whose links all pass through delay_proxy.c.
-doc/internals/performance.md describes the method and the figures."""
+README.md describes the method and the figures."""
 
 import contextlib
 import itertools

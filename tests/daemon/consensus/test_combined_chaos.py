@@ -1,5 +1,4 @@
-"""All kinds of disturbance in one seeded run under load. See "The combined chaos
-test" in doc/internals/testing.md."""
+"""All kinds of disturbance in one seeded run under load. See tests/lib/chaos/README.md."""
 
 import os
 import random

@@ -1,5 +1,5 @@
-"""Truthfulness of the reports of nodes that lack blocks. See "The truthfulness tests" in
-doc/internals/testing.md."""
+"""Truthfulness of the reports of nodes that lack blocks. See
+tests/lib/truth/README.md."""
 
 import os
 import re

@@ -1,5 +1,5 @@
-"""Truthfulness of the reports while nodes cannot reach each other. See "The truthfulness
-tests" in doc/internals/testing.md."""
+"""Truthfulness of the reports while nodes cannot reach each other. See
+tests/lib/truth/README.md."""
 
 import pytest
 

@@ -1,5 +1,5 @@
-"""Truthfulness of the reports about faults of one machine. See "The truthfulness tests" in
-doc/internals/testing.md."""
+"""Truthfulness of the reports about faults of one machine. See
+tests/lib/truth/README.md."""
 
 import contextlib
 import os

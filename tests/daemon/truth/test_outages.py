@@ -1,5 +1,5 @@
-"""Truthfulness of the reports while validators are down. See "The truthfulness tests" in
-doc/internals/testing.md."""
+"""Truthfulness of the reports while validators are down. See
+tests/lib/truth/README.md."""
 
 import re
 import signal
