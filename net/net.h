@@ -264,8 +264,6 @@ enum net_peer_state {
 	NET_PEER_REFUSED, /* another network or version; see last_error */
 	NET_PEER_BANNED,
 };
-/* "known", "connecting", "up", "refused", "banned". */
-const char *net_peer_state_name(enum net_peer_state state);
 
 struct net_peer_info {
 	struct public_key key;

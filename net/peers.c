@@ -261,23 +261,6 @@ void peers_tick(struct net *n)
 	}
 }
 
-const char *net_peer_state_name(enum net_peer_state state)
-{
-	switch (state) {
-	case NET_PEER_KNOWN:
-		return "known";
-	case NET_PEER_CONNECTING:
-		return "connecting";
-	case NET_PEER_UP:
-		return "up";
-	case NET_PEER_REFUSED:
-		return "refused";
-	case NET_PEER_BANNED:
-		return "banned";
-	}
-	return "known";
-}
-
 static void describe_peer(const struct peer *p, struct net_peer_info *out)
 {
 	out->validator = p->validator;

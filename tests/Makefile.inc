@@ -11,6 +11,7 @@ EXTRA_LIBRARIES = tests/unit/libfilter.a
 tests_unit_libfilter_a_SOURCES = tests/unit/support/filter.c
 CMOCKA_LIBS = tests/unit/support/filter.$(OBJEXT) @CMOCKA_LIBS@
 
+EXTRA_DIST += tests/unit/support/batch_seal.h tests/unit/support/genesis_bytes.h
 EXTRA_DIST += tests/gcov_filter.c tests/lazy_libraries.c
 EXTRA_DIST += tests/conftest.py tests/pytest.ini tests/lib tests/compat
 EXTRA_DIST += tests/README.md tests/unit/scripts/test_lint.sh \

@@ -71,19 +71,6 @@ static bool push_digit(struct u256 *v, unsigned digit)
 	return carry == 0;
 }
 
-bool u256_parse(struct u256 *out, const char *digits)
-{
-	size_t count = strspn(digits, "0123456789");
-
-	memset(out, 0, sizeof(*out));
-	if (count == 0 || count >= U256_TEXT_BYTES || digits[count] != '\0')
-		return false;
-	for (; *digits != '\0'; digits++)
-		if (!push_digit(out, (unsigned)(*digits - '0')))
-			return false;
-	return true;
-}
-
 void u256_format_decimal(char out[U256_DECIMAL_BYTES], const struct u256 *v,
 			 unsigned places)
 {

@@ -25,8 +25,6 @@ bool u256_from_minimal(struct u256 *out, struct bytes minimal);
 
 /* Decimal digits. */
 void u256_format(char out[U256_TEXT_BYTES], const struct u256 *v);
-/* False for anything but 1 to 78 digits of a number that fits. */
-bool u256_parse(struct u256 *out, const char *digits);
 
 /* For people: in units of 10^places, without zeros at the end. Coins have 18
  * places: "1.5". */

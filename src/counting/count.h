@@ -202,7 +202,6 @@ const char *count_method_name(enum count_method method); /* NULL if unknown */
 bool count_method_parse(enum count_method *out, const char *name);
 const char *count_step_name(enum count_step step);
 const char *count_reason_name(enum count_reason reason);
-const char *count_reason_text(enum count_reason reason);
 const char *count_tie_name(enum count_tie tie);
 
 bool count_method_is_budget(enum count_method method);

@@ -4,14 +4,12 @@
 #include <strings.h>
 
 #define NAME(symbol, name)	   name,
-#define REASON(symbol, name, text) {name, text},
+#define REASON(symbol, name, text) name,
 
 static const char *const METHODS[] = {COUNT_METHODS(NAME)};
 static const char *const STEPS[] = {COUNT_STEPS(NAME)};
 static const char *const TIES[] = {COUNT_TIES(NAME)};
-static const struct {
-	const char *name, *text;
-} REASONS[] = {COUNT_REASONS(REASON)};
+static const char *const REASONS[] = {COUNT_REASONS(REASON)};
 
 #define METHOD_COUNT (sizeof(METHODS) / sizeof(METHODS[0]))
 
@@ -38,12 +36,7 @@ const char *count_step_name(enum count_step step)
 
 const char *count_reason_name(enum count_reason reason)
 {
-	return REASONS[reason].name;
-}
-
-const char *count_reason_text(enum count_reason reason)
-{
-	return REASONS[reason].text;
+	return REASONS[reason];
 }
 
 const char *count_tie_name(enum count_tie tie)

@@ -122,19 +122,9 @@ const char *choice_name(uint32_t choice)
 	return name_of(choice_names, COUNT(choice_names), choice);
 }
 
-uint32_t choice_from_name(const char *name)
-{
-	return number_of(choice_names, COUNT(choice_names), name);
-}
-
 const char *delegation_kind_name(uint32_t kind)
 {
 	return name_of(delegation_names, COUNT(delegation_names), kind);
-}
-
-uint32_t delegation_kind_from_name(const char *name)
-{
-	return number_of(delegation_names, COUNT(delegation_names), name);
 }
 
 const char *member_state_name(uint32_t state)

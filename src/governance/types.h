@@ -78,8 +78,6 @@ uint32_t proposal_type_from_name(const char *name);
 const char *mechanism_name(uint32_t mechanism);
 const char *proposal_state_name(uint32_t state);
 const char *choice_name(uint32_t choice);
-uint32_t choice_from_name(const char *name);
 const char *delegation_kind_name(uint32_t kind);
-uint32_t delegation_kind_from_name(const char *name);
 
 #endif

@@ -209,16 +209,6 @@ struct bytes batch_attach(struct batch_builder *b,
 	return (struct bytes){b->out.data, b->out.size};
 }
 
-struct bytes batch_seal(struct batch_builder *b, struct hash *digest,
-			const struct secret_key *key)
-{
-	struct signature signature;
-
-	batch_close(b, digest);
-	batch_sign(&signature, key, digest);
-	return batch_attach(b, &signature);
-}
-
 static int ref_compare(const void *left, const void *right)
 {
 	const struct batch_ref *a = left;

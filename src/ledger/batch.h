@@ -90,14 +90,11 @@ void batch_begin(struct batch_builder *b, uint8_t *buffer, size_t capacity,
 		 uint64_t sequence);
 /* False, and nothing changes, when the transaction does not fit any more. */
 bool batch_add(struct batch_builder *b, const struct tx *tx);
-/* The two halves of batch_seal, for a signature that arrives later. */
+/* Close a batch of at least one transaction, then attach the signature over its
+ * digest. The returned batch is in the caller's buffer. */
 void batch_close(struct batch_builder *b, struct hash *digest);
 struct bytes batch_attach(struct batch_builder *b,
 			  const struct signature *signature);
-/* Sign; returns the whole batch, in the caller's buffer. At least one
- * transaction was added. */
-struct bytes batch_seal(struct batch_builder *b, struct hash *digest,
-			const struct secret_key *key);
 
 #define BATCH_REF_BYTES 44u
 

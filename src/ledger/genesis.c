@@ -453,8 +453,8 @@ void genesis_write_head(struct writer *w, const struct genesis *g)
 	write_u32(w, g->account_count);
 }
 
-static void write_account(struct writer *w, const struct genesis *g,
-			  uint32_t index)
+void genesis_write_account(struct writer *w, const struct genesis *g,
+			   uint32_t index)
 {
 	const struct genesis_account *a = &g->accounts[index];
 
@@ -463,13 +463,6 @@ static void write_account(struct writer *w, const struct genesis *g,
 	write_u64(w, a->reputation);
 	write_u8(w, a->excluded);
 	write_name(w, genesis_account_name(g, index));
-}
-
-void genesis_write(struct writer *w, const struct genesis *g)
-{
-	genesis_write_head(w, g);
-	for (uint32_t i = 0; i < g->account_count; i++)
-		write_account(w, g, i);
 }
 
 size_t genesis_head_size(const struct genesis *g)
@@ -487,15 +480,6 @@ size_t genesis_head_size(const struct genesis *g)
 	return size;
 }
 
-size_t genesis_size(const struct genesis *g)
-{
-	size_t size = genesis_head_size(g);
-
-	for (uint32_t i = 0; i < g->account_count; i++)
-		size += ACCOUNT_BYTES_MIN + strlen(genesis_account_name(g, i));
-	return size;
-}
-
 void genesis_accounts_hash(struct hash *out, const struct genesis *g)
 {
 	struct hasher h;
@@ -506,7 +490,7 @@ void genesis_accounts_hash(struct hash *out, const struct genesis *g)
 		struct writer w;
 
 		writer_init(&w, bytes, sizeof(bytes));
-		write_account(&w, g, i);
+		genesis_write_account(&w, g, i);
 		assert(!w.bad);
 		hasher_add(&h, bytes, w.size);
 	}
@@ -571,8 +555,8 @@ static enum err read_validators(struct genesis *g, struct reader *r,
 	return ERR_OK;
 }
 
-static enum err read_head(struct genesis *g, uint32_t *accounts,
-			  struct reader *r, struct err_text *text)
+enum err genesis_parse_head(struct genesis *g, uint32_t *accounts,
+			    struct reader *r, struct err_text *text)
 {
 	uint8_t version = read_u8(r);
 
@@ -618,55 +602,11 @@ enum err genesis_read_head(struct genesis *g, uint32_t *accounts,
 	enum err err;
 
 	reader_init(&r, head.data, head.size);
-	err = read_head(g, accounts, &r, text);
+	err = genesis_parse_head(g, accounts, &r, text);
 	if (err)
 		return err;
 	if (!reader_done(&r))
 		return err_set(text, ERR_GENESIS,
 			       "unexpected bytes after the genesis header");
-	return genesis_check(g, text);
-}
-
-enum err genesis_read(struct genesis *g, struct bytes raw,
-		      struct err_text *text)
-{
-	uint32_t count;
-	struct reader r;
-	enum err err;
-
-	reader_init(&r, raw.data, raw.size);
-	err = read_head(g, &count, &r, text);
-	if (err)
-		return err;
-	if (count > reader_left(&r) / ACCOUNT_BYTES_MIN)
-		return err_set(text, ERR_GENESIS,
-			       "the list of accounts is truncated");
-	for (uint32_t i = 0; i < count; i++) {
-		char name[LIMIT_NAME_BYTES + 1];
-		struct public_key key;
-		uint64_t stake;
-		uint64_t reputation;
-		uint8_t excluded;
-
-		read_copy(&r, key.b, PUBLIC_KEY_BYTES);
-		stake = read_u64(&r);
-		reputation = read_u64(&r);
-		excluded = read_u8(&r);
-		read_name(&r, name, LIMIT_NAME_BYTES);
-		if (r.bad || excluded > 1)
-			return err_set(text, ERR_GENESIS,
-				       "account %u is truncated or has an "
-				       "invalid exclusion flag",
-				       i);
-		err = genesis_add_account(g, &key, stake, reputation, name,
-					  text);
-		if (err)
-			return err;
-		if (excluded)
-			genesis_exclude_account(g, i);
-	}
-	if (!reader_done(&r))
-		return err_set(text, ERR_GENESIS,
-			       "unexpected bytes after the end of the genesis");
 	return genesis_check(g, text);
 }

@@ -106,15 +106,15 @@ void genesis_hash_of(struct hash *out, struct bytes head,
 /* The canonical bytes: head, then accounts. The size is exact. */
 #define GENESIS_HEAD_BYTES_MAX (24u * 1024u)
 size_t genesis_head_size(const struct genesis *g);
-size_t genesis_size(const struct genesis *g);
 void genesis_write_head(struct writer *w, const struct genesis *g);
-void genesis_write(struct writer *w, const struct genesis *g);
+void genesis_write_account(struct writer *w, const struct genesis *g,
+			   uint32_t index);
 
-/* Into an initialised, empty genesis; genesis_check holds afterwards. A head
- * alone leaves the accounts out but tells in `accounts` how many there are.
- * ERR_GENESIS; the genesis may then only be finished. */
-enum err genesis_read(struct genesis *g, struct bytes raw,
-		      struct err_text *text) MUST_USE;
+/* Parse a head into an initialised, empty genesis, and set *accounts to the
+ * number of accounts. After ERR_GENESIS, only genesis_fini may be called. */
+enum err genesis_parse_head(struct genesis *g, uint32_t *accounts,
+			    struct reader *r, struct err_text *text) MUST_USE;
+/* Parse exactly one head, and validate it with genesis_check. */
 enum err genesis_read_head(struct genesis *g, uint32_t *accounts,
 			   struct bytes head, struct err_text *text) MUST_USE;
 

@@ -3,6 +3,7 @@
 #include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "base/assert.h"
+#include "tests/unit/support/genesis_bytes.h"
 
 #include <stdlib.h>
 #include <string.h>

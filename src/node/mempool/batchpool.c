@@ -609,14 +609,6 @@ void batchpool_each_of(const struct batchpool *pool, uint32_t origin,
 	}
 }
 
-void batchpool_remove(struct batchpool *pool, const struct hash *digest)
-{
-	struct pooled_batch *b = batchpool_find(pool, digest);
-
-	if (b)
-		forget(pool, b);
-}
-
 void batchpool_retire(struct batchpool *pool, const struct hash *digest)
 {
 	struct pooled_batch *b = batchpool_find(pool, digest);

@@ -140,10 +140,9 @@ void batchpool_each_of(const struct batchpool *pool, uint32_t origin,
 		       void (*visit)(void *context,
 				     const struct pooled_batch *batch),
 		       void *context);
-/* Final: leave the pool. */
-void batchpool_remove(struct batchpool *pool, const struct hash *digest);
-/* The same while the store may still lack it. Until batchpool_stored it is not
- * taken, and if it was held its bytes are kept for peers. */
+/* Remove a finalised batch, which the store may still lack. Until
+ * batchpool_stored, it is refused, and its bytes, if any, are kept for peers.
+ */
 void batchpool_retire(struct batchpool *pool, const struct hash *digest);
 void batchpool_stored(struct batchpool *pool, const struct hash *digest);
 /* Of one that is held or retired; no data otherwise. Lent until the pool

@@ -8,6 +8,7 @@
 #include "ledger/checkpoint.h"
 #include "net/net.h"
 #include "proto/codec_tx.h"
+#include "tests/unit/support/batch_seal.h"
 #include "tests/unit/support/vouch_fixture.h"
 
 #include <ev.h>

@@ -4,6 +4,7 @@
 #include "tests/generator/walk/trace.h"
 
 #include "proto/codec_tx.h"
+#include "tests/unit/support/genesis_bytes.h"
 
 #include <inttypes.h>
 #include <stdio.h>

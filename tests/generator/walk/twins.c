@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "tests/generator/walk/trace.h"
+#include "tests/unit/support/genesis_bytes.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -113,7 +113,7 @@ static void a_wallet_signs_the_same_digest_of_a_batch(void **state)
 		.epoch = 2, .deadline_s = 1, .emergency = true};
 
 	(void)state;
-	assert_true(u256_parse(&calls[0].value, "1000000000000000000"));
+	assert_true(u256_parse_amount(&calls[0].value, "1000000000000000000"));
 	chain_batch_digest(&digest, &d, &two);
 	assert_signed_by_wallet(
 		&digest,
@@ -300,7 +300,7 @@ static void a_transaction_has_the_bytes_a_wallet_makes(void **state)
 
 	(void)state;
 	memset(data, 0xab, sizeof(data));
-	assert_true(u256_parse(&pays.value, "1000000000000000000"));
+	assert_true(u256_parse_amount(&pays.value, "1000000000000000000"));
 	assert_tx(&pays,
 		  "02f870827a698080847735940082520894222222222222222222222222"
 		  "2222222222222222880de0b6b3a764000080c080a0c4150e9b8c70ad8c"

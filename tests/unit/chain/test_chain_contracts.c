@@ -119,7 +119,7 @@ static void certified_calls_are_encoded_as_wallets_do(void **state)
 
 	(void)state;
 	arena_init(&a, 8192);
-	assert_true(u256_parse(&calls[0].value, "1000000000000000000"));
+	assert_true(u256_parse_amount(&calls[0].value, "1000000000000000000"));
 	assert_data(chain_encode_execute(&a, &batch, &CERTIFICATE), 1124,
 		    "77737b45cd7dca255eaf600e2a775b62"
 		    "d2dacfd8afc85f9d66ec9f1e02d3e3f9");

@@ -111,7 +111,7 @@ static void the_cost_is_gas_times_fee_and_the_value(void **state)
 		char text[U256_TEXT_BYTES];
 		struct u256 value, cost;
 
-		assert_true(u256_parse(&value, CASES[i].value));
+		assert_true(u256_parse_amount(&value, CASES[i].value));
 		fees_cost(&cost, CASES[i].gas, CASES[i].wei, &value);
 		u256_format(text, &cost);
 		assert_string_equal(text, CASES[i].cost);

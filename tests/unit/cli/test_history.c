@@ -13,6 +13,7 @@
 #include "db/blockstore.h"
 #include "db/stored_state.h"
 #include "proto/codec_tx.h"
+#include "tests/unit/support/batch_seal.h"
 #include "tests/unit/support/epochs_fixture.h"
 
 #include <setjmp.h>

@@ -1,6 +1,7 @@
 /* Evidence of an invalid batch: what it proves, and that nothing else does. */
 #include "base/assert.h"
 #include "ledger/batch_fault.h"
+#include "tests/unit/support/batch_seal.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -4,6 +4,7 @@
 #include "base/files.h"
 #include "base/hex.h"
 #include "base/protocol.h"
+#include "tests/unit/support/genesis_bytes.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

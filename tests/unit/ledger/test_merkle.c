@@ -1,6 +1,7 @@
 #include "base/assert.h"
 #include "ledger/batch.h"
 #include "ledger/merkle.h"
+#include "tests/unit/support/batch_seal.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

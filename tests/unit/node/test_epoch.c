@@ -13,6 +13,7 @@
 #include "node/epoch/upgrade.h"
 #include "node/mempool/seal.h"
 #include "proto/codec_tx.h"
+#include "tests/unit/support/batch_seal.h"
 #include "tests/unit/support/node_fixture.h"
 
 #include <setjmp.h>

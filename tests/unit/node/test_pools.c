@@ -5,6 +5,7 @@
 #include "node/driver/blockpool.h"
 #include "node/mempool/batchpool.h"
 #include "proto/codec_tx.h"
+#include "tests/unit/support/batch_seal.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -113,6 +114,12 @@ static struct world *world_new(void)
 	set_origins(w, 0, VALIDATORS);
 	arena_init(&w->arena, 1 << 26);
 	return w;
+}
+
+static void finalise_batch(struct batchpool *pool, const struct hash *digest)
+{
+	batchpool_retire(pool, digest);
+	batchpool_stored(pool, digest);
 }
 
 static void world_free(struct world *w)
@@ -249,7 +256,7 @@ static void what_a_later_version_brings_waits_for_it(void **state)
 		assert_true(batchpool_has_work(w->pool));
 		assert_int_equal(batchpool_collect(w->pool, &ref, 1), 1);
 		batchpool_set_protocol(w->pool, PROTOCOL_VALIDATOR_CHANGES - 1);
-		batchpool_remove(w->pool, &digest);
+		finalise_batch(w->pool, &digest);
 		assert_int_equal(batchpool_restore(w->pool, raw, NULL), ERR_OK);
 	}
 	world_free(w);
@@ -448,7 +455,7 @@ static void a_copy_is_judged_by_its_own_check(void **state)
 	assert_int_equal(
 		batchpool_receive(w->pool, raw, &w->validators[1], NULL),
 		ERR_OK);
-	batchpool_remove(w->pool, &digest);
+	finalise_batch(w->pool, &digest);
 	*last ^= 1;
 	assert_int_equal(receive(w, raw, 0), ERR_OK);
 	assert_int_equal(w->forged, 0);
@@ -513,9 +520,9 @@ static void an_origin_has_so_much_checked_and_held_at_a_time(void **state)
 	w->wanted = true;
 	assert_int_equal(receive(w, make_large_batch(w, 20, &digest), 0),
 			 ERR_OK);
-	batchpool_remove(w->pool, &digest);
+	finalise_batch(w->pool, &digest);
 	w->wanted = false;
-	batchpool_remove(w->pool, &first);
+	finalise_batch(w->pool, &first);
 	assert_int_equal(receive(w, make_large_batch(w, 30, &digest), 0),
 			 ERR_OK);
 	world_free(w);
@@ -535,7 +542,7 @@ static void an_origin_is_busy_once_however_many_batches_it_has(void **state)
 	assert_int_equal(batchpool_busy_origins(w->pool), 1);
 	assert_int_equal(receive(w, make_batch(w, 1, 1, 1, false, &other), 1),
 			 ERR_OK);
-	batchpool_remove(w->pool, &first);
+	finalise_batch(w->pool, &first);
 	assert_int_equal(batchpool_busy_origins(w->pool), 2);
 	batchpool_list(w->pool, &other, 1);
 	assert_int_equal(batchpool_busy_origins(w->pool), 1);

@@ -8,6 +8,7 @@
 #include "node/driver/evidence.h"
 #include "node/epoch/upgrade.h"
 #include "node/monitor/monitor.h"
+#include "tests/unit/support/batch_seal.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -5,6 +5,7 @@
 #include "base/protocol.h"
 #include "node/driver/drive.h"
 #include "node/driver/payload_record.h"
+#include "tests/unit/support/batch_seal.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

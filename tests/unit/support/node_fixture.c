@@ -8,6 +8,7 @@
 #include "governance/internal.h"
 #include "node/driver/receive.h"
 #include "proto/codec_tx.h"
+#include "tests/unit/support/batch_seal.h"
 
 #include <ftw.h>
 #include <setjmp.h>

@@ -2,6 +2,7 @@
 
 #include "base/assert.h"
 #include "ledger/batch_fault.h"
+#include "tests/unit/support/batch_seal.h"
 
 #include <stdlib.h>
 #include <string.h>
