@@ -37,9 +37,9 @@ static enum err check_records(struct check *c, struct ballot_root *g)
 {
 	const uint32_t number = g->next.number;
 	struct ballot_indexer x;
-	enum err e = ballot_index_each(c->store, g->next, gather_add, g);
+	enum err e = ballot_index_each(c->store, g->next, ballot_root_add, g);
 
-	if (e || g->state != GATHER_WHOLE)
+	if (e || g->state != BALLOT_ROOT_COMPLETE)
 		return err_set(
 			c->text, e ? e : ERR_DATA_DAMAGED,
 			"the ballots of proposal %u %s", number,

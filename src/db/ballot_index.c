@@ -159,7 +159,7 @@ enum err ballot_index_votes(struct store *s, struct ballot_search *votes)
 
 /* --- Building the indexes --- */
 
-void shelf_put_batch(void *context, struct bytes key, struct bytes value)
+void ballot_index_put_batch(void *context, struct bytes key, struct bytes value)
 {
 	store_batch_put(context, key.data, key.size, value.data, value.size);
 }

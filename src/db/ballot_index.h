@@ -68,7 +68,7 @@ struct ballot_indexer {
 typedef void ballot_index_put(void *context, struct bytes key,
 			      struct bytes value);
 /* A ballot_index_put whose context is a struct store_batch. */
-ballot_index_put shelf_put_batch;
+ballot_index_put ballot_index_put_batch;
 
 /* From a vote that the governance has closed and not released. */
 struct governance;

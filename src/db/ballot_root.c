@@ -41,17 +41,17 @@ static bool take(struct ballot_root *g, const struct vote_place *place,
 	return true;
 }
 
-bool gather_add(void *context, const struct vote_place *place,
-		struct bytes value)
+bool ballot_root_add(void *context, const struct vote_place *place,
+		     struct bytes value)
 {
 	struct ballot_root *g = context;
 	struct governance_key room;
 	struct hash root;
 
-	if (g->state != GATHER_MORE || place->account >= LIMIT_ACCOUNTS ||
-	    !take(g, place, value) ||
+	if (g->state != BALLOT_ROOT_PARTIAL ||
+	    place->account >= LIMIT_ACCOUNTS || !take(g, place, value) ||
 	    !treestream_add(&g->tree, vote_place_key(&room, place), value, 0)) {
-		g->state = GATHER_WRONG;
+		g->state = BALLOT_ROOT_INVALID;
 		return false;
 	}
 	g->next = *place;
@@ -59,9 +59,9 @@ bool gather_add(void *context, const struct vote_place *place,
 	if (++g->taken < g->vote.ballots + g->vote.carried)
 		return true;
 	treestream_root(&g->tree, &root);
-	g->state =
-		hash_equal(&root, &g->vote.root) ? GATHER_WHOLE : GATHER_WRONG;
-	return g->state == GATHER_WHOLE;
+	g->state = hash_equal(&root, &g->vote.root) ? BALLOT_ROOT_COMPLETE
+						    : BALLOT_ROOT_INVALID;
+	return g->state == BALLOT_ROOT_COMPLETE;
 }
 
 static uint32_t account_at(const void *source, uint32_t number,
@@ -76,7 +76,7 @@ static uint32_t account_at(const void *source, uint32_t number,
 void ballot_root_put_index(const struct ballot_root *g,
 			   struct ballot_indexer *out)
 {
-	assert(g->state == GATHER_WHOLE);
+	assert(g->state == BALLOT_ROOT_COMPLETE);
 	*out = (struct ballot_indexer){.number = g->next.number,
 				       .ballots = g->vote.ballots,
 				       .account_at = account_at,

@@ -8,7 +8,11 @@
 #include "governance/voting/closed.h"
 #include "ledger/treestream.h"
 
-enum ballot_root_state { GATHER_MORE, GATHER_WHOLE, GATHER_WRONG };
+enum ballot_root_state {
+	BALLOT_ROOT_PARTIAL,
+	BALLOT_ROOT_COMPLETE,
+	BALLOT_ROOT_INVALID
+};
 
 struct ballot_root {
 	enum ballot_root_state state;
@@ -24,8 +28,8 @@ struct ballot_root *ballot_root_new(uint32_t number,
 /* Free and null. */
 void ballot_root_free(struct ballot_root **g);
 /* The context is a struct ballot_root. Returns false once it is
- * GATHER_WRONG. */
-vote_visit gather_add;
+ * BALLOT_ROOT_INVALID. */
+vote_visit ballot_root_add;
 /* Prepare an indexer for a complete vote. `g` must outlive `out`. */
 void ballot_root_put_index(const struct ballot_root *g,
 			   struct ballot_indexer *out);

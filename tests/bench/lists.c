@@ -159,7 +159,8 @@ static void end(struct bench *b)
 		struct ballot_indexer x;
 
 		ballot_indexer_init(&x, g, governance_unreleased(g, i));
-		while (!ballot_indexer_some(&x, shelf_put_batch, &b->batch))
+		while (!ballot_indexer_some(&x, ballot_index_put_batch,
+					    &b->batch))
 			continue;
 	}
 	write_batch(b);

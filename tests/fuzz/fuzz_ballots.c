@@ -51,8 +51,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	uint8_t again[256];
 	struct writer w;
 
-	if (ballot_message_each(input, gather_add, g))
-		assert(g->state == GATHER_MORE);
+	if (ballot_message_each(input, ballot_root_add, g))
+		assert(g->state == BALLOT_ROOT_PARTIAL);
 	ballot_root_free(&g);
 	if (size > 0)
 		read_packed(input);

@@ -28,7 +28,7 @@ struct exporter {
 	bool once;
 	struct admin_error error;
 	struct database *db;
-	struct asker asker;
+	struct node_client node;
 	struct export_cursor cursor;
 	struct follower follower;
 	bool begun;	     /* node and schema were reached once */
@@ -56,10 +56,10 @@ static enum err limit_locks(const struct exporter *x)
 static enum err connect_both(struct exporter *x)
 {
 	json_t *status = NULL;
-	enum err e = asker_open(&x->asker);
+	enum err e = node_client_open(&x->node);
 
 	if (!e)
-		e = asker_ask(&x->asker, "node.status", NULL, &status);
+		e = node_client_call(&x->node, "node.status", NULL, &status);
 	if (!e)
 		e = database_open(&x->db, x->target, &x->error);
 	if (!e)
@@ -69,7 +69,7 @@ static enum err connect_both(struct exporter *x)
 				&x->error);
 	x->follower = (struct follower){
 		.copier = {.db = x->db,
-			   .asker = &x->asker,
+			   .node = &x->node,
 			   .contents = !cli_flag(x->cli, "no-contents")},
 		.cursor = &x->cursor};
 	json_get_hash(json_object_get(status, "genesis_hash"),
@@ -90,7 +90,7 @@ static void disconnect_both(struct exporter *x)
 		x->rows[i] += x->follower.committed[i];
 	follower_fini(&x->follower);
 	database_close(&x->db);
-	asker_close(&x->asker);
+	node_client_close(&x->node);
 }
 
 /* If the node is ahead of the database, the next block's parent hash is
@@ -99,7 +99,7 @@ static enum err node_height(struct exporter *x, uint64_t *height)
 {
 	const struct export_cursor *c = &x->cursor;
 	json_t *status;
-	enum err e = asker_ask(&x->asker, "node.status", NULL, &status);
+	enum err e = node_client_call(&x->node, "node.status", NULL, &status);
 
 	*height = json_get_number(status, "height");
 	if (!e && *height < c->height)
@@ -148,7 +148,7 @@ static enum err run_round(struct exporter *x)
 	if (!e)
 		e = catch_up(x, target);
 	if (!e && (!c->has_state || c->state_height < c->height))
-		e = refresh_state(x->db, &x->asker, c, &x->state_rows);
+		e = refresh_state(x->db, &x->node, c, &x->state_rows);
 	return e;
 }
 
@@ -278,7 +278,7 @@ static json_t *summary(const struct exporter *x)
 
 static int cmd_EXPORT_POSTGRES(struct cli *cli)
 {
-	struct exporter x = {.cli = cli, .asker = {cli, &x.error}};
+	struct exporter x = {.cli = cli, .node = {cli, &x.error}};
 	struct err_text text = {""};
 	enum err e = take_words(&x, &text);
 

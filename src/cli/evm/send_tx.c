@@ -88,7 +88,7 @@ bool chain_order_begun(const struct chain_order *order, uint64_t *nonce)
 	struct hash goal;
 
 	goal_of(&goal, order);
-	a = order->begun ? begun_attempt(order->begun, &goal, 0) : NULL;
+	a = order->begun ? tx_journal_attempt(order->begun, &goal, 0) : NULL;
 	*nonce = a ? a->nonce : 0;
 	return a != NULL;
 }
@@ -490,7 +490,7 @@ static bool resume(struct sending *s)
 
 	if (!begun)
 		return false;
-	while ((a = begun_attempt(begun, &s->last.goal, s->attempts)))
+	while ((a = tx_journal_attempt(begun, &s->last.goal, s->attempts)))
 		add_attempt(s, a);
 	if (s->attempts == 0)
 		return false;

@@ -113,9 +113,9 @@ const char *tx_journal_path(const struct tx_journal *b)
 	return b->path;
 }
 
-const struct chain_attempt *begun_attempt(const struct tx_journal *b,
-					  const struct hash *goal,
-					  unsigned index)
+const struct chain_attempt *tx_journal_attempt(const struct tx_journal *b,
+					       const struct hash *goal,
+					       unsigned index)
 {
 	for (size_t i = 0; i < b->count; i++)
 		if (hash_equal(&b->attempt[i].goal, goal) && index-- == 0)

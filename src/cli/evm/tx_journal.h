@@ -23,9 +23,9 @@ const char *tx_journal_path(const struct tx_journal *b);
 
 /* Return attempt number `index` for a goal, oldest first and without its
  * `data`, or NULL after the last. Valid until the journal changes. */
-const struct chain_attempt *begun_attempt(const struct tx_journal *b,
-					  const struct hash *goal,
-					  unsigned index);
+const struct chain_attempt *tx_journal_attempt(const struct tx_journal *b,
+					       const struct hash *goal,
+					       unsigned index);
 /* Both functions have synced the change to disk when they return ERR_OK. */
 enum err tx_journal_add(struct tx_journal *b, const struct chain_attempt *a,
 			struct err_text *text) MUST_USE;

@@ -5,7 +5,7 @@ libcli_a_SOURCES += \
 	src/cli/postgres/refresh.c src/cli/postgres/refresh.h \
 	src/cli/postgres/copier.c src/cli/postgres/copier.h \
 	src/cli/postgres/schema.c src/cli/postgres/schema.h \
-	src/cli/postgres/asker.c src/cli/postgres/asker.h \
+	src/cli/postgres/node_client.c src/cli/postgres/node_client.h \
 	src/cli/postgres/steps.c src/cli/postgres/steps.h
 libcli_a_CFLAGS += $(LIBPQ_CFLAGS)
 CLI_LIBS += $(LIBPQ_LIBS)

@@ -88,10 +88,10 @@ static enum err put_block(void *context, size_t index, json_t *block)
 	const uint64_t height = json_get_number(event, "height");
 
 	if (parent[0] && strcmp(parent, json_get_text(block, "parent")) != 0)
-		return copier_differ(c->asker->error, height - 1);
+		return copier_differ(c->node->error, height - 1);
 	if (!json_equal(json_object_get(event, "hash"),
 			json_object_get(block, "hash")))
-		return copier_differ(c->asker->error, height);
+		return copier_differ(c->node->error, height);
 	put_members(&c->lines[COPIER_BLOCKS], block, COLUMNS);
 	lines_field(&c->lines[COPIER_BLOCKS], json_object_get(event, "txs"));
 	return end_row(c, COPIER_BLOCKS);
@@ -152,7 +152,7 @@ static enum err ask_waiting(struct copier *c, enum copier_table table)
 {
 	static const struct {
 		const char *method, *by;
-		asker_taker *take;
+		node_client_visit *take;
 	} HOW[COPIER_EVENTS] = {{"block.get", "height", put_block},
 				{"tx.get", "tx", take_tx}};
 	json_t *questions = json_array();
@@ -164,8 +164,8 @@ static enum err ask_waiting(struct copier *c, enum copier_table table)
 		json_push(questions,
 			  cli_params_text(HOW[table].by,
 					  json_get_text(event, HOW[table].by)));
-	e = asker_ask_each(c->asker, HOW[table].method, questions,
-			   HOW[table].take, c);
+	e = node_client_call_each(c->node, HOW[table].method, questions,
+				  HOW[table].take, c);
 	json_decref(questions);
 	json_array_clear(c->waiting[table]);
 	return e;

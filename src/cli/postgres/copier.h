@@ -5,7 +5,7 @@
 #ifndef BCAI_CLI_POSTGRES_COPIER_H
 #define BCAI_CLI_POSTGRES_COPIER_H
 
-#include "cli/postgres/asker.h"
+#include "cli/postgres/node_client.h"
 #include "cli/postgres/lines.h"
 #include "cli/postgres/schema.h"
 
@@ -19,7 +19,7 @@ enum copier_table {
 /* The caller sets the first four fields and zeroes the rest. */
 struct copier {
 	struct database *db;
-	struct asker *asker;
+	struct node_client *node;
 	struct hash genesis;
 	bool contents; /* fetch the content of each transaction */
 	struct lines lines[COPIER_TABLES];

@@ -20,7 +20,7 @@ void follower_fini(struct follower *f)
 
 static enum err subscribe(struct follower *f)
 {
-	const struct asker *s = f->copier.asker;
+	const struct node_client *s = f->copier.node;
 	json_t *params = cli_params_number("from_height", f->height), *result;
 	enum err e;
 
@@ -38,7 +38,7 @@ static enum err subscribe(struct follower *f)
  * block. */
 static enum err receive(struct follower *f, uint64_t wait_ms)
 {
-	const struct asker *s = f->copier.asker;
+	const struct node_client *s = f->copier.node;
 
 	while (!f->ahead) {
 		json_t *params, *event;
@@ -62,7 +62,7 @@ static enum err receive(struct follower *f, uint64_t wait_ms)
  * complete. */
 static enum err receive_rest(struct follower *f)
 {
-	const struct asker *s = f->copier.asker;
+	const struct node_client *s = f->copier.node;
 	json_t *status;
 	enum err e = receive(f, QUIET_MS);
 
@@ -81,7 +81,7 @@ static enum err receive_rest(struct follower *f)
  * disconnect. */
 static enum err read_ahead(struct follower *f, uint64_t target)
 {
-	const struct cli *cli = f->copier.asker->cli;
+	const struct cli *cli = f->copier.node->cli;
 
 	for (;;) {
 		const bool is_last = f->height == target && f->position > 0;
@@ -115,7 +115,7 @@ static enum err add_ahead(struct follower *f)
 	    json_get_number(event, "position") != f->position ||
 	    is_block != (f->position == 0))
 		return export_refuse(
-			f->copier.asker->error, ERR_CHECK_FAILED,
+			f->copier.node->error, ERR_CHECK_FAILED,
 			"export from another node",
 			"the node's event stream skipped event %" PRIu64
 			".%" PRIu64,
@@ -173,7 +173,7 @@ static enum err commit(struct follower *f)
 
 static enum err tell_gap(const struct follower *f)
 {
-	struct admin_error *error = f->copier.asker->error;
+	struct admin_error *error = f->copier.node->error;
 	const struct admin_error said = *error;
 	const struct export_cursor *c = f->cursor;
 

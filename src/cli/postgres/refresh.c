@@ -12,7 +12,7 @@
 
 struct refresh {
 	struct database *db;
-	struct asker *asker;
+	struct node_client *node;
 	const char *range[3]; /* the parameters of a step's select */
 	const struct refresh_step *step;
 	struct lines batch; /* a JSON array without its closing bracket */
@@ -66,7 +66,7 @@ static enum err ask_pages(struct refresh *r, json_t *params)
 
 		json_put(params, "limit",
 			 json_count(left < PAGE ? left : PAGE));
-		e = asker_ask(r->asker, r->step->method, params, &page);
+		e = node_client_call(r->node, r->step->method, params, &page);
 		if (!e)
 			e = take(r, 0, page);
 		cursor = json_object_get(page, "cursor");
@@ -83,8 +83,8 @@ static enum err ask(struct refresh *r, const json_t *questions)
 	enum err e = ERR_OK;
 
 	if (!r->step->paged)
-		return asker_ask_each(r->asker, r->step->method, questions,
-				      take, r);
+		return node_client_call_each(r->node, r->step->method,
+					     questions, take, r);
 	for (size_t i = 0; !e && i < json_array_size(questions); i++)
 		e = ask_pages(r, json_array_get(questions, i));
 	return e;
@@ -116,7 +116,7 @@ static enum err run_step(struct refresh *r)
 	if (!r->step->method)
 		return database_ask(r->db, r->step->select, r->range, NULL);
 	r->of_step = 0;
-	progress_begin(&r->progress, r->asker->cli, r->step->table, "rows", 0);
+	progress_begin(&r->progress, r->node->cli, r->step->table, "rows", 0);
 	e = declare_questions(r);
 	while (!e && more) {
 		json_t *questions;
@@ -180,11 +180,11 @@ static enum err run_steps(struct refresh *r, bool is_first)
 	return e;
 }
 
-enum err refresh_state(struct database *db, struct asker *asker,
+enum err refresh_state(struct database *db, struct node_client *node,
 		       struct export_cursor *cursor, uint64_t *count)
 {
 	char from[24] = "-1", to[24];
-	struct refresh r = {db, asker, {from, to, NULL}};
+	struct refresh r = {db, node, {from, to, NULL}};
 	struct export_cursor next = *cursor;
 	enum err e = database_run(db, "BEGIN");
 

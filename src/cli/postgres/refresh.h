@@ -7,12 +7,12 @@
 #ifndef BCAI_CLI_POSTGRES_REFRESH_H
 #define BCAI_CLI_POSTGRES_REFRESH_H
 
-#include "cli/postgres/asker.h"
+#include "cli/postgres/node_client.h"
 #include "cli/postgres/schema.h"
 
 /* Refresh the tables in one transaction, which advances cursor->state_height to
  * cursor->height. Adds the number of fetched rows to *count. */
-enum err refresh_state(struct database *db, struct asker *asker,
+enum err refresh_state(struct database *db, struct node_client *node,
 		       struct export_cursor *cursor, uint64_t *count) MUST_USE;
 
 #endif

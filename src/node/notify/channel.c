@@ -30,7 +30,7 @@ static void note_failure(struct channel *c, const struct delivery *d)
 
 void channel_works(struct channel *c)
 {
-	const json_t *next = delivery_state_next(&c->diary);
+	const json_t *next = delivery_state_next(&c->delivery);
 
 	c->failures = 0;
 	c->retry_ms = 0;
@@ -46,7 +46,7 @@ static void on_done(void *context, const struct delivery *d)
 
 	if (d->ok) {
 		c->delivered++;
-		delivery_state_delivered(&c->diary, c->under_way);
+		delivery_state_delivered(&c->delivery, c->under_way);
 		channel_works(c);
 	} else {
 		note_failure(c, d);
@@ -61,21 +61,22 @@ void channel_init(struct channel *c, const char *name,
 	*c = (struct channel){.name = name, .courier = *how};
 	c->courier.done = on_done;
 	c->courier.context = c;
-	delivery_state_init(&c->diary, stored, clock_wall_ms());
+	delivery_state_init(&c->delivery, stored, clock_wall_ms());
 }
 
 void channel_fini(struct channel *c)
 {
 	alert_sender_cancel(&c->courier);
 	json_decref(c->under_way);
-	delivery_state_fini(&c->diary);
+	delivery_state_fini(&c->delivery);
 }
 
 void channel_turn(struct channel *c, const struct alert_origin *from)
 {
 	const uint64_t now_ms = clock_mono_ms();
-	const uint32_t old = delivery_state_expire(&c->diary, clock_wall_ms());
-	json_t *notice = delivery_state_next(&c->diary), *message;
+	const uint32_t old =
+		delivery_state_expire(&c->delivery, clock_wall_ms());
+	json_t *notice = delivery_state_next(&c->delivery), *message;
 
 	if (old)
 		log_error(NODE,

@@ -10,7 +10,7 @@
 struct channel {
 	const char *name; /* its configuration key under `alerts:` */
 	struct alert_sender courier;
-	struct delivery_state diary;
+	struct delivery_state delivery;
 	json_t *under_way; /* notice being sent; NULL for a ping */
 	uint64_t delivered, failed;
 	uint32_t failures;	 /* consecutive failures */

@@ -163,15 +163,15 @@ static bool may_still_hold(const struct collector *news,
 }
 
 static void enter_rules(const struct collector *news,
-			struct delivery_state *diary)
+			struct delivery_state *delivery)
 {
 	const uint64_t now_ms = clock_wall_ms();
-	json_t *before = json_copy(diary->firing), *told;
+	json_t *before = json_copy(delivery->firing), *told;
 	const char *key;
 
 	for (size_t i = 0; i < news->count; i++) {
 		if (is_told(news, &news->rows[i]))
-			delivery_state_fire(diary,
+			delivery_state_fire(delivery,
 					    firing_notice(&news->rows[i]),
 					    news->repeat_ms, now_ms);
 	}
@@ -180,11 +180,11 @@ static void enter_rules(const struct collector *news,
 			rule_named(json_get_text(told, "name"));
 
 		if (!rule || !is_wanted(news, rule))
-			delivery_state_forget(diary, key);
+			delivery_state_forget(delivery, key);
 		else if (!holds(news, rule, key) &&
 			 (json_object_get(news->seen, key) ||
 			  !may_still_hold(news, rule, key, told)))
-			delivery_state_clear(diary, key, now_ms);
+			delivery_state_clear(delivery, key, now_ms);
 	}
 	json_decref(before);
 }
@@ -193,14 +193,14 @@ static void enter_rules(const struct collector *news,
 
 /* Returns NULL if the alert is too old or is filtered out by the settings. */
 static json_t *event_notice(const struct collector *news,
-			    const struct delivery_state *diary,
+			    const struct delivery_state *delivery,
 			    const struct alert *a)
 {
 	const struct rule *rule = rule_get(RULE_DETECTOR_ALERT);
 	const char *name = detector_name(a->kind);
 	json_t *o;
 
-	if (!delivery_state_is_news(diary, a->time_ms, clock_wall_ms()) ||
+	if (!delivery_state_is_news(delivery, a->time_ms, clock_wall_ms()) ||
 	    !is_wanted(news, rule) ||
 	    alert_settings_omit(&news->n->config->alerts, name))
 		return NULL;
@@ -211,24 +211,24 @@ static json_t *event_notice(const struct collector *news,
 }
 
 static void enter_events(const struct collector *news,
-			 struct delivery_state *diary)
+			 struct delivery_state *delivery)
 {
 	const struct governance *g = ledger_governance(news->n->ledger);
 
 	for (uint32_t looks = 0; looks < LOOKS_MAX; looks++) {
-		const struct alert *a =
-			governance_alert(g, delivery_state_next_event(diary));
+		const struct alert *a = governance_alert(
+			g, delivery_state_next_event(delivery));
 
 		/* The proposal's title is read from the store. */
 		if (!a || a->height > commit_durable_height(news->n))
 			return;
-		delivery_state_event(diary, event_notice(news, diary, a),
+		delivery_state_event(delivery, event_notice(news, delivery, a),
 				     clock_wall_ms());
 	}
 }
 
-void collector_enter(struct collector *news, struct delivery_state *diary)
+void collector_enter(struct collector *news, struct delivery_state *delivery)
 {
-	enter_rules(news, diary);
-	enter_events(news, diary);
+	enter_rules(news, delivery);
+	enter_events(news, delivery);
 }

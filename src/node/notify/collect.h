@@ -14,6 +14,6 @@ void collector_free(struct collector **news);
  * collector_enter() for each receiver to enter that state and the new detector
  * alerts. */
 void collector_look(struct collector *news);
-void collector_enter(struct collector *news, struct delivery_state *diary);
+void collector_enter(struct collector *news, struct delivery_state *delivery);
 
 #endif

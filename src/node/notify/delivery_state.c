@@ -12,7 +12,7 @@
  * attempt of a detector's notice. */
 #define RULE_TRIES 3u
 
-static bool is_diary(const json_t *stored)
+static bool is_delivery_state(const json_t *stored)
 {
 	json_t *firing = json_object_get(stored, "firing");
 	json_t *outbox = json_object_get(stored, "outbox"), *notice;
@@ -31,7 +31,7 @@ static bool is_diary(const json_t *stored)
 void delivery_state_init(struct delivery_state *d, json_t *stored,
 			 uint64_t now_ms)
 {
-	d->changed = !is_diary(stored);
+	d->changed = !is_delivery_state(stored);
 	d->all = d->changed ? json_object() : json_incref(stored);
 	if (d->changed) {
 		json_put(d->all, "began_ms", json_u64(now_ms));

@@ -97,9 +97,9 @@ static bool dump_diaries(struct notify *t)
 
 		if (!is_named(c))
 			continue;
-		json_put(all, c->name, json_incref(c->diary.all));
-		changed = changed || c->diary.changed;
-		c->diary.changed = false;
+		json_put(all, c->name, json_incref(c->delivery.all));
+		changed = changed || c->delivery.changed;
+		c->delivery.changed = false;
 	}
 	if (changed) {
 		free(t->stored);
@@ -262,7 +262,7 @@ void notify_on_second(struct node *n)
 	for (size_t i = 0; i < RECEIVER_PING; i++) {
 		if (!is_named(&t->channels[i]))
 			continue;
-		collector_enter(t->news, &t->channels[i].diary);
+		collector_enter(t->news, &t->channels[i].delivery);
 		channel_turn(&t->channels[i], &t->from);
 	}
 	ping(t);
@@ -287,7 +287,7 @@ bool notify_health(const struct node *n, struct admin_check *out)
 		if (c->is_troubled) {
 			snprintf(out->text, sizeof(out->text),
 				 "%s delivery is failing, %zu queued: %.200s",
-				 c->name, json_array_size(c->diary.outbox),
+				 c->name, json_array_size(c->delivery.outbox),
 				 c->trouble.text);
 			return true;
 		}

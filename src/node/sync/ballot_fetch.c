@@ -55,7 +55,7 @@ struct ballot_fetch {
 
 	enum fetch_step step;
 	uint32_t number;
-	struct ballot_root *gather; /* Owned, as is the job. */
+	struct ballot_root *root; /* Owned, as is the job. */
 	struct write_job *job;
 	struct vote_place wiped; /* up to here */
 	/* A scan must skip deleted records and blocks the event loop meanwhile,
@@ -63,7 +63,7 @@ struct ballot_fetch {
 	uint32_t stored;       /* upper bound on this vote's stored records */
 	struct voters emptied; /* votes known to have no stored records */
 	bool gives_up;	       /* on this vote, once it is wiped */
-	struct ballot_indexer shelving;
+	struct ballot_indexer indexer;
 
 	struct public_key peer; /* kept while it responds quickly */
 	bool has_peer;
@@ -103,8 +103,8 @@ static void begin_anew(struct ballot_fetch *f)
 {
 	const struct governance *g = ledger_governance(f->n->ledger);
 
-	ballot_root_free(&f->gather);
-	f->gather = ballot_root_new(f->number, governance_closed(g, f->number));
+	ballot_root_free(&f->root);
+	f->root = ballot_root_new(f->number, governance_closed(g, f->number));
 	f->wiped = vote_place_first(f->number);
 	f->credit_ms = f->patience_ms;
 	f->waited_ms = f->pieces = 0;
@@ -150,17 +150,17 @@ static void read_local(struct ballot_fetch *f)
 	bool good;
 
 	writer_init(&w, piece, sizeof(piece));
-	ballot_message_place_write(&w, &f->gather->next);
-	e = ballot_message_fill(&w, f->n->store, f->gather->next);
+	ballot_message_place_write(&w, &f->root->next);
+	e = ballot_message_fill(&w, f->n->store, f->root->next);
 	if (e) {
 		fail_to_read(f, e);
 		return;
 	}
-	good = ballot_message_each((struct bytes){piece, w.size}, gather_add,
-				   f->gather);
+	good = ballot_message_each((struct bytes){piece, w.size},
+				   ballot_root_add, f->root);
 	if (good && w.size >= BALLOT_MESSAGE_BYTES_FULL) {
 		go_on(f, FETCH_LOCAL, 1);
-	} else if (f->gather->state == GATHER_WHOLE) {
+	} else if (f->root->state == BALLOT_ROOT_COMPLETE) {
 		go_on(f, FETCH_INDEX, 0);
 	} else {
 		begin_anew(f);
@@ -255,7 +255,7 @@ static void send_request(struct ballot_fetch *f)
 	struct writer w;
 
 	writer_init(&w, body, sizeof(body));
-	ballot_message_place_write(&w, &f->gather->next);
+	ballot_message_place_write(&w, &f->root->next);
 	if (net_send(f->n->net, &f->peer, wire_kind_class(WIRE_BALLOTS_REQUEST),
 		     WIRE_BALLOTS_REQUEST, body, w.size) == ERR_PEER_DOWN)
 		leave_peer(f);
@@ -327,7 +327,7 @@ static bool keep_record(void *context, const struct vote_place *place,
 	const struct store_key key = key_state(vote_place_key(&room, place));
 
 	blockstore_put(&f->job->changes, &key, value.data, value.size);
-	return gather_add(f->gather, place, value);
+	return ballot_root_add(f->root, place, value);
 }
 
 /* Other pieces are late, or respond to a repeated request. */
@@ -341,8 +341,8 @@ static bool is_awaited(const struct ballot_fetch *f,
 	ballot_message_place_read(&r, &place);
 	return !r.bad && f->step == FETCH_WAIT &&
 	       public_key_equal(peer, &f->peer) && place.number == f->number &&
-	       place.kind == f->gather->next.kind &&
-	       place.account == f->gather->next.account;
+	       place.kind == f->root->next.kind &&
+	       place.account == f->root->next.account;
 }
 
 void ballot_fetch_on_piece(struct ballot_fetch *f,
@@ -354,17 +354,17 @@ void ballot_fetch_on_piece(struct ballot_fetch *f,
 	if (piece.size == BALLOT_MESSAGE_PLACE_BYTES) { /* Peer lacks them. */
 		leave_peer(f);
 	} else if (!ballot_message_each(piece, keep_record, f) ||
-		   (f->gather->state == GATHER_MORE &&
+		   (f->root->state == BALLOT_ROOT_PARTIAL &&
 		    piece.size < BALLOT_MESSAGE_BYTES_FULL)) {
 		blame(f);
-	} else if (f->gather->state == GATHER_WHOLE) {
+	} else if (f->root->state == BALLOT_ROOT_COMPLETE) {
 		judge_pace(f);
 		go_on(f, FETCH_INDEX, 0);
 	} else if (is_in_time(f)) {
 		f->credit_ms += f->patience_ms / 8;
 		if (f->credit_ms > f->patience_ms)
 			f->credit_ms = f->patience_ms;
-		f->stored = f->gather->taken;
+		f->stored = f->root->taken;
 		write_then(f, FETCH_ASK);
 	}
 }
@@ -375,9 +375,9 @@ static void index_some(struct ballot_fetch *f)
 {
 	const uint64_t until_us = clock_mono_us() + SLICE_US;
 
-	if (f->shelving.number == 0)
-		ballot_root_put_index(f->gather, &f->shelving);
-	while (!ballot_indexer_some(&f->shelving, shelf_put_batch,
+	if (f->indexer.number == 0)
+		ballot_root_put_index(f->root, &f->indexer);
+	while (!ballot_indexer_some(&f->indexer, ballot_index_put_batch,
 				    &f->job->changes)) {
 		if (clock_mono_us() >= until_us) {
 			go_on(f, FETCH_INDEX, 0);
@@ -389,7 +389,7 @@ static void index_some(struct ballot_fetch *f)
 
 static void finish(struct ballot_fetch *f)
 {
-	ballot_root_free(&f->gather);
+	ballot_root_free(&f->root);
 	vote_numbers_remove(&f->lacking, f->number);
 	if (f->lacking.count > 0)
 		go_on(f, FETCH_CHOOSE, 0);
@@ -477,8 +477,8 @@ void ballot_fetch_free(struct ballot_fetch **f)
 
 	*f = NULL;
 	ev_timer_stop(old->n->loop, &old->timer);
-	ballot_indexer_fini(&old->shelving);
-	ballot_root_free(&old->gather);
+	ballot_indexer_fini(&old->indexer);
+	ballot_root_free(&old->root);
 	write_job_free(&old->job);
 	voters_fini(&old->emptied);
 	free(old->lacking.list);

@@ -21,7 +21,7 @@ struct closed_ballots {
 	/* How many of the ledger's unreleased votes, counted from the first,
 	 * are included in a write, and how many are on disk. */
 	uint32_t indexed, durable;
-	struct ballot_indexer shelving; /* for the next vote */
+	struct ballot_indexer indexer; /* for the next vote */
 	struct ev_timer release;
 };
 
@@ -63,7 +63,7 @@ void closed_ballots_free(struct node *n)
 	ev_timer_stop(n->loop, &c->release);
 	ballot_fetch_free(&c->fetch);
 	retired_fetch_free(&c->retired);
-	ballot_indexer_fini(&c->shelving);
+	ballot_indexer_fini(&c->indexer);
 	free(c);
 	n->closed_ballots = NULL;
 }
@@ -77,9 +77,9 @@ bool closed_ballots_index_some(struct node *n, struct store_batch *to,
 
 	if (number == 0)
 		return true;
-	if (c->shelving.number == 0)
-		ballot_indexer_init(&c->shelving, g, number);
-	if (ballot_indexer_some(&c->shelving, shelf_put_batch, to)) {
+	if (c->indexer.number == 0)
+		ballot_indexer_init(&c->indexer, g, number);
+	if (ballot_indexer_some(&c->indexer, ballot_index_put_batch, to)) {
 		c->indexed++;
 		++*votes;
 	}

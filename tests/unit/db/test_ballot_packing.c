@@ -170,7 +170,8 @@ static void side_end(struct side *s, uint32_t budget)
 	ledger_block_end(s->l, &up, &s->sink);
 	for (uint32_t i = 0; governance_unreleased(g, i); i++) {
 		ballot_indexer_init(&x, g, governance_unreleased(g, i));
-		while (!ballot_indexer_some(&x, shelf_put_batch, &s->batch))
+		while (!ballot_indexer_some(&x, ballot_index_put_batch,
+					    &s->batch))
 			continue;
 	}
 }

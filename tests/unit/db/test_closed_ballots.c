@@ -185,7 +185,7 @@ static void end(struct trio *t)
 		ledger_block_end(r->l, &up, &r->sink);
 		for (uint32_t i = 0; governance_unreleased(g, i); i++) {
 			ballot_indexer_init(&x, g, governance_unreleased(g, i));
-			while (!ballot_indexer_some(&x, shelf_put_batch,
+			while (!ballot_indexer_some(&x, ballot_index_put_batch,
 						    &r->batch))
 				continue;
 		}
@@ -437,10 +437,10 @@ static void a_large_vote_is_transferred_in_pieces(void **state)
 	uint8_t room[BALLOT_MESSAGE_BYTES_MAX];
 	uint32_t pieces = 0;
 
-	for (; g->state == GATHER_MORE && pieces < 20; pieces++)
+	for (; g->state == BALLOT_ROOT_PARTIAL && pieces < 20; pieces++)
 		assert_true(ballot_message_each(piece_at(room, t, g->next),
-						gather_add, g));
-	assert_int_equal(g->state, GATHER_WHOLE);
+						ballot_root_add, g));
+	assert_int_equal(g->state, BALLOT_ROOT_COMPLETE);
 	assert_true(pieces > 2);
 	ballot_root_free(&g);
 	trio_free(t);
@@ -450,8 +450,8 @@ static bool is_whole(struct trio *t, struct bytes piece)
 {
 	struct ballot_root *g =
 		ballot_root_new(1, governance_closed(see(t, STEADY), 1));
-	bool whole = ballot_message_each(piece, gather_add, g) &&
-		     g->state == GATHER_WHOLE;
+	bool whole = ballot_message_each(piece, ballot_root_add, g) &&
+		     g->state == BALLOT_ROOT_COMPLETE;
 
 	ballot_root_free(&g);
 	return whole;

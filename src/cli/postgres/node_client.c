@@ -1,4 +1,4 @@
-#include "cli/postgres/asker.h"
+#include "cli/postgres/node_client.h"
 
 #include "base/clock.h"
 #include "cli/postgres/lines.h"
@@ -11,7 +11,7 @@
 #define AGAIN_MS 200u
 #define GRACE_MS 1000u /* so that the node's timeout comes first */
 
-enum err asker_open(struct asker *s)
+enum err node_client_open(struct node_client *s)
 {
 	struct cli *cli = s->cli;
 	json_t *status;
@@ -23,7 +23,7 @@ enum err asker_open(struct asker *s)
 	return e;
 }
 
-void asker_close(struct asker *s)
+void node_client_close(struct node_client *s)
 {
 	admin_client_close(&s->client);
 	admin_client_close(&s->cli->client);
@@ -34,8 +34,8 @@ static bool is_early(enum err e)
 	return e == ERR_BUSY || e == ERR_NOT_READY || e == ERR_RATE_LIMITED;
 }
 
-static enum err ask_once(struct asker *s, const char *method, json_t *params,
-			 json_t **result)
+static enum err ask_once(struct node_client *s, const char *method,
+			 json_t *params, json_t **result)
 {
 	if (s->cli->remote)
 		return remote_ask_unproven(s->cli->remote, method, params,
@@ -45,8 +45,8 @@ static enum err ask_once(struct asker *s, const char *method, json_t *params,
 				 s->error);
 }
 
-enum err asker_ask(struct asker *s, const char *method, json_t *params,
-		   json_t **result)
+enum err node_client_call(struct node_client *s, const char *method,
+			  json_t *params, json_t **result)
 {
 	const uint64_t until_ms = clock_mono_ms() + s->cli->timeout_ms;
 
@@ -62,21 +62,22 @@ enum err asker_ask(struct asker *s, const char *method, json_t *params,
 
 /* --- Pipelined requests --- */
 
-struct asking {
-	struct asker *asker;
+struct pipeline {
+	struct node_client *node;
 	const char *method;
 	const json_t *questions;
-	asker_taker *take;
+	node_client_visit *take;
 	void *context;
 	size_t sent, answered;
 	json_t *later; /* indexes of the requests to retry */
 };
 
-static enum err ask_alone(struct asking *a, size_t index)
+static enum err ask_alone(struct pipeline *a, size_t index)
 {
 	json_t *result;
-	enum err e = asker_ask(a->asker, a->method,
-			       json_array_get(a->questions, index), &result);
+	enum err e =
+		node_client_call(a->node, a->method,
+				 json_array_get(a->questions, index), &result);
 
 	if (!e)
 		e = a->take(a->context, index, result);
@@ -84,7 +85,7 @@ static enum err ask_alone(struct asking *a, size_t index)
 	return e == ERR_UNKNOWN_ACCOUNT ? ERR_OK : e;
 }
 
-static void fill_window(struct asking *a)
+static void fill_window(struct pipeline *a)
 {
 	struct lines out = {0};
 
@@ -102,11 +103,11 @@ static void fill_window(struct asking *a)
 		lines_append(&out, "}\n", 2);
 	}
 	if (out.size > 0)
-		admin_client_queue(a->asker->client, out.data, out.size);
+		admin_client_queue(a->node->client, out.data, out.size);
 	lines_fini(&out);
 }
 
-static enum err take_answer(struct asking *a, const json_t *answer)
+static enum err take_answer(struct pipeline *a, const json_t *answer)
 {
 	const json_t *refusal = json_object_get(answer, "error");
 	json_t *result = json_object_get(answer, "result");
@@ -121,9 +122,9 @@ static enum err take_answer(struct asking *a, const json_t *answer)
 		return a->take(a->context, index, result);
 	if (!refusal)
 		return admin_error_set(
-			a->asker->error, ERR_RPC_PARSE,
+			a->node->error, ERR_RPC_PARSE,
 			"the node's response does not match any request");
-	e = admin_error_take(a->asker->error, refusal);
+	e = admin_error_take(a->node->error, refusal);
 	if (!is_ours || !(is_early(e) || e == ERR_UNKNOWN_ACCOUNT))
 		return e;
 	if (is_early(e))
@@ -131,9 +132,9 @@ static enum err take_answer(struct asking *a, const json_t *answer)
 	return ERR_OK;
 }
 
-static enum err exchange(struct asking *a)
+static enum err exchange(struct pipeline *a)
 {
-	const struct asker *s = a->asker;
+	const struct node_client *s = a->node;
 	struct pollfd p = {.fd = admin_client_fd(s->client), .events = POLLIN};
 	const uint64_t wait_ms = s->cli->timeout_ms + GRACE_MS;
 	struct bytes line;
@@ -156,12 +157,12 @@ static enum err exchange(struct asking *a)
 	return e;
 }
 
-enum err asker_ask_each(struct asker *s, const char *method,
-			const json_t *questions, asker_taker *take,
-			void *context)
+enum err node_client_call_each(struct node_client *s, const char *method,
+			       const json_t *questions, node_client_visit *take,
+			       void *context)
 {
-	struct asking a = {s,	 method,  questions,
-			   take, context, .later = json_array()};
+	struct pipeline a = {s,	   method,  questions,
+			     take, context, .later = json_array()};
 	enum err e = ERR_OK;
 
 	while (!e && a.answered < json_array_size(questions)) {
