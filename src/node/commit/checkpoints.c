@@ -55,6 +55,7 @@ struct slot {
 	bool certified;
 	struct checkpoint_vote own; /* height 0: not signed */
 	uint64_t asked_ms;
+	uint32_t requests; /* so far; selects the next peer */
 };
 
 /* One that is missing and has no slot. */
@@ -833,7 +834,7 @@ void checkpoints_on_second(struct node *n)
 		    now < s->asked_ms + ASK_AFTER_MS)
 			continue;
 		s->asked_ms = now;
-		request(n, s->votes.height, sync_next_rotation(n));
+		request(n, s->votes.height, s->requests++);
 		vote_again(n, s);
 	}
 	certified_state_on_second(n);

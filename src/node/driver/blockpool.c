@@ -11,6 +11,7 @@ struct blockpool {
 	struct pooled_block *by_digest;
 	struct batch_ref scratch[LIMIT_BLOCK_BATCHES];
 	struct hash expected[BLOCKPOOL_EXPECTED]; /* a ring; zero: free */
+	uint32_t turns[BLOCKPOOL_EXPECTED];	  /* parallel to `expected` */
 	unsigned int expected_next;
 };
 
@@ -78,12 +79,17 @@ static struct hash *find_expected(const struct blockpool *pool,
 	return NULL;
 }
 
-void blockpool_expect(struct blockpool *pool, const struct hash *digest)
+uint32_t blockpool_expect(struct blockpool *pool, const struct hash *digest)
 {
-	if (find_expected(pool, digest))
-		return;
-	pool->expected[pool->expected_next] = *digest;
-	pool->expected_next = (pool->expected_next + 1) % BLOCKPOOL_EXPECTED;
+	const struct hash *known = find_expected(pool, digest);
+	const unsigned int at = pool->expected_next;
+
+	if (known)
+		return ++pool->turns[known - pool->expected];
+	pool->expected[at] = *digest;
+	pool->turns[at] = at;
+	pool->expected_next = (at + 1) % BLOCKPOOL_EXPECTED;
+	return at;
 }
 
 bool blockpool_is_expected(const struct blockpool *pool,

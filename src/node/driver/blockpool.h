@@ -52,10 +52,12 @@ void blockpool_each(struct blockpool *pool,
 		    void (*visit)(void *context, struct pooled_block *block),
 		    void *context);
 
-/* A body of this digest is asked for. The last BLOCKPOOL_EXPECTED of them are
- * remembered, until they are added. */
+/* Record a request for a block. The last BLOCKPOOL_EXPECTED digests are
+ * remembered until their blocks are added. Returns a number for choosing the
+ * peer. It differs between blocks at first, and grows by one with each request
+ * for the same block, so that these requests reach every peer. */
 #define BLOCKPOOL_EXPECTED 256u
-void blockpool_expect(struct blockpool *pool, const struct hash *digest);
+uint32_t blockpool_expect(struct blockpool *pool, const struct hash *digest);
 bool blockpool_is_expected(const struct blockpool *pool,
 			   const struct hash *digest);
 

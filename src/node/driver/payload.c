@@ -59,10 +59,9 @@ void payload_request_block(struct node *n, const struct hash *digest,
 {
 	const struct wire_block_request m = {.digest = *digest};
 	struct bytes body = wire_encode_block_request(node_arena(n, 0), &m);
+	const uint32_t turn = blockpool_expect(n->blocks, digest);
 
-	blockpool_expect(n->blocks, digest);
-	ask_peer(n, peer_for(n, from, sync_next_rotation(n) % 4),
-		 WIRE_BLOCK_REQUEST, body);
+	ask_peer(n, peer_for(n, from, turn), WIRE_BLOCK_REQUEST, body);
 }
 
 /* First from who sent the block that lists it, then from its origin, then from

@@ -831,11 +831,6 @@ void sync_on_blocks(struct node *n, const struct public_key *peer,
 		take_answer(n, peer, &m, asked_for);
 }
 
-uint32_t sync_next_rotation(struct node *n)
-{
-	return n->sync.turn++;
-}
-
 const struct public_key *sync_pick_peer(struct node *n, uint64_t height)
 {
 	return claims_pick(&n->sync.claims, height, clock_mono_ms());

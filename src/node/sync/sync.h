@@ -35,7 +35,6 @@ struct sync_state {
 	struct public_key asked; /* peer of the pending request */
 	uint64_t asked_ms;	 /* monotonic; 0: no pending request */
 	struct import *checking; /* response being verified, or NULL */
-	uint32_t turn;		 /* rotates other requests over the peers */
 	bool lacked;		 /* a block body was missing at the last tick */
 	bool syncing;
 	struct lasting behind;
@@ -84,8 +83,6 @@ void sync_continue(struct node *n);
 /* Call after a new consensus instance has started, so that it does not vote
  * while the node is behind. */
 void sync_turn(struct node *n);
-/* A counter that spreads other modules' requests over the peers. */
-uint32_t sync_next_rotation(struct node *n);
 /* A peer that claims blocks above `height`, or NULL. */
 const struct public_key *sync_pick_peer(struct node *n, uint64_t height);
 /* Unverified; 0 if the peer has reported none. */

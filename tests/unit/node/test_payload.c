@@ -3,6 +3,7 @@
 #include "tests/unit/support/node_fixture.h"
 
 #include "base/protocol.h"
+#include "net/codec.h"
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"
 #include "node/driver/payload.h"
@@ -28,7 +29,7 @@ static void note_question(struct host *h, const struct public_key *peer,
 static bool are_linked(struct scene *s, void *context)
 {
 	(void)context;
-	for (size_t i = 0; i < ME; i++) {
+	for (size_t i = 0; i < s->me; i++) {
 		if (!net_peer_is_up(s->node->net, &s->b.keys[i]))
 			return false;
 	}
@@ -60,6 +61,64 @@ static void a_missing_batch_is_requested_from_every_peer(void **state)
 	scene_block(s, &b, NULL);
 	scene_propose(s, b.header.proposer, &b, b.header.proposer, NULL);
 	scene_wait(s, all_were_asked, asked);
+	scene_free(s);
+}
+
+#define MANY_VOTERS 7u
+
+struct block_requests {
+	struct scene *scene;
+	uint32_t count;
+	uint32_t peers[MANY_VOTERS]; /* a bit set for each block */
+};
+
+static void note_block_request(struct host *h, const struct public_key *peer,
+			       uint8_t kind, struct bytes body)
+{
+	struct block_requests *r = h->hook_context;
+	struct wire_block_request m;
+
+	(void)peer;
+	if (kind != WIRE_BLOCK_REQUEST)
+		return;
+	assert_int_equal(
+		wire_decode_block_request(&m, &r->scene->arena, body, NULL),
+		ERR_OK);
+	r->peers[m.digest.b[0]] |= 1u << (h - r->scene->b.hosts);
+	r->count++;
+}
+
+static bool all_requests_arrived(struct scene *s, void *context)
+{
+	const struct block_requests *r = context;
+
+	(void)s;
+	return r->count == MANY_VOTERS * MANY_VOTERS;
+}
+
+/* There are as many blocks as validators, so a counter that the blocks shared
+ * would select the same peer for a block in every round. */
+static void each_missing_block_is_requested_from_every_peer(void **state)
+{
+	static const uint64_t EQUAL[MANY_VOTERS] = {1, 1, 1, 1, 1, 1, 1};
+	struct scene *s = scene_new(EQUAL, MANY_VOTERS, MANY_VOTERS - 1);
+	struct block_requests r = {.scene = s};
+
+	(void)state;
+	for (size_t i = 0; i < s->me; i++) {
+		scene_connect(s, i);
+		s->b.hosts[i].hook = note_block_request;
+		s->b.hosts[i].hook_context = &r;
+	}
+	scene_wait(s, are_linked, NULL);
+	for (uint32_t i = 0; i < MANY_VOTERS * MANY_VOTERS; i++) {
+		const struct hash digest = {{(uint8_t)(i % MANY_VOTERS), 1}};
+
+		payload_request_block(s->node, &digest, 0);
+	}
+	scene_wait(s, all_requests_arrived, &r);
+	for (size_t i = 0; i < MANY_VOTERS; i++)
+		assert_int_equal(r.peers[i], (1u << s->me) - 1);
 	scene_free(s);
 }
 
@@ -182,6 +241,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_missing_batch_is_requested_from_every_peer),
+		cmocka_unit_test(
+			each_missing_block_is_requested_from_every_peer),
 		cmocka_unit_test(a_vote_waits_until_it_is_durable),
 		cmocka_unit_test(a_block_of_a_newer_version_gets_no_vote),
 		cmocka_unit_test(finality_waits_until_the_own_vote_is_durable),
