@@ -52,6 +52,7 @@ include src/backup/Makefile.inc
 include src/statesync/Makefile.inc
 # The libraries that the daemon and the command line share.
 SHARED_LIBS = libstatesync.a libbackup.a libconfig.a libdb.a
+include src/bridge/Makefile.inc
 include src/node/Makefile.inc
 include src/node/archive/Makefile.inc
 include src/node/monitor/Makefile.inc

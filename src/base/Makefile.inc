@@ -2,6 +2,7 @@ noinst_LIBRARIES += libbase.a
 libbase_a_SOURCES = \
 	src/base/arena.c src/base/arena.h \
 	src/base/assert.h \
+	src/base/background_job.c src/base/background_job.h \
 	src/base/bucket.c src/base/bucket.h \
 	src/base/build_info.h \
 	src/base/bytes.c src/base/bytes.h \

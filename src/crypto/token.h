@@ -19,6 +19,9 @@
 
 #include "crypto/keystore.h"
 
+/* The health of a token, in order of severity. */
+enum token_state { TOKEN_UNUSED, TOKEN_WORKS, TOKEN_UNTESTED, TOKEN_FAILS };
+
 /* Check the form of a URI without contacting a token. ERR_USAGE. */
 enum err token_check_uri(const char *uri, struct err_text *text) MUST_USE;
 

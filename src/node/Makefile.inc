@@ -1,6 +1,6 @@
 noinst_LIBRARIES += libnode.a
 libnode_a_SOURCES = \
-	src/node/background_job.c src/node/background_job.h \
+	src/node/bridge_host.c src/node/bridge_host.h \
 	src/node/signer.c src/node/signer.h \
 	src/node/stop_signals.c src/node/stop_signals.h \
 	src/node/names.c src/node/names.h \
@@ -12,47 +12,11 @@ libnode_a_SOURCES = \
 	src/node/api/backup_stream.c src/node/api/backup_stream.h \
 	src/node/api/events.c src/node/api/events.h \
 	src/node/api/can_stop.c src/node/api/can_stop.h \
+	src/node/api/chains.c src/node/api/chains.h \
 	src/node/api/diagnosis.c src/node/api/diagnosis.h \
 	src/node/api/health.c src/node/api/health.h \
 	src/node/api/listener.c src/node/api/listener.h \
 	src/node/api/receipts.c src/node/api/receipts.h \
-	src/node/bridge/balances.c \
-	src/node/bridge/binding.c \
-	src/node/bridge/bridge.h \
-	src/node/bridge/cancellations.c \
-	src/node/bridge/canceller.c \
-	src/node/bridge/chain_answers.c \
-	src/node/bridge/chain_keys.c src/node/bridge/chain_keys.h \
-	src/node/bridge/token_signer.c src/node/bridge/token_signer.h \
-	src/node/bridge/chain_tasks.c \
-	src/node/bridge/contract_calls.c \
-	src/node/bridge/contract_check.c \
-	src/node/bridge/counters.c \
-	src/node/bridge/delayed_batches.c \
-	src/node/bridge/delayed_rotations.c \
-	src/node/bridge/deposit_check.c \
-	src/node/bridge/dry_run.c \
-	src/node/bridge/effect_check.c \
-	src/node/bridge/effects.c src/node/bridge/effects.h \
-	src/node/bridge/event_check.c \
-	src/node/bridge/foreign.c \
-	src/node/bridge/gateway_head.c \
-	src/node/bridge/key_proof.c \
-	src/node/bridge/log_range.c \
-	src/node/bridge/lost_batch.c \
-	src/node/bridge/lost_deposits.c \
-	src/node/bridge/mainchain.c src/node/bridge/mainchain.h \
-	src/node/bridge/observations.c \
-	src/node/bridge/proxy_check.c \
-	src/node/bridge/relay.c \
-	src/node/bridge/reports.c \
-	src/node/bridge/rotations.c \
-	src/node/bridge/shared_reads.c src/node/bridge/shared_reads.h \
-	src/node/bridge/simulate.c \
-	src/node/bridge/size_check.c \
-	src/node/bridge/theft.c \
-	src/node/bridge/turns.c src/node/bridge/turns.h \
-	src/node/bridge/vault_check.c \
 	src/node/commit/apply.c src/node/commit/apply.h \
 	src/node/commit/certified_state.c src/node/commit/certified_state.h \
 	src/node/commit/checkpoints.c src/node/commit/checkpoints.h \
@@ -115,11 +79,11 @@ libnode_a_CFLAGS = $(AM_CFLAGS) $(LIBCYAML_CFLAGS) $(JANSSON_CFLAGS)
 bin_PROGRAMS += bcai-govd
 bcai_govd_SOURCES = src/node/main.c
 bcai_govd_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
-bcai_govd_LDADD = libnode.a $(SHARED_LIBS) \
+bcai_govd_LDADD = libnode.a libbridge.a $(SHARED_LIBS) \
 	$(HTTP_LIBS) libadmin.a libmonitor.a $(NET_LIBS) $(GENESIS_LIBS) \
 	$(STORAGE_LIBS) $(CHAIN_LIBS) $(LEDGER_LIBS) $(PROTO_LIBS) \
 	$(CRYPTO_LIBS) $(LIBCYAML_LIBS) $(JANSSON_LIBS) $(EV_LIBS) $(M_LIBS) $(PTHREAD_LIBS)
-EXTRA_DIST += src/node/README.md src/node/bridge/README.md \
+EXTRA_DIST += src/node/README.md \
 	src/node/pruning/README.md src/node/sync/README.md
 
 if HAVE_CMOCKA
@@ -170,20 +134,10 @@ test_txpool_SOURCES = tests/unit/node/test_txpool.c
 test_txpool_LDADD = libnode.a $(PROTO_LIBS) $(LEDGER_LIBS) $(EV_LIBS) \
 	$(PTHREAD_LIBS) $(CMOCKA_LIBS)
 
-check_PROGRAMS += test_turns
-TESTS += test_turns
-test_turns_SOURCES = tests/unit/node/test_turns.c
-test_turns_LDADD = libnode.a $(CMOCKA_LIBS)
-
 check_PROGRAMS += test_own_txs
 TESTS += test_own_txs
 test_own_txs_SOURCES = tests/unit/node/test_own_txs.c
 test_own_txs_LDADD = $(test_txpool_LDADD)
-
-check_PROGRAMS += test_effects
-TESTS += test_effects
-test_effects_SOURCES = tests/unit/node/test_effects.c
-test_effects_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 # Tests that link a complete node.
 NODE_FIXTURE = tests/unit/support/node_fixture.c tests/unit/support/node_fixture.h \

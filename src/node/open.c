@@ -3,6 +3,7 @@
  * resume_work pass stored batches and blocks to them. */
 #include "node/state.h"
 
+#include "bridge/bridge.h"
 #include "node/open.h"
 #include "admin/json/genesis_json.h"
 #include "backup/unpack.h"
@@ -20,7 +21,7 @@
 #include "node/api/backup_stream.h"
 #include "node/api/receipts.h"
 #include "node/archive/archive.h"
-#include "node/bridge/bridge.h"
+#include "node/bridge_host.h"
 #include "node/commit/certified_state.h"
 #include "node/commit/commit.h"
 #include "node/commit/local_anchors.h"
@@ -672,7 +673,9 @@ static uint64_t own_now_ms(void *context)
 
 static void on_own_decided(void *context)
 {
-	mainchain_on_decided(context);
+	const struct node *n = context;
+
+	mainchain_on_decided(n->mainchain);
 }
 
 static bool own_sign(void *context, struct signature *out,
@@ -812,7 +815,7 @@ static enum err open_modules(struct node *n, void (*on_loaded)(struct node *),
 	if (e == ERR_OK)
 		e = open_net(n, text);
 	if (e == ERR_OK)
-		e = mainchain_open(n, text);
+		e = bridge_host_open(n, text);
 	if (e == ERR_OK && on_loaded)
 		on_loaded(n);
 	if (e == ERR_OK)
@@ -892,7 +895,7 @@ void node_free(struct node **pn)
 	txpool_free(&n->txpool);
 	tx_relay_close(n);
 	notify_close(n);
-	mainchain_free(n);
+	bridge_host_close(n);
 	own_txs_free(&n->own_txs);
 	admin_server_free(&n->admin);
 	archive_close(n);

@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/histogram.h"
 #include "crypto/sign.h"
+#include "crypto/token.h"
 
 struct ev_loop;
 struct signer;
@@ -23,9 +24,6 @@ enum signer_purpose {
 	SIGNER_PROBE,
 	SIGNER_PURPOSES
 };
-
-/* In order of severity. */
-enum token_state { TOKEN_UNUSED, TOKEN_WORKS, TOKEN_UNTESTED, TOKEN_FAILS };
 
 struct signer_config {
 	struct ev_loop *loop;

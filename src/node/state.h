@@ -133,7 +133,8 @@ struct node {
 	struct alerts *alerts;
 	const struct listeners *listeners; /* borrowed; NULL: not attached */
 	struct own_txs *own_txs;
-	struct mainchain *mainchain; /* NULL: none is configured */
+	struct mainchain *mainchain; /* the bridge */
+	struct ev_timer bridge_timer;
 
 	uint64_t woke_us;	  /* when this turn of the loop began */
 	uint64_t longest_turn_us; /* since a snapshot was last begun */

@@ -53,7 +53,7 @@ nodesim_SOURCES = \
 	tests/nodesim/threads.c \
 	tests/nodesim/world.c \
 	tests/nodesim/world.h
-nodesim_LDADD = libgenerator.a libnode.a $(CLI_LIBS)
+nodesim_LDADD = libgenerator.a libnode.a libbridge.a $(CLI_LIBS)
 nodesim_LDFLAGS = $(AM_LDFLAGS) -Wl,@nodesim.wraps
 EXTRA_nodesim_DEPENDENCIES = nodesim.wraps
 CLEANFILES += nodesim.wraps

@@ -1,6 +1,7 @@
 /* The admin socket's questions, answered from the node's parts. */
 #include "node/state.h"
 
+#include "bridge/bridge.h"
 #include "node/api/backend.h"
 #include "base/arena.h"
 #include "base/clock.h"
@@ -12,11 +13,11 @@
 #include "ledger/receipt.h"
 #include "node/api/backup_stream.h"
 #include "node/api/can_stop.h"
+#include "node/api/chains.h"
 #include "node/api/events.h"
 #include "node/api/health.h"
 #include "node/api/receipts.h"
 #include "node/archive/archive.h"
-#include "node/bridge/bridge.h"
 #include "node/commit/certified_state.h"
 #include "node/commit/commit.h"
 #include "node/commit/local_anchors.h"
@@ -646,9 +647,10 @@ static enum err get_checkpoint(void *ctx, uint64_t height,
 
 static size_t get_health(void *ctx, struct admin_check *out, size_t max)
 {
-	size_t count = health_look(ctx, out, max);
+	struct node *n = ctx;
+	size_t count = health_look(n, out, max);
 
-	return count + mainchain_health(ctx, &out[count], max - count);
+	return count + mainchain_health(n->mainchain, &out[count], max - count);
 }
 
 static enum err get_ready(void *ctx, struct err_text *text)

@@ -2,9 +2,9 @@
 #include "node/api/backup_stream.h"
 
 #include "backup/source.h"
+#include "base/background_job.h"
 #include "base/clock.h"
 #include "base/log.h"
-#include "node/background_job.h"
 #include "node/commit/commit.h"
 #include "node/state.h"
 #include "node/sync/snapshots.h"

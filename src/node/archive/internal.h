@@ -2,9 +2,9 @@
 #ifndef BCAI_NODE_ARCHIVE_INTERNAL_H
 #define BCAI_NODE_ARCHIVE_INTERNAL_H
 
+#include "base/background_job.h"
 #include "node/archive/archive.h"
 #include "node/archive/block_range.h"
-#include "node/background_job.h"
 #include "node/state.h"
 
 #define PEERS_ASKED_MAX 16u /* per request */

@@ -4,10 +4,10 @@
 #include "node/commit/apply.h"
 
 #include "base/protocol.h"
+#include "bridge/bridge.h"
 #include "db/ballot_packing.h"
 #include "db/stored_state.h"
 #include "node/api/events.h"
-#include "node/bridge/bridge.h"
 #include "node/commit/certified_state.h"
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"
@@ -376,7 +376,7 @@ static void block_is_durable(struct node *n, struct pending_write *w)
 	tell(n, &applied->refusals);
 	backend_publish(n, applied->height);
 	pending_reads_on_durable(n);
-	mainchain_on_block(n);
+	mainchain_on_block(n->mainchain);
 	applied_free(applied);
 	upgrade_stop_if_due(n);
 }

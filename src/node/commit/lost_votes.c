@@ -1,9 +1,9 @@
 #include "node/commit/lost_votes.h"
 
+#include "base/background_job.h"
 #include "base/log.h"
 #include "db/checkpoint_note.h"
 #include "db/checkpoint_replay.h"
-#include "node/background_job.h"
 #include "node/commit/checkpoints.h"
 #include "node/state.h"
 

@@ -3,9 +3,9 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "bridge/bridge.h"
 #include "node/api/diagnosis.h"
 #include "node/api/listener.h"
-#include "node/bridge/bridge.h"
 #include "node/commit/commit.h"
 #include "node/driver/clocks.h"
 #include "node/epoch/upgrade.h"
@@ -213,7 +213,7 @@ void monitor_read(struct node *n, struct readings *out)
 	read_queues(n, out);
 	read_disk(n, out);
 	monitor_read_proposals(n, out);
-	mainchain_measure(n, out);
+	mainchain_measure(n->mainchain, out);
 	read_token(n, out);
 	delays_read(n, out);
 	readings_set_counts(out, METRIC_CHAIN_ALERTS, n->monitor->chain_alerts);

@@ -4,8 +4,8 @@
 
 #include "base/clock.h"
 #include "base/span.h"
+#include "bridge/bridge.h"
 #include "governance/query/index.h"
-#include "node/bridge/bridge.h"
 #include "node/driver/clocks.h"
 #include "node/sync/sync.h"
 
@@ -43,7 +43,9 @@ static void read_executions(struct node *n, struct readings *out)
 	while (index_next(&walk, &place)) {
 		const struct proposal *p = governance_proposal(g, place.number);
 		const uint64_t held_ms =
-			p->on_chain ? mainchain_held_until_ms(n, p->number) : 0;
+			p->on_chain ? mainchain_held_until_ms(n->mainchain,
+							      p->number)
+				    : 0;
 		const uint64_t due_ms = held_ms > p->execute_after_ms
 						? held_ms
 						: p->execute_after_ms;

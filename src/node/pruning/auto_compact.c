@@ -1,9 +1,9 @@
 /* Scheduling of store compactions in a running node. */
 #include "node/pruning/internal.h"
 
+#include "base/background_job.h"
 #include "base/clock.h"
 #include "base/log.h"
-#include "node/background_job.h"
 #include "node/driver/drive.h"
 #include "node/sync/snapshots.h"
 

@@ -2,10 +2,10 @@
  * plans each step, and the writer applies it. */
 #include "node/pruning/internal.h"
 
+#include "base/background_job.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/protocol.h"
-#include "node/background_job.h"
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"
 

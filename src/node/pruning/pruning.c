@@ -5,10 +5,10 @@
 #include "node/pruning/internal.h"
 
 #include "base/arena.h"
+#include "base/background_job.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "db/retired_records.h"
-#include "node/background_job.h"
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"
 #include "node/sync/snapshots.h"

@@ -1,9 +1,9 @@
 /* Measurement of the store's size, by kind of data, and of its growth. */
 #include "node/pruning/internal.h"
 
+#include "base/background_job.h"
 #include "base/clock.h"
 #include "node/api/health.h"
-#include "node/background_job.h"
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"
 #include "node/sync/closed_ballots.h"

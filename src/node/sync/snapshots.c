@@ -7,9 +7,9 @@
 #include "node/sync/snapshots.h"
 
 #include "base/assert.h"
+#include "base/background_job.h"
 #include "base/clock.h"
 #include "base/log.h"
-#include "node/background_job.h"
 #include "node/commit/certified_state.h"
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"

@@ -24,7 +24,7 @@ result() {
 fresh_tree() {
 	rm -rf "$work/tree"
 	for folder in src/base src/governance/detectors src/ledger \
-		src/storage src/admin src/node/bridge src/node/api src/node/commit \
+		src/storage src/admin src/bridge src/node/api src/node/commit \
 		src/node/sync src/cli/core src/db consensus net \
 		proto tests/unit doc/spec; do
 		mkdir -p "$work/tree/$folder"
@@ -68,26 +68,30 @@ accepts "a rule that is in the specification may be cited" consensus/b.c \
 	'/* SPEC consensus 4: keep the notarization. SPEC consensus 7.2 */'
 for file in open api/backend commit/apply; do
 	accepts "src/node/$file.c may open the bridge's door" \
-		src/node/$file.c '#include "node/bridge/bridge.h"'
+		src/node/$file.c '#include "bridge/bridge.h"'
 done
-accepts "the bridge uses the node, and itself" src/node/bridge/b.c \
-	'#include "node/state.h"
-#include "node/bridge/relay.h"
+refuses "the bridge does not include the node" src/bridge/b.c \
+	'#include "node/state.h"' 'bridge may not include node/state.h'
+refuses "the bridge does not declare the node" src/bridge/b.h \
+	'struct node;' 'bridge may not use struct node; extend bridge/host.h'
+accepts "the bridge uses the ledger, the EVM client and itself" src/bridge/b.c \
+	'#include "ledger/ledger.h"
+#include "bridge/relay.h"
 #include "chain/sender.h"'
 accepts "the detectors are governance" src/governance/detectors/b.c \
 	'#include "governance/detectors/late.h"
 #include "governance/types.h"'
 refuses "the node does not see the bridge" src/node/b.c \
-	'#include "node/bridge/bridge.h"' \
-	'node may not include node/bridge/bridge.h'
+	'#include "bridge/bridge.h"' \
+	'node may not include bridge/bridge.h'
 refuses "nobody sees what is behind the bridge's door" src/node/open.c \
-	'#include "node/bridge/relay.h"' \
-	'only node/bridge/bridge.h may be included from src/node/bridge'
+	'#include "bridge/relay.h"' \
+	'bridge/relay.h is private to src/bridge'
 refuses "the command line does not see the bridge" src/cli/open.c \
-	'#include "node/bridge/bridge.h"' \
-	'cli may not include node/bridge/bridge.h'
-refuses "the bridge does not see the command line" src/node/bridge/b.c \
-	'#include "cli/core/cli.h"' 'node/bridge may not include cli/core/cli.h'
+	'#include "bridge/bridge.h"' \
+	'cli may not include bridge/bridge.h'
+refuses "the bridge does not see the command line" src/bridge/b.c \
+	'#include "cli/core/cli.h"' 'bridge may not include cli/core/cli.h'
 refuses "the detectors are pure" src/governance/detectors/b.c \
 	'#include "base/log.h"' 'pure directory governance includes base/log.h'
 refuses "governance may not use the ledger" src/governance/b.c \

@@ -1,0 +1,58 @@
+noinst_LIBRARIES += libbridge.a
+libbridge_a_SOURCES = \
+	src/bridge/balances.c src/bridge/balances.h \
+	src/bridge/binding.c src/bridge/binding.h \
+	src/bridge/bridge.h \
+	src/bridge/cancellations.c src/bridge/cancellations.h \
+	src/bridge/canceller.c src/bridge/canceller.h \
+	src/bridge/chain_answers.c src/bridge/chain_answers.h \
+	src/bridge/chain_keys.c src/bridge/chain_keys.h \
+	src/bridge/chain_tasks.c src/bridge/chain_tasks.h \
+	src/bridge/contract_calls.c src/bridge/contract_calls.h \
+	src/bridge/contract_check.c src/bridge/contract_check.h \
+	src/bridge/counters.c src/bridge/counters.h \
+	src/bridge/delayed_batches.c src/bridge/delayed_batches.h \
+	src/bridge/delayed_rotations.c src/bridge/delayed_rotations.h \
+	src/bridge/deposit_check.c src/bridge/deposit_check.h \
+	src/bridge/dry_run.c src/bridge/dry_run.h \
+	src/bridge/effect_check.c src/bridge/effect_check.h \
+	src/bridge/effects.c src/bridge/effects.h \
+	src/bridge/event_check.c src/bridge/event_check.h \
+	src/bridge/foreign.c src/bridge/foreign.h \
+	src/bridge/gateway_head.c src/bridge/gateway_head.h \
+	src/bridge/host.h \
+	src/bridge/key_proof.c src/bridge/key_proof.h \
+	src/bridge/log_range.c src/bridge/log_range.h \
+	src/bridge/lost_batch.c src/bridge/lost_batch.h \
+	src/bridge/lost_deposits.c src/bridge/lost_deposits.h \
+	src/bridge/mainchain.c src/bridge/mainchain.h \
+	src/bridge/observations.c src/bridge/observations.h \
+	src/bridge/proxy_check.c src/bridge/proxy_check.h \
+	src/bridge/relay.c src/bridge/relay.h \
+	src/bridge/reports.c src/bridge/reports.h \
+	src/bridge/rotations.c src/bridge/rotations.h \
+	src/bridge/shared_reads.c src/bridge/shared_reads.h \
+	src/bridge/simulate.c src/bridge/simulate.h \
+	src/bridge/size_check.c src/bridge/size_check.h \
+	src/bridge/theft.c src/bridge/theft.h \
+	src/bridge/token_signer.c src/bridge/token_signer.h \
+	src/bridge/turns.c src/bridge/turns.h \
+	src/bridge/vault_check.c src/bridge/vault_check.h
+EXTRA_DIST += src/bridge/README.md
+
+if HAVE_CMOCKA
+# Without libnode.a, so that the tests do not link if the bridge uses the node.
+BRIDGE_LIBS = libbridge.a libconfig.a libdb.a libadmin.a libmonitor.a $(NET_LIBS) \
+	$(GENESIS_LIBS) $(STORAGE_LIBS) $(CHAIN_LIBS) $(LEDGER_LIBS) $(PROTO_LIBS) \
+	$(CRYPTO_LIBS) $(LIBCYAML_LIBS) $(JANSSON_LIBS) $(EV_LIBS) $(M_LIBS) $(PTHREAD_LIBS)
+
+check_PROGRAMS += test_turns
+TESTS += test_turns
+test_turns_SOURCES = tests/unit/bridge/test_turns.c
+test_turns_LDADD = libbridge.a $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_effects
+TESTS += test_effects
+test_effects_SOURCES = tests/unit/bridge/test_effects.c
+test_effects_LDADD = $(BRIDGE_LIBS) $(CMOCKA_LIBS)
+endif

@@ -1,0 +1,146 @@
+#include "bridge/balances.h"
+
+#include "admin/json/json.h"
+#include "base/clock.h"
+#include "bridge/contract_calls.h"
+#include "bridge/effects.h"
+#include "bridge/mainchain.h"
+#include "bridge/shared_reads.h"
+#include "chain/abi.h"
+#include "chain/values.h"
+
+#include <stdlib.h>
+
+#define SYMBOL_BYTES 16u
+#define DECIMALS_MAX 77u /* 10^78 is more than 256 bits hold */
+
+/* The responses for a token. */
+enum { ANSWER_AMOUNT, ANSWER_DECIMALS, ANSWER_SYMBOL, ANSWERS };
+/* The responses for the native coin. The second is requested only from a Safe.
+ */
+enum { COIN_AMOUNT, COIN_MODULE, COIN_ANSWERS };
+
+static bool is_symbol(struct bytes text)
+{
+	if (text.size == 0 || text.size > SYMBOL_BYTES)
+		return false;
+	for (size_t i = 0; i < text.size; i++)
+		if (text.data[i] <= ' ' || text.data[i] > '~')
+			return false;
+	return true;
+}
+
+/* The symbol is optional in ERC-20, and its content is untrusted. */
+static json_t *symbol_value(const json_t *answer)
+{
+	struct bytes data, text;
+	struct reader r;
+	json_t *value;
+
+	if (!json_read_bytes(&data, answer))
+		return json_null();
+	reader_init(&r, data.data, data.size);
+	text = abi_read_bytes(&r);
+	value = !r.bad && is_symbol(text) ? json_text(text.data, text.size)
+					  : json_null();
+	free((void *)(uintptr_t)data.data);
+	return value;
+}
+
+static json_t *decimals_value(const json_t *answer)
+{
+	uint64_t decimals;
+
+	return answer_u64(&decimals, answer) && decimals <= DECIMALS_MAX
+		       ? json_count(decimals)
+		       : json_null();
+}
+
+static void on_answers(void *context, enum err e, const json_t *answers,
+		       const char *data, const struct err_text *text)
+{
+	const bool is_token = json_array_size(answers) == ANSWERS;
+	struct u256 amount;
+	uint64_t enabled;
+	json_t *o;
+
+	(void)data;
+	(void)text;
+	if (e ||
+	    !effect_read(&amount, json_array_get(answers, ANSWER_AMOUNT))) {
+		shared_read_end(context, e ? e : ERR_CHAIN_ANSWER, NULL);
+		return;
+	}
+	o = json_object();
+	json_put(o, "amount", json_u256(&amount));
+	json_put(o, "decimals",
+		 is_token ? decimals_value(
+				    json_array_get(answers, ANSWER_DECIMALS))
+			  : json_count(U256_COIN_PLACES));
+	json_put(o, "symbol",
+		 symbol_value(json_array_get(answers, ANSWER_SYMBOL)));
+	if (json_array_size(answers) == COIN_ANSWERS &&
+	    answer_u64(&enabled, json_array_get(answers, COIN_MODULE)))
+		json_put(o, "module_enabled", json_boolean(enabled != 0));
+	json_put(o, "read_ms", json_u64(clock_wall_ms()));
+	shared_read_end(context, ERR_OK, o);
+}
+
+static json_t *module_query(const struct chain_client *c)
+{
+	uint8_t data[ABI_SELECTOR_BYTES + EVM_WORD_BYTES];
+	struct writer w;
+
+	writer_init(&w, data, sizeof(data));
+	abi_write_selector(&w, "isModuleEnabled(address)");
+	word_write_address(&w, &c->config->contracts.treasury);
+	return client_question(NULL, &c->contract_check.safe,
+			       (struct bytes){data, sizeof(data)}, NULL);
+}
+
+static void ask(struct shared_read *q, const void *subject)
+{
+	const struct effect *held = subject;
+	json_t *questions = json_array();
+
+	json_push(questions, effect_question(held, NULL));
+	if (held->kind == EFFECT_TOKENS) {
+		json_push(questions,
+			  client_question_of(&held->at, "decimals()", NULL));
+		json_push(questions,
+			  client_question_of(&held->at, "symbol()", NULL));
+	} else if (!evm_address_is_zero(&q->client->contract_check.safe)) {
+		json_push(questions, module_query(q->client));
+	}
+	chain_rpc_each(q->client->rpc, questions, on_answers, q);
+}
+
+enum err balance_get(struct chain_client *c, json_t **result,
+		     const struct evm_address *token)
+{
+	bool is_coin = evm_address_is_zero(token);
+	const struct evm_address *safe = &c->contract_check.safe;
+	const bool has_safe = !evm_address_is_zero(safe);
+	const struct effect held = {
+		.kind = is_coin ? EFFECT_COINS : EFFECT_TOKENS,
+		.at = *token,
+		.who = has_safe ? *safe : client_state(c)->contracts.treasury,
+	};
+	const unsigned coin_calls = has_safe ? COIN_ANSWERS : 1;
+	struct shared_read_request request = {.kind = INQUIRY_BALANCE,
+					      .calls = is_coin ? coin_calls
+							       : ANSWERS,
+					      .begin = ask,
+					      .subject = &held};
+	const struct evm_address key[] = {*token, held.who};
+	enum err e;
+
+	/* A module's own balance is zero, which would misreport the funds. */
+	if (!c->contract_check.safe_known)
+		return ERR_CHAIN_ANSWER;
+	keccak256(&request.key, key, sizeof(key));
+	e = shared_read_get(c, result, &request, NULL);
+	if (!e && has_safe)
+		json_put(*result, "safe", json_address(safe));
+	return e;
+}

@@ -1,0 +1,17 @@
+/* Reader of the treasury's balance of the native coin or a token, at the latest
+ * block. If the treasury is the module of a Safe, it is the Safe's balance. */
+#ifndef BCAI_BRIDGE_BALANCES_H
+#define BCAI_BRIDGE_BALANCES_H
+
+#include "base/error.h"
+
+#include <jansson.h>
+
+struct chain_client;
+struct evm_address;
+
+/* As shared_read_get. */
+enum err balance_get(struct chain_client *c, json_t **result,
+		     const struct evm_address *token) MUST_USE;
+
+#endif

@@ -1,0 +1,75 @@
+#include "bridge/cancellations.h"
+
+#include "bridge/chain_tasks.h"
+#include "bridge/delayed_batches.h"
+#include "bridge/gateway_head.h"
+#include "bridge/mainchain.h"
+#include "bridge/relay.h"
+#include "bridge/size_check.h"
+#include "bridge/vault_check.h"
+
+/* A release is not signed while the vault differs from the ledger, and would
+ * block every later chain batch. The check includes validators that signed it
+ * earlier, because otherwise neither message might reach a quorum. A release
+ * that former signers certified blocks nothing once the gateway has it. */
+static bool is_blocked_release(const struct chain_task *t)
+{
+	const struct chain_batch *b = task_batch(t);
+	const struct gateway_head *head = &t->client->head;
+
+	return b->proposal == 0 && !b->certified && vault_differs(t->client) &&
+	       (!b->closed ||
+		(head->seen_ms != 0 && b->nonce >= head->at.next_nonce));
+}
+
+/* Wait until the chain batch is next, because an earlier one may upgrade the
+ * gateway. */
+static bool needs_newer_gateway(const struct chain_task *t)
+{
+	const uint64_t version = head_version(t->client);
+
+	return t->requires_true && version != 0 &&
+	       version < GATEWAY_SAFEGUARDS && relay_has_turn(t) &&
+	       !relay_is_met(t);
+}
+
+bool cancellation_is_needed(const struct chain_task *t)
+{
+	return t->objects || size_check_objects(t) || is_blocked_release(t) ||
+	       needs_newer_gateway(t);
+}
+
+/* The other reasons for cancelling are excluded as follows: a veto is possible
+ * only before certification, a foreign chain batch is never certified, and an
+ * early cancellation has a certificate of its own. */
+bool batch_may_outlive_deadline(const struct chain_client *c,
+				const struct chain_batch *b)
+{
+	const uint64_t now_s =
+		ledger_last_block(c->main->host.ledger)->time_ms / 1000;
+
+	return c->head.version >= GATEWAY_SAFEGUARDS && b->cancelling &&
+	       (b->certified || b->closed) && !b->cancel_certified &&
+	       now_s > b->deadline_s;
+}
+
+bool cancellation_is_withheld(struct chain_task *t)
+{
+	struct chain_task *batch = task_find(t->client, CHAIN_BATCH, t->number);
+
+	if (!task_is_certified(t))
+		t->problem.text[0] = '\0';
+	/* The decision depends on the gateway's version and recent state. */
+	if (!head_is_seen(t->client, t->created_ms))
+		return true;
+	if (!batch || batch->objects)
+		return false;
+	if (!hold_is_known(batch) || relay_is_met(batch))
+		return true;
+	if (batch->hold.until_s == 0 || batch->hold.epoch == 0)
+		return false;
+	err_set(&t->problem, ERR_NOT_READY,
+		"not cancelled: the gateway accepted the batch before its "
+		"deadline, and executes it after the delay");
+	return true;
+}

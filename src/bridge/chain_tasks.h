@@ -1,0 +1,89 @@
+/* Tasks: the chain batches, cancellations, anchors and rotations that this
+ * validator has to sign and relay. */
+#ifndef BCAI_BRIDGE_CHAIN_TASKS_H
+#define BCAI_BRIDGE_CHAIN_TASKS_H
+
+#include "base/bytes.h"
+#include "base/error.h"
+#include "base/limits.h"
+#include "bridge/delayed_batches.h"
+#include "bridge/dry_run.h"
+#include "bridge/proxy_check.h"
+#include "bridge/relay.h"
+#include "bridge/size_check.h"
+#include "crypto/hash.h"
+#include "governance/bridge/mainchain.h"
+#include "governance/payload.h"
+
+struct arena;
+struct chain_client;
+struct lost_batch;
+
+/* The size of an arena for task_call_data(). */
+#define TASK_CALL_BYTES (512u * 1024u)
+
+/* A message that validators sign and relay to the gateway. */
+struct chain_task {
+	struct chain_client *client;
+	enum chain_kind kind;
+	uint64_t number;
+	struct hash goal;	/* names it for the sender */
+	struct dry_run dry_run; /* of a chain batch */
+	bool told;		/* the dry run's result is logged */
+	uint64_t epoch;		/* of the members whose certificate is sent */
+	struct hold hold;
+	struct proxy_check proxies;
+	struct size_check size;
+	bool objects;	    /* this validator wants it cancelled */
+	bool requires_true; /* a call needs gateway version 3 */
+	uint64_t created_ms;
+	uint64_t mined_ms; /* when this node saw its transaction mined, or 0 */
+	enum relay_step step;
+	enum relay_state state;
+	uint64_t since_ms; /* when it could have been sent first; 0: never */
+	uint64_t due_ms;
+	bool accepted;	   /* the gateway would take the call */
+	uint32_t refusals; /* times that it would not have worked */
+	struct err_text problem;
+	struct lost_batch *lost; /* Owned; NULL: the state has it pending. */
+	struct chain_task *next;
+};
+
+/* Create and remove tasks to match the state, and sign those that are due. */
+void tasks_look(struct chain_client *c);
+void tasks_free(struct chain_client *c);
+struct chain_task *task_find(const struct chain_client *c, enum chain_kind kind,
+			     uint64_t number);
+/* The call data for the gateway; `data` is NULL if a part is missing. */
+struct bytes task_call_data(const struct chain_task *t, struct arena *arena);
+/* The chain batch's contents. The caller frees *memory, which `calls` point
+ * into. */
+void task_batch_data(struct chain_batch_data *out,
+		     struct chain_call calls[LIMIT_EXECUTED_ACTIONS],
+		     uint8_t **memory, const struct chain_task *t);
+/* The digest that the signers of that gateway epoch sign. */
+void task_batch_digest(struct hash *out, const struct chain_task *t,
+		       uint64_t epoch);
+/* Also sets t->goal, which differs for each step. */
+void task_set_step(struct chain_task *t, enum relay_step step);
+/* The gateway epoch whose signers sign the task. */
+uint64_t task_epoch(const struct chain_task *t);
+/* This validator's index among those signers; UINT32_MAX if it is not among
+ * them or lacks the key. */
+uint32_t task_place(const struct chain_task *t);
+/* The chain batch that a task is for. */
+const struct chain_batch *task_batch(const struct chain_task *t);
+/* The signatures collected for the task. */
+const struct chain_signatures *task_signed(const struct chain_task *t);
+/* Whether the state has that item pending. */
+bool task_is_wanted(const struct chain_client *c, enum chain_kind kind,
+		    uint64_t number);
+/* The task for a chain batch that the chain has lost, which is kept while the
+ * node runs. NULL if its actions cannot be read. */
+struct chain_task *task_of_lost(struct chain_client *c,
+				const struct chain_batch *b,
+				struct err_text *text);
+/* Whether the task has enough signatures. */
+bool task_is_certified(const struct chain_task *t);
+
+#endif

@@ -1,0 +1,16 @@
+/* Reasons for which a deposit into the vault would be unsafe. Older vaults
+ * accept every deposit, so clients rely on this check. */
+#ifndef BCAI_BRIDGE_DEPOSIT_CHECK_H
+#define BCAI_BRIDGE_DEPOSIT_CHECK_H
+
+#include <stdbool.h>
+
+struct chain_client;
+struct err_text;
+
+/* Whether unbacked stake can withdraw what other accounts deposit. */
+bool unbacked_problem(const struct chain_client *c, struct err_text *text);
+/* Whether a deposit would be unsafe now. */
+bool deposits_refused(const struct chain_client *c, struct err_text *text);
+
+#endif

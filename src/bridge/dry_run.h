@@ -1,0 +1,42 @@
+/* Dry runs, which test a chain batch at the gateway without a transaction. */
+#ifndef BCAI_BRIDGE_DRY_RUN_H
+#define BCAI_BRIDGE_DRY_RUN_H
+
+#include "base/error.h"
+
+#include <jansson.h>
+#include <stdint.h>
+
+struct chain_batch_data;
+struct chain_task;
+struct evm_address;
+
+/* The result of a dry run. */
+enum dry_run_state {
+	DRY_RUN_NONE,
+	DRY_RUN_ASKING,
+	DRY_RUN_GOOD,
+	DRY_RUN_BAD,
+	DRY_RUN_UNKNOWN, /* no endpoint responded */
+};
+
+struct dry_run {
+	enum dry_run_state state;
+	struct err_text reason; /* unless it is good */
+	bool held;		/* succeeds after the gateway's delay */
+};
+
+/* Start a dry run, unless one is in progress. */
+void dry_run_ask(struct chain_task *t);
+/* Build the request, and interpret the revert data of its response. */
+json_t *dry_run_question(const struct chain_batch_data *batch,
+			 const struct evm_address *gateway);
+void dry_run_describe(struct err_text *out, const char *data);
+void dry_run_judge(struct dry_run *out, enum err e, const char *data,
+		   const struct err_text *text);
+/* Whether the gateway still refuses to settle the chain batch as failed.
+ * *until_s is the end of the retry period, or 0 if it must be queued first. */
+bool dry_run_is_still_tried(struct dry_run *out, uint64_t *until_s,
+			    const char *data);
+
+#endif

@@ -1,0 +1,12 @@
+/* Comparison of an executed chain batch's effects with its calls. */
+#ifndef BCAI_BRIDGE_EFFECT_CHECK_H
+#define BCAI_BRIDGE_EFFECT_CHECK_H
+
+struct chain_client;
+struct payload_chain_report;
+
+/* Start the check for the report of an executed chain batch. */
+void effect_check_begin(struct chain_client *c,
+			const struct payload_chain_report *r);
+
+#endif

@@ -1,0 +1,320 @@
+#include "bridge/gateway_head.h"
+
+#include "base/clock.h"
+#include "base/log.h"
+#include "base/span.h"
+#include "bridge/contract_calls.h"
+#include "bridge/mainchain.h"
+#include "chain/abi.h"
+#include "chain/values.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define STANDING_WORDS 7u
+#define SAFETY_WORDS   4u
+#define IDLE_TURNS     8u /* times stagger_ms between polls, at most */
+
+/* --- Request and response --- */
+
+void standing_ask(json_t *questions, const struct chain_client *c,
+		  const uint64_t *block)
+{
+	static const char *const FUNCTIONS[] = {"standing()", "nextNonce()",
+						"lastAnchor()", "epoch()"};
+	/* An earlier block may have the code of the first release. */
+	unsigned count = !c->head.at.has_terms ? 4 : block ? 2 : 1;
+
+	for (unsigned i = 0; i < count; i++)
+		json_array_append_new(
+			questions,
+			client_question_of(&c->config->contracts.gateway,
+					   FUNCTIONS[i], block));
+}
+
+static bool read_first_release(struct gateway_standing *out,
+			       const json_t *answers, size_t at)
+{
+	if (!answer_u64(&out->next_nonce, json_array_get(answers, at + 1)))
+		return false;
+	out->settled = out->next_nonce;
+	if (json_array_size(answers) == at + 2)
+		return chain_result_error(json_array_get(answers, at), NULL) ==
+		       ERR_CHAIN_REVERTED;
+	return answer_u64(&out->last_anchor, json_array_get(answers, at + 2)) &&
+	       answer_u64(&out->epoch, json_array_get(answers, at + 3));
+}
+
+bool standing_read(struct gateway_standing *out, const json_t *answers,
+		   size_t at)
+{
+	uint64_t word[STANDING_WORDS];
+
+	memset(out, 0, sizeof(*out));
+	if (!answer_words(word, STANDING_WORDS, json_array_get(answers, at)))
+		return read_first_release(out, answers, at);
+	*out = (struct gateway_standing){
+		.has_terms = true,
+		.next_nonce = word[0],
+		.last_anchor = word[1],
+		.epoch = word[2],
+		.settled = word[3],
+		.held = word[4],
+		.recovery_s = word[5],
+		.time_s = word[6],
+	};
+	return true;
+}
+
+bool safety_read(struct gateway_safety *out, const json_t *answer)
+{
+	uint64_t word[SAFETY_WORDS];
+
+	if (!answer_words(word, SAFETY_WORDS, answer))
+		return false;
+	*out = (struct gateway_safety){
+		.frozen_since_s = word[0],
+		.handover_from_s = word[1],
+		.rotations_held = word[2],
+		.guards_requests = word[3],
+	};
+	return true;
+}
+
+/* --- State changes --- */
+
+/* Only a chain batch can upgrade the gateway. */
+uint64_t head_version(const struct chain_client *c)
+{
+	return c->head.version >= GATEWAY_SAFEGUARDS ||
+			       c->head.version_settled == c->head.at.settled
+		       ? c->head.version
+		       : 0;
+}
+
+const char *head_time_left(char out[SPAN_BYTES], const struct chain_client *c,
+			   uint64_t until_s)
+{
+	return span_text(
+		out, clock_span_ms(c->head.at.time_s * 1000, until_s * 1000));
+}
+
+static bool recovery_problem(const struct chain_client *c,
+			     struct err_text *text)
+{
+	char span[SPAN_BYTES];
+
+	if (c->head.at.recovery_s == 0)
+		return false;
+	err_set(text, ERR_CHAIN_CONTRACTS,
+		"the recovery set has nominated new signers, who can take over "
+		"the gateway permanently in %s; %s",
+		head_time_left(span, c, c->head.at.recovery_s),
+		c->head.safety.frozen_since_s != 0
+			? "the gateway is frozen, so only the guards can "
+			  "cancel the recovery, with \"chain oppose\""
+			: "any chain batch or anchor accepted before then "
+			  "cancels the recovery");
+	return true;
+}
+
+static bool freeze_problem(const struct chain_client *c, struct err_text *text)
+{
+	if (c->head.safety.frozen_since_s == 0)
+		return false;
+	err_set(text, ERR_CHAIN_CONTRACTS,
+		"the guards have frozen the gateway: it executes no chain "
+		"batch "
+		"and stores no anchor until they lift the freeze or a recovery "
+		"is completed");
+	return true;
+}
+
+static bool handover_problem(const struct chain_client *c,
+			     struct err_text *text)
+{
+	char span[SPAN_BYTES];
+
+	if (c->head.safety.handover_from_s == 0)
+		return false;
+	err_set(text, ERR_CHAIN_CONTRACTS,
+		"a handover is pending: another network can take over the "
+		"gateway in %s, unless the guards stop it",
+		head_time_left(span, c, c->head.safety.handover_from_s));
+	return true;
+}
+
+bool head_problem(const struct chain_client *c, struct err_text *text)
+{
+	return recovery_problem(c, text) || freeze_problem(c, text) ||
+	       handover_problem(c, text);
+}
+
+static void alarm_for(const struct chain_client *c, const char *kind,
+		      const struct err_text *text)
+{
+	log_error(CHAIN, "ALARM: %s: %s", c->name, text->text);
+	client_alert(c, kind, 0);
+}
+
+static void take_safety(struct chain_client *c,
+			const struct gateway_safety *now)
+{
+	const struct gateway_safety before = c->head.safety;
+	struct err_text text;
+
+	c->head.safety = *now;
+	if (now->rotations_held != before.rotations_held ||
+	    now->frozen_since_s != before.frozen_since_s)
+		head_stir(c);
+	if (now->frozen_since_s != before.frozen_since_s) {
+		if (freeze_problem(c, &text))
+			alarm_for(c, "gateway-frozen", &text);
+		else
+			log_info(CHAIN, "%s: the gateway is no longer frozen",
+				 c->name);
+	}
+	if (now->handover_from_s == before.handover_from_s)
+		return;
+	/* A handover that has ended may have changed the binding. */
+	c->contract_check.again_ms = 0;
+	if (handover_problem(c, &text))
+		alarm_for(c, "handover-begun", &text);
+}
+
+static void take(struct chain_client *c, const struct gateway_standing *now,
+		 const struct gateway_safety *safety)
+{
+	const struct gateway_standing before = c->head.at;
+	struct err_text text;
+
+	c->head.at = *now;
+	c->head.seen_ms = clock_mono_ms();
+	/* Version 1 is in place, so the next upgrade emits no digest, whatever
+	 * code the gateway had earlier. */
+	if (!now->has_terms)
+		c->digests_from = 0;
+	take_safety(c, safety);
+	if (now->next_nonce != before.next_nonce ||
+	    now->epoch != before.epoch || now->settled != before.settled ||
+	    now->held != before.held)
+		head_stir(c);
+	/* The signers may have changed: check them immediately. A recovery
+	 * during a freeze can keep the epoch. */
+	if ((before.epoch != 0 && now->epoch != before.epoch) ||
+	    (before.recovery_s != 0 && now->recovery_s == 0))
+		c->contract_check.again_ms = 0;
+	if (now->recovery_s != before.recovery_s && recovery_problem(c, &text))
+		alarm_for(c, "recovery-begun", &text);
+	mainchain_look(c->main);
+}
+
+/* The version was requested before the counters, so it is at least as recent as
+ * the counters of the previous response. */
+static bool take_version(struct chain_client *c,
+			 const struct gateway_standing *now,
+			 const json_t *answer)
+{
+	uint64_t version = 1;
+
+	if (now->has_terms && !answer_u64(&version, answer))
+		return false;
+	/* An upgrade may have bound the gateway. */
+	if (c->head.version != 0 && version != c->head.version)
+		c->contract_check.again_ms = 0;
+	c->head.version = version;
+	c->head.version_settled = c->head.at.settled;
+	return true;
+}
+
+static void on_answers(void *context, enum err e, const json_t *answers,
+		       const char *data, const struct err_text *text)
+{
+	struct chain_client *c = context;
+	struct gateway_head *h = &c->head;
+	const json_t *safety_answer = json_array_get(answers, h->asks_version);
+	const size_t standing_at = (size_t)h->asks_version + h->asks_safety;
+	struct gateway_safety safety = {0};
+	struct gateway_standing now;
+
+	(void)data;
+	h->asking = false;
+	if (e == ERR_OK && standing_read(&now, answers, standing_at) &&
+	    (!h->asks_version ||
+	     take_version(c, &now, json_array_get(answers, 0))) &&
+	    (h->version < GATEWAY_SAFEGUARDS ||
+	     safety_read(&safety, safety_answer))) {
+		h->failures.count = 0;
+		take(c, &now, &safety);
+		return;
+	}
+	failures_note(&h->failures, e, answers, text);
+	if (e != ERR_OK)
+		return;
+	/* The block that upgraded the gateway may have been reverted. */
+	if (chain_result_error(json_array_get(answers, standing_at), NULL) ==
+	    ERR_CHAIN_REVERTED)
+		h->at.has_terms = false;
+	if (h->asks_safety &&
+	    chain_result_error(safety_answer, NULL) == ERR_CHAIN_REVERTED)
+		h->version = 0;
+}
+
+/* --- Scheduling --- */
+
+static void ask_after(struct chain_client *c, uint64_t interval_ms)
+{
+	const struct evm_address *gateway = &c->config->contracts.gateway;
+	json_t *questions;
+
+	if (c->head.asking)
+		return;
+	if (c->head.asked_ms != 0 &&
+	    clock_mono_ms() < c->head.asked_ms + interval_ms) {
+		mainchain_look_at(c->main, c->head.asked_ms + interval_ms);
+		return;
+	}
+	c->head.asking = true;
+	c->head.asked_ms = clock_mono_ms();
+	c->head.asks_version = head_version(c) == 0;
+	c->head.asks_safety =
+		c->head.asks_version || c->head.version >= GATEWAY_SAFEGUARDS;
+	questions = json_array();
+	if (c->head.asks_version)
+		json_array_append_new(
+			questions,
+			client_question_of(gateway, "version()", NULL));
+	if (c->head.asks_safety)
+		json_array_append_new(
+			questions,
+			client_question_of(gateway, "safety()", NULL));
+	standing_ask(questions, c, NULL);
+	chain_rpc_each(c->rpc, questions, on_answers, c);
+}
+
+void head_stir(struct chain_client *c)
+{
+	c->head.stirred_ms = clock_mono_ms();
+}
+
+void head_look(struct chain_client *c)
+{
+	uint64_t most_ms = IDLE_TURNS * c->config->stagger_ms;
+
+	if (c->head.stirred_ms == 0)
+		head_stir(c);
+	if (c->tasks || c->head.seen_ms == 0 || c->head.failures.count > 0)
+		ask_after(c, client_interval_ms(c, c->head.stirred_ms,
+						client_poll_ms(c), most_ms));
+	else
+		ask_after(c, chain_rpc_pace(c->rpc, most_ms));
+}
+
+bool head_is_seen(struct chain_client *c, uint64_t since_ms)
+{
+	if (c->head.seen_ms >= since_ms)
+		return true;
+	if (c->head.asked_ms < since_ms)
+		ask_after(c, 0);
+	return false;
+}

@@ -1,0 +1,113 @@
+/* The state of the bridge and of each configured chain, and the scheduling of
+ * polls.
+ *
+ * Every poll derives the pending work from the replicated state and the chain's
+ * responses, so none of this state has to survive a crash. */
+#ifndef BCAI_BRIDGE_MAINCHAIN_H
+#define BCAI_BRIDGE_MAINCHAIN_H
+
+#include "base/error.h"
+#include "base/files.h"
+#include "base/lasting.h"
+#include "bridge/binding.h"
+#include "bridge/contract_check.h"
+#include "bridge/counters.h"
+#include "bridge/foreign.h"
+#include "bridge/gateway_head.h"
+#include "bridge/host.h"
+#include "bridge/log_range.h"
+#include "bridge/lost_deposits.h"
+#include "bridge/shared_reads.h"
+#include "bridge/theft.h"
+#include "bridge/vault_check.h"
+#include "chain/follower.h"
+#include "chain/rpc.h"
+#include "chain/sender.h"
+#include "config/config.h"
+#include "config/config_chain.h"
+#include "ledger/ledger.h"
+
+struct chain_client {
+	struct mainchain *main;
+	char name[32]; /* "chain 1" */
+	const struct config_chain *config;
+	struct evm_key *payer; /* owned; NULL: this node sends nothing */
+	struct chain_rpc *rpc;
+	struct chain_sender *sender; /* these two once contract_check is good */
+	struct chain_follower *follower; /* and the chain is open */
+	struct err_text unsent; /* why there is no sender; empty: no problem */
+	struct contract_check contract_check;
+	struct gateway_binding binding;
+	struct gateway_head head;
+	struct theft_watch theft;
+	struct lost_deposits lost_deposits;
+	struct log_range range;
+	struct reading reading;
+	struct bygone bygone;
+	struct foreign foreign;
+	struct vault_check vault;
+	struct chain_task *tasks;
+	struct sighting *sightings;
+	struct shared_reads inquiries[SHARED_READ_KINDS];
+	unsigned simulations; /* under way */
+	uint64_t handed;      /* all events up to this final block are known */
+	uint64_t aim, aim_ms; /* a block that was final then, and not handed */
+	uint64_t mark; /* blocks below hold nothing that is not settled */
+	uint64_t mark_ms;
+	uint64_t whole; /* no event is missing up to this block; 0: not known */
+	bool missing;	/* events after it are missing */
+	uint64_t again_ms; /* when they may be read again */
+	struct {
+		uint64_t block, index;
+	} read_back;	   /* effects are checked up to this log */
+	uint64_t upgraded; /* the last block that may have replaced version 1 */
+	uint64_t digests_from; /* a block with a later version; 0: none known */
+	uint64_t certified_cancel; /* 1 + nonce of the last such event */
+	uint64_t stop_vote;	   /* the same for a guard's Stopping event */
+	/* The gateway in the last block whose counters were compared. */
+	struct {
+		uint64_t block, epoch, time_s;
+	} finalised;
+	bool undone;	     /* the gateway has settled less than the state */
+	bool lost;	     /* chain batches that were final are not there */
+	uint64_t lost_nonce; /* the first of them */
+	uint64_t trouble_ms; /* since when; 0: all is well */
+	enum client_trouble { TROUBLE_NONE, TROUBLE_MONEY, TROUBLE_CHAIN } told;
+	struct lasting lasting; /* limits repeated warnings */
+};
+
+struct mainchain {
+	struct bridge_host host;
+	struct evm_key *key;	 /* signs certificates; NULL: an observer */
+	struct chain_keys *keys; /* retired keys; NULL without `key` */
+	struct chain_client clients[CONFIG_CHAINS_MAX];
+	unsigned count;
+	uint64_t look_ms; /* the time of the next poll */
+};
+
+/* Request a poll immediately, or no later than `mono_ms`. */
+void mainchain_look(struct mainchain *m);
+void mainchain_look_at(struct mainchain *m, uint64_t mono_ms);
+const struct governance *client_governance(const struct chain_client *c);
+/* NULL if the ledger has no record of the chain. */
+const struct chain_state *client_state(const struct chain_client *c);
+bool client_is_open(const struct chain_client *c);
+bool client_is_main(const struct chain_client *c);
+/* The version of the protocol that is in force. */
+uint32_t mainchain_protocol(const struct mainchain *m);
+/* Raise an alert. `proposal` is 0 if it concerns no proposal. */
+void client_alert(const struct chain_client *c, const char *kind,
+		  uint32_t proposal);
+/* The validator index of `key`; UINT32_MAX if it is no validator. */
+uint32_t validator_seat(const struct governance *g,
+			const struct public_key *key);
+/* This node's validator index; UINT32_MAX for an observer. */
+uint32_t mainchain_seat(const struct mainchain *m);
+/* Submit a payload that the state lacks. It can be submitted again after its
+ * inclusion, because a validator set change discards signatures and reports. */
+void mainchain_say(struct mainchain *m, const struct payload *p);
+/* A file of this chain in the data directory: "chain-ID.NAME". */
+void client_path(char out[FILE_PATH_BYTES], const struct chain_client *c,
+		 const char *name);
+
+#endif

@@ -1,0 +1,127 @@
+#include "bridge/proxy_check.h"
+
+#include "base/clock.h"
+#include "base/log.h"
+#include "bridge/chain_tasks.h"
+#include "bridge/effects.h"
+#include "bridge/mainchain.h"
+#include "bridge/relay.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+json_t *proxy_question(const struct evm_address *proxy)
+{
+	const struct effect e = {.kind = EFFECT_CODE, .at = *proxy};
+
+	return effect_question(&e, NULL);
+}
+
+bool proxy_read(struct evm_address *out, const json_t *answer)
+{
+	struct u256 word;
+
+	if (!effect_read(&word, answer))
+		return false;
+	memcpy(out->b, word.b + U256_BYTES - EVM_ADDRESS_BYTES,
+	       EVM_ADDRESS_BYTES);
+	return true;
+}
+
+bool proxy_differs(const struct proxy *named, const struct evm_address *found,
+		   struct err_text *text)
+{
+	char at[EVM_ADDRESS_TEXT_BYTES], is[EVM_ADDRESS_TEXT_BYTES];
+	char was[EVM_ADDRESS_TEXT_BYTES];
+
+	if (evm_address_is_zero(&named->implementation) ||
+	    evm_address_equal(found, &named->implementation))
+		return false;
+	evm_address_format(at, &named->at);
+	evm_address_format(is, found);
+	evm_address_format(was, &named->implementation);
+	err_set(text, ERR_CHAIN_CONTRACTS,
+		"proxy %s has implementation %s, but the call requires %s", at,
+		is, was);
+	return true;
+}
+
+static void on_answers(void *context, enum err e, const json_t *answers,
+		       const char *data, const struct err_text *text)
+{
+	struct chain_task *t = context;
+	struct proxy_check *p = &t->proxies;
+	struct evm_address found;
+	bool differs = false;
+
+	(void)data;
+	p->asking = false;
+	for (uint32_t i = 0; i < p->count && !differs; i++) {
+		if (e != ERR_OK ||
+		    !proxy_read(&found, json_array_get(answers, i))) {
+			err_set(&p->problem, ERR_CHAIN_ANSWER,
+				"cannot read the implementation of a proxy "
+				"that the chain batch calls: %.160s",
+				e ? text->text
+				  : "the result is not an EVM word");
+			return;
+		}
+		differs = proxy_differs(&p->list[i], &found, &p->problem);
+	}
+	if (!differs)
+		p->problem.text[0] = '\0';
+	else if (!p->differs)
+		log_warn(CHAIN, "%s, batch %" PRIu64 ": %s", t->client->name,
+			 t->number, p->problem.text);
+	p->differs = differs;
+	p->seen_ms = p->asked_ms;
+	mainchain_look(t->client->main);
+}
+
+void proxy_check_init(struct chain_task *t)
+{
+	struct proxy_check *p = &t->proxies;
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
+	struct chain_batch_data batch;
+	uint8_t *memory;
+
+	if (t->kind != CHAIN_BATCH)
+		return;
+	task_batch_data(&batch, calls, &memory, t);
+	for (uint32_t i = 0; i < batch.call_count; i++)
+		if (!evm_address_is_zero(&calls[i].implementation))
+			p->list[p->count++] = (struct proxy){
+				calls[i].target, calls[i].implementation};
+	free(memory);
+}
+
+void proxy_check_look(struct chain_task *t)
+{
+	struct proxy_check *p = &t->proxies;
+	json_t *questions;
+
+	if (p->count == 0 || relay_is_met(t))
+		return;
+	/* Object only when this chain batch is next, because an earlier one may
+	 * still install the expected implementation. */
+	if (p->differs && relay_has_turn(t) &&
+	    p->seen_ms >= t->client->head.stirred_ms)
+		t->objects = true;
+	if (p->asking || p->asked_ms >= t->client->head.seen_ms)
+		return;
+	p->asking = true;
+	p->asked_ms = clock_mono_ms();
+	questions = json_array();
+	for (uint32_t i = 0; i < p->count; i++)
+		json_array_append_new(questions,
+				      proxy_question(&p->list[i].at));
+	chain_rpc_batch(t->client->rpc, questions, on_answers, t);
+}
+
+bool proxy_check_holds(const struct chain_task *t, uint64_t since_ms)
+{
+	const struct proxy_check *p = &t->proxies;
+
+	return p->count == 0 || (p->seen_ms >= since_ms && !p->differs);
+}

@@ -1,0 +1,457 @@
+/* Certificates on their way to the gateway. What counts is the goal, not the
+ * transaction: a chain batch is done when the gateway is past its nonce, an
+ * anchor when it has it or a later one, whoever brought it.
+ *
+ * A validator whose turn it is looks whether that is so, then whether the call
+ * would work, and sends. A call that the gateway would refuse is never sent; a
+ * chain batch whose actions would fail is queued there and tried at each turn,
+ * and sent all the same once its failure counts, so that this stands on the
+ * chain with the reason. What the gateway holds is sent once more when its time
+ * has come. */
+#include "bridge/relay.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "bridge/chain_tasks.h"
+#include "bridge/contract_calls.h"
+#include "bridge/contract_check.h"
+#include "bridge/dry_run.h"
+#include "bridge/gateway_head.h"
+#include "bridge/key_proof.h"
+#include "bridge/lost_batch.h"
+#include "bridge/mainchain.h"
+#include "bridge/proxy_check.h"
+#include "bridge/turns.h"
+#include "chain/abi.h"
+#include "chain/values.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#define REFUSALS_MAX 3u	   /* turns that a chain batch waits which would fail */
+#define AHEAD_MAX    1024u /* nonces that an emergency overtakes */
+#define RETRY_TURNS  8u	   /* times stagger_ms, between two tries at most */
+
+const char *relay_state_name(enum relay_state state)
+{
+	static const char *const names[] = {"waiting", "checking", "sending",
+					    "done"};
+
+	return names[state];
+}
+
+/* --- Where the gateway stands --- */
+
+bool relay_is_met(const struct chain_task *t)
+{
+	const struct gateway_standing *at = &t->client->head.at;
+
+	if (t->kind == CHAIN_ROTATE)
+		return at->epoch >= t->number;
+	if (t->kind == CHAIN_ANCHOR)
+		return at->last_anchor >= t->number;
+	if (t->kind == CHAIN_CANCEL && t->hold.may_settle)
+		return false;
+	return (at->next_nonce > t->number || t->hold.ahead) &&
+	       t->hold.until_s == 0;
+}
+
+bool relay_has_turn(const struct chain_task *t)
+{
+	const struct chain_client *c = t->client;
+
+	if (t->number <= c->head.at.next_nonce || t->hold.ahead)
+		return true;
+	return t->kind == CHAIN_BATCH && c->head.at.has_terms &&
+	       t->number - c->head.at.next_nonce <= AHEAD_MAX &&
+	       task_batch(t)->emergency;
+}
+
+/* What a chain lost though it was final there its gateway takes from nobody but
+ * the members of then. So these stay until it is there again, or it is known
+ * that they did not sign it. */
+static bool misses_lost(const struct chain_client *c)
+{
+	uint64_t nonce = c->head.at.next_nonce;
+	const struct governance *g = client_governance(c);
+	const struct chain_batch *b =
+		governance_batch(g, c->config->chain_id, nonce);
+
+	if (!b || b->settled.outcome == CHAIN_PENDING ||
+	    c->head.at.epoch > b->epoch ||
+	    c->head.at.epoch <
+		    governance_chain_epoch_at(g, b->chain, b->made_height))
+		return false;
+	for (const struct chain_task *t = c->tasks; t; t = t->next)
+		if (t->lost && t->number == nonce)
+			return !lost_batch_is_nowhere(t);
+	return true;
+}
+
+/* Its certificate must be by the members that the gateway has: so what makes
+ * others its members comes before all that these have signed. */
+static bool is_next(const struct chain_task *t)
+{
+	const bool frozen = t->client->head.safety.frozen_since_s != 0;
+
+	if (t->step == RELAY_HELD)
+		return t->hold.epoch != 0 &&
+		       (t->hold.may_settle ||
+			(!frozen &&
+			 t->client->head.at.time_s >= t->hold.until_s));
+	/* Past its deadline, a chain batch is of use only if it is delayed. */
+	if (t->kind == CHAIN_BATCH && !t->lost && task_batch(t)->cancelling)
+		return false;
+	if (t->client->theft.signers.foreign)
+		return false;
+	/* A lost chain batch was delivered once, so its certificate may fit. */
+	if ((t->size.too_large && !t->lost) ||
+	    task_epoch(t) != t->client->head.at.epoch)
+		return false;
+	if (t->kind == CHAIN_ROTATE)
+		return !misses_lost(t->client) &&
+		       key_proof_is_ready(t->client, t->number);
+	return t->kind == CHAIN_ANCHOR ? !frozen : relay_has_turn(t);
+}
+
+/* --- One try --- */
+
+/* The words that precede the task's number in a log line. */
+static const char *kind_text(const struct chain_task *t)
+{
+	return t->kind == CHAIN_BATCH	 ? "batch"
+	       : t->kind == CHAIN_ROTATE ? "the rotation to epoch"
+	       : t->kind == CHAIN_CANCEL ? "the cancellation of batch"
+					 : "anchor";
+}
+
+static void set_state(struct chain_task *t, enum relay_state state)
+{
+	if (t->state == state)
+		return;
+	log_debug(CHAIN, "chain %" PRIu64 ", %s %" PRIu64 ": %s -> %s",
+		  t->client->config->chain_id, kind_text(t), t->number,
+		  relay_state_name(t->state), relay_state_name(state));
+	t->state = state;
+}
+
+static void try_later(struct chain_task *t)
+{
+	uint64_t stagger_ms = t->client->config->stagger_ms;
+
+	t->refusals++;
+	t->due_ms = clock_mono_ms() +
+		    client_interval_ms(t->client, t->since_ms, stagger_ms,
+				       RETRY_TURNS * stagger_ms);
+	set_state(t, RELAY_WAITING);
+	mainchain_look_at(t->client->main, t->due_ms);
+}
+
+/* What is on its way is no longer wanted. */
+static void step_to(struct chain_task *t, enum relay_step step)
+{
+	relay_drop(t);
+	task_set_step(t, step);
+	set_state(t, RELAY_WAITING);
+}
+
+static void send(struct chain_task *t)
+{
+	static const struct u256 NOTHING;
+	struct chain_client *c = t->client;
+	struct arena arena;
+	struct bytes data;
+
+	arena_init(&arena, TASK_CALL_BYTES);
+	data = task_call_data(t, &arena);
+	if (data.data) {
+		log_info(CHAIN, "chain %" PRIu64 ": %s %s %" PRIu64,
+			 c->config->chain_id,
+			 t->step == RELAY_QUEUE ? "queueing"
+			 : t->step == RELAY_HELD && t->kind == CHAIN_ROTATE
+				 ? "completing"
+				 : "sending",
+			 kind_text(t), t->number);
+		set_state(t, RELAY_SENDING);
+		head_stir(c);
+		if (chain_send(c->sender, &t->goal,
+			       &c->config->contracts.gateway, &NOTHING, data, 0,
+			       &t->problem))
+			try_later(t);
+	}
+	arena_fini(&arena);
+}
+
+/* The certificate is accepted; is what it brings? */
+static void judge(struct chain_task *t)
+{
+	if (t->dry_run.state == DRY_RUN_ASKING)
+		return;
+	if (t->kind == CHAIN_BATCH && t->dry_run.state != DRY_RUN_GOOD &&
+	    t->refusals < REFUSALS_MAX) {
+		t->problem = t->dry_run.reason;
+		try_later(t);
+		return;
+	}
+	send(t);
+}
+
+static void keep_trying(struct chain_task *t, uint64_t until_s)
+{
+	char span[SPAN_BYTES];
+
+	if (until_s == 0) {
+		step_to(t, RELAY_QUEUE);
+		return;
+	}
+	err_set(&t->problem, ERR_CHAIN_REVERTED,
+		"the batch currently fails and is retried for another %s: "
+		"%.160s",
+		head_time_left(span, t->client, until_s),
+		t->dry_run.reason.text);
+	try_later(t);
+}
+
+/* Explain why the gateway would reject the call. */
+static void describe_revert(struct chain_task *t, const char *data)
+{
+	struct contract_check *check = &t->client->contract_check;
+	json_t *value = json_string(data ? data : "0x");
+	struct bytes raw;
+	struct reader r;
+
+	dry_run_describe(&t->problem, data);
+	if (json_read_bytes(&raw, value)) {
+		if (abi_begin(&r, raw, "WaitsFor(uint64)"))
+			err_set(&t->problem, ERR_NOT_READY,
+				"waiting for delayed batch %" PRIu64
+				", because batches that call the gateway are "
+				"executed in order",
+				word_read_u64(&r));
+		/* Gateway version 2 delayed it, so its deadline still applies.
+		 */
+		if (abi_begin(&r, raw, "DeadlinePassed(uint64)") &&
+		    t->step == RELAY_HELD)
+			t->objects = true;
+		if (abi_begin(&r, raw, "RelayerHasCode()") &&
+		    !check->payer_has_code)
+			check->again_ms = 0;
+		free((void *)(uintptr_t)raw.data);
+	}
+	json_decref(value);
+}
+
+static void on_call(void *context, enum err e, const json_t *result,
+		    const char *data, const struct err_text *text)
+{
+	struct chain_task *t = context;
+	uint64_t until_s;
+
+	(void)result;
+	if (e == ERR_SHUTTING_DOWN || t->state != RELAY_CHECKING)
+		return;
+	mainchain_look(t->client->main);
+	if (e == ERR_CHAIN_REVERTED &&
+	    dry_run_is_still_tried(&t->dry_run, &until_s, data)) {
+		keep_trying(t, until_s);
+		return;
+	}
+	t->accepted = e == ERR_OK;
+	/* On another chain no signature fits. */
+	if (e == ERR_CHAIN_REVERTED)
+		chain_rpc_doubt(t->client->rpc);
+	if (e == ERR_CHAIN_REVERTED)
+		describe_revert(t, data);
+	else
+		t->problem = *text;
+	if (e != ERR_OK)
+		try_later(t);
+	else if (t->kind == CHAIN_BATCH)
+		dry_run_ask(t);
+}
+
+static void check(struct chain_task *t)
+{
+	struct chain_client *c = t->client;
+	struct arena arena;
+	struct bytes data;
+
+	arena_init(&arena, TASK_CALL_BYTES);
+	data = task_call_data(t, &arena);
+	if (data.data) {
+		t->accepted = false;
+		set_state(t, RELAY_CHECKING);
+		client_ask(c,
+			   client_question(evm_key_address(c->payer),
+					   &c->config->contracts.gateway, data,
+					   NULL),
+			   on_call, t);
+	}
+	arena_fini(&arena);
+}
+
+static void take_turn(struct chain_task *t)
+{
+	const struct mainchain *m = t->client->main;
+	uint32_t seats = governance_seat_count(client_governance(t->client));
+
+	t->since_ms = clock_mono_ms();
+	t->due_ms = turn_due_ms(t->since_ms,
+				turn_rank(t->number, mainchain_seat(m), seats),
+				t->client->config->stagger_ms);
+}
+
+/* --- What was sent --- */
+
+/* Whether the guards stopped this node's rotation before the node saw it
+ * pending. It must then be submitted again. */
+static bool rotation_was_stopped(struct chain_task *t)
+{
+	if (t->kind != CHAIN_ROTATE || t->step != RELAY_CERTIFICATE)
+		return false;
+	if (t->mined_ms == 0) {
+		t->mined_ms = clock_mono_ms();
+		head_stir(t->client);
+	}
+	return t->hold.seen_ms > t->mined_ms &&
+	       t->client->head.seen_ms > t->mined_ms;
+}
+
+static void watch(struct chain_task *t)
+{
+	struct chain_sent_info info;
+
+	if (!chain_sent_info(t->client->sender, &t->goal, &info)) {
+		set_state(t, RELAY_WAITING);
+		return;
+	}
+	switch (info.state) {
+	case CHAIN_SENT_WAITING:
+		t->problem.text[0] = '\0';
+		return;
+	case CHAIN_SENT_STUCK:
+		err_set(&t->problem, info.error, "%s%s%s",
+			error_info(info.error)->sentence,
+			info.text.text[0] ? ": " : "", info.text.text);
+		/* It has begun to fail since it was checked. */
+		if (info.error == ERR_CHAIN_REVERTED)
+			break;
+		return;
+	case CHAIN_SENT_MINED: /* The gateway was asked before that. */
+		if (t->step == RELAY_QUEUE || rotation_was_stopped(t))
+			break;
+		return;
+	case CHAIN_SENT_REVERTED:
+		err_set(&t->problem, ERR_CHAIN_REVERTED,
+			"the relay transaction reverted");
+		break;
+	}
+	step_to(t, t->step == RELAY_QUEUE ? RELAY_CERTIFICATE : t->step);
+	try_later(t);
+}
+
+/* What is on its way or there stays watched until the goal is settled: the
+ * chain may lose it. */
+static void stop_sending(struct chain_task *t)
+{
+	struct chain_sent_info info;
+
+	if (chain_sent_info(t->client->sender, &t->goal, &info) &&
+	    (info.attempts == 0 || info.state == CHAIN_SENT_STUCK ||
+	     info.state == CHAIN_SENT_REVERTED))
+		chain_send_drop(t->client->sender, &t->goal);
+	t->problem.text[0] = '\0';
+	set_state(t, RELAY_DONE);
+}
+
+bool relay_problem(const struct chain_client *c, struct err_text *text)
+{
+	struct chain_sent_info info;
+
+	for (const struct chain_task *t = c->tasks; t; t = t->next) {
+		if (t->state != RELAY_SENDING ||
+		    !chain_sent_info(c->sender, &t->goal, &info) ||
+		    info.state != CHAIN_SENT_STUCK ||
+		    (info.error != ERR_CHAIN_REFUSED &&
+		     info.error != ERR_CHAIN_FEE_CAP))
+			continue;
+		err_set(text, info.error, "cannot send a transaction: %.200s",
+			t->problem.text);
+		return true;
+	}
+	return false;
+}
+
+void relay_drop(struct chain_task *t)
+{
+	if (t->client->sender)
+		chain_send_drop(t->client->sender, &t->goal);
+}
+
+/* --- Whose turn --- */
+
+void relay_now(struct chain_task *t)
+{
+	t->since_ms = t->due_ms = clock_mono_ms();
+	t->refusals = REFUSALS_MAX;
+	mainchain_look(t->client->main);
+}
+
+static void begin_anew(struct chain_task *t, enum relay_step step)
+{
+	step_to(t, step);
+	t->epoch = task_epoch(t);
+	t->since_ms = 0;
+	t->refusals = 0;
+}
+
+void relay_look(struct chain_task *t)
+{
+	struct chain_client *c = t->client;
+	bool held = t->kind != CHAIN_CANCEL && t->hold.until_s != 0;
+
+	/* What was sent has the certificate of members who are gone. */
+	if (t->epoch != task_epoch(t))
+		begin_anew(t, RELAY_CERTIFICATE);
+	if (!c->sender || !(held || task_is_certified(t)) ||
+	    !head_is_seen(c, 1))
+		return;
+	if (relay_is_met(t)) {
+		stop_sending(t);
+		return;
+	}
+	/* Another relayer may have submitted the rotation already. */
+	if (t->kind == CHAIN_ROTATE && t->hold.asking)
+		return;
+	if (held != (t->step == RELAY_HELD) ||
+	    (t->proxies.differs && t->state != RELAY_WAITING))
+		begin_anew(t, held ? RELAY_HELD : RELAY_CERTIFICATE);
+	if (!is_next(t)) {
+		t->since_ms = 0;
+		return;
+	}
+	if (t->since_ms == 0)
+		take_turn(t);
+	switch (t->state) {
+	case RELAY_DONE: /* The block that had it is gone. */
+		take_turn(t);
+		set_state(t, RELAY_WAITING);
+		return;
+	case RELAY_WAITING:
+		break;
+	case RELAY_CHECKING:
+		if (t->accepted)
+			judge(t);
+		return;
+	case RELAY_SENDING:
+		watch(t);
+		return;
+	}
+	if (clock_mono_ms() < t->due_ms)
+		mainchain_look_at(c->main, t->due_ms);
+	else if (t->step == RELAY_QUEUE)
+		send(t);
+	else if (head_is_seen(c, t->due_ms) && proxy_check_holds(t, t->due_ms))
+		check(t);
+}

@@ -1,0 +1,540 @@
+/* action.simulate: what a chain batch would do, call by call, and what it would
+ * change.
+ *
+ * The verdict is the gateway's own (dry_run.c). The rest comes from
+ * eth_simulateV1, with each call from the gateway's address as it would be
+ * made, and behind them calls that read what they change; an end point without
+ * that method leaves it out. */
+#include "bridge/simulate.h"
+
+#include "admin/json/json.h"
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/protocol.h"
+#include "bridge/contract_calls.h"
+#include "bridge/dry_run.h"
+#include "bridge/effects.h"
+#include "bridge/gateway_head.h"
+#include "bridge/host.h"
+#include "bridge/mainchain.h"
+#include "bridge/proxy_check.h"
+#include "bridge/shared_reads.h"
+#include "chain/call_result.h"
+#include "chain/contracts.h"
+#include "chain/describe.h"
+#include "chain/values.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define CALL_OWN_GAS                                                           \
+	21000u /* which a call inside a transaction does not pay               \
+		*/
+#define CALL_BYTE_GAS 40u
+
+/* Each reader of the socket may ask, and end points count questions. */
+#define SIMULATIONS_MAX 8u
+/* What the calls change, and what pays for that. */
+#define EFFECTS_MAX (2 * LIMIT_EXECUTED_ACTIONS)
+
+#define DECIMALS_MAX 77u /* 10^78 does not fit into 256 bits */
+
+/* A call, and what was read from the chain in order to describe it. */
+struct simulated_call {
+	struct chain_call call; /* its data is owned */
+	bool has_code_hash;
+	struct hash code_hash; /* of the target, if the call names none */
+	int decimals;	       /* of the token in its amount, or -1 */
+};
+
+struct simulation {
+	struct chain_client *client;
+	uint64_t ticket;
+	struct shared_read *shared; /* gets the answer instead; or NULL */
+	json_t *dry_run;	    /* owned questions, each asked once */
+	json_t *simulate;
+	struct simulated_call calls[LIMIT_EXECUTED_ACTIONS];
+	uint32_t at[LIMIT_EXECUTED_ACTIONS]; /* where its result stands */
+	uint32_t call_count;
+	uint32_t reads; /* where the first result of an effect stands */
+	struct effect effects[EFFECTS_MAX];
+	struct u256 before[EFFECTS_MAX];
+	bool known[EFFECTS_MAX]; /* `before` is */
+	uint32_t effect_count;
+	uint32_t change_count; /* of these; the rest are the treasury's */
+	struct proxy targets[LIMIT_EXECUTED_ACTIONS]; /* of each call */
+	struct evm_address
+		behind[LIMIT_EXECUTED_ACTIONS]; /* zeros: it is no proxy */
+	struct dry_run verdict;
+};
+
+static void finish(struct simulation *s, enum err e, const char *text,
+		   json_t *result)
+{
+	if (s->shared) {
+		shared_read_end(s->shared, e, result);
+	} else {
+		const struct bridge_host *host = &s->client->main->host;
+
+		host->respond(host->context, s->ticket, e, text, result);
+		s->client->simulations--;
+	}
+	json_decref(s->dry_run);
+	json_decref(s->simulate);
+	for (uint32_t i = 0; i < s->call_count; i++)
+		free((void *)s->calls[i].call.data.data);
+	free(s);
+}
+
+/* --- The calls --- */
+
+static void add_call(json_t *list, const struct evm_address *from,
+		     const struct chain_call *call)
+{
+	uint64_t gas = call->gas + CALL_OWN_GAS +
+		       CALL_BYTE_GAS * (uint64_t)call->data.size;
+
+	json_array_append_new(
+		list,
+		json_pack("{s:o,s:o,s:o,s:o,s:o}", "from",
+			  json_data(from->b, EVM_ADDRESS_BYTES), "to",
+			  json_data(call->target.b, EVM_ADDRESS_BYTES), "data",
+			  json_data(call->data.data, call->data.size), "value",
+			  json_quantity_u256(&call->value), "gas",
+			  json_quantity(gas)));
+}
+
+/* SPEC main-chain 3: a value comes from the treasury. The gas is that of
+ * gateway version 3, which is enough for a Safe. */
+static void add_provision(json_t *list, const struct chain_contracts *ours,
+			  const struct u256 *value)
+{
+	struct arena arena;
+	struct hash word;
+	struct chain_call call = {.target = ours->treasury, .gas = 150000};
+
+	memcpy(word.b, value->b, HASH_BYTES);
+	arena_init(&arena, 4096);
+	call.data = chain_encode_call(&arena, "provide(uint256)", &word, 1);
+	add_call(list, &ours->gateway, &call);
+	arena_fini(&arena);
+}
+
+static json_t *simulate_params(struct simulation *s,
+			       const struct chain_batch_data *batch)
+{
+	const struct chain_contracts *ours = &s->client->config->contracts;
+	json_t *calls = json_array();
+
+	for (uint32_t i = 0; i < batch->call_count; i++) {
+		if (!u256_is_zero(&batch->calls[i].value))
+			add_provision(calls, ours, &batch->calls[i].value);
+		s->at[i] = (uint32_t)json_array_size(calls);
+		add_call(calls, &ours->gateway, &batch->calls[i]);
+	}
+	s->reads = (uint32_t)json_array_size(calls);
+	for (uint32_t i = 0; i < s->effect_count; i++) {
+		json_t *call = effect_call(&s->effects[i]);
+
+		json_array_append_new(calls, call ? call : json_object());
+	}
+	return json_pack("[{s:[{s:{s:{s:s}},s:o}],s:b},s]", "blockStateCalls",
+			 "stateOverrides", EFFECT_PROBE_ADDRESS, "code",
+			 EFFECT_PROBE_CODE, "calls", calls, "validation", 0,
+			 "latest");
+}
+
+/* --- What came of them --- */
+
+static void put_returned(json_t *o, const struct chain_call *call,
+			 const json_t *result)
+{
+	enum call_verdict verdict;
+	struct bytes returned;
+	const char *reason;
+	int bit;
+
+	if (!json_read_bytes(&returned, json_object_get(result, "returnData")))
+		returned = (struct bytes){NULL, 0};
+	verdict = call_result_evaluate(&reason, call, returned);
+	bit = call_result_bit(returned);
+	free((void *)returned.data);
+	json_put(o, "ok",
+		 verdict == CALL_DOUBTFUL
+			 ? json_null()
+			 : json_boolean(verdict == CALL_SUCCEEDED));
+	json_put(o, "reason", json_string(reason));
+	if (bit >= 0)
+		json_put(o, "returned", json_integer(bit));
+}
+
+static void put_outcome(json_t *o, const struct chain_call *call,
+			const json_t *result)
+{
+	struct err_text reason = {""};
+
+	if (strcmp(json_get_text(result, "status"), "0x1") == 0) {
+		put_returned(o, call, result);
+		return;
+	}
+	if (result)
+		dry_run_describe(&reason, json_get_text(result, "returnData"));
+	json_put(o, "ok", result ? json_false() : json_null());
+	json_put(o, "reason", json_text(reason.text, strlen(reason.text)));
+	if (result)
+		json_put(o, "reverted", json_true());
+}
+
+static json_t *call_result(const struct simulation *s, uint32_t i,
+			   const json_t *result)
+{
+	const struct simulated_call *c = &s->calls[i];
+	char words[ADMIN_CALL_WORDS_BYTES];
+	json_t *o = json_object();
+	uint64_t gas = 0;
+
+	put_outcome(o, &c->call, result);
+	chain_call_describe_scaled(words, sizeof(words), &c->call.target,
+				   c->call.data, &s->client->config->contracts,
+				   c->decimals);
+	json_put(o, "words", json_text(words, strlen(words)));
+	if (call_returns_of(c->call.data) == CALL_RETURNS_BOOLEAN)
+		json_put(o, "boolean", json_true());
+	if (c->has_code_hash)
+		json_put(o, "code_hash", json_hash(&c->code_hash));
+	if (c->decimals >= 0)
+		json_put(o, "decimals", json_integer(c->decimals));
+	json_put(o, "implementation",
+		 evm_address_is_zero(&s->behind[i])
+			 ? json_null()
+			 : json_address(&s->behind[i]));
+	json_put(o, "gas_used",
+		 json_read_quantity(&gas, json_object_get(result, "gasUsed"))
+			 ? json_u64(gas)
+			 : json_null());
+	return o;
+}
+
+/* A proxy tells its new code in an event alone. */
+static bool find_code(struct u256 *out, const struct simulation *s,
+		      const struct effect *e, const json_t *results)
+{
+	const json_t *result;
+	bool found = false;
+	size_t i;
+
+	json_array_foreach (results, i, result)
+		found |= effect_in_logs(out, e, json_object_get(result, "logs"),
+					&s->client->config->contracts);
+	return found;
+}
+
+static void put_changes(const struct simulation *s, json_t *changes,
+			json_t *treasury, const json_t *results)
+{
+	struct u256 after;
+
+	for (uint32_t i = 0; i < s->effect_count; i++) {
+		const struct effect *e = &s->effects[i];
+		const json_t *read = json_array_get(results, s->reads + i);
+
+		if (!s->known[i])
+			continue;
+		if (e->kind == EFFECT_CODE
+			    ? !find_code(&after, s, e, results)
+			    : !effect_read(&after,
+					   json_object_get(read, "returnData")))
+			continue;
+		json_push(i < s->change_count ? changes : treasury,
+			  effect_change(e, &s->before[i], &after));
+	}
+}
+
+static void on_simulated(void *context, enum err e, const json_t *result,
+			 const char *data, const struct err_text *text)
+{
+	struct simulation *s = context;
+	const json_t *results =
+		e ? NULL : json_object_get(json_array_get(result, 0), "calls");
+	bool ok = s->verdict.state == DRY_RUN_GOOD;
+	json_t *o, *calls, *changes, *treasury;
+
+	(void)data;
+	if (e == ERR_SHUTTING_DOWN) {
+		finish(s, e, text->text, NULL);
+		return;
+	}
+	calls = json_array();
+	changes = json_array();
+	treasury = json_array();
+	for (uint32_t i = 0; i < s->call_count; i++)
+		json_push(calls,
+			  call_result(s, i, json_array_get(results, s->at[i])));
+	if (ok)
+		put_changes(s, changes, treasury, results);
+	o = json_object();
+	json_put(o, "ok", json_boolean(ok));
+	json_put(o, "reason",
+		 json_text(s->verdict.reason.text,
+			   strlen(s->verdict.reason.text)));
+	json_put(o, "held", json_boolean(ok && s->verdict.held));
+	json_put(o, "binds",
+		 json_boolean(mainchain_protocol(s->client->main) >=
+			      PROTOCOL_PROXY_BINDING));
+	if (mainchain_protocol(s->client->main) >= PROTOCOL_TRUE_RESULTS &&
+	    s->client->head.version >= GATEWAY_SAFEGUARDS)
+		json_put(o, "checks_results", json_true());
+	if (s->client->head.safety.frozen_since_s != 0)
+		json_put(o, "frozen", json_true());
+	json_put(o, "calls", calls);
+	json_put(o, "changes", changes);
+	json_put(o, "treasury", treasury);
+	json_put(o, "read_ms", json_u64(clock_wall_ms()));
+	finish(s, ERR_OK, NULL, o);
+}
+
+/* An older gateway would take the flag for gas, and report too little gas. */
+static void check_gateway_version(struct simulation *s)
+{
+	const uint64_t version = head_version(s->client);
+
+	if (version == 0 || version >= GATEWAY_SAFEGUARDS)
+		return;
+	for (uint32_t i = 0; i < s->call_count; i++) {
+		if (!s->calls[i].call.require_true)
+			continue;
+		s->verdict.state = DRY_RUN_BAD;
+		snprintf(s->verdict.reason.text, sizeof(s->verdict.reason.text),
+			 "gateway version %" PRIu64
+			 " cannot check that a call returns true; see \"chain "
+			 "upgrade\"",
+			 version);
+	}
+}
+
+static void on_verdict(void *context, enum err e, const json_t *result,
+		       const char *data, const struct err_text *text)
+{
+	struct simulation *s = context;
+
+	(void)result;
+	if (e != ERR_OK && e != ERR_CHAIN_REVERTED) {
+		finish(s, e, text->text, NULL);
+		return;
+	}
+	dry_run_judge(&s->verdict, e, data, text);
+	check_gateway_version(s);
+	for (uint32_t i = 0; i < s->call_count; i++)
+		if (proxy_differs(&s->targets[i], &s->behind[i],
+				  &s->verdict.reason))
+			s->verdict.state = DRY_RUN_BAD;
+	chain_rpc_call(s->client->rpc, "eth_simulateV1",
+		       json_incref(s->simulate), on_simulated, s);
+}
+
+/* Our own proxies change by votes alone. */
+static bool may_be_proxy(const struct simulation *s, uint32_t i)
+{
+	const struct chain_contracts *ours = &s->client->config->contracts;
+	const struct proxy *p = &s->targets[i];
+
+	return !evm_address_is_zero(&p->implementation) ||
+	       (!evm_address_equal(&p->at, &ours->gateway) &&
+		!evm_address_equal(&p->at, &ours->parameters) &&
+		!evm_address_equal(&p->at, &ours->treasury));
+}
+
+static bool lacks_code_hash(const struct chain_call *call,
+			    const struct chain_contracts *ours)
+{
+	static const struct hash NONE;
+	struct reader r;
+
+	/* Payments never name a code hash, and need none. */
+	if (evm_address_equal(&call->target, &ours->treasury) &&
+	    (abi_begin(&r, call->data, "sendNative(address,uint256)") ||
+	     abi_begin(&r, call->data, "sendToken(address,address,uint256)")))
+		return false;
+	return hash_equal(&call->code_hash, &NONE);
+}
+
+/* Add the requests whose results read_details() takes, and return their number.
+ * `questions` may be NULL. */
+static uint32_t request_details(json_t *questions,
+				const struct chain_call *call,
+				const struct chain_contracts *ours)
+{
+	const bool needs_code = lacks_code_hash(call, ours);
+	struct evm_address token;
+	const bool needs_decimals = chain_call_needs_decimals(
+		&token, &call->target, call->data, ours);
+
+	if (questions && needs_code)
+		json_push(questions, json_pack("[s,[o,s]]", "eth_getCode",
+					       json_data(call->target.b,
+							 EVM_ADDRESS_BYTES),
+					       "latest"));
+	if (questions && needs_decimals)
+		json_push(questions,
+			  client_question_of(&token, "decimals()", NULL));
+	return (uint32_t)needs_code + needs_decimals;
+}
+
+/* Returns the position of the next result. */
+static size_t read_details(struct simulated_call *c, const json_t *answers,
+			   size_t at, const struct chain_contracts *ours)
+{
+	struct evm_address token;
+	struct bytes code;
+	uint64_t decimals;
+
+	if (lacks_code_hash(&c->call, ours) &&
+	    json_read_bytes(&code, json_array_get(answers, at++))) {
+		/* Call data for an account without code is a mistake, and the
+		 * hash of such an account depends on whether it exists. */
+		c->has_code_hash = code.size > 0;
+		keccak256(&c->code_hash, code.data, code.size);
+		free((void *)code.data);
+	}
+	if (chain_call_needs_decimals(&token, &c->call.target, c->call.data,
+				      ours) &&
+	    answer_u64(&decimals, json_array_get(answers, at++)) &&
+	    decimals <= DECIMALS_MAX)
+		c->decimals = (int)decimals;
+	return at;
+}
+
+static void on_before(void *context, enum err e, const json_t *answers,
+		      const char *data, const struct err_text *text)
+{
+	struct simulation *s = context;
+	size_t at = s->effect_count;
+
+	(void)data;
+	if (e != ERR_OK) {
+		finish(s, e, text->text, NULL);
+		return;
+	}
+	for (uint32_t i = 0; i < s->effect_count; i++)
+		s->known[i] =
+			effect_read(&s->before[i], json_array_get(answers, i));
+	for (uint32_t i = 0; i < s->call_count; i++) {
+		if (may_be_proxy(s, i) &&
+		    !proxy_read(&s->behind[i], json_array_get(answers, at++))) {
+			finish(s, ERR_CHAIN_ANSWER,
+			       "cannot determine whether a call target is a "
+			       "proxy",
+			       NULL);
+			return;
+		}
+		at = read_details(&s->calls[i], answers, at,
+				  &s->client->config->contracts);
+	}
+	client_ask(s->client, json_incref(s->dry_run), on_verdict, s);
+}
+
+static void copy_call(struct simulated_call *out, const struct chain_call *call)
+{
+	uint8_t *data = mem_alloc(call->data.size + 1);
+
+	if (call->data.size > 0)
+		memcpy(data, call->data.data, call->data.size);
+	*out = (struct simulated_call){.call = *call, .decimals = -1};
+	out->call.data.data = data;
+}
+
+static void begin(struct chain_client *c, const struct chain_batch_data *batch,
+		  uint64_t ticket, struct shared_read *shared)
+{
+	const struct chain_contracts *ours = &c->config->contracts;
+	const struct evm_address *safe = &c->contract_check.safe;
+	struct simulation *s = mem_alloc(sizeof(*s));
+	json_t *questions = json_array();
+
+	s->client = c;
+	s->ticket = ticket;
+	s->shared = shared;
+	s->call_count = batch->call_count;
+	s->change_count =
+		effects_of(s->effects, batch->calls, batch->call_count, ours);
+	s->effect_count = s->change_count;
+	if (c->contract_check.safe_known)
+		s->effect_count += effects_on_treasury(
+			s->effects + s->change_count, batch->calls,
+			batch->call_count, ours,
+			evm_address_is_zero(safe) ? &ours->treasury : safe);
+	s->dry_run = dry_run_question(batch, &ours->gateway);
+	s->simulate = simulate_params(s, batch);
+	for (uint32_t i = 0; i < batch->call_count; i++)
+		copy_call(&s->calls[i], &batch->calls[i]);
+	for (uint32_t i = 0; i < s->effect_count; i++)
+		json_array_append_new(questions,
+				      effect_question(&s->effects[i], NULL));
+	for (uint32_t i = 0; i < s->call_count; i++) {
+		s->targets[i] = (struct proxy){batch->calls[i].target,
+					       batch->calls[i].implementation};
+		if (may_be_proxy(s, i))
+			json_array_append_new(
+				questions, proxy_question(&s->targets[i].at));
+		request_details(questions, &batch->calls[i], ours);
+	}
+	if (json_array_size(questions) == 0)
+		json_array_append_new(questions,
+				      json_pack("[s,[]]", "eth_blockNumber"));
+	chain_rpc_each(c->rpc, questions, on_before, s);
+}
+
+void simulate_begin(struct chain_client *c,
+		    const struct chain_batch_data *batch, uint64_t ticket)
+{
+	if (c->simulations == SIMULATIONS_MAX) {
+		c->main->host.respond(c->main->host.context, ticket, ERR_BUSY,
+				      "too many simulations are in progress",
+				      NULL);
+		return;
+	}
+	c->simulations++;
+	begin(c, batch, ticket, NULL);
+}
+
+/* --- For the public --- */
+
+static void begin_shared(struct shared_read *q, const void *batch)
+{
+	begin(q->client, batch, 0, q);
+}
+
+/* The digest leaves out the implementations, on which the verdict depends. */
+static void name_batch(struct hash *out, const struct chain_batch_data *batch)
+{
+	struct hasher h;
+
+	chain_batch_digest(out, NULL, batch);
+	hasher_init(&h, "bcai-gov/simulation/1");
+	hasher_add(&h, out->b, HASH_BYTES);
+	for (uint32_t i = 0; i < batch->call_count; i++)
+		hasher_add(&h, batch->calls[i].implementation.b,
+			   EVM_ADDRESS_BYTES);
+	hasher_final(&h, out);
+}
+
+enum err simulate_shared(struct chain_client *c, json_t **result,
+			 const struct chain_batch_data *batch, bool is_proposed,
+			 struct err_text *text)
+{
+	struct shared_read_request request = {
+		.kind = is_proposed ? INQUIRY_PROPOSAL : INQUIRY_ACTIONS,
+		/* Two effects and a proxy a call; verdict and simulation. */
+		.calls = 3 * batch->call_count + 2,
+		.begin = begin_shared,
+		.subject = batch,
+	};
+
+	for (uint32_t i = 0; i < batch->call_count; i++)
+		request.calls += request_details(NULL, &batch->calls[i],
+						 &c->config->contracts);
+	name_batch(&request.key, batch);
+	return shared_read_get(c, result, &request, text);
+}

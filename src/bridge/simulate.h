@@ -1,0 +1,21 @@
+/* Simulation of a chain batch and its effects, for action.simulate. */
+#ifndef BCAI_BRIDGE_SIMULATE_H
+#define BCAI_BRIDGE_SIMULATE_H
+
+#include "base/error.h"
+
+#include <jansson.h>
+#include <stdint.h>
+
+struct chain_batch_data;
+struct chain_client;
+
+/* Ends in the host's `respond`. */
+void simulate_begin(struct chain_client *c,
+		    const struct chain_batch_data *batch, uint64_t ticket);
+/* For the public, as shared_read_get. */
+enum err simulate_shared(struct chain_client *c, json_t **result,
+			 const struct chain_batch_data *batch, bool is_proposed,
+			 struct err_text *text) MUST_USE;
+
+#endif

@@ -1,0 +1,72 @@
+#include "bridge/size_check.h"
+
+#include "base/log.h"
+#include "bridge/chain_tasks.h"
+#include "bridge/gateway_head.h"
+#include "bridge/mainchain.h"
+#include "bridge/relay.h"
+#include "bridge/rotations.h"
+#include "chain/contracts.h"
+#include "chain/journal.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+static size_t execute_size(const struct chain_task *t, uint64_t epoch)
+{
+	struct chain_member members[LIMIT_VALIDATORS];
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
+	struct chain_batch_data batch;
+	uint8_t *memory;
+	size_t size;
+
+	task_batch_data(&batch, calls, &memory, t);
+	size = chain_execute_size_max(
+		&batch, gateway_members(t->client, epoch, members, NULL, NULL));
+	free(memory);
+	return size;
+}
+
+/* The text is kept for the gateway epoch, so it must stay true after a protocol
+ * upgrade. */
+static const char *outlook(const struct chain_task *t)
+{
+	if (t->lost)
+		return "";
+	if (mainchain_protocol(t->client->main) < PROTOCOL_CANCELLATION)
+		return "; before protocol version 4, it is cancelled only "
+		       "after its deadline";
+	return "; it is cancelled once validators with more than two thirds of "
+	       "the weight have signed the cancellation";
+}
+
+void size_check_look(struct chain_task *t)
+{
+	struct size_check *s = &t->size;
+	const uint64_t epoch = task_epoch(t);
+	size_t size;
+
+	if (t->kind != CHAIN_BATCH || s->epoch == epoch)
+		return;
+	/* The size depends on the signers. Measuring it in each epoch keeps
+	 * running and restarted validators in agreement. */
+	s->epoch = epoch;
+	size = execute_size(t, epoch);
+	s->too_large = size > JOURNAL_DATA_MAX;
+	if (!s->too_large)
+		return;
+	err_set(&s->problem, ERR_TOO_LARGE,
+		"too large to send: its transaction needs %zu bytes of data "
+		"and the limit is %u%s",
+		size, JOURNAL_DATA_MAX, outlook(t));
+	log_warn(CHAIN, "%s, batch %" PRIu64 ": %s", t->client->name, t->number,
+		 s->problem.text);
+}
+
+/* A third party may have found a way to deliver it. If the gateway has settled
+ * the chain batch, its outcome is reported as usual. */
+bool size_check_objects(const struct chain_task *t)
+{
+	return t->size.too_large && head_is_seen(t->client, 1) &&
+	       !relay_is_met(t);
+}

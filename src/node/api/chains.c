@@ -1,0 +1,68 @@
+#include "node/api/chains.h"
+
+#include "bridge/bridge.h"
+#include "chain/describe.h"
+#include "node/state.h"
+
+static struct mainchain *bridge_of(const struct node *n)
+{
+	return n->mainchain;
+}
+
+size_t backend_chains(void *ctx, struct admin_chain *out, size_t max)
+{
+	return mainchain_chains(bridge_of(ctx), out, max);
+}
+
+bool backend_relay(void *ctx, uint64_t chain, enum chain_kind kind,
+		   uint64_t number, struct admin_relay *out)
+{
+	return mainchain_relay(bridge_of(ctx), chain, kind, number, out);
+}
+
+enum err backend_relay_now(void *ctx, uint64_t chain, uint64_t nonce,
+			   struct err_text *text)
+{
+	return mainchain_relay_now(bridge_of(ctx), chain, nonce, text);
+}
+
+enum err backend_object(void *ctx, uint64_t chain, uint64_t nonce,
+			struct err_text *text)
+{
+	return mainchain_object(bridge_of(ctx), chain, nonce, text);
+}
+
+void backend_simulate(void *ctx, uint64_t chain,
+		      const struct chain_batch_data *batch, uint64_t ticket)
+{
+	mainchain_simulate(bridge_of(ctx), chain, batch, ticket);
+}
+
+enum err backend_simulate_shared(void *ctx, struct json_t **out, uint64_t chain,
+				 const struct chain_batch_data *batch,
+				 bool is_proposed, struct err_text *text)
+{
+	return mainchain_simulate_shared(bridge_of(ctx), out, chain, batch,
+					 is_proposed, text);
+}
+
+enum err backend_balance(void *ctx, struct json_t **out, uint64_t chain,
+			 const struct evm_address *token)
+{
+	return mainchain_balance(bridge_of(ctx), out, chain, token);
+}
+
+void backend_describe_call(void *ctx, char *out, size_t size,
+			   const struct chain_call *call,
+			   const struct chain_contracts *ours)
+{
+	(void)ctx;
+	chain_call_describe(out, size, &call->target, call->data, ours);
+}
+
+void backend_describe_refusal(void *ctx, char *out, size_t size,
+			      struct bytes data)
+{
+	(void)ctx;
+	chain_revert_describe(out, size, data);
+}
