@@ -14,22 +14,6 @@ size_t abi_bytes_room(size_t size)
 	return EVM_WORD_BYTES + to_whole_words(size);
 }
 
-void abi_selector(uint8_t out[ABI_SELECTOR_BYTES], const char *signature)
-{
-	struct hash hash;
-
-	keccak256(&hash, signature, strlen(signature));
-	memcpy(out, hash.b, ABI_SELECTOR_BYTES);
-}
-
-void abi_write_selector(struct writer *w, const char *signature)
-{
-	uint8_t selector[ABI_SELECTOR_BYTES];
-
-	abi_selector(selector, signature);
-	write_bytes(w, selector, sizeof(selector));
-}
-
 struct hash abi_address_word(const struct evm_address *a)
 {
 	struct hash word = {{0}};
@@ -101,17 +85,4 @@ struct bytes abi_read_bytes(struct reader *r)
 	out.size = behind.bad ? 0 : size;
 	r->bad = behind.bad;
 	return out;
-}
-
-bool abi_begin(struct reader *r, struct bytes data, const char *signature)
-{
-	uint8_t selector[ABI_SELECTOR_BYTES];
-
-	abi_selector(selector, signature);
-	if (data.size < sizeof(selector) ||
-	    memcmp(data.data, selector, sizeof(selector)) != 0)
-		return false;
-	reader_init(r, data.data + sizeof(selector),
-		    data.size - sizeof(selector));
-	return true;
 }

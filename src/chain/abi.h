@@ -1,6 +1,6 @@
 /* The contract ABI, as far as our contracts need it.
  *
- * Words that stand for themselves come from crypto/evm_word.h. What has no
+ * Selectors and single words come from crypto/evm_word.h. What has no
  * fixed size stands behind the words of the tuple that it belongs to, which
  * keep its offset. Offsets and lengths that lead outside end in an error. */
 #ifndef BCAI_CHAIN_ABI_H
@@ -8,14 +8,8 @@
 
 #include "crypto/evm_word.h"
 
-#define ABI_SELECTOR_BYTES 4
-
 /* How much room `size` bytes take, with their length. */
 size_t abi_bytes_room(size_t size);
-
-/* The first bytes of the hash of "transfer(address,uint256)". */
-void abi_selector(uint8_t out[ABI_SELECTOR_BYTES], const char *signature);
-void abi_write_selector(struct writer *w, const char *signature);
 
 /* Conversions of a single EVM word. A number that is too large becomes
  * UINT64_MAX, and an address ignores the word's first twelve bytes. */
@@ -30,8 +24,6 @@ void abi_offset_here(struct writer *w, size_t kept, size_t tuple);
 /* Length, bytes, zeros up to a whole word. */
 void abi_write_bytes(struct writer *w, const void *data, size_t size);
 
-/* Is it a call of that function, or that error? Then `r` has its arguments. */
-bool abi_begin(struct reader *r, struct bytes data, const char *signature);
 /* Read an offset and lend the bytes that it leads to. `r` must hold the whole
  * tuple and nothing in front of it. */
 struct bytes abi_read_bytes(struct reader *r);

@@ -1,5 +1,7 @@
 #include "crypto/evm_word.h"
 
+#include <string.h>
+
 /* Up to where a value of `size` bytes stands right. */
 static void write_zeros(struct writer *w, size_t size)
 {
@@ -51,4 +53,39 @@ void word_read_address(struct reader *r, struct evm_address *out)
 {
 	read_zeros(r, EVM_ADDRESS_BYTES);
 	read_copy(r, out->b, EVM_ADDRESS_BYTES);
+}
+
+void abi_selector(uint8_t out[ABI_SELECTOR_BYTES], const char *signature)
+{
+	struct hash hash;
+
+	keccak256(&hash, signature, strlen(signature));
+	memcpy(out, hash.b, ABI_SELECTOR_BYTES);
+}
+
+void abi_write_selector(struct writer *w, const char *signature)
+{
+	uint8_t selector[ABI_SELECTOR_BYTES];
+
+	abi_selector(selector, signature);
+	write_bytes(w, selector, sizeof(selector));
+}
+
+bool abi_begin_selector(struct reader *r, struct bytes data,
+			const uint8_t selector[ABI_SELECTOR_BYTES])
+{
+	if (data.size < ABI_SELECTOR_BYTES ||
+	    memcmp(data.data, selector, ABI_SELECTOR_BYTES) != 0)
+		return false;
+	reader_init(r, data.data + ABI_SELECTOR_BYTES,
+		    data.size - ABI_SELECTOR_BYTES);
+	return true;
+}
+
+bool abi_begin(struct reader *r, struct bytes data, const char *signature)
+{
+	uint8_t selector[ABI_SELECTOR_BYTES];
+
+	abi_selector(selector, signature);
+	return abi_begin_selector(r, data, selector);
 }

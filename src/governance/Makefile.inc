@@ -30,8 +30,10 @@ libgovernance_a_SOURCES = \
 	src/governance/elections/support.c src/governance/elections/support.h \
 	src/governance/elections/validity.c \
 	src/governance/bridge/anchor_pages.c \
+	src/governance/bridge/chain_actions.c \
 	src/governance/bridge/chain_anchors.c \
 	src/governance/bridge/chain_batches.c \
+	src/governance/bridge/chain_calls.c \
 	src/governance/bridge/chain_claims.c \
 	src/governance/bridge/chain_closing.c \
 	src/governance/bridge/chain_digest.c \

@@ -1,29 +1,15 @@
-/* Batches: what is decided for a chain, from the end of the timelock until
- * enough validators saw what came of it. SPEC main-chain 5. */
+/* The life cycle of chain batches, from the end of the timelock until their
+ * outcome is settled (SPEC main-chain 5). */
 #include "governance/bridge/chains.h"
 
 #include "base/arena.h"
 #include "base/protocol.h"
-#include "crypto/evm_word.h"
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
 #include "governance/elections/enact.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-
-/* A chain may come to ask more for what is new in its state, and no gas can be
- * added to what is signed: so it has far more than it needs. What it does not
- * use costs nothing. */
-#define PAY_GAS	      600000u
-#define PAY_GAS_FIRST 100000u /* before PROTOCOL_PAYMENT_GAS */
-
-/* Of all that one does. Ethereum gives a transaction 2^24 (EIP-7825); the rest
- * is for the certificate, for data and for what the gateway keeps back. */
-#define CALLS_GAS_MAX 12000000u
-
-#define SEND_TOKEN "sendToken(address,address,uint256)"
 
 /* ---- For readers ---- */
 
@@ -49,472 +35,6 @@ const struct chain_batch *governance_batch_of(const struct governance *g,
 	const struct entry *e = entry_of(g, proposal);
 
 	return e && e->batch ? &e->batch->b : NULL;
-}
-
-/* ---- What a chain batch does ---- */
-
-uint64_t chain_pay_gas(uint32_t protocol)
-{
-	return protocol >= PROTOCOL_PAYMENT_GAS ? PAY_GAS : PAY_GAS_FIRST;
-}
-
-/* The winners of an election can have more payments than fit with `most` gas
- * each. They then share the limit equally. SPEC elections 1.5. */
-static uint64_t gas_per_payment(const struct action_list *actions,
-				uint64_t most)
-{
-	return actions->count * most > CALLS_GAS_MAX
-		       ? CALLS_GAS_MAX / actions->count
-		       : most;
-}
-
-static void write_selector(struct writer *w, const char *signature)
-{
-	struct hash hash;
-
-	keccak256(&hash, signature, strlen(signature));
-	write_bytes(w, hash.b, 4);
-}
-
-static void give_transfer(struct chain_call *out, struct writer *w,
-			  const struct chain_contracts *contracts,
-			  const struct action_transfer *t, uint64_t gas)
-{
-	const uint8_t *data = w->data + w->size;
-	size_t size = w->size;
-
-	if (t->has_token) {
-		write_selector(w, SEND_TOKEN);
-		word_write_address(w, &t->token);
-	} else {
-		write_selector(w, "sendNative(address,uint256)");
-	}
-	word_write_address(w, &t->to);
-	word_write_u256(w, &t->amount);
-	*out = (struct chain_call){
-		.target = contracts->treasury,
-		.data = {data, w->size - size},
-		.gas = gas,
-	};
-}
-
-bool chain_call_token(struct evm_address *out, const struct chain_call *call,
-		      const struct chain_contracts *contracts)
-{
-	struct hash selector;
-	struct reader r;
-
-	if (!evm_address_equal(&call->target, &contracts->treasury) ||
-	    call->data.size < 4)
-		return false;
-	keccak256(&selector, SEND_TOKEN, strlen(SEND_TOKEN));
-	if (memcmp(call->data.data, selector.b, 4) != 0)
-		return false;
-	reader_init(&r, call->data.data + 4, call->data.size - 4);
-	word_read_address(&r, out);
-	return !r.bad;
-}
-
-static void give_call(struct chain_call *out, struct writer *w,
-		      const struct action_call *c)
-{
-	const uint8_t *data = w->data + w->size;
-
-	write_bytes(w, c->data.data, c->data.size);
-	*out = (struct chain_call){
-		.target = c->target,
-		.value = c->value,
-		.data = {data, c->data.size},
-		.gas = c->gas,
-		.code_hash = c->code_hash,
-		.implementation = c->implementation,
-		.require_true = c->require_true,
-	};
-}
-
-static void give_release(struct chain_call *out, struct writer *w,
-			 const struct chain_contracts *contracts,
-			 const struct chain_withdrawal *x, uint64_t gas)
-{
-	const uint8_t *data = w->data + w->size;
-	size_t size = w->size;
-
-	write_selector(w, "release(address,uint64)");
-	word_write_address(w, &x->to);
-	word_write_u64(w, x->amount);
-	*out = (struct chain_call){
-		.target = contracts->vault,
-		.data = {data, w->size - size},
-		.gas = gas,
-	};
-}
-
-/* Of a payment: selector and three words. */
-#define PAY_BYTES (4u + 3u * EVM_WORD_BYTES)
-
-uint32_t chain_calls_of(const struct chain_contracts *contracts,
-			const struct action_list *actions, uint64_t pay_gas,
-			struct chain_call out[LIMIT_EXECUTED_ACTIONS],
-			uint8_t **memory)
-{
-	size_t size = actions->count * PAY_BYTES + actions_size(actions);
-	uint32_t count = 0;
-	struct writer w;
-
-	*memory = mem_alloc(size);
-	writer_init(&w, *memory, size);
-	for (uint32_t i = 0; i < actions->count; i++) {
-		const struct action *a = &actions->list[i];
-
-		if (a->kind == ACTION_TRANSFER)
-			give_transfer(&out[count++], &w, contracts,
-				      &a->transfer,
-				      gas_per_payment(actions, pay_gas));
-		else if (a->kind == ACTION_CALL)
-			give_call(&out[count++], &w, &a->call);
-	}
-	assert(!w.bad);
-	return count;
-}
-
-static uint32_t calls_of(const struct governance *g,
-			 const struct chain_batch_entry *b,
-			 struct chain_call out[LIMIT_EXECUTED_ACTIONS],
-			 uint8_t **memory)
-{
-	const struct entry *e = entry_of(g, b->b.proposal);
-	const struct chain_contracts *contracts =
-		governance_chain_contracts(g, b->b.chain, b->b.epoch);
-	struct enactment enacted;
-	struct writer w;
-
-	if (e) {
-		enactment_of(&enacted, g, e);
-		return chain_calls_of(contracts, &enacted.actions, b->b.pay_gas,
-				      out, memory);
-	}
-	*memory = mem_alloc(LIMIT_ACTIONS * PAY_BYTES);
-	writer_init(&w, *memory, LIMIT_ACTIONS * PAY_BYTES);
-	for (uint32_t i = 0; i < b->withdrawal_count; i++)
-		give_release(&out[i], &w, contracts,
-			     governance_withdrawal(g, b->withdrawals[i]),
-			     b->b.pay_gas);
-	assert(!w.bad);
-	return b->withdrawal_count;
-}
-
-uint32_t governance_batch_calls(const struct governance *g,
-				const struct chain_batch *b,
-				struct chain_call out[LIMIT_EXECUTED_ACTIONS],
-				uint8_t **memory)
-{
-	return calls_of(g, chain_batch_of(g, b->chain, b->nonce), out, memory);
-}
-
-/* ---- What a proposal may hold ---- */
-
-static uint64_t chain_named(const struct action *a)
-{
-	if (a->kind == ACTION_TRANSFER)
-		return a->transfer.chain;
-	return a->kind == ACTION_CALL ? a->call.chain : 0;
-}
-
-bool actions_need_chain(const struct action_list *actions)
-{
-	for (uint32_t i = 0; i < actions->count; i++)
-		if (chain_named(&actions->list[i]) != 0)
-			return true;
-	return false;
-}
-
-static enum err check_one_chain(const struct governance *g,
-				const struct action *a, enum proposal_type type,
-				uint32_t protocol, struct err_text *text)
-{
-	uint64_t id = chain_named(a);
-	const struct chain_entry *c = chain_of(g, id);
-	/* Each chain has contracts of ours. */
-	bool any = type == TYPE_CONSTITUTIONAL &&
-		   protocol >= PROTOCOL_OWN_CONTRACTS;
-
-	if (c && (c->s.closing || c->s.closed))
-		return chain_check_usable(g, id, text);
-	if (!c || !c->s.open)
-		return err_set(text, ERR_NO_MAIN_CHAIN,
-			       "%s: the validators have not attested contracts "
-			       "on chain %" PRIu64 "%s",
-			       action_kind_name(a->kind), id,
-			       g->chains.main ? "" : " or on any other chain");
-	if (!any && (type == TYPE_CROSSCHAIN) == (c == g->chains.main))
-		return err_set(text, ERR_ACTION_NOT_ALLOWED,
-			       "chain %" PRIu64
-			       " is%s the main chain; crosschain proposals act "
-			       "on other chains, and all other types act on "
-			       "the main chain",
-			       id, c == g->chains.main ? "" : " not");
-	return ERR_OK;
-}
-
-#define SELECTOR_BYTES 4u
-
-static bool has_selector(struct bytes data, const char *signature)
-{
-	uint8_t selector[SELECTOR_BYTES];
-	struct writer w;
-
-	writer_init(&w, selector, sizeof(selector));
-	write_selector(&w, signature);
-	return data.size >= sizeof(selector) &&
-	       memcmp(data.data, selector, sizeof(selector)) == 0;
-}
-
-/* To the gateway a call by itself is no stranger's: a chain batch within a
- * chain batch would do what nobody has looked at. */
-static bool runs_a_batch(const struct chain_state *c,
-			 const struct action_call *call)
-{
-	return evm_address_equal(&call->target, &c->contracts.gateway) &&
-	       has_selector(call->data,
-			    "run((uint64,uint64,uint64,bool,"
-			    "(address,uint256,bytes,uint64,bytes32)[]))");
-}
-
-/* Gateway and treasury obey the gateway alone, and whoever gives them or the
- * parameters new code, or new rights to emergencies, has all that they hold.
- * What parameters are there for is no such thing. A contract in between is
- * of no use: it is the caller then, and a stranger. */
-static bool takes_power(const struct chain_contracts *ours,
-			const struct action_call *call)
-{
-	if (evm_address_equal(&call->target, &ours->parameters))
-		return !has_selector(call->data, "set(bytes32,uint256)") &&
-		       !has_selector(call->data, "pause()") &&
-		       !has_selector(call->data, "unpause()");
-	return evm_address_equal(&call->target, &ours->gateway) ||
-	       evm_address_equal(&call->target, &ours->treasury);
-}
-
-static enum err check_powers(const struct chain_state *c,
-			     enum proposal_type type,
-			     const struct action_list *actions,
-			     struct err_text *text)
-{
-	if (type == TYPE_CONSTITUTIONAL)
-		return ERR_OK;
-	for (uint32_t i = 0; i < actions->count; i++) {
-		if (actions->list[i].kind == ACTION_CALL &&
-		    takes_power(&c->contracts, &actions->list[i].call))
-			return err_set(
-				text, ERR_ACTION_NOT_ALLOWED,
-				"action %u calls a function of the network's "
-				"own contracts that is reserved for the "
-				"gateway; this needs a constitutional proposal",
-				i + 1);
-	}
-	return ERR_OK;
-}
-
-/* The state counts the stake in the main chain's vault, and sweep takes none
- * of it. What another has taken was credited to nobody. */
-static bool leaves_stake(const struct governance *g,
-			 const struct chain_state *c,
-			 const struct action_call *call)
-{
-	return c != governance_main_chain(g) ||
-	       has_selector(call->data, "sweep(address,address,uint256)");
-}
-
-static enum err check_call(const struct chain_state *c, uint32_t number,
-			   const struct action_call *call, bool vault_too,
-			   struct err_text *text)
-{
-	if (!vault_too && evm_address_equal(&call->target, &c->contracts.vault))
-		return err_set(text, ERR_ACTION_NOT_ALLOWED,
-			       "action %u calls the vault; stake can leave the "
-			       "vault only by a withdrawal",
-			       number);
-	if (runs_a_batch(c, call))
-		return err_set(
-			text, ERR_ACTION_NOT_ALLOWED,
-			"action %u nests a batch inside the chain batch; add "
-			"its calls to the proposal as separate actions",
-			number);
-	return ERR_OK;
-}
-
-/* Nobody can move funds out of these addresses. */
-static bool burns_funds(const struct chain_contracts *ours,
-			const struct action *a)
-{
-	const struct action_transfer *t = &a->transfer;
-
-	if (a->kind == ACTION_CALL)
-		return evm_address_is_zero(&a->call.target) &&
-		       !u256_is_zero(&a->call.value);
-	return a->kind == ACTION_TRANSFER &&
-	       (evm_address_is_zero(&t->to) ||
-		(t->has_token && evm_address_equal(&t->to, &t->token)) ||
-		evm_address_equal(&t->to, &ours->vault) ||
-		evm_address_equal(&t->to, &ours->parameters));
-}
-
-/* That counts towards what all of them may have. */
-static uint64_t gas_counted(const struct action_list *actions,
-			    const struct action *a, uint32_t protocol)
-{
-	if (a->kind == ACTION_CALL)
-		return a->call.gas;
-	return a->kind == ACTION_TRANSFER && protocol >= PROTOCOL_PAYMENT_GAS
-		       ? gas_per_payment(actions, chain_pay_gas(protocol))
-		       : 0;
-}
-
-static enum err check_calls(const struct governance *g,
-			    const struct chain_state *c,
-			    enum proposal_type type,
-			    const struct action_list *actions,
-			    uint32_t protocol, struct err_text *text)
-{
-	bool vault_too = protocol >= PROTOCOL_OTHER_VAULTS &&
-			 type == TYPE_CONSTITUTIONAL;
-	uint64_t left = CALLS_GAS_MAX;
-
-	for (uint32_t i = 0; i < actions->count; i++) {
-		const struct action *a = &actions->list[i];
-		uint64_t gas = gas_counted(actions, a, protocol);
-		enum err err =
-			a->kind == ACTION_CALL
-				? check_call(
-					  c, i + 1, &a->call,
-					  vault_too &&
-						  leaves_stake(g, c, &a->call),
-					  text)
-				: ERR_OK;
-
-		if (err)
-			return err;
-		if (protocol >= PROTOCOL_USABLE_RECIPIENTS &&
-		    burns_funds(&c->contracts, a))
-			return err_set(text, ERR_UNUSABLE_RECIPIENT,
-				       "action %u pays to the address zero, "
-				       "the token's own contract, the vault or "
-				       "the parameters contract",
-				       i + 1);
-		if (gas > left)
-			return err_set(
-				text, ERR_TOO_LARGE,
-				"the calls and payments together need more "
-				"than the limit of %u gas per chain batch",
-				CALLS_GAS_MAX);
-		left -= gas;
-	}
-	return ERR_OK;
-}
-
-enum err chain_actions_check(const struct governance *g,
-			     enum proposal_type type, uint64_t height,
-			     const struct action_list *actions,
-			     struct err_text *text)
-{
-	uint32_t protocol = governance_protocol(g, height);
-	uint32_t first = 0;
-	uint64_t chain;
-	enum err err;
-
-	while (first < actions->count && !chain_named(&actions->list[first]))
-		first++;
-	if (first == actions->count)
-		return ERR_OK;
-	chain = chain_named(&actions->list[first]);
-	for (uint32_t i = 0; i < actions->count; i++) {
-		const struct action *a = &actions->list[i];
-
-		if (chain_named(a) != chain && a->kind != ACTION_TEXT)
-			return err_set(text, ERR_MIXED_ACTIONS,
-				       "action %u (%s) cannot be combined with "
-				       "actions for chain %" PRIu64,
-				       i + 1, action_kind_name(a->kind), chain);
-	}
-	err = check_one_chain(g, &actions->list[first], type, protocol, text);
-	if (!err)
-		err = check_calls(g, governance_chain(g, chain), type, actions,
-				  protocol, text);
-	if (!err && protocol >= PROTOCOL_OWN_CONTRACTS)
-		err = check_powers(governance_chain(g, chain), type, actions,
-				   text);
-	return err;
-}
-
-/* Return the call that accompanies upgradeToAndCall(address,bytes), or no bytes
- * if the encoding is invalid. */
-static struct bytes call_of_upgrade(struct bytes data)
-{
-	struct bytes call = {NULL, 0};
-	struct reader r;
-	uint64_t offset;
-
-	reader_init(&r, data.data, data.size);
-	(void)read_lend(&r, SELECTOR_BYTES + EVM_WORD_BYTES);
-	offset = word_read_u64(&r);
-	if (r.bad)
-		return call;
-	reader_init(&r, data.data + SELECTOR_BYTES, data.size - SELECTOR_BYTES);
-	(void)read_lend(&r, offset);
-	call.size = word_read_u64(&r);
-	call.data = read_lend(&r, call.size);
-	return r.bad ? (struct bytes){NULL, 0} : call;
-}
-
-static bool binds_another_network(const struct governance *g, struct bytes data)
-{
-	while (has_selector(data, "upgradeToAndCall(address,bytes)"))
-		data = call_of_upgrade(data);
-	return has_selector(data, "bind(bytes32)") &&
-	       data.size >= SELECTOR_BYTES + HASH_BYTES &&
-	       memcmp(data.data + SELECTOR_BYTES, g->genesis.b, HASH_BYTES) !=
-		       0;
-}
-
-enum err chain_actions_admit(const struct governance *g,
-			     const struct action_list *actions,
-			     struct err_text *text)
-{
-	for (uint32_t i = 0; i < actions->count; i++) {
-		const struct action *a = &actions->list[i];
-		const struct chain_state *c =
-			a->kind == ACTION_CALL
-				? governance_chain(g, a->call.chain)
-				: NULL;
-
-		if (c &&
-		    evm_address_equal(&a->call.target, &c->contracts.gateway) &&
-		    binds_another_network(g, a->call.data))
-			return err_set(
-				text, ERR_ACTION_NOT_ALLOWED,
-				"action %u binds the gateway to a different "
-				"genesis hash, so this network could never "
-				"use it again; create the action with \"chain "
-				"upgrade\"",
-				i + 1);
-	}
-	return ERR_OK;
-}
-
-enum err governance_batch_check(const struct governance *g,
-				const struct chain_batch *b,
-				struct err_text *text)
-{
-	const struct entry *e = entry_of(g, b->proposal);
-	struct enactment enacted;
-	enum err err;
-
-	if (!e)
-		return ERR_OK;
-	enactment_of(&enacted, g, e);
-	err = check_powers(governance_chain(g, b->chain), e->p.type,
-			   &enacted.actions, text);
-	return err ? err : chain_actions_admit(g, &enacted.actions, text);
 }
 
 /* ---- Life ---- */
@@ -609,7 +129,7 @@ static void find_digests(const struct governance *g,
 	uint8_t *memory = NULL;
 
 	if (!b->calls_kept) {
-		data.call_count = calls_of(g, b, calls, &memory);
+		data.call_count = chain_batch_calls(g, b, calls, &memory);
 		chain_calls_hash(&what, &data);
 		free(memory);
 	}
@@ -847,15 +367,6 @@ static void end_abandoned(struct governance *g, struct entry *e)
 	end_proposal(g, e, STATE_EXPIRED, REASON_ABANDONED, g->advance.time_ms);
 }
 
-static enum err check_type(const struct entry *e, uint32_t protocol)
-{
-	struct action room[LIMIT_ACTIONS];
-	struct action_list actions;
-
-	contents_actions(e, &actions, room);
-	return actions_check(&actions, e->p.type, protocol, NULL);
-}
-
 /* One that a veto stopped and an override brought back has a chain batch
  * already: what is to happen once waits until it is known that this did not. */
 enum err chain_carry(struct governance *g, struct entry *e, uint64_t time_ms)
@@ -863,7 +374,6 @@ enum err chain_carry(struct governance *g, struct entry *e, uint64_t time_ms)
 	struct enactment enacted;
 	struct chain_batch_entry *b = e->batch;
 	struct chain_entry *c;
-	uint32_t protocol = governance_protocol(g, g->advance.height), i = 0;
 	enum err err;
 
 	if (b && b->b.settled.outcome == CHAIN_PENDING) {
@@ -879,19 +389,7 @@ enum err chain_carry(struct governance *g, struct entry *e, uint64_t time_ms)
 		return ERR_OK;
 	}
 	enactment_of(&enacted, g, e);
-	while (chain_named(&enacted.actions.list[i]) == 0)
-		i++;
-	c = chain_of(g, chain_named(&enacted.actions.list[i]));
-	err = chain_check_usable(g, c->s.id, NULL);
-	if (!err && protocol >= PROTOCOL_ASSET_CALLS)
-		err = check_type(e, protocol);
-	if (!err && protocol >= PROTOCOL_CALL_DATA_LIMIT)
-		err = actions_admit(&enacted.actions, NULL);
-	if (!err && protocol >= PROTOCOL_OWN_CONTRACTS)
-		err = check_powers(&c->s, e->p.type, &enacted.actions, NULL);
-	if (!err && protocol >= PROTOCOL_PAYMENT_GAS)
-		err = check_calls(g, &c->s, e->p.type, &enacted.actions,
-				  protocol, NULL);
+	err = chain_actions_recheck(g, &c, e, &enacted.actions);
 	if (err)
 		return err;
 	b = chain_batch_add(g, c);
@@ -1067,7 +565,7 @@ static void keep_calls(const struct governance *g, struct chain_batch_entry *b)
 	struct chain_batch_data data = {.calls = calls};
 	uint8_t *memory;
 
-	data.call_count = calls_of(g, b, calls, &memory);
+	data.call_count = chain_batch_calls(g, b, calls, &memory);
 	chain_calls_hash(&b->calls, &data);
 	b->calls_kept = true;
 	free(memory);

@@ -395,13 +395,25 @@ bool rotation_record_load(struct governance *g, uint64_t chain, uint64_t epoch,
 			  struct reader *r);
 bool rotations_fit(const struct governance *g, const struct chain_entry *c);
 
-/* ---- Batches: chain_batches.c ---- */
+/* ---- Calls: chain_calls.c ---- */
 
-struct chain_batch_entry *chain_batch_of(const struct governance *g,
-					 uint64_t chain, uint64_t nonce);
-/* The next of its chain, as read back or new; zeros but for both numbers. */
-struct chain_batch_entry *chain_batch_add(struct governance *g,
-					  struct chain_entry *c);
+/* The gas of all calls of a chain batch. Ethereum gives a transaction 2^24
+ * (EIP-7825); the rest is for the certificate, the data and the gateway's
+ * reserve. */
+#define CHAIN_CALLS_GAS_MAX 12000000u
+
+/* The winners of an election can have more payments than fit with `most` gas
+ * each. They then share the limit equally. SPEC elections 1.5. */
+uint64_t chain_gas_per_payment(const struct action_list *actions,
+			       uint64_t most);
+/* As governance_batch_calls(). */
+uint32_t chain_batch_calls(const struct governance *g,
+			   const struct chain_batch_entry *b,
+			   struct chain_call out[LIMIT_EXECUTED_ACTIONS],
+			   uint8_t **memory);
+
+/* ---- Validation: chain_actions.c ---- */
+
 /* Does the list do anything on a chain? */
 bool actions_need_chain(const struct action_list *actions);
 /* SPEC main-chain 5: one open chain, the right one for the type, and nothing
@@ -417,6 +429,20 @@ enum err chain_actions_check(const struct governance *g,
 enum err chain_actions_admit(const struct governance *g,
 			     const struct action_list *actions,
 			     struct err_text *text);
+/* Find the chain of the enacted `actions` of `e`, and check them against the
+ * rules in force at the end of the timelock. Requires actions_need_chain(). */
+enum err chain_actions_recheck(const struct governance *g,
+			       struct chain_entry **chain,
+			       const struct entry *e,
+			       const struct action_list *actions);
+
+/* ---- Batches: chain_batches.c ---- */
+
+struct chain_batch_entry *chain_batch_of(const struct governance *g,
+					 uint64_t chain, uint64_t nonce);
+/* The next of its chain, as read back or new; zeros but for both numbers. */
+struct chain_batch_entry *chain_batch_add(struct governance *g,
+					  struct chain_entry *c);
 /* The timelock is over: what it does goes to its chain. ERR_ACTION_NOT_ALLOWED,
  * ERR_TOO_LARGE by a version of the protocol that came after it was submitted.
  */
