@@ -7,7 +7,7 @@ dist_prometheus_DATA = contrib/prometheus/prometheus.yml \
 	contrib/prometheus/rules.yml
 grafanadir = $(pkgdatadir)/grafana
 dist_grafana_DATA = contrib/grafana/board.json
-dist_doc_DATA = doc/runbook.md
+dist_doc_DATA = doc/runbook.md UPGRADING.md
 
 EXTRA_DIST += .dockerignore \
 	contrib/container/Containerfile \
