@@ -1,5 +1,5 @@
 /* The network file: a small published JSON document that identifies a network
- * and lists its bootstrap peers. doc/operations/join.md defines the format. */
+ * and lists its bootstrap peers. See doc/reference/network-file.md. */
 #ifndef BCAI_CLI_SETUP_NETWORK_FILE_H
 #define BCAI_CLI_SETUP_NETWORK_FILE_H
 

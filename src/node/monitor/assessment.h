@@ -1,7 +1,7 @@
 /* The health model: one evaluation of a node and its network.
  *
  * facts.c gathers the facts, and these functions evaluate them. They do no I/O
- * and read no clock. doc/operations/monitoring.md describes the rules. */
+ * and read no clock. doc/reference/health.md describes the rules. */
 #ifndef BCAI_NODE_MONITOR_ASSESSMENT_H
 #define BCAI_NODE_MONITOR_ASSESSMENT_H
 

@@ -125,8 +125,8 @@ def test_guide_availability(context):
 
 
 def test_guide_capacity(context):
-    """The calculation in the capacity guide matches the real output."""
-    follow(context, "doc/operations/capacity.md", pause=0)
+    """The calculation of sizes in the storage reference matches the real output."""
+    follow(context, "doc/reference/storage.md", r"^## Calculate your own sizes\n.*", pause=0)
 
 
 def follow_with_chain(context, page):

@@ -6,6 +6,7 @@ the nodes and files that the earlier pages created."""
 import re
 import threading
 
+from lib.abridged import expect_outputs
 from lib.clock import Clock
 from lib.founders import free_ports
 from lib.guide import follow
@@ -27,6 +28,15 @@ LEARNT = [r"^\w+ +([0-9a-f]{64})  ", r"^node +([0-9a-f]{64}) \(observer\)",
 # its peers' states and times, and to drop the temporary peer that `join` leaves.
 WAIT_UNTIL_STEADY = ("until bcai-gov --data-dir library health | "
                      "grep -qz ' 4 online.* 4 connected.* clock agrees'; do sleep 0.2; done")
+
+# Functions for the pages' hidden blocks. `start NODE...` starts nodes and waits until they
+# are ready. `await PATTERN NODE COMMAND` repeats a command until its output has the pattern.
+FUNCTIONS = """
+await() { until bcai-gov --data-dir $2 $3 2>&1 | grep "$1"; do sleep 0.2; done; }
+start() {
+    for node; do bcai-govd --data-dir $node 2>> $node.log & done
+    for node; do await '^ready$' $node ready; done
+}"""
 
 
 def shortened(key):
@@ -68,12 +78,18 @@ def test_guide_operator(context):
                             for port in free_ports(len(hosts))]))
 
     days = Days(Clock(context))
+    runs = []
 
     class Founders(Shell):
         """A shell that translates the pages' addresses, keys and hashes to those
         of this run in commands, and back in their output."""
 
+        def __init__(self, *arguments):
+            super().__init__(*arguments)
+            self.run(FUNCTIONS)
+
         def run(self, command):
+            typed = command
             shows = page[max(page.find(f"$ {command}\n"), 0):]
             for there, real in here.items():
                 command = command.replace(there, real)
@@ -81,7 +97,7 @@ def test_guide_operator(context):
             command = command.replace("--data-dir ",
                                       f"--data-dir {context.folder}/")
             # These commands prompt for confirmation in a terminal.
-            command = re.sub(r"(proposal submit|validator (declare|replace-key)"
+            command = re.sub(r"(proposal submit|vote|validator (declare|replace-key)"
                              r") ", r"\1 --yes ", command)
             # A step of one day would count as a halt and extend every vote.
             command = command.replace(
@@ -109,10 +125,13 @@ def test_guide_operator(context):
                 # a key only if both are translated.
                 if re.fullmatch("[0-9a-f]{64}", real):
                     output = output.replace(shortened(real), shortened(there))
-            return output.replace(context.folder + "/", ""), code
+            output = output.replace(context.folder + "/", "")
+            runs.append((typed, output, code))
+            return output, code
 
         def close(self):
             super().run("kill $(jobs -p); wait")
             super().close()
 
     follow(context, PAGES, pause=0, shell_class=Founders)
+    expect_outputs(context.source / "tests/daemon/docs/operator_outputs.txt", runs)

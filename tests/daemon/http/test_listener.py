@@ -230,5 +230,6 @@ def test_listener_guide(context):
     """The commands in doc/operations/http.md print the output that the page
     shows."""
     port = free_ports(1)[0]
-    follow(context, "doc/operations/http.md", pause=0, environment={"no_proxy": "*"},
+    pages = ["doc/operations/http.md", "tests/daemon/http/listener_transcript.md"]
+    follow(context, pages, pause=0, environment={"no_proxy": "*"},
            names={"127.0.0.1:8080": f"127.0.0.1:{port}", "/home/you": context.folder})

@@ -530,9 +530,10 @@ def test_postgres_pooler(context):
 
 
 def test_postgres_guide(context):
-    """The commands and queries in doc/operations/postgres.md print the output
-    that the page shows."""
+    """The commands and queries of the guide and the reference print the output
+    that the pages show."""
     with Postgres(context.folder) as pg:
-        follow(context, "doc/operations/postgres.md", pause=1, environment={
+        pages = ["doc/operations/postgres.md", "doc/reference/postgres.md"]
+        follow(context, pages, pause=1, environment={
             "PATH": f"{context.build}:{pg.programs}:{os.environ['PATH']}",
             "PSQL_PAGER": "cat", "PSQLRC": os.devnull})

@@ -350,5 +350,5 @@ def test_keep_recorded_fd88bfd(context):
 
 
 def test_keep_guide(context):
-    """The commands of the disk guide print the output that the guide shows."""
-    follow(context, "doc/operations/disk.md")
+    """The commands of the storage reference and the disk guide print the output shown there."""
+    follow(context, ["doc/reference/storage.md", "doc/operations/disk.md"])
