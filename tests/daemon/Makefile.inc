@@ -1,5 +1,6 @@
 EXTRA_DIST += tests/daemon/README.md $(srcdir)/tests/daemon/*.py \
 	$(srcdir)/tests/daemon/*/*.py tests/daemon/docs/operator_outputs.txt \
+	tests/daemon/docs/transcripts \
 	tests/daemon/http/listener_transcript.md tests/daemon/storage/backup_outputs.txt
 
 check_PROGRAMS += tests/daemon/programs/liar

@@ -1,7 +1,11 @@
 """Execution of the commands in documentation pages.
 
 With GUIDE_WRITE=1 in the environment, the real output is written into the
-pages instead of being compared with them."""
+pages instead of being compared with them.
+
+If a page NAME.md omits output, tests/daemon/docs/transcripts/NAME.txt can have
+the unabridged output, which the same run compares too. GUIDE_WRITE does not
+change that file."""
 
 import glob
 import os
@@ -12,7 +16,7 @@ import subprocess
 
 from lib.clock import Clock
 from lib.network import NEVER_A_HALT_MS, Failure
-from lib.page import Reader, Shell
+from lib.page import Reader, Shell, commands
 from lib.usage import RECORD
 
 READER_S = 60
@@ -55,15 +59,20 @@ def follow(context, pages, chapter=r"\A.*\Z", pause=READER_S, folder=None,
              for page in ([pages] if isinstance(pages, str) else pages)]
     parts = [re.search(chapter, path.read_text("utf-8"), re.S | re.M)[0]
              for path in paths]
+    unabridged = [step for path in paths for file in pathlib.Path(
+                      context.source, "tests/daemon/docs/transcripts").glob(f"{path.stem}.txt")
+                  for step in commands(file.read_text("utf-8"))]
+    output_file = pathlib.Path(context.folder, ".output")
     clock = Clock(context)
     environment = {
+        "OUTPUT": str(output_file),
         "PATH": f"{context.build}:{os.environ['PATH']}", **clock.environment,
         "RAN": os.path.join(context.folder, RECORD), **(environment or {})}
     if pause:
         environment["PATH"] = f"{ignoring_halts(context)}:{environment['PATH']}"
     shell = shell_class(folder or context.folder, environment)
     reader = Reader(shell, clock, pause,
-                    names or {"/home/you": context.folder})
+                    names or {"/home/you": context.folder}, output_file, unabridged)
     try:
         written = [reader.follow(part) for part in parts]
     finally:
@@ -82,3 +91,5 @@ def follow(context, pages, chapter=r"\A.*\Z", pause=READER_S, folder=None,
             path.write_text(path.read_text("utf-8").replace(old, new), "utf-8")
     elif wrong := reader.wrong + reader.identifiers.mismatches():
         raise Failure("\n".join(wrong))
+    if reader.unabridged:
+        raise Failure(f"only the unabridged transcript has: {reader.unabridged[0][0]}")

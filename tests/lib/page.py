@@ -12,7 +12,8 @@ omitted lines. A command whose whole output is omitted must exit with 0.
 A ```console block between the lines "<!-- test" and "-->" is hidden from the
 reader, and is only for set-up and waiting. Its commands take none of the
 reader's time. One that shows no output may print anything, but must exit
-with 0."""
+with 0. The file $OUTPUT has the output of the last visible command, for values
+that a person would copy from the screen."""
 
 import fcntl
 import io
@@ -78,8 +79,14 @@ def matches(shown, output, code=0):
     return bool(re.fullmatch(pattern, "".join(f"{line}\n" for line in settled(output))))
 
 
-def told(command, output, code, shown):
-    return f"$ {command}\n{output}(exit {code}) but the page shows\n{shown}"
+def commands(block):
+    """The (command, output) pairs of a ```console block."""
+    return [(command.replace("\n> ", "\n").rstrip("\n"), shown) for command, shown
+            in re.findall(r"^\$ (.*\n(?:> .*\n)*)((?:(?!\$ ).*\n)*)", block, re.M)]
+
+
+def told(command, output, code, shown, source="the page"):
+    return f"$ {command}\n{output}(exit {code}) but {source} shows\n{shown}"
 
 
 class Shell:
@@ -149,9 +156,14 @@ class Shell:
 class Reader:
     """A slow reader. After each command the wall clock of all started processes
     moves forward, so a page fails if a vote would end before the reader gets
-    to the next ballot."""
+    to the next ballot.
 
-    def __init__(self, shell, clock, seconds, names):
+    `unabridged` has further (command, output) pairs, in the order of the page,
+    for commands whose output the page shortens."""
+
+    def __init__(self, shell, clock, seconds, names, output_file=None, unabridged=()):
+        self.output_file = output_file
+        self.unabridged = list(unabridged)
         self.shell = shell
         self.clock = clock
         self.seconds = seconds
@@ -167,6 +179,8 @@ class Reader:
         # Drop the shell's notice of a background job.
         output = re.sub(r"(?m)^\[\d+\] \d+$\n?", "", output)
         if not hidden:
+            if self.output_file:
+                self.output_file.write_text(output, "utf-8")
             self.pause()
         for said, meant in self.names.items():
             output = output.replace(meant, said)
@@ -193,17 +207,22 @@ class Reader:
                                  "submitted" else "voting_end_ms"])
                    for row in json.loads(output or "[]"))
 
+    def compare_unabridged(self, command, output, code):
+        if self.unabridged and self.unabridged[0][0] == command:
+            _, wanted = self.unabridged.pop(0)
+            self.identifiers.note(output, wanted)
+            if not matches(wanted, output, code):
+                self.wrong.append(told(command, output, code, wanted, "the unabridged transcript"))
+
     # --- The two kinds of blocks. Each method returns the block with the real
     # output.
 
     def console(self, block, hidden=False):
         written = ""
-        for step in re.findall(r"^\$ .*\n(?:(?!\$ ).*\n)*", block, re.M):
-            command, shown = re.fullmatch(
-                r"\$ (.*\n(?:> .*\n)*)((?:.*\n)*)", step).groups()
-            command = command.replace("\n> ", "\n").rstrip("\n")
+        for command, shown in commands(block):
             output, code = self.run(command, hidden)
             self.identifiers.note(output, shown)
+            self.compare_unabridged(command, output, code)
             wanted = OMITTED if hidden and not shown else shown
             if not matches(wanted, output, code):
                 self.wrong.append(told(command, output, code, shown))

@@ -85,7 +85,8 @@ def test_drill_four_operators_deploy(context):
     net.create_keys()
     net.choose_safeguards()
     deployed = net.deploy()
-    net.guide.section("3. Deploy the contracts").expect_example(
+    reference = Page("../reference/evm.md", {})
+    reference.section("Output of `chain deploy`").expect_example(
         deployed[deployed.rindex("chain       "):].replace(net.folders[0], "/home/you/.bcai-gov"))
     agreed = re.search(r"^gateway.*^limit +stake.*?\n", deployed, re.S | re.M)[0]
     for name in (f"{group}{number}" for group in net.groups for number in (1, 2, 3)):
@@ -93,7 +94,7 @@ def test_drill_four_operators_deploy(context):
     expect_in("restart the node", net.operators[0].run("bcai-gov chain doctor", code=1))
     for output in net.adopt():
         expect_in(agreed, output)
-    net.guide.section("5. Back the genesis stake").expect_example(net.back_stake())
+    reference.section("Output of `chain doctor`").expect_example(net.back_stake())
     expect_in("was not confirmed", net.operators[0].run(
         f"bcai-gov stake deposit none {STAKE} --from deployer", code=3))
     expect("the vault's tokens", net.chain.tokens(net.chain.vault), STAKE * COIN)

@@ -83,7 +83,7 @@ def test_election_sources(context: Context) -> None:
     numbered = sign("--method", "stv", "--file", "-", stdin="Option,Name\n1,Ann\n", expect=0)
     assert numbered.data["actions"][0]["options"][0]["label"] == "Ann"
 
-    guide = Path(context.source, "doc/guide/elections.md").read_text("utf-8")
+    guide = Path(context.source, "doc/reference/ballot-files.md").read_text("utf-8")
     example = sign("--file", "-", stdin=re.findall(r"```json(.*?)```", guide, re.S)[0], expect=0)
     assert example.data["actions"][0]["default_option"] == 3
     council = sign(*shlex.split(

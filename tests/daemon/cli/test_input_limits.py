@@ -1,7 +1,7 @@
 """Oversized, endless and deeply nested input under a 1 GB address-space limit.
 
 Every refusal is an ordinary error that names the input and the limit. The
-limits are listed in doc/guide/files.md."""
+limits are listed in doc/reference/files.md."""
 
 import http.server
 import json

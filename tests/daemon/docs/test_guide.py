@@ -23,6 +23,7 @@ from lib.processes import left_behind
 pytestmark = pytest.mark.idle
 
 QUICKSTART = "doc/guide/quickstart.md"
+SESSIONS = "tests/daemon/docs/transcripts/sessions.md"
 
 
 class ReconnectedShell(Shell):
@@ -39,14 +40,14 @@ class ReconnectedShell(Shell):
 
 def follow_chapter(context, page, title, pause, names=None, **options):
     """Run one chapter of a page in the top directory of the source tree."""
-    follow(context, page, rf"^## {title}\n.*?(?=^## )", pause,
+    follow(context, page, rf"^## {title}\n.*?(?=^## |\Z)", pause,
            context.source, {"/tmp/net": os.path.join(context.folder, "net"),
                             **(names or {})}, **options)
 
 
 def find_packages(context):
     """Skip the test unless contracts/packages can provide anvil, because the
-    quick start calls that script."""
+    session calls that script."""
     find_program("anvil")
     done = subprocess.run(
         [os.path.join(context.source, "contracts", "packages")], check=False,
@@ -73,20 +74,20 @@ def test_guide_quickstart(context):
 @pytest.mark.core
 @pytest.mark.quick
 def test_guide_quickstart_chain(context):
-    """A slow reader can complete the payment in the quick start. Needs anvil."""
+    """A slow reader can complete a payment on a test network. Needs anvil."""
     find_packages(context)
-    follow_chapter(context, QUICKSTART, "Pay from a treasury", READER_S)
+    follow_chapter(context, SESSIONS, "Pay from a treasury", READER_S)
 
 
 @pytest.mark.slow
 def test_guide_quickstart_chain_pasted(context):
     """The payment also succeeds when its commands are pasted without a pause."""
     find_packages(context)
-    follow_chapter(context, QUICKSTART, "Pay from a treasury", 0)
+    follow_chapter(context, SESSIONS, "Pay from a treasury", 0)
 
 
 def test_guide_quickstart_join(context):
-    """A new node joins with the values that the quick start lists."""
+    """A new node joins with the values that `key show` and `doctor` print."""
     net = context.network()
     node = net.nodes[0]
     operator = ["--data-dir", node.folder, "--keys",
@@ -95,7 +96,7 @@ def test_guide_quickstart_join(context):
     findings = net.cli("doctor", *operator, expect=0).data
     genesis = next(row["text"].split()[-1] for row in findings
                    if row["name"] == "genesis")
-    follow_chapter(context, QUICKSTART, "Join an existing network", 0,
+    follow_chapter(context, SESSIONS, "Join an existing network", 0,
                    {"PUBKEY@HOST:PORT": f"{key['public_key']}@{node.p2p}",
                     "HASH": genesis, "0.0.0.0:7946": "127.0.0.1:0"},
                    environment={"HOME": context.folder})

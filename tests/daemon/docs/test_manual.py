@@ -1,6 +1,35 @@
 """The form of the manual, and the notation of its transcripts."""
 
-from lib.page import Reader, matches
+import re
+
+from lib.context import SOURCE
+from lib.page import BLOCK, HIDDEN, Reader, commands, matches
+
+MAX_WORDS = 46_000
+PLUMBING = re.compile(r"/dev/null|2>&1|\$OUTPUT|(?:^|[;&({])\s*(?:eval|until|while|sleep)\b|"
+                      r"\|\|\s*(?:true|echo)\b|\|\s*(?:awk|cut|grep|head|sed|tail)\b", re.M)
+
+
+def manual():
+    return [page.read_text("utf-8") for directory in ("guide", "operations")
+            for page in (SOURCE / "doc" / directory).glob("*.md")]
+
+
+def visible_commands(text):
+    for block in BLOCK.finditer(HIDDEN.sub("", text)):
+        yield from [block["sh"]] if block["sh"] else dict(commands(block["console"]))
+
+
+def test_manual_is_short():
+    """The guides for members and operators stay below their word limit"""
+    assert 0 < sum(len(text.split()) for text in manual()) < MAX_WORDS
+
+
+def test_commands_have_no_plumbing():
+    """Filters and wait loops occur only in hidden blocks"""
+    visible = [command for text in manual() for command in visible_commands(text)]
+    assert len(visible) > 100
+    assert [command for command in visible if PLUMBING.search(command)] == []
 
 
 class EchoShell:
@@ -33,3 +62,11 @@ def test_hidden_blocks():
         written = reader.follow(text)
         assert (len(reader.wrong), reader.moved) == (failures, 1)
         assert failures or written == text
+
+
+def test_unabridged_output():
+    """Output that the page omits is compared with the unabridged transcript"""
+    for wanted, failures in (("a", 0), ("b", 1)):
+        reader = Reader(EchoShell(), None, 0, {}, unabridged=[("a", wanted)])
+        reader.follow("```console\n$ a\n…\n```\n")
+        assert (len(reader.wrong), reader.unabridged) == (failures, [])

@@ -20,6 +20,7 @@ from lib.validators import epoch_of
 
 pytestmark = pytest.mark.idle
 
+UPGRADING = "../../UPGRADING.md"
 SET_BACK_S = 120
 
 
@@ -144,7 +145,7 @@ def test_upgrade_with_current_contracts(context):
     """The network of release 0.2.0 activates the newest protocol version, and still pays."""
     net = recorded_network(context, "f7d55c8")
     chain, = net.chains
-    _install, activate, *_ = Page("safeguards.md", {}).steps("Networks of an earlier release")
+    _install, activate, *_ = Page(UPGRADING, {}).steps("Networks of an earlier release")
     activate_newest_version(net, activate)
     had = chain.balance(FRIEND)
     enact_actions(net, "treasury", f"transfer {chain.id} coin {FRIEND} 7")
@@ -162,7 +163,7 @@ def test_drill_upgrade_from_release(context, release):
     chain, node = net.chains[0], net.nodes[0]
     operator = Party(net.build, net.keys, node.folder)
     _install, activate, upgrade, protect, back = Page(
-        "safeguards.md", {"KEY": "faucet"}).steps("Networks of an earlier release")
+        UPGRADING, {"KEY": "faucet"}).steps("Networks of an earlier release")
     if not chain.call(chain.gateway, "lastAnchor()(uint64)"):
         anchors_go_on(net)
     before = inside(chain)
