@@ -38,13 +38,20 @@ libbridge_a_SOURCES = \
 	src/bridge/token_signer.c src/bridge/token_signer.h \
 	src/bridge/turns.c src/bridge/turns.h \
 	src/bridge/vault_check.c src/bridge/vault_check.h
-EXTRA_DIST += src/bridge/README.md
+EXTRA_DIST += src/bridge/README.md tests/unit/bridge/recording.json
 
 if HAVE_CMOCKA
 # Without libnode.a, so that the tests do not link if the bridge uses the node.
 BRIDGE_LIBS = libbridge.a libconfig.a libdb.a libadmin.a libmonitor.a $(NET_LIBS) \
 	$(GENESIS_LIBS) $(STORAGE_LIBS) $(CHAIN_LIBS) $(LEDGER_LIBS) $(PROTO_LIBS) \
 	$(CRYPTO_LIBS) $(LIBCYAML_LIBS) $(JANSSON_LIBS) $(EV_LIBS) $(M_LIBS) $(PTHREAD_LIBS)
+
+check_PROGRAMS += test_bridge
+TESTS += test_bridge
+test_bridge_SOURCES = tests/unit/bridge/test_bridge.c $(LEDGER_FIXTURE) \
+	tests/unit/bridge/recorded_chain.c tests/unit/bridge/recorded_chain.h
+test_bridge_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=clock_mono_ms,--wrap=clock_wall_ms
+test_bridge_LDADD = $(BRIDGE_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_turns
 TESTS += test_turns

@@ -1,6 +1,6 @@
 /* The interface through which the bridge uses the node that runs it.
  *
- * Every member is required. The pointers are borrowed and must outlive the
+ * The pointers are borrowed and must outlive the
  * bridge. The callbacks run on the event loop and receive `context`. */
 #ifndef BCAI_BRIDGE_HOST_H
 #define BCAI_BRIDGE_HOST_H

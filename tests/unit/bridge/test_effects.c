@@ -53,6 +53,24 @@ static struct chain_call call(uint8_t target, const char *signature,
 		.data = chain_encode_call(&arena, signature, words, count)};
 }
 
+static void only_a_token_payment_names_a_token(void **state)
+{
+	const struct chain_contracts contracts = ours();
+	const struct hash words[] = {word(6), word(9), word(70)};
+	const struct evm_address expected = address(6);
+	struct chain_call c =
+		call(2, "sendToken(address,address,uint256)", words, 3);
+	struct evm_address token;
+
+	(void)state;
+	assert_true(chain_call_token(&token, &c, &contracts));
+	assert_true(evm_address_equal(&token, &expected));
+	c.data.size = 3;
+	assert_false(chain_call_token(&token, &c, &contracts));
+	c = call(2, "sendNative(address,uint256)", words, 2);
+	assert_false(chain_call_token(&token, &c, &contracts));
+}
+
 static void each_of_our_calls_has_its_effect(void **state)
 {
 	const struct chain_contracts contracts = ours();
@@ -244,6 +262,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(events_tell_of_their_own_contract_and_holder),
+		cmocka_unit_test(only_a_token_payment_names_a_token),
 		cmocka_unit_test(each_of_our_calls_has_its_effect),
 		cmocka_unit_test(a_safe_pays_in_place_of_its_module),
 		cmocka_unit_test(a_token_transfer_by_the_gateway_is_checked),
