@@ -47,7 +47,20 @@ libadmin_a_SOURCES = \
 	src/admin/schema/enums.c src/admin/schema/enums.h \
 	src/admin/schema/event_fields.c \
 	src/admin/schema/result_objects.c \
-	src/admin/schema/results.c src/admin/schema/results.h \
+	src/admin/schema/results.h src/admin/schema/descriptor.h \
+	src/admin/schema/fields.c src/admin/schema/fields.h \
+	src/admin/schema/accounts.c \
+	src/admin/schema/chains.c \
+	src/admin/schema/connection.c \
+	src/admin/schema/elections.c \
+	src/admin/schema/governance.c \
+	src/admin/schema/ledger.c \
+	src/admin/schema/members.c \
+	src/admin/schema/node.c \
+	src/admin/schema/peers.c \
+	src/admin/schema/proposals.c \
+	src/admin/schema/storage.c \
+	src/admin/schema/validators.c \
 	src/admin/schema/unknown_name.c src/admin/schema/unknown_name.h \
 	src/admin/server/conn.c \
 	src/admin/server/deferred_reads.c src/admin/server/deferred_reads.h \

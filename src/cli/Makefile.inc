@@ -38,6 +38,7 @@ libcli_a_SOURCES = \
 	src/cli/core/process.c src/cli/core/process.h \
 	src/cli/core/render.c src/cli/core/render.h \
 	src/cli/core/effects.c src/cli/core/findings.c src/cli/core/progress.c \
+	src/cli/core/output.c src/cli/core/output.h src/cli/core/shared_output.c \
 	src/cli/core/table.c src/cli/core/terminal.c \
 	src/cli/data/backup_create.c \
 	src/cli/data/backup_stream.c src/cli/data/backup_stream.h \
@@ -220,6 +221,11 @@ test_cli_SOURCES = tests/unit/cli/test_cli.c
 test_cli_CFLAGS = $(AM_CFLAGS) -DSHARED_DATA='"$(abs_srcdir)/../shared/data"'
 test_cli_LDADD = $(CLI_LIBS) libbase.a $(LIBCYAML_LIBS) \
 	$(CMOCKA_LIBS)
+
+check_PROGRAMS += test_output
+TESTS += test_output
+test_output_SOURCES = tests/unit/cli/test_output.c
+test_output_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_action_spec
 TESTS += test_action_spec

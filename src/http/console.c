@@ -20,19 +20,6 @@
 #define BEARER	     "Bearer "
 #define API	     "/api/"
 
-/* The methods that the page needs. The node enforces the roles. */
-static const bool IS_PASSED[RPC_METHOD_COUNT] = {
-	[RPC_NODE_HEALTH] = true,    [RPC_VALIDATOR_LIST] = true,
-	[RPC_PEER_LIST] = true,	     [RPC_CHAIN_STATUS] = true,
-	[RPC_EXECUTION_LIST] = true, [RPC_TREASURY_GET] = true,
-	[RPC_ALERT_LIST] = true,     [RPC_EVIDENCE_LIST] = true,
-	[RPC_COUNCIL_ACTS] = true,   [RPC_AUDIT_TAIL] = true,
-	[RPC_PEER_ADD] = true,	     [RPC_PEER_BAN] = true,
-	[RPC_PEER_UNBAN] = true,     [RPC_LOG_LEVEL] = true,
-	[RPC_DB_COMPACT] = true,     [RPC_EXECUTION_RETRY] = true,
-	[RPC_NODE_STOP] = true,
-};
-
 struct console {
 	struct MHD_Daemon *daemon;
 	struct console_hooks hooks;
@@ -175,7 +162,7 @@ static enum err take_route(uint64_t *node, enum rpc_method_id *method,
 	if (!route[size] || !parse_u64(number, node))
 		return ERR_NOT_FOUND;
 	*method = rpc_method_find(route + size + 1, strlen(route + size + 1));
-	if (*method == RPC_METHOD_COUNT || !IS_PASSED[*method])
+	if (*method == RPC_METHOD_COUNT || !rpc_method(*method)->in_dashboard)
 		return err_set(
 			text, ERR_RPC_FORBIDDEN,
 			"this method is not available through the dashboard");
@@ -325,10 +312,6 @@ enum err console_new(struct console **out, uint16_t port,
 	if (e)
 		return e;
 	c = mem_alloc(sizeof(*c));
-	/* The method table is initialised lazily, so fill it before any thread
-	 * starts. */
-	for (int i = 0; i < RPC_METHOD_COUNT; i++)
-		rpc_method((enum rpc_method_id)i);
 	random_bytes(secret, sizeof(secret));
 	hex_encode(c->secret, secret, sizeof(secret));
 	c->hooks = *hooks;

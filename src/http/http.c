@@ -161,10 +161,6 @@ enum err http_start(struct http *h, struct err_text *text)
 
 	if (h->is_running)
 		return ERR_OK;
-	/* The method table is initialised lazily, so fill it before the thread
-	 * starts. */
-	for (int i = 0; i < RPC_METHOD_COUNT; i++)
-		rpc_method((enum rpc_method_id)i);
 	sigfillset(&all);
 	pthread_sigmask(SIG_SETMASK, &all, &before);
 	failed = pthread_create(&h->thread, NULL, run, h->server.loop);

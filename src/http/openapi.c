@@ -9,22 +9,23 @@
 #include "http/schema.h"
 
 static const struct rpc_field REFUSAL[] = {
-	{"error.code", "number",
+	{"error.code", "number", UNIT_ID,
 	 "Error number, as listed in doc/reference/errors.md"},
-	{"error.message", "string", ""},
-	{"error.data.name", "string", ""},
-	{"error.data.hint", "string", "Suggested next step"},
-	{"error.data.retry_after_ms", "number",
+	{"error.message", "string", UNIT_NONE, ""},
+	{"error.data.name", "string", UNIT_TEXT, ""},
+	{"error.data.hint", "string", UNIT_NONE, "Suggested next step"},
+	{"error.data.retry_after_ms", "number", UNIT_DURATION,
 	 "Time to wait before retrying, in milliseconds; 0 if unknown"},
-	{"error.data.searched_from", "decimal or absent",
+	{"error.data.searched_from", "decimal or absent", UNIT_HEIGHT,
 	 "With `not_found`: blocks below this height are pruned and were not "
 	 "searched, so they may contain the transaction"},
 	FIELDS_END};
 
-static const struct rpc_field TALLY_EVENT[] = {{"type", "string", "Event type"},
-					       {"proposal", "number", ""},
-					       {"tally", "tally", ""},
-					       FIELDS_END};
+static const struct rpc_field TALLY_EVENT[] = {
+	{"type", "string", UNIT_NONE, "Event type"},
+	{"proposal", "number", UNIT_ID, ""},
+	{"tally", "tally", UNIT_NONE, ""},
+	FIELDS_END};
 
 static const char *stream_event_name(uint32_t type)
 {
@@ -121,7 +122,7 @@ static void add_method(json_t *paths, enum rpc_method_id id)
 {
 	const struct rpc_method *m = rpc_method(id);
 	json_t *op = operation(m->name, m->doc, TYPE_JSON,
-			       schema_of_fields(rpc_result_fields(id)));
+			       schema_of_fields(rpc_method(id)->result));
 	char path[64];
 
 	add_errors(op, m->errors);

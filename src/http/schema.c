@@ -46,7 +46,7 @@ json_t *schema_of_enum(const struct rpc_enum *e)
 
 json_t *schema_of_param(const struct rpc_param *param)
 {
-	const char *word = rpc_enum_of_param(param);
+	const char *word = param->values;
 	json_t *schema =
 		param->kind == RPC_STRINGS
 			? json_pack("{s:s, s:o}", "type", "array", "items",
@@ -126,6 +126,9 @@ static void add_field(json_t *schema, const struct rpc_field *field)
 	for (const char *path = field->name; *path; path += *path == '.')
 		schema = descend(schema, &path, may_be_absent);
 	json_object_update_new(schema, own);
+	if (field->unit != UNIT_NONE)
+		json_put(schema, "x-unit",
+			 json_string(field_unit_name(field->unit)));
 	if (field->doc[0])
 		json_put(schema, "description", json_string(field->doc));
 }

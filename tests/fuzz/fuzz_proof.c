@@ -89,7 +89,7 @@ static void try_answer(const struct proven_method *m, const json_t *params,
 		answer = answer_settle(answer, expected, unproven);
 		assert(!answer_differs(answer, expected, &text));
 		proven_names(&s, answer);
-		answer_lacks(answer, rpc_result_fields(RPC_PROPOSAL_GET),
+		answer_lacks(answer, rpc_method(RPC_PROPOSAL_GET)->result,
 			     unproven);
 		json_decref(answer);
 	}

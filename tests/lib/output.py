@@ -59,6 +59,7 @@ def printed(at, form, *words):
          "-o", form, *words], capture_output=True, check=False, timeout=60,
         env={**os.environ, "TZ": "XYZ-5:30"})
     expect(f"{words}: {done.stderr}", done.returncode, 0)
+    expect(f"{words}: undeclared field: {done.stderr}", b"the unit of " in done.stderr, False)
     return done.stdout.decode()
 
 

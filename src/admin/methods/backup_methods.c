@@ -64,6 +64,7 @@ enum err rpc_BACKUP_STREAM_handler(struct rpc_call *call)
 enum err rpc_BACKUP_VERIFIED_handler(struct rpc_call *call)
 {
 	call->result = json_object();
+	call->hint = "call backup.stream first";
 	return call->server->backend->backup_verified(call->server->ctx,
 						      &call->text);
 }

@@ -160,6 +160,8 @@ enum err rpc_ELECTION_GET_handler(struct rpc_call *call)
 		e = call_page(call, &limit, &offset);
 	if (e)
 		return e;
+	call->hint =
+		"`bcai-gov tally` shows the result of an ordinary proposal";
 	if (!proposal_is_election(p))
 		return err_set(&call->text, ERR_NOT_FOUND,
 			       "proposal %u is not an election", p->number);

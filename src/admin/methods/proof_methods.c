@@ -170,9 +170,13 @@ enum err rpc_BLOCK_GET_handler(struct rpc_call *call)
 	if (!e) {
 		call->result = block_value(&block);
 		put_node_name(call->result, "proposer", call);
+		put_node_names(json_object_get(call->result, "signatures"),
+			       "node_id", call);
 	}
 	free(block.txs);
 	free(block.signatures);
+	call->hint = height ? "`bcai-gov status` shows the latest height"
+			    : "wait for the first block";
 	return name_missing(call, e, "block", height);
 }
 
@@ -188,6 +192,10 @@ enum err rpc_CHECKPOINT_GET_handler(struct rpc_call *call)
 		e = s->backend->checkpoint(s->ctx, height, &c);
 	if (e) {
 		free(c.signatures);
+		call->hint = height ? "only some heights have a checkpoint; "
+				      "omit the height to get the latest"
+				    : "wait for the first checkpoint, which "
+				      "follows the first blocks";
 		return name_missing(call, e, "checkpoint", height);
 	}
 	o = json_object();
@@ -202,6 +210,7 @@ enum err rpc_CHECKPOINT_GET_handler(struct rpc_call *call)
 	json_put(o, "certified", json_boolean(c.certified));
 	put_signed(o, c.weight_signed, c.weight_total, c.signatures,
 		   c.signature_count);
+	put_node_names(json_object_get(o, "signatures"), "node_id", call);
 	free(c.signatures);
 	call->result = o;
 	return ERR_OK;

@@ -284,6 +284,7 @@ enum err rpc_STATE_CLOSED_handler(struct rpc_call *call)
 		e = call_page(call, &limit, &from);
 	if (e)
 		return e;
+	call->hint = "vote.list returns the ballots of any proposal";
 	if (!governance_closed(call_governance(call), p->number))
 		return err_set(&call->text, ERR_NOT_FOUND,
 			       "proposal %u has no closed-vote records: no "

@@ -391,6 +391,7 @@ enum err rpc_VOTE_GET_handler(struct rpc_call *call)
 	if (e)
 		return e;
 	e = find_part(call, &part, p, account);
+	call->hint = "`bcai-gov voter ballots` lists the ballots of an account";
 	if (!e && !part.has_voted)
 		e = err_set(&call->text, ERR_NOT_FOUND,
 			    "the account has no ballot on proposal %" PRIu32,

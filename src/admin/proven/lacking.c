@@ -9,16 +9,6 @@
 
 #define NAME_BYTES 64
 
-static void look_into(const json_t *value, const char *type, json_t *lacking)
-{
-	const size_t size = strcspn(type, " ");
-
-	for (const struct rpc_object *o = rpc_objects(); o->name; o++) {
-		if (strlen(o->name) == size && memcmp(o->name, type, size) == 0)
-			answer_lacks(value, o->fields, lacking);
-	}
-}
-
 static void follow(const json_t *value, const char *path, const char *type,
 		   json_t *lacking)
 {
@@ -34,7 +24,7 @@ static void follow(const json_t *value, const char *path, const char *type,
 	if (!json_is_object(value))
 		return;
 	if (!*path)
-		look_into(value, type, lacking);
+		answer_lacks(value, rpc_object_fields(type), lacking);
 	if (size == 0)
 		return;
 	snprintf(name, sizeof(name), "%.*s", (int)size, path);
@@ -48,6 +38,6 @@ static void follow(const json_t *value, const char *path, const char *type,
 void answer_lacks(const json_t *said, const struct rpc_field *fields,
 		  json_t *lacking)
 {
-	for (; fields->name; fields++)
+	for (; fields && fields->name; fields++)
 		follow(said, fields->name, fields->type, lacking);
 }

@@ -1,4 +1,4 @@
-/* Field tables of election.get, and of the objects that describe elections. */
+/* Field tables of the objects that describe elections. */
 #ifndef BCAI_ADMIN_SCHEMA_ELECTION_FIELDS_H
 #define BCAI_ADMIN_SCHEMA_ELECTION_FIELDS_H
 
@@ -6,7 +6,7 @@
 
 #define FIELD_ELECTION(prefix)                                                 \
 	{                                                                      \
-		prefix "election", "election or absent",                       \
+		prefix "election", "election or absent", UNIT_NONE,            \
 			"Summary of the election; absent for an ordinary "     \
 			"proposal. In an election, the choices decide only "   \
 			"whether the marks are counted: for is a ballot with " \
@@ -15,19 +15,18 @@
 	}
 #define FIELD_MARKS(prefix)                                                    \
 	{                                                                      \
-		prefix "marks[]", "mark or absent",                            \
+		prefix "marks[]", "mark or absent", UNIT_MARKS,                \
 			"Marks in ascending order of option; absent unless "   \
 			"the proposal is an election and the choice is for"    \
 	}
 #define FIELD_COUNTED(prefix)                                                  \
 	{                                                                      \
-		prefix "counted", "decimal or absent",                         \
+		prefix "counted", "decimal or absent", UNIT_WEIGHT,            \
 			"Own and delegated weight of the ballot in the unit "  \
 			"of the count, which includes only ballots with "      \
 			"marks; absent unless the proposal is an election"     \
 	}
 
-extern const struct rpc_field ELECTION_GET_FIELDS[];
 extern const struct rpc_field ELECTION_FIELDS[];
 extern const struct rpc_field MARK_FIELDS[];
 extern const struct rpc_field CANDIDACY_FIELDS[];

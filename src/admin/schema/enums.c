@@ -87,18 +87,6 @@ static const struct rpc_enum ENUMS[] = {
 	{NULL, NULL, NULL},
 };
 
-static const struct {
-	enum rpc_method_id method;
-	const char *param, *type;
-} PARAMS[] = {
-	{RPC_ALERT_LIST, "kind", "alert_kind"},
-	{RPC_MEMBER_LIST, "state", "member_state"},
-	{RPC_PROPOSAL_LIST, "sort", "proposal_order"},
-	{RPC_PROPOSAL_LIST, "state", "proposal_filter"},
-	{RPC_PROPOSAL_LIST, "type", "proposal_type"},
-	{RPC_PROPOSAL_PREVIEW, "type", "proposal_type"},
-};
-
 const struct rpc_enum *rpc_enums(void)
 {
 	return ENUMS;
@@ -111,20 +99,6 @@ const struct rpc_enum *rpc_enum_of_type(const char *type)
 	for (const struct rpc_enum *e = ENUMS; e->name; e++) {
 		if (strlen(e->name) == size && memcmp(e->name, type, size) == 0)
 			return e;
-	}
-	return NULL;
-}
-
-const char *rpc_enum_of_param(const struct rpc_param *param)
-{
-	for (size_t i = 0; i < sizeof(PARAMS) / sizeof(PARAMS[0]); i++) {
-		const struct rpc_param *p =
-			rpc_method(PARAMS[i].method)->params;
-
-		while (p->name && strcmp(p->name, PARAMS[i].param) != 0)
-			p++;
-		if (p == param)
-			return PARAMS[i].type;
 	}
 	return NULL;
 }

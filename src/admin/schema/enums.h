@@ -23,8 +23,6 @@ struct rpc_enum {
 const struct rpc_enum *rpc_enums(void);
 /* The enumeration that the first word of a field's type names, or NULL. */
 const struct rpc_enum *rpc_enum_of_type(const char *type);
-/* The name of a parameter's enumeration, or NULL. */
-const char *rpc_enum_of_param(const struct rpc_param *param);
 /* Returns NULL if `index` is past the last value. */
 const char *rpc_enum_value(const struct rpc_enum *e, size_t index);
 

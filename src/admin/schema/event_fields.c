@@ -4,218 +4,230 @@
 #include "admin/schema/election_fields.h"
 #include "base/assert.h"
 
+#include <string.h>
+
 static const struct rpc_field BLOCK_EVENT[] = {
-	{"", "event", ""},
-	{"hash", "hash", "Hash of the block"},
-	{"txs", "number", "Number of transactions that the block applied"},
+	{"", "event", UNIT_NONE, ""},
+	{"hash", "hash", UNIT_ID, "Hash of the block"},
+	{"txs", "number", UNIT_COUNT,
+	 "Number of transactions that the block applied"},
 	FIELDS_END};
 
 static const struct rpc_field TX_EVENT[] = {
-	{"", "event", ""},
-	{"account", "hash",
+	{"", "event", UNIT_NONE, ""},
+	{"account", "hash", UNIT_ACCOUNT,
 	 "Public key of the account that signed the transaction"},
-	{"index", "number",
+	{"index", "number", UNIT_ID,
 	 "Position of the transaction among the results of its block, from 0"},
-	{"result", "outcome", "Result of the transaction"},
+	{"result", "outcome", UNIT_NONE, "Result of the transaction"},
 	FIELDS_END};
 
 static const struct rpc_field PROPOSAL_EVENT[] = {
-	{"", "event", ""},
-	{"proposal", "number", "Proposal number"},
-	{"state", "proposal_state",
+	{"", "event", UNIT_NONE, ""},
+	{"proposal", "number", UNIT_ID, "Proposal number"},
+	{"state", "proposal_state", UNIT_NONE,
 	 "Proposal state, as in the `proposal` object"},
-	{"reason", "string or absent",
+	{"reason", "string or absent", UNIT_TEXT,
 	 "Change other than a change of state: \"amended\" (the text changed), "
 	 "\"end moved\" (the end of voting changed), \"consent accepted\", "
 	 "\"consent declined\" or \"counted\" (the count of an election "
 	 "ended); otherwise absent"},
-	{"voting_end_ms", "time or absent",
+	{"voting_end_ms", "time or absent", UNIT_TIME,
 	 "New end of voting; present only if `reason` is \"end moved\""},
-	{"election", "boolean or absent",
+	{"election", "boolean or absent", UNIT_NONE,
 	 "True if the proposal is an election and not a draft; `election.get` "
 	 "returns its options and winners"},
-	{"account", "hash or absent",
+	{"account", "hash or absent", UNIT_ACCOUNT,
 	 "Public key of the candidate; present only for a consent"},
-	{"option", "number or absent",
+	{"option", "number or absent", UNIT_ID,
 	 "Number of the candidate's option; present only for a consent"},
 	FIELDS_END};
 
 static const struct rpc_field BALLOT_EVENT[] = {
-	{"", "event", ""},
-	{"proposal", "number", "Proposal number"},
-	{"account", "hash", "Public key of the voter"},
-	{"choice", "ballot_choice",
+	{"", "event", UNIT_NONE, ""},
+	{"proposal", "number", UNIT_ID, "Proposal number"},
+	{"account", "hash", UNIT_ACCOUNT, "Public key of the voter"},
+	{"choice", "ballot_choice", UNIT_CHOICE,
 	 "Choice on the ballot: for, against or abstain"},
-	{"election", "boolean or absent",
+	{"election", "boolean or absent", UNIT_NONE,
 	 "True if the proposal is an election, in which against rejects all "
 	 "options"},
 	FIELD_MARKS(""),
 	FIELDS_END};
 
 static const struct rpc_field DELEGATION_EVENT[] = {
-	{"", "event", ""},
-	{"account", "hash", "Public key of the delegating account"},
+	{"", "event", UNIT_NONE, ""},
+	{"account", "hash", UNIT_ACCOUNT,
+	 "Public key of the delegating account"},
 	FIELDS_END};
 
 static const struct rpc_field TRANSFER_EVENT[] = {
-	{"", "event", ""},
-	{"account", "hash", "Public key of the sender"},
-	{"to", "hash", "Public key of the recipient"},
-	{"amount", "decimal", "Transferred stake, in micro-tokens"},
+	{"", "event", UNIT_NONE, ""},
+	{"account", "hash", UNIT_ACCOUNT, "Public key of the sender"},
+	{"to", "hash", UNIT_ACCOUNT, "Public key of the recipient",
+	 CSV_WITHOUT_NAME},
+	{"amount", "decimal", UNIT_TOKENS,
+	 "Transferred stake, in micro-tokens"},
 	FIELDS_END};
 
 static const struct rpc_field MATURITY_EVENT[] = {
-	{"", "event", ""},
-	{"lots", "number", "Number of stake lots that matured"},
-	{"amount", "decimal", "Total stake that matured, in micro-tokens"},
+	{"", "event", UNIT_NONE, ""},
+	{"lots", "number", UNIT_COUNT, "Number of stake lots that matured"},
+	{"amount", "decimal", UNIT_TOKENS,
+	 "Total stake that matured, in micro-tokens"},
 	FIELDS_END};
 
 static const struct rpc_field DEPOSIT_EVENT[] = {
-	{"", "event", ""},
-	{"proposal", "number", "Proposal number"},
-	{"account", "hash", "Public key of the account that owns the deposit"},
-	{"what", "deposit_change",
+	{"", "event", UNIT_NONE, ""},
+	{"proposal", "number", UNIT_ID, "Proposal number"},
+	{"account", "hash", UNIT_ACCOUNT,
+	 "Public key of the account that owns the deposit"},
+	{"what", "deposit_change", UNIT_NONE,
 	 "Change to the deposit: locked, returned or burnt"},
-	{"amount", "decimal", "Amount of the deposit, in micro-tokens"},
+	{"amount", "decimal", UNIT_TOKENS,
+	 "Amount of the deposit, in micro-tokens"},
 	FIELDS_END};
 
 static const struct rpc_field VETO_EVENT[] = {
-	{"", "event", ""},
-	{"proposal", "number", "Proposal number"},
-	{"account", "hash",
+	{"", "event", UNIT_NONE, ""},
+	{"proposal", "number", UNIT_ID, "Proposal number"},
+	{"account", "hash", UNIT_ACCOUNT,
 	 "Public key of the council member that vetoed the proposal"},
-	{"vetoes", "decimal",
+	{"vetoes", "decimal", UNIT_COUNT,
 	 "Number of vetoes on the proposal, including this one"},
 	FIELDS_END};
 
 static const struct rpc_field ACT_EVENT[] = {
-	{"", "event", ""},
-	{"act", "number", "Number of the council act"},
-	{"state", "act_state",
+	{"", "event", UNIT_NONE, ""},
+	{"act", "number", UNIT_ID, "Number of the council act"},
+	{"state", "act_state", UNIT_NONE,
 	 "New state of the act: open, delayed, done, failed or expired"},
-	{"author", "hash",
+	{"author", "hash", UNIT_ACCOUNT,
 	 "Public key of the council member that proposed the act"},
-	{"ratification", "number or absent",
+	{"ratification", "number or absent", UNIT_ID,
 	 "Number of the proposal in which the voters ratify the act; absent if "
 	 "there is none"},
 	FIELDS_END};
 
 static const struct rpc_field REGISTER_EVENT[] = {
-	{"", "event", ""},
-	{"act", "number", "Number of the register act"},
-	{"state", "register_state",
+	{"", "event", UNIT_NONE, ""},
+	{"act", "number", UNIT_ID, "Number of the register act"},
+	{"state", "register_state", UNIT_NONE,
 	 "New state of the act: open, delayed, done, failed, expired, "
 	 "objected, retracted or overturned"},
-	{"account", "hash",
+	{"account", "hash", UNIT_ACCOUNT,
 	 "Public key of the member that the act concerns or, if there is no "
 	 "such member, of its author"},
 	FIELDS_END};
 
 static const struct rpc_field MEMBER_EVENT[] = {
-	{"", "event", ""},
-	{"account", "hash", "Public key of the member"},
-	{"step", "member_step",
+	{"", "event", UNIT_NONE, ""},
+	{"account", "hash", UNIT_ACCOUNT, "Public key of the member"},
+	{"step", "member_step", UNIT_NONE,
 	 "Change to the member: joined, named, guardians, key, excluded, left, "
 	 "restored or wallet"},
-	{"act", "number or absent",
+	{"act", "number or absent", UNIT_ID,
 	 "Number of the register act that caused the change; absent if no act "
 	 "caused it"},
 	FIELDS_END};
 
 static const struct rpc_field CHAIN_EVENT[] = {
-	{"", "event", ""},
-	{"what", "string",
+	{"", "event", UNIT_NONE, ""},
+	{"what", "string", UNIT_NONE,
 	 "Subject of the event: chain (a chain was opened), chain_closed, "
-	 "batch (a chain "
-	 "batch), anchor, stake_in (a stake deposit), deposit_lost (a deposit "
-	 "that the chain has lost) or stake_out (a stake "
-	 "withdrawal or a returned deposit)"},
-	{"step", "string or absent",
+	 "batch (a chain batch), anchor, stake_in (a stake deposit), "
+	 "deposit_lost (a deposit that the chain has lost) or stake_out (a "
+	 "stake withdrawal or a returned deposit)"},
+	{"step", "string or absent", UNIT_NONE,
 	 "Step that was reached: made, certified, cancelling, executed, "
 	 "failed, cancelled, skipped, abandoned or lost; for stake_out, "
-	 "waiting, leaving, "
-	 "released or returned; absent if the subject has no steps"},
-	{"number", "decimal",
+	 "waiting, leaving, released or returned; absent if the subject has no "
+	 "steps"},
+	{"number", "decimal", UNIT_VARIES,
 	 "Value that depends on `what`: the EVM chain ID, the nonce of the "
 	 "chain batch, the height of the anchor, or the stake in micro-tokens"},
-	{"proposal", "number or absent",
+	{"proposal", "number or absent", UNIT_ID,
 	 "Number of the proposal that the chain batch executes; absent if "
 	 "there is none"},
-	{"account", "hash or absent",
+	{"account", "hash or absent", UNIT_ACCOUNT,
 	 "Public key of the validator whose attestation opened the chain, of "
 	 "the proposer, or of the owner of the stake; absent if no account is "
 	 "involved"},
 	FIELDS_END};
 
 static const struct rpc_field EPOCH_EVENT[] = {
-	{"", "event", ""},
-	{"epoch", "decimal", "Number of the new governance epoch"},
+	{"", "event", UNIT_NONE, ""},
+	{"epoch", "decimal", UNIT_ID, "Number of the new governance epoch"},
 	FIELDS_END};
 
 static const struct rpc_field HALT_EVENT[] = {
-	{"", "event", ""},
-	{"extended_ms", "decimal",
+	{"", "event", UNIT_NONE, ""},
+	{"extended_ms", "decimal", UNIT_DURATION,
 	 "Time by which the deadlines moved; from protocol version 10, a "
 	 "deadline with less than 10 s left moved by up to 5 s more"},
 	FIELDS_END};
 
 static const struct rpc_field PARAMETER_EVENT[] = {
-	{"", "event", ""},
-	{"name", "string", "Parameter name"},
-	{"value", "decimal", "New value, in effect from this event on"},
+	{"", "event", UNIT_NONE, ""},
+	{"name", "string", UNIT_TEXT, "Parameter name"},
+	{"value", "decimal", UNIT_VARIES,
+	 "New value, in effect from this event on"},
 	FIELDS_END};
 
 static const struct rpc_field REPUTATION_EVENT[] = {
-	{"", "event", ""},
-	{"account", "hash", "Public key of the recipient"},
-	{"amount", "decimal", "Awarded reputation, in milli-points"},
+	{"", "event", UNIT_NONE, ""},
+	{"account", "hash", UNIT_ACCOUNT, "Public key of the recipient"},
+	{"amount", "decimal", UNIT_POINTS,
+	 "Awarded reputation, in milli-points"},
 	FIELDS_END};
 
 static const struct rpc_field SETTING_EVENT[] = {
-	{"", "event", ""},
-	{"what", "string",
+	{"", "event", UNIT_NONE, ""},
+	{"what", "string", UNIT_NONE,
 	 "Kind of the executed action, or the step in a change of the "
 	 "validator set"},
-	{"account", "hash or absent",
+	{"account", "hash or absent", UNIT_ACCOUNT,
 	 "Public key of the proposer, or of the validator that leaves or is "
 	 "removed; absent if no account is involved"},
-	{"proposal", "number or absent",
+	{"proposal", "number or absent", UNIT_ID,
 	 "For an upgrade, the proposal that scheduled or cancelled it"},
-	{"epoch", "decimal or absent",
+	{"epoch", "decimal or absent", UNIT_ID,
 	 "Consensus epoch to which a change of the validator set refers; "
 	 "otherwise absent"},
 	FIELDS_END};
 
 static const struct rpc_field ALERT_EVENT[] = {
-	{"", "event", ""},
-	{"alert", "number or null",
+	{"", "event", UNIT_NONE, ""},
+	{"alert", "number or null", UNIT_ID,
 	 "Number of the detector alert; null if no detector raised it"},
-	{"kind", "string",
+	{"kind", "string", UNIT_NONE,
 	 "Kind of alert, as in `alert.list`, or a problem that this node found "
 	 "on an EVM chain, such as vault-differs"},
-	{"proposal", "number or null",
+	{"proposal", "number or null", UNIT_ID,
 	 "Number of the proposal that the alert concerns; null if there is "
 	 "none"},
-	{"account", "hash or null",
+	{"account", "hash or null", UNIT_ACCOUNT,
 	 "Public key of the first account that the alert names; null if it "
 	 "names none"},
 	FIELDS_END};
 
 static const struct rpc_field CHECKPOINT_EVENT[] = {
-	{"", "event", ""},
-	{"state_root", "hash", "State root of the checkpoint"},
+	{"", "event", UNIT_NONE, ""},
+	{"state_root", "hash", UNIT_ID, "State root of the checkpoint"},
 	FIELDS_END};
 
 static const struct rpc_field PEER_EVENT[] = {
-	{"", "event", ""},
-	{"node_id", "hash", "Public key of the peer"},
-	{"what", "string", "New state of the connection: up or down"},
+	{"", "event", UNIT_NONE, ""},
+	{"node_id", "hash", UNIT_NODE, "Public key of the peer"},
+	{"what", "string", UNIT_NONE,
+	 "New state of the connection: up or down"},
 	FIELDS_END};
 
 static const struct rpc_field EVIDENCE_EVENT[] = {
-	{"", "event", ""},
-	{"signer", "hash", "Public key of the offending validator"},
-	{"kind", "evidence_kind",
+	{"", "event", UNIT_NONE, ""},
+	{"signer", "hash", UNIT_NODE, "Public key of the offending validator",
+	 CSV_WITH_NAME},
+	{"kind", "evidence_kind", UNIT_NONE,
 	 "Kind of misbehaviour, as in `evidence.list`"},
 	FIELDS_END};
 
@@ -281,4 +293,17 @@ const char *rpc_event_doc(enum admin_event_type type)
 {
 	assert(type < ADMIN_EVENT_TYPES);
 	return EVENTS[type].doc;
+}
+
+const struct rpc_field *rpc_event_fields_named(const char *type)
+{
+#define EVENT_NAME(symbol, name) [ADMIN_EVENT_##symbol] = (name),
+	static const char *const NAMES[] = {RPC_EVENTS(EVENT_NAME)};
+#undef EVENT_NAME
+
+	for (size_t i = 0; i < ADMIN_EVENT_TYPES; i++) {
+		if (strcmp(NAMES[i], type) == 0)
+			return EVENTS[i].fields;
+	}
+	return rpc_object_fields("event");
 }

@@ -586,6 +586,8 @@ enum err rpc_EVENTS_UNSUBSCRIBE_handler(struct rpc_call *call)
 
 	while (sub && sub->id != id)
 		sub = sub->next;
+	call->hint =
+		"use an ID that events.subscribe returned on this connection";
 	if (!sub)
 		return ERR_NOT_FOUND;
 	drop(call->conn, sub);

@@ -6,30 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Read-only methods that are not public, because they describe the host or need
- * a dedicated connection. */
-static const bool IS_PRIVATE[RPC_METHOD_COUNT] = {
-	[RPC_NODE_HEALTH] = true,	 [RPC_PEER_LIST] = true,
-	[RPC_DB_STATS] = true,		 [RPC_EVENTS_SUBSCRIBE] = true,
-	[RPC_EVENTS_UNSUBSCRIBE] = true, [RPC_NODE_METRICS] = true,
-	[RPC_NODE_ALERTS] = true,	 [RPC_VALIDATOR_CAN_STOP] = true,
-};
-
-/* Methods whose responses contain operator-only fields, and those fields. */
-static const bool IS_REDACTED[RPC_METHOD_COUNT] = {
-	[RPC_NODE_STATUS] = true,
-	[RPC_CHAIN_STATUS] = true,
-	[RPC_EXECUTION_LIST] = true,
-	[RPC_EXECUTION_SHOW] = true,
-};
+/* The fields that a redacted method returns empty. */
 static const char *const PRIVATE_MEMBERS[] = {"endpoint",  "problem",	"note",
 					      "advertise", "strangers", NULL};
 
 /* SPEC http 2 */
 bool public_may_call(enum rpc_method_id method)
 {
-	return method == RPC_TX_SUBMIT ||
-	       (rpc_method(method)->role == RPC_READ && !IS_PRIVATE[method]);
+	return rpc_method(method)->exposure == RPC_PUBLIC;
 }
 
 static void redact(json_t *value)
@@ -48,7 +32,7 @@ static void redact(json_t *value)
 
 void public_redact(json_t *result, enum rpc_method_id method)
 {
-	if (IS_REDACTED[method])
+	if (rpc_method(method)->redacted)
 		redact(result);
 }
 

@@ -18,8 +18,7 @@
 #define PUBLIC_RETRY_MS	   1000u
 
 static rpc_handler *const HANDLERS[RPC_METHOD_COUNT] = {
-#define RPC_HANDLER(symbol, name, role, audited, doc)                          \
-	[RPC_##symbol] = rpc_##symbol##_handler,
+#define RPC_HANDLER(symbol) [RPC_##symbol] = rpc_##symbol##_handler,
 	RPC_METHODS(RPC_HANDLER)
 #undef RPC_HANDLER
 };
@@ -124,7 +123,7 @@ size_t rpc_error_line(char *out, size_t capacity, enum err code,
 
 static void send_error(struct admin_conn *c, const struct rpc_id *id,
 		       enum err code, const char *text, uint32_t retry_after_ms,
-		       uint64_t searched_from)
+		       uint64_t searched_from, const char *hint)
 {
 	struct err_text told;
 	json_t *error, *line;
@@ -141,6 +140,9 @@ static void send_error(struct admin_conn *c, const struct rpc_id *id,
 		json_put(data, "hint",
 			 json_string(error_info(ERR_PRUNED)->hint));
 		json_put(data, "searched_from", json_u64(searched_from));
+	} else if (code == ERR_NOT_FOUND && hint) {
+		json_put(json_object_get(error, "data"), "hint",
+			 json_string(hint));
 	}
 	line = error_object(id, error);
 	write_json(c, line);
@@ -150,13 +152,13 @@ static void send_error(struct admin_conn *c, const struct rpc_id *id,
 void rpc_fail(struct admin_conn *c, const struct rpc_id *id, enum err code,
 	      const char *text, uint32_t retry_after_ms)
 {
-	send_error(c, id, code, text, retry_after_ms, 0);
+	send_error(c, id, code, text, retry_after_ms, 0, NULL);
 }
 
 void rpc_fail_call(const struct rpc_call *call, enum err code)
 {
 	send_error(call->conn, &call->id, code, call->text.text,
-		   call->retry_after_ms, call->searched_from);
+		   call->retry_after_ms, call->searched_from, call->hint);
 }
 
 /* --- Parameters --- */

@@ -176,14 +176,15 @@ struct rpc_call {
 	/* With ERR_NOT_FOUND: lower heights are pruned, and were not searched.
 	 */
 	uint64_t searched_from;
+	/* With ERR_NOT_FOUND: advice that fits the cause, or NULL. */
+	const char *hint;
 	struct work_timer work;
 	struct err_text text;
 };
 
 typedef enum err rpc_handler(struct rpc_call *call);
 
-#define RPC_DECLARE(symbol, name, role, audited, doc)                          \
-	rpc_handler rpc_##symbol##_handler;
+#define RPC_DECLARE(symbol) rpc_handler rpc_##symbol##_handler;
 RPC_METHODS(RPC_DECLARE)
 #undef RPC_DECLARE
 

@@ -51,6 +51,7 @@ const struct cli_command COMMAND_ANCHOR_STATUS = {
 	.details = "An anchor records a checkpoint of the network on the main "
 		   "chain, or in the node's anchor journal if there is no main "
 		   "chain.",
+	.output = OUTPUT_OF("anchor"),
 	.run = cmd_ANCHOR_STATUS,
 };
 
@@ -108,7 +109,10 @@ int anchor_find(struct cli *cli, const json_t *anchors, uint64_t *height)
 		*height = json_get_number(row, "height");
 		return CLI_EXIT_OK;
 	}
-	return cli_fail_code(cli, ERR_NOT_FOUND, "nothing is anchored yet");
+	return cli_fail_with(cli, ERR_NOT_FOUND,
+			     "not found: nothing is anchored yet",
+			     "wait for the first anchor; `bcai-gov anchor "
+			     "status` shows its progress");
 }
 
 /* ---- For who checks it without a node ---- */
@@ -134,8 +138,10 @@ static int take_parts(struct cli *cli, json_t *o, const json_t *anchors,
 		if (json_get_number(row, "height") == height)
 			json_object_set(o, "anchor", row);
 	if (!json_object_get(o, "anchor"))
-		return cli_fail_code(cli, ERR_NOT_FOUND,
-				     "there is no anchor at this height");
+		return cli_fail_with(
+			cli, ERR_NOT_FOUND,
+			"not found: there is no anchor at this height",
+			"`bcai-gov anchor list` shows the anchored heights");
 	failed = cli_call(cli, "node.status", NULL, &status);
 	if (failed)
 		return failed;
@@ -146,6 +152,9 @@ static int take_parts(struct cli *cli, json_t *o, const json_t *anchors,
 			  cli_params_number("height", height), &checkpoint);
 	if (failed)
 		return failed;
+	/* The file contains only what `anchor verify` can check. */
+	json_array_foreach (json_object_get(checkpoint, "signatures"), i, row)
+		json_object_del(row, "node_id_name");
 	json_put(o, "checkpoint", checkpoint);
 	failed = epochs_fetch(
 		cli, (uint32_t)json_get_number(checkpoint, "epoch"), &epochs);
@@ -171,6 +180,14 @@ static int cmd_ANCHOR_GET(struct cli *cli)
 	return failed;
 }
 
+static const struct cli_field ANCHOR_GET_OUTPUT[] = {
+	OUT("height", HEIGHT),
+	OUT("genesis_hash", ID),
+	OUT_FROM("anchor", "anchor"),
+	OUT_FROM("checkpoint", "checkpoint.get"),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_ANCHOR_GET = {
 	.words = "anchor get",
 	.group = CLI_GROUP_CHAIN,
@@ -180,6 +197,7 @@ const struct cli_command COMMAND_ANCHOR_GET = {
 	.details = "Without HEIGHT, fetches the latest confirmed anchor. "
 		   "\"anchor verify\" can check the saved file offline.",
 	.options = CLI_RECEIPT_OPTIONS,
+	.output = ANCHOR_GET_OUTPUT,
 	.run = cmd_ANCHOR_GET,
 };
 
@@ -320,6 +338,12 @@ static const struct cli_option PROVE_OPTIONS[] = {
 	 "on the chain)"},
 	OPTIONS_END};
 
+static const struct cli_field ANCHOR_PROVE_OUTPUT[] = {
+	OUT_FROM("", "outcome.proof"),
+	OUT("gateway", ADDRESS),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_ANCHOR_PROVE = {
 	.words = "anchor prove",
 	.group = CLI_GROUP_CHAIN,
@@ -331,5 +355,6 @@ const struct cli_command COMMAND_ANCHOR_PROVE = {
 		   "function, and a \"cast call\" command that checks them on "
 		   "the main chain.",
 	.options = PROVE_OPTIONS,
+	.output = ANCHOR_PROVE_OUTPUT,
 	.run = cmd_ANCHOR_PROVE,
 };

@@ -525,6 +525,13 @@ static const struct cli_option ANCHOR_VERIFY_OPTIONS[] = {
 	 "directory)"},
 	OPTIONS_END};
 
+static const struct cli_field ANCHOR_VERIFY_OUTPUT[] = {
+	OUT("height", HEIGHT),
+	OUT_FROM("anchor", "anchor"),
+	OUT_GROUP("checks", FINDING_OUTPUT),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_ANCHOR_VERIFY = {
 	.words = "anchor verify",
 	.group = CLI_GROUP_CHAIN,
@@ -538,5 +545,6 @@ const struct cli_command COMMAND_ANCHOR_VERIFY = {
 		   "works offline unless --gateway or --endpoint is given. "
 		   "Exits with 6 if the anchor is not valid.",
 	.options = ANCHOR_VERIFY_OPTIONS,
+	.output = ANCHOR_VERIFY_OUTPUT,
 	.run = cmd_ANCHOR_VERIFY,
 };

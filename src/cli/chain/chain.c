@@ -195,5 +195,6 @@ const struct cli_command COMMAND_CHAIN_STATUS = {
 	.group = CLI_GROUP_CHAIN,
 	.arguments = "",
 	.doc = "Show the network's EVM chains as this node sees them",
+	.output = OUTPUT_OF("chain.status"),
 	.run = cmd_CHAIN_STATUS,
 };

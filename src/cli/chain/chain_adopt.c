@@ -335,5 +335,6 @@ const struct cli_command COMMAND_CHAIN_ADOPT = {
 		   "over. Exits with 6 if a check fails.",
 	.options = CHAIN_ADOPT_OPTIONS,
 	.is_local = true,
+	.output = DEPLOYMENT_OUTPUT,
 	.run = cmd_CHAIN_ADOPT,
 };

@@ -187,5 +187,6 @@ const struct cli_command COMMAND_CHAIN_APPROVE = {
 		   "thief's. With --gateway, --endpoint and --members, no node "
 		   "is needed.",
 	.options = CHAIN_APPROVE_OPTIONS,
+	.output = GATEWAY_OUTPUT,
 	.run = cmd_CHAIN_APPROVE,
 };

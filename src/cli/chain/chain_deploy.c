@@ -462,5 +462,6 @@ const struct cli_command COMMAND_CHAIN_DEPLOY = {
 		"cost.",
 	.options = DEPLOY_OPTIONS,
 	.is_local = true,
+	.output = DEPLOYMENT_OUTPUT,
 	.run = cmd_CHAIN_DEPLOY,
 };

@@ -645,5 +645,6 @@ const struct cli_command COMMAND_CHAIN_DOCTOR = {
 		   "the exit code.",
 	.options = CHAIN_DOCTOR_OPTIONS,
 	.is_local = true,
+	.output = FINDING_OUTPUT,
 	.run = cmd_CHAIN_DOCTOR,
 };

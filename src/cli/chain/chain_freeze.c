@@ -90,6 +90,7 @@ const struct cli_command COMMAND_CHAIN_FREEZE = {
 		   "a freeze after 90 days. With --gateway and --endpoint, no "
 		   "node is needed.",
 	.options = GUARD_OPTIONS,
+	.output = GATEWAY_OUTPUT,
 	.run = cmd_CHAIN_FREEZE,
 };
 
@@ -158,6 +159,7 @@ const struct cli_command COMMAND_CHAIN_UNFREEZE = {
 		   "is needed, but the command then cannot check for stolen "
 		   "keys and asks for confirmation.",
 	.options = GUARD_OPTIONS,
+	.output = GATEWAY_OUTPUT,
 	.run = cmd_CHAIN_UNFREEZE,
 };
 
@@ -194,5 +196,6 @@ const struct cli_command COMMAND_CHAIN_OPPOSE = {
 		   "threshold is reached. A freeze remains in place. With "
 		   "--gateway and --endpoint, no node is needed.",
 	.options = GUARD_OPTIONS,
+	.output = GATEWAY_OUTPUT,
 	.run = cmd_CHAIN_OPPOSE,
 };

@@ -183,5 +183,6 @@ const struct cli_command COMMAND_CHAIN_GUARDS = {
 		   "notice period, or after 90 days if there is no recovery "
 		   "set, anybody completes it with --from.",
 	.options = CHAIN_GUARDS_OPTIONS,
+	.output = GATEWAY_OUTPUT,
 	.run = cmd_CHAIN_GUARDS,
 };

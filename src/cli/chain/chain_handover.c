@@ -233,5 +233,6 @@ const struct cli_command COMMAND_CHAIN_HANDOVER = {
 		"or "
 		"later.",
 	.options = CHAIN_HANDOVER_OPTIONS,
+	.output = GATEWAY_OUTPUT,
 	.run = cmd_CHAIN_HANDOVER,
 };

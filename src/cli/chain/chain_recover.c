@@ -456,5 +456,6 @@ const struct cli_command COMMAND_CHAIN_RECOVER = {
 		   "--endpoint and --members, no node is needed.",
 	.options = CHAIN_RECOVER_OPTIONS,
 	.is_local = true,
+	.output = GATEWAY_OUTPUT,
 	.run = cmd_CHAIN_RECOVER,
 };

@@ -7,7 +7,7 @@
 static void show(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
-		{"VALIDATOR", "node_id", CELL_NODE, NULL},
+		{"VALIDATOR", "node_id", CELL_UNIT, NULL},
 		{"ADDRESS", "address", CELL_TEXT, NULL},
 		{"WEIGHT", "weight", CELL_NUMBER, NULL},
 		{"LINKED", "linked", CELL_FLAG, NULL},
@@ -16,7 +16,7 @@ static void show(struct cli *cli, const json_t *list)
 	const json_t *row;
 	size_t i;
 
-	SHOW_ROWS(cli, list, COLUMNS);
+	SHOW_ROWS_OF(cli, "chain.members:members", list, COLUMNS);
 	json_array_foreach (list, i, row)
 		if (members_has_waiting_address(cli, row, &text))
 			cli_note(cli, "%s", text.text);
@@ -45,5 +45,6 @@ const struct cli_command COMMAND_CHAIN_SIGNERS = {
 		   "governance epoch, or for up to 30 days after two earlier "
 		   "changes. With -o csv, the output is a file "
 		   "for --members.",
+	.output = OUTPUT_OF("chain.members:members"),
 	.run = cmd_CHAIN_SIGNERS,
 };

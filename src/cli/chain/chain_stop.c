@@ -92,6 +92,12 @@ static const struct cli_option CHAIN_STOP_OPTIONS[] = {
 	OPTION_FEE_CAP,
 	OPTIONS_END};
 
+static const struct cli_field CHAIN_STOP_OUTPUT[] = {
+	OUT_GROUP("", GATEWAY_OUTPUT),
+	OUT("stopped_up_to_ms", TIME),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_CHAIN_STOP = {
 	.words = "chain stop",
 	.group = CLI_GROUP_CHAIN,
@@ -106,5 +112,6 @@ const struct cli_command COMMAND_CHAIN_STOP = {
 		"currently delayed. With --gateway and --endpoint, no node is "
 		"needed.",
 	.options = CHAIN_STOP_OPTIONS,
+	.output = CHAIN_STOP_OUTPUT,
 	.run = cmd_CHAIN_STOP,
 };

@@ -325,6 +325,18 @@ static const struct cli_option CHAIN_TERMS_OPTIONS[] = {
 	OPTION_NOTICE,
 	OPTIONS_END};
 
+static const struct cli_field CHAIN_TERMS_OUTPUT[] = {
+	OUT_GROUP("", GATEWAY_OUTPUT),
+	OUT("held", COUNT),
+	OUT("heard_ms", TIME),
+	OUT("recovery_from_ms", TIME),
+	OUT("frozen_since_ms", TIME),
+	OUT("handover_from_ms", TIME),
+	OUT_GROUP("nomination", GATEWAY_OUTPUT),
+	OUT("nomination.members_hash", ID),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_CHAIN_TERMS = {
 	.words = "chain policy",
 	.alias = "chain terms",
@@ -338,5 +350,6 @@ const struct cli_command COMMAND_CHAIN_TERMS = {
 		   "prints the command that submits the change as a "
 		   "constitutional proposal.",
 	.options = CHAIN_TERMS_OPTIONS,
+	.output = CHAIN_TERMS_OUTPUT,
 	.run = cmd_CHAIN_TERMS,
 };

@@ -279,5 +279,6 @@ const struct cli_command COMMAND_CHAIN_UPGRADE = {
 		   "which has no policy yet.",
 	.options = CHAIN_UPGRADE_OPTIONS,
 	.is_local = true,
+	.output = GATEWAY_OUTPUT,
 	.run = cmd_CHAIN_UPGRADE,
 };

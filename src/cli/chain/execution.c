@@ -279,6 +279,12 @@ static int cmd_EXECUTION_SHOW(struct cli *cli)
 	return with_batch(cli, "execution.show");
 }
 
+static const struct cli_field EXECUTION_SHOW_OUTPUT[] = {
+	OUT_FROM("", "execution.show"),
+	OUT_GROUP("", REQUEST_OUTPUT),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_EXECUTION_SHOW = {
 	.words = "execution show",
 	.group = CLI_GROUP_CHAIN,
@@ -286,6 +292,7 @@ const struct cli_command COMMAND_EXECUTION_SHOW = {
 	.arguments_max = 2,
 	.arguments = "PROPOSAL | CHAIN NONCE",
 	.doc = "Show a chain batch's calls, signers and outcome",
+	.output = EXECUTION_SHOW_OUTPUT,
 	.run = cmd_EXECUTION_SHOW,
 };
 
@@ -305,6 +312,7 @@ const struct cli_command COMMAND_EXECUTION_RETRY = {
 	.details = "The node sends the chain batch without waiting for its "
 		   "relayer slot. Also use this command to resend a chain "
 		   "batch that the EVM chain lost after it was finalised.",
+	.output = EXECUTION_SHOW_OUTPUT,
 	.run = cmd_EXECUTION_RETRY,
 };
 
@@ -330,5 +338,6 @@ const struct cli_command COMMAND_EXECUTION_CANCEL = {
 	.details = "The chain batch is cancelled once validators with more "
 		   "than two thirds of the weight have signed. This also works "
 		   "for a chain batch that the gateway is delaying.",
+	.output = EXECUTION_SHOW_OUTPUT,
 	.run = cmd_EXECUTION_CANCEL,
 };

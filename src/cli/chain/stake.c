@@ -39,6 +39,7 @@ const struct cli_command COMMAND_STAKE_TRANSFER = {
 	.arguments = "KEY|PUBKEY TOKENS",
 	.doc = "Transfer stake to an existing or new account",
 	.options = CLI_SIGN_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_STAKE_TRANSFER,
 };
 
@@ -70,6 +71,7 @@ const struct cli_command COMMAND_STAKE_WITHDRAW = {
 		   "does not back all stake, an account can withdraw only its "
 		   "own deposits and tokens that no other depositor claims.",
 	.options = CLI_SIGN_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_STAKE_WITHDRAW,
 };
 
@@ -478,6 +480,16 @@ static const struct cli_option DEPOSIT_OPTIONS[] = {
 	OPTION_FEE_CAP,
 	OPTIONS_END};
 
+static const struct cli_field STAKE_DEPOSIT_OUTPUT[] = {
+	OUT("account", ACCOUNT),
+	OUT("amount", TOKENS),
+	OUT("chain", ID),
+	OUT("tx", ID),
+	OUT("block", HEIGHT),
+	OUT("fee_wei", BASE),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_STAKE_DEPOSIT = {
 	.words = "stake deposit",
 	.group = CLI_GROUP_CHAIN,
@@ -499,5 +511,6 @@ const struct cli_command COMMAND_STAKE_DEPOSIT = {
 		   "confirmation. Except on a local test chain, a script "
 		   "needs --yes to deposit more backing than is needed.",
 	.options = DEPOSIT_OPTIONS,
+	.output = STAKE_DEPOSIT_OUTPUT,
 	.run = cmd_STAKE_DEPOSIT,
 };

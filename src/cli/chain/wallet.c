@@ -94,6 +94,7 @@ const struct cli_command COMMAND_KEY_LINK = {
 		"\"key recover\" unless the account's key objects in time. A "
 		"link without the option turns recovery off.",
 	.options = LINK_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_KEY_LINK,
 };
 
@@ -208,5 +209,6 @@ const struct cli_command COMMAND_KEY_RECOVER = {
 		"and delegations, but not a seat on the council. The new key "
 		"cannot vote on proposals that are already open then.",
 	.options = RECOVER_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_KEY_RECOVER,
 };

@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/files.h"
 #include "cli/core/commands.h"
+#include "cli/core/output.h"
 
 #include <jansson.h>
 #include <stdbool.h>

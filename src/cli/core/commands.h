@@ -199,6 +199,7 @@ enum cli_command_id {
 };
 
 struct cli;
+struct cli_field;
 /* Returns the exit code. */
 typedef int cli_handler(struct cli *cli);
 
@@ -231,6 +232,9 @@ struct cli_command {
 		enum rpc_method_id method;
 		const char *rows;
 	} list;
+	/* The fields that the command prints, apart from those of `list`
+	 * (output.h). */
+	const struct cli_field *output;
 	cli_handler *run;
 };
 

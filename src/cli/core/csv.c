@@ -22,39 +22,22 @@
 #define PATH_BYTES   256
 #define CELL_BYTES   128
 #define EXACT_DIGITS 15u /* precision of a spreadsheet's numbers */
-/* September 2001. Every timestamp is later, and every duration is shorter. */
-#define TIME_MS_MIN UINT64_C(1000000000000)
 
-/* --- Field types, by a path such as "lots.1.amount" --- */
+/* The row that is being built, as {header: cell}. */
+struct row {
+	struct cli *cli;
+	const struct rpc_field *event; /* fields of the event's type, or NULL */
+	json_t *cells;
+};
 
-static const char *const TOKENS[] = {"stake",
-				     "stake_mature",
-				     "stake_locked",
-				     "min_stake",
-				     "locked",
-				     "undated",
-				     "deposit",
-				     "deposits",
-				     "treasury",
-				     "floor.required",
-				     "floor.reached",
-				     "delegations_received.weight",
-				     NULL};
-static const char *const POINTS[] = {"reputation", "points",
-				     "reputation_decay.left", NULL};
-static const char *const PROSE[] = {"name",	   "title",  "reason",
-				    "description", "ground", "text",
-				    "words",	   "label",  NULL};
-static const char *const ACCOUNTS[] = {"account", "proposer", "principal",
-				       "target",  "author",   "owner",
-				       "signer",  NULL};
-
-static bool ends_with(const char *path, const char *end)
-{
-	size_t n = strlen(path), m = strlen(end);
-
-	return n >= m && strcmp(path + n - m, end) == 0;
-}
+/* A value within a result. */
+struct part {
+	char header[PATH_BYTES]; /* "lots.1.amount" */
+	char path[PATH_BYTES];	 /* "lots.amount" */
+	const json_t *value;
+	const json_t *parent;
+	const json_t *election; /* enclosing object of an election, or NULL */
+};
 
 static bool is(const char *path, const char *member)
 {
@@ -76,30 +59,6 @@ static bool is_within(const char *path, const char *member)
 	       strchr(".", at[strlen(member)]);
 }
 
-static bool is_among(const char *path, const char *const *members)
-{
-	while (*members && !is(path, *members))
-		members++;
-	return *members != NULL;
-}
-
-/* The decimal places of a field. An amount on an EVM chain stays in base units,
- * because its token's decimals are unknown here. */
-static unsigned places_of(const char *path, const json_t *parent)
-{
-	/* The points of a ballot are not reputation. */
-	if (strcmp(json_get_text(parent, "kind"), "election") == 0)
-		return 0;
-	if (is(path, "amount")) {
-		if (json_object_get(parent, "token"))
-			return 0;
-		return strcmp(json_get_text(parent, "type"), "reputation") == 0
-			       ? 3
-			       : 6;
-	}
-	return is_among(path, TOKENS) ? 6 : is_among(path, POINTS) ? 3 : 0;
-}
-
 /* --- Cells, without their quotes --- */
 
 static json_t *text_cell(const char *text)
@@ -114,8 +73,8 @@ static json_t *text_cell(const char *text)
 	return cell;
 }
 
-static json_t *number_cell(const struct cli *cli, const char *digits,
-			   unsigned places)
+static json_t *number_cell(const struct cli *cli, const char *sign,
+			   const char *digits, unsigned places)
 {
 	const char *shown = show_decimal(digits, places);
 	const char *point = strchr(shown, '.');
@@ -129,9 +88,9 @@ static json_t *number_cell(const struct cli *cli, const char *digits,
 	}
 	cell[size] = '\0';
 	/* Add a fourth decimal, so that 1.234 is not read as 1234. */
-	return json_sprintf("%s%s%s",
-			    size - (point != NULL) > EXACT_DIGITS ? "'" : "",
-			    cell, point && strlen(point + 1) == 3 ? "0" : "");
+	return json_sprintf(
+		"%s%s%s%s", size - (point != NULL) > EXACT_DIGITS ? "'" : "",
+		sign, cell, point && strlen(point + 1) == 3 ? "0" : "");
 }
 
 static json_t *real_cell(const struct cli *cli, double value)
@@ -196,24 +155,23 @@ static const char *digits_of(char room[CELL_BYTES], const json_t *value)
 	return text && show_decimal(text, 0)[0] ? text : NULL;
 }
 
-static json_t *cell_of(struct cli *cli, const char *path, const json_t *value,
-		       const json_t *parent)
+static json_t *cell_of(struct cli *cli, const json_t *value,
+		       enum field_unit unit)
 {
+	const unsigned places = field_unit_places(unit);
+	const char *text = json_string_value(value);
 	char room[CELL_BYTES];
 	const char *digits = digits_of(room, value);
-	struct numeral weight;
+	struct numeral fraction;
 
-	if (digits && !is_among(path, PROSE) && !ends_with(path, "_name"))
-		return number_cell(cli, digits,
-				   ends_with(path, "_ppm") ? 4
-				   : ends_with(path, "_bp")
-					   ? 2
-					   : places_of(path, parent));
-	if (cli->command == CLI_ELECTION_SHOW && is(path, "total") &&
-	    json_is_string(value) &&
-	    numeral_read(&weight, json_string_value(value), '.')) {
-		u128_format(room, weight.digits);
-		return number_cell(cli, room, weight.places);
+	if (digits && unit != UNIT_TEXT)
+		return number_cell(cli, "", digits, places);
+	if (places && text && text[0] == '-' && show_decimal(text + 1, 0)[0])
+		return number_cell(cli, "-", text + 1, places);
+	if (unit == UNIT_FRACTION && text &&
+	    numeral_read(&fraction, text, '.')) {
+		u128_format(room, fraction.digits);
+		return number_cell(cli, "", room, fraction.places);
 	}
 	if (json_is_number(value))
 		return real_cell(cli, json_number_value(value));
@@ -221,46 +179,45 @@ static json_t *cell_of(struct cli *cli, const char *path, const json_t *value,
 		return json_string(json_is_true(value) ? "yes" : "no");
 	if (json_is_array(value))
 		return list_cell(cli, value);
-	return text_cell(json_is_string(value) ? json_string_value(value) : "");
+	return text_cell(text ? text : "");
 }
 
 /* --- A value as {header: cell} --- */
 
-/* Fields that end in _ms are timestamps, except for these durations. */
-static const char *const SPANS[] = {"ageing_lag_ms",
-				    "batch_age_ms",
-				    "clock_ahead_ms",
-				    "delay_ms",
-				    "for_ms",
-				    "full_in_ms",
-				    "keep_ms",
-				    "latency_ms",
-				    "level_in_ms",
-				    "notice_ms",
-				    "overdue_ms",
-				    "silence_ms",
-				    NULL};
-
-/* When a value is converted, remove the old unit from its header. */
-static void put_cell(struct cli *cli, json_t *row, const char *path,
-		     const json_t *value, const json_t *parent)
+/* The length of `header` without the unit that a conversion makes wrong. */
+static int stem_of(const char *header, const char *suffix)
 {
-	const char *unit = strrchr(path, '_');
-	int stem = unit ? (int)(unit - path) : 0;
+	const char *end = strrchr(header, '_');
+
+	return end && strcmp(end, suffix) == 0 ? (int)(end - header)
+					       : (int)strlen(header);
+}
+
+static void put_cell(const struct row *row, const struct part *p,
+		     enum field_unit unit)
+{
+	const char *name = p->header[0] ? p->header : "value";
 	char header[PATH_BYTES + sizeof("_percent")];
 	uint64_t ms = 0;
 
-	if (ends_with(path, "_ms") && !is_among(path, SPANS) &&
-	    (json_is_null(value) || json_get_u64(value, &ms)) &&
-	    (ms == 0 || ms >= TIME_MS_MIN)) {
-		snprintf(header, sizeof(header), "%.*s", stem, path);
-		json_put(row, json_object_get(parent, header) ? path : header,
+	if (unit == UNIT_TIME &&
+	    (json_is_null(p->value) || json_get_u64(p->value, &ms))) {
+		snprintf(header, sizeof(header), "%.*s", stem_of(name, "_ms"),
+			 name);
+		json_put(row->cells,
+			 json_object_get(p->parent, header) ? name : header,
 			 time_cell(ms));
-	} else if (ends_with(path, "_ppm") || ends_with(path, "_bp")) {
-		snprintf(header, sizeof(header), "%.*s_percent", stem, path);
-		json_put(row, header, cell_of(cli, path, value, parent));
+	} else if (unit == UNIT_PPM || unit == UNIT_BP) {
+		snprintf(header, sizeof(header), "%.*s_percent",
+			 stem_of(name, unit == UNIT_BP ? "_bp" : "_ppm"), name);
+		json_put(row->cells, header, cell_of(row->cli, p->value, unit));
+	} else if (unit == UNIT_CHOICE && json_is_string(p->value)) {
+		json_put(row->cells, name,
+			 text_cell(choice_text(p->election, p->parent)));
+	} else if (unit == UNIT_MARKS) {
+		json_put(row->cells, name, text_cell(choice_marks(p->value)));
 	} else {
-		json_put(row, path, cell_of(cli, path, value, parent));
+		json_put(row->cells, name, cell_of(row->cli, p->value, unit));
 	}
 }
 
@@ -283,65 +240,121 @@ static void put_name(struct cli *cli, json_t *row, const char *path,
 		json_put(row, header, text_cell(name ? name : ""));
 }
 
-/* `subject` is the enclosing object that describes an election, or NULL. */
-static void flatten(struct cli *cli, json_t *row, const char *path,
-		    const json_t *value, const json_t *parent,
-		    const json_t *subject)
+static bool has_name_column(const struct rpc_field *f)
 {
-	const char *dot = path[0] ? "." : "", *member;
-	char below[PATH_BYTES];
-	json_t *item;
+	const bool is_list = f->name[0] && f->name[strlen(f->name) - 1] == ']';
+
+	return f->csv == CSV_WITH_NAME ||
+	       (f->unit == UNIT_ACCOUNT && f->csv == CSV_BY_UNIT && !is_list);
+}
+
+/* A newer node may return numbers that this release cannot convert. */
+static void warn_undeclared(const struct cli *cli, const struct part *p)
+{
+	static json_t *reported;
+	char room[CELL_BYTES];
+
+	if ((!json_is_number(p->value) && !digits_of(room, p->value)) ||
+	    json_object_get(reported, p->path))
+		return;
+	if (!reported)
+		reported = json_object();
+	json_put(reported, p->path, json_true());
+	cli_note(cli,
+		 "the unit of %s is unknown, so its value is not converted",
+		 p->path);
+}
+
+static const struct rpc_field *field_of(const struct row *row,
+					const struct part *p)
+{
+	static const struct rpc_field LISTED = {"", "string", UNIT_TEXT};
+	static const struct rpc_field UNDECLARED = {"", "string", UNIT_NONE};
+	const struct rpc_field *f = rpc_field_find(row->event, p->path);
+
+	if (!f)
+		f = cli_output_field(cli_command(row->cli->command), p->path);
+	if (f)
+		return f;
+	if (strncmp(p->path, CSV_LISTED_PREFIX, strlen(CSV_LISTED_PREFIX)) == 0)
+		return &LISTED;
+	if (!row->event)
+		warn_undeclared(row->cli, p);
+	return &UNDECLARED;
+}
+
+static enum field_unit unit_of(struct cli *cli, const struct rpc_field *f,
+			       const json_t *value)
+{
+	if (f->csv == CSV_UNCONVERTED ||
+	    (json_is_number(value) && f->type && strstr(f->type, " or number")))
+		return UNIT_COUNT;
+	return unit_in_network(cli, f->unit);
+}
+
+static void join(char out[PATH_BYTES], const char *above, const char *step)
+{
+	snprintf(out, PATH_BYTES, "%.180s%s%.64s", above, above[0] ? "." : "",
+		 step);
+}
+
+static void flatten(const struct row *row, const struct part *p);
+
+static void flatten_parts(const struct row *row, const struct part *p)
+{
+	struct part below = *p;
+	const char *member;
+	char number[24];
 	size_t i;
 
-	if (json_is_string(value) &&
-	    strncmp(path, CSV_LISTED_PREFIX, strlen(CSV_LISTED_PREFIX)) == 0) {
-		json_put(row, path, text_cell(json_string_value(value)));
-	} else if (is(path, "choice") && json_is_string(value)) {
-		json_put(row, path, text_cell(choice_text(subject, parent)));
-	} else if (is(path, "marks")) {
-		json_put(row, path, text_cell(choice_marks(value)));
-	} else if (json_is_object(value)) {
-		json_object_foreach ((json_t *)(uintptr_t)value, member, item) {
-			/* The released columns have no node names. */
-			if (strcmp(member, "node_id_name") == 0 ||
-			    strcmp(member, "missing_names") == 0)
-				continue;
-			snprintf(below, sizeof(below), "%.180s%s%.64s", path,
-				 dot, member);
-			flatten(cli, row, below, item, value,
-				choice_in_election(value) ? value : subject);
-		}
-	} else if (json_is_object(json_array_get(value, 0))) {
-		json_array_foreach (value, i, item) {
-			snprintf(below, sizeof(below), "%.180s%s%zu", path, dot,
-				 i + 1);
-			flatten(cli, row, below, item, value, subject);
-		}
-	} else {
-		put_cell(cli, row, path[0] ? path : "value", value, parent);
-		if (is_among(path, ACCOUNTS))
-			put_name(cli, row, path, value);
+	below.parent = p->value;
+	if (choice_in_election(p->value))
+		below.election = p->value;
+	json_object_foreach ((json_t *)(uintptr_t)p->value, member,
+			     below.value) {
+		join(below.header, p->header, member);
+		join(below.path, p->path, member);
+		flatten(row, &below);
 	}
+	json_array_foreach (p->value, i, below.value) {
+		snprintf(number, sizeof(number), "%zu", i + 1);
+		join(below.header, p->header, number);
+		flatten(row, &below);
+	}
+}
+
+static void flatten(const struct row *row, const struct part *p)
+{
+	const struct rpc_field *f = field_of(row, p);
+
+	if (f->csv == CSV_OMITTED)
+		return;
+	if (f->unit != UNIT_MARKS &&
+	    (json_is_object(p->value) ||
+	     json_is_object(json_array_get(p->value, 0)))) {
+		flatten_parts(row, p);
+		return;
+	}
+	put_cell(row, p, unit_of(row->cli, f, p->value));
+	if (has_name_column(f))
+		put_name(row->cli, row->cells, p->header, p->value);
+}
+
+static json_t *row_with(struct cli *cli, const struct rpc_field *event,
+			const json_t *value)
+{
+	const struct row row = {cli, event, json_object()};
+
+	flatten(&row, &(struct part){.value = value});
+	return row.cells;
 }
 
 static json_t *row_of(struct cli *cli, const json_t *value)
 {
-	json_t *row = json_object();
-
-	flatten(cli, row, "", value, NULL, NULL);
-	return row;
+	return row_with(cli, NULL, value);
 }
 
 /* --- The header of an empty list --- */
-
-static const struct rpc_field *fields_of(const char *type)
-{
-	const struct rpc_object *o = rpc_objects();
-
-	while (o->name && strcmp(o->name, type) != 0)
-		o++;
-	return o->fields;
-}
 
 /* Build a row of nulls from the fields below `prefix` that every row has. */
 static json_t *blank_row(const struct rpc_field *f, const char *prefix)
@@ -349,7 +362,9 @@ static json_t *blank_row(const struct rpc_field *f, const char *prefix)
 	json_t *row = json_object();
 
 	for (; f->name; f++) {
-		const struct rpc_field *inner = fields_of(f->type);
+		const struct rpc_field *inner =
+			strchr(f->type, ' ') ? NULL
+					     : rpc_object_fields(f->type);
 		char member[PATH_BYTES];
 		const char *rest;
 
@@ -379,7 +394,7 @@ static json_t *columns_without_rows(struct cli *cli)
 
 	if (!c->list.rows)
 		return json_object();
-	blank = blank_row(rpc_result_fields(c->list.method), c->list.rows);
+	blank = blank_row(rpc_method(c->list.method)->result, c->list.rows);
 	columns = row_of(cli, blank);
 	json_decref(blank);
 	return columns;
@@ -504,7 +519,11 @@ void csv_print_event(struct cli *cli, const json_t *event)
 		"choice", "state",  "amount",	"closes",  "details"};
 	static bool begun;
 	char *details = json_dumps(event, JSON_COMPACT);
-	json_t *columns = json_object(), *row = row_of(cli, event);
+	json_t *columns = json_object(),
+	       *row = row_with(
+		       cli,
+		       rpc_event_fields_named(json_get_text(event, "type")),
+		       event);
 
 	for (size_t i = 0; i < sizeof(HEADERS) / sizeof(HEADERS[0]); i++)
 		json_put(columns, HEADERS[i], json_null());

@@ -310,6 +310,14 @@ static bool is_of_programs(const struct cli *cli, enum err code)
 	return code == ERR_RPC_PARAMS;
 }
 
+/* Advice after a semicolon fits better than the general hint of an error with
+ * many unrelated causes. */
+static bool has_own_advice(const struct admin_error *error)
+{
+	return strcmp(error->hint, error_info(ERR_NOT_FOUND)->hint) == 0 &&
+	       strstr(error->message, "; ");
+}
+
 static void tell_people(const struct cli *cli, const struct admin_error *error)
 {
 	const char *sentence = error_info(error->code)->sentence;
@@ -326,7 +334,7 @@ static void tell_people(const struct cli *cli, const struct admin_error *error)
 	if (error->retry_after_ms)
 		fprintf(stderr, "  hint: try again in %s\n",
 			show_duration(error->retry_after_ms));
-	else if (hint[0])
+	else if (hint[0] && !has_own_advice(error))
 		fprintf(stderr, "  hint: %s\n", hint);
 }
 

@@ -171,7 +171,7 @@ void epochs_show_signed(const json_t *o, int indent)
 	       show_percent(json_get_text(weight, "signed"), total),
 	       json_get_text(o, "epoch"));
 	json_array_foreach (json_object_get(o, "signatures"), i, row)
-		printf("  %s  %s\n", json_get_text(row, "node_id"),
+		printf("  %s  %s\n", show_node(row, "node_id"),
 		       show_percent(json_get_text(row, "weight"), total));
 }
 

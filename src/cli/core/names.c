@@ -72,9 +72,14 @@ static void learn_file(void *context, enum err outcome,
 		json_put(context, hex, json_cstring(info->name));
 }
 
+const char *names_recorded(const char *public_key)
+{
+	return json_get_text(on_record, public_key);
+}
+
 const char *names_find(const struct cli *cli, const char *public_key)
 {
-	const char *name = json_get_text(on_record, public_key);
+	const char *name = names_recorded(public_key);
 
 	if (name[0])
 		return name;

@@ -13,6 +13,9 @@ void names_learn(const json_t *value);
  * next names_learn(). */
 const char *names_find(const struct cli *cli, const char *public_key);
 
+/* Like names_find(), but without the key files. Returns "" for no name. */
+const char *names_recorded(const char *public_key);
+
 #define NAMES_MEMBER_BYTES 80
 
 /* Write the name of the JSON field that has the display name, or names, for the

@@ -156,11 +156,12 @@ const char *show_label(const char *name, const char *hex)
 
 const char *show_node(const json_t *row, const char *field)
 {
+	const char *key = json_get_text(row, field), *name;
 	char beside[NAMES_MEMBER_BYTES];
 
 	names_beside(beside, field, NULL);
-	return show_label(json_get_text(row, beside),
-			  json_get_text(row, field));
+	name = json_get_text(row, beside);
+	return show_label(name[0] ? name : names_recorded(key), key);
 }
 
 /* Parts of 10,000, without overflow: both sides shrink together. */
@@ -262,4 +263,38 @@ const char *show_account(struct cli *cli, const char *public_key)
 	snprintf(out, TEXT_BYTES, "%s", name);
 	prose_fold(out);
 	return out;
+}
+
+/* --- Values by unit --- */
+
+enum field_unit unit_in_network(struct cli *cli, enum field_unit unit)
+{
+	static enum field_unit stake; /* requested once for a whole list */
+
+	if (unit != UNIT_VOTING_STAKE)
+		return unit;
+	if (stake == UNIT_NONE)
+		stake = cli_counts_heads(cli) ? UNIT_COUNT : UNIT_TOKENS;
+	return stake;
+}
+
+const char *show_in_unit(struct cli *cli, const char *text,
+			 enum field_unit unit)
+{
+	const uint64_t number = (uint64_t)parse_u128(text);
+
+	if (unit == UNIT_ACCOUNT)
+		return show_account(cli, text);
+	if (unit == UNIT_TIME)
+		return show_time(number);
+	if (unit == UNIT_DURATION)
+		return show_duration(number);
+	if (unit == UNIT_PPM)
+		return show_ppm(number);
+	if (unit == UNIT_BP)
+		return show_bp(number);
+	if (!field_unit_is_quantity(unit))
+		return text;
+	return show_decimal(text,
+			    field_unit_places(unit_in_network(cli, unit)));
 }

@@ -28,7 +28,8 @@ const char *show_time(uint64_t ms);	    /* "2026-11-24 13:00 UTC" */
 const char *show_short(const char *hex);    /* "9f3c…e1" */
 /* "NAME (d4bb92…bd65)", or the short key if `name` is NULL or empty. */
 const char *show_label(const char *name, const char *hex);
-/* The label for the key in `field` of `row`, with the name in FIELD_name. */
+/* The label for the key in `field` of `row`, with the name in FIELD_name or
+ * elsewhere in the node's responses. */
 const char *show_node(const json_t *row, const char *field);
 /* part / whole in percent, from decimal strings of up to 128 bits; "–" when the
  * whole is 0. One decimal, or as many as tell it from 0. */
@@ -92,19 +93,14 @@ void table_cell(struct table *t, const char *text);
 /* Print with two spaces between columns, free and null. */
 void table_print(struct table **t, FILE *out);
 
-/* A list of objects as a table, a column for each member that is named; null
- * is "–". Numbers to PPM stand to the right. */
+/* A list of objects as a table, with a column for each named member. Null is
+ * shown as "–", and numbers are aligned to the right. */
 enum cell {
+	CELL_UNIT, /* as the field's unit requires; needs show_rows_of() */
 	CELL_TEXT,
 	CELL_NUMBER,
 	CELL_DIGITS, /* a number without commas */
-	CELL_TOKENS,
-	CELL_POINTS,
-	CELL_PPM, /* a share in millionths */
-	CELL_TIME,
-	CELL_ACCOUNT,
-	CELL_NODE, /* as show_node() */
-	CELL_FLAG, /* yes or no */
+	CELL_FLAG,   /* yes or no */
 };
 struct column {
 	const char *head;
@@ -115,12 +111,24 @@ struct column {
 };
 void show_rows(struct cli *cli, const json_t *list,
 	       const struct column *columns, int count);
+/* `source` names the schema of the rows (output.h). */
+void show_rows_of(struct cli *cli, const char *source, const json_t *list,
+		  const struct column *columns, int count);
+#define SHOW_ROWS_OF(cli, source, list, columns)                               \
+	show_rows_of(cli, source, list, columns,                               \
+		     sizeof(columns) / sizeof((columns)[0]))
 #define SHOW_ROWS(cli, list, columns)                                          \
 	show_rows(cli, list, columns, sizeof(columns) / sizeof((columns)[0]))
 
 /* An account's name (names.h), or its key's short form. Valid until eight more
  * were asked for. */
 const char *show_account(struct cli *cli, const char *public_key);
+
+/* `unit`, or UNIT_COUNT for voting stake with one member, one vote. */
+enum field_unit unit_in_network(struct cli *cli, enum field_unit unit);
+/* A value of a response, given as text, in the form that suits its unit. */
+const char *show_in_unit(struct cli *cli, const char *text,
+			 enum field_unit unit);
 
 /* A bar on a terminal's stderr, a plain line now and then elsewhere. */
 struct progress {

@@ -2,6 +2,7 @@
 #include "cli/core/render.h"
 
 #include "base/arena.h"
+#include "base/assert.h"
 #include "governance/prose.h"
 
 #include <stdio.h>
@@ -114,8 +115,21 @@ static const char *digits_of(const json_t *value)
 	return out;
 }
 
+static const char *unit_text(struct cli *cli, const json_t *row,
+			     const char *member, enum field_unit unit)
+{
+	const json_t *value = json_object_get(row, member);
+
+	if (unit == UNIT_NODE)
+		return show_node(row, member);
+	return show_in_unit(cli,
+			    json_is_integer(value) ? digits_of(value)
+						   : json_get_text(row, member),
+			    unit);
+}
+
 static const char *cell_text(struct cli *cli, const json_t *row,
-			     const struct column *c)
+			     const struct column *c, enum field_unit unit)
 {
 	const json_t *value =
 		c->member ? json_object_get(row, c->member) : NULL;
@@ -133,18 +147,8 @@ static const char *cell_text(struct cli *cli, const json_t *row,
 			    : show_count(json_get_number(row, c->member));
 	case CELL_DIGITS:
 		return text ? text : digits_of(value);
-	case CELL_TOKENS:
-		return show_decimal(text ? text : "", 6);
-	case CELL_POINTS:
-		return show_decimal(text ? text : "", 3);
-	case CELL_PPM:
-		return show_ppm(json_get_number(row, c->member));
-	case CELL_TIME:
-		return show_time(json_get_number(row, c->member));
-	case CELL_ACCOUNT:
-		return show_account(cli, text ? text : "");
-	case CELL_NODE:
-		return show_node(row, c->member);
+	case CELL_UNIT:
+		return unit_text(cli, row, c->member, unit);
 	case CELL_FLAG:
 		return json_is_true(value) ? "yes" : "no";
 	case CELL_TEXT:
@@ -153,27 +157,47 @@ static const char *cell_text(struct cli *cli, const json_t *row,
 	return text ? text : "";
 }
 
-static bool stands_right(enum cell cell)
+static enum field_unit column_unit(const struct cli *cli, const char *source,
+				   const struct column *c)
 {
-	return cell >= CELL_NUMBER && cell <= CELL_PPM;
+	const struct rpc_field *field;
+
+	if (c->cell != CELL_UNIT)
+		return UNIT_NONE;
+	assert(source);
+	field = cli_source_field(cli_command(cli->command), source, c->member);
+	assert(field);
+	return field->unit;
 }
 
 void show_rows(struct cli *cli, const json_t *list,
 	       const struct column *columns, int count)
 {
+	show_rows_of(cli, NULL, list, columns, count);
+}
+
+void show_rows_of(struct cli *cli, const char *source, const json_t *list,
+		  const struct column *columns, int count)
+{
+	enum field_unit *units = mem_alloc((size_t)count * sizeof(*units));
 	struct table *t = table_new(count);
 	const json_t *row;
 	size_t i;
 
 	for (int k = 0; k < count; k++) {
 		table_cell(t, columns[k].head);
-		if (stands_right(columns[k].cell))
+		units[k] = column_unit(cli, source, &columns[k]);
+		if (columns[k].cell == CELL_NUMBER ||
+		    columns[k].cell == CELL_DIGITS ||
+		    field_unit_is_quantity(units[k]))
 			table_right(t, k);
 	}
 	json_array_foreach (list, i, row) {
 		for (int k = 0; k < count; k++)
-			table_cell(t, cell_text(cli, row, &columns[k]));
+			table_cell(t,
+				   cell_text(cli, row, &columns[k], units[k]));
 	}
+	free(units);
 	table_print(&t, stdout);
 	if (json_array_size(list) == 0)
 		puts("none");

@@ -335,5 +335,6 @@ const struct cli_command COMMAND_BACKUP_CREATE = {
 	.options = BACKUP_OPTIONS,
 	.no_dry_run = true,
 	.is_local = true,
+	.output = BACKUP_OUTPUT,
 	.run = cmd_BACKUP_CREATE,
 };

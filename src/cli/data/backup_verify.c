@@ -376,5 +376,6 @@ const struct cli_command COMMAND_BACKUP_VERIFY = {
 		   "signatures of all its transactions. Exits with 6 "
 		   "if verification fails. Works offline.",
 	.options = BACKUP_VERIFY_OPTIONS,
+	.output = BACKUP_OUTPUT,
 	.run = cmd_BACKUP_VERIFY,
 };

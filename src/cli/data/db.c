@@ -167,6 +167,16 @@ static const struct cli_option DB_STATS_OPTIONS[] = {
 	 "Also list the raw counters, which JSON output always contains"},
 	OPTIONS_END};
 
+static const struct cli_field DB_STATS_OUTPUT[] = {
+	OUT("store_bytes", SIZE),
+	OUT("snapshots_bytes", SIZE),
+	OUT("free_bytes", SIZE),
+	OUT("reserve_bytes", SIZE),
+	OUT("set_aside.bytes", SIZE),
+	OUT_FROM("", "db.stats"),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_DB_STATS = {
 	.words = "db stats",
 	.group = CLI_GROUP_DATA,
@@ -176,5 +186,6 @@ const struct cli_command COMMAND_DB_STATS = {
 		   "and the free space.",
 	.options = DB_STATS_OPTIONS,
 	.is_local = true,
+	.output = DB_STATS_OUTPUT,
 	.run = cmd_DB_STATS,
 };

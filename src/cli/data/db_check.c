@@ -158,6 +158,14 @@ static int cmd_DB_CHECK(struct cli *cli)
 	return cli_emit(cli, o, show_sound);
 }
 
+static const struct cli_field DB_CHECK_OUTPUT[] = {
+	OUT_GROUP("", HISTORY_OUTPUT),
+	OUT("records", COUNT),
+	OUT("key_bytes", SIZE),
+	OUT("value_bytes", SIZE),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_DB_CHECK = {
 	.words = "db check",
 	.group = CLI_GROUP_DATA,
@@ -170,5 +178,6 @@ const struct cli_command COMMAND_DB_CHECK = {
 		   "the node does not have the oldest blocks. The node must be "
 		   "stopped.",
 	.is_local = true,
+	.output = DB_CHECK_OUTPUT,
 	.run = cmd_DB_CHECK,
 };

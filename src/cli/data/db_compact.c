@@ -201,6 +201,12 @@ static int cmd_DB_COMPACT(struct cli *cli)
 	return code;
 }
 
+static const struct cli_field DB_COMPACT_OUTPUT[] = {
+	OUT("before_bytes", SIZE),
+	OUT("after_bytes", SIZE),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_DB_COMPACT = {
 	.words = "db compact",
 	.group = CLI_GROUP_DATA,
@@ -211,5 +217,6 @@ const struct cli_command COMMAND_DB_COMPACT = {
 		   "waits until it has finished. If the disk is almost full, "
 		   "the command first releases the node's reserve file.",
 	.is_local = true,
+	.output = DB_COMPACT_OUTPUT,
 	.run = cmd_DB_COMPACT,
 };

@@ -282,6 +282,11 @@ static const struct cli_option DB_WIPE_OPTIONS[] = {
 	 "earlier wipes is listed, but not deleted"},
 	OPTIONS_END};
 
+static const struct cli_field DB_WIPE_OUTPUT[] = {
+	OUT("set_aside.bytes", SIZE),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_DB_WIPE = {
 	.words = "db wipe",
 	.group = CLI_GROUP_DATA,
@@ -295,5 +300,6 @@ const struct cli_command COMMAND_DB_WIPE = {
 		   "Requires confirmation, or --yes.",
 	.options = DB_WIPE_OPTIONS,
 	.is_local = true,
+	.output = DB_WIPE_OUTPUT,
 	.run = cmd_DB_WIPE,
 };

@@ -310,6 +310,16 @@ static const struct cli_option EXPORT_POSTGRES_OPTIONS[] = {
 	 "especially with --node"},
 	OPTIONS_END};
 
+static const struct cli_field EXPORT_POSTGRES_OUTPUT[] = {
+	OUT("first_height", HEIGHT),
+	OUT("height", HEIGHT),
+	OUT("blocks", COUNT),
+	OUT("transactions", COUNT),
+	OUT("events", COUNT),
+	OUT("state_rows", COUNT),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_EXPORT_POSTGRES = {
 	.words = "export postgres",
 	.group = CLI_GROUP_STREAM,
@@ -324,5 +334,6 @@ const struct cli_command COMMAND_EXPORT_POSTGRES = {
 		   "height.",
 	.options = EXPORT_POSTGRES_OPTIONS,
 	.no_dry_run = true,
+	.output = EXPORT_POSTGRES_OUTPUT,
 	.run = cmd_EXPORT_POSTGRES,
 };

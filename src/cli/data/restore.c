@@ -551,5 +551,6 @@ const struct cli_command COMMAND_RESTORE = {
 	.options = RESTORE_OPTIONS,
 	.no_dry_run = true,
 	.is_local = true,
+	.output = BACKUP_OUTPUT,
 	.run = cmd_RESTORE,
 };

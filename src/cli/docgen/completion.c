@@ -16,5 +16,6 @@ const struct cli_command COMMAND_COMPLETION = {
 	.doc = "Print the completion script for bash",
 	.details = "To enable completion in the current shell, run: source "
 		   "<(bcai-gov completion bash). Works offline.",
+	.output = PLAIN_OUTPUT,
 	.run = cmd_COMPLETION,
 };

@@ -124,15 +124,6 @@ static void put_errors(FILE *out, const enum err *errors)
 			(int)*errors);
 }
 
-static bool is_object_name(const char *word, size_t size)
-{
-	for (const struct rpc_object *o = rpc_objects(); o->name; o++) {
-		if (strlen(o->name) == size && memcmp(o->name, word, size) == 0)
-			return true;
-	}
-	return false;
-}
-
 /* The name of an object, its first word, leads to its table. */
 static void put_link(FILE *out, const char *type)
 {
@@ -145,7 +136,7 @@ static void put_type(FILE *out, const char *type)
 {
 	size_t size = strcspn(type, " ");
 
-	if (is_object_name(type, size)) {
+	if (rpc_object_fields(type)) {
 		put_link(out, type);
 		type += size;
 	} else if (rpc_enum_of_type(type)) {
@@ -160,7 +151,7 @@ static void put_fields(FILE *out, const struct rpc_field *fields)
 	for (; fields->name; fields++) {
 		fprintf(out, "| `%s` | ", fields->name);
 		put_type(out, fields->type);
-		fputs(" | ", out);
+		fprintf(out, " | %s | ", field_unit_name(fields->unit));
 		markdown_cell(out, fields->doc);
 		fputs(" |\n", out);
 	}
@@ -170,7 +161,8 @@ static void write_fields(FILE *out, const struct rpc_field *fields)
 {
 	if (!fields->name)
 		return;
-	fputs("\n| member | type | description |\n|---|---|---|\n", out);
+	fputs("\n| member | type | unit | description |\n|---|---|---|---|\n",
+	      out);
 	put_fields(out, fields);
 }
 
@@ -193,13 +185,35 @@ static void write_answer(FILE *out, const char *of,
 	write_fields(out, fields);
 }
 
+static const char *exposure_text(const struct rpc_method *m)
+{
+	switch (m->exposure) {
+	case RPC_PUBLIC:
+		return m->redacted ? "public, without details of the host"
+				   : "public";
+	case RPC_PRIVATE:
+		break;
+	}
+	return "forbidden";
+}
+
+static void write_units(FILE *out)
+{
+#define UNIT_ROW(symbol, name, meaning) "| " name " | " meaning " |\n"
+	fputs("\n**Units.** The OpenAPI document has the unit of a field in "
+	      "`x-unit`.\n\n| unit | meaning |\n|---|---|\n",
+	      out);
+	fputs(FIELD_UNITS(UNIT_ROW), out);
+#undef UNIT_ROW
+}
+
 static void write_method(FILE *out, enum rpc_method_id id)
 {
 	const struct rpc_method *m = rpc_method(id);
 
-	fprintf(out, "\n## %s\n\n%s\n\nRole: %s%s.", m->name, m->doc,
+	fprintf(out, "\n## %s\n\n%s\n\nRole: %s%s. HTTP: %s.", m->name, m->doc,
 		m->role == RPC_OPERATE ? "operate" : "read",
-		m->audited ? ", audited" : "");
+		m->audited ? ", audited" : "", exposure_text(m));
 	if (m->errors[0] != ERR_OK) {
 		fputs(" Errors: ", out);
 		put_errors(out, m->errors);
@@ -211,7 +225,7 @@ static void write_method(FILE *out, enum rpc_method_id id)
 		      "|---|---|---|---|\n",
 		      out);
 	for (const struct rpc_param *p = m->params; p->name; p++) {
-		const char *type = rpc_enum_of_param(p);
+		const char *type = p->values;
 
 		fprintf(out, "| `%s` | ", p->name);
 		put_type(out, type ? type : rpc_kind_name(p->kind));
@@ -219,7 +233,7 @@ static void write_method(FILE *out, enum rpc_method_id id)
 		markdown_cell(out, p->doc);
 		fputs(" |\n", out);
 	}
-	write_answer(out, "Answer:", rpc_result_fields(id));
+	write_answer(out, "Answer:", m->result);
 }
 
 static void write_rpc_head(FILE *out)
@@ -356,6 +370,7 @@ static void write_enums(FILE *out)
 static void write_rpc(FILE *out)
 {
 	write_rpc_head(out);
+	write_units(out);
 	for (int i = 0; i < RPC_METHOD_COUNT; i++)
 		write_method(out, (enum rpc_method_id)i);
 	fputs("\n# Objects\n\nThese objects appear in the results of several "

@@ -33,6 +33,11 @@ static int cmd_COUNT(struct cli *cli)
 	return status;
 }
 
+static const struct cli_field COUNT_OUTPUT[] = {
+	OUT("option", ID),    OUT("round", ID), OUT("name", TEXT),
+	OUT("total", VARIES), OUT_END,
+};
+
 const struct cli_command COMMAND_COUNT = {
 	.words = "count",
 	.group = CLI_GROUP_GOVERNANCE,
@@ -44,5 +49,6 @@ const struct cli_command COMMAND_COUNT = {
 		   "and needs no node. Prints its assumptions, each round and "
 		   "the winners. A LIST is separated by commas.",
 	.options = CLI_COUNT_OPTIONS,
+	.output = COUNT_OUTPUT,
 	.run = cmd_COUNT,
 };

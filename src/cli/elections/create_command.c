@@ -484,5 +484,6 @@ const struct cli_command COMMAND_ELECTION_CREATE = {
 		"cost, payee, account and action. Settings on the command line "
 		"override those of a JSON file, and options are appended.",
 	.options = OPTIONS,
+	.output = PROPOSED_OUTPUT,
 	.run = cmd_ELECTION_CREATE,
 };

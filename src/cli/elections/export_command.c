@@ -273,6 +273,12 @@ static const struct cli_option OPTIONS[] = {
 	OPTIONS_END,
 };
 
+static const struct cli_field ELECTION_EXPORT_OUTPUT[] = {
+	OUT("file", NONE),
+	OUT("ballots", COUNT),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_ELECTION_EXPORT = {
 	.words = "election export",
 	.group = CLI_GROUP_GOVERNANCE,
@@ -285,5 +291,6 @@ const struct cli_command COMMAND_ELECTION_EXPORT = {
 		   "recounted first. If they do not give the ledger's result, "
 		   "the command writes nothing and exits with 6.",
 	.options = OPTIONS,
+	.output = ELECTION_EXPORT_OUTPUT,
 	.run = cmd_ELECTION_EXPORT,
 };

@@ -123,6 +123,11 @@ static int cmd_ELECTION_SHOW(struct cli *cli)
 	return election_run(cli, show);
 }
 
+static const struct cli_field ELECTION_SHOW_OUTPUT[] = {
+	OUT("option", ID),	OUT("round", ID), OUT("name", TEXT),
+	OUT("total", FRACTION), OUT_END,
+};
+
 const struct cli_command COMMAND_ELECTION_SHOW = {
 	.words = "election show",
 	.group = CLI_GROUP_GOVERNANCE,
@@ -133,5 +138,6 @@ const struct cli_command COMMAND_ELECTION_SHOW = {
 	.details =
 		"Prints each round with its reason. There is no result while "
 		"voting is open. CSV and TSV output has a row for each option.",
+	.output = ELECTION_SHOW_OUTPUT,
 	.run = cmd_ELECTION_SHOW,
 };

@@ -159,6 +159,7 @@ const struct cli_command COMMAND_ELECTION_VOTE = {
 		"OPTION=VALUE. Marking options also accepts the election. A "
 		"later ballot replaces the earlier one. Ballots are public.",
 	.options = VOTE_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_ELECTION_VOTE,
 };
 
@@ -205,5 +206,6 @@ const struct cli_command COMMAND_ELECTION_CONSENT = {
 	.details = "A candidate who has not consented when voting ends is left "
 		   "out of the count.",
 	.options = CONSENT_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_ELECTION_CONSENT,
 };

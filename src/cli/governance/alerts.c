@@ -12,34 +12,12 @@
 
 #define FIGURES_BYTES 320
 
-static bool ends_with(const char *name, const char *end)
+static enum field_unit figure_unit(const char *name)
 {
-	size_t n = strlen(name), m = strlen(end);
+	const struct rpc_field *field =
+		cli_source_field(&COMMAND_ALERTS, ":figures", name);
 
-	return n >= m && strcmp(name + n - m, end) == 0;
-}
-
-static bool starts_with(const char *name, const char *start)
-{
-	return strncmp(name, start, strlen(start)) == 0;
-}
-
-/* cli_counts_heads(), with one request for the complete table. */
-static bool counts_heads(struct cli *cli)
-{
-	static bool known, heads;
-
-	if (!known)
-		heads = cli_counts_heads(cli);
-	known = true;
-	return heads;
-}
-
-/* Whether the figure is voting power in the integers of the mechanism. */
-static bool is_weight(const char *name)
-{
-	return starts_with(name, "weight_") || ends_with(name, "_weight") ||
-	       starts_with(name, "quorum_");
+	return field ? field->unit : UNIT_VARIES;
 }
 
 /* The name of a figure that holds an enumeration value, or NULL. */
@@ -71,21 +49,18 @@ static const char *figure_value(struct cli *cli, const json_t *row,
 				const char *name, const char *digits)
 {
 	const uint64_t value = (uint64_t)parse_u128(digits);
+	const enum field_unit unit = figure_unit(name);
 	const char *text = figure_name(row, name, (uint32_t)value);
 
 	if (text)
 		return text;
 	if (strcmp(name, "signed") == 0 || strcmp(name, "decided") == 0)
 		return digest_text(digits);
-	if (ends_with(name, "_bp"))
-		return show_bp(value);
-	if (ends_with(name, "_ms"))
-		return show_duration(value);
-	if ((!is_weight(name) && !starts_with(name, "tokens")) ||
-	    counts_heads(cli))
+	if (unit == UNIT_VARIES)
 		return show_thousands(digits);
-	if (!is_weight(name))
-		return show_decimal(digits, 6);
+	if (unit != UNIT_WEIGHT ||
+	    unit_in_network(cli, UNIT_VOTING_STAKE) == UNIT_COUNT)
+		return show_in_unit(cli, digits, unit);
 	text = tally_share(cli, json_get_number(row, "proposal"), digits);
 	return text ? text : "–";
 }
@@ -94,7 +69,7 @@ static const char *figure_value(struct cli *cli, const json_t *row,
 static void figure_label(char *out, size_t size, const char *name)
 {
 	snprintf(out, size, "%s", name);
-	if (ends_with(out, "_bp") || ends_with(out, "_ms"))
+	if (figure_unit(name) == UNIT_BP || figure_unit(name) == UNIT_DURATION)
 		out[strlen(out) - 3] = '\0';
 	for (char *c = out; *c; c++)
 		if (*c == '_')

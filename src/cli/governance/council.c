@@ -69,13 +69,13 @@ static void show_acts(struct cli *cli, const json_t *list)
 	static const struct column COLUMNS[] = {
 		{"#", "act", CELL_NUMBER, NULL},
 		{"STATE", "state", CELL_TEXT, state_words},
-		{"DUE", "due_ms", CELL_TIME, NULL},
+		{"DUE", "due_ms", CELL_UNIT, NULL},
 		{"APPROVALS", "approvals_of_members", CELL_NUMBER, NULL},
 		{"RATIFICATION", "ratification", CELL_NUMBER, NULL},
 		{"TITLE", "title", CELL_TEXT, NULL},
 	};
 
-	SHOW_ROWS(cli, list, COLUMNS);
+	SHOW_ROWS_OF(cli, "act", list, COLUMNS);
 }
 
 static int cmd_COUNCIL_LIST(struct cli *cli)
@@ -135,6 +135,12 @@ static int cmd_COUNCIL_SHOW(struct cli *cli)
 			show_act);
 }
 
+static const struct cli_field COUNCIL_SHOW_OUTPUT[] = {
+	OUT_FROM("", "council.get"),
+	OUT_FROM("", "council.act"),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_COUNCIL_SHOW = {
 	.words = "council show",
 	.group = CLI_GROUP_GOVERNANCE,
@@ -144,6 +150,7 @@ const struct cli_command COMMAND_COUNCIL_SHOW = {
 	.details = "Without ACT, lists the council members and the number of "
 		   "approvals that an act needs. A seat is marked as unusable "
 		   "if its key was replaced.",
+	.output = COUNCIL_SHOW_OUTPUT,
 	.run = cmd_COUNCIL_SHOW,
 };
 
@@ -168,6 +175,7 @@ const struct cli_command COMMAND_COUNCIL_APPROVE = {
 	.arguments = "ACT",
 	.doc = "Approve an act as a council member",
 	.options = CLI_SIGN_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_COUNCIL_APPROVE,
 };
 
@@ -283,5 +291,6 @@ const struct cli_command COMMAND_COUNCIL_ACT = {
 		   "then put to a ratification vote. If that vote rejects it, "
 		   "the --revert actions are executed.",
 	.options = COUNCIL_ACT_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_COUNCIL_ACT,
 };

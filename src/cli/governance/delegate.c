@@ -148,6 +148,7 @@ const struct cli_command COMMAND_DELEGATE_SET = {
 		   "overrides your delegate's. Use \"none\" with --types to "
 		   "exempt those proposal types from a full delegation.",
 	.options = DELEGATE_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_DELEGATE_SET,
 };
 
@@ -207,6 +208,7 @@ const struct cli_command COMMAND_DELEGATE_CLEAR = {
 		   "list\". A removed delegation still counts in votes that "
 		   "are already open, unless you vote yourself.",
 	.options = CLEAR_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_DELEGATE_CLEAR,
 };
 
@@ -250,11 +252,11 @@ static void show_delegations(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
 		{"SERIAL", "serial", CELL_NUMBER, NULL},
-		{"FROM", "principal", CELL_ACCOUNT, NULL},
+		{"FROM", "principal", CELL_UNIT, NULL},
 		{"TO", NULL, CELL_TEXT, target_text},
 		{"KIND", "kind", CELL_TEXT, NULL},
 		{"TYPES", "types", CELL_TEXT, types_text},
-		{"TOKENS", "amount", CELL_TOKENS, NULL},
+		{"TOKENS", "amount", CELL_UNIT, NULL},
 		{"EXPIRES", NULL, CELL_TEXT, expiry_text},
 	};
 	const struct column without_tokens[] = {COLUMNS[0], COLUMNS[1],
@@ -262,9 +264,9 @@ static void show_delegations(struct cli *cli, const json_t *list)
 						COLUMNS[4], COLUMNS[6]};
 
 	if (cli_counts_heads(cli))
-		SHOW_ROWS(cli, list, without_tokens);
+		SHOW_ROWS_OF(cli, "delegation", list, without_tokens);
 	else
-		SHOW_ROWS(cli, list, COLUMNS);
+		SHOW_ROWS_OF(cli, "delegation", list, COLUMNS);
 }
 
 static int cmd_DELEGATE_LIST(struct cli *cli)

@@ -44,15 +44,15 @@ static void show_delegates(struct cli *cli, const json_t *list)
 {
 	bool heads = cli_counts_heads(cli);
 	const struct column columns[] = {
-		{"DELEGATE", "account", CELL_ACCOUNT, NULL},
+		{"DELEGATE", "account", CELL_UNIT, NULL},
 		{heads ? "VOTES" : "TOKENS", "stake",
-		 heads ? CELL_NUMBER : CELL_TOKENS, NULL},
+		 heads ? CELL_NUMBER : CELL_UNIT, NULL},
 		{"DELEGATORS", "principals", CELL_NUMBER, NULL},
 		{"VOTED ON", "participation", CELL_NUMBER, voted_text},
 		{"RECENT VOTES", "ballots", CELL_TEXT, lately_text},
 	};
 
-	SHOW_ROWS(cli, list, columns);
+	SHOW_ROWS_OF(cli, "delegate.list:delegates", list, columns);
 }
 
 static int cmd_DELEGATES(struct cli *cli)

@@ -236,5 +236,6 @@ const struct cli_command COMMAND_PARAMS = {
 		   "not at all. A change of the timing of consensus "
 		   "or checkpoints takes effect with the next consensus epoch.",
 	.options = PARAMS_OPTIONS,
+	.output = OUTPUT_OF("params.list:params"),
 	.run = cmd_PARAMS,
 };

@@ -225,6 +225,7 @@ const struct cli_command COMMAND_PROPOSAL_SUBMIT = {
 	.doc = "Submit a proposal or save it as a draft",
 	.details = "Prints the number and the id of the new proposal.",
 	.options = PROPOSE_OPTIONS,
+	.output = PROPOSED_OUTPUT,
 	.run = cmd_PROPOSAL_SUBMIT,
 };
 
@@ -249,6 +250,7 @@ const struct cli_command COMMAND_PROPOSAL_PUBLISH = {
 	.arguments = "NUMBER",
 	.doc = "Submit a draft for voting",
 	.options = CLI_SIGN_OPTIONS,
+	.output = PROPOSED_OUTPUT,
 	.run = cmd_PROPOSAL_PUBLISH,
 };
 
@@ -375,6 +377,7 @@ const struct cli_command COMMAND_PROPOSAL_AMEND = {
 	.details = "Anything that you do not specify is kept. --action "
 		   "replaces all existing actions.",
 	.options = AMEND_OPTIONS,
+	.output = PROPOSED_OUTPUT,
 	.run = cmd_PROPOSAL_AMEND,
 };
 
@@ -403,6 +406,7 @@ const struct cli_command COMMAND_PROPOSAL_CANCEL = {
 		   "the minimum that applied at submission. A ratification "
 		   "or an appeal cannot be cancelled.",
 	.options = CLI_REASON_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_PROPOSAL_CANCEL,
 };
 
@@ -431,6 +435,7 @@ const struct cli_command COMMAND_PROPOSAL_VETO = {
 		   "vetoed a proposal, it is not executed even if it passes, "
 		   "unless a constitutional proposal overrides the veto.",
 	.options = CLI_REASON_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_PROPOSAL_VETO,
 };
 
@@ -460,13 +465,13 @@ static void show_proposals(struct cli *cli, const json_t *list)
 		{"#", "proposal", CELL_NUMBER, NULL},
 		{"STATE", "state", CELL_TEXT, state_text},
 		{"TYPE", "type", CELL_TEXT, type_text},
-		{"VOTING ENDS", "voting_end_ms", CELL_TIME, NULL},
-		{"TURNOUT", "turnout_ppm", CELL_PPM, NULL},
-		{"PROPOSER", "proposer", CELL_ACCOUNT, NULL},
+		{"VOTING ENDS", "voting_end_ms", CELL_UNIT, NULL},
+		{"TURNOUT", "turnout_ppm", CELL_UNIT, NULL},
+		{"PROPOSER", "proposer", CELL_UNIT, NULL},
 		{"TITLE", "title", CELL_TEXT, NULL},
 	};
 
-	SHOW_ROWS(cli, list, COLUMNS);
+	SHOW_ROWS_OF(cli, "proposal", list, COLUMNS);
 }
 
 static void put_option(struct cli *cli, json_t *params, const char *option,
@@ -714,5 +719,6 @@ const struct cli_command COMMAND_PROPOSAL_SHOW = {
 	.arguments_max = 1,
 	.arguments = "NUMBER",
 	.doc = "Show a proposal with its text, actions and tally",
+	.output = OUTPUT_OF("proposal.get"),
 	.run = cmd_PROPOSAL_SHOW,
 };

@@ -51,15 +51,15 @@ static void show_turnouts(struct cli *cli, const json_t *list)
 		{"#", "proposal", CELL_NUMBER, NULL},
 		{"TYPE", "type", CELL_TEXT, NULL},
 		{"STATE", "state", CELL_TEXT, NULL},
-		{"ENDED", "voting_end_ms", CELL_TIME, NULL},
+		{"ENDED", "voting_end_ms", CELL_UNIT, NULL},
 		{"BALLOTS", "ballots", CELL_NUMBER, NULL},
-		{"TURNOUT", "turnout_ppm", CELL_PPM, NULL},
+		{"TURNOUT", "turnout_ppm", CELL_UNIT, NULL},
 	};
 
 	if (json_array_size(list) == 0)
 		return;
 	putchar('\n');
-	SHOW_ROWS(cli, list, COLUMNS);
+	SHOW_ROWS_OF(cli, "stats.get:turnout", list, COLUMNS);
 }
 
 static void show_holdings(const json_t *s)
@@ -129,5 +129,6 @@ const struct cli_command COMMAND_STATS = {
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments = "",
 	.doc = "Show totals for accounts, proposals and turnout",
+	.output = OUTPUT_OF("stats.get"),
 	.run = cmd_STATS,
 };

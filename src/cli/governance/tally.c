@@ -674,6 +674,17 @@ static const struct cli_option TALLY_OPTIONS[] = {
 	 "without contacting a node"},
 	OPTIONS_END};
 
+static const struct cli_field TALLY_OUTPUT[] = {
+	OUT_FROM("", "tally.get"),
+	OUT("id", ID),
+	OUT("ratifies", ID),
+	OUT("ballots.index", ID),
+	OUT("checkpoint_height", HEIGHT),
+	OUT_FROM("ballots", "vote.list:votes"),
+	OUT_FROM("", "proposal.get"),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_TALLY = {
 	.words = "tally",
 	.group = CLI_GROUP_GOVERNANCE,
@@ -687,5 +698,6 @@ const struct cli_command COMMAND_TALLY = {
 		   "works offline and exits with 6 if the record does not "
 		   "match the certified totals.",
 	.options = TALLY_OPTIONS,
+	.output = TALLY_OUTPUT,
 	.run = cmd_TALLY,
 };

@@ -163,5 +163,6 @@ const struct cli_command COMMAND_TREASURY = {
 		   "setting "
 		   "\"assets\". The treasury may own other tokens.",
 	.options = CLI_LIST_OPTIONS,
+	.output = OUTPUT_OF("treasury.get"),
 	.run = cmd_TREASURY,
 };

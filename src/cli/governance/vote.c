@@ -72,6 +72,7 @@ const struct cli_command COMMAND_VOTE = {
 		   "separately from other ballots. For an election, use "
 		   "\"election vote\".",
 	.options = VOTE_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_VOTE,
 };
 
@@ -79,20 +80,20 @@ static void show_votes(struct cli *cli, const json_t *list)
 {
 	const bool heads = cli_counts_heads(cli);
 	struct column columns[8] = {
-		{"ACCOUNT", "account", CELL_ACCOUNT, NULL},
+		{"ACCOUNT", "account", CELL_UNIT, NULL},
 		{"CHOICE", "choice", CELL_TEXT, summary_ballot_cell},
 	};
 	int count = 2 + tally_power_columns(cli, columns + 2, list);
 
 	if (!heads)
 		columns[count++] =
-			(struct column){"TOKENS", "stake", CELL_TOKENS, NULL};
+			(struct column){"TOKENS", "stake", CELL_UNIT, NULL};
 	columns[count++] =
 		(struct column){"HEIGHT", "height", CELL_NUMBER, NULL};
 	columns[count++] =
 		(struct column){"CHANGES", "changes", CELL_NUMBER, NULL};
 	columns[count++] = (struct column){"REASON", "reason", CELL_TEXT, NULL};
-	show_rows(cli, list, columns, count);
+	show_rows_of(cli, "vote.list:votes", list, columns, count);
 }
 
 static int cmd_VOTE_LIST(struct cli *cli)

@@ -226,6 +226,13 @@ static int cmd_VOTER_SHOW(struct cli *cli)
 	return failed;
 }
 
+static const struct cli_field VOTER_SHOW_OUTPUT[] = {
+	OUT_FROM("", "voter.get"),
+	OUT_FROM("ballots", "voter.ballots:ballots"),
+	OUT_FROM("proposals", "proposal"),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_VOTER_SHOW = {
 	.words = "voter show",
 	.group = CLI_GROUP_GOVERNANCE,
@@ -237,6 +244,7 @@ const struct cli_command COMMAND_VOTER_SHOW = {
 		   "budget. The budget never prevents an objection, an "
 		   "appeal, a first ballot, or a changed ballot without "
 		   "--reason.",
+	.output = VOTER_SHOW_OUTPUT,
 	.run = cmd_VOTER_SHOW,
 };
 
@@ -325,6 +333,7 @@ const struct cli_command COMMAND_VOTER_POWER = {
 	.doc = "Show an account's own and delegated voting power",
 	.details = "With N, shows the account's voting power in proposal N. "
 		   "Otherwise shows its current voting power.",
+	.output = OUTPUT_OF("voter.power"),
 	.run = cmd_VOTER_POWER,
 };
 
@@ -370,6 +379,7 @@ const struct cli_command COMMAND_VOTER_BALLOT = {
 	.doc = "Show an account's ballot on one proposal",
 	.details = "N is the proposal number. The output includes the "
 		   "transaction that cast the ballot.",
+	.output = OUTPUT_OF("vote.get"),
 	.run = cmd_VOTER_BALLOT,
 };
 
@@ -385,21 +395,21 @@ static const char *voted_text(struct cli *cli, const json_t *row)
 static void show_voters(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
-		{"ACCOUNT", "account", CELL_ACCOUNT, NULL},
-		{"TOKENS", "stake", CELL_TOKENS, NULL},
-		{"REPUTATION", "reputation", CELL_POINTS, NULL},
+		{"ACCOUNT", "account", CELL_UNIT, NULL},
+		{"TOKENS", "stake", CELL_UNIT, NULL},
+		{"REPUTATION", "reputation", CELL_UNIT, NULL},
 		{"VOTED ON", "participation", CELL_NUMBER, voted_text},
 	};
 	static const struct column OF_MEMBERS[] = {
-		{"ACCOUNT", "account", CELL_ACCOUNT, NULL},
+		{"ACCOUNT", "account", CELL_UNIT, NULL},
 		{"VOTES", "stake", CELL_NUMBER, NULL},
 		{"VOTED ON", "participation", CELL_NUMBER, voted_text},
 	};
 
 	if (cli_counts_heads(cli))
-		SHOW_ROWS(cli, list, OF_MEMBERS);
+		SHOW_ROWS_OF(cli, "voter.list:voters", list, OF_MEMBERS);
 	else
-		SHOW_ROWS(cli, list, COLUMNS);
+		SHOW_ROWS_OF(cli, "voter.list:voters", list, COLUMNS);
 }
 
 struct rank {

@@ -675,6 +675,33 @@ static const struct cli_option REPLAY_OPTIONS[] = {
 	OPTIONS_BALLOT_FILE,
 	OPTIONS_END};
 
+static const struct cli_field REPLAY_OUTPUT[] = {
+	OUT("bip", ID),
+	OUT("proposal", ID),
+	OUT("title", TEXT),
+	OUT("network.ballots", COUNT),
+	OUT("file.ballots", COUNT),
+	OUT("network.for", WEIGHT),
+	OUT("network.against", WEIGHT),
+	OUT("network.abstain", WEIGHT),
+	OUT("file.for", WEIGHT),
+	OUT("file.against", WEIGHT),
+	OUT("file.abstain", WEIGHT),
+	OUT_FROM("alerts", "alert.list:alerts"),
+	OUT("ballots", COUNT),
+	OUT("without_power", COUNT),
+	OUT("voters", COUNT),
+	OUT("places", COUNT),
+	OUT("nodes", COUNT),
+	OUT("ms", DURATION),
+	OUT("option", ID),
+	OUT("round", ID),
+	OUT("name", TEXT),
+	OUT("total", VARIES),
+
+	OUT_END,
+};
+
 const struct cli_command COMMAND_REPLAY = {
 	.words = "replay",
 	.group = CLI_GROUP_MEASURE,
@@ -692,5 +719,6 @@ const struct cli_command COMMAND_REPLAY = {
 		   "if any total differs.",
 	.options = REPLAY_OPTIONS,
 	.no_dry_run = true,
+	.output = REPLAY_OUTPUT,
 	.run = cmd_REPLAY,
 };

@@ -192,6 +192,12 @@ static const struct cli_option MEMBERS_ACCEPT_OPTIONS[] = {
 	OPTION_VALID,
 	OPTIONS_END};
 
+static const struct cli_field MEMBERS_ACCEPT_OUTPUT[] = {
+	OUT_GROUP("", TX_OUTPUT),
+	OUT_FROM("", "member.get"),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_MEMBERS_ACCEPT = {
 	.words = "members accept",
 	.group = CLI_GROUP_MEMBERS,
@@ -203,5 +209,6 @@ const struct cli_command COMMAND_MEMBERS_ACCEPT = {
 		   "Use - to read the link from standard input, which keeps "
 		   "its secret out of the shell history.",
 	.options = MEMBERS_ACCEPT_OPTIONS,
+	.output = MEMBERS_ACCEPT_OUTPUT,
 	.run = cmd_MEMBERS_ACCEPT,
 };

@@ -16,13 +16,13 @@ static void show_acts(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
 		{"#", "act", CELL_NUMBER, NULL},
-		{"PROPOSED", "created_ms", CELL_TIME, NULL},
-		{"BY", "author", CELL_ACCOUNT, NULL},
+		{"PROPOSED", "created_ms", CELL_UNIT, NULL},
+		{"BY", "author", CELL_UNIT, NULL},
 		{"DESCRIPTION", NULL, CELL_TEXT, register_act_words},
 		{"STATE", NULL, CELL_TEXT, register_state_words},
 	};
 
-	SHOW_ROWS(cli, list, COLUMNS);
+	SHOW_ROWS_OF(cli, "register_act", list, COLUMNS);
 }
 
 /* An act from before version 9 does not store the end of its appeal period. */
@@ -150,5 +150,6 @@ const struct cli_command COMMAND_MEMBERS_ACTS = {
 		   "act is listed first.",
 	.options = MEMBERS_ACTS_OPTIONS,
 	.list = {RPC_REGISTER_ACTS, "acts[]"},
+	.output = OUTPUT_OF("register.act"),
 	.run = cmd_MEMBERS_ACTS,
 };

@@ -373,6 +373,16 @@ static const struct cli_option MEMBERS_INVITE_OPTIONS[] = {
 	OPTION_VALID,
 	OPTIONS_END};
 
+static const struct cli_field MEMBERS_INVITE_OUTPUT[] = {
+	OUT("invitations", COUNT),
+	OUT("earlier", COUNT),
+	OUT("void", COUNT),
+
+	OUT_FROM("acts", "register.act"),
+	OUT_GROUP("", TX_OUTPUT),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_MEMBERS_INVITE = {
 	.words = "members invite",
 	.group = CLI_GROUP_MEMBERS,
@@ -384,5 +394,6 @@ const struct cli_command COMMAND_MEMBERS_INVITE = {
 		   "act. To resume an interrupted run, repeat the command with "
 		   "the same --file.",
 	.options = MEMBERS_INVITE_OPTIONS,
+	.output = MEMBERS_INVITE_OUTPUT,
 	.run = cmd_MEMBERS_INVITE,
 };

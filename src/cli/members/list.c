@@ -12,17 +12,17 @@
 static void show_members(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
-		{"MEMBER", "account", CELL_ACCOUNT, NULL},
+		{"MEMBER", "account", CELL_UNIT, NULL},
 		{"STATE", "state", CELL_TEXT, NULL},
-		{"JOINED", "joined_ms", CELL_TIME, NULL},
-		{"INVITED BY", "invited_by", CELL_ACCOUNT, NULL},
+		{"JOINED", "joined_ms", CELL_UNIT, NULL},
+		{"INVITED BY", "invited_by", CELL_UNIT, NULL},
 		{"ACT", "invited_act", CELL_NUMBER, NULL},
 		{"FROM INVITATION FILE", NULL, CELL_TEXT, listed_text},
 	};
 	const int all = sizeof(COLUMNS) / sizeof(COLUMNS[0]);
 
-	show_rows(cli, list, COLUMNS,
-		  cli_option(cli, "invitations") ? all : all - 1);
+	show_rows_of(cli, "member", list, COLUMNS,
+		     cli_option(cli, "invitations") ? all : all - 1);
 }
 
 /* The node knows only public names, and must not learn what the files contain.

@@ -42,6 +42,7 @@ const struct cli_command COMMAND_MEMBERS_NAME = {
 	.doc = "Set or remove your public name",
 	.details = "The name may be written in any script.",
 	.options = MEMBERS_NAME_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_MEMBERS_NAME,
 };
 
@@ -127,6 +128,7 @@ const struct cli_command COMMAND_MEMBERS_GUARDIANS = {
 		   "guardians stay in charge for register.replace_delay_ms, so "
 		   "that a thief cannot shut them out.",
 	.options = MEMBERS_GUARDIANS_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_MEMBERS_GUARDIANS,
 };
 
@@ -147,6 +149,7 @@ const struct cli_command COMMAND_MEMBERS_LEAVE = {
 		"vote in votes that are already open, but not in later votes. "
 		"To undo it, appeal against the act with \"members appeal\".",
 	.options = CLI_SIGN_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_MEMBERS_LEAVE,
 };
 
@@ -176,6 +179,7 @@ const struct cli_command COMMAND_MEMBERS_EXCLUDE = {
 	.doc = "Propose to exclude a member, as a registrar",
 	.details = "--reason is required.",
 	.options = CLI_REASON_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_MEMBERS_EXCLUDE,
 };
 
@@ -207,6 +211,7 @@ const struct cli_command COMMAND_MEMBERS_WITHDRAW = {
 	.doc = "Withdraw invitations as a registrar",
 	.details = "Give each invitation as its link or its public key.",
 	.options = CLI_REASON_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_MEMBERS_WITHDRAW,
 };
 
@@ -267,6 +272,7 @@ const struct cli_command COMMAND_MEMBERS_APPROVE = {
 	.doc = "Approve a register act as a registrar or guardian",
 	.details = "ACT is a number from \"members acts\".",
 	.options = CLI_SIGN_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_MEMBERS_APPROVE,
 };
 
@@ -292,6 +298,7 @@ const struct cli_command COMMAND_MEMBERS_OBJECT = {
 		   "contested: you cannot object to it, but \"members appeal\" "
 		   "suspends it until the members have voted.",
 	.options = CLI_SIGN_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_MEMBERS_OBJECT,
 };
 
@@ -340,5 +347,6 @@ const struct cli_command COMMAND_MEMBERS_APPEAL = {
 		   "admissions, exclusions and key recoveries do not count in "
 		   "this vote (register.probation_ms).",
 	.options = MEMBERS_APPEAL_OPTIONS,
+	.output = PROPOSED_OUTPUT,
 	.run = cmd_MEMBERS_APPEAL,
 };

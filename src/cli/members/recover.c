@@ -168,6 +168,12 @@ static const struct cli_option MEMBERS_RECOVER_OPTIONS[] = {
 	OPTION_NONCE,
 	OPTIONS_END};
 
+static const struct cli_field MEMBERS_RECOVER_OUTPUT[] = {
+	OUT("name", TEXT),
+	OUT("new_key", KEY),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_MEMBERS_RECOVER = {
 	.words = "members recover",
 	.group = CLI_GROUP_MEMBERS,
@@ -193,5 +199,6 @@ const struct cli_command COMMAND_MEMBERS_RECOVER = {
 		"member's guardians. So does a recovery during which other "
 		"guardians take over or are named.",
 	.options = MEMBERS_RECOVER_OPTIONS,
+	.output = MEMBERS_RECOVER_OUTPUT,
 	.run = cmd_MEMBERS_RECOVER,
 };

@@ -133,5 +133,6 @@ const struct cli_command COMMAND_MEMBERS_REPLACE_KEY = {
 		   "council. The old key can appeal against the replacement. "
 		   "If you no longer have your key, use \"members recover\".",
 	.options = MEMBERS_REPLACE_KEY_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_MEMBERS_REPLACE_KEY,
 };

@@ -105,6 +105,12 @@ static int cmd_MEMBERS_SHOW(struct cli *cli)
 				 show_member);
 }
 
+static const struct cli_field MEMBERS_SHOW_OUTPUT[] = {
+	OUT_FROM("", "registrars.get"),
+	OUT_FROM("", "member.get"),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_MEMBERS_SHOW = {
 	.words = "members show",
 	.group = CLI_GROUP_MEMBERS,
@@ -115,5 +121,6 @@ const struct cli_command COMMAND_MEMBERS_SHOW = {
 		   "registrars and the number of approvals that an act needs. "
 		   "A seat is marked if its key was replaced and the seat has "
 		   "not followed.",
+	.output = MEMBERS_SHOW_OUTPUT,
 	.run = cmd_MEMBERS_SHOW,
 };

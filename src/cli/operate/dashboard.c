@@ -88,5 +88,6 @@ const struct cli_command COMMAND_DASHBOARD = {
 		   "given by URL are read-only. Runs until it is interrupted.",
 	.options = DASHBOARD_OPTIONS,
 	.no_dry_run = true,
+	.output = PLAIN_OUTPUT,
 	.run = cmd_DASHBOARD,
 };

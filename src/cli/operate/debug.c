@@ -128,5 +128,6 @@ const struct cli_command COMMAND_DEBUG_BUNDLE = {
 	.options = BUNDLE_OPTIONS,
 	.no_dry_run = true,
 	.is_local = true,
+	.output = PLAIN_OUTPUT,
 	.run = cmd_DEBUG_BUNDLE,
 };

@@ -32,5 +32,6 @@ const struct cli_command COMMAND_HEALTH = {
 		"set, sync, signing, finality, the mempool, upgrades, peers, "
 		"the clock and any EVM chains. Exits with 6 if a check fails.",
 	.is_local = true,
+	.output = OUTPUT_OF("node.health:checks"),
 	.run = cmd_HEALTH,
 };

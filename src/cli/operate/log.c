@@ -28,5 +28,6 @@ const struct cli_command COMMAND_LOG_LEVEL = {
 	.details = "LEVEL is error, warn, info or debug. The change lasts "
 		   "until the node restarts or reloads its configuration.",
 	.is_local = true,
+	.output = REQUEST_OUTPUT,
 	.run = cmd_LOG_LEVEL,
 };

@@ -150,6 +150,7 @@ const struct cli_command COMMAND_MONITOR_ALERTS = {
 		"If the node is not ready, each JSON row has the reason in the "
 		"field node_not_ready.",
 	.is_local = true,
+	.output = OUTPUT_OF("node.alerts:alerts"),
 	.run = cmd_MONITOR_ALERTS,
 };
 
@@ -204,6 +205,7 @@ const struct cli_command COMMAND_MONITOR_RULES = {
 	.doc = "Print the alert rules for Prometheus",
 	.details = "Works offline.",
 	.options = RULES_OPTIONS,
+	.output = PLAIN_OUTPUT,
 	.run = cmd_MONITOR_RULES,
 };
 
@@ -221,5 +223,6 @@ const struct cli_command COMMAND_MONITOR_BOARD = {
 	.arguments = "",
 	.doc = "Print a Grafana dashboard as JSON",
 	.details = "Works offline.",
+	.output = PLAIN_OUTPUT,
 	.run = cmd_MONITOR_BOARD,
 };

@@ -32,5 +32,6 @@ const struct cli_command COMMAND_MONITOR_METRICS = {
 	.arguments = "",
 	.doc = "Print the node's metrics in Prometheus format",
 	.is_local = true,
+	.output = OUTPUT_OF("node.metrics"),
 	.run = cmd_MONITOR_METRICS,
 };

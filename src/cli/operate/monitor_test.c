@@ -57,5 +57,6 @@ const struct cli_command COMMAND_MONITOR_TEST = {
 		   "alerts.ping in the node's configuration. Exits with 6 if a "
 		   "delivery fails or no receiver is configured.",
 	.is_local = true,
+	.output = OUTPUT_OF("monitor.test"),
 	.run = cmd_MONITOR_TEST,
 };

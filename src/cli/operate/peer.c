@@ -37,6 +37,7 @@ const struct cli_command COMMAND_PEER_ADD = {
 	.details = "The node also admits the peer if it has \"strangers: "
 		   "refuse\".",
 	.is_local = true,
+	.output = REQUEST_OUTPUT,
 	.run = cmd_PEER_ADD,
 };
 
@@ -69,6 +70,7 @@ const struct cli_command COMMAND_PEER_REMOVE = {
 	.details = "A validator is connected again automatically; \"peer ban\" "
 		   "prevents that.",
 	.is_local = true,
+	.output = REQUEST_OUTPUT,
 	.run = cmd_PEER_REMOVE,
 };
 
@@ -102,6 +104,7 @@ const struct cli_command COMMAND_PEER_BAN = {
 	.doc = "Refuse connections with a peer",
 	.options = BAN_OPTIONS,
 	.is_local = true,
+	.output = REQUEST_OUTPUT,
 	.run = cmd_PEER_BAN,
 };
 
@@ -118,5 +121,6 @@ const struct cli_command COMMAND_PEER_UNBAN = {
 	.arguments = "PUBKEY",
 	.doc = "Lift the ban on a peer",
 	.is_local = true,
+	.output = REQUEST_OUTPUT,
 	.run = cmd_PEER_UNBAN,
 };

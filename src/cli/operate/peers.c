@@ -85,7 +85,7 @@ static void show_reasons(const json_t *list)
 static void show_peers(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
-		{"PEER", "node_id", CELL_NODE, NULL},
+		{"PEER", "node_id", CELL_UNIT, NULL},
 		{"ADDRESS", "address", CELL_TEXT, NULL},
 		{"ROLE", "role", CELL_TEXT, NULL},
 		{"LINK", NULL, CELL_TEXT, link_text},
@@ -98,7 +98,7 @@ static void show_peers(struct cli *cli, const json_t *list)
 		{"COMMIT", "commit", CELL_TEXT, NULL},
 	};
 
-	SHOW_ROWS(cli, list, COLUMNS);
+	SHOW_ROWS_OF(cli, "peer.list:peers", list, COLUMNS);
 	show_reasons(list);
 }
 

@@ -36,5 +36,6 @@ const struct cli_command COMMAND_READY = {
 	.details = "A node is ready when it is in sync, a quorum of validators "
 		   "takes part in consensus, and blocks are finalised. Exits "
 		   "with 6 if it is not ready.",
+	.output = OUTPUT_OF("node.ready"),
 	.run = cmd_READY,
 };

@@ -339,6 +339,14 @@ static const struct cli_option STATUS_OPTIONS[] = {
 	 "key, if you have only one)"},
 	OPTIONS_END};
 
+static const struct cli_field STATUS_OUTPUT[] = {
+	OUT_FROM("", "node.status"),
+	OUT_FROM("not_voted", "proposal"),
+	OUT_FROM("anchor", "anchor"),
+	OUT("blocks_per_s", VARIES),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_STATUS = {
 	.words = "status",
 	.group = CLI_GROUP_NODE,
@@ -348,5 +356,6 @@ const struct cli_command COMMAND_STATUS = {
 		   "yet. A quorum is more than two thirds of the validators' "
 		   "weight; a view is a round of consensus.",
 	.options = STATUS_OPTIONS,
+	.output = STATUS_OUTPUT,
 	.run = cmd_STATUS,
 };

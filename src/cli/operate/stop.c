@@ -55,5 +55,6 @@ const struct cli_command COMMAND_STOP = {
 	.details = "Exits with 7 if the node is still running when --timeout "
 		   "expires.",
 	.is_local = true,
+	.output = REQUEST_OUTPUT,
 	.run = cmd_STOP,
 };

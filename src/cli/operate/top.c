@@ -250,6 +250,13 @@ static int cmd_TOP(struct cli *cli)
 	return fleet_end(&fleet, code);
 }
 
+static const struct cli_field TOP_OUTPUT[] = {
+	OUT("nodes.name", TEXT),
+	OUT("nodes.silent_ms", DURATION),
+	OUT_FROM("nodes.overview", "node.overview"),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_TOP = {
 	.words = "top",
 	.group = CLI_GROUP_NODE,
@@ -261,5 +268,6 @@ const struct cli_command COMMAND_TOP = {
 		   "prints one report and exits: with 6 if the nodes disagree "
 		   "on the network or a state root, or with 2 if a node does "
 		   "not respond.",
+	.output = TOP_OUTPUT,
 	.run = cmd_TOP,
 };

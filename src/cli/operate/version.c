@@ -21,11 +21,17 @@ static int cmd_VERSION(struct cli *cli)
 	return cli_emit(cli, value, show_version);
 }
 
+static const struct cli_field VERSION_OUTPUT[] = {
+	OUT("commit", ID),     OUT("protocol_min", ID), OUT("protocol_max", ID),
+	OUT("schema_min", ID), OUT("schema_max", ID),	OUT_END,
+};
+
 const struct cli_command COMMAND_VERSION = {
 	.words = "version",
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
 	.doc = "Print the release, protocol and schema versions",
 	.details = "Also prints the commit of this build. Works offline.",
+	.output = VERSION_OUTPUT,
 	.run = cmd_VERSION,
 };

@@ -257,6 +257,12 @@ static int cmd_WAIT(struct cli *cli)
 	return cli_emit(cli, o, show_waited);
 }
 
+static const struct cli_field WAIT_OUTPUT[] = {
+	OUT_FROM("", "node.status"),
+	OUT_FROM("", "proposal.get"),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_WAIT = {
 	.words = "wait",
 	.group = CLI_GROUP_NODE,
@@ -269,5 +275,6 @@ const struct cli_command COMMAND_WAIT = {
 		   "the proposal can no longer reach that state, and with 7 "
 		   "when --timeout expires. A veto does not end the wait as "
 		   "long as overriding it could still lead to STATE.",
+	.output = WAIT_OUTPUT,
 	.run = cmd_WAIT,
 };

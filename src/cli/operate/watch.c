@@ -267,6 +267,11 @@ static const struct cli_option WATCH_OPTIONS[] = {
 	 "per second"},
 	OPTIONS_END};
 
+static const struct cli_field WATCH_OUTPUT[] = {
+	OUT_FROM("", "event"),	OUT("name", TEXT), OUT("title", TEXT),
+	OUT("closes_ms", TIME), OUT("seq", ID),	   OUT_END,
+};
+
 const struct cli_command COMMAND_WATCH = {
 	.words = "watch",
 	.group = CLI_GROUP_STREAM,
@@ -278,5 +283,6 @@ const struct cli_command COMMAND_WATCH = {
 		   "resumes after the last event printed. Runs until it is "
 		   "interrupted, unless --count or --timeout is given.",
 	.options = WATCH_OPTIONS,
+	.output = WATCH_OUTPUT,
 	.run = cmd_WATCH,
 };

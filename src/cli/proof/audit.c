@@ -17,14 +17,14 @@ static void show_audit(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
 		{"#", "number", CELL_NUMBER, NULL},
-		{"TIME", "time_ms", CELL_TIME, NULL},
+		{"TIME", "time_ms", CELL_UNIT, NULL},
 		{"USER", "uid", CELL_DIGITS, NULL},
 		{"PROCESS", "pid", CELL_DIGITS, NULL},
 		{"METHOD", "method", CELL_TEXT, NULL},
 		{"OUTCOME", NULL, CELL_TEXT, outcome_text},
 	};
 
-	SHOW_ROWS(cli, list, COLUMNS);
+	SHOW_ROWS_OF(cli, "audit.tail:entries", list, COLUMNS);
 }
 
 static int cmd_AUDIT_TAIL(struct cli *cli)
@@ -84,6 +84,12 @@ static int cmd_AUDIT_VERIFY(struct cli *cli)
 	return cli_emit(cli, o, show_chain);
 }
 
+static const struct cli_field AUDIT_VERIFY_OUTPUT[] = {
+	OUT("entries", COUNT),
+	OUT("last", ID),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_AUDIT_VERIFY = {
 	.words = "audit verify",
 	.group = CLI_GROUP_PROOF,
@@ -92,5 +98,6 @@ const struct cli_command COMMAND_AUDIT_VERIFY = {
 	.doc = "Verify the hash chain of the audit log",
 	.details = "FILE defaults to audit.log in the data directory. Exits "
 		   "with 6 if the log is corrupt. Works offline.",
+	.output = AUDIT_VERIFY_OUTPUT,
 	.run = cmd_AUDIT_VERIFY,
 };

@@ -64,5 +64,6 @@ const struct cli_command COMMAND_BLOCK = {
 	.details = "A hash may be abbreviated. Only the newest 1,000 blocks "
 		   "are searched by hash; use the height for older blocks. "
 		   "The first block has height 1; 0 means the latest.",
+	.output = OUTPUT_OF("block.get"),
 	.run = cmd_BLOCK,
 };

@@ -38,5 +38,6 @@ const struct cli_command COMMAND_CHECKPOINT = {
 	.arguments = "[HEIGHT]",
 	.doc = "Show a checkpoint and the validators that signed it",
 	.details = "Without HEIGHT, shows the latest checkpoint.",
+	.output = OUTPUT_OF("checkpoint.get"),
 	.run = cmd_CHECKPOINT,
 };

@@ -108,6 +108,7 @@ const struct cli_command COMMAND_RECEIPT_GET = {
 		   "receipt. TX may be abbreviated. Check the result with "
 		   "\"receipt verify\".",
 	.options = CLI_RECEIPT_OPTIONS,
+	.output = OUTPUT_OF("receipt.get"),
 	.run = cmd_RECEIPT_GET,
 };
 
@@ -301,6 +302,22 @@ static const struct cli_option VERIFY_OPTIONS[] = {
 	 "the genesis in the data directory)"},
 	OPTIONS_END};
 
+static const struct cli_field RECEIPT_VERIFY_OUTPUT[] = {
+	OUT("tx", ID),
+	OUT("block", ID),
+	OUT("epoch", ID),
+	OUT("account", ACCOUNT),
+	OUT("height", HEIGHT),
+	OUT("final_height", HEIGHT),
+	OUT("checkpoint_height", HEIGHT),
+	OUT("time_ms", TIME),
+	OUT("weight.signed", WEIGHT),
+	OUT("weight.total", WEIGHT),
+	OUT_FROM("result", "outcome"),
+	OUT_GROUP("content", TX_OUTPUT),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_RECEIPT_VERIFY = {
 	.words = "receipt verify",
 	.group = CLI_GROUP_PROOF,
@@ -311,5 +328,6 @@ const struct cli_command COMMAND_RECEIPT_VERIFY = {
 	.details = "FILE can also be a receipt page saved by the web app. "
 		   "Exits with 6 if the receipt is invalid. Works offline.",
 	.options = VERIFY_OPTIONS,
+	.output = RECEIPT_VERIFY_OUTPUT,
 	.run = cmd_RECEIPT_VERIFY,
 };

@@ -242,6 +242,7 @@ const struct cli_command COMMAND_TX_SHOW = {
 	.doc = "Show a finalised transaction and its outcome",
 	.details = "TX may be abbreviated to its first digits, or to the form "
 		   "shown in tables (447e31…0180).",
+	.output = TX_OUTPUT,
 	.run = cmd_TX_SHOW,
 };
 
@@ -302,6 +303,7 @@ const struct cli_command COMMAND_TX_DECODE = {
 	.details = "The signature is verified if the genesis hash of the "
 		   "network is known. Works offline.",
 	.options = DECODE_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_TX_DECODE,
 };
 
@@ -337,5 +339,6 @@ const struct cli_command COMMAND_TX_SUBMIT = {
 	.doc = "Submit a transaction that was signed elsewhere",
 	.details = "With --dry-run, the transaction is only decoded.",
 	.options = DECODE_OPTIONS,
+	.output = TX_OUTPUT,
 	.run = cmd_TX_SUBMIT,
 };

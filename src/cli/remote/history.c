@@ -131,8 +131,8 @@ static void drop_strange_members(json_t *answer)
 {
 	json_t *kept = json_object();
 
-	for (const struct rpc_field *f = rpc_result_fields(RPC_TX_GET); f->name;
-	     f++)
+	for (const struct rpc_field *f = rpc_method(RPC_TX_GET)->result;
+	     f->name; f++)
 		json_object_set(kept, f->name,
 				json_object_get(answer, f->name));
 	json_object_clear(answer);

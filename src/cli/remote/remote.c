@@ -221,7 +221,7 @@ static void note_silence(struct remote *r, enum rpc_method_id id, enum err e,
 	json_t *lacking = json_object();
 
 	if (!e)
-		answer_lacks(result, rpc_result_fields(id), lacking);
+		answer_lacks(result, rpc_method(id)->result, lacking);
 	else if (e == ERR_UNREACHABLE)
 		remote_unproven(r, method, "no response");
 	note_members(r, method, lacking);

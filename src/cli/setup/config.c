@@ -79,6 +79,7 @@ const struct cli_command COMMAND_CONFIG_CHECK = {
 		   "passes, so that a file can be checked before \"init\"; the "
 		   "JSON output then has genesis_missing. Needs bcai-govd to "
 		   "be installed, but no running node.",
+	.output = PLAIN_OUTPUT,
 	.run = cmd_CONFIG_CHECK,
 };
 
@@ -166,6 +167,11 @@ static int cmd_CONFIG_SHOW(struct cli *cli)
 	return fail(cli, e, &text);
 }
 
+static const struct cli_field CONFIG_SHOW_OUTPUT[] = {
+	OUT("value", VARIES),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_CONFIG_SHOW = {
 	.words = "config show",
 	.group = CLI_GROUP_SETUP,
@@ -174,5 +180,6 @@ const struct cli_command COMMAND_CONFIG_SHOW = {
 	.doc = "Show each setting and the source of its value",
 	.details = "FILE defaults to config.yaml in the data directory. Needs "
 		   "bcai-govd to be installed, but no running node.",
+	.output = CONFIG_SHOW_OUTPUT,
 	.run = cmd_CONFIG_SHOW,
 };

@@ -513,5 +513,6 @@ const struct cli_command COMMAND_DOCTOR = {
 		   "why it last stopped, if it recorded a reason. Exits with 6 "
 		   "if a check fails.",
 	.is_local = true,
+	.output = FINDING_OUTPUT,
 	.run = cmd_DOCTOR,
 };

@@ -73,6 +73,11 @@ static const struct cli_option ENTRY_OPTIONS[] = {
 	 "Weight of this node in the validator set (default: 100)"},
 	OPTIONS_END};
 
+static const struct cli_field GENESIS_ENTRY_OUTPUT[] = {
+	OUT("chain_id", NONE), OUT("name", TEXT), OUT("key", NODE),
+	OUT("weight", WEIGHT), OUT_END,
+};
+
 const struct cli_command COMMAND_GENESIS_ENTRY = {
 	.words = "genesis entry",
 	.group = CLI_GROUP_SETUP,
@@ -82,6 +87,7 @@ const struct cli_command COMMAND_GENESIS_ENTRY = {
 		   "as JSON, signed with the node's key. Send it to the "
 		   "founder who runs \"genesis make\". Works offline.",
 	.options = ENTRY_OPTIONS,
+	.output = GENESIS_ENTRY_OUTPUT,
 	.run = cmd_GENESIS_ENTRY,
 };
 
@@ -356,8 +362,8 @@ static void show_accounts(struct cli *cli, const json_t *accounts)
 {
 	static const struct column COLUMNS[] = {
 		{"NAME", "name", CELL_TEXT, name_text},
-		{"TOKENS", "stake", CELL_TOKENS, NULL},
-		{"POINTS", "reputation", CELL_POINTS, NULL},
+		{"TOKENS", "stake", CELL_UNIT, NULL},
+		{"POINTS", "reputation", CELL_UNIT, NULL},
 		{"EXCLUDED", "excluded", CELL_FLAG, NULL},
 	};
 	uint64_t count = json_get_number(accounts, "count");
@@ -370,7 +376,8 @@ static void show_accounts(struct cli *cli, const json_t *accounts)
 	       : count	       ? ":"
 			       : ".");
 	if (count)
-		SHOW_ROWS(cli, json_object_get(accounts, "largest"), COLUMNS);
+		SHOW_ROWS_OF(cli, ":accounts.largest",
+			     json_object_get(accounts, "largest"), COLUMNS);
 }
 
 /* The raw value, followed by a readable duration if it is a time. */
@@ -582,6 +589,38 @@ static const struct cli_option MAKE_OPTIONS[] = {
 	OPTION_COUNCIL,
 	OPTIONS_END};
 
+static const struct cli_field GENESIS_OUTPUT[] = {
+	OUT("file", NONE),
+	OUT("chain_id", NONE),
+	OUT("time_ms", TIME),
+	OUT("protocol", ID),
+	OUT("genesis_hash", ID),
+	OUT("short_hash", ID),
+	OUT("validators.name", TEXT),
+	OUT("validators.key", NODE),
+	OUT("validators.weight", WEIGHT),
+	OUT("weight", WEIGHT),
+	OUT("weight_may_fail", WEIGHT),
+	OUT("validators_may_fail", COUNT),
+	OUT("accounts.count", COUNT),
+	OUT("accounts.stake", TOKENS),
+	OUT("accounts.largest.stake", TOKENS),
+	OUT("accounts.reputation", POINTS),
+	OUT("accounts.largest.reputation", POINTS),
+	OUT("accounts.largest.name", TEXT),
+	OUT("council.members.name", TEXT),
+	OUT("registrars.members.name", TEXT),
+	OUT("accounts.largest.key", KEY),
+	OUT("council.members.key", KEY),
+	OUT("registrars.members.key", KEY),
+	OUT("parameters.value", VARIES),
+	OUT("parameters.default", VARIES),
+	OUT("council.threshold", COUNT),
+	OUT("council.threshold_delayed", COUNT),
+	OUT("registrars.threshold", COUNT),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_GENESIS_MAKE = {
 	.words = "genesis make",
 	.group = CLI_GROUP_SETUP,
@@ -594,6 +633,7 @@ const struct cli_command COMMAND_GENESIS_MAKE = {
 		"stdin. Each founder becomes a validator. Works offline.",
 	.options = MAKE_OPTIONS,
 	.no_dry_run = true,
+	.output = GENESIS_OUTPUT,
 	.run = cmd_GENESIS_MAKE,
 };
 
@@ -614,5 +654,6 @@ const struct cli_command COMMAND_GENESIS_SHOW = {
 	.details = "Founders compare the short hash to confirm that they all "
 		   "have the same genesis. Works offline.",
 	.options = SHOW_OPTIONS,
+	.output = GENESIS_OUTPUT,
 	.run = cmd_GENESIS_SHOW,
 };

@@ -267,5 +267,6 @@ const struct cli_command COMMAND_INIT = {
 		   "offline.",
 	.options = INIT_OPTIONS,
 	.no_dry_run = true,
+	.output = DATA_DIR_OUTPUT,
 	.run = cmd_INIT,
 };

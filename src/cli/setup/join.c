@@ -595,6 +595,22 @@ static const struct cli_option JOIN_OPTIONS[] = {
 	OPTION_ENCRYPT,
 	OPTIONS_END};
 
+static const struct cli_field JOIN_OUTPUT[] = {
+	OUT_GROUP("", DATA_DIR_OUTPUT),
+	OUT("snapshot.height", HEIGHT),
+	OUT("witnesses.height", HEIGHT),
+	OUT("snapshot.epoch", ID),
+	OUT("snapshot.state_root", ID),
+	OUT("witnesses.hash", ID),
+	OUT("snapshot.time_ms", TIME),
+	OUT("snapshot.bytes", SIZE),
+	OUT("snapshot.chunks", COUNT),
+	OUT("snapshot.resumed", COUNT),
+	OUT("peers.chunks", COUNT),
+	OUT("peers.node_id", NODE),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_JOIN = {
 	.words = "join",
 	.group = CLI_GROUP_SETUP,
@@ -611,5 +627,6 @@ const struct cli_command COMMAND_JOIN = {
 		"peer with \"strangers: refuse\" may admit.",
 	.options = JOIN_OPTIONS,
 	.no_dry_run = true,
+	.output = JOIN_OUTPUT,
 	.run = cmd_JOIN,
 };

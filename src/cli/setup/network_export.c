@@ -202,6 +202,14 @@ static const struct cli_option EXPORT_OPTIONS[] = {
 	 "Write to this file (default: standard output)"},
 	OPTIONS_END};
 
+static const struct cli_field NETWORK_EXPORT_OUTPUT[] = {
+	OUT("chain_id", NONE),
+	OUT("genesis_hash", ID),
+	OUT("checkpoint.digest", ID),
+	OUT("checkpoint.height", HEIGHT),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_NETWORK_EXPORT = {
 	.words = "network export",
 	.group = CLI_GROUP_SETUP,
@@ -215,5 +223,6 @@ const struct cli_command COMMAND_NETWORK_EXPORT = {
 	.options = EXPORT_OPTIONS,
 	.no_dry_run = true,
 	.is_local = true,
+	.output = NETWORK_EXPORT_OUTPUT,
 	.run = cmd_NETWORK_EXPORT,
 };

@@ -266,6 +266,19 @@ static const struct cli_option UP_OPTIONS[] = {
 	 "http.listen applies only to node0"},
 	OPTIONS_END};
 
+static const struct cli_field TESTNET_UP_OUTPUT[] = {
+	OUT("dir", NONE),
+	OUT("chain_id", NONE),
+	OUT("nodes.pid", ID),
+	OUT("chains.pid", ID),
+	OUT("chains.chain_id", ID),
+	OUT("chains.started", ID),
+	OUT("nodes.node_id", NODE),
+	OUT("chains.start_block", HEIGHT),
+	OUT("chains.contracts{}", ADDRESS),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_TESTNET_UP = {
 	.words = "testnet up",
 	.group = CLI_GROUP_SETUP,
@@ -278,6 +291,7 @@ const struct cli_command COMMAND_TESTNET_UP = {
 		   "passphrase.",
 	.options = UP_OPTIONS,
 	.no_dry_run = true,
+	.output = TESTNET_UP_OUTPUT,
 	.run = cmd_TESTNET_UP,
 };
 
@@ -382,6 +396,12 @@ static const struct cli_option DOWN_OPTIONS[] = {
 	 "the keys and any files of your own"},
 	OPTIONS_END};
 
+static const struct cli_field PROCESS_OUTPUT[] = {
+	OUT("pid", ID),
+	OUT_FROM("", "node.status"),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_TESTNET_DOWN = {
 	.words = "testnet down",
 	.group = CLI_GROUP_SETUP,
@@ -391,6 +411,7 @@ const struct cli_command COMMAND_TESTNET_DOWN = {
 		   "start\" starts the network again.",
 	.options = DOWN_OPTIONS,
 	.no_dry_run = true,
+	.output = PROCESS_OUTPUT,
 	.run = cmd_TESTNET_DOWN,
 };
 
@@ -450,6 +471,7 @@ const struct cli_command COMMAND_TESTNET_KILL = {
 		   "named chain and chain2.",
 	.options = DIR_OPTIONS,
 	.no_dry_run = true,
+	.output = PROCESS_OUTPUT,
 	.run = cmd_TESTNET_KILL,
 };
 
@@ -536,6 +558,7 @@ const struct cli_command COMMAND_TESTNET_START = {
 		   "starts everything that is not running.",
 	.options = DIR_OPTIONS,
 	.no_dry_run = true,
+	.output = PROCESS_OUTPUT,
 	.run = cmd_TESTNET_START,
 };
 
@@ -645,6 +668,7 @@ const struct cli_command COMMAND_TESTNET_STATUS = {
 	.arguments = "",
 	.doc = "Show the state of each node of a test network",
 	.options = DIR_OPTIONS,
+	.output = PROCESS_OUTPUT,
 	.run = cmd_TESTNET_STATUS,
 };
 
@@ -716,5 +740,6 @@ const struct cli_command COMMAND_TESTNET_LOGS = {
 	.details = "Prints the end of the log of node N or of the named EVM "
 		   "chain. Without an argument, prints all logs.",
 	.options = LOGS_OPTIONS,
+	.output = PLAIN_OUTPUT,
 	.run = cmd_TESTNET_LOGS,
 };

@@ -153,5 +153,6 @@ const struct cli_command COMMAND_VALIDATOR_CAN_STOP = {
 		"validators that it protects.",
 	.options = CAN_STOP_OPTIONS,
 	.is_local = true,
+	.output = OUTPUT_OF("validator.can_stop"),
 	.run = cmd_VALIDATOR_CAN_STOP,
 };

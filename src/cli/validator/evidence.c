@@ -8,14 +8,14 @@ static void show_evidence(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
 		{"KIND", "kind", CELL_TEXT, NULL},
-		{"SIGNER", "signer", CELL_NODE, NULL},
+		{"SIGNER", "signer", CELL_UNIT, NULL},
 		{"EPOCH", "epoch", CELL_NUMBER, NULL},
 		{"VIEW", "view", CELL_NUMBER, NULL},
 		{"EXCLUDED FROM EPOCH", "out_epoch", CELL_NUMBER, NULL},
 		{"ID", "id", CELL_TEXT, NULL},
 	};
 
-	SHOW_ROWS(cli, list, COLUMNS);
+	SHOW_ROWS_OF(cli, "evidence.list:evidence", list, COLUMNS);
 }
 
 static int cmd_EVIDENCE(struct cli *cli)

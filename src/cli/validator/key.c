@@ -143,6 +143,7 @@ const struct cli_command COMMAND_KEY_NEW = {
 	.details = "Works offline.",
 	.options = CLI_KEY_OPTIONS,
 	.no_dry_run = true,
+	.output = KEY_OUTPUT,
 	.run = cmd_KEY_NEW,
 };
 
@@ -159,6 +160,7 @@ const struct cli_command COMMAND_KEY_SHOW = {
 	.arguments = "NAME",
 	.doc = "Show a key's public key or EVM address",
 	.details = "Works offline.",
+	.output = KEY_OUTPUT,
 	.run = cmd_KEY_SHOW,
 };
 
@@ -219,6 +221,7 @@ const struct cli_command COMMAND_KEY_LIST = {
 	.arguments = "",
 	.doc = "List the keys in the key directory",
 	.details = "Works offline.",
+	.output = KEY_OUTPUT,
 	.run = cmd_KEY_LIST,
 };
 
@@ -281,6 +284,7 @@ const struct cli_command COMMAND_KEY_PASSWD = {
 		   "retired chain keys. Works offline.",
 	.options = PASSWD_OPTIONS,
 	.no_dry_run = true,
+	.output = KEY_OUTPUT,
 	.run = cmd_KEY_PASSWD,
 };
 
@@ -329,6 +333,7 @@ const struct cli_command COMMAND_KEY_RECALL = {
 		"as keys/sign.log.damaged. The node must be stopped, and you "
 		"must confirm that no other machine uses its key.",
 	.is_local = true,
+	.output = PLAIN_OUTPUT,
 	.run = cmd_KEY_RECALL,
 };
 
@@ -401,5 +406,6 @@ const struct cli_command COMMAND_KEY_EXPORT = {
 	.doc = "Print a key's secret seed",
 	.details = "Asks for confirmation first, because anyone who has the "
 		   "seed can sign with the key. Works offline.",
+	.output = KEY_OUTPUT,
 	.run = cmd_KEY_EXPORT,
 };

@@ -171,5 +171,6 @@ const struct cli_command COMMAND_KEY_IMPORT = {
 	.details = "Reads FILE, or stdin if FILE is omitted. An encrypted key "
 		   "file keeps its passphrase. Works offline.",
 	.options = CLI_KEY_OPTIONS,
+	.output = KEY_OUTPUT,
 	.run = cmd_KEY_IMPORT,
 };

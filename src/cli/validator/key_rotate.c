@@ -217,6 +217,13 @@ static const struct cli_option ROTATE_OPTIONS[] = {
 	 "current key is in a token"},
 	OPTIONS_END};
 
+static const struct cli_field KEY_ROTATE_OUTPUT[] = {
+	OUT_GROUP("", KEY_OUTPUT),
+	OUT("retired_name", TEXT),
+	OUT("retired_address", ADDRESS),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_KEY_ROTATE = {
 	.words = "key rotate",
 	.group = CLI_GROUP_KEYS,
@@ -239,6 +246,7 @@ const struct cli_command COMMAND_KEY_ROTATE = {
 	.options = ROTATE_OPTIONS,
 	.no_dry_run = true,
 	.is_local = true,
+	.output = KEY_ROTATE_OUTPUT,
 	.run = cmd_KEY_ROTATE,
 };
 

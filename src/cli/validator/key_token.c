@@ -98,6 +98,7 @@ const struct cli_command COMMAND_KEY_ATTACH = {
 		   "key; stop the node first. Works offline.",
 	.no_dry_run = true,
 	.options = ATTACH_OPTIONS,
+	.output = KEY_OUTPUT,
 	.run = cmd_KEY_ATTACH,
 };
 
@@ -164,6 +165,12 @@ static int cmd_KEY_CHECK(struct cli *cli)
 	return cli_emit(cli, o, show_check);
 }
 
+static const struct cli_field KEY_CHECK_OUTPUT[] = {
+	OUT_GROUP("", KEY_OUTPUT),
+	OUT("signing_ms", DURATION),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_KEY_CHECK = {
 	.words = "key check",
 	.group = CLI_GROUP_KEYS,
@@ -174,6 +181,7 @@ const struct cli_command COMMAND_KEY_CHECK = {
 	.details = "Logs in to the token, verifies a test signature and prints "
 		   "the time that it took. For the node key, that time "
 		   "excludes the login. Works offline.",
+	.output = KEY_CHECK_OUTPUT,
 	.run = cmd_KEY_CHECK,
 };
 

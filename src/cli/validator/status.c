@@ -115,5 +115,6 @@ const struct cli_command COMMAND_VALIDATOR_STATUS = {
 		"validator set is waiting for, and "
 		"which validators have evidence of misbehaviour against them.",
 	.is_local = true,
+	.output = OUTPUT_OF("validator.list"),
 	.run = cmd_VALIDATOR_STATUS,
 };

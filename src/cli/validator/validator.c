@@ -205,6 +205,7 @@ const struct cli_command COMMAND_VALIDATOR_DECLARE = {
 		   "owner key.",
 	.options = DECLARE_OPTIONS,
 	.is_local = true,
+	.output = TX_OUTPUT,
 	.run = cmd_VALIDATOR_DECLARE,
 };
 
@@ -360,6 +361,12 @@ static const struct cli_option REPLACE_OPTIONS[] = {
 	OPTION_VALID,
 	OPTIONS_END};
 
+static const struct cli_field VALIDATOR_REPLACE_KEY_OUTPUT[] = {
+	OUT_GROUP("", TX_OUTPUT),
+	OUT("new", NODE),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_VALIDATOR_REPLACE_KEY = {
 	.words = "validator replace-key",
 	.group = CLI_GROUP_CONSENSUS,
@@ -371,6 +378,7 @@ const struct cli_command COMMAND_VALIDATOR_REPLACE_KEY = {
 		   "the signature of OLD's owner key, but no vote. OLD can "
 		   "never validate again.",
 	.options = REPLACE_OPTIONS,
+	.output = VALIDATOR_REPLACE_KEY_OUTPUT,
 	.run = cmd_VALIDATOR_REPLACE_KEY,
 };
 
@@ -518,6 +526,7 @@ const struct cli_command COMMAND_VALIDATOR_LEAVE = {
 		   "remaining validators is online.",
 	.options = LEAVE_OPTIONS,
 	.is_local = true,
+	.output = TX_OUTPUT,
 	.run = cmd_VALIDATOR_LEAVE,
 };
 
@@ -629,6 +638,7 @@ const struct cli_command COMMAND_VALIDATOR_EXPORT = {
 		"stay on this machine, such as keys/node.key.moved.",
 	.no_dry_run = true,
 	.is_local = true,
+	.output = DATA_DIR_OUTPUT,
 	.run = cmd_VALIDATOR_EXPORT,
 };
 
@@ -666,5 +676,6 @@ const struct cli_command COMMAND_VALIDATOR_IMPORT = {
 		   "\"validator export\". Works offline.",
 	.no_dry_run = true,
 	.is_local = true,
+	.output = DATA_DIR_OUTPUT,
 	.run = cmd_VALIDATOR_IMPORT,
 };

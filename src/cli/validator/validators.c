@@ -39,7 +39,7 @@ static void show_validators(struct cli *cli, const json_t *result)
 		json_object_get(result, "may_fail_all_online") &&
 		!json_object_get(result, "quorum");
 	const struct column columns[] = {
-		{"VALIDATOR", "node_id", CELL_NODE, NULL},
+		{"VALIDATOR", "node_id", CELL_UNIT, NULL},
 		{"WEIGHT", "weight", CELL_NUMBER, NULL},
 		{"NEW WEIGHT", NULL, CELL_NUMBER, change_text},
 		{"STATE", "state", CELL_TEXT, NULL},
@@ -53,22 +53,23 @@ static void show_validators(struct cli *cli, const json_t *result)
 	};
 	/* Of who has signed nothing so far. */
 	static const struct column WITH_OTHERS[] = {
-		{"VALIDATOR", "node_id", CELL_NODE, NULL},
+		{"VALIDATOR", "node_id", CELL_UNIT, NULL},
 		{"WEIGHT", "weight", CELL_NUMBER, NULL},
 		{"NEW WEIGHT", NULL, CELL_NUMBER, change_text},
 		{"STATE", "state", CELL_TEXT, NULL},
 		{"SINCE EPOCH", "since_epoch", CELL_NUMBER, NULL},
 		{"AT HEIGHT", "height", CELL_NUMBER, NULL},
-		{"DECLARED", "declared_ms", CELL_TIME, NULL},
+		{"DECLARED", "declared_ms", CELL_UNIT, NULL},
 		{"OWNER", NULL, CELL_TEXT, owner_text},
 		{"PUBLIC KEY", "node_id", CELL_TEXT, NULL},
 	};
 	const json_t *list = json_object_get(result, "validators");
 
 	if (cli_flag(cli, "pending") || cli_flag(cli, "candidates"))
-		SHOW_ROWS(cli, list, WITH_OTHERS);
+		SHOW_ROWS_OF(cli, "validator.list:validators", list,
+			     WITH_OTHERS);
 	else
-		SHOW_ROWS(cli, list, columns);
+		SHOW_ROWS_OF(cli, "validator.list:validators", list, columns);
 	validator_status_show(cli, result);
 }
 
@@ -112,6 +113,12 @@ static const struct cli_option VALIDATORS_OPTIONS[] = {
 	 "0)"},
 	OPTIONS_END};
 
+static const struct cli_field VALIDATORS_OUTPUT[] = {
+	OUT_FROM("", "validator.list:validators"),
+	OUT_FROM("", "validator.history:epochs"),
+	OUT_END,
+};
+
 const struct cli_command COMMAND_VALIDATORS = {
 	.words = "validators",
 	.group = CLI_GROUP_CONSENSUS,
@@ -122,5 +129,6 @@ const struct cli_command COMMAND_VALIDATORS = {
 		   "LAST SIGNED the height of its last signature, and OWNER "
 		   "the key that can replace its key.",
 	.options = VALIDATORS_OPTIONS,
+	.output = VALIDATORS_OUTPUT,
 	.run = cmd_VALIDATORS,
 };

@@ -27,6 +27,7 @@ from lib.openapi import faults
 
 pytestmark = pytest.mark.idle
 
+# These must stay private. tests/compat checks that public methods stay public.
 PRIVATE = {"node.alerts", "node.metrics",
            "validator.can_stop",
            "node.health", "peer.list", "db.stats", "events.subscribe", "events.unsubscribe"}
@@ -59,7 +60,7 @@ def test_listener_methods(context):
         name, path = method["name"], f"/api/{method['name']}"
         if name == "tx.submit":
             continue
-        if method["role"] == "operate" or name in PRIVATE:
+        if method["role"] == "operate" or name in PRIVATE or path not in document["paths"]:
             expect(name, (web.post(name).refusal, path in document["paths"]),
                    ((403, "forbidden"), False))
             continue

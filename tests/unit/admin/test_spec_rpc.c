@@ -40,17 +40,6 @@ static void see(const struct rpc_field *f)
 	seen[seen_count++] = f;
 }
 
-static const struct rpc_field *object_of(const char *type)
-{
-	size_t size = strcspn(type, " ");
-
-	for (const struct rpc_object *o = rpc_objects(); o->name; o++) {
-		if (strlen(o->name) == size && memcmp(o->name, type, size) == 0)
-			return o->fields;
-	}
-	return NULL;
-}
-
 static const struct rpc_field *find(const struct rpc_field *fields,
 				    const char *path)
 {
@@ -63,7 +52,7 @@ static const struct rpc_field *find(const struct rpc_field *fields,
 	if (!fields->name || fields->name[0])
 		return NULL;
 	see(fields);
-	return find(object_of(fields->type), path);
+	return find(rpc_object_fields(fields->type), path);
 }
 
 static bool is_word(const json_t *value, size_t size, const char *digits)
@@ -134,7 +123,8 @@ static void check_whole(const char *of, const struct rpc_field *fields,
 		char name[64];
 
 		if (!f->name[0]) {
-			check_whole(of, object_of(f->type), path, object);
+			check_whole(of, rpc_object_fields(f->type), path,
+				    object);
 			continue;
 		}
 		if (strncmp(f->name, path, size) != 0 ||
@@ -181,7 +171,7 @@ static void check(const char *of, const struct rpc_field *fields,
 		  const char *path, const json_t *value)
 {
 	const struct rpc_field *f = *path ? find(fields, path) : NULL;
-	const struct rpc_field *object = f ? object_of(f->type) : NULL;
+	const struct rpc_field *object = f ? rpc_object_fields(f->type) : NULL;
 	char below[128];
 	json_t *item;
 	size_t i;
@@ -252,12 +242,14 @@ static bool is_tested_with_processes(const char *name)
 	return false;
 }
 
-/* Check that each of the fields has occurred at least once. */
+/* Check that each of the fields has occurred at least once. test_output
+ * compares the figures of alerts with the detectors. */
 static void expect_seen(const char *of, const struct rpc_field *fields)
 {
 	for (; fields->name; fields++) {
 		if (!was_seen(fields) &&
-		    !is_tested_with_processes(fields->name))
+		    !is_tested_with_processes(fields->name) &&
+		    !strstr(fields->name, ".figures."))
 			fail_msg("%s: \"%s\" never comes", of, fields->name);
 	}
 }
@@ -268,6 +260,8 @@ struct question {
 	enum rpc_method_id method;
 	const char *params;
 };
+
+static bool was_asked[RPC_METHOD_COUNT];
 
 static void ask(struct fake *f, struct admin_client *c, struct question q)
 {
@@ -282,12 +276,13 @@ static void ask(struct fake *f, struct admin_client *c, struct question q)
 		 "\"params\":{%s%s%s}}\n",
 		 m->name, q.params, proves && q.params[0] ? "," : "",
 		 proves ? "\"proof\":true" : "");
+	was_asked[q.method] = true;
 	say(c, line);
 	answer = hear(f, c);
 	result = json_object_get(answer, "result");
 	if (!result)
 		fail_msg("%s: %s", m->name, json_dumps(answer, 0));
-	check(m->name, rpc_result_fields(q.method), "", result);
+	check(m->name, rpc_method(q.method)->result, "", result);
 	json_decref(answer);
 }
 
@@ -331,10 +326,8 @@ static void ask_early(struct fake *f, struct admin_client *c)
 		{RPC_TX_SUBMIT, "\"tx\":\"00\",\"wait\":\"accepted\""},
 		{RPC_TX_SUBMIT, "\"tx\":\"00\""},
 		{RPC_DB_COMPACT, ""},
-		{RPC_DB_STATS, ""},
 		{RPC_EVENTS_SUBSCRIBE, ""},
 		{RPC_EVENTS_UNSUBSCRIBE, "\"subscription\":1"},
-		{RPC_RPC_LIST, ""},
 	};
 
 	ASK_ALL(f, c, QUESTIONS);
@@ -424,11 +417,7 @@ static void ask_by_key(struct fake *f, struct admin_client *c)
 static void ask_register(struct fake *f, struct admin_client *c)
 {
 	static const struct question QUESTIONS[] = {
-		{RPC_MEMBER_LIST, ""},
 		{RPC_MEMBER_GET, "\"name\":\"two\""},
-		{RPC_REGISTRARS_GET, ""},
-		{RPC_REGISTER_ACTS, ""},
-		{RPC_REGISTER_ACT, "\"act\":1"},
 	};
 
 	ASK_ALL(f, c, QUESTIONS);
@@ -447,6 +436,33 @@ static void ask_standing(struct fake *f, struct admin_client *c,
 	ask(f, c, (struct question){method, params});
 }
 
+/* Call a method that has no request above. Its required parameters select the
+ * first item, or an account that has voted. */
+static void ask_with_samples(struct fake *f, struct admin_client *c,
+			     enum rpc_method_id method)
+{
+	const struct public_key key = account_key(2);
+	char hex[2 * PUBLIC_KEY_BYTES + 1], params[384] = "";
+
+	hex_encode(hex, key.b, PUBLIC_KEY_BYTES);
+	for (const struct rpc_param *p = rpc_method(method)->params; p->name;
+	     p++) {
+		const size_t used = strlen(params);
+
+		if (p->required)
+			snprintf(params + used, sizeof(params) - used,
+				 "%s\"%s\":\"%s\"", used ? "," : "", p->name,
+				 p->kind == RPC_HASH ? hex : "1");
+	}
+	ask(f, c, (struct question){method, params});
+}
+
+static bool needs_real_node(enum rpc_method_id id)
+{
+	return id == RPC_STATE_CLOSED || id == RPC_AUDIT_TAIL ||
+	       id == RPC_ACTION_SIMULATE || id == RPC_ELECTION_GET;
+}
+
 static void check_actions(struct fake *f)
 {
 	struct action samples[ACTION_SAMPLES];
@@ -458,7 +474,8 @@ static void check_actions(struct fake *f)
 	samples[ACTION_CALL - 1].call.require_true = true;
 	value = named_actions_value(ledger_governance(TALKATIVE.ledger(f)),
 				    &list);
-	check("actions", rpc_result_fields(RPC_PROPOSAL_GET), "actions", value);
+	check("actions", rpc_method(RPC_PROPOSAL_GET)->result, "actions",
+	      value);
 	json_decref(value);
 }
 
@@ -479,9 +496,10 @@ static void check_election_action(struct fake *f)
 	assert_int_equal(election_pack(&samples[0], &arena, &d, NULL), ERR_OK);
 	value = named_actions_value(ledger_governance(TALKATIVE.ledger(f)),
 				    &first);
-	check("actions", rpc_result_fields(RPC_PROPOSAL_GET), "actions", value);
+	check("actions", rpc_method(RPC_PROPOSAL_GET)->result, "actions",
+	      value);
 	/* Only candidates have it; see test_election_api.py. */
-	see(find(object_of("option"), "name"));
+	see(find(rpc_object_fields("option"), "name"));
 	json_decref(value);
 	arena_fini(&arena);
 }
@@ -508,13 +526,12 @@ static void results_have_the_documented_fields(void **state)
 	ask_register(f, c);
 	check_actions(f);
 	check_election_action(f);
-	for (int i = 0; i < RPC_METHOD_COUNT; i++) {
-		const struct rpc_method *m = rpc_method((enum rpc_method_id)i);
-
-		if (i != RPC_STATE_CLOSED && i != RPC_AUDIT_TAIL &&
-		    i != RPC_ACTION_SIMULATE && i != RPC_ELECTION_GET)
-			expect_seen(m->name,
-				    rpc_result_fields((enum rpc_method_id)i));
+	for (enum rpc_method_id id = 0; id < RPC_METHOD_COUNT; id++) {
+		if (needs_real_node(id))
+			continue;
+		if (!was_asked[id])
+			ask_with_samples(f, c, id);
+		expect_seen(rpc_method(id)->name, rpc_method(id)->result);
 	}
 	admin_client_close(&c);
 	talkative_close(f);
@@ -579,7 +596,7 @@ static void check_tally_of(const struct proposal *p)
 {
 	json_t *o = tally_value_of(p, &p->total);
 
-	check("tally", object_of("tally"), "", o);
+	check("tally", rpc_object_fields("tally"), "", o);
 	json_decref(o);
 }
 
@@ -610,7 +627,8 @@ static void optional_fields_have_the_documented_types(void **state)
 	put_act_terms(o, &act);
 	put_act_timing(o, &act);
 	json_object_foreach (o, name, value)
-		check("register_act", object_of("register_act"), name, value);
+		check("register_act", rpc_object_fields("register_act"), name,
+		      value);
 	json_decref(o);
 }
 
