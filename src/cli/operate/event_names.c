@@ -1,6 +1,7 @@
 #include "cli/operate/event_names.h"
 
 #include "base/clock.h"
+#include "cli/core/names.h"
 
 #include <string.h>
 
@@ -51,6 +52,23 @@ static void add_name(struct event_names *n, struct cli *cli, json_t *event,
 	copy_field(event, beside, n->known, key);
 }
 
+/* Only tables name nodes, so the names are not added to the event. */
+static void learn_nodes(struct event_names *n, struct cli *cli,
+			const json_t *event)
+{
+	json_t *list;
+
+	if (cli->format != FORMAT_TABLE || n->knows_nodes ||
+	    (!json_object_get(event, "node_id") &&
+	     !json_object_get(event, "signer") &&
+	     !json_object_get(event, "told_by")))
+		return;
+	list = ask(n, cli, "validator.list", NULL);
+	names_learn(list);
+	n->knows_nodes = list != NULL;
+	json_decref(list);
+}
+
 /* Of several upgrade actions, the last one remains in effect. */
 static void add_upgrade(json_t *event, const json_t *proposal)
 {
@@ -95,11 +113,13 @@ bool event_names_add(struct event_names *n, struct cli *cli, json_t *event)
 	    strcmp(json_get_text(event, "type"), "member") == 0) {
 		json_decref(n->known);
 		n->known = json_object();
+		n->knows_nodes = false;
 		n->forget_ms = clock_mono_ms() + REMEMBER_MS;
 	}
 	add_name(n, cli, event, "account", "name");
 	add_name(n, cli, event, "to", "to_name");
 	add_name(n, cli, event, "author", "author_name");
+	learn_nodes(n, cli, event);
 	add_subject(n, cli, event);
 	return !n->is_cut_off;
 }

@@ -13,6 +13,7 @@
 struct event_names {
 	struct admin_client *client; /* Owned; cli->client has the stream. */
 	json_t *known;		     /* Owned; names by key. */
+	bool knows_nodes;
 	uint64_t forget_ms;
 	bool is_cut_off;
 };

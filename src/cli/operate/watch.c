@@ -3,6 +3,7 @@
  * event shown, which its height and its position in the block name. */
 #include "cli/core/cli.h"
 
+#include "admin/schema/results.h"
 #include "base/clock.h"
 #include "cli/core/csv.h"
 #include "cli/core/names.h"
@@ -24,7 +25,26 @@ static bool ends_with(const char *name, const char *end)
 	       strcmp(name + strlen(name) - strlen(end), end) == 0;
 }
 
-static void show_text(struct cli *cli, const char *name, const char *text)
+static const char *value_text(struct cli *cli, const json_t *e,
+			      const char *name, const char *text)
+{
+	const struct rpc_field *f = rpc_field_find(
+		rpc_event_fields_named(json_get_text(e, "type")), name);
+	const enum field_unit unit = f ? f->unit : UNIT_NONE;
+
+	if (unit == UNIT_NODE)
+		return show_node(e, name);
+	if (unit == UNIT_TOKENS)
+		return show_tokens(text);
+	if (unit == UNIT_POINTS)
+		return show_amount(text, field_unit_places(unit), "point");
+	if (unit == UNIT_ID && strlen(text) == 2 * HASH_BYTES)
+		return show_short(text);
+	return show_in_unit(cli, text, unit);
+}
+
+static void show_text(struct cli *cli, const json_t *e, const char *name,
+		      const char *text)
 {
 	uint64_t ms;
 
@@ -37,13 +57,15 @@ static void show_text(struct cli *cli, const char *name, const char *text)
 	} else if (strcmp(name, "action") == 0) {
 		fputs("  ", stdout);
 		put_folded(text);
-	} else if (strcmp(name, "closes_ms") == 0 && parse_u64(text, &ms)) {
+	} else if ((strcmp(name, "closes_ms") == 0 ||
+		    strcmp(name, "voting_end_ms") == 0) &&
+		   parse_u64(text, &ms)) {
 		printf("  closes %s", show_time(ms));
 	} else if (strcmp(name, "extended_ms") == 0 && parse_u64(text, &ms)) {
 		printf("  deadlines extended by %s", show_duration(ms));
 	} else {
 		printf("  %s ", name);
-		put_folded(strlen(text) == 64 ? show_account(cli, text) : text);
+		put_folded(value_text(cli, e, name, text));
 	}
 }
 
@@ -69,13 +91,13 @@ static void show_event(struct cli *cli, const json_t *e)
 		if (is_shown_elsewhere(e, name))
 			continue;
 		if (strcmp(name, "choice") == 0)
-			show_text(cli, name, choice_text(e, e));
+			show_text(cli, e, name, choice_text(e, e));
 		else if (strcmp(name, "marks") == 0)
 			printf("  marks %s", choice_marks(value));
 		else if (strcmp(name, "election") == 0)
 			fputs("  election", stdout);
 		else if (json_is_string(value))
-			show_text(cli, name, json_string_value(value));
+			show_text(cli, e, name, json_string_value(value));
 		else if (json_is_integer(value))
 			printf("  %s %lld", name,
 			       (long long)json_integer_value(value));

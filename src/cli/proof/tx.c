@@ -3,6 +3,7 @@
 
 #include "base/arena.h"
 #include "cli/core/input.h"
+#include "cli/core/names.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/mark_text.h"
@@ -157,6 +158,19 @@ void tx_show_kind(const json_t *o)
 		       json_get_text(o, "title")[0] ? "\"" : "");
 }
 
+/* The label of the peer that supplied a pruned transaction. */
+static const char *reporter_of(struct cli *cli, const json_t *o)
+{
+	struct admin_error error;
+	json_t *peers;
+
+	if (!cli->remote && !cli_ask(cli, "peer.list", NULL, &peers, &error)) {
+		names_learn(peers);
+		json_decref(peers);
+	}
+	return show_node(o, "told_by");
+}
+
 static void show_tx(struct cli *cli, const json_t *o)
 {
 	const json_t *outcome = json_object_get(o, "result");
@@ -183,7 +197,7 @@ static void show_tx(struct cli *cli, const json_t *o)
 		printf("%-12s %s\n", "outcome", json_get_text(outcome, "name"));
 	if (json_object_get(o, "told_by"))
 		printf("%-12s peer %s; the proposal number is not verified\n",
-		       "reported by", show_short(json_get_text(o, "told_by")));
+		       "reported by", reporter_of(cli, o));
 	if (json_is_boolean(valid))
 		printf("%-12s %s\n", "signature",
 		       json_is_true(valid) ? "valid ✓" : "INVALID ✗");

@@ -4,9 +4,9 @@ completion."""
 import os
 import subprocess
 
-from lib.assertions import expect
+from lib.assertions import expect, expect_in
 from lib.network import CommandLine, Failure, refuses, wait_until
-from lib.output import plain
+from lib.output import label, plain, printed
 
 
 def test_records_shown(context):
@@ -35,6 +35,16 @@ def test_records_shown(context):
         latest["state_root"])
     expect("signed by both", latest["weight"], {"signed": "200",
                                                 "total": "200"})
+    for words in ("checkpoint", latest["height"]), ("block", done["height"]):
+        expect_in(f"\n  {label(net.nodes[1])}  50.0%", plain(net, *words))
+        expect("a new CSV row", "node_id_name" in printed(node, "csv", *words), False)
+    expect_in("amount 10,000 tokens", plain(net, "watch", "deposit", "--from", "1", "--count", "1"))
+    for words, hint in [("checkpoint 999999", "omit the height"),
+                        ("block 999999", "the latest height"),
+                        ("voter ballot bob_dev 1", "voter ballots"),
+                        ("anchor get 999999", "anchor list"),
+                        ("anchor prove 1", "wait until the proposal has ended")]:
+        expect_in(hint, node.cli(*words.split(), expect=5).data["error"]["hint"])
     receipt = os.path.join(context.folder, "receipt")
     node.cli("receipt", "get", done["tx"], "--file", receipt, expect=0)
     raw = node.rpc("tx.get", tx=done["tx"])["raw"]
@@ -148,3 +158,14 @@ def test_records_completion(context):
         shown = here.cli(*words, expect=0).out
         if not shown.startswith("usage: bcai-gov vote [OPTION…] NUMBER for|"):
             raise Failure(f"{words}: {shown}")
+
+
+def test_records_hints_without_arguments(context):
+    """An error advises checking an argument only if that can be the cause."""
+    net = context.network(validators=1, params=["consensus.heartbeat_ms=0"])
+    expect_in("wait for the first checkpoint",
+              net.nodes[0].cli("checkpoint", expect=5).data["error"]["hint"])
+    done = subprocess.run(
+        [os.path.join(net.build, "bcai-gov"), "debug", "bundle", "--data-dir", "absent"],
+        cwd=context.folder, capture_output=True, text=True, check=False, timeout=60)
+    expect(done.stderr, ["--data-dir" in done.stderr, "hint" in done.stderr], [True, False])

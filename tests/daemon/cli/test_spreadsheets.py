@@ -85,6 +85,12 @@ def test_spreadsheets_empty_lists(context):
     for words in ("council list", "delegates", "delegate list 007", "evidence",
                   "members acts", "peers"):
         expect(words, rows_of(printed(node, "csv", *words.split())), [])
+    # printed() fails if a number has no declared unit.
+    for words in ("stats", "db stats", "status", "treasury", "params", "validators", "version",
+                  "validators --history", "validator status", "proposal show 1", "config show",
+                  "voter show 李明", "voter power 李明 1", "voter agenda 李明", "council show",
+                  "members show 李明", "monitor metrics", "wait synced", "audit verify"):
+        printed(node, "csv", *words.split())
 
 
 def test_spreadsheets_case_of_voters(context):
