@@ -28,8 +28,10 @@ static int run(struct cli *cli)
 			help_overview(stdout);
 		return CLI_EXIT_OK;
 	}
-	if (cli_flag(cli, "version"))
-		return cli_command(CLI_VERSION)->run(cli);
+	if (cli_flag(cli, "version")) {
+		cli->command = CLI_VERSION;
+		return COMMAND_VERSION.run(cli);
+	}
 	if (cli->dry_run && cli_command(cli->command)->no_dry_run)
 		return cli_fail_code(
 			cli, ERR_USAGE,

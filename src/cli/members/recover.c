@@ -170,7 +170,7 @@ static const struct cli_option MEMBERS_RECOVER_OPTIONS[] = {
 
 static const struct cli_field MEMBERS_RECOVER_OUTPUT[] = {
 	OUT("name", TEXT),
-	OUT("new_key", KEY),
+	OUT_GROUP("", TX_OUTPUT),
 	OUT_END,
 };
 

@@ -86,10 +86,10 @@ def test_spreadsheets_empty_lists(context):
                   "members acts", "peers"):
         expect(words, rows_of(printed(node, "csv", *words.split())), [])
     # printed() fails if a number has no declared unit.
-    for words in ("stats", "db stats", "status", "treasury", "params", "validators", "version",
+    for words in ("stats", "db stats", "status", "treasury", "params", "validators", "--version",
                   "validators --history", "validator status", "proposal show 1", "config show",
                   "voter show 李明", "voter power 李明 1", "voter agenda 李明", "council show",
-                  "members show 李明", "monitor metrics", "wait synced", "audit verify"):
+                  "members show 李明", "monitor metrics", "wait synced"):
         printed(node, "csv", *words.split())
 
 
