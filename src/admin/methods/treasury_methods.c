@@ -30,21 +30,15 @@ static void add_token(struct tokens *t, const struct evm_address *token)
 		t->list[t->count++] = *token;
 }
 
-static void add_configured(struct tokens *t, const struct admin_server *s,
-			   uint64_t chain)
+static void add_configured(struct tokens *t, uint64_t chain,
+			   const struct admin_chain *list, size_t count)
 {
-	struct admin_chain *list =
-		mem_alloc(CONFIGURED_CHAINS_MAX * sizeof(*list));
-	const size_t count =
-		s->backend->chains(s->ctx, list, CONFIGURED_CHAINS_MAX);
-
 	for (size_t i = 0; i < count; i++) {
 		if (list[i].chain != chain)
 			continue;
 		for (unsigned k = 0; k < list[i].asset_count; k++)
 			add_token(t, &list[i].assets[k]);
 	}
-	free(list);
 }
 
 /* An EVM chain cannot list the tokens that an address owns, so start with the
@@ -55,14 +49,19 @@ static struct tokens *known_tokens(const struct admin_server *s,
 {
 	const uint32_t count = governance_chain_count(g);
 	struct tokens *all = mem_alloc(count * sizeof(*all));
+	struct admin_chain *list =
+		mem_alloc(CONFIGURED_CHAINS_MAX * sizeof(*list));
+	const size_t configured =
+		s->backend->chains(s->ctx, list, CONFIGURED_CHAINS_MAX);
 
 	for (uint32_t i = 0; i < count; i++) {
 		const struct chain_state *c = governance_chain_at(g, i);
 
 		all[i].count = 1;
 		add_token(&all[i], &c->contracts.token);
-		add_configured(&all[i], s, c->id);
+		add_configured(&all[i], c->id, list, configured);
 	}
+	free(list);
 	return all;
 }
 
