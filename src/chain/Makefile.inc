@@ -15,6 +15,8 @@ libchain_a_SOURCES += src/chain/follower.c src/chain/follower.h
 libchain_a_SOURCES += src/chain/http.c src/chain/http.h
 libchain_a_SOURCES += src/chain/journal.c src/chain/journal.h
 libchain_a_SOURCES += src/chain/limit.c src/chain/limit.h
+libchain_a_SOURCES += src/chain/log_scan.c src/chain/log_scan.h
+libchain_a_SOURCES += src/chain/logs.c src/chain/logs.h
 libchain_a_SOURCES += src/chain/rlp.c src/chain/rlp.h
 libchain_a_SOURCES += src/chain/blocking.c src/chain/blocking.h
 libchain_a_SOURCES += src/chain/rpc.c src/chain/rpc.h
@@ -22,6 +24,7 @@ libchain_a_SOURCES += src/chain/sender.c src/chain/sender.h
 libchain_a_SOURCES += src/chain/throttle.c src/chain/throttle.h
 libchain_a_SOURCES += src/chain/terms.c src/chain/terms.h
 libchain_a_SOURCES += src/chain/values.c src/chain/values.h
+libchain_a_SOURCES += src/chain/views.c src/chain/views.h
 EXTRA_DIST += src/chain/README.md
 
 # Embed the compiled contracts, so that a node needs no contract files.
@@ -66,6 +69,11 @@ check_PROGRAMS += test_chain_codec
 TESTS += test_chain_codec
 test_chain_codec_SOURCES = tests/unit/chain/test_chain_codec.c
 test_chain_codec_LDADD = $(CHAIN_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_chain_reader
+TESTS += test_chain_reader
+test_chain_reader_SOURCES = tests/unit/chain/test_chain_reader.c
+test_chain_reader_LDADD = $(CHAIN_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_chain_contracts
 TESTS += test_chain_contracts

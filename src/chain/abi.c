@@ -22,6 +22,16 @@ struct hash abi_address_word(const struct evm_address *a)
 	return word;
 }
 
+struct hash abi_number_word(uint64_t number)
+{
+	struct hash word;
+	struct writer w;
+
+	writer_init(&w, word.b, HASH_BYTES);
+	word_write_u64(&w, number);
+	return word;
+}
+
 struct evm_address abi_word_address(const struct hash *word)
 {
 	struct evm_address a;

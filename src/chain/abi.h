@@ -14,6 +14,7 @@ size_t abi_bytes_room(size_t size);
 /* Conversions of a single EVM word. A number that is too large becomes
  * UINT64_MAX, and an address ignores the word's first twelve bytes. */
 struct hash abi_address_word(const struct evm_address *a);
+struct hash abi_number_word(uint64_t number);
 struct evm_address abi_word_address(const struct hash *word);
 uint64_t abi_word_number(const struct hash *word);
 

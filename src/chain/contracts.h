@@ -118,12 +118,14 @@ struct chain_binding {
 	struct hash network; /* genesis hash; zeros: unbound */
 	bool salted;	     /* the EIP-712 domain contains `network` */
 	uint64_t nonce;	     /* of the network's first chain batch */
+	/* The vault's nextSequence() and total() at the last handover. */
+	uint64_t first_sequence, first_total;
 };
 
 /* Assets of an initial limit whose addresses are unknown before deployment.
  * The number is the last byte of an address that is otherwise zero. */
 enum { CHAIN_ASSET_STAKE = 1, CHAIN_ASSET_TOKEN = 2 };
-struct chain_limit {
+struct asset_limit {
 	struct evm_address asset; /* zeros: the native coin */
 	struct u256 most;
 };
@@ -138,7 +140,7 @@ struct chain_deployment {
 	const struct chain_terms *terms;
 	bool is_main;
 	struct chain_binding binding;
-	const struct chain_limit *limits;
+	const struct asset_limit *limits;
 	uint32_t limit_count;
 	struct evm_address safe; /* zeros: an ordinary treasury */
 };

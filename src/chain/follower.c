@@ -7,7 +7,6 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/files.h"
-#include "chain/limit.h"
 #include "chain/values.h"
 
 #include <inttypes.h>
@@ -21,10 +20,7 @@
 #define HEAD_BYTES    16u
 #define FILE_BYTES    (HEAD_BYTES + MARKS * MARK_BYTES + 4)
 
-/* One reading has at most so many blocks, in so many ranges: where ranges are
- * short, many share the calls that vouch for them. */
-#define SPAN_MAX   2048u
-#define RANGES_MAX 16u
+#define SPAN_MAX 2048u /* blocks of one reading */
 
 #define IDLE_POLLS 12u
 #define HEAD_LOOKS 10u
@@ -49,8 +45,7 @@ struct mark {
 /* One batch: the tip, then blocks and ranges of logs at these places (0: not
  * asked). */
 struct reading {
-	uint64_t to; /* last block of the last range */
-	unsigned ranges, span;
+	struct log_page page;
 	size_t last_at, logs_at, cursor_at, head_at;
 };
 
@@ -82,8 +77,8 @@ struct chain_follower {
 	bool checked;	   /* the cursor was on the chain with this tip */
 	uint64_t goal;	   /* last block that this look reads */
 	struct reading reading;
-	struct chain_limit span;
-	unsigned ranges_max;
+	struct log_filter filter;
+	struct log_pager pager;
 	enum err error;
 	struct err_text problem;
 };
@@ -184,19 +179,6 @@ static json_t *block_question(json_t *which)
 	return json_pack("[s[ob]]", "eth_getBlockByNumber", which, 0);
 }
 
-static json_t *logs_question(const struct chain_follower *f, uint64_t from,
-			     uint64_t to)
-{
-	json_t *all = json_array();
-
-	for (unsigned i = 0; i < f->config.address_count; i++)
-		json_array_append_new(all, json_data(f->address[i].b,
-						     sizeof(f->address[i].b)));
-	return json_pack("[s[{sososo}]]", "eth_getLogs", "address", all,
-			 "fromBlock", json_quantity(from), "toBlock",
-			 json_quantity(to));
-}
-
 static json_t *tip_question(const struct chain_follower *f)
 {
 	return block_question(
@@ -243,22 +225,13 @@ static void look(struct chain_follower *f)
 static void add_ranges(struct chain_follower *f, json_t *all)
 {
 	struct reading *r = &f->reading;
-	uint64_t from = next_block(f), most;
 
-	r->span = (unsigned)least(f->span.size - 1, f->goal - from) + 1;
-	/* A size that is not known to pass is tried alone. */
-	most = r->span > f->span.good
-		       ? 1
-		       : least(f->ranges_max, SPAN_MAX / r->span);
-	r->to = from + least(most * r->span - 1, f->goal - from);
-	r->ranges = (unsigned)((r->to - from) / r->span) + 1;
-	if (r->to != f->tip.number)
-		r->last_at = add(all, block_question(json_quantity(r->to)));
+	r->page = log_pager_first(&f->pager, next_block(f), f->goal);
+	if (r->page.to != f->tip.number)
+		r->last_at =
+			add(all, block_question(json_quantity(r->page.to)));
 	r->logs_at = json_array_size(all);
-	for (unsigned i = 0; i < r->ranges; i++, from += r->span)
-		add(all,
-		    logs_question(f, from,
-				  from + least(r->span - 1, r->to - from)));
+	log_page_request(all, &r->page, &f->filter);
 }
 
 /* Where the batch is split the order counts. The tip and the last block come
@@ -277,7 +250,7 @@ static void read_on(struct chain_follower *f)
 	if (f->marks > 0)
 		r->cursor_at = add(
 			all, block_question(json_quantity(next_block(f) - 1)));
-	if (by_tag && f->expected && r->to == f->goal &&
+	if (by_tag && f->expected && r->page.to == f->goal &&
 	    f->head_looks < HEAD_LOOKS)
 		r->head_at = add(all, head_question());
 	/* Otherwise the hash of the cursor proves the chain. */
@@ -352,86 +325,6 @@ static bool read_block(struct mark *out, const json_t *block)
 				  json_object_get(block, "number")) &&
 	       json_read_data(out->hash.b, HASH_BYTES,
 			      json_object_get(block, "hash"));
-}
-
-static bool is_ours(const struct chain_follower *f, const struct evm_address *a)
-{
-	for (unsigned i = 0; i < f->config.address_count; i++)
-		if (evm_address_equal(&f->address[i], a))
-			return true;
-	return false;
-}
-
-static bool read_topics(struct chain_log *out, const json_t *topics)
-{
-	size_t count = json_array_size(topics);
-
-	if (!json_is_array(topics) || count > CHAIN_TOPICS)
-		return false;
-	out->topic_count = (unsigned)count;
-	for (size_t i = 0; i < count; i++)
-		if (!json_read_data(out->topic[i].b, HASH_BYTES,
-				    json_array_get(topics, i)))
-			return false;
-	return true;
-}
-
-/* `data` is the caller's when true. */
-static bool read_log(struct chain_log *out, const json_t *log)
-{
-	memset(out, 0, sizeof(*out));
-	return json_read_data(out->address.b, EVM_ADDRESS_BYTES,
-			      json_object_get(log, "address")) &&
-	       json_read_quantity(&out->block,
-				  json_object_get(log, "blockNumber")) &&
-	       json_read_quantity(&out->index,
-				  json_object_get(log, "logIndex")) &&
-	       json_read_data(out->tx.b, HASH_BYTES,
-			      json_object_get(log, "transactionHash")) &&
-	       !json_is_true(json_object_get(log, "removed")) &&
-	       read_topics(out, json_object_get(log, "topics")) &&
-	       json_read_bytes(&out->data, json_object_get(log, "data"));
-}
-
-static void free_logs(struct chain_log *log, size_t count)
-{
-	for (size_t i = 0; i < count; i++)
-		free((void *)(uintptr_t)log[i].data.data);
-	free(log);
-}
-
-/* Ours, within the range, and behind the one before. */
-static bool fits(const struct chain_follower *f, const struct chain_log *log,
-		 const struct chain_log *before)
-{
-	return is_ours(f, &log->address) && log->block >= next_block(f) &&
-	       log->block <= f->reading.to &&
-	       (!before || log->block > before->block ||
-		(log->block == before->block && log->index > before->index));
-}
-
-/* All of them, or NULL when one is not what was asked for. */
-static struct chain_log *read_logs(const struct chain_follower *f,
-				   const json_t *logs, size_t *count)
-{
-	size_t size = json_array_size(logs);
-	struct chain_log *out = mem_alloc((size + 1) * sizeof(*out));
-	bool good = json_is_array(logs);
-
-	*count = 0;
-	while (good && *count < size) {
-		struct chain_log *log = &out[*count];
-
-		good = read_log(log, json_array_get(logs, *count));
-		if (!good)
-			break;
-		good = fits(f, log, *count > 0 ? log - 1 : NULL);
-		++*count;
-	}
-	if (good)
-		return out;
-	free_logs(out, *count);
-	return NULL;
 }
 
 static void hand_out(struct chain_follower *f, const struct mark *last,
@@ -629,51 +522,28 @@ static void on_look(void *context, enum err e, const json_t *results,
 		wait_for_poll(f);
 }
 
-/* The logs of all ranges in one new list; NULL when one is no list. */
-static json_t *join_ranges(const struct reading *r, const json_t *results)
-{
-	json_t *all = json_array();
-
-	for (unsigned i = 0; i < r->ranges; i++) {
-		if (json_array_extend(
-			    all, json_array_get(results, r->logs_at + i)) !=
-		    0) {
-			json_decref(all);
-			return NULL;
-		}
-	}
-	return all;
-}
-
 static void take_ranges(struct chain_follower *f, const struct mark *tip,
 			const json_t *results)
 {
 	const struct reading *r = &f->reading;
-	struct mark last = tip->number == r->to ? *tip : f->tip;
-	struct chain_log *log;
-	json_t *all;
-	size_t count;
+	struct mark last = tip->number == r->page.to ? *tip : f->tip;
+	struct log_list list;
 
 	if (r->last_at > 0 &&
 	    (!read_block(&last, json_array_get(results, r->last_at)) ||
-	     last.number != r->to)) {
-		f->error = lags(f, r->to);
+	     last.number != r->page.to)) {
+		f->error = lags(f, r->page.to);
 		return;
 	}
-	all = join_ranges(r, results);
-	log = read_logs(f, all, &count);
-	json_decref(all);
-	if (!log) {
+	if (!log_page_read(&list, &r->page, &f->filter, results, r->logs_at)) {
 		f->error = nonsense(
 			f,
 			"the response contains logs that were not requested");
 		return;
 	}
-	hand_out(f, &last, log, count);
-	free_logs(log, count);
-	chain_limit_passed(&f->span, r->span);
-	f->ranges_max =
-		(unsigned)least(2 * (uint64_t)f->ranges_max, RANGES_MAX);
+	hand_out(f, &last, list.log, list.count);
+	log_list_fini(&list);
+	log_pager_passed(&f->pager, &r->page);
 }
 
 /* True when the next reading need not wait. */
@@ -691,22 +561,9 @@ static bool take_reading(struct chain_follower *f, const json_t *results)
 		return f->error == ERR_OK;
 	/* Else who answered lags behind the look: read as far as it has come.
 	 */
-	if (r->ranges > 0 && r->to <= f->goal)
+	if (r->page.ranges > 0 && r->page.to <= f->goal)
 		take_ranges(f, &tip, results);
 	return f->error == ERR_OK && is_behind(f);
-}
-
-/* Any failure may come of the size: a wide range is refused, takes too long, or
- * has too many logs. False when there is nothing smaller. */
-static bool shrink(struct chain_follower *f)
-{
-	const struct reading *r = &f->reading;
-
-	if (r->ranges > 1)
-		f->ranges_max = 1;
-	else if (r->span > 1)
-		chain_limit_refused(&f->span, r->span);
-	return r->ranges > 1 || r->span > 1;
 }
 
 static void on_reading(void *context, enum err e, const json_t *results,
@@ -723,7 +580,8 @@ static void on_reading(void *context, enum err e, const json_t *results,
 		f->error = ERR_OK;
 		at_once = take_reading(f, results);
 	} else {
-		at_once = shrink(f) && e == ERR_CHAIN_REFUSED;
+		at_once = log_pager_shrink(&f->pager, &f->reading.page) &&
+			  e == ERR_CHAIN_REFUSED;
 		if (!at_once) {
 			f->error = e;
 			f->problem = *text;
@@ -754,8 +612,9 @@ enum err chain_follower_open(struct chain_follower **out, struct ev_loop *loop,
 	       config->address_count * sizeof(f->address[0]));
 	f->config.address = f->address;
 	f->chain = chain_rpc_chain(rpc);
-	chain_limit_init(&f->span, SPAN_MAX);
-	f->ranges_max = RANGES_MAX;
+	f->filter.address = f->address;
+	f->filter.address_count = config->address_count;
+	log_pager_init(&f->pager, SPAN_MAX);
 	f->saved_ms = clock_mono_ms();
 	ev_timer_init(&f->timer, on_timer, 0., 0.);
 	f->timer.data = f;

@@ -13,21 +13,8 @@
 #ifndef BCAI_CHAIN_FOLLOWER_H
 #define BCAI_CHAIN_FOLLOWER_H
 
-#include "base/bytes.h"
+#include "chain/logs.h"
 #include "chain/rpc.h"
-#include "crypto/evm.h"
-
-#define CHAIN_TOPICS 4
-
-struct chain_log {
-	struct evm_address address;
-	unsigned topic_count;
-	struct hash topic[CHAIN_TOPICS];
-	struct bytes data; /* Lent. */
-	uint64_t block;
-	struct hash tx;
-	uint64_t index; /* in its block */
-};
 
 struct chain_follower_config {
 	const struct evm_address *address; /* Copied. */

@@ -70,6 +70,7 @@ libcli_a_SOURCES = \
 	src/cli/evm/guards_requests.c src/cli/evm/guards_requests.h \
 	src/cli/evm/known_code.c src/cli/evm/known_code.h \
 	src/cli/evm/limits_spec.c src/cli/evm/limits_spec.h \
+	src/cli/evm/log_search.c src/cli/evm/log_search.h \
 	src/cli/evm/onboarding.c src/cli/evm/onboarding.h \
 	src/cli/evm/policy_race.c src/cli/evm/policy_race.h \
 	src/cli/evm/safety_check.c src/cli/evm/safety_check.h \

@@ -2,68 +2,63 @@
 #include "statesync/join.h"
 
 #include "chain/blocking.h"
-#include "chain/contracts.h"
-#include "chain/values.h"
-#include "crypto/evm_word.h"
+#include "chain/views.h"
 
 struct reading {
 	struct chain_blocking link;
 	const struct evm_address *gateway;
-	struct hash words[3];
+	json_t *result; /* of the last request */
 	struct err_text *text;
 };
 
-/* The answer must have `count` words. */
-static enum err ask(struct reading *r, const char *signature,
-		    const struct hash *argument, size_t count)
+/* Takes `request`. */
+static enum err ask(struct reading *r, json_t *request)
 {
-	struct err_text said;
-	struct arena arena;
-	struct bytes call;
-	json_t *result;
+	struct err_text why;
 	enum err e;
 
-	arena_init(&arena, 4096);
-	call = chain_encode_call(&arena, signature, argument, argument != NULL);
-	e = chain_ask(&r->link, &result, "eth_call",
-		      json_pack("[{soso}s]", "to",
-				json_data(r->gateway, sizeof(*r->gateway)),
-				"data", json_data(call.data, call.size),
-				"latest"),
-		      &said);
-	arena_fini(&arena);
-	if (e)
-		e = err_set(
-			r->text, e,
-			"cannot read the anchor from the main chain: %.200s",
-			said.text);
-	else if (!json_read_data(r->words, count * HASH_BYTES, result))
-		e = err_set(r->text, ERR_CHAIN_CONTRACTS,
-			    "no gateway contract was found at the configured "
-			    "address");
-	json_decref(result);
-	return e;
+	json_decref(r->result);
+	e = chain_ask(&r->link, &r->result,
+		      json_string_value(json_array_get(request, 0)),
+		      json_incref(json_array_get(request, 1)), &why);
+	json_decref(request);
+	return e ? err_set(r->text, e,
+			   "cannot read the anchor from the main chain: %.200s",
+			   why.text)
+		 : ERR_OK;
+}
+
+static enum err no_gateway(struct reading *r)
+{
+	return err_set(
+		r->text, ERR_CHAIN_CONTRACTS,
+		"no gateway contract was found at the configured address");
 }
 
 static enum err read_anchor(struct reading *r, struct join_witness *out)
 {
-	enum err e = ask(r, "lastAnchor()", NULL, 1);
-	const struct hash height = r->words[0];
-	struct reader word;
+	struct gateway_anchor anchor;
+	uint64_t height;
+	enum err e = ask(r, view_request(r->gateway, "lastAnchor()", NULL));
 
 	if (e)
 		return e;
-	if (hash_is_zero(&height))
+	if (!view_number(&height, r->result))
+		return no_gateway(r);
+	if (height == 0)
 		return err_set(r->text, ERR_NOT_FOUND,
 			       "the gateway has no anchor yet");
-	e = ask(r, "anchored(uint64)", &height, 3);
-	reader_init(&word, height.b, HASH_BYTES);
-	*out = (struct join_witness){word_read_u64(&word), r->words[0], true};
-	if (!e && (word.bad || hash_is_zero(&out->hash)))
-		e = err_set(r->text, ERR_CHAIN_ANSWER,
-			    "the gateway did not return the anchor that it "
-			    "reports as its latest");
-	return e;
+	e = ask(r, view_request_anchor(r->gateway, height));
+	if (e)
+		return e;
+	if (!view_anchor(&anchor, r->result))
+		return no_gateway(r);
+	if (hash_is_zero(&anchor.checkpoint))
+		return err_set(r->text, ERR_CHAIN_ANSWER,
+			       "the gateway did not return the anchor that it "
+			       "reports as its latest");
+	*out = (struct join_witness){height, anchor.checkpoint, true};
+	return ERR_OK;
 }
 
 enum err join_ask_anchor(struct join_witness *out,
@@ -81,6 +76,7 @@ enum err join_ask_anchor(struct join_witness *out,
 		config.url[i] = chain->endpoints[i];
 	r.link.rpc = chain_rpc_new(r.link.loop, &config);
 	e = read_anchor(&r, out);
+	json_decref(r.result);
 	chain_rpc_free(&r.link.rpc);
 	ev_loop_destroy(r.link.loop);
 	return e;

@@ -4,7 +4,7 @@
 
 #include "base/arena.h"
 #include "base/hex.h"
-#include "chain/contracts.h"
+#include "chain/views.h"
 #include "cli/core/epochs.h"
 #include "cli/core/input.h"
 #include "cli/core/options.h"
@@ -25,11 +25,11 @@ struct check {
 	struct hash genesis;
 	struct checkpoint checkpoint; /* from the node or the file */
 	struct hash digest;
-	bool by_genesis;     /* validator set proven from the genesis */
-	bool local;	     /* no main chain: use the anchor journal */
-	const char *file;    /* verify this file without a node */
-	bool no_outcomes;    /* the outcome root is not verified */
-	struct hash said[3]; /* anchored digest, state root, outcome root */
+	bool by_genesis;  /* validator set proven from the genesis */
+	bool local;	  /* no main chain: use the anchor journal */
+	const char *file; /* verify this file without a node */
+	bool no_outcomes; /* the outcome root is not verified */
+	struct gateway_anchor anchor;
 };
 
 static void say_hash(struct check *c, const char *name, const struct hash *here,
@@ -141,9 +141,7 @@ static enum err ask_gateway(struct check *c, const json_t *chain,
 	const char *gateway = cli_option(c->cli, "gateway");
 	struct chain_client *client;
 	struct evm_address at;
-	struct hash height = {{0}};
-	struct bytes answer;
-	struct arena arena;
+	json_t *result;
 	enum err e;
 
 	if (gateway && !evm_address_parse(&at, gateway))
@@ -160,20 +158,12 @@ static enum err ask_gateway(struct check *c, const json_t *chain,
 	e = chain_client_open_known(&client, c->cli, chain, text);
 	if (e)
 		return e;
-	for (unsigned i = 0; i < 8; i++)
-		height.b[HASH_BYTES - 1 - i] = (uint8_t)(c->height >> 8 * i);
-	arena_init(&arena, 4096);
-	e = chain_client_read(
-		client, &answer, &at,
-		chain_encode_call(&arena, "anchored(uint64)", &height, 1),
-		text);
-	arena_fini(&arena);
-	if (!e && answer.size != sizeof(c->said))
+	e = chain_client_read(client, &result,
+			      view_request_anchor(&at, c->height), text);
+	if (!e && !view_anchor(&c->anchor, result))
 		e = err_set(text, ERR_CHAIN_ANSWER,
 			    "unexpected result of anchored(uint64)");
-	if (!e)
-		memcpy(c->said, answer.data, sizeof(c->said));
-	free((void *)(uintptr_t)answer.data);
+	json_decref(result);
 	chain_client_close(&client);
 	return e;
 }
@@ -200,7 +190,7 @@ static int check_outcomes(struct check *c)
 		e = cli_ask(c->cli, "outcome.proof", params, &o, &error);
 		if (e == ERR_NOT_FOUND)
 			continue; /* It had not ended at that height. */
-		if (!e && anchor_proves(o, proposal, &c->said[2]))
+		if (!e && anchor_proves(o, proposal, &c->anchor.outcome_root))
 			good++;
 		else
 			bad++;
@@ -222,8 +212,9 @@ static int check_outcomes(struct check *c)
 /* Compare the checkpoint with the anchored values. */
 static void compare(struct check *c)
 {
-	say_hash(c, "checkpoint", &c->digest, &c->said[0]);
-	say_hash(c, "state root", &c->checkpoint.state_root, &c->said[1]);
+	say_hash(c, "checkpoint", &c->digest, &c->anchor.checkpoint);
+	say_hash(c, "state root", &c->checkpoint.state_root,
+		 &c->anchor.state_root);
 }
 
 static int check_gateway(struct check *c, const json_t *chain)
@@ -233,7 +224,7 @@ static int check_gateway(struct check *c, const json_t *chain)
 
 	if (e)
 		return cli_fail_code(c->cli, e, text.text);
-	if (hash_is_zero(&c->said[0])) {
+	if (hash_is_zero(&c->anchor.checkpoint)) {
 		add_finding(c->findings, "anchor", false,
 			    "the gateway has no anchor at this height");
 		return CLI_EXIT_OK;
@@ -244,9 +235,12 @@ static int check_gateway(struct check *c, const json_t *chain)
 
 static void read_said(struct check *c, const json_t *anchor)
 {
-	json_get_hash(json_object_get(anchor, "checkpoint"), &c->said[0]);
-	json_get_hash(json_object_get(anchor, "state_root"), &c->said[1]);
-	json_get_hash(json_object_get(anchor, "outcome_root"), &c->said[2]);
+	json_get_hash(json_object_get(anchor, "checkpoint"),
+		      &c->anchor.checkpoint);
+	json_get_hash(json_object_get(anchor, "state_root"),
+		      &c->anchor.state_root);
+	json_get_hash(json_object_get(anchor, "outcome_root"),
+		      &c->anchor.outcome_root);
 }
 
 /* Validators sign the checkpoint's outcome root, and the anchor journal stores
@@ -257,7 +251,7 @@ static void compare_local(struct check *c, bool local)
 	compare(c);
 	if (local)
 		say_hash(c, "outcomes", &c->checkpoint.outcome_root,
-			 &c->said[2]);
+			 &c->anchor.outcome_root);
 	c->no_outcomes = !local;
 }
 
@@ -373,10 +367,11 @@ static int emit_verified(struct check *c)
 	bool holds = are_findings_good(c->findings);
 	int code;
 
-	json_put(said, "checkpoint", json_hash(&c->said[0]));
-	json_put(said, "state_root", json_hash(&c->said[1]));
+	json_put(said, "checkpoint", json_hash(&c->anchor.checkpoint));
+	json_put(said, "state_root", json_hash(&c->anchor.state_root));
 	json_put(said, "outcome_root",
-		 c->no_outcomes ? json_null() : json_hash(&c->said[2]));
+		 c->no_outcomes ? json_null()
+				: json_hash(&c->anchor.outcome_root));
 	json_put(o, "height", json_u64(c->height));
 	json_put(o, "valid", json_boolean(holds));
 	json_put(o, "local", json_boolean(c->local));

@@ -154,7 +154,7 @@ static enum err check_network(struct adoption *a)
 			       "the network uses another gateway on this "
 			       "chain; \"chain status\" shows it");
 	if (hash_is_zero(&s->binding.network) &&
-	    (s->next_nonce || s->last_anchor))
+	    (s->at.next_nonce || s->at.last_anchor))
 		return err_set(&a->text, ERR_CHECK_FAILED,
 			       "the gateway has been used and is not bound to "
 			       "this network");
@@ -169,14 +169,14 @@ static enum err check_network(struct adoption *a)
 		return err_set(&a->text, ERR_CHECK_FAILED,
 			       "the gateway's signers or their weights differ "
 			       "from the validator set");
-	if (s->epoch != a->spec.epoch ||
+	if (s->at.epoch != a->spec.epoch ||
 	    s->binding.nonce != a->spec.binding.nonce)
 		return err_set(&a->text, ERR_CHECK_FAILED,
 			       "the gateway starts at epoch %" PRIu64
 			       " and nonce %" PRIu64
 			       ", but the network needs epoch %" PRIu64
 			       " and nonce %" PRIu64,
-			       s->epoch, s->binding.nonce, a->spec.epoch,
+			       s->at.epoch, s->binding.nonce, a->spec.epoch,
 			       a->spec.binding.nonce);
 	return ERR_OK;
 }
@@ -191,13 +191,13 @@ static void check_stake(struct adoption *a)
 		.vault = a->found.contracts.vault,
 		.network = state->binding.network,
 		.genesis = file ? file : path,
-		.total = state->first_total,
-		.first_sequence = state->first_sequence,
+		.total = state->binding.first_total,
+		.first_sequence = state->binding.first_sequence,
 	};
 
 	(void)!file_path(path, a->cli->data_dir, "genesis.json");
-	if (a->spec.epoch == DEPLOY_EPOCH && state->last_anchor == 0 &&
-	    state->next_nonce == state->binding.nonce)
+	if (a->spec.epoch == DEPLOY_EPOCH && state->at.last_anchor == 0 &&
+	    state->at.next_nonce == state->binding.nonce)
 		succession_check(a->warnings, a->node.client, &s);
 }
 

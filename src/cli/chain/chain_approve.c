@@ -32,13 +32,13 @@ static enum err ask_next_signers(struct gateway *g, struct members *out)
 		return err_set(&g->text, ERR_NOT_FOUND,
 			       "the next signers are unknown without a node; "
 			       "specify them with --members");
-	if (g->epoch <= g->state.epoch)
+	if (g->epoch <= g->state.at.epoch)
 		return err_set(&g->text, ERR_NOT_FOUND,
 			       "the network has not decided on signers after "
 			       "the gateway's epoch %" PRIu64
 			       "; do not approve any pending rotation",
-			       g->state.epoch);
-	return members_ask_epoch(g->cli, out, g->known, g->state.epoch + 1,
+			       g->state.at.epoch);
+	return members_ask_epoch(g->cli, out, g->known, g->state.at.epoch + 1,
 				 &g->text);
 }
 
@@ -83,7 +83,7 @@ static enum err take_role(struct gateway *g, struct approval *a, json_t *result)
 static enum err work(struct gateway *g, json_t *result)
 {
 	struct approval a = {.certified = false};
-	uint64_t epoch = g->state.epoch + 1, from_s = 0;
+	uint64_t epoch = g->state.at.epoch + 1, from_s = 0;
 	enum err e = gateway_require_freeze(g);
 
 	if (!e)
@@ -131,7 +131,7 @@ static enum err work(struct gateway *g, json_t *result)
 	json_put(result, "from_ms",
 		 from_s ? json_u64(from_s * 1000) : json_null());
 	json_put(result, "rotated",
-		 json_boolean(g->state.epoch == epoch &&
+		 json_boolean(g->state.at.epoch == epoch &&
 			      hash_equal(&g->state.members, &a.hash)));
 	return e;
 }

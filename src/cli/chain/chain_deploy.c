@@ -27,7 +27,7 @@ struct deploy {
 	struct evm_key *payer;
 	struct evm_address token;
 	struct limits limits;
-	struct chain_limit initial[LIMITS_MAX];
+	struct asset_limit initial[LIMITS_MAX];
 	struct deploy_spec spec;
 	struct deploy_plan plan;
 	struct deployment made;
@@ -92,7 +92,7 @@ static enum err take_limits(struct deploy *d)
 	for (unsigned i = 0; i < d->limits.count; i++)
 		if (d->limits.list[i].given)
 			d->initial[d->spec.limit_count++] =
-				(struct chain_limit){d->limits.list[i].asset,
+				(struct asset_limit){d->limits.list[i].asset,
 						     d->limits.list[i].most};
 	d->spec.limits = d->initial;
 	return e;

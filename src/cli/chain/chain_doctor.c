@@ -51,6 +51,8 @@ static void check_end_point(struct doctor *d, const char *url,
 		return;
 	}
 	if (url) {
+		/* This command has no option that could be invalid. */
+		(void)!chain_client_take_options(c, d->cli, &text);
 		chain_url_redact(name, sizeof(name), url);
 		snprintf(prefix, sizeof(prefix), "%s: ", name);
 	}
@@ -240,7 +242,7 @@ static void explain_members(struct doctor *d, const struct control *c)
 {
 	const uint64_t epoch = json_get_number(d->chain, "epoch");
 
-	if (c->signers == CONTROL_FOREIGN && c->state.frozen_since_s)
+	if (c->signers == CONTROL_FOREIGN && c->state.safety.frozen_since_s)
 		add_finding(d->findings, "members", false,
 			    "the gateway has signers that this network did not "
 			    "choose; unless the recovery set installed them, "
@@ -256,18 +258,18 @@ static void explain_members(struct doctor *d, const struct control *c)
 		add_finding(d->findings, "members", false,
 			    "the gateway's signers or their weights differ "
 			    "from the validator set");
-	else if (c->state.epoch > epoch)
+	else if (c->state.at.epoch > epoch)
 		add_finding(
 			d->findings, "members", false,
 			"the gateway already has the next validator set, which "
 			"has not started yet; see \"validator status\"");
-	else if (c->rotation_from_s && epoch > c->state.epoch + 1)
+	else if (c->rotation_from_s && epoch > c->state.at.epoch + 1)
 		add_finding_warning(
 			d->findings, "members",
 			"the first of %s to the current validators is delayed "
 			"until %s; the guards can end each delay with \"chain "
 			"approve\"",
-			show_some(epoch - c->state.epoch, "rotation"),
+			show_some(epoch - c->state.at.epoch, "rotation"),
 			show_time(c->rotation_from_s * 1000));
 	else if (c->rotation_from_s)
 		add_finding_warning(
@@ -276,7 +278,7 @@ static void explain_members(struct doctor *d, const struct control *c)
 			"until %s; the guards can end the delay with "
 			"\"chain approve\"",
 			show_time(c->rotation_from_s * 1000));
-	else if (lacks_signatures(d, c->state.epoch + 1))
+	else if (lacks_signatures(d, c->state.at.epoch + 1))
 		add_finding(
 			d->findings, "members", false,
 			"the gateway still has an earlier validator set, which "
@@ -295,7 +297,7 @@ static void check_theft(struct doctor *d, const struct control *c)
 	if (json_get_flag(d->chain, "keys_stolen"))
 		problem = "the gateway has accepted a message that this "
 			  "network did not certify";
-	if (problem && c->state.frozen_since_s)
+	if (problem && c->state.safety.frozen_since_s)
 		add_finding(
 			d->findings, "theft", false,
 			"%s; every validator must run \"key rotate chain\" "
@@ -359,6 +361,12 @@ static void check_members(struct doctor *d)
 		explain_members(d, &c);
 	if (e)
 		c = (struct control){.signers = CONTROL_UNCHECKED};
+	else if (json_get_flag(d->chain, "open") &&
+		 c.rotations == CONTROL_UNCHECKED)
+		add_finding_warning(
+			d->findings, "rotations",
+			"a forged rotation may be pending: not all delayed "
+			"rotations could be compared with the ledger");
 	check_theft(d, &c);
 	free(m);
 }

@@ -12,7 +12,7 @@
 
 static bool has_takeover(const struct gateway_state *s)
 {
-	return s->recovery_from_s || s->handover_from_s;
+	return s->at.recovery_s || s->safety.handover_from_s;
 }
 
 /* `obstacle` is the reason why the vote would be pointless, or NULL. */
@@ -29,7 +29,8 @@ static enum err vote(struct gateway *g, json_t *result, const char *function,
 		e = gateway_send(
 			g, result,
 			chain_encode_call(&g->arena, function, NULL, 0));
-	json_put(result, "frozen", json_boolean(g->state.frozen_since_s != 0));
+	json_put(result, "frozen",
+		 json_boolean(g->state.safety.frozen_since_s != 0));
 	json_put(result, "takeover_pending",
 		 json_boolean(has_takeover(&g->state)));
 	return e;
@@ -61,8 +62,9 @@ static const struct cli_option GUARD_OPTIONS[] = {
 static enum err freeze(struct gateway *g, json_t *result)
 {
 	return vote(g, result, "freeze()",
-		    g->state.frozen_since_s ? "the gateway is already frozen"
-					    : NULL);
+		    g->state.safety.frozen_since_s
+			    ? "the gateway is already frozen"
+			    : NULL);
 }
 
 static void show_freeze(struct cli *cli, const json_t *result)
@@ -118,10 +120,10 @@ static enum err unfreeze(struct gateway *g, json_t *result)
 	const char *risk = unfreeze_risk(g);
 	char question[ERR_TEXT_BYTES] = "";
 
-	if (!g->state.frozen_since_s)
+	if (!g->state.safety.frozen_since_s)
 		return vote(g, result, "unfreeze()",
 			    "the gateway is not frozen");
-	if (g->state.held)
+	if (g->state.at.held)
 		cli_note(g->cli, "lifting the freeze cancels every delayed "
 				 "chain batch; \"execution list\" shows them");
 	if (risk)

@@ -62,7 +62,7 @@ static enum err send_next(struct gateway *g, json_t *result,
 		return err_set(&g->text, ERR_USAGE,
 			       "the recovery set must approve the request, and "
 			       "this key is not in it");
-	if (g->state.now_s < r->from_s)
+	if (g->state.at.time_s < r->from_s)
 		return err_set(&g->text, ERR_CHAIN_REVERTED,
 			       "the notice period for these guards ends at %s",
 			       show_time(r->from_s * 1000));

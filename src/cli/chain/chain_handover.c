@@ -8,6 +8,7 @@
 #include "cli/evm/binding.h"
 #include "cli/evm/chain_members.h"
 #include "cli/evm/gateway.h"
+#include "cli/evm/log_search.h"
 #include "cli/evm/succession.h"
 
 #include <inttypes.h>
@@ -48,21 +49,24 @@ static enum err take_options(struct gateway *g, struct handover *h)
 static bool is_pending(struct gateway *g, json_t *result,
 		       const struct chain_takeover *t)
 {
-	struct hash network, members, from, wanted;
-	const json_t *last;
-	json_t *logs;
+	const struct log_query query = {
+		.contract = g->contracts.gateway,
+		.event = {"HandingOver(bytes32,bytes32,uint64)"},
+		.count = 1,
+	};
+	struct hash network = {{0}}, members, from, wanted;
+	struct log_list last;
 	bool known;
 
-	if (!g->state.handover_from_s)
+	if (!g->state.safety.handover_from_s)
 		return false;
-	logs = gateway_logs(g->client, &g->contracts.gateway,
-			    "HandingOver(bytes32,bytes32,uint64)");
-	last = json_array_get(logs, json_array_size(logs) - 1);
-	known = gateway_log_topic(&network, last, 1) &&
-		gateway_log_word(&members, last, 0) &&
-		gateway_log_word(&from, last, 1) &&
-		abi_word_number(&from) == g->state.handover_from_s;
-	json_decref(logs);
+	known = log_search(&last, g->client, &query) && last.count == 1 &&
+		chain_log_word(&members, last.log, 0) &&
+		chain_log_word(&from, last.log, 1) &&
+		abi_word_number(&from) == g->state.safety.handover_from_s;
+	if (known)
+		network = last.log->topic[1];
+	log_list_fini(&last);
 	if (!known) {
 		if (!json_object_get(result, "warnings"))
 			json_put(result, "warnings", json_array());
@@ -94,10 +98,10 @@ static enum err complete(struct gateway *g, json_t *result,
 			&g->text, ERR_USAGE,
 			"this handover is not pending; without --from, this "
 			"command prints the proposal that starts it");
-	if (s->now_s < s->handover_from_s)
+	if (s->at.time_s < s->safety.handover_from_s)
 		return err_set(&g->text, ERR_CHAIN_REVERTED,
 			       "the notice period of the handover ends at %s",
-			       show_time(s->handover_from_s * 1000));
+			       show_time(s->safety.handover_from_s * 1000));
 	e = gateway_send(
 		g, result,
 		chain_encode_with_members(&g->arena, "completeHandOver(bytes)",
@@ -108,13 +112,13 @@ static enum err complete(struct gateway *g, json_t *result,
 			       "the pending handover was completed, but it was "
 			       "for another network than the given one");
 	if (!e && gateway_sends(g) &&
-	    (s->epoch != t->epoch || s->binding.nonce != t->nonce))
+	    (s->at.epoch != t->epoch || s->binding.nonce != t->nonce))
 		return err_set(&g->text, ERR_CHECK_FAILED,
 			       "the pending handover was completed, but with "
 			       "gateway epoch %" PRIu64
 			       " and first nonce %" PRIu64
 			       ", which differ from the given values",
-			       s->epoch, s->binding.nonce);
+			       s->at.epoch, s->binding.nonce);
 	return e;
 }
 
@@ -162,8 +166,8 @@ static enum err work(struct gateway *g, json_t *result)
 	json_put(result, "epoch", json_u64(t->epoch));
 	json_put(result, "state", json_string(state_of(g, &h)));
 	json_put(result, "from_ms",
-		 h.is_pending && g->state.handover_from_s
-			 ? json_u64(g->state.handover_from_s * 1000)
+		 h.is_pending && g->state.safety.handover_from_s
+			 ? json_u64(g->state.safety.handover_from_s * 1000)
 			 : json_null());
 	return e;
 }

@@ -8,6 +8,7 @@
 #include "cli/evm/binding.h"
 #include "cli/evm/chain_members.h"
 #include "cli/evm/gateway.h"
+#include "cli/evm/log_search.h"
 #include "cli/evm/succession.h"
 #include "cli/evm/terms_spec.h"
 
@@ -58,7 +59,7 @@ static enum err take_guards(struct gateway *g, struct recovery *r)
 	if (!spec)
 		return ERR_OK;
 	e = gateway_require_freeze(g);
-	if (!e && !g->state.frozen_since_s)
+	if (!e && !g->state.safety.frozen_since_s)
 		e = err_set(&g->text, ERR_USAGE,
 			    "a recovery can name guards only while the gateway "
 			    "is frozen");
@@ -78,7 +79,7 @@ static uint64_t default_epoch(const struct gateway *g, const struct recovery *r)
 {
 	if (!hash_is_zero(&r->takeover.network))
 		return 1;
-	return cli_option(g->cli, "members") ? g->state.epoch + 1 : g->epoch;
+	return cli_option(g->cli, "members") ? g->state.at.epoch + 1 : g->epoch;
 }
 
 /* A set waits up to ten minutes for signatures that lost keys cannot give. The
@@ -103,14 +104,15 @@ static enum err take_members(struct gateway *g, struct recovery *r)
 {
 	const char *file = cli_option(g->cli, "members");
 	struct chain_takeover *t = &r->takeover;
-	bool any_epoch = g->state.frozen_since_s || !hash_is_zero(&t->network);
+	bool any_epoch =
+		g->state.safety.frozen_since_s || !hash_is_zero(&t->network);
 	enum err e;
 
 	if (!file && !g->known)
 		return err_set(&g->text, ERR_USAGE,
 			       "the validator set is unknown without a node; "
 			       "specify the new signers with --members");
-	if (!file && !any_epoch && g->epoch <= g->state.epoch)
+	if (!file && !any_epoch && g->epoch <= g->state.at.epoch)
 		return check_no_set_waits(g)
 			       ? ERR_NOT_READY
 			       : err_set(&g->text, ERR_USAGE,
@@ -122,8 +124,8 @@ static enum err take_members(struct gateway *g, struct recovery *r)
 					 "signers\" "
 					 "shows the new addresses, or give "
 					 "--members");
-	if (file && g->state.frozen_since_s && hash_is_zero(&t->network) &&
-	    !cli_option(g->cli, "epoch"))
+	if (file && g->state.safety.frozen_since_s &&
+	    hash_is_zero(&t->network) && !cli_option(g->cli, "epoch"))
 		return err_set(&g->text, ERR_USAGE,
 			       "during a freeze, --members requires --epoch "
 			       "with the network's gateway epoch of these "
@@ -134,11 +136,11 @@ static enum err take_members(struct gateway *g, struct recovery *r)
 	if (!e)
 		e = cli_number(g->cli, "epoch", UINT64_MAX, &t->epoch,
 			       &g->text);
-	if (!e && t->epoch <= (any_epoch ? 0 : g->state.epoch))
+	if (!e && t->epoch <= (any_epoch ? 0 : g->state.at.epoch))
 		e = err_set(&g->text, ERR_USAGE,
 			    "--epoch must be greater than %s%" PRIu64,
 			    any_epoch ? "" : "the gateway's current epoch, ",
-			    any_epoch ? 0 : g->state.epoch);
+			    any_epoch ? 0 : g->state.at.epoch);
 	t->members = r->members.list;
 	t->member_count = r->members.count;
 	chain_members_hash(&r->hash, t->members, t->member_count);
@@ -177,28 +179,32 @@ static bool keeps_keys(struct gateway *g, const struct recovery *r,
 /* Returns a gateway epoch, not below the new one, whose keys remain; or 0. */
 static uint64_t replayable_epoch(struct gateway *g, const struct recovery *r)
 {
+	const struct log_query query = {.contract = g->contracts.gateway,
+					.event = {"Rotated(uint64,bytes32)"}};
+	struct log_list logs;
 	uint64_t found = 0;
-	json_t *logs;
+	size_t searched = 0;
+	bool complete;
 
-	if (keeps_keys(g, r, g->state.epoch, &g->state.members))
-		return g->state.epoch;
-	logs = gateway_logs(g->client, &g->contracts.gateway,
-			    "Rotated(uint64,bytes32)");
-	for (size_t i = 0, searched = 0;
-	     !found && i < json_array_size(logs) && searched < ROTATIONS_MAX;
-	     i++) {
-		const json_t *log = json_array_get(logs, i);
-		struct hash epoch, members;
+	if (keeps_keys(g, r, g->state.at.epoch, &g->state.members))
+		return g->state.at.epoch;
+	complete = log_search(&logs, g->client, &query);
+	for (size_t i = logs.count; !found && i-- > 0;) {
+		const uint64_t epoch = abi_word_number(&logs.log[i].topic[1]);
+		struct hash members;
 
-		if (!gateway_log_topic(&epoch, log, 1) ||
-		    !gateway_log_word(&members, log, 0) ||
-		    abi_word_number(&epoch) < r->takeover.epoch)
+		if (epoch < r->takeover.epoch)
 			continue;
-		searched++;
-		if (keeps_keys(g, r, abi_word_number(&epoch), &members))
-			found = abi_word_number(&epoch);
+		if (++searched > ROTATIONS_MAX ||
+		    !chain_log_word(&members, &logs.log[i], 0))
+			complete = false;
+		else if (keeps_keys(g, r, epoch, &members))
+			found = epoch;
 	}
-	json_decref(logs);
+	log_list_fini(&logs);
+	if (!found && !complete)
+		cli_note(g->cli, "the new signers were not compared with all "
+				 "earlier signers of the gateway");
 	return found;
 }
 
@@ -210,7 +216,7 @@ static enum err check_replay(struct gateway *g, const struct recovery *r)
 	const struct chain_binding *binding = &g->state.binding;
 	uint64_t epoch;
 
-	if (t->epoch > g->state.epoch)
+	if (t->epoch > g->state.at.epoch)
 		return ERR_OK;
 	if (!hash_is_zero(&t->network))
 		return binding->salted && hash_equal(&t->network,
@@ -219,7 +225,7 @@ static enum err check_replay(struct gateway *g, const struct recovery *r)
 					 "the gateway already belongs to this "
 					 "network, so --epoch must be greater "
 					 "than %" PRIu64,
-					 g->state.epoch)
+					 g->state.at.epoch)
 			       : ERR_OK;
 	epoch = replayable_epoch(g, r);
 	if (epoch)
@@ -259,10 +265,10 @@ static enum err read_notice(struct gateway *g, struct recovery *r)
 	struct hash named;
 	enum err e = gateway_pending_recovery(g, &pending, &named);
 
-	if (e || !g->state.recovery_from_s || !hash_equal(&named, &r->hash) ||
+	if (e || !g->state.at.recovery_s || !hash_equal(&named, &r->hash) ||
 	    !agrees(&r->takeover, &pending))
 		return e;
-	r->from_s = g->state.recovery_from_s;
+	r->from_s = g->state.at.recovery_s;
 	r->takeover.guards = pending.guards;
 	r->takeover.network = pending.network;
 	return ERR_OK;
@@ -284,7 +290,7 @@ static enum err nominate(struct gateway *g, json_t *result, struct recovery *r)
 
 	if (e)
 		return e;
-	if (g->state.recovery_from_s)
+	if (g->state.at.recovery_s)
 		cli_note(g->cli, "the pending recovery, which \"chain policy\" "
 				 "shows, differs from this nomination; to "
 				 "complete it, give its signers with --members "
@@ -293,8 +299,8 @@ static enum err nominate(struct gateway *g, json_t *result, struct recovery *r)
 		return err_set(&g->text, ERR_USAGE,
 			       "this key is not in the recovery set; \"chain "
 			       "policy\" lists its addresses");
-	if (!g->state.frozen_since_s &&
-	    g->state.now_s < heard_s + r->terms.silence_s)
+	if (!g->state.safety.frozen_since_s &&
+	    g->state.at.time_s < heard_s + r->terms.silence_s)
 		return err_set(&g->text, ERR_CHAIN_REVERTED,
 			       "the gateway last accepted a certificate at %s; "
 			       "recovery cannot start before %s%s",
@@ -308,7 +314,8 @@ static enum err nominate(struct gateway *g, json_t *result, struct recovery *r)
 		e = check_replay(g, r);
 	if (e)
 		return e;
-	if (g->state.frozen_since_s && hash_equal(&r->hash, &g->state.members))
+	if (g->state.safety.frozen_since_s &&
+	    hash_equal(&r->hash, &g->state.members))
 		cli_note(g->cli, "these are the gateway's current signers; if "
 				 "their keys were stolen, the validators must "
 				 "first run \"key rotate chain\"");
@@ -330,7 +337,7 @@ static enum err complete(struct gateway *g, json_t *result,
 {
 	enum err e;
 
-	if (g->state.now_s < r->from_s)
+	if (g->state.at.time_s < r->from_s)
 		return err_set(&g->text, ERR_CHAIN_REVERTED,
 			       "these signers are already nominated; the "
 			       "notice period ends at %s",

@@ -199,7 +199,7 @@ static enum err work(struct gateway *g, json_t *result)
 		e = change(g, &t, &limits, actions);
 	if (!e)
 		e = gateway_number(g, &heard_s, "heard()", NULL, 0);
-	if (!e && s->recovery_from_s)
+	if (!e && s->at.recovery_s)
 		e = put_nomination(g, result);
 	if (!e)
 		e = guards_requests_put(result, g->client,
@@ -208,13 +208,13 @@ static enum err work(struct gateway *g, json_t *result)
 		return e;
 	limits_put(result, &limits);
 	json_put(result, "terms", terms_value(&t));
-	json_put(result, "held", json_u64(s->held));
+	json_put(result, "held", json_u64(s->at.held));
 	json_put(result, "heard_ms", json_u64(heard_s * 1000));
 	json_put(result, "recovery_from_ms",
-		 s->recovery_from_s ? json_u64(s->recovery_from_s * 1000)
-				    : json_null());
-	put_time(result, "frozen_since_ms", s->frozen_since_s);
-	put_time(result, "handover_from_ms", s->handover_from_s);
+		 s->at.recovery_s ? json_u64(s->at.recovery_s * 1000)
+				  : json_null());
+	put_time(result, "frozen_since_ms", s->safety.frozen_since_s);
+	put_time(result, "handover_from_ms", s->safety.handover_from_s);
 	return ERR_OK;
 }
 

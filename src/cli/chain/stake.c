@@ -111,11 +111,11 @@ static const char *unchecked_risks(const struct control *c, const json_t *chain)
 
 static const char *gateway_obstacle(const struct gateway_state *s)
 {
-	if (s->frozen_since_s)
+	if (s->safety.frozen_since_s)
 		return "the guards have frozen the gateway";
-	if (s->recovery_from_s)
+	if (s->at.recovery_s)
 		return "the recovery set has nominated new signers";
-	return s->handover_from_s ? "a handover is pending" : NULL;
+	return s->safety.handover_from_s ? "a handover is pending" : NULL;
 }
 
 /* Check the chain's latest block, which the node may not have read. */

@@ -6,6 +6,7 @@
 #include "chain/abi.h"
 #include "chain/blocking.h"
 #include "chain/values.h"
+#include "chain/views.h"
 #include "cli/evm/chain_config.h"
 
 #include <inttypes.h>
@@ -21,6 +22,7 @@
 
 struct chain_client {
 	struct chain_blocking link;
+	const struct cli *cli;
 	uint64_t reached; /* no older state is read */
 	uint64_t head;	  /* at the last fresh answer */
 	struct fee_market market;
@@ -55,28 +57,25 @@ static enum err no_answer(const char *method, struct err_text *text)
 		       method);
 }
 
-enum err chain_client_ask_fresh(struct chain_client *c, json_t **result,
-				const char *method, json_t *params,
-				struct err_text *text)
+enum err chain_client_read_each(struct chain_client *c, json_t **results,
+				json_t *requests, struct err_text *text)
 {
 	uint64_t deadline = clock_mono_ms() + LAG_MS_MOST;
 	enum err e = ERR_OK;
 
-	*result = NULL;
-	while (!e && !*result) {
-		json_t *both;
+	*results = NULL;
+	json_array_insert_new(requests, 0,
+			      json_pack("[s[]]", "eth_blockNumber"));
+	while (!e && !*results) {
+		json_t *all;
 
-		e = chain_client_each(c, &both,
-				      json_pack("[[s[]][sO]]",
-						"eth_blockNumber", method,
-						params),
-				      text);
+		e = chain_client_each(c, &all, json_incref(requests), text);
 		if (e)
 			break;
-		if (!json_read_quantity(&c->head, json_array_get(both, 0)))
+		if (!json_read_quantity(&c->head, json_array_get(all, 0)))
 			e = no_answer("eth_blockNumber", text);
 		else if (c->head >= c->reached)
-			*result = json_incref(json_array_get(both, 1));
+			*results = json_incref(all);
 		else if (clock_mono_ms() > deadline)
 			e = err_set(
 				text, ERR_CHAIN_ANSWER,
@@ -85,9 +84,39 @@ enum err chain_client_ask_fresh(struct chain_client *c, json_t **result,
 				c->reached, c->head);
 		else
 			clock_sleep_ms(LAG_LOOK_MS);
-		json_decref(both);
+		json_decref(all);
 	}
-	json_decref(params);
+	json_decref(requests);
+	if (!e)
+		json_array_remove(*results, 0);
+	return e;
+}
+
+enum err chain_client_ask_fresh(struct chain_client *c, json_t **result,
+				const char *method, json_t *params,
+				struct err_text *text)
+{
+	json_t *results;
+	enum err e = chain_client_read_each(
+		c, &results, json_pack("[[so]]", method, params), text);
+
+	*result = json_incref(json_array_get(results, 0));
+	json_decref(results);
+	return e;
+}
+
+enum err chain_client_head(struct chain_client *c, uint64_t *block,
+			   struct err_text *text)
+{
+	json_t *results;
+	enum err e;
+
+	/* The state that was read last must not be newer than this block. */
+	chain_client_reached(c, c->head);
+	e = chain_client_read_each(c, &results, json_array(), text);
+	json_decref(results);
+	chain_client_reached(c, c->head);
+	*block = c->head;
 	return e;
 }
 
@@ -155,10 +184,16 @@ enum err chain_client_open(struct chain_client **out, const char *url,
 enum err chain_client_take_options(struct chain_client *c,
 				   const struct cli *cli, struct err_text *text)
 {
+	c->cli = cli;
 	if (!cli_takes(cli, "fee-cap-gwei"))
 		return ERR_OK;
 	return cli_number(cli, "fee-cap-gwei", FEE_CAP_GWEI_MAX,
 			  &c->fee_cap_gwei, text);
+}
+
+const struct cli *chain_client_cli(const struct chain_client *c)
+{
+	return c->cli;
 }
 
 uint64_t chain_client_fee_cap_gwei(const struct chain_client *c)
@@ -227,41 +262,37 @@ static json_t *account_data(const struct evm_address *a)
 	return json_data(a->b, EVM_ADDRESS_BYTES);
 }
 
-enum err chain_client_read(struct chain_client *c, struct bytes *out,
-			   const struct evm_address *to, struct bytes data,
-			   struct err_text *text)
+enum err chain_client_read(struct chain_client *c, json_t **result,
+			   json_t *request, struct err_text *text)
 {
-	json_t *call = json_object(), *result;
-	enum err e;
+	enum err e = ask_state(c, result,
+			       json_string_value(json_array_get(request, 0)),
+			       json_incref(json_array_get(request, 1)), text);
 
-	json_put(call, "to", account_data(to));
-	json_put(call, "data", json_data(data.data, data.size));
-	e = ask_state(c, &result, "eth_call", json_pack("[os]", call, "latest"),
-		      text);
-	*out = (struct bytes){NULL, 0};
-	if (!e && !json_read_bytes(out, result))
-		e = no_answer("eth_call", text);
-	json_decref(result);
+	if (!e && !json_is_string(*result))
+		e = no_answer(json_string_value(json_array_get(request, 0)),
+			      text);
+	json_decref(request);
 	return e;
+}
+
+static enum err not_implemented(const char *signature, struct err_text *text)
+{
+	return err_set(text, ERR_CHAIN_CONTRACTS,
+		       "the contract does not implement %s", signature);
 }
 
 enum err chain_client_word(struct chain_client *c, struct hash *out,
 			   const struct evm_address *to, const char *signature,
 			   struct err_text *text)
 {
-	uint8_t selector[ABI_SELECTOR_BYTES];
-	struct bytes answer;
-	enum err e;
+	json_t *result;
+	enum err e = chain_client_read(c, &result,
+				       view_request(to, signature, NULL), text);
 
-	abi_selector(selector, signature);
-	e = chain_client_read(c, &answer, to,
-			      (struct bytes){selector, sizeof(selector)}, text);
-	if (!e && answer.size != HASH_BYTES)
-		e = err_set(text, ERR_CHAIN_CONTRACTS,
-			    "the contract does not implement %s", signature);
-	if (!e)
-		memcpy(out->b, answer.data, HASH_BYTES);
-	free((void *)(uintptr_t)answer.data);
+	if (!e && !json_read_data(out->b, HASH_BYTES, result))
+		e = not_implemented(signature, text);
+	json_decref(result);
 	return e;
 }
 
@@ -270,24 +301,17 @@ enum err chain_client_view(struct chain_client *c, struct hash *out,
 			   const char *signature, const struct hash *argument,
 			   struct err_text *text)
 {
-	uint8_t call[ABI_SELECTOR_BYTES + HASH_BYTES];
-	struct bytes result;
-	struct writer w;
-	enum err e;
+	json_t *result;
+	enum err e =
+		chain_client_read(c, &result,
+				  view_request_with(to, signature, argument,
+						    argument != NULL, NULL),
+				  text);
 
-	writer_init(&w, call, sizeof(call));
-	abi_write_selector(&w, signature);
-	if (argument)
-		word_write_hash(&w, argument);
 	memset(out, 0, count * sizeof(*out));
-	e = chain_client_read(c, &result, to, (struct bytes){call, w.size},
-			      text);
-	if (e == ERR_CHAIN_REVERTED || (!e && result.size < count * HASH_BYTES))
-		e = err_set(text, ERR_CHAIN_CONTRACTS,
-			    "the contract does not implement %s", signature);
-	if (!e)
-		memcpy(out, result.data, count * HASH_BYTES);
-	free((void *)(uintptr_t)result.data);
+	if (e == ERR_CHAIN_REVERTED || (!e && !view_words(out, count, result)))
+		e = not_implemented(signature, text);
+	json_decref(result);
 	return e;
 }
 
@@ -366,19 +390,15 @@ enum err chain_client_behind_proxy(struct chain_client *c,
 				   const struct evm_address *proxy,
 				   struct err_text *text)
 {
-	static const char SLOT[] = "0x360894a13ba1a3210667c828492db98dca3e2076"
-				   "cc3735a920a3ca505d382bbc";
 	json_t *result;
 	struct hash word;
-	enum err e = ask_state(
-		c, &result, "eth_getStorageAt",
-		json_pack("[oss]", account_data(proxy), SLOT, "latest"), text);
+	enum err e = chain_client_read(
+		c, &result, view_request_implementation(proxy, NULL), text);
 
 	if (!e && !json_read_data(word.b, HASH_BYTES, result))
 		e = no_answer("eth_getStorageAt", text);
 	if (!e)
-		memcpy(out->b, word.b + HASH_BYTES - EVM_ADDRESS_BYTES,
-		       EVM_ADDRESS_BYTES);
+		*out = abi_word_address(&word);
 	json_decref(result);
 	return e;
 }

@@ -35,11 +35,13 @@ const json_t *chain_client_main(const json_t *chains);
 enum err chain_client_open_known(struct chain_client **out, struct cli *cli,
 				 const json_t *chain,
 				 struct err_text *text) MUST_USE;
-/* --fee-cap-gwei, where the command has it; chain_client_open_known does this
- * itself. ERR_USAGE. */
+/* Apply --fee-cap-gwei if the command has it, and borrow `cli` for searches of
+ * logs. chain_client_open_known does this itself. ERR_USAGE. */
 enum err chain_client_take_options(struct chain_client *c,
 				   const struct cli *cli,
 				   struct err_text *text) MUST_USE;
+/* NULL before chain_client_take_options(). */
+const struct cli *chain_client_cli(const struct chain_client *c);
 /* Most that a unit of gas may cost. */
 uint64_t chain_client_fee_cap_gwei(const struct chain_client *c);
 /* Free and null. */
@@ -67,12 +69,19 @@ void chain_client_reached(struct chain_client *c, uint64_t block);
 /* As chain_rpc_status has it. */
 unsigned chain_client_batch_max(const struct chain_client *c);
 
-/* What a contract answers now; out->data is the caller's to free. */
-enum err chain_client_read(struct chain_client *c, struct bytes *out,
-			   const struct evm_address *to, struct bytes data,
+/* The number of the latest block. No older state is read afterwards. */
+enum err chain_client_head(struct chain_client *c, uint64_t *block,
 			   struct err_text *text) MUST_USE;
-/* The same for one word. ERR_CHAIN_CONTRACTS when it is none, as where there is
- * no contract. */
+/* Send a request of chain/views.h, and take it. The caller frees *result, also
+ * after an error. */
+enum err chain_client_read(struct chain_client *c, json_t **result,
+			   json_t *request, struct err_text *text) MUST_USE;
+/* The same for a list of requests, with the results of chain_rpc_each(). */
+enum err chain_client_read_each(struct chain_client *c, json_t **results,
+				json_t *requests,
+				struct err_text *text) MUST_USE;
+/* Call a function without arguments. ERR_CHAIN_CONTRACTS unless it returns
+ * exactly one EVM word. */
 enum err chain_client_word(struct chain_client *c, struct hash *out,
 			   const struct evm_address *to, const char *signature,
 			   struct err_text *text) MUST_USE;

@@ -1,9 +1,9 @@
 #include "cli/evm/control_check.h"
 
-#include "chain/values.h"
 #include "cli/core/network_rules.h"
 #include "cli/evm/binding.h"
 #include "cli/evm/chain_members.h"
+#include "cli/evm/log_search.h"
 
 struct inquiry {
 	struct cli *cli;
@@ -43,11 +43,11 @@ static enum err delay_end(const struct inquiry *q, uint64_t *out,
 
 /* Find the last delayed rotation to other signers than `ours`. Whatever stops a
  * rotation also stops all earlier ones, so no other needs a check. */
-static bool last_foreign(struct hash *out, const json_t *logs,
+static bool last_foreign(struct hash *out, const struct log_list *logs,
 			 const struct hash *ours)
 {
-	for (size_t i = json_array_size(logs); i-- > 0;)
-		if (gateway_log_word(out, json_array_get(logs, i), 0) &&
+	for (size_t i = 0; i < logs->count; i++)
+		if (chain_log_word(out, &logs->log[i], 0) &&
 		    !hash_equal(out, ours))
 			return true;
 	return false;
@@ -55,27 +55,37 @@ static bool last_foreign(struct hash *out, const json_t *logs,
 
 static enum err check_rotations(const struct inquiry *q, struct control *c)
 {
+	const struct log_query query = {
+		.contract = *q->gateway,
+		.event = {"RotationHeld(uint64,bytes32,uint64)"},
+		.count = c->state.safety.rotations_held,
+	};
 	struct hash ours, other;
 	uint64_t from_s = 0;
-	json_t *logs;
+	struct log_list logs;
+	bool complete;
 	enum err e;
 
-	if (c->state.rotations_held == 0) {
+	if (c->state.safety.rotations_held == 0) {
 		c->rotations = CONTROL_OURS;
 		return ERR_OK;
 	}
-	if (!decided_signers(q, &ours, c->state.epoch + 1))
+	if (!decided_signers(q, &ours, c->state.at.epoch + 1))
 		return ERR_OK;
 	e = delay_end(q, &c->rotation_from_s, &ours);
-	logs = gateway_logs(q->client, q->gateway,
-			    "RotationHeld(uint64,bytes32,uint64)");
-	if (!e && last_foreign(&other, logs, &ours))
+	if (e)
+		return e;
+	complete = log_search(&logs, q->client, &query) &&
+		   logs.count == query.count &&
+		   gateway_counters_unchanged(q->client, q->gateway,
+					      &c->state.safety);
+	if (last_foreign(&other, &logs, &ours))
 		e = delay_end(q, &from_s, &other);
 	if (from_s != 0)
 		c->rotations = CONTROL_FOREIGN;
-	else if (json_array_size(logs) >= c->state.rotations_held)
+	else if (complete)
 		c->rotations = CONTROL_OURS;
-	json_decref(logs);
+	log_list_fini(&logs);
 	return e;
 }
 
@@ -114,11 +124,11 @@ static enum err read_once(const struct inquiry *q, struct control *c)
 		c->has_other_network =
 			!hash_equal(&c->state.binding.network, &ours.network);
 	}
-	if (decided_signers(q, &signers, c->state.epoch))
+	if (decided_signers(q, &signers, c->state.at.epoch))
 		c->signers = hash_equal(&signers, &c->state.members)
 				     ? CONTROL_OURS
 				     : CONTROL_FOREIGN;
-	c->has_foreign_batch = has_foreign_batch(q, c->state.next_nonce);
+	c->has_foreign_batch = has_foreign_batch(q, c->state.at.next_nonce);
 	return e ? e : check_rotations(q, c);
 }
 

@@ -8,6 +8,7 @@
 #include "cli/evm/gateway_state.h"
 #include "cli/evm/known_code.h"
 #include "cli/core/render.h"
+#include "cli/evm/log_search.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -117,11 +118,22 @@ static bool is_wanted(const struct work *w, const struct gateway_state *s)
 	const struct deploy_spec *spec = w->spec;
 
 	if (!hash_equal(&s->members, &w->out->members) ||
-	    s->epoch != spec->epoch || s->binding.nonce != spec->binding.nonce)
+	    s->at.epoch != spec->epoch ||
+	    s->binding.nonce != spec->binding.nonce)
 		return false;
 	if (hash_is_zero(&s->binding.network))
-		return s->next_nonce == 0 && s->last_anchor == 0;
+		return s->at.next_nonce == 0 && s->at.last_anchor == 0;
 	return hash_equal(&s->binding.network, &spec->binding.network);
+}
+
+/* Most probed addresses have no gateway, which a single call shows. */
+static enum err probe_gateway(const struct work *w, struct gateway_state *out)
+{
+	const struct evm_address *at = &w->out->contracts.gateway;
+	const enum err e = chain_client_view(w->client, &out->members, 1, at,
+					     "membersHash()", NULL, w->text);
+
+	return e ? e : gateway_state_read(out, w->client, at, w->text);
 }
 
 /* Whether the payer's transaction of this nonce created contracts for the same
@@ -138,10 +150,10 @@ static enum err look_at_deployment(const struct work *w, uint64_t nonce,
 	*found = false;
 	evm_created_address(&at, evm_key_address(w->spec->payer), nonce);
 	deploy_derive(c, &at);
-	e = gateway_state_read(&state, w->client, &c->gateway, w->text);
+	e = probe_gateway(w, &state);
 	if (e == ERR_CHAIN_CONTRACTS) {
 		derive_earlier(c, &at);
-		e = gateway_state_read(&state, w->client, &c->gateway, w->text);
+		e = probe_gateway(w, &state);
 	}
 	if (!e && (is_wanted(w, &state) ||
 		   evm_address_equal(&c->gateway, &w->spec->in_use))) {
@@ -193,8 +205,8 @@ static enum err find(const struct work *w, bool *found,
 
 /* ---- Since when it is there ---- */
 
-/* Three guesses, for end points with different limits. A guess counts only when
- * the log of the gateway's first initialisation stands there. */
+/* Three guesses for endpoints with different limits, and then a search of all
+ * blocks. A block counts only if it has the gateway's first initialisation. */
 struct search {
 	struct chain_client *client;
 	const struct evm_address *gateway;
@@ -224,29 +236,32 @@ static json_t *gateway_data(const struct search *s)
 	return json_data(s->gateway->b, EVM_ADDRESS_BYTES);
 }
 
+/* A guess ends when the endpoint refuses its range. */
+static void scan_blocks(struct search *s, uint64_t from, uint64_t to,
+			bool is_guess)
+{
+	const struct log_query query = {.contract = *s->gateway,
+					.blocks = to - from + 1};
+	struct log_scan scan;
+
+	if (s->error)
+		return;
+	log_scan_init(&scan, &query, to);
+	if (is_guess)
+		log_search_step(&scan, s->client);
+	if (!is_guess || scan.state == LOG_SCAN_WAITING)
+		log_search_run(&scan, s->client);
+	if (is_guess && scan.outages > 0)
+		s->error = err_set(s->text, ERR_CHAIN_UNREACHABLE, "%s",
+				   scan.problem.text);
+	s->found = scan.deployment_block;
+	s->tx = scan.deployment_tx;
+	log_list_fini(&scan.found);
+}
+
 static void look_in(struct search *s, uint64_t from, uint64_t to)
 {
-	static const char EVENT[] = "Initialized(uint64)";
-	static const struct hash FIRST = {.b = {[HASH_BYTES - 1] = 1}};
-	struct hash topic, version;
-	json_t *logs, *log;
-	uint64_t block;
-
-	keccak256(&topic, EVENT, strlen(EVENT));
-	logs = ask(s, "eth_getLogs",
-		   json_pack("[{sos[o]soso}]", "address", gateway_data(s),
-			     "topics", json_data(topic.b, HASH_BYTES),
-			     "fromBlock", json_quantity(from), "toBlock",
-			     json_quantity(to)));
-	log = json_array_get(logs, 0);
-	if (json_read_data(version.b, HASH_BYTES,
-			   json_object_get(log, "data")) &&
-	    hash_equal(&version, &FIRST) &&
-	    json_read_quantity(&block, json_object_get(log, "blockNumber")) &&
-	    json_read_data(s->tx.b, HASH_BYTES,
-			   json_object_get(log, "transactionHash")))
-		s->found = block;
-	json_decref(logs);
+	scan_blocks(s, from, to, true);
 }
 
 static uint64_t first_that(struct search *s,
@@ -306,8 +321,7 @@ static void look_by_time(struct search *s)
 
 	if (chain_client_word(s->client, &word, s->gateway, "heard()", &unused))
 		return;
-	for (size_t i = HASH_BYTES - sizeof(s->heard_s); i < HASH_BYTES; i++)
-		s->heard_s = s->heard_s << 8 | word.b[i];
+	s->heard_s = abi_word_number(&word);
 	block = first_that(s, is_since_heard);
 	for (unsigned i = 0;
 	     !s->found && i < SECOND_BLOCKS && i <= s->head - block; i++)
@@ -320,19 +334,15 @@ enum err deploy_find_block(uint64_t *block, struct hash *tx,
 			   struct err_text *text)
 {
 	struct search s = {.client = c, .gateway = gateway, .text = text};
-	json_t *head = NULL;
 
-	s.error = chain_client_ask_fresh(c, &head, "eth_blockNumber",
-					 json_array(), text);
-	if (!s.error && !json_read_quantity(&s.head, head))
-		s.error = err_set(text, ERR_CHAIN_ANSWER,
-				  "unexpected result of eth_blockNumber");
-	json_decref(head);
+	s.error = chain_client_head(c, &s.head, text);
 	look_in(&s, s.head > LOG_BLOCKS ? s.head - LOG_BLOCKS : 0, s.head);
 	if (!s.error && !s.found)
 		look_by_code(&s);
 	if (!s.error && !s.found)
 		look_by_time(&s);
+	if (!s.found)
+		scan_blocks(&s, 0, s.head, false);
 	*block = s.found;
 	*tx = s.tx;
 	return s.error;

@@ -27,7 +27,7 @@ struct deploy_spec {
 	struct chain_terms terms;
 	uint64_t epoch; /* of the first signers */
 	struct chain_binding binding;
-	const struct chain_limit *limits; /* Borrowed. */
+	const struct asset_limit *limits; /* Borrowed. */
 	uint32_t limit_count;
 	struct evm_address safe; /* zeros: an ordinary treasury */
 	/* The gateway that the network uses, whose members may lag behind the

@@ -5,6 +5,7 @@
 #include "chain/values.h"
 #include "cli/core/render.h"
 #include "cli/evm/gateway_state.h"
+#include "cli/evm/log_search.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -136,43 +137,22 @@ static bool has_tokens(struct planning *p, const struct evm_address *who)
 /* Search the recipients of the latest transfers. */
 static bool find_recipient(struct planning *p, struct evm_address *out)
 {
-	static const char EVENT[] = "Transfer(address,address,uint256)";
-	json_t *number = NULL, *logs = NULL;
-	struct err_text unused;
-	struct hash topic;
-	uint64_t head;
+	const struct log_query query = {
+		.contract = p->found->contracts.token,
+		.event = {"Transfer(address,address,uint256)"},
+		.count = HOLDERS_MAX,
+		.blocks = HOLDER_BLOCKS,
+	};
+	struct log_list logs;
 	bool found = false;
 
-	keccak256(&topic, EVENT, strlen(EVENT));
-	if (!chain_client_ask(p->client, &number, "eth_blockNumber",
-			      json_array(), &unused) &&
-	    json_read_quantity(&head, number))
-		(void)!chain_client_ask(
-			p->client, &logs, "eth_getLogs",
-			json_pack("[{sos[o]soso}]", "address",
-				  json_data(p->found->contracts.token.b,
-					    EVM_ADDRESS_BYTES),
-				  "topics", json_data(topic.b, HASH_BYTES),
-				  "fromBlock",
-				  json_quantity(head > HOLDER_BLOCKS
-							? head - HOLDER_BLOCKS
-							: 0),
-				  "toBlock", json_quantity(head)),
-			&unused);
-	for (size_t i = 1;
-	     !found && i <= json_array_size(logs) && i <= HOLDERS_MAX; i++) {
-		const json_t *log =
-			json_array_get(logs, json_array_size(logs) - i);
-
-		if (!json_read_data(
-			    topic.b, HASH_BYTES,
-			    json_array_get(json_object_get(log, "topics"), 2)))
-			continue;
-		*out = abi_word_address(&topic);
+	/* Any holder is sufficient, so the list need not be complete. */
+	(void)!log_search(&logs, p->client, &query);
+	for (size_t i = 0; !found && i < logs.count; i++) {
+		*out = abi_word_address(&logs.log[i].topic[2]);
 		found = has_tokens(p, out);
 	}
-	json_decref(number);
-	json_decref(logs);
+	log_list_fini(&logs);
 	return found;
 }
 

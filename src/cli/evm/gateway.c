@@ -7,7 +7,6 @@
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define CALLS_BYTES  (256u << 10)
@@ -147,7 +146,7 @@ void gateway_show_warnings(const json_t *result)
 
 void gateway_note_handover(const struct gateway *g)
 {
-	if (g->state.handover_from_s)
+	if (g->state.safety.handover_from_s)
 		cli_note(g->cli, "a handover to another network is pending and "
 				 "continues; the guards can end it with "
 				 "\"chain oppose\"");
@@ -155,31 +154,28 @@ void gateway_note_handover(const struct gateway *g)
 
 /* ---- Reading ---- */
 
+static enum err invalid_result(const char *function, struct err_text *text)
+{
+	return err_set(text, ERR_CHAIN_CONTRACTS,
+		       "the gateway returned an invalid result for %s",
+		       function);
+}
+
 enum err gateway_terms(struct chain_terms *out, struct chain_client *c,
 		       const struct evm_address *gateway, struct err_text *text)
 {
-	uint8_t selector[ABI_SELECTOR_BYTES];
-	struct bytes said;
-	struct reader r;
-	enum err e;
+	json_t *result;
+	enum err e = chain_client_read(
+		c, &result, view_request(gateway, "terms()", NULL), text);
 
-	abi_selector(selector, "terms()");
-	e = chain_client_read(c, &said, gateway,
-			      (struct bytes){selector, sizeof(selector)}, text);
 	if (e == ERR_CHAIN_REVERTED)
-		return err_set(
+		e = err_set(
 			text, ERR_WRONG_STATE,
 			"the gateway runs the code of the first release, which "
 			"has no policy; upgrade it with \"chain upgrade\"");
-	if (e)
-		return e;
-	memset(out, 0, sizeof(*out));
-	reader_init(&r, said.data, said.size);
-	if (!chain_terms_read(out, &r))
-		e = err_set(
-			text, ERR_CHAIN_CONTRACTS,
-			"the gateway returned an invalid result for terms()");
-	free((void *)said.data);
+	if (!e && !view_terms(out, result))
+		e = invalid_result("terms()", text);
+	json_decref(result);
 	return e;
 }
 
@@ -189,65 +185,37 @@ enum err gateway_vault_is_closed(bool *closed, struct chain_client *c,
 				 const struct evm_address *vault,
 				 struct err_text *text)
 {
-	uint8_t call[ABI_SELECTOR_BYTES + EVM_WORD_BYTES] = {0};
-	struct bytes said;
-	enum err e;
+	const struct hash zero = {{0}};
+	json_t *result;
+	enum err e = chain_client_read(
+		c, &result,
+		view_request_with(vault, "fund(uint256)", &zero, 1, NULL),
+		text);
 
-	abi_selector(call, "fund(uint256)");
-	e = chain_client_read(c, &said, vault,
-			      (struct bytes){call, sizeof(call)}, text);
-	if (!e)
-		free((void *)said.data);
+	json_decref(result);
 	*closed = e == ERR_CHAIN_REVERTED &&
 		  strstr(text->text, "NoStakeOnThisChain");
 	return e == ERR_CHAIN_REVERTED ? ERR_OK : e;
 }
 
-enum err gateway_word(struct gateway *g, struct u256 *out, const char *function,
-		      const struct hash *argument, unsigned index)
-{
-	size_t at = (size_t)index * EVM_WORD_BYTES;
-	struct bytes said;
-	enum err e =
-		chain_client_read(g->client, &said, &g->contracts.gateway,
-				  chain_encode_call(&g->arena, function,
-						    argument, argument ? 1 : 0),
-				  &g->text);
-
-	if (e)
-		return e;
-	if (said.size < at + EVM_WORD_BYTES)
-		e = err_set(&g->text, ERR_CHAIN_CONTRACTS,
-			    "the gateway's result for %s is too short",
-			    function);
-	else
-		memcpy(out->b, said.data + at, EVM_WORD_BYTES);
-	free((void *)said.data);
-	return e;
-}
-
 enum err gateway_number(struct gateway *g, uint64_t *out, const char *function,
 			const struct hash *argument, unsigned index)
 {
-	struct u256 word;
-	struct reader r;
-	enum err e = gateway_word(g, &word, function, argument, index);
+	struct hash words[VIEW_NUMBERS_MAX];
+	enum err e;
 
-	if (e)
-		return e;
-	reader_init(&r, word.b, U256_BYTES);
-	*out = word_read_u64(&r);
-	return r.bad ? err_set(&g->text, ERR_CHAIN_CONTRACTS,
-			       "the gateway's result for %s is too large",
-			       function)
-		     : ERR_OK;
+	assert(index < VIEW_NUMBERS_MAX);
+	e = chain_client_view(g->client, words, index + 1,
+			      &g->contracts.gateway, function, argument,
+			      &g->text);
+	*out = abi_word_number(&words[index]);
+	return e;
 }
 
 enum err gateway_pending_recovery(struct gateway *g, struct chain_takeover *t,
 				  struct hash *members)
 {
-	struct bytes words;
-	struct reader r;
+	json_t *result;
 	enum err e =
 		chain_client_word(g->client, members, &g->contracts.gateway,
 				  "recoveryMembers()", &g->text);
@@ -258,17 +226,12 @@ enum err gateway_pending_recovery(struct gateway *g, struct chain_takeover *t,
 	if (e || g->state.version < GATEWAY_WITH_FREEZE)
 		return e;
 	e = chain_client_read(
-		g->client, &words, &g->contracts.gateway,
-		chain_encode_call(&g->arena, "pendingTakeover()", NULL, 0),
+		g->client, &result,
+		view_request(&g->contracts.gateway, "pendingTakeover()", NULL),
 		&g->text);
-	if (e)
-		return e;
-	reader_init(&r, words.data, words.size);
-	if (!chain_succession_read(&t->network, &t->nonce, &t->guards, &r))
-		e = err_set(&g->text, ERR_CHAIN_CONTRACTS,
-			    "the gateway returned an invalid result for "
-			    "pendingTakeover()");
-	free((void *)words.data);
+	if (!e && !view_takeover(t, result))
+		e = invalid_result("pendingTakeover()", &g->text);
+	json_decref(result);
 	return e;
 }
 
@@ -304,16 +267,13 @@ enum err gateway_require_guard(struct gateway *g, json_t *result)
 static enum err try_call(struct gateway *g, const struct evm_address *from,
 			 struct bytes data)
 {
-	json_t *call = json_object(), *result = NULL;
+	json_t *result;
 	enum err e;
 
 	assert(data.data);
-	json_put(call, "from", json_data(from->b, EVM_ADDRESS_BYTES));
-	json_put(call, "to",
-		 json_data(g->contracts.gateway.b, EVM_ADDRESS_BYTES));
-	json_put(call, "data", json_data(data.data, data.size));
-	e = chain_client_ask(g->client, &result, "eth_call",
-			     json_pack("[os]", call, "latest"), &g->text);
+	e = chain_client_read(
+		g->client, &result,
+		view_call(from, &g->contracts.gateway, data, NULL), &g->text);
 	json_decref(result);
 	return e;
 }

@@ -43,9 +43,7 @@ enum err gateway_vault_is_closed(bool *closed, struct chain_client *c,
 				 const struct evm_address *vault,
 				 struct err_text *text) MUST_USE;
 /* Call a view function with at most one argument (NULL: no argument) and return
- * the EVM word at `index` of its result. */
-enum err gateway_word(struct gateway *g, struct u256 *out, const char *function,
-		      const struct hash *argument, unsigned index) MUST_USE;
+ * the number at `index` of its result, which is below VIEW_NUMBERS_MAX. */
 enum err gateway_number(struct gateway *g, uint64_t *out, const char *function,
 			const struct hash *argument, unsigned index) MUST_USE;
 

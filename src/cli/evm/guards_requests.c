@@ -1,10 +1,8 @@
 #include "cli/evm/guards_requests.h"
 
 #include "base/arena.h"
-#include "chain/values.h"
+#include "cli/evm/log_search.h"
 #include "cli/evm/terms_spec.h"
-
-#include <stdlib.h>
 
 #define LOGS_MAX   16u /* searched for open requests, the latest first */
 #define CALL_BYTES 4096u
@@ -14,43 +12,41 @@ enum err guards_request_read(struct guards_request *out, struct chain_client *c,
 			     const struct chain_group *guards,
 			     struct err_text *text)
 {
-	struct bytes words = {NULL, 0};
-	struct reader reader;
+	uint64_t words[2] = {0};
 	struct arena arena;
+	struct bytes call;
+	json_t *result;
 	enum err e;
 
 	arena_init(&arena, CALL_BYTES);
-	e = chain_client_read(
-		c, &words, gateway,
-		chain_encode_with_group(&arena, "guardsFrom(address[],uint8)",
-					guards),
-		text);
+	call = chain_encode_with_group(&arena, "guardsFrom(address[],uint8)",
+				       guards);
+	e = chain_client_read(c, &result, view_call(NULL, gateway, call, NULL),
+			      text);
 	arena_fini(&arena);
-	if (e)
-		return e;
-	reader_init(&reader, words.data, words.size);
-	out->is_open = word_read_u64(&reader) != 0;
-	out->from_s = word_read_u64(&reader);
-	free((void *)words.data);
-	return reader.bad ? err_set(text, ERR_CHAIN_CONTRACTS,
-				    "the gateway returned an invalid result "
-				    "for guardsFrom()")
-			  : ERR_OK;
+	if (!e && !view_numbers(words, 2, result))
+		e = err_set(text, ERR_CHAIN_CONTRACTS,
+			    "the gateway returned an invalid result for "
+			    "guardsFrom()");
+	json_decref(result);
+	out->is_open = words[0] != 0;
+	out->from_s = words[1];
+	return e;
 }
 
 /* The log's data are an offset, the threshold, a count and the addresses. */
-static bool read_log(struct chain_group *out, const json_t *log)
+static bool read_log(struct chain_group *out, const struct chain_log *log)
 {
 	struct hash needed, count, member;
 
 	*out = (struct chain_group){.count = 0};
-	if (!gateway_log_word(&needed, log, 1) ||
-	    !gateway_log_word(&count, log, 2) ||
+	if (!chain_log_word(&needed, log, 1) ||
+	    !chain_log_word(&count, log, 2) ||
 	    abi_word_number(&count) > CHAIN_GROUP_MAX)
 		return false;
 	out->needed = (uint8_t)abi_word_number(&needed);
 	while (out->count < abi_word_number(&count)) {
-		if (!gateway_log_word(&member, log, 3 + out->count))
+		if (!chain_log_word(&member, log, 3 + out->count))
 			return false;
 		out->member[out->count++] = abi_word_address(&member);
 	}
@@ -80,20 +76,28 @@ enum err guards_requests_put(json_t *result, struct chain_client *c,
 			     const struct gateway_state *state,
 			     struct err_text *text)
 {
-	uint64_t read = 0;
+	const uint64_t count = state->safety.guards_requests;
+	const struct log_query query = {
+		.contract = *gateway,
+		.event = {"GuardsRequested(address[],uint8)"},
+		.count = count < LOGS_MAX ? count : LOGS_MAX,
+	};
+	struct log_list logs;
 	enum err e = ERR_OK;
-	json_t *logs, *list;
+	size_t read = 0;
+	bool complete;
+	json_t *list;
 
-	if (state->guards_requests == 0)
+	if (count == 0)
 		return ERR_OK;
-	logs = gateway_logs(c, gateway, "GuardsRequested(address[],uint8)");
+	complete = log_search(&logs, c, &query) &&
+		   gateway_counters_unchanged(c, gateway, &state->safety);
 	list = json_array();
-	for (size_t i = json_array_size(logs); !e && i-- > 0 && read < LOGS_MAX;
-	     read++) {
+	for (; !e && read < logs.count; read++) {
 		struct guards_request request = {.is_open = false};
 		struct chain_group guards;
 
-		if (!read_log(&guards, json_array_get(logs, i)))
+		if (!read_log(&guards, &logs.log[read]))
 			break;
 		e = guards_request_read(&request, c, gateway, &guards, text);
 		if (!e && request.is_open)
@@ -101,9 +105,9 @@ enum err guards_requests_put(json_t *result, struct chain_client *c,
 	}
 	if (json_array_size(list) > 0)
 		json_put(result, "guards_requests", json_incref(list));
-	if (read < state->guards_requests)
+	if (!complete || read < count)
 		json_put(result, "guards_requests_unread", json_true());
 	json_decref(list);
-	json_decref(logs);
+	log_list_fini(&logs);
 	return e;
 }

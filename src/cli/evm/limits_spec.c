@@ -1,7 +1,7 @@
 #include "cli/evm/limits_spec.h"
 
 #include "cli/core/render.h"
-#include "cli/evm/gateway_state.h"
+#include "cli/evm/log_search.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -197,22 +197,21 @@ static enum err add_logged(struct limits *l, struct chain_client *c,
 			   const struct evm_address *gateway,
 			   struct err_text *text)
 {
-	json_t *logs = gateway_logs(c, gateway, "LimitSet(address,uint256)");
+	const struct log_query query = {.contract = *gateway,
+					.event = {"LimitSet(address,uint256)"}};
+	struct log_list logs;
 	enum err e = ERR_OK;
 
-	l->partial = !logs;
-	for (size_t i = 0; !e && i < json_array_size(logs); i++) {
-		struct evm_address asset;
+	l->partial = !log_search(&logs, c, &query);
+	for (size_t i = logs.count; !e && i-- > 0;) {
+		const struct evm_address asset =
+			abi_word_address(&logs.log[i].topic[1]);
 		struct limit *limit;
-		struct hash topic;
 
-		if (!gateway_log_topic(&topic, json_array_get(logs, i), 1))
-			continue;
-		asset = abi_word_address(&topic);
 		e = add_asset(&limit, l, c, &asset, text);
 		l->partial |= !limit;
 	}
-	json_decref(logs);
+	log_list_fini(&logs);
 	return e;
 }
 

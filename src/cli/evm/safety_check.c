@@ -113,23 +113,24 @@ static void check_control(struct check *c)
 {
 	const struct gateway_state *s = &c->state;
 
-	if (s->frozen_since_s)
+	if (s->safety.frozen_since_s)
 		add_finding(
 			c->findings, "freeze", false,
 			"the guards froze the gateway at %s; nothing is "
 			"paid until \"chain unfreeze\" or \"chain recover\"",
-			show_time(s->frozen_since_s * 1000));
-	if (s->recovery_from_s)
+			show_time(s->safety.frozen_since_s * 1000));
+	if (s->at.recovery_s)
 		add_finding_warning(c->findings, "recovery",
 				    "signers that the recovery set has "
 				    "nominated can take over at %s",
-				    show_time(s->recovery_from_s * 1000));
-	if (s->handover_from_s)
-		add_finding_warning(c->findings, "handover",
-				    "another network can take over at %s; the "
-				    "guards can prevent that with \"chain "
-				    "oppose\"",
-				    show_time(s->handover_from_s * 1000));
+				    show_time(s->at.recovery_s * 1000));
+	if (s->safety.handover_from_s)
+		add_finding_warning(
+			c->findings, "handover",
+			"another network can take over at %s; the "
+			"guards can prevent that with \"chain "
+			"oppose\"",
+			show_time(s->safety.handover_from_s * 1000));
 }
 
 static enum err check_guards_requests(struct check *c)

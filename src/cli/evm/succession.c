@@ -6,9 +6,13 @@
 #include "chain/values.h"
 #include "cli/core/render.h"
 #include "cli/evm/gateway.h"
+#include "cli/evm/log_search.h"
 #include "governance/token_text.h"
 
 #include <stdlib.h>
+
+#define DEPOSITED "Deposited(uint64,bytes32,address,uint64)"
+#define RELEASED  "Released(address,uint64)"
 
 struct genesis_summary {
 	uint64_t time_ms;
@@ -41,24 +45,27 @@ uint64_t succession_genesis_stake(const struct hash *network, const char *file)
 	return read_genesis(&genesis, &s) ? genesis.stake : 0;
 }
 
-/* Backing credits no account, and the successor credits later deposits. */
-static bool is_predecessors_deposit(const json_t *log,
-				    const struct succession *s)
+/* The successor credits later deposits itself. */
+static bool is_earlier_deposit(const struct chain_log *log,
+			       const struct succession *s)
 {
-	struct hash sequence, account;
-
-	return gateway_log_topic(&sequence, log, 1) &&
-	       gateway_log_topic(&account, log, 2) && !hash_is_zero(&account) &&
-	       abi_word_number(&sequence) < s->first_sequence;
+	return chain_log_is(log, DEPOSITED) &&
+	       abi_word_number(&log->topic[1]) < s->first_sequence;
 }
 
-static void raise_to_block(uint64_t *block, const json_t *log)
+/* A deposit without an account only backs existing stake. */
+static bool moves_stake(const struct chain_log *log, const struct succession *s)
 {
-	uint64_t number;
+	return chain_log_is(log, RELEASED) ||
+	       (is_earlier_deposit(log, s) && !hash_is_zero(&log->topic[2]));
+}
 
-	if (json_read_quantity(&number, json_object_get(log, "blockNumber")) &&
-	    number > *block)
-		*block = number;
+/* The search ends at a deposit, because its sequence number reveals omitted
+ * logs. Nothing precedes deposit 0. */
+static bool ends_search(const struct chain_log *log, const void *succession)
+{
+	return is_earlier_deposit(log, succession) &&
+	       (moves_stake(log, succession) || hash_is_zero(&log->topic[1]));
 }
 
 /* The block of the last deposit or release, or 0. Returns false if the RPC
@@ -66,23 +73,27 @@ static void raise_to_block(uint64_t *block, const json_t *log)
 static bool last_movement(uint64_t *block, struct chain_client *client,
 			  const struct succession *s)
 {
-	json_t *deposits = gateway_logs(
-		client, &s->vault, "Deposited(uint64,bytes32,address,uint64)");
-	json_t *releases =
-		gateway_logs(client, &s->vault, "Released(address,uint64)");
-	const bool complete =
-		releases && json_array_size(deposits) >= s->first_sequence;
-	const json_t *log;
-	size_t i;
+	const struct log_query query = {
+		.contract = s->vault,
+		.event = {DEPOSITED, RELEASED},
+		.is_last = ends_search,
+		.context = s,
+	};
+	uint64_t sequence = s->first_sequence;
+	struct log_list logs;
+	bool complete = log_search(&logs, client, &query);
 
 	*block = 0;
-	json_array_foreach (deposits, i, log)
-		if (is_predecessors_deposit(log, s))
-			raise_to_block(block, log);
-	json_array_foreach (releases, i, log)
-		raise_to_block(block, log);
-	json_decref(deposits);
-	json_decref(releases);
+	for (size_t i = 0; i < logs.count; i++) {
+		const struct chain_log *log = &logs.log[i];
+
+		if (is_earlier_deposit(log, s))
+			complete &=
+				abi_word_number(&log->topic[1]) == --sequence;
+		if (*block == 0 && moves_stake(log, s))
+			*block = log->block;
+	}
+	log_list_fini(&logs);
 	return complete;
 }
 

@@ -273,7 +273,7 @@ static void a_contract_is_made_by_its_code_and_arguments(void **state)
 		"2222222222222222222222222222222222222222 01 "
 		"5555555555555555555555555555555555555555 01 01 09");
 	const struct chain_terms terms = some_terms();
-	const struct chain_limit limit = {{.b[19] = CHAIN_ASSET_STAKE},
+	const struct asset_limit limit = {{.b[19] = CHAIN_ASSET_STAKE},
 					  {.b[31] = 9}};
 	const struct chain_deployment deployment = {
 		.implementation = address_of(0x88),
