@@ -51,7 +51,7 @@ static json_t *decimals_value(const json_t *answer)
 {
 	uint64_t decimals;
 
-	return answer_u64(&decimals, answer) && decimals <= DECIMALS_MAX
+	return view_number(&decimals, answer) && decimals <= DECIMALS_MAX
 		       ? json_count(decimals)
 		       : json_null();
 }
@@ -80,22 +80,17 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	json_put(o, "symbol",
 		 symbol_value(json_array_get(answers, ANSWER_SYMBOL)));
 	if (json_array_size(answers) == COIN_ANSWERS &&
-	    answer_u64(&enabled, json_array_get(answers, COIN_MODULE)))
+	    view_number(&enabled, json_array_get(answers, COIN_MODULE)))
 		json_put(o, "module_enabled", json_boolean(enabled != 0));
 	json_put(o, "read_ms", json_u64(clock_wall_ms()));
 	shared_read_end(context, ERR_OK, o);
 }
 
-static json_t *module_query(const struct chain_client *c)
+static json_t *module_query(const struct bridge_chain *c)
 {
-	uint8_t data[ABI_SELECTOR_BYTES + EVM_WORD_BYTES];
-	struct writer w;
-
-	writer_init(&w, data, sizeof(data));
-	abi_write_selector(&w, "isModuleEnabled(address)");
-	word_write_address(&w, &c->config->contracts.treasury);
-	return client_question(NULL, &c->contract_check.safe,
-			       (struct bytes){data, sizeof(data)}, NULL);
+	return view_request_about(&c->contract_check.safe,
+				  "isModuleEnabled(address)",
+				  &c->config->contracts.treasury, NULL);
 }
 
 static void ask(struct shared_read *q, const void *subject)
@@ -106,16 +101,15 @@ static void ask(struct shared_read *q, const void *subject)
 	json_push(questions, effect_question(held, NULL));
 	if (held->kind == EFFECT_TOKENS) {
 		json_push(questions,
-			  client_question_of(&held->at, "decimals()", NULL));
-		json_push(questions,
-			  client_question_of(&held->at, "symbol()", NULL));
+			  view_request(&held->at, "decimals()", NULL));
+		json_push(questions, view_request(&held->at, "symbol()", NULL));
 	} else if (!evm_address_is_zero(&q->client->contract_check.safe)) {
 		json_push(questions, module_query(q->client));
 	}
 	chain_rpc_each(q->client->rpc, questions, on_answers, q);
 }
 
-enum err balance_get(struct chain_client *c, json_t **result,
+enum err balance_get(struct bridge_chain *c, json_t **result,
 		     const struct evm_address *token)
 {
 	bool is_coin = evm_address_is_zero(token);

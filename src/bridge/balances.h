@@ -7,11 +7,11 @@
 
 #include <jansson.h>
 
-struct chain_client;
+struct bridge_chain;
 struct evm_address;
 
 /* As shared_read_get. */
-enum err balance_get(struct chain_client *c, json_t **result,
+enum err balance_get(struct bridge_chain *c, json_t **result,
 		     const struct evm_address *token) MUST_USE;
 
 #endif

@@ -6,31 +6,21 @@
 #define BCAI_BRIDGE_BINDING_H
 
 #include "base/error.h"
-#include "crypto/hash.h"
 
-#include <jansson.h>
+#include <stdbool.h>
+#include <stdint.h>
 
-struct chain_client;
+struct bridge_chain;
 
-/* The network to which a gateway belongs. All zeros if it is not bound. */
-struct gateway_binding {
-	struct hash network;
-	bool salted;
-	uint64_t first_nonce;
-	uint64_t first_sequence;
-	uint64_t first_total;
-};
-
-bool binding_read(struct gateway_binding *out, const json_t *answer);
 /* Check that c->binding belongs to this network and matches the state. */
-enum err binding_check(const struct chain_client *c,
+enum err binding_check(const struct bridge_chain *c,
 		       struct err_text *text) MUST_USE;
 /* Check that a gateway with these counters starts where the state expects. */
-enum err binding_check_unused(const struct chain_client *c, uint64_t epoch,
+enum err binding_check_unused(const struct bridge_chain *c, uint64_t epoch,
 			      uint64_t next_nonce, uint64_t last_anchor,
 			      struct err_text *text) MUST_USE;
 /* Whether the gateway can verify a signature that is salted with this network's
  * genesis hash. */
-bool binding_is_ours(const struct chain_client *c);
+bool binding_is_ours(const struct bridge_chain *c);
 
 #endif

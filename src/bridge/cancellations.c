@@ -29,7 +29,7 @@ static bool needs_newer_gateway(const struct chain_task *t)
 	const uint64_t version = head_version(t->client);
 
 	return t->requires_true && version != 0 &&
-	       version < GATEWAY_SAFEGUARDS && relay_has_turn(t) &&
+	       version < GATEWAY_WITH_FREEZE && relay_has_turn(t) &&
 	       !relay_is_met(t);
 }
 
@@ -42,13 +42,13 @@ bool cancellation_is_needed(const struct chain_task *t)
 /* The other reasons for cancelling are excluded as follows: a veto is possible
  * only before certification, a foreign chain batch is never certified, and an
  * early cancellation has a certificate of its own. */
-bool batch_may_outlive_deadline(const struct chain_client *c,
+bool batch_may_outlive_deadline(const struct bridge_chain *c,
 				const struct chain_batch *b)
 {
 	const uint64_t now_s =
 		ledger_last_block(c->main->host.ledger)->time_ms / 1000;
 
-	return c->head.version >= GATEWAY_SAFEGUARDS && b->cancelling &&
+	return c->head.version >= GATEWAY_WITH_FREEZE && b->cancelling &&
 	       (b->certified || b->closed) && !b->cancel_certified &&
 	       now_s > b->deadline_s;
 }

@@ -8,12 +8,12 @@
 #include <stdbool.h>
 
 struct chain_batch;
-struct chain_client;
+struct bridge_chain;
 struct chain_task;
 
 /* Whether a chain batch is being cancelled only because of its deadline, which
  * does not apply if the gateway has already delayed it. */
-bool batch_may_outlive_deadline(const struct chain_client *c,
+bool batch_may_outlive_deadline(const struct bridge_chain *c,
 				const struct chain_batch *b);
 /* Whether this validator should sign the cancellation of the chain batch of a
  * CHAIN_BATCH task, although the state does not require it. */

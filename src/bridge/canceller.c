@@ -48,7 +48,7 @@ static void on_votes(void *context, enum err e, const json_t *answers,
 	     i++) {
 		const bool is_time = i % 2 == 0;
 
-		if (!answer_u64(&value, json_array_get(answers, i)))
+		if (!view_number(&value, json_array_get(answers, i)))
 			kind = CANCELLER_UNKNOWN;
 		else if (value != 0 &&
 			 (!is_time || value + CLOCK_LAG_S >= b->made_ms / 1000))
@@ -57,66 +57,54 @@ static void on_votes(void *context, enum err e, const json_t *answers,
 	finish(k, kind);
 }
 
-static bool read_terms(struct chain_terms *out, const json_t *answer)
-{
-	struct bytes raw;
-	struct reader r;
-	bool valid;
-
-	if (!json_read_bytes(&raw, answer))
-		return false;
-	reader_init(&r, raw.data, raw.size);
-	valid = chain_terms_read(out, &r);
-	free((void *)(uintptr_t)raw.data);
-	return valid;
-}
-
 static void on_terms(void *context, enum err e, const json_t *answer,
 		     const char *data, const struct err_text *text)
 {
 	struct canceller *k = context;
-	struct chain_client *c = k->client;
+	struct bridge_chain *c = k->client;
 	const struct evm_address *gateway = &c->config->contracts.gateway;
 	struct chain_terms terms;
 	json_t *questions;
 
 	(void)data;
 	(void)text;
-	if (e != ERR_OK || !read_terms(&terms, answer)) {
+	if (e != ERR_OK || !view_terms(&terms, answer)) {
 		finish(k, CANCELLER_UNKNOWN);
 		return;
 	}
-	questions = json_pack(
-		"[o]", client_question_of(gateway, "stoppedUpTo()", NULL));
+	questions =
+		json_pack("[o]", view_request(gateway, "stoppedUpTo()", NULL));
 	for (uint32_t i = 0; i < terms.guards.count; i++) {
 		const struct evm_address *guard = &terms.guards.member[i];
+		const struct hash vote[] = {abi_number_word(k->nonce),
+					    abi_address_word(guard)};
 
 		json_array_append_new(
-			questions, client_question_about(
-					   gateway, "stopping(uint64,address)",
-					   &k->nonce, guard));
-		json_array_append_new(
 			questions,
-			client_question_about(gateway, "stoppingAll(address)",
-					      NULL, guard));
+			view_request_with(gateway, "stopping(uint64,address)",
+					  vote, 2, NULL));
+		json_array_append_new(questions,
+				      view_request_about(gateway,
+							 "stoppingAll(address)",
+							 guard, NULL));
 	}
 	chain_rpc_each(c->rpc, questions, on_votes, k);
 }
 
 static void check_votes(struct canceller *k)
 {
-	struct chain_client *c = k->client;
+	struct bridge_chain *c = k->client;
 
 	/* Guards respond to the alert with stopAll(), which is a vote. */
 	if (theft_was_found_in(c, k->block))
 		finish(k, CANCELLER_CERTIFICATE);
 	/* With version 3, the end of a freeze cancels without such votes. */
-	else if (k->has_stop_vote || c->head.version >= GATEWAY_SAFEGUARDS)
+	else if (k->has_stop_vote || c->head.version >= GATEWAY_WITH_FREEZE)
 		finish(k, CANCELLER_GUARDS);
 	else
 		client_ask(c,
-			   client_question_of(&c->config->contracts.gateway,
-					      "terms()", NULL),
+			   view_request(&c->config->contracts.gateway,
+					"terms()", NULL),
 			   on_terms, k);
 }
 
@@ -124,7 +112,7 @@ static void on_transaction(void *context, enum err e, const json_t *tx,
 			   const char *data, const struct err_text *text)
 {
 	struct canceller *k = context;
-	struct chain_client *c = k->client;
+	struct bridge_chain *c = k->client;
 	const struct evm_address *gateway = &c->config->contracts.gateway;
 	struct evm_address to;
 	struct bytes input;

@@ -10,11 +10,11 @@
 
 #include "crypto/hash.h"
 
-struct chain_client;
+struct bridge_chain;
 
 /* The search for whoever cancelled a chain batch at the gateway. */
 struct canceller {
-	struct chain_client *client;
+	struct bridge_chain *client;
 	uint64_t nonce;
 	uint64_t block;
 	struct hash tx;

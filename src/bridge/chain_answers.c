@@ -28,7 +28,7 @@
 
 #define TELL_AFTER_MS 10000u /* a moment's trouble is none */
 
-static struct chain_client *find_client(struct mainchain *m, uint64_t chain)
+static struct bridge_chain *find_client(struct mainchain *m, uint64_t chain)
 {
 	for (unsigned i = 0; m && i < m->count; i++) {
 		if (m->clients[i].config->chain_id == chain)
@@ -39,7 +39,7 @@ static struct chain_client *find_client(struct mainchain *m, uint64_t chain)
 
 /* --- Chains --- */
 
-static void say_closed(struct err_text *out, const struct chain_client *c)
+static void say_closed(struct err_text *out, const struct bridge_chain *c)
 {
 	const struct payload word = {.kind = PAYLOAD_CHAIN_WORD,
 				     .chain_word.chain = c->config->chain_id};
@@ -53,7 +53,7 @@ static void say_closed(struct err_text *out, const struct chain_client *c)
 }
 
 /* The head is not looked at while the contracts are wrong. */
-static uint64_t gateway_epoch(const struct chain_client *c)
+static uint64_t gateway_epoch(const struct bridge_chain *c)
 {
 	return c->head.seen_ms > 0 && c->contract_check.good
 		       ? c->head.at.epoch
@@ -62,7 +62,7 @@ static uint64_t gateway_epoch(const struct chain_client *c)
 
 /* What was settled under a version in which validators could not change is
  * signed by nobody else. */
-static bool is_gone(const struct chain_client *c)
+static bool is_gone(const struct bridge_chain *c)
 {
 	const struct governance *g = client_governance(c);
 	const struct chain_batch *b =
@@ -74,7 +74,7 @@ static bool is_gone(const struct chain_client *c)
 	       !governance_batch_again(g, b->chain, b->nonce, &kind, &digest);
 }
 
-static void say_lost(struct err_text *out, const struct chain_client *c)
+static void say_lost(struct err_text *out, const struct bridge_chain *c)
 {
 	if (is_gone(c))
 		err_set(out, ERR_CHAIN_CONTRACTS,
@@ -92,7 +92,7 @@ static void say_lost(struct err_text *out, const struct chain_client *c)
 }
 
 /* What is wrong with what the chain tells. */
-static void say_unseen(struct err_text *out, const struct chain_client *c)
+static void say_unseen(struct err_text *out, const struct bridge_chain *c)
 {
 	/* Without a reading the next three may be long over. */
 	if (reading_problem(c, out))
@@ -112,7 +112,7 @@ static void say_unseen(struct err_text *out, const struct chain_client *c)
 }
 
 /* What keeps the chain from being used; payer and vault are told apart. */
-static void say_problem(char out[ERR_TEXT_BYTES], const struct chain_client *c)
+static void say_problem(char out[ERR_TEXT_BYTES], const struct bridge_chain *c)
 {
 	struct chain_rpc_status rpc;
 	struct err_text text = {""};
@@ -150,7 +150,7 @@ static void say_problem(char out[ERR_TEXT_BYTES], const struct chain_client *c)
 }
 
 static void show_safeguards(struct admin_chain *out,
-			    const struct chain_client *c)
+			    const struct bridge_chain *c)
 {
 	struct err_text text;
 
@@ -171,7 +171,7 @@ static void show_safeguards(struct admin_chain *out,
 		memcpy(out->deposits_refused, text.text, ERR_TEXT_BYTES);
 }
 
-static void show_client(struct admin_chain *out, const struct chain_client *c)
+static void show_client(struct admin_chain *out, const struct bridge_chain *c)
 {
 	struct chain_rpc_status rpc;
 
@@ -219,7 +219,7 @@ size_t mainchain_chains(const struct mainchain *m, struct admin_chain *out,
 
 /* Return the reason why the chain is unhealthy, or NULL. The result may point
  * into `seen` or `text`. */
-static const char *complaint(const struct chain_client *c,
+static const char *complaint(const struct bridge_chain *c,
 			     const struct admin_chain *seen,
 			     struct err_text *text)
 {
@@ -234,7 +234,7 @@ static const char *complaint(const struct chain_client *c,
 	return unbacked_problem(c, text) ? text->text : NULL;
 }
 
-void client_tell(struct chain_client *c)
+void client_tell(struct bridge_chain *c)
 {
 	uint64_t now = clock_mono_ms();
 	enum client_trouble trouble = TROUBLE_NONE;
@@ -333,7 +333,7 @@ size_t mainchain_health(const struct mainchain *m, struct admin_check *out,
 _Static_assert(CONFIG_CHAINS_MAX <= METRIC_CHAINS_MAX, "a series for each");
 
 static void measure_client(struct readings *out, size_t i,
-			   const struct chain_client *c)
+			   const struct bridge_chain *c)
 {
 	char coins[U256_DECIMAL_BYTES];
 	struct admin_chain seen;
@@ -381,7 +381,7 @@ void mainchain_measure(const struct mainchain *m, struct readings *out)
 uint64_t mainchain_held_until_ms(const struct mainchain *m, uint32_t proposal)
 {
 	for (unsigned i = 0; m && i < m->count; i++) {
-		const struct chain_client *c = &m->clients[i];
+		const struct bridge_chain *c = &m->clients[i];
 
 		for (const struct chain_task *t = c->tasks; t; t = t->next) {
 			if (t->kind != CHAIN_BATCH ||
@@ -401,7 +401,7 @@ uint64_t mainchain_held_until_ms(const struct mainchain *m, uint32_t proposal)
 static void say_why_it_waits(char out[ERR_TEXT_BYTES],
 			     const struct chain_task *t)
 {
-	const struct chain_client *c = t->client;
+	const struct bridge_chain *c = t->client;
 	const uint64_t rotation_s = rotation_delayed_until_s(c);
 	char span[SPAN_BYTES];
 
@@ -430,7 +430,7 @@ static void say_why_it_waits(char out[ERR_TEXT_BYTES],
 bool mainchain_relay(struct mainchain *m, uint64_t chain, enum chain_kind kind,
 		     uint64_t number, struct admin_relay *out)
 {
-	struct chain_client *c = find_client(m, chain);
+	struct bridge_chain *c = find_client(m, chain);
 	const struct chain_task *t = c ? task_find(c, kind, number) : NULL;
 	struct chain_sent_info info;
 
@@ -460,7 +460,7 @@ bool mainchain_relay(struct mainchain *m, uint64_t chain, enum chain_kind kind,
 }
 
 /* What is settled is sent again only when the chain has lost it. */
-static enum err find_task(struct chain_task **out, struct chain_client *c,
+static enum err find_task(struct chain_task **out, struct bridge_chain *c,
 			  uint64_t nonce, struct err_text *text)
 {
 	const struct chain_batch *b = governance_batch(
@@ -487,7 +487,7 @@ static enum err find_task(struct chain_task **out, struct chain_client *c,
 enum err mainchain_relay_now(struct mainchain *m, uint64_t chain,
 			     uint64_t nonce, struct err_text *text)
 {
-	struct chain_client *c = find_client(m, chain);
+	struct bridge_chain *c = find_client(m, chain);
 	struct chain_task *t = NULL;
 	enum err e;
 
@@ -520,7 +520,7 @@ enum err mainchain_relay_now(struct mainchain *m, uint64_t chain,
 enum err mainchain_object(struct mainchain *m, uint64_t chain, uint64_t nonce,
 			  struct err_text *text)
 {
-	struct chain_client *c = find_client(m, chain);
+	struct bridge_chain *c = find_client(m, chain);
 	struct chain_task *t = c ? task_find(c, CHAIN_BATCH, nonce) : NULL;
 
 	if (!c || mainchain_seat(c->main) == UINT32_MAX ||
@@ -557,7 +557,7 @@ enum err mainchain_object(struct mainchain *m, uint64_t chain, uint64_t nonce,
 void mainchain_simulate(struct mainchain *m, uint64_t chain,
 			const struct chain_batch_data *batch, uint64_t ticket)
 {
-	struct chain_client *c = find_client(m, chain);
+	struct bridge_chain *c = find_client(m, chain);
 
 	if (c)
 		simulate_begin(c, batch, ticket);
@@ -572,7 +572,7 @@ enum err mainchain_simulate_shared(struct mainchain *m, struct json_t **out,
 				   const struct chain_batch_data *batch,
 				   bool is_proposed, struct err_text *text)
 {
-	struct chain_client *c = find_client(m, chain);
+	struct bridge_chain *c = find_client(m, chain);
 
 	return c ? simulate_shared(c, out, batch, is_proposed, text)
 		 : err_set(text, ERR_NO_MAIN_CHAIN,
@@ -582,7 +582,7 @@ enum err mainchain_simulate_shared(struct mainchain *m, struct json_t **out,
 enum err mainchain_balance(struct mainchain *m, struct json_t **out,
 			   uint64_t chain, const struct evm_address *token)
 {
-	struct chain_client *c = find_client(m, chain);
+	struct bridge_chain *c = find_client(m, chain);
 
 	return c ? balance_get(c, out, token) : ERR_NO_MAIN_CHAIN;
 }

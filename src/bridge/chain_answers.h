@@ -2,9 +2,9 @@
 #ifndef BCAI_BRIDGE_CHAIN_ANSWERS_H
 #define BCAI_BRIDGE_CHAIN_ANSWERS_H
 
-struct chain_client;
+struct bridge_chain;
 
 /* Log the chain's problem if it persists, and its resolution. */
-void client_tell(struct chain_client *c);
+void client_tell(struct bridge_chain *c);
 
 #endif

@@ -145,7 +145,7 @@ bool chain_keys_is_replaced(const struct mainchain *m)
 	return is_current_signer(m, own);
 }
 
-uint32_t chain_keys_place(const struct chain_client *c, uint64_t epoch)
+uint32_t chain_keys_place(const struct bridge_chain *c, uint64_t epoch)
 {
 	struct evm_address address;
 	uint32_t place =
@@ -166,7 +166,7 @@ bool chain_keys_sign_with(struct evm_signature *out, const struct mainchain *m,
 	return true;
 }
 
-bool chain_keys_sign(struct evm_signature *out, const struct chain_client *c,
+bool chain_keys_sign(struct evm_signature *out, const struct bridge_chain *c,
 		     uint64_t epoch, const struct hash *digest)
 {
 	const struct evm_key *key = NULL;
@@ -425,7 +425,7 @@ static uint64_t seen_epoch(const struct mainchain *m,
 			   const struct chain_state *state)
 {
 	for (unsigned i = 0; i < m->count; i++) {
-		const struct chain_client *c = &m->clients[i];
+		const struct bridge_chain *c = &m->clients[i];
 
 		if (c->config->chain_id == state->id &&
 		    c->head.at.epoch > state->first_epoch)

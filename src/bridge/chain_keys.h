@@ -10,7 +10,7 @@
 #include "admin/admin.h"
 #include "crypto/evm.h"
 
-struct chain_client;
+struct bridge_chain;
 struct chain_keys;
 struct mainchain;
 struct readings;
@@ -38,7 +38,7 @@ const struct evm_address *chain_keys_linked(const struct mainchain *m);
 bool chain_keys_is_replaced(const struct mainchain *m);
 /* This validator's index among the signers of that gateway epoch; UINT32_MAX if
  * it is not among them or lacks the key. */
-uint32_t chain_keys_place(const struct chain_client *c, uint64_t epoch);
+uint32_t chain_keys_place(const struct bridge_chain *c, uint64_t epoch);
 /* Sign with the current key or a retired key. Returns false while the key's
  * token has not returned the signature; the caller tries again at its next
  * evaluation. */
@@ -47,7 +47,7 @@ bool chain_keys_sign_with(struct evm_signature *out, const struct mainchain *m,
 			  const struct hash *digest) MUST_USE;
 /* The same with the key of that gateway epoch, in which the validator must have
  * a place. */
-bool chain_keys_sign(struct evm_signature *out, const struct chain_client *c,
+bool chain_keys_sign(struct evm_signature *out, const struct bridge_chain *c,
 		     uint64_t epoch, const struct hash *digest) MUST_USE;
 
 /* Fill in the row "chain keys" of `health`. Returns false, and leaves `out`

@@ -40,7 +40,7 @@ static const char *kind_name(enum chain_kind kind)
 	return "";
 }
 
-struct chain_task *task_find(const struct chain_client *c, enum chain_kind kind,
+struct chain_task *task_find(const struct bridge_chain *c, enum chain_kind kind,
 			     uint64_t number)
 {
 	struct chain_task *t = c->tasks;
@@ -114,7 +114,7 @@ bool task_is_certified(const struct chain_task *t)
 				      : task_batch(t)->cancel_certified;
 }
 
-bool task_is_wanted(const struct chain_client *c, enum chain_kind kind,
+bool task_is_wanted(const struct bridge_chain *c, enum chain_kind kind,
 		    uint64_t number)
 {
 	const struct governance *g = client_governance(c);
@@ -314,11 +314,11 @@ static bool is_looked_at(struct chain_task *t)
 	}
 	if (t->size.too_large || follows_emergency(t))
 		return false;
-	if (t->requires_true && head_version(t->client) < GATEWAY_SAFEGUARDS) {
+	if (t->requires_true && head_version(t->client) < GATEWAY_WITH_FREEZE) {
 		err_set(&t->problem, ERR_CHAIN_CONTRACTS,
 			"not signed: a call must return true, which only "
 			"gateway version %u can check; see \"chain upgrade\"",
-			GATEWAY_SAFEGUARDS);
+			GATEWAY_WITH_FREEZE);
 		return false;
 	}
 	if (t->dry_run.state == DRY_RUN_NONE)
@@ -400,7 +400,7 @@ void task_set_step(struct chain_task *t, enum relay_step step)
 	hash_bytes(&t->goal, "bcai-gov/chain-goal/1", name, sizeof(name));
 }
 
-static struct chain_task *add(struct chain_client *c, enum chain_kind kind,
+static struct chain_task *add(struct bridge_chain *c, enum chain_kind kind,
 			      uint64_t number)
 {
 	struct chain_task **at = &c->tasks, *t;
@@ -432,7 +432,7 @@ static bool requires_true(const struct chain_task *t)
 	return required;
 }
 
-static void ensure(struct chain_client *c, enum chain_kind kind,
+static void ensure(struct bridge_chain *c, enum chain_kind kind,
 		   uint64_t number)
 {
 	struct chain_task *t;
@@ -447,7 +447,7 @@ static void ensure(struct chain_client *c, enum chain_kind kind,
 		 kind == CHAIN_ROTATE ? "relayed" : "signed");
 }
 
-struct chain_task *task_of_lost(struct chain_client *c,
+struct chain_task *task_of_lost(struct bridge_chain *c,
 				const struct chain_batch *b,
 				struct err_text *text)
 {
@@ -470,7 +470,7 @@ struct chain_task *task_of_lost(struct chain_client *c,
 
 /* Once the deadline of a lost chain batch has passed, only its cancellation can
  * fill the nonce. Continue the operator's retry with that. */
-static void switch_lost(struct chain_client *c)
+static void switch_lost(struct bridge_chain *c)
 {
 	for (struct chain_task **at = &c->tasks; *at; at = &(*at)->next) {
 		struct chain_task *t = *at;
@@ -488,7 +488,7 @@ static void switch_lost(struct chain_client *c)
 	}
 }
 
-static void update(struct chain_client *c, const struct chain_state *state)
+static void update(struct bridge_chain *c, const struct chain_state *state)
 {
 	const struct governance *g = client_governance(c);
 	struct chain_task **at = &c->tasks;
@@ -521,7 +521,7 @@ static void update(struct chain_client *c, const struct chain_state *state)
 		       governance_anchor_at(g, anchors - 1)->data.height);
 }
 
-void tasks_look(struct chain_client *c)
+void tasks_look(struct bridge_chain *c)
 {
 	if (mainchain_seat(c->main) == UINT32_MAX)
 		return;
@@ -540,7 +540,7 @@ void tasks_look(struct chain_client *c)
 	}
 }
 
-void tasks_free(struct chain_client *c)
+void tasks_free(struct bridge_chain *c)
 {
 	while (c->tasks) {
 		struct chain_task *t = c->tasks;

@@ -16,7 +16,7 @@
 #include "governance/payload.h"
 
 struct arena;
-struct chain_client;
+struct bridge_chain;
 struct lost_batch;
 
 /* The size of an arena for task_call_data(). */
@@ -24,7 +24,7 @@ struct lost_batch;
 
 /* A message that validators sign and relay to the gateway. */
 struct chain_task {
-	struct chain_client *client;
+	struct bridge_chain *client;
 	enum chain_kind kind;
 	uint64_t number;
 	struct hash goal;	/* names it for the sender */
@@ -50,9 +50,9 @@ struct chain_task {
 };
 
 /* Create and remove tasks to match the state, and sign those that are due. */
-void tasks_look(struct chain_client *c);
-void tasks_free(struct chain_client *c);
-struct chain_task *task_find(const struct chain_client *c, enum chain_kind kind,
+void tasks_look(struct bridge_chain *c);
+void tasks_free(struct bridge_chain *c);
+struct chain_task *task_find(const struct bridge_chain *c, enum chain_kind kind,
 			     uint64_t number);
 /* The call data for the gateway; `data` is NULL if a part is missing. */
 struct bytes task_call_data(const struct chain_task *t, struct arena *arena);
@@ -76,11 +76,11 @@ const struct chain_batch *task_batch(const struct chain_task *t);
 /* The signatures collected for the task. */
 const struct chain_signatures *task_signed(const struct chain_task *t);
 /* Whether the state has that item pending. */
-bool task_is_wanted(const struct chain_client *c, enum chain_kind kind,
+bool task_is_wanted(const struct bridge_chain *c, enum chain_kind kind,
 		    uint64_t number);
 /* The task for a chain batch that the chain has lost, which is kept while the
  * node runs. NULL if its actions cannot be read. */
-struct chain_task *task_of_lost(struct chain_client *c,
+struct chain_task *task_of_lost(struct bridge_chain *c,
 				const struct chain_batch *b,
 				struct err_text *text);
 /* Whether the task has enough signatures. */

@@ -104,7 +104,7 @@ static enum err check_key(const struct mainchain *m, struct err_text *text)
 		       ours, theirs);
 }
 
-static void say_word(struct chain_client *c, uint32_t seat)
+static void say_word(struct bridge_chain *c, uint32_t seat)
 {
 	const struct governance *g = client_governance(c);
 	const struct chain_state *state = client_state(c);
@@ -166,51 +166,45 @@ static json_t *code_question(const struct evm_address *address)
 			 json_data(address->b, EVM_ADDRESS_BYTES), "latest");
 }
 
-static bool has_safe(const struct chain_client *c)
+static bool has_safe(const struct bridge_chain *c)
 {
 	return !evm_address_is_zero(&c->contract_check.safe);
 }
 
-static json_t *questions(const struct chain_client *client)
+static json_t *questions(const struct bridge_chain *client)
 {
 	const struct chain_contracts *c = &client->config->contracts;
 	json_t *list = json_array();
 
 	for (unsigned i = 0; i < ASK_MEMBERS; i++)
 		json_array_append_new(list, code_question(contract(c, i)));
-	json_array_append_new(
-		list, client_question_of(&c->gateway, "membersHash()", NULL));
 	json_array_append_new(list,
-			      client_question_of(&c->gateway, "epoch()", NULL));
-	json_array_append_new(
-		list, client_question_of(&c->gateway, "treasury()", NULL));
+			      view_request(&c->gateway, "membersHash()", NULL));
+	json_array_append_new(list, view_request(&c->gateway, "epoch()", NULL));
 	json_array_append_new(list,
-			      client_question_of(&c->gateway, "vault()", NULL));
-	json_array_append_new(
-		list, client_question_of(&c->gateway, "parameters()", NULL));
+			      view_request(&c->gateway, "treasury()", NULL));
+	json_array_append_new(list, view_request(&c->gateway, "vault()", NULL));
 	json_array_append_new(list,
-			      client_question_of(&c->vault, "token()", NULL));
-	json_array_append_new(
-		list, client_question_of(&c->gateway, "binding()", NULL));
+			      view_request(&c->gateway, "parameters()", NULL));
+	json_array_append_new(list, view_request(&c->vault, "token()", NULL));
+	json_array_append_new(list,
+			      view_request(&c->gateway, "binding()", NULL));
 	if (client->payer)
 		json_array_append_new(
 			list, code_question(evm_key_address(client->payer)));
 	if (!client->contract_check.safe_known)
 		json_array_append_new(
-			list, client_question_of(&c->treasury, "safe()", NULL));
+			list, view_request(&c->treasury, "safe()", NULL));
 	if (has_safe(client))
 		json_array_append_new(
-			list,
-			client_question_about(&client->contract_check.safe,
-					      "isModuleEnabled(address)", NULL,
-					      &c->gateway));
+			list, view_request_about(&client->contract_check.safe,
+						 "isModuleEnabled(address)",
+						 &c->gateway, NULL));
 	if (!client_is_open(client)) {
 		json_array_append_new(
-			list,
-			client_question_of(&c->gateway, "nextNonce()", NULL));
+			list, view_request(&c->gateway, "nextNonce()", NULL));
 		json_array_append_new(
-			list,
-			client_question_of(&c->gateway, "lastAnchor()", NULL));
+			list, view_request(&c->gateway, "lastAnchor()", NULL));
 	}
 	return list;
 }
@@ -235,7 +229,7 @@ static enum err first_error(const json_t *answers, struct err_text *text)
 
 /* Read the payer's code, and the treasury's Safe or its module. Returns the
  * position of the next result. */
-static size_t read_optional(struct chain_client *c, const json_t *answers)
+static size_t read_optional(struct bridge_chain *c, const json_t *answers)
 {
 	struct contract_check *check = &c->contract_check;
 	uint8_t word[EVM_WORD_BYTES];
@@ -249,7 +243,7 @@ static size_t read_optional(struct chain_client *c, const json_t *answers)
 	if (has_safe(c)) {
 		uint64_t enabled;
 
-		if (answer_u64(&enabled, json_array_get(answers, at)))
+		if (view_number(&enabled, json_array_get(answers, at)))
 			check->gateway_is_module = enabled != 0;
 		return at + 1;
 	}
@@ -262,23 +256,23 @@ static size_t read_optional(struct chain_client *c, const json_t *answers)
 	return at + 1;
 }
 
-static enum err check_binding(struct chain_client *c, const json_t *answers,
+static enum err check_binding(struct bridge_chain *c, const json_t *answers,
 			      struct err_text *text)
 {
-	if (!binding_read(&c->binding, json_array_get(answers, ASK_BINDING)))
+	if (!view_binding(&c->binding, json_array_get(answers, ASK_BINDING)))
 		return err_set(text, ERR_CHAIN_ANSWER,
 			       "gateway: invalid binding in the response");
 	return binding_check(c, text);
 }
 
-static enum err check_unused(const struct chain_client *c,
+static enum err check_unused(const struct bridge_chain *c,
 			     const json_t *answers, size_t at,
 			     struct err_text *text)
 {
 	uint64_t next_nonce, last_anchor;
 
-	if (!answer_u64(&next_nonce, json_array_get(answers, at)) ||
-	    !answer_u64(&last_anchor, json_array_get(answers, at + 1)))
+	if (!view_number(&next_nonce, json_array_get(answers, at)) ||
+	    !view_number(&last_anchor, json_array_get(answers, at + 1)))
 		return err_set(text, ERR_CHAIN_ANSWER,
 			       "gateway: invalid counters in the response");
 	return binding_check_unused(c, c->contract_check.epoch, next_nonce,
@@ -331,7 +325,7 @@ static enum err check_bound(const struct chain_contracts *c,
 }
 
 /* One is enough to go and ask. */
-static enum err say_unlinked(const struct chain_client *c,
+static enum err say_unlinked(const struct bridge_chain *c,
 			     struct err_text *text)
 {
 	const struct governance *g = client_governance(c);
@@ -354,7 +348,7 @@ static enum err say_unlinked(const struct chain_client *c,
 		       count, key);
 }
 
-static enum err check_members(struct chain_client *c, const json_t *answers,
+static enum err check_members(struct bridge_chain *c, const json_t *answers,
 			      struct err_text *text)
 {
 	struct hash signers;
@@ -362,7 +356,7 @@ static enum err check_members(struct chain_client *c, const json_t *answers,
 
 	if (!governance_members_fixed(client_governance(c), NULL))
 		return say_unlinked(c, text);
-	if (!answer_u64(&epoch, json_array_get(answers, ASK_EPOCH)) ||
+	if (!view_number(&epoch, json_array_get(answers, ASK_EPOCH)) ||
 	    !json_read_data(signers.b, HASH_BYTES,
 			    json_array_get(answers, ASK_MEMBERS)))
 		return err_set(text, ERR_CHAIN_ANSWER,
@@ -385,7 +379,7 @@ static enum err check_members(struct chain_client *c, const json_t *answers,
 /* --- Contact --- */
 
 /* Without it this node signs and reports all the same. */
-static void open_sender(struct chain_client *c)
+static void open_sender(struct bridge_chain *c)
 {
 	char journal[FILE_PATH_BYTES], name[EVM_ADDRESS_TEXT_BYTES + 8];
 	char address[EVM_ADDRESS_TEXT_BYTES];
@@ -412,7 +406,7 @@ static void open_sender(struct chain_client *c)
 		err_set(&c->unsent, e, "relaying is disabled: %s", text.text);
 }
 
-static void look_later(struct chain_client *c, bool soon)
+static void look_later(struct bridge_chain *c, bool soon)
 {
 	uint64_t most_ms = IDLE_TURNS * c->config->stagger_ms;
 
@@ -424,7 +418,7 @@ static void look_later(struct chain_client *c, bool soon)
 				   most_ms);
 }
 
-static void note(struct chain_client *c, enum err e,
+static void note(struct bridge_chain *c, enum err e,
 		 const struct err_text *text)
 {
 	struct contract_check *contract_check = &c->contract_check;
@@ -456,7 +450,7 @@ static void note(struct chain_client *c, enum err e,
 static void on_answers(void *context, enum err e, const json_t *answers,
 		       const char *data, const struct err_text *said)
 {
-	struct chain_client *c = context;
+	struct bridge_chain *c = context;
 	struct err_text text = {""};
 	const bool had_safe = has_safe(c);
 	size_t counters_at = 0;
@@ -502,7 +496,7 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	mainchain_look(c->main);
 }
 
-static bool fits_state(struct chain_client *c)
+static bool fits_state(struct bridge_chain *c)
 {
 	const struct chain_state *state = client_state(c);
 	struct err_text text = {""};
@@ -519,7 +513,7 @@ static bool fits_state(struct chain_client *c)
 }
 
 /* What was missing may be there as soon as another one has linked. */
-static void note_links(struct chain_client *c)
+static void note_links(struct bridge_chain *c)
 {
 	struct chain_member members[LIMIT_VALIDATORS];
 	uint32_t count =
@@ -530,7 +524,7 @@ static void note_links(struct chain_client *c)
 	c->contract_check.members = count;
 }
 
-void contract_check_look(struct chain_client *c)
+void contract_check_look(struct bridge_chain *c)
 {
 	struct mainchain *m = c->main;
 	uint32_t seat = mainchain_seat(m);

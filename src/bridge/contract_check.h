@@ -6,7 +6,7 @@
 #include "base/error.h"
 #include "crypto/evm.h"
 
-struct chain_client;
+struct bridge_chain;
 struct mainchain;
 
 /* Whether the contracts on the chain match the configuration. */
@@ -27,7 +27,7 @@ struct contract_check {
 	bool gateway_is_module;	 /* of that Safe */
 };
 
-void contract_check_look(struct chain_client *c);
+void contract_check_look(struct bridge_chain *c);
 /* Whether the signers were fixed without this validator's address. It then
  * reports and relays, but does not sign. */
 bool mainchain_is_late(const struct mainchain *m);

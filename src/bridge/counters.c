@@ -39,14 +39,8 @@ static bool read_hash(struct hash *out, const json_t *header)
 static json_t *tokens_question(const struct chain_contracts *contracts,
 			       const uint64_t *block)
 {
-	uint8_t data[ABI_SELECTOR_BYTES + EVM_WORD_BYTES];
-	struct writer w;
-
-	writer_init(&w, data, sizeof(data));
-	abi_write_selector(&w, "balanceOf(address)");
-	word_write_address(&w, &contracts->vault);
-	return client_question(NULL, &contracts->token,
-			       (struct bytes){data, sizeof(data)}, block);
+	return view_request_about(&contracts->token, "balanceOf(address)",
+				  &contracts->vault, block);
 }
 
 /* Convert a balance to whole micro-tokens, and saturate at 64 bits. */
@@ -83,7 +77,7 @@ static bool read_optional(struct reading *r, const json_t *answers, size_t *at)
 	}
 	if (r->has_safety) {
 		answer = json_array_get(answers, (*at)++);
-		r->has_safety = safety_read(&r->safety, answer);
+		r->has_safety = view_safety(&r->safety, answer);
 		if (chain_result_error(answer, NULL) == ERR_CHAIN_REFUSED)
 			return false;
 	}
@@ -107,7 +101,7 @@ static void fail(struct reading *r, enum reading_state back, enum err e,
 static void on_header(void *context, enum err e, const json_t *header,
 		      const char *data, const struct err_text *text)
 {
-	struct chain_client *c = context;
+	struct bridge_chain *c = context;
 	struct reading *r = &c->reading;
 	struct hash hash;
 
@@ -135,17 +129,17 @@ static bool is_unexplained(const struct reading *before,
 static void on_counts(void *context, enum err e, const json_t *answers,
 		      const char *data, const struct err_text *text)
 {
-	struct reading *r = &((struct chain_client *)context)->reading;
+	struct reading *r = &((struct bridge_chain *)context)->reading;
 	const json_t *header = json_array_get(answers, ASK_HEADER);
 	const struct reading before = *r;
 	size_t at = ASK_OPTIONAL;
 
 	(void)data;
 	if (e != ERR_OK || !read_hash(&r->hash, header) ||
-	    !answer_u64(&r->total, json_array_get(answers, ASK_TOTAL)) ||
-	    !answer_u64(&r->deposits, json_array_get(answers, ASK_SEQUENCE)) ||
+	    !view_number(&r->total, json_array_get(answers, ASK_TOTAL)) ||
+	    !view_number(&r->deposits, json_array_get(answers, ASK_SEQUENCE)) ||
 	    !read_optional(r, answers, &at) ||
-	    !standing_read(&r->gateway, answers, at)) {
+	    !view_standing(&r->gateway, answers, at)) {
 		fail(r, READING_NONE, e, answers, text);
 		return;
 	}
@@ -164,7 +158,7 @@ static void on_counts(void *context, enum err e, const json_t *answers,
 static void on_number(void *context, enum err e, const json_t *number,
 		      const char *data, const struct err_text *text)
 {
-	struct chain_client *c = context;
+	struct bridge_chain *c = context;
 	const struct evm_address *vault = &c->config->contracts.vault;
 	struct reading *r = &c->reading;
 	json_t *questions;
@@ -179,27 +173,26 @@ static void on_number(void *context, enum err e, const json_t *number,
 	/* Earlier counters may be those of a predecessor network. */
 	if (c->range.uncertain && r->block < c->range.owned_by)
 		r->block = c->range.owned_by;
-	questions = json_pack(
-		"[o,o,o]", header_question(r->block),
-		client_question_of(vault, "total()", &r->block),
-		client_question_of(vault, "nextSequence()", &r->block));
+	questions = json_pack("[o,o,o]", header_question(r->block),
+			      view_request(vault, "total()", &r->block),
+			      view_request(vault, "nextSequence()", &r->block));
 	r->has_tokens = client_is_main(c);
 	if (r->has_tokens)
 		json_array_append_new(
 			questions,
 			tokens_question(&c->config->contracts, &r->block));
-	r->has_safety = c->head.version >= GATEWAY_SAFEGUARDS;
+	r->has_safety = c->head.version >= GATEWAY_WITH_FREEZE;
 	if (r->has_safety)
 		json_array_append_new(
-			questions,
-			client_question_of(&c->config->contracts.gateway,
-					   "safety()", &r->block));
-	standing_ask(questions, c, &r->block);
+			questions, view_request(&c->config->contracts.gateway,
+						"safety()", &r->block));
+	view_add_standing(questions, &c->config->contracts.gateway,
+			  c->head.at.has_terms, &r->block);
 	chain_rpc_each(c->rpc, questions, on_counts, c);
 }
 
 /* Read again soon after a change or a mismatch, and rarely otherwise. */
-static bool is_due(const struct chain_client *c)
+static bool is_due(const struct bridge_chain *c)
 {
 	const struct reading *r = &c->reading;
 	uint64_t stagger_ms = c->config->stagger_ms;
@@ -216,7 +209,7 @@ static bool is_due(const struct chain_client *c)
 						   : stagger_ms);
 }
 
-static void conclude(struct chain_client *c)
+static void conclude(struct bridge_chain *c)
 {
 	struct reading *r = &c->reading;
 
@@ -232,7 +225,7 @@ static void conclude(struct chain_client *c)
 	enter(r, READING_NONE);
 }
 
-void reading_look(struct chain_client *c)
+void reading_look(struct bridge_chain *c)
 {
 	struct reading *r = &c->reading;
 	uint64_t waited_ms = clock_mono_ms() - r->since_ms;
@@ -272,7 +265,7 @@ void reading_look(struct chain_client *c)
 	}
 }
 
-bool reading_problem(const struct chain_client *c, struct err_text *text)
+bool reading_problem(const struct bridge_chain *c, struct err_text *text)
 {
 	return failures_last(&c->head.failures, "cannot read the gateway",
 			     text) ||

@@ -10,7 +10,7 @@
 #include "bridge/gateway_head.h"
 #include "crypto/hash.h"
 
-struct chain_client;
+struct bridge_chain;
 struct err_text;
 
 /* The contracts as of one block. */
@@ -41,7 +41,7 @@ struct bygone {
 	uint32_t withdrawals; /* the first so many were released or returned */
 };
 
-void reading_look(struct chain_client *c);
-bool reading_problem(const struct chain_client *c, struct err_text *text);
+void reading_look(struct bridge_chain *c);
+bool reading_problem(const struct bridge_chain *c, struct err_text *text);
 
 #endif

@@ -60,7 +60,7 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	(void)data;
 	(void)text;
 	t->hold.asking = false;
-	if (e != ERR_OK || !answer_words(wait, 3, json_array_get(answers, 0)) ||
+	if (e != ERR_OK || !view_numbers(wait, 3, json_array_get(answers, 0)) ||
 	    !json_read_data(digest.b, HASH_BYTES, json_array_get(answers, 1)) ||
 	    (!t->lost && !task_is_wanted(t->client, t->kind, t->number)))
 		return;
@@ -81,14 +81,10 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 
 static json_t *question(const struct chain_task *t, const char *function)
 {
-	uint8_t data[ABI_SELECTOR_BYTES + EVM_WORD_BYTES];
-	struct writer w;
+	const struct hash nonce = abi_number_word(t->number);
 
-	writer_init(&w, data, sizeof(data));
-	abi_write_selector(&w, function);
-	word_write_u64(&w, t->number);
-	return client_question(NULL, &t->client->config->contracts.gateway,
-			       (struct bytes){data, sizeof(data)}, NULL);
+	return view_request_with(&t->client->config->contracts.gateway,
+				 function, &nonce, 1, NULL);
 }
 
 /* A request for other guards survives if the guards stop its chain batch, and
@@ -108,7 +104,7 @@ static bool may_be_stopped(const struct chain_task *t)
 {
 	return t->kind == CHAIN_BATCH && t->step == RELAY_HELD &&
 	       t->hold.epoch != 0 &&
-	       t->client->head.version >= GATEWAY_SAFEGUARDS;
+	       t->client->head.version >= GATEWAY_WITH_FREEZE;
 }
 
 /* No view function shows either condition, so the call is simulated. */
@@ -124,9 +120,8 @@ static void ask_whether_accepted(json_t *questions, const struct chain_task *t)
 	if (data.data)
 		json_array_append_new(
 			questions,
-			client_question(NULL,
-					&t->client->config->contracts.gateway,
-					data, NULL));
+			view_call(NULL, &t->client->config->contracts.gateway,
+				  data, NULL));
 	arena_fini(&arena);
 }
 
@@ -150,7 +145,7 @@ bool hold_is_known(struct chain_task *t)
 
 void hold_look(struct chain_task *t)
 {
-	struct chain_client *c = t->client;
+	struct bridge_chain *c = t->client;
 	uint64_t again_ms =
 		chain_rpc_pace(c->rpc, AGAIN_TURNS * c->config->stagger_ms);
 	json_t *questions;

@@ -19,14 +19,14 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 		       const char *data, const struct err_text *text)
 {
 	struct chain_task *t = context;
-	struct chain_client *c = t->client;
+	struct bridge_chain *c = t->client;
 	char span[SPAN_BYTES];
 	uint64_t until_s;
 
 	(void)data;
 	(void)text;
 	t->hold.asking = false;
-	if (e != ERR_OK || !answer_u64(&until_s, json_array_get(answers, 0)))
+	if (e != ERR_OK || !view_number(&until_s, json_array_get(answers, 0)))
 		return;
 	t->hold.may_settle = json_is_string(json_array_get(answers, 1));
 	if (t->hold.may_settle)
@@ -45,23 +45,18 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 static json_t *question(const struct chain_task *t)
 {
 	struct chain_member members[LIMIT_VALIDATORS];
-	uint8_t data[ABI_SELECTOR_BYTES + EVM_WORD_BYTES];
-	struct writer w;
 	struct hash hash;
 
 	chain_members_hash(
 		&hash, members,
 		gateway_members(t->client, t->number, members, NULL, NULL));
-	writer_init(&w, data, sizeof(data));
-	abi_write_selector(&w, "rotationFrom(bytes32)");
-	word_write_hash(&w, &hash);
-	return client_question(NULL, &t->client->config->contracts.gateway,
-			       (struct bytes){data, sizeof(data)}, NULL);
+	return view_request_with(&t->client->config->contracts.gateway,
+				 "rotationFrom(bytes32)", &hash, 1, NULL);
 }
 
 void rotation_hold_look(struct chain_task *t)
 {
-	struct chain_client *c = t->client;
+	struct bridge_chain *c = t->client;
 	const uint64_t again_ms =
 		chain_rpc_pace(c->rpc, AGAIN_TURNS * c->config->stagger_ms);
 	struct arena arena;
@@ -78,12 +73,12 @@ void rotation_hold_look(struct chain_task *t)
 	t->hold.asking = true;
 	t->hold.asked_ms = clock_mono_ms();
 	arena_init(&arena, TASK_CALL_BYTES);
-	chain_rpc_each(c->rpc,
-		       json_pack("[o,o]", question(t),
-				 client_question(
-					 NULL, &c->config->contracts.gateway,
-					 rotation_completion(t, &arena), NULL)),
-		       on_answers, t);
+	chain_rpc_each(
+		c->rpc,
+		json_pack("[o,o]", question(t),
+			  view_call(NULL, &c->config->contracts.gateway,
+				    rotation_completion(t, &arena), NULL)),
+		on_answers, t);
 	arena_fini(&arena);
 }
 
@@ -108,7 +103,7 @@ struct bytes rotation_completion(const struct chain_task *t,
 	return (struct bytes){data, size};
 }
 
-uint64_t rotation_delayed_until_s(const struct chain_client *c)
+uint64_t rotation_delayed_until_s(const struct bridge_chain *c)
 {
 	const struct chain_task *t =
 		task_find(c, CHAIN_ROTATE, c->head.at.epoch + 1);

@@ -8,7 +8,7 @@
 #include "base/bytes.h"
 
 struct arena;
-struct chain_client;
+struct bridge_chain;
 struct chain_task;
 
 /* As hold_look(), for a rotation. */
@@ -17,6 +17,6 @@ void rotation_hold_look(struct chain_task *t);
 struct bytes rotation_completion(const struct chain_task *t,
 				 struct arena *arena);
 /* When the delay of this network's rotation ends; 0 if none is delayed. */
-uint64_t rotation_delayed_until_s(const struct chain_client *c);
+uint64_t rotation_delayed_until_s(const struct bridge_chain *c);
 
 #endif

@@ -8,7 +8,7 @@
 #include "bridge/vault_check.h"
 #include "governance/token_text.h"
 
-bool unbacked_problem(const struct chain_client *c, struct err_text *text)
+bool unbacked_problem(const struct bridge_chain *c, struct err_text *text)
 {
 	char amount[TOKEN_TEXT_BYTES];
 	uint64_t unbacked;
@@ -27,7 +27,7 @@ bool unbacked_problem(const struct chain_client *c, struct err_text *text)
 	return true;
 }
 
-bool deposits_refused(const struct chain_client *c, struct err_text *text)
+bool deposits_refused(const struct bridge_chain *c, struct err_text *text)
 {
 	const struct chain_state *state = client_state(c);
 

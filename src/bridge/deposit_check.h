@@ -5,12 +5,12 @@
 
 #include <stdbool.h>
 
-struct chain_client;
+struct bridge_chain;
 struct err_text;
 
 /* Whether unbacked stake can withdraw what other accounts deposit. */
-bool unbacked_problem(const struct chain_client *c, struct err_text *text);
+bool unbacked_problem(const struct bridge_chain *c, struct err_text *text);
 /* Whether a deposit would be unsafe now. */
-bool deposits_refused(const struct chain_client *c, struct err_text *text);
+bool deposits_refused(const struct bridge_chain *c, struct err_text *text);
 
 #endif

@@ -106,14 +106,14 @@ json_t *dry_run_question(const struct chain_batch_data *batch,
 
 	arena_init(&arena, CALL_BYTES);
 	data = chain_encode_run(&arena, batch);
-	question = client_question(gateway, gateway, data, NULL);
+	question = view_call(gateway, gateway, data, NULL);
 	arena_fini(&arena);
 	return question;
 }
 
 void dry_run_ask(struct chain_task *t)
 {
-	struct chain_client *c = t->client;
+	struct bridge_chain *c = t->client;
 	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct chain_batch_data batch;
 	uint8_t *memory;

@@ -14,7 +14,7 @@
 #include <stdlib.h>
 
 struct effect_check {
-	struct chain_client *client;
+	struct bridge_chain *client;
 	uint64_t nonce;
 	struct effect effects[LIMIT_EXECUTED_ACTIONS];
 	uint32_t count;
@@ -120,7 +120,7 @@ static void drop_circular(struct effect_check *b)
 	b->count = kept;
 }
 
-void effect_check_begin(struct chain_client *c,
+void effect_check_begin(struct bridge_chain *c,
 			const struct payload_chain_report *r)
 {
 	const uint64_t nonce = r->number, block = r->block;

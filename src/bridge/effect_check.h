@@ -2,11 +2,11 @@
 #ifndef BCAI_BRIDGE_EFFECT_CHECK_H
 #define BCAI_BRIDGE_EFFECT_CHECK_H
 
-struct chain_client;
+struct bridge_chain;
 struct payload_chain_report;
 
 /* Start the check for the report of an executed chain batch. */
-void effect_check_begin(struct chain_client *c,
+void effect_check_begin(struct bridge_chain *c,
 			const struct payload_chain_report *r);
 
 #endif

@@ -5,16 +5,13 @@
 #include "chain/abi.h"
 #include "chain/call_result.h"
 #include "chain/values.h"
+#include "chain/views.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define MICRO_TOKEN UINT64_C(1000000000000) /* least units: 18 decimals */
-
-/* Where a proxy keeps the address of its code (EIP-1967). */
-#define CODE_SLOT                                                              \
-	"0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc"
 
 /* --- What a call does --- */
 
@@ -252,15 +249,14 @@ json_t *effect_call(const struct effect *e)
 
 json_t *effect_question(const struct effect *e, const uint64_t *block)
 {
-	json_t *when = block ? json_quantity(*block) : json_string("latest");
+	json_t *when;
 
+	if (e->kind == EFFECT_CODE)
+		return view_request_implementation(&e->at, block);
+	when = block ? json_quantity(*block) : json_string("latest");
 	if (e->kind == EFFECT_COINS)
 		return json_pack("[s,[o,o]]", "eth_getBalance",
 				 json_data(e->who.b, EVM_ADDRESS_BYTES), when);
-	if (e->kind == EFFECT_CODE)
-		return json_pack("[s,[o,s,o]]", "eth_getStorageAt",
-				 json_data(e->at.b, EVM_ADDRESS_BYTES),
-				 CODE_SLOT, when);
 	return json_pack("[s,[o,o]]", "eth_call", effect_call(e), when);
 }
 

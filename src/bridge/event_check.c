@@ -13,7 +13,7 @@ static bool is_settled_by(const struct chain_batch *b, uint64_t block)
 	       b->settled.block <= block;
 }
 
-static void pass_bygone(struct chain_client *c, uint64_t block)
+static void pass_bygone(struct bridge_chain *c, uint64_t block)
 {
 	const struct governance *g = client_governance(c);
 	struct bygone *b = &c->bygone;
@@ -28,7 +28,7 @@ static void pass_bygone(struct chain_client *c, uint64_t block)
 
 /* Count the chain batches settled by `block`. They do not settle in nonce
  * order: emergencies settle early and delayed ones late. */
-static uint64_t count_settled(struct chain_client *c, uint64_t block)
+static uint64_t count_settled(struct bridge_chain *c, uint64_t block)
 {
 	const struct governance *g = client_governance(c);
 	const struct chain_state *state = client_state(c);
@@ -49,7 +49,7 @@ static uint64_t lower(uint64_t a, uint64_t b)
 /* Return the block from which to read the logs again. Until the counters have
  * matched once since start-up, the stored mark may be past a missing event, so
  * start no later than the last settled event. */
-static uint64_t first_block(const struct chain_client *c, bool batch,
+static uint64_t first_block(const struct bridge_chain *c, bool batch,
 			    bool deposit)
 {
 	const struct governance *g = client_governance(c);
@@ -68,7 +68,7 @@ static uint64_t first_block(const struct chain_client *c, bool batch,
 	return from;
 }
 
-bool event_check_compare(struct chain_client *c, const struct reading *r)
+bool event_check_compare(struct bridge_chain *c, const struct reading *r)
 {
 	const struct chain_state *state = client_state(c);
 	uint64_t settled = count_settled(c, r->block);

@@ -10,11 +10,11 @@
 
 #include <stdbool.h>
 
-struct chain_client;
+struct bridge_chain;
 struct reading;
 
 /* Compare the events with a finalised reading. Returns true if the state has
  * settled exactly what the reading counts. */
-bool event_check_compare(struct chain_client *c, const struct reading *r);
+bool event_check_compare(struct bridge_chain *c, const struct reading *r);
 
 #endif

@@ -29,7 +29,7 @@ struct bytes foreign_reason(uint8_t out[CHAIN_REASON_BYTES],
 	return (struct bytes){out, w.size};
 }
 
-bool foreign_problem(const struct chain_client *c, struct err_text *text)
+bool foreign_problem(const struct bridge_chain *c, struct err_text *text)
 {
 	if (c->foreign.epoch == 0 || !keys_still_count(c, c->foreign.epoch))
 		return false;
@@ -40,7 +40,7 @@ bool foreign_problem(const struct chain_client *c, struct err_text *text)
 	return true;
 }
 
-static void note(struct chain_client *c, uint64_t nonce, uint64_t epoch)
+static void note(struct bridge_chain *c, uint64_t nonce, uint64_t epoch)
 {
 	struct foreign *f = &c->foreign;
 	struct err_text text;
@@ -56,14 +56,14 @@ static void note(struct chain_client *c, uint64_t nonce, uint64_t epoch)
 	client_alert(c, "keys-stolen", 0);
 }
 
-void foreign_note(struct chain_client *c, uint64_t nonce)
+void foreign_note(struct bridge_chain *c, uint64_t nonce)
 {
 	note(c, nonce, gateway_signing_epoch(c));
 }
 
 /* Return the gateway epoch whose keys signed a foreign chain batch of the
  * state. While a rotation is delayed, that is the epoch before the state's. */
-static uint64_t epoch_of(const struct chain_client *c,
+static uint64_t epoch_of(const struct bridge_chain *c,
 			 const struct chain_batch *b)
 {
 	const struct governance *g = client_governance(c);
@@ -87,13 +87,13 @@ static uint64_t epoch_of(const struct chain_client *c,
 }
 
 /* A disconnected node considers itself in sync for a few seconds. */
-bool foreign_is_sure(const struct chain_client *c, uint64_t seen_ms)
+bool foreign_is_sure(const struct bridge_chain *c, uint64_t seen_ms)
 {
 	return ledger_last_block(c->main->host.ledger)->time_ms >= seen_ms ||
 	       clock_wall_ms() >= seen_ms + CUT_OFF_MS;
 }
 
-void foreign_look(struct chain_client *c)
+void foreign_look(struct bridge_chain *c)
 {
 	const struct chain_state *state = client_state(c);
 	struct foreign *f = &c->foreign;

@@ -12,7 +12,7 @@
 #include "bridge/observations.h"
 #include "governance/payload.h"
 
-struct chain_client;
+struct bridge_chain;
 struct err_text;
 struct hash;
 
@@ -26,14 +26,14 @@ struct foreign {
 	struct observation stored; /* of these two */
 };
 
-void foreign_look(struct chain_client *c);
+void foreign_look(struct bridge_chain *c);
 /* The gateway took another chain batch under that nonce than the state has. */
-void foreign_note(struct chain_client *c, uint64_t nonce);
+void foreign_note(struct bridge_chain *c, uint64_t nonce);
 /* Whether the state is recent enough to include a chain batch that was seen
  * finalised at the wall-clock time `seen_ms`. */
-bool foreign_is_sure(const struct chain_client *c, uint64_t seen_ms);
+bool foreign_is_sure(const struct bridge_chain *c, uint64_t seen_ms);
 /* Whether the keys that signed a foreign chain batch still form a quorum. */
-bool foreign_problem(const struct chain_client *c, struct err_text *text);
+bool foreign_problem(const struct bridge_chain *c, struct err_text *text);
 /* The failure reason for a chain batch whose nonce was taken by `digest`. */
 struct bytes foreign_reason(uint8_t out[CHAIN_REASON_BYTES],
 			    const struct hash *digest);

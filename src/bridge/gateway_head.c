@@ -5,101 +5,30 @@
 #include "base/span.h"
 #include "bridge/contract_calls.h"
 #include "bridge/mainchain.h"
-#include "chain/abi.h"
-#include "chain/values.h"
 
 #include <inttypes.h>
-#include <string.h>
 
-#define STANDING_WORDS 7u
-#define SAFETY_WORDS   4u
-#define IDLE_TURNS     8u /* times stagger_ms between polls, at most */
-
-/* --- Request and response --- */
-
-void standing_ask(json_t *questions, const struct chain_client *c,
-		  const uint64_t *block)
-{
-	static const char *const FUNCTIONS[] = {"standing()", "nextNonce()",
-						"lastAnchor()", "epoch()"};
-	/* An earlier block may have the code of the first release. */
-	unsigned count = !c->head.at.has_terms ? 4 : block ? 2 : 1;
-
-	for (unsigned i = 0; i < count; i++)
-		json_array_append_new(
-			questions,
-			client_question_of(&c->config->contracts.gateway,
-					   FUNCTIONS[i], block));
-}
-
-static bool read_first_release(struct gateway_standing *out,
-			       const json_t *answers, size_t at)
-{
-	if (!answer_u64(&out->next_nonce, json_array_get(answers, at + 1)))
-		return false;
-	out->settled = out->next_nonce;
-	if (json_array_size(answers) == at + 2)
-		return chain_result_error(json_array_get(answers, at), NULL) ==
-		       ERR_CHAIN_REVERTED;
-	return answer_u64(&out->last_anchor, json_array_get(answers, at + 2)) &&
-	       answer_u64(&out->epoch, json_array_get(answers, at + 3));
-}
-
-bool standing_read(struct gateway_standing *out, const json_t *answers,
-		   size_t at)
-{
-	uint64_t word[STANDING_WORDS];
-
-	memset(out, 0, sizeof(*out));
-	if (!answer_words(word, STANDING_WORDS, json_array_get(answers, at)))
-		return read_first_release(out, answers, at);
-	*out = (struct gateway_standing){
-		.has_terms = true,
-		.next_nonce = word[0],
-		.last_anchor = word[1],
-		.epoch = word[2],
-		.settled = word[3],
-		.held = word[4],
-		.recovery_s = word[5],
-		.time_s = word[6],
-	};
-	return true;
-}
-
-bool safety_read(struct gateway_safety *out, const json_t *answer)
-{
-	uint64_t word[SAFETY_WORDS];
-
-	if (!answer_words(word, SAFETY_WORDS, answer))
-		return false;
-	*out = (struct gateway_safety){
-		.frozen_since_s = word[0],
-		.handover_from_s = word[1],
-		.rotations_held = word[2],
-		.guards_requests = word[3],
-	};
-	return true;
-}
+#define IDLE_TURNS 8u /* times stagger_ms between polls, at most */
 
 /* --- State changes --- */
 
 /* Only a chain batch can upgrade the gateway. */
-uint64_t head_version(const struct chain_client *c)
+uint64_t head_version(const struct bridge_chain *c)
 {
-	return c->head.version >= GATEWAY_SAFEGUARDS ||
+	return c->head.version >= GATEWAY_WITH_FREEZE ||
 			       c->head.version_settled == c->head.at.settled
 		       ? c->head.version
 		       : 0;
 }
 
-const char *head_time_left(char out[SPAN_BYTES], const struct chain_client *c,
+const char *head_time_left(char out[SPAN_BYTES], const struct bridge_chain *c,
 			   uint64_t until_s)
 {
 	return span_text(
 		out, clock_span_ms(c->head.at.time_s * 1000, until_s * 1000));
 }
 
-static bool recovery_problem(const struct chain_client *c,
+static bool recovery_problem(const struct bridge_chain *c,
 			     struct err_text *text)
 {
 	char span[SPAN_BYTES];
@@ -118,7 +47,7 @@ static bool recovery_problem(const struct chain_client *c,
 	return true;
 }
 
-static bool freeze_problem(const struct chain_client *c, struct err_text *text)
+static bool freeze_problem(const struct bridge_chain *c, struct err_text *text)
 {
 	if (c->head.safety.frozen_since_s == 0)
 		return false;
@@ -130,7 +59,7 @@ static bool freeze_problem(const struct chain_client *c, struct err_text *text)
 	return true;
 }
 
-static bool handover_problem(const struct chain_client *c,
+static bool handover_problem(const struct bridge_chain *c,
 			     struct err_text *text)
 {
 	char span[SPAN_BYTES];
@@ -144,20 +73,20 @@ static bool handover_problem(const struct chain_client *c,
 	return true;
 }
 
-bool head_problem(const struct chain_client *c, struct err_text *text)
+bool head_problem(const struct bridge_chain *c, struct err_text *text)
 {
 	return recovery_problem(c, text) || freeze_problem(c, text) ||
 	       handover_problem(c, text);
 }
 
-static void alarm_for(const struct chain_client *c, const char *kind,
+static void alarm_for(const struct bridge_chain *c, const char *kind,
 		      const struct err_text *text)
 {
 	log_error(CHAIN, "ALARM: %s: %s", c->name, text->text);
 	client_alert(c, kind, 0);
 }
 
-static void take_safety(struct chain_client *c,
+static void take_safety(struct bridge_chain *c,
 			const struct gateway_safety *now)
 {
 	const struct gateway_safety before = c->head.safety;
@@ -182,7 +111,7 @@ static void take_safety(struct chain_client *c,
 		alarm_for(c, "handover-begun", &text);
 }
 
-static void take(struct chain_client *c, const struct gateway_standing *now,
+static void take(struct bridge_chain *c, const struct gateway_standing *now,
 		 const struct gateway_safety *safety)
 {
 	const struct gateway_standing before = c->head.at;
@@ -211,13 +140,13 @@ static void take(struct chain_client *c, const struct gateway_standing *now,
 
 /* The version was requested before the counters, so it is at least as recent as
  * the counters of the previous response. */
-static bool take_version(struct chain_client *c,
+static bool take_version(struct bridge_chain *c,
 			 const struct gateway_standing *now,
 			 const json_t *answer)
 {
-	uint64_t version = 1;
+	uint64_t version;
 
-	if (now->has_terms && !answer_u64(&version, answer))
+	if (!view_version(&version, now, answer))
 		return false;
 	/* An upgrade may have bound the gateway. */
 	if (c->head.version != 0 && version != c->head.version)
@@ -230,7 +159,7 @@ static bool take_version(struct chain_client *c,
 static void on_answers(void *context, enum err e, const json_t *answers,
 		       const char *data, const struct err_text *text)
 {
-	struct chain_client *c = context;
+	struct bridge_chain *c = context;
 	struct gateway_head *h = &c->head;
 	const json_t *safety_answer = json_array_get(answers, h->asks_version);
 	const size_t standing_at = (size_t)h->asks_version + h->asks_safety;
@@ -239,11 +168,11 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 
 	(void)data;
 	h->asking = false;
-	if (e == ERR_OK && standing_read(&now, answers, standing_at) &&
+	if (e == ERR_OK && view_standing(&now, answers, standing_at) &&
 	    (!h->asks_version ||
 	     take_version(c, &now, json_array_get(answers, 0))) &&
-	    (h->version < GATEWAY_SAFEGUARDS ||
-	     safety_read(&safety, safety_answer))) {
+	    (h->version < GATEWAY_WITH_FREEZE ||
+	     view_safety(&safety, safety_answer))) {
 		h->failures.count = 0;
 		take(c, &now, &safety);
 		return;
@@ -262,7 +191,7 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 
 /* --- Scheduling --- */
 
-static void ask_after(struct chain_client *c, uint64_t interval_ms)
+static void ask_after(struct bridge_chain *c, uint64_t interval_ms)
 {
 	const struct evm_address *gateway = &c->config->contracts.gateway;
 	json_t *questions;
@@ -278,26 +207,24 @@ static void ask_after(struct chain_client *c, uint64_t interval_ms)
 	c->head.asked_ms = clock_mono_ms();
 	c->head.asks_version = head_version(c) == 0;
 	c->head.asks_safety =
-		c->head.asks_version || c->head.version >= GATEWAY_SAFEGUARDS;
+		c->head.asks_version || c->head.version >= GATEWAY_WITH_FREEZE;
 	questions = json_array();
 	if (c->head.asks_version)
-		json_array_append_new(
-			questions,
-			client_question_of(gateway, "version()", NULL));
+		json_array_append_new(questions,
+				      view_request(gateway, "version()", NULL));
 	if (c->head.asks_safety)
-		json_array_append_new(
-			questions,
-			client_question_of(gateway, "safety()", NULL));
-	standing_ask(questions, c, NULL);
+		json_array_append_new(questions,
+				      view_request(gateway, "safety()", NULL));
+	view_add_standing(questions, gateway, c->head.at.has_terms, NULL);
 	chain_rpc_each(c->rpc, questions, on_answers, c);
 }
 
-void head_stir(struct chain_client *c)
+void head_stir(struct bridge_chain *c)
 {
 	c->head.stirred_ms = clock_mono_ms();
 }
 
-void head_look(struct chain_client *c)
+void head_look(struct bridge_chain *c)
 {
 	uint64_t most_ms = IDLE_TURNS * c->config->stagger_ms;
 
@@ -310,7 +237,7 @@ void head_look(struct chain_client *c)
 		ask_after(c, chain_rpc_pace(c->rpc, most_ms));
 }
 
-bool head_is_seen(struct chain_client *c, uint64_t since_ms)
+bool head_is_seen(struct bridge_chain *c, uint64_t since_ms)
 {
 	if (c->head.seen_ms >= since_ms)
 		return true;

@@ -92,7 +92,7 @@ static bool take_anchor(struct key_proof *out, const struct governance *g,
 		    &a->signatures);
 }
 
-bool key_proof_find(struct key_proof *out, const struct chain_client *c,
+bool key_proof_find(struct key_proof *out, const struct bridge_chain *c,
 		    uint64_t epoch)
 {
 	const struct governance *g = client_governance(c);
@@ -116,7 +116,7 @@ bool key_proof_find(struct key_proof *out, const struct chain_client *c,
 	return false;
 }
 
-bool key_proof_is_ready(const struct chain_client *c, uint64_t epoch)
+bool key_proof_is_ready(const struct bridge_chain *c, uint64_t epoch)
 {
 	struct key_proof proof;
 

@@ -11,7 +11,7 @@
 #include "crypto/evm.h"
 #include "governance/bridge/mainchain.h"
 
-struct chain_client;
+struct bridge_chain;
 
 struct key_proof {
 	struct chain_key_proof shown; /* points into the others */
@@ -20,9 +20,9 @@ struct key_proof {
 };
 /* Find a proof that the signers of `epoch` have their keys. Returns false if
  * they have signed nothing yet. */
-bool key_proof_find(struct key_proof *out, const struct chain_client *c,
+bool key_proof_find(struct key_proof *out, const struct bridge_chain *c,
 		    uint64_t epoch);
 /* Whether the proof exists, or the gateway does not require it. */
-bool key_proof_is_ready(const struct chain_client *c, uint64_t epoch);
+bool key_proof_is_ready(const struct bridge_chain *c, uint64_t epoch);
 
 #endif

@@ -14,7 +14,7 @@
 #define MARK_BYTES    32u
 #define MARK_AFTER_MS 30000u /* between two writes, to spare the disk */
 
-static uint64_t read_mark(const struct chain_client *c)
+static uint64_t read_mark(const struct bridge_chain *c)
 {
 	char path[FILE_PATH_BYTES];
 	uint8_t *data;
@@ -29,7 +29,7 @@ static uint64_t read_mark(const struct chain_client *c)
 	return block;
 }
 
-void log_range_save(struct chain_client *c, uint64_t block)
+void log_range_save(struct bridge_chain *c, uint64_t block)
 {
 	const uint64_t now = clock_mono_ms();
 	char path[FILE_PATH_BYTES], text[MARK_BYTES];
@@ -47,7 +47,7 @@ void log_range_save(struct chain_client *c, uint64_t block)
 	c->mark_ms = now;
 }
 
-void log_range_forget(const struct chain_client *c)
+void log_range_forget(const struct bridge_chain *c)
 {
 	char path[FILE_PATH_BYTES];
 
@@ -62,7 +62,7 @@ static uint64_t higher(uint64_t a, uint64_t b)
 
 /* Return the last block with an event of the current contracts that the ledger
  * has settled, or 0. */
-static uint64_t last_settled_block(const struct chain_client *c)
+static uint64_t last_settled_block(const struct bridge_chain *c)
 {
 	const struct governance *g = client_governance(c);
 	const struct chain_state *state = client_state(c);
@@ -86,7 +86,7 @@ static uint64_t last_settled_block(const struct chain_client *c)
 	return block;
 }
 
-void log_range_begin(struct chain_client *c)
+void log_range_begin(struct bridge_chain *c)
 {
 	c->mark = read_mark(c);
 	if (c->mark == 0)
@@ -95,7 +95,7 @@ void log_range_begin(struct chain_client *c)
 	c->range.uncertain = c->mark == 0 && client_state(c)->salted;
 }
 
-bool log_range_on_log(struct chain_client *c, const struct chain_log *log)
+bool log_range_on_log(struct bridge_chain *c, const struct chain_log *log)
 {
 	if (!client_log_is(c, log, "Bound(bytes32,bool)", 2))
 		return false;
@@ -114,7 +114,7 @@ bool log_range_on_log(struct chain_client *c, const struct chain_log *log)
 	return true;
 }
 
-bool log_range_is_certain(struct chain_client *c)
+bool log_range_is_certain(struct bridge_chain *c)
 {
 	struct log_range *r = &c->range;
 

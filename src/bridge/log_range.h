@@ -14,7 +14,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct chain_client;
+struct bridge_chain;
 struct chain_log;
 
 /* Where this network's events begin and end in the contracts' logs. */
@@ -28,16 +28,16 @@ struct log_range {
 };
 
 /* Choose the block from which to read logs after a start. */
-void log_range_begin(struct chain_client *c);
+void log_range_begin(struct bridge_chain *c);
 /* Returns true if `log` hands the gateway over to this network, so that all
  * earlier logs belong to a predecessor. */
-bool log_range_on_log(struct chain_client *c, const struct chain_log *log);
+bool log_range_on_log(struct bridge_chain *c, const struct chain_log *log);
 /* Whether the logs received so far are known to belong to this network. */
-bool log_range_is_certain(struct chain_client *c);
+bool log_range_is_certain(struct bridge_chain *c);
 /* Store `block` as the start for the next run, unless that was done recently.
  */
-void log_range_save(struct chain_client *c, uint64_t block);
+void log_range_save(struct bridge_chain *c, uint64_t block);
 /* Remove the stored start, because the chain has closed. */
-void log_range_forget(const struct chain_client *c);
+void log_range_forget(const struct bridge_chain *c);
 
 #endif

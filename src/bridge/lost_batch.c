@@ -196,7 +196,7 @@ static enum err search_block(struct chain_task *t, struct store *store,
 	return e;
 }
 
-void lost_batches_sign(struct chain_client *c)
+void lost_batches_sign(struct bridge_chain *c)
 {
 	const struct governance *g = client_governance(c);
 	uint64_t epoch = client_state(c)->epoch, nonce = c->lost_nonce;

@@ -7,7 +7,7 @@
 #include "governance/bridge/mainchain.h"
 
 struct bridge_host;
-struct chain_client;
+struct bridge_chain;
 struct chain_task;
 struct err_text;
 
@@ -38,7 +38,7 @@ void lost_batch_seek(struct chain_task *t, uint64_t epoch);
 void lost_batch_look(struct chain_task *t);
 /* Sign the first lost chain batch again if it has no certificate that the
  * gateway accepts. It executes only once, however many certificates exist. */
-void lost_batches_sign(struct chain_client *c);
+void lost_batches_sign(struct bridge_chain *c);
 /* Whether the search has ended with too few signatures. */
 bool lost_batch_is_nowhere(const struct chain_task *t);
 /* The proposal's calls. The caller frees *memory. */

@@ -15,7 +15,7 @@ static uint64_t next_sequence(const struct chain_state *state)
 
 /* Return the settled deposit that has this sequence number at the vault and is
  * not lost, or NULL. */
-static const struct chain_deposit *settled_at(const struct chain_client *c,
+static const struct chain_deposit *settled_at(const struct bridge_chain *c,
 					      uint64_t sequence)
 {
 	const struct chain_state *state = client_state(c);
@@ -34,14 +34,14 @@ static const struct chain_deposit *settled_at(const struct chain_client *c,
 	return NULL;
 }
 
-const struct chain_deposit *deposit_last(const struct chain_client *c)
+const struct chain_deposit *deposit_last(const struct bridge_chain *c)
 {
 	return client_is_main(c)
 		       ? settled_at(c, next_sequence(client_state(c)) - 1)
 		       : NULL;
 }
 
-bool lost_deposits_problem(const struct chain_client *c, struct err_text *text)
+bool lost_deposits_problem(const struct bridge_chain *c, struct err_text *text)
 {
 	if (!c->lost_deposits.found)
 		return false;
@@ -57,7 +57,7 @@ bool lost_deposits_problem(const struct chain_client *c, struct err_text *text)
 	return true;
 }
 
-static void note_loss(struct chain_client *c, uint64_t number, uint64_t block)
+static void note_loss(struct bridge_chain *c, uint64_t number, uint64_t block)
 {
 	struct lost_deposits *l = &c->lost_deposits;
 	const bool is_new = !l->found;
@@ -84,7 +84,7 @@ static bool is_same(const struct chain_deposit *d,
 	       public_key_equal(&d->account, &r->account);
 }
 
-bool deposit_renumber(struct chain_client *c, struct payload_chain_report *r)
+bool deposit_renumber(struct bridge_chain *c, struct payload_chain_report *r)
 {
 	const struct chain_state *state = client_state(c);
 	const struct chain_deposit *d;
@@ -105,7 +105,7 @@ bool deposit_renumber(struct chain_client *c, struct payload_chain_report *r)
 	return false;
 }
 
-void lost_deposits_compare(struct chain_client *c, const struct reading *r)
+void lost_deposits_compare(struct bridge_chain *c, const struct reading *r)
 {
 	const struct chain_deposit *d = settled_at(c, r->deposits);
 
@@ -115,7 +115,7 @@ void lost_deposits_compare(struct chain_client *c, const struct reading *r)
 
 /* The sightings of deposits have outdated numbers, and the deposits that
  * replaced the lost ones have none. */
-static void read_again(struct chain_client *c)
+static void read_again(struct bridge_chain *c)
 {
 	struct lost_deposits *l = &c->lost_deposits;
 	const uint64_t from =
@@ -132,7 +132,7 @@ static void read_again(struct chain_client *c)
 	reports_read_again(c, from);
 }
 
-void lost_deposits_look(struct chain_client *c)
+void lost_deposits_look(struct bridge_chain *c)
 {
 	const struct lost_deposits *l = &c->lost_deposits;
 	const struct payload report = {

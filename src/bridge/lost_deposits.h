@@ -10,7 +10,7 @@
 
 #include <stdint.h>
 
-struct chain_client;
+struct bridge_chain;
 struct chain_deposit;
 struct payload_chain_report;
 struct reading;
@@ -26,12 +26,12 @@ struct lost_deposits {
 /* Convert the vault's sequence number in `r` into the ledger's deposit number.
  * Returns false if the ledger has already settled that sequence number, and
  * notes a loss if it settled a different deposit. */
-bool deposit_renumber(struct chain_client *c, struct payload_chain_report *r);
+bool deposit_renumber(struct bridge_chain *c, struct payload_chain_report *r);
 /* Compare the ledger with the vault's next sequence number in a reading. */
-void lost_deposits_compare(struct chain_client *c, const struct reading *r);
+void lost_deposits_compare(struct bridge_chain *c, const struct reading *r);
 /* The last settled deposit that is not lost; NULL if there is none. */
-const struct chain_deposit *deposit_last(const struct chain_client *c);
-void lost_deposits_look(struct chain_client *c);
-bool lost_deposits_problem(const struct chain_client *c, struct err_text *text);
+const struct chain_deposit *deposit_last(const struct bridge_chain *c);
+void lost_deposits_look(struct bridge_chain *c);
+bool lost_deposits_problem(const struct bridge_chain *c, struct err_text *text);
 
 #endif

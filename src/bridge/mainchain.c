@@ -48,7 +48,7 @@ void mainchain_look(struct mainchain *m)
 
 /* Drop everything that this node knows about the contracts of a chain that has
  * closed, because the chain can open again with others. */
-static void forget_contracts(struct chain_client *c)
+static void forget_contracts(struct bridge_chain *c)
 {
 	log_info(CHAIN, "%s is closed", c->name);
 	reports_free(c);
@@ -78,7 +78,7 @@ void mainchain_poll(struct mainchain *m)
 	/* An old state would have this validator say what is long settled. */
 	for (unsigned i = 0;
 	     m->host.is_in_sync(m->host.context) && i < m->count; i++) {
-		struct chain_client *c = &m->clients[i];
+		struct bridge_chain *c = &m->clients[i];
 
 		if (c->contract_check.was_open && !client_is_open(c))
 			forget_contracts(c);
@@ -108,24 +108,24 @@ void mainchain_on_block(struct mainchain *m)
 
 /* --- For the other files --- */
 
-const struct governance *client_governance(const struct chain_client *c)
+const struct governance *client_governance(const struct bridge_chain *c)
 {
 	return ledger_governance(c->main->host.ledger);
 }
 
-const struct chain_state *client_state(const struct chain_client *c)
+const struct chain_state *client_state(const struct bridge_chain *c)
 {
 	return governance_chain(client_governance(c), c->config->chain_id);
 }
 
-bool client_is_open(const struct chain_client *c)
+bool client_is_open(const struct bridge_chain *c)
 {
 	const struct chain_state *state = client_state(c);
 
 	return state && state->open;
 }
 
-bool client_is_main(const struct chain_client *c)
+bool client_is_main(const struct bridge_chain *c)
 {
 	return client_state(c) == governance_main_chain(client_governance(c));
 }
@@ -136,7 +136,7 @@ uint32_t mainchain_protocol(const struct mainchain *m)
 				   ledger_last_block(m->host.ledger)->height);
 }
 
-void client_alert(const struct chain_client *c, const char *kind,
+void client_alert(const struct bridge_chain *c, const char *kind,
 		  uint32_t proposal)
 {
 	const struct bridge_host *host = &c->main->host;
@@ -169,7 +169,7 @@ void mainchain_say(struct mainchain *m, const struct payload *p)
 		m->host.forget(m->host.context, p);
 }
 
-void client_path(char out[FILE_PATH_BYTES], const struct chain_client *c,
+void client_path(char out[FILE_PATH_BYTES], const struct bridge_chain *c,
 		 const char *name)
 {
 	char file[64];
@@ -243,7 +243,7 @@ static enum err open_client(struct mainchain *m,
 			    const struct config_chain *config,
 			    struct err_text *text)
 {
-	struct chain_client *c = &m->clients[m->count++];
+	struct bridge_chain *c = &m->clients[m->count++];
 	struct chain_rpc_config rpc = {.chain = config->chain_id,
 				       .url_count = config->endpoint_count,
 				       .calls_per_day = config->calls_per_day,
@@ -285,7 +285,7 @@ enum err mainchain_open(struct mainchain **out, const struct bridge_host *host,
 
 /* --- Closing --- */
 
-static void close_client(struct chain_client *c)
+static void close_client(struct bridge_chain *c)
 {
 	reports_free(c);
 	chain_follower_close(&c->follower);

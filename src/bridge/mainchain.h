@@ -27,7 +27,7 @@
 #include "config/config_chain.h"
 #include "ledger/ledger.h"
 
-struct chain_client {
+struct bridge_chain {
 	struct mainchain *main;
 	char name[32]; /* "chain 1" */
 	const struct config_chain *config;
@@ -37,7 +37,7 @@ struct chain_client {
 	struct chain_follower *follower; /* and the chain is open */
 	struct err_text unsent; /* why there is no sender; empty: no problem */
 	struct contract_check contract_check;
-	struct gateway_binding binding;
+	struct chain_binding binding;
 	struct gateway_head head;
 	struct theft_watch theft;
 	struct lost_deposits lost_deposits;
@@ -80,7 +80,7 @@ struct mainchain {
 	struct bridge_host host;
 	struct evm_key *key;	 /* signs certificates; NULL: an observer */
 	struct chain_keys *keys; /* retired keys; NULL without `key` */
-	struct chain_client clients[CONFIG_CHAINS_MAX];
+	struct bridge_chain clients[CONFIG_CHAINS_MAX];
 	unsigned count;
 	uint64_t look_ms; /* the time of the next poll */
 };
@@ -88,15 +88,15 @@ struct mainchain {
 /* Request a poll immediately, or no later than `mono_ms`. */
 void mainchain_look(struct mainchain *m);
 void mainchain_look_at(struct mainchain *m, uint64_t mono_ms);
-const struct governance *client_governance(const struct chain_client *c);
+const struct governance *client_governance(const struct bridge_chain *c);
 /* NULL if the ledger has no record of the chain. */
-const struct chain_state *client_state(const struct chain_client *c);
-bool client_is_open(const struct chain_client *c);
-bool client_is_main(const struct chain_client *c);
+const struct chain_state *client_state(const struct bridge_chain *c);
+bool client_is_open(const struct bridge_chain *c);
+bool client_is_main(const struct bridge_chain *c);
 /* The version of the protocol that is in force. */
 uint32_t mainchain_protocol(const struct mainchain *m);
 /* Raise an alert. `proposal` is 0 if it concerns no proposal. */
-void client_alert(const struct chain_client *c, const char *kind,
+void client_alert(const struct bridge_chain *c, const char *kind,
 		  uint32_t proposal);
 /* The validator index of `key`; UINT32_MAX if it is no validator. */
 uint32_t validator_seat(const struct governance *g,
@@ -107,7 +107,7 @@ uint32_t mainchain_seat(const struct mainchain *m);
  * inclusion, because a validator set change discards signatures and reports. */
 void mainchain_say(struct mainchain *m, const struct payload *p);
 /* A file of this chain in the data directory: "chain-ID.NAME". */
-void client_path(char out[FILE_PATH_BYTES], const struct chain_client *c,
+void client_path(char out[FILE_PATH_BYTES], const struct bridge_chain *c,
 		 const char *name);
 
 #endif

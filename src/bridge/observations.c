@@ -9,7 +9,7 @@
 
 #define FILE_BYTES (48u + HASH_HEX_BYTES)
 
-void observation_load(struct observation *o, const struct chain_client *c,
+void observation_load(struct observation *o, const struct bridge_chain *c,
 		      const char *name)
 {
 	char path[FILE_PATH_BYTES], genesis[HASH_HEX_BYTES], *rest;
@@ -31,7 +31,7 @@ void observation_load(struct observation *o, const struct chain_client *c,
 	free(data);
 }
 
-uint64_t observation_limit(struct observation *o, const struct chain_client *c,
+uint64_t observation_limit(struct observation *o, const struct bridge_chain *c,
 			   const char *name, uint64_t position, uint64_t epoch)
 {
 	observation_load(o, c, name);
@@ -40,7 +40,7 @@ uint64_t observation_limit(struct observation *o, const struct chain_client *c,
 		       : epoch;
 }
 
-void observation_store(struct observation *o, const struct chain_client *c,
+void observation_store(struct observation *o, const struct bridge_chain *c,
 		       const char *name, uint64_t position, uint64_t epoch)
 {
 	char path[FILE_PATH_BYTES], genesis[HASH_HEX_BYTES], text[FILE_BYTES];

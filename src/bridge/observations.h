@@ -14,7 +14,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct chain_client;
+struct bridge_chain;
 
 /* The gateway epoch in which the latest forgery of a kind was seen. */
 struct observation {
@@ -24,14 +24,14 @@ struct observation {
 };
 
 /* Read the file "chain-ID.NAME", once. The other two functions do that too. */
-void observation_load(struct observation *o, const struct chain_client *c,
+void observation_load(struct observation *o, const struct bridge_chain *c,
 		      const char *name);
 /* Lower `epoch` to the stored epoch, unless `position` is after the stored
  * position. */
-uint64_t observation_limit(struct observation *o, const struct chain_client *c,
+uint64_t observation_limit(struct observation *o, const struct bridge_chain *c,
 			   const char *name, uint64_t position, uint64_t epoch);
 /* Store the values unless `epoch` is 0 or the stored position is later. */
-void observation_store(struct observation *o, const struct chain_client *c,
+void observation_store(struct observation *o, const struct bridge_chain *c,
 		       const char *name, uint64_t position, uint64_t epoch);
 
 #endif

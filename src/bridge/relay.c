@@ -59,7 +59,7 @@ bool relay_is_met(const struct chain_task *t)
 
 bool relay_has_turn(const struct chain_task *t)
 {
-	const struct chain_client *c = t->client;
+	const struct bridge_chain *c = t->client;
 
 	if (t->number <= c->head.at.next_nonce || t->hold.ahead)
 		return true;
@@ -71,7 +71,7 @@ bool relay_has_turn(const struct chain_task *t)
 /* What a chain lost though it was final there its gateway takes from nobody but
  * the members of then. So these stay until it is there again, or it is known
  * that they did not sign it. */
-static bool misses_lost(const struct chain_client *c)
+static bool misses_lost(const struct bridge_chain *c)
 {
 	uint64_t nonce = c->head.at.next_nonce;
 	const struct governance *g = client_governance(c);
@@ -159,7 +159,7 @@ static void step_to(struct chain_task *t, enum relay_step step)
 static void send(struct chain_task *t)
 {
 	static const struct u256 NOTHING;
-	struct chain_client *c = t->client;
+	struct bridge_chain *c = t->client;
 	struct arena arena;
 	struct bytes data;
 
@@ -273,7 +273,7 @@ static void on_call(void *context, enum err e, const json_t *result,
 
 static void check(struct chain_task *t)
 {
-	struct chain_client *c = t->client;
+	struct bridge_chain *c = t->client;
 	struct arena arena;
 	struct bytes data;
 
@@ -283,9 +283,8 @@ static void check(struct chain_task *t)
 		t->accepted = false;
 		set_state(t, RELAY_CHECKING);
 		client_ask(c,
-			   client_question(evm_key_address(c->payer),
-					   &c->config->contracts.gateway, data,
-					   NULL),
+			   view_call(evm_key_address(c->payer),
+				     &c->config->contracts.gateway, data, NULL),
 			   on_call, t);
 	}
 	arena_fini(&arena);
@@ -365,7 +364,7 @@ static void stop_sending(struct chain_task *t)
 	set_state(t, RELAY_DONE);
 }
 
-bool relay_problem(const struct chain_client *c, struct err_text *text)
+bool relay_problem(const struct bridge_chain *c, struct err_text *text)
 {
 	struct chain_sent_info info;
 
@@ -408,7 +407,7 @@ static void begin_anew(struct chain_task *t, enum relay_step step)
 
 void relay_look(struct chain_task *t)
 {
-	struct chain_client *c = t->client;
+	struct bridge_chain *c = t->client;
 	bool held = t->kind != CHAIN_CANCEL && t->hold.until_s != 0;
 
 	/* What was sent has the certificate of members who are gone. */

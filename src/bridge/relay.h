@@ -4,7 +4,7 @@
 
 #include <stdbool.h>
 
-struct chain_client;
+struct bridge_chain;
 struct chain_task;
 struct err_text;
 
@@ -29,7 +29,7 @@ bool relay_is_met(const struct chain_task *t);
 bool relay_has_turn(const struct chain_task *t);
 /* Whether the chain rejects this node's transactions, or its fees are too high.
  */
-bool relay_problem(const struct chain_client *c, struct err_text *text);
+bool relay_problem(const struct bridge_chain *c, struct err_text *text);
 void relay_drop(struct chain_task *t);
 /* Relay immediately, regardless of the relayer slot. */
 void relay_now(struct chain_task *t);

@@ -43,7 +43,7 @@
 #define DIGEST_TOPICS 3u /* of a Settled that names one */
 
 struct sighting {
-	struct chain_client *client;
+	struct bridge_chain *client;
 	struct payload_chain_report report; /* its reason lends from below */
 	uint8_t reason[CHAIN_REASON_BYTES];
 	struct hash digest; /* of a chain batch, if `has_digest` */
@@ -69,7 +69,7 @@ struct sighting {
 
 /* --- Settled or not --- */
 
-static bool is_settled(const struct chain_client *c,
+static bool is_settled(const struct bridge_chain *c,
 		       const struct payload_chain_report *r)
 {
 	const struct governance *g = client_governance(c);
@@ -98,7 +98,7 @@ static const struct chain_batch *batch_of(const struct sighting *s)
 				s->report.number);
 }
 
-static void forget(struct chain_client *c, struct sighting *s)
+static void forget(struct bridge_chain *c, struct sighting *s)
 {
 	chain_rpc_forget(c->rpc, s);
 	chain_rpc_forget(c->rpc, &s->canceller);
@@ -142,7 +142,7 @@ static bool take_event(struct payload_chain_report *r, uint8_t *reason,
  * got other code no earlier than this. Otherwise the end point hides it. */
 static bool may_lack_digest(const struct sighting *s)
 {
-	struct chain_client *c = s->client;
+	struct bridge_chain *c = s->client;
 
 	return !client_state(c)->salted &&
 	       ((head_is_seen(c, 1) && !c->head.at.has_terms) ||
@@ -225,7 +225,7 @@ static bool is_our_anchor(const struct sighting *s)
 	       hash_equal(&a->data.outcome_root, &s->anchor.outcome_root);
 }
 
-static void forget_anchor(struct chain_client *c, uint64_t height)
+static void forget_anchor(struct bridge_chain *c, uint64_t height)
 {
 	struct sighting *s, *next;
 
@@ -239,7 +239,7 @@ static void forget_anchor(struct chain_client *c, uint64_t height)
 /* What counts of events that are not reported themselves. */
 static void note_event(struct sighting *s, const struct chain_event *event)
 {
-	struct chain_client *c = s->client;
+	struct bridge_chain *c = s->client;
 
 	s->anchor.checkpoint = event->checkpoint;
 	s->anchor.state_root = event->state_root;
@@ -257,7 +257,7 @@ static void note_event(struct sighting *s, const struct chain_event *event)
 }
 
 /* A gateway tells each settlement in two forms, first with the digest. */
-static bool is_repeated(const struct chain_client *c,
+static bool is_repeated(const struct bridge_chain *c,
 			const struct payload_chain_report *r)
 {
 	const struct sighting *last = c->sightings ? c->sightings->prev : NULL;
@@ -268,7 +268,7 @@ static bool is_repeated(const struct chain_client *c,
 
 static void read_back(struct sighting *s)
 {
-	struct chain_client *c = s->client;
+	struct bridge_chain *c = s->client;
 
 	if (s->report.outcome != CHAIN_EXECUTED || !is_ours(s) ||
 	    s->report.block < c->read_back.block ||
@@ -282,7 +282,7 @@ static void read_back(struct sighting *s)
 
 /* Track the last block that may have replaced gateway version 1. A later
  * upgrade is no excuse for a missing digest. */
-static void note_version(struct chain_client *c, const struct chain_log *log)
+static void note_version(struct bridge_chain *c, const struct chain_log *log)
 {
 	if (c->digests_from == 0 &&
 	    (client_log_is(c, log, "Settled(uint64,bytes32,uint8,bytes)", 3) ||
@@ -295,7 +295,7 @@ static void note_version(struct chain_client *c, const struct chain_log *log)
 }
 
 /* Forget the events of the network that used the gateway before this one. */
-static void forget_predecessor(struct chain_client *c)
+static void forget_predecessor(struct bridge_chain *c)
 {
 	reports_free(c);
 	c->foreign.used = 0;
@@ -307,7 +307,7 @@ static void forget_predecessor(struct chain_client *c)
 
 static void on_log(void *context, const struct chain_log *log)
 {
-	struct chain_client *c = context;
+	struct bridge_chain *c = context;
 	struct chain_event event;
 	struct sighting *s;
 
@@ -370,7 +370,7 @@ static void on_log(void *context, const struct chain_log *log)
 }
 
 /* Events from this block on are told anew. */
-static void take_back(struct chain_client *c, uint64_t block)
+static void take_back(struct bridge_chain *c, uint64_t block)
 {
 	struct sighting *s, *next;
 
@@ -388,7 +388,7 @@ static void take_back(struct chain_client *c, uint64_t block)
 
 static void on_reorg(void *context, uint64_t block)
 {
-	struct chain_client *c = context;
+	struct bridge_chain *c = context;
 
 	log_error(CHAIN,
 		  "chain %" PRIu64 ": reorganisation replaced finalised "
@@ -504,7 +504,7 @@ static void ask_receipt(struct sighting *s)
  * of 0 means "unknown", so every validator can agree to it. */
 static void agree_on_fee(struct sighting *s, struct payload *p)
 {
-	struct chain_client *c = s->client;
+	struct bridge_chain *c = s->client;
 	struct payload without = *p;
 
 	if (u256_is_zero(&s->report.fee) ||
@@ -536,7 +536,7 @@ static bool may_have_former_certificate(const struct sighting *s)
 static void check_cancellation(struct sighting *s)
 {
 	static const struct hash NONE;
-	struct chain_client *c = s->client;
+	struct bridge_chain *c = s->client;
 
 	if (s->nameless) {
 		ask_receipt(s);
@@ -569,7 +569,7 @@ static void check_cancellation(struct sighting *s)
 
 /* Return the block from which a restarted node finds everything that is not
  * settled, and the evidence of every problem that persists. */
-static uint64_t next_mark(const struct chain_client *c)
+static uint64_t next_mark(const struct bridge_chain *c)
 {
 	uint64_t mark = c->whole;
 	const struct sighting *s;
@@ -585,13 +585,13 @@ static uint64_t next_mark(const struct chain_client *c)
 
 static void on_block(void *context, uint64_t block)
 {
-	struct chain_client *c = context;
+	struct bridge_chain *c = context;
 
 	c->handed = block;
 	mainchain_look(c->main);
 }
 
-static void follow(struct chain_client *c, uint64_t from)
+static void follow(struct bridge_chain *c, uint64_t from)
 {
 	const struct evm_address contracts[] = {c->config->contracts.gateway,
 						c->config->contracts.vault};
@@ -623,7 +623,7 @@ static void follow(struct chain_client *c, uint64_t from)
 }
 
 /* Who joins says it, too; who has left is not heard. */
-void reports_say(struct chain_client *c, const struct payload *p)
+void reports_say(struct bridge_chain *c, const struct payload *p)
 {
 	const struct payload_chain_report *r = &p->chain_report;
 	uint32_t seat = mainchain_seat(c->main);
@@ -639,7 +639,7 @@ void reports_say(struct chain_client *c, const struct payload *p)
 }
 
 /* Nobody waits for an anchor. */
-static bool is_event_expected(const struct chain_client *c)
+static bool is_event_expected(const struct bridge_chain *c)
 {
 	for (const struct chain_task *t = c->tasks; t; t = t->next)
 		if ((t->kind == CHAIN_BATCH || t->kind == CHAIN_CANCEL) &&
@@ -655,7 +655,7 @@ static bool mark_foreign(struct payload_chain_report *r,
 			 uint8_t reason[CHAIN_REASON_BYTES],
 			 const struct sighting *s)
 {
-	struct chain_client *c = s->client;
+	struct bridge_chain *c = s->client;
 	const struct chain_batch *b =
 		governance_batch(client_governance(c), r->chain, r->number);
 
@@ -684,7 +684,7 @@ static void say_forged(struct err_text *out, const struct sighting *s)
 /* Not while events are still being read: it may have been dropped long ago. */
 static void mark_forged(struct sighting *s)
 {
-	struct chain_client *c = s->client;
+	struct bridge_chain *c = s->client;
 	struct err_text text;
 
 	if (s->forged || !foreign_is_sure(c, s->seen_ms) || c->handed < c->aim)
@@ -698,7 +698,7 @@ static void mark_forged(struct sighting *s)
 /* False when the state would not take it; such must not keep others waiting. */
 static bool report(struct sighting *s)
 {
-	struct chain_client *c = s->client;
+	struct bridge_chain *c = s->client;
 	struct payload p = {.kind = PAYLOAD_CHAIN_REPORT,
 			    .chain_report = s->report};
 	uint8_t reason[CHAIN_REASON_BYTES];
@@ -734,7 +734,7 @@ static bool report(struct sighting *s)
 	return true;
 }
 
-void reports_look(struct chain_client *c)
+void reports_look(struct bridge_chain *c)
 {
 	struct sighting *s, *next;
 	unsigned count = 0;
@@ -771,13 +771,13 @@ void reports_look(struct chain_client *c)
 	log_range_save(c, next_mark(c));
 }
 
-void reports_free(struct chain_client *c)
+void reports_free(struct bridge_chain *c)
 {
 	while (c->sightings)
 		forget(c, c->sightings);
 }
 
-bool reports_forged_anchor(const struct chain_client *c, struct err_text *text)
+bool reports_forged_anchor(const struct bridge_chain *c, struct err_text *text)
 {
 	const struct sighting *s;
 
@@ -790,7 +790,7 @@ bool reports_forged_anchor(const struct chain_client *c, struct err_text *text)
 	return false;
 }
 
-bool reports_problem(const struct chain_client *c, struct err_text *text)
+bool reports_problem(const struct bridge_chain *c, struct err_text *text)
 {
 	const struct sighting *s;
 
@@ -814,7 +814,7 @@ bool reports_problem(const struct chain_client *c, struct err_text *text)
 	return true;
 }
 
-uint64_t reports_open(const struct chain_client *c, enum chain_seen kind,
+uint64_t reports_open(const struct bridge_chain *c, enum chain_seen kind,
 		      uint64_t block)
 {
 	const struct sighting *s;
@@ -826,7 +826,7 @@ uint64_t reports_open(const struct chain_client *c, enum chain_seen kind,
 	return count;
 }
 
-void reports_read_again(struct chain_client *c, uint64_t from)
+void reports_read_again(struct bridge_chain *c, uint64_t from)
 {
 	if (clock_mono_ms() < c->again_ms)
 		return;

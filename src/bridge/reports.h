@@ -4,19 +4,19 @@
 
 #include "governance/payload.h"
 
-struct chain_client;
+struct bridge_chain;
 struct err_text;
 
-void reports_look(struct chain_client *c);
-void reports_say(struct chain_client *c, const struct payload *p);
+void reports_look(struct bridge_chain *c);
+void reports_say(struct bridge_chain *c, const struct payload *p);
 /* The number of unsettled events seen up to that block. */
-uint64_t reports_open(const struct chain_client *c, enum chain_seen kind,
+uint64_t reports_open(const struct bridge_chain *c, enum chain_seen kind,
 		      uint64_t block);
 /* Read the logs again from that block, unless that was done recently. */
-void reports_read_again(struct chain_client *c, uint64_t from);
+void reports_read_again(struct bridge_chain *c, uint64_t from);
 /* Whether the gateway has an anchor that this network did not create. */
-bool reports_forged_anchor(const struct chain_client *c, struct err_text *text);
-bool reports_problem(const struct chain_client *c, struct err_text *text);
-void reports_free(struct chain_client *c);
+bool reports_forged_anchor(const struct bridge_chain *c, struct err_text *text);
+bool reports_problem(const struct bridge_chain *c, struct err_text *text);
+void reports_free(struct bridge_chain *c);
 
 #endif

@@ -44,7 +44,7 @@ uint32_t signing_members(const struct governance *g, uint64_t chain,
 	return count;
 }
 
-uint32_t gateway_members(const struct chain_client *c, uint64_t epoch,
+uint32_t gateway_members(const struct bridge_chain *c, uint64_t epoch,
 			 struct chain_member members[LIMIT_VALIDATORS],
 			 struct evm_signature signatures[LIMIT_VALIDATORS],
 			 const struct chain_signatures *s)
@@ -53,7 +53,7 @@ uint32_t gateway_members(const struct chain_client *c, uint64_t epoch,
 			       members, signatures, s);
 }
 
-uint32_t gateway_place(const struct chain_client *c, uint64_t epoch,
+uint32_t gateway_place(const struct bridge_chain *c, uint64_t epoch,
 		       const struct public_key *key,
 		       const struct evm_address *address)
 {
@@ -69,7 +69,7 @@ uint32_t gateway_place(const struct chain_client *c, uint64_t epoch,
 	return UINT32_MAX;
 }
 
-static void sign_one(struct chain_client *c, const struct chain_rotation *r)
+static void sign_one(struct bridge_chain *c, const struct chain_rotation *r)
 {
 	struct mainchain *m = c->main;
 	struct payload p = {.kind = PAYLOAD_CHAIN_SIGN};
@@ -86,7 +86,7 @@ static void sign_one(struct chain_client *c, const struct chain_rotation *r)
 		mainchain_say(m, &p);
 }
 
-void rotations_sign(struct chain_client *c)
+void rotations_sign(struct bridge_chain *c)
 {
 	const struct governance *g = client_governance(c);
 	const struct chain_rotation *r;
@@ -101,7 +101,7 @@ void rotations_sign(struct chain_client *c)
 
 /* Name only the first missing signer, which gives the operator someone to
  * contact. */
-static void name_missing(struct err_text *text, const struct chain_client *c,
+static void name_missing(struct err_text *text, const struct bridge_chain *c,
 			 const struct chain_rotation *r)
 {
 	struct chain_signer list[LIMIT_VALIDATORS];
@@ -127,7 +127,7 @@ static void name_missing(struct err_text *text, const struct chain_client *c,
 		missing, key);
 }
 
-bool rotations_problem(const struct chain_client *c, struct err_text *text)
+bool rotations_problem(const struct bridge_chain *c, struct err_text *text)
 {
 	const struct chain_state *state = client_state(c);
 	const struct chain_rotation *r;

@@ -7,15 +7,15 @@
 #include "crypto/evm.h"
 #include "governance/bridge/mainchain.h"
 
-struct chain_client;
+struct bridge_chain;
 struct err_text;
 struct governance;
 struct public_key;
 
 /* Sign pending rotations. This needs no access to the chain. */
-void rotations_sign(struct chain_client *c);
+void rotations_sign(struct bridge_chain *c);
 /* Whether the rotation to the active validator set lacks signatures. */
-bool rotations_problem(const struct chain_client *c, struct err_text *text);
+bool rotations_problem(const struct bridge_chain *c, struct err_text *text);
 /* List the signers of a gateway epoch in ascending order, with their signatures
  * unless `s` is NULL. Returns their number, or 0 if they are unknown. */
 uint32_t signing_members(const struct governance *g, uint64_t chain,
@@ -24,12 +24,12 @@ uint32_t signing_members(const struct governance *g, uint64_t chain,
 			 struct evm_signature signatures[LIMIT_VALIDATORS],
 			 const struct chain_signatures *s);
 /* The same, on this chain. */
-uint32_t gateway_members(const struct chain_client *c, uint64_t epoch,
+uint32_t gateway_members(const struct bridge_chain *c, uint64_t epoch,
 			 struct chain_member members[LIMIT_VALIDATORS],
 			 struct evm_signature signatures[LIMIT_VALIDATORS],
 			 const struct chain_signatures *s);
 /* A validator's index among those signers, or UINT32_MAX. */
-uint32_t gateway_place(const struct chain_client *c, uint64_t epoch,
+uint32_t gateway_place(const struct bridge_chain *c, uint64_t epoch,
 		       const struct public_key *key,
 		       const struct evm_address *address);
 

@@ -37,7 +37,7 @@ static struct shared_read *find_place(struct shared_reads *all,
 	return oldest;
 }
 
-static bool spend(struct chain_client *c,
+static bool spend(struct bridge_chain *c,
 		  const struct shared_read_request *request,
 		  uint64_t advance_ms)
 {
@@ -71,7 +71,7 @@ static void begin(struct shared_read *q,
 	request->begin(q, request->subject);
 }
 
-enum err shared_read_get(struct chain_client *c, json_t **result,
+enum err shared_read_get(struct bridge_chain *c, json_t **result,
 			 const struct shared_read_request *request,
 			 struct err_text *text)
 {
@@ -115,7 +115,7 @@ void shared_read_end(struct shared_read *q, enum err code, json_t *result)
 		q->client->main->host.resume(q->client->main->host.context);
 }
 
-void shared_reads_fini(struct chain_client *c)
+void shared_reads_fini(struct bridge_chain *c)
 {
 	for (unsigned kind = 0; kind < SHARED_READ_KINDS; kind++)
 		for (unsigned i = 0; i < SHARED_READS_KEPT; i++)

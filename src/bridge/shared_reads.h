@@ -11,7 +11,7 @@
 
 #include <jansson.h>
 
-struct chain_client;
+struct bridge_chain;
 
 /* Each kind has its own allowance and cache, so that simulations of arbitrary
  * actions cannot displace those of the proposals that members vote on. */
@@ -20,7 +20,7 @@ enum shared_read_kind { INQUIRY_BALANCE, INQUIRY_PROPOSAL, INQUIRY_ACTIONS };
 #define SHARED_READS_KEPT 64u /* per kind */
 
 struct shared_read {
-	struct chain_client *client;
+	struct bridge_chain *client;
 	struct hash key;
 	bool asking;
 	uint64_t settled;  /* settled chain batches at request time */
@@ -47,12 +47,12 @@ struct shared_read_request {
 /* Return a cached result, which the caller owns, or start a read. ERR_BUSY: a
  * read is in progress, and the host's `resume` is called when it ends.
  * ERR_RATE_LIMITED: the allowance is spent. Other errors come from the read. */
-enum err shared_read_get(struct chain_client *c, json_t **result,
+enum err shared_read_get(struct bridge_chain *c, json_t **result,
 			 const struct shared_read_request *request,
 			 struct err_text *text) MUST_USE;
 /* Complete a read. Takes ownership of `result`. */
 void shared_read_end(struct shared_read *q, enum err code, json_t *result);
 /* Free the cache. Call this after all of the client's requests have ended. */
-void shared_reads_fini(struct chain_client *c);
+void shared_reads_fini(struct bridge_chain *c);
 
 #endif

@@ -50,7 +50,7 @@ struct simulated_call {
 };
 
 struct simulation {
-	struct chain_client *client;
+	struct bridge_chain *client;
 	uint64_t ticket;
 	struct shared_read *shared; /* gets the answer instead; or NULL */
 	json_t *dry_run;	    /* owned questions, each asked once */
@@ -284,7 +284,7 @@ static void on_simulated(void *context, enum err e, const json_t *result,
 		 json_boolean(mainchain_protocol(s->client->main) >=
 			      PROTOCOL_PROXY_BINDING));
 	if (mainchain_protocol(s->client->main) >= PROTOCOL_TRUE_RESULTS &&
-	    s->client->head.version >= GATEWAY_SAFEGUARDS)
+	    s->client->head.version >= GATEWAY_WITH_FREEZE)
 		json_put(o, "checks_results", json_true());
 	if (s->client->head.safety.frozen_since_s != 0)
 		json_put(o, "frozen", json_true());
@@ -300,7 +300,7 @@ static void check_gateway_version(struct simulation *s)
 {
 	const uint64_t version = head_version(s->client);
 
-	if (version == 0 || version >= GATEWAY_SAFEGUARDS)
+	if (version == 0 || version >= GATEWAY_WITH_FREEZE)
 		return;
 	for (uint32_t i = 0; i < s->call_count; i++) {
 		if (!s->calls[i].call.require_true)
@@ -377,8 +377,7 @@ static uint32_t request_details(json_t *questions,
 							 EVM_ADDRESS_BYTES),
 					       "latest"));
 	if (questions && needs_decimals)
-		json_push(questions,
-			  client_question_of(&token, "decimals()", NULL));
+		json_push(questions, view_request(&token, "decimals()", NULL));
 	return (uint32_t)needs_code + needs_decimals;
 }
 
@@ -400,7 +399,7 @@ static size_t read_details(struct simulated_call *c, const json_t *answers,
 	}
 	if (chain_call_needs_decimals(&token, &c->call.target, c->call.data,
 				      ours) &&
-	    answer_u64(&decimals, json_array_get(answers, at++)) &&
+	    view_number(&decimals, json_array_get(answers, at++)) &&
 	    decimals <= DECIMALS_MAX)
 		c->decimals = (int)decimals;
 	return at;
@@ -445,7 +444,7 @@ static void copy_call(struct simulated_call *out, const struct chain_call *call)
 	out->call.data.data = data;
 }
 
-static void begin(struct chain_client *c, const struct chain_batch_data *batch,
+static void begin(struct bridge_chain *c, const struct chain_batch_data *batch,
 		  uint64_t ticket, struct shared_read *shared)
 {
 	const struct chain_contracts *ours = &c->config->contracts;
@@ -486,7 +485,7 @@ static void begin(struct chain_client *c, const struct chain_batch_data *batch,
 	chain_rpc_each(c->rpc, questions, on_before, s);
 }
 
-void simulate_begin(struct chain_client *c,
+void simulate_begin(struct bridge_chain *c,
 		    const struct chain_batch_data *batch, uint64_t ticket)
 {
 	if (c->simulations == SIMULATIONS_MAX) {
@@ -520,7 +519,7 @@ static void name_batch(struct hash *out, const struct chain_batch_data *batch)
 	hasher_final(&h, out);
 }
 
-enum err simulate_shared(struct chain_client *c, json_t **result,
+enum err simulate_shared(struct bridge_chain *c, json_t **result,
 			 const struct chain_batch_data *batch, bool is_proposed,
 			 struct err_text *text)
 {

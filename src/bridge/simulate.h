@@ -8,13 +8,13 @@
 #include <stdint.h>
 
 struct chain_batch_data;
-struct chain_client;
+struct bridge_chain;
 
 /* Ends in the host's `respond`. */
-void simulate_begin(struct chain_client *c,
+void simulate_begin(struct bridge_chain *c,
 		    const struct chain_batch_data *batch, uint64_t ticket);
 /* For the public, as shared_read_get. */
-enum err simulate_shared(struct chain_client *c, json_t **result,
+enum err simulate_shared(struct bridge_chain *c, json_t **result,
 			 const struct chain_batch_data *batch, bool is_proposed,
 			 struct err_text *text) MUST_USE;
 

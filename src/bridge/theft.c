@@ -22,7 +22,7 @@
 
 /* --- Whose keys --- */
 
-bool signers_are_ours(const struct chain_client *c, uint64_t epoch,
+bool signers_are_ours(const struct bridge_chain *c, uint64_t epoch,
 		      const struct hash *signers)
 {
 	struct chain_member members[LIMIT_VALIDATORS];
@@ -33,7 +33,7 @@ bool signers_are_ours(const struct chain_client *c, uint64_t epoch,
 	return count > 0 && hash_equal(&ours, signers);
 }
 
-uint64_t gateway_signing_epoch(const struct chain_client *c)
+uint64_t gateway_signing_epoch(const struct bridge_chain *c)
 {
 	const uint64_t epoch = client_state(c)->epoch;
 
@@ -42,7 +42,7 @@ uint64_t gateway_signing_epoch(const struct chain_client *c)
 		       : epoch;
 }
 
-bool keys_still_count(const struct chain_client *c, uint64_t epoch)
+bool keys_still_count(const struct bridge_chain *c, uint64_t epoch)
 {
 	struct chain_member then[LIMIT_VALIDATORS], now[LIMIT_VALIDATORS];
 	const uint32_t had = gateway_members(c, epoch, then, NULL, NULL);
@@ -62,9 +62,9 @@ bool keys_still_count(const struct chain_client *c, uint64_t epoch)
 
 /* --- Messages --- */
 
-const char *theft_advice(const struct chain_client *c)
+const char *theft_advice(const struct bridge_chain *c)
 {
-	if (c->head.version >= GATEWAY_SAFEGUARDS)
+	if (c->head.version >= GATEWAY_WITH_FREEZE)
 		return "the validators' \"chain\" keys are stolen; guards must "
 		       "run \"chain freeze\", and every validator \"key rotate "
 		       "chain\"";
@@ -72,7 +72,7 @@ const char *theft_advice(const struct chain_client *c)
 	       "\"chain stop all\", and every validator \"key rotate chain\"";
 }
 
-static bool signers_problem(const struct chain_client *c, struct err_text *text)
+static bool signers_problem(const struct bridge_chain *c, struct err_text *text)
 {
 	if (!c->theft.signers.foreign)
 		return false;
@@ -84,7 +84,7 @@ static bool signers_problem(const struct chain_client *c, struct err_text *text)
 	return true;
 }
 
-static bool forgery_problem(const struct chain_client *c, struct err_text *text)
+static bool forgery_problem(const struct bridge_chain *c, struct err_text *text)
 {
 	static const char *const SUBJECTS[] = {
 		[FORGED_ROTATION] = "a rotation to epoch",
@@ -102,14 +102,14 @@ static bool forgery_problem(const struct chain_client *c, struct err_text *text)
 	return true;
 }
 
-bool theft_problem(const struct chain_client *c, struct err_text *text)
+bool theft_problem(const struct bridge_chain *c, struct err_text *text)
 {
 	return client_is_open(c) &&
 	       (signers_problem(c, text) || forgery_problem(c, text) ||
 		foreign_problem(c, text));
 }
 
-static void raise_alarm(const struct chain_client *c,
+static void raise_alarm(const struct bridge_chain *c,
 			const struct err_text *text)
 {
 	log_error(CHAIN, "ALARM: %s: %s", c->name, text->text);
@@ -118,7 +118,7 @@ static void raise_alarm(const struct chain_client *c,
 
 /* --- The gateway's current signers --- */
 
-void theft_note_signers(struct chain_client *c, uint64_t epoch,
+void theft_note_signers(struct bridge_chain *c, uint64_t epoch,
 			const struct hash *signers)
 {
 	struct theft_watch *w = &c->theft;
@@ -133,7 +133,7 @@ void theft_note_signers(struct chain_client *c, uint64_t epoch,
 	w->signers.readings++;
 }
 
-static void check_signers(struct chain_client *c)
+static void check_signers(struct bridge_chain *c)
 {
 	struct theft_watch *w = &c->theft;
 	const uint64_t epoch = w->signers.epoch;
@@ -166,7 +166,7 @@ static void check_signers(struct chain_client *c)
 
 /* A forgery is often noticed after that event, and a thief's own epochs must
  * not be confused with the state's epochs of the same number. */
-uint64_t theft_epoch_before_rotation(const struct chain_client *c,
+uint64_t theft_epoch_before_rotation(const struct bridge_chain *c,
 				     uint64_t epoch)
 {
 	const uint64_t next = c->theft.rotated.epoch;
@@ -175,7 +175,7 @@ uint64_t theft_epoch_before_rotation(const struct chain_client *c,
 								    : epoch;
 }
 
-uint64_t theft_epoch_of_batch(const struct chain_client *c, uint64_t nonce,
+uint64_t theft_epoch_of_batch(const struct bridge_chain *c, uint64_t nonce,
 			      uint64_t epoch)
 {
 	return nonce < c->theft.rotated.used
@@ -183,13 +183,13 @@ uint64_t theft_epoch_of_batch(const struct chain_client *c, uint64_t nonce,
 		       : epoch;
 }
 
-static void date_forgery(const struct chain_client *c, struct forgery *f)
+static void date_forgery(const struct bridge_chain *c, struct forgery *f)
 {
 	if (f->block <= c->theft.rotated.block)
 		f->epoch = theft_epoch_before_rotation(c, f->epoch);
 }
 
-void theft_note_settlement(struct chain_client *c, struct forgery f)
+void theft_note_settlement(struct bridge_chain *c, struct forgery f)
 {
 	struct theft_watch *w = &c->theft;
 
@@ -206,13 +206,13 @@ void theft_note_settlement(struct chain_client *c, struct forgery f)
 	w->forgery = f;
 }
 
-bool theft_was_found_in(struct chain_client *c, uint64_t block)
+bool theft_was_found_in(struct bridge_chain *c, uint64_t block)
 {
 	observation_load(&c->theft.stored, c, STORED_FILE);
 	return c->theft.stored.position == block;
 }
 
-static void on_rotation_held(struct chain_client *c,
+static void on_rotation_held(struct bridge_chain *c,
 			     const struct chain_log *log)
 {
 	struct theft_watch *w = &c->theft;
@@ -241,7 +241,7 @@ static void on_rotation_held(struct chain_client *c,
 	mainchain_look(c->main);
 }
 
-bool theft_on_log(struct chain_client *c, const struct chain_log *log)
+bool theft_on_log(struct bridge_chain *c, const struct chain_log *log)
 {
 	struct theft_watch *w = &c->theft;
 
@@ -259,7 +259,7 @@ bool theft_on_log(struct chain_client *c, const struct chain_log *log)
 	return true;
 }
 
-bool theft_misses_events(struct chain_client *c, const struct reading *r)
+bool theft_misses_events(struct bridge_chain *c, const struct reading *r)
 {
 	struct theft_watch *w = &c->theft;
 
@@ -276,7 +276,7 @@ bool theft_misses_events(struct chain_client *c, const struct reading *r)
 	return false;
 }
 
-uint64_t theft_first_block(const struct chain_client *c)
+uint64_t theft_first_block(const struct bridge_chain *c)
 {
 	const struct theft_watch *w = &c->theft;
 	struct err_text text;
@@ -287,7 +287,7 @@ uint64_t theft_first_block(const struct chain_client *c)
 }
 
 /* A node that lags may not know a genuine rotation yet. */
-static void check_suspect(struct chain_client *c)
+static void check_suspect(struct bridge_chain *c)
 {
 	struct theft_watch *w = &c->theft;
 
@@ -299,7 +299,7 @@ static void check_suspect(struct chain_client *c)
 	w->suspect = (struct forgery){0};
 }
 
-void theft_look(struct chain_client *c)
+void theft_look(struct bridge_chain *c)
 {
 	struct forgery *f = &c->theft.forgery;
 	struct err_text text;

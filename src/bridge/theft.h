@@ -13,7 +13,7 @@
 #include "bridge/observations.h"
 #include "crypto/hash.h"
 
-struct chain_client;
+struct bridge_chain;
 struct chain_log;
 struct reading;
 
@@ -62,40 +62,40 @@ struct theft_watch {
 };
 
 /* The contract check has read these signers from an open chain's gateway. */
-void theft_note_signers(struct chain_client *c, uint64_t epoch,
+void theft_note_signers(struct bridge_chain *c, uint64_t epoch,
 			const struct hash *signers);
 /* Whether the state has exactly these signers for that gateway epoch. */
-bool signers_are_ours(const struct chain_client *c, uint64_t epoch,
+bool signers_are_ours(const struct bridge_chain *c, uint64_t epoch,
 		      const struct hash *signers);
 /* Returns true if `log` is a Rotated event. */
-bool theft_on_log(struct chain_client *c, const struct chain_log *log);
+bool theft_on_log(struct bridge_chain *c, const struct chain_log *log);
 /* The gateway settled a nonce by a message that this network did not certify.
  * `f.epoch` is the latest gateway epoch in which that can have happened. */
-void theft_note_settlement(struct chain_client *c, struct forgery f);
+void theft_note_settlement(struct bridge_chain *c, struct forgery f);
 /* Whether the last forgery that this node has found, in this run or an earlier
  * run, is in that block. */
-bool theft_was_found_in(struct chain_client *c, uint64_t block);
+bool theft_was_found_in(struct bridge_chain *c, uint64_t block);
 /* Lower `epoch` to what the signers can have had before the last Rotated event.
  */
-uint64_t theft_epoch_before_rotation(const struct chain_client *c,
+uint64_t theft_epoch_before_rotation(const struct bridge_chain *c,
 				     uint64_t epoch);
 /* Whether RotationHeld events are missing as of a finalised reading. */
-bool theft_misses_events(struct chain_client *c, const struct reading *r);
-void theft_look(struct chain_client *c);
+bool theft_misses_events(struct bridge_chain *c, const struct reading *r);
+void theft_look(struct bridge_chain *c);
 /* Whether stolen keys can control the gateway, by any evidence but anchors. */
-bool theft_problem(const struct chain_client *c, struct err_text *text);
+bool theft_problem(const struct bridge_chain *c, struct err_text *text);
 /* The end of every message about a theft: its cause and the next steps. */
-const char *theft_advice(const struct chain_client *c);
+const char *theft_advice(const struct bridge_chain *c);
 /* The first block that a restarted node needs to detect the forgery again;
  * UINT64_MAX if there is none. */
-uint64_t theft_first_block(const struct chain_client *c);
+uint64_t theft_first_block(const struct bridge_chain *c);
 /* Correct the gateway `epoch` to which a foreign chain batch is attributed, if
  * the logs show that the chain batch preceded a rotation. */
-uint64_t theft_epoch_of_batch(const struct chain_client *c, uint64_t nonce,
+uint64_t theft_epoch_of_batch(const struct bridge_chain *c, uint64_t nonce,
 			      uint64_t epoch);
 /* The gateway's epoch, but no later than the state's. */
-uint64_t gateway_signing_epoch(const struct chain_client *c);
+uint64_t gateway_signing_epoch(const struct bridge_chain *c);
 /* Whether the keys of that gateway epoch are enough for a certificate now. */
-bool keys_still_count(const struct chain_client *c, uint64_t epoch);
+bool keys_still_count(const struct bridge_chain *c, uint64_t epoch);
 
 #endif

@@ -9,7 +9,7 @@
 
 #include <inttypes.h>
 
-static bool has_released_since(const struct chain_client *c, uint64_t block)
+static bool has_released_since(const struct bridge_chain *c, uint64_t block)
 {
 	const struct chain_state *state = client_state(c);
 
@@ -23,7 +23,7 @@ static bool has_released_since(const struct chain_client *c, uint64_t block)
 	return false;
 }
 
-static uint64_t released_since(struct chain_client *c, uint64_t block)
+static uint64_t released_since(struct bridge_chain *c, uint64_t block)
 {
 	const struct governance *g = client_governance(c);
 	uint32_t *bygone = &c->bygone.withdrawals;
@@ -46,7 +46,7 @@ static uint64_t released_since(struct chain_client *c, uint64_t block)
 }
 
 /* The state may have settled what came later. */
-static uint64_t total_at(struct chain_client *c, uint64_t block)
+static uint64_t total_at(struct bridge_chain *c, uint64_t block)
 {
 	const struct governance *g = client_governance(c);
 	const struct chain_state *state = client_state(c);
@@ -69,7 +69,7 @@ static uint64_t total_at(struct chain_client *c, uint64_t block)
 }
 
 /* The state does not keep how much it has written off, and when. */
-static bool may_have_lost_since(const struct chain_client *c, uint64_t block)
+static bool may_have_lost_since(const struct bridge_chain *c, uint64_t block)
 {
 	const struct chain_state *state = client_state(c);
 
@@ -91,13 +91,13 @@ static uint64_t payable(uint64_t total, bool has_tokens, uint64_t tokens)
 	return has_tokens && tokens < total ? tokens : total;
 }
 
-bool vault_differs(const struct chain_client *c)
+bool vault_differs(const struct bridge_chain *c)
 {
 	return c->lost_deposits.found || (c->vault.known && !c->vault.equal);
 }
 
 bool vault_reconcile_action(char out[ADMIN_RECONCILE_BYTES],
-			    const struct chain_client *c)
+			    const struct bridge_chain *c)
 {
 	const struct vault_check *v = &c->vault;
 	const __int128 correction =
@@ -118,7 +118,7 @@ bool vault_reconcile_action(char out[ADMIN_RECONCILE_BYTES],
 	return true;
 }
 
-bool vault_problem(const struct chain_client *c, struct err_text *text)
+bool vault_problem(const struct bridge_chain *c, struct err_text *text)
 {
 	const struct vault_check *v = &c->vault;
 	char found[TOKEN_TEXT_BYTES], expected[TOKEN_TEXT_BYTES];
@@ -141,7 +141,7 @@ bool vault_problem(const struct chain_client *c, struct err_text *text)
 	return true;
 }
 
-bool vault_is_short(const struct chain_client *c, struct err_text *text)
+bool vault_is_short(const struct bridge_chain *c, struct err_text *text)
 {
 	const struct vault_check *v = &c->vault;
 	char tokens[TOKEN_TEXT_BYTES], total[TOKEN_TEXT_BYTES];
@@ -159,7 +159,7 @@ bool vault_is_short(const struct chain_client *c, struct err_text *text)
 	return true;
 }
 
-bool vault_check_compare(struct chain_client *c, const struct reading *r)
+bool vault_check_compare(struct bridge_chain *c, const struct reading *r)
 {
 	struct vault_check *v = &c->vault;
 	const uint64_t expected = total_at(c, r->block);

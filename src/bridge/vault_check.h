@@ -5,7 +5,7 @@
 
 #include "admin/admin.h"
 
-struct chain_client;
+struct bridge_chain;
 struct err_text;
 struct reading;
 
@@ -21,16 +21,16 @@ struct vault_check {
 
 /* Compare the vault with a finalised reading. Returns true if the ledger has
  * the same total. */
-bool vault_check_compare(struct chain_client *c, const struct reading *r);
+bool vault_check_compare(struct bridge_chain *c, const struct reading *r);
 /* Whether the vault is known to differ from the ledger. */
-bool vault_differs(const struct chain_client *c);
+bool vault_differs(const struct bridge_chain *c);
 /* The action that removes that difference. Returns false if none is needed, or
  * the protocol version has none. */
 bool vault_reconcile_action(char out[ADMIN_RECONCILE_BYTES],
-			    const struct chain_client *c);
+			    const struct bridge_chain *c);
 /* Whether the vault may own fewer tokens than it counts. A deposit would then
  * cover other accounts' losses. */
-bool vault_is_short(const struct chain_client *c, struct err_text *text);
-bool vault_problem(const struct chain_client *c, struct err_text *text);
+bool vault_is_short(const struct bridge_chain *c, struct err_text *text);
+bool vault_problem(const struct bridge_chain *c, struct err_text *text);
 
 #endif

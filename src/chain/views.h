@@ -71,7 +71,8 @@ json_t *view_request_implementation(const struct evm_address *proxy,
 				    const uint64_t *block);
 json_t *view_request_anchor(const struct evm_address *gateway, uint64_t height);
 /* Append the requests for view_standing(), which must be the last of the list.
- * Fewer are needed if the gateway is known to have a policy (`has_terms`). */
+ * Fewer are needed if the gateway is known to have a policy (`has_terms`).
+ * With a `block`, only the counts of chain batches are guaranteed. */
 void view_add_standing(json_t *requests, const struct evm_address *gateway,
 		       bool has_terms, const uint64_t *block);
 /* A new list of the requests for view_state(). */

@@ -21,6 +21,16 @@ pytestmark = pytest.mark.idle
 NOTARY = "0x0000000000000000000000000000000000007a4d"
 
 
+def check_deployment(node, main, config):
+    """Without old state and block times, only a search of the logs finds the deployment."""
+    main.rpc("anvil_mine", 10)
+    with EndPoint(main.url, range=5, state=2) as point:
+        point.lie = lambda value: {name: value[name] for name in value if name != "timestamp"}
+        result = node.cli("chain", "adopt", "--gateway", main.gateway, "--endpoint", point.url,
+                          "--config", str(config), "--yes", expect=0)
+    expect("the origin is unverified", "unverified" in str(result.data), False)
+
+
 def check_policy(node, main, cli):
     send_as(main, main.gateway, main.gateway, "setLimit(address,uint112)", FRIEND, 2 ** 112 - 1)
     policy = cli("chain", "policy", expect=0).data
@@ -42,7 +52,8 @@ def check_policy(node, main, cli):
 
 
 def check_guards(main, cli):
-    run_actions(main, cli("chain", "guards", FRIEND, expect=0).data["actions"])
+    arguments = "0x" + "".join(f"{word:064x}" for word in (64, 1, 1, int(FRIEND, 16)))
+    send_as(main, main.gateway, main.gateway, "recordGuardsRequest(uint64,bytes)", 0, arguments)
     policy = cli("chain", "policy", expect=0).data
     expect("requests for guards",
            (len(policy["guards_requests"]), policy.get("guards_requests_unread")), (1, None))
@@ -70,6 +81,7 @@ def test_commands_read_logs_in_small_ranges(context):
             f"(0,{DAY_S},{30 * DAY_S},{7 * DAY_S},[{GUARD}],1,[{NOTARY}],1)")
     members = pathlib.Path(context.folder, "members.csv")
     members.write_text(f"{status(node)['signer']},40\n{FRIEND},60\n")
+    check_deployment(node, main, members.with_name("adopted.yaml"))
     with EndPoint(main.url, range=5) as point:
         def cli(*words, **options):
             return observer.cli(*words, "--endpoint", point.url, **options)
