@@ -350,6 +350,7 @@ static void limited_endpoints_yield_all_logs(void **state)
 		{.logs = 9, .gap = 50, .prunes = DEPLOYED},
 		{.logs = 9, .gap = 50, .outages = 4},
 		{.logs = 9, .gap = 50, .lags = 4},
+		{.logs = 9, .gap = 5, .lags = 8, .range = 7},
 	};
 
 	(void)state;
