@@ -834,7 +834,7 @@ void checkpoints_on_second(struct node *n)
 		    now < s->asked_ms + ASK_AFTER_MS)
 			continue;
 		s->asked_ms = now;
-		request(n, s->votes.height, s->requests++);
+		request(n, s->votes.height, i + s->requests++);
 		vote_again(n, s);
 	}
 	certified_state_on_second(n);
