@@ -15,6 +15,7 @@ libdb_a_SOURCES = \
 	src/db/join_stage.c src/db/join_stage.h \
 	src/db/pack_step.c src/db/pack_step.h \
 	src/db/prune.c src/db/prune.h \
+	src/db/replay.c src/db/replay.h \
 	src/db/snapshot_file.c src/db/snapshot_file.h \
 	src/db/stake_maturity.c src/db/stake_maturity.h \
 	src/db/stored_state.c src/db/stored_state.h \

@@ -303,3 +303,22 @@ enum err stored_state_load(struct store *s, struct ledger *ledger,
 		e = stored_state_verify(s, ledger, text);
 	return e ? e : ledger_load_finish(ledger, text);
 }
+
+static bool ignore_record(void *context, struct bytes key, struct bytes value)
+{
+	(void)context;
+	(void)key;
+	(void)value;
+	return false;
+}
+
+static bool lacks_records(struct store *s, const char *kind)
+{
+	return store_last(s, (struct bytes){(const uint8_t *)kind, 1},
+			  ignore_record, NULL, NULL) == ERR_NOT_FOUND;
+}
+
+bool stored_state_is_absent(struct store *s)
+{
+	return lacks_records(s, STORED_STATE_READY) && lacks_records(s, "h");
+}

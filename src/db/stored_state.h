@@ -8,6 +8,10 @@
 /* This key exists once the initial state is completely written. */
 #define STORED_STATE_READY "m"
 
+/* True if the store has neither that key nor a block. False if it cannot be
+ * read. */
+bool stored_state_is_absent(struct store *s);
+
 /* Visit all state records in the order of their state keys. The records of
  * closed votes and retired records are stored among them but are not part of
  * the state, and are skipped unread. That takes several scans, so `s` must be a

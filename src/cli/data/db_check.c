@@ -14,25 +14,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-static bool ignore_record(void *context, struct bytes key, struct bytes value)
-{
-	(void)context;
-	(void)key;
-	(void)value;
-	return false;
-}
-
-static bool lacks_records(struct store *s, const char *kind)
-{
-	return store_last(s, (struct bytes){(const uint8_t *)kind, 1},
-			  ignore_record, NULL, NULL) == ERR_NOT_FOUND;
-}
-
 /* Without a complete state and without blocks, there is nothing to verify. */
 static enum err check_initialised(struct store *s, const char *path,
 				  struct err_text *text)
 {
-	if (!lacks_records(s, STORED_STATE_READY) || !lacks_records(s, "h"))
+	if (!stored_state_is_absent(s))
 		return ERR_OK;
 	return err_set(text, ERR_NOT_FOUND,
 		       "%s contains no ledger, for example because the first "

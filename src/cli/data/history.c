@@ -4,9 +4,9 @@
 #include "base/protocol.h"
 #include "consensus/certificate.h"
 #include "db/blockstore.h"
+#include "db/replay.h"
 #include "db/stored_state.h"
 #include "ledger/epochs.h"
-#include "proto/codec_tx.h"
 
 #include <fcntl.h>
 #include <inttypes.h>
@@ -19,14 +19,11 @@ struct history {
 	struct hash genesis;
 	struct electorate voters; /* of the last block's epoch */
 	bool sealed;		  /* that block ended it */
-	struct ledger *ledger;
-	struct ledger_update update;
-	struct arena batch_arena, tx_arena;
+	struct block_replay replay;
 	struct hash last; /* digest of the block before */
 	uint64_t height;
 	uint32_t protocol; /* that its transactions are verified for */
 	struct verify_pool *pool;
-	bool is_old; /* the snapshot has this block: it is not applied */
 	struct history_summary *sum;
 	struct err_text *text;
 	enum err error; /* of a visit */
@@ -38,113 +35,23 @@ static enum err damaged(const struct history *h, const char *what)
 		       h->height, what);
 }
 
-static void drop_record(void *context, struct bytes key, struct bytes value)
-{
-	(void)context;
-	(void)key;
-	(void)value;
-}
-
-static const struct ledger_sink NOWHERE = {.put = drop_record};
-
 /* --- A block --- */
 
-/* No node applies such a transaction, so the store must be damaged. */
-static enum err undecodable(struct history *h, struct bytes raw)
+static void verify_tx(void *context, struct bytes raw)
 {
-	struct tx_verdict verdict;
+	const struct history *h = context;
 
-	tx_verify(&verdict, &h->tx_arena, &h->genesis, raw);
-	tx_verdict_describe(&verdict, h->height, h->text);
-	return ERR_DATA_DAMAGED;
-}
-
-static enum err apply_batch(struct history *h, const struct batch_ref *ref,
-			    uint32_t number, struct bytes raw)
-{
-	struct batch batch;
-	struct hash digest;
-	enum err e;
-
-	arena_reset(&h->batch_arena);
-	e = batch_parse(&batch, &h->batch_arena, raw, h->text);
-	if (e == ERR_OK)
-		e = batch_digest(&digest, &h->genesis, &batch, h->text);
-	if (e != ERR_OK || !hash_equal(&digest, &ref->digest))
-		return damaged(h,
-			       "a transaction batch does not match its digest");
-	for (uint32_t i = 0; i < batch.count; i++)
-		verify_pool_add(h->pool, batch.txs[i], h->height, h->protocol);
-	for (uint32_t i = 0; !h->is_old && i < batch.count; i++) {
-		const struct tx_place place = {.batch = number, .index = i};
-		struct tx tx;
-
-		arena_reset(&h->tx_arena);
-		if (codec_tx_decode_as(&tx, &h->tx_arena, &h->genesis,
-				       batch.txs[i],
-				       protocol_version_supported(), NULL))
-			return undecodable(h, batch.txs[i]);
-		/* Without effect and trace: somebody else's batch had it. */
-		if (ledger_apply_tx(h->ledger, NULL, &tx, place, NULL))
-			continue;
-	}
-	return ERR_OK;
-}
-
-static enum err apply_batches(struct history *h, const struct stored_block *b)
-{
-	enum err e = ERR_OK;
-
-	for (uint32_t i = 0; !e && i < b->ref_count; i++) {
-		struct store_key key = key_batch(&b->refs[i]);
-		uint8_t *raw = NULL;
-		size_t size;
-
-		e = blockstore_get(h->store, &key, &raw, &size);
-		if (e == ERR_NOT_FOUND)
-			e = damaged(h, "a transaction batch is missing");
-		if (!e)
-			e = apply_batch(h, &b->refs[i], i,
-					(struct bytes){raw, size});
-		free(raw);
-	}
-	return e;
-}
-
-static enum err check_payload(struct history *h, const struct stored_block *b)
-{
-	struct hash root = {{0}};
-
-	if (b->ref_count > 0)
-		payload_root(&root, b->refs, b->ref_count);
-	if (!hash_equal(&root, &b->header.payload))
-		return damaged(
-			h, "its transaction batches do not match its header");
-	return ERR_OK;
-}
-
-static enum err check_header(struct history *h, const struct stored_block *b)
-{
-	const struct block_header *header = &b->header;
-	const struct ledger_block *before = ledger_last_block(h->ledger);
-
-	if (header->height != h->height ||
-	    !hash_equal(&header->parent, &h->last) ||
-	    header->epoch != before->epoch + h->sealed ||
-	    header->time_ms < before->time_ms)
-		return damaged(
-			h, "it is not a valid successor of the previous block");
-	return check_payload(h, b);
+	verify_pool_add(h->pool, raw, h->height, h->protocol);
 }
 
 static enum err check_results(struct history *h, const struct stored_block *b)
 {
-	if (b->result_count != h->update.result_count)
+	if (b->result_count != h->replay.update.result_count)
 		return damaged(h, "the replay produced a different number of "
 				  "transaction results");
 	for (size_t i = 0; i < b->result_count; i++) {
 		const struct ledger_result *was = &b->results[i];
-		const struct ledger_result *is = &h->update.results[i];
+		const struct ledger_result *is = &h->replay.update.results[i];
 
 		if (!hash_equal(&was->id, &is->id) || was->code != is->code ||
 		    was->account != is->account || was->nonce != is->nonce ||
@@ -172,7 +79,7 @@ static enum err check_checkpoint(struct history *h)
 		return e == ERR_NOT_FOUND ? ERR_OK : e;
 	reader_init(&r, raw, size);
 	checkpoint_certificate_read(&r, &c);
-	ledger_root(h->ledger, &root);
+	ledger_root(h->replay.ledger, &root);
 	if (!reader_done(&r))
 		e = damaged(h, "its checkpoint cannot be read");
 	else if (!hash_equal(&c.checkpoint.state_root, &root) ||
@@ -194,7 +101,7 @@ static enum err check_checkpoint(struct history *h)
 static enum err check_seal(struct history *h, const struct block_header *header)
 {
 	const struct validator_set *next = governance_validators(
-		ledger_governance(h->ledger), header->epoch + 1);
+		ledger_governance(h->replay.ledger), header->epoch + 1);
 	struct hash digest = {{0}};
 	struct loaded_seal *l;
 	enum err e;
@@ -230,30 +137,23 @@ static enum err check_seal(struct history *h, const struct block_header *header)
 
 static enum err check_block(struct history *h, const struct stored_block *b)
 {
-	struct ledger_block block = {.height = b->header.height,
-				     .view = b->header.view,
-				     .epoch = b->header.epoch,
-				     .time_ms = b->header.time_ms,
-				     .proposer = b->header.proposer,
-				     .seals = block_seals(&b->header)};
-	enum err e = check_header(h, b);
+	const uint32_t epoch =
+		ledger_last_block(h->replay.ledger)->epoch + h->sealed;
+	enum err e = ERR_OK;
 
-	if (!e && h->sealed)
-		e = ledger_electorate(h->ledger, &h->voters, block.epoch);
-	if (e)
-		return e;
-	if (ledger_block_check(h->ledger, &block, NULL))
+	if (b->header.height != h->height || b->header.epoch != epoch)
 		return damaged(
 			h, "it is not a valid successor of the previous block");
-	block_digest(&block.digest, &h->genesis, &b->header);
-	h->protocol =
-		governance_protocol(ledger_governance(h->ledger), h->height);
-	ledger_block_begin(h->ledger, &block);
-	e = apply_batches(h, b);
-	ledger_block_end(h->ledger, &h->update, &NOWHERE);
-	h->last = block.digest;
+	if (h->sealed)
+		e = ledger_electorate(h->replay.ledger, &h->voters, epoch);
+	h->protocol = governance_protocol(ledger_governance(h->replay.ledger),
+					  h->height);
 	if (!e)
-		e = check_results(h, b);
+		e = block_replay_apply(&h->replay, b, h->text);
+	if (e)
+		return e;
+	h->last = ledger_last_block(h->replay.ledger)->digest;
+	e = check_results(h, b);
 	h->sum->blocks++;
 	h->sum->transactions += b->result_count;
 	h->sealed = block_seals(&b->header);
@@ -302,7 +202,7 @@ static bool load_record(void *context, struct bytes key, struct bytes record)
 {
 	struct history *h = context;
 
-	h->error = ledger_load(h->ledger, key, record, h->text);
+	h->error = ledger_load(h->replay.ledger, key, record, h->text);
 	return !h->error;
 }
 
@@ -326,7 +226,7 @@ static enum err enter_next_epoch(struct history *h)
 	e = last.epoch == epoch ? check_seal(h, &last)
 				: damaged(h, "it ends a different consensus "
 					     "epoch than expected");
-	if (!e && ledger_electorate(h->ledger, &h->voters, epoch + 1))
+	if (!e && ledger_electorate(h->replay.ledger, &h->voters, epoch + 1))
 		e = damaged(h, "its next validator set is invalid");
 	return e;
 }
@@ -347,7 +247,7 @@ static enum err check_snapshot(struct history *h,
 		return err_set(h->text, ERR_BAD_CERTIFICATE,
 			       "the state snapshot of block %" PRIu64,
 			       h->height);
-	if (ledger_last_block(h->ledger)->height != h->height)
+	if (ledger_last_block(h->replay.ledger)->height != h->height)
 		return damaged(h, "its state snapshot contains the state of a "
 				  "different block");
 	h->last = head->certificate.checkpoint.block;
@@ -375,11 +275,11 @@ static enum err open_snapshot(struct history *h,
 {
 	enum err e;
 
-	h->ledger = ledger_open(&h->genesis, order->genesis);
+	h->replay.ledger = ledger_open(&h->genesis, order->genesis);
 	e = snapshot_file_each(order->snapshot, load_record, h, h->text);
 	if (!e)
 		e = h->error ? h->error
-			     : ledger_load_finish(h->ledger, h->text);
+			     : ledger_load_finish(h->replay.ledger, h->text);
 	if (!e)
 		e = check_snapshot(h, order->snapshot->head);
 	if (!e && (h->height < h->sum->base ||
@@ -401,10 +301,8 @@ static enum err check_old_block(struct history *h, struct hash *wanted)
 						     : "it cannot be read");
 	block_digest(&digest, &h->genesis, &b.block.header);
 	e = hash_equal(&digest, wanted)
-		    ? check_payload(h, &b.block)
+		    ? block_replay_check_batches(&h->replay, &b.block, h->text)
 		    : damaged(h, "it is not the parent of the next block");
-	if (!e)
-		e = apply_batches(h, &b.block);
 	*wanted = b.block.header.parent;
 	loaded_block_fini(&b);
 	return e;
@@ -416,16 +314,14 @@ static enum err check_old_blocks(struct history *h, struct progress *progress)
 	struct hash wanted = h->last;
 	enum err e = ERR_OK;
 
-	h->is_old = true;
 	/* The versions only rise, so this is an upper bound. */
-	h->protocol = governance_protocol(ledger_governance(h->ledger),
+	h->protocol = governance_protocol(ledger_governance(h->replay.ledger),
 					  h->sum->snapshot);
 	for (h->height = h->sum->snapshot; !e && h->height > h->sum->base;
 	     h->height--) {
 		e = check_old_block(h, &wanted);
 		progress_step(progress, ++h->sum->old_blocks);
 	}
-	h->is_old = false;
 	if (!e && h->height > 0 &&
 	    !has_header(h->store, &h->genesis, h->height, &wanted))
 		e = damaged(h, "it is not the parent of the next block");
@@ -463,7 +359,9 @@ enum err history_find_snapshot(struct snapshot_file **out, struct store *store,
 
 static bool pass_record(void *context, struct bytes key, struct bytes record)
 {
-	drop_record(context, key, record);
+	(void)context;
+	(void)key;
+	(void)record;
 	return true;
 }
 
@@ -499,7 +397,7 @@ static enum err check_final_block(struct history *h, struct bytes raw)
 	if (h->height > h->sum->snapshot + h->sum->blocks)
 		return damaged(h, "an earlier block is missing");
 	if (header.epoch < voters.epoch &&
-	    ledger_electorate(h->ledger, &voters, header.epoch))
+	    ledger_electorate(h->replay.ledger, &voters, header.epoch))
 		return damaged(
 			h,
 			"the validator set of its consensus epoch is unknown");
@@ -596,7 +494,7 @@ static enum err check_state(struct history *h)
 
 	/* Otherwise it is the certified one, which the chunks have made. */
 	if (h->sum->blocks > 0 || h->sum->snapshot == 0)
-		ledger_root(h->ledger, &h->sum->state_root);
+		ledger_root(h->replay.ledger, &h->sum->state_root);
 	if (s->good)
 		treestream_root(&s->tree, &stored);
 	free(s);
@@ -619,7 +517,7 @@ static enum err open_history(struct history *h,
 		return err_set(
 			h->text, e,
 			"the height of the oldest stored block cannot be read");
-	genesis_hash(&h->genesis, order->genesis);
+	h->genesis = h->replay.genesis;
 	if (epochs_first(&h->voters, order->genesis))
 		return err_set(h->text, ERR_GENESIS,
 			       "the validators' weights are invalid");
@@ -630,7 +528,7 @@ static enum err open_history(struct history *h,
 			h->text, ERR_DATA_DAMAGED,
 			"neither block 1 nor a state snapshot is stored");
 	block_genesis(&header, &h->last, &h->genesis, order->genesis->time_ms);
-	return ledger_new(&h->ledger, order->genesis, &NOWHERE, h->text);
+	return block_replay_from_genesis(&h->replay, order->genesis, h->text);
 }
 
 enum err history_check(struct history_summary *out,
@@ -644,8 +542,9 @@ enum err history_check(struct history_summary *out,
 	h->store = order->store;
 	h->sum = out;
 	h->text = text;
-	arena_init(&h->batch_arena, CODEC_BATCH_ARENA_BYTES);
-	arena_init(&h->tx_arena, CODEC_TX_ARENA_BYTES);
+	block_replay_init(&h->replay, order->store, order->genesis);
+	h->replay.on_tx = verify_tx;
+	h->replay.context = h;
 	e = blockstore_check_version(h->store, protocol_version_supported(),
 				     text);
 	if (!e)
@@ -661,16 +560,14 @@ enum err history_check(struct history_summary *out,
 	if (!e)
 		e = check_state(h);
 	if (!e) /* A node would refuse to start. */
-		e = stored_state_verify(h->store, h->ledger, text);
+		e = stored_state_verify(h->store, h->replay.ledger, text);
 	if (!e)
 		e = check_nothing_beyond(h);
 	if (!e && order->depth == HISTORY_FULL)
 		e = closed_ballots_check(&out->closed, h->store, text);
 	if (!e && order->depth == HISTORY_FULL)
 		e = retired_check(&out->retired, h->store, text);
-	ledger_free(&h->ledger);
-	arena_fini(&h->batch_arena);
-	arena_fini(&h->tx_arena);
+	block_replay_fini(&h->replay);
 	free(h);
 	return e;
 }

@@ -24,6 +24,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "db/replay.h"
 #include "proto/codec_tx.h"
 
 #include <stdlib.h>
@@ -117,15 +118,8 @@ static void applied_free(struct applied *applied)
 struct apply *apply_begin(struct node *n, struct commit_item *item,
 			  const struct pooled_block *body)
 {
-	const struct ledger_block block = {
-		.height = item->header.height,
-		.epoch = item->header.epoch,
-		.view = item->header.view,
-		.time_ms = item->header.time_ms,
-		.digest = item->digest,
-		.proposer = item->header.proposer,
-		.seals = block_seals(&item->header),
-	};
+	const struct ledger_block block =
+		ledger_block_from_header(&item->header, &item->digest);
 	struct err_text text = {""};
 	struct apply *a;
 
