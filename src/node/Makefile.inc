@@ -67,6 +67,8 @@ libnode_a_SOURCES = \
 	src/node/sync/batchcheck.c src/node/sync/batchcheck.h \
 	src/node/sync/claims.c src/node/sync/claims.h \
 	src/node/sync/closed_ballots.c src/node/sync/closed_ballots.h \
+	src/node/sync/fetch_peer.c src/node/sync/fetch_peer.h \
+	src/node/sync/peer_rotation.c src/node/sync/peer_rotation.h \
 	src/node/sync/retired_fetch.c src/node/sync/retired_fetch.h \
 	src/node/sync/serve.c src/node/sync/serve.h \
 	src/node/sync/snapshot_server.c \
@@ -91,6 +93,11 @@ check_PROGRAMS += test_forecast
 TESTS += test_forecast
 test_forecast_SOURCES = tests/unit/node/test_forecast.c
 test_forecast_LDADD = libnode.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_peer_rotation
+TESTS += test_peer_rotation
+test_peer_rotation_SOURCES = tests/unit/node/test_peer_rotation.c
+test_peer_rotation_LDADD = libnode.a libbase.a $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_claims
 TESTS += test_claims

@@ -14,7 +14,7 @@
 #include "db/stored_state.h"
 #include "node/driver/drive.h"
 #include "node/sync/ballot_message.h"
-#include "node/sync/sync.h"
+#include "node/sync/fetch_peer.h"
 
 #include <stdlib.h>
 
@@ -22,18 +22,11 @@
 #define HURRY_MS 1000u /* no pauses for this long after a client request */
 #define IDLE_MS	 250u  /* while nothing can be done */
 #define AGAIN_MS 500u  /* until a request is repeated */
-/* Timeout for one piece; on average a peer may take an eighth of it. The
- * timeout doubles if all peers were too slow, which suggests that this node's
- * own link is slow. It halves after a vote that arrived well in time. */
-#define PATIENCE_MS	2000u
-#define PATIENCE_MS_MAX 64000u
-/* If a peer averages more than this per piece, the next vote is fetched from
- * another peer. */
-#define BRISK_MS     100u
+/* A peer may average an eighth of the timeout for a piece. This limit is lower,
+ * so that a peer that stays just in time does not also get the next vote. */
+#define FAST_MS	     100u
 #define SLICE_US     1000u
 #define WIPE_RECORDS 1024u
-#define PEERS_MAX    256u
-#define LIAR_POINTS  100u
 
 enum fetch_step {
 	FETCH_CHOOSE,
@@ -65,14 +58,9 @@ struct ballot_fetch {
 	bool gives_up;	       /* on this vote, once it is wiped */
 	struct ballot_indexer indexer;
 
-	struct public_key peer; /* kept while it responds quickly */
-	bool has_peer;
-	uint32_t turn, peers;
-	uint32_t failures; /* with this vote */
-	bool timed_out;	   /* one of the failures was a timeout */
-	uint64_t patience_ms, credit_ms, asked_ms;
+	struct peer_rotation rotation;
+	uint64_t credit_ms, asked_ms;
 	uint64_t waited_ms, pieces; /* in this attempt */
-	struct lasting unserved;
 };
 
 static void go_on(struct ballot_fetch *f, enum fetch_step step, uint64_t in_ms)
@@ -106,14 +94,9 @@ static void begin_anew(struct ballot_fetch *f)
 	ballot_root_free(&f->root);
 	f->root = ballot_root_new(f->number, governance_closed(g, f->number));
 	f->wiped = vote_place_first(f->number);
-	f->credit_ms = f->patience_ms;
+	f->credit_ms = f->rotation.timeout_ms;
 	f->waited_ms = f->pieces = 0;
 	store_batch_clear(&f->job->changes);
-}
-
-bool ballot_fetch_may_ask(const struct node *n)
-{
-	return sync_is_whole(n) && !n->sync.syncing && !drive_is_full(n);
 }
 
 static void choose(struct ballot_fetch *f)
@@ -126,8 +109,7 @@ static void choose(struct ballot_fetch *f)
 		f->number =
 			f->lacking.list[(older ? older : f->lacking.count) - 1];
 	f->wanted = 0;
-	f->failures = 0;
-	f->timed_out = false;
+	peer_rotation_begin_item(&f->rotation);
 	f->gives_up = false;
 	f->stored = voters_has(&f->emptied, f->number) ? 0 : UINT32_MAX;
 	begin_anew(f);
@@ -205,46 +187,20 @@ static void wipe(struct ballot_fetch *f)
 
 /* --- Peers --- */
 
-uint32_t ballot_fetch_pick_peer(const struct node *n, struct public_key *out,
-				uint32_t turn)
-{
-	struct net_peer_info *all = mem_alloc(PEERS_MAX * sizeof(*all));
-	size_t count = net_peers(n->net, all, PEERS_MAX);
-	uint32_t up = 0;
-
-	while (up < count && up < PEERS_MAX && all[up].state == NET_PEER_UP)
-		up++;
-	if (up > 0)
-		*out = all[turn % up].key;
-	free(all);
-	return up;
-}
-
-static bool find_peer(struct ballot_fetch *f)
-{
-	f->peers = ballot_fetch_pick_peer(f->n, &f->peer, f->turn);
-	f->has_peer = f->peers > 0;
-	f->turn += f->has_peer;
-	return f->has_peer;
-}
-
 /* Give up on this peer. A vote that no peer serves must not block other
  * votes. */
-static void leave_peer(struct ballot_fetch *f)
+static void leave_peer(struct ballot_fetch *f, enum rotation_failure why)
 {
-	f->has_peer = false;
 	begin_anew(f);
 	go_on(f, FETCH_WIPE, 0);
-	if (++f->failures < f->peers)
+	if (peer_rotation_fail(&f->rotation, why))
 		return;
-	if (lasting_is_due(&f->unserved, clock_mono_ms()))
+	if (peer_rotation_should_warn(&f->rotation, clock_mono_ms()))
 		log_warn(NODE,
 			 "no peer has served the ballots of proposal %u; "
 			 "retrying; adding an older node with \"bcai-gov peer "
 			 "add\" may help",
 			 f->number);
-	if (f->timed_out && f->patience_ms < PATIENCE_MS_MAX)
-		f->patience_ms *= 2;
 	f->below = f->number;
 	f->gives_up = true;
 }
@@ -256,9 +212,10 @@ static void send_request(struct ballot_fetch *f)
 
 	writer_init(&w, body, sizeof(body));
 	ballot_message_place_write(&w, &f->root->next);
-	if (net_send(f->n->net, &f->peer, wire_kind_class(WIRE_BALLOTS_REQUEST),
+	if (net_send(f->n->net, &f->rotation.peer,
+		     wire_kind_class(WIRE_BALLOTS_REQUEST),
 		     WIRE_BALLOTS_REQUEST, body, w.size) == ERR_PEER_DOWN)
-		leave_peer(f);
+		leave_peer(f, ROTATION_NOT_SERVED);
 	else
 		go_on(f, FETCH_WAIT, AGAIN_MS);
 }
@@ -266,7 +223,7 @@ static void send_request(struct ballot_fetch *f)
 static void ask(struct ballot_fetch *f)
 {
 	f->asked_ms = clock_mono_ms();
-	if (ballot_fetch_may_ask(f->n) && (f->has_peer || find_peer(f)))
+	if (fetch_peer_find(&f->rotation, f->n))
 		send_request(f);
 	else
 		go_on(f, FETCH_ASK, IDLE_MS);
@@ -279,8 +236,7 @@ static bool is_in_time(struct ballot_fetch *f)
 	uint64_t waited_ms = clock_mono_ms() - f->asked_ms;
 
 	if (waited_ms > f->credit_ms) {
-		f->timed_out = true;
-		leave_peer(f);
+		leave_peer(f, ROTATION_TIMED_OUT);
 		return false;
 	}
 	f->asked_ms += waited_ms;
@@ -289,34 +245,30 @@ static bool is_in_time(struct ballot_fetch *f)
 	return true;
 }
 
-/* After a complete vote, decide whether to keep the peer. A peer that always
- * responds just before the timeout must not slow down all remaining votes. */
-static void judge_pace(struct ballot_fetch *f)
+static void note_success(struct ballot_fetch *f)
 {
 	uint64_t piece_ms =
 		(f->waited_ms + clock_mono_ms() - f->asked_ms) / f->pieces;
 	char name[NODE_LABEL_BYTES];
 
-	label_of_key(name, f->n, &f->peer);
+	label_of_key(name, f->n, &f->rotation.peer);
 	log_debug(NODE, "peer %s served the ballots of proposal %u", name,
 		  f->number);
-	f->has_peer = piece_ms <= BRISK_MS;
-	if (f->patience_ms > PATIENCE_MS && piece_ms < f->patience_ms / 32)
-		f->patience_ms /= 2;
+	peer_rotation_succeed(&f->rotation, piece_ms);
 }
 
 static void blame(struct ballot_fetch *f)
 {
 	char name[NODE_LABEL_BYTES];
 
-	label_of_key(name, f->n, &f->peer);
+	label_of_key(name, f->n, &f->rotation.peer);
 	log_warn(NODE,
 		 "peer %s sent ballots for proposal %u that do not match the "
 		 "counted ballots",
 		 name, f->number);
-	net_peer_penalise(f->n->net, &f->peer, LIAR_POINTS,
+	net_peer_penalise(f->n->net, &f->rotation.peer, FETCH_INVALID_POINTS,
 			  "sent invalid ballots for a closed vote");
-	leave_peer(f);
+	leave_peer(f, ROTATION_NOT_SERVED);
 }
 
 static bool keep_record(void *context, const struct vote_place *place,
@@ -340,8 +292,8 @@ static bool is_awaited(const struct ballot_fetch *f,
 	reader_init(&r, piece.data, piece.size);
 	ballot_message_place_read(&r, &place);
 	return !r.bad && f->step == FETCH_WAIT &&
-	       public_key_equal(peer, &f->peer) && place.number == f->number &&
-	       place.kind == f->root->next.kind &&
+	       public_key_equal(peer, &f->rotation.peer) &&
+	       place.number == f->number && place.kind == f->root->next.kind &&
 	       place.account == f->root->next.account;
 }
 
@@ -352,18 +304,18 @@ void ballot_fetch_on_piece(struct ballot_fetch *f,
 		return;
 	f->pieces++;
 	if (piece.size == BALLOT_MESSAGE_PLACE_BYTES) { /* Peer lacks them. */
-		leave_peer(f);
+		leave_peer(f, ROTATION_NOT_SERVED);
 	} else if (!ballot_message_each(piece, keep_record, f) ||
 		   (f->root->state == BALLOT_ROOT_PARTIAL &&
 		    piece.size < BALLOT_MESSAGE_BYTES_FULL)) {
 		blame(f);
 	} else if (f->root->state == BALLOT_ROOT_COMPLETE) {
-		judge_pace(f);
+		note_success(f);
 		go_on(f, FETCH_INDEX, 0);
 	} else if (is_in_time(f)) {
-		f->credit_ms += f->patience_ms / 8;
-		if (f->credit_ms > f->patience_ms)
-			f->credit_ms = f->patience_ms;
+		f->credit_ms += f->rotation.timeout_ms / 8;
+		if (f->credit_ms > f->rotation.timeout_ms)
+			f->credit_ms = f->rotation.timeout_ms;
 		f->stored = f->root->taken;
 		write_then(f, FETCH_ASK);
 	}
@@ -459,7 +411,7 @@ enum err ballot_fetch_new(struct ballot_fetch **out, struct node *n,
 	*out = f;
 	f->n = n;
 	f->job = write_job_new();
-	f->patience_ms = PATIENCE_MS;
+	peer_rotation_init(&f->rotation, FAST_MS);
 	ev_timer_init(&f->timer, on_timer, 0, 0);
 	f->timer.data = f;
 	if (e || f->lacking.count == 0)

@@ -20,11 +20,4 @@ bool ballot_fetch_want(struct ballot_fetch *f, uint32_t number);
 void ballot_fetch_on_piece(struct ballot_fetch *f,
 			   const struct public_key *peer, struct bytes piece);
 
-/* Returns true if the node is in sync and its writer has capacity. */
-bool ballot_fetch_may_ask(const struct node *n);
-/* Choose a connected peer; successive values of `turn` cycle through them.
- * Returns their number, and leaves *out unchanged if that is 0. */
-uint32_t ballot_fetch_pick_peer(const struct node *n, struct public_key *out,
-				uint32_t turn);
-
 #endif

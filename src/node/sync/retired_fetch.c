@@ -12,8 +12,8 @@
 #include "base/protocol.h"
 #include "counting/encoding.h"
 #include "node/driver/drive.h"
-#include "node/sync/ballot_fetch.h"
 #include "node/sync/ballot_message.h"
+#include "node/sync/fetch_peer.h"
 #include "node/sync/serve.h"
 
 #include <stdlib.h>
@@ -23,14 +23,9 @@
 #define REST_MS	 2u    /* after a write or a slice, unless a client waits */
 #define IDLE_MS	 250u  /* while no peer can be asked */
 #define PASS_MS	 5000u /* between passes */
-/* The timeout for a response. It doubles if a record timed out at all peers,
- * which suggests that this node's own link is slow. */
-#define TIMEOUT_MS     2000u
-#define TIMEOUT_MS_MAX 64000u
 /* A peer that responds within this time also gets the next request. */
-#define FAST_MS	       250u
-#define WANTED_MAX     32u
-#define INVALID_POINTS 100u
+#define FAST_MS	   250u
+#define WANTED_MAX 32u
 
 _Static_assert(BALLOT_MESSAGE_PLACE_BYTES + GOVERNANCE_RECORD_BYTES_MAX <=
 		       LIMIT_MESSAGE_BYTES,
@@ -63,12 +58,8 @@ struct retired_fetch {
 	uint64_t fetched;
 
 	struct retired_id id; /* being fetched */
-	struct public_key peer;
-	bool has_peer;
-	uint32_t turn, peers;
-	uint32_t failures, timeouts; /* with this record */
-	uint64_t asked_ms, timeout_ms;
-	struct lasting unserved;
+	struct peer_rotation rotation;
+	uint64_t asked_ms;
 };
 
 static bool is_same(struct retired_id a, struct retired_id b)
@@ -198,7 +189,7 @@ static bool begin_record(struct retired_fetch *f, struct retired_id id)
 		log_warn(STORAGE, "cannot read %s %u: %s; fetching it again",
 			 retired_name(id), id.number, error_info(e)->sentence);
 	f->id = id;
-	f->failures = f->timeouts = 0;
+	peer_rotation_begin_item(&f->rotation);
 	go_on(f, FETCH_ASK, 0);
 	return true;
 }
@@ -240,42 +231,31 @@ static void choose(struct retired_fetch *f)
 /* ---- Peers ---- */
 
 /* A record that no peer serves must not block the other records. */
-static void leave_peer(struct retired_fetch *f)
+static void leave_peer(struct retired_fetch *f, enum rotation_failure why)
 {
-	f->has_peer = false;
-	if (++f->failures < f->peers) {
+	if (peer_rotation_fail(&f->rotation, why)) {
 		go_on(f, FETCH_ASK, 0);
 		return;
 	}
-	if (lasting_is_due(&f->unserved, clock_mono_ms()))
+	if (peer_rotation_should_warn(&f->rotation, clock_mono_ms()))
 		log_warn(NODE,
 			 "no peer has served %s %u; adding an older node with "
 			 "\"bcai-gov peer add\" may help",
 			 retired_name(f->id), f->id.number);
-	if (f->timeouts > 0 && f->timeout_ms < TIMEOUT_MS_MAX)
-		f->timeout_ms *= 2;
 	f->pass.missed = true;
 	go_on(f, FETCH_CHOOSE, IDLE_MS);
 }
 
 static void ask(struct retired_fetch *f)
 {
-	if (!ballot_fetch_may_ask(f->n)) {
-		go_on(f, FETCH_ASK, IDLE_MS);
-		return;
-	}
-	if (!f->has_peer) {
-		f->peers = ballot_fetch_pick_peer(f->n, &f->peer, f->turn++);
-		f->has_peer = f->peers > 0;
-	}
 	f->asked_ms = clock_mono_ms();
-	if (!f->has_peer)
+	if (!fetch_peer_find(&f->rotation, f->n))
 		go_on(f, FETCH_ASK, IDLE_MS);
-	else if (send_message(f->n, &f->peer, WIRE_BALLOTS_REQUEST, f->id,
-			      (struct bytes){NULL, 0}))
-		leave_peer(f);
+	else if (send_message(f->n, &f->rotation.peer, WIRE_BALLOTS_REQUEST,
+			      f->id, (struct bytes){NULL, 0}))
+		leave_peer(f, ROTATION_NOT_SERVED);
 	else
-		go_on(f, FETCH_WAIT, f->timeout_ms);
+		go_on(f, FETCH_WAIT, f->rotation.timeout_ms);
 }
 
 static void blame(struct retired_fetch *f)
@@ -283,9 +263,9 @@ static void blame(struct retired_fetch *f)
 	char name[NODE_LABEL_BYTES];
 
 	log_warn(NODE, "peer %s sent an invalid copy of %s %u",
-		 label_of_key(name, f->n, &f->peer), retired_name(f->id),
-		 f->id.number);
-	net_peer_penalise(f->n->net, &f->peer, INVALID_POINTS,
+		 label_of_key(name, f->n, &f->rotation.peer),
+		 retired_name(f->id), f->id.number);
+	net_peer_penalise(f->n->net, &f->rotation.peer, FETCH_INVALID_POINTS,
 			  "sent an invalid retired record");
 }
 
@@ -296,19 +276,17 @@ void retired_fetch_on_response(struct retired_fetch *f,
 	enum err e = ERR_NOT_FOUND;
 
 	if (f->step != FETCH_WAIT || !is_same(id, f->id) ||
-	    !public_key_equal(peer, &f->peer))
+	    !public_key_equal(peer, &f->rotation.peer))
 		return;
 	if (record.size > 0)
 		e = retired_verify(f->n->store, id, record);
 	if (e == ERR_CHECK_FAILED)
 		blame(f);
 	if (e) {
-		leave_peer(f);
+		leave_peer(f, ROTATION_NOT_SERVED);
 		return;
 	}
-	f->has_peer = clock_mono_ms() - f->asked_ms <= FAST_MS;
-	if (f->has_peer && f->timeout_ms > TIMEOUT_MS)
-		f->timeout_ms /= 2;
+	peer_rotation_succeed(&f->rotation, clock_mono_ms() - f->asked_ms);
 	f->fetched++;
 	write_value(f, key_retired(id), record);
 }
@@ -329,8 +307,7 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 		ask(f);
 		break;
 	case FETCH_WAIT:
-		f->timeouts++;
-		leave_peer(f);
+		leave_peer(f, ROTATION_TIMED_OUT);
 		break;
 	case FETCH_WRITE:
 		break;
@@ -370,7 +347,7 @@ struct retired_fetch *retired_fetch_new(struct node *n)
 	struct retired_fetch *f = mem_alloc(sizeof(*f));
 
 	f->n = n;
-	f->timeout_ms = TIMEOUT_MS;
+	peer_rotation_init(&f->rotation, FAST_MS);
 	ev_timer_init(&f->timer, on_timer, 0, 0);
 	f->timer.data = f;
 	/* The node itself stores all records that are retired from now on. */
