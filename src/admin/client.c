@@ -228,18 +228,37 @@ void admin_client_queue(struct admin_client *client, const char *line,
 	client->out.size += size;
 }
 
+void admin_client_request(struct admin_client *client, uint64_t id,
+			  const char *method, json_t *params)
+{
+	json_t *line = json_object();
+	char *text;
+
+	json_put(line, "jsonrpc", json_string("2.0"));
+	json_put(line, "id", json_integer((json_int_t)id));
+	json_put(line, "method", json_cstring(method));
+	json_put(line, "params", params ? params : json_object());
+	text = json_dumps(line, JSON_COMPACT);
+	json_decref(line);
+	assert(text);
+	admin_client_queue(client, text, strlen(text));
+	admin_client_queue(client, "\n", 1);
+	free(text);
+}
+
 size_t admin_client_unsent(const struct admin_client *client)
 {
 	return client->out.size - client->out.start;
 }
 
-static enum err pump_out(struct admin_client *c)
+enum err admin_client_flush(struct admin_client *client)
 {
-	struct buffer *b = &c->out;
+	struct buffer *b = &client->out;
 
 	while (b->start < b->size) {
-		ssize_t n = send(c->fd, b->data + b->start, b->size - b->start,
-				 MSG_NOSIGNAL | MSG_DONTWAIT);
+		ssize_t n =
+			send(client->fd, b->data + b->start, b->size - b->start,
+			     MSG_NOSIGNAL | MSG_DONTWAIT);
 
 		if (n < 0 && errno == EINTR)
 			continue;
@@ -280,7 +299,7 @@ static enum err pump_in(struct admin_client *c)
 
 enum err admin_client_pump(struct admin_client *client)
 {
-	enum err sent = pump_out(client);
+	enum err sent = admin_client_flush(client);
 	enum err e = pump_in(client);
 
 	return e ? e : sent;
@@ -352,22 +371,12 @@ enum err admin_client_call(struct admin_client *client, const char *method,
 {
 	uint64_t deadline_ms = clock_mono_ms() + timeout_ms;
 	uint64_t id = ++client->next_id;
-	json_t *line = json_object();
-	char *text;
+	json_t *line;
 	enum err e;
 
 	*result = NULL;
-	json_put(line, "jsonrpc", json_string("2.0"));
-	json_put(line, "id", json_integer((json_int_t)id));
-	json_put(line, "method", json_cstring(method));
-	json_put(line, "params", params ? params : json_object());
-	text = json_dumps(line, JSON_COMPACT);
-	json_decref(line);
-	assert(text);
-	admin_client_queue(client, text, strlen(text));
-	admin_client_queue(client, "\n", 1);
-	free(text);
-	e = pump_out(client);
+	admin_client_request(client, id, method, params);
+	e = admin_client_flush(client);
 	if (e)
 		e = pump_in(client); /* It may have said why. */
 	for (;;) {
@@ -434,7 +443,8 @@ size_t admin_submit_line(char *out, size_t capacity, uint64_t id,
 
 	assert(capacity >= ADMIN_SUBMIT_LINE_BYTES(raw.size));
 	n = snprintf(out, capacity,
-		     "{\"jsonrpc\":\"2.0\",\"id\":%" PRIu64
+		     ADMIN_LINE_HEAD
+		     "%" PRIu64
 		     ",\"method\":\"tx.submit\",\"params\":{\"tx\":\"",
 		     id);
 	hex_encode(out + n, raw.data, raw.size);
@@ -443,4 +453,20 @@ size_t admin_submit_line(char *out, size_t capacity, uint64_t id,
 		     "\",\"wait\":\"%s\",\"timeout_ms\":%" PRIu64 "}}\n",
 		     finalized ? "finalized" : "accepted", timeout_ms);
 	return (size_t)n + (size_t)m;
+}
+
+size_t admin_request_renumber(char **line, size_t size, uint64_t id)
+{
+	const char *old_id = *line + strlen(ADMIN_LINE_HEAD);
+	const char *rest = old_id + strspn(old_id, "0123456789");
+	const size_t tail = size - (size_t)(rest - *line);
+	const size_t room = sizeof(ADMIN_LINE_HEAD "18446744073709551615");
+	char *out = mem_alloc(room + tail);
+	const size_t head =
+		(size_t)snprintf(out, room, ADMIN_LINE_HEAD "%" PRIu64, id);
+
+	memcpy(out + head, rest, tail);
+	free(*line);
+	*line = out;
+	return head + tail;
 }

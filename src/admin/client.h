@@ -75,6 +75,12 @@ int admin_client_fd(const struct admin_client *client);
 /* Queue one line (with its newline). */
 void admin_client_queue(struct admin_client *client, const char *line,
 			size_t size);
+/* Queue a request. Takes ownership of `params`, which may be NULL. */
+void admin_client_request(struct admin_client *client, uint64_t id,
+			  const char *method, json_t *params);
+/* Send queued bytes without blocking or reading. Returns ERR_UNREACHABLE if the
+ * connection is closed. */
+enum err admin_client_flush(struct admin_client *client) MUST_USE;
 /* Bytes queued and not yet taken by the system. */
 size_t admin_client_unsent(const struct admin_client *client);
 /* Write and read what goes without waiting. ERR_UNREACHABLE: it is over. */
@@ -83,10 +89,15 @@ enum err admin_client_pump(struct admin_client *client) MUST_USE;
  * client. False when there is none. */
 bool admin_client_line(struct admin_client *client, struct bytes *line);
 
+/* The start of a request or response, up to its id. */
+#define ADMIN_LINE_HEAD "{\"jsonrpc\":\"2.0\",\"id\":"
 /* The bytes a tx.submit line takes at most for a transaction of that size. */
 #define ADMIN_SUBMIT_LINE_BYTES(size) (2 * (size) + 192)
 /* Write one in the words the server knows fastest. Returns its length. */
 size_t admin_submit_line(char *out, size_t capacity, uint64_t id,
 			 struct bytes raw, bool finalized, uint64_t timeout_ms);
+/* Replace such a line, which must be on the heap, with a copy that has another
+ * id. Returns the new length. */
+size_t admin_request_renumber(char **line, size_t size, uint64_t id);
 
 #endif

@@ -35,6 +35,7 @@ libcli_a_SOURCES = \
 	src/cli/core/options.c src/cli/core/options.h \
 	src/cli/core/people.c src/cli/core/people.h \
 	src/cli/core/people_words.h \
+	src/cli/core/retry.c src/cli/core/retry.h \
 	src/cli/core/process.c src/cli/core/process.h \
 	src/cli/core/render.c src/cli/core/render.h \
 	src/cli/core/effects.c src/cli/core/findings.c src/cli/core/progress.c \
@@ -242,6 +243,11 @@ check_PROGRAMS += test_chain_config
 TESTS += test_chain_config
 test_chain_config_SOURCES = tests/unit/cli/test_chain_config.c
 test_chain_config_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_retry
+TESTS += test_retry
+test_retry_SOURCES = tests/unit/cli/test_retry.c
+test_retry_LDADD = libcli.a libbase.a $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_founders
 TESTS += test_founders

@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "cli/core/input.h"
 #include "cli/core/render.h"
+#include "cli/core/retry.h"
 #include "cli/remote/remote.h"
 
 #include <stdio.h>
@@ -156,7 +157,8 @@ static int call_page(struct cli *cli, const char *method, json_t *params,
 	struct admin_error error;
 
 	while (cli_ask(cli, method, json_copy(params), result, &error)) {
-		if (error.code != ERR_NOT_READY || error.retry_after_ms == 0)
+		if (!retry_covers(RETRY_NOT_READY, error.code) ||
+		    error.retry_after_ms == 0)
 			return cli_fail(cli, &error);
 		if (error.retry_after_ms > *wait_ms) {
 			*lacking = error;

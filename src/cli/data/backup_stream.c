@@ -69,14 +69,13 @@ static enum err take_refusal(struct cli *cli, struct admin_error *error)
 enum err backup_stream_open(struct backup_stream **out, struct cli *cli,
 			    struct admin_error *error)
 {
-	static const char ASK[] =
-		"{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"backup.stream\"}\n";
 	const int node = admin_client_fd(cli->client);
 	char first;
 	int fd;
 
 	*out = NULL;
-	if (send(node, ASK, strlen(ASK), MSG_NOSIGNAL) < 0)
+	admin_client_request(cli->client, 1, "backup.stream", NULL);
+	if (admin_client_flush(cli->client))
 		return take_refusal(cli, error);
 	if (!is_readable(node, cli->timeout_ms))
 		return admin_error_set(error, ERR_TIMEOUT, NULL);

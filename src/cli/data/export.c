@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/core/retry.h"
 #include "cli/postgres/follow.h"
 #include "cli/postgres/refresh.h"
 
@@ -16,7 +17,6 @@
 #include <unistd.h>
 
 #define ROUND_MS      250u
-#define AGAIN_MS      250u
 #define AGAIN_MAX_MS  4000u
 #define TELL_AGAIN_MS 60000u
 
@@ -179,17 +179,11 @@ static enum err run_rounds(struct exporter *x)
  * server has not yet noticed that it ended. */
 static bool may_pass(enum err e)
 {
-	static const enum err CODES[] = {
-		ERR_DATABASE_AWAY, ERR_DATA_LOCKED,    ERR_UNREACHABLE,
-		ERR_TIMEOUT,	   ERR_NOT_READY,      ERR_SHUTTING_DOWN,
-		ERR_BUSY,	   ERR_RPC_BUSY,       ERR_RATE_LIMITED,
-		ERR_PRUNED,	   ERR_RPC_SLOW_READER};
+	const unsigned classes =
+		RETRY_EARLY | RETRY_CLOSING | RETRY_OUTAGE | RETRY_TIMEOUT;
 
-	for (size_t i = 0; i < sizeof(CODES) / sizeof(CODES[0]); i++) {
-		if (CODES[i] == e)
-			return true;
-	}
-	return false;
+	return retry_covers(classes, e) || e == ERR_PRUNED ||
+	       e == ERR_DATABASE_AWAY || e == ERR_DATA_LOCKED;
 }
 
 /* Wait before the next attempt; returns false to give up. Pruned blocks are
@@ -212,8 +206,7 @@ static bool outwait(struct exporter *x, enum err e)
 		x->told_ms = now;
 	}
 	x->level = false;
-	clock_sleep_ms(lasted / 4 < AGAIN_MAX_MS ? AGAIN_MS + lasted / 4
-						 : AGAIN_MAX_MS);
+	clock_sleep_ms(retry_backoff_ms(lasted, AGAIN_MAX_MS));
 	return true;
 }
 

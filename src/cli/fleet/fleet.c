@@ -4,6 +4,7 @@
 #include "admin/server/public.h"
 #include "base/arena.h"
 #include "base/clock.h"
+#include "cli/core/retry.h"
 #include "cli/fleet/roots.h"
 #include "cli/remote/transport.h"
 
@@ -90,11 +91,10 @@ static enum err call_http(const struct fleet *f, struct transport *transport,
 			transport_call(transport, method, params,
 				       f->patience_ms, result, error);
 
-		if ((e != ERR_HTTP_LIMIT && e != ERR_UNREACHABLE) ||
-		    error->retry_after_ms == 0 || f->is_ending ||
-		    clock_mono_ms() + error->retry_after_ms > until_ms)
+		if (!e || f->is_ending ||
+		    !retry_pause_as_requested(RETRY_HTTP_LIMIT | RETRY_OUTAGE,
+					      error, until_ms))
 			return e;
-		clock_sleep_ms(error->retry_after_ms);
 	}
 }
 

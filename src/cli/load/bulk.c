@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/hex.h"
 #include "cli/core/render.h"
+#include "cli/core/retry.h"
 #include "crypto/hash.h"
 #include "proto/codec_tx.h"
 
@@ -203,9 +204,9 @@ static uint64_t send_due(struct sender *s, uint64_t now)
 
 static bool worth_another_try(int code)
 {
-	return code == ERR_BUSY || code == ERR_RATE_LIMITED ||
-	       code == ERR_NOT_READY || code == ERR_NONCE_TOO_FAR ||
-	       code == ERR_SHUTTING_DOWN;
+	return code == ERR_NONCE_TOO_FAR ||
+	       retry_covers(RETRY_EARLY | RETRY_CLOSING,
+			    error_from_number(code));
 }
 
 static void try_again(struct sender *s, struct bulk_item *item, uint64_t now)
@@ -222,13 +223,9 @@ static void try_again(struct sender *s, struct bulk_item *item, uint64_t now)
  * its nonce was used. What became of it stands in its block. */
 static void ask_outcome(struct sender *s, struct bulk_item *item)
 {
-	char line[192];
-	int size = snprintf(line, sizeof(line),
-			    "{\"jsonrpc\":\"2.0\",\"id\":%td,\"method\":"
-			    "\"tx.get\",\"params\":{\"tx\":\"%s\"}}\n",
-			    item - s->bulk->items, item->tx);
-
-	admin_client_queue(s->clients[item->via], line, (size_t)size);
+	admin_client_request(s->clients[item->via],
+			     (uint64_t)(item - s->bulk->items), "tx.get",
+			     cli_params_text("tx", item->tx));
 }
 
 static void finish(struct sender *s, struct bulk_item *item, uint64_t now,
@@ -288,7 +285,7 @@ static void take_slowly(struct sender *s, struct bytes line, uint64_t now)
  * {"code":0,"name":"ok"}}}: thousands of these come in a second. */
 static bool take_fast(struct sender *s, struct bytes line, uint64_t now)
 {
-	static const char HEAD[] = "{\"jsonrpc\":\"2.0\",\"id\":";
+	static const char HEAD[] = ADMIN_LINE_HEAD;
 	static const char RESULT[] = ",\"result\":{\"tx\":\"";
 	static const char HEIGHT[] = "\",\"height\":\"";
 	static const char TAIL[] = "\"result\":{\"code\":0,\"name\":\"ok\"}}}";

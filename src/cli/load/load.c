@@ -503,26 +503,12 @@ static enum err sign_all(struct load *l)
 /* Ids are places: after sorting, each line must carry its new one. */
 static void renumber(struct load *l)
 {
-	static const char HEAD[] = "{\"jsonrpc\":\"2.0\",\"id\":";
-
 	qsort(l->bulk.items, l->bulk.count, sizeof(*l->bulk.items), by_number);
 	for (uint32_t i = 0; i < l->bulk.count; i++) {
 		struct bulk_item *item = &l->bulk.items[i];
-		char *rest = memchr(item->line, ',', item->size);
-		char number[16], *line;
-		size_t tail;
-		int n = snprintf(number, sizeof(number), "%" PRIu32, i);
 
-		rest = memchr(rest + 1, ',',
-			      item->size - (size_t)(rest + 1 - item->line));
-		tail = item->size - (size_t)(rest - item->line);
-		line = mem_alloc(sizeof(HEAD) + (size_t)n + tail);
-		memcpy(line, HEAD, sizeof(HEAD) - 1);
-		memcpy(line + sizeof(HEAD) - 1, number, (size_t)n);
-		memcpy(line + sizeof(HEAD) - 1 + n, rest, tail);
-		free(item->line);
-		item->line = line;
-		item->size = (uint32_t)(sizeof(HEAD) - 1 + (size_t)n + tail);
+		item->size = (uint32_t)admin_request_renumber(&item->line,
+							      item->size, i);
 		item->height = 0;
 	}
 }

@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/core/retry.h"
 #include "governance/types.h"
 
 #include <inttypes.h>
@@ -227,7 +228,7 @@ static int cmd_WAIT(struct cli *cli)
 	for (;;) {
 		enum err e = ask_goal(cli, &goal, &answer, &error);
 
-		if (e && e != ERR_UNREACHABLE && e != ERR_NOT_READY)
+		if (e && !retry_covers(RETRY_OUTAGE | RETRY_NOT_READY, e))
 			return cli_fail(cli, &error);
 		if (!e && is_reached(&goal, answer))
 			break;

@@ -12,6 +12,7 @@
 #include "cli/operate/event_names.h"
 #include "cli/remote/remote.h"
 #include "cli/core/choices.h"
+#include "cli/core/retry.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -233,9 +234,9 @@ static bool can_resume(const struct stream *s, enum err e)
 {
 	if (s->until_ms && clock_mono_ms() >= s->until_ms)
 		return false;
-	return e == ERR_UNREACHABLE || e == ERR_RPC_SLOW_READER ||
+	return retry_covers(RETRY_OUTAGE, e) ||
 	       (s->cli->remote &&
-		(e == ERR_NOT_READY || remote_is_overloaded(e)));
+		retry_covers(RETRY_NOT_READY | RETRY_OVERLOAD, e));
 }
 
 static int cmd_WATCH(struct cli *cli)

@@ -1,6 +1,7 @@
 #include "cli/postgres/follow.h"
 
 #include "base/clock.h"
+#include "cli/core/retry.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -91,8 +92,7 @@ static enum err read_ahead(struct follower *f, uint64_t target)
 			e = receive_rest(f);
 		else if (!e)
 			e = receive(f, cli->timeout_ms);
-		if (!f->heard ||
-		    (e != ERR_RPC_SLOW_READER && e != ERR_UNREACHABLE))
+		if (!f->heard || !retry_covers(RETRY_OUTAGE, e))
 			return e;
 		f->subscribed = false;
 	}

@@ -1,14 +1,12 @@
 #include "cli/postgres/node_client.h"
 
 #include "base/clock.h"
-#include "cli/postgres/lines.h"
+#include "cli/core/retry.h"
 #include "cli/remote/remote.h"
 
 #include <poll.h>
-#include <string.h>
 
-#define WINDOW	 32u /* maximum requests in flight */
-#define AGAIN_MS 200u
+#define WINDOW	 32u   /* maximum requests in flight */
 #define GRACE_MS 1000u /* so that the node's timeout comes first */
 
 enum err node_client_open(struct node_client *s)
@@ -27,11 +25,6 @@ void node_client_close(struct node_client *s)
 {
 	admin_client_close(&s->client);
 	admin_client_close(&s->cli->client);
-}
-
-static bool is_early(enum err e)
-{
-	return e == ERR_BUSY || e == ERR_NOT_READY || e == ERR_RATE_LIMITED;
 }
 
 static enum err ask_once(struct node_client *s, const char *method,
@@ -54,9 +47,8 @@ enum err node_client_call(struct node_client *s, const char *method,
 		const enum err e =
 			ask_once(s, method, json_copy(params), result);
 
-		if (!is_early(e) || clock_mono_ms() >= until_ms)
+		if (!retry_pause(RETRY_EARLY, e, until_ms))
 			return e;
-		clock_sleep_ms(AGAIN_MS);
 	}
 }
 
@@ -87,24 +79,12 @@ static enum err ask_alone(struct pipeline *a, size_t index)
 
 static void fill_window(struct pipeline *a)
 {
-	struct lines out = {0};
-
 	for (; a->sent < json_array_size(a->questions) &&
 	       a->sent - a->answered < WINDOW;
-	     a->sent++) {
-		char head[128];
-
-		snprintf(head, sizeof(head),
-			 "{\"jsonrpc\":\"2.0\",\"id\":%zu,\"method\":\"%s\","
-			 "\"params\":",
-			 a->sent, a->method);
-		lines_append(&out, head, strlen(head));
-		lines_append_json(&out, json_array_get(a->questions, a->sent));
-		lines_append(&out, "}\n", 2);
-	}
-	if (out.size > 0)
-		admin_client_queue(a->node->client, out.data, out.size);
-	lines_fini(&out);
+	     a->sent++)
+		admin_client_request(
+			a->node->client, a->sent, a->method,
+			json_incref(json_array_get(a->questions, a->sent)));
 }
 
 static enum err take_answer(struct pipeline *a, const json_t *answer)
@@ -125,10 +105,10 @@ static enum err take_answer(struct pipeline *a, const json_t *answer)
 			a->node->error, ERR_RPC_PARSE,
 			"the node's response does not match any request");
 	e = admin_error_take(a->node->error, refusal);
-	if (!is_ours || !(is_early(e) || e == ERR_UNKNOWN_ACCOUNT))
-		return e;
-	if (is_early(e))
+	if (is_ours && retry_covers(RETRY_EARLY, e))
 		json_push(a->later, json_count(index));
+	else if (!is_ours || e != ERR_UNKNOWN_ACCOUNT)
+		return e;
 	return ERR_OK;
 }
 

@@ -8,6 +8,7 @@
 #include "cli/core/input.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/core/retry.h"
 #include "cli/proof/tx.h"
 #include "cli/signing/ballot_id.h"
 #include "cli/signing/resolve_id.h"
@@ -20,8 +21,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
-
-#define AGAIN_MS 100u
 
 static void show_saved(struct cli *cli, const json_t *o)
 {
@@ -40,9 +39,8 @@ static int fetch_receipt(struct cli *cli, json_t *params, json_t **out)
 		e = cli_ask(cli, "receipt.get", json_copy(params), out, &error);
 		if (e)
 			submission_explain_missing(&error);
-		if (e != ERR_NOT_READY || clock_mono_ms() >= until)
+		if (!retry_pause(RETRY_NOT_READY, e, until))
 			return e ? cli_fail(cli, &error) : CLI_EXIT_OK;
-		clock_sleep_ms(AGAIN_MS);
 	}
 }
 

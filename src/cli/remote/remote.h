@@ -35,9 +35,6 @@ enum err remote_ask_unproven(struct remote *r, const char *method,
 enum err remote_network(struct remote *r, struct hash *genesis,
 			struct err_text *text) MUST_USE;
 
-/* Whether the error means that the node cannot take requests at the moment. */
-bool remote_is_overloaded(enum err code);
-
 /* A response that is neither verified nor listed as unproven, or NULL. It must
  * not be displayed or signed. Takes ownership of `params`. */
 json_t *remote_peek(struct remote *r, const char *method, json_t *params);

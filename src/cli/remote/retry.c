@@ -3,26 +3,20 @@
 #include "cli/remote/internal.h"
 
 #include "base/clock.h"
+#include "cli/core/retry.h"
 #include "crypto/sign.h"
 
 /* Shorter than the default timeout, because a mistyped port looks the same. */
 #define OUTAGE_MS    10000u
-#define PAUSE_MIN_MS 200u
 #define PAUSE_MAX_MS 2000u
-
-bool remote_is_overloaded(enum err code)
-{
-	return code == ERR_HTTP_LIMIT || code == ERR_BUSY ||
-	       code == ERR_RPC_BUSY || code == ERR_SHUTTING_DOWN;
-}
 
 static bool is_outage(const struct remote *r, enum err e)
 {
 	if (e == ERR_UNREACHABLE)
 		return transport_may_recover(r->transport);
 	/* A node that has restarted listens before it is ready. */
-	return remote_is_overloaded(e) ||
-	       (e == ERR_NOT_READY && r->outage_since_ms);
+	return retry_covers(RETRY_OVERLOAD, e) ||
+	       (retry_covers(RETRY_NOT_READY, e) && r->outage_since_ms);
 }
 
 /* The pause grows with the outage. The limit covers consecutive requests, so
@@ -40,9 +34,7 @@ static uint64_t backoff_ms(struct remote *r)
 	if (lasted_ms >=
 	    (r->cli->timeout_given ? r->cli->timeout_ms : OUTAGE_MS))
 		return 0;
-	return lasted_ms / 2 + PAUSE_MIN_MS < PAUSE_MAX_MS
-		       ? lasted_ms / 2 + PAUSE_MIN_MS
-		       : PAUSE_MAX_MS;
+	return retry_backoff_ms(lasted_ms, PAUSE_MAX_MS);
 }
 
 bool remote_retries(struct remote *r, enum err e)

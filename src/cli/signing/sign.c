@@ -6,6 +6,7 @@
 #include "base/hex.h"
 #include "cli/core/input.h"
 #include "cli/core/render.h"
+#include "cli/core/retry.h"
 #include "cli/remote/remote.h"
 #include "cli/signing/byte_budget.h"
 #include "cli/signing/declaration.h"
@@ -449,12 +450,8 @@ static bool waits_for_node(const struct payload *payload,
 				payload->kind == PAYLOAD_LEAVE ||
 				payload->kind == PAYLOAD_REPLACE;
 
-	if (!is_of_node || error->code != ERR_RATE_LIMITED ||
-	    error->retry_after_ms == 0 ||
-	    clock_mono_ms() + error->retry_after_ms > until_ms)
-		return false;
-	clock_sleep_ms(error->retry_after_ms);
-	return true;
+	return is_of_node &&
+	       retry_pause_as_requested(RETRY_QUOTA, error, until_ms);
 }
 
 /* A declaration is valid for two checkpoints. On a busy network, entering a
