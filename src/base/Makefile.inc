@@ -8,6 +8,7 @@ libbase_a_SOURCES = \
 	src/base/bytes.c src/base/bytes.h \
 	src/base/clock.c src/base/clock.h \
 	src/base/container.c src/base/container.h \
+	src/base/decimal.c src/base/decimal.h \
 	src/base/error.c src/base/error.h \
 	src/base/files.c src/base/files.h \
 	src/base/fold.c src/base/fold.h \
@@ -39,6 +40,11 @@ SHEET_LIBS = libbase.a $(CSV_LIBS) $(UTF8PROC_LIBS)
 EXTRA_DIST += src/base/README.md
 
 if HAVE_CMOCKA
+check_PROGRAMS += test_decimal
+TESTS += test_decimal
+test_decimal_SOURCES = tests/unit/base/test_decimal.c
+test_decimal_LDADD = libbase.a $(CMOCKA_LIBS)
+
 check_PROGRAMS += test_base test_files test_json_bounds test_sheet test_work_timer
 TESTS += test_base test_files test_json_bounds test_sheet test_work_timer
 test_base_SOURCES = tests/unit/base/test_base.c

@@ -1,6 +1,7 @@
 #include "base/u256.h"
 
 #include "base/assert.h"
+#include "base/decimal.h"
 
 #include <string.h>
 
@@ -75,21 +76,10 @@ void u256_format_decimal(char out[U256_DECIMAL_BYTES], const struct u256 *v,
 			 unsigned places)
 {
 	char digits[U256_TEXT_BYTES];
-	size_t count, whole;
 
 	assert(places < U256_TEXT_BYTES - 1);
 	u256_format(digits, v);
-	count = strlen(digits);
-	whole = count > places ? count - places : 0;
-	memcpy(out, whole ? digits : "0", whole ? whole : 1);
-	out += whole ? whole : 1;
-	*out++ = '.';
-	memset(out, '0', places);
-	out += places;
-	memcpy(out - (count - whole), digits + whole, count - whole);
-	while (out[-1] == '0')
-		out--;
-	out[out[-1] == '.' ? -1 : 0] = '\0';
+	decimal_format(out, U256_DECIMAL_BYTES, digits, places, DECIMAL_PLAIN);
 }
 
 bool u256_parse_amount(struct u256 *out, const char *text)

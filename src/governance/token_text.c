@@ -1,28 +1,16 @@
 #include "governance/token_text.h"
 
+#include "base/decimal.h"
 #include "governance/params.h"
 
-#include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 const char *token_text(char out[TOKEN_TEXT_BYTES], uint64_t micro)
 {
-	char whole[sizeof("18446744073709")];
-	int count = snprintf(whole, sizeof(whole), "%" PRIu64, micro / TOKEN);
-	uint64_t fraction = micro % TOKEN;
-	size_t used = 0;
+	const size_t used = strlen(decimal_format_u128(
+		out, TOKEN_TEXT_BYTES, micro, 6, DECIMAL_GROUPED));
 
-	for (int i = 0; i < count; i++) {
-		if (i > 0 && (count - i) % 3 == 0)
-			out[used++] = ',';
-		out[used++] = whole[i];
-	}
-	if (fraction > 0)
-		out[used++] = '.';
-	for (uint64_t place = TOKEN / 10; fraction > 0; place /= 10) {
-		out[used++] = (char)('0' + fraction / place);
-		fraction %= place;
-	}
 	snprintf(out + used, TOKEN_TEXT_BYTES - used, " token%s",
 		 micro == TOKEN ? "" : "s");
 	return out;

@@ -5,38 +5,23 @@
 #include "governance/network_params.h"
 #include "governance/prose.h"
 #include "admin/json/definition_json.h"
+#include "base/decimal.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-
-/* `value` / 10^places, without zeros at the end. */
-static void format_decimal(char *out, size_t size, uint64_t value,
-			   unsigned places)
-{
-	uint64_t one = 1;
-	size_t length;
-
-	for (unsigned i = 0; i < places; i++)
-		one *= 10;
-	snprintf(out, size, "%" PRIu64 ".%0*" PRIu64, value / one, (int)places,
-		 value % one);
-	length = strlen(out);
-	while (out[length - 1] == '0')
-		out[--length] = '\0';
-	if (out[length - 1] == '.')
-		out[--length] = '\0';
-}
 
 void param_words(char out[PARAM_WORDS_BYTES], const char *unit, uint64_t value)
 {
 	char digits[32];
 
 	if (strcmp(unit, "micro-tokens") == 0) {
-		format_decimal(digits, sizeof(digits), value, 6);
+		decimal_format_u128(digits, sizeof(digits), value, 6,
+				    DECIMAL_PLAIN);
 		unit = "tokens";
 	} else if (strcmp(unit, "milli-points") == 0) {
-		format_decimal(digits, sizeof(digits), value, 3);
+		decimal_format_u128(digits, sizeof(digits), value, 3,
+				    DECIMAL_PLAIN);
 		unit = "points";
 	} else {
 		snprintf(digits, sizeof(digits), "%" PRIu64, value);
@@ -76,7 +61,8 @@ static void reputation_words(char *out, const struct action_reputation *r)
 	const char *kind = contribution_name(r->kind);
 
 	hex_encode(key, r->account.b, PUBLIC_KEY_BYTES);
-	format_decimal(points, sizeof(points), r->points, 3);
+	decimal_format_u128(points, sizeof(points), r->points, 3,
+			    DECIMAL_PLAIN);
 	snprintf(out, ACTION_WORDS_BYTES, "award %s points for %s to %s",
 		 points, kind ? kind : "?", key);
 }
@@ -175,8 +161,8 @@ static void reconcile_words(char *out, const struct action_reconcile *r)
 	const uint64_t bits = (uint64_t)r->correction;
 	char tokens[32];
 
-	format_decimal(tokens, sizeof(tokens), r->correction < 0 ? -bits : bits,
-		       6);
+	decimal_format_u128(tokens, sizeof(tokens),
+			    r->correction < 0 ? -bits : bits, 6, DECIMAL_PLAIN);
 	snprintf(out, ACTION_WORDS_BYTES,
 		 "set the correction of the vault balance on chain %" PRIu64
 		 " to %s%s tokens",

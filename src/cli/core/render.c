@@ -1,6 +1,7 @@
 /* Single values as text: numbers, times, shares and names. */
 #include "cli/core/render.h"
 
+#include "base/decimal.h"
 #include "base/span.h"
 #include "cli/core/names.h"
 #include "governance/node_label.h"
@@ -36,16 +37,10 @@ unsigned __int128 parse_u128(const char *digits)
 
 const char *show_thousands(const char *digits)
 {
-	char *out = next_text();
-	size_t size = strlen(digits), n = 0;
-
-	for (size_t i = 0; i < size && n + 2 < TEXT_BYTES; i++) {
-		if (i > 0 && (size - i) % 3 == 0)
-			out[n++] = ',';
-		out[n++] = digits[i];
-	}
-	out[n] = '\0';
-	return out;
+	if (!*digits)
+		return "";
+	return decimal_format(next_text(), TEXT_BYTES, digits, 0,
+			      DECIMAL_GROUPED);
 }
 
 const char *show_count(uint64_t n)
@@ -67,24 +62,13 @@ const char *show_some(uint64_t n, const char *thing)
 
 const char *show_decimal(const char *digits, unsigned places)
 {
-	size_t size = strlen(digits), whole = size > places ? size - places : 0;
-	char *out = next_text(), front[DIGITS_MAX + 1] = "0", tail[TEXT_BYTES];
-	size_t behind;
+	const size_t size = strlen(digits);
 
 	if (size == 0 || size > DIGITS_MAX || places > DIGITS_MAX ||
 	    strspn(digits, "0123456789") != size)
 		return "";
-	if (whole)
-		snprintf(front, sizeof(front), "%.*s", (int)whole, digits);
-	memset(tail, '0', sizeof(tail));
-	memcpy(tail + places - (size - whole), digits + whole, size - whole);
-	for (behind = places; behind > 0 && tail[behind - 1] == '0';)
-		behind--;
-	if (behind == 0)
-		return show_thousands(front);
-	snprintf(out, TEXT_BYTES, "%s.%.*s", show_thousands(front), (int)behind,
-		 tail);
-	return out;
+	return decimal_format(next_text(), TEXT_BYTES, digits, places,
+			      DECIMAL_GROUPED);
 }
 
 const char *show_amount(const char *digits, unsigned places, const char *unit)

@@ -1,20 +1,12 @@
 #include "cli/elections/decimal.h"
 
+#include "base/decimal.h"
 #include "base/u128.h"
-#include "cli/core/render.h"
 
 const char *decimal_text(unsigned __int128 value, unsigned places)
 {
 	static char text[3 * U128_TEXT_BYTES];
-	char digits[U128_TEXT_BYTES];
-	size_t size = 0;
 
-	u128_format(digits, value);
-	for (const char *c = show_decimal(digits, places);
-	     *c && size + 1 < sizeof(text); c++) {
-		if (*c != ',')
-			text[size++] = *c;
-	}
-	text[size] = '\0';
-	return text;
+	return decimal_format_u128(text, sizeof(text), value, places,
+				   DECIMAL_PLAIN);
 }
