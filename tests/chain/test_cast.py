@@ -6,7 +6,8 @@ import os
 import random
 import subprocess
 
-from lib.anvil import ACCOUNTS, KEYS, find_program, wait_until
+from lib.anvil import ACCOUNTS, KEYS, find_program
+from lib.basics import choose_seed, wait_until
 from lib.cast import cast
 from lib.context import SOURCE
 
@@ -34,9 +35,7 @@ TYPES = {
 
 
 def seeded():
-    """BCAI_GOV_SEED repeats a run."""
-    seed = int(os.environ.get("BCAI_GOV_SEED", random.randrange(2 ** 32)))
-    print(f"# seed {seed}", flush=True)
+    seed = choose_seed()
     return random.Random(seed)
 
 

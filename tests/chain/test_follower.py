@@ -4,7 +4,8 @@ import time
 
 import pytest
 
-from lib.anvil import ACCOUNTS, wait_until
+from lib.anvil import ACCOUNTS
+from lib.basics import wait_until
 from lib.follower import echo, expect, follow, logs, told_up_to
 from lib.rpcproxy import Refusal
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from lib.anvil import wait_until
+from lib.basics import wait_until
 from lib.follower import echo, expect, follow
 from lib.rpcproxy import Refusal
 

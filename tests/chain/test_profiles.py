@@ -7,7 +7,7 @@ import time
 
 import pytest
 
-from lib.anvil import wait_until
+from lib.basics import wait_until
 from lib.endpoint import CREDITS, PROFILES
 from lib.follower import CODE, CONTRACT, REVERTS, echo, expect, follow, told_up_to
 from lib.rpcproxy import Refusal

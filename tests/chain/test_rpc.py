@@ -7,7 +7,7 @@ import time
 
 import pytest
 
-from lib.anvil import wait_until
+from lib.basics import wait_until
 from lib.follower import CODE, REVERTS
 from lib.rpcproxy import Refusal
 

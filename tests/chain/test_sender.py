@@ -13,7 +13,8 @@ import time
 import pytest
 
 from lib import endpoint
-from lib.anvil import ACCOUNTS, KEYS, Failure, wait_until
+from lib.anvil import ACCOUNTS, KEYS
+from lib.basics import Failure, wait_until
 from lib.cast import cast
 from lib.endpoint import PROFILES, EndPoint, rlp_items
 from lib.rpcproxy import Refusal

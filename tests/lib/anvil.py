@@ -6,9 +6,8 @@ import queue
 import signal
 import subprocess
 import threading
-import time
 
-from lib.basics import Failure
+from lib.basics import Failure, wait_until
 from lib.ethrpc import ask
 from lib.evm import find_program
 
@@ -24,26 +23,6 @@ ACCOUNTS = [
     "0x3C44CdDdB6a900fa2b585dd299e03d12FA4293BC",
 ]
 CHAIN_ID = 31337
-
-
-class RpcError(Exception):
-    pass
-
-
-def wait_until(what, seconds, test, pause=0.05):
-    end = time.monotonic() + seconds
-    last = None
-    while True:
-        try:
-            value = test()
-            if value:
-                return value
-            last = value
-        except (OSError, RpcError, Failure) as error:
-            last = error
-        if time.monotonic() > end:
-            raise Failure(f"not within {seconds} s: {what} (last: {last})")
-        time.sleep(pause)
 
 
 class Anvil:
@@ -85,7 +64,7 @@ class Anvil:
         self.url = f"http://127.0.0.1:{self.port}"
 
     def rpc(self, method, *params):
-        return ask(self.url, method, params, RpcError)
+        return ask(self.url, method, params, Failure)
 
     def number(self, method, *params):
         return int(self.rpc(method, *params), 16)

@@ -1,5 +1,7 @@
-"""What every test needs: failing and waiting."""
+"""What every test needs: failing, waiting and seeding."""
 
+import os
+import random
 import time
 import unittest
 
@@ -21,6 +23,13 @@ class RpcError(Exception):
         super().__init__(f"{error.get('code')} {error.get('message')}")
         self.code = error.get("code")
         self.data = error.get("data") or {}
+
+
+def choose_seed():
+    """Print and return the value of BCAI_SEED, or else a random seed."""
+    seed = int(os.environ.get("BCAI_SEED") or random.getrandbits(30))
+    print(f"BCAI_SEED={seed}", flush=True)
+    return seed
 
 
 def wait_until(what, seconds, test, pause=None):

@@ -8,6 +8,7 @@ from typing import Any
 
 from lib.app import HOSTILE, PARAMS, account
 from lib.assertions import expect
+from lib.basics import choose_seed
 from lib.club import Club
 
 Json = dict[str, Any]
@@ -25,8 +26,7 @@ class Votes(Club):
     tokens there are also a limited delegation and a cap."""
 
     def __init__(self, context: Any, heads: bool) -> None:
-        seed = int(os.environ.get("DAEMON_SEED", random.getrandbits(32)))
-        print(f"DAEMON_SEED={seed}")
+        seed = choose_seed()
         self.chance = chance = random.Random(seed)
         self.heads = heads
         if heads:

@@ -1,6 +1,7 @@
 """Contracts that log or revert, and a `chain_tool` that follows their logs."""
 
-from lib.anvil import ACCOUNTS, Failure, wait_until
+from lib.anvil import ACCOUNTS
+from lib.basics import Failure, wait_until
 
 # Emits its call data as a log, with the first word as the topic.
 ECHO = "0x366000600037600035366000a100"

@@ -14,6 +14,7 @@ import time
 import pytest
 
 from lib import invariants
+from lib.basics import choose_seed
 from lib.clock import Clock
 from lib.network import Failure, wait_until
 from lib.processes import how
@@ -143,8 +144,7 @@ def act(net, dice, proposals):
 
 
 def seed_of(context):
-    seed = int(os.environ.get("DAEMON_SEED", random.randrange(1 << 30)))
-    print(f"DAEMON_SEED={seed}")
+    seed = choose_seed()
     return random.Random(seed)
 
 

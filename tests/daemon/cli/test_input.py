@@ -1,7 +1,6 @@
 """Bad input through the command line and the socket: the stated error, and
 the state as it was."""
 
-import os
 import random
 import subprocess
 import time
@@ -9,6 +8,7 @@ import time
 import pytest
 
 from lib import invariants, wallet
+from lib.basics import choose_seed
 from lib.network import Failure, Rpc, RpcError, wait_until
 
 pytestmark = pytest.mark.idle
@@ -352,8 +352,7 @@ def test_input_long_lines(context):
 def test_input_noise(context):
     """Random bytes and random edits of good requests never stop a node"""
     desk = Desk(context)
-    seed = int(os.environ.get("DAEMON_SEED", str(random.getrandbits(32))))
-    print(f"DAEMON_SEED={seed}")
+    seed = choose_seed()
     chance = random.Random(seed)
     good = [b'{"jsonrpc":"2.0","id":1,"method":"proposal.list","params":'
             b'{"limit":3}}', b'{"jsonrpc":"2.0","id":"a","method":'

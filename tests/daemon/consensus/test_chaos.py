@@ -1,11 +1,11 @@
 """One fault after the other, drawn by a seed, with never more than one node of
 four in trouble."""
 
-import os
 import random
 import time
 
 from lib import invariants
+from lib.basics import choose_seed
 from lib.chaos.faults import NodeFaults
 from lib.load import Load
 from lib.network import Failure
@@ -15,8 +15,7 @@ from lib.partition import VOTERS, boot, finish, start
 def test_chaos(context):
     """Any fault after any other, one node at a time, loses nothing, and the
     three others continue to finalise ballots"""
-    seed = int(os.environ.get("DAEMON_SEED", time.time()))
-    print(f"DAEMON_SEED={seed}")
+    seed = choose_seed()
     chance = random.Random(seed)
     net, proxy, cables = start(context, ["proposal.max_open=100"])
     whole = True

@@ -6,6 +6,7 @@ import time
 
 import pytest
 
+from lib.basics import choose_seed
 from lib.chaos import plan
 from lib.chaos.changes import Changes
 from lib.chaos.checks import WAIT_S, Checks
@@ -118,8 +119,7 @@ def test_combined_chaos(context):
     """Overlapping faults, recoveries, validator changes and an upgrade lose no
     acknowledged transaction. Finality returns, all nodes reach one state root, nobody
     signs twice, every checkpoint is certified, and the nodes' reports are true."""
-    seed = int(os.environ.get("DAEMON_SEED", time.time()))
-    print(f"DAEMON_SEED={seed}")
+    seed = choose_seed()
     minutes = int(os.environ.get("SOAK_CHAOS_MINUTES", "60")) if context.soak else 0
     end = time.monotonic() + 60 * minutes
     with Cluster(context) as cluster, MixedLoad(cluster.net, LOAD_ACCOUNTS) as load:

@@ -11,6 +11,7 @@ import pytest
 
 from lib import invariants
 from lib.backups import NOT_THERE, copy, lose_database
+from lib.basics import choose_seed
 from lib.faults import (PARAMS, VOTERS, load, nobody_contradicts, open_votes, settle,
                         signs)
 from lib.founders import Founders
@@ -123,8 +124,7 @@ def test_rounds(context):
     """A network under load survives repeated kills, lost databases and outdated
     directory copies: votes are finalised again within seconds, no
     acknowledged ballot is lost, and no validator double-signs."""
-    seed = int(os.environ.get("BCAI_SEED", time.time()))
-    print(f"seed {seed} (BCAI_SEED sets it)")
+    seed = choose_seed()
     chance = random.Random(seed)
     net = Founders(context, 4, VOTERS)
     net.found([*PARAMS, "standard.delay_ms=0"])

@@ -9,6 +9,7 @@ import time
 import pytest
 
 from lib import invariants
+from lib.basics import choose_seed
 from lib.faults import VOTERS, settle, start, wait_signing
 from lib.load import Load
 from lib.network import Failure, wait_until
@@ -51,8 +52,7 @@ class Watch:
 def test_sign_log_stays_short(context):
     """The sign log stays short under load, whatever moment around a cut a
     node is killed at, and what is left of it keeps everybody honest"""
-    seed = int(os.environ.get("BCAI_SEED", time.time()))
-    print(f"seed {seed} (BCAI_SEED sets it)")
+    seed = choose_seed()
     chance = random.Random(seed)
     rounds = context.rounds(2, 40)
     net, numbers = start(context, proposals=60 if context.soak else 5)

@@ -16,6 +16,7 @@ import pytest
 
 from lib import closed, invariants, stores
 from lib.assertions import expect
+from lib.basics import choose_seed
 from lib.daemon import Daemon, peer_address
 from lib.ended_votes import NAMES, VOTERS, answers, end_votes, network, open_votes
 from lib.faultproxy import FaultProxy
@@ -85,8 +86,7 @@ def test_closed_answers(context):
 def kill_around_a_block(late, rounds, has_the_block):
     """Repeatedly start and kill `late`, a stopped node that lacks a block. The delay
     before each kill converges on the moment at which it writes that block."""
-    seed = int(os.environ.get("DAEMON_SEED", random.randrange(1 << 30)))
-    print(f"DAEMON_SEED={seed}")
+    seed = choose_seed()
     dice = random.Random(seed)
     store, old = os.path.join(late.folder, "db"), late.network.folder + ".db"
     shutil.copytree(store, old)

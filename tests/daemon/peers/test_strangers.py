@@ -1,6 +1,5 @@
 """Who has no business on the peers' port changes nothing and stops nobody."""
 
-import os
 import random
 import resource
 import select
@@ -10,6 +9,7 @@ import time
 import pytest
 
 from lib import invariants
+from lib.basics import choose_seed
 from lib.network import Failure, wait_until
 
 VOTERS = [("proposer", 1000000, 10), ("witness", 5000, 5)]
@@ -63,8 +63,7 @@ def test_stranger_garbage(context):
     """Raw garbage on the peers' port harms nobody"""
     net, number = start(context)
     peers = linked(net)
-    seed = int(os.environ.get("DAEMON_SEED", str(random.getrandbits(32))))
-    print(f"DAEMON_SEED={seed}")
+    seed = choose_seed()
     chance = random.Random(seed)
     for turn in range(200):
         node = chance.choice(net.nodes)

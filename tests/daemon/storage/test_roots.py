@@ -7,6 +7,7 @@ import subprocess
 import pytest
 
 from lib import invariants, stores
+from lib.basics import choose_seed
 from lib.clock import Clock
 from lib.network import Failure
 
@@ -53,8 +54,7 @@ def test_roots_of_every_way(context):
     turns of the epoch, a node that was killed and started again, one that
     caught up from nothing, and a replay of the stored history have the state
     root of the one that saw it happen"""
-    seed = int(os.environ.get("DAEMON_SEED", random.randrange(1 << 30)))
-    print(f"DAEMON_SEED={seed}")
+    seed = choose_seed()
     dice = random.Random(seed)
     net = context.network(validators=4, observers=1, params=PARAMS, clock=Clock(context))
     late, restarted = net.nodes[4], net.nodes[3]

@@ -93,7 +93,7 @@ static void test_a_reloaded_ledger_agrees(void **state)
 	const uint64_t runs = setting("WALK_RUNS", 1);
 	const char *trace = getenv("WALK_TRACE");
 	struct walk_options options = {
-		.seed = setting("WALK_SEED", COVERAGE_SEEDS_MAX),
+		.seed = setting("BCAI_SEED", COVERAGE_SEEDS_MAX),
 		.protocol_max = (uint32_t)setting("WALK_PROTOCOL_MAX",
 						  PROTOCOL_VERSION),
 		.trace = trace ? fopen(trace, "wb") : NULL,
@@ -106,7 +106,7 @@ static void test_a_reloaded_ledger_agrees(void **state)
 			PROTOCOL_VERSION);
 	for (uint64_t i = 0; i < runs; i++, options.seed++) {
 		/* An assertion in the ledger does not print the seed. */
-		print_message("WALK_SEED=%" PRIu64 "\n", options.seed);
+		print_message("BCAI_SEED=%" PRIu64 "\n", options.seed);
 		walk_run(&totals, &options);
 	}
 	if (options.trace)

@@ -658,6 +658,6 @@ int main(void)
 
 	if (crypto_init())
 		return 1;
-	chance_init(&c, "BCAI_TEST_SEED", 1);
+	chance_init(&c, 1);
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -580,7 +580,7 @@ static void a_reloaded_state_stays_equal_to_the_original(void **state)
 	struct net once, always;
 
 	(void)state;
-	chance_init(&a, "CANDIDATES_SEED", 7);
+	chance_init(&a, 7);
 	b = a;
 	begin_five(&once);
 	begin_five(&always);

@@ -2,7 +2,7 @@
  * every step what a batch over all members finds, and what a naive model finds
  * that shares nothing with either.
  *
- * GOVERNANCE_CARRY_SEED and GOVERNANCE_CARRY_WORLDS (100000) change the run; a
+ * BCAI_SEED and GOVERNANCE_CARRY_WORLDS (100000) change the run; a
  * failure names the world's own seed, which alone shows it again with
  * GOVERNANCE_CARRY_WORLDS=1. GOVERNANCE_CARRY_MEMBERS bounds the worlds. */
 #include "tests/unit/support/governance_fixture.h"
@@ -48,7 +48,7 @@ static struct power engine_power(const struct naive_power *p)
 #define CHECK(life, condition)                                                 \
 	do {                                                                   \
 		if (!(condition))                                              \
-			fail_msg("world of GOVERNANCE_CARRY_SEED=%llu: %s",    \
+			fail_msg("world of BCAI_SEED=%llu: %s",                \
 				 (unsigned long long)(life)->seed,             \
 				 #condition);                                  \
 	} while (0)
@@ -485,7 +485,7 @@ static void running_batch_and_naive_tallies_agree(void **state)
 
 	(void)state;
 	assert_in_range(most, 2, MEMBERS_MAX);
-	chance_init(&c, "GOVERNANCE_CARRY_SEED", 41);
+	chance_init(&c, 41);
 	for (uint64_t i = 0; i < worlds; i++)
 		checks += live(i == 0 ? c.state : chance_next(&c), most, &late);
 	printf("%llu worlds, %llu comparisons, %llu of late windows\n",

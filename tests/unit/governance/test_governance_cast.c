@@ -466,7 +466,7 @@ static void splitting_does_not_raise_quadratic_power(void **state)
 	struct chance c;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_SPLIT_SEED", 33);
+	chance_init(&c, 33);
 	for (int round = 0; round < 300; round++) {
 		uint64_t stake = 1 + chance_below(&c, 100000);
 		struct power sum = {0}, whole;
@@ -511,7 +511,7 @@ static void the_order_of_voters_does_not_matter(void **state)
 	struct chance c;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_ORDER_SEED", 34);
+	chance_init(&c, 34);
 	for (int round = 0; round < 60; round++) {
 		uint32_t depth = 1 + chance_below(&c, 6);
 		uint64_t graph = chance_next(&c), ballots = chance_next(&c);

@@ -30,7 +30,7 @@ static void a_missing_record_is_noticed(void **state)
 	struct world w;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_MISSING_SEED", 24);
+	chance_init(&c, 24);
 	world_init(&w, &c);
 	world_live(&w, &c);
 	assert_int_equal(map_try_load(&w.map, w.n.g), ERR_OK);
@@ -56,7 +56,7 @@ static void a_record_cut_short_or_grown_is_noticed(void **state)
 	struct world w;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_CUT_SEED", 25);
+	chance_init(&c, 25);
 	world_init(&w, &c);
 	world_live(&w, &c);
 	assert_int_equal(map_try_load(&w.map, w.n.g), ERR_OK);
@@ -86,7 +86,7 @@ static void a_flipped_bit_is_noticed_or_harmless(void **state)
 	struct world w;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_FLIP_SEED", 26);
+	chance_init(&c, 26);
 	world_init(&w, &c);
 	world_live(&w, &c);
 	assert_int_equal(map_try_load(&w.map, w.n.g), ERR_OK);

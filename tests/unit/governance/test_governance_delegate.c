@@ -708,7 +708,7 @@ static void random_changes_leave_what_they_should(void **state)
 	struct world w;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_DELEGATE_SEED", 31);
+	chance_init(&c, 31);
 	world_init(&w, &c);
 	for (int i = 0; i < 20000; i++) {
 		struct governance_delegation list[LIMIT_DELEGATIONS];

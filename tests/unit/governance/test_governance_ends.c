@@ -480,7 +480,7 @@ static void settled_means_that_no_way_of_voting_changes_it(void **state)
 	struct chance c;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_SETTLED_SEED", 41);
+	chance_init(&c, 41);
 	gov_params(&params);
 	for (int round = 0; round < 4000; round++) {
 		struct voter v[6];

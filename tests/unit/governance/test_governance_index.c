@@ -283,7 +283,7 @@ static void every_list_is_that_of_a_sort_in_random_worlds(void **state)
 	struct chance c;
 
 	(void)state;
-	chance_init(&c, "INDEX_SEED", 20261123);
+	chance_init(&c, 20261123);
 	for (int round = 0; round < 12; round++) {
 		struct governance *again;
 		struct world w;
@@ -357,7 +357,7 @@ static void a_page_of_100_costs_no_more_among_many_than_among_few(void **state)
 	struct chance c;
 
 	(void)state;
-	chance_init(&c, "INDEX_SEED", 7);
+	chance_init(&c, 7);
 	for (size_t i = 0; i < 3; i++) {
 		struct proposal_index *ix = index_new();
 		struct proposal p;
@@ -400,7 +400,7 @@ static void what_is_taken_out_is_in_no_list(void **state)
 	struct chance c;
 
 	(void)state;
-	chance_init(&c, "INDEX_SEED", 8);
+	chance_init(&c, 8);
 	for (uint32_t n = 0; n < 200; n++) {
 		make_proposal(&all[n], &c, n + 1);
 		index_add(ix, &all[n], 5);
@@ -437,7 +437,7 @@ static void the_largest_come_as_sorted_after_any_changes(void **state)
 	uint32_t account;
 
 	(void)state;
-	chance_init(&c, "INDEX_SEED", 9);
+	chance_init(&c, 9);
 	for (uint32_t round = 0; round < 20; round++) {
 		uint32_t count = 1 + chance_below(&c, 6000), read = 0;
 

@@ -492,7 +492,7 @@ static void a_reloaded_state_stays_equal_to_the_original(void **state)
 	uint32_t count;
 
 	(void)state;
-	chance_init(&a, "OFFENCES_SEED", 7);
+	chance_init(&a, 7);
 	b = a;
 	start(&once, 5, NOBODY);
 	start(&always, 5, NOBODY);

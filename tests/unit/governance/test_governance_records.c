@@ -180,7 +180,7 @@ static void a_reloaded_state_goes_on_in_lockstep(void **state)
 	struct chance c;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_RELOAD_SEED", 21);
+	chance_init(&c, 21);
 	for (int round = 0; round < 45; round++) {
 		struct governance *copy = NULL;
 		struct map copied = {0};
@@ -269,7 +269,7 @@ static void thousands_of_ballots_keep_their_places(void **state)
 	struct chance c;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_MANY_SEED", 28);
+	chance_init(&c, 28);
 	gov_init(&n, NULL);
 	for (int i = 0; i < MANY; i++)
 		gov_account(&n, 5000, 0);
@@ -302,7 +302,7 @@ static void what_is_refused_changes_no_record(void **state)
 	struct world w;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_REFUSED_SEED", 22);
+	chance_init(&c, 22);
 	world_init(&w, &c);
 	for (int i = 0; i < 6000; i++) {
 		struct random_tx tx;
@@ -383,7 +383,7 @@ static void running_tallies_equal_a_batch_over_all_ballots(void **state)
 	struct chance c;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_BATCH_SEED", 23);
+	chance_init(&c, 23);
 	for (int round = 0; round < 20; round++) {
 		struct world w;
 
@@ -426,7 +426,7 @@ static void the_first_deadline_is_the_least_of_all(void **state)
 	struct chance c;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_DEADLINE_SEED", 27);
+	chance_init(&c, 27);
 	for (int i = 0; i < 20000; i++) {
 		uint32_t number = 1 + chance_below(&c, 39), best = 0;
 		struct deadline first;

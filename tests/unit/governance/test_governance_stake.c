@@ -422,7 +422,7 @@ static void lazy_decay_is_that_of_every_epoch(void **state)
 	struct chance c;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_DECAY_SEED", 31);
+	chance_init(&c, 31);
 	for (int i = 0; i < 2000; i++) {
 		uint64_t r = chance_next(&c) % (LIMIT_REPUTATION_TOTAL + 1);
 		uint64_t slow = r;
@@ -591,7 +591,7 @@ static void the_register_as_of_a_height_is_a_copy_made_there(void **state)
 	struct chance c;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_HISTORY_SEED", 32);
+	chance_init(&c, 32);
 	for (int round = 0; round < 60; round++) {
 		struct slow slow = {0};
 		struct accounts a;
@@ -634,7 +634,7 @@ static void stake_is_never_made_or_lost(void **state)
 	struct chance c;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_CONSERVE_SEED", 33);
+	chance_init(&c, 33);
 	for (int round = 0; round < 20; round++) {
 		struct world w;
 		uint64_t all = 0;

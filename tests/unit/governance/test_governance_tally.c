@@ -44,7 +44,7 @@ static void a_quadratic_power_is_the_floor_of_the_root(void **state)
 				assert_int_equal(power_quadratic(t),
 						 slow_root(t));
 		}
-	chance_init(&c, "GOVERNANCE_ROOT_SEED", 11);
+	chance_init(&c, 11);
 	for (int i = 0; i < 20000; i++) {
 		uint64_t t = chance_next(&c) % (LIMIT_STAKE_TOTAL + 1) >>
 			     chance_below(&c, 56);
@@ -386,7 +386,7 @@ static void the_evaluation_equals_the_slow_one(void **state)
 	struct chance c;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_TALLY_SEED", 12);
+	chance_init(&c, 12);
 	for (int round = 0; round < 20000; round++) {
 		size_t count = 1 + chance_below(&c, 24);
 		bool large = chance_below(&c, 2) != 0;
@@ -437,7 +437,7 @@ static void votes_against_never_help(void **state)
 	struct chance c;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_AGAINST_SEED", 13);
+	chance_init(&c, 13);
 	for (int round = 0; round < 20000; round++) {
 		struct power p[4], total = {0};
 		struct tally_result before, after;

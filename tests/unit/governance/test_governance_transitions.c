@@ -416,7 +416,7 @@ static void run(bool chains, uint32_t worlds, uint32_t blocks)
 	struct chance chance;
 	uint32_t epochs = 0, lapsed = 0;
 
-	chance_init(&chance, "TURNS_SEED", 7);
+	chance_init(&chance, 7);
 	for (uint32_t i = 0; i < worlds; i++) {
 		const struct chance own = {chance_next(&chance)};
 		struct world once, always;

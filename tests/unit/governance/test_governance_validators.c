@@ -280,7 +280,7 @@ static void a_reloaded_state_stays_equal_to_the_original(void **state)
 	size_t lapsed = 0;
 
 	(void)state;
-	chance_init(&a, "VALIDATORS_SEED", 7);
+	chance_init(&a, 7);
 	b = a;
 	net_init(&once, 5, PROTOCOL_VALIDATOR_CHANGES);
 	net_init(&always, 5, PROTOCOL_VALIDATOR_CHANGES);

@@ -91,7 +91,7 @@ static void reported_delegated_power_matches_the_tally(void **state)
 	struct chance c;
 
 	(void)state;
-	chance_init(&c, "STANDING_SEED", 1);
+	chance_init(&c, 1);
 	for (uint32_t world = 0; world < WORLDS; world++) {
 		town_init(&n, PEOPLE, 1 + chance_below(&c, 5));
 		delegate_by_chance(&n, &c);

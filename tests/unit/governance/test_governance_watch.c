@@ -748,7 +748,7 @@ static void damage_anywhere_in_what_is_kept_is_survived(void **state)
 	struct world w;
 
 	(void)state;
-	chance_init(&c, "GOVERNANCE_WATCH_DAMAGE_SEED", 61);
+	chance_init(&c, 61);
 	world_init(&w, &c);
 	for (int i = 0; i < 4; i++)
 		world_live(&w, &c);

@@ -15,10 +15,10 @@
 
 static unsigned int seed_of_run(void)
 {
-	const char *given = getenv("BCAI_TEST_SEED");
+	const char *given = getenv("BCAI_SEED");
 	unsigned int seed = given ? (unsigned int)atoi(given) : 1;
 
-	print_message("BCAI_TEST_SEED=%u\n", seed);
+	print_message("BCAI_SEED=%u\n", seed);
 	return seed;
 }
 

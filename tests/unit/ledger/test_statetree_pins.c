@@ -265,7 +265,7 @@ int main(void)
 		cmocka_unit_test(
 			an_undo_list_gives_the_old_state_and_keeps_the_tree),
 	};
-	const char *seed = getenv("BCAI_TEST_SEED");
+	const char *seed = getenv("BCAI_SEED");
 
 	srand(seed ? (unsigned int)atoi(seed) : 1);
 	if (crypto_init())

@@ -45,14 +45,14 @@ static void the_last_nonce_of_all_does_not_wrap(void **state)
 /* Against a set of all nonces ever used, in random order. */
 static void the_window_equals_a_set_of_used_nonces(void **state)
 {
-	const char *given = getenv("BCAI_TEST_SEED");
+	const char *given = getenv("BCAI_SEED");
 	unsigned int seed = given ? (unsigned int)atoi(given) : 1;
 	bool used[512] = {false};
 	struct nonce_window w = {0, 0};
 	uint64_t lowest = 0;
 
 	(void)state;
-	print_message("BCAI_TEST_SEED=%u\n", seed);
+	print_message("BCAI_SEED=%u\n", seed);
 	for (int i = 0; i < 20000; i++) {
 		uint64_t n = (uint64_t)rand_r(&seed) % 512;
 		enum err want = ERR_OK;

@@ -371,12 +371,12 @@ struct bytes text_of(const char *text)
 	return (struct bytes){(const uint8_t *)text, strlen(text)};
 }
 
-void chance_init(struct chance *c, const char *name, uint64_t seed)
+void chance_init(struct chance *c, uint64_t seed)
 {
-	const char *given = getenv(name);
+	const char *given = getenv("BCAI_SEED");
 
 	c->state = given ? strtoull(given, NULL, 0) : seed;
-	printf("%s=%llu\n", name, (unsigned long long)c->state);
+	printf("BCAI_SEED=%llu\n", (unsigned long long)c->state);
 }
 
 /* SplitMix64. */

@@ -100,14 +100,13 @@ struct action set_param(const char *key, uint64_t value);
 
 struct bytes text_of(const char *text);
 
-/* ---- Chance: a seed from `name` in the environment, else `seed`; printed ----
- */
+/* ---- Random numbers. The seed is printed, and BCAI_SEED overrides it. ---- */
 
 struct chance {
 	uint64_t state;
 };
 
-void chance_init(struct chance *c, const char *name, uint64_t seed);
+void chance_init(struct chance *c, uint64_t seed);
 uint64_t chance_next(struct chance *c);
 /* 0 to n - 1. */
 uint32_t chance_below(struct chance *c, uint32_t n);

@@ -49,7 +49,7 @@ static void hundreds_of_links_are_found(void **state)
 	struct chance chance;
 
 	(void)state;
-	chance_init(&chance, "MAINCHAIN_LINK_SEED", 5);
+	chance_init(&chance, 5);
 	chain_init(&c, NULL, 1, FOUR);
 	for (uint32_t i = 0; i < KEYS; i++) {
 		keys[i] = test_evm_key((uint8_t)(i + 1));

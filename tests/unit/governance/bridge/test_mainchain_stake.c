@@ -395,7 +395,7 @@ static void stake_is_neither_made_nor_lost(void **state)
 	struct chance chance;
 
 	(void)state;
-	chance_init(&chance, "MAINCHAIN_STAKE_SEED", 9);
+	chance_init(&chance, 9);
 	for (int round = 0; round < 8; round++) {
 		struct governance_params params;
 		uint64_t genesis, in = 0, out = 0;

@@ -206,7 +206,7 @@ static void reloading_never_changes_the_result(void **state)
 	struct chance r;
 
 	(void)state;
-	chance_init(&r, "MAINCHAIN_WALK_SEED", 1);
+	chance_init(&r, 1);
 	for (int round = 0; round < 12; round++) {
 		struct chance same = r;
 		struct test_chain c, twin;

@@ -1,7 +1,7 @@
 /* Seeded property tests of the membership register in a one-member-one-vote
  * network. The fixture also checks that a reloaded state continues identically.
  *
- * REGISTER_SEED sets the seed of the first run, and REGISTER_RUNS the number of
+ * BCAI_SEED sets the seed of the first run, and REGISTER_RUNS the number of
  * runs. Each further run uses the next seed. */
 #include "tests/unit/support/members_fixture.h"
 
@@ -34,7 +34,7 @@ static unsigned setting(const char *name, unsigned otherwise)
 /* The fixture's teardown closes the last club, also after a failure. */
 static void run_seeds(void (*run)(void), unsigned runs)
 {
-	const unsigned first = setting("REGISTER_SEED", 1);
+	const unsigned first = setting("BCAI_SEED", 1);
 
 	club_reload_interval = 7;
 	for (unsigned i = 0; i < setting("REGISTER_RUNS", runs); i++) {
@@ -42,7 +42,7 @@ static void run_seeds(void (*run)(void), unsigned runs)
 			club_close(NULL);
 		chance = first + i;
 		next_key = FIRST_KEY;
-		printf("REGISTER_SEED=%u\n", chance);
+		printf("BCAI_SEED=%u\n", chance);
 		fflush(stdout);
 		club_plan(9);
 		genesis_preset_members(&club->genesis);

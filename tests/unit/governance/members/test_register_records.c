@@ -141,7 +141,7 @@ static void assert_pending_are_listed(void)
 
 static void live(void)
 {
-	const char *given = getenv("BCAI_TEST_SEED");
+	const char *given = getenv("BCAI_SEED");
 
 	seed = given ? (unsigned)strtoul(given, NULL, 10) : 1;
 	for (int block = 0; block < BLOCKS; block++) {
