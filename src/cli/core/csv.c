@@ -276,7 +276,9 @@ static const struct rpc_field *field_of(const struct row *row,
 		f = cli_output_field(cli_command(row->cli->command), p->path);
 	if (f)
 		return f;
-	if (strncmp(p->path, CSV_LISTED_PREFIX, strlen(CSV_LISTED_PREFIX)) == 0)
+	if (strncmp(p->path, CSV_LISTED_PREFIX, strlen(CSV_LISTED_PREFIX)) ==
+		    0 ||
+	    strstr(p->path, "." CSV_LISTED_PREFIX))
 		return &LISTED;
 	if (!row->event)
 		warn_undeclared(row->cli, p);

@@ -207,6 +207,8 @@ static void csv_converts_by_unit(void **state)
 		 "points,2.5\r"},
 		{CLI_PROPOSAL_SHOW, "{'actions':[{'points':2500}]}",
 		 "points,2500\r"},
+		{CLI_MEMBERS_ACTS, "{'invitations':[{'list_ZIP':'89073'}]}",
+		 "list_ZIP,'89073\r"},
 		{CLI_TX_DECODE, "{'actions':[{'correction':'-2500000'}]}",
 		 "correction,-2.5\r"},
 		{CLI_WATCH, "{'type':'reputation','amount':'2500'}", ",2.5,"},
