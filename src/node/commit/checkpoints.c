@@ -635,10 +635,12 @@ static void poll_validators(struct node *n)
 /* Answers how many there are to be asked. */
 static size_t request(struct node *n, uint64_t height, size_t turn)
 {
-	struct net_peer_info peers[32];
-	size_t count = net_peers(n->net, peers, 32), up = 0;
+	const size_t count = net_peers(n->net, NULL, 0);
+	struct net_peer_info *peers = mem_alloc((count + 1) * sizeof(*peers));
+	size_t up = 0;
 
-	for (size_t i = 0; i < count && i < 32; i++) {
+	net_peers(n->net, peers, count);
+	for (size_t i = 0; i < count; i++) {
 		/* That of its base a peer has, too. */
 		if (peers[i].state == NET_PEER_UP &&
 		    peers[i].first <= height + 1)
@@ -646,6 +648,7 @@ static size_t request(struct node *n, uint64_t height, size_t turn)
 	}
 	if (up > 0)
 		send_request(n, &peers[turn % up].key, height);
+	free(peers);
 	return up;
 }
 
