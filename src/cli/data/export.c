@@ -180,7 +180,7 @@ static enum err run_rounds(struct exporter *x)
 static bool may_pass(enum err e)
 {
 	const unsigned classes =
-		RETRY_EARLY | RETRY_CLOSING | RETRY_OUTAGE | RETRY_TIMEOUT;
+		RETRY_EARLY | RETRY_OVERLOAD | RETRY_OUTAGE | RETRY_TIMEOUT;
 
 	return retry_covers(classes, e) || e == ERR_PRUNED ||
 	       e == ERR_DATABASE_AWAY || e == ERR_DATA_LOCKED;
