@@ -151,6 +151,11 @@ json_t *cli_simulate(struct cli *cli, const json_t *actions, json_t *params);
  * `params`, and sets its cursor for the next page, or removes it at the end. */
 int cli_next_page(struct cli *cli, const char *method, json_t *params,
 		  json_t **page);
+/* The same, but returns an error instead of reporting it. Waits for at most
+ * *wait_ms while the node fetches the rows, and subtracts the time waited. */
+enum err cli_ask_page(struct cli *cli, const char *method, json_t *params,
+		      uint64_t *wait_ms, json_t **page,
+		      struct admin_error *error) MUST_USE;
 /* All pages of a list, at most `limit` rows (0: all). */
 int cli_call_pages(struct cli *cli, const char *method, json_t *params,
 		   const char *member, uint64_t limit, json_t **list);

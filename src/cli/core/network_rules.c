@@ -21,14 +21,14 @@ json_t *rules_lookup_rows(struct cli *cli, const char *method, json_t *params,
 
 	json_put(params, "limit", json_count(CLI_PAGE_ROWS));
 	for (unsigned i = 0; !complete && i < PAGES_MAX; i++) {
-		json_t *page = rules_lookup(cli, method, json_copy(params));
-		json_t *cursor = json_object_get(page, "cursor");
+		struct admin_error error;
+		uint64_t wait_ms = 0;
+		json_t *page;
 
-		if (!page)
+		if (cli_ask_page(cli, method, params, &wait_ms, &page, &error))
 			break;
 		json_array_extend(rows, json_object_get(page, field));
-		complete = !json_is_string(cursor);
-		json_object_set(params, "cursor", cursor);
+		complete = !json_object_get(params, "cursor");
 		json_decref(page);
 	}
 	json_decref(params);

@@ -149,84 +149,81 @@ json_t *cli_simulate(struct cli *cli, const json_t *actions, json_t *params)
 	return result;
 }
 
-/* Rows that the node is still fetching are waited for, spending *wait_ms. */
-static int call_page(struct cli *cli, const char *method, json_t *params,
-		     uint64_t *wait_ms, json_t **result,
-		     struct admin_error *lacking)
+static bool is_fetching(const struct admin_error *error)
 {
-	struct admin_error error;
+	return retry_covers(RETRY_NOT_READY, error->code) &&
+	       error->retry_after_ms > 0;
+}
 
-	while (cli_ask(cli, method, json_copy(params), result, &error)) {
-		if (!retry_covers(RETRY_NOT_READY, error.code) ||
-		    error.retry_after_ms == 0)
-			return cli_fail(cli, &error);
-		if (error.retry_after_ms > *wait_ms) {
-			*lacking = error;
-			break;
+enum err cli_ask_page(struct cli *cli, const char *method, json_t *params,
+		      uint64_t *wait_ms, json_t **page,
+		      struct admin_error *error)
+{
+	json_t *cursor;
+
+	while (cli_ask(cli, method, json_copy(params), page, error)) {
+		if (!is_fetching(error) || error->retry_after_ms > *wait_ms) {
+			json_object_del(params, "cursor");
+			*page = NULL;
+			return error->code;
 		}
-		*wait_ms -= error.retry_after_ms;
-		clock_sleep_ms(error.retry_after_ms);
+		*wait_ms -= error->retry_after_ms;
+		clock_sleep_ms(error->retry_after_ms);
 	}
-	return CLI_EXIT_OK;
+	cursor = json_object_get(*page, "cursor");
+	if (json_is_string(cursor))
+		json_object_set(params, "cursor", cursor);
+	else
+		json_object_del(params, "cursor");
+	return ERR_OK;
 }
 
 int cli_next_page(struct cli *cli, const char *method, json_t *params,
 		  json_t **page)
 {
-	struct admin_error lacking = {.code = ERR_OK};
 	uint64_t wait_ms = cli->timeout_ms;
-	const int failed =
-		call_page(cli, method, params, &wait_ms, page, &lacking);
-	json_t *cursor = json_object_get(*page, "cursor");
+	struct admin_error error;
 
-	if (json_is_string(cursor))
-		json_object_set(params, "cursor", cursor);
-	else
-		json_object_del(params, "cursor");
-	return lacking.code ? cli_fail(cli, &lacking) : failed;
+	return cli_ask_page(cli, method, params, &wait_ms, page, &error)
+		       ? cli_fail(cli, &error)
+		       : CLI_EXIT_OK;
 }
 
 int cli_call_pages_held(struct cli *cli, const char *method, json_t *params,
 			const char *member, uint64_t limit, uint64_t wait_ms,
 			json_t **list, struct admin_error *lacking)
 {
-	json_t *all = json_array(), *result = NULL;
-	int failed = 0;
+	json_t *all = json_array(), *page;
+	struct admin_error error;
+	enum err e;
 
 	lacking->code = ERR_OK;
 	if (wait_ms > cli->timeout_ms)
 		wait_ms = cli->timeout_ms;
 	if (!params)
 		params = json_object();
-	for (;;) {
+	do {
 		uint64_t left =
 			limit ? limit - json_array_size(all) : CLI_PAGE_ROWS;
-		json_t *cursor;
 
 		json_put(params, "limit",
 			 json_count(left < CLI_PAGE_ROWS ? left
 							 : CLI_PAGE_ROWS));
-		failed = call_page(cli, method, params, &wait_ms, &result,
-				   lacking);
-		if (failed || lacking->code)
-			break;
-		json_array_extend(all, json_object_get(result, member));
-		cursor = json_object_get(result, "cursor");
-		if (!json_is_string(cursor) ||
-		    (limit && json_array_size(all) >= limit))
-			break;
-		json_object_set(params, "cursor", cursor);
-		json_decref(result);
-		result = NULL;
-	}
-	json_decref(result);
+		e = cli_ask_page(cli, method, params, &wait_ms, &page, &error);
+		json_array_extend(all, json_object_get(page, member));
+		json_decref(page);
+	} while (json_object_get(params, "cursor") &&
+		 (!limit || json_array_size(all) < limit));
 	json_decref(params);
-	if (failed) {
+	if (e && !is_fetching(&error)) {
 		json_decref(all);
-		all = NULL;
+		*list = NULL;
+		return cli_fail(cli, &error);
 	}
+	if (e)
+		*lacking = error;
 	*list = all;
-	return failed;
+	return CLI_EXIT_OK;
 }
 
 /* Takes the rows that came before the lacking ones. */
