@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Record the stored data or the public names of a build. See README.md."""
+"""Record the stored data, the public names or the columns of a build. See README.md."""
 
 import argparse
 import pathlib
@@ -10,10 +10,13 @@ import tempfile
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(TESTS))
 
-from lib import elections, invariants, processes, public_names  # noqa: E402
+from lib import columns, elections, invariants, processes, public_names  # noqa: E402
 from lib.basics import wait_until  # noqa: E402
+from lib.context import Context  # noqa: E402
 from lib.network import Network  # noqa: E402
+from lib.recorded import RecordedNetwork  # noqa: E402
 
+RESULTS = {"data": "net.tar.xz", "names": "names.txt", "columns": columns.FILE}
 VOTING_MS = 8000
 COUNCIL = "threshold=2 alice_whale,bob_dev,diana_validator"
 RECIPIENT = "0x000000000000000000000000000000000000bEEF"
@@ -150,21 +153,32 @@ def record_names(build: str, source: pathlib.Path, work: pathlib.Path, out: path
     (out / "names.txt").write_text("".join(f"{name}\n" for name in sorted(names)), "utf-8")
 
 
+def record_columns(build: str, work: pathlib.Path, out: pathlib.Path) -> None:
+    lines = []
+    for record in columns.NETWORKS:
+        with RecordedNetwork(Context(build, str(work / record), False), record) as network:
+            lines += columns.collect(network, record)
+    out.mkdir(parents=True, exist_ok=True)
+    (out / columns.FILE).write_text("".join(lines), "utf-8")
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("kind", choices=["data", "names"])
+    parser.add_argument("kind", choices=RESULTS)
     parser.add_argument("build", type=pathlib.Path, help="directory with bcai-gov and bcai-govd")
     parser.add_argument("out", type=pathlib.Path, help="record directory: tests/compat/COMMIT")
     parser.add_argument("--source", type=pathlib.Path, default=TESTS.parent,
                         help="for names: the sources of that build (default: this tree)")
     args = parser.parse_args()
-    result = args.out / ("net.tar.xz" if args.kind == "data" else "names.txt")
+    result = args.out / RESULTS[args.kind]
     if result.exists():
         parser.error(f"{result} exists, and a record is never replaced")
     processes.adopt()
     with tempfile.TemporaryDirectory(prefix="bcai-record-") as work:
         if args.kind == "data":
             record_data(str(args.build.resolve()), pathlib.Path(work), args.out)
+        elif args.kind == "columns":
+            record_columns(str(args.build.resolve()), pathlib.Path(work), args.out)
         else:
             record_names(str(args.build.resolve()), args.source, pathlib.Path(work), args.out)
 

@@ -4,29 +4,9 @@ import json
 
 import pytest
 
-from lib import invariants
+from lib import columns, invariants
 from lib.network import CommandLine
-from lib.recorded import RECORDS, RecordedNetwork, records_with
-
-# Fields that must exist but may change: a description for people, and flags that
-# become false when the appeal period ends.
-VARIABLE_FIELDS = {"words", "may_appeal", "member_may_appeal"}
-
-
-def differences(recorded, current, path=""):
-    """The values of `recorded` that are missing or changed. New fields are allowed."""
-    if isinstance(recorded, dict) and isinstance(current, dict):
-        for key, value in recorded.items():
-            if key not in current:
-                yield f"{path}.{key} is missing"
-            elif key not in VARIABLE_FIELDS:
-                yield from differences(value, current[key], f"{path}.{key}")
-    elif isinstance(recorded, list) and isinstance(current, list) and \
-            len(recorded) == len(current):
-        for index, pair in enumerate(zip(recorded, current)):
-            yield from differences(*pair, f"{path}[{index}]")
-    elif type(recorded) is not type(current) or recorded != current:
-        yield f"{path} was {recorded!r} and is {current!r}"
+from lib.recorded import RECORDS, RecordedNetwork, differences, records_with
 
 
 @pytest.mark.parametrize("current, count", [
@@ -56,6 +36,8 @@ def test_stored_network_gives_the_same_answers_and_continues(context, record):
         recorded = json.loads((answers / f"{name}.json").read_text("utf-8"))
         changed += differences(recorded, first.cli(*command.split(), expect=0).data, command + " ")
     assert not changed, "\n".join(changed)
+    if record in columns.NETWORKS:
+        columns.check(network, record, context.build)
 
     number = network.propose("henry_dao", title="After the upgrade")
     observer = network.nodes[-1]

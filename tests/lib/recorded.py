@@ -13,6 +13,25 @@ from lib.context import SOURCE
 from lib.network import Node, Nodes
 
 RECORDS = SOURCE / "tests" / "compat"
+# Fields that must exist but may change: a description for people, and flags that
+# become false when the appeal period ends.
+VARIABLE_FIELDS = {"words", "may_appeal", "member_may_appeal"}
+
+
+def differences(recorded, current, path=""):
+    """The values of `recorded` that are missing or changed. New fields are allowed."""
+    if isinstance(recorded, dict) and isinstance(current, dict):
+        for key, value in recorded.items():
+            if key not in current:
+                yield f"{path}.{key} is missing"
+            elif key not in VARIABLE_FIELDS:
+                yield from differences(value, current[key], f"{path}.{key}")
+    elif isinstance(recorded, list) and isinstance(current, list) and \
+            len(recorded) == len(current):
+        for index, pair in enumerate(zip(recorded, current)):
+            yield from differences(*pair, f"{path}[{index}]")
+    elif type(recorded) is not type(current) or recorded != current:
+        yield f"{path} was {recorded!r} and is {current!r}"
 
 
 def records_with(name):

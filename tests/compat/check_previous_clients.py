@@ -1,0 +1,161 @@
+"""The clients of the previous release, against the current daemon.
+
+The file's name keeps it out of pytest's collection. The step `clients` of scripts/soak builds that
+release and runs this file with PREVIOUS_BUILD (its build directory), PREVIOUS_NPM (its npm tarball)
+and PREVIOUS_PROTOCOL (its highest protocol version)."""
+
+import os
+import pathlib
+import re
+import shlex
+import shutil
+
+import pytest
+
+from lib import columns, elections, npm
+from lib.app import PARAMS
+from lib.basics import wait_until
+from lib.clock import Clock
+from lib.context import SOURCE
+from lib.network import CommandLine
+from lib.recorded import RECORDS, RecordedNetwork, differences
+from lib.remote import wait_proven
+from lib.upgrade import BUILD
+
+PREVIOUS = int(os.environ["PREVIOUS_PROTOCOL"])
+CURRENT = int(re.search(r"define PROTOCOL_VERSION (\d+)",
+                        (SOURCE / "src/base/protocol.h").read_text("utf-8"))[1])
+VOTERS = [(name, 900000, 100) for name in ("ana", "ben", "cho", "dev")]
+READS = ["proposal list", "voter list", "voter show ben", "voter power dev", "voter agenda cho",
+         "voter ballots ben", "delegate list dev", "delegates", "params", "stats", "alerts",
+         "council show", "council show 1", "council list", "members list", "members show",
+         "members show ben", "members acts", "treasury", "block 1", "validators --history"]
+LIVE_READS = ["status", "checkpoint", "anchor list", "watch --from 1 --count 20"]
+SOCKET_READS = ["ready", "peers", "validators", "validator status", "monitor metrics", "db stats",
+                "audit tail", "evidence"]
+
+protocols = pytest.mark.parametrize("founded, protocol", sorted(
+    {(PREVIOUS, PREVIOUS), (PREVIOUS, CURRENT), (CURRENT, CURRENT)}))
+
+
+def network(context, founded, protocol, **options):
+    net = context.network(
+        validators=1, voters=VOTERS, council="threshold=2 ana,ben",
+        clock=Clock(context).for_all_processes(),
+        params=[*PARAMS, f"protocol={founded}", "halt.min_ms=31536000000"], **options)
+    node = net.nodes[0]
+    if protocol != founded:
+        node.cli("proposal", "submit", "--as", "dev", "--type", "technical", "--title", "Upgrade",
+                 "--action", f"upgrade {protocol} {BUILD} {node.height() + 20}", expect=0)
+        net.wait_state(1, "voting")
+        net.vote(["1", "for"], [name for name, _, _ in VOTERS])
+        net.end_vote(1)
+        net.step_until("the upgrade", 3600, lambda: node.rpc("network.get")["protocol"] == protocol)
+    assert node.rpc("network.get")["protocol"] == protocol
+    return net
+
+
+class PreviousClient:
+    def __init__(self, net, transport):
+        self.node = net.nodes[0]
+        self.program = CommandLine(os.environ["PREVIOUS_BUILD"], net.keys)
+        self.place = ["--socket", self.node.socket] if transport == "socket" else \
+            ["--node", net.up["nodes"][0]["http"], "--data-dir", f"{net.folder}.home"]
+
+    def cli(self, *words, **options):
+        return self.program.cli(*self.place, *words, environment={"no_proxy": "*"}, **options)
+
+    def __call__(self, command):
+        return self.cli(*shlex.split(command), expect=0).data
+
+    def reads(self, commands):
+        """The results agree with those of the current client, and can be printed as tables."""
+        for command in commands:
+            def agrees(command=command):
+                current = self.node.network.cli(*self.place, *command.split(), expect=0,
+                                                environment={"no_proxy": "*"}).data
+                changed = list(differences(self(command), current))
+                if changed:
+                    raise ValueError(changed)
+                return True
+
+            wait_until(f"both clients agree on {command}", 5, agrees)
+            npm.run(SOURCE, f"{self.program.build}/bcai-gov", "--keys", self.program.keys,
+                    *self.place, *command.split(), no_proxy="*")
+
+
+def decide(net, old):
+    """Change a parameter and hold an election. Returns the commands that show both."""
+    change = old("proposal submit --as ana --type parameter --title Quorum --draft "
+                 "--action 'parameter proposal.max_open=15'")["proposal"]
+    old(f"proposal amend {change} --as ana --description 'Fewer at a time'")
+    old(f"proposal publish {change} --as ana")
+    election = elections.create(old, "ben", "stv", ["ana", "ben", "cho"], seats=2)
+    rejected = old("proposal submit --as cho --title Pond --action 'text Dig'")["proposal"]
+    old(f"wait proposal {rejected} voting")
+    for voter in "ana", "ben", "cho":
+        tx = old(f"vote {change} for {rejected} against --as {voter} --reason Because")["tx"]
+        elections.vote(old, election, voter, 2, 1)
+    shown = [f"tx show {tx}", f"election show {election}", *(
+        f"{command} {number}" for number in (change, election, rejected)
+        for command in ("proposal show", "tally", "vote list", "voter ballot ben"))]
+    old.reads(["voter agenda dev", *shown])
+    old(f"receipt get {tx} --file {net.folder}/receipt.json")
+    old(f"receipt verify {net.folder}/receipt.json --genesis {old.node.folder}/genesis.json")
+
+    net.end_vote(rejected)
+    net.step_until("the parameter changes", 3600, lambda: any(
+        (row["name"], row["value"]) == ("proposal.max_open", "15") for row in old("params")))
+    assert sorted(elections.wait_result(old.node, election)["winners"]) == [1, 2]
+    old(f"election export {election} --file {net.folder}/ballots.blt")
+    return shown
+
+
+@protocols
+@pytest.mark.parametrize("transport", ["socket", "node"])
+@pytest.mark.parametrize("preset", [None, "members"])
+def test_previous_command_line(context, founded, protocol, transport, preset):
+    net = network(context, founded, protocol, preset=preset,
+                  registrars=preset and "threshold=1 ana")
+    old = PreviousClient(net, transport)
+    old("delegate set ben --as dev")
+    shown = decide(net, old)
+    old("council act --as ana --title Fewer --action 'parameter account.min_stake=2000000' "
+        "--revert 'parameter account.min_stake=1000000'")
+    old("council approve 1 --as ben")
+    old("members guardians ana cho --as ben")
+    if preset:
+        link = old(f"members invite --as ana --url {net.up['nodes'][0]['http']}")["link"]
+        old(f"members accept {link} --as new --name Zoë")
+        shown.append("members acts 1")
+    else:
+        old("stake transfer cho 5 --as ana")
+    wait_proven(old.node)
+    old.reads([*shown, *READS])
+    for command in LIVE_READS + (SOCKET_READS if transport == "socket" else []):
+        old(command)
+
+
+@protocols
+def test_previous_library(context, founded, protocol):
+    net, project = network(context, founded, protocol), pathlib.Path(context.folder, "project")
+    project.mkdir()
+    npm.run(project, "npm", "install", "--prefix=.", os.environ["PREVIOUS_NPM"],
+            npm_config_cache=f"{context.folder}/npm-cache")
+    shutil.copy(RECORDS / "previous-client.mjs", project)
+
+    def stage(*words):
+        return npm.run(project, "node", "previous-client.mjs", net.up["nodes"][0]["http"],
+                       net.nodes[0].status()["genesis_hash"], net.keys, *words)
+
+    election = int(stage("vote"))
+    net.end_vote(election)
+    elections.wait_result(net.nodes[0], election)
+    wait_proven(net.nodes[0])
+    stage("verify", election)
+
+
+@pytest.mark.parametrize("record", columns.NETWORKS)
+def test_previous_columns(context, record):
+    """That client takes its columns from the order of the daemon's fields."""
+    columns.check(RecordedNetwork(context, record), record, os.environ["PREVIOUS_BUILD"])

@@ -1,0 +1,85 @@
+"""The order of the CSV and TSV columns of each list, on the data of recorded networks.
+
+Optional and nested columns depend on the data, so several lists appear more than once."""
+
+import subprocess
+import time
+
+from lib.basics import Failure, wait_until
+from lib.recorded import RECORDS
+
+FILE = "columns.tsv"
+SEPARATORS = {"csv": ",", "tsv": "\t"}
+CHAIN_LISTS = ["chain status", "chain doctor", "chain signers", "execution list", "anchor list"]
+NETWORKS = {
+    "f7d55c8": [
+        "proposal list", "proposal list --type parameter", "proposal list --state expired",
+        "vote list 1", "vote list 5", "vote list 7", "election show 7", "election show 8",
+        "delegate list frank_community", "delegate list jack_newcomer", "delegates",
+        "voter agenda charlie_user", "voter ballots alice_whale", "voter ballots eve_researcher",
+        "voter list", "params", "params --defaults", "council list", "alerts", "members acts",
+        "evidence", "config show", "key list", "health", "doctor", "monitor alerts", "peers",
+        "audit tail", "validators", "validators --history", "watch --from 1 --count 1",
+        "testnet status --dir .", "count ballots.blt --method stv", *CHAIN_LISTS],
+    "75f5610": ["members list", "members acts", "voter list", "vote list 1"],
+}
+# In TSV, these commands print no header.
+CSV_ONLY = ("health", "watch")
+
+
+def prepare(network, record):
+    """Add what the recorded data lacks: an upcoming vote, an audit entry and a ballot file."""
+    for node in network.nodes:
+        node.wait_ready(60)
+    if record == "f7d55c8":
+        for words in (["proposal", "submit", "--as", "alice_whale", "--title", "Later",
+                       "--from", time.strftime("%F", time.localtime(time.time() + 2 * 86400))],
+                      ["log", "level", "info"],
+                      ["election", "export", "7", "--file", f"{network.folder}/ballots.blt"]):
+            network.nodes[0].cli(*words, expect=0)
+
+
+def header(network, build, form, command):
+    done = subprocess.run(
+        [f"{build}/bcai-gov", "--data-dir", network.nodes[0].folder, "--keys", network.keys,
+         "-o", form, *command.split()], cwd=network.folder, stdin=subprocess.DEVNULL,
+        capture_output=True, encoding="utf-8-sig", timeout=60, check=False)
+    # A failed check of `health` or `doctor` does not affect the columns.
+    if done.returncode not in (0, 6):
+        raise Failure(f"{command}: {done.stderr}")
+    return done.stdout.partition("\n")[0].replace(SEPARATORS[form], ",")
+
+
+def collect(network, record):
+    """The lines of FILE: network, format, command and columns."""
+    prepare(network, record)
+    return [f"{record}\t{form}\t{command}\t{names}\n"
+            for command in NETWORKS[record] for form in SEPARATORS
+            if form == "csv" or not command.startswith(CSV_ONLY)
+            if (names := header(network, network.build, form, command))]
+
+
+def check(network, record, build):
+    """Each header that the command line in `build` prints starts with the released columns."""
+    prepare(network, record)
+    lines = {line for path in RECORDS.glob(f"*/{FILE}")
+             for line in path.read_text("utf-8").splitlines() if line.startswith(record)}
+    assert lines
+    pending = [line.split("\t")[1:] for line in sorted(lines)]
+    pending = [case for case in pending if network.chains or case[1] not in CHAIN_LISTS]
+
+    def are_in_order():
+        moved = []
+        for case in pending.copy():
+            form, command, released = case
+            current = header(network, build, form, command)
+            if f"{current},".startswith(f"{released},"):
+                pending.remove(case)
+            else:
+                moved.append(f"\n{command} -o {form}\n  was {released}\n  is  {current}")
+        if moved:
+            raise Failure("".join(moved))
+        return True
+
+    # Some columns appear only after the node has polled its chain.
+    wait_until("new columns follow the released columns", 30, are_in_order, 1)
