@@ -23,6 +23,7 @@ libcli_a_SOURCES = \
 	src/cli/core/cli.h \
 	src/cli/core/commands.c src/cli/core/commands.h \
 	src/cli/core/choices.c src/cli/core/choices.h \
+	src/cli/core/columns.c src/cli/core/columns.h \
 	src/cli/core/csv.c src/cli/core/csv.h \
 	src/cli/core/date.c src/cli/core/date.h \
 	src/cli/core/emit.c \
@@ -31,6 +32,7 @@ libcli_a_SOURCES = \
 	src/cli/core/input.c src/cli/core/input.h \
 	src/cli/core/names.c src/cli/core/names.h \
 	src/cli/core/network_rules.c src/cli/core/network_rules.h \
+	src/cli/core/newer.c src/cli/core/newer.h \
 	src/cli/core/node.c \
 	src/cli/core/options.c src/cli/core/options.h \
 	src/cli/core/people.c src/cli/core/people.h \

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/container.h"
 #include "base/owner.h"
+#include "cli/core/columns.h"
 #include "cli/core/help.h"
 #include "cli/remote/remote.h"
 #include "cli/signing/submission.h"
@@ -37,6 +38,8 @@ static int run(struct cli *cli)
 			cli, ERR_USAGE,
 			"--dry-run is not supported by this command, because "
 			"it makes its changes locally and not through a node");
+	if (columns_check(cli))
+		return CLI_EXIT_USAGE;
 	owner_register(cli->data_dir);
 	owner_register(cli->keys);
 	return remote_run(cli, cli_command(cli->command)->run);

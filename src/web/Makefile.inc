@@ -117,6 +117,7 @@ WEB_FILES = \
 	src/web/parts/list-tally.js \
 	src/web/parts/list.js \
 	src/web/parts/marks-line.js \
+	src/web/parts/newer.js \
 	src/web/parts/name.js \
 	src/web/parts/outage.js \
 	src/web/parts/own-calls.js \

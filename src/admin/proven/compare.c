@@ -1,6 +1,7 @@
 #include "admin/proven/compare.h"
 
 #include "admin/json/json.h"
+#include "admin/proven/placeholder.h"
 #include "governance/proposals/proposal.h"
 
 #include <stdio.h>
@@ -97,6 +98,8 @@ static bool differs(const char *path, const json_t *said,
 	const char *name;
 	size_t i;
 
+	if (is_placeholder(expected))
+		return false;
 	if (!are_like_lists(said, expected) &&
 	    !(json_is_object(said) && json_is_object(expected)))
 		return !json_equal(said, expected) &&
@@ -183,6 +186,11 @@ json_t *answer_settle(json_t *said, json_t *expected, json_t *unproven)
 	json_t *part;
 	size_t i;
 
+	if (is_placeholder(expected)) {
+		json_put(unproven, "rows that need a newer client",
+			 json_true());
+		return json_incref(expected);
+	}
 	if (!are_like_lists(said, expected) &&
 	    !(json_is_object(said) && json_is_object(expected)))
 		return json_incref(expected);

@@ -38,6 +38,8 @@ void put_member_state(json_t *o, struct proven *s, const struct account_view *a,
 {
 	enum member_state state = a->standing;
 
+	if (!record_is_read(s, state <= MEMBER_WITHDRAWN))
+		return;
 	if (state == MEMBER_INVITED &&
 	    strcmp(json_get_text(said, "state"),
 		   member_state_name(MEMBER_EXPIRED)) == 0)
@@ -249,17 +251,19 @@ static json_t *acts_about(struct proven *s, uint32_t member, const json_t *rows)
 {
 	json_t *list = json_array();
 
-	for (size_t i = 0; i < json_array_size(rows); i++) {
+	for (size_t i = 0; i < json_array_size(rows) && !s->unreadable; i++) {
+		const json_t *said = json_array_get(rows, i);
 		struct register_act a;
+		json_t *row = NULL;
 
-		if (!record_act(
-			    s, &a,
-			    json_get_number(json_array_get(rows, i), "act")))
-			continue;
-		if (a.member == member)
-			json_push(list,
-				  act_value(s, &a, json_array_get(rows, i)));
-		register_act_fini(&a);
+		if (record_act(s, &a, json_get_number(said, "act"))) {
+			if (a.member == member)
+				row = act_value(s, &a, said);
+			register_act_fini(&a);
+		}
+		row = row_or_placeholder(s, row, said);
+		if (row)
+			json_push(list, row);
 	}
 	return list;
 }

@@ -123,8 +123,20 @@ static bool put_layout(json_t *o, const struct proposal *p,
 	return true;
 }
 
-/* Take the actions from the response, and verify them by their hash. */
-static void put_retired_actions(json_t *o, const struct proposal *p,
+static bool is_its_layout(const struct proposal *p, struct bytes layout)
+{
+	struct hasher h;
+	struct hash hash;
+
+	hasher_init(&h, "bcai-gov/actions/1");
+	hasher_add(&h, layout.data, layout.size);
+	hasher_final(&h, &hash);
+	return hash_equal(&hash, &p->actions_hash);
+}
+
+/* Take the actions from the response, and verify them by their hash. Returns
+ * false if they have that hash but cannot be decoded. */
+static bool put_retired_actions(json_t *o, const struct proposal *p,
 				const json_t *said)
 {
 	const char *digits = json_get_text(said, "actions_layout");
@@ -132,12 +144,18 @@ static void put_retired_actions(json_t *o, const struct proposal *p,
 	uint8_t *layout = mem_alloc(size + 1);
 	struct action room[LIMIT_ACTIONS];
 	struct action_list list;
+	bool is_readable = true;
 
 	if (!hex_decode(layout, size, digits, strlen(digits)) ||
-	    !actions_read(&list, room, (struct bytes){layout, size}) ||
-	    !put_layout(o, p, &list, (struct bytes){layout, size}))
+	    !is_its_layout(p, (struct bytes){layout, size}))
 		put_mismatch(o, "actions_layout", said);
+	else
+		is_readable =
+			actions_read(&list, room,
+				     (struct bytes){layout, size}) &&
+			put_layout(o, p, &list, (struct bytes){layout, size});
 	free(layout);
+	return is_readable;
 }
 
 static void put_actions(json_t *o, struct proven *s, const struct proposal *p,
@@ -153,7 +171,7 @@ static void put_actions(json_t *o, struct proven *s, const struct proposal *p,
 	if (s->enough)
 		return;
 	if (p->action_count > 0 && !record.data && p->ended_ms > 0) {
-		put_retired_actions(o, p, said);
+		record_is_read(s, put_retired_actions(o, p, said));
 		return;
 	}
 	if (record.data &&

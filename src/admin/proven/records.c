@@ -12,6 +12,8 @@
 #include <string.h>
 
 #define KEY_HEX_BYTES (2 * STATETREE_KEY_BYTES + 1)
+#define PARAMS_LAYOUT 1u
+#define PARAM_BYTES   25u
 #define FLAGS_OUT     15u /* by the genesis, or by its standing */
 
 static const char *key_hex(char out[KEY_HEX_BYTES], struct bytes key)
@@ -107,6 +109,45 @@ struct totals record_totals(struct proven *s)
 	return record_is_read(s, !r.bad) ? t : (struct totals){0};
 }
 
+static void read_param(struct reader *r, uint64_t *value,
+		       struct param_change *change)
+{
+	*value = read_u64(r);
+	change->changed_ms = read_u64(r);
+	change->pending = read_u8(r) != 0;
+	change->next = read_u64(r);
+}
+
+/* Skip the parameters of later releases, because every account depends on this
+ * record. */
+static bool read_params(struct governance_params *now,
+			struct settings *settings, struct bytes record)
+{
+	struct reader r;
+	size_t count;
+
+	reader_init(&r, record.data, record.size);
+	if (read_u8(&r) != PARAMS_LAYOUT)
+		return false;
+	count = read_u16(&r);
+	for (size_t i = 0; i < count && !r.bad; i++) {
+		if (i < PARAM_COUNT)
+			read_param(&r, &now->value[i], &settings->change[i]);
+		else
+			read_lend(&r, PARAM_BYTES);
+	}
+	while (!r.bad && reader_left(&r) > 0) {
+		const size_t i = read_u8(&r);
+
+		if (i < NETWORK_PARAM_COUNT)
+			read_param(&r, &settings->network.value[i],
+				   &settings->network_change[i]);
+		else
+			read_lend(&r, PARAM_BYTES);
+	}
+	return !r.bad;
+}
+
 bool record_params(struct proven *s, struct governance_params *out,
 		   struct settings *settings)
 {
@@ -121,7 +162,7 @@ bool record_params(struct proven *s, struct governance_params *out,
 	memset(settings->network_change, 0, sizeof(settings->network_change));
 	settings->network = s->head->network;
 	*out = s->head->governance;
-	return record_is_read(s, params_record_read(out, settings, record));
+	return record_is_read(s, read_params(out, settings, record));
 }
 
 bool record_proposal(struct proven *s, struct proposal *out, uint64_t number)

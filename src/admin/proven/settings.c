@@ -41,8 +41,7 @@ json_t *expect_param(struct proven *s, const json_t *params, const json_t *said)
 	if (!record_params(s, &now, &settings))
 		return o;
 	index = genesis_param_find(name);
-	if (index == GENESIS_PARAM_COUNT) /* The parameter may be from a later
-					     release. */
+	if (!record_is_read(s, index < GENESIS_PARAM_COUNT))
 		return o;
 	genesis_param_info(&info, index);
 	ours = governance_param_find(name);
@@ -162,6 +161,7 @@ static json_t *act_of(struct proven *s, uint64_t number, bool with_actions)
 {
 	const struct bytes record = record_numbered(s, RECORD_ACT, number);
 	json_t *o, *approvals;
+	const char *state;
 	struct bytes title;
 	struct reader r;
 	int failure;
@@ -171,7 +171,8 @@ static json_t *act_of(struct proven *s, uint64_t number, bool with_actions)
 	reader_init(&r, record.data, record.size);
 	o = json_object();
 	json_put(o, "act", json_count(number));
-	json_put(o, "state", json_word(act_state_name(read_u8(&r))));
+	state = act_state_name(read_u8(&r));
+	json_put(o, "state", json_word(state));
 	json_put(o, "author", read_account(s, &r));
 	json_put(o, "nonce", json_u64(read_varint(&r)));
 	json_put(o, "created_ms", json_time(read_varint(&r)));
@@ -192,7 +193,7 @@ static json_t *act_of(struct proven *s, uint64_t number, bool with_actions)
 		json_put(o, "actions", read_actions(&r));
 		json_put(o, "revert", read_actions(&r));
 	}
-	record_is_read(s, !r.bad);
+	record_is_read(s, state && !r.bad);
 	return o;
 }
 

@@ -1,10 +1,12 @@
 #include "cli/core/csv.h"
 
+#include "admin/proven/placeholder.h"
 #include "admin/schema/results.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/numeral.h"
 #include "base/sheet.h"
+#include "cli/core/columns.h"
 #include "cli/core/names.h"
 #include "cli/core/render.h"
 #include "governance/prose.h"
@@ -461,18 +463,39 @@ void csv_move_elections_last(json_t *columns)
 	json_decref(before);
 }
 
-/* Each row is built twice, to avoid a second copy of a long list in memory. */
-static void print_list(struct cli *cli, const json_t *list)
+/* Placeholders come last, so that they shift no column. */
+static json_t *columns_of(struct cli *cli, const json_t *list)
 {
-	json_t *columns = json_array_size(list) > 0 ? json_object()
-						    : columns_without_rows(cli);
-	json_t *item;
+	json_t *columns = json_object(), *item;
 	size_t i;
 
-	json_array_foreach (list, i, item)
-		json_object_update_missing_new(columns, row_of(cli, item));
+	json_array_foreach (list, i, item) {
+		if (!is_placeholder(item))
+			json_object_update_missing_new(columns,
+						       row_of(cli, item));
+	}
+	if (json_object_size(columns) == 0)
+		json_object_update_new(columns, columns_without_rows(cli));
+	json_array_foreach (list, i, item) {
+		if (is_placeholder(item))
+			json_object_update_missing_new(columns,
+						       row_of(cli, item));
+	}
 	drop_stake_of_heads(cli, columns);
 	csv_move_elections_last(columns);
+	return columns;
+}
+
+/* Each row is built twice, to avoid a second copy of a long list in memory. */
+static int print_list(struct cli *cli, const json_t *list)
+{
+	json_t *columns = columns_of(cli, list), *item;
+	size_t i;
+
+	if (columns_arrange(cli, columns)) {
+		json_decref(columns);
+		return CLI_EXIT_USAGE;
+	}
 	print_row(cli, columns, NULL);
 	json_array_foreach (list, i, item) {
 		json_t *row = row_of(cli, item);
@@ -481,6 +504,7 @@ static void print_list(struct cli *cli, const json_t *list)
 		json_decref(row);
 	}
 	json_decref(columns);
+	return CLI_EXIT_OK;
 }
 
 static void print_fields(struct cli *cli, const json_t *value)
@@ -497,7 +521,7 @@ static void print_fields(struct cli *cli, const json_t *value)
 	json_decref(row);
 }
 
-void csv_print(struct cli *cli, const json_t *value)
+int csv_print(struct cli *cli, const json_t *value)
 {
 	const json_t *list = value;
 
@@ -506,19 +530,38 @@ void csv_print(struct cli *cli, const json_t *value)
 	else if (cli->command == CLI_HEALTH)
 		list = json_object_get(value, "checks");
 	if (json_is_array(list))
-		print_list(cli, list);
-	else
-		print_fields(cli, value);
+		return print_list(cli, list);
+	if (columns_refuse(cli))
+		return CLI_EXIT_USAGE;
+	print_fields(cli, value);
+	return CLI_EXIT_OK;
 }
 
 /* Later events are not known when the header is printed: the columns are those
  * that many have, and `details` is the whole event. */
-void csv_print_event(struct cli *cli, const json_t *event)
+static int put_event_columns(const struct cli *cli, json_t *columns)
 {
 	static const char *const HEADERS[] = {
 		"time",	  "height", "position", "type",	   "proposal",
 		"title",  "act",    "kind",	"account", "name",
 		"choice", "state",  "amount",	"closes",  "details"};
+
+	for (size_t i = 0; i < sizeof(HEADERS) / sizeof(HEADERS[0]); i++)
+		json_put(columns, HEADERS[i], json_null());
+	return columns_arrange(cli, columns);
+}
+
+int csv_check_event_columns(const struct cli *cli)
+{
+	json_t *columns = json_object();
+	const int failed = put_event_columns(cli, columns);
+
+	json_decref(columns);
+	return failed;
+}
+
+void csv_print_event(struct cli *cli, const json_t *event)
+{
 	static bool begun;
 	char *details = json_dumps(event, JSON_COMPACT);
 	json_t *columns = json_object(),
@@ -527,8 +570,7 @@ void csv_print_event(struct cli *cli, const json_t *event)
 		       rpc_event_fields_named(json_get_text(event, "type")),
 		       event);
 
-	for (size_t i = 0; i < sizeof(HEADERS) / sizeof(HEADERS[0]); i++)
-		json_put(columns, HEADERS[i], json_null());
+	put_event_columns(cli, columns);
 	json_put(row, "details", text_cell(details ? details : ""));
 	if (!begun)
 		print_row(cli, columns, NULL);

@@ -13,8 +13,10 @@
 #define CSV_LISTED_PREFIX "list_"
 
 /* Print an array as a header and one row per item. Print any other value as
- * rows of field and value. */
-void csv_print(struct cli *cli, const json_t *value);
+ * rows of field and value. Returns the exit code. */
+int csv_print(struct cli *cli, const json_t *value);
+/* Check --columns before a stream begins. Returns the exit code. */
+int csv_check_event_columns(const struct cli *cli);
 /* Print one event of a stream. The first call also prints the header. */
 void csv_print_event(struct cli *cli, const json_t *event);
 /* Write an array of rows, header first. Each row is an array of strings, which

@@ -2,8 +2,10 @@
 
 #include "base/arena.h"
 #include "base/text.h"
+#include "cli/core/columns.h"
 #include "cli/core/csv.h"
 #include "cli/core/names.h"
+#include "cli/core/newer.h"
 #include "cli/core/render.h"
 #include "governance/prose.h"
 
@@ -100,16 +102,27 @@ static void move_names_last(json_t *columns)
 }
 
 /* A header with the members of all rows, and the rows. */
-static void print_rows(const json_t *list)
+static int print_rows(const struct cli *cli, const json_t *list)
 {
 	json_t *columns = json_object(), *row, *unused;
 	const char *name, *gap = "";
 	size_t i;
 
-	json_array_foreach (list, i, row)
-		json_object_update_missing(columns, row);
+	json_array_foreach (list, i, row) {
+		if (!is_placeholder(row))
+			json_object_update_missing(columns, row);
+	}
+	/* Placeholders come last, so that they shift no column. */
+	json_array_foreach (list, i, row) {
+		if (is_placeholder(row))
+			json_object_update_missing(columns, row);
+	}
 	move_names_last(columns);
 	csv_move_elections_last(columns);
+	if (columns_arrange(cli, columns)) {
+		json_decref(columns);
+		return CLI_EXIT_USAGE;
+	}
 	json_object_foreach (columns, name, unused) {
 		(void)unused;
 		printf("%s%s", gap, name);
@@ -119,10 +132,11 @@ static void print_rows(const json_t *list)
 	json_array_foreach (list, i, row)
 		print_row(row, columns);
 	json_decref(columns);
+	return CLI_EXIT_OK;
 }
 
 /* A list: a header and a row each. An object: a line a member. */
-static void print_tsv(const json_t *value)
+static int print_tsv(const struct cli *cli, const json_t *value)
 {
 	const json_t *item;
 	const char *name;
@@ -130,21 +144,23 @@ static void print_tsv(const json_t *value)
 	size_t i;
 
 	if (json_is_object(value)) {
+		if (columns_refuse(cli))
+			return CLI_EXIT_USAGE;
 		json_object_foreach ((json_t *)(uintptr_t)value, name, member) {
 			printf("%s\t", name);
 			print_field(member);
 			putchar('\n');
 		}
-		return;
+		return CLI_EXIT_OK;
 	}
-	if (json_is_object(json_array_get(value, 0))) {
-		print_rows(value);
-		return;
-	}
+	if (json_is_object(json_array_get(value, 0)) ||
+	    cli_option(cli, "columns"))
+		return print_rows(cli, value);
 	json_array_foreach (value, i, item) {
 		print_field(item);
 		putchar('\n');
 	}
+	return CLI_EXIT_OK;
 }
 
 /* The network takes no control characters in texts, but a peer's version, a
@@ -171,6 +187,9 @@ static void disarm(json_t *value)
 int cli_emit(struct cli *cli, json_t *value,
 	     void (*table)(struct cli *cli, const json_t *value))
 {
+	const size_t unknown = placeholder_count(value);
+	int failed = CLI_EXIT_OK;
+
 	if (cli->format != FORMAT_JSON && cli->format != FORMAT_NDJSON) {
 		disarm(value);
 		names_learn(value);
@@ -187,10 +206,10 @@ int cli_emit(struct cli *cli, json_t *value,
 		print_lines(value);
 		break;
 	case FORMAT_CSV:
-		csv_print(cli, value);
+		failed = csv_print(cli, value);
 		break;
 	case FORMAT_TSV:
-		print_tsv(value);
+		failed = print_tsv(cli, value);
 		break;
 	}
 	json_decref(value);
@@ -198,7 +217,10 @@ int cli_emit(struct cli *cli, json_t *value,
 		cli_note(cli, "cannot write to standard output");
 		return CLI_EXIT_REFUSED;
 	}
-	return CLI_EXIT_OK;
+	if (unknown > 0)
+		cli_note(cli, "a newer client is needed to show %s",
+			 show_some(unknown, "record"));
+	return failed;
 }
 
 enum err cli_save(const char *path, const void *data, size_t size,

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "cli/core/input.h"
+#include "cli/core/newer.h"
 #include "cli/core/render.h"
 #include "cli/core/retry.h"
 #include "cli/remote/remote.h"
@@ -94,8 +95,8 @@ static enum err open_socket(struct cli *cli, struct admin_error *error)
 	return e;
 }
 
-enum err cli_ask(struct cli *cli, const char *method, json_t *params,
-		 json_t **result, struct admin_error *error)
+static enum err ask_node(struct cli *cli, const char *method, json_t *params,
+			 json_t **result, struct admin_error *error)
 {
 	if (cli->remote)
 		return remote_ask(cli->remote, method, params, result, error);
@@ -105,6 +106,14 @@ enum err cli_ask(struct cli *cli, const char *method, json_t *params,
 		return error->code;
 	}
 	return call_socket(cli, method, params, result, error);
+}
+
+enum err cli_ask(struct cli *cli, const char *method, json_t *params,
+		 json_t **result, struct admin_error *error)
+{
+	const enum err e = ask_node(cli, method, params, result, error);
+
+	return e ? e : newer_screen(cli, method, result, error);
 }
 
 int cli_call(struct cli *cli, const char *method, json_t *params,

@@ -22,6 +22,9 @@ const struct cli_option CLI_GLOBAL_OPTIONS[] = {
 	 "Identify that network by its genesis hash"},
 	{"output", "FORMAT", false,
 	 "Output format: table, json, ndjson, tsv or csv (default: table)"},
+	{"columns", "NAMES", false,
+	 "Print only these columns of a CSV or TSV list, in this order, such "
+	 "as proposal,title"},
 	{"decimal", "MARK", false,
 	 "Decimal mark in CSV: point, or comma with semicolons between fields "
 	 "(default for output: point)"},

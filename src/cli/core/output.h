@@ -2,7 +2,8 @@
  *
  * CSV output and table cells take the unit of a field from here. A command
  * refers to the RPC schema for the fields that the node returns, and declares
- * each number, key and name that it adds. Flags and keywords need no row.
+ * each number, key and name that it adds. Flags and keywords need a row only
+ * if they are optional columns of a list, for --columns.
  *
  * A path is written as in admin/schema/fields.h, without "[]". If the command
  * prints a list, paths start at its rows.

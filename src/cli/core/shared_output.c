@@ -7,10 +7,8 @@ const struct cli_field PLAIN_OUTPUT[] = {
 };
 
 const struct cli_field FINDING_OUTPUT[] = {
-	OUT("name", TEXT),
-	OUT("text", TEXT),
-	OUT("chain", ID),
-	OUT_END,
+	OUT("name", TEXT),    OUT("text", TEXT), OUT("chain", ID),
+	OUT("warning", NONE), OUT_END,
 };
 
 const struct cli_field REQUEST_OUTPUT[] = {

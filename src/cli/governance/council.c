@@ -2,6 +2,7 @@
 #include "cli/signing/sign.h"
 
 #include "base/protocol.h"
+#include "cli/core/newer.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/members/explain.h"
@@ -160,11 +161,15 @@ static int cmd_COUNCIL_APPROVE(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_COUNCIL_APPROVE};
 	struct err_text text = {""};
+	int failed = CLI_EXIT_OK;
 
 	if (cli_word_ordinal(cli, 0, "acts", &payload.council_approve.act,
 			     &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
-	return cli_transact_show(cli, &payload);
+	if (!cli_signs_offline(cli))
+		failed = newer_refuse(cli, "council.act", "act",
+				      payload.council_approve.act);
+	return failed ? failed : cli_transact_show(cli, &payload);
 }
 
 const struct cli_command COMMAND_COUNCIL_APPROVE = {

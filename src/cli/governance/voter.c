@@ -2,6 +2,7 @@
 #include "cli/core/cli.h"
 
 #include "base/arena.h"
+#include "cli/core/newer.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/governance/tally.h"
@@ -29,7 +30,9 @@ static void show_recent_ballots(const json_t *list)
 
 	json_array_foreach (list, i, row) {
 		printf("%s#%" PRIu64 " %s", i ? ", " : "ballots     ",
-		       json_get_number(row, "proposal"), choice_text(row, row));
+		       json_get_number(row, "proposal"),
+		       is_placeholder(row) ? NEWER_TEXT
+					   : choice_text(row, row));
 	}
 	if (json_array_size(list) > 0)
 		putchar('\n');
@@ -41,8 +44,11 @@ static void show_recent_proposals(const json_t *list)
 	size_t i;
 
 	json_array_foreach (list, i, row) {
-		printf("%s#%" PRIu64 " \"%s\" %s\n",
-		       i ? "            " : "proposals   ",
+		const char *label = i ? "            " : "proposals   ";
+
+		if (newer_print(row, label, "proposal"))
+			continue;
+		printf("%s#%" PRIu64 " \"%s\" %s\n", label,
 		       json_get_number(row, "proposal"),
 		       json_get_text(row, "title"),
 		       json_get_text(row, "state"));
@@ -59,9 +65,12 @@ static void show_delegating(struct cli *cli, const json_t *v)
 	json_array_foreach (list, i, row) {
 		const char *to = json_get_text(row, "target");
 
-		printf("%s%s to %s", i ? ", " : "delegates   ",
-		       json_get_text(row, "kind"),
-		       to[0] ? show_account(cli, to) : "nobody");
+		fputs(i ? ", " : "delegates   ", stdout);
+		if (is_placeholder(row))
+			fputs(NEWER_TEXT, stdout);
+		else
+			printf("%s to %s", json_get_text(row, "kind"),
+			       to[0] ? show_account(cli, to) : "nobody");
 	}
 	if (json_array_size(list) > 0)
 		putchar('\n');
@@ -366,8 +375,13 @@ static int cmd_VOTER_BALLOT(struct cli *cli)
 	json_t *params;
 	int failed = take_params(cli, &params);
 
-	return failed ? failed
-		      : cli_show(cli, "vote.get", params, voter_show_ballot);
+	if (!failed && !cli->remote)
+		failed = newer_refuse(cli, "tally.get", "proposal",
+				      json_get_number(params, "proposal"));
+	if (!failed)
+		return cli_show(cli, "vote.get", params, voter_show_ballot);
+	json_decref(params);
+	return failed;
 }
 
 const struct cli_command COMMAND_VOTER_BALLOT = {

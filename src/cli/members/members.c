@@ -3,6 +3,7 @@
 #include "cli/members/register.h"
 
 #include "cli/core/network_rules.h"
+#include "cli/core/newer.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/governance/proposal.h"
@@ -244,11 +245,22 @@ static int take_act(struct cli *cli, uint32_t *number)
 
 	if (cli_word_ordinal(cli, 0, "acts", number, &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
-	if (cli->format != FORMAT_TABLE || cli_signs_offline(cli))
+	if (cli_signs_offline(cli))
 		return CLI_EXIT_OK;
+	if (cli->format != FORMAT_TABLE)
+		return cli->command == CLI_MEMBERS_APPROVE
+			       ? newer_refuse(cli, "register.act", "act",
+					      *number)
+			       : CLI_EXIT_OK;
 	if (cli_ask(cli, "register.act", cli_params_number("act", *number),
-		    &act, &error))
-		return cli_refused(cli, &error);
+		    &act, &error)) {
+		/* An objection protects a key, and has a deadline. */
+		if (error.code != ERR_DATA_NEWER ||
+		    cli->command != CLI_MEMBERS_OBJECT)
+			return cli_refused(cli, &error);
+		cli_note(cli, "%s", error.message);
+		return CLI_EXIT_OK;
+	}
 	register_tell_act(cli, stderr, act);
 	warn_about_risks(cli, act);
 	json_decref(act);

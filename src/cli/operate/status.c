@@ -3,6 +3,7 @@
 
 #include "base/clock.h"
 #include "base/hex.h"
+#include "cli/core/newer.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/resolve_id.h"
@@ -103,7 +104,9 @@ static void show_open(const json_t *s)
 		}
 		printf("%s#%" PRIu64, i ? ", " : "",
 		       json_get_number(row, "proposal"));
-		if (end > now)
+		if (is_placeholder(row))
+			printf(" " NEWER_TEXT);
+		else if (end > now)
 			printf(" (closes in %s)", show_duration(end - now));
 		else
 			printf(" (overdue, not closed yet)");

@@ -7,6 +7,7 @@
 #include "base/clock.h"
 #include "cli/core/csv.h"
 #include "cli/core/names.h"
+#include "cli/core/newer.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/operate/event_names.h"
@@ -95,6 +96,8 @@ static void show_event(struct cli *cli, const json_t *e)
 			show_text(cli, e, name, choice_text(e, e));
 		else if (strcmp(name, "marks") == 0)
 			printf("  marks %s", choice_marks(value));
+		else if (strcmp(name, PLACEHOLDER_FLAG) == 0)
+			fputs("  " NEWER_TEXT, stdout);
 		else if (strcmp(name, "election") == 0)
 			fputs("  election", stdout);
 		else if (json_is_string(value))
@@ -122,6 +125,7 @@ struct stream {
 static void emit_event(struct stream *s, json_t *event)
 {
 	s->seq++;
+	newer_screen_event(event);
 	names_learn(event);
 	if (s->cli->format == FORMAT_TABLE) {
 		show_event(s->cli, event);
@@ -251,6 +255,8 @@ static int cmd_WATCH(struct cli *cli)
 		e = cli_number(cli, "count", UINT64_MAX, &s.left, &text);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
+	if (csv_check_event_columns(cli))
+		return CLI_EXIT_USAGE;
 	s.counted = cli_option(cli, "count") != NULL;
 	if (cli->timeout_given)
 		s.until_ms = clock_mono_ms() + cli->timeout_ms;

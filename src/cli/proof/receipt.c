@@ -6,6 +6,7 @@
 #include "base/json_bounds.h"
 #include "cli/core/epochs.h"
 #include "cli/core/input.h"
+#include "cli/core/newer.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/core/retry.h"
@@ -110,15 +111,17 @@ const struct cli_command COMMAND_RECEIPT_GET = {
 	.run = cmd_RECEIPT_GET,
 };
 
-/* What this program cannot read is left out, unless --id asks about it. */
+/* Unknown content gets a placeholder, and is an error only with --id. */
 static enum err put_content(struct cli *cli, json_t *o, struct arena *arena,
 			    const struct hash *genesis, struct bytes raw,
 			    struct err_text *text)
 {
 	struct tx tx;
 
-	if (codec_tx_decode(&tx, arena, genesis, raw, text))
+	if (codec_tx_decode(&tx, arena, genesis, raw, text)) {
+		json_put(o, "content", placeholder_new(NULL));
 		return cli_option(cli, "id") ? ERR_CHECK_FAILED : ERR_OK;
+	}
 	json_put(o, "content", tx_value(&tx));
 	return ballots_check_pins(cli, &tx.payload, text);
 }

@@ -5,6 +5,7 @@
 #include "admin/methods/state_methods.h"
 #include "admin/proven/compare.h"
 #include "base/hex.h"
+#include "cli/core/newer.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -162,9 +163,7 @@ static enum err read_state(struct check *c)
 				      : json_boolean(proven_exists(
 						&c->state, c->rule, c->params));
 		if (c->state.unreadable)
-			return cli_error_set(&c->r->error, ERR_DATA_NEWER,
-					     "this release cannot decode a "
-					     "proven state record");
+			return newer_error(&c->r->error, c->method);
 		if (!c->error && json_object_size(c->wanted) > 0)
 			c->error = fetch_wanted(c);
 		else if (c->answer && c->state.torn && c->mixed)
@@ -265,7 +264,8 @@ static bool is_repeated(json_t *listed, const json_t *row)
 {
 	char id[256];
 
-	if (json_object_size(row) == 0)
+	/* The unproven identity of a placeholder must not displace a row. */
+	if (json_object_size(row) == 0 || is_placeholder(row))
 		return false;
 	snprintf(id, sizeof(id),
 		 "%" PRIu64 " %" PRIu64 " %" PRIu64 " %" PRIu64 " %.64s %.64s",
@@ -308,7 +308,12 @@ static enum err check_answer(struct check *c, json_t **answer)
 
 	json_object_del(*answer, "proof");
 	c->answer = *answer;
-	e = judge(c, proof);
+	if (placeholder_count(*answer) > 0)
+		e = remote_refute(c->r,
+				  "%s: only a client may set " PLACEHOLDER_FLAG,
+				  c->method);
+	else
+		e = judge(c, proof);
 	json_decref(proof);
 	if (e)
 		return e;

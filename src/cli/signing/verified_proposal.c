@@ -70,6 +70,7 @@ int verified_proposal_fetch(struct verified_proposal *r, struct cli *cli,
 			    cli_params_number("proposal", r->number), &r->shown,
 			    &error))
 			return error.code == ERR_CHECK_FAILED ||
+					       error.code == ERR_DATA_NEWER ||
 					       !cli_takes(cli, "as")
 				       ? cli_fail(cli, &error)
 				       : cli_refused(cli, &error);

@@ -12,7 +12,7 @@ export const live = () => ({ types: [] });
 
 /** The open votes in which a delegate has cast the member's vote. */
 async function represented() {
-	const votes = (await agenda()).filter(({ lent }) => lent.some((each) => each.choice));
+	const votes = (await agenda()).filter(({ lent }) => lent?.some((each) => each.choice));
 	return (
 		votes.length > 0 &&
 		card(

@@ -11,8 +11,10 @@ import { link, linkButton, notice, row, said } from "../parts/basics.js";
 import { columns } from "../parts/columns.js";
 import { gate } from "../parts/gate.js";
 import { pagedList } from "../parts/list.js";
+import { newerRow } from "../parts/newer.js";
 import { prose } from "../parts/prose.js";
 import { summary } from "../parts/summary.js";
+import { isPlaceholder } from "../protocol/newer.js";
 
 /** @import { Row } from "../lib/answers.js" */
 
@@ -48,11 +50,13 @@ async function myVotes() {
 	const [votes, approvals] = await Promise.all([agenda(), actsToApprove()]);
 	if (!session.me && !votes.length) return null;
 	const waiting = votes.filter(waitsForMe);
-	const rest = votes.filter((vote) => !vote.may_vote && !vote.ballot);
+	const unknown = votes.filter(isPlaceholder);
+	const rest = votes.filter((vote) => !vote.may_vote && !vote.ballot && !isPlaceholder(vote));
 	const isAsked = votes.some(({ candidacy }) => candidacy?.consent === "pending");
 	return [
 		isAsked && h("div", "stack", (await loadElections()).consentPrompts(votes)),
-		group("waiting", waiting) || notice("good", t("home.done")),
+		group("waiting", waiting) || (!unknown.length && notice("good", t("home.done"))),
+		...unknown.map(newerRow),
 		waiting.length > 1 && row(linkButton("/together", t("together.title"))),
 		session.entry?.seed &&
 			notice("warn", t("key.unsaved"), link("/key", t("key.save"))),

@@ -6,6 +6,7 @@ import { nameOf, person, quiet } from "../parts/basics.js";
 import { filtered } from "../parts/filter.js";
 import { field, input, select } from "../parts/form.js";
 import { pagedList } from "../parts/list.js";
+import { orNewer } from "../parts/newer.js";
 
 /** @import { Answers, Member } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
@@ -54,7 +55,7 @@ function sorted(members) {
 	);
 	return [
 		quiet(t("members.count", { count: members.length })),
-		h("div", "card lines", members.map(line)),
+		h("div", "card lines", members.map(orNewer(line))),
 	];
 }
 

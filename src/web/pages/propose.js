@@ -29,6 +29,7 @@ import { depositNote } from "../parts/deposit.js";
 import { effects, knownChains } from "../parts/effects.js";
 import { form, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
+import { orNewer } from "../parts/newer.js";
 import { prose } from "../parts/prose.js";
 import { Steps } from "../parts/steps.js";
 import { decodeActions, encodeActions } from "../protocol/actions.js";
@@ -156,7 +157,7 @@ async function drafts(proposer) {
 	const mine = await askRows("proposal.list", "proposals", { proposer, state: "draft" });
 	return (
 		mine.length > 0 &&
-		card("drafts", t("propose.drafts"), mine.map(proposalLink))
+		card("drafts", t("propose.drafts"), mine.map(orNewer(proposalLink)))
 	);
 }
 

@@ -114,7 +114,8 @@ async function show(receipt) {
 		findMember(proven.account),
 		...ballotsOf(proven).map((ballot) => lookUp(ballot, proven)),
 	]);
-	if (!items.length) throw new Mistake("receipt.noBallot");
+	if (!items.length)
+		throw new Mistake(proven.payload ? "receipt.noBallot" : "receipt.unknownKind");
 	const proposals = items.map((each) => each.shown);
 	checkTexts(proven, proposals);
 	return [

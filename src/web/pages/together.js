@@ -2,15 +2,18 @@
 // because the signature covers all of them.
 import { agenda, voter, waitsForMe } from "../lib/agenda.js";
 import { fill, h } from "../lib/dom.js";
+import { noneIf } from "../lib/session.js";
 import { readProposal } from "../lib/voting.js";
 import { t } from "../lib/words.js";
 import { ballotForm, ballotPaper, formatOf } from "../parts/ballot.js";
 import { button, card, notice, quiet, row, said } from "../parts/basics.js";
 import { proposalEffects } from "../parts/effects.js";
 import { gate } from "../parts/gate.js";
+import { newerRow } from "../parts/newer.js";
 import { prose } from "../parts/prose.js";
 import { deadline, labels, specialRules } from "../parts/summary.js";
 import { warnings } from "../parts/warnings.js";
+import { isPlaceholder } from "../protocol/newer.js";
 
 /** @import { Standing } from "../lib/answers.js" */
 
@@ -42,13 +45,19 @@ async function item(vote) {
 export default async function together() {
 	const heading = h("h1", "", t("together.title"));
 	if (!voter()) return [heading, gate()];
-	const items = await Promise.all(
-		(await agenda()).filter(waitsForMe).slice(0, AT_ONCE).map(item),
+	const votes = await agenda();
+	const waiting = votes.filter(waitsForMe).slice(0, AT_ONCE);
+	const read = await Promise.all(
+		waiting.map((vote) => item(vote).catch(noneIf("needs_newer_client"))),
 	);
-	if (!items.length) return [heading, notice("good", t("home.done"))];
+	const items = read.flatMap((each) => each ?? []);
+	const unknown = [...votes.filter(isPlaceholder), ...waiting.filter((_, i) => !read[i])]
+		.map(({ proposal }) => newerRow({ proposal }));
+	if (!items.length) return [heading, unknown.length ? unknown : notice("good", t("home.done"))];
 	const place = h("div", "stack");
 	return [
 		heading,
+		unknown,
 		fill(
 			place,
 			quiet(t("together.hint")),

@@ -7,7 +7,7 @@ import { ask, askRows, session } from "../lib/session.js";
 import { weight } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
 import { t } from "../lib/words.js";
-import { CheckFailed } from "../protocol/errors.js";
+import { CheckFailed, demandKnown } from "../protocol/errors.js";
 import {
 	card,
 	choiceBadge,
@@ -22,6 +22,7 @@ import {
 import { countsTable, turnoutLine } from "../parts/counts.js";
 import { action } from "../parts/form.js";
 import { pagedList } from "../parts/list.js";
+import { isPlaceholder } from "../protocol/newer.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
@@ -33,6 +34,7 @@ async function save(shown) {
 	const elections = definition ? await loadElections() : null;
 	const tally = await ask("tally.get", { proposal });
 	const votes = await askRows("vote.list", "votes", { proposal });
+	demandKnown(!votes.some(isPlaceholder), "a ballot has an unknown choice");
 	const consistent = addsUp(votes, tally);
 	// Until voting ends, ballots can arrive between two requests.
 	if (!consistent && !["draft", "submitted", "voting"].includes(tally.state))

@@ -13,8 +13,10 @@ import {
 } from "../lib/session.js";
 import { rich, t, term } from "../lib/words.js";
 import { fingerprint } from "../protocol/network.js";
+import { isPlaceholder } from "../protocol/newer.js";
 import { badge, link, nameOf, notice, person, quiet, row } from "./basics.js";
 import { tick } from "./form.js";
+import { newerRow } from "./newer.js";
 
 /** @import { Act, AnyAct } from "../lib/answers.js" */
 
@@ -64,7 +66,7 @@ export const actDue = (act) => [
 
 /** @param {Act} act */
 export const actCard = (act) =>
-	h(
+	isPlaceholder(act) ? newerRow(act) : h(
 		"article",
 		{ id: `act-${act.act}`, class: "card" },
 		actLabels(act),

@@ -8,6 +8,7 @@ import { hasKeyRecovery, send, session } from "../lib/session.js";
 import { language, rich, t } from "../lib/words.js";
 import { link, notice, person, quote } from "./basics.js";
 import { action } from "./form.js";
+import { orNewer } from "./newer.js";
 
 /** @import { Act } from "../lib/answers.js" */
 
@@ -80,8 +81,8 @@ export function showAlarms() {
 	shown = now;
 	fill(
 		byId("alarms"),
-		me?.acts.map((act) =>
-			(act.kind === "replace" ? replacement : exclusion)(act),
+		me?.acts.map(
+			orNewer((act) => (act.kind === "replace" ? replacement : exclusion)(act)),
 		),
 		excludedBy !== null &&
 			notice(

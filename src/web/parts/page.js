@@ -49,7 +49,7 @@ export class Page extends HTMLElement {
 
 	/** Replaces the page with an error. After a failed proof, nothing on it
 	 * may be trusted or signed.
-	 * @param {CheckFailed} error */
+	 * @param {unknown} error */
 	fail(error) {
 		this.view = undefined;
 		fill(this, this.failure(error));

@@ -4,6 +4,7 @@ import { moment, timeLeft } from "../lib/format.js";
 import { hasElectorates, session } from "../lib/session.js";
 import { power, tokens } from "../lib/units.js";
 import { rich, t, term } from "../lib/words.js";
+import { isPlaceholder } from "../protocol/newer.js";
 import {
 	badge,
 	choiceBadge,
@@ -20,6 +21,7 @@ import {
 } from "./basics.js";
 import { Countdown } from "./countdown.js";
 import { ListTally } from "./list-tally.js";
+import { newerRow } from "./newer.js";
 
 /** @import { Obstacle, Proposal, Row, Standing } from "../lib/answers.js" */
 
@@ -215,7 +217,7 @@ function winnersLine({ election, state }) {
 
 /** @param {Row | Standing} about @param {"h2" | "h3"} heading */
 export const summary = (about, heading = "h3") =>
-	h(
+	isPlaceholder(about) ? newerRow(about) : h(
 		"article",
 		{ id: `proposal-${about.proposal}`, class: "card" },
 		labels(about),

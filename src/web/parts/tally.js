@@ -7,7 +7,7 @@ import { lastTally, markStale, news, staggered } from "../lib/live.js";
 import { session } from "../lib/session.js";
 import { CHOICES, UNDECIDED, tokens, weight } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
-import { CheckFailed } from "../protocol/errors.js";
+import { CheckFailed, isRefusal } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
 import { UNANIMITY_BP } from "../protocol/tally.js";
 import { badge, choiceName, quiet, split } from "./basics.js";
@@ -224,7 +224,7 @@ export class Tally extends HTMLElement {
 		} catch (error) {
 			// Without an answer the count stays marked as unconfirmed.
 			const page = this.closest("gov-page");
-			if (error instanceof CheckFailed && page instanceof Page)
+			if (isRefusal(error, "check_failed", "needs_newer_client") && page instanceof Page)
 				page.fail(error);
 		}
 		this.draw();

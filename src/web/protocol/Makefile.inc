@@ -21,6 +21,7 @@ WEB_FILES += \
 	src/web/protocol/marks.js \
 	src/web/protocol/merkle.js \
 	src/web/protocol/network.js \
+	src/web/protocol/newer.js \
 	src/web/protocol/nonce.js \
 	src/web/protocol/proposal.js \
 	src/web/protocol/protobuf.js \

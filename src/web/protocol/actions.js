@@ -148,7 +148,7 @@ const FIELDS = {
 		}),
 	},
 };
-const KINDS = Object.keys(FIELDS);
+export const ACTION_KINDS = Object.keys(FIELDS);
 const NESTED = "an option cannot contain an election";
 
 /** @param {Action[]} actions */
@@ -166,7 +166,7 @@ const fieldsOf = ({ kind, ...fields }) =>
 const actionOf = (kind, fields) => ({ kind, ...fields.definition ?? fields });
 
 const oneof = pb.inOrder(Object.fromEntries(
-	KINDS.map((kind) => [kind, pb.inOrder(FIELDS[kind])])));
+	ACTION_KINDS.map((kind) => [kind, pb.inOrder(FIELDS[kind])])));
 
 /** The field of a transaction that holds actions. */
 export const actionList = pb.repeated({
@@ -180,7 +180,7 @@ function writeAction(given) {
 	// Round-trip through protobuf, so that the layout matches exactly what is
 	// signed.
 	const action = actionList.decode(actionList.encode(given));
-	const number = KINDS.indexOf(action.kind) + 1 +
+	const number = ACTION_KINDS.indexOf(action.kind) + 1 +
 		(action.implementation ? HAS_IMPLEMENTATION : 0) +
 		(action.require_true ? REQUIRES_TRUE : 0);
 	return concat([number], ...Object.entries(FIELDS[action.kind])
@@ -191,7 +191,7 @@ function writeAction(given) {
 function readAction(reader, inOption) {
 	const number = reader.u8();
 	const flags = number & (HAS_IMPLEMENTATION | REQUIRES_TRUE);
-	const kind = KINDS[number - flags - 1];
+	const kind = ACTION_KINDS[number - flags - 1];
 	demand(kind && (!flags || kind === "call"), `unknown action type ${number}`);
 	demand(!inOption || kind !== "election", NESTED);
 	const action = actionOf(kind, Object.fromEntries(

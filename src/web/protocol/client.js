@@ -1,12 +1,14 @@
 // Light client for one network. It connects through a node and verifies
 // proposals, receipts and state records instead of trusting that node.
 import { fromHex, toHex } from "./bytes.js";
-import { checking, demand } from "./errors.js";
+import { CheckFailed, checking, demand, isRefusal } from "./errors.js";
 import { listen } from "./events.js";
 import { backoffMs, pause, persist, READ_PATIENCE_MS, request }
 	from "./http.js";
 import { demandGenesisHash, Network } from "./network.js";
+import { screen } from "./newer.js";
 import { checkProposal } from "./proposal.js";
+import { provenProposal, provenText } from "./proven.js";
 import { checkReceipt } from "./receipt.js";
 import { Sender } from "./sender.js";
 import { StateReader } from "./state.js";
@@ -70,14 +72,15 @@ export class Client {
 	}
 
 	/**
-	 * Calls an RPC method. The result is not verified.
+	 * Calls an RPC method. The result is not verified. A row of an unknown kind
+	 * becomes a placeholder.
 	 * @param {string} method A read-only method.
 	 * @param {object} [params] Null values are omitted.
 	 */
-	call(method, params = {}) {
+	async call(method, params = {}) {
 		const plain = PROVING.includes(method) ? { proof: false } : {};
-		return persist(this.readPatienceMs,
-			() => request(this.base, method, { ...plain, ...params }));
+		return screen(method, await persist(this.readPatienceMs,
+			() => request(this.base, method, { ...plain, ...params })));
 	}
 
 	/**
@@ -109,8 +112,18 @@ export class Client {
 	 * actions.
 	 * @param {number} number */
 	async proposal(number) {
-		const answer = await this.call("proposal.get", { proposal: number });
-		return checkProposal(answer, number, this.genesisHash);
+		try {
+			const answer = await this.call("proposal.get", { proposal: number });
+			return await checkProposal(answer, number, this.genesisHash);
+		} catch (error) {
+			if (!isRefusal(error, "needs_newer_client"))
+				throw error;
+		}
+		// The proven records must cause the same error: SPEC proofs 4.9.
+		const { height } = await this.call("node.status");
+		await provenProposal(this, number, height);
+		await provenText(this, number);
+		throw new CheckFailed("proposal", "the ledger does not have the reported kind");
 	}
 
 	/** Verifies the validator sets of all consensus epochs up to `wanted`.

@@ -24,10 +24,11 @@ import * as pb from "./protobuf.js";
 
 export const METHODS = ["single", "approval", "score", "points", "stv", "irv", "meek",
 	"schulze", "greedy", "equal-shares"];
+export const OFFICES = ["council", "registrars"];
 const DEFINITION_MAX = 131072;
 
 const METHOD = pb.named(METHODS);
-const OFFICE = pb.named(["council", "registrars"]);
+const OFFICE = pb.named(OFFICES);
 const UNIT = pb.line(32);
 const LABEL = pb.line(200);
 const DESCRIPTION = pb.text(2048);

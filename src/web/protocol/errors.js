@@ -67,3 +67,28 @@ export async function checking(step, work) {
 		throw error;
 	}
 }
+
+/**
+ * @param {unknown} isKnown Whether this release knows the kind or layout of a record.
+ * @param {string} reason The error message if it does not.
+ * @returns {asserts isKnown}
+ */
+export function demandKnown(isKnown, reason) {
+	if (!isKnown)
+		throw new Refusal("needs_newer_client", reason);
+}
+
+/**
+ * Decodes verified bytes. If they appear malformed, a newer release wrote them.
+ * @template T
+ * @param {() => T} decode
+ */
+export function decodeVerified(decode) {
+	try {
+		return decode();
+	} catch (error) {
+		if (isRefusal(error, "malformed", "too_large"))
+			throw new Refusal("needs_newer_client", error.message);
+		throw error;
+	}
+}

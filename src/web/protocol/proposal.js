@@ -2,7 +2,7 @@
 // governance 7.
 import { decodeActions } from "./actions.js";
 import { blob, fixed, fromHex, toHex, utf8 } from "./bytes.js";
-import { checking, demand } from "./errors.js";
+import { checking, decodeVerified, demand } from "./errors.js";
 import { hash } from "./hash.js";
 import * as pb from "./protobuf.js";
 
@@ -63,6 +63,6 @@ export function checkProposal(answer, number, genesisHash) {
 		demand(answer.proposal === number, "the node returned another proposal");
 		demand(answer.id === proposalId(answer, genesisHash),
 			"the text and actions do not match the proposal id");
-		return { ...answer, actions: decodeActions(answer.actions_layout) };
+		return { ...answer, actions: decodeVerified(() => decodeActions(answer.actions_layout)) };
 	});
 }

@@ -3,7 +3,7 @@
 // record is proven absent. Before the first checkpoint they throw `not_proven`.
 import { decodeActions } from "./actions.js";
 import { concat, fromHex, Reader, toHex } from "./bytes.js";
-import { Refusal } from "./errors.js";
+import { CheckFailed, decodeVerified, isRefusal, Refusal } from "./errors.js";
 import { contentOf, proposalId } from "./proposal.js";
 import { decodeAccount, decodeBallot, decodeCouncilAct, decodeProposal,
 	decodeRegisterAct, decodeText, recordKey } from "./records.js";
@@ -39,11 +39,15 @@ async function retiredText(client, number) {
 		await client.state.read([recordKey("P", number)]);
 	if (!record)
 		return { ...asOf, value: null };
-	const answer = await client.call("proposal.get", { proposal: number });
-	if (proposalId(answer, client.genesisHash) !== decodeProposal(record).id)
+	const { id } = decodeProposal(record);
+	const answer = await client.call("proposal.get", { proposal: number }).catch((error) => {
+		throw isRefusal(error, "needs_newer_client") ?
+			new CheckFailed("proposal", "the ledger does not have the reported kind") : error;
+	});
+	if (proposalId(answer, client.genesisHash) !== id)
 		throw new Refusal("not_proven", "the text does not match the proposal's id");
 	const { title, description, actions_layout: layout } = contentOf(answer);
-	const actions = layout ? decodeActions(layout) : [];
+	const actions = layout ? decodeVerified(() => decodeActions(layout)) : [];
 	return { ...asOf, value: { title, description, actions } };
 }
 
@@ -59,7 +63,7 @@ export async function provenText(client, number, minHeight) {
 		[recordKey("Y", number), recordKey("X", number)], minHeight);
 	if (!text)
 		return retiredText(client, number);
-	const actions = layout ? decodeActions(toHex(layout)) : [];
+	const actions = layout ? decodeVerified(() => decodeActions(toHex(layout))) : [];
 	return { ...asOf, value: { ...decodeText(text), actions } };
 }
 

@@ -1,9 +1,9 @@
 // Decoders for the state records that pages show: SPEC governance 9 and SPEC
-// members 10. New fields are appended to a record (SPEC ledger 11.1), so
-// trailing bytes are allowed.
+// members 10. New fields are appended to a record (SPEC ledger 11.1). They are
+// ignored, except in proposals and ballots, whose meaning they could change.
 import { concat, fixed, fromUtf8, Reader, toHex, utf8 } from "./bytes.js";
 import { readElectionSummary } from "./election.js";
-import { demand } from "./errors.js";
+import { decodeVerified, demand, demandKnown } from "./errors.js";
 import { decodeMarks } from "./marks.js";
 import { CHOICES, TYPES } from "./proposal.js";
 
@@ -11,14 +11,16 @@ import { CHOICES, TYPES } from "./proposal.js";
 /** @typedef {ReturnType<typeof readPower>} Power */
 /** @typedef {ReturnType<typeof decodeProposal>} ProposalRecord */
 
-const STATES = ["draft", "submitted", "voting", "passed", "rejected",
+export const STATES = ["draft", "submitted", "voting", "passed", "rejected",
 	"cancelled", "expired", "queued", "executed", "execution-failed", "counting"];
-const MECHANISMS = ["token-weighted", "quadratic", "reputation-weighted",
+export const MECHANISMS = ["token-weighted", "quadratic", "reputation-weighted",
 	"hybrid", "one-member-one-vote"];
 const STANDINGS = ["none", "invited", "excluded", "left", "withdrawn"];
-const ACT_KINDS = ["invite", "withdraw", "replace", "exclude", "leave"];
+export const ACT_STATES = ["open", "delayed", "done", "failed", "expired", "objected", "retracted", "overturned"];
+export const ACT_KINDS = ["invite", "withdraw", "replace", "exclude", "leave"];
 const ACT_STATE = { open: 1, delayed: 2 };
 const ACT_CONTESTED = 4n;
+const RULE_FLAGS = 63;
 const INVITATIONS_MAX = 1000;
 const FLAG = { excluded: 1, standing: 14, name: 16, formerKeys: 32 };
 
@@ -29,7 +31,7 @@ export function recordKey(letter, ...numbers) {
 
 /** @param {readonly string[]} names @param {number} number From 1. */
 function nameOf(names, number) {
-	demand(names[number - 1], `${number} does not denote one of ${names.join(", ")}`);
+	demandKnown(names[number - 1], `${number} does not denote one of ${names.join(", ")}`);
 	return names[number - 1];
 }
 
@@ -53,6 +55,7 @@ function byChoice(read) {
 /** @param {Reader} reader */
 function readRules(reader) {
 	const [mechanism, weight_tokens, weight_reputation, flags] = reader.take(4);
+	demand(flags <= RULE_FLAGS, "unknown voting rule");
 	return {
 		mechanism: nameOf(MECHANISMS, mechanism),
 		weight_tokens,
@@ -75,10 +78,22 @@ function readRules(reader) {
 	};
 }
 
+/** @template T @param {Bytes} record @param {(reader: Reader) => T} read */
+function decodeAll(record, read) {
+	const reader = new Reader(record);
+	const value = decodeVerified(() => read(reader));
+	demandKnown(!reader.left, "the record has unknown fields");
+	return value;
+}
+
 /** Decodes a proposal record (`P`). Fields that do not apply are 0.
  * @param {Bytes} record */
 export function decodeProposal(record) {
-	const reader = new Reader(record);
+	return decodeAll(record, readProposal);
+}
+
+/** @param {Reader} reader */
+function readProposal(reader) {
 	demand(reader.u8() === 4, "unknown proposal record format");
 	return {
 		id: reader.hex(32),
@@ -138,7 +153,11 @@ export function decodeTextSummary(record) {
 /** Decodes a ballot record (`B`).
  * @param {Bytes} record */
 export function decodeBallot(record) {
-	const reader = new Reader(record);
+	return decodeAll(record, readBallot);
+}
+
+/** @param {Reader} reader */
+function readBallot(reader) {
 	return {
 		choice: nameOf(CHOICES, reader.u8()),
 		changes: reader.u8(),
@@ -218,6 +237,7 @@ export function decodeRegisterAct(record) {
 	const reader = new Reader(record);
 	const kind = nameOf(ACT_KINDS, reader.u8());
 	const state = reader.u8();
+	demandKnown(state <= ACT_STATES.length, "unknown state of a register act");
 	const author_index = Number(reader.varint());
 	skipVarints(reader, 6); // Nonce, two times, error, two appeals.
 	skipVarints(reader, reader.u8()); // Approvals.

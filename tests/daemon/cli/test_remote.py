@@ -121,7 +121,7 @@ def catches_every_field(liar, member, rows):
             if got.code == 6 or (path[-1] == "words" and got.out == truth.out):
                 continue
             # A parameter with an unknown name is reported as not proven.
-            if path != ("params", 0, "name") or "name, value" not in got.err:
+            if path != ("params", 0, "name") or "need a newer client" not in got.err:
                 raise Failure(f"{words}: {path} passed: {got}")
 
 

@@ -3,6 +3,7 @@ member lists."""
 
 import csv
 import os
+import subprocess
 import time
 import unicodedata
 
@@ -70,6 +71,39 @@ def test_spreadsheets_lists(context):
     tally = printed(node, "table", "tally", "1")
     if "66.66% of for+against" not in tally or "66.67% ✗" not in tally:
         raise Failure(tally)
+
+
+def test_spreadsheets_columns(context):
+    """--columns selects and orders columns, including those that no row has."""
+    node = two_of_three(with_tokens(context))
+    for form, command, names, rows in [
+            ("tsv", "proposal list", "title,election,proposal", ["@all\t\t1"]),
+            ("csv", "proposal list", "state,election.method,proposal", ["voting,,1"]),
+            ("csv", "vote list 1 --limit 1", "delegated,name", [",Zoë Müller"]),
+            ("csv", "delegates", "ballots.2.choice,name", []),
+            ("csv", "members acts", "appeal_until", []),
+            ("tsv", "peers", "role,height", []),
+            ("csv", "watch proposal --from 1 --count 1", "proposal,type", ["1,proposal"])]:
+        text = printed(node, form, *command.split(), "--columns", names).lstrip("\ufeff")
+        expect(command, text.splitlines(),
+               [names.replace(",", "\t") if form == "tsv" else names, *rows])
+    for command, message in [
+            ("proposal list --columns title", "needs -o csv or -o tsv"),
+            ("proposal list -o tsv --columns titel", "did you mean title?"),
+            ("proposal list -o tsv --columns election.method", "no column"),
+            ("proposal list -o csv --columns submitted_ms", "did you mean submitted?"),
+            ("voter list -o csv --columns participation", "participation.voted"),
+            ("proposal list -o csv --columns id,id", "distinct"),
+            ("proposal list -o csv --columns id,", "distinct"),
+            *((f"{each} -o csv --columns future", "no column")
+              for each in ("watch", "health", "doctor", "monitor alerts")),
+            ("vote 1 for --as 007 -o csv --columns tx", "only to queries")]:
+        done = subprocess.run(
+            [f"{context.build}/bcai-gov", "--data-dir", node.folder, "--keys", node.network.keys,
+             *command.split()], capture_output=True, encoding="utf-8", check=False, timeout=60)
+        expect(f"{command}: {done.stderr}",
+               [done.returncode, done.stdout, message in done.stderr], [3, "", True])
+    expect("ballots", len(node.cli("vote", "list", "1", expect=0).data), 3)
 
 
 def test_spreadsheets_empty_lists(context):

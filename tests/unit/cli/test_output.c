@@ -166,7 +166,10 @@ static const char *csv_of(enum cli_command_id command, const char *json)
 	fflush(stdout);
 	dup2(fileno(file), STDOUT_FILENO);
 	dup2(fileno(file), STDERR_FILENO);
-	(command == CLI_WATCH ? csv_print_event : csv_print)(&cli, value);
+	if (command == CLI_WATCH)
+		csv_print_event(&cli, value);
+	else
+		csv_print(&cli, value);
 	fflush(stdout);
 	dup2(out, STDOUT_FILENO);
 	dup2(err, STDERR_FILENO);

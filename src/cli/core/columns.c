@@ -1,0 +1,210 @@
+#include "cli/core/columns.h"
+
+#include "admin/proven/placeholder.h"
+#include "base/nearest.h"
+#include "cli/core/output.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define NAME_BYTES	    256
+#define SUGGESTION_DISTANCE 4U
+
+/* Scripts count columns, so these follow all others, even optional and nested
+ * ones. Append a new column here if tests/compat finds that it shifts another.
+ */
+static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG, NULL};
+
+/* The commands that print a list, besides those that have `list.rows`. */
+static const enum cli_command_id OTHER_LISTS[] = {
+	CLI_CHAIN_DOCTOR,  CLI_CHAIN_SIGNERS,  CLI_CHAIN_STATUS,
+	CLI_CONFIG_SHOW,   CLI_COUNT,	       CLI_DOCTOR,
+	CLI_ELECTION_SHOW, CLI_KEY_LIST,       CLI_MONITOR_ALERTS,
+	CLI_PARAMS,	   CLI_TESTNET_STATUS, CLI_VALIDATORS,
+};
+
+static bool prints_list(const struct cli *cli)
+{
+	if (cli->command == CLI_HEALTH || cli->command == CLI_WATCH)
+		return cli->format == FORMAT_CSV;
+	for (size_t i = 0; i < sizeof(OTHER_LISTS) / sizeof(OTHER_LISTS[0]);
+	     i++) {
+		if (OTHER_LISTS[i] == cli->command)
+			return true;
+	}
+	return cli_command(cli->command)->list.rows != NULL;
+}
+
+/* The names in `list`, as keys. NULL if one is empty, repeated or invalid. */
+static json_t *parse_names(const char *list)
+{
+	json_t *names = json_object();
+
+	do {
+		const size_t size = strcspn(list, ",");
+		char name[NAME_BYTES];
+
+		snprintf(name, sizeof(name), "%.*s", (int)size, list);
+		if (size == 0 || size >= sizeof(name) ||
+		    json_object_get(names, name) ||
+		    json_object_set_new(names, name, json_null()) != 0) {
+			json_decref(names);
+			return NULL;
+		}
+		list += size;
+	} while (*list++);
+	return names;
+}
+
+int columns_refuse(const struct cli *cli)
+{
+	if (!cli_option(cli, "columns"))
+		return CLI_EXIT_OK;
+	return cli_fail_with(cli, ERR_USAGE,
+			     "--columns applies only to queries that print a "
+			     "list with a header",
+			     "run the command without --columns");
+}
+
+int columns_check(const struct cli *cli)
+{
+	const char *list = cli_option(cli, "columns");
+	json_t *names;
+
+	if (!list)
+		return CLI_EXIT_OK;
+	if (cli->format != FORMAT_CSV && cli->format != FORMAT_TSV)
+		return cli_fail_code(cli, ERR_USAGE,
+				     "--columns needs -o csv or -o tsv");
+	names = parse_names(list);
+	if (!names)
+		return cli_fail_code(cli, ERR_USAGE,
+				     "--columns takes distinct names separated "
+				     "by commas, such as proposal,title");
+	json_decref(names);
+	return prints_list(cli) ? CLI_EXIT_OK : columns_refuse(cli);
+}
+
+/* --- Optional columns that no row of this result has --- */
+
+/* The unit of the field whose path is `path` with the suffix `from` replaced by
+ * `to`; UNIT_NONE if there is no such field. */
+static enum field_unit unit_of_renamed(const struct cli_command *c,
+				       const char *path, const char *from,
+				       const char *to)
+{
+	const int stem = (int)strlen(path) - (int)strlen(from);
+	const struct rpc_field *field;
+	char renamed[2 * NAME_BYTES];
+
+	if (stem <= 0 || strcmp(path + stem, from) != 0)
+		return UNIT_NONE;
+	snprintf(renamed, sizeof(renamed), "%.*s%s", stem, path, to);
+	field = cli_output_field(c, renamed);
+	return field ? field->unit : UNIT_NONE;
+}
+
+/* "lots.1.amount" becomes "lots.amount". */
+static void remove_indexes(char path[NAME_BYTES], const char *name)
+{
+	while (*name) {
+		const size_t digits =
+			*name == '.' ? strspn(name + 1, "0123456789") : 0;
+
+		if (digits > 0 && name[1 + digits] == '.')
+			name += 1 + digits;
+		*path++ = *name++;
+	}
+	*path = '\0';
+}
+
+/* CSV renames the fields that it converts. */
+static bool is_csv_column(const struct cli_command *c, const char *name)
+{
+	const struct rpc_field *field;
+	char path[NAME_BYTES];
+
+	remove_indexes(path, name);
+	field = cli_output_field(c, path);
+	if (field)
+		return field->csv == CSV_UNCONVERTED ||
+		       (field->csv != CSV_OMITTED && field->unit != UNIT_TIME &&
+			field->unit != UNIT_PPM && field->unit != UNIT_BP);
+	return unit_of_renamed(c, path, "", "_ms") == UNIT_TIME ||
+	       unit_of_renamed(c, path, "_percent", "_ppm") == UNIT_PPM ||
+	       unit_of_renamed(c, path, "_percent", "_bp") == UNIT_BP ||
+	       unit_of_renamed(c, path, "_name", "") == UNIT_ACCOUNT;
+}
+
+/* The first column for a part of the object `name`, or NULL. */
+static const char *first_part(json_t *columns, const char *name)
+{
+	const size_t size = strlen(name);
+	const char *header;
+	json_t *unused;
+
+	json_object_foreach (columns, header, unused) {
+		if (strncmp(header, name, size) == 0 && header[size] == '.')
+			return header;
+	}
+	return NULL;
+}
+
+static bool is_column(const struct cli *cli, json_t *columns, const char *name)
+{
+	const struct cli_command *c = cli_command(cli->command);
+
+	/* Without a header, there is nothing to compare the name with. */
+	if (json_object_get(columns, name) || json_object_size(columns) == 0 ||
+	    strcmp(name, PLACEHOLDER_FLAG) == 0)
+		return true;
+	if (cli->format == FORMAT_TSV)
+		return !strchr(name, '.') && cli_output_field(c, name);
+	return !first_part(columns, name) && is_csv_column(c, name);
+}
+
+static int fail_unknown(const struct cli *cli, json_t *columns,
+			const char *name)
+{
+	const char *header, *near = first_part(columns, name);
+	size_t least = near ? 0 : SUGGESTION_DISTANCE;
+	struct err_text message;
+	json_t *unused;
+
+	json_object_foreach (columns, header, unused) {
+		const size_t distance = nearest_distance(name, header);
+
+		if (distance < least) {
+			least = distance;
+			near = header;
+		}
+	}
+	err_set(&message, ERR_USAGE, "%s has no column \"%.64s\"%s%.64s%s",
+		cli->name, name, near ? "; did you mean " : "",
+		near ? near : "", near ? "?" : "");
+	return cli_fail_with(cli, ERR_USAGE, message.text,
+			     "without --columns, the first line has the names; "
+			     "they differ between CSV and TSV");
+}
+
+int columns_arrange(const struct cli *cli, json_t *columns)
+{
+	const char *list = cli_option(cli, "columns"), *name;
+	int failed = CLI_EXIT_OK;
+	json_t *names, *unused;
+
+	for (const char *const *last = LAST_COLUMNS; *last; last++) {
+		if (json_object_del(columns, *last) == 0)
+			json_put(columns, *last, json_null());
+	}
+	if (!list)
+		return CLI_EXIT_OK;
+	names = parse_names(list);
+	json_object_foreach (names, name, unused) {
+		if (!failed && !is_column(cli, columns, name))
+			failed = fail_unknown(cli, columns, name);
+	}
+	json_object_clear(columns);
+	json_object_update_new(columns, names);
+	return failed;
+}
