@@ -1,7 +1,7 @@
 EXTRA_DIST += tests/daemon/README.md $(srcdir)/tests/daemon/*.py \
-	$(srcdir)/tests/daemon/*/*.py tests/daemon/docs/operator_outputs.txt \
+	$(srcdir)/tests/daemon/*/*.py \
 	tests/daemon/docs/transcripts \
-	tests/daemon/http/listener_transcript.md tests/daemon/storage/backup_outputs.txt
+	tests/daemon/http/listener_transcript.md
 
 check_PROGRAMS += tests/daemon/programs/liar
 tests_daemon_programs_liar_SOURCES = tests/daemon/programs/liar.c

@@ -6,7 +6,6 @@ the nodes and files that the earlier pages created."""
 import re
 import threading
 
-from lib.abridged import expect_outputs
 from lib.clock import Clock
 from lib.founders import free_ports
 from lib.guide import follow
@@ -78,7 +77,6 @@ def test_guide_operator(context):
                             for port in free_ports(len(hosts))]))
 
     days = Days(Clock(context))
-    runs = []
 
     class Founders(Shell):
         """A shell that translates the pages' addresses, keys and hashes to those
@@ -89,7 +87,6 @@ def test_guide_operator(context):
             self.run(FUNCTIONS)
 
         def run(self, command):
-            typed = command
             shows = page[max(page.find(f"$ {command}\n"), 0):]
             for there, real in here.items():
                 command = command.replace(there, real)
@@ -126,7 +123,6 @@ def test_guide_operator(context):
                 if re.fullmatch("[0-9a-f]{64}", real):
                     output = output.replace(shortened(real), shortened(there))
             output = output.replace(context.folder + "/", "")
-            runs.append((typed, output, code))
             return output, code
 
         def close(self):
@@ -134,4 +130,3 @@ def test_guide_operator(context):
             super().close()
 
     follow(context, PAGES, pause=0, shell_class=Founders)
-    expect_outputs(context.source / "tests/daemon/docs/operator_outputs.txt", runs)

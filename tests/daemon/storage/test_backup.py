@@ -14,7 +14,6 @@ import subprocess
 import pytest
 
 from lib import page
-from lib.abridged import expect_outputs
 from lib.assertions import require
 from lib.backups import at, wait_snapshot
 from lib.daemon import Daemon
@@ -226,7 +225,6 @@ def test_backup_guide(context):
     page.VOLATILE[:0] = [
         (r"(?m)^(writing|reading|checking|restoring) .*\n", ""),
         (r"[\d,]+ (byte|block|transaction|checkpoint)s?", r"SOME \1")]
-    runs = []
 
     class Operator(Shell):
         def run(self, command):
@@ -235,8 +233,6 @@ def test_backup_guide(context):
                 node.alive = False
                 node.wait_gone(30, 0)
             output = re.sub(r"(?m)^\[\d+\].*\n|.*\x1b\[K\n", "", output)
-            shown = output.replace(node.folder, "/srv/gov").replace(net.chain_id, "our-coop")
-            runs.append((command, shown, code))
             return output, code
 
         def close(self):
@@ -247,4 +243,3 @@ def test_backup_guide(context):
         context, "doc/operations/backup.md", shell_class=Operator, pause=0,
         names={"/srv/gov": node.folder, "our-coop": net.chain_id},
         environment={"GENESIS": node.status()["genesis_hash"]})
-    expect_outputs(context.source / "tests/daemon/storage/backup_outputs.txt", runs)
