@@ -496,10 +496,10 @@ static const char *specific_hint(const struct cli *cli, enum err code,
 		return "`bcai-gov help` gives an overview of the commands";
 	if (context && is_of_list(cli, code, context) &&
 	    cli_takes(cli, "layout"))
-		return "doc/guide/count.md describes ballot files";
+		return "doc/reference/ballot-files.md describes ballot files";
 	if (context && is_of_list(cli, code, context))
 		return "correct the file and run the command again; "
-		       "doc/guide/files.md describes the input files";
+		       "doc/reference/files.md describes the input files";
 	return NULL;
 }
 

@@ -35,7 +35,7 @@ static int check_cancellation(struct cli *cli, struct action_upgrade *u,
 			"cancelling an upgrade requires protocol version 9, "
 			"which this network does not run yet",
 			"before version 9, a scheduled version can only be "
-			"raised; see doc/operations/upgrade.md");
+			"raised; see UPGRADING.md");
 	if (!v->is_scheduled)
 		return cli_fail_with(cli, ERR_UPGRADE,
 				     "no upgrade is scheduled",
