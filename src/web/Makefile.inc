@@ -34,6 +34,7 @@ WEB_FILES = \
 	src/web/lib/live.js \
 	src/web/lib/load-page.js \
 	src/web/lib/markdown.js \
+	src/web/lib/member-search.js \
 	src/web/lib/mistake.js \
 	src/web/lib/notify-worker.js \
 	src/web/lib/notify.js \
@@ -103,6 +104,7 @@ WEB_FILES = \
 	src/web/parts/deposit.js \
 	src/web/parts/editor.js \
 	src/web/parts/effects.js \
+	src/web/parts/electorate.js \
 	src/web/parts/eviction.js \
 	src/web/parts/filter.js \
 	src/web/parts/form.js \

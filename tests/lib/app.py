@@ -12,7 +12,7 @@ HOSTILE = '=1<img src=x onerror=pwn()>"<script>pwn()</script> שלום!'
 # HOSTILE followed by Unicode marks that end a bidirectional isolate and reverse
 # the text after it.
 REVERSING = HOSTILE + "\u2069\u202e"
-NOT_FOR_MEMBERS = r"\b(micro-tokens|nonce|undefined|null|NaN)\b|\[object|\{\w+\}"
+NOT_FOR_MEMBERS = r"\b(micro-tokens|nonce|options marked|undefined|null|NaN)\b|\[object|\{\w+\}"
 WARNING = "Warning: verification failed"
 # Voting opens immediately and lasts until the test advances the clock. The
 # period is 19.5 hours, so that pages show "19 hours" however slow the machine

@@ -23,14 +23,20 @@ function controls(name, sheet) {
 		h("input", { type: "radio", name, value, checked: value === "for" }),
 	);
 	const chosen = () => boxes.find((box) => box.checked)?.value ?? "for";
-	const oninput = () => (sheet.hidden = chosen() !== "for");
+	/** @param {Event} event */
+	function oninput({ isTrusted }) {
+		const { top } = boxes[0].getBoundingClientRect();
+		sheet.hidden = chosen() !== "for";
+		// The options are above these buttons, which must stay in view.
+		if (isTrusted) scrollBy(0, boxes[0].getBoundingClientRect().top - top);
+	}
 	const choices = CHOICES.map((choice, i) => {
 		const label = t(choice === "for" ? "mark.for" : `electionChoice.${choice}`);
 		const hint = h("small", "", t(`mark.hint.${choice}`));
 		return tick(boxes[i], [label, hint], choice === "for" ? "info" : choice);
 	});
 	return {
-		element: [h("div", { class: "change mark-choice", oninput }, choices), sheet],
+		element: [sheet, h("div", { class: "change mark-choice", oninput }, choices)],
 		clear() {
 			boxes[0].checked = true;
 			sheet.hidden = false;

@@ -65,14 +65,15 @@ const resultCard = async (shown, definition) =>
 	);
 
 /** The cards before the text, the ballot, and the cards after the ballot.
- * @param {Proposal} shown @param {Standing | null} [standing] */
-export async function electionCards(shown, standing) {
+ * @param {Proposal} shown @param {Standing | null | undefined} standing
+ * @param {URLSearchParams} query of the page */
+export async function electionCards(shown, standing, query) {
 	const definition = definitionOf(shown);
 	const isOpen = ["draft", "submitted", "voting"].includes(shown.state);
 	const isOnBallot = standing?.may_vote && !standing.ballot;
 	const [result, consent, paper, options] = await Promise.all([
 		hasClosed(shown) && resultCard(shown, definition),
-		consentCard(shown),
+		consentCard(shown, Boolean(standing?.may_vote) && !query.has("candidacy")),
 		standing && electionBallot(shown, standing),
 		!isOnBallot && optionList(definition, shown.type, isOpen ? shown : undefined),
 	]);

@@ -8,7 +8,7 @@ import { news } from "../lib/live.js";
 import { reload } from "../lib/route.js";
 import { send, session } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
-import { card, linkButton, notice, row, said } from "../parts/basics.js";
+import { card, fold, linkButton, notice, row, said } from "../parts/basics.js";
 import { form, submit } from "../parts/form.js";
 import { problem } from "../parts/problem.js";
 import { provenProposal } from "../protocol/proven.js";
@@ -72,17 +72,16 @@ export class ConsentNotes extends HTMLElement {
 }
 customElements.define("gov-consent-notes", ConsentNotes);
 
-/** The form of a candidate who can still accept or decline. @param {Proposal} shown */
-export async function consentCard(shown) {
+/** The form of a candidate who can still accept or decline.
+ * @param {Proposal} shown @param {boolean} isFolded true above a ballot */
+export async function consentCard(shown, isFolded) {
 	const { proposal, id } = shown;
 	const definition = definitionOf(shown);
 	const standing = definition.office && session.me ? await standingIn(proposal) : null;
 	if (!standing?.candidacy) return null;
 	const { option, consent } = standing.candidacy;
 	const office = definition.office === "council" ? "consent.council" : "consent.registrars";
-	return card(
-		"consent",
-		t("consent.title"),
+	const body = [
 		h("p", "", rich(office, { label: said(labelOf(definition, option)) })),
 		notice(consent === "pending" ? "warn" : "info", t(`consent.${consent}`)),
 		form(
@@ -99,6 +98,13 @@ export async function consentCard(shown) {
 				reload(t("saved"));
 			},
 		),
+	];
+	if (!isFolded) return card("consent", t("consent.title"), body);
+	const isPending = consent === "pending";
+	return h(
+		"div",
+		{ id: "candidacy", class: isPending ? "drawer warn" : "drawer" },
+		fold(t(isPending ? "consent.needed" : "consent.title"), body),
 	);
 }
 
@@ -111,6 +117,6 @@ export const consentPrompts = (votes) =>
 				"warn",
 				h("strong", "", rich("consent.prompt", { title: said(title) })),
 				h("p", "", t("consent.pending")),
-				row(linkButton(`/proposal/${proposal}`, t("consent.answer"), "primary")),
+				row(linkButton(`/proposal/${proposal}?candidacy`, t("consent.answer"), "primary")),
 			),
 		);

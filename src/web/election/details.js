@@ -34,9 +34,13 @@ function loaded(placeholder, isLazy, load) {
 	return place;
 }
 
-/** The proposer writes the label, so the account that would get the seat is named too.
+/** The proposer writes the label, so the account that would get the seat is named if
+ * its name differs.
  * @param {string} account @param {string | null} [name] */
 const accountLine = (account, name) => quiet(rich("mark.account", { name: person(account, name) }));
+
+/** @param {Election["options"][number]} option */
+const nameOf = async ({ account }) => account && (await findMember(account))?.name;
 
 /** @param {string} text */
 const description = (text) =>
@@ -53,6 +57,9 @@ export async function optionDetails(definition, { type }, won = false) {
 	const isLazy = !won && options.length > LOADED_AT_ONCE;
 	const pays = options.some(({ actions }) => actions.some(({ kind }) => kind === "transfer"));
 	const chains = pays ? await knownChains() : [];
+	// A line that disappeared later would move the options under the member's finger.
+	const names =
+		options.length <= LOADED_AT_ONCE && (await Promise.all(options.map(nameOf)).catch(() => null));
 	/** @param {Action[]} actions */
 	const describe = (actions) =>
 		plainEffects(actions, chains) ??
@@ -62,14 +69,14 @@ export async function optionDetails(definition, { type }, won = false) {
 	return (number) => {
 		const option = options[number - 1];
 		const { account, actions } = option;
+		/** @param {string | null} [name] */
+		const line = (name) => account && name !== option.label && accountLine(account, name);
 		return [
 			!won && option.cost > 0n &&
 				h("p", "", rich("mark.cost", { amount: said(cost(definition, option.cost)) })),
 			description(option.description),
 			account &&
-				loaded(accountLine(account), isLazy, async () =>
-					accountLine(account, (await findMember(account))?.name),
-				),
+				(names ? line(names[number - 1]) : loaded(line(), isLazy, () => nameOf(option).then(line))),
 			actions.length > 0 && h("div", "change", !won && quiet(t("mark.actions")), describe(actions)),
 		];
 	};

@@ -28,18 +28,25 @@ function seatsPhrase({ office }) {
 
 /** @param {Election} definition */
 function instructions(definition) {
-	const { method, seats, max_score, max_choices, points, budget, default_option } = definition;
+	const { seats, max_score, max_choices, points, default_option } = definition;
 	const kind = ballotKind(definition);
 	const limit = kind !== "single" && max_choices > 0 && t("mark.limit", { count: max_choices });
 	return [
 		seats > 0 && h("strong", "", t(seatsPhrase(definition), { count: seats })),
 		h("p", "", t(`mark.how.${kind}`, { count: max_score || points }), " ", limit),
-		kind === "ranking" && quiet(t(method === "schulze" ? "mark.ties" : "mark.transfers")),
 		default_option !== null &&
 			quiet(rich("mark.default", { label: said(labelOf(definition, default_option)) })),
-		budget > 0n && quiet(t("mark.budget")),
 	];
 }
+
+/** The explanations between the options and the button that casts the ballot.
+ * @param {Election} definition */
+const footnotes = (definition) => [
+	ballotKind(definition) === "ranking" &&
+		quiet(t(definition.method === "schulze" ? "mark.ties" : "mark.transfers")),
+	definition.budget > 0n && quiet(t("mark.budget")),
+	quiet(t("mark.order")),
+];
 
 /** @param {Mark[]} marks */
 const pointsOf = (marks) => marks.reduce((sum, { value }) => sum + value, 0);
@@ -116,9 +123,9 @@ export class MarkSheet extends HTMLElement {
 			h(
 				"div",
 				{ class: "stack", "data-transient": true },
-				instructions(definition),
+				h("div", "field instructions", instructions(definition)),
 				h("div", "", this.bar, list),
-				quiet(t("mark.order")),
+				h("div", "field", footnotes(definition)),
 				review,
 			),
 		);

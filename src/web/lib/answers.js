@@ -41,7 +41,7 @@
 /** @typedef {{serial: number, kind: string, principal: string,
  *	principal_name: Maybe, target: Maybe, target_name: Maybe, types: string[],
  *	amount: Maybe, expires_ms: Maybe, expired: boolean}} Delegation */
-/** @typedef {Who & {state: string, joined_ms: Maybe, expires_ms: Maybe,
+/** @typedef {Who & {state: string, joined_ms: Maybe, eligible: boolean, expires_ms: Maybe,
  *	invited_by: Maybe, invited_by_name: Maybe, invited_act: number | null,
  *	removed_act: number | null}} Member */
 /** @typedef {{act: number, state: string, author: string, author_name: Maybe,
@@ -110,7 +110,7 @@
  * "register.acts": Paged & {acts: Act[]},
  * "node.status": {voters: number},
  * "registrars.get": Body & {one_member_one_vote: boolean},
- * "stats.get": {deposit_next: string},
+ * "stats.get": {deposit_next: string, voters: number},
  * "tally.get": Tally,
  * "treasury.get": Paged & {ledger: string, deposits: string, chains: Chain[],
  *	payments: {proposal: number, title: string, chain: string, token: Maybe,

@@ -53,13 +53,18 @@ export const share = (part, whole) =>
 		? Number((BigInt(part) * 10_000n) / BigInt(whole)) / 10_000
 		: 0;
 
-/** @param {Integer} part @param {Integer} whole basis points by default */
-export function percent(part, whole = 10_000) {
-	const tiny = BigInt(part) > 0n && !share(part, whole);
+/** A ratio is always rounded down to two decimals. Thresholds have that precision, so a
+ * ratio that misses a threshold is displayed below it.
+ * @param {Integer} part
+ * @param {Integer} [whole] omitted for a setting in basis points, which needs no rounding */
+export function percent(part, whole) {
+	const ratio = share(part, whole ?? 10_000);
+	const tiny = BigInt(part) > 0n && !ratio;
 	return (
 		(tiny ? "< " : "") +
-		(tiny ? 0.0001 : share(part, whole)).toLocaleString(locale, {
+		(tiny ? 0.0001 : ratio).toLocaleString(locale, {
 			style: "percent",
+			minimumFractionDigits: whole === undefined ? 0 : 2,
 			maximumFractionDigits: 2,
 		})
 	);

@@ -13,12 +13,13 @@ import { gate } from "../parts/gate.js";
 import { pagedList } from "../parts/list.js";
 import { newerRow } from "../parts/newer.js";
 import { prose } from "../parts/prose.js";
-import { summary } from "../parts/summary.js";
+import { agendaRows } from "../parts/summary.js";
 import { isPlaceholder } from "../protocol/newer.js";
 
 /** @import { Row } from "../lib/answers.js" */
 
-const RESULTS_SHOWN = 3;
+/** Enough for the agenda of a general meeting. */
+const RESULTS_SHOWN = 12;
 
 export const live = () => ({ types: ["tally"] });
 
@@ -30,19 +31,20 @@ const group = (id, votes) =>
 		"section",
 		{ id, class: "stack", "data-merge": true },
 		h("h2", "", t(`home.${id}`, { count: votes.length })),
-		votes.map((vote) => summary(vote)),
+		h("div", { class: "agenda", "data-merge": true }, agendaRows(votes)),
 	);
 
 /** @param {Record<string, string>} filter @param {number} [count] */
 const proposalsWith = (filter, count) =>
-	askRows("proposal.list", "proposals", { ...filter, tallies: true }, count);
+	askRows("proposal.list", "proposals", filter, count);
 
 const openVotes = () =>
 	pagedList(
 		"proposal.list",
 		{ state: "open", sort: "closing", ascending: true, tallies: true },
-		({ proposals }) => proposals.map((each) => summary(each)),
+		({ proposals }) => agendaRows(proposals),
 		t("home.none"),
+		"agenda",
 	);
 
 /** A replaced key has an agenda only if it can vote on the register. */
@@ -57,7 +59,11 @@ async function myVotes() {
 		isAsked && h("div", "stack", (await loadElections()).consentPrompts(votes)),
 		group("waiting", waiting) || (!unknown.length && notice("good", t("home.done"))),
 		...unknown.map(newerRow),
-		waiting.length > 1 && row(linkButton("/together", t("together.title"))),
+		waiting.length > 0 &&
+			row(
+				linkButton(`/proposal/${waiting[0].proposal}`, t("home.vote"), "primary"),
+				waiting.length > 1 && linkButton("/together", t("together.title")),
+			),
 		session.entry?.seed &&
 			notice("warn", t("key.unsaved"), link("/key", t("key.save"))),
 		approvals,

@@ -1,6 +1,6 @@
 // List of members, with who invited each of them.
 import { h } from "../lib/dom.js";
-import { ask } from "../lib/session.js";
+import { allMembers, nameQuery } from "../lib/member-search.js";
 import { locale, t, term } from "../lib/words.js";
 import { nameOf, person, quiet } from "../parts/basics.js";
 import { filtered } from "../parts/filter.js";
@@ -8,13 +8,10 @@ import { field, input, select } from "../parts/form.js";
 import { pagedList } from "../parts/list.js";
 import { orNewer } from "../parts/newer.js";
 
-/** @import { Answers, Member } from "../lib/answers.js" */
+/** @import { Member } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
 
 const STATES = ["invited", "excluded", "left", "withdrawn", "expired"];
-/** Sorting needs the entire list, so it is given up after this many requests. */
-const SORTED_PAGES_MAX = 6;
-const PAGE_SIZE = 200;
 
 /** @param {Member} member */
 const line = ({ account, name, invited_by, invited_by_name }) =>
@@ -32,21 +29,6 @@ const line = ({ account, name, invited_by, invited_by_name }) =>
 			),
 	);
 
-/** All matching members, or null if that takes too many requests.
- * @param {Record<string, unknown>} filter */
-async function allMembers(filter) {
-	const members = [];
-	let cursor;
-	for (let i = 0; i < SORTED_PAGES_MAX; i++) {
-		/** @type {Answers["member.list"]} */
-		const page = await ask("member.list", { ...filter, limit: PAGE_SIZE, cursor });
-		members.push(...page.members);
-		cursor = page.cursor;
-		if (!cursor) return members;
-	}
-	return null;
-}
-
 /** Members without a name come last. @param {Member[]} members */
 function sorted(members) {
 	const { compare } = new Intl.Collator(locale, { numeric: true });
@@ -59,13 +41,13 @@ function sorted(members) {
 	];
 }
 
-/** @param {Record<string, unknown>} filter */
-const unsorted = async (filter) => [
+/** @param {Record<string, unknown>} filter @param {(member: Member) => boolean} fits */
+const unsorted = async (filter, fits) => [
 	quiet(t("members.unsorted")),
 	await pagedList(
 		"member.list",
 		{ ...filter, limit: 50 },
-		({ members }) => members.map(line),
+		({ members }) => members.filter(fits).map(line),
 		t("nothingFound"),
 		"card lines",
 	),
@@ -73,13 +55,11 @@ const unsorted = async (filter) => [
 
 /** @param {URLSearchParams} query */
 async function list(query) {
-	const filter = {
-		search: query.get("search")?.trim() || undefined,
-		state: query.get("state") ?? "member",
-	};
-	const members = await allMembers(filter);
+	const { search, fits } = nameQuery(query.get("search") ?? "");
+	const filter = { search, state: query.get("state") ?? "member" };
+	const members = (await allMembers(filter))?.filter(fits);
 	if (members?.length === 0) return quiet(t("nothingFound"));
-	return h("div", "stack", members ? sorted(members) : await unsorted(filter));
+	return h("div", "stack", members ? sorted(members) : await unsorted(filter, fits));
 }
 
 /** @param {Route} route */

@@ -83,6 +83,14 @@ const verification = (numbers) =>
 		h("div", "signatures", quiet(t("minutes.place")), quiet(t("minutes.signature"))),
 	);
 
+/** @param {HTMLElement[]} lines */
+function overview(lines) {
+	const headings = [t("minutes.item"), t("tally.result"), t("minutes.count")];
+	const head = h("tr", "", headings.map((each) => h("th", { scope: "col" }, each)));
+	const table = h("table", "", h("thead", "", head), h("tbody", "", lines));
+	return card("overview", t("minutes.summary"), table);
+}
+
 /** @param {Route} route */
 export default async function minutes({ args }) {
 	const title = h("h1", "", t("minutes.title"));
@@ -91,7 +99,8 @@ export default async function minutes({ args }) {
 	const height = BigInt((await session.client.call("node.status")).height);
 	const records = [];
 	for (const number of numbers) records.push(await resultRecord(number, height));
-	const hasResult = records.some((each) => each.matches(".result-record"));
+	const lines = records.flatMap(({ line }) => line ?? []);
+	const hasResult = lines.length > 0;
 	return [
 		title,
 		h("p", "", h("strong", "", said(communityName()))),
@@ -99,7 +108,8 @@ export default async function minutes({ args }) {
 			hasResult && button(t("print"), () => print(), "primary"),
 			linkButton("/minutes", t("minutes.others")),
 		),
-		records,
+		hasResult && overview(lines),
+		records.map(({ element }) => element),
 		hasResult && verification(numbers),
 	];
 }

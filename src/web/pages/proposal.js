@@ -22,7 +22,7 @@ import {
 	row,
 	said,
 } from "../parts/basics.js";
-import { authorsLead, brief, discussionLink } from "../parts/brief.js";
+import { authorsLead, brief, discussionLink, isResolution } from "../parts/brief.js";
 import { outcomeNotice } from "../parts/chain-notices.js";
 import { columns } from "../parts/columns.js";
 import { depositNote } from "../parts/deposit.js";
@@ -66,10 +66,27 @@ const textCards = (inShort, discussion, rest) => [
 	rest && card("text", t("proposal.text"), prose(rest)),
 ];
 
+/** The text above an election's ballot, folded so that the options fit on the first screen.
+ * @param {string} text @param {string} discussion */
+function foldedText(text, discussion) {
+	if (!text && !discussion) return null;
+	const body = () => [prose(text), discussionLink(discussion)];
+	return h(
+		"div",
+		{ id: "description", class: "drawer" },
+		fold(t("proposal.read"), body()),
+		h("div", "printed", body()),
+	);
+}
+
+/** @param {Proposal} shown */
+const background = (shown) => [plannedDates(shown), extensions(shown), specialRules(shown)];
+
 /** The cards in which an election and an ordinary vote differ. The ballot of an
  * election needs the wide column.
- * @param {Proposal} shown @param {Standing} [fetched] */
-async function content(shown, fetched) {
+ * @param {Proposal} shown @param {Standing | undefined} fetched
+ * @param {URLSearchParams} query */
+async function content(shown, fetched, query) {
 	const { text, discussion } = splitDiscussion(shown.description);
 	const { lead, rest } = splitLead(text);
 	const [standing, elections, does] = await Promise.all([
@@ -78,14 +95,23 @@ async function content(shown, fetched) {
 		!definitionOf(shown) && proposalEffects(shown),
 	]);
 	if (elections) {
-		const { first, paper, last } = await elections.electionCards(shown, standing);
+		const { first, paper, last } = await elections.electionCards(shown, standing, query);
+		if (standing?.may_vote) {
+			const notes = h("div", "stack", background(shown));
+			return {
+				wide: [...first, foldedText(text, discussion), ballotCard(shown, paper), notes, ...last],
+				isBallotFirst: true,
+			};
+		}
 		const texts = textCards([authorsLead(lead)], discussion, rest);
 		return { wide: [...first, texts, ballotCard(shown, paper), ...last] };
 	}
 	const inFull = card("does", t("does.title"), does);
-	const texts = textCards(brief(lead, inFull, Boolean(rest)), discussion, rest);
+	const isFirst = isResolution(shown.actions);
+	const inShort = brief(lead, inFull, Boolean(rest) && !isFirst);
+	const [opening, body] = textCards(inShort, discussion, rest);
 	return {
-		wide: [texts, shown.actions.length > 0 && inFull],
+		wide: isFirst ? [opening, inFull, body] : [opening, body, shown.actions.length > 0 && inFull],
 		narrow: ballotCard(shown, standing && new Ballot(shown, standing)),
 	};
 }
@@ -186,7 +212,7 @@ const sharing = (shown) => [
 ];
 
 /** @param {Route} route */
-export default async function proposalPage({ args }) {
+export default async function proposalPage({ args, query }) {
 	const proposal = Number(args[0]);
 	// Fetching everything concurrently saves a round trip. A call that fails here
 	// is repeated below if the proposal needs it.
@@ -198,10 +224,10 @@ export default async function proposalPage({ args }) {
 		session.me ? readCouncil().catch(later) : undefined,
 	]);
 	const stoppable = !shown.ratifies && !shown.appeals;
-	const [outcome, warned, { wide, narrow }, ...tools] = await Promise.all([
+	const [outcome, warned, { wide, narrow, isBallotFirst }, ...tools] = await Promise.all([
 		outcomeNotice(shown),
 		warnings(shown, alerts),
-		content(shown, standing),
+		content(shown, standing, query),
 		stoppable && authorTools(shown),
 		stoppable && councilTools(shown, council),
 	]);
@@ -213,14 +239,8 @@ export default async function proposalPage({ args }) {
 			"div",
 			"field",
 			deadline(about),
-			plannedDates(shown),
-			extensions(shown),
-			specialRules(shown),
-			quiet(
-				rich("proposal.by", {
-					name: person(shown.proposer, shown.proposer_name),
-				}),
-			),
+			!isBallotFirst && background(shown),
+			quiet(rich("proposal.by", { name: person(shown.proposer, shown.proposer_name) })),
 		),
 		shown.state === "cancelled" && quote(shown.reason),
 		shown.state === "execution-failed" &&

@@ -23,10 +23,11 @@ import {
 	quiet,
 	said,
 } from "../parts/basics.js";
-import { authorsLead, brief, discussionLink } from "../parts/brief.js";
+import { authorsLead, brief, discussionLink, isResolution } from "../parts/brief.js";
 import { Composer } from "../parts/composer.js";
 import { depositNote } from "../parts/deposit.js";
 import { effects, knownChains } from "../parts/effects.js";
+import { electorateNote } from "../parts/electorate.js";
 import { form, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
 import { orNewer } from "../parts/newer.js";
@@ -73,20 +74,23 @@ async function preview({
 				"stack",
 				actions.length > 0 && (await effects(decoded, { type, actions: layout }, true)),
 			);
-	const inShort = definition ? [authorsLead(lead)] : brief(lead, does, Boolean(rest));
+	const isFirst = isResolution(decoded);
+	const inShort = definition ? [authorsLead(lead)] : brief(lead, does, Boolean(rest) && !isFirst);
+	const body = rest && [h("h3", "", t("proposal.text")), prose(rest)];
+	const heading = h("h3", "", t(definition ? "elect.rules" : "does.title"));
 	return card(
 		"preview",
 		said(title),
 		inShort.some(Boolean) && h("h3", "", t("brief.title")),
 		inShort,
 		discussionLink(discussion),
-		rest && [h("h3", "", t("proposal.text")), prose(rest)],
-		actions.length > 0 && [h("h3", "", t(definition ? "elect.rules" : "does.title")), does],
+		isFirst ? [heading, does, body] : [body, actions.length > 0 && [heading, does]],
 		facts(
 			[t("subject"), term("type", type)],
 			[t("propose.starts"), starts_ms > 0 && moment(starts_ms)],
 			[t("propose.ends"), ends_ms > 0 && moment(ends_ms)],
 		),
+		await electorateNote(decoded),
 	);
 }
 

@@ -17,7 +17,8 @@ import { pagedList } from "../parts/list.js";
 export const live = () => ({ types: ["register", "alert"], everybody: true });
 
 /** The latest membership-growth alert. It is shown for as long as the
- * invitations that caused it may be open to appeal. */
+ * invitations that caused it may be open to appeal. Its tone is neutral, because
+ * the first invitations of every community cause it. */
 async function growthWarning() {
 	const [alert] = await askRows("alert.list", "alerts", { kind: "membership-growth" }, 1);
 	if (!alert) return null;
@@ -25,8 +26,7 @@ async function growthWarning() {
 	return (
 		session.client.now() < Number(alert.time_ms) + Number(window_ms) &&
 		notice(
-			"warn",
-			h("strong", "", t("alert.title")),
+			"info",
 			t("register.growth", {
 				period: duration(window_ms),
 				time: moment(alert.time_ms),

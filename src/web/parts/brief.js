@@ -20,6 +20,14 @@ const shortCopy = (part) =>
 /** @param {Element} parent */
 const gist = (parent) => [...parent.querySelectorAll(GIST)].map(shortCopy);
 
+/** Whether the actions are a few resolutions. They are shown once, before the text, because
+ * a summary could only repeat them.
+ * @param {{kind: string}[]} actions */
+export const isResolution = (actions) =>
+	actions.length > 0 &&
+	actions.length <= ACTIONS_SHOWN &&
+	actions.every(({ kind }) => kind === "text");
+
 /** @param {string} lead */
 export const authorsLead = (lead) =>
 	lead && h("div", "field", quiet(t("brief.author")), prose(lead));

@@ -37,6 +37,9 @@ export function turnoutLine(tally) {
 }
 
 /** @param {Tally} tally */
+export const countsUnit = (tally) => term("counts", inShares(tally) ? "shares" : tally.mechanism);
+
+/** @param {Tally} tally */
 export function countsTable(tally) {
 	/** @param {string} label @param {Integer[]} values in the order of COLUMNS */
 	const line = (label, values) =>
@@ -60,7 +63,7 @@ export function countsTable(tally) {
 		h(
 			"table",
 			"",
-			h("caption", "quiet", term("counts", inShares(tally) ? "shares" : tally.mechanism)),
+			h("caption", "quiet", countsUnit(tally)),
 			h("thead", "", h("tr", "", headings.map((each) => h("th", { scope: "col" }, each)))),
 			h("tbody", "", choices),
 			h("tfoot", "", line(t("counts.weight"), sums)),

@@ -2,6 +2,7 @@
 import { checkName } from "../lib/checks.js";
 import { fill, h } from "../lib/dom.js";
 import { foldText } from "../lib/fold.js";
+import { nameQuery } from "../lib/member-search.js";
 import { shortKey } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { isKey } from "../lib/route.js";
@@ -22,20 +23,21 @@ async function search(text) {
 		const member = await findMember(text.toLowerCase());
 		return member ? [member] : [];
 	}
+	const query = nameQuery(text);
 	const found = [];
 	let cursor;
 	do {
 		/** @type {Answers["member.list"]} */
 		const page = await ask("member.list", {
-			search: text,
+			search: query.search,
 			state: "member",
-			limit: MATCHES,
+			limit: query.search === text ? MATCHES : undefined,
 			cursor,
 		});
-		found.push(...page.members);
+		found.push(...page.members.filter(query.fits));
 		cursor = page.cursor;
 	} while (cursor && found.length < MATCHES);
-	return found;
+	return found.slice(0, MATCHES);
 }
 
 /** The key is what gets signed, so it is shown too. @param {Who} who */

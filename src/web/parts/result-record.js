@@ -3,7 +3,7 @@
 import { BASE } from "../lib/base.js";
 import { h } from "../lib/dom.js";
 import { definitionOf, loadElections, withElection } from "../lib/elections.js";
-import { countsHeads } from "../lib/figures.js";
+import { countsHeads, readable } from "../lib/figures.js";
 import { decimal, moment } from "../lib/format.js";
 import { session } from "../lib/session.js";
 import { CHOICES, UNDECIDED } from "../lib/units.js";
@@ -12,8 +12,8 @@ import { t, term } from "../lib/words.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
 import { PROTOCOL_CLOSED_VOTES } from "../protocol/vote-record.js";
-import { facts, notice, quiet, said, stateName } from "./basics.js";
-import { countsTable, turnoutLine } from "./counts.js";
+import { choiceName, facts, notice, quiet, said, shownState, stateName } from "./basics.js";
+import { countsTable, countsUnit, turnoutLine } from "./counts.js";
 import { proposalEffects } from "./effects.js";
 import { prose } from "./prose.js";
 import { recordOffer, recountCommand } from "./publish.js";
@@ -32,19 +32,26 @@ const asResponse = (tally) =>
 		),
 	);
 
-/** A proposal that has passed can have one of several later states.
+/** The names of a vote's result and of its later state, if the proposal has passed.
  * @param {Proven} proven */
-function decision({ state, tally, type, election, voting_start_ms, voting_end_ms, ended_ms }) {
+function verdict({ state, tally, election }) {
 	const counted = tally?.would_pass ? "passed" : "rejected";
 	const outcome = ["rejected", "cancelled"].includes(state) ? state : counted;
+	return {
+		result: stateName({ state: outcome, election }),
+		// "Carried out" would suggest that somebody has acted on a resolution.
+		later: ![outcome, "executed"].includes(state) && stateName({ state, election }),
+	};
+}
+
+/** @param {Proven} proven */
+function decision(proven) {
+	const { state, type, voting_start_ms, voting_end_ms, ended_ms } = proven;
+	const { result, later } = verdict(proven);
 	return [
 		facts(
-			[t("tally.result"), h("strong", "outcome", stateName({ state: outcome, election }))],
-			// "Carried out" would suggest that somebody has acted on a resolution.
-			[
-				t("minutes.state"),
-				![outcome, "executed"].includes(state) && stateName({ state, election }),
-			],
+			[t("tally.result"), h("strong", "outcome", result)],
+			[t("minutes.state"), later],
 			[t("minutes.type"), term("type", type)],
 			[t("minutes.opened"), moment(voting_start_ms)],
 			[t("minutes.closed"), moment(Math.min(voting_end_ms, ended_ms || Infinity))],
@@ -111,12 +118,40 @@ function evidence(shown, { height, time_ms }) {
 	);
 }
 
-/** @param {number} number @param {bigint} minHeight the block that the proof covers */
+/** The vote's row in the summary table. The winners are copied from the record, so that
+ * the two always agree.
+ * @param {Proposal} shown @param {Proven} proven @param {Element} record */
+function overviewRow({ proposal, title, tally }, proven, record) {
+	const { result, later } = verdict(proven);
+	const hasWinners = ["passed", "queued", "executed"].includes(shownState(proven));
+	const winners = [...record.querySelectorAll(".winner")].map((each) =>
+		h("p", "", said(each.textContent ?? "")),
+	);
+	const votes = CHOICES.map((each) =>
+		h("p", "", `${choiceName(each)} ${readable(tally.choices[each].weight, tally)}`),
+	);
+	return h(
+		"tr",
+		"",
+		h("th", { scope: "row" }, quiet(t("proposal.number", { number: proposal })), said(title)),
+		h("td", "", h("strong", "", result), later && quiet(later), hasWinners && winners),
+		h(
+			"td",
+			"",
+			tally.election ? turnoutLine(tally) : votes,
+			!tally.election && !countsHeads(tally) && quiet(countsUnit(tally)),
+			!tally.quorum.met && quiet(t("trend.quorum")),
+		),
+	);
+}
+
+/** Returns the record and its row in the summary table, or a notice if there is no result.
+ * @param {number} number @param {bigint} minHeight the block that the proof covers */
 export async function resultRecord(number, minHeight) {
 	const text = await readProposal(number);
 	const { value, ...checkpoint } = await provenProposal(session.client, number, minHeight);
 	if (!value?.tally || UNDECIDED.includes(value.state))
-		return notice("warn", t("minutes.noResult", { number }));
+		return { element: notice("warn", t("minutes.noResult", { number })) };
 	if (value.id !== text.id)
 		throw new CheckFailed("proposal", "the text differs from the ledger");
 	const shown = {
@@ -125,7 +160,7 @@ export async function resultRecord(number, minHeight) {
 		ratifies: value.ratifies || null,
 		tally: withElection(asResponse(value.tally), text),
 	};
-	return h(
+	const element = h(
 		"section",
 		{ id: `result-${number}`, class: "card result-record" },
 		h("h2", "", t("proposal.number", { number }), " · ", said(shown.title)),
@@ -138,4 +173,5 @@ export async function resultRecord(number, minHeight) {
 		count(shown),
 		evidence(shown, checkpoint),
 	);
+	return { element, line: overviewRow(shown, withElection(value, text), element) };
 }

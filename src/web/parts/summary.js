@@ -9,7 +9,6 @@ import {
 	badge,
 	choiceBadge,
 	choiceName,
-	linkButton,
 	notice,
 	person,
 	proposalLink,
@@ -38,10 +37,13 @@ const TONES = {
 	"execution-failed": "bad",
 };
 
+/** @param {import("./basics.js").Status} about */
+const stateBadge = (about) => badge(TONES[shownState(about)] ?? "plain", stateName(about));
+
 /** @param {Row} about */
 export const labels = ({ state, type, proposal, election }) =>
 	row(
-		badge(TONES[shownState({ state, election })] ?? "plain", stateName({ state, election })),
+		stateBadge({ state, election }),
 		h(
 			"span",
 			"quiet",
@@ -183,20 +185,10 @@ export const lentNotices = (vote) =>
 
 /** @param {Standing} vote */
 function myPart(vote) {
-	if (vote.ballot)
-		return row(t("ballot.yours"), choiceBadge(vote.ballot.choice, vote.election));
-	return [
-		obstacle(vote.obstacle),
-		lentNotices(vote),
-		vote.may_vote &&
-			row(
-				linkButton(
-					`/proposal/${vote.proposal}`,
-					t("home.vote"),
-					"primary",
-				),
-			),
-	];
+	const { ballot, election } = vote;
+	if (!ballot) return [obstacle(vote.obstacle), lentNotices(vote)];
+	const hasMarks = election && ballot.choice === "for";
+	return row(t("ballot.yours"), !hasMarks && choiceBadge(ballot.choice, election));
 }
 
 /** The node sends only the first labels, and none while it lacks the definition.
@@ -215,7 +207,7 @@ function winnersLine({ election, state }) {
 	);
 }
 
-/** @param {Row | Standing} about @param {"h2" | "h3"} heading */
+/** @param {Row} about @param {"h2" | "h3"} heading */
 export const summary = (about, heading = "h3") =>
 	isPlaceholder(about) ? newerRow(about) : h(
 		"article",
@@ -225,5 +217,27 @@ export const summary = (about, heading = "h3") =>
 		deadline(about),
 		winnersLine(about),
 		about.tally && new ListTally(about.tally),
-		"may_vote" in about && myPart(about),
 	);
+
+/** Equal for proposals whose deadlines read the same. @param {Row} about */
+const deadlineKey = (about) =>
+	about.state === "voting" ? moment(about.voting_end_ms) : deadline(about).textContent;
+
+/** The rows of a compact list. Neighbours with the same deadline share one line for it.
+ * @param {(Row | Standing)[]} votes */
+export const agendaRows = (votes) =>
+	votes.map((about, i) => {
+		if (isPlaceholder(about)) return newerRow(about);
+		const isOpen = ["submitted", "voting"].includes(about.state);
+		const above = votes[i - 1];
+		const isNewDate = !above || isPlaceholder(above) || deadlineKey(about) !== deadlineKey(above);
+		return h(
+			"article",
+			{ id: `proposal-${about.proposal}` },
+			isNewDate && h("div", "date", deadline(about)),
+			h("h3", "", proposalLink(about)),
+			!isOpen && row(stateBadge(about), winnersLine(about)),
+			isOpen && about.tally && new ListTally(about.tally),
+			"may_vote" in about && myPart(about),
+		);
+	});

@@ -29,7 +29,8 @@ export function meter(tone, part) {
 	return h("div", `meter ${tone}`, bar);
 }
 
-/** @param {Figures} tally */
+/** An election gets no shares or bars, which would be mistaken for its result.
+ * @param {Figures} tally */
 function bars(tally) {
 	const cast = totalOf(tally, "weight");
 	return CHOICES.map((choice) => {
@@ -48,9 +49,9 @@ function bars(tally) {
 					" ",
 					h("span", "quiet", amount),
 				],
-				h("strong", "whole", percent(given, cast)),
+				!tally.election && h("strong", "whole", percent(given, cast)),
 			),
-			meter(choice, share(given, cast)),
+			!tally.election && meter(choice, share(given, cast)),
 			BigInt(delegated) > 0n &&
 				h(
 					"small",

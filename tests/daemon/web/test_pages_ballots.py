@@ -20,11 +20,13 @@ COUNTED = "Your vote was counted"
 RESTORED = "Your earlier input has been restored"
 ENTER, ARROW_UP = "\ue007", "\ue013"
 PLACES = ["Garden", "Workshop", "Library"]
+LONG_TEXT = "The general meeting decides this for the next two years. " * 25
 
 
 def election(net: Network, method: str, options: list[Any], **settings: Any) -> int:
     number = elections.create(net.nodes[0], "ben", method, options,
-                              **{"title": f"Decide by {method}", **settings})
+                              **{"title": f"Decide by {method}", "description": LONG_TEXT,
+                                 **settings})
     net.wait_state(number, "voting")
     return number
 
@@ -54,6 +56,17 @@ def order(app: App) -> list[int]:
         .map((line) => Number(line.dataset.option))"""))
 
 
+def expect_on_first_screen(app: App, number: int) -> None:
+    """The first option's control is above the tab bar, with space for another line."""
+    app.resize((390, 844))
+    app.go(f"/proposal/{number}")
+    spare = app.run("""scrollTo(0, 0);
+        return tabs.getBoundingClientRect().top - args[0].getBoundingClientRect().bottom""",
+                    app.find(".mark-list > li > :first-child"))
+    assert spare >= 24, f"election {number} leaves {spare} pixels"
+    app.resize(app.size)
+
+
 def vote_together(app: App, net: Network) -> None:
     single = election(net, "single", [
         {"label": HOSTILE, "description": REVERSING},
@@ -67,6 +80,10 @@ def vote_together(app: App, net: Network) -> None:
     skipped = election(net, "single", [
         "Keep", {"label": "Lower", "actions": ["parameter proposal.max_open=2"]}], type="parameter")
     plain = open_vote(net, "ben", "Paint the door")
+    for number in single, approval, score, points, budget:
+        expect_on_first_screen(app, number)
+    app.press("Read the description")
+    app.says(LONG_TEXT.strip())
     app.go("/together")
     tick(app, "Open on Sundays", HOSTILE, "Roof", "Bicycles", "Keep")
     app.press("Decide later", f"#proposal-{skipped}")
@@ -99,7 +116,7 @@ def vote_together(app: App, net: Network) -> None:
 def rank_with_ties(app: App, net: Network) -> int:
     number = election(net, "schulze", [*PLACES, "Further discussion"], default_option=4)
     elections.vote(net.nodes[0], number, "cho", 3, 1)
-    app.go(f"/proposal/{number}")
+    expect_on_first_screen(app, number)
     app.press("See the ballot of cho")
     app.says("1. Library\n2. Garden")
     app.go(f"/proposal/{number}")
@@ -140,14 +157,14 @@ def change_ballot(app: App, net: Network, number: int) -> None:
 def rank_many(app: App, net: Network) -> None:
     count = 256 if app.context.soak else 24
     number = election(net, "meek", [f"Café {n:03}" for n in range(1, count + 1)], seats=3)
-    app.go(f"/proposal/{number}")
+    expect_on_first_screen(app, number)
     first = order(app)
     expect("the options", sorted(first), list(range(1, count + 1)))
     for option in count, 22:
         app.type(".mark-bar input", f"cafe {option:03}")
         app.says("1 option found")
         app.keys(ENTER, "\t", " ", ENTER)
-    app.look("election-search", f"Marked: 2 of {count}")
+    app.look("election-search", f"Chosen: 2 of {count}")
     app.run("""for (let n = 3; n <= 21; n++)
         document.querySelector(`[data-option="${n}"] input`).click()""")
     app.driver.refresh()
@@ -223,6 +240,10 @@ def test_pages_council_election(context: Context) -> None:
                       seats=2, threshold=2, threshold_delayed=2)
     elections.consent(node, number, "ben")
     with App(context, net) as app:
+        app.sign_in("dev")
+        expect_on_first_screen(app, number)
+        app.press("Accept your nomination?")
+        app.says("only if you accept")
         accept_nomination(app, "cho")
         app.wait_text("Has not accepted yet", ".mark-list [data-option='4']")
         rank_by_keyboard(app)

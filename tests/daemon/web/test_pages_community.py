@@ -142,7 +142,7 @@ def test_pages_community(context):
         assert listed(app, "#results") == ["proposal-3", "proposal-2", "proposal-1"]
 
         run(net, "vote", number, "for", "--as", "ben")
-        for words in ("For 2", "Would pass · turnout 50%"):
+        for words in ("For 2", "Would pass · turnout 50.00%"):
             app.wait_text(words, f"#proposal-{number}")
         app.look("community", both=True)
         app.go("/proposals?state=passed")

@@ -101,7 +101,8 @@ def create_office(app: App, net: Network) -> int:
     app.press("Edit", "#author")
     app.wait_text("cho", "gov-picker")
     app.press("Preview")
-    app.look("election-preview-office", "Account: ben", "If fewer than 2 are elected")
+    app.look("election-preview-office", "entitled to vote today: 4", "If fewer than 2 are elected")
+    app.wait("no account repeats its label", lambda: "Account:" not in app.text("#preview"))
     number = submit(app)
     expect("candidates", [(row["label"], row["account"]) for row in
                           definition(net, number)["options"]],
@@ -174,11 +175,14 @@ def read_elsewhere(app: App, net: Network) -> None:
     app.press("Save as spreadsheet")
     rows = csv.DictReader(app.download(".csv").read_text("utf-8-sig").splitlines())
     expect("ballots", sorted((row["Choice"], row["Marked options"]) for row in rows),
-           [("Options marked", "Alder (5 of 5); Birch (4 of 5)"),
-            ("Options marked", "Birch (3 of 5)")])
+           [("Made a choice", "Alder (5 of 5); Birch (4 of 5)"),
+            ("Made a choice", "Birch (3 of 5)")])
     app.go("/minutes/1,12")
     app.look("election-minutes", "0.99999", "did not reach the majority", "election show 1")
     app.lacks("in favour")
+    expect("the first section", texts(app, "main h2")[0], "Summary")
+    expect("the summary", [each.split() for each in texts(app, "#overview td:first-of-type")],
+           [["Decided", *CASES[0].winners], ["No", "winner"]])
     app.open(f"{app.url}/embed.html#7/{net.nodes[0].rpc('network.get')['genesis_hash']}/de")
     app.says("Hatte die höchste Summe: 7", "Keine davon")
     app.axe()
@@ -245,7 +249,7 @@ def test_pages_election_results(context: Context) -> None:
         opposed, ignored = (create(net.nodes[0], "ben", "single", TREES) for _ in range(2))
         cast(net, opposed, ["--none", "--none", "1", "--abstain"])
         app.go("/")
-        app.says("3 options · turnout 100%")
+        app.says("3 options · turnout 100.00%")
         app.lacks("Would")
         app.open(f"{app.url}/dashboard/")
         app.wait_text("Election: the options are counted after voting ends")

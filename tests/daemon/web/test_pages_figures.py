@@ -22,7 +22,7 @@ TEXTS = "return [...document.querySelectorAll(args[0])].map((each) => each.inner
 
 
 def percent(tally: Json, power: int) -> str:
-    return f"{Decimal(share(tally, power)) / 100}%"
+    return f"{Decimal(share(tally, power)) / 100:.2f}%"
 
 
 def amount(tally: Json, power: int | str) -> str:

@@ -54,6 +54,7 @@ const phrases = {
 	"mark.declined": "A refusé et n’est pas éligible.",
 	"mark.delegate": "Voir le bulletin de {name}",
 	"consent.title": "Votre candidature",
+	"consent.needed": "Accepter votre candidature ?",
 	"consent.prompt": "Votre candidature est proposée dans « {title} ».",
 	"consent.answer": "Accepter ou refuser",
 	"consent.council": "Votre candidature au conseil d’urgence est proposée sous le nom « {label} ».",
