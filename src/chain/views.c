@@ -188,12 +188,13 @@ bool view_standing(struct gateway_standing *out, const json_t *results,
 bool view_version(uint64_t *out, const struct gateway_standing *standing,
 		  const json_t *result)
 {
-	/* A gateway has both functions or neither. Otherwise one call failed,
+	/* A gateway has both functions or neither. Otherwise a call failed,
 	 * and assuming version 1 would hide a freeze or a recovery. */
 	if (view_number(out, result))
 		return standing->has_terms;
 	*out = 1;
-	return !standing->has_terms;
+	return !standing->has_terms &&
+	       (json_is_string(result) || is_revert(result));
 }
 
 bool view_safety(struct gateway_safety *out, const json_t *result)
@@ -272,7 +273,7 @@ static bool read_state(struct gateway_state *out, const json_t *results)
 	    !view_version(&out->version, &out->at, version))
 		return false;
 	if (out->version < GATEWAY_WITH_FREEZE)
-		return json_is_string(version) || is_revert(version);
+		return true;
 	return view_safety(&out->safety, json_array_get(results, AT_SAFETY)) &&
 	       !is_revert(binding) && view_binding(&out->binding, binding);
 }

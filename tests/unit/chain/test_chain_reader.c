@@ -117,6 +117,18 @@ static void a_failed_call_does_not_yield_an_older_version(void **state)
 	}
 }
 
+static void two_failed_calls_do_not_yield_version_1(void **state)
+{
+	const struct gateway_standing without_terms = {.has_terms = false};
+	json_t *refusal = error_result("internal");
+	uint64_t version;
+
+	(void)state;
+	assert_false(view_version(&version, &without_terms, refusal));
+	assert_false(view_version(&version, &without_terms, json_null()));
+	json_decref(refusal);
+}
+
 static void short_and_malformed_states_are_rejected(void **state)
 {
 	json_t *good = state_results(3);
@@ -405,6 +417,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_gateway_version_is_decoded),
 		cmocka_unit_test(a_failed_call_does_not_yield_an_older_version),
+		cmocka_unit_test(two_failed_calls_do_not_yield_version_1),
 		cmocka_unit_test(short_and_malformed_states_are_rejected),
 		cmocka_unit_test(short_tuples_are_rejected),
 		cmocka_unit_test(requested_functions_exist_in_the_contracts),
