@@ -70,6 +70,10 @@ def check_handover(node, main, cli, members):
     result = cli(*words, str(successor), expect=0)
     expect_in("after the time of the successor's genesis", result.data["warnings"][-1])
     expect_in("a handover to another network", result.err)
+    with EndPoint(main.url) as point:
+        point.lie = without_events(main, "Deposited(uint64,bytes32,address,uint64)")
+        result = node.cli(*words, str(successor), "--endpoint", point.url, expect=0)
+    expect_in("does not return all of the vault's logs", result.data["warnings"][-1])
 
 
 def test_commands_read_logs_in_small_ranges(context):
