@@ -49,6 +49,8 @@ const emit = (event, detail) => tabs.forEach((tab) => deliver(tab, { event, deta
 async function forward(method, params) {
 	if (state.chain !== options.chain)
 		throw failure(4901, "This chain has no endpoint.");
+	if (method === "eth_getLogs" && params[0].toBlock - params[0].fromBlock >= state.logRange)
+		throw failure(-32005, "The block range is too large.");
 	const response = await fetch(options.url, {
 		method: "POST", headers: { "Content-Type": "application/json" },
 		body: JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }),

@@ -68,6 +68,10 @@ class BrowserWallet:
     def select_chain(self, chain_id: int, notify: bool = True) -> None:
         self.command("set", {"chain": hex(chain_id)}, notify)
 
+    def limit_logs(self, blocks: int) -> None:
+        """Refuse requests for the logs of more blocks than this."""
+        self.command("set", {"logRange": blocks})
+
     def fund(self, base_units: int) -> None:
         """Transfer the network's tokens from the faucet to the selected address."""
         self.chain.send(self.chain.token, "transfer(address,uint256)", self.address, base_units)

@@ -242,6 +242,7 @@ const phrases = {
 	"deposit.refund": "Das Netzwerk hat {amount} nicht gutgeschrieben. Es erstattet den Betrag normalerweise nach der Wartezeit für Abhebungen. Wenden Sie sich sonst an Ihre Organisation.",
 	"deposit.replaced": "Die Transaktion wurde in Ihrer Wallet abgebrochen oder ersetzt. Sie hat nichts eingezahlt.",
 	"deposit.reverted": "Die Transaktion ist auf der Blockchain gescheitert. Sie hat nichts eingezahlt.",
+	"deposit.rotationsUnread": "Ihre Wallet hat nicht den ganzen Verlauf der Verträge geliefert. Eine laufende Übernahme mit gestohlenen Validator-Schlüsseln ließ sich nicht ausschließen.",
 	"deposit.send": "{amount} einzahlen",
 	"deposit.stranded": "Das Netzwerk gibt diesen Tresor auf und schreibt die Einzahlung womöglich nie gut. Schicken Sie die folgende Transaktion an Ihre Organisation.",
 	"deposit.token": "Token",

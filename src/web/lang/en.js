@@ -241,6 +241,7 @@ const phrases = {
 	"deposit.refund": "The network did not credit {amount}. It normally refunds this amount after the waiting period for withdrawals. If it does not arrive, contact your organisation.",
 	"deposit.replaced": "The transaction was cancelled or replaced in your wallet. It deposited nothing.",
 	"deposit.reverted": "The transaction failed on the chain. It deposited nothing.",
+	"deposit.rotationsUnread": "Your wallet did not return the contracts’ full history. A pending takeover with stolen validator keys could not be ruled out.",
 	"deposit.send": "Deposit {amount}",
 	"deposit.stranded": "The network is giving up this vault and may never credit the deposit. Send the transaction below to your organisation.",
 	"deposit.token": "Token",

@@ -242,6 +242,7 @@ const phrases = {
 	"deposit.refund": "La red no abonó {amount}. Normalmente devuelve el importe tras el plazo de espera de las retiradas. Si no llega, contacte con su organización.",
 	"deposit.replaced": "La transacción se canceló o se sustituyó en su cartera. No depositó nada.",
 	"deposit.reverted": "La transacción falló en la cadena. No depositó nada.",
+	"deposit.rotationsUnread": "Su cartera no devolvió todo el historial de los contratos. No se pudo descartar una toma de control pendiente con claves de validadores robadas.",
 	"deposit.send": "Depositar {amount}",
 	"deposit.stranded": "La red abandona esta bóveda y quizá nunca abone el depósito. Envíe la transacción siguiente a su organización.",
 	"deposit.token": "Token",

@@ -242,6 +242,7 @@ const phrases = {
 	"deposit.refund": "Le réseau n’a pas crédité {amount}. Il rembourse normalement ce montant après le délai de retrait. Sinon, contactez votre organisation.",
 	"deposit.replaced": "La transaction a été annulée ou remplacée dans votre portefeuille. Elle n’a rien déposé.",
 	"deposit.reverted": "La transaction a échoué sur la chaîne. Elle n’a rien déposé.",
+	"deposit.rotationsUnread": "Votre portefeuille n’a pas fourni tout l’historique des contrats. Une prise de contrôle en cours avec des clés de validateurs volées n’a pas pu être exclue.",
 	"deposit.send": "Déposer {amount}",
 	"deposit.stranded": "Le réseau abandonne ce coffre et pourrait ne jamais créditer le dépôt. Transmettez la transaction ci-dessous à votre organisation.",
 	"deposit.token": "Jeton",

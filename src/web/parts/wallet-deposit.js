@@ -119,6 +119,9 @@ function progressCard({ chain, wallet }, depositor, progress) {
 		[JSON.stringify(plan)],
 		t("deposit.of", { amount }),
 		isStranded ? notice("bad", t("deposit.stranded")) : stageNotice(progress),
+		plan.partlyChecked &&
+			!["mined", "settled"].includes(stage) &&
+			notice("warn", t("deposit.rotationsUnread")),
 		isResumable && !isPayer && notice("warn", t("deposit.otherAddress")),
 		facts(
 			[t("deposit.from"), !isPayer && hex(plan.from)],

@@ -18,6 +18,7 @@ WEB_FILES += \
 	src/web/protocol/index.js \
 	src/web/protocol/keyfile.js \
 	src/web/protocol/keys.js \
+	src/web/protocol/log-search.js \
 	src/web/protocol/marks.js \
 	src/web/protocol/merkle.js \
 	src/web/protocol/network.js \

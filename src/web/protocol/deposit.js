@@ -30,6 +30,8 @@ import { contractCall } from "./wallet.js";
  * @property {string} number The ledger's next deposit before the request.
  * @property {string} [tx] The hash, once the wallet has returned it.
  * @property {string} [nonce] The EVM nonce, once the chain has reported it.
+ * @property {boolean} [partlyChecked] The wallet did not return all delayed rotations,
+ *   so a forged rotation may be pending. Warn before `advance`.
  */
 /** Durable storage for one account's plan. `write` must throw if it fails.
  * @typedef {{read: () => Plan | null, write: (plan: Plan | null) => void}} Journal */
@@ -174,7 +176,7 @@ export class Depositor {
 		if (chain?.id !== wallet.chain)
 			throw new Refusal("no_main_chain", `chain ${wallet.chain} is not the main chain`);
 		await checkRecipient(client, account, amount);
-		await checkVault(client, wallet, chain);
+		const isComplete = await checkVault(client, wallet, chain);
 		if (await tokenBalance(wallet, chain.token) < amount)
 			throw new Refusal("wallet_balance", "the wallet has too few tokens");
 		return {
@@ -182,6 +184,7 @@ export class Depositor {
 			chain: `${chain.id}`, vault: chain.vault, token: chain.token,
 			block: `${await wallet.number("eth_blockNumber")}`,
 			number: `${chain.next_deposit}`,
+			...(isComplete ? {} : { partlyChecked: true }),
 		};
 	}
 

@@ -3,6 +3,7 @@
 // one EVM block, and compared with the node's reports.
 import { concat, fixed, fromHex, toInteger } from "./bytes.js";
 import { isRefusal, Refusal } from "./errors.js";
+import { latestLogs } from "./log-search.js";
 import { mainChainStatus } from "./vault-records.js";
 import { contractCall, eventTopic, quantity } from "./wallet.js";
 import { keccak_256 } from "../vendor/hashes/sha3.js";
@@ -64,21 +65,22 @@ async function signersHash(client, epoch) {
 	return toInteger(keccak_256(concat(...words.map((word) => fixed(word, 32)))));
 }
 
-/** Whether the gateway is delaying a rotation to foreign signers. Whatever stops
+/** Throws if the gateway is delaying a rotation to foreign signers. Whatever stops
  * a rotation stops all earlier rotations, so only the last needs a check.
- * @param {Inquiry} inquiry @param {bigint} epoch */
-async function hasForeignRotation({ client, wallet, chain, block }, epoch) {
+ * @param {Inquiry} inquiry @param {bigint} epoch
+ * @param {bigint} count The gateway's count of delayed rotations.
+ * @returns {Promise<boolean>} Whether all of them were read. */
+async function checkRotations({ client, wallet, chain, block }, epoch, count) {
 	const ours = await signersHash(client, epoch + 1n);
-	// Many endpoints refuse this range. See `hasReadEvents`.
-	/** @type {{data: string}[]} */
-	const logs = await wallet.query("eth_getLogs", {
-		address: chain.gateway, fromBlock: "0x0", toBlock: block,
-		topics: [eventTopic("RotationHeld(uint64,bytes32,uint64)")],
-	}).catch(() => []);
+	const logs = await latestLogs(wallet,
+		{ address: chain.gateway, topics: [eventTopic("RotationHeld(uint64,bytes32,uint64)")] },
+		BigInt(block), count);
 	const foreign = logs.map(({ data }) => toInteger(fromHex(data).subarray(0, 32)))
-		.filter((signers) => signers !== ours).at(-1);
-	return foreign !== undefined && await wallet.integer(
-		contractCall(chain.gateway, "rotationFrom(bytes32)", foreign), block) > 0n;
+		.find((signers) => signers !== ours);
+	const delayEnd = foreign !== undefined && await wallet.integer(
+		contractCall(chain.gateway, "rotationFrom(bytes32)", foreign), block);
+	refuseIf(delayEnd, "a rotation is pending to signers that the node's ledger does not contain");
+	return logs.length >= count;
 }
 
 /** @param {Inquiry} inquiry */
@@ -104,6 +106,7 @@ export function hasReadEvents(status) {
  * @param {Client} client
  * @param {Wallet} wallet
  * @param {MainChain} chain
+ * @returns {Promise<boolean>} False if the check for forged rotations is incomplete.
  */
 export async function checkVault(client, wallet, chain) {
 	const block = quantity(await wallet.number("eth_blockNumber"));
@@ -126,7 +129,8 @@ export async function checkVault(client, wallet, chain) {
 		"the gateway has signers that the node's ledger does not contain");
 	refuseIf(gateway.nextNonce > BigInt(status.next_nonce),
 		"the gateway has accepted a chain batch that the node's ledger does not contain");
-	refuseIf(gateway.rotations && await hasForeignRotation(inquiry, gateway.epoch),
-		"a rotation is pending to signers that the node's ledger does not contain");
+	const isComplete = !gateway.rotations ||
+		await checkRotations(inquiry, gateway.epoch, gateway.rotations);
 	refuseIf(await isShort(inquiry), "the vault owns fewer tokens than it has recorded");
+	return isComplete;
 }

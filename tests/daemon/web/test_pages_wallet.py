@@ -287,6 +287,16 @@ def check_failed_transactions(app: App, wallet: BrowserWallet) -> None:
     app.press("Make another deposit")
 
 
+def check_unread_rotations(app: App, wallet: BrowserWallet) -> None:
+    """The warning comes after the approval, before any tokens move."""
+    chain = wallet.chain
+    chain.send(chain.token, "transfer(address,uint256)", chain.vault, 1)
+    wallet.limit_logs(0)
+    begin(app, "5", "Step 2 of 2", "could not be ruled out")
+    app.press("Discard this deposit")
+    app.says("Start the deposit")
+
+
 def check_unsafe_vault(app: App, wallet: BrowserWallet) -> None:
     """The checks that read the chain are made in the reverse order of these faults."""
     chain = wallet.chain
@@ -304,6 +314,12 @@ def check_unsafe_vault(app: App, wallet: BrowserWallet) -> None:
     set_delay(chain)
     forge_rotation(app.net)
     refused("a rotation is pending")
+    chain.rpc("anvil_mine", 12)
+    wallet.limit_logs(5)
+    refused("a rotation is pending")
+    expect("transactions", len(wallet.prompts()), sent)
+    check_unread_rotations(app, wallet)
+    sent += 1
     forge_cancellation(app.net, 1)
     refused("has accepted a chain batch")
     as_guard(chain, "freeze()")
