@@ -181,8 +181,8 @@ def read_elsewhere(app: App, net: Network) -> None:
     app.look("election-minutes", "0.99999", "did not reach the majority", "election show 1")
     app.lacks("in favour")
     expect("the first section", texts(app, "main h2")[0], "Summary")
-    expect("the summary", [each.split() for each in texts(app, "#overview td:first-of-type")],
-           [["Decided", *CASES[0].winners], ["No", "winner"]])
+    expect("the summary", texts(app, "#overview td:first-of-type > *"),
+           ["Decided", *CASES[0].winners, "No winner"])
     app.open(f"{app.url}/embed.html#7/{net.nodes[0].rpc('network.get')['genesis_hash']}/de")
     app.says("Hatte die höchste Summe: 7", "Keine davon")
     app.axe()
