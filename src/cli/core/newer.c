@@ -235,7 +235,10 @@ int newer_refuse(struct cli *cli, const char *method, const char *parameter,
 			&record, &error);
 
 	json_decref(record);
-	return e == ERR_DATA_NEWER ? cli_fail(cli, &error) : CLI_EXIT_OK;
+	if (e == ERR_DATA_NEWER || e == ERR_TIMEOUT ||
+	    (e && cli->remote && cli_exit_of(e) != CLI_EXIT_NOT_FOUND))
+		return cli_fail(cli, &error);
+	return CLI_EXIT_OK;
 }
 
 bool newer_print(const json_t *row, const char *prefix, const char *number)

@@ -19,8 +19,9 @@ bool newer_is_in(const char *method, const json_t *result);
 void newer_screen_event(json_t *event);
 /* Set ERR_DATA_NEWER for the result of a method, and return it. */
 enum err newer_error(struct admin_error *error, const char *method);
-/* Request a record, and report an error only if it needs a newer client.
- * Returns the exit code. */
+/* Request a record, and report an error if it needs a newer client or the node
+ * withholds it. The command's own request reports other errors. Returns the
+ * exit code. */
 int newer_refuse(struct cli *cli, const char *method, const char *parameter,
 		 uint64_t number);
 /* If `row` is a placeholder, print its number as a line and return true. */

@@ -14,7 +14,7 @@ import pytest
 from lib import elections, npm, wallet
 from lib.app import WARNING, App, open_vote, run
 from lib.future import Future, key_of, with_byte
-from lib.liar import Liar, altered
+from lib.liar import Liar, altered, error
 from lib.network import CommandLine
 from lib.output import printed, rows_of
 from lib.pages import cooperative
@@ -193,15 +193,17 @@ def test_newer_kinds_are_proven(context):
         for command in ("tally 7", "proposal show 2", "vote 2 for --as ana", "vote 5 for --as ana",
                         "election vote 7 Red --as ana", "members approve 1 --as ben"):
             assert member(*command.split(), expect=6).data["error"]["name"] == "data_newer"
+        relay.lies = {"register.act": error(-32603, "internal")}
+        member("members", "approve", "1", "--as", "ben", expect=1)
         assert "tx.submit" not in [method for method, _, _ in relay.heard]
         member("vote", "1", "for", "--as", "ana", "--dry-run")
 
     with Future(net, retired_action_and_more_parameters) as relay:
         member = Member(net, relay.url, "retired")
         assert member("voter", "list").data == run(net, "voter", "list")
-        for layout, error in (FUTURE_ACTIONS.hex(), "data_newer"), ("013e", "check_failed"):
+        for layout, name in (FUTURE_ACTIONS.hex(), "data_newer"), ("013e", "check_failed"):
             relay.lies = {"proposal.get": future("actions_layout", value=layout)}
-            assert member("proposal", "show", "1", expect=6).data["error"]["name"] == error
+            assert member("proposal", "show", "1", expect=6).data["error"]["name"] == name
 
     with Liar(net.up["nodes"][0]["http"]) as liar:
         for command, method, lie in [
