@@ -350,7 +350,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Stolen keys can control the gateway on chain {{ $labels.chain }}."
+          summary: "Stolen keys can control the gateway on chain {{ $labels.chain }}. Its guards must freeze it immediately."
           description: "The treasury and the voters' stake are at risk. Deposits are refused."
           first_command: "bcai-gov chain status"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#chainkeysstolen"

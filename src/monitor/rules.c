@@ -438,7 +438,8 @@ static const struct rule RULES[RULE_COUNT] = {
 [RULE_CHAIN_KEYS_STOLEN] = {
 	"ChainKeysStolen", SEVERITY_CRITICAL,
 	.when = {METRIC_CHAIN_KEYS_STOLEN, TEST_ABOVE, 0},
-	.summary = "Stolen keys can control the gateway on chain {label}.",
+	.summary = "Stolen keys can control the gateway on chain {label}. "
+		"Its guards must freeze it immediately.",
 	.voters = "The treasury and the voters' stake are at risk. Deposits "
 		"are refused.",
 	.command = "bcai-gov chain status",

@@ -138,12 +138,16 @@ static enum err work(struct gateway *g, json_t *result)
 
 static void show(struct cli *cli, const json_t *result)
 {
-	(void)cli;
+	/* The signers in chain.members have no state proof. */
+	const char *source = cli->remote
+				     ? "as the remote node reports (NOT proven)"
+				     : "as the network has decided ✓";
+
 	gateway_show(result);
 	printf("signers     for gateway epoch %s, %s\n",
 	       json_get_text(result, "epoch"),
 	       json_get_flag(result, "certified")
-		       ? "as the network has decided ✓"
+		       ? source
 		       : "NOT confirmed by the network ✗");
 	members_show(json_object_get(result, "members"));
 	gateway_show_warnings(result);

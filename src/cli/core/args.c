@@ -571,7 +571,8 @@ enum err cli_tokens(const char *given, uint64_t *micro, struct err_text *text)
 		return err_set(
 			text, ERR_USAGE,
 			"\"%.64s\" is not a token amount; write a positive "
-			"number with at most 6 decimals, such as 1500.25",
+			"number with at most 6 decimals and no thousands "
+			"separators, such as 1500.25",
 			given);
 	return ERR_OK;
 }

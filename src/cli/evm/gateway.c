@@ -33,7 +33,13 @@ static enum err open_named(struct gateway *g, const char *address,
 	e = chain_client_open(&g->client, url, chain, &g->text);
 	if (!e)
 		e = chain_client_take_options(g->client, g->cli, &g->text);
-	return e ? e : gateway_read_contracts(c, g->client, &g->text);
+	if (!e)
+		e = gateway_read_contracts(c, g->client, &g->text);
+	if (e == ERR_CHAIN_CONTRACTS)
+		cli_note(g->cli,
+			 "check --gateway and --endpoint; \"chain policy\" on "
+			 "a node shows the gateway's address");
+	return e;
 }
 
 static enum err open_known(struct gateway *g, const json_t *chains, uint64_t id)

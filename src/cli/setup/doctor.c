@@ -37,10 +37,11 @@ static void check_folder(struct cli *cli, json_t *list)
 	mode_t others;
 
 	if (stat(cli->data_dir, &st) != 0) {
-		add_finding(list, "folder", false,
-			    "%s: %s; create the data directory with init or "
-			    "join, or select another with --data-dir",
-			    cli->data_dir, strerror(errno));
+		add_finding(
+			list, "folder", false,
+			"%s: %s; create the data directory with init, "
+			"join or restore, or select another with --data-dir",
+			cli->data_dir, strerror(errno));
 		return;
 	}
 	others = container_is_secret_group(st.st_gid) ? 002 : 022;

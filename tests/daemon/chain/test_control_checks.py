@@ -226,6 +226,9 @@ def test_guards_approve_when_the_gateway_is_two_rotations_behind(context):
             "rotation_from_ms" in row and int(row["gateway_epoch"]) + 1 == int(e)))
         signers = doctor(node)["members"]
         expect("the doctor's warning", signers["warning"], True)
+        expect_in("(NOT proven)", plain(
+            net, "chain", "approve", "--from", GUARD, "--dry-run", "--endpoint", main.url,
+            "--node", net.up["nodes"][0]["http"], "--genesis-hash", node.status()["genesis_hash"]))
         vote = node.cli("chain", "approve", "--from", GUARD, expect=0).data
         expect("a further rotation is announced",
                ("the first of 2 rotations" in signers["text"], "warnings" in vote),
