@@ -199,8 +199,8 @@ def check_alert_shares(page, poser, number):
     page.go(f"#/{number}/security", "quorum-sniping")
     expect("the figures of detector alerts", page.run(
         "return [...document.querySelectorAll('#page .chips li')].map((li) => li.textContent)"), [
-        "late weight 12.5% of the voting power cast",
-        "quorum before 75% of the required quorum", "quorum now 125% of the required quorum",
+        "late weight 12.50% of the voting power cast",
+        "quorum before 75.00% of the required quorum", "quorum now 125.00% of the required quorum",
         "share 42.5%", "tokens cast 1.5", "submissions 6", "window 2 hours"])
     poser.result = before
 
