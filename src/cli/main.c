@@ -40,6 +40,9 @@ static int run(struct cli *cli)
 			"it makes its changes locally and not through a node");
 	if (columns_check(cli))
 		return CLI_EXIT_USAGE;
+	if (cli->format == FORMAT_TSV && cli->decimal == ',')
+		cli_note(cli, "warning: --decimal comma does not affect TSV "
+			      "output; use -o csv for a spreadsheet");
 	owner_register(cli->data_dir);
 	owner_register(cli->keys);
 	return remote_run(cli, cli_command(cli->command)->run);

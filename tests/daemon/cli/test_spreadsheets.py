@@ -106,6 +106,15 @@ def test_spreadsheets_columns(context):
     expect("ballots", len(node.cli("vote", "list", "1", expect=0).data), 3)
 
 
+def test_spreadsheets_decimal_comma_in_tsv(context):
+    """TSV has no decimal comma, so the option causes a warning."""
+    for form in "tsv", "csv":
+        done = subprocess.run(
+            [f"{context.build}/bcai-gov", "version", "-o", form, "--decimal", "comma"],
+            capture_output=True, encoding="utf-8", check=True, timeout=60)
+        expect(form, "does not affect TSV" in done.stderr, form == "tsv")
+
+
 def test_spreadsheets_empty_lists(context):
     """An empty CSV list has the same header as a list with rows."""
     node = two_of_three(with_tokens(context))
