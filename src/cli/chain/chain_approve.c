@@ -110,6 +110,8 @@ static enum err work(struct gateway *g, json_t *result)
 			"no node confirms that the network decided on "
 			"these signers; verify them with the validators' "
 			"operators, and confirm with --yes");
+	if (a.certified)
+		members_warn_unproven(g->cli);
 	gateway_note_handover(g);
 	e = gateway_send(
 		g, result,
@@ -133,6 +135,8 @@ static enum err work(struct gateway *g, json_t *result)
 	json_put(result, "rotated",
 		 json_boolean(g->state.at.epoch == epoch &&
 			      hash_equal(&g->state.members, &a.hash)));
+	if (g->cli->remote)
+		json_put(result, "signers_proven", json_false());
 	return e;
 }
 

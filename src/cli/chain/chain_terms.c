@@ -167,8 +167,10 @@ static enum err put_nomination(struct gateway *g, json_t *result)
 
 	if (e)
 		return e;
-	if (g->known && !members_ask(g->cli, &members, &g->text))
+	if (g->known && !members_ask(g->cli, &members, &g->text)) {
+		members_warn_unproven(g->cli);
 		chain_members_hash(&validators, members.list, members.count);
+	}
 	o = json_object();
 	json_put(o, "members_hash", json_hash(&nominated));
 	json_put(o, "epoch", json_u64(t.epoch));
@@ -215,6 +217,8 @@ static enum err work(struct gateway *g, json_t *result)
 				  : json_null());
 	put_time(result, "frozen_since_ms", s->safety.frozen_since_s);
 	put_time(result, "handover_from_ms", s->safety.handover_from_s);
+	if (s->at.recovery_s && g->cli->remote)
+		json_put(result, "signers_proven", json_false());
 	return ERR_OK;
 }
 
@@ -228,7 +232,7 @@ static void show_time_of(const json_t *result, const char *field,
 		       show_time(json_get_number(result, field)));
 }
 
-static void show_nomination(const json_t *o)
+static void show_nomination(const struct cli *cli, const json_t *o)
 {
 	if (!o)
 		return;
@@ -237,6 +241,8 @@ static void show_nomination(const json_t *o)
 		       ? "the network's current validators"
 		       : "signers NOT confirmed as the current validators",
 	       json_get_text(o, "epoch"));
+	if (cli->remote && json_get_flag(o, "are_validators"))
+		puts("            as the remote node reports (NOT proven)");
 	if (json_get_text(o, "network")[0])
 		printf("successor   %s\n", json_get_text(o, "network"));
 	if (json_object_get(o, "guards")) {
@@ -270,7 +276,6 @@ static void show(struct cli *cli, const json_t *result)
 {
 	const json_t *actions = json_object_get(result, "actions");
 
-	(void)cli;
 	gateway_show(result);
 	terms_show(json_object_get(result, "terms"));
 	limits_show(result);
@@ -287,7 +292,7 @@ static void show(struct cli *cli, const json_t *result)
 		     "FROZEN      by the guards since");
 	show_time_of(result, "recovery_from_ms",
 		     "RECOVERY    in progress: new signers can take over at");
-	show_nomination(json_object_get(result, "nomination"));
+	show_nomination(cli, json_object_get(result, "nomination"));
 	show_time_of(
 		result, "handover_from_ms",
 		"HANDOVER    in progress: another network can take over at");

@@ -186,6 +186,14 @@ enum err members_ask_epoch(struct cli *cli, struct members *m,
 	return e;
 }
 
+void members_warn_unproven(const struct cli *cli)
+{
+	if (cli->remote)
+		cli_note(cli, "warning: the signers that the remote node "
+			      "reports are NOT proven; compare them with "
+			      "\"chain signers\" on a node that you trust");
+}
+
 int members_take(struct cli *cli, struct members *m)
 {
 	const char *file = cli_option(cli, "members");

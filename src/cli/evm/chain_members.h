@@ -27,6 +27,9 @@ enum err members_ask(struct cli *cli, struct members *m,
 enum err members_ask_epoch(struct cli *cli, struct members *m,
 			   const json_t *chain, uint64_t epoch,
 			   struct err_text *text) MUST_USE;
+/* With --node, warn that the node's signers have no state proof. Call this
+ * before a transaction or a verdict relies on them. */
+void members_warn_unproven(const struct cli *cli);
 /* Those of --members, else the node's. The error was told; the return is the
  * exit code. */
 int members_take(struct cli *cli, struct members *m);

@@ -18,6 +18,7 @@ from lib.output import plain
 from lib.payments import EXECUTE, node_secret, without_events
 from lib.providers import use
 from lib.relaying import known, pay, status, wait_batch, wait_delayed
+from lib.remote import Member
 from lib.safeguards import GUARD, TERMS, as_guard, certificate, forge_rotation, send_as, set_delay
 
 pytestmark = pytest.mark.idle
@@ -41,6 +42,13 @@ def forge_batch(net, nonce):
 def rotate_key(node):
     return node.cli("--data-dir", node.folder, "--keys", f"{node.folder}/keys", "key", "rotate",
                     "chain", "--timeout", "120", expect=0).data["address"]
+
+
+def with_unproven_signers(net, *words):
+    done = Member(net)("chain", *words, "--endpoint", net.chains[0].url)
+    expect_in("are NOT proven", done.err)
+    expect("signers_proven", done.data["signers_proven"], False)
+    return done.data
 
 
 def doctor(node):
@@ -229,6 +237,7 @@ def test_guards_approve_when_the_gateway_is_two_rotations_behind(context):
         expect_in("(NOT proven)", plain(
             net, "chain", "approve", "--from", GUARD, "--dry-run", "--endpoint", main.url,
             "--node", net.up["nodes"][0]["http"], "--genesis-hash", node.status()["genesis_hash"]))
+        assert with_unproven_signers(net, "approve", "--from", GUARD, "--dry-run")["certified"]
         vote = node.cli("chain", "approve", "--from", GUARD, expect=0).data
         expect("a further rotation is announced",
                ("the first of 2 rotations" in signers["text"], "warnings" in vote),
@@ -272,3 +281,11 @@ def test_takeovers_are_checked(context):
     refuses(node.cli, [(words, USAGE, "more than a third") for words in (recover, named)])
     members.write_text(f"{status(node)['signer']},30\n{FRIEND},60\n")
     expect_in("has already reached epoch 1", node.cli(*named, expect=0).err)
+
+    vote = node.cli(*recover, "--epoch", "2", expect=0).data
+    send_as(main, NOTARY, main.gateway, vote["data"])
+    assert with_unproven_signers(net, "policy")["nomination"]["are_validators"]
+    expect_in("(NOT proven)", plain(
+        net, "chain", "policy", "--endpoint", main.url, "--node", net.up["nodes"][0]["http"],
+        "--genesis-hash", node.status()["genesis_hash"]))
+    assert "NOT proven" not in plain(net, "chain", "policy")
