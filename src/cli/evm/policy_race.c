@@ -41,11 +41,26 @@ static bool any_changes_policy(const json_t *actions, uint64_t chain,
 	return false;
 }
 
+/* Returns NULL after a warning if the proposal cannot be read. */
+static json_t *read_proposal(struct cli *cli, uint64_t number)
+{
+	struct admin_error error;
+	json_t *proposal;
+
+	if (!cli_ask(cli, "proposal.get", cli_params_number("proposal", number),
+		     &proposal, &error))
+		return proposal;
+	cli_note(cli,
+		 "warning: cannot check whether proposal #%" PRIu64
+		 " changes the gateway policy too: %s",
+		 number, error.message);
+	return NULL;
+}
+
 static bool is_rival(struct cli *cli, uint64_t number, uint64_t chain,
 		     const struct evm_address *gateway)
 {
-	json_t *proposal = rules_lookup(cli, "proposal.get",
-					cli_params_number("proposal", number));
+	json_t *proposal = read_proposal(cli, number);
 	const json_t *actions = json_object_get(proposal, "actions");
 	const json_t *options =
 		json_object_get(json_array_get(actions, 0), "options");
@@ -60,9 +75,9 @@ static bool is_rival(struct cli *cli, uint64_t number, uint64_t chain,
 	return is;
 }
 
-/* Returns the proposal's number, or 0. */
-static uint64_t find_rival(struct cli *cli, const char *state, uint64_t chain,
-			   const struct evm_address *gateway)
+/* Returns the proposal's number, or 0. Clears *complete if the list fails. */
+static uint64_t find_rival(struct cli *cli, bool *complete, const char *state,
+			   uint64_t chain, const struct evm_address *gateway)
 {
 	json_t *rows = rules_lookup_rows(
 		cli, "proposal.list",
@@ -72,6 +87,8 @@ static uint64_t find_rival(struct cli *cli, const char *state, uint64_t chain,
 	uint64_t rival = 0;
 	size_t i;
 
+	if (!rows)
+		*complete = false;
 	json_array_foreach (rows, i, row) {
 		uint64_t number = json_get_number(row, "proposal");
 
@@ -89,12 +106,17 @@ enum err policy_race_check(struct cli *cli, uint64_t chain,
 	static const char *const STATES[] = {"open", "counting", "passed",
 					     "queued"};
 	uint64_t rival = 0;
+	bool complete = true;
 
 	if (cli->yes || cli->offline)
 		return ERR_OK;
 	for (size_t i = 0; !rival && i < sizeof(STATES) / sizeof(STATES[0]);
 	     i++)
-		rival = find_rival(cli, STATES[i], chain, gateway);
+		rival = find_rival(cli, &complete, STATES[i], chain, gateway);
+	if (!rival && !complete)
+		cli_note(cli, "warning: cannot list all unfinished proposals; "
+			      "make sure that no other proposal changes the "
+			      "gateway policy");
 	if (!rival)
 		return ERR_OK;
 	return err_set(text, ERR_USAGE,

@@ -11,7 +11,7 @@
 #include "governance/payload.h"
 
 /* Returns ERR_USAGE if an unfinished proposal changes the policy of this
- * gateway, unless --yes is given or no node responds. */
+ * gateway, unless --yes is given. Warns about proposals that cannot be read. */
 enum err policy_race_check(struct cli *cli, uint64_t chain,
 			   const struct evm_address *gateway,
 			   struct err_text *text) MUST_USE;

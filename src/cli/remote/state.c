@@ -308,12 +308,7 @@ static enum err check_answer(struct check *c, json_t **answer)
 
 	json_object_del(*answer, "proof");
 	c->answer = *answer;
-	if (placeholder_count(*answer) > 0)
-		e = remote_refute(c->r,
-				  "%s: only a client may set " PLACEHOLDER_FLAG,
-				  c->method);
-	else
-		e = judge(c, proof);
+	e = judge(c, proof);
 	json_decref(proof);
 	if (e)
 		return e;

@@ -58,6 +58,10 @@ def future(*path, value="future"):
     return lambda result: altered(result, path, lambda _: value)
 
 
+def flagged(rows):
+    return lambda result: altered(result, (rows, 0), lambda row: {**row, FLAG: True})
+
+
 def on_socket(net, method, change, use):
     """Call `use` with a node whose results of `method` are changed."""
     def respond(called, forward):
@@ -128,6 +132,22 @@ def test_newer_kinds_on_the_socket(context):
     ]:
         assert TEXT in on_socket(net, method, change, lambda at, command=command: printed(
             at, "table", *command.split())), command
+
+
+def test_unreadable_proposal_may_change_the_policy(context):
+    """The search for competing policy changes reports the proposals that it could not check."""
+    net = cooperative(context, 2)
+    submit = ["proposal", "submit", "--as", "ana", "--type", "constitutional", "--title", "Policy"]
+    run(net, *submit, "--action", "text Keep it")
+    submit += ["--dry-run", "--action",
+               f"call 1 0x{'11' * 20} 0xbebaf35e gas=100000 code={'22' * 32}"]
+    assert "gateway policy" not in net.nodes[0].cli(*submit).err
+    assert "cannot check whether proposal #1" in on_socket(
+        net, "proposal.get", future("mechanism"),
+        lambda at: net.cli("--socket", at.socket, *submit).err)
+    with Liar(net.up["nodes"][0]["http"]) as liar:
+        liar.lies = {"proposal.list": error(-32603, "internal")}
+        assert Member(net, liar.url)(*submit, expect=None).err.count("cannot list all") == 1
 
 
 def test_newer_event(context):
@@ -208,8 +228,9 @@ def test_newer_kinds_are_proven(context):
     with Liar(net.up["nodes"][0]["http"]) as liar:
         for command, method, lie in [
             ("proposal list", "proposal.list", future("proposals", 0, "type")),
-            ("proposal list", "proposal.list",
-             lambda answer: altered(answer, ("proposals", 0), lambda row: {**row, FLAG: True})),
+            ("proposal list", "proposal.list", flagged("proposals")),
+            ("validators --history", "validator.history", flagged("epochs")),
+            ("checkpoint", "checkpoint.get", flagged("signatures")),
             ("proposal show 1", "proposal.get", future("actions_layout", value=FUTURE_ACTIONS.hex())),
         ]:
             liar.lies = {method: lie}
