@@ -187,5 +187,12 @@ uint32_t protocol_version_supported(void);
 /* Governance time advances with every block, however slow the network is. SPEC
  * governance 19. */
 #define PROTOCOL_TIME_ADVANCES 10u
+/* A winner needs the support that its effect requires. SPEC elections 4. */
+#define PROTOCOL_WINNER_SUPPORT 10u
+/* An election can have more seats than options. */
+#define PROTOCOL_SPARE_SEATS 10u
+/* If the winners' joint payment fails, each winner is paid separately. SPEC
+ * elections 5. */
+#define PROTOCOL_SEPARATE_PAYMENTS 10u
 
 #endif

@@ -118,7 +118,7 @@ struct count_ratio {
 struct count_rules {
 	enum count_method method;
 	uint32_t options;
-	uint32_t seats; /* 1 to `options`; 0 for budgets */
+	uint32_t seats; /* may exceed `options`; 0 for budgets */
 	bool withdrawn[COUNT_OPTIONS_MAX];
 	/* Every option once. The earlier option is favoured in a tie. */
 	uint8_t tie_order[COUNT_OPTIONS_MAX];

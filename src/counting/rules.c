@@ -46,7 +46,8 @@ static enum err check_numbers(const struct count_rules *r, struct err_text *why)
 	} fields[] = {
 		{"the number of options", true, r->options, 1,
 		 COUNT_OPTIONS_MAX},
-		{"the number of seats", !is_budget, r->seats, 1, r->options},
+		{"the number of seats", !is_budget, r->seats, 1,
+		 COUNT_OPTIONS_MAX},
 		{"the work limit", true, r->work_limit, 1, COUNT_WORK_LIMIT},
 		{"the limit on choices", true, r->max_choices, 0,
 		 m == COUNT_SINGLE ? 1 : r->options},

@@ -21,6 +21,7 @@ libgovernance_a_SOURCES = \
 	src/governance/accounts/snapshot.h \
 	src/governance/accounts/stake.c src/governance/accounts/stake.h \
 	src/governance/accounts/transfer.c \
+	src/governance/elections/allowance.c src/governance/elections/allowance.h \
 	src/governance/elections/consent.c src/governance/elections/consent.h \
 	src/governance/elections/current_rules.h \
 	src/governance/elections/definition.c src/governance/elections/definition.h \

@@ -5,18 +5,28 @@
  * stores all of their values. A parameter from this file is stored in the
  * genesis and the state only if it differs from its default. The default must
  * therefore never change, and must give the behaviour from before the parameter
- * existed. SPEC governance 12. */
+ * existed, unless its rule checks the protocol version. SPEC governance 12. */
 #ifndef BCAI_GOVERNANCE_PARAMS_LATER_H
 #define BCAI_GOVERNANCE_PARAMS_LATER_H
 
 #include "governance/members/parameters.h"
 #include "governance/statute_parameters.h"
 
+#define PARAM_MIN_SUPPORT_DEFAULT 1000u
+
 /* X(symbol, name, unit, min, max, default, step, class, since, sentence)
  * step, class: as in struct governance_param_info
  * since: first protocol version in which the value may differ from the default
  * A per-type parameter needs seven rows, "standard.NAME" first. */
-#define PARAM_LATER_TABLE(X) PARAM_MEMBERS_TABLE(X) PARAM_STATUTES_TABLE(X)
+#define PARAM_LATER_TABLE(X)                                                   \
+	PARAM_MEMBERS_TABLE(X)                                                 \
+	PARAM_STATUTES_TABLE(X)                                                \
+		X(ELECTION_MIN_SUPPORT, "election.min_support_bp", "bp", 0,    \
+		  5000, PARAM_MIN_SUPPORT_DEFAULT, 0, PARAM_NORMAL,            \
+		  PROTOCOL_WINNER_SUPPORT,                                     \
+		  "share of the votes that a candidate or a project with "     \
+		  "actions must exceed to win; applies from protocol version " \
+		  "10")
 
 /* X(symbol, name, unit, min, max, default, sentence) */
 #define NETWORK_PARAM_LATER_TABLE(X)

@@ -49,6 +49,9 @@ void definition_put(json_t *object, const struct action_election *election)
 	for (uint32_t i = 0; i < d.option_count; i++)
 		json_push(options, option_value(&d.options[i], office != NULL));
 	json_put(object, "options", options);
+	if (d.min_support_bp > 0)
+		json_put(object, "min_support_bp",
+			 json_count(d.min_support_bp));
 }
 
 void definition_money(char out[DEFINITION_MONEY_BYTES],

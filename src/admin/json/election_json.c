@@ -128,6 +128,49 @@ void election_put_progress(json_t *o, const struct proposal *p,
 						  progress->winners.count)));
 }
 
+/* Append a row for an option to a list, which the first row creates. */
+static json_t *add_row(json_t *o, const char *list, uint32_t option)
+{
+	json_t *row = json_object();
+
+	if (!json_object_get(o, list))
+		json_put(o, list, json_array());
+	json_put(row, "option", json_count(option + 1));
+	json_push(json_object_get(o, list), row);
+	return row;
+}
+
+void election_put_support(json_t *o, const struct election_progress *progress)
+{
+	if (!progress)
+		return;
+
+	const struct count_terms *terms = &progress->terms;
+	const struct shortfalls *s = &progress->shortfalls;
+
+	if (terms->apply)
+		json_put(o, "min_support_bp",
+			 json_count(terms->min_support_bp));
+	if (!hash_is_zero(&terms->opening_block))
+		json_put(o, "opening_block", json_hash(&terms->opening_block));
+	for (uint32_t i = 0; i < progress->options; i++) {
+		if (!s->reason[i])
+			continue;
+
+		json_t *row = add_row(o, "unsupported", i);
+
+		json_put(row, "reason",
+			 json_string(shortfall_name(s->reason[i])));
+		json_put(row, "support", json_u64(s->support[i]));
+		json_put(row, "voted", json_u64(s->voted));
+	}
+	for (uint32_t i = 0; i < progress->options; i++)
+		if (progress->payouts[i])
+			json_put(
+				add_row(o, "payouts", i), "state",
+				json_string(payout_name(progress->payouts[i])));
+}
+
 static void put_page(json_t *o, const struct count_rules *rules,
 		     const struct count_result *result, const json_t *params)
 {
@@ -163,6 +206,9 @@ bool election_put_result(json_t *o, const struct election_records *records,
 	    count_result_read(&result, rules.options, records->result))
 		return false;
 	memcpy(rules.tie_order, records->progress->tie_order, rules.options);
+	for (uint32_t i = 0; i < rules.options; i++)
+		if (records->progress->shortfalls.reason[i])
+			rules.withdrawn[i] = true;
 	put_page(o, &rules, &result, params);
 	count_result_fini(&result);
 	return true;

@@ -34,6 +34,10 @@ json_t *election_consent_value(const struct proposal *p, uint32_t option);
 void election_put_progress(json_t *o, const struct proposal *p,
 			   const struct election_progress *progress);
 
+/* Add "min_support_bp", "opening_block", "unsupported" and "payouts", each only
+ * if it applies. `progress` may be NULL. */
+void election_put_support(json_t *o, const struct election_progress *progress);
+
 struct election_records {
 	const struct proposal *proposal;
 	const struct election_progress *progress; /* of a completed count */

@@ -168,6 +168,10 @@ enum err rpc_ELECTION_GET_handler(struct rpc_call *call)
 	e = read_definition(call, &stored, p);
 	if (!e)
 		e = respond(call, p, &stored, offset);
+	if (!e)
+		election_put_support(call->result,
+				     governance_election_progress(
+					     call_governance(call), p->number));
 	free(stored.record.data);
 	return e;
 }

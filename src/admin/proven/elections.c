@@ -98,12 +98,17 @@ static bool read_progress(struct proven *s, struct election_progress *out,
 			  const struct proposal *p)
 {
 	struct bytes record;
+	struct bytes terms;
 
 	if (!proposal_was_opened(p))
 		return false;
 	record = record_numbered(s, RECORD_PROGRESS, p->number);
+	terms = record_numbered(s, RECORD_COUNT_TERMS, p->number);
 	if (!record.data ||
 	    !record_is_read(s, !progress_record_read(out, record)))
+		return false;
+	if (terms.data &&
+	    !record_is_read(s, count_terms_read(out, &p->id, terms)))
 		return false;
 	/* The count ended between the checkpoints of the two records. */
 	if (out->counted &&
@@ -132,6 +137,10 @@ json_t *expect_election(struct proven *s, const json_t *params,
 	put_definition(o, offset, said);
 	election_put_progress(o, &p, records.progress);
 	json_put(o, "offset", json_u64(offset));
+	election_put_support(o, records.progress);
+	expect_absent(o, said,
+		      (const char *const[]){"min_support_bp", "opening_block",
+					    "unsupported", "payouts", NULL});
 	/* A node only looks for records. A response from before the end of the
 	 * count has no result, which therefore remains unproven. */
 	if (!s->head ||

@@ -2,6 +2,7 @@
 
 #include "admin/json/marks_json.h"
 #include "admin/json/count_json.h"
+#include "admin/json/election_json.h"
 #include "admin/proven/internal.h"
 #include "admin/proven/proof.h"
 #include "admin/proven/recount_marks.h"
@@ -24,9 +25,10 @@ struct recount {
 	json_t *closed; /* the set of its B and C records */
 	struct tally tally;
 	json_t *ballots;
-	struct count_rules rules;
 	struct election_progress progress;
-	struct count *marks; /* Owned; NULL unless an election was counted. */
+	/* Both are NULL unless an election was counted. */
+	struct recount_marks *marks; /* Owned. */
+	const struct count_decision *decision;
 	struct err_text *text;
 };
 
@@ -181,8 +183,7 @@ static bool count_ballot(struct recount *c, uint32_t index, struct bytes record)
 	json_push(c->ballots, o);
 	power_add(&own, &carried);
 	return !c->marks || b.marks.size == 0 ||
-	       recount_marks_add(c->marks, b.marks,
-				 marked_weight(&c->proposal, &own));
+	       recount_marks_add(c->marks, b.marks, &own);
 }
 
 static bool count_record(struct recount *c, const char *hex)
@@ -230,20 +231,28 @@ static enum err count_election(struct recount *c, const json_t *contents)
 	const struct proposal *p = &c->proposal;
 	const struct bytes record =
 		record_numbered(&c->state, RECORD_PROGRESS, p->number);
+	/* Files from earlier releases do not prove this record. */
+	const struct bytes terms =
+		record_numbered(&c->state, RECORD_COUNT_TERMS, p->number);
 	static const struct option_set NOBODY;
 	enum err e;
 
 	if (!record.data || progress_record_read(&c->progress, record))
 		return refute(c, "the vote record lacks the election's tie "
 				 "order and result");
+	if (terms.data && !count_terms_read(&c->progress, &p->id, terms))
+		return refute(c, "the tie order does not follow from the block "
+				 "that opened voting");
 	if (!c->progress.counted &&
 	    memcmp(&p->election.winners, &NOBODY, sizeof(NOBODY)) == 0)
 		return count(c);
-	c->marks = recount_marks_new(&c->rules, p, &c->progress, contents);
+	c->marks = recount_marks_new(p, &c->progress, contents);
 	if (!c->marks)
 		return refute(c, "the election in the vote record is invalid");
 	e = count(c);
-	if (!e && !recount_marks_match(c->marks, p, &c->progress))
+	if (!e)
+		c->decision = recount_marks_decide(c->marks);
+	if (!e && !c->decision)
 		return refute(c, "the marks on the ballots do not give the "
 				 "certified result");
 	return e;
@@ -307,8 +316,10 @@ static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 	json_put_flag(o, "marks_recounted", c->marks != NULL);
 	if (c->marks)
 		json_put(o, "result",
-			 json_count_result(&c->rules, count_result(c->marks)));
+			 json_count_result(&c->decision->rules,
+					   c->decision->result));
 	expect_labels(o, &c->proposal);
+	election_put_support(o, &c->progress);
 	*out = o;
 	return ERR_OK;
 }
@@ -340,7 +351,7 @@ enum err recount_record(json_t **out, const json_t *file, uint64_t number,
 	json_decref(c->state.records);
 	json_decref(c->closed);
 	json_decref(c->ballots);
-	count_free(c->marks);
+	recount_marks_free(c->marks);
 	genesis_fini(&c->head);
 	free(c);
 	return e;

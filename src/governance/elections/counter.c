@@ -5,7 +5,6 @@
 #include "counting/encoding.h"
 #include "governance/elections/count_job.h"
 #include "governance/elections/progress.h"
-#include "governance/elections/support.h"
 #include "governance/internal.h"
 #include "governance/records/retired.h"
 
@@ -26,8 +25,13 @@ struct unstored {
 	uint8_t data[];
 };
 
+struct queued {
+	uint32_t number;       /* of a proposal in the state `counting` */
+	struct count_job *job; /* Owned; NULL before its first work. */
+};
+
 struct counter {
-	struct count_job *queue; /* Owned; by end of voting, then by number. */
+	struct queued *queue; /* Owned; by end of voting, then by number. */
 	uint32_t length;
 	struct unstored *results; /* Owned. */
 
@@ -52,7 +56,7 @@ static void drop_result(struct counter *c)
 void counter_free(struct counter *c)
 {
 	for (uint32_t i = 0; i < c->length; i++)
-		count_job_fini(&c->queue[i]);
+		count_job_free(c->queue[i].job);
 	while (c->results)
 		drop_result(c);
 	free(c->queue);
@@ -65,11 +69,31 @@ void governance_note_digest(struct governance *g, const struct hash *digest)
 	g->advance.digest = *digest;
 }
 
+void counter_fix_terms(struct governance *g, struct entry *e)
+{
+	const uint64_t minimum =
+		governance_param_global(&g->params, PARAM_ELECTION_MIN_SUPPORT);
+	struct count_terms *terms = &e->progress->terms;
+	struct election_definition d;
+
+	if (terms->apply || !rule_applies(g, PROTOCOL_WINNER_SUPPORT) ||
+	    !contents_election(e, &d))
+		return;
+	terms->apply = true;
+	terms->min_support_bp =
+		(uint16_t)(d.min_support_bp > minimum ? d.min_support_bp
+						      : minimum);
+	pending_progress(g, e);
+}
+
 void counter_open(struct governance *g, struct entry *e)
 {
 	e->progress = mem_alloc(sizeof(*e->progress));
 	e->progress->options = e->p.election.options;
 	progress_draw_tie_order(e->progress, &e->p.id, &g->advance.digest);
+	counter_fix_terms(g, e);
+	if (e->progress->terms.apply)
+		e->progress->terms.opening_block = g->advance.digest;
 	pending_progress(g, e);
 }
 
@@ -91,7 +115,7 @@ void counter_add(struct governance *g, const struct entry *e)
 	     is_before(&e->p, governance_proposal(g, c->queue[at - 1].number));
 	     at--)
 		c->queue[at] = c->queue[at - 1];
-	c->queue[at] = (struct count_job){.number = e->p.number};
+	c->queue[at] = (struct queued){.number = e->p.number};
 }
 
 void counter_begin_block(struct governance *g)
@@ -119,22 +143,8 @@ static void encode_result(struct counter *c, struct entry *e,
 	c->results = mem_resize(u, sizeof(*u) + w.size);
 }
 
-/* SPEC elections 3.5. Restricted actions imply a single seat. */
-static enum proposal_reason rejection_of(const struct count_job *job,
-					 const struct proposal *p,
-					 const struct count_list *winners)
-{
-	if (winners->count == 0)
-		return REASON_NO_WINNER;
-	if (!job->support)
-		return REASON_NONE;
-	return proposal_reason_of(
-		support_verdict(job->support, p, winners->options[0]));
-}
-
 static void declare(struct governance *g, struct entry *e,
-		    const struct count_result *result,
-		    enum proposal_reason reason)
+		    const struct count_decision *decision)
 {
 	struct governance_event event = {
 		.kind = EVENT_COUNTED,
@@ -143,21 +153,40 @@ static void declare(struct governance *g, struct entry *e,
 		.state = e->p.state,
 	};
 
-	if (reason == REASON_NONE)
-		e->progress->winners = result->winners;
+	if (decision->rejection == REASON_NONE)
+		e->progress->winners = decision->result->winners;
 	for (uint32_t i = 0; i < e->progress->winners.count; i++)
 		option_set_put(&e->p.election.winners,
 			       e->progress->winners.options[i], true);
 	e->progress->counted = true;
-	encode_result(g->counter, e, result);
+	e->progress->shortfalls = decision->shortfalls;
+	e->progress->seen_supported = decision->is_supported;
+	encode_result(g->counter, e, decision->result);
 	event.amount = e->progress->winners.count;
 	event_add(g, &event);
-	end_counting(g, e, reason);
+	end_counting(g, e, decision->rejection);
 }
 
 static uint64_t least(uint64_t a, uint64_t b)
 {
 	return a < b ? a : b;
+}
+
+static bool read_ballot(const void *g, struct marked_ballot *out,
+			uint32_t number, uint32_t position)
+{
+	return governance_marked_ballot(g, out, number, position);
+}
+
+static struct count_job *start_job(const struct governance *g,
+				   const struct entry *e)
+{
+	const struct ballot_source source = {e->ballots.count, g, read_ballot};
+	struct election_definition d;
+	const bool is_election = contents_election(e, &d);
+
+	assert(is_election);
+	return count_job_new(&e->p, &d, e->progress, source);
 }
 
 bool counter_work_some(struct governance *g)
@@ -168,28 +197,33 @@ bool counter_work_some(struct governance *g)
 	if (c->served >= running)
 		return false;
 
-	struct count_job *job = &c->queue[c->served];
-	struct entry *e = entry_of(g, job->number);
+	struct queued *q = &c->queue[c->served];
+	struct entry *e = entry_of(g, q->number);
+
+	if (!q->job)
+		q->job = start_job(g, e);
+
 	const uint64_t before = e->progress->work;
 	/* After a restart the job begins at 0, and repeats the work of earlier
 	 * blocks on its way to the target. */
 	const uint64_t target = later(before, c->left / (running - c->served));
-	const struct count_result *result =
-		count_job_run(job, g, least(UNIT_WORK, target - job->work));
+	const struct count_decision *decision = count_job_run(
+		q->job, least(UNIT_WORK, target - count_job_work(q->job)));
+	const uint64_t work = count_job_work(q->job);
 
-	if (!result && job->work < target)
+	if (!decision && work < target)
 		return true;
 	/* A corrupt record could claim more work than the count has. */
-	c->left -= job->work - least(before, job->work);
-	e->progress->work = job->work;
+	c->left -= work - least(before, work);
+	e->progress->work = work;
 	pending_progress(g, e);
-	if (!result) {
+	if (!decision) {
 		c->served++;
 		return true;
 	}
-	declare(g, e, result, rejection_of(job, &e->p, &result->winners));
-	count_job_fini(job);
-	memmove(job, job + 1, (--c->length - c->served) * sizeof(*job));
+	declare(g, e, decision);
+	count_job_free(q->job);
+	memmove(q, q + 1, (--c->length - c->served) * sizeof(*q));
 	return true;
 }
 

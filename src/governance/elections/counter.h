@@ -19,6 +19,9 @@ void counter_free(struct counter *c);
 
 /* Draw the tie order of an election whose voting opens. */
 void counter_open(struct governance *g, struct entry *e);
+/* Fix the minimum support, unless it is fixed or the protocol has none. An
+ * election that was open during the upgrade gets it when voting ends. */
+void counter_fix_terms(struct governance *g, struct entry *e);
 /* Queue an election that has entered the state `counting`. */
 void counter_add(struct governance *g, const struct entry *e);
 

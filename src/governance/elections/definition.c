@@ -30,6 +30,24 @@ struct action_list election_option_actions(const struct election_option *option,
 	return actions;
 }
 
+bool election_option_has(const struct election_option *option,
+			 enum action_kind kind)
+{
+	struct action room[LIMIT_ACTIONS];
+	struct action_list actions = election_option_actions(option, room);
+
+	for (uint32_t i = 0; i < actions.count; i++)
+		if (room[i].kind == kind)
+			return true;
+	return false;
+}
+
+bool election_shows_approval(const struct election_definition *d)
+{
+	return d->method == COUNT_SINGLE || d->method == COUNT_APPROVAL ||
+	       d->default_option != 0 || count_method_is_budget(d->method);
+}
+
 bool election_option_needs_approval(const struct election_option *option)
 {
 	struct action room[LIMIT_ACTIONS];

@@ -39,12 +39,18 @@ struct election_definition {
 	enum election_office office;
 	uint32_t threshold, threshold_delayed;
 
+	/* Raises the network's minimum, and extends it to options without
+	 * actions. */
+	uint32_t min_support_bp;
+
 	uint32_t option_count;
 	struct election_option options[COUNT_OPTIONS_MAX];
 };
 
 /* Decode a layout, which `out` then borrows. Checks only the structure. */
 bool election_read(struct election_definition *out, struct bytes layout);
+/* The first protocol version that accepts a layout. */
+uint32_t election_since(struct bytes layout);
 /* Decode the election of a proposal's actions; false if they are no election.
  */
 bool election_of_actions(struct election_definition *out,
@@ -77,7 +83,12 @@ void election_count_rules(struct count_rules *out,
 			  const struct election_definition *d);
 struct action_list election_option_actions(const struct election_option *option,
 					   struct action room[LIMIT_ACTIONS]);
-/* Whether the option wins only if its own support passes the tally. */
+bool election_option_has(const struct election_option *option,
+			 enum action_kind kind);
+/* Whether a ballot shows which options the voter accepts. A ranking or a score
+ * only compares them. */
+bool election_shows_approval(const struct election_definition *d);
+/* Whether the option has restricted actions. SPEC elections 1.2. */
 bool election_option_needs_approval(const struct election_option *option);
 /* An upper bound on the sum of values[i] over the winners i. Saturates. */
 uint64_t election_winners_bound(const struct election_definition *d,

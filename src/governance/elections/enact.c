@@ -1,6 +1,7 @@
 /* The step from an election's winners to the actions that are executed. */
 #include "governance/elections/enact.h"
 
+#include "governance/elections/support.h"
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
 
@@ -59,7 +60,14 @@ enum err election_check_effects(const struct governance *g,
 		struct err_text why = {""};
 		enum err err = ERR_OK;
 
-		if (actions.count > 0)
+		if (!x->decided && support_is_unclear(d, i) &&
+		    governance_protocol(g, x->height) >=
+			    PROTOCOL_WINNER_SUPPORT)
+			err = err_set(&why, ERR_ACTION_NOT_ALLOWED,
+				      "a payment or an award needs a budget, "
+				      "or the method single, approval, or "
+				      "schulze with a default option");
+		else if (actions.count > 0)
 			err = execute_preview(g, x, &actions, NULL, &why);
 		else if (d->office != OFFICE_NONE && !x->decided)
 			err = registrars_check_accounts(g, &candidate, &why);

@@ -1,6 +1,8 @@
 /* The byte layout of an election's definition. SPEC elections 1.1. */
 #include "governance/elections/definition.h"
 
+#include "base/protocol.h"
+
 #include <stdlib.h>
 
 _Static_assert(COUNT_SINGLE == 0 && COUNT_EQUAL_SHARES == 9,
@@ -42,7 +44,23 @@ bool election_read(struct election_definition *out, struct bytes layout)
 			read_copy(&r, o->account.b, PUBLIC_KEY_BYTES);
 		o->actions = read_blob(&r, layout.size);
 	}
-	return reader_done(&r);
+	out->min_support_bp = 0;
+	if (reader_done(&r))
+		return true;
+	out->min_support_bp = read_u16(&r);
+	return reader_done(&r) && out->min_support_bp > 0;
+}
+
+uint32_t election_since(struct bytes layout)
+{
+	struct election_definition d;
+
+	if (!election_read(&d, layout))
+		return PROTOCOL_ELECTIONS;
+	if (d.min_support_bp > 0)
+		return PROTOCOL_WINNER_SUPPORT;
+	return d.seats > d.option_count ? PROTOCOL_SPARE_SEATS
+					: PROTOCOL_ELECTIONS;
 }
 
 bool election_of_actions(struct election_definition *out,
@@ -80,6 +98,8 @@ static void write_definition(struct writer *w,
 			write_bytes(w, o->account.b, PUBLIC_KEY_BYTES);
 		write_blob(w, o->actions.data, o->actions.size);
 	}
+	if (d->min_support_bp > 0)
+		write_u16(w, (uint16_t)d->min_support_bp);
 }
 
 /* Move the output of a writer on the heap into the arena. */

@@ -66,7 +66,7 @@ void election_summary_read(struct reader *r, struct election_summary *s)
 	read_copy(r, &s->declined, sizeof(s->declined));
 	read_copy(r, &s->winners, sizeof(s->winners));
 	if (!count_method_name(s->method) || s->options == 0 ||
-	    s->options > COUNT_OPTIONS_MAX || s->seats > s->options ||
+	    s->options > COUNT_OPTIONS_MAX || s->seats > COUNT_OPTIONS_MAX ||
 	    s->office > OFFICE_REGISTRARS || !has_valid_sets(s))
 		r->bad = true;
 }

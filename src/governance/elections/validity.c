@@ -2,6 +2,7 @@
  * 1.2. */
 #include "governance/elections/definition.h"
 
+#include "base/protocol.h"
 #include "governance/prose.h"
 
 #include <inttypes.h>
@@ -75,6 +76,9 @@ static enum err check_rules(const struct election_definition *d,
 		return err_set(text, ERR_TOO_LARGE,
 			       "there are %u options; the limit is %u",
 			       d->option_count, COUNT_OPTIONS_MAX);
+	if (d->min_support_bp >= BP_ONE)
+		return err_set(text, ERR_MALFORMED,
+			       "the minimum support must be below 100%%");
 	election_count_rules(&rules, d);
 
 	enum err err = count_check_rules(&rules, text);
@@ -118,14 +122,6 @@ static enum err check_identity(const struct election_definition *d,
 	return ERR_OK;
 }
 
-/* Whether the result shows the weight that is in favour of the winner. */
-static bool measures_support(const struct election_definition *d)
-{
-	return d->seats == 1 &&
-	       (d->method == COUNT_SINGLE || d->method == COUNT_APPROVAL ||
-		d->default_option != 0);
-}
-
 /* The kinds are checked before the form, so that the check never recurses into
  * a nested election. */
 static enum err check_actions(const struct election_definition *d,
@@ -149,7 +145,7 @@ static enum err check_actions(const struct election_definition *d,
 				"the action %s needs a proposal of its own",
 				action_kind_name(kind));
 	}
-	if (!measures_support(d) &&
+	if ((d->seats != 1 || !election_shows_approval(d)) &&
 	    election_option_needs_approval(&d->options[index]))
 		return err_set(
 			text, ERR_MALFORMED,
@@ -323,6 +319,16 @@ enum err election_check_type(const struct election_definition *d,
 			     enum proposal_type type, uint32_t protocol,
 			     struct err_text *text)
 {
+	if (d->min_support_bp > 0 && protocol < PROTOCOL_WINNER_SUPPORT)
+		return err_set(text, ERR_MALFORMED,
+			       "a minimum support requires protocol version "
+			       "%u, but the network runs version %u",
+			       PROTOCOL_WINNER_SUPPORT, protocol);
+	if (d->seats > d->option_count && protocol < PROTOCOL_SPARE_SEATS)
+		return err_set(text, ERR_MALFORMED,
+			       "more seats than options require protocol "
+			       "version %u, but the network runs version %u",
+			       PROTOCOL_SPARE_SEATS, protocol);
 	if (d->office != OFFICE_NONE && type != TYPE_CONSTITUTIONAL)
 		return err_set(text, ERR_ACTION_NOT_ALLOWED,
 			       "an election of the %s needs a proposal of type "

@@ -76,7 +76,8 @@ static bool is_rule_of_all_votes(size_t index)
 {
 	return index == PARAM_HALT_MIN_MS || index == PARAM_VOTE_FIXED_END ||
 	       index == PARAM_VOTE_IGNORE_UNOPPOSED ||
-	       index == PARAM_ELECTION_WORK;
+	       index == PARAM_ELECTION_WORK ||
+	       index == PARAM_ELECTION_MIN_SUPPORT;
 }
 
 /* The rules of constitutional proposals are changed by those alone: a lower
@@ -478,6 +479,8 @@ uint32_t actions_since(const struct action_list *actions)
 
 		if (requires_true(a))
 			needed = PROTOCOL_TRUE_RESULTS;
+		if (a->kind == ACTION_ELECTION)
+			needed = election_since(a->election.definition);
 		if (needed > since)
 			since = needed;
 	}

@@ -192,6 +192,7 @@ static void close_voting(struct governance *g, struct entry *e,
 		reject(g, e, result.verdict, time_ms);
 	} else if (proposal_is_election(&e->p)) {
 		set_state(g, e, STATE_COUNTING);
+		counter_fix_terms(g, e);
 		counter_add(g, e);
 	} else {
 		pass(g, e, time_ms);

@@ -419,6 +419,11 @@ static void flush_progress(struct output *out, struct entry *e)
 	governance_key_vote(&out->key, RECORD_PROGRESS, e->p.number);
 	progress_record_write(&out->w, e->progress);
 	emit(out);
+	if (!e->progress->terms.apply)
+		return;
+	governance_key_vote(&out->key, RECORD_COUNT_TERMS, e->p.number);
+	count_terms_write(&out->w, &e->progress->terms);
+	emit(out);
 }
 
 static void flush_alerts(struct governance *g, struct output *out)

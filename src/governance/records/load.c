@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "governance/accounts/stake.h"
 #include "governance/elections/counter.h"
+#include "governance/elections/progress.h"
 #include "governance/members/records.h"
 #include "governance/records/account_record.h"
 #include "governance/records/runs.h"
@@ -706,6 +707,18 @@ static enum err load_progress(struct governance *g, struct reader *key,
 	return ERR_OK;
 }
 
+static enum err load_count_terms(struct governance *g, struct reader *key,
+				 struct bytes value, struct err_text *text)
+{
+	struct entry *e = entry_of(g, read_u32(key));
+
+	if (!reader_done(key) || !e || !e->progress ||
+	    !count_terms_read(e->progress, &e->p.id, value))
+		return damaged(text,
+			       "the terms of an election's count are invalid");
+	return ERR_OK;
+}
+
 static enum err load_replays(struct governance *g, struct reader *key,
 			     struct bytes value, struct err_text *text)
 {
@@ -812,6 +825,7 @@ enum err governance_load(struct governance *g, struct bytes key,
 		[RECORD_CLOSED] = load_closed,
 		[RECORD_VOTERS] = load_voters,
 		[RECORD_PROGRESS] = load_progress,
+		[RECORD_COUNT_TERMS] = load_count_terms,
 		[RECORD_EDGES] = load_edges,
 		[RECORD_PARAMS] = load_params,
 		[RECORD_GLOBALS] = load_globals,
