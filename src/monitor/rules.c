@@ -354,6 +354,19 @@ static const struct rule RULES[RULE_COUNT] = {
 	.wake = "Page only for an emergency proposal, or if the execution "
 		"window ends before the next working day.",
 },
+[RULE_ELECTION_DOUBTFUL] = {
+	"ElectionDoubtful", SEVERITY_WARNING, .is_public = true,
+	.when = {METRIC_ELECTIONS_DOUBTFUL, TEST_ABOVE, 0},
+	.summary = "An election that is about to take effect may have a "
+		"winner with little support.",
+	.voters = "Under protocol version 9, one vote can win a payment or "
+		"a seat.",
+	.command = "bcai-gov proposal list --state queued",
+	.then = "Check the votes with `bcai-gov election show`. The council "
+		"can veto during the timelock. After a restart, a node reports "
+		"every queued election of version 9. Upgrade to version 10.",
+	.wake = "Notify the council before the timelock ends.",
+},
 [RULE_CHAIN_UNREACHABLE] = {
 	"ChainUnreachable", SEVERITY_WARNING,
 	.when = {METRIC_CHAIN_REACHABLE, TEST_BELOW, 1},

@@ -326,6 +326,10 @@
 	  GAUGE, SECONDS, NONE, \
 	  "How long the oldest unexecuted proposal has been due. 0 if no " \
 	  "proposal is due.") \
+	X(ELECTIONS_DOUBTFUL, "bcai_governance_elections_doubtful", GAUGE, \
+	  NONE, NONE, \
+	  "Number of queued elections that were counted under protocol " \
+	  "version 9 and may have a winner with little support.") \
 	X(DETECTOR_ALERTS, "bcai_detector_alerts_total", COUNTER, NONE, \
 	  DETECTOR, \
 	  "Detector alerts in the blocks that this node applied. Excludes " \

@@ -131,7 +131,9 @@ static void transfer_words(char *out, const struct action_transfer *t)
 			    t->has_token ? 0 : U256_COIN_PLACES);
 	snprintf(out, ACTION_WORDS_BYTES,
 		 "transfer %s %s%s on chain %" PRIu64 " to %s", amount,
-		 t->has_token ? "base units of " : "coins",
+		 t->has_token		    ? "base units of "
+		 : strcmp(amount, "1") == 0 ? "coin"
+					    : "coins",
 		 t->has_token ? token : "", t->chain, to);
 }
 

@@ -75,28 +75,29 @@ void definition_words(char out[ACTION_WORDS_BYTES],
 	struct election_definition d;
 	bool is_valid = election_read(&d, election->definition);
 	const char *method = count_method_name(d.method);
+	const char *plural = d.option_count == 1 ? "" : "s";
 	char budget[DEFINITION_MONEY_BYTES];
 
 	assert(is_valid);
 	definition_money(budget, &d, d.budget);
 	if (count_method_is_budget(d.method))
 		snprintf(out, ACTION_WORDS_BYTES,
-			 "divide a budget of %s among %u projects (method %s)",
-			 budget, d.option_count, method);
+			 "divide a budget of %s among %u project%s (method %s)",
+			 budget, d.option_count, plural, method);
 	else if (d.office == OFFICE_COUNCIL)
 		snprintf(out, ACTION_WORDS_BYTES,
-			 "elect %u of %u candidates as the council (method "
+			 "elect %u of %u candidate%s as the council (method "
 			 "%s): %u must approve to act immediately, %u to act "
 			 "after a delay",
-			 d.seats, d.option_count, method, d.threshold,
+			 d.seats, d.option_count, plural, method, d.threshold,
 			 d.threshold_delayed);
 	else if (d.office == OFFICE_REGISTRARS)
 		snprintf(out, ACTION_WORDS_BYTES,
-			 "elect %u of %u candidates as the registrars (method "
+			 "elect %u of %u candidate%s as the registrars (method "
 			 "%s): %u must approve an act",
-			 d.seats, d.option_count, method, d.threshold);
+			 d.seats, d.option_count, plural, method, d.threshold);
 	else
 		snprintf(out, ACTION_WORDS_BYTES,
-			 "choose %u of %u options (method %s)", d.seats,
-			 d.option_count, method);
+			 "choose %u of %u option%s (method %s)", d.seats,
+			 d.option_count, plural, method);
 }

@@ -23,6 +23,8 @@ libcli_a_SOURCES += \
 	src/cli/elections/show_command.c \
 	src/cli/elections/summary.c \
 	src/cli/elections/summary.h \
+	src/cli/elections/support_text.c \
+	src/cli/elections/support_text.h \
 	src/cli/elections/vote_command.c \
 	src/cli/elections/write_file.c \
 	src/cli/elections/write_file.h \

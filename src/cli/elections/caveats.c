@@ -1,7 +1,9 @@
 #include "cli/elections/caveats.h"
 
+#include "cli/core/names.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
+#include "cli/signing/sign.h"
 #include "governance/proposals/proposal.h"
 
 #include <string.h>
@@ -49,6 +51,9 @@ const char *caveat_of_result(const json_t *o)
 	const uint32_t state =
 		cli_named(json_get_text(o, "state"), proposal_state_name);
 
+	if (json_is_array(json_object_get(o, "payouts")))
+		return "the joint payment failed, so each winner has a "
+		       "separate payment";
 	if (state == STATE_REJECTED)
 		return rejection(o);
 	if (state == STATE_QUEUED && has_too_few_winners(o))
@@ -77,4 +82,64 @@ void caveat_warn_of_amendment(struct cli *cli, const json_t *draft)
 			 "consent again",
 			 show_some(accepted, "candidate"));
 	json_decref(election);
+}
+
+static void warn_of_label(struct cli *cli, const struct election_option *option,
+			  uint32_t number)
+{
+	json_t *label = json_text(option->label.data, option->label.size);
+	json_t *key = json_key(&option->account);
+	const char *name = names_find(cli, json_string_value(key));
+	json_t *named =
+		name && strcmp(name, json_string_value(label)) == 0
+			? NULL
+			: rules_lookup(cli, "member.get",
+				       json_pack("{sO}", "name", label));
+	json_t *candidate = NULL;
+
+	/* The keys also differ after the candidate has replaced a key. */
+	if (named && !json_equal(json_object_get(named, "account"), key))
+		candidate = rules_lookup(cli, "member.get",
+					 json_pack("{sO}", "account", key));
+	if (candidate && !json_equal(json_object_get(named, "account"),
+				     json_object_get(candidate, "account")))
+		cli_note(cli,
+			 "warning: option %u is labelled \"%s\", but its seat "
+			 "would not go to the member with that name",
+			 number, json_string_value(label));
+	json_decref(candidate);
+	json_decref(key);
+	json_decref(named);
+	json_decref(label);
+}
+
+void caveat_warn_of_labels(struct cli *cli, const struct election_definition *d)
+{
+	if (!d->office || cli_signs_offline(cli))
+		return;
+	for (uint32_t i = 0; i < d->option_count; i++)
+		warn_of_label(cli, &d->options[i], i + 1);
+}
+
+void caveat_warn_of_rules(struct cli *cli, const struct election_definition *d)
+{
+	const uint32_t enough = d->seats * (d->seats + 1);
+	uint64_t is_equal = 0;
+	json_t *stats;
+
+	if (d->threshold > d->option_count)
+		cli_note(cli,
+			 "warning: an act needs %u winners, so a list of %s "
+			 "cannot take office; lower --threshold",
+			 d->threshold, show_some(d->option_count, "candidate"));
+	if (d->method != COUNT_STV || d->seats == 1 || cli_signs_offline(cli) ||
+	    !rules_param(cli, "members.equal", &is_equal) || !is_equal)
+		return;
+	stats = rules_lookup(cli, "stats.get", NULL);
+	if (stats && json_get_number(stats, "voters") < enough)
+		cli_note(cli,
+			 "warning: with fewer than %u voters, stv can leave "
+			 "the last seat to the tie order; use --method meek",
+			 enough);
+	json_decref(stats);
 }

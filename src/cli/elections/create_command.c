@@ -3,9 +3,11 @@
 #include "base/numeral.h"
 #include "base/u128.h"
 #include "cli/core/network_rules.h"
+#include "cli/elections/caveats.h"
 #include "cli/elections/count_setup.h"
 #include "cli/elections/form.h"
 #include "cli/elections/marking.h"
+#include "cli/elections/support_text.h"
 #include "cli/governance/proposal.h"
 #include "cli/signing/action_spec.h"
 #include "cli/signing/assets.h"
@@ -61,6 +63,7 @@ static enum err read_numbers(struct creation *c)
 		{"points", &d->points, UINT32_MAX},
 		{"threshold", &d->threshold, LIMIT_COUNCIL},
 		{"threshold-delayed", &d->threshold_delayed, LIMIT_COUNCIL},
+		{"min-support-bp", &d->min_support_bp, BP_ONE - 1},
 		{"token-decimals", &c->token_decimals, TOKEN_DECIMALS_MAX},
 	};
 	uint32_t majority;
@@ -401,8 +404,12 @@ static int create(struct creation *c)
 	submit->actions = (struct action_list){&c->election, 1};
 	if (!e)
 		e = proposal_check_actions(c->cli, submit, &c->text);
-	return e ? cli_fail_code(c->cli, e, c->text.text)
-		 : proposal_send(c->cli, &c->payload);
+	if (e)
+		return cli_fail_code(c->cli, e, c->text.text);
+	support_present(c->cli, &c->definition, NULL);
+	caveat_warn_of_labels(c->cli, &c->definition);
+	caveat_warn_of_rules(c->cli, &c->definition);
+	return proposal_send(c->cli, &c->payload);
 }
 
 static int cmd_ELECTION_CREATE(struct cli *cli)
@@ -468,6 +475,9 @@ static const struct cli_option OPTIONS[] = {
 	{"threshold-delayed", "N", false,
 	 "Winners who must approve a delayed council act (default: a majority "
 	 "of the seats, at most --threshold)"},
+	{"min-support-bp", "N", false,
+	 "Share of the votes that every winner must exceed, in basis points. "
+	 "It can only raise election.min_support_bp"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END,

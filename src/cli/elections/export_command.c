@@ -240,6 +240,9 @@ static int export_ballots(struct export_job *x)
 			"the node's ballots are incomplete or do not give the "
 			"ledger's result; nothing was written",
 			"try again, or use another node");
+	if (json_is_array(json_object_get(x->election->state, "unsupported")))
+		cli_note(x->cli, "the file lists the options that lacked "
+				 "support as withdrawn");
 	if (caveat)
 		cli_note(x->cli, "result on the ledger: %s", caveat);
 	return save(x);

@@ -168,10 +168,8 @@ enum err marking_read(struct marks *out, const struct election_definition *d,
 			       &(struct count_ballot){1, out->list, out->count},
 			       text))
 		return ERR_USAGE;
-	for (size_t i = 0; i < out->count; i++) {
-		if (out->list[i].value > 0)
-			return ERR_OK;
-	}
+	if (out->count > 0)
+		return ERR_OK;
 	return err_set(text, ERR_USAGE, "the ballot supports no option");
 }
 

@@ -455,6 +455,23 @@ static bool is_tie_of_winners(const json_t *result, const json_t *round)
 	return true;
 }
 
+/* Whether the rounds from `r` on exclude all candidates without votes, so that
+ * their order has no effect. The last of these rounds has no tie. */
+static bool excludes_all_without_votes(const json_t *result, size_t r)
+{
+	for (;; r++) {
+		const json_t *round = item(result, "rounds", r);
+
+		if (strcmp(json_get_text(round, "step"), "exclude") != 0 ||
+		    fixed_point(json_object_get(round, "amount")) > 0 ||
+		    fixed_point(item(round, "votes",
+				     json_get_number(round, "option") - 1)) > 0)
+			return false;
+		if (!*json_get_text(round, "tie"))
+			return true;
+	}
+}
+
 json_t *result_warnings(const json_t *result)
 {
 	json_t *warnings = json_array();
@@ -464,7 +481,8 @@ json_t *result_warnings(const json_t *result)
 		const json_t *round = item(result, "rounds", r);
 
 		if (strcmp(json_get_text(round, "tie"), "order") == 0 &&
-		    !is_tie_of_winners(result, round) && ties++ == 0)
+		    !is_tie_of_winners(result, round) &&
+		    !excludes_all_without_votes(result, r) && ties++ == 0)
 			first = r + 1;
 	}
 	if (ties)

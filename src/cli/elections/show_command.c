@@ -3,6 +3,7 @@
 #include "cli/elections/marking.h"
 #include "cli/elections/result.h"
 #include "cli/elections/summary.h"
+#include "cli/elections/support_text.h"
 #include "cli/governance/tally.h"
 
 #include <string.h>
@@ -73,6 +74,7 @@ static void show_election(struct cli *cli, const json_t *view)
 	tally_show_headline(cli, proposal);
 	tally_show_contents(cli, proposal,
 			    json_object_get(election, "consents"));
+	summary_show_support_rules(cli, proposal, election);
 	show_tie_order(order);
 	putchar('\n');
 	if (json_is_array(order))
@@ -85,6 +87,7 @@ static void show_election(struct cli *cli, const json_t *view)
 		puts("result   the node did not return the rounds; try again, "
 		     "or see the winners with `tally`");
 	}
+	summary_show_support(proposal, election);
 	summary_show_status(election);
 	if (strcmp(json_get_text(election, "state"), "voting") == 0)
 		printf("vote     bcai-gov election vote %s\n",
@@ -113,6 +116,7 @@ static int show(struct cli *cli, struct fetched_election *e)
 			json_put(
 				json_array_get(view, i), "state",
 				json_cstring(json_get_text(e->state, "state")));
+		support_add_columns(view, e->state);
 	}
 	json_decref(result);
 	return cli_emit(cli, view, show_election);

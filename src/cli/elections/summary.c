@@ -6,6 +6,7 @@
 #include "cli/elections/fetch.h"
 #include "cli/elections/marking.h"
 #include "cli/elections/result.h"
+#include "cli/elections/support_text.h"
 #include "cli/signing/action_spec.h"
 #include "cli/signing/election_text.h"
 #include "cli/signing/payload.h"
@@ -36,6 +37,27 @@ bool summary_show_definition(struct cli *cli, const json_t *proposal,
 		election_print(stdout, cli, &d, consents);
 	arena_fini(&arena);
 	return is_election;
+}
+
+void summary_show_support_rules(struct cli *cli, const json_t *proposal,
+				const json_t *state)
+{
+	struct election_definition d;
+	struct arena arena;
+
+	if (read_definition(&d, &arena, proposal))
+		support_print_rules(stdout, cli, &d, state);
+	arena_fini(&arena);
+}
+
+void summary_show_support(const json_t *proposal, const json_t *state)
+{
+	struct election_definition d;
+	struct arena arena;
+
+	support_show_outcome(read_definition(&d, &arena, proposal) ? &d : NULL,
+			     state);
+	arena_fini(&arena);
 }
 
 void summary_show_status(const json_t *o)
@@ -112,14 +134,20 @@ static void show_warnings(const json_t *warnings)
 }
 
 /* Only the rounds show a tie or the work limit. */
-static void warn_of_count(struct cli *cli, uint64_t number, bool has_winners)
+static void show_count_remarks(struct cli *cli, const json_t *o,
+			       bool has_winners)
 {
+	const uint64_t number = json_get_number(o, "proposal");
 	json_t *election = election_lookup_counted(cli, number);
 	json_t *warnings = result_warnings(json_object_get(election, "result"));
 
 	if (!election && has_winners)
 		puts("ties     unknown: the node returned no valid rounds");
+	if (election)
+		support_show_outcome(definition_of(cli, number), election);
 	show_warnings(warnings);
+	summary_show_status(json_object_get(election, "payouts") ? election
+								 : o);
 	json_decref(warnings);
 	json_decref(election);
 }
@@ -141,12 +169,16 @@ void summary_show_outcome(struct cli *cli, const json_t *o)
 			     read_definition(&d, &arena, o) ? &d : NULL);
 		arena_fini(&arena);
 	}
-	if (!cli)
+	if (!cli) {
+		summary_show_support(o, o);
 		show_warnings(json_object_get(o, "warnings"));
-	else if (json_is_array(winners) ||
-		 strcmp(json_get_text(o, "state"), "rejected") == 0)
-		warn_of_count(cli, number, json_is_array(winners));
-	summary_show_status(o);
+		summary_show_status(o);
+	} else if (json_is_array(winners) ||
+		   strcmp(json_get_text(o, "state"), "rejected") == 0) {
+		show_count_remarks(cli, o, json_is_array(winners));
+	} else {
+		summary_show_status(o);
+	}
 	printf("details  bcai-gov election show %" PRIu64 "\n", number);
 }
 

@@ -27,4 +27,10 @@ const char *summary_ballot(struct cli *cli, const json_t *subject,
 /* The same as a callback for a table's column. */
 const char *summary_ballot_cell(struct cli *cli, const json_t *row);
 
+/* Print the support that winners need; and the options that lacked it, with the
+ * separate payments. `state` is a result of election.get. */
+void summary_show_support_rules(struct cli *cli, const json_t *proposal,
+				const json_t *state);
+void summary_show_support(const json_t *proposal, const json_t *state);
+
 #endif

@@ -2,8 +2,10 @@
  * definition that has been verified against the proposal's id. */
 #include "base/hex.h"
 #include "cli/core/network_rules.h"
+#include "cli/elections/caveats.h"
 #include "cli/elections/fetch.h"
 #include "cli/elections/marking.h"
+#include "cli/elections/support_text.h"
 #include "cli/signing/sign.h"
 
 #include <string.h>
@@ -29,14 +31,10 @@ static int present(struct cli *cli, const struct fetched_election *e)
 static void warn_of_withdrawn(struct cli *cli, const struct fetched_election *e,
 			      const struct marks *marks)
 {
-	json_t *state, *number;
+	const json_t *number;
 	size_t i;
 
-	if (!e->definition.office || cli_signs_offline(cli))
-		return;
-	state = rules_lookup(cli, "election.get",
-			     cli_params_number("proposal", e->proposal.number));
-	json_array_foreach (json_object_get(state, "withdrawn"), i, number) {
+	json_array_foreach (json_object_get(e->state, "withdrawn"), i, number) {
 		for (size_t m = 0; m < marks->count; m++) {
 			const uint32_t option = marks->list[m].option;
 			const struct bytes label =
@@ -50,7 +48,6 @@ static void warn_of_withdrawn(struct cli *cli, const struct fetched_election *e,
 					 (const char *)label.data);
 		}
 	}
-	json_decref(state);
 }
 
 static void echo(const struct election_definition *d, uint32_t choice,
@@ -101,6 +98,18 @@ static int vote(struct cli *cli, struct fetched_election *e)
 			ballot.proposal, marking_usage(&e->definition));
 		return cli_fail_with(cli, ERR_USAGE, text.text, hint.text);
 	}
+	if (ballot.choice == CHOICE_FOR && ballot.marks.size == 0) {
+		cli_note(cli, "all values are 0, so the ballot is blank; "
+			      "--none opposes the election");
+		ballot.choice = CHOICE_ABSTAIN;
+		marks.count = 0;
+	}
+	if (!cli_signs_offline(cli))
+		e->state = rules_lookup(
+			cli, "election.get",
+			cli_params_number("proposal", ballot.proposal));
+	support_present(cli, &e->definition, e->state);
+	caveat_warn_of_labels(cli, &e->definition);
 	if (cli->format == FORMAT_TABLE) {
 		echo(&e->definition, ballot.choice, &marks);
 		warn_of_withdrawn(cli, e, &marks);

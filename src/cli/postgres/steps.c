@@ -177,7 +177,9 @@
 	" o ->> 'label', o ->> 'description', (o ->> 'cost')::numeric," \
 	" o ->> 'account', o -> 'actions'," \
 	" (SELECT c ->> 'consent' FROM jsonb_array_elements(j -> 'consents') c" \
-	" WHERE c -> 'option' = to_jsonb(n)), j -> 'withdrawn' @> to_jsonb(n)," \
+	" WHERE c -> 'option' = to_jsonb(n)), j -> 'withdrawn' @> to_jsonb(n)" \
+	" OR j @> jsonb_build_object('unsupported'," \
+	" jsonb_build_array(jsonb_build_object('option', n)))," \
 	" (j #> '{result,totals}' ->> (n::integer - 1))::numeric," \
 	" nullif(j -> 'winners', 'null') @> to_jsonb(n)" \
 	ROWS ", jsonb_array_elements(j #> '{definition,options}')" \

@@ -37,6 +37,8 @@ static void print_rules(FILE *out, const struct election_definition *d)
 	if (d->points)
 		fprintf(out, ", %s for each voter",
 			show_some(d->points, "point"));
+	if (d->min_support_bp)
+		fprintf(out, ", support above %s", show_bp(d->min_support_bp));
 	if (d->stop_at_first_misfit)
 		fputs(", stops at the first project that does not fit", out);
 	if (d->office)

@@ -567,7 +567,9 @@ static void stage_transfer(struct change *out, const struct action_transfer *t)
 	snprintf(out->what, sizeof(out->what), "treasury on chain %" PRIu64,
 		 t->chain);
 	snprintf(out->from, sizeof(out->from), "%s %s%s", amount,
-		 t->has_token ? "base units of " : "coins",
+		 t->has_token		    ? "base units of "
+		 : strcmp(amount, "1") == 0 ? "coin"
+					    : "coins",
 		 t->has_token ? token : "");
 	snprintf(out->to, sizeof(out->to), "%s", to);
 	snprintf(out->when, sizeof(out->when), "when executed on the chain");

@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/span.h"
 #include "bridge/bridge.h"
+#include "governance/elections/progress.h"
 #include "governance/query/index.h"
 #include "node/driver/clocks.h"
 #include "node/sync/sync.h"
@@ -37,7 +38,7 @@ static void read_executions(struct node *n, struct readings *out)
 	struct index_place place = {0, 0};
 	struct index_walk walk;
 	uint64_t oldest_ms = now_ms;
-	uint32_t count = 0;
+	uint32_t count = 0, doubtful = 0;
 
 	index_begin(&walk, governance_index(g), &queued, &place);
 	while (index_next(&walk, &place)) {
@@ -51,10 +52,12 @@ static void read_executions(struct node *n, struct readings *out)
 						: p->execute_after_ms;
 
 		count += due_ms <= now_ms;
+		doubtful += governance_election_is_doubtful(g, p->number);
 		if (due_ms < oldest_ms)
 			oldest_ms = due_ms;
 	}
 	readings_set(out, METRIC_EXECUTIONS_DUE, count);
+	readings_set(out, METRIC_ELECTIONS_DOUBTFUL, doubtful);
 	readings_set(out, METRIC_EXECUTION_OLDEST,
 		     seconds_of(now_ms - oldest_ms));
 }

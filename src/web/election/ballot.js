@@ -12,6 +12,7 @@ import { optionDetails } from "./details.js";
 import { MarkSheet } from "./mark-sheet.js";
 import { marksList } from "./marks.js";
 import { electionRules } from "./rules.js";
+import { supportWarning } from "./support.js";
 
 /** @import { Proposal, Standing } from "../lib/answers.js" */
 /** @import { Format } from "../parts/ballot.js" */
@@ -70,13 +71,14 @@ export async function electionFormat(shown) {
 		missing: "mark.choose",
 		lent: (standing) => [lentNotices(standing), delegateBallots(standing)],
 		describe: (marks) => marksList(definition, marks),
-		rules: () => electionRules(definition),
+		rules: () => electionRules(definition, shown),
 		controls(name, marks = []) {
 			const consents = definition.office ? new ConsentNotes(shown) : null;
 			const about = (/** @type {number} */ option) =>
 				h("div", "stack", consents?.noteFor(option), details(option));
 			const sheet = new MarkSheet(shown, definition, about, marks);
 			if (consents) sheet.prepend(consents);
+			sheet.prepend(supportWarning(definition) || "");
 			return controls(name, sheet);
 		},
 	};

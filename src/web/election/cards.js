@@ -15,6 +15,7 @@ import { contenders, labelList } from "./figures.js";
 import { optionList, optionsTitle } from "./option-list.js";
 import { ElectionOutcome, hasClosed, provenOutcome } from "./outcome.js";
 import { electionRules, tieOrder } from "./rules.js";
+import { payoutList } from "./support.js";
 import { winnerList } from "./winners.js";
 
 /** @import { Proposal, Standing } from "../lib/answers.js" */
@@ -39,7 +40,8 @@ function effectNotice({ proposal }, definition) {
 		const state = hasTooFew && value.state === "queued" ? "impossible" : `${value?.state}`;
 		const text = term("effect", state, "");
 		const tone = { queued: "info", executed: "plain" }[state] ?? "bad";
-		fill(place, text && notice(tone, h("p", "", text, " ", affectedPage(definition))));
+		const payouts = payoutList(definition, value?.payouts ?? []);
+		fill(place, payouts || (text && notice(tone, h("p", "", text, " ", affectedPage(definition)))));
 	}
 	prove().catch(() => null);
 	return place;
@@ -86,7 +88,7 @@ export async function electionCards(shown, standing, query) {
 			card(
 				"rules",
 				t("elect.rules"),
-				electionRules(definition),
+				electionRules(definition, shown),
 				h("div", "", result && fold(title, options), tieOrder(shown, definition)),
 			),
 		],
@@ -100,8 +102,9 @@ export async function electionRecord(shown, minHeight) {
 	if (!outcome) throw new CheckFailed("election", "the result differs from the ledger");
 	return [
 		h("h3", "", t("election.title")),
-		electionRules(definition),
+		electionRules(definition, shown),
 		quiet(rich("count.contenders", { names: labelList(outcome, contenders(outcome)) })),
 		(await renderer(shown, true))(outcome),
+		payoutList(definition, outcome.payouts),
 	];
 }

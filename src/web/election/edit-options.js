@@ -2,12 +2,14 @@
 import { fill, focusOn, h } from "../lib/dom.js";
 import { parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
+import { hasWinnerSupport } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
 import { changed } from "../parts/autosave.js";
 import { button, fold, quiet, row } from "../parts/basics.js";
 import { ActionList, allowsKind, kindsFor } from "../parts/editor.js";
 import { field, input, readText, textarea, tick } from "../parts/form.js";
 import { OPTIONS_MAX } from "../protocol/marks.js";
+import { PLAIN_KINDS } from "./support.js";
 
 /** @import { Action } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
@@ -19,8 +21,6 @@ import { OPTIONS_MAX } from "../protocol/marks.js";
 
 const LABEL_BYTES = 200;
 const DESCRIPTION_BYTES = 2048;
-/** The kinds of action that run whenever their option wins. */
-const PLAIN_KINDS = ["transfer", "text", "reputation"];
 
 /** @param {string} name @param {number} [value] 0 leaves the field empty */
 export const wholeInput = (name, value) =>
@@ -200,10 +200,13 @@ export function choiceFields(context, draft) {
 				.filter(({ isDefault }) => method === "schulze" && isDefault.checked);
 			if (second || fallback?.actions.value.length)
 				throw new Mistake("elect.badDefault", {}, (second ?? fallback).isDefault);
-			const hasMajority = seats === 1 && (fallback || ["single", "approval"].includes(method));
+			const showsApproval = fallback || ["single", "approval"].includes(method);
+			const hasMajority = seats === 1 && showsApproval;
+			const mayPay = showsApproval || !hasWinnerSupport();
 			const options = list.read((editor) => {
 				const option = editor.read(type);
-				if (!hasMajority && option.actions.some(({ kind }) => !PLAIN_KINDS.includes(kind)))
+				const plain = mayPay ? PLAIN_KINDS : ["text"];
+				if (!hasMajority && option.actions.some(({ kind }) => !plain.includes(kind)))
 					throw new Mistake("elect.needsMajority", {}, editor.label);
 				return option;
 			});

@@ -1,8 +1,11 @@
 // The fields that define an election: its method, its rules and its options.
 import { fill, h } from "../lib/dom.js";
+import { decimal, parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
+import { hasWinnerSupport } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
-import { fold, link, quiet } from "../parts/basics.js";
+import { fold, link } from "../parts/basics.js";
+import { numberInput } from "../parts/editor.js";
 import { field, tick } from "../parts/form.js";
 import { OPTIONS_MAX } from "../protocol/marks.js";
 import { budgetFields } from "./edit-budget.js";
@@ -22,6 +25,8 @@ import { choiceFields, readWhole, wholeInput } from "./edit-options.js";
 
 const METHODS_SHOWN = 3;
 const OFFICE_SEATS_MAX = 32;
+const PERCENT_PLACES = 2;
+const MINIMUM_MAX_BP = 9999;
 const VALUE_MAX = 2 ** 32 - 1;
 
 /** The first method of each purpose is its default. */
@@ -61,6 +66,15 @@ export function electionEditor(context, wanted, draft) {
 	return Object.hasOwn(PURPOSES, purpose) ? new ElectionEditor(context, purpose, draft) : undefined;
 }
 
+/** @param {HTMLInputElement} control */
+function readMinimum(control) {
+	if (!control.value.trim()) return {};
+	const bp = parseDecimal(control.value, PERCENT_PLACES);
+	if (!bp || bp > MINIMUM_MAX_BP)
+		throw new Mistake("elect.amount", { most: decimal(MINIMUM_MAX_BP, PERCENT_PLACES) }, control);
+	return { min_support_bp: Number(bp) };
+}
+
 export class ElectionEditor extends HTMLElement {
 	/** @param {Context} context @param {Purpose} purpose @param {Election} [draft] */
 	constructor(context, purpose, draft) {
@@ -79,6 +93,7 @@ export class ElectionEditor extends HTMLElement {
 			max_score: wholeInput("max_score", draft?.max_score || 5),
 			points: wholeInput("points", draft?.points || (purpose === "budget" ? 0 : 10)),
 			max_choices: wholeInput("max_choices", draft?.max_choices),
+			minimum: numberInput("min_support", draft?.min_support_bp, PERCENT_PLACES),
 			stop: h("input", { type: "checkbox", name: "stop", checked: draft?.stop_at_first_misfit }),
 		};
 		this.draw(methods);
@@ -101,7 +116,7 @@ export class ElectionEditor extends HTMLElement {
 
 	/** @param {string[]} methods */
 	draw(methods) {
-		const { seats, max_score, points, max_choices, stop } = this.controls;
+		const { seats, max_score, points, max_choices, minimum, stop } = this.controls;
 		const list = (/** @type {string[]} */ some) =>
 			h("div", "choices methods", some.map((each) => this.methodChoice(each)));
 		const more = fold(t("elect.moreMethods"), list(methods.slice(METHODS_SHOWN)));
@@ -121,7 +136,7 @@ export class ElectionEditor extends HTMLElement {
 			field(t("elect.points"), points, this.purpose === "budget" && t("elect.pointsHint")),
 			field(t("elect.maxChoices"), max_choices, t("elect.maxChoicesHint")),
 			tick(stop, t("elect.stop")),
-			quiet(t("elect.noMinimum")),
+			field(t("elect.minimum"), minimum, t("elect.minimumHint")),
 			this.fields.rules,
 		);
 	}
@@ -136,6 +151,7 @@ export class ElectionEditor extends HTMLElement {
 			points: ["points", "greedy"].includes(method),
 			max_choices: method !== "single",
 			stop: method === "greedy",
+			minimum: hasWinnerSupport(),
 		};
 	}
 
@@ -157,7 +173,8 @@ export class ElectionEditor extends HTMLElement {
 		if (method === "irv" && seats > 1) throw new Mistake("elect.oneSeat", {}, controls.seats);
 		const own = this.fields.read({ type, method, seats });
 		const count = own.options.length;
-		if (seats > count) throw new Mistake("elect.tooManySeats", { count }, controls.seats);
+		if (seats > count && !hasWinnerSupport())
+			throw new Mistake("elect.tooManySeats", { count }, controls.seats);
 		return [
 			{
 				kind: "election",
@@ -167,6 +184,7 @@ export class ElectionEditor extends HTMLElement {
 				points: rule("points", VALUE_MAX, method === "greedy" ? 0 : undefined),
 				max_choices: rule("max_choices", count, 0),
 				stop_at_first_misfit: this.used().stop && controls.stop.checked,
+				...readMinimum(controls.minimum),
 				...own,
 			},
 		];

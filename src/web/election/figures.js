@@ -42,7 +42,7 @@ export function labelList(outcome, options) {
 
 /** The options that took part in the count, winners first.
  * @param {Outcome} outcome */
-export const contenders = ({ definition, winners, withdrawn }) =>
+export const contenders = ({ definition, winners, withdrawn, unsupported }) =>
 	[...new Set([...winners, ...definition.options.map((_, i) => i + 1)])].filter(
-		(option) => !withdrawn.includes(option),
+		(option) => !withdrawn.includes(option) && !unsupported.some((each) => each.option === option),
 	);

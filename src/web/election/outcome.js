@@ -15,6 +15,7 @@ import { provenProposal } from "../protocol/proven.js";
 /** @import { Proposal } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
 /** @import { Proven } from "../parts/tally.js" */
+/** @import { Payout, Shortfall } from "../protocol/election-result.js" */
 /** @import { Election } from "../protocol/election.js" */
 
 /** @typedef {{round: number, step: string, reason: string, option: number | null,
@@ -25,6 +26,7 @@ import { provenProposal } from "../protocol/proven.js";
 /** `result` is null without a count, and while the node lacks the rounds.
  * @typedef {{definition: Election, state: string, tally: NonNullable<Proven["tally"]>,
  *	counted: boolean, winners: number[], withdrawn: number[], tieOrder: number[],
+ *	unsupported: Shortfall[], payouts: Payout[],
  *	result: Result | null, time_ms: number}} Outcome */
 /** @typedef {Outcome & {result: Result}} Count */
 
@@ -68,6 +70,8 @@ export async function provenOutcome(shown, definition, minHeight) {
 		counted,
 		winners: progress.winners ?? [],
 		withdrawn: progress.withdrawn,
+		unsupported: progress.unsupported,
+		payouts: progress.payouts,
 		tieOrder: progress.tie_order ?? [],
 		result,
 		time_ms,

@@ -2,7 +2,7 @@
 import { completeCalls } from "../lib/chain-actions.js";
 import { h } from "../lib/dom.js";
 import { Mistake } from "../lib/mistake.js";
-import { ask } from "../lib/session.js";
+import { ask, session } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
 import { asset, balanceOf, money } from "../parts/assets.js";
 import { notice } from "../parts/basics.js";
@@ -11,6 +11,7 @@ import { problem } from "../parts/problem.js";
 import { encodeActions } from "../protocol/actions.js";
 import { optionList, optionsTitle } from "./option-list.js";
 import { electionRules } from "./rules.js";
+import { supportWarning } from "./support.js";
 
 /** @import { Action } from "../lib/answers.js" */
 /** @import { Election } from "../protocol/election.js" */
@@ -39,6 +40,17 @@ async function lowFunds({ options, budget, decimals, asset_decimals }) {
 	return notice("warn", h("p", "", rich("elect.lowFunds", { amount })));
 }
 
+/** @param {Election} definition */
+function advice({ method, seats, threshold, office, options }) {
+	const enough = seats * (seats + 1);
+	const isSmall = session.oneVoteEach && seats > 1 && session.voters < enough;
+	return [
+		method === "stv" && isSmall && notice("warn", t("elect.useMeek", { voters: enough })),
+		office === "registrars" && notice("info", t("elect.probation")),
+		threshold > options.length && notice("warn", t("effect.tooFew", { count: threshold })),
+	];
+}
+
 /** The form checks each option, but not the limits on all options together. The
  * node refuses a definition that exceeds them as an invalid parameter.
  * @param {{name: string}} error */
@@ -58,5 +70,6 @@ export async function electionPreview(definition, type) {
 		lowFunds(definition),
 	]);
 	const heading = h("h3", "", optionsTitle(definition));
-	return h("div", "stack", electionRules(definition), heading, options, error && refusal(error), funds);
+	const problems = [error && refusal(error), funds, supportWarning(definition), advice(definition)];
+	return h("div", "stack", electionRules(definition), heading, options, problems);
 }

@@ -8,6 +8,7 @@ import { problem } from "../parts/problem.js";
 import { provenElection } from "../protocol/election-result.js";
 import { cost } from "./cost.js";
 import { lazyFold } from "./shapes.js";
+import { supportRules } from "./support.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 /** @import { Election } from "../protocol/election.js" */
@@ -23,8 +24,8 @@ const officeRules = ({ office, threshold, threshold_delayed }) =>
 			: t("register.rule", { count: threshold }),
 	);
 
-/** @param {Election} definition */
-export function electionRules(definition) {
+/** @param {Election} definition @param {Proposal} [shown] absent in a preview */
+export function electionRules(definition, shown) {
 	const { method, office, budget, options, default_option } = definition;
 	const ifSet = (/** @type {number} */ value) => value > 0 && decimal(value);
 	return [
@@ -39,7 +40,7 @@ export function electionRules(definition) {
 			[t("elect.stop"), definition.stop_at_first_misfit && t("yes")],
 			[t("elect.default"), default_option !== null && said(options[default_option - 1].label)],
 		),
-		definition.seats !== 1 && !default_option && quiet(t("elect.noMinimum")),
+		supportRules(definition, shown),
 		officeRules(definition),
 	];
 }

@@ -2,8 +2,9 @@
 import { h } from "../lib/dom.js";
 import { rich, t, term } from "../lib/words.js";
 import { notice, quiet, said } from "../parts/basics.js";
-import { label, labelList, votes } from "./figures.js";
+import { label, labelList, scaled, votes } from "./figures.js";
 import { cost } from "./cost.js";
+import { shortfallList } from "./support.js";
 
 /** @import { Child } from "../lib/dom.js" */
 /** @import { Count, Outcome, Round } from "./outcome.js" */
@@ -34,11 +35,20 @@ function reasonForWin(count, round, option) {
 	}
 }
 
+/** Whether these rounds begin by excluding all candidates without votes. The last of those
+ * exclusions has no tie. @param {Round[]} rounds @returns {boolean} */
+function excludeAllWithoutVotes([round, ...later]) {
+	if (round?.step !== "exclude" || !round.option) return false;
+	if (scaled(round.amount ?? "0") || scaled(round.votes?.[round.option - 1] ?? "0")) return false;
+	return !round.tie || excludeAllWithoutVotes(later);
+}
+
 /** Whether the tie order may have changed the winners. Equal totals among winners alone,
  * or among losers alone, affect only the order of the list, unless a loser ends the count.
  * @param {Outcome} outcome @param {Round} round */
-function isDrawn({ definition, result }, { tie, option, reason }) {
+function isDrawn({ definition, result }, { round, tie, option, reason }) {
 	if (!result || tie !== "order") return false;
+	if (excludeAllWithoutVotes(result.rounds.slice(round - 1))) return false;
 	const { totals, winners } = result;
 	if (reason === "over-budget" && definition.stop_at_first_misfit) return true;
 	if (!totals || !option || reason === "best-value") return true;
@@ -75,6 +85,7 @@ function remarks(outcome) {
 			notice("bad", t("effect.tooFew", { count: definition.threshold })),
 		withdrawn.length > 0 &&
 			quiet(rich("count.withdrawn", { names: labelList(outcome, withdrawn) })),
+		shortfallList(definition, outcome.unsupported),
 		result?.rounds.some((round) => isDrawn(outcome, round)) &&
 			notice("info", h("p", "", rich("count.tie", { names: labelList(outcome, tieOrder) }))),
 		result?.bounded && notice("warn", t("count.bounded")),

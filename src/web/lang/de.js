@@ -879,6 +879,7 @@ const phrases = {
 	"rule.register.exclude_delay_ms": "Frist vor einem Ausschluss",
 	"rule.register.appeal_ms": "Einspruchsfrist",
 	"rule.invitation.expiry_ms": "Gültigkeit einer Einladung",
+	"rule.election.min_support_bp": "Mindestunterstützung für Kandidierende und Projekte",
 	"rule.register.probation_ms": "Frist, bis Änderungen der Mitgliedschaft bei Abstimmungen über das Register zählen",
 	"rule.register.contested_delay_ms": "Einspruchsfrist bei wiederholtem Schlüsselaustausch",
 	"rule.invitation.may_vote": "Eingeladene können an laufenden Abstimmungen teilnehmen",

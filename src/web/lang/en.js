@@ -878,6 +878,7 @@ const phrases = {
 	"rule.register.exclude_delay_ms": "Notice of an exclusion",
 	"rule.register.appeal_ms": "Time to appeal",
 	"rule.invitation.expiry_ms": "Validity of an invitation",
+	"rule.election.min_support_bp": "Minimum support for candidates and projects",
 	"rule.register.probation_ms": "Time until changes of membership count in votes on the register",
 	"rule.register.contested_delay_ms": "Time to appeal against a repeated key replacement",
 	"rule.invitation.may_vote": "Invited people can join open votes",

@@ -879,6 +879,7 @@ const phrases = {
 	"rule.register.exclude_delay_ms": "Preaviso de exclusión",
 	"rule.register.appeal_ms": "Plazo de recurso",
 	"rule.invitation.expiry_ms": "Vigencia de una invitación",
+	"rule.election.min_support_bp": "Apoyo mínimo para candidaturas y proyectos",
 	"rule.register.probation_ms": "Plazo hasta que los cambios de miembros cuentan en votaciones sobre el registro",
 	"rule.register.contested_delay_ms": "Plazo de recurso contra una sustitución de clave repetida",
 	"rule.invitation.may_vote": "Los invitados pueden sumarse a votaciones abiertas",

@@ -879,6 +879,7 @@ const phrases = {
 	"rule.register.exclude_delay_ms": "Préavis d’exclusion",
 	"rule.register.appeal_ms": "Délai de recours",
 	"rule.invitation.expiry_ms": "Validité d’une invitation",
+	"rule.election.min_support_bp": "Soutien minimal des candidatures et des projets",
 	"rule.register.probation_ms": "Délai avant que les changements de membres comptent dans les scrutins sur le registre",
 	"rule.register.contested_delay_ms": "Délai de recours contre un remplacement de clé redemandé",
 	"rule.invitation.may_vote": "Les personnes invitées peuvent rejoindre les scrutins ouverts",

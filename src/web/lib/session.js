@@ -27,6 +27,8 @@ const PROTOCOL_ELECTORATES = 9;
 /** A halt extends running deadlines: SPEC governance 19. */
 const PROTOCOL_HALT_EXTENSION = 9;
 const PROTOCOL_ELECTIONS = 9;
+/** Minimum support, and more seats than options: SPEC elections 4. */
+const PROTOCOL_WINNER_SUPPORT = 10;
 
 export const session = {
 	/** Set before any page is shown. */
@@ -50,6 +52,7 @@ export const hasKeyRecovery = since(PROTOCOL_KEY_RECOVERY);
 export const hasElectorates = since(PROTOCOL_ELECTORATES);
 export const hasChainRepairs = since(PROTOCOL_CHAIN_REPAIRS);
 export const hasElections = since(PROTOCOL_ELECTIONS);
+export const hasWinnerSupport = since(PROTOCOL_WINNER_SUPPORT);
 export const hasHaltExtension = since(PROTOCOL_HALT_EXTENSION);
 
 /** Calls an RPC method. The result is not verified. A call need not wait for

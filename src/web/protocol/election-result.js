@@ -3,7 +3,7 @@
 import { concat, fixed, Reader, toHex, unsigned, varint } from "./bytes.js";
 import { checking, demand } from "./errors.js";
 import { hash } from "./hash.js";
-import { atMost } from "./protobuf.js";
+import { atMost, named } from "./protobuf.js";
 import { decodeProposal, recordKey } from "./records.js";
 
 /** @import { Bytes, Integer } from "./bytes.js" */
@@ -29,18 +29,44 @@ const WEIGHT_UNITS = {
 	hybrid: ["weight", 16],
 };
 
+const SHORTFALLS = named(["tally", "majority", "minimum", "cost", "allowance", "recounts"]);
+const PAYOUTS = named(["pending", "paid", "unpaid", "unknown"]);
+
+/** @typedef {{option: number, reason: string, support: bigint, voted: bigint}} Shortfall */
+/** @typedef {{option: number, state: string}} Payout */
+
+/** Reads the optional end of the record `l`: SPEC elections 3.6.
+ * @param {Reader} reader @param {number} options */
+function readExtension(reader, options) {
+	/** @type {{unsupported: Shortfall[], payouts: Payout[]}} */
+	const lists = { unsupported: [], payouts: [] };
+	if (!reader.left) return lists;
+	const voted = reader.u64();
+	for (let option = 1; option <= options; option++) {
+		const [payout, shortfall] = reader.take(2);
+		if (payout) lists.payouts.push({ option, state: PAYOUTS.decode(payout) });
+		if (shortfall)
+			lists.unsupported.push(
+				{ option, reason: SHORTFALLS.decode(shortfall), support: reader.u64(), voted });
+	}
+	reader.end();
+	return lists;
+}
+
 /** Decodes the record `l`, which exists once voting has opened.
  * @param {Bytes | null} record */
 function decodeProgress(record) {
 	if (!record)
-		return { tie_order: null, work: 0n, winners: null, result_hash: null };
+		return { tie_order: null, work: 0n, winners: null, result_hash: null,
+			unsupported: [], payouts: [] };
 	const reader = new Reader(record);
 	const options = (/** @type {number} */ count) =>
 		[...reader.take(count)].map((index) => index + 1);
 	const tie_order = options(reader.u16());
 	const work = reader.u64();
 	const winners = reader.flag() ? options(reader.u16()) : null;
-	return { tie_order, work, winners, result_hash: winners && reader.hex(32) };
+	const result_hash = winners && reader.hex(32);
+	return { tie_order, work, winners, result_hash, ...readExtension(reader, tie_order.length) };
 }
 
 /**
@@ -51,8 +77,8 @@ function decodeProgress(record) {
  * @param {Integer} [minHeight]
  */
 export async function provenElection(client, number, minHeight) {
-	const { records: [record, counted], ...asOf } = await client.state.read(
-		[recordKey("P", number), recordKey("l", number)], minHeight);
+	const { records: [record, counted, terms], ...asOf } = await client.state.read(
+		[..."Plm"].map((letter) => recordKey(letter, number)), minHeight);
 	const proposal = record && decodeProposal(record);
 	if (!proposal?.election)
 		return { ...asOf, value: null };
@@ -63,6 +89,7 @@ export async function provenElection(client, number, minHeight) {
 		.filter((option) => election.office && !election.consented.includes(option));
 	return { ...asOf, value: {
 		id, state, ...election, ...progress, withdrawn, weight_unit, weight_decimals,
+		min_support_bp: terms ? new Reader(terms).u16() : null,
 		winners: state === "rejected" ? null : progress.winners,
 	} };
 }
@@ -153,7 +180,8 @@ function repeatsRules(result, election, proven) {
 		JSON.stringify(result.tie_order) === JSON.stringify(proven.tie_order) &&
 		listOf(result.options, election.options.length).every((option, i) =>
 			option?.number === i + 1 && (option.ratio ?? "1:1") === "1:1" &&
-			option.withdrawn === proven.withdrawn.includes(i + 1) &&
+			option.withdrawn === (proven.withdrawn.includes(i + 1) ||
+				proven.unsupported.some((each) => each.option === i + 1)) &&
 			money(option.cost) === election.options[i].cost);
 }
 

@@ -19,7 +19,7 @@ import * as pb from "./protobuf.js";
  *   points: number, default_option: number | null, budget: bigint, decimals: number,
  *   asset_decimals: number, unit: string, stop_at_first_misfit: boolean,
  *   office: string | null, threshold: number, threshold_delayed: number,
- *   options: Option[]}} Election
+ *   options: Option[], min_support_bp?: number}} Election
  */
 
 export const METHODS = ["single", "approval", "score", "points", "stv", "irv", "meek",
@@ -64,7 +64,7 @@ function writeOption({ label, description = "", cost = 0n, account, actions = []
 export function encodeElection({
 	method, seats = 0, max_choices = 0, max_score = 0, points = 0, default_option,
 	budget = 0n, decimals = 0, asset_decimals = 0, unit = "", stop_at_first_misfit,
-	office, threshold = 0, threshold_delayed = 0, options, ...rest
+	office, threshold = 0, threshold_delayed = 0, options, min_support_bp, ...rest
 }, encodeActions) {
 	refuseUnknown(rest);
 	demand(Array.isArray(options) && options.length, "the election has no options");
@@ -77,6 +77,7 @@ export function encodeElection({
 		fixed(office ? OFFICE.encode(office) : 0, 1),
 		fixed(threshold, 1), fixed(threshold_delayed, 1), fixed(options.length, 2),
 		...options.map((option) => writeOption(option, Boolean(office), encodeActions)),
+		min_support_bp ? fixed(min_support_bp, 2) : [],
 	), DEFINITION_MAX, "bytes");
 }
 
@@ -116,8 +117,9 @@ export function decodeElection(bytes, decodeActions) {
 		account: rules.office && reader.hex(32),
 		actions: decodeActions(toHex(reader.blob())),
 	}));
+	const minimum = reader.left > 0 && { min_support_bp: reader.u16() };
 	reader.end();
-	return { ...rules, options };
+	return { ...rules, options, ...minimum };
 }
 
 /** Reads a bit set as option numbers. @param {Reader} reader */

@@ -20,7 +20,7 @@ const NAMED_MAX = 10000;
  * @param {number} number
  */
 function readEnded(client, number) {
-	const keys = [..."PbRYXxl"].map((letter) => recordKey(letter, number));
+	const keys = [..."PbRYXxlm"].map((letter) => recordKey(letter, number));
 	return persist(client.patienceMs, async () => {
 		const { records: [record, closed, , , , summary], ...read } =
 			await client.state.readAll(keys, 0);

@@ -51,6 +51,7 @@ TROUBLES = [
     ("SnapshotLarge", 3600, {"snapshot_chunks": 135001}),
     ("BackupOld", 3600, {"backup_age_seconds": 2 * 86400 + 1, "is_validator": 1}),
     ("CertificateExpiring", 3600, {"tls_certificate_expires_in_seconds": 6 * 86400}),
+    ("ElectionDoubtful", 0, {"governance_elections_doubtful": 1}),
     ("ExecutionStuck", 60, {"governance_execution_overdue_seconds": 3601}),
     ("ChainUnreachable", 300, {'chain_reachable chain="1"': 0}),
     ("ChainUnusable", 300, {'chain_problem chain="1"': 1}),
