@@ -79,9 +79,8 @@ uint32_t lost_batch_calls(const struct chain_task *t,
 	const struct governance *g = client_governance(t->client);
 	struct enactment enacted;
 
-	enactment_read(&enacted, g,
-		       governance_proposal(g, task_batch(t)->proposal),
-		       (struct bytes){l->actions, l->actions_size});
+	enactment_of_batch(&enacted, g, task_batch(t),
+			   (struct bytes){l->actions, l->actions_size});
 	return chain_calls_of(&t->client->config->contracts, &enacted.actions,
 			      l->pay_gas, out, memory);
 }

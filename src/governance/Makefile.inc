@@ -35,6 +35,7 @@ libgovernance_a_SOURCES = \
 	src/governance/bridge/chain_anchors.c \
 	src/governance/bridge/chain_batches.c \
 	src/governance/bridge/chain_calls.c \
+	src/governance/bridge/chain_payouts.c src/governance/bridge/chain_payouts.h \
 	src/governance/bridge/chain_claims.c \
 	src/governance/bridge/chain_closing.c \
 	src/governance/bridge/chain_digest.c \

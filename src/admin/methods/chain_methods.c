@@ -518,6 +518,20 @@ static json_t *batch_value(struct rpc_call *call, const struct chain_batch *b)
 #define NONCE_BITS 48
 #define NONCE_MASK ((UINT64_C(1) << NONCE_BITS) - 1)
 
+/* All separate payments of an election, the newest first. */
+static void list_payouts(struct rpc_call *call, json_t *list,
+			 const struct chain_batch *any)
+{
+	for (uint64_t i = 0; i < UINT64_C(2) * LIMIT_EXECUTED_ACTIONS; i++) {
+		const struct chain_batch *b = governance_batch(
+			call_governance(call), any->chain,
+			any->nonce + LIMIT_EXECUTED_ACTIONS - i);
+
+		if (b && b->option && b->proposal == any->proposal)
+			json_push(list, batch_value(call, b));
+	}
+}
+
 static enum err list_of_proposal(struct rpc_call *call, json_t *list)
 {
 	uint64_t number = call_number(call, "proposal", 0);
@@ -527,7 +541,9 @@ static enum err list_of_proposal(struct rpc_call *call, json_t *list)
 					      (uint32_t)number)
 			: NULL;
 
-	if (b)
+	if (b && b->option)
+		list_payouts(call, list, b);
+	else if (b)
 		json_push(list, batch_value(call, b));
 	return ERR_OK;
 }
@@ -647,8 +663,8 @@ static json_t *calls_value(struct rpc_call *call, const struct chain_batch *b)
 	count = governance_batch_calls(g, b, calls, &memory);
 	if (count == 0 && b->proposal != 0 &&
 	    stored_actions(call, b->proposal, &record) == ERR_OK &&
-	    !enactment_read(&enacted, g, governance_proposal(g, b->proposal),
-			    (struct bytes){record.data, record.size})) {
+	    !enactment_of_batch(&enacted, g, b,
+				(struct bytes){record.data, record.size})) {
 		free(memory);
 		count = chain_calls_of(ours, &enacted.actions, b->pay_gas,
 				       calls, &memory);

@@ -197,6 +197,21 @@ static json_t *said_value(struct rpc_call *call, uint32_t number)
 	return text;
 }
 
+/* Earlier clients show this text, but not the list of payments. */
+static json_t *payouts_failure(const struct election_progress *p,
+			       uint32_t option, const char *refusal)
+{
+	uint32_t all = 0, paid = 0;
+
+	for (uint32_t i = 0; i < p->options; i++) {
+		all += p->payouts[i] != PAYOUT_NONE;
+		paid += p->payouts[i] == PAYOUT_PAID;
+	}
+	return json_format("paid %u of %u winners separately; the payment of "
+			   "option %u is not complete%s%s",
+			   paid, all, option, *refusal ? ": " : "", refusal);
+}
+
 /* The error, and what the chain said where it was one there. */
 static json_t *failure_value(struct rpc_call *call, const struct proposal *p)
 {
@@ -206,6 +221,11 @@ static json_t *failure_value(struct rpc_call *call, const struct proposal *p)
 
 	if (b)
 		refusal_words(call, words, b);
+	if (b && b->option)
+		return payouts_failure(
+			governance_election_progress(call_governance(call),
+						     p->number),
+			b->option, words);
 	snprintf(text, sizeof(text), "%s: %s%s%s",
 		 proposal_reason_text(p->reason),
 		 error_info(p->failure)->sentence, words[0] ? ": " : "", words);

@@ -159,13 +159,13 @@ static enum err scan_batch(struct rpc_call *call, json_t *list,
 	uint32_t count = 0;
 	enum err e;
 
-	if (b->proposal == 0)
+	/* The payments of a split chain batch appear with its successors. */
+	if (b->proposal == 0 || b->split)
 		return ERR_OK;
 	e = stored_actions(call, b->proposal, &record);
 	if (!e)
-		e = enactment_read(
-			&enacted, call_governance(call),
-			governance_proposal(call_governance(call), b->proposal),
+		e = enactment_of_batch(
+			&enacted, call_governance(call), b,
 			(struct bytes){record.data, record.size});
 	if (!e)
 		count = chain_calls_of(contracts, &enacted.actions, b->pay_gas,

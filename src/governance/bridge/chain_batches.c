@@ -4,6 +4,7 @@
 
 #include "base/arena.h"
 #include "base/protocol.h"
+#include "governance/bridge/chain_payouts.h"
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
 #include "governance/elections/enact.h"
@@ -34,7 +35,9 @@ const struct chain_batch *governance_batch_of(const struct governance *g,
 {
 	const struct entry *e = entry_of(g, proposal);
 
-	return e && e->batch ? &e->batch->b : NULL;
+	if (!e || !e->batch)
+		return NULL;
+	return e->batch->b.option ? payouts_leading_batch(g, e) : &e->batch->b;
 }
 
 /* ---- Life ---- */
@@ -206,7 +209,8 @@ static uint64_t cancel_ms(const struct chain_batch *b)
  */
 static bool is_only_cancelled(const struct chain_batch *b)
 {
-	return b->foreign || b->settled.outcome == CHAIN_CANCELLED ||
+	return b->foreign || b->split ||
+	       b->settled.outcome == CHAIN_CANCELLED ||
 	       b->settled.outcome == CHAIN_LOST;
 }
 
@@ -292,7 +296,7 @@ static void forget_taken(struct governance *g, struct chain_entry *c)
 }
 
 /* What it does is settled: from now on it can be signed. */
-static void chain_batch_make(struct governance *g, struct chain_batch_entry *b)
+void chain_batch_make(struct governance *g, struct chain_batch_entry *b)
 {
 	forget_taken(g, chain_of(g, b->b.chain));
 	b->b.made_ms = g->advance.time_ms;
@@ -493,6 +497,7 @@ static void mark_lost(struct governance *g, struct chain_batch_entry *b)
 	b->b.settled = (struct chain_settled){.outcome = CHAIN_LOST};
 	signatures_drop(&b->b.signatures);
 	changed(g, b, STEP_LOST);
+	payout_note(g, &b->b);
 	if (!executed)
 		return;
 	if (e && e->p.state == STATE_EXECUTED)
@@ -537,7 +542,13 @@ static void tell_proposal(struct governance *g,
 	struct entry *e = entry_of(g, b->b.proposal);
 	enum chain_outcome outcome = b->b.settled.outcome;
 
-	if (!e || !e->p.on_chain)
+	if (!e || !e->p.on_chain || payouts_split(g, e))
+		return;
+	if (b->b.option) {
+		payout_note(g, &b->b);
+		outcome = payouts_outcome(g, e);
+	}
+	if (outcome == CHAIN_PENDING)
 		return;
 	if (outcome == CHAIN_EXECUTED) {
 		end_executed(g, e);

@@ -137,7 +137,8 @@ uint32_t chain_batch_calls(const struct governance *g,
 	struct writer w;
 
 	if (e) {
-		enactment_of(&enacted, g, e);
+		enactment_of_batch(&enacted, g, &b->b,
+				   (struct bytes){e->actions, e->actions_size});
 		return chain_calls_of(contracts, &enacted.actions, b->b.pay_gas,
 				      out, memory);
 	}

@@ -2,6 +2,7 @@
  * others. */
 #include "governance/bridge/chains.h"
 
+#include "governance/bridge/chain_payouts.h"
 #include "governance/internal.h"
 
 #include <stdlib.h>
@@ -56,6 +57,8 @@ static bool take_proposal(struct governance *g, struct chain_batch_entry *b)
 	if (b->b.proposal == 0)
 		return true;
 	if (!e || e->p.action_count == 0)
+		return false;
+	if (b->b.option && !payout_load(e, &b->b))
 		return false;
 	e->batch = b;
 	return true;
@@ -254,7 +257,9 @@ static bool proposals_have_batches(const struct governance *g)
 		const struct entry *e = &g->entries[i];
 
 		if (e->p.on_chain &&
-		    (!e->batch || e->batch->b.settled.outcome != CHAIN_PENDING))
+		    (!e->batch ||
+		     governance_batch_of(g, i + 1)->settled.outcome !=
+			     CHAIN_PENDING))
 			return false;
 	}
 	return true;

@@ -417,6 +417,8 @@ static void write_batch(struct writer *w, const struct chain_batch_entry *b)
 	signatures_write(w, &b->b.cancel);
 	write_settled(w, &b->b.settled);
 	write_reports(w, &b->reports);
+	if (b->b.option)
+		write_varint(w, b->b.option);
 }
 
 static void read_batch(struct governance *g, struct reader *r, uint64_t chain,
@@ -455,6 +457,10 @@ static void read_batch(struct governance *g, struct reader *r, uint64_t chain,
 	signatures_read(r, &b->b.cancel);
 	read_settled(r, &b->b.settled);
 	read_reports(r, &b->reports);
+	if (reader_done(r))
+		return;
+	b->b.option = (uint32_t)read_varint_max(r, UINT16_MAX);
+	r->bad |= b->b.option == 0 || b->b.proposal == 0;
 }
 
 void anchor_fields_write(struct writer *w, const struct chain_anchor *a,

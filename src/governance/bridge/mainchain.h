@@ -230,6 +230,10 @@ struct chain_batch {
 	uint64_t chain;
 	uint64_t nonce;
 	uint32_t proposal; /* 0: withdrawals, or foreign */
+	/* The only winner of an election that it pays, from 1; otherwise 0. */
+	uint32_t option;
+	/* It failed, and a chain batch for each winner has replaced it. */
+	bool split;
 	/* Somebody else has used its nonce at the gateway. It has no calls, and
 	 * only its cancellation is ever signed. */
 	bool foreign;
@@ -249,7 +253,8 @@ struct chain_batch {
 };
 const struct chain_batch *governance_batch(const struct governance *g,
 					   uint64_t chain, uint64_t nonce);
-/* The chain batch of a proposal; NULL: none yet. */
+/* The chain batch of a proposal, or NULL. Among separate payments, it is the
+ * first that is pending, or else the first that was not executed. */
 const struct chain_batch *governance_batch_of(const struct governance *g,
 					      uint32_t proposal);
 /* A chain that has lost a settled chain batch takes it from members of now

@@ -155,7 +155,7 @@ enum err enactment_read(struct enactment *out, const struct governance *g,
 
 	if (!actions_decode(&out->actions, out->room, layout) ||
 	    election_of_actions(&d, &out->actions) != proposal_is_election(p)) {
-		out->actions.count = 0;
+		out->actions = (struct action_list){out->room, 0};
 		return ERR_DATA_DAMAGED;
 	}
 	return proposal_is_election(p)
@@ -171,4 +171,16 @@ enum err enactment_of(struct enactment *out, const struct governance *g,
 		return ERR_OK;
 	return enactment_read(out, g, &e->p,
 			      (struct bytes){e->actions, e->actions_size});
+}
+
+enum err enactment_of_batch(struct enactment *out, const struct governance *g,
+			    const struct chain_batch *b, struct bytes layout)
+{
+	struct proposal p = *governance_proposal(g, b->proposal);
+
+	if (b->option) {
+		p.election.winners = (struct option_set){0};
+		option_set_put(&p.election.winners, b->option - 1, true);
+	}
+	return enactment_read(out, g, &p, layout);
 }

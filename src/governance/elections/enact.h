@@ -5,6 +5,7 @@
 
 #include "governance/elections/definition.h"
 
+struct chain_batch;
 struct entry;
 struct execution;
 struct governance;
@@ -37,6 +38,10 @@ enum err enactment_read(struct enactment *out, const struct governance *g,
 /* The same from the actions in memory; none if they have been dropped. */
 enum err enactment_of(struct enactment *out, const struct governance *g,
 		      const struct entry *e);
+
+/* The part of them that one of the proposal's chain batches executes. */
+enum err enactment_of_batch(struct enactment *out, const struct governance *g,
+			    const struct chain_batch *b, struct bytes layout);
 
 /* The same for any winners. ERR_TOO_LARGE if their actions do not fit. */
 enum err enactment_choose(struct enactment *out, const struct governance *g,

@@ -1,4 +1,5 @@
 /* Tests of the chain batch that pays a budget. SPEC elections 1.5. */
+#include "governance/elections/progress.h"
 #include "tests/unit/support/definition_fixture.h"
 #include "tests/unit/support/mainchain_fixture.h"
 
@@ -21,29 +22,38 @@ static enum err propose_budget(struct test_chain *c, uint64_t chain,
 	return chain_propose(c, TYPE_TREASURY, &action, 1, number);
 }
 
+/* Hold the election, and certify its chain batch. */
+static uint32_t decide_budget(struct test_chain *c, uint32_t first,
+			      uint32_t count)
+{
+	uint32_t number = 0;
+
+	chain_init_open(c, NULL);
+	chain_upgrade(c);
+	assert_int_equal(propose_budget(c, CHAIN_OTHER, &number),
+			 ERR_NO_MAIN_CHAIN);
+	assert_int_equal(propose_budget(c, CHAIN_MAIN, &number), ERR_OK);
+	gov_finish(&c->n, number);
+
+	const struct payload vote = definition_ballot(number, first, count);
+
+	for (uint32_t who = ALICE; who <= DAVE; who++)
+		assert_int_equal(gov_apply(&c->n, who, &vote, NULL), ERR_OK);
+	gov_finish(&c->n, number);
+	assert_int_equal(gov_see(&c->n, number)->state, STATE_QUEUED);
+	assert_null(governance_batch_of(c->n.g, number));
+	gov_finish(&c->n, number);
+	chain_certify(c, CHAIN_BATCH, 0);
+	return number;
+}
+
 static void assert_pays(uint32_t first, uint32_t count, uint64_t gas)
 {
 	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct test_chain c;
 	uint8_t *memory = NULL;
-	uint32_t number = 0;
+	const uint32_t number = decide_budget(&c, first, count);
 
-	chain_init_open(&c, NULL);
-	chain_upgrade(&c);
-	assert_int_equal(propose_budget(&c, CHAIN_OTHER, &number),
-			 ERR_NO_MAIN_CHAIN);
-	assert_int_equal(propose_budget(&c, CHAIN_MAIN, &number), ERR_OK);
-	gov_finish(&c.n, number);
-
-	const struct payload vote = definition_ballot(number, first, count);
-
-	for (uint32_t who = ALICE; who <= DAVE; who++)
-		assert_int_equal(gov_apply(&c.n, who, &vote, NULL), ERR_OK);
-	gov_finish(&c.n, number);
-	assert_int_equal(gov_see(&c.n, number)->state, STATE_QUEUED);
-	assert_null(governance_batch_of(c.n.g, number));
-	gov_finish(&c.n, number);
-	chain_certify(&c, CHAIN_BATCH, 0);
 	assert_int_equal(governance_batch_calls(
 				 c.n.g, governance_batch_of(c.n.g, number),
 				 calls, &memory),
@@ -69,10 +79,88 @@ static void the_winners_share_the_gas_of_one_chain_batch(void **state)
 	assert_pays(30, 64, 187500);
 }
 
+static void assert_pays_only(const struct test_chain *c, uint64_t nonce,
+			     uint32_t option)
+{
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
+	uint8_t *memory = NULL;
+
+	assert_int_equal(governance_batch_calls(
+				 c->n.g,
+				 governance_batch(c->n.g, CHAIN_MAIN, nonce),
+				 calls, &memory),
+			 1);
+	assert_int_equal(calls[0].data.data[4 + 31], option);
+	free(memory);
+}
+
+/* The joint payment fails. The reports of the separate payments arrive in
+ * reverse order. */
+static enum proposal_state pay_separately(enum chain_outcome second)
+{
+	struct test_chain c;
+	const uint32_t number = decide_budget(&c, 5, 3);
+	const struct count_list winners =
+		governance_election_progress(c.n.g, number)->winners;
+
+	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_FAILED);
+	assert_int_equal(governance_batch_resend_kind(
+				 c.n.g, governance_batch(c.n.g, CHAIN_MAIN, 0)),
+			 CHAIN_CANCEL);
+	for (uint64_t nonce = 1; nonce <= 3; nonce++) {
+		assert_pays_only(&c, nonce, winners.options[nonce - 1]);
+		chain_certify(&c, CHAIN_BATCH, nonce);
+	}
+	for (uint64_t nonce = 3; nonce > 0; nonce--) {
+		const enum chain_outcome outcome =
+			nonce == 2 ? second : CHAIN_EXECUTED;
+
+		assert_int_equal(gov_see(&c.n, number)->state, STATE_QUEUED);
+		c.restarts = nonce > 1;
+		chain_settle(&c, CHAIN_MAIN, nonce, outcome);
+		assert_int_equal(governance_election_progress(c.n.g, number)
+					 ->payouts[winners.options[nonce - 1]],
+				 outcome == CHAIN_EXECUTED ? PAYOUT_PAID
+							   : PAYOUT_UNPAID);
+	}
+	assert_null(governance_batch(c.n.g, CHAIN_MAIN, 4));
+
+	const enum proposal_state state = gov_see(&c.n, number)->state;
+
+	chain_fini(&c);
+	return state;
+}
+
+static void a_failed_payment_does_not_stop_the_others(void **state)
+{
+	(void)state;
+	assert_int_equal(pay_separately(CHAIN_EXECUTED), STATE_EXECUTED);
+	assert_int_equal(pay_separately(CHAIN_FAILED), STATE_EXECUTION_FAILED);
+	assert_int_equal(pay_separately(CHAIN_CANCELLED),
+			 STATE_EXECUTION_FAILED);
+}
+
+static void a_cancelled_or_single_payment_is_not_repeated(void **state)
+{
+	(void)state;
+	for (uint32_t winners = 1; winners <= 2; winners++) {
+		struct test_chain c;
+
+		decide_budget(&c, 0, winners);
+		c.restarts = false;
+		chain_settle(&c, CHAIN_MAIN, 0,
+			     winners == 1 ? CHAIN_FAILED : CHAIN_CANCELLED);
+		assert_null(governance_batch(c.n.g, CHAIN_MAIN, 1));
+		chain_fini(&c);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_winners_share_the_gas_of_one_chain_batch),
+		cmocka_unit_test(a_failed_payment_does_not_stop_the_others),
+		cmocka_unit_test(a_cancelled_or_single_payment_is_not_repeated),
 	};
 
 	if (crypto_init())
