@@ -316,6 +316,14 @@ TESTS += test_election_rules
 test_election_rules_SOURCES = tests/unit/governance/elections/test_election_rules.c \
 	$(DEFINITION_FIXTURE) $(MEMBERS_FIXTURE)
 test_election_rules_LDADD = $(test_ledger_LDADD)
+check_PROGRAMS += test_election_support test_election_minority
+TESTS += test_election_support test_election_minority
+test_election_support_SOURCES = tests/unit/governance/elections/test_election_support.c \
+	$(DEFINITION_FIXTURE) $(MEMBERS_FIXTURE)
+test_election_support_LDADD = $(test_ledger_LDADD)
+test_election_minority_SOURCES = tests/unit/governance/elections/test_election_minority.c \
+	$(DEFINITION_FIXTURE) $(MEMBERS_FIXTURE)
+test_election_minority_LDADD = $(test_ledger_LDADD)
 test_election_payments_SOURCES = tests/unit/governance/elections/test_election_payments.c \
 	$(DEFINITION_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_election_payments_LDADD = $(GOVERNANCE_TEST_LDADD)

@@ -17,6 +17,10 @@ static void choose_rules(struct generator *gen, struct election_definition *d)
 
 	d->method = METHODS[gen_roll(gen, sizeof(METHODS) / sizeof(*METHODS))];
 	d->seats = gen_one_in(gen, 2) ? 1 : 1 + gen_roll(gen, d->option_count);
+	if (gen_one_in(gen, 10))
+		d->seats = d->option_count + 1;
+	if (gen_one_in(gen, 10))
+		d->min_support_bp = 1 + gen_roll(gen, BP_ONE - 1);
 	switch (d->method) {
 	case COUNT_SINGLE:
 	case COUNT_APPROVAL:
@@ -71,6 +75,26 @@ static bool add_actions(struct generator *gen, struct election_definition *d)
 	return true;
 }
 
+/* Every project pays its cost, so that a failed chain batch is split. */
+static bool add_payments(struct generator *gen, struct election_definition *d)
+{
+	struct action action;
+	const struct action_list list = {&action, 1};
+
+	if (!gen_action(gen, &action, ACTION_TRANSFER))
+		return true;
+	d->decimals = d->asset_decimals = U256_COIN_PLACES;
+	action.transfer.amount = (struct u256){0};
+	for (uint32_t i = 0; i < d->option_count; i++) {
+		action.transfer.amount.b[U256_BYTES - 1] =
+			(uint8_t)d->options[i].cost;
+		if (election_pack_actions(&d->options[i], &gen->arena, &list,
+					  NULL))
+			return false;
+	}
+	return true;
+}
+
 bool gen_action_election(struct generator *gen, struct action *a)
 {
 	static const uint8_t LABELS[OPTIONS_MAX + 1] = "ABCDEF";
@@ -85,7 +109,8 @@ bool gen_action_election(struct generator *gen, struct action *a)
 	}
 	if (d.budget == 0 && gen_one_in(gen, 3))
 		add_office(gen, &d, people.list);
-	else if (!add_actions(gen, &d))
+	else if (d.budget > 0 && gen_one_in(gen, 2) ? !add_payments(gen, &d)
+						    : !add_actions(gen, &d))
 		return false;
 	return election_pack(a, &gen->arena, &d, NULL) == ERR_OK;
 }

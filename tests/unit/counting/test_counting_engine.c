@@ -47,9 +47,9 @@ static void invalid_rules_are_rejected_with_the_cause(void **state)
 	REJECT(STV, r.options = 257,
 	       "the number of options must be from 1 to 256, not 257");
 	REJECT(STV, r.seats = 0,
-	       "the number of seats must be from 1 to 3, not 0");
-	REJECT(MEEK, r.seats = 4,
-	       "the number of seats must be from 1 to 3, not 4");
+	       "the number of seats must be from 1 to 256, not 0");
+	REJECT(MEEK, r.seats = 257,
+	       "the number of seats must be from 1 to 256, not 257");
 	REJECT(IRV, r.seats = 2,
 	       "the method irv fills one seat, not 2; use stv or meek");
 	REJECT(STV, r.tie_order[1] = 0, "the tie order lacks option 2");

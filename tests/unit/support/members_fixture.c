@@ -409,11 +409,16 @@ void overturn(uint32_t who, uint32_t act)
 	assert_int_equal(act_of(act)->state, REGISTER_OVERTURNED);
 }
 
+static uint32_t next_version(void)
+{
+	return club_runs_version_9() ? 10 : 9;
+}
+
 void club_schedule_upgrade(void)
 {
 	const struct action upgrade = {
 		ACTION_UPGRADE,
-		.upgrade = {9,
+		.upgrade = {next_version(),
 			    .height = ledger_last_block(club->l)->height + 9}};
 
 	assert_int_equal(decide(open_vote(0, propose(TYPE_TECHNICAL, upgrade)),
@@ -423,7 +428,8 @@ void club_schedule_upgrade(void)
 
 void club_upgrade(void)
 {
-	struct payload declare = {PAYLOAD_DECLARE, .declare = {.protocol = 9}};
+	struct payload declare = {PAYLOAD_DECLARE,
+				  .declare = {.protocol = next_version()}};
 	struct checkpoint checkpoint;
 
 	assert_does(VALIDATOR, name_is(""));

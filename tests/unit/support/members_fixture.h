@@ -50,8 +50,8 @@ int club_close(void **state);
 #define TOKENS(test) TOKENS_IN(6, test), TOKENS_IN(9, test)
 
 bool club_runs_version_9(void);
-/* Pass a proposal to upgrade to version 9. Later, club_upgrade activates that
- * version, which takes one second of block time. */
+/* Pass a proposal to upgrade to version 9, or from there to 10. Later,
+ * club_upgrade activates that version, which takes one second of block time. */
 void club_schedule_upgrade(void);
 void club_upgrade(void);
 
