@@ -282,6 +282,18 @@ groups:
           first_command: "bcai-gov execution list"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#executionstuck"
 
+      - alert: ElectionDoubtful
+        expr: |-
+          bcai_governance_elections_doubtful > 0
+        for: 0s
+        labels:
+          severity: warning
+        annotations:
+          summary: "An election that is about to take effect may have a winner with little support."
+          description: "Under protocol version 9, one vote can win a payment or a seat."
+          first_command: "bcai-gov proposal list --state queued"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#electiondoubtful"
+
       - alert: ChainUnreachable
         expr: |-
           bcai_chain_reachable < 1

@@ -129,6 +129,31 @@ static const struct rpc_field ELECTION_GET_RESULT[] = {
 	 "Canonical encoding of the complete result (proofs.md 3.7); only if "
 	 "the count has ended and the request sets `proof` to true"},
 	FIELD_PROOF,
+	{"min_support_bp", "number or absent", UNIT_BP,
+	 "Minimum support (elections.md 4.2); absent before voting opens, and "
+	 "under the rules of protocol version 9"},
+	{"opening_block", "hash or absent", UNIT_ID,
+	 "Digest of the block that drew the tie order; absent unless voting "
+	 "opened under protocol version 10 or later"},
+	{"unsupported", "array or absent", UNIT_NONE,
+	 "Options that the count omits for lack of support; absent if there "
+	 "are none"},
+	{"unsupported[].option", "number or absent", UNIT_ID,
+	 "Number of the option, from 1"},
+	{"unsupported[].reason", "string or absent", UNIT_NONE,
+	 "Condition that it missed: tally, majority, minimum, cost, allowance "
+	 "or recounts"},
+	{"unsupported[].support", "decimal or absent", UNIT_WEIGHT,
+	 "Weight of the ballots that support it"},
+	{"unsupported[].voted", "decimal or absent", UNIT_WEIGHT,
+	 "Weight of the ballots for and against the election"},
+	{"payouts", "array or absent", UNIT_NONE,
+	 "Separate payments of the winners; absent unless their joint payment "
+	 "failed"},
+	{"payouts[].option", "number or absent", UNIT_ID,
+	 "Number of the winning option, from 1"},
+	{"payouts[].state", "string or absent", UNIT_NONE,
+	 "State: pending, paid, unpaid, or unknown if the chain was closed"},
 	FIELDS_END};
 
 RPC_METHOD(ELECTION_GET, "election.get", RPC_READ, RPC_PUBLIC,

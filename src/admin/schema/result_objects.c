@@ -252,6 +252,9 @@ static const struct rpc_field ACTION[] = {
 	 "`threshold` and `threshold_delayed`; null if no office is filled"},
 	{"options[]", "option or absent", UNIT_NONE,
 	 "For kind election: the options, which are numbered from 1"},
+	{"min_support_bp", "number or absent", UNIT_BP,
+	 "For kind election: the proposer's minimum support; absent if there "
+	 "is none"},
 	FIELDS_END};
 
 static const struct rpc_field OPTION[] = {

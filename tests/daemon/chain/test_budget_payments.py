@@ -12,6 +12,7 @@ from lib.chain_network import network, wait_outcome, wait_status
 from lib.context import Context
 from lib.decisions import execution
 from lib.network import Network
+from lib.output import plain
 
 pytestmark = pytest.mark.idle
 
@@ -103,3 +104,36 @@ def test_budget_pays_64_of_256_projects(context: Context) -> None:
     expect_in("in total would fail", warnings)
     options[2]["payee"] = chain.vault
     expect_in("option 3: action 1 pays to", try_out(is_valid=False))
+
+
+@pytest.mark.slow
+def test_budget_pays_winners_separately(context: Context) -> None:
+    """A payee that rejects coins does not block the others. After the chain has lost these
+    blocks, nobody is paid twice, although the joint payment would now succeed."""
+    net = network(context, validators=1)
+    node, chain = net.nodes[0], net.chains[0]
+    first = chain.block()
+    number = elections.create(node, "henry_dao", "greedy", projects(["1", "2", "3"]), budget="6")
+    chain.rpc("anvil_setCode", payee(2), "0x5f5ffd")
+    net.wait_state(number, "voting")
+    elections.vote(node, number, "alice_whale", 1, 2, 3)
+    net.end_vote(number)
+    wait_outcome(net, number, "execution-failed")
+
+    def balances() -> list[int]:
+        return [chain.balance(payee(option)) for option in (1, 2, 3)]
+
+    expect("the payments", balances(), [COIN, 0, 3 * COIN])
+    expect("the chain batches", len(node.rpc("execution.list", proposal=number)["executions"]), 3)
+    expect("the failed calls", len(execution(net, number)["calls"]), 1)
+    for text in "paid 2 of 3 winners", "Project 1 (1): paid", "Project 2 (2): NOT PAID":
+        expect_in(text, plain(net, "tally", str(number)))
+
+    chain.replace_blocks_after(first)
+    chain.rpc("anvil_setCode", payee(2), "0x")
+    for nonce in range(4):
+        command = f"execution retry {chain.id} {nonce}"
+        wait_status(node, command, lambda row, command=command: command in row["problem"])
+        node.cli(*command.split(), expect=0)
+    wait_status(node, "each winner is paid once",
+                lambda _: balances() == [COIN, 2 * COIN, 3 * COIN])

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import pytest
+
 from lib.inputs import people, save
 from lib.network import refuses
 
@@ -112,3 +114,11 @@ def test_count_blt_tie_direction(context: Any) -> None:
     assert count(context, "2 1\n[tie 1 2]\n1 1 0\n1 2 0\n0\n", "stv")["winners"] == [2]
     surpluses = "4 3\n[tie 1 2 3 4]\n9 1 3 0\n9 2 4 0\n0\n"
     assert count(context, surpluses, "stv")["rounds"][1]["option"] == 2
+
+
+@pytest.mark.parametrize("method", ["stv", "meek"])
+def test_count_tie_without_votes(context: Any, method: str) -> None:
+    """The order of excluding candidates without votes matters only if some of them stay."""
+    harmless = "5 1\n4 1 4 5 0\n3 2 0\n2 3 1 0\n0\n"
+    assert count(context, harmless, method)["warnings"] == []
+    assert count(context, "3 2\n1 1 2 3 0\n0\n", "stv")["warnings"]

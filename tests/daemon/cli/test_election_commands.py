@@ -115,7 +115,7 @@ def test_election_creation_mistakes(context: Context) -> None:
         ("stv --candidate ann", 3, "needs --office"),
         ("stv --office board --candidate ann", 3, "council"),
         ("stv --office council --candidate nobody", 5, "option 1"),
-        ("stv --seats 3 --option A --option B", 1, "seats"),
+        ("stv --seats 0 --option A --option B", 1, "seats"),
         ("schulze --option A --default-option B", 3, "neither a label"),
     ]])
     for content, text in [
@@ -157,7 +157,6 @@ def test_election_ballots(context: Context) -> None:
         ("election vote 1 Bo 4", "twice"),
         ("election vote 1 Bo --none", "only one"),
         ("election vote 2 A", "whole number"),
-        ("election vote 2 A=0", "supports no option"),
         ("election vote 2 A=3 B=3", "limit is 5"),
     ]])
     refuses(node.cli, [

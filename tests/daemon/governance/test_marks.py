@@ -116,17 +116,20 @@ def test_marks_recount(context: Any) -> None:
     net = network(context, "checkpoint.blocks=1", "standard.mechanism=4", "standard.quorum_bp=500", validators=1)
     node = net.nodes[0]
     node.cli("delegate", "set", NAMES[0], "--as", NAMES[9], expect=0)
-    net.wait_state(elections.create(node, NAMES[0], "stv", "ABC"), "voting")
-    elections.vote(node, 1, NAMES[0], 3, 1)
+    net.wait_state(elections.create(node, NAMES[0], "stv", "ABC", seats=2, min_support_bp=3000),
+                   "voting")
+    elections.vote(node, 1, NAMES[0], 3)
     elections.vote(node, 1, NAMES[1], 2)
     elections.vote(node, 1, NAMES[2], "--none")
     net.end_vote(1)
     net.wait_state(1, "passed")
     await_checkpoint(node)
     words = "tally", "1", "--record"
-    record = vote_record(node, "PbRYXxl")
+    record = vote_record(node, "PbRYXxlm")
     tally = offline(node, record, *words).data
     expect("the winners", tally["election"]["labels"], ["C"])
+    expect("the unsupported options", [row["option"] for row in tally["unsupported"]], [1, 2])
+    offline(node, vote_record(node, "PbRYXxl"), *words, code=6)
     expect("the marks", tally["ballots"][1]["marks"], as_json({2: 1}))
     assert "recounted the marks" in offline_text(node, record, *words)
     offline(node, vote_record(node, "PbRYXx"), *words, code=6)

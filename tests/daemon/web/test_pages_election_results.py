@@ -35,6 +35,7 @@ class Case:
     winners: list[str]
     texts: list[str]
     seats: int = 1
+    minimum: str = ""
 
 
 # Budgets have 100 EUR for projects that cost 60, 40 and 20.50.
@@ -44,7 +45,8 @@ CASES = [
     Case("irv", ["1", "1", "2 1", "3 1"], TREES[:1], ["round 2: 3, with 3", "had a tie"]),
     Case("schulze", ["2 1", "2 3", "1 2", "3 2"], ["Birch"], ["Beat every other option"]),
     Case("single", ["2", "2"], ["Birch"], ["1 seat stays vacant", "Nobody voted for it"], 2),
-    Case("approval", APPROVED, TREES[:2], ["Ranked no. 2 with a total of 2"], 2),
+    Case("approval", APPROVED, TREES[:2],
+         ["Ranked no. 2 with a total of 2", "25% of the votes. This does not exceed"], 4, "25"),
     Case("score", ["1=5 2=4", "2=3"], ["Birch"], ["highest total: 7"]),
     Case("points", ["3=10", "1=9 3=1"], TREES[2:], ["highest total: 11"]),
     Case("greedy", APPROVED, TREES[:2], ["100 EUR of 100 EUR", "cost more than the remaining"], 0),
@@ -78,6 +80,7 @@ def create_in_browser(app: App, case: Case) -> int:
     app.press("+ Add")
     app.run("document.querySelector(`[value=${args[0]}]`).click();", case.method)
     app.run(FILL, {"title": [f"Trees by {case.method}"], "label": TREES, "seats": [case.seats],
+                   "min_support": [case.minimum],
                    "currency": ["EUR"], "budget": ["100"], "cost": ["60", "40", "20,5"]})
     if case.method in ("schulze", "greedy") or app.context.soak:
         app.look(f"election-create-{case.method}")
@@ -93,9 +96,8 @@ def create_office(app: App, net: Network) -> int:
     app.enter("Title", "The new council")
     for name in ("ben", "cho"):
         app.pick("Candidates", name)
-    app.refuses("Preview", "The list has only 2 entries")
     app.enter("Seats", "2")
-    app.look("election-create-office", "can be won with one vote")
+    app.look("election-create-office", "Minimum support")
     app.press("Preview")
     app.press("Save as draft")
     app.press("Edit", "#author")
@@ -195,8 +197,8 @@ def check_rare_results(app: App) -> None:
         await words.loadPhrases("election");
         const { winnerList } = await import("/election/winners.js");
         const { votes } = await import("/election/figures.js");
-        const round = { option: 1, reason: "over-budget", tie: "order" };
-        const outcome = { winners: [], withdrawn: [], tieOrder: [1, 2],
+        const round = { round: 1, option: 1, reason: "over-budget", tie: "order" };
+        const outcome = { winners: [], withdrawn: [], unsupported: [], tieOrder: [1, 2],
             tally: { mechanism: "quadratic" },
             result: { weight: "30000", totals: ["1", "1"], winners: [], rounds: [round] } };
         const options = [{ label: "A" }, { label: "B" }];
@@ -256,7 +258,7 @@ def test_pages_election_results(context: Context) -> None:
         app.go(f"/proposal/{office}")
         app.press("Order for ties")
         app.look("election-open", "Has not accepted yet", "was drawn when voting opened",
-                 "can be won with one vote")
+                 "A winner needs more than 10%")
         net.end_vote(ignored)
         app.look("election-office", "did not accept their candidacy: cho",
                  "current office holders remain", "The result cannot take effect")

@@ -483,7 +483,8 @@ static void check_election_action(struct fake *f)
 {
 	struct action samples[ACTION_SAMPLES];
 	const struct action_list first = {samples, 1};
-	struct election_definition d = {.seats = 1, .option_count = 1};
+	struct election_definition d = {
+		.seats = 1, .option_count = 1, .min_support_bp = 1};
 	struct arena arena;
 	json_t *value;
 
