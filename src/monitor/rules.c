@@ -361,7 +361,7 @@ static const struct rule RULES[RULE_COUNT] = {
 		"winner with little support.",
 	.voters = "Under protocol version 9, one vote can win a payment or "
 		"a seat.",
-	.command = "bcai-gov proposal list --state queued",
+	.command = "bcai-gov proposal list",
 	.then = "Check the votes with `bcai-gov election show`. The council "
 		"can veto during the timelock. After a restart, a node reports "
 		"every queued election of version 9. Upgrade to version 10.",

@@ -78,7 +78,7 @@ export async function electionFormat(shown) {
 				h("div", "stack", consents?.noteFor(option), details(option));
 			const sheet = new MarkSheet(shown, definition, about, marks);
 			if (consents) sheet.prepend(consents);
-			sheet.prepend(supportWarning(definition) || "");
+			sheet.append(supportWarning(definition) || "");
 			return controls(name, sheet);
 		},
 	};

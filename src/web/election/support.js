@@ -93,8 +93,8 @@ export function supportRules(definition, shown) {
  * @param {(row: Row) => string} describe */
 function optionNotice(title, { options }, rows, describe) {
 	const item = (/** @type {Row} */ row) =>
-		h("li", "", h("strong", "", said(options[row.option - 1].label)), ": ", describe(row));
-	return rows.length > 0 && notice("warn", h("p", "", title), h("ul", "stack", rows.map(item)));
+		h("p", "", h("strong", "", said(options[row.option - 1].label)), ": ", describe(row));
+	return rows.length > 0 && notice("warn", h("p", "", title), rows.map(item));
 }
 
 /** @param {Election} definition @param {Shortfall[]} rows */

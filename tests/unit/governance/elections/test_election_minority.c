@@ -25,7 +25,7 @@ struct game {
 static uint32_t roll(struct game *g, uint32_t sides)
 {
 	g->random = g->random * UINT64_C(6364136223846793005) + 1442695041;
-	return (uint32_t)(g->random >> 33) % sides;
+	return (uint32_t)((g->random >> 32) * sides >> 32);
 }
 
 static void define_office(struct game *g)
