@@ -291,7 +291,7 @@ groups:
         annotations:
           summary: "An election that is about to take effect may have a winner with little support."
           description: "Under protocol version 9, one vote can win a payment or a seat."
-          first_command: "bcai-gov proposal list --state queued"
+          first_command: "bcai-gov proposal list"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#electiondoubtful"
 
       - alert: ChainUnreachable

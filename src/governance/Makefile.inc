@@ -24,6 +24,7 @@ libgovernance_a_SOURCES = \
 	src/governance/elections/allowance.c src/governance/elections/allowance.h \
 	src/governance/elections/consent.c src/governance/elections/consent.h \
 	src/governance/elections/current_rules.h \
+	src/governance/elections/parameters.h \
 	src/governance/elections/definition.c src/governance/elections/definition.h \
 	src/governance/elections/enact.c src/governance/elections/enact.h \
 	src/governance/elections/layout.c \

@@ -9,10 +9,9 @@
 #ifndef BCAI_GOVERNANCE_PARAMS_LATER_H
 #define BCAI_GOVERNANCE_PARAMS_LATER_H
 
+#include "governance/elections/parameters.h"
 #include "governance/members/parameters.h"
 #include "governance/statute_parameters.h"
-
-#define PARAM_MIN_SUPPORT_DEFAULT 1000u
 
 /* X(symbol, name, unit, min, max, default, step, class, since, sentence)
  * step, class: as in struct governance_param_info
@@ -21,12 +20,7 @@
 #define PARAM_LATER_TABLE(X)                                                   \
 	PARAM_MEMBERS_TABLE(X)                                                 \
 	PARAM_STATUTES_TABLE(X)                                                \
-		X(ELECTION_MIN_SUPPORT, "election.min_support_bp", "bp", 0,    \
-		  5000, PARAM_MIN_SUPPORT_DEFAULT, 0, PARAM_NORMAL,            \
-		  PROTOCOL_WINNER_SUPPORT,                                     \
-		  "share of the votes that a candidate or a project with "     \
-		  "actions must exceed to win; applies from protocol version " \
-		  "10")
+	PARAM_ELECTIONS_TABLE(X)
 
 /* X(symbol, name, unit, min, max, default, sentence) */
 #define NETWORK_PARAM_LATER_TABLE(X)

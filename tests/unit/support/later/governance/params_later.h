@@ -3,12 +3,14 @@
 #ifndef BCAI_GOVERNANCE_PARAMS_LATER_H
 #define BCAI_GOVERNANCE_PARAMS_LATER_H
 
+#include "governance/elections/parameters.h"
 #include "governance/members/parameters.h"
 #include "governance/statute_parameters.h"
 
 #define PARAM_LATER_TABLE(X)                                                   \
 	PARAM_MEMBERS_TABLE(X)                                                 \
 	PARAM_STATUTES_TABLE(X)                                                \
+	PARAM_ELECTIONS_TABLE(X)                                               \
 	X(LATER_SAMPLE, "later.sample", "ms", 0, 100, 7, 50, PARAM_EMERGENCY,  \
 	  1000, "what nobody thought of before")
 
