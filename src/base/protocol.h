@@ -184,6 +184,14 @@ uint32_t protocol_version_supported(void);
 
 /* --- Version 10 --- */
 
+/* Roles end with the membership. SPEC members 4.8. */
+#define PROTOCOL_ROLES_END 10u
+/* A recovery by guardians keeps open votes and seats. SPEC members 6.8. */
+#define PROTOCOL_TRUSTED_RECOVERY 10u
+/* The parameter delegation.max_proxies. SPEC members 7.5. */
+#define PROTOCOL_PROXY_CAP 10u
+/* The state keeps the minutes of ended proposals. SPEC governance 21. */
+#define PROTOCOL_MINUTES 10u
 /* Governance time advances with every block, however slow the network is. SPEC
  * governance 19. */
 #define PROTOCOL_TIME_ADVANCES 10u

@@ -56,6 +56,7 @@ libgovernance_a_SOURCES = \
 	src/governance/delegation/delegate.c src/governance/delegation/delegate.h \
 	src/governance/delegation/delegations.c \
 	src/governance/delegation/edges.c src/governance/delegation/edges.h \
+	src/governance/delegation/proxy_cap.c \
 	src/governance/delegation/ranking.c src/governance/delegation/ranking.h \
 	src/governance/detectors/detect.c src/governance/detectors/detect.h \
 	src/governance/detectors/detect_history.c \

@@ -13,6 +13,12 @@
 #include "governance/members/parameters.h"
 #include "governance/statute_parameters.h"
 
+#define PARAM_PROXIES_TABLE(X)                                                 \
+	X(DELEGATION_MAX_PROXIES, "delegation.max_proxies", "accounts", 0,     \
+	  1000, 0, 0, PARAM_NORMAL, PROTOCOL_PROXY_CAP,                        \
+	  "maximum number of accounts that can delegate directly to one "      \
+	  "account; 0 means no limit")
+
 /* X(symbol, name, unit, min, max, default, step, class, since, sentence)
  * step, class: as in struct governance_param_info
  * since: first protocol version in which the value may differ from the default
@@ -20,7 +26,8 @@
 #define PARAM_LATER_TABLE(X)                                                   \
 	PARAM_MEMBERS_TABLE(X)                                                 \
 	PARAM_STATUTES_TABLE(X)                                                \
-	PARAM_ELECTIONS_TABLE(X)
+	PARAM_ELECTIONS_TABLE(X)                                               \
+	PARAM_PROXIES_TABLE(X)
 
 /* X(symbol, name, unit, min, max, default, sentence) */
 #define NETWORK_PARAM_LATER_TABLE(X)

@@ -30,6 +30,15 @@ static void apply_tokens(struct genesis *genesis)
 	}
 }
 
+/* SPEC members 7.5. */
+static void apply_association(struct genesis *genesis)
+{
+	genesis_preset_members(genesis);
+	genesis->governance.value[PARAM_DELEGATION_DEPTH] = 1;
+	if (genesis->protocol >= PROTOCOL_PROXY_CAP)
+		genesis->governance.value[PARAM_DELEGATION_MAX_PROXIES] = 2;
+}
+
 static const struct {
 	const char *name;
 	void (*apply)(struct genesis *genesis);
@@ -37,6 +46,7 @@ static const struct {
 	[PRESET_NONE] = {"none", NULL},
 	[PRESET_MEMBERS] = {"members", genesis_preset_members},
 	[PRESET_TOKENS] = {"tokens", apply_tokens},
+	[PRESET_ASSOCIATION] = {"association", apply_association},
 };
 static_assert(sizeof(PRESETS) / sizeof(*PRESETS) == PRESET_COUNT,
 	      "every preset needs a row");

@@ -8,6 +8,7 @@ enum preset {
 	PRESET_NONE, /* the default parameters */
 	PRESET_MEMBERS,
 	PRESET_TOKENS,
+	PRESET_ASSOCIATION,
 	PRESET_COUNT
 };
 

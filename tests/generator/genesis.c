@@ -81,6 +81,7 @@ static uint64_t founder_stake(struct generator *gen)
 	case PRESET_TOKENS:
 		return (100000 + gen_roll(gen, 200000)) * TOKEN;
 	case PRESET_MEMBERS:
+	case PRESET_ASSOCIATION:
 		return 1;
 	case PRESET_COUNT:
 		break;

@@ -29,7 +29,9 @@ struct cli_option {
 		"preset", "NAME", false,                                       \
 			"Start from a preset. \"members\" means one member, "  \
 			"one vote; the account list then needs no stake "      \
-			"column. \"tokens\" means plain token weights for "    \
+			"column. \"association\" also limits each member to "  \
+			"two proxies, which are not passed on. "               \
+			"\"tokens\" means plain token weights for "            \
 			"every proposal type"                                  \
 	}
 #define OPTION_REGISTRARS                                                       \

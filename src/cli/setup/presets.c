@@ -22,6 +22,12 @@ static size_t type_param(uint32_t type, const char *name)
 enum err presets_apply(struct genesis *genesis, const char *name,
 		       struct err_text *text)
 {
+	if (strcmp(name, preset_name(PRESET_ASSOCIATION)) == 0 &&
+	    genesis->protocol < PROTOCOL_PROXY_CAP)
+		return err_set(text, ERR_USAGE,
+			       "--preset association requires protocol version "
+			       "%u; use --preset members",
+			       PROTOCOL_PROXY_CAP);
 	for (enum preset p = PRESET_NONE + 1; p < PRESET_COUNT; p++) {
 		if (strcmp(name, preset_name(p)) == 0) {
 			preset_apply(genesis, p);
@@ -30,7 +36,7 @@ enum err presets_apply(struct genesis *genesis, const char *name,
 	}
 	return err_set(text, ERR_USAGE,
 		       "unknown --preset \"%.32s\": the presets are "
-		       "members and tokens",
+		       "association, members and tokens",
 		       name);
 }
 

@@ -151,8 +151,11 @@ static enum err edge_of(struct edge *out, const struct governance *g,
 	if (out->target == ctx->account)
 		return err_set(text, ERR_MALFORMED,
 			       "an account cannot delegate to itself");
-	return d->has_target ? member_check_standing(g, out->target, text)
-			     : ERR_OK;
+	if (d->has_target && member_check_standing(g, out->target, NULL))
+		return err_set(text, ERR_NOT_MEMBER,
+			       "the delegate is not a member; choose another "
+			       "delegate");
+	return ERR_OK;
 }
 
 /* Changes it made in the epoch under way. */
@@ -189,6 +192,8 @@ enum err delegate_check(const struct governance *g,
 		err = edge_of(&edge, g, ctx, d, text);
 	if (err == ERR_OK)
 		err = check_rate(g, ctx->account, text);
+	if (err == ERR_OK)
+		err = proxy_cap_check(g, &edge, ctx->time_ms, text);
 	if (err != ERR_OK)
 		return err;
 	plan_delegation(&plan, g, ctx, &edge);

@@ -28,4 +28,9 @@ void undelegate_apply(struct governance *g,
 		      const struct governance_context *ctx,
 		      const struct payload_undelegate *u);
 
+/* ERR_TOO_MANY_DELEGATIONS if the target of the new delegation would exceed
+ * delegation.max_proxies. */
+enum err proxy_cap_check(const struct governance *g, const struct edge *made,
+			 uint64_t time_ms, struct err_text *text) MUST_USE;
+
 #endif

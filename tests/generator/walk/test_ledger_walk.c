@@ -24,6 +24,7 @@ static struct walk_kinds forbidden_by(enum preset preset)
 {
 	switch (preset) {
 	case PRESET_MEMBERS:
+	case PRESET_ASSOCIATION:
 		return (struct walk_kinds){
 			.payloads = WALK_BIT(PAYLOAD_TRANSFER) |
 				    WALK_BIT(PAYLOAD_WITHDRAW),
