@@ -28,6 +28,8 @@ libadmin_a_SOURCES = \
 	src/admin/methods/list_methods.c \
 	src/admin/methods/member_methods.c \
 	src/admin/methods/member_names.c \
+	src/admin/methods/minutes_methods.c \
+	src/admin/methods/role_values.c \
 	src/admin/methods/metric_methods.c \
 	src/admin/methods/node_methods.c \
 	src/admin/methods/overview_methods.c \

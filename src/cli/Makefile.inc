@@ -87,6 +87,7 @@ libcli_a_SOURCES = \
 	src/cli/governance/delegates.c \
 	src/cli/governance/params.c \
 	src/cli/governance/proposal.c src/cli/governance/proposal.h \
+	src/cli/governance/representation.c src/cli/governance/representation.h \
 	src/cli/governance/stats.c \
 	src/cli/governance/tally.c src/cli/governance/tally.h \
 	src/cli/governance/treasury.c \

@@ -84,6 +84,7 @@ libgovernance_a_SOURCES = \
 	src/governance/proposals/halt.c \
 	src/governance/proposals/slots.c src/governance/proposals/slots.h \
 	src/governance/proposals/life.c \
+	src/governance/proposals/minutes.c src/governance/proposals/minutes.h \
 	src/governance/proposals/prolong.c \
 	src/governance/proposals/proposal.c src/governance/proposals/proposal.h \
 	src/governance/query/index.c src/governance/query/index.h \

@@ -59,6 +59,8 @@ static void apply_cancel(struct governance *g,
 		     ctx->account == e->p.proposer ? REASON_BY_PROPOSER
 						   : REASON_BELOW_STAKE,
 		     ctx->time_ms);
+	if (e->minutes)
+		e->minutes->cancelled_by = ctx->account;
 	if (c->reason.size > 0)
 		pending_reason(g, e, c->reason);
 }

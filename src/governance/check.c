@@ -345,6 +345,10 @@ static enum err check_cancel(const struct governance *g,
 			       "proposal %u is voting, and its proposer can "
 			       "cancel it only until voting opens",
 			       c->proposal);
+	if (e && e->p.state == STATE_SUBMITTED)
+		err = roles_check(g, ctx->account, "proposer", text);
+	if (err)
+		return err;
 	return check_own(g, ctx, c->proposal,
 			 1u << STATE_DRAFT | 1u << STATE_SUBMITTED, text);
 }

@@ -43,6 +43,7 @@ static void entry_fini(struct entry *e)
 	entry_texts_fini(&e->texts);
 	free(e->watching.watch);
 	free(e->progress);
+	free(e->minutes);
 	carry_fini(&e->carry);
 	largest_fini(&e->carriers);
 }

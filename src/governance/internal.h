@@ -15,6 +15,7 @@
 #include "governance/proposals/contents.h"
 #include "governance/proposals/council.h"
 #include "governance/proposals/deadlines.h"
+#include "governance/proposals/minutes.h"
 #include "governance/proposals/slots.h"
 #include "governance/prose.h"
 #include "governance/records/retiring.h"
@@ -42,6 +43,7 @@ struct entry {
 	struct largest carriers; /* places in carry.list; for readers */
 	struct watching watching;
 	struct vetoes vetoes;
+	struct minutes *minutes;	 /* Owned; see governance_minutes. */
 	struct chain_batch_entry *batch; /* its latest; NULL: none */
 	uint32_t outcome;	 /* 1 + its latest in the tree; 0: none */
 	bool passing;		 /* would pass, as its tally stood last */
@@ -49,6 +51,7 @@ struct entry {
 	uint32_t pending_texts;
 	uint32_t pending_actions;
 	uint32_t pending_reason;
+	uint32_t pending_minutes;
 	uint32_t pending_progress;
 };
 
@@ -63,6 +66,7 @@ enum pending_kind {
 	PENDING_WATCH,
 	PENDING_PROGRESS,
 	PENDING_VETO,
+	PENDING_MINUTES,
 	PENDING_ACT,
 	/* Those of chains.h. */
 	PENDING_LINK,
@@ -362,6 +366,7 @@ void pending_carried(struct governance *g, const struct entry *e,
 		     struct carried *carried);
 void pending_edges(struct governance *g, uint32_t account);
 void pending_progress(struct governance *g, struct entry *e);
+void pending_minutes(struct governance *g, struct entry *e);
 void pending_watch(struct governance *g, struct entry *e);
 /* Of a chain: a place, number or account; a chain batch's nonce, too. */
 void pending_chain(struct governance *g, enum pending_kind kind,

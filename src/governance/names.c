@@ -61,6 +61,7 @@ static const char *const member_step_names[] = {
 	[MEMBER_STEP_GUARDIANS] = "guardians", [MEMBER_STEP_KEY] = "key",
 	[MEMBER_STEP_EXCLUDED] = "excluded",   [MEMBER_STEP_LEFT] = "left",
 	[MEMBER_STEP_RESTORED] = "restored",   [MEMBER_STEP_WALLET] = "wallet",
+	[MEMBER_STEP_WITHDRAWN] = "withdrawn",
 };
 
 static const char *const register_kind_names[] = {

@@ -137,10 +137,34 @@ static json_t *ask_account(const struct digest *d)
 	return json_pack("{s:O, s:b}", "account", d->account, "proof", false);
 }
 
+static void add_ended_role(struct news *n, struct buffer *out,
+			   const json_t *role)
+{
+	const struct words *w = n->feed.words;
+	const bool is_delegate = says(role, "role", "delegate");
+	const char *name = json_get_text(role, "name");
+	const struct atom_entry entry = {
+		.page = "act",
+		.number = json_get_number(role, "act"),
+		.kind = is_delegate ? "delegate-left" : "guardian-left",
+		.account = n->feed.account,
+		.time_ms = json_get_number(role, "since_ms"),
+		.headline = is_delegate ? w->delegate_left : w->guardian_left,
+		.title = name[0] ? name : json_get_text(role, "account"),
+		.body = w->choose_another,
+	};
+
+	add_entry(n, out, &entry);
+}
+
 static bool take_member(struct digest *d, struct buffer *out, json_t *member)
 {
 	struct news *n = (struct news *)d;
+	const json_t *role;
+	size_t i;
 
+	json_array_foreach (json_object_get(member, "ended_roles"), i, role)
+		add_ended_role(n, out, role);
 	n->has_new_key = json_get_flag(member, "former_key");
 	return take_acts(d, out, member);
 }
@@ -300,6 +324,7 @@ static void add_ending(struct news *n, struct buffer *out, const json_t *vote)
 	entry.time_ms =
 		entry.deadline_ms - (half_ms < ENDING_MS ? half_ms : ENDING_MS);
 	if (entry.time_ms <= n->now_ms && json_get_flag(vote, "may_vote") &&
+	    !json_get_flag(vote, "represented") &&
 	    !json_is_object(json_object_get(vote, "ballot")))
 		add_entry(n, out, &entry);
 }

@@ -32,6 +32,9 @@ static const struct words LANGUAGES[] = {
 		.object = "If you did not request this, stop it in the app.",
 		.object_until = "If you did not request this, stop it in the "
 				"app before ",
+		.delegate_left = "Your delegate is no longer a member: ",
+		.guardian_left = "Your guardian is no longer a member: ",
+		.choose_another = "Choose another person in the app.",
 		.replaced = "Your account has a new key",
 		.appeal = "If you did not request this, file an appeal.",
 	},
@@ -67,6 +70,10 @@ static const struct words LANGUAGES[] = {
 			  "in der App.",
 		.object_until = "Falls Sie das nicht beantragt haben, stoppen "
 				"Sie es in der App bis ",
+		.delegate_left = "Ihre Vertretung ist kein Mitglied mehr: ",
+		.guardian_left =
+			"Ihre Vertrauensperson ist kein Mitglied mehr: ",
+		.choose_another = "Wählen Sie in der App eine andere Person.",
 		.replaced = "Ihr Konto hat einen neuen Schlüssel",
 		.appeal = "Falls Sie das nicht beantragt haben, erheben Sie "
 			  "Einspruch.",
@@ -103,6 +110,9 @@ static const struct words LANGUAGES[] = {
 		.object = "Si no lo ha solicitado, deténgalo en la aplicación.",
 		.object_until = "Si no lo ha solicitado, deténgalo en la "
 				"aplicación antes del ",
+		.delegate_left = "Su delegado ya no es miembro: ",
+		.guardian_left = "Su persona de confianza ya no es miembro: ",
+		.choose_another = "Elija a otra persona en la aplicación.",
 		.replaced = "Su cuenta tiene una clave nueva",
 		.appeal = "Si no lo ha solicitado, presente un recurso.",
 	},
@@ -140,6 +150,10 @@ static const struct words LANGUAGES[] = {
 			  "l’appli.",
 		.object_until = "Si vous ne l’avez pas demandé, arrêtez-le "
 				"dans l’appli avant le ",
+		.delegate_left = "Votre délégué n’est plus membre : ",
+		.guardian_left =
+			"Votre personne de confiance n’est plus membre : ",
+		.choose_another = "Choisissez une autre personne dans l’appli.",
 		.replaced = "Votre compte a une nouvelle clé",
 		.appeal = "Si vous ne l’avez pas demandée, faites un recours.",
 	},

@@ -16,6 +16,7 @@ struct words {
 	const char *counting, *elected, *no_winner, *not_executed, *consent;
 	const char *lent_marks, *lent_none;
 	const char *replacing, *object, *object_until, *replaced, *appeal;
+	const char *delegate_left, *guardian_left, *choose_another;
 };
 
 /* Return the phrases for a tag such as "de" or "fr-CH". Returns English for "",

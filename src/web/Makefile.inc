@@ -134,6 +134,7 @@ WEB_FILES = \
 	src/web/parts/steps.js \
 	src/web/parts/summary.js \
 	src/web/parts/tally.js \
+	src/web/parts/vote-minutes.js \
 	src/web/parts/wallet-basics.js \
 	src/web/parts/wallet-connection.js \
 	src/web/parts/wallet-deposit.js \

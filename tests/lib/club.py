@@ -79,9 +79,9 @@ class Club:
             "register.act", act=act)["state"] == "done")
 
 
-def cooperative(context, threshold=1, params=(), **options):
+def cooperative(context, threshold=1, params=(), preset="members", **options):
     return Club(context, voters=[(name, 1, 0) for name in BOARD],
-                params=[*PARAMS, *DELAYS, *params], preset="members",
+                params=[*PARAMS, *DELAYS, *params], preset=preset,
                 registrars=f"threshold={threshold} ana,ben", **options)
 
 

@@ -3,6 +3,7 @@
 #include "admin/server/server.h"
 
 #include "admin/methods/values.h"
+#include "governance/proposals/minutes.h"
 #include "ledger/ledger.h"
 
 /* Those among the accounts that sit in the council now: they alone count. */
@@ -146,6 +147,26 @@ static json_t *veto_reason(struct rpc_call *call, uint32_t number,
 	return text;
 }
 
+/* Without minutes, the council of an ended proposal is unknown. Every veto came
+ * from a council member of its time. */
+static void put_veto_counts(json_t *o, const struct governance *g,
+			    const struct proposal *p)
+{
+	const struct minutes *m = governance_minutes(g, p->number);
+	const uint32_t *accounts;
+	uint32_t count = governance_vetoes(g, p->number, &accounts);
+	uint32_t needed = governance_settings(g)->council.threshold_delayed;
+
+	if (m && m->has_ended) {
+		count = m->vetoes;
+		needed = m->vetoes_needed;
+	} else if (p->ended_ms == 0) {
+		count = members_among(g, accounts, count);
+	}
+	json_put(o, "of_members", json_count(count));
+	json_put(o, "needed", json_count(needed));
+}
+
 void put_council(struct rpc_call *call, json_t *o, const struct proposal *p)
 {
 	const struct governance *g = call_governance(call);
@@ -157,10 +178,7 @@ void put_council(struct rpc_call *call, json_t *o, const struct proposal *p)
 	for (uint32_t i = 0; i < count; i++)
 		json_push(reasons, veto_reason(call, p->number, accounts[i]));
 	put_accounts(vetoes, "accounts", g, accounts, count);
-	json_put(vetoes, "of_members",
-		 json_count(members_among(g, accounts, count)));
-	json_put(vetoes, "needed",
-		 json_count(governance_settings(g)->council.threshold_delayed));
+	put_veto_counts(vetoes, g, p);
 	json_put(vetoes, "last_reason",
 		 count > 0 ? json_incref(json_array_get(reasons, count - 1))
 			   : json_null());

@@ -76,6 +76,7 @@ static enum err push_delegate(struct rpc_call *call, json_t *list,
 	for (uint32_t i = 0; !e && i < recent->count; i++)
 		e = push_ballot(call, ballots, recent->numbers[i], d->account);
 	json_put(o, "ballots", ballots);
+	put_castable(call, o, d->account);
 	json_push(list, o);
 	return e;
 }
@@ -123,7 +124,11 @@ enum err rpc_DELEGATE_LIST_handler(struct rpc_call *call)
 	while (!e && (next = delegate_ranking_next(all, &last)) &&
 	       page_has_room(call, list, limit)) {
 		last = *next;
-		e = push_delegate(call, list, next, &recent);
+		if (!governance_is_former_member(call_governance(call),
+						 next->account))
+			e = push_delegate(call, list, next, &recent);
+		else if (call_is_late(call))
+			break;
 	}
 	json_put(call->result, "delegates", list);
 	json_put(call->result, "cursor",

@@ -84,8 +84,7 @@ enum err call_put_candidacy(struct rpc_call *call, json_t *o,
 		uint32_t candidate;
 
 		if (governance_find_account(g, &candidate, key) &&
-		    candidate == account &&
-		    key_leads_to_current(g, account, key))
+		    candidate == account && key_passes_seat(g, account, key))
 			json_put(o, "candidacy", election_consent_value(p, i));
 	}
 	free(stored.record.data);

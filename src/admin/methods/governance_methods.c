@@ -353,6 +353,7 @@ enum err rpc_PROPOSAL_GET_handler(struct rpc_call *call)
 	put_title(call, call->result, p, true);
 	put_actions(call, call->result, p);
 	json_put(call->result, "tally", tally_value(call_governance(call), p));
+	put_minutes(call->result, call_governance(call), p);
 	return ERR_OK;
 }
 

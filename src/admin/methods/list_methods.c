@@ -7,6 +7,7 @@
 #include "admin/server/rows.h"
 
 #include "base/hex.h"
+#include "governance/query/voter_power.h"
 #include "governance/voting/closed.h"
 
 #include <inttypes.h>
@@ -250,7 +251,8 @@ enum err rpc_PROPOSAL_LIST_handler(struct rpc_call *call)
 		const struct proposal *p = governance_proposal(g, at.number);
 
 		l.place = at;
-		if (l.by_voter && !vote_waits_for(g, at.number, l.voter))
+		if (l.by_voter && (!vote_waits_for(g, at.number, l.voter) ||
+				   governance_is_represented(g, p, l.voter)))
 			continue;
 		if (!lacks_result(&l, p))
 			json_push(list, proposal_value(call, p));

@@ -165,7 +165,8 @@ static bool fits(const struct filter *f, const struct governance *g,
 	if (!(f->states >> governance_member_state(g, account) & 1))
 		return false;
 	if (f->not_voted &&
-	    !governance_can_still_vote(g, f->not_voted, account))
+	    (!governance_can_still_vote(g, f->not_voted, account) ||
+	     governance_is_represented(g, f->not_voted, account)))
 		return false;
 	if (f->by_inviter && (!act || !is_among(f->inviter, act->approvals,
 						act->approval_count)))
@@ -309,6 +310,7 @@ enum err rpc_MEMBER_GET_handler(struct rpc_call *call)
 		json_put(o, "guardians_from_ms",
 			 json_u64(profile->former_guardians_until_ms));
 	json_put(o, "acts", pending_value(g, profile));
+	put_ended_roles(call, o, account);
 	call->result = o;
 	return ERR_OK;
 }

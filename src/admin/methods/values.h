@@ -162,4 +162,13 @@ json_t *delegations_value(const struct rpc_call *call, uint32_t account);
 /* How many lead to it, and the stake of those who made them. */
 json_t *received_value(const struct rpc_call *call, uint32_t account);
 
+/* Add "minutes" if the proposal has any. */
+void put_minutes(json_t *result, const struct governance *g,
+		 const struct proposal *p);
+/* Add "ended_roles" if a delegate or guardian is no longer a member. */
+void put_ended_roles(const struct rpc_call *call, json_t *o, uint32_t account);
+/* Add "castable" and "castable_min". Returns the delegated stake before the
+ * cap, which has only direct delegations if those fields are null. */
+uint64_t put_castable(const struct rpc_call *call, json_t *o, uint32_t account);
+
 #endif

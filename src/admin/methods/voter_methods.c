@@ -124,6 +124,10 @@ static json_t *loans_value(const struct governance *g, const struct part *x)
 			 loan->carrier == NO_ACCOUNT
 				 ? json_null()
 				 : json_word(choice_name(loan->choice)));
+		if (loan->chain_length > 1)
+			put_accounts(o, "chain", g, loan->chain,
+				     loan->chain_length);
+		json_put_flag(o, "stranded", loan->is_stranded);
 		json_push(list, o);
 	}
 	return list;
@@ -171,6 +175,10 @@ static enum err find_standing(struct rpc_call *call, json_t **out,
 	*out = e ? json_null() : standing_value(call, &part);
 	if (!e && part.has_voted && !proposal_is_open(p))
 		e = call_put_delegated(call, *out, p, account);
+	if (!e)
+		json_put_flag(*out, "represented",
+			      governance_is_represented(call_governance(call),
+							p, account));
 	if (!e)
 		e = call_put_candidacy(call, *out, p, account);
 	if (e) {
@@ -277,7 +285,6 @@ static json_t *entrusted_value(const struct governance *g, uint32_t account)
 	json_t *o = json_object();
 
 	json_put(o, "principals", json_count(d.principals));
-	json_put(o, "stake", json_u64(d.stake));
 	return o;
 }
 
@@ -333,6 +340,9 @@ enum err rpc_VOTER_POWER_handler(struct rpc_call *call)
 	json_put(o, "undated",
 		 json_u64(undated_stake(a->power.tokens, &matured)));
 	json_put(o, "matured", lot_list_value(matured.list, matured.count));
+	json_put(json_object_get(o, "borrowed"), "stake",
+		 json_u64(put_castable(call, o, account)));
+	put_ended_roles(call, o, account);
 	return ERR_OK;
 }
 

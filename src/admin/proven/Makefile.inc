@@ -5,6 +5,7 @@ libadmin_a_SOURCES += \
 	src/admin/proven/internal.h \
 	src/admin/proven/lacking.c \
 	src/admin/proven/members.c \
+	src/admin/proven/minutes.c \
 	src/admin/proven/placeholder.c src/admin/proven/placeholder.h \
 	src/admin/proven/proof.c src/admin/proven/proof.h \
 	src/admin/proven/proposals.c \

@@ -112,6 +112,11 @@ expectation expect_proposal, expect_proposal_row, expect_tally, expect_ballot,
 	expect_vote_row, expect_cast_row;
 /* elections.c */
 expectation expect_election;
+/* minutes.c */
+expectation expect_proxy_row;
+/* Add "minutes", and the counts to "vetoes" in `o`. */
+void expect_minutes(json_t *o, struct proven *s, const struct proposal *p,
+		    const json_t *said);
 /* settings.c */
 expectation expect_network, expect_param, expect_stats, expect_chain,
 	expect_council, expect_council_act, expect_council_row;

@@ -376,6 +376,7 @@ json_t *expect_proposal(struct proven *s, const json_t *params,
 				   p.reason == REASON_VETOED,
 			   "overridden", p.overridden));
 	json_put(o, "tally", tally_of(s, &p, json_object_get(said, "tally")));
+	expect_minutes(o, s, &p, said);
 	return o;
 }
 

@@ -8,6 +8,7 @@ static const struct proven_method METHODS[RPC_METHOD_COUNT] = {
 	[RPC_NETWORK_GET] = {expect_network, NULL, false},
 	[RPC_PROPOSAL_GET] = {expect_proposal, NULL, false},
 	[RPC_PROPOSAL_LIST] = {expect_proposal_row, "proposals", false},
+	[RPC_PROPOSAL_PROXIES] = {expect_proxy_row, "proxies", false},
 	[RPC_TALLY_GET] = {expect_tally, NULL, false},
 	[RPC_ELECTION_GET] = {expect_election, NULL, false},
 	[RPC_VOTE_GET] = {expect_ballot, NULL, false},

@@ -185,10 +185,23 @@ static const struct rpc_field VOTER_POWER_RESULT[] = {
 	 "Number of accounts that delegate directly to this account, as in "
 	 "`delegate.list`"},
 	{"borrowed.stake", "decimal", UNIT_TOKENS,
-	 "Stake delegated directly to this account, in micro-tokens"},
+	 "Stake that reaches this account directly or through other "
+	 "delegates, before the cap, in micro-tokens; only direct "
+	 "delegations if `castable` is null"},
 	{"vote", "standing or null", UNIT_NONE,
 	 "The account's position on the requested proposal; null if the "
 	 "request has no `proposal`"},
+	{"castable", "decimal or null", UNIT_VOTING_STAKE,
+	 "Delegated stake that the account would cast as the only voter in a"
+	 " vote that opens now, with indirect delegations and after the cap:"
+	 " the maximum over the proposal types. Null if more than 4,096 "
+	 "delegations lead to the account"},
+	{"castable_min", "decimal or null", UNIT_VOTING_STAKE,
+	 "Minimum of `castable` over the proposal types; null if `castable` "
+	 "is null"},
+	{"ended_roles[]", "ended_role or absent", UNIT_NONE,
+	 "A delegate or guardian who is no longer a member; absent if there "
+	 "is none"},
 	FIELD_PROOF,
 	FIELDS_END};
 
@@ -257,6 +270,14 @@ static const struct rpc_field DELEGATE_LIST_RESULT[] = {
 	FIELD_MARKS("delegates[].ballots[]."),
 	{"cursor", "string or null", UNIT_NONE,
 	 "Cursor for the next page; null on the last page"},
+	{"delegates[].castable", "decimal or null", UNIT_VOTING_STAKE,
+	 "Delegated stake that the account would cast as the only voter in a"
+	 " vote that opens now, with indirect delegations and after the cap:"
+	 " the maximum over the proposal types. Null if more than 4,096 "
+	 "delegations lead to the account"},
+	{"delegates[].castable_min", "decimal or null", UNIT_VOTING_STAKE,
+	 "Minimum of `castable` over the proposal types; null if `castable` "
+	 "is null"},
 	FIELDS_END};
 
 RPC_METHOD(DELEGATE_LIST, "delegate.list", RPC_READ, RPC_PUBLIC,

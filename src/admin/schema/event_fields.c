@@ -125,7 +125,8 @@ static const struct rpc_field MEMBER_EVENT[] = {
 	{"account", "hash", UNIT_ACCOUNT, "Public key of the member"},
 	{"step", "member_step", UNIT_NONE,
 	 "Change to the member: joined, named, guardians, key, excluded, left, "
-	 "restored or wallet"},
+	 "restored, wallet or withdrawn (an invitation whose author is no "
+	 "longer a member)"},
 	{"act", "number or absent", UNIT_ID,
 	 "Number of the register act that caused the change; absent if no act "
 	 "caused it"},

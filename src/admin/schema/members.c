@@ -14,7 +14,8 @@ static const struct rpc_param MEMBERS_PARAMS[] = {
 	 "accents"},
 	{"not_voted", RPC_NUMBER, false,
 	 "Return only members who can vote on this proposal and have not "
-	 "voted, including invitations that can vote once accepted; the "
+	 "voted, in person or through a delegate, "
+	 "including invitations that can vote once accepted; the "
 	 "proposal must be in voting"},
 	{"invited_by", RPC_HASH, false,
 	 "Return only members whose invitation this registrar proposed or "
@@ -73,6 +74,9 @@ static const struct rpc_field MEMBER_GET_RESULT[] = {
 	 "previous guardians"},
 	{"acts[]", "register_act", UNIT_NONE,
 	 "Pending register acts that concern the member, newest first"},
+	{"ended_roles[]", "ended_role or absent", UNIT_NONE,
+	 "A delegate or guardian who is no longer a member; absent if there "
+	 "is none"},
 	FIELD_PROOF,
 	FIELDS_END};
 

@@ -18,7 +18,7 @@ static const struct rpc_param PROPOSALS_PARAMS[] = {
 	 "number"},
 	{"not_voted_by", RPC_HASH, false,
 	 "Return only proposals in voting on which this account can vote and "
-	 "has not voted"},
+	 "has not voted, in person or through a delegate"},
 	{"sort", RPC_STRING, false,
 	 "Sort key: number, submitted, closing or turnout; proposals without a "
 	 "value for the key are omitted (default: number)",
@@ -125,9 +125,11 @@ static const struct rpc_field PROPOSAL_GET_RESULT[] = {
 	{"vetoes.last_reason", "string or null", UNIT_NONE,
 	 "Reason given for the latest veto; null if there is no veto"},
 	{"vetoes.of_members", "number", UNIT_COUNT,
-	 "Number of vetoes from current council members"},
+	 "Number of vetoes from council members, now or when the proposal "
+	 "ended"},
 	{"vetoes.needed", "number", UNIT_COUNT,
-	 "Number of council members' vetoes that cancels the proposal"},
+	 "Number of council members' vetoes that cancels the proposal, now "
+	 "or when it ended; always the current number if `minutes` is absent"},
 	{"vetoes.cancelled_it", "boolean", UNIT_NONE,
 	 "Whether the proposal is cancelled because of vetoes"},
 	{"vetoes.overridden", "boolean", UNIT_NONE,
@@ -135,6 +137,9 @@ static const struct rpc_field PROPOSAL_GET_RESULT[] = {
 	{"ratifies", "number or null", UNIT_ID,
 	 "Number of the council act that the proposal ratifies; null if it is "
 	 "not a ratification"},
+	{"minutes", "minutes or absent", UNIT_NONE,
+	 "Facts recorded at the end of the vote; absent before, and if the "
+	 "proposal ended before protocol version 10"},
 	FIELD_PROOF,
 	FIELDS_END};
 
@@ -465,3 +470,25 @@ RPC_METHOD(ACTION_SIMULATE, "action.simulate", RPC_READ, RPC_PUBLIC,
 				ERR_TIMEOUT, ERR_BUSY, ERR_RATE_LIMITED,
 				ERR_CHAIN_UNREACHABLE, ERR_CHAIN_WRONG_ID,
 				ERR_CHAIN_ANSWER, ERR_CHAIN_REFUSED));
+
+static const struct rpc_field PROPOSAL_PROXIES_RESULT[] = {
+	{"proxies[].position", "number", UNIT_ID,
+	 "Position in the list, from 0"},
+	{"proxies[].principal", "hash", UNIT_ACCOUNT,
+	 "Key of the represented member when voting ended"},
+	{"proxies[].principal_name", "string or null", UNIT_TEXT,
+	 "Member name of `principal`; null if there is none"},
+	{"proxies[].holder", "hash", UNIT_ACCOUNT,
+	 "Key of the member who cast the vote, when voting ended"},
+	{"proxies[].holder_name", "string or null", UNIT_TEXT,
+	 "Member name of `holder`; null if there is none"},
+	{"cursor", "decimal or null", UNIT_ID,
+	 "Cursor for the next page; null on the last page"},
+	FIELD_PROOF,
+	FIELDS_END};
+
+RPC_METHOD(PROPOSAL_PROXIES, "proposal.proxies", RPC_READ, RPC_PUBLIC,
+	   .doc = "List who represented whom in a vote that has ended.",
+	   .params = VOTES_PARAMS, .result = PROPOSAL_PROXIES_RESULT,
+	   .errors = RPC_ERRORS(ERR_UNKNOWN_PROPOSAL, ERR_WRONG_STATE,
+				ERR_NOT_READY));

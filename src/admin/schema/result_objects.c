@@ -559,6 +559,35 @@ static const struct rpc_field DELEGATION[] = {
 	 "delegation"},
 	FIELDS_END};
 
+static const struct rpc_field MINUTES[] = {
+	{"height", "decimal", UNIT_HEIGHT,
+	 "Height at which voting ended. The keys in `minutes` are those of "
+	 "this height"},
+	{"cancelled_by", "hash or null", UNIT_ACCOUNT,
+	 "Account that sent the cancellation; null if there was none"},
+	{"cancelled_by_name", "string or null", UNIT_TEXT,
+	 "Member name of `cancelled_by`; null if there is none"},
+	{"proxies", "number or null", UNIT_COUNT,
+	 "Number of rows of `proposal.proxies`; null if the proxies were not"
+	 " recorded"},
+	{"unusable_seats[]", "hash", UNIT_ACCOUNT,
+	 "Holders who could not use their seat when the election took "
+	 "effect, because their key had been replaced"},
+	{"unusable_seats_names[]", "string or null", UNIT_TEXT,
+	 "Member names of `unusable_seats`; null for an account without a "
+	 "name"},
+	FIELDS_END};
+
+static const struct rpc_field ENDED_ROLE[] = {
+	{"role", "string", UNIT_NONE,
+	 "Role that the former member had: delegate or guardian"},
+	{"account", "hash", UNIT_ACCOUNT, "Public key of the former member"},
+	{"name", "string or null", UNIT_TEXT,
+	 "Member name of `account`; null if there is none"},
+	{"act", "number", UNIT_ID, "Register act that ended the membership"},
+	{"since_ms", "time", UNIT_TIME, "Time at which the membership ended"},
+	FIELDS_END};
+
 static const struct rpc_field OBSTACLE[] = {
 	{"why", "string", UNIT_NONE,
 	 "Reason why the account has no voting power: excluded, no_member, "
@@ -656,6 +685,21 @@ static const struct rpc_field STANDING[] = {
 	{"candidacy", "candidacy or absent", UNIT_NONE,
 	 "The account's nomination for an office; absent unless it is a "
 	 "candidate and can still accept or decline"},
+	{"lent[].chain[]", "hash or absent", UNIT_ACCOUNT,
+	 "Delegates in order, up to `carrier` or the depth limit; absent if "
+	 "there is only one",
+	 CSV_OMITTED},
+	{"lent[].chain_names[]", "string or null or absent", UNIT_TEXT,
+	 "Member names of `chain`; null for an account without a name",
+	 CSV_OMITTED},
+	{"lent[].stranded", "boolean or absent", UNIT_NONE,
+	 "True if no delegate in the chain has voted or can vote; otherwise "
+	 "absent",
+	 CSV_OMITTED},
+	{"represented", "boolean or absent", UNIT_NONE,
+	 "True if delegates have cast all of the account's voting power in "
+	 "an open vote; otherwise absent",
+	 CSV_OMITTED},
 	FIELDS_END};
 
 static const struct rpc_field LOAN[] = {
@@ -731,6 +775,8 @@ const struct rpc_object *rpc_objects(void)
 		{"member", MEMBER},
 		{"register_act", REGISTER_ACT},
 		{"delegation", DELEGATION},
+		{"minutes", MINUTES},
+		{"ended_role", ENDED_ROLE},
 		{"obstacle", OBSTACLE},
 		{"ballot", BALLOT},
 		{"standing", STANDING},

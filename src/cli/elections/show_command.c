@@ -5,6 +5,7 @@
 #include "cli/elections/summary.h"
 #include "cli/elections/support_text.h"
 #include "cli/governance/tally.h"
+#include "cli/governance/representation.h"
 
 #include <string.h>
 
@@ -89,6 +90,7 @@ static void show_election(struct cli *cli, const json_t *view)
 	}
 	summary_show_support(proposal, election);
 	summary_show_status(election);
+	representation_show_minutes(cli, proposal);
 	if (strcmp(json_get_text(election, "state"), "voting") == 0)
 		printf("vote     bcai-gov election vote %s\n",
 		       json_get_text(view, "usage"));

@@ -50,6 +50,7 @@ static void show_delegates(struct cli *cli, const json_t *list)
 		{"DELEGATORS", "principals", CELL_NUMBER, NULL},
 		{"VOTED ON", "participation", CELL_NUMBER, voted_text},
 		{"RECENT VOTES", "ballots", CELL_TEXT, lately_text},
+		{"CAN CAST", "castable", heads ? CELL_NUMBER : CELL_UNIT, NULL},
 	};
 
 	SHOW_ROWS_OF(cli, "delegate.list:delegates", list, columns);
@@ -67,7 +68,8 @@ const struct cli_command COMMAND_DELEGATES = {
 	.arguments = "",
 	.doc = "List delegates and their recent votes",
 	.details = "Delegates are ordered by the stake delegated directly to "
-		   "them.",
+		   "them. CAN CAST includes votes that are passed on, and "
+		   "applies the cap. Former members are omitted.",
 	.options = CLI_LIST_OPTIONS,
 	.list = {RPC_DELEGATE_LIST, "delegates[]"},
 	.run = cmd_DELEGATES,

@@ -19,6 +19,7 @@
 #include "cli/core/choices.h"
 #include "cli/elections/caveats.h"
 #include "cli/elections/summary.h"
+#include "cli/governance/representation.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -611,17 +612,22 @@ static void show_execution(struct cli *cli, const json_t *p)
 }
 
 /* Vetoes of those who left the council do not count. */
-static void show_vetoes(struct cli *cli, const json_t *vetoes)
+static void show_vetoes(struct cli *cli, const json_t *p)
 {
+	const json_t *vetoes = json_object_get(p, "vetoes");
 	const json_t *accounts = json_object_get(vetoes, "accounts"), *key;
 	const json_t *reasons = json_object_get(vetoes, "reasons");
 	size_t i;
 
 	if (json_array_size(accounts) == 0)
 		return;
-	printf("vetoes    %" PRIu64 " of %" PRIu64 " needed\n",
-	       json_get_number(vetoes, "of_members"),
-	       json_get_number(vetoes, "needed"));
+	/* Only the minutes have the threshold of an ended proposal. */
+	if (json_get_number(p, "ended_ms") && !json_object_get(p, "minutes"))
+		printf("vetoes    %zu\n", json_array_size(accounts));
+	else
+		printf("vetoes    %" PRIu64 " of %" PRIu64 " needed\n",
+		       json_get_number(vetoes, "of_members"),
+		       json_get_number(vetoes, "needed"));
 	json_array_foreach (accounts, i, key) {
 		printf("          %s: \"",
 		       show_account(cli, json_string_value(key)));
@@ -689,7 +695,8 @@ static void show_proposal(struct cli *cli, const json_t *p)
 		printf("appeals   a register act; see members acts %" PRIu64
 		       "\n",
 		       json_get_number(p, "appeals"));
-	show_vetoes(cli, json_object_get(p, "vetoes"));
+	show_vetoes(cli, p);
+	representation_show_minutes(cli, p);
 	tally_show_contents(cli, p, NULL);
 	show_seats(cli, json_object_get(p, "actions"));
 	if (!ratifies && (!choice_in_election(p) ||

@@ -8,6 +8,7 @@
 #include "cli/signing/resolve_id.h"
 #include "cli/elections/summary.h"
 #include "cli/core/choices.h"
+#include "cli/governance/representation.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -89,7 +90,9 @@ static void show_loan(struct cli *cli, const json_t *loan, const json_t *vote,
 
 	put_power(cli, "delegated", loan, json_get_number(vote, "proposal"),
 		  heads);
-	printf(" to %s: ", show_account(cli, json_get_text(loan, "to")));
+	printf(" to %s", show_account(cli, json_get_text(loan, "to")));
+	representation_put_chain(cli, loan);
+	fputs(": ", stdout);
 	if (carrier[0])
 		printf(choice_in_election(vote)
 			       ? "%s voted (%s); your own ballot would "
@@ -97,6 +100,8 @@ static void show_loan(struct cli *cli, const json_t *loan, const json_t *vote,
 			       : "%s voted %s; your own ballot would override "
 				 "that\n",
 		       show_account(cli, carrier), choice_text(vote, loan));
+	else if (json_get_flag(loan, "stranded"))
+		puts("no delegate can vote on this proposal; vote yourself");
 	else
 		puts("no delegate has voted yet");
 }
@@ -292,6 +297,25 @@ void voter_show_exclusion(struct cli *cli, const char *why)
 		     "on the register; see voter agenda");
 }
 
+static void show_castable(const json_t *v, bool heads)
+{
+	const uint64_t least = json_get_number(v, "castable_min");
+	const uint64_t most = json_get_number(v, "castable");
+
+	if (json_is_null(json_object_get(v, "castable")))
+		puts("            direct delegations only, before the cap");
+	if (!json_is_string(json_object_get(v, "castable")) ||
+	    least == json_get_number(json_object_get(v, "borrowed"), "stake"))
+		return;
+	printf("counted     %s",
+	       heads ? show_some(least, "vote") : tokens_of(v, "castable_min"));
+	if (least < most)
+		printf(" to %s, depending on the proposal type",
+		       heads ? show_some(most, "vote")
+			     : tokens_of(v, "castable"));
+	putchar('\n');
+}
+
 void voter_show_power(struct cli *cli, const json_t *v)
 {
 	const json_t *borrowed = json_object_get(v, "borrowed"), *row;
@@ -322,6 +346,8 @@ void voter_show_power(struct cli *cli, const json_t *v)
 	if (principals > 0)
 		printf("received    %s from %s\n", stake_of(borrowed, heads),
 		       show_some(principals, "account"));
+	show_castable(v, heads);
+	representation_show_ended(cli, v, 12);
 	show_obstacle(json_object_get(v, "obstacle"), heads);
 	voter_show_exclusion(
 		cli, json_get_text(json_object_get(v, "obstacle"), "why"));

@@ -241,8 +241,11 @@ void explain_risks(struct cli *cli, const json_t *member, bool is_own)
 		cli_note(cli,
 			 "warning: %s is on the council, and that seat does "
 			 "not follow a new key; a proposal must name the new "
-			 "key",
-			 show_account(cli, key));
+			 "key%s",
+			 show_account(cli, key),
+			 rules_protocol(cli) >= PROTOCOL_TRUSTED_RECOVERY
+				 ? ", unless the guardians recover it"
+				 : "");
 	else if (lists_former_key(cli, council, member))
 		cli_note(cli,
 			 "warning: the council seat of %s has a former key and "

@@ -83,7 +83,8 @@ static int cmd_MEMBERS_LIST(struct cli *cli)
 static const struct cli_option MEMBERS_LIST_OPTIONS[] = {
 	{"not-voted", "NUMBER", false,
 	 "List only members who can still vote on this proposal and have not "
-	 "voted, and invitations that can vote once accepted"},
+	 "voted, in person or by proxy, and "
+	 "invitations that can vote once accepted"},
 	{"state", "STATE", false,
 	 "List only entries in this state: member, invited, excluded, left, "
 	 "withdrawn, expired or outside"},

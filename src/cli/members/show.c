@@ -7,6 +7,7 @@
 #include "cli/core/render.h"
 #include "cli/members/explain.h"
 #include "cli/signing/resolve_id.h"
+#include "cli/governance/representation.h"
 
 #include <inttypes.h>
 
@@ -62,6 +63,7 @@ static void show_guardians(struct cli *cli, const json_t *m)
 		putchar('\n');
 	register_show_accounts(cli, "           ",
 			       json_object_get(m, "guardians"));
+	representation_show_ended(cli, m, 11);
 }
 
 static void show_member(struct cli *cli, const json_t *m)

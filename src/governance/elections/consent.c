@@ -4,7 +4,7 @@
 #include "governance/elections/definition.h"
 #include "governance/internal.h"
 
-/* Registrars or guardians who replace a candidate's key must not be able to
+/* Registrars who replace a candidate's key must not be able to
  * withdraw the candidacy. */
 static enum err find_candidacy(uint32_t *option, const struct governance *g,
 			       const struct entry *e, uint32_t account,
@@ -23,7 +23,7 @@ static enum err find_candidacy(uint32_t *option, const struct governance *g,
 		if (!accounts_find(&g->accounts, &holder, key) ||
 		    holder != account)
 			continue;
-		if (!key_leads_to_current(g, account, key))
+		if (!key_passes_seat(g, account, key))
 			return err_set(text, ERR_UNAUTHORISED,
 				       "the candidate's key was recovered "
 				       "after the nomination in proposal %u, "

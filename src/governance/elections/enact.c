@@ -91,15 +91,15 @@ bool entry_has_effect(const struct entry *e)
 	return d.office != OFFICE_NONE;
 }
 
-/* A seat follows the key changes that the candidate made, but never passes to a
- * key that others chose. */
+/* A seat follows the key changes that the candidate or their guardians made,
+ * but never passes to a key that others chose. */
 static const struct public_key *seat_key(const struct governance *g,
 					 const struct public_key *nominated)
 {
 	uint32_t account = NO_ACCOUNT;
 
 	if (accounts_find(&g->accounts, &account, nominated) &&
-	    key_leads_to_current(g, account, nominated))
+	    key_passes_seat(g, account, nominated))
 		return &g->accounts.list[account].key;
 	return nominated;
 }

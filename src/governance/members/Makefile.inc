@@ -27,6 +27,8 @@ libgovernance_a_SOURCES += \
 	src/governance/members/replacements.c \
 	src/governance/members/reserved_keys.c \
 	src/governance/members/requests.c \
+	src/governance/members/roles.c \
+	src/governance/members/trusted_recovery.c \
 	src/governance/members/wallets.c \
 	src/governance/members/wallets.h
 EXTRA_DIST += src/governance/members/README.md \
@@ -47,6 +49,10 @@ check_PROGRAMS += test_register_records
 TESTS += test_register_records
 test_register_records_SOURCES = tests/unit/governance/members/test_register_records.c $(MEMBERS_FIXTURE)
 test_register_records_LDADD = $(test_ledger_LDADD)
+check_PROGRAMS += test_register_roles
+TESTS += test_register_roles
+test_register_roles_SOURCES = tests/unit/governance/members/test_register_roles.c $(MEMBERS_FIXTURE)
+test_register_roles_LDADD = $(test_ledger_LDADD)
 check_PROGRAMS += test_register_votes
 TESTS += test_register_votes
 test_register_votes_SOURCES = tests/unit/governance/members/test_register_votes.c $(MEMBERS_FIXTURE)

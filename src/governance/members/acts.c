@@ -15,6 +15,7 @@ void register_fini(struct member_register *r)
 	free(r->joins);
 	reserved_keys_fini(r);
 	deadlines_fini(&r->deadlines);
+	deadlines_fini(&r->reviews);
 }
 
 struct register_act *register_act_of(const struct governance *g,
@@ -78,6 +79,12 @@ static void enlist(struct governance *g, struct register_act *a)
 		a->previous = p->last_act;
 		p->last_act = a->number;
 	}
+	if (a->kind == REGISTER_INVITE) {
+		struct member_profile *author = member_profile(g, a->author);
+
+		a->previous_invite = author->last_invite;
+		author->last_invite = a->number;
+	}
 	if ((a->kind == REGISTER_REPLACE && a->state == REGISTER_DONE) ||
 	    replacement_was_undone(a))
 		list_replacement(g, a);
@@ -140,6 +147,9 @@ void register_arm(struct governance *g, const struct register_act *a)
 {
 	bool pending = register_act_is_pending(a);
 
+	if (a->kind != REGISTER_WITHDRAW)
+		roles_review(g,
+			     a->member == NO_ACCOUNT ? a->author : a->member);
 	if ((pending || a->holds_seat) && governance_open_appeal(g, a) == 0)
 		deadlines_set(&g->roll.deadlines, a->number,
 			      pending ? a->due_ms : a->appeal_until_ms);
@@ -190,6 +200,7 @@ static void carry_out(struct governance *g, struct register_act *a)
 	if (a->kind == REGISTER_REPLACE && !a->failure) {
 		list_replacement(g, a);
 		registrars_follow_keys(g);
+		council_follow_keys(g);
 	}
 }
 

@@ -142,7 +142,15 @@ static bool keeps_holder(const struct governance *g, const struct proposal *p,
 	if (f->previous == 0 &&
 	    governance_profile(g, f->account)->invited_by > 0)
 		return p->rules.invitations_vote;
-	return key_was_given_up(g, f->account, &f->key);
+	if (key_was_given_up(g, f->account, &f->key))
+		return true;
+
+	/* Guardians must not be able to overwrite the member's own ballot. */
+	const struct governance_ballot *b =
+		governance_ballot_of(g, p->number, f->account, NULL);
+
+	return (!b || b->height >= f->height) &&
+	       key_had_trusted_recovery(g, f->account, &f->key);
 }
 
 bool governance_key_may_vote(const struct governance *g,
@@ -154,6 +162,13 @@ bool governance_key_may_vote(const struct governance *g,
 
 	if (p->electorate_ms > 0)
 		return !governance_voting_former_key(g, p, account);
+	/* An appeal has restored the key that the account had at the snapshot.
+	 */
+	if (f && rule_applies(g, PROTOCOL_TRUSTED_RECOVERY) &&
+	    public_key_equal(
+		    &all->list[account].key,
+		    governance_key_at(g, account, p->snapshot_height - 1)))
+		return true;
 	for (; f && f->height >= p->snapshot_height;
 	     f = accounts_former(all, f->previous))
 		if (!keeps_holder(g, p, f))

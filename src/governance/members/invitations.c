@@ -29,6 +29,8 @@ static enum err check_invite(const struct governance *g,
 {
 	enum err err = check_expiry(g, a, time_ms, text);
 
+	if (!err)
+		err = roles_check(g, a->author, "inviter", text);
 	if (!err && a->count > LIMIT_ACCOUNTS - g->accounts.count)
 		return err_set(text, ERR_TOO_MANY_ACCOUNTS, "%u",
 			       g->accounts.count);
@@ -239,8 +241,13 @@ static void reinstate(struct governance *g, const struct register_act *a)
 
 	for (uint32_t i = 0; i < a->count; i++)
 		if (accounts_find(&g->accounts, &account, &a->keys[i]) &&
-		    governance_profile(g, account)->removed_by == a->number)
+		    governance_profile(g, account)->removed_by == a->number) {
+			const uint32_t act =
+				governance_profile(g, account)->invited_by;
+
 			member_set_standing(g, account, MEMBER_INVITED, 0);
+			roles_review(g, register_act_of(g, act)->author);
+		}
 }
 
 const struct register_effect WITHDRAW_EFFECT = {check_withdraw, withdraw,

@@ -86,6 +86,9 @@ const char *member_state_name(uint32_t state);
 enum member_state governance_member_state(const struct governance *g,
 					  uint32_t account);
 
+/* Whether the account was excluded by an act, or has left. */
+bool governance_is_former_member(const struct governance *g, uint32_t account);
+
 /* Operations that are limited per account and governance epoch. */
 enum member_quota {
 	QUOTA_NAMES,
@@ -122,6 +125,8 @@ struct member_profile {
 	uint32_t last_pending;
 	/* The head of the unordered list of its executed key replacements. */
 	uint32_t last_replacement;
+	/* The newest invite that it proposed. */
+	uint32_t last_invite;
 	/* Its open proposals that use reserved voting slots. */
 	uint32_t open_reserved;
 };
@@ -181,10 +186,11 @@ struct register_act {
 
 	/* Invite, withdraw. */
 	uint32_t count;
-	struct public_key *keys; /* NULL for an invite that is not pending */
-	uint32_t first_account;	 /* of the `count` that an invite made, or
-				    NO_ACCOUNT */
-	uint64_t expires_ms;	 /* of its invitations */
+	struct public_key *keys;  /* NULL for an invite that is not pending */
+	uint32_t first_account;	  /* of the `count` that an invite made, or
+				     NO_ACCOUNT */
+	uint64_t expires_ms;	  /* of its invitations */
+	uint32_t previous_invite; /* by the same author; 0: none */
 
 	/* Replace, exclude, leave. */
 	uint32_t member;		    /* NO_ACCOUNT for other kinds */
@@ -256,11 +262,12 @@ enum member_step {
 	MEMBER_STEP_EXCLUDED = 5,
 	MEMBER_STEP_LEFT = 6,
 	MEMBER_STEP_RESTORED = 7,
-	MEMBER_STEP_WALLET = 8, /* the address that can replace the key */
+	MEMBER_STEP_WALLET = 8,	   /* the address that can replace the key */
+	MEMBER_STEP_WITHDRAWN = 9, /* an invitation whose author departed */
 };
 
 /* "joined", "named", "guardians", "key", "excluded", "left", "restored",
- * "wallet". */
+ * "wallet", "withdrawn". */
 const char *member_step_name(uint32_t step);
 
 /* ---- For the ledger ---- */

@@ -127,6 +127,7 @@ void member_set_standing(struct governance *g, uint32_t account,
 		standing_time(g, account, standing, removed_by), stake);
 	g->stake = g->stake - had + stake;
 	g->globals_pending = true;
+	roles_review(g, account);
 }
 
 bool member_is_invitation(const struct governance *g, uint32_t account)

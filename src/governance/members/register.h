@@ -29,6 +29,8 @@ struct member_register {
 	struct reserved_key *reserved; /* Owned; see reserved_keys.c. */
 	uint64_t *joins; /* Owned; when invitations were accepted, ascending. */
 	uint32_t join_count, join_room;
+	struct deadlines reviews; /* by account + 1; see roles.c */
+	uint32_t withdrawing;	  /* the next invite that a review withdraws */
 };
 
 /* ---- membership.c ---- */
@@ -66,6 +68,42 @@ enum err member_check_standing(const struct governance *g, uint32_t account,
  * members.equal forbids it. */
 enum err member_check_signer(const struct governance *g, uint32_t account,
 			     const struct payload *p, struct err_text *text);
+
+/* ---- roles.c ---- */
+
+/* Whether a replacement of the key is open to appeal, or has been overturned
+ * since that time. */
+bool member_key_was_disputed(const struct governance *g, uint32_t account,
+			     uint64_t since_ms);
+/* When the account's roles end. UINT64_MAX for a member, for NO_ACCOUNT, and
+ * during an appeal. */
+uint64_t member_departure_ms(const struct governance *g, uint32_t account);
+/* Whether the account has resigned, or can no longer appeal its exclusion.
+ * Always false before PROTOCOL_ROLES_END. */
+bool member_has_departed(const struct governance *g, uint32_t account);
+/* ERR_NOT_MEMBER if it has. `role` is for the message. */
+enum err roles_check(const struct governance *g, uint32_t account,
+		     const char *role, struct err_text *text);
+/* Call when an account's time of departure or its invitations change. */
+void roles_review(struct governance *g, uint32_t account);
+/* End the roles that are due. Returns true when none is left. */
+bool roles_end_some(struct governance *g, uint32_t budget);
+
+/* ---- trusted_recovery.c ---- */
+
+/* Whether a trusted recovery replaced this former key. */
+bool key_had_trusted_recovery(const struct governance *g, uint32_t account,
+			      const struct public_key *key);
+/* Whether only own replacements and trusted recoveries lead from this key to
+ * the account's current key. */
+bool key_passes_seat(const struct governance *g, uint32_t account,
+		     const struct public_key *key);
+/* Move council seats to the keys that trusted recoveries have introduced. */
+void council_follow_keys(struct governance *g);
+/* Move a seat back. Call after restoring the key, while the act is still done.
+ */
+void council_return_seat(struct governance *g,
+			 const struct register_act *undone);
 
 /* ---- guardians.c ---- */
 

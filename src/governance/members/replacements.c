@@ -310,6 +310,7 @@ static void give_back(struct governance *g, const struct register_act *a)
 	if (!rule_applies(g, PROTOCOL_KEY_RECOVERY))
 		return;
 	wallet_revoke(g, a->member);
+	council_return_seat(g, a);
 	undo_resignation(g, a);
 	/* A thief has the key from before an own replacement too, so a pending
 	 * recovery is still needed then. */

@@ -240,7 +240,9 @@ enum err register_object_check(const struct governance *g, uint32_t account,
 			"act %u was repeated after an objection, so only an "
 			"appeal can stop it (bcai-gov members appeal %u)",
 			number, number);
-	return ERR_OK;
+	return replaces_key_of(a, account)
+		       ? ERR_OK
+		       : roles_check(g, account, "author", text);
 }
 
 void register_object_apply(struct governance *g, uint32_t account,

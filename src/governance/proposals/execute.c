@@ -819,6 +819,7 @@ static void commit(struct governance *g, const struct stage *s)
 	}
 	if (s->overturned > 0)
 		overturn_apply(g, s->overturned);
+	council_follow_keys(g);
 }
 
 /* These actions have nothing to stage, because they cannot affect each other's

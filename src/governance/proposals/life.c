@@ -67,6 +67,7 @@ void set_state(struct governance *g, struct entry *e, enum proposal_state to)
 	assert(proposal_may_become(e->p.state, to));
 	if (e->p.state == STATE_VOTING) {
 		watch_ended(g, e, to != STATE_CANCELLED);
+		minutes_note_proxies(g, e);
 		voters_fini(&e->carry.voters);
 		closing_note(g, e->p.number);
 		accounts_release(&g->accounts, e->p.snapshot_height);
@@ -89,6 +90,7 @@ void end_proposal(struct governance *g, struct entry *e, enum proposal_state to,
 	e->p.ended_ms = time_ms;
 	set_state(g, e, to);
 	e->p.on_chain = false;
+	minutes_note_end(g, e);
 	outcome_add(g, e);
 	if (e->p.ratifies > 0)
 		act_decided(g, e->p.ratifies);
@@ -379,7 +381,8 @@ bool governance_work(struct governance *g, uint32_t budget)
 {
 	for (; g->advance.phase != ADVANCE_DONE && budget > 0; budget--)
 		advance_one(g);
-	return g->advance.phase == ADVANCE_DONE && cast_some(g, &budget);
+	return g->advance.phase == ADVANCE_DONE && cast_some(g, &budget) &&
+	       roles_end_some(g, budget);
 }
 
 void work_finish(struct governance *g)

@@ -117,6 +117,72 @@ bool governance_can_still_vote(const struct governance *g,
 
 /* ---- Lent and borrowed ---- */
 
+bool governance_is_represented(const struct governance *g,
+			       const struct proposal *p, uint32_t account)
+{
+	return p->state == STATE_VOTING &&
+	       edges_owner(&g->edges, account).first_out != EDGE_NONE &&
+	       !governance_ballot_of(g, p->number, account, NULL) &&
+	       governance_ballot_weight(g, p, account) > 0 &&
+	       governance_left_weight(g, p, account) == 0;
+}
+
+bool governance_reach(const struct governance *g, struct reach *out,
+		      uint32_t account, uint64_t time_ms)
+{
+	static const struct carry NO_BALLOTS;
+	struct carry_graph graph = graph_of_now(g, time_ms);
+
+	*out = (struct reach){0};
+	if (!governance_account(g, account)->eligible)
+		return true;
+	out->counted_min = UINT64_MAX;
+	for (graph.type = 1; graph.type <= PROPOSAL_TYPES; graph.type++) {
+		uint32_t budget = VOTER_POWER_SCAN_MAX;
+		struct carry_walk walk;
+		struct power counted;
+		struct rules rules;
+
+		rules_from_params(&rules, &g->params, graph.type);
+		graph.depth = rules.depth;
+		carry_walk_begin(&walk, &NO_BALLOTS, &graph, account, &budget);
+		if (!carry_walk_some(&walk, &NO_BALLOTS, &graph, &budget))
+			return false;
+		tally_counted(&counted, &rules, &governance_total(g)->power,
+			      &walk.gained);
+		if (walk.gained.tokens > out->stake)
+			out->stake = walk.gained.tokens;
+		if (counted.tokens > out->counted_max)
+			out->counted_max = counted.tokens;
+		if (counted.tokens < out->counted_min)
+			out->counted_min = counted.tokens;
+	}
+	return true;
+}
+
+static bool is_in_chain(const struct loan *loan, uint32_t account)
+{
+	for (uint32_t i = 0; i < loan->chain_length; i++)
+		if (loan->chain[i] == account)
+			return true;
+	return false;
+}
+
+static bool is_stranded(const struct governance *g, const struct proposal *p,
+			const struct loan *loan, uint32_t principal)
+{
+	for (uint32_t i = 0; i < loan->chain_length; i++) {
+		const uint32_t at = loan->chain[i];
+
+		if (at != principal &&
+		    (p->state == STATE_VOTING
+			     ? governance_can_still_vote(g, p, at)
+			     : governance_would_be_eligible(g, p, at)))
+			return false;
+	}
+	return loan->carrier == NO_ACCOUNT;
+}
+
 static void add_loan(struct voter_power *s, const struct entry *e,
 		     const struct carry_graph *graph, uint32_t delegate,
 		     const struct power *power)
@@ -133,6 +199,9 @@ static void add_loan(struct voter_power *s, const struct entry *e,
 		const struct governance_ballot *b =
 			ballots_find(&e->ballots, at);
 
+		if (is_in_chain(loan, at))
+			return;
+		loan->chain[loan->chain_length++] = at;
 		if (b) {
 			loan->carrier = at;
 			loan->choice = b->choice;
@@ -228,6 +297,9 @@ void governance_voter_power(const struct governance *g, struct voter_power *out,
 		governance_carried_by(g, p->number, account, &out->borrowed);
 	} else if (is_eligible) {
 		find_loans(out, e, &graph, account);
+		for (uint32_t i = 0; i < out->loan_count; i++)
+			out->loans[i].is_stranded =
+				is_stranded(g, p, &out->loans[i], account);
 		find_borrowed(out, e, &graph, account);
 	}
 }

@@ -60,6 +60,10 @@ struct loan {
 	uint32_t delegate;
 	uint32_t carrier;   /* who voted with it; NO_ACCOUNT: nobody so far */
 	enum choice choice; /* the carrier's */
+	/* The delegates in order, up to the carrier or the depth limit. */
+	uint32_t chain[LIMIT_DELEGATION_DEPTH];
+	uint32_t chain_length;
+	bool is_stranded; /* none of them has voted or can vote */
 };
 
 /* Maximum number of delegations examined for an account that has not voted. */
@@ -87,5 +91,21 @@ void governance_voter_power(const struct governance *g, struct voter_power *out,
  * to which it applies, if they opened at the given time. */
 uint64_t governance_lent_stake(const struct governance *g, uint32_t account,
 			       uint32_t serial, uint64_t time_ms);
+
+/* Whether delegates have cast all of the account's power in an open vote. */
+bool governance_is_represented(const struct governance *g,
+			       const struct proposal *p, uint32_t account);
+
+/* The delegated stake that an account would cast as the only voter. It can
+ * depend on the proposal type. */
+struct reach {
+	uint64_t stake;			   /* the maximum, before the cap */
+	uint64_t counted_min, counted_max; /* after the cap */
+};
+
+/* For a vote that opens at the given time. Returns false if more than
+ * VOTER_POWER_SCAN_MAX delegations lead to the account. */
+bool governance_reach(const struct governance *g, struct reach *out,
+		      uint32_t account, uint64_t time_ms);
 
 #endif

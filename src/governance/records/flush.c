@@ -156,6 +156,14 @@ void pending_watch(struct governance *g, struct entry *e)
 	p->number = e->p.number;
 }
 
+void pending_minutes(struct governance *g, struct entry *e)
+{
+	struct pending *p = pending_at(g, &e->pending_minutes);
+
+	p->kind = PENDING_MINUTES;
+	p->number = e->p.number;
+}
+
 void pending_progress(struct governance *g, struct entry *e)
 {
 	struct pending *p = pending_at(g, &e->pending_progress);
@@ -413,6 +421,14 @@ static void flush_watch(struct output *out, struct entry *e)
 	emit(out);
 }
 
+static void flush_minutes(struct output *out, struct entry *e)
+{
+	e->pending_minutes = 0;
+	governance_key_vote(&out->key, RECORD_MINUTES, e->p.number);
+	minutes_record_write(&out->w, e->minutes);
+	emit(out);
+}
+
 static void flush_progress(struct output *out, struct entry *e)
 {
 	e->pending_progress = 0;
@@ -500,6 +516,9 @@ static void flush_pending(struct governance *g, struct output *out,
 		break;
 	case PENDING_PROGRESS:
 		flush_progress(out, e);
+		break;
+	case PENDING_MINUTES:
+		flush_minutes(out, e);
 		break;
 	case PENDING_VETO:
 		flush_veto(out, e, p);

@@ -719,6 +719,20 @@ static enum err load_count_terms(struct governance *g, struct reader *key,
 	return ERR_OK;
 }
 
+static enum err load_minutes(struct governance *g, struct reader *key,
+			     struct bytes value, struct err_text *text)
+{
+	struct entry *e = entry_of(g, read_u32(key));
+
+	if (!reader_done(key) || !e || e->p.state == STATE_DRAFT ||
+	    proposal_is_open(&e->p))
+		return damaged(text,
+			       "minutes refer to a vote that has not ended");
+	e->minutes = minutes_record_read(value, g->accounts.count);
+	return e->minutes ? ERR_OK
+			  : damaged(text, "a minutes record is invalid");
+}
+
 static enum err load_replays(struct governance *g, struct reader *key,
 			     struct bytes value, struct err_text *text)
 {
@@ -838,6 +852,7 @@ enum err governance_load(struct governance *g, struct bytes key,
 		[RECORD_SETTINGS] = load_settings,
 		[RECORD_REPLAYS] = load_replays,
 		[RECORD_VETO] = load_veto,
+		[RECORD_MINUTES] = load_minutes,
 		[RECORD_WATCH] = load_watch,
 		[RECORD_TEXTS] = load_texts,
 		[RECORD_ACTIONS] = load_actions,
@@ -928,6 +943,8 @@ enum err governance_load_finish(struct governance *g, struct err_text *text)
 	if (!register_is_whole(g))
 		return damaged(text, "the membership records are inconsistent");
 	watchers_resume(g);
+	for (uint32_t i = 0; i < g->accounts.count; i++)
+		roles_review(g, i);
 	g->keys_flushed = g->accounts.count;
 	g->globals_pending = false;
 	g->params_pending = false;

@@ -56,6 +56,7 @@ enum governance_record {
 	RECORD_OFFENCE = 'o',	  /* index(4): the evidence against it */
 	RECORD_PRESENCE = 'p',	  /* -: which validators were seen, and when */
 	RECORD_ROTATION = 'r',	  /* chain(8) epoch(8): its next members */
+	RECORD_MINUTES = 'v',	  /* number(4) */
 	RECORD_ANCHORS_SUMMARY = 'w', /* page(4): replaces its anchors */
 	RECORD_TEXTS_SUMMARY = 'x',   /* number(4): replaces its texts */
 	RECORD_ANCHOR_PAGE = 'y',     /* page(4): stored, never in the state */

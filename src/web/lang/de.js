@@ -40,6 +40,7 @@ const phrases = {
 	"account.leave": "Mitgliedschaft beenden",
 	"account.leaveWhat": "Sie können an künftigen Abstimmungen nicht mehr teilnehmen. Nur eine Abstimmung der Mitglieder kann das rückgängig machen.",
 	"account.public": "Mein öffentliches Profil",
+	"account.left": "Ihre Mitgliedschaft ist beendet. An bereits laufenden Abstimmungen können Sie noch teilnehmen.",
 
 	"act.invite": "{count} Einladung|{count} Einladungen",
 	"act.withdraw": "Rücknahme von {count} Einladung|Rücknahme von {count} Einladungen",
@@ -87,6 +88,9 @@ const phrases = {
 	"alarm.suspended": "Der Vorgang ruht, bis über den Einspruch entschieden ist.",
 	"alarm.wallet": "Ihre verknüpfte Wallet hat einen neuen Schlüssel beantragt. Wer ihn hat, verfügt über Ihr Konto und Ihren Anteil.",
 	"alarm.walletStopped": "Der Ersatz wurde gestoppt, und die Wallet kann Ihren Schlüssel nicht mehr ersetzen. Falls sie gestohlen sein könnte, verknüpfen Sie eine andere Wallet und heben Sie nur dorthin ab.",
+	"alarm.chooseAnother": "Andere Person wählen",
+	"alarm.delegateLeft": "Ihre Vertretung {name} ist kein Mitglied mehr.",
+	"alarm.guardianLeft": "Ihre Vertrauensperson {name} ist kein Mitglied mehr.",
 
 	"alert.title": "Auffällige Aktivität erkannt",
 	"alert.power-surge": "Die Beteiligung ist weit höher als bei früheren Abstimmungen, oder ein großer Teil des Stimmgewichts kam von einem Konto, das zuletzt nicht abgestimmt hat.",
@@ -211,11 +215,17 @@ const phrases = {
 	"delegate.until": "Letzter Tag",
 	"delegate.untilHint": "Ohne Datum gilt die Übertragung bis zum Widerruf.",
 	"delegate.what": "Umfang",
+	"delegate.cap": "Eine Person kann höchstens {count} Mitglied vertreten.|Eine Person kann höchstens {count} Mitglieder vertreten.",
+	"delegate.atLimit": "Diese Person kann keine weiteren Mitglieder vertreten.",
+	"delegate.notMember": "Diese Person ist kein Mitglied.",
+	"delegate.oneHop": "Eine übertragene Stimme wird nicht weitergegeben.",
+	"delegate.passedOn": "Stimmt Ihre Vertretung nicht ab, geht Ihre Stimme an deren Vertretung.",
 
 	"delegates.title": "Vertretungen",
 	"delegates.none": "Es gibt noch keine Vertretungen.",
 	"delegates.other": "Beliebiges Mitglied wählen",
 	"delegates.trust": "Vertritt {count} Mitglied mit {amount}.|Vertritt {count} Mitglieder mit {amount}.",
+	"delegates.castable": "Kann für andere bis zu {amount} einsetzen.",
 
 	"deposit.title": "Token einzahlen",
 	"deposit.account": "Für das Konto",
@@ -580,6 +590,8 @@ const phrases = {
 	"lent.waiting": "Ihre Vertretung {name} hat noch nicht abgestimmt.",
 	"lent.upcoming": "{name} kann für Sie abstimmen, sobald die Abstimmung beginnt.",
 	"lent.marked": "Ihre Vertretung {name} hat für Sie gewählt.",
+	"lent.chain": "Ihre Stimme wird in dieser Reihenfolge weitergegeben: {names}.",
+	"lent.stranded": "Ihre Vertretung {name} kann hier nicht abstimmen. Stimmen Sie selbst ab.",
 
 	"lost.title": "Schlüssel verloren",
 	"lost.anew": "Anderes Konto",
@@ -598,6 +610,7 @@ const phrases = {
 	"lost.approved": "Ihre Anfrage ist bestätigt. Kommen Sie nach dem {time} wieder.",
 	"lost.wallet": "Schlüssel mit meiner verknüpften Wallet ersetzen",
 	"lost.who": "Wer sind Sie?",
+	"lost.keeps": "Bestätigen Ihre Vertrauenspersonen den neuen Schlüssel, behalten Sie in der Regel laufende Abstimmungen, Kandidaturen und Sitze. Sonst gilt er erst für spätere Abstimmungen, und ein Sitz kann unbenutzbar werden.",
 
 	"mechanism.token-weighted": "nach Token",
 	"mechanism.quadratic": "quadratisch",
@@ -605,7 +618,7 @@ const phrases = {
 	"mechanism.hybrid": "nach Token und Ansehen",
 
 	"member.ballots": "Stimmzettel",
-	"member.delegated": "An dieses Mitglied übertragen",
+	"member.delegated": "Direkt an dieses Mitglied übertragen",
 	"member.invitedBy": "Eingeladen von",
 	"member.joined": "Beigetreten",
 	"member.registrar": "Registerführung",
@@ -642,6 +655,13 @@ const phrases = {
 	"minutes.type": "Thema",
 	"minutes.unproven": "Er hat weder die Stimmzettel nachgezählt noch Unterschriften, Identitäten oder Vertretungen der Abstimmenden geprüft. Ungeprüft sind auch der Name der Gemeinschaft sowie Namen, Einheiten und Erläuterungen, die der Server einem Beschlussvorschlag hinzufügt. Ein Ausdruck lässt sich ändern. Prüfen Sie ihn daher wie folgt.",
 	"minutes.verification": "So prüfen Sie dieses Dokument",
+	"minutes.cancelledBy": "Abgebrochen von {name}.",
+	"minutes.noProxies": "Die Vertretungen wurden nicht namentlich festgehalten.",
+	"minutes.proxies": "Vertretungen",
+	"minutes.proxy": "{holder} vertrat {name}.",
+	"minutes.reason": "Grund laut Server",
+	"minutes.seatUnusable": "{name} hatte einen neuen Schlüssel und konnte den Sitz bei Inkrafttreten nicht nutzen.",
+	"minutes.vetoBy": "Veto von {name}",
 
 	"members.title": "Mitglieder",
 	"members.count": "{count} Person|{count} Personen",
@@ -692,6 +712,9 @@ const phrases = {
 	"power.reputation": "Ansehen",
 	"power.total": "Bei einer jetzt beginnenden Abstimmung",
 	"power.wallet": "Einzahlen oder abheben",
+	"power.direct": "Diese Mitglieder haben Sie direkt gewählt.",
+	"power.directOnly": "Diese Schätzung enthält nur direkte Übertragungen.",
+	"power.least": "Bei manchen Themen haben Sie nur {amount}.",
 
 	"proof.failed": "Achtung: Prüfung fehlgeschlagen",
 	"proof.advice": "Die Daten dieses Servers stimmen nicht mit dem überein, was das Netzwerk unterschrieben hat. Verlassen Sie sich nicht darauf. Melden Sie es Ihrer Organisation und nutzen Sie einen anderen ihrer Server.",
@@ -774,6 +797,7 @@ const phrases = {
 	"recover.own": "Diese Anfrage würde Ihr eigenes Konto einem neuen Schlüssel übergeben; Sie können ihr hier nicht zustimmen. Ihren Schlüssel ersetzen Sie unter „Mein Schlüssel“.",
 	"recover.vouch": "Ich habe mit dem Mitglied gesprochen, und es hat diesen Code vorgelesen.",
 	"recover.what": "Eine solche Anfrage kann jeder stellen, und der neue Schlüssel gibt vollen Zugriff auf das Konto. Sprechen Sie selbst mit dem Mitglied, bevor Sie zustimmen.",
+	"recover.keepsSeat": "Bei Wiederherstellung durch die Vertrauenspersonen bleibt der Sitz in der Regel erhalten.",
 
 	"register.title": "Register",
 	"register.none": "Dieses Netzwerk hat noch kein Mitgliederregister. Dafür muss eine neue Version beschlossen werden.",
@@ -1027,6 +1051,7 @@ const phrases = {
 
 	"veto.count": "Vetos von Ratsmitgliedern: {count}. Nötig, um den Antrag zu stoppen: {needed}.",
 	"veto.overridden": "Die Mitglieder haben das Veto des Rats überstimmt.",
+	"veto.past": "Vetos von Ratsmitgliedern: {count}.",
 
 	"voters.title": "Alle Stimmen",
 	"voters.choice": "Stimme",

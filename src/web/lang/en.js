@@ -39,6 +39,7 @@ const phrases = {
 	"account.leave": "End my membership",
 	"account.leaveWhat": "You will not be able to take part in future votes. Only a vote of the members can undo this.",
 	"account.public": "My public profile",
+	"account.left": "Your membership has ended. You can still vote in votes that are already open.",
 
 	"act.invite": "{count} invitation|{count} invitations",
 	"act.withdraw": "Withdrawal of {count} invitation|Withdrawal of {count} invitations",
@@ -86,6 +87,9 @@ const phrases = {
 	"alarm.suspended": "It is suspended until the appeal ends.",
 	"alarm.wallet": "Your linked wallet has requested a new key. Whoever has the new key will control your account and your stake.",
 	"alarm.walletStopped": "The replacement was stopped, and the wallet can no longer replace your key. If the wallet may be stolen, link another wallet and withdraw only to that wallet.",
+	"alarm.chooseAnother": "Choose another person",
+	"alarm.delegateLeft": "Your delegate {name} is no longer a member.",
+	"alarm.guardianLeft": "Your guardian {name} is no longer a member.",
 
 	"alert.title": "Unusual activity detected",
 	"alert.power-surge": "Turnout is far higher than in earlier votes, or an account that has not voted recently cast a large share of the voting power.",
@@ -210,11 +214,17 @@ const phrases = {
 	"delegate.until": "Last day",
 	"delegate.untilHint": "Without a date, the delegation lasts until you end it.",
 	"delegate.what": "Scope",
+	"delegate.cap": "One person can represent at most {count} member.|One person can represent at most {count} members.",
+	"delegate.atLimit": "This person cannot represent any more members.",
+	"delegate.notMember": "This person is not a member.",
+	"delegate.oneHop": "A delegated vote is not passed on.",
+	"delegate.passedOn": "If your delegate does not vote, your vote passes to their delegate.",
 
 	"delegates.title": "Delegates",
 	"delegates.none": "There are no delegates yet.",
 	"delegates.other": "Choose any member",
 	"delegates.trust": "Represents {count} member with {amount}.|Represents {count} members with {amount}.",
+	"delegates.castable": "Can cast up to {amount} for others.",
 
 	"deposit.title": "Deposit tokens",
 	"deposit.account": "For the account",
@@ -579,6 +589,8 @@ const phrases = {
 	"lent.waiting": "Your delegate {name} has not voted yet.",
 	"lent.upcoming": "Your delegate {name} can vote for you when voting opens.",
 	"lent.marked": "Your delegate {name} has voted on your behalf.",
+	"lent.chain": "Your vote is passed on in this order: {names}.",
+	"lent.stranded": "Your delegate {name} cannot take part in this vote. Vote yourself.",
 
 	"lost.title": "Lost key",
 	"lost.anew": "Another account",
@@ -597,6 +609,7 @@ const phrases = {
 	"lost.approved": "Your request is approved. Come back after {time}.",
 	"lost.wallet": "Replace my key with my linked wallet",
 	"lost.who": "Who are you?",
+	"lost.keeps": "If your guardians approve the new key, you normally keep your open votes, candidacies and seats. Otherwise it can only be used in votes that open after it takes effect, and a seat may be unusable.",
 
 	"mechanism.token-weighted": "by tokens",
 	"mechanism.quadratic": "quadratic",
@@ -604,7 +617,7 @@ const phrases = {
 	"mechanism.hybrid": "by tokens and reputation",
 
 	"member.ballots": "Ballots",
-	"member.delegated": "Delegated to this member",
+	"member.delegated": "Delegated directly to this member",
 	"member.invitedBy": "Invited by",
 	"member.joined": "Joined",
 	"member.registrar": "Registrar",
@@ -641,6 +654,13 @@ const phrases = {
 	"minutes.type": "Subject",
 	"minutes.unproven": "It did not recount the ballots, or check voters’ signatures, identities or delegations. The community’s name is not verified, nor are the names, units and explanations that the server adds to a proposed decision. A printout can be altered, so verify it as follows.",
 	"minutes.verification": "How to verify this record",
+	"minutes.cancelledBy": "Cancelled by {name}.",
+	"minutes.noProxies": "The proxies of this vote were not recorded by name.",
+	"minutes.proxies": "Proxies",
+	"minutes.proxy": "{holder} represented {name}.",
+	"minutes.reason": "Reason, as reported by the server",
+	"minutes.seatUnusable": "{name} had a new key, and could not use the seat when the result took effect.",
+	"minutes.vetoBy": "Veto by {name}",
 
 	"members.title": "Members",
 	"members.count": "{count} person|{count} people",
@@ -691,6 +711,9 @@ const phrases = {
 	"power.reputation": "Reputation",
 	"power.total": "In a vote that opens now",
 	"power.wallet": "Deposit or withdraw",
+	"power.direct": "These members chose you directly.",
+	"power.directOnly": "This estimate includes only direct delegations.",
+	"power.least": "On some subjects, you have only {amount}.",
 
 	"proof.failed": "Warning: verification failed",
 	"proof.advice": "The data from this server does not match what the network signed. Do not rely on it. Report this to your organisation and use another of its servers.",
@@ -773,6 +796,7 @@ const phrases = {
 	"recover.own": "This request would give your own account to a new key, so you cannot approve it here. To replace your key, go to “My key”.",
 	"recover.vouch": "I have spoken with the member, who read out this code.",
 	"recover.what": "Anybody can send a request like this, and the new key gives full control of the account. Call or meet the member before you approve.",
+	"recover.keepsSeat": "A recovery by the member’s guardians normally keeps the seat.",
 
 	"register.title": "Register",
 	"register.none": "This network has no membership register yet. The members must first vote for an upgrade.",
@@ -1026,6 +1050,7 @@ const phrases = {
 
 	"veto.count": "Vetoes by council members: {count}. Needed to stop the proposal: {needed}.",
 	"veto.overridden": "The voters overruled the council’s veto.",
+	"veto.past": "Vetoes by council members: {count}.",
 
 	"voters.title": "All ballots",
 	"voters.choice": "Choice",

@@ -40,6 +40,7 @@ const phrases = {
 	"account.leave": "Darme de baja",
 	"account.leaveWhat": "No participará en ninguna votación posterior. Solo una votación de los miembros puede deshacerlo.",
 	"account.public": "Mi perfil público",
+	"account.left": "Ha dejado de ser miembro. Aún puede participar en las votaciones ya abiertas.",
 
 	"act.invite": "{count} invitación|{count} invitaciones",
 	"act.withdraw": "Retirada de {count} invitación|Retirada de {count} invitaciones",
@@ -87,6 +88,9 @@ const phrases = {
 	"alarm.suspended": "Queda en suspenso hasta que termine el recurso.",
 	"alarm.wallet": "Su cartera vinculada ha solicitado una clave nueva. Quien la tenga controlará su cuenta y su participación.",
 	"alarm.walletStopped": "Se detuvo la sustitución y la cartera ya no puede sustituir su clave. Si pueden haberla robado, vincule otra cartera y retire solo a esa.",
+	"alarm.chooseAnother": "Elegir a otra persona",
+	"alarm.delegateLeft": "Su delegado {name} ya no es miembro.",
+	"alarm.guardianLeft": "Su persona de confianza {name} ya no es miembro.",
 
 	"alert.title": "Actividad inusual detectada",
 	"alert.power-surge": "La participación es mucho mayor que en votaciones anteriores, o una cuenta que no ha votado recientemente aportó gran parte del poder de voto.",
@@ -211,11 +215,17 @@ const phrases = {
 	"delegate.until": "Último día",
 	"delegate.untilHint": "Sin fecha, la delegación dura hasta que la revoque.",
 	"delegate.what": "Alcance",
+	"delegate.cap": "Una persona puede representar como máximo a {count} miembro.|Una persona puede representar como máximo a {count} miembros.",
+	"delegate.atLimit": "Esta persona no puede representar a más miembros.",
+	"delegate.notMember": "Esta persona no es miembro.",
+	"delegate.oneHop": "Un voto delegado no se transmite a otra persona.",
+	"delegate.passedOn": "Si su delegado no vota, su voto pasa al delegado de este.",
 
 	"delegates.title": "Delegados",
 	"delegates.none": "Aún no hay delegados.",
 	"delegates.other": "Elegir a cualquier miembro",
 	"delegates.trust": "Representa a {count} miembro con {amount}.|Representa a {count} miembros con {amount}.",
+	"delegates.castable": "Puede emitir hasta {amount} por otros.",
 
 	"deposit.title": "Depositar tokens",
 	"deposit.account": "Para la cuenta",
@@ -580,6 +590,8 @@ const phrases = {
 	"lent.waiting": "Su delegado {name} aún no ha votado.",
 	"lent.upcoming": "{name} podrá votar por usted cuando se abra la votación.",
 	"lent.marked": "{name} ha rellenado una papeleta en su nombre.",
+	"lent.chain": "Su voto se transmite en este orden: {names}.",
+	"lent.stranded": "Su delegado {name} no puede participar en esta votación. Vote personalmente.",
 
 	"lost.title": "Clave perdida",
 	"lost.anew": "Otra cuenta",
@@ -598,6 +610,7 @@ const phrases = {
 	"lost.approved": "Su solicitud está aprobada. Vuelva después del {time}.",
 	"lost.wallet": "Sustituir mi clave con mi cartera vinculada",
 	"lost.who": "¿Quién es usted?",
+	"lost.keeps": "Si sus personas de confianza aprueban la clave nueva, normalmente conserva sus votaciones abiertas, candidaturas y puestos. Si no, solo sirve para votaciones posteriores y un puesto puede quedar inutilizable.",
 
 	"mechanism.token-weighted": "por tokens",
 	"mechanism.quadratic": "cuadrático",
@@ -605,7 +618,7 @@ const phrases = {
 	"mechanism.hybrid": "por tokens y reputación",
 
 	"member.ballots": "Votos",
-	"member.delegated": "Delegado en este miembro",
+	"member.delegated": "Delegado directamente en este miembro",
 	"member.invitedBy": "Invitación de",
 	"member.joined": "Alta",
 	"member.registrar": "Registrador",
@@ -642,6 +655,13 @@ const phrases = {
 	"minutes.type": "Tema",
 	"minutes.unproven": "No recontó las papeletas ni comprobó las firmas, identidades o delegaciones de los votantes. Tampoco están verificados el nombre de la comunidad ni los nombres, unidades y explicaciones que el servidor añade a una decisión propuesta. Un impreso se puede alterar, así que verifíquelo como sigue.",
 	"minutes.verification": "Cómo verificar este documento",
+	"minutes.cancelledBy": "Cancelada por {name}.",
+	"minutes.noProxies": "Las representaciones no se registraron por nombre.",
+	"minutes.proxies": "Representaciones",
+	"minutes.proxy": "{holder} representó a {name}.",
+	"minutes.reason": "Motivo, según el servidor",
+	"minutes.seatUnusable": "{name} tenía una clave nueva y no podía usar el puesto cuando el resultado entró en vigor.",
+	"minutes.vetoBy": "Veto de {name}",
 
 	"members.title": "Miembros",
 	"members.count": "{count} persona|{count} personas",
@@ -692,6 +712,9 @@ const phrases = {
 	"power.reputation": "Reputación",
 	"power.total": "En una votación que se abra ahora",
 	"power.wallet": "Depositar o retirar",
+	"power.direct": "Estos miembros le eligieron directamente.",
+	"power.directOnly": "Esta estimación solo incluye delegaciones directas.",
+	"power.least": "En algunos temas solo tiene {amount}.",
 
 	"proof.failed": "Atención: la verificación ha fallado",
 	"proof.advice": "Los datos de este servidor no coinciden con lo que firmó la red. No confíe en ellos. Avise a su organización y use otro de sus servidores.",
@@ -774,6 +797,7 @@ const phrases = {
 	"recover.own": "Esta solicitud entregaría su propia cuenta a una clave nueva, por lo que no puede aprobarla aquí. Para sustituir su clave, vaya a «Mi clave».",
 	"recover.vouch": "He hablado con el miembro y me leyó este código.",
 	"recover.what": "Cualquiera puede enviar una solicitud así, y la clave nueva da control total de la cuenta. Llame o vea al miembro antes de aprobarla.",
+	"recover.keepsSeat": "Una recuperación por las personas de confianza normalmente conserva el puesto.",
 
 	"register.title": "Registro",
 	"register.none": "Esta red aún no tiene registro de miembros. Hay que votar una actualización.",
@@ -1027,6 +1051,7 @@ const phrases = {
 
 	"veto.count": "Vetos de miembros del consejo: {count}. Necesarios para detener la propuesta: {needed}.",
 	"veto.overridden": "Los votantes levantaron el veto del consejo.",
+	"veto.past": "Vetos de miembros del consejo: {count}.",
 
 	"voters.title": "Todos los votos",
 	"voters.choice": "Voto",

@@ -40,6 +40,7 @@ const phrases = {
 	"account.leave": "Mettre fin à mon adhésion",
 	"account.leaveWhat": "Vous ne participerez plus aux scrutins à venir. Seul un vote des membres peut l’annuler.",
 	"account.public": "Mon profil public",
+	"account.left": "Votre adhésion a pris fin. Vous pouvez encore participer aux votes déjà ouverts.",
 
 	"act.invite": "{count} invitation|{count} invitations",
 	"act.withdraw": "Retrait de {count} invitation|Retrait de {count} invitations",
@@ -87,6 +88,9 @@ const phrases = {
 	"alarm.suspended": "L’acte est suspendu jusqu’à la fin du recours.",
 	"alarm.wallet": "Votre portefeuille lié a demandé une nouvelle clé. Son détenteur contrôlera votre compte et votre participation.",
 	"alarm.walletStopped": "Le remplacement est arrêté et le portefeuille ne peut plus remplacer votre clé. S’il a pu être volé, liez un autre portefeuille et ne retirez que vers celui-ci.",
+	"alarm.chooseAnother": "Choisir une autre personne",
+	"alarm.delegateLeft": "Votre délégué {name} n’est plus membre.",
+	"alarm.guardianLeft": "Votre personne de confiance {name} n’est plus membre.",
 
 	"alert.title": "Activité inhabituelle détectée",
 	"alert.power-surge": "La participation est bien plus forte que lors des scrutins précédents, ou un compte qui n’a pas voté récemment a apporté une grande part du poids de vote.",
@@ -211,11 +215,17 @@ const phrases = {
 	"delegate.until": "Dernier jour",
 	"delegate.untilHint": "Sans date, la délégation dure jusqu’à sa révocation.",
 	"delegate.what": "Portée",
+	"delegate.cap": "Une personne peut représenter au plus {count} membre.|Une personne peut représenter au plus {count} membres.",
+	"delegate.atLimit": "Cette personne ne peut pas représenter davantage de membres.",
+	"delegate.notMember": "Cette personne n’est pas membre.",
+	"delegate.oneHop": "Une voix déléguée n’est pas transmise à un tiers.",
+	"delegate.passedOn": "Si votre délégué ne vote pas, votre voix passe à son propre délégué.",
 
 	"delegates.title": "Délégués",
 	"delegates.none": "Il n’y a pas encore de délégué.",
 	"delegates.other": "Choisir parmi tous les membres",
 	"delegates.trust": "Représente {count} membre avec {amount}.|Représente {count} membres avec {amount}.",
+	"delegates.castable": "Peut exprimer jusqu’à {amount} pour autrui.",
 
 	"deposit.title": "Déposer des jetons",
 	"deposit.account": "Pour le compte",
@@ -580,6 +590,8 @@ const phrases = {
 	"lent.waiting": "Votre délégué {name} n’a pas encore voté.",
 	"lent.upcoming": "{name} pourra voter pour vous dès l’ouverture du vote.",
 	"lent.marked": "{name} a rempli un bulletin en votre nom.",
+	"lent.chain": "Votre voix est transmise dans cet ordre : {names}.",
+	"lent.stranded": "Votre délégué {name} ne peut pas participer à ce vote. Votez vous-même.",
 
 	"lost.title": "Clé perdue",
 	"lost.anew": "Autre compte",
@@ -598,6 +610,7 @@ const phrases = {
 	"lost.approved": "Votre demande est approuvée. Revenez après le {time}.",
 	"lost.wallet": "Remplacer ma clé avec mon portefeuille lié",
 	"lost.who": "Qui êtes-vous ?",
+	"lost.keeps": "Si vos personnes de confiance approuvent la nouvelle clé, vous gardez en principe vos votes en cours, candidatures et sièges. Sinon, elle ne sert qu’aux votes ultérieurs et un siège peut devenir inutilisable.",
 
 	"mechanism.token-weighted": "par jetons",
 	"mechanism.quadratic": "quadratique",
@@ -605,7 +618,7 @@ const phrases = {
 	"mechanism.hybrid": "par jetons et réputation",
 
 	"member.ballots": "Bulletins",
-	"member.delegated": "Délégué à ce membre",
+	"member.delegated": "Délégué directement à ce membre",
 	"member.invitedBy": "Sur invitation de",
 	"member.joined": "Adhésion",
 	"member.registrar": "Responsable du registre",
@@ -642,6 +655,13 @@ const phrases = {
 	"minutes.type": "Sujet",
 	"minutes.unproven": "Il n’a ni recompté les bulletins ni contrôlé les signatures, identités ou délégations des votants. Le nom de la communauté n’est pas vérifié, pas plus que les noms, unités et explications que le serveur ajoute à une décision proposée. Un imprimé peut être modifié. Vérifiez-le donc comme suit.",
 	"minutes.verification": "Comment vérifier ce document",
+	"minutes.cancelledBy": "Annulée par {name}.",
+	"minutes.noProxies": "Les procurations n’ont pas été enregistrées nominativement.",
+	"minutes.proxies": "Procurations",
+	"minutes.proxy": "{holder} a représenté {name}.",
+	"minutes.reason": "Motif, selon le serveur",
+	"minutes.seatUnusable": "{name} avait une nouvelle clé et ne pouvait pas utiliser le siège à la prise d’effet du résultat.",
+	"minutes.vetoBy": "Veto de {name}",
 
 	"members.title": "Membres",
 	"members.count": "{count} personne|{count} personnes",
@@ -692,6 +712,9 @@ const phrases = {
 	"power.reputation": "Réputation",
 	"power.total": "Dans un scrutin ouvert maintenant",
 	"power.wallet": "Déposer ou retirer",
+	"power.direct": "Ces membres vous ont choisi directement.",
+	"power.directOnly": "Cette estimation ne comprend que les délégations directes.",
+	"power.least": "Sur certains sujets, vous n’avez que {amount}.",
 
 	"proof.failed": "Attention : la vérification a échoué",
 	"proof.advice": "Les données de ce serveur ne correspondent pas à ce que le réseau a signé. Ne vous y fiez pas. Prévenez votre organisation et utilisez un autre de ses serveurs.",
@@ -774,6 +797,7 @@ const phrases = {
 	"recover.own": "Cette demande confierait votre propre compte à une nouvelle clé. Vous ne pouvez donc pas l’approuver ici. Pour remplacer votre clé, allez dans « Ma clé ».",
 	"recover.vouch": "J’ai parlé au membre, qui m’a lu ce code.",
 	"recover.what": "N’importe qui peut envoyer une telle demande, et la nouvelle clé donne le contrôle total du compte. Appelez ou rencontrez le membre avant d’approuver.",
+	"recover.keepsSeat": "Une récupération par les personnes de confiance conserve en principe le siège.",
 
 	"register.title": "Registre",
 	"register.none": "Ce réseau n’a pas encore de registre des membres. Il faut voter une mise à niveau.",
@@ -1027,6 +1051,7 @@ const phrases = {
 
 	"veto.count": "Vetos du conseil : {count}. Il en faut {needed} pour arrêter la proposition.",
 	"veto.overridden": "Les votants ont levé le veto du conseil.",
+	"veto.past": "Vetos des membres du conseil : {count}.",
 
 	"voters.title": "Tous les votes",
 	"voters.choice": "Choix",

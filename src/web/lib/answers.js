@@ -26,6 +26,8 @@
 /** @typedef {Row & {description: string, actions: Action[], tally: Tally,
  *	extended_ms?: string, halted_ms?: string,
  *	starts_ms: Maybe, ends_ms: Maybe, ratifies: number | null,
+ *	minutes?: {cancelled_by: Maybe, cancelled_by_name: Maybe,
+ *	unusable_seats: string[], unusable_seats_names: Maybe[]},
  *	appeals: number | null, vetoes: {accounts: string[],
  *	accounts_names: Maybe[], reasons: string[], of_members: number,
  *	needed: number, overridden: boolean}}} Proposal */
@@ -36,7 +38,9 @@
  *	candidacy?: {option: number, consent: "pending" | "accepted" | "declined"},
  *	own: {weight: string} | null, borrowed: {counted: string} | null,
  *	ballot: Ballot & {changes: number, changes_left: number} | null,
+ *	represented?: boolean,
  *	lent: {to: string, to_name: Maybe, stake: string, carrier: Maybe,
+ *	chain?: string[], chain_names?: Maybe[], stranded?: boolean,
  *	carrier_name: Maybe, choice: Maybe}[]}} Standing */
 /** @typedef {{serial: number, kind: string, principal: string,
  *	principal_name: Maybe, target: Maybe, target_name: Maybe, types: string[],
@@ -92,13 +96,14 @@
  * "council.acts": Paged & {acts: CouncilAct[]},
  * "council.get": Body & {threshold_delayed: number},
  * "delegate.list": Paged & {votes: {proposal: number, title: string}[],
- *	delegates: (Who & {principals: number, stake: string,
+ *	delegates: (Who & {principals: number, stake: string, castable: Maybe,
  *	participation: Participation,
  *	ballots: {proposal: number, choice: Maybe, reason: string,
  *	election?: boolean}[]})[]},
  * "delegation.list": Paged & {delegations: Delegation[]},
  * "member.get": Member & {former_key: boolean, registrar: boolean,
  *	guardians: Who[], guardians_threshold: number,
+ *	ended_roles?: (Who & {role: string})[],
  *	guardians_from_ms?: string, acts: Act[]},
  * "member.list": Paged & {members: Member[]},
  * "params.list": {params: Parameter[]},
@@ -128,6 +133,7 @@
  *	maturing: {amount: string, mature_ms: string}[],
  *	matured: {amount: string, mature_ms: string}[], undated: string,
  *	lent: (Delegation & {stake: string})[],
+ *	castable: Maybe, castable_min: Maybe,
  *	borrowed: {principals: number, stake: string}},
  * }} Answers
  */

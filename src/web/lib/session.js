@@ -29,6 +29,8 @@ const PROTOCOL_HALT_EXTENSION = 9;
 const PROTOCOL_ELECTIONS = 9;
 /** Minimum support, and more seats than options: SPEC elections 4. */
 const PROTOCOL_WINNER_SUPPORT = 10;
+/** Guardians recover open votes and seats too: SPEC members 6.8. */
+const PROTOCOL_TRUSTED_RECOVERY = 10;
 
 export const session = {
 	/** Set before any page is shown. */
@@ -49,6 +51,7 @@ const since = (version) => () => session.client.protocol >= version;
 
 export const hasRegister = since(PROTOCOL_MEMBERS);
 export const hasKeyRecovery = since(PROTOCOL_KEY_RECOVERY);
+export const hasTrustedRecovery = since(PROTOCOL_TRUSTED_RECOVERY);
 export const hasElectorates = since(PROTOCOL_ELECTORATES);
 export const hasChainRepairs = since(PROTOCOL_CHAIN_REPAIRS);
 export const hasElections = since(PROTOCOL_ELECTIONS);

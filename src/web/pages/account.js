@@ -31,7 +31,7 @@ const leaving = () =>
 			async () => {
 				if (!confirm(t("account.leaveWhat"))) return;
 				await send({ resign: {} });
-				reload(t("saved"));
+				reload(t("account.left"));
 			},
 			"danger",
 		),

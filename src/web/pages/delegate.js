@@ -4,10 +4,11 @@ import { h } from "../lib/dom.js";
 import { TOKEN_PLACES } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
-import { ask, send, session } from "../lib/session.js";
+import { ask, parameters, send, session } from "../lib/session.js";
 import { isTypeUsed } from "../lib/subjects.js";
 import { TYPES } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
+import { isRefusal } from "../protocol/errors.js";
 import {
 	field,
 	form,
@@ -82,9 +83,18 @@ export default async function delegate({ args }) {
 	);
 	const what = extent();
 	const until = input("until", { type: "date" });
+	const rules = await parameters();
+	const count = Number(rules["delegation.max_proxies"].value);
+	const isOneHop = rules["delegation.depth"].value === "1";
 	return [
 		heading,
 		h("p", "", t("delegate.how")),
+		h(
+			"p",
+			"",
+			t(isOneHop ? "delegate.oneHop" : "delegate.passedOn"),
+			count > 0 && ` ${t("delegate.cap", { count })}`,
+		),
 		h(
 			"div",
 			"card",
@@ -103,7 +113,13 @@ export default async function delegate({ args }) {
 						throw new Mistake("picker.notYou", {}, who.box);
 					const terms = { target, expires_ms, ...what.read() };
 					await who.checkNames();
-					await send({ delegate: terms });
+					await send({ delegate: terms }).catch((error) => {
+						if (isRefusal(error, "not_member") && session.me?.state === "member")
+							throw new Mistake("delegate.notMember", {}, who.box);
+						if (isRefusal(error, "too_many_delegations") && count > 0)
+							throw new Mistake("delegate.atLimit", {}, who.box);
+						throw error;
+					});
 					go("/power", t("delegate.done"));
 				},
 			),

@@ -31,6 +31,9 @@ const cards = ({ delegates, votes }) =>
 					amount: power(delegate.stake),
 				}),
 				" ",
+				delegate.castable !== null &&
+					delegate.castable !== delegate.stake &&
+					`${t("delegates.castable", { amount: power(delegate.castable) })} `,
 				t("member.tookPart", delegate.participation),
 			),
 			h(

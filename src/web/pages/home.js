@@ -51,9 +51,9 @@ const openVotes = () =>
 async function myVotes() {
 	const [votes, approvals] = await Promise.all([agenda(), actsToApprove()]);
 	if (!session.me && !votes.length) return null;
-	const waiting = votes.filter(waitsForMe);
+	const waiting = votes.filter((vote) => waitsForMe(vote) && !vote.represented);
 	const unknown = votes.filter(isPlaceholder);
-	const rest = votes.filter((vote) => !vote.may_vote && !vote.ballot && !isPlaceholder(vote));
+	const rest = votes.filter((vote) => !waiting.includes(vote) && !vote.ballot && !isPlaceholder(vote));
 	const isAsked = votes.some(({ candidacy }) => candidacy?.consent === "pending");
 	return [
 		isAsked && h("div", "stack", (await loadElections()).consentPrompts(votes)),

@@ -10,6 +10,7 @@ import {
 	ask,
 	hasElectorates,
 	hasKeyRecovery,
+	hasTrustedRecovery,
 	session,
 	useKey,
 } from "../lib/session.js";
@@ -47,7 +48,7 @@ export const live = () => ({ types: [] });
 
 /** The limits on the votes in which the new key can be used. */
 const limits = () => [
-	t("lost.later"),
+	t(hasTrustedRecovery() ? "lost.keeps" : "lost.later"),
 	hasElectorates() && ` ${t("lost.probation")}`,
 ];
 

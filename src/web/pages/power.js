@@ -39,8 +39,9 @@ const scope = ({ types, expires_ms }) =>
 	);
 
 /** @param {Statement} mine */
-function balance({ stake, eligible, borrowed, locked, reputation, maturing }) {
-	const total = eligible ? BigInt(stake) + BigInt(borrowed.stake) : 0n;
+function balance(mine) {
+	const { stake, eligible, borrowed, locked, reputation, maturing, castable, castable_min } = mine;
+	const total = eligible ? BigInt(stake) + BigInt(castable ?? borrowed.stake) : 0n;
 	return card(
 		"statement",
 		t("power.total"),
@@ -58,6 +59,9 @@ function balance({ stake, eligible, borrowed, locked, reputation, maturing }) {
 				BigInt(reputation) > 0n && points(reputation),
 			],
 		),
+		castable === null && quiet(t("power.directOnly")),
+		castable_min !== castable &&
+			quiet(t("power.least", { amount: power(BigInt(stake) + BigInt(castable_min ?? 0)) })),
 		quiet(t("power.fixed")),
 	);
 }
@@ -141,7 +145,7 @@ export default async function statement() {
 			row(linkButton("/delegate", t("delegate.title")), directory),
 		),
 		mine.borrowed.principals > 0 &&
-			card("borrowed", t("power.borrowed"), await lenders(account)),
+			card("borrowed", t("power.borrowed"), quiet(t("power.direct")), await lenders(account)),
 		!session.oneVoteEach && dates(mine),
 	];
 }

@@ -9,6 +9,7 @@ import {
 	askRows,
 	hasKeyRecovery,
 	hasRegister,
+	hasTrustedRecovery,
 	session,
 } from "../lib/session.js";
 import { rich, t, term } from "../lib/words.js";
@@ -138,7 +139,7 @@ export async function recoveryRisks(key) {
 	]);
 	return [
 		council.members.includes(member.account) &&
-			notice("warn", t("recover.council")),
+			notice("warn", t("recover.council"), hasTrustedRecovery() && ` ${t("recover.keepsSeat")}`),
 		hasKeyRecovery() &&
 			member.guardians.length > 0 &&
 			notice("info", t("guardians.removal")),

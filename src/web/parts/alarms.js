@@ -1,5 +1,5 @@
 // Warnings shown above every page when the member faces a key replacement or an
-// exclusion.
+// exclusion, or relies on a former member.
 import { confirmed } from "../lib/confirmed.js";
 import { byId, fill, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
@@ -73,6 +73,7 @@ export function showAlarms() {
 	// would lose the focus.
 	const now = JSON.stringify([
 		me?.acts,
+		me?.ended_roles,
 		excludedBy,
 		replaced?.account,
 		language,
@@ -83,6 +84,15 @@ export function showAlarms() {
 		byId("alarms"),
 		me?.acts.map(
 			orNewer((act) => (act.kind === "replace" ? replacement : exclusion)(act)),
+		),
+		me?.ended_roles?.map(({ role, account, name }) =>
+			notice(
+				"warn",
+				h("p", "", rich(role === "delegate" ? "alarm.delegateLeft" : "alarm.guardianLeft", {
+					name: person(account, name),
+				})),
+				link(role === "delegate" ? "/power" : "/guardians", t("alarm.chooseAnother")),
+			),
 		),
 		excludedBy !== null &&
 			notice(

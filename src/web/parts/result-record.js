@@ -19,6 +19,7 @@ import { prose } from "./prose.js";
 import { recordOffer, recountCommand } from "./publish.js";
 import { extensions, specialRules } from "./summary.js";
 import { conditions } from "./tally.js";
+import { voteMinutes } from "./vote-minutes.js";
 
 /** @import { Proposal, Tally } from "../lib/answers.js" */
 /** @import { Proven } from "./tally.js" */
@@ -171,6 +172,7 @@ export async function resultRecord(number, minHeight) {
 			? await (await loadElections()).electionRecord(shown, checkpoint.height)
 			: shown.actions.length > 0 && (await resolution(shown)),
 		count(shown),
+		await voteMinutes(shown, checkpoint.height),
 		evidence(shown, checkpoint),
 	);
 	return { element, line: overviewRow(shown, withElection(value, text), element) };

@@ -10,6 +10,7 @@ import {
 	choiceBadge,
 	choiceName,
 	notice,
+	people,
 	person,
 	proposalLink,
 	quiet,
@@ -156,11 +157,19 @@ export function obstacle(why) {
  * @param {Standing} vote */
 export const lentNotices = (vote) =>
 	vote.lent.map((part) => {
+		const chain =
+			part.chain && rich("lent.chain", { names: people(part.chain, part.chain_names) });
+		if (part.stranded)
+			return notice(
+				"warn",
+				h("p", "", rich("lent.stranded", { name: person(part.to, part.to_name) })),
+			);
 		if (!part.carrier || !part.choice)
 			return quiet(
 				rich(vote.state === "submitted" ? "lent.upcoming" : "lent.waiting", {
 					name: person(part.to, part.to_name),
 				}),
+				chain && [" ", chain],
 			);
 		const words = {
 			name: person(part.carrier, part.carrier_name),
@@ -174,6 +183,7 @@ export const lentNotices = (vote) =>
 			h(
 				"p",
 				"",
+				chain && [chain, " "],
 				vote.election && part.choice === "for"
 					? rich("lent.marked", words)
 					: rich(plain ? "lent.votedOne" : "lent.voted", words),

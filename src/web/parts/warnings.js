@@ -1,7 +1,7 @@
 // Warnings on a proposal: council vetoes and detector alerts.
 import { h } from "../lib/dom.js";
 import { askRows } from "../lib/session.js";
-import { t, term } from "../lib/words.js";
+import { rich, t, term } from "../lib/words.js";
 import { notice, person, quote } from "./basics.js";
 
 /** @import { Answers, Proposal } from "../lib/answers.js" */
@@ -9,7 +9,7 @@ import { notice, person, quote } from "./basics.js";
 /** Fetches the detector alerts and returns the notices to show.
  * @param {Proposal} shown
  * @param {Answers["alert.list"]["alerts"]} [fetched] its alerts, if the caller has them */
-export async function warnings({ proposal, vetoes }, fetched) {
+export async function warnings({ proposal, vetoes, minutes, ended_ms }, fetched) {
 	const alerts = fetched ?? (await askRows("alert.list", "alerts", { proposal }));
 	const findings = new Set(
 		alerts.map(({ kind, says }) => term("alert", kind, says)),
@@ -21,6 +21,15 @@ export async function warnings({ proposal, vetoes }, fetched) {
 				h("strong", "", t("alert.title")),
 				[...findings].map((finding) => h("p", "", finding)),
 			),
+		minutes?.cancelled_by &&
+			h("p", "", rich("minutes.cancelledBy", {
+				name: person(minutes.cancelled_by, minutes.cancelled_by_name),
+			})),
+		minutes?.unusable_seats.map((key, i) =>
+			notice("warn", h("p", "", rich("minutes.seatUnusable", {
+				name: person(key, minutes.unusable_seats_names[i]),
+			}))),
+		),
 		vetoes.accounts.length > 0 &&
 			notice(
 				"bad",
@@ -29,7 +38,7 @@ export async function warnings({ proposal, vetoes }, fetched) {
 					"",
 					vetoes.overridden
 						? t("veto.overridden")
-						: t("veto.count", {
+						: t(ended_ms && !minutes ? "veto.past" : "veto.count", {
 								count: vetoes.of_members,
 								needed: vetoes.needed,
 							}),

@@ -85,7 +85,7 @@ def test_voter_power_agenda(context):
     expect("second page", node.rpc("voter.agenda", account=ann, cursor=cursor),
            {"votes": agenda[1:], "cursor": None})
     says(node, ["voter", "agenda", "ann", "--limit", "1"],
-         "delegated   10,000 tokens (9.0% of the voting power) to ben: cleo voted against")
+         "delegated   10,000 tokens (9.0% of the voting power) to ben, then cleo: cleo voted against")
 
     ask(node, "vote", "1", "abstain", "--as", "ann")
     tx = ask(node, "vote", "1", "for", "--as", "ann", "--reason", "Yes")["tx"]

@@ -17,7 +17,7 @@
 
 /* --- Comparison with the documentation --- */
 
-#define SEEN_MAX 1024
+#define SEEN_MAX 2048
 
 /* Fields that have occurred, even if only as null. */
 static const struct rpc_field *seen[SEEN_MAX];
@@ -199,8 +199,8 @@ static void check(const char *of, const struct rpc_field *fields,
 /* These fields need a history or version that the fixtures lack. They are
  * tested in test_cooperative_output.py, test_retired.py,
  * test_key_recovery.py, test_wallet_recovery.py, test_rules_explained.py,
- * test_vault_checks.py, test_bindings.py, test_election_api.py and
- * test_client_differences.py. */
+ * test_vault_checks.py, test_bindings.py, test_election_api.py,
+ * test_roles.py and test_client_differences.py. */
 static bool is_tested_with_processes(const char *name)
 {
 	static const char *const NAMES[] = {
@@ -225,6 +225,13 @@ static bool is_tested_with_processes(const char *name)
 		"delegated",
 		"election",
 		"candidacy",
+		"minutes",
+		"ended_role",
+		"ended_roles[]",
+		"represented",
+		"lent[].chain[]",
+		"lent[].chain_names[]",
+		"lent[].stranded",
 		"counted",
 		"marks[]",
 		"votes[].counted",
@@ -459,8 +466,9 @@ static void ask_with_samples(struct fake *f, struct admin_client *c,
 
 static bool needs_real_node(enum rpc_method_id id)
 {
-	return id == RPC_STATE_CLOSED || id == RPC_AUDIT_TAIL ||
-	       id == RPC_ACTION_SIMULATE || id == RPC_ELECTION_GET;
+	return id == RPC_PROPOSAL_PROXIES || id == RPC_STATE_CLOSED ||
+	       id == RPC_AUDIT_TAIL || id == RPC_ACTION_SIMULATE ||
+	       id == RPC_ELECTION_GET;
 }
 
 static void check_actions(struct fake *f)

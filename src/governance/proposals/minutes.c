@@ -1,0 +1,170 @@
+/* Collection and encoding of a proposal's minutes. SPEC governance 21. */
+#include "governance/proposals/minutes.h"
+
+#include "base/arena.h"
+#include "governance/elections/definition.h"
+#include "governance/voting/cast.h"
+
+#include <stdlib.h>
+
+#define FLAG_ENDED	   1U
+#define FLAG_LISTS_PROXIES 2U
+
+static_assert(LIMIT_REGISTRARS <= LIMIT_COUNCIL,
+	      "minutes.unusable is too small");
+
+const struct minutes *governance_minutes(const struct governance *g,
+					 uint32_t number)
+{
+	const struct entry *e = entry_of(g, number);
+
+	return e ? e->minutes : NULL;
+}
+
+static struct minutes *minutes_new(uint64_t height, uint64_t proxies)
+{
+	struct minutes *m =
+		mem_alloc(sizeof(*m) + proxies * sizeof(m->proxies[0]));
+
+	m->height = height;
+	m->cancelled_by = NO_ACCOUNT;
+	return m;
+}
+
+static void list_proxies(struct minutes *m, const struct governance *g,
+			 const struct entry *e, uint64_t count)
+{
+	struct carry_graph graph;
+	struct power power;
+
+	cast_graph(&graph, g, &e->p);
+	for (uint32_t i = 0; i < g->edges.owners && m->proxy_count < count;
+	     i++) {
+		const uint32_t holder = carry_holder(&e->carry, &graph, i);
+
+		if (holder != EDGE_NONE && !voters_has(&e->carry.voters, i) &&
+		    accounts_power_at(&g->accounts, i, &graph.at, &power))
+			m->proxies[m->proxy_count++] =
+				(struct proxy){i, holder};
+	}
+}
+
+void minutes_note_proxies(struct governance *g, struct entry *e)
+{
+	struct power delegated = {0};
+
+	if (!rule_applies(g, PROTOCOL_MINUTES))
+		return;
+	for (uint32_t i = 0; i < e->carry.count; i++)
+		power_add(&delegated, &e->carry.list[i].power);
+
+	const bool lists = power_is_zero(&delegated) ||
+			   (governance_counts_heads(g) &&
+			    delegated.tokens <= MINUTES_PROXIES_MAX);
+	const uint64_t count = lists ? delegated.tokens : 0;
+
+	e->minutes = minutes_new(g->advance.height, count);
+	e->minutes->lists_proxies = lists;
+	list_proxies(e->minutes, g, e, count);
+	pending_minutes(g, e);
+}
+
+static void note_seats(struct minutes *m, const struct governance *g,
+		       const struct public_key *seats, uint32_t count)
+{
+	uint32_t account = NO_ACCOUNT;
+
+	for (uint32_t i = 0; i < count; i++)
+		if (member_find_signing(g, &account, &seats[i], NULL) ==
+		    ERR_KEY_REPLACED)
+			m->unusable[m->unusable_count++] = account;
+}
+
+void minutes_note_end(struct governance *g, struct entry *e)
+{
+	const struct council *c = &g->settings.council;
+	const struct registrars *r = &g->settings.registrars;
+
+	if (!rule_applies(g, PROTOCOL_MINUTES))
+		return;
+	if (!e->minutes) {
+		e->minutes = minutes_new(g->advance.height, 0);
+		e->minutes->lists_proxies = !proposal_was_opened(&e->p);
+	}
+
+	struct minutes *m = e->minutes;
+
+	/* A proposal ends a second time if its veto is overridden. */
+	if (!m->has_ended) {
+		m->vetoes = (uint8_t)member_count_seated(
+			g, (struct key_list){c->members, c->count},
+			e->vetoes.account, e->vetoes.count);
+		m->vetoes_needed = (uint8_t)c->threshold_delayed;
+	}
+	m->has_ended = true;
+	m->unusable_count = 0;
+	if (e->p.state == STATE_EXECUTED &&
+	    e->p.election.office == OFFICE_COUNCIL)
+		note_seats(m, g, c->members, c->count);
+	if (e->p.state == STATE_EXECUTED &&
+	    e->p.election.office == OFFICE_REGISTRARS)
+		note_seats(m, g, r->members, r->count);
+	pending_minutes(g, e);
+}
+
+void minutes_record_write(struct writer *w, const struct minutes *m)
+{
+	write_varint(w, m->height);
+	write_varint(w, m->proxy_count);
+	write_varint(w, (m->has_ended ? FLAG_ENDED : 0) |
+				(m->lists_proxies ? FLAG_LISTS_PROXIES : 0));
+	write_varint(w, m->vetoes);
+	write_varint(w, m->vetoes_needed);
+	write_varint(w,
+		     m->cancelled_by == NO_ACCOUNT ? 0 : m->cancelled_by + 1);
+	write_varint(w, m->unusable_count);
+	for (uint32_t i = 0; i < m->unusable_count; i++)
+		write_varint(w, m->unusable[i]);
+	for (uint32_t i = 0; i < m->proxy_count; i++) {
+		write_varint(w, m->proxies[i].principal);
+		write_varint(w, m->proxies[i].holder);
+	}
+}
+
+struct minutes *minutes_record_read(struct bytes value, uint32_t accounts)
+{
+	struct reader r;
+
+	reader_init(&r, value.data, value.size);
+
+	const uint64_t height = read_varint(&r);
+	const uint64_t count = read_varint_max(&r, MINUTES_PROXIES_MAX);
+	const uint64_t flags =
+		read_varint_max(&r, FLAG_ENDED | FLAG_LISTS_PROXIES);
+	struct minutes *m = minutes_new(height, count);
+
+	m->has_ended = (flags & FLAG_ENDED) != 0;
+	m->lists_proxies = (flags & FLAG_LISTS_PROXIES) != 0;
+	m->vetoes = (uint8_t)read_varint_max(&r, LIMIT_COUNCIL);
+	m->vetoes_needed = (uint8_t)read_varint_max(&r, LIMIT_COUNCIL);
+
+	const uint32_t canceller = (uint32_t)read_varint_max(&r, accounts);
+
+	m->cancelled_by = canceller > 0 ? canceller - 1 : NO_ACCOUNT;
+	m->unusable_count = (uint8_t)read_varint_max(&r, LIMIT_COUNCIL);
+	for (uint32_t i = 0; i < m->unusable_count; i++)
+		m->unusable[i] = (uint32_t)read_varint_max(&r, accounts - 1);
+	for (; m->proxy_count < count; m->proxy_count++) {
+		struct proxy *p = &m->proxies[m->proxy_count];
+
+		p->principal = (uint32_t)read_varint_max(&r, accounts - 1);
+		p->holder = (uint32_t)read_varint_max(&r, accounts - 1);
+		r.bad |=
+			p->holder == p->principal ||
+			(m->proxy_count > 0 && p->principal <= p[-1].principal);
+	}
+	if (reader_done(&r) && (m->lists_proxies || count == 0))
+		return m;
+	free(m);
+	return NULL;
+}

@@ -1,0 +1,95 @@
+// The people in the record of an ended vote: who stopped it, whose seat was
+// unusable, and who represented whom. They come from state proofs: SPEC governance 21.
+import { h } from "../lib/dom.js";
+import { session } from "../lib/session.js";
+import { rich, t } from "../lib/words.js";
+import { fromUtf8, Reader } from "../protocol/bytes.js";
+import { CheckFailed } from "../protocol/errors.js";
+import { provenAccount } from "../protocol/proven.js";
+import { decodeAccount, recordKey } from "../protocol/records.js";
+import { notice, person, quiet, quote } from "./basics.js";
+
+/** @import { Proposal } from "../lib/answers.js" */
+/** @import { Bytes } from "../protocol/bytes.js" */
+
+const PROXIES_MAX = 2000;
+const SEATS_MAX = 64;
+const FLAG_ENDED = 1;
+const FLAG_LISTS_PROXIES = 2;
+const ACCOUNTS_PER_REQUEST = 32;
+
+/** @param {Bytes} record */
+function decodeMinutes(record) {
+	const reader = new Reader(record);
+	const next = () => Number(reader.varint());
+	const [, count, flags, vetoes, needed, canceller] = Array.from({ length: 6 }, next);
+	return {
+		vetoes: flags & FLAG_ENDED ? { count: vetoes, needed } : null,
+		listsProxies: Boolean(flags & FLAG_LISTS_PROXIES),
+		cancellers: canceller ? [canceller - 1] : [],
+		unusable: reader.list(next(), SEATS_MAX, next),
+		proxies: reader.list(count, PROXIES_MAX, () => [next(), next()]),
+	};
+}
+
+/** Returns a function that shows any of these accounts. @param {number[]} indices */
+async function readPeople(indices) {
+	const left = [...new Set(indices)];
+	/** @type {Record<number, ReturnType<typeof decodeAccount>>} */
+	const accounts = {};
+	while (left.length) {
+		const some = left.splice(0, ACCOUNTS_PER_REQUEST);
+		const { records } = await session.client.state.read(some.map((i) => recordKey("A", i)));
+		for (const [i, record] of records.entries()) {
+			if (!record) throw new CheckFailed("proposal", "the minutes name an unknown account");
+			accounts[some[i]] = decodeAccount(record);
+		}
+	}
+	return (/** @type {number} */ index) => person(accounts[index].account, accounts[index].name);
+}
+
+/** @param {number} proposal @param {string} key */
+async function provenVeto(proposal, key) {
+	const { value } = await provenAccount(session.client, key);
+	const read = value && (await session.client.state.read([recordKey("V", proposal, value.index)]));
+	if (!value || !read?.records[0]) throw new CheckFailed("proposal", "a veto is not in the ledger");
+	const reader = new Reader(read.records[0]);
+	reader.u8(); // Its position.
+	return [
+		h("p", "", rich("minutes.vetoBy", { name: person(value.account, value.name) })),
+		quote(fromUtf8(reader.blob())),
+	];
+}
+
+/** @param {number[][]} proxies @param {(index: number) => Node} name */
+const proxyList = (proxies, name) => [
+	h("h3", "", t("minutes.proxies")),
+	...proxies.map(([principal, holder]) =>
+		h("p", "", rich("minutes.proxy", { name: name(principal), holder: name(holder) })),
+	),
+];
+
+/** @param {Proposal} shown @param {bigint} minHeight */
+export async function voteMinutes({ proposal, vetoes, reason }, minHeight) {
+	const { records } = await session.client.state.read([recordKey("v", proposal)], minHeight);
+	const vetoed = await Promise.all(vetoes.accounts.map((key) => provenVeto(proposal, key)));
+	if (!records[0]) return vetoed.flat();
+	const minutes = decodeMinutes(records[0]);
+	const { cancellers, unusable, proxies } = minutes;
+	const name = await readPeople([...cancellers, ...unusable, ...proxies.flat()]);
+	return [
+		minutes.vetoes && minutes.vetoes.count > 0 && h("p", "", t("veto.count", minutes.vetoes)),
+		vetoed.flat(),
+		vetoes.overridden && h("p", "", t("veto.overridden")),
+		cancellers.flatMap((each) => [
+			h("p", "", rich("minutes.cancelledBy", { name: name(each) })),
+			quiet(t("minutes.reason")),
+			quote(reason),
+		]),
+		unusable.map((each) =>
+			notice("warn", h("p", "", rich("minutes.seatUnusable", { name: name(each) }))),
+		),
+		proxies.length > 0 && proxyList(proxies, name),
+		session.oneVoteEach && !minutes.listsProxies && quiet(t("minutes.noProxies")),
+	];
+}
