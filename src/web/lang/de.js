@@ -459,6 +459,7 @@ const phrases = {
 	"home.title": "Laufende Abstimmungen",
 	"home.waiting": "{count} Antrag wartet auf Ihre Stimme|{count} Anträge warten auf Ihre Stimme",
 	"home.voted": "Schon abgestimmt",
+	"home.represented": "Ihre Vertretung hat abgestimmt",
 	"home.open": "Nicht stimmberechtigt",
 	"home.coming": "Demnächst",
 	"home.all": "Alle Anträge",

@@ -458,6 +458,7 @@ const phrases = {
 	"home.title": "Open votes",
 	"home.waiting": "{count} proposal needs your vote|{count} proposals need your vote",
 	"home.voted": "You have voted",
+	"home.represented": "Your delegate has voted",
 	"home.open": "Not open to you",
 	"home.coming": "Coming up",
 	"home.all": "All proposals",

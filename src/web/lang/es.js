@@ -459,6 +459,7 @@ const phrases = {
 	"home.title": "Votaciones abiertas",
 	"home.waiting": "{count} propuesta espera su voto|{count} propuestas esperan su voto",
 	"home.voted": "Ya ha votado",
+	"home.represented": "Su delegado ha votado",
 	"home.open": "No puede votar en estas",
 	"home.coming": "Próximamente",
 	"home.all": "Todas las propuestas",

@@ -459,6 +459,7 @@ const phrases = {
 	"home.title": "Scrutins en cours",
 	"home.waiting": "{count} proposition attend votre vote|{count} propositions attendent votre vote",
 	"home.voted": "Vous avez voté",
+	"home.represented": "Votre délégué a voté",
 	"home.open": "Vous ne pouvez pas y voter",
 	"home.coming": "À venir",
 	"home.all": "Toutes les propositions",

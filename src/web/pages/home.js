@@ -23,7 +23,7 @@ const RESULTS_SHOWN = 12;
 
 export const live = () => ({ types: ["tally"] });
 
-/** @param {"waiting" | "voted" | "open" | "coming" | "results"} id
+/** @param {"waiting" | "represented" | "voted" | "open" | "coming" | "results"} id
  * @param {Row[]} votes */
 const group = (id, votes) =>
 	votes.length > 0 &&
@@ -53,7 +53,7 @@ async function myVotes() {
 	if (!session.me && !votes.length) return null;
 	const waiting = votes.filter((vote) => waitsForMe(vote) && !vote.represented);
 	const unknown = votes.filter(isPlaceholder);
-	const rest = votes.filter((vote) => !waiting.includes(vote) && !vote.ballot && !isPlaceholder(vote));
+	const rest = votes.filter((vote) => !vote.may_vote && !vote.ballot && !isPlaceholder(vote));
 	const isAsked = votes.some(({ candidacy }) => candidacy?.consent === "pending");
 	return [
 		isAsked && h("div", "stack", (await loadElections()).consentPrompts(votes)),
@@ -67,6 +67,10 @@ async function myVotes() {
 		session.entry?.seed &&
 			notice("warn", t("key.unsaved"), link("/key", t("key.save"))),
 		approvals,
+		group(
+			"represented",
+			votes.filter((vote) => waitsForMe(vote) && vote.represented),
+		),
 		group(
 			"voted",
 			votes.filter((vote) => vote.ballot),

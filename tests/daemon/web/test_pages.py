@@ -116,7 +116,7 @@ def vote_together(app, net):
     numbers = [open_vote(net, "cho", title)
                for title in ("Open on Saturdays", HOSTILE, "A cargo bike")]
     run(net, "vote", numbers[0], "for", "--as", "ben")
-    app.look("home", "3 proposals need your vote", both=True)
+    app.look("home", "2 proposals need your vote", "Your delegate has voted", both=True)
     app.press("Vote on several at once")
     for number, choice in zip(numbers, ("Abstain", "Against", "For")):
         app.press(choice, f"#proposal-{number}")
