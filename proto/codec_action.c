@@ -84,6 +84,19 @@ static bool take_call(struct action_call *out, const Bcai__Tx__CallAction *pb)
 }
 
 /* What native actions of fixed size hold. */
+static bool take_office(struct office_rules *out,
+			const Bcai__Tx__OfficeAction *pb)
+{
+	out->seats = pb->seats;
+	out->method = pb->method;
+	out->groups = pb->groups;
+	out->endorsers = pb->endorsers;
+	out->appoints = pb->appoints;
+	out->term_ms = pb->term_ms;
+	out->nomination_ms = pb->nomination_ms;
+	return office_name_set(out->name, data_text(pb->name));
+}
+
 static bool take_native(struct action *out, const Bcai__Tx__Action *pb)
 {
 	switch (out->kind) {
@@ -122,6 +135,8 @@ static bool take_native(struct action *out, const Bcai__Tx__Action *pb)
 		out->close_chain.chain = pb->close_chain->chain;
 		return take_optional_address(&out->close_chain.stake_to,
 					     pb->close_chain->stake_to);
+	case ACTION_OFFICE:
+		return take_office(&out->office, pb->office);
 	case ACTION_ELECTION:
 		out->election.definition =
 			(struct bytes){pb->election->definition.data,
@@ -234,7 +249,23 @@ union part {
 	Bcai__Tx__ReconcileAction reconcile;
 	Bcai__Tx__CloseChainAction close_chain;
 	Bcai__Tx__ElectionAction election;
+	Bcai__Tx__OfficeAction office;
 };
+
+static bool give_office(Bcai__Tx__OfficeAction *pb, struct arena *arena,
+			const struct office_rules *rules)
+{
+	bcai__tx__office_action__init(pb);
+	pb->name = codec_string(arena, data_text(rules->name));
+	pb->seats = rules->seats;
+	pb->method = rules->method;
+	pb->groups = rules->groups;
+	pb->endorsers = rules->endorsers;
+	pb->appoints = rules->appoints;
+	pb->term_ms = rules->term_ms;
+	pb->nomination_ms = rules->nomination_ms;
+	return pb->name != NULL;
+}
 
 static bool give_council(Bcai__Tx__CouncilAction *pb, struct arena *arena,
 			 const struct action_council *c)
@@ -339,6 +370,8 @@ static bool give_part(union part *p, struct arena *arena,
 		p->reconcile.chain = a->reconcile.chain;
 		p->reconcile.correction = a->reconcile.correction;
 		return true;
+	case ACTION_OFFICE:
+		return give_office(&p->office, arena, &a->office);
 	case ACTION_ELECTION:
 		bcai__tx__election_action__init(&p->election);
 		p->election.definition = data_lend(a->election.definition.data,

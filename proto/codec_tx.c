@@ -10,6 +10,7 @@
 #include "proto/codec_validators.h"
 #include "proto/codec_vote.h"
 #include "proto/data.h"
+#include "governance/offices/office.h"
 
 #include <string.h>
 
@@ -238,6 +239,8 @@ enum err codec_tx_check_payload(const struct payload *payload,
 		return check_veto(&payload->veto, text);
 	case PAYLOAD_COUNCIL_ACT:
 		return check_council_act(&payload->council_act, text);
+	case PAYLOAD_OFFICE:
+		return office_check_form(&payload->office, text);
 	case PAYLOAD_COUNCIL_APPROVE:
 	case PAYLOAD_CONSENT:
 		return ERR_OK;
@@ -367,6 +370,24 @@ static enum err take_consent(struct payload_consent *out,
 							: ERR_MALFORMED;
 }
 
+static bool has_account(const struct payload_office *p)
+{
+	return p->step == OFFICE_ENDORSE || p->step == OFFICE_APPOINT;
+}
+
+static enum err take_office(struct payload_office *out,
+			    const Bcai__Tx__Office *pb)
+{
+	*out = (struct payload_office){.step = pb->step,
+				       .proposal = pb->proposal,
+				       .statement = data_text(pb->statement)};
+	if (has_account(out) ? !take_key(&out->account, pb->account)
+			     : pb->account.len > 0)
+		return ERR_MALFORMED;
+	return office_name_set(out->name, data_text(pb->name)) ? ERR_OK
+							       : ERR_MALFORMED;
+}
+
 static enum err take_council_act(struct payload_council_act *out,
 				 struct arena *arena,
 				 const Bcai__Tx__CouncilAct *pb)
@@ -473,6 +494,10 @@ static enum err take_payload(struct payload *out, struct budget *b,
 	case BCAI__TX__TX_BODY__PAYLOAD_COUNCIL_APPROVE:
 		part = &pb->council_approve->base;
 		out->council_approve.act = pb->council_approve->act;
+		break;
+	case BCAI__TX__TX_BODY__PAYLOAD_OFFICE:
+		part = &pb->office->base;
+		err = take_office(&out->office, pb->office);
 		break;
 	case BCAI__TX__TX_BODY__PAYLOAD_CONSENT:
 		part = &pb->consent->base;
@@ -661,12 +686,28 @@ struct parts {
 		Bcai__Tx__CouncilAct council_act;
 		Bcai__Tx__CouncilApprove council_approve;
 		Bcai__Tx__Consent consent;
+		Bcai__Tx__Office office;
 		union codec_chain_part chain;
 		union codec_validators_part validators;
 		union codec_members_part members;
 	};
 	uint32_t types[PROPOSAL_TYPES];
 };
+
+static bool give_office(struct parts *p, struct arena *arena,
+			const struct payload_office *office)
+{
+	bcai__tx__office__init(&p->office);
+	p->office.step = office->step;
+	p->office.name = codec_string(arena, data_text(office->name));
+	p->office.proposal = office->proposal;
+	if (has_account(office))
+		p->office.account =
+			data_lend(office->account.b, PUBLIC_KEY_BYTES);
+	p->office.statement = codec_string(arena, office->statement);
+	p->body.office = &p->office;
+	return p->office.name && p->office.statement;
+}
 
 static bool give_submit(struct parts *p, struct arena *arena,
 			const struct payload_submit *submit)
@@ -815,6 +856,8 @@ static bool give_payload(struct parts *p, struct arena *arena,
 		p->council_approve.act = payload->council_approve.act;
 		p->body.council_approve = &p->council_approve;
 		return true;
+	case PAYLOAD_OFFICE:
+		return give_office(p, arena, &payload->office);
 	case PAYLOAD_CONSENT:
 		bcai__tx__consent__init(&p->consent);
 		p->consent.proposal = payload->consent.proposal;

@@ -7,6 +7,7 @@ libadmin_a_SOURCES = \
 	src/admin/json/count_json.c src/admin/json/count_json.h \
 	src/admin/json/marks_json.c src/admin/json/marks_json.h \
 	src/admin/json/effects_json.c src/admin/json/effects_json.h \
+	src/admin/json/office_json.c src/admin/json/office_json.h \
 	src/admin/json/election_json.c src/admin/json/election_json.h \
 	src/admin/json/genesis_json.h \
 	src/admin/json/json.c src/admin/json/json.h \
@@ -19,6 +20,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/ballot_lookup.c src/admin/methods/ballot_lookup.h \
 	src/admin/methods/chain_methods.c \
 	src/admin/methods/council_methods.c \
+	src/admin/methods/office_methods.c \
 	src/admin/methods/delegate_methods.c \
 	src/admin/methods/delegation_methods.c \
 	src/admin/methods/election_methods.c src/admin/methods/election_methods.h \
@@ -58,6 +60,7 @@ libadmin_a_SOURCES = \
 	src/admin/schema/governance.c \
 	src/admin/schema/ledger.c \
 	src/admin/schema/members.c \
+	src/admin/schema/offices.c \
 	src/admin/schema/node.c \
 	src/admin/schema/peers.c \
 	src/admin/schema/proposals.c \

@@ -404,8 +404,9 @@ enum admin_event_type {
 	ADMIN_EVENT_REGISTER, /* index: act, account, reason: state */
 	ADMIN_EVENT_MEMBER,   /* account, reason: step, index: act or 0 */
 	ADMIN_EVENT_HALT,     /* amount: the extension of deadlines, in ms */
+	ADMIN_EVENT_OFFICE,   /* office, reason: step, account, proposal */
 };
-#define ADMIN_EVENT_TYPES	 22
+#define ADMIN_EVENT_TYPES	 23
 #define ADMIN_ALERT_EQUIVOCATION "equivocation"
 
 struct admin_event {
@@ -428,6 +429,7 @@ struct admin_event {
 	uint16_t option;    /* of a consent, from 1; otherwise 0 */
 	struct bytes marks; /* Borrowed while the sink runs. */
 	const char *reason; /* borrowed; NULL for none */
+	const char *office; /* borrowed from the ledger */
 	/* Borrowed; the peer on whose word alone it rests, or NULL. */
 	const struct public_key *told_by;
 };

@@ -392,6 +392,16 @@
 	  "fewer candidates were elected than the office's threshold",         \
 	  "the office is unchanged; hold another election with more "          \
 	  "consenting candidates")                                             \
+	X(UNKNOWN_OFFICE, 466, "unknown_office", "unknown office",             \
+	  "`bcai-gov office list` lists the offices")                          \
+	X(ELECTION_PENDING, 467, "election_pending",                           \
+	  "an election of this office is already pending",                     \
+	  "join it with `bcai-gov office stand` before voting opens, or wait " \
+	  "for its end")                                                       \
+	X(OFFICE_CHANGED, 468, "office_changed",                               \
+	  "another proposal changed the office after this election was "       \
+	  "submitted",                                                         \
+	  "the election has no effect; call a new one if it is still needed")  \
 	/* Keys. */                                                            \
 	X(KEY_UNKNOWN, 500, "key_unknown", "key not found",                    \
 	  "`bcai-gov key list` lists the keys; use --keys to select another "  \

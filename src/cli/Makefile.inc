@@ -83,6 +83,12 @@ libcli_a_SOURCES = \
 	src/cli/evm/tx_journal.c src/cli/evm/tx_journal.h \
 	src/cli/governance/alerts.c \
 	src/cli/governance/council.c \
+	src/cli/offices/elect.c \
+	src/cli/offices/offices.h \
+	src/cli/offices/show.c \
+	src/cli/signing/office_spec.c \
+	src/cli/signing/office_spec.h \
+	src/cli/offices/steps.c \
 	src/cli/governance/delegate.c \
 	src/cli/governance/delegates.c \
 	src/cli/governance/params.c \

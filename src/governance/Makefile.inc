@@ -74,6 +74,11 @@ libgovernance_a_SOURCES = \
 	src/governance/elections/counter.c src/governance/elections/counter.h \
 	src/governance/elections/counter_load.c \
 	src/governance/elections/progress.c src/governance/elections/progress.h \
+	src/governance/offices/calls.c src/governance/offices/departures.c \
+	src/governance/offices/nominations.c src/governance/offices/seats.c \
+	src/governance/offices/office.c src/governance/offices/office.h \
+	src/governance/offices/offices.c src/governance/offices/offices.h \
+	src/governance/offices/rules.c src/governance/offices/rules.h \
 	src/governance/proposals/actions.c src/governance/proposals/actions.h \
 	src/governance/proposals/contents.c src/governance/proposals/contents.h \
 	src/governance/proposals/council.c src/governance/proposals/council.h \
@@ -314,6 +319,11 @@ test_election_definition_LDADD = $(test_admin_LDADD)
 test_election_effects_SOURCES = tests/unit/governance/elections/test_election_effects.c \
 	$(DEFINITION_FIXTURE) $(MEMBERS_FIXTURE)
 test_election_effects_LDADD = $(test_ledger_LDADD)
+check_PROGRAMS += test_offices
+TESTS += test_offices
+test_offices_SOURCES = tests/unit/governance/offices/test_offices.c \
+	$(DEFINITION_FIXTURE) $(MEMBERS_FIXTURE)
+test_offices_LDADD = $(test_ledger_LDADD)
 check_PROGRAMS += test_election_rules
 TESTS += test_election_rules
 test_election_rules_SOURCES = tests/unit/governance/elections/test_election_rules.c \

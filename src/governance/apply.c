@@ -1,6 +1,7 @@
 #include "governance/delegation/delegate.h"
 #include "governance/voting/cast.h"
 #include "governance/elections/consent.h"
+#include "governance/offices/offices.h"
 
 static uint32_t apply_submit(struct governance *g,
 			     const struct governance_context *ctx,
@@ -90,6 +91,9 @@ static uint32_t apply_checked(struct governance *g,
 	case PAYLOAD_CONSENT:
 		consent_apply(g, ctx, &payload->consent);
 		return payload->consent.proposal;
+	case PAYLOAD_OFFICE:
+		office_tx_apply(g, ctx, &payload->office);
+		return payload->office.proposal;
 	case PAYLOAD_VETO:
 		veto_apply(g, ctx, &payload->veto);
 		return payload->veto.proposal;
@@ -160,6 +164,7 @@ static uint32_t apply_checked(struct governance *g,
 		break;
 	case PAYLOAD_RESIGN:
 		resign_apply(g, ctx);
+		offices_end_roles(g);
 		break;
 	}
 	return 0;

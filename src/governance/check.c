@@ -5,6 +5,7 @@
 #include "governance/token_text.h"
 #include "governance/voting/marked.h"
 #include "governance/elections/consent.h"
+#include "governance/offices/offices.h"
 
 #include <inttypes.h>
 
@@ -233,6 +234,8 @@ static enum err check_submit(const struct governance *g,
 	if (err == ERR_OK)
 		err = dates_check(&g->params, s->type, expected_ms(ctx),
 				  s->starts_ms, s->ends_ms, text);
+	if (err == ERR_OK && !s->draft)
+		err = office_check_call(g, ctx, &p, &s->actions, text);
 	if (err == ERR_OK)
 		err = check_proposer(g, ctx->account, s->type, text);
 	if (err == ERR_OK)
@@ -262,6 +265,8 @@ static enum err check_publish(const struct governance *g,
 	if (err == ERR_OK)
 		err = dates_check(&g->params, e->p.type, expected_ms(ctx),
 				  e->p.starts_ms, e->p.ends_ms, text);
+	if (err == ERR_OK)
+		err = office_check_call(g, ctx, &e->p, &actions, text);
 	if (err == ERR_OK)
 		err = check_proposer(g, ctx->account, e->p.type, text);
 	if (err == ERR_OK)
@@ -326,6 +331,8 @@ static enum err check_cancel(const struct governance *g,
 	const struct entry *e = entry_of(g, c->proposal);
 	enum err err = check_reason(c->reason, text);
 
+	if (err == ERR_OK && e)
+		err = office_check_cancel(g, e, text);
 	if (err != ERR_OK)
 		return err;
 	if (e && e->p.ratifies > 0)
@@ -569,6 +576,9 @@ static enum err check_vote(const struct governance *g,
 		const struct ballot *b = &v->ballots[i];
 
 		err = check_ballot(g, ctx, b, text);
+		if (err == ERR_OK && b->marks.size > 0 && !b->has_id &&
+		    !v->has_ids_hash)
+			err = office_check_unbound_marks(g, b->proposal, text);
 		if (err == ERR_OK)
 			err = marked_check(entry_of(g, b->proposal), b->choice,
 					   b->marks, text);
@@ -594,6 +604,8 @@ static enum err check_payload(const struct governance *g,
 		return check_vote(g, ctx, &payload->vote, text);
 	case PAYLOAD_CONSENT:
 		return consent_check(g, ctx, &payload->consent, text);
+	case PAYLOAD_OFFICE:
+		return office_tx_check(g, ctx, &payload->office, text);
 	case PAYLOAD_VETO:
 		return veto_check(g, ctx, &payload->veto, text);
 	case PAYLOAD_COUNCIL_ACT:

@@ -4,6 +4,7 @@
 
 #include "base/arena.h"
 #include "base/protocol.h"
+#include "governance/offices/offices.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -32,6 +33,9 @@ struct governance *governance_new(const struct hash *genesis,
 	g->settings_pending = true;
 	g->index = index_new();
 	g->counter = counter_new();
+	g->offices = mem_take(OFFICES_MAX * sizeof(*g->offices));
+	for (uint32_t i = 0; i < OFFICES_MAX; i++)
+		office_init(&g->offices[i], i);
 	return g;
 }
 
@@ -59,6 +63,9 @@ void governance_free(struct governance **g)
 	pending_fini(old);
 	closing_fini(&old->closing);
 	counter_free(old->counter);
+	for (uint32_t i = 0; i < OFFICES_MAX; i++)
+		office_fini(&old->offices[i]);
+	free(old->offices);
 	accounts_fini(&old->accounts);
 	edges_fini(&old->edges);
 	for (uint32_t i = 0; i < old->entry_count; i++)
@@ -260,6 +267,8 @@ uint64_t governance_next_deadline_ms(const struct governance *g)
 		next = members_next_ms(g);
 	if (closing_chains_next_ms(g) < next)
 		next = closing_chains_next_ms(g);
+	if (offices_next_ms(g) < next)
+		next = offices_next_ms(g);
 	if (counter_next_ms(g) < next)
 		next = counter_next_ms(g);
 	if (rotations_next_ms(g) < next)
@@ -322,6 +331,7 @@ const char *governance_event_name(uint32_t kind)
 		[EVENT_DEPOSIT_LOST] = "deposit_lost",
 		[EVENT_CONSENT] = "consent",
 		[EVENT_COUNTED] = "counted",
+		[EVENT_OFFICE] = "office",
 	};
 
 	return kind < sizeof(names) / sizeof(names[0]) ? names[kind] : NULL;

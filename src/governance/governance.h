@@ -265,6 +265,8 @@ enum governance_event_kind {
 	   1) or declined (0). */
 	EVENT_CONSENT = 29,
 	EVENT_COUNTED = 30, /* an election has `amount` winners */
+	/* `from`: enum office_change; `amount`: the slot of the office. */
+	EVENT_OFFICE = 35,
 };
 
 /* In an EVENT_PARAMETER, the index of network parameter 0. */

@@ -26,6 +26,7 @@
 #include "governance/voting/ballots.h"
 #include "governance/voting/closing.h"
 #include "governance/voting/ids_hash.h"
+#include "governance/offices/office.h"
 
 struct entry {
 	struct proposal p;
@@ -291,6 +292,8 @@ struct governance {
 	struct watchers watchers;
 	struct acts acts;
 	struct member_register roll;
+	struct office *offices;	  /* Owned; OFFICES_MAX slots. */
+	uint32_t offices_pending; /* a bit for each record to be written */
 	struct chains chains;
 	struct validators validators;
 	struct candidates candidates;

@@ -19,6 +19,13 @@
 	  "maximum number of accounts that can delegate directly to one "      \
 	  "account; 0 means no limit")
 
+#define PARAM_OFFICES_TABLE(X)                                                 \
+	X(COUNCIL_VETO_SUCCESSORS, "council.veto_successors", "0, 1 or 2", 0,  \
+	  2, 0, 0, PARAM_NORMAL, PROTOCOL_OFFICES,                             \
+	  "whether the council can veto an election of the council: 1 yes, 2 " \
+	  "no, 0 only without members.equal; applies from protocol version "   \
+	  "10")
+
 /* X(symbol, name, unit, min, max, default, step, class, since, sentence)
  * step, class: as in struct governance_param_info
  * since: first protocol version in which the value may differ from the default
@@ -27,7 +34,8 @@
 	PARAM_MEMBERS_TABLE(X)                                                 \
 	PARAM_STATUTES_TABLE(X)                                                \
 	PARAM_ELECTIONS_TABLE(X)                                               \
-	PARAM_PROXIES_TABLE(X)
+	PARAM_PROXIES_TABLE(X)                                                 \
+	PARAM_OFFICES_TABLE(X)
 
 /* X(symbol, name, unit, min, max, default, sentence) */
 #define NETWORK_PARAM_LATER_TABLE(X)

@@ -4,6 +4,7 @@
 
 #include "base/protocol.h"
 #include "governance/types.h"
+#include "governance/offices/rules.h"
 
 /* X(symbol, number, name, first version, automatic)
  *
@@ -41,7 +42,8 @@
 	X(REGISTER_OBJECT, 35, "members object", PROTOCOL_MEMBERS, false)      \
 	X(RESIGN, 36, "members leave", PROTOCOL_MEMBERS, false)                \
 	X(RECOVER, 37, "key recover", PROTOCOL_WALLET_RECOVERY, false)         \
-	X(CONSENT, 38, "election consent", PROTOCOL_ELECTIONS, false)
+	X(CONSENT, 38, "election consent", PROTOCOL_ELECTIONS, false)          \
+	X(OFFICE, 39, "office", PROTOCOL_OFFICES, false)
 
 enum payload_kind {
 #define PAYLOAD_ENUM(symbol, number, name, since, automatic)                   \
@@ -140,6 +142,21 @@ struct payload_consent {
 	uint32_t proposal;
 	struct hash id; /* of the proposal that the candidate read */
 	bool accept;
+};
+
+enum office_step {
+	OFFICE_STAND = 1,
+	OFFICE_ENDORSE = 2,
+	OFFICE_RESIGN = 3,
+	OFFICE_APPOINT = 4,
+};
+
+struct payload_office {
+	uint32_t step; /* enum office_step, unchecked */
+	char name[OFFICE_NAME_BYTES + 1];
+	uint32_t proposal;	   /* stand, endorse */
+	struct public_key account; /* endorse, appoint */
+	struct bytes statement;	   /* stand; may be empty */
 };
 
 /* Payloads for EVM chains: doc/spec/main-chain.md, 4. */
@@ -324,6 +341,7 @@ struct payload {
 		struct payload_council_act council_act;
 		struct payload_council_approve council_approve;
 		struct payload_consent consent;
+		struct payload_office office;
 		struct payload_link link;
 		struct payload_recover recover;
 		struct payload_chain_word chain_word;

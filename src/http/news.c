@@ -386,6 +386,71 @@ static bool take_agenda(struct digest *d, struct buffer *out, json_t *page)
 	return true;
 }
 
+/* --- Offices --- */
+
+/* The time in an entry's kind distinguishes it from those of earlier terms. */
+static void add_seat(struct news *n, struct buffer *out, const json_t *office,
+		     size_t index, const json_t *seat)
+{
+	const struct words *w = n->feed.words;
+	const bool is_vacant = !*json_get_text(seat, "account");
+	const uint64_t due_ms = json_get_number(seat, "due_ms");
+	char kind[32];
+	struct atom_entry entry = {
+		.page = "offices",
+		.number = index + 1,
+		.kind = kind,
+		.time_ms = due_ms ? due_ms : json_get_number(seat, "ends_ms"),
+		.headline = is_vacant ? w->vacancy : w->term_ends,
+		.title = json_get_text(office, "office"),
+		.body = w->call_election,
+	};
+
+	if (is_vacant)
+		entry.time_ms = json_get_number(office, "vacated_ms");
+	snprintf(kind, sizeof(kind), "%s-%" PRIu64,
+		 is_vacant ? "vacant" : "due", entry.time_ms);
+	if (entry.time_ms > 0 && (is_vacant || entry.time_ms <= n->now_ms))
+		add_entry(n, out, &entry);
+}
+
+static void add_office(struct news *n, struct buffer *out, const json_t *office,
+		       size_t index)
+{
+	const json_t *seats = json_object_get(office, "holders");
+	const struct atom_entry entry = {
+		.page = "proposal",
+		.number = json_get_number(office, "proposal"),
+		.kind = "nominations",
+		.time_ms = json_get_number(office, "called_ms"),
+		.headline = n->feed.words->nominations,
+		.title = json_get_text(office, "office"),
+		.body = n->feed.words->stand_until,
+		.deadline_ms = json_get_number(office, "nominations_end_ms"),
+	};
+
+	if (entry.deadline_ms > 0)
+		add_entry(n, out, &entry);
+	for (size_t i = 0; entry.number == 0 && i < json_array_size(seats); i++)
+		add_seat(n, out, office, index, json_array_get(seats, i));
+}
+
+static json_t *ask_offices(const struct digest *d)
+{
+	(void)d;
+	return json_pack("{s:b}", "proof", false);
+}
+
+static bool take_offices(struct digest *d, struct buffer *out, json_t *all)
+{
+	const json_t *office;
+	size_t i;
+
+	json_array_foreach (json_object_get(all, "offices"), i, office)
+		add_office((struct news *)d, out, office, i);
+	return false;
+}
+
 /* --- The document --- */
 
 static int newest_first(const void *left, const void *right)
@@ -428,6 +493,7 @@ enum err news_serve(struct request *r, struct err_text *text)
 		{RPC_NODE_STATUS, ask_status, take_status},
 		{RPC_MEMBER_GET, ask_account, take_member},
 		{RPC_REGISTER_ACTS, ask_past_acts, take_acts},
+		{RPC_OFFICE_LIST, ask_offices, take_offices},
 		{RPC_PROPOSAL_LIST, ask_votes, take_votes},
 		{RPC_VOTER_AGENDA, ask_account, take_agenda},
 		{0},

@@ -14,6 +14,8 @@ struct words {
 	const char *turnout, *decimal_mark, *percent_sign;
 	const char *lent_for, *lent_against, *lent_abstain;
 	const char *counting, *elected, *no_winner, *not_executed, *consent;
+	const char *nominations, *stand_until, *term_ends, *vacancy,
+		*call_election;
 	const char *lent_marks, *lent_none;
 	const char *replacing, *object, *object_until, *replaced, *appeal;
 	const char *delegate_left, *guardian_left, *choose_another;

@@ -10,6 +10,7 @@
 
 #define VERSION		 1u
 #define VERSION_PROTOCOL 2u /* names the version of the protocol */
+#define VERSION_OFFICES	 3u /* also defines offices */
 #define DOMAIN		 "bcai-gov/genesis/1"
 #define DOMAIN_HEAD	 "bcai-gov/genesis-head/1"
 #define DOMAIN_ACCOUNTS	 "bcai-gov/genesis-accounts/1"
@@ -24,7 +25,8 @@ _Static_assert(1 + 4 + 1 + LIMIT_CHAIN_ID_BYTES + 8 + NETWORK_PARAMS_BYTES_MAX +
 			       LIMIT_VALIDATORS * VALIDATOR_BYTES +
 			       (LIMIT_COUNCIL + LIMIT_REGISTRARS) *
 				       PUBLIC_KEY_BYTES +
-			       5 + 4 <=
+			       1 + OFFICES_MAX * OFFICE_RULES_BYTES_MAX + 5 +
+			       4 <=
 		       GENESIS_HEAD_BYTES_MAX,
 	       "every head fits");
 
@@ -297,6 +299,38 @@ static enum err check_registrars(const struct genesis *g, struct err_text *text)
 	return registrars_check(&g->registrars, text) ? ERR_GENESIS : ERR_OK;
 }
 
+static enum err check_offices(const struct genesis *g, struct err_text *text)
+{
+	uint32_t named = 0;
+
+	if (g->office_count > 0 && g->protocol < PROTOCOL_OFFICES)
+		return err_set(text, ERR_GENESIS,
+			       "offices require protocol version %u, but the "
+			       "genesis specifies version %u",
+			       PROTOCOL_OFFICES, g->protocol);
+	for (uint32_t i = 0; i < g->office_count; i++) {
+		const struct office_rules *o = &g->offices[i];
+
+		if (office_rules_check(o, text))
+			return ERR_GENESIS;
+		if (o->seats == 0)
+			return err_set(text, ERR_GENESIS,
+				       "the office \"%s\" has no seats",
+				       o->name);
+		for (uint32_t k = 0; k < i; k++)
+			if (office_names_match(o->name, g->offices[k].name))
+				return err_set(
+					text, ERR_GENESIS,
+					"the office \"%s\" is defined twice",
+					o->name);
+		named += office_kind_of(o->name) == OFFICE_NAMED;
+	}
+	if (named > OFFICES_MAX - OFFICES_BUILT_IN)
+		return err_set(text, ERR_GENESIS, "more than %u named offices",
+			       OFFICES_MAX - OFFICES_BUILT_IN);
+	return ERR_OK;
+}
+
 static enum err check_plain_name(const char *name, uint32_t account,
 				 struct err_text *text)
 {
@@ -408,6 +442,8 @@ enum err genesis_check(const struct genesis *g, struct err_text *text)
 	if (!err)
 		err = check_registrars(g, text);
 	if (!err)
+		err = check_offices(g, text);
+	if (!err)
 		err = check_names(g, text);
 	if (!err && g->governance.value[PARAM_MEMBERS_EQUAL])
 		err = check_equal(g, text);
@@ -434,7 +470,10 @@ static bool names_protocol(const struct genesis *g)
 /* SPEC ledger 9. */
 void genesis_write_head(struct writer *w, const struct genesis *g)
 {
-	write_u8(w, names_protocol(g) ? VERSION_PROTOCOL : VERSION);
+	if (g->office_count > 0)
+		write_u8(w, VERSION_OFFICES);
+	else
+		write_u8(w, names_protocol(g) ? VERSION_PROTOCOL : VERSION);
 	if (names_protocol(g))
 		write_u32(w, g->protocol);
 	write_name(w, g->chain_id);
@@ -450,6 +489,10 @@ void genesis_write_head(struct writer *w, const struct genesis *g)
 	council_write(w, &g->council);
 	if (g->protocol >= PROTOCOL_MEMBERS)
 		registrars_write(w, &g->registrars);
+	if (g->office_count > 0)
+		write_u8(w, (uint8_t)g->office_count);
+	for (uint32_t i = 0; i < g->office_count; i++)
+		office_rules_write(w, &g->offices[i]);
 	write_u32(w, g->account_count);
 }
 
@@ -477,7 +520,10 @@ size_t genesis_head_size(const struct genesis *g)
 			strlen(g->validators[i].name);
 	if (g->protocol >= PROTOCOL_MEMBERS)
 		size += 2 + g->registrars.count * PUBLIC_KEY_BYTES;
-	return size;
+	for (uint32_t i = 0; i < g->office_count; i++)
+		size += OFFICE_RULES_BYTES_MAX - OFFICE_NAME_BYTES +
+			strlen(g->offices[i].name);
+	return size + (g->office_count > 0);
 }
 
 void genesis_accounts_hash(struct hash *out, const struct genesis *g)
@@ -555,15 +601,23 @@ static enum err read_validators(struct genesis *g, struct reader *r,
 	return ERR_OK;
 }
 
+static void read_offices(struct genesis *g, struct reader *r)
+{
+	const uint32_t count = read_u8(r);
+
+	r->bad |= count == 0 || count > OFFICES_MAX;
+	while (!r->bad && g->office_count < count)
+		office_rules_read(r, &g->offices[g->office_count++]);
+}
+
 enum err genesis_parse_head(struct genesis *g, uint32_t *accounts,
 			    struct reader *r, struct err_text *text)
 {
 	uint8_t version = read_u8(r);
 
-	if (version == VERSION_PROTOCOL)
+	if (version == VERSION_PROTOCOL || version == VERSION_OFFICES)
 		g->protocol = read_u32(r);
-	if (version != VERSION &&
-	    (version != VERSION_PROTOCOL || !names_protocol(g)))
+	if (version != VERSION && !names_protocol(g))
 		return err_set(
 			text, ERR_GENESIS,
 			"this release does not support genesis format %u",
@@ -585,6 +639,8 @@ enum err genesis_parse_head(struct genesis *g, uint32_t *accounts,
 			text, ERR_GENESIS,
 			"invalid registrars: the keys must be in ascending "
 			"order, and the threshold valid for their number");
+	if (version == VERSION_OFFICES)
+		read_offices(g, r);
 	*accounts = read_u32(r);
 	if (r->bad)
 		return err_set(text, ERR_GENESIS,

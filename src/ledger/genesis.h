@@ -43,6 +43,8 @@ struct genesis {
 	struct genesis_validator validators[LIMIT_VALIDATORS];
 	struct council council;	      /* members ascend; none: no council */
 	struct registrars registrars; /* from version 6 on */
+	uint32_t office_count;	      /* from version 10 on */
+	struct office_rules offices[OFFICES_MAX];
 	uint32_t account_count;
 	uint32_t account_room;
 	struct genesis_account *accounts; /* Owned; the order is the index. */

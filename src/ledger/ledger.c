@@ -9,6 +9,7 @@
 #include "ledger/globals.h"
 #include "ledger/judge.h"
 #include "ledger/vote_cut.h"
+#include "governance/offices/office.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -356,6 +357,8 @@ enum err ledger_new(struct ledger **out, const struct genesis *genesis,
 		*out = NULL;
 		return err;
 	}
+	for (uint32_t i = 0; i < genesis->office_count; i++)
+		governance_found_office(l->governance, &genesis->offices[i]);
 	make_windows(l);
 	emit_all(l, sink);
 	*out = l;

@@ -75,6 +75,14 @@ WEB_FILES = \
 	src/web/pages/minutes.js \
 	src/web/pages/missing.js \
 	src/web/pages/more.js \
+	src/web/pages/offices.js \
+	src/web/offices/card.js \
+	src/web/offices/propose.js \
+	src/web/parts/office-rules.js \
+	src/web/lang/offices/de.js \
+	src/web/lang/offices/en.js \
+	src/web/lang/offices/es.js \
+	src/web/lang/offices/fr.js \
 	src/web/pages/power.js \
 	src/web/pages/proposal.js \
 	src/web/pages/proposals.js \

@@ -102,6 +102,8 @@ bool gen_action_election(struct generator *gen, struct action *a)
 		gen_keys(gen, 2 + gen_roll(gen, OPTIONS_MAX - 1), gen_member);
 	struct election_definition d = {.option_count = people.count};
 
+	if (gen->protocol >= PROTOCOL_OFFICES && gen_one_in(gen, 3))
+		return gen_office_election(gen, a);
 	choose_rules(gen, &d);
 	for (uint32_t i = 0; i < d.option_count; i++) {
 		d.options[i].label = (struct bytes){&LABELS[i], 1};
@@ -142,10 +144,11 @@ struct bytes gen_marks(struct generator *gen,
 		       const struct election_summary *election)
 {
 	const uint32_t count = 1 + gen_roll(gen, election->options);
-	struct count_mark marks[OPTIONS_MAX] = {0};
+	struct count_mark marks[COUNT_OPTIONS_MAX] = {0};
 	struct bytes encoded;
 
-	assert(election->options <= OPTIONS_MAX);
+	if (election->options == 0)
+		return (struct bytes){0};
 	for (uint16_t i = 0; i < election->options; i++) {
 		const uint32_t other = gen_roll(gen, i + 1U);
 

@@ -138,6 +138,9 @@ static void fill_offices(struct generator *gen, struct genesis *out)
 	registrars.threshold = 1 + gen_roll(gen, registrars.members.count);
 	council_set(&out->council, &council);
 	registrars_set(&out->registrars, &registrars);
+	if (out->protocol >= PROTOCOL_OFFICES)
+		gen_office_rules(gen, &out->offices[out->office_count++],
+				 "Board");
 }
 
 void generator_genesis(struct generator *gen, struct genesis *out)

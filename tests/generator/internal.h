@@ -148,6 +148,13 @@ gen_action_fn gen_action_election;
 struct bytes gen_marks(struct generator *gen,
 		       const struct election_summary *election);
 
+/* ---- offices.c ---- */
+
+gen_payload_fn gen_office;
+gen_action_fn gen_action_office, gen_office_election;
+void gen_office_rules(struct generator *gen, struct office_rules *out,
+		      const char *name);
+
 /* ---- stake.c ---- */
 
 gen_payload_fn gen_transfer, gen_delegate, gen_undelegate;

@@ -78,6 +78,8 @@ static struct payload_rule payload_rule(enum payload_kind kind)
 		return (struct payload_rule){gen_resign, {1, 1}};
 	case PAYLOAD_RECOVER:
 		return (struct payload_rule){gen_recover, {1, 2}};
+	case PAYLOAD_OFFICE:
+		return (struct payload_rule){gen_office, {30, 12}};
 	case PAYLOAD_CONSENT:
 		return (struct payload_rule){gen_consent, {20, 12}};
 	}
@@ -113,6 +115,8 @@ static struct action_rule action_rule(enum action_kind kind)
 		return (struct action_rule){gen_action_reconcile, {2, 0}};
 	case ACTION_CLOSE_CHAIN:
 		return (struct action_rule){gen_action_close_chain, {1, 0}};
+	case ACTION_OFFICE:
+		return (struct action_rule){gen_action_office, {2, 1}};
 	case ACTION_ELECTION:
 		return (struct action_rule){gen_action_election, {8, 4}};
 	}

@@ -339,7 +339,7 @@ class Network(Nodes):
     def __init__(self, build, folder, validators=4, observers=0, voters=None,
                  fast=True, params=(), settings=(), council=None,
                  chains=0, chain_id=None, clock=None, preset=None,
-                 registrars=None, tls=False, released=False):
+                 registrars=None, tls=False, released=False, office=None):
         super().__init__(build, folder)
         self.clock = clock
         if chains:
@@ -368,6 +368,8 @@ class Network(Nodes):
             words += ["--preset", preset]
         if registrars:
             words += ["--registrars", registrars]
+        if office:
+            words += ["--office", office]
         if council:
             words += ["--council", council]
         for setting in settings:

@@ -6,6 +6,7 @@
 #include "governance/prose.h"
 #include "admin/json/definition_json.h"
 #include "base/decimal.h"
+#include "admin/json/office_json.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -212,6 +213,9 @@ void action_words(char out[ACTION_WORDS_BYTES], const struct action *a)
 	case ACTION_ELECTION:
 		definition_words(out, &a->election);
 		return;
+	case ACTION_OFFICE:
+		office_rules_words(out, &a->office);
+		return;
 	case ACTION_APPEAL:
 		snprintf(out, ACTION_WORDS_BYTES, "overturn register act #%u",
 			 a->appeal.act);
@@ -337,6 +341,9 @@ static void put_action(json_t *o, const struct action *a)
 		break;
 	case ACTION_ELECTION:
 		definition_put(o, &a->election);
+		break;
+	case ACTION_OFFICE:
+		office_rules_put(o, &a->office);
 		break;
 	case ACTION_APPEAL:
 		json_put(o, "act", json_count(a->appeal.act));

@@ -26,7 +26,7 @@ void definition_put(json_t *object, const struct action_election *election)
 {
 	struct election_definition d;
 	bool is_valid = election_read(&d, election->definition);
-	const char *office = election_office_name(d.office);
+	const char *office = election_office_title(&d);
 	json_t *options = json_array();
 
 	assert(is_valid);
@@ -43,7 +43,7 @@ void definition_put(json_t *object, const struct action_election *election)
 	json_put(object, "unit", json_text(d.unit.data, d.unit.size));
 	json_put(object, "stop_at_first_misfit",
 		 json_boolean(d.stop_at_first_misfit));
-	json_put(object, "office", office ? json_string(office) : json_null());
+	json_put(object, "office", office ? json_cstring(office) : json_null());
 	json_put(object, "threshold", json_count(d.threshold));
 	json_put(object, "threshold_delayed", json_count(d.threshold_delayed));
 	for (uint32_t i = 0; i < d.option_count; i++)
@@ -84,6 +84,10 @@ void definition_words(char out[ACTION_WORDS_BYTES],
 		snprintf(out, ACTION_WORDS_BYTES,
 			 "divide a budget of %s among %u project%s (method %s)",
 			 budget, d.option_count, plural, method);
+	else if (d.office == OFFICE_NAMED)
+		snprintf(out, ACTION_WORDS_BYTES,
+			 "elect up to %u to the office %s (method %s)", d.seats,
+			 d.office_name, method);
 	else if (d.office == OFFICE_COUNCIL)
 		snprintf(out, ACTION_WORDS_BYTES,
 			 "elect %u of %u candidate%s as the council (method "

@@ -120,6 +120,7 @@ static void put_effect(json_t *o, const struct rpc_call *call,
 	case ACTION_OVERRIDE:
 	case ACTION_APPEAL:
 	case ACTION_ELECTION:
+	case ACTION_OFFICE:
 	case ACTION_RECONCILE:
 	case ACTION_CLOSE_CHAIN:
 		break;

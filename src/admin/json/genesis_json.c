@@ -5,6 +5,7 @@
 #include "base/hex.h"
 #include "base/protocol.h"
 #include "base/text.h"
+#include "counting/count.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -364,6 +365,71 @@ static void read_registrars(struct parser *p, struct registrars *all)
 	all->threshold = (uint32_t)threshold;
 }
 
+static void read_office(struct parser *p, struct office_rules *o)
+{
+	static const char *const WORDS[] = {
+		"name",	  "method",    "nomination_ms", "seats",
+		"groups", "endorsers", "term_ms",	"appoints"};
+	uint32_t *const counts[] = {&o->seats, &o->groups, &o->endorsers};
+	enum count_method method = COUNT_APPROVAL;
+	char word[WORD_BYTES];
+	unsigned int seen = 0;
+	bool first = true;
+
+	o->groups = 1;
+	while (next_member(p, &first, word)) {
+		const size_t field = find_member(p, &seen, WORDS, 8, word);
+		uint64_t count;
+
+		switch (field) {
+		case 0:
+			read_string(p, word);
+			if (!office_name_set(
+				    o->name,
+				    (struct bytes){(const uint8_t *)word,
+						   strlen(word)}))
+				fail(p, "the name of the office is too long");
+			break;
+		case 1:
+			read_string(p, word);
+			if (!count_method_parse(&method, word))
+				fail(p, "unknown counting method \"%s\"", word);
+			break;
+		case 2:
+			o->nomination_ms = read_number(p);
+			break;
+		case 3:
+		case 4:
+		case 5:
+			count = read_number(p);
+			*counts[field - 3] = count < UINT32_MAX
+						     ? (uint32_t)count
+						     : UINT32_MAX;
+			break;
+		case 6:
+			o->term_ms = read_number(p);
+			break;
+		case 7:
+			o->appoints = read_flag(p);
+			break;
+		}
+	}
+	o->method = method + 1;
+	require(p, seen, WORDS, 4);
+}
+
+static void read_offices(struct parser *p, struct genesis *g)
+{
+	bool first = true;
+
+	while (next_element(p, &first)) {
+		if (g->office_count == OFFICES_MAX)
+			fail(p, "more than %u offices", OFFICES_MAX);
+		else
+			read_office(p, &g->offices[g->office_count++]);
+	}
+}
+
 static void read_council(struct parser *p, struct genesis *g)
 {
 	static const char *const WORDS[] = {"members", "threshold",
@@ -445,14 +511,14 @@ static void read_protocol(struct parser *p, struct genesis *g)
 static void read_genesis(struct parser *p, struct genesis *g)
 {
 	static const char *const WORDS[] = {
-		"chain_id",   "time_ms", "validators", "accounts",
-		"parameters", "council", "protocol",   "registrars"};
+		"chain_id", "time_ms",	"validators", "accounts", "parameters",
+		"council",  "protocol", "registrars", "offices"};
 	char word[WORD_BYTES];
 	unsigned int seen = 0;
 	bool first = true;
 
 	while (next_member(p, &first, word)) {
-		switch (find_member(p, &seen, WORDS, 8, word)) {
+		switch (find_member(p, &seen, WORDS, 9, word)) {
 		case 0:
 			read_chain_id(p, g);
 			break;
@@ -476,6 +542,9 @@ static void read_genesis(struct parser *p, struct genesis *g)
 			break;
 		case 7:
 			read_registrars(p, &g->registrars);
+			break;
+		case 8:
+			read_offices(p, g);
 			break;
 		}
 	}
@@ -639,6 +708,28 @@ static void escape_name(char *out, const char *name)
 	*out = '\0';
 }
 
+static void put_offices(struct page *page, const struct genesis *g)
+{
+	if (g->office_count == 0)
+		return;
+	put(page, "\"offices\": [");
+	for (uint32_t i = 0; i < g->office_count; i++) {
+		const struct office_rules *o = &g->offices[i];
+		char name[2 * OFFICE_NAME_BYTES + 1];
+
+		escape_name(name, o->name);
+		put(page, "%s\n {\"name\": \"%s\", \"method\": \"%s\", ",
+		    comma(i), name, count_method_name(o->method - 1));
+		put(page,
+		    "\"seats\": %u, \"groups\": %u, \"endorsers\": %u, "
+		    "\"appoints\": %d, \"term_ms\": \"%" PRIu64
+		    "\", \"nomination_ms\": \"%" PRIu64 "\"}",
+		    o->seats, o->groups, o->endorsers, o->appoints, o->term_ms,
+		    o->nomination_ms);
+	}
+	put(page, "],\n");
+}
+
 static void put_accounts(struct page *page, const struct genesis *g)
 {
 	put(page, "\"accounts\": [");
@@ -673,6 +764,7 @@ enum err genesis_json_write(const struct genesis *g, const char *path,
 	put_validators(&page, g);
 	put_council(&page, &g->council);
 	put_registrars(&page, &g->registrars);
+	put_offices(&page, g);
 	put_accounts(&page, g);
 	put(&page, "}\n");
 	err = file_replace(path, page.data, page.size, 0644, text);

@@ -7,6 +7,7 @@ libadmin_a_SOURCES += \
 	src/admin/proven/members.c \
 	src/admin/proven/minutes.c \
 	src/admin/proven/placeholder.c src/admin/proven/placeholder.h \
+	src/admin/proven/offices.c \
 	src/admin/proven/proof.c src/admin/proven/proof.h \
 	src/admin/proven/proposals.c \
 	src/admin/proven/proven.c src/admin/proven/proven.h \

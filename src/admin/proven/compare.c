@@ -126,6 +126,21 @@ bool answer_differs(const json_t *said, const json_t *expected,
 	return differs("", said, expected, text);
 }
 
+bool answer_may_be_amended(const json_t *proposal)
+{
+	const json_t *action =
+		json_array_get(json_object_get(proposal, "actions"), 0);
+	const bool may_elect_office =
+		action ? has_text(action, "kind", "election") &&
+				 *json_get_text(action, "office")
+		       : json_is_object(
+				 json_object_get(proposal, "election")) ||
+				 json_object_get(proposal, "consents");
+
+	return has_text(proposal, "state", "draft") ||
+	       (has_text(proposal, "state", "submitted") && may_elect_office);
+}
+
 /* SPEC proofs 4.2. */
 bool answer_defies_earlier(const json_t *said, const json_t *expected,
 			   struct err_text *text)
@@ -134,7 +149,7 @@ bool answer_defies_earlier(const json_t *said, const json_t *expected,
 		"proposal", "type",	   "proposer_key",   "id",
 		"title",    "description", "actions_layout", NULL};
 
-	if (strcmp(json_get_text(expected, "state"), "draft") == 0)
+	if (answer_may_be_amended(expected))
 		return false;
 	for (const char *const *name = LASTING; *name; name++) {
 		const json_t *part = json_object_get(expected, *name);

@@ -28,6 +28,9 @@ const char *proven_released_reason(uint32_t reason);
  * `expected` are ignored. */
 bool answer_differs(const json_t *said, const json_t *expected,
 		    struct err_text *text);
+/* Whether the id of a proposal can still change: it is a draft, or may be an
+ * election that takes nominations. */
+bool answer_may_be_amended(const json_t *proposal);
 /* Like answer_differs(), but report only differences that lag cannot explain.
  * Use the first function if `expected` comes from a checkpoint older than the
  * response, and the second if it comes from a newer checkpoint. */

@@ -87,6 +87,7 @@ bool counts_heads(const struct proven *s);
 
 /* --- members.c --- */
 
+struct registrars record_registrars(struct proven *s);
 void put_member_state(json_t *o, struct proven *s, const struct account_view *a,
 		      const json_t *said);
 
@@ -117,6 +118,8 @@ expectation expect_proxy_row;
 /* Add "minutes", and the counts to "vetoes" in `o`. */
 void expect_minutes(json_t *o, struct proven *s, const struct proposal *p,
 		    const json_t *said);
+/* offices.c */
+expectation expect_offices;
 /* settings.c */
 expectation expect_network, expect_param, expect_stats, expect_chain,
 	expect_council, expect_council_act, expect_council_row;

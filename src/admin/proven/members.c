@@ -19,7 +19,7 @@ static bool record_act(struct proven *s, struct register_act *out,
 	return true;
 }
 
-static struct registrars record_registrars(struct proven *s)
+struct registrars record_registrars(struct proven *s)
 {
 	const struct bytes record = record_single(s, RECORD_REGISTRARS);
 	struct registrars all = {0};

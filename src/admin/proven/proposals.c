@@ -62,7 +62,7 @@ static bool read_summary(struct proven *s, struct texts_summary *out,
  * unproven. */
 static void put_mismatch(json_t *o, const char *name, const json_t *said)
 {
-	if (strcmp(json_get_text(said, "state"), "draft") != 0)
+	if (!answer_may_be_amended(said))
 		json_put(o, name, json_null());
 }
 

@@ -24,6 +24,7 @@ static const struct proven_method METHODS[RPC_METHOD_COUNT] = {
 	[RPC_COUNCIL_GET] = {expect_council, NULL, false},
 	[RPC_COUNCIL_ACT] = {expect_council_act, NULL, false},
 	[RPC_COUNCIL_ACTS] = {expect_council_row, "acts", false},
+	[RPC_OFFICE_LIST] = {expect_offices, NULL, false},
 	[RPC_MEMBER_GET] = {expect_member, NULL, false},
 	[RPC_MEMBER_LIST] = {expect_member_row, "members", false},
 	[RPC_REGISTRARS_GET] = {expect_registrars, NULL, false},

@@ -69,6 +69,7 @@ enum rpc_exposure {
 	X(REGISTRARS_GET) \
 	X(REGISTER_ACTS) \
 	X(REGISTER_ACT) \
+	X(OFFICE_LIST) \
 	X(COUNCIL_GET) \
 	X(COUNCIL_ACTS) \
 	X(COUNCIL_ACT) \
@@ -117,6 +118,7 @@ enum rpc_exposure {
 	X(ACT, "act")                                                          \
 	X(REGISTER, "register")                                                \
 	X(MEMBER, "member")                                                    \
+	X(OFFICE, "office")                                                    \
 	X(CHAIN, "chain")                                                      \
 	X(EPOCH, "epoch")                                                      \
 	X(PARAMETER, "parameter")                                              \

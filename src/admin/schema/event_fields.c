@@ -132,6 +132,19 @@ static const struct rpc_field MEMBER_EVENT[] = {
 	 "caused it"},
 	FIELDS_END};
 
+static const struct rpc_field OFFICE_EVENT[] = {
+	{"", "event", UNIT_NONE, ""},
+	{"office", "string", UNIT_TEXT, "Name of the office"},
+	{"step", "string", UNIT_NONE,
+	 "Change: defined, abolished, nominated, endorsed, unendorsed (dropped "
+	 "from the list), elected, chosen (by one holder for a vacancy), "
+	 "appointed, resigned or removed"},
+	{"account", "hash or absent", UNIT_ACCOUNT,
+	 "Candidate or holder; absent for a change of the definition"},
+	{"proposal", "number or absent", UNIT_ID,
+	 "Number of the election; absent if the change concerns none"},
+	FIELDS_END};
+
 static const struct rpc_field CHAIN_EVENT[] = {
 	{"", "event", UNIT_NONE, ""},
 	{"what", "string", UNIT_NONE,
@@ -260,6 +273,9 @@ static const struct {
 	[ADMIN_EVENT_MEMBER] =
 		{"a member's entry in the membership register changed",
 		 MEMBER_EVENT},
+	[ADMIN_EVENT_OFFICE] =
+		{"the rules, candidates or holders of an office changed",
+		 OFFICE_EVENT},
 	[ADMIN_EVENT_CHAIN] = {"an EVM chain was opened, or a chain batch, "
 			       "anchor, stake deposit or withdrawal progressed",
 			       CHAIN_EVENT},

@@ -226,7 +226,8 @@ static const struct rpc_field ACTION[] = {
 	{"method", "election_method or absent", UNIT_NONE,
 	 "For kind election: the counting method"},
 	{"seats", "number or absent", UNIT_COUNT,
-	 "For kind election: the number of seats; 0 for a budget"},
+	 "For kinds election and office: the number of seats; 0 for a budget, "
+	 "and to remove the definition of an office"},
 	{"max_choices", "number or absent", UNIT_COUNT,
 	 "For kind election: the most marks on a ballot; 0 for no limit"},
 	{"max_score", "number or absent", UNIT_COUNT,
@@ -248,13 +249,27 @@ static const struct rpc_field ACTION[] = {
 	 "For kind election: whether greedy selection stops at the first "
 	 "project that does not fit"},
 	{"office", "string or null or absent", UNIT_NONE,
-	 "For kind election: council or registrars, whose new thresholds are "
-	 "`threshold` and `threshold_delayed`; null if no office is filled"},
+	 "For kinds office and election: the name of the office; null if an "
+	 "election fills none. The new thresholds of the council or the "
+	 "registrars are `threshold` and `threshold_delayed`"},
 	{"options[]", "option or absent", UNIT_NONE,
 	 "For kind election: the options, which are numbered from 1"},
 	{"min_support_bp", "number or absent", UNIT_BP,
 	 "For kind election: the proposer's minimum support; absent if there "
 	 "is none"},
+	{"election_method", "election_method or null or absent", UNIT_NONE,
+	 "For kind office: counting method of its elections; null without a "
+	 "definition"},
+	{"groups", "number or absent", UNIT_COUNT,
+	 "For kind office: number of groups of seats whose terms end together"},
+	{"endorsers", "number or absent", UNIT_COUNT,
+	 "For kind office: number of endorsers that a candidate needs"},
+	{"appoints", "boolean or absent", UNIT_NONE,
+	 "For kind office: true if the holders can fill a vacancy"},
+	{"term_ms", "decimal or absent", UNIT_DURATION,
+	 "For kind office: term of office; 0 for none"},
+	{"nomination_ms", "decimal or absent", UNIT_DURATION,
+	 "For kind office: shortest nomination period"},
 	FIELDS_END};
 
 static const struct rpc_field OPTION[] = {

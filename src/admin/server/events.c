@@ -233,6 +233,14 @@ json_t *event_value(const struct admin_event *e)
 		if (e->index > 0)
 			json_put(o, "act", json_count(e->index));
 		break;
+	case ADMIN_EVENT_OFFICE:
+		put_reason(o, "office", e->office);
+		put_reason(o, "step", e->reason);
+		if (!public_key_equal(&e->account, &(struct public_key){{0}}))
+			json_put(o, "account", json_key(&e->account));
+		if (e->proposal > 0)
+			json_put(o, "proposal", json_count(e->proposal));
+		break;
 	case ADMIN_EVENT_CHAIN:
 		put_chain(o, e);
 		break;

@@ -100,6 +100,13 @@ enum cli_group {
 	X(DELEGATES) \
 	X(TREASURY) \
 	X(PARAMS) \
+	X(OFFICE_LIST) \
+	X(OFFICE_SHOW) \
+	X(OFFICE_ELECT) \
+	X(OFFICE_STAND) \
+	X(OFFICE_ENDORSE) \
+	X(OFFICE_RESIGN) \
+	X(OFFICE_APPOINT) \
 	X(COUNCIL_SHOW) \
 	X(COUNCIL_LIST) \
 	X(COUNCIL_ACT) \
@@ -310,6 +317,11 @@ extern const struct cli_action CLI_ACTION_FORMS[];
 	  "Give up the contracts on an EVM chain, so that it can open with "   \
 	  "new contracts. With stake-to, all tokens in the vault are paid to " \
 	  "ADDRESS. The treasury is not paid out")                             \
+	X("office NAME seats=N [RULE=VALUE…]",                                 \
+	  "Define or change an office. The rules are term=TIME, groups=N "     \
+	  "(default: 1), method=NAME (default: approval), nominations=TIME "   \
+	  "(default: 7d), endorsers=N and vacancies=appointment. With none "   \
+	  "in place of the rules, abolish it")                                 \
 	X("override NUMBER", "Override the council's veto of a proposal")
 
 /* X(symbol, number, description): the exit codes of the command line. */

@@ -79,7 +79,6 @@ static bool is_newer_vote(const json_t *o)
 	       has_unknown(o, "mechanism", mechanism_name) ||
 	       has_unknown(o, "choice", choice_name) ||
 	       has_unknown(election, "method", method_name) ||
-	       has_unknown(election, "office", election_office_name) ||
 	       has_newer_layout(o);
 }
 

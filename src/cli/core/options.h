@@ -39,6 +39,12 @@ struct cli_option {
 		"registrars", "SPEC", false,                                    \
 			"Registrars, who admit members: [threshold=N] NAME,…" \
 	}
+#define OPTION_OFFICE                                                          \
+	{                                                                      \
+		"office", "SPEC", true,                                        \
+			"Define an office: NAME seats=N [term=TIME] …; see " \
+			"ACTIONS in man bcai-gov"                              \
+	}
 #define OPTION_COUNCIL                                                         \
 	{                                                                      \
 		"council", "SPEC", false,                                      \

@@ -6,6 +6,8 @@
 #include "cli/core/names.h"
 #include "governance/node_label.h"
 #include "governance/prose.h"
+#include "governance/offices/office.h"
+#include "base/hex.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -239,8 +241,12 @@ const char *show_mark(bool good)
 const char *show_account(struct cli *cli, const char *public_key)
 {
 	const char *name = names_find(cli, public_key);
+	struct public_key key;
 	char *out;
 
+	if (hex_decode(key.b, sizeof(key.b), public_key, strlen(public_key)) &&
+	    office_key_is_vacancy(&key))
+		return "(vacant)";
 	if (!name)
 		return show_short(public_key);
 	out = next_text();

@@ -67,6 +67,8 @@ const struct cli_field TX_OUTPUT[] = {
 	OUT("description", TEXT),
 	OUT("reason", TEXT),
 	OUT("ground", TEXT),
+	OUT("office", TEXT),
+	OUT("statement", TEXT),
 	OUT("new_name", TEXT),
 	OUT("host", NONE),
 	OUT("ballots.proposal", ID),

@@ -468,7 +468,8 @@ static const struct cli_option OPTIONS[] = {
 	 "Token that the payees receive (default: the native coin)"},
 	{"token-decimals", "N", false, "Decimals of that token"},
 	{"office", "NAME", false,
-	 "Seat the winners as the council or the registrars"},
+	 "Seat the winners as the council or the registrars; for other "
+	 "offices, use office elect"},
 	{"threshold", "N", false,
 	 "Winners who must approve an act of the office (default: a majority "
 	 "of the seats)"},

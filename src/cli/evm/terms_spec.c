@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "cli/core/render.h"
 #include "crypto/keystore.h"
+#include "governance/offices/office.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -108,10 +109,17 @@ enum err terms_council(struct cli *cli, struct chain_group *out,
 		return err_set(text, e, "%s", error.message);
 	members = json_object_get(council, "members");
 	out->needed = (uint32_t)json_get_number(council, "threshold_delayed");
-	for (size_t i = 0; !e && i < json_array_size(members); i++)
-		e = add_linked(cli, out,
-			       json_string_value(json_array_get(members, i)),
-			       text);
+	for (size_t i = 0; !e && i < json_array_size(members); i++) {
+		const json_t *seat = json_array_get(members, i);
+		struct public_key key;
+
+		if (json_get_key(seat, &key) && office_key_is_vacancy(&key))
+			e = err_set(text, ERR_USAGE,
+				    "the council has too few members; elect it "
+				    "first, or give a list of addresses");
+		else
+			e = add_linked(cli, out, json_string_value(seat), text);
+	}
 	json_decref(council);
 	if (!e && out->count == 0)
 		e = err_set(text, ERR_USAGE,

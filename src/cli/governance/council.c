@@ -7,6 +7,7 @@
 #include "cli/core/render.h"
 #include "cli/members/explain.h"
 #include "cli/signing/action_spec.h"
+#include "governance/offices/office.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -29,6 +30,14 @@ static void show_council(struct cli *cli, const json_t *c)
 	       json_get_number(c, "threshold"), json_array_size(members),
 	       json_get_number(c, "threshold_delayed"));
 	json_array_foreach (members, i, key) {
+		struct public_key holder;
+
+		if (json_get_key(key, &holder) &&
+		    office_key_is_vacancy(&holder)) {
+			puts("  (vacant)");
+			continue;
+		}
+
 		const char *seat =
 			explain_council_seat(cli, json_string_value(key));
 

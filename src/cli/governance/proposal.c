@@ -135,7 +135,8 @@ int proposal_send(struct cli *cli, const struct payload *payload)
 enum err proposal_read_options(struct cli *cli, struct payload_submit *s,
 			       char **description, struct err_text *text)
 {
-	const char *type = cli_option(cli, "type");
+	const char *type =
+		cli_takes(cli, "type") ? cli_option(cli, "type") : NULL;
 	const char *title = cli_option(cli, "title");
 	enum err e;
 
@@ -194,6 +195,7 @@ static int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 			"Action to execute if the proposal passes: text, "     \
 			"parameter, reputation, validators, council, "         \
 			"upgrade, transfer, call, reconcile, close-chain, "    \
+			"office, "                                             \
 			"override, registrars, appeal or election, followed "  \
 			"by its "                                              \
 			"arguments; see ACTIONS in man bcai-gov"               \

@@ -11,6 +11,7 @@
 #include "cli/signing/payload.h"
 #include "cli/signing/resolve_id.h"
 #include "governance/proposals/actions.h"
+#include "cli/offices/offices.h"
 
 #include <inttypes.h>
 
@@ -137,6 +138,7 @@ static int cmd_MEMBERS_LEAVE(struct cli *cli)
 {
 	const struct payload payload = {.kind = PAYLOAD_RESIGN};
 
+	offices_warn_of_leaving(cli);
 	return register_transact_show(cli, &payload);
 }
 
@@ -148,6 +150,7 @@ const struct cli_command COMMAND_MEMBERS_LEAVE = {
 	.details =
 		"Takes effect immediately, without approvals. You can still "
 		"vote in votes that are already open, but not in later votes. "
+		"From protocol version 10, your seats and candidacies end. "
 		"To undo it, appeal against the act with \"members appeal\".",
 	.options = CLI_SIGN_OPTIONS,
 	.output = TX_OUTPUT,

@@ -14,6 +14,7 @@
 #include "cli/signing/sign.h"
 #include "config/preflight.h"
 #include "consensus/electorate.h"
+#include "admin/json/action_json.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -306,6 +307,12 @@ static json_t *genesis_value(const char *file, const struct genesis *g,
 	json_put(o, "council", council_value(g));
 	json_put(o, "registrars", registrars_value(g));
 	json_put(o, "one_member_one_vote", json_boolean(setup_counts_heads(g)));
+	if (g->office_count > 0)
+		json_put(o, "offices", json_array());
+	for (uint32_t i = 0; i < g->office_count; i++)
+		json_push(json_object_get(o, "offices"),
+			  action_value(&(struct action){
+				  ACTION_OFFICE, .office = g->offices[i]}));
 	return o;
 }
 
@@ -493,6 +500,8 @@ static void show_genesis(struct cli *cli, const json_t *o)
 	show_register(cli, o);
 	show_parameters(cli, json_object_get(o, "parameters"));
 	show_council(cli, json_object_get(o, "council"));
+	if (json_object_get(o, "offices"))
+		show_actions("Office ", json_object_get(o, "offices"));
 	printf("\nshort hash  %s\nAll founders must see the same hash. Compare "
 	       "it over a different channel from the one that delivered the "
 	       "file.\n",
@@ -586,6 +595,7 @@ static const struct cli_option MAKE_OPTIONS[] = {
 	OPTION_PARAM,
 	OPTION_PRESET,
 	OPTION_REGISTRARS,
+	OPTION_OFFICE,
 	OPTION_COUNCIL,
 	OPTIONS_END};
 
@@ -618,6 +628,7 @@ static const struct cli_field GENESIS_OUTPUT[] = {
 	OUT("council.threshold", COUNT),
 	OUT("council.threshold_delayed", COUNT),
 	OUT("registrars.threshold", COUNT),
+	OUT_FROM("offices", "action"),
 	OUT_END,
 };
 

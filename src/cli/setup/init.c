@@ -166,6 +166,9 @@ static enum err check_words(const struct cli *cli, struct err_text *text)
 		return err_set(
 			text, ERR_USAGE,
 			"--preset and --registrars require --chain-id ID");
+	if (given && cli_option(cli, "office"))
+		return err_set(text, ERR_USAGE,
+			       "--office requires --chain-id ID");
 	if (given && cli_option(cli, "accounts"))
 		cli_note(cli, "ignoring --accounts: the genesis already "
 			      "defines the accounts");
@@ -245,6 +248,7 @@ static const struct cli_option INIT_OPTIONS[] = {
 	OPTION_PARAM,
 	OPTION_PRESET,
 	OPTION_REGISTRARS,
+	OPTION_OFFICE,
 	OPTION_COUNCIL,
 	OPTION_LISTEN,
 	OPTION_ADVERTISE,

@@ -11,6 +11,7 @@
 #include "cli/signing/payload.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
+#include "cli/signing/office_spec.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -538,6 +539,12 @@ static enum err read_close_chain(struct spec *s, struct action *a)
 	return e;
 }
 
+static enum err read_office(struct spec *s, struct action *a)
+{
+	return office_spec_read(&a->office, s->words + 1, s->count - 1,
+				s->text);
+}
+
 static enum err read_override(struct spec *s, struct action *a)
 {
 	return take_u32(s, s->words[1], &a->override.proposal);
@@ -563,6 +570,8 @@ static const struct {
 	{ACTION_REGISTRARS, 2, 3,
 	 "registrars threshold=N KEY,\"A NAME\",…, or registrars none",
 	 read_registrars},
+	{ACTION_OFFICE, 3, 9,
+	 "office " OFFICE_SPEC_FORM ", or office NAME none", read_office},
 	{ACTION_APPEAL, 2, 2, "appeal ACT", read_appeal},
 	{ACTION_UPGRADE, 2, 4,
 	 "upgrade VERSION BUILD HEIGHT, or upgrade cancel", read_upgrade},
@@ -618,7 +627,7 @@ static enum err read_spec(struct spec *s, struct action *out, const char *spec)
 		return err_set(s->text, ERR_USAGE,
 			       "--action '%.40s': unknown action; expected "
 			       "text, parameter, reputation, validators, "
-			       "council, registrars, appeal, upgrade, "
+			       "council, registrars, office, appeal, upgrade, "
 			       "transfer, call, reconcile, close-chain or "
 			       "override",
 			       spec);

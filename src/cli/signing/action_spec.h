@@ -6,6 +6,7 @@
  *	validators add NODE WEIGHT | remove NODE
  *	council threshold=N [delayed=M] KEY,… | none
  *	registrars threshold=N KEY,… | none
+ *	office NAME seats=N [RULE=VALUE…] | NAME none
  *	appeal ACT
  *	upgrade VERSION BUILD HEIGHT | cancel CURRENT_VERSION
  *	transfer CHAIN TOKEN|coin TO AMOUNT

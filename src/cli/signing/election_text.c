@@ -41,13 +41,17 @@ static void print_rules(FILE *out, const struct election_definition *d)
 		fprintf(out, ", support above %s", show_bp(d->min_support_bp));
 	if (d->stop_at_first_misfit)
 		fputs(", stops at the first project that does not fit", out);
-	if (d->office)
+	if (d->office == OFFICE_NAMED)
+		fprintf(out, "\noffice    %s", d->office_name);
+	else if (d->office)
 		fprintf(out,
 			"\noffice    the winners replace the %s; an act needs "
 			"%u of them",
 			election_office_name(d->office), d->threshold);
 	if (d->threshold_delayed && d->threshold_delayed != d->threshold)
 		fprintf(out, ", or %u with a delay", d->threshold_delayed);
+	if (d->office)
+		fprintf(out, "\npowers    %s", office_powers(d->office));
 	fputc('\n', out);
 }
 

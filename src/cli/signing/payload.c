@@ -7,6 +7,7 @@
 #include "cli/signing/mark_text.h"
 #include "governance/members/members.h"
 #include "cli/signing/election_text.h"
+#include "governance/offices/office.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -362,6 +363,27 @@ static void tell_members(FILE *out, const struct payload *p)
 	}
 }
 
+static void print_office(FILE *out, const struct payload_office *p,
+			 const char *recipient)
+{
+	static const char *const VERBS[] = {
+		[OFFICE_STAND] = "stand for",
+		[OFFICE_ENDORSE] = "give an endorsement for",
+		[OFFICE_RESIGN] = "resign from",
+		[OFFICE_APPOINT] = "agree to give a vacant seat of"};
+
+	fprintf(out, "%s the office %s", VERBS[p->step], p->name);
+	if (p->step == OFFICE_ENDORSE || p->step == OFFICE_APPOINT)
+		tell_recipient(out, &p->account, recipient);
+	if (p->proposal > 0)
+		fprintf(out, " in election #%" PRIu32, p->proposal);
+	if (p->statement.size > 0) {
+		fputs(", statement: ", out);
+		tell_bytes(out, p->statement);
+	}
+	fputc('\n', out);
+}
+
 void payload_tell(FILE *out, const struct payload *p, const char *recipient)
 {
 	const char *type;
@@ -407,6 +429,9 @@ void payload_tell(FILE *out, const struct payload *p, const char *recipient)
 		tell_tokens(out, p->transfer.amount);
 		tell_recipient(out, &p->transfer.to, recipient);
 		fputc('\n', out);
+		break;
+	case PAYLOAD_OFFICE:
+		print_office(out, &p->office, recipient);
 		break;
 	case PAYLOAD_CONSENT:
 		print_consent(out, &p->consent);
@@ -667,6 +692,18 @@ void payload_put(json_t *o, const struct payload *p)
 	case PAYLOAD_TRANSFER:
 		json_put(o, "to", json_key(&p->transfer.to));
 		json_put(o, "amount", json_u64(p->transfer.amount));
+		break;
+	case PAYLOAD_OFFICE:
+		json_put(o, "step",
+			 json_string(office_step_name(p->office.step)));
+		json_put(o, "office", json_cstring(p->office.name));
+		if (p->office.proposal > 0)
+			json_put(o, "proposal", json_count(p->office.proposal));
+		if (p->office.step == OFFICE_STAND)
+			json_put(o, "statement",
+				 bytes_text(p->office.statement));
+		else if (p->office.step != OFFICE_RESIGN)
+			json_put(o, "member", json_key(&p->office.account));
 		break;
 	case PAYLOAD_CONSENT:
 		json_put(o, "proposal", json_count(p->consent.proposal));

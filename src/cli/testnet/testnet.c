@@ -254,6 +254,7 @@ static const struct cli_option UP_OPTIONS[] = {
 	OPTION_PARAM,
 	OPTION_PRESET,
 	OPTION_REGISTRARS,
+	OPTION_OFFICE,
 	OPTION_COUNCIL,
 	{"main-chain", NULL, false,
 	 "Also start a local EVM chain (anvil), deploy the contracts and wait "

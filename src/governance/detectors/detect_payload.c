@@ -126,6 +126,7 @@ static void names_of(struct names *n, const struct action *a)
 				  EVM_ADDRESS_BYTES);
 		break;
 	case ACTION_ELECTION:
+	case ACTION_OFFICE:
 	case ACTION_RECONCILE:
 	case ACTION_TEXT:
 	case ACTION_PARAMETER:

@@ -3,6 +3,7 @@
 
 #include "governance/elections/definition.h"
 #include "governance/internal.h"
+#include "governance/offices/offices.h"
 
 /* Registrars who replace a candidate's key must not be able to
  * withdraw the candidacy. */
@@ -67,6 +68,8 @@ enum err consent_check(const struct governance *g,
 	const struct election_summary *s = &e->p.election;
 	enum err err = find_candidacy(&option, g, e, ctx->account, text);
 
+	if (!err && c->accept && member_has_departed(g, ctx->account))
+		err = member_check_standing(g, ctx->account, text);
 	if (!err &&
 	    option_set_has(c->accept ? &s->consented : &s->declined, option))
 		return err_set(text, ERR_WRONG_STATE,
@@ -75,25 +78,32 @@ enum err consent_check(const struct governance *g,
 	return err;
 }
 
+void consent_set(struct governance *g, struct entry *e, uint32_t option,
+		 uint32_t account, bool accept)
+{
+	const struct governance_event event = {
+		.kind = EVENT_CONSENT,
+		.proposal = e->p.number,
+		.account = account,
+		.state = e->p.state,
+		.other = option + 1,
+		.amount = accept,
+	};
+
+	option_set_put(&e->p.election.consented, option, accept);
+	option_set_put(&e->p.election.declined, option, !accept);
+	e->count_rules->withdrawn[option] = !accept;
+	pending_proposal(g, e);
+	event_add(g, &event);
+}
+
 void consent_apply(struct governance *g, const struct governance_context *ctx,
 		   const struct payload_consent *c)
 {
 	struct entry *e = entry_of(g, c->proposal);
 	uint32_t option = 0;
 	enum err err = find_candidacy(&option, g, e, ctx->account, NULL);
-	const struct governance_event event = {
-		.kind = EVENT_CONSENT,
-		.proposal = c->proposal,
-		.account = ctx->account,
-		.state = e->p.state,
-		.other = option + 1,
-		.amount = c->accept,
-	};
 
 	assert(!err);
-	option_set_put(&e->p.election.consented, option, c->accept);
-	option_set_put(&e->p.election.declined, option, !c->accept);
-	e->count_rules->withdrawn[option] = !c->accept;
-	pending_proposal(g, e);
-	event_add(g, &event);
+	consent_set(g, e, option, ctx->account, c->accept);
 }

@@ -11,4 +11,10 @@ MUST_USE enum err consent_check(const struct governance *g,
 void consent_apply(struct governance *g, const struct governance_context *ctx,
 		   const struct payload_consent *c);
 
+struct entry;
+
+/* Record the answer of the candidate `account`, who is that option. */
+void consent_set(struct governance *g, struct entry *e, uint32_t option,
+		 uint32_t account, bool accept);
+
 #endif

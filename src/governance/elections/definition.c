@@ -3,6 +3,12 @@
 
 #include <stdlib.h>
 
+const char *election_office_title(const struct election_definition *d)
+{
+	return d->office == OFFICE_NAMED ? d->office_name
+					 : election_office_name(d->office);
+}
+
 void election_count_rules(struct count_rules *out,
 			  const struct election_definition *d)
 {

@@ -37,6 +37,7 @@ struct election_definition {
 	bool stop_at_first_misfit;
 
 	enum election_office office;
+	char office_name[OFFICE_NAME_BYTES + 1]; /* OFFICE_NAMED only */
 	uint32_t threshold, threshold_delayed;
 
 	/* Raises the network's minimum, and extends it to options without
@@ -49,6 +50,10 @@ struct election_definition {
 
 /* Decode a layout, which `out` then borrows. Checks only the structure. */
 bool election_read(struct election_definition *out, struct bytes layout);
+/* Encode without any check. */
+void election_write(struct writer *w, const struct election_definition *d);
+/* The name of a built-in or named office; NULL if there is none. */
+const char *election_office_title(const struct election_definition *d);
 /* The first protocol version that accepts a layout. */
 uint32_t election_since(struct bytes layout);
 /* Decode the election of a proposal's actions; false if they are no election.

@@ -141,7 +141,7 @@ enum err enactment_choose(struct enactment *out, const struct governance *g,
 			  const struct option_set *winners)
 {
 	out->actions = (struct action_list){out->room, 0};
-	if (d->office != OFFICE_NONE)
+	if (election_office_name(d->office))
 		return seat_winners(out, g, d, winners);
 	return election_chosen_actions(&out->actions, out->room, d, winners)
 		       ? ERR_OK

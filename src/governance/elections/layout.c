@@ -28,6 +28,10 @@ bool election_read(struct election_definition *out, struct bytes layout)
 
 	out->stop_at_first_misfit = stops == 1;
 	out->office = read_u8(&r);
+	out->office_name[0] = '\0';
+	if (out->office == OFFICE_NAMED &&
+	    !office_name_set(out->office_name, read_blob(&r, layout.size)))
+		return false;
 	out->threshold = read_u8(&r);
 	out->threshold_delayed = read_u8(&r);
 	out->option_count = read_u16(&r);
@@ -57,6 +61,8 @@ uint32_t election_since(struct bytes layout)
 
 	if (!election_read(&d, layout))
 		return PROTOCOL_ELECTIONS;
+	if (d.office == OFFICE_NAMED || d.option_count == 0)
+		return PROTOCOL_OFFICES;
 	if (d.min_support_bp > 0)
 		return PROTOCOL_WINNER_SUPPORT;
 	return d.seats > d.option_count ? PROTOCOL_SPARE_SEATS
@@ -70,8 +76,7 @@ bool election_of_actions(struct election_definition *out,
 	       election_read(out, actions->list[0].election.definition);
 }
 
-static void write_definition(struct writer *w,
-			     const struct election_definition *d)
+void election_write(struct writer *w, const struct election_definition *d)
 {
 	write_u8(w, (uint8_t)(d->method + 1));
 	write_u16(w, (uint16_t)d->seats);
@@ -85,6 +90,8 @@ static void write_definition(struct writer *w,
 	write_blob(w, d->unit.data, d->unit.size);
 	write_u8(w, d->stop_at_first_misfit);
 	write_u8(w, (uint8_t)d->office);
+	if (d->office == OFFICE_NAMED)
+		write_blob(w, d->office_name, strlen(d->office_name));
 	write_u8(w, (uint8_t)d->threshold);
 	write_u8(w, (uint8_t)d->threshold_delayed);
 	write_u16(w, (uint16_t)d->option_count);
@@ -133,7 +140,7 @@ enum err election_pack(struct action *out, struct arena *arena,
 	if (err)
 		return err;
 	writer_init(&w, mem_take(LIMIT_ELECTION_BYTES), LIMIT_ELECTION_BYTES);
-	write_definition(&w, d);
+	election_write(&w, d);
 	*out = (struct action){.kind = ACTION_ELECTION};
 	return finish(&out->election.definition, arena, &w, text);
 }

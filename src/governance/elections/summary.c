@@ -65,8 +65,9 @@ void election_summary_read(struct reader *r, struct election_summary *s)
 	read_copy(r, &s->consented, sizeof(s->consented));
 	read_copy(r, &s->declined, sizeof(s->declined));
 	read_copy(r, &s->winners, sizeof(s->winners));
-	if (!count_method_name(s->method) || s->options == 0 ||
+	if (!count_method_name(s->method) ||
+	    (s->options == 0 && s->office == OFFICE_NONE) ||
 	    s->options > COUNT_OPTIONS_MAX || s->seats > COUNT_OPTIONS_MAX ||
-	    s->office > OFFICE_REGISTRARS || !has_valid_sets(s))
+	    s->office > OFFICE_NAMED || !has_valid_sets(s))
 		r->bad = true;
 }

@@ -9,6 +9,7 @@ enum election_office {
 	OFFICE_NONE = 0,
 	OFFICE_COUNCIL = 1,
 	OFFICE_REGISTRARS = 2,
+	OFFICE_NAMED = 3, /* without powers; the definition has its name */
 };
 
 /* "council" or "registrars"; otherwise NULL. */
@@ -27,7 +28,7 @@ static inline bool option_set_has(const struct option_set *set, uint32_t option)
 void option_set_put(struct option_set *set, uint32_t option, bool is_member);
 
 struct election_summary {
-	uint16_t options; /* 0: the proposal is no election */
+	uint16_t options; /* 0 without an office: no election */
 	uint16_t seats;
 	uint8_t method;			       /* enum count_method */
 	uint8_t office;			       /* enum election_office */

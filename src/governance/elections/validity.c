@@ -26,7 +26,7 @@ static enum err check_office(const struct election_definition *d,
 					 : err_set(text, ERR_MALFORMED,
 						   "a threshold applies only "
 						   "to an office");
-	if (!election_office_name(d->office))
+	if (!election_office_title(d))
 		return err_set(text, ERR_MALFORMED, "unknown office %u",
 			       (unsigned)d->office);
 	if (count_method_is_budget(d->method) || d->default_option != 0)
@@ -38,6 +38,14 @@ static enum err check_office(const struct election_definition *d,
 			text, ERR_TOO_LARGE,
 			"the office would have %u seats; the limit is %u",
 			d->seats, LIMIT_COUNCIL);
+	if (d->office == OFFICE_NAMED)
+		return d->threshold == 0 && office_kind_of(d->office_name) ==
+						    OFFICE_NAMED
+			       ? office_check_name(d->office_name, text)
+			       : err_set(text, ERR_MALFORMED,
+					 "a named office has no threshold, and "
+					 "cannot have the name of a built-in "
+					 "office");
 	if (d->threshold == 0 || d->threshold > d->seats)
 		return err_set(
 			text, ERR_MALFORMED,
@@ -80,6 +88,9 @@ static enum err check_rules(const struct election_definition *d,
 		return err_set(text, ERR_MALFORMED,
 			       "the minimum support must be below 100%%");
 	election_count_rules(&rules, d);
+	/* Candidates can still nominate themselves. */
+	if (d->office != OFFICE_NONE && d->option_count == 0)
+		rules.options = 1;
 
 	enum err err = count_check_rules(&rules, text);
 
@@ -329,7 +340,11 @@ enum err election_check_type(const struct election_definition *d,
 			       "more seats than options require protocol "
 			       "version %u, but the network runs version %u",
 			       PROTOCOL_SPARE_SEATS, protocol);
-	if (d->office != OFFICE_NONE && type != TYPE_CONSTITUTIONAL)
+	if (d->office == OFFICE_NAMED && type != TYPE_STANDARD)
+		return err_set(text, ERR_ACTION_NOT_ALLOWED,
+			       "an election of a named office needs a proposal "
+			       "of type standard");
+	if (election_office_name(d->office) && type != TYPE_CONSTITUTIONAL)
 		return err_set(text, ERR_ACTION_NOT_ALLOWED,
 			       "an election of the %s needs a proposal of type "
 			       "constitutional",

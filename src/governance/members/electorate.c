@@ -13,6 +13,8 @@
 static bool concerns_register(const struct action *a)
 {
 	return a->kind == ACTION_APPEAL || a->kind == ACTION_REGISTRARS ||
+	       (a->kind == ACTION_OFFICE &&
+		office_kind_of(a->office.name) == OFFICE_REGISTRARS) ||
 	       (a->kind == ACTION_PARAMETER &&
 		governance_param_binds_registrars(
 			governance_param_find_bytes(a->parameter.key)));

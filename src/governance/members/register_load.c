@@ -106,7 +106,8 @@ bool register_load_registrars(struct governance *g, struct bytes value)
 	if (!registrars_read(&r, all) || !reader_done(&r))
 		return false;
 	for (uint32_t i = 0; i < all->count; i++)
-		if (!accounts_find(&g->accounts, &account, &all->members[i]))
+		if (!office_key_is_vacancy(&all->members[i]) &&
+		    !accounts_find(&g->accounts, &account, &all->members[i]))
 			return false;
 	return true;
 }

@@ -61,6 +61,9 @@ void registrars_follow_keys(struct governance *g)
 	if (!rule_applies(g, PROTOCOL_SEATS_FOLLOW))
 		return;
 	for (uint32_t i = 0; i < all->count; i++) {
+		if (office_key_is_vacancy(&all->members[i]))
+			continue;
+
 		uint32_t account =
 			accounts_index(&g->accounts, &all->members[i]);
 		const struct public_key *key = &g->accounts.list[account].key;

@@ -25,6 +25,7 @@ static const char *const kind_names[] = {
 	[ACTION_RECONCILE] = "reconcile",
 	[ACTION_CLOSE_CHAIN] = "close-chain",
 	[ACTION_ELECTION] = "election",
+	[ACTION_OFFICE] = "office",
 };
 
 static const char *const contribution_names[] = {
@@ -77,6 +78,7 @@ static bool is_rule_of_all_votes(size_t index)
 	return index == PARAM_HALT_MIN_MS || index == PARAM_VOTE_FIXED_END ||
 	       index == PARAM_VOTE_IGNORE_UNOPPOSED ||
 	       index == PARAM_ELECTION_WORK ||
+	       index == PARAM_COUNCIL_VETO_SUCCESSORS ||
 	       index == PARAM_ELECTION_MIN_SUPPORT;
 }
 
@@ -168,6 +170,7 @@ static unsigned types_of(const struct action *a, uint32_t protocol)
 	case ACTION_COUNCIL:
 	case ACTION_REGISTRARS:
 	case ACTION_RECONCILE:
+	case ACTION_OFFICE:
 	case ACTION_CLOSE_CHAIN:
 	case ACTION_OVERRIDE:
 		return OF(CONSTITUTIONAL);
@@ -354,6 +357,8 @@ static enum err check_one(const struct action *a, struct err_text *text)
 					 a->registrars.threshold, text);
 	case ACTION_RECONCILE:
 		return check_reconcile(&a->reconcile, text);
+	case ACTION_OFFICE:
+		return office_rules_check(&a->office, text);
 	case ACTION_CLOSE_CHAIN:
 		if (a->close_chain.chain == 0)
 			return err_set(text, ERR_MALFORMED,
@@ -385,6 +390,8 @@ static bool is_same_thing(const struct action *a, const struct action *b)
 	case ACTION_RECONCILE:
 	case ACTION_UPGRADE:
 		return true;
+	case ACTION_OFFICE:
+		return office_names_match(a->office.name, b->office.name);
 	case ACTION_CLOSE_CHAIN:
 		return a->close_chain.chain == b->close_chain.chain;
 	case ACTION_OVERRIDE:
@@ -463,6 +470,8 @@ static uint32_t kind_since(enum action_kind kind)
 		return PROTOCOL_CLOSE_CHAIN;
 	case ACTION_ELECTION:
 		return PROTOCOL_ELECTIONS;
+	case ACTION_OFFICE:
+		return PROTOCOL_OFFICES;
 	}
 	return PROTOCOL_VERSION_FIRST;
 }
@@ -662,6 +671,9 @@ static void write_one(struct writer *w, const struct action *a)
 		write_u64(w, a->reconcile.chain);
 		write_u64(w, (uint64_t)a->reconcile.correction);
 		break;
+	case ACTION_OFFICE:
+		office_rules_write(w, &a->office);
+		break;
 	case ACTION_CLOSE_CHAIN:
 		write_u64(w, a->close_chain.chain);
 		write_bytes(w, a->close_chain.stake_to.b, EVM_ADDRESS_BYTES);
@@ -831,6 +843,9 @@ static void read_one(struct reader *r, struct action *a)
 	case ACTION_RECONCILE:
 		a->reconcile.chain = read_u64(r);
 		a->reconcile.correction = (int64_t)read_u64(r);
+		return;
+	case ACTION_OFFICE:
+		office_rules_read(r, &a->office);
 		return;
 	case ACTION_CLOSE_CHAIN:
 		a->close_chain.chain = read_u64(r);

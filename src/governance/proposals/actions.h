@@ -27,8 +27,9 @@ enum action_kind {
 	ACTION_RECONCILE = 12,
 	ACTION_CLOSE_CHAIN = 13,
 	ACTION_ELECTION = 14,
+	ACTION_OFFICE = 15,
 };
-#define ACTION_KINDS 14
+#define ACTION_KINDS 15
 
 /* What reputation is given for. */
 enum contribution {
@@ -145,6 +146,7 @@ struct action {
 		struct action_reconcile reconcile;
 		struct action_close_chain close_chain;
 		struct action_election election;
+		struct office_rules office;
 	};
 };
 

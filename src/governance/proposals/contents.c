@@ -106,14 +106,15 @@ static void cache_count_rules(struct entry *e)
 }
 
 static void set_actions(struct governance *g, struct entry *e,
-			const struct action_list *actions)
+			const struct action_list *actions,
+			struct election_summary summary)
 {
 	bool had = e->p.action_count > 0;
 
 	contents_drop(e);
 	e->p.action_count = actions->count;
 	e->p.appeals = appeal_of(actions);
-	e->p.election = summary_of(actions);
+	e->p.election = summary;
 	actions_hash(&e->p.actions_hash, actions);
 	if (actions->count == 0 && !had)
 		return;
@@ -128,11 +129,34 @@ void contents_set(struct governance *g, struct entry *e, struct bytes title,
 	proposal_text_hash(&e->p.text_hash, title, description);
 	entry_texts_set_title(&e->texts, title);
 	e->watching.title = title_skeleton(title);
-	set_actions(g, e, actions);
+	set_actions(g, e, actions, summary_of(actions));
 	watch_payload(g, e, title, description, actions);
 	proposal_compute_id(&e->p.id, &g->genesis,
 			    governance_proposer_key(g, &e->p), &e->p);
 	pending_texts(g, e, title, description);
+}
+
+void contents_set_candidates(struct governance *g, struct entry *e,
+			     const struct election_definition *d)
+{
+	struct election_summary summary = e->p.election;
+	struct action action = {.kind = ACTION_ELECTION};
+	struct writer w;
+
+	writer_init(&w, mem_take(LIMIT_ELECTION_BYTES), LIMIT_ELECTION_BYTES);
+	election_write(&w, d);
+	assert(!w.bad);
+	action.election.definition = (struct bytes){w.data, w.size};
+	summary.options = (uint16_t)d->option_count;
+	set_actions(g, e, &(struct action_list){&action, 1}, summary);
+	free(w.data);
+	proposal_compute_id(&e->p.id, &g->genesis,
+			    governance_proposer_key(g, &e->p), &e->p);
+	pending_proposal(g, e);
+	event_add(g, &(struct governance_event){.kind = EVENT_AMENDED,
+						.proposal = e->p.number,
+						.account = e->p.proposer,
+						.state = e->p.state});
 }
 
 void contents_actions(const struct entry *e, struct action_list *out,

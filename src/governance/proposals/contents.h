@@ -30,6 +30,11 @@ void contents_unpack(struct action_list *out, struct action room[LIMIT_ACTIONS],
  * and have the records written. */
 void contents_set(struct governance *g, struct entry *e, struct bytes title,
 		  struct bytes description, const struct action_list *actions);
+/* Replace the candidates of an election, which changes its id. The caller has
+ * updated their answers. `d` may borrow from the entry, and is invalid
+ * afterwards. */
+void contents_set_candidates(struct governance *g, struct entry *e,
+			     const struct election_definition *d);
 /* The actions that are kept; none when they are of no use any more. */
 void contents_actions(const struct entry *e, struct action_list *out,
 		      struct action room[LIMIT_ACTIONS]);

@@ -5,6 +5,7 @@
 #include "base/protocol.h"
 #include "governance/internal.h"
 #include "governance/elections/enact.h"
+#include "governance/offices/offices.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -635,6 +636,21 @@ static enum err stage_election(const struct stage *s, struct change *out,
 	return election_check_effects(s->g, s->x, &d, text);
 }
 
+static enum err stage_office(const struct stage *s, struct change *out,
+			     const struct action_list *actions,
+			     const struct office_rules *rules,
+			     struct err_text *text)
+{
+	const struct office *o = office_find(s->g, rules->name);
+
+	*out = (struct change){.when = "immediately"};
+	snprintf(out->what, sizeof(out->what), "seats of office %s",
+		 rules->name);
+	snprintf(out->from, sizeof(out->from), "%u", o ? o->rules.seats : 0);
+	snprintf(out->to, sizeof(out->to), "%u", rules->seats);
+	return office_check_action(s->g, actions, rules, text);
+}
+
 static enum err stage_one(struct stage *s, struct change *out,
 			  const struct action_list *actions, uint32_t place,
 			  struct err_text *text)
@@ -666,6 +682,8 @@ static enum err stage_one(struct stage *s, struct change *out,
 		return stage_registrars(s, out, &a->registrars, text);
 	case ACTION_ELECTION:
 		return stage_election(s, out, &a->election, text);
+	case ACTION_OFFICE:
+		return stage_office(s, out, actions, &a->office, text);
 	case ACTION_APPEAL:
 		return stage_appeal(s, out, &a->appeal, text);
 	case ACTION_RECONCILE:
@@ -850,6 +868,7 @@ enum err execute_actions(struct governance *g, const struct execution *x,
 	if (!err) {
 		commit(g, s);
 		commit_chains(g, actions);
+		offices_commit(g, actions);
 		tell_settings(g, x, actions);
 	}
 	free(s);

@@ -7,6 +7,7 @@
 #include "governance/elections/counter.h"
 #include "governance/elections/enact.h"
 #include "governance/proposals/execute.h"
+#include "governance/offices/offices.h"
 
 uint64_t later(uint64_t time_ms, uint64_t by_ms)
 {
@@ -101,6 +102,8 @@ void end_proposal(struct governance *g, struct entry *e, enum proposal_state to,
 void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 {
 	rules_from_params(&e->p.rules, &g->params, e->p.type);
+	office_call(g, e);
+	office_adapt_rules(g, &e->p);
 	e->p.least_stake =
 		governance_param_global(&g->params, PARAM_PROPOSAL_MIN_STAKE);
 	e->p.submitted_ms = time_ms;
@@ -125,12 +128,22 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	struct snapshot snapshot;
 
 	rules_from_params(&p.rules, &g->params, p.type);
+	office_adapt_rules(g, &p);
 	dates_schedule(&p, &g->params, time_ms);
 	p.snapshot_height = height;
 	p.snapshot_epoch = g->accounts.epoch;
 	proposal_snapshot(&snapshot, &p);
 	if (!electorate_count_some(g, &snapshot, &p.total))
 		return;
+	if (!nominations_close(g, e)) {
+		deposit_return(g, e);
+		end_proposal(g, e, STATE_CANCELLED, REASON_NO_WINNER, time_ms);
+		return;
+	}
+	/* Closing the nominations can change the list. */
+	p.id = e->p.id;
+	p.actions_hash = e->p.actions_hash;
+	p.election = e->p.election;
 	e->p = p;
 	accounts_keep(&g->accounts, height, g->accounts.epoch);
 	g->opened++;
@@ -189,6 +202,7 @@ static void close_voting(struct governance *g, struct entry *e,
 
 	if (watch_closing(g, e))
 		return;
+	office_end_candidacies(g, e);
 	governance_evaluate(g, &result, &e->p);
 	if (!result.would_pass) {
 		reject(g, e, result.verdict, time_ms);
@@ -224,6 +238,8 @@ static void execute(struct governance *g, struct entry *e, uint64_t time_ms)
 	enum err err = enactment_of(&effect, g, e);
 
 	assert(e->actions);
+	if (office_is_superseded(g, e))
+		err = ERR_OFFICE_CHANGED;
 	if (!err && actions_need_chain(&effect.actions)) {
 		err = chain_carry(g, e, time_ms);
 		if (!err)
@@ -231,6 +247,8 @@ static void execute(struct governance *g, struct entry *e, uint64_t time_ms)
 	} else if (!err) {
 		err = execute_actions(g, &x, &effect.actions, NULL);
 	}
+	if (!err)
+		seats_fill(g, e);
 	e->p.failure = err;
 	deposit_return(g, e);
 	if (e->p.failure == ERR_OK)
@@ -369,6 +387,7 @@ static void advance_one(struct governance *g)
 		    chain_batches_do_next_due(g, g->advance.time_ms) ||
 		    closing_chains_do_next_due(g) || counter_work_some(g))
 			break;
+		offices_end_roles(g);
 		g->accounts.opening = 0;
 		g->advance.phase = ADVANCE_DONE;
 		break;

@@ -74,7 +74,7 @@ struct proposal {
 
 static inline bool proposal_is_election(const struct proposal *p)
 {
-	return p->election.options > 0;
+	return p->election.options > 0 || p->election.office != OFFICE_NONE;
 }
 
 /* REASON_NONE for TALLY_PASSES. */

@@ -658,6 +658,18 @@ static void flush_single(struct governance *g, struct output *out)
 	g->globals_pending = false;
 }
 
+static void flush_offices(struct governance *g, struct output *out)
+{
+	for (uint32_t i = 0; i < OFFICES_MAX; i++) {
+		if ((g->offices_pending >> i & 1) == 0)
+			continue;
+		governance_key_vote(&out->key, RECORD_OFFICE, i);
+		office_record_write(&out->w, &g->offices[i]);
+		emit(out);
+	}
+	g->offices_pending = 0;
+}
+
 static void flush_validators(struct governance *g, struct output *out)
 {
 	struct validators *v = &g->validators;
@@ -705,5 +717,6 @@ void governance_flush(struct governance *g,
 	flush_slice(g, &out, UINT32_MAX);
 	flush_alerts(g, &out);
 	flush_single(g, &out);
+	flush_offices(g, &out);
 	flush_validators(g, &out);
 }

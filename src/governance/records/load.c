@@ -9,6 +9,7 @@
 #include "governance/records/runs.h"
 #include "governance/voting/mark_store.h"
 #include "governance/voting/marked.h"
+#include "governance/offices/offices.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -733,6 +734,16 @@ static enum err load_minutes(struct governance *g, struct reader *key,
 			  : damaged(text, "a minutes record is invalid");
 }
 
+static enum err load_office(struct governance *g, struct reader *key,
+			    struct bytes value, struct err_text *text)
+{
+	const uint32_t slot = read_u32(key);
+
+	if (!reader_done(key) || !office_load(g, slot, value))
+		return damaged(text, "the record of an office is invalid");
+	return ERR_OK;
+}
+
 static enum err load_replays(struct governance *g, struct reader *key,
 			     struct bytes value, struct err_text *text)
 {
@@ -840,6 +851,7 @@ enum err governance_load(struct governance *g, struct bytes key,
 		[RECORD_VOTERS] = load_voters,
 		[RECORD_PROGRESS] = load_progress,
 		[RECORD_COUNT_TERMS] = load_count_terms,
+		[RECORD_OFFICE] = load_office,
 		[RECORD_EDGES] = load_edges,
 		[RECORD_PARAMS] = load_params,
 		[RECORD_GLOBALS] = load_globals,

@@ -55,6 +55,7 @@ enum governance_record {
 	RECORD_COUNT_TERMS = 'm', /* number(4): of an election */
 	RECORD_OFFENCE = 'o',	  /* index(4): the evidence against it */
 	RECORD_PRESENCE = 'p',	  /* -: which validators were seen, and when */
+	RECORD_OFFICE = 'q',	  /* slot(4) */
 	RECORD_ROTATION = 'r',	  /* chain(8) epoch(8): its next members */
 	RECORD_MINUTES = 'v',	  /* number(4) */
 	RECORD_ANCHORS_SUMMARY = 'w', /* page(4): replaces its anchors */

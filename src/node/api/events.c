@@ -12,6 +12,7 @@
 #include "node/archive/archive.h"
 #include "node/commit/commit.h"
 #include "proto/codec_tx.h"
+#include "governance/offices/office.h"
 
 #include <stdlib.h>
 
@@ -199,6 +200,16 @@ static void tell_change(struct telling *t, const struct stored_event *stored)
 	case EVENT_CHAIN_CLOSED:
 	case EVENT_DEPOSIT_LOST:
 		fill_chain(&ev, e);
+		break;
+	case EVENT_OFFICE:
+		ev.type = ADMIN_EVENT_OFFICE;
+		ev.reason = office_change_name(e->from);
+		ev.office = e->amount < OFFICES_MAX
+				    ? governance_office(
+					      ledger_governance(t->n->ledger),
+					      (uint32_t)e->amount)
+					      ->rules.name
+				    : "";
 		break;
 	case EVENT_HALT:
 		ev.type = ADMIN_EVENT_HALT;

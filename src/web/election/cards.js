@@ -2,7 +2,8 @@
 import { nodeHeight } from "../lib/checks.js";
 import { fill, h } from "../lib/dom.js";
 import { definitionOf } from "../lib/elections.js";
-import { session } from "../lib/session.js";
+import { moment } from "../lib/format.js";
+import { hasOffices, session } from "../lib/session.js";
 import { rich, t, term } from "../lib/words.js";
 import { card, fold, link, notice, quiet } from "../parts/basics.js";
 import { provenElection } from "../protocol/election-result.js";
@@ -17,6 +18,7 @@ import { ElectionOutcome, hasClosed, provenOutcome } from "./outcome.js";
 import { electionRules, tieOrder } from "./rules.js";
 import { payoutList } from "./support.js";
 import { winnerList } from "./winners.js";
+import { hasPowers } from "../parts/office-rules.js";
 
 /** @import { Proposal, Standing } from "../lib/answers.js" */
 /** @import { Election } from "../protocol/election.js" */
@@ -24,6 +26,7 @@ import { winnerList } from "./winners.js";
 
 /** @param {Election} definition */
 function affectedPage({ office, asset_decimals }) {
+	if (office && !hasPowers(office)) return link("/offices", t("offices.title"));
 	if (office) return link(office === "council" ? "/council" : "/register", term("kind", office));
 	return asset_decimals > 0 && link("/treasury", t("treasury.title"));
 }
@@ -46,6 +49,17 @@ function effectNotice({ proposal }, definition) {
 	prove().catch(() => null);
 	return place;
 }
+
+/** @param {Proposal} shown @param {Election} definition */
+const nominationsNotice = ({ state, voting_start_ms }, { office }) =>
+	office &&
+	state === "submitted" &&
+	hasOffices() &&
+	notice(
+		"info",
+		h("p", "", t("elect.nominations", { time: moment(voting_start_ms) })),
+		link("/offices", t("elect.toNominations")),
+	);
 
 /** @param {Proposal} shown @param {boolean} printed */
 async function renderer(shown, printed) {
@@ -81,7 +95,7 @@ export async function electionCards(shown, standing, query) {
 	]);
 	const title = optionsTitle(definition);
 	return {
-		first: [result, consent],
+		first: [result, nominationsNotice(shown, definition), consent],
 		paper,
 		last: [
 			options && !result && card("options", title, options),

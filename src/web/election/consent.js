@@ -13,6 +13,7 @@ import { form, submit } from "../parts/form.js";
 import { problem } from "../parts/problem.js";
 import { provenProposal } from "../protocol/proven.js";
 import { labelOf } from "./marks.js";
+import { hasPowers } from "../parts/office-rules.js";
 
 /** @import { Proposal, Standing } from "../lib/answers.js" */
 
@@ -80,9 +81,11 @@ export async function consentCard(shown, isFolded) {
 	const standing = definition.office && session.me ? await standingIn(proposal) : null;
 	if (!standing?.candidacy) return null;
 	const { option, consent } = standing.candidacy;
-	const office = definition.office === "council" ? "consent.council" : "consent.registrars";
+	const builtIn = definition.office === "council" ? "consent.council" : "consent.registrars";
+	const office = hasPowers(definition.office) ? builtIn : "consent.office";
+	const name = said(definition.office);
 	const body = [
-		h("p", "", rich(office, { label: said(labelOf(definition, option)) })),
+		h("p", "", rich(office, { name, label: said(labelOf(definition, option)) })),
 		notice(consent === "pending" ? "warn" : "info", t(`consent.${consent}`)),
 		form(
 			"consent",

@@ -1,11 +1,13 @@
 // The fields of an election to the council or of the registrars.
 import { h } from "../lib/dom.js";
+import { hasOffices } from "../lib/session.js";
 import { t } from "../lib/words.js";
-import { quiet } from "../parts/basics.js";
+import { link, quiet } from "../parts/basics.js";
 import { field, select } from "../parts/form.js";
 import { Picker } from "../parts/picker.js";
 import { OPTIONS_MAX } from "../protocol/marks.js";
 import { readWhole, wholeInput } from "./edit-options.js";
+import { hasPowers, officePowers } from "../parts/office-rules.js";
 
 /** @import { Who } from "../lib/answers.js" */
 /** @import { Election } from "../protocol/election.js" */
@@ -19,6 +21,7 @@ export function officeFields(_context, draft) {
 		[
 			["council", t("kind.council")],
 			["registrars", t("kind.registrars")],
+			...(draft?.office && !hasPowers(draft.office) ? [[draft.office, draft.office]] : []),
 		],
 		draft?.office,
 	);
@@ -30,7 +33,9 @@ export function officeFields(_context, draft) {
 	const threshold = wholeInput("threshold", draft?.threshold);
 	const delayed = wholeInput("threshold_delayed", draft?.threshold_delayed);
 	const delayedField = field(t("edit.threshold_delayed"), delayed, t("elect.delayedHint"));
+	const powers = h("span");
 	const update = () => {
+		powers.textContent = officePowers(office.value);
 		delayedField.hidden = office.value !== "council";
 	};
 	office.onchange = update;
@@ -44,7 +49,12 @@ export function officeFields(_context, draft) {
 			actions: [],
 		};
 	return {
-		content: [field(t("elect.office"), office), picker, quiet(t("elect.consentHint"))],
+		content: [
+			field(t("elect.office"), office, powers),
+			hasOffices() && link("/offices", t("elect.otherOffices")),
+			picker,
+			quiet(t("elect.consentHint")),
+		],
 		rules: [
 			h("h2", "", t("elect.officeRules")),
 			field(t("edit.threshold"), threshold, t("elect.thresholdHint")),
@@ -57,7 +67,7 @@ export function officeFields(_context, draft) {
 			const needed = readWhole(threshold, seats, Math.floor(seats / 2) + 1);
 			return {
 				office: office.value,
-				threshold: needed,
+				threshold: hasPowers(office.value) ? needed : 0,
 				threshold_delayed: office.value === "council" ? readWhole(delayed, needed, needed) : 0,
 				options: picker.chosen.map(candidate),
 			};

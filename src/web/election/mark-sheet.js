@@ -11,6 +11,7 @@ import { valueMarker } from "./markers.js";
 import { labelOf, marksList } from "./marks.js";
 import { voterOrder } from "./order.js";
 import { Ranking } from "./ranking.js";
+import { hasPowers, officePowers } from "../parts/office-rules.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 /** @import { Election } from "../protocol/election.js" */
@@ -23,6 +24,7 @@ const SHORT_LIST = 12;
 /** @param {Election} definition */
 function seatsPhrase({ office }) {
 	if (!office) return "mark.seats";
+	if (!hasPowers(office)) return "mark.office";
 	return office === "council" ? "mark.council" : "mark.registrars";
 }
 
@@ -33,6 +35,7 @@ function instructions(definition) {
 	const limit = kind !== "single" && max_choices > 0 && t("mark.limit", { count: max_choices });
 	return [
 		seats > 0 && h("strong", "", t(seatsPhrase(definition), { count: seats })),
+		definition.office && quiet(officePowers(definition.office)),
 		h("p", "", t(`mark.how.${kind}`, { count: max_score || points }), " ", limit),
 		default_option !== null &&
 			quiet(rich("mark.default", { label: said(labelOf(definition, default_option)) })),

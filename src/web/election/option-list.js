@@ -1,7 +1,7 @@
 // The options of an election with their details, for readers without a ballot.
 import { h } from "../lib/dom.js";
 import { t } from "../lib/words.js";
-import { said } from "../parts/basics.js";
+import { quiet, said } from "../parts/basics.js";
 import { ConsentNotes } from "./consent.js";
 import { optionDetails } from "./details.js";
 import { voterOrder } from "./order.js";
@@ -18,6 +18,7 @@ export const optionsTitle = ({ office, budget }) =>
  *	order and shows missing consent */
 export async function optionList(definition, type, open) {
 	const { options, office } = definition;
+	if (!options.length) return quiet(t("noneYet"));
 	const details = await optionDetails(definition, { type });
 	const consents = open && office ? new ConsentNotes(open) : null;
 	const order = open ? voterOrder(open, options.length) : options.map((_, i) => i + 1);

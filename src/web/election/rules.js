@@ -9,13 +9,14 @@ import { provenElection } from "../protocol/election-result.js";
 import { cost } from "./cost.js";
 import { lazyFold } from "./shapes.js";
 import { supportRules } from "./support.js";
+import { hasPowers, officeName, officePowers } from "../parts/office-rules.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 /** @import { Election } from "../protocol/election.js" */
 
 /** @param {Election} definition */
 const officeRules = ({ office, threshold, threshold_delayed }) =>
-	office &&
+	hasPowers(office) &&
 	quiet(
 		t("elect.replaces", { count: threshold }),
 		" ",
@@ -31,7 +32,7 @@ export function electionRules(definition, shown) {
 	return [
 		h("p", "", h("strong", "", term("method", method)), ". ", term("methodHint", method)),
 		facts(
-			[t("elect.office"), office && term("kind", office)],
+			[t("elect.office"), office && said(officeName(office))],
 			[t(office ? "elect.seats" : "elect.winners"), ifSet(definition.seats)],
 			[t("elect.budget"), budget > 0n && said(cost(definition, budget))],
 			[t("elect.maxScore"), ifSet(definition.max_score)],
@@ -41,6 +42,7 @@ export function electionRules(definition, shown) {
 			[t("elect.default"), default_option !== null && said(options[default_option - 1].label)],
 		),
 		supportRules(definition, shown),
+		office && quiet(officePowers(office), " ", !hasPowers(office) && t("elect.fills")),
 		officeRules(definition),
 	];
 }

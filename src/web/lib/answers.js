@@ -94,6 +94,7 @@
  * "execution.show": {state: string},
  * "council.act": CouncilAct & {actions: Action[], revert: Action[]},
  * "council.acts": Paged & {acts: CouncilAct[]},
+ * "office.list": {offices: import("../protocol/offices.js").Office[]},
  * "council.get": Body & {threshold_delayed: number},
  * "delegate.list": Paged & {votes: {proposal: number, title: string}[],
  *	delegates: (Who & {principals: number, stake: string, castable: Maybe,

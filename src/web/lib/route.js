@@ -25,6 +25,7 @@ const PAGES = {
 		"act",
 		"registrar",
 		"council",
+		"offices",
 		"treasury",
 		"calendar",
 	],

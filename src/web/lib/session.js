@@ -31,6 +31,7 @@ const PROTOCOL_ELECTIONS = 9;
 const PROTOCOL_WINNER_SUPPORT = 10;
 /** Guardians recover open votes and seats too: SPEC members 6.8. */
 const PROTOCOL_TRUSTED_RECOVERY = 10;
+const PROTOCOL_OFFICES = 10;
 
 export const session = {
 	/** Set before any page is shown. */
@@ -56,6 +57,7 @@ export const hasElectorates = since(PROTOCOL_ELECTORATES);
 export const hasChainRepairs = since(PROTOCOL_CHAIN_REPAIRS);
 export const hasElections = since(PROTOCOL_ELECTIONS);
 export const hasWinnerSupport = since(PROTOCOL_WINNER_SUPPORT);
+export const hasOffices = since(PROTOCOL_OFFICES);
 export const hasHaltExtension = since(PROTOCOL_HALT_EXTENSION);
 
 /** Calls an RPC method. The result is not verified. A call need not wait for

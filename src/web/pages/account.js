@@ -1,7 +1,7 @@
 // Account page: the member's name, links to key and guardians, and resignation.
 import { h } from "../lib/dom.js";
 import { reload } from "../lib/route.js";
-import { hasRegister, send, session } from "../lib/session.js";
+import { hasOffices, hasRegister, send, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { fold, link } from "../parts/basics.js";
 import { action, form, submit } from "../parts/form.js";
@@ -24,7 +24,7 @@ function naming(current) {
 const leaving = () =>
 	fold(
 		t("account.leave"),
-		h("p", "", t("account.leaveWhat")),
+		h("p", "", t("account.leaveWhat"), " ", hasOffices() && t("account.leaveSeats")),
 		action(
 			"resign",
 			t("account.leave"),

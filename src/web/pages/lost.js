@@ -24,6 +24,7 @@ import {
 	recoveryRisks,
 } from "../parts/acts.js";
 import {
+	isVacancy,
 	card,
 	facts,
 	link,
@@ -112,7 +113,8 @@ async function request(entry, old) {
 	const fromMs = Number(member.guardians_from_ms);
 	const changed = fromMs > begunMs;
 	const helpers = changed ? [] : member.guardians;
-	const hasHelpers = changed || helpers.length + registrars.members.length > 0;
+	const hasHelpers = changed || helpers.length > 0 ||
+		(registrars.members.length > 0 && !registrars.members.some(isVacancy));
 	return [
 		walletChoice(),
 		card(

@@ -1,12 +1,13 @@
 // Menu of the pages that have no tab.
 import { h } from "../lib/dom.js";
-import { ask, hasRegister, session } from "../lib/session.js";
+import { ask, hasOffices, hasRegister, session } from "../lib/session.js";
 import { loadFeatures, uses } from "../lib/site.js";
 import { t } from "../lib/words.js";
 import { link } from "../parts/basics.js";
 
 /** @typedef {"account" | "ballots" | "calendar" | "lost" | "members" | "power" |
- *	"delegates" | "minutes" | "register" | "registrar" | "council" | "treasury" | "wallet"} Name */
+ *	"delegates" | "minutes" | "register" | "registrar" | "council" | "treasury" | "wallet" |
+ *	"offices"} Name */
 
 /** @param {(Name | false | undefined)[]} names */
 const menu = (...names) =>
@@ -41,6 +42,7 @@ export default async function more() {
 		),
 		menu(
 			tokens && "members",
+			hasOffices() && "offices",
 			"delegates",
 			"minutes",
 			hasRegister() && register && "register",

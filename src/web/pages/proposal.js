@@ -6,7 +6,8 @@ import { h } from "../lib/dom.js";
 import { definitionOf, loadElections, withElection } from "../lib/elections.js";
 import { splitLead } from "../lib/lead.js";
 import { fullLink, reload } from "../lib/route.js";
-import { askRows, readCouncil, send, session } from "../lib/session.js";
+import { askRows, hasOffices, parameters, readCouncil, send, session } from "../lib/session.js";
+import { uses } from "../lib/site.js";
 import { UNDECIDED } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
@@ -164,8 +165,16 @@ async function authorTools({ proposal, proposer, state }) {
 	);
 }
 
+/** SPEC offices 2. @param {Proposal} shown */
+async function isExemptFromVeto(shown) {
+	if (definitionOf(shown)?.office !== "council" || !hasOffices()) return false;
+	const { value } = (await parameters())["council.veto_successors"];
+	return value === "2" || (value === "0" && !uses().tokens);
+}
+
 /** @param {Proposal} shown @param {Answers["council.get"]} [fetched] */
-async function councilTools({ proposal, state, vetoes }, fetched) {
+async function councilTools(shown, fetched) {
+	const { proposal, state, vetoes } = shown;
 	const account = session.me?.account;
 	return (
 		account &&
@@ -173,6 +182,7 @@ async function councilTools({ proposal, state, vetoes }, fetched) {
 		!vetoes.overridden &&
 		!vetoes.accounts.includes(account) &&
 		(fetched ?? (await readCouncil())).members.includes(account) &&
+		!(await isExemptFromVeto(shown)) &&
 		card("veto", t("council.title"), stopForm("veto", proposal))
 	);
 }

@@ -15,7 +15,7 @@ import {
 import { rich, t, term } from "../lib/words.js";
 import { fingerprint } from "../protocol/network.js";
 import { isPlaceholder } from "../protocol/newer.js";
-import { badge, link, nameOf, notice, person, quiet, row } from "./basics.js";
+import { badge, isVacancy, link, nameOf, notice, person, quiet, row } from "./basics.js";
 import { tick } from "./form.js";
 import { newerRow } from "./newer.js";
 
@@ -110,6 +110,7 @@ export async function heldSeats(only) {
 	const { members } = await ask("registrars.get");
 	return Promise.all(
 		members.map(async (seat) => {
+			if (isVacancy(seat)) return null;
 			const { account, name, former_key } = await ask("member.get", {
 				account: seat,
 			});

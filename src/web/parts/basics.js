@@ -87,8 +87,12 @@ export const quote = (text) =>
 export const nameOf = (account, name) =>
 	name ? said(name) : h("code", "", shortKey(account));
 
+/** Whether a key stands for an empty seat: SPEC offices 4. @param {string} key */
+export const isVacancy = (key) => /^0{62}(0[1-9a-f]|1.|20)$/.test(key);
+
 /** @param {string} account @param {string | null} [name] */
 export const person = (account, name) =>
+	isVacancy(account) ? h("span", "quiet", t("seat.vacant")) :
 	link(`/member/${account}`, nameOf(account, name));
 
 /** @param {string[]} accounts @param {(string | null)[]} [names] */

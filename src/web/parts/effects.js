@@ -13,6 +13,7 @@ import { facts, fold, link, notice, people, quiet, quote } from "./basics.js";
 import { chainStatuses } from "./chain-notices.js";
 import { describeOwnCall } from "./own-calls.js";
 import { explain } from "./problem.js";
+import { describeOffice } from "./office-rules.js";
 
 /** @import { Action, Answers, Chain, ChainStatus, Change, Effect, Proposal } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
@@ -185,6 +186,7 @@ const DESCRIBE = {
 				: t("does.stakeStays"),
 		),
 	],
+	office: describeOffice,
 	override: ({ proposal }) =>
 		sentence("does.override", {
 			proposal: link(

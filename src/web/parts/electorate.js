@@ -13,8 +13,10 @@ import { notice, quiet } from "./basics.js";
 const concernsRegister = (actions) =>
 	definitionOf({ actions })?.office === "registrars" ||
 	possibleActions({ actions }).some(
-		({ kind, key }) =>
-			kind === "registrars" || (kind === "parameter" && /^(register|invitation)\./.test(key)),
+		({ kind, key, office }) =>
+			kind === "registrars" ||
+			office === "registrars" ||
+			(kind === "parameter" && /^(register|invitation)\./.test(key)),
 	);
 
 /** Returns null if no member is on probation. */

@@ -21,6 +21,7 @@ const LIKE = {
 	validity_too_long: "expired",
 	unknown_proposal: "not_found",
 	unknown_act: "not_found",
+	unknown_office: "not_found",
 	invalid_params: "not_found",
 	unknown_delegation: "wrong_state",
 	request_too_large: "too_large",

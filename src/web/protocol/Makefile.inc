@@ -24,6 +24,7 @@ WEB_FILES += \
 	src/web/protocol/network.js \
 	src/web/protocol/newer.js \
 	src/web/protocol/nonce.js \
+	src/web/protocol/offices.js \
 	src/web/protocol/proposal.js \
 	src/web/protocol/protobuf.js \
 	src/web/protocol/proven.js \

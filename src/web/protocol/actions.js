@@ -3,7 +3,7 @@
 // hashed (SPEC governance 11).
 import { blob, concat, fixed, fromHex, Reader, toHex, toInteger }
 	from "./bytes.js";
-import { decodeElection, encodeElection } from "./election.js";
+import { decodeElection, encodeElection, METHODS } from "./election.js";
 import { demand } from "./errors.js";
 import * as pb from "./protobuf.js";
 
@@ -146,6 +146,16 @@ const FIELDS = {
 			encode: (election) => encodeElection(election, encodeOptionActions),
 			decode: (wire) => decodeElection(wire, (layout) => readActions(layout, true)),
 		}),
+	},
+	office: {
+		office: sized(pb.required(pb.line(64))), seats: u8,
+		election_method: integer({
+			...pb.u32,
+			encode: (name) => name ? pb.named(METHODS).encode(name) : pb.u32.encode(0),
+			decode: (wire) => wire ? pb.named(METHODS).decode(wire) : null,
+		}, 1),
+		groups: u8, endorsers: u8, appoints: integer(pb.flag, 1),
+		term_ms: u64, nomination_ms: u64,
 	},
 };
 export const ACTION_KINDS = Object.keys(FIELDS);

@@ -26,7 +26,8 @@ const CROWD_SPREAD_MS = 1000;
 const EPOCHS_A_PAGE = 50;
 // Over HTTP these methods return a proof unless `proof` is false.
 const PROVING = ["proposal.get", "tally.get", "voter.get", "council.get",
-	"council.act", "stats.get", "registrars.get", "member.get", "register.act"];
+	"council.act", "stats.get", "registrars.get", "member.get", "register.act",
+	"office.list"];
 
 export class Client {
 	/** @param {string} base @param {Network} network */

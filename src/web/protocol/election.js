@@ -24,11 +24,12 @@ import * as pb from "./protobuf.js";
 
 export const METHODS = ["single", "approval", "score", "points", "stv", "irv", "meek",
 	"schulze", "greedy", "equal-shares"];
-export const OFFICES = ["council", "registrars"];
+const OFFICES = ["council", "registrars"];
 const DEFINITION_MAX = 131072;
 
 const METHOD = pb.named(METHODS);
-const OFFICE = pb.named(OFFICES);
+const OFFICE = pb.named([...OFFICES, "named"]);
+const OFFICE_NAME = pb.line(64);
 const UNIT = pb.line(32);
 const LABEL = pb.line(200);
 const DESCRIPTION = pb.text(2048);
@@ -39,6 +40,11 @@ function refuseUnknown(rest) {
 	const [name] = Object.keys(rest);
 	demand(name === undefined, `unknown field ${name}`);
 }
+
+/** @param {string} office */
+const writeOffice = (office) => OFFICES.includes(office)
+	? fixed(OFFICE.encode(office), 1)
+	: concat(fixed(OFFICE.encode("named"), 1), blob(OFFICE_NAME.encode(office)));
 
 /**
  * @param {Partial<Option>} option
@@ -67,14 +73,14 @@ export function encodeElection({
 	office, threshold = 0, threshold_delayed = 0, options, min_support_bp, ...rest
 }, encodeActions) {
 	refuseUnknown(rest);
-	demand(Array.isArray(options) && options.length, "the election has no options");
+	demand(Array.isArray(options) && (options.length || office), "the election has no options");
 	pb.atMost(options, OPTIONS_MAX, "options");
 	return pb.atMost(concat(
 		fixed(METHOD.encode(method), 1), fixed(seats, 2), fixed(max_choices, 2),
 		fixed(max_score, 4), fixed(points, 4), fixed(default_option ?? 0, 2),
 		fixed(budget, 8), fixed(decimals, 1), fixed(asset_decimals, 1),
 		blob(UNIT.encode(unit)), [stop_at_first_misfit ? 1 : 0],
-		fixed(office ? OFFICE.encode(office) : 0, 1),
+		office ? writeOffice(office) : [0],
 		fixed(threshold, 1), fixed(threshold_delayed, 1), fixed(options.length, 2),
 		...options.map((option) => writeOption(option, Boolean(office), encodeActions)),
 		min_support_bp ? fixed(min_support_bp, 2) : [],
@@ -85,6 +91,13 @@ export function encodeElection({
 function readOffice(reader) {
 	const number = reader.u8();
 	return number ? OFFICE.decode(number) : null;
+}
+
+/** Unlike a summary, a definition has the name of a named office.
+ * @param {Reader} reader @returns {string | null} */
+function readOfficeName(reader) {
+	const office = readOffice(reader);
+	return office === "named" ? OFFICE_NAME.decode(reader.blob()) : office;
 }
 
 /**
@@ -106,7 +119,7 @@ export function decodeElection(bytes, decodeActions) {
 		asset_decimals: reader.u8(),
 		unit: UNIT.decode(reader.blob()),
 		stop_at_first_misfit: reader.flag(),
-		office: readOffice(reader),
+		office: readOfficeName(reader),
 		threshold: reader.u8(),
 		threshold_delayed: reader.u8(),
 	};

@@ -11,6 +11,7 @@ export { checksumAddress } from "./evm.js";
 export { inspectKeyFile, readKeyFile, writeKeyFile } from "./keyfile.js";
 export { accountOf, keyFromSeed, newSeed } from "./keys.js";
 export { fingerprint } from "./network.js";
+export { provenOffice, routineElection } from "./offices.js";
 export { CHOICES, proposalId, TYPES } from "./proposal.js";
 export * from "./proven.js";
 export { checkReceipt, parseReceiptFile } from "./receipt.js";

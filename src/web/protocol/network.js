@@ -61,9 +61,9 @@ export class Network {
 			hash("bcai-gov/genesis-head/1", head), accountsHash);
 		const reader = new Reader(head);
 		const layout = reader.u8();
-		demand(layout === 1 || layout === 2, "unknown genesis format");
+		demand(layout >= 1 && layout <= 3, "unknown genesis format");
 		/** The protocol version at genesis. */
-		this.protocol = layout === 2 ? reader.u32() : 1;
+		this.protocol = layout > 1 ? reader.u32() : 1;
 		this.chainId = fromUtf8(reader.short());
 		demand(/^[\w.-]{1,64}$/.test(this.chainId), "invalid network name");
 		reader.time();

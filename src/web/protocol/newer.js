@@ -1,7 +1,7 @@
 // Detection of records that need a newer client, by the names of kinds in a response:
 // SPEC proofs 4.9.
 import { ACTION_KINDS } from "./actions.js";
-import { METHODS, OFFICES } from "./election.js";
+import { METHODS } from "./election.js";
 import { demandKnown } from "./errors.js";
 import { CHOICES, TYPES } from "./proposal.js";
 import { ACT_KINDS, ACT_STATES, MECHANISMS, STATES } from "./records.js";
@@ -19,7 +19,7 @@ const knows = (names, name) => !name || names.includes(name);
 /** A proposal, a tally, an election or a ballot. @type {Test} */
 const vote = ({ type, state, mechanism, choice, election }) =>
 	knows(TYPES, type) && knows(STATES, state) && knows(MECHANISMS, mechanism) &&
-	knows(CHOICES, choice) && knows(METHODS, election?.method) && knows(OFFICES, election?.office);
+	knows(CHOICES, choice) && knows(METHODS, election?.method);
 /** @type {Test} */
 const councilAct = ({ state, actions = [], revert = [] }) => knows(COUNCIL_STATES, state) &&
 	[...actions, ...revert].every(({ kind }) => knows(ACTION_KINDS, kind));

@@ -93,6 +93,10 @@ const BODY = pb.message({
 		member: required(key), address, signature: required(signature),
 	})],
 	consent: [38, inOrder({ proposal: u32, id: required(pb.hex(32)), accept: pb.flag })],
+	office: [39, inOrder({
+		step: pb.named(["stand", "endorse", "resign", "appoint"]),
+		name: required(pb.line(64)), proposal: u32, account: key, statement: reason,
+	})],
 });
 
 /** @param {Payload} payload One whose fields keep their bounds. */

@@ -36,7 +36,7 @@ def test_election_without_enough_consents(context: Context) -> None:
     assert "1 candidate must consent again" in notes(net, *amend, "Council")
     consent(node, 1, "ann")
     node.cli("proposal", "publish", "1", "--as", "ann", expect=0)
-    create(node, "bob", "single", ["ann", "bob"], office="council")
+    create(node, "bob", "single", ["ann", "bob"], office="registrars")
     for number in (1, 2):
         net.wait_state(number, "voting")
         vote(node, number, "ann", "ann")

@@ -338,6 +338,7 @@ def test_remote_register(context):
             ("members show cy", "member.get", "acts new_key"),
             ("members list", "member.list", "account name state"),
             ("members show", "registrars.get", "members threshold"),
+            ("office show registrars", "office.list", "office seats threshold account"),
             ("members acts 1", "register.act", "kind author invitations appeal_until_ms"),
             ("members acts", "register.acts", "account ground state")]
     reads_alike(member, node, [row[0] for row in rows])

@@ -191,7 +191,10 @@ def test_spreadsheets_members(context):
     genesis = genesis_of(context, here, *members, "--registrars",
                          'threshold=1 "lee, ann", 李明', "--council",
                          "李明 threshold=1", "--param",
-                         "constitutional.approval_bp=7500")
+                         "constitutional.approval_bp=7500", "--office",
+                         '"Audit committee" seats=2 method=meek')
+    expect("the offices", [(row["name"], row["method"]) for row in genesis["offices"]],
+           [("Audit committee", "meek")])
     expect("the genesis", [
         [(row["name"], row["stake"]) for row in genesis["accounts"]],
         genesis["registrars"], genesis["council"]["members"],
@@ -204,7 +207,9 @@ def test_spreadsheets_members(context):
         *node[:2], "genesis", "entry", "--chain-id", "coop", "--name", "one",
         "--address", "127.0.0.1:1", expect=0).out)
     shown = printed(here, "table", "genesis", "make", entry, "--file",
-                    entry + ".json", *members, "--registrars", "a,b")
+                    entry + ".json", *members, "--registrars", "a,b",
+                    "--office", "Board seats=5")
+    assert "the office Board: seats 5" in shown
     if "2 members with one vote each" not in shown or \
             "Registrars: 2 of 2" not in shown:
         raise Failure(shown)

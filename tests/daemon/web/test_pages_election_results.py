@@ -46,7 +46,7 @@ CASES = [
     Case("schulze", ["2 1", "2 3", "1 2", "3 2"], ["Birch"], ["Beat every other option"]),
     Case("single", ["2", "2"], ["Birch"], ["1 seat stays vacant", "Nobody voted for it"], 2),
     Case("approval", APPROVED, TREES[:2],
-         ["Ranked no. 2 with a total of 2", "25% of the votes. This does not exceed"], 4, "25"),
+         ["Ranked no. 2 with a total of 2", "25.00% of the votes. This does not exceed"], 4, "25"),
     Case("score", ["1=5 2=4", "2=3"], ["Birch"], ["highest total: 7"]),
     Case("points", ["3=10", "1=9 3=1"], TREES[2:], ["highest total: 11"]),
     Case("greedy", APPROVED, TREES[:2], ["100 EUR of 100 EUR", "cost more than the remaining"], 0),

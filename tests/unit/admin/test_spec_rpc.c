@@ -14,6 +14,7 @@
 #include "admin/proven/proven.h"
 #include "base/hex.h"
 #include "governance/elections/definition.h"
+#include "admin/json/office_json.h"
 
 /* --- Comparison with the documentation --- */
 
@@ -513,6 +514,43 @@ static void check_election_action(struct fake *f)
 	arena_fini(&arena);
 }
 
+static json_t *holder_key(void *context, uint32_t account)
+{
+	const struct public_key key = account_key(account);
+
+	(void)context;
+	return json_key(&key);
+}
+
+static void check_office(struct fake *f)
+{
+	const struct governance *g = ledger_governance(TALKATIVE.ledger(f));
+	const struct office_source source = {governance_settings(g), holder_key,
+					     NULL};
+	const struct office o = {.rules = {.name = "Board",
+					   .seats = 1,
+					   .method = 1,
+					   .groups = 1},
+				 .election = 1,
+				 .endorsement_count = 1,
+				 .endorsements = &(struct endorsement){1, 2}};
+	json_t *value = office_value(
+		&o, &(struct proposal){.state = STATE_SUBMITTED}, &source);
+	json_t *seat = json_array_get(json_object_get(value, "holders"), 0);
+
+	put_name(seat, "account", g);
+	put_name(seat, "appointee", g);
+	put_name(json_array_get(json_object_get(value, "endorsed"), 0),
+		 "account", g);
+	value = json_pack("{s[o]}", "offices", value);
+	check("offices", rpc_method(RPC_OFFICE_LIST)->result, "", value);
+	json_decref(value);
+	value = action_value(
+		&(struct action){ACTION_OFFICE, .office = o.rules});
+	check("action", rpc_object_fields("action"), "", value);
+	json_decref(value);
+}
+
 static void results_have_the_documented_fields(void **state)
 {
 	struct fake *f = talkative_open();
@@ -535,6 +573,7 @@ static void results_have_the_documented_fields(void **state)
 	ask_register(f, c);
 	check_actions(f);
 	check_election_action(f);
+	check_office(f);
 	for (enum rpc_method_id id = 0; id < RPC_METHOD_COUNT; id++) {
 		if (needs_real_node(id))
 			continue;
@@ -575,6 +614,7 @@ static struct admin_event event_of(enum admin_event_type type)
 		.option = 1,
 		.marks = {(const uint8_t *)"\2\1", 2},
 		.reason = REASONS[type] ? REASONS[type] : "made",
+		.office = "Board",
 		.told_by = &PEER,
 	};
 }

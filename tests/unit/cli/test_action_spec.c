@@ -116,6 +116,8 @@ static void what_people_write_is_what_they_read_again(void **state)
 		 "tokens"},
 		{"reconcile 1 +3", "set the correction of the vault balance on "
 				   "chain 1 to 3 tokens"},
+		{"office \"Audit committee\" none",
+		 "abolish the office Audit committee"},
 		{"close-chain 1", "close chain 1 and give up its contracts, "
 				  "with all funds that they still contain"},
 		{"close-chain 1 stake-to=" A40,
@@ -239,6 +241,9 @@ static void what_cannot_be_read_is_explained(void **state)
 		{"reconcile 1 0.0000001", "number of tokens"},
 		{"reconcile 1 --1", "number of tokens"},
 		{"reconcile 1 2000000000000", "number of tokens"},
+		{"office Board term=2y", "invalid office rule"},
+		{"office Board term=730d", "needs seats=N"},
+		{"office Board seats=2 groups=2", "need a term"},
 		{"close-chain 1 " A40, "unknown argument"},
 		{"close-chain 1 stake-to=" Z40, "cannot be the zero address"},
 		{"parameter a b c d e f g h i j", "too many arguments"},

@@ -115,12 +115,23 @@ static void figures_of_alerts_have_units(void **state)
 	}
 }
 
+/* A path omits the "[]" of a field's name. */
+static bool is_within(const char *name, const char *path)
+{
+	for (; *path; name++, path++) {
+		name += strspn(name, "[]");
+		if (*name != *path)
+			return false;
+	}
+	return true;
+}
+
 static bool source_exists(const char *source)
 {
 	const struct rpc_field *f = cli_source_table(source);
 	const char *colon = strchr(source, ':');
 
-	while (f && colon && f->name && strstr(f->name, colon + 1) != f->name)
+	while (f && colon && f->name && !is_within(f->name, colon + 1))
 		f++;
 	return f && f->name;
 }

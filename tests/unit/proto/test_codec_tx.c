@@ -81,6 +81,10 @@ static struct payload one_of(enum payload_kind kind)
 	case PAYLOAD_COUNCIL_APPROVE:
 		p.council_approve.act = 4294967295;
 		break;
+	case PAYLOAD_OFFICE:
+		p.office = (struct payload_office){
+			OFFICE_ENDORSE, "Board", 300, {{1, 2, 3}}, {0}};
+		break;
 	case PAYLOAD_CONSENT:
 		p.consent = (struct payload_consent){300, {{1, 2, 3}}, true};
 		break;
@@ -146,7 +150,8 @@ static const enum payload_kind KINDS[] = {PAYLOAD_SUBMIT,
 					  PAYLOAD_CHAIN_REPORT,
 					  PAYLOAD_WITHDRAW,
 					  PAYLOAD_RECOVER,
-					  PAYLOAD_CONSENT};
+					  PAYLOAD_CONSENT,
+					  PAYLOAD_OFFICE};
 #define KIND_COUNT (sizeof(KINDS) / sizeof(KINDS[0]))
 
 static void assert_text(struct bytes a, struct bytes b)
@@ -247,6 +252,13 @@ static void assert_payload(const struct payload *a, const struct payload *b)
 	case PAYLOAD_COUNCIL_APPROVE:
 		assert_int_equal(a->council_approve.act,
 				 b->council_approve.act);
+		break;
+	case PAYLOAD_OFFICE:
+		assert_int_equal(a->office.step, b->office.step);
+		assert_string_equal(a->office.name, b->office.name);
+		assert_int_equal(a->office.proposal, b->office.proposal);
+		assert_true(public_key_equal(&a->office.account,
+					     &b->office.account));
 		break;
 	case PAYLOAD_CONSENT:
 		assert_int_equal(a->consent.proposal, b->consent.proposal);

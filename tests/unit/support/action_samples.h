@@ -4,8 +4,8 @@
 
 #include "governance/proposals/actions.h"
 
-/* Every kind but the election, which cannot share a list with other actions. */
-#define ACTION_SAMPLES (ACTION_KINDS - 1)
+/* The kinds before the election, which cannot share a list with others. */
+#define ACTION_SAMPLES (ACTION_ELECTION - 1)
 
 /* In order of their kinds, 1 to ACTION_SAMPLES. */
 void action_samples(struct action out[ACTION_SAMPLES]);

@@ -9,6 +9,8 @@ const phrases = {
 	"mark.choose": "Markieren Sie mindestens eine Option, oder wählen Sie „Keine davon“ oder „Leer“.",
 	"mark.seats": "Eine Option kann gewinnen.|Bis zu {count} Optionen können gewinnen.",
 	"mark.council": "Die gewählte Person ersetzt den Notfallrat.|Bis zu {count} Gewählte ersetzen den Notfallrat.",
+	"mark.office": "Ein Sitz ist zu besetzen.|Bis zu {count} Sitze sind zu besetzen.",
+	"consent.office": "Sie sind als „{label}“ für das Amt „{name}“ nominiert.",
 	"mark.registrars": "Die gewählte Person übernimmt die Registerführung.|Bis zu {count} Gewählte übernehmen die Registerführung.",
 	"mark.how.single": "Wählen Sie eine Option.",
 	"mark.how.approval": "Kreuzen Sie die Optionen an, die Sie unterstützen.",

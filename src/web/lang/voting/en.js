@@ -7,6 +7,8 @@ const phrases = {
 	"mark.choose": "Mark at least one option, or choose “None of these” or “Blank”.",
 	"mark.seats": "One option can win.|Up to {count} options can win.",
 	"mark.council": "The winner replaces the emergency council.|Up to {count} winners replace the emergency council.",
+	"mark.office": "One seat is to be filled.|Up to {count} seats are to be filled.",
+	"consent.office": "You are nominated for the office “{name}” as “{label}”.",
 	"mark.registrars": "The winner replaces the registrars.|Up to {count} winners replace the registrars.",
 	"mark.how.single": "Choose one option.",
 	"mark.how.approval": "Tick the options that you support.",

@@ -9,6 +9,8 @@ const phrases = {
 	"mark.choose": "Marque al menos una opción, o elija «Ninguna de estas» o «En blanco».",
 	"mark.seats": "Puede ganar una opción.|Pueden ganar hasta {count} opciones.",
 	"mark.council": "La persona elegida sustituye al consejo de emergencia.|Hasta {count} personas elegidas sustituyen al consejo de emergencia.",
+	"mark.office": "Se cubre un puesto.|Se cubren hasta {count} puestos.",
+	"consent.office": "Su candidatura al cargo «{name}» figura como «{label}».",
 	"mark.registrars": "La persona elegida sustituye a los registradores.|Hasta {count} personas elegidas sustituyen a los registradores.",
 	"mark.how.single": "Elija una opción.",
 	"mark.how.approval": "Marque las opciones que apoya.",

@@ -9,6 +9,8 @@ const phrases = {
 	"mark.choose": "Choisissez au moins une option, ou bien « Aucune de ces options » ou « Blanc ».",
 	"mark.seats": "Une option peut gagner.|Jusqu’à {count} options peuvent gagner.",
 	"mark.council": "La personne élue remplace le conseil d’urgence.|Jusqu’à {count} personnes élues remplacent le conseil d’urgence.",
+	"mark.office": "Un siège est à pourvoir.|Jusqu’à {count} sièges sont à pourvoir.",
+	"consent.office": "Votre candidature à la fonction « {name} » figure sous le nom « {label} ».",
 	"mark.registrars": "La personne élue reprend la tenue du registre.|Jusqu’à {count} personnes élues reprennent la tenue du registre.",
 	"mark.how.single": "Choisissez une option.",
 	"mark.how.approval": "Cochez les options que vous soutenez.",

@@ -299,7 +299,7 @@ static void a_corrupt_summary_is_refused(void **state)
 {
 	/* Offset and value. The first case changes nothing. */
 	static const uint8_t CASES[][2] = {{0, 1},  {0, 0},  {0, 11}, {1, 1},
-					   {3, 1},  {5, 3},  {5, 0},  {6, 9},
+					   {3, 1},  {5, 4},  {5, 0},  {6, 9},
 					   {38, 1}, {70, 4}, {70, 3}};
 	const struct election_summary valid = {.options = 3,
 					       .seats = 1,

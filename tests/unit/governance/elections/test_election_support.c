@@ -58,6 +58,14 @@ static void consent(uint32_t number, uint32_t who, bool accept)
  * all, or '-' for none. */
 static uint32_t cast(const char *ballots)
 {
+	/* An office is free once its last election has ended, and a pause after
+	 * a failure. */
+	if (governance_proposal_count(gov()) > 0 &&
+	    proposal_of(1)->election.office) {
+		see_out(governance_proposal_count(gov()));
+		club_wait(proposal_of(1)->rules.voting_ms);
+	}
+
 	const uint32_t number = open_vote(0, election());
 	const struct election_summary s = proposal_of(number)->election;
 

@@ -1,0 +1,117 @@
+/* The command `office elect`: an election under the office's own rules. */
+#include "cli/offices/offices.h"
+
+#include "cli/core/options.h"
+#include "cli/core/render.h"
+#include "cli/governance/proposal.h"
+#include "cli/signing/sign.h"
+#include "governance/elections/definition.h"
+
+#include <stdlib.h>
+
+static enum err count_due(uint32_t *out, const json_t *office, uint64_t now_ms,
+			  struct err_text *text)
+{
+	const json_t *holders = json_object_get(office, "holders");
+	uint64_t first_ms = UINT64_MAX;
+
+	for (size_t i = 0; i < json_array_size(holders); i++) {
+		const uint64_t due_ms =
+			json_get_number(json_array_get(holders, i), "due_ms");
+
+		*out += due_ms <= now_ms;
+		if (due_ms < first_ms)
+			first_ms = due_ms;
+	}
+	return *out > 0 ? ERR_OK
+			: err_set(text, ERR_USAGE,
+				  "no seat is vacant or due; the next election "
+				  "can be called from %s",
+				  show_time(first_ms));
+}
+
+static enum err define(struct election_definition *d, const json_t *office,
+		       uint64_t now_ms, struct err_text *text)
+{
+	const char *name = json_get_text(office, "office");
+
+	if (!count_method_parse(&d->method,
+				json_get_text(office, "election_method")))
+		d->method = COUNT_APPROVAL;
+	d->office = office_kind_of(name);
+	if (d->office == OFFICE_NAMED) {
+		office_name_set(d->office_name, cli_bytes(name));
+		return count_due(&d->seats, office, now_ms, text);
+	}
+	d->seats = (uint32_t)json_get_number(office, "seats");
+	d->threshold = (uint32_t)json_get_number(office, "threshold");
+	d->threshold_delayed =
+		(uint32_t)json_get_number(office, "threshold_delayed");
+	if (d->threshold == 0 || d->threshold > d->seats)
+		return err_set(text, ERR_USAGE,
+			       "the office needs a new threshold; use "
+			       "`election create --office %s`",
+			       name);
+	return ERR_OK;
+}
+
+static int call(struct cli *cli, const json_t *office, uint64_t now_ms)
+{
+	struct payload payload = {.kind = PAYLOAD_SUBMIT};
+	struct election_definition d = {0};
+	struct err_text text = {""};
+	char *description = NULL;
+	struct action election;
+	struct arena arena;
+	enum err err = define(&d, office, now_ms, &text);
+
+	arena_init(&arena, LIMIT_ELECTION_BYTES);
+	if (!err)
+		err = proposal_read_options(cli, &payload.submit, &description,
+					    &text);
+	if (!err)
+		err = election_pack(&election, &arena, &d, &text);
+	payload.submit.type =
+		d.office == OFFICE_NAMED ? TYPE_STANDARD : TYPE_CONSTITUTIONAL;
+	payload.submit.actions = (struct action_list){&election, 1};
+
+	const int failed = err ? cli_fail_code(cli, err, text.text)
+			       : proposal_send(cli, &payload);
+
+	free(description);
+	arena_fini(&arena);
+	return failed;
+}
+
+static int cmd_OFFICE_ELECT(struct cli *cli)
+{
+	json_t *office = NULL;
+	uint64_t now_ms = 0;
+	int failed = office_fetch(cli, &office);
+
+	if (!failed)
+		failed = cli_network_now(cli, &now_ms);
+	if (!failed)
+		failed = call(cli, office, now_ms);
+	json_decref(office);
+	return failed;
+}
+
+static const struct cli_option OPTIONS[] = {
+	OPTION_AS, OPTIONS_PROPOSAL, OPTION_VALID, OPTION_NONCE, OPTIONS_END};
+
+const struct cli_command COMMAND_OFFICE_ELECT = {
+	.words = "office elect",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "OFFICE",
+	.doc = "Call an election for the seats that are vacant or due",
+	.details =
+		"Members nominate themselves with \"office stand\" until "
+		"voting opens. The council and the registrars are elected as a "
+		"whole, and keep their thresholds. Needs protocol version 10.",
+	.options = OPTIONS,
+	.output = PROPOSED_OUTPUT,
+	.run = cmd_OFFICE_ELECT,
+};

@@ -1,0 +1,16 @@
+/* The text form of an office's rules, for --office and --action. */
+#ifndef BCAI_CLI_SIGNING_OFFICE_SPEC_H
+#define BCAI_CLI_SIGNING_OFFICE_SPEC_H
+
+#include "governance/offices/rules.h"
+
+#define OFFICE_SPEC_FORM                                                       \
+	"NAME seats=N [term=TIME] [groups=N] [method=NAME] "                   \
+	"[nominations=TIME] [endorsers=N] [vacancies=appointment]"
+
+/* Read the words of OFFICE_SPEC_FORM, or "NAME none". The name may be in double
+ * quotes. Fails with ERR_USAGE. */
+MUST_USE enum err office_spec_read(struct office_rules *out, char *const *words,
+				   int count, struct err_text *text);
+
+#endif

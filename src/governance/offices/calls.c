@@ -1,0 +1,228 @@
+/* The rules that keep a proposer from controlling or blocking the election of
+ * an office. SPEC offices 2. */
+#include "governance/offices/offices.h"
+
+#include "base/span.h"
+#include "governance/proposals/dates.h"
+
+/* The values of council.veto_successors. */
+enum { VETO_BY_NETWORK, VETO_ALLOWED, VETO_BARRED };
+
+static bool is_routine(const struct governance *g, const struct office *o,
+		       const struct election_definition *d)
+{
+	const struct settings *s = &g->settings;
+
+	if (d->office == OFFICE_NAMED)
+		return true;
+	if (d->seats != office_seat_count(o, s) || d->min_support_bp > 0)
+		return false;
+	if (d->office == OFFICE_REGISTRARS)
+		return d->threshold == s->registrars.threshold;
+	return d->threshold == s->council.threshold &&
+	       d->threshold_delayed == s->council.threshold_delayed;
+}
+
+/* A series of elections that cannot pass must leave time for a routine one. */
+static enum err check_turn(const struct governance *g, const struct office *o,
+			   const struct election_definition *d, uint64_t now_ms,
+			   struct err_text *text)
+{
+	const struct proposal *last = governance_proposal(g, o->election);
+	char wait[SPAN_BYTES];
+
+	if (!last)
+		return ERR_OK;
+	if (office_election_is_pending(last))
+		return err_set(text, ERR_ELECTION_PENDING,
+			       "proposal %u elects the office \"%s\"",
+			       last->number, o->rules.name);
+
+	const uint64_t free_ms = later(last->ended_ms, last->rules.voting_ms);
+
+	if (o->is_routine || is_routine(g, o, d) ||
+	    !proposal_was_opened(last) ||
+	    office_keys(o, &g->settings).count == 0 || now_ms >= free_ms)
+		return ERR_OK;
+	return err_set(text, ERR_ACTION_NOT_ALLOWED,
+		       "election %u failed to change the office; keep the "
+		       "current seats and thresholds, or wait %s",
+		       last->number, span_text(wait, free_ms - now_ms));
+}
+
+static enum err check_rules(const struct office *o,
+			    const struct election_definition *d,
+			    uint64_t now_ms, struct err_text *text)
+{
+	const struct office_rules *r = &o->rules;
+	uint32_t due = 0;
+
+	if (r->seats == 0)
+		return ERR_OK;
+	for (uint32_t i = 0; i < r->seats; i++)
+		due += office_seat_due_ms(o, i) <= now_ms;
+	if (due == 0)
+		return err_set(text, ERR_ACTION_NOT_ALLOWED,
+			       "no seat of the office \"%s\" is vacant or near "
+			       "the end of its term",
+			       r->name);
+	if (d->seats != due || d->method + 1 != r->method ||
+	    d->max_choices > 0 || d->min_support_bp > 0)
+		return err_set(text, ERR_ACTION_NOT_ALLOWED,
+			       "the office \"%s\" needs an election by the "
+			       "method %s for %u of its seats, without further "
+			       "limits; use `office elect`",
+			       r->name, count_method_name(r->method - 1), due);
+	return ERR_OK;
+}
+
+static enum err check_dates(const struct governance *g, const struct office *o,
+			    const struct proposal *p, uint64_t now_ms,
+			    struct err_text *text)
+{
+	struct rules rules;
+	char span[SPAN_BYTES];
+
+	rules_from_params(&rules, &g->params, p->type);
+	if (rules.delay_ms < o->rules.nomination_ms)
+		rules.delay_ms = o->rules.nomination_ms;
+
+	const uint64_t first_ms = later(now_ms, rules.delay_ms);
+	const uint64_t start_ms = p->starts_ms ? p->starts_ms : first_ms;
+	const uint64_t end_ms =
+		p->ends_ms ? p->ends_ms : later(start_ms, rules.voting_ms);
+
+	if (start_ms < first_ms ||
+	    end_ms < later(start_ms,
+			   dates_bounds(&g->params, p->type).voting_min_ms))
+		return err_set(text, ERR_BAD_DATES,
+			       "the dates must leave %s for nominations before "
+			       "the voting period",
+			       span_text(span, rules.delay_ms));
+	if (end_ms > later(now_ms, OFFICE_ELECTION_MAX_MS) &&
+	    end_ms > later(first_ms, rules.voting_ms))
+		return err_set(text, ERR_BAD_DATES,
+			       "the election of an office must end within %s "
+			       "of its submission",
+			       span_text(span, OFFICE_ELECTION_MAX_MS));
+	return ERR_OK;
+}
+
+enum err office_check_call(const struct governance *g,
+			   const struct governance_context *ctx,
+			   const struct proposal *p,
+			   const struct action_list *actions,
+			   struct err_text *text)
+{
+	struct election_definition d;
+
+	if (governance_protocol(g, ctx->height) < PROTOCOL_OFFICES ||
+	    !election_of_actions(&d, actions) || d.office == OFFICE_NONE)
+		return ERR_OK;
+
+	const struct office *o = office_of_election(g, &d);
+	const uint64_t now_ms = expected_ms(ctx);
+
+	if (!o)
+		return err_set(text, ERR_UNKNOWN_OFFICE, "\"%s\"",
+			       d.office_name);
+	if (d.option_count > COUNT_OPTIONS_MAX / 2 ||
+	    actions->list[0].election.definition.size >
+		    LIMIT_ELECTION_BYTES / 2)
+		return err_set(text, ERR_TOO_LARGE,
+			       "a proposer can list at most %u candidates in "
+			       "%u bytes; others can use `office stand`",
+			       COUNT_OPTIONS_MAX / 2, LIMIT_ELECTION_BYTES / 2);
+
+	enum err err = check_turn(g, o, &d, now_ms, text);
+
+	if (!err)
+		err = check_rules(o, &d, now_ms, text);
+	for (uint32_t i = 0;
+	     !err && d.office == OFFICE_NAMED && i < d.option_count; i++)
+		err = office_check_candidate(
+			g, o,
+			accounts_index(&g->accounts, &d.options[i].account),
+			now_ms, text);
+	return err ? err : check_dates(g, o, p, now_ms, text);
+}
+
+void office_call(struct governance *g, const struct entry *e)
+{
+	struct election_definition d;
+	struct office *o =
+		rule_applies(g, PROTOCOL_OFFICES) && contents_election(e, &d)
+			? office_of_election(g, &d)
+			: NULL;
+
+	if (!o)
+		return;
+	office_fini(o);
+	o->election = e->p.number;
+	o->is_routine = is_routine(g, o, &d);
+	office_touch(g, o);
+}
+
+struct office *office_of_proposal(const struct governance *g, uint32_t number)
+{
+	for (uint32_t i = 0; i < OFFICES_MAX; i++)
+		if (g->offices[i].election == number)
+			return &g->offices[i];
+	return NULL;
+}
+
+void office_adapt_rules(const struct governance *g, struct proposal *p)
+{
+	const struct office *o = office_of_proposal(g, p->number);
+
+	if (!o)
+		return;
+	if (p->rules.delay_ms < o->rules.nomination_ms)
+		p->rules.delay_ms = o->rules.nomination_ms;
+	if (o->is_routine) {
+		p->rules.approval_bp = BP_ONE / 2;
+		p->rules.approval_strict = true;
+	}
+}
+
+enum err office_check_cancel(const struct governance *g, const struct entry *e,
+			     struct err_text *text)
+{
+	struct election_definition d;
+
+	if (!office_of_proposal(g, e->p.number) || !contents_election(e, &d))
+		return ERR_OK;
+	for (uint32_t i = 0; i < d.option_count; i++)
+		if (!election_is_withdrawn(&e->p.election, i) &&
+		    accounts_index(&g->accounts, &d.options[i].account) !=
+			    e->p.proposer)
+			return err_set(
+				text, ERR_UNAUTHORISED,
+				"election %u cannot be cancelled, because it "
+				"has a candidate other than its proposer",
+				e->p.number);
+	return ERR_OK;
+}
+
+bool office_bars_veto(const struct governance *g, const struct proposal *p)
+{
+	const uint64_t rule = governance_param_global(
+		&g->params, PARAM_COUNCIL_VETO_SUCCESSORS);
+
+	return p->election.office == OFFICE_COUNCIL &&
+	       rule_applies(g, PROTOCOL_OFFICES) &&
+	       (rule == VETO_BARRED ||
+		(rule == VETO_BY_NETWORK && governance_counts_heads(g)));
+}
+
+bool office_is_superseded(const struct governance *g, const struct entry *e)
+{
+	struct election_definition d;
+
+	if (e->p.election.office == OFFICE_NONE || !contents_election(e, &d))
+		return false;
+
+	const struct office *o = office_of_election(g, &d);
+
+	return !o || o->changed_ms > e->p.submitted_ms;
+}

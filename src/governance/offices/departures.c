@@ -1,0 +1,67 @@
+/* The end of seats and candidacies with a membership. It is derived from the
+ * register, so it also covers members who left before the upgrade, or before
+ * they were seated. SPEC offices 5. */
+#include "governance/offices/offices.h"
+
+#include "governance/elections/consent.h"
+
+static bool can_end_roles(const struct governance *g)
+{
+	return g->roll.count > 0 && rule_applies(g, PROTOCOL_OFFICES);
+}
+
+void office_end_candidacies(struct governance *g, struct entry *e)
+{
+	struct election_definition d;
+
+	if (e->p.election.office == OFFICE_NONE || !proposal_is_open(&e->p) ||
+	    !can_end_roles(g) || !contents_election(e, &d))
+		return;
+	for (uint32_t i = 0; i < d.option_count; i++) {
+		const uint32_t account =
+			accounts_index(&g->accounts, &d.options[i].account);
+
+		if (!option_set_has(&e->p.election.declined, i) &&
+		    member_has_departed(g, account))
+			consent_set(g, e, i, account, false);
+	}
+}
+
+static uint32_t seats_in_use(const struct governance *g, uint32_t slot)
+{
+	const struct office *o = &g->offices[slot];
+
+	return slot < OFFICES_BUILT_IN ? office_keys(o, &g->settings).count
+				       : o->rules.seats;
+}
+
+void offices_end_roles(struct governance *g)
+{
+	for (uint32_t i = 0; i < OFFICES_MAX && can_end_roles(g); i++) {
+		struct office *o = &g->offices[i];
+
+		for (uint32_t seat = 0; seat < seats_in_use(g, i); seat++)
+			while (member_has_departed(g, seat_holder(g, o, seat)))
+				seat_vacate(g, o, seat, OFFICE_REMOVED);
+		if (o->election > 0)
+			office_end_candidacies(g, entry_of(g, o->election));
+	}
+}
+
+uint64_t offices_next_ms(const struct governance *g)
+{
+	uint64_t next_ms = UINT64_MAX;
+
+	for (uint32_t i = 0; i < OFFICES_MAX && can_end_roles(g); i++) {
+		const struct office *o = &g->offices[i];
+
+		for (uint32_t seat = 0; seat < seats_in_use(g, i); seat++) {
+			const uint64_t end_ms =
+				member_departure_ms(g, seat_holder(g, o, seat));
+
+			if (end_ms < next_ms)
+				next_ms = end_ms;
+		}
+	}
+	return next_ms;
+}

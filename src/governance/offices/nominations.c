@@ -1,0 +1,278 @@
+/* Self-nomination and endorsement. A nomination rewrites the election's
+ * definition, so the proposal's id always covers the list. SPEC offices 3. */
+#include "governance/offices/offices.h"
+
+#include "base/hex.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* A name, and a number that distinguishes it from other labels. */
+#define LABEL_BYTES (LIMIT_NAME_BYTES + 16U)
+/* The layout of a nomination without its statement, at most. */
+#define NOMINATION_BYTES (52U + LABEL_BYTES)
+#define NO_OPTION	 UINT32_MAX
+
+/* Whether the definition leaves room for every further candidate's name. */
+static bool fits(size_t size, uint32_t options)
+{
+	return options <= COUNT_OPTIONS_MAX &&
+	       size + (size_t)(COUNT_OPTIONS_MAX - options) *
+				       NOMINATION_BYTES <=
+		       LIMIT_ELECTION_BYTES;
+}
+
+static void read_definition(struct election_definition *out,
+			    const struct entry *e)
+{
+	const bool is_election = contents_election(e, out);
+
+	assert(is_election);
+}
+
+static uint32_t option_of(const struct governance *g,
+			  const struct election_definition *d, uint32_t account)
+{
+	for (uint32_t i = 0; i < d->option_count; i++)
+		if (accounts_index(&g->accounts, &d->options[i].account) ==
+		    account)
+			return i;
+	return NO_OPTION;
+}
+
+static uint32_t endorsers_of(const struct office *o, uint32_t candidate)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < o->endorsement_count; i++)
+		count += o->endorsements[i].candidate == candidate;
+	return count;
+}
+
+enum err office_check_candidate(const struct governance *g,
+				const struct office *o, uint32_t account,
+				uint64_t called_ms, struct err_text *text)
+{
+	const enum member_state state = governance_member_state(g, account);
+	const uint32_t seat = seat_find(g, o, account);
+	char label[NODE_LABEL_BYTES];
+
+	/* Registrars could otherwise exclude a rival before the nominations. */
+	if (state != MEMBER_ACTIVE &&
+	    (state != MEMBER_EXCLUDED || member_has_departed(g, account)))
+		return err_set(text, ERR_NOT_MEMBER, "%s cannot hold an office",
+			       account_label(label, g, account));
+	if (office_kind_of(o->rules.name) == OFFICE_NAMED && seat != NO_SEAT &&
+	    office_seat_due_ms(o, seat) > called_ms)
+		return err_set(
+			text, ERR_ACTION_NOT_ALLOWED,
+			"%s holds a seat that this election does not fill",
+			account_label(label, g, account));
+	return ERR_OK;
+}
+
+static enum err check_stand(const struct governance *g, const struct office *o,
+			    uint32_t sender, struct bytes statement,
+			    struct err_text *text)
+{
+	const struct entry *e = entry_of(g, o->election);
+	const struct election_summary *s = &e->p.election;
+	struct election_definition d;
+
+	read_definition(&d, e);
+
+	const uint32_t option = option_of(g, &d, sender);
+	const uint32_t options = d.option_count + (option == NO_OPTION);
+
+	if (option != NO_OPTION && (option_set_has(&s->consented, option) ||
+				    option_set_has(&s->declined, option)))
+		return err_set(text, ERR_WRONG_STATE,
+			       "the account is already listed in election %u; "
+			       "`election consent` changes its answer",
+			       e->p.number);
+	if (option == NO_OPTION &&
+	    g->accounts.list[sender].power.tokens < e->p.least_stake)
+		return err_set(
+			text, ERR_BELOW_MINIMUM_STAKE,
+			"a candidate needs the same stake as a proposer");
+	if (!fits(e->actions_size + NOMINATION_BYTES + statement.size, options))
+		return err_set(text, ERR_TOO_LARGE,
+			       "election %u has no room for %s", e->p.number,
+			       options > COUNT_OPTIONS_MAX
+				       ? "another candidate"
+				       : "this statement; shorten or omit it");
+	return office_check_candidate(g, o, sender, e->p.submitted_ms, text);
+}
+
+static enum err check_endorse(const struct governance *g,
+			      const struct office *o, uint32_t sender,
+			      const struct public_key *key,
+			      struct err_text *text)
+{
+	struct election_definition d;
+	uint32_t candidate = NO_ACCOUNT;
+
+	read_definition(&d, entry_of(g, o->election));
+	if (!g->accounts.list[sender].eligible)
+		return err_set(text, ERR_NOT_ELIGIBLE,
+			       "only voters can endorse a candidate");
+	if (!accounts_find(&g->accounts, &candidate, key) ||
+	    candidate == sender || option_of(g, &d, candidate) == NO_OPTION)
+		return err_set(text, ERR_UNAUTHORISED,
+			       "an endorsement must name another account that "
+			       "is a candidate in election %u",
+			       o->election);
+	if (endorsers_of(o, candidate) >= o->rules.endorsers)
+		return err_set(text, ERR_WRONG_STATE,
+			       "the candidate needs no further endorsement");
+	for (uint32_t i = 0; i < o->endorsement_count; i++)
+		if (o->endorsements[i].candidate == candidate &&
+		    o->endorsements[i].endorser == sender)
+			return err_set(text, ERR_WRONG_STATE,
+				       "the account has already endorsed this "
+				       "candidate");
+	return ERR_OK;
+}
+
+enum err nomination_check(const struct governance *g, const struct office *o,
+			  uint32_t sender, const struct payload_office *p,
+			  struct err_text *text)
+{
+	if (p->proposal != o->election ||
+	    entry_of(g, o->election)->p.state != STATE_SUBMITTED)
+		return err_set(text, ERR_WRONG_STATE,
+			       "proposal %u is not open for nominations to the "
+			       "office \"%s\"",
+			       p->proposal, p->name);
+	return p->step == OFFICE_STAND
+		       ? check_stand(g, o, sender, p->statement, text)
+		       : check_endorse(g, o, sender, &p->account, text);
+}
+
+static bool has_label(const struct election_definition *d, struct bytes label)
+{
+	for (uint32_t i = 0; i < d->option_count; i++)
+		if (d->options[i].label.size == label.size &&
+		    memcmp(d->options[i].label.data, label.data, label.size) ==
+			    0)
+			return true;
+	return false;
+}
+
+static struct bytes make_label(char room[LABEL_BYTES],
+			       const struct governance *g,
+			       const struct election_definition *d,
+			       uint32_t account)
+{
+	const char *name = governance_name(g, account);
+	struct bytes label = {(const uint8_t *)room, 0};
+	char key[17];
+
+	hex_encode(key, g->accounts.list[account].key.b, sizeof(key) / 2);
+	if (!*name)
+		name = key;
+	label.size = (size_t)snprintf(room, LABEL_BYTES, "%s", name);
+	for (uint32_t n = 2; has_label(d, label); n++)
+		label.size =
+			(size_t)snprintf(room, LABEL_BYTES, "%s (%u)", name, n);
+	return label;
+}
+
+static void stand(struct governance *g, struct entry *e, uint32_t account,
+		  struct bytes statement)
+{
+	struct election_definition d;
+	char label[LABEL_BYTES];
+
+	read_definition(&d, e);
+
+	uint32_t option = option_of(g, &d, account);
+
+	if (option == NO_OPTION)
+		option = d.option_count++;
+	d.options[option] = (struct election_option){
+		.label = {(const uint8_t *)label, 0},
+		.description = statement,
+		.account = g->accounts.list[account].key,
+	};
+	d.options[option].label = make_label(label, g, &d, account);
+	option_set_put(&e->p.election.consented, option, true);
+	contents_set_candidates(g, e, &d);
+}
+
+void nomination_apply(struct governance *g, struct office *o, uint32_t sender,
+		      const struct payload_office *p)
+{
+	if (p->step == OFFICE_STAND) {
+		stand(g, entry_of(g, o->election), sender, p->statement);
+		office_report(g, o, OFFICE_NOMINATED, sender);
+		return;
+	}
+
+	const uint32_t candidate = accounts_index(&g->accounts, &p->account);
+
+	o->endorsements =
+		mem_resize(o->endorsements, (o->endorsement_count + 1) *
+						    sizeof(*o->endorsements));
+
+	uint32_t at = o->endorsement_count++;
+
+	for (; at > 0 && o->endorsements[at - 1].candidate > candidate; at--)
+		o->endorsements[at] = o->endorsements[at - 1];
+	o->endorsements[at] = (struct endorsement){candidate, sender};
+	office_report(g, o, OFFICE_ENDORSED, candidate);
+}
+
+static void drop_unendorsed(struct governance *g, struct office *o,
+			    struct entry *e)
+{
+	const struct election_summary before = e->p.election;
+	struct election_summary *s = &e->p.election;
+	struct election_definition d;
+
+	read_definition(&d, e);
+	s->consented = s->declined = (struct option_set){0};
+	d.option_count = 0;
+	for (uint32_t i = 0; i < before.options; i++) {
+		const uint32_t account =
+			accounts_index(&g->accounts, &d.options[i].account);
+
+		if (endorsers_of(o, account) < o->rules.endorsers) {
+			office_report(g, o, OFFICE_UNENDORSED, account);
+			continue;
+		}
+		option_set_put(&s->consented, d.option_count,
+			       option_set_has(&before.consented, i));
+		option_set_put(&s->declined, d.option_count,
+			       option_set_has(&before.declined, i));
+		d.options[d.option_count++] = d.options[i];
+	}
+	if (d.option_count < before.options)
+		contents_set_candidates(g, e, &d);
+	office_fini(o);
+	office_touch(g, o);
+}
+
+bool nominations_close(struct governance *g, struct entry *e)
+{
+	struct office *o = office_of_proposal(g, e->p.number);
+
+	if (o && o->rules.endorsers > 0)
+		drop_unendorsed(g, o, e);
+	return e->p.election.office == OFFICE_NONE || e->p.election.options > 0;
+}
+
+/* Without endorsers the list only grows, so a mark keeps its meaning. */
+enum err office_check_unbound_marks(const struct governance *g, uint32_t number,
+				    struct err_text *text)
+{
+	const struct office *o = office_of_proposal(g, number);
+
+	if (o && o->rules.endorsers > 0)
+		return err_set(
+			text, ERR_OTHER_PROPOSAL,
+			"a ballot in election %u must name the proposal's id, "
+			"which covers the final list of candidates",
+			number);
+	return ERR_OK;
+}

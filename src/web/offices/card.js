@@ -1,0 +1,149 @@
+// The card of one office: its holders, its candidates, and the steps open to the member.
+import { confirmed } from "../lib/confirmed.js";
+import { h } from "../lib/dom.js";
+import { definitionOf } from "../lib/elections.js";
+import { moment } from "../lib/format.js";
+import { reload } from "../lib/route.js";
+import { findMember, send, session } from "../lib/session.js";
+import { readProposal } from "../lib/voting.js";
+import { locale, rich, t } from "../lib/words.js";
+import { badge, card, fold, linkButton, person, quiet, quote, row, said } from "../parts/basics.js";
+import { action, field, form, readText, submit, textarea } from "../parts/form.js";
+import { hasPowers, officeFacts, officeName, officePowers } from "../parts/office-rules.js";
+import { Picker } from "../parts/picker.js";
+import { callForm } from "./propose.js";
+
+/** @import { Option } from "../protocol/election.js" */
+/** @import { Office, Seat } from "../protocol/offices.js" */
+
+const STATEMENT_BYTES = 1024;
+
+/** @param {Office} office @param {string} step @param {object} [fields] */
+async function take({ office }, step, fields) {
+	await confirmed(await send({ office: { step, name: office, ...fields } }));
+	reload(t("saved"));
+}
+
+/** @param {Seat} seat */
+function seatLine({ account, name, ends_ms, appointed, appointee, appointee_name }) {
+	if (!account) return h("li", "", row(badge("warn", t("office.vacant"))));
+	const time = new Date(Number(ends_ms)).toLocaleDateString(locale, { dateStyle: "medium" });
+	return h(
+		"li",
+		"field",
+		row(
+			person(account, name),
+			appointed && badge("info", t("office.appointed")),
+			ends_ms && Number(ends_ms) <= session.client.now() && badge("bad", t("office.overdue")),
+			ends_ms && !appointed && h("small", "", t("office.until", { time })),
+		),
+		appointee && quiet(rich("office.chose", { name: person(appointee, appointee_name) })),
+	);
+}
+
+/** @param {Office} office @param {Option} option */
+async function candidateLine(office, { account, description }) {
+	const { proposal, endorsers: needed } = office;
+	const member = await findMember(`${account}`);
+	const count = office.endorsed.find((each) => each.account === member?.account)?.endorsers ?? 0;
+	const mayEndorse = count < needed && session.me && session.me.account !== member?.account;
+	return h(
+		"li",
+		{ id: `candidate-${proposal}-${account}`, class: "field" },
+		person(`${account}`, member?.name),
+		quote(description),
+		quiet(t("office.endorsed", { count, needed })),
+		mayEndorse &&
+			action(`endorse-${proposal}-${account}`, t("office.endorse"), () =>
+				take(office, "endorse", { proposal, account }),
+			),
+	);
+}
+
+/** @param {Office} office */
+function standForm(office) {
+	const { proposal, endorsers: count } = office;
+	const statement = textarea("statement", 4);
+	const fields = [
+		field(t("office.statement"), statement, t("office.statementHint")),
+		count > 0 && quiet(t("office.needsEndorsers", { count })),
+	];
+	return fold(
+		t("office.stand"),
+		form(`stand-${proposal}`, fields, submit(t("office.nominateMe")), () =>
+			take(office, "stand", { proposal, statement: readText(statement, STATEMENT_BYTES) }),
+		),
+	);
+}
+
+/** @param {Office} office @param {Seat} [own] */
+async function nominations(office, own) {
+	/** @type {Option[]} */
+	const options = definitionOf(await readProposal(`${office.proposal}`))?.options ?? [];
+	const isListed = options.some(({ account }) => account === session.me?.account);
+	const keepsSeat = Number(own?.due_ms) > Number(office.called_ms);
+	const lines = office.endorsers > 0 ? options.map((each) => candidateLine(office, each)) : [];
+	return [
+		h("h3", "", t("office.candidates", { count: options.length })),
+		h("p", "", t("elect.nominations", { time: moment(office.nominations_end_ms) })),
+		lines.length > 0 && h("ul", "lines", await Promise.all(lines)),
+		isListed && quiet(t("office.listed")),
+		session.me && !isListed && !keepsSeat && standForm(office),
+	];
+}
+
+/** @param {Office} office */
+function appointForm(office) {
+	const holders = office.holders.filter(({ account }) => account).length;
+	if (!office.appoints || holders === office.seats) return null;
+	const who = new Picker(t("office.appointee"), [], 1);
+	const hint = quiet(t("office.appointHint", { count: Math.floor(holders / 2) + 1 }));
+	return fold(
+		t("office.fill"),
+		form(`appoint-${office.office}`, [who, hint], submit(t("office.appoint")), async () => {
+			const [account] = who.read();
+			await who.checkNames();
+			await take(office, "appoint", { account });
+		}),
+	);
+}
+
+/** @param {Office} office */
+const resignForm = (office) =>
+	fold(
+		t("office.resign"),
+		h("p", "", t("office.resignHint"), " ",
+			hasPowers(office.office) && t("office.threshold", { count: office.threshold })),
+		action(`resign-${office.office}`, t("office.giveUp"), () => take(office, "resign"), "danger"),
+	);
+
+/** @param {Office} office */
+function rulesFold(office) {
+	const path = `/offices?${new URLSearchParams({ define: office.office })}`;
+	return fold(
+		t("office.rules"),
+		office.election_method ? officeFacts(office) : quiet(t("office.noRules")),
+		session.me && row(linkButton(path, t("office.change"))),
+	);
+}
+
+/** @param {Office} office */
+export async function officeCard(office) {
+	const { proposal, holders } = office;
+	const own = holders.find(({ account }) => account === session.me?.account);
+	return card(
+		`office-${encodeURIComponent(office.office)}`,
+		said(officeName(office.office)),
+		quiet(officePowers(office.office)),
+		holders.length > 0 && h("ul", "lines", holders.map(seatLine)),
+		office.nominations_end_ms && (await nominations(office, own)),
+		proposal !== null && row(linkButton(`/proposal/${proposal}`, t("office.toElection"))),
+		h(
+			"div",
+			"",
+			session.me && !proposal && (await callForm(office)),
+			own && [appointForm(office), resignForm(office)],
+			rulesFold(office),
+		),
+	);
+}

@@ -1,0 +1,40 @@
+// The offices with their holders. `?define` proposes a new office, and `?define=NAME`
+// new rules for an office.
+import { h } from "../lib/dom.js";
+import { ask, hasOffices, session } from "../lib/session.js";
+import { t } from "../lib/words.js";
+import { officeCard } from "../offices/card.js";
+import { defineForm } from "../offices/propose.js";
+import { linkButton, notice, quiet, row } from "../parts/basics.js";
+import { gate } from "../parts/gate.js";
+import { hasPowers, loadOfficePhrases } from "../parts/office-rules.js";
+
+/** @import { Route } from "../lib/route.js" */
+
+export const live = () => ({ types: hasOffices() ? ["office"] : [], everybody: true });
+
+/** Open nominations come first, and the built-in offices last.
+ * @param {import("../protocol/offices.js").Office} office */
+const rank = ({ nominations_end_ms, office }) =>
+	nominations_end_ms ? -1 : Number(hasPowers(office));
+
+/** @param {Route} route */
+export default async function officesPage({ query }) {
+	await loadOfficePhrases();
+	const heading = h("h1", "", t("offices.title"));
+	if (!hasOffices()) return [heading, notice("info", t("office.upgrade"))];
+	const { offices } = await ask("office.list");
+	if (query.has("define")) {
+		const current = offices.find(({ office }) => office === query.get("define"));
+		const title = t(current ? "office.change" : "office.define");
+		return [h("h1", "", title), gate() || h("div", "card", await defineForm(current))];
+	}
+	const shown = offices
+		.filter(({ seats, proposal }) => seats > 0 || proposal)
+		.sort((a, b) => rank(a) - rank(b));
+	return [
+		heading,
+		shown.length ? await Promise.all(shown.map(officeCard)) : quiet(t("noneYet")),
+		session.me ? row(linkButton("/offices?define", t("office.define"))) : gate(),
+	];
+}

@@ -1,0 +1,86 @@
+// Offices: the election that their rules require, and their proven state. SPEC offices.
+import { fromUtf8, Reader } from "./bytes.js";
+import { METHODS } from "./election.js";
+import { decodeAccount, recordKey } from "./records.js";
+
+/** @import { Bytes, Integer } from "./bytes.js" */
+/** @import { Client } from "./client.js" */
+
+/** @typedef {{office: string, seats: number, election_method: string | null, groups: number,
+ *   endorsers: number, appoints: boolean, term_ms: Integer, nomination_ms: Integer}} Rules */
+/** @typedef {{account: string | null, name: string | null, ends_ms: string | null,
+ *   due_ms: string | null, appointed: boolean, appointee: string | null,
+ *   appointee_name: string | null}} Seat */
+/** A row of `office.list`.
+ * @typedef {Rules & {threshold: number, threshold_delayed: number, proposal: number | null,
+ *   called_ms: string | null, nominations_end_ms: string | null, holders: Seat[],
+ *   endorsed: {account: string, endorsers: number}[]}} Office */
+
+const FIRST_NAMED_SLOT = 2;
+const SLOTS = 32;
+const SEATS_MAX = 32;
+const VACANT = 0xffffffff;
+
+/** The `type` and `actions` of the routine election that can be called at that time, or
+ * null if no seat is due or the office needs a new threshold.
+ * @param {Office} row @param {number} nowMs */
+export function routineElection(row, nowMs) {
+	const { office, threshold, threshold_delayed } = row;
+	const isNamed = office !== "council" && office !== "registrars";
+	const seats = isNamed
+		? row.holders.filter(({ due_ms }) => Number(due_ms) <= nowMs).length
+		: row.seats;
+	if (isNamed ? seats === 0 : threshold === 0 || threshold > seats) return null;
+	const method = row.election_method ?? "approval";
+	return {
+		type: isNamed ? "standard" : "constitutional",
+		actions: [
+			{ kind: "election", office, method, seats, threshold, threshold_delayed, options: [] },
+		],
+	};
+}
+
+/** @param {Bytes} record */
+function decodeOffice(record) {
+	const reader = new Reader(record);
+	const rules = {
+		office: fromUtf8(reader.blob()),
+		seats: reader.u8(),
+		election_method: METHODS[reader.u8() - 1],
+		groups: reader.u8(),
+		endorsers: reader.u8(),
+		appoints: reader.flag(),
+		term_ms: reader.u64(),
+		nomination_ms: reader.u64(),
+	};
+	reader.take(1 + 3 * 8 + 4 + 1); // The size, three times and the latest election.
+	const holders = reader.list(rules.seats, SEATS_MAX, () => {
+		const index = reader.u32();
+		reader.u32(); // The holder's choice for a vacancy.
+		return { index, ends_ms: reader.time() || null, appointed: reader.flag() };
+	});
+	return { ...rules, holders };
+}
+
+/** @param {Client} client @param {number} index */
+async function currentKey(client, index) {
+	if (index === VACANT) return null;
+	const { records: [record] } = await client.state.read([recordKey("A", index)]);
+	return record && decodeAccount(record).account;
+}
+
+/** Reads the rules and holders of a named office with state proofs. `value` is null if
+ * there is no such office, and for the council and the registrars.
+ * @param {Client} client @param {string} name @param {Integer} [minHeight] */
+export async function provenOffice(client, name, minHeight) {
+	for (let slot = FIRST_NAMED_SLOT; ; slot++) {
+		const { records: [record], ...asOf } =
+			await client.state.read([recordKey("q", slot)], minHeight);
+		if (!record || slot === SLOTS) return { ...asOf, value: null };
+		const office = decodeOffice(record);
+		if (office.office !== name || office.seats === 0) continue;
+		const holders = await Promise.all(office.holders.map(async ({ index, ...seat }) =>
+			({ account: await currentKey(client, index), ...seat })));
+		return { ...asOf, value: { ...office, holders } };
+	}
+}

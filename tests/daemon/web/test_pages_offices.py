@@ -1,0 +1,82 @@
+"""Browser test of offices."""
+
+import pytest
+
+from lib.app import App, account, run
+from lib.assertions import expect
+from lib.offices import decide, open_voting
+from lib.pages import cooperative
+from lib.remote import wait_proven
+
+pytestmark = pytest.mark.timeout(900)
+BOARD = "#office-Board"
+PROVEN = """const { provenOffice } = await import("/protocol/offices.js");
+const { value } = await provenOffice(bcai.session.client, "Board");
+return value.holders.map(({ account }) => account);"""
+
+
+def define(app, net):
+    app.go("/offices")
+    app.press("Propose a new office")
+    app.enter("Name of the office", "Board")
+    for label, value in (("Seats", "3"), ("Staggered groups", "2"), ("Endorsers", "1"),
+                         ("Vacancies", "true")):
+        app.choose(label, value)
+    app.look("office-define", "no special powers")
+    app.press("Submit")
+    app.says("gets these rules", "Appointment or election")
+    net.wait_state(1, "voting")
+    run(net, "vote", 1, "for", "--as", "ben")
+    net.end_vote(1)
+    net.wait_state(1, "executed")
+
+
+def nominate(app, net):
+    app.go("/offices")
+    app.press("Call an election", BOARD)
+    app.press("Open the nominations", BOARD)
+    app.look("office-called", "Election: Board", "Members can stand until")
+    run(net, "office", "stand", "Board", "--as", "ben", "--statement", "Treasurer since 2019")
+    app.go("/offices")
+    app.press("Endorse", BOARD)
+    app.says("Endorsements: 1 of 1")
+    app.press("Stand for this office")
+    app.enter("Your statement", "I will repair the roof.")
+    app.look("office-nominations")
+    app.press("Submit my candidacy")
+    app.says("You are on the list")
+    run(net, "office", "endorse", "Board", "ana", "--as", "cho")
+
+
+def test_pages_offices(context):
+    """A member defines an office, is elected to it, fills a vacancy and resigns."""
+    net = cooperative(context, 2, "halt.min_ms=31536000000", office="Auditors seats=1")
+    with App(context, net) as app:
+        app.sign_in("ana")
+        define(app, net)
+        nominate(app, net)
+        open_voting(net, 2)
+        app.go("/proposal/2")
+        app.look("office-ballot", "I will repair the roof.", "no special powers")
+        app.press("ana", ".mark-list")
+        app.press("Cast my vote")
+        app.says("Your vote was counted")
+        decide(net, 2, ben="ana ben")
+        app.go("/proposal/2")
+        app.says("The result has taken effect")
+
+        run(net, "office", "appoint", "Board", "cho", "--as", "ben")
+        run(net, "office", "resign", "registrars", "--as", "ben")
+        app.go("/offices")
+        app.press("Fill a vacancy")
+        app.pick("Member to appoint", "cho")
+        app.press("Appoint")
+        app.look("offices", "Appointed until the next election")
+        app.press("Resign from this office", BOARD)
+        app.press("Give up my seat", BOARD)
+        app.wait_text("Vacant", BOARD)
+        wait_proven(net.nodes[0])
+        expect("the proven holders", app.run(PROVEN),
+               [None, account(net, "cho"), account(net, "ben")])
+        app.go("/register")
+        app.says("vacant seat")

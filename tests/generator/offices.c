@@ -1,0 +1,84 @@
+/* Definitions of offices, their elections, and the `office` transaction. */
+#include "tests/generator/internal.h"
+
+#include "governance/elections/definition.h"
+#include "governance/offices/office.h"
+
+static const char *const NAMES[] = {"Board", "Auditors", "council",
+				    "registrars"};
+
+void gen_office_rules(struct generator *gen, struct office_rules *out,
+		      const char *name)
+{
+	const bool is_named = office_kind_of(name) == OFFICE_NAMED;
+
+	office_name_set(out->name, gen_text(name));
+	out->seats = 1 + gen_roll(gen, 4);
+	out->method = 1 + (gen_one_in(gen, 2) ? COUNT_APPROVAL : COUNT_MEEK);
+	out->term_ms = 20 * MS_SECOND * gen_roll(gen, 4);
+	out->groups =
+		is_named && out->term_ms ? 1 + gen_roll(gen, out->seats) : 1;
+	out->endorsers = gen_one_in(gen, 3);
+	out->appoints = is_named && !gen_one_in(gen, 4);
+	out->nomination_ms = MS_SECOND * (1 + gen_roll(gen, 4));
+}
+
+bool gen_action_office(struct generator *gen, struct action *a)
+{
+	const char *name = NAMES[gen_roll(gen, 4)];
+
+	if (gen_one_in(gen, 6))
+		return office_name_set(a->office.name, gen_text(name));
+	gen_office_rules(gen, &a->office, name);
+	return true;
+}
+
+bool gen_office_election(struct generator *gen, struct action *a)
+{
+	const struct office *o = governance_office(gen->g, gen_roll(gen, 4));
+	const struct settings *s = governance_settings(gen->g);
+	struct election_definition d = {
+		.method = o->rules.method ? o->rules.method - 1 : COUNT_STV,
+		.office = office_kind_of(o->rules.name),
+	};
+
+	memcpy(d.office_name, o->rules.name, sizeof(d.office_name));
+	for (uint32_t i = 0; i < office_seat_count(o, s); i++)
+		d.seats += office_seat_due_ms(o, i) <= gen->now_ms;
+	if (d.office == OFFICE_REGISTRARS)
+		d.threshold = s->registrars.threshold;
+	if (d.office == OFFICE_COUNCIL) {
+		d.threshold = s->council.threshold;
+		d.threshold_delayed = s->council.threshold_delayed;
+	}
+	return election_pack(a, &gen->arena, &d, NULL) == ERR_OK;
+}
+
+struct actor *gen_office(struct generator *gen, struct payload *p)
+{
+	const struct office *o = governance_office(gen->g, gen_roll(gen, 4));
+	const struct proposal *election =
+		governance_proposal(gen->g, o->election);
+	struct payload_office *step = &p->office;
+
+	if (!o->rules.name[0])
+		return NULL;
+	memcpy(step->name, o->rules.name, sizeof(step->name));
+	if (election && election->state == STATE_SUBMITTED) {
+		step->proposal = o->election;
+		step->step = o->rules.endorsers && !gen_one_in(gen, 3)
+				     ? OFFICE_ENDORSE
+				     : OFFICE_STAND;
+	} else if (gen_one_in(gen, 40)) {
+		step->step = OFFICE_RESIGN;
+	} else if (o->rules.appoints) {
+		step->step = OFFICE_APPOINT;
+	} else {
+		return NULL;
+	}
+	if (step->step == OFFICE_ENDORSE || step->step == OFFICE_APPOINT)
+		step->account = gen_member(gen)->key;
+	if (step->step == OFFICE_STAND && gen_one_in(gen, 2))
+		step->statement = gen_text("Statement");
+	return gen_member(gen);
+}

@@ -1,0 +1,568 @@
+/* Tests of offices. The fixture also applies every block to a reloaded state.
+ */
+#include "governance/offices/office.h"
+#include "tests/unit/support/definition_fixture.h"
+#include "tests/unit/support/members_fixture.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define YEAR_MS (300 * MS_DAY) /* shorter than the fixture's halt */
+#define NOBODY	UINT32_MAX
+
+static const struct office_rules BOARD = {
+	.name = "Board",
+	.appoints = true,
+	.seats = 3,
+	.method = COUNT_APPROVAL + 1,
+	.groups = 2,
+	.term_ms = 2 * YEAR_MS,
+	.nomination_ms = MS_DAY,
+};
+
+static int with_board(void **state)
+{
+	club_plan(*(const uint32_t *)*state);
+	genesis_preset_members(&club->genesis);
+	club->genesis.offices[club->genesis.office_count++] = BOARD;
+	world_start(club);
+	return (int)genesis_check(&club->genesis, NULL);
+}
+
+static const struct office *board(void)
+{
+	return governance_office(gov(), OFFICES_BUILT_IN);
+}
+
+static const struct council *council(void)
+{
+	return &governance_settings(gov())->council;
+}
+
+static uint32_t latest(void)
+{
+	return governance_proposal_count(gov());
+}
+
+/* A digit for each holder, and '-' for a vacancy. */
+static const char *holders(void)
+{
+	static char text[OFFICE_SEATS_MAX + 1];
+
+	memset(text, 0, sizeof(text));
+	for (uint32_t i = 0; i < board()->rules.seats; i++) {
+		const uint32_t holder = board()->seats[i].holder;
+
+		text[i] = "012345678-"[holder < MEMBERS ? holder : MEMBERS];
+	}
+	return text;
+}
+
+/* `listed` has a digit for each candidate whom the proposer names. */
+static struct payload call(const char *name, uint32_t seats, const char *listed)
+{
+	struct election_definition *d =
+		definition_begin(COUNT_APPROVAL, (uint32_t)strlen(listed));
+
+	d->office = office_kind_of(name);
+	office_name_set(d->office_name, words(name));
+	d->seats = seats;
+	d->threshold = d->office == OFFICE_NAMED ? 0 : seats / 2 + 1;
+	d->threshold_delayed = d->office == OFFICE_COUNCIL;
+	for (uint32_t i = 0; listed[i]; i++)
+		d->options[i].account =
+			account_key((uint32_t)(listed[i] - '0'));
+	return propose(d->threshold ? TYPE_CONSTITUTIONAL : TYPE_STANDARD,
+		       definition_action());
+}
+
+static struct payload step(enum office_step kind, const char *name,
+			   uint32_t who)
+{
+	struct payload p = {PAYLOAD_OFFICE, .office = {.step = kind}};
+
+	office_name_set(p.office.name, words(name));
+	if (kind == OFFICE_STAND || kind == OFFICE_ENDORSE)
+		p.office.proposal = latest();
+	if (who != NOBODY)
+		p.office.account = account_key(who);
+	return p;
+}
+
+static struct payload stand(const char *name)
+{
+	return step(OFFICE_STAND, name, NOBODY);
+}
+
+static struct payload define(struct office_rules rules)
+{
+	return propose(TYPE_CONSTITUTIONAL,
+		       (struct action){ACTION_OFFICE, .office = rules});
+}
+
+static void pass(struct payload proposal)
+{
+	assert_int_equal(decide(open_vote(0, proposal), CHOICE_FOR),
+			 STATE_EXECUTED);
+}
+
+static void await_voting(uint32_t number)
+{
+	club_wait(proposal_of(number)->voting_start_ms - club->time_ms);
+}
+
+static uint32_t nominate(const char *name, uint32_t seats, const char *people)
+{
+	assert_does(0, call(name, seats, ""));
+	club_begin(1);
+	for (; *people; people++)
+		assert_int_equal(
+			club_apply((uint32_t)(*people - '0'), stand(name)),
+			ERR_OK);
+	club_end();
+	return latest();
+}
+
+/* The candidates get fewer votes in the order of the list. */
+static enum proposal_state hold(uint32_t number)
+{
+	await_voting(number);
+	for (uint32_t i = 0; i < proposal_of(number)->election.options; i++)
+		assert_does(i, definition_ballot(number, 0, i + 1));
+	return see_out(number);
+}
+
+static void seat(uint32_t seats, const char *people)
+{
+	assert_int_equal(hold(nominate("Board", seats, people)),
+			 STATE_EXECUTED);
+}
+
+static void terms_are_staggered_and_keep_their_rhythm(void **state)
+{
+	(void)state;
+	seat(3, "4567");
+
+	const uint64_t start_ms = club->time_ms;
+
+	assert_string_equal(holders(), "465");
+	assert_int_equal(board()->seats[0].ends_ms, start_ms + 2 * YEAR_MS);
+	assert_int_equal(board()->seats[1].ends_ms, start_ms + YEAR_MS);
+	assert_gets(0, call("Board", 1, ""), ERR_ACTION_NOT_ALLOWED);
+	club_wait(YEAR_MS + 20 * MS_DAY);
+	assert_string_equal(holders(), "465");
+	assert_gets(0, call("Board", 3, ""), ERR_ACTION_NOT_ALLOWED);
+	assert_gets(0, call("Board", 1, "4"), ERR_ACTION_NOT_ALLOWED);
+	nominate("Board", 1, "76");
+	assert_gets(4, stand("Board"), ERR_ACTION_NOT_ALLOWED);
+	hold(latest());
+	assert_string_equal(holders(), "475");
+	assert_int_equal(board()->seats[1].ends_ms, start_ms + 3 * YEAR_MS);
+	club_wait(YEAR_MS - 50 * MS_DAY);
+	seat(2, "5");
+	assert_string_equal(holders(), "57-");
+	assert_int_equal(board()->seats[2].ends_ms, start_ms + 4 * YEAR_MS);
+}
+
+static void a_majority_of_the_holders_fills_a_vacancy(void **state)
+{
+	(void)state;
+	seat(3, "456");
+
+	const uint64_t ends_ms = board()->seats[0].ends_ms;
+
+	assert_gets(5, step(OFFICE_APPOINT, "Board", 7),
+		    ERR_ACTION_NOT_ALLOWED);
+	assert_does(4, step(OFFICE_RESIGN, "Board", NOBODY));
+	assert_gets(4, step(OFFICE_APPOINT, "Board", 7), ERR_UNAUTHORISED);
+	assert_gets(3, step(OFFICE_APPOINT, "council", 7), ERR_UNAUTHORISED);
+	assert_gets(5, step(OFFICE_APPOINT, "Board", 6),
+		    ERR_ACTION_NOT_ALLOWED);
+	assert_gets(5, step(OFFICE_APPOINT, "Board", 99), ERR_UNKNOWN_ACCOUNT);
+	assert_does(5, step(OFFICE_APPOINT, "Board", 7));
+	assert_does(6, step(OFFICE_APPOINT, "Board", 8));
+	assert_string_equal(holders(), "-65");
+	assert_does(6, step(OFFICE_APPOINT, "Board", 7));
+	assert_string_equal(holders(), "765");
+	seat(1, "87");
+	assert_string_equal(holders(), "865");
+	assert_int_equal(board()->seats[0].ends_ms, ends_ms);
+}
+
+static void ballots_commit_to_the_endorsed_list(void **state)
+{
+	struct office_rules rules = BOARD;
+
+	(void)state;
+	rules.endorsers = 2;
+	pass(define(rules));
+	assert_does(0, call("Board", 3, "45"));
+	assert_does(5, stand("Board"));
+	assert_gets(5, stand("Board"), ERR_WRONG_STATE);
+	assert_does(6, stand("Board"));
+	assert_gets(6, step(OFFICE_ENDORSE, "Board", 6), ERR_UNAUTHORISED);
+	assert_gets(1, step(OFFICE_ENDORSE, "Board", 7), ERR_UNAUTHORISED);
+	assert_gets(VALIDATOR, step(OFFICE_ENDORSE, "Board", 6),
+		    ERR_NOT_ELIGIBLE);
+	assert_does(1, step(OFFICE_ENDORSE, "Board", 6));
+	assert_gets(1, step(OFFICE_ENDORSE, "Board", 6), ERR_WRONG_STATE);
+	assert_does(1, step(OFFICE_ENDORSE, "Board", 5));
+	assert_does(2, step(OFFICE_ENDORSE, "Board", 6));
+	assert_gets(3, step(OFFICE_ENDORSE, "Board", 6), ERR_WRONG_STATE);
+
+	struct ballot b = definition_ballot(latest(), 0, 1).vote.ballots[0];
+
+	b.id = proposal_of(latest())->id;
+	await_voting(latest());
+	assert_gets(7, stand("Board"), ERR_WRONG_STATE);
+	assert_gets(0, vote(&b), ERR_OTHER_PROPOSAL);
+	b.has_id = true;
+	assert_gets(0, vote(&b), ERR_OTHER_PROPOSAL);
+	b.id = proposal_of(latest())->id;
+	assert_does(0, vote(&b));
+	see_out(latest());
+	assert_string_equal(holders(), "6--");
+}
+
+static void a_proposer_cannot_block_the_office(void **state)
+{
+	const struct payload cancel = {PAYLOAD_CANCEL, .cancel.proposal = 2};
+	const struct payload publish = {PAYLOAD_PUBLISH, .publish.proposal = 1};
+	struct payload p = call("Board", 3, "");
+
+	(void)state;
+	p.submit.starts_ms = club->time_ms + MS_HOUR;
+	assert_gets(0, p, ERR_BAD_DATES);
+	p.submit.starts_ms = club->time_ms + 61 * MS_DAY;
+	assert_gets(0, p, ERR_BAD_DATES);
+	p.submit.starts_ms = 0;
+	p.submit.ends_ms = club->time_ms + 61 * MS_DAY;
+	assert_gets(0, p, ERR_BAD_DATES);
+	p.submit.ends_ms = club->time_ms + MS_HOUR;
+	assert_gets(0, p, ERR_BAD_DATES);
+	p.submit.ends_ms = 0;
+	p.submit.type = TYPE_TREASURY;
+	assert_gets(0, p, ERR_ACTION_NOT_ALLOWED);
+	p.submit.type = TYPE_STANDARD;
+	p.submit.draft = true;
+	assert_does(0, p);
+	nominate("Board", 3, "04");
+	assert_gets(1, call("Board", 3, ""), ERR_ELECTION_PENDING);
+	assert_gets(0, publish, ERR_ELECTION_PENDING);
+	assert_gets(0, cancel, ERR_UNAUTHORISED);
+	assert_int_equal(see_out(2), STATE_REJECTED);
+	assert_int_equal(see_out(nominate("Board", 3, "")), STATE_CANCELLED);
+	nominate("Board", 3, "0");
+	assert_does(0,
+		    ((struct payload){PAYLOAD_CANCEL, .cancel.proposal = 4}));
+	assert_gets(0, call("Jury", 1, ""), ERR_UNKNOWN_OFFICE);
+	assert_gets(0, stand("Jury"), ERR_UNKNOWN_OFFICE);
+}
+
+static void long_statements_leave_room_for_every_candidate(void **state)
+{
+	static uint8_t statement[OFFICE_STATEMENT_BYTES];
+
+	(void)state;
+	memset(statement, 's', sizeof(statement));
+	club_plan(PROTOCOL_OFFICES);
+	for (uint32_t who = MEMBERS; who <= COUNT_OPTIONS_MAX; who++) {
+		const struct public_key key = account_key(who);
+
+		assert_int_equal(genesis_add_account(&club->genesis, &key, 1, 0,
+						     "", NULL),
+				 ERR_OK);
+	}
+	genesis_preset_members(&club->genesis);
+	world_start(club);
+	assert_does(0, call("council", 1, ""));
+	club_begin(1);
+
+	struct payload p = stand("council");
+
+	p.office.statement = (struct bytes){statement, sizeof(statement)};
+	for (uint32_t who = 0; who < COUNT_OPTIONS_MAX; who++)
+		if (club_apply(who, p) == ERR_TOO_LARGE)
+			assert_int_equal(club_apply(who, stand("council")),
+					 ERR_OK);
+	club_end();
+	assert_int_equal(proposal_of(1)->election.options, COUNT_OPTIONS_MAX);
+	assert_gets(COUNT_OPTIONS_MAX, stand("council"), ERR_TOO_LARGE);
+}
+
+static enum proposal_state five_to_four(uint32_t number)
+{
+	await_voting(number);
+	for (uint32_t who = 0; who < MEMBERS; who++)
+		assert_does(
+			who,
+			who < 5 ? definition_ballot(
+					  number, 0,
+					  proposal_of(number)->election.options)
+				: ballot(number, CHOICE_AGAINST));
+	return see_out(number);
+}
+
+static void only_a_routine_election_passes_by_simple_majority(void **state)
+{
+	(void)state;
+	assert_int_equal(five_to_four(nominate("council", 2, "45")),
+			 STATE_REJECTED);
+	assert_gets(0, call("council", 2, ""), ERR_ACTION_NOT_ALLOWED);
+	assert_int_equal(five_to_four(nominate("council", 1, "4")),
+			 STATE_EXECUTED);
+	assert_true(is_key_of(council()->members, 4));
+	assert_int_equal(five_to_four(nominate("registrars", 3, "67")),
+			 STATE_EXECUTED);
+	assert_int_equal(five_to_four(nominate("registrars", 3, "678")),
+			 STATE_EXECUTED);
+}
+
+static void an_election_does_not_overwrite_a_later_decision(void **state)
+{
+	struct office_rules rules = {.name = "registrars",
+				     .seats = 3,
+				     .method = BOARD.method,
+				     .groups = 1,
+				     .term_ms = YEAR_MS,
+				     .nomination_ms = MS_DAY};
+
+	(void)state;
+	pass(define(rules));
+
+	const uint32_t number = nominate("registrars", 3, "456");
+
+	pass(elect(7, 1, 1));
+	assert_int_equal(governance_office(gov(), 1)->ends_ms,
+			 club->time_ms + YEAR_MS);
+	assert_int_equal(hold(number), STATE_EXECUTION_FAILED);
+	assert_int_equal(proposal_of(number)->failure, ERR_OFFICE_CHANGED);
+	assert_true(governance_is_registrar(gov(), 7));
+}
+
+static enum err veto_successors(void)
+{
+	assert_does(0, call("council", 1, "4"));
+
+	const enum err err =
+		club_send(3, (struct payload){PAYLOAD_VETO,
+					      .veto = {latest(), words("No")}});
+
+	see_out(latest());
+	return err;
+}
+
+static void a_parameter_decides_the_veto_of_successors(void **state)
+{
+	const bool heads = governance_counts_heads(gov());
+
+	(void)state;
+	assert_int_equal(veto_successors(), heads ? ERR_UNAUTHORISED : ERR_OK);
+	assert_gets(0,
+		    set_parameter(TYPE_PARAMETER, "council.veto_successors", 1),
+		    ERR_ACTION_NOT_ALLOWED);
+	pass(set_parameter(TYPE_CONSTITUTIONAL, "council.veto_successors",
+			   heads ? 1 : 2));
+	club_wait(MS_DAY);
+	assert_int_equal(veto_successors(), heads ? ERR_OK : ERR_UNAUTHORISED);
+}
+
+static void leaving_ends_roles_but_lowers_no_threshold(void **state)
+{
+	const uint32_t number = nominate("Board", 3, "3456");
+	const struct payload consent = {
+		PAYLOAD_CONSENT,
+		.consent = {number, proposal_of(number)->id, true}};
+
+	(void)state;
+	assert_does(4, resign());
+	assert_gets(4, consent, ERR_NOT_MEMBER);
+	assert_does(8, resign());
+	assert_gets(8, stand("Board"), ERR_NOT_MEMBER);
+	hold(number);
+	assert_string_equal(holders(), "365");
+	assert_does(3, resign());
+	assert_string_equal(holders(), "-65");
+	assert_true(office_key_is_vacancy(council()->members));
+	for (uint32_t who = 0; who < 3; who++) {
+		assert_does(who, step(OFFICE_RESIGN, "registrars", NOBODY));
+		assert_gets(who, invite(20, 1), ERR_UNAUTHORISED);
+		assert_int_equal(governance_registrars(gov())->threshold, 2);
+	}
+	assert_does(5, replace(5, 25));
+	nominate("registrars", 3, "67");
+	assert_true(governance_office(gov(), 1)->is_routine);
+}
+
+static void an_exclusion_ends_a_seat_once_it_is_final(void **state)
+{
+	(void)state;
+	seat(3, "456");
+	overturn(4, carry_through(exclude(4)));
+
+	const uint32_t appealed = carry_through(exclude(5));
+	const uint64_t end_ms =
+		act_of(carry_through(exclude(6)))->appeal_until_ms;
+
+	assert_int_equal(governance_next_deadline_ms(gov()),
+			 act_of(appealed)->appeal_until_ms);
+	club_wait(end_ms - 10 * MS_SECOND - club->time_ms);
+
+	const uint32_t number = open_vote(5, appeal(appealed));
+
+	club_wait(end_ms - 1 - club->time_ms);
+	assert_string_equal(holders(), "465");
+	club_wait(1);
+	assert_string_equal(holders(), "4-5");
+	decide(number, CHOICE_AGAINST);
+	assert_string_equal(holders(), "4--");
+}
+
+static void registrars_cannot_resign_for_a_rival(void **state)
+{
+	(void)state;
+	seat(3, "456");
+
+	const uint32_t act = carry_through(replace(4, 24));
+
+	assert_gets(24, step(OFFICE_RESIGN, "Board", NOBODY), ERR_UNAUTHORISED);
+	assert_does(24, resign());
+	overturn(4, act);
+	club_wait(YEAR_MS);
+	assert_string_equal(holders(), "465");
+}
+
+static void an_office_can_shrink_and_be_abolished(void **state)
+{
+	struct office_rules rules = BOARD;
+
+	(void)state;
+	seat(3, "45");
+	rules.seats = 2;
+	rules.groups = 1;
+	rules.term_ms = 0;
+	pass(define(rules));
+	assert_string_equal(holders(), "45");
+	seat(2, "67");
+	assert_int_equal(board()->seats[0].ends_ms, 0);
+	pass(define((struct office_rules){.name = "Board"}));
+	assert_gets(0, define((struct office_rules){.name = "Board"}),
+		    ERR_UNKNOWN_OFFICE);
+	pass(define(BOARD));
+	assert_string_equal(holders(), "---");
+	office_name_set(rules.name, words("BOARD"));
+	assert_gets(0, define(rules), ERR_ACTION_NOT_ALLOWED);
+	for (uint32_t slot = OFFICES_BUILT_IN + 1; slot < OFFICES_MAX; slot++) {
+		(void)snprintf(rules.name, sizeof(rules.name), "Jury %u", slot);
+		pass(define(rules));
+	}
+	office_name_set(rules.name, words("Too many"));
+	assert_gets(0, define(rules), ERR_TOO_LARGE);
+}
+
+static void the_rules_begin_with_the_upgrade(void **state)
+{
+	(void)state;
+	assert_gets(0, define(BOARD), ERR_MALFORMED);
+	assert_gets(0, call("council", 1, ""), ERR_MALFORMED);
+	assert_does(3, resign());
+	assert_does(0, call("council", 1, "5"));
+	assert_int_equal(veto_successors(), ERR_OK);
+	club_schedule_upgrade();
+	assert_true(is_key_of(council()->members, 3));
+	club_upgrade();
+	assert_true(office_key_is_vacancy(council()->members));
+	pass(define(BOARD));
+}
+
+static void invalid_rules_are_refused(void **state)
+{
+	const struct office_rules cases[] = {
+		{"", false, 1, 2, 1, 0, 0, MS_DAY},
+		{"Council", false, 1, 2, 1, 0, 0, MS_DAY},
+		{"council", true, 1, 2, 1, 0, 0, MS_DAY},
+		{"Jury", false, 0, 2, 0, 0, 0, 0},
+		{"Jury", false, 33, 2, 1, 0, 0, MS_DAY},
+		{"Jury", false, 2, COUNT_IRV + 1, 1, 0, 0, MS_DAY},
+		{"Jury", false, 1, 2, 2, 0, MS_DAY, MS_DAY},
+		{"Jury", false, 2, 2, 2, 0, 0, MS_DAY},
+		{"Jury", false, 1, 2, 1, 21, 0, MS_DAY},
+		{"Jury", false, 1, 2, 1, 0, UINT64_MAX, MS_DAY},
+		{"Jury", false, 1, 2, 1, 0, 0, 0},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++)
+		assert_int_equal(office_rules_check(&cases[i], NULL),
+				 ERR_MALFORMED);
+}
+
+static void a_malformed_step_is_refused(void **state)
+{
+	const struct payload_office cases[] = {
+		{.step = 5, .name = "Board"},
+		{.step = OFFICE_STAND, .name = "Board"},
+		{.step = OFFICE_APPOINT, .name = "Board"},
+		{.step = OFFICE_RESIGN,
+		 .name = "Board",
+		 .statement = words("Bye")},
+		{.step = OFFICE_STAND,
+		 .name = "Board",
+		 .proposal = 1,
+		 .statement = words("\033")},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++)
+		assert_int_equal(office_check_form(&cases[i], NULL),
+				 ERR_MALFORMED);
+}
+
+static void a_corrupt_record_is_refused(void **state)
+{
+	uint8_t bytes[256];
+	struct office back;
+	struct writer w;
+
+	(void)state;
+	writer_init(&w, bytes, sizeof(bytes));
+	office_record_write(&w, board());
+	for (size_t size = 0; size <= w.size; size++)
+		assert_int_equal(
+			office_record_read(&back, OFFICES_BUILT_IN,
+					   (struct bytes){bytes, size}),
+			size == w.size);
+	assert_false(
+		office_record_read(&back, 0, (struct bytes){bytes, w.size}));
+	bytes[w.size - 1] = 1; /* an endorsement, although none is needed */
+	assert_false(office_record_read(&back, OFFICES_BUILT_IN,
+					(struct bytes){bytes, w.size}));
+}
+
+#define WITH_BOARD(test) CLUB_TEST(10, test, with_board)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		WITH_BOARD(terms_are_staggered_and_keep_their_rhythm),
+		WITH_BOARD(a_majority_of_the_holders_fills_a_vacancy),
+		WITH_BOARD(ballots_commit_to_the_endorsed_list),
+		WITH_BOARD(a_proposer_cannot_block_the_office),
+		CLUB_TEST(10, long_statements_leave_room_for_every_candidate,
+			  NULL),
+		HEADS_IN(10, only_a_routine_election_passes_by_simple_majority),
+		HEADS_IN(10, an_election_does_not_overwrite_a_later_decision),
+		HEADS_IN(10, a_parameter_decides_the_veto_of_successors),
+		TOKENS_IN(10, a_parameter_decides_the_veto_of_successors),
+		WITH_BOARD(leaving_ends_roles_but_lowers_no_threshold),
+		WITH_BOARD(an_exclusion_ends_a_seat_once_it_is_final),
+		WITH_BOARD(registrars_cannot_resign_for_a_rival),
+		WITH_BOARD(an_office_can_shrink_and_be_abolished),
+		HEADS_IN(9, the_rules_begin_with_the_upgrade),
+		cmocka_unit_test(invalid_rules_are_refused),
+		cmocka_unit_test(a_malformed_step_is_refused),
+		WITH_BOARD(a_corrupt_record_is_refused),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
