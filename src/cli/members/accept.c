@@ -2,6 +2,7 @@
  * the member's own key. */
 #include "cli/members/register.h"
 
+#include "admin/proven/placeholder.h"
 #include "cli/core/input.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
@@ -69,6 +70,9 @@ static void show_joined(struct cli *cli, const json_t *o)
 
 		show_open_votes(agenda, true);
 		show_open_votes(agenda, false);
+		if (placeholder_count(agenda) > 0)
+			printf("votes that need a newer client: %zu\n",
+			       placeholder_count(agenda));
 		json_decref(agenda);
 	}
 	cli_show_sent(cli, o);

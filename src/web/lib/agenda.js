@@ -1,6 +1,7 @@
 // The member's status in votes, for the key in use. The node reports it for the
 // account's current key, but in a vote on the register a replaced key may cast
 // the ballot instead: SPEC members 5.4.
+import { isPlaceholder } from "../protocol/newer.js";
 import { votingKey } from "./register.js";
 import { ask, askRows, hasElectorates, session } from "./session.js";
 
@@ -15,6 +16,7 @@ export const voter = () =>
 /** Returns nothing for a replaced key that has no part in the vote.
  * @param {Standing} vote @returns {Promise<Standing | undefined>} */
 async function forKeyInUse(vote) {
+	if (isPlaceholder(vote)) return vote;
 	const { entry, replaced } = session;
 	const { obstacle, ballot, proposal, state } = vote;
 	if (obstacle?.why !== "new_key" || !hasElectorates())

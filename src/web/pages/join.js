@@ -25,9 +25,11 @@ import { form, submit } from "../parts/form.js";
 import { insecure } from "../parts/gate.js";
 import { saveKeyCard } from "../parts/keyfile.js";
 import { nameField } from "../parts/name.js";
+import { newerRow } from "../parts/newer.js";
 import { passkeyChoice } from "../parts/passkey.js";
 import { shareBox } from "../parts/share.js";
 import { keyFromSeed } from "../protocol/keys.js";
+import { isPlaceholder } from "../protocol/newer.js";
 
 /** @import { Route } from "../lib/route.js" */
 /** @import { Key } from "../protocol/keys.js" */
@@ -94,14 +96,14 @@ const elsewhere = (seed, name) =>
  * power in those in which it can vote once it is accepted: SPEC members 7.4.
  * @param {string} invitation */
 async function openVotes(invitation) {
-	const votes = (await agendaOf(invitation)).filter(
-		({ state }) => state === "voting",
-	);
+	const agenda = await agendaOf(invitation);
+	const votes = agenda.filter(({ state }) => state === "voting");
 	const count = votes.filter(({ own }) => BigInt(own?.weight ?? 0) > 0n).length;
 	const missed = votes.length - count;
 	return [
 		count > 0 && notice("info", t("join.canVote", { count })),
 		missed > 0 && notice("warn", t("join.cannotVote", { count: missed })),
+		...agenda.filter(isPlaceholder).map(newerRow),
 	];
 }
 
