@@ -55,18 +55,44 @@ bool election_read(struct election_definition *out, struct bytes layout)
 	return reader_done(&r) && out->min_support_bp > 0;
 }
 
+static uint32_t rules_since(const struct election_definition *d)
+{
+	if (d->office == OFFICE_NAMED || d->option_count == 0)
+		return PROTOCOL_OFFICES;
+	if (d->min_support_bp > 0)
+		return PROTOCOL_WINNER_SUPPORT;
+	return d->seats > d->option_count ? PROTOCOL_SPARE_SEATS
+					  : PROTOCOL_ELECTIONS;
+}
+
+/* A nested election is invalid in every version, and must not recurse. */
+static uint32_t option_since(const struct election_option *option)
+{
+	struct action room[LIMIT_ACTIONS];
+	const struct action_list actions =
+		election_option_actions(option, room);
+
+	return election_option_has(option, ACTION_ELECTION)
+		       ? PROTOCOL_ELECTIONS
+		       : actions_since(&actions);
+}
+
 uint32_t election_since(struct bytes layout)
 {
 	struct election_definition d;
 
 	if (!election_read(&d, layout))
 		return PROTOCOL_ELECTIONS;
-	if (d.office == OFFICE_NAMED || d.option_count == 0)
-		return PROTOCOL_OFFICES;
-	if (d.min_support_bp > 0)
-		return PROTOCOL_WINNER_SUPPORT;
-	return d.seats > d.option_count ? PROTOCOL_SPARE_SEATS
-					: PROTOCOL_ELECTIONS;
+
+	uint32_t since = rules_since(&d);
+
+	for (uint32_t i = 0; i < d.option_count; i++) {
+		const uint32_t needed = option_since(&d.options[i]);
+
+		if (needed > since)
+			since = needed;
+	}
+	return since;
 }
 
 bool election_of_actions(struct election_definition *out,
