@@ -130,6 +130,16 @@ void member_set_standing(struct governance *g, uint32_t account,
 	roles_review(g, account);
 }
 
+bool member_is_new(const struct governance *g, uint32_t account)
+{
+	const uint64_t joined_ms = governance_profile(g, account)->joined_ms;
+	const uint64_t probation_ms = governance_param_global(
+		&g->params, PARAM_REGISTER_PROBATION_MS);
+
+	return joined_ms > 0 &&
+	       g->advance.time_ms < later(joined_ms, probation_ms);
+}
+
 bool member_is_invitation(const struct governance *g, uint32_t account)
 {
 	uint8_t standing = g->accounts.list[account].standing;

@@ -68,6 +68,8 @@ enum err member_check_standing(const struct governance *g, uint32_t account,
  * members.equal forbids it. */
 enum err member_check_signer(const struct governance *g, uint32_t account,
 			     const struct payload *p, struct err_text *text);
+/* Whether it joined less than register.probation_ms ago. */
+bool member_is_new(const struct governance *g, uint32_t account);
 
 /* ---- roles.c ---- */
 

@@ -8,6 +8,16 @@
 /* The values of council.veto_successors. */
 enum { VETO_BY_NETWORK, VETO_ALLOWED, VETO_BARRED };
 
+/* With fewer marks than seats, a majority may be unable to give enough
+ * candidates the support that they need. */
+static bool limits_marks(const struct election_definition *d)
+{
+	const uint32_t choices = d->method == COUNT_SINGLE ? 1 : d->max_choices;
+
+	return (choices > 0 && choices < d->seats) ||
+	       (d->points > 0 && d->points < d->seats);
+}
+
 static bool is_routine(const struct governance *g, const struct office *o,
 		       const struct election_definition *d)
 {
@@ -15,7 +25,8 @@ static bool is_routine(const struct governance *g, const struct office *o,
 
 	if (d->office == OFFICE_NAMED)
 		return true;
-	if (d->seats != office_seat_count(o, s) || d->min_support_bp > 0)
+	if (d->seats != office_seat_count(o, s) || d->min_support_bp > 0 ||
+	    (o->rules.seats == 0 && limits_marks(d)))
 		return false;
 	if (d->office == OFFICE_REGISTRARS)
 		return d->threshold == s->registrars.threshold;
@@ -24,6 +35,16 @@ static bool is_routine(const struct governance *g, const struct office *o,
 }
 
 /* A series of elections that cannot pass must leave time for a routine one. */
+static uint64_t reserved_until_ms(const struct governance *g,
+				  const struct office *o)
+{
+	const struct proposal *last = governance_proposal(g, o->election);
+
+	if (!last || o->is_routine || !proposal_was_opened(last))
+		return o->reserved_ms;
+	return later(last->ended_ms, last->rules.voting_ms);
+}
+
 static enum err check_turn(const struct governance *g, const struct office *o,
 			   const struct election_definition *d, uint64_t now_ms,
 			   struct err_text *text)
@@ -38,16 +59,15 @@ static enum err check_turn(const struct governance *g, const struct office *o,
 			       "proposal %u elects the office \"%s\"",
 			       last->number, o->rules.name);
 
-	const uint64_t free_ms = later(last->ended_ms, last->rules.voting_ms);
+	const uint64_t free_ms = reserved_until_ms(g, o);
 
-	if (o->is_routine || is_routine(g, o, d) ||
-	    !proposal_was_opened(last) ||
-	    office_keys(o, &g->settings).count == 0 || now_ms >= free_ms)
+	if (is_routine(g, o, d) || office_keys(o, &g->settings).count == 0 ||
+	    now_ms >= free_ms)
 		return ERR_OK;
 	return err_set(text, ERR_ACTION_NOT_ALLOWED,
-		       "election %u failed to change the office; keep the "
-		       "current seats and thresholds, or wait %s",
-		       last->number, span_text(wait, free_ms - now_ms));
+		       "an election with other rules has just failed; use "
+		       "`office elect`, or wait %s",
+		       span_text(wait, free_ms - now_ms));
 }
 
 static enum err check_rules(const struct office *o,
@@ -158,6 +178,7 @@ void office_call(struct governance *g, const struct entry *e)
 	if (!o)
 		return;
 	office_fini(o);
+	o->reserved_ms = reserved_until_ms(g, o);
 	o->election = e->p.number;
 	o->is_routine = is_routine(g, o, &d);
 	office_touch(g, o);

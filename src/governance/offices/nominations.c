@@ -95,6 +95,14 @@ static enum err check_stand(const struct governance *g, const struct office *o,
 		return err_set(
 			text, ERR_BELOW_MINIMUM_STAKE,
 			"a candidate needs the same stake as a proposer");
+	/* Registrars can create any number of new members. */
+	if (option == NO_OPTION && options > COUNT_OPTIONS_MAX / 2 &&
+	    member_is_new(g, sender))
+		return err_set(
+			text, ERR_TOO_LARGE,
+			"the remaining places in election %u are reserved "
+			"for members who are not on probation",
+			e->p.number);
 	if (!fits(e->actions_size + NOMINATION_BYTES + statement.size, options))
 		return err_set(text, ERR_TOO_LARGE,
 			       "election %u has no room for %s", e->p.number,

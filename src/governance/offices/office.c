@@ -147,6 +147,8 @@ void office_record_write(struct writer *w, const struct office *o)
 	write_u64(w, o->vacated_ms);
 	write_u32(w, o->election);
 	write_u8(w, o->is_routine);
+	if (office_kind_of(o->rules.name) != OFFICE_NAMED)
+		write_u64(w, o->reserved_ms);
 	for (uint32_t i = 0; i < stored_seats(o); i++) {
 		write_u32(w, o->seats[i].holder);
 		write_u32(w, o->seats[i].choice);
@@ -185,6 +187,8 @@ bool office_record_read(struct office *out, uint32_t slot, struct bytes value)
 	out->vacated_ms = read_u64(&r);
 	out->election = read_u32(&r);
 	out->is_routine = read_flag(&r);
+	if (slot < OFFICES_BUILT_IN)
+		out->reserved_ms = read_u64(&r);
 	for (uint32_t i = 0; i < stored_seats(out); i++) {
 		out->seats[i].holder = read_u32(&r);
 		out->seats[i].choice = read_u32(&r);

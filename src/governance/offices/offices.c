@@ -66,6 +66,7 @@ void office_supersede(struct governance *g, struct office *o)
 	o->changed_ms = g->advance.time_ms;
 	o->election = 0;
 	o->is_routine = false;
+	o->reserved_ms = 0;
 	office_touch(g, o);
 }
 

@@ -35,12 +35,7 @@ static enum err check_ordinary(const struct governance *g,
 static uint32_t places_in_queue(const struct governance *g, uint32_t account,
 				bool guaranteed)
 {
-	uint64_t joined_ms = governance_profile(g, account)->joined_ms;
-	uint64_t probation_ms = governance_param_global(
-		&g->params, PARAM_REGISTER_PROBATION_MS);
-
-	if (joined_ms > 0 &&
-	    g->advance.time_ms < later(joined_ms, probation_ms))
+	if (member_is_new(g, account))
 		return 0;
 	return guaranteed ? GUARANTEED_PLACES : 1;
 }

@@ -290,6 +290,38 @@ static void long_statements_leave_room_for_every_candidate(void **state)
 	assert_gets(COUNT_OPTIONS_MAX, stand("council"), ERR_TOO_LARGE);
 }
 
+static void new_members_cannot_fill_the_list(void **state)
+{
+	const uint32_t half = COUNT_OPTIONS_MAX / 2;
+
+	(void)state;
+	enact(invite(2000, half + 1));
+	assert_does(0, call("registrars", 3, ""));
+	club_begin(1);
+	for (uint32_t i = 0; i <= half; i++) {
+		assert_int_equal(club_apply(2000 + i, accept_as(3000 + i, "")),
+				 ERR_OK);
+		assert_int_equal(club_apply(3000 + i, stand("registrars")),
+				 i < half ? ERR_OK : ERR_TOO_LARGE);
+	}
+	club_end();
+	assert_does(4, stand("registrars"));
+}
+
+/* Version 9 cannot decode the transaction, so it must not use a nonce. */
+static void an_option_with_an_office_action_needs_version_10(void **state)
+{
+	(void)state;
+	definition_begin(COUNT_SINGLE, 2);
+	definition_attach(1, (struct action){ACTION_OFFICE, .office = BOARD},
+			  1);
+
+	const struct payload p =
+		propose(TYPE_CONSTITUTIONAL, definition_action());
+
+	assert_int_equal(payload_since(&p), PROTOCOL_OFFICES);
+}
+
 static enum proposal_state five_to_four(uint32_t number)
 {
 	await_voting(number);
@@ -308,6 +340,10 @@ static void only_a_routine_election_passes_by_simple_majority(void **state)
 	(void)state;
 	assert_int_equal(five_to_four(nominate("council", 2, "45")),
 			 STATE_REJECTED);
+	assert_gets(0, call("council", 2, ""), ERR_ACTION_NOT_ALLOWED);
+	assert_does(0, call("council", 1, ""));
+	assert_does(0,
+		    ((struct payload){PAYLOAD_CANCEL, .cancel.proposal = 2}));
 	assert_gets(0, call("council", 2, ""), ERR_ACTION_NOT_ALLOWED);
 	assert_int_equal(five_to_four(nominate("council", 1, "4")),
 			 STATE_EXECUTED);
@@ -559,6 +595,9 @@ int main(void)
 		WITH_BOARD(registrars_cannot_resign_for_a_rival),
 		WITH_BOARD(an_office_can_shrink_and_be_abolished),
 		HEADS_IN(9, the_rules_begin_with_the_upgrade),
+		HEADS_IN(10, new_members_cannot_fill_the_list),
+		cmocka_unit_test(
+			an_option_with_an_office_action_needs_version_10),
 		cmocka_unit_test(invalid_rules_are_refused),
 		cmocka_unit_test(a_malformed_step_is_refused),
 		WITH_BOARD(a_corrupt_record_is_refused),
