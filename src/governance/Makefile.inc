@@ -319,6 +319,11 @@ test_election_definition_LDADD = $(test_admin_LDADD)
 test_election_effects_SOURCES = tests/unit/governance/elections/test_election_effects.c \
 	$(DEFINITION_FIXTURE) $(MEMBERS_FIXTURE)
 test_election_effects_LDADD = $(test_ledger_LDADD)
+check_PROGRAMS += test_least_support
+TESTS += test_least_support
+test_least_support_SOURCES = tests/unit/governance/test_least_support.c \
+	$(DEFINITION_FIXTURE) $(MEMBERS_FIXTURE)
+test_least_support_LDADD = $(test_ledger_LDADD)
 check_PROGRAMS += test_offices
 TESTS += test_offices
 test_offices_SOURCES = tests/unit/governance/offices/test_offices.c \

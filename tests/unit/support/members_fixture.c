@@ -380,9 +380,13 @@ uint32_t open_vote(uint32_t who, struct payload proposal)
 
 enum proposal_state see_out(uint32_t number)
 {
-	while (proposal_of(number)->ended_ms == 0)
-		club_wait(proposal_deadline_ms(proposal_of(number)) -
-			  club->time_ms);
+	while (proposal_of(number)->ended_ms == 0) {
+		const struct proposal *p = proposal_of(number);
+
+		club_wait(p->state == STATE_COUNTING
+				  ? 1
+				  : proposal_deadline_ms(p) - club->time_ms);
+	}
 	return proposal_of(number)->state;
 }
 

@@ -1,4 +1,4 @@
-/* A seeded test of SPEC elections 4.5. A minority defines the election, chooses
+/* A seeded test of SPEC elections 4. A minority defines the election, chooses
  * the withdrawals and marks its ballots freely. The majority supports none of
  * the minority's options. */
 #include "governance/elections/count_job.h"
