@@ -365,10 +365,9 @@ static bool budgets(void)
 	return contest_options(d);
 }
 
-static bool seats(void)
+static bool contest_office(const struct election_definition *d)
 {
-	const enum election_office office = 1 + roll(OFFICE_NAMED);
-	const struct election_definition *d = office_election(office, roll(2));
+	const enum election_office office = d->office;
 	const uint32_t acting =
 		d->threshold_delayed ? d->threshold_delayed : d->threshold;
 	const uint32_t others = 1 + roll(3);
@@ -395,6 +394,25 @@ static bool seats(void)
 	if (acting > 1 && seats_held(office) >= acting)
 		require(3 * game.minority >= voters());
 	return true;
+}
+
+static bool seats(void)
+{
+	return contest_office(office_election(1 + roll(OFFICE_NAMED), roll(2)));
+}
+
+/* Many seats and a low threshold give the best chance to control an office. */
+static bool spare_seats(void)
+{
+	struct election_definition *d =
+		office_election(1 + roll(OFFICE_REGISTRARS), false);
+
+	if (d->method != COUNT_IRV) {
+		d->seats = PEOPLE;
+		d->threshold = 2;
+		d->threshold_delayed = d->office == OFFICE_COUNCIL ? 2 : 0;
+	}
+	return contest_office(d);
 }
 
 /* The minority always calls first, and then opposes its own election. */
@@ -630,10 +648,10 @@ static void play_seeds(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		PATH(proposals),    PATH(options),     PATH(budgets),
-		PATH(seats),	    PATH(obstruction), PATH(appointments),
-		PATH(council_acts), PATH(vetoes),      PATH(register_acts),
-		PATH(appeals),	    PATH(recoveries),
+		PATH(proposals),     PATH(options),	 PATH(budgets),
+		PATH(seats),	     PATH(spare_seats),	 PATH(obstruction),
+		PATH(appointments),  PATH(council_acts), PATH(vetoes),
+		PATH(register_acts), PATH(appeals),	 PATH(recoveries),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
