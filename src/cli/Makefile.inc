@@ -19,6 +19,8 @@ libcli_a_SOURCES = \
 	src/cli/chain/execution.c \
 	src/cli/chain/stake.c \
 	src/cli/chain/wallet.c \
+	src/cli/core/advice.c \
+	src/cli/core/advice.h \
 	src/cli/core/args.c \
 	src/cli/core/cli.h \
 	src/cli/core/commands.c src/cli/core/commands.h \
@@ -83,6 +85,7 @@ libcli_a_SOURCES = \
 	src/cli/evm/tx_journal.c src/cli/evm/tx_journal.h \
 	src/cli/governance/alerts.c \
 	src/cli/governance/council.c \
+	src/cli/offices/candidates.c \
 	src/cli/offices/elect.c \
 	src/cli/offices/offices.h \
 	src/cli/offices/show.c \

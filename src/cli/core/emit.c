@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/text.h"
+#include "cli/core/advice.h"
 #include "cli/core/columns.h"
 #include "cli/core/csv.h"
 #include "cli/core/names.h"
@@ -344,13 +345,14 @@ static void tell_people(const struct cli *cli, const struct admin_error *error)
 {
 	const char *sentence = error_info(error->code)->sentence;
 	const char *message = error->message, *hint = error->hint;
+	const char *advice = advice_for(cli, error);
 	size_t size = strlen(sentence);
 
-	if (is_of_programs(cli, error->code) &&
+	if ((advice || is_of_programs(cli, error->code)) &&
 	    strncmp(message, sentence, size) == 0 &&
 	    strncmp(message + size, ": ", 2) == 0) {
 		message += size + 2;
-		hint = error_info(ERR_USAGE)->hint;
+		hint = advice ? advice : error_info(ERR_USAGE)->hint;
 	}
 	cli_note(cli, "%s", message);
 	if (error->retry_after_ms)

@@ -130,8 +130,13 @@ void caveat_warn_of_rules(struct cli *cli, const struct election_definition *d)
 	if (d->threshold > d->option_count)
 		cli_note(cli,
 			 "warning: an act needs %u winners, so a list of %s "
-			 "cannot take office; lower --threshold",
-			 d->threshold, show_some(d->option_count, "candidate"));
+			 "cannot take office; %s",
+			 d->threshold, show_some(d->option_count, "candidate"),
+			 !cli_signs_offline(cli) &&
+					 rules_protocol(cli) >= PROTOCOL_OFFICES
+				 ? "more members must run `office stand` "
+				   "before voting opens"
+				 : "add candidates or lower --threshold");
 	if (d->method != COUNT_STV || d->seats == 1 || cli_signs_offline(cli) ||
 	    !rules_param(cli, "members.equal", &is_equal) || !is_equal)
 		return;

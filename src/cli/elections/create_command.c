@@ -1,5 +1,4 @@
 /* The command `election create`: from a form to a signed definition. */
-#include "admin/schema/unknown_name.h"
 #include "base/numeral.h"
 #include "base/u128.h"
 #include "cli/core/network_rules.h"
@@ -113,8 +112,10 @@ static enum err read_rules(struct creation *c)
 	if (office) {
 		d->office = cli_named(office, election_office_name);
 		if (!d->office)
-			return unknown_name_error(&c->text, ERR_USAGE, "office",
-						  office, election_office_name);
+			return err_set(
+				&c->text, ERR_USAGE,
+				"--office must be council or registrars; for "
+				"another office, use `office elect`");
 		form_default(&c->form, "type", "constitutional");
 	}
 	return read_numbers(c);

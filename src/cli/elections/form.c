@@ -315,7 +315,8 @@ enum err form_read(struct form *form, struct cli *cli, struct err_text *text)
 	e = path ? read_file(form, path, text) : ERR_OK;
 	if (!e)
 		e = read_arguments(form, text);
-	if (!e && json_array_size(form->options) == 0)
+	if (!e && json_array_size(form->options) == 0 &&
+	    !cli_flag(cli, "office"))
 		e = err_set(text, ERR_USAGE,
 			    "the election has no options; give --option, "
 			    "--candidate or --file");

@@ -103,6 +103,46 @@ static int send_change(struct cli *cli, const struct payload *payload)
 	return CLI_EXIT_OK;
 }
 
+static bool has_proxy(struct cli *cli, const struct public_key *account,
+		      bool received)
+{
+	json_t *rows = rules_lookup_rows(cli, "delegation.list",
+					 json_pack("{sosb}", "account",
+						   json_key(account),
+						   "received", received),
+					 "delegations");
+	const json_t *row;
+	bool found = false;
+	size_t i;
+
+	json_array_foreach (rows, i, row)
+		found |= *json_get_text(row, "target") &&
+			 !json_get_flag(row, "expired");
+	json_decref(rows);
+	return found;
+}
+
+/* With one hop, a chain of two delegations leaves the first vote uncast. */
+static void warn_of_chain(struct cli *cli, const struct public_key *target)
+{
+	const char *signer = cli_option(cli, "as");
+	struct err_text text = {""};
+	struct public_key own;
+	uint64_t depth;
+
+	if (cli->format != FORMAT_TABLE || cli_signs_offline(cli) ||
+	    !rules_param(cli, "delegation.depth", &depth) || depth != 1)
+		return;
+	if (has_proxy(cli, target, false))
+		cli_note(cli, "warning: your delegate has also delegated; your "
+			      "proxy counts only if they vote themselves");
+	if (signer && !cli_find_key(&own, cli->keys, signer, &text) &&
+	    has_proxy(cli, &own, true))
+		cli_note(cli,
+			 "warning: the proxies that you hold are not passed "
+			 "on; they count only if you vote yourself");
+}
+
 static int cmd_DELEGATE_SET(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_DELEGATE};
@@ -118,6 +158,8 @@ static int cmd_DELEGATE_SET(struct cli *cli)
 		failed = id_recipient(cli, cli->words[0], &d->target);
 	if (!failed)
 		failed = take_expiry(cli, d, lasts_ms);
+	if (!failed && d->has_target)
+		warn_of_chain(cli, &d->target);
 	return failed ? failed : send_change(cli, &payload);
 }
 

@@ -710,7 +710,9 @@ static void show_proposal(struct cli *cli, const json_t *p)
 	show_execution(cli, p);
 	if (tallied) {
 		putchar('\n');
-		tally_show_votes(cli, json_object_get(p, "tally"), false);
+		if (!tally_show_unopened(p))
+			tally_show_votes(cli, json_object_get(p, "tally"),
+					 false);
 	}
 	summary_show_outcome(cli, p);
 }

@@ -552,10 +552,23 @@ void tally_show_contents(struct cli *cli, const json_t *o,
 		     actions);
 }
 
+bool tally_show_unopened(const json_t *o)
+{
+	const char *state = json_get_text(o, "state");
+
+	if (strcmp(json_get_text(o, "snapshot_height"), "0") != 0 ||
+	    (strcmp(state, "cancelled") != 0 && strcmp(state, "expired") != 0))
+		return false;
+	puts("turnout  none, because voting never opened");
+	return true;
+}
+
 void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
 {
 	bool voting = strcmp(json_get_text(tally, "state"), "voting") == 0;
 
+	if (tally_show_unopened(tally))
+		return;
 	show_choice(cli, tally, "for", "marked", COLOR_GREEN);
 	show_choice(cli, tally, "against", "none", COLOR_RED);
 	show_choice(cli, tally, "abstain", "blank", COLOR_DIM);

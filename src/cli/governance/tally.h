@@ -16,6 +16,9 @@ void tally_show_overdue(struct cli *cli, const json_t *o, int indent);
  * that field of election.get, or NULL. */
 void tally_show_contents(struct cli *cli, const json_t *o,
 			 const json_t *consents);
+/* If the proposal ended before voting opened, print that and return true. It
+ * has no voting-power snapshot, so its totals would be today's. */
+bool tally_show_unopened(const json_t *o);
 /* Print a tally.get result. `explain` adds the lines of --explain. */
 void tally_show_votes(struct cli *cli, const json_t *tally, bool explain);
 

@@ -49,8 +49,9 @@ static enum err define(struct election_definition *d, const json_t *office,
 		(uint32_t)json_get_number(office, "threshold_delayed");
 	if (d->threshold == 0 || d->threshold > d->seats)
 		return err_set(text, ERR_USAGE,
-			       "the office needs a new threshold; use "
-			       "`election create --office %s`",
+			       "this election must also set the office's size "
+			       "and threshold; use `election create --office "
+			       "%s --seats N --method NAME`",
 			       name);
 	return ERR_OK;
 }

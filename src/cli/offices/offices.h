@@ -7,6 +7,12 @@
 /* Fetch the row of office.list that the first argument names. Prints any error
  * and returns the exit code. */
 int office_fetch(struct cli *cli, json_t **out);
+/* The number of occupied seats in a row of office.list. */
+uint64_t office_count_holders(const json_t *office);
+/* Print the candidates of the office's pending election. */
+void office_show_candidates(struct cli *cli, const json_t *office);
+/* Print whether an account has a seat after a choice for a vacancy. */
+void office_show_appointment(struct cli *cli, const struct public_key *chosen);
 /* Warn of the seats and candidacies that the signer loses by leaving. */
 void offices_warn_of_leaving(struct cli *cli);
 

@@ -40,6 +40,33 @@ static bool lists(const json_t *rows, const struct public_key *key)
 	return false;
 }
 
+uint64_t office_count_holders(const json_t *office)
+{
+	const json_t *seats = json_object_get(office, "holders");
+	uint64_t count = 0;
+
+	for (size_t i = 0; i < json_array_size(seats); i++)
+		count += *json_get_text(json_array_get(seats, i), "account") !=
+			 0;
+	return count;
+}
+
+void office_show_appointment(struct cli *cli, const struct public_key *chosen)
+{
+	json_t *all = rules_lookup(cli, "office.list", NULL);
+	const json_t *office = NULL;
+	size_t i = 0;
+
+	json_array_foreach (json_object_get(all, "offices"), i, office)
+		if (office_names_match(json_get_text(office, "office"),
+				       cli->words[0]))
+			puts(lists(json_object_get(office, "holders"), chosen)
+				     ? "the member now has the seat"
+				     : "your choice is recorded; `office show` "
+				       "lists the choices and the seats");
+	json_decref(all);
+}
+
 static void warn_of_office(struct cli *cli, const json_t *office,
 			   const struct public_key *key)
 {
@@ -198,13 +225,13 @@ static void show_office(struct cli *cli, const json_t *o)
 		       show_count(json_get_number(o, "threshold")));
 	if (*json_get_text(o, "election_method"))
 		show_rules(o);
-	if (until_ms > 0)
+	if (office_count_holders(o) < json_get_number(o, "threshold"))
+		printf("warning    the holders cannot reach the threshold "
+		       "until the next election\n");
+	if (until_ms > 0) {
 		printf("nominations are open until %s\n", show_time(until_ms));
-	json_array_foreach (json_object_get(o, "endorsed"), i, row)
-		printf("  %s has %s\n",
-		       show_account(cli, json_get_text(row, "account")),
-		       show_some(json_get_number(row, "endorsers"),
-				 "endorser"));
+		office_show_candidates(cli, o);
+	}
 	json_array_foreach (json_object_get(o, "holders"), i, row)
 		if (*json_get_text(row, "appointee"))
 			printf("%s would appoint %s\n",

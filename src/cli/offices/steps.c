@@ -6,17 +6,6 @@
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
 
-static uint64_t count_holders(const json_t *office)
-{
-	const json_t *seats = json_object_get(office, "holders");
-	uint64_t count = 0;
-
-	for (size_t i = 0; i < json_array_size(seats); i++)
-		count += *json_get_text(json_array_get(seats, i), "account") !=
-			 0;
-	return count;
-}
-
 static void explain(struct cli *cli, const json_t *office,
 		    enum office_step step)
 {
@@ -30,9 +19,10 @@ static void explain(struct cli *cli, const json_t *office,
 						   "nominations_end_ms")));
 	if (step == OFFICE_APPOINT && json_get_flag(office, "appoints"))
 		cli_note(cli, "an appointment needs the same choice from %s",
-			 show_some(count_holders(office) / 2 + 1, "holder"));
+			 show_some(office_count_holders(office) / 2 + 1,
+				   "holder"));
 	if (step == OFFICE_RESIGN && threshold > 0 &&
-	    count_holders(office) <= threshold)
+	    office_count_holders(office) <= threshold)
 		cli_note(cli,
 			 "warning: the remaining holders cannot reach the "
 			 "threshold of %s until the next election",
@@ -67,6 +57,9 @@ static int send_step(struct cli *cli, enum office_step step,
 		explain(cli, office, step);
 		failed = cli_transact_show(cli, &payload);
 	}
+	if (!failed && step == OFFICE_APPOINT && cli->format == FORMAT_TABLE &&
+	    cli->finalized && !cli->dry_run)
+		office_show_appointment(cli, &payload.office.account);
 	json_decref(office);
 	return failed;
 }

@@ -67,6 +67,13 @@ enum err office_spec_read(struct office_rules *out, char *const *words,
 		return err_set(text, ERR_USAGE,
 			       "the name of an office has at most %u bytes",
 			       OFFICE_NAME_BYTES);
+	if (!removes && count > 2 && !strchr(words[1], '=') &&
+	    strcmp(words[1], "none") != 0)
+		return err_set(
+			text, ERR_USAGE,
+			"invalid office rule \"%.30s\"; write RULE=VALUE, and "
+			"put a name with spaces in double quotes",
+			words[1]);
 	for (int i = 1; !removes && i < count; i++)
 		if (!read_rule(out, words[i]))
 			return err_set(text, ERR_USAGE,

@@ -78,7 +78,8 @@ enum err office_check_action(const struct governance *g,
 	uint32_t needed = 0;
 
 	if (rules->seats == 0 && !office_find(g, rules->name))
-		return err_set(text, ERR_UNKNOWN_OFFICE, "\"%s\"", rules->name);
+		return err_set(text, ERR_UNKNOWN_OFFICE,
+			       "no office is named \"%s\"", rules->name);
 	if (slot_of(g, rules->name))
 		return ERR_OK;
 	for (uint32_t i = 0; i < OFFICES_MAX; i++) {

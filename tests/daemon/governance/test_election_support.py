@@ -62,7 +62,7 @@ def test_election_support(context: Context) -> None:
     Path(path).write_text("label,account\nbob,ed\n", "utf-8")
     warnings = member("election", "create", "--as", "ed", "--title", "Council", "--method", "stv",
                       "--office", "council", "--seats", "3", "--file", path, "--dry-run").err
-    for text in 'labelled "bob"', "use --method meek", "lower --threshold":
+    for text in 'labelled "bob"', "use --method meek", "office stand":
         assert text in warnings
 
 

@@ -1,10 +1,14 @@
 """Offices on the command line, with a stepped clock."""
 
+import subprocess
 import urllib.request
+
+import pytest
 
 from lib.app import DAY_S, PARAMS, run
 from lib.assertions import expect
 from lib.clock import Clock
+from lib.club import cooperative
 from lib.offices import board, decide, open_voting
 from lib.remote import Member, wait_proven
 
@@ -100,3 +104,59 @@ def test_three_years_of_a_board(context):
     expect("the proven holders", remote.data["holders"],
            run(net, "office", "show", "Board")["holders"])
     assert "not proven" not in remote.err
+
+
+def refusal_text(club, *words):
+    with pytest.raises(subprocess.CalledProcessError) as failure:
+        club.prints(*words)
+    return failure.value.output
+
+
+def test_secretary_follows_a_board_election(context):
+    club = cooperative(context, office=BOARD)
+    club.run("office", "elect", "Board", "--as", "ana", "--title", "Board")
+    for name in ("ana", "ben", "cho", "dev"):
+        club.run("office", "stand", "Board", "--as", name)
+    for name in ("ana", "ben", "cho"):
+        club.run("office", "endorse", "Board", name, "--as", "dev")
+    club.run("election", "consent", 1, "--withdraw", "--as", "cho")
+    club.members("replace-key", "--new-key", "laptop", "--as", "ben")
+    club.members("name", "Devi", "--as", "dev")
+    club.expect_text(["office", "show", "Board"], "ben: candidate, 1 of 1", "cho: withdrawn",
+                     "Devi: candidate, 0 of 1", absent=["to take effect"])
+    open_voting(club.net, 1)
+    decide(club.net, 1, ana="ana ben")
+    appoint = ["office", "appoint", "Board", "dev", "--as"]
+    club.expect_text([*appoint, "ana"], "your choice is recorded")
+    club.expect_text([*appoint, "laptop"], "now has the seat")
+    assert "council act" not in refusal_text(club, *appoint, "ana")
+    assert "nomination period" in refusal_text(
+        club, "office", "elect", "Board", "--as", "ana", "--title", "Late", "--until", "2099-01-01")
+    define = ["proposal", "submit", "--as", "ana", "--title", "Jury", "--type", "constitutional",
+              "--dry-run", "--action"]
+    assert "double quotes" in refusal_text(club, *define, "office The jury seats=3")
+    club.expect_text([*define, "office Jury none"], "no office is named")
+
+
+def test_first_council_takes_nominations(context):
+    club = cooperative(context, threshold=2, params=["constitutional.delay_ms=3600000"])
+    create = ["election", "create", "--as", "ana", "--title", "Council", "--method", "approval",
+              "--seats", 3, "--office"]
+    assert "office elect" in refusal_text(club, *create, "Board")
+    club.expect_text([*create, "council"], "office stand")
+    club.run("office", "stand", "council", "--as", "ana")
+    club.expect_text(["office", "show", "council"], "needs 1 more valid candidate")
+    club.run("proposal", "cancel", 1, "--as", "ana")
+    for words in (["tally", 1], ["proposal", "show", 1]):
+        club.expect_text(words, "voting never opened", absent=["of 4 members"])
+    club.run("office", "resign", "registrars", "--as", "ana")
+    club.expect_text(["office", "show", "registrars"], "cannot reach the threshold")
+
+
+def test_proxies_of_one_hop_are_explained(context):
+    club = cooperative(context, preset="association")
+    club.expect_text(["delegate", "set", "ben", "--as", "ana"], absent=["warning"])
+    club.expect_text(["delegate", "set", "ana", "--as", "cho"], "has also delegated")
+    club.expect_text(["delegate", "set", "dev", "--as", "ben"], "not passed on")
+    club.run("delegate", "set", "dev", "--as", "ana")
+    assert "delegate clear" not in refusal_text(club, "delegate", "set", "dev", "--as", "cho")
