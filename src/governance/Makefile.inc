@@ -12,6 +12,7 @@ libgovernance_a_SOURCES = \
 	src/governance/payload.c src/governance/payload.h \
 	src/governance/prose.c src/governance/prose.h \
 	src/governance/statute_parameters.h \
+	src/governance/association_parameters.h \
 	src/governance/token_text.c src/governance/token_text.h \
 	src/governance/settings.c src/governance/settings.h \
 	src/governance/types.h \

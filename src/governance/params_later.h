@@ -9,22 +9,10 @@
 #ifndef BCAI_GOVERNANCE_PARAMS_LATER_H
 #define BCAI_GOVERNANCE_PARAMS_LATER_H
 
+#include "governance/association_parameters.h"
 #include "governance/elections/parameters.h"
 #include "governance/members/parameters.h"
 #include "governance/statute_parameters.h"
-
-#define PARAM_PROXIES_TABLE(X)                                                 \
-	X(DELEGATION_MAX_PROXIES, "delegation.max_proxies", "accounts", 0,     \
-	  1000, 0, 0, PARAM_NORMAL, PROTOCOL_PROXY_CAP,                        \
-	  "maximum number of accounts that can delegate directly to one "      \
-	  "account; 0 means no limit")
-
-#define PARAM_OFFICES_TABLE(X)                                                 \
-	X(COUNCIL_VETO_SUCCESSORS, "council.veto_successors", "0, 1 or 2", 0,  \
-	  2, 0, 0, PARAM_NORMAL, PROTOCOL_OFFICES,                             \
-	  "whether the council can veto an election of the council: 1 yes, 2 " \
-	  "no, 0 only without members.equal; applies from protocol version "   \
-	  "10")
 
 /* X(symbol, name, unit, min, max, default, step, class, since, sentence)
  * step, class: as in struct governance_param_info

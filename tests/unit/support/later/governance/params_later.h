@@ -3,6 +3,7 @@
 #ifndef BCAI_GOVERNANCE_PARAMS_LATER_H
 #define BCAI_GOVERNANCE_PARAMS_LATER_H
 
+#include "governance/association_parameters.h"
 #include "governance/elections/parameters.h"
 #include "governance/members/parameters.h"
 #include "governance/statute_parameters.h"
@@ -11,6 +12,8 @@
 	PARAM_MEMBERS_TABLE(X)                                                 \
 	PARAM_STATUTES_TABLE(X)                                                \
 	PARAM_ELECTIONS_TABLE(X)                                               \
+	PARAM_PROXIES_TABLE(X)                                                 \
+	PARAM_OFFICES_TABLE(X)                                                 \
 	X(LATER_SAMPLE, "later.sample", "ms", 0, 100, 7, 50, PARAM_EMERGENCY,  \
 	  1000, "what nobody thought of before")
 
