@@ -169,7 +169,9 @@
 	" (j -> 'definition') - ARRAY['kind', 'words', 'method', 'options']," \
 	" r.weight_unit, r.weight_decimals, r.tie_order, r.winners," \
 	" r.result - ARRAY['method', 'options', 'tie_order', 'winners'," \
-	" 'totals', 'rounds', 'pairwise']" \
+	" 'totals', 'rounds', 'pairwise'] || jsonb_strip_nulls(jsonb_build_object(" \
+	"'min_support_bp', j -> 'min_support_bp'," \
+	" 'unsupported', j -> 'unsupported', 'payouts', j -> 'payouts'))" \
 	ROWS ", jsonb_populate_record(NULL::elections, j) r" IS_FIRST_PAGE
 
 #define INSERT_OPTIONS \
@@ -177,9 +179,7 @@
 	" o ->> 'label', o ->> 'description', (o ->> 'cost')::numeric," \
 	" o ->> 'account', o -> 'actions'," \
 	" (SELECT c ->> 'consent' FROM jsonb_array_elements(j -> 'consents') c" \
-	" WHERE c -> 'option' = to_jsonb(n)), j -> 'withdrawn' @> to_jsonb(n)" \
-	" OR j @> jsonb_build_object('unsupported'," \
-	" jsonb_build_array(jsonb_build_object('option', n)))," \
+	" WHERE c -> 'option' = to_jsonb(n)), j -> 'withdrawn' @> to_jsonb(n)," \
 	" (j #> '{result,totals}' ->> (n::integer - 1))::numeric," \
 	" nullif(j -> 'winners', 'null') @> to_jsonb(n)" \
 	ROWS ", jsonb_array_elements(j #> '{definition,options}')" \
@@ -272,9 +272,9 @@ const struct refresh_step REFRESH_STEPS[] = {
 
 	/* Delete the elections that changed, and fetch all that are missing. A
 	 * draft is left out, because it can stop being an election. */
-	{"elections", " proposal ",
+	{"elections", " proposal chain ",
 	 "DELETE FROM elections WHERE proposal IN"
-	 " (SELECT proposal FROM " NEW " e WHERE type = 'proposal')"},
+	 " (SELECT proposal FROM " NEW " e WHERE type IN ('proposal', 'chain'))"},
 	{"elections", " block ",
 	 "SELECT json_build_object('proposal', proposal) FROM proposals p"
 	 " WHERE election_method IS NOT NULL AND state <> 'draft' AND NOT EXISTS"

@@ -2,6 +2,8 @@
 
 from pathlib import Path
 
+import pytest
+
 from lib.clock import Clock
 from lib.club import LONG_EPOCH
 from lib.context import Context
@@ -9,6 +11,7 @@ from lib.elections import create, show, vote, wait_result
 from lib.liar import Liar
 from lib.network import Network, wait_until
 from lib.output import plain
+from lib.postgres import Postgres
 from lib.remote import Member, wait_proven
 
 NAMES = ["ann", "bob", "cy", "di", "ed"]
@@ -77,3 +80,14 @@ def test_election_support_in_version_9(context: Context) -> None:
         refused = node.cli("election", "create", "--as", "ed", "--title", "T", "--method", "single",
                            "--option", "A", *words)
         assert "version 10" in refused.out + refused.err
+
+
+@pytest.mark.slow
+def test_election_support_in_postgres(context: Context) -> None:
+    """An option without support has neither won nor been withdrawn."""
+    node = hold_budget(context, 10)[0].nodes[0]
+    with Postgres(context.folder) as pg:
+        node.cli("export", "postgres", "--once", "--timeout", "120", expect=0)
+        assert pg.rows("SELECT won, withdrawn FROM election_options ORDER BY option") == [
+            [True, False], [False, False], [False, False], [True, False]]
+        assert pg.value("SELECT result FROM elections")["unsupported"] == show(node, 1)["unsupported"]
