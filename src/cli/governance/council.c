@@ -74,13 +74,25 @@ static const char *state_words(struct cli *cli, const json_t *act)
 	return text;
 }
 
+/* A later change of the council does not affect an act that has ended. */
+static const char *approvals_text(struct cli *cli, const json_t *act)
+{
+	const char *state = json_get_text(act, "state");
+
+	(void)cli;
+	if (strcmp(state, "open") == 0 || strcmp(state, "delayed") == 0)
+		return show_count(json_get_number(act, "approvals_of_members"));
+	return show_count(json_array_size(json_object_get(act, "approvals")));
+}
+
 static void show_acts(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
 		{"#", "act", CELL_NUMBER, NULL},
 		{"STATE", "state", CELL_TEXT, state_words},
 		{"DUE", "due_ms", CELL_UNIT, NULL},
-		{"APPROVALS", "approvals_of_members", CELL_NUMBER, NULL},
+		{"APPROVALS", "approvals_of_members", CELL_NUMBER,
+		 approvals_text},
 		{"RATIFICATION", "ratification", CELL_NUMBER, NULL},
 		{"TITLE", "title", CELL_TEXT, NULL},
 	};

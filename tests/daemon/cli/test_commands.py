@@ -111,6 +111,7 @@ def test_commands_cancelled(context):
         head = plain(net, *words).split("\n")[0]
         if "CANCELLED" not in head or not head.endswith(" ago)"):
             raise Failure(head)
+        assert "quorum" not in plain(net, *words)
 
 
 def test_commands_formats(context):

@@ -114,3 +114,15 @@ def test_pages_minutes_and_ended_roles(context):
         app.look("stranded", "Your delegate cho is no longer a member", "Vote yourself")
         app.go("/delegate")
         app.says("your vote passes to their delegate")
+
+
+def test_done_act_keeps_its_approvals(context):
+    """A resignation does not change the row of an executed council act."""
+    club = cooperative(context, params=PARAMS, council="threshold=1 ana")
+    club.run("council", "act", "--as", "ana", "--title", "Stake",
+             "--action", "parameter account.min_stake=2000000",
+             "--revert", "parameter account.min_stake=1000000")
+    before = club.prints("council", "list")
+    club.run("office", "resign", "council", "--as", "ana")
+    expect("current members", club.run("council", "list")[0]["approvals_of_members"], 0)
+    expect("the table", club.prints("council", "list"), before)
