@@ -201,7 +201,7 @@ uint32_t protocol_version_supported(void);
 #define PROTOCOL_WINNER_SUPPORT 10u
 /* An election can have more seats than options. */
 #define PROTOCOL_SPARE_SEATS 10u
-/* If the winners' joint payment fails, each winner is paid separately. SPEC
+/* Each winner of an election is paid by a chain batch of its own. SPEC
  * elections 5. */
 #define PROTOCOL_SEPARATE_PAYMENTS 10u
 

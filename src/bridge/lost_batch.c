@@ -213,7 +213,7 @@ void lost_batches_sign(struct bridge_chain *c)
 	/* A quorum of these signatures declares an executed or failed chain
 	 * batch lost. That is true only if the gateway can no longer accept it.
 	 */
-	if (kind == CHAIN_CANCEL && !b->foreign && !b->split &&
+	if (kind == CHAIN_CANCEL && !b->foreign &&
 	    b->settled.outcome != CHAIN_CANCELLED &&
 	    c->finalised.time_s <= b->deadline_s)
 		return;

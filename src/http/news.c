@@ -222,7 +222,8 @@ static struct atom_entry result_entry(const struct news *n, const json_t *vote,
 		entry.headline = w->not_executed;
 		entry.time_ms = entry.deadline_ms;
 	} else if (election && says(vote, "state", "execution-failed")) {
-		entry.headline = w->not_executed;
+		/* Some winners may have been paid. */
+		entry.headline = w->incomplete;
 	} else if (election) {
 		entry.kind = "counted";
 		entry.headline = w->elected;

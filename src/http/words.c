@@ -24,6 +24,8 @@ static const struct words LANGUAGES[] = {
 		.counting = "Ballots are being counted: ",
 		.elected = "Election result: ",
 		.no_winner = "Election without a winner: ",
+		.incomplete =
+			"The election result was not carried out in full: ",
 		.not_executed = "The election result could not take effect: ",
 		.consent = "You are nominated. Accept or decline: ",
 		.nominations = "Nominations are open: ",
@@ -64,6 +66,8 @@ static const struct words LANGUAGES[] = {
 		.counting = "Die Stimmen werden ausgezählt: ",
 		.elected = "Wahlergebnis: ",
 		.no_winner = "Keine Option wurde gewählt: ",
+		.incomplete =
+			"Das Wahlergebnis wurde nicht vollständig umgesetzt: ",
 		.not_executed =
 			"Das Wahlergebnis konnte nicht umgesetzt werden: ",
 		.consent = "Sie sind nominiert. Nehmen Sie an oder lehnen Sie "
@@ -110,6 +114,8 @@ static const struct words LANGUAGES[] = {
 		.counting = "Recuento en curso: ",
 		.elected = "Resultado de la elección: ",
 		.no_winner = "Elección sin ganador: ",
+		.incomplete = "El resultado de la elección no se aplicó por "
+			      "completo: ",
 		.not_executed =
 			"No se pudo aplicar el resultado de la elección: ",
 		.consent =
@@ -155,6 +161,8 @@ static const struct words LANGUAGES[] = {
 		.counting = "Dépouillement en cours : ",
 		.elected = "Résultat de l’élection : ",
 		.no_winner = "Élection sans gagnant : ",
+		.incomplete = "Le résultat de l’élection n’a pas été "
+			      "entièrement appliqué : ",
 		.not_executed =
 			"Le résultat de l’élection n’a pas pu être appliqué : ",
 		.consent = "Votre candidature est proposée. Acceptez ou "

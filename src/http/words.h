@@ -13,7 +13,8 @@ struct words {
 	const char *passed, *rejected, *cancelled, *expired, *see_result;
 	const char *turnout, *decimal_mark, *percent_sign;
 	const char *lent_for, *lent_against, *lent_abstain;
-	const char *counting, *elected, *no_winner, *not_executed, *consent;
+	const char *counting, *elected, *no_winner, *incomplete, *not_executed,
+		*consent;
 	const char *nominations, *stand_until, *term_ends, *vacancy,
 		*call_election;
 	const char *lent_marks, *lent_none;

@@ -12,7 +12,7 @@ import shutil
 
 import pytest
 
-from lib import columns, elections, npm
+from lib import chain_network, columns, elections, npm
 from lib.app import PARAMS
 from lib.basics import wait_until
 from lib.clock import Clock
@@ -134,6 +134,21 @@ def test_previous_command_line(context, founded, protocol, transport, preset):
     old.reads([*shown, *READS])
     for command in LIVE_READS + (SOCKET_READS if transport == "socket" else []):
         old(command)
+
+
+def test_previous_client_proves_a_paid_budget(context):
+    net = chain_network.network(context, validators=1)
+    node = net.nodes[0]
+    number = elections.create(node, "henry_dao", "greedy", [
+        {"label": f"Project {digit}", "cost": "1", "payee": f"0x{digit * 40}"} for digit in "12"],
+        budget="2")
+    net.wait_state(number, "voting")
+    elections.vote(node, number, "alice_whale", 1, 2)
+    net.end_vote(number)
+    chain_network.wait_outcome(net, number)
+    wait_proven(node)
+    PreviousClient(net, "node").reads(
+        [f"{command} {number}" for command in ("election show", "tally", "execution show")])
 
 
 @protocols

@@ -159,8 +159,7 @@ static enum err scan_batch(struct rpc_call *call, json_t *list,
 	uint32_t count = 0;
 	enum err e;
 
-	/* The payments of a split chain batch appear with its successors. */
-	if (b->proposal == 0 || b->split)
+	if (b->proposal == 0)
 		return ERR_OK;
 	e = stored_actions(call, b->proposal, &record);
 	if (!e)

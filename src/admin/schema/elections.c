@@ -148,8 +148,8 @@ static const struct rpc_field ELECTION_GET_RESULT[] = {
 	{"unsupported[].voted", "decimal or absent", UNIT_WEIGHT,
 	 "Weight of the ballots for and against the election"},
 	{"payouts", "array or absent", UNIT_NONE,
-	 "Separate payments of the winners; absent unless their joint payment "
-	 "failed"},
+	 "Separate payments of the winners; absent unless one of them has "
+	 "ended without being executed"},
 	{"payouts[].option", "number or absent", UNIT_ID,
 	 "Number of the winning option, from 1"},
 	{"payouts[].state", "string or absent", UNIT_NONE,

@@ -95,7 +95,8 @@ static const struct rpc_field TALLY[] = {
 	 "Totals of the ballots against"},
 	{"choices.abstain", "choice", UNIT_NONE, "Totals of the abstentions"},
 	{"eligible.weight", "decimal", UNIT_WEIGHT,
-	 "Total voting power of all eligible accounts"},
+	 "Total voting power of all eligible accounts; the current total "
+	 "unless voting has opened"},
 	{"eligible.voters", "number", UNIT_COUNT,
 	 "Number of eligible accounts"},
 	{"eligible.members_before_ms", "decimal or absent", UNIT_TIME,
@@ -307,7 +308,8 @@ static const struct rpc_field ACT[] = {
 	 "Member names of `approvals`, in the same order; null for an account "
 	 "without a name"},
 	{"approvals_of_members", "number", UNIT_COUNT,
-	 "Number of approvals from current council members"},
+	 "Number of approvals from current council members; for an act that "
+	 "has ended, use `approvals`"},
 	{"failure", "string or null", UNIT_NONE,
 	 "Name of the error that prevented execution of the act; null if there "
 	 "was none"},
@@ -408,7 +410,8 @@ static const struct rpc_field REGISTER_ACT[] = {
 	 "Member names of `approvals`, in the same order; null for an account "
 	 "without a name"},
 	{"registrars.approved", "number", UNIT_COUNT,
-	 "Number of approvals from current registrars"},
+	 "Number of approvals from current registrars; for an act that has "
+	 "ended, use `approvals`"},
 	{"registrars.needed", "number", UNIT_COUNT,
 	 "Number of registrar approvals required; 0 if registrars cannot "
 	 "approve the act"},

@@ -3,6 +3,7 @@
 
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 
 #include <inttypes.h>
@@ -206,6 +207,21 @@ static void show_calls(const json_t *calls)
 	}
 }
 
+static void show_proposal(struct cli *cli, uint64_t number)
+{
+	json_t *all = rules_lookup(cli, "execution.list",
+				   cli_params_number("proposal", number));
+	const size_t count =
+		json_array_size(json_object_get(all, "executions"));
+
+	printf("proposal  #%" PRIu64, number);
+	if (count > 1)
+		printf(", one of %zu separate payments; see `execution list`",
+		       count);
+	putchar('\n');
+	json_decref(all);
+}
+
 static void show_execution(struct cli *cli, const json_t *o)
 {
 	const json_t *who = json_object_get(json_object_get(o, "signed"),
@@ -218,8 +234,7 @@ static void show_execution(struct cli *cli, const json_t *o)
 	       json_get_text(o, "nonce"), json_get_text(o, "state"),
 	       json_get_flag(o, "emergency") ? ", emergency" : "");
 	if (json_get_number(o, "proposal"))
-		printf("proposal  #%" PRIu64 "\n",
-		       json_get_number(o, "proposal"));
+		show_proposal(cli, json_get_number(o, "proposal"));
 	else if (json_get_flag(o, "foreign"))
 		puts("WARNING   unauthorised: this nonce was used with the "
 		     "validators' keys, but not by this network");

@@ -52,8 +52,8 @@ const char *caveat_of_result(const json_t *o)
 		cli_named(json_get_text(o, "state"), proposal_state_name);
 
 	if (json_is_array(json_object_get(o, "payouts")))
-		return "the joint payment failed, so each winner has a "
-		       "separate payment";
+		return "may have taken effect in part, because each winner is "
+		       "paid separately";
 	if (state == STATE_REJECTED)
 		return rejection(o);
 	if (state == STATE_QUEUED && has_too_few_winners(o))

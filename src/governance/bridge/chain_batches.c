@@ -209,8 +209,7 @@ static uint64_t cancel_ms(const struct chain_batch *b)
  */
 static bool is_only_cancelled(const struct chain_batch *b)
 {
-	return b->foreign || b->split ||
-	       b->settled.outcome == CHAIN_CANCELLED ||
+	return b->foreign || b->settled.outcome == CHAIN_CANCELLED ||
 	       b->settled.outcome == CHAIN_LOST;
 }
 
@@ -296,7 +295,7 @@ static void forget_taken(struct governance *g, struct chain_entry *c)
 }
 
 /* What it does is settled: from now on it can be signed. */
-void chain_batch_make(struct governance *g, struct chain_batch_entry *b)
+static void chain_batch_make(struct governance *g, struct chain_batch_entry *b)
 {
 	forget_taken(g, chain_of(g, b->b.chain));
 	b->b.made_ms = g->advance.time_ms;
@@ -371,6 +370,16 @@ static void end_abandoned(struct governance *g, struct entry *e)
 	end_proposal(g, e, STATE_EXPIRED, REASON_ABANDONED, g->advance.time_ms);
 }
 
+static void make_for_proposal(struct governance *g, struct chain_entry *c,
+			      struct entry *e, uint32_t option)
+{
+	e->batch = chain_batch_add(g, c);
+	e->batch->b.proposal = e->p.number;
+	e->batch->b.option = option;
+	e->batch->b.emergency = e->p.type == TYPE_EMERGENCY;
+	chain_batch_make(g, e->batch);
+}
+
 /* One that a veto stopped and an override brought back has a chain batch
  * already: what is to happen once waits until it is known that this did not. */
 enum err chain_carry(struct governance *g, struct entry *e, uint64_t time_ms)
@@ -396,12 +405,14 @@ enum err chain_carry(struct governance *g, struct entry *e, uint64_t time_ms)
 	err = chain_actions_recheck(g, &c, e, &enacted.actions);
 	if (err)
 		return err;
-	b = chain_batch_add(g, c);
-	b->b.proposal = e->p.number;
-	b->b.emergency = e->p.type == TYPE_EMERGENCY;
-	e->batch = b;
+
+	const struct count_list winners = payouts_winners(g, e);
+
 	wait_for_chain(g, e, true, e->p.execute_after_ms);
-	chain_batch_make(g, b);
+	if (winners.count == 0)
+		make_for_proposal(g, c, e, 0);
+	for (uint32_t i = 0; i < winners.count; i++)
+		make_for_proposal(g, c, e, winners.options[i] + 1U);
 	return ERR_OK;
 }
 
@@ -542,7 +553,7 @@ static void tell_proposal(struct governance *g,
 	struct entry *e = entry_of(g, b->b.proposal);
 	enum chain_outcome outcome = b->b.settled.outcome;
 
-	if (!e || !e->p.on_chain || payouts_split(g, e))
+	if (!e || !e->p.on_chain)
 		return;
 	if (b->b.option) {
 		payout_note(g, &b->b);

@@ -58,7 +58,7 @@ static bool take_proposal(struct governance *g, struct chain_batch_entry *b)
 		return true;
 	if (!e || e->p.action_count == 0)
 		return false;
-	if (b->b.option && !payout_load(e, &b->b))
+	if (!payout_fits(e, &b->b))
 		return false;
 	e->batch = b;
 	return true;

@@ -13,14 +13,37 @@ static enum payout payout_of(enum chain_outcome outcome)
 	return outcome == CHAIN_ABANDONED ? PAYOUT_UNKNOWN : PAYOUT_UNPAID;
 }
 
+/* The preceding payment of the same election, or NULL. */
+static const struct chain_batch *preceding(const struct governance *g,
+					   const struct chain_batch *b)
+{
+	const struct chain_batch *before =
+		governance_batch(g, b->chain, b->nonce - 1);
+
+	return before && before->option && before->proposal == b->proposal
+		       ? before
+		       : NULL;
+}
+
+static bool is_missed(const struct chain_batch *b)
+{
+	return b->settled.outcome != CHAIN_PENDING &&
+	       b->settled.outcome != CHAIN_EXECUTED;
+}
+
+/* The record lists the payments only once one of them is missed, because
+ * clients of protocol version 9 cannot read the list. */
 void payout_note(struct governance *g, const struct chain_batch *b)
 {
 	struct entry *e = entry_of(g, b->proposal);
 
-	if (b->option == 0)
+	if (b->option == 0 ||
+	    (!is_missed(b) &&
+	     e->progress->payouts[b->option - 1] == PAYOUT_NONE))
 		return;
-	e->progress->payouts[b->option - 1] =
-		(uint8_t)payout_of(b->settled.outcome);
+	for (b = &e->batch->b; b; b = preceding(g, b))
+		e->progress->payouts[b->option - 1] =
+			(uint8_t)payout_of(b->settled.outcome);
 	pending_progress(g, e);
 }
 
@@ -41,52 +64,31 @@ static struct count_list winners_with_payments(const struct entry *e)
 	return list;
 }
 
-bool payouts_split(struct governance *g, struct entry *e)
+struct count_list payouts_winners(const struct governance *g,
+				  const struct entry *e)
 {
-	struct chain_batch *joint = &e->batch->b;
-
-	if (joint->option || joint->settled.outcome != CHAIN_FAILED ||
-	    !rule_applies(g, PROTOCOL_SEPARATE_PAYMENTS) ||
-	    chain_check_usable(g, joint->chain, NULL))
-		return false;
-
 	const struct count_list winners = winners_with_payments(e);
 
-	joint->split = winners.count > 1;
-	for (uint32_t i = 0; joint->split && i < winners.count; i++) {
-		e->batch = chain_batch_add(g, chain_of(g, joint->chain));
-		e->batch->b.proposal = e->p.number;
-		e->batch->b.option = winners.options[i] + 1U;
-		chain_batch_make(g, e->batch);
-		payout_note(g, &e->batch->b);
-	}
-	return joint->split;
+	return winners.count > 1 && rule_applies(g, PROTOCOL_SEPARATE_PAYMENTS)
+		       ? winners
+		       : (struct count_list){0};
 }
 
-bool payout_load(struct entry *e, const struct chain_batch *b)
+bool payout_fits(const struct entry *e, const struct chain_batch *b)
 {
-	if (!e->batch || !e->progress || b->option > e->progress->options ||
-	    e->progress->payouts[b->option - 1] !=
-		    payout_of(b->settled.outcome))
+	if (e->batch && e->batch->b.option &&
+	    (b->option == 0 || e->batch->b.nonce + 1 != b->nonce))
+		return false;
+	if (b->option == 0)
+		return true;
+	if (!e->progress || b->option > e->progress->options ||
+	    !option_set_has(&e->p.election.winners, b->option - 1))
 		return false;
 
-	struct chain_batch *before = &e->batch->b;
+	const enum payout listed = e->progress->payouts[b->option - 1];
 
-	before->split = before->option == 0;
-	return before->split ? before->settled.outcome == CHAIN_FAILED
-			     : before->nonce + 1 == b->nonce;
-}
-
-/* The preceding payment of the same election, or NULL. */
-static const struct chain_batch *preceding(const struct governance *g,
-					   const struct chain_batch *b)
-{
-	const struct chain_batch *before =
-		governance_batch(g, b->chain, b->nonce - 1);
-
-	return before && before->option && before->proposal == b->proposal
-		       ? before
-		       : NULL;
+	return listed == PAYOUT_NONE ? !is_missed(b)
+				     : listed == payout_of(b->settled.outcome);
 }
 
 enum chain_outcome payouts_outcome(const struct governance *g,

@@ -1,24 +1,25 @@
-/* Separate payments for the winners of an election, after their joint chain
- * batch has failed.
+/* Separate payments for the winners of an election: one chain batch each.
  *
  * They have consecutive nonces, and the proposal's entry points to the last of
  * them. SPEC elections 5. */
 #ifndef BCAI_GOVERNANCE_BRIDGE_CHAIN_PAYOUTS_H
 #define BCAI_GOVERNANCE_BRIDGE_CHAIN_PAYOUTS_H
 
+#include "counting/count.h"
 #include "governance/bridge/mainchain.h"
 
 struct entry;
 
-/* Create the payments if the proposal's latest chain batch calls for them.
- * Returns false otherwise. */
-bool payouts_split(struct governance *g, struct entry *e);
-/* Copy the outcome of a separate payment to the election's record. Ignores any
- * other chain batch. */
+/* The winners that get a chain batch each. The list is empty if one chain batch
+ * executes the whole proposal. */
+struct count_list payouts_winners(const struct governance *g,
+				  const struct entry *e);
+/* Update the election's record after the outcome of a separate payment has
+ * changed. Ignores any other chain batch. */
 void payout_note(struct governance *g, const struct chain_batch *b);
-/* Check a loaded payment, while the entry still points to the preceding chain
- * batch. */
-bool payout_load(struct entry *e, const struct chain_batch *b);
+/* Check a loaded chain batch, while the entry still points to its predecessor.
+ */
+bool payout_fits(const struct entry *e, const struct chain_batch *b);
 
 /* CHAIN_PENDING until all are settled. Then it is their common outcome, or
  * CHAIN_FAILED if they differ. */

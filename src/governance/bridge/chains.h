@@ -443,9 +443,6 @@ struct chain_batch_entry *chain_batch_of(const struct governance *g,
 /* The next of its chain, as read back or new; zeros but for both numbers. */
 struct chain_batch_entry *chain_batch_add(struct governance *g,
 					  struct chain_entry *c);
-/* Fix the deadline and the digests of a chain batch whose content is complete.
- */
-void chain_batch_make(struct governance *g, struct chain_batch_entry *b);
 /* The timelock is over: what it does goes to its chain. ERR_ACTION_NOT_ALLOWED,
  * ERR_TOO_LARGE by a version of the protocol that came after it was submitted.
  */

@@ -232,8 +232,6 @@ struct chain_batch {
 	uint32_t proposal; /* 0: withdrawals, or foreign */
 	/* The only winner of an election that it pays, from 1; otherwise 0. */
 	uint32_t option;
-	/* It failed, and a chain batch for each winner has replaced it. */
-	bool split;
 	/* Somebody else has used its nonce at the gateway. It has no calls, and
 	 * only its cancellation is ever signed. */
 	bool foreign;

@@ -78,8 +78,12 @@ static enum err check_vetoable(const struct entry *e, struct err_text *text)
 	if (!is_in_progress(&e->p))
 		return err_set(text, ERR_WRONG_STATE, "proposal %u is %s",
 			       e->p.number, proposal_state_name(e->p.state));
-	if (e->p.on_chain &&
-	    (e->batch->b.certified || e->batch->b.closed || e->batch->b.option))
+	if (e->p.on_chain && e->batch->b.option)
+		return err_set(text, ERR_WRONG_STATE,
+			       "too late to veto: the payments of election %u "
+			       "have begun",
+			       e->p.number);
+	if (e->p.on_chain && (e->batch->b.certified || e->batch->b.closed))
 		return err_set(text, ERR_WRONG_STATE,
 			       "too late to veto: the validators have already "
 			       "signed the chain batch of proposal %u",

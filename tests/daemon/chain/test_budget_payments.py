@@ -11,8 +11,10 @@ from lib.assertions import expect, expect_in
 from lib.chain_network import network, wait_outcome, wait_status
 from lib.context import Context
 from lib.decisions import execution
+from lib.listener import Listener
 from lib.network import Network
 from lib.output import plain
+from lib.postgres import Postgres
 
 pytestmark = pytest.mark.idle
 
@@ -35,9 +37,17 @@ def fund(net: Network, number: int, *options: int) -> None:
     wait_outcome(net, number)
 
 
+def resend(net: Network, count: int) -> None:
+    node = net.nodes[0]
+    for nonce in range(count):
+        command = f"execution retry {net.chains[0].id} {nonce}"
+        wait_status(node, command, lambda row, command=command: command in row["problem"])
+        node.cli(*command.split(), expect=0)
+
+
 def test_budget_pays_only_its_winners(context: Context) -> None:
     """Three of five projects are paid, in an amended draft. After the chain has lost the
-    payments, a restarted node sends the same chain batch again."""
+    payments, a restarted node sends the same chain batches again."""
     net = network(context, validators=1)
     node, chain = net.nodes[0], net.chains[0]
     first, funds = chain.block(), chain.balance(chain.treasury)
@@ -55,20 +65,19 @@ def test_budget_pays_only_its_winners(context: Context) -> None:
     expect("the treasury", chain.balance(chain.treasury), funds - sum(paid))
     changes = node.rpc("proposal.preview", proposal=number)["changes"]
     expect("the preview", [row["to"].lower() for row in changes], [payee(1), payee(3), payee(5)])
+    expect_in("one of 3 separate payments", plain(net, "execution", "show", str(number)))
 
     node.stop()
     node.start()
     chain.replace_blocks_after(first)
     expect("the payments without these blocks", balances(), [0] * 5)
-    status = wait_status(node, "the loss is reported",
-                         lambda row: "lost finalised batches" in row["problem"])
-    node.cli(*status["problem"].partition("run: ")[2].split(), expect=0)
+    resend(net, 3)
     wait_status(node, "the winners are paid again", lambda _: balances() == paid)
 
 
 @pytest.mark.slow
 def test_budget_pays_64_of_256_projects(context: Context) -> None:
-    """The largest budget fits into one EVM transaction. Before signing, the command line
+    """The largest budget is paid by 64 chain batches. Before signing, the command line
     reports payments that would fail."""
     net = network(context, validators=2, stagger_ms=500)
     node, chain = net.nodes[0], net.chains[0]
@@ -79,7 +88,7 @@ def test_budget_pays_64_of_256_projects(context: Context) -> None:
     fund(net, number, *range(193, 257))
     expect("the treasury", chain.tokens(chain.treasury), funds - 64 * COIN)
     expect("the payments", [chain.tokens(payee(n)) for n in (192, 193, 256)], [0, COIN, COIN])
-    expect("the calls", len(execution(net, number)["calls"]), 64)
+    expect("the chain batches", len(node.rpc("execution.list", proposal=number)["executions"]), 64)
     simulation = node.rpc("action.simulate", proposal=number)
     expect("the simulation", (simulation["ok"], len(simulation["calls"])), (True, 64))
     invariants.same_state_root(net.nodes)
@@ -109,7 +118,7 @@ def test_budget_pays_64_of_256_projects(context: Context) -> None:
 @pytest.mark.slow
 def test_budget_pays_winners_separately(context: Context) -> None:
     """A payee that rejects coins does not block the others. After the chain has lost these
-    blocks, nobody is paid twice, although the joint payment would now succeed."""
+    blocks, nobody is paid twice."""
     net = network(context, validators=1)
     node, chain = net.nodes[0], net.chains[0]
     first = chain.block()
@@ -128,12 +137,14 @@ def test_budget_pays_winners_separately(context: Context) -> None:
     expect("the failed calls", len(execution(net, number)["calls"]), 1)
     for text in "paid 2 of 3 winners", "Project 1 (1): paid", "Project 2 (2): NOT PAID":
         expect_in(text, plain(net, "tally", str(number)))
+    expect_in("not carried out in full", Listener(node).get("/api/feed.atom").body.decode())
+    with Postgres(context.folder) as pg:
+        node.cli("export", "postgres", "--once", "--timeout", "120", expect=0)
+        expect("the export", [row["state"] for row in pg.value("SELECT result FROM elections")["payouts"]],
+               ["paid", "unpaid", "paid"])
 
     chain.replace_blocks_after(first)
     chain.rpc("anvil_setCode", payee(2), "0x")
-    for nonce in range(4):
-        command = f"execution retry {chain.id} {nonce}"
-        wait_status(node, command, lambda row, command=command: command in row["problem"])
-        node.cli(*command.split(), expect=0)
+    resend(net, 3)
     wait_status(node, "each winner is paid once",
                 lambda _: balances() == [COIN, 2 * COIN, 3 * COIN])

@@ -271,7 +271,7 @@ def test_election_altered_responses(context: Any) -> None:
 
 @pytest.mark.slow
 def test_election_payments(context: Any) -> None:
-    """The treasury and the chain batch list only the winners' payments, also after the
+    """The treasury and the chain batches list only the winners' payments, also after the
     definition has left the state."""
     net = chain_network.network(context, *PARAMS, "treasury.delay_ms=0", "treasury.timelock_ms=0",
                                 "treasury.voting_ms=600000", validators=1,
@@ -285,7 +285,8 @@ def test_election_payments(context: Any) -> None:
     elections.vote(node, number, "ana", 1, 3)
     net.end_vote(number)
     chain_network.wait_outcome(net, number)
-    for shown in node.rpc("treasury.get"), node.rpc("execution.show", proposal=number):
+    batches = [node.rpc("execution.show", chain=net.chains[0].id, nonce=nonce) for nonce in (0, 1)]
+    for shown in node.rpc("treasury.get"), batches:
         expect("payees", [payee[2:] in str(shown) for payee in payees], [True, False, True])
 
 

@@ -346,7 +346,12 @@ void chain_turn(struct test_chain *c, uint64_t epoch)
 
 void chain_upgrade(struct test_chain *c)
 {
-	governance_set_protocol(c->n.g, PROTOCOL_VERSION);
+	chain_upgrade_to(c, PROTOCOL_VERSION);
+}
+
+void chain_upgrade_to(struct test_chain *c, uint32_t protocol)
+{
+	governance_set_protocol(c->n.g, protocol);
 	governance_note_block(c->n.g, governance_running_epoch(c->n.g), 0);
 	gov_sleep(&c->n, 10);
 	c->blocks = c->restarts = true;

@@ -89,6 +89,7 @@ void chain_turn(struct test_chain *c, uint64_t epoch);
 /* Switch to that version. From then on, the state is reloaded from its records
  * after every transaction. */
 void chain_upgrade(struct test_chain *c);
+void chain_upgrade_to(struct test_chain *c, uint32_t protocol);
 /* Execute an action as if a constitutional proposal had decided it. */
 enum err chain_execute(struct test_chain *c, struct action action);
 enum err chain_withdraw(struct test_chain *c, uint32_t account,

@@ -186,7 +186,7 @@ const phrases = {
 	"support.ranks": "Cualquier posición cuenta como apoyo: omita las opciones que rechace.",
 	"support.leftOut": "Fuera del recuento por falta de apoyo:",
 	"support.had": "{share} de los votos.",
-	"support.separate": "El pago conjunto falló, por lo que cada ganador tiene un pago separado.",
+	"support.separate": "Cada ganador cobra por separado, y no todos los pagos están confirmados.",
 	"shortfall.tally": "Sus efectos necesitan la mayoría y el cuórum de una propuesta.",
 	"shortfall.majority": "Quien puede actuar en solitario necesita más de la mitad.",
 	"shortfall.minimum": "No supera el mínimo.",

@@ -22,14 +22,14 @@ static enum err propose_budget(struct test_chain *c, uint64_t chain,
 	return chain_propose(c, TYPE_TREASURY, &action, 1, number);
 }
 
-/* Hold the election, and certify its chain batch. */
-static uint32_t decide_budget(struct test_chain *c, uint32_t first,
-			      uint32_t count)
+/* Hold the election, and certify its first chain batch. */
+static uint32_t decide_budget(struct test_chain *c, uint32_t protocol,
+			      uint32_t first, uint32_t count)
 {
 	uint32_t number = 0;
 
 	chain_init_open(c, NULL);
-	chain_upgrade(c);
+	chain_upgrade_to(c, protocol);
 	assert_int_equal(propose_budget(c, CHAIN_OTHER, &number),
 			 ERR_NO_MAIN_CHAIN);
 	assert_int_equal(propose_budget(c, CHAIN_MAIN, &number), ERR_OK);
@@ -52,7 +52,8 @@ static void assert_pays(uint32_t first, uint32_t count, uint64_t gas)
 	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	struct test_chain c;
 	uint8_t *memory = NULL;
-	const uint32_t number = decide_budget(&c, first, count);
+	const uint32_t number =
+		decide_budget(&c, PROTOCOL_SEPARATE_PAYMENTS - 1, first, count);
 
 	assert_int_equal(governance_batch_calls(
 				 c.n.g, governance_batch_of(c.n.g, number),
@@ -94,36 +95,33 @@ static void assert_pays_only(const struct test_chain *c, uint64_t nonce,
 	free(memory);
 }
 
-/* The joint payment fails. The reports of the separate payments arrive in
- * reverse order. */
+/* The reports arrive in reverse order. */
 static enum proposal_state pay_separately(enum chain_outcome second)
 {
 	struct test_chain c;
-	const uint32_t number = decide_budget(&c, 5, 3);
+	const uint32_t number = decide_budget(&c, PROTOCOL_VERSION, 5, 3);
 	const struct count_list winners =
 		governance_election_progress(c.n.g, number)->winners;
 
-	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_FAILED);
-	assert_int_equal(governance_batch_resend_kind(
-				 c.n.g, governance_batch(c.n.g, CHAIN_MAIN, 0)),
-			 CHAIN_CANCEL);
-	for (uint64_t nonce = 1; nonce <= 3; nonce++) {
-		assert_pays_only(&c, nonce, winners.options[nonce - 1]);
-		chain_certify(&c, CHAIN_BATCH, nonce);
-	}
-	for (uint64_t nonce = 3; nonce > 0; nonce--) {
-		const enum chain_outcome outcome =
-			nonce == 2 ? second : CHAIN_EXECUTED;
-
+	for (uint64_t nonce = 0; nonce < 3; nonce++)
+		assert_pays_only(&c, nonce, winners.options[nonce]);
+	chain_certify(&c, CHAIN_BATCH, 1);
+	chain_certify(&c, CHAIN_BATCH, 2);
+	for (uint64_t nonce = 3; nonce-- > 0;) {
 		assert_int_equal(gov_see(&c.n, number)->state, STATE_QUEUED);
-		c.restarts = nonce > 1;
-		chain_settle(&c, CHAIN_MAIN, nonce, outcome);
-		assert_int_equal(governance_election_progress(c.n.g, number)
-					 ->payouts[winners.options[nonce - 1]],
-				 outcome == CHAIN_EXECUTED ? PAYOUT_PAID
-							   : PAYOUT_UNPAID);
+		c.restarts = nonce > 0;
+		chain_settle(&c, CHAIN_MAIN, nonce,
+			     nonce == 1 ? second : CHAIN_EXECUTED);
 	}
-	assert_null(governance_batch(c.n.g, CHAIN_MAIN, 4));
+	for (uint32_t i = 0; i < 3; i++) {
+		const enum payout listed = i == 1 ? PAYOUT_UNPAID : PAYOUT_PAID;
+
+		assert_int_equal(governance_election_progress(c.n.g, number)
+					 ->payouts[winners.options[i]],
+				 second == CHAIN_EXECUTED ? PAYOUT_NONE
+							  : listed);
+	}
+	assert_null(governance_batch(c.n.g, CHAIN_MAIN, 3));
 
 	const enum proposal_state state = gov_see(&c.n, number)->state;
 
@@ -140,17 +138,16 @@ static void a_failed_payment_does_not_stop_the_others(void **state)
 			 STATE_EXECUTION_FAILED);
 }
 
-static void a_cancelled_or_single_payment_is_not_repeated(void **state)
+static void a_failed_payment_is_not_repeated(void **state)
 {
 	(void)state;
 	for (uint32_t winners = 1; winners <= 2; winners++) {
 		struct test_chain c;
 
-		decide_budget(&c, 0, winners);
+		decide_budget(&c, PROTOCOL_VERSION, 0, winners);
 		c.restarts = false;
-		chain_settle(&c, CHAIN_MAIN, 0,
-			     winners == 1 ? CHAIN_FAILED : CHAIN_CANCELLED);
-		assert_null(governance_batch(c.n.g, CHAIN_MAIN, 1));
+		chain_settle(&c, CHAIN_MAIN, 0, CHAIN_FAILED);
+		assert_null(governance_batch(c.n.g, CHAIN_MAIN, winners));
 		chain_fini(&c);
 	}
 }
@@ -160,7 +157,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_winners_share_the_gas_of_one_chain_batch),
 		cmocka_unit_test(a_failed_payment_does_not_stop_the_others),
-		cmocka_unit_test(a_cancelled_or_single_payment_is_not_repeated),
+		cmocka_unit_test(a_failed_payment_is_not_repeated),
 	};
 
 	if (crypto_init())
