@@ -152,12 +152,31 @@ static void a_failed_payment_is_not_repeated(void **state)
 	}
 }
 
+/* An override would create the payments a second time. */
+static void separate_payments_cannot_be_vetoed(void **state)
+{
+	struct council council = {
+		.count = 1, .threshold = 1, .threshold_delayed = 1};
+	struct test_chain c;
+	const struct payload veto = {
+		.kind = PAYLOAD_VETO,
+		.veto = {decide_budget(&c, PROTOCOL_VERSION, 0, 2),
+			 text_of("It harms")}};
+
+	(void)state;
+	test_key(&council.members[0], BOB);
+	assert_int_equal(governance_set_council(c.n.g, &council, NULL), ERR_OK);
+	assert_int_equal(gov_apply(&c.n, BOB, &veto, NULL), ERR_WRONG_STATE);
+	chain_fini(&c);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_winners_share_the_gas_of_one_chain_batch),
 		cmocka_unit_test(a_failed_payment_does_not_stop_the_others),
 		cmocka_unit_test(a_failed_payment_is_not_repeated),
+		cmocka_unit_test(separate_payments_cannot_be_vetoed),
 	};
 
 	if (crypto_init())
