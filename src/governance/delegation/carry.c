@@ -160,15 +160,6 @@ static uint32_t carrier_from(const struct carry *c, const struct carry_graph *g,
 	return EDGE_NONE;
 }
 
-uint32_t carry_holder(const struct carry *c, const struct carry_graph *g,
-		      uint32_t account)
-{
-	uint32_t hops = 1, no_budget = 0;
-
-	return carrier_from(c, g, account, carry_next(g, account), &hops,
-			    &no_budget);
-}
-
 void carry_left(struct power *out, const struct carry *c,
 		const struct carry_graph *g, uint32_t account)
 {

@@ -100,9 +100,6 @@ void carry_reached(struct power *out, const struct carry_walk *w,
 /* Where the effective edge leads; EDGE_NOBODY: nowhere. */
 uint32_t carry_next(const struct carry_graph *g, uint32_t account);
 
-/* The first voter along the account's effective edges, or EDGE_NONE. */
-uint32_t carry_holder(const struct carry *c, const struct carry_graph *g,
-		      uint32_t account);
 /* What nobody carries of an account that has not voted. */
 void carry_left(struct power *out, const struct carry *c,
 		const struct carry_graph *g, uint32_t account);

@@ -38,7 +38,7 @@ enum err proxy_cap_check(const struct governance *g, const struct edge *made,
 	uint32_t held[PROPOSAL_TYPES] = {0};
 	bool is_full = false;
 
-	if (max == 0)
+	if (max == 0 || edges_owner(all, made->target).received < max)
 		return ERR_OK;
 	for (uint32_t i = edges_owner(all, made->target).first_in;
 	     i != EDGE_NONE && !is_full; i = all->pool[i].next_in) {

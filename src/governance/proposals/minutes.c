@@ -31,22 +31,61 @@ static struct minutes *minutes_new(uint64_t height, uint64_t proxies)
 	return m;
 }
 
+/* Walk back from a voter through the accounts that have not voted. An account
+ * has one effective delegation, so it is reached at most once. */
+static void list_principals(struct minutes *m, const struct carry *c,
+			    const struct carry_graph *graph, uint32_t holder,
+			    uint64_t count)
+{
+	const struct edges *all = graph->edges;
+	uint32_t cursor[LIMIT_DELEGATION_DEPTH + 1] = {
+		[1] = edges_owner(all, holder).first_in};
+	struct power power;
+
+	for (uint32_t hops = 1; hops > 0 && m->proxy_count < count;) {
+		const uint32_t edge = cursor[hops];
+
+		if (edge == EDGE_NONE) {
+			hops--;
+			continue;
+		}
+
+		const uint32_t from = all->pool[edge].principal;
+
+		cursor[hops] = all->pool[edge].next_in;
+		if (!edge_is_seen(&all->pool[edge], &graph->at) ||
+		    voters_has(&c->voters, from) ||
+		    edges_effective(all, from, graph->type, &graph->at) != edge)
+			continue;
+		if (accounts_power_at(graph->accounts, from, &graph->at,
+				      &power) &&
+		    power.tokens > 0)
+			m->proxies[m->proxy_count++] =
+				(struct proxy){from, holder};
+		if (hops < graph->depth)
+			cursor[++hops] = edges_owner(all, from).first_in;
+	}
+}
+
+static int by_principal(const void *left, const void *right)
+{
+	const struct proxy *a = left;
+	const struct proxy *b = right;
+
+	return (a->principal > b->principal) - (a->principal < b->principal);
+}
+
 static void list_proxies(struct minutes *m, const struct governance *g,
 			 const struct entry *e, uint64_t count)
 {
 	struct carry_graph graph;
-	struct power power;
 
 	cast_graph(&graph, g, &e->p);
-	for (uint32_t i = 0; i < g->edges.owners && m->proxy_count < count;
-	     i++) {
-		const uint32_t holder = carry_holder(&e->carry, &graph, i);
-
-		if (holder != EDGE_NONE && !voters_has(&e->carry.voters, i) &&
-		    accounts_power_at(&g->accounts, i, &graph.at, &power))
-			m->proxies[m->proxy_count++] =
-				(struct proxy){i, holder};
-	}
+	for (uint32_t i = 0; i < e->carry.count; i++)
+		if (e->carry.list[i].power.tokens > 0)
+			list_principals(m, &e->carry, &graph,
+					e->carry.list[i].account, count);
+	qsort(m->proxies, m->proxy_count, sizeof(m->proxies[0]), by_principal);
 }
 
 void minutes_note_proxies(struct governance *g, struct entry *e)

@@ -271,6 +271,23 @@ static void test_displayed_figures_equal_the_tally(void **state)
 	}
 }
 
+static void test_minutes_name_the_nearest_voter(void **state)
+{
+	static const struct proxy EXPECTED[] = {{0, 2}, {1, 2}, {3, 4}};
+
+	(void)state;
+	for (uint32_t who = 0; who < 5; who++)
+		assert_does(who, delegate_to((who + 1) % 5));
+	open_vote(0, motion());
+	assert_does(1, delegate_to(4));
+	assert_does(4, ballot(1, CHOICE_FOR));
+	assert_does(2, ballot(1, CHOICE_FOR));
+	see_out(1);
+	assert_int_equal(governance_minutes(gov(), 1)->proxy_count, 3);
+	assert_memory_equal(governance_minutes(gov(), 1)->proxies, EXPECTED,
+			    sizeof(EXPECTED));
+}
+
 static void test_damaged_minutes_are_refused(void **state)
 {
 	uint8_t record[] = {9, 2, 3, 1, 1, 5, 1, 2, 0, 4, 1, 4};
@@ -310,6 +327,7 @@ int main(void)
 			  association),
 		HEADS_IN(10, test_displayed_figures_equal_the_tally),
 		TOKENS_IN(10, test_displayed_figures_equal_the_tally),
+		HEADS_IN(10, test_minutes_name_the_nearest_voter),
 		cmocka_unit_test(test_damaged_minutes_are_refused),
 	};
 
