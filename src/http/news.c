@@ -137,6 +137,15 @@ static json_t *ask_account(const struct digest *d)
 	return json_pack("{s:O, s:b}", "account", d->account, "proof", false);
 }
 
+static json_t *ask_agenda(const struct digest *d)
+{
+	json_t *params = ask_account(d);
+
+	if (params)
+		json_put(params, "indirect", json_true());
+	return params;
+}
+
 static void add_ended_role(struct news *n, struct buffer *out,
 			   const json_t *role)
 {
@@ -496,7 +505,7 @@ enum err news_serve(struct request *r, struct err_text *text)
 		{RPC_REGISTER_ACTS, ask_past_acts, take_acts},
 		{RPC_OFFICE_LIST, ask_offices, take_offices},
 		{RPC_PROPOSAL_LIST, ask_votes, take_votes},
-		{RPC_VOTER_AGENDA, ask_account, take_agenda},
+		{RPC_VOTER_AGENDA, ask_agenda, take_agenda},
 		{0},
 	};
 	static const struct digest_format NEWS = {

@@ -174,3 +174,7 @@ def test_previous_library(context, founded, protocol):
 def test_previous_columns(context, record):
     """That client takes its columns from the order of the daemon's fields."""
     columns.check(RecordedNetwork(context, record), record, os.environ["PREVIOUS_BUILD"])
+
+
+def test_previous_columns_with_proxies(context):
+    columns.check(columns.proxy_network(context), columns.PROXIES, os.environ["PREVIOUS_BUILD"])

@@ -158,6 +158,9 @@ def record_columns(build: str, work: pathlib.Path, out: pathlib.Path) -> None:
     for record in columns.NETWORKS:
         with RecordedNetwork(Context(build, str(work / record), False), record) as network:
             lines += columns.collect(network, record)
+    (work / columns.PROXIES).mkdir()
+    with columns.proxy_network(Context(build, str(work / columns.PROXIES), False)) as network:
+        lines += columns.collect(network, columns.PROXIES)
     out.mkdir(parents=True, exist_ok=True)
     (out / columns.FILE).write_text("".join(lines), "utf-8")
 

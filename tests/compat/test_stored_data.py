@@ -5,8 +5,10 @@ import json
 import pytest
 
 from lib import columns, invariants
+from lib.liar import Liar
 from lib.network import CommandLine
 from lib.recorded import RECORDS, RecordedNetwork, differences, records_with
+from lib.remote import Member, wait_proven
 
 
 @pytest.mark.parametrize("current, count", [
@@ -45,6 +47,33 @@ def test_stored_network_gives_the_same_answers_and_continues(context, record):
     observer.cli("vote", str(number), "for", "--as", "alice_whale", expect=0)
     invariants.same_history(network.nodes)
     invariants.same_state_root(network.nodes)
+
+
+def test_columns_with_proxies(context):
+    network = columns.proxy_network(context)
+    node = network.nodes[0]
+    columns.check(network, columns.PROXIES, context.build)
+    ben = node.cli("members", "show", "ben", expect=0).data["account"]
+    first, second = node.rpc("voter.agenda", account=ben, indirect=True)["votes"]
+    assert first["represented"] and first["lent"][0]["chain"] and second["lent"][0]["stranded"]
+
+    # Released clients print every field that the node sends.
+    votes = node.rpc("voter.agenda", account=ben)["votes"]
+    for command, rows in (("voter agenda ben", votes),
+                          ("delegates", node.rpc("delegate.list")["delegates"])):
+        assert set().union(*rows) == columns.released_names(columns.PROXIES, "tsv", command)
+    assert {f"lent.1.{name}" for vote in votes for name in vote["lent"][0]} <= \
+        columns.released_names(columns.PROXIES, "csv", "voter agenda ben")
+
+    # Released nodes do not know the parameter.
+    wait_proven(node)
+    with Liar(network.up["nodes"][0]["http"]) as older:
+        forward = older.ask
+        older.ask = lambda method, params: forward(
+            method, {name.replace("indirect", "unknown"): value for name, value in params.items()})
+        member = Member(network, older.url)
+        assert "castable" not in member("delegates").data[0]
+        assert "represented" not in member("voter", "agenda", ben).data[0]
 
 
 @pytest.mark.parametrize("record", records_with("receipts"))

@@ -6,6 +6,7 @@ import subprocess
 import time
 
 from lib.basics import Failure, wait_until
+from lib.club import BOARD, PARAMS
 from lib.recorded import RECORDS
 
 FILE = "columns.tsv"
@@ -23,8 +24,27 @@ NETWORKS = {
         "testnet status --dir .", "count ballots.blt --method stv", *CHAIN_LISTS],
     "75f5610": ["members list", "members acts", "voter list", "vote list 1"],
 }
+# The lists of proxy_network(), which is created afresh because it needs open votes.
+PROXIES = "proxies"
+PROXY_LISTS = ["delegates", "voter agenda ben", "voter agenda dev", "delegate list ben",
+               "members list", "members list --not-voted 1", "proposal list --not-voted ana",
+               "vote list 1", "voter ballots dev"]
 # In TSV, these commands print no header.
 CSV_ONLY = ("health", "watch")
+
+
+def proxy_network(context):
+    """In vote 1, dev has voted for ben through cho. Vote 2 opened after cho had left."""
+    network = context.network(
+        validators=1, voters=[(name, 1, 0) for name in BOARD], preset="members",
+        params=[*PARAMS, "checkpoint.ms=50"])
+    for command in ("delegate set cho --as ben", "delegate set dev --as cho",
+                    "proposal submit --title Roof --as ana", "wait proposal 1 voting",
+                    "vote 1 for --as dev", "members leave --as cho",
+                    "proposal submit --title Shed --as ana", "wait proposal 2 voting",
+                    "delegate set dev --as ana"):
+        network.nodes[0].cli(*command.split(), expect=0)
+    return network
 
 
 def prepare(network, record):
@@ -53,20 +73,32 @@ def header(network, build, form, command):
 def collect(network, record):
     """The lines of FILE: network, format, command and columns."""
     prepare(network, record)
+    commands = PROXY_LISTS if record == PROXIES else NETWORKS[record]
     return [f"{record}\t{form}\t{command}\t{names}\n"
-            for command in NETWORKS[record] for form in SEPARATORS
+            for command in commands for form in SEPARATORS
             if form == "csv" or not command.startswith(CSV_ONLY)
             if (names := header(network, network.build, form, command))]
+
+
+def released_headers(record):
+    """The format, command and header of each list of this network, from all releases."""
+    lines = {line for path in RECORDS.glob(f"*/{FILE}")
+             for line in path.read_text("utf-8").splitlines() if line.startswith(record)}
+    assert lines
+    return [line.split("\t")[1:] for line in sorted(lines)]
+
+
+def released_names(record, form, command):
+    """The columns that this list has in every release."""
+    return set.intersection(*(set(names.split(",")) for *case, names in released_headers(record)
+                              if case == [form, command]))
 
 
 def check(network, record, build):
     """Each header that the command line in `build` prints starts with the released columns."""
     prepare(network, record)
-    lines = {line for path in RECORDS.glob(f"*/{FILE}")
-             for line in path.read_text("utf-8").splitlines() if line.startswith(record)}
-    assert lines
-    pending = [line.split("\t")[1:] for line in sorted(lines)]
-    pending = [case for case in pending if network.chains or case[1] not in CHAIN_LISTS]
+    pending = [case for case in released_headers(record)
+               if case[1] not in CHAIN_LISTS or network.chains]
 
     def are_in_order():
         moved = []

@@ -76,7 +76,8 @@ static enum err push_delegate(struct rpc_call *call, json_t *list,
 	for (uint32_t i = 0; !e && i < recent->count; i++)
 		e = push_ballot(call, ballots, recent->numbers[i], d->account);
 	json_put(o, "ballots", ballots);
-	put_castable(call, o, d->account);
+	if (json_get_flag(call->params, "indirect"))
+		put_castable(call, o, d->account);
 	json_push(list, o);
 	return e;
 }

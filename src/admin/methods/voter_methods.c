@@ -110,8 +110,18 @@ static json_t *ballot_value(const struct part *x)
 	return o;
 }
 
-static json_t *loans_value(const struct governance *g, const struct part *x)
+/* Released clients print every field of a list as a column, so the agenda has
+ * the fields about indirect voting only on request. */
+static bool includes_indirect(const struct rpc_call *call)
 {
+	return call->method == rpc_method(RPC_VOTER_POWER) ||
+	       json_get_flag(call->params, "indirect");
+}
+
+static json_t *loans_value(const struct rpc_call *call, const struct part *x)
+{
+	const struct governance *g = call_governance(call);
+	const bool indirect = includes_indirect(call);
 	json_t *list = json_array();
 
 	for (uint32_t i = 0; i < x->standing.loan_count; i++) {
@@ -124,10 +134,10 @@ static json_t *loans_value(const struct governance *g, const struct part *x)
 			 loan->carrier == NO_ACCOUNT
 				 ? json_null()
 				 : json_word(choice_name(loan->choice)));
-		if (loan->chain_length > 1)
+		if (indirect && loan->chain_length > 1)
 			put_accounts(o, "chain", g, loan->chain,
 				     loan->chain_length);
-		json_put_flag(o, "stranded", loan->is_stranded);
+		json_put_flag(o, "stranded", indirect && loan->is_stranded);
 		json_push(list, o);
 	}
 	return list;
@@ -161,7 +171,7 @@ static json_t *standing_value(struct rpc_call *call, const struct part *x)
 			 ? power_value(x, &s->own)
 			 : json_null());
 	json_put(o, "ballot", x->has_voted ? ballot_value(x) : json_null());
-	json_put(o, "lent", loans_value(call_governance(call), x));
+	json_put(o, "lent", loans_value(call, x));
 	json_put(o, "borrowed", borrowed_value(x));
 	return o;
 }
@@ -175,7 +185,7 @@ static enum err find_standing(struct rpc_call *call, json_t **out,
 	*out = e ? json_null() : standing_value(call, &part);
 	if (!e && part.has_voted && !proposal_is_open(p))
 		e = call_put_delegated(call, *out, p, account);
-	if (!e)
+	if (!e && includes_indirect(call))
 		json_put_flag(*out, "represented",
 			      governance_is_represented(call_governance(call),
 							p, account));

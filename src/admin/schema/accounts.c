@@ -221,6 +221,9 @@ static const struct rpc_param AGENDA_PARAMS[] = {
 	PARAM_LIMIT,
 	PARAM_CURSOR,
 	PARAM_PROOF,
+	{"indirect", RPC_BOOL, false,
+	 "Include `represented`, `lent[].chain` and `lent[].stranded` "
+	 "(default: false)"},
 	PARAMS_END};
 
 static const struct rpc_field VOTER_AGENDA_RESULT[] = {
@@ -238,8 +241,12 @@ RPC_METHOD(VOTER_AGENDA, "voter.agenda", RPC_READ, RPC_PUBLIC,
 	   .errors = RPC_ERRORS(ERR_UNKNOWN_ACCOUNT, ERR_UNKNOWN_PROPOSAL,
 				ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_IO));
 
-static const struct rpc_param PAGE_PARAMS[] = {PARAM_LIMIT, PARAM_CURSOR,
-					       PARAMS_END};
+static const struct rpc_param DELEGATES_PARAMS[] = {
+	PARAM_LIMIT,
+	PARAM_CURSOR,
+	{"indirect", RPC_BOOL, false,
+	 "Include `castable` and `castable_min` (default: false)"},
+	PARAMS_END};
 
 static const struct rpc_field DELEGATE_LIST_RESULT[] = {
 	{"votes[]", "proposal", UNIT_NONE,
@@ -270,21 +277,22 @@ static const struct rpc_field DELEGATE_LIST_RESULT[] = {
 	FIELD_MARKS("delegates[].ballots[]."),
 	{"cursor", "string or null", UNIT_NONE,
 	 "Cursor for the next page; null on the last page"},
-	{"delegates[].castable", "decimal or null", UNIT_VOTING_STAKE,
+	{"delegates[].castable", "decimal or null or absent", UNIT_VOTING_STAKE,
 	 "Delegated stake that the account would cast as the only voter in a"
 	 " vote that opens now, with indirect delegations and after the cap:"
 	 " the maximum over the proposal types. Null if more than 4,096 "
-	 "delegations lead to the account"},
-	{"delegates[].castable_min", "decimal or null", UNIT_VOTING_STAKE,
+	 "delegations lead to the account; absent without `indirect`"},
+	{"delegates[].castable_min", "decimal or null or absent",
+	 UNIT_VOTING_STAKE,
 	 "Minimum of `castable` over the proposal types; null if `castable` "
-	 "is null"},
+	 "is null; absent without `indirect`"},
 	FIELDS_END};
 
 RPC_METHOD(DELEGATE_LIST, "delegate.list", RPC_READ, RPC_PUBLIC,
 	   .doc = "List delegates by delegated stake, with their recent "
 		  "ballots. This method serves the command `delegates`; the "
 		  "command `delegate list` calls `delegation.list`.",
-	   .params = PAGE_PARAMS, .result = DELEGATE_LIST_RESULT,
+	   .params = DELEGATES_PARAMS, .result = DELEGATE_LIST_RESULT,
 	   .errors = RPC_ERRORS(ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_IO));
 
 static const struct rpc_param DELEGATIONS_PARAMS[] = {

@@ -13,7 +13,8 @@
 /* Scripts count columns, so these follow all others, even optional and nested
  * ones. Append a new column here if tests/compat finds that it shifts another.
  */
-static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG, NULL};
+static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG, "castable",
+					   "castable_min", "represented", NULL};
 
 /* The commands that print a list, besides those that have `list.rows`. */
 static const enum cli_command_id OTHER_LISTS[] = {

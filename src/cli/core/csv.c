@@ -399,6 +399,11 @@ static json_t *columns_without_rows(struct cli *cli)
 	if (!c->list.rows)
 		return json_object();
 	blank = blank_row(rpc_method(c->list.method)->result, c->list.rows);
+	/* The schema has these as optional, but the command requests them. */
+	if (cli->command == CLI_DELEGATES) {
+		json_put(blank, "castable", json_null());
+		json_put(blank, "castable_min", json_null());
+	}
 	columns = row_of(cli, blank);
 	json_decref(blank);
 	return columns;

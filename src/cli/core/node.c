@@ -171,6 +171,11 @@ enum err cli_ask_page(struct cli *cli, const char *method, json_t *params,
 	json_t *cursor;
 
 	while (cli_ask(cli, method, json_copy(params), page, error)) {
+		/* Nodes of earlier releases reject this request for more
+		 * fields. */
+		if (error->code == ERR_RPC_PARAMS &&
+		    json_object_del(params, "indirect") == 0)
+			continue;
 		if (!is_fetching(error) || error->retry_after_ms > *wait_ms) {
 			json_object_del(params, "cursor");
 			*page = NULL;

@@ -52,13 +52,18 @@ static void show_delegates(struct cli *cli, const json_t *list)
 		{"RECENT VOTES", "ballots", CELL_TEXT, lately_text},
 		{"CAN CAST", "castable", heads ? CELL_NUMBER : CELL_UNIT, NULL},
 	};
+	int count = sizeof(columns) / sizeof(columns[0]);
 
-	SHOW_ROWS_OF(cli, "delegate.list:delegates", list, columns);
+	/* Nodes of earlier releases do not report the last column. */
+	if (!json_object_get(json_array_get(list, 0), "castable"))
+		count--;
+	show_rows_of(cli, "delegate.list:delegates", list, columns, count);
 }
 
 static int cmd_DELEGATES(struct cli *cli)
 {
-	return cli_list(cli, "delegate.list", json_object(), "delegates",
+	return cli_list(cli, "delegate.list",
+			json_pack("{sb}", "indirect", true), "delegates",
 			show_delegates);
 }
 

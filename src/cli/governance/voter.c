@@ -351,9 +351,11 @@ static int cmd_VOTER_AGENDA(struct cli *cli)
 	json_t *params;
 	int failed = take_params(cli, &params);
 
-	return failed ? failed
-		      : cli_list(cli, "voter.agenda", params, "votes",
-				 voter_show_agenda);
+	if (failed)
+		return failed;
+	json_put(params, "indirect", json_true());
+	return cli_list(cli, "voter.agenda", params, "votes",
+			voter_show_agenda);
 }
 
 const struct cli_command COMMAND_VOTER_AGENDA = {

@@ -39,7 +39,8 @@ async function forKeyInUse(vote) {
 
 /** The open and upcoming votes, with an account's status in each.
  * @param {string} account */
-export const agendaOf = (account) => askRows("voter.agenda", "votes", { account, tallies: true });
+export const agendaOf = (account) =>
+	askRows("voter.agenda", "votes", { account, tallies: true, indirect: true });
 
 /** The agenda of the key in use. */
 export async function agenda() {
@@ -54,7 +55,7 @@ export async function agenda() {
 export async function standingIn(proposal) {
 	const account = voter()?.account;
 	if (!account) return undefined;
-	const { votes } = await ask("voter.agenda", { account, proposal });
+	const { votes } = await ask("voter.agenda", { account, proposal, indirect: true });
 	return forKeyInUse(votes[0]);
 }
 

@@ -97,7 +97,7 @@
  * "office.list": {offices: import("../protocol/offices.js").Office[]},
  * "council.get": Body & {threshold_delayed: number},
  * "delegate.list": Paged & {votes: {proposal: number, title: string}[],
- *	delegates: (Who & {principals: number, stake: string, castable: Maybe,
+ *	delegates: (Who & {principals: number, stake: string, castable?: Maybe,
  *	participation: Participation,
  *	ballots: {proposal: number, choice: Maybe, reason: string,
  *	election?: boolean}[]})[]},

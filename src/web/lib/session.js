@@ -65,9 +65,17 @@ export const hasHaltExtension = since(PROTOCOL_HALT_EXTENSION);
  * @template {keyof Answers} Method
  * @param {Method} method @param {Record<string, any>} [params]
  * @returns {Promise<Answers[Method]>} */
-export const ask = (method, params) =>
-	session.client?.call(method, params) ??
-	persist(READ_PATIENCE_MS, () => request(BASE, method, params ?? {}));
+export async function ask(method, params) {
+	try {
+		return await (session.client?.call(method, params) ??
+			persist(READ_PATIENCE_MS, () => request(BASE, method, params ?? {})));
+	} catch (error) {
+		// Older nodes reject this request for more fields.
+		const { indirect, ...rest } = params ?? {};
+		if (indirect && isRefusal(error, "invalid_params")) return ask(method, rest);
+		throw error;
+	}
+}
 
 /** A `catch` handler that turns the named errors into null.
  * @param {string[]} names */

@@ -31,7 +31,7 @@ const cards = ({ delegates, votes }) =>
 					amount: power(delegate.stake),
 				}),
 				" ",
-				delegate.castable !== null &&
+				typeof delegate.castable === "string" &&
 					delegate.castable !== delegate.stake &&
 					`${t("delegates.castable", { amount: power(delegate.castable) })} `,
 				t("member.tookPart", delegate.participation),
@@ -72,7 +72,7 @@ export default async function directory() {
 	return [
 		h("h1", "", t("delegates.title")),
 		quiet(t("delegate.how")),
-		await pagedList("delegate.list", {}, cards, t("delegates.none")),
+		await pagedList("delegate.list", { indirect: true }, cards, t("delegates.none")),
 		row(linkButton("/delegate", t("delegates.other"))),
 	];
 }

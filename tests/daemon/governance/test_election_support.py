@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 
+from lib import columns
 from lib.clock import Clock
 from lib.club import LONG_EPOCH
 from lib.context import Context
@@ -50,6 +51,9 @@ def test_election_support(context: Context) -> None:
                                     for option, reason in ((2, "cost"), (3, "allowance"))]
     assert "Pool (2): its support of 20.0% is too little for its cost" in plain(net, "tally", "1")
     assert "three times their share" in plain(net, "election", "show", "1")
+    for form in columns.SEPARATORS:
+        assert columns.header(net, net.build, form, "election show 1").startswith(
+            "option,name,outcome,round,total,state,unsupported")
     path = str(Path(context.folder, "ballots"))
     member("election", "export", "1", "--file", path)
     assert net.cli("count", path, "--method", "equal-shares", expect=0).data["winners"] == ["1", "4"]

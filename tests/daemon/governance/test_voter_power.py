@@ -82,7 +82,7 @@ def test_voter_power_agenda(context):
         (False, [("eve", 10000, None, None), ("dan", 2000, None, None)])])
     ann = ask(node, "voter", "power", "ann")["account"]
     cursor = node.rpc("voter.agenda", account=ann, limit=1)["cursor"]
-    expect("second page", node.rpc("voter.agenda", account=ann, cursor=cursor),
+    expect("second page", node.rpc("voter.agenda", account=ann, cursor=cursor, indirect=True),
            {"votes": agenda[1:], "cursor": None})
     says(node, ["voter", "agenda", "ann", "--limit", "1"],
          "delegated   10,000 tokens (9.0% of the voting power) to ben, then cleo: cleo voted against")

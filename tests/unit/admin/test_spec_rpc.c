@@ -378,6 +378,7 @@ static void ask_late(struct fake *f, struct admin_client *c)
 		{RPC_EXECUTION_LIST, ""},
 		{RPC_TREASURY_GET, ""},
 		{RPC_DELEGATE_LIST, ""},
+		{RPC_DELEGATE_LIST, "\"indirect\":true"},
 		{RPC_PROPOSAL_PREVIEW, "\"proposal\":4"}, /* a contract call */
 		{RPC_EXECUTION_SHOW, "\"chain\":31337,\"nonce\":0"},
 		{RPC_EXECUTION_CANCEL, "\"chain\":31337,\"nonce\":1"},
