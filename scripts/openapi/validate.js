@@ -11,7 +11,7 @@ const [{ components }, cases] = process.argv.slice(2)
 	.map((path) => JSON.parse(fs.readFileSync(path, "utf8"), (name, value) =>
 		name === "$ref" ? `api${value}` : value));
 const ajv = new Ajv({
-	keywords: ["components", "discriminator"], strictTypes: false, inlineRefs: false,
+	keywords: ["components", "discriminator", "x-unit"], strictTypes: false, inlineRefs: false,
 });
 ajv.addSchema({ components }, "api");
 console.log(JSON.stringify(cases.map(([schema, value]) =>

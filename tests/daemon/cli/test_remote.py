@@ -318,7 +318,7 @@ def test_remote_register(context):
     """Invitations work over HTTP, member names and register acts are proven, and a node
     cannot resolve a name to the wrong key."""
     net = context.network(
-        validators=1, preset="members", registrars="threshold=1 ann",
+        validators=1, preset="members", registrars="threshold=1 ann", council="threshold=2 ann,bob",
         voters=VOTERS, params=[*PARAMS, "register.exclude_delay_ms=86400000",
                                "register.replace_delay_ms=86400000"])
     node, url = net.nodes[0], net.up["nodes"][0]["http"]

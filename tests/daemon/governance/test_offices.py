@@ -1,6 +1,7 @@
 """Offices on the command line, with a stepped clock."""
 
 import subprocess
+import time
 import urllib.request
 
 import pytest
@@ -8,7 +9,7 @@ import pytest
 from lib.app import DAY_S, PARAMS, run
 from lib.assertions import expect
 from lib.clock import Clock
-from lib.club import cooperative
+from lib.club import cooperative, in_days
 from lib.offices import board, decide, open_voting
 from lib.remote import Member, wait_proven
 
@@ -160,3 +161,31 @@ def test_proxies_of_one_hop_are_explained(context):
     club.expect_text(["delegate", "set", "dev", "--as", "ben"], "not passed on")
     club.run("delegate", "set", "dev", "--as", "ana")
     assert "delegate clear" not in refusal_text(club, "delegate", "set", "dev", "--as", "cho")
+
+
+def test_office_commands_apply_their_options(context):
+    club = cooperative(context, office=BOARD)
+    elect = ["office", "elect", "Board", "--as", "ana", "--title", "Board"]
+
+    def expect_signed(*words):
+        before = time.time()
+        signed = club.run(*words, "--valid", 1000, "--nonce", 7, "--dry-run")
+        assert signed["nonce"] == "7"
+        assert before - 1 < int(signed["valid_until_ms"]) / 1000 - 1000 < time.time() + 1
+
+    expect_signed(*elect)
+    notice = club.folder / "notice.txt"
+    notice.write_text("From a file")
+    club.run(*elect, "--draft", "--description-file", notice)
+    draft = club.run("proposal", "show", 1)
+    assert (draft["state"], draft["description"]) == ("draft", "From a file")
+    club.run(*elect, "--description", "Annual", "--from", f"{in_days(20)} 12:00",
+             "--until", f"{in_days(40)} 12:00")
+    called = club.run("proposal", "show", 2)
+    assert called["description"] == "Annual"
+    assert round((int(called["ends_ms"]) - int(called["starts_ms"])) / 1000 / DAY_S) == 20
+    expect_signed("office", "stand", "Board", "--as", "ben")
+    club.run("office", "stand", "Board", "--as", "ben")
+    expect_signed("office", "endorse", "Board", "ben", "--as", "cho")
+    expect_signed("office", "appoint", "Board", "ben", "--as", "ana")
+    expect_signed("office", "resign", "registrars", "--as", "ana")

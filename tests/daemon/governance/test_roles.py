@@ -42,6 +42,7 @@ def test_ended_vote_never_changes(context):
     before = record()
     expect("proxies", [(row["principal_name"], row["holder_name"]) for row in before[1][0]],
            [("ben", "dev"), ("cho", "dev")])
+    expect("the first proxy", club.run("proposal", "proxies", 1, "--limit", 1), before[1][0][:1])
     club.carry(club.open_vote("--type", "constitutional",
                               "--action", "council threshold=2 delayed=2 ben,dev",
                               "--action", "parameter standard.quorum_bp=2000"))

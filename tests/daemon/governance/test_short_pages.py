@@ -68,8 +68,10 @@ def test_treasury_has_the_token_of_a_later_page(context):
 
 @pytest.mark.slow
 def test_app_reads_later_pages(context):
-    net = network(context)
-    for title in "First roof", "Second roof", "Third roof", "Fourth roof":
+    net = network(context, "proposal.max_open=20")
+    # The start page shows the latest twelve results.
+    roofs = [f"Roof {letter}" for letter in "ABCDEFGHIJKL"]
+    for title in "First roof", *roofs:
         last = open_vote(net, "cho", title)
     net.end_vote(last)
     for title in "First bike", "Second bike":
@@ -77,7 +79,7 @@ def test_app_reads_later_pages(context):
     shorten_pages(context, net)
     with App(context, net) as app:
         app.go("/")
-        app.says("First bike", "Second bike", "Second roof", "Third roof", "Fourth roof")
+        app.says("First bike", "Second bike", *roofs)
         app.lacks("First roof")
         app.sign_in("cho")
         app.go("/propose")

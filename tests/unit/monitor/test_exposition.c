@@ -121,6 +121,7 @@ static void released_names_keep_their_kind_and_label(void **state)
 		"bcai_signing_recent_seconds gauge -",
 		"bcai_consensus_delta_seconds gauge -",
 		"bcai_halts_recent gauge -",
+		"bcai_governance_elections_doubtful gauge -",
 	};
 	const size_t count = sizeof(RELEASED) / sizeof(RELEASED[0]);
 
