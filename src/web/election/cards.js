@@ -3,9 +3,9 @@ import { nodeHeight } from "../lib/checks.js";
 import { fill, h } from "../lib/dom.js";
 import { definitionOf } from "../lib/elections.js";
 import { moment } from "../lib/format.js";
-import { hasOffices, session } from "../lib/session.js";
+import { ask, hasOffices, session } from "../lib/session.js";
 import { rich, t, term } from "../lib/words.js";
-import { card, fold, link, notice, quiet } from "../parts/basics.js";
+import { card, fold, link, notice, quiet, said } from "../parts/basics.js";
 import { provenElection } from "../protocol/election-result.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { electionBallot } from "./ballot.js";
@@ -18,7 +18,7 @@ import { ElectionOutcome, hasClosed, provenOutcome } from "./outcome.js";
 import { electionRules, tieOrder } from "./rules.js";
 import { payoutList } from "./support.js";
 import { winnerList } from "./winners.js";
-import { hasPowers } from "../parts/office-rules.js";
+import { hasPowers, officeName } from "../parts/office-rules.js";
 
 /** @import { Proposal, Standing } from "../lib/answers.js" */
 /** @import { Election } from "../protocol/election.js" */
@@ -50,16 +50,29 @@ function effectNotice({ proposal }, definition) {
 	return place;
 }
 
-/** @param {Proposal} shown @param {Election} definition */
-const nominationsNotice = ({ state, voting_start_ms }, { office }) =>
-	office &&
-	state === "submitted" &&
-	hasOffices() &&
-	notice(
-		"info",
-		h("p", "", t("elect.nominations", { time: moment(voting_start_ms) })),
-		link("/offices", t("elect.toNominations")),
-	);
+/** A notice for each office that takes nominations.
+ * @param {number} [only] the election whose page shows the notice */
+export async function nominationPrompts(only) {
+	if (!hasOffices()) return [];
+	const { offices } = await ask("office.list");
+	return offices
+		.filter(({ proposal, nominations_end_ms }) => nominations_end_ms && (!only || proposal === only))
+		.map(({ office, endorsers, nominations_end_ms }) =>
+			notice(
+				"info",
+				!only && h("strong", "", said(officeName(office))),
+				h("p", "", t("elect.nominations", { time: moment(nominations_end_ms) })),
+				Boolean(only && endorsers) && h("p", "", t("elect.endorsers", { count: endorsers })),
+				link("/offices", t("elect.toNominations")),
+			),
+		);
+}
+
+/** Whether a separate payment has succeeded. @param {Proposal} shown @param {bigint} minHeight */
+export async function hasPaidWinner({ proposal }, minHeight) {
+	const { value } = await provenElection(session.client, proposal, minHeight);
+	return Boolean(value?.payouts.some(({ state }) => state === "paid"));
+}
 
 /** @param {Proposal} shown @param {boolean} printed */
 async function renderer(shown, printed) {
@@ -87,15 +100,16 @@ export async function electionCards(shown, standing, query) {
 	const definition = definitionOf(shown);
 	const isOpen = ["draft", "submitted", "voting"].includes(shown.state);
 	const isOnBallot = standing?.may_vote && !standing.ballot;
-	const [result, consent, paper, options] = await Promise.all([
+	const [result, nominations, consent, paper, options] = await Promise.all([
 		hasClosed(shown) && resultCard(shown, definition),
+		definition.office && shown.state === "submitted" && nominationPrompts(shown.proposal),
 		consentCard(shown, Boolean(standing?.may_vote) && !query.has("candidacy")),
 		standing && electionBallot(shown, standing),
 		!isOnBallot && optionList(definition, shown.type, isOpen ? shown : undefined),
 	]);
 	const title = optionsTitle(definition);
 	return {
-		first: [result, nominationsNotice(shown, definition), consent],
+		first: [result, nominations, consent],
 		paper,
 		last: [
 			options && !result && card("options", title, options),

@@ -2,7 +2,7 @@
 import { fill, h } from "../lib/dom.js";
 import { findMember } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
-import { fold, person, quiet, said } from "../parts/basics.js";
+import { fold, person, quiet, quote, said } from "../parts/basics.js";
 import { effects, knownChains, plainEffects } from "../parts/effects.js";
 import { problem } from "../parts/problem.js";
 import { unformatted } from "../parts/prose.js";
@@ -16,6 +16,7 @@ import { cost } from "./cost.js";
 /** With more options, details that need a request are loaded only near the viewport. */
 const LOADED_AT_ONCE = 12;
 const UNFOLDED_LENGTH = 200;
+const UNFOLDED_LINES = 4;
 
 /** @param {Child} placeholder @param {boolean} isLazy @param {() => Promise<Child>} load */
 function loaded(placeholder, isLazy, load) {
@@ -42,11 +43,15 @@ const accountLine = (account, name) => quiet(rich("mark.account", { name: person
 /** @param {Election["options"][number]} option */
 const nameOf = async ({ account }) => account && (await findMember(account))?.name;
 
-/** @param {string} text */
-const description = (text) =>
-	text.length > UNFOLDED_LENGTH
-		? fold(t("mark.description"), unformatted(text))
-		: text && unformatted(text);
+/** A candidate's statement is quoted, so that it cannot pass for a part of the result. A long
+ * text is folded, so that it cannot push the other options off the screen.
+ * @param {Pick<Election["options"][number], "description" | "account">} option */
+export function optionText({ description: text, account }) {
+	if (!text) return null;
+	const body = account ? quote(text) : unformatted(text);
+	const isLong = text.length > UNFOLDED_LENGTH || text.split("\n").length > UNFOLDED_LINES;
+	return isLong ? fold(t("mark.description"), body) : body;
+}
 
 /** @param {Election} definition @param {{type: string}} proposal
  * @param {boolean} won true for a list of winners, which shows the cost itself and may be
@@ -74,7 +79,7 @@ export async function optionDetails(definition, { type }, won = false) {
 		return [
 			!won && option.cost > 0n &&
 				h("p", "", rich("mark.cost", { amount: said(cost(definition, option.cost)) })),
-			description(option.description),
+			optionText(option),
 			account &&
 				(names ? line(names[number - 1]) : loaded(line(), isLazy, () => nameOf(option).then(line))),
 			actions.length > 0 && h("div", "change", !won && quiet(t("mark.actions")), describe(actions)),

@@ -2,7 +2,7 @@
 import { fill, h } from "../lib/dom.js";
 import { decimal, parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
-import { hasWinnerSupport } from "../lib/session.js";
+import { hasOffices, hasWinnerSupport } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
 import { fold, link } from "../parts/basics.js";
 import { numberInput } from "../parts/editor.js";
@@ -48,6 +48,8 @@ export const purposeMenu = () =>
 	h(
 		"div",
 		"card menu",
+		hasOffices() &&
+			link("/offices", t("elect.otherOffices"), h("small", "", t("elect.otherOfficesHint"))),
 		Object.keys(PURPOSES).map((purpose) =>
 			link(
 				`/propose?election=${purpose}`,

@@ -1,7 +1,8 @@
 // The exports that `loadElections` in lib/elections.js returns.
 export { electionFormat } from "./ballot.js";
-export { electionCards, electionRecord } from "./cards.js";
+export { electionCards, electionRecord, hasPaidWinner, nominationPrompts } from "./cards.js";
 export { consentPrompts } from "./consent.js";
+export { optionText } from "./details.js";
 export { electionEditor, purposeMenu } from "./editor.js";
 export { marksInline, marksList, marksText } from "./marks.js";
 export { completeOptions, electionPreview } from "./preview.js";

@@ -1059,6 +1059,7 @@ const phrases = {
 	"veto.count": "Vetos von Ratsmitgliedern: {count}. Nötig, um den Antrag zu stoppen: {needed}.",
 	"veto.overridden": "Die Mitglieder haben das Veto des Rats überstimmt.",
 	"veto.past": "Vetos von Ratsmitgliedern: {count}.",
+	"veto.stopped": "Der Notfallrat hat diesen Antrag per Veto gestoppt.",
 
 	"voters.title": "Alle Stimmen",
 	"voters.choice": "Stimme",
@@ -1154,6 +1155,7 @@ const phrases = {
 	"electionState.passed": "Entschieden",
 	"electionState.queued": "Entschieden, wird umgesetzt",
 	"electionState.too-few": "Zu wenige gewählt",
+	"electionState.partly-paid": "Teilweise ausgezahlt",
 	"electionState.rejected": "Kein Gewinner",
 };
 export default phrases;

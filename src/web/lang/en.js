@@ -1058,6 +1058,7 @@ const phrases = {
 	"veto.count": "Vetoes by council members: {count}. Needed to stop the proposal: {needed}.",
 	"veto.overridden": "The voters overruled the council’s veto.",
 	"veto.past": "Vetoes by council members: {count}.",
+	"veto.stopped": "The council vetoed this proposal.",
 
 	"voters.title": "All ballots",
 	"voters.choice": "Choice",
@@ -1153,6 +1154,7 @@ const phrases = {
 	"electionState.passed": "Decided",
 	"electionState.queued": "Decided, to be carried out",
 	"electionState.too-few": "Too few elected",
+	"electionState.partly-paid": "Partly paid",
 	"electionState.rejected": "No winner",
 };
 export default phrases;

@@ -1059,6 +1059,7 @@ const phrases = {
 	"veto.count": "Vetos de miembros del consejo: {count}. Necesarios para detener la propuesta: {needed}.",
 	"veto.overridden": "Los votantes levantaron el veto del consejo.",
 	"veto.past": "Vetos de miembros del consejo: {count}.",
+	"veto.stopped": "El consejo vetó esta propuesta.",
 
 	"voters.title": "Todos los votos",
 	"voters.choice": "Voto",
@@ -1154,6 +1155,7 @@ const phrases = {
 	"electionState.passed": "Decidida",
 	"electionState.queued": "Decidida, pendiente de ejecución",
 	"electionState.too-few": "Elegidos insuficientes",
+	"electionState.partly-paid": "Pagada en parte",
 	"electionState.rejected": "Sin ganador",
 };
 export default phrases;

@@ -1059,6 +1059,7 @@ const phrases = {
 	"veto.count": "Vetos du conseil : {count}. Il en faut {needed} pour arrêter la proposition.",
 	"veto.overridden": "Les votants ont levé le veto du conseil.",
 	"veto.past": "Vetos des membres du conseil : {count}.",
+	"veto.stopped": "Le conseil a opposé son veto à cette proposition.",
 
 	"voters.title": "Tous les votes",
 	"voters.choice": "Choix",
@@ -1154,6 +1155,7 @@ const phrases = {
 	"electionState.passed": "Décidée",
 	"electionState.queued": "Décidée, à exécuter",
 	"electionState.too-few": "Trop peu d’élus",
+	"electionState.partly-paid": "Payée en partie",
 	"electionState.rejected": "Aucun gagnant",
 };
 export default phrases;

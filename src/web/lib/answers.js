@@ -8,7 +8,7 @@
 /** @typedef {import("../protocol/actions.js").Action} Action */
 /** Present only for an election.
  * @typedef {{options: number, winners?: number[] | null, labels?: string[],
- *	too_few_elected?: boolean}} Summary */
+ *	too_few_elected?: boolean, partly_paid?: boolean}} Summary */
 /** @typedef {{proposal: number, id: string, type: string, state: string,
  *	reason: string, title: string, proposer: string, proposer_name: Maybe,
  *	voting_start_ms: Maybe, voting_end_ms: Maybe, execute_after_ms: Maybe,

@@ -1,13 +1,14 @@
 // The card of one office: its holders, its candidates, and the steps open to the member.
 import { confirmed } from "../lib/confirmed.js";
 import { h } from "../lib/dom.js";
-import { definitionOf } from "../lib/elections.js";
+import { definitionOf, loadElections } from "../lib/elections.js";
 import { moment } from "../lib/format.js";
+import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
 import { findMember, send, session } from "../lib/session.js";
 import { readProposal } from "../lib/voting.js";
 import { locale, rich, t } from "../lib/words.js";
-import { badge, card, fold, linkButton, person, quiet, quote, row, said } from "../parts/basics.js";
+import { badge, card, fold, linkButton, notice, person, quiet, row, said } from "../parts/basics.js";
 import { action, field, form, readText, submit, textarea } from "../parts/form.js";
 import { hasPowers, officeFacts, officeName, officePowers } from "../parts/office-rules.js";
 import { Picker } from "../parts/picker.js";
@@ -41,17 +42,21 @@ function seatLine({ account, name, ends_ms, appointed, appointee, appointee_name
 	);
 }
 
+/** @param {Office} office @param {string} [account] */
+const endorsements = ({ endorsed }, account) =>
+	endorsed.find((each) => each.account === account)?.endorsers ?? 0;
+
 /** @param {Office} office @param {Option} option */
 async function candidateLine(office, { account, description }) {
 	const { proposal, endorsers: needed } = office;
 	const member = await findMember(`${account}`);
-	const count = office.endorsed.find((each) => each.account === member?.account)?.endorsers ?? 0;
+	const count = endorsements(office, member?.account);
 	const mayEndorse = count < needed && session.me && session.me.account !== member?.account;
 	return h(
 		"li",
 		{ id: `candidate-${proposal}-${account}`, class: "field" },
 		person(`${account}`, member?.name),
-		quote(description),
+		(await loadElections()).optionText({ account, description }),
 		quiet(t("office.endorsed", { count, needed })),
 		mayEndorse &&
 			action(`endorse-${proposal}-${account}`, t("office.endorse"), () =>
@@ -81,13 +86,17 @@ async function nominations(office, own) {
 	/** @type {Option[]} */
 	const options = definitionOf(await readProposal(`${office.proposal}`))?.options ?? [];
 	const isListed = options.some(({ account }) => account === session.me?.account);
+	const missing = office.endorsers - endorsements(office, session.me?.account);
 	const keepsSeat = Number(own?.due_ms) > Number(office.called_ms);
 	const lines = office.endorsers > 0 ? options.map((each) => candidateLine(office, each)) : [];
 	return [
 		h("h3", "", t("office.candidates", { count: options.length })),
 		h("p", "", t("elect.nominations", { time: moment(office.nominations_end_ms) })),
 		lines.length > 0 && h("ul", "lines", await Promise.all(lines)),
-		isListed && quiet(t("office.listed")),
+		isListed &&
+			(missing > 0
+				? notice("warn", t("office.needsEndorsers", { count: missing }))
+				: quiet(t("office.listed"))),
 		session.me && !isListed && !keepsSeat && standForm(office),
 	];
 }
@@ -102,6 +111,8 @@ function appointForm(office) {
 		t("office.fill"),
 		form(`appoint-${office.office}`, [who, hint], submit(t("office.appoint")), async () => {
 			const [account] = who.read();
+			if (office.holders.some((seat) => seat.account === account))
+				throw new Mistake("office.seated");
 			await who.checkNames();
 			await take(office, "appoint", { account });
 		}),

@@ -1,10 +1,10 @@
 // The forms that submit a proposal about an office: its election, and its rules.
 import { h } from "../lib/dom.js";
-import { parseDecimal } from "../lib/format.js";
+import { duration, parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
-import { send, session } from "../lib/session.js";
-import { t, term } from "../lib/words.js";
+import { parameters, send, session } from "../lib/session.js";
+import { locale, t, term } from "../lib/words.js";
 import { fold, quiet } from "../parts/basics.js";
 import { depositNote } from "../parts/deposit.js";
 import { field, form, input, readText, readTime, select, submit } from "../parts/form.js";
@@ -26,6 +26,24 @@ const DEFAULTS = {
 	nomination_ms: 7 * DAY_MS,
 };
 
+/** The month keeps the title from raising a look-alike alert because of an earlier year's vote.
+ * @param {import("../lib/words.js").Phrase} phrase @param {string} office */
+function datedTitle(phrase, office) {
+	const today = new Date(session.client.now());
+	const month = today.toLocaleDateString(locale, { month: "long", year: "numeric" });
+	return `${t(phrase, { name: officeName(office) })} (${month})`;
+}
+
+/** SPEC offices 2. @param {Office} office @param {string} type */
+async function shortestPeriods({ nomination_ms }, type) {
+	const all = await parameters();
+	const rule = (/** @type {string} */ name) => Number(all[`${type}.${name}`].value);
+	return t("office.periods", {
+		delay: duration(Math.max(rule("delay_ms"), Number(nomination_ms))),
+		voting: duration(Math.min(rule("voting_min_ms") || Infinity, rule("voting_ms"))),
+	});
+}
+
 /** @param {object} content */
 async function propose(content) {
 	const { proposal } = await send({ submit: content });
@@ -41,6 +59,7 @@ export async function callForm(office) {
 		h("p", "", t("office.callHint", { count: election.actions[0].seats })),
 		field(t("office.opens"), starts),
 		field(t("office.closes"), ends, t("office.datesHint")),
+		quiet(await shortestPeriods(office, election.type)),
 		await depositNote(),
 	];
 	return fold(
@@ -48,7 +67,7 @@ export async function callForm(office) {
 		form(`call-${office.office}`, fields, submit(t("office.openNominations")), () =>
 			propose({
 				...election,
-				title: t("office.electionTitle", { name: officeName(office.office) }),
+				title: datedTitle("office.electionTitle", office.office),
 				starts_ms: readTime(starts, session.client.now()),
 				ends_ms: readTime(ends, session.client.now()),
 			}),
@@ -109,8 +128,8 @@ function ruleFields(current) {
 	return { fields, read };
 }
 
-/** @param {Office} [current] absent for a new office */
-export async function defineForm(current) {
+/** @param {Office[]} offices @param {Office} [current] absent for a new office */
+export async function defineForm(offices, current) {
 	const name = input("office", { value: officeName(current?.office ?? "") });
 	const rules = ruleFields(current);
 	name.readOnly = Boolean(current);
@@ -130,10 +149,12 @@ export async function defineForm(current) {
 			const office = current?.office ?? readText(name, 64, true);
 			if (!current && hasPowers(office.toLowerCase()))
 				throw new Mistake("office.reserved", {}, name);
+			if (!current && offices.some((each) => each.office.toLowerCase() === office.toLowerCase()))
+				throw new Mistake("office.exists", {}, name);
 			const title = abolishes ? "office.abolishTitle" : "office.rulesTitle";
 			return propose({
 				type: "constitutional",
-				title: t(title, { name: officeName(office) }),
+				title: datedTitle(title, office),
 				actions: [{ kind: "office", office, ...(abolishes ? {} : rules.read()) }],
 			});
 		},

@@ -55,6 +55,8 @@ async function myVotes() {
 	const unknown = votes.filter(isPlaceholder);
 	const rest = votes.filter((vote) => !vote.may_vote && !vote.ballot && !isPlaceholder(vote));
 	const isAsked = votes.some(({ candidacy }) => candidacy?.consent === "pending");
+	const mayNominate = votes.some(({ state, election }) => election && state === "submitted");
+	const nominations = mayNominate ? await (await loadElections()).nominationPrompts() : [];
 	return [
 		isAsked && h("div", "stack", (await loadElections()).consentPrompts(votes)),
 		group("waiting", waiting) || (!unknown.length && notice("good", t("home.done"))),
@@ -67,6 +69,7 @@ async function myVotes() {
 		session.entry?.seed &&
 			notice("warn", t("key.unsaved"), link("/key", t("key.save"))),
 		approvals,
+		...nominations,
 		group(
 			"represented",
 			votes.filter((vote) => waitsForMe(vote) && vote.represented),

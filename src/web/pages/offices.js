@@ -27,7 +27,7 @@ export default async function officesPage({ query }) {
 	if (query.has("define")) {
 		const current = offices.find(({ office }) => office === query.get("define"));
 		const title = t(current ? "office.change" : "office.define");
-		return [h("h1", "", title), gate() || h("div", "card", await defineForm(current))];
+		return [h("h1", "", title), gate() || h("div", "card", await defineForm(offices, current))];
 	}
 	const shown = offices
 		.filter(({ seats, proposal }) => seats > 0 || proposal)

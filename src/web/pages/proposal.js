@@ -5,6 +5,7 @@ import { splitDiscussion } from "../lib/discussion.js";
 import { h } from "../lib/dom.js";
 import { definitionOf, loadElections, withElection } from "../lib/elections.js";
 import { splitLead } from "../lib/lead.js";
+import { Mistake } from "../lib/mistake.js";
 import { fullLink, reload } from "../lib/route.js";
 import { askRows, hasOffices, parameters, readCouncil, send, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
@@ -42,6 +43,7 @@ import {
 } from "../parts/summary.js";
 import { Tally } from "../parts/tally.js";
 import { warnings } from "../parts/warnings.js";
+import { isRefusal } from "../protocol/errors.js";
 
 /** @import { Answers, Proposal, Standing } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
@@ -117,8 +119,25 @@ async function content(shown, fetched, query) {
 	};
 }
 
-/** @param {"cancel" | "veto"} kind @param {number} proposal */
-function stopForm(kind, proposal) {
+/** The ledger's own reasons are translated, and a member's reason is quoted.
+ * @param {Proposal} shown */
+function cancellation(shown) {
+	const { reason, vetoes } = shown;
+	if (reason === "vetoed by the council" && vetoes.of_members >= Math.max(vetoes.needed, 1))
+		return h("p", "", t("veto.stopped"));
+	if (reason === "no option won" && definitionOf(shown)?.options.length === 0)
+		return h("p", "", t("elect.noCandidates"));
+	return quote(reason);
+}
+
+/** @param {"cancel" | "veto"} kind @param {Proposal} shown */
+function stopForm(kind, shown) {
+	const { proposal } = shown;
+	/** @param {unknown} error */
+	function explain(error) {
+		const isLocked = definitionOf(shown)?.office && isRefusal(error, "unauthorised");
+		throw isLocked ? new Mistake("elect.noCancel") : error;
+	}
 	const reason = textarea("reason", 2);
 	return fold(
 		t(`proposal.${kind}`),
@@ -131,7 +150,7 @@ function stopForm(kind, proposal) {
 					proposal,
 					reason: readText(reason, 1024, kind === "veto"),
 				};
-				await send(kind === "veto" ? { veto: why } : { cancel: why });
+				await (kind === "veto" ? send({ veto: why }) : send({ cancel: why }).catch(explain));
 				reload(t("saved"));
 			},
 		),
@@ -139,7 +158,8 @@ function stopForm(kind, proposal) {
 }
 
 /** @param {Proposal} shown */
-async function authorTools({ proposal, proposer, state }) {
+async function authorTools(shown) {
+	const { proposal, proposer, state } = shown;
 	if (
 		proposer !== session.me?.account ||
 		!["draft", "submitted"].includes(state)
@@ -161,7 +181,7 @@ async function authorTools({ proposal, proposer, state }) {
 					reload(t("propose.submitted"));
 				},
 			),
-		stopForm("cancel", proposal),
+		stopForm("cancel", shown),
 	);
 }
 
@@ -174,7 +194,7 @@ async function isExemptFromVeto(shown) {
 
 /** @param {Proposal} shown @param {Answers["council.get"]} [fetched] */
 async function councilTools(shown, fetched) {
-	const { proposal, state, vetoes } = shown;
+	const { state, vetoes } = shown;
 	const account = session.me?.account;
 	return (
 		account &&
@@ -183,7 +203,7 @@ async function councilTools(shown, fetched) {
 		!vetoes.accounts.includes(account) &&
 		(fetched ?? (await readCouncil())).members.includes(account) &&
 		!(await isExemptFromVeto(shown)) &&
-		card("veto", t("council.title"), stopForm("veto", proposal))
+		card("veto", t("council.title"), stopForm("veto", shown))
 	);
 }
 
@@ -252,7 +272,7 @@ export default async function proposalPage({ args, query }) {
 			!isBallotFirst && background(shown),
 			quiet(rich("proposal.by", { name: person(shown.proposer, shown.proposer_name) })),
 		),
-		shown.state === "cancelled" && quote(shown.reason),
+		shown.state === "cancelled" && cancellation(shown),
 		shown.state === "execution-failed" &&
 			shown.reason &&
 			fold(t("details"), h("code", { lang: "en" }, said(shown.reason))),

@@ -87,7 +87,7 @@ export function showAlarms() {
 		),
 		me?.ended_roles?.map(({ role, account, name }) =>
 			notice(
-				"warn",
+				"warn ended-role",
 				h("p", "", rich(role === "delegate" ? "alarm.delegateLeft" : "alarm.guardianLeft", {
 					name: person(account, name),
 				})),

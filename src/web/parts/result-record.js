@@ -124,7 +124,7 @@ function evidence(shown, { height, time_ms }) {
  * @param {Proposal} shown @param {Proven} proven @param {Element} record */
 function overviewRow({ proposal, title, tally }, proven, record) {
 	const { result, later } = verdict(proven);
-	const hasWinners = ["passed", "queued", "executed"].includes(shownState(proven));
+	const hasWinners = ["passed", "queued", "executed", "partly-paid"].includes(shownState(proven));
 	const winners = [...record.querySelectorAll(".winner")].map((each) =>
 		h("p", "", said(each.textContent ?? "")),
 	);
@@ -161,11 +161,16 @@ export async function resultRecord(number, minHeight) {
 		ratifies: value.ratifies || null,
 		tally: withElection(asResponse(value.tally), text),
 	};
+	const proven = withElection(value, text);
+	if (proven.election && value.state === "execution-failed") {
+		const partly_paid = await (await loadElections()).hasPaidWinner(shown, checkpoint.height);
+		Object.assign(proven.election, { partly_paid });
+	}
 	const element = h(
 		"section",
 		{ id: `result-${number}`, class: "card result-record" },
 		h("h2", "", t("proposal.number", { number }), " · ", said(shown.title)),
-		decision(withElection(value, text)),
+		decision(proven),
 		provenExtensions(value),
 		shown.description && [h("h3", "", t("proposal.text")), prose(shown.description, 4)],
 		definitionOf(shown)
@@ -175,5 +180,5 @@ export async function resultRecord(number, minHeight) {
 		await voteMinutes(shown, checkpoint.height),
 		evidence(shown, checkpoint),
 	);
-	return { element, line: overviewRow(shown, withElection(value, text), element) };
+	return { element, line: overviewRow(shown, proven, element) };
 }

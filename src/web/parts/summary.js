@@ -34,6 +34,7 @@ const TONES = {
 	queued: "good",
 	executed: "good",
 	rejected: "bad",
+	"partly-paid": "warn",
 	"too-few": "bad",
 	"execution-failed": "bad",
 };
@@ -42,9 +43,9 @@ const TONES = {
 const stateBadge = (about) => badge(TONES[shownState(about)] ?? "plain", stateName(about));
 
 /** @param {Row} about */
-export const labels = ({ state, type, proposal, election }) =>
+export const labels = ({ state, reason, type, proposal, election }) =>
 	row(
-		stateBadge({ state, election }),
+		stateBadge({ state, reason, election }),
 		h(
 			"span",
 			"quiet",

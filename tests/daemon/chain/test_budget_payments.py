@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from lib import elections, invariants
+from lib.app import App
 from lib.assertions import expect, expect_in
 from lib.chain_network import network, wait_outcome, wait_status
 from lib.context import Context
@@ -142,6 +143,11 @@ def test_budget_pays_winners_separately(context: Context) -> None:
         node.cli("export", "postgres", "--once", "--timeout", "120", expect=0)
         expect("the export", [row["state"] for row in pg.value("SELECT result FROM elections")["payouts"]],
                ["paid", "unpaid", "paid"])
+    with App(context, net) as app:
+        for path in "/", "/minutes", f"/proposal/{number}", f"/minutes/{number}":
+            app.go(path)
+            app.says("Partly paid")
+        app.says("Project 1: Paid", "Project 2: Not paid")
 
     chain.replace_blocks_after(first)
     chain.rpc("anvil_setCode", payee(2), "0x")

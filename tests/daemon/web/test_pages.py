@@ -401,7 +401,8 @@ def test_pages_lies(context):
 def check_languages(app):
     expect("phrases whose values differ from the English ones", app.run(r"""
         const [en, ...others] = await Promise.all(["en", "de", "es", "fr"].map(
-            async (code) => Object.assign({}, ...await Promise.all(["", "election/", "voting/"].map(
+            async (code) => Object.assign({}, ...await Promise.all(
+                ["", "election/", "offices/", "voting/"].map(
                 async (part) => (await import(`/lang/${part}${code}.js`)).default)))));
         const values = (text) => [...new Set(text.match(/\{\w+\}/g))].sort().join();
         return others.flatMap((other) => Object.keys(en).filter((key) =>

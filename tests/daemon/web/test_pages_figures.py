@@ -147,6 +147,8 @@ def check_vetoed_vote(app: App, votes: Votes) -> None:
     app.says("the count below has no effect")
     expect("result", app.text(".outcome"), "Cancelled")
     check_table(app, f"#result-{number}", votes.run("tally", number))
+    app.go(f"/proposal/{number}")
+    app.says("The council vetoed this proposal.")
 
 
 def check_open_vote(app: App, votes: Votes) -> None:
