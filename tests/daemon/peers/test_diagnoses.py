@@ -2,6 +2,7 @@
 `advertise`, and an observer after a rollback."""
 
 import contextlib
+import itertools
 import os
 import pathlib
 import re
@@ -32,8 +33,12 @@ def wait_row(node, name, ok):
         (one["text"] for one in [row(node, name)] if one and one["ok"] == ok), None))
 
 
+# Through a node that lags, an equal transfer would be refused as a possible repetition.
+AMOUNTS = (f"1.{number:06}" for number in itertools.count())
+
+
 def pay(net, node):
-    return net.cli("--socket", node.socket, "stake", "transfer", "bob_dev", "1", "--as",
+    return net.cli("--socket", node.socket, "stake", "transfer", "bob_dev", next(AMOUNTS), "--as",
                    "alice_whale", "--yes", expect=0).data["tx"]
 
 

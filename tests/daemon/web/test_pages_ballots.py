@@ -60,9 +60,10 @@ def expect_on_first_screen(app: App, number: int) -> None:
     """The first option's control is above the tab bar, with space for another line."""
     app.resize((390, 844))
     app.go(f"/proposal/{number}")
-    spare = app.run("""scrollTo(0, 0);
-        return tabs.getBoundingClientRect().top - args[0].getBoundingClientRect().bottom""",
-                    app.find(".mark-list > li > :first-child"))
+    (spare,) = app.wait("the first option is measured", lambda: app.run(
+        """scrollTo(0, 0);
+        return [tabs.getBoundingClientRect().top - args[0].getBoundingClientRect().bottom]""",
+        app.find(".mark-list > li > :first-child")))
     assert spare >= 24, f"election {number} leaves {spare} pixels"
     app.resize(app.size)
 
