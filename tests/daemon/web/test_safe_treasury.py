@@ -159,7 +159,8 @@ def test_safe_balances_and_token_payments(context):
 
         send_as(chain, safe, safe, chain.cast("calldata", "disableModule(address,address)",
                                               f"0x{1:040x}", chain.treasury))
-        # A restart empties the node's cache of balances.
+        # A restart empties the node's cache of balances. The dashboard may poll meanwhile.
+        app.allow("net::ERR_|node.overview - Failed to load")
         net.nodes[0].stop()
         net.nodes[0].start()
         wait_until("the disabled module is reported", 120,
