@@ -254,6 +254,7 @@ enum err codec_tx_check_payload(const struct payload *payload,
 	case PAYLOAD_DECLARE:
 	case PAYLOAD_LEAVE:
 	case PAYLOAD_REPLACE:
+	case PAYLOAD_SPONSOR:
 	case PAYLOAD_EVIDENCE:
 		return codec_check_validators(payload, text);
 	case PAYLOAD_SET_NAME:
@@ -516,6 +517,7 @@ static enum err take_payload(struct payload *out, struct budget *b,
 	case BCAI__TX__TX_BODY__PAYLOAD_DECLARE:
 	case BCAI__TX__TX_BODY__PAYLOAD_LEAVE:
 	case BCAI__TX__TX_BODY__PAYLOAD_REPLACE:
+	case BCAI__TX__TX_BODY__PAYLOAD_SPONSOR:
 	case BCAI__TX__TX_BODY__PAYLOAD_EVIDENCE:
 		part = &pb->declare->base; /* or another's, as above */
 		err = codec_take_validators(out, pb) ? ERR_OK : ERR_MALFORMED;
@@ -876,6 +878,7 @@ static bool give_payload(struct parts *p, struct arena *arena,
 	case PAYLOAD_DECLARE:
 	case PAYLOAD_LEAVE:
 	case PAYLOAD_REPLACE:
+	case PAYLOAD_SPONSOR:
 	case PAYLOAD_EVIDENCE:
 		return codec_give_validators(&p->body, &p->validators, arena,
 					     payload);

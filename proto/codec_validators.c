@@ -96,6 +96,9 @@ bool codec_take_validators(struct payload *out, const Bcai__Tx__TxBody *pb)
 		return take_declare(&out->declare, pb->declare);
 	if (out->kind == PAYLOAD_REPLACE)
 		return take_replace(&out->replace, pb->replace);
+	if (out->kind == PAYLOAD_SPONSOR)
+		return data_take(out->sponsor.node.b, PUBLIC_KEY_BYTES,
+				 pb->sponsor->node);
 	if (out->kind == PAYLOAD_EVIDENCE)
 		out->evidence.raw = (struct bytes){pb->evidence->evidence.data,
 						   pb->evidence->evidence.len};
@@ -139,6 +142,11 @@ bool codec_give_validators(Bcai__Tx__TxBody *body,
 			part->replace.owner =
 				data_lend(p->replace.owner.b, PUBLIC_KEY_BYTES);
 		body->replace = &part->replace;
+	} else if (p->kind == PAYLOAD_SPONSOR) {
+		bcai__tx__sponsor__init(&part->sponsor);
+		part->sponsor.node =
+			data_lend(p->sponsor.node.b, PUBLIC_KEY_BYTES);
+		body->sponsor = &part->sponsor;
 	} else {
 		bcai__tx__evidence__init(&part->evidence);
 		part->evidence.evidence =

@@ -10,7 +10,7 @@
 #include "proto/tx.pb-c.h"
 
 /* Check the form of a payload. All functions here handle the kinds declare,
- * leave, replace and evidence. */
+ * leave, replace, sponsor and evidence. */
 enum err codec_check_validators(const struct payload *payload,
 				struct err_text *text) MUST_USE;
 
@@ -23,6 +23,7 @@ union codec_validators_part {
 	Bcai__Tx__Declare declare;
 	Bcai__Tx__Leave leave;
 	Bcai__Tx__Replace replace;
+	Bcai__Tx__Sponsor sponsor;
 	Bcai__Tx__Evidence evidence;
 };
 bool codec_give_validators(Bcai__Tx__TxBody *body,

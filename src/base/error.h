@@ -388,6 +388,10 @@
 	  "the key is reserved for an invitation or a key replacement",        \
 	  "wait until the act has ended and can no longer be repeated; "       \
 	  "`bcai-gov members acts` lists the acts")                            \
+	X(CANNOT_SPONSOR, 464, "cannot_sponsor",                               \
+	  "this account cannot sponsor a node",                                \
+	  "with one vote per member, use another member's account; in other "  \
+	  "networks, transfer stake to the node's key")                        \
 	X(TOO_FEW_ELECTED, 465, "too_few_elected",                             \
 	  "fewer candidates were elected than the office's threshold",         \
 	  "the office is unchanged; hold another election with more "          \

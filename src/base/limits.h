@@ -26,6 +26,7 @@
 #define LIMIT_ACTION_TEXT_BYTES	 1024u
 #define LIMIT_COUNCIL		 32u
 #define LIMIT_REGISTRARS	 32u
+#define LIMIT_SPONSORED_NODES	 16u /* per member, permanently */
 #define LIMIT_GUARDIANS		 8u
 #define LIMIT_NAME_BYTES	 96u
 #define LIMIT_INVITATIONS	 1000u /* in one act */

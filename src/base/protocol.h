@@ -195,6 +195,8 @@ uint32_t protocol_version_supported(void);
 /* Governance time advances with every block, however slow the network is. SPEC
  * governance 19. */
 #define PROTOCOL_TIME_ADVANCES 10u
+/* A member can create a node's account without stake. SPEC members 7.6. */
+#define PROTOCOL_SPONSORED_NODES 10u
 /* Offices with terms, nominations and resignations. SPEC offices 1. */
 #define PROTOCOL_OFFICES 10u
 /* A winner needs the support that its effect requires. SPEC elections 4. */

@@ -198,6 +198,7 @@ libcli_a_SOURCES = \
 	src/cli/validator/key_recall.c src/cli/validator/key_recall.h \
 	src/cli/validator/key_rotate.c src/cli/validator/key_rotate.h \
 	src/cli/validator/can_stop.c \
+	src/cli/validator/node_account.c src/cli/validator/node_account.h \
 	src/cli/validator/status.c src/cli/validator/status.h \
 	src/cli/validator/validator.c \
 	src/cli/validator/validators.c

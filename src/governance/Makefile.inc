@@ -107,6 +107,7 @@ libgovernance_a_SOURCES = \
 	src/governance/validators/candidates.c src/governance/validators/candidates.h \
 	src/governance/validators/change_preview.c src/governance/validators/change_preview.h \
 	src/governance/validators/offences.c src/governance/validators/offences.h \
+	src/governance/validators/sponsor.c src/governance/validators/sponsor.h \
 	src/governance/validators/validators.c src/governance/validators/validators.h \
 	src/governance/voting/ballots.c src/governance/voting/ballots.h \
 	src/governance/voting/cast.c src/governance/voting/cast.h \

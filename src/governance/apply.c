@@ -2,6 +2,7 @@
 #include "governance/voting/cast.h"
 #include "governance/elections/consent.h"
 #include "governance/offices/offices.h"
+#include "governance/validators/sponsor.h"
 
 static uint32_t apply_submit(struct governance *g,
 			     const struct governance_context *ctx,
@@ -138,6 +139,9 @@ static uint32_t apply_checked(struct governance *g,
 		break;
 	case PAYLOAD_REPLACE:
 		replace_apply(g, ctx, &payload->replace);
+		break;
+	case PAYLOAD_SPONSOR:
+		sponsor_apply(g, ctx, &payload->sponsor);
 		break;
 	case PAYLOAD_EVIDENCE:
 		evidence_apply(g, ctx, &payload->evidence);

@@ -6,6 +6,7 @@
 #include "governance/voting/marked.h"
 #include "governance/elections/consent.h"
 #include "governance/offices/offices.h"
+#include "governance/validators/sponsor.h"
 
 #include <inttypes.h>
 
@@ -637,6 +638,8 @@ static enum err check_payload(const struct governance *g,
 		return leave_check(g, ctx, text);
 	case PAYLOAD_REPLACE:
 		return replace_check(g, ctx, &payload->replace, text);
+	case PAYLOAD_SPONSOR:
+		return sponsor_check(g, ctx->account, &payload->sponsor, text);
 	case PAYLOAD_EVIDENCE:
 		return evidence_check(g, ctx, &payload->evidence, text);
 	case PAYLOAD_SET_NAME:
@@ -701,5 +704,7 @@ enum err governance_check(const struct governance *g,
 		err = member_check_form(payload, text);
 	if (!err)
 		err = member_check_signer(g, ctx->account, payload, text);
+	if (!err)
+		err = sponsor_check_sender(g, ctx->account, payload, text);
 	return err ? err : check_payload(g, ctx, payload, text);
 }

@@ -73,10 +73,13 @@ struct governance_account {
 	bool named : 1;	  /* this folder's: its record says what its name is */
 	bool rekeyed : 1; /* this folder's: its keys' records are to be written
 			   */
-	uint32_t voted;	  /* proposals it has a ballot on */
+	uint8_t funded : 6;  /* accounts that have it as funder, counted up to
+				LIMIT_SPONSORED_NODES */
+	uint32_t voted;	     /* proposals it has a ballot on */
 	uint32_t first_vote; /* lowest number it has a ballot on; 0: none */
-	uint32_t funder; /* who sent its first stake; NO_ACCOUNT at genesis */
-	uint32_t last_made; /* its latest proposal; 0: none */
+	uint32_t funder;     /* its first sender of stake or its sponsor, or
+				NO_ACCOUNT */
+	uint32_t last_made;  /* its latest proposal; 0: none */
 	uint32_t former; /* this folder's: 1 + its latest former key; 0: none */
 	uint64_t birth;	 /* the block that made it; 0 at genesis */
 	struct public_key key;

@@ -43,7 +43,8 @@
 	X(RESIGN, 36, "members leave", PROTOCOL_MEMBERS, false)                \
 	X(RECOVER, 37, "key recover", PROTOCOL_WALLET_RECOVERY, false)         \
 	X(CONSENT, 38, "election consent", PROTOCOL_ELECTIONS, false)          \
-	X(OFFICE, 39, "office", PROTOCOL_OFFICES, false)
+	X(OFFICE, 39, "office", PROTOCOL_OFFICES, false)                       \
+	X(SPONSOR, 40, "validator sponsor", PROTOCOL_SPONSORED_NODES, false)
 
 enum payload_kind {
 #define PAYLOAD_ENUM(symbol, number, name, since, automatic)                   \
@@ -279,6 +280,10 @@ struct payload_replace {
 	struct public_key owner;    /* of the new one; zeros: the same */
 };
 
+struct payload_sponsor {
+	struct public_key node;
+};
+
 struct payload_evidence {
 	struct bytes raw;
 };
@@ -350,6 +355,7 @@ struct payload {
 		struct payload_withdraw withdraw;
 		struct payload_declare declare;
 		struct payload_replace replace;
+		struct payload_sponsor sponsor;
 		struct payload_evidence evidence;
 		struct payload_set_name set_name;
 		struct payload_accept accept;

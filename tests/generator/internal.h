@@ -190,7 +190,7 @@ struct actor *gen_appellant(struct generator *gen, uint32_t number);
 
 /* ---- validators.c ---- */
 
-gen_payload_fn gen_declare, gen_leave, gen_replace, gen_evidence;
+gen_payload_fn gen_declare, gen_leave, gen_replace, gen_sponsor, gen_evidence;
 gen_action_fn gen_action_validators, gen_action_upgrade;
 
 /* ---- chains.c ---- */

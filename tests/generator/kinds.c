@@ -60,6 +60,8 @@ static struct payload_rule payload_rule(enum payload_kind kind)
 		return (struct payload_rule){gen_leave, {1, 1}};
 	case PAYLOAD_REPLACE:
 		return (struct payload_rule){gen_replace, {1, 0}};
+	case PAYLOAD_SPONSOR:
+		return (struct payload_rule){gen_sponsor, {2, 1}};
 	case PAYLOAD_EVIDENCE:
 		return (struct payload_rule){gen_evidence, {1, 0}};
 	case PAYLOAD_SET_NAME:

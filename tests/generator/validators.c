@@ -18,7 +18,7 @@ static bool may_remove(const struct generator *gen, const struct actor *node)
 	       node >= &gen->actors[GENERATOR_KEPT_NODES];
 }
 
-static const struct actor *node_owner(struct generator *gen)
+static struct actor *node_owner(struct generator *gen)
 {
 	return gen_founder(gen, 0);
 }
@@ -60,6 +60,15 @@ struct actor *gen_replace(struct generator *gen, struct payload *p)
 	sign_message(&r->signature, node_owner(gen)->secret, digest.b,
 		     HASH_BYTES);
 	return fresh;
+}
+
+/* A sponsored newcomer later sends transactions that only members may send. One
+ * founder sponsors most nodes, in order to reach the limit. */
+struct actor *gen_sponsor(struct generator *gen, struct payload *p)
+{
+	p->sponsor.node =
+		(gen_one_in(gen, 2) ? gen_newcomer(gen) : gen_node(gen))->key;
+	return gen_one_in(gen, 4) ? gen_member(gen) : node_owner(gen);
 }
 
 static struct bytes sign_statement(struct generator *gen, struct signature *out,

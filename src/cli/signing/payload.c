@@ -2,7 +2,9 @@
 
 #include "admin/json/action_json.h"
 #include "admin/json/marks_json.h"
+#include "base/arena.h"
 #include "base/hex.h"
+#include "governance/prose.h"
 #include "cli/core/render.h"
 #include "cli/signing/mark_text.h"
 #include "governance/members/members.h"
@@ -27,7 +29,13 @@ struct key_list payload_key_list(struct public_key *keys, uint32_t count)
 
 static void tell_bytes(FILE *out, struct bytes text)
 {
-	fprintf(out, "%.*s", (int)text.size, (const char *)text.data);
+	char *copy = mem_alloc(text.size + 1);
+
+	if (text.size > 0)
+		memcpy(copy, text.data, text.size);
+	prose_fold(copy);
+	fputs(copy, out);
+	free(copy);
 }
 
 static void tell_key(FILE *out, const struct public_key *key)
@@ -125,15 +133,21 @@ static void tell_tokens(FILE *out, uint64_t micro)
 }
 
 /* Always print the whole key, because the key is signed and the name is not. */
-static void tell_recipient(FILE *out, const struct public_key *key,
-			   const char *name)
+static void print_account(FILE *out, const struct public_key *key,
+			  const char *name)
 {
-	fputs(" to ", out);
 	if (name)
 		fprintf(out, "%s (", name);
 	tell_key(out, key);
 	if (name)
 		fputc(')', out);
+}
+
+static void tell_recipient(FILE *out, const struct public_key *key,
+			   const char *name)
+{
+	fputs(" to ", out);
+	print_account(out, key, name);
 }
 
 /* Print a mask of proposal types as " for A, B and C proposals". */
@@ -284,13 +298,17 @@ static void tell_validator(FILE *out, const struct payload *p)
 	} else if (p->kind == PAYLOAD_REPLACE) {
 		fputs("replace validator ", out);
 		tell_key(out, &p->replace.old);
+	} else if (p->kind == PAYLOAD_SPONSOR) {
+		fputs("create an account without a vote for the node ", out);
+		tell_key(out, &p->sponsor.node);
 	} else {
 		fputs("submit evidence of a validator's misbehaviour", out);
 	}
 	fputc('\n', out);
 }
 
-static void tell_register_act(FILE *out, const struct payload_register_act *a)
+static void tell_register_act(FILE *out, const struct payload_register_act *a,
+			      const char *member)
 {
 	if (a->kind == REGISTER_REPLACE) {
 		fputs("replace the key ", out);
@@ -299,7 +317,7 @@ static void tell_register_act(FILE *out, const struct payload_register_act *a)
 		tell_key(out, &a->key);
 	} else if (a->kind == REGISTER_EXCLUDE) {
 		fputs("exclude ", out);
-		tell_key(out, &a->member);
+		print_account(out, &a->member, member);
 	} else if (a->kind == REGISTER_INVITE || a->kind == REGISTER_WITHDRAW) {
 		fprintf(out, "%s %s",
 			a->kind == REGISTER_INVITE ? "make" : "withdraw",
@@ -339,7 +357,7 @@ static void tell_guardians(FILE *out, const struct payload_guardians *g)
 	tell_keys(out, g->keys);
 }
 
-static void tell_members(FILE *out, const struct payload *p)
+static void tell_members(FILE *out, const struct payload *p, const char *member)
 {
 	if (p->kind == PAYLOAD_SET_NAME) {
 		tell_name(out, p->set_name.name);
@@ -351,7 +369,7 @@ static void tell_members(FILE *out, const struct payload *p)
 	} else if (p->kind == PAYLOAD_GUARDIANS) {
 		tell_guardians(out, &p->guardians);
 	} else if (p->kind == PAYLOAD_REGISTER_ACT) {
-		tell_register_act(out, &p->register_act);
+		tell_register_act(out, &p->register_act, member);
 	} else if (p->kind == PAYLOAD_REGISTER_APPROVE) {
 		fprintf(out, "approve register act #%" PRIu32 "\n",
 			p->register_approve.act);
@@ -460,6 +478,7 @@ void payload_tell(FILE *out, const struct payload *p, const char *recipient)
 	case PAYLOAD_DECLARE:
 	case PAYLOAD_LEAVE:
 	case PAYLOAD_REPLACE:
+	case PAYLOAD_SPONSOR:
 	case PAYLOAD_EVIDENCE:
 		tell_validator(out, p);
 		break;
@@ -470,7 +489,7 @@ void payload_tell(FILE *out, const struct payload *p, const char *recipient)
 	case PAYLOAD_REGISTER_APPROVE:
 	case PAYLOAD_REGISTER_OBJECT:
 	case PAYLOAD_RESIGN:
-		tell_members(out, p);
+		tell_members(out, p, recipient);
 		break;
 	}
 }
@@ -739,6 +758,9 @@ void payload_put(json_t *o, const struct payload *p)
 	case PAYLOAD_REPLACE:
 		json_put(o, "old", json_key(&p->replace.old));
 		put_owner(o, &p->replace.owner);
+		break;
+	case PAYLOAD_SPONSOR:
+		json_put(o, "node_id", json_key(&p->sponsor.node));
 		break;
 	case PAYLOAD_LEAVE:
 	case PAYLOAD_EVIDENCE:

@@ -14,6 +14,7 @@
 #include "cli/validator/export_import.h"
 #include "cli/validator/key_rotate.h"
 #include "cli/validator/key_token.h"
+#include "cli/validator/node_account.h"
 #include "crypto/keystore.h"
 #include "governance/proposals/actions.h"
 #include "governance/validators/candidates.h"
@@ -52,58 +53,6 @@ static int sign_as_node(struct cli *cli)
 	return file_path(cli->keys, cli->data_dir, "keys")
 		       ? cli_fail_code(cli, ERR_IO, cli->data_dir)
 		       : CLI_EXIT_OK;
-}
-
-/* ---- An account for the node key ---- */
-
-/* Get the minimum stake of a new account, in micro-tokens. */
-static int ask_least_stake(struct cli *cli, uint64_t *out)
-{
-	json_t *result;
-	const json_t *row;
-	size_t i;
-	int failed = cli_call(cli, "params.list", NULL, &result);
-
-	if (failed)
-		return failed;
-	*out = 0;
-	json_array_foreach (json_object_get(result, "params"), i, row)
-		if (strcmp(json_get_text(row, "name"), "account.min_stake") ==
-		    0)
-			*out = json_get_number(row, "value");
-	json_decref(result);
-	return CLI_EXIT_OK;
-}
-
-/* Only accounts can send transactions. If `key` has no account, transfer the
- * minimum stake to it from the account given by --as. */
-static int make_account(struct cli *cli, const struct public_key *key)
-{
-	struct payload p = {.kind = PAYLOAD_TRANSFER, .transfer.to = *key};
-	char account[2 * PUBLIC_KEY_BYTES + 1];
-	bool finalized = cli->finalized;
-	struct admin_error error;
-	json_t *result;
-	int failed;
-
-	if (!cli_option(cli, "as"))
-		return CLI_EXIT_OK;
-	hex_encode(account, key->b, PUBLIC_KEY_BYTES);
-	if (!cli_ask(cli, "voter.get", cli_params_text("account", account),
-		     &result, &error)) {
-		json_decref(result);
-		return CLI_EXIT_OK;
-	}
-	if (error.code != ERR_UNKNOWN_ACCOUNT)
-		return cli_refused(cli, &error);
-	failed = ask_least_stake(cli, &p.transfer.amount);
-	cli->finalized = true;
-	if (!failed)
-		failed = cli_transact(cli, &p, &result);
-	cli->finalized = finalized;
-	if (!failed)
-		json_decref(result);
-	return failed;
 }
 
 /* ---- Declaration ---- */
@@ -167,19 +116,22 @@ static int cmd_VALIDATOR_DECLARE(struct cli *cli)
 		return cli_fail_code(cli, e, text.text);
 	failed = p.declare.port ? refuse_if_hidden(cli) : CLI_EXIT_OK;
 	if (!failed)
-		failed = make_account(cli, &key);
+		failed = node_account_ensure(cli, &key);
 	if (!failed)
 		failed = sign_as_node(cli);
 	if (!failed)
 		failed = declaration_fill(cli, &p.declare);
+	if (!failed && cli_option(cli, "owner"))
+		node_account_warn_owner(cli);
 	return failed ? failed : cli_transact_show(cli, &p);
 }
 
 #define OPTION_FUNDS                                                           \
 	{                                                                      \
 		"as", "KEY", false,                                            \
-			"Account that pays the minimum stake if the node key " \
-			"has no account yet"                                   \
+			"Member who creates an account for the node key if "   \
+			"it "                                                  \
+			"has none, as \"validator sponsor\" does"              \
 	}
 
 static const struct cli_option DECLARE_OPTIONS[] = {
@@ -333,7 +285,7 @@ static int cmd_VALIDATOR_REPLACE_KEY(struct cli *cli)
 	e = find_node_key(cli, &x.fresh, &text);
 	failed = e ? cli_fail_code(cli, e, text.text) : take_signature(cli, &x);
 	if (!failed)
-		failed = make_account(cli, &x.fresh);
+		failed = node_account_ensure(cli, &x.fresh);
 	if (!failed)
 		failed = sign_as_node(cli);
 	if (!failed)

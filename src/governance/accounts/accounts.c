@@ -112,6 +112,9 @@ uint32_t accounts_add(struct accounts *a,
 	make_room(a);
 	index = a->count++;
 	a->list[index] = *account;
+	if (account->funder < index &&
+	    a->list[account->funder].funded < LIMIT_SPONSORED_NODES)
+		a->list[account->funder].funded++;
 	enter(a, index + 1);
 	largest_add(&a->by_stake);
 	largest_add(&a->by_reputation);

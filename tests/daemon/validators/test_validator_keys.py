@@ -96,6 +96,48 @@ def test_keys_stolen(context):
     invariants.same_state_root(net.nodes)
 
 
+def equal_network(context, **options):
+    """One validator with an owner key, and an observer, with one vote per member."""
+    net = context.network(validators=1, observers=1, preset="members",
+                          voters=[("ana", 1, 0), ("ben", 1, 0)], **options)
+    net.cli("key", "new", "owner", expect=0)
+    net.propose("ana")
+    wait_checkpoint(*net.nodes)
+    return net, of_node(net, net.nodes[0], "declare", "--owner", "owner", expect=0)
+
+
+def test_keys_one_vote_per_member(context):
+    """An owner replaces a node key although no transfer can create the new key's
+    account, and that account is not a member."""
+    net, declared = equal_network(context)
+    old, new = net.nodes
+    assert "warning" not in declared.err
+    replace = ["replace-key", old.node_id, "--owner", "owner"]
+    assert "validator sponsor" in of_node(net, new, *replace, expect=1).data["error"]["hint"]
+    of_node(net, new, "declare", "--as", "ana", expect=0)
+    of_node(net, new, *replace, expect=0)
+    turn(net, 1)
+    expect_role(new, "validator")
+    spare = net.cli("key", "new", "spare", expect=0).data["public_key"]
+    sponsor = ["validator", "sponsor", spare, "--as", "ben"]
+    new.cli(*sponsor, "--valid", "600", "--nonce", "0", expect=0)
+    refuses(new.cli, [(sponsor, 1, "already has an account")])
+    for key in new.node_id, spare:
+        account = new.rpc("voter.get", account=key)
+        assert (account["stake"], account["eligible"]) == ("0", False)
+        assert account["state"] != "member"
+
+
+def test_keys_one_vote_per_member_before_version_10(context):
+    """The operator learns when naming the owner that a replacement needs a proposal."""
+    net, declared = equal_network(context, params=["protocol=9"])
+    old, new = net.nodes
+    assert "before protocol version 10" in declared.err
+    refusal = of_node(net, new, "replace-key", old.node_id, "--owner", "owner", "--as", "ana",
+                      expect=1).data["error"]
+    assert "validators add NEW" in refusal["hint"]
+
+
 def test_keys_declare(context):
     """A node can declare itself and its address before any vote, with a chosen
     nonce and validity, and a malformed address is rejected."""

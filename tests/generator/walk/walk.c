@@ -111,7 +111,7 @@ static void count_tx(struct walk *w, const struct payload *p, enum err result)
 
 	assert(p->kind < 64 && newest <= PROPOSALS_MAX);
 	t->transactions++;
-	if (result == ERR_EQUAL_VOTES) {
+	if (result == ERR_EQUAL_VOTES || result == ERR_CANNOT_SPONSOR) {
 		t->forbidden.payloads |= WALK_BIT(p->kind);
 		if (p->kind == PAYLOAD_SUBMIT && p->submit.actions.count == 1)
 			t->forbidden.actions |= kinds_of(&p->submit.actions);

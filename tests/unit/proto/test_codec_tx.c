@@ -120,6 +120,7 @@ static struct payload one_of(enum payload_kind kind)
 	case PAYLOAD_DECLARE:
 	case PAYLOAD_LEAVE:
 	case PAYLOAD_REPLACE:
+	case PAYLOAD_SPONSOR:
 	case PAYLOAD_EVIDENCE:
 	case PAYLOAD_SET_NAME:
 	case PAYLOAD_ACCEPT:
@@ -305,6 +306,7 @@ static void assert_payload(const struct payload *a, const struct payload *b)
 	case PAYLOAD_DECLARE:
 	case PAYLOAD_LEAVE:
 	case PAYLOAD_REPLACE:
+	case PAYLOAD_SPONSOR:
 	case PAYLOAD_EVIDENCE:
 	case PAYLOAD_SET_NAME:
 	case PAYLOAD_ACCEPT:

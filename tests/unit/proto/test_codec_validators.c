@@ -138,6 +138,12 @@ static void a_signed_transaction_is_decoded_again(void **state)
 	assert_memory_equal(tx.payload.evidence.raw.data, p.evidence.raw.data,
 			    LIMIT_EVIDENCE_BYTES);
 
+	p = (struct payload){.kind = PAYLOAD_SPONSOR};
+	memset(&p.sponsor, 0x51, sizeof(p.sponsor));
+	assert_int_equal(read_as(&tx, sign(&p), PROTOCOL_SPONSORED_NODES),
+			 ERR_OK);
+	assert_memory_equal(&tx.payload.sponsor, &p.sponsor, sizeof(p.sponsor));
+
 	p = (struct payload){.kind = PAYLOAD_LEAVE};
 	assert_int_equal(read_as(&tx, sign(&p), PROTOCOL_VALIDATOR_CHANGES),
 			 ERR_OK);

@@ -82,6 +82,56 @@ static void nothing_makes_members_unequal(void **state)
 	assert_int_equal(governance_total(gov())->power.reputation, 0);
 }
 
+#define NODE 150 /* among the usable keys that have no account */
+
+static struct payload sponsor(uint32_t who)
+{
+	return (struct payload){PAYLOAD_SPONSOR, .sponsor = {account_key(who)}};
+}
+
+static void a_sponsored_node_has_none_of_the_rights_of_a_member(void **state)
+{
+	const struct payload leave = {.kind = PAYLOAD_LEAVE};
+	const uint64_t votes = governance_total(gov())->power.tokens;
+
+	(void)state;
+	assert_does(4, sponsor(NODE));
+	assert_int_equal(state_of(NODE), MEMBER_OUTSIDE);
+	assert_int_equal(governance_total(gov())->power.tokens, votes);
+	assert_gets(NODE, ballot(open_vote(0, submit()), CHOICE_FOR),
+		    ERR_NOT_MEMBER);
+	assert_gets(NODE, submit(), ERR_NOT_MEMBER);
+	assert_gets(NODE, name_is("squatter"), ERR_NOT_MEMBER);
+	assert_gets(NODE, sponsor(NODE + 1), ERR_NOT_MEMBER);
+	assert_gets(NODE, leave, ERR_NOT_VALIDATOR);
+}
+
+static void only_members_sponsor_and_each_a_limited_number(void **state)
+{
+	const struct payload unusable = {.kind = PAYLOAD_SPONSOR};
+
+	(void)state;
+	assert_gets(VALIDATOR, sponsor(NODE), ERR_CANNOT_SPONSOR);
+	assert_does(6, resign());
+	assert_gets(6, sponsor(NODE), ERR_CANNOT_SPONSOR);
+	assert_gets(4, unusable, ERR_UNUSABLE_RECIPIENT);
+	assert_does(0, replace(7, NODE - 1));
+	assert_gets(4, sponsor(NODE - 1), ERR_KEY_RESERVED);
+	for (uint32_t i = 1; i <= LIMIT_SPONSORED_NODES; i++)
+		assert_does(4, sponsor(NODE + i));
+	assert_gets(4, sponsor(NODE), ERR_CANNOT_SPONSOR);
+	assert_does(5, sponsor(NODE));
+	assert_gets(5, sponsor(NODE), ERR_KEY_IN_USE);
+}
+
+static void sponsoring_needs_version_10_and_equal_votes(void **state)
+{
+	(void)state;
+	assert_gets(4, sponsor(NODE),
+		    governance_counts_heads(gov()) ? ERR_MALFORMED
+						   : ERR_CANNOT_SPONSOR);
+}
+
 static void two_thirds_of_the_members_are_enough(void **state)
 {
 	struct payload p = submit();
@@ -285,6 +335,11 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		HEADS(a_ballot_names_the_id_of_its_proposal),
 		HEADS(nothing_makes_members_unequal),
+		HEADS_IN(10,
+			 a_sponsored_node_has_none_of_the_rights_of_a_member),
+		HEADS_IN(10, only_members_sponsor_and_each_a_limited_number),
+		HEADS_IN(9, sponsoring_needs_version_10_and_equal_votes),
+		TOKENS_IN(10, sponsoring_needs_version_10_and_equal_votes),
 		HEADS(two_thirds_of_the_members_are_enough),
 		HEADS(dates_must_be_within_the_bounds_of_the_type),
 		HEADS(a_vote_ends_on_its_date_unless_that_is_too_soon),

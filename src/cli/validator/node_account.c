@@ -1,0 +1,171 @@
+#include "cli/validator/node_account.h"
+
+#include "base/protocol.h"
+#include "cli/core/network_rules.h"
+#include "cli/core/options.h"
+#include "cli/signing/resolve_id.h"
+#include "cli/signing/sign.h"
+
+#include <string.h>
+
+/* The way of creating an account that the connected network has. */
+enum account_way { BY_TRANSFER, BY_SPONSOR, BY_ELECTION };
+
+static uint64_t listed_value(const json_t *params, const char *name)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (json_object_get(params, "params"), i, row) {
+		if (strcmp(json_get_text(row, "name"), name) == 0)
+			return json_get_number(row, "value");
+	}
+	return 0;
+}
+
+/* `params` is the result of params.list. If the version is unknown, the node
+ * decides whether sponsoring is possible. */
+static enum account_way way_of(struct cli *cli, const json_t *params)
+{
+	uint64_t protocol;
+
+	if (!listed_value(params, "members.equal"))
+		return BY_TRANSFER;
+	protocol = rules_protocol(cli);
+	return protocol > 0 && protocol < PROTOCOL_SPONSORED_NODES ? BY_ELECTION
+								   : BY_SPONSOR;
+}
+
+static int refuse_old_protocol(struct cli *cli)
+{
+	return cli_fail_with(
+		cli, ERR_EQUAL_VOTES,
+		"before protocol version 10, only an election gives a "
+		"node key an account",
+		"pass a constitutional proposal with \"validators add NEW "
+		"WEIGHT\" (and \"validators remove OLD\" to replace a key); "
+		"the elected node declares itself; or upgrade to version 10");
+}
+
+/* Build the transaction that creates an account for `node`. */
+static int make_payload(struct cli *cli, struct payload *out,
+			const struct public_key *node)
+{
+	enum account_way way;
+	json_t *params;
+	const int failed = cli_call(cli, "params.list", NULL, &params);
+
+	if (failed)
+		return failed;
+	way = way_of(cli, params);
+	if (way == BY_TRANSFER)
+		*out = (struct payload){
+			.kind = PAYLOAD_TRANSFER,
+			.transfer = {*node, listed_value(params,
+							 "account.min_stake")}};
+	else
+		*out = (struct payload){.kind = PAYLOAD_SPONSOR,
+					.sponsor.node = *node};
+	json_decref(params);
+	return way == BY_ELECTION ? refuse_old_protocol(cli) : CLI_EXIT_OK;
+}
+
+static int find_account(struct cli *cli, bool *exists,
+			const struct public_key *node)
+{
+	struct admin_error error;
+	json_t *account;
+	const enum err e = cli_ask(cli, "voter.get", id_params_account(node),
+				   &account, &error);
+
+	*exists = e == ERR_OK;
+	if (*exists)
+		json_decref(account);
+	return e && e != ERR_UNKNOWN_ACCOUNT ? cli_refused(cli, &error)
+					     : CLI_EXIT_OK;
+}
+
+static int refuse_without_member(struct cli *cli)
+{
+	struct admin_error error;
+
+	admin_error_set(&error, ERR_UNKNOWN_ACCOUNT,
+			"the node key has no account yet");
+	snprintf(error.hint, sizeof(error.hint),
+		 "add --as MEMBER, or have a member run \"bcai-gov validator "
+		 "sponsor\" with the node's public key");
+	return cli_refused(cli, &error);
+}
+
+int node_account_ensure(struct cli *cli, const struct public_key *node)
+{
+	const bool finalized = cli->finalized;
+	struct payload payload;
+	json_t *result;
+	bool exists;
+	int failed = find_account(cli, &exists, node);
+
+	if (failed || exists)
+		return failed;
+	failed = make_payload(cli, &payload, node);
+	if (failed)
+		return failed;
+	if (!cli_option(cli, "as"))
+		return refuse_without_member(cli);
+	cli->finalized = true;
+	failed = cli_transact(cli, &payload, &result);
+	cli->finalized = finalized;
+	if (!failed)
+		json_decref(result);
+	return failed;
+}
+
+void node_account_warn_owner(struct cli *cli)
+{
+	json_t *params = rules_lookup(cli, "params.list", NULL);
+
+	if (way_of(cli, params) == BY_ELECTION)
+		cli_note(cli,
+			 "warning: in a network with one vote per member, an "
+			 "owner cannot move the validator to a new node key "
+			 "before protocol version %u; until the upgrade, that "
+			 "needs a constitutional proposal",
+			 PROTOCOL_SPONSORED_NODES);
+	json_decref(params);
+}
+
+static int cmd_VALIDATOR_SPONSOR(struct cli *cli)
+{
+	struct payload payload;
+	struct public_key node;
+	bool exists = false;
+	int failed = cli_public_key(cli, cli->words[0], &node);
+
+	if (!failed)
+		failed = find_account(cli, &exists, &node);
+	if (!failed && exists)
+		failed = cli_fail_with(
+			cli, ERR_KEY_IN_USE, "the key already has an account",
+			"continue on the node with \"bcai-gov validator "
+			"declare\" or \"validator replace-key\"");
+	if (!failed)
+		failed = make_payload(cli, &payload, &node);
+	return failed ? failed : cli_transact_show(cli, &payload);
+}
+
+const struct cli_command COMMAND_VALIDATOR_SPONSOR = {
+	.words = "validator sponsor",
+	.group = CLI_GROUP_CONSENSUS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "PUBKEY",
+	.doc = "Create an account for a node key, as a member",
+	.details = "A node needs an account to link an EVM address, declare "
+		   "itself or replace a validator. With one vote per member, "
+		   "the account has no vote, each member can sponsor 16 nodes, "
+		   "and the network needs protocol version 10. In other "
+		   "networks, the command transfers the minimum stake.",
+	.options = CLI_SIGN_OPTIONS,
+	.output = TX_OUTPUT,
+	.run = cmd_VALIDATOR_SPONSOR,
+};

@@ -1,0 +1,16 @@
+/* The account that a node key needs before it can send transactions. A member
+ * creates it by a transfer of the minimum stake or, with one vote per member,
+ * by sponsoring the node. */
+#ifndef BCAI_CLI_VALIDATOR_NODE_ACCOUNT_H
+#define BCAI_CLI_VALIDATOR_NODE_ACCOUNT_H
+
+#include "cli/core/cli.h"
+
+/* If `node` has no account, create one with the key of --as, and wait until
+ * that is finalised. Returns an exit code. */
+int node_account_ensure(struct cli *cli, const struct public_key *node);
+
+/* Warn if an owner key could not replace a node key on this network. */
+void node_account_warn_owner(struct cli *cli);
+
+#endif
