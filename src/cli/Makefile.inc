@@ -126,6 +126,7 @@ libcli_a_SOURCES = \
 	src/cli/members/register.c src/cli/members/register.h \
 	src/cli/members/replace_key.c \
 	src/cli/members/show.c \
+	src/cli/members/site_check.c src/cli/members/site_check.h \
 	src/cli/operate/dashboard.c \
 	src/cli/operate/debug.c \
 	src/cli/operate/event_names.c src/cli/operate/event_names.h \

@@ -18,6 +18,8 @@ libhttp_a_SOURCES = \
 	src/http/feed.c src/http/feed.h \
 	src/http/handshake.c \
 	src/http/head.c src/http/head.h \
+	src/http/hosts.c \
+	src/http/refused_hosts.c src/http/refused_hosts.h \
 	src/http/http.c src/http/http.h \
 	src/http/ical.c src/http/ical.h \
 	src/http/ip.c src/http/ip.h \
@@ -61,6 +63,11 @@ TESTS += test_http_calls
 test_http_calls_SOURCES = tests/unit/http/test_http_calls.c
 test_http_calls_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=clock_mono_ms
 test_http_calls_LDADD = $(HTTP_TEST_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_refused_hosts
+TESTS += test_refused_hosts
+test_refused_hosts_SOURCES = tests/unit/http/test_refused_hosts.c
+test_refused_hosts_LDADD = $(HTTP_TEST_LIBS) $(CMOCKA_LIBS)
 endif
 
 check_PROGRAMS += tests/fuzz/replay_http

@@ -179,6 +179,7 @@ static void assemble(struct http *h, struct ev_loop *loop,
 	s->loop = loop;
 	s->settings = settings;
 	pthread_mutex_init(&s->metrics.lock, NULL);
+	pthread_mutex_init(&s->hosts.lock, NULL);
 	readings_init(&s->metrics.readings);
 	clients_init(&s->clients, settings);
 	s->calls = calls_new(loop, &hooks);
@@ -259,6 +260,11 @@ void http_measure(const struct http *h, struct readings *out)
 				     1000);
 }
 
+enum site_state http_site_state(struct http *h, struct err_text *text)
+{
+	return hosts_state(&h->server.hosts, text);
+}
+
 void http_publish(struct http *h, const struct readings *r)
 {
 	metrics_publish(&h->server.metrics, r);
@@ -337,6 +343,7 @@ static void close_server(struct http_server *s)
 	buffer_drop(&s->openapi);
 	tls_free(&s->tls);
 	pthread_mutex_destroy(&s->metrics.lock);
+	pthread_mutex_destroy(&s->hosts.lock);
 	ev_loop_destroy(s->loop);
 }
 

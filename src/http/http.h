@@ -6,6 +6,7 @@
 #define BCAI_HTTP_HTTP_H
 
 #include "base/error.h"
+#include "http/refused_hosts.h"
 #include "http/settings.h"
 #include "monitor/readings.h"
 
@@ -35,6 +36,8 @@ enum err http_attach(struct http *h, struct admin_server *server,
 		     struct err_text *text) MUST_USE;
 /* Add the listener's own metrics to `out`. */
 void http_measure(const struct http *h, struct readings *out);
+/* Whether visitors are refused for their host name; `text` then names it. */
+enum site_state http_site_state(struct http *h, struct err_text *text);
 /* Copy the readings that /metrics serves from now on. */
 void http_publish(struct http *h, const struct readings *r);
 /* Reload the certificate and key for new connections. After an error, the old

@@ -46,26 +46,25 @@ static enum MHD_Result on_proxy_header(void *arg, enum MHD_ValueKind kind,
 	return MHD_YES;
 }
 
-static bool is_our_host(const struct http_server *s, const char *host,
-			size_t size)
+/* Load balancers send their health checks as HTTP/1.0 without Host. Browsers
+ * never do, so this permits no DNS rebinding. */
+static bool may_omit_host(const struct request *r, const char *version)
 {
-	char name[HTTP_HOST_BYTES];
-
-	/* The metrics listener accepts any host, because Prometheus uses
-	 * whatever name its operator configured. */
-	return host_name(name, host, size) &&
-	       (s->metrics.is_alone ||
-		host_is_listed(name, s->settings->hosts) ||
-		(s->tls && tls_has_name(s->tls, name)));
+	return r->route->class == ROUTE_READY &&
+	       strcmp(version, MHD_HTTP_VERSION_1_0) == 0 &&
+	       strcmp(r->verb, "POST") != 0;
 }
 
-static enum err take_head(struct request *r, struct err_text *text)
+static enum err take_head(struct request *r, const char *version,
+			  struct err_text *text)
 {
 	struct connection *c = r->connection;
 	struct head head;
 	const enum err e = mhd_check_head(&head, c->mhd, r->verb, text);
 
-	if (e)
+	if (e == ERR_HTTP_HOST && may_omit_host(r, version))
+		head.host = "localhost";
+	else if (e)
 		return e;
 	if (mhd_head_size(c->mhd) > LARGE_HEAD_BYTES)
 		shards_expect_large_heads(c->server);
@@ -76,7 +75,7 @@ static enum err take_head(struct request *r, struct err_text *text)
 		while (r->host_size && strchr(" \t", r->host[r->host_size - 1]))
 			r->host_size--;
 	}
-	if (!is_our_host(c->server, r->host, r->host_size))
+	if (!hosts_admit(r))
 		return err_set(text, ERR_HTTP_HOST, "\"%.*s\"",
 			       r->host_size < 64 ? (int)r->host_size : 64,
 			       r->host);
@@ -93,7 +92,7 @@ static enum err take_head(struct request *r, struct err_text *text)
 }
 
 static struct request *begin(struct MHD_Connection *mhd, const char *verb,
-			     const char *path)
+			     const char *path, const char *version)
 {
 	struct request *r = mem_alloc(sizeof(*r));
 	struct err_text text = {""};
@@ -105,7 +104,7 @@ static struct request *begin(struct MHD_Connection *mhd, const char *verb,
 	r->route = route_find(r->path);
 	connection_set_idle(r->connection, false);
 	connection_allow(r->connection, 0);
-	e = take_head(r, &text);
+	e = take_head(r, version, &text);
 	if (e) {
 		reply_error(r, e, text.text,
 			    e == ERR_HTTP_LIMIT ? CROWDED_RETRY_MS : 0);
@@ -213,9 +212,8 @@ enum MHD_Result request_on_data(void *arg, struct MHD_Connection *mhd,
 	struct request *r = *state;
 
 	(void)arg;
-	(void)version;
 	if (!r) {
-		r = *state = begin(mhd, verb, path);
+		r = *state = begin(mhd, verb, path, version);
 		return r->response ? send_reply(r) : MHD_YES;
 	}
 	if (r->connection->is_dropped)

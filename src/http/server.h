@@ -9,6 +9,7 @@
 #include "base/lasting.h"
 #include "http/calls.h"
 #include "http/clients.h"
+#include "http/refused_hosts.h"
 #include "http/site.h"
 #include "http/tls.h"
 #include "monitor/readings.h"
@@ -32,6 +33,12 @@ struct http_metrics {
 	uint64_t taken_ms;
 };
 
+struct http_hosts {
+	pthread_mutex_t lock; /* the node's thread reads `refused` */
+	struct refused_hosts refused;
+	struct lasting logged[SITE_BROKEN + 1]; /* by state */
+};
+
 struct http_server {
 	struct ev_loop *loop;
 	const struct http_settings *settings; /* Borrowed. */
@@ -39,6 +46,7 @@ struct http_server {
 	struct ip_ranges proxies;
 	struct clients clients;
 	struct http_metrics metrics;
+	struct http_hosts hosts;
 	struct calls *calls;
 	struct streams *streams;
 	struct shard *shards;
@@ -178,6 +186,12 @@ void connection_drop(struct connection *c);
  * large buffer longest are dropped. */
 void connection_hold(struct connection *c, struct buffer *b);
 void connection_hold_more(struct connection *c, const char *data, size_t size);
+
+/* --- hosts.c --- */
+/* Returns true if the listener serves r->host, and records the result. */
+bool hosts_admit(const struct request *r);
+/* Call this from the node's thread. */
+enum site_state hosts_state(struct http_hosts *h, struct err_text *text);
 
 /* --- request.c --- */
 enum MHD_Result request_on_data(void *arg, struct MHD_Connection *mhd,

@@ -9,7 +9,8 @@ from lib.assertions import expect
 from lib.clock import Clock
 from lib.network import wait_until
 
-URL = "https://vote.example.org"
+# Commands contact this address, so it is a closed port on the loopback interface.
+URL = "http://127.0.0.1:1"
 BOARD = ["ana", "ben", "cho", "dev"]
 HOUR_S = 3600
 PARAMS = [f"{kind}.{name}" for kind in ("standard", "technical", "constitutional")

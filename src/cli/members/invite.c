@@ -11,6 +11,7 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/members/invitations.h"
+#include "cli/members/site_check.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/resolve_id.h"
 
@@ -335,6 +336,8 @@ static int cmd_MEMBERS_INVITE(struct cli *cli)
 		failed = register_network(cli, &v.genesis);
 	if (!failed)
 		failed = check_registrar(cli);
+	if (!failed && !v.is_resumed)
+		site_check_url(cli, &v.genesis);
 	if (!failed)
 		failed = open_file(&v);
 	if (!failed && v.is_resumed)
@@ -392,7 +395,8 @@ const struct cli_command COMMAND_MEMBERS_INVITE = {
 		   "are secret, and the file they are written to is the only "
 		   "copy. A link works once the registrars have approved its "
 		   "act. To resume an interrupted run, repeat the command with "
-		   "the same --file.",
+		   "the same --file. The command contacts --url for at most 5 "
+		   "seconds, and warns unless it leads to this network.",
 	.options = MEMBERS_INVITE_OPTIONS,
 	.output = MEMBERS_INVITE_OUTPUT,
 	.run = cmd_MEMBERS_INVITE,

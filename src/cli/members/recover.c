@@ -6,6 +6,7 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/members/explain.h"
+#include "cli/members/site_check.h"
 #include "cli/signing/member_link.h"
 #include "cli/signing/resolve_id.h"
 
@@ -76,6 +77,8 @@ static int request_key(struct cli *cli)
 	if (!failed)
 		failed = cli_call(cli, "member.get",
 				  id_params_account(&r.account), &member);
+	if (!failed)
+		site_check_url(cli, &r.genesis);
 	if (!failed)
 		failed = emit_request(cli, url, &r, member);
 	json_decref(member);

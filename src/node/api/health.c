@@ -10,6 +10,7 @@
 #include "base/span.h"
 #include "monitor/rules.h"
 #include "node/api/diagnosis.h"
+#include "node/api/listener.h"
 #include "node/commit/commit.h"
 #include "node/driver/clocks.h"
 #include "node/driver/sign_recovery.h"
@@ -518,6 +519,7 @@ size_t health_look(struct node *n, struct admin_check *out, size_t max)
 	check_peers(&rows[count++], &d);
 	count += peer_health(n, &rows[count]);
 	count += check_evidence(&rows[count], n);
+	count += listeners_health(n->listeners, &rows[count]);
 	count += notify_health(n, &rows[count]);
 	rows[count].name = "clock";
 	rows[count].ok = clocks_look(n, rows[count].text, ERR_TEXT_BYTES);

@@ -62,6 +62,21 @@ void listeners_close(struct listeners *l)
 	http_free(&l->metrics);
 }
 
+size_t listeners_health(const struct listeners *l, struct admin_check *out)
+{
+	struct err_text text = {""};
+	const enum site_state state =
+		l && l->web ? http_site_state(l->web, &text) : SITE_OK;
+
+	if (state == SITE_OK)
+		return 0;
+	*out = (struct admin_check){.name = "site",
+				    .ok = state != SITE_BROKEN,
+				    .is_warning = state == SITE_WARNING};
+	snprintf(out->text, sizeof(out->text), "%s", text.text);
+	return 1;
+}
+
 void listeners_measure(const struct listeners *l, struct readings *out)
 {
 	if (l && l->web)

@@ -7,6 +7,7 @@
 #include "config/config.h"
 #include "monitor/readings.h"
 
+struct admin_check;
 struct node;
 
 /* Initialise with zeros, which means that no listener is open. */
@@ -25,7 +26,11 @@ enum err listeners_attach(struct listeners *l, struct node *n,
 /* Call after the last node has been freed. */
 void listeners_close(struct listeners *l);
 
-/* In the next two functions, `l` may be NULL. */
+/* In the remaining functions, `l` may be NULL. */
+
+/* Fill the row `site` of `health` if visitors are being refused. Returns the
+ * number of rows, 0 or 1. */
+size_t listeners_health(const struct listeners *l, struct admin_check *out);
 void listeners_measure(const struct listeners *l, struct readings *out);
 void listeners_publish(const struct listeners *l, const struct readings *r);
 

@@ -50,7 +50,8 @@ def test_recovery_against_a_thief(context):
     club.members("guardians", "ben", "cho", "--as", "dev")
     club.expect_text(["members", "guardians", "--remove", "--as", "dev"],
                      "the previous guardians stay in charge until")
-    club.expect_text(["members", "show", "dev"], "guardians  none from")
+    club.expect_text(["members", "show", "dev"], "guardians  none from",
+                     "previous   2 of these may replace the key until then", "  ben", "  cho")
     link = request(club, "dev", "phone")
     recover = ["members", "recover", link, "--as"]
     club.expect_text([*recover, "cho"], "members object 1", absent=["contested"])
@@ -109,7 +110,7 @@ def test_version_8(context):
     for words in [], ["phone"]:
         club.expect_text(["members", "show", *words], "seat unusable")
     club.expect_text(["members", "acts", 2], "appeals   until")
-    club.expect_text(["members", "invite", "--as", "ana", "--url", "https://example.org"],
+    club.expect_text(["members", "invite", "--as", "ana", "--url", URL],
                      "only in votes that open after it is accepted")
     club.expect_text(["tally", club.open_vote(), "--explain"], 'counts "for" and "abstain"',
                      absent=["invitation"])

@@ -120,7 +120,7 @@ def test_halt_keeps_deadlines(context):
     number = submit(net, "standard")
     end_ms = int(node.rpc("proposal.get", proposal=number)["voting_end_ms"])
     request = node.cli("members", "recover", "ben", "--new-key", "other", "--url",
-                       "https://vote.example.org", expect=0).data["request"]
+                       "http://127.0.0.1:1", expect=0).data["request"]
     node.cli("members", "recover", request, "--as", "ana", expect=0)
     for each in stopped:
         each.stop()

@@ -4,7 +4,7 @@ import pytest
 
 from lib import chain_network
 from lib.app import App, open_vote
-from lib.club import LONG_EPOCH, cooperative
+from lib.club import LONG_EPOCH, URL, cooperative
 from lib.decisions import FRIEND, call, passed
 from lib.network import refuses
 from lib.pages import network
@@ -26,7 +26,7 @@ def test_new_member_sees_all_open_votes(context):
     club = cooperative(context, params=[LONG_EPOCH])
     club.open_vote()
     link = club.prints("members", "invite", "--as", "ana", "--url",
-                       "https://vote.example.org").split()[-1]
+                       URL).split()[-1]
     club.open_vote()
     club.open_vote()
     shorten_pages(context, club.net)

@@ -9,8 +9,10 @@ import subprocess
 import pytest
 import yaml
 
+from lib.club import URL, cooperative
 from lib.context import Context
 from lib.listener import Listener
+from lib.network import wait_until
 
 SITE = {"name": 'Zoë\'s "Co-op"; <b>', "welcome": '# Hello\n\n\t"Vote" \\* here',
         "contact": "desk@example.org", "privacy_url": "https://example.org/privacy?a=b"}
@@ -98,6 +100,10 @@ def check_heads(web: Listener) -> None:
             ("http://other.example/live", "localhost", 421),
             ("http://localhost@other.example/live", "localhost", 421)]:
         assert web.get(target, {"Host": host}).status == status, (target, host)
+    for line, statuses in [(b"GET /ready HTTP/1.0", {200}), (b"GET /live HTTP/1.0", {200}),
+                           (b"GET /api/params.list HTTP/1.0", {421}),
+                           (b"GET /ready HTTP/1.1", {400, 421})]:
+        assert int(web.raw(line + b"\r\n\r\n")[9:12]) in statuses, line
     # Without headers, the empty cookie of mhd.c is the last value in the read buffer.
     for size in range(6000, 16000, 1000):
         assert web.raw(b"GET /" + b"a" * size + b" HTTP/1.0\r\n\r\nmore")[9:12] == b"421"
@@ -133,3 +139,39 @@ def test_listener_delivery(context: Context) -> None:
     assert error.headers["Access-Control-Expose-Headers"] == "ETag, Retry-After"
     assert "request body" in error.data["error"]["data"]["hint"]
     assert "must be a list of strings" in web.post("state.proof", keys=1).data["error"]["message"]
+
+
+def test_refused_host_is_reported(context: Context) -> None:
+    """A site that refuses all its visitors fails `health` and `doctor`, and invitations
+    to it get a warning. After it has served a visitor, refused names only warn."""
+    club = cooperative(context)
+    node, web = club.node, Listener(club.node)
+
+    def site() -> list[tuple[bool, bool]]:
+        return [(row["ok"], "vote.example" in row["text"])
+                for row in node.rpc("node.health")["checks"] if row["name"] == "site"]
+
+    def invite(url: str) -> str:
+        return node.cli("members", "invite", "--as", "ana", "--url", url, "--dry-run",
+                        environment={"no_proxy": "*"}, expect=0).err
+
+    assert site() == []
+    assert "warning" not in invite(web.url)
+    assert "does not lead to this network" in invite(URL)
+    assert "does not lead to this network" in invite(f"{web.url}/elsewhere")
+    assert web.get("/", {"Host": "vote.example"}).status == 421
+    assert site() == [(True, True)]
+    for _ in range(20):
+        web.get("/", {"Host": "vote.example"})
+    web.get("/", {"Host": "\x1b[2Jodd"})
+    assert site() == [(False, True)]
+    assert "http.hosts" in club.net.cli("--data-dir", node.folder, "doctor", expect=6).out
+    wait_until("the log has the warning and the failure", 10,
+               lambda: node.log().count("vote.example") == 2)
+    assert "odd" not in node.log()
+    assert web.get("/", {"X-Forwarded-For": "192.0.2.1"}).status == 200
+    assert site() == [(True, True)]
+    # libcurl maps names below localhost to the loopback interface, without DNS.
+    assert "add the name to http.hosts" in invite(web.url.replace("127.0.0.1", "vote.localhost"))
+    other = Listener(context.network(validators=1).nodes[0])
+    assert "it serves another network" in invite(other.url)

@@ -1,0 +1,63 @@
+#include "cli/members/site_check.h"
+
+#include "cli/remote/transport.h"
+#include "governance/prose.h"
+
+#include <stdlib.h>
+
+#define WAIT_MS 5000U
+
+/* Returns false, with the cause in error->message, unless `t` serves the
+ * network. */
+static bool serves(struct transport *t, const struct hash *genesis,
+		   struct admin_error *error)
+{
+	json_t *params = json_object();
+	json_t *network = NULL;
+	struct hash served;
+	const enum err e = transport_call(t, "network.get", params, WAIT_MS,
+					  &network, error);
+	const bool is_same =
+		!e &&
+		json_get_hash(json_object_get(network, "genesis_hash"),
+			      &served) &&
+		hash_equal(&served, genesis);
+
+	if (!e)
+		snprintf(error->message, sizeof(error->message),
+			 "it serves another network");
+	if (e == ERR_HTTP_HOST)
+		snprintf(error->message, sizeof(error->message),
+			 "the node refuses its host name; add the name to "
+			 "http.hosts");
+	json_decref(network);
+	json_decref(params);
+	return is_same;
+}
+
+void site_check_url(struct cli *cli, const struct hash *genesis)
+{
+	const char *url = cli_option(cli, "url");
+	const char *ca_file = cli_option(cli, "ca-file");
+	struct err_text text = {""};
+	struct admin_error error;
+	struct transport *t;
+
+	if (!url)
+		return;
+	if (transport_new(&t, url,
+			  ca_file ? ca_file : getenv("BCAI_GOV_CA_FILE"),
+			  &text)) {
+		cli_note(cli, "warning: --url was not checked: %s", text.text);
+		return;
+	}
+	if (!serves(t, genesis, &error)) {
+		prose_fold(error.message);
+		cli_note(cli,
+			 "warning: --url does not lead to this network from "
+			 "here (%s); "
+			 "open it in a browser before you hand out a link",
+			 error.message);
+	}
+	transport_free(&t);
+}
