@@ -5,7 +5,10 @@ pages instead of being compared with them.
 
 If a page NAME.md omits output, tests/daemon/docs/transcripts/NAME.txt can have
 the unabridged output, which the same run compares too. GUIDE_WRITE does not
-change that file."""
+change that file.
+
+With GUIDE_PRESET=NAME, the networks of the pages use that preset. The pages must
+still match, but not the unabridged transcripts, which show one preset's details."""
 
 import glob
 import os
@@ -19,6 +22,7 @@ from lib.network import NEVER_A_HALT_MS, Failure
 from lib.page import Reader, Shell, commands
 from lib.usage import RECORD
 
+PRESET = os.environ.get("GUIDE_PRESET")
 READER_S = 60
 # Pages with an EVM chain use short votes, and cast their ballots in the command that
 # submits the proposal. A busy machine gets more time for that command, but the vote
@@ -35,6 +39,23 @@ case " $* " in
 esac
 exec {program} "$@"
 """
+PRESET_WRAPPER = """#!/bin/sh
+case " $* " in
+*" --preset "*) ;;
+*" testnet up "* | *" genesis make "* | *" init --chain-id "*)
+    set -- "$@" --preset {preset} ;;
+esac
+PATH=${{PATH#*:}} exec bcai-gov "$@"
+"""
+
+
+def using_preset(context):
+    """Return a directory for the start of PATH. Its bcai-gov creates networks with PRESET."""
+    wrapper = pathlib.Path(context.folder, ".preset", "bcai-gov")
+    wrapper.parent.mkdir(exist_ok=True)
+    wrapper.write_text(PRESET_WRAPPER.format(preset=shlex.quote(PRESET)))
+    wrapper.chmod(0o755)
+    return wrapper.parent
 
 
 def ignoring_halts(context):
@@ -70,6 +91,9 @@ def follow(context, pages, chapter=r"\A.*\Z", pause=READER_S, folder=None,
         "RAN": os.path.join(context.folder, RECORD), **(environment or {})}
     if pause:
         environment["PATH"] = f"{ignoring_halts(context)}:{environment['PATH']}"
+    if PRESET:
+        environment["PATH"] = f"{using_preset(context)}:{environment['PATH']}"
+        unabridged = []
     shell = shell_class(folder or context.folder, environment)
     reader = Reader(shell, clock, pause,
                     names or {"/home/you": context.folder}, output_file, unabridged)

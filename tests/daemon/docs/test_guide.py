@@ -115,11 +115,13 @@ def test_guide_tour(context):
 
 
 @pytest.mark.slow
+@pytest.mark.operations_guide
 def test_guide_join(context):
     """The guide to joining a network matches the real output."""
     follow(context, "doc/operations/join.md", pause=0)
 
 
+@pytest.mark.operations_guide
 def test_guide_availability(context):
     """The guide to high availability matches the real output."""
     follow(context, "doc/operations/availability.md", pause=0)

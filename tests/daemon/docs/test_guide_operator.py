@@ -6,6 +6,8 @@ the nodes and files that the earlier pages created."""
 import re
 import threading
 
+import pytest
+
 from lib.clock import Clock
 from lib.founders import free_ports
 from lib.guide import follow
@@ -67,6 +69,7 @@ class Days:
         self.thread.join()
 
 
+@pytest.mark.operations_guide
 def test_guide_operator(context):
     """The commands for founding, monitoring, upgrading and recovering a network
     and for changing its validators print the output that the guides show"""

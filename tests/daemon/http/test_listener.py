@@ -227,6 +227,7 @@ def test_listener_tls(context):
 
 
 @pytest.mark.slow
+@pytest.mark.operations_guide
 def test_listener_guide(context):
     """The commands in doc/operations/http.md print the output that the page
     shows."""

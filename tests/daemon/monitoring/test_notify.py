@@ -21,7 +21,7 @@ from lib.assertions import expect, require
 from lib.backups import at
 from lib.chats import SERVICES, Chat
 from lib.clock import Clock
-from lib.guide import follow
+from lib.guide import PRESET, follow
 from lib.network import CommandLine, Skip, refuses, wait_until
 from lib.output import finding
 from lib.page import Shell
@@ -445,13 +445,14 @@ def test_notify_config_check(context):
         expect(url, re.findall(r"set alerts.format to (\S+)", checked.stderr), suggested)
 
 
+@pytest.mark.operations_guide
 def test_notify_guide(context):
     """The examples in doc/operations/notifications.md deliver notifications.
     Skipped without curl."""
     if not shutil.which("curl"):
         raise Skip("there is no curl")
     hook, ping, mailbox = Webhook(), Webhook(), Mailbox()
-    node = context.network(validators=1).nodes[0]
+    node = context.network(validators=1, preset=PRESET).nodes[0]
     names = {"https://chat.example.org": hook.url,
              "https://ping.example.org": ping.url,
              "smtps://mail.example.org": mailbox.url,

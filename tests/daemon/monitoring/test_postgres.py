@@ -529,6 +529,7 @@ def test_postgres_pooler(context):
             expect("the export", pg.value("SELECT count(*) FROM export", name), 1)
 
 
+@pytest.mark.operations_guide
 def test_postgres_guide(context):
     """The commands and queries of the guide and the reference print the output
     that the pages show."""

@@ -18,7 +18,7 @@ from lib.assertions import require
 from lib.backups import at, wait_snapshot
 from lib.daemon import Daemon
 from lib.faults import start
-from lib.guide import follow
+from lib.guide import PRESET, follow
 from lib.network import Rpc, refuses, wait_until
 from lib.page import Shell
 
@@ -217,9 +217,10 @@ def test_backup_without_snapshot(context):
                    lambda: new.rpc("node.status")["height"] == made["height"])
 
 
+@pytest.mark.operations_guide
 def test_backup_guide(context):
     """The commands of the backup guide print the output that the guide shows."""
-    net, _ = start(context)
+    net, _ = start(context, preset=PRESET)
     node = net.nodes[3]
     wait_snapshot(node.folder)
     page.VOLATILE[:0] = [

@@ -349,6 +349,7 @@ def test_keep_recorded_fd88bfd(context):
     prune_recorded(context, "fd88bfd")
 
 
+@pytest.mark.operations_guide
 def test_keep_guide(context):
     """The commands of the storage reference and the disk guide print the output shown there."""
     follow(context, ["doc/reference/storage.md", "doc/operations/disk.md"])
