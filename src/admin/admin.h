@@ -309,6 +309,8 @@ struct admin_chain {
 	struct evm_address safe;  /* from which the treasury pays */
 	const struct evm_address *assets; /* Borrowed from the configuration. */
 	unsigned asset_count;
+	bool has_read;	      /* the gateway's state, at least once */
+	uint64_t read_age_ms; /* time since then */
 	bool keys_stolen;
 	bool payer_has_code;
 	bool vault_tokens_known;

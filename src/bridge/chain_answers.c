@@ -191,6 +191,8 @@ static void show_client(struct admin_chain *out, const struct bridge_chain *c)
 	}
 	out->epoch = gateway_epoch(c);
 	out->held = c->head.at.held;
+	out->has_read = c->head.seen_ms != 0;
+	out->read_age_ms = clock_span_ms(c->head.seen_ms, clock_mono_ms());
 	out->calls = rpc.calls;
 	out->calls_per_day = rpc.calls_per_day;
 	out->budget = c->config->calls_per_day;

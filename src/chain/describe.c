@@ -482,6 +482,20 @@ bool chain_call_needs_decimals(struct evm_address *token,
 	       read_limit(token, &amount, data) && !own_unit(token, ours);
 }
 
+static const char *singular(const char *unit)
+{
+	static const char *const UNITS[][2] = {
+		{" coins", " coin"},
+		{" tokens", " token"},
+		{" tokens of stake", " token of stake"},
+	};
+
+	for (size_t i = 0; i < sizeof(UNITS) / sizeof(UNITS[0]); i++)
+		if (strcmp(unit, UNITS[i][0]) == 0)
+			return UNITS[i][1];
+	return " base unit";
+}
+
 static void explain_limit(struct text *t, struct bytes data,
 			  const struct chain_contracts *ours, int decimals)
 {
@@ -501,7 +515,7 @@ static void explain_limit(struct text *t, struct bytes data,
 			    decimals < 0 ? 0 : (unsigned)decimals);
 	put(t, ", which lets ");
 	put(t, amount);
-	put(t, unit);
+	put(t, strcmp(amount, "1") == 0 ? singular(unit) : unit);
 	put(t, " per day leave without the delay");
 }
 

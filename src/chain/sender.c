@@ -645,7 +645,8 @@ static bool can_pay(const struct chain_sender *s, struct goal *g, uint64_t gas,
 	u256_format_decimal(have, &s->balance, U256_COIN_PLACES);
 	u256_format_decimal(need, &cost, U256_COIN_PLACES);
 	err_set(&text, ERR_CHAIN_PAYER_LOW,
-		"the payer has %s coins and needs %s", have, need);
+		"the payer has %s coin%s and needs %s", have,
+		strcmp(have, "1") == 0 ? "" : "s", need);
 	set_stuck(g, ERR_CHAIN_PAYER_LOW, &text);
 	return false;
 }

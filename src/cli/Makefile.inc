@@ -70,6 +70,7 @@ libcli_a_SOURCES = \
 	src/cli/evm/deploy.c src/cli/evm/deploy.h \
 	src/cli/evm/deploy_plan.c src/cli/evm/deploy_plan.h \
 	src/cli/evm/endpoint_probe.c src/cli/evm/endpoint_probe.h \
+	src/cli/evm/freeze_votes.c src/cli/evm/freeze_votes.h \
 	src/cli/evm/gateway.c src/cli/evm/gateway.h \
 	src/cli/evm/gateway_state.c src/cli/evm/gateway_state.h \
 	src/cli/evm/guards_requests.c src/cli/evm/guards_requests.h \
@@ -167,7 +168,9 @@ libcli_a_SOURCES = \
 	src/cli/setup/setup.c src/cli/setup/setup.h \
 	src/cli/signing/action_spec.c src/cli/signing/action_spec.h \
 	src/cli/signing/assets.c src/cli/signing/assets.h \
+	src/cli/signing/agenda.c src/cli/signing/agenda.h \
 	src/cli/signing/ballot_id.c src/cli/signing/ballot_id.h \
+	src/cli/signing/earlier_ballots.c src/cli/signing/earlier_ballots.h \
 	src/cli/signing/call_defaults.c src/cli/signing/call_defaults.h \
 	src/cli/signing/declaration.c src/cli/signing/declaration.h \
 	src/cli/signing/member_link.c src/cli/signing/member_link.h \

@@ -19,11 +19,11 @@ void param_words(char out[PARAM_WORDS_BYTES], const char *unit, uint64_t value)
 	if (strcmp(unit, "micro-tokens") == 0) {
 		decimal_format_u128(digits, sizeof(digits), value, 6,
 				    DECIMAL_PLAIN);
-		unit = "tokens";
+		unit = value == 1000000 ? "token" : "tokens";
 	} else if (strcmp(unit, "milli-points") == 0) {
 		decimal_format_u128(digits, sizeof(digits), value, 3,
 				    DECIMAL_PLAIN);
-		unit = "points";
+		unit = value == 1000 ? "point" : "points";
 	} else {
 		snprintf(digits, sizeof(digits), "%" PRIu64, value);
 	}
@@ -39,6 +39,11 @@ static json_t *amount_value(const struct u256 *v)
 }
 
 /* ---- Words ---- */
+
+static const char *plural(const char *amount)
+{
+	return strcmp(amount, "1") == 0 ? "" : "s";
+}
 
 static void parameter_words(char *out, const struct action_parameter *p)
 {
@@ -64,8 +69,8 @@ static void reputation_words(char *out, const struct action_reputation *r)
 	hex_encode(key, r->account.b, PUBLIC_KEY_BYTES);
 	decimal_format_u128(points, sizeof(points), r->points, 3,
 			    DECIMAL_PLAIN);
-	snprintf(out, ACTION_WORDS_BYTES, "award %s points for %s to %s",
-		 points, kind ? kind : "?", key);
+	snprintf(out, ACTION_WORDS_BYTES, "award %s point%s for %s to %s",
+		 points, plural(points), kind ? kind : "?", key);
 }
 
 static void validators_words(char *out, const struct action_validators *v)
@@ -152,8 +157,9 @@ static void call_words(char *out, const struct action_call *c)
 		evm_address_format(implementation, &c->implementation);
 	snprintf(out, ACTION_WORDS_BYTES,
 		 "call %s on chain %" PRIu64 ": selector %s, %zu bytes, %s "
-		 "coins, gas %" PRIu64 "%s%s%s",
-		 target, c->chain, selector, c->data.size, value, c->gas,
+		 "coin%s, gas %" PRIu64 "%s%s%s",
+		 target, c->chain, selector, c->data.size, value, plural(value),
+		 c->gas,
 		 implementation[0] ? ", only if its implementation is " : "",
 		 implementation,
 		 c->require_true ? "; it must return true" : "");
@@ -168,8 +174,9 @@ static void reconcile_words(char *out, const struct action_reconcile *r)
 			    r->correction < 0 ? -bits : bits, 6, DECIMAL_PLAIN);
 	snprintf(out, ACTION_WORDS_BYTES,
 		 "set the correction of the vault balance on chain %" PRIu64
-		 " to %s%s tokens",
-		 r->chain, r->correction < 0 ? "-" : "", tokens);
+		 " to %s%s token%s",
+		 r->chain, r->correction < 0 ? "-" : "", tokens,
+		 plural(tokens));
 }
 
 static void close_chain_words(char *out, const struct action_close_chain *c)

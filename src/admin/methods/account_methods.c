@@ -171,6 +171,8 @@ static json_t *holder_value(const struct governance *g, uint32_t account)
 	json_put(o, "reputation", json_u64(a->power.reputation));
 	json_put(o, "eligible", json_boolean(a->eligible));
 	json_put(o, "participation", participation_value(g, a));
+	if (a->maturing > 0)
+		json_put(o, "stake_maturing", json_u64(a->maturing));
 	return o;
 }
 

@@ -223,6 +223,12 @@ static json_t *chain_value(const struct governance *g,
 	json_put(o, "vault", vault_value(state, seen));
 	json_put(o, "said",
 		 json_count(contracts ? count_said(g, id, contracts) : 0));
+	if (seen && seen->has_read)
+		json_put(o, "gateway_age_ms", json_u64(seen->read_age_ms));
+	if (open && state == governance_main_chain(g) &&
+	    governance_excess_backing(g) > 0)
+		json_put(o, "excess_backing",
+			 json_u64(governance_excess_backing(g)));
 	return o;
 }
 

@@ -262,14 +262,14 @@ static bool asks_by_former_key(const struct rpc_call *call, uint32_t account)
 }
 
 static json_t *guardians_value(const struct governance *g,
-			       const struct member_profile *profile)
+			       const struct guardian_set *set)
 {
 	json_t *list = json_array();
 
-	for (uint32_t i = 0; i < profile->guardians.count; i++) {
+	for (uint32_t i = 0; i < set->count; i++) {
 		json_t *row = json_object();
 
-		put_account(row, "account", g, profile->guardians.accounts[i]);
+		put_account(row, "account", g, set->accounts[i]);
 		json_push(list, row);
 	}
 	return list;
@@ -303,7 +303,7 @@ enum err rpc_MEMBER_GET_handler(struct rpc_call *call)
 		 json_boolean(asks_by_former_key(call, account)));
 	json_put(o, "registrar",
 		 json_boolean(governance_is_registrar(g, account)));
-	json_put(o, "guardians", guardians_value(g, profile));
+	json_put(o, "guardians", guardians_value(g, &profile->guardians));
 	json_put(o, "guardians_threshold",
 		 json_count(profile->guardians.threshold));
 	if (profile->former_guardians_until_ms > 0)
@@ -311,6 +311,12 @@ enum err rpc_MEMBER_GET_handler(struct rpc_call *call)
 			 json_u64(profile->former_guardians_until_ms));
 	json_put(o, "acts", pending_value(g, profile));
 	put_ended_roles(call, o, account);
+	if (profile->former_guardians_until_ms > 0) {
+		json_put(o, "previous_guardians",
+			 guardians_value(g, &profile->former_guardians));
+		json_put(o, "previous_threshold",
+			 json_count(profile->former_guardians.threshold));
+	}
 	call->result = o;
 	return ERR_OK;
 }

@@ -225,11 +225,19 @@ json_t *expect_holder(struct proven *s, const json_t *params,
 		      const json_t *said)
 {
 	struct account_view a;
+	uint64_t maturing;
+	json_t *o;
 
 	(void)params;
-	return record_account_of(s, &a, json_object_get(said, "account"))
-		       ? holder_value(s, &a)
-		       : NULL;
+	if (!record_account_of(s, &a, json_object_get(said, "account")))
+		return NULL;
+	o = holder_value(s, &a);
+	maturing = put_lots(o, "lots", &a);
+	json_object_del(o, "lots");
+	/* An older node omits the field. */
+	if (json_object_get(said, "stake_maturing"))
+		json_put(o, "stake_maturing", json_u64(maturing));
+	return o;
 }
 
 json_t *expect_power(struct proven *s, const json_t *params, const json_t *said)

@@ -268,6 +268,16 @@ static json_t *acts_about(struct proven *s, uint32_t member, const json_t *rows)
 	return list;
 }
 
+static json_t *guardians_value(struct proven *s, const struct guardian_set *set)
+{
+	json_t *list = json_array();
+
+	for (uint32_t i = 0; i < set->count; i++)
+		json_push(list, json_pack("{so}", "account",
+					  current_key(s, set->accounts[i])));
+	return list;
+}
+
 json_t *expect_member(struct proven *s, const json_t *params,
 		      const json_t *said)
 {
@@ -276,7 +286,7 @@ json_t *expect_member(struct proven *s, const json_t *params,
 		json_string_value(json_object_get(params, "address"));
 	struct account_view a;
 	struct public_key asked;
-	json_t *o, *guardians;
+	json_t *o;
 
 	if (!record_account_of(s, &a,
 			       json_object_get(name || address ? said : params,
@@ -292,19 +302,20 @@ json_t *expect_member(struct proven *s, const json_t *params,
 	json_put(o, "registrar", json_boolean(is_registrar(s, &a)));
 	json_put(o, "acts",
 		 acts_about(s, a.index, json_object_get(said, "acts")));
-	guardians = json_array();
-	for (uint32_t i = 0; i < a.profile.guardians.count; i++)
-		json_push(
-			guardians,
-			json_pack("{so}", "account",
-				  current_key(
-					  s, a.profile.guardians.accounts[i])));
-	json_put(o, "guardians", guardians);
+	json_put(o, "guardians", guardians_value(s, &a.profile.guardians));
 	json_put(o, "guardians_threshold",
 		 json_count(a.profile.guardians.threshold));
 	if (a.profile.former_guardians_until_ms > 0)
 		json_put(o, "guardians_from_ms",
 			 json_u64(a.profile.former_guardians_until_ms));
+	/* An older node omits these fields, and proves no record for them. */
+	if (json_object_get(said, "previous_guardians") ||
+	    json_object_get(said, "previous_threshold")) {
+		json_put(o, "previous_guardians",
+			 guardians_value(s, &a.profile.former_guardians));
+		json_put(o, "previous_threshold",
+			 json_count(a.profile.former_guardians.threshold));
+	}
 	expect_absent(o, said,
 		      (const char *const[]){"guardians_from_ms", NULL});
 	return o;

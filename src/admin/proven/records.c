@@ -182,17 +182,21 @@ static void skip_varints(struct reader *r, uint64_t count)
 		read_varint(r);
 }
 
+static void read_guardians(struct reader *r, struct guardian_set *set)
+{
+	set->count = read_u8(r);
+	set->threshold = read_u8(r);
+	r->bad = r->bad || set->count > LIMIT_GUARDIANS;
+	for (uint32_t i = 0; i < set->count && !r->bad; i++)
+		set->accounts[i] = (uint32_t)read_varint_max(r, UINT32_MAX);
+}
+
 static void read_profile(struct reader *r, struct member_profile *p)
 {
 	p->invited_by = (uint32_t)read_varint_max(r, UINT32_MAX);
 	p->removed_by = (uint32_t)read_varint_max(r, UINT32_MAX);
 	p->joined_ms = read_varint(r);
-	p->guardians.count = read_u8(r);
-	p->guardians.threshold = read_u8(r);
-	r->bad = r->bad || p->guardians.count > LIMIT_GUARDIANS;
-	for (uint32_t i = 0; i < p->guardians.count && !r->bad; i++)
-		p->guardians.accounts[i] =
-			(uint32_t)read_varint_max(r, UINT32_MAX);
+	read_guardians(r, &p->guardians);
 	skip_varints(r, 1 + MEMBER_QUOTAS); /* the counters and their epoch */
 }
 
@@ -214,6 +218,7 @@ static void read_member_parts(struct reader *r, struct account_view *a,
 	if (flags & MEMBER_PART_TIMES) {
 		a->profile.standing_ms = read_varint(r);
 		a->profile.former_guardians_until_ms = read_varint(r);
+		read_guardians(r, &a->profile.former_guardians);
 	}
 }
 

@@ -345,6 +345,9 @@ static const struct rpc_field VOTER_LIST_RESULT[] = {
 	 "Whether the account is eligible to vote"},
 	{"voters[].participation", "participation", UNIT_NONE,
 	 "Voting record of the account"},
+	{"voters[].stake_maturing", "decimal or absent", UNIT_TOKENS,
+	 "Stake that does not count in votes yet, in micro-tokens; absent if "
+	 "there is none"},
 	{"cursor", "decimal or null", UNIT_ID,
 	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,

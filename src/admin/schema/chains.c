@@ -161,6 +161,12 @@ static const struct rpc_field CHAIN_STATUS_RESULT[] = {
 	{"[].first_nonce", "decimal or absent", UNIT_ID,
 	 "Gateway nonce with which new or adopted contracts must start; absent "
 	 "unless the chain is closed"},
+	{"[].gateway_age_ms", "decimal or absent", UNIT_DURATION,
+	 "Time since this node last read the gateway's state, such as a "
+	 "freeze; absent until it has read it"},
+	{"[].excess_backing", "decimal or absent", UNIT_TOKENS,
+	 "Vault balance beyond all stake and pending withdrawals, in "
+	 "micro-tokens, which belongs to no account; absent if there is none"},
 	FIELDS_END};
 
 RPC_METHOD(CHAIN_STATUS, "chain.status", RPC_READ, RPC_PUBLIC,

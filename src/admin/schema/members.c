@@ -77,6 +77,15 @@ static const struct rpc_field MEMBER_GET_RESULT[] = {
 	{"ended_roles[]", "ended_role or absent", UNIT_NONE,
 	 "A delegate or guardian who is no longer a member; absent if there "
 	 "is none"},
+	{"previous_guardians[]", "object or absent", UNIT_NONE,
+	 "A guardian who is, or was, in charge until `guardians_from_ms`; "
+	 "absent without that field"},
+	{"previous_guardians[].account", "hash or absent", UNIT_ACCOUNT,
+	 "Public key of the previous guardian"},
+	{"previous_guardians[].name", "string or null or absent", UNIT_TEXT,
+	 "Member name of the account; null if it has none"},
+	{"previous_threshold", "number or absent", UNIT_COUNT,
+	 "Number of previous guardians that must approve a key replacement"},
 	FIELD_PROOF,
 	FIELDS_END};
 

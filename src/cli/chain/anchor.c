@@ -33,9 +33,8 @@ static void show_anchor(struct cli *cli, const json_t *o)
 	printf("on the chain  in block %s, transaction %s\n",
 	       show_thousands(json_get_text(o, "block")),
 	       json_get_text(o, "tx"));
-	printf("relayed       by %s for %s coins\n",
-	       json_get_text(o, "relayer"),
-	       show_decimal(json_get_text(o, "fee_wei"), WEI_PLACES));
+	printf("relayed       by %s for %s\n", json_get_text(o, "relayer"),
+	       show_amount(json_get_text(o, "fee_wei"), WEI_PLACES, "coin"));
 }
 
 static int cmd_ANCHOR_STATUS(struct cli *cli)

@@ -44,6 +44,10 @@ static void show_blocks(const json_t *c)
 		printf(", finalised %s\n",
 		       show_thousands(json_get_text(c, "final")));
 	}
+	if (json_object_get(c, "gateway_age_ms"))
+		printf("  gateway     last read %s ago; \"chain policy\" reads "
+		       "it now\n",
+		       show_duration(json_get_number(c, "gateway_age_ms")));
 	if (json_get_text(c, "problem")[0])
 		printf("  problem     %s\n", json_get_text(c, "problem"));
 }
@@ -84,10 +88,10 @@ static void show_money(const json_t *c)
 	if (json_is_object(payer) && !json_get_number(c, "head"))
 		printf("  payer       %s\n", json_get_text(payer, "address"));
 	else if (json_is_object(payer))
-		printf("  payer       %s, %s coins%s\n",
+		printf("  payer       %s, %s%s\n",
 		       json_get_text(payer, "address"),
-		       show_decimal(json_get_text(payer, "balance_wei"),
-				    WEI_PLACES),
+		       show_amount(json_get_text(payer, "balance_wei"),
+				   WEI_PLACES, "coin"),
 		       json_get_flag(c, "payer_has_code")
 			       ? ": has code, so it cannot relay ✗"
 		       : json_get_flag(payer, "low") ? ": balance too low ✗"
@@ -107,6 +111,10 @@ static void show_money(const json_t *c)
 		printf("  unbacked    %s of stake have no tokens in the "
 		       "vault\n",
 		       show_tokens(json_get_text(c, "unbacked")));
+	if (json_get_number(c, "excess_backing"))
+		printf("  excess      %s in the vault beyond all stake, which "
+		       "no account can withdraw\n",
+		       show_tokens(json_get_text(c, "excess_backing")));
 	if (json_get_text(c, "deposits_refused")[0])
 		printf("  deposits    refused: %s\n",
 		       json_get_text(c, "deposits_refused"));

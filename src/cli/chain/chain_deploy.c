@@ -359,9 +359,9 @@ static void show(struct cli *cli, const json_t *o)
 	if (json_get_text(o, "trial_deposit_from")[0])
 		printf("deposit     simulated successfully from %s\n",
 		       json_get_text(o, "trial_deposit_from"));
-	printf("%s%s coins, for %s gas in %s\n",
+	printf("%s%s, for %s gas in %s\n",
 	       cli->dry_run ? "would pay   about " : "paid        ",
-	       show_decimal(json_get_text(o, "fee_wei"), WEI_PLACES),
+	       show_amount(json_get_text(o, "fee_wei"), WEI_PLACES, "coin"),
 	       show_thousands(json_get_text(o, "gas")),
 	       show_some(json_get_number(o, "transactions"), "transaction"));
 	if (cli->dry_run) {

@@ -5,6 +5,7 @@
  * the validators cannot be trusted. */
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/evm/freeze_votes.h"
 #include "cli/evm/gateway.h"
 
 #include <inttypes.h>
@@ -36,6 +37,23 @@ static enum err vote(struct gateway *g, json_t *result, const char *function,
 	return e;
 }
 
+/* Like vote(), and adds `votes` if the vote was sent and more are needed. */
+static enum err vote_on_freeze(struct gateway *g, json_t *result,
+			       const char *function, const char *obstacle)
+{
+	const uint64_t before_s = g->state.safety.frozen_since_s;
+	const enum err e = vote(g, result, function, obstacle);
+	const uint32_t votes =
+		!e && gateway_sends(g) &&
+				g->state.safety.frozen_since_s == before_s
+			? freeze_votes_count(g)
+			: 0;
+
+	if (votes > 0)
+		json_put(result, "votes", json_count(votes));
+	return e;
+}
+
 static void show_vote(const json_t *result, bool decided, const char *outcome,
 		      const char *otherwise)
 {
@@ -47,6 +65,11 @@ static void show_vote(const json_t *result, bool decided, const char *outcome,
 	else
 		printf("%s until %" PRIu64 " guards have run this command\n",
 		       otherwise, json_get_number(result, "threshold"));
+	if (json_object_get(result, "votes"))
+		printf("votes       %" PRIu64 " of %" PRIu64
+		       " so far; a vote lapses after 7 days\n",
+		       json_get_number(result, "votes"),
+		       json_get_number(result, "threshold"));
 }
 
 static const struct cli_option GUARD_OPTIONS[] = {
@@ -61,10 +84,10 @@ static const struct cli_option GUARD_OPTIONS[] = {
 
 static enum err freeze(struct gateway *g, json_t *result)
 {
-	return vote(g, result, "freeze()",
-		    g->state.safety.frozen_since_s
-			    ? "the gateway is already frozen"
-			    : NULL);
+	return vote_on_freeze(g, result, "freeze()",
+			      g->state.safety.frozen_since_s
+				      ? "the gateway is already frozen"
+				      : NULL);
 }
 
 static void show_freeze(struct cli *cli, const json_t *result)
@@ -134,7 +157,7 @@ static enum err unfreeze(struct gateway *g, json_t *result)
 	else if (risk && !cli_confirm(g->cli, question))
 		return err_set(&g->text, ERR_USAGE, "%s, or confirm with --yes",
 			       risk);
-	return vote(g, result, "unfreeze()", NULL);
+	return vote_on_freeze(g, result, "unfreeze()", NULL);
 }
 
 static void show_unfreeze(struct cli *cli, const json_t *result)

@@ -230,10 +230,11 @@ static void show(struct cli *cli, const json_t *o)
 	}
 	terms_show(json_object_get(o, "terms"));
 	if (json_get_number(o, "gas"))
-		printf("%s   %s%s coins, for %s gas\n",
+		printf("%s   %s%s, for %s gas\n",
 		       cli->dry_run ? "would pay" : "paid     ",
 		       cli->dry_run ? "about " : "",
-		       show_decimal(json_get_text(o, "fee_wei"), WEI_PLACES),
+		       show_amount(json_get_text(o, "fee_wei"), WEI_PLACES,
+				   "coin"),
 		       show_thousands(json_get_text(o, "gas")));
 	if (json_array_size(actions) == 0) {
 		puts("nothing was sent");

@@ -147,8 +147,8 @@ static void show_settled(const json_t *s)
 	       json_get_text(s, "tx"));
 	if (json_get_text(s, "reason")[0])
 		printf("reason    %s\n", json_get_text(s, "reason"));
-	printf("relayed   by %s for %s coins\n", json_get_text(s, "relayer"),
-	       show_decimal(json_get_text(s, "fee_wei"), WEI_PLACES));
+	printf("relayed   by %s for %s\n", json_get_text(s, "relayer"),
+	       show_amount(json_get_text(s, "fee_wei"), WEI_PLACES, "coin"));
 }
 
 /* From the transaction to what follows from it nothing else happens. */

@@ -163,6 +163,7 @@ const struct cli_field GATEWAY_OUTPUT[] = {
 	OUT("members.address", ADDRESS),
 	OUT("members.weight", WEIGHT),
 	OUT("threshold", COUNT),
+	OUT("votes", COUNT),
 	OUT("from_ms", TIME),
 	OUT("gas", GAS),
 	OUT("fee_wei", BASE),

@@ -91,8 +91,7 @@ void put_indented(const char *text, int columns)
 {
 	char *copy = mem_copy(text, strlen(text) + 1);
 
-	if (!prose_is_text(cli_bytes(copy)))
-		make_harmless(copy);
+	make_harmless(copy);
 	for (const char *at = copy; *at; at++) {
 		putchar(*at);
 		if (*at == '\n')

@@ -6,6 +6,7 @@
 #include "cli/elections/fetch.h"
 #include "cli/elections/marking.h"
 #include "cli/elections/support_text.h"
+#include "cli/signing/earlier_ballots.h"
 #include "cli/signing/sign.h"
 
 #include <string.h>
@@ -114,6 +115,7 @@ static int vote(struct cli *cli, struct fetched_election *e)
 		echo(&e->definition, ballot.choice, &marks);
 		warn_of_withdrawn(cli, e, &marks);
 	}
+	earlier_ballots_note(cli, &payload.vote);
 	return cli_transact_show(cli, &payload);
 }
 

@@ -6,6 +6,7 @@
 #include "cli/core/render.h"
 #include "cli/governance/tally.h"
 #include "cli/signing/ballot_id.h"
+#include "cli/signing/earlier_ballots.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/elections/summary.h"
 
@@ -42,6 +43,8 @@ static int cmd_VOTE(struct cli *cli)
 	if (cli_option(cli, "as"))
 		failed = ballots_bind(cli, &protocol, ballots, count);
 	payload.vote = ballots_paper(ballots, count, protocol);
+	if (!failed)
+		earlier_ballots_note(cli, &payload.vote);
 	return failed ? failed : cli_transact_show(cli, &payload);
 }
 

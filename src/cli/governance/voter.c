@@ -408,6 +408,17 @@ static const char *voted_text(struct cli *cli, const json_t *row)
 					  "voted"));
 }
 
+static bool has_maturing(const json_t *list)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (list, i, row)
+		if (json_get_number(row, "stake_maturing") > 0)
+			return true;
+	return false;
+}
+
 static void show_voters(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
@@ -415,6 +426,7 @@ static void show_voters(struct cli *cli, const json_t *list)
 		{"TOKENS", "stake", CELL_UNIT, NULL},
 		{"REPUTATION", "reputation", CELL_UNIT, NULL},
 		{"VOTED ON", "participation", CELL_NUMBER, voted_text},
+		{"MATURING", "stake_maturing", CELL_UNIT, NULL}, /* optional */
 	};
 	static const struct column OF_MEMBERS[] = {
 		{"ACCOUNT", "account", CELL_UNIT, NULL},
@@ -425,7 +437,9 @@ static void show_voters(struct cli *cli, const json_t *list)
 	if (cli_counts_heads(cli))
 		SHOW_ROWS_OF(cli, "voter.list:voters", list, OF_MEMBERS);
 	else
-		SHOW_ROWS_OF(cli, "voter.list:voters", list, COLUMNS);
+		show_rows_of(cli, "voter.list:voters", list, COLUMNS,
+			     (int)(sizeof(COLUMNS) / sizeof(COLUMNS[0])) -
+				     !has_maturing(list));
 }
 
 struct rank {

@@ -3,8 +3,8 @@
 #include "cli/members/register.h"
 
 #include "admin/proven/placeholder.h"
+#include "cli/signing/agenda.h"
 #include "cli/core/input.h"
-#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/remote/remote.h"
@@ -63,16 +63,17 @@ static void show_joined(struct cli *cli, const json_t *o)
 	}
 	printf("account %s\n", json_get_text(o, "account"));
 	if (json_get_number(o, "height") > 0) {
-		json_t *agenda = rules_lookup_rows(
-			cli, "voter.agenda",
-			cli_params_text("account", json_get_text(o, "account")),
-			"votes");
+		json_t *agenda =
+			agenda_as_reported(cli, json_get_text(o, "account"));
 
 		show_open_votes(agenda, true);
 		show_open_votes(agenda, false);
 		if (placeholder_count(agenda) > 0)
 			printf("votes that need a newer client: %zu\n",
 			       placeholder_count(agenda));
+		if (cli->remote && json_array_size(agenda) > 0)
+			puts("these votes are listed as the node reports them, "
+			     "without a proof");
 		json_decref(agenda);
 	}
 	cli_show_sent(cli, o);

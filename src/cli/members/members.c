@@ -170,7 +170,7 @@ static int cmd_MEMBERS_EXCLUDE(struct cli *cli)
 		.ground = cli_bytes(cli_option(cli, "reason"))};
 	if (act->ground.size == 0)
 		return cli_fail_code(cli, ERR_USAGE, "--reason is required");
-	failed = id_whole_account(cli, cli->words[0], &act->member);
+	failed = id_recipient(cli, cli->words[0], &act->member);
 	return failed ? failed : register_transact_show(cli, &payload);
 }
 

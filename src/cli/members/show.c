@@ -57,12 +57,19 @@ static void show_guardians(struct cli *cli, const json_t *m)
 		puts("guardians  none; a recovery can remove any that were "
 		     "named; choose guardians with members guardians");
 	if (from_ms > 0)
-		printf(" from %s; until then, the previous guardians may",
-		       show_time(from_ms));
+		printf(" from %s", show_time(from_ms));
 	if (threshold > 0 || from_ms > 0)
 		putchar('\n');
 	register_show_accounts(cli, "           ",
 			       json_object_get(m, "guardians"));
+	if (from_ms > 0 && json_get_number(m, "previous_threshold") > 0) {
+		printf("previous   %" PRIu64
+		       " of these may replace the key until then\n",
+		       json_get_number(m, "previous_threshold"));
+		register_show_accounts(
+			cli, "           ",
+			json_object_get(m, "previous_guardians"));
+	}
 	representation_show_ended(cli, m, 11);
 }
 

@@ -36,7 +36,8 @@ enum err remote_network(struct remote *r, struct hash *genesis,
 			struct err_text *text) MUST_USE;
 
 /* A response that is neither verified nor listed as unproven, or NULL. It must
- * not be displayed or signed. Takes ownership of `params`. */
+ * not be signed, nor displayed except as the node's own report. Takes ownership
+ * of `params`. */
 json_t *remote_peek(struct remote *r, const char *method, json_t *params);
 
 #endif

@@ -152,6 +152,13 @@ uint64_t governance_unbacked(const struct governance *g)
 	       excess(main->leaving, main->vault);
 }
 
+uint64_t governance_excess_backing(const struct governance *g)
+{
+	const struct chain_state *main = governance_main_chain(g);
+
+	return main ? excess(vault_free(main), g->stake) : 0;
+}
+
 /* Without this, the first accounts to withdraw would leave the whole loss to
  * the last, and to later depositors. */
 void claims_share_loss(struct governance *g)

@@ -377,6 +377,8 @@ const struct chain_deposit *governance_chain_deposit(const struct governance *g,
 /* The stake, including pending withdrawals, that the vault balance does not
  * cover. Without a main chain, this is all stake. */
 uint64_t governance_unbacked(const struct governance *g);
+/* The vault balance beyond all stake and pending withdrawals. */
+uint64_t governance_excess_backing(const struct governance *g);
 /* The account's deposits that it has not withdrawn or passed on; 0 before
  * PROTOCOL_BACKED_STAKE. */
 uint64_t governance_claim(const struct governance *g, uint32_t account);

@@ -104,12 +104,13 @@ def test_guards_freeze_and_recover(context):
         (g.words("unfreeze", "--from", "guard1"), USAGE, "is not frozen"),
         (g.words("oppose", "--from", "guard1"), USAGE, "no recovery or handover"),
         (g.words(*recover, "notary"), USAGE, "only while the gateway is frozen")])
-    expect("frozen after each vote", [r["frozen"] for r in g.vote("freeze")], [False, True])
+    expect("frozen, and the count, after each vote",
+           [(r["frozen"], r.get("votes")) for r in g.vote("freeze")], [(False, 1), (True, None)])
     refuses(g.net.cli, [(g.words("unfreeze", "--from", "guard1"), USAGE, "without a node")])
     expect("frozen after each vote", [r["frozen"] for r in g.vote("unfreeze", "--yes")],
            [True, False])
 
-    g.run("freeze", "--from", "guard1")
+    expect_in("votes       1 of 2", plain(g.net, *g.words("freeze", "--from", "guard1")))
     wallet = g.run("freeze", "--from", world.address["guard2"])
     expect("a wallet's vote", (wallet["tx"], wallet["frozen"]), (None, False))
     send_as(g.chain, world.address["guard2"], g.at, wallet["data"])

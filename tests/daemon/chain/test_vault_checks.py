@@ -10,6 +10,7 @@ from lib.chain_network import verified_network, wait_final, wait_stake, wait_sta
 from lib.decisions import FRIEND, OTHER, decide
 from lib.evm import COIN
 from lib.network import wait_until
+from lib.output import plain
 from lib.providers import use
 from lib.relaying import make_keys, pay, status
 from lib.safeguards import chain_health, send_as
@@ -78,6 +79,14 @@ def test_deposit_after_a_rollback_is_credited(context):
     wait_stake(node, "third", 30)
     account = node.cli("voter", "show", "third", expect=0).data["account"]
     expect("its claim", node.rpc("voter.power", account=account)["claim"], str(30 * MICRO))
+    assert "excess_backing" not in row and int(row["gateway_age_ms"]) < 600000
+    main.send(main.token, "approve(address,uint256)", main.vault, 107 * COIN)
+    main.send(main.vault, "fund(uint256)", 107 * COIN)
+    wait_status(node, "the excess is reported",
+                lambda row: row.get("excess_backing") == str(7 * MICRO))
+    text = plain(net, "chain", "status")
+    expect_in("excess      7 tokens", text)
+    expect_in("gateway     last read", text)
 
 
 @pytest.mark.slow

@@ -25,7 +25,9 @@ def test_packed_appeal(context):
     which a member whom the registrar excluded still votes."""
     club = cooperative(context, params=[f"register.{name}_ms={24 * HOUR_S * 1000}"
                                         for name in ("appeal", "probation")])
-    club.members("exclude", "dev", "--reason", "dissent", "--as", "ana")
+    club.expect_text(["members", "exclude", "dev", "--reason", "dis\u202esent", "--as", "ana"],
+                     "ana signs: exclude dev (", absent=["\u202e"])
+    club.expect_text(["members", "acts", 1], "dis sent", absent=["\u202e"])
     club.wait_done(1)
     for puppet in "p1", "p2", "p3":
         club.members("accept", club.invite()["link"], "--as", puppet)

@@ -1,0 +1,42 @@
+#include "cli/signing/earlier_ballots.h"
+
+#include "base/hex.h"
+#include "cli/signing/agenda.h"
+#include "cli/signing/sign.h"
+
+#include <inttypes.h>
+
+static bool has_ballot(const json_t *agenda, uint32_t proposal)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (agenda, i, row) {
+		if (json_get_number(row, "proposal") == proposal)
+			return json_is_object(json_object_get(row, "ballot"));
+	}
+	return false;
+}
+
+void earlier_ballots_note(struct cli *cli, const struct payload_vote *vote)
+{
+	const char *as = cli_option(cli, "as");
+	char account[2 * PUBLIC_KEY_BYTES + 1];
+	struct public_key voter;
+	json_t *agenda;
+
+	if (cli->format != FORMAT_TABLE || !as || cli_signs_offline(cli) ||
+	    cli_find_key(&voter, cli->keys, as, NULL))
+		return;
+	hex_encode(account, voter.b, PUBLIC_KEY_BYTES);
+	agenda = agenda_as_reported(cli, account);
+	for (uint32_t i = 0; i < vote->count; i++) {
+		if (has_ballot(agenda, vote->ballots[i].proposal))
+			cli_note(cli,
+				 "the node reports an earlier ballot of yours "
+				 "on proposal #%" PRIu32
+				 ", which this ballot replaces",
+				 vote->ballots[i].proposal);
+	}
+	json_decref(agenda);
+}

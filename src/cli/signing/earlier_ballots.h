@@ -1,0 +1,12 @@
+/* The notice that a ballot replaces the voter's earlier ballot. */
+#ifndef BCAI_CLI_SIGNING_EARLIER_BALLOTS_H
+#define BCAI_CLI_SIGNING_EARLIER_BALLOTS_H
+
+#include "cli/core/cli.h"
+#include "governance/payload.h"
+
+/* Print a note for each of the ballots that replaces an earlier ballot of the
+ * key --as. A failed lookup prints nothing, and never prevents the vote. */
+void earlier_ballots_note(struct cli *cli, const struct payload_vote *vote);
+
+#endif
