@@ -10,7 +10,7 @@ import pytest
 
 from lib.clock import Clock
 from lib.founders import free_ports
-from lib.guide import follow
+from lib.guide import PRESET, follow
 from lib.network import NEVER_A_HALT_MS
 from lib.page import Shell
 
@@ -111,6 +111,8 @@ def test_guide_operator(context):
                 output, code = super().run(command)
             # The pages omit the shell's job notices, such as "[1] 4711".
             output = re.sub(r"^\[\d+\].*\n", "", output, flags=re.M)
+            if PRESET in ("members", "association"):
+                output = re.sub(r".*ignoring unused columns: stake, reputation\n", "", output)
             if "\nhalt.min_ms " in output:
                 output = re.sub(r"\nhalt\.min_ms .*", "", output).replace(
                     "2 parameters changed", "1 parameter changed")

@@ -22,7 +22,7 @@ from lib.assertions import expect, expect_in
 from lib.clock import Clock
 from lib.club import BOARD, PARAMS, Club, cooperative, in_days
 from lib.decisions import FRIEND
-from lib.guide import follow
+from lib.guide import PRESET, follow
 from lib.network import Failure, refuses, wait_until
 from lib.postgres import Postgres
 from lib.pruning import Loaded, restart, stats
@@ -535,6 +535,8 @@ def test_postgres_guide(context):
     that the pages show."""
     with Postgres(context.folder) as pg:
         pages = ["doc/operations/postgres.md", "doc/reference/postgres.md"]
+        if PRESET:
+            pages.pop()  # The reference shows the voting power under the default rules.
         follow(context, pages, pause=1, environment={
             "PATH": f"{context.build}:{pg.programs}:{os.environ['PATH']}",
             "PSQL_PAGER": "cat", "PSQLRC": os.devnull})
