@@ -68,14 +68,12 @@ def test_help_of_first_words(program):
 
 
 def test_help_of_every_command(program):
-    """Both forms print the same page, within 80 columns, and refer to the global options."""
-    assert "(default: 30)" in run(program, "help --all")
+    """Both forms print the same page, within 80 columns."""
     for name in listed(run(program, "help --all")):
         page = run(program, f"help {name}")
         assert page == run(program, f"{name} --help")
         assert page.startswith(f"usage: bcai-gov {name}")
-        assert 'Run "bcai-gov help --all" for the global options.' in page
-        assert "\n  --data-dir " not in page
+        assert "(default: 30)" in page
         assert not too_wide(page)
 
 
