@@ -217,12 +217,33 @@ struct token_signer *token_signer_new(struct mainchain *m)
 	return s;
 }
 
+static enum err log_out(void *context, const atomic_bool *stop,
+			struct err_text *text)
+{
+	(void)context;
+	(void)stop;
+	(void)text;
+	token_log_out();
+	return ERR_OK;
+}
+
+/* Logging out is a job too, because it can block like any call to a token. */
+static bool stop_jobs(struct token_signer *s)
+{
+	if (!background_job_cancel_within(&s->job, SHUTDOWN_MS))
+		return false;
+	if (s->keys)
+		background_job_start(&s->job, s->main->host.loop, log_out,
+				     on_done, s);
+	return background_job_cancel_within(&s->job, SHUTDOWN_MS);
+}
+
 void token_signer_free(struct token_signer **signer)
 {
 	struct token_signer *s = *signer;
 
 	*signer = NULL;
-	if (!background_job_cancel_within(&s->job, SHUTDOWN_MS)) {
+	if (!stop_jobs(s)) {
 		log_warn(CHAIN, "stopping without the response of a token");
 		return; /* The thread still uses *s. */
 	}

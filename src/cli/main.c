@@ -8,6 +8,7 @@
 #include "cli/remote/remote.h"
 #include "cli/signing/submission.h"
 #include "crypto/sign.h"
+#include "crypto/token.h"
 
 #include <locale.h>
 #include <stdatomic.h>
@@ -81,6 +82,7 @@ static int run_guarded(struct cli *cli)
 	/* Otherwise jansson reports a lack of memory as a syntax error. */
 	json_set_alloc_funcs(mem_take, free);
 	code = run(cli);
+	token_log_out();
 	mem_on_exhaustion(NULL);
 	free(atomic_exchange(&reserve, NULL));
 	running = NULL;

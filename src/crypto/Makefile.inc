@@ -14,6 +14,9 @@ libcrypto_a_SOURCES = \
 	src/crypto/sign_rule.c src/crypto/sign_rule.h \
 	src/crypto/table_hash.c src/crypto/table_hash.h \
 	src/crypto/token.c src/crypto/token.h \
+	src/crypto/token_object.c src/crypto/token_object.h \
+	src/crypto/token_session.c src/crypto/token_session.h \
+	src/crypto/token_uri.c src/crypto/token_uri.h \
 	src/crypto/transport_cert.c src/crypto/transport_cert.h
 libcrypto_a_CFLAGS = $(AM_CFLAGS) $(SODIUM_CFLAGS) $(NETTLE_CFLAGS) \
 	$(SECP256K1_CFLAGS) $(P11_KIT_CFLAGS)
@@ -40,4 +43,11 @@ TESTS += test_chain_keystore
 test_chain_keystore_SOURCES = tests/unit/crypto/test_chain_keystore.c
 test_chain_keystore_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_chain_keystore_LDADD = $(CRYPTO_LIBS) $(CMOCKA_LIBS)
+check_PROGRAMS += test_token
+TESTS += test_token
+test_token_SOURCES = tests/unit/crypto/test_token.c \
+	tests/daemon/programs/tokendevice.c tests/daemon/programs/tokendevice.h
+test_token_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(P11_KIT_CFLAGS)
+test_token_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=p11_kit_modules_load,--wrap=p11_kit_module_for_name
+test_token_LDADD = $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 endif

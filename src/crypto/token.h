@@ -4,10 +4,9 @@
  * cannot name a library by its path, because a key file from elsewhere could
  * then run code.
  *
- * Each call initialises the module, logs in, and finalises the module again, so
- * no state goes stale when a token is removed. Only token_sign_often keeps its
- * session. Calls run one at a time and can block indefinitely. Every signature
- * is verified before it is returned.
+ * Each key keeps its session until token_log_out, because a login takes far
+ * longer than a signature; see token_session.h. Calls can block indefinitely.
+ * Every signature is verified before it is returned.
  *
  * To avoid locking a token, a process never repeats a PIN that the token has
  * rejected, and never uses a token's final attempt.
@@ -26,8 +25,10 @@ enum token_state { TOKEN_UNUSED, TOKEN_WORKS, TOKEN_UNTESTED, TOKEN_FAILS };
 enum err token_check_uri(const char *uri, struct err_text *text) MUST_USE;
 
 /* Read the kind and the public part of a key, and confirm them with
- * token_check. */
+ * a test signature. `expected`, if not NULL, is tried first, so that the token
+ * needs no public object. A long URI is shortened to fit into a key file. */
 enum err token_identify(struct key_info *out, const char *uri,
+			const struct public_key *expected,
 			const struct passphrase *pin,
 			struct err_text *text) MUST_USE;
 /* Have the token sign a digest that has no meaning in any protocol. */
@@ -41,18 +42,23 @@ enum err token_sign_evm(struct evm_signature *out, const struct key_info *key,
 			const struct passphrase *pin, const struct hash *digest,
 			struct err_text *text) MUST_USE;
 
-/* Sign a message with an Ed25519 key and stay logged in, because a login takes
- * far longer than a signature. A failure, token_log_out or any other call ends
- * the session. */
+/* Sign a message with an Ed25519 key. The other functions log in again when the
+ * PIN changes. This one keeps its login, so that editing the PIN file does not
+ * interrupt a validator's votes. */
 enum err token_sign_often(struct signature *out, const struct key_info *key,
 			  const struct passphrase *pin, struct bytes message,
 			  struct err_text *text) MUST_USE;
+/* Close all sessions and finalise all modules. Call it before exiting. */
 void token_log_out(void);
 
-/* Store an Ed25519 key pair under `uri`, marked as sensitive and not
- * extractable. ERR_KEY_EXISTS if the URI already matches a private key. */
+/* Store an Ed25519 key under `uri`, marked as sensitive and not extractable.
+ * It ends with token_log_out, so that a later signature proves that the key
+ * outlives its session. *is_refused: the token did not accept the key.
+ *
+ * ERR_KEY_EXISTS  the URI already matches a private key
+ * ERR_USAGE       another private key has the URI's id */
 enum err token_import(const char *uri, const struct secret_key *key,
-		      const struct passphrase *pin,
+		      const struct passphrase *pin, bool *is_refused,
 		      struct err_text *text) MUST_USE;
 
 /* Read the file that the setting token_pin_file names. */

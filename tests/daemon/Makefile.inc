@@ -47,9 +47,9 @@ tests_daemon_programs_unbounded_gov_LDADD = $(CLI_LIBS)
 # For LD_PRELOAD; never with the flags of sanitizers or coverage.
 PRELOADED = tests/daemon/programs/clockstep.so tests/daemon/programs/killstep.so \
 	tests/daemon/programs/shortpages.so tests/daemon/programs/slowsync.so \
-	tests/daemon/programs/socketsignal.so
+	tests/daemon/programs/socketsignal.so tests/daemon/programs/tokendevice.so
 check_DATA += $(PRELOADED)
 CLEANFILES += $(PRELOADED)
 EXTRA_DIST += $(PRELOADED:.so=.c)
 .c.so:
-	$(AM_V_CCLD)$(MKDIR_P) $(@D) && $(CC) -O2 -shared -fPIC -o $@ $<
+	$(AM_V_CCLD)$(MKDIR_P) $(@D) && $(CC) $(P11_KIT_CFLAGS) -O2 -shared -fPIC -o $@ $<

@@ -30,7 +30,7 @@ enum err key_token_identify(struct key_info *out, const char *name,
 	if (!e)
 		e = input_pin(&pin, name, text);
 	if (!e)
-		e = token_identify(out, uri, pin, text);
+		e = token_identify(out, uri, NULL, pin, text);
 	passphrase_free(&pin);
 	if (e)
 		return e;
@@ -109,8 +109,8 @@ static void show_check(struct cli *cli, const json_t *o)
 	       json_get_text(o, "name"), json_get_text(o, "signing_ms"));
 }
 
-/* Time a signature as it is made in use: a node stays logged in for its node
- * key, and every other key logs in each time. */
+/* Time a signature. For the node key the login is excluded, because votes do
+ * not wait for it. */
 static enum err time_signature(uint64_t *out_ms, const struct key_info *key,
 			       const struct passphrase *pin,
 			       struct err_text *text)
@@ -121,12 +121,11 @@ static enum err time_signature(uint64_t *out_ms, const struct key_info *key,
 	struct signature signature;
 	enum err e = token_check(key, pin, text);
 
-	for (int i = 0; !e && i < 2 && transport_cert_is_set(&key->cert); i++) {
+	if (!e && transport_cert_is_set(&key->cert)) {
 		start_ms = clock_mono_ms();
 		e = token_sign_often(&signature, key, pin, message, text);
 	}
 	*out_ms = clock_mono_ms() - start_ms;
-	token_log_out();
 	return e;
 }
 

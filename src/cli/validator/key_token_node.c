@@ -7,10 +7,13 @@
 #include "crypto/token.h"
 #include "storage/datadir.h"
 
+#include <stdio.h>
+
 struct attachment {
 	struct cli *cli;
 	const char *uri;
 	bool replaces;
+	bool is_import_refused;
 	struct key_info old, key;
 	struct passphrase *pin;
 	struct data_lock *lock;
@@ -57,7 +60,8 @@ static enum err move_into_token(struct attachment *a)
 		e = keystore_open(&key, a->cli->keys, "node", passphrase,
 				  &a->text);
 	if (!e)
-		e = token_import(a->uri, key, a->pin, &a->text);
+		e = token_import(a->uri, key, a->pin, &a->is_import_refused,
+				 &a->text);
 	secret_key_free(&key);
 	passphrase_free(&passphrase);
 	/* An interrupted run may have stored it; identify() compares the keys.
@@ -67,7 +71,9 @@ static enum err move_into_token(struct attachment *a)
 
 static enum err identify(struct attachment *a)
 {
-	const enum err e = token_identify(&a->key, a->uri, a->pin, &a->text);
+	const enum err e = token_identify(
+		&a->key, a->uri, a->replaces ? &a->old.public_key : NULL,
+		a->pin, &a->text);
 
 	if (e)
 		return e;
@@ -127,6 +133,21 @@ static void advise(const struct attachment *a)
 		 "without this feature cannot connect to this node");
 }
 
+static int fail_import(const struct attachment *a)
+{
+	char message[2 * ERR_TEXT_BYTES];
+
+	snprintf(message, sizeof(message),
+		 "the token did not accept the node key, and node.key is "
+		 "unchanged: %s",
+		 a->text.text);
+	return cli_fail_with(a->cli, ERR_TOKEN, message,
+			     "if the token supports Ed25519, import the seed "
+			     "from `bcai-gov key export node` with the token's "
+			     "own tool, and omit --move; see "
+			     "doc/operations/hardware-keys.md");
+}
+
 int key_token_attach_node(struct cli *cli, const char *uri)
 {
 	struct attachment a = {.cli = cli, .uri = uri};
@@ -144,6 +165,8 @@ int key_token_attach_node(struct cli *cli, const char *uri)
 		e = write_file(&a);
 	passphrase_free(&a.pin);
 	data_lock_release(&a.lock);
+	if (a.is_import_refused)
+		return fail_import(&a);
 	if (e)
 		return cli_fail_code(cli, e, a.text.text);
 	advise(&a);
