@@ -28,6 +28,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/find_methods.c \
 	src/admin/methods/governance_methods.c \
 	src/admin/methods/list_methods.c \
+	src/admin/methods/lookup_methods.c \
 	src/admin/methods/member_methods.c \
 	src/admin/methods/member_names.c \
 	src/admin/methods/minutes_methods.c \

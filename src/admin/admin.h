@@ -311,6 +311,9 @@ struct admin_chain {
 	unsigned asset_count;
 	bool has_read;	      /* the gateway's state, at least once */
 	uint64_t read_age_ms; /* time since then */
+	bool module_disabled; /* the Safe does not let the treasury pay */
+	/* A closed treasury or gateway that is still a module, and its Safe. */
+	struct evm_address retired_module, retired_safe;
 	bool keys_stolen;
 	bool payer_has_code;
 	bool vault_tokens_known;
@@ -656,6 +659,13 @@ struct admin_backend {
 				    bool is_proposed, struct err_text *text);
 	enum err (*balance)(void *ctx, struct json_t **out, uint64_t chain,
 			    const struct evm_address *token);
+	/* The same for the result of chain.account. */
+	enum err (*account)(void *ctx, struct json_t **out, uint64_t chain,
+			    const struct evm_address *address);
+	/* The same for an array of the payments, {token, to, amount}, that the
+	 * chain made under the nonce of a settled chain batch. */
+	enum err (*payments)(void *ctx, struct json_t **out,
+			     const struct chain_batch *batch);
 	/* As chain_call_decode. */
 	struct json_t *(*decode_call)(const struct evm_address *target,
 				      struct bytes data,

@@ -23,6 +23,7 @@ libbridge_a_SOURCES = \
 	src/bridge/host.h \
 	src/bridge/key_proof.c src/bridge/key_proof.h \
 	src/bridge/log_range.c src/bridge/log_range.h \
+	src/bridge/lookups.c src/bridge/lookups.h \
 	src/bridge/lost_batch.c src/bridge/lost_batch.h \
 	src/bridge/lost_deposits.c src/bridge/lost_deposits.h \
 	src/bridge/mainchain.c src/bridge/mainchain.h \
@@ -31,6 +32,7 @@ libbridge_a_SOURCES = \
 	src/bridge/relay.c src/bridge/relay.h \
 	src/bridge/reports.c src/bridge/reports.h \
 	src/bridge/rotations.c src/bridge/rotations.h \
+	src/bridge/safe_watch.c src/bridge/safe_watch.h \
 	src/bridge/shared_reads.c src/bridge/shared_reads.h \
 	src/bridge/simulate.c src/bridge/simulate.h \
 	src/bridge/size_check.c src/bridge/size_check.h \

@@ -60,5 +60,10 @@ enum err mainchain_simulate_shared(struct mainchain *m, struct json_t **out,
 enum err mainchain_balance(struct mainchain *m, struct json_t **out,
 			   uint64_t chain,
 			   const struct evm_address *token) MUST_USE;
+enum err mainchain_account(struct mainchain *m, struct json_t **out,
+			   uint64_t chain,
+			   const struct evm_address *address) MUST_USE;
+enum err mainchain_payments(struct mainchain *m, struct json_t **out,
+			    const struct chain_batch *batch) MUST_USE;
 
 #endif

@@ -14,6 +14,7 @@
 #include "bridge/deposit_check.h"
 #include "bridge/dry_run.h"
 #include "bridge/gateway_head.h"
+#include "bridge/lookups.h"
 #include "bridge/mainchain.h"
 #include "bridge/relay.h"
 #include "bridge/reports.h"
@@ -161,6 +162,7 @@ static void show_safeguards(struct admin_chain *out,
 	out->handover_from_s = c->head.safety.handover_from_s;
 	out->rotation_from_s = rotation_delayed_until_s(c);
 	out->safe = c->contract_check.safe;
+	safe_watch_status(out, c);
 	out->payer_has_code = c->contract_check.payer_has_code;
 	out->keys_stolen =
 		theft_problem(c, &text) || reports_forged_anchor(c, &text);
@@ -325,6 +327,8 @@ size_t mainchain_health(const struct mainchain *m, struct admin_check *out,
 			 what ? what
 			      : "reachable and matches the configuration");
 	}
+	for (unsigned i = 0; m && i < m->count && count < max; i++)
+		count += safe_watch_health(&out[count], &m->clients[i]);
 	if (count < max && unloaded_health(m, &out[count]))
 		count++;
 	if (count < max && chain_keys_health(m, &out[count]))
@@ -348,7 +352,8 @@ static void measure_client(struct readings *out, size_t i,
 		readings_set_at(out, METRIC_CHAIN_REACHABLE, i, seen.reachable);
 	readings_set_at(out, METRIC_CHAIN_PROBLEM, i,
 			seen.reachable &&
-				(seen.problem[0] || vault_differs(c)));
+				(seen.problem[0] || vault_differs(c) ||
+				 !evm_address_is_zero(&seen.retired_module)));
 	/* A node that has not read the events must not report "all is well". */
 	if (client_is_open(c)) {
 		if (seen.keys_stolen || c->handed != 0)
@@ -587,4 +592,21 @@ enum err mainchain_balance(struct mainchain *m, struct json_t **out,
 	struct bridge_chain *c = find_client(m, chain);
 
 	return c ? balance_get(c, out, token) : ERR_NO_MAIN_CHAIN;
+}
+
+enum err mainchain_account(struct mainchain *m, struct json_t **out,
+			   uint64_t chain, const struct evm_address *address)
+{
+	struct bridge_chain *c = find_client(m, chain);
+
+	return c && client_state(c) ? lookup_account(c, out, address)
+				    : ERR_NO_MAIN_CHAIN;
+}
+
+enum err mainchain_payments(struct mainchain *m, struct json_t **out,
+			    const struct chain_batch *batch)
+{
+	struct bridge_chain *c = find_client(m, batch->chain);
+
+	return c ? lookup_payments(c, out, batch) : ERR_NO_MAIN_CHAIN;
 }

@@ -84,6 +84,7 @@ void mainchain_poll(struct mainchain *m)
 			forget_contracts(c);
 		rotations_sign(c);
 		contract_check_look(c);
+		safe_watch_poll(c);
 		if (!c->contract_check.good)
 			continue;
 		if (client_is_open(c)) {
@@ -197,7 +198,8 @@ static enum err open_evm_key(struct mainchain *m, struct evm_key **out,
 		return err_set(
 			text, e,
 			"main_chain is configured, but key \"%s\" is missing "
-			"from %s; create it with \"bcai-gov key new --evm %s\"",
+			"from %s; restore it from a backup; only if there is "
+			"none, create it with \"bcai-gov key new --evm %s\"",
 			name, keys, name);
 	if (e == ERR_OK && info.encrypted) {
 		snprintf(prompt, sizeof(prompt),
@@ -294,6 +296,7 @@ static void close_client(struct bridge_chain *c)
 	if (c->rpc)
 		chain_rpc_free(&c->rpc);
 	shared_reads_fini(c);
+	safe_watch_fini(&c->safe_watch);
 	evm_key_free(&c->payer);
 }
 

@@ -17,6 +17,7 @@
 #include "bridge/host.h"
 #include "bridge/log_range.h"
 #include "bridge/lost_deposits.h"
+#include "bridge/safe_watch.h"
 #include "bridge/shared_reads.h"
 #include "bridge/theft.h"
 #include "bridge/vault_check.h"
@@ -46,6 +47,7 @@ struct bridge_chain {
 	struct bygone bygone;
 	struct foreign foreign;
 	struct vault_check vault;
+	struct safe_watch safe_watch; /* outlives the contracts' closing */
 	struct chain_task *tasks;
 	struct sighting *sightings;
 	struct shared_reads inquiries[SHARED_READ_KINDS];

@@ -265,8 +265,9 @@ static enum err check_evm_key(const struct inspection *in, const char *name,
 		return err_set(
 			text, e,
 			"main_chain: a validator needs the key \"%s\"; "
-			"put it back, create it with \"bcai-gov key new "
-			"--evm %s\", or set \"role: observer\" if the node "
+			"restore it from a backup; only if there is none, "
+			"create it with \"bcai-gov key new --evm %s\"; "
+			"or set \"role: observer\" if the node "
 			"has left the validator set",
 			name, name);
 	if (!e && info.encrypted && !has_passphrase(in->config)) {

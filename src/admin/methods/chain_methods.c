@@ -113,6 +113,16 @@ static void put_safeguards(json_t *o, const struct admin_chain *c)
 	put_text(o, "deposits_refused", c->deposits_refused);
 }
 
+static void put_modules(json_t *o, const struct admin_chain *c)
+{
+	if (c->module_disabled)
+		json_put(o, "module_disabled", json_true());
+	if (evm_address_is_zero(&c->retired_module))
+		return;
+	json_put(o, "retired_module", json_address(&c->retired_module));
+	json_put(o, "retired_safe", json_address(&c->retired_safe));
+}
+
 static json_t *vault_value(const struct chain_state *state,
 			   const struct admin_chain *c)
 {
@@ -229,6 +239,8 @@ static json_t *chain_value(const struct governance *g,
 	    governance_excess_backing(g) > 0)
 		json_put(o, "excess_backing",
 			 json_u64(governance_excess_backing(g)));
+	if (seen)
+		put_modules(o, seen);
 	return o;
 }
 

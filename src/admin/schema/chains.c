@@ -130,6 +130,14 @@ static const struct rpc_field CHAIN_STATUS_RESULT[] = {
 	 "chain's clock; absent unless a handover is pending"},
 	{"[].safe", "address or absent", UNIT_ADDRESS,
 	 "Safe from which the treasury pays; absent for an ordinary treasury"},
+	{"[].module_disabled", "boolean or absent", UNIT_NONE,
+	 "True if this node has read that the treasury is not a module of its "
+	 "Safe, so that payments fail; otherwise absent"},
+	{"[].retired_module", "address or absent", UNIT_ADDRESS,
+	 "A closed treasury or gateway of this network that is still a module "
+	 "of a Safe; absent if this node has found none"},
+	{"[].retired_safe", "address or absent", UNIT_ADDRESS,
+	 "The Safe of `retired_module`"},
 	{"[].keys_stolen", "boolean or absent", UNIT_NONE,
 	 "True while keys that signed a message which this network did not "
 	 "certify can still control the gateway; otherwise absent"},
@@ -214,6 +222,29 @@ RPC_METHOD(CHAIN_MEMBERS, "chain.members", RPC_READ, RPC_PUBLIC,
 	   .params = SIGNERS_PARAMS, .result = CHAIN_MEMBERS_RESULT,
 	   .errors = RPC_NO_ERRORS);
 
+static const struct rpc_param CHAIN_ACCOUNT_PARAMS[] = {
+	{"chain", RPC_NUMBER, true, "EVM chain ID"},
+	{"address", RPC_STRING, true, "EVM address"},
+	PARAMS_END};
+
+static const struct rpc_field CHAIN_ACCOUNT_RESULT[] = {
+	{"has_code", "boolean", UNIT_NONE, "Whether the address has code"},
+	{"balance_wei", "decimal", UNIT_BASE,
+	 "Balance of the native coin, in wei"},
+	{"nonce", "decimal", UNIT_COUNT,
+	 "Number of transactions that the address has sent"},
+	{"read_ms", "time", UNIT_TIME,
+	 "Time at which this node read the values (evm-endpoints.md)"},
+	FIELDS_END};
+
+RPC_METHOD(CHAIN_ACCOUNT, "chain.account", RPC_READ, RPC_PUBLIC,
+	   .doc = "Return the state of an address on an EVM chain, so that a "
+		  "client can check a recipient.",
+	   .params = CHAIN_ACCOUNT_PARAMS, .result = CHAIN_ACCOUNT_RESULT,
+	   .errors = RPC_ERRORS(ERR_NO_MAIN_CHAIN, ERR_BUSY, ERR_TIMEOUT,
+				ERR_RATE_LIMITED, ERR_CHAIN_UNREACHABLE,
+				ERR_CHAIN_ANSWER));
+
 static const struct rpc_param TREASURY_PARAMS[] = {
 	{"limit", RPC_NUMBER, false,
 	 "Maximum number of chain batches to scan for payments, 1 to 200 "
@@ -294,6 +325,36 @@ RPC_METHOD(TREASURY_GET, "treasury.get", RPC_READ, RPC_PUBLIC,
 	   .errors = RPC_ERRORS(ERR_BUSY, ERR_TIMEOUT, ERR_NOT_READY,
 				ERR_DATA_DAMAGED, ERR_IO),
 	   .in_dashboard = true);
+
+static const struct rpc_param TREASURY_FOREIGN_PARAMS[] = {
+	{"limit", RPC_NUMBER, false,
+	 "Maximum number of foreign chain batches, 1 to 200; a page has at "
+	 "most 8"},
+	PARAM_CURSOR,
+	PARAMS_END};
+
+static const struct rpc_field TREASURY_FOREIGN_RESULT[] = {
+	{"payments[].token", "address or null", UNIT_ADDRESS,
+	 "Address of the token that was paid; null for the native coin, or if "
+	 "`amount` is null"},
+	{"payments[].to", "address or null", UNIT_ADDRESS,
+	 "Address of the recipient; null if unknown"},
+	{"payments[].amount", "decimal or null", UNIT_BASE,
+	 "Amount, in base units; null if the node cannot read the receipt, if "
+	 "assets were used by another kind of call, and in place of a chain "
+	 "batch's payments after the 64th"},
+	{"payments[].chain", "decimal", UNIT_ID, "EVM chain ID"},
+	{"payments[].nonce", "decimal", UNIT_ID, "Nonce of the chain batch"},
+	{"payments[].tx", "data", UNIT_ID, "Hash of the EVM transaction"},
+	{"cursor", "decimal or null", UNIT_ID,
+	 "Cursor for the next page; null on the last page"},
+	FIELDS_END};
+
+RPC_METHOD(TREASURY_FOREIGN, "treasury.foreign", RPC_READ, RPC_PUBLIC,
+	   .doc = "List the treasury's payments that no proposal approved, "
+		  "because they were signed with stolen keys, oldest first.",
+	   .params = TREASURY_FOREIGN_PARAMS, .result = TREASURY_FOREIGN_RESULT,
+	   .errors = RPC_ERRORS(ERR_BUSY, ERR_TIMEOUT));
 
 static const struct rpc_param EXECUTIONS_PARAMS[] = {
 	{"proposal", RPC_NUMBER, false,

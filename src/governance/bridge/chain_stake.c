@@ -444,7 +444,8 @@ enum err withdraw_check(const struct governance *g,
 		return err_set(
 			text, ERR_NOT_ENOUGH_STAKE,
 			"it has %s, but the mature stake that it can withdraw "
-			"is %s",
+			"is %s; an account that is not in the genesis keeps "
+			"account.min_stake permanently",
 			token_text(total,
 				   stake_held(&g->accounts.list[ctx->account])),
 			token_text(part, free));

@@ -842,6 +842,8 @@ const struct admin_backend NODE_BACKEND = {
 	.simulate = backend_simulate,
 	.simulate_shared = backend_simulate_shared,
 	.balance = backend_balance,
+	.account = backend_account,
+	.payments = backend_payments,
 	.decode_call = chain_call_decode,
 	.local_anchors = backend_local_anchors,
 };

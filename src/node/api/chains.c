@@ -52,6 +52,18 @@ enum err backend_balance(void *ctx, struct json_t **out, uint64_t chain,
 	return mainchain_balance(bridge_of(ctx), out, chain, token);
 }
 
+enum err backend_account(void *ctx, struct json_t **out, uint64_t chain,
+			 const struct evm_address *address)
+{
+	return mainchain_account(bridge_of(ctx), out, chain, address);
+}
+
+enum err backend_payments(void *ctx, struct json_t **out,
+			  const struct chain_batch *batch)
+{
+	return mainchain_payments(bridge_of(ctx), out, batch);
+}
+
 void backend_describe_call(void *ctx, char *out, size_t size,
 			   const struct chain_call *call,
 			   const struct chain_contracts *ours)

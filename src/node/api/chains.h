@@ -26,5 +26,9 @@ enum err backend_simulate_shared(void *ctx, struct json_t **out, uint64_t chain,
 				 struct err_text *text) MUST_USE;
 enum err backend_balance(void *ctx, struct json_t **out, uint64_t chain,
 			 const struct evm_address *token) MUST_USE;
+enum err backend_account(void *ctx, struct json_t **out, uint64_t chain,
+			 const struct evm_address *address) MUST_USE;
+enum err backend_payments(void *ctx, struct json_t **out,
+			  const struct chain_batch *batch) MUST_USE;
 
 #endif

@@ -384,6 +384,10 @@ static void ask_late(struct fake *f, struct admin_client *c)
 		{RPC_CHAIN_MEMBERS, "\"chain\":31337,\"epoch\":1"},
 		{RPC_EXECUTION_LIST, ""},
 		{RPC_TREASURY_GET, ""},
+		{RPC_TREASURY_FOREIGN, ""},
+		{RPC_CHAIN_ACCOUNT,
+		 "\"chain\":31337,\"address\":"
+		 "\"0x0000000000000000000000000000000000005afe\""},
 		{RPC_DELEGATE_LIST, ""},
 		{RPC_DELEGATE_LIST, "\"indirect\":true"},
 		{RPC_PROPOSAL_PREVIEW, "\"proposal\":4"}, /* a contract call */
@@ -477,7 +481,7 @@ static bool needs_real_node(enum rpc_method_id id)
 {
 	return id == RPC_PROPOSAL_PROXIES || id == RPC_STATE_CLOSED ||
 	       id == RPC_AUDIT_TAIL || id == RPC_ACTION_SIMULATE ||
-	       id == RPC_ELECTION_GET;
+	       id == RPC_ELECTION_GET || id == RPC_TREASURY_FOREIGN;
 }
 
 static void check_actions(struct fake *f)

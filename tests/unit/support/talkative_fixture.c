@@ -328,6 +328,9 @@ static size_t get_chains(void *ctx, struct admin_chain *out, size_t max)
 				      .rotation_from_s = 1,
 				      .handover_from_s = 1,
 				      .safe = {{1}},
+				      .module_disabled = true,
+				      .retired_module = {{2}},
+				      .retired_safe = {{1}},
 				      .keys_stolen = true,
 				      .payer_has_code = true,
 				      .vault_tokens_known = true,
@@ -400,6 +403,17 @@ static enum err get_balance(void *ctx, json_t **out, uint64_t chain,
 			 18, "symbol", "read_ms", "1", "safe",
 			 "0x0000000000000000000000000000000000005afe",
 			 "module_enabled", 1);
+	return ERR_OK;
+}
+
+static enum err get_evm_account(void *ctx, json_t **out, uint64_t chain,
+				const struct evm_address *address)
+{
+	(void)ctx;
+	(void)chain;
+	(void)address;
+	*out = json_pack("{s:b,s:s,s:s,s:s}", "has_code", 0, "balance_wei", "1",
+			 "nonce", "0", "read_ms", "1");
 	return ERR_OK;
 }
 
@@ -480,6 +494,7 @@ const struct admin_backend TALKATIVE = {
 	.describe_refusal = describe_refusal,
 	.decode_call = decode_call,
 	.balance = get_balance,
+	.account = get_evm_account,
 	.local_anchors = get_local_anchors,
 };
 
