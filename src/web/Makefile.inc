@@ -16,6 +16,7 @@ WEB_FILES = \
 	src/web/lib/agenda.js \
 	src/web/lib/base.js \
 	src/web/lib/chain-actions.js \
+	src/web/lib/chain-prefix.js \
 	src/web/lib/checks.js \
 	src/web/lib/confirmed.js \
 	src/web/lib/connection.js \
@@ -42,6 +43,7 @@ WEB_FILES = \
 	src/web/lib/passkey.js \
 	src/web/lib/people-words.js \
 	src/web/lib/people.js \
+	src/web/lib/recipients.js \
 	src/web/lib/register.js \
 	src/web/lib/route.js \
 	src/web/lib/session.js \

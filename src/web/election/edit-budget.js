@@ -73,6 +73,7 @@ class ProjectEditor extends OptionEditor {
 	/** @param {Currency} currency @param {bigint} cost @returns {Action[]} */
 	payments({ chain, token, decimals, asset_decimals }, cost) {
 		const { to } = this.payee.read();
+		this.payee.checkChain?.(chain);
 		const amount = cost * 10n ** BigInt(asset_decimals - decimals);
 		return to ? [{ kind: "transfer", chain, token, to, amount }] : [];
 	}

@@ -1,6 +1,4 @@
-// Preparation of a proposal's actions for EVM chains: a check of the recipients,
-// and defaults for calls. The proposer sees the defaults in the preview.
-import { argumentsOf } from "../protocol/abi.js";
+// Defaults for the calls of a proposal. The proposer sees them in the preview.
 import { encodeActions } from "../protocol/actions.js";
 import { Mistake } from "./mistake.js";
 import { ask } from "./session.js";
@@ -16,60 +14,6 @@ const RESERVE_GAS = 150_000n;
 const GAS_STEP = 10_000n;
 
 const NO_HASH = "0".repeat(64);
-const TRANSFER_DIGITS = 2 * 68;
-// Addresses up to this one are zero or reserved for precompiled contracts.
-const PRECOMPILE_LAST = 0x100n;
-
-/** @param {Action} call */
-function callBurns({ target, data, value }) {
-	const transfer =
-		data.length >= TRANSFER_DIGITS &&
-		argumentsOf(data, "transfer(address,uint256)");
-	return transfer
-		? transfer.integer(0) <= PRECOMPILE_LAST || transfer.integer(0) === BigInt(target)
-		: BigInt(value ?? 0) > 0n && BigInt(target) === 0n;
-}
-
-/** Throws if an action pays to an address that nobody can control. Networks with
- * an older protocol version would accept it. Returns whether a payment goes to the
- * gateway, the treasury or its Safe, which is probably a mistake but loses nothing.
- * @param {Action[]} actions */
-export async function checkRecipients(actions) {
-	const payments = actions.filter(({ kind }) => kind === "transfer");
-	const chains = payments.length
-		? await ask("chain.status").catch(() => [])
-		: [];
-	const treasury = payments.some(({ token }) => token)
-		? await ask("treasury.get").catch(() => null)
-		: null;
-	/** The native coin is exempt, because a wrapped coin accepts it as a deposit.
-	 * @param {Action} payment */
-	const paysToToken = ({ chain, token, to }) =>
-		token &&
-		treasury?.chains
-			.find((each) => each.chain === `${chain}`)
-			?.balances.some((each) => each.token && BigInt(each.token) === BigInt(to));
-	/** @param {Action} payment */
-	function paymentBurns({ chain, token, to }) {
-		const ours = chains.find((each) => each.chain === `${chain}`)?.contracts;
-		if (BigInt(to) <= PRECOMPILE_LAST) return true;
-		return [token, token && ours?.token, ours?.vault, ours?.parameters].some(
-			(each) => each && BigInt(each) === BigInt(to),
-		);
-	}
-	if (
-		payments.some(paymentBurns) ||
-		payments.some(paysToToken) ||
-		actions.some((each) => each.kind === "call" && callBurns(each))
-	)
-		throw new Mistake("error.unusable_recipient");
-	return payments.some(({ chain, to }) => {
-		const status = chains.find((each) => each.chain === `${chain}`);
-		return [status?.contracts?.gateway, status?.contracts?.treasury, status?.safe].some(
-			(each) => each && BigInt(each) === BigInt(to),
-		);
-	});
-}
 
 /** An equal share of the gas that the other actions leave.
  * @param {Action[]} actions */

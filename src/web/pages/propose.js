@@ -1,12 +1,13 @@
 // Page for writing a proposal or editing a draft. The member previews it as
 // voters will see it, and signs the previewed content.
-import { checkRecipients, completeCalls } from "../lib/chain-actions.js";
+import { completeCalls } from "../lib/chain-actions.js";
 import { splitDiscussion } from "../lib/discussion.js";
 import { h } from "../lib/dom.js";
 import { definitionOf, loadElections, possibleActions } from "../lib/elections.js";
 import { moment } from "../lib/format.js";
 import { splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
+import { checkRecipients } from "../lib/recipients.js";
 import { go } from "../lib/route.js";
 import { ask, askRows, hasElections, parameters, sender, session } from "../lib/session.js";
 import { TYPES, tokens } from "../lib/units.js";
@@ -113,7 +114,7 @@ function steps(composer, proposal) {
 		submit(t("propose.preview")),
 		async () => {
 			const written = composer.read();
-			const paysItself = await checkRecipients(possibleActions(written));
+			const doubts = await checkRecipients(possibleActions(written));
 			if (composer.election) {
 				await composer.election.fields.checkNames?.();
 				await (await loadElections()).completeOptions(definitionOf(written), written.type);
@@ -125,7 +126,7 @@ function steps(composer, proposal) {
 					"propose",
 					[
 						shown,
-						paysItself && notice("warn", t("propose.ownRecipient")),
+						doubts.map((word) => notice("warn", t(word))),
 						await duplicateNotice(written.title),
 						await depositNote(),
 						quiet(t("propose.final")),

@@ -1,7 +1,7 @@
 // Treasury page: balances and payments.
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
-import { ask, session } from "../lib/session.js";
+import { ask, askRows, session } from "../lib/session.js";
 import { tokens } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import { address, asset, money } from "../parts/assets.js";
@@ -96,6 +96,27 @@ const paid = ({ payments, chains }) =>
 		),
 	);
 
+/** Payments with stolen keys. A node of an earlier release does not report them.
+ * @param {Chain[]} chains */
+async function foreignCard(chains) {
+	const payments = await askRows("treasury.foreign", "payments", {}).catch(() => []);
+	return (
+		payments.length > 0 &&
+		card(
+			"foreign",
+			t("treasury.foreign"),
+			payments.map(({ chain, token, to, amount, tx }) =>
+				h(
+					"div",
+					"stack",
+					amount && h("strong", "", money(amount, asset(chains, chain, token))),
+					quiet(to && [address(to), h("br")], t("deposit.tx"), " ", h("code", "", tx)),
+				),
+			),
+		)
+	);
+}
+
 export default async function treasury() {
 	const [{ chains, ledger, deposits }, statuses] = await Promise.all([
 		ask("treasury.get"),
@@ -111,6 +132,7 @@ export default async function treasury() {
 			),
 		),
 		closed.flatMap(chainNotices),
+		statuses.length > 0 && (await foreignCard(chains)),
 		!chains.length && !closed.length && h("p", "", t("treasury.none")),
 		!session.oneVoteEach &&
 			card(

@@ -1,4 +1,5 @@
 // The fields of the actions of a proposal.
+import { fitsChain, withoutPrefix } from "../lib/chain-prefix.js";
 import { fill, focusOn, h, withoutOverrides } from "../lib/dom.js";
 import {
 	COIN_PLACES,
@@ -35,7 +36,9 @@ import { Picker } from "./picker.js";
  *	chains: Chain[], types: string[], everything?: boolean}} Context
  * With `everything`, features that the network does not use are offered too. */
 /** Form fields, and a reader that returns their part of the action.
- * @typedef {{element: HTMLElement, read: () => Record<string, any>}} Part */
+ * `checkChain` throws if the fields belong to another EVM chain.
+ * @typedef {{element: HTMLElement, read: () => Record<string, any>,
+ *	checkChain?: (chain: bigint | string) => void}} Part */
 /** @typedef {(action: Record<string, any>, context: Context) => Part} Maker */
 /** The start of an editor: the index of an action of the draft, or a new action.
  * @typedef {number | {kind: string, everything?: boolean}} Origin */
@@ -156,15 +159,22 @@ export const address =
 			value: action[name] ?? "",
 			spellcheck: "false",
 		});
-		return part(name, control, () => {
+		const read = () => {
 			try {
 				return optional && !control.value
 					? undefined
-					: checksumAddress(control.value);
+					: checksumAddress(withoutPrefix(control.value));
 			} catch {
 				throw new Mistake("form.address", {}, control);
 			}
-		});
+		};
+		return {
+			...part(name, control, read),
+			checkChain(chain) {
+				if (!fitsChain(control.value, chain))
+					throw new Mistake("form.addressChain", { chain: `${chain}` }, control);
+			},
+		};
 	};
 
 /** @param {string} name @param {number} most @returns {Maker} */
@@ -437,10 +447,12 @@ class ActionEditor extends HTMLElement {
 
 	/** @returns {Action} */
 	read() {
-		return Object.assign(
+		const action = Object.assign(
 			{ kind: this.kind },
 			...this.parts.map((each) => each.read()),
 		);
+		for (const each of this.parts) each.checkChain?.(action.chain);
+		return action;
 	}
 }
 customElements.define("gov-action-editor", ActionEditor);

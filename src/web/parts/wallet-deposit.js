@@ -7,7 +7,7 @@ import { reload } from "../lib/route.js";
 import { session, useKey } from "../lib/session.js";
 import { tokens } from "../lib/units.js";
 import { t } from "../lib/words.js";
-import { minimumDeposit, RESUMABLE } from "../protocol/deposit.js";
+import { depositTraits, minimumDeposit, RESUMABLE } from "../protocol/deposit.js";
 import { hasReadEvents } from "../protocol/vault-checks.js";
 import { facts, fold, linkButton, nameOf, notice, quiet } from "./basics.js";
 import { form, submit } from "./form.js";
@@ -49,11 +49,15 @@ const contracts = (chain) =>
 		facts([t("deposit.vault"), hex(chain.vault)], [t("deposit.token"), hex(chain.token)]),
 	);
 
+const acceptsPartialCheck = () =>
+	confirm(`${t("deposit.rotationsUnread")}\n\n${t("deposit.anyway")}`);
+
 /** @param {Holdings} holdings @param {Depositor} depositor @param {Wallet} wallet
  * @param {bigint} least */
-function amountCard({ chain, status, rules, balance, mine }, depositor, wallet, least) {
+async function amountCard({ chain, status, rules, balance, mine }, depositor, wallet, least) {
 	const kept = { amount: tokens(rules["account.min_stake"].value) };
 	const amount = amountField(t("deposit.amount"), least, balance);
+	const { isContract, hasVotes } = await depositTraits(wallet, chain.token);
 	return stageCard(
 		"deposit",
 		[least],
@@ -66,6 +70,9 @@ function amountCard({ chain, status, rules, balance, mine }, depositor, wallet, 
 		),
 		!hasReadEvents(status) && notice("warn", t("deposit.partlyChecked")),
 		!mine && notice("warn", t("deposit.kept", kept)),
+		hasVotes && notice("warn", t("deposit.votesLost")),
+		isContract && notice("warn", t("deposit.contractWallet")),
+		!isContract && !mine?.recovery && notice("info", t("deposit.noRecovery")),
 		!mine && session.entry?.file && notice("info", t("deposit.checkFile")),
 		facts(
 			[t("deposit.from"), hex(wallet.address)],
@@ -76,7 +83,7 @@ function amountCard({ chain, status, rules, balance, mine }, depositor, wallet, 
 			amount.element,
 			[submit(t("deposit.begin")), amount.all],
 			prompting(async () => {
-				await depositor.begin(wallet, amount.read());
+				await depositor.begin(wallet, amount.read(), acceptsPartialCheck);
 				amount.clear();
 				reload();
 			}),
@@ -134,7 +141,7 @@ function progressCard({ chain, wallet }, depositor, progress) {
 				null,
 				buttons,
 				prompting(async ({ value }) => {
-					if (value && wallet) await depositor.advance(wallet, plan);
+					if (value && wallet) await depositor.advance(wallet, plan, acceptsPartialCheck);
 					else if (!isUncertain || confirm(t("deposit.discardSure")))
 						depositor.dismiss(plan);
 					reload();

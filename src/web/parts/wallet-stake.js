@@ -2,6 +2,7 @@
 import { confirmed } from "../lib/confirmed.js";
 import { h } from "../lib/dom.js";
 import { duration, moment } from "../lib/format.js";
+import { checkWithdrawal } from "../lib/recipients.js";
 import { reload } from "../lib/route.js";
 import { send } from "../lib/session.js";
 import { tokens } from "../lib/units.js";
@@ -49,6 +50,7 @@ function withdrawForm({ rules, depositor, progress }, mine, wallet) {
 		const rest = most - amount;
 		const question = [t("withdraw.sure", { amount: tokens(amount), address: wallet.address })];
 		if (rest > 0n && rest < least) question.push(t("withdraw.dust", { amount: tokens(rest) }));
+		question.push(...(await checkWithdrawal(wallet.chain, wallet.address)).map((word) => t(word)));
 		await wallet.check();
 		if (!confirm(question.join("\n\n"))) return;
 		const sent = await send({ withdraw: { to: wallet.address, amount } });

@@ -33,6 +33,9 @@ import { contractCall } from "./wallet.js";
  * @property {boolean} [partlyChecked] The wallet did not return all delayed rotations,
  *   so a forged rotation may be pending. Warn before `advance`.
  */
+/** Called before the deposit is sent, if its plan is `partlyChecked` and no earlier
+ * plan was. Nothing is sent if it returns false.
+ * @typedef {() => boolean | Promise<boolean>} Consent */
 /** Durable storage for one account's plan. `write` must throw if it fails.
  * @typedef {{read: () => Plan | null, write: (plan: Plan | null) => void}} Journal */
 /**
@@ -55,6 +58,20 @@ export const RESUMABLE = ["unapproved", "approved", "reverted", "replaced"];
 export async function tokenBalance(wallet, token) {
 	return await wallet.integer(
 		contractCall(token, "balanceOf(address)", wallet.address)) / MICRO_TOKEN;
+}
+
+/** The facts that decide the consequences of a deposit. A fact that cannot be read
+ * counts as true. ERC-5805 and Compound's older tokens both have `delegates`.
+ * @param {Wallet} wallet @param {string} token */
+export async function depositTraits(wallet, token) {
+	const [isContract, hasVotes] = await Promise.all([
+		// The key of an account with an EIP-7702 delegation can still sign.
+		wallet.query("eth_getCode", wallet.address, "latest").then(
+			(code) => code !== "0x" && !code.startsWith("0xef0100"), () => true),
+		wallet.view(contractCall(token, "delegates(address)", wallet.address)).then(
+			({ data }) => data.length > 0, (error) => !isRefusal(error, "wallet_reverted")),
+	]);
+	return { isContract, hasVotes };
 }
 
 /** The smallest deposit that is credited, in micro-tokens.
@@ -188,11 +205,15 @@ export class Depositor {
 		};
 	}
 
-	/** @param {Wallet} wallet @param {bigint} amount @param {Plan | null} before */
-	async #request(wallet, amount, before) {
+	/** @param {Wallet} wallet @param {bigint} amount @param {Plan | null} before
+	 * @param {Consent} [consent] */
+	async #request(wallet, amount, before, consent) {
 		const prepared = await this.#prepare(wallet, amount);
 		const { step, call } = await nextCall(wallet, prepared);
 		const plan = { ...prepared, step };
+		const isNewRisk = step === "deposit" && plan.partlyChecked && !before?.partlyChecked;
+		if (isNewRisk && consent && !await consent())
+			return;
 		if (!this.#swap(before, plan))
 			throw new Refusal("deposit_in_progress", "the journal has another request");
 		const tx = await wallet.send(call).catch((error) => {
@@ -207,19 +228,21 @@ export class Depositor {
 
 	/** Sends the first transaction: the approval, unless the allowance suffices.
 	 * The journal must be empty.
-	 * @param {Wallet} wallet @param {bigint} amount In micro-tokens. */
-	begin(wallet, amount) {
-		return this.#request(wallet, amount, null);
+	 * @param {Wallet} wallet @param {bigint} amount In micro-tokens.
+	 * @param {Consent} [consent] */
+	begin(wallet, amount, consent) {
+		return this.#request(wallet, amount, null, consent);
 	}
 
 	/** Sends the next transaction, or repeats a failed transaction.
-	 * @param {Wallet} wallet @param {Plan} plan From `progress`. */
-	async advance(wallet, plan) {
+	 * @param {Wallet} wallet @param {Plan} plan From `progress`.
+	 * @param {Consent} [consent] */
+	async advance(wallet, plan, consent) {
 		if (wallet.address !== plan.from)
 			throw new Refusal("wallet_account", `${plan.from} is not selected`);
 		if (!RESUMABLE.includes((await this.progress(wallet))?.stage ?? ""))
 			throw new Refusal("deposit_in_progress", "the last request has not failed");
-		await this.#request(wallet, BigInt(plan.amount), plan);
+		await this.#request(wallet, BigInt(plan.amount), plan, consent);
 	}
 
 	/** Empties the journal, which cancels no transaction. In the stage `unknown`,

@@ -107,7 +107,9 @@ def connect_and_make_key(app: App, wallet: BrowserWallet) -> None:
 
 def deposit_with_reloads(app: App, wallet: BrowserWallet) -> None:
     chain = wallet.chain
-    app.look("wallet-deposit", "Available: 1,500.125 tokens", "keep 1 token permanently")
+    app.look("wallet-deposit", "Available: 1,500.125 tokens", "keep 1 token permanently",
+             "no votes in the token’s other governance", "unless you link it after the deposit")
+    app.lacks("cannot be linked")
     for amount, refusal in (("1,500", "without thousands separators"), ("0.5", "minimum is 1 token"),
                             ("1.0000001", "six decimal places"), ("1501", "only 1,500.125 tokens")):
         begin(app, amount, refusal)
@@ -288,13 +290,21 @@ def check_failed_transactions(app: App, wallet: BrowserWallet) -> None:
 
 
 def check_unread_rotations(app: App, wallet: BrowserWallet) -> None:
-    """The warning comes after the approval, before any tokens move."""
+    """The warning comes before any tokens move, also if no approval is needed."""
     chain = wallet.chain
     chain.send(chain.token, "transfer(address,uint256)", chain.vault, 1)
     wallet.limit_logs(0)
     begin(app, "5", "Step 2 of 2", "could not be ruled out")
     app.press("Discard this deposit")
     app.says("Start the deposit")
+    app.run("window.question = ''; "
+            "window.confirm = (text) => { window.question = text; return false; }")
+    begin(app, "5")
+    expect_in("could not be ruled out",
+              app.wait("the question", lambda: app.run("return window.question")))
+    chain.rpc("anvil_setCode", wallet.address, "0x00")
+    reload(app, "cannot be linked")
+    chain.rpc("anvil_setCode", wallet.address, "0x")
 
 
 def check_unsafe_vault(app: App, wallet: BrowserWallet) -> None:

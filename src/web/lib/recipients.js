@@ -1,0 +1,139 @@
+// The check of everything that names a recipient on an EVM chain. It has the rules of
+// src/cli/signing/recipients.c, and also protects networks whose ledger lacks them.
+import { argumentsOf } from "../protocol/abi.js";
+import { toHex } from "../protocol/bytes.js";
+import { Mistake } from "./mistake.js";
+import { ask } from "./session.js";
+
+/** @import { Action, ChainStatus } from "./answers.js" */
+/** @import { Phrase } from "./words.js" */
+
+/** `token` is null for the native coin, and 0n for the network's token. With
+ * `onlyWarns`, a call may burn funds on purpose.
+ * @typedef {{kind: string, chain: string, to: bigint, token: bigint | null,
+ *	onlyWarns?: boolean}} Payment */
+
+// Addresses up to this one are zero or reserved for precompiled contracts.
+const PRECOMPILE_LAST = 0x100n;
+const SELECTOR_DIGITS = 8;
+const WORD_DIGITS = 64;
+
+/** The well-known functions that pay: the signature, the token or its position, the
+ * position of the recipient, and `onlyWarns`.
+ * @type {[string, number | "coin" | "target" | "stake", number, boolean][]} */
+const PAYING = [
+	["sendNative(address,uint256)", "coin", 0, false],
+	["sendToken(address,address,uint256)", 0, 1, false],
+	["sendERC721(address,address,uint256)", 0, 1, false],
+	["transfer(address,uint256)", "target", 0, false],
+	["sweep(address,address,uint256)", 0, 1, true],
+	["release(address,uint64)", "stake", 0, true],
+	["transferFrom(address,address,uint256)", "target", 1, true],
+	["safeTransferFrom(address,address,uint256)", "target", 1, true],
+];
+
+/** The call that the treasury's `callAsset` would make, or the call itself.
+ * @param {Action} call @returns {{target: bigint, data: string}} */
+function unwrap({ target, data }) {
+	try {
+		const inner = argumentsOf(data, "callAsset(address,bytes)");
+		if (inner) return { target: inner.integer(0), data: toHex(inner.bytes(1)) };
+	} catch {
+		// Malformed arguments make the call revert, so it pays nothing.
+	}
+	return { target: BigInt(target), data };
+}
+
+/** @param {Action} call @returns {Payment[]} */
+function paymentsOfCall(call) {
+	const coins = { kind: "call", chain: `${call.chain}`, to: BigInt(call.target), token: null };
+	const hasValue = BigInt(call.value ?? 0) > 0n;
+	if (hasValue && coins.to === 0n) return [coins];
+	const { target, data } = unwrap(call);
+	for (const [signature, asset, position, onlyWarns] of PAYING) {
+		const words =
+			data.length >= SELECTOR_DIGITS + (position + 1) * WORD_DIGITS &&
+			argumentsOf(data, signature);
+		if (!words) continue;
+		const token =
+			typeof asset === "number" ? words.integer(asset) : { coin: null, target, stake: 0n }[asset];
+		return [{ ...coins, to: words.integer(position), token, onlyWarns }];
+	}
+	return hasValue && !call.data ? [{ ...coins, onlyWarns: true }] : [];
+}
+
+/** @param {Action} action @returns {Payment[]} */
+function paymentsOf(action) {
+	const { kind, token } = action;
+	if (kind === "call") return paymentsOfCall(action);
+	const chain = `${action.chain}`;
+	if (kind === "transfer")
+		return [{ kind, chain, to: BigInt(action.to), token: token ? BigInt(token) : null }];
+	const to = kind === "close-chain" && BigInt(action.stake_to ?? 0);
+	return to ? [{ kind, chain, to, token: 0n }] : [];
+}
+
+/** @param {bigint} to @param {(string | null | undefined | false)[]} addresses */
+const isAmong = (to, addresses) => addresses.some((each) => each && BigInt(each) === to);
+
+/** The native coin may go to a token, because a wrapped coin accepts it as a deposit.
+ * A call may replace tokens that the vault has lost.
+ * @param {Payment} payment @param {ChainStatus["contracts"] | undefined} ours
+ * @param {(string | null)[]} listed */
+const isLostAt = ({ kind, to, token }, ours, listed) =>
+	isAmong(to, [
+		ours?.parameters,
+		kind !== "call" && ours?.vault,
+		...(token === null ? [] : [ours?.token, ...listed]),
+		...(kind === "close-chain" ? [ours?.gateway, ours?.treasury] : []),
+	]);
+
+/** The warning about an address that somebody could control.
+ * @param {Payment} payment @param {ChainStatus} status
+ * @returns {Promise<Phrase | null>} */
+async function doubtOf({ kind, chain, to }, { contracts, safe }) {
+	if (isAmong(to, [contracts?.gateway, contracts?.treasury, safe]))
+		return kind === "close-chain" ? null : "propose.ownRecipient";
+	const address = `0x${to.toString(16).padStart(40, "0")}`;
+	const account = await ask("chain.account", { chain, address }).catch(() => null);
+	if (!account) return "recipient.unchecked";
+	const isUsed = account.has_code || account.nonce !== "0" || account.balance_wei !== "0";
+	return isUsed ? null : "recipient.unused";
+}
+
+/** @param {Payment[]} payments @returns {Promise<Phrase[]>} */
+async function check(payments) {
+	if (!payments.length) return [];
+	const chains = await ask("chain.status").catch(() => []);
+	const treasury = payments.some(({ token }) => token !== null)
+		? await ask("treasury.get").catch(() => null)
+		: null;
+	/** @type {Set<Phrase | null>} */
+	const warnings = new Set();
+	for (const payment of payments) {
+		const { kind, chain, to, token } = payment;
+		const status = chains.find((each) => each.chain === chain);
+		const held = treasury?.chains.find((each) => each.chain === chain);
+		const listed = held?.balances.map((each) => each.token) ?? [];
+		const burns = to <= PRECOMPILE_LAST || to === token;
+		const isLost = burns || isLostAt(payment, status?.contracts, listed);
+		if (isLost && (kind !== "call" || (burns && !payment.onlyWarns)))
+			throw new Mistake("error.unusable_recipient");
+		if (!status?.contracts || (token !== null && (!held || held.problem)))
+			warnings.add("recipient.unchecked");
+		if (isLost) warnings.add("error.unusable_recipient");
+		else if (status && !warnings.has("recipient.unchecked"))
+			warnings.add(await doubtOf(payment, status));
+	}
+	return [...warnings].flatMap((word) => word ?? []);
+}
+
+/** Throws if an action pays to an address that nobody can control. Returns the
+ * warnings, including one for an incomplete check.
+ * @param {Action[]} actions */
+export const checkRecipients = (actions) => check(actions.flatMap(paymentsOf));
+
+/** The same for a withdrawal.
+ * @param {bigint} chain @param {string} to */
+export const checkWithdrawal = (chain, to) =>
+	check([{ kind: "withdrawal", chain: `${chain}`, to: BigInt(to), token: 0n }]);
