@@ -67,18 +67,21 @@ libcli_a_SOURCES = \
 	src/cli/evm/chain_members.c src/cli/evm/chain_members.h \
 	src/cli/evm/contract_code.c src/cli/evm/contract_code.h \
 	src/cli/evm/control_check.c src/cli/evm/control_check.h \
+	src/cli/evm/deposit_terms.c src/cli/evm/deposit_terms.h \
 	src/cli/evm/deploy.c src/cli/evm/deploy.h \
 	src/cli/evm/deploy_plan.c src/cli/evm/deploy_plan.h \
 	src/cli/evm/endpoint_probe.c src/cli/evm/endpoint_probe.h \
 	src/cli/evm/freeze_votes.c src/cli/evm/freeze_votes.h \
 	src/cli/evm/gateway.c src/cli/evm/gateway.h \
 	src/cli/evm/gateway_state.c src/cli/evm/gateway_state.h \
+	src/cli/evm/group_check.c src/cli/evm/group_check.h \
 	src/cli/evm/guards_requests.c src/cli/evm/guards_requests.h \
 	src/cli/evm/known_code.c src/cli/evm/known_code.h \
 	src/cli/evm/limits_spec.c src/cli/evm/limits_spec.h \
 	src/cli/evm/log_search.c src/cli/evm/log_search.h \
 	src/cli/evm/onboarding.c src/cli/evm/onboarding.h \
 	src/cli/evm/policy_race.c src/cli/evm/policy_race.h \
+	src/cli/evm/safe_modules.c src/cli/evm/safe_modules.h \
 	src/cli/evm/safety_check.c src/cli/evm/safety_check.h \
 	src/cli/evm/succession.c src/cli/evm/succession.h \
 	src/cli/evm/send_tx.c \
@@ -167,6 +170,8 @@ libcli_a_SOURCES = \
 	src/cli/setup/presets.c src/cli/setup/presets.h \
 	src/cli/setup/setup.c src/cli/setup/setup.h \
 	src/cli/signing/action_spec.c src/cli/signing/action_spec.h \
+	src/cli/signing/address_spec.c src/cli/signing/address_spec.h \
+	src/cli/signing/amount_spec.c src/cli/signing/amount_spec.h \
 	src/cli/signing/assets.c src/cli/signing/assets.h \
 	src/cli/signing/agenda.c src/cli/signing/agenda.h \
 	src/cli/signing/ballot_id.c src/cli/signing/ballot_id.h \

@@ -10,6 +10,7 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/chain_client.h"
+#include "cli/signing/address_spec.h"
 #include "ledger/checkpoint.h"
 #include "storage/anchorlog.h"
 
@@ -144,7 +145,7 @@ static enum err ask_gateway(struct check *c, const json_t *chain,
 	json_t *result;
 	enum err e;
 
-	if (gateway && !evm_address_parse(&at, gateway))
+	if (gateway && !address_spec_parse(&at, gateway))
 		return err_set(text, ERR_USAGE,
 			       "--gateway: \"%.64s\" is not an EVM address",
 			       gateway);

@@ -132,6 +132,14 @@ static void show_safeguards(const json_t *c)
 
 	if (json_get_text(c, "safe")[0])
 		printf("  Safe        %s\n", json_get_text(c, "safe"));
+	if (json_get_flag(c, "module_disabled"))
+		puts("  module      disabled: payments fail until the Safe's "
+		     "owners enable the treasury");
+	if (json_get_text(c, "retired_module")[0])
+		printf("  ALARM       the closed contract %s can still spend "
+		       "the Safe %s; its owners must call disableModule\n",
+		       json_get_text(c, "retired_module"),
+		       json_get_text(c, "retired_safe"));
 	if (json_get_flag(c, "keys_stolen") &&
 	    json_get_number(c, "frozen_since_ms"))
 		puts("  ALARM       chain keys were stolen; the freeze must "

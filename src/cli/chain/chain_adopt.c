@@ -15,6 +15,7 @@
 #include "cli/evm/onboarding.h"
 #include "cli/evm/succession.h"
 #include "cli/evm/terms_spec.h"
+#include "cli/signing/address_spec.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -257,12 +258,25 @@ static enum err adopt(struct adoption *a)
 		e = check_network(a);
 	if (!e)
 		e = read_policy(a);
+	if (!e)
+		e = onboarding_check_safeguards(&a->node, a->warnings, a->cli,
+						&a->spec, &a->found.contracts,
+						&a->members, &a->text);
 	if (!e && !a->spec.is_second)
 		check_stake(a);
 	if (e || a->cli->dry_run)
 		return e;
 	return onboarding_write(&a->node, a->cli, &a->found, &a->limits,
 				&a->text);
+}
+
+static json_t *adopted_value(const struct adoption *a)
+{
+	json_t *o = onboarding_value(&a->node, &a->spec, &a->found, &a->limits,
+				     a->warnings);
+
+	onboarding_put_safeguards(o, &a->node);
+	return o;
 }
 
 static void show(struct cli *cli, const json_t *o)
@@ -290,7 +304,7 @@ static int cmd_CHAIN_ADOPT(struct cli *cli)
 	a->cli = cli;
 	a->warnings = json_array();
 	if (!e && (!cli_option(cli, "endpoint") || !gateway ||
-		   !evm_address_parse(&a->found.contracts.gateway, gateway)))
+		   !address_spec_parse(&a->found.contracts.gateway, gateway)))
 		e = err_set(&a->text, ERR_USAGE,
 			    "--endpoint URL and --gateway with a valid EVM "
 			    "address are required");
@@ -299,11 +313,7 @@ static int cmd_CHAIN_ADOPT(struct cli *cli)
 	if (!code) {
 		e = adopt(a);
 		code = e ? cli_fail_code(cli, e, a->text.text)
-			 : cli_emit(cli,
-				    onboarding_value(&a->node, &a->spec,
-						     &a->found, &a->limits,
-						     a->warnings),
-				    show);
+			 : cli_emit(cli, adopted_value(a), show);
 	}
 	chain_client_close(&a->node.client);
 	json_decref(a->warnings);

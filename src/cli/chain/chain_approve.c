@@ -110,8 +110,9 @@ static enum err work(struct gateway *g, json_t *result)
 			"no node confirms that the network decided on "
 			"these signers; verify them with the validators' "
 			"operators, and confirm with --yes");
-	if (a.certified)
-		members_warn_unproven(g->cli);
+	if (a.certified && members_confirm_unproven(g->cli, &a.members,
+						    gateway_sends(g), &g->text))
+		return ERR_USAGE;
 	gateway_note_handover(g);
 	e = gateway_send(
 		g, result,
@@ -192,7 +193,9 @@ const struct cli_command COMMAND_CHAIN_APPROVE = {
 		   "even while it is frozen. "
 		   "Signers that the node does not report as the network's "
 		   "decision need a confirmation, because they may be a "
-		   "thief's. With --gateway, --endpoint and --members, no node "
+		   "thief's. With --node, the signers are not proven, so a "
+		   "user at a terminal must confirm them. With --gateway, "
+		   "--endpoint and --members, no node "
 		   "is needed.",
 	.options = CHAIN_APPROVE_OPTIONS,
 	.output = GATEWAY_OUTPUT,

@@ -11,6 +11,7 @@
 #include "cli/evm/succession.h"
 #include "cli/evm/terms_spec.h"
 #include "cli/setup/presets.h"
+#include "cli/signing/address_spec.h"
 #include "cli/signing/sign.h"
 #include "governance/token_text.h"
 
@@ -43,7 +44,7 @@ static enum err take_address(struct deploy *d, const char *option,
 	const char *given = cli_option(d->cli, option);
 
 	if (given &&
-	    (!evm_address_parse(out, given) || evm_address_is_zero(out)))
+	    (!address_spec_parse(out, given) || evm_address_is_zero(out)))
 		return err_set(&d->text, ERR_USAGE,
 			       "--%s: \"%.64s\" is not an EVM address", option,
 			       given);
@@ -265,15 +266,22 @@ static enum err plan(struct deploy *d)
 
 	if (e)
 		return e;
-	if (!evm_address_is_zero(&d->made.contracts.gateway))
-		return read_back(d);
-	warn_of_final_choices(d);
-	e = check_safeguards(d);
-	if (!e)
-		e = chain_config_check(d->node.config, d->made.chain, &d->text);
+	if (!evm_address_is_zero(&d->made.contracts.gateway)) {
+		e = read_back(d);
+	} else {
+		warn_of_final_choices(d);
+		e = check_safeguards(d);
+		if (!e)
+			e = chain_config_check(d->node.config, d->made.chain,
+					       &d->text);
+		if (!e)
+			e = deploy_plan(&d->plan, &d->made, d->node.client,
+					&d->spec, &d->text);
+	}
 	return e ? e
-		 : deploy_plan(&d->plan, &d->made, d->node.client, &d->spec,
-			       &d->text);
+		 : onboarding_check_safeguards(
+			   &d->node, d->plan.warnings, d->cli, &d->spec,
+			   &d->made.contracts, &d->members, &d->text);
 }
 
 static enum err deploy(struct deploy *d)
@@ -327,6 +335,7 @@ static json_t *deployed_value(const struct deploy *d)
 			 json_address(&d->plan.holder));
 	if (!evm_address_is_zero(&d->spec.safe))
 		json_put(o, "module_enabled", json_boolean(d->is_module));
+	onboarding_put_safeguards(o, &d->node);
 	return o;
 }
 
@@ -459,7 +468,9 @@ const struct cli_command COMMAND_CHAIN_DEPLOY = {
 		"the "
 		"payer has already deployed. --dry-run makes the same checks, "
 		"including a simulated deposit of the token, and estimates the "
-		"cost.",
+		"cost. Except on a local test chain, it exits with 6 if a "
+		"treasury or gateway of another deployment is a module of the "
+		"Safe.",
 	.options = DEPLOY_OPTIONS,
 	.is_local = true,
 	.output = DEPLOYMENT_OUTPUT,

@@ -7,6 +7,7 @@
 #include "cli/core/render.h"
 #include "cli/evm/chain_members.h"
 #include "cli/evm/gateway.h"
+#include "cli/evm/group_check.h"
 #include "cli/evm/guards_requests.h"
 #include "cli/evm/terms_spec.h"
 
@@ -82,14 +83,17 @@ static const char *state_of(const struct replacement *r)
 	return r->from_s ? "notice" : "requested";
 }
 
-static void warn_of_node_keys(struct gateway *g, const struct chain_terms *t)
+static void warn_of_groups(struct gateway *g, const struct chain_terms *t)
 {
 	struct members signers;
 	struct err_text why;
 
-	if (g->known && !members_ask(g->cli, &signers, &why) &&
+	if (!g->known || members_ask(g->cli, &signers, &why))
+		signers.count = 0;
+	if (g->known &&
 	    terms_check_node_keys(g->cli, t, signers.list, signers.count, &why))
 		cli_note(g->cli, "warning: %s", why.text);
+	group_check_note(g->cli, g->client, t, g->known ? &signers : NULL);
 }
 
 static enum err work(struct gateway *g, json_t *result)
@@ -108,7 +112,7 @@ static enum err work(struct gateway *g, json_t *result)
 	if (!e)
 		e = terms_check_disjoint(&r.terms, &g->text);
 	if (!e) {
-		warn_of_node_keys(g, &r.terms);
+		warn_of_groups(g, &r.terms);
 		e = read_progress(g, &r);
 	}
 	if (!e && !r.done && cli_option(g->cli, "from"))

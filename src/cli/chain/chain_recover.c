@@ -8,6 +8,7 @@
 #include "cli/evm/binding.h"
 #include "cli/evm/chain_members.h"
 #include "cli/evm/gateway.h"
+#include "cli/evm/group_check.h"
 #include "cli/evm/log_search.h"
 #include "cli/evm/succession.h"
 #include "cli/evm/terms_spec.h"
@@ -69,6 +70,8 @@ static enum err take_guards(struct gateway *g, struct recovery *r)
 		e = err_set(&g->text, ERR_USAGE,
 			    "a recovery cannot remove all guards");
 	r->takeover.guards = after.guards;
+	if (!e)
+		group_check_note(g->cli, g->client, &after, NULL);
 	return e ? e : terms_check_disjoint(&after, &g->text);
 }
 
@@ -325,6 +328,10 @@ static enum err nominate(struct gateway *g, json_t *result, struct recovery *r)
 			 "signers and the recovery set can replace the "
 			 "guards; guards who object must run "
 			 "\"chain oppose\" within the notice period");
+	if (!cli_option(g->cli, "members") &&
+	    members_confirm_unproven(g->cli, &r->members, gateway_sends(g),
+				     &g->text))
+		return ERR_USAGE;
 	e = gateway_send(g, result, encode_vote(g, &r->takeover));
 	if (!e)
 		e = read_notice(g, r);

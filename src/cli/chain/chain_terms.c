@@ -5,6 +5,7 @@
 #include "cli/core/render.h"
 #include "cli/evm/chain_members.h"
 #include "cli/evm/gateway.h"
+#include "cli/evm/group_check.h"
 #include "cli/evm/guards_requests.h"
 #include "cli/evm/limits_spec.h"
 #include "cli/evm/policy_race.h"
@@ -76,7 +77,6 @@ static enum err check_window(struct gateway *g, const struct chain_terms *t)
 static enum err check_groups(struct gateway *g, const struct chain_terms *t,
 			     const struct limits *l, uint8_t fields)
 {
-	struct members signers;
 	struct err_text why;
 
 	if (terms_check_disjoint(t, &g->text)) {
@@ -85,9 +85,6 @@ static enum err check_groups(struct gateway *g, const struct chain_terms *t,
 			return ERR_USAGE;
 		cli_note(g->cli, "%s", g->text.text);
 	}
-	if (g->known && !members_ask(g->cli, &signers, &why) &&
-	    terms_check_node_keys(g->cli, t, signers.list, signers.count, &why))
-		cli_note(g->cli, "warning: %s", why.text);
 	if (terms_check_rollup(t, chain_client_id(g->client), &why))
 		cli_note(g->cli, "warning: %s", why.text);
 	if (t->delay_s && json_get_flag(g->known, "main") &&
@@ -184,6 +181,28 @@ static enum err put_nomination(struct gateway *g, json_t *result)
 	return ERR_OK;
 }
 
+/* Check the policy that is shown, whether it is in force or proposed. */
+static void put_readiness(struct gateway *g, json_t *result,
+			  const struct chain_terms *t)
+{
+	json_t *warnings = json_array();
+	struct group_readiness ready;
+	struct members signers;
+	struct err_text why;
+
+	if (!g->known || members_ask(g->cli, &signers, &why))
+		signers.count = 0;
+	if (g->known &&
+	    terms_check_node_keys(g->cli, t, signers.list, signers.count, &why))
+		cli_note(g->cli, "warning: %s", why.text);
+	ready = group_check(warnings, g->cli, g->client, t,
+			    g->known ? &signers : NULL);
+	group_readiness_put(result, &ready);
+	if (json_array_size(warnings) > 0)
+		json_put(result, "warnings", json_incref(warnings));
+	json_decref(warnings);
+}
+
 static enum err work(struct gateway *g, json_t *result)
 {
 	const struct gateway_state *s = &g->state;
@@ -219,6 +238,7 @@ static enum err work(struct gateway *g, json_t *result)
 	put_time(result, "handover_from_ms", s->safety.handover_from_s);
 	if (s->at.recovery_s && g->cli->remote)
 		json_put(result, "signers_proven", json_false());
+	put_readiness(g, result, &t);
 	return ERR_OK;
 }
 
@@ -278,7 +298,9 @@ static void show(struct cli *cli, const json_t *result)
 
 	gateway_show(result);
 	terms_show(json_object_get(result, "terms"));
+	group_readiness_show(result);
 	limits_show(result);
+	gateway_show_warnings(result);
 	if (json_array_size(actions) > 0) {
 		gateway_show_proposal("Change the gateway policy", actions);
 		return;

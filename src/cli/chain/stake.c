@@ -8,8 +8,10 @@
 #include "cli/core/render.h"
 #include "cli/evm/control_check.h"
 #include "cli/evm/deploy.h"
+#include "cli/evm/deposit_terms.h"
 #include "cli/evm/onboarding.h"
 #include "cli/evm/tx_journal.h"
+#include "cli/signing/address_spec.h"
 #include "cli/signing/resolve_id.h"
 #include "governance/token_text.h"
 
@@ -43,17 +45,31 @@ const struct cli_command COMMAND_STAKE_TRANSFER = {
 	.run = cmd_STAKE_TRANSFER,
 };
 
+static enum err check_prefix(struct cli *cli, const char *word,
+			     struct err_text *text)
+{
+	json_t *chains = address_spec_bare(word) == word
+				 ? NULL
+				 : rules_lookup(cli, "chain.status", NULL);
+	const uint64_t chain =
+		json_get_number(chain_client_main(chains), "chain");
+
+	json_decref(chains);
+	return address_spec_check(word, chain, text);
+}
+
 static int cmd_STAKE_WITHDRAW(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_WITHDRAW};
 	struct err_text text = {""};
 
-	if (!evm_address_parse(&payload.withdraw.to, cli->words[0]))
+	if (!address_spec_parse(&payload.withdraw.to, cli->words[0]))
 		return cli_fail_code(
 			cli, ERR_USAGE,
 			"invalid EVM address: expected 0x and 40 hex digits, "
 			"either with a valid checksum or all in one case");
-	if (cli_tokens(cli->words[1], &payload.withdraw.amount, &text))
+	if (check_prefix(cli, cli->words[0], &text) ||
+	    cli_tokens(cli->words[1], &payload.withdraw.amount, &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
 	return cli_transact_show(cli, &payload);
 }
@@ -83,6 +99,8 @@ struct deposit {
 	struct chain_contracts contracts;
 	struct chain_client *client;
 	struct evm_key *from;
+	bool is_wallet; /* --from is an address, whose wallet sends the calls */
+	json_t *consequences;
 	struct deploy_stake stake;
 	const char *unchecked; /* the risks that nobody has checked, or NULL */
 	char warning[ERR_TEXT_BYTES]; /* why the tokens may be lost, or "" */
@@ -248,16 +266,26 @@ static int confirm_warning(struct cli *cli, const struct deposit *d)
 {
 	const bool is_interactive =
 		cli->terminal && cli->progress && isatty(STDIN_FILENO);
+	const json_t *consequence;
+	bool must_confirm;
+	size_t i;
 
-	if (!d->warning[0])
-		return CLI_EXIT_OK;
-	cli_note(cli, "warning: %s", d->warning);
-	if (cli->dry_run || (!is_interactive && !risks_real_backing(cli, d)) ||
+	json_array_foreach (d->consequences, i, consequence)
+		cli_note(cli, "note: %s", json_string_value(consequence));
+	if (d->warning[0]) {
+		cli_note(cli, "warning: %s", d->warning);
+		must_confirm = is_interactive || risks_real_backing(cli, d);
+	} else {
+		must_confirm =
+			is_interactive && json_array_size(d->consequences) &&
+			!onboarding_is_test_chain(chain_client_id(d->client));
+	}
+	if (cli->dry_run || d->is_wallet || !must_confirm ||
 	    cli_confirm(cli, "Deposit anyway?"))
 		return CLI_EXIT_OK;
 	return cli_fail_with(
 		cli, ERR_USAGE, "the deposit was not confirmed",
-		d->is_backing
+		d->is_backing && d->warning[0]
 			? "nothing was sent; once earlier deposits are "
 			  "finalised, the row \"unbacked\" of \"chain status\" "
 			  "shows the amount to deposit; --yes overrides this, "
@@ -310,7 +338,13 @@ static int open_chain(struct cli *cli, struct deposit *d)
 			"not checked, because this node has not read the "
 			"contracts' events: %s; a validator's node checks them",
 			d->unchecked);
-	return e ? cli_fail_code(cli, e, text.text) : confirm_warning(cli, d);
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	d->consequences =
+		deposit_consequences(cli, d->client, &d->contracts.token,
+				     d->is_backing ? NULL : &d->account,
+				     d->is_wallet ? &d->stake.wallet : NULL);
+	return confirm_warning(cli, d);
 }
 
 static int take_deposit(struct cli *cli, struct deposit *d)
@@ -328,11 +362,13 @@ static int take_deposit(struct cli *cli, struct deposit *d)
 	if (d->stake.micro_tokens < DEPLOY_DEPOSIT_MIN)
 		return cli_fail_code(cli, ERR_USAGE,
 				     "the minimum deposit is 1 token");
-	if (evm_address_parse(&address, cli->words[0]))
+	if (address_spec_parse(&address, cli->words[0]))
 		return cli_fail_code(cli, ERR_USAGE,
 				     "an EVM address is not an account; give "
 				     "the account's name or public key");
 	d->is_backing = strcmp(cli->words[0], "none") == 0;
+	d->is_wallet =
+		address_spec_parse(&d->stake.wallet, cli_option(cli, "from"));
 	failed = d->is_backing
 			 ? CLI_EXIT_OK
 			 : id_whole_account(cli, cli->words[0], &d->account);
@@ -343,7 +379,7 @@ static int take_deposit(struct cli *cli, struct deposit *d)
 				     "stake; an EVM address is not an account");
 	if (!failed)
 		failed = open_chain(cli, d);
-	if (!failed)
+	if (!failed && !d->is_wallet)
 		failed = cli_open_evm_key(cli, cli_option(cli, "from"),
 					  &d->from);
 	d->stake.key = d->from;
@@ -370,14 +406,40 @@ static json_t *deposit_value(const struct deposit *d)
 	return o;
 }
 
+/* These fields come last, because CSV columns follow their order. */
+static void put_advice(json_t *o, const struct deposit *d)
+{
+	if (json_array_size(d->consequences) > 0)
+		json_put(o, "consequences", json_incref(d->consequences));
+	if (!d->is_wallet)
+		return;
+	json_put(o, "wallet", json_address(&d->stake.wallet));
+	json_put(o, "calls", deploy_deposit_calls(&d->stake));
+}
+
+static void show_calls(const json_t *o)
+{
+	const json_t *call;
+	size_t i;
+
+	printf("nothing was sent; send these calls from %s in this order, "
+	       "with value 0:\n",
+	       json_get_text(o, "wallet"));
+	json_array_foreach (json_object_get(o, "calls"), i, call)
+		printf("to          %s\ndata        %s\n",
+		       json_get_text(call, "to"), json_get_text(call, "data"));
+}
+
 static void show_deposit(struct cli *cli, const json_t *o)
 {
 	const char *tokens = show_tokens(json_get_text(o, "amount"));
 	const char *key = json_get_text(o, "account");
 	const char *who = key[0] ? show_account(cli, key) : "no account";
 
-	if (cli->dry_run) {
+	if (cli->dry_run || json_object_get(o, "calls")) {
 		printf("would deposit %s in the vault for %s\n", tokens, who);
+		if (json_object_get(o, "calls"))
+			show_calls(o);
 		return;
 	}
 	if (json_get_flag(o, "earlier"))
@@ -452,14 +514,17 @@ static int cmd_STAKE_DEPOSIT(struct cli *cli)
 	struct err_text text = {""};
 	int failed = take_deposit(cli, &d);
 	json_t *o = failed ? NULL : deposit_value(&d);
+	const bool sends = !cli->dry_run && !d.is_wallet;
 	enum err e = ERR_OK;
 
 	if (!failed)
-		e = cli->dry_run
-			    ? deploy_check_balance(d.client, &d.stake, &text)
-			    : open_begun(cli, &d, &text);
-	if (!failed && !cli->dry_run && !e)
+		e = !sends ? deploy_check_balance(d.client, &d.stake, &text)
+			   : open_begun(cli, &d, &text);
+	if (!failed && sends && !e)
 		e = pay_in(&d, o, &text);
+	if (!failed)
+		put_advice(o, &d);
+	json_decref(d.consequences);
 	chain_client_close(&d.client);
 	evm_key_free(&d.from);
 	if (failed)
@@ -474,20 +539,18 @@ static int cmd_STAKE_DEPOSIT(struct cli *cli)
 }
 
 static const struct cli_option DEPOSIT_OPTIONS[] = {
-	{"from", "EVM-KEY", false,
-	 "EVM key that owns the tokens and pays for gas (required)"},
+	{"from", "EVM-KEY|ADDRESS", false,
+	 "EVM key that owns the tokens and pays for gas (required). With the "
+	 "address of a Safe or another wallet, print the calls for that wallet "
+	 "instead of sending them"},
 	OPTION_ENDPOINT,
 	OPTION_FEE_CAP,
 	OPTIONS_END};
 
 static const struct cli_field STAKE_DEPOSIT_OUTPUT[] = {
-	OUT("account", ACCOUNT),
-	OUT("amount", TOKENS),
-	OUT("chain", ID),
-	OUT("tx", ID),
-	OUT("block", HEIGHT),
-	OUT("fee_wei", BASE),
-	OUT_END,
+	OUT("account", ACCOUNT), OUT("amount", TOKENS),	   OUT("chain", ID),
+	OUT("tx", ID),		 OUT("block", HEIGHT),	   OUT("fee_wei", BASE),
+	OUT("wallet", ADDRESS),	 OUT("calls.to", ADDRESS), OUT_END,
 };
 
 const struct cli_command COMMAND_STAKE_DEPOSIT = {
@@ -509,7 +572,10 @@ const struct cli_command COMMAND_STAKE_DEPOSIT = {
 		   "deposit for a public key without an account, and of more "
 		   "backing than is needed; at a terminal, it then asks for "
 		   "confirmation. Except on a local test chain, a script "
-		   "needs --yes to deposit more backing than is needed.",
+		   "needs --yes to deposit more backing than is needed. The "
+		   "command also states the lasting consequences of the "
+		   "deposit, which a user at a terminal must confirm, except "
+		   "on a local test chain.",
 	.options = DEPOSIT_OPTIONS,
 	.output = STAKE_DEPOSIT_OUTPUT,
 	.run = cmd_STAKE_DEPOSIT,

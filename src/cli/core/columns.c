@@ -13,9 +13,17 @@
 /* Scripts count columns, so these follow all others, even optional and nested
  * ones. Append a new column here if tests/compat finds that it shifts another.
  */
-static const char *const LAST_COLUMNS[] = {
-	PLACEHOLDER_FLAG, "castable",	    "castable_min",   "represented",
-	"gateway_age_ms", "excess_backing", "stake_maturing", NULL};
+static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
+					   "castable",
+					   "castable_min",
+					   "represented",
+					   "gateway_age_ms",
+					   "excess_backing",
+					   "stake_maturing",
+					   "module_disabled",
+					   "retired_module",
+					   "retired_safe",
+					   NULL};
 
 /* The commands that print a list, besides those that have `list.rows`. */
 static const enum cli_command_id OTHER_LISTS[] = {

@@ -175,6 +175,8 @@ const struct cli_field GATEWAY_OUTPUT[] = {
 	OUT("limits.asset", ADDRESS),
 	OUT("limits.per_day", VARIES),
 	OUT("limits.decimals", COUNT),
+	OUT("guards_ready", COUNT),
+	OUT("recovery_ready", COUNT),
 	OUT("limits.units_per_day", BASE),
 	OUT_END,
 };
@@ -185,6 +187,7 @@ const struct cli_field DEPLOYMENT_OUTPUT[] = {
 	OUT("safe", ADDRESS),
 	OUT("token", ADDRESS),
 	OUT("trial_deposit_from", ADDRESS),
+	OUT("modules", ADDRESS),
 	OUT("members", COUNT),
 	OUT("transactions", COUNT),
 	OUT("members_hash", ID),

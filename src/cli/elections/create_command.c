@@ -9,6 +9,7 @@
 #include "cli/elections/support_text.h"
 #include "cli/governance/proposal.h"
 #include "cli/signing/action_spec.h"
+#include "cli/signing/address_spec.h"
 #include "cli/signing/assets.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
@@ -209,12 +210,12 @@ static enum err add_payment(struct creation *c, const json_t *option)
 
 	if (read_amount(c, &amount, cost))
 		return ERR_USAGE;
-	if (!evm_address_parse(&address, payee))
+	if (!address_spec_parse(&address, payee))
 		return err_set(&c->text, ERR_USAGE,
 			       "the payee \"%.50s\" is not an EVM address, or "
 			       "has a wrong checksum",
 			       payee);
-	if (token && (!evm_address_parse(&address, token) ||
+	if (token && (!address_spec_parse(&address, token) ||
 		      !cli_flag(c->cli, "token-decimals")))
 		return err_set(&c->text, ERR_USAGE,
 			       "--token needs the token's address, and "

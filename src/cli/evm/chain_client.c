@@ -8,6 +8,7 @@
 #include "chain/values.h"
 #include "chain/views.h"
 #include "cli/evm/chain_config.h"
+#include "cli/signing/address_spec.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -184,9 +185,12 @@ enum err chain_client_open(struct chain_client **out, const char *url,
 enum err chain_client_take_options(struct chain_client *c,
 				   const struct cli *cli, struct err_text *text)
 {
+	const enum err e =
+		address_spec_check_command(cli, chain_client_id(c), text);
+
 	c->cli = cli;
-	if (!cli_takes(cli, "fee-cap-gwei"))
-		return ERR_OK;
+	if (e || !cli_takes(cli, "fee-cap-gwei"))
+		return e;
 	return cli_number(cli, "fee-cap-gwei", FEE_CAP_GWEI_MAX,
 			  &c->fee_cap_gwei, text);
 }

@@ -35,8 +35,9 @@ const json_t *chain_client_main(const json_t *chains);
 enum err chain_client_open_known(struct chain_client **out, struct cli *cli,
 				 const json_t *chain,
 				 struct err_text *text) MUST_USE;
-/* Apply --fee-cap-gwei if the command has it, and borrow `cli` for searches of
- * logs. chain_client_open_known does this itself. ERR_USAGE. */
+/* Apply --fee-cap-gwei if the command has it, check the chain prefixes of its
+ * addresses, and borrow `cli` for searches of logs.
+ * chain_client_open_known does this itself. ERR_USAGE. */
 enum err chain_client_take_options(struct chain_client *c,
 				   const struct cli *cli,
 				   struct err_text *text) MUST_USE;

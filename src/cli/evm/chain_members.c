@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 #include <strings.h>
 
 #define FILE_MAX (1u << 20)
@@ -192,6 +193,26 @@ void members_warn_unproven(const struct cli *cli)
 		cli_note(cli, "warning: the signers that the remote node "
 			      "reports are NOT proven; compare them with "
 			      "\"chain signers\" on a node that you trust");
+}
+
+enum err members_confirm_unproven(const struct cli *cli,
+				  const struct members *m, bool sends,
+				  struct err_text *text)
+{
+	char shown[EVM_ADDRESS_TEXT_BYTES];
+
+	members_warn_unproven(cli);
+	if (!cli->remote || !sends || !cli->progress || !isatty(STDIN_FILENO))
+		return ERR_OK;
+	for (uint32_t i = 0; i < m->count; i++) {
+		evm_address_format(shown, &m->list[i].address);
+		cli_note(cli, "signer %s, weight %llu", shown,
+			 (unsigned long long)m->list[i].weight);
+	}
+	if (cli_confirm(cli, "Give these signers control of the gateway?"))
+		return ERR_OK;
+	return err_set(text, ERR_USAGE,
+		       "the signers were not confirmed; nothing was sent");
 }
 
 int members_take(struct cli *cli, struct members *m)

@@ -30,6 +30,12 @@ enum err members_ask_epoch(struct cli *cli, struct members *m,
 /* With --node, warn that the node's signers have no state proof. Call this
  * before a transaction or a verdict relies on them. */
 void members_warn_unproven(const struct cli *cli);
+/* The same before a transaction that gives these signers control. If it
+ * `sends`, a user at a terminal sees them and can decline, which returns
+ * ERR_USAGE. */
+enum err members_confirm_unproven(const struct cli *cli,
+				  const struct members *m, bool sends,
+				  struct err_text *text) MUST_USE;
 /* Those of --members, else the node's. The error was told; the return is the
  * exit code. */
 int members_take(struct cli *cli, struct members *m);

@@ -1,5 +1,6 @@
 #include "cli/evm/deploy.h"
 
+#include "admin/json/json.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "chain/contracts.h"
@@ -588,7 +589,8 @@ enum err deploy_check_balance(struct chain_client *c,
 			      const struct deploy_stake *stake,
 			      struct err_text *text)
 {
-	const struct evm_address *from = evm_key_address(stake->key);
+	const struct evm_address *from =
+		stake->key ? evm_key_address(stake->key) : &stake->wallet;
 	const struct hash owner = abi_address_word(from);
 	char shown[EVM_ADDRESS_TEXT_BYTES], digits[U256_TEXT_BYTES];
 	struct hash balance, needed;
@@ -607,28 +609,51 @@ enum err deploy_check_balance(struct chain_client *c,
 		       show_amount(digits, WEI_PLACES, "token"));
 }
 
+static void encode_deposit(struct bytes *approval, struct bytes *payment,
+			   struct arena *arena,
+			   const struct deploy_stake *stake)
+{
+	struct hash words[2] = {abi_address_word(&stake->contracts->vault)};
+
+	put_units(&words[1], stake->micro_tokens);
+	*approval = encode(arena, "approve(address,uint256)", words);
+	if (stake->account) {
+		memcpy(words[0].b, stake->account->b, PUBLIC_KEY_BYTES);
+		*payment = encode(arena, "deposit(bytes32,uint256)", words);
+	} else {
+		*payment = encode(arena, "fund(uint256)", &words[1]);
+	}
+}
+
+json_t *deploy_deposit_calls(const struct deploy_stake *stake)
+{
+	struct bytes approval, payment;
+	struct arena arena;
+	json_t *calls;
+
+	arena_init(&arena, CALL_BYTES);
+	encode_deposit(&approval, &payment, &arena, stake);
+	calls = json_pack("[{soso}{soso}]", "to",
+			  json_address(&stake->contracts->token), "data",
+			  json_data(approval.data, approval.size), "to",
+			  json_address(&stake->contracts->vault), "data",
+			  json_data(payment.data, payment.size));
+	arena_fini(&arena);
+	return calls;
+}
+
 enum err deploy_deposit(struct chain_paid *out, struct chain_client *c,
 			const struct deploy_stake *stake, struct err_text *text)
 {
 	struct chain_order approval = to_token(stake), payment = approval;
-	struct hash words[2];
 	struct arena arena;
 	uint64_t nonce;
 	enum err e;
 
 	arena_init(&arena, CALL_BYTES);
-	words[0] = abi_address_word(&stake->contracts->vault);
-	put_units(&words[1], stake->micro_tokens);
-	approval.data = encode(&arena, "approve(address,uint256)", words);
+	encode_deposit(&approval.data, &payment.data, &arena, stake);
 	approval.repeatable = true;
 	payment.to = &stake->contracts->vault;
-	if (stake->account) {
-		memcpy(words[0].b, stake->account->b, PUBLIC_KEY_BYTES);
-		payment.data =
-			encode(&arena, "deposit(bytes32,uint256)", words);
-	} else {
-		payment.data = encode(&arena, "fund(uint256)", &words[1]);
-	}
 	/* An interrupted run may already have spent the tokens. */
 	e = chain_order_begun(&payment, &nonce)
 		    ? ERR_OK

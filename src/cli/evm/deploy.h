@@ -88,6 +88,7 @@ enum err deploy_contracts(struct deployment *out, struct chain_client *c,
 
 struct deploy_stake {
 	const struct evm_key *key; /* its address has the tokens; borrowed */
+	struct evm_address wallet; /* has them instead, if `key` is NULL */
 	const struct chain_contracts *contracts; /* Borrowed. */
 	/* NULL: backing of stake that accounts have without a deposit. */
 	const struct public_key *account;
@@ -100,6 +101,8 @@ struct deploy_stake {
 enum err deploy_deposit(struct chain_paid *out, struct chain_client *c,
 			const struct deploy_stake *stake,
 			struct err_text *text) MUST_USE;
+/* The calls that deploy_deposit() sends, as a new array of {to, data}. */
+json_t *deploy_deposit_calls(const struct deploy_stake *stake);
 /* Returns ERR_CHAIN_REVERTED if the key owns too few tokens for the deposit. */
 enum err deploy_check_balance(struct chain_client *c,
 			      const struct deploy_stake *stake,

@@ -3,6 +3,7 @@
 #include "base/assert.h"
 #include "chain/values.h"
 #include "cli/evm/terms_spec.h"
+#include "cli/signing/address_spec.h"
 #include "cli/signing/sign.h"
 
 #include <inttypes.h>
@@ -26,7 +27,7 @@ static enum err open_named(struct gateway *g, const char *address,
 	struct chain_contracts *c = &g->contracts;
 	enum err e;
 
-	if (!url || !evm_address_parse(&c->gateway, address))
+	if (!url || !address_spec_parse(&c->gateway, address))
 		return err_set(&g->text, ERR_USAGE,
 			       "--gateway requires a valid EVM address and "
 			       "--endpoint");
@@ -96,7 +97,7 @@ static int open_key(struct gateway *g, const char *option)
 		err_set(&g->text, ERR_USAGE, "--%s KEY is required", option);
 		return cli_fail_code(g->cli, ERR_USAGE, g->text.text);
 	}
-	if (strcmp(option, "from") == 0 && evm_address_parse(&g->from, name))
+	if (strcmp(option, "from") == 0 && address_spec_parse(&g->from, name))
 		return CLI_EXIT_OK;
 	failed = cli_open_evm_key(g->cli, name, &g->key);
 	if (!failed)

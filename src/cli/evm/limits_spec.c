@@ -2,6 +2,7 @@
 
 #include "cli/core/render.h"
 #include "cli/evm/log_search.h"
+#include "cli/signing/address_spec.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -9,9 +10,6 @@
 
 #define LIMIT_BYTES  14u /* uint112 */
 #define DECIMALS_MAX 36
-/* A limit of fewer base units than 10^(decimals - 9) is less than a billionth
- * of the asset. */
-#define TINY_PLACES 9
 
 static struct u256 any_amount(void)
 {
@@ -59,42 +57,20 @@ static enum err add_asset(struct limit **out, struct limits *l,
 
 /* ---- Parsing ---- */
 
-static bool is_unit(const char *word, const char *unit)
-{
-	size_t size = strlen(unit);
-
-	return strncasecmp(word, unit, size) == 0 &&
-	       (!word[size] || strcasecmp(word + size, "s") == 0);
-}
-
-/* The text after the digits of `amount`. */
-static const char *suffix_of(const char *amount)
-{
-	amount += strspn(amount, "0123456789.");
-	return amount + strspn(amount, " ");
-}
-
 enum err limits_parse_amount(struct u256 *out, const char *amount,
 			     const char *unit, int decimals,
 			     struct err_text *text)
 {
-	bool has_unit = is_unit(suffix_of(amount), unit);
-	size_t digits = strspn(amount, "0123456789.");
-	char scaled[U256_TEXT_BYTES + 16] = "";
-
 	if (strcasecmp(amount, "any") == 0) {
 		*out = any_amount();
 		return ERR_OK;
 	}
-	if (has_unit && decimals == DECIMALS_UNKNOWN)
+	if (amount_spec_has_unit(amount, unit) && decimals == DECIMALS_UNKNOWN)
 		return err_set(text, ERR_USAGE,
 			       "--limit: the token does not report its "
 			       "decimals; check its address, or give the "
 			       "amount in base units");
-	if (has_unit && digits < U256_TEXT_BYTES)
-		snprintf(scaled, sizeof(scaled), "%.*se%d", (int)digits, amount,
-			 decimals);
-	if (!u256_parse_amount(out, has_unit ? scaled : amount) ||
+	if (!amount_spec_parse(out, amount, unit, decimals) ||
 	    u256_minimal(out).size > LIMIT_BYTES)
 		return err_set(
 			text, ERR_USAGE,
@@ -105,24 +81,13 @@ enum err limits_parse_amount(struct u256 *out, const char *amount,
 	return ERR_OK;
 }
 
-/* Detect base units that were probably meant as whole units, or were computed
- * for a token with 18 decimals. */
 static enum err check_base_units(const struct limit *l, const char *spec,
 				 const char *unit, struct err_text *text)
 {
-	const char *suffix = suffix_of(strchr(spec, '=') + 1);
-	char digits[U256_TEXT_BYTES], whole[U256_DECIMAL_BYTES];
-	bool is_tiny, is_misscaled;
+	char whole[U256_DECIMAL_BYTES];
 
-	if (l->decimals == DECIMALS_UNKNOWN || u256_is_zero(&l->most))
+	if (!amount_spec_is_suspect(whole, strchr(spec, '=') + 1, l->decimals))
 		return ERR_OK;
-	u256_format(digits, &l->most);
-	is_tiny =
-		!suffix[0] && (int)strlen(digits) + TINY_PLACES <= l->decimals;
-	is_misscaled = strcmp(suffix, "e18") == 0 && l->decimals != WEI_PLACES;
-	if (!is_tiny && !is_misscaled)
-		return ERR_OK;
-	u256_format_decimal(whole, &l->most, (unsigned)l->decimals);
 	return err_set(text, ERR_USAGE,
 		       "--limit %.80s is in base units and means %s %ss; for "
 		       "whole %ss, append the unit, as in 10%ss",
@@ -134,7 +99,7 @@ static enum err find_asset(struct limit **out, struct limits *l,
 			   struct err_text *text)
 {
 	struct evm_address asset;
-	char word[64];
+	char word[80];
 	enum err e = ERR_OK;
 
 	snprintf(word, sizeof(word), "%.*s", (int)strcspn(spec, "="), spec);
@@ -142,7 +107,7 @@ static enum err find_asset(struct limit **out, struct limits *l,
 	for (unsigned i = 0; i < ASSETS_NAMED; i++)
 		if (strcasecmp(word, l->list[i].name) == 0)
 			*out = &l->list[i];
-	if (evm_address_parse(&asset, word))
+	if (address_spec_parse(&asset, word))
 		e = add_asset(out, l, c, &asset, text);
 	if (!e && !*out)
 		return err_set(

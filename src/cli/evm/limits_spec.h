@@ -9,10 +9,10 @@
 
 #include "chain/contracts.h"
 #include "cli/evm/chain_client.h"
+#include "cli/signing/amount_spec.h"
 
 /* A proposal needs one action for each limit, and one for the policy. */
-#define LIMITS_MAX	 (LIMIT_ACTIONS - 1u)
-#define DECIMALS_UNKNOWN (-1)
+#define LIMITS_MAX (LIMIT_ACTIONS - 1u)
 
 /* The first entries of every list. */
 enum { ASSET_COIN, ASSET_TOKEN, ASSET_STAKE, ASSETS_NAMED };

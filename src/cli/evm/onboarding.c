@@ -113,6 +113,37 @@ bool onboarding_is_test_chain(uint64_t chain)
 	return chain == 1337 || chain == 31337 || chain == 31338;
 }
 
+enum err onboarding_check_safeguards(struct onboarding *o, json_t *warnings,
+				     struct cli *cli,
+				     const struct deploy_spec *spec,
+				     const struct chain_contracts *contracts,
+				     const struct members *signers,
+				     struct err_text *text)
+{
+	enum err e;
+
+	o->ready = group_check(warnings, cli, o->client, &spec->terms, signers);
+	if (evm_address_is_zero(&spec->safe))
+		return ERR_OK;
+	e = safe_modules_read(&o->modules, o->client, &spec->safe, contracts,
+			      text);
+	if (e == ERR_CHAIN_CONTRACTS) {
+		json_push(warnings,
+			  json_sprintf("%s; make sure that no old treasury is "
+				       "among them",
+				       text->text));
+		return ERR_OK;
+	}
+	for (unsigned i = 0; !e && i < o->modules.count; i++) {
+		if (!safe_modules_check(&o->modules, i, text))
+			continue;
+		if (!onboarding_is_test_chain(chain_client_id(o->client)))
+			return ERR_CHECK_FAILED;
+		json_push(warnings, json_cstring(text->text));
+	}
+	return e;
+}
+
 enum err onboarding_write(struct onboarding *o, const struct cli *cli,
 			  const struct deployment *d,
 			  const struct limits *limits, struct err_text *text)
@@ -166,19 +197,37 @@ json_t *onboarding_value(const struct onboarding *o,
 	return v;
 }
 
+void onboarding_put_safeguards(json_t *value, const struct onboarding *o)
+{
+	json_t *modules;
+
+	group_readiness_put(value, &o->ready);
+	if (o->modules.count == 0)
+		return;
+	modules = json_array();
+	for (unsigned i = 0; i < o->modules.count; i++)
+		json_push(modules, json_address(&o->modules.list[i]));
+	json_put(value, "modules", modules);
+}
+
 void onboarding_show(const json_t *value)
 {
 	const char *name;
 	json_t *item;
+	size_t i;
 
 	json_object_foreach (json_object_get(value, "contracts"), name, item)
 		printf("%-11s %s\n", name, json_string_value(item));
 	if (json_get_text(value, "safe")[0])
 		printf("Safe        %s, from which the treasury pays\n",
 		       json_get_text(value, "safe"));
+	json_array_foreach (json_object_get(value, "modules"), i, item)
+		printf("module      %s can spend the Safe's funds\n",
+		       json_string_value(item));
 	if (json_get_text(value, "network")[0])
 		printf("network     %s\n", json_get_text(value, "network"));
 	terms_show(json_object_get(value, "terms"));
+	group_readiness_show(value);
 	limits_show(value);
 	if (!json_get_flag(value, "takes_stake"))
 		puts("stake       not accepted: this is not the main chain, so "

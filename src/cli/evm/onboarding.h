@@ -5,13 +5,17 @@
 #define BCAI_CLI_EVM_ONBOARDING_H
 
 #include "cli/evm/deploy.h"
+#include "cli/evm/group_check.h"
 #include "cli/evm/limits_spec.h"
+#include "cli/evm/safe_modules.h"
 
 struct onboarding {
 	struct chain_client *client; /* The caller closes it. */
 	char config[FILE_PATH_BYTES];
 	uint64_t finality_depth;
 	bool added; /* the configuration was changed */
+	struct group_readiness ready;
+	struct safe_modules modules;
 };
 
 #define OPTION_FINALITY_DEPTH                                                  \
@@ -43,6 +47,15 @@ enum err onboarding_open(struct onboarding *o, struct deploy_spec *spec,
 			 struct cli *cli, struct err_text *text) MUST_USE;
 /* Whether the chain ID is one that local development chains use. */
 bool onboarding_is_test_chain(uint64_t chain);
+/* Check the policy's groups, and the modules of the Safe if there is one.
+ * Returns ERR_CHECK_FAILED if a contract of another deployment is a module; on
+ * a local test chain that is a warning. */
+enum err onboarding_check_safeguards(struct onboarding *o, json_t *warnings,
+				     struct cli *cli,
+				     const struct deploy_spec *spec,
+				     const struct chain_contracts *contracts,
+				     const struct members *signers,
+				     struct err_text *text) MUST_USE;
 /* Add the chain to the configuration. The tokens in `limits` become its
  * `assets`. */
 enum err onboarding_write(struct onboarding *o, const struct cli *cli,
@@ -56,6 +69,9 @@ json_t *onboarding_value(const struct onboarding *o,
 			 const struct deploy_spec *spec,
 			 const struct deployment *d,
 			 const struct limits *limits, json_t *warnings);
+/* Add the results of onboarding_check_safeguards(). They must be the last
+ * fields, because CSV columns follow their order. */
+void onboarding_put_safeguards(json_t *value, const struct onboarding *o);
 void onboarding_show(const json_t *value);
 void onboarding_show_config(const json_t *value);
 

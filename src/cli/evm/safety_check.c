@@ -6,8 +6,10 @@
 #include "cli/evm/binding.h"
 #include "cli/evm/chain_members.h"
 #include "cli/evm/gateway.h"
+#include "cli/evm/group_check.h"
 #include "cli/evm/guards_requests.h"
 #include "cli/evm/known_code.h"
+#include "cli/evm/safe_modules.h"
 #include "cli/evm/terms_spec.h"
 #include "governance/token_text.h"
 
@@ -26,16 +28,16 @@ struct check {
 
 /* ---- Gateway ---- */
 
-static void check_groups(struct check *c, const struct chain_terms *t)
+static void check_groups(struct check *c, const struct chain_terms *t,
+			 const struct members *signers)
 {
 	struct chain_group council;
-	struct members signers;
 	struct err_text why;
 
 	if (terms_check_disjoint(t, &why))
 		add_finding_warning(c->findings, "groups", "%s", why.text);
-	if (!members_ask(c->cli, &signers, &why) &&
-	    terms_check_node_keys(c->cli, t, signers.list, signers.count, &why))
+	if (terms_check_node_keys(c->cli, t, signers->list, signers->count,
+				  &why))
 		add_finding_warning(c->findings, "groups", "%s", why.text);
 	if (terms_check_rollup(t, chain_client_id(c->client), &why))
 		add_finding_warning(c->findings, "delay", "%s", why.text);
@@ -47,9 +49,47 @@ static void check_groups(struct check *c, const struct chain_terms *t)
 			    "proposal to update them");
 }
 
+static void report_terms(struct check *c, const struct chain_terms *t,
+			 const struct members *signers)
+{
+	json_t *warnings = json_array(), *warning;
+	const struct group_readiness ready =
+		group_check(warnings, c->cli, c->client, t, signers);
+	char missing[TERMS_MISSING_BYTES];
+	size_t i;
+
+	if (terms_missing(missing, t))
+		add_finding_warning(c->findings, "terms",
+				    "%s: stolen or lost keys can cost all "
+				    "funds; see \"chain policy\"",
+				    missing);
+	else if (!group_readiness_suffices(&ready, t))
+		add_finding_warning(c->findings, "terms",
+				    "a delay, guards and a recovery set are "
+				    "configured, but a group may be unable to "
+				    "act");
+	else
+		add_finding(c->findings, "terms", true,
+			    "a delay, guards and a recovery set are "
+			    "configured; see \"chain policy\"");
+	if (ready.known)
+		add_finding(c->findings, "ready", true,
+			    "%u of the guards and %u of the recovery set could "
+			    "act now",
+			    ready.guards, ready.recovery);
+	if (ready.known && !group_readiness_suffices(&ready, t))
+		json_put(json_array_get(c->findings,
+					json_array_size(c->findings) - 1),
+			 "warning", json_true());
+	json_array_foreach (warnings, i, warning)
+		add_finding_warning(c->findings, "groups", "%s",
+				    json_string_value(warning));
+	json_decref(warnings);
+}
+
 static enum err check_terms(struct check *c)
 {
-	char missing[TERMS_MISSING_BYTES];
+	struct members signers;
 	struct chain_terms t;
 	enum err e =
 		gateway_terms(&t, c->client, &c->contracts->gateway, &c->text);
@@ -60,16 +100,10 @@ static enum err check_terms(struct check *c)
 	}
 	if (e)
 		return e;
-	if (terms_missing(missing, &t))
-		add_finding_warning(c->findings, "terms",
-				    "%s: stolen or lost keys can cost all "
-				    "funds; see \"chain policy\"",
-				    missing);
-	else
-		add_finding(c->findings, "terms", true,
-			    "a delay, guards and a recovery set are "
-			    "configured; see \"chain policy\"");
-	check_groups(c, &t);
+	if (members_ask(c->cli, &signers, &c->text))
+		signers.count = 0;
+	report_terms(c, &t, &signers);
+	check_groups(c, &t, &signers);
 	return ERR_OK;
 }
 
@@ -154,6 +188,57 @@ static enum err check_guards_requests(struct check *c)
 
 /* ---- Treasury ---- */
 
+static enum err check_modules(struct check *c, const struct evm_address *safe)
+{
+	char shown[EVM_ADDRESS_TEXT_BYTES];
+	struct safe_modules m;
+	const enum err e =
+		safe_modules_read(&m, c->client, safe, c->contracts, &c->text);
+
+	if (e == ERR_CHAIN_CONTRACTS) {
+		add_finding_warning(c->findings, "module", "%s", c->text.text);
+		return ERR_OK;
+	}
+	for (unsigned i = 0; !e && i < m.count; i++) {
+		evm_address_format(shown, &m.list[i]);
+		if (safe_modules_check(&m, i, &c->text))
+			add_finding(c->findings, "module", false, "%s",
+				    c->text.text);
+		else if (!evm_address_equal(&m.list[i],
+					    &c->contracts->treasury) &&
+			 !evm_address_equal(&m.list[i], &c->contracts->gateway))
+			add_finding_warning(c->findings, "module",
+					    "%s can also spend the Safe's "
+					    "funds, regardless of the policy",
+					    shown);
+	}
+	return e;
+}
+
+/* The network may have moved away from a Safe, which only the node knows. */
+static enum err check_former_safe(struct check *c,
+				  const struct evm_address *current)
+{
+	const char *module_text = json_get_text(c->chain, "retired_module");
+	const char *safe_text = json_get_text(c->chain, "retired_safe");
+	struct evm_address module, safe;
+	bool enabled = false;
+	enum err e;
+
+	if (!evm_address_parse(&module, module_text) ||
+	    !evm_address_parse(&safe, safe_text) ||
+	    evm_address_equal(&safe, current))
+		return ERR_OK;
+	e = gateway_is_module(&enabled, c->client, &safe, &module, &c->text);
+	if (enabled)
+		add_finding(c->findings, "module", false,
+			    "the closed contract %s is still a module of the "
+			    "former Safe %s; its owners must call "
+			    "disableModule",
+			    module_text, safe_text);
+	return e;
+}
+
 static enum err check_safe(struct check *c)
 {
 	char shown[EVM_ADDRESS_TEXT_BYTES], treasury[EVM_ADDRESS_TEXT_BYTES];
@@ -162,6 +247,8 @@ static enum err check_safe(struct check *c)
 	enum err e = gateway_read_safe(&safe, c->client,
 				       &c->contracts->treasury, &c->text);
 
+	if (!e)
+		e = check_former_safe(c, &safe);
 	if (e || evm_address_is_zero(&safe))
 		return e;
 	e = gateway_is_module(&has_treasury, c->client, &safe,
@@ -188,7 +275,7 @@ static enum err check_safe(struct check *c)
 			    "every payment fails until the owners of %s call "
 			    "enableModule(%s)",
 			    shown, treasury);
-	return ERR_OK;
+	return check_modules(c, &safe);
 }
 
 /* The treasury and the vault are not upgradable. */

@@ -1,7 +1,9 @@
 #include "cli/evm/terms_spec.h"
 
 #include "base/arena.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/render.h"
+#include "cli/signing/address_spec.h"
 #include "crypto/keystore.h"
 #include "governance/offices/office.h"
 
@@ -145,7 +147,7 @@ static enum err take_word(const struct cli *cli, struct chain_group *g,
 		g->needed = (uint32_t)needed;
 		return ERR_OK;
 	}
-	if (!evm_address_parse(&key.address, word) &&
+	if (!address_spec_parse(&key.address, word) &&
 	    keystore_info_evm(&key, cli->keys, word, NULL) != ERR_OK)
 		return err_set(text, ERR_USAGE,
 			       "\"%.64s\" is neither an address with a valid "
@@ -286,8 +288,28 @@ static enum err check_separate(const struct chain_terms *t,
 		       is_guard ? "a guard" : "in the recovery set");
 }
 
-enum err terms_check_node_keys(const struct cli *cli,
-			       const struct chain_terms *t,
+/* The key can have any name, and the node another data directory. */
+static enum err check_reported_payers(struct cli *cli,
+				      const struct chain_terms *t,
+				      struct err_text *text)
+{
+	json_t *chains = rules_lookup(cli, "chain.status", NULL), *row;
+	struct evm_address payer;
+	enum err e = ERR_OK;
+	size_t i;
+
+	json_array_foreach (chains, i, row)
+		if (!e &&
+		    evm_address_parse(
+			    &payer, json_get_text(json_object_get(row, "payer"),
+						  "address")))
+			e = check_separate(t, &payer, "this node's payer key",
+					   text);
+	json_decref(chains);
+	return e;
+}
+
+enum err terms_check_node_keys(struct cli *cli, const struct chain_terms *t,
 			       const struct chain_member *signers,
 			       uint32_t count, struct err_text *text)
 {
@@ -302,7 +324,7 @@ enum err terms_check_node_keys(const struct cli *cli,
 	    !keystore_info_evm(&payer, keys, "payer", NULL))
 		e = check_separate(t, &payer.address, "this node's payer key",
 				   text);
-	return e;
+	return e ? e : check_reported_payers(cli, t, text);
 }
 
 enum err terms_check_rollup(const struct chain_terms *t, uint64_t chain,

@@ -41,9 +41,9 @@ enum err terms_read_group(struct cli *cli, struct chain_group *g,
 enum err terms_check_disjoint(const struct chain_terms *t,
 			      struct err_text *text) MUST_USE;
 /* The same for an address of either group whose key is on a validator's
- * machine: a gateway signer, or the key "payer" in the data directory. */
-enum err terms_check_node_keys(const struct cli *cli,
-			       const struct chain_terms *t,
+ * machine: a gateway signer, the key "payer" in the data directory, or a payer
+ * that the node reports. */
+enum err terms_check_node_keys(struct cli *cli, const struct chain_terms *t,
 			       const struct chain_member *signers,
 			       uint32_t count, struct err_text *text) MUST_USE;
 /* Returns ERR_USAGE if the chain is a known rollup whose sequencer can keep the

@@ -1,6 +1,7 @@
 /* The `treasury` command: balances and payments. */
 #include "cli/core/render.h"
 
+#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 
 #include <stdio.h>
@@ -17,6 +18,8 @@ static const char *amount_text(struct cli *cli, const json_t *row)
 	uint64_t decimals = json_get_number(row, "decimals");
 
 	(void)cli;
+	if (!amount[0])
+		return "unknown; see the transaction";
 	if (!token[0])
 		snprintf(text, sizeof(text), "%s",
 			 show_amount(amount, WEI_PLACES, "coin"));
@@ -82,10 +85,9 @@ static const json_t *balance_of(const json_t *treasury, const json_t *payment)
 
 /* Return a copy of the payments with the symbol and the decimals that the
  * balances report for their tokens. */
-static json_t *payments_with_units(const json_t *treasury)
+static json_t *payments_with_units(const json_t *treasury, const char *field)
 {
-	json_t *payments =
-		json_deep_copy(json_object_get(treasury, "payments"));
+	json_t *payments = json_deep_copy(json_object_get(treasury, field));
 	json_t *payment;
 	size_t i;
 
@@ -102,6 +104,36 @@ static json_t *payments_with_units(const json_t *treasury)
 	return payments;
 }
 
+static void show_foreign(struct cli *cli, const json_t *t)
+{
+	static const struct column COLUMNS[] = {
+		{"CHAIN", "chain", CELL_DIGITS, NULL},
+		{"TO", "to", CELL_TEXT, NULL},
+		{"AMOUNT", "amount", CELL_TEXT, amount_text},
+		{"TRANSACTION", "tx", CELL_TEXT, NULL},
+	};
+	json_t *payments = payments_with_units(t, "foreign");
+
+	if (json_array_size(payments) > 0) {
+		puts("\npaid with stolen keys, without a proposal:");
+		SHOW_ROWS(cli, payments, COLUMNS);
+	}
+	json_decref(payments);
+}
+
+static void put_foreign(struct cli *cli, json_t *treasury)
+{
+	json_t *rows = rules_lookup_rows(cli, "treasury.foreign", json_object(),
+					 "payments");
+
+	if (!rows && json_array_size(json_object_get(treasury, "chains")) > 0)
+		cli_note(cli, "the node does not report whether payments were "
+			      "made with stolen keys");
+	if (json_array_size(rows) > 0)
+		json_put(treasury, "foreign", json_incref(rows));
+	json_decref(rows);
+}
+
 static void show_treasury(struct cli *cli, const json_t *t)
 {
 	static const struct column COLUMNS[] = {
@@ -111,7 +143,7 @@ static void show_treasury(struct cli *cli, const json_t *t)
 		{"TO", "to", CELL_TEXT, NULL},
 		{"AMOUNT", "amount", CELL_TEXT, amount_text},
 	};
-	json_t *payments = payments_with_units(t);
+	json_t *payments = payments_with_units(t, "payments");
 	const json_t *chain;
 	size_t i;
 
@@ -124,6 +156,7 @@ static void show_treasury(struct cli *cli, const json_t *t)
 		SHOW_ROWS(cli, payments, COLUMNS);
 	}
 	json_decref(payments);
+	show_foreign(cli, t);
 }
 
 static int cmd_TREASURY(struct cli *cli)
@@ -149,8 +182,16 @@ static int cmd_TREASURY(struct cli *cli)
 		json_array_remove(payments, limit);
 	json_put(treasury, "payments", payments);
 	json_object_del(treasury, "cursor");
+	put_foreign(cli, treasury);
 	return cli_emit(cli, treasury, show_treasury);
 }
+
+static const struct cli_field TREASURY_OUTPUT[] = {
+	OUT_FROM("", "treasury.get"), OUT("foreign.token", ADDRESS),
+	OUT("foreign.to", ADDRESS),   OUT("foreign.amount", BASE),
+	OUT("foreign.chain", ID),     OUT("foreign.nonce", ID),
+	OUT("foreign.tx", ID),	      OUT_END,
+};
 
 const struct cli_command COMMAND_TREASURY = {
 	.words = "treasury",
@@ -161,8 +202,9 @@ const struct cli_command COMMAND_TREASURY = {
 		   "token, the "
 		   "tokens of recent payments and the tokens in the node's "
 		   "setting "
-		   "\"assets\". The treasury may own other tokens.",
+		   "\"assets\". The treasury may own other tokens. Payments "
+		   "that were made with stolen keys are listed separately.",
 	.options = CLI_LIST_OPTIONS,
-	.output = OUTPUT_OF("treasury.get"),
+	.output = TREASURY_OUTPUT,
 	.run = cmd_TREASURY,
 };

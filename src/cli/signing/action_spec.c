@@ -7,6 +7,10 @@
 #include "base/nearest.h"
 #include "base/protocol.h"
 #include "chain/abi.h"
+#include "cli/core/network_rules.h"
+#include "cli/signing/address_spec.h"
+#include "cli/signing/amount_spec.h"
+#include "cli/signing/assets.h"
 #include "cli/signing/call_defaults.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/resolve_id.h"
@@ -30,6 +34,7 @@ struct spec {
 	int count;
 	const char *form; /* what the kind takes, for errors */
 	struct call_omitted omitted;
+	uint64_t chain; /* the action's EVM chain, once it is read */
 	struct err_text *text;
 };
 
@@ -126,48 +131,109 @@ static enum err take_address(const struct spec *s, const char *word,
 {
 	char text[EVM_ADDRESS_TEXT_BYTES + 1]; /* one more: too long */
 
-	snprintf(text, sizeof(text), "0x%s", without_0x(word));
+	snprintf(text, sizeof(text), "0x%s",
+		 without_0x(address_spec_bare(word)));
 	if (evm_address_parse(out, text))
-		return ERR_OK;
+		return address_spec_check(word, s->chain, s->text);
 	return bad(s, "invalid address (not 40 hex digits, or wrong checksum)",
 		   word);
 }
 
-static enum err take_amount(const struct spec *s, const char *word,
-			    struct u256 *out)
+static enum err take_chain(struct spec *s, uint64_t *out)
 {
-	return u256_parse_amount(out, word) ? ERR_OK
-					    : bad(s, "invalid amount", word);
+	const enum err e = take_number(s, s->words[1], UINT64_MAX, &s->chain);
+
+	*out = s->chain;
+	return e;
 }
 
-/* The general example, 1.5e18, would be wrong for many tokens. */
-static enum err take_tokens(const struct spec *s, const char *word,
-			    struct u256 *out)
+static void warn_of_base_units(const struct spec *s, const char *word,
+			       const char *unit, int decimals)
 {
-	if (u256_parse_amount(out, word))
-		return ERR_OK;
-	return err_set(
-		s->text, ERR_USAGE,
-		"--action '%s': invalid amount \"%.66s\"; give base units: "
-		"1.5 tokens are 1.5e6 if the token has 6 decimals, and "
-		"1.5e18 if it has 18",
-		s->words[0], word);
+	char whole[U256_DECIMAL_BYTES];
+
+	if (s->cli && amount_spec_is_suspect(whole, word, decimals))
+		cli_note(s->cli,
+			 "warning: the amount %.80s is in base units and means "
+			 "%s %ss; for whole %ss, append the unit, as in 10%ss",
+			 word, whole, unit, unit, unit);
 }
 
-/* An amount of the native coin: in base units, or as in "1.5coins". */
 static enum err take_coins(const struct spec *s, const char *word,
 			   struct u256 *out)
 {
-	const size_t digits = strspn(word, "0123456789.");
-	char scaled[U256_DECIMAL_BYTES + sizeof("e18")];
+	if (!amount_spec_parse(out, word, "coin", U256_COIN_PLACES))
+		return bad(s, "invalid amount", word);
+	warn_of_base_units(s, word, "coin", U256_COIN_PLACES);
+	return ERR_OK;
+}
 
-	if (digits >= U256_DECIMAL_BYTES ||
-	    (strcasecmp(word + digits, "coin") != 0 &&
-	     strcasecmp(word + digits, "coins") != 0))
-		return take_amount(s, word, out);
-	snprintf(scaled, sizeof(scaled), "%.*se18", (int)digits, word);
-	return u256_parse_amount(out, scaled) ? ERR_OK
-					      : bad(s, "invalid amount", word);
+static int token_decimals(const struct spec *s, const struct action *payment)
+{
+	/* Shared by all actions, because an election reads up to 64 lists. */
+	static struct assets assets;
+	struct action trial = *payment;
+
+	/* A simulation needs a valid amount. */
+	trial.transfer.amount.b[U256_BYTES - 1] = 1;
+	return s->cli ? assets_decimals(&assets, s->cli, &trial)
+		      : DECIMALS_UNKNOWN;
+}
+
+static enum err take_tokens(const struct spec *s, const char *word,
+			    struct action *a)
+{
+	const int decimals = token_decimals(s, a);
+
+	if (!amount_spec_parse(&a->transfer.amount, word, "token", decimals))
+		return err_set(
+			s->text, ERR_USAGE,
+			"--action '%s': invalid amount \"%.40s\"; %s base "
+			"units: 1.5 tokens are 1.5e6 if the token has 6 "
+			"decimals, and 1.5e18 if it has 18",
+			s->words[0], word,
+			decimals == DECIMALS_UNKNOWN
+				? "no node reports the token's decimals, so "
+				  "give"
+				: "write 1.5tokens, or give");
+	warn_of_base_units(s, word, "token", decimals);
+	if (amount_spec_has_unit(word, "token"))
+		cli_note(s->cli,
+			 "%.80s is converted with %d decimals, according to "
+			 "the node",
+			 word, decimals);
+	return ERR_OK;
+}
+
+/* The asset `token` is the network's token on the action's chain. */
+static enum err take_token(const struct spec *s, const char *word,
+			   struct evm_address *out)
+{
+	struct chain_contracts contracts;
+	json_t *chains, *row;
+	bool found = false;
+	size_t i;
+
+	if (strlen(word) >= EVM_ADDRESS_BYTES)
+		return take_address(s, word, out);
+	if (strcasecmp(word, "token") != 0)
+		return bad(s,
+			   "the asset must be coin, token or a token's "
+			   "address, not",
+			   word);
+	chains = s->cli ? rules_lookup(s->cli, "chain.status", NULL) : NULL;
+	json_array_foreach (chains, i, row)
+		if (json_get_number(row, "chain") == s->chain)
+			found = json_get_contracts(
+				json_object_get(row, "contracts"), &contracts);
+	json_decref(chains);
+	if (!found)
+		return bad(s,
+			   "no node reports the network's token on this chain, "
+			   "so give its address instead of",
+			   word);
+	*out = contracts.token;
+	return ERR_OK;
 }
 
 static enum err take_points(const struct spec *s, const char *word,
@@ -391,18 +457,15 @@ static enum err read_upgrade(struct spec *s, struct action *a)
 static enum err read_transfer(struct spec *s, struct action *a)
 {
 	struct action_transfer *t = &a->transfer;
-	enum err e = take_number(s, s->words[1], UINT64_MAX, &t->chain);
+	enum err e = take_chain(s, &t->chain);
 
-	t->has_token = strcmp(s->words[2], "coin") != 0;
-	if (!e && t->has_token && strlen(s->words[2]) < EVM_ADDRESS_BYTES)
-		e = bad(s, "the asset must be coin or a token's address, not",
-			s->words[2]);
+	t->has_token = strcasecmp(s->words[2], "coin") != 0;
 	if (!e && t->has_token)
-		e = take_address(s, s->words[2], &t->token);
+		e = take_token(s, s->words[2], &t->token);
 	if (!e)
 		e = take_address(s, s->words[3], &t->to);
 	if (!e)
-		e = t->has_token ? take_tokens(s, s->words[4], &t->amount)
+		e = t->has_token ? take_tokens(s, s->words[4], a)
 				 : take_coins(s, s->words[4], &t->amount);
 	return e;
 }
@@ -467,7 +530,7 @@ static enum err read_signature(struct spec *s, const struct action_call *c,
 static enum err read_call(struct spec *s, struct action *a)
 {
 	struct action_call *c = &a->call;
-	enum err e = take_number(s, s->words[1], UINT64_MAX, &c->chain);
+	enum err e = take_chain(s, &c->chain);
 
 	if (!e)
 		e = take_address(s, s->words[2], &c->target);
@@ -525,7 +588,7 @@ static enum err read_reconcile(struct spec *s, struct action *a)
 static enum err read_close_chain(struct spec *s, struct action *a)
 {
 	struct action_close_chain *c = &a->close_chain;
-	enum err e = take_number(s, s->words[1], UINT64_MAX, &c->chain);
+	enum err e = take_chain(s, &c->chain);
 
 	if (e || s->count == 2)
 		return e;

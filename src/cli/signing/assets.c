@@ -53,6 +53,13 @@ bool assets_has_token(struct assets *assets, struct cli *cli, uint64_t chain,
 	return find_balance(find_chain(assets, cli, chain), address) != NULL;
 }
 
+bool assets_are_listed(struct assets *assets, struct cli *cli, uint64_t chain)
+{
+	const json_t *row = find_chain(assets, cli, chain);
+
+	return row && !json_get_text(row, "problem")[0];
+}
+
 /* The field `decimals` of a balance or a simulated call; -1 if unknown. */
 static int decimals_of(const json_t *row)
 {

@@ -23,6 +23,8 @@ void assets_fini(struct assets *assets);
  * when signing offline. */
 bool assets_has_token(struct assets *assets, struct cli *cli, uint64_t chain,
 		      const struct evm_address *address);
+/* Whether the node has listed all of its tokens on that chain. */
+bool assets_are_listed(struct assets *assets, struct cli *cli, uint64_t chain);
 
 /* The decimals of the token that a transfer pays, or -1 if they are unknown. */
 int assets_decimals(struct assets *assets, struct cli *cli,

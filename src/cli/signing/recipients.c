@@ -9,6 +9,7 @@
 #include "governance/elections/definition.h"
 
 #include <stdio.h>
+#include <string.h>
 
 /* Ethereum's precompiled contracts have the addresses 0x1 to 0x11 and 0x100.
  * Other chains use the addresses in between. */
@@ -46,41 +47,114 @@ static const char *payment_problem(const struct evm_address *to,
 	return NULL;
 }
 
-/* A call may pay the vault, which replaces tokens that the vault has lost. */
-static const char *call_problem(const struct action_call *action)
+/* ---- Finding recipients ---- */
+
+enum payment_kind { PAYS_TRANSFER, PAYS_CALL, PAYS_VAULT, PAYS_WITHDRAWAL };
+
+struct payment {
+	enum payment_kind kind;
+	uint64_t chain; /* 0: the main chain */
+	struct evm_address to;
+	bool has_token;
+	struct evm_address token; /* zeros: the network's token */
+	bool only_warns;	  /* a call that may burn funds on purpose */
+};
+
+/* The well-known functions that pay, with the positions of their arguments. */
+enum { TOKEN_IS_TARGET = -1, TOKEN_IS_COIN = -2, TOKEN_IS_STAKE = -3 };
+static const struct {
+	const char *signature;
+	int token, to;
+	bool only_warns;
+} PAYING[] = {
+	{"sendNative(address,uint256)", TOKEN_IS_COIN, 0, false},
+	{"sendToken(address,address,uint256)", 0, 1, false},
+	{"sendERC721(address,address,uint256)", 0, 1, false},
+	{"transfer(address,uint256)", TOKEN_IS_TARGET, 0, false},
+	{"sweep(address,address,uint256)", 0, 1, true},
+	{"release(address,uint64)", TOKEN_IS_STAKE, 0, true},
+	{"transferFrom(address,address,uint256)", TOKEN_IS_TARGET, 1, true},
+	{"safeTransferFrom(address,address,uint256)", TOKEN_IS_TARGET, 1, true},
+};
+
+static bool payment_of_call(struct payment *p, const struct action_call *action)
 {
 	const struct chain_call outer = {.target = action->target,
 					 .data = action->data};
 	const struct chain_call call = call_unwrap(&outer);
-	struct evm_address to, token = call.target;
-	struct reader r;
+	const bool is_burnt = evm_address_is_zero(&action->target);
 
-	if (!u256_is_zero(&action->value) &&
-	    evm_address_is_zero(&action->target))
-		return payment_problem(&action->target, NULL, NULL);
-	if (abi_begin(&r, call.data, "sendNative(address,uint256)"))
-		token = (struct evm_address){{0}};
-	else if (abi_begin(&r, call.data,
-			   "sendToken(address,address,uint256)") ||
-		 abi_begin(&r, call.data,
-			   "sendERC721(address,address,uint256)"))
-		word_read_address(&r, &token);
-	else if (!abi_begin(&r, call.data, "transfer(address,uint256)"))
+	*p = (struct payment){.kind = PAYS_CALL,
+			      .chain = action->chain,
+			      .to = action->target,
+			      .only_warns = !is_burnt};
+	if (!u256_is_zero(&action->value) && is_burnt)
+		return true;
+	for (size_t i = 0; i < sizeof(PAYING) / sizeof(PAYING[0]); i++) {
+		struct evm_address argument[2] = {{{0}}};
+		struct reader r;
+
+		if (!abi_begin(&r, call.data, PAYING[i].signature))
+			continue;
+		for (int k = 0; k <= PAYING[i].to; k++)
+			word_read_address(&r, &argument[k]);
+		p->to = argument[PAYING[i].to];
+		p->only_warns = PAYING[i].only_warns;
+		p->has_token = PAYING[i].token != TOKEN_IS_COIN;
+		if (PAYING[i].token == TOKEN_IS_TARGET)
+			p->token = call.target;
+		else if (PAYING[i].token == 0)
+			p->token = argument[0];
+		return !r.bad;
+	}
+	return !u256_is_zero(&action->value) && action->data.size == 0;
+}
+
+/* Returns false if the action names no recipient. */
+static bool payment_of(struct payment *p, const struct action *a)
+{
+	if (a->kind == ACTION_CALL)
+		return payment_of_call(p, &a->call);
+	if (a->kind == ACTION_TRANSFER) {
+		*p = (struct payment){.kind = PAYS_TRANSFER,
+				      .chain = a->transfer.chain,
+				      .to = a->transfer.to,
+				      .has_token = a->transfer.has_token,
+				      .token = a->transfer.token};
+		return true;
+	}
+	if (a->kind != ACTION_CLOSE_CHAIN)
+		return false;
+	*p = (struct payment){.kind = PAYS_VAULT,
+			      .chain = a->close_chain.chain,
+			      .to = a->close_chain.stake_to,
+			      .has_token = true};
+	return !evm_address_is_zero(&p->to);
+}
+
+static const char *problem_of(const struct payment *p,
+			      const struct chain_contracts *ours)
+{
+	if (p->kind == PAYS_VAULT && ours &&
+	    (evm_address_equal(&p->to, &ours->gateway) ||
+	     evm_address_equal(&p->to, &ours->treasury)))
+		return "a contract that is being closed";
+	/* A call may replace tokens that the vault has lost. */
+	if (p->kind == PAYS_CALL && ours &&
+	    evm_address_equal(&p->to, &ours->vault))
 		return NULL;
-	word_read_address(&r, &to);
-	return r.bad ? NULL : payment_problem(&to, &token, NULL);
+	return payment_problem(&p->to, p->has_token ? &p->token : NULL, ours);
 }
 
 const char *recipient_problem(const struct action *action,
 			      const struct chain_contracts *ours)
 {
-	const struct action_transfer *t = &action->transfer;
+	struct payment p;
 
-	if (action->kind == ACTION_TRANSFER)
-		return payment_problem(&t->to, t->has_token ? &t->token : NULL,
-				       ours);
-	return action->kind == ACTION_CALL ? call_problem(&action->call) : NULL;
+	return payment_of(&p, action) ? problem_of(&p, ours) : NULL;
 }
+
+/* ---- Checking with the node ---- */
 
 /* The contracts of a chain, and its Safe or zeros. If *chain is 0, it is set to
  * the main chain.
@@ -131,112 +205,169 @@ static const char *own_recipient(const struct evm_address *to,
 	return NULL;
 }
 
-static enum err check_withdrawal(struct cli *cli, struct assets *assets,
-				 const struct evm_address *to,
-				 struct err_text *text)
-{
-	struct chain_contracts ours = {0};
-	struct evm_address safe = {{0}};
-	uint64_t chain = 0;
-	const char *own;
+struct check {
+	struct cli *cli;
+	struct assets assets;
+	/* The chain that was looked up last. */
+	bool is_requested, is_known;
+	uint64_t chain;
+	struct chain_contracts ours;
+	struct evm_address safe;
+	bool has_failed; /* a request, which is reported once and not repeated
+			  */
+	struct err_text *text;
+};
 
-	if (is_precompile(to))
-		return err_set(text, ERR_UNUSABLE_RECIPIENT,
-			       "cannot withdraw to an address reserved for "
-			       "precompiled contracts, because the tokens "
-			       "would be lost");
-	if (!find_contracts(cli, &ours, &safe, &chain))
-		return ERR_OK;
-	if (evm_address_equal(to, &ours.vault) ||
-	    evm_address_equal(to, &ours.token))
-		return err_set(text, ERR_MALFORMED,
-			       "cannot withdraw to the vault or the token "
-			       "contract, because the tokens would be lost");
-	if (evm_address_equal(to, &ours.parameters))
-		return err_set(text, ERR_UNUSABLE_RECIPIENT,
-			       "cannot withdraw to the parameters contract, "
-			       "because the tokens would be lost");
-	if (assets_has_token(assets, cli, chain, to))
-		return err_set(text, ERR_UNUSABLE_RECIPIENT,
-			       "cannot withdraw to another token's contract, "
-			       "because the tokens would be lost");
-	own = own_recipient(to, &ours, &safe);
-	if (own)
-		cli_note(cli, "warning: the withdrawal goes to %s", own);
-	return ERR_OK;
+static void warn_unchecked(struct check *c, const char *missing)
+{
+	if (!c->has_failed)
+		cli_note(c->cli,
+			 "warning: recipients are not fully checked, because "
+			 "no node reports %s",
+			 missing);
+	c->has_failed = true;
+}
+
+static void look_up_chain(struct check *c, uint64_t chain)
+{
+	if (c->is_requested && chain == c->chain)
+		return;
+	c->is_requested = true;
+	c->chain = chain;
+	c->is_known = find_contracts(c->cli, &c->ours, &c->safe, &c->chain);
 }
 
 /* The native coin is exempt, because a wrapped coin accepts it as a deposit. */
-static bool is_paid_to_token(struct cli *cli, struct assets *assets,
-			     const struct action *a)
+static bool is_paid_to_token(struct check *c, const struct payment *p)
 {
-	return a->kind == ACTION_TRANSFER && a->transfer.has_token &&
-	       assets_has_token(assets, cli, a->transfer.chain,
-				&a->transfer.to);
+	if (!p->has_token)
+		return false;
+	if (assets_has_token(&c->assets, c->cli, c->chain, &p->to))
+		return true;
+	if (!assets_are_listed(&c->assets, c->cli, c->chain))
+		warn_unchecked(c, "the treasury's tokens");
+	return false;
 }
 
-/* The contracts of the chain that was looked up last. */
-struct known_chain {
-	uint64_t id;
-	bool is_known;
-	struct chain_contracts ours;
-	struct evm_address safe;
-};
-
-static enum err check_actions(struct cli *cli, struct assets *assets,
-			      struct known_chain *chain, const char *prefix,
-			      const struct action_list *actions,
-			      struct err_text *text)
+static bool is_unused(struct check *c, const struct evm_address *to)
 {
-	for (uint32_t i = 0; i < actions->count; i++) {
-		const struct action *a = &actions->list[i];
-		const char *problem, *own = NULL;
+	json_t *account = NULL;
+	bool unused;
 
-		if (a->kind == ACTION_TRANSFER &&
-		    a->transfer.chain != chain->id) {
-			chain->id = a->transfer.chain;
-			chain->is_known = find_contracts(
-				cli, &chain->ours, &chain->safe, &chain->id);
-		}
-		problem = recipient_problem(a, chain->is_known ? &chain->ours
-							       : NULL);
-		if (!problem && is_paid_to_token(cli, assets, a))
-			problem = "another token's contract";
-		if (problem)
-			return err_set(text, ERR_UNUSABLE_RECIPIENT,
-				       "%saction %u pays to %s, where nobody "
-				       "could use the funds",
-				       prefix, i + 1, problem);
-		if (a->kind == ACTION_TRANSFER && chain->is_known)
-			own = own_recipient(&a->transfer.to, &chain->ours,
-					    &chain->safe);
-		if (own)
-			cli_note(cli, "warning: %saction %u pays to %s", prefix,
-				 i + 1, own);
-	}
+	if (!c->has_failed)
+		account = rules_lookup(c->cli, "chain.account",
+				       json_pack("{soso}", "chain",
+						 json_u64(c->chain), "address",
+						 json_address(to)));
+	if (!account)
+		warn_unchecked(c, "whether an address is in use");
+	unused = account && !json_get_flag(account, "has_code") &&
+		 !json_get_number(account, "nonce") &&
+		 strcmp(json_get_text(account, "balance_wei"), "0") == 0;
+	json_decref(account);
+	return unused;
+}
+
+/* Returns NULL for an ordinary recipient. */
+static const char *doubt_of(struct check *c, const struct payment *p)
+{
+	const char *own = own_recipient(&p->to, &c->ours, &c->safe);
+
+	/* The Safe outlives the contracts, so it can take the vault's tokens.
+	 */
+	if (own)
+		return p->kind == PAYS_VAULT ? NULL : own;
+	return is_unused(c, &p->to)
+		       ? "an address without code, coins or transactions on "
+			 "this chain; if it is a Safe on another chain, the "
+			 "funds can be lost"
+		       : NULL;
+}
+
+static enum err refuse(struct check *c, const struct payment *p,
+		       const char *subject, const char *problem)
+{
+	if (p->kind != PAYS_WITHDRAWAL)
+		return err_set(c->text, ERR_UNUSABLE_RECIPIENT,
+			       "%s to %s, where nobody could use the funds",
+			       subject, problem);
+	if (c->is_known && (evm_address_equal(&p->to, &c->ours.vault) ||
+			    evm_address_equal(&p->to, &c->ours.token)))
+		return err_set(c->text, ERR_MALFORMED,
+			       "cannot withdraw to the vault or the token "
+			       "contract, because the tokens would be lost");
+	return err_set(c->text, ERR_UNUSABLE_RECIPIENT,
+		       "cannot withdraw to %s, because the tokens would be "
+		       "lost",
+		       problem);
+}
+
+/* `subject` begins a sentence, as in "action 1 pays". A call is refused only
+ * for reasons that need no node, because it is the way to make an unusual
+ * payment on purpose. */
+static enum err check_payment(struct check *c, const struct payment *p,
+			      const char *subject)
+{
+	const char *problem = problem_of(p, NULL);
+
+	if (problem && !p->only_warns)
+		return refuse(c, p, subject, problem);
+	look_up_chain(c, p->chain);
+	if (!c->is_known)
+		warn_unchecked(c, "the network's contracts on the chain");
+	else if (!problem)
+		problem = problem_of(p, &c->ours);
+	if (!problem && c->is_known && is_paid_to_token(c, p))
+		problem = "another token's contract";
+	if (problem && p->kind != PAYS_CALL)
+		return refuse(c, p, subject, problem);
+	if (!problem && c->is_known)
+		problem = doubt_of(c, p);
+	if (problem)
+		cli_note(c->cli, "warning: %s to %s", subject, problem);
 	return ERR_OK;
 }
 
-static enum err check_payload(struct cli *cli, struct assets *assets,
-			      const struct payload *payload,
-			      const struct action_list *actions,
-			      struct err_text *text)
+static enum err check_actions(struct check *c, const char *prefix,
+			      const struct action_list *actions)
 {
-	struct election_definition d;
-	struct known_chain chain = {0};
 	enum err e = ERR_OK;
 
-	if (payload->kind == PAYLOAD_WITHDRAW)
-		return check_withdrawal(cli, assets, &payload->withdraw.to,
-					text);
+	for (uint32_t i = 0; !e && i < actions->count; i++) {
+		struct payment p;
+		char subject[64];
+
+		snprintf(subject, sizeof(subject), "%saction %u pays", prefix,
+			 i + 1);
+		if (payment_of(&p, &actions->list[i]))
+			e = check_payment(c, &p, subject);
+	}
+	return e;
+}
+
+static enum err check_payload(struct check *c, const struct payload *payload,
+			      const struct action_list *actions)
+{
+	struct election_definition d;
+	enum err e = ERR_OK;
+
+	if (payload->kind == PAYLOAD_WITHDRAW) {
+		const struct payment p = {.kind = PAYS_WITHDRAWAL,
+					  .to = payload->withdraw.to,
+					  .has_token = true};
+
+		return check_payment(c, &p, "the withdrawal goes");
+	}
 	if (payload->kind == PAYLOAD_TRANSFER &&
 	    !public_key_is_usable(&payload->transfer.to))
-		return err_set(text, ERR_UNUSABLE_RECIPIENT,
+		return err_set(c->text, ERR_UNUSABLE_RECIPIENT,
 			       "the recipient is not a valid public key, so "
 			       "the stake would be lost; an EVM address cannot "
 			       "receive stake");
+	if (payload->kind == PAYLOAD_COUNCIL_ACT)
+		e = check_actions(c, "revert ", &payload->council_act.revert);
 	if (!election_of_actions(&d, actions))
-		return check_actions(cli, assets, &chain, "", actions, text);
+		return e ? e : check_actions(c, "", actions);
 	for (uint32_t i = 0; !e && i < d.option_count; i++) {
 		struct action room[LIMIT_ACTIONS];
 		const struct action_list own =
@@ -244,7 +375,7 @@ static enum err check_payload(struct cli *cli, struct assets *assets,
 		char prefix[32];
 
 		snprintf(prefix, sizeof(prefix), "option %u: ", i + 1);
-		e = check_actions(cli, assets, &chain, prefix, &own, text);
+		e = check_actions(c, prefix, &own);
 	}
 	return e;
 }
@@ -253,9 +384,9 @@ enum err recipients_check(struct cli *cli, const struct payload *payload,
 			  const struct action_list *actions,
 			  struct err_text *text)
 {
-	struct assets assets = {0};
-	const enum err e = check_payload(cli, &assets, payload, actions, text);
+	struct check c = {.cli = cli, .text = text};
+	const enum err e = check_payload(&c, payload, actions);
 
-	assets_fini(&assets);
+	assets_fini(&c.assets);
 	return e;
 }

@@ -14,9 +14,10 @@ const char *recipient_problem(const struct action *action,
 			      const struct chain_contracts *ours);
 
 /* Check the recipient of a stake transfer or a withdrawal, and the recipients
- * in `actions`, which are the payload's. The network's own contracts and the
- * treasury's tokens are recognised only if a node is reachable. Prints a
- * warning if the recipient is the gateway, the treasury or its Safe.
+ * in `actions`, which are the payload's: those of payments, of well-known calls
+ * and of close-chain. Prints a warning if the recipient is the gateway, the
+ * treasury, its Safe or an unused address, and if the node does not report
+ * everything that the check needs.
  *
  * ERR_UNUSABLE_RECIPIENT
  * ERR_MALFORMED  a withdrawal to the vault or the token, as in the ledger */

@@ -1,7 +1,10 @@
 """Checks of who controls a gateway, by commands and by nodes that lack part of the history.
 Skipped without anvil."""
 
+import os
 import pathlib
+import pty
+import subprocess
 
 import pytest
 
@@ -49,6 +52,20 @@ def with_unproven_signers(net, *words):
     expect_in("are NOT proven", done.err)
     expect("signers_proven", done.data["signers_proven"], False)
     return done.data
+
+
+def decline_in_terminal(net, *words):
+    """Run a `chain` command through --node, and type "n". Returns the exit code and output."""
+    terminal, inner = pty.openpty()
+    os.write(terminal, b"n\n")
+    done = subprocess.run(
+        [os.path.join(net.build, "bcai-gov"), "--keys", net.keys, *Member(net).words, "chain",
+         *words, "--endpoint", net.chains[0].url], check=False, stdin=inner, stdout=inner,
+        stderr=inner, timeout=60, env={**os.environ, "no_proxy": "*"})
+    os.close(inner)
+    shown = os.read(terminal, 65536).decode()
+    os.close(terminal)
+    return done.returncode, shown
 
 
 def doctor(node):
@@ -225,7 +242,10 @@ def test_release_of_former_signers_does_not_block_payments(context):
 def test_guards_approve_when_the_gateway_is_two_rotations_behind(context):
     """The node confirms the signers of each pending rotation in turn."""
     net, node, main = verified_network(context)
-    set_delay(main)
+    second = net.cli("key", "new", "second", "--evm", expect=0).data["address"]
+    main.rpc("anvil_setBalance", second, hex(COIN))
+    send_as(main, main.gateway, main.gateway, f"setTerms({TERMS})",
+            f"(0,{DAY_S},0,0,[{GUARD},{second}],1,[],0)")
     for epoch in ("2", "3"):
         decide(net, [("constitutional", "Weight", [f"validators add {node.node_id} 10{epoch}"])])
         wait_status(node, f"epoch {epoch} has begun", lambda row, e=epoch: row["epoch"] == e)
@@ -238,6 +258,9 @@ def test_guards_approve_when_the_gateway_is_two_rotations_behind(context):
             net, "chain", "approve", "--from", GUARD, "--dry-run", "--endpoint", main.url,
             "--node", net.up["nodes"][0]["http"], "--genesis-hash", node.status()["genesis_hash"]))
         assert with_unproven_signers(net, "approve", "--from", GUARD, "--dry-run")["certified"]
+        code, shown = decline_in_terminal(net, "approve", "--from", "second")
+        expect(shown, (code, f"weight 10{epoch}" in shown, main.cast("nonce", second)),
+               (USAGE, True, "0"))
         vote = node.cli("chain", "approve", "--from", GUARD, expect=0).data
         expect("a further rotation is announced",
                ("the first of 2 rotations" in signers["text"], "warnings" in vote),

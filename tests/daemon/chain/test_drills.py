@@ -391,7 +391,7 @@ def test_drill_move_to_new_contracts(context):
     before = (chain.gateway, chain.treasury, chain.vault)
     coins, tokens = chain.balance(chain.treasury), chain.tokens(chain.treasury)
     net.values["ADDRESS"] = holder
-    empty, close, wait, deploy, restore = net.safeguards.steps("Move to new contracts")
+    empty, close, wait, disable, deploy, restore = net.safeguards.steps("Move to new contracts")
     with empty:
         net.wait_output(empty, net.members, "treasury", lambda output: "1,000 coins" in output)
         number = net.decide("treasury", empty.action("transfer", ASSET="coin", AMOUNT=coins),
@@ -404,6 +404,9 @@ def test_drill_move_to_new_contracts(context):
     with wait:
         net.wait_status("the chain is closed", lambda chain: chain.get("closed"))
         wait.expect_printed("closed", wait.run(net.members, "chain status"))
+    with disable:
+        outputs = [disable.run(guard, "chain freeze") for guard in net.quorum("GUARD")]
+        expect_in("the gateway is frozen", outputs[-1])
     with deploy:
         for folder in net.folders:
             config = pathlib.Path(folder, deploy.quotes("config.yaml"))

@@ -50,6 +50,12 @@ class World:
                 "--config", str(self.folder / "new.yaml"), "--members",
                 self.members("signer"), *words]
 
+    def trial_words(self, *words, url=None):
+        """A dry run that ignores the deployer's earlier contracts."""
+        return ["chain", "deploy", "--endpoint", url or self.chain.url, "--payer", "next",
+                "--config", str(self.folder / "trial.yaml"), "--members", self.members("signer"),
+                "--dry-run", *words]
+
     def members(self, name):
         path = self.folder / f"{name}.csv"
         path.write_text(f"{self.address[name]},100\n")
@@ -189,6 +195,59 @@ def returning(word):
     return f"0x7f{word:064x}5f5260205ff3"
 
 
+def enable(chain, safe, module):
+    send_as(chain, safe, safe, chain.cast("calldata", "enableModule(address)", module))
+
+
+def check_stray_module(world, safe, stray):
+    """The doctor fails for another deployment's treasury, and names the call that disables it.
+    A deployment is refused on a real chain, and a foreign module is only listed."""
+    node, chain = world.node, world.chain
+    for module in (stray, FRIEND):
+        enable(chain, safe, module)
+    other, failure = [row for row in node.cli("chain", "doctor").data if row["name"] == "module"]
+    expect("the rows", (other["ok"], other["warning"], failure["ok"]), (True, True, False))
+    expect_in(f"disablemodule({FRIEND},{stray})".lower(), failure["text"].lower())
+    words = [*SAFEGUARDS, "--token", chain.token, "--safe", safe]
+    trial = node.cli(*world.trial_words(*words), expect=0).data
+    expect("modules", len(trial["modules"]), 4)
+    expect_in(stray, " ".join(trial["warnings"]))
+    with EndPoint(chain.url) as real:
+        real.own_eth_chainId = lambda _params, _head: hex(1)
+        refuses(node.cli, [(world.trial_words(*words, url=real.url), CHECK_FAILED,
+                            "must call disableModule")])
+
+
+def check_groups(world, safe):
+    """A dry run names each member that could not act, and each key in both groups. The
+    Safe's only owner is OTHER."""
+    node, chain = world.node, world.chain
+    unused, poor = "0x" + "22" * 20, "0x" + "33" * 20
+    chain.rpc("anvil_setBalance", OTHER, hex(COIN))
+    chain.rpc("anvil_setNonce", poor, "0x1")
+
+    def words(guards, recovery):
+        return world.trial_words("--guards", guards, "--recovery", recovery, "--limit", "stake=0")
+    for guards, recovery, ready, warnings in (
+            ("guard1", f"eip155:{chain.id}:{safe}", (1, 1), []),
+            (OTHER, safe, (1, 1), ["belongs to both"]),
+            (safe, OTHER, (1, 1), ["belongs to both"]),
+            (f"guard1,{unused},{poor}", chain.token, (1, 0), [
+                "no code, coins or transactions", "too few coins", "the guards could not act",
+                "a token's contract", "the recovery set could not act"]),
+            ("guard1", chain.gateway, (1, 0), ["no Safe", "could not act"]),
+            ("guard1", create_safe(chain, world.address["signer"]), (1, 1),
+             ["a validator's chain key"])):
+        trial = node.cli(*words(guards, recovery), expect=0).data
+        expect("members that could act", (trial["guards_ready"], trial["recovery_ready"]), ready)
+        expect(f"warnings {trial.get('warnings')}", len(trial.get("warnings", [])), len(warnings))
+        for part, warning in zip(warnings, trial.get("warnings", [])):
+            expect_in(part, warning)
+    refuses(node.cli, [
+        (words("guard1", f"eth:{safe}"), USAGE, "is an address on chain 1"),
+        (words(node.rpc("chain.status")[0]["payer"]["address"], safe), USAGE, "payer key")])
+
+
 def test_guards_deployment_checks(context):
     """A dry run and a real run both refuse missing or overlapping safeguards and tokens
     that the vault cannot take, before anything is sent. The deployed gateway has the
@@ -281,6 +340,9 @@ def test_guards_deployment_checks(context):
     expect("failures without a module, with the treasury, and with the gateway too",
            failures, [{"safe"}, set(), {"safe"}])
 
+    check_stray_module(world, safe, contracts["treasury"])
+    check_groups(world, safe)
+
     code = "0x" + chain.rpc("eth_getStorageAt", contracts["gateway"], IMPLEMENTATION,
                             "latest")[-40:]
     chain.rpc("anvil_setCode", chain.call(code, "safeguards()(address)"), "0x00")
@@ -292,6 +354,67 @@ def findings(node):
     rows = node.cli("chain", "doctor").data
     return ({row["name"] for row in rows if not row["ok"]},
             {row["name"] for row in rows if row.get("warning")})
+
+
+def check_recipients_and_amounts(world):
+    """Every action that names a recipient gets the same check, and takes the amounts of
+    --limit."""
+    node, chain = world.node, world.chain
+    used, unused = world.address["notary"], "0x" + "22" * 20
+
+    def proposal(action):
+        kind = "treasury" if action.startswith("transfer") else "constitutional"
+        return ["proposal", "submit", "--as", "henry_dao", "--type", kind, "--title", "Pay",
+                "--action", action, "--dry-run"]
+
+    def withdrawal(to):
+        return ["stake", "withdraw", to, "1", "--as", "henry_dao", "--dry-run"]
+    for to in (used, unused):
+        for words in (proposal(f"transfer {chain.id} coin {to} 1coin"), withdrawal(to),
+                      proposal(f"close-chain {chain.id} stake-to={to}")):
+            err = node.cli(*words, expect=0).err
+            expect(err, ("warning" in err, "without code, coins or" in err), (to == unused,) * 2)
+    refuses(node.cli, [
+        (proposal(f"close-chain {chain.id} stake-to={chain.token}"), 1, "network's token"),
+        (proposal(f"close-chain {chain.id} stake-to={chain.treasury}"), 1, "being closed"),
+        (withdrawal(f"eth:{used}"), USAGE, "is an address on chain 1")])
+    node.cli(*withdrawal(f"eip155:{chain.id}:{used}"), expect=0)
+    expect_in("not fully checked", node.cli(*proposal(f"close-chain 5 stake-to={used}")).err)
+    expect_in("means 0.000000000000000005 coins",
+              node.cli(*proposal(f"transfer {chain.id} coin {used} 5"), expect=0).err)
+    change, = node.cli(*proposal(f"transfer {chain.id} token {used} 1.5tokens"),
+                       expect=0).data["simulation"]["changes"]
+    expect("the payment", (change["contract"].lower(), int(change["after"])),
+           (chain.token.lower(), 15 * COIN // 10))
+
+
+def check_deposit_by_wallet(world):
+    """For an address, `stake deposit` states the consequences and prints calls that work."""
+    node, chain = world.node, world.chain
+    safe = create_safe(chain, OTHER)
+    faucet = node.cli("key", "show", "faucet", expect=0).data["address"]
+    send_as(chain, faucet, chain.token,
+            chain.cast("calldata", "transfer(address,uint256)", safe, 5 * COIN))
+    node.cli("key", "new", "holder", expect=0)
+    before = chain.tokens(chain.vault)
+    result = node.cli("stake", "deposit", "holder", "5", "--from", safe, expect=0)
+    for consequence in ("keeps 1 token permanently", "no wallet can replace", "cannot be linked",
+                        "lose their votes"):
+        expect_in(consequence, result.err)
+    expect_in("nothing was sent", plain(world.net, "stake", "deposit", "none", "5", "--from", safe))
+    expect("tokens before the calls", chain.tokens(chain.vault), before)
+    for call in result.data["calls"]:
+        send_as(chain, safe, call["to"], call["data"])
+    expect("tokens after the calls", chain.tokens(chain.vault), before + 5 * COIN)
+    with EndPoint(chain.url) as without_votes:
+        delegates = chain.selector("delegates(address)")
+        without_votes.own_eth_call = lambda params, _head: (
+            "0x" if params[0].get("data", "").startswith(delegates)
+            else chain.rpc("eth_call", *params))
+        err = node.cli("stake", "deposit", "henry_dao", "5", "--from", "faucet", "--dry-run",
+                       "--endpoint", without_votes.url, expect=0).err
+    expect(err, [part in err for part in ("votes", "keeps", "linked", "no wallet")],
+           [False, False, False, True])
 
 
 def test_guards_policy_doctor_and_deposits(context):
@@ -309,6 +432,13 @@ def test_guards_policy_doctor_and_deposits(context):
     for actions in proposals:
         run_actions(chain, actions)
     expect("findings", findings(node), (set(), set()))
+    chain.rpc("anvil_setBalance", world.address["guard1"], "0x0")
+    expect("findings with a guard who has no coins", findings(node),
+           (set(), {"terms", "ready", "groups"}))
+    expect_in("0 of the guards and 1 of the recovery set", plain(world.net, "chain", "policy"))
+    chain.rpc("anvil_setBalance", world.address["guard1"], hex(COIN))
+    check_recipients_and_amounts(world)
+    check_deposit_by_wallet(world)
 
     deposit = ["stake", "deposit", "jack_newcomer", "5", "--from", "faucet"]
     refuses(node.cli, [([*deposit[:2], FRIEND[2:].zfill(64), *deposit[3:]], USAGE,
@@ -382,12 +512,28 @@ def test_guards_upgrade_from_version_2(context):
     expect("actions that remain", node.cli(*upgrade, expect=0).data["actions"], [])
 
 
-@pytest.mark.slow
+def safe_rows(node):
+    return [row for row in node.rpc("node.health")["checks"] if row["name"] == "safe"]
+
+
 def test_guards_new_contracts_after_closing(context):
     """After `close-chain`, a deployment starts at the epoch and nonce that the network needs,
-    `chain adopt` rejects the old gateway, and the chain opens again and pays."""
+    `chain adopt` rejects the old gateway, and the chain opens again and pays. The node is unhealthy
+    while the old treasury is a module of its Safe, although the new treasury has no Safe."""
     world = World(context, interval_mining=True)
     node, chain = world.node, world.chain
+    safe = create_safe(chain, OTHER)
+    other = node.cli(*world.deploy_words("--token", chain.token, "--safe", safe),
+                     expect=0).data["contracts"]
+    node.stop()
+    chain.rpc("anvil_setCode", chain.treasury, chain.cast("code", other["treasury"]).replace(
+        other["gateway"][2:].lower(), chain.gateway[2:].lower()))
+    node.start()
+    wait_status(node, "the disabled module is reported", lambda row: row.get("module_disabled"))
+    expect("the row of health", [(row["ok"], row.get("warning")) for row in safe_rows(node)],
+           [(True, True)])
+    expect_in("disabled: payments fail", plain(world.net, "chain", "status"))
+    enable(chain, safe, chain.treasury)
     decide(world.net, [("constitutional", "Close", [f"close-chain {chain.id} stake-to={OTHER}"])])
     wait_status(node, "the chain is closed", lambda row: row.get("closed"))
     refuses(node.cli, [(["stake", "deposit", "none", "5", "--from", "faucet"], 1, "closed")])
@@ -405,6 +551,16 @@ def test_guards_new_contracts_after_closing(context):
     chain.rpc("anvil_setBalance", made["treasury"], hex(COIN))
     decide(world.net, [("treasury", "Coins", [f"transfer {chain.id} coin {FRIEND} 11"])])
     expect("coins", chain.balance(FRIEND), 11)
+
+    wait_status(node, "the old module is reported", lambda row: "retired_module" in row)
+    row, = safe_rows(node)
+    expect(row["text"], (row["ok"], chain.treasury.lower() in row["text"].lower()), (False, True))
+    expect_in("can still spend", plain(world.net, "chain", "status"))
+    expect("the doctor fails", "module" in findings(node)[0], True)
+    send_as(chain, safe, safe, chain.cast("calldata", "disableModule(address,address)",
+                                          f"0x{1:040x}", chain.treasury))
+    expect("the doctor fails", "module" in findings(node)[0], False)
+    wait_until("the row of health disappears", 60, lambda: not safe_rows(node))
 
 
 @pytest.mark.slow

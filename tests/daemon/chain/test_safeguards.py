@@ -210,6 +210,10 @@ def test_safeguards_stolen_keys(context):
     following, = passed(net, pay(main, OTHER, 2))
     expect_in("NonceTaken", wait_outcome(net, ours, "execution-failed")["reason"])
     wait_outcome(net, following)
+    expect("payments without a proposal", [
+        (row["to"].lower(), row["token"], row["amount"])
+        for row in node.cli("treasury", expect=0).data["foreign"]], [(THIEF.lower(), None, "6")])
+    expect_in("paid with stolen keys", plain(net, "treasury"))
     total = str(main.call(main.vault, "total()(uint64)"))
     wait_status(node, "the sums agree", lambda row: row["vault"] == {
         "state": total, "contract": total, "equal": True})

@@ -92,6 +92,10 @@ static void what_people_write_is_what_they_read_again(void **state)
 		 "transfer 1.5 coins on chain 1 to " E40},
 		{"transfer 1 coin 0x" A40 " 1.5coins",
 		 "transfer 1.5 coins on chain 1 to " E40},
+		{"transfer 1 COIN eth:0x" A40 " 1.5Coin",
+		 "transfer 1.5 coins on chain 1 to " E40},
+		{"transfer 7 coin eip155:7:0x" A40 " 1.5coins",
+		 "transfer 1.5 coins on chain 7 to " E40},
 		{"transfer 1 coin 0x" A40 " 1.5e18",
 		 "transfer 1.5 coins on chain 1 to " E40},
 		{"transfer 5 " A40 " " A40 " 7",
@@ -223,7 +227,12 @@ static void what_cannot_be_read_is_explained(void **state)
 		{"transfer 1 " A40 " " A40 " 1500tokens",
 		 "1.5e6 if the token has 6 decimals"},
 		{"transfer 1 token " A40 " 1",
-		 "must be coin or a token's address, not \"token\""},
+		 "give its address instead of \"token\""},
+		{"transfer 1 usdc " A40 " 1", "must be coin, token or a token's"},
+		{"transfer 10 coin eth:0x" A40 " 1",
+		 "on chain 1, but it would be used on chain 10"},
+		{"transfer 1 coin moon:0x" A40 " 1", "cannot check the prefix"},
+		{"close-chain 1 stake-to=eip155:5:0x" A40, "on chain 5, but"},
 		{"transfer 1 coin " A40 "0 1", "invalid address"},
 		{"call 1 " A40 " 0x gas=5 value=1",
 		 "gas=N and code=HASH are required"},
@@ -269,7 +278,7 @@ static void what_cannot_be_read_is_explained(void **state)
 static void payments_that_nobody_could_use_are_recognised(void **state)
 {
 	static const struct chain_contracts OURS = {
-		.vault = {{3}}, .parameters = {{4}}, .token = {{5}}};
+		.treasury = {{2}}, .vault = {{3}}, .parameters = {{4}}, .token = {{5}}};
 	static const char *const CASES[][2] = {
 		{"transfer 1 coin " A40 " 1", ""},
 		{"transfer 1 coin " Z40 " 1", "the address zero"},
@@ -292,6 +301,20 @@ static void payments_that_nobody_could_use_are_recognised(void **state)
 		 "the token's own contract"},
 		{CALL(A40, "a9059cbb" WORD(VAULT) K64), ""},
 		{CALL(A40, "a9059cbb"), ""},
+		{CALL(A40, "23b872dd" WORD(VAULT) WORD(A40) K64),
+		 "the token's own contract"},
+		{CALL(A40, "62c06767" WORD(STAKE) WORD(Z40) K64),
+		 "the address zero"},
+		{CALL("0400000000000000000000000000000000000000", "0x") " value=1",
+		 "the parameters contract"},
+		{"close-chain 1", ""},
+		{"close-chain 1 stake-to=" A40, ""},
+		{"close-chain 1 stake-to=0000000000000000000000000000000000000001",
+		 "an address reserved for precompiled contracts"},
+		{"close-chain 1 stake-to=" STAKE,
+		 "the contract of the network's token"},
+		{"close-chain 1 stake-to=0200000000000000000000000000000000000000",
+		 "a contract that is being closed"},
 	};
 
 	(void)state;
