@@ -28,7 +28,12 @@ libbase_a_SOURCES = \
 	src/base/protocol_version.c \
 	src/base/radix.c src/base/radix.h \
 	src/base/rows.c src/base/rows.h \
+	src/base/cell.c src/base/cell.h \
+	src/base/note_limit.h \
+	src/base/people_words.h \
 	src/base/sheet.c src/base/sheet.h \
+	src/base/sheet_checks.c src/base/sheet_checks.h \
+	src/base/sheet_shape.c src/base/sheet_shape.h \
 	src/base/span.c src/base/span.h \
 	src/base/subprocess.c src/base/subprocess.h \
 	src/base/text.c src/base/text.h \

@@ -2,9 +2,13 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
+#include "base/cell.h"
 #include "base/fold.h"
+#include "base/note_limit.h"
 #include "base/numeral.h"
 #include "base/rows.h"
+#include "base/sheet_checks.h"
+#include "base/sheet_shape.h"
 #include "base/text.h"
 
 #include <search.h>
@@ -17,8 +21,10 @@
  * tabs, and "Lee, Ann" stays one cell. */
 #define SEPARATORS     "\t,;|"
 #define TITLE_ROWS_MAX 20u
-#define WORD_BYTES     48u
-#define TOTALS	       "total|totals|grandtotal|sum|summe|gesamt|somme|suma"
+/* In an open sheet semicolons precede commas, which names often contain. */
+#define OPEN_SEPARATORS "\t;,|"
+/* A header with a unit ranks below every header without one. */
+#define UNIT_RANK 1000u
 
 /* In a balanced tree, because a file chooses the keys and this directory has no
  * keyed hash. */
@@ -40,21 +46,26 @@ struct header {
 				*/
 		unsigned cell;
 		bool twice;
-		char name[WORD_BYTES];
+		char name[CELL_WORD_BYTES];
 	} columns[SHEET_COLUMNS_MAX];
 };
 
 struct row {
 	unsigned line;
-	unsigned count;
-	char *cells; /* Owned; consecutive NUL-terminated strings. */
+	uint16_t count, width; /* without and with empty cells at the end */
+	char *cells;	       /* Owned; consecutive NUL-terminated strings. */
 };
+
+_Static_assert(ROWS_CELLS_MAX <= UINT16_MAX, "a row's counts fit");
 
 struct sheet {
 	const char *origin;
 	struct sheet_format format;
 	struct header header;
 	struct row head;
+	unsigned titles;
+	bool is_doubtful;
+	struct note_limit *notes; /* Owned. */
 	struct row *rows;
 	size_t count, room;
 	unsigned first_width;	       /* cells of the first row */
@@ -97,116 +108,91 @@ enum err sheet_fail(const struct sheet *s, size_t row, struct err_text *text,
 	return ERR_MALFORMED;
 }
 
+__attribute__((format(printf, 3, 0))) static void
+pass_note(const struct sheet *s, unsigned line, const char *format,
+	  va_list args)
+{
+	const enum note_verdict verdict = note_admit(s->notes, format);
+	struct err_text sentence;
+
+	if (!s->format.note || verdict == NOTE_OMIT)
+		return;
+	say(s, line, &sentence, format, args);
+	s->format.note(sentence.text);
+	if (verdict == NOTE_PRINT_LAST) {
+		fail(s, line, &sentence, NOTES_OMITTED);
+		s->format.note(sentence.text);
+	}
+}
+
 __attribute__((format(printf, 3, 4))) static void
 note(const struct sheet *s, unsigned line, const char *format, ...)
 {
-	struct err_text sentence;
 	va_list args;
 
 	va_start(args, format);
-	say(s, line, &sentence, format, args);
+	pass_note(s, line, format, args);
 	va_end(args);
-	if (s->format.note)
-		s->format.note(sentence.text);
 }
 
 void sheet_note(const struct sheet *s, size_t row, const char *format, ...)
 {
-	char cause[ERR_TEXT_BYTES];
 	va_list args;
 
 	va_start(args, format);
-	vsnprintf(cause, sizeof(cause), format, args);
+	pass_note(s, sheet_line(s, row), format, args);
 	va_end(args);
-	note(s, sheet_line(s, row), "%s", cause);
-}
-
-/* --- Text that stays text --- */
-
-static bool is_formula(const char *cell)
-{
-	while (text_blank_size(cell))
-		cell += text_blank_size(cell);
-	return cell[0] && strchr("=+-@", cell[0]);
 }
 
 bool sheet_needs_guard(const char *cell)
 {
-	cell += strspn(cell, "'");
-	return is_formula(cell) || strcasecmp(cell, "true") == 0 ||
-	       strcasecmp(cell, "false") == 0 ||
-	       (!cell[strspn(cell, "0123456789 .,:/+-%$()eE")] &&
-		strpbrk(cell, "0123456789"));
-}
-
-static const char *without_guard(const char *cell)
-{
-	return cell + (cell[0] == '\'' && sheet_needs_guard(cell));
-}
-
-/* --- The header --- */
-
-/* "Public Key" as "publickey"; "" for what is too long to be a header. */
-static void fold(char out[WORD_BYTES], const char *cell)
-{
-	char *folded = strlen(cell) < WORD_BYTES ? fold_text(cell) : NULL;
-	size_t size = 0;
-
-	for (const char *c = folded; c && *c && size + 1 < WORD_BYTES; c++) {
-		if (!strchr(" _-.:*#", *c))
-			out[size++] = *c;
-	}
-	out[size] = '\0';
-	free(folded);
-}
-
-static bool is_spelling(const char *header, size_t size, const char *word)
-{
-	for (size_t i = 0; i < size; i++) {
-		if (header[i] != '_' && (!*word || header[i] != *word++))
-			return false;
-	}
-	return *word == '\0';
-}
-
-/* The 1-based position of the word in "a|b|c", or 0 if it is absent. */
-static unsigned rank_in(const char *words, const char *word)
-{
-	for (unsigned rank = 1; *words; rank++) {
-		size_t size = strcspn(words, "|");
-
-		if (is_spelling(words, size, word))
-			return rank;
-		words += size + (words[size] == '|');
-	}
-	return 0;
+	return cell_needs_guard(cell);
 }
 
 bool sheet_is_word(const char *cell, const char *words)
 {
-	char word[WORD_BYTES];
+	return cell_is_word(cell, words);
+}
 
-	fold(word, cell);
-	return word[0] && rank_in(words, word) > 0;
+/* --- The header --- */
+
+/* "Cost (EUR)" and "Cost in €" as "cost". */
+static unsigned rank_without_unit(const char *headers, const char *cell)
+{
+	const char *in = strstr(cell, " in ");
+	const size_t size = in ? (size_t)(in - cell) : strlen(cell);
+	const size_t before = strcspn(cell, "([$\xe2\xc2");
+	char bare[CELL_WORD_BYTES], word[CELL_WORD_BYTES];
+	unsigned rank;
+
+	if (strlen(cell) >= sizeof(bare))
+		return 0;
+	snprintf(bare, sizeof(bare), "%.*s",
+		 (int)(before < size ? before : size), cell);
+	cell_word(word, bare);
+	rank = cell_rank(headers, word);
+	return rank ? UNIT_RANK + rank : 0;
 }
 
 static void match_cell(struct header *h, const struct sheet_format *f,
 		       const char *cell, unsigned index)
 {
-	char word[WORD_BYTES];
+	char word[CELL_WORD_BYTES];
 
-	fold(word, cell);
+	cell_word(word, cell);
 	for (unsigned c = 0; c < f->column_count; c++) {
-		unsigned rank = rank_in(f->columns[c].headers, word);
+		unsigned rank = cell_rank(f->columns[c].headers, word);
 		unsigned had = h->columns[c].rank;
 
+		if (rank == 0 && f->columns[c].flags & SHEET_UNIT)
+			rank = rank_without_unit(f->columns[c].headers, cell);
 		if (rank == 0 || (had && had < rank))
 			continue;
 		h->found += had == 0;
 		h->columns[c].twice = had == rank;
 		h->columns[c].rank = rank;
 		h->columns[c].cell = index;
-		snprintf(h->columns[c].name, WORD_BYTES, "%s", cell);
+		snprintf(h->columns[c].name, CELL_WORD_BYTES, "%s", cell);
 	}
 }
 
@@ -221,7 +207,7 @@ static void take_by_place(struct sheet *s, char separator)
 
 		h->columns[c].rank = 1;
 		h->columns[c].cell = c;
-		snprintf(h->columns[c].name, WORD_BYTES, "%.*s",
+		snprintf(h->columns[c].name, CELL_WORD_BYTES, "%.*s",
 			 (int)strcspn(words, "|"), words);
 	}
 }
@@ -284,6 +270,7 @@ static char declared_separator(const char *plain)
 static enum err check_header(const struct sheet *s, struct err_text *text)
 {
 	const struct header *h = &s->header;
+	const char *advice = s->format.advice ? s->format.advice : "";
 
 	for (unsigned c = 0; c < s->format.column_count; c++) {
 		const struct sheet_column *wanted = &s->format.columns[c];
@@ -294,16 +281,21 @@ static enum err check_header(const struct sheet *s, struct err_text *text)
 				    "no header row with a column such as "
 				    "\"%.*s\": the first row must name the "
 				    "columns, separated "
-				    "by commas, semicolons or tabs",
-				    size, wanted->headers);
+				    "by commas, semicolons or tabs%s",
+				    size, wanted->headers, advice);
 		if (h->columns[c].twice && !(wanted->flags & SHEET_LOOSE))
 			return fail(s, h->line, text,
 				    "two columns are named \"%s\"",
 				    h->columns[c].name);
 		if (wanted->flags & SHEET_REQUIRED && !sheet_has(s, c))
 			return fail(s, h->line, text,
-				    "the header has no column \"%.*s\"", size,
-				    wanted->headers);
+				    "the header has no column \"%.*s\"%s", size,
+				    wanted->headers, advice);
+		if (h->columns[c].rank > UNIT_RANK)
+			note(s, h->line,
+			     "reading \"%s\" as %.*s, without converting its "
+			     "unit",
+			     h->columns[c].name, size, wanted->headers);
 	}
 	return ERR_OK;
 }
@@ -334,6 +326,29 @@ static void note_unused(const struct sheet *s, const struct rows *r)
 		note(s, r->line, "ignoring unused columns: %s", list);
 }
 
+static void note_unnamed(const struct sheet *s)
+{
+	bool *is_named = mem_alloc(s->header.width + 1);
+	const char *cell = s->head.cells;
+
+	for (unsigned i = 0; i < s->head.count; i++) {
+		is_named[i] = *cell;
+		cell = sheet_next_field(cell);
+	}
+	for (size_t row = 0; s->header.line && row < s->count; row++) {
+		cell = s->rows[row].cells;
+		for (unsigned i = 0; i < s->rows[row].count; i++) {
+			if (*cell && !is_named[i])
+				note(s, s->rows[row].line,
+				     "ignoring column %u, which has no header",
+				     i + 1);
+			is_named[i] = is_named[i] || *cell;
+			cell = sheet_next_field(cell);
+		}
+	}
+	free(is_named);
+}
+
 /* --- Rows --- */
 
 static const char *cell_in(const struct sheet *s, const struct rows *r,
@@ -342,17 +357,17 @@ static const char *cell_in(const struct sheet *s, const struct rows *r,
 	unsigned cell = s->header.columns[column].cell;
 
 	return sheet_has(s, column) && cell < r->count
-		       ? without_guard(r->cells[cell])
+		       ? cell_unguard(r->cells[cell])
 		       : "";
 }
 
 static bool looks_like_header(const struct sheet *s, const struct rows *r)
 {
-	char cell[WORD_BYTES], header[WORD_BYTES];
+	char cell[CELL_WORD_BYTES], header[CELL_WORD_BYTES];
 
 	for (unsigned c = 0; c < s->format.column_count; c++) {
-		fold(cell, cell_in(s, r, c));
-		fold(header, s->header.columns[c].name);
+		cell_word(cell, cell_in(s, r, c));
+		cell_word(header, s->header.columns[c].name);
 		if (strcmp(cell, header) != 0)
 			return false;
 	}
@@ -390,17 +405,22 @@ static enum err check_row(const struct sheet *s, const struct rows *r,
 	return ERR_OK;
 }
 
-static struct row copy_row(const struct rows *r)
+static struct row copy_row(const struct sheet *s, const struct rows *r)
 {
-	struct row row = {r->line, r->filled, NULL};
+	struct row row = {r->line, (uint16_t)r->filled, (uint16_t)r->count,
+			  NULL};
 	size_t size = 0;
 	char *at;
 
 	for (unsigned i = 0; i < row.count; i++)
 		size += strlen(r->cells[i]) + 1;
 	at = row.cells = mem_alloc(size);
-	for (unsigned i = 0; i < row.count; i++)
-		at = stpcpy(at, without_guard(r->cells[i])) + 1;
+	for (unsigned i = 0; i < row.count; i++) {
+		const char *cell = r->cells[i];
+
+		at = stpcpy(at, s->format.is_open ? cell : cell_unguard(cell)) +
+		     1;
+	}
 	return row;
 }
 
@@ -421,7 +441,7 @@ static void keep_row(struct sheet *s, const struct rows *r)
 		s->room = s->room ? 2 * s->room : 64;
 		s->rows = mem_resize(s->rows, s->room * sizeof(*s->rows));
 	}
-	s->rows[s->count++] = copy_row(r);
+	s->rows[s->count++] = copy_row(s, r);
 }
 
 static bool is_same_text(const char *a, const char *b)
@@ -443,7 +463,7 @@ static enum err check_second_header(const struct sheet *s, const struct rows *r,
 	bool same = r->filled == s->head.count;
 
 	for (unsigned i = 0; same && i < r->filled; i++) {
-		same = is_same_text(without_guard(r->cells[i]), header);
+		same = is_same_text(cell_unguard(r->cells[i]), header);
 		header += strlen(header) + 1;
 	}
 	if (same || !s->header.line)
@@ -463,7 +483,7 @@ static enum err take_row(struct sheet *s, const struct rows *r,
 		note(s, r->line,
 		     "skipped this row because it is above the header");
 	if (r->line == s->header.line) {
-		s->head = copy_row(r);
+		s->head = copy_row(s, r);
 		note_unused(s, r);
 	}
 	if (r->line <= s->header.line)
@@ -478,21 +498,42 @@ static enum err take_row(struct sheet *s, const struct rows *r,
 	return e;
 }
 
-/* A totals row would be read as a member with as much stake as all the
- * others. */
-static enum err refuse_total(const struct sheet *s, struct err_text *text)
+static enum err take_open_row(struct sheet *s, const struct rows *r,
+			      struct err_text *text)
 {
-	for (unsigned c = 0; s->count > 1 && c < s->format.column_count; c++) {
-		const char *cell = sheet_cell(s, s->count - 1, c);
-
-		if (sheet_is_word(cell, TOTALS))
-			return sheet_fail(
-				s, s->count - 1, text,
-				"\"%s\" looks like a totals row; delete it, or "
-				"move it up if it is a data row",
-				cell);
+	(void)text;
+	if (s->head.cells) {
+		keep_row(s, r);
+	} else if (r->line < s->header.line) {
+		s->titles++;
+	} else {
+		s->head = copy_row(s, r);
+		s->header.line = r->line;
+		s->header.width = r->filled;
 	}
 	return ERR_OK;
+}
+
+static enum err find_header(struct sheet *s, const char *plain,
+			    const char *declared, struct err_text *text)
+{
+	if (s->format.is_open) {
+		const struct sheet_shape shape = sheet_find_shape(
+			plain, *declared ? declared : OPEN_SEPARATORS,
+			s->format.header_line);
+
+		s->header.separator = shape.separator;
+		s->header.line = shape.line;
+		s->is_doubtful = shape.is_doubtful;
+		return ERR_OK;
+	}
+	for (const char *c = *declared ? declared : SEPARATORS; *c; c++)
+		try_separator(s, plain, *c);
+	if (!s->header.separator && (plain[0] == '[' || plain[0] == '{'))
+		return fail(s, 1, text,
+			    "the file is JSON, not a table; use -o csv to "
+			    "write a table");
+	return check_header(s, text);
 }
 
 static enum err read_rows(struct sheet *s, const char *plain,
@@ -504,25 +545,27 @@ static enum err read_rows(struct sheet *s, const char *plain,
 
 	if (declared[0])
 		plain += strcspn(plain, "\n");
-	for (const char *c = declared[0] ? declared : SEPARATORS; *c; c++)
-		try_separator(s, plain, *c);
-	if (!s->header.separator && (plain[0] == '[' || plain[0] == '{'))
-		return fail(s, 1, text,
-			    "the file is JSON, not a table; use -o csv to "
-			    "write a table");
-	e = check_header(s, text);
+	e = find_header(s, plain, declared, text);
 	if (e)
 		return e;
 	rows_init(&r, plain, s->header.separator);
 	while (!e && rows_next(&r))
-		e = take_row(s, &r, text);
+		e = (s->format.is_open ? take_open_row : take_row)(s, &r, text);
 	if (r.fault)
 		e = fail(s, r.line, text, "%s", r.fault);
 	rows_fini(&r);
-	return e ? e : refuse_total(s, text);
+	if (!e && s->format.is_open && !s->head.cells)
+		return fail(s, s->header.line ? s->header.line : 1, text,
+			    "the file has no header row");
+	return e;
 }
 
 /* --- Numbers --- */
+
+static bool guesses_point(const struct sheet *s)
+{
+	return s->header.separator == ',' && !s->format.is_open;
+}
 
 /* The first unambiguous number determines the file's decimal mark. If there is
  * none, a comma-separated file is assumed to use decimal points. */
@@ -534,7 +577,7 @@ static void settle_decimal(struct sheet *s)
 	for (size_t i = 0; i < s->count * s->format.column_count; i++) {
 		size_t row = i / s->format.column_count;
 		unsigned column = (unsigned)(i % s->format.column_count);
-		const char *cell = sheet_cell(s, row, column);
+		const char *cell = cell_unguard(sheet_cell(s, row, column));
 		struct numeral n;
 		bool point;
 
@@ -551,7 +594,7 @@ static void settle_decimal(struct sheet *s)
 			open_line = sheet_line(s, row);
 		}
 	}
-	if (open && s->header.separator == ',')
+	if (open && guesses_point(s))
 		note(s, open_line,
 		     "reading the point in %s as a decimal point; if it "
 		     "separates thousands, use --decimal comma",
@@ -561,9 +604,11 @@ static void settle_decimal(struct sheet *s)
 static bool read_numeral(const struct sheet *s, struct numeral *out,
 			 const char *cell)
 {
+	if (s->format.is_open)
+		cell = cell_unguard(cell);
 	if (s->format.decimal)
 		return numeral_read(out, cell, s->format.decimal);
-	return !strpbrk(cell, s->header.separator == ',' ? "," : ".,") &&
+	return !strpbrk(cell, guesses_point(s) ? "," : ".,") &&
 	       numeral_read(out, cell, '.');
 }
 
@@ -597,15 +642,40 @@ static enum err refuse_numeral(const struct sheet *s, size_t row,
 			  name, cell, s->decimal_line, mark);
 }
 
+void sheet_bind(struct sheet *s, unsigned column, unsigned index,
+		bool has_points)
+{
+	assert(s->format.is_open && column < s->format.column_count);
+	s->header.columns[column].rank = 1;
+	s->header.columns[column].cell = index;
+	snprintf(s->header.columns[column].name, CELL_WORD_BYTES, "%s",
+		 sheet_header(s, index));
+	if (!s->format.decimal)
+		settle_decimal(s);
+	if (!s->format.decimal && has_points && s->header.separator == ',')
+		s->format.decimal = '.';
+}
+
+enum err sheet_numeral(const struct sheet *s, struct numeral *out, size_t row,
+		       unsigned column, struct err_text *text)
+{
+	const char *cell = sheet_cell(s, row, column);
+
+	assert(s->format.columns[column].flags & SHEET_NUMBERS);
+	*out = (struct numeral){0, 0};
+	return !cell[0] || read_numeral(s, out, cell)
+		       ? ERR_OK
+		       : refuse_numeral(s, row, column, text);
+}
+
 enum err sheet_number(const struct sheet *s, uint64_t *out, size_t row,
 		      unsigned column, unsigned places, struct err_text *text)
 {
 	const char *cell = sheet_cell(s, row, column);
-	struct numeral n = {0, 0};
+	struct numeral n;
 
-	assert(s->format.columns[column].flags & SHEET_NUMBERS);
-	if (cell[0] && !read_numeral(s, &n, cell))
-		return refuse_numeral(s, row, column, text);
+	if (sheet_numeral(s, &n, row, column, text))
+		return ERR_MALFORMED;
 	if (numeral_scale(out, n, places))
 		return ERR_OK;
 	if (n.places > places)
@@ -647,14 +717,19 @@ enum err sheet_parse(struct sheet **out, struct bytes raw, const char *origin,
 	s = mem_alloc(sizeof(*s));
 	s->origin = text_origin(origin);
 	s->format = *format;
+	s->notes = mem_alloc(sizeof(*s->notes));
 	e = plain[strspn(plain, " \t\n")]
 		    ? read_rows(s, plain, text)
 		    : err_set(text, ERR_MALFORMED, "%s is empty", s->origin);
 	free(plain);
+	if (!e && !format->is_open) {
+		note_unnamed(s);
+		if (!format->decimal)
+			settle_decimal(s);
+		e = sheet_check_rows(s, format, text);
+	}
 	if (e)
 		sheet_free(&s);
-	else if (!format->decimal)
-		settle_decimal(s);
 	*out = s;
 	return e;
 }
@@ -690,6 +765,7 @@ void sheet_free(struct sheet **sheet)
 		free(s->rows[row].cells);
 	free(s->head.cells);
 	free(s->rows);
+	free(s->notes);
 	free(s);
 	*sheet = NULL;
 }
@@ -751,6 +827,17 @@ const char *sheet_fields(const struct sheet *s, size_t row, unsigned *count)
 	return s->rows[row].cells;
 }
 
+unsigned sheet_row_width(const struct sheet *s, size_t row)
+{
+	assert(row < s->count);
+	return s->rows[row].width;
+}
+
+struct sheet_head sheet_head(const struct sheet *s)
+{
+	return (struct sheet_head){s->header.line, s->titles, s->is_doubtful};
+}
+
 void sheet_leave_out(struct sheet *s, unsigned column, const char *words)
 {
 	size_t kept = 0;
@@ -769,6 +856,9 @@ void sheet_leave_out(struct sheet *s, unsigned column, const char *words)
 		     s->header.columns[column].name, cell);
 		free(s->rows[row].cells);
 	}
+	if (s->count - kept >= NOTES_PER_KIND)
+		note(s, s->header.line, "skipped %zu rows in all because of %s",
+		     s->count - kept, s->header.columns[column].name);
 	s->count = kept;
 }
 

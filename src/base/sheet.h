@@ -3,12 +3,19 @@
  * The caller lists the columns that it needs. They are matched by header, in
  * any order and case. The separator may be a comma, semicolon, tab or vertical
  * bar. Other columns, empty rows and titles above the header are skipped.
- * Ambiguous input is rejected with ERR_MALFORMED and "FILE:LINE: cause". */
+ * Ambiguous input is rejected with ERR_MALFORMED and "FILE:LINE: cause".
+ * Skipped rows and columns, and rows that may be totals, are reported as notes.
+ *
+ * An open sheet has columns that are not known in advance. Its header is found
+ * by its shape, and the caller checks the rows and reports what it skips. */
 #ifndef BCAI_BASE_SHEET_H
 #define BCAI_BASE_SHEET_H
 
 #include "base/bytes.h"
 #include "base/error.h"
+#include "base/numeral.h"
+
+#include <string.h>
 
 #define SHEET_COLUMNS_MAX 16u /* that a caller may want */
 
@@ -17,6 +24,7 @@ enum sheet_flag {
 	SHEET_FILLED = 2,   /* if it is there, none of its cells is empty */
 	SHEET_NUMBERS = 4,  /* used to detect the file's decimal mark */
 	SHEET_LOOSE = 8, /* may be repeated, or missing at the end of a row */
+	SHEET_UNIT = 16, /* the header may end in a unit: "Cost (EUR)" */
 };
 
 struct sheet_column {
@@ -36,6 +44,11 @@ struct sheet_format {
 	char decimal;	      /* '.' or ','; 0: the numbers must tell */
 	/* Callback for notes on skipped input and assumptions; may be NULL. */
 	void (*note)(const char *sentence);
+	const char *advice; /* follows errors about missing columns, or NULL */
+	/* No column is matched before sheet_bind, and fields keep the
+	 * apostrophe of sheet_needs_guard. */
+	bool is_open;
+	unsigned header_line; /* of an open sheet; 0: search for it */
 };
 
 struct sheet;
@@ -65,7 +78,29 @@ const char *sheet_header(const struct sheet *s, unsigned index);
 const char *sheet_field(const struct sheet *s, size_t row, unsigned index);
 /* The row up to its last filled cell, as *count consecutive strings. */
 const char *sheet_fields(const struct sheet *s, size_t row, unsigned *count);
+static inline const char *sheet_next_field(const char *field)
+{
+	return field + strlen(field) + 1;
+}
+/* The number of the row's cells, including empty cells at its end. */
+unsigned sheet_row_width(const struct sheet *s, size_t row);
 
+struct sheet_head {
+	unsigned line;
+	unsigned titles;  /* skipped rows above it */
+	bool is_doubtful; /* as in sheet_shape.h */
+};
+
+struct sheet_head sheet_head(const struct sheet *s);
+/* Assign the field `index` of an open sheet to a column with SHEET_NUMBERS.
+ * With `has_points`, 1.000 in a comma-separated file is 1 unless other numbers
+ * show a decimal comma. */
+void sheet_bind(struct sheet *s, unsigned column, unsigned index,
+		bool has_points);
+
+/* A cell of a column with SHEET_NUMBERS; 0 when empty. */
+enum err sheet_numeral(const struct sheet *s, struct numeral *out, size_t row,
+		       unsigned column, struct err_text *text) MUST_USE;
 /* A cell of a column with SHEET_NUMBERS, times 10^places; 0 when empty. */
 enum err sheet_number(const struct sheet *s, uint64_t *out, size_t row,
 		      unsigned column, unsigned places,
@@ -96,7 +131,8 @@ enum err sheet_fail(const struct sheet *s, size_t row, struct err_text *text,
 		    const char *format, ...)
 	__attribute__((format(printf, 4, 5)));
 
-/* Pass a message of the same form to the format's `note`. */
+/* Pass a message of the same form to the format's `note`, within the limit
+ * of note_limit.h. */
 void sheet_note(const struct sheet *s, size_t row, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
 

@@ -143,7 +143,8 @@ struct count_rules {
 	uint32_t default_option; /* or COUNT_NO_OPTION */
 	uint64_t quorum; /* weight that must prefer an option to the default */
 	struct count_ratio ratios[COUNT_OPTIONS_MAX]; /* at least 1:1 */
-	bool strict_ratios; /* a ratio must be exceeded, not only reached */
+	bool strict_ratios;    /* a ratio must be exceeded, not only reached */
+	bool ignores_unranked; /* a ballot compares only its ranked options */
 };
 
 /* `value` is 1 for a choice or an approval, the score or the points (0 equals

@@ -220,16 +220,20 @@ static void complete_pairwise(struct count *c)
 	const struct schulze *s = c->state;
 	uint64_t *row = &c->result.pairwise[cell(c, s->row, 0)];
 
-	for (uint32_t other = 0; other < c->rules.options; other++)
-		row[other] = s->ranked[s->row] - row[other];
+	for (uint32_t other = 0; other < c->rules.options; other++) {
+		if (!c->rules.ignores_unranked)
+			row[other] = s->ranked[s->row] - row[other];
+	}
 	if (end_row(c))
 		c->next = drop_options;
 }
 
 /* During the pass, cell (a, b) sums the ballots that rank a, but not above b.
- * This way a ballot costs nothing for the options that it omits. */
+ * This way a ballot costs nothing for the options that it omits. If unranked
+ * options are ignored, the cell sums the preferences themselves. */
 static void add_ballot(struct count *c, const struct stored_ballot *ballot)
 {
+	const bool sums_above = c->rules.ignores_unranked;
 	struct schulze *s = c->state;
 
 	for (uint32_t i = 0; i < ballot->length; i++) {
@@ -239,7 +243,8 @@ static void add_ballot(struct count *c, const struct stored_ballot *ballot)
 		s->ranked[ballot->options[i]] += ballot->weight;
 		for (uint32_t j = 0; j < ballot->length; j++)
 			row[ballot->options[j]] +=
-				ballot->values[j] <= ballot->values[i]
+				(ballot->values[j] > ballot->values[i]) ==
+						sums_above
 					? ballot->weight
 					: 0;
 	}

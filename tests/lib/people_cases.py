@@ -58,6 +58,7 @@ CASES = [
     Case("name,Name\nAnn,Zed\n", None, "columnTwice:1"),
     Case("Ann,Member\nZed,Member\n", None, "headerTwice:2"),
     Case("name\nAnn\nTotal\n", None, "total:3"),
+    Case("name\nAnn\nTotal 1\nBo\n", ["Ann", "Total 1", "Bo"], "unknownState:3"),
 ]
 
 # The command line's wording of each kind. The kinds are the web app's phrase names.
@@ -74,7 +75,7 @@ WORDING = {
     "several": "several email addresses",
     "skipped": 'skipped this row because .* is "',
     "total": "totals row",
-    "unknownState": "are included",
+    "unknownState": "(are|is) included",
     "width": "cells but the header|ends before the column",
 }
 

@@ -157,7 +157,7 @@ enum err input_text(struct cli *cli, char **out, const char *path, size_t max,
 	return e;
 }
 
-static void tell_note(const char *sentence)
+void input_note(const char *sentence)
 {
 	cli_note(NULL, "%s", sentence);
 }
@@ -169,7 +169,7 @@ enum err input_sheet(struct cli *cli, struct sheet **out, const char *path,
 	struct sheet_format format = {.columns = columns,
 				      .column_count = count,
 				      .encoding = encoding_of(cli),
-				      .note = tell_note};
+				      .note = input_note};
 	uint8_t *data;
 	size_t size;
 	enum err e = input_read(path, &data, &size, SHEET_MAX, text);

@@ -23,6 +23,8 @@ enum err input_read(const char *path, uint8_t **data, size_t *size, size_t max,
  * ERR_MALFORMED, also for an empty file or control characters. */
 enum err input_text(struct cli *cli, char **out, const char *path, size_t max,
 		    struct err_text *text) MUST_USE;
+/* The `note` of a sheet_format that prints to stderr. */
+void input_note(const char *sentence);
 /* Read a table according to --encoding and --decimal, and print any warnings to
  * stderr. `cli` may be NULL to ignore both options. */
 enum err input_sheet(struct cli *cli, struct sheet **out, const char *path,

@@ -1,9 +1,10 @@
 #include "cli/core/people.h"
 
 #include "base/arena.h"
+#include "base/cell.h"
 #include "base/fold.h"
 #include "base/hex.h"
-#include "cli/core/people_words.h"
+#include "base/people_words.h"
 #include "crypto/hash.h"
 
 #include <stdio.h>
@@ -108,49 +109,22 @@ static char *folded_mail(const char *cell)
 
 /* --- Names --- */
 
-/* Whether the name consists of `part` and at least one more word. */
-static bool has_part(const char *name, const char *part)
-{
-	const size_t size = strlen(part), all = strlen(name);
-
-	if (size == 0 || size >= all)
-		return false;
-	return (strncmp(name, part, size) == 0 && strchr(" ,", name[size])) ||
-	       (strcmp(name + all - size, part) == 0 &&
-		strchr(" ,", name[all - size - 1]));
-}
-
-static char *joined(const char *first, const char *last)
-{
-	const size_t size = strlen(first) + strlen(last) + 2;
-	char *name = mem_alloc(size);
-
-	snprintf(name, size, "%s%s%s", first, *first && *last ? " " : "", last);
-	return name;
-}
-
 /* A column such as "Member" can also contain numbers or states. */
 static bool has_role_header(const struct sheet *list)
 {
 	return sheet_is_word(sheet_title(list, PEOPLE_NAME), WORDS_ROLE);
 }
 
-/* "Name" is the last name beside "Vorname", and "Nombre" is the first name
- * beside "Apellidos". */
 char *people_name(const struct sheet *list, size_t row)
 {
 	const char *name = sheet_cell(list, row, PEOPLE_NAME);
 	const char *first = sheet_cell(list, row, PEOPLE_FIRST_NAME);
 	const char *last = sheet_cell(list, row, PEOPLE_LAST_NAME);
+	const bool has_last = sheet_has(list, PEOPLE_LAST_NAME);
 
-	if (!*name ||
-	    (sheet_has(list, PEOPLE_LAST_NAME) && has_role_header(list)))
-		return joined(first, last);
-	if ((sheet_has(list, PEOPLE_FIRST_NAME) &&
-	     sheet_has(list, PEOPLE_LAST_NAME)) ||
-	    has_part(name, first) || has_part(name, last))
-		return joined(name, "");
-	return *first ? joined(first, name) : joined(name, last);
+	return cell_full_name(has_last && has_role_header(list) ? "" : name,
+			      first, last,
+			      has_last && sheet_has(list, PEOPLE_FIRST_NAME));
 }
 
 static bool has_names(const struct sheet *list)

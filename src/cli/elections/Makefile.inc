@@ -31,6 +31,13 @@ libcli_a_SOURCES += \
 	src/cli/elections/read_blt.c \
 	src/cli/elections/read_csv.c \
 	src/cli/elections/read_debian.c \
+	src/cli/elections/read_snapshot.c \
+	src/cli/elections/csv_table.c \
+	src/cli/elections/csv_table.h \
+	src/cli/elections/csv_weights.c \
+	src/cli/elections/foreign.c \
+	src/cli/elections/rank_points.c \
+	src/cli/elections/rank_points.h \
 	src/cli/elections/read_pabulib.c \
 	src/cli/elections/parser.c \
 	src/cli/elections/parser.h \

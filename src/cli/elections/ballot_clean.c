@@ -173,6 +173,9 @@ static enum err choose_kind(struct ballot_file *f, enum mark_kind *kind,
 			f->format == BALLOTS_CSV && f->kind == MARKS_SCORES
 				? "; use --layout ranks if the numbers are "
 				  "ranks"
+			: f->kind == MARKS_RANKS
+				? "; give the ranks points with --rank-points, "
+				  "such as 3,2,1 or borda"
 				: "");
 	if (note && *kind != f->kind)
 		ballot_file_note(f, "%s", note);

@@ -101,6 +101,19 @@ static enum ballot_format detect(const char *at, const char *origin)
 	return BALLOTS_CSV;
 }
 
+static bool check_foreign(struct parser *r, bool has_failed)
+{
+	const char *format =
+		!r->hints->format && r->file->format == BALLOTS_CSV
+			? parser_foreign_format(r->rest, has_failed)
+			: NULL;
+
+	if (format)
+		err_set(r->text, ERR_MALFORMED, "%s:1: the file is %s",
+			r->file->origin, format);
+	return !format && !has_failed;
+}
+
 static bool check_lines(struct parser *r)
 {
 	if (*r->rest == '{' &&
@@ -157,11 +170,12 @@ enum err ballot_file_parse(struct ballot_file **out, struct bytes raw,
 	r.rest = plain;
 	r.file = ballot_file_new(origin);
 	r.file->format = hints->format ? hints->format : detect(plain, origin);
-	ok = check_lines(&r) && READERS[r.file->format](&r);
+	ok = check_foreign(&r, false) && check_lines(&r) &&
+	     READERS[r.file->format](&r);
 	if (ok && r.file->format != BALLOTS_BLT &&
 	    (r.file->ballot_count == 0 || r.file->option_count == 0))
 		ok = parser_fail(&r, "the file has no ballots, or no options");
-	ok = ok && parser_check_plausible(&r);
+	ok = ok ? parser_check_plausible(&r) : check_foreign(&r, true);
 	free(plain);
 	if (!ok)
 		ballot_file_free(&r.file);

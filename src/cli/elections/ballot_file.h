@@ -87,6 +87,8 @@ struct ballot_file {
 	struct file_mark *marks;
 	uint32_t mark_count;
 	uint64_t weight;
+	unsigned weight_places; /* the weights are in units of 10^-places */
+	bool has_no_opinion;	/* in a ranking, as CIVS and Elekto write it */
 	json_t *notes; /* sentences about assumptions and skipped input */
 };
 
@@ -97,9 +99,13 @@ struct ballot_hints {
 	/* The other fields apply to CSV. */
 	char decimal; /* '.', ',' or 0 */
 	enum ballot_layout layout;
-	enum mark_kind expected;  /* by the method */
-	const json_t *ignored;	  /* array of headers, or NULL */
-	const json_t *candidates; /* array of names, or NULL */
+	enum mark_kind expected;   /* by the method */
+	bool sums_points;	   /* the method is score or points */
+	unsigned header_line;	   /* 0: search for it */
+	const char *weight_column; /* a header, "none" or NULL */
+	const json_t *columns;	   /* headers of the votes, or NULL */
+	const json_t *ignored;	   /* array of headers, or NULL */
+	const json_t *candidates;  /* array of names, or NULL */
 };
 
 /* *out is NULL after an error. Fails with ERR_MALFORMED and "FILE:LINE: cause",

@@ -45,9 +45,12 @@ const struct cli_command COMMAND_COUNT = {
 	.arguments_max = 1,
 	.arguments = "FILE",
 	.doc = "Count an election from a ballot file",
-	.details = "Reads a BLT, Pabulib or CSV file or a Debian tally sheet, "
-		   "and needs no node. Prints its assumptions, each round and "
-		   "the winners. A LIST is separated by commas.",
+	.details =
+		"Reads a BLT, Pabulib or CSV file or a Debian tally sheet, "
+		"and needs no node. CSV includes the exports of CIVS, Elekto, "
+		"Snapshot, Google Forms and Microsoft Forms. Prints its "
+		"assumptions, each round and "
+		"the winners. A LIST is separated by commas.",
 	.options = CLI_COUNT_OPTIONS,
 	.output = COUNT_OUTPUT,
 	.run = cmd_COUNT,

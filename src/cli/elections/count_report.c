@@ -16,6 +16,9 @@ static void describe(json_t *result, const struct ballot_file *f)
 	}
 	json_put(result, "title",
 		 f->title ? json_cstring(f->title) : json_null());
+	if (f->weight_places)
+		json_put(result, "weight_decimals",
+			 json_count(f->weight_places));
 	json_put(result, "assumptions", json_incref(f->notes));
 	json_put(result, "warnings", result_warnings(result));
 }

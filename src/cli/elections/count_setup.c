@@ -5,6 +5,8 @@
 #include "base/text.h"
 #include "cli/core/input.h"
 #include "cli/core/render.h"
+#include "cli/elections/decimal.h"
+#include "cli/elections/rank_points.h"
 
 #include <stdarg.h>
 #include <strings.h>
@@ -37,6 +39,9 @@ const struct cli_option CLI_COUNT_OPTIONS[] = {
 	 "1:1)"},
 	{"strict-ratios", NULL, false,
 	 "Require that each ratio is exceeded, not only reached"},
+	{"unranked", "RULE", false,
+	 "Under Schulze, rank a ballot's unranked options last, or ignore them "
+	 "(default: ignore if the file has \"No opinion\", otherwise last)"},
 	OPTIONS_END,
 };
 
@@ -181,13 +186,20 @@ static void load(struct setup *s, const char *path, enum count_method method)
 	const char *encoding = cli_option(s->cli, "encoding");
 	json_t *ignored = values(s, "ignore-column", "");
 	json_t *candidates = values(s, "candidate", "");
+	json_t *columns = values(s, "column", "");
 	const struct ballot_hints hints = {
 		.format = keyword(s, "format", "blt, pabulib, csv, debian"),
 		.encoding = encoding ? encoding : TEXT_ENCODING_UNNAMED,
 		.decimal = s->cli->decimal,
 		.layout = keyword(s, "layout", "ranks, scores, choices"),
-		.expected = count_method_is_ranked(method) ? MARKS_RANKS
-							   : MARKS_SCORES,
+		.expected = count_method_is_ranked(method) ||
+					    given(s, "rank-points")
+				    ? MARKS_RANKS
+				    : MARKS_SCORES,
+		.sums_points = method == COUNT_POINTS || method == COUNT_SCORE,
+		.header_line = positive(s, "header-line", 0),
+		.weight_column = cli_option(s->cli, "weight-column"),
+		.columns = columns,
 		.ignored = ignored,
 		.candidates = candidates,
 	};
@@ -203,8 +215,23 @@ static void load(struct setup *s, const char *path, enum count_method method)
 					  path, &hints, s->text);
 		free(data);
 	}
+	json_decref(columns);
 	json_decref(ignored);
 	json_decref(candidates);
+}
+
+static void convert_ranks(struct setup *s, enum count_method method)
+{
+	json_t *points = values(s, "rank-points", ",");
+
+	only_if(s, "rank-points",
+		s->file->kind == MARKS_RANKS &&
+			(method == COUNT_GREEDY || method == COUNT_SCORE ||
+			 method == COUNT_POINTS),
+		"rankings under greedy, score and points");
+	if (!s->error && given(s, "rank-points"))
+		s->error = rank_points_apply(s->file, points, s->text);
+	json_decref(points);
 }
 
 static void clean(struct setup *s, enum count_method method)
@@ -221,10 +248,14 @@ static void clean(struct setup *s, enum count_method method)
 	only_if(s, "layout", is_csv, "CSV files");
 	only_if(s, "candidate", is_csv, "CSV files");
 	only_if(s, "ignore-column", is_csv, "CSV files");
+	only_if(s, "column", is_csv, "CSV files");
+	only_if(s, "weight-column", is_csv, "CSV files");
+	only_if(s, "header-line", is_csv, "CSV files");
 	only_if(s, "overvote", is_strict || (is_csv && method == COUNT_SCHULZE),
 		"stv, meek, irv and single");
 	only_if(s, "max-skipped", is_strict && s->file->kind == MARKS_RANKS,
 		"rankings under stv, meek, irv and single");
+	convert_ranks(s, method);
 	if (!s->error)
 		s->error = ballots_clean(s->file, &rules, s->text);
 }
@@ -269,14 +300,22 @@ static void set_seats(struct setup *s)
 		ballot_file_note(f, "The file's budget and costs are ignored.");
 }
 
+static bool set_amount(struct setup *s, uint64_t *amount, const char *word)
+{
+	char settled[DECIMAL_SETTLED_BYTES];
+
+	if (!s->error)
+		s->error = decimal_settle(s->cli, &word, settled, s->text);
+	return !s->error && ballot_file_set_money(s->file, amount, word);
+}
+
 static void set_money(struct setup *s)
 {
 	struct ballot_file *f = s->file;
 	const char *budget = cli_option(s->cli, "budget");
 	json_t *costs = values(s, "costs", ",");
 
-	if (budget ? !ballot_file_set_money(f, &f->budget, budget)
-		   : !f->has_budget)
+	if (budget ? !set_amount(s, &f->budget, budget) : !f->has_budget)
 		refuse(s, "give --budget as an amount such as 1234.5");
 	if (given(s, "costs") ? json_array_size(costs) != f->option_count
 			      : f->format != BALLOTS_PABULIB)
@@ -284,9 +323,8 @@ static void set_money(struct setup *s)
 		       "give --costs with an amount for each of the %u options",
 		       f->option_count);
 	for (size_t i = 0; !s->error && i < json_array_size(costs); i++) {
-		if (!ballot_file_set_money(
-			    f, &f->options[i].cost,
-			    json_string_value(json_array_get(costs, i))))
+		if (!set_amount(s, &f->options[i].cost,
+				json_string_value(json_array_get(costs, i))))
 			refuse(s, "--costs: amount %zu is invalid or too large",
 			       i + 1);
 	}
@@ -328,6 +366,10 @@ static void set_min_support(struct setup *s, bool follows_file)
 			totals[f->marks[m].option] +=
 				(unsigned __int128)b->weight *
 				f->marks[m].value;
+	}
+	for (uint32_t i = 0; i < f->option_count; i++) {
+		for (unsigned place = 0; place < f->weight_places; place++)
+			totals[i] /= 10;
 	}
 	for (uint32_t i = 0; i < f->option_count; i++)
 		s->rules->withdrawn[i] |= totals[i] < least;
@@ -423,16 +465,37 @@ static void set_ratio(struct setup *s, const char *value)
 	free(copy);
 }
 
-/* Weights are whole, so a fractional quorum is rounded up. */
+/* The quorum is rounded up to the unit of the weights. */
 static void set_quorum(struct setup *s, const char *value)
 {
 	struct numeral n = {0, 0};
+	const unsigned places = s->file->weight_places;
 	const bool valid = !strchr(value, ',') && numeral_read(&n, value, '.');
 
-	for (; valid && n.places > 0; n.places--)
+	for (; valid && n.places > places; n.places--)
 		n.digits = n.digits / 10 + (n.digits % 10 != 0);
-	if (!valid || !numeral_scale(&s->rules->quorum, n, 0))
+	if (!valid || !numeral_scale(&s->rules->quorum, n, places))
 		refuse(s, "--quorum must be a number such as 47 or 47.86");
+}
+
+/* CIVS and Elekto leave an option with "No opinion" out of the ballot's
+ * comparisons. The ledger, and thus `replay`, has no such rule. */
+static void set_unranked(struct setup *s)
+{
+	const unsigned rule = keyword(s, "unranked", "last, ignore");
+	const bool can_ignore = cli_takes(s->cli, "unranked");
+
+	s->rules->ignores_unranked =
+		rule ? rule == 2 : can_ignore && s->file->has_no_opinion;
+	if (s->rules->ignores_unranked)
+		ballot_file_note(s->file,
+				 "A ballot compares only the options that it "
+				 "ranks, as in CIVS and Elekto (--unranked).");
+	else if (s->file->has_no_opinion)
+		ballot_file_note(s->file,
+				 "Unranked options are last, although CIVS and "
+				 "Elekto do not compare them%s.",
+				 can_ignore ? " (--unranked)" : "");
 }
 
 static void set_schulze(struct setup *s)
@@ -456,6 +519,7 @@ static void set_schulze(struct setup *s)
 			 (value = cli_option_next(s->cli, "ratio", &at));)
 		set_ratio(s, value);
 	s->rules->strict_ratios = given(s, "strict-ratios");
+	set_unranked(s);
 	if (f->format == BALLOTS_DEBIAN && !given(s, "quorum"))
 		ballot_file_note(f, "No quorum applies, because a tally sheet "
 				    "states none (--quorum).");
@@ -500,6 +564,7 @@ static void refuse_unused(struct setup *s)
 		"--method equal-shares");
 	only_if(s, "default-option", method == COUNT_SCHULZE,
 		"--method schulze");
+	only_if(s, "unranked", method == COUNT_SCHULZE, "--method schulze");
 	only_if(s, "quorum", has_default, "Schulze with a default option");
 	only_if(s, "ratio", has_default, "Schulze with a default option");
 	only_if(s, "strict-ratios", has_default,

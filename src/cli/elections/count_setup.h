@@ -37,7 +37,17 @@
 	 "the header and the method)"}, \
 	{"candidate", "NAME", true, \
 	 "Declare an option of a CSV file; other names are then refused"}, \
-	{"ignore-column", "HEADER", true, "Ignore a column of a CSV file"}
+	{"ignore-column", "HEADER", true, "Ignore a column of a CSV file"}, \
+	{"column", "HEADER", true, \
+	 "Read the votes of a CSV file only from this column or question " \
+	 "(default: every unrecognised column)"}, \
+	{"weight-column", "HEADER", false, \
+	 "Read the ballots' weights from this column, or none (default: by the " \
+	 "header)"}, \
+	{"header-line", "N", false, \
+	 "Line number of a CSV file's header (default: detected)"}, \
+	{"rank-points", "LIST", false, \
+	 "Convert rankings to points, such as 3,2,1, or borda"}
 /* clang-format on */
 
 extern const struct cli_option CLI_COUNT_OPTIONS[];

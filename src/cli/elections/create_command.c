@@ -4,6 +4,7 @@
 #include "cli/core/network_rules.h"
 #include "cli/elections/caveats.h"
 #include "cli/elections/count_setup.h"
+#include "cli/elections/decimal.h"
 #include "cli/elections/form.h"
 #include "cli/elections/marking.h"
 #include "cli/elections/support_text.h"
@@ -144,9 +145,12 @@ static enum err read_budget(struct creation *c)
 {
 	struct election_definition *d = &c->definition;
 	struct numeral budget = {0}, costs[COUNT_OPTIONS_MAX] = {{0}};
+	const char *word = cli_option(c->cli, "budget");
+	char settled[DECIMAL_SETTLED_BYTES];
 	bool fits;
 
-	if (read_amount(c, &budget, cli_option(c->cli, "budget")))
+	if (decimal_settle(c->cli, &word, settled, &c->text) ||
+	    read_amount(c, &budget, word))
 		return locate(c, ERR_USAGE, "--budget");
 	if (c->has_payee && d->unit.size > 0 && !cli_flag(c->cli, "token"))
 		cli_note(c->cli, "warning: --unit converts nothing; a cost of "
@@ -439,6 +443,9 @@ static const struct cli_option OPTIONS[] = {
 	{"file", "FILE", false,
 	 "Read the options from a CSV file, or the options and settings from a "
 	 "JSON file"},
+	{"column", "FIELD=HEADER", true,
+	 "Read a field, such as label or cost, from this column of the CSV "
+	 "file"},
 	{"option", "LABEL", true, "Add an option"},
 	{"candidate", "ACCOUNT", true,
 	 "Add a candidate for the office, by name or public key"},

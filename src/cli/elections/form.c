@@ -1,7 +1,9 @@
 #include "cli/elections/form.h"
 
 #include "base/arena.h"
+#include "base/cell.h"
 #include "base/json_bounds.h"
+#include "base/people_words.h"
 #include "base/text.h"
 #include "cli/core/input.h"
 #include "cli/elections/decimal.h"
@@ -127,6 +129,8 @@ static const char *read_json_field(json_t *option, const char *name,
 
 	if (field == FIELDS)
 		return "is unknown";
+	if (json_is_null(value))
+		return NULL;
 	if (field != ACTIONS) {
 		if (!scalar(value))
 			return NOT_SCALAR;
@@ -157,6 +161,8 @@ static const char *read_json_setting(struct form *form, const char *name,
 	setting = SETTINGS[index_of(SETTINGS, dashed)];
 	if (!setting || strchr(name, '-'))
 		return "is unknown";
+	if (json_is_null(value))
+		return NULL;
 	if (!scalar(value))
 		return NOT_SCALAR;
 	form_default(form, setting, scalar(value));
@@ -217,23 +223,130 @@ static enum err read_json(struct form *form, const char *plain,
 
 /* --- Spreadsheets --- */
 
-static const struct sheet_column COLUMNS[FIELDS] = {
+enum { FIRST_NAME = FIELDS, LAST_NAME, COLUMN_COUNT };
+
+#define LABEL_WORDS                                                            \
+	"label|project|candidate|name|title|option|projectname|projecttitle|"  \
+	"candidatename|optionname|fullname|projekt|projektname|kandidat|"      \
+	"titel|projet|candidat|titre|nom|proyecto|candidato|titulo|nombre"
+#define ADVICE	   "; --column label=HEADER selects a column"
+#define COST_WORDS "cost|price|amount"
+#define MORE_COST_WORDS                                                        \
+	"costs|estimatedcost|projectcost|kosten|preis|betrag|cout|prix|"       \
+	"montant|coste|costo|precio|importe"
+#define HONORIFICS                                                             \
+	"mr|mrs|ms|miss|mx|dr|prof|profdr|rev|sir|herr|frau|m|mme|sr|sra|dra"
+
+static const struct sheet_column COLUMNS[COLUMN_COUNT] = {
 	/* Beside a column with names, "option" usually contains numbers. */
-	[LABEL] = {"label|project|candidate|name|title|option",
-		   SHEET_REQUIRED | SHEET_FILLED},
+	[LABEL] = {LABEL_WORDS, 0},
 	[DESCRIPTION] = {"description", 0},
-	[COST] = {"cost|price|amount", SHEET_NUMBERS},
+	[COST] = {COST_WORDS, SHEET_NUMBERS},
 	[PAYEE] = {"payee|recipient", 0},
 	[ACCOUNT] = {"account|key", 0},
 	[ACTIONS] = {"action|actions", 0},
+	[FIRST_NAME] = {WORDS_FIRST_NAME, SHEET_LOOSE},
+	[LAST_NAME] = {WORDS_LAST_NAME, SHEET_LOOSE},
 };
 
+enum label_source { FROM_LABEL, FROM_NAME_PARTS, FROM_NAME_AND_PART };
+
+/* Apply each --column FIELD=HEADER. `words` stores the headers. */
+static enum err choose_columns(const struct cli *cli,
+			       struct sheet_column *columns,
+			       char words[FIELDS][CELL_WORD_BYTES],
+			       struct err_text *text)
+{
+	const char *value;
+
+	memcpy(columns, COLUMNS, sizeof(COLUMNS));
+	/* Without a budget or a payee, a cost is an error. */
+	if (cli_flag(cli, "budget"))
+		columns[COST] =
+			(struct sheet_column){COST_WORDS "|" MORE_COST_WORDS,
+					      SHEET_NUMBERS | SHEET_UNIT};
+	for (int at = 0; (value = cli_option_next(cli, "column", &at));) {
+		const size_t size = strcspn(value, "=");
+		unsigned field = 0;
+
+		while (field < FIELDS &&
+		       (size < strlen(FIELD_NAMES[field]) -
+					(field == ACTIONS) ||
+			strncmp(value, FIELD_NAMES[field], size) != 0))
+			field++;
+		if (field < FIELDS)
+			cell_word(words[field], value + size + !!value[size]);
+		if (field == FIELDS || !words[field][0])
+			return err_set(
+				text, ERR_USAGE,
+				"--column needs label, description, cost, "
+				"payee, account or action, and a header of at "
+				"most %u bytes, such as cost=Estimate",
+				CELL_WORD_BYTES - 1);
+		columns[field].headers = words[field];
+		columns[field].flags |= SHEET_REQUIRED;
+	}
+	return ERR_OK;
+}
+
+/* Whether the label's column has forms of address, or only numbers. */
+static bool lacks_labels(const struct sheet *sheet)
+{
+	bool only_numbers = true;
+
+	for (size_t row = 0; row < sheet_rows(sheet); row++) {
+		const char *cell = sheet_cell(sheet, row, LABEL);
+
+		if (cell_is_word(cell, HONORIFICS))
+			return true;
+		only_numbers =
+			only_numbers && !cell[strspn(cell, "0123456789")];
+	}
+	return only_numbers;
+}
+
+/* Beside "Project", the names are those of the proposers. */
+static enum label_source choose_labels(const struct sheet *sheet,
+				       bool is_chosen)
+{
+	const char *header = sheet_title(sheet, LABEL);
+	const char *first = sheet_title(sheet, FIRST_NAME);
+	const char *last = sheet_title(sheet, LAST_NAME);
+
+	if (!*first && !*last)
+		return FROM_LABEL;
+	if (!*header || !strcmp(header, first) || !strcmp(header, last) ||
+	    (!is_chosen && lacks_labels(sheet)))
+		return FROM_NAME_PARTS;
+	if (!is_chosen && cell_header(header) == HEADER_NAME &&
+	    !sheet_has(sheet, COST))
+		return FROM_NAME_AND_PART;
+	cli_note(NULL,
+		 "%s: the labels are in the column \"%s\"; to use the names "
+		 "instead, add --column 'label=%s'",
+		 sheet_origin(sheet), header, *last ? last : first);
+	return FROM_LABEL;
+}
+
+static char *label_of(const struct sheet *sheet, size_t row,
+		      enum label_source source)
+{
+	const char *label = sheet_cell(sheet, row, LABEL);
+
+	if (source == FROM_LABEL)
+		return mem_copy(label, strlen(label) + 1);
+	return cell_full_name(source == FROM_NAME_PARTS ? "" : label,
+			      sheet_cell(sheet, row, FIRST_NAME),
+			      sheet_cell(sheet, row, LAST_NAME),
+			      sheet_has(sheet, FIRST_NAME) &&
+				      sheet_has(sheet, LAST_NAME));
+}
+
 static enum err read_row(struct form *form, struct sheet *sheet, size_t row,
-			 struct err_text *text)
+			 const char *label, struct err_text *text)
 {
 	const unsigned places =
 		sheet_has(sheet, COST) ? sheet_places(sheet, COST) : 0;
-	const char *label = sheet_cell(sheet, row, LABEL);
 	json_t *option = add_option(form);
 	uint64_t cost;
 	enum err e = sheet_once(sheet, row, LABEL, cli_bytes(label), text);
@@ -245,6 +358,10 @@ static enum err read_row(struct form *form, struct sheet *sheet, size_t row,
 		if (*sheet_cell(sheet, row, field))
 			set_field(option, field, sheet_cell(sheet, row, field));
 	}
+	if (!*label)
+		return sheet_fail(sheet, row, text,
+				  "the label is empty or has no column" ADVICE);
+	set_field(option, LABEL, label);
 	/* A second action would become part of a resolution's text. */
 	if (!e && strchr(sheet_cell(sheet, row, ACTIONS), '\n'))
 		return sheet_fail(sheet, row, text,
@@ -258,27 +375,36 @@ static enum err read_row(struct form *form, struct sheet *sheet, size_t row,
 	return e;
 }
 
-static void print_note(const char *sentence)
-{
-	cli_note(NULL, "%s", sentence);
-}
-
 static enum err read_sheet(struct form *form, const char *plain,
 			   const char *origin, struct err_text *text)
 {
+	struct sheet_column columns[COLUMN_COUNT];
+	char words[FIELDS][CELL_WORD_BYTES];
 	const struct sheet_format format = {
-		.columns = COLUMNS,
-		.column_count = FIELDS,
+		.columns = columns,
+		.column_count = COLUMN_COUNT,
 		.decimal = form->cli->decimal,
-		.note = print_note,
+		.note = input_note,
+		.advice = "; see --column",
 	};
+	enum label_source source;
 	struct sheet *sheet;
-	enum err e =
-		sheet_parse(&sheet, cli_bytes(plain), origin, &format, text);
+	enum err e = choose_columns(form->cli, columns, words, text);
 
+	if (!e)
+		e = sheet_parse(&sheet, cli_bytes(plain), origin, &format,
+				text);
+	if (e)
+		return e;
+	source = choose_labels(sheet, columns[LABEL].flags & SHEET_REQUIRED);
 	for (size_t row = 0;
-	     !e && row < sheet_rows(sheet) && row <= COUNT_OPTIONS_MAX; row++)
-		e = read_row(form, sheet, row, text);
+	     !e && row < sheet_rows(sheet) && row <= COUNT_OPTIONS_MAX; row++) {
+		char *label = label_of(sheet, row, source);
+
+		e = read_row(form, sheet, row, label, text);
+		free(label);
+	}
+	form->sheet_rows = sheet_rows(sheet);
 	sheet_free(&sheet);
 	return e;
 }
@@ -305,14 +431,34 @@ static enum err read_file(struct form *form, const char *path,
 	return e;
 }
 
+/* A sheet has settled its decimal mark already. */
+static enum err settle_costs(struct form *form, struct err_text *text)
+{
+	for (size_t i = form->sheet_rows; i < json_array_size(form->options);
+	     i++) {
+		json_t *option = json_array_get(form->options, i);
+		const char *cost = json_get_text(option, "cost");
+		char settled[DECIMAL_SETTLED_BYTES];
+
+		if (decimal_settle(form->cli, &cost, settled, text))
+			return ERR_USAGE;
+		if (cost == settled)
+			set_field(option, COST, cost);
+	}
+	return ERR_OK;
+}
+
 enum err form_read(struct form *form, struct cli *cli, struct err_text *text)
 {
 	const char *path = cli_option(cli, "file");
 	enum err e;
 
 	*form = (struct form){cli, cli->given_count, json_object(),
-			      json_array()};
+			      json_array(), 0};
 	e = path ? read_file(form, path, text) : ERR_OK;
+	if (!e && cli_flag(cli, "column") && form->sheet_rows == 0)
+		e = err_set(text, ERR_USAGE,
+			    "--column needs a CSV file with options");
 	if (!e)
 		e = read_arguments(form, text);
 	if (!e && json_array_size(form->options) == 0 &&
@@ -324,7 +470,7 @@ enum err form_read(struct form *form, struct cli *cli, struct err_text *text)
 		e = err_set(text, ERR_TOO_LARGE,
 			    "an election has at most %u options",
 			    COUNT_OPTIONS_MAX);
-	return e;
+	return e ? e : settle_costs(form, text);
 }
 
 void form_fini(struct form *form)

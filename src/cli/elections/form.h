@@ -12,6 +12,7 @@ struct form {
 	/* Objects with `origin`, for errors, and any of label, description,
 	 * cost, payee, account and the list `actions`. */
 	json_t *options;
+	size_t sheet_rows; /* the first options, which came from a CSV file */
 };
 
 /* The settings of a JSON file become options of `cli` until form_fini(), which

@@ -22,13 +22,35 @@ bool parser_fail(struct parser *r, const char *format, ...)
 	return false;
 }
 
+void parser_note(struct parser *r, const char *format, ...)
+{
+	const enum note_verdict verdict = note_admit(&r->notes, format);
+	char sentence[2 * ERR_TEXT_BYTES];
+	va_list args;
+
+	if (verdict == NOTE_OMIT)
+		return;
+	va_start(args, format);
+	vsnprintf(sentence, sizeof(sentence), format, args);
+	va_end(args);
+	ballot_file_note(r->file, "%s%s", sentence,
+			 verdict == NOTE_PRINT_LAST
+				 ? " Further notes like this are omitted."
+				 : "");
+}
+
+/* Names in quotes and in comments keep their no-break spaces. */
 static char *with_plain_spaces(char *line)
 {
+	bool quoted = false, in_comment = false;
 	char *to = line;
 
 	for (const char *c = line; *c; c++) {
-		const bool no_break = c[0] == '\xc2' && c[1] == '\xa0';
+		const bool no_break = !quoted && !in_comment &&
+				      c[0] == '\xc2' && c[1] == '\xa0';
 
+		quoted = quoted != (*c == '"');
+		in_comment = in_comment || (!quoted && *c == '#');
 		*to++ = (char)(no_break ? ' ' : *c);
 		c += no_break;
 	}

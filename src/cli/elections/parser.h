@@ -2,6 +2,7 @@
 #ifndef BCAI_CLI_ELECTIONS_PARSER_H
 #define BCAI_CLI_ELECTIONS_PARSER_H
 
+#include "base/note_limit.h"
 #include "cli/elections/ballot_file.h"
 
 struct parser {
@@ -10,6 +11,7 @@ struct parser {
 	char *rest; /* the unread text, which a reader may overwrite */
 	unsigned line;
 	struct err_text *text;
+	struct note_limit notes;
 };
 
 /* Every function here that returns false has set r->text. */
@@ -21,7 +23,13 @@ bool read_pabulib(struct parser *r);
 bool parser_check_plausible(struct parser *r);
 /* For a table with a column for each option: refuse transposed rankings. */
 bool parser_check_orientation(struct parser *r);
+/* The name of a known format without a reader, with advice; or NULL. Signs that
+ * a table could also have count only if its reader `has_failed`. */
+const char *parser_foreign_format(const char *plain, bool has_failed);
 
+/* Add a note of a kind that a file can cause many times. */
+void parser_note(struct parser *r, const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
 /* Report an error in the current line. Returns false. */
 bool parser_fail(struct parser *r, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));

@@ -3,6 +3,7 @@
 #include "cli/elections/parser.h"
 
 #include "admin/json/json.h"
+#include "base/arena.h"
 #include "base/text.h"
 
 #define BLANKS " \t"
@@ -17,6 +18,8 @@ struct blt {
 	bool has_ignored; /* an [option] */
 	const char *nicknames[BALLOT_FILE_OPTIONS_MAX];
 	uint32_t nickname_count;
+	/* From comments: the names, and after them the title. Owned. */
+	char *stated[BALLOT_FILE_OPTIONS_MAX + 1];
 };
 
 static char *next_word(char **at)
@@ -50,6 +53,26 @@ static void blank_comments(struct blt *b, char *line)
 	}
 }
 
+/* Keep the text of "# ALTERNATIVE NAME 2: Bo" and "# TITLE: Board". */
+static void keep_stated(struct blt *b, const char *line)
+{
+	static const char NAME[] = "# ALTERNATIVE NAME ", TITLE[] = "# TITLE:";
+	const uint32_t count = b->r->file->option_count;
+	unsigned long index = count;
+	const char *colon = strchr(line, ':');
+	char *end;
+
+	if (strncmp(line, NAME, strlen(NAME)) == 0) {
+		index = strtoul(line + strlen(NAME), &end, 10) - 1;
+		if (end != colon || index >= count)
+			return;
+	} else if (count == 0 || strncmp(line, TITLE, strlen(TITLE)) != 0) {
+		return;
+	}
+	free(b->stated[index]);
+	b->stated[index] = mem_copy(colon + 1, strlen(colon + 1) + 1);
+}
+
 /* Without comments, and without the commas that a CSV export appends. */
 static char *next_line(struct blt *b)
 {
@@ -58,6 +81,7 @@ static char *next_line(struct blt *b)
 	while ((line = parser_line(b->r))) {
 		size_t size;
 
+		keep_stated(b, line);
 		blank_comments(b, line);
 		for (size = strlen(line);
 		     size && strchr(BLANKS ",", line[size - 1]);)
@@ -279,6 +303,77 @@ static char *unwrapped(char *string)
 	return text_trim(*string == '"' ? next_string(&string) : string);
 }
 
+static bool is_ballot(const char *line)
+{
+	return !line[strspn(line, BLANKS "0123456789=-")] &&
+	       strpbrk(line, BLANKS) && line[strlen(line) - 1] == '0';
+}
+
+/* Notes may follow the title, but ballots would be lost there. */
+static bool skip_notes(struct blt *b, const char *line)
+{
+	ballot_file_note(b->r->file,
+			 "The text from line %u on follows the title and is "
+			 "ignored.",
+			 b->r->line);
+	for (; line; line = next_line(b)) {
+		if (is_ballot(line))
+			return parser_fail(b->r, "a ballot follows the title");
+	}
+	return true;
+}
+
+/* Whether `written` is `name` with apostrophes for its quotes. */
+static bool stands_for(const char *written, const char *name)
+{
+	for (; *name; name++, written++) {
+		if (*written != (*name == '"' ? '\'' : *name))
+			return false;
+	}
+	return !*written;
+}
+
+/* write_blt states a name with quotes in a comment. */
+static bool set_name(struct blt *b, uint32_t index, const char *written)
+{
+	struct ballot_file *f = b->r->file;
+	const char *stated =
+		b->stated[index] ? text_trim(b->stated[index]) : "";
+
+	return parser_name(b->r,
+			   index < f->option_count ? &f->options[index].name
+						   : &f->title,
+			   stands_for(written, stated) ? stated : written);
+}
+
+/* Whether only comments name the candidates, as in some Scottish files. */
+static bool has_only_stated(struct blt *b, const char *const *strings,
+			    uint32_t count)
+{
+	const uint32_t options = b->r->file->option_count;
+
+	for (uint32_t i = 0; i < options; i++) {
+		if (!b->stated[i])
+			return false;
+	}
+	return options > 0 && count <= options &&
+	       (count < options || count == 1) &&
+	       !(count && stands_for(strings[0], text_trim(b->stated[0])));
+}
+
+static bool use_stated(struct blt *b, const char *title)
+{
+	struct ballot_file *f = b->r->file;
+
+	ballot_file_note(f, "The names are taken from the comments.");
+	for (uint32_t i = 0; i < f->option_count; i++) {
+		if (!parser_name(b->r, &f->options[i].name,
+				 text_trim(b->stated[i])))
+			return false;
+	}
+	return !title || parser_name(b->r, &f->title, title);
+}
+
 /* A line has one name, and perhaps a party. If there are too few lines for
  * that, every string is a name. */
 static bool read_names(struct blt *b)
@@ -287,13 +382,19 @@ static bool read_names(struct blt *b)
 	const char *strings[STRINGS_MAX], *firsts[STRINGS_MAX],
 		**names = firsts;
 	uint32_t count = 0, lines = 0;
+	bool are_quoted = true;
 
 	for (char *line; (line = next_line(b)); lines++) {
 		const uint32_t first = count;
 
-		if (!line[strspn(line, BLANKS "0123456789=-")] &&
-		    strpbrk(line, BLANKS) && line[strlen(line) - 1] == '0' &&
-		    lines < f->option_count)
+		if (lines > f->option_count && are_quoted && *line != '"') {
+			if (!skip_notes(b, line))
+				return false;
+			break;
+		}
+		are_quoted = are_quoted &&
+			     (*line == '"' || lines >= f->option_count);
+		if (is_ballot(line) && lines < f->option_count)
 			return parser_fail(b->r, "a ballot follows the line "
 						 "\"0\" that ends the ballots");
 		do {
@@ -307,6 +408,8 @@ static bool read_names(struct blt *b)
 		} while (*line);
 		firsts[lines] = strings[first];
 	}
+	if (has_only_stated(b, strings, count))
+		return use_stated(b, count ? strings[0] : NULL);
 	if (count == 0) {
 		ballot_file_note(f, "The file does not name the candidates.");
 		return true;
@@ -322,7 +425,7 @@ static bool read_names(struct blt *b)
 			"expected %u names and a title, but found %u strings",
 			f->option_count, count);
 	for (uint32_t i = 0; i < f->option_count; i++) {
-		if (!parser_name(b->r, &f->options[i].name, names[i]))
+		if (!set_name(b, i, names[i]))
 			return false;
 	}
 	if (count != f->option_count + 1)
@@ -331,30 +434,40 @@ static bool read_names(struct blt *b)
 				 "%u candidates and a title.",
 				 count, f->option_count);
 	return count == f->option_count ||
-	       parser_name(b->r, &f->title, names[f->option_count]);
+	       set_name(b, f->option_count, names[f->option_count]);
 }
 
-bool read_blt(struct parser *r)
+static bool read_lines(struct blt *b)
 {
-	struct blt b = {.r = r};
-	bool ok = read_header(&b);
+	struct parser *r = b->r;
+	bool ok = read_header(b);
 
 	r->file->kind = MARKS_RANKS;
 	while (ok) {
-		char *line = next_line(&b);
+		char *line = next_line(b);
 
 		if (!line || *line == '"')
 			return parser_fail(
 				r, "the line \"0\" that ends the ballots is "
 				   "missing; the file may be incomplete");
 		if (strcmp(line, "0") == 0)
-			return read_names(&b);
+			return read_names(b);
 		if (*line == '[')
-			ok = read_settings(&b, line);
+			ok = read_settings(b, line);
 		else if (*line == '-' && r->file->ballot_count == 0)
-			ok = read_withdrawn(&b, line, "-");
+			ok = read_withdrawn(b, line, "-");
 		else
-			ok = read_ballot(&b, line);
+			ok = read_ballot(b, line);
 	}
 	return false;
+}
+
+bool read_blt(struct parser *r)
+{
+	struct blt b = {.r = r};
+	const bool ok = read_lines(&b);
+
+	for (uint32_t i = 0; i <= BALLOT_FILE_OPTIONS_MAX; i++)
+		free(b.stated[i]);
+	return ok;
 }

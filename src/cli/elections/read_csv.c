@@ -1,56 +1,26 @@
 /* Reader for ballots in a table with one row for each voter. The columns are
- * either options, or choices whose cells name options.
- *
- * It uses base/rows.h directly, because sheet_parse() finds a header by its
- * expected names, and the names of options are not known in advance. */
-#include "cli/elections/parser.h"
+ * either options, or choices whose cells name options. */
+#include "cli/elections/csv_table.h"
 
 #include "admin/json/json.h"
 #include "base/arena.h"
+#include "base/cell.h"
 #include "base/fold.h"
-#include "base/rows.h"
-#include "base/sheet.h"
 #include "base/text.h"
 
+#include <ctype.h>
 #include <strings.h>
 
-#define COLUMNS_MAX   512u
-#define SAMPLE_ROWS   20u
+#define TITLE_ROWS    5u
 #define SPELLINGS_MAX 4096u
 #define DIGITS	      "0123456789"
 
-#define WEIGHT_WORDS                                                           \
-	"weight|weights|count|votes|shares|stake|power|votingpower|gewicht|"   \
-	"poids|peso"
-#define VOTER_WORDS                                                            \
-	"voter|voterid|id|ballotid|respondent|respondentid|responseid|member|" \
-	"memberid|account|user|userid|username|email|emailaddress|"            \
-	"emailadresse|wahler|electeur|votante|memberno|membernr|membernumber|" \
-	"membershipid|membershipno|membershipnumber|voterno|voternumber|"      \
-	"ballotno|ballotnumber|mitglied|mitgliedsnr|mitgliedsnummer|membre|"   \
-	"adherent|socio"
-#define NAME_WORDS "name|votername|fullname|yourname|nom|nombre"
-#define OTHER_WORDS                                                            \
-	"timestamp|time|date|starttime|completiontime|lastmodifiedtime|"       \
-	"submitted|submittedat|votetime|pollid|ballot|row|index|nr|number|"    \
-	"age|precinct|comment|comments|note|notes|total|sum|zeitstempel|"      \
-	"horodateur|marcatemporal"
-#define CHOICE_WORDS                                                           \
-	"choice|choices|rank|ranking|preference|pref|vote|place|wahl|rang|"    \
-	"choix|preferencia"
 #define YES_WORDS   "x|yes|y|true|checked|approve|ja|wahr|oui|vrai|si|✓|✔"
 #define NO_WORDS    "no|n|false|unchecked|nein|falsch|non|faux"
 #define EMPTY_WORDS "undervote|skipped|n/a|null"
-#define TOTAL_WORDS                                                            \
-	"total|totals|grandtotal|sum|summe|gesamt|somme|suma|subtotal|"        \
-	"totalvotes"
 #define FIGURE_WORDS                                                           \
 	"average|cost|costs|kosten|cout|unit|units|einheit|"                   \
 	"unidad|scale|maximum|maxpoints|maxscore|outof"
-#define UNIT_WORDS                                                             \
-	"unit|units|text|string|name|names|candidate|candidatename|option|"    \
-	"response|number|integer|rank|score|points|pts|stars|%|punkte|"        \
-	"puntos|texte|texto|nom|nombre"
 #define OPTION_WORDS                                                           \
 	"candidate|candidates|candidatename|nominee|option|options|project|"   \
 	"projects|projectid|kandidat|projekt|candidat|projet|"                 \
@@ -63,23 +33,13 @@
 	"nopreference|enthaltung|ungultig|voteblanc|nul|abstencion|enblanco|"  \
 	"nulo"
 
-enum role { UNNAMED, IGNORED, WEIGHT, VOTER, NAME, VOTES };
-
-struct csv_column {
-	char *header;
-	enum role role;
-	uint32_t number; /* the option from 0, or the choice from 1 */
-	json_t *voters;
-};
+#define NO_OPINION_WORDS                                                       \
+	"noopinion|keinemeinung|sansopinion|sansavis|sinopinion"
 
 struct csv {
 	struct parser *r;
-	struct rows rows;
-	struct csv_column columns[COLUMNS_MAX];
-	unsigned width;
-	unsigned required; /* cells in a row; the last choices may be absent */
-	unsigned roles[VOTES + 1]; /* columns of each role */
-	unsigned identified;	   /* rows after the first that name a voter */
+	struct csv_table t;
+	unsigned identified; /* rows after the first that name a voter */
 	bool is_first_identified;
 	bool choices;
 	bool has_words, has_scores; /* marks such as x; numbers above 1 */
@@ -87,170 +47,7 @@ struct csv {
 	json_t *spellings; /* cell: its number, to fold each spelling once */
 };
 
-/* The number in "2nd", "Second choice", "Rank 2" or "2. Wahl", or 0. */
-static uint32_t ordinal_of(const char *text)
-{
-	static const char *const WORDS[] = {
-		"first", "second",  "third",  "fourth", "fifth",
-		"sixth", "seventh", "eighth", "ninth",	"tenth"};
-	const size_t before = strcspn(text, DIGITS);
-	const size_t digits = strspn(text + before, DIGITS);
-	const char *after = text + before + digits;
-	char rest[64];
-	bool suffix;
-
-	for (uint32_t i = 0; i < sizeof(WORDS) / sizeof(WORDS[0]); i++) {
-		const size_t size = strlen(WORDS[i]);
-
-		if (strncasecmp(text, WORDS[i], size) == 0 &&
-		    (!text[size] || sheet_is_word(text + size, CHOICE_WORDS)))
-			return i + 1;
-	}
-	if (digits == 0 || digits > 3 || strlen(text) >= sizeof(rest))
-		return 0;
-	snprintf(rest, sizeof(rest), "%.2s", after);
-	suffix = !strcasecmp(rest, "st") || !strcasecmp(rest, "nd") ||
-		 !strcasecmp(rest, "rd") || !strcasecmp(rest, "th");
-	snprintf(rest, sizeof(rest), "%.*s%s", (int)before, text,
-		 after + (suffix ? 2 : 0));
-	if (*rest ? !sheet_is_word(rest, CHOICE_WORDS) : !suffix)
-		return 0;
-	return (uint32_t)strtoul(text + before, NULL, 10);
-}
-
 /* --- The header --- */
-
-/* The number of sample rows with several cells. *line is the first of them. */
-static unsigned try_separator(const char *plain, char separator, unsigned *line)
-{
-	unsigned fitting = 0;
-	struct rows rows;
-
-	*line = 0;
-	rows_init(&rows, plain, separator);
-	for (unsigned i = 0; i < SAMPLE_ROWS && rows_next(&rows); i++) {
-		if (i == 0 && rows.count == 1 &&
-		    sheet_is_word(rows.cells[0], CHOICE_WORDS))
-			break;
-		if (!*line && rows.filled > 1 &&
-		    strncmp(rows.cells[0], "# ", 2) != 0)
-			*line = rows.line;
-		fitting += *line && rows.count > 1;
-	}
-	rows_fini(&rows);
-	return fitting;
-}
-
-static bool find_header(struct csv *c)
-{
-	const char *plain = c->r->rest;
-	char separators[] = "\t;,|", best;
-	unsigned most = 0, header = 0, skipped = 0;
-
-	if (strncasecmp(plain, "sep=", 4) == 0 && plain[4] &&
-	    strchr(separators, plain[4])) {
-		separators[0] = plain[4];
-		separators[1] = '\0';
-		plain += strcspn(plain, "\n");
-	}
-	best = separators[0];
-	for (const char *s = separators; *s; s++) {
-		unsigned line;
-		const unsigned fitting = try_separator(plain, *s, &line);
-
-		if (fitting > most) {
-			most = fitting;
-			best = *s;
-			header = line;
-		}
-	}
-	rows_init(&c->rows, plain, best);
-	for (; rows_next(&c->rows); skipped++) {
-		c->r->line = c->rows.line;
-		if (c->rows.line < header)
-			continue;
-		if (skipped)
-			ballot_file_note(c->r->file,
-					 "Line %u is the header; the text "
-					 "above it is ignored.",
-					 header);
-		return true;
-	}
-	return parser_fail(c->r, "the file has no header row");
-}
-
-static enum role role_of(const char *header)
-{
-	if (!*header)
-		return UNNAMED;
-	if (sheet_is_word(header, WEIGHT_WORDS))
-		return WEIGHT;
-	if (sheet_is_word(header, VOTER_WORDS))
-		return VOTER;
-	if (sheet_is_word(header, NAME_WORDS))
-		return NAME;
-	return strcmp(header, "#") == 0 || sheet_is_word(header, OTHER_WORDS)
-		       ? IGNORED
-		       : VOTES;
-}
-
-static bool assign_role(struct csv *c, const char *header, enum role role)
-{
-	bool found = false;
-
-	for (unsigned i = 0; i < c->width; i++) {
-		if (strcasecmp(c->columns[i].header, header) == 0) {
-			c->columns[i].role = role;
-			found = true;
-		}
-	}
-	return found;
-}
-
-static bool assign_roles(struct csv *c)
-{
-	const json_t *name;
-	size_t n;
-
-	if (c->rows.filled > COLUMNS_MAX)
-		return parser_fail(c->r, "the table has more than %u columns",
-				   COLUMNS_MAX);
-	c->width = c->rows.filled;
-	for (unsigned i = 0; i < c->width; i++) {
-		if (!parser_name(c->r, &c->columns[i].header, c->rows.cells[i]))
-			return false;
-		c->columns[i].role = role_of(c->rows.cells[i]);
-		c->columns[i].voters = json_object();
-	}
-	json_array_foreach (c->r->hints->candidates, n, name)
-		assign_role(c, json_string_value(name), VOTES);
-	json_array_foreach (c->r->hints->ignored, n, name) {
-		if (!assign_role(c, json_string_value(name), IGNORED))
-			return parser_fail(
-				c->r,
-				"the header has no column \"%.60s\" to ignore",
-				json_string_value(name));
-	}
-	for (unsigned i = 0; i < c->width; i++) {
-		const enum role role = c->columns[i].role;
-
-		c->roles[role]++;
-		if (role != VOTES && role != UNNAMED)
-			ballot_file_note(
-				c->r->file, "The column \"%.60s\" %s.",
-				c->columns[i].header,
-				role == WEIGHT	  ? "gives each ballot's weight"
-				: role == IGNORED ? "is ignored"
-						  : "identifies the voter");
-	}
-	if (c->roles[WEIGHT] > 1)
-		return parser_fail(c->r, "several columns look like weights; "
-					 "use --ignore-column");
-	return c->roles[VOTES] ||
-	       parser_fail(c->r, "no column has options or choices; name a "
-				 "column of votes \"Choice\", because "
-				 "\"Votes\" and \"Count\" are weights");
-}
 
 /* Form tools name the columns of a grid "Question [Row]". Keep the row. */
 static bool strip_question(struct csv *c)
@@ -259,11 +56,11 @@ static bool strip_question(struct csv *c)
 	size_t size = 0;
 	unsigned matching = 0;
 
-	for (unsigned i = 0; i < c->width; i++) {
-		const char *header = c->columns[i].header;
+	for (unsigned i = 0; i < c->t.width; i++) {
+		const char *header = c->t.columns[i].header;
 		const char *open = strrchr(header, '[');
 
-		if (c->columns[i].role != VOTES || !open ||
+		if (c->t.columns[i].role != ROLE_VOTES || !open ||
 		    header[strlen(header) - 1] != ']')
 			continue;
 		if (!first) {
@@ -274,14 +71,15 @@ static bool strip_question(struct csv *c)
 	}
 	if (matching < 2)
 		return true;
-	if (matching != c->roles[VOTES])
-		return parser_fail(c->r,
-				   "the columns belong to several questions; "
-				   "use --ignore-column to keep one question");
-	for (unsigned i = 0; i < c->width; i++) {
-		char *header = c->columns[i].header;
+	if (matching != c->t.roles[ROLE_VOTES])
+		return parser_fail(
+			c->r,
+			"the columns belong to several questions; "
+			"select one with --column, or use --ignore-column");
+	for (unsigned i = 0; i < c->t.width; i++) {
+		char *header = c->t.columns[i].header;
 
-		if (c->columns[i].role == VOTES) {
+		if (c->t.columns[i].role == ROLE_VOTES) {
 			header[strlen(header) - 1] = '\0';
 			memmove(header, header + size,
 				strlen(header + size) + 1);
@@ -293,7 +91,7 @@ static bool strip_question(struct csv *c)
 /* Case, accents, spacing and a final full stop do not distinguish names. */
 static char *name_key(const char *name)
 {
-	char *key = fold_text(name);
+	char *key = fold_text(cell_unguard(name));
 	const size_t size = strlen(key);
 
 	if (size > 1 && key[size - 1] == '.')
@@ -318,8 +116,7 @@ static bool add_option(struct csv *c, const char *name)
 	if (find_option(c, name))
 		return parser_fail(c->r, "two options are named \"%.60s\"",
 				   name);
-	if (!parser_option(c->r,
-			   name + (*name == '\'' && sheet_needs_guard(name))))
+	if (!parser_option(c->r, cell_unguard(name)))
 		return false;
 	key = name_key(name);
 	json_put(c->folded, key, json_integer(c->r->file->option_count));
@@ -331,26 +128,27 @@ static bool number_options(struct csv *c)
 {
 	const size_t listed = json_array_size(c->r->hints->candidates);
 	bool seen[BALLOT_FILE_OPTIONS_MAX] = {false};
-	bool named = c->roles[VOTES] + c->roles[UNNAMED] < c->width;
+	bool named =
+		c->t.roles[ROLE_VOTES] + c->t.roles[ROLE_UNNAMED] < c->t.width;
 
-	for (unsigned i = 0; i < c->width; i++) {
-		const char *header = c->columns[i].header;
+	for (unsigned i = 0; i < c->t.width; i++) {
+		const char *header = c->t.columns[i].header;
 
 		named = named || header[strspn(header, DIGITS "xX-.")];
 	}
 	if (!named)
 		return parser_fail(c->r, "the first row looks like a ballot; "
 					 "add a header that names the options");
-	if (!listed && sheet_is_word(c->columns[0].header, OPTION_WORDS))
+	if (!listed && sheet_is_word(c->t.columns[0].header, OPTION_WORDS))
 		return parser_fail(c->r,
 				   "the column \"%.30s\" suggests that rows "
 				   "are options; transpose the table so that "
 				   "each row is a ballot, or use --candidate",
-				   c->columns[0].header);
-	for (unsigned i = 0; i < c->width; i++) {
-		struct csv_column *column = &c->columns[i];
+				   c->t.columns[0].header);
+	for (unsigned i = 0; i < c->t.width; i++) {
+		struct csv_column *column = &c->t.columns[i];
 
-		if (column->role != VOTES)
+		if (column->role != ROLE_VOTES)
 			continue;
 		if (!listed &&
 		    sheet_is_word(column->header, FIRST_BALLOT_WORDS))
@@ -375,31 +173,48 @@ static bool number_options(struct csv *c)
 
 static bool number_choices(struct csv *c, unsigned ordinals)
 {
-	bool seen[COLUMNS_MAX + 1] = {false};
+	bool seen[CSV_COLUMNS_MAX + 1] = {false};
 	uint32_t position = 0;
 
-	for (unsigned i = 0; i < c->width; i++) {
-		struct csv_column *column = &c->columns[i];
+	for (unsigned i = 0; i < c->t.width; i++) {
+		struct csv_column *column = &c->t.columns[i];
 
-		if (column->role != VOTES)
+		if (column->role != ROLE_VOTES)
 			continue;
 		column->number =
-			ordinals ? ordinal_of(column->header) : ++position;
+			ordinals ? csv_ordinal(column->header) : ++position;
 		if (!column->number || column->number > ordinals + position ||
 		    seen[column->number])
 			return parser_fail(
 				c->r,
 				"the column \"%.60s\" does not fit the choices "
-				"1 to %u; rename it or use --ignore-column",
+				"1 to %u; rename it, or use --column or "
+				"--ignore-column",
 				column->header, ordinals);
 		seen[column->number] = true;
-		if (c->width == 1 && !ordinals && !c->r->hints->layout &&
-		    !sheet_is_word(column->header, CHOICE_WORDS))
+		if (c->t.width == 1 && !ordinals && !c->r->hints->layout &&
+		    cell_header(column->header) != HEADER_CHOICE &&
+		    !json_array_size(c->r->hints->columns))
 			return parser_fail(c->r,
 					   "unknown format; use --format, or "
 					   "--layout choices if this line is "
 					   "the header of a list of votes");
+		if (!ordinals)
+			parser_note(c->r,
+				    "\"%.60s\" on line %u is a header, not a "
+				    "vote%s.",
+				    column->header, c->r->line,
+				    c->t.roles[ROLE_VOTES] > 1
+					    ? "; its column is the next choice "
+					      "(--column)"
+					    : "");
 	}
+	if (!ordinals && c->t.roles[ROLE_VOTES] > 1 &&
+	    sheet_head(c->t.sheet).is_doubtful)
+		return parser_fail(c->r,
+				   "the line may be a header, or a ballot in a "
+				   "single column; use --header-line with the "
+				   "header's line number");
 	return true;
 }
 
@@ -411,24 +226,24 @@ static bool read_header(struct csv *c)
 	const json_t *name;
 	size_t n;
 
-	if (!assign_roles(c) || !strip_question(c))
+	if (!strip_question(c))
 		return false;
 	json_array_foreach (hints->candidates, n, name) {
 		if (!add_option(c, json_string_value(name)))
 			return false;
 	}
-	for (unsigned i = 0; i < c->width; i++)
-		ordinals += c->columns[i].role == VOTES &&
-			    ordinal_of(c->columns[i].header);
+	for (unsigned i = 0; i < c->t.width; i++)
+		ordinals += c->t.columns[i].role == ROLE_VOTES &&
+			    csv_ordinal(c->t.columns[i].header);
 	c->choices = hints->layout ? hints->layout == LAYOUT_CHOICES
-				   : ordinals || c->roles[VOTES] == 1;
-	c->required = c->width;
+				   : ordinals || c->t.roles[ROLE_VOTES] == 1;
 	if (c->choices) {
-		while (c->required > 1 &&
-		       c->columns[c->required - 1].role == VOTES &&
-		       c->columns[c->required - 2].role == VOTES)
-			c->required--;
-		f->kind = hints->expected == MARKS_RANKS || c->roles[VOTES] > 1
+		while (c->t.required > 1 &&
+		       c->t.columns[c->t.required - 1].role == ROLE_VOTES &&
+		       c->t.columns[c->t.required - 2].role == ROLE_VOTES)
+			c->t.required--;
+		f->kind = hints->expected == MARKS_RANKS ||
+					  c->t.roles[ROLE_VOTES] > 1
 				  ? MARKS_RANKS
 				  : MARKS_APPROVALS;
 		return number_choices(c, ordinals);
@@ -452,22 +267,88 @@ static bool remember(struct csv *c, const char *cell, uint64_t number)
 	return true;
 }
 
+/* Whether the cell stands for no vote. Each spelling is noted once. */
+static bool is_blank(struct csv *c, const char *cell)
+{
+	const bool no_opinion = sheet_is_word(cell, NO_OPINION_WORDS);
+
+	if (!no_opinion && !sheet_is_word(cell, EMPTY_WORDS "|" BLANK_WORDS))
+		return false;
+	if (no_opinion && !c->choices && c->r->file->kind == MARKS_RANKS)
+		c->r->file->has_no_opinion = true;
+	parser_note(c->r,
+		    "\"%.60s\", first on line %u, counts as an empty cell%s.",
+		    cell, c->r->line,
+		    c->choices ? ", not as an option (--candidate)" : "");
+	return true;
+}
+
+/* The text after the number in "1 (most preferred)" or "1ª opción", or NULL.
+ * "1st" is a rank, but not a score. */
+static const char *number_label(const char *cell, bool ranks)
+{
+	const size_t digits = strspn(cell, DIGITS);
+	const char *label = cell + digits;
+
+	if (digits == 0 || digits > 3 || !*label || strpbrk(label, DIGITS ",;"))
+		return NULL;
+	if (!ranks)
+		return strchr(" (", *label) && !csv_ordinal(cell) ? label
+								  : NULL;
+	return strchr(" (.)\xc2", *label) || isalpha((unsigned char)*label)
+		       ? label
+		       : NULL;
+}
+
+static bool mentions(const char *label, const char *const *words)
+{
+	while (*words && !strcasestr(label, *words))
+		words++;
+	return *words;
+}
+
+/* A label shows the direction of the scale: "1 (worst)" is no first rank. */
+static bool parse_labelled(struct csv *c, uint64_t *value, const char *cell,
+			   const char *label)
+{
+	static const char *const GOOD[] = {
+		"best", "most", "highest", "top", "favo", "excellent", NULL};
+	static const char *const BAD[] = {"worst", "least", "lowest", "poor",
+					  NULL};
+	const bool ranks = c->r->file->kind == MARKS_RANKS;
+	const bool is_bad = mentions(label, BAD);
+	const bool is_good = !is_bad && mentions(label, GOOD);
+
+	*value = strtoul(cell, NULL, 10);
+	if (*value == 1 && (ranks ? is_bad : is_good) && !c->r->hints->layout)
+		return parser_fail(c->r,
+				   "\"%.40s\" suggests that the numbers are "
+				   "%s; use --layout scores or --layout ranks",
+				   cell, ranks ? "scores" : "ranks");
+	parser_note(c->r, "\"%.60s\" on line %u counts as %u.", cell,
+		    c->r->line, (unsigned)*value);
+	return true;
+}
+
 static bool parse_value(struct csv *c, uint64_t *value, const char *cell,
 			const char *header)
 {
 	const bool ranks = c->r->file->kind == MARKS_RANKS;
+	const char *label = number_label(cell, ranks);
 
-	*value = ranks ? ordinal_of(cell) : sheet_is_word(cell, YES_WORDS);
+	*value = ranks ? csv_ordinal(cell) : sheet_is_word(cell, YES_WORDS);
 	c->has_words = c->has_words || (*value && !ranks);
-	if (*value || sheet_is_word(cell, EMPTY_WORDS) ||
+	if (*value || is_blank(c, cell) ||
 	    (!ranks && sheet_is_word(cell, NO_WORDS)))
 		return true;
+	if (label)
+		return parse_labelled(c, value, cell, label);
 	if (!strspn(cell, DIGITS "-"))
 		return parser_fail(c->r,
 				   "\"%.30s\" in the column \"%.30s\" is not a "
-				   "%s; if it is a vote, leave out the columns "
-				   "of other questions and data with "
-				   "--ignore-column, or see --layout",
+				   "%s; select the columns of one question "
+				   "with --column or --ignore-column, or see "
+				   "--layout",
 				   cell, header,
 				   ranks ? "rank" : "score or mark");
 	return parser_number(c->r, value, cell, header);
@@ -507,31 +388,25 @@ static bool parse_name(struct csv *c, uint64_t *number, const char *name)
 	struct ballot_file *f = c->r->file;
 
 	*number = find_option(c, name);
-	if (*number && strcasecmp(f->options[*number - 1].name, name) != 0)
-		ballot_file_note(f, "\"%.60s\" on line %u counts as \"%.60s\".",
-				 name, c->r->line,
-				 f->options[*number - 1].name);
-	if (*number || !*name || sheet_is_word(name, EMPTY_WORDS))
+	if (*number &&
+	    strcasecmp(f->options[*number - 1].name, cell_unguard(name)) != 0)
+		parser_note(c->r, "\"%.60s\" on line %u counts as \"%.60s\".",
+			    name, c->r->line, f->options[*number - 1].name);
+	if (*number || !*name || is_blank(c, name))
 		return true;
-	if (sheet_is_word(name, BLANK_WORDS)) {
-		ballot_file_note(f,
-				 "\"%.60s\", first on line %u, counts as an "
-				 "empty cell, not as an option (--candidate).",
-				 name, c->r->line);
-		return true;
-	}
 	if (json_array_size(c->r->hints->candidates))
 		return parser_fail(c->r, "no --candidate names \"%.60s\"",
 				   name);
 	if (!name[strspn(name, DIGITS ".")] ||
-	    (c->roles[VOTES] > 1 &&
-	     (sheet_is_word(name, YES_WORDS) || ordinal_of(name))))
+	    (c->t.roles[ROLE_VOTES] > 1 &&
+	     (sheet_is_word(name, YES_WORDS) || csv_ordinal(name))))
 		return parser_fail(c->r,
 				   "%.20s may be a rank, a score or an option; "
 				   "use --layout ranks or scores, or list the "
 				   "options with --candidate",
 				   name);
-	if (c->roles[VOTES] == 1 ? strpbrk(name, ",>=|") : strpbrk(name, "=|"))
+	if (c->t.roles[ROLE_VOTES] == 1 ? strpbrk(name, ",>=|")
+					: strpbrk(name, "=|"))
 		return parser_fail(
 			c->r,
 			"\"%.60s\" may be one name or several; separate names "
@@ -564,43 +439,28 @@ static bool read_names(struct csv *c, uint32_t rank, char *cell)
 			return false;
 		if (number && !parser_mark(c->r, (uint32_t)(number - 1), rank))
 			return false;
-		rank += c->roles[VOTES] == 1 && c->r->file->kind == MARKS_RANKS;
+		rank += c->t.roles[ROLE_VOTES] == 1 &&
+			c->r->file->kind == MARKS_RANKS;
 	}
 	return true;
-}
-
-static bool read_voter(struct csv *c, json_t *seen, const char *cell)
-{
-	char *voter = fold_text(cell);
-	const bool ok = strcmp(voter, "anonymous") == 0 ||
-			parser_voter(c->r, seen, voter);
-
-	free(voter);
-	return ok;
-}
-
-static bool is_unit(const char *cell)
-{
-	const char *close = strpbrk(cell, ")]>");
-
-	return (strchr("([<", *cell) && close && !close[1]) ||
-	       !cell[strspn(cell, "-:")] || sheet_is_word(cell, UNIT_WORDS);
 }
 
 /* The row below the header may describe the columns instead of voting. */
 static bool check_first_row(struct csv *c, unsigned index, const char *cell)
 {
-	const struct csv_column *column = &c->columns[index];
+	const struct csv_column *column = &c->t.columns[index];
 
-	if (column->role == VOTES && is_unit(cell) && !find_option(c, cell))
+	if (column->role == ROLE_VOTES && cell_is_unit(cell) &&
+	    !find_option(c, cell))
 		return parser_fail(
 			c->r,
 			"\"%.30s\" looks like a unit or a second "
 			"header; delete the row if it is not a ballot, or %s",
 			cell,
 			c->choices ? "use --candidate" : "correct the cell");
-	if (index == 0 && column->role != VOTES && ordinal_of(cell) == 1 &&
-	    !strcasestr(cell, "vote") && strchr(cell, ' '))
+	if (index == 0 && column->role != ROLE_VOTES &&
+	    csv_ordinal(cell) == 1 && !strcasestr(cell, "vote") &&
+	    strchr(cell, ' '))
 		return parser_fail(
 			c->r,
 			"\"%.30s\" suggests that rows are ranks; transpose the "
@@ -609,23 +469,57 @@ static bool check_first_row(struct csv *c, unsigned index, const char *cell)
 	return true;
 }
 
-static bool identifies_voter(const struct csv *c, enum role role)
+/* In a single column, the header looks like an answer if a title precedes it.
+ */
+static bool check_late_header(struct csv *c, const char *cell)
 {
-	return role == VOTER || (role == NAME && !c->roles[VOTER]);
+	const char *header = c->t.columns[0].header;
+	const bool is_question =
+		cell[strlen(cell) - 1] == '?' && !strchr(header, '?');
+
+	if (c->t.width > 1 || c->r->file->ballot_count > TITLE_ROWS ||
+	    c->r->hints->header_line || find_option(c, cell) ||
+	    !(is_question || strncmp(cell, "# ", 2) == 0 ||
+	      cell_header(cell) == HEADER_CHOICE))
+		return true;
+	return parser_fail(
+		c->r,
+		"\"%.60s\" may be a title, the header or a vote; use "
+		"--header-line with the header's line number",
+		cell);
 }
 
-static bool read_cell(struct csv *c, unsigned index, char *cell)
+static bool check_total(struct csv *c, const struct csv_column *column,
+			const char *cell)
 {
-	const struct csv_column *column = &c->columns[index];
+	const enum cell_total total = cell_total(cell);
 
-	if (!*cell || strcmp(cell, "-") == 0)
+	if (total < TOTAL_LIKELY || find_option(c, cell))
 		return true;
-	if ((index == 0 || column->role != VOTES) && strchr("TtGgSs", *cell) &&
-	    sheet_is_word(cell, TOTAL_WORDS) && !find_option(c, cell))
+	if (total == TOTAL_WORD || sheet_is_word(cell, "totalvotes"))
 		return parser_fail(c->r,
 				   "\"%s\" looks like a totals row; delete it",
 				   cell);
-	if (index == 0 && column->role != VOTES &&
+	if (column == c->t.columns)
+		parser_note(c->r,
+			    "Line %u counts as a ballot, although \"%.40s\" "
+			    "may mark a totals row.",
+			    c->r->line, cell);
+	return true;
+}
+
+static bool read_cell(struct csv *c, unsigned index, const char *cell)
+{
+	const struct csv_column *column = &c->t.columns[index];
+	char *names;
+	bool ok;
+
+	if (!*cell || strcmp(cell, "-") == 0)
+		return true;
+	if ((index == 0 || column->role != ROLE_VOTES) &&
+	    !check_total(c, column, cell))
+		return false;
+	if (index == 0 && column->role != ROLE_VOTES &&
 	    (c->r->file->ballot_count == 1 ||
 	     (!c->choices && strchr("AaCcKk", *cell))) &&
 	    sheet_is_word(cell, FIGURE_WORDS))
@@ -635,61 +529,39 @@ static bool read_cell(struct csv *c, unsigned index, char *cell)
 			cell);
 	if (c->r->file->ballot_count == 1 && !check_first_row(c, index, cell))
 		return false;
-	if (column->role == UNNAMED)
+	if (column->role == ROLE_UNNAMED)
 		return parser_fail(c->r,
 				   "column %u has no header; name it, or use "
 				   "--ignore-column ''",
 				   index + 1);
-	if (identifies_voter(c, column->role))
-		return read_voter(c, column->voters, cell);
-	if (column->role != VOTES)
+	if (column->role != ROLE_VOTES)
 		return true;
 	if (c->choices && strcasestr(cell, column->header) &&
 	    (cell[strlen(cell) - 1] == ']' ||
 	     !strcasecmp(cell, column->header)))
 		return parser_fail(c->r, "the row repeats the header \"%.60s\"",
 				   cell);
-	return c->choices ? read_names(c, column->number, cell)
-			  : read_value(c, column, cell);
+	if (!c->choices)
+		return read_value(c, column, cell);
+	if (!check_late_header(c, cell))
+		return false;
+	names = mem_copy(cell, strlen(cell) + 1);
+	ok = read_names(c, column->number, names);
+	free(names);
+	return ok;
 }
 
-static bool has_voter(const struct csv *c)
+static bool read_row(struct csv *c, size_t row)
 {
-	for (unsigned i = 0; i < c->rows.filled; i++) {
-		const char *cell = c->rows.cells[i];
+	bool ok = csv_load_row(&c->t, row) &&
+		  parser_ballot(c->r, c->t.weights ? c->t.weights[row] : 1);
 
-		if (identifies_voter(c, c->columns[i].role) &&
-		    cell[strspn(cell, "-")])
-			return true;
-	}
-	return false;
-}
-
-static bool read_row(struct csv *c)
-{
-	const struct rows *row = &c->rows;
-	uint64_t weight = 1;
-	bool ok = true;
-
-	c->r->line = row->line;
-	if (row->filled > c->width || row->count < c->required)
-		return parser_fail(c->r,
-				   "the row has %u cells but the header has "
-				   "%u; keep empty cells, and put quotes "
-				   "around a cell that contains the separator",
-				   row->count, c->width);
-	for (unsigned i = 0; ok && i < c->width; i++) {
-		if (c->columns[i].role == WEIGHT)
-			ok = parser_number(c->r, &weight, row->cells[i],
-					   c->columns[i].header);
-	}
-	if (c->r->file->ballot_count == 0)
-		c->is_first_identified = has_voter(c);
+	if (row == 0)
+		c->is_first_identified = ok && csv_has_voter(&c->t);
 	else
-		c->identified += has_voter(c);
-	ok = ok && parser_ballot(c->r, weight);
-	for (unsigned i = 0; ok && i < row->filled; i++)
-		ok = read_cell(c, i, row->cells[i]);
+		c->identified += ok && csv_has_voter(&c->t);
+	for (unsigned i = 0; ok && i < c->t.width; i++)
+		ok = read_cell(c, i, c->t.cells[i]);
 	return ok;
 }
 
@@ -756,28 +628,32 @@ static bool conclude_rows(struct csv *c)
 	return parser_check_orientation(c->r);
 }
 
+static bool read_ballots(struct csv *c)
+{
+	struct ballot_file *f = c->r->file;
+	bool ok = read_header(c) && csv_read_weights(&c->t, 0);
+
+	for (size_t row = 0; ok && row < sheet_rows(c->t.sheet); row++)
+		ok = read_row(c, row);
+	if (!ok)
+		return false;
+	if (f->kind == MARKS_SCORES && !c->has_scores)
+		f->kind = MARKS_APPROVALS;
+	if (c->choices && !json_array_size(c->r->hints->candidates))
+		order_ties_by_name(c);
+	ballot_file_note(f, "%s", layout_note(c));
+	return conclude_rows(c);
+}
+
 bool read_csv(struct parser *r)
 {
 	struct csv c = {
 		.r = r, .folded = json_object(), .spellings = json_object()};
-	bool ok = find_header(&c) && read_header(&c);
+	const bool ok =
+		csv_open(&c.t, r) &&
+		(c.t.is_snapshot ? read_snapshot(&c.t) : read_ballots(&c));
 
-	while (ok && rows_next(&c.rows))
-		ok = read_row(&c);
-	r->line = c.rows.line;
-	if (c.rows.fault)
-		ok = parser_fail(r, "%s", c.rows.fault);
-	if (r->file->kind == MARKS_SCORES && !c.has_scores)
-		r->file->kind = MARKS_APPROVALS;
-	if (ok && c.choices && !json_array_size(r->hints->candidates))
-		order_ties_by_name(&c);
-	ballot_file_note(r->file, "%s", layout_note(&c));
-	ok = ok && conclude_rows(&c);
-	for (unsigned i = 0; i < c.width; i++) {
-		free(c.columns[i].header);
-		json_decref(c.columns[i].voters);
-	}
-	rows_fini(&c.rows);
+	csv_close(&c.t);
 	json_decref(c.folded);
 	json_decref(c.spellings);
 	return ok;

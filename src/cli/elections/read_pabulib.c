@@ -3,6 +3,7 @@
 #include "cli/elections/parser.h"
 
 #include "admin/json/json.h"
+#include "base/cell.h"
 #include "base/rows.h"
 #include "base/text.h"
 #include "base/arena.h"
@@ -164,12 +165,17 @@ static bool read_meta(struct pabulib *p)
 		return parser_fail(r, "META has more than %u keys",
 				   META_KEYS_MAX);
 	json_put(p->keys, key, json_true());
+	if (p->rows.filled > 2)
+		parser_note(r,
+			    "The text after the value of \"%.40s\" on line %u "
+			    "is ignored.",
+			    key, r->line);
 	if (!strcasecmp(key, "budget")) {
 		f->has_budget = true;
 		return read_money(r, &f->budget, value);
 	}
 	if (!strcasecmp(key, "description"))
-		return parser_name(r, &f->title, value);
+		return parser_name(r, &f->title, cell_unguard(value));
 	if (!strcasecmp(key, "rule"))
 		return parser_name(r, &f->rule, value);
 	if (!strcasecmp(key, "vote_type"))
@@ -232,7 +238,7 @@ static bool read_project(struct pabulib *p)
 {
 	struct ballot_file *f = p->r->file;
 	struct file_option *option = f->options + f->option_count;
-	const char *id = cell(p, PROJECT);
+	const char *id = cell(p, PROJECT), *name = cell(p, NAME);
 
 	if (!require(p, PROJECT) || !require(p, COST))
 		return false;
@@ -242,7 +248,7 @@ static bool read_project(struct pabulib *p)
 				   "repeated or has a comma",
 				   id);
 	json_put(p->projects, id, json_integer(f->option_count + 1));
-	return parser_option(p->r, cell(p, NAME)) &&
+	return parser_option(p->r, name ? cell_unguard(name) : NULL) &&
 	       parser_name(p->r, &option->id, id) &&
 	       read_money(p->r, &option->cost, cell(p, COST));
 }
@@ -333,15 +339,63 @@ static bool check_declared(struct parser *r, struct declared d, uint32_t found)
 			   (unsigned long long)d.count, found);
 }
 
+/* The size of the cell at `start`. *is_text is set for a cell on one line that
+ * continues after its closing quote, such as: "Green" playground */
+static size_t cell_size(const char *start, bool *is_text)
+{
+	const char *at = start + strspn(start, " \t");
+
+	*is_text = false;
+	if (*at == '"') {
+		do
+			at += 1 + strcspn(at + 1, "\"");
+		while (*at && *++at == '"');
+		*is_text = !strchr(";\n", at[strspn(at, " \t")]) &&
+			   !memchr(start, '\n', (size_t)(at - start));
+	}
+	return (size_t)(at - start) + strcspn(at, ";\n");
+}
+
+/* A copy of the text in which such cells are quoted properly. */
+static char *with_text_quoted(const char *at)
+{
+	char *copy = NULL;
+	size_t size;
+	FILE *out = open_memstream(&copy, &size);
+
+	if (!out)
+		mem_exhausted();
+	while (*at) {
+		bool is_text;
+		const char *end = at + cell_size(at, &is_text);
+
+		if (is_text)
+			fputc('"', out);
+		for (; at < end; at++) {
+			if (is_text && *at == '"')
+				fputc('"', out);
+			fputc(*at, out);
+		}
+		if (is_text)
+			fputc('"', out);
+		if (*at)
+			fputc(*at++, out);
+	}
+	if (ferror(out) || fclose(out) != 0)
+		mem_exhausted();
+	return copy;
+}
+
 bool read_pabulib(struct parser *r)
 {
 	struct pabulib p = {.r = r,
 			    .keys = json_object(),
 			    .voters = json_object(),
 			    .projects = json_object()};
+	char *quoted = with_text_quoted(r->rest);
 	bool ok = true;
 
-	rows_init(&p.rows, r->rest, ';');
+	rows_init(&p.rows, quoted, ';');
 	while (ok && rows_next(&p.rows))
 		ok = read_row(&p);
 	r->line = p.rows.line;
@@ -354,6 +408,7 @@ bool read_pabulib(struct parser *r)
 	free(p.tie_order.ids);
 	free(p.withdrawn.ids);
 	rows_fini(&p.rows);
+	free(quoted);
 	json_decref(p.keys);
 	json_decref(p.voters);
 	json_decref(p.projects);

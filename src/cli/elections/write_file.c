@@ -65,10 +65,18 @@ void write_blt(FILE *out, const struct ballot_file *f,
 		fputs(" 0\n", out);
 	}
 	fputs("0\n", out);
-	/* Readers of BLT do not agree on an escape for quotes. */
+	/* Readers of BLT do not agree on an escape for quotes, so comments
+	 * keep the exact text. */
 	for (uint32_t i = 0; i < rules->options; i++)
 		write_name(out, "", f->options[i].name, "'");
 	write_name(out, "", f->title, "'");
+	for (uint32_t i = 0; i < rules->options; i++) {
+		if (strchr(f->options[i].name, '"'))
+			fprintf(out, "# ALTERNATIVE NAME %u: %s\n", i + 1,
+				f->options[i].name);
+	}
+	if (strchr(f->title, '"'))
+		fprintf(out, "# TITLE: %s\n", f->title);
 }
 
 /* --- Pabulib --- */

@@ -1,6 +1,7 @@
 #include "cli/evm/chain_members.h"
 
 #include "base/sheet.h"
+#include "cli/core/input.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 
@@ -73,7 +74,8 @@ enum err members_read(struct members *m, const char *path,
 	};
 	static const struct sheet_format FORMAT = {.columns = COLUMNS,
 						   .column_count = COLUMN_COUNT,
-						   .header_optional = true};
+						   .header_optional = true,
+						   .note = input_note};
 	struct sheet *sheet;
 	uint8_t *data;
 	size_t size;

@@ -4,7 +4,7 @@
 #include "base/numeral.h"
 #include "cli/core/input.h"
 #include "cli/core/people.h"
-#include "cli/core/people_words.h"
+#include "base/people_words.h"
 #include "crypto/keyed_uthash.h"
 #include "governance/prose.h"
 #include "governance/types.h"

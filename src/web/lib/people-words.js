@@ -1,5 +1,5 @@
 // The headers and membership states that lists of people may use, in the form
-// that sheet.js compares. src/cli/core/people_words.h has the same lists, and
+// that sheet.js compares. src/base/people_words.h has the same lists, and
 // test_lists_vocabulary compares them.
 
 /** @param {string} text */

@@ -15,6 +15,7 @@ import { foldText } from "./fold.js";
 const SEPARATORS = "\t,;|";
 const TITLE_ROWS_MAX = 20;
 const TOTALS = "total totals grandtotal sum summe gesamt somme suma".split(" ");
+const TOTAL_PHRASE = /^(totals?|subtotal|summe|gesamt)([ :(]|$)/i;
 const BLANKS = " \t\n\u00a0\u2009\u200b\u202f\u3000";
 
 /** A reason to refuse a list. */
@@ -170,6 +171,16 @@ export function refuseTotal({ header, rows }) {
 			throw new ListError("list.total", line, cells[i]);
 }
 
+/** A total that is not the last row may be a person, so it only gets a note.
+ * @param {Sheet} sheet */
+function noteTotals({ rows, notes }) {
+	for (const { line, cells } of rows.length < 2 ? [] : rows) {
+		const value = cells[0];
+		if (TOTALS.includes(asWord(value)) || TOTAL_PHRASE.test(value))
+			notes.push({ phrase: "list.unknownState", line, value });
+	}
+}
+
 /** @param {string} text with LF line endings @param {Columns} columns
  * @returns {Sheet | null} null if the text has no header */
 export function readSheet(text, columns) {
@@ -188,5 +199,6 @@ export function readSheet(text, columns) {
 		sheet.rows.push(row);
 	}
 	refuseTotal(sheet);
+	noteTotals(sheet);
 	return sheet;
 }

@@ -117,7 +117,7 @@ def test_count_refusals(context: Any) -> None:
         ('id,Vote\n1,"Lee, Ann"\n', "approval", "may be one name or several"),
         ("voter,A,B\nu,1,\nU,,1\n", "single", ':3: voter "u" already'),
         ("voter,A,B\nu,1,2\nTotal,1,2\n", "score", ':3: "Total"'),
-        ("weight;A;B\n1.000;1;2\n", "score", ':2: weight: "1.000" is ambiguous'),
+        ("weight;A;B\n1.000;1;2\n", "score", ':2: weight 1.000 is ambiguous'),
     ]
     usage = [(BLT, "score", "has rankings"), (BLT, "stv --quorum 1", "applies only"),
              (PABULIB, "greedy --withdraw 2", "matches no option")]

@@ -24,6 +24,8 @@ PARAMS = ["proposal.max_open=20", "checkpoint.ms=200", LONG_EPOCH,
           *(f"{kind}.{rule}" for kind in ("standard", "constitutional", "treasury", "parameter")
             for rule in ("delay_ms=0", "voting_ms=600000", "timelock_ms=0"))]
 PAYEE, TOKEN = "0x" + "12" * 20, "0x" + "34" * 20
+AWKWARD = ['"A" #1', "=B;b", "C", "+5% dues", "'+1", "'t Hart", "007", "a\u00a0b /* c", 'x" 0',
+           "VOTES", "true", "Zoë,", "1 2 0", *"NOP"]
 
 
 def network(context: Context, preset: str = "members", **options: Any) -> Network:
@@ -35,7 +37,7 @@ def rows(net: Network, *words: str) -> list[dict[str, str]]:
     return list(csv.DictReader(plain(net, "-o", "csv", *words).lstrip("\ufeff").splitlines()))
 
 
-def recount(net: Network, number: int, *words: str) -> str:
+def recount(net: Network, number: int, *words: str, labels: list[str] | None = None) -> str:
     """Export an election, compare `count` with the ledger, and return the file."""
     path = Path(net.folder, "ballots")
     ledger = wait_result(net.nodes[0], number)
@@ -44,6 +46,7 @@ def recount(net: Network, number: int, *words: str) -> str:
     again["winners"] = [int(winner) for winner in again["winners"]]
     for field in ledger.keys() - {"options", "tie_order"}:
         assert again[field] == ledger[field], (ledger["method"], field)
+    assert not labels or [option["name"] for option in again["options"]] == labels
     return path.read_text("utf-8")
 
 
@@ -93,6 +96,30 @@ def test_election_sources(context: Context) -> None:
     assert [council[name] for name in ("max_score", "threshold", "threshold_delayed")] == [9, 2, 1]
 
 
+def test_election_file_columns(context: Context) -> None:
+    """Names are joined, usual headers are recognised, and --column settles the others."""
+    sign = offline_create(context)
+    budget = "greedy --budget 50.000 --decimal comma"
+    for content, options, label, cost in [
+            ("Title,First name,Last name\nDr,Anna,Berg\n,Ben,Ortiz\n", "stv", "Anna Berg", None),
+            ("Vorname;Name\nAnna;Berg\n", "stv", "Anna Berg", None),
+            ("Title,First name,Last name\nChair,Anna,Berg\n", "stv", "Chair", None),
+            ("Title,First name,Last name\nChair,Anna,Berg\n", "stv --column 'label=Last name'",
+             "Anna Berg", None),
+            ("Project name,Cost (EUR)\nPond,7\n", "stv", "Pond", None),
+            ("Project name,Cost (EUR)\nPond,7\n", budget, "Pond", "7"),
+            ("Projekt;Kosten\nTeich;1.500\n", budget, "Teich", "1500"),
+            ("Idea,Cost,Final\nPond,7,8\n", f"{budget} --column label=idea --column cost=Final",
+             "Pond", "8"),
+            ('{"title": null, "options": [{"label": "A", "cost": "1.500", "payee": null}]}', budget,
+             "A", "1500")]:
+        election = sign("--method", *shlex.split(options), "--file", "-", stdin=content,
+                        expect=0).data["actions"][0]
+        assert election["options"][0]["label"] == label, content
+        if cost:
+            assert (election["budget"], election["options"][0]["cost"]) == ("50000", cost)
+
+
 def test_election_creation_mistakes(context: Context) -> None:
     """Input that is incomplete or could be misread is refused with its place."""
     sign = offline_create(context)
@@ -103,6 +130,9 @@ def test_election_creation_mistakes(context: Context) -> None:
         ("points --option A", 3, "give --points"),
         ("greedy --option A", 3, "need --budget"),
         ("greedy --budget 1,500 --option A --cost 1", 3, "not an amount"),
+        ("greedy --budget 50.000 --option A --cost 1", 3, "write 50000"),
+        ("greedy --budget 9 --option A --cost 1.125 --decimal comma", 3, "ambiguous"),
+        ("stv --option A --column label=B", 3, "needs a CSV file"),
         ("greedy --budget 9 --cost 1 --option A", 3, "must follow"),
         ("greedy --budget 9 --option A --option B --cost 1 --cost 2", 3, "must follow"),
         ("greedy --budget 9 --option A --cost 1 --option B", 3, "option 2: the cost is missing"),
@@ -123,6 +153,9 @@ def test_election_creation_mistakes(context: Context) -> None:
             ('label,cost,action\nA,1,"text B\ntext C"\n', "stdin:2: the action has several"),
             ("label,cost\nA,1\nB,\n", "stdin:3: the cost is missing"),
             ("label,cost\nA,1\nB,2\nTotal,3\n", "totals row"),
+            ("label,cost\nA,1\nB,2\nTotal cost,3\nBudget,9\n", "stdin:4"),
+            ("label,A,B\ncost,1,2\n", "transposed"),
+            ("Idea,cost\nA,1\n", "--column label="),
             ("label;cost\nA;1.500\n", "--decimal"),
             ("label,cost,payee\nA,1,Ann\n", "stdin:2: the payee"),
             ("label,cost\n" + "".join(f"P{i},1\n" for i in range(257)), "at most 256"),
@@ -217,7 +250,7 @@ def test_election_exports(context: Context) -> None:
     """Every method's export recounts to the ledger's figures, with token weights and ties."""
     net = network(context, "tokens")
     node = net.nodes[0]
-    labels = ['"A" #1', "=B;b", *"CDEFGHIJKLMNOP"]
+    labels = AWKWARD
     projects = [{"label": label, "cost": "1.125"} for label in labels]
     everything = range(1, len(labels) + 1)
     cases: list[tuple[str, dict[str, Any], Any, Any]] = [
@@ -239,7 +272,7 @@ def test_election_exports(context: Context) -> None:
         vote(node, number, "bob", *second)
     vote(node, 1, "di", "--none")
     net.end_vote(len(cases))
-    files = [recount(net, number + 1) for number in range(len(cases))]
+    files = [recount(net, number + 1, labels=labels) for number in range(len(cases))]
     assert "tie_order;" in files[1] and "[tie " in files[2] and "[default 3]" in files[3]
     assert recount(net, 1, "--format", "blt").startswith("16 1\n400000500000 2 0\n")
     assert "ordinal" in recount(net, 6, "--format", "pabulib")

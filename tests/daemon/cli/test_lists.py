@@ -26,7 +26,7 @@ def check_messages(case: Case, done: Any) -> None:
 
 def test_lists_vocabulary() -> None:
     """Both readers know the same words, including the web app's terms for states."""
-    macros = read(f"{SOURCES}/cli/core/people_words.h").replace("\\\n", "")
+    macros = read(f"{SOURCES}/base/people_words.h").replace("\\\n", "")
     in_c = {name: re.sub(r'["\s]', "", words).split("|")
             for name, words in re.findall(r"#define WORDS_(\w+)(.*)", macros)}
     in_js = {name: words.split() for name, words in re.findall(

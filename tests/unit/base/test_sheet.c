@@ -1,6 +1,8 @@
 /* Tests of text files and tables in the encodings and formats that users
  * supply. Each input yields the right value or an error with its line
  * number. */
+#include "base/cell.h"
+#include "base/note_limit.h"
 #include "base/numeral.h"
 #include "base/sheet.h"
 #include "base/text.h"
@@ -130,6 +132,15 @@ static void numbers_are_exact_or_refused(void **state)
 	}
 }
 
+static char notes[8192];
+
+static void keep_note(const char *sentence)
+{
+	const size_t used = strlen(notes);
+
+	snprintf(notes + used, sizeof(notes) - used, "%s\n", sentence);
+}
+
 /* The rows as "name=thousandths ", or the error text. */
 static const char *outcome(const char *file, char decimal, bool header_optional)
 {
@@ -137,14 +148,17 @@ static const char *outcome(const char *file, char decimal, bool header_optional)
 		{"name|fullname", SHEET_REQUIRED | SHEET_FILLED},
 		{"stake", SHEET_FILLED | SHEET_NUMBERS},
 	};
-	const struct sheet_format format = {COLUMNS, 2,	      header_optional,
-					    NULL,    decimal, NULL};
+	const struct sheet_format format = {.columns = COLUMNS,
+					    .column_count = 2,
+					    .header_optional = header_optional,
+					    .decimal = decimal,
+					    .note = keep_note};
 	const struct bytes raw = {(const uint8_t *)file, strlen(file)};
 	static struct err_text said;
 	char *at = said.text;
 	struct sheet *s;
 
-	*at = '\0';
+	*at = *notes = '\0';
 	if (sheet_parse(&s, raw, "f", &format, &said))
 		return said.text;
 	for (size_t row = 0; row < sheet_rows(s); row++) {
@@ -155,7 +169,9 @@ static const char *outcome(const char *file, char decimal, bool header_optional)
 		if (sheet_number(s, &stake, row, 1, 3, &said) ||
 		    sheet_once(s, row, 0, identity, &said))
 			break;
-		at += sprintf(at, "%s=%llu ", name, (unsigned long long)stake);
+		if (row < 4)
+			at += sprintf(at, "%s=%llu ", name,
+				      (unsigned long long)stake);
 	}
 	sheet_free(&s);
 	return said.text;
@@ -235,6 +251,15 @@ static void an_error_in_a_table_names_its_line(void **state)
 		{"name,stake\na,1E+11\n", "f:2: stake \"1E+11\" is not"},
 		{"name,stake\na,0.0001\n", "f:2: stake 0.0001 has more than 3"},
 		{"name,stake\na,1\nTotal:,1\n", "f:3: \"Total:\" looks like"},
+		{"name,stake\na,1\nb,2\nTotal,3\nBudget,9\n",
+		 "f:4: \"Total\" looks"},
+		{"name,stake\na,1\nb,2.5\nTotal cost,3.5\n",
+		 "f:4: \"Total cost\" looks"},
+		{"name,stake\nGrand total,5\na,1\nb,4\n",
+		 "f:2: \"Grand total\" looks"},
+		{"name,note\n(text),(text)\na,b\n",
+		 "f:2: \"(text)\" looks like a row"},
+		{"name,ann,bo\nstake,1,2\n", "f:2: \"stake\" is a header"},
 	};
 
 	(void)state;
@@ -244,6 +269,61 @@ static void an_error_in_a_table_names_its_line(void **state)
 		if (strncmp(said, CASES[i].want, strlen(CASES[i].want)) != 0)
 			fail_msg("%s, not %s", said, CASES[i].want);
 	}
+}
+
+static void doubtful_rows_and_columns_get_a_note(void **state)
+{
+	static const struct {
+		const char *file, *want;
+	} CASES[] = {
+		{"name,stake\na,1\nb,2\nc,3\nd,9\n",
+		 "f:4: this row is included"},
+		{"name\na\nTotal\nb\n", "f:3: \"Total\" is included"},
+		{"name\na\nb\nTotal: 2\n", "f:4: \"Total: 2\" is included"},
+		{"name\n(text)\na\n", "f:2: \"(text)\" is included"},
+		{"name,,stake\na,,1\nb,x,2\n", "f:3: ignoring column 2"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(CASES); i++) {
+		assert_non_null(strstr(outcome(CASES[i].file, 0, false), "a="));
+		if (strncmp(notes, CASES[i].want, strlen(CASES[i].want)) != 0)
+			fail_msg("%s, not %s", notes, CASES[i].want);
+	}
+	outcome("name,stake\na,5\nSuma Rao,5\nb,1\n", 0, false);
+	assert_string_equal(notes, "");
+}
+
+static void notes_are_limited_for_each_kind(void **state)
+{
+	char file[1024] = "name,\n", *at = file + strlen(file);
+	unsigned lines = 0;
+
+	(void)state;
+	for (unsigned i = 0; i < 50; i++)
+		at += sprintf(at, "Total %u,\n", i);
+	strcpy(at, "a,x\n");
+	outcome(file, 0, false);
+	for (at = notes; (at = strchr(at, '\n')); at++)
+		lines++;
+	assert_int_equal(lines, NOTES_PER_KIND + 2);
+	assert_non_null(strstr(notes, NOTES_OMITTED));
+	assert_non_null(strstr(notes, "ignoring column 2"));
+}
+
+static void times_are_distinguished_from_numbers_and_names(void **state)
+{
+	static const char *const TIMES[] = {
+		"01.03.26 10:00", "2026-03-01T10:00:00Z", "3/1/26", "9:05 PM",
+		"2026/03/01 9:05:00 AM GMT+1"};
+	static const char *const OTHERS[] = {
+		"1.000.000", "1.5", "3:1", "", "1.3.26 Picnic", "10:30 Yoga"};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(TIMES); i++)
+		assert_true(cell_is_time(TIMES[i]));
+	for (size_t i = 0; i < COUNT(OTHERS); i++)
+		assert_false(cell_is_time(OTHERS[i]));
 }
 
 int main(void)
@@ -256,6 +336,10 @@ int main(void)
 		cmocka_unit_test(every_format_of_a_table_gives_the_same_rows),
 		cmocka_unit_test(the_decimal_mark_is_inferred_or_must_be_given),
 		cmocka_unit_test(an_error_in_a_table_names_its_line),
+		cmocka_unit_test(doubtful_rows_and_columns_get_a_note),
+		cmocka_unit_test(notes_are_limited_for_each_kind),
+		cmocka_unit_test(
+			times_are_distinguished_from_numbers_and_names),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
