@@ -275,6 +275,11 @@ def test_simulation_budget(context):
     """Identical simulations share one chain query, and new simulations are rate-limited
     without blocking those of existing proposals."""
     net, node, chain = chain_network(context)
+    # The check of the proposal's recipients has filled the node's cache of balances.
+    node.stop()
+    node.start()
+    wait_until("the node has read the chain", 60,
+               lambda: node.rpc("chain.status")[0].get("gateway_version"))
 
     def simulate(amount):
         pay = (b"\7" + chain.id.to_bytes(8, "big") + b"\0" + b"\x11" * 20 +
