@@ -206,5 +206,19 @@ uint32_t protocol_version_supported(void);
 /* Each winner of an election is paid by a chain batch of its own. SPEC
  * elections 5. */
 #define PROTOCOL_SEPARATE_PAYMENTS 10u
+/* Traffic cannot shorten the time between anchors. SPEC main-chain 6. */
+#define PROTOCOL_PACED_ANCHORS 10u
+/* Withdrawals leave in shared rounds, and an account has few open. SPEC
+ * main-chain 7. */
+#define PROTOCOL_WITHDRAWAL_ROUNDS 10u
+/* A chain batch that waits for a freeze or for other winners' payments is
+ * replaced instead of expiring. SPEC main-chain 5. */
+#define PROTOCOL_POSTPONED_BATCHES 10u
+/* A failed chain batch that the chain has lost is cancelled instead of resent,
+ * and reports can correct its outcome. SPEC main-chain 9. */
+#define PROTOCOL_LOST_FAILURES 10u
+/* Recoveries continue at a limited rate after 16 key changes. SPEC members 4.7.
+ */
+#define PROTOCOL_PACED_RECOVERY 10u
 
 #endif

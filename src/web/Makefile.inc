@@ -148,6 +148,7 @@ WEB_FILES = \
 	src/web/parts/wallet-basics.js \
 	src/web/parts/wallet-connection.js \
 	src/web/parts/wallet-deposit.js \
+	src/web/parts/wallet-limit.js \
 	src/web/parts/wallet-recovery.js \
 	src/web/parts/wallet-stake.js \
 	src/web/parts/warnings.js

@@ -4,6 +4,7 @@
 #include "governance/accounts/budget.h"
 
 #include "base/arena.h"
+#include "governance/members/key_limits.h"
 #include "governance/members/wallets.h"
 #include "ledger/ledger.h"
 
@@ -145,6 +146,9 @@ enum err rpc_VOTER_GET_handler(struct rpc_call *call)
 	json_put(o, "eth_address", linked_value(g, &key));
 	json_put_flag(o, "wallet_recovery",
 		      governance_wallet_may_recover(g, account));
+	if (governance_key_changes(g, account) >= KEY_CHANGES_SHOWN_FROM)
+		json_put(o, "key_changes",
+			 json_count(governance_key_changes(g, account)));
 	json_put(o, "nonce",
 		 json_u64(ledger_nonces(call_ledger(call), account).base));
 	json_put(o, "nonces_used",

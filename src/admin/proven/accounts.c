@@ -274,6 +274,9 @@ json_t *expect_voter(struct proven *s, const json_t *params, const json_t *said)
 	json_put_flag(o, "wallet_recovery",
 		      record_numbered(s, RECORD_LINK, a.index).size >
 			      EVM_ADDRESS_BYTES);
+	/* Nodes of earlier releases do not send it. */
+	if (json_object_get(said, "key_changes"))
+		json_put(o, "key_changes", json_count(a.former_count));
 	expect_absent(o, said, (const char *const[]){"wallet_recovery", NULL});
 	json_put(o, "delegations", delegations_of(s, &a));
 	return o;

@@ -60,6 +60,9 @@ static const struct rpc_field VOTER_GET_RESULT[] = {
 	 "EVM address linked to the account; null if it has none"},
 	{"wallet_recovery", "boolean or absent", UNIT_NONE,
 	 "True if the linked address can replace the account's key"},
+	{"key_changes", "number or absent", UNIT_COUNT,
+	 "Number of the account's former keys, which limits wallet recovery "
+	 "(members.md 4.7); absent while it is below 12"},
 	{"nonce", "decimal", UNIT_ID, "Lowest unused nonce of the account"},
 	{"nonces_used", "decimal", UNIT_ID,
 	 "Bitmap of used nonces: bit i is set if `nonce` + i is used "

@@ -2,6 +2,7 @@
  * main-chain 4.1, members 4.7. */
 #include "cli/core/input.h"
 #include "cli/core/options.h"
+#include "cli/members/explain.h"
 #include "cli/members/register.h"
 #include "cli/signing/resolve_id.h"
 #include "crypto/chain_keystore.h"
@@ -127,6 +128,7 @@ static int find_account(struct cli *cli, struct payload_recover *r,
 			"only the account's key can allow that, with \"key "
 			"link --recovery\"; guardians and registrars can help "
 			"with \"members recover\"");
+	explain_wallet_limit(cli, voter, 1);
 	json_decref(voter);
 	return failed;
 }

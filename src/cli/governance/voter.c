@@ -7,6 +7,7 @@
 #include "cli/core/render.h"
 #include "cli/governance/tally.h"
 #include "cli/governance/voter_power.h"
+#include "cli/members/explain.h"
 #include "cli/signing/byte_budget.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/elections/summary.h"
@@ -163,6 +164,7 @@ static void show_voter(struct cli *cli, const json_t *v)
 {
 	const json_t *part = json_object_get(v, "participation");
 
+	explain_wallet_limit(cli, v, 0);
 	printf("account     %s (%s)\n", json_get_text(v, "account"),
 	       show_account(cli, json_get_text(v, "account")));
 	if (!json_get_flag(v, "one_member_one_vote"))

@@ -3,6 +3,7 @@
 #include "base/protocol.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
+#include "governance/members/key_limits.h"
 #include "cli/signing/sign.h"
 
 #include <inttypes.h>
@@ -217,6 +218,33 @@ static void warn_guardians(struct cli *cli, const json_t *member)
 			show_account(cli, key), show_time(from_ms));
 }
 
+void explain_wallet_limit(struct cli *cli, const json_t *voter, uint32_t more)
+{
+	const uint64_t used = json_get_number(voter, "key_changes") + more;
+	const uint64_t near = OWN_REPLACEMENTS_MAX - KEY_CHANGES_SHOWN_FROM;
+
+	if (!json_get_flag(voter, "wallet_recovery") ||
+	    used < KEY_CHANGES_SHOWN_FROM)
+		return;
+
+	const uint64_t protocol = rules_protocol(cli);
+	const uint64_t most = wallet_replacements_max(protocol);
+
+	if (protocol != 0 && used + near >= most)
+		cli_note(cli,
+			 "warning: wallet recovery ends after %" PRIu64
+			 " key changes, and the account has %" PRIu64
+			 " left; move the stake to a new account while you "
+			 "have the key",
+			 most, used < most ? most - used : 0);
+	else if (used + near >= WALLET_PACED_FROM)
+		cli_note(
+			cli,
+			"warning: after %u key changes, the wallet can replace "
+			"the key only once in %u days",
+			WALLET_PACED_FROM, WALLET_PACE_DAYS);
+}
+
 /* A thief of the old key may have linked the wallet. */
 static void warn_wallet(struct cli *cli, const char *key)
 {
@@ -229,6 +257,7 @@ static void warn_wallet(struct cli *cli, const char *key)
 			 "if it is not yours, link another address with \"key "
 			 "link\"",
 			 json_get_text(voter, "eth_address"));
+	explain_wallet_limit(cli, voter, 1);
 	json_decref(voter);
 }
 

@@ -29,6 +29,11 @@ void explain_request(struct cli *cli, const json_t *member,
  * 6.5. */
 void explain_risks(struct cli *cli, const json_t *member, bool is_own);
 
+/* Warn on stderr if the wallet of a result of voter.get is close to its limit
+ * of key changes, counting `more` that are about to happen. SPEC members 4.7.
+ */
+void explain_wallet_limit(struct cli *cli, const json_t *voter, uint32_t more);
+
 /* Why a key in the list of registrars cannot approve acts, or "" if it can. The
  * result is valid until the next call. */
 const char *explain_seat(struct cli *cli, const char *key);

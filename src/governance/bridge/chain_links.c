@@ -5,6 +5,7 @@
 #include "base/hex.h"
 #include "crypto/table_hash.h"
 #include "governance/internal.h"
+#include "governance/members/key_limits.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -166,9 +167,13 @@ enum err link_check(const struct governance *g,
 				: "the gateway signers were fixed without this "
 				  "validator; it can link an address with the "
 				  "next set of signers");
-	return l->recovery ? member_check_rekey(g, ctx->account,
-						OWN_REPLACEMENTS_MAX, text)
-			   : ERR_OK;
+	return l->recovery
+		       ? member_check_rekey(
+				 g, ctx->account,
+				 wallet_replacements_max(
+					 governance_protocol(g, ctx->height)),
+				 text)
+		       : ERR_OK;
 }
 
 void link_apply(struct governance *g, const struct governance_context *ctx,

@@ -29,6 +29,7 @@ libgovernance_a_SOURCES += \
 	src/governance/members/requests.c \
 	src/governance/members/roles.c \
 	src/governance/members/trusted_recovery.c \
+	src/governance/members/key_limits.h \
 	src/governance/members/wallets.c \
 	src/governance/members/wallets.h
 EXTRA_DIST += src/governance/members/README.md \

@@ -2,12 +2,14 @@
  * profile and times. */
 #include "base/arena.h"
 #include "governance/accounts/accounts.h"
+#include "governance/members/key_limits.h"
 #include "governance/members/records.h"
 
 #include <string.h>
 
 /* Each replacement can be taken back once. */
-#define FORMER_KEYS_MAX (2 * LIMIT_FORMER_KEYS)
+#define FORMER_KEYS_MAX (2 * RECOVERIES_MAX)
+_Static_assert(FORMER_KEYS_MAX <= UINT8_MAX, "their number is stored as a u8");
 
 static bool has_stored_fields(const struct member_profile *p)
 {

@@ -196,9 +196,6 @@ uint32_t member_count_seated(const struct governance *g, struct key_list seats,
 
 /* ---- replacements.c ---- */
 
-/* A thief must not be able to use up the key changes that a recovery needs. */
-#define OWN_REPLACEMENTS_MAX (LIMIT_FORMER_KEYS / 2)
-
 /* Set the fields that version 9 adds to a replacement that is being
  * proposed. */
 void replacement_classify(const struct governance *g, struct register_act *a);

@@ -1,6 +1,9 @@
 /* The act that replaces an account's key: by the key's holder, or as a recovery
  * by registrars, guardians or the wallet. SPEC members 4.3, 4.5 to 4.7. */
 #include "governance/internal.h"
+#include "governance/members/key_limits.h"
+
+#include <inttypes.h>
 
 /* ---- Executed replacements ---- */
 
@@ -230,6 +233,42 @@ static bool has_reserved_key(const struct governance *g,
 	return false;
 }
 
+static uint32_t former_keys_max(const struct governance *g,
+				const struct register_act *a)
+{
+	if (a->by_wallet)
+		return wallet_replacements_max(
+			governance_protocol(g, g->advance.height));
+	if (a->is_own)
+		return OWN_REPLACEMENTS_MAX;
+	return rule_applies(g, PROTOCOL_PACED_RECOVERY) ? RECOVERIES_MAX
+							: LIMIT_FORMER_KEYS;
+}
+
+/* Before PROTOCOL_PACED_RECOVERY, the wallet's limit is reached earlier. */
+static enum err check_wallet_pace(const struct governance *g, uint32_t account,
+				  struct err_text *text)
+{
+	const struct register_act *last = first_done(g, account);
+
+	if (accounts_former_count(&g->accounts, account) < WALLET_PACED_FROM)
+		return ERR_OK;
+	while (last && !last->by_wallet)
+		last = next_done(g, last);
+
+	const uint64_t from_ms =
+		last ? later(last->created_ms, WALLET_PACE_DAYS * MS_DAY) : 0;
+
+	if (g->advance.time_ms >= from_ms)
+		return ERR_OK;
+	return err_set(text, ERR_KEY_FIXED,
+		       "after %u key changes, the wallet can replace the key "
+		       "once in %u days; try again in %" PRIu64 " days",
+		       WALLET_PACED_FROM, WALLET_PACE_DAYS,
+		       (uint64_t)((from_ms - g->advance.time_ms + MS_DAY - 1) /
+				  MS_DAY));
+}
+
 static enum err check_replace(const struct governance *g,
 			      const struct register_act *a, uint64_t time_ms,
 			      struct err_text *text)
@@ -240,11 +279,10 @@ static enum err check_replace(const struct governance *g,
 	if (!err)
 		err = member_check_joined(g, a->member, text);
 	if (!err)
-		err = member_check_rekey(g, a->member,
-					 a->is_own || a->by_wallet
-						 ? OWN_REPLACEMENTS_MAX
-						 : LIMIT_FORMER_KEYS,
+		err = member_check_rekey(g, a->member, former_keys_max(g, a),
 					 text);
+	if (!err && a->by_wallet)
+		err = check_wallet_pace(g, a->member, text);
 	if (!err)
 		err = member_check_new_key(g, &a->new_key,
 					   has_reserved_key(g, a), text);

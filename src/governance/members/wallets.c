@@ -67,6 +67,11 @@ bool governance_wallet_may_recover(const struct governance *g, uint32_t account)
 	return link && link->recovery;
 }
 
+uint32_t governance_key_changes(const struct governance *g, uint32_t account)
+{
+	return accounts_former_count(&g->accounts, account);
+}
+
 /* An account has at most one pending replacement by its wallet. */
 static struct register_act *find_request(const struct governance *g,
 					 uint32_t account)

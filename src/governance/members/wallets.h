@@ -24,5 +24,7 @@ bool wallet_recover_is_signed(const struct payload_recover *p,
 /* Whether the account's linked address can replace the account's key. */
 bool governance_wallet_may_recover(const struct governance *g,
 				   uint32_t account);
+/* The number of the account's former keys. */
+uint32_t governance_key_changes(const struct governance *g, uint32_t account);
 
 #endif

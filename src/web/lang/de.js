@@ -1103,6 +1103,8 @@ const phrases = {
 	"wallet.recoverHow": "Wenn Sie den Schlüssel dieses Kontos verloren haben, kann diese Wallet ihn ersetzen. Das dauert {delay} und kostet kein Gas.",
 	"wallet.recovering": "Ihr neuer Schlüssel gilt ab {time}, sofern der aktuelle Schlüssel den Ersatz nicht stoppt.",
 	"wallet.recoveryOff": "Keine Wallet kann Ihren Schlüssel ersetzen, wenn Sie ihn verlieren.",
+	"wallet.recoveryEnds": "Verbleibende Schlüsselwechsel, bis diese Adresse Ihren Schlüssel nicht mehr ersetzen kann: {left}. Übertragen Sie Ihre Token auf ein neues Konto, solange Sie den Schlüssel haben.",
+	"wallet.recoveryPaced": "Nach {from} Schlüsselwechseln kann diese Adresse Ihren Schlüssel nur noch einmal in {days} Tagen ersetzen.",
 	"wallet.recoveryOn": "Diese Adresse kann Ihren Schlüssel ersetzen.",
 	"wallet.saveFirst": "Speichern Sie zuerst Ihre Schlüsseldatei, denn dieser Schlüssel wird über Ihre Token verfügen.",
 	"wallet.stake": "Ihr Anteil",

@@ -1102,6 +1102,8 @@ const phrases = {
 	"wallet.recoverHow": "If you have lost that account’s key, this wallet can replace it. That takes {delay} and costs no gas.",
 	"wallet.recovering": "Your new key takes effect on {time}, unless the current key stops the replacement.",
 	"wallet.recoveryOff": "No wallet can replace your voting key if you lose it.",
+	"wallet.recoveryEnds": "Key changes left before this address can no longer replace your key: {left}. Move your tokens to a new account while you have the key.",
+	"wallet.recoveryPaced": "After {from} key changes, this address can replace your key only once in {days} days.",
 	"wallet.recoveryOn": "This address can replace your voting key.",
 	"wallet.saveFirst": "Save your key file first, because this key will control your tokens.",
 	"wallet.stake": "Your stake",

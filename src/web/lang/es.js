@@ -1103,6 +1103,8 @@ const phrases = {
 	"wallet.recoverHow": "Si perdió la clave de esa cuenta, esta cartera puede sustituirla. Tarda {delay} y no cuesta gas.",
 	"wallet.recovering": "Su clave nueva será válida el {time}, salvo que la clave actual detenga la sustitución.",
 	"wallet.recoveryOff": "Ninguna cartera puede sustituir su clave si la pierde.",
+	"wallet.recoveryEnds": "Cambios de clave restantes hasta que esta dirección ya no pueda sustituir su clave: {left}. Mueva sus tokens a una cuenta nueva mientras tenga la clave.",
+	"wallet.recoveryPaced": "Tras {from} cambios de clave, esta dirección solo puede sustituir su clave una vez cada {days} días.",
 	"wallet.recoveryOn": "Esta dirección puede sustituir su clave de voto.",
 	"wallet.saveFirst": "Guarde primero su archivo de clave, porque esta clave controlará sus tokens.",
 	"wallet.stake": "Su participación",

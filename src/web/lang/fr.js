@@ -1103,6 +1103,8 @@ const phrases = {
 	"wallet.recoverHow": "Si vous avez perdu la clé de ce compte, ce portefeuille peut la remplacer. Cela prend {delay} et ne coûte pas de gaz.",
 	"wallet.recovering": "Votre nouvelle clé prend effet le {time}, sauf si la clé actuelle arrête le remplacement.",
 	"wallet.recoveryOff": "Aucun portefeuille ne peut remplacer votre clé si vous la perdez.",
+	"wallet.recoveryEnds": "Changements de clé restants avant que cette adresse ne puisse plus remplacer votre clé : {left}. Transférez vos jetons vers un nouveau compte tant que vous avez la clé.",
+	"wallet.recoveryPaced": "Après {from} changements de clé, cette adresse ne peut remplacer votre clé qu’une fois tous les {days} jours.",
 	"wallet.recoveryOn": "Cette adresse peut remplacer votre clé de vote.",
 	"wallet.saveFirst": "Enregistrez d’abord votre fichier de clé, car cette clé contrôlera vos jetons.",
 	"wallet.stake": "Votre participation",

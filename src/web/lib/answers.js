@@ -130,7 +130,7 @@
  * "voter.ballots": Paged & {ballots: (Ballot & {proposal: number,
  *	title: string, state: string, election?: Summary})[]},
  * "voter.get": {participation: Participation, stake_mature: string,
- *	eth_address: Maybe, wallet_recovery?: boolean,
+ *	eth_address: Maybe, wallet_recovery?: boolean, key_changes?: number,
  *	stake_locked: string, delegations_received: {weight: string}},
  * "voter.power": {obstacle: Obstacle | null, eligible: boolean, stake: string,
  *	reputation: string, locked: string, withdrawable?: string,

@@ -31,6 +31,7 @@ const PROTOCOL_ELECTIONS = 9;
 const PROTOCOL_WINNER_SUPPORT = 10;
 /** Guardians recover open votes and seats too: SPEC members 6.8. */
 const PROTOCOL_TRUSTED_RECOVERY = 10;
+const PROTOCOL_PACED_RECOVERY = 10;
 const PROTOCOL_OFFICES = 10;
 
 export const session = {
@@ -53,6 +54,7 @@ const since = (version) => () => session.client.protocol >= version;
 export const hasRegister = since(PROTOCOL_MEMBERS);
 export const hasKeyRecovery = since(PROTOCOL_KEY_RECOVERY);
 export const hasTrustedRecovery = since(PROTOCOL_TRUSTED_RECOVERY);
+export const hasPacedRecovery = since(PROTOCOL_PACED_RECOVERY);
 export const hasElectorates = since(PROTOCOL_ELECTORATES);
 export const hasChainRepairs = since(PROTOCOL_CHAIN_REPAIRS);
 export const hasElections = since(PROTOCOL_ELECTIONS);

@@ -13,6 +13,7 @@ import { action, form, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
 import { saveKeyCard } from "../parts/keyfile.js";
 import { passkeyChoice } from "../parts/passkey.js";
+import { walletLimitNotice } from "../parts/wallet-limit.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { provenAccount } from "../protocol/proven.js";
 
@@ -78,6 +79,7 @@ export default async function rekey() {
 		council.members.includes(me.account) && notice("warn", t("rekey.council")),
 		voter.wallet_recovery &&
 			notice("warn", t("rekey.wallet", { address: `${voter.eth_address}` })),
+		voter.wallet_recovery && walletLimitNotice((voter.key_changes ?? 0) + 1),
 		successor
 			? finishing(me.account, successor)
 			: await making(me.account, me.name ?? ""),

@@ -14,6 +14,7 @@ import { saveKeyCard } from "./keyfile.js";
 import { waiting } from "./outage.js";
 import { passkeyChoice } from "./passkey.js";
 import { hex, prompting, stageCard } from "./wallet-basics.js";
+import { recoveriesLeft, walletLimitNotice } from "./wallet-limit.js";
 
 /** @import { Holder, Holdings } from "../lib/holdings.js" */
 /** @import { Entry } from "../lib/keyring.js" */
@@ -51,9 +52,10 @@ export const linkCard = ({ mine, wallet, other, rules }) =>
 		[wallet?.address],
 		t("wallet.linkTitle"),
 		mine.address && facts([t("wallet.address"), hex(mine.address)]),
-		mine.recovery
+		mine.recovery && recoveriesLeft(mine.former_keys.length) > 0
 			? notice("good", t("wallet.recoveryOn"))
 			: notice("warn", t("wallet.recoveryOff")),
+		mine.recovery && walletLimitNotice(mine.former_keys.length),
 		hasKeyRecovery() && quiet(t("wallet.linkWhy", delayOf(rules))),
 		wallet && !other && linkForm(mine, wallet),
 	);

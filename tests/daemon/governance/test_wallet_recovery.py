@@ -181,3 +181,20 @@ def test_wallet_specification(context: Any) -> None:
            ["bad_signature", "bad_signature", "ok"])
     wait_until("the replacement", 30, lambda: node.rpc("register.act", act=1)["state"] == "done")
     deposit(new, 1000)
+
+
+@pytest.mark.slow
+def test_limit_of_version_9_is_announced(context: Any) -> None:
+    """From the twelfth key change on, the commands warn that wallet recovery will end."""
+    club = Club(context, voters=[("ana", 50000, 0)], params=[
+        *PARAMS, "protocol=9", "register.replace_delay_ms=1000", "epoch.length_ms=2000"])
+    club.run("key", "new", "purse", "--evm")
+    club.run(*LINK, "--recovery")
+    for count in range(1, 13):
+        done = club.node.cli("key", "recover", f"key{count}", "--evm", "purse", expect=0)
+        club.wait_done(done.data["register_act"]["act"])
+    wait_proven(club.node)
+    shown = Member(club.net)("voter", "show", "key12")
+    expect("the proven count", (shown.data["key_changes"], "key_changes" in shown.err), (12, False))
+    club.expect_text(["voter", "show", "key12"], "ends after 16 key changes", "has 4 left")
+    club.expect_text(["key", "recover", "key13", "--evm", "purse"], "has 3 left")

@@ -3,6 +3,7 @@
  * Member 4 owns WALLET, and NEW is that member's new key. */
 #include "tests/unit/support/members_fixture.h"
 
+#include "governance/members/key_limits.h"
 #include "governance/members/wallets.h"
 
 #define NEW    204
@@ -182,6 +183,26 @@ static void requests_are_limited(void **state)
 	carry_through(replace(key, 104));
 }
 
+static void recovery_continues_at_a_limited_rate(void **state)
+{
+	uint32_t key = 4;
+
+	(void)state;
+	assert_does(4, link_wallet(WALLET, true));
+	for (uint32_t i = 0; i < WALLET_REPLACEMENTS_MAX; i++) {
+		if (i == WALLET_PACED_FROM)
+			assert_skipped(2000 + i, recover_by_wallet(key, WALLET),
+				       ERR_KEY_FIXED);
+		club_wait(i < WALLET_PACED_FROM ? MS_DAY : 90 * MS_DAY);
+		request(key, 2000 + i);
+		club_wait(DELAY_MS);
+		key = 2000 + i;
+	}
+	club_wait(90 * MS_DAY);
+	assert_skipped(104, recover_by_wallet(key, WALLET), ERR_KEY_FIXED);
+	carry_through(replace(key, 104));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -195,6 +216,7 @@ int main(void)
 		TOKENS_IN(9, a_vote_disables_the_wallet),
 		TOKENS_IN(9, seats_and_nodes_are_protected),
 		TOKENS_IN(9, requests_are_limited),
+		TOKENS_IN(10, recovery_continues_at_a_limited_rate),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
