@@ -289,6 +289,9 @@ struct admin_chain {
 	struct evm_address payer;
 	struct u256 balance; /* wei */
 	bool balance_low;
+	/* By the payer, in the last 24 hours of this process. */
+	uint64_t spent_transactions, spent_gas;
+	struct u256 spent_wei;
 	bool vault_known; /* the next two are void when not */
 	bool vault_equal;
 	uint64_t vault;		/* micro-tokens by the contract */

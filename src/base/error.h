@@ -240,7 +240,7 @@
 	  "`bcai-gov params` lists the minimums, such as proposal.min_stake "  \
 	  "and account.min_stake")                                             \
 	X(TOO_MANY_OPEN, 412, "too_many_open",                                 \
-	  "too many proposals, drafts or acts are open",                       \
+	  "too many proposals, drafts, acts or withdrawals are open",          \
 	  "wait until one of them ends, or cancel one of your own")            \
 	X(ACTION_NOT_ALLOWED, 413, "action_not_allowed",                       \
 	  "the action is not allowed in this proposal or council act",         \

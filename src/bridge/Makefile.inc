@@ -19,6 +19,7 @@ libbridge_a_SOURCES = \
 	src/bridge/effects.c src/bridge/effects.h \
 	src/bridge/event_check.c src/bridge/event_check.h \
 	src/bridge/foreign.c src/bridge/foreign.h \
+	src/bridge/freeze.c src/bridge/freeze.h \
 	src/bridge/gateway_head.c src/bridge/gateway_head.h \
 	src/bridge/host.h \
 	src/bridge/key_proof.c src/bridge/key_proof.h \
@@ -36,6 +37,7 @@ libbridge_a_SOURCES = \
 	src/bridge/shared_reads.c src/bridge/shared_reads.h \
 	src/bridge/simulate.c src/bridge/simulate.h \
 	src/bridge/size_check.c src/bridge/size_check.h \
+	src/bridge/spending.c src/bridge/spending.h \
 	src/bridge/theft.c src/bridge/theft.h \
 	src/bridge/token_signer.c src/bridge/token_signer.h \
 	src/bridge/turns.c src/bridge/turns.h \
@@ -54,6 +56,11 @@ test_bridge_SOURCES = tests/unit/bridge/test_bridge.c $(LEDGER_FIXTURE) \
 	tests/unit/bridge/recorded_chain.c tests/unit/bridge/recorded_chain.h
 test_bridge_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=clock_mono_ms,--wrap=clock_wall_ms
 test_bridge_LDADD = $(BRIDGE_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_spending
+TESTS += test_spending
+test_spending_SOURCES = tests/unit/bridge/test_spending.c
+test_spending_LDADD = $(BRIDGE_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_turns
 TESTS += test_turns

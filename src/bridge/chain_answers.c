@@ -13,6 +13,7 @@
 #include "bridge/delayed_rotations.h"
 #include "bridge/deposit_check.h"
 #include "bridge/dry_run.h"
+#include "bridge/freeze.h"
 #include "bridge/gateway_head.h"
 #include "bridge/lookups.h"
 #include "bridge/mainchain.h"
@@ -206,6 +207,7 @@ static void show_client(struct admin_chain *out, const struct bridge_chain *c)
 	if (c->sender)
 		out->balance_low =
 			chain_payer_balance(c->sender, &out->balance);
+	spending_show(out, &c->spending, clock_mono_ms());
 	out->vault_known = c->vault.known;
 	out->vault_equal = !vault_differs(c);
 	out->vault = c->vault.total;
@@ -419,6 +421,11 @@ static void say_why_it_waits(char out[ERR_TEXT_BYTES],
 		memcpy(out, t->proxies.problem.text, ERR_TEXT_BYTES);
 	if (t->size.too_large)
 		memcpy(out, t->size.problem.text, ERR_TEXT_BYTES);
+	if (freeze_keeps_back(t))
+		snprintf(out, ERR_TEXT_BYTES,
+			 "not %s while the gateway is frozen, because lifting "
+			 "the freeze would cancel it",
+			 task_is_certified(t) ? "relayed" : "certified");
 	if (!out[0])
 		say_problem(out, c);
 	if (!out[0] && rotation_s != 0 && t->step != RELAY_HELD &&

@@ -11,6 +11,7 @@
 #include "bridge/delayed_batches.h"
 #include "bridge/delayed_rotations.h"
 #include "bridge/dry_run.h"
+#include "bridge/freeze.h"
 #include "bridge/gateway_head.h"
 #include "bridge/key_proof.h"
 #include "bridge/lost_batch.h"
@@ -326,6 +327,8 @@ static bool is_looked_at(struct chain_task *t)
 	if (t->dry_run.state == DRY_RUN_ASKING)
 		return false;
 	tell_dry_run(t);
+	if (!freeze_allows_signing(t))
+		return false;
 	if (task_batch(t)->proposal != 0 ||
 	    (vault->known && !vault_differs(t->client))) {
 		t->problem.text[0] = '\0';
@@ -441,6 +444,9 @@ static void ensure(struct bridge_chain *c, enum chain_kind kind,
 		return;
 	t = add(c, kind, number);
 	t->requires_true = kind == CHAIN_BATCH && requires_true(t);
+	t->requests_guards = kind == CHAIN_BATCH &&
+			     governance_batch_requests_guards(
+				     client_governance(c), task_batch(t));
 	proxy_check_init(t);
 	log_info(CHAIN, "chain %" PRIu64 ": %s %" PRIu64 " is waiting to be %s",
 		 c->config->chain_id, kind_name(kind), number,
@@ -528,6 +534,7 @@ void tasks_look(struct bridge_chain *c)
 	update(c, client_state(c));
 	switch_lost(c);
 	lost_batches_sign(c);
+	freeze_report(c);
 	for (struct chain_task *t = c->tasks; t; t = t->next) {
 		hold_look(t);
 		proxy_check_look(t);

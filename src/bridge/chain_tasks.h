@@ -34,8 +34,9 @@ struct chain_task {
 	struct hold hold;
 	struct proxy_check proxies;
 	struct size_check size;
-	bool objects;	    /* this validator wants it cancelled */
-	bool requires_true; /* a call needs gateway version 3 */
+	bool objects;	      /* this validator wants it cancelled */
+	bool requires_true;   /* a call needs gateway version 3 */
+	bool requests_guards; /* it is sent even during a freeze */
 	uint64_t created_ms;
 	uint64_t mined_ms; /* when this node saw its transaction mined, or 0 */
 	enum relay_step step;

@@ -391,6 +391,8 @@ static void open_sender(struct bridge_chain *c)
 		.journal = journal,
 		.fee_cap_gwei = c->config->fee_cap_gwei,
 		.resend_ms = (uint32_t)c->config->resend_ms,
+		.on_receipt = spending_on_receipt,
+		.context = &c->spending,
 	};
 
 	if (c->sender || !c->payer)

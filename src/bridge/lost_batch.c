@@ -215,6 +215,8 @@ void lost_batches_sign(struct bridge_chain *c)
 	 */
 	if (kind == CHAIN_CANCEL && !b->foreign &&
 	    b->settled.outcome != CHAIN_CANCELLED &&
+	    (b->settled.outcome != CHAIN_FAILED ||
+	     governance_batch_has_expired(g, b)) &&
 	    c->finalised.time_s <= b->deadline_s)
 		return;
 	place = chain_keys_place(c, epoch);
@@ -241,6 +243,13 @@ bool lost_batch_is_nowhere(const struct chain_task *t)
 	return !l->found && l->unread == 0 && l->older == l->older_end &&
 	       !l->missed_end &&
 	       l->height > host->durable_height(host->context);
+}
+
+bool lost_batch_would_contradict(const struct chain_task *t)
+{
+	return t->lost && t->kind == CHAIN_BATCH &&
+	       task_batch(t)->settled.outcome == CHAIN_FAILED &&
+	       t->dry_run.state != DRY_RUN_BAD;
 }
 
 static void tell_missing(struct chain_task *t)

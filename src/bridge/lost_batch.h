@@ -41,6 +41,9 @@ void lost_batch_look(struct chain_task *t);
 void lost_batches_sign(struct bridge_chain *c);
 /* Whether the search has ended with too few signatures. */
 bool lost_batch_is_nowhere(const struct chain_task *t);
+/* Whether the task resends a failed chain batch whose simulation does not fail
+ * again. */
+bool lost_batch_would_contradict(const struct chain_task *t);
 /* The proposal's calls. The caller frees *memory. */
 uint32_t lost_batch_calls(const struct chain_task *t,
 			  struct chain_call out[LIMIT_EXECUTED_ACTIONS],

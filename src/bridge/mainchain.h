@@ -19,6 +19,7 @@
 #include "bridge/lost_deposits.h"
 #include "bridge/safe_watch.h"
 #include "bridge/shared_reads.h"
+#include "bridge/spending.h"
 #include "bridge/theft.h"
 #include "bridge/vault_check.h"
 #include "chain/follower.h"
@@ -48,6 +49,7 @@ struct bridge_chain {
 	struct foreign foreign;
 	struct vault_check vault;
 	struct safe_watch safe_watch; /* outlives the contracts' closing */
+	struct spending spending;
 	struct chain_task *tasks;
 	struct sighting *sightings;
 	struct shared_reads inquiries[SHARED_READ_KINDS];

@@ -13,10 +13,12 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/protocol.h"
 #include "bridge/chain_tasks.h"
 #include "bridge/contract_calls.h"
 #include "bridge/contract_check.h"
 #include "bridge/dry_run.h"
+#include "bridge/freeze.h"
 #include "bridge/gateway_head.h"
 #include "bridge/key_proof.h"
 #include "bridge/lost_batch.h"
@@ -103,7 +105,7 @@ static bool is_next(const struct chain_task *t)
 	/* Past its deadline, a chain batch is of use only if it is delayed. */
 	if (t->kind == CHAIN_BATCH && !t->lost && task_batch(t)->cancelling)
 		return false;
-	if (t->client->theft.signers.foreign)
+	if (t->client->theft.signers.foreign || freeze_keeps_back(t))
 		return false;
 	/* A lost chain batch was delivered once, so its certificate may fit. */
 	if ((t->size.too_large && !t->lost) ||
@@ -188,6 +190,15 @@ static void judge(struct chain_task *t)
 {
 	if (t->dry_run.state == DRY_RUN_ASKING)
 		return;
+	if (lost_batch_would_contradict(t)) {
+		err_set(&t->problem, ERR_NOT_READY,
+			"not resent: the ledger records the batch as failed, "
+			"and it might succeed now; it is cancelled after its "
+			"deadline, or immediately from protocol version %u on",
+			PROTOCOL_LOST_FAILURES);
+		try_later(t);
+		return;
+	}
 	if (t->kind == CHAIN_BATCH && t->dry_run.state != DRY_RUN_GOOD &&
 	    t->refusals < REFUSALS_MAX) {
 		t->problem = t->dry_run.reason;
@@ -384,8 +395,10 @@ bool relay_problem(const struct bridge_chain *c, struct err_text *text)
 
 void relay_drop(struct chain_task *t)
 {
-	if (t->client->sender)
-		chain_send_drop(t->client->sender, &t->goal);
+	if (!t->client->sender)
+		return;
+	spending_before_drop(t->client, &t->goal);
+	chain_send_drop(t->client->sender, &t->goal);
 }
 
 /* --- Whose turn --- */
@@ -424,7 +437,8 @@ void relay_look(struct chain_task *t)
 	if (t->kind == CHAIN_ROTATE && t->hold.asking)
 		return;
 	if (held != (t->step == RELAY_HELD) ||
-	    (t->proxies.differs && t->state != RELAY_WAITING))
+	    ((t->proxies.differs || freeze_keeps_back(t)) &&
+	     t->state != RELAY_WAITING))
 		begin_anew(t, held ? RELAY_HELD : RELAY_CERTIFICATE);
 	if (!is_next(t)) {
 		t->since_ms = 0;

@@ -169,6 +169,17 @@ static bool is_ours(struct sighting *s)
 	return s->is_ours;
 }
 
+/* Whether the chain executed a chain batch that the state records as failed or
+ * cancelled. That is possible after the chain has lost finalised blocks. */
+static bool contradicts_state(struct sighting *s)
+{
+	return s->report.kind == SEEN_BATCH && s->has_digest &&
+	       s->report.outcome == CHAIN_EXECUTED && batch_of(s) &&
+	       governance_batch_is_unpaid(client_governance(s->client),
+					  batch_of(s)) &&
+	       is_ours(s);
+}
+
 /* Whether the gateway cancelled a chain batch although the state has no
  * certificate for that, and the cause is still unknown. A foreign chain batch
  * has its own alarm. */
@@ -360,7 +371,7 @@ static void on_log(void *context, const struct chain_log *log)
 			s->canceller.kind = CANCELLER_CERTIFICATE;
 	}
 	if (is_settled(c, &s->report) && !is_suspect_cancellation(s) &&
-	    !is_unnoted_replacement(s)) {
+	    !is_unnoted_replacement(s) && !contradicts_state(s)) {
 		free(s);
 		return;
 	}
@@ -749,7 +760,9 @@ void reports_look(struct bridge_chain *c)
 	{
 		if (count == AT_ONCE || !log_range_is_certain(c))
 			break;
-		if (!is_settled(c, &s->report))
+		if (!is_settled(c, &s->report) ||
+		    (contradicts_state(s) &&
+		     mainchain_protocol(c->main) >= PROTOCOL_LOST_FAILURES))
 			count += report(s);
 		if (is_unnoted_replacement(s)) {
 			s->replacement_noted = true;
@@ -757,7 +770,7 @@ void reports_look(struct bridge_chain *c)
 		}
 		if (is_suspect_cancellation(s))
 			check_cancellation(s);
-		else if (is_settled(c, &s->report))
+		else if (is_settled(c, &s->report) && !contradicts_state(s))
 			forget(c, s);
 	}
 	if (!c->follower)
@@ -792,11 +805,21 @@ bool reports_forged_anchor(const struct bridge_chain *c, struct err_text *text)
 
 bool reports_problem(const struct bridge_chain *c, struct err_text *text)
 {
-	const struct sighting *s;
+	struct sighting *s;
 
 	if (reports_forged_anchor(c, text))
 		return true;
 	DL_FOREACH (c->sightings, s) {
+		if (contradicts_state(s)) {
+			err_set(text, ERR_CHAIN_CONTRACTS,
+				"the chain executed batch %" PRIu64
+				", although the ledger records otherwise: do "
+				"not approve proposal %u again; protocol "
+				"version %u corrects the record",
+				s->report.number, batch_of(s)->proposal,
+				PROTOCOL_LOST_FAILURES);
+			return true;
+		}
 		if (!s->complete && !is_settled(c, &s->report) &&
 		    failures_last(&s->failures,
 				  "a finalised transaction has no receipt",

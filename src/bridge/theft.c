@@ -64,6 +64,10 @@ bool keys_still_count(const struct bridge_chain *c, uint64_t epoch)
 
 const char *theft_advice(const struct bridge_chain *c)
 {
+	if (c->head.safety.frozen_since_s != 0)
+		return "the validators' \"chain\" keys are stolen; the freeze "
+		       "must remain, and every validator must run \"key rotate "
+		       "chain\"";
 	if (c->head.version >= GATEWAY_WITH_FREEZE)
 		return "the validators' \"chain\" keys are stolen; guards must "
 		       "run \"chain freeze\", and every validator \"key rotate "

@@ -561,6 +561,10 @@ static void take_goal(const struct chain_sender *s, struct goal *g,
 		const json_t *receipt = json_array_get(results, at + i);
 
 		if (take_receipt(g, asked_attempt(g, i), receipt)) {
+			if (!g->info.has_receipt && s->config.on_receipt)
+				s->config.on_receipt(s->config.context,
+						     receipt);
+			g->info.has_receipt = true;
 			plan_look(s, g);
 			return;
 		}

@@ -38,6 +38,9 @@ struct chain_sender_config {
 	const char *journal; /* a path; made when missing; one for each payer */
 	uint64_t fee_cap_gwei; /* most that a unit of gas may cost */
 	uint32_t resend_ms;    /* raise the fee after so long */
+	/* Optional; receives the first receipt of each goal. */
+	void (*on_receipt)(void *context, const json_t *receipt);
+	void *context;
 };
 
 /* Reads the journal. What it holds is looked for on the chain, but gets no new
@@ -65,8 +68,10 @@ struct chain_sent_info {
 	uint64_t nonce;
 	uint32_t attempts;
 	uint64_t block;
-	uint32_t lost; /* nonces that somebody else used */
-	bool asked;    /* false: only the journal knows it yet */
+	uint32_t lost;	  /* nonces that somebody else used */
+	bool has_receipt; /* one has been read, even if the chain lost it since
+			   */
+	bool asked;	  /* false: only the journal knows it yet */
 	/* ERR_CHAIN_REVERTED, ERR_CHAIN_PAYER_LOW, ERR_CHAIN_FEE_CAP, … */
 	enum err error;
 	struct err_text text; /* the contract's reason, or what is short */

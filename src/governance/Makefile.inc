@@ -38,6 +38,8 @@ libgovernance_a_SOURCES = \
 	src/governance/bridge/chain_batches.c \
 	src/governance/bridge/chain_calls.c \
 	src/governance/bridge/chain_payouts.c src/governance/bridge/chain_payouts.h \
+	src/governance/bridge/chain_postponing.c src/governance/bridge/chain_postponing.h \
+	src/governance/bridge/withdrawal_rounds.c src/governance/bridge/withdrawal_rounds.h \
 	src/governance/bridge/chain_claims.c \
 	src/governance/bridge/chain_closing.c \
 	src/governance/bridge/chain_digest.c \
@@ -190,6 +192,8 @@ governance_tests = \
 	test_mainchain_cancel \
 	test_mainchain_claims \
 	test_mainchain_closing \
+	test_mainchain_costs \
+	test_mainchain_postponing \
 	test_mainchain_rotation_limits \
 	test_mainchain_safety \
 	test_mainchain_walk \
@@ -371,6 +375,12 @@ test_mainchain_walk_SOURCES = tests/unit/governance/bridge/test_mainchain_walk.c
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_walk_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_mainchain_walk_LDADD = $(GOVERNANCE_TEST_LDADD)
+test_mainchain_costs_SOURCES = tests/unit/governance/bridge/test_mainchain_costs.c \
+	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
+test_mainchain_costs_LDADD = $(GOVERNANCE_TEST_LDADD)
+test_mainchain_postponing_SOURCES = tests/unit/governance/bridge/test_mainchain_postponing.c \
+	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
+test_mainchain_postponing_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_mainchain_members_SOURCES = tests/unit/governance/bridge/test_mainchain_members.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_members_LDADD = $(GOVERNANCE_TEST_LDADD)

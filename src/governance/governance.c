@@ -1,5 +1,6 @@
 #include "governance/accounts/stake.h"
 #include "governance/elections/counter.h"
+#include "governance/bridge/withdrawal_rounds.h"
 #include "governance/internal.h"
 
 #include "base/arena.h"
@@ -255,14 +256,16 @@ uint32_t governance_epoch(const struct governance *g, uint64_t *ends_ms)
 
 uint64_t governance_next_deadline_ms(const struct governance *g)
 {
-	const struct deadlines *const all[] = {
-		&g->accounts.maturities, &g->acts.deadlines, &g->chains.due,
-		&g->roll.deadlines};
+	const struct deadlines *const all[] = {&g->accounts.maturities,
+					       &g->acts.deadlines,
+					       &g->roll.deadlines};
 	uint64_t next = chain_batches_next_ms(g);
 	struct deadline first;
 
 	if (slots_next_deadline(g, &first) && first.time_ms < next)
 		next = first.time_ms;
+	if (withdrawals_next_ms(g) < next)
+		next = withdrawals_next_ms(g);
 	if (members_next_ms(g) < next)
 		next = members_next_ms(g);
 	if (closing_chains_next_ms(g) < next)

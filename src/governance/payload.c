@@ -126,6 +126,9 @@ uint32_t payload_since(const struct payload *p)
 	if (p->kind == PAYLOAD_CHAIN_REPORT &&
 	    p->chain_report.kind == SEEN_LOST)
 		require(&since, PROTOCOL_LOST_DEPOSITS);
+	if (p->kind == PAYLOAD_CHAIN_REPORT &&
+	    p->chain_report.kind == SEEN_FROZEN)
+		require(&since, PROTOCOL_POSTPONED_BATCHES);
 	if (payload_is_long(p))
 		require(&since, PROTOCOL_LONG_DESCRIPTIONS);
 	if (has_dates(p))

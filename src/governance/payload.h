@@ -183,12 +183,14 @@ enum chain_seen { /* what is reported */
 		  SEEN_DEPOSIT = 3,
 		  SEEN_TAKEN = 4, /* a nonce that this network did not assign */
 		  SEEN_LOST = 5, /* the first deposit that the chain has lost */
+		  SEEN_FROZEN =
+			  6, /* a chain batch that must outlast a freeze */
 };
 
 /* Whether a report of this kind names an EVM transaction. */
 static inline bool chain_seen_has_transaction(uint32_t kind)
 {
-	return kind != SEEN_TAKEN && kind != SEEN_LOST;
+	return kind != SEEN_TAKEN && kind != SEEN_LOST && kind != SEEN_FROZEN;
 }
 
 enum chain_outcome {

@@ -174,6 +174,31 @@ static bool report_batch(struct generator *gen, struct payload_chain_report *r,
 	return true;
 }
 
+/* The chain has lost a failure or a cancellation, and executed the calls. */
+static bool report_late_execution(struct generator *gen,
+				  struct payload_chain_report *r,
+				  const struct chain_state *c)
+{
+	for (uint64_t nonce = 0; nonce < c->settled; nonce++) {
+		r->number = nonce;
+		r->outcome = CHAIN_EXECUTED;
+		if (governance_batch_is_unpaid(
+			    gen->g, governance_batch(gen->g, c->id, nonce)))
+			return true;
+	}
+	return false;
+}
+
+/* A freeze blocks a third of the chain batches. */
+static bool report_freeze(struct generator *gen, struct payload_chain_report *r,
+			  const struct chain_state *c)
+{
+	struct dice fate = gen_dice_for(gen, TOPIC_ROLLBACK, 1 + c->settled);
+
+	r->number = c->settled;
+	return c->settled < c->next_nonce && dice_one_in(&fate, 3);
+}
+
 static void report_deposit(struct generator *gen,
 			   struct payload_chain_report *r, uint64_t number)
 {
@@ -191,10 +216,12 @@ static bool report_any(struct generator *gen, struct payload_chain_report *r,
 {
 	const struct chain_anchor *anchor = pending_anchor(gen);
 
-	r->kind = 1 + gen_roll(gen, SEEN_LOST);
+	r->kind = 1 + gen_roll(gen, SEEN_FROZEN);
 	switch ((enum chain_seen)r->kind) {
 	case SEEN_BATCH:
-		return report_batch(gen, r, c);
+		return has_rollbacks(gen) && gen_one_in(gen, 3)
+			       ? report_late_execution(gen, r, c)
+			       : report_batch(gen, r, c);
 	case SEEN_ANCHOR:
 		r->number = anchor ? anchor->data.height : 0;
 		return anchor && anchor->certified;
@@ -207,6 +234,8 @@ static bool report_any(struct generator *gen, struct payload_chain_report *r,
 	case SEEN_LOST:
 		r->number = c->next_deposit - 1;
 		return has_rollbacks(gen) && gen_one_in(gen, 4);
+	case SEEN_FROZEN:
+		return report_freeze(gen, r, c);
 	}
 	return false;
 }

@@ -14,6 +14,7 @@ static const struct range GLOBAL_RANGES[] = {
 	{"draft.expiry_ms", 4000, 30000},
 	{"council.expiry_ms", 4000, 30000},
 	{"execution.window_ms", 60000, 90000},
+	{"anchor.ms", 1000, 5000},
 	{"link.grace_ms", 2000, 20000},
 	{"invitation.expiry_ms", 5000, 40000},
 	{"register.replace_delay_ms", 1000, 5000},

@@ -123,6 +123,13 @@ static void put_modules(json_t *o, const struct admin_chain *c)
 	json_put(o, "retired_safe", json_address(&c->retired_safe));
 }
 
+static void put_spending(json_t *o, const struct admin_chain *c)
+{
+	json_put(o, "spent_transactions", json_u64(c->spent_transactions));
+	json_put(o, "spent_gas", json_u64(c->spent_gas));
+	json_put(o, "spent_wei", json_u256(&c->spent_wei));
+}
+
 static json_t *vault_value(const struct chain_state *state,
 			   const struct admin_chain *c)
 {
@@ -241,6 +248,8 @@ static json_t *chain_value(const struct governance *g,
 			 json_u64(governance_excess_backing(g)));
 	if (seen)
 		put_modules(o, seen);
+	if (seen && seen->has_keys)
+		put_spending(o, seen);
 	return o;
 }
 
@@ -507,6 +516,29 @@ static void put_relay(struct rpc_call *call, json_t *o,
 	json_put(o, "simulation", tried);
 }
 
+/* Why a chain batch is or was cancelled, as far as the state shows; or "". */
+static const char *cause_text(const struct governance *g,
+			      const struct chain_batch *b)
+{
+	const struct proposal *p = governance_proposal(g, b->proposal);
+
+	if (b->postponed)
+		return b->settled.outcome == CHAIN_PENDING
+			       ? "postponed because of a freeze; a new chain "
+				 "batch follows its cancellation"
+			       : "postponed; a later chain batch replaces it";
+	if (b->settled.outcome != CHAIN_CANCELLED || b->foreign)
+		return "";
+	if (!b->cancelling)
+		return "not cancelled by this network; guards cancel a delayed "
+		       "chain batch by stopping it or by lifting a freeze";
+	if (p && (p->state == STATE_CANCELLED || p->overridden))
+		return "";
+	if (p && p->ended_ms / 1000 > b->deadline_s)
+		return "it was not executed before its deadline";
+	return b->cancel_certified ? "the validators cancelled it" : "";
+}
+
 static json_t *batch_value(struct rpc_call *call, const struct chain_batch *b)
 {
 	const struct governance *g = call_governance(call);
@@ -529,6 +561,7 @@ static json_t *batch_value(struct rpc_call *call, const struct chain_batch *b)
 	json_put(o, "reported", reported_value(g, b));
 	json_put(o, "settled", settled_value(call, b));
 	put_relay(call, o, b);
+	put_text(o, "cause", cause_text(g, b));
 	return o;
 }
 
@@ -540,14 +573,12 @@ static json_t *batch_value(struct rpc_call *call, const struct chain_batch *b)
 static void list_payouts(struct rpc_call *call, json_t *list,
 			 const struct chain_batch *any)
 {
-	for (uint64_t i = 0; i < UINT64_C(2) * LIMIT_EXECUTED_ACTIONS; i++) {
-		const struct chain_batch *b = governance_batch(
-			call_governance(call), any->chain,
-			any->nonce + LIMIT_EXECUTED_ACTIONS - i);
+	const struct chain_batch *all[LIMIT_EXECUTED_ACTIONS];
+	const uint32_t count =
+		governance_payouts(call_governance(call), any->proposal, all);
 
-		if (b && b->option && b->proposal == any->proposal)
-			json_push(list, batch_value(call, b));
-	}
+	for (uint32_t i = 0; i < count; i++)
+		json_push(list, batch_value(call, all[i]));
 }
 
 static enum err list_of_proposal(struct rpc_call *call, json_t *list)

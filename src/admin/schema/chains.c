@@ -158,6 +158,15 @@ static const struct rpc_field CHAIN_STATUS_RESULT[] = {
 	 "Reason why a deposit would be unsafe; absent if this node knows of "
 	 "no reason. While `vault` is null, as on an observer, the node has "
 	 "checked neither the vault nor the gateway's events"},
+	{"[].spent_transactions", "decimal or absent", UNIT_COUNT,
+	 "Number of this node's EVM transactions whose receipts it has read in "
+	 "the last 24 hours, counted since the node started; absent without a "
+	 "paying account"},
+	{"[].spent_gas", "decimal or absent", UNIT_COUNT,
+	 "Gas that those transactions used, including reverted transactions"},
+	{"[].spent_wei", "decimal or absent", UNIT_BASE,
+	 "Fees of those transactions, in wei, as far as the receipts state a "
+	 "gas price or a rollup's data fee"},
 	{"[].closing", "boolean or absent", UNIT_NONE,
 	 "True while the chain is being closed; otherwise absent"},
 	{"[].closed", "boolean or absent", UNIT_NONE,

@@ -520,6 +520,9 @@ static const struct rpc_field EXECUTION[] = {
 	 "Whether the dry run succeeded"},
 	{"simulation.reason", "string", UNIT_TEXT,
 	 "Reason why the dry run failed; empty if it succeeded"},
+	{"cause", "string or absent", UNIT_TEXT,
+	 "Reason why the chain batch was postponed or cancelled; absent if it "
+	 "was neither, or if the state does not show the reason"},
 	FIELDS_END};
 
 static const struct rpc_field ANCHOR[] = {

@@ -79,6 +79,18 @@ static void show_followers(const json_t *c)
 	}
 }
 
+static void show_spending(const json_t *c)
+{
+	if (!json_get_text(c, "spent_gas")[0])
+		return;
+	printf("  spent       %s coins",
+	       show_decimal(json_get_text(c, "spent_wei"), WEI_PLACES));
+	printf(" (%s gas, %s) in the last 24 hours since the node started\n",
+	       show_thousands(json_get_text(c, "spent_gas")),
+	       show_some(json_get_number(c, "spent_transactions"),
+			 "transaction"));
+}
+
 static void show_money(const json_t *c)
 {
 	const json_t *payer = json_object_get(c, "payer");
@@ -96,6 +108,7 @@ static void show_money(const json_t *c)
 			       ? ": has code, so it cannot relay ✗"
 		       : json_get_flag(payer, "low") ? ": balance too low ✗"
 						     : "");
+	show_spending(c);
 	if (json_is_object(vault))
 		printf("  vault       %s %s\n",
 		       show_tokens(json_get_text(vault, "state")),

@@ -65,6 +65,8 @@ static const char *news_text(struct cli *cli, const json_t *row)
 
 	if (unsettled_text(row))
 		return unsettled_text(row);
+	if (json_get_text(row, "cause")[0])
+		return json_get_text(row, "cause");
 	if (json_get_text(settled, "reason")[0])
 		return json_get_text(settled, "reason");
 	if (json_get_number(relay, "held_until_ms")) {
@@ -258,6 +260,8 @@ static void show_execution(struct cli *cli, const json_t *o)
 	show_trial(json_object_get(o, "simulation"), frozen);
 	show_relay(json_object_get(o, "relay"), frozen);
 	show_reported(o);
+	if (json_get_text(o, "cause")[0])
+		printf("cause     %s\n", json_get_text(o, "cause"));
 	if (unsettled_text(o))
 		printf("outcome   %s\n", unsettled_text(o));
 	else

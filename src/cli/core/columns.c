@@ -23,6 +23,11 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "module_disabled",
 					   "retired_module",
 					   "retired_safe",
+					   "key_changes",
+					   "cause",
+					   "spent_transactions",
+					   "spent_gas",
+					   "spent_wei",
 					   NULL};
 
 /* The commands that print a list, besides those that have `list.rows`. */

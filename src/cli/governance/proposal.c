@@ -610,6 +610,8 @@ static void show_execution(struct cli *cli, const json_t *p)
 		       json_get_text(settled, "tx"));
 	problem = json_get_text(json_object_get(o, "relay"), "problem");
 	printf("%s%s\n", problem[0] ? ": " : "", problem);
+	if (json_get_text(o, "cause")[0])
+		printf("cause     %s\n", json_get_text(o, "cause"));
 	json_decref(o);
 }
 

@@ -231,10 +231,10 @@ static const char *seen_name(uint32_t kind)
 	static const char *const names[] = {
 		[SEEN_BATCH] = "batch",	    [SEEN_ANCHOR] = "anchor",
 		[SEEN_DEPOSIT] = "deposit", [SEEN_TAKEN] = "taken",
-		[SEEN_LOST] = "lost",
+		[SEEN_LOST] = "lost",	    [SEEN_FROZEN] = "frozen",
 	};
 
-	return kind >= SEEN_BATCH && kind <= SEEN_LOST ? names[kind] : "?";
+	return kind >= SEEN_BATCH && kind <= SEEN_FROZEN ? names[kind] : "?";
 }
 
 static void tell_chain(FILE *out, const struct payload *p)
@@ -272,6 +272,12 @@ static void tell_chain(FILE *out, const struct payload *p)
 			"report that chain %" PRIu64
 			" has lost deposit %" PRIu64 " and all later deposits",
 			p->chain_report.chain, p->chain_report.number);
+	} else if (p->kind == PAYLOAD_CHAIN_REPORT &&
+		   p->chain_report.kind == SEEN_FROZEN) {
+		fprintf(out,
+			"report that a freeze blocks batch %" PRIu64
+			" of chain %" PRIu64,
+			p->chain_report.number, p->chain_report.chain);
 	} else if (p->kind == PAYLOAD_CHAIN_REPORT) {
 		fprintf(out,
 			"report the %s %" PRIu64 " of chain %" PRIu64

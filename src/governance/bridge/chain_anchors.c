@@ -237,6 +237,22 @@ static bool is_awaited(const struct governance *g,
 	return last && g->advance.time_ms - last->a.made_ms >= SIGN_OF_LIFE_MS;
 }
 
+/* Any free transaction causes a checkpoint, so their number alone must not
+ * decide how often validators pay for an anchor. */
+static bool has_enough_checkpoints(const struct governance *g,
+				   const struct anchor_entry *last)
+{
+	const uint64_t count =
+		governance_param_global(&g->params, PARAM_ANCHOR_CHECKPOINTS);
+
+	if (g->chains.checkpoints < count)
+		return false;
+	return !last || !rule_applies(g, PROTOCOL_PACED_ANCHORS) ||
+	       g->advance.time_ms - last->a.made_ms >=
+		       count * governance_param_global(&g->params,
+						       PARAM_ANCHOR_MS);
+}
+
 /* SPEC main-chain 6. All say that there is a checkpoint behind that of the
  * last anchor. */
 static bool is_due(const struct governance *g)
@@ -245,9 +261,7 @@ static bool is_due(const struct governance *g)
 	const struct anchor_entry *last =
 		c->anchor_count > 0 ? c->anchors[c->anchor_count - 1] : NULL;
 
-	if (c->checkpoints >= governance_param_global(
-				      &g->params, PARAM_ANCHOR_CHECKPOINTS) ||
-	    is_awaited(g, last))
+	if (has_enough_checkpoints(g, last) || is_awaited(g, last))
 		return true;
 	if (!last)
 		return c->noted.leaves > 0;

@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "base/protocol.h"
 #include "governance/bridge/chain_payouts.h"
+#include "governance/bridge/chain_postponing.h"
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
 #include "governance/elections/enact.h"
@@ -221,13 +222,31 @@ bool governance_batch_has_expired(const struct governance *g,
 	       rule_applies(g, PROTOCOL_LOST_BATCHES);
 }
 
+bool governance_batch_is_unpaid(const struct governance *g,
+				const struct chain_batch *b)
+{
+	return b->proposal != 0 && !b->postponed &&
+	       b->nonce >= governance_chain(g, b->chain)->first_nonce &&
+	       (b->settled.outcome == CHAIN_FAILED ||
+		b->settled.outcome == CHAIN_CANCELLED);
+}
+
+/* Whether a chain batch that ran must not run again on a chain that has lost
+ * it. A second attempt of a failed chain batch could succeed. */
+static bool cannot_be_resent(const struct governance *g,
+			     const struct chain_batch *b)
+{
+	return governance_batch_has_expired(g, b) ||
+	       (b->settled.outcome == CHAIN_FAILED && !b->foreign &&
+		rule_applies(g, PROTOCOL_LOST_FAILURES));
+}
+
 /* What fills its nonce on a chain that has lost it. */
 enum chain_kind governance_batch_resend_kind(const struct governance *g,
 					     const struct chain_batch *b)
 {
-	return is_only_cancelled(b) || governance_batch_has_expired(g, b)
-		       ? CHAIN_CANCEL
-		       : CHAIN_BATCH;
+	return is_only_cancelled(b) || cannot_be_resent(g, b) ? CHAIN_CANCEL
+							      : CHAIN_BATCH;
 }
 
 bool chain_batch_again(const struct governance *g,
@@ -271,7 +290,7 @@ void chain_batch_renew(struct governance *g, struct chain_batch_entry *b,
 		return;
 	/* One validator's signature must not erase that it was certified. */
 	if (b->b.epoch == governance_chain(g, b->b.chain)->epoch &&
-	    governance_batch_has_expired(g, &b->b)) {
+	    cannot_be_resent(g, &b->b)) {
 		const struct hash digest = b->b.cancel.digest;
 
 		b->b.cancel_certified = false;
@@ -309,8 +328,10 @@ static void chain_batch_make(struct governance *g, struct chain_batch_entry *b)
 /* Some had signed what a chain has lost; now others would have to. */
 static void forget_again(struct governance *g, struct chain_batch_entry *b)
 {
-	if (!b->b.signatures.by_seat && !b->b.cancel.by_seat)
+	if (!b->b.signatures.by_seat && !b->b.cancel.by_seat &&
+	    b->reports.count == 0)
 		return;
+	reports_fini(&b->reports);
 	signatures_drop(&b->b.signatures);
 	signatures_drop(&b->b.cancel);
 	changed(g, b, 0);
@@ -370,14 +391,24 @@ static void end_abandoned(struct governance *g, struct entry *e)
 	end_proposal(g, e, STATE_EXPIRED, REASON_ABANDONED, g->advance.time_ms);
 }
 
-static void make_for_proposal(struct governance *g, struct chain_entry *c,
+void chain_batch_for_proposal(struct governance *g, struct chain_entry *c,
 			      struct entry *e, uint32_t option)
 {
+	struct chain_batch_entry *earlier = e->batch;
+
 	e->batch = chain_batch_add(g, c);
+	e->batch->earlier = earlier;
 	e->batch->b.proposal = e->p.number;
 	e->batch->b.option = option;
 	e->batch->b.emergency = e->p.type == TYPE_EMERGENCY;
 	chain_batch_make(g, e->batch);
+}
+
+static void make_for_proposal(struct governance *g, struct chain_entry *c,
+			      struct entry *e, uint32_t option)
+{
+	chain_batch_for_proposal(g, c, e, option);
+	postpone_for_order(g, e->batch);
 }
 
 /* One that a veto stopped and an override brought back has a chain batch
@@ -432,6 +463,15 @@ static void start_cancelling(struct governance *g, struct chain_batch_entry *b)
 {
 	b->b.cancelling = true;
 	changed(g, b, STEP_CANCELLING);
+}
+
+void chain_batch_postpone(struct governance *g, struct chain_batch_entry *b)
+{
+	b->b.postponed = true;
+	if (b->b.cancelling)
+		changed(g, b, 0);
+	else
+		start_cancelling(g, b);
 }
 
 void chain_recall(struct governance *g, struct entry *e)
@@ -507,6 +547,7 @@ static void mark_lost(struct governance *g, struct chain_batch_entry *b)
 
 	b->b.settled = (struct chain_settled){.outcome = CHAIN_LOST};
 	signatures_drop(&b->b.signatures);
+	reports_fini(&b->reports);
 	changed(g, b, STEP_LOST);
 	payout_note(g, &b->b);
 	if (!executed)
@@ -612,8 +653,36 @@ static void conclude(struct governance *g, const struct governance_context *ctx,
 	       c->batches[c->s.settled]->b.settled.outcome != CHAIN_PENDING)
 		c->s.settled++;
 	changed(g, b, steps[b->b.settled.outcome]);
+	if (postponed_batch_replace(g, b))
+		return;
 	tell_proposal(g, ctx, b);
 	withdrawals_settle(g, ctx, b);
+}
+
+/* The chain has lost a failure or a cancellation, and somebody has executed the
+ * chain batch with its public certificate. Voters must not grant it again. */
+static void correct(struct governance *g, const struct governance_context *ctx,
+		    struct chain_batch_entry *b)
+{
+	struct entry *e = entry_of(g, b->b.proposal);
+
+	signatures_drop(&b->b.signatures);
+	signatures_drop(&b->b.cancel);
+	reports_fini(&b->reports);
+	changed(g, b, STEP_EXECUTED);
+	payout_note(g, &b->b);
+	if (e->p.state != STATE_EXECUTION_FAILED &&
+	    (e->p.state != STATE_EXPIRED ||
+	     e->p.reason != REASON_NOT_CARRIED_OUT))
+		return;
+	if (!b->b.option || payouts_outcome(g, e) == CHAIN_EXECUTED) {
+		e->p.failure = ERR_OK;
+		end_proposal(g, e, STATE_EXECUTED, REASON_NONE, ctx->time_ms);
+	} else if (e->p.state == STATE_EXPIRED) {
+		e->p.failure = ERR_CHAIN_REVERTED;
+		end_proposal(g, e, STATE_EXECUTION_FAILED, REASON_EXECUTION,
+			     ctx->time_ms);
+	}
 }
 
 void chain_batch_settle(struct governance *g,
@@ -624,6 +693,17 @@ void chain_batch_settle(struct governance *g,
 
 	if (!said) {
 		changed(g, b, 0);
+		return;
+	}
+	/* Only a report of a freeze has no outcome. */
+	if (said->bytes[0] == CHAIN_PENDING) {
+		reports_fini(&b->reports);
+		postpone_for_freeze(g, b);
+		return;
+	}
+	if (b->b.settled.outcome != CHAIN_PENDING) {
+		settled_from(&b->b.settled, said);
+		correct(g, ctx, b);
 		return;
 	}
 	if (g->validators.begun)

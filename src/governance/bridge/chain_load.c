@@ -60,6 +60,7 @@ static bool take_proposal(struct governance *g, struct chain_batch_entry *b)
 		return false;
 	if (!payout_fits(e, &b->b))
 		return false;
+	b->earlier = e->batch;
 	e->batch = b;
 	return true;
 }
@@ -78,6 +79,9 @@ static bool flags_fit(const struct chain_batch_entry *entry)
 
 	if (b->settled.outcome == CHAIN_PENDING &&
 	    (entry->calls_kept || (b->cancel_certified && !b->cancelling)))
+		return false;
+	if (b->postponed && (b->foreign || !b->cancelling ||
+			     b->settled.outcome == CHAIN_EXECUTED))
 		return false;
 	return !b->foreign ||
 	       (b->cancelling && b->proposal == 0 && !b->emergency &&

@@ -13,16 +13,60 @@ static enum payout payout_of(enum chain_outcome outcome)
 	return outcome == CHAIN_ABANDONED ? PAYOUT_UNKNOWN : PAYOUT_UNPAID;
 }
 
-/* The preceding payment of the same election, or NULL. */
+static bool was_replaced(const struct chain_batch *b)
+{
+	return b->postponed && b->settled.outcome != CHAIN_PENDING;
+}
+
+/* The preceding payment of the same election that still counts, or NULL. */
 static const struct chain_batch *preceding(const struct governance *g,
 					   const struct chain_batch *b)
 {
-	const struct chain_batch *before =
-		governance_batch(g, b->chain, b->nonce - 1);
+	const struct chain_batch_entry *before =
+		chain_batch_of(g, b->chain, b->nonce)->earlier;
 
-	return before && before->option && before->proposal == b->proposal
-		       ? before
-		       : NULL;
+	while (before && was_replaced(&before->b))
+		before = before->earlier;
+	return before && before->b.option ? &before->b : NULL;
+}
+
+uint32_t
+governance_payouts(const struct governance *g, uint32_t proposal,
+		   const struct chain_batch *out[LIMIT_EXECUTED_ACTIONS])
+{
+	const struct entry *e = entry_of(g, proposal);
+	uint32_t count = 0;
+
+	if (!e || !e->batch || !e->batch->b.option)
+		return 0;
+	for (const struct chain_batch *b = &e->batch->b;
+	     b && count < LIMIT_EXECUTED_ACTIONS; b = preceding(g, b))
+		out[count++] = b;
+	return count;
+}
+
+/* Only payments after the winner's previous attempt count. The first of each
+ * series is thus never blocked, and the attempts end. */
+bool payout_was_blocked(const struct chain_batch_entry *b)
+{
+	for (const struct chain_batch_entry *before = b->earlier;
+	     before && before->b.option && before->b.option != b->b.option;
+	     before = before->earlier)
+		if (before->b.settled.outcome != CHAIN_EXECUTED &&
+		    !was_replaced(&before->b))
+			return true;
+	return false;
+}
+
+/* Whether the chain batch is the next in the series, or a replacement. */
+static bool continues(const struct chain_batch_entry *last,
+		      const struct chain_batch *b)
+{
+	for (const struct chain_batch_entry *before = last; before;
+	     before = before->earlier)
+		if (before->b.option == b->option)
+			return was_replaced(&before->b);
+	return last->b.nonce + 1 == b->nonce;
 }
 
 static bool is_missed(const struct chain_batch *b)
@@ -37,7 +81,7 @@ void payout_note(struct governance *g, const struct chain_batch *b)
 {
 	struct entry *e = entry_of(g, b->proposal);
 
-	if (b->option == 0 ||
+	if (b->option == 0 || was_replaced(b) ||
 	    (!is_missed(b) &&
 	     e->progress->payouts[b->option - 1] == PAYOUT_NONE))
 		return;
@@ -77,13 +121,15 @@ struct count_list payouts_winners(const struct governance *g,
 bool payout_fits(const struct entry *e, const struct chain_batch *b)
 {
 	if (e->batch && e->batch->b.option &&
-	    (b->option == 0 || e->batch->b.nonce + 1 != b->nonce))
+	    (b->option == 0 || !continues(e->batch, b)))
 		return false;
 	if (b->option == 0)
 		return true;
 	if (!e->progress || b->option > e->progress->options ||
 	    !option_set_has(&e->p.election.winners, b->option - 1))
 		return false;
+	if (was_replaced(b))
+		return true;
 
 	const enum payout listed = e->progress->payouts[b->option - 1];
 

@@ -1,13 +1,14 @@
 /* Separate payments for the winners of an election: one chain batch each.
  *
- * They have consecutive nonces, and the proposal's entry points to the last of
- * them. SPEC elections 5. */
+ * The proposal's entry points to the last of them, and each points to the one
+ * before. SPEC elections 5. */
 #ifndef BCAI_GOVERNANCE_BRIDGE_CHAIN_PAYOUTS_H
 #define BCAI_GOVERNANCE_BRIDGE_CHAIN_PAYOUTS_H
 
 #include "counting/count.h"
 #include "governance/bridge/mainchain.h"
 
+struct chain_batch_entry;
 struct entry;
 
 /* The winners that get a chain batch each. The list is empty if one chain batch
@@ -20,6 +21,9 @@ void payout_note(struct governance *g, const struct chain_batch *b);
 /* Check a loaded chain batch, while the entry still points to its predecessor.
  */
 bool payout_fits(const struct entry *e, const struct chain_batch *b);
+
+/* Whether the payment had to wait for another winner's that was not made. */
+bool payout_was_blocked(const struct chain_batch_entry *b);
 
 /* CHAIN_PENDING until all are settled. Then it is their common outcome, or
  * CHAIN_FAILED if they differ. */

@@ -3,6 +3,7 @@
 
 #include "base/arena.h"
 #include "base/protocol.h"
+#include "governance/bridge/withdrawal_rounds.h"
 #include "governance/internal.h"
 
 #include <stdlib.h>
@@ -417,8 +418,10 @@ static void write_batch(struct writer *w, const struct chain_batch_entry *b)
 	signatures_write(w, &b->b.cancel);
 	write_settled(w, &b->b.settled);
 	write_reports(w, &b->reports);
-	if (b->b.option)
+	if (b->b.option || b->b.postponed)
 		write_varint(w, b->b.option);
+	if (b->b.postponed)
+		write_u8(w, 1);
 }
 
 static void read_batch(struct governance *g, struct reader *r, uint64_t chain,
@@ -460,7 +463,10 @@ static void read_batch(struct governance *g, struct reader *r, uint64_t chain,
 	if (reader_done(r))
 		return;
 	b->b.option = (uint32_t)read_varint_max(r, UINT16_MAX);
-	r->bad |= b->b.option == 0 || b->b.proposal == 0;
+	b->b.postponed = reader_left(r) > 0;
+	if (b->b.postponed)
+		r->bad |= read_u8(r) != 1;
+	r->bad |= b->b.option ? b->b.proposal == 0 : !b->b.postponed;
 }
 
 void anchor_fields_write(struct writer *w, const struct chain_anchor *a,
@@ -635,6 +641,8 @@ static void read_withdrawal(struct governance *g, struct reader *r,
 		deadlines_set(&g->chains.due, number, x->due_ms);
 	if (x->account != NO_ACCOUNT && withdrawal_is_open(x))
 		g->chains.leaving += x->amount;
+	if (withdrawal_is_open(x))
+		open_withdrawals_count(g, x->account, true);
 }
 
 static void write_outcome(struct writer *w, const struct outcome *o)

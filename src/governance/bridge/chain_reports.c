@@ -3,6 +3,7 @@
 #include "governance/bridge/chains.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "governance/internal.h"
 
 #include <inttypes.h>
@@ -158,7 +159,7 @@ bool chain_report_is_formed(const struct payload_chain_report *r)
 	static const struct public_key nobody;
 
 	if (r->chain == 0 || r->reason.size > CHAIN_REASON_BYTES ||
-	    r->kind < SEEN_BATCH || r->kind > SEEN_LOST || !fits_outcome(r))
+	    r->kind < SEEN_BATCH || r->kind > SEEN_FROZEN || !fits_outcome(r))
 		return false;
 	if (!chain_seen_has_transaction(r->kind) && !names_no_transaction(r))
 		return false;
@@ -238,6 +239,15 @@ static enum err find_nonce(const struct governance *g, struct thing *out,
 	return ERR_OK;
 }
 
+static bool is_correction(const struct governance *g,
+			  const struct payload_chain_report *r,
+			  const struct chain_batch *b)
+{
+	return r->outcome == CHAIN_EXECUTED && r->amount == 0 &&
+	       governance_batch_is_unpaid(g, b) &&
+	       rule_applies(g, PROTOCOL_LOST_FAILURES);
+}
+
 static enum err find_thing(const struct governance *g, struct thing *out,
 			   const struct payload_chain_report *r,
 			   struct err_text *text)
@@ -266,8 +276,12 @@ static enum err find_thing(const struct governance *g, struct thing *out,
 	if (!b)
 		return unknown(r, text);
 	out->reports = &b->reports;
-	out->settled = b->b.settled.outcome != CHAIN_PENDING;
-	return ERR_OK;
+	out->settled = b->b.settled.outcome != CHAIN_PENDING &&
+		       !is_correction(g, r, &b->b);
+	if (r->kind != SEEN_FROZEN)
+		return ERR_OK;
+	out->settled |= b->b.postponed || b->b.foreign;
+	return chain_check_usable(g, r->chain, text);
 }
 
 bool governance_chain_reported(const struct governance *g, uint64_t chain,
@@ -282,7 +296,13 @@ bool governance_chain_reported(const struct governance *g, uint64_t chain,
 		return false;
 	if (thing.by)
 		return seats_have(thing.by, validator);
-	if (kind == SEEN_LOST) {
+	/* A report of a freeze is stored with the reports of the outcome. */
+	if (kind == SEEN_BATCH) {
+		const struct said *own = said_by(thing.reports, validator);
+
+		return own && own->bytes[0] != CHAIN_PENDING;
+	}
+	if (kind == SEEN_LOST || kind == SEEN_FROZEN) {
 		const struct said *own = said_by(thing.reports, validator);
 		uint8_t bytes[REPORT_BYTES_MAX];
 

@@ -4,6 +4,7 @@
 #include "base/arena.h"
 #include "base/protocol.h"
 #include "governance/accounts/stake.h"
+#include "governance/bridge/withdrawal_rounds.h"
 #include "governance/internal.h"
 #include "governance/token_text.h"
 
@@ -170,6 +171,7 @@ static void leave(struct governance *g, uint32_t account, uint64_t more,
 	g->chains.main->s.leaving += more - less;
 	if (account != NO_ACCOUNT)
 		g->chains.leaving += more - less;
+	open_withdrawals_count(g, account, more > 0);
 	g->globals_pending = true;
 }
 
@@ -461,7 +463,9 @@ enum err withdraw_check(const struct governance *g,
 			"the account can withdraw at most %s; the rest of the "
 			"vault is reserved for other accounts' deposits",
 			token_text(part, claim_limit(g, ctx->account)));
-	return ERR_OK;
+	return governance_protocol(g, ctx->height) >= PROTOCOL_WITHDRAWAL_ROUNDS
+		       ? open_withdrawals_check(g, ctx->account, text)
+		       : ERR_OK;
 }
 
 void withdraw_apply(struct governance *g, const struct governance_context *ctx,
@@ -519,17 +523,38 @@ static int by_number(const void *a, const void *b)
 	return (*x > *y) - (*x < *y);
 }
 
+/* Fill the second half of a round by amount. Otherwise many accounts with
+ * withdrawals of one token could delay all others for months. */
+static uint32_t add_largest(struct governance *g, uint32_t *numbers)
+{
+	const uint32_t count =
+		round_select_largest(g, numbers, LIMIT_ACTIONS / 2);
+
+	for (uint32_t i = 0; i < count; i++) {
+		struct withdrawal_entry *x =
+			&g->chains.withdrawals[numbers[i] - 1];
+
+		x->w.nonce = g->chains.main->s.next_nonce;
+		become(g, x, WITHDRAWAL_LEAVING);
+	}
+	return count;
+}
+
 bool withdrawals_do_next_due(struct governance *g, uint64_t time_ms)
 {
 	uint32_t numbers[LIMIT_ACTIONS], count = 0;
 	uint64_t nonce = g->chains.main ? g->chains.main->s.next_nonce : 0;
 	const bool closing = g->chains.main && g->chains.main->s.closing;
+	const bool is_round = rounds_apply(g);
+	const uint32_t oldest = is_round ? LIMIT_ACTIONS / 2 : LIMIT_ACTIONS;
 	uint32_t returned = 0;
 	struct deadline due;
 
+	if (is_round && withdrawals_next_ms(g) > time_ms)
+		return false;
 	/* Nothing waits on a closing chain: stake returns, and refunds leave.
 	 */
-	while (count < LIMIT_ACTIONS && deadlines_first(&g->chains.due, &due) &&
+	while (count < oldest && deadlines_first(&g->chains.due, &due) &&
 	       (closing || due.time_ms <= time_ms)) {
 		struct withdrawal_entry *x =
 			&g->chains.withdrawals[due.number - 1];
@@ -546,9 +571,23 @@ bool withdrawals_do_next_due(struct governance *g, uint64_t time_ms)
 	}
 	if (count == 0)
 		return returned > 0;
+	if (is_round)
+		count += add_largest(g, numbers + count);
 	qsort(numbers, count, sizeof(numbers[0]), by_number);
 	chain_batch_release(g, numbers, count);
 	return true;
+}
+
+void withdrawals_wait_again(struct governance *g,
+			    const struct chain_batch_entry *b)
+{
+	for (uint32_t i = 0; i < b->withdrawal_count; i++) {
+		struct withdrawal_entry *x =
+			&g->chains.withdrawals[b->withdrawals[i] - 1];
+
+		x->w.nonce = 0;
+		become(g, x, WITHDRAWAL_WAITING);
+	}
 }
 
 /* One whom the token refuses must not hold up those who left with him. */

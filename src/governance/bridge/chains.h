@@ -50,6 +50,8 @@ struct chain_batch_entry {
 	 * PROTOCOL_VALIDATOR_CHANGES on. */
 	bool calls_kept;
 	struct hash calls;
+	/* The proposal's previous chain batch, or NULL. It is not stored. */
+	struct chain_batch_entry *earlier;
 	uint32_t pending;
 };
 
@@ -214,6 +216,9 @@ struct chains {
 	uint32_t withdrawal_room;
 	struct deadlines due; /* of those that wait */
 	uint64_t leaving;     /* of open ones that may come back as stake */
+	/* Owned; by account: its open withdrawals. It is not stored. */
+	uint32_t *open_withdrawals;
+	uint32_t open_room;
 };
 
 void chains_fini(struct chains *c);
@@ -447,6 +452,11 @@ struct chain_batch_entry *chain_batch_add(struct governance *g,
  * ERR_TOO_LARGE by a version of the protocol that came after it was submitted.
  */
 enum err chain_carry(struct governance *g, struct entry *e, uint64_t time_ms);
+/* Create a chain batch for the proposal, or for one winner (from 1). */
+void chain_batch_for_proposal(struct governance *g, struct chain_entry *c,
+			      struct entry *e, uint32_t option);
+/* Cancel a pending chain batch in order to replace it. */
+void chain_batch_postpone(struct governance *g, struct chain_batch_entry *b);
 /* The proposal was vetoed: what waits for its chain is not to happen. */
 void chain_recall(struct governance *g, struct entry *e);
 /* Withdrawals that are due go together. */
@@ -567,6 +577,9 @@ struct withdrawal_entry *withdrawal_add(struct governance *g);
 bool withdrawal_is_open(const struct chain_withdrawal *x);
 /* Those that are due, as many as fit into a chain batch; false when none is. */
 bool withdrawals_do_next_due(struct governance *g, uint64_t time_ms);
+/* Their chain batch was postponed, so they wait for the next round. */
+void withdrawals_wait_again(struct governance *g,
+			    const struct chain_batch_entry *b);
 /* Their chain batch is settled: they are released, come back, or go alone. */
 void withdrawals_settle(struct governance *g,
 			const struct governance_context *ctx,

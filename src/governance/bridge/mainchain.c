@@ -134,6 +134,7 @@ void chains_fini(struct chains *c)
 	free(c->lost);
 	free(c->claims.list);
 	free(c->withdrawals);
+	free(c->open_withdrawals);
 	deadlines_fini(&c->due);
 	links_fini(&c->links);
 	outcomes_fini(&c->outcomes);

@@ -244,6 +244,9 @@ struct chain_batch {
 	bool closed;	/* an earlier set of members had: too late for a veto */
 	bool cancelling; /* only its cancellation is signed from now on */
 	bool cancel_certified;
+	/* While it is pending: it is cancelled in order to be replaced. Once it
+	 * is settled: it did not run, and its work has been scheduled again. */
+	bool postponed;
 	uint64_t pay_gas; /* of each payment or release, as it was made */
 	struct chain_signatures signatures;
 	struct chain_signatures cancel;
@@ -255,6 +258,19 @@ const struct chain_batch *governance_batch(const struct governance *g,
  * first that is pending, or else the first that was not executed. */
 const struct chain_batch *governance_batch_of(const struct governance *g,
 					      uint32_t proposal);
+/* The separate payments of an election, the newest first, without those that
+ * were replaced. Returns 0 for any other proposal. */
+uint32_t
+governance_payouts(const struct governance *g, uint32_t proposal,
+		   const struct chain_batch *out[LIMIT_EXECUTED_ACTIONS]);
+/* Whether the only call of a pending chain batch replaces the gateway's guards,
+ * which is the only decision that has an effect during a freeze. */
+bool governance_batch_requests_guards(const struct governance *g,
+				      const struct chain_batch *b);
+/* Whether the state records that a proposal's chain batch did not run. A chain
+ * that loses this result can still execute it until the deadline. */
+bool governance_batch_is_unpaid(const struct governance *g,
+				const struct chain_batch *b);
 /* A chain that has lost a settled chain batch takes it from members of now
  * alone. True when they have not signed it (or its cancellation, if that
  * settled it or it is foreign): what is to be signed. */

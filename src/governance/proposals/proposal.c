@@ -181,11 +181,11 @@ static const unsigned may_become[] = {
 			 TO(STATE_CANCELLED) | TO(STATE_EXPIRED),
 	/* When its chain has lost its chain batch. */
 	[STATE_EXECUTED] = TO(STATE_EXPIRED),
-	[STATE_EXECUTION_FAILED] = 0,
+	[STATE_EXECUTION_FAILED] = TO(STATE_EXECUTED),
+	[STATE_EXPIRED] = TO(STATE_EXECUTED) | TO(STATE_EXECUTION_FAILED),
 	[STATE_REJECTED] = 0,
 	/* When a veto is overridden. */
 	[STATE_CANCELLED] = TO(STATE_PASSED) | TO(STATE_QUEUED),
-	[STATE_EXPIRED] = 0,
 };
 
 bool proposal_may_become(uint32_t from, enum proposal_state to)

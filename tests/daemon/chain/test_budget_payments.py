@@ -119,7 +119,7 @@ def test_budget_pays_64_of_256_projects(context: Context) -> None:
 @pytest.mark.slow
 def test_budget_pays_winners_separately(context: Context) -> None:
     """A payee that rejects coins does not block the others. After the chain has lost these
-    blocks, nobody is paid twice."""
+    blocks, nobody is paid twice, and the payment that the ledger records as unpaid is not made."""
     net = network(context, validators=1)
     node, chain = net.nodes[0], net.chains[0]
     first = chain.block()
@@ -152,5 +152,4 @@ def test_budget_pays_winners_separately(context: Context) -> None:
     chain.replace_blocks_after(first)
     chain.rpc("anvil_setCode", payee(2), "0x")
     resend(net, 3)
-    wait_status(node, "each winner is paid once",
-                lambda _: balances() == [COIN, 2 * COIN, 3 * COIN])
+    wait_status(node, "the balances match the ledger", lambda _: balances() == [COIN, 0, 3 * COIN])

@@ -23,6 +23,9 @@ static void only_the_table_s_transitions_are_allowed(void **state)
 		[STATE_CANCELLED] = {0, 0, 0, 0, 1, 0, 0, 0, 1, 0, 0},
 		[STATE_QUEUED] = {0, 0, 0, 0, 0, 0, 1, 1, 0, 1, 1},
 		[STATE_EXECUTED] = {0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0},
+		[STATE_EXECUTION_FAILED] = {[STATE_EXECUTED] = 1},
+		[STATE_EXPIRED] =
+			{[STATE_EXECUTED] = 1, [STATE_EXECUTION_FAILED] = 1},
 	};
 
 	(void)state;

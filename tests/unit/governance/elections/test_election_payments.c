@@ -92,6 +92,7 @@ static void assert_pays_only(const struct test_chain *c, uint64_t nonce,
 				 calls, &memory),
 			 1);
 	assert_int_equal(calls[0].data.data[4 + 31], option);
+	assert_int_equal(calls[0].gas, 600000);
 	free(memory);
 }
 
@@ -152,6 +153,60 @@ static void a_failed_payment_is_not_repeated(void **state)
 	}
 }
 
+static void expire(struct test_chain *c, uint64_t nonce)
+{
+	gov_sleep(&c->n, 16 * MS_DAY);
+	chain_certify(c, CHAIN_CANCEL, nonce);
+	chain_settle(c, CHAIN_MAIN, nonce, CHAIN_CANCELLED);
+}
+
+static void winners_do_not_expire_because_of_other_payees(void **state)
+{
+	const struct chain_batch *list[LIMIT_EXECUTED_ACTIONS];
+	struct test_chain c;
+	const uint32_t number = decide_budget(&c, PROTOCOL_VERSION, 5, 3);
+	const struct count_list winners =
+		governance_election_progress(c.n.g, number)->winners;
+
+	(void)state;
+	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_FAILED);
+	expire(&c, 1);
+	expire(&c, 2);
+	assert_pays_only(&c, 3, winners.options[1]);
+	assert_pays_only(&c, 4, winners.options[2]);
+	/* Nobody was ahead of this attempt, so it is the winner's last. */
+	expire(&c, 3);
+	expire(&c, 4);
+	assert_pays_only(&c, 5, winners.options[2]);
+	assert_int_equal(governance_payouts(c.n.g, number, list), 3);
+	c.restarts = false;
+	chain_settle(&c, CHAIN_MAIN, 5, CHAIN_EXECUTED);
+	assert_null(governance_batch(c.n.g, CHAIN_MAIN, 6));
+	assert_int_equal(gov_see(&c.n, number)->state, STATE_EXECUTION_FAILED);
+
+	/* The chain loses the two missed payments, and executes them. */
+	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_EXECUTED);
+	assert_int_equal(governance_election_progress(c.n.g, number)
+				 ->payouts[winners.options[0]],
+			 PAYOUT_PAID);
+	assert_int_equal(gov_see(&c.n, number)->state, STATE_EXECUTION_FAILED);
+	chain_settle(&c, CHAIN_MAIN, 3, CHAIN_EXECUTED);
+	assert_int_equal(gov_see(&c.n, number)->state, STATE_EXECUTED);
+	chain_fini(&c);
+}
+
+static void each_of_64_payments_has_the_full_gas(void **state)
+{
+	struct test_chain c;
+	const uint32_t number = decide_budget(&c, PROTOCOL_VERSION, 30, 64);
+
+	(void)state;
+	assert_pays_only(&c, 63,
+			 governance_election_progress(c.n.g, number)
+				 ->winners.options[63]);
+	chain_fini(&c);
+}
+
 /* An override would create the payments a second time. */
 static void separate_payments_cannot_be_vetoed(void **state)
 {
@@ -176,6 +231,8 @@ int main(void)
 		cmocka_unit_test(the_winners_share_the_gas_of_one_chain_batch),
 		cmocka_unit_test(a_failed_payment_does_not_stop_the_others),
 		cmocka_unit_test(a_failed_payment_is_not_repeated),
+		cmocka_unit_test(winners_do_not_expire_because_of_other_payees),
+		cmocka_unit_test(each_of_64_payments_has_the_full_gas),
 		cmocka_unit_test(separate_payments_cannot_be_vetoed),
 	};
 
