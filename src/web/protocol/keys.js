@@ -1,4 +1,4 @@
-// Ed25519 keys and signatures. Uses WebCrypto if the browser supports Ed25519,
+// Ed25519 keys and signatures. Uses WebCrypto if the browser accepts the key,
 // and @noble/ed25519 otherwise.
 import * as noble from "../vendor/ed25519/index.js";
 import { sha512 } from "../vendor/hashes/sha2.js";
@@ -17,23 +17,6 @@ const PKCS8_PREFIX = "302e020100300506032b657004220420";
 
 Object.assign(noble.hashes, { sha512 });
 
-/** @type {Promise<boolean> | undefined} */
-let probed;
-
-async function probeWebCrypto() {
-	try {
-		await crypto.subtle.generateKey(ED25519, false, ["sign"]);
-		return true;
-	} catch {
-		return false;
-	}
-}
-
-function hasWebCrypto() {
-	probed ??= probeWebCrypto();
-	return probed;
-}
-
 export function newSeed() {
 	return toHex(crypto.getRandomValues(new Uint8Array(32)));
 }
@@ -43,15 +26,24 @@ export function accountOf(seed) {
 	return toHex(noble.getPublicKey(fromHex(seed, 32)));
 }
 
+/**
+ * Imports a key into WebCrypto, or returns null. Support for Ed25519 does not
+ * cover every key: WebKitGTK refuses a seed whose first byte is zero.
+ * @param {"pkcs8" | "raw"} format @param {Bytes} bytes @param {KeyUsage} usage
+ */
+async function importKey(format, bytes, usage) {
+	try {
+		return await crypto.subtle.importKey(format, bytes, ED25519, false, [usage]);
+	} catch {
+		return null;
+	}
+}
+
 /** @param {string} seed @returns {Promise<Key>} */
 export async function keyFromSeed(seed) {
 	const account = accountOf(seed);
-	if (!await hasWebCrypto())
-		return { account, secret: fromHex(seed) };
 	const wrapped = concat(fromHex(PKCS8_PREFIX), fromHex(seed));
-	const secret = await crypto.subtle.importKey("pkcs8", wrapped, ED25519,
-		false, ["sign"]);
-	return { account, secret };
+	return { account, secret: await importKey("pkcs8", wrapped, "sign") ?? fromHex(seed) };
 }
 
 /** @param {Key} key @param {Bytes} message @returns {Promise<Bytes>} */
@@ -93,11 +85,9 @@ export async function verify(key, message, signature) {
 	const s = littleEndian(signature.subarray(32));
 	if (!a || !r || s >= order)
 		return false;
-	if (await hasWebCrypto()) {
-		const imported = await crypto.subtle.importKey("raw", key, ED25519,
-			false, ["verify"]);
+	const imported = await importKey("raw", key, "verify");
+	if (imported)
 		return crypto.subtle.verify(ED25519, imported, signature, message);
-	}
 	const k = littleEndian(sha512(concat(commitment, key, message))) % order;
 	return Boolean(noble.Point.BASE.multiplyUnsafe(s)
 		.equals(r.add(a.multiplyUnsafe(k))));
