@@ -79,6 +79,9 @@ AS_IF([test -z "$ESBUILD"],
 AC_PATH_PROG([BROTLI], [brotli])
 AS_IF([test -z "$BROTLI"], [AC_MSG_ERROR([brotli not found; install brotli])])
 
+dnl The build runs gen-artefacts, which it has compiled for the host.
+AC_ARG_VAR([EMULATOR], [command that runs the host's programs in a cross build])
+
 dnl The project's flags are in OUR_CFLAGS; CFLAGS is reserved for the user.
 OUR_CFLAGS="-std=gnu11 -Wall -Wextra -Wconversion -Wshadow -Wswitch-enum"
 OUR_CFLAGS="$OUR_CFLAGS -Wstrict-prototypes -Wmissing-prototypes -Wvla"

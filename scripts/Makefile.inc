@@ -6,6 +6,7 @@ EXTRA_DIST += .ci/run \
 	scripts/bare-root \
 	scripts/bootstrap \
 	scripts/check \
+	scripts/check-arm64 \
 	scripts/check-container \
 	scripts/check-layers \
 	scripts/check-systems \

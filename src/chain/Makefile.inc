@@ -38,7 +38,8 @@ src/chain/artefacts.c: contracts/artefacts.json \
 		contracts/released/f22af8d.json \
 		contracts/released/80ceb8d.json gen-artefacts$(EXEEXT)
 	$(AM_V_GEN)$(MKDIR_P) src/chain && \
-		./gen-artefacts$(EXEEXT) $(srcdir)/contracts/artefacts.json \
+		$(EMULATOR) ./gen-artefacts$(EXEEXT) \
+			$(srcdir)/contracts/artefacts.json \
 			$(srcdir)/contracts/released/f22af8d.json \
 			$(srcdir)/contracts/released/80ceb8d.json \
 			>$@.new && mv $@.new $@
