@@ -147,10 +147,16 @@ static void a_blocked_log_does_not_prevent_an_exit(void **state)
 
 static void a_blocked_log_does_not_prevent_an_abort(void **state)
 {
+	(void)state;
+	if (getenv("EMULATOR")) {
+		puts("reason: the emulator reports an abort on the blocked "
+		     "stderr");
+		skip();
+	}
+
 	struct child c = start(flood_and_abort);
 	const int status = finish(&c);
 
-	(void)state;
 	assert_true(WIFSIGNALED(status));
 	assert_int_equal(WTERMSIG(status), SIGABRT);
 }

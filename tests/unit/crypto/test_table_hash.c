@@ -6,6 +6,7 @@
 #include "governance/delegation/carry.h"
 #include "governance/voting/ballots.h"
 
+#include <errno.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdint.h>
@@ -53,7 +54,12 @@ static void another_process_has_another_secret(void **state)
 	assert_int_equal(pipe(ends), 0);
 	child = fork();
 	if (child == 0) {
+		const char *emulator = getenv("EMULATOR");
+
 		dup2(ends[1], STDOUT_FILENO);
+		if (emulator)
+			execlp(emulator, emulator, program_invocation_name,
+			       "--sample", NULL);
 		execl("/proc/self/exe", "test_table_hash", "--sample", NULL);
 		_exit(1);
 	}

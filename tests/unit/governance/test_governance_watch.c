@@ -758,7 +758,7 @@ static void damage_anywhere_in_what_is_kept_is_survived(void **state)
 
 		if (r->key[0] != RECORD_WATCH && r->key[0] != RECORD_ALERT)
 			continue;
-		for (int k = 0; k < 40; k++) {
+		for (int k = 0; k < 60; k++) {
 			uint32_t at = chance_below(&c, (uint32_t)r->size);
 			uint8_t old = r->value[at];
 
