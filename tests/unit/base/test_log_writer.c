@@ -167,7 +167,8 @@ static void expect_last_line(void (*body)(void))
 	char line[LOG_LINE_BYTES] = "", last[LOG_LINE_BYTES] = "";
 
 	while (fgets(line, sizeof(line), c.log))
-		memcpy(last, line, sizeof(last));
+		if (strncmp(line, "qemu: ", 6) != 0)
+			memcpy(last, line, sizeof(last));
 	finish(&c);
 	assert_non_null(strstr(last, "the last line"));
 }
