@@ -181,6 +181,8 @@ void office_call(struct governance *g, const struct entry *e)
 	o->reserved_ms = reserved_until_ms(g, o);
 	o->election = e->p.number;
 	o->is_routine = is_routine(g, o, &d);
+	o->listed = d.option_count;
+	o->was_shortened = false;
 	office_touch(g, o);
 }
 

@@ -3,6 +3,7 @@
 #include "governance/offices/offices.h"
 
 #include "base/hex.h"
+#include "governance/accounts/stake.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -92,9 +93,9 @@ static enum err check_stand(const struct governance *g, const struct office *o,
 			       e->p.number);
 	if (option == NO_OPTION &&
 	    g->accounts.list[sender].power.tokens < e->p.least_stake)
-		return err_set(
-			text, ERR_BELOW_MINIMUM_STAKE,
-			"a candidate needs the same stake as a proposer");
+		return err_set(text, ERR_BELOW_MINIMUM_STAKE,
+			       "a candidate needs the same stake as a "
+			       "proposer, until voting opens");
 	/* Registrars can create any number of new members. */
 	if (option == NO_OPTION && options > COUNT_OPTIONS_MAX / 2 &&
 	    member_is_new(g, sender))
@@ -231,8 +232,20 @@ void nomination_apply(struct governance *g, struct office *o, uint32_t sender,
 	office_report(g, o, OFFICE_ENDORSED, candidate);
 }
 
-static void drop_unendorsed(struct governance *g, struct office *o,
-			    struct entry *e)
+/* One stake could otherwise move from candidate to candidate. A register act
+ * that suspends a rival's voting power must not remove the rival. */
+static bool lacks_stake(const struct governance *g, const struct entry *e,
+			uint32_t account)
+{
+	const struct governance_account *a = &g->accounts.list[account];
+
+	return governance_member_state(g, account) == MEMBER_ACTIVE &&
+	       a->power.tokens < e->p.least_stake &&
+	       stake_held(a) < e->p.least_stake;
+}
+
+static void drop_unqualified(struct governance *g, struct office *o,
+			     struct entry *e)
 {
 	const struct election_summary before = e->p.election;
 	struct election_summary *s = &e->p.election;
@@ -245,7 +258,8 @@ static void drop_unendorsed(struct governance *g, struct office *o,
 		const uint32_t account =
 			accounts_index(&g->accounts, &d.options[i].account);
 
-		if (endorsers_of(o, account) < o->rules.endorsers) {
+		if (endorsers_of(o, account) < o->rules.endorsers ||
+		    (i >= o->listed && lacks_stake(g, e, account))) {
 			office_report(g, o, OFFICE_UNENDORSED, account);
 			continue;
 		}
@@ -255,7 +269,8 @@ static void drop_unendorsed(struct governance *g, struct office *o,
 			       option_set_has(&before.declined, i));
 		d.options[d.option_count++] = d.options[i];
 	}
-	if (d.option_count < before.options)
+	o->was_shortened = d.option_count < before.options;
+	if (o->was_shortened)
 		contents_set_candidates(g, e, &d);
 	office_fini(o);
 	office_touch(g, o);
@@ -265,18 +280,18 @@ bool nominations_close(struct governance *g, struct entry *e)
 {
 	struct office *o = office_of_proposal(g, e->p.number);
 
-	if (o && o->rules.endorsers > 0)
-		drop_unendorsed(g, o, e);
+	if (o)
+		drop_unqualified(g, o, e);
 	return e->p.election.office == OFFICE_NONE || e->p.election.options > 0;
 }
 
-/* Without endorsers the list only grows, so a mark keeps its meaning. */
+/* A mark keeps its meaning only in a list that has never lost an option. */
 enum err office_check_unbound_marks(const struct governance *g, uint32_t number,
 				    struct err_text *text)
 {
 	const struct office *o = office_of_proposal(g, number);
 
-	if (o && o->rules.endorsers > 0)
+	if (o && (o->rules.endorsers > 0 || o->was_shortened))
 		return err_set(
 			text, ERR_OTHER_PROPOSAL,
 			"a ballot in election %u must name the proposal's id, "

@@ -160,6 +160,8 @@ void office_record_write(struct writer *w, const struct office *o)
 		write_u32(w, o->endorsements[i].candidate);
 		write_u32(w, o->endorsements[i].endorser);
 	}
+	write_u8(w, (uint8_t)o->listed);
+	write_u8(w, o->was_shortened);
 }
 
 static bool read_flag(struct reader *r)
@@ -209,5 +211,7 @@ bool office_record_read(struct office *out, uint32_t slot, struct bytes value)
 		out->endorsements[i].candidate = read_u32(&r);
 		out->endorsements[i].endorser = read_u32(&r);
 	}
-	return reader_done(&r);
+	out->listed = read_u8(&r);
+	out->was_shortened = read_flag(&r);
+	return reader_done(&r) && out->listed <= COUNT_OPTIONS_MAX / 2;
 }

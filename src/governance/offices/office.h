@@ -37,6 +37,8 @@ struct office {
 	uint64_t vacated_ms; /* when a holder last left early, or 0 */
 	uint32_t election;   /* the latest since then; 0: none */
 	bool is_routine;     /* that election keeps seats and thresholds */
+	uint32_t listed; /* options that its proposer named; they come first */
+	bool was_shortened; /* its options were renumbered when voting opened */
 	/* Built-in: the end of the period that earlier elections have reserved
 	 * for routine elections. */
 	uint64_t reserved_ms;

@@ -217,11 +217,14 @@ enum err appointment_check(const struct governance *g, const struct office *o,
 
 	if (err)
 		return err;
-	if (seat_find(g, o, account) != NO_SEAT ||
-	    o->seats[seat_find(g, o, sender)].choice == account)
+	if (seat_find(g, o, account) != NO_SEAT)
 		return err_set(text, ERR_ACTION_NOT_ALLOWED,
-			       "that member already has a seat, or is already "
-			       "this holder's choice");
+			       "that member already has a seat");
+	if (o->seats[seat_find(g, o, sender)].choice == account)
+		return err_set(
+			text, ERR_ACTION_NOT_ALLOWED,
+			"this holder has already chosen that member; the "
+			"appointment needs a majority of the holders");
 	return office_check_candidate(g, o, account, 0, text);
 }
 

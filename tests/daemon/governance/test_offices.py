@@ -129,6 +129,8 @@ def test_secretary_follows_a_board_election(context):
     decide(club.net, 1, ana="ana ben")
     appoint = ["office", "appoint", "Board", "dev", "--as"]
     club.expect_text([*appoint, "ana"], "your choice is recorded")
+    assert "has already chosen that member" in refusal_text(club, *appoint, "ana")
+    assert "already has a seat" in refusal_text(club, *appoint[:3], "ana", "--as", "laptop")
     club.expect_text([*appoint, "laptop"], "now has the seat")
     assert "council act" not in refusal_text(club, *appoint, "ana")
     assert "nomination period" in refusal_text(

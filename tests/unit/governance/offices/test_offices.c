@@ -189,6 +189,46 @@ static void a_majority_of_the_holders_fills_a_vacancy(void **state)
 	assert_int_equal(board()->seats[0].ends_ms, ends_ms);
 }
 
+static int with_board_and_tokens(void **state)
+{
+	club_plan(*(const uint32_t *)*state);
+	club->genesis.offices[club->genesis.office_count++] = BOARD;
+	world_start(club);
+	return 0;
+}
+
+/* A candidate whom the proposer listed needs no stake. */
+static void a_candidate_keeps_the_stake_until_voting_opens(void **state)
+{
+	(void)state;
+	assert_does(0, call("Board", 3, "4"));
+	assert_does(4, stand("Board"));
+	assert_does(5, stand("Board"));
+	assert_does(6, stand("Board"));
+	for (uint32_t who = 4; who <= 5; who++) {
+		const uint64_t stake =
+			governance_account(gov(), index_of(who))->power.tokens;
+
+		assert_does(
+			who,
+			pay(6, stake - proposal_of(latest())->least_stake + 1));
+	}
+	await_voting(latest());
+	assert_int_equal(proposal_of(latest())->election.options, 2);
+
+	struct ballot b = definition_ballot(latest(), 0, 2).vote.ballots[0];
+
+	assert_gets(0, vote(&b), ERR_OTHER_PROPOSAL);
+	b.has_id = true;
+	b.id = proposal_of(latest())->id;
+	for (uint32_t who = 0; who <= 3; who++)
+		assert_does(who, vote(&b));
+	assert_int_equal(see_out(latest()), STATE_EXECUTED);
+	assert_non_null(strchr(holders(), '4'));
+	assert_non_null(strchr(holders(), '6'));
+	assert_null(strchr(holders(), '5'));
+}
+
 static void ballots_commit_to_the_endorsed_list(void **state)
 {
 	struct office_rules rules = BOARD;
@@ -570,7 +610,7 @@ static void a_corrupt_record_is_refused(void **state)
 			size == w.size);
 	assert_false(
 		office_record_read(&back, 0, (struct bytes){bytes, w.size}));
-	bytes[w.size - 1] = 1; /* an endorsement, although none is needed */
+	bytes[w.size - 3] = 1; /* an endorsement, although none is needed */
 	assert_false(office_record_read(&back, OFFICES_BUILT_IN,
 					(struct bytes){bytes, w.size}));
 }
@@ -582,6 +622,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		WITH_BOARD(terms_are_staggered_and_keep_their_rhythm),
 		WITH_BOARD(a_majority_of_the_holders_fills_a_vacancy),
+		CLUB_TEST(10, a_candidate_keeps_the_stake_until_voting_opens,
+			  with_board_and_tokens),
 		WITH_BOARD(ballots_commit_to_the_endorsed_list),
 		WITH_BOARD(a_proposer_cannot_block_the_office),
 		CLUB_TEST(10, long_statements_leave_room_for_every_candidate,
