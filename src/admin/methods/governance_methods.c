@@ -201,15 +201,29 @@ static json_t *said_value(struct rpc_call *call, uint32_t number)
 static json_t *payouts_failure(const struct election_progress *p,
 			       uint32_t option, const char *refusal)
 {
+	char missed[COUNT_OPTIONS_MAX * sizeof(", 256")] = "";
+	size_t size = 0;
 	uint32_t all = 0, paid = 0;
 
 	for (uint32_t i = 0; i < p->options; i++) {
 		all += p->payouts[i] != PAYOUT_NONE;
 		paid += p->payouts[i] == PAYOUT_PAID;
+		if (p->payouts[i] != PAYOUT_NONE &&
+		    p->payouts[i] != PAYOUT_PAID)
+			size += (size_t)snprintf(missed + size,
+						 sizeof(missed) - size, "%s%u",
+						 size ? ", " : "", i + 1);
 	}
-	return json_format("paid %u of %u winners separately; the payment of "
+	if (all - paid > 1)
+		return json_format(
+			"paid %u of %u winners separately; the payments of "
+			"options %s are not complete; option %u: %s",
+			paid, all, missed, option,
+			*refusal ? refusal : "not executed");
+	return json_format("paid %u of %u winner%s separately; the payment of "
 			   "option %u is not complete%s%s",
-			   paid, all, option, *refusal ? ": " : "", refusal);
+			   paid, all, all == 1 ? "" : "s", option,
+			   *refusal ? ": " : "", refusal);
 }
 
 /* The error, and what the chain said where it was one there. */

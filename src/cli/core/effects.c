@@ -40,6 +40,25 @@ static void show_calls(FILE *out, const json_t *list)
 	}
 }
 
+/* The verdict is that of all payments together, so count the single calls. */
+static void show_failing_payments(FILE *out, const json_t *s)
+{
+	const json_t *calls = json_object_get(s, "calls"), *row;
+	size_t failing = 0;
+	size_t i;
+
+	json_array_foreach (calls, i, row)
+		failing += json_is_false(json_object_get(row, "ok"));
+	if (failing > 0)
+		fprintf(out, "%zu of %s would fail on the chain now", failing,
+			show_some(json_array_size(calls), "payment"));
+	else
+		fprintf(out, "a payment would fail on the chain now: %s",
+			json_get_text(s, "reason"));
+	fputs("; each winner takes effect separately\n", out);
+}
+
+/* The caller adds "separate" if each winner has a chain batch of its own. */
 void show_simulation(FILE *out, const json_t *s)
 {
 	const json_t *error = json_object_get(s, "error"), *row;
@@ -63,7 +82,11 @@ void show_simulation(FILE *out, const json_t *s)
 		fputs("the gateway would delay execution, as its policy "
 		      "requires\n",
 		      out);
-	if (!json_get_flag(s, "ok"))
+	if (json_get_flag(s, "ok"))
+		return;
+	if (json_get_flag(s, "separate"))
+		show_failing_payments(out, s);
+	else
 		fprintf(out, "execution would FAIL on the chain now: %s\n",
 			json_get_text(s, "reason"));
 }

@@ -4,6 +4,7 @@
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/signing/sign.h"
+#include "governance/elections/progress.h"
 #include "governance/proposals/proposal.h"
 
 #include <string.h>
@@ -32,6 +33,31 @@ static bool has_too_few_winners(const json_t *o)
 	       json_get_number(json_object_get(o, "definition"), "threshold");
 }
 
+/* `o` is a result of election.get that lists separate payments. */
+static const char *payment_caveat(const json_t *o)
+{
+	const json_t *payouts = json_object_get(o, "payouts"), *row;
+	size_t counts[PAYOUT_UNKNOWN + 1] = {0};
+	size_t i;
+
+	json_array_foreach (payouts, i, row)
+		counts[cli_named(json_get_text(row, "state"), payout_name)]++;
+	if (counts[PAYOUT_PAID] == json_array_size(payouts))
+		return NULL;
+	if (counts[PAYOUT_PAID] > 0)
+		return "has taken effect in part, because each winner is paid "
+		       "separately";
+	if (counts[PAYOUT_UNPAID] < json_array_size(payouts))
+		return "has no confirmed payment; each winner is paid "
+		       "separately";
+	if (json_array_size(json_object_get(o, "winners")) >
+	    json_array_size(payouts))
+		return "has taken effect only for the winners without a "
+		       "payment; "
+		       "nobody was paid";
+	return "has not taken effect, because nobody was paid";
+}
+
 const char *caveat_of_result(const json_t *o)
 {
 	static const char *const SENTENCES[PROPOSAL_STATES + 1] = {
@@ -52,8 +78,7 @@ const char *caveat_of_result(const json_t *o)
 		cli_named(json_get_text(o, "state"), proposal_state_name);
 
 	if (json_is_array(json_object_get(o, "payouts")))
-		return "may have taken effect in part, because each winner is "
-		       "paid separately";
+		return payment_caveat(o);
 	if (state == STATE_REJECTED)
 		return rejection(o);
 	if (state == STATE_QUEUED && has_too_few_winners(o))

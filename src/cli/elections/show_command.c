@@ -118,7 +118,7 @@ static int show(struct cli *cli, struct fetched_election *e)
 			json_put(
 				json_array_get(view, i), "state",
 				json_cstring(json_get_text(e->state, "state")));
-		support_add_columns(view, e->state);
+		support_add_columns(view, &e->definition, e->state);
 	}
 	json_decref(result);
 	return cli_emit(cli, view, show_election);

@@ -115,6 +115,41 @@ static void show_option(const char *lead, const struct election_definition *d,
 		printf("%s option %u: ", lead, n);
 }
 
+/* The ledger lists payments only after one of them was missed. Without that
+ * list, the election's state applies to all. The caller owns the result. */
+static json_t *payouts_of(const struct election_definition *d,
+			  const json_t *state)
+{
+	const uint32_t stage =
+		cli_named(json_get_text(state, "state"), proposal_state_name);
+	const json_t *summary = json_object_get(state, "election"), *winner;
+	json_t *list = json_object_get(state, "payouts");
+	size_t i;
+
+	if (list || !d ||
+	    (stage != STATE_EXECUTED && stage != STATE_EXECUTION_FAILED))
+		return json_incref(list);
+	list = json_array();
+	/* Only a result of election.get shows that the ledger has no list. */
+	if (summary && stage != STATE_EXECUTED)
+		return list;
+	json_array_foreach (
+		json_object_get(summary ? summary : state, "winners"), i,
+		winner) {
+		const json_int_t n = json_integer_value(winner);
+
+		if (n >= 1 && n <= d->option_count &&
+		    election_option_has(&d->options[n - 1], ACTION_TRANSFER))
+			json_push(list,
+				  json_pack("{sIss}", "option", n, "state",
+					    payout_name(
+						    stage == STATE_EXECUTED
+							    ? PAYOUT_PAID
+							    : PAYOUT_UNPAID)));
+	}
+	return list;
+}
+
 void support_show_outcome(const struct election_definition *d,
 			  const json_t *state)
 {
@@ -138,6 +173,7 @@ void support_show_outcome(const struct election_definition *d,
 		[PAYOUT_UNPAID] = "NOT PAID",
 		[PAYOUT_UNKNOWN] = "unknown, because its chain was closed",
 	};
+	json_t *payouts = payouts_of(d, state);
 	const json_t *row;
 	size_t i;
 
@@ -149,11 +185,12 @@ void support_show_outcome(const struct election_definition *d,
 		       SHORTFALLS[cli_named(json_get_text(row, "reason"),
 					    shortfall_name)]);
 	}
-	json_array_foreach (json_object_get(state, "payouts"), i, row) {
+	json_array_foreach (payouts, i, row) {
 		show_option("payment ", d, row);
 		puts(PAYOUTS[cli_named(json_get_text(row, "state"),
 				       payout_name)]);
 	}
+	json_decref(payouts);
 }
 
 static void add_column(json_t *rows, const char *column, const json_t *list,
@@ -174,9 +211,13 @@ static void add_column(json_t *rows, const char *column, const json_t *list,
 	}
 }
 
-void support_add_columns(json_t *rows, const json_t *state)
+void support_add_columns(json_t *rows, const struct election_definition *d,
+			 const json_t *state)
 {
+	json_t *payouts = payouts_of(d, state);
+
 	add_column(rows, "unsupported", json_object_get(state, "unsupported"),
 		   "reason");
-	add_column(rows, "payout", json_object_get(state, "payouts"), "state");
+	add_column(rows, "payout", payouts, "state");
+	json_decref(payouts);
 }

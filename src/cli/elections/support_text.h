@@ -21,6 +21,7 @@ void support_present(struct cli *cli, const struct election_definition *d,
 void support_show_outcome(const struct election_definition *d,
 			  const json_t *state);
 /* Append the same to the rows of result_rows(). */
-void support_add_columns(json_t *rows, const json_t *state);
+void support_add_columns(json_t *rows, const struct election_definition *d,
+			 const json_t *state);
 
 #endif

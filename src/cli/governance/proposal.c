@@ -4,6 +4,7 @@
 #include "admin/schema/unknown_name.h"
 #include "base/hex.h"
 #include "base/protocol.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/date.h"
 #include "cli/core/input.h"
 #include "cli/core/options.h"
@@ -557,6 +558,14 @@ const struct cli_command COMMAND_PROPOSAL_LIST = {
 
 /* --- One --- */
 
+static bool pays_separately(struct cli *cli, const json_t *p)
+{
+	const json_t *election = json_object_get(p, "election");
+
+	return json_array_size(json_object_get(election, "winners")) > 1 &&
+	       rules_protocol(cli) >= PROTOCOL_SEPARATE_PAYMENTS;
+}
+
 /* What the actions would do today, while they may still be executed. */
 static void show_preview(struct cli *cli, const json_t *p)
 {
@@ -580,6 +589,8 @@ static void show_preview(struct cli *cli, const json_t *p)
 	enacted = summary_enacted_actions(p);
 	simulation = cli_simulate(cli, enacted,
 				  cli_params_number("proposal", number));
+	if (simulation && pays_separately(cli, p))
+		json_put(simulation, "separate", json_true());
 	if (simulation)
 		show_simulation(stdout, simulation);
 	json_decref(simulation);
@@ -634,7 +645,7 @@ static void show_vetoes(struct cli *cli, const json_t *p)
 		       json_get_number(vetoes, "needed"));
 	json_array_foreach (accounts, i, key) {
 		printf("          %s: \"",
-		       show_account(cli, json_string_value(key)));
+		       representation_person(cli, json_string_value(key)));
 		put_folded(json_string_value(json_array_get(reasons, i)));
 		puts("\"");
 	}
@@ -677,7 +688,10 @@ static void show_proposal(struct cli *cli, const json_t *p)
 	printf("type      %s, %s\n", json_get_text(p, "type"),
 	       json_get_text(p, "mechanism"));
 	printf("proposer  %s\n",
-	       show_account(cli, json_get_text(p, "proposer")));
+	       json_get_number(p, "ended_ms")
+		       ? representation_person(cli,
+					       json_get_text(p, "proposer"))
+		       : show_account(cli, json_get_text(p, "proposer")));
 	if (json_get_number(p, "deposit") > 0)
 		printf("deposit   %s\n",
 		       show_tokens(json_get_text(p, "deposit")));

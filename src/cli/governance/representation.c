@@ -1,11 +1,23 @@
 /* The command `proposal proxies`, and related lines of other commands. */
 #include "cli/governance/representation.h"
 
+#include "cli/core/names.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 
 #include <inttypes.h>
 #include <stdio.h>
+
+const char *representation_person(struct cli *cli, const char *key)
+{
+	static char text[LIMIT_NAME_BYTES + 64];
+
+	if (!names_find(cli, key))
+		return show_account(cli, key);
+	snprintf(text, sizeof(text), "%s (%s)", show_account(cli, key),
+		 show_short(key));
+	return text;
+}
 
 void representation_show_minutes(struct cli *cli, const json_t *proposal)
 {
@@ -15,7 +27,8 @@ void representation_show_minutes(struct cli *cli, const json_t *proposal)
 	const uint64_t proxies = json_get_number(minutes, "proxies");
 
 	if (canceller[0])
-		printf("cancelled by %s\n", show_account(cli, canceller));
+		printf("cancelled by %s\n",
+		       representation_person(cli, canceller));
 	if (proxies > 0)
 		printf("proxies   %s represented; see proposal proxies %" PRIu64
 		       "\n",
@@ -24,8 +37,9 @@ void representation_show_minutes(struct cli *cli, const json_t *proposal)
 	for (size_t i = 0; i < json_array_size(seats); i++)
 		printf("warning   %s could not use the seat when the result "
 		       "took effect, because the key had been replaced\n",
-		       show_account(cli, json_string_value(
-						 json_array_get(seats, i))));
+		       representation_person(
+			       cli,
+			       json_string_value(json_array_get(seats, i))));
 }
 
 void representation_show_ended(struct cli *cli, const json_t *member, int width)
@@ -53,11 +67,21 @@ void representation_put_chain(struct cli *cli, const json_t *loan)
 						 json_array_get(chain, i))));
 }
 
+static const char *principal_cell(struct cli *cli, const json_t *row)
+{
+	return representation_person(cli, json_get_text(row, "principal"));
+}
+
+static const char *holder_cell(struct cli *cli, const json_t *row)
+{
+	return representation_person(cli, json_get_text(row, "holder"));
+}
+
 static void show_proxies(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
-		{"MEMBER", "principal", CELL_UNIT, NULL},
-		{"REPRESENTED BY", "holder", CELL_UNIT, NULL},
+		{"MEMBER", "principal", CELL_TEXT, principal_cell},
+		{"REPRESENTED BY", "holder", CELL_TEXT, holder_cell},
 	};
 
 	SHOW_ROWS_OF(cli, "proposal.proxies:proxies", list, COLUMNS);

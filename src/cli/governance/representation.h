@@ -14,4 +14,8 @@ void representation_show_ended(struct cli *cli, const json_t *member,
 /* Print the delegates after the first, without a newline. */
 void representation_put_chain(struct cli *cli, const json_t *loan);
 
+/* A name with its short key, because a name can pass to another member after
+ * the vote. The string is valid until the next call. */
+const char *representation_person(struct cli *cli, const char *key);
+
 #endif

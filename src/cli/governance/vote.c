@@ -80,14 +80,22 @@ const struct cli_command COMMAND_VOTE = {
 	.run = cmd_VOTE,
 };
 
+/* A name can pass to another member after the vote. */
+static const char *key_cell(struct cli *cli, const json_t *row)
+{
+	(void)cli;
+	return show_short(json_get_text(row, "account"));
+}
+
 static void show_votes(struct cli *cli, const json_t *list)
 {
 	const bool heads = cli_counts_heads(cli);
-	struct column columns[8] = {
+	struct column columns[9] = {
 		{"ACCOUNT", "account", CELL_UNIT, NULL},
+		{"KEY", "account", CELL_TEXT, key_cell},
 		{"CHOICE", "choice", CELL_TEXT, summary_ballot_cell},
 	};
-	int count = 2 + tally_power_columns(cli, columns + 2, list);
+	int count = 3 + tally_power_columns(cli, columns + 3, list);
 
 	if (!heads)
 		columns[count++] =

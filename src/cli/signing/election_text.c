@@ -38,7 +38,10 @@ static void print_rules(FILE *out, const struct election_definition *d)
 		fprintf(out, ", %s for each voter",
 			show_some(d->points, "point"));
 	if (d->min_support_bp)
-		fprintf(out, ", support above %s", show_bp(d->min_support_bp));
+		fprintf(out,
+			", support above %s or the network's minimum, "
+			"whichever is higher",
+			show_bp(d->min_support_bp));
 	if (d->stop_at_first_misfit)
 		fputs(", stops at the first project that does not fit", out);
 	if (d->office == OFFICE_NAMED)

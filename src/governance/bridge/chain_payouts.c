@@ -113,7 +113,8 @@ struct count_list payouts_winners(const struct governance *g,
 {
 	const struct count_list winners = winners_with_payments(e);
 
-	return winners.count > 1 && rule_applies(g, PROTOCOL_SEPARATE_PAYMENTS)
+	return winners.count > 0 && e->progress->winners.count > 1 &&
+			       rule_applies(g, PROTOCOL_SEPARATE_PAYMENTS)
 		       ? winners
 		       : (struct count_list){0};
 }

@@ -43,8 +43,9 @@ function effectNotice({ proposal }, definition) {
 		const state = hasTooFew && value.state === "queued" ? "impossible" : `${value?.state}`;
 		const text = term("effect", state, "");
 		const tone = { queued: "info", executed: "plain" }[state] ?? "bad";
-		const payouts = payoutList(definition, value?.payouts ?? []);
-		fill(place, payouts || (text && notice(tone, h("p", "", text, " ", affectedPage(definition)))));
+		const payouts = value && payoutList(definition, value);
+		const page = affectedPage(definition);
+		fill(place, payouts ? [payouts, page] : text && notice(tone, h("p", "", text, " ", page)));
 	}
 	prove().catch(() => null);
 	return place;
@@ -68,10 +69,14 @@ export async function nominationPrompts(only) {
 		);
 }
 
-/** Whether a separate payment has succeeded. @param {Proposal} shown @param {bigint} minHeight */
-export async function hasPaidWinner({ proposal }, minHeight) {
+/** Whether a separate payment has succeeded, and whether any winner has taken effect.
+ * @param {Proposal} shown @param {bigint} minHeight */
+export async function separateOutcome({ proposal }, minHeight) {
 	const { value } = await provenElection(session.client, proposal, minHeight);
-	return Boolean(value?.payouts.some(({ state }) => state === "paid"));
+	const payouts = value?.payouts ?? [];
+	const partly_paid = payouts.some(({ state }) => state === "paid");
+	const hasOthers = payouts.length > 0 && payouts.length < (value?.winners?.length ?? 0);
+	return { partly_paid, has_effect: partly_paid || hasOthers };
 }
 
 /** @param {Proposal} shown @param {boolean} printed */
@@ -133,6 +138,6 @@ export async function electionRecord(shown, minHeight) {
 		electionRules(definition, shown),
 		quiet(rich("count.contenders", { names: labelList(outcome, contenders(outcome)) })),
 		(await renderer(shown, true))(outcome),
-		payoutList(definition, outcome.payouts),
+		payoutList(definition, outcome),
 	];
 }

@@ -91,10 +91,10 @@ export function supportRules(definition, shown) {
 /** @template {{option: number}} Row
  * @param {string} title @param {Election} definition @param {Row[]} rows
  * @param {(row: Row) => string} describe */
-function optionNotice(title, { options }, rows, describe) {
+function optionNotice(title, { options }, rows, describe, tone = "warn") {
 	const item = (/** @type {Row} */ row) =>
 		h("p", "", h("strong", "", said(options[row.option - 1].label)), ": ", describe(row));
-	return rows.length > 0 && notice("warn", h("p", "", title), rows.map(item));
+	return rows.length > 0 && notice(tone, h("p", "", title), rows.map(item));
 }
 
 /** @param {Election} definition @param {Shortfall[]} rows */
@@ -103,6 +103,19 @@ export const shortfallList = (definition, rows) =>
 		`${t("support.had", { share: percent(support, voted) })} ${term("shortfall", reason)}`,
 	);
 
-/** @param {Election} definition @param {Payout[]} rows */
-export const payoutList = (definition, rows) =>
-	optionNotice(t("support.separate"), definition, rows, ({ state }) => term("payout", state));
+/** The ledger lists payments only after one of them was missed. Without that list, an executed
+ * election has paid all winners.
+ * @param {Election} definition
+ * @param {{state: string, winners: number[] | null, payouts: Payout[]}} outcome */
+export function payoutList(definition, { state, winners, payouts }) {
+	const describe = (/** @type {Payout} */ row) => term("payout", row.state);
+	const payees = (winners ?? []).filter((option) =>
+		definition.options[option - 1].actions.some(({ kind }) => kind === "transfer"),
+	);
+	if (state === "executed") {
+		const paid = payees.map((option) => ({ option, state: "paid" }));
+		return optionNotice(t("effect.executed"), definition, paid, describe, "plain");
+	}
+	const others = payees.length < (winners ?? []).length ? ` ${t("support.unaffected")}` : "";
+	return optionNotice(t("support.separate") + others, definition, payouts, describe);
+}

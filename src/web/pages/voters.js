@@ -13,10 +13,10 @@ import {
 	choiceBadge,
 	choiceName,
 	notice,
-	person,
 	proposalLink,
 	quiet,
 	quote,
+	recordedPerson,
 	split,
 } from "../parts/basics.js";
 import { countsTable, turnoutLine } from "../parts/counts.js";
@@ -90,7 +90,7 @@ export default async function voters({ args }) {
 						"stack",
 						split(
 							[
-								person(vote.account, vote.name),
+								recordedPerson(vote.account, vote.name),
 								!session.oneVoteEach &&
 									h(
 										"small",

@@ -103,6 +103,11 @@ export const person = (account, name) =>
 	isVacancy(account) ? h("span", "quiet", t("seat.vacant")) :
 	link(`/member/${account}`, nameOf(account, name));
 
+/** A person in the record of a vote. A name can pass to another member, so it has the key.
+ * @param {string} account @param {string | null} [name] */
+export const recordedPerson = (account, name) =>
+	h("span", "", person(account, name), name && [" (", h("code", "", shortKey(account)), ")"]);
+
 /** @param {string[]} accounts @param {(string | null)[]} [names] */
 export const people = (accounts, names = []) =>
 	h(

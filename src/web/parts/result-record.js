@@ -124,7 +124,9 @@ function evidence(shown, { height, time_ms }) {
  * @param {Proposal} shown @param {Proven} proven @param {Element} record */
 function overviewRow({ proposal, title, tally }, proven, record) {
 	const { result, later } = verdict(proven);
-	const hasWinners = ["passed", "queued", "executed", "partly-paid"].includes(shownState(proven));
+	const hasWinners =
+		["passed", "queued", "executed"].includes(shownState(proven)) ||
+		(proven.election && "has_effect" in proven.election && Boolean(proven.election.has_effect));
 	const winners = [...record.querySelectorAll(".winner")].map((each) =>
 		h("p", "", said(each.textContent ?? "")),
 	);
@@ -163,8 +165,8 @@ export async function resultRecord(number, minHeight) {
 	};
 	const proven = withElection(value, text);
 	if (proven.election && value.state === "execution-failed") {
-		const partly_paid = await (await loadElections()).hasPaidWinner(shown, checkpoint.height);
-		Object.assign(proven.election, { partly_paid });
+		const outcome = await (await loadElections()).separateOutcome(shown, checkpoint.height);
+		Object.assign(proven.election, outcome);
 	}
 	const element = h(
 		"section",

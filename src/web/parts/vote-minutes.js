@@ -7,7 +7,7 @@ import { fromUtf8, Reader } from "../protocol/bytes.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { provenAccount } from "../protocol/proven.js";
 import { decodeAccount, recordKey } from "../protocol/records.js";
-import { notice, person, quiet, quote } from "./basics.js";
+import { notice, quiet, quote, recordedPerson } from "./basics.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 /** @import { Bytes } from "../protocol/bytes.js" */
@@ -45,7 +45,8 @@ async function readPeople(indices) {
 			accounts[some[i]] = decodeAccount(record);
 		}
 	}
-	return (/** @type {number} */ index) => person(accounts[index].account, accounts[index].name);
+	return (/** @type {number} */ index) =>
+		recordedPerson(accounts[index].account, accounts[index].name);
 }
 
 /** @param {number} proposal @param {string} key */
@@ -56,7 +57,7 @@ async function provenVeto(proposal, key) {
 	const reader = new Reader(read.records[0]);
 	reader.u8(); // Its position.
 	return [
-		h("p", "", rich("minutes.vetoBy", { name: person(value.account, value.name) })),
+		h("p", "", rich("minutes.vetoBy", { name: recordedPerson(value.account, value.name) })),
 		quote(fromUtf8(reader.blob())),
 	];
 }

@@ -1,5 +1,6 @@
 """Budget elections that pay their winners from the treasury."""
 
+import csv
 import json
 import subprocess
 from pathlib import Path
@@ -38,6 +39,24 @@ def fund(net: Network, number: int, *options: int) -> None:
     wait_outcome(net, number)
 
 
+def payout_column(net: Network, number: int) -> list[str]:
+    text = plain(net, "election", "show", str(number), "-o", "csv")
+    return [row["payout"] for row in csv.DictReader(text.splitlines())]
+
+
+def fail_payments(net: Network, options: list[dict[str, object]]) -> tuple[int, str]:
+    """Let all options win. Return the election and its preview during the timelock."""
+    node = net.nodes[0]
+    number = elections.create(node, "henry_dao", "greedy", options, budget="6")
+    net.wait_state(number, "voting")
+    elections.vote(node, number, "alice_whale", *range(1, len(options) + 1))
+    net.end_vote(number)
+    net.wait_state(number, "queued")
+    preview = plain(net, "proposal", "show", str(number))
+    wait_outcome(net, number, "execution-failed")
+    return number, preview
+
+
 def resend(net: Network, count: int) -> None:
     node = net.nodes[0]
     for nonce in range(count):
@@ -67,6 +86,8 @@ def test_budget_pays_only_its_winners(context: Context) -> None:
     changes = node.rpc("proposal.preview", proposal=number)["changes"]
     expect("the preview", [row["to"].lower() for row in changes], [payee(1), payee(3), payee(5)])
     expect_in("one of 3 separate payments", plain(net, "execution", "show", str(number)))
+    expect("the column", payout_column(net, number), ["paid", "", "paid", "", "paid"])
+    expect_in("Project 3 (3): paid", plain(net, "tally", str(number)))
 
     node.stop()
     node.start()
@@ -153,3 +174,21 @@ def test_budget_pays_winners_separately(context: Context) -> None:
     chain.rpc("anvil_setCode", payee(2), "0x")
     resend(net, 3)
     wait_status(node, "the balances match the ledger", lambda _: balances() == [COIN, 0, 3 * COIN])
+
+    for option in 4, 5:
+        chain.rpc("anvil_setCode", payee(option), "0x5f5ffd")
+    failing = projects(["1"] * 5)[3:]
+    resolution = {"label": "Hall", "cost": "1", "actions": ["text Paint the hall"]}
+    number, preview = fail_payments(net, [failing[0], resolution])
+    expect_in("1 of 1 payment would fail", preview)
+    expect("the column", payout_column(net, number), ["unpaid", ""])
+    for text in "Project 4 (1): NOT PAID", "taken effect only for the winners without a payment":
+        expect_in(text, plain(net, "election", "show", str(number)))
+    with App(context, net) as app:
+        app.go(f"/minutes/{number}")
+        app.says("Project 4: Not paid", "The winners without a payment take effect")
+
+    number, preview = fail_payments(net, failing)
+    expect_in("2 of 2 payments would fail", preview)
+    for text in "payments of options 1, 2", "has not taken effect, because nobody was paid":
+        expect_in(text, plain(net, "election", "show", str(number)))

@@ -64,6 +64,7 @@ def test_election_support(context: Context) -> None:
 
     net.wait_state(create(node, "ann", "score", "AB", "--min-support-bp", "4000", seats=3), "voting")
     assert show(node, 2)["min_support_bp"] == 4000
+    assert "or the network's minimum, whichever is higher" in plain(net, "election", "show", "2")
     vote(node, 2, "ann", "A=0", "B=0")
     assert node.rpc("vote.list", proposal=2)["votes"][0]["choice"] == "abstain"
     Path(path).write_text("label,account\nbob,ed\n", "utf-8")

@@ -56,7 +56,7 @@ def check_commands(votes: Votes, *place: str) -> None:
                 (show("table", "voter", "ballot", votes.delegate, number),
                  r"^received +([\d.]+)", received),
                 (show("table", "vote", "list", number),
-                 r"^\w+ +\w+ +\S+ +([\d.]+)", total(tally, "delegated")),
+                 r"^\w+ +\S+ +\w+ +\S+ +([\d.]+)", total(tally, "delegated")),
                 (show("table", "tally", number), r"^turnout +([\d.]+)", total(tally))):
             expect_printed(votes, text, pattern, power, tally)
         vote = show("json", "voter", "power", votes.delegate, number)["vote"]

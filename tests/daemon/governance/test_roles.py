@@ -54,7 +54,15 @@ def test_ended_vote_never_changes(context):
     expect("the record", record(), before)
     club.expect_text(commands[0], "1 of 1 needed", "2 members represented")
     club.expect_text(commands[1], "REPRESENTED BY", "cho")
-    club.expect_text(["proposal", "show", 2], "cancelled by dev")
+    key = before[1][0][0]["holder"]
+    short = f"{key[:6]}…{key[-4:]}"
+    club.members("name", "Dev Rao", "--as", "dev")
+    club.members("name", "dev", "--as", "laptop")
+    club.expect_text(commands[1], f"Dev Rao ({short})")
+    club.expect_text(commands[3], f"Dev Rao  {short}")
+    club.members("name", "ben", "--as", "laptop")
+    club.members("name", "dev", "--as", "dev")
+    club.expect_text(["proposal", "show", 2], f"cancelled by dev ({short})")
     wait_proven(club.node)
     remote = Member(club.net)
     expect("proven minutes", remote(*commands[0]).data["minutes"], before[0][0]["minutes"])
@@ -93,8 +101,8 @@ def test_recovered_candidates(context):
     club.run("election", "vote", 1, "cho", "dev", "--as", "cho-phone")
     club.net.end_vote(1)
     club.net.wait_state(1, "executed")
-    club.expect_text(["election", "show", 1], "dev could not use the seat",
-                     absent=["cho could not"])
+    club.expect_text(["election", "show", 1], "warning   dev (", ") could not use the seat",
+                     absent=["warning   cho"])
 
 
 @pytest.mark.slow
@@ -105,7 +113,9 @@ def test_pages_minutes_and_ended_roles(context):
     club.open_vote()
     with App(context, club.net) as app:
         app.go("/minutes/1")
-        app.look("minutes-people", "dev represented cho", "Veto by ana", "Too dear")
+        key = club.run("proposal", "proxies", 1)[0]["holder"]
+        app.look("minutes-people", f"dev ({key[:6]}…{key[-4:]}) represented cho (",
+                 "Veto by ana (", "Too dear")
         app.go("/proposal/2")
         app.says("Cancelled by dev")
         app.sign_in("ben")

@@ -190,6 +190,7 @@ const phrases = {
 	"support.ranks": "Jeder Rang zählt als Unterstützung. Lassen Sie Optionen weg, die Sie ablehnen.",
 	"support.leftOut": "Mangels Unterstützung nicht berücksichtigt:",
 	"support.had": "{share} der Stimmen.",
+	"support.unaffected": "Gewinner ohne Zahlung werden unabhängig davon wirksam.",
 	"support.separate": "Jeder Gewinner wird einzeln bezahlt, und nicht jede Zahlung ist bestätigt.",
 	"shortfall.tally": "Die Wirkungen brauchen die Mehrheit und das Quorum eines Antrags.",
 	"shortfall.majority": "Wer allein handeln kann, braucht mehr als die Hälfte.",

@@ -188,6 +188,7 @@ const phrases = {
 	"support.ranks": "Every rank counts as support, so leave out the options that you oppose.",
 	"support.leftOut": "Left out of the count for lack of support:",
 	"support.had": "{share} of the votes.",
+	"support.unaffected": "The winners without a payment take effect regardless.",
 	"support.separate": "Each winner is paid separately, and not every payment is confirmed.",
 	"shortfall.tally": "Its effects need the majority and the quorum of a proposal.",
 	"shortfall.majority": "A person who can act alone needs more than half.",

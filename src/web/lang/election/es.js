@@ -190,6 +190,7 @@ const phrases = {
 	"support.ranks": "Cualquier posición cuenta como apoyo: omita las opciones que rechace.",
 	"support.leftOut": "Fuera del recuento por falta de apoyo:",
 	"support.had": "{share} de los votos.",
+	"support.unaffected": "Las opciones ganadoras sin pago se aplican de todos modos.",
 	"support.separate": "Cada ganador cobra por separado, y no todos los pagos están confirmados.",
 	"shortfall.tally": "Sus efectos necesitan la mayoría y el cuórum de una propuesta.",
 	"shortfall.majority": "Quien puede actuar en solitario necesita más de la mitad.",

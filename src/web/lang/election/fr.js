@@ -190,6 +190,7 @@ const phrases = {
 	"support.ranks": "Tout rang compte comme un soutien : ne classez pas les options que vous refusez.",
 	"support.leftOut": "Hors du décompte, faute de soutien :",
 	"support.had": "{share} des voix.",
+	"support.unaffected": "Les options gagnantes sans paiement prennent effet malgré tout.",
 	"support.separate": "Chaque gagnant est payé séparément, et certains paiements ne sont pas confirmés.",
 	"shortfall.tally": "Ses effets exigent la majorité et le quorum d’une proposition.",
 	"shortfall.majority": "Une personne qui peut agir seule doit en obtenir plus de la moitié.",
