@@ -14,6 +14,9 @@ EXTRA_DIST += .ci/run \
 	scripts/coverage \
 	scripts/demo \
 	scripts/failed-cases \
+	scripts/hardhat/.npmrc \
+	scripts/hardhat/package-lock.json \
+	scripts/hardhat/package.json \
 	scripts/lazy-libraries \
 	scripts/lint \
 	scripts/lint-older \

@@ -60,7 +60,7 @@ def fetch_tools(markers):
     run("scripts/npm-packages", "axe")
     if markers != "quick":
         run("scripts/prometheus")
-        for name in ("wallet",) if "not slow" in markers else ("wallet", "openapi", "web"):
+        for name in ("wallet", *(() if "not slow" in markers else ("hardhat", "openapi", "web"))):
             run("scripts/npm-packages", name)
     if not os.environ.get("BCAI_GOV_EVM_BIN") and (evm := run("contracts/packages")):
         os.environ["BCAI_GOV_EVM_BIN"] = os.path.join(evm, "bin")

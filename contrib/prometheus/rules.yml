@@ -318,6 +318,18 @@ groups:
           first_command: "bcai-gov chain status"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#chainunusable"
 
+      - alert: ChainEndpointStale
+        expr: |-
+          bcai_chain_endpoints_stale > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "An RPC endpoint of chain {{ $labels.chain }} responds, but is not current."
+          description: "Voters are not affected while another endpoint is current. Otherwise this node sees no new deposits, and cannot raise the alarm for a theft."
+          first_command: "bcai-gov chain doctor"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#chainendpointstale"
+
       - alert: PayerPoor
         expr: |-
           bcai_chain_payer_low > 0

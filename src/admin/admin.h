@@ -324,6 +324,7 @@ struct admin_chain {
 	char reconcile[ADMIN_RECONCILE_BYTES]; /* action that repairs the sums
 						*/
 	char deposits_refused[ERR_TEXT_BYTES];
+	char endpoint_warning[ERR_TEXT_BYTES];
 };
 
 /* This node's part in bringing something to a chain. */

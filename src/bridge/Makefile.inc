@@ -16,6 +16,7 @@ libbridge_a_SOURCES = \
 	src/bridge/deposit_check.c src/bridge/deposit_check.h \
 	src/bridge/dry_run.c src/bridge/dry_run.h \
 	src/bridge/effect_check.c src/bridge/effect_check.h \
+	src/bridge/endpoint_check.c src/bridge/endpoint_check.h \
 	src/bridge/effects.c src/bridge/effects.h \
 	src/bridge/event_check.c src/bridge/event_check.h \
 	src/bridge/foreign.c src/bridge/foreign.h \

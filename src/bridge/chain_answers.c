@@ -14,6 +14,7 @@
 #include "bridge/deposit_check.h"
 #include "bridge/dry_run.h"
 #include "bridge/freeze.h"
+#include "bridge/endpoint_check.h"
 #include "bridge/gateway_head.h"
 #include "bridge/lookups.h"
 #include "bridge/mainchain.h"
@@ -128,7 +129,8 @@ static void say_problem(char out[ERR_TEXT_BYTES], const struct bridge_chain *c)
 		say_closed(&text, c);
 	else if (c->unsent.text[0])
 		text = c->unsent;
-	else if (!theft_problem(c, &text) && !head_problem(c, &text))
+	else if (!theft_problem(c, &text) && !head_problem(c, &text) &&
+		 !endpoint_check_problem(c, &text))
 		say_unseen(&text, c);
 	if (!text.text[0] && c->contract_check.payer_has_code)
 		err_set(&text, ERR_CHAIN_REFUSED,
@@ -177,6 +179,7 @@ static void show_safeguards(struct admin_chain *out,
 static void show_client(struct admin_chain *out, const struct bridge_chain *c)
 {
 	struct chain_rpc_status rpc;
+	struct err_text text;
 
 	memset(out, 0, sizeof(*out));
 	chain_rpc_status(c->rpc, &rpc);
@@ -212,6 +215,8 @@ static void show_client(struct admin_chain *out, const struct bridge_chain *c)
 	out->vault_equal = !vault_differs(c);
 	out->vault = c->vault.total;
 	say_problem(out->problem, c);
+	if (endpoint_check_warning(c, &text))
+		memcpy(out->endpoint_warning, text.text, ERR_TEXT_BYTES);
 	show_safeguards(out, c);
 }
 
@@ -325,6 +330,9 @@ size_t mainchain_health(const struct mainchain *m, struct admin_check *out,
 		what = complaint(&m->clients[i], &c, &text);
 		row->name = m->clients[i].name;
 		row->ok = !what;
+		row->is_warning = !what && c.endpoint_warning[0];
+		if (row->is_warning)
+			what = c.endpoint_warning;
 		snprintf(row->text, sizeof(row->text), "%s",
 			 what ? what
 			      : "reachable and matches the configuration");
@@ -356,6 +364,7 @@ static void measure_client(struct readings *out, size_t i,
 			seen.reachable &&
 				(seen.problem[0] || vault_differs(c) ||
 				 !evm_address_is_zero(&seen.retired_module)));
+	endpoint_check_measure(c, i, out);
 	/* A node that has not read the events must not report "all is well". */
 	if (client_is_open(c)) {
 		if (seen.keys_stolen || c->handed != 0)

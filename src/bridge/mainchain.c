@@ -10,6 +10,7 @@
 #include "bridge/chain_tasks.h"
 #include "bridge/contract_check.h"
 #include "bridge/counters.h"
+#include "bridge/endpoint_check.h"
 #include "bridge/foreign.h"
 #include "bridge/gateway_head.h"
 #include "bridge/host.h"
@@ -82,6 +83,7 @@ void mainchain_poll(struct mainchain *m)
 
 		if (c->contract_check.was_open && !client_is_open(c))
 			forget_contracts(c);
+		endpoint_check_poll(c);
 		rotations_sign(c);
 		contract_check_look(c);
 		safe_watch_poll(c);
@@ -293,6 +295,7 @@ static void close_client(struct bridge_chain *c)
 	chain_follower_close(&c->follower);
 	tasks_free(c);
 	chain_sender_close(&c->sender);
+	endpoint_watch_free(&c->endpoints);
 	if (c->rpc)
 		chain_rpc_free(&c->rpc);
 	shared_reads_fini(c);

@@ -22,6 +22,7 @@
 #include "bridge/spending.h"
 #include "bridge/theft.h"
 #include "bridge/vault_check.h"
+#include "chain/endpoint_watch.h"
 #include "chain/follower.h"
 #include "chain/rpc.h"
 #include "chain/sender.h"
@@ -35,6 +36,8 @@ struct bridge_chain {
 	const struct config_chain *config;
 	struct evm_key *payer; /* owned; NULL: this node sends nothing */
 	struct chain_rpc *rpc;
+	struct endpoint_watch *endpoints; /* NULL before the first poll */
+	bool endpoint_warned;
 	struct chain_sender *sender; /* these two once contract_check is good */
 	struct chain_follower *follower; /* and the chain is open */
 	struct err_text unsent; /* why there is no sender; empty: no problem */

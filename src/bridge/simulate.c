@@ -173,6 +173,9 @@ static void put_returned(json_t *o, const struct chain_call *call,
 static void put_outcome(json_t *o, const struct chain_call *call,
 			const json_t *result)
 {
+	/* geth puts the revert data here, and leaves returnData empty. */
+	const char *data =
+		json_get_text(json_object_get(result, "error"), "data");
 	struct err_text reason = {""};
 
 	if (strcmp(json_get_text(result, "status"), "0x1") == 0) {
@@ -180,7 +183,9 @@ static void put_outcome(json_t *o, const struct chain_call *call,
 		return;
 	}
 	if (result)
-		dry_run_describe(&reason, json_get_text(result, "returnData"));
+		dry_run_describe(&reason,
+				 data[0] ? data
+					 : json_get_text(result, "returnData"));
 	json_put(o, "ok", result ? json_false() : json_null());
 	json_put(o, "reason", json_text(reason.text, strlen(reason.text)));
 	if (result)

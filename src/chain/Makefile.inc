@@ -8,10 +8,13 @@ libchain_a_SOURCES += src/chain/budget.c src/chain/budget.h
 libchain_a_SOURCES += src/chain/contracts.c src/chain/contracts.h
 libchain_a_SOURCES += src/chain/call_result.c src/chain/call_result.h
 libchain_a_SOURCES += src/chain/describe.c src/chain/describe.h
+libchain_a_SOURCES += src/chain/endpoint_watch.c src/chain/endpoint_watch.h
 libchain_a_SOURCES += src/chain/evm_tx.c src/chain/evm_tx.h
 libchain_a_SOURCES += src/chain/fee_market.c src/chain/fee_market.h
 libchain_a_SOURCES += src/chain/fees.c src/chain/fees.h
 libchain_a_SOURCES += src/chain/follower.c src/chain/follower.h
+libchain_a_SOURCES += src/chain/freshness.c src/chain/freshness.h
+libchain_a_SOURCES += src/chain/gas_search.c src/chain/gas_search.h
 libchain_a_SOURCES += src/chain/http.c src/chain/http.h
 libchain_a_SOURCES += src/chain/journal.c src/chain/journal.h
 libchain_a_SOURCES += src/chain/limit.c src/chain/limit.h
@@ -70,6 +73,11 @@ check_PROGRAMS += test_chain_codec
 TESTS += test_chain_codec
 test_chain_codec_SOURCES = tests/unit/chain/test_chain_codec.c
 test_chain_codec_LDADD = $(CHAIN_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_chain_freshness
+TESTS += test_chain_freshness
+test_chain_freshness_SOURCES = tests/unit/chain/test_chain_freshness.c
+test_chain_freshness_LDADD = $(CHAIN_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_chain_reader
 TESTS += test_chain_reader

@@ -5,6 +5,7 @@
 #include "chain/abi.h"
 #include "chain/rpc.h"
 #include "chain/values.h"
+#include "crypto/evm_word.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -21,7 +22,15 @@
 #define L1_ORACLE      "0x420000000000000000000000000000000000000f"
 #define ENVELOPE_BYTES 64u
 
-enum question { BLOCK, HISTORY, ADVICE, PRICE, L1_FEE };
+enum question {
+	BLOCK,
+	HISTORY,
+	ADVICE,
+	PRICE,
+	L1_FEE,
+	OPERATOR_LEAST,
+	OPERATOR_MOST
+};
 
 static const struct u256 NOTHING;
 
@@ -71,6 +80,18 @@ static json_t *l1_question(struct bytes data)
 	return question;
 }
 
+static json_t *operator_question(uint64_t gas)
+{
+	uint8_t call[ABI_SELECTOR_BYTES + U256_BYTES];
+	struct writer w;
+
+	writer_init(&w, call, sizeof(call));
+	abi_write_selector(&w, "getOperatorFee(uint256)");
+	word_write_u64(&w, gas);
+	return json_pack("[s[{ssso}s]]", "eth_call", "to", L1_ORACLE, "data",
+			 json_data(call, w.size), "latest");
+}
+
 void fee_market_ask(struct fee_market *m, json_t *questions, struct bytes data)
 {
 	json_array_append_new(
@@ -84,8 +105,11 @@ void fee_market_ask(struct fee_market *m, json_t *questions, struct bytes data)
 			      json_pack("[s[]]", "eth_maxPriorityFeePerGas"));
 	json_array_append_new(questions, json_pack("[s[]]", "eth_gasPrice"));
 	m->l1_asked_bytes = data.size + ENVELOPE_BYTES;
-	if (!m->no_rollup)
-		json_array_append_new(questions, l1_question(data));
+	if (m->no_rollup)
+		return;
+	json_array_append_new(questions, l1_question(data));
+	json_array_append_new(questions, operator_question(0));
+	json_array_append_new(questions, operator_question(FEES_GAS_MAX));
 }
 
 /* ---- responses */
@@ -162,6 +186,25 @@ static void read_l1_fee(struct fee_market *m, const json_t *result)
 		m->no_rollup = true;
 }
 
+/* The fee is a constant plus a multiple of the gas, so two values determine it.
+ * An oracle from before Isthmus reverts. After an error, the previous fee is
+ * kept. */
+static void read_operator_fee(struct fee_market *m, const json_t *results,
+			      size_t at)
+{
+	struct u256 least, most;
+	uint64_t per_gas;
+
+	if (!json_read_u256(&least,
+			    json_array_get(results, at + OPERATOR_LEAST)) ||
+	    !json_read_u256(&most, json_array_get(results, at + OPERATOR_MOST)))
+		return;
+	m->operator_tx_wei = share(&least, 1);
+	per_gas = share(&most, FEES_GAS_MAX);
+	m->operator_gas_wei =
+		per_gas - smaller(per_gas, m->operator_tx_wei / FEES_GAS_MAX);
+}
+
 static enum err unreadable(const json_t *result, const char *method,
 			   struct err_text *text)
 {
@@ -187,8 +230,10 @@ enum err fee_market_read(struct fee_market *m, const json_t *results, size_t at,
 	if (!read_prices(&now, results, at))
 		return unreadable(json_array_get(results, at + PRICE),
 				  "eth_gasPrice", text);
-	if (!now.no_rollup)
+	if (!now.no_rollup) {
 		read_l1_fee(&now, json_array_get(results, at + L1_FEE));
+		read_operator_fee(&now, results, at);
+	}
 	now.known = true;
 	*m = now;
 	return ERR_OK;
@@ -221,14 +266,23 @@ unsigned __int128 fee_market_l1_wei(const struct fee_market *m, size_t size)
 	return (unsigned __int128)m->l1_byte_wei * (size + ENVELOPE_BYTES);
 }
 
+unsigned __int128 fee_market_operator_wei(const struct fee_market *m,
+					  uint64_t gas)
+{
+	return (unsigned __int128)m->operator_gas_wei * gas +
+	       m->operator_tx_wei;
+}
+
 void fee_market_need(const struct fee_market *m, struct u256 *out, uint64_t gas,
 		     const struct fees *fees, size_t size,
 		     const struct u256 *value)
 {
-	struct u256 without_gas;
+	struct u256 with_data, with_constant, with_operator;
 
-	fees_cost(&without_gas, size + ENVELOPE_BYTES, m->l1_byte_wei, value);
-	fees_cost(out, gas, fees->cap, &without_gas);
+	fees_cost(&with_data, size + ENVELOPE_BYTES, m->l1_byte_wei, value);
+	fees_cost(&with_constant, 1, m->operator_tx_wei, &with_data);
+	fees_cost(&with_operator, gas, m->operator_gas_wei, &with_constant);
+	fees_cost(out, gas, fees->cap, &with_operator);
 }
 
 bool fee_market_is_low(const struct fee_market *m, const struct u256 *balance)
@@ -372,6 +426,10 @@ static enum fee_refusal kind_of(const char *said)
 	for (size_t i = 0; i < sizeof(KINDS) / sizeof(KINDS[0]); i++)
 		if (strcasestr(said, KINDS[i].words))
 			return KINDS[i].kind;
+	/* Hardhat and Besu; "unknown transaction type" must not match. */
+	if (strcasestr(said, "known transaction") &&
+	    !strcasestr(said, "unknown"))
+		return FEE_REFUSAL_KNOWN;
 	return FEE_REFUSAL_OTHER;
 }
 

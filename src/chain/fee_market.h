@@ -28,6 +28,8 @@ struct fee_market {
 	/* An OP rollup charges for putting a transaction on Ethereum. */
 	uint64_t l1_byte_wei;
 	size_t l1_asked_bytes;
+	/* Since Isthmus it can also charge an operator fee. */
+	uint64_t operator_gas_wei, operator_tx_wei;
 	bool no_rollup;
 	struct fee_limits limits;
 };
@@ -48,6 +50,9 @@ enum err fee_market_read(struct fee_market *m, const json_t *results, size_t at,
 uint64_t fee_market_price(const struct fee_market *m);
 /* L1 data fee of a transaction with `size` bytes of data. */
 unsigned __int128 fee_market_l1_wei(const struct fee_market *m, size_t size);
+/* Operator fee of a transaction with this much gas. */
+unsigned __int128 fee_market_operator_wei(const struct fee_market *m,
+					  uint64_t gas);
 /* Balance that the payer needs for the chain to accept such a transaction. */
 void fee_market_need(const struct fee_market *m, struct u256 *out, uint64_t gas,
 		     const struct fees *fees, size_t size,

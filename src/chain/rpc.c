@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "chain/answer.h"
 #include "chain/budget.h"
+#include "chain/fee_market.h"
 #include "chain/http.h"
 #include "chain/limit.h"
 #include "chain/throttle.h"
@@ -50,6 +51,7 @@ struct end_point {
 	struct chain_limit batch;
 	struct chain_throttle throttle;
 	bool splits;
+	bool demoted;
 };
 
 enum form { FORM_CALL, FORM_BATCH, FORM_EACH };
@@ -87,6 +89,7 @@ struct question {
 		*fallback; /* was only busy: asked if the others fail */
 	bool fell_back;
 	bool expects_null;
+	bool pinned; /* to one endpoint */
 	struct visit visit;
 	struct best best;
 	struct chain_request request;
@@ -160,13 +163,13 @@ static bool is_closed(const struct chain_rpc *rpc, const struct end_point *p,
 	       since_ms + (uint64_t)BUSY_TIMEOUTS * rpc->timeout_ms;
 }
 
-/* The first that does not rest; else the one whose rest ends first, unless it
- * failed just now. False when there is none left. */
+/* The first that does not rest, demoted ones last; else the one whose rest ends
+ * first, unless it failed just now. False when there is none left. */
 static bool pick(const struct question *q, unsigned *out)
 {
 	const struct chain_rpc *rpc = q->rpc;
 	uint64_t now = clock_mono_ms();
-	const struct end_point *best = NULL;
+	const struct end_point *best = NULL, *demoted = NULL;
 
 	for (unsigned i = 0; i < rpc->count; i++) {
 		const struct end_point *p = &rpc->end_point[i];
@@ -174,14 +177,18 @@ static bool pick(const struct question *q, unsigned *out)
 		if (is_tried(q, i) ||
 		    (p->error != ERR_OK && is_closed(rpc, p, now)))
 			continue;
-		if (now >= p->rest_until_ms) {
+		if (now >= p->rest_until_ms && !p->demoted) {
 			*out = i;
 			return true;
 		}
+		if (now >= p->rest_until_ms && !demoted)
+			demoted = p;
 		if (now >= p->failed_ms + RETRY_MS &&
 		    (!best || p->rest_until_ms < best->rest_until_ms))
 			best = p;
 	}
+	if (demoted)
+		best = demoted;
 	if (!best && !q->fell_back)
 		best = q->fallback;
 	if (best)
@@ -189,11 +196,14 @@ static bool pick(const struct question *q, unsigned *out)
 	return best != NULL;
 }
 
+/* A stale result is no substitute for a current endpoint's error or delay. */
 static bool is_another_ready(const struct question *q)
 {
+	const struct end_point *all = q->rpc->end_point;
 	unsigned at;
 
 	return pick(q, &at) && !is_tried(q, at) &&
+	       (!all[at].demoted || all[q->at].demoted) &&
 	       clock_mono_ms() >= q->rpc->end_point[at].rest_until_ms;
 }
 
@@ -262,7 +272,8 @@ static void end_point_failed(struct question *q, enum err e, const char *what)
 	p->error = e;
 	err_set(&p->problem, e, "%s: %s", p->name, what);
 	rest(p, q);
-	rpc->status.problem = p->problem;
+	if (!q->pinned)
+		rpc->status.problem = p->problem;
 	remember(q, p);
 	p->proven_until_ms = 0;
 	json_decref(q->visit.results);
@@ -279,6 +290,8 @@ static void end_point_works(struct question *q)
 	p->failures = 0;
 	p->rest_until_ms = 0;
 	p->seen_id = 0;
+	if (q->pinned)
+		return;
 	rpc->status.reachable = true;
 	rpc->status.answered_ms = clock_mono_ms();
 }
@@ -288,7 +301,10 @@ static void deliver(struct question *q)
 	const struct best *b = &q->best;
 	struct err_text text = {""};
 
-	q->rpc->status.in_use = b->from;
+	if (!q->pinned) {
+		q->rpc->status.in_use = b->from;
+		q->rpc->status.unconfirmed = q->error != ERR_OK;
+	}
 	if (b->failed && q->form != FORM_EACH)
 		finish(q, chain_result_error(b->failed, &text), NULL,
 		       chain_result_data(b->failed), &text);
@@ -297,6 +313,36 @@ static void deliver(struct question *q)
 		       q->form == FORM_CALL ? json_array_get(b->results, 0)
 					    : b->results,
 		       NULL, &text);
+}
+
+static bool is_method(const json_t *question, const char *method)
+{
+	const char *its = json_string_value(json_array_get(question, 0));
+
+	assert(its);
+	return strcmp(its, method) == 0;
+}
+
+/* Rank the rejection of a transaction; lower is more useful to the sender. 0
+ * means that no other endpoint can do better. */
+static size_t rank_rejection(const json_t *rejection)
+{
+	struct fee_market unused = {.known = false};
+	struct err_text text = {""};
+
+	(void)chain_result_error(rejection, &text);
+	switch (fee_market_refused(&unused, &text, &(struct fees){0, 0})) {
+	case FEE_REFUSAL_KNOWN:
+	case FEE_REFUSAL_NONCE_USED:
+		return 0;
+	case FEE_REFUSAL_CHEAP:
+	case FEE_REFUSAL_LEAST_TIP:
+		return 1;
+	case FEE_REFUSAL_GAS:
+	case FEE_REFUSAL_OTHER:
+		break;
+	}
+	return 2;
 }
 
 /* Count the results without the requested data. *elsewhere is set if another
@@ -313,8 +359,12 @@ static size_t count_gaps(const struct question *q, bool *elsewhere)
 		if (gap == CHAIN_GAP_NULL && q->expects_null)
 			continue;
 		gaps += gap != CHAIN_GAP_NONE;
-		*elsewhere |= gap == CHAIN_GAP_NULL || gap == CHAIN_GAP_HISTORY;
+		*elsewhere |= gap != CHAIN_GAP_NONE;
 	}
+	if (gaps > 0 && q->form == FORM_CALL &&
+	    is_method(json_array_get(q->questions, 0),
+		      "eth_sendRawTransaction"))
+		return rank_rejection(q->visit.failed);
 	/* Except for chain_rpc_each, one refusal spoils all results. */
 	return q->form != FORM_EACH &&
 			       chain_result_error(q->visit.failed, NULL) ==
@@ -531,14 +581,10 @@ static bool spends_money(const json_t *questions)
 	const json_t *one;
 	size_t i;
 
-	json_array_foreach (questions, i, one) {
-		const char *method = json_string_value(json_array_get(one, 0));
-
-		assert(method);
-		if (strcmp(method, "eth_estimateGas") == 0 ||
-		    strcmp(method, "eth_sendRawTransaction") == 0)
+	json_array_foreach (questions, i, one)
+		if (is_method(one, "eth_estimateGas") ||
+		    is_method(one, "eth_sendRawTransaction"))
 			return true;
-	}
 	return false;
 }
 
@@ -584,7 +630,8 @@ static void give_up(struct question *q)
 	if (q->error == ERR_OK)
 		q->error = err_set(&q->problem, ERR_CHAIN_UNREACHABLE,
 				   "no RPC endpoint is configured");
-	rpc->status.reachable = false;
+	if (!q->pinned)
+		rpc->status.reachable = false;
 	finish(q, q->error, NULL, NULL, &q->problem);
 }
 
@@ -600,6 +647,9 @@ static bool route(struct question *q, unsigned *at, uint64_t now)
 		q->visit = (struct visit){.results = NULL};
 	}
 	*at = q->at;
+	/* With a response in hand, only a ready endpoint is worth the wait. */
+	if (!q->visit.results && q->best.results && !is_another_ready(q))
+		return false;
 	return q->visit.results || pick(q, at);
 }
 
@@ -679,6 +729,26 @@ void chain_rpc_poll(struct chain_rpc *rpc, json_t *questions,
 		    chain_rpc_done *done, void *context)
 {
 	put(rpc, questions, FORM_EACH, done, context)->expects_null = true;
+}
+
+void chain_rpc_each_at(struct chain_rpc *rpc, unsigned index, json_t *questions,
+		       chain_rpc_done *done, void *context)
+{
+	struct question *q = put(rpc, questions, FORM_EACH, done, context);
+
+	q->pinned = true;
+	q->tried = ~(1u << index);
+}
+
+unsigned chain_rpc_count(const struct chain_rpc *rpc)
+{
+	return rpc->count;
+}
+
+void chain_rpc_demote(struct chain_rpc *rpc, unsigned index, bool demoted)
+{
+	assert(index < rpc->count);
+	rpc->end_point[index].demoted = demoted;
 }
 
 void chain_rpc_doubt(struct chain_rpc *rpc)

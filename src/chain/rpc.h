@@ -9,10 +9,11 @@
  * counts before that. Answers are bounded. Credentials in a URL appear in no
  * message.
  *
- * An endpoint that has pruned the requested history, or returns null for a
+ * An endpoint that returns an error other than a revert, or null for a
  * transaction, receipt or numbered block, stays in use. That request alone is
  * repeated at the other endpoints, and the most complete response is
- * delivered. */
+ * delivered. A signed transaction is repeated unchanged, so it can take effect
+ * only once; "already known" and "nonce too low" end its search. */
 #ifndef BCAI_CHAIN_RPC_H
 #define BCAI_CHAIN_RPC_H
 
@@ -38,6 +39,10 @@ struct chain_rpc_config {
 struct chain_rpc *chain_rpc_new(struct ev_loop *loop,
 				const struct chain_rpc_config *config);
 uint64_t chain_rpc_chain(const struct chain_rpc *rpc);
+/* The number of endpoints. */
+unsigned chain_rpc_count(const struct chain_rpc *rpc);
+/* A demoted endpoint is used only while all others fail to respond. */
+void chain_rpc_demote(struct chain_rpc *rpc, unsigned index, bool demoted);
 /* Questions under way are answered with ERR_SHUTTING_DOWN. Free and null. Not
  * from within an answer. */
 void chain_rpc_free(struct chain_rpc **rpc);
@@ -71,6 +76,10 @@ void chain_rpc_each(struct chain_rpc *rpc, json_t *questions,
  * null result is not a reason to try another endpoint. */
 void chain_rpc_poll(struct chain_rpc *rpc, json_t *questions,
 		    chain_rpc_done *done, void *context);
+/* Like chain_rpc_each, but only at the endpoint `index`. The response does not
+ * change `reachable` or `in_use` of the status. */
+void chain_rpc_each_at(struct chain_rpc *rpc, unsigned index, json_t *questions,
+		       chain_rpc_done *done, void *context);
 /* ERR_CHAIN_REVERTED or ERR_CHAIN_REFUSED for a marker, ERR_OK for a result,
  * ERR_CHAIN_ANSWER for NULL. `text` may be NULL. */
 enum err chain_result_error(const json_t *item, struct err_text *text);
@@ -96,6 +105,9 @@ struct chain_rpc_status {
 	uint64_t calls;		 /* in the last 24 hours of this run */
 	uint64_t calls_per_day;	 /* at the rate of the last hour */
 	bool over_budget;	 /* `calls` is above it */
+	/* An endpoint failed during the last delivered request, and may have
+	 * acted on it whatever the response says. */
+	bool unconfirmed;
 	/* Of the end point in use: */
 	unsigned batch_max; /* 0: no limit is known; 1: single calls */
 	bool splits;	    /* a batch has taken several requests */

@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "chain/fee_market.h"
+#include "chain/gas_search.h"
 #include "chain/journal.h"
 #include "chain/values.h"
 
@@ -95,6 +96,7 @@ struct chain_sender {
 	uint64_t opened_ms;
 	uint64_t moved_ms; /* when something last went forward */
 	struct hash current;
+	struct err_text estimate_refusal; /* of `current`, during a search */
 	/* As last seen. */
 	uint64_t nonce, block;
 	uint64_t block_before; /* was read before `nonce`; 0: unknown */
@@ -112,7 +114,7 @@ struct chain_sender {
 };
 
 static chain_rpc_done on_idle, on_look, on_estimate, on_sent, on_reason,
-	on_blocks;
+	on_blocks, on_gas_search;
 static bool act(struct chain_sender *s);
 
 /* ---- goals */
@@ -755,12 +757,57 @@ static void set_aside(const struct chain_sender *s, struct goal *g)
 }
 
 /* True when it was sent. */
+static bool take_gas(struct chain_sender *s, struct goal *g,
+		     const json_t *result)
+{
+	struct err_text text;
+	uint64_t gas = 0;
+	enum err e = fee_market_read_gas(&s->market, &gas, result, &text);
+
+	if (e == ERR_OK)
+		return attempt(s, g, g->gas ? g->gas : gas);
+	set_stuck(g, e, &text);
+	set_aside(s, g);
+	return false;
+}
+
+static void search_gas(struct chain_sender *s, const struct goal *g,
+		       const json_t *refusal)
+{
+	json_t *call = call_json(s, g);
+
+	(void)chain_result_error(refusal, &s->estimate_refusal);
+	chain_rpc_each(s->rpc, gas_search_requests(call), on_gas_search, s);
+	json_decref(call);
+}
+
+static void on_gas_search(void *context, enum err e, const json_t *results,
+			  const char *data, const struct err_text *text)
+{
+	struct chain_sender *s = context;
+	struct goal *g = find(s, &s->current);
+	json_t *result;
+
+	(void)data;
+	(void)text;
+	if (e == ERR_SHUTTING_DOWN)
+		return;
+	result = gas_search_result(results);
+	if (g && !result) {
+		set_stuck(g, ERR_CHAIN_REFUSED, &s->estimate_refusal);
+		set_aside(s, g);
+	}
+	if (!g || !((result && take_gas(s, g, result)) || act(s)))
+		rest(s);
+	json_decref(result);
+}
+
+/* True when it was sent, or its gas is being searched. */
 static bool take_estimate(struct chain_sender *s, struct goal *g,
 			  const json_t *results)
 {
 	struct err_text text;
 	struct fees fees;
-	uint64_t gas = 0;
 	enum err e = fee_market_read(&s->market, results, 1, &text);
 
 	if (e != ERR_OK) {
@@ -770,13 +817,10 @@ static bool take_estimate(struct chain_sender *s, struct goal *g,
 	/* An estimate fails for want of coins, too, in less plain words. */
 	if (!can_pay(s, g, g->gas ? g->gas : GAS_LEAST, &fees))
 		return false;
-	e = fee_market_read_gas(&s->market, &gas, json_array_get(results, 0),
-				&text);
-	if (e == ERR_OK)
-		return attempt(s, g, g->gas ? g->gas : gas);
-	set_stuck(g, e, &text);
-	set_aside(s, g);
-	return false;
+	if (!gas_search_applies(json_array_get(results, 0)))
+		return take_gas(s, g, json_array_get(results, 0));
+	search_gas(s, g, json_array_get(results, 0));
+	return true;
 }
 
 static void on_estimate(void *context, enum err e, const json_t *results,

@@ -45,6 +45,8 @@ static const struct member MEMBERS[CONFIG_CHAIN_VALUES] = {
 	NUMBER(start_block, "0", 0, UINT64_MAX),
 	NUMBER(stagger_ms, "15000", 10, 86400000),
 	NUMBER(calls_per_day, "0", 0, 1000000000),
+	NUMBER(max_block_age_ms, "600000", 0, 2592000000),
+	NUMBER(max_finality_lag_ms, "10800000", 0, 2592000000),
 };
 
 #define ENDPOINTS "endpoints"
@@ -104,6 +106,8 @@ static const cyaml_schema_field_t FIELDS[] = {
 	VALUE(10, "start_block"),
 	VALUE(11, "stagger_ms"),
 	VALUE(12, "calls_per_day"),
+	VALUE(13, "max_block_age_ms"),
+	VALUE(14, "max_finality_lag_ms"),
 	CYAML_FIELD_SEQUENCE_COUNT(
 		ENDPOINTS, CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL,
 		struct config_chain_file, endpoints, endpoint_count,

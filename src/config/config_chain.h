@@ -30,13 +30,15 @@ struct config_chain {
 	uint64_t start_block;	 /* no event of the contracts is older */
 	uint64_t stagger_ms;	 /* between one validator's try and the next */
 	uint64_t calls_per_day;	 /* to the end points; 0: no budget */
+	uint64_t max_block_age_ms;    /* of the latest block; 0: no limit */
+	uint64_t max_finality_lag_ms; /* 0: no limit */
 	/* Tokens of which the node reports the treasury's balance. */
 	struct evm_address assets[CONFIG_ASSETS_MAX];
 	unsigned asset_count;
 };
 
 /* As libcyaml reads it. */
-#define CONFIG_CHAIN_VALUES 13
+#define CONFIG_CHAIN_VALUES 15
 struct config_chain_file {
 	char *value[CONFIG_CHAIN_VALUES];
 	char **endpoints;

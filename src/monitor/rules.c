@@ -393,6 +393,23 @@ static const struct rule RULES[RULE_COUNT] = {
 		"node's keys.",
 	.wake = "Page only if ChainAlarm is also firing.",
 },
+[RULE_CHAIN_ENDPOINT_STALE] = {
+	"ChainEndpointStale", SEVERITY_WARNING,
+	.when = {METRIC_CHAIN_ENDPOINTS_STALE, TEST_ABOVE, 0},
+	.for_s = 5 * MINUTE,
+	.summary = "An RPC endpoint of chain {label} responds, but is not "
+		"current.",
+	.voters = "Voters are not affected while another endpoint is current. "
+		"Otherwise this node sees no new deposits, and cannot raise "
+		"the alarm for a theft.",
+	.command = "bcai-gov chain doctor",
+	.then = "The output names the [stale endpoint]"
+		"(reference/evm-providers.md#stale-endpoints). Repair or "
+		"replace it. If all endpoints are stale, check this machine's "
+		"clock and whether the chain has halted.",
+	.wake = "Page if ChainUnusable is also firing and the guards rely on "
+		"this node.",
+},
 [RULE_PAYER_POOR] = {
 	"PayerPoor", SEVERITY_WARNING,
 	.when = {METRIC_CHAIN_PAYER_LOW, TEST_ABOVE, 0},

@@ -353,6 +353,14 @@
 	X(CHAIN_LAG, "bcai_chain_lag_blocks", GAUGE, NONE, CHAIN, \
 	  "Number of finalised blocks of the chain whose events this node " \
 	  "has not read yet.") \
+	X(CHAIN_HEAD_AGE, "bcai_chain_head_age_seconds", GAUGE, SECONDS, \
+	  CHAIN, \
+	  "Age of the latest block of the best RPC endpoint at its last " \
+	  "poll. Absent while no endpoint responds.") \
+	X(CHAIN_ENDPOINTS_STALE, "bcai_chain_endpoints_stale", GAUGE, NONE, \
+	  CHAIN, \
+	  "Number of RPC endpoints that have stalled or disagree with a " \
+	  "current endpoint. Absent while no endpoint responds.") \
 	X(CHAIN_PAYER_BALANCE, "bcai_chain_payer_balance", GAUGE, COINS, \
 	  CHAIN, \
 	  "Last observed balance of the payer account, in whole coins.") \

@@ -2,6 +2,7 @@
 #include "statesync/join.h"
 
 #include "chain/blocking.h"
+#include "chain/endpoint_watch.h"
 #include "chain/views.h"
 
 struct reading {
@@ -70,11 +71,16 @@ enum err join_ask_anchor(struct join_witness *out,
 	struct reading r = {.link.loop = ev_loop_new(EVFLAG_AUTO),
 			    .gateway = &chain->contracts.gateway,
 			    .text = text};
+	/* Only the comparison between endpoints matters here. */
+	const struct endpoint_watch_config watch = {.ignores_finality = true};
+	struct endpoint_report report;
 	enum err e;
 
 	for (unsigned i = 0; i < chain->endpoint_count; i++)
 		config.url[i] = chain->endpoints[i];
 	r.link.rpc = chain_rpc_new(r.link.loop, &config);
+	if (chain->endpoint_count > 1)
+		endpoint_survey(&report, r.link.loop, r.link.rpc, &watch);
 	e = read_anchor(&r, out);
 	json_decref(r.result);
 	chain_rpc_free(&r.link.rpc);

@@ -134,13 +134,14 @@ static void tell_status(const struct tool *t)
 	struct chain_rpc_status s;
 
 	chain_rpc_status(t->rpc, &s);
-	print(json_pack(
-		"{sbsbsIsisIsssIsIsbsi}", "reachable", s.reachable, "wrong_id",
-		s.wrong_id, "seen_id", (json_int_t)s.seen_id, "in_use",
-		(int)s.in_use, "answered_ms", (json_int_t)s.answered_ms,
-		"problem", s.problem.text, "calls", (json_int_t)s.calls,
-		"calls_per_day", (json_int_t)s.calls_per_day, "over_budget",
-		s.over_budget, "batch_max", (int)s.batch_max));
+	print(json_pack("{sbsbsIsisIsssIsIsbsisb}", "reachable", s.reachable,
+			"wrong_id", s.wrong_id, "seen_id",
+			(json_int_t)s.seen_id, "in_use", (int)s.in_use,
+			"answered_ms", (json_int_t)s.answered_ms, "problem",
+			s.problem.text, "calls", (json_int_t)s.calls,
+			"calls_per_day", (json_int_t)s.calls_per_day,
+			"over_budget", s.over_budget, "batch_max",
+			(int)s.batch_max, "unconfirmed", s.unconfirmed));
 }
 
 static void tell_balance(const struct tool *t)

@@ -29,6 +29,7 @@ OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 # selector of getL1Fee(bytes). Source: the package @eth-optimism/web3.js-plugin.
 L1_ORACLE = "0x420000000000000000000000000000000000000f"
 GET_L1_FEE = "0x49948e0e"
+GET_OPERATOR_FEE = "0x275aedd2"  # getOperatorFee(uint256), since Isthmus
 # Infura's price for a method that its table does not list
 # (docs.metamask.io/services/get-started/pricing/credit-cost).
 CREDITS = 80
@@ -46,6 +47,7 @@ class Profile:
     tip: int = None  # The suggested tip, in wei per gas.
     least_tip: int = 0  # A lower tip is rejected.
     l1_fee: int = 0  # The fee for data on the parent chain, in wei per byte.
+    operator_fee: tuple = None  # In wei per transaction, and in wei per gas.
     range: int = None  # Maximum block range of eth_getLogs.
     throughput: int = None  # Credits per second.
     quota: int = None  # Credits per day.
@@ -428,6 +430,10 @@ class EndPoint:
                 L1_ORACLE and data.startswith(GET_L1_FEE):
             size = int(data[74:138], 16)
             return f"0x{self.profile.l1_fee * size:064x}"
+        if self.profile.operator_fee and (call.get("to") or "").lower() == \
+                L1_ORACLE and data.startswith(GET_OPERATOR_FEE):
+            constant, per_gas = self.profile.operator_fee
+            return f"0x{constant + per_gas * int(data[10:], 16):064x}"
 
     def own_eth_sendRawTransaction(self, params, _head):
         raw = bytes.fromhex(params[0][2:])

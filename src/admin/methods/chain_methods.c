@@ -250,6 +250,8 @@ static json_t *chain_value(const struct governance *g,
 		put_modules(o, seen);
 	if (seen && seen->has_keys)
 		put_spending(o, seen);
+	if (seen)
+		put_text(o, "endpoint_warning", seen->endpoint_warning);
 	return o;
 }
 

@@ -264,13 +264,23 @@ static enum err push_balance(struct rpc_call *call, json_t *row, json_t *list,
 	return ERR_OK;
 }
 
+static json_t *token_list(const struct tokens *tokens)
+{
+	json_t *list = json_array();
+
+	for (uint32_t i = 1; i < tokens->count; i++)
+		json_push(list, json_address(&tokens->list[i]));
+	return list;
+}
+
 static json_t *chain_value(struct rpc_call *call, const struct chain_state *c,
 			   const struct tokens *tokens)
 {
 	json_t *o = json_object(), *list = json_array();
+	const bool only_tokens = json_get_flag(call->params, "tokens");
 	enum err problem = ERR_OK;
 
-	for (uint32_t i = 0; i < tokens->count; i++) {
+	for (uint32_t i = 0; !only_tokens && i < tokens->count; i++) {
 		enum err e =
 			push_balance(call, o, list, c->id, &tokens->list[i]);
 
@@ -281,6 +291,8 @@ static json_t *chain_value(struct rpc_call *call, const struct chain_state *c,
 	json_put(o, "address", json_address(&c->contracts.treasury));
 	json_put(o, "balances", list);
 	json_put(o, "problem", problem_value(problem));
+	if (only_tokens)
+		json_put(o, "tokens", token_list(tokens));
 	return o;
 }
 

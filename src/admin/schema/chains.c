@@ -184,6 +184,10 @@ static const struct rpc_field CHAIN_STATUS_RESULT[] = {
 	{"[].excess_backing", "decimal or absent", UNIT_TOKENS,
 	 "Vault balance beyond all stake and pending withdrawals, in "
 	 "micro-tokens, which belongs to no account; absent if there is none"},
+	{"[].endpoint_warning", "string or absent", UNIT_NONE,
+	 "Description of a stale RPC endpoint while another endpoint is "
+	 "current; otherwise absent. If no endpoint is current, `problem` "
+	 "reports it"},
 	FIELDS_END};
 
 RPC_METHOD(CHAIN_STATUS, "chain.status", RPC_READ, RPC_PUBLIC,
@@ -259,6 +263,9 @@ static const struct rpc_param TREASURY_PARAMS[] = {
 	 "Maximum number of chain batches to scan for payments, 1 to 200 "
 	 "(default: 100)"},
 	PARAM_CURSOR,
+	{"tokens", RPC_BOOL, false,
+	 "List each chain's known tokens instead of its balances, without "
+	 "waiting for an RPC endpoint (default: false)"},
 	PARAMS_END};
 
 static const struct rpc_field TREASURY_GET_RESULT[] = {
@@ -295,6 +302,8 @@ static const struct rpc_field TREASURY_GET_RESULT[] = {
 	 "Reason why a balance is missing: no_end_point (no RPC endpoint is "
 	 "configured), unreadable (the request failed) or budget (the call "
 	 "budget is exhausted); null if none is missing"},
+	{"chains[].tokens[]", "address or absent", UNIT_ADDRESS,
+	 "A token that this node knows of; only with the parameter `tokens`"},
 	{"payments[].proposal", "number", UNIT_ID,
 	 "Number of the proposal that approved the payment. Payments are "
 	 "listed by chain, newest first"},

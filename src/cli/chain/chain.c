@@ -48,6 +48,9 @@ static void show_blocks(const json_t *c)
 		printf("  gateway     last read %s ago; \"chain policy\" reads "
 		       "it now\n",
 		       show_duration(json_get_number(c, "gateway_age_ms")));
+	if (json_get_text(c, "endpoint_warning")[0])
+		printf("  warning     %s\n",
+		       json_get_text(c, "endpoint_warning"));
 	if (json_get_text(c, "problem")[0])
 		printf("  problem     %s\n", json_get_text(c, "problem"));
 }

@@ -29,18 +29,22 @@ struct doctor {
 	bool validates;
 	struct chain_contracts contracts;
 	struct chain_client *client;
+	bool is_client_stale;
 };
 
 /* ---- End points ---- */
 
-/* `url` NULL: the only one. The first that works is kept for the other checks.
- */
+/* Check `url`, whose comparison with the other endpoints is `state`. Both are
+ * NULL for the only endpoint. The best endpoint that works is kept for the
+ * other checks. */
 static void check_end_point(struct doctor *d, const char *url,
+			    const struct endpoint_state *state,
 			    struct endpoint_probe_use use)
 {
 	char name[128], prefix[sizeof(name) + 2] = "";
 	struct err_text text = {""};
 	struct chain_client *c;
+	bool is_stale;
 	enum err e = url ? chain_client_open(&c, url,
 					     json_get_number(d->chain, "chain"),
 					     &text)
@@ -57,12 +61,24 @@ static void check_end_point(struct doctor *d, const char *url,
 		snprintf(prefix, sizeof(prefix), "%s: ", name);
 	}
 	use.prefix = prefix;
-	add_finding(d->findings, "end point", true,
-		    "%sreachable, and the chain ID matches", prefix);
-	if (endpoint_probe_run(d->findings, c, &use) && !d->client)
-		d->client = c;
+	if (!state)
+		state = &chain_client_report(c)->endpoint[0];
+	is_stale = freshness_is_stale(state->freshness);
+	if (is_stale)
+		add_finding(d->findings, "end point", false,
+			    "%sthe endpoint %s; repair or replace it", prefix,
+			    state->why.text);
 	else
+		add_finding(d->findings, "end point", true,
+			    "%sreachable, and the chain ID matches", prefix);
+	if (!endpoint_probe_run(d->findings, c, &use) ||
+	    (d->client && (is_stale || !d->is_client_stale))) {
 		chain_client_close(&c);
+		return;
+	}
+	chain_client_close(&d->client);
+	d->client = c;
+	d->is_client_stale = is_stale;
 }
 
 static void check_end_points(struct doctor *d)
@@ -86,11 +102,16 @@ static void check_end_points(struct doctor *d)
 		use.finality_depth = json_get_number(d->chain, "head") -
 				     json_get_number(d->chain, "final");
 	}
-	if (given || !config || config->endpoint_count == 1)
-		check_end_point(d, NULL, use);
-	else
+	if (given || !config || config->endpoint_count == 1) {
+		check_end_point(d, NULL, NULL, use);
+	} else {
+		struct endpoint_report report;
+
+		chain_client_survey(&report, config);
 		for (unsigned i = 0; i < config->endpoint_count; i++)
-			check_end_point(d, config->endpoints[i], use);
+			check_end_point(d, config->endpoints[i],
+					&report.endpoint[i], use);
+	}
 	config_free(&set);
 }
 
@@ -557,6 +578,10 @@ static void check_chain(struct doctor *d, bool is_first)
 	if (is_first)
 		check_chain_keys(d);
 	check_vault(d);
+	if (json_get_text(d->chain, "endpoint_warning")[0])
+		add_finding_warning(
+			d->findings, "node", "%s",
+			json_get_text(d->chain, "endpoint_warning"));
 	if (problem[0])
 		add_finding(d->findings, "node", false, "%s", problem);
 	chain_client_close(&d->client);

@@ -404,6 +404,14 @@ static const struct doc_setting CHAINS[] = {
 	 "Daily budget of calls to the RPC endpoints. Routine polling slows "
 	 "down to stay within it. 0 disables the budget",
 	 NULL},
+	{"max_block_age_ms",
+	 "Age of the latest block above which an RPC endpoint counts as "
+	 "stalled. Use 0 for a chain that makes blocks only on demand",
+	 NULL},
+	{"max_finality_lag_ms",
+	 "Time between the finalised and the latest block above which an RPC "
+	 "endpoint counts as stalled. 0 disables the limit",
+	 NULL},
 	{NULL, NULL, NULL}};
 
 const struct doc_section DOC_SETTINGS[] = {

@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "chain/abi.h"
 #include "chain/blocking.h"
+#include "chain/gas_search.h"
 #include "chain/values.h"
 #include "chain/views.h"
 #include "cli/evm/chain_config.h"
@@ -28,6 +29,8 @@ struct chain_client {
 	uint64_t head;	  /* at the last fresh answer */
 	struct fee_market market;
 	uint64_t fee_cap_gwei;
+	struct endpoint_watch_config watch;
+	struct endpoint_report report; /* no endpoints: not compared yet */
 };
 
 /* ---- Questions ---- */
@@ -148,6 +151,62 @@ unsigned chain_client_batch_max(const struct chain_client *c)
 	return status.batch_max;
 }
 
+bool chain_client_is_unconfirmed(const struct chain_client *c)
+{
+	struct chain_rpc_status status;
+
+	chain_rpc_status(c->link.rpc, &status);
+	return status.unconfirmed;
+}
+
+static struct chain_client *client_new(void)
+{
+	struct chain_client *c = mem_alloc(sizeof(*c));
+
+	c->fee_cap_gwei = FEE_CAP_GWEI;
+	c->link.loop = ev_loop_new(EVFLAG_AUTO);
+	c->watch.limits = FRESHNESS_LIMITS_DEFAULT;
+	/* Only the configuration shows whether the chain's finality is used. */
+	c->watch.ignores_finality = true;
+	return c;
+}
+
+static void take_limits(struct chain_client *c,
+			const struct config_chain *config)
+{
+	c->watch.limits = (struct freshness_limits){
+		config->max_block_age_ms, config->max_finality_lag_ms};
+	c->watch.ignores_finality = config->finality_depth > 0;
+}
+
+static struct chain_client *client_of(const struct config_chain *config)
+{
+	struct chain_rpc_config rpc = {.chain = config->chain_id,
+				       .url_count = config->endpoint_count};
+	struct chain_client *c = client_new();
+
+	for (unsigned i = 0; i < config->endpoint_count; i++)
+		rpc.url[i] = config->endpoints[i];
+	c->link.rpc = chain_rpc_new(c->link.loop, &rpc);
+	take_limits(c, config);
+	endpoint_survey(&c->report, c->link.loop, c->link.rpc, &c->watch);
+	return c;
+}
+
+void chain_client_survey(struct endpoint_report *out,
+			 const struct config_chain *config)
+{
+	struct chain_client *c = client_of(config);
+
+	*out = c->report;
+	chain_client_close(&c);
+}
+
+const struct endpoint_report *chain_client_report(const struct chain_client *c)
+{
+	return &c->report;
+}
+
 static void open_rpc(struct chain_client *c, const char *url, uint64_t chain)
 {
 	struct chain_rpc_config config = {
@@ -159,13 +218,11 @@ static void open_rpc(struct chain_client *c, const char *url, uint64_t chain)
 enum err chain_client_open(struct chain_client **out, const char *url,
 			   uint64_t chain, struct err_text *text)
 {
-	struct chain_client *c = mem_alloc(sizeof(*c));
+	struct chain_client *c = client_new();
 	struct chain_rpc_status status;
 	json_t *result;
 	enum err e;
 
-	c->fee_cap_gwei = FEE_CAP_GWEI;
-	c->link.loop = ev_loop_new(EVFLAG_AUTO);
 	open_rpc(c, url, chain);
 	e = chain_client_ask(c, &result, "eth_chainId", json_array(), text);
 	json_decref(result);
@@ -189,6 +246,16 @@ enum err chain_client_take_options(struct chain_client *c,
 		address_spec_check_command(cli, chain_client_id(c), text);
 
 	c->cli = cli;
+	if (c->report.count == 0)
+		endpoint_survey(&c->report, c->link.loop, c->link.rpc,
+				&c->watch);
+	/* The doctor reports this as a finding. */
+	if (endpoint_report_is_stalled(&c->report) &&
+	    cli->command != CLI_CHAIN_DOCTOR)
+		cli_note(cli,
+			 "warning: the RPC endpoint %s; results may be "
+			 "outdated, so consider another --endpoint",
+			 c->report.endpoint[c->report.best].why.text);
 	if (e || !cli_takes(cli, "fee-cap-gwei"))
 		return e;
 	return cli_number(cli, "fee-cap-gwei", FEE_CAP_GWEI_MAX,
@@ -205,24 +272,50 @@ uint64_t chain_client_fee_cap_gwei(const struct chain_client *c)
 	return c->fee_cap_gwei;
 }
 
+/* `config` is NULL if this machine has no configuration for the chain. */
+static enum err open_configured(struct chain_client **out, const char *url,
+				uint64_t chain,
+				const struct config_chain *config,
+				struct err_text *text)
+{
+	json_t *result;
+	enum err e;
+
+	if (!url && config->endpoint_count > 1) {
+		*out = client_of(config);
+		e = chain_client_ask(*out, &result, "eth_chainId", json_array(),
+				     text);
+		json_decref(result);
+		return e;
+	}
+	e = chain_client_open(out, url ? url : config->endpoints[0], chain,
+			      text);
+	if (!e && config)
+		take_limits(*out, config);
+	return e;
+}
+
 enum err chain_client_open_known(struct chain_client **out, struct cli *cli,
 				 const json_t *chain, struct err_text *text)
 {
-	const char *given = cli_option(cli, "endpoint");
+	const char *url = cli_option(cli, "endpoint");
 	uint64_t id = json_get_number(chain, "chain");
-	char path[FILE_PATH_BYTES], url[2048] = "";
+	struct config_set *set = config_new();
+	const struct config_chain *config = NULL;
+	char path[FILE_PATH_BYTES];
 	enum err e;
 
 	*out = NULL;
-	if (!given && (file_path(path, cli->data_dir, "config.yaml") ||
-		       !chain_config_end_point(url, sizeof(url), path, id)))
-		snprintf(url, sizeof(url), "%s",
-			 json_get_text(chain, "endpoint"));
-	if (!given && !url[0])
-		return err_set(text, ERR_CHAIN_UNREACHABLE,
-			       "this node has no RPC endpoint for the chain; "
-			       "specify one with --endpoint");
-	e = chain_client_open(out, given ? given : url, id, text);
+	if (!file_path(path, cli->data_dir, "config.yaml"))
+		config = chain_config_read(set, path, id);
+	if (!url && !config && json_get_text(chain, "endpoint")[0])
+		url = json_get_text(chain, "endpoint");
+	e = url || config
+		    ? open_configured(out, url, id, config, text)
+		    : err_set(text, ERR_CHAIN_UNREACHABLE,
+			      "this node has no RPC endpoint for the chain; "
+			      "specify one with --endpoint");
+	config_free(&set);
 	if (!e)
 		e = chain_client_take_options(*out, cli, text);
 	if (e)
@@ -330,6 +423,26 @@ enum err chain_client_address(struct chain_client *c, struct evm_address *out,
 	return e;
 }
 
+enum err chain_client_ask_gas(struct chain_client *c, json_t **result,
+			      json_t *call, struct err_text *text)
+{
+	json_t *results = NULL, *found;
+	enum err e = chain_client_ask_fresh(c, result, "eth_estimateGas",
+					    json_pack("[O]", call), text);
+
+	if (!e && gas_search_applies(*result))
+		e = chain_client_read_each(c, &results,
+					   gas_search_requests(call), text);
+	found = gas_search_result(results);
+	if (found) {
+		json_decref(*result);
+		*result = found;
+	}
+	json_decref(results);
+	json_decref(call);
+	return e;
+}
+
 enum err chain_client_estimate(struct chain_client *c, uint64_t *gas,
 			       const struct evm_address *from,
 			       const struct evm_address *to, struct bytes data,
@@ -342,8 +455,9 @@ enum err chain_client_estimate(struct chain_client *c, uint64_t *gas,
 	if (to)
 		json_put(call, "to", account_data(to));
 	json_put(call, "data", json_data(data.data, data.size));
-	e = ask_state(c, &result, "eth_estimateGas", json_pack("[o]", call),
-		      text);
+	e = chain_client_ask_gas(c, &result, call, text);
+	if (!e)
+		e = chain_result_error(result, text);
 	if (!e && !json_read_quantity(gas, result))
 		e = no_answer("eth_estimateGas", text);
 	json_decref(result);
@@ -468,6 +582,7 @@ enum err chain_client_reckon(struct chain_client *c, unsigned __int128 *fee_wei,
 	enum err e = chain_client_ask_prices(c, data, text);
 
 	*fee_wei = (unsigned __int128)gas * fee_market_price(&c->market) +
-		   fee_market_l1_wei(&c->market, data.size);
+		   fee_market_l1_wei(&c->market, data.size) +
+		   fee_market_operator_wei(&c->market, gas);
 	return e ? e : fee_market_gas(&c->market, &allowed, gas, text);
 }

@@ -14,6 +14,7 @@
 
 #include "base/bytes.h"
 #include "base/u256.h"
+#include "chain/endpoint_watch.h"
 #include "chain/fee_market.h"
 #include "crypto/evm.h"
 
@@ -21,6 +22,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+struct config_chain;
 struct tx_journal;
 struct chain_client;
 
@@ -30,17 +32,26 @@ enum err chain_client_open(struct chain_client **out, const char *url,
 			   uint64_t chain, struct err_text *text) MUST_USE;
 /* The main chain of chain.status; NULL: there is none. Borrowed. */
 const json_t *chain_client_main(const json_t *chains);
-/* A chain of chain.status: by --endpoint, else as this node's configuration
- * has it, else by what the node tells of its end point. */
+/* Open a chain of chain.status through --endpoint, else through all endpoints
+ * in this node's configuration, else through the endpoint that the node
+ * reports. */
 enum err chain_client_open_known(struct chain_client **out, struct cli *cli,
 				 const json_t *chain,
 				 struct err_text *text) MUST_USE;
 /* Apply --fee-cap-gwei if the command has it, check the chain prefixes of its
- * addresses, and borrow `cli` for searches of logs.
- * chain_client_open_known does this itself. ERR_USAGE. */
+ * addresses, borrow `cli` for searches of logs, and warn if no endpoint is
+ * current. chain_client_open_known does this itself. ERR_USAGE. */
 enum err chain_client_take_options(struct chain_client *c,
 				   const struct cli *cli,
 				   struct err_text *text) MUST_USE;
+/* Compare the endpoints of a configured chain. */
+void chain_client_survey(struct endpoint_report *out,
+			 const struct config_chain *config);
+/* The comparison of this client's endpoints, after
+ * chain_client_take_options(). */
+const struct endpoint_report *chain_client_report(const struct chain_client *c);
+/* Whether an endpoint may have acted on the last request without a response. */
+bool chain_client_is_unconfirmed(const struct chain_client *c);
 /* NULL before chain_client_take_options(). */
 const struct cli *chain_client_cli(const struct chain_client *c);
 /* Most that a unit of gas may cost. */
@@ -98,6 +109,10 @@ enum err chain_client_address(struct chain_client *c, struct evm_address *out,
 			      const struct evm_address *to,
 			      const char *signature,
 			      struct err_text *text) MUST_USE;
+/* The result of eth_estimateGas for `call`, as chain_client_ask_fresh() returns
+ * it, or of chain/gas_search.h if the endpoints refuse. Takes `call`. */
+enum err chain_client_ask_gas(struct chain_client *c, json_t **result,
+			      json_t *call, struct err_text *text) MUST_USE;
 /* Estimate the gas of a call, or of a creation if `to` is NULL. */
 enum err chain_client_estimate(struct chain_client *c, uint64_t *gas,
 			       const struct evm_address *from,
@@ -124,8 +139,8 @@ enum err chain_client_ask_prices(struct chain_client *c, struct bytes data,
 				 struct err_text *text) MUST_USE;
 /* Lent as long as the client lives. */
 struct fee_market *chain_client_market(struct chain_client *c);
-/* About what a transaction with so much gas and this data costs now, the L1
- * data fee included. ERR_CHAIN_REFUSED when the chain allows none so much gas.
+/* About what a transaction with so much gas and this data costs now, with
+ * a rollup's fees. ERR_CHAIN_REFUSED if the chain does not allow so much gas.
  */
 enum err chain_client_reckon(struct chain_client *c, unsigned __int128 *fee_wei,
 			     uint64_t gas, struct bytes data,

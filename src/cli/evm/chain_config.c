@@ -152,18 +152,6 @@ bool chain_config_has_other_first(const char *path, uint64_t chain)
 	return has;
 }
 
-bool chain_config_end_point(char *out, size_t size, const char *path,
-			    uint64_t chain)
-{
-	struct config_set *set = config_new();
-	const struct config_chain *c = chain_config_read(set, path, chain);
-
-	if (c)
-		snprintf(out, size, "%s", c->endpoints[0]);
-	config_free(&set);
-	return c != NULL;
-}
-
 /* Only lines can be added to. */
 static enum err check_list(const char *list, struct err_text *text)
 {

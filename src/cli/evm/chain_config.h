@@ -48,9 +48,4 @@ const struct config_chain *chain_config_read(struct config_set *set,
 /* Would another chain of the file become the main chain? */
 bool chain_config_has_other_first(const char *path, uint64_t chain);
 
-/* The first end point that the file has for the chain, with its credentials;
- * false when there is none. */
-bool chain_config_end_point(char *out, size_t size, const char *path,
-			    uint64_t chain);
-
 #endif

@@ -1,6 +1,7 @@
 #include "cli/evm/endpoint_probe.h"
 
 #include "base/clock.h"
+#include "chain/gas_search.h"
 #include "chain/rpc.h"
 #include "chain/values.h"
 #include "cli/core/render.h"
@@ -396,6 +397,24 @@ static bool is_barred(enum err e, const struct err_text *said)
 	return e == ERR_CHAIN_UNREACHABLE && says(said, STATUS);
 }
 
+static bool can_search_gas(struct trial *t)
+{
+	json_t *call =
+		json_pack("{ssss}", "from", NO_CONTRACT, "to", NO_CONTRACT);
+	json_t *results, *gas;
+	struct err_text unused;
+	bool can;
+
+	(void)!chain_client_each(t->client, &results, gas_search_requests(call),
+				 &unused);
+	gas = gas_search_result(results);
+	can = json_is_string(gas);
+	json_decref(gas);
+	json_decref(results);
+	json_decref(call);
+	return can;
+}
+
 static enum err try_estimate(struct trial *t)
 {
 	static const char *const OF_THE_CALL[] = {"funds", "balance", "sender",
@@ -404,9 +423,15 @@ static enum err try_estimate(struct trial *t)
 			 json_pack("[{ssss}s]", "from", NO_CONTRACT, "to",
 				   NO_CONTRACT, "latest"),
 			 &t->said);
+	const bool lacks =
+		e == ERR_CHAIN_REFUSED && !says(&t->said, OF_THE_CALL);
 
-	if (is_barred(e, &t->said) ||
-	    (e == ERR_CHAIN_REFUSED && !says(&t->said, OF_THE_CALL)))
+	if (lacks && can_search_gas(t))
+		return found(t, "sending", true,
+			     "no eth_estimateGas (%.100s): gas limits are "
+			     "found with eth_call",
+			     t->said.text);
+	if (lacks || is_barred(e, &t->said))
 		return cannot_send(t, "eth_estimateGas");
 	return is_refusal(e) ? ERR_OK : e;
 }

@@ -120,8 +120,7 @@ static enum err estimate(struct sending *s, struct err_text *text)
 		json_put(call, "to", json_data(o->to->b, EVM_ADDRESS_BYTES));
 	json_put(call, "value", json_quantity_u256(&o->value));
 	json_put(call, "data", json_data(o->data.data, o->data.size));
-	e = chain_client_ask_fresh(s->client, &result, "eth_estimateGas",
-				   json_pack("[o]", call), text);
+	e = chain_client_ask_gas(s->client, &result, call, text);
 	if (!e)
 		e = fee_market_read_gas(chain_client_market(s->client), &gas,
 					result, text);
@@ -203,6 +202,11 @@ static enum err send_last(struct sending *s, struct err_text *text)
 	s->handed |= s->refusal == FEE_REFUSAL_KNOWN;
 	s->taken = s->refusal == FEE_REFUSAL_KNOWN ||
 		   s->refusal == FEE_REFUSAL_NONCE_USED;
+	/* One endpoint rejected it, but another may have received it. */
+	if (chain_client_is_unconfirmed(s->client)) {
+		s->handed = true;
+		return ERR_OK;
+	}
 	return s->taken || s->refusal == FEE_REFUSAL_CHEAP ? ERR_OK : e;
 }
 

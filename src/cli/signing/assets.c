@@ -13,24 +13,32 @@
 /* 10^78 does not fit into 256 bits. */
 #define DECIMALS_MAX 77
 
+#define PRINT_WAIT_MS 4000u
+
 void assets_fini(struct assets *assets)
 {
 	json_decref(assets->treasury);
+	json_decref(assets->tokens);
+}
+
+static const json_t *chain_row(const json_t *treasury, uint64_t chain)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (json_object_get(treasury, "chains"), i, row)
+		if (json_get_number(row, "chain") == chain)
+			return row;
+	return NULL;
 }
 
 static const json_t *find_chain(struct assets *assets, struct cli *cli,
 				uint64_t chain)
 {
-	const json_t *row;
-	size_t i;
-
 	if (!assets->is_requested && !cli_signs_offline(cli))
 		assets->treasury = rules_lookup(cli, "treasury.get", NULL);
 	assets->is_requested = true;
-	json_array_foreach (json_object_get(assets->treasury, "chains"), i, row)
-		if (json_get_number(row, "chain") == chain)
-			return row;
-	return NULL;
+	return chain_row(assets->treasury, chain);
 }
 
 static const json_t *find_balance(const json_t *chain,
@@ -50,7 +58,26 @@ static const json_t *find_balance(const json_t *chain,
 bool assets_has_token(struct assets *assets, struct cli *cli, uint64_t chain,
 		      const struct evm_address *address)
 {
-	return find_balance(find_chain(assets, cli, chain), address) != NULL;
+	struct evm_address listed;
+	const json_t *token;
+	size_t i;
+
+	if (!assets->are_tokens_requested && !cli_signs_offline(cli))
+		assets->tokens = rules_lookup(cli, "treasury.get",
+					      json_pack("{sb}", "tokens", 1));
+	assets->are_tokens_requested = true;
+	/* Release 0.2.0 lists only the tokens whose balance it can read. */
+	if (!assets->tokens)
+		return find_balance(find_chain(assets, cli, chain), address) !=
+		       NULL;
+	json_array_foreach (
+		json_object_get(chain_row(assets->tokens, chain), "tokens"), i,
+		token)
+		if (json_is_string(token) &&
+		    evm_address_parse(&listed, json_string_value(token)) &&
+		    evm_address_equal(&listed, address))
+			return true;
+	return false;
 }
 
 bool assets_are_listed(struct assets *assets, struct cli *cli, uint64_t chain)
@@ -158,8 +185,8 @@ static void print_payments(struct assets *assets, struct cli *cli,
 	}
 }
 
-void assets_print_payments(struct assets *assets, struct cli *cli,
-			   const struct action_list *actions)
+static void print_all(struct assets *assets, struct cli *cli,
+		      const struct action_list *actions)
 {
 	struct election_definition d;
 
@@ -174,4 +201,18 @@ void assets_print_payments(struct assets *assets, struct cli *cli,
 
 		print_payments(assets, cli, &own, i + 1);
 	}
+}
+
+void assets_print_payments(struct assets *assets, struct cli *cli,
+			   const struct action_list *actions)
+{
+	const uint64_t timeout_ms = cli->timeout_ms;
+	const bool timeout_given = cli->timeout_given;
+
+	if (!timeout_given)
+		cli->timeout_ms = PRINT_WAIT_MS;
+	cli->timeout_given = true;
+	print_all(assets, cli, actions);
+	cli->timeout_ms = timeout_ms;
+	cli->timeout_given = timeout_given;
 }

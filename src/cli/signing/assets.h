@@ -8,10 +8,12 @@
 
 #include "governance/proposals/actions.h"
 
-/* Initialise with zeros. The node is queried at most once, at the first use. */
+/* Initialise with zeros. Each list is requested once, at its first use. */
 struct assets {
 	bool is_requested;
 	json_t *treasury; /* the result of treasury.get, or NULL */
+	bool are_tokens_requested;
+	json_t *tokens; /* the same with the parameter `tokens` */
 	/* The last payment that was simulated, and its token's decimals. */
 	struct action_transfer simulated;
 	int decimals;
@@ -31,7 +33,8 @@ int assets_decimals(struct assets *assets, struct cli *cli,
 		    const struct action *payment);
 
 /* Print the amount of each token payment in whole tokens to stderr, or that
- * the token's decimals are unknown. */
+ * the token's decimals are unknown. Without --timeout, each request waits only
+ * a few seconds, so that a hanging RPC endpoint does not delay a vote. */
 void assets_print_payments(struct assets *assets, struct cli *cli,
 			   const struct action_list *actions);
 

@@ -364,7 +364,7 @@ def test_providers_cli_doctor(context):
         ("plain", "eth_getLogs", "", ("logs", False, "another endpoint")),
         ("plain", RECEIPT.decode(), "", ("receipts", False, "no such method")),
         ("plain", "eth_simulateV1", "", ("simulation", True, "not the changes made")),
-        ("plain", "eth_estimateGas", "", ("sending", False, "eth_estimateGas")),
+        ("plain", "eth_estimateGas", "", ("sending", True, "found with eth_call")),
         ("plain", SEND.decode(), "", ("sending", False, SEND.decode())),
     ])
 

@@ -55,6 +55,7 @@ TROUBLES = [
     ("ElectionDoubtful", 0, {"governance_elections_doubtful": 1}),
     ("ChainUnreachable", 300, {'chain_reachable chain="1"': 0}),
     ("ChainUnusable", 300, {'chain_problem chain="1"': 1}),
+    ("ChainEndpointStale", 300, {'chain_endpoints_stale chain="1"': 1}),
     ("PayerPoor", 900, {'chain_payer_low chain="1"': 1}),
     ("HardwareKeyFailing", 0, {"hardware_key_failing": 1}),
     ("ChainAlarm", 0, {'chain_alerts_total kind="keys-stolen"': 1}),

@@ -355,6 +355,7 @@ static void ask_late(struct fake *f, struct admin_client *c)
 {
 	static const struct question QUESTIONS[] = {
 		{RPC_VALIDATOR_LIST, "\"pending\":true"},
+		{RPC_TREASURY_GET, "\"tokens\":true"},
 		{RPC_VALIDATOR_HISTORY, "\"proofs\":true"},
 		{RPC_PROPOSAL_GET, "\"proposal\":1"},
 		/* a validator set change */

@@ -105,6 +105,9 @@ static json_t *result_of(const char *method, const json_t *argument)
 		return json_string(has_code(argument) ? "0xfe" : "0x");
 	if (strcmp(method, "eth_getBlockByNumber") == 0)
 		return block_header(block_number(argument));
+	/* A stage makes no blocks, so its old head is no stall. */
+	if (strcmp(method, "hardhat_getAutomine") == 0)
+		return json_true();
 	if (strcmp(method, "eth_blockNumber") == 0)
 		return json_quantity(block_number(NULL));
 	if (strcmp(method, "eth_getTransactionCount") == 0)

@@ -158,7 +158,8 @@ static void what_cannot_be_added_is_told_before(void **state)
 static void what_was_added_is_known_again(void **state)
 {
 	struct err_text text = {""};
-	char url[64];
+	struct config_set *set = config_new();
+	const struct config_chain *chain;
 	bool added;
 
 	(void)state;
@@ -169,9 +170,13 @@ static void what_was_added_is_known_again(void **state)
 	assert_int_equal(chain_config_add(path, &SECTION, &added, &text),
 			 ERR_OK);
 	assert_false(added);
-	assert_true(chain_config_end_point(url, sizeof(url), path, 5));
-	assert_string_equal(url, "http://h/\"k");
-	assert_false(chain_config_end_point(url, sizeof(url), path, 6));
+	chain = chain_config_read(set, path, 5);
+	assert_non_null(chain);
+	assert_string_equal(chain->endpoints[0], "http://h/\"k");
+	config_free(&set);
+	set = config_new();
+	assert_null(chain_config_read(set, path, 6));
+	config_free(&set);
 }
 
 #define SMALL "0x0100000000000000000000000000000000000000"

@@ -106,6 +106,8 @@ static void released_names_keep_their_kind_and_label(void **state)
 		"bcai_chain_frozen gauge chain",
 		"bcai_chain_deposits_unsafe gauge chain",
 		"bcai_chain_lag_blocks gauge chain",
+		"bcai_chain_head_age_seconds gauge chain",
+		"bcai_chain_endpoints_stale gauge chain",
 		"bcai_chain_payer_balance gauge chain",
 		"bcai_chain_payer_low gauge chain",
 		"bcai_hardware_key_failing gauge -",

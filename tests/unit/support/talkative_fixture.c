@@ -316,27 +316,28 @@ static size_t get_chains(void *ctx, struct admin_chain *out, size_t max)
 {
 	(void)ctx;
 	(void)max;
-	out[0] = (struct admin_chain){.chain = CHAIN,
-				      .epoch = 1,
-				      .has_keys = true,
-				      .vault_known = true,
-				      .budget = 1,
-				      .gateway_version = 3,
-				      .network = {{1}},
-				      .salted = true,
-				      .frozen_since_s = 1,
-				      .rotation_from_s = 1,
-				      .handover_from_s = 1,
-				      .safe = {{1}},
-				      .module_disabled = true,
-				      .retired_module = {{2}},
-				      .retired_safe = {{1}},
-				      .keys_stolen = true,
-				      .payer_has_code = true,
-				      .vault_tokens_known = true,
-				      .reconcile = "reconcile 1 -1.000000",
-				      .deposits_refused =
-					      "the gateway is frozen"};
+	out[0] = (struct admin_chain){
+		.chain = CHAIN,
+		.epoch = 1,
+		.has_keys = true,
+		.vault_known = true,
+		.budget = 1,
+		.gateway_version = 3,
+		.network = {{1}},
+		.salted = true,
+		.frozen_since_s = 1,
+		.rotation_from_s = 1,
+		.handover_from_s = 1,
+		.safe = {{1}},
+		.module_disabled = true,
+		.retired_module = {{2}},
+		.retired_safe = {{1}},
+		.keys_stolen = true,
+		.payer_has_code = true,
+		.vault_tokens_known = true,
+		.reconcile = "reconcile 1 -1.000000",
+		.endpoint_warning = "RPC endpoint 2 is behind",
+		.deposits_refused = "the gateway is frozen"};
 	return 1;
 }
 
