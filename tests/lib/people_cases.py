@@ -58,6 +58,12 @@ CASES = [
     Case("name,Name\nAnn,Zed\n", None, "columnTwice:1"),
     Case("Ann,Member\nZed,Member\n", None, "headerTwice:2"),
     Case("name\nAnn\nTotal\n", None, "total:3"),
+    Case("name\nAnn\nZwischensumme\n", None, "total:3"),
+    Case("town,name\nUlm,Ann\nUlm,Sum\nUlm,Bo\n", ["Ann", "Sum", "Bo"], "unknownState:3"),
+    Case("name,email\n(text),<address>\nAnn,a@x\n", None, "units:2"),
+    Case("name,email\n---,:--\nAnn,a@x\n", None, "units:2"),
+    Case("name\nText\nAnn\n", ["Text", "Ann"], "unknownState:2"),
+    Case("Name,Ann,Bo\nEmail,a@x,b@x\n", None, "transposed:2"),
     Case("name\nAnn\nTotal 1\nBo\n", ["Ann", "Total 1", "Bo"], "unknownState:3"),
 ]
 
@@ -75,6 +81,8 @@ WORDING = {
     "several": "several email addresses",
     "skipped": 'skipped this row because .* is "',
     "total": "totals row",
+    "transposed": "looks transposed",
+    "units": "row of units",
     "unknownState": "(are|is) included",
     "width": "cells but the header|ends before the column",
 }

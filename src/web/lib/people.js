@@ -152,7 +152,7 @@ function singleColumn(text) {
 			throw new ListError("list.needsHeader", line);
 	}
 	const header = { line: 0, cells: [], width: 0, separator: "\t", at: { name: 0 } };
-	const sheet = { header, rows, notes: [] };
+	const sheet = { header, rows, notes: [], doubts: [] };
 	refuseTotal(sheet);
 	return sheet;
 }
@@ -161,7 +161,7 @@ function singleColumn(text) {
  * @param {string} input @returns {People} */
 export function readPeople(input) {
 	const text = input.replace(/\ufeff/g, "").replace(/\r\n?/g, "\n");
-	const { header, rows, notes } = readSheet(text, COLUMNS) ?? singleColumn(text);
+	const { header, rows, notes, doubts } = readSheet(text, COLUMNS) ?? singleColumn(text);
 	const comparison = new Comparison();
 	const people = [];
 	for (const row of rows) {
@@ -187,7 +187,7 @@ export function readPeople(input) {
 		unused: header.cells.filter((cell, i) => cell && !used.includes(i)),
 		people,
 		skipped: notes,
-		doubts: comparison.doubts,
+		doubts: [...doubts, ...comparison.doubts],
 	};
 }
 

@@ -9,13 +9,18 @@ import { foldText } from "./fold.js";
 /** The accepted headers of each column, best first.
  * @typedef {Record<string, string[]>} Columns */
 /** @typedef {Row & {separator: string, at: Record<string, number>}} Header */
-/** @typedef {{header: Header, rows: Row[], notes: Note[]}} Sheet */
+/** `notes` is about rows that are left out, and `doubts` about rows that are included.
+ * @typedef {{header: Header, rows: Row[], notes: Note[], doubts: Note[]}} Sheet */
 
 /** On a tie the first separator wins, so "Lee, Ann" stays one cell. */
 const SEPARATORS = "\t,;|";
 const TITLE_ROWS_MAX = 20;
-const TOTALS = "total totals grandtotal sum summe gesamt somme suma".split(" ");
-const TOTAL_PHRASE = /^(totals?|subtotal|summe|gesamt)([ :(]|$)/i;
+const TOTAL_WORDS = "totals?|grandtotal|subtotal|summe|gesamt|gesamtsumme|zwischensumme";
+const TOTAL = new RegExp(`^(${TOTAL_WORDS}|sum|somme|suma)$`);
+const TOTAL_PHRASE = new RegExp(`^(${TOTAL_WORDS})[ :(]`, "i");
+const UNITS = `unit units text string name names candidate candidatename option response
+	number integer rank score points pts stars % punkte puntos texte texto nom
+	nombre`.split(/\s+/);
 const BLANKS = " \t\n\u00a0\u2009\u200b\u202f\u3000";
 
 /** A reason to refuse a list. */
@@ -167,18 +172,46 @@ export function refuseTotal({ header, rows }) {
 	if (rows.length < 2) return;
 	const { line, cells } = rows[rows.length - 1];
 	for (const i of Object.values(header.at))
-		if (TOTALS.includes(asWord(cells[i])))
+		if (TOTAL.test(asWord(cells[i])))
 			throw new ListError("list.total", line, cells[i]);
 }
 
 /** A total that is not the last row may be a person, so it only gets a note.
  * @param {Sheet} sheet */
-function noteTotals({ rows, notes }) {
+function noteTotals({ header, rows, doubts }) {
 	for (const { line, cells } of rows.length < 2 ? [] : rows) {
-		const value = cells[0];
-		if (TOTALS.includes(asWord(value)) || TOTAL_PHRASE.test(value))
-			notes.push({ phrase: "list.unknownState", line, value });
+		const value =
+			[0, ...Object.values(header.at)]
+				.map((i) => cells[i])
+				.find((cell) => TOTAL.test(asWord(cell))) ??
+			[cells[0], cells[header.at.name]].find((cell = "") => TOTAL_PHRASE.test(cell));
+		if (value) doubts.push({ phrase: "list.unknownState", line, value });
 	}
+}
+
+/** "Name,Ann,Bo" above "Email,a@x,b@x" would give one person, named "Email".
+ * @param {Sheet} sheet @param {Columns} columns */
+function checkOrientation({ header, rows: [{ line, cells }] }, columns) {
+	const places = Object.values(header.at);
+	const isHeader = Object.entries(columns).some(
+		([column, headers]) => !(column in header.at) && headers.includes(asWord(cells[0])),
+	);
+	if (isHeader && places.length === 1 && places[0] === 0 && header.width > 1)
+		throw new ListError("list.transposed", line, cells[0]);
+}
+
+/** @param {string} cell */
+const isUnit = (cell) =>
+	/^([([<][^)\]>]*[)\]>]|[-:]+)$/.test(cell) || UNITS.includes(asWord(cell));
+
+/** The row below the header may describe the columns, as in "(text),(address)". A
+ * single such cell may be a name, so it only gets a note.
+ * @param {Sheet} sheet */
+function checkUnits({ rows: [{ line, cells }], doubts }) {
+	const filled = cells.filter(Boolean);
+	if (!filled.every(isUnit)) return;
+	if (filled.length > 1) throw new ListError("list.units", line, filled[0]);
+	doubts.push({ phrase: "list.unknownState", line, value: filled[0] });
 }
 
 /** @param {string} text with LF line endings @param {Columns} columns
@@ -190,7 +223,7 @@ export function readSheet(text, columns) {
 	if (!header) return null;
 	checkHeader(header);
 	/** @type {Sheet} */
-	const sheet = { header, rows: [], notes: [] };
+	const sheet = { header, rows: [], notes: [], doubts: [] };
 	for (const row of splitRows(table, header.separator)) {
 		if (row.line < header.line)
 			sheet.notes.push({ phrase: "list.aboveHeader", line: row.line });
@@ -198,6 +231,9 @@ export function readSheet(text, columns) {
 		checkWidth(row, sheet.rows[0] ?? row, header);
 		sheet.rows.push(row);
 	}
+	if (sheet.rows.length === 0) return sheet;
+	checkOrientation(sheet, columns);
+	checkUnits(sheet);
 	refuseTotal(sheet);
 	noteTotals(sheet);
 	return sheet;

@@ -11,14 +11,26 @@ import { problem } from "./problem.js";
 /** @import { Note } from "../lib/sheet.js" */
 
 export const LIST_SIZE_MAX = 1 << 20;
+const NOTES_PER_KIND = 20;
 
 /** @param {Note} note */
 const sentence = ({ phrase, line, value = "" }) =>
 	h("p", "", rich(phrase, { line, value: said(`${value}`) }));
 
+/** Each kind of note is limited separately, so that a frequent kind cannot hide a
+ * rare one.
+ * @param {Note[]} notes */
+function sentences(notes) {
+	return [...new Set(notes.map(({ phrase }) => phrase))].flatMap((kind) => {
+		const alike = notes.filter(({ phrase }) => phrase === kind);
+		const count = alike.length - NOTES_PER_KIND;
+		const shown = alike.slice(0, NOTES_PER_KIND).map(sentence);
+		return count > 0 ? [...shown, h("p", "", rich("list.more", { count }))] : shown;
+	});
+}
+
 /** @param {string} tone @param {Note[]} notes */
-export const noteList = (tone, notes) =>
-	notes.length > 0 && notice(tone, notes.map(sentence));
+export const noteList = (tone, notes) => notes.length > 0 && notice(tone, sentences(notes));
 
 /** @param {unknown} error */
 export const listProblem = (error) =>

@@ -45,6 +45,10 @@ def preview_and_invite(app: App) -> None:
     app.choose("Whom to invite", TABLE + "mara lind\tM2@example.org\t")
     app.refuses("Make invitations", "Correct the list")
     app.says("Line 9 is a duplicate of line 4")
+    former = "".join(f"Former {n}\t\tleft\n" for n in range(23))
+    app.enter("Or open", save(app.context, TABLE + former))
+    app.says("Line 28 is left out")
+    app.says("This also applies to 3 more lines")
     app.enter("Or open", save(app.context, TABLE.encode("cp1252")))
     app.says("CSV UTF-8")
     text = f"{TABLE}Gus\t\tResigned\n{HOSTILE}\t\t{REVERSING}\n"
