@@ -11,6 +11,8 @@
 #include <strings.h>
 
 #define DIGITS "0123456789"
+/* Bytes between a date and its time. Some languages put their "PM" there. */
+#define CLOCK_GAP_MAX 12U
 
 static const char *const HEADERS[] = {
 	[HEADER_ID] =
@@ -148,8 +150,8 @@ static bool is_clock(const char *at)
 	       strspn(at + hours + 1, DIGITS) == 2;
 }
 
-/* The size of a date such as "1.3.26" at `start`, or 0. A number such as
- * "1.000.000" has a group of three digits, which no date has. */
+/* The size of a date such as "1.3.26" or "2026. 3. 1" at `start`, or 0. A
+ * number such as "1.000.000" has a group of three digits, which no date has. */
 static size_t date_size(const char *start)
 {
 	const char *at = start, mark = start[strspn(start, DIGITS)];
@@ -163,6 +165,7 @@ static size_t date_size(const char *start)
 		    (part < 2 && at[digits] != mark))
 			return 0;
 		at += digits + (part < 2);
+		at += part < 2 && mark == '.' && *at == ' ';
 	}
 	return (size_t)(at - start);
 }
@@ -170,12 +173,13 @@ static size_t date_size(const char *start)
 bool cell_is_time(const char *cell)
 {
 	const size_t date = date_size(cell);
+	const size_t gap = strcspn(cell + date, DIGITS);
 
 	if (!date)
 		return is_clock(cell) &&
 		       !cell[strspn(cell, DIGITS ":. AaPpMm")];
 	return !cell[date] ||
-	       is_clock(cell + date + strspn(cell + date, " T,"));
+	       (gap <= CLOCK_GAP_MAX && is_clock(cell + date + gap));
 }
 
 bool cell_is_unit(const char *cell)

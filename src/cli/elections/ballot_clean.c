@@ -1,6 +1,7 @@
 #include "cli/elections/ballot_clean.h"
 
 #include "base/assert.h"
+#include "cli/elections/decimal.h"
 
 #include <stdlib.h>
 
@@ -200,11 +201,12 @@ static void note_changes(const struct cleaner *c, bool ranked)
 
 	for (int i = 0; i < CHANGES; i++) {
 		if (c->changes[i].weight)
-			ballot_file_note(
-				c->file, "%s: weight %llu, first on line %u.",
-				sentences[i],
-				(unsigned long long)c->changes[i].weight,
-				c->changes[i].first->line);
+			ballot_file_note(c->file,
+					 "%s: weight %s, first on line %u.",
+					 sentences[i],
+					 decimal_text(c->changes[i].weight,
+						      c->file->weight_places),
+					 c->changes[i].first->line);
 	}
 }
 

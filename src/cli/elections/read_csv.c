@@ -42,6 +42,7 @@ struct csv {
 	unsigned identified; /* rows after the first that name a voter */
 	bool is_first_identified;
 	bool choices;
+	bool is_terminated;	    /* the current cell ends in a semicolon */
 	bool has_words, has_scores; /* marks such as x; numbers above 1 */
 	json_t *folded;		    /* folded name: option from 1 */
 	json_t *spellings; /* cell: its number, to fold each spelling once */
@@ -405,8 +406,9 @@ static bool parse_name(struct csv *c, uint64_t *number, const char *name)
 				   "use --layout ranks or scores, or list the "
 				   "options with --candidate",
 				   name);
-	if (c->t.roles[ROLE_VOTES] == 1 ? strpbrk(name, ",>=|")
-					: strpbrk(name, "=|"))
+	if (c->t.roles[ROLE_VOTES] == 1 && !c->is_terminated
+		    ? strpbrk(name, ",>=|")
+		    : strpbrk(name, "=|"))
 		return parser_fail(
 			c->r,
 			"\"%.60s\" may be one name or several; separate names "
@@ -422,6 +424,8 @@ static bool read_names(struct csv *c, uint32_t rank, char *cell)
 {
 	const char *separators = ";";
 
+	/* Microsoft Forms ends each name with ';', so "Lee, Ann;" is one. */
+	c->is_terminated = cell[strlen(cell) - 1] == ';';
 	if (json_array_size(c->r->hints->candidates) && strpbrk(cell, ",;"))
 		separators = find_option(c, cell) ? ""
 			     : strchr(cell, ';')  ? ";"

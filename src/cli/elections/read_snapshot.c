@@ -14,6 +14,7 @@ struct report {
 	uint64_t values[CSV_COLUMNS_MAX]; /* of the current row; 0 if empty */
 	bool has_shares;
 	bool all_lists, all_complete;
+	bool all_lack_one; /* every list omits exactly one option */
 };
 
 static bool find_choices(struct report *s)
@@ -104,6 +105,9 @@ static bool add_list(struct report *s, uint64_t weight)
 				      "--method points");
 	s->all_complete =
 		s->all_complete && (!s->values[0] || s->values[s->count - 1]);
+	s->all_lack_one = s->all_lack_one && s->count > 2 &&
+			  (!s->values[0] || (s->values[s->count - 2] &&
+					     !s->values[s->count - 1]));
 	if (json_array_size(r->hints->candidates) &&
 	    s->values[0] > r->file->option_count)
 		return parser_fail(r, "no --candidate names option %u",
@@ -147,6 +151,14 @@ static bool conclude(struct report *s)
 	const bool wants_ranks = r->hints->expected == MARKS_RANKS;
 
 	r->line = sheet_head(s->t->sheet).line;
+	if (r->file->mark_count == 0)
+		return parser_fail(r, "no row has a choice; Snapshot hides the "
+				      "choices of a shielded vote until it "
+				      "has closed");
+	if (!r->hints->layout && wants_ranks && s->all_lack_one)
+		return parser_fail(r, "every ballot omits one option; early "
+				      "Snapshot reports lost the first choice, "
+				      "so download the report again");
 	if (!r->hints->layout && s->has_shares && s->all_lists)
 		return parser_fail(r, "every row looks like a list of option "
 				      "numbers; use --layout scores if they "
@@ -177,7 +189,10 @@ static bool conclude(struct report *s)
 bool read_snapshot(struct csv_table *t)
 {
 	const struct ballot_hints *hints = t->r->hints;
-	struct report s = {.t = t, .all_lists = true, .all_complete = true};
+	struct report s = {.t = t,
+			   .all_lists = true,
+			   .all_complete = true,
+			   .all_lack_one = true};
 	bool ok = find_choices(&s) && add_options(&s);
 
 	if (ok && hints->layout == LAYOUT_RANKS)

@@ -83,6 +83,8 @@ def test_count_snapshot(context: Any) -> None:
             (snapshot("1,,2,1", ",5,,2", ",,,1"), "points", ["333333", "2000000", "666667"]),
             (snapshot("1,2,3"), "points --layout scores", ["1000000", "2000000"])]:
         assert count(context, content, options)["totals"] == expected, content
+    blank = count(context, snapshot("1,2", ",1.25"), "single")
+    assert "blank: weight 1.25," in " ".join(blank["assumptions"])
     rounded = count(context, snapshot("1,123456789012.3456789", "2,1e-18"), "single")
     assert rounded["totals"] == ["123456789012346", "0"]
     assert "2 ballots, of which 1 to 0" in " ".join(rounded["assumptions"])
@@ -90,6 +92,8 @@ def test_count_snapshot(context: Any) -> None:
         (snapshot("1,,2,1"), "irv", "--method points"),
         (snapshot("1,2,1"), "points", "--layout scores"),
         (snapshot("1,,,1"), "irv", "--method approval"),
+        (snapshot("1,3,,1", ",,,1", "2,1,,1"), "irv", "lost the first choice"),
+        (snapshot(",,,1", ",,,2"), "approval", "shielded vote"),
         (snapshot("1,2,1"), "irv --layout ranks", "omit --layout"),
         (snapshot("1,2,1"), "irv --candidate A", "has 2 options"),
         (snapshot("2,1"), "single --candidate A", "names option 2"),
@@ -108,6 +112,9 @@ def test_count_forms(context: Any) -> None:
             (grid, "single --column Lunch?", {"Soup": "1", "Salad": "1"}),
             (shares, "approval", {"Ann": "150", "Bo": "225"}),
             (both, "single --weight-column Anteile", {"A": "7", "B": "3"}),
+            ('id,Whom?\n1,"Lee, Ann;Bo;"\n2,Bo;\n', "approval", {"Lee, Ann": "1", "Bo": "2"}),
+            ("時刻,Q\n2026/03/01 午後3:08:44 GMT+9,A\n", "single --layout choices", {"A": "1"}),
+            ("시간,Q\n2026. 3. 1 오후 3:08:44,A\n", "single --layout choices", {"A": "1"}),
             ("id,Stimmen\n1,A\n2,A\n", "single", {"A": "2"}),
             ("id,Which day?\n1,2026-03-01\n", "single", {"2026-03-01": "1"}),
             ("A,B\n5 (best),1 (worst)\n", "score", {"A": "5", "B": "1"}),
