@@ -13,7 +13,7 @@
 
 # Addresses to listen on and to announce to peers. Without them, other machines
 # cannot connect to this node; it only makes outgoing connections.
-#listen: 0.0.0.0:7946
+#listen: "[::]:7946"
 #advertise: gov.example.org:7946
 
 # With "observer", the node never validates, even if it is in the validator set.

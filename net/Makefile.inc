@@ -12,7 +12,7 @@ libnet_a_SOURCES = \
 	net/link.c \
 	net/local_socket.c net/local_socket.h \
 	net/net.c net/net.h \
-	net/peers.c \
+	net/peer_check.h net/peers.c \
 	net/queue.c net/queue.h \
 	net/reach.c \
 	net/resolve.c net/resolve.h \

@@ -7,6 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/socket.h>
+#include <unistd.h>
 #include <zmq.h>
 
 #define SIGNED_BYTES_MAX                                                       \
@@ -15,6 +17,19 @@
 bool address_can_listen_on_name(void)
 {
 	return ZMQ_VERSION >= ZMQ_MAKE_VERSION(4, 3, 5);
+}
+
+bool address_has_ipv6(void)
+{
+	const struct sockaddr_in6 any = {.sin6_family = AF_INET6};
+	const int fd = socket(AF_INET6, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	bool is_bound;
+
+	if (fd < 0)
+		return false;
+	is_bound = bind(fd, (const struct sockaddr *)&any, sizeof(any)) == 0;
+	close(fd);
+	return is_bound;
 }
 
 bool address_host_is_valid(const char *host, size_t size)

@@ -46,6 +46,8 @@ void address_sign(struct address_record *r, const struct hash *genesis,
 		  const struct secret_key *key);
 bool address_verify(const struct address_record *r, const struct hash *genesis);
 
+/* Whether this system can listen on [::], which also accepts IPv4. */
+bool address_has_ipv6(void);
 /* Whether the listen address may be a host name, as from libzmq 4.3.5. */
 bool address_can_listen_on_name(void);
 

@@ -53,6 +53,49 @@ static bool dealer_connect(struct dealer *d, const char *number)
 	return connect_endpoint(d, endpoint);
 }
 
+static void close_sockets(struct dealer *d)
+{
+	if (d->monitor.zmq)
+		zmq_socket_monitor(d->socket.zmq, NULL, 0);
+	sock_leave(&d->monitor);
+	sock_leave(&d->socket);
+}
+
+/* Dial the next address of the host name. A new socket has no pending events of
+ * the previous address. */
+static void dial_next(struct dealer *d, uint64_t now_ms)
+{
+	close_sockets(d);
+	d->trying_ms = 0;
+	d->has_failed = false;
+	d->dialled_ms = now_ms;
+	if (!dealer_connect(
+		    d,
+		    d->addresses.numbers[d->attempts++ % d->addresses.count]))
+		dealer_close(d, d->peer->last_error);
+}
+
+/* Each round over the addresses is slower, because libzmq's back-off starts
+ * again with each socket. SPEC wire 3.1. */
+static bool should_dial_next(const struct dealer *d, uint64_t now_ms)
+{
+	if (d->addresses.count < 2 || d->link.state != LINK_DOWN ||
+	    d->redial_ms)
+		return false;
+	if (!d->has_failed)
+		return now_ms > d->dialled_ms + 2 * NET_CONNECT_MS;
+	return now_ms >= d->dialled_ms + UINT64_C(1000) * (d->attempts /
+							   d->addresses.count);
+}
+
+/* Starting again would never reach the last addresses of a long list. */
+static bool is_in_first_round(const struct dealer *d)
+{
+	return d->addresses.count > 1 &&
+	       (d->attempts < d->addresses.count ||
+		(d->attempts == d->addresses.count && !d->has_failed));
+}
+
 static bool connect_tunnel(struct dealer *d)
 {
 	struct local_name name;
@@ -88,18 +131,15 @@ static void dealer_open(struct net *n, struct peer *p, struct book_entry *e)
 		dealer_close(d, p->last_error);
 }
 
-static void dealer_tick_lookup(struct dealer *d)
+static void dealer_tick_lookup(struct dealer *d, uint64_t now_ms)
 {
-	char number[RESOLVE_NUMBER_BYTES];
-
 	if (!d->lookup || d->closing)
 		return;
-	switch (lookup_poll(d->lookup, number)) {
+	switch (lookup_poll(d->lookup, &d->addresses)) {
 	case LOOKUP_PENDING:
 		return;
 	case LOOKUP_FOUND:
-		if (!dealer_connect(d, number))
-			dealer_close(d, d->peer->last_error);
+		dial_next(d, now_ms);
 		break;
 	case LOOKUP_FAILED:
 		peer_error(d->peer, "cannot resolve the host name %s", d->host);
@@ -133,10 +173,7 @@ void dealers_reap(struct net *n)
 	{
 		if (!d->closing)
 			continue;
-		if (d->monitor.zmq)
-			zmq_socket_monitor(d->socket.zmq, NULL, 0);
-		sock_leave(&d->monitor);
-		sock_leave(&d->socket);
+		close_sockets(d);
 		lookup_drop(&d->lookup);
 		DL_DELETE(n->dealers, d);
 		free(d);
@@ -148,7 +185,7 @@ void dealer_hurry(struct net *n, struct peer *p)
 	const struct dealer *d = p->dealer;
 
 	(void)n;
-	if (d && d->link.state == LINK_DOWN &&
+	if (d && d->link.state == LINK_DOWN && !is_in_first_round(d) &&
 	    clock_mono_ms() > d->opened_ms + 2000)
 		dealer_close(p->dealer, "the peer is online; reconnecting");
 }
@@ -283,6 +320,7 @@ static void want_others(struct net *n, uint64_t now_ms)
 		if (d->closing || d->peer->wanted || !may_dial(n, e))
 			continue;
 		if (d->link.state != LINK_UP &&
+		    !(d->link.state == LINK_DOWN && is_in_first_round(d)) &&
 		    now_ms > d->opened_ms + NET_REDIAL_MS)
 			continue;
 		d->peer->wanted = count++ < n->limits.outbound_max;
@@ -318,7 +356,7 @@ static bool should_redial(struct net *n, const struct dealer *d,
 		return e && book_address(e, host, &port) &&
 		       !dials(d, host, port);
 	if (d->link.state != LINK_DOWN || d->lookup || !e ||
-	    now_ms < d->opened_ms + NET_REDIAL_MS)
+	    is_in_first_round(d) || now_ms < d->opened_ms + NET_REDIAL_MS)
 		return false;
 	e->failures++;
 	if (!book_address(e, host, &port))
@@ -333,9 +371,11 @@ void dial_tick(struct net *n, uint64_t now_ms)
 	struct peer *p;
 
 	DL_FOREACH (n->dealers, d) {
-		dealer_tick_lookup(d);
+		dealer_tick_lookup(d, now_ms);
 		if (!d->closing && should_redial(n, d, now_ms))
 			dealer_close(d, "reconnecting");
+		if (!d->closing && should_dial_next(d, now_ms))
+			dial_next(d, now_ms);
 	}
 	for (p = n->peers; p; p = p->hh.next)
 		p->wanted = false;

@@ -13,6 +13,8 @@
 #define GIVE_BYTES_PER_S  (UINT64_C(32) * 1024 * 1024)
 #define WINDOW_CHUNKS	  8u
 #define STALL_MS	  500u
+/* Least time between two lookups, or two rounds over a host's addresses. */
+#define RETRY_MS 1000U
 /* What comes faster than this does not use up the time. */
 #define SLOWEST_BYTES_PER_MS 100u
 
@@ -58,6 +60,15 @@ struct fetch {
 	bool begun;	/* total is known */
 	bool connected;
 	int refusal; /* status of the handshake, or 0 */
+	const struct secret_key *key;
+	const struct public_key *server;
+	char host[ADDRESS_HOST_BYTES];
+	uint16_t port;
+	struct lookup *lookup;
+	struct resolved addresses; /* empty until the host is resolved */
+	unsigned attempts;	   /* addresses dialled, counting repetitions */
+	uint64_t tried_ms;	   /* start of the latest lookup or attempt */
+	bool has_failed;	   /* the latest attempt */
 };
 
 static void ask(struct fetch *f)
@@ -158,14 +169,19 @@ static void watch(struct fetch *f)
 	while (socket_monitor_read(f->monitor, &event, &value)) {
 		if (event == ZMQ_EVENT_HANDSHAKE_SUCCEEDED)
 			f->connected = true;
-		if (event == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH)
+		else if (event == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH)
 			f->refusal = value;
+		else
+			f->has_failed = true;
 	}
 }
 
 static enum err timed_out(const struct fetch *f, const char *address,
 			  struct err_text *why)
 {
+	if (f->addresses.count == 0)
+		return err_set(why, ERR_TIMEOUT,
+			       "cannot resolve the host name %.160s", f->host);
 	if (f->refusal)
 		return err_set(why, ERR_TIMEOUT,
 			       "%.160s is not accepting unknown peers at "
@@ -174,7 +190,7 @@ static enum err timed_out(const struct fetch *f, const char *address,
 	if (!f->connected)
 		return err_set(
 			why, ERR_TIMEOUT,
-			"timeout connecting to %.100s: the node is offline, "
+			"timeout connecting to %.110s: the node is offline, "
 			"has a different key or peer key (see `key show node` "
 			"there), or does not accept unknown peers",
 			address);
@@ -185,54 +201,17 @@ static enum err timed_out(const struct fetch *f, const char *address,
 		       (unsigned long long)f->total);
 }
 
-static enum err run(struct fetch *f, const char *address, uint64_t timeout_ms,
-		    struct err_text *why)
-{
-	uint64_t deadline = clock_mono_ms() + timeout_ms;
-	uint64_t moved_ms = clock_mono_ms();
-	uint64_t before = 0;
-
-	while (!f->begun || f->have < f->total) {
-		zmq_pollitem_t items[2] = {{f->socket, 0, ZMQ_POLLIN, 0},
-					   {f->monitor, 0, ZMQ_POLLIN, 0}};
-		uint64_t now = clock_mono_ms();
-		enum err e;
-
-		if (now >= deadline)
-			return timed_out(f, address, why);
-		if (f->refusal == 400)
-			return err_set(why, ERR_PEER_BANNED,
-				       "%.160s has banned this key", address);
-		if (f->have > before) {
-			deadline += (f->have - before) / SLOWEST_BYTES_PER_MS;
-			before = f->have;
-			moved_ms = now;
-		} else if (now > moved_ms + STALL_MS) {
-			f->asked = f->have;
-			moved_ms = now;
-		}
-		ask(f);
-		zmq_poll(items, 2, 50);
-		watch(f);
-		e = receive(f, why);
-		if (e != ERR_OK)
-			return e;
-	}
-	return ERR_OK;
-}
-
-static enum err open_socket(struct fetch *f, const struct secret_key *key,
-			    const struct public_key *server,
-			    const char *address, struct err_text *why)
+static enum err open_socket(struct fetch *f, const char *number,
+			    struct err_text *why)
 {
 	uint8_t secret[CURVE_KEY_BYTES], own[CURVE_KEY_BYTES];
 	uint8_t theirs[CURVE_KEY_BYTES];
 	char endpoint[NET_ADDRESS_BYTES + 8];
 	struct net shell = {.context = f->context};
 
-	curve_secret_from_sign(secret, key);
-	if (!curve_public_from_sign(own, secret_key_public(key)) ||
-	    !curve_public_from_sign(theirs, server))
+	curve_secret_from_sign(secret, f->key);
+	if (!curve_public_from_sign(own, secret_key_public(f->key)) ||
+	    !curve_public_from_sign(theirs, f->server))
 		return err_set(why, ERR_PEER_ADDRESS,
 			       "the key is not a valid Ed25519 public key");
 	f->socket = socket_dealer(f->context, secret, own, theirs);
@@ -242,15 +221,18 @@ static enum err open_socket(struct fetch *f, const struct secret_key *key,
 			       zmq_strerror(errno));
 	f->monitor = socket_monitor(&shell, f->socket,
 				    ZMQ_EVENT_HANDSHAKE_SUCCEEDED |
-					    ZMQ_EVENT_HANDSHAKE_FAILED_AUTH);
-	snprintf(endpoint, sizeof(endpoint), "tcp://%s", address);
+					    ZMQ_EVENT_HANDSHAKE_FAILED_AUTH |
+					    ZMQ_EVENT_CLOSED |
+					    ZMQ_EVENT_DISCONNECTED);
+	snprintf(endpoint, sizeof(endpoint), "tcp://%s:%u", number,
+		 (unsigned)f->port);
 	if (!f->monitor || zmq_connect(f->socket, endpoint) != 0)
 		return err_set(why, ERR_IO, "cannot connect to %.160s: %s",
-			       address, zmq_strerror(errno));
+			       endpoint, zmq_strerror(errno));
 	return ERR_OK;
 }
 
-static void close_fetch(struct fetch *f)
+static void close_socket(struct fetch *f)
 {
 	if (f->monitor)
 		zmq_socket_monitor(f->socket, NULL, 0);
@@ -258,6 +240,108 @@ static void close_fetch(struct fetch *f)
 		zmq_close(f->monitor);
 	if (f->socket)
 		zmq_close(f->socket);
+	f->monitor = f->socket = NULL;
+}
+
+/* A failed lookup is repeated, because a container's name appears only when the
+ * container starts. */
+static void look_up(struct fetch *f, uint64_t now_ms)
+{
+	if (!f->lookup && (!f->tried_ms || now_ms >= f->tried_ms + RETRY_MS)) {
+		f->lookup = lookup_start(f->host);
+		f->tried_ms = now_ms;
+	}
+	if (f->lookup &&
+	    lookup_poll(f->lookup, &f->addresses) != LOOKUP_PENDING)
+		lookup_drop(&f->lookup);
+}
+
+/* The addresses share the timeout, so that a silent one does not use it up. */
+static bool should_dial_next(const struct fetch *f, uint64_t timeout_ms,
+			     uint64_t now_ms)
+{
+	const unsigned count = f->addresses.count;
+	const uint64_t waited_ms = now_ms - f->tried_ms;
+
+	if (count < 2 || f->attempts == 0)
+		return count > f->attempts;
+	if (f->connected || f->refusal)
+		return false;
+	if (f->has_failed)
+		return f->attempts < count || waited_ms >= RETRY_MS;
+	return waited_ms >= timeout_ms / count;
+}
+
+static enum err dial(struct fetch *f, uint64_t timeout_ms, uint64_t now_ms,
+		     struct err_text *why)
+{
+	if (f->addresses.count == 0)
+		look_up(f, now_ms);
+	if (!should_dial_next(f, timeout_ms, now_ms))
+		return ERR_OK;
+	close_socket(f);
+	f->has_failed = false;
+	f->tried_ms = now_ms;
+	f->asked = 0;
+	return open_socket(
+		f, f->addresses.numbers[f->attempts++ % f->addresses.count],
+		why);
+}
+
+static const char *place_of(char out[RESOLVE_PLACE_BYTES],
+			    const struct fetch *f)
+{
+	return resolve_place(out, f->host, f->port, &f->addresses, f->attempts);
+}
+
+static enum err run(struct fetch *f, uint64_t timeout_ms, struct err_text *why)
+{
+	uint64_t deadline = clock_mono_ms() + timeout_ms;
+	uint64_t moved_ms = clock_mono_ms();
+	uint64_t before = 0;
+	char place[RESOLVE_PLACE_BYTES];
+
+	while (!f->begun || f->have < f->total) {
+		uint64_t now = clock_mono_ms();
+		enum err e;
+
+		if (now >= deadline)
+			return timed_out(f, place_of(place, f), why);
+		if (f->refusal == 400)
+			return err_set(why, ERR_PEER_BANNED,
+				       "%.160s has banned this key",
+				       place_of(place, f));
+		e = dial(f, timeout_ms, now, why);
+		if (e != ERR_OK)
+			return e;
+		if (!f->socket) {
+			clock_sleep_ms(10);
+			continue;
+		}
+		if (f->have > before) {
+			deadline += (f->have - before) / SLOWEST_BYTES_PER_MS;
+			before = f->have;
+			moved_ms = now;
+		} else if (now > moved_ms + STALL_MS) {
+			f->asked = f->have;
+			moved_ms = now;
+		}
+		ask(f);
+		zmq_poll((zmq_pollitem_t[]){{f->socket, 0, ZMQ_POLLIN, 0},
+					    {f->monitor, 0, ZMQ_POLLIN, 0}},
+			 2, 50);
+		watch(f);
+		e = receive(f, why);
+		if (e != ERR_OK)
+			return e;
+	}
+	return ERR_OK;
+}
+
+static void close_fetch(struct fetch *f)
+{
+	close_socket(f);
+	lookup_drop(&f->lookup);
 	zmq_ctx_term(f->context);
 	arena_fini(&f->arena);
 }
@@ -282,10 +366,13 @@ enum err net_fetch_genesis(uint8_t **data, size_t *size, const char *address,
 		key = throw_away = secret_key_new();
 	f.context = zmq_ctx_new();
 	arena_init(&f.arena, LIMIT_DECODE_BYTES);
-	e = open_socket(&f, secret_key_transport(key),
-			transport_cert_key(&cert, &server), host_port, why);
+	f.key = secret_key_transport(key);
+	f.server = transport_cert_key(&cert, &server);
+	e = address_split(f.host, &f.port, host_port);
+	if (e == ERR_OK && resolve_number(f.addresses.numbers[0], f.host))
+		f.addresses.count = 1;
 	if (e == ERR_OK)
-		e = run(&f, host_port, timeout_ms, why);
+		e = run(&f, timeout_ms, why);
 	close_fetch(&f);
 	secret_key_free(&throw_away);
 	if (e != ERR_OK) {

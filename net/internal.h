@@ -71,6 +71,10 @@ struct dealer {
 	struct lookup *lookup; /* of the host's name; NULL: none under way */
 	char host[ADDRESS_HOST_BYTES];
 	char number[RESOLVE_NUMBER_BYTES]; /* of the host, once dialled */
+	struct resolved addresses; /* of a host name; empty for a number */
+	unsigned attempts;	   /* addresses dialled, counting repetitions */
+	uint64_t dialled_ms;	   /* start of the latest attempt */
+	bool has_failed;	   /* the latest attempt */
 	uint16_t port;
 	uint64_t opened_ms;
 	uint64_t redial_ms; /* 0: no need */
@@ -213,7 +217,9 @@ struct seen {
 /* The check that peers can dial this node. */
 struct reach {
 	bool checks; /* the advertised address is not confirmed yet */
-	char number[ADDRESS_NUMBER_BYTES]; /* of its host, or "" */
+	struct resolved addresses;	 /* of its host */
+	unsigned attempts;		 /* addresses tried in this round */
+	char place[RESOLVE_PLACE_BYTES]; /* of the last failed round */
 	struct lookup *lookup;
 	unsigned failures;
 	const char *failure; /* static text */

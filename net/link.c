@@ -864,21 +864,32 @@ static bool was_silent(const struct dealer *d)
 	return clock_mono_ms() >= d->trying_ms + NET_CONNECT_MS / 2;
 }
 
+static const char *place_of(char out[RESOLVE_PLACE_BYTES],
+			    const struct dealer *d)
+{
+	return resolve_place(out, d->host, d->port, &d->addresses, d->attempts);
+}
+
 static void on_no_connection(struct dealer *d)
 {
 	const char *why = "connection refused";
+	char place[RESOLVE_PLACE_BYTES];
 
 	if (d->trying_ms == 0)
 		why = "no route from this machine";
 	else if (was_silent(d))
 		why = "timeout";
 	d->trying_ms = 0;
-	peer_error(d->peer, "cannot connect to %s:%u: %s", d->host,
-		   (unsigned)d->port, why);
+	d->has_failed = true;
+	peer_error(d->peer, "cannot connect to %s: %s", place_of(place, d),
+		   why);
 }
 
 static void on_no_handshake(struct dealer *d)
 {
+	char place[RESOLVE_PLACE_BYTES];
+
+	d->has_failed = true;
 	if (d->trying_ms == 0)
 		return; /* An event before this one told why. */
 	/* libzmq sends no reason to a dialler that ZAP refuses with status 300.
@@ -886,15 +897,15 @@ static void on_no_handshake(struct dealer *d)
 	 * refusal can cause either result. */
 	if (was_silent(d))
 		peer_error(d->peer,
-			   "handshake timeout at %s:%u: the peer does not "
+			   "handshake timeout at %s: the peer does not "
 			   "admit this node, or it hangs",
-			   d->host, (unsigned)d->port);
+			   place_of(place, d));
 	else
 		peer_error(d->peer,
-			   "handshake failed at %s:%u: the peer does not "
+			   "handshake failed at %s: the peer does not "
 			   "admit this node, or the address has the wrong key "
 			   "or port",
-			   d->host, (unsigned)d->port);
+			   place_of(place, d));
 	d->trying_ms = 0;
 }
 
@@ -908,6 +919,8 @@ static void on_no_tunnel(struct dealer *d)
 
 static void on_broken(struct net *n, struct dealer *d)
 {
+	char place[RESOLVE_PLACE_BYTES];
+
 	if (d->is_tunnelled && d->link.state != LINK_UP)
 		on_no_tunnel(d);
 	else if (d->link.state == LINK_DOWN)
@@ -915,9 +928,9 @@ static void on_broken(struct net *n, struct dealer *d)
 	else if (d->link.state == LINK_GREETING)
 		peer_error(
 			d->peer,
-			"%s:%u disconnected after the handshake: it is at "
+			"%s disconnected after the handshake: it is at "
 			"its peer limit or has banned this node%s",
-			d->host, (unsigned)d->port,
+			place_of(place, d),
 			transport_cert_is_set(&n->own.cert)
 				? ", or this node's transport key was replaced"
 				: "");
@@ -994,10 +1007,12 @@ void router_monitor_receive(struct sock *s)
 
 static void on_no_hello(struct dealer *d, uint64_t now_ms)
 {
+	char place[RESOLVE_PLACE_BYTES];
+
 	if (!d->is_tunnelled) {
 		peer_error(d->peer,
-			   "connected to %s:%u, but the peer does not respond",
-			   d->host, (unsigned)d->port);
+			   "connected to %s, but the peer does not respond",
+			   place_of(place, d));
 		return;
 	}
 	peer_error(d->peer, "%s", TUNNEL_TIMEOUT);

@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/files.h"
 #include "base/log.h"
+#include "net/peer_check.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -592,20 +593,16 @@ size_t net_queued_bytes(const struct net *net, const struct public_key *peer,
 	return p ? p->outbox.queues[class_].bytes : 0;
 }
 
-enum err net_peer_add(struct net *net, const char *address,
-		      struct err_text *why)
+enum err net_peer_check_add(struct net *net, const char *address,
+			    struct err_text *why)
 {
 	struct public_key key;
 	char text[NET_ADDRESS_BYTES];
-	char host[ADDRESS_HOST_BYTES];
-	uint16_t port;
 	struct peer *p;
 	enum err e = net_address_parse(&key, text, address, why);
 
 	if (e != ERR_OK)
 		return e;
-	e = address_split(host, &port, text);
-	assert(e == ERR_OK);
 	if (book_is_banned(&net->book, &key, clock_wall_ms()))
 		return err_set(why, ERR_PEER_BANNED, "%.160s is banned",
 			       address);
@@ -621,6 +618,26 @@ enum err net_peer_add(struct net *net, const char *address,
 			why, ERR_PEER_ADDRESS,
 			"this node connects only to its sentries; add "
 			"the peer on a sentry, or change the setting sentries");
+	return ERR_OK;
+}
+
+enum err net_peer_add(struct net *net, const char *address,
+		      struct err_text *why)
+{
+	struct public_key key;
+	char text[NET_ADDRESS_BYTES];
+	char host[ADDRESS_HOST_BYTES];
+	uint16_t port;
+	struct peer *p;
+	enum err e = net_peer_check_add(net, address, why);
+
+	if (e == ERR_OK)
+		e = net_address_parse(&key, text, address, why);
+	if (e == ERR_OK)
+		e = address_split(host, &port, text);
+	if (e != ERR_OK)
+		return e;
+	p = peer_get(net, &key);
 	book_configure(&net->book, &key, host, port);
 	certified_configure(net, address);
 	certified_admit(net);
@@ -631,15 +648,35 @@ enum err net_peer_add(struct net *net, const char *address,
 	return ERR_OK;
 }
 
-enum err net_peer_remove(struct net *net, const struct public_key *peer)
+enum err net_peer_check_remove(struct net *net, const struct public_key *peer)
 {
-	struct peer *p = peer_find(net, peer);
-	bool known;
+	const struct peer *p = peer_find(net, peer);
 
 	if (p && p->sentry.is_own)
 		return ERR_CONFIG;
-	known = book_remove(&net->book, peer);
-	if (!p && !known)
+	return p || book_find(&net->book, peer) ? ERR_OK : ERR_PEER_UNKNOWN;
+}
+
+enum err net_peer_check_ban(struct net *net, const struct public_key *peer)
+{
+	return peer_get(net, peer) ? ERR_OK : ERR_PEER_UNKNOWN;
+}
+
+enum err net_peer_check_unban(struct net *net, const struct public_key *peer)
+{
+	const struct book_entry *e = book_find(&net->book, peer);
+
+	return e && e->banned_until_ms > 0 ? ERR_OK : ERR_PEER_UNKNOWN;
+}
+
+enum err net_peer_remove(struct net *net, const struct public_key *peer)
+{
+	struct peer *p = peer_find(net, peer);
+	const enum err e = net_peer_check_remove(net, peer);
+
+	if (e != ERR_OK)
+		return e;
+	if (!book_remove(&net->book, peer) && !p)
 		return ERR_PEER_UNKNOWN;
 	if (p && !p->is_admitted)
 		zap_forget(net->zap, p->curve);
@@ -667,10 +704,9 @@ enum err net_peer_ban(struct net *net, const struct public_key *peer,
 
 enum err net_peer_unban(struct net *net, const struct public_key *peer)
 {
-	const struct book_entry *e = book_find(&net->book, peer);
 	uint8_t curve[CURVE_KEY_BYTES];
 
-	if (!e || e->banned_until_ms == 0 ||
+	if (net_peer_check_unban(net, peer) != ERR_OK ||
 	    !curve_public_from_sign(curve, peer))
 		return ERR_PEER_UNKNOWN;
 	book_ban(&net->book, peer, 0);

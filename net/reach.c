@@ -19,6 +19,11 @@ void reach_on_outcome(struct net *n, const char *failure)
 {
 	struct reach *r = &n->reach;
 
+	if (failure && r->attempts < r->addresses.count)
+		return; /* The next tick tries the next address. */
+	resolve_place(r->place, n->own.host, n->own.port, &r->addresses,
+		      r->attempts);
+	r->attempts = 0;
 	r->checks = r->checks && failure;
 	r->failure = failure;
 	r->failures++;
@@ -27,10 +32,13 @@ void reach_on_outcome(struct net *n, const char *failure)
 						: LATER_TRY_MS);
 }
 
-static void try_number(struct net *n, const char *number)
+static void try_next(struct net *n)
 {
-	if (address_number_of(n->reach.number, number))
-		seen_try(n, n->reach.number);
+	struct reach *r = &n->reach;
+	char number[ADDRESS_NUMBER_BYTES];
+
+	if (address_number_of(number, r->addresses.numbers[r->attempts++]))
+		seen_try(n, number);
 	else
 		reach_on_outcome(n, "not the address of one machine");
 }
@@ -38,23 +46,42 @@ static void try_number(struct net *n, const char *number)
 static void try_advertised(struct net *n)
 {
 	struct reach *r = &n->reach;
-	char number[RESOLVE_NUMBER_BYTES];
 	enum lookup_state state;
 
-	if (resolve_number(number, n->own.host)) {
-		try_number(n, number);
+	if (r->attempts > 0) {
+		try_next(n);
+		return;
+	}
+	if (resolve_number(r->addresses.numbers[0], n->own.host)) {
+		r->addresses.count = 1;
+		try_next(n);
 		return;
 	}
 	if (!r->lookup)
 		r->lookup = lookup_start(n->own.host);
-	state = r->lookup ? lookup_poll(r->lookup, number) : LOOKUP_PENDING;
+	state = r->lookup ? lookup_poll(r->lookup, &r->addresses)
+			  : LOOKUP_PENDING;
 	if (state == LOOKUP_PENDING)
 		return;
 	lookup_drop(&r->lookup);
-	if (state == LOOKUP_FOUND)
-		try_number(n, number);
-	else
-		reach_on_outcome(n, "cannot resolve the host name");
+	if (state == LOOKUP_FOUND) {
+		try_next(n);
+		return;
+	}
+	r->addresses.count = 0;
+	reach_on_outcome(n, "cannot resolve the host name");
+}
+
+static bool is_own_number(const struct reach *r, const char *dialled)
+{
+	char number[ADDRESS_NUMBER_BYTES];
+
+	for (unsigned i = 0; i < r->addresses.count; i++) {
+		if (address_number_of(number, r->addresses.numbers[i]) &&
+		    strcmp(number, dialled) == 0)
+			return true;
+	}
+	return false;
 }
 
 /* A host name may resolve differently for a peer. Older releases report only
@@ -64,11 +91,8 @@ static bool is_confirmed_by_peer(const struct net *n)
 	const struct route *r;
 
 	for (r = n->routes; r; r = r->hh.next) {
-		const bool has_same_number =
-			r->dialled[0] &&
-			strcmp(r->dialled, n->reach.number) == 0;
-
-		if ((has_same_number || r->dialled_own_host) &&
+		if ((is_own_number(&n->reach, r->dialled) ||
+		     r->dialled_own_host) &&
 		    (r->dialled_port == n->own.port || r->dialled_port == 0))
 			return true;
 	}
@@ -120,10 +144,10 @@ bool net_is_undiallable(const struct net *net, struct err_text *why)
 	if (r->checks && r->failures >= FAILURES_REPORTED) {
 		err_set(why, ERR_PEER_ADDRESS,
 			"neither this node nor a peer can connect to the "
-			"advertised address %.70s "
+			"advertised address %.90s "
 			"(%s); set advertise to the HOST:PORT that leads to "
 			"listen, or open the firewall",
-			address, r->failure);
+			r->place, r->failure);
 		return true;
 	}
 	if (!r->undialled)

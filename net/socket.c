@@ -109,8 +109,8 @@ static bool bind_router(struct net *n, void *zmq, const char *address)
 
 enum err socket_listen(struct net *n, const char *address, struct err_text *why)
 {
-	char host[ADDRESS_HOST_BYTES] = "";
-	uint16_t port;
+	char host[ADDRESS_HOST_BYTES] = "", fallback[NET_ADDRESS_BYTES];
+	uint16_t port = 0;
 	void *zmq, *monitor;
 
 	if (address && address_split(host, &port, address) != ERR_OK)
@@ -118,6 +118,11 @@ enum err socket_listen(struct net *n, const char *address, struct err_text *why)
 			why, ERR_PEER_ADDRESS,
 			"invalid listen address %.100s: expected HOST:PORT",
 			address);
+	if (strcmp(host, "::") == 0 && !address_has_ipv6()) {
+		snprintf(host, sizeof(host), "0.0.0.0");
+		address_join(fallback, host, port);
+		address = fallback;
+	}
 	zmq = zmq_socket(n->context, ZMQ_ROUTER);
 	if (!zmq)
 		return err_set(why, ERR_IO, "cannot create a socket: %s",

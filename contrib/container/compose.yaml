@@ -63,7 +63,7 @@ services:
           bcai-gov --keys /data/members genesis make entries --accounts members.csv --file genesis.json
         fi
         [ -e /data/node/genesis.json ] ||
-          bcai-gov init --genesis genesis.json --entries entries --listen 0.0.0.0:7946 --advertise web:7946
+          bcai-gov init --genesis genesis.json --entries entries --listen '[::]:7946' --advertise web:7946
         exec bcai-govd
     environment:
       BCAI_GOVD_HTTP_LISTEN: 0.0.0.0:8080

@@ -19,6 +19,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/backup_methods.c \
 	src/admin/methods/ballot_lookup.c src/admin/methods/ballot_lookup.h \
 	src/admin/methods/chain_methods.c \
+	src/admin/methods/check_methods.c \
 	src/admin/methods/council_methods.c \
 	src/admin/methods/office_methods.c \
 	src/admin/methods/delegate_methods.c \

@@ -616,6 +616,12 @@ struct admin_backend {
 	/* Send a test alert; answer with admin_answer(ticket):
 	 * {receivers: [{name, ok, text}]}. */
 	void (*test_alerts)(void *ctx, uint64_t ticket);
+	/* The error that `method` would return for this address or log level,
+	 * or this peer. Changes nothing. May be NULL. */
+	enum err (*check_request)(void *ctx, const char *method,
+				  const char *value,
+				  const struct public_key *peer,
+				  struct err_text *text);
 	/* Begin an orderly stop; returns at once. */
 	void (*stop)(void *ctx);
 

@@ -18,7 +18,7 @@ libbase_a_SOURCES = \
 	src/base/lasting.c src/base/lasting.h \
 	src/base/libc.c src/base/libc.h \
 	src/base/limits.h \
-	src/base/log.c src/base/log.h \
+	src/base/log.c src/base/log.h src/base/log_level.h \
 	src/base/log_writer.c src/base/log_writer.h \
 	src/base/nearest.c src/base/nearest.h \
 	src/base/numeral.c src/base/numeral.h \

@@ -1,4 +1,5 @@
 #include "base/log.h"
+#include "base/log_level.h"
 
 #include "base/clock.h"
 
@@ -33,6 +34,16 @@ static int find(const char *const *names, int count, const char *word,
 			return i;
 	}
 	return -1;
+}
+
+bool log_is_level(const char *spec)
+{
+	const char *equals = strchr(spec, '=');
+	const char *word = equals ? equals + 1 : spec;
+
+	return find(LEVEL_NAMES, LOG_LEVELS, word, strlen(word)) >= 0 &&
+	       (!equals || find(SUBSYSTEM_NAMES, LOG_SUBSYSTEM_COUNT, spec,
+				(size_t)(equals - spec)) >= 0);
 }
 
 enum err log_set_level(const char *spec)

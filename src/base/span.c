@@ -1,5 +1,6 @@
 #include "base/span.h"
 
+#include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -28,21 +29,56 @@ const char *span_text(char out[SPAN_BYTES], uint64_t ms)
 	return out;
 }
 
-bool span_parse(uint64_t *ms, const char *text)
+/* A whole number and a unit, which one space may separate, as `params` prints
+ * them. A number without a unit is multiplied by `bare_ms`, unless that is 0.
+ */
+static bool parse(uint64_t *ms, const char *text, uint64_t bare_ms)
 {
 	static const struct {
 		const char *name;
-		uint64_t seconds;
-	} UNITS[] = {{"s", 1}, {"m", 60}, {"h", 3600}, {"d", 86400}};
+		uint64_t ms;
+	} UNITS[] = {{"ms", 1},	     {"s", 1000},    {"m", 60000},
+		     {"min", 60000}, {"h", 3600000}, {"d", 86400000}};
 	const char *unit = text + strspn(text, "0123456789");
-	uint64_t count = strtoull(text, NULL, 10);
+	uint64_t count, scale = *unit ? 0 : bare_ms;
 
+	errno = 0;
+	count = strtoull(text, NULL, 10);
+	if (unit == text || errno)
+		return false;
 	for (size_t i = 0; i < sizeof(UNITS) / sizeof(UNITS[0]); i++) {
-		if (strcmp(unit, UNITS[i].name) == 0 && count > 0 &&
-		    count <= SECONDS_MAX / UNITS[i].seconds) {
-			*ms = count * UNITS[i].seconds * 1000;
-			return true;
-		}
+		if (strcmp(unit + (*unit == ' '), UNITS[i].name) == 0)
+			scale = UNITS[i].ms;
 	}
-	return false;
+	return scale > 0 && !__builtin_mul_overflow(count, scale, ms);
+}
+
+bool span_parse_in(uint64_t *value, const char *text, uint64_t unit_ms)
+{
+	uint64_t ms;
+
+	if (!parse(&ms, text, unit_ms) || ms % unit_ms != 0)
+		return false;
+	*value = ms / unit_ms;
+	return true;
+}
+
+bool span_parse(uint64_t *ms, const char *text)
+{
+	uint64_t value;
+
+	if (!parse(&value, text, 0) || value == 0 || value % 1000 != 0 ||
+	    value / 1000 > SECONDS_MAX)
+		return false;
+	*ms = value;
+	return true;
+}
+
+uint64_t span_unit_of(const char *name)
+{
+	const char *suffix = strrchr(name, '_');
+
+	if (suffix && strcmp(suffix, "_ms") == 0)
+		return 1;
+	return suffix && strcmp(suffix, "_s") == 0 ? 1000 : 0;
 }

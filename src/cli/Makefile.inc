@@ -29,6 +29,7 @@ libcli_a_SOURCES = \
 	src/cli/core/csv.c src/cli/core/csv.h \
 	src/cli/core/date.c src/cli/core/date.h \
 	src/cli/core/emit.c \
+	src/cli/core/protected_files.c src/cli/core/protected_files.h \
 	src/cli/core/epochs.c src/cli/core/epochs.h \
 	src/cli/core/help.c src/cli/core/help.h \
 	src/cli/core/input.c src/cli/core/input.h \
@@ -177,6 +178,7 @@ libcli_a_SOURCES = \
 	src/cli/signing/earlier_ballots.c src/cli/signing/earlier_ballots.h \
 	src/cli/signing/call_defaults.c src/cli/signing/call_defaults.h \
 	src/cli/signing/declaration.c src/cli/signing/declaration.h \
+	src/cli/signing/dry_check.c src/cli/signing/dry_check.h \
 	src/cli/signing/member_link.c src/cli/signing/member_link.h \
 	src/cli/signing/byte_budget.c src/cli/signing/byte_budget.h \
 	src/cli/signing/mark_text.c src/cli/signing/mark_text.h \
@@ -193,6 +195,7 @@ libcli_a_SOURCES = \
 	src/cli/signing/submission.c src/cli/signing/submission.h \
 	src/cli/signing/validator_change.c src/cli/signing/validator_change.h \
 	src/cli/testnet/chains.c src/cli/testnet/internal.h \
+	src/cli/testnet/inventory.c \
 	src/cli/testnet/manifest.c src/cli/testnet/processes.c \
 	src/cli/testnet/network.c src/cli/testnet/network.h \
 	src/cli/testnet/testchain.c src/cli/testnet/testchain.h \

@@ -9,6 +9,7 @@
 #include "base/span.h"
 #include "base/text.h"
 #include "chain/rpc.h"
+#include "config/config_outline.h"
 #include "config/config_peers.h"
 #include "net/address.h"
 #include "net/net.h"
@@ -271,7 +272,7 @@ static enum err parse_keep(uint64_t *out, const char *value,
 			       "duration such as 90d (days), 12h or 45s",
 			       value);
 	/* Months read as minutes would cost nearly all history. */
-	if (strchr(value, 'm'))
+	if (value[strlen(value) - 1] == 'm')
 		return err_set(text, ERR_CONFIG,
 			       "keep: \"%.32s\" is ambiguous: write %llud for "
 			       "months, or %llus for minutes",
@@ -336,17 +337,21 @@ static enum err set_number(struct config_set *set, enum config_key key,
 {
 	const struct config_row *row = &ROWS[key];
 	uint64_t *to = field(&set->config, key);
+	const uint64_t unit_ms = span_unit_of(row->key);
 	uint64_t v;
 	char *end;
+	bool is_valid;
 
 	errno = 0;
 	v = strtoull(value, &end, 10);
-	if (errno || end == value || *end || value[0] == '-' ||
-	    v < row->least || v > row->most)
+	is_valid = (!errno && end != value && !*end && value[0] != '-') ||
+		   (unit_ms && span_parse_in(&v, value, unit_ms));
+	if (!is_valid || v < row->least || v > row->most)
 		return err_set(text, ERR_CONFIG,
-			       "%s: \"%s\" is not a number from %" PRIu64
-			       " to %" PRIu64,
-			       row->key, value, row->least, row->most);
+			       "%s: \"%.64s\" is not a number from %" PRIu64
+			       " to %" PRIu64 "%s",
+			       row->key, value, row->least, row->most,
+			       unit_ms ? SPAN_HINT : "");
 	*to = v;
 	return ERR_OK;
 }
@@ -556,7 +561,7 @@ static void fill_section(const struct section *s, cyaml_schema_field_t *mapping,
 	static const cyaml_schema_field_t TEXT = CYAML_FIELD_STRING_PTR(
 		"", CYAML_FLAG_OPTIONAL, struct file_member, value, 0, 4096);
 	static const cyaml_schema_field_t LIST = CYAML_FIELD_SEQUENCE_COUNT(
-		"", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL,
+		"", CYAML_FLAG_POINTER_NULL_STR | CYAML_FLAG_OPTIONAL,
 		struct file_member, list, count, &LIST_ENTRY, 0, 64);
 
 	*mapping = (cyaml_schema_field_t)CYAML_FIELD_MAPPING_PTR(
@@ -581,7 +586,10 @@ static void fill_schema(cyaml_schema_field_t fields[KEY_COUNT])
 		cyaml_schema_field_t *f = &fields[i];
 
 		f->key = ROWS[i].key;
-		f->value.flags = CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL;
+		f->value.flags = CYAML_FLAG_OPTIONAL |
+				 (is_scalar((enum config_key)i)
+					  ? CYAML_FLAG_POINTER
+					  : CYAML_FLAG_POINTER_NULL_STR);
 		f->data_offset =
 			(uint32_t)(offsetof(struct file_config, value) +
 				   (size_t)i * sizeof(char *));
@@ -615,50 +623,76 @@ static void fill_schema(cyaml_schema_field_t fields[KEY_COUNT])
 	}
 }
 
-/* Gather what libcyaml says: the reason, then where. */
+/* Collect the reason and the backtrace that libcyaml logs. Each line is cut,
+ * because the reason can quote a long value. */
 static void gather(cyaml_log_t level, void *ctx, const char *format,
 		   va_list args)
 {
 	struct err_text *said = ctx;
 	size_t n = strlen(said->text);
+	char line[ERR_TEXT_BYTES / 2];
 
 	(void)level;
-	vsnprintf(said->text + n, sizeof(said->text) - n, format, args);
-}
-
-/* libcyaml names the mapping's place, not the key's: find the key itself. */
-static bool find_in_file(const char *yaml, const char *key, unsigned *line,
-			 unsigned *column)
-{
-	const size_t size = strlen(key);
-
-	for (*line = 1; *yaml; (*line)++) {
-		const char *word = yaml + strspn(yaml, " ");
-
-		*column = (unsigned)(word - yaml) + 1;
-		if (strncmp(word, key, size) == 0 &&
-		    word[size + strspn(word + size, " ")] == ':')
-			return true;
-		yaml += strcspn(yaml, "\n");
-		yaml += *yaml == '\n';
-	}
-	return false;
+	vsnprintf(line, sizeof(line), format, args);
+	snprintf(said->text + n, sizeof(said->text) - n, "%.*s\n",
+		 (int)strcspn(line, "\n"), line);
 }
 
 struct source {
 	const char *path, *yaml;
+	const struct outline *outline;
 };
 
-/* Where in the file `key` stands, in front of what is wrong with it. */
+/* Prefix `problem` with the position of `key`, which may be NULL. */
 static enum err key_problem(struct err_text *text, const struct source *from,
-			    const char *key, const char *problem)
+			    const struct outline_key *key, const char *problem)
 {
-	unsigned line, column;
-
-	if (!find_in_file(from->yaml, key, &line, &column))
+	if (!key)
 		return err_set(text, ERR_CONFIG, "%s: %s", from->path, problem);
 	return err_set(text, ERR_CONFIG, "%s: line %u, column %u: %s",
-		       from->path, line, column, problem);
+		       from->path, key->line, key->column, problem);
+}
+
+/* The key of this name that is nearest to `line`, or NULL. */
+static const struct outline_key *key_near(const struct source *from,
+					  const char *name, unsigned line)
+{
+	const struct outline_key *best = NULL;
+
+	for (unsigned i = 0; i < from->outline->count; i++) {
+		const struct outline_key *key = &from->outline->keys[i];
+
+		if (strcmp(outline_name(key), name) == 0 &&
+		    (!best || abs((int)(key->line - line)) <
+				      abs((int)(best->line - line))))
+			best = key;
+	}
+	return best;
+}
+
+/* Describe the limit on a value or list that `key` exceeds, if `reason` is
+ * about one. */
+static bool describe_limit(struct err_text *out, const struct outline_key *key,
+			   const char *reason)
+{
+	static const char LENGTH[] = "STRING length > ";
+	static const char ENTRIES[] = "Excessive entries (";
+	const char *length = strstr(reason, LENGTH);
+	const char *entries = strstr(reason, ENTRIES);
+
+	if (length)
+		err_set(out, ERR_CONFIG,
+			"%s: the value is too long: it has %zu bytes, and the "
+			"limit is %lu",
+			outline_name(key), key->bytes,
+			strtoul(length + strlen(LENGTH), NULL, 10));
+	else if (entries)
+		err_set(out, ERR_CONFIG,
+			"%s: the list is too long: it has %u entries, and the "
+			"limit is %lu",
+			outline_name(key), key->items,
+			strtoul(entries + strlen(ENTRIES), NULL, 10));
+	return length || entries;
 }
 
 #define LIBYAML "libyaml: "
@@ -672,6 +706,7 @@ static const struct {
 	 "expected a list, with lines of the form \"  - VALUE\""},
 	{"Expecting MAPPING", "expected lines of the form \"KEY: VALUE\""},
 	{"Mapping field already seen", "duplicate key"},
+	{"STRING length <", "an entry of the list is empty"},
 	{"STRING length", "the value is too long"},
 	{"Excessive entries", "the list is too long"},
 	{LIBYAML, "invalid YAML: "},
@@ -685,23 +720,29 @@ static enum err file_problem(struct err_text *text, const struct source *from,
 	static const char UNEXPECTED[] = "Unexpected key: ";
 	const char *at = strstr(said, "(line: "), *detail = "";
 	const char *unknown = strstr(said, UNEXPECTED), *means;
-	const char *where = "line";
+	const char *where = "line", *in_field = strstr(said, "field '");
+	const struct outline_key *key = NULL;
+	char name[OUTLINE_PATH_BYTES];
 	struct err_text problem;
 	unsigned line = 0, column = 0;
 	size_t i = 0, n = sizeof(MEANINGS) / sizeof(MEANINGS[0]);
 
 	if (at && sscanf(at, "(line: %u, column: %u)", &line, &column) != 2)
 		line = 0;
+	if (in_field && sscanf(in_field, "field '%64[^']", name) == 1)
+		key = key_near(from, name, line);
 	said[strcspn(said, "\n")] = '\0';
 	if (unknown) {
-		const char *key = unknown + strlen(UNEXPECTED);
-
+		unknown += strlen(UNEXPECTED);
 		err_set(&problem, ERR_CONFIG,
-			"unknown key \"%.64s\"; did you mean \"%s\"?", key,
-			nearest_key(key));
+			"unknown key \"%.64s\"; did you mean \"%s\"?", unknown,
+			nearest_key(unknown));
 		(void)without_url(&problem, ERR_CONFIG);
-		return key_problem(text, from, key, problem.text);
+		return key_problem(text, from, key_near(from, unknown, line),
+				   problem.text);
 	}
+	if (key && describe_limit(&problem, key, said))
+		return key_problem(text, from, key, problem.text);
 	while (i < n && !strstr(said, MEANINGS[i].said))
 		i++;
 	means = i < n ? MEANINGS[i].means : said;
@@ -709,6 +750,9 @@ static enum err file_problem(struct err_text *text, const struct source *from,
 	if (i < n && strcmp(MEANINGS[i].said, LIBYAML) == 0) {
 		detail = strstr(said, LIBYAML) + strlen(LIBYAML);
 		where = "after line";
+	} else if (key) {
+		err_set(&problem, ERR_CONFIG, "%s: %s", name, means);
+		means = problem.text;
 	}
 	if (line == 0)
 		return err_set(text, ERR_CONFIG, "%s: %s%s", from->path, means,
@@ -722,26 +766,51 @@ static enum err file_value(struct config_set *set, const struct source *from,
 			   struct err_text *text)
 {
 	struct err_text problem;
-	enum err e = config_set_value(set, key, value, CONFIG_FILE, &problem);
 
-	return e ? key_problem(text, from, key, problem.text) : ERR_OK;
+	if (!config_set_value(set, key, value, CONFIG_FILE, &problem))
+		return ERR_OK;
+	return key_problem(text, from, outline_find(from->outline, "%s", key),
+			   problem.text);
 }
 
 static enum err file_chain(struct config_set *set, const struct source *from,
 			   const struct config_chain_file *entry,
-			   struct err_text *text)
+			   unsigned number, struct err_text *text)
 {
+	struct config_chain_file given = *entry;
+	const struct outline_key *key = NULL;
 	struct config_chain *chain;
 	struct err_text problem, all;
-	enum err e = config_chain_take(&chain, entry, &problem);
+	enum err e;
 
-	if (e != ERR_OK)
-		err_set(&all, e, "main_chain, entry %u: %s",
-			set->config.main_chain_count + 1, problem.text);
-	else
+	for (unsigned i = 0; i < CONFIG_CHAIN_VALUES; i++)
+		given.value[i] = outline_value(
+			outline_find(from->outline, "main_chain/%u/%s", number,
+				     config_chain_member(i)),
+			given.value[i]);
+	e = config_chain_take(&chain, &given, &problem);
+	if (e != ERR_OK) {
+		err_set(&all, e, "main_chain, entry %u: %s", number,
+			problem.text);
+		/* The problem starts with the name of its key. */
+		key = outline_find(from->outline, "main_chain/%u/%.*s", number,
+				   (int)strcspn(problem.text, ": "),
+				   problem.text);
+	} else {
 		e = add_chain(set, chain, &all);
+	}
 	set->source[KEY_main_chain] = CONFIG_FILE;
-	return e ? key_problem(text, from, "main_chain", all.text) : ERR_OK;
+	if (!key)
+		key = outline_find(from->outline, "main_chain");
+	return e ? key_problem(text, from, key, all.text) : ERR_OK;
+}
+
+/* The value of a key outside the sections; NULL if it is absent or null. */
+static const char *top_value(const struct source *from,
+			     const struct file_config *file, int key)
+{
+	return outline_value(outline_find(from->outline, "%s", ROWS[key].key),
+			     file->value[key]);
 }
 
 /* A list becomes one text with commas, as a flag would give it. */
@@ -750,19 +819,25 @@ static enum err file_member(struct config_set *set, const struct source *from,
 			    const struct file_member *m, int key,
 			    struct err_text *text)
 {
+	const struct outline_key *place = outline_find(
+		from->outline, "%.*s/%s", (int)strcspn(ROWS[key].key, "."),
+		ROWS[key].key, member_name(key));
 	struct err_text problem;
 	char *value = NULL;
 	size_t size;
 	FILE *f;
 	enum err e;
 
-	if (!m->value && !m->count)
+	if (!outline_value(place, m->value) && !m->count)
 		return ERR_OK;
-	if (file->value[key]) {
+	if (top_value(from, file, key)) {
 		err_set(&problem, ERR_CONFIG,
 			"duplicate key: it is also set in the section %.*s",
 			(int)strcspn(ROWS[key].key, "."), ROWS[key].key);
-		return key_problem(text, from, ROWS[key].key, problem.text);
+		return key_problem(
+			text, from,
+			outline_find(from->outline, "%s", ROWS[key].key),
+			problem.text);
 	}
 	f = open_memstream(&value, &size);
 	assert(f);
@@ -772,8 +847,7 @@ static enum err file_member(struct config_set *set, const struct source *from,
 	fclose(f);
 	e = config_set_value(set, ROWS[key].key, value, CONFIG_FILE, &problem);
 	free(value);
-	return e ? key_problem(text, from, member_name(key), problem.text)
-		 : ERR_OK;
+	return e ? key_problem(text, from, place, problem.text) : ERR_OK;
 }
 
 static enum err apply_file(struct config_set *set, const struct source *from,
@@ -783,7 +857,7 @@ static enum err apply_file(struct config_set *set, const struct source *from,
 	enum err e = ERR_OK;
 
 	for (int i = 0; e == ERR_OK && i < KEY_COUNT; i++) {
-		if (is_scalar((enum config_key)i) && file->value[i])
+		if (is_scalar((enum config_key)i) && top_value(from, file, i))
 			e = file_value(set, from, ROWS[i].key, file->value[i],
 				       text);
 		for (unsigned k = 0; e == ERR_OK && k < file->list_count[i];
@@ -792,7 +866,7 @@ static enum err apply_file(struct config_set *set, const struct source *from,
 				       text);
 	}
 	for (unsigned i = 0; e == ERR_OK && i < file->chain_count; i++)
-		e = file_chain(set, from, &file->chains[i], text);
+		e = file_chain(set, from, &file->chains[i], i + 1, text);
 	for (size_t s = 0; s < SECTION_COUNT; s++) {
 		const struct file_section *below = file->sections[s];
 
@@ -846,7 +920,18 @@ static enum err load_yaml(struct config_set *set, const struct source *from,
 enum err config_load_text(struct config_set *set, const char *name,
 			  const char *yaml, struct err_text *text)
 {
-	return load_yaml(set, &(struct source){name, yaml}, text);
+	struct outline *outline = mem_alloc(sizeof(*outline));
+	struct err_text problem;
+	enum err e = outline_read(outline, yaml, &problem);
+
+	if (e) {
+		(void)without_url(&problem, e);
+		err_set(text, e, "%s: %s", name, problem.text);
+	} else if (!outline->is_empty) {
+		e = load_yaml(set, &(struct source){name, yaml, outline}, text);
+	}
+	free(outline);
+	return e;
 }
 
 enum err config_load_file(struct config_set *set, const char *path,

@@ -1,7 +1,9 @@
 #include "config/config_chain.h"
 
 #include "base/arena.h"
+#include "base/span.h"
 #include "chain/rpc.h"
+#include "config/config_outline.h"
 #include "crypto/keystore.h"
 
 #include <errno.h>
@@ -109,11 +111,11 @@ static const cyaml_schema_field_t FIELDS[] = {
 	VALUE(13, "max_block_age_ms"),
 	VALUE(14, "max_finality_lag_ms"),
 	CYAML_FIELD_SEQUENCE_COUNT(
-		ENDPOINTS, CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL,
+		ENDPOINTS, CYAML_FLAG_POINTER_NULL_STR | CYAML_FLAG_OPTIONAL,
 		struct config_chain_file, endpoints, endpoint_count,
 		&LIST_ENTRY, 0, CONFIG_ENDPOINTS_MAX),
 	CYAML_FIELD_SEQUENCE_COUNT(
-		ASSETS, CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL,
+		ASSETS, CYAML_FLAG_POINTER_NULL_STR | CYAML_FLAG_OPTIONAL,
 		struct config_chain_file, assets, asset_count, &LIST_ENTRY, 0,
 		CONFIG_ASSETS_MAX),
 	CYAML_FIELD_END,
@@ -129,17 +131,21 @@ const cyaml_schema_value_t CONFIG_CHAIN_SCHEMA = {
 static enum err take_number(uint64_t *out, const struct member *m,
 			    const char *value, struct err_text *text)
 {
+	const uint64_t unit_ms = span_unit_of(m->name);
 	uint64_t v;
 	char *end;
+	bool is_valid;
 
 	errno = 0;
 	v = strtoull(value, &end, 10);
-	if (errno || end == value || *end || value[0] < '0' || value[0] > '9' ||
-	    v < m->least || v > m->most)
+	is_valid = (!errno && !*end && value[0] >= '0' && value[0] <= '9') ||
+		   (unit_ms && span_parse_in(&v, value, unit_ms));
+	if (!is_valid || v < m->least || v > m->most)
 		return err_set(text, ERR_CONFIG,
 			       "%s: \"%.32s\" is not a number from %" PRIu64
-			       " to %" PRIu64,
-			       m->name, value, m->least, m->most);
+			       " to %" PRIu64 "%s",
+			       m->name, value, m->least, m->most,
+			       unit_ms ? SPAN_HINT : "");
 	*out = v;
 	return ERR_OK;
 }
@@ -232,6 +238,22 @@ enum err config_chain_take(struct config_chain **out,
 	return e;
 }
 
+/* config_chain_take(), without the values that are null in `yaml`. */
+static enum err take_line(struct config_chain **out,
+			  struct config_chain_file file, const char *yaml,
+			  struct err_text *text)
+{
+	struct outline *outline = mem_alloc(sizeof(*outline));
+	const enum err e = outline_read(outline, yaml, text);
+
+	for (unsigned i = 0; i < CONFIG_CHAIN_VALUES; i++)
+		file.value[i] = outline_value(
+			outline_find(outline, "%s", MEMBERS[i].name),
+			file.value[i]);
+	free(outline);
+	return e ? e : config_chain_take(out, &file, text);
+}
+
 enum err config_chain_parse(struct config_chain **out, const char *yaml,
 			    struct err_text *text)
 {
@@ -251,7 +273,7 @@ enum err config_chain_parse(struct config_chain **out, const char *yaml,
 		return err_set(text, ERR_CONFIG,
 			       "expected {chain_id: N, endpoints: [URL], "
 			       "gateway: ADDRESS, …}");
-	e = config_chain_take(out, file, text);
+	e = take_line(out, *file, yaml, text);
 	cyaml_free(&how, &TOP, file, 0);
 	return e;
 }

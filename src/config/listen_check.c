@@ -170,6 +170,9 @@ static enum err check_port(struct listener *l, const struct record *running,
 	resolve_interface(l->host);
 	if (strcmp(l->key, "listen") == 0 && address_can_listen_on_name())
 		resolve_name(l->host);
+	if (strcmp(l->key, "listen") == 0 && strcmp(l->host, "::") == 0 &&
+	    !address_has_ipv6())
+		snprintf(l->host, sizeof(l->host), "0.0.0.0");
 	snprintf(port, sizeof(port), "%u", l->port);
 	if (getaddrinfo(l->host, port, &hints, &a) != 0)
 		return err_set(text, ERR_CONFIG,

@@ -34,6 +34,7 @@ enum rpc_exposure {
 	X(NODE_ALERTS) \
 	X(NODE_READY) \
 	X(NODE_STOP) \
+	X(NODE_CHECK) \
 	X(BACKUP_STREAM) \
 	X(BACKUP_VERIFIED) \
 	X(LOG_LEVEL) \
@@ -76,6 +77,7 @@ enum rpc_exposure {
 	X(STATS_GET) \
 	X(ALERT_LIST) \
 	X(TX_SUBMIT) \
+	X(TX_CHECK) \
 	X(TX_GET) \
 	X(TX_FIND) \
 	X(RECEIPT_GET) \

@@ -50,6 +50,30 @@ RPC_METHOD(
 		ERR_REPLACE_RATE, ERR_NOT_LINKED, ERR_NO_MAIN_CHAIN,
 		ERR_NOT_READY, ERR_TIMEOUT, ERR_BUSY, ERR_RATE_LIMITED));
 
+static const struct rpc_param TX_CHECK_PARAMS[] = {
+	{"tx", RPC_HEX, true,
+	 "Encoded SignedTx message. Replace its signature, the last 64 bytes, "
+	 "with zeros, so that the node cannot submit it"},
+	{"invitations", RPC_NUMBER, false,
+	 "Length of the list of which the transaction invites the first part; "
+	 "the whole list must be within the signer's limits for this epoch"},
+	PARAMS_END};
+
+static const struct rpc_field TX_CHECK_RESULT[] = {
+	{"admissible", "boolean", UNIT_NONE,
+	 "Always true: a refusal is returned as an error"},
+	FIELDS_END};
+
+RPC_METHOD(TX_CHECK, "tx.check", RPC_READ, RPC_PUBLIC,
+	   .doc = "Check a transaction against the current state, without "
+		  "submitting it. Signatures and pending transactions are not "
+		  "checked. It can return any error with which the ledger "
+		  "refuses tx.submit.",
+	   .params = TX_CHECK_PARAMS, .result = TX_CHECK_RESULT,
+	   .errors = RPC_ERRORS(ERR_MALFORMED, ERR_TOO_LARGE, ERR_EXPIRED,
+				ERR_UNKNOWN_ACCOUNT, ERR_REPLAY,
+				ERR_MEMBER_RATE));
+
 static const struct rpc_param TX_PARAMS[] = {
 	{"tx", RPC_HASH, true, "Transaction ID"}, PARAMS_END};
 

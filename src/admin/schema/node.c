@@ -272,6 +272,33 @@ RPC_METHOD(NODE_STOP, "node.stop", RPC_OPERATE, RPC_PRIVATE,
 	   .params = RPC_NO_PARAMS, .result = NODE_STOP_RESULT,
 	   .errors = RPC_NO_ERRORS, .audited = true, .in_dashboard = true);
 
+static const struct rpc_param NODE_CHECK_PARAMS[] = {
+	{"method", RPC_STRING, false,
+	 "Method to check, such as peer.add (default: node.stop)"},
+	{"address", RPC_STRING, false, "As for peer.add"},
+	{"node_id", RPC_HASH, false,
+	 "As for peer.remove, peer.ban and peer.unban"},
+	{"for_ms", RPC_NUMBER, false, "As for peer.ban"},
+	{"level", RPC_STRING, false, "As for log.level"},
+	{"chain", RPC_NUMBER, false,
+	 "As for execution.retry and execution.cancel, for which only the "
+	 "existence of the chain batch is checked"},
+	{"nonce", RPC_NUMBER, false, "As for those two methods"},
+	PARAMS_END};
+
+static const struct rpc_field NODE_CHECK_RESULT[] = {
+	{"admissible", "boolean", UNIT_NONE,
+	 "Always true: a refusal is returned as an error"},
+	FIELDS_END};
+
+RPC_METHOD(NODE_CHECK, "node.check", RPC_OPERATE, RPC_PRIVATE,
+	   .doc = "Check a request that would change the node, without "
+		  "executing it or recording it in the audit log.",
+	   .params = NODE_CHECK_PARAMS, .result = NODE_CHECK_RESULT,
+	   .errors = RPC_ERRORS(ERR_PEER_ADDRESS, ERR_PEER_BANNED,
+				ERR_PEER_UNKNOWN, ERR_CONFIG, ERR_CHECK_FAILED,
+				ERR_UNKNOWN_BATCH));
+
 static const struct rpc_param LOG_PARAMS[] = {
 	{"level", RPC_STRING, true,
 	 "Log level for all subsystems, or subsystem=level for one subsystem"},

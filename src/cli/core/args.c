@@ -533,9 +533,19 @@ enum err cli_number(const struct cli *cli, const char *name, uint64_t max,
 		    uint64_t *value, struct err_text *text)
 {
 	const char *given = cli_option(cli, name);
+	const char *unit = find_option(cli, name, strlen(name))->value;
 
 	if (!given)
 		return ERR_OK;
+	if (unit && strcmp(unit, "SECONDS") == 0) {
+		if (span_parse_in(value, given, 1000) && *value <= max)
+			return ERR_OK;
+		return err_set(text, ERR_USAGE,
+			       "--%s must be a whole number up to %llu "
+			       "(seconds), or a duration such as 90s, 15m or "
+			       "1h, not \"%.32s\"",
+			       name, (unsigned long long)max, given);
+	}
 	if (!parse_u64(given, value) || *value > max)
 		return err_set(
 			text, ERR_USAGE,

@@ -7,6 +7,7 @@
 #include "cli/core/csv.h"
 #include "cli/core/names.h"
 #include "cli/core/newer.h"
+#include "cli/core/protected_files.h"
 #include "cli/core/render.h"
 #include "governance/prose.h"
 
@@ -231,8 +232,10 @@ enum err cli_save(const char *path, const void *data, size_t size,
 	struct stat st;
 	int fd;
 
-	if (stat(path, &st) != 0 || S_ISREG(st.st_mode))
-		return file_replace(path, data, size, 0644, text);
+	if (stat(path, &st) != 0 || S_ISREG(st.st_mode)) {
+		e = protected_check(path, text);
+		return e ? e : file_replace(path, data, size, 0644, text);
+	}
 	fd = open(path, O_WRONLY | O_CLOEXEC | O_NOCTTY);
 	if (fd < 0)
 		return file_fail(text, errno, "open", path);

@@ -325,6 +325,22 @@ static bool changes_something(const char *method)
 	return id != RPC_METHOD_COUNT && rpc_method(id)->audited;
 }
 
+/* Returns the exit code of the node's check of a request. */
+static int check_request(struct cli *cli, const char *method, json_t *params)
+{
+	json_t *request = params ? json_copy(params) : json_object(), *result;
+	struct admin_error error;
+	enum err e;
+
+	json_put(request, "method", json_cstring(method));
+	e = cli_ask(cli, "node.check", request, &result, &error);
+	json_decref(result);
+	if (e == ERR_RPC_METHOD)
+		cli_note(cli, "warning: the request was not checked: the node "
+			      "has no method node.check");
+	return e && e != ERR_RPC_METHOD ? cli_fail(cli, &error) : CLI_EXIT_OK;
+}
+
 int cli_show(struct cli *cli, const char *method, json_t *params,
 	     void (*table)(struct cli *cli, const json_t *value))
 {
@@ -332,6 +348,11 @@ int cli_show(struct cli *cli, const char *method, json_t *params,
 	int failed;
 
 	if (cli->dry_run && changes_something(method)) {
+		failed = check_request(cli, method, params);
+		if (failed) {
+			json_decref(params);
+			return failed;
+		}
 		result = json_object();
 		json_put(result, "method", json_cstring(method));
 		json_put(result, "params", params ? params : json_object());

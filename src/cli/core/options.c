@@ -35,11 +35,12 @@ const struct cli_option CLI_GLOBAL_OPTIONS[] = {
 	 "Wait until a transaction is accepted or finalized (default: "
 	 "finalized)"},
 	{"timeout", "SECONDS", false,
-	 "Time to wait before giving up (default: 30)"},
+	 "Time to wait before giving up, such as 90 or 5m (default: 30)"},
 	{"passphrase-file", "FILE", false,
 	 "Read the key's passphrase from this file"},
 	{"yes", NULL, false, "Do not ask for confirmation"},
-	{"dry-run", NULL, false, "Show what would be sent, without sending it"},
+	{"dry-run", NULL, false,
+	 "Check and show what would be sent, without sending it"},
 	{"help", NULL, false, "Show help"},
 	{"version", NULL, false, "Print the version"},
 	OPTIONS_END};

@@ -164,8 +164,16 @@ static int compact_running(struct cli *cli, const json_t *first)
 	json_t *last;
 	int code;
 
-	if (cli->dry_run)
-		return emit(cli, before, before);
+	if (cli->dry_run) {
+		struct admin_error error;
+		const enum err e = cli_ask(
+			cli, "node.check",
+			cli_params_text("method", "db.compact"), &last, &error);
+
+		json_decref(last);
+		return e && e != ERR_RPC_METHOD ? cli_fail(cli, &error)
+						: emit(cli, before, before);
+	}
 	make_room(cli);
 	code = cli_call(cli, "db.compact", NULL, &last);
 	if (code)

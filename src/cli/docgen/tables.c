@@ -68,6 +68,9 @@ const char DOC_DAEMON_DESCRIPTION[] =
 	"line. The configuration file is config.yaml in the data directory, "
 	"unless --config names another file. An unknown key is an error; the "
 	"message gives its line and column and suggests the closest known key. "
+	"The file is one YAML document. A null or empty value leaves a setting "
+	"at its default. Settings that end in _ms or _s also accept a duration "
+	"with the unit ms, s, m, min, h or d, such as 90s. "
 	"Core dumps are disabled because they would contain credentials.";
 
 const struct doc_entry DOC_DAEMON_OPTIONS[] = {
@@ -193,7 +196,8 @@ static const struct doc_setting PEERS[] = {
 	{"listen",
 	 "HOST:PORT on which to accept peers. Port 0 selects a free port. With "
 	 "0.0.0.0 or [::], the node listens on all interfaces and learns its "
-	 "address from its peers",
+	 "address from its peers. [::] accepts IPv4 and IPv6, and means "
+	 "0.0.0.0 on a system without IPv6; quote it in YAML",
 	 NULL},
 	{"advertise",
 	 "HOST:PORT to announce to peers. Set it if the address that peers see "

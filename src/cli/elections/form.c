@@ -154,7 +154,9 @@ static const char *read_json_setting(struct form *form, const char *name,
 	char dashed[32];
 
 	if (strcmp(name, "options") == 0)
-		return json_is_array(value) ? NULL : "must be a list";
+		return json_is_array(value) || json_is_null(value)
+			       ? NULL
+			       : "must be a list";
 	snprintf(dashed, sizeof(dashed), "%s", name);
 	for (char *c = dashed; (c = strchr(c, '_'));)
 		*c = '-';

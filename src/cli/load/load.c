@@ -766,7 +766,7 @@ static const struct cli_option LOAD_OPTIONS[] = {
 	{"rate", "R", false,
 	 "Transactions to send per second, or 0 for as fast as possible "
 	 "(default: 0)"},
-	{"seconds", "S", false,
+	{"seconds", "SECONDS", false,
 	 "Duration of the run in seconds (default: 10, or 60 with --http)"},
 	{"txs", "N", false,
 	 "Maximum number of transactions (default: rate times seconds; without "

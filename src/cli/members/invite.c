@@ -15,8 +15,11 @@
 #include "cli/signing/payload.h"
 #include "cli/signing/resolve_id.h"
 
+#include <errno.h>
 #include <inttypes.h>
+#include <libgen.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 struct inviting {
@@ -101,14 +104,46 @@ static int check_registrar(struct cli *cli)
 
 /* --- Unsent invitations --- */
 
+/* The errors of creating a file, for --dry-run. */
+static enum err check_creatable(const char *path, struct err_text *text)
+{
+	char copy[FILE_PATH_BYTES];
+	struct stat st;
+
+	snprintf(copy, sizeof(copy), "%s", path);
+	if (lstat(path, &st) == 0)
+		return err_set(text, ERR_USAGE,
+			       "%s exists; give the new file another name",
+			       path);
+	return access(dirname(copy), W_OK | X_OK) == 0
+		       ? ERR_OK
+		       : file_fail(text, errno, "create", path);
+}
+
+/* Stand-ins for the keys of the first act, for --dry-run. */
+static void invent_keys(struct inviting *v)
+{
+	v->unsent = v->file.count = v->list ? sheet_rows(v->list) : 1;
+	v->file.keys = mem_alloc(LIMIT_INVITATIONS * sizeof(*v->file.keys));
+	for (size_t i = 0; i < v->unsent && i < LIMIT_INVITATIONS; i++) {
+		struct secret_key *key = secret_key_new();
+
+		v->file.keys[i] = *secret_key_public(key);
+		secret_key_free(&key);
+	}
+}
+
 static int open_file(struct inviting *v)
 {
 	struct err_text text = {""};
 	enum err e = ERR_OK;
 
 	if (!v->is_resumed && v->cli->dry_run) {
-		v->unsent = v->file.count = v->list ? sheet_rows(v->list) : 1;
-		return CLI_EXIT_OK;
+		invent_keys(v);
+		e = check_creatable(v->path, &text);
+		if (!e && v->review_path)
+			e = check_creatable(v->review_path, &text);
+		return e ? cli_fail_code(v->cli, e, text.text) : CLI_EXIT_OK;
 	}
 	if (!v->is_resumed)
 		e = invitations_create(v->cli, v->path, v->list, v->url,
@@ -122,7 +157,10 @@ static int open_file(struct inviting *v)
 			    "%s was created from a different list; omit --from "
 			    "to resume it, or give the new list its own --file",
 			    v->path);
-	if (!e && v->review_path && !v->cli->dry_run)
+	if (!e && v->review_path && v->cli->dry_run &&
+	    access(v->review_path, F_OK) != 0)
+		e = check_creatable(v->review_path, &text);
+	else if (!e && v->review_path) /* It never replaces a file. */
 		e = invitations_create_review(v->cli, v->review_path, &v->file,
 					      &text);
 	v->unsent = v->file.count;
@@ -211,9 +249,9 @@ static int find_unsent(struct inviting *v)
 
 /* The keys are sorted, which also hides the order of the list from the public
  * register. */
-static int send_act(struct inviting *v, struct key_list keys)
+static struct payload act_of(const struct inviting *v, struct key_list keys)
 {
-	const struct payload payload = {
+	return (struct payload){
 		.kind = PAYLOAD_REGISTER_ACT,
 		.register_act = {.kind = REGISTER_INVITE,
 				 .keys = keys,
@@ -221,6 +259,21 @@ static int send_act(struct inviting *v, struct key_list keys)
 				 .ground = cli_bytes(
 					 cli_option(v->cli, "reason"))},
 	};
+}
+
+static int check_acts(struct inviting *v)
+{
+	const struct payload first = act_of(
+		v, payload_key_list(v->file.keys, v->unsent < LIMIT_INVITATIONS
+							  ? (uint32_t)v->unsent
+							  : LIMIT_INVITATIONS));
+
+	return cli_check_invitations(v->cli, &first, v->unsent);
+}
+
+static int send_act(struct inviting *v, struct key_list keys)
+{
+	const struct payload payload = act_of(v, keys);
 	json_t *sent;
 	int failed = register_transact(v->cli, &payload, &sent);
 
@@ -342,8 +395,8 @@ static int cmd_MEMBERS_INVITE(struct cli *cli)
 		failed = open_file(&v);
 	if (!failed && v.is_resumed)
 		failed = find_unsent(&v);
-	if (!failed && !cli->dry_run && v.unsent > 0)
-		failed = send_acts(&v);
+	if (!failed && v.unsent > 0)
+		failed = cli->dry_run ? check_acts(&v) : send_acts(&v);
 	if (!failed)
 		failed = emit_invited(&v);
 	json_decref(v.acts);

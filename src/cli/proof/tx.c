@@ -7,6 +7,7 @@
 #include "cli/core/newer.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/signing/dry_check.h"
 #include "cli/signing/mark_text.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
@@ -329,6 +330,35 @@ const struct cli_command COMMAND_TX_DECODE = {
 	.run = cmd_TX_DECODE,
 };
 
+/* Without a node, the transaction is only decoded. */
+static int rehearse(struct cli *cli, struct bytes raw)
+{
+	struct err_text text = {""};
+	struct admin_error error;
+	struct arena arena;
+	struct hash genesis;
+	uint64_t now_ms;
+	json_t *status;
+	struct tx tx;
+	int failed;
+	enum err e = cli_ask(cli, "network.get", NULL, &status, &error);
+
+	json_decref(status);
+	if (e == ERR_UNREACHABLE) {
+		cli_note(cli, "no node is reachable; only decoding");
+		return CLI_EXIT_OK;
+	}
+	failed = cli_network(cli, &genesis, &now_ms);
+	if (failed)
+		return failed;
+	arena_init(&arena, INPUT_ARENA_MAX);
+	e = codec_tx_decode(&tx, &arena, &genesis, raw, &text);
+	if (!e && !tx_is_signed(&tx, &genesis))
+		e = ERR_BAD_SIGNATURE;
+	arena_fini(&arena);
+	return e ? cli_fail_code(cli, e, text.text) : dry_check(cli, raw, 0);
+}
+
 static int cmd_TX_SUBMIT(struct cli *cli)
 {
 	struct submission sent;
@@ -342,8 +372,13 @@ static int cmd_TX_SUBMIT(struct cli *cli)
 
 	if (e)
 		return cli_fail_code(cli, e, text.text);
-	if (cli->dry_run)
-		return decode(cli, raw);
+	if (cli->dry_run) {
+		failed = rehearse(cli, raw);
+		if (!failed)
+			return decode(cli, raw);
+		free((void *)(uintptr_t)raw.data);
+		return failed;
+	}
 	if (!cli->remote || cli_known_network(cli, &genesis, &text))
 		failed = cli_network(cli, &genesis, &now_ms);
 	if (!failed && submission_send(cli, &sent, &result, &genesis, raw))
@@ -359,7 +394,8 @@ const struct cli_command COMMAND_TX_SUBMIT = {
 	.arguments_max = 1,
 	.arguments = "HEX|FILE|-",
 	.doc = "Submit a transaction that was signed elsewhere",
-	.details = "With --dry-run, the transaction is only decoded.",
+	.details = "With --dry-run, the transaction is decoded, and checked if "
+		   "a node is reachable.",
 	.options = DECODE_OPTIONS,
 	.output = TX_OUTPUT,
 	.run = cmd_TX_SUBMIT,

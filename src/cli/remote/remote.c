@@ -201,6 +201,9 @@ static enum err ask(struct remote *r, enum rpc_method_id id, json_t *params,
 		remote_forget_lookups(r);
 	e = id == RPC_TX_SUBMIT ? remote_submit(r, params, result)
 				: remote_call(r, method, params, result);
+	/* A passed check is not reported, so there is nothing to prove. */
+	if (!e && id == RPC_TX_CHECK)
+		return e;
 	if (!e && CHECKS[id])
 		return CHECKS[id](r, params, result);
 	if (e == ERR_RPC_FORBIDDEN)

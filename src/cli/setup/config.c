@@ -2,6 +2,7 @@
 #include "cli/core/cli.h"
 
 #include "base/arena.h"
+#include "base/hex.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/setup/daemon.h"
@@ -94,7 +95,7 @@ static void show_settings(struct cli *cli, const json_t *list)
 	SHOW_ROWS(cli, list, COLUMNS);
 }
 
-/* The text of "text", or of text, or nothing of an empty list. */
+/* Undo config_print_quoted() in place. An empty list gives "". */
 static char *unquote(char *value)
 {
 	char *to = value, *from = value;
@@ -104,9 +105,16 @@ static char *unquote(char *value)
 	if (*from != '"')
 		return value;
 	for (from++; *from && *from != '"'; from++) {
-		if (*from == '\\' && from[1])
-			from++;
-		*to++ = *from;
+		const bool is_escape = *from == '\\' && from[1];
+		uint8_t byte = (uint8_t)from[is_escape];
+
+		from += is_escape;
+		if (is_escape && byte == 'n')
+			byte = '\n';
+		else if (is_escape && byte == 'x' && strnlen(from, 3) == 3 &&
+			 hex_decode(&byte, 1, from + 1, 2))
+			from += 2;
+		*to++ = (char)byte;
 	}
 	*to = '\0';
 	return value;
@@ -128,13 +136,11 @@ static void take_setting(json_t *list, char *line)
 	char *source = last_of(line, "  # "), *value;
 
 	if (strncmp(line, "  - ", 4) == 0 && last) {
-		char *old = strdup(json_get_text(last, "value"));
-		char all[2048];
+		const char *old = json_get_text(last, "value");
 
-		snprintf(all, sizeof(all), "%s%s%s", old ? old : "",
-			 old && *old ? " " : "", unquote(line + 4));
-		free(old);
-		json_put(last, "value", json_text(all, strlen(all)));
+		json_put(last, "value",
+			 json_sprintf("%s%s%s", old, *old ? " " : "",
+				      unquote(line + 4)));
 		return;
 	}
 	if (source)

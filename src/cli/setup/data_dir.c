@@ -152,23 +152,21 @@ bool data_dir_config_sets(const struct cli *cli, const char *key)
 static enum err replace_config(const char *name, struct bytes yaml,
 			       struct err_text *text)
 {
-	char path[FILE_PATH_BYTES], trial[FILE_PATH_BYTES + 8];
+	char *trial = strndup((const char *)yaml.data, yaml.size);
 	struct config_set *set = config_new();
 	struct err_text unused;
 	enum err e;
 
-	config_file_target(path, name);
-	snprintf(trial, sizeof(trial), "%s.new", path);
-	e = file_replace(trial, yaml.data, yaml.size, config_file_mode(path),
-			 text);
-	if (!e && config_load_file(set, trial, &unused))
+	if (!trial)
+		mem_exhausted();
+	if (config_load_text(set, name, trial, &unused))
 		e = err_set(text, ERR_CONFIG,
 			    "cannot append settings to %.160s; rewrite it with "
 			    "one key per line",
-			    path);
-	if (!e)
-		e = file_move(trial, path, text);
-	unlink(trial);
+			    name);
+	else
+		e = config_file_replace(name, yaml, text);
+	free(trial);
 	config_free(&set);
 	return e;
 }

@@ -82,8 +82,8 @@ static enum err given_network(struct cli *cli, struct genesis *genesis,
 	return e ? e : founders_check(founders, genesis, text);
 }
 
-/* Who is reached somewhere has to listen there, whatever the host is called on
- * this side. What is for this machine alone stays on it. */
+/* Listen on all interfaces unless the address is loopback. [::] accepts both
+ * families, and means 0.0.0.0 on a system without IPv6. */
 static const char *listen_for(const char *address)
 {
 	static char text[32];
@@ -91,8 +91,7 @@ static const char *listen_for(const char *address)
 	if (strncmp(address, "127.", 4) == 0 ||
 	    strncmp(address, "[::1]", 5) == 0)
 		return address;
-	snprintf(text, sizeof(text), "%s%s",
-		 address[0] == '[' ? "[::]" : "0.0.0.0", strrchr(address, ':'));
+	snprintf(text, sizeof(text), "[::]%s", strrchr(address, ':'));
 	return text;
 }
 

@@ -220,17 +220,19 @@ static enum err take_params(struct cli *cli, struct genesis *genesis,
 
 	while (!e && (pair = cli_option_next(cli, "param", &at))) {
 		const char *equals = strchr(pair, '=');
-		uint64_t value;
+		uint64_t value = 0;
 		char *name;
 
-		if (!equals || !parse_u64(equals + 1, &value))
+		if (!equals)
 			return err_set(text, ERR_USAGE,
 				       "--param takes KEY=NUMBER, not "
 				       "\"%.64s\"",
 				       pair);
 		name = strndup(pair, (size_t)(equals - pair));
-		e = name ? set_param(genesis, name, value, text)
+		e = name ? action_spec_parameter(&value, name, equals + 1, text)
 			 : ERR_NO_MEMORY;
+		if (!e)
+			e = set_param(genesis, name, value, text);
 		free(name);
 	}
 	return e;

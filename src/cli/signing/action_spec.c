@@ -4,6 +4,7 @@
 #include "admin/json/genesis_json.h"
 #include "admin/json/json.h"
 #include "base/hex.h"
+#include "base/span.h"
 #include "base/nearest.h"
 #include "base/protocol.h"
 #include "chain/abi.h"
@@ -293,6 +294,34 @@ static enum err unknown_parameter(const struct spec *s, const char *name)
 		       name, best.name);
 }
 
+enum err action_spec_parameter(uint64_t *out, const char *name,
+			       const char *value, struct err_text *text)
+{
+	const size_t index = genesis_param_find(name);
+	struct governance_param_info info = {.unit = ""};
+	uint64_t ms;
+
+	if (parse_u64(value, out))
+		return ERR_OK;
+	if (index < GENESIS_PARAM_COUNT)
+		genesis_param_info(&info, index);
+	if (strcmp(info.unit, "ms") != 0)
+		return err_set(text, ERR_USAGE,
+			       "%.47s: invalid or out-of-range number "
+			       "\"%.32s\"%s",
+			       name, value,
+			       span_parse_in(&ms, value, 1)
+				       ? "; no parameter of this name is a "
+					 "duration"
+				       : "");
+	if (span_parse_in(out, value, 1))
+		return ERR_OK;
+	return err_set(text, ERR_USAGE,
+		       "%.47s: \"%.32s\" is neither a number of milliseconds "
+		       "nor a duration such as 500ms, 45s, 90m, 12h or 30d",
+		       name, value);
+}
+
 static enum err read_parameter(struct spec *s, struct action *a)
 {
 	char *equals = strchr(s->words[1], '=');
@@ -308,7 +337,8 @@ static enum err read_parameter(struct spec *s, struct action *a)
 		    NETWORK_PARAM_COUNT)
 		return err_set(s->text, ERR_USAGE,
 			       "%.47s is fixed by the genesis", s->words[1]);
-	return take_number(s, equals + 1, UINT64_MAX, &a->parameter.value);
+	return action_spec_parameter(&a->parameter.value, s->words[1],
+				     equals + 1, s->text);
 }
 
 static enum err read_reputation(struct spec *s, struct action *a)

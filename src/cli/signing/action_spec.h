@@ -49,4 +49,10 @@ enum err action_specs_read(struct cli *cli, const json_t *specs,
  * replaces it before signing. */
 #define UPGRADE_VERSION_IN_FORCE UINT32_MAX
 
+/* The value of the parameter `name`: a number, or for a parameter in
+ * milliseconds also a duration such as 1h. ERR_USAGE. */
+enum err action_spec_parameter(uint64_t *out, const char *name,
+			       const char *value,
+			       struct err_text *text) MUST_USE;
+
 #endif

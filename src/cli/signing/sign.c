@@ -10,6 +10,7 @@
 #include "cli/remote/remote.h"
 #include "cli/signing/byte_budget.h"
 #include "cli/signing/declaration.h"
+#include "cli/signing/dry_check.h"
 #include "cli/signing/nonce.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/proxies.h"
@@ -33,6 +34,7 @@
 #define DECLARATION_TRIES 10
 
 struct signer {
+	uint64_t invitations; /* of cli_check_invitations(); otherwise 0 */
 	const struct secret_key *key;
 	struct secret_key *opened; /* Owned; NULL: the key was lent. */
 	struct hash genesis;
@@ -409,7 +411,9 @@ static int dry_run(struct cli *cli, const struct signer *s, struct bytes raw,
 		return cli_fail_code(cli, e, text.text);
 	failed = cli->offline ? CLI_EXIT_OK
 			      : byte_budget_check(cli, &tx, s->now_ms);
-	if (failed)
+	if (!failed && !cli->offline)
+		failed = dry_check(cli, raw, s->invitations);
+	if (failed || s->invitations > 0)
 		return failed;
 	o = tx_value(&tx);
 	if (!cli->offline)
@@ -615,6 +619,23 @@ int cli_transact_with_nonce(struct cli *cli, const struct payload *payload,
 
 	*result = NULL;
 	return transact(cli, payload, s, result);
+}
+
+int cli_check_invitations(struct cli *cli, const struct payload *first,
+			  uint64_t count)
+{
+	struct signer s = {.invitations = count};
+	struct err_text text = {""};
+	const enum err e = codec_tx_check_payload(first, &text);
+	int failed = e ? cli_fail_code(cli, e, text.text) : prepare(cli, &s);
+	struct arena arena;
+
+	arena_init(&arena, 2 * CODEC_TX_ARENA_BYTES);
+	if (!failed)
+		failed = sign_dry(cli, &s, first, &arena);
+	arena_fini(&arena);
+	secret_key_free(&s.opened);
+	return failed;
 }
 
 void cli_show_sent(struct cli *cli, const json_t *value)

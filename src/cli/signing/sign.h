@@ -56,6 +56,10 @@ int cli_complete_submit(struct cli *cli, struct payload *payload,
  * one nonce. */
 int cli_transact_with_nonce(struct cli *cli, const struct payload *payload,
 			    uint64_t nonce, json_t **result);
+/* For --dry-run: check `count` invitations, of which `first` is the first act.
+ * Prints only errors and warnings. Returns the exit code. */
+int cli_check_invitations(struct cli *cli, const struct payload *first,
+			  uint64_t count);
 
 /* What tx.submit answered, for people. */
 void cli_show_sent(struct cli *cli, const json_t *value);

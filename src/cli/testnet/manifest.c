@@ -3,17 +3,24 @@
 #include "cli/testnet/internal.h"
 
 #include "admin/json/json_file.h"
+#include "base/assert.h"
 #include "cli/core/process.h"
+#include "config/config_file.h"
 
+#include <errno.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/un.h>
 #include <unistd.h>
 
-#define SOCKET_PATH_MAX 107u
-#define STATE_BYTES_MAX (16u << 20)
+#define SOCKET_PATH_MAX	 107u
+#define STATE_BYTES_MAX	 (16u << 20)
+#define CONFIG_BYTES_MAX (1U << 20)
+#define DIR_ID_BYTES	 48
 
 static json_t *node_value(const struct network_node *n)
 {
@@ -61,13 +68,63 @@ enum err network_manifest_path(char out[FILE_PATH_BYTES], const char *dir)
 	return file_path(out, dir, CLI_TESTNET_FILE);
 }
 
+/* The identity of a directory, which a move preserves and a copy does not. */
+static const char *dir_id(char out[DIR_ID_BYTES], const char *dir)
+{
+	struct stat st;
+
+	out[0] = '\0';
+	if (stat(dir, &st) == 0)
+		snprintf(out, DIR_ID_BYTES, "%" PRIu64 ":%" PRIu64,
+			 (uint64_t)st.st_dev, (uint64_t)st.st_ino);
+	return out;
+}
+
+/* Make the paths in a node's configuration, such as that of the certificate,
+ * follow the network to its new location. */
+static enum err relocate_config(const struct network *net,
+				const struct network_node *n,
+				struct err_text *text)
+{
+	char path[FILE_PATH_BYTES], former[FILE_PATH_BYTES + 2], *yaml = NULL;
+	const char *at, *found;
+	uint8_t *old;
+	size_t size;
+	FILE *f;
+	enum err e;
+
+	if (file_path(path, n->dir, "config.yaml") ||
+	    config_file_is_link(path) ||
+	    file_read(&old, &size, path, CONFIG_BYTES_MAX, NULL))
+		return ERR_OK;
+	snprintf(former, sizeof(former), "\"%s/", net->former_dir);
+	f = open_memstream(&yaml, &size);
+	assert(f);
+	for (at = (const char *)old; (found = strstr(at, former));
+	     at = found + strlen(former))
+		fprintf(f, "%.*s\"%s/", (int)(found - at), at, net->dir);
+	fputs(at, f);
+	fclose(f);
+	e = at == (const char *)old
+		    ? ERR_OK
+		    : config_file_replace(path,
+					  (struct bytes){(uint8_t *)yaml, size},
+					  text);
+	free(yaml);
+	free(old);
+	return e;
+}
+
 enum err network_save(const struct network *net, struct err_text *text)
 {
 	json_t *o = network_value(net), *row;
-	char path[FILE_PATH_BYTES], *dump;
+	char path[FILE_PATH_BYTES], id[DIR_ID_BYTES], *dump;
 	size_t i;
 	enum err e = network_manifest_path(path, net->dir);
 
+	for (i = 0; !e && net->former_dir[0] && i < net->count; i++)
+		e = relocate_config(net, &net->nodes[i], text);
+	json_put(o, "dir_id", json_string(dir_id(id, net->dir)));
 	json_array_foreach (json_object_get(o, "nodes"), i, row) {
 		json_put(row, "dir", json_cstring(net->nodes[i].dir));
 		json_put(row, "started", json_u64(net->nodes[i].started));
@@ -123,26 +180,113 @@ static pid_t last_locker_of(const char *dir)
 }
 
 /* Find a node that was started by hand. The process may receive signals later,
- * so it must both have locked the directory and serve the node's socket. */
+ * so it must both have locked the directory and serve the node's socket. A
+ * copy made of hard links shares both with the original. */
 static void adopt_process(struct network_node *n)
 {
 	const pid_t pid = last_locker_of(n->dir);
 	struct process_facts facts;
+	struct stat st;
 
 	if (pid <= 0 || !process_facts(&facts, pid) ||
+	    lstat(n->socket, &st) != 0 || st.st_nlink > 1 ||
 	    listener_of(n->socket) != pid)
 		return;
 	n->pid = pid;
 	n->started = facts.started;
 }
 
+/* Whether the manifest was written in this directory, so that the processes in
+ * it run here. Earlier releases stored only the path. */
+static bool is_original(const struct network *net, const json_t *o)
+{
+	char here[DIR_ID_BYTES], there[DIR_ID_BYTES];
+	const char *stored = json_get_text(o, "dir_id");
+
+	if (!stored[0])
+		stored = dir_id(there, json_get_text(o, "dir"));
+	return strcmp(stored, dir_id(here, net->dir)) == 0;
+}
+
+static bool is_plain_name(const char *name)
+{
+	return name[0] && name[0] != '.' && !strchr(name, '/');
+}
+
+static enum err take_paths(struct network *net, const char *dir,
+			   const json_t *o, struct err_text *text)
+{
+	char *full = realpath(dir, NULL);
+	const char *stored = json_get_text(o, "dir");
+	enum err e;
+
+	if (!full)
+		return file_fail(text, errno, "open", dir);
+	snprintf(net->dir, sizeof(net->dir), "%s", full);
+	if (strcmp(stored, full) != 0)
+		snprintf(net->former_dir, sizeof(net->former_dir), "%s",
+			 stored);
+	e = file_path(net->keys, full, "keys");
+	if (!e && json_get_text(o, "certificate")[0])
+		e = file_path(net->certificate, full, NETWORK_CERT_FILE);
+	free(full);
+	return e;
+}
+
+static bool take_node(struct network_node *n, const char *dir,
+		      const json_t *row, bool owns_processes)
+{
+	copy_text(n->name, sizeof(n->name), row, "name");
+	if (!is_plain_name(n->name) || file_path(n->dir, dir, n->name) ||
+	    file_path(n->socket, n->dir, "admin.sock"))
+		return false;
+	n->observer = strcmp(json_get_text(row, "role"), "observer") == 0;
+	copy_text(n->p2p, sizeof(n->p2p), row, "p2p");
+	copy_text(n->http, sizeof(n->http), row, "http");
+	copy_text(n->node_id, sizeof(n->node_id), row, "node_id");
+	if (owns_processes) {
+		n->pid = (pid_t)json_get_number(row, "pid");
+		n->started = json_get_number(row, "started");
+	}
+	if (!network_is_running(n))
+		adopt_process(n);
+	return true;
+}
+
+static bool take_parts(struct network *net, const json_t *o)
+{
+	const bool owns_processes = is_original(net, o);
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (json_object_get(o, "nodes"), i, row) {
+		if (i < NETWORK_NODES_MAX &&
+		    !take_node(&net->nodes[net->count++], net->dir, row,
+			       owns_processes))
+			return false;
+	}
+	json_array_foreach (json_object_get(o, "chains"), i, row) {
+		struct testchain *c;
+
+		if (i == NETWORK_CHAINS_MAX)
+			break;
+		c = &net->chains[net->chain_count++];
+		testchain_load(c, net->dir, row);
+		if (!is_plain_name(c->name))
+			return false;
+		if (!owns_processes) {
+			c->pid = 0;
+			c->started = 0;
+		}
+	}
+	return net->count > 0;
+}
+
 enum err network_load(struct network *net, const char *dir,
 		      struct err_text *text)
 {
 	char path[FILE_PATH_BYTES];
-	const json_t *row;
 	json_t *o;
-	size_t i;
 	enum err e = network_manifest_path(path, dir);
 
 	memset(net, 0, sizeof(*net));
@@ -155,35 +299,10 @@ enum err network_load(struct network *net, const char *dir,
 			       dir);
 	if (e)
 		return e;
-	copy_text(net->dir, sizeof(net->dir), o, "dir");
-	copy_text(net->keys, sizeof(net->keys), o, "keys");
-	copy_text(net->certificate, sizeof(net->certificate), o, "certificate");
 	copy_text(net->chain_id, sizeof(net->chain_id), o, "chain_id");
-	json_array_foreach (json_object_get(o, "nodes"), i, row) {
-		struct network_node *n = &net->nodes[net->count];
-
-		if (net->count == NETWORK_NODES_MAX)
-			break;
-		net->count++;
-		copy_text(n->name, sizeof(n->name), row, "name");
-		n->observer =
-			strcmp(json_get_text(row, "role"), "observer") == 0;
-		copy_text(n->dir, sizeof(n->dir), row, "dir");
-		copy_text(n->socket, sizeof(n->socket), row, "socket");
-		copy_text(n->p2p, sizeof(n->p2p), row, "p2p");
-		copy_text(n->http, sizeof(n->http), row, "http");
-		copy_text(n->node_id, sizeof(n->node_id), row, "node_id");
-		n->pid = (pid_t)json_get_number(row, "pid");
-		n->started = json_get_number(row, "started");
-		if (!network_is_running(n))
-			adopt_process(n);
-	}
-	json_array_foreach (json_object_get(o, "chains"), i, row)
-		if (net->chain_count < NETWORK_CHAINS_MAX)
-			testchain_load(&net->chains[net->chain_count++],
-				       net->dir, row);
+	e = take_paths(net, dir, o, text);
+	if (!e && !take_parts(net, o))
+		e = err_set(text, ERR_DATA_DAMAGED, "%s", path);
 	json_decref(o);
-	if (net->count == 0)
-		return err_set(text, ERR_DATA_DAMAGED, "%s", path);
-	return ERR_OK;
+	return e;
 }

@@ -19,8 +19,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define TLS_CERT_FILE	"cert.pem"
-#define TLS_KEY_FILE	"key.pem"
 #define ADDRESS_TRIES	3
 #define SOCKET_PATH_MAX 107u
 
@@ -86,10 +84,10 @@ static enum err make_node(struct network *net, uint32_t index,
 static enum err make_certificate(struct network *net, struct err_text *text)
 {
 	char key[FILE_PATH_BYTES];
-	enum err e = file_path(net->certificate, net->dir, TLS_CERT_FILE);
+	enum err e = file_path(net->certificate, net->dir, NETWORK_CERT_FILE);
 
 	if (!e)
-		e = file_path(key, net->dir, TLS_KEY_FILE);
+		e = file_path(key, net->dir, NETWORK_KEY_FILE);
 	return e ? e : tls_make_local(net->certificate, key, text);
 }
 
@@ -147,7 +145,7 @@ static void write_http(FILE *f, const struct network *net,
 		fprintf(f, "http.listen: \"%s\"\n", strrchr(n->http, '/') + 1);
 	if (net->certificate[0])
 		fprintf(f,
-			"http.cert: \"%s\"\nhttp.key: \"%s/" TLS_KEY_FILE
+			"http.cert: \"%s\"\nhttp.key: \"%s/" NETWORK_KEY_FILE
 			"\"\n",
 			net->certificate, net->dir);
 }
@@ -269,10 +267,23 @@ static enum err start_somewhere(struct network *net, const struct cli *cli,
 	return e;
 }
 
+enum err network_check_free(const struct network_spec *spec,
+			    struct err_text *text)
+{
+	if (file_is_there(spec->dir, CLI_TESTNET_FILE))
+		return err_set(text, ERR_FILE_EXISTS,
+			       "%s already contains a network; restart it with "
+			       "testnet start, or delete it with testnet down "
+			       "--remove",
+			       spec->dir);
+	return network_check_unused(spec, text);
+}
+
 enum err network_up(struct network *net, const struct cli *cli,
 		    const struct network_spec *spec, struct err_text *text)
 {
-	char path[FILE_PATH_BYTES], full[4096];
+	char full[4096];
+	json_t *present;
 	enum err e;
 
 	memset(net, 0, sizeof(*net));
@@ -286,14 +297,8 @@ enum err network_up(struct network *net, const struct cli *cli,
 		 full);
 	snprintf(net->chain_id, sizeof(net->chain_id), "%s",
 		 spec->genesis->chain_id);
-	e = network_manifest_path(path, net->dir);
-	if (!e && access(path, F_OK) == 0)
-		e = err_set(
-			text, ERR_FILE_EXISTS,
-			"%s already contains a network; restart it with "
-			"testnet start, or delete the directory and all its "
-			"files with testnet down --remove",
-			net->dir);
+	present = network_list_keys(net->dir);
+	e = network_check_free(spec, text);
 	if (!e)
 		e = file_path(net->keys, net->dir, "keys");
 	if (!e)
@@ -304,6 +309,11 @@ enum err network_up(struct network *net, const struct cli *cli,
 		e = make_certificate(net, text);
 	if (!e && spec->chains)
 		e = network_create_chains(net, spec, cli, text);
+	if (!e)
+		e = network_write_inventory(
+			net, spec->earlier_keys ? spec->earlier_keys : present,
+			text);
+	json_decref(present);
 	if (!e)
 		e = start_somewhere(net, cli, spec, text);
 	if (!e && spec->chains)

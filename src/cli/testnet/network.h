@@ -16,9 +16,10 @@
 
 #define NETWORK_NODES_MAX  (LIMIT_VALIDATORS + 32u)
 #define NETWORK_CHAINS_MAX 2u
+#define NETWORK_NAME_BYTES 16
 
 struct network_node {
-	char name[16]; /* "node0" */
+	char name[NETWORK_NAME_BYTES]; /* "node0" */
 	bool observer;
 	char dir[FILE_PATH_BYTES];
 	char socket[FILE_PATH_BYTES];
@@ -33,6 +34,8 @@ struct network_node {
 
 struct network {
 	char dir[FILE_PATH_BYTES];
+	/* The location before a copy or move; otherwise "". */
+	char former_dir[FILE_PATH_BYTES];
 	char keys[FILE_PATH_BYTES];
 	char certificate[FILE_PATH_BYTES]; /* of all nodes; "" without TLS */
 	char chain_id[LIMIT_CHAIN_ID_BYTES + 1];
@@ -55,7 +58,17 @@ struct network_spec {
 	struct genesis *genesis;
 	/* More lines for each config.yaml, "key: value\n"…; NULL for none. */
 	const char *settings;
+	/* network_list_keys() from before the caller created voters' keys; NULL
+	 * if it created none. */
+	const json_t *earlier_keys;
 };
+
+/* The files in DIR/keys, as the keys of a new object. */
+json_t *network_list_keys(const char *dir);
+/* ERR_FILE_EXISTS if the directory contains a network, or other files under the
+ * names that the network needs. */
+enum err network_check_free(const struct network_spec *spec,
+			    struct err_text *text) MUST_USE;
 
 /* Create the EVM chains, directories, keys, genesis and configuration, start
  * the nodes and write testnet.json. Wait until every node is ready and reports
@@ -64,7 +77,8 @@ struct network_spec {
 enum err network_up(struct network *net, const struct cli *cli,
 		    const struct network_spec *spec,
 		    struct err_text *text) MUST_USE;
-/* ERR_NOT_FOUND */
+/* All paths lie in `dir`, and a copy has none of the original's processes.
+ * ERR_NOT_FOUND */
 enum err network_load(struct network *net, const char *dir,
 		      struct err_text *text) MUST_USE;
 enum err network_save(const struct network *net,
@@ -81,8 +95,12 @@ enum err network_kill(struct network *net, uint32_t index,
 		      struct err_text *text) MUST_USE;
 /* SIGTERM to all, the chains last; SIGKILL to those left after the time-out. */
 void network_down(struct network *net, uint64_t timeout_ms);
-/* Remove the folder of a network that is down. */
+/* Remove a directory that this process has created, with all its content. */
 enum err network_remove(const char *dir, struct err_text *text) MUST_USE;
+/* Remove the files that a stopped network and its nodes have created, and the
+ * directory if that leaves it empty. */
+enum err network_remove_own(const struct network *net, bool *is_gone,
+			    struct err_text *text) MUST_USE;
 /* CPU time of all running nodes so far, in microseconds; and memory. */
 uint64_t network_cpu_us(const struct network *net);
 uint64_t network_rss_bytes(const struct network *net);

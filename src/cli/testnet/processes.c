@@ -190,7 +190,9 @@ enum err network_start(struct network *net, uint32_t index, uint64_t timeout_ms,
 	if (network_is_running(n))
 		return err_set(text, ERR_PROCESS_STATE, "%s is already running",
 			       n->name);
-	e = spawn(n, text);
+	e = net->former_dir[0] ? network_save(net, text) : ERR_OK;
+	if (!e)
+		e = spawn(n, text);
 	if (!e)
 		e = network_save(net, text);
 	if (!e)

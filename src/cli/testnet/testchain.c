@@ -12,10 +12,12 @@
 
 #include <errno.h>
 #include <inttypes.h>
+#include <netinet/in.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 #define FIRST_ID	 UINT64_C(31337)
@@ -138,11 +140,37 @@ static enum err run(struct testchain *c, const char *block_time,
 	return e ? e : wait_answer(c, text);
 }
 
+/* The chain of the network that this one was copied from would respond in
+ * place of a process that has failed to start. */
+static bool is_port_taken(const struct testchain *c)
+{
+	const char *port = strrchr(c->end_point, ':');
+	struct sockaddr_in a = {
+		.sin_family = AF_INET,
+		.sin_port =
+			htons(port ? (uint16_t)strtoul(port + 1, NULL, 10) : 0),
+		.sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+	const int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0), on = 1;
+	bool is_taken;
+
+	if (fd < 0)
+		return false;
+	setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on));
+	is_taken = bind(fd, (struct sockaddr *)&a, sizeof(a)) != 0 &&
+		   errno == EADDRINUSE;
+	close(fd);
+	return is_taken;
+}
+
 enum err testchain_start(struct testchain *c, struct err_text *text)
 {
 	if (testchain_is_running(c))
 		return err_set(text, ERR_PROCESS_STATE, "%s is already running",
 			       c->name);
+	if (is_port_taken(c))
+		return err_set(text, ERR_CHECK_FAILED,
+			       "%s cannot listen on %s: %s", c->name,
+			       c->end_point, strerror(EADDRINUSE));
 	return run(c, "1", text);
 }
 

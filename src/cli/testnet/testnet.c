@@ -12,7 +12,6 @@
 #include "cli/setup/setup.h"
 #include "config/config.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <signal.h>
@@ -130,15 +129,30 @@ static enum err up(struct cli *cli, struct network *net,
 {
 	const char *dir = cli_option(cli, "dir");
 	const char *name = cli_option(cli, "chain-id");
-	const char *http_listen = NULL;
 	uint64_t validators = 4, observers = 0;
 	char keys[FILE_PATH_BYTES], *settings = NULL;
+	struct network_spec spec;
+	json_t *earlier_keys;
 	enum err e;
 
 	dir = dir ? dir : DEFAULT_DIR;
 	e = cli_number(cli, "validators", LIMIT_VALIDATORS, &validators, text);
 	if (!e)
 		e = cli_number(cli, "observers", 32, &observers, text);
+	if (e)
+		return e;
+	earlier_keys = network_list_keys(dir);
+	spec = (struct network_spec){
+		.dir = dir,
+		.validators = (uint32_t)validators,
+		.observers = (uint32_t)observers,
+		.chains = take_chains(cli),
+		.tls = cli_flag(cli, "tls"),
+		.fast = cli_flag(cli, "fast"),
+		.genesis = genesis,
+		.earlier_keys = earlier_keys,
+	};
+	e = network_check_free(&spec, text);
 	if (!e)
 		e = setup_genesis(genesis, name ? name : "testnet-1",
 				  cli_flag(cli, "fast"), text);
@@ -153,43 +167,15 @@ static enum err up(struct cli *cli, struct network *net,
 	if (!e)
 		e = setup_council(cli, genesis, keys, text);
 	if (!e)
-		e = take_settings(cli, &settings, &http_listen, text);
+		e = take_settings(cli, &settings, &spec.http_listen, text);
 	if (!e && take_chains(cli))
 		e = testchain_check(text);
-	if (!e) {
-		struct network_spec spec = {
-			.dir = dir,
-			.validators = (uint32_t)validators,
-			.observers = (uint32_t)observers,
-			.chains = take_chains(cli),
-			.tls = cli_flag(cli, "tls"),
-			.fast = cli_flag(cli, "fast"),
-			.http_listen = http_listen,
-			.genesis = genesis,
-			.settings = settings,
-		};
-
+	spec.settings = settings;
+	if (!e)
 		e = network_up(net, cli, &spec, text);
-	}
+	json_decref(earlier_keys);
 	free(settings);
 	return e;
-}
-
-/* False for an existing network, which network_up() refuses. */
-static bool has_foreign_files(const char *path)
-{
-	DIR *dir = opendir(path);
-	const struct dirent *entry;
-	bool found = false;
-
-	if (!dir)
-		return false;
-	while (!found && (entry = readdir(dir)))
-		found = strcmp(entry->d_name, ".") != 0 &&
-			strcmp(entry->d_name, "..") != 0;
-	found = found && faccessat(dirfd(dir), CLI_TESTNET_FILE, F_OK, 0) != 0;
-	closedir(dir);
-	return found;
 }
 
 static int cmd_TESTNET_UP(struct cli *cli)
@@ -205,11 +191,6 @@ static int cmd_TESTNET_UP(struct cli *cli)
 	dir = dir ? dir : DEFAULT_DIR;
 	genesis_init(genesis);
 	fresh = access(dir, F_OK) != 0;
-	if (has_foreign_files(dir))
-		cli_note(cli,
-			 "warning: %s is not empty; testnet down --remove "
-			 "deletes everything in it",
-			 dir);
 	e = up(cli, net, genesis, &text);
 	genesis_fini(genesis);
 	/* What is left of a failure is in the way of the next try; the logs of
@@ -371,14 +352,20 @@ static int cmd_TESTNET_DOWN(struct cli *cli)
 {
 	struct err_text text = {""};
 	struct network *net;
+	bool is_gone = true;
 	json_t *o;
 	enum err e = load(cli, &net, &text);
 
 	if (e)
 		return fail(cli, e, &text);
 	network_down(net, cli->timeout_ms);
-	e = cli_flag(cli, "remove") ? network_remove(net->dir, &text)
+	e = cli_flag(cli, "remove") ? network_remove_own(net, &is_gone, &text)
 				    : network_save(net, &text);
+	if (!e && !is_gone)
+		cli_note(cli,
+			 "kept %s, because it contains files that may be your "
+			 "own",
+			 net->dir);
 	o = json_object();
 	json_put(o, "name", json_cstring(net->dir));
 	json_put(o, "state",
@@ -393,8 +380,8 @@ static int cmd_TESTNET_DOWN(struct cli *cli)
 static const struct cli_option DOWN_OPTIONS[] = {
 	OPTION_DIR,
 	{"remove", NULL, false,
-	 "Also delete the network's directory with everything in it, including "
-	 "the keys and any files of your own"},
+	 "Also delete the keys and data that testnet up and the nodes created. "
+	 "Other files, such as keys that you added, are kept"},
 	OPTIONS_END};
 
 static const struct cli_field PROCESS_OUTPUT[] = {

@@ -6,6 +6,8 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/log_level.h"
+#include "net/peer_check.h"
 #include "base/protocol.h"
 #include "chain/describe.h"
 #include "config/version.h"
@@ -220,16 +222,20 @@ static enum err peer_add(void *ctx, const char *address, struct err_text *text)
 	return net_peer_add(((struct node *)ctx)->net, address, text);
 }
 
-static enum err peer_remove(void *ctx, const struct public_key *id,
-			    struct err_text *text)
+static enum err explain_removal(enum err e, struct err_text *text)
 {
-	const enum err e = net_peer_remove(((struct node *)ctx)->net, id);
-
 	return e == ERR_CONFIG
 		       ? err_set(text, e,
 				 "the peer is a sentry of this node; remove it "
 				 "from the setting sentries, or ban it")
 		       : e;
+}
+
+static enum err peer_remove(void *ctx, const struct public_key *id,
+			    struct err_text *text)
+{
+	return explain_removal(net_peer_remove(((struct node *)ctx)->net, id),
+			       text);
 }
 
 static enum err peer_ban(void *ctx, const struct public_key *id,
@@ -694,17 +700,47 @@ static size_t get_db_stats(void *ctx, struct admin_figure *out, size_t max)
 	return count + pruning_figures(n, &out[count], max - count);
 }
 
-static enum err set_log_level(void *ctx, const char *spec,
-			      struct err_text *text)
+static enum err check_log_level(const char *spec, struct err_text *text)
 {
-	(void)ctx;
-	if (log_set_level(spec) == ERR_OK)
+	if (log_is_level(spec))
 		return ERR_OK;
 	return err_set(
 		text, ERR_RPC_PARAMS,
 		"invalid log level \"%s\": expected LEVEL or SUBSYSTEM=LEVEL, "
 		"where LEVEL is error, warn, info or debug",
 		spec);
+}
+
+static enum err set_log_level(void *ctx, const char *spec,
+			      struct err_text *text)
+{
+	const enum err e = check_log_level(spec, text);
+
+	(void)ctx;
+	return e ? e : log_set_level(spec);
+}
+
+static enum err check_request(void *ctx, const char *method, const char *value,
+			      const struct public_key *peer,
+			      struct err_text *text)
+{
+	struct node *n = ctx;
+
+	if (strcmp(method, "log.level") == 0)
+		return check_log_level(value, text);
+	if (strcmp(method, "peer.add") == 0)
+		return net_peer_check_add(n->net, value, text);
+	if (strcmp(method, "peer.remove") == 0)
+		return explain_removal(net_peer_check_remove(n->net, peer),
+				       text);
+	if (strcmp(method, "peer.ban") == 0)
+		return net_peer_check_ban(n->net, peer);
+	if (strcmp(method, "peer.unban") == 0)
+		return net_peer_check_unban(n->net, peer);
+	if (strcmp(method, "monitor.test") == 0 && !n->notify)
+		return err_set(text, ERR_CHECK_FAILED,
+			       "no alert receiver is configured");
+	return ERR_OK;
 }
 
 static void stop(void *ctx)
@@ -829,6 +865,7 @@ const struct admin_backend NODE_BACKEND = {
 	.metrics = get_metrics,
 	.verdicts = alerts_verdicts,
 	.test_alerts = notify_test,
+	.check_request = check_request,
 	.stop = stop,
 	.audit = audit,
 	.audit_tail = audit_tail,

@@ -215,7 +215,7 @@ def at_rest(node):
 def test_commands_dry_run(context):
     """--dry-run sends nothing, whatever the command"""
     net = context.network(validators=1, params=PARAMS +
-                          ["consensus.heartbeat_ms=3600000"])
+                          ["consensus.heartbeat_ms=1h"])
     node = net.nodes[0]
     net.wait_state(net.propose("henry_dao"), "voting")
     before = at_rest(node)
@@ -230,6 +230,28 @@ def test_commands_dry_run(context):
         raise Failure(f"stop would ask {asked}")
     node.cli("log", "level", "debug", "--dry-run", expect=0)
     node.cli("key", "new", "other", "--dry-run", expect=3)
+    too_much = ["stake", "transfer", "alice_whale", "99999999", "--as", "bob_dev"]
+    later = node.cli(*too_much, "--dry-run", "--nonce", "5", "--valid", "1h", expect=0)
+    assert "would refuse this transaction" in later.err, later
+    for words, name in ((too_much, "not_enough_stake"),
+                        (["tx", "submit", later.data["raw"]], "not_enough_stake"),
+                        (["tx", "submit", raw[:-128] + "00" * 64], "bad_signature"),
+                        (["log", "level", "loud"], "invalid_params"),
+                        (["peer", "add", "nonsense"], "peer_address"),
+                        (["peer", "remove", "ab" * 32], "peer_unknown"),
+                        (["peer", "unban", "ab" * 32], "peer_unknown"),
+                        (["peer", "ban", node.node_id, "--for", "1h"], "peer_unknown"),
+                        (["execution", "retry", "1", "1"], "unknown_batch"),
+                        (["monitor", "test"], "check_failed")):
+        refusal = node.cli(*words, "--dry-run").data
+        assert refusal.get("error", {}).get("name") == name, (words, refusal)
+    timed = ["proposal", "submit", "--as", "henry_dao", "--type", "parameter", "--title", "x",
+             "--dry-run", "--action"]
+    [change] = node.cli(*timed, "parameter standard.delay_ms=90min",
+                        expect=0).data["preview"]["changes"]
+    assert change["to"] == "5400000", change
+    node.cli(*timed, "parameter standard.quorum_bp=1h", expect=3)
+    node.cli(*timed, "parameter standard.delay_ms=1y", expect=3)
     after = at_rest(node)
     if (after["state_root"], after["height"]) != (
             before["state_root"], before["height"]):

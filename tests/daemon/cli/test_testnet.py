@@ -59,18 +59,71 @@ def test_testnet_other_nodes_exit(context):
     assert error["message"] in [f"node{n} exited: cannot start" for n in (2, 3)], error
 
 
-@pytest.mark.parametrize("files", [[], [".notes"]])
-def test_testnet_directory_in_use(context, files):
-    """`testnet up` warns about existing files, which `down --remove` would delete."""
-    folder = pathlib.Path(context.folder, "net")
-    folder.mkdir(mode=0o700)
-    for name in files:
-        (folder / name).touch()
-    done = subprocess.run(
-        [os.path.join(context.build, "bcai-gov"), "testnet", "up", "--dir", folder,
-         "--validators", "1"], check=True, capture_output=True, text=True)
-    CommandLine(context.build).cli("testnet", "down", "--dir", str(folder), expect=0)
-    assert ("is not empty" in done.stderr) == bool(files), done.stderr
+def files_in(folder):
+    return {str(path.relative_to(folder)) for path in folder.rglob("*") if not path.is_dir()}
+
+
+def test_testnet_own_files(context):
+    """`testnet` commands act only in --dir, also for a copied or moved network. They neither
+    replace nor delete the user's files."""
+    here = CommandLine(context.build)
+    net, copy, moved = (pathlib.Path(context.folder, name) for name in ("net", "copy", "moved"))
+
+    def testnet(command, folder, *options, code=0):
+        return here.cli("testnet", command, "--dir", str(folder), *options, expect=code).data
+
+    net.mkdir(mode=0o700)
+    (net / "key.pem").write_text("mine")
+    here.cli("key", "new", "bob_dev", "--keys", str(net / "keys"), expect=0)
+    assert testnet("up", net, "--tls", code=1)["error"]["name"] == "file_exists"
+    (net / "key.pem").rename(net / "notes")
+    testnet("up", net, "--validators", "1", "--tls")
+    try:
+        here.cli("key", "new", "later", "--keys", str(net / "node0" / "keys"), expect=0)
+        (net / "keys" / "henry_dao.key").write_text("another key")
+        own = {"notes", "keys/bob_dev.key", "keys/henry_dao.key", "node0/keys/later.key"}
+        subprocess.run(["cp", "-a", net, copy], check=True)
+        expect("the copy", testnet("status", copy)[0]["state"], "down")
+        testnet("down", copy, "--remove")
+        expect("files left in the copy", files_in(copy), own)
+        expect("the original", testnet("status", net)[0]["state"], "running")
+        net = net.rename(moved)
+        expect("the moved network", testnet("status", net)[0]["state"], "running")
+        testnet("down", net)
+        testnet("start", net)  # Needs the certificate at its new path.
+        (net / "testnet.files").unlink()  # Earlier releases wrote no such list.
+    finally:
+        testnet("down", net, "--remove")
+    assert own < files_in(net), files_in(net)
+    expect("files left outside keys", {name for name in files_in(net)
+                                       if not name.startswith("keys/")},
+           {"notes", "node0/keys/later.key"})
+
+
+def test_testnet_outputs_spare_secrets(context):
+    """An output option replaces an earlier output, but no secret and no file of a node."""
+    net = context.network(validators=1)
+    node, folder = net.nodes[0], pathlib.Path(context.folder)
+    words = ["network", "export", "--peer", f"{node.node_id}@gov.example:7946", "--file"]
+    data = pathlib.Path(node.folder)
+    shutil.copy(pathlib.Path(net.keys, "bob_dev.key"), folder / "copied")
+    shutil.copy(data / "genesis.json", folder / "founding")
+    (folder / "link").symlink_to(data / "db" / "CURRENT")
+    (folder / "links").write_text("link\nhttps://x.example/#/join/abc\n", "utf-16")
+    (folder / "seed").write_text("ab" * 32 + "\n")
+    (folder / "exported").write_text(node.cli("key", "export", "bob_dev", "--yes", expect=0).out)
+    (folder / "pin").touch(0o600)
+    (folder / "pin").write_text("correct horse\n")
+    for path in [*(folder / name for name in ("copied", "founding", "link", "links", "seed",
+                                              "exported", "pin")),
+                 data / "config.yaml", data / "LOCK"]:
+        before = path.read_bytes()
+        expect(f"{path}", node.cli(*words, str(path), expect=1).data["error"]["name"],
+               "file_exists")
+        assert path.read_bytes() == before, path
+    (data / "network.json").touch(0o600)  # As mktemp creates it.
+    for _ in range(2):
+        node.cli(*words, str(data / "network.json"), expect=0)
 
 
 def test_testnet_one_validator(context):

@@ -98,7 +98,7 @@ def test_guide_quickstart_join(context):
                    if row["name"] == "genesis")
     follow_chapter(context, SESSIONS, "Join an existing network", 0,
                    {"PUBKEY@HOST:PORT": f"{key['public_key']}@{node.p2p}",
-                    "HASH": genesis, "0.0.0.0:7946": "127.0.0.1:0"},
+                    "HASH": genesis, "[::]:7946": "127.0.0.1:0"},
                    environment={"HOME": context.folder})
     net.cli("stop", "--data-dir", os.path.join(context.folder, ".bcai-gov"),
             expect=0)

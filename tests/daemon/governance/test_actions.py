@@ -192,7 +192,11 @@ def test_actions_dry_run(context):
                      "before": "1000", "after": "1500", "call": None}],
         "validators": None})
     preview = submit(node, "parameter", "parameter standard.quorum_bp=2001",
-                     words=["--dry-run"]).data["preview"]
+                     words=["--dry-run", "--nonce", "0"]).data["preview"]
+    for words in [], ["--dry-run"]:
+        refusal = submit(node, "parameter", "parameter standard.quorum_bp=2001", words=words,
+                         expect=1).data["error"]
+        expect(f"refusal {words}", refusal["name"], "parameter_out_of_bounds")
     expect("executable", preview["executable"], False)
     expect("error", preview["error"]["name"], "parameter_out_of_bounds")
     planned = node.cli("validators", "--pending", expect=0).data

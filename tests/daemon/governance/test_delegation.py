@@ -132,7 +132,7 @@ def test_delegation_words(context):
          "technical,parameter", "--as", "alice_whale"],
         capture_output=True, text=True, check=True, timeout=60).stderr
     assert f"to bob_dev ({bob}) for technical and parameter proposals\n" in shown, shown
-    dry = node.cli("--dry-run", "delegate", "clear", "5", "2", "--as",
+    dry = node.cli("--dry-run", "delegate", "clear", "5", "2", "--nonce", "0", "--as",
                    "alice_whale", expect=0).data
     expect("dry run", (dry["kind"], dry["serials"]),
            ("delegate clear", [2, 5]))

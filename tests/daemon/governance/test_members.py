@@ -83,12 +83,14 @@ def test_register_list_resumed(context):
     rows = [[f"m{n}@example.org", "Müller; Jörg", "=1+1"] for n in range(1003)]
     with open(people, "w", encoding="utf-16", newline="") as file:
         csv.writer(file, delimiter=";").writerows([["E-Mail", "Name", "Note"], *rows])
-    expect("a dry run", (club.run(*words, "--as", "ana", "--dry-run")["invitations"],
-                         links.exists()), (1003, False))
+    expect("a dry run", (club.refusal(*words, "--as", "ana", "--dry-run"), links.exists()),
+           ("member_rate_limited", False))
 
     expect("the second act", club.refusal(*words, "--as", "ana"), "member_rate_limited")
     written = links.read_text("utf-8-sig")
     expect("who may read it", links.stat().st_mode & 0o777, 0o600)
+    expect("a dry run of the rest",
+           club.run(*words, "--as", "ben", "--dry-run")["invitations"], 1003)
     again = club.run(*words, "--as", "ben")
     expect("the rest", (again["earlier"], [act["count"] for act in again["acts"]]),
            (1000, [1000, 3]))
@@ -317,7 +319,7 @@ def test_register_after_upgrade(context):
                             (["members", "name", "Ana", "--as", "ana"], 1, "version 6")])
     height = club.node.height() + 40
     number = club.open_vote("--type", "technical", "--action", f"upgrade 6 {'ab' * 32} {height}")
-    ballot = ["vote", number, "for", "--as", "ana", "--dry-run"]
+    ballot = ["vote", number, "for", "--as", "ana", "--dry-run", "--nonce", 0]
     expect("an id before", "id" in club.run(*ballot)["ballots"][0], False)
     club.carry(number)
 

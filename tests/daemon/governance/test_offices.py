@@ -138,7 +138,7 @@ def test_secretary_follows_a_board_election(context):
     define = ["proposal", "submit", "--as", "ana", "--title", "Jury", "--type", "constitutional",
               "--dry-run", "--action"]
     assert "double quotes" in refusal_text(club, *define, "office The jury seats=3")
-    club.expect_text([*define, "office Jury none"], "no office is named")
+    club.expect_text([*define, "office Jury none", "--nonce", 0], "no office is named")
 
 
 def test_first_council_takes_nominations(context):

@@ -138,7 +138,7 @@ def test_founders_listen(context):
     entry."""
     founders = Founders(context, 4)
     for i, (address, wanted) in enumerate([
-            ("gov.library.example:7946", "0.0.0.0:7946"),
+            ("gov.library.example:7946", "[::]:7946"),
             ("[2001:db8::7]:7946", "[::]:7946"),
             ("127.0.0.1:7946", "127.0.0.1:7946"),
             ("[::1]:7946", "[::1]:7946")]):

@@ -186,6 +186,30 @@ static void a_fault_in_the_file_names_its_place(void **state)
 		{"a key twice", "workers: 1\nworkers: 2\n", "line 1",
 		 "duplicate key"},
 		{"no YAML", "workers: 1\n}\n", "after line 1", "invalid YAML"},
+		{"a second document", "workers: 1\n---\nrole: auto\n",
+		 "line 2:", "second YAML document"},
+		{"text after the end", "workers: 1\n...\nrole: auto\n",
+		 "line 2:", "second YAML document"},
+		{"a section twice", "site:\n  name: a\nrole: auto\nsite:\n",
+		 "line 4, column 1", "duplicate key \"site\""},
+		{"a null in a list", "http:\n  hosts:\n  - a\n  - null\n",
+		 "line 4: hosts", "entry 2"},
+		{"an unknown null", "role: auto\nlisen: null\n", "line 2",
+		 "unknown key"},
+		{"a name that two sections have",
+		 "alerts:\n  timeout_ms: 1s\nhttp:\n  timeout_ms: 1h\n",
+		 "line 4, column 3", "from 100 to 600000"},
+		{"a part of the unit", "alert_drill_s: 1500ms\n", "line 1",
+		 "or a duration"},
+		{"a list in a later line", "role: auto\n\nworkers: [1]\n",
+		 "line 3", "workers: expected a single value"},
+		{"a long list",
+		 "role: auto\nmain_chain:\n- assets: []\n- {}\n- {}\n- {}\n- "
+		 "{}\n",
+		 "line 2", "it has 5 entries, and the limit is 4"},
+		{"a key of a chain",
+		 "main_chain:\n- payer: ~\n  chain_id: 1h\n", "line 3",
+		 "chain_id"},
 	};
 
 	(void)state;
@@ -200,6 +224,48 @@ static void a_fault_in_the_file_names_its_place(void **state)
 			fail_msg("%s: %s", CASES[i].name, text.text);
 		config_free(&set);
 	}
+}
+
+static void a_long_value_is_reported_with_its_limit(void **state)
+{
+	struct config_set *set = config_new();
+	struct err_text text;
+	char yaml[5000];
+
+	(void)state;
+	snprintf(yaml, sizeof(yaml), "site:\n  name: a\n  welcome: %04097d\n",
+		 1);
+	assert_int_equal(load_text(set, yaml, &text), ERR_CONFIG);
+	assert_non_null(strstr(text.text, "line 3, column 3: welcome"));
+	assert_non_null(strstr(text.text, "4097 bytes, and the limit is 4096"));
+	config_free(&set);
+}
+
+static void null_is_unset_and_durations_have_units(void **state)
+{
+	static const char YAML[] = "---\nlog_file: &none null\nworkers: ~\n"
+				   "listen:\nsocket: *none\nbootstrap: null\n"
+				   "main_chain: null\nmetrics: null\n"
+				   "alert_drill_s: 2min\nbatch_age_ms: 1s\n"
+				   "alerts: {webhook: NULL, omit: null}\n"
+				   "site.name: null\nsite: {name: \"null\"}\n"
+				   "---\n";
+	struct config_set *set = config_new();
+	const struct config *c = config_get(set);
+	struct err_text text = {""};
+
+	(void)state;
+	if (load_text(set, YAML, &text) || load_text(set, "---\n", &text))
+		fail_msg("%s", text.text);
+	assert_string_equal(c->log_file, "");
+	assert_string_equal(c->socket, "");
+	assert_string_equal(c->listen, "127.0.0.1:0");
+	assert_string_equal(c->alerts.webhook, "");
+	assert_string_equal(c->http.site.name, "null");
+	assert_int_equal(c->bootstrap.count, 0);
+	assert_int_equal(c->alert_drill_s, 120);
+	assert_int_equal(c->batch_age_ms, 1000);
+	config_free(&set);
 }
 
 static void an_unknown_variable_of_ours_is_refused(void **state)
@@ -501,6 +567,8 @@ int main(void)
 		cmocka_unit_test(
 			chains_are_read_and_shown_without_their_secrets),
 		cmocka_unit_test(a_chain_that_is_none_says_what_is_wrong),
+		cmocka_unit_test(a_long_value_is_reported_with_its_limit),
+		cmocka_unit_test(null_is_unset_and_durations_have_units),
 		cmocka_unit_test(http_is_a_mapping_or_keys_with_a_dot),
 		cmocka_unit_test(later_sources_win),
 		cmocka_unit_test(an_unknown_key_names_line_and_nearest_key),

@@ -585,7 +585,7 @@ static void a_lookup_ends_found_or_failed(void **state)
 {
 	struct lookup *found, *dropped;
 	struct addrinfo *here;
-	char out[RESOLVE_NUMBER_BYTES];
+	struct resolved out;
 	int patience = 500;
 
 	(void)state;
@@ -599,10 +599,11 @@ static void a_lookup_ends_found_or_failed(void **state)
 	assert_non_null(found);
 	lookup_drop(&dropped);
 	assert_null(dropped);
-	while (lookup_poll(found, out) == LOOKUP_PENDING && patience-- > 0)
+	while (lookup_poll(found, &out) == LOOKUP_PENDING && patience-- > 0)
 		usleep(10000);
-	assert_int_equal(lookup_poll(found, out), LOOKUP_FOUND);
-	assert_true(strcmp(out, "127.0.0.1") == 0 || strcmp(out, "[::1]") == 0);
+	assert_int_equal(lookup_poll(found, &out), LOOKUP_FOUND);
+	assert_true(strcmp(out.numbers[0], "127.0.0.1") == 0 ||
+		    strcmp(out.numbers[0], "[::1]") == 0);
 	lookup_drop(&found);
 }
 
