@@ -10,6 +10,7 @@
 /* Finality normally takes up to 20 minutes on Ethereum, and up to 40 on its
  * optimistic rollups. A faster endpoint is no reason to switch below that. */
 #define FINAL_SLOW_MS	   3600000u
+#define FINAL_SLOW_PART	   3u /* of max_finality_lag_ms, if that is more */
 #define FINAL_TOLERANCE_MS 1800000u
 /* After its clock is stepped, a development node needs time for a block. */
 #define STILL_MS 10000u
@@ -91,17 +92,29 @@ static enum freshness compare_heads(const struct freshness_sample *own,
 	return FRESHNESS_BEHIND;
 }
 
+/* An operator raises the limit for a chain whose finality is always slow. A
+ * spare must not take over there by claiming faster finality. */
+static bool is_finality_slow(const struct freshness_sample *s,
+			     const struct freshness_limits *limits)
+{
+	return finality_lag_ms(s) > FINAL_SLOW_MS &&
+	       finality_lag_ms(s) > limits->finality_lag_ms / FINAL_SLOW_PART;
+}
+
 /* Some providers return the latest block for the tag "finalized". Switching to
- * such an endpoint would give up finality. */
+ * such an endpoint would give up finality. Its two blocks need not be equal,
+ * because the chain can advance between the two calls. */
 static enum freshness compare_finality(const struct freshness_sample *own,
 				       const struct freshness_sample *other,
+				       const struct freshness_limits *limits,
 				       struct err_text *why)
 {
 	char span[SPAN_BYTES];
 
-	if (finality_lag_ms(own) <= FINAL_SLOW_MS ||
+	if (!is_finality_slow(own, limits) ||
 	    !is_newer(&other->final, &own->final, FINAL_TOLERANCE_MS) ||
 	    other->final.number >= other->head.number ||
+	    finality_lag_ms(other) <= TOLERANCE_MS ||
 	    (is_in_future(other) && !is_in_future(own)) ||
 	    (freshness_is_on_time(own) && !freshness_is_on_time(other)))
 		return FRESHNESS_CURRENT;
@@ -158,7 +171,7 @@ enum freshness freshness_evaluate(const struct freshness_sample *all,
 	for (unsigned i = 0; i < count && f == FRESHNESS_CURRENT; i++)
 		f = compare_heads(own, &all[i], why);
 	for (unsigned i = 0; i < count && f == FRESHNESS_CURRENT; i++)
-		f = compare_finality(own, &all[i], why);
+		f = compare_finality(own, &all[i], limits, why);
 	return f == FRESHNESS_CURRENT ? check_limits(own, limits, why) : f;
 }
 

@@ -12,7 +12,7 @@
 /* The defaults of the settings max_block_age_ms and max_finality_lag_ms. */
 #define FRESHNESS_LIMITS_DEFAULT ((struct freshness_limits){600000, 10800000})
 
-/* 0 disables a limit. Neither affects the comparison between endpoints. */
+/* 0 disables a limit, but not the comparison between endpoints. */
 struct freshness_limits {
 	uint64_t block_age_ms;
 	uint64_t finality_lag_ms; /* between the finalised block and the head */

@@ -134,6 +134,22 @@ static void stalled_finality_is_inferior(void **state)
 			 FRESHNESS_CURRENT);
 }
 
+static void a_spare_cannot_win_by_claiming_early_finality(void **state)
+{
+	const struct freshness_limits rollup = {0, 24 * HOUR * 1000};
+	struct freshness_sample all[] = {sample(0, 8 * HOUR), with_head(0)};
+
+	(void)state;
+	/* It ignores the tag, and a block arrived between the two calls. */
+	assert_int_equal(beside(sample(0, 2 * HOUR), sample(0, 12)),
+			 FRESHNESS_CURRENT);
+	assert_int_equal(freshness_evaluate(all, 2, 0, &rollup, &why),
+			 FRESHNESS_CURRENT);
+	all[0] = sample(0, (8 * HOUR) + 1);
+	assert_int_equal(freshness_evaluate(all, 2, 0, &rollup, &why),
+			 FRESHNESS_FINAL_BEHIND);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -142,6 +158,7 @@ int main(void)
 		cmocka_unit_test(an_endpoint_that_lags_is_inferior),
 		cmocka_unit_test(a_head_far_ahead_displaces_no_endpoint),
 		cmocka_unit_test(stalled_finality_is_inferior),
+		cmocka_unit_test(a_spare_cannot_win_by_claiming_early_finality),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
