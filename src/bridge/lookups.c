@@ -12,6 +12,9 @@
 
 /* An attacker chooses the size of a chain batch. */
 #define PAYMENTS_MAX 64u
+/* The attacker can also make a receipt too large to read, and each attempt then
+ * counts as a failure of the endpoints that relaying needs. */
+#define RECEIPT_KEEP_MS 600000u
 
 /* --- Accounts --- */
 
@@ -193,6 +196,7 @@ enum err lookup_payments(struct bridge_chain *c, json_t **result,
 				   abi_number_word(batch->nonce)};
 	struct shared_read_request request = {.kind = INQUIRY_ACTIONS,
 					      .calls = 1,
+					      .keep_ms = RECEIPT_KEEP_MS,
 					      .begin = request_receipt,
 					      .subject = batch};
 

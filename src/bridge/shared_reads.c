@@ -59,6 +59,14 @@ static bool is_fresh(const struct shared_read *q, uint64_t for_ms)
 	       q->settled == client_state(q->client)->settled;
 }
 
+static uint64_t lifetime_ms(const struct shared_read *q,
+			    const struct shared_read_request *request)
+{
+	if (request->keep_ms && (!q->code || q->code == ERR_CHAIN_ANSWER))
+		return request->keep_ms;
+	return q->code ? FAILED_MS : FRESH_MS;
+}
+
 static void begin(struct shared_read *q,
 		  const struct shared_read_request *request)
 {
@@ -89,7 +97,7 @@ enum err shared_read_get(struct bridge_chain *c, json_t **result,
 		json_decref(q->result);
 		*q = (struct shared_read){.client = c, .key = request->key};
 		begin(q, request);
-	} else if (!q->asking && !is_fresh(q, q->code ? FAILED_MS : FRESH_MS) &&
+	} else if (!q->asking && !is_fresh(q, lifetime_ms(q, request)) &&
 		   spend(c, request, ADVANCE_AGAIN_MS)) {
 		begin(q, request);
 	}

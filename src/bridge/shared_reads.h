@@ -38,6 +38,9 @@ struct shared_read_request {
 	enum shared_read_kind kind;
 	struct hash key;
 	unsigned calls; /* maximum number of RPC calls */
+	/* For data that does not change: the minimum time until a response,
+	 * even an unusable response, is requested again. */
+	uint64_t keep_ms;
 	/* Start the read. It must end with shared_read_end(), but not before
 	 * `begin` returns. */
 	void (*begin)(struct shared_read *q, const void *subject);

@@ -385,6 +385,26 @@ static void a_balance_request_is_resumed_and_then_cached(void **state)
 	json_decref(result);
 }
 
+static void an_unusable_receipt_is_rarely_requested_again(void **state)
+{
+	const struct chain_batch batch = {.chain = CHAIN_ID};
+	json_t *result = NULL;
+
+	(void)state;
+	start_at("deployed");
+	json_object_set_new((json_t *)host.recording,
+			    "eth_getTransactionReceipt", json_object());
+	assert_int_equal(mainchain_payments(host.bridge, &result, &batch),
+			 ERR_BUSY);
+	run();
+	host.now_ms += 300000;
+	assert_int_equal(mainchain_payments(host.bridge, &result, &batch),
+			 ERR_CHAIN_ANSWER);
+	host.now_ms += 300000;
+	assert_int_equal(mainchain_payments(host.bridge, &result, &batch),
+			 ERR_BUSY);
+}
+
 static void an_unconfigured_bridge_only_reports_the_open_chain(void **state)
 {
 	const struct chain_batch_data batch = {0};
@@ -417,6 +437,7 @@ int main(void)
 		TEST(a_deposit_is_reported_once),
 		TEST(a_forged_rotation_raises_the_theft_alert),
 		TEST(a_balance_request_is_resumed_and_then_cached),
+		TEST(an_unusable_receipt_is_rarely_requested_again),
 		TEST(an_unconfigured_bridge_only_reports_the_open_chain),
 	};
 
