@@ -338,8 +338,9 @@
 	X(CHAIN_REACHABLE, "bcai_chain_reachable", GAUGE, FLAG, CHAIN, \
 	  "1 if at least one RPC endpoint of the chain responds.") \
 	X(CHAIN_PROBLEM, "bcai_chain_problem", GAUGE, FLAG, CHAIN, \
-	  "1 if the chain is reachable but unusable for another reason, or " \
-	  "if its vault does not match the ledger.") \
+	  "1 if the chain is reachable but unusable for another reason, if " \
+	  "its vault does not match the ledger, or if a closed treasury or " \
+	  "gateway is still a module of a Safe.") \
 	X(CHAIN_KEYS_STOLEN, "bcai_chain_keys_stolen", GAUGE, FLAG, CHAIN, \
 	  "1 while keys that signed a message which the network did not " \
 	  "certify can still control the gateway. Instead of 0, it is " \

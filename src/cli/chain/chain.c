@@ -86,8 +86,8 @@ static void show_spending(const json_t *c)
 {
 	if (!json_get_text(c, "spent_gas")[0])
 		return;
-	printf("  spent       %s coins",
-	       show_decimal(json_get_text(c, "spent_wei"), WEI_PLACES));
+	printf("  spent       %s",
+	       show_amount(json_get_text(c, "spent_wei"), WEI_PLACES, "coin"));
 	printf(" (%s gas, %s) in the last 24 hours since the node started\n",
 	       show_thousands(json_get_text(c, "spent_gas")),
 	       show_some(json_get_number(c, "spent_transactions"),

@@ -28,6 +28,7 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "spent_transactions",
 					   "spent_gas",
 					   "spent_wei",
+					   "endpoint_warning",
 					   NULL};
 
 /* The commands that print a list, besides those that have `list.rows`. */

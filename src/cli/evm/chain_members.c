@@ -204,7 +204,8 @@ enum err members_confirm_unproven(const struct cli *cli,
 	char shown[EVM_ADDRESS_TEXT_BYTES];
 
 	members_warn_unproven(cli);
-	if (!cli->remote || !sends || !cli->progress || !isatty(STDIN_FILENO))
+	if (!cli->remote || !sends || !cli->terminal || !cli->progress ||
+	    !isatty(STDIN_FILENO))
 		return ERR_OK;
 	for (uint32_t i = 0; i < m->count; i++) {
 		evm_address_format(shown, &m->list[i].address);

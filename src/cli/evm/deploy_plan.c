@@ -400,10 +400,10 @@ static enum err check_payer(struct planning *p)
 	if (e || memcmp(balance.b, fee.b, U256_BYTES) >= 0)
 		return e;
 	evm_address_format(address, payer);
-	u256_format_decimal(amount, &fee, U256_COIN_PLACES);
+	u256_format(amount, &fee);
 	return err_set(p->text, ERR_CHAIN_PAYER_LOW,
-		       "%s needs about %s coins for the deployment", address,
-		       amount);
+		       "%s needs about %s for the deployment", address,
+		       show_amount(amount, WEI_PLACES, "coin"));
 }
 
 enum err deploy_plan(struct deploy_plan *plan, struct deployment *found,

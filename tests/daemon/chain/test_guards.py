@@ -218,6 +218,16 @@ def check_stray_module(world, safe, stray):
                             "must call disableModule")])
 
 
+def check_adoption_with_stray_module(world, words):
+    """`chain adopt` warns of a stray module on a test chain, and refuses it on a real chain."""
+    chain, dry_run = world.chain, [*words, "--dry-run"]
+    expect_in("must call disableModule",
+              " ".join(world.net.cli(*dry_run, expect=0).data["warnings"]))
+    chain.rpc("anvil_setChainId", 1)
+    refuses(world.net.cli, [(dry_run, CHECK_FAILED, "must call disableModule")])
+    chain.rpc("anvil_setChainId", int(chain.id))
+
+
 def check_groups(world, safe):
     """A dry run names each member that could not act, and each key in both groups. The
     Safe's only owner is OTHER."""
@@ -342,6 +352,7 @@ def test_guards_deployment_checks(context):
 
     check_stray_module(world, safe, contracts["treasury"])
     check_groups(world, safe)
+    check_adoption_with_stray_module(world, ours)
 
     code = "0x" + chain.rpc("eth_getStorageAt", contracts["gateway"], IMPLEMENTATION,
                             "latest")[-40:]
