@@ -67,6 +67,7 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	t->hold.seen_ms = t->hold.asked_ms;
 	/* It may have been settled between the two calls. */
 	t->hold.until_s = hash_equal(&digest, &NONE) ? 0 : wait[1];
+	t->hold.since_s = wait[0];
 	t->hold.ahead = wait[2] != 0;
 	t->hold.may_settle = json_is_string(json_array_get(answers, 2));
 	if (t->hold.until_s != 0 && t->kind == CHAIN_BATCH) {

@@ -15,6 +15,7 @@ struct hold {
 	uint64_t asked_ms;
 	uint64_t seen_ms; /* when the last answered request was sent */
 	bool ahead;	  /* before its turn */
+	uint64_t since_s; /* start of the delay, if `until_s` is set */
 	uint64_t until_s; /* by the chain's clock; 0: it is not held */
 	uint64_t epoch;	  /* in which it came; 0: another chain batch did */
 	/* The gateway would accept the call now, although the other fields do

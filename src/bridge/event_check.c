@@ -71,7 +71,9 @@ static uint64_t first_block(const struct bridge_chain *c, bool batch,
 bool event_check_compare(struct bridge_chain *c, const struct reading *r)
 {
 	const struct chain_state *state = client_state(c);
-	uint64_t settled = count_settled(c, r->block);
+	/* A deferred report must not suspend the checks of the vault. */
+	uint64_t settled =
+		count_settled(c, r->block) + reports_deferred(c, r->block);
 	uint64_t deposits = client_is_main(c)
 				    ? chain_deposit_number(state, r->deposits)
 				    : 0;

@@ -61,6 +61,15 @@ static bool is_running_out(const struct bridge_chain *c,
 	       now_ms >= b->made_ms / 2 + b->deadline_s * MS_SECOND / 2;
 }
 
+/* Anybody can relay an earlier certificate into the frozen gateway, and so can
+ * a validator that has not seen the freeze yet. The guards did not aim at such
+ * a chain batch. */
+static bool arrived_during_freeze(const struct chain_task *t)
+{
+	return t->hold.until_s != 0 && !t->requests_guards &&
+	       t->hold.since_s >= t->client->head.safety.frozen_since_s;
+}
+
 static bool needs_postponing(const struct bridge_chain *c,
 			     const struct chain_batch *b)
 {
@@ -71,6 +80,8 @@ static bool needs_postponing(const struct bridge_chain *c,
 		return false;
 	/* The gateway delays a thief's chain batch under this nonce. */
 	if (t && t->hold.until_s != 0 && t->hold.epoch == 0)
+		return true;
+	if (t && arrived_during_freeze(t))
 		return true;
 	if (b->nonce < c->head.at.next_nonce ||
 	    (t && (!freeze_keeps_back(t) || cancellation_is_needed(t))))
@@ -95,4 +106,44 @@ void freeze_report(struct bridge_chain *c)
 		if (needs_postponing(c, governance_batch(g, state->id, n)))
 			reports_say(c, &p);
 	}
+}
+
+static bool awaits_replacement(const struct bridge_chain *c,
+			       const struct chain_batch *b)
+{
+	if (!b->postponed || b->settled.outcome != CHAIN_PENDING ||
+	    client_state(c)->closing)
+		return false;
+	return b->proposal == 0 ||
+	       governance_proposal(client_governance(c), b->proposal)->on_chain;
+}
+
+/* Replacements are created in the order of settlement. */
+static bool follows_postponed_decision(const struct bridge_chain *c,
+				       const struct chain_batch *b)
+{
+	for (uint64_t n = client_state(c)->settled; n < b->nonce; n++) {
+		const struct chain_batch *earlier =
+			governance_batch(client_governance(c), b->chain, n);
+
+		if (earlier->proposal != 0 && awaits_replacement(c, earlier) &&
+		    (!b->emergency || earlier->emergency))
+			return true;
+	}
+	return false;
+}
+
+/* If the chain loses the cancellation, anybody can execute a signed chain batch
+ * until its deadline, so its replacement must not exist before then. One
+ * signature is enough, because others may be public without being in the state.
+ */
+bool freeze_defers_outcome(const struct bridge_chain *c,
+			   const struct chain_batch *b)
+{
+	if (!b || !awaits_replacement(c, b))
+		return false;
+	if ((b->signatures.count > 0 || b->closed) &&
+	    c->finalised.time_s <= b->deadline_s)
+		return true;
+	return b->proposal != 0 && follows_postponed_decision(c, b);
 }

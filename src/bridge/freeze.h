@@ -9,6 +9,7 @@
 #include <stdbool.h>
 
 struct bridge_chain;
+struct chain_batch;
 struct chain_task;
 
 /* Whether the task must wait for the end of the freeze. */
@@ -19,5 +20,9 @@ bool freeze_allows_signing(struct chain_task *t);
 /* Report the chain batches that cannot simply wait, so that the state replaces
  * them. */
 void freeze_report(struct bridge_chain *c);
+/* Whether the state must not yet learn that this chain batch did not run,
+ * because it would create the replacement too early. */
+bool freeze_defers_outcome(const struct bridge_chain *c,
+			   const struct chain_batch *b);
 
 #endif

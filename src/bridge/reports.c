@@ -17,6 +17,7 @@
 #include "bridge/effect_check.h"
 #include "bridge/effects.h"
 #include "bridge/foreign.h"
+#include "bridge/freeze.h"
 #include "bridge/gateway_head.h"
 #include "bridge/log_range.h"
 #include "bridge/lost_deposits.h"
@@ -178,6 +179,14 @@ static bool contradicts_state(struct sighting *s)
 	       governance_batch_is_unpaid(client_governance(s->client),
 					  batch_of(s)) &&
 	       is_ours(s);
+}
+
+/* Whether the report must wait, possibly for days. */
+static bool is_deferred(struct sighting *s)
+{
+	return s->report.kind == SEEN_BATCH &&
+	       s->report.outcome != CHAIN_EXECUTED &&
+	       freeze_defers_outcome(s->client, batch_of(s)) && is_ours(s);
 }
 
 /* Whether the gateway cancelled a chain batch although the state has no
@@ -654,7 +663,8 @@ static bool is_event_expected(const struct bridge_chain *c)
 {
 	for (const struct chain_task *t = c->tasks; t; t = t->next)
 		if ((t->kind == CHAIN_BATCH || t->kind == CHAIN_CANCEL) &&
-		    !t->lost && relay_is_met(t))
+		    !t->lost && relay_is_met(t) &&
+		    !freeze_defers_outcome(c, task_batch(t)))
 			return true;
 	return c->range.uncertain ||
 	       (c->reading.state == READING_TAKEN && !c->reading.calm);
@@ -722,6 +732,8 @@ static bool report(struct sighting *s)
 		mark_forged(s);
 		return false;
 	}
+	if (is_deferred(s))
+		return false;
 	if (s->report.kind == SEEN_BATCH && !is_ours(s) &&
 	    !mark_foreign(&p.chain_report, reason, s))
 		return false;
@@ -840,12 +852,22 @@ bool reports_problem(const struct bridge_chain *c, struct err_text *text)
 uint64_t reports_open(const struct bridge_chain *c, enum chain_seen kind,
 		      uint64_t block)
 {
-	const struct sighting *s;
+	struct sighting *s;
 	uint64_t count = 0;
 
 	DL_FOREACH (c->sightings, s)
 		count += s->report.kind == kind && s->report.block <= block &&
-			 !is_settled(c, &s->report);
+			 !is_settled(c, &s->report) && !is_deferred(s);
+	return count;
+}
+
+uint64_t reports_deferred(const struct bridge_chain *c, uint64_t block)
+{
+	struct sighting *s;
+	uint64_t count = 0;
+
+	DL_FOREACH (c->sightings, s)
+		count += s->report.block <= block && is_deferred(s);
 	return count;
 }
 

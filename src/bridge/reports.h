@@ -12,6 +12,9 @@ void reports_say(struct bridge_chain *c, const struct payload *p);
 /* The number of unsettled events seen up to that block. */
 uint64_t reports_open(const struct bridge_chain *c, enum chain_seen kind,
 		      uint64_t block);
+/* The outcomes up to `block` that are deliberately not reported yet (see
+ * freeze_defers_outcome()). reports_open() does not count them. */
+uint64_t reports_deferred(const struct bridge_chain *c, uint64_t block);
 /* Read the logs again from that block, unless that was done recently. */
 void reports_read_again(struct bridge_chain *c, uint64_t from);
 /* Whether the gateway has an anchor that this network did not create. */

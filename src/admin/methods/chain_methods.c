@@ -524,16 +524,22 @@ static const char *cause_text(const struct governance *g,
 {
 	const struct proposal *p = governance_proposal(g, b->proposal);
 
+	if (b->postponed && b->settled.outcome != CHAIN_PENDING)
+		return "postponed; a later chain batch replaces it";
+	if (b->postponed && (b->signatures.count > 0 || b->closed))
+		return "postponed because of a freeze; it has signatures, so a "
+		       "new chain batch follows only after its deadline";
 	if (b->postponed)
-		return b->settled.outcome == CHAIN_PENDING
-			       ? "postponed because of a freeze; a new chain "
-				 "batch follows its cancellation"
-			       : "postponed; a later chain batch replaces it";
+		return "postponed because of a freeze; a new chain batch "
+		       "follows "
+		       "its cancellation, after earlier postponed decisions";
 	if (b->settled.outcome != CHAIN_CANCELLED || b->foreign)
 		return "";
 	if (!b->cancelling)
 		return "not cancelled by this network; guards cancel a delayed "
-		       "chain batch by stopping it or by lifting a freeze";
+		       "chain batch by stopping it or by lifting a freeze, and "
+		       "a "
+		       "cancellation with stolen keys raises keys-stolen";
 	if (p && (p->state == STATE_CANCELLED || p->overridden))
 		return "";
 	if (p && p->ended_ms / 1000 > b->deadline_s)

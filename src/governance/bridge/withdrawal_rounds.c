@@ -68,14 +68,16 @@ static bool is_release(const struct chain_batch *b)
 }
 
 /* Validators sign nothing during a freeze. Rounds would then pile up, and delay
- * every later payment. */
+ * every later payment. A postponed round can stay unsettled until its deadline,
+ * but delays nothing once its cancellation is certified. */
 static bool has_unsigned_release(const struct chain_entry *main)
 {
 	for (uint64_t n = main->s.settled; n < main->s.next_nonce; n++) {
 		const struct chain_batch *b = &main->batches[n]->b;
 
 		if (is_release(b) && b->settled.outcome == CHAIN_PENDING &&
-		    !b->certified && !b->closed)
+		    !b->certified && !b->closed &&
+		    !(b->postponed && b->cancel_certified))
 			return true;
 	}
 	return false;

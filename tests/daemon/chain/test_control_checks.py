@@ -206,6 +206,7 @@ def test_batches_stopped_in_bulk_are_settled_before_their_delay_ends(context):
     for calls in (["stopAll()"], ["freeze()", "unfreeze()"]):
         number, = passed(net, pay(main, FRIEND, 1))
         wait_delayed(net, number)
+        net.move_on(60)  # A chain batch from the second of the freeze would be postponed.
         for call in calls:
             as_guard(main, call)
             if call == "freeze()":

@@ -1,5 +1,7 @@
 """Decisions that meet a frozen gateway, or a chain that loses their failure. Skipped without anvil."""
 
+import contextlib
+
 import pytest
 
 from lib.assertions import expect, expect_in
@@ -8,7 +10,7 @@ from lib.decisions import FRIEND, OTHER, call, decide, execution, passed
 from lib.evm import COIN
 from lib.output import plain
 from lib.payments import EXECUTE
-from lib.relaying import pay, status
+from lib.relaying import pay, status, wait_delayed
 from lib.safeguards import as_guard, set_delay
 
 pytestmark = pytest.mark.idle
@@ -54,6 +56,75 @@ def test_decision_outlasts_a_freeze(context):
     fee = int(execution(net, number)["settled"]["fee_wei"])
     wait_status(node, "the fee is counted", lambda row: int(row["spent_wei"]) >= fee > 0)
     expect_in(" gas, ", plain(net, "chain", "status"))
+
+
+@contextlib.contextmanager
+def stopped(net):
+    for node in net.nodes:
+        node.stop()
+    yield
+    for node in net.nodes:
+        node.start(ready=False)
+    for node in net.nodes:
+        node.wait_ready()
+
+
+def postponed_certificate(context, validators):
+    """An outsider relays a payment's certificate into the frozen gateway, and a second payment is
+    approved. Both are cancelled, but not replaced yet. Returns the network, the two proposals, the
+    outsider's call, and a block from before the gateway had a delay."""
+    net, node, main = verified_network(context, f"execution.window_ms={30 * DAY_S * 1000}",
+                                       validators=validators)
+    first = main.block()
+    set_delay(main)
+    number, = passed(net, pay(main, FRIEND, COIN))
+    wait_delayed(net, number)
+    log, = main.rpc("eth_getLogs", {"fromBlock": hex(first), "topics": [
+        main.keccak("Held(uint64,bytes32,uint64)")]})
+    data = main.rpc("eth_getTransactionByHash", log["transactionHash"])["input"]
+    with stopped(net):
+        main.replace_blocks_after(int(log["blockNumber"], 16) - 1)
+        as_guard(main, "freeze()")
+        main.send(main.gateway, data)
+    wait_final(net, "the payment is postponed", lambda: (
+        "only after its deadline" in execution(net, number).get("cause", "")))
+    later, = passed(net, pay(main, OTHER, COIN))
+    wait_final(net, "both nonces are cancelled", lambda: (
+        main.call(main.gateway, "nextNonce()(uint64)"),
+        main.call(main.gateway, "queued(uint64)(bytes32)", 0)) == (2, "0x" + "00" * 32))
+    with stopped(net):
+        as_guard(main, "unfreeze()")
+        main.finalise()
+        main.finalise()
+    wait_status(node, "the vault is checked although reports are deferred", lambda row: row["vault"])
+    expect("the nonces", [execution(net, n)["nonce"] for n in (number, later)], ["0", "1"])
+    return net, number, later, data, first
+
+
+@pytest.mark.slow
+def test_signed_batch_is_replaced_in_order_after_its_deadline(context):
+    net, number, later, _, _ = postponed_certificate(context, 4)
+    net.move_on(31 * DAY_S)
+    wait_replaced(net, number, 2)
+    wait_replaced(net, later, 3)
+    wait_delayed(net, later)
+    net.move_on(3 * DAY_S)
+    wait_outcome(net, number)
+    wait_outcome(net, later)
+    expect("the payments", [net.chains[0].balance(to) for to in (FRIEND, OTHER)], [COIN, COIN])
+
+
+@pytest.mark.slow
+def test_lost_cancellation_causes_no_second_payment(context):
+    net, number, later, data, first = postponed_certificate(context, 1)
+    main, = net.chains
+    with stopped(net):
+        main.replace_blocks_after(first)
+        main.send(main.gateway, data)
+    wait_outcome(net, number)
+    wait_outcome(net, later)
+    expect("the nonces", [execution(net, n)["nonce"] for n in (number, later)], ["0", "2"])
+    expect("the payments", [main.balance(to) for to in (FRIEND, OTHER)], [COIN, COIN])
 
 
 @pytest.mark.slow

@@ -156,6 +156,28 @@ static void postponed_withdrawals_join_the_next_round(void **state)
 	chain_fini(&c);
 }
 
+/* Validators defer its outcome for days if any of them has signed it. */
+static void a_postponed_round_does_not_block_the_next(void **state)
+{
+	struct test_chain c;
+
+	(void)state;
+	chain_init_open(&c, NULL);
+	chain_upgrade(&c);
+	chain_deposit_of(&c, NO_ACCOUNT, 10 * TOKEN);
+	OK(chain_withdraw(&c, ALICE, TOKEN));
+	gov_sleep(&c.n, 2 * MS_DAY);
+	OK(chain_sign(&c, 0, CHAIN_MAIN, CHAIN_BATCH, 0));
+	OK(chain_withdraw(&c, ALICE, TOKEN));
+	postpone(&c, 0);
+	gov_sleep(&c.n, 2 * MS_DAY);
+	assert_int_equal(batches(&c), 1);
+	chain_certify(&c, CHAIN_CANCEL, 0);
+	gov_sleep(&c.n, MS_HOUR);
+	assert_int_equal(batches(&c), 2);
+	chain_fini(&c);
+}
+
 static void a_lost_failure_is_cancelled_instead_of_resent(void **state)
 {
 	struct test_chain c;
@@ -208,6 +230,7 @@ int main(void)
 		cmocka_unit_test(a_postponed_batch_that_ran_is_not_replaced),
 		cmocka_unit_test(only_a_request_for_guards_overtakes),
 		cmocka_unit_test(postponed_withdrawals_join_the_next_round),
+		cmocka_unit_test(a_postponed_round_does_not_block_the_next),
 		cmocka_unit_test(a_lost_failure_is_cancelled_instead_of_resent),
 		cmocka_unit_test(an_execution_corrects_a_lost_outcome),
 	};
