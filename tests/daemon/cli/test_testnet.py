@@ -81,7 +81,10 @@ def test_testnet_own_files(context):
     try:
         here.cli("key", "new", "later", "--keys", str(net / "node0" / "keys"), expect=0)
         (net / "keys" / "henry_dao.key").write_text("another key")
-        own = {"notes", "keys/bob_dev.key", "keys/henry_dao.key", "node0/keys/later.key"}
+        similar = {"node0/chain-1.notes", "node0/before-wipe.txt"}
+        for name in similar:
+            (net / name).write_text("mine")
+        own = {"notes", "keys/bob_dev.key", "keys/henry_dao.key", "node0/keys/later.key", *similar}
         subprocess.run(["cp", "-a", net, copy], check=True)
         expect("the copy", testnet("status", copy)[0]["state"], "down")
         testnet("down", copy, "--remove")
@@ -97,7 +100,7 @@ def test_testnet_own_files(context):
     assert own < files_in(net), files_in(net)
     expect("files left outside keys", {name for name in files_in(net)
                                        if not name.startswith("keys/")},
-           {"notes", "node0/keys/later.key"})
+           {"notes", "node0/keys/later.key", *similar})
 
 
 def test_testnet_outputs_spare_secrets(context):
