@@ -1,4 +1,5 @@
 /* The interface of net/net.h on the simulated network. */
+#include "net/peer_check.h"
 #include "tests/nodesim/network.h"
 #include "tests/nodesim/oracle.h"
 
@@ -321,6 +322,27 @@ enum err net_peer_ban(struct net *net, const struct public_key *peer,
 }
 
 enum err net_peer_unban(struct net *net, const struct public_key *peer)
+{
+	return ERR_PEER_UNKNOWN;
+}
+
+enum err net_peer_check_add(struct net *net, const char *address,
+			    struct err_text *why)
+{
+	return ERR_PEER_UNKNOWN;
+}
+
+enum err net_peer_check_remove(struct net *net, const struct public_key *peer)
+{
+	return ERR_PEER_UNKNOWN;
+}
+
+enum err net_peer_check_ban(struct net *net, const struct public_key *peer)
+{
+	return ERR_PEER_UNKNOWN;
+}
+
+enum err net_peer_check_unban(struct net *net, const struct public_key *peer)
 {
 	return ERR_PEER_UNKNOWN;
 }
