@@ -131,8 +131,7 @@ static enum err take_fields(struct network_file *out, json_t *object,
 	if (!json_get_hash(json_object_get(object, "genesis_hash"),
 			   &out->genesis_hash))
 		return bad_field(text, "genesis_hash", "64 hex digits");
-	if (checkpoint && !json_is_null(checkpoint) &&
-	    take_checkpoint(&out->checkpoint, checkpoint, text))
+	if (checkpoint && take_checkpoint(&out->checkpoint, checkpoint, text))
 		return ERR_MALFORMED;
 	return take_peers(&out->peers, json_object_get(object, "bootstrap"),
 			  text);
