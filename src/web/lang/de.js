@@ -1026,6 +1026,7 @@ const phrases = {
 	"treasury.address": "Adresse:",
 	"treasury.deposits": "Pfand für Anträge",
 	"treasury.foreign": "Mit gestohlenen Schlüsseln ohne Antrag gezahlt",
+	"treasury.foreignUnknown": "Dieser Server kann gerade nicht melden, ob mit gestohlenen Schlüsseln gezahlt wurde. Versuchen Sie es später.",
 	"treasury.kept": "An die Kasse verfallen",
 	"treasury.locked": "Derzeit gebunden",
 	"treasury.module": "Kassenvertrag, der nur zahlen kann, solange das Safe ihn als Modul zulässt:",

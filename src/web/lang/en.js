@@ -1025,6 +1025,7 @@ const phrases = {
 	"treasury.address": "Address:",
 	"treasury.deposits": "Deposits for proposals",
 	"treasury.foreign": "Paid with stolen keys, without a proposal",
+	"treasury.foreignUnknown": "This server cannot report whether payments were made with stolen keys. Try again later.",
 	"treasury.kept": "Forfeited to the treasury",
 	"treasury.locked": "Currently locked",
 	"treasury.module": "Treasury contract, which can pay only while the Safe has enabled it as a module:",

@@ -1026,6 +1026,7 @@ const phrases = {
 	"treasury.address": "Dirección:",
 	"treasury.deposits": "Depósitos de propuestas",
 	"treasury.foreign": "Pagado con claves robadas, sin propuesta",
+	"treasury.foreignUnknown": "Este servidor no puede indicar si hubo pagos con claves robadas. Pruebe más tarde.",
 	"treasury.kept": "Perdidos a favor de la tesorería",
 	"treasury.locked": "Retenidos ahora",
 	"treasury.module": "Contrato de la tesorería, que solo puede pagar mientras el Safe lo tenga habilitado como módulo:",

@@ -1026,6 +1026,7 @@ const phrases = {
 	"treasury.address": "Adresse :",
 	"treasury.deposits": "Dépôts des propositions",
 	"treasury.foreign": "Payé avec des clés volées, sans proposition",
+	"treasury.foreignUnknown": "Ce serveur ne peut pas indiquer si des paiements ont été faits avec des clés volées. Réessayez plus tard.",
 	"treasury.kept": "Acquis à la trésorerie",
 	"treasury.locked": "Bloqués actuellement",
 	"treasury.module": "Contrat de la trésorerie, qui ne peut payer que si le Safe l’a activé comme module :",

@@ -96,10 +96,11 @@ const paid = ({ payments, chains }) =>
 		),
 	);
 
-/** Payments with stolen keys. A node of an earlier release does not report them.
+/** Payments with stolen keys. A failed request must not look like an empty list.
  * @param {Chain[]} chains */
 async function foreignCard(chains) {
-	const payments = await askRows("treasury.foreign", "payments", {}).catch(() => []);
+	const payments = await askRows("treasury.foreign", "payments", {}).catch(() => null);
+	if (!payments) return notice("warn", t("treasury.foreignUnknown"));
 	return (
 		payments.length > 0 &&
 		card(

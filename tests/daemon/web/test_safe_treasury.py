@@ -105,6 +105,12 @@ def test_safe_balances_and_token_payments(context):
         app.look("safe", "7 coins", f"5,000 {symbol}\n\n{listed}", f"with these funds: {safe}",
                  f"as a module: {chain.treasury}", "Other tokens may be missing")
         app.lacks(unlisted)
+        app.lacks("stolen keys")
+        app.go("/")
+        app.lie("treasury.foreign", "throw new Error('no response')")
+        app.go("/treasury")
+        app.says("cannot report whether payments were made with stolen keys")
+        app.lie()
 
         app.go("/propose")
         app.choose("Subject", "treasury")
