@@ -9,6 +9,9 @@
 #include "base/assert.h"
 #include "base/hex.h"
 #include "cli/core/protected_files.h"
+#include "cli/data/set_aside.h"
+#include "db/snapshot_file.h"
+#include "storage/store_wipe.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -272,6 +275,38 @@ static enum err remove_keys(const struct network *net, struct err_text *text)
 	return e;
 }
 
+static bool is_set_aside(const char *entry)
+{
+	return strncmp(entry, SET_ASIDE_NAME, strlen(SET_ASIDE_NAME)) == 0 &&
+	       protected_is_node_entry(entry);
+}
+
+static bool is_other_node_entry(const char *entry)
+{
+	return strcmp(entry, "db") != 0 &&
+	       strcmp(entry, SNAPSHOT_FOLDER) != 0 &&
+	       protected_is_node_entry(entry);
+}
+
+/* The directories of the store and the snapshots may also contain a user's
+ * files, such as a backup. */
+static enum err remove_ledger(const char *dir, struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	enum err e = ERR_OK;
+
+	if (is_inside(path, dir, "db")) {
+		e = store_wipe_begin(path, text);
+		if (!e)
+			e = store_wipe_finish(path, text);
+	}
+	if (!e && is_inside(path, dir, SNAPSHOT_FOLDER))
+		e = snapshot_remove_all(dir, text);
+	if (!e)
+		e = remove_entries(dir, "db", is_set_aside, text);
+	return e ? e : remove_entries(dir, SNAPSHOT_FOLDER, is_set_aside, text);
+}
+
 /* The manifest goes last, so that an interrupted removal can be repeated. */
 enum err network_remove_own(const struct network *net, bool *is_gone,
 			    struct err_text *text)
@@ -282,8 +317,10 @@ enum err network_remove_own(const struct network *net, bool *is_gone,
 		e = remove_entries(net->nodes[i].dir, "keys", is_sign_log,
 				   text);
 		if (!e)
+			e = remove_ledger(net->nodes[i].dir, text);
+		if (!e)
 			e = remove_entries(net->dir, net->nodes[i].name,
-					   protected_is_node_entry, text);
+					   is_other_node_entry, text);
 	}
 	for (uint32_t i = 0; !e && i < net->chain_count; i++)
 		e = remove_entries(net->dir, net->chains[i].name,

@@ -363,8 +363,8 @@ static int cmd_TESTNET_DOWN(struct cli *cli)
 				    : network_save(net, &text);
 	if (!e && !is_gone)
 		cli_note(cli,
-			 "kept %s, because it contains files that may be your "
-			 "own",
+			 "kept the directory %s, because it contains files "
+			 "that may be your own",
 			 net->dir);
 	o = json_object();
 	json_put(o, "name", json_cstring(net->dir));

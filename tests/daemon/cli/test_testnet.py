@@ -81,7 +81,7 @@ def test_testnet_own_files(context):
     try:
         here.cli("key", "new", "later", "--keys", str(net / "node0" / "keys"), expect=0)
         (net / "keys" / "henry_dao.key").write_text("another key")
-        similar = {"node0/chain-1.notes", "node0/before-wipe.txt"}
+        similar = {"node0/chain-1.notes", "node0/before-wipe.txt", "node0/db/ledger.backup"}
         for name in similar:
             (net / name).write_text("mine")
         own = {"notes", "keys/bob_dev.key", "keys/henry_dao.key", "node0/keys/later.key", *similar}
