@@ -34,7 +34,8 @@
 	"nulo"
 
 #define NO_OPINION_WORDS                                                       \
-	"noopinion|keinemeinung|sansopinion|sansavis|sinopinion"
+	"noopinion|keinemeinung|sansopinion|sansavis|sinopinion|dontknow|"     \
+	"idontknow|donotknow|weissnicht|nesaispas|jenesaispas|nosabe|nolose"
 
 struct csv {
 	struct parser *r;

@@ -66,6 +66,8 @@ def test_count_no_opinion(context: Any) -> None:
     assert count(context, "A,B,C\n,1,2\n,1,2\n1,2,3\n", "schulze")["winners"] == [2]
     seats = count(context, "1st choice,2nd choice\nA,No opinion\nB,No opinion\n", "stv --seats 2")
     assert [option["name"] for option in seats["options"]] == ["A", "B"]
+    unsure = count(context, "Name,Vote\nA,Ann\nB,Don't know\nC,Don't know\nD,Bo\nE,Ann\n", "single")
+    assert [option["name"] for option in unsure["options"]] == ["Ann", "Bo"]
 
 
 def test_count_snapshot(context: Any) -> None:
