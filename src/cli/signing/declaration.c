@@ -9,9 +9,13 @@ int declaration_fill(struct cli *cli, struct payload_declare *d)
 		return failed;
 	d->height = json_get_number(list, "checkpoint_height");
 	if (!json_get_hash(json_object_get(list, "checkpoint"), &d->checkpoint))
-		failed = cli_fail_code(cli, ERR_NOT_READY,
-				       "the network has no checkpoint yet, and "
-				       "a declaration must refer to one");
+		failed = cli_fail_with(
+			cli, ERR_NOT_READY,
+			"the network has no checkpoint yet, and "
+			"a declaration must refer to one",
+			"a new network makes its first checkpoint after its "
+			"first transaction; send any, such as a proposal, and "
+			"try again");
 	json_decref(list);
 	if (!failed)
 		failed = cli_call(cli, "node.status", NULL, &status);

@@ -7,6 +7,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* The commands of a node first create its account and declare it, which a dry
+ * run does not do. */
+static bool awaits_earlier_step(const struct cli *cli, enum err e)
+{
+	return cli->signer && strcmp(cli->signer, "node") == 0 &&
+	       (e == ERR_NOT_DECLARED ||
+		(e == ERR_UNKNOWN_ACCOUNT && cli_takes(cli, "as") &&
+		 cli_option(cli, "as")));
+}
+
 int dry_check(struct cli *cli, struct bytes raw, uint64_t invitations)
 {
 	uint8_t *copy = mem_copy(raw.data, raw.size);
@@ -32,6 +42,11 @@ int dry_check(struct cli *cli, struct bytes raw, uint64_t invitations)
 			 e == ERR_UNREACHABLE
 				 ? "no node is reachable"
 				 : "the node has no method tx.check");
+	else if (awaits_earlier_step(cli, e))
+		cli_note(cli,
+			 "warning: the ledger can check this transaction only "
+			 "after the command's earlier steps: %s",
+			 error.message);
 	else if (cli_takes(cli, "nonce") && cli_option(cli, "nonce"))
 		cli_note(cli,
 			 "warning: the node would refuse this transaction "

@@ -235,8 +235,6 @@ static int take_signature(struct cli *cli, struct replacement *x)
 		return cli_fail_code(cli, ERR_USAGE,
 				     "--signature takes the 128 hex digits "
 				     "that --offline printed");
-	if (given)
-		return CLI_EXIT_OK;
 	failed = cli_call(cli, "node.status", NULL, &status);
 	if (failed)
 		return failed;
@@ -246,7 +244,36 @@ static int take_signature(struct cli *cli, struct replacement *x)
 			cli, ERR_RPC_PARSE,
 			"the node's response contains no genesis hash");
 	json_decref(status);
-	return failed ? failed : sign_replacement(cli, x);
+	return failed || given ? failed : sign_replacement(cli, x);
+}
+
+/* The ledger makes the same check, but only after the transactions that create
+ * and declare the node's account. */
+static int check_signature(struct cli *cli, const struct replacement *x)
+{
+	struct public_key key, owner;
+	struct hash digest;
+	json_t *list, *row;
+	size_t i;
+	int failed = cli_call(cli, "validator.list", NULL, &list);
+
+	if (failed)
+		return failed;
+	governance_replace_digest(&digest, &x->genesis, &x->r->old, &x->fresh,
+				  &x->r->owner);
+	json_array_foreach (json_object_get(list, "validators"), i, row) {
+		if (json_get_key(json_object_get(row, "node_id"), &key) &&
+		    public_key_equal(&key, &x->r->old) &&
+		    json_get_key(json_object_get(row, "owner"), &owner) &&
+		    !sign_verify(&owner, digest.b, HASH_BYTES,
+				 &x->r->signature))
+			failed = cli_fail_code(
+				cli, ERR_BAD_SIGNATURE,
+				"it is not the owner's signature for "
+				"this pair of old and new keys");
+	}
+	json_decref(list);
+	return failed;
 }
 
 /* Declare the new node, so that the network knows that it is online. */
@@ -284,6 +311,8 @@ static int cmd_VALIDATOR_REPLACE_KEY(struct cli *cli)
 		return replace_offline(cli, &x);
 	e = find_node_key(cli, &x.fresh, &text);
 	failed = e ? cli_fail_code(cli, e, text.text) : take_signature(cli, &x);
+	if (!failed)
+		failed = check_signature(cli, &x);
 	if (!failed)
 		failed = node_account_ensure(cli, &x.fresh);
 	if (!failed)

@@ -113,6 +113,10 @@ def test_keys_one_vote_per_member(context):
     old, new = net.nodes
     assert "warning" not in declared.err
     replace = ["replace-key", old.node_id, "--owner", "owner"]
+    of_node(net, new, *replace, "--as", "ana", "--dry-run", expect=0)
+    refusal = of_node(net, new, "replace-key", old.node_id, "--signature", "11" * 64, "--as", "ana",
+                      "--dry-run", expect=1)
+    assert refusal.data["error"]["name"] == "bad_signature", refusal
     assert "validator sponsor" in of_node(net, new, *replace, expect=1).data["error"]["hint"]
     of_node(net, new, "declare", "--as", "ana", expect=0)
     of_node(net, new, *replace, expect=0)
