@@ -75,8 +75,8 @@ void show_simulation(FILE *out, const json_t *s)
 			json_get_text(row, "what"), json_get_text(row, "from"),
 			json_get_text(row, "to"));
 	if (json_get_flag(s, "frozen"))
-		fputs("the gateway is frozen: it executes nothing, and lifting "
-		      "the freeze cancels what arrived in the meantime\n",
+		fputs("the gateway is frozen: it executes nothing, so new "
+		      "decisions wait until the freeze is lifted\n",
 		      out);
 	else if (json_get_flag(s, "held"))
 		fputs("the gateway would delay execution, as its policy "
