@@ -255,7 +255,7 @@ def test_drill_theft_after_the_thief_rotated(context):
 
 def test_drill_half_of_the_keys_lost(context):
     """Two of four validators lose their chain keys, so a payment cannot be certified. After a
-    freeze and a recovery, that payment has expired, and a new payment is made."""
+    freeze and a recovery, that payment is made once, and so is a new payment."""
     net = connected(context, 4)
     for node in net.nodes[2:]:
         node.stop()
@@ -275,11 +275,15 @@ def test_drill_half_of_the_keys_lost(context):
     with freeze:
         for guard in net.quorum("GUARD"):
             freeze.run(guard, "chain freeze")
+    net.later(8 * DAY_S)
+    wait_until("the payment is postponed", 90, lambda: "postponed" in net.nodes[0].cli(
+        "execution", "show", str(stuck), expect=0).out, 0.5)
+    net.wait_state(stuck, repeat.quotes("queued"))
     recover(net, *recovery)
     with repeat:
-        net.wait_state(stuck, repeat.quotes("expired"), seconds=90)
+        net.wait_executed(stuck)
         net.pay(FRIEND, 7)
-    expect("coins", net.chain.balance(net.chain.treasury), 1000 * COIN - 7)
+    expect("coins", net.chain.balance(net.chain.treasury), 1000 * COIN - 14)
     expect_healthy(net)
 
 
