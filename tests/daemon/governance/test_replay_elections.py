@@ -33,6 +33,26 @@ North,5,x,,
 South,3,,x,
 East,2,,,x
 """
+SURVEY = """Survey,2026
+Flats,Choice,Floor
+1,Roof,2
+1,Roof,3
+4,Pond,1
+"""
+RANKED_PROJECTS = """META
+key;value
+budget;10
+vote_type;ordinal
+PROJECTS
+project_id;cost
+a;10
+b;10
+VOTES
+voter_id;vote
+1;b,a
+2;b,a
+3;a,b
+"""
 REAL_ELECTIONS = {
     "single": ("single-choice/poland-wroclaw-2016-rejon-nr-13-250.pb", "--seats", "1"),
     "approval": ("approval/poland-gdynia-2020-babie-doly-large.pb", "--seats", "1"),
@@ -100,7 +120,11 @@ def test_replay_ballot_files(context):
         [board, "--method", "schulze", "--seats", "1", "--default-option", "Dev"],
         [projects, "--method", "greedy", "--layout", "scores", "--ignore-column", "Street",
          "--candidate", "Roof", "--candidate", "Pond", "--candidate", "Bench",
-         "--budget", "100.5", "--costs", "60,50,10", "--misfit", "stop"]]
+         "--budget", "100.5", "--costs", "60,50,10", "--misfit", "stop"],
+        [write(context, "survey.csv", SURVEY), "--method", "single", "--header-line", "2",
+         "--column", "Choice", "--weight-column", "Flats"],
+        [write(context, "ranked.pb", RANKED_PROJECTS), "--method", "greedy",
+         "--rank-points", "2,1"]]
     net = network_for(context, replays, validators=1)
     altered = [write(context, "altered.blt", BOARD.replace("9 3", "8 3")), "--method", "stv"]
     as_csv = [*replays[1], "-o", "csv"]
@@ -108,7 +132,7 @@ def test_replay_ballot_files(context):
         assert "\n1,Ann,elected" in sheet.communicate(timeout=120)[0]
         results = [result_of(process) for process in faithful]
         assert "differs from the offline count" in result_of(mismatched, 6)["error"]["message"]
-    assert [result["winners"] for result in results] == [[1, 2], [1], [1]]
+    assert [result["winners"] for result in results] == [[1, 2], [1], [1], [2], [2]]
     assert "Not sent: 1 ballot without marks or weight." in results[0]["assumptions"]
     refuses(net.cli, [
         (["replay", board], 3, "give --method"),

@@ -337,8 +337,9 @@ static void a_peer_confirms_a_name_that_resolves_differently_here(void **state)
 	start(FIRST, true, NULL);
 	wait_linked(FIRST);
 	n = net_of(FIRST);
-	n->reach = (struct reach){
-		.checks = true, .number = "127.0.1.1", .next_ms = UINT64_MAX};
+	n->reach = (struct reach){.checks = true,
+				  .addresses = {1, {"127.0.1.1"}},
+				  .next_ms = UINT64_MAX};
 	assert_true(bench_run(&bench, is_confirmed, NULL, PATIENCE_MS));
 }
 
