@@ -20,7 +20,8 @@ from lib.relaying import status
 
 pytestmark = pytest.mark.idle
 
-PATIENCE_S = 150
+# Behind the free plan, two decisions take well over two minutes.
+PATIENCE_S = 300
 
 
 def network(context, profile, validators=2, **values):
@@ -93,6 +94,7 @@ def test_providers_polygon(context):
 
 
 @pytest.mark.slow
+@pytest.mark.timeout(900)
 def test_providers_free_plan(context):
     """All chain operations work with limits of five blocks per log request and six
     calls per second."""
