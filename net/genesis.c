@@ -315,7 +315,7 @@ static enum err run(struct fetch *f, uint64_t timeout_ms, struct err_text *why)
 		if (e != ERR_OK)
 			return e;
 		if (!f->socket) {
-			clock_sleep_ms(10);
+			zmq_poll(NULL, 0, 10);
 			continue;
 		}
 		if (f->have > before) {
