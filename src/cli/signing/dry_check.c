@@ -7,14 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The commands of a node first create its account and declare it, which a dry
- * run does not do. */
+/* `validator replace-key` first declares the node, which a dry run does not. */
 static bool awaits_earlier_step(const struct cli *cli, enum err e)
 {
-	return cli->signer && strcmp(cli->signer, "node") == 0 &&
-	       (e == ERR_NOT_DECLARED ||
-		(e == ERR_UNKNOWN_ACCOUNT && cli_takes(cli, "as") &&
-		 cli_option(cli, "as")));
+	return e == ERR_NOT_DECLARED && cli->signer &&
+	       strcmp(cli->signer, "node") == 0;
 }
 
 int dry_check(struct cli *cli, struct bytes raw, uint64_t invitations)

@@ -97,15 +97,15 @@ static int refuse_without_member(struct cli *cli)
 	return cli_refused(cli, &error);
 }
 
-int node_account_ensure(struct cli *cli, const struct public_key *node)
+int node_account_ensure(struct cli *cli, bool *exists,
+			const struct public_key *node)
 {
 	const bool finalized = cli->finalized;
 	struct payload payload;
 	json_t *result;
-	bool exists;
-	int failed = find_account(cli, &exists, node);
+	int failed = find_account(cli, exists, node);
 
-	if (failed || exists)
+	if (failed || *exists)
 		return failed;
 	failed = make_payload(cli, &payload, node);
 	if (failed)
@@ -115,9 +115,14 @@ int node_account_ensure(struct cli *cli, const struct public_key *node)
 	cli->finalized = true;
 	failed = cli_transact(cli, &payload, &result);
 	cli->finalized = finalized;
-	if (!failed)
-		json_decref(result);
-	return failed;
+	if (failed)
+		return failed;
+	json_decref(result);
+	*exists = !cli->dry_run;
+	if (cli->dry_run)
+		cli_note(cli, "warning: the node's own transactions were not "
+			      "checked, because they need that account");
+	return CLI_EXIT_OK;
 }
 
 void node_account_warn_owner(struct cli *cli)

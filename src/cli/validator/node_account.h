@@ -7,8 +7,10 @@
 #include "cli/core/cli.h"
 
 /* If `node` has no account, create one with the key of --as, and wait until
- * that is finalised. Returns an exit code. */
-int node_account_ensure(struct cli *cli, const struct public_key *node);
+ * that is finalised. Returns an exit code. *exists remains false in a dry run,
+ * which must then end, because only an account can sign. */
+int node_account_ensure(struct cli *cli, bool *exists,
+			const struct public_key *node);
 
 /* Warn if an owner key could not replace a node key on this network. */
 void node_account_warn_owner(struct cli *cli);

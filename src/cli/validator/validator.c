@@ -103,6 +103,7 @@ static int cmd_VALIDATOR_DECLARE(struct cli *cli)
 	char host[ADDRESS_HOST_BYTES];
 	struct err_text text = {""};
 	struct public_key key;
+	bool has_account = false;
 	int failed;
 	enum err e = find_node_key(cli, &key, &text);
 
@@ -116,9 +117,10 @@ static int cmd_VALIDATOR_DECLARE(struct cli *cli)
 		return cli_fail_code(cli, e, text.text);
 	failed = p.declare.port ? refuse_if_hidden(cli) : CLI_EXIT_OK;
 	if (!failed)
-		failed = node_account_ensure(cli, &key);
-	if (!failed)
-		failed = sign_as_node(cli);
+		failed = node_account_ensure(cli, &has_account, &key);
+	if (failed || !has_account)
+		return failed;
+	failed = sign_as_node(cli);
 	if (!failed)
 		failed = declaration_fill(cli, &p.declare);
 	if (!failed && cli_option(cli, "owner"))
@@ -300,6 +302,7 @@ static int cmd_VALIDATOR_REPLACE_KEY(struct cli *cli)
 	struct replacement x = {.r = &p.replace};
 	const char *next = cli_option(cli, "next-owner");
 	struct err_text text = {""};
+	bool has_account = false;
 	enum err e;
 	int failed = cli_public_key(cli, cli->words[0], &p.replace.old);
 
@@ -314,9 +317,10 @@ static int cmd_VALIDATOR_REPLACE_KEY(struct cli *cli)
 	if (!failed)
 		failed = check_signature(cli, &x);
 	if (!failed)
-		failed = node_account_ensure(cli, &x.fresh);
-	if (!failed)
-		failed = sign_as_node(cli);
+		failed = node_account_ensure(cli, &has_account, &x.fresh);
+	if (failed || !has_account)
+		return failed;
+	failed = sign_as_node(cli);
 	if (!failed)
 		failed = declare_first(cli);
 	if (!failed)
