@@ -35,6 +35,7 @@
 
 #define NO_OPINION_WORDS                                                       \
 	"noopinion|keinemeinung|sansopinion|sansavis|sinopinion|dontknow|"     \
+	"don'tknow|don\xe2\x80\x99tknow|idon'tknow|idon\xe2\x80\x99tknow|"     \
 	"idontknow|donotknow|weissnicht|nesaispas|jenesaispas|nosabe|nolose"
 
 struct csv {
