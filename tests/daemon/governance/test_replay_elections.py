@@ -123,7 +123,7 @@ def test_replay_ballot_files(context):
          "--budget", "100.5", "--costs", "60,50,10", "--misfit", "stop"],
         [write(context, "survey.csv", SURVEY), "--method", "single", "--header-line", "2",
          "--column", "Choice", "--weight-column", "Flats"],
-        [write(context, "ranked.pb", RANKED_PROJECTS), "--method", "greedy",
+        [write(context, "ranked.pb", RANKED_PROJECTS), "--method", "equal-shares",
          "--rank-points", "2,1"]]
     net = network_for(context, replays, validators=1)
     altered = [write(context, "altered.blt", BOARD.replace("9 3", "8 3")), "--method", "stv"]

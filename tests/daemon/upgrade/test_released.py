@@ -180,6 +180,7 @@ def test_drill_upgrade_from_release(context, release):
     with protect:
         expect_in(f"! {protect.quotes('policy')}", protect.run(operator, "chain doctor"))
         guard = net.cli("key", "show", "faucet", expect=0).data["address"]
+        chain.rpc("anvil_setBalance", OTHER, hex(COIN))  # The recovery set needs gas.
         # The chain batches of these networks expire after ten minutes.
         enact_printed(protect.run(operator, "chain policy --guards", "--retry", "1m",
                                   GUARDS=guard, RECOVERY=OTHER, TIME="5m"))
