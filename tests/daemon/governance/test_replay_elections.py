@@ -39,20 +39,7 @@ Flats,Choice,Floor
 1,Roof,3
 4,Pond,1
 """
-RANKED_PROJECTS = """META
-key;value
-budget;10
-vote_type;ordinal
-PROJECTS
-project_id;cost
-a;10
-b;10
-VOTES
-voter_id;vote
-1;b,a
-2;b,a
-3;a,b
-"""
+RANKED = '2 1\n2 2 1 0\n1 1 2 0\n0\n"Roof"\n"Pond"\n"Ranked"\n'
 REAL_ELECTIONS = {
     "single": ("single-choice/poland-wroclaw-2016-rejon-nr-13-250.pb", "--seats", "1"),
     "approval": ("approval/poland-gdynia-2020-babie-doly-large.pb", "--seats", "1"),
@@ -123,8 +110,7 @@ def test_replay_ballot_files(context):
          "--budget", "100.5", "--costs", "60,50,10", "--misfit", "stop"],
         [write(context, "survey.csv", SURVEY), "--method", "single", "--header-line", "2",
          "--column", "Choice", "--weight-column", "Flats"],
-        [write(context, "ranked.pb", RANKED_PROJECTS), "--method", "equal-shares",
-         "--rank-points", "2,1"]]
+        [write(context, "ranked.blt", RANKED), "--method", "score", "--rank-points", "2,1"]]
     net = network_for(context, replays, validators=1)
     altered = [write(context, "altered.blt", BOARD.replace("9 3", "8 3")), "--method", "stv"]
     as_csv = [*replays[1], "-o", "csv"]

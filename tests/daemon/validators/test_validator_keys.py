@@ -59,7 +59,7 @@ def test_keys_stolen(context):
     refuses(lambda *words, **options: of_node(net, new, *words, **options), [
         (place, 3, "--owner"),
         (place + ["--owner", "other"], 1, "signature"),
-        (["replace-key", net.nodes[1].node_id, "--owner", "owner"], 1,
+        (["replace-key", net.nodes[1].node_id, "--owner", "owner", "--as", "henry_dao"], 1,
          "no owner")])
     thief.signal(signal.SIGSTOP)
     signature = net.cli(

@@ -228,7 +228,8 @@ static void what_cannot_be_read_is_explained(void **state)
 		 "1.5e6 if the token has 6 decimals"},
 		{"transfer 1 token " A40 " 1",
 		 "give its address instead of \"token\""},
-		{"transfer 1 usdc " A40 " 1", "must be coin, token or a token's"},
+		{"transfer 1 usdc " A40 " 1",
+		 "must be coin, token or a token's"},
 		{"transfer 10 coin eth:0x" A40 " 1",
 		 "on chain 1, but it would be used on chain 10"},
 		{"transfer 1 coin moon:0x" A40 " 1", "cannot check the prefix"},
@@ -277,8 +278,10 @@ static void what_cannot_be_read_is_explained(void **state)
 
 static void payments_that_nobody_could_use_are_recognised(void **state)
 {
-	static const struct chain_contracts OURS = {
-		.treasury = {{2}}, .vault = {{3}}, .parameters = {{4}}, .token = {{5}}};
+	static const struct chain_contracts OURS = {.treasury = {{2}},
+						    .vault = {{3}},
+						    .parameters = {{4}},
+						    .token = {{5}}};
 	static const char *const CASES[][2] = {
 		{"transfer 1 coin " A40 " 1", ""},
 		{"transfer 1 coin " Z40 " 1", "the address zero"},
@@ -305,15 +308,18 @@ static void payments_that_nobody_could_use_are_recognised(void **state)
 		 "the token's own contract"},
 		{CALL(A40, "62c06767" WORD(STAKE) WORD(Z40) K64),
 		 "the address zero"},
-		{CALL("0400000000000000000000000000000000000000", "0x") " value=1",
+		{CALL("0400000000000000000000000000000000000000",
+		      "0x") " value=1",
 		 "the parameters contract"},
 		{"close-chain 1", ""},
 		{"close-chain 1 stake-to=" A40, ""},
-		{"close-chain 1 stake-to=0000000000000000000000000000000000000001",
+		{"close-chain 1 "
+		 "stake-to=0000000000000000000000000000000000000001",
 		 "an address reserved for precompiled contracts"},
 		{"close-chain 1 stake-to=" STAKE,
 		 "the contract of the network's token"},
-		{"close-chain 1 stake-to=0200000000000000000000000000000000000000",
+		{"close-chain 1 "
+		 "stake-to=0200000000000000000000000000000000000000",
 		 "a contract that is being closed"},
 	};
 
