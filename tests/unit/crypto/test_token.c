@@ -424,6 +424,14 @@ static void only_a_long_uri_is_shortened(void **state)
 
 #define TEST(name) cmocka_unit_test_setup(name, reset)
 
+/* SoftHSM loses small OpenSSL objects. The code under test does not use that
+ * library. */
+const char *lsan_suppressions(void) __asm__("__lsan_default_suppressions");
+const char *lsan_suppressions(void)
+{
+	return "leak:libcrypto.so\n";
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
