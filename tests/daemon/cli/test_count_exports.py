@@ -4,8 +4,12 @@ import pathlib
 import shlex
 from typing import Any
 
+import pytest
+
 from lib.inputs import people, save
 from lib.network import refuses
+
+pytestmark = pytest.mark.core
 
 SEEDS = pathlib.Path(__file__).parents[2] / "fuzz/corpus/ballot_file"
 

@@ -4,8 +4,12 @@ import pathlib
 import subprocess
 from typing import Any
 
+import pytest
+
 from lib.inputs import people, save
 from lib.network import refuses
+
+pytestmark = pytest.mark.core
 
 SOURCE = pathlib.Path(__file__).parents[3]
 

@@ -7,6 +7,8 @@ import pytest
 from lib.inputs import people, save
 from lib.network import refuses
 
+pytestmark = pytest.mark.core
+
 
 def command(context: Any, content: str, options: str) -> list[str]:
     return ["count", str(save(context, content)), "--method", *options.split()]

@@ -3,8 +3,12 @@
 import itertools
 from typing import Any
 
+import pytest
+
 from lib.inputs import people, save
 from lib.network import refuses
+
+pytestmark = pytest.mark.core
 
 
 def test_count_ignores_row_order(context: Any) -> None:
