@@ -174,6 +174,7 @@ static const char *const SOURCE_NAMES[] = {"default", "file", "environment",
 struct config_set {
 	struct config config;
 	enum config_source source[KEY_COUNT];
+	struct err_text warning;
 };
 
 static void *field(struct config *c, enum config_key key)
@@ -521,6 +522,11 @@ void config_free(struct config_set **pset)
 const struct config *config_get(const struct config_set *set)
 {
 	return &set->config;
+}
+
+const char *config_warning(const struct config_set *set)
+{
+	return set->warning.text[0] ? set->warning.text : NULL;
 }
 
 struct file_section {
@@ -917,6 +923,28 @@ static enum err load_yaml(struct config_set *set, const struct source *from,
 	return e;
 }
 
+/* "listen" is valid both in a section and outside, so a missing indentation
+ * moves the peer port. It is only a warning, because the section may be empty
+ * on purpose. */
+static void check_indentation(struct config_set *set, const struct outline *o)
+{
+	for (unsigned i = 1; i < o->count; i++) {
+		const struct outline_key *above = &o->keys[i - 1];
+		const struct outline_key *key = &o->keys[i];
+		char name[2 * OUTLINE_PATH_BYTES];
+
+		if (!above->is_null || above->bytes > 0)
+			continue;
+		snprintf(name, sizeof(name), "%s.%s", above->path, key->path);
+		if (strcmp(nearest_key(name), name) == 0)
+			(void)err_set(&set->warning, ERR_CONFIG,
+				      "line %u of the configuration sets "
+				      "\"%s\" and leaves the section above it "
+				      "empty; indent the line to set \"%s\"",
+				      key->line, key->path, name);
+	}
+}
+
 enum err config_load_text(struct config_set *set, const char *name,
 			  const char *yaml, struct err_text *text)
 {
@@ -929,6 +957,7 @@ enum err config_load_text(struct config_set *set, const char *name,
 		err_set(text, e, "%s: %s", name, problem.text);
 	} else if (!outline->is_empty) {
 		e = load_yaml(set, &(struct source){name, yaml, outline}, text);
+		check_indentation(set, outline);
 	}
 	free(outline);
 	return e;

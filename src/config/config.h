@@ -70,6 +70,8 @@ struct config_set; /* the configuration with the source of each value */
 struct config_set *config_new(void);
 void config_free(struct config_set **set);
 const struct config *config_get(const struct config_set *set);
+/* A probable mistake in the file that does not make it invalid, or NULL. */
+const char *config_warning(const struct config_set *set);
 
 /* Set one key from text. ERR_CONFIG: unknown key (the nearest known one is
  * suggested) or a value that does not fit. Keys that hold a list append. */

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 
+#include <fnmatch.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -227,6 +228,23 @@ static enum err take_event(struct walk *w, const yaml_event_t *event)
 	return take_node(w, event);
 }
 
+/* YAML reads the brackets of an unquoted [::1]:7946 as a list. */
+static enum err check_brackets(const char *yaml, size_t line,
+			       struct err_text *text)
+{
+	char start[256];
+
+	for (size_t i = 0; i < line && strchr(yaml, '\n'); i++)
+		yaml = strchr(yaml, '\n') + 1;
+	snprintf(start, sizeof(start), "%.*s", (int)strcspn(yaml, "\n"), yaml);
+	if (fnmatch("*[-:] \\[*:*]:[0-9]*", start, 0) != 0)
+		return ERR_OK;
+	return err_set(text, ERR_CONFIG,
+		       "line %zu: invalid YAML; put an IPv6 address in quotes, "
+		       "as in \"[::1]:7946\"",
+		       line + 1);
+}
+
 enum err outline_read(struct outline *out, const char *yaml,
 		      struct err_text *text)
 {
@@ -244,7 +262,11 @@ enum err outline_read(struct outline *out, const char *yaml,
 	while (!e && !w.is_done) {
 		if (!yaml_parser_parse(&parser, &event)) {
 			out->is_empty = false;
-			e = w.documents > 1 ? second_document(&w) : ERR_OK;
+			e = w.documents > 1
+				    ? second_document(&w)
+				    : check_brackets(yaml,
+						     parser.problem_mark.line,
+						     text);
 			break;
 		}
 		e = take_event(&w, &event);

@@ -31,9 +31,9 @@ struct outline {
 	struct outline_key keys[OUTLINE_KEYS_MAX];
 };
 
-/* Returns ERR_CONFIG for a second document, a duplicate key or a null in a
- * list. Invalid YAML in the first document is left for libcyaml to report, and
- * ends the outline. */
+/* Returns ERR_CONFIG for a second document, a duplicate key, a null in a list
+ * or an unquoted IPv6 address. Other invalid YAML in the first document is left
+ * for libcyaml to report, and ends the outline. */
 enum err outline_read(struct outline *out, const char *yaml,
 		      struct err_text *text) MUST_USE;
 

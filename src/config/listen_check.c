@@ -219,6 +219,8 @@ enum err listen_check_ports(const struct config_set *set, FILE *warnings,
 	struct listener l[LISTENERS];
 	enum err e = ERR_OK;
 
+	if (config_warning(set))
+		fprintf(warnings, "warning: %s\n", config_warning(set));
 	list_listeners(l, c);
 	for (unsigned i = 0; !e && i < LISTENERS; i++) {
 		if (!l[i].is_set)

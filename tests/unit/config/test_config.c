@@ -186,6 +186,8 @@ static void a_fault_in_the_file_names_its_place(void **state)
 		{"a key twice", "workers: 1\nworkers: 2\n", "line 1",
 		 "duplicate key"},
 		{"no YAML", "workers: 1\n}\n", "after line 1", "invalid YAML"},
+		{"an unquoted IPv6 address", "role: auto\nlisten: [::1]:7946\n",
+		 "line 2:", "in quotes"},
 		{"a second document", "workers: 1\n---\nrole: auto\n",
 		 "line 2:", "second YAML document"},
 		{"text after the end", "workers: 1\n...\nrole: auto\n",
@@ -224,6 +226,22 @@ static void a_fault_in_the_file_names_its_place(void **state)
 			fail_msg("%s: %s", CASES[i].name, text.text);
 		config_free(&set);
 	}
+}
+
+static void an_unindented_key_of_a_section_causes_a_warning(void **state)
+{
+	static const char MEANT[] = "http:\n  listen: h:1\nmetrics: null\n"
+				    "listen: h:2\nsite:\nrole: auto\n";
+	struct config_set *set = config_new();
+	struct err_text text;
+
+	(void)state;
+	assert_int_equal(load_text(set, MEANT, &text), ERR_OK);
+	assert_null(config_warning(set));
+	assert_int_equal(load_text(set, "http:\nlisten: h:1\n", &text), ERR_OK);
+	assert_non_null(strstr(config_warning(set), "line 2 "));
+	assert_non_null(strstr(config_warning(set), "\"http.listen\""));
+	config_free(&set);
 }
 
 static void a_long_value_is_reported_with_its_limit(void **state)
@@ -567,6 +585,8 @@ int main(void)
 		cmocka_unit_test(
 			chains_are_read_and_shown_without_their_secrets),
 		cmocka_unit_test(a_chain_that_is_none_says_what_is_wrong),
+		cmocka_unit_test(
+			an_unindented_key_of_a_section_causes_a_warning),
 		cmocka_unit_test(a_long_value_is_reported_with_its_limit),
 		cmocka_unit_test(null_is_unset_and_durations_have_units),
 		cmocka_unit_test(http_is_a_mapping_or_keys_with_a_dot),
