@@ -198,10 +198,13 @@ static bool number_choices(struct csv *c, unsigned ordinals)
 		if (c->t.width == 1 && !ordinals && !c->r->hints->layout &&
 		    cell_header(column->header) != HEADER_CHOICE &&
 		    !json_array_size(c->r->hints->columns))
-			return parser_fail(c->r,
-					   "unknown format; use --format, or "
-					   "--layout choices if this line is "
-					   "the header of a list of votes");
+			return parser_fail(
+				c->r,
+				"the file has one column and no known header; "
+				"if it lists votes, put the line \"Vote\" "
+				"above the first vote, or use --layout choices "
+				"if this line is its header; for another kind "
+				"of file, use --format");
 		if (!ordinals)
 			parser_note(c->r,
 				    "\"%.60s\" on line %u is a header, not a "

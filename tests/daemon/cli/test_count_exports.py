@@ -49,9 +49,11 @@ def test_count_one_column(context: Any) -> None:
     result = count(context, seed("one-column.csv"), "approval --layout choices")
     assert totals(result) == {"Bo": "3", "Ann": "1", "Cy": "2"}
     assert count(context, "Rank them\nA;B;\nB;A;\nB;A;\n", "irv --layout choices")["weight"] == "3"
+    assert count(context, "Vote\nAnn\nBo\nAnn\n", "single")["weight"] == "3"
     either = "Question\nA;B\nC;D\n"
     refused(context, [(either, "approval --layout choices", ":2: the line may be a header"),
                       ("Poll\n\nWho?\nA\n", "single --layout choices", ':3: "Who?" may be'),
+                      ("Ann\nBo\nAnn\n", "single", 'put the line "Vote" above'),
                       ("Poll,2026\nA,B,C\n1,2,3\n", "irv", "--header-line"),
                       (either, "irv --header-line 9", "no header row")])
     for line, weight in (1, "2"), (2, "1"):
