@@ -11,11 +11,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+bool set_aside_has_name(const char *name)
+{
+	return strncmp(name, SET_ASIDE_NAME, strlen(SET_ASIDE_NAME)) == 0 ||
+	       strcmp(name, UNPACK_OLD_FOLDER) == 0;
+}
+
 static int is_set_aside(const struct dirent *f)
 {
-	return strncmp(f->d_name, SET_ASIDE_NAME, strlen(SET_ASIDE_NAME)) ==
-		       0 ||
-	       strcmp(f->d_name, UNPACK_OLD_FOLDER) == 0;
+	return set_aside_has_name(f->d_name);
 }
 
 static void add_part(json_t *list, const char *data_dir, const char *part)

@@ -277,15 +277,64 @@ static enum err remove_keys(const struct network *net, struct err_text *text)
 
 static bool is_set_aside(const char *entry)
 {
-	return strncmp(entry, SET_ASIDE_NAME, strlen(SET_ASIDE_NAME)) == 0 &&
-	       protected_is_node_entry(entry);
+	return set_aside_has_name(entry) && protected_is_node_entry(entry);
 }
 
 static bool is_other_node_entry(const char *entry)
 {
 	return strcmp(entry, "db") != 0 &&
-	       strcmp(entry, SNAPSHOT_FOLDER) != 0 &&
+	       strcmp(entry, SNAPSHOT_FOLDER) != 0 && !is_set_aside(entry) &&
 	       protected_is_node_entry(entry);
+}
+
+static enum err remove_store(const char *dir, const char *name,
+			     struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	enum err e;
+
+	if (!is_inside(path, dir, name))
+		return ERR_OK;
+	e = store_wipe_begin(path, text);
+	if (!e)
+		e = store_wipe_finish(path, text);
+	(void)rmdir(path);
+	return e;
+}
+
+static bool is_snapshot(const char *entry)
+{
+	return !entry[strspn(entry, "0123456789")];
+}
+
+static enum err remove_snapshots(const char *dir, const char *name,
+				 struct err_text *text)
+{
+	return remove_entries(dir, name, is_snapshot, text);
+}
+
+/* Apply `remove_data` to the directories that wipes and restores have left in
+ * dir/name. */
+static enum err remove_set_aside(const char *dir, const char *name,
+				 enum err (*remove_data)(const char *,
+							 const char *,
+							 struct err_text *),
+				 struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	json_t *entries, *unused;
+	const char *entry;
+	enum err e = ERR_OK;
+
+	if (!is_inside(path, dir, name))
+		return ERR_OK;
+	entries = list_entries(dir, name);
+	json_object_foreach (entries, entry, unused) {
+		if (!e && is_set_aside(entry))
+			e = remove_data(path, entry, text);
+	}
+	json_decref(entries);
+	return e;
 }
 
 /* The directories of the store and the snapshots may also contain a user's
@@ -293,18 +342,16 @@ static bool is_other_node_entry(const char *entry)
 static enum err remove_ledger(const char *dir, struct err_text *text)
 {
 	char path[FILE_PATH_BYTES];
-	enum err e = ERR_OK;
+	enum err e = remove_set_aside(dir, "db", remove_store, text);
 
-	if (is_inside(path, dir, "db")) {
-		e = store_wipe_begin(path, text);
-		if (!e)
-			e = store_wipe_finish(path, text);
-	}
+	if (!e)
+		e = remove_set_aside(dir, SNAPSHOT_FOLDER, remove_snapshots,
+				     text);
+	if (!e)
+		e = remove_store(dir, "db", text);
 	if (!e && is_inside(path, dir, SNAPSHOT_FOLDER))
 		e = snapshot_remove_all(dir, text);
-	if (!e)
-		e = remove_entries(dir, "db", is_set_aside, text);
-	return e ? e : remove_entries(dir, SNAPSHOT_FOLDER, is_set_aside, text);
+	return e;
 }
 
 /* The manifest goes last, so that an interrupted removal can be repeated. */

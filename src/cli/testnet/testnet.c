@@ -363,7 +363,8 @@ static int cmd_TESTNET_DOWN(struct cli *cli)
 				    : network_save(net, &text);
 	if (!e && !is_gone)
 		cli_note(cli,
-			 "kept the directory %s, because it contains files "
+			 "deleted the network's keys and data, but kept the "
+			 "directory %s, because it contains files "
 			 "that may be your own",
 			 net->dir);
 	o = json_object();

@@ -81,8 +81,12 @@ def test_testnet_own_files(context):
     try:
         here.cli("key", "new", "later", "--keys", str(net / "node0" / "keys"), expect=0)
         (net / "keys" / "henry_dao.key").write_text("another key")
-        similar = {"node0/chain-1.notes", "node0/before-wipe.txt", "node0/db/ledger.backup"}
-        for name in similar:
+        similar = {"node0/chain-1.notes", "node0/before-wipe.txt", "node0/db/ledger.backup",
+                   "node0/db/before-wipe/notes", "node0/snapshots/before-restore/notes"}
+        set_aside = {"node0/db/before-wipe/CURRENT", "node0/db/before-restore/CURRENT",
+                     "node0/snapshots/before-restore/7"}
+        for name in similar | set_aside:
+            (net / name).parent.mkdir(parents=True, exist_ok=True)
             (net / name).write_text("mine")
         own = {"notes", "keys/bob_dev.key", "keys/henry_dao.key", "node0/keys/later.key", *similar}
         subprocess.run(["cp", "-a", net, copy], check=True)
