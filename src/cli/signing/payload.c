@@ -299,6 +299,11 @@ static void tell_validator(FILE *out, const struct payload *p)
 		fputs("declare that this node is ready to join the validator "
 		      "set",
 		      out);
+		if (!public_key_equal(&p->declare.owner,
+				      &(struct public_key){{0}})) {
+			fputs(", with the owner key ", out);
+			tell_key(out, &p->declare.owner);
+		}
 	} else if (p->kind == PAYLOAD_LEAVE) {
 		fputs("leave the validator set", out);
 	} else if (p->kind == PAYLOAD_REPLACE) {
