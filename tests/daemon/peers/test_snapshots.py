@@ -206,8 +206,11 @@ def test_snapshots_by_the_daemon(context):
     """If all peers have pruned, a validator that lost its database runs state
     sync automatically and signs again, but a node that joined with --full or
     already has blocks does not. SIGTERM cancels the restart for state sync."""
+    # A heartbeat could make block 1 empty, and a validator recovers empty blocks from its
+    # sign log. It would then have a block, and would not start state sync.
     net = context.network(settings=["keep=2s"], params=[
-        "checkpoint.blocks=1", "proposal.max_open=100", "standard.voting_ms=7000000"])
+        "checkpoint.blocks=1", "proposal.max_open=100", "standard.voting_ms=7000000",
+        "consensus.heartbeat_ms=0"])
     first, lost = net.nodes[0], net.nodes[3]
     joiner = Joiner(context, first)
     for name in ("auditor", "late"):
