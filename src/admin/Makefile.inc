@@ -75,6 +75,7 @@ libadmin_a_SOURCES = \
 	src/admin/server/events.c \
 	src/admin/server/peercred.c src/admin/server/peercred.h \
 	src/admin/server/public.c src/admin/server/public.h \
+	src/admin/server/readers.c \
 	src/admin/server/rows.c src/admin/server/rows.h \
 	src/admin/server/rpc.c \
 	src/admin/server/server.c src/admin/server/server.h \

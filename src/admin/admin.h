@@ -502,6 +502,10 @@ struct admin_backend {
 	enum err (*peer_unban)(void *ctx, const struct public_key *id,
 			       struct err_text *text);
 
+	/* Optional: whether this is the node's own key, or that of a peer that
+	 * its operator has added. */
+	bool (*admits)(void *ctx, const struct public_key *key);
+
 	size_t (*validators)(void *ctx, struct admin_validator *out, size_t max,
 			     struct admin_quorum *quorum);
 	/* Is this node connected with it, or it itself, and how high is it? */

@@ -101,6 +101,16 @@
 	  "network",                                                           \
 	  "try again later; retry_after_ms, if present in the error, is the "  \
 	  "time to wait")                                                      \
+	X(PASS_REQUIRED, 115, "pass_required",                                 \
+	  "this site is for members only, and the request has no pass",        \
+	  "sign in with your key; for bcai-gov, select it with --read-as")     \
+	X(PASS_INVALID, 116, "pass_invalid", "the read pass is invalid",       \
+	  "sign a new pass for this site; `bcai-gov pass` prints one")         \
+	X(PASS_EXPIRED, 117, "pass_expired", "the read pass has expired",      \
+	  "sign a new pass; `bcai-gov pass` prints one")                       \
+	X(NO_ACCESS, 118, "not_a_member",                                      \
+	  "this site is for members only, and this key has no access",         \
+	  "use the current key of a member, or contact a registrar")           \
 	/* Peers. */                                                           \
 	X(PEER_MALFORMED, 200, "peer_malformed",                               \
 	  "a peer sent a malformed message",                                   \

@@ -126,6 +126,7 @@ libcli_a_SOURCES = \
 	src/cli/members/list.c \
 	src/cli/members/listed.c src/cli/members/listed.h \
 	src/cli/members/members.c \
+	src/cli/members/pass.c \
 	src/cli/members/recover.c \
 	src/cli/members/register.c src/cli/members/register.h \
 	src/cli/members/replace_key.c \

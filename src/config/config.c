@@ -74,6 +74,8 @@ enum kind { KIND_TEXT, KIND_NUMBER, KIND_LIST, KIND_CHAINS };
 	X(cert, TEXT, "", 0, 0, "")                                            \
 	X(key, TEXT, "", 0, 0, "")                                             \
 	X(hosts, TEXT, "", 0, 0, "")                                           \
+	X(access, TEXT, "public", 0, 0, "public members")                      \
+	X(readers, TEXT, "", 0, 0, "")                                         \
 	X(trusted_proxies, TEXT, "", 0, 0, "")                                 \
 	X(web_root, TEXT, "", 0, 0, "")                                        \
 	X(connections, NUMBER, "30000", 1, 1000000, "")                        \
@@ -558,7 +560,7 @@ static bool is_listed(int key)
 {
 	return key == KEY_metrics_allow || key == KEY_http_hosts ||
 	       key == KEY_http_trusted_proxies || key == KEY_alerts_omit ||
-	       key == KEY_dashboard_nodes;
+	       key == KEY_dashboard_nodes || key == KEY_http_readers;
 }
 
 static void fill_section(const struct section *s, cyaml_schema_field_t *mapping,

@@ -5,6 +5,7 @@ libhttp_a_SOURCES = \
 	src/http/assets.c src/http/assets.h \
 	src/http/atom.c src/http/atom.h \
 	src/http/audience.c src/http/audience.h \
+	src/http/authority.c \
 	src/http/buffer.c src/http/buffer.h \
 	src/http/calendar.c \
 	src/http/calls.c src/http/calls.h \
@@ -16,6 +17,7 @@ libhttp_a_SOURCES = \
 	src/http/encoding.c src/http/encoding.h \
 	src/http/event.c src/http/event.h \
 	src/http/feed.c src/http/feed.h \
+	src/http/gate.c src/http/gate.h \
 	src/http/handshake.c \
 	src/http/head.c src/http/head.h \
 	src/http/hosts.c \
@@ -29,6 +31,7 @@ libhttp_a_SOURCES = \
 	src/http/news.c \
 	src/http/openapi.c \
 	src/http/params.c src/http/params.h \
+	src/http/passes.c src/http/passes.h \
 	src/http/probes.c \
 	src/http/reply.c \
 	src/http/request.c \
@@ -63,6 +66,11 @@ TESTS += test_http_calls
 test_http_calls_SOURCES = tests/unit/http/test_http_calls.c
 test_http_calls_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=clock_mono_ms
 test_http_calls_LDADD = $(HTTP_TEST_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_passes
+TESTS += test_passes
+test_passes_SOURCES = tests/unit/http/test_passes.c
+test_passes_LDADD = $(HTTP_TEST_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_refused_hosts
 TESTS += test_refused_hosts

@@ -317,6 +317,18 @@ static void preload_language(struct request *r)
 	reply_header(r, "Vary", "Accept-Encoding, Accept-Language");
 }
 
+/* The files that differ on a private site. Returns NULL for any other path. */
+static struct buffer *private_file(const struct request *r, const char *path)
+{
+	static const char ROBOTS[] = "User-agent: *\nDisallow: /\n";
+
+	if (strcmp(path, "/robots.txt") == 0)
+		return buffer_new(ROBOTS, strlen(ROBOTS));
+	if (strcmp(path, SITE_JSON_PATH) == 0 && !gate_is_open(r))
+		return buffer_share(r->connection->server->site.visitor_json);
+	return NULL;
+}
+
 enum err assets_serve(struct request *r, struct err_text *text)
 {
 	struct http_server *s = r->connection->server;
@@ -327,7 +339,12 @@ enum err assets_serve(struct request *r, struct err_text *text)
 
 	if (!s->settings->web_root[0] && serve_bundle(r))
 		return ERR_OK;
-	file = file_at(s, path);
+	if (s->gate.is_private && strcmp(path, FRAMED_PAGE) == 0)
+		return err_set(text, ERR_NOT_FOUND,
+			       "a members-only site cannot be embedded");
+	file = s->gate.is_private ? private_file(r, path) : NULL;
+	if (!file)
+		file = file_at(s, path);
 	if (file) {
 		if (strcmp(r->path, "/dashboard") == 0)
 			move_links_up(&file);

@@ -9,6 +9,8 @@ const struct rpc_param CALENDAR_PARAMS[] = {
 	 "Omit open votes in which this account has already voted or is not "
 	 "eligible to vote"},
 	{"lang", RPC_STRING, false, "Language: en, de, es or fr (default: en)"},
+	{"pass", RPC_STRING, false,
+	 "Read pass with scope 1, for a members-only site"},
 	{NULL, RPC_STRING, false, NULL},
 };
 

@@ -8,6 +8,8 @@
 
 #define BURST_S	 UINT64_C(10) /* also how long a bucket takes to fill */
 #define IDLE_MAX 65536u
+/* Refused passes per second that do not count towards the shared limit. */
+#define PREFIX_ALLOWANCE UINT64_C(2)
 
 void clients_init(struct clients *all, const struct http_settings *settings)
 {
@@ -124,6 +126,31 @@ uint32_t client_submit(const struct clients *all, struct client *client,
 {
 	return take(&client->submissions, 1, all->settings->submit_rate,
 		    now_ms);
+}
+
+static uint64_t pass_rate(const struct clients *all)
+{
+	return (all->settings->client_rate + 3) / 4;
+}
+
+uint32_t client_check_pass(const struct clients *all, struct client *client,
+			   uint64_t now_ms)
+{
+	return take(&client->passes, 1, pass_rate(all), now_ms);
+}
+
+bool client_use_allowance(struct client *client, uint64_t now_ms)
+{
+	return !take(&client->prefix->passes, 1, PREFIX_ALLOWANCE, now_ms);
+}
+
+void client_refund_pass(const struct clients *all, struct client *client,
+			bool used_allowance)
+{
+	bucket_give_back(&client->passes, 1, pass_rate(all) * BURST_S);
+	if (used_allowance)
+		bucket_give_back(&client->prefix->passes, 1,
+				 PREFIX_ALLOWANCE * BURST_S);
 }
 
 bool client_may_greet(const struct clients *all, struct client *client,

@@ -21,7 +21,7 @@ struct client {
 	} key;
 	struct client *prefix; /* valid while it has connections */
 	uint32_t connections;
-	struct bucket requests, submissions, handshakes;
+	struct bucket requests, submissions, handshakes, passes;
 	uint64_t round; /* of its last call to the node (calls.h) */
 	uint64_t idle_since_ms;
 	struct client *prev, *next; /* among those without connections */
@@ -50,6 +50,15 @@ uint32_t client_spend(const struct clients *all, struct client *client,
 		      uint64_t cost, uint64_t now_ms);
 uint32_t client_submit(const struct clients *all, struct client *client,
 		       uint64_t now_ms);
+/* The same for the check of a pass that is not in the cache. */
+uint32_t client_check_pass(const struct clients *all, struct client *client,
+			   uint64_t now_ms);
+/* Charge that check to the small allowance of the client's prefix. Returns
+ * false if the allowance is used up. */
+bool client_use_allowance(struct client *client, uint64_t now_ms);
+/* Undo these charges for a pass that was accepted. */
+void client_refund_pass(const struct clients *all, struct client *client,
+			bool used_allowance);
 /* Count a TLS handshake, which costs work even if no request follows. */
 bool client_may_greet(const struct clients *all, struct client *client,
 		      uint64_t now_ms);

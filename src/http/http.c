@@ -28,7 +28,8 @@ struct http {
 	/* The node's thread writes these, then sends `mail`. */
 	ev_async mail;
 	_Atomic uint64_t height;
-	_Atomic int new_link; /* -1: none */
+	_Atomic int new_link;		  /* -1: none */
+	struct hash *_Atomic new_genesis; /* set before `new_link` */
 	struct tls *_Atomic new_tls;
 	_Atomic bool must_stop;
 };
@@ -57,6 +58,8 @@ static enum err take_settings(struct http_server *s, struct err_text *text)
 
 	if (!e)
 		e = check_hosts(c->hosts, text);
+	if (!e)
+		e = gate_take_settings(s, text);
 	if (!e)
 		e = dashboard_origins(&s->dashboard_origins, c->dashboard_nodes,
 				      text);
@@ -103,6 +106,7 @@ enum err http_check(const struct http_settings *settings,
 		e = tls_check_dates(s.tls, clock_wall_ms(), text);
 	if (!e && s.tls && tls_check_chain(s.tls, text))
 		fprintf(stderr, "warning: %s\n", text->text);
+	passes_fini(&s.gate.passes);
 	site_fini(&s.site);
 	tls_free(&s.tls);
 	json_decref(s.dashboard_origins);
@@ -117,8 +121,12 @@ static void on_mail(struct ev_loop *loop, ev_async *w, int events)
 	struct http_server *s = &h->server;
 	struct tls *tls = atomic_exchange(&h->new_tls, NULL);
 	const int fd = atomic_exchange(&h->new_link, -1);
+	struct hash *genesis = atomic_exchange(&h->new_genesis, NULL);
 
 	(void)events;
+	if (genesis)
+		s->gate.genesis = *genesis;
+	free(genesis);
 	if (tls) {
 		shards_retire(s);
 		tls_free(&s->tls);
@@ -133,16 +141,21 @@ static void on_mail(struct ev_loop *loop, ev_async *w, int events)
 
 static void on_notice(void *arg, const json_t *event)
 {
-	const struct http_server *s = arg;
+	const json_t *revoked = json_object_get(event, PUBLIC_REVOKED);
+	struct http_server *s = arg;
 
-	streams_notice(s->streams, event);
+	if (revoked)
+		gate_revoke(s, revoked);
+	else
+		streams_notice(s->streams, event);
 }
 
 static void on_detached(void *arg)
 {
-	const struct http_server *s = arg;
+	struct http_server *s = arg;
 
 	streams_end(s->streams, NULL);
+	gate_revoke(s, NULL);
 }
 
 static void *run(void *loop)
@@ -235,7 +248,7 @@ enum err http_new(struct http **out, const struct http_settings *settings,
 
 enum err http_new_metrics(struct http **out,
 			  const struct metrics_settings *metrics,
-			  struct err_text *text)
+			  bool is_private, struct err_text *text)
 {
 	struct http *h = *out = mem_alloc(sizeof(*h));
 
@@ -248,6 +261,7 @@ enum err http_new_metrics(struct http **out,
 		.client_rate = 50,
 	};
 	h->server.metrics.is_alone = true;
+	h->server.gate.is_private = is_private;
 	return open_server(out, &h->own, metrics->allow, text);
 }
 
@@ -295,14 +309,18 @@ static void offer_tls(struct http *h, struct tls *tls)
 }
 
 enum err http_attach(struct http *h, struct admin_server *server,
-		     struct err_text *text)
+		     const struct hash *genesis, struct err_text *text)
 {
+	struct hash *copy;
 	int pair[2];
 
 	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0,
 		       pair) != 0)
 		return file_fail(text, errno, "connect", "the HTTP listener");
 	admin_public_open(server, pair[0], on_changed, h);
+	copy = mem_alloc(sizeof(*copy));
+	*copy = *genesis;
+	free(atomic_exchange(&h->new_genesis, copy));
 	offer_link(h, pair[1]);
 	ev_async_send(h->server.loop, &h->mail);
 	return ERR_OK;
@@ -338,6 +356,7 @@ static void close_server(struct http_server *s)
 	calls_free(&s->calls);
 	clients_fini(&s->clients);
 	assets_free(s);
+	passes_fini(&s->gate.passes);
 	site_fini(&s->site);
 	json_decref(s->dashboard_origins);
 	buffer_drop(&s->openapi);
@@ -357,6 +376,7 @@ void http_free(struct http **h)
 		pthread_join((*h)->thread, NULL);
 	offer_link(*h, -1);
 	offer_tls(*h, NULL);
+	free((*h)->new_genesis);
 	close_server(&(*h)->server);
 	free(*h);
 	*h = NULL;

@@ -11,6 +11,7 @@
 #include "monitor/readings.h"
 
 struct admin_server;
+struct hash;
 struct http;
 
 /* Check that the addresses parse and the files are usable. Returns ERR_CONFIG
@@ -27,12 +28,13 @@ enum err http_new(struct http **out, const struct http_settings *settings,
 /* Like http_new(), but listens at metrics.listen and serves only /metrics. */
 enum err http_new_metrics(struct http **out,
 			  const struct metrics_settings *metrics,
-			  struct err_text *text) MUST_USE;
+			  bool is_private, struct err_text *text) MUST_USE;
 /* Start the listener's thread, unless it is already running. */
 enum err http_start(struct http *h, struct err_text *text) MUST_USE;
 /* Forward API calls to `server` until it is freed. Without a server, the API
  * returns 503. */
 enum err http_attach(struct http *h, struct admin_server *server,
+		     const struct hash *genesis,
 		     struct err_text *text) MUST_USE;
 /* Add the listener's own metrics to `out`. */
 void http_measure(const struct http *h, struct readings *out);

@@ -19,33 +19,29 @@ enum err metrics_take_settings(struct http_metrics *m, const char *allow,
 		 : ip_ranges_parse(&m->allowed, allow, "metrics.allow", text);
 }
 
-static bool is_forwarded(const struct request *r)
-{
-	static const char *const HEADERS[] = {
-		"Forwarded",	     "X-Forwarded-For", "X-Forwarded-Host",
-		"X-Forwarded-Proto", "X-Real-IP",	"Via"};
-
-	for (size_t i = 0; i < sizeof(HEADERS) / sizeof(HEADERS[0]); i++) {
-		if (request_header(r, HEADERS[i]))
-			return true;
-	}
-	return false;
-}
-
 /* A forwarded request is never authorised by the proxy's own address, because a
  * proxy forwards requests from the public. */
+bool metrics_lists_client(const struct request *r)
+{
+	const struct connection *c = r->connection;
+	const struct http_metrics *m = &c->server->metrics;
+
+	if (!request_is_forwarded(r))
+		return ip_ranges_have(&m->allowed, c->peer);
+	return !ip_ranges_have(&c->server->proxies, r->client) && c->is_proxy &&
+	       ip_ranges_have(&m->allowed, r->client);
+}
+
 static bool may_read(const struct request *r)
 {
 	const struct connection *c = r->connection;
 	const struct http_metrics *m = &c->server->metrics;
 
-	if (m->is_alone && m->allowed.count == 0)
+	if (m->is_alone && m->allowed.count == 0 && gate_is_open(r))
 		return true;
-	if (!is_forwarded(r))
-		return ip_ranges_have(&m->loopback, c->peer) ||
-		       ip_ranges_have(&m->allowed, c->peer);
-	return !ip_ranges_have(&c->server->proxies, r->client) && c->is_proxy &&
-	       ip_ranges_have(&m->allowed, r->client);
+	return metrics_lists_client(r) ||
+	       (!request_is_forwarded(r) &&
+		ip_ranges_have(&m->loopback, c->peer));
 }
 
 static void copy_readings(struct http_metrics *m, struct readings *out)

@@ -19,6 +19,8 @@ const struct rpc_param NEWS_PARAMS[] = {
 	 "Add entries for this account: reminders to vote, ballots of its "
 	 "delegates, nominations, and replacements of its key"},
 	{"lang", RPC_STRING, false, "Language: en, de, es or fr (default: en)"},
+	{"pass", RPC_STRING, false,
+	 "Read pass with scope 1, for a members-only site"},
 	{NULL, RPC_STRING, false, NULL},
 };
 

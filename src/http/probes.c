@@ -62,12 +62,19 @@ enum err live_serve(struct request *r, struct err_text *text)
 	return e;
 }
 
+/* The reason can contain the names of validators. */
+static const char *reason_for(const struct request *r, const char *reason)
+{
+	return gate_is_open(r) ? reason : "";
+}
+
 static void on_ready(void *r, const struct answer *answer)
 {
 	json_t *result = answer_result(answer);
 
 	if (result && !json_get_flag(result, "ready"))
-		reply_error(r, ERR_NOT_READY, json_get_text(result, "text"), 0);
+		reply_error(r, ERR_NOT_READY,
+			    reason_for(r, json_get_text(result, "text")), 0);
 	else
 		reply_answer(r, answer);
 	json_decref(result);
@@ -86,6 +93,7 @@ enum err ready_serve(struct request *r, struct err_text *text)
 	else if (p.is_ready)
 		reply_passed(r, "{\"ready\":true,\"text\":\"\"}");
 	else
-		return err_set(text, ERR_NOT_READY, "%s", p.not_ready);
+		return err_set(text, ERR_NOT_READY, "%s",
+			       reason_for(r, p.not_ready));
 	return ERR_OK;
 }

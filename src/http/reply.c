@@ -19,6 +19,10 @@ static const struct {
 	{ERR_RPC_PARAMS, 400},
 	{ERR_HTTP_REQUEST, 400},
 	{ERR_MALFORMED, 400},
+	{ERR_PASS_REQUIRED, 401},
+	{ERR_PASS_INVALID, 401},
+	{ERR_PASS_EXPIRED, 401},
+	{ERR_NO_ACCESS, 403},
 	{ERR_RPC_FORBIDDEN, 403},
 	{ERR_NOT_FOUND, 404},
 	{ERR_HTTP_VERB, 405},
@@ -67,11 +71,18 @@ void reply_header(struct request *r, const char *name, const char *value)
 void reply_with(struct request *r, unsigned status, const char *type,
 		struct MHD_Response *response)
 {
+	const bool is_private = r->connection->server->gate.is_private;
+	const bool is_open_file = r->route->class == ROUTE_FILE &&
+				  status < MHD_HTTP_BAD_REQUEST &&
+				  r->ticket.kind == TICKET_NONE;
+
 	assert(response && !r->response);
 	r->status = status;
 	r->response = response;
 	reply_header(r, "Content-Type", type);
-	reply_header(r, "Cache-Control", "no-cache");
+	reply_header(r, "Cache-Control",
+		     is_private && !is_open_file ? "private, no-store"
+						 : "no-cache");
 	reply_header(r, "X-Content-Type-Options", "nosniff");
 	reply_header(r, "Content-Security-Policy",
 		     "default-src 'none'; frame-ancestors 'none'");
@@ -81,9 +92,12 @@ void reply_with(struct request *r, unsigned status, const char *type,
 	/* There are no cookies and no sessions: only signatures authorise. */
 	if (r->route->class != ROUTE_FILE && r->route->class != ROUTE_METRICS) {
 		reply_header(r, "Access-Control-Allow-Origin", "*");
-		reply_header(r, "Access-Control-Expose-Headers",
-			     "ETag, Retry-After");
+		reply_header(
+			r, "Access-Control-Expose-Headers",
+			is_private ? "ETag, Retry-After, WWW-Authenticate, Date"
+				   : "ETag, Retry-After");
 	}
+	gate_on_reply(r);
 	connection_resume(r->connection);
 }
 

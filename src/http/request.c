@@ -20,6 +20,19 @@ const char *request_header(const struct request *r, const char *name)
 					   name);
 }
 
+bool request_is_forwarded(const struct request *r)
+{
+	static const char *const HEADERS[] = {
+		"Forwarded",	     "X-Forwarded-For", "X-Forwarded-Host",
+		"X-Forwarded-Proto", "X-Real-IP",	"Via"};
+
+	for (size_t i = 0; i < sizeof(HEADERS) / sizeof(HEADERS[0]); i++) {
+		if (request_header(r, HEADERS[i]))
+			return true;
+	}
+	return false;
+}
+
 bool request_accepts(const struct request *r, const char *coding)
 {
 	return encoding_is_accepted(request_header(r, "Accept-Encoding"),
@@ -160,6 +173,14 @@ enum err request_params(const struct request *r, json_t **out,
 	return q.error;
 }
 
+static void on_answer(void *arg, const struct answer *answer)
+{
+	struct request *r = arg;
+
+	if (!gate_withholds(r, answer))
+		r->done(r, answer);
+}
+
 void request_ask(struct request *r, enum rpc_method_id method, json_t *params,
 		 void (*done)(void *r, const struct answer *answer))
 {
@@ -172,7 +193,8 @@ void request_ask(struct request *r, enum rpc_method_id method, json_t *params,
 		.round = &r->connection->client->prefix->round,
 	};
 
-	r->waiter = (struct waiter){.done = done, .arg = r};
+	r->done = done;
+	r->waiter = (struct waiter){.done = on_answer, .arg = r};
 	calls_ask(r->connection->server->calls, &r->waiter, &question);
 }
 
@@ -244,6 +266,7 @@ void request_on_end(void *arg, struct MHD_Connection *mhd, void **state,
 		return;
 	}
 	metrics_on_end(r);
+	gate_on_end(r);
 	calls_cancel(c->server->calls, &r->waiter);
 	if (r->release)
 		r->release(r->state);

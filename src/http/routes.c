@@ -84,7 +84,8 @@ static void reply_options(struct request *r)
 	reply_header(r, "Allow", r->route->verbs);
 	reply_header(r, "Access-Control-Allow-Methods", r->route->verbs);
 	reply_header(r, "Access-Control-Allow-Headers",
-		     "Content-Type, If-None-Match, Last-Event-ID");
+		     "Content-Type, If-None-Match, "
+		     "Last-Event-ID, " READ_PASS_HEADER);
 	reply_header(r, "Access-Control-Max-Age", "86400");
 }
 
@@ -110,7 +111,7 @@ void route_serve(struct request *r)
 	else if (strcmp(r->verb, "OPTIONS") == 0)
 		reply_options(r);
 	else
-		e = r->route->serve(r, &text);
+		e = gate_serve(r, &text);
 	if (e)
 		reply_error(r, e, text.text, wait_ms);
 	if (e == ERR_HTTP_VERB)

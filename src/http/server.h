@@ -9,6 +9,7 @@
 #include "base/lasting.h"
 #include "http/calls.h"
 #include "http/clients.h"
+#include "http/gate.h"
 #include "http/refused_hosts.h"
 #include "http/site.h"
 #include "http/tls.h"
@@ -47,6 +48,7 @@ struct http_server {
 	struct clients clients;
 	struct http_metrics metrics;
 	struct http_hosts hosts;
+	struct gate gate;
 	struct calls *calls;
 	struct streams *streams;
 	struct shard *shards;
@@ -112,7 +114,9 @@ struct request {
 	bool is_served;	  /* the route's handler has run */
 	bool is_stream;
 	struct ip client; /* from a trusted proxy, or else the peer */
+	struct ticket ticket;
 	struct waiter waiter;
+	void (*done)(void *r, const struct answer *answer); /* of its call */
 	unsigned status;
 	struct MHD_Response *response; /* until passed to the library */
 	/* State of the route's handler, released when the request ends. */
@@ -193,6 +197,10 @@ bool hosts_admit(const struct request *r);
 /* Call this from the node's thread. */
 enum site_state hosts_state(struct http_hosts *h, struct err_text *text);
 
+/* --- authority.c --- */
+/* Whether a pass for this authority (crypto/read_pass.h) is for this site. */
+bool authority_is_own(const struct request *r, const char *authority);
+
 /* --- request.c --- */
 enum MHD_Result request_on_data(void *arg, struct MHD_Connection *mhd,
 				const char *path, const char *verb,
@@ -202,6 +210,8 @@ void request_on_end(void *arg, struct MHD_Connection *mhd, void **state,
 		    enum MHD_RequestTerminationCode why);
 /* Returns NULL if the header is absent. */
 const char *request_header(const struct request *r, const char *name);
+/* Whether the request has any header that a proxy adds. */
+bool request_is_forwarded(const struct request *r);
 /* Returns true if the client accepts this content coding. */
 bool request_accepts(const struct request *r, const char *coding);
 /* Combine the query string and the body into a new parameter object. */
@@ -236,6 +246,8 @@ unsigned reply_status(enum err code);
 /* Returns ERR_CONFIG if `allow` is invalid. */
 enum err metrics_take_settings(struct http_metrics *m, const char *allow,
 			       struct err_text *text) MUST_USE;
+/* Whether the client is in metrics.allow. */
+bool metrics_lists_client(const struct request *r);
 void metrics_on_reply(struct request *r);
 void metrics_on_end(const struct request *r);
 /* Call these two functions from the node's thread. */

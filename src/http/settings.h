@@ -2,7 +2,9 @@
 #ifndef BCAI_HTTP_SETTINGS_H
 #define BCAI_HTTP_SETTINGS_H
 
+#include <stdbool.h>
 #include <stdint.h>
+#include <string.h>
 
 /* The settings under `site:`. An empty string means that it is not set. */
 struct site_settings {
@@ -14,6 +16,8 @@ struct http_settings {
 	char *listen; /* empty: no listener */
 	char *cert, *key;
 	char *hosts;
+	char *access; /* public, members */
+	char *readers;
 	char *trusted_proxies;
 	char *web_root;
 	char *dashboard_nodes; /* the key dashboard.nodes */
@@ -24,6 +28,11 @@ struct http_settings {
 	uint64_t client_connections, prefix_connections;
 	uint64_t client_rate, prefix_rate, submit_rate;
 };
+
+static inline bool http_is_private(const struct http_settings *settings)
+{
+	return strcmp(settings->access, "members") == 0;
+}
 
 /* The settings under `metrics:` (doc/reference/metrics.md). */
 struct metrics_settings {

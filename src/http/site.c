@@ -201,6 +201,11 @@ enum err site_load(struct site *site, const struct site_settings *settings,
 		"logo", site->logo ? &SITE_LOGO_PATH[1] : NULL, "welcome",
 		or_null(c->welcome), "contact", or_null(c->contact),
 		"privacy_url", or_null(c->privacy_url)));
+	site->visitor_json = json_file(json_pack(
+		"{s:s?, s:s?, s:n, s:n, s:s?, s:s}", "name", or_null(c->name),
+		"logo", site->logo ? &SITE_LOGO_PATH[1] : NULL, "welcome",
+		"contact", "privacy_url", or_null(c->privacy_url), "access",
+		"members"));
 	site->manifest = json_file(manifest(
 		c->name[0] ? c->name : DEFAULT_NAME,
 		site->icon_pixels ? site->icon_pixels : BUILT_IN_ICON_PIXELS));
@@ -210,13 +215,14 @@ enum err site_load(struct site *site, const struct site_settings *settings,
 void site_fini(struct site *site)
 {
 	buffer_drop(&site->json);
+	buffer_drop(&site->visitor_json);
 	buffer_drop(&site->manifest);
 	buffer_drop(&site->logo);
 }
 
 struct buffer *site_file(const struct site *site, const char *path)
 {
-	if (strcmp(path, "/site.json") == 0)
+	if (strcmp(path, SITE_JSON_PATH) == 0)
 		return buffer_share(site->json);
 	if (strcmp(path, "/app.webmanifest") == 0)
 		return buffer_share(site->manifest);

@@ -7,9 +7,11 @@
 #include "http/buffer.h"
 #include "http/settings.h"
 
+#define SITE_JSON_PATH "/site.json"
 #define SITE_LOGO_PATH "/site-logo"
 
 struct site {
+	struct buffer *visitor_json; /* for a private site, without a pass */
 	struct buffer *json, *manifest;
 	struct buffer *logo; /* NULL: not configured */
 	const char *logo_type;

@@ -118,7 +118,7 @@ static void wake(void *arg, bool is_personal)
 	}
 }
 
-static void end_stream(struct stream *s, const struct answer *why)
+void stream_end(struct stream *s, const struct answer *why)
 {
 	if (why && !s->has_ended)
 		s->error = buffer_share(why->body);
@@ -221,7 +221,7 @@ static void on_page(void *arg, const struct answer *answer)
 		ev_timer_set(&s->timer, FETCH_AGAIN_S, s->timer.repeat);
 		ev_timer_start(all->loop, &s->timer);
 	} else {
-		end_stream(s, answer);
+		stream_end(s, answer);
 	}
 	json_decref(page);
 }
@@ -364,7 +364,7 @@ void streams_end(struct streams *streams, const struct answer *why)
 		for (struct stream *s = streams->in[state], *next; s;
 		     s = next) {
 			next = s->next;
-			end_stream(s, why);
+			stream_end(s, why);
 		}
 	}
 	tallies_free(&streams->tallies);
@@ -477,7 +477,8 @@ enum err stream_serve(struct request *r, struct err_text *text)
 		   MHD_create_response_from_callback(MHD_SIZE_UNKNOWN,
 						     BLOCK_BYTES, on_writable,
 						     r->state, NULL));
-	reply_header(r, "Cache-Control", "no-store");
+	if (!r->connection->server->gate.is_private)
+		reply_header(r, "Cache-Control", "no-store");
 	reply_header(r, "X-Accel-Buffering", "no");
 	reply_header(r, "Connection", "close");
 	return ERR_OK;

@@ -15,6 +15,9 @@ void streams_free(struct streams **streams);
 void streams_advance(struct streams *streams);
 /* Publish an event that belongs to no block. */
 void streams_notice(struct streams *streams, const json_t *event);
+struct stream;
+/* End one stream, which is the `state` of its request. */
+void stream_end(struct stream *s, const struct answer *why);
 /* End all streams. `why` is an error to send first, or NULL. */
 void streams_end(struct streams *streams, const struct answer *why);
 

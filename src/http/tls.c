@@ -178,6 +178,13 @@ bool tls_has_name(const struct tls *tls, const char *name)
 	return gnutls_x509_crt_check_hostname(tls->leaf, name) != 0;
 }
 
+bool tls_has_exact_name(const struct tls *tls, const char *name)
+{
+	return gnutls_x509_crt_check_hostname2(
+		       tls->leaf, name, GNUTLS_VERIFY_DO_NOT_ALLOW_WILDCARDS) !=
+	       0;
+}
+
 static bool sign_local(gnutls_x509_crt_t cert, gnutls_x509_privkey_t key)
 {
 	static const uint8_t LOOPBACK[] = {127, 0, 0, 1};

@@ -28,6 +28,8 @@ enum err tls_check_dates(const struct tls *tls, uint64_t now_ms,
  * root. That is no reason to refuse it, because they may trust a private CA. */
 enum err tls_check_chain(const struct tls *tls, struct err_text *text) MUST_USE;
 bool tls_has_name(const struct tls *tls, const char *name);
+/* The same without wildcards, which also cover the sites of other people. */
+bool tls_has_exact_name(const struct tls *tls, const char *name);
 
 /* Write a new key and a self-signed certificate for localhost and 127.0.0.1. */
 enum err tls_make_local(const char *cert_path, const char *key_path,

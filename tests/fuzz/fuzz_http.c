@@ -3,6 +3,7 @@
  * as a request body and as a title. */
 #include "admin/json/json.h"
 #include "base/assert.h"
+#include "crypto/read_pass.h"
 #include "http/atom.h"
 #include "http/event.h"
 #include "http/head.h"
@@ -48,6 +49,21 @@ static void try_place(const json_t *params, const char *last_id)
 	buffer_drop(&id);
 }
 
+static void try_pass(const char *value)
+{
+	struct read_pass_site site = {.authority = ""};
+	struct read_pass pass;
+
+	(void)read_pass_parse_challenge(&site.genesis, value);
+	if (read_pass_set_authority(&site, value, strlen(value)))
+		assert(site.authority[0] && !strpbrk(site.authority, "AZ"));
+	if (!read_pass_parse(&pass, value, strlen(value)))
+		return;
+	assert(strlen(value) == READ_PASS_CHARS && !strpbrk(value, "+/= "));
+	if (read_pass_check_time(&pass, 0, NULL) == ERR_OK)
+		assert(pass.expires_ms / 2 < read_pass_lifetime_ms(pass.scope));
+}
+
 static void try_lines(char *rest)
 {
 	json_t *params = json_object();
@@ -62,6 +78,7 @@ static void try_lines(char *rest)
 			continue;
 		head_add(&head, name, value);
 		try_address(value);
+		try_pass(value);
 		try_place(params,
 			  params_add(params, STREAM_PARAMS, name, value, &text)
 				  ? value

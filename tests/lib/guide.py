@@ -93,6 +93,9 @@ def follow(context, pages, chapter=r"\A.*\Z", pause=READER_S, folder=None,
         environment["PATH"] = f"{ignoring_halts(context)}:{environment['PATH']}"
     if PRESET:
         environment["PATH"] = f"{using_preset(context)}:{environment['PATH']}"
+        # The pages describe a public network, which the preset `association` is not.
+        if PRESET == "association":
+            environment.update(BCAI_GOVD_HTTP_ACCESS="public", BCAI_GOVD_STRANGERS="allow")
         unabridged = []
     shell = shell_class(folder or context.folder, environment)
     reader = Reader(shell, clock, pause,

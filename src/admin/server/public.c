@@ -72,11 +72,14 @@ rpc_handler *public_handler(const char *method)
 {
 	if (strcmp(method, PUBLIC_EVENTS) == 0)
 		return event_page_handler;
+	if (strcmp(method, PUBLIC_ACCESS) == 0)
+		return access_handler;
 	return strcmp(method, PUBLIC_TALLY) == 0 ? tally_handler : NULL;
 }
 
-void public_changed(const struct admin_server *server)
+void public_changed(struct admin_server *server)
 {
+	readers_review(server);
 	if (server->public_conn)
 		server->changed(server->changed_arg, server->height);
 }

@@ -18,6 +18,15 @@
 #define PUBLIC_EVENTS "public.events"
 /* Takes {proposal} and returns only the `tally` object. */
 #define PUBLIC_TALLY "public.tally"
+/* Takes {key, submit?, receipt?} and returns {grant} or ERR_NO_ACCESS. `submit`
+ * and `receipt` are the parameter `tx` of tx.submit and of receipt.get. */
+#define PUBLIC_ACCESS	      "public.access"
+#define PUBLIC_GRANT_READ     "read"	 /* everything, until it is revoked */
+#define PUBLIC_GRANT_ONCE     "once"	 /* only this request */
+#define PUBLIC_GRANT_RECOVERY "recovery" /* only this recovery by a wallet */
+/* The only field of a PUBLIC_NOTICE that ends grants: an array of keys that
+ * have lost access, or true if all keys must be looked up again. */
+#define PUBLIC_REVOKED "revoked"
 /* Notification {lines}: the number of additional requests that were read. */
 #define PUBLIC_TAKEN "public.taken"
 /* Notification: an event that belongs to no block. */

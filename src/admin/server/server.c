@@ -227,6 +227,7 @@ void admin_server_free(struct admin_server **server)
 	ev_prepare_stop(s->loop, &s->prepare);
 	events_fini(s);
 	event_pages_fini(s);
+	readers_fini(s);
 	older_fini(s);
 	submit_fini(s);
 	free(s);

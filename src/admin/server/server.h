@@ -114,6 +114,13 @@ struct block_events {
 	struct public_key told_by;
 };
 
+/* The keys that were granted access to a private site. */
+struct granted_keys {
+	struct granted_key *keys;
+	uint64_t next_ms; /* monotonic; no review before then */
+	ev_timer timer;
+};
+
 struct admin_server {
 	struct ev_loop *loop;
 	const struct admin_backend *backend;
@@ -122,6 +129,7 @@ struct admin_server {
 	struct admin_conn *public_conn; /* NULL: none */
 	admin_changed *changed;
 	void *changed_arg;
+	struct granted_keys granted;
 	struct block_events paged_live, paged_past;
 	uid_t owner;
 	gid_t group;
@@ -272,9 +280,15 @@ void public_redact(json_t *result, enum rpc_method_id method);
 /* What the public may see of an error's context, which may be NULL. */
 const char *public_context(struct err_text *out, enum err code,
 			   const char *text);
-void public_changed(const struct admin_server *server);
+void public_changed(struct admin_server *server);
 rpc_handler event_page_handler;
 void event_pages_fini(struct admin_server *server);
+
+/* --- readers.c --- */
+rpc_handler access_handler;
+/* Revoke the keys that have lost access, now or soon. */
+void readers_review(struct admin_server *server);
+void readers_fini(struct admin_server *server);
 
 /* --- events.c --- */
 json_t *event_value(const struct admin_event *e);

@@ -5,6 +5,7 @@
 #include "base/hex.h"
 #include "base/json_bounds.h"
 #include "base/text.h"
+#include "crypto/keystore.h"
 #include "governance/prose.h"
 
 #include <ctype.h>
@@ -402,4 +403,36 @@ enum err input_take(const char *word, const char *name, struct bytes *out,
 
 	*out = (struct bytes){NULL, 0};
 	return e ? e : input_unpack_from(word, data, size, name, out, text);
+}
+
+enum err input_key_passphrase(struct cli *cli, const struct key_info *info,
+			      struct passphrase **out, struct err_text *text)
+{
+	char prompt[96];
+
+	*out = NULL;
+	if (!info->encrypted)
+		return ERR_OK;
+	snprintf(prompt, sizeof(prompt), "Passphrase for %s: ", info->name);
+	return input_passphrase(cli, out, prompt, false, text);
+}
+
+enum err input_key(struct cli *cli, const char *name, struct secret_key **out,
+		   struct err_text *text)
+{
+	struct passphrase *passphrase = NULL;
+	struct key_info info;
+	enum err e = keystore_info(&info, cli->keys, name, text);
+
+	*out = NULL;
+	if (!e)
+		e = info.token[0] ? input_pin(&passphrase, name, text)
+				  : input_key_passphrase(cli, &info,
+							 &passphrase, text);
+	if (!e && info.token[0])
+		*out = secret_key_in_token(&info, passphrase);
+	else if (!e)
+		e = keystore_open(out, cli->keys, name, passphrase, text);
+	passphrase_free(&passphrase);
+	return e;
 }

@@ -65,6 +65,15 @@ enum err input_passphrase(struct cli *cli, struct passphrase **out,
  * passphrases are not used, because each wrong PIN costs an attempt. */
 enum err input_pin(struct passphrase **out, const char *key_name,
 		   struct err_text *text) MUST_USE;
+struct key_info;
+struct secret_key;
+/* The passphrase of a key file; *out is NULL if it is not encrypted. */
+enum err input_key_passphrase(struct cli *cli, const struct key_info *info,
+			      struct passphrase **out,
+			      struct err_text *text) MUST_USE;
+/* Open cli->keys/NAME.key, with its passphrase or PIN. */
+enum err input_key(struct cli *cli, const char *name, struct secret_key **out,
+		   struct err_text *text) MUST_USE;
 /* Check a passphrase before a key is encrypted with it. Warns if it would be
  * hard to type again. If it is blank, frees it and fails with
  * ERR_KEY_NO_PASSPHRASE. */

@@ -12,6 +12,10 @@ const struct cli_option CLI_GLOBAL_OPTIONS[] = {
 	 "(default: $BCAI_GOV_NODE)"},
 	{"ca-file", "FILE", false,
 	 "TLS certificate to trust for --node (default: $BCAI_GOV_CA_FILE)"},
+	{"read-as", "KEY", false,
+	 "Key that signs in to a members-only site (default: "
+	 "$BCAI_GOV_READ_AS, "
+	 "the signing key, or the only key)"},
 	{"data-dir", "DIR", false,
 	 "Data directory of the node (default: ~/.bcai-gov)"},
 	{"keys", "DIR", false,

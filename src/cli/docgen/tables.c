@@ -48,6 +48,9 @@ const struct doc_entry DOC_CLI_ENVIRONMENT[] = {
 			  "or --socket is given"},
 	{"BCAI_GOV_CA_FILE",
 	 "TLS certificate to trust for that node, unless --ca-file is given"},
+	{"BCAI_GOV_READ_AS",
+	 "Name of the key that signs in to a members-only site, unless "
+	 "--read-as is given"},
 	{"BCAI_GOV_SECRET_GROUP", SECRET_GROUP_DOC},
 	{"BCAI_GOV_PIN_FILE",
 	 "File that contains the PIN of a PKCS#11 token. Without it, the "
@@ -284,6 +287,15 @@ static const struct doc_setting HTTP[] = {
 	{"http.hosts",
 	 "List of host names to serve, in addition to IP addresses, localhost "
 	 "and the names in the certificate",
+	 "none"},
+	{"http.access",
+	 "Audience of the site. With members, everything except the app's "
+	 "files "
+	 "and the probes needs a pass that is signed by a member's key",
+	 NULL},
+	{"http.readers",
+	 "List of further public keys that may read a members-only site, such "
+	 "as an auditor's",
 	 "none"},
 	{"http.trusted_proxies",
 	 "List of addresses or ranges whose X-Forwarded-For header is trusted",

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "cli/core/retry.h"
 #include "cli/fleet/roots.h"
+#include "cli/remote/reader.h"
 #include "cli/remote/transport.h"
 
 #include <pthread.h>
@@ -39,6 +40,7 @@ struct fleet {
 	size_t count, started;
 	struct roots *roots; /* under the lock */
 	const char *ca_file;
+	struct reader_keys *keys;
 	uint64_t patience_ms;
 	atomic_bool is_ending;
 	atomic_size_t running;
@@ -86,6 +88,7 @@ static enum err call_http(const struct fleet *f, struct transport *transport,
 {
 	const uint64_t until_ms = clock_mono_ms() + f->patience_ms;
 
+	transport_use_keys(transport, reader_key, f->keys);
 	for (;;) {
 		const enum err e =
 			transport_call(transport, method, params,
@@ -334,6 +337,15 @@ static enum err take_nodes(struct fleet *f, const struct cli *cli,
 	return e;
 }
 
+static bool has_url(const struct fleet *f)
+{
+	for (size_t i = 0; i < f->count; i++) {
+		if (f->nodes[i].transport)
+			return true;
+	}
+	return false;
+}
+
 static enum err start_threads(struct fleet *f, struct err_text *text)
 {
 	sigset_t all, before;
@@ -369,14 +381,14 @@ static void fleet_free(struct fleet **fleet)
 		json_decref(f->nodes[i].problem);
 	}
 	roots_free(&f->roots);
+	reader_free(&f->keys);
 	pthread_mutex_destroy(&f->lock);
 	free(f->nodes);
 	free(f);
 	*fleet = NULL;
 }
 
-enum err fleet_new(struct fleet **out, const struct cli *cli,
-		   struct err_text *text)
+enum err fleet_new(struct fleet **out, struct cli *cli, struct err_text *text)
 {
 	const size_t room = cli->word_count ? (size_t)cli->word_count : 1;
 	const char *ca_file = cli_option(cli, "ca-file");
@@ -388,7 +400,10 @@ enum err fleet_new(struct fleet **out, const struct cli *cli,
 	f->roots = roots_new(room);
 	f->ca_file = ca_file ? ca_file : getenv("BCAI_GOV_CA_FILE");
 	f->patience_ms = cli->timeout_given ? cli->timeout_ms : PATIENCE_MS;
+	f->keys = reader_new(cli);
 	e = take_nodes(f, cli, text);
+	if (!e && has_url(f))
+		e = reader_open_early(f->keys, text);
 	if (!e)
 		e = start_threads(f, text);
 	if (e)

@@ -11,7 +11,7 @@ struct fleet;
 /* Start polling the nodes in the command's arguments or, if there are none, the
  * node that the options select. `cli` is borrowed. The threads block all
  * signals. Fails with ERR_USAGE or ERR_IO. */
-enum err fleet_new(struct fleet **out, const struct cli *cli,
+enum err fleet_new(struct fleet **out, struct cli *cli,
 		   struct err_text *text) MUST_USE;
 /* Stop polling; call this last in a command. If a thread is still waiting for
  * its node, this exits the process with `code`. Otherwise it returns `code`. */

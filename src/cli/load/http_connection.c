@@ -14,7 +14,7 @@
 
 #define READ_BYTES   32768u /* larger than a TLS record */
 #define ANSWER_BYTES (4u << 20)
-#define HEAD_BYTES   256u /* request head, excluding the path */
+#define HEAD_BYTES   512u /* request head, excluding the path */
 /* The TLS version, group and cipher that browsers prefer. */
 #define TLS_PRIORITY                                                           \
 	"NORMAL:-VERS-ALL:+VERS-TLS1.3:-GROUP-ALL:+GROUP-X25519:"              \
@@ -308,13 +308,14 @@ static void write_request(struct http_connection *link, const char *path,
 				"POST %s HTTP/1.1\r\nHost: 127.0.0.1:%u\r\n"
 				"User-Agent: " USER_AGENT "\r\n"
 				"Content-Type: application/json\r\n"
-				"Content-Length: %zu\r\n\r\n%s",
-				path, port, strlen(body), body);
+				"Content-Length: %zu\r\n%s\r\n%s",
+				path, port, strlen(body), link->device->pass,
+				body);
 	else
 		size = snprintf(link->buffer, room,
 				"GET %s HTTP/1.1\r\nHost: 127.0.0.1:%u\r\n"
-				"User-Agent: " USER_AGENT "\r\n\r\n",
-				path, port);
+				"User-Agent: " USER_AGENT "\r\n%s\r\n",
+				path, port, link->device->pass);
 	link->size = (size_t)size;
 }
 

@@ -7,6 +7,7 @@
 #define BCAI_CLI_LOAD_HTTP_CONNECTION_H
 
 #include "base/error.h"
+#include "crypto/read_pass.h"
 
 #include <ev.h>
 #include <gnutls/gnutls.h>
@@ -29,8 +30,10 @@ void http_site_fini(struct http_site *site);
 /* State shared by the connections of one simulated browser. */
 struct http_device {
 	const struct http_site *site;
-	uint32_t number;       /* determines its loopback address */
-	bool is_slow;	       /* uses the smallest receive buffer */
+	uint32_t number; /* determines its loopback address */
+	bool is_slow;	 /* uses the smallest receive buffer */
+	/* A header line with a read pass, or "". */
+	char pass[sizeof(READ_PASS_HEADER ": \r\n") + READ_PASS_CHARS];
 	gnutls_datum_t ticket; /* Owned; resumes TLS. */
 };
 

@@ -376,6 +376,24 @@ static void on_events(struct http_connection *link, unsigned status,
 
 /* --- The run --- */
 
+/* Slow readers share the keys of the voters. */
+static void sign_pass(const struct crowd *c, struct http_device *device)
+{
+	struct secret_key *key = c->plan->open_key(device->number % c->voters);
+	struct read_pass_site site = {.genesis = *c->plan->genesis};
+	const char *host = strrchr(c->plan->url, '/') + 1;
+	char pass[READ_PASS_CHARS + 1];
+
+	if (read_pass_set_authority(&site, host, strlen(host)) &&
+	    !read_pass_make(pass, key, &site, READ_PASS_SITE,
+			    clock_wall_ms() +
+				    read_pass_lifetime_ms(READ_PASS_SITE),
+			    NULL))
+		snprintf(device->pass, sizeof(device->pass),
+			 READ_PASS_HEADER ": %s\r\n", pass);
+	secret_key_free(&key);
+}
+
 static void let_in(struct crowd *c, uint32_t number)
 {
 	struct person *p = &c->people[number];
@@ -385,6 +403,8 @@ static void let_in(struct crowd *c, uint32_t number)
 	p->device = (struct http_device){.site = &c->site,
 					 .number = number,
 					 .is_slow = number >= c->voters};
+	if (c->plan->open_key)
+		sign_pass(c, &p->device);
 	p->link = (struct http_connection){
 		.device = &p->device, .on_answer = on_answer, .owner = p};
 	p->stream = p->link;

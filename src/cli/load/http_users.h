@@ -17,8 +17,11 @@ struct http_users_plan {
 	uint32_t proposal;
 	const struct bulk *ballots;    /* one per user */
 	const struct public_key *keys; /* one per user */
-	uint32_t slow_readers;	       /* subscribe to all events, never read */
-	uint64_t seconds;	       /* duration of the simulated hour */
+	/* On a private site: returns a new copy of a user's key; else NULL. */
+	struct secret_key *(*open_key)(uint64_t user);
+	const struct hash *genesis;
+	uint32_t slow_readers; /* subscribe to all events, never read */
+	uint64_t seconds;      /* duration of the simulated hour */
 };
 
 /* The caller owns the contents, even after an error. */

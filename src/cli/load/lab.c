@@ -75,6 +75,8 @@ static enum err start(struct lab *lab, const char *dir, struct genesis *genesis,
 	if (cli_takes(lab->cli, "http") && cli_flag(lab->cli, "http")) {
 		spec.observers = 1;
 		spec.tls = cli_flag(lab->cli, "tls");
+		if (cli_flag(lab->cli, "private"))
+			spec.settings = "http.access: members\n";
 	}
 	spec.dir = dir ? dir : made;
 	if (!e)

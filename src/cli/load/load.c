@@ -61,6 +61,9 @@ static enum err take_http_options(struct load *l)
 	if (!l->http && (cli_flag(cli, "tls") || cli_flag(cli, "slow-readers")))
 		return err_set(&l->text, ERR_USAGE,
 			       "--tls and --slow-readers require --http");
+	if (!l->http && cli_flag(cli, "private"))
+		return err_set(&l->text, ERR_USAGE,
+			       "--private requires --http");
 	if (!l->http)
 		return ERR_OK;
 	for (size_t i = 0; i < sizeof(OTHERS) / sizeof(OTHERS[0]); i++)
@@ -140,16 +143,21 @@ static enum err take_options(struct load *l)
 
 /* --- Accounts --- */
 
-static enum err take_key(const struct load *l, uint64_t client,
-			 struct secret_key **out, struct err_text *text)
+static struct secret_key *derived_key(uint64_t client)
 {
 	char name[48];
 
+	snprintf(name, sizeof(name), "load/%" PRIu64, client);
+	return bulk_key(name);
+}
+
+static enum err take_key(const struct load *l, uint64_t client,
+			 struct secret_key **out, struct err_text *text)
+{
 	if (l->names)
 		return keystore_open(out, l->lab.net->keys, l->names[client],
 				     NULL, text);
-	snprintf(name, sizeof(name), "load/%" PRIu64, client);
-	*out = bulk_key(name);
+	*out = derived_key(client);
 	return ERR_OK;
 }
 
@@ -676,6 +684,8 @@ static enum err run_crowd(struct load *l, json_t **out)
 					       (uint32_t)l->slow_readers,
 				       .seconds = l->seconds};
 
+	plan.genesis = &l->lab.genesis;
+	plan.open_key = cli_flag(l->cli, "private") ? derived_key : NULL;
 	return load_http_run(out, &l->lab, &plan, &l->text);
 }
 
@@ -777,6 +787,9 @@ static const struct cli_option LOAD_OPTIONS[] = {
 	 "Simulate web app users on an observer; each follows the event "
 	 "stream, reads a proposal and votes once"},
 	{"tls", NULL, false, "With --http, connect over TLS"},
+	{"private", NULL, false,
+	 "With --http, use a members-only site, to which each user sends a "
+	 "read pass"},
 	{"slow-readers", "N", false,
 	 "With --http, number of additional streams that subscribe to all "
 	 "events but never read them (default: 0)"},

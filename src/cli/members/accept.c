@@ -139,6 +139,15 @@ static int explain_void(struct cli *cli, const json_t *member)
 			     "contact a registrar");
 }
 
+static void read_as_invitation(struct cli *cli,
+			       const struct invitation *invitation)
+{
+	struct secret_key *key = secret_key_from_seed(invitation->seed);
+
+	remote_offer_key(cli, NULL, key);
+	secret_key_free(&key);
+}
+
 static int accept_invitation(struct cli *cli,
 			     const struct invitation *invitation)
 {
@@ -183,6 +192,8 @@ static int cmd_MEMBERS_ACCEPT(struct cli *cli)
 	if (!e)
 		e = remote_use(cli, url[0] ? url : NULL, &invitation.genesis,
 			       &text);
+	if (!e)
+		read_as_invitation(cli, &invitation);
 	failed = e ? cli_fail_code(cli, e, text.text)
 		   : accept_invitation(cli, &invitation);
 	secret_wipe(&invitation, sizeof(invitation));

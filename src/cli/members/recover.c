@@ -2,11 +2,13 @@
  * its approval by guardians or registrars. */
 #include "cli/members/register.h"
 
+#include "base/hex.h"
 #include "cli/core/names.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/members/explain.h"
 #include "cli/members/site_check.h"
+#include "cli/remote/remote.h"
 #include "cli/signing/member_link.h"
 #include "cli/signing/resolve_id.h"
 
@@ -63,6 +65,40 @@ static int emit_request(struct cli *cli, const char *url, struct key_request *r,
 	return cli_emit(cli, o, show_request);
 }
 
+static bool is_shut_out(struct cli *cli)
+{
+	return cli->remote && remote_is_shut_out(cli->remote);
+}
+
+/* A member who has lost the key cannot read a private site. The approver's
+ * command checks the account. */
+static int request_without_access(struct cli *cli, const char *url,
+				  struct key_request *r)
+{
+	const char *word = cli->words[0];
+	struct err_text text = {""};
+	json_t *member;
+	int failed;
+
+	if (!hex_decode(r->account.b, PUBLIC_KEY_BYTES, word, strlen(word)))
+		return cli_fail_with(
+			cli, ERR_PASS_REQUIRED,
+			"names cannot be looked up on a "
+			"members-only site without a member's key",
+			"give all 64 digits of the account's key, "
+			"which a guardian or registrar can send you");
+	if (cli_known_network(cli, &r->genesis, &text))
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"give the network with --genesis-hash; a "
+			"guardian or registrar can send it to you");
+	member = id_params_account(&r->account);
+	json_put(member, "name", json_null());
+	failed = emit_request(cli, url, r, member);
+	json_decref(member);
+	return failed;
+}
+
 static int request_key(struct cli *cli)
 {
 	struct key_request r;
@@ -70,6 +106,8 @@ static int request_key(struct cli *cli)
 	const char *url;
 	int failed = register_url(cli, &url);
 
+	if (!failed && is_shut_out(cli))
+		return request_without_access(cli, url, &r);
 	if (!failed)
 		failed = register_network(cli, &r.genesis);
 	if (!failed)

@@ -6,6 +6,7 @@
 #include "cli/core/render.h"
 #include "cli/members/explain.h"
 #include "cli/setup/setup.h"
+#include "cli/remote/remote.h"
 #include "cli/signing/member_link.h"
 #include "crypto/keystore.h"
 #include "governance/members/members.h"
@@ -113,6 +114,7 @@ int register_own_key(struct cli *cli, const char *name, struct secret_key **out)
 		secret_key_free(out);
 		return cli_fail_code(cli, e, text.text);
 	}
+	remote_offer_key(cli, name, *out);
 	if (cli->format == FORMAT_TABLE)
 		cli_note(cli, "created the key %s/%s.key; back it up",
 			 cli->keys, name);

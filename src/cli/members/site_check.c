@@ -7,6 +7,16 @@
 
 #define WAIT_MS 5000U
 
+/* The refusal of a new key shows that a private site verifies passes for this
+ * address, and needs no member's key. */
+static enum err lend_key(void *key, unsigned attempt,
+			 const struct secret_key **out, struct err_text *text)
+{
+	(void)text;
+	*out = attempt == 0 ? key : NULL;
+	return ERR_OK;
+}
+
 /* Returns false, with the cause in error->message, unless `t` serves the
  * network. */
 static bool serves(struct transport *t, const struct hash *genesis,
@@ -17,13 +27,17 @@ static bool serves(struct transport *t, const struct hash *genesis,
 	struct hash served;
 	const enum err e = transport_call(t, "network.get", params, WAIT_MS,
 					  &network, error);
+	const struct transport_site *site =
+		e == ERR_NO_ACCESS ? transport_private_site(t) : NULL;
 	const bool is_same =
-		!e &&
-		json_get_hash(json_object_get(network, "genesis_hash"),
-			      &served) &&
-		hash_equal(&served, genesis);
+		site ? hash_equal(&site->site.genesis, genesis)
+		     : !e &&
+				json_get_hash(json_object_get(network,
+							      "genesis_hash"),
+					      &served) &&
+				hash_equal(&served, genesis);
 
-	if (!e)
+	if (!e || site)
 		snprintf(error->message, sizeof(error->message),
 			 "it serves another network");
 	if (e == ERR_HTTP_HOST)
@@ -41,6 +55,7 @@ void site_check_url(struct cli *cli, const struct hash *genesis)
 	const char *ca_file = cli_option(cli, "ca-file");
 	struct err_text text = {""};
 	struct admin_error error;
+	struct secret_key *key;
 	struct transport *t;
 
 	if (!url)
@@ -51,6 +66,8 @@ void site_check_url(struct cli *cli, const struct hash *genesis)
 		cli_note(cli, "warning: --url was not checked: %s", text.text);
 		return;
 	}
+	key = secret_key_new();
+	transport_use_keys(t, lend_key, key);
 	if (!serves(t, genesis, &error)) {
 		prose_fold(error.message);
 		cli_note(cli,
@@ -60,4 +77,5 @@ void site_check_url(struct cli *cli, const struct hash *genesis)
 			 error.message);
 	}
 	transport_free(&t);
+	secret_key_free(&key);
 }

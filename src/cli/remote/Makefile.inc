@@ -3,6 +3,7 @@ libcli_a_SOURCES += \
 	src/cli/remote/history.c \
 	src/cli/remote/internal.h \
 	src/cli/remote/known.c \
+	src/cli/remote/reader.c src/cli/remote/reader.h \
 	src/cli/remote/remote.c src/cli/remote/remote.h \
 	src/cli/remote/retry.c \
 	src/cli/remote/sse.c src/cli/remote/sse.h \

@@ -5,6 +5,7 @@
 
 #include "admin/proven/proof.h"
 #include "admin/proven/proven.h"
+#include "cli/remote/reader.h"
 #include "cli/remote/remote.h"
 #include "cli/remote/transport.h"
 #include "ledger/epochs.h"
@@ -32,6 +33,7 @@ struct trust {
 struct remote {
 	struct cli *cli;
 	struct transport *transport; /* Owned, as are the JSON values. */
+	struct reader_keys *keys;
 	struct trust trust;
 	uint64_t until_ms; /* monotonic deadline of the current request */
 	uint64_t outage_since_ms; /* 0 while the node responds */

@@ -230,6 +230,22 @@ static void note_silence(struct remote *r, enum rpc_method_id id, enum err e,
 	note_members(r, method, lacking);
 }
 
+/* A key without access can still appeal (SPEC http 11), but cannot fetch the
+ * data that verifies the outcome. */
+static enum err submit_unverified(struct remote *r, const json_t *params,
+				  json_t **result)
+{
+	const enum err e = remote_submit(r, params, result);
+
+	if (e)
+		return e;
+	remote_refute(r, "the node reports that it has taken the transaction, "
+			 "but this key cannot read the site to verify that");
+	snprintf(r->error.hint, sizeof(r->error.hint),
+		 "a member can check the transaction");
+	return ERR_CHECK_FAILED;
+}
+
 enum err remote_ask(struct remote *r, const char *method, json_t *params,
 		    json_t **result, struct admin_error *error)
 {
@@ -241,7 +257,9 @@ enum err remote_ask(struct remote *r, const char *method, json_t *params,
 		params = json_object();
 	r->until_ms = clock_mono_ms() + r->cli->timeout_ms;
 	e = r->caught ? ERR_CHECK_FAILED : trust_begin(r);
-	if (!e && id == RPC_EVENTS_SUBSCRIBE) {
+	if (e == ERR_NO_ACCESS && id == RPC_TX_SUBMIT) {
+		e = submit_unverified(r, params, result);
+	} else if (!e && id == RPC_EVENTS_SUBSCRIBE) {
 		e = subscribe(r, params, result);
 	} else if (!e) {
 		e = ask(r, id, params, result);
@@ -284,6 +302,54 @@ json_t *remote_peek(struct remote *r, const char *method, json_t *params)
 		result = NULL;
 	json_decref(params);
 	return result;
+}
+
+/* --- Read passes --- */
+
+void remote_offer_key(const struct cli *cli, const char *name,
+		      const struct secret_key *key)
+{
+	if (cli->remote)
+		reader_add(cli->remote->keys, name, key);
+}
+
+struct secret_key *remote_opened_key(const struct cli *cli, const char *name)
+{
+	return cli->remote ? reader_copy(cli->remote->keys, name) : NULL;
+}
+
+bool remote_is_shut_out(struct remote *r)
+{
+	enum err e;
+
+	r->until_ms = clock_mono_ms() + r->cli->timeout_ms;
+	e = trust_begin(r);
+	return e == ERR_PASS_REQUIRED || e == ERR_NO_ACCESS;
+}
+
+enum err remote_make_pass(struct remote *r, struct remote_pass *pass,
+			  struct admin_error *error)
+{
+	const struct transport_site *site;
+	struct err_text text = {""};
+	enum err e;
+
+	r->until_ms = clock_mono_ms() + r->cli->timeout_ms;
+	if (trust_begin(r)) {
+		*error = r->error;
+		return error->code;
+	}
+	site = transport_private_site(r->transport);
+	if (!site || !site->key)
+		return cli_error_set(error, ERR_USAGE,
+				     "this site is public, and needs no pass");
+	pass->url = transport_url(r->transport);
+	pass->key = *secret_key_public(site->key);
+	pass->expires_ms =
+		clock_wall_ms() + (uint64_t)site->ahead_ms + pass->lifetime_ms;
+	e = read_pass_make(pass->chars, site->key, &site->site, pass->scope,
+			   pass->expires_ms, &text);
+	return e ? cli_error_set(error, e, text.text) : ERR_OK;
 }
 
 /* --- What was proven --- */
@@ -377,6 +443,8 @@ static enum err open_remote(struct cli *cli, const char *address,
 	cli->remote = mem_alloc(sizeof(*cli->remote));
 	cli->remote->cli = cli;
 	cli->remote->transport = transport;
+	cli->remote->keys = reader_new(cli);
+	transport_use_keys(transport, reader_key, cli->remote->keys);
 	cli->remote->closed = json_object();
 	cli->remote->listed = json_object();
 	cli->remote->unproven = json_object();
@@ -391,6 +459,7 @@ static void close_remote(struct cli *cli)
 		known_keep(r);
 	admin_client_close(&cli->client);
 	transport_free(&r->transport);
+	reader_free(&r->keys);
 	trust_fini(&r->trust);
 	json_decref(r->closed);
 	json_decref(r->listed);

@@ -7,6 +7,7 @@
 #define BCAI_CLI_REMOTE_REMOTE_H
 
 #include "cli/core/cli.h"
+#include "crypto/read_pass.h"
 
 /* Run the command, with cli->remote set if --node or BCAI_GOV_NODE names a
  * node, then report what was proven. Returns the command's exit code, or 6 if
@@ -39,5 +40,29 @@ enum err remote_network(struct remote *r, struct hash *genesis,
  * not be signed, nor displayed except as the node's own report. Takes ownership
  * of `params`. */
 json_t *remote_peek(struct remote *r, const char *method, json_t *params);
+
+/* Offer a key for signing read passes (reader.h). `name` may be NULL. Does
+ * nothing without --node. */
+void remote_offer_key(const struct cli *cli, const char *name,
+		      const struct secret_key *key);
+/* A new copy of a key that is already open, or NULL. */
+struct secret_key *remote_opened_key(const struct cli *cli, const char *name);
+
+/* Whether the site is private, and accepts none of the available keys. */
+bool remote_is_shut_out(struct remote *r);
+
+/* The caller sets the first two fields. */
+struct remote_pass {
+	enum read_pass_scope scope;
+	uint64_t lifetime_ms;
+	char chars[READ_PASS_CHARS + 1];
+	struct public_key key;
+	uint64_t expires_ms;
+	const char *url; /* Borrowed. */
+};
+/* Sign a pass with a key that the site has just accepted. ERR_USAGE if the site
+ * is public. */
+enum err remote_make_pass(struct remote *r, struct remote_pass *pass,
+			  struct admin_error *error) MUST_USE;
 
 #endif

@@ -19,9 +19,11 @@
 #define CONNECT_MS	     10000L
 #define POLL_MS		     1000u
 #define HTTP_OK		     200
+#define HTTP_UNAUTHORIZED    401
 #define HTTP_TOO_MANY	     429
 #define HTTP_BAD_GATEWAY     502
 #define HTTP_GATEWAY_TIMEOUT 504
+#define PASS_MS		     (UINT64_C(12) * 3600 * 1000)
 #define RETRY_AFTER_MAX_S    86400
 
 struct exchange {
@@ -39,6 +41,10 @@ struct transport {
 	struct curl_slist *headers;
 	struct exchange calls; /* keeps its connection */
 	bool may_recover;
+	bool is_private; /* `private_site` is set */
+	struct transport_site private_site;
+	transport_key_source *keys; /* NULL: it signs no passes */
+	void *keys_context;
 };
 
 /* --- Addresses --- */
@@ -325,6 +331,134 @@ static enum err take_answer(const struct transport *t, const struct exchange *x,
 	return ERR_UNREACHABLE;
 }
 
+/* --- Read passes --- */
+
+/* `pass` may be NULL. */
+static struct curl_slist *new_headers(const char *pass)
+{
+	char line[sizeof(READ_PASS_HEADER ": ") + READ_PASS_CHARS];
+	struct curl_slist *list =
+		curl_slist_append(NULL, "Content-Type: application/json");
+
+	list = curl_slist_append(list, "Expect:");
+	if (!pass)
+		return list;
+	snprintf(line, sizeof(line), READ_PASS_HEADER ": %s", pass);
+	return curl_slist_append(list, line);
+}
+
+/* The authority comes from the URL, never from the site, so that the pass is
+ * useless anywhere else. */
+static bool take_authority(struct read_pass_site *site, const char *address)
+{
+	char both[READ_PASS_AUTHORITY_BYTES + 1];
+	CURLU *url = curl_url();
+	char *host = NULL;
+	char *port = NULL;
+	int size = 0;
+
+	if (!curl_url_set(url, CURLUPART_URL, address, 0) &&
+	    (!curl_url_get(url, CURLUPART_HOST, &host, CURLU_PUNYCODE) ||
+	     !curl_url_get(url, CURLUPART_HOST, &host, 0)) &&
+	    !curl_url_get(url, CURLUPART_PORT, &port, CURLU_DEFAULT_PORT))
+		size = snprintf(both, sizeof(both), "%s:%s", host, port);
+	curl_free(host);
+	curl_free(port);
+	curl_url_cleanup(url);
+	return size > 0 && (size_t)size < sizeof(both) &&
+	       read_pass_set_authority(site, both, (size_t)size);
+}
+
+static const char *header_of(const struct exchange *x, const char *name)
+{
+	struct curl_header *header;
+
+	return curl_easy_header(x->easy, name, 0, CURLH_HEADER, -1, &header)
+		       ? ""
+		       : header->value;
+}
+
+static bool take_challenge(struct transport *t, const struct exchange *x)
+{
+	struct transport_site *s = &t->private_site;
+	time_t date;
+
+	if (status_of(x) != HTTP_UNAUTHORIZED ||
+	    !read_pass_parse_challenge(&s->site.genesis,
+				       header_of(x, "WWW-Authenticate")) ||
+	    !take_authority(&s->site, t->base))
+		return false;
+	date = curl_getdate(header_of(x, "Date"), NULL);
+	s->ahead_ms =
+		date > 0 ? (int64_t)date * 1000 - (int64_t)clock_wall_ms() : 0;
+	t->is_private = true;
+	return true;
+}
+
+static enum err sign_pass(struct transport *t, const struct secret_key *key,
+			  struct err_text *text)
+{
+	struct transport_site *s = &t->private_site;
+	char pass[READ_PASS_CHARS + 1];
+	const enum err e = read_pass_make(
+		pass, key, &s->site, READ_PASS_SITE,
+		clock_wall_ms() + (uint64_t)s->ahead_ms + PASS_MS, text);
+
+	if (e)
+		return e;
+	s->key = key;
+	curl_slist_free_all(t->headers);
+	t->headers = new_headers(pass);
+	curl_easy_setopt(t->calls.easy, CURLOPT_HTTPHEADER, t->headers);
+	return ERR_OK;
+}
+
+/* Sign a new pass if that can cure *error, and return whether to repeat the
+ * request. `attempts` starts at 0 for each request. The site has not executed a
+ * request that it refuses in this way. */
+static bool renew_pass(struct transport *t, const struct exchange *x,
+		       unsigned *attempts, struct admin_error *error)
+{
+	const bool is_challenged = take_challenge(t, x);
+	const struct secret_key *key = NULL;
+	struct err_text text = {""};
+	enum err e;
+
+	if (!t->keys ||
+	    (is_challenged ? *attempts > 0
+			   : !t->is_private || error->code != ERR_NO_ACCESS))
+		return false;
+	do
+		e = t->keys(t->keys_context, (*attempts)++, &key, &text);
+	while (!e && key && !is_challenged && key == t->private_site.key);
+	if (!e && key)
+		e = sign_pass(t, key, &text);
+	if (e) {
+		admin_error_set(error, e, text.text);
+	} else if (!key && is_challenged) {
+		admin_error_set(error, ERR_PASS_REQUIRED, NULL);
+		snprintf(error->message, sizeof(error->message),
+			 "%.200s is for members only, and no key is selected",
+			 t->shown);
+		snprintf(error->hint, sizeof(error->hint),
+			 "name your key with --read-as or BCAI_GOV_READ_AS; "
+			 "`bcai-gov key list` shows your keys");
+	}
+	return !e && key;
+}
+
+void transport_use_keys(struct transport *t, transport_key_source *source,
+			void *context)
+{
+	t->keys = source;
+	t->keys_context = context;
+}
+
+const struct transport_site *transport_private_site(const struct transport *t)
+{
+	return t->is_private ? &t->private_site : NULL;
+}
+
 /* --- Calls --- */
 
 /* libcurl would read the file without a limit. It still reports a file that
@@ -362,8 +496,7 @@ enum err transport_new(struct transport **out, const char *address,
 		e = err_set(text, ERR_USAGE,
 			    "invalid node address; expected a URL such as "
 			    "https://vote.example.org");
-	t->headers = curl_slist_append(NULL, "Content-Type: application/json");
-	t->headers = curl_slist_append(t->headers, "Expect:");
+	t->headers = new_headers(NULL);
 	exchange_init(&t->calls, t);
 	curl_easy_setopt(t->calls.easy, CURLOPT_HTTPHEADER, t->headers);
 	if (e)
@@ -391,9 +524,9 @@ const char *transport_url(const struct transport *t)
 	return t->shown;
 }
 
-enum err transport_call(struct transport *t, const char *method,
-			const json_t *params, uint64_t timeout_ms,
-			json_t **result, struct admin_error *error)
+static enum err call_once(struct transport *t, const char *method,
+			  const json_t *params, uint64_t timeout_ms,
+			  json_t **result, struct admin_error *error)
 {
 	char *body = params ? json_dumps(params, JSON_COMPACT) : NULL;
 	struct exchange *x = &t->calls;
@@ -410,6 +543,19 @@ enum err transport_call(struct transport *t, const char *method,
 		    : take_answer(t, x, result, error);
 }
 
+enum err transport_call(struct transport *t, const char *method,
+			const json_t *params, uint64_t timeout_ms,
+			json_t **result, struct admin_error *error)
+{
+	unsigned attempts = 0;
+
+	while (call_once(t, method, params, timeout_ms, result, error)) {
+		if (!renew_pass(t, &t->calls, &attempts, error))
+			return error->code;
+	}
+	return ERR_OK;
+}
+
 bool transport_may_recover(const struct transport *t)
 {
 	return t->may_recover;
@@ -422,7 +568,8 @@ struct stream {
 	struct exchange exchange; /* Its body is used only for errors. */
 	CURLM *multi;
 	struct sse sse;
-	json_t *events; /* not yet delivered */
+	struct curl_slist *headers; /* a copy, because a pass can be renewed */
+	json_t *events;		    /* not yet delivered */
 	bool ended;
 	CURLcode code; /* result, once `ended` */
 };
@@ -490,6 +637,10 @@ static enum err stream_next(void *context, uint64_t timeout_ms, json_t **params,
 	event = json_incref(json_array_get(s->events, 0));
 	json_array_remove(s->events, 0);
 	e = take_value(&event, event, !json_object_get(event, "type"), error);
+	/* Callers reconnect after this error, and then sign a new pass. */
+	if (e == ERR_PASS_EXPIRED)
+		return unreachable(error, s->transport,
+				   "the connection was closed", NULL);
 	if (!e)
 		*params = json_pack("{so}", "event", event);
 	return e;
@@ -502,31 +653,50 @@ static void stream_close(void *context)
 	curl_multi_remove_handle(s->multi, s->exchange.easy);
 	exchange_fini(&s->exchange);
 	curl_multi_cleanup(s->multi);
+	curl_slist_free_all(s->headers);
 	json_decref(s->events);
 	free(s);
+}
+
+static struct stream *stream_open(struct transport *t, const json_t *params)
+{
+	struct stream *s = mem_alloc(sizeof(*s));
+
+	s->transport = t;
+	s->events = json_array();
+	s->multi = curl_multi_init();
+	for (const struct curl_slist *h = t->headers; h; h = h->next) {
+		if (strstr(h->data, READ_PASS_HEADER) == h->data)
+			s->headers = curl_slist_append(s->headers, h->data);
+	}
+	exchange_init(&s->exchange, t);
+	aim(&s->exchange, t, "events", params);
+	curl_easy_setopt(s->exchange.easy, CURLOPT_HTTPHEADER, s->headers);
+	curl_easy_setopt(s->exchange.easy, CURLOPT_WRITEFUNCTION, on_events);
+	curl_easy_setopt(s->exchange.easy, CURLOPT_WRITEDATA, s);
+	curl_multi_add_handle(s->multi, s->exchange.easy);
+	return s;
 }
 
 enum err transport_subscribe(struct transport *t, struct admin_client **out,
 			     const json_t *params, uint64_t timeout_ms,
 			     struct admin_error *error)
 {
-	struct stream *s = mem_alloc(sizeof(*s));
-	enum err e;
+	unsigned attempts = 0;
+	bool is_renewed;
 
-	s->transport = t;
-	s->events = json_array();
-	s->multi = curl_multi_init();
-	exchange_init(&s->exchange, t);
-	aim(&s->exchange, t, "events", params);
-	curl_easy_setopt(s->exchange.easy, CURLOPT_WRITEFUNCTION, on_events);
-	curl_easy_setopt(s->exchange.easy, CURLOPT_WRITEDATA, s);
-	curl_multi_add_handle(s->multi, s->exchange.easy);
-	e = await(s, 0, timeout_ms, error);
-	t->may_recover = is_transient(&s->exchange, s->code);
-	if (e)
+	do {
+		struct stream *s = stream_open(t, params);
+		const enum err e = await(s, 0, timeout_ms, error);
+
+		t->may_recover = is_transient(&s->exchange, s->code);
+		if (!e) {
+			*out = admin_client_of_stream(&(struct admin_stream){
+				s, stream_next, stream_close});
+			return ERR_OK;
+		}
+		is_renewed = renew_pass(t, &s->exchange, &attempts, error);
 		stream_close(s);
-	else
-		*out = admin_client_of_stream(
-			&(struct admin_stream){s, stream_next, stream_close});
-	return e;
+	} while (is_renewed);
+	return error->code;
 }

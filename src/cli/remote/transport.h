@@ -4,6 +4,7 @@
 #define BCAI_CLI_REMOTE_TRANSPORT_H
 
 #include "admin/client.h"
+#include "crypto/read_pass.h"
 
 struct transport;
 
@@ -15,6 +16,25 @@ enum err transport_new(struct transport **out, const char *address,
 void transport_free(struct transport **t);
 /* The node's URL, without user name and password. */
 const char *transport_url(const struct transport *t);
+
+/* Lend the key for a read pass until the transport is freed. `attempt` counts
+ * the keys that the site has refused in this call. *out is NULL if no key is
+ * left. */
+typedef enum err transport_key_source(void *context, unsigned attempt,
+				      const struct secret_key **out,
+				      struct err_text *text);
+/* Sign a pass and repeat the request whenever the site requests a pass. */
+void transport_use_keys(struct transport *t, transport_key_source *source,
+			void *context);
+
+/* A private site, as described by its last request for a pass. */
+struct transport_site {
+	struct read_pass_site site;
+	int64_t ahead_ms;	      /* its clock minus this machine's */
+	const struct secret_key *key; /* of the pass in use, or NULL */
+};
+/* Returns NULL unless the site has requested a pass. */
+const struct transport_site *transport_private_site(const struct transport *t);
 
 /* As admin_client_call, but `params` is borrowed. */
 enum err transport_call(struct transport *t, const char *method,

@@ -76,6 +76,9 @@ static enum err read_head(struct remote *r, struct genesis *head,
 	enum err e = remote_call(r, "network.get", params, &network);
 
 	json_decref(params);
+	/* A refusal to sign in is not a failed verification. */
+	if (e && transport_private_site(r->transport))
+		return e;
 	if (e)
 		return remote_lacks(r, "the genesis head");
 	if (!proof_read_network(head, &r->trust.accounts, hash, network,

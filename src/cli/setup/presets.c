@@ -40,6 +40,13 @@ enum err presets_apply(struct genesis *genesis, const char *name,
 		       name);
 }
 
+bool presets_is_private(const struct cli *cli)
+{
+	const char *name = cli_option(cli, "preset");
+
+	return name && strcmp(name, preset_name(PRESET_ASSOCIATION)) == 0;
+}
+
 /* A parameter's value in the result of params.list; 0 if it is missing. */
 static uint64_t listed_value(const json_t *result, size_t index)
 {

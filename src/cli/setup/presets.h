@@ -11,6 +11,9 @@
 enum err presets_apply(struct genesis *genesis, const char *name,
 		       struct err_text *text) MUST_USE;
 
+/* Whether --preset names a preset whose network is for members only. */
+bool presets_is_private(const struct cli *cli);
+
 /* Warn if the running network counts any proposal type quadratically, which is
  * unsafe once anybody can deposit stake. Prints nothing if no node responds. */
 void presets_warn_if_splittable(struct cli *cli);

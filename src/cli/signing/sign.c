@@ -44,36 +44,18 @@ struct signer {
 	bool nonce_given;
 };
 
-static enum err ask_passphrase(struct cli *cli, const struct key_info *info,
-			       struct passphrase **out, struct err_text *text)
-{
-	char prompt[96];
-
-	*out = NULL;
-	if (!info->encrypted)
-		return ERR_OK;
-	snprintf(prompt, sizeof(prompt), "Passphrase for %s: ", info->name);
-	return input_passphrase(cli, out, prompt, false, text);
-}
-
 int cli_open_key(struct cli *cli, const char *name, struct secret_key **out)
 {
 	struct err_text text = {""};
-	struct passphrase *passphrase = NULL;
-	struct key_info info;
-	enum err e = keystore_info(&info, cli->keys, name, &text);
+	enum err e = ERR_OK;
 
-	*out = NULL;
-	if (!e)
-		e = info.token[0]
-			    ? input_pin(&passphrase, name, &text)
-			    : ask_passphrase(cli, &info, &passphrase, &text);
-	if (!e && info.token[0])
-		*out = secret_key_in_token(&info, passphrase);
-	else if (!e)
-		e = keystore_open(out, cli->keys, name, passphrase, &text);
-	passphrase_free(&passphrase);
-	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
+	*out = remote_opened_key(cli, name);
+	if (!*out)
+		e = input_key(cli, name, out, &text);
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	remote_offer_key(cli, name, *out);
+	return CLI_EXIT_OK;
 }
 
 int cli_sign_digest(struct cli *cli, struct signature *out,
@@ -94,7 +76,7 @@ int cli_open_evm_key(struct cli *cli, const char *name, struct evm_key **out)
 
 	*out = NULL;
 	if (!e)
-		e = ask_passphrase(cli, &info, &passphrase, &text);
+		e = input_key_passphrase(cli, &info, &passphrase, &text);
 	if (!e)
 		e = keystore_open_evm(out, cli->keys, name, passphrase, &text);
 	passphrase_free(&passphrase);
@@ -189,11 +171,13 @@ bool cli_signs_offline(struct cli *cli)
 		return cli->offline;
 	e = cli_ask(cli, "node.status", NULL, &status, &error);
 	json_decref(status);
-	cli->offline = e == ERR_UNREACHABLE;
+	cli->offline = e == ERR_UNREACHABLE || e == ERR_NO_ACCESS;
 	if (cli->offline)
 		cli_note(cli,
-			 "no node is reachable; signing with this machine's "
-			 "clock, without checks against the network");
+			 "%s; signing with this machine's clock, without "
+			 "checks against the network",
+			 e == ERR_NO_ACCESS ? "this key cannot read the site"
+					    : "no node is reachable");
 	return cli->offline;
 }
 

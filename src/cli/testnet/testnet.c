@@ -9,6 +9,7 @@
 #include "cli/core/render.h"
 #include "cli/evm/chain_client.h"
 #include "cli/setup/accounts.h"
+#include "cli/setup/presets.h"
 #include "cli/setup/setup.h"
 #include "config/config.h"
 
@@ -47,8 +48,29 @@ static bool is_per_node(const char *pair)
 }
 
 /* --set KEY=VALUE… as lines of YAML; the caller frees. */
+static bool is_set(const struct cli *cli, const char *start)
+{
+	const char *pair;
+
+	for (int at = 0; (pair = cli_option_next(cli, "set", &at));) {
+		if (strncmp(pair, start, strlen(start)) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* The validators do not list the observers, so they must admit unknown peers if
+ * there are any. */
+static void put_private(FILE *f, const struct cli *cli, uint32_t observers)
+{
+	if (!is_set(cli, "http.access="))
+		fputs("http.access: members\n", f);
+	if (!is_set(cli, "strangers=") && observers == 0)
+		fputs("strangers: refuse\n", f);
+}
+
 static enum err take_settings(struct cli *cli, char **out,
-			      const char **http_listen, struct err_text *text)
+			      struct network_spec *spec, struct err_text *text)
 {
 	const char *pair;
 	size_t size = 0;
@@ -57,6 +79,8 @@ static enum err take_settings(struct cli *cli, char **out,
 
 	if (!f)
 		return ERR_NO_MEMORY;
+	if (presets_is_private(cli))
+		put_private(f, cli, spec->observers);
 	while ((pair = cli_option_next(cli, "set", &at))) {
 		const char *equals = strchr(pair, '=');
 
@@ -75,7 +99,7 @@ static enum err take_settings(struct cli *cli, char **out,
 		}
 		if (strncmp(pair, "http.listen=", strlen("http.listen=")) ==
 		    0) {
-			*http_listen = equals + 1;
+			spec->http_listen = equals + 1;
 			continue;
 		}
 		fprintf(f, "%.*s: ", (int)(equals - pair), pair);
@@ -167,7 +191,7 @@ static enum err up(struct cli *cli, struct network *net,
 	if (!e)
 		e = setup_council(cli, genesis, keys, text);
 	if (!e)
-		e = take_settings(cli, &settings, &spec.http_listen, text);
+		e = take_settings(cli, &settings, &spec, text);
 	if (!e && take_chains(cli))
 		e = testchain_check(text);
 	spec.settings = settings;

@@ -19,6 +19,8 @@ libgovernance_a_SOURCES += \
 	src/governance/members/name_table.h \
 	src/governance/members/naming.c \
 	src/governance/members/parameters.h \
+	src/governance/members/readers.c \
+	src/governance/members/readers.h \
 	src/governance/members/records.h \
 	src/governance/members/register.h \
 	src/governance/members/register_load.c \

@@ -217,6 +217,14 @@ static size_t get_peers(void *ctx, struct admin_peer *out, size_t max)
 	return count;
 }
 
+static bool admits(void *ctx, const struct public_key *key)
+{
+	const struct node *n = ctx;
+
+	return public_key_equal(key, secret_key_public(n->key)) ||
+	       net_peer_origin(n->net, key) == NET_CONFIGURED;
+}
+
 static enum err peer_add(void *ctx, const char *address, struct err_text *text)
 {
 	return net_peer_add(((struct node *)ctx)->net, address, text);
@@ -823,6 +831,7 @@ const struct admin_backend NODE_BACKEND = {
 	.overview = monitor_overview,
 	.ledger = get_ledger,
 	.peers = get_peers,
+	.admits = admits,
 	.peer_add = peer_add,
 	.peer_remove = peer_remove,
 	.peer_ban = peer_ban,

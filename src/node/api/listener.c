@@ -13,7 +13,8 @@ static enum err open_missing(struct listeners *l, const struct config *c,
 	if (!l->web && c->http.listen[0])
 		e = http_new(&l->web, &c->http, &c->metrics, text);
 	if (!e && !l->metrics && c->metrics.listen[0])
-		e = http_new_metrics(&l->metrics, &c->metrics, text);
+		e = http_new_metrics(&l->metrics, &c->metrics,
+				     http_is_private(&c->http), text);
 	return e;
 }
 
@@ -44,7 +45,7 @@ enum err listeners_attach(struct listeners *l, struct node *n,
 	struct readings r;
 
 	if (!e && l->web)
-		e = http_attach(l->web, n->admin, text);
+		e = http_attach(l->web, n->admin, &n->genesis_hash, text);
 	if (!e) {
 		n->listeners = l;
 		monitor_read(n, &r);

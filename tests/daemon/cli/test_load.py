@@ -75,8 +75,8 @@ def test_load_leaves_nothing(context):
 
 def test_load_http(context):
     """Every ballot that simulated users send over HTTP or HTTPS is counted and has a
-    receipt, even while slow readers are connected."""
-    for scheme, words in (("http", []), ("https", ["--tls"])):
+    receipt, even while slow readers are connected, and also on a private site."""
+    for scheme, words in (("http", []), ("https", ["--tls", "--private"])):
         told = CommandLine(context.build).cli(
             "load", "--http", "--validators", "1", "--clients", "100",
             "--seconds", "2", "--slow-readers", "5", *words, expect=0,

@@ -6,6 +6,7 @@ from lib.app import App
 from lib.assertions import expect
 from lib.club import LONG_EPOCH, URL, cooperative
 from lib.listener import Listener
+from lib.passes import cli_pass
 from lib.remote import Member, wait_proven
 
 PARAMS = [LONG_EPOCH, "checkpoint.ms=50"]
@@ -82,8 +83,8 @@ def test_association_notifies_of_ended_roles(context):
     club.expect_text(["voter", "agenda", "ana"], "no delegate can vote")
     for words in (["members", "show", "ana"], ["voter", "power", "ana"]):
         club.expect_text(words, "delegate dev is no longer", "guardian dev is no longer")
-    key = club.members("show", "ana")["account"]
-    feed = Listener(club.node).get(f"/api/feed.atom?account={key}").body
+    web = Listener(club.node)
+    feed = web.get(cli_pass(club.net, "ana", "--feeds")["feed"].removeprefix(web.url)).body
     expect("news", feed.count(b"is no longer a member: dev"), 2)
 
 

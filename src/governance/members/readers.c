@@ -1,0 +1,90 @@
+#include "governance/members/readers.h"
+
+#include "governance/internal.h"
+#include "governance/offices/offices.h"
+
+static bool is_member(const struct governance *g, uint32_t account,
+		      uint64_t now_ms)
+{
+	switch (governance_member_state(g, account)) {
+	case MEMBER_ACTIVE:
+		return true;
+	case MEMBER_INVITED:
+		return now_ms <
+		       governance_register_act(
+			       g, governance_profile(g, account)->invited_by)
+			       ->expires_ms;
+	case MEMBER_EXCLUDED:
+	case MEMBER_LEFT:
+		return now_ms < member_departure_ms(g, account);
+	case MEMBER_OUTSIDE:
+		return !governance_counts_heads(g) &&
+		       governance_registrars(g)->count == 0;
+	case MEMBER_WITHDRAWN:
+	case MEMBER_EXPIRED:
+		break;
+	}
+	return false;
+}
+
+static bool holds_office(const struct governance *g,
+			 const struct public_key *key, uint32_t account)
+{
+	for (uint32_t slot = 0; slot < OFFICES_MAX; slot++) {
+		const struct office *o = governance_office(g, slot);
+		const struct key_list keys = office_keys(o, &g->settings);
+
+		for (uint32_t i = 0; i < keys.count; i++) {
+			if (public_key_equal(&keys.list[i], key))
+				return true;
+		}
+		if (account != NO_ACCOUNT &&
+		    seat_find(g, o, account) != NO_SEAT)
+			return true;
+	}
+	return false;
+}
+
+static bool operates(const struct governance *g, const struct public_key *key,
+		     const struct public_key *node)
+{
+	const struct candidate *c = governance_candidate(g, node);
+
+	return public_key_equal(node, key) ||
+	       (c && public_key_equal(&c->owner, key));
+}
+
+/* Anybody can declare a candidate, so only a node with weight counts. */
+static bool operates_validator(const struct governance *g,
+			       const struct public_key *key)
+{
+	const struct validator_plan *plan = &g->settings.validators;
+	const struct validator_set *set =
+		governance_validators(g, governance_running_epoch(g));
+
+	for (uint32_t i = 0; i < plan->count; i++) {
+		if (operates(g, key, &plan->list[i].key))
+			return true;
+	}
+	for (uint32_t i = 0; set && i < set->count; i++) {
+		if (operates(g, key, &set->list[i].key))
+			return true;
+	}
+	return false;
+}
+
+bool governance_key_may_read(const struct governance *g,
+			     const struct public_key *key, uint32_t account,
+			     uint64_t now_ms)
+{
+	if (now_ms < g->advance.time_ms)
+		now_ms = g->advance.time_ms;
+	if (account != NO_ACCOUNT) {
+		if (!public_key_equal(&governance_account(g, account)->key,
+				      key))
+			return false;
+		if (is_member(g, account, now_ms))
+			return true;
+	}
+	return holds_office(g, key, account) || operates_validator(g, key);
+}

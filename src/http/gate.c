@@ -1,0 +1,385 @@
+#include "http/gate.h"
+
+#include "admin/json/json.h"
+#include "admin/server/public.h"
+#include "base/clock.h"
+#include "base/hex.h"
+#include "http/server.h"
+#include "http/streams.h"
+
+#include <utlist.h>
+
+/* Checks that end in a refusal, for all clients together. */
+#define SHARED_CHECKS_A_S  1000U
+#define SHARED_CHECKS_MAX  5000U
+#define NOT_READY_RETRY_MS 1000U
+
+static struct gate *gate_of(const struct request *r)
+{
+	return &r->connection->server->gate;
+}
+
+enum err gate_take_settings(struct http_server *s, struct err_text *text)
+{
+	const char *list = s->settings->readers;
+	struct public_key key;
+
+	s->gate.is_private = http_is_private(s->settings);
+	for (size_t size; (size = list_word(&list)); list += size) {
+		if (!hex_decode(key.b, sizeof(key.b), list, size))
+			return err_set(text, ERR_CONFIG,
+				       "http.readers: \"%.*s\" is not a public "
+				       "key of 64 hex digits",
+				       (int)(size < 70 ? size : 70), list);
+		passes_grant(&s->gate.passes, &key, true);
+	}
+	return ERR_OK;
+}
+
+/* --- Streams --- */
+
+static void end_stream(const struct ticket *t, enum err code)
+{
+	struct answer why = answer_of_error(code, NULL, 0);
+
+	stream_end(t->stream->state, code ? &why : NULL);
+	buffer_drop(&why.body);
+}
+
+static void on_expiry(struct ev_loop *loop, ev_timer *w, int events)
+{
+	(void)loop;
+	(void)events;
+	end_stream(w->data, ERR_PASS_EXPIRED);
+}
+
+static void watch_stream(struct request *r)
+{
+	struct ticket *t = &r->ticket;
+	const uint64_t left_ms =
+		clock_span_ms(clock_wall_ms(), t->pass.expires_ms);
+
+	t->stream = r;
+	DL_APPEND(gate_of(r)->streams, t);
+	ev_timer_init(&t->expiry, on_expiry, (double)left_ms / 1000., 0.);
+	t->expiry.data = t;
+	ev_timer_start(r->connection->server->loop, &t->expiry);
+}
+
+void gate_on_end(struct request *r)
+{
+	if (!r->ticket.stream)
+		return;
+	ev_timer_stop(r->connection->server->loop, &r->ticket.expiry);
+	DL_DELETE(gate_of(r)->streams, &r->ticket);
+}
+
+void gate_revoke(struct http_server *s, const json_t *keys)
+{
+	struct gate *g = &s->gate;
+	const json_t *value;
+	struct public_key key;
+	size_t i;
+
+	json_array_foreach (keys, i, value) {
+		if (json_get_key(value, &key))
+			passes_revoke(&g->passes, &key);
+	}
+	if (!json_is_array(keys)) {
+		passes_revoke(&g->passes, NULL);
+		g->resets++;
+	}
+	/* After a reset, a stream ends without an error, so that it resumes. */
+	for (const struct ticket *t = g->streams; t; t = t->next) {
+		if (!passes_has_access(&g->passes, &t->pass.key))
+			end_stream(t, json_is_array(keys) ? ERR_NO_ACCESS
+							  : ERR_OK);
+	}
+}
+
+/* --- The check --- */
+
+static bool is_feed(const struct request *r)
+{
+	return r->route->class == ROUTE_DIGEST;
+}
+
+/* `chars` is NULL if the request has no pass. */
+static struct presented_pass presented_by(const struct request *r)
+{
+	struct presented_pass p = {.chars = request_header(r, READ_PASS_HEADER),
+				   .host = r->host,
+				   .host_size = r->host_size};
+
+	if (!p.chars && is_feed(r))
+		p.chars = MHD_lookup_connection_value(
+			r->connection->mhd, MHD_GET_ARGUMENT_KIND, "pass");
+	p.size = p.chars ? strlen(p.chars) : 0;
+	/* libmicrohttpd 0.9 keeps the spaces after a value. */
+	while (p.size > 0 && strchr(" \t", p.chars[p.size - 1]))
+		p.size--;
+	return p;
+}
+
+/* URLs end up in logs and histories, so they may only have the weaker scope. */
+static enum err check_scope(const struct request *r, struct err_text *text)
+{
+	if (r->ticket.pass.scope == READ_PASS_FEEDS && !is_feed(r))
+		return err_set(text, ERR_PASS_INVALID,
+			       "it is valid only for the news feed and the "
+			       "calendar");
+	if (r->ticket.pass.scope != READ_PASS_FEEDS && is_feed(r) &&
+	    !request_header(r, READ_PASS_HEADER))
+		return err_set(text, ERR_PASS_INVALID,
+			       "a pass in a URL must have scope 1");
+	return ERR_OK;
+}
+
+static enum err check_signature(const struct request *r, struct err_text *text)
+{
+	struct read_pass_site site = {.genesis = gate_of(r)->genesis};
+
+	if (!read_pass_set_authority(&site, r->host, r->host_size) ||
+	    !authority_is_own(r, site.authority))
+		return err_set(text, ERR_PASS_INVALID,
+			       "this site does not accept passes for "
+			       "\"%.80s\"; its operator can add that to "
+			       "http.hosts",
+			       site.authority);
+	if (!read_pass_is_signed(&r->ticket.pass, &site))
+		return err_set(text, ERR_PASS_INVALID,
+			       "its signature is not valid for this network "
+			       "and \"%.80s\"",
+			       site.authority);
+	return ERR_OK;
+}
+
+/* Pay for a signature check and a lookup. Returns 0, or the milliseconds to
+ * wait. The prefix's own allowance comes first, so that clients elsewhere
+ * cannot lock a member out. */
+static uint32_t charge(struct request *r)
+{
+	struct http_server *s = r->connection->server;
+	struct client *client = r->connection->client;
+	const uint64_t now_ms = clock_mono_ms();
+	const uint32_t wait_ms = client_check_pass(&s->clients, client, now_ms);
+
+	if (wait_ms || client_use_allowance(client, now_ms))
+		return wait_ms;
+	r->ticket.is_shared = true;
+	return bucket_take(&s->gate.checks, now_ms, 1, SHARED_CHECKS_A_S,
+			   SHARED_CHECKS_MAX)
+		       ? 0
+		       : NOT_READY_RETRY_MS;
+}
+
+/* Only passes of keys with access are remembered, so that unknown clients
+ * cannot displace them. */
+static void accept_pass(struct request *r)
+{
+	struct http_server *s = r->connection->server;
+	const struct presented_pass given = presented_by(r);
+
+	passes_add(&s->gate.passes, &given, &r->ticket.pass);
+	client_refund_pass(&s->clients, r->connection->client,
+			   !r->ticket.is_shared);
+	if (r->ticket.is_shared)
+		bucket_give_back(&s->gate.checks, 1, SHARED_CHECKS_MAX);
+}
+
+static enum err admit(struct request *r, enum ticket_kind kind,
+		      struct err_text *text)
+{
+	enum err e;
+
+	r->ticket.kind = kind;
+	r->ticket.resets = gate_of(r)->resets;
+	e = r->route->serve(r, text);
+	if (r->route->class == ROUTE_EVENTS && r->state)
+		watch_stream(r);
+	return e;
+}
+
+static enum ticket_kind kind_of(const struct answer *answer)
+{
+	json_t *result = answer_result(answer);
+	const char *grant = json_get_text(result, "grant");
+	enum ticket_kind kind = TICKET_NONE;
+
+	if (strcmp(grant, PUBLIC_GRANT_READ) == 0)
+		kind = TICKET_READER;
+	else if (strcmp(grant, PUBLIC_GRANT_ONCE) == 0)
+		kind = TICKET_ONCE;
+	else if (strcmp(grant, PUBLIC_GRANT_RECOVERY) == 0)
+		kind = TICKET_RECOVERY;
+	json_decref(result);
+	return kind;
+}
+
+static void on_access(void *arg, const struct answer *answer)
+{
+	const enum ticket_kind kind = kind_of(answer);
+	struct err_text text = {""};
+	struct request *r = arg;
+	enum err e;
+
+	if (r->connection->is_dropped)
+		return;
+	if (kind == TICKET_NONE) {
+		reply_answer(r, answer);
+		return;
+	}
+	if (kind == TICKET_READER) {
+		passes_grant(&gate_of(r)->passes, &r->ticket.pass.key, false);
+		accept_pass(r);
+	}
+	e = admit(r, kind, &text);
+	if (e)
+		reply_error(r, e, text.text, 0);
+}
+
+static bool is_receipt(const struct request *r)
+{
+	return strcmp(r->path, "/api/receipt.get") == 0;
+}
+
+static void ask_node(struct request *r)
+{
+	const bool is_submit = r->route->class == ROUTE_SUBMIT;
+	const struct question question = {
+		.method = PUBLIC_ACCESS,
+		.params = json_pack("{s:o}", "key",
+				    json_key(&r->ticket.pass.key)),
+		.round = &r->connection->client->prefix->round,
+	};
+	struct err_text unused;
+	json_t *params = NULL;
+
+	if ((is_submit || is_receipt(r)) &&
+	    !request_params(
+		    r, &params,
+		    rpc_method(is_submit ? RPC_TX_SUBMIT : RPC_RECEIPT_GET)
+			    ->params,
+		    &unused)) {
+		json_put(question.params, is_submit ? "submit" : "receipt",
+			 json_string(json_get_text(params, "tx")));
+		json_decref(params);
+	}
+	r->waiter = (struct waiter){.done = on_access, .arg = r};
+	calls_ask(r->connection->server->calls, &r->waiter, &question);
+}
+
+static enum err check(struct request *r, struct err_text *text)
+{
+	struct passes *passes = &gate_of(r)->passes;
+	const struct presented_pass given = presented_by(r);
+	const struct read_pass *known = passes_find(passes, &given);
+	struct read_pass *pass = &r->ticket.pass;
+	uint32_t wait_ms;
+	enum err e;
+
+	if (given.size == 0)
+		return ERR_PASS_REQUIRED;
+	if (known)
+		*pass = *known;
+	else if (!read_pass_parse(pass, given.chars, given.size))
+		return err_set(text, ERR_PASS_INVALID, "it is malformed");
+	e = read_pass_check_time(pass, clock_wall_ms(), text);
+	if (!e)
+		e = check_scope(r, text);
+	if (e)
+		return e;
+	if (known && passes_has_access(passes, &pass->key))
+		return admit(r, TICKET_READER, text);
+	wait_ms = charge(r);
+	if (wait_ms) {
+		reply_error(r, ERR_HTTP_LIMIT, "too many refused passes",
+			    wait_ms);
+		return ERR_OK;
+	}
+	e = known ? ERR_OK : check_signature(r, text);
+	if (e)
+		return e;
+	if (!passes_has_access(passes, &pass->key)) {
+		ask_node(r);
+		return ERR_OK;
+	}
+	accept_pass(r);
+	return admit(r, TICKET_READER, text);
+}
+
+static bool needs_pass(const struct request *r)
+{
+	if (!gate_of(r)->is_private || r->connection->server->metrics.is_alone)
+		return false;
+	if (r->route->class == ROUTE_METRICS)
+		return !metrics_lists_client(r);
+	/* With a pass, /site.json also has the texts for members. */
+	if (r->route->class == ROUTE_FILE)
+		return strcmp(r->path, SITE_JSON_PATH) == 0 &&
+		       request_header(r, READ_PASS_HEADER);
+	return r->route->class != ROUTE_READY;
+}
+
+enum err gate_serve(struct request *r, struct err_text *text)
+{
+	if (!needs_pass(r))
+		return r->route->serve(r, text);
+	if (calls_is_attached(r->connection->server->calls))
+		return check(r, text);
+	reply_error(r, ERR_NOT_READY, NULL, NOT_READY_RETRY_MS);
+	return ERR_OK;
+}
+
+bool gate_is_open(const struct request *r)
+{
+	return !gate_of(r)->is_private || r->ticket.kind == TICKET_READER;
+}
+
+/* --- Responses --- */
+
+static bool has_lost_access(const struct request *r)
+{
+	const struct gate *g = gate_of(r);
+
+	/* The request itself may have ended the key's access. */
+	return r->route->class != ROUTE_SUBMIT &&
+	       r->ticket.resets == g->resets &&
+	       !passes_has_access(&g->passes, &r->ticket.pass.key) &&
+	       !is_receipt(r);
+}
+
+bool gate_withholds(struct request *r, const struct answer *answer)
+{
+	const enum ticket_kind kind = r->ticket.kind;
+	enum err code = answer->code;
+
+	if (kind == TICKET_NONE ||
+	    (kind == TICKET_READER ? !has_lost_access(r) : !code))
+		return false;
+	/* An error's text can contain a name. Anybody can sign a recovery, so
+	 * its errors must not even show whether an account exists. */
+	if (kind == TICKET_READER ||
+	    (kind == TICKET_RECOVERY &&
+	     reply_status(code) < MHD_HTTP_INTERNAL_SERVER_ERROR))
+		reply_error(r, ERR_NO_ACCESS, NULL, 0);
+	else
+		reply_error(r, code, NULL, answer->retry_after_ms);
+	return true;
+}
+
+void gate_on_reply(struct request *r)
+{
+	char hex[HASH_HEX_BYTES];
+	char challenge[2 * HASH_HEX_BYTES];
+
+	if (!gate_of(r)->is_private)
+		return;
+	reply_header(r, "X-Robots-Tag", "noindex");
+	if (r->status != MHD_HTTP_UNAUTHORIZED)
+		return;
+	hash_hex(hex, &gate_of(r)->genesis);
+	snprintf(challenge, sizeof(challenge),
+		 READ_PASS_HEADER " genesis=\"%s\"", hex);
+	reply_header(r, "WWW-Authenticate", challenge);
+}
