@@ -86,14 +86,9 @@ static const char *state_of(const struct replacement *r)
 static void warn_of_groups(struct gateway *g, const struct chain_terms *t)
 {
 	struct members signers;
-	struct err_text why;
 
-	if (!g->known || members_ask(g->cli, &signers, &why))
-		signers.count = 0;
-	if (g->known &&
-	    terms_check_node_keys(g->cli, t, signers.list, signers.count, &why))
-		cli_note(g->cli, "warning: %s", why.text);
-	group_check_note(g->cli, g->client, t, g->known ? &signers : NULL);
+	group_check_note(g->cli, g->client, t,
+			 gateway_check_signers(g, t, &signers));
 }
 
 static enum err work(struct gateway *g, json_t *result)

@@ -188,15 +188,9 @@ static void put_readiness(struct gateway *g, json_t *result,
 	json_t *warnings = json_array();
 	struct group_readiness ready;
 	struct members signers;
-	struct err_text why;
 
-	if (!g->known || members_ask(g->cli, &signers, &why))
-		signers.count = 0;
-	if (g->known &&
-	    terms_check_node_keys(g->cli, t, signers.list, signers.count, &why))
-		cli_note(g->cli, "warning: %s", why.text);
 	ready = group_check(warnings, g->cli, g->client, t,
-			    g->known ? &signers : NULL);
+			    gateway_check_signers(g, t, &signers));
 	group_readiness_put(result, &ready);
 	if (json_array_size(warnings) > 0)
 		json_put(result, "warnings", json_incref(warnings));

@@ -447,7 +447,7 @@ static void show_deposit(struct cli *cli, const json_t *o)
 		     "was paid twice");
 	printf("deposited %s in the vault, transaction %s\n", tokens,
 	       json_get_text(o, "tx"));
-	if (key[0] && deposit_is_refunded(cli))
+	if (key[0] && rules_has_equal_votes(cli))
 		puts("the deposit gives no stake, and will be refunded");
 	else if (key[0])
 		printf("%s receives the stake once the validators have seen "

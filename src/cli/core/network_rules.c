@@ -47,18 +47,37 @@ uint64_t rules_protocol(struct cli *cli)
 	return protocol;
 }
 
-bool rules_param(struct cli *cli, const char *name, uint64_t *value)
+static const json_t *find_param(const json_t *list, const char *name)
 {
-	json_t *all = rules_lookup(cli, "params.list", NULL), *row;
-	bool found = false;
+	const json_t *row;
 	size_t i;
 
-	json_array_foreach (json_object_get(all, "params"), i, row) {
-		if (strcmp(json_get_text(row, "name"), name) != 0)
-			continue;
+	json_array_foreach (json_object_get(list, "params"), i, row)
+		if (strcmp(json_get_text(row, "name"), name) == 0)
+			return row;
+	return NULL;
+}
+
+uint64_t rules_listed_param(const json_t *list, const char *name)
+{
+	return json_get_number(find_param(list, name), "value");
+}
+
+bool rules_param(struct cli *cli, const char *name, uint64_t *value)
+{
+	json_t *list = rules_lookup(cli, "params.list", NULL);
+	const json_t *row = find_param(list, name);
+	const bool found = row != NULL;
+
+	if (found)
 		*value = json_get_number(row, "value");
-		found = true;
-	}
-	json_decref(all);
+	json_decref(list);
 	return found;
+}
+
+bool rules_has_equal_votes(struct cli *cli)
+{
+	uint64_t is_equal = 0;
+
+	return rules_param(cli, "members.equal", &is_equal) && is_equal;
 }

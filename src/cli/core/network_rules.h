@@ -20,5 +20,10 @@ uint64_t rules_protocol(struct cli *cli);
 
 /* Returns false if the node does not report the parameter. */
 bool rules_param(struct cli *cli, const char *name, uint64_t *value);
+/* A parameter's value in a result of params.list; 0 if it is missing. */
+uint64_t rules_listed_param(const json_t *list, const char *name);
+
+/* Whether the node reports that the network has one vote per member. */
+bool rules_has_equal_votes(struct cli *cli);
 
 #endif

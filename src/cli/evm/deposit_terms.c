@@ -60,13 +60,6 @@ static void add_wallet(json_t *list, struct chain_client *c,
 				      "alone will control these tokens"));
 }
 
-bool deposit_is_refunded(struct cli *cli)
-{
-	uint64_t is_equal = 0;
-
-	return rules_param(cli, "members.equal", &is_equal) && is_equal;
-}
-
 json_t *deposit_consequences(struct cli *cli, struct chain_client *c,
 			     const struct evm_address *token,
 			     const struct public_key *account,
@@ -74,7 +67,7 @@ json_t *deposit_consequences(struct cli *cli, struct chain_client *c,
 {
 	json_t *list = json_array();
 
-	if (account && deposit_is_refunded(cli)) {
+	if (account && rules_has_equal_votes(cli)) {
 		json_push(
 			list,
 			json_string(

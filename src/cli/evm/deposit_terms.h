@@ -13,8 +13,4 @@ json_t *deposit_consequences(struct cli *cli, struct chain_client *c,
 			     const struct public_key *account,
 			     const struct evm_address *wallet);
 
-/* Whether the network refunds every deposit for an account, because it has one
- * vote per member. */
-bool deposit_is_refunded(struct cli *cli);
-
 #endif

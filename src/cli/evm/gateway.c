@@ -2,6 +2,7 @@
 
 #include "base/assert.h"
 #include "chain/values.h"
+#include "cli/evm/chain_members.h"
 #include "cli/evm/terms_spec.h"
 #include "cli/signing/address_spec.h"
 #include "cli/signing/sign.h"
@@ -382,4 +383,20 @@ bool gateway_show_sent(const json_t *result)
 		       "gateway, with value 0\n",
 		       json_get_text(result, "wallet"));
 	return false;
+}
+
+const struct members *gateway_check_signers(struct gateway *g,
+					    const struct chain_terms *t,
+					    struct members *signers)
+{
+	struct err_text why;
+
+	if (!g->known)
+		return NULL;
+	if (members_ask(g->cli, signers, &why))
+		signers->count = 0;
+	if (terms_check_node_keys(g->cli, t, signers->list, signers->count,
+				  &why))
+		cli_note(g->cli, "warning: %s", why.text);
+	return signers;
 }

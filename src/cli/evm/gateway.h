@@ -32,6 +32,14 @@ int gateway_command(struct cli *cli, const char *key,
 		    enum err (*work)(struct gateway *g, json_t *result),
 		    void (*show)(struct cli *cli, const json_t *result));
 
+struct members;
+
+/* Warn if a group of the policy contains a validator's key. Returns `signers`,
+ * filled with the validators' chain keys, or NULL if no node was queried. */
+const struct members *gateway_check_signers(struct gateway *g,
+					    const struct chain_terms *t,
+					    struct members *signers);
+
 /* Read the gateway policy. Returns ERR_WRONG_STATE for a gateway of the first
  * release, which has no policy. */
 enum err gateway_terms(struct chain_terms *out, struct chain_client *c,

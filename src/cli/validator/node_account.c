@@ -11,25 +11,13 @@
 /* The way of creating an account that the connected network has. */
 enum account_way { BY_TRANSFER, BY_SPONSOR, BY_ELECTION };
 
-static uint64_t listed_value(const json_t *params, const char *name)
-{
-	const json_t *row;
-	size_t i;
-
-	json_array_foreach (json_object_get(params, "params"), i, row) {
-		if (strcmp(json_get_text(row, "name"), name) == 0)
-			return json_get_number(row, "value");
-	}
-	return 0;
-}
-
 /* `params` is the result of params.list. If the version is unknown, the node
  * decides whether sponsoring is possible. */
 static enum account_way way_of(struct cli *cli, const json_t *params)
 {
 	uint64_t protocol;
 
-	if (!listed_value(params, "members.equal"))
+	if (!rules_listed_param(params, "members.equal"))
 		return BY_TRANSFER;
 	protocol = rules_protocol(cli);
 	return protocol > 0 && protocol < PROTOCOL_SPONSORED_NODES ? BY_ELECTION
@@ -61,8 +49,9 @@ static int make_payload(struct cli *cli, struct payload *out,
 	if (way == BY_TRANSFER)
 		*out = (struct payload){
 			.kind = PAYLOAD_TRANSFER,
-			.transfer = {*node, listed_value(params,
-							 "account.min_stake")}};
+			.transfer = {*node,
+				     rules_listed_param(params,
+							"account.min_stake")}};
 	else
 		*out = (struct payload){.kind = PAYLOAD_SPONSOR,
 					.sponsor.node = *node};
