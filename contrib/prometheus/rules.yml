@@ -325,7 +325,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "An RPC endpoint of chain {{ $labels.chain }} responds, but is not current."
+          summary: "An RPC endpoint of chain {{ $labels.chain }} is not current, or fails while another responds."
           description: "Voters are not affected while another endpoint is current. Otherwise this node sees no new deposits, and cannot raise the alarm for a theft."
           first_command: "bcai-gov chain doctor"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#chainendpointstale"

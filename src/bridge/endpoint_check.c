@@ -6,10 +6,27 @@
 
 #define INTERVAL_POLLS 32u /* a minute with the default stagger_ms */
 
+static bool find_warning(const struct endpoint_report *r, struct err_text *text)
+{
+	if (r->best == r->count || endpoint_report_is_stalled(r))
+		return false;
+	for (unsigned i = 0; i < r->count; i++) {
+		const struct endpoint_state *e = &r->endpoint[i];
+
+		if (!e->fails && !freshness_is_stale(e->freshness))
+			continue;
+		err_set(text, ERR_CHAIN_ANSWER,
+			"RPC endpoint %u %.130s; endpoint %u is current", i + 1,
+			e->why.text, r->best + 1);
+		return true;
+	}
+	return false;
+}
+
 void endpoint_check_poll(struct bridge_chain *c)
 {
 	struct err_text text = {""};
-	bool warns;
+	struct endpoint_report r;
 
 	if (!c->endpoints) {
 		const struct endpoint_watch_config config = {
@@ -22,13 +39,15 @@ void endpoint_check_poll(struct bridge_chain *c)
 		c->endpoints =
 			endpoint_watch_new(c->main->host.loop, c->rpc, &config);
 	}
-	warns = endpoint_check_warning(c, &text);
-	if (warns && !c->endpoint_warned)
+	endpoint_watch_report(c->endpoints, &r);
+	if (!c->endpoint_warned && find_warning(&r, &text)) {
 		log_warn(CHAIN, "%s: %s", c->name, text.text);
-	if (!warns && c->endpoint_warned && !endpoint_check_problem(c, &text))
-		log_info(CHAIN, "%s: no RPC endpoint is stale any more",
+		c->endpoint_warned = true;
+	} else if (c->endpoint_warned && r.stale == 0) {
+		log_info(CHAIN, "%s: all RPC endpoints are current again",
 			 c->name);
-	c->endpoint_warned = warns;
+		c->endpoint_warned = false;
+	}
 }
 
 bool endpoint_check_problem(const struct bridge_chain *c, struct err_text *text)
@@ -50,17 +69,7 @@ bool endpoint_check_warning(const struct bridge_chain *c, struct err_text *text)
 	struct endpoint_report r;
 
 	endpoint_watch_report(c->endpoints, &r);
-	if (r.best == r.count || endpoint_report_is_stalled(&r))
-		return false;
-	for (unsigned i = 0; i < r.count; i++) {
-		if (!freshness_is_stale(r.endpoint[i].freshness))
-			continue;
-		err_set(text, ERR_CHAIN_ANSWER,
-			"RPC endpoint %u %.130s; endpoint %u is current", i + 1,
-			r.endpoint[i].why.text, r.best + 1);
-		return true;
-	}
-	return false;
+	return find_warning(&r, text);
 }
 
 void endpoint_check_measure(const struct bridge_chain *c, size_t series,

@@ -1,6 +1,6 @@
-/* Reports on a chain's stale RPC endpoints, for `health`, `chain status` and
- * the metrics. An endpoint is named by its position in the configuration,
- * because `chain status` is public. */
+/* Reports on a chain's stale or failing RPC endpoints, for `health`, `chain
+ * status` and the metrics. An endpoint is named by its position in the
+ * configuration, because `chain status` is public. */
 #ifndef BCAI_BRIDGE_ENDPOINT_CHECK_H
 #define BCAI_BRIDGE_ENDPOINT_CHECK_H
 
@@ -15,8 +15,8 @@ void endpoint_check_poll(struct bridge_chain *c);
 /* Returns true, with the reason, if no responding endpoint is current. */
 bool endpoint_check_problem(const struct bridge_chain *c,
 			    struct err_text *text);
-/* Returns true, with the reason, if an endpoint is stale but another is
- * current. */
+/* Returns true, with the reason, if an endpoint is stale or fails but another
+ * is current. */
 bool endpoint_check_warning(const struct bridge_chain *c,
 			    struct err_text *text);
 void endpoint_check_measure(const struct bridge_chain *c, size_t series,

@@ -15,6 +15,7 @@ struct probe {
 	unsigned index;
 	bool is_pending;
 	bool responds;
+	enum err error;		      /* of the last poll */
 	bool is_in_poll;	      /* the current poll includes it */
 	struct freshness_sample next; /* until `mining` is known */
 	uint64_t head_ms, final_ms;   /* when each number last changed */
@@ -39,6 +40,15 @@ static int rank(const struct endpoint_state *e)
 	       (int)freshness_is_inferior(e->freshness);
 }
 
+/* The endpoint's own message is left out, because the report is public. */
+static const char *failure_text(enum err e)
+{
+	if (e == ERR_CHAIN_UNREACHABLE)
+		return "is unreachable or refuses requests";
+	return e == ERR_CHAIN_WRONG_ID ? "serves another chain"
+				       : "does not return its latest block";
+}
+
 void endpoint_watch_report(const struct endpoint_watch *watch,
 			   struct endpoint_report *out)
 {
@@ -53,7 +63,11 @@ void endpoint_watch_report(const struct endpoint_watch *watch,
 		e->freshness =
 			freshness_evaluate(watch->sample, watch->count, i,
 					   &watch->config.limits, &e->why);
-		out->stale += freshness_is_stale(e->freshness);
+		e->fails = watch->probe[i].error != ERR_OK;
+		if (e->fails)
+			err_set(&e->why, watch->probe[i].error, "%s",
+				failure_text(watch->probe[i].error));
+		out->stale += e->fails || freshness_is_stale(e->freshness);
 		if (e->responds && (out->best == out->count ||
 				    rank(e) < rank(&out->endpoint[out->best])))
 			out->best = i;
@@ -129,14 +143,15 @@ static void on_timer(struct ev_loop *loop, ev_timer *timer, int events)
 
 /* After a failure the previous sample remains, because the blocks that it shows
  * still exist. */
-static void end_probe(struct probe *p, bool responds)
+static void end_probe(struct probe *p, enum err error)
 {
 	struct endpoint_watch *w = p->watch;
 	struct endpoint_report report;
 
 	p->is_pending = false;
-	p->responds = responds;
-	if (responds)
+	p->error = error;
+	p->responds = error == ERR_OK;
+	if (p->responds)
 		w->sample[p->index] = p->next;
 	endpoint_watch_report(w, &report);
 	for (unsigned i = 0; i < w->count; i++)
@@ -180,7 +195,7 @@ static void on_blocks(void *context, enum err e, const json_t *results,
 	(void)text;
 	if (e || !read_block(&p->next.head, &p->head_ms,
 			     json_array_get(results, count - 1))) {
-		end_probe(p, false);
+		end_probe(p, e ? e : ERR_CHAIN_ANSWER);
 		return;
 	}
 	p->next.read_ms = clock_wall_ms();
@@ -198,7 +213,7 @@ static void on_blocks(void *context, enum err e, const json_t *results,
 				  json_pack("[[s[]]]", "hardhat_getAutomine"),
 				  on_mining, p);
 	} else {
-		end_probe(p, true);
+		end_probe(p, ERR_OK);
 	}
 }
 
@@ -215,7 +230,7 @@ static void on_mining(void *context, enum err e, const json_t *results,
 							: MINING_TIMED;
 	else if (e == ERR_OK)
 		p->next.mining = MINING_UNKNOWN;
-	end_probe(p, true);
+	end_probe(p, ERR_OK);
 }
 
 /* --- Lifetime --- */

@@ -4,7 +4,7 @@
  *
  * A routine poll costs one call, to the first endpoint. Every tenth poll
  * includes the finalised block and the other endpoints, and so does every poll
- * while the first endpoint is in doubt or any endpoint is stale. */
+ * while the first endpoint is in doubt or any endpoint is stale or fails. */
 #ifndef BCAI_CHAIN_ENDPOINT_WATCH_H
 #define BCAI_CHAIN_ENDPOINT_WATCH_H
 
@@ -22,9 +22,10 @@ struct endpoint_report {
 	struct endpoint_state {
 		enum freshness freshness;
 		bool responds; /* to its last poll */
+		bool fails;    /* neither is set before its first poll ends */
 		struct err_text why;
 	} endpoint[CHAIN_URLS];
-	unsigned stale; /* their number */
+	unsigned stale; /* the number of stale or failing endpoints */
 	/* The first of the best endpoints that respond; `count` if none does.
 	 */
 	unsigned best;

@@ -626,7 +626,8 @@ static void give_up(struct question *q)
 		return;
 	}
 	for (unsigned i = 0; i < rpc->count; i++)
-		remember(q, &rpc->end_point[i]);
+		if (!q->pinned || i == q->at)
+			remember(q, &rpc->end_point[i]);
 	if (q->error == ERR_OK)
 		q->error = err_set(&q->problem, ERR_CHAIN_UNREACHABLE,
 				   "no RPC endpoint is configured");
@@ -737,6 +738,7 @@ void chain_rpc_each_at(struct chain_rpc *rpc, unsigned index, json_t *questions,
 	struct question *q = put(rpc, questions, FORM_EACH, done, context);
 
 	q->pinned = true;
+	q->at = index;
 	q->tried = ~(1u << index);
 }
 

@@ -397,8 +397,8 @@ static const struct rule RULES[RULE_COUNT] = {
 	"ChainEndpointStale", SEVERITY_WARNING,
 	.when = {METRIC_CHAIN_ENDPOINTS_STALE, TEST_ABOVE, 0},
 	.for_s = 5 * MINUTE,
-	.summary = "An RPC endpoint of chain {label} responds, but is not "
-		"current.",
+	.summary = "An RPC endpoint of chain {label} is not current, or fails "
+		"while another responds.",
 	.voters = "Voters are not affected while another endpoint is current. "
 		"Otherwise this node sees no new deposits, and cannot raise "
 		"the alarm for a theft.",

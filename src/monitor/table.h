@@ -360,8 +360,9 @@
 	  "poll. Absent while no endpoint responds.") \
 	X(CHAIN_ENDPOINTS_STALE, "bcai_chain_endpoints_stale", GAUGE, NONE, \
 	  CHAIN, \
-	  "Number of RPC endpoints that have stalled or disagree with a " \
-	  "current endpoint. Absent while no endpoint responds.") \
+	  "Number of RPC endpoints that have stalled, disagree with a " \
+	  "current endpoint, or failed their last poll. Absent while no " \
+	  "endpoint responds.") \
 	X(CHAIN_PAYER_BALANCE, "bcai_chain_payer_balance", GAUGE, COINS, \
 	  CHAIN, \
 	  "Last observed balance of the payer account, in whole coins.") \

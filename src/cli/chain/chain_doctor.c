@@ -50,16 +50,19 @@ static void check_end_point(struct doctor *d, const char *url,
 					     &text)
 			 : chain_client_open_known(&c, d->cli, d->chain, &text);
 
-	if (e) {
-		endpoint_probe_add_failure(d->findings, "", e, &text);
-		return;
-	}
 	if (url) {
-		/* This command has no option that could be invalid. */
-		(void)!chain_client_take_options(c, d->cli, &text);
 		chain_url_redact(name, sizeof(name), url);
 		snprintf(prefix, sizeof(prefix), "%s: ", name);
 	}
+	if (e) {
+		endpoint_probe_add_failure(
+			d->findings, e == ERR_CHAIN_UNREACHABLE ? prefix : "",
+			e, &text);
+		return;
+	}
+	/* This command has no option that could be invalid. */
+	if (url)
+		(void)!chain_client_take_options(c, d->cli, &text);
 	use.prefix = prefix;
 	if (!state)
 		state = &chain_client_report(c)->endpoint[0];

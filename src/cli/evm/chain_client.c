@@ -27,6 +27,7 @@ struct chain_client {
 	const struct cli *cli;
 	uint64_t reached; /* no older state is read */
 	uint64_t head;	  /* at the last fresh answer */
+	unsigned lagging; /* endpoints that were below `reached`, a bit each */
 	struct fee_market market;
 	uint64_t fee_cap_gwei;
 	struct endpoint_watch_config watch;
@@ -61,6 +62,25 @@ static enum err no_answer(const char *method, struct err_text *text)
 		       method);
 }
 
+/* Demote the endpoint whose head was too low. Returns false if no other
+ * endpoint took the request; all then get another chance. */
+static bool leave_lagging(struct chain_client *c)
+{
+	struct chain_rpc_status status;
+
+	chain_rpc_status(c->link.rpc, &status);
+	if (c->report.count > 1 && !(c->lagging >> status.in_use & 1)) {
+		c->lagging |= 1U << status.in_use;
+		chain_rpc_demote(c->link.rpc, status.in_use, true);
+		return true;
+	}
+	for (unsigned i = 0; i < c->report.count; i++)
+		if (c->lagging >> i & 1)
+			chain_rpc_demote(c->link.rpc, i, false);
+	c->lagging = 0;
+	return false;
+}
+
 enum err chain_client_read_each(struct chain_client *c, json_t **results,
 				json_t *requests, struct err_text *text)
 {
@@ -86,7 +106,7 @@ enum err chain_client_read_each(struct chain_client *c, json_t **results,
 				"the chain head went back from block %" PRIu64
 				" to %" PRIu64,
 				c->reached, c->head);
-		else
+		else if (!leave_lagging(c))
 			clock_sleep_ms(LAG_LOOK_MS);
 		json_decref(all);
 	}

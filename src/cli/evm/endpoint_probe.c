@@ -481,6 +481,11 @@ void endpoint_probe_add_failure(json_t *findings, const char *prefix,
 			    "exhausted (%s); wait for the quota to reset, "
 			    "upgrade the provider plan or add another endpoint",
 			    text->text);
+	else if (e == ERR_CHAIN_UNREACHABLE && prefix[0])
+		add_finding(findings, "end point", false,
+			    "%s; this endpoint is not available, so repair or "
+			    "replace it",
+			    text->text);
 	else
 		add_finding(findings, "end point", false, "%s%s: %s; %s",
 			    prefix, error_info(e)->sentence, text->text,

@@ -24,6 +24,10 @@ def unknown_method(_params, _head):
     raise Refusal("own", -32601, "the method does not exist")
 
 
+def refuse_key(_questions, _lag):
+    raise Refusal("own", -32000, "invalid API key", status=401)
+
+
 def stall(point, chain):
     """Keep the endpoint at the present block, like a node that has lost its consensus client."""
     head = chain.block()
@@ -46,7 +50,11 @@ def test_stale_endpoints(context):
         wait_status(node, "the first endpoint is used",
                     lambda row: row["vault"] and row["endpoint"] == first.url)
 
+        # A fresh stall is within the tolerance, but the endpoint lacks the command's own blocks.
+        node.cli("key", "new", "early", expect=0)
         stall(first, main)
+        node.cli(*own, "stake", "deposit", "early", "5", "--from", "faucet", expect=0)
+        first.count_anew()
         net.ahead += 3600
         net.clock.set(net.ahead)
         row = wait_status(node, "the second endpoint is used", lambda row: (
@@ -81,6 +89,20 @@ def test_stale_endpoints(context):
         del first.answers, second.answers
         wait_status(node, "both have recovered", lambda row: (
             row["endpoint"] == first.url and not row["problem"] and "endpoint_warning" not in row))
+
+        first.answers = refuse_key
+        wait_status(node, "the refusal is reported", lambda row: not row["problem"] and (
+            "RPC endpoint 1 is unreachable" in row.get("endpoint_warning", "")))
+        health = chain_health(node)
+        expect("health", (health["ok"], health.get("warning")), (True, True))
+        expect("failing endpoints", metrics(node)[f"chain_endpoints_stale:{main.id}"], 1)
+        failure, = (row["text"] for row in node.cli(*own, "chain", "doctor", expect=6).data
+                    if not row["ok"])
+        expect(failure, (failure.startswith(first.url), "this endpoint is not available" in failure),
+               (True, True))
+        del first.answers
+        wait_status(node, "it works again", lambda row: (
+            row["endpoint"] == first.url and "endpoint_warning" not in row))
 
         # geth returns the revert data of a simulated call in its error.
         main.rpc("anvil_setCode", FRIEND, REVERTS)
