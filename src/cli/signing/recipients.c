@@ -10,6 +10,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 /* Ethereum's precompiled contracts have the addresses 0x1 to 0x11 and 0x100.
  * Other chains use the addresses in between. */
@@ -25,6 +26,30 @@ static bool is_precompile(const struct evm_address *address)
 			return false;
 	}
 	return number != 0;
+}
+
+/* Addresses that are known to have no owner. They often have coins, so they
+ * look used. A payment may burn funds on purpose, so it gets only a warning. */
+bool recipient_is_ownerless(const struct evm_address *address)
+{
+	static const char *const PREFIXES[] = {
+		/* 0x...dEaD, and the system contracts of several chains */
+		"000000000000000000000000000000000000",
+		"00000000000000000000000000000000deadbeef",
+		"dead0000000000000000",
+		/* The predeployed contracts of the OP Stack */
+		"420000000000000000000000000000000000",
+		/* Placeholders, for example for the native coin */
+		"eeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeee",
+		"ffffffffffffffffffffffffffffffffffff",
+	};
+	char text[EVM_ADDRESS_TEXT_BYTES];
+
+	evm_address_format(text, address);
+	for (size_t i = 0; i < sizeof(PREFIXES) / sizeof(PREFIXES[0]); i++)
+		if (!strncasecmp(text + 2, PREFIXES[i], strlen(PREFIXES[i])))
+			return true;
+	return false;
 }
 
 /* `token` is NULL for the native coin. */
@@ -323,6 +348,9 @@ static enum err check_payment(struct check *c, const struct payment *p,
 		return refuse(c, p, subject, problem);
 	if (!problem && c->is_known)
 		problem = doubt_of(c, p);
+	if (!problem && recipient_is_ownerless(&p->to))
+		problem = "a burn or system address, from which nobody can "
+			  "recover the funds";
 	if (problem)
 		cli_note(c->cli, "warning: %s to %s", subject, problem);
 	return ERR_OK;

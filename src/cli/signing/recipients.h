@@ -25,4 +25,7 @@ enum err recipients_check(struct cli *cli, const struct payload *payload,
 			  const struct action_list *actions,
 			  struct err_text *text) MUST_USE;
 
+/* Whether the address is a well-known burn or system address. */
+bool recipient_is_ownerless(const struct evm_address *address);
+
 #endif

@@ -21,6 +21,7 @@ const phrases = {
 	"optional": "Optional",
 	"print": "Drucken",
 	"reason": "Begründung",
+	"recipient.ownerless": "Ein Empfänger ist eine Burn- oder Systemadresse. Niemand kann Mittel von dort zurückholen.",
 	"recipient.unchecked": "Dieser Server konnte die Empfänger nicht vollständig prüfen. Prüfen Sie jede Adresse selbst.",
 	"recipient.unused": "Ein Empfänger hat auf dieser Blockchain weder Code noch Coins oder Transaktionen. Ist es ein Safe auf einer anderen Blockchain, können die Mittel verloren gehen.",
 	"remove": "Entfernen",

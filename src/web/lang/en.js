@@ -20,6 +20,7 @@ const phrases = {
 	"optional": "Optional",
 	"print": "Print",
 	"reason": "Reason",
+	"recipient.ownerless": "A recipient is a burn or system address. Nobody can recover funds from it.",
 	"recipient.unchecked": "This server could not fully check the recipients. Check each address yourself.",
 	"recipient.unused": "A recipient has no code, coins or transactions on this chain. If it is a Safe on another chain, the funds can be lost.",
 	"remove": "Remove",

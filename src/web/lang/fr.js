@@ -21,6 +21,7 @@ const phrases = {
 	"optional": "Facultatif",
 	"print": "Imprimer",
 	"reason": "Motif",
+	"recipient.ownerless": "Un destinataire est une adresse de destruction ou du système. Personne ne peut y récupérer les fonds.",
 	"recipient.unchecked": "Ce serveur n’a pas pu vérifier entièrement les destinataires. Vérifiez vous-même chaque adresse.",
 	"recipient.unused": "Un destinataire n’a ni code, ni solde, ni transactions sur cette chaîne. S’il s’agit d’un Safe d’une autre chaîne, les fonds peuvent être perdus.",
 	"remove": "Retirer",

@@ -15,6 +15,8 @@ import { ask } from "./session.js";
 
 // Addresses up to this one are zero or reserved for precompiled contracts.
 const PRECOMPILE_LAST = 0x100n;
+// Burn and system addresses. They often have coins, so they look used.
+const OWNERLESS = /^0x(0{36}|0{32}deadbeef|dead0{16}|420{34}|e{36}|f{36})/;
 const SELECTOR_DIGITS = 8;
 const WORD_DIGITS = 64;
 
@@ -88,14 +90,16 @@ const isLostAt = ({ kind, to, token }, ours, listed) =>
 		...(kind === "close-chain" ? [ours?.gateway, ours?.treasury] : []),
 	]);
 
+/** @param {bigint} to */
+const addressOf = (to) => `0x${to.toString(16).padStart(40, "0")}`;
+
 /** The warning about an address that somebody could control.
  * @param {Payment} payment @param {ChainStatus} status
  * @returns {Promise<Phrase | null>} */
 async function doubtOf({ kind, chain, to }, { contracts, safe }) {
 	if (isAmong(to, [contracts?.gateway, contracts?.treasury, safe]))
 		return kind === "close-chain" ? null : "propose.ownRecipient";
-	const address = `0x${to.toString(16).padStart(40, "0")}`;
-	const account = await ask("chain.account", { chain, address }).catch(() => null);
+	const account = await ask("chain.account", { chain, address: addressOf(to) }).catch(() => null);
 	if (!account) return "recipient.unchecked";
 	const isUsed = account.has_code || account.nonce !== "0" || account.balance_wei !== "0";
 	return isUsed ? null : "recipient.unused";
@@ -122,6 +126,7 @@ async function check(payments) {
 		if (!status?.contracts || (token !== null && (!held || held.problem)))
 			warnings.add("recipient.unchecked");
 		if (isLost) warnings.add("error.unusable_recipient");
+		else if (OWNERLESS.test(addressOf(to))) warnings.add("recipient.ownerless");
 		else if (status && !warnings.has("recipient.unchecked"))
 			warnings.add(await doubtOf(payment, status));
 	}

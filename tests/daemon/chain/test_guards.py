@@ -385,6 +385,10 @@ def check_recipients_and_amounts(world):
                       proposal(f"close-chain {chain.id} stake-to={to}")):
             err = node.cli(*words, expect=0).err
             expect(err, ("warning" in err, "without code, coins or" in err), (to == unused,) * 2)
+    burn = f"0x{0xdead:040x}"
+    chain.rpc("anvil_setBalance", burn, "0x1")
+    for words in (proposal(f"transfer {chain.id} coin {burn} 1coin"), withdrawal(burn)):
+        expect_in("to a burn or system address", node.cli(*words, expect=0).err)
     refuses(node.cli, [
         (proposal(f"close-chain {chain.id} stake-to={chain.token}"), 1, "network's token"),
         (proposal(f"close-chain {chain.id} stake-to={chain.treasury}"), 1, "being closed"),

@@ -336,12 +336,33 @@ static void payments_that_nobody_could_use_are_recognised(void **state)
 	}
 }
 
+static void burn_and_system_addresses_are_recognised(void **state)
+{
+	static const char *const OWNERLESS[] = {
+		"0x000000000000000000000000000000000000dead",
+		"0x0000000000000000000000000000000000001010",
+		"0xdead000000000000000042069420694206942069",
+		"0x4200000000000000000000000000000000000016",
+		"0xeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeee",
+	};
+	struct evm_address a;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(OWNERLESS) / sizeof(OWNERLESS[0]); i++) {
+		assert_true(evm_address_parse(&a, OWNERLESS[i]));
+		assert_true(recipient_is_ownerless(&a));
+		a.b[6] ^= 1;
+		assert_false(recipient_is_ownerless(&a));
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_people_write_is_what_they_read_again),
 		cmocka_unit_test(a_key_may_be_named),
 		cmocka_unit_test(payments_that_nobody_could_use_are_recognised),
+		cmocka_unit_test(burn_and_system_addresses_are_recognised),
 		cmocka_unit_test(members_are_sorted_whatever_their_order),
 		cmocka_unit_test(what_cannot_be_read_is_explained),
 	};
