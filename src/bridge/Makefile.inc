@@ -21,6 +21,7 @@ libbridge_a_SOURCES = \
 	src/bridge/event_check.c src/bridge/event_check.h \
 	src/bridge/foreign.c src/bridge/foreign.h \
 	src/bridge/freeze.c src/bridge/freeze.h \
+	src/bridge/replacements.c src/bridge/replacements.h \
 	src/bridge/gateway_head.c src/bridge/gateway_head.h \
 	src/bridge/host.h \
 	src/bridge/key_proof.c src/bridge/key_proof.h \

@@ -50,7 +50,8 @@ bool batch_may_outlive_deadline(const struct bridge_chain *c,
 
 	return c->head.version >= GATEWAY_WITH_FREEZE && b->cancelling &&
 	       (b->certified || b->closed) && !b->cancel_certified &&
-	       now_s > b->deadline_s;
+	       now_s > b->deadline_s && !b->postponed &&
+	       !governance_batch_is_duplicate(client_governance(c), b);
 }
 
 bool cancellation_is_withheld(struct chain_task *t)
@@ -61,6 +62,12 @@ bool cancellation_is_withheld(struct chain_task *t)
 		t->problem.text[0] = '\0';
 	/* The decision depends on the gateway's version and recent state. */
 	if (!head_is_seen(t->client, t->created_ms))
+		return true;
+	/* The gateway has settled the nonce. A certificate would be useless,
+	 * and would hide a forged cancellation from nodes that read it later.
+	 */
+	if (task_batch(t)->postponed && task_batch(t)->proposal != 0 &&
+	    (!hold_is_known(t) || relay_is_met(t)))
 		return true;
 	if (!batch || batch->objects)
 		return false;

@@ -19,6 +19,7 @@
 #include "bridge/lookups.h"
 #include "bridge/mainchain.h"
 #include "bridge/relay.h"
+#include "bridge/replacements.h"
 #include "bridge/reports.h"
 #include "bridge/rotations.h"
 #include "bridge/simulate.h"
@@ -430,6 +431,10 @@ static void say_why_it_waits(char out[ERR_TEXT_BYTES],
 		memcpy(out, t->proxies.problem.text, ERR_TEXT_BYTES);
 	if (t->size.too_large)
 		memcpy(out, t->size.problem.text, ERR_TEXT_BYTES);
+	if (replacement_must_wait(t))
+		snprintf(out, ERR_TEXT_BYTES,
+			 "waiting for a finalised block that shows that the "
+			 "replaced chain batch was not executed");
 	if (freeze_keeps_back(t))
 		snprintf(out, ERR_TEXT_BYTES,
 			 "not %s while the gateway is frozen, because lifting "

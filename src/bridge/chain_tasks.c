@@ -18,6 +18,7 @@
 #include "bridge/mainchain.h"
 #include "bridge/proxy_check.h"
 #include "bridge/relay.h"
+#include "bridge/replacements.h"
 #include "bridge/rotations.h"
 #include "bridge/size_check.h"
 #include "bridge/vault_check.h"
@@ -327,7 +328,7 @@ static bool is_looked_at(struct chain_task *t)
 	if (t->dry_run.state == DRY_RUN_ASKING)
 		return false;
 	tell_dry_run(t);
-	if (!freeze_allows_signing(t))
+	if (!freeze_allows_signing(t) || replacement_must_wait(t))
 		return false;
 	if (task_batch(t)->proposal != 0 ||
 	    (vault->known && !vault_differs(t->client))) {

@@ -6,6 +6,7 @@
 #include "bridge/gateway_head.h"
 #include "bridge/lost_deposits.h"
 #include "bridge/mainchain.h"
+#include "bridge/replacements.h"
 #include "bridge/reports.h"
 #include "bridge/vault_check.h"
 #include "chain/abi.h"
@@ -215,6 +216,7 @@ static void conclude(struct bridge_chain *c)
 
 	if (r->gateway.has_terms && c->digests_from == 0)
 		c->digests_from = r->block;
+	arrivals_on_reading(c, r);
 	c->finalised.block = r->block;
 	c->finalised.epoch = r->gateway.epoch;
 	c->finalised.time_s = r->gateway.time_s;

@@ -90,6 +90,16 @@ static bool needs_postponing(const struct bridge_chain *c,
 	       (!b->cancelling && blocks_guards_request(c, b->nonce));
 }
 
+void freeze_report_nonce(struct bridge_chain *c, uint64_t nonce)
+{
+	const struct payload p = {.kind = PAYLOAD_CHAIN_REPORT,
+				  .chain_report = {.chain = c->config->chain_id,
+						   .kind = SEEN_FROZEN,
+						   .number = nonce}};
+
+	reports_say(c, &p);
+}
+
 void freeze_report(struct bridge_chain *c)
 {
 	const struct governance *g = client_governance(c);
@@ -97,15 +107,9 @@ void freeze_report(struct bridge_chain *c)
 
 	if (!is_frozen(c) || !can_postpone(c))
 		return;
-	for (uint64_t n = state->settled; n < state->next_nonce; n++) {
-		const struct payload p = {.kind = PAYLOAD_CHAIN_REPORT,
-					  .chain_report = {.chain = state->id,
-							   .kind = SEEN_FROZEN,
-							   .number = n}};
-
+	for (uint64_t n = state->settled; n < state->next_nonce; n++)
 		if (needs_postponing(c, governance_batch(g, state->id, n)))
-			reports_say(c, &p);
-	}
+			freeze_report_nonce(c, n);
 }
 
 static bool awaits_replacement(const struct bridge_chain *c,

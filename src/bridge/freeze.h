@@ -7,6 +7,7 @@
 #define BCAI_BRIDGE_FREEZE_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 struct bridge_chain;
 struct chain_batch;
@@ -20,6 +21,8 @@ bool freeze_allows_signing(struct chain_task *t);
 /* Report the chain batches that cannot simply wait, so that the state replaces
  * them. */
 void freeze_report(struct bridge_chain *c);
+/* Request the postponement of one chain batch. */
+void freeze_report_nonce(struct bridge_chain *c, uint64_t nonce);
 /* Whether the state must not yet learn that this chain batch did not run,
  * because it would create the replacement too early. */
 bool freeze_defers_outcome(const struct bridge_chain *c,

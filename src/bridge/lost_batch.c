@@ -212,8 +212,10 @@ void lost_batches_sign(struct bridge_chain *c)
 	b = governance_batch(g, c->config->chain_id, nonce);
 	/* A quorum of these signatures declares an executed or failed chain
 	 * batch lost. That is true only if the gateway can no longer accept it.
+	 * A duplicate cannot wait that long, and its record can be corrected.
 	 */
 	if (kind == CHAIN_CANCEL && !b->foreign &&
+	    !governance_batch_is_duplicate(g, b) &&
 	    b->settled.outcome != CHAIN_CANCELLED &&
 	    (b->settled.outcome != CHAIN_FAILED ||
 	     governance_batch_has_expired(g, b)) &&

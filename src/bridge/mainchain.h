@@ -55,6 +55,7 @@ struct bridge_chain {
 	struct spending spending;
 	struct chain_task *tasks;
 	struct sighting *sightings;
+	struct arrival *arrivals;
 	struct shared_reads inquiries[SHARED_READ_KINDS];
 	unsigned simulations; /* under way */
 	uint64_t handed;      /* all events up to this final block are known */

@@ -23,6 +23,7 @@
 #include "bridge/key_proof.h"
 #include "bridge/lost_batch.h"
 #include "bridge/mainchain.h"
+#include "bridge/replacements.h"
 #include "bridge/proxy_check.h"
 #include "bridge/turns.h"
 #include "chain/abi.h"
@@ -97,6 +98,8 @@ static bool is_next(const struct chain_task *t)
 {
 	const bool frozen = t->client->head.safety.frozen_since_s != 0;
 
+	if (replacement_must_wait(t))
+		return false;
 	if (t->step == RELAY_HELD)
 		return t->hold.epoch != 0 &&
 		       (t->hold.may_settle ||

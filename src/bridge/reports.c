@@ -23,6 +23,7 @@
 #include "bridge/lost_deposits.h"
 #include "bridge/mainchain.h"
 #include "bridge/relay.h"
+#include "bridge/replacements.h"
 #include "bridge/theft.h"
 #include "chain/abi.h"
 #include "chain/contracts.h"
@@ -52,6 +53,9 @@ struct sighting {
 	bool is_ours;  /* the chain batch has been identified as the state's */
 	bool nameless; /* its event has no digest, and none is known yet */
 	struct canceller canceller;
+	bool by_certificate;	  /* an event shows that it was so cancelled */
+	bool arrived_in_freeze;	  /* the end of that freeze cancelled it */
+	uint64_t first_block;	  /* of the events that show this */
 	bool cancellation_noted;  /* see is_suspect_cancellation() */
 	bool replacement_noted;	  /* see is_unnoted_replacement() */
 	uint64_t epoch_max;	  /* the gateway's epoch was at most this */
@@ -186,7 +190,7 @@ static bool is_deferred(struct sighting *s)
 {
 	return s->report.kind == SEEN_BATCH &&
 	       s->report.outcome != CHAIN_EXECUTED &&
-	       freeze_defers_outcome(s->client, batch_of(s)) && is_ours(s);
+	       freeze_defers_outcome(s->client, batch_of(s)) && !s->nameless;
 }
 
 /* Whether the gateway cancelled a chain batch although the state has no
@@ -340,6 +344,7 @@ static void on_log(void *context, const struct chain_log *log)
 			s->epoch_max =
 				theft_epoch_before_rotation(c, s->epoch_max);
 	note_version(c, log);
+	arrivals_on_log(c, log);
 	if (client_log_is(c, log, "CancelledByCertificate(uint64)", 2))
 		c->certified_cancel = log_topic_u64(log, 1) + 1;
 	if (client_log_is(c, log, "Stopping(uint64,address)", 3))
@@ -351,7 +356,7 @@ static void on_log(void *context, const struct chain_log *log)
 	note_event(s, &event);
 	s->since_ms = clock_mono_ms();
 	s->report.chain = c->config->chain_id;
-	s->report.block = log->block;
+	s->report.block = s->first_block = log->block;
 	s->report.tx = log->tx;
 	s->index = log->index;
 	s->epoch_max = UINT64_MAX;
@@ -376,8 +381,11 @@ static void on_log(void *context, const struct chain_log *log)
 			.has_stop_vote = c->stop_vote == s->report.number + 1,
 			.since_ms = s->since_ms,
 		};
-		if (c->certified_cancel == s->report.number + 1)
+		s->by_certificate = c->certified_cancel == s->report.number + 1;
+		if (s->by_certificate)
 			s->canceller.kind = CANCELLER_CERTIFICATE;
+		s->arrived_in_freeze =
+			arrivals_take(c, s->report.number, &s->first_block);
 	}
 	if (is_settled(c, &s->report) && !is_suspect_cancellation(s) &&
 	    !is_unnoted_replacement(s) && !contradicts_state(s)) {
@@ -404,6 +412,7 @@ static void take_back(struct bridge_chain *c, uint64_t block)
 		c->main->host.forget(c->main->host.context, &p);
 		forget(c, s);
 	}
+	arrivals_forget(c, block);
 }
 
 static void on_reorg(void *context, uint64_t block)
@@ -570,7 +579,8 @@ static void check_cancellation(struct sighting *s)
 	}
 	if (!foreign_is_sure(c, s->seen_ms) || !head_is_seen(c, 1))
 		return;
-	if (may_have_former_certificate(s)) {
+	if (may_have_former_certificate(s) &&
+	    !theft_was_found_in(c, s->report.block)) {
 		/* That certificate is ruled out if a later block shows the
 		 * current signers, and no rotation lies between. */
 		if (c->finalised.block < s->report.block ||
@@ -587,6 +597,20 @@ static void check_cancellation(struct sighting *s)
 
 /* --- Following --- */
 
+/* The first block with an event that a pending report depends on, or
+ * UINT64_MAX. */
+static uint64_t first_open_block(const struct bridge_chain *c)
+{
+	uint64_t block = arrivals_first_block(c);
+	const struct sighting *s;
+
+	DL_FOREACH (c->sightings, s) {
+		if (s->arrived_in_freeze && s->first_block < block)
+			block = s->first_block;
+	}
+	return block;
+}
+
 /* Return the block from which a restarted node finds everything that is not
  * settled, and the evidence of every problem that persists. */
 static uint64_t next_mark(const struct bridge_chain *c)
@@ -598,6 +622,8 @@ static uint64_t next_mark(const struct bridge_chain *c)
 		if (s->report.block < mark)
 			mark = s->report.block;
 	}
+	if (first_open_block(c) < mark)
+		mark = first_open_block(c);
 	if (c->lost_deposits.found && c->lost_deposits.block < mark)
 		mark = c->lost_deposits.block;
 	return theft_first_block(c) < mark ? theft_first_block(c) : mark;
@@ -716,6 +742,25 @@ static void mark_forged(struct sighting *s)
 	client_alert(c, "keys-stolen", 0);
 }
 
+/* Whether a forged certificate or the end of a freeze has cancelled a decision
+ * that the guards did not aim at. Guards can cancel only a delayed chain batch,
+ * which has a digest. A request for guards survives the end of a freeze. */
+static bool needs_replacement(struct sighting *s)
+{
+	static const struct hash NONE;
+
+	if (s->report.kind != SEEN_BATCH ||
+	    s->report.outcome != CHAIN_CANCELLED || !is_ours(s) ||
+	    !replacement_is_possible(s->client, batch_of(s)))
+		return false;
+	if (s->by_certificate || !s->has_digest ||
+	    hash_equal(&s->digest, &NONE))
+		return !may_have_former_certificate(s);
+	return s->arrived_in_freeze &&
+	       !governance_batch_requests_guards(client_governance(s->client),
+						 batch_of(s));
+}
+
 /* False when the state would not take it; such must not keep others waiting. */
 static bool report(struct sighting *s)
 {
@@ -732,10 +777,16 @@ static bool report(struct sighting *s)
 		mark_forged(s);
 		return false;
 	}
-	if (is_deferred(s))
-		return false;
+	if (needs_replacement(s)) {
+		/* This node may not know the network's own certificate yet. */
+		if (foreign_is_sure(c, s->seen_ms))
+			freeze_report_nonce(c, s->report.number);
+		return true;
+	}
 	if (s->report.kind == SEEN_BATCH && !is_ours(s) &&
 	    !mark_foreign(&p.chain_report, reason, s))
+		return false;
+	if (is_deferred(s))
 		return false;
 	/* The number of a deposit changes when a loss has been reported. */
 	if (s->report.kind == SEEN_DEPOSIT && c->lost_deposits.found &&
@@ -800,6 +851,7 @@ void reports_free(struct bridge_chain *c)
 {
 	while (c->sightings)
 		forget(c, c->sightings);
+	arrivals_forget(c, 0);
 }
 
 bool reports_forged_anchor(const struct bridge_chain *c, struct err_text *text)
@@ -811,6 +863,17 @@ bool reports_forged_anchor(const struct bridge_chain *c, struct err_text *text)
 			say_forged(text, s);
 			return true;
 		}
+	}
+	return false;
+}
+
+bool reports_contradict(const struct bridge_chain *c, uint32_t proposal)
+{
+	struct sighting *s;
+
+	DL_FOREACH (c->sightings, s) {
+		if (contradicts_state(s) && batch_of(s)->proposal == proposal)
+			return true;
 	}
 	return false;
 }
@@ -876,6 +939,9 @@ void reports_read_again(struct bridge_chain *c, uint64_t from)
 	if (clock_mono_ms() < c->again_ms)
 		return;
 	c->again_ms = clock_mono_ms() + chain_rpc_pace(c->rpc, READ_AGAIN_MS);
+	/* The order of Held, Frozen and Settled is read again as a whole. */
+	if (first_open_block(c) < from)
+		from = first_open_block(c);
 	/* Delayed rotations are counted again from their last comparison. */
 	if (c->theft.held.block != 0 && c->theft.held.block < from)
 		from = c->theft.held.block;

@@ -19,6 +19,9 @@ uint64_t reports_deferred(const struct bridge_chain *c, uint64_t block);
 void reports_read_again(struct bridge_chain *c, uint64_t from);
 /* Whether the gateway has an anchor that this network did not create. */
 bool reports_forged_anchor(const struct bridge_chain *c, struct err_text *text);
+/* Whether the chain has executed a chain batch of the proposal that the state
+ * still records as not executed. */
+bool reports_contradict(const struct bridge_chain *c, uint32_t proposal);
 bool reports_problem(const struct bridge_chain *c, struct err_text *text);
 void reports_free(struct bridge_chain *c);
 

@@ -159,10 +159,12 @@ static bool report_batch(struct generator *gen, struct payload_chain_report *r,
 		governance_batch(gen->g, c->id, c->settled);
 	struct dice fate = gen_dice_for(gen, TOPIC_BATCH, c->settled);
 
-	if (!b || !(b->certified || b->cancel_certified || b->foreign))
+	if (!b || !(b->certified || b->cancel_certified || b->foreign ||
+		    b->postponed))
 		return false;
 	r->number = b->nonce;
-	if (b->cancel_certified) {
+	/* A thief can cancel a nonce without the state's certificate. */
+	if (b->cancel_certified || (b->postponed && !b->certified)) {
 		r->outcome = CHAIN_CANCELLED;
 	} else if (dice_one_in(&fate, 5)) {
 		r->outcome = CHAIN_FAILED;

@@ -218,17 +218,21 @@ bool governance_batch_has_expired(const struct governance *g,
 				  const struct chain_batch *b)
 {
 	return chain_outcome_is_reported(b->settled.outcome) &&
-	       !is_only_cancelled(b) && g->advance.time_ms >= cancel_ms(b) &&
+	       !is_only_cancelled(b) &&
+	       (g->advance.time_ms >= cancel_ms(b) ||
+		governance_batch_is_duplicate(g, b)) &&
 	       rule_applies(g, PROTOCOL_LOST_BATCHES);
 }
 
 bool governance_batch_is_unpaid(const struct governance *g,
 				const struct chain_batch *b)
 {
-	return b->proposal != 0 && !b->postponed &&
+	return b->proposal != 0 &&
 	       b->nonce >= governance_chain(g, b->chain)->first_nonce &&
 	       (b->settled.outcome == CHAIN_FAILED ||
-		b->settled.outcome == CHAIN_CANCELLED);
+		b->settled.outcome == CHAIN_CANCELLED ||
+		(b->settled.outcome == CHAIN_LOST &&
+		 governance_batch_is_duplicate(g, b)));
 }
 
 /* Whether a chain batch that ran must not run again on a chain that has lost
@@ -424,7 +428,7 @@ enum err chain_carry(struct governance *g, struct entry *e, uint64_t time_ms)
 		wait_for_chain(g, e, false, later(time_ms, CANCEL_AFTER_MS));
 		return ERR_OK;
 	}
-	if (b && b->b.settled.outcome == CHAIN_EXECUTED) {
+	if (b && attempt_effect(b) == CHAIN_EXECUTED) {
 		end_executed(g, e);
 		return ERR_OK;
 	}
@@ -552,7 +556,8 @@ static void mark_lost(struct governance *g, struct chain_batch_entry *b)
 	payout_note(g, &b->b);
 	if (!executed)
 		return;
-	if (e && e->p.state == STATE_EXECUTED)
+	if (e && e->p.state == STATE_EXECUTED &&
+	    attempt_effect(attempt_latest(g, &b->b)) != CHAIN_EXECUTED)
 		end_proposal(g, e, STATE_EXPIRED, REASON_NOT_CARRIED_OUT,
 			     g->advance.time_ms);
 	withdrawals_undo(g, b);
@@ -592,7 +597,7 @@ static void tell_proposal(struct governance *g,
 			  struct chain_batch_entry *b)
 {
 	struct entry *e = entry_of(g, b->b.proposal);
-	enum chain_outcome outcome = b->b.settled.outcome;
+	enum chain_outcome outcome = attempt_effect(b);
 
 	if (!e || !e->p.on_chain)
 		return;
@@ -660,16 +665,23 @@ static void conclude(struct governance *g, const struct governance_context *ctx,
 }
 
 /* The chain has lost a failure or a cancellation, and somebody has executed the
- * chain batch with its public certificate. Voters must not grant it again. */
+ * chain batch with its public certificate. Voters must not grant it again,
+ * and a replacement must not run. */
 static void correct(struct governance *g, const struct governance_context *ctx,
 		    struct chain_batch_entry *b)
 {
 	struct entry *e = entry_of(g, b->b.proposal);
+	struct chain_batch_entry *latest = attempt_latest(g, &b->b);
 
 	signatures_drop(&b->b.signatures);
 	signatures_drop(&b->b.cancel);
 	reports_fini(&b->reports);
 	changed(g, b, STEP_EXECUTED);
+	if (latest->b.settled.outcome == CHAIN_PENDING) {
+		latest->b.postponed = false;
+		start_cancelling(g, latest);
+		return;
+	}
 	payout_note(g, &b->b);
 	if (e->p.state != STATE_EXECUTION_FAILED &&
 	    (e->p.state != STATE_EXPIRED ||

@@ -58,9 +58,9 @@ static bool take_proposal(struct governance *g, struct chain_batch_entry *b)
 		return true;
 	if (!e || e->p.action_count == 0)
 		return false;
-	if (!payout_fits(e, &b->b))
-		return false;
 	b->earlier = e->batch;
+	if (!payout_fits(e, b))
+		return false;
 	e->batch = b;
 	return true;
 }
@@ -80,8 +80,9 @@ static bool flags_fit(const struct chain_batch_entry *entry)
 	if (b->settled.outcome == CHAIN_PENDING &&
 	    (entry->calls_kept || (b->cancel_certified && !b->cancelling)))
 		return false;
-	if (b->postponed && (b->foreign || !b->cancelling ||
-			     b->settled.outcome == CHAIN_EXECUTED))
+	if (b->postponed &&
+	    (b->foreign || !b->cancelling ||
+	     (b->settled.outcome == CHAIN_EXECUTED && b->proposal == 0)))
 		return false;
 	return !b->foreign ||
 	       (b->cancelling && b->proposal == 0 && !b->emergency &&

@@ -1,5 +1,6 @@
 #include "governance/bridge/chain_payouts.h"
 
+#include "governance/bridge/chain_postponing.h"
 #include "governance/elections/definition.h"
 #include "governance/elections/progress.h"
 #include "governance/internal.h"
@@ -69,10 +70,15 @@ static bool continues(const struct chain_batch_entry *last,
 	return last->b.nonce + 1 == b->nonce;
 }
 
-static bool is_missed(const struct chain_batch *b)
+static enum chain_outcome effect_of(const struct governance *g,
+				    const struct chain_batch *b)
 {
-	return b->settled.outcome != CHAIN_PENDING &&
-	       b->settled.outcome != CHAIN_EXECUTED;
+	return attempt_effect(chain_batch_of(g, b->chain, b->nonce));
+}
+
+static bool is_missed(enum chain_outcome effect)
+{
+	return effect != CHAIN_PENDING && effect != CHAIN_EXECUTED;
 }
 
 /* The record lists the payments only once one of them is missed, because
@@ -81,13 +87,13 @@ void payout_note(struct governance *g, const struct chain_batch *b)
 {
 	struct entry *e = entry_of(g, b->proposal);
 
-	if (b->option == 0 || was_replaced(b) ||
-	    (!is_missed(b) &&
+	if (b->option == 0 ||
+	    (!is_missed(attempt_effect(attempt_latest(g, b))) &&
 	     e->progress->payouts[b->option - 1] == PAYOUT_NONE))
 		return;
 	for (b = &e->batch->b; b; b = preceding(g, b))
 		e->progress->payouts[b->option - 1] =
-			(uint8_t)payout_of(b->settled.outcome);
+			(uint8_t)payout_of(effect_of(g, b));
 	pending_progress(g, e);
 }
 
@@ -119,8 +125,11 @@ struct count_list payouts_winners(const struct governance *g,
 		       : (struct count_list){0};
 }
 
-bool payout_fits(const struct entry *e, const struct chain_batch *b)
+bool payout_fits(const struct entry *e, const struct chain_batch_entry *entry)
 {
+	const struct chain_batch *b = &entry->b;
+	const enum chain_outcome effect = attempt_effect(entry);
+
 	if (e->batch && e->batch->b.option &&
 	    (b->option == 0 || !continues(e->batch, b)))
 		return false;
@@ -134,20 +143,20 @@ bool payout_fits(const struct entry *e, const struct chain_batch *b)
 
 	const enum payout listed = e->progress->payouts[b->option - 1];
 
-	return listed == PAYOUT_NONE ? !is_missed(b)
-				     : listed == payout_of(b->settled.outcome);
+	return listed == PAYOUT_NONE ? !is_missed(effect)
+				     : listed == payout_of(effect);
 }
 
 enum chain_outcome payouts_outcome(const struct governance *g,
 				   const struct entry *e)
 {
-	enum chain_outcome common = e->batch->b.settled.outcome;
+	enum chain_outcome common = attempt_effect(e->batch);
 
 	for (const struct chain_batch *b = &e->batch->b; b;
 	     b = preceding(g, b)) {
 		if (b->settled.outcome == CHAIN_PENDING)
 			return CHAIN_PENDING;
-		if (b->settled.outcome != common)
+		if (effect_of(g, b) != common)
 			common = CHAIN_FAILED;
 	}
 	return common;
@@ -160,7 +169,7 @@ const struct chain_batch *payouts_leading_batch(const struct governance *g,
 
 	for (const struct chain_batch *b = leading; b; b = preceding(g, b))
 		if (b->settled.outcome == CHAIN_PENDING ||
-		    (b->settled.outcome != CHAIN_EXECUTED &&
+		    (effect_of(g, b) != CHAIN_EXECUTED &&
 		     leading->settled.outcome != CHAIN_PENDING))
 			leading = b;
 	return leading;

@@ -20,7 +20,7 @@ struct count_list payouts_winners(const struct governance *g,
 void payout_note(struct governance *g, const struct chain_batch *b);
 /* Check a loaded chain batch, while the entry still points to its predecessor.
  */
-bool payout_fits(const struct entry *e, const struct chain_batch *b);
+bool payout_fits(const struct entry *e, const struct chain_batch_entry *entry);
 
 /* Whether the payment had to wait for another winner's that was not made. */
 bool payout_was_blocked(const struct chain_batch_entry *b);

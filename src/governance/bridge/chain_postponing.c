@@ -3,6 +3,7 @@
 #include "base/protocol.h"
 #include "crypto/evm_word.h"
 #include "governance/bridge/chain_payouts.h"
+#include "governance/elections/enact.h"
 #include "governance/internal.h"
 
 #include <stdlib.h>
@@ -70,6 +71,86 @@ static bool expired_in_line(const struct governance *g,
 	       payout_was_blocked(b);
 }
 
+/* The proposal's previous chain batch for the same work, or NULL. */
+static const struct chain_batch_entry *
+attempt_before(const struct chain_batch_entry *b)
+{
+	const struct chain_batch_entry *before = b->earlier;
+
+	while (before && before->b.option != b->b.option)
+		before = before->earlier;
+	return before;
+}
+
+static bool follows_execution(const struct chain_batch_entry *b)
+{
+	for (b = attempt_before(b); b; b = attempt_before(b))
+		if (b->b.settled.outcome == CHAIN_EXECUTED)
+			return true;
+	return false;
+}
+
+struct chain_batch_entry *attempt_latest(const struct governance *g,
+					 const struct chain_batch *b)
+{
+	struct chain_batch_entry *latest = entry_of(g, b->proposal)->batch;
+
+	while (latest->b.option != b->option)
+		latest = latest->earlier;
+	return latest;
+}
+
+enum chain_outcome attempt_effect(const struct chain_batch_entry *b)
+{
+	return b->b.settled.outcome != CHAIN_PENDING && follows_execution(b)
+		       ? CHAIN_EXECUTED
+		       : b->b.settled.outcome;
+}
+
+bool governance_batch_is_replacement(const struct governance *g,
+				     const struct chain_batch *b)
+{
+	return attempt_before(chain_batch_of(g, b->chain, b->nonce)) != NULL;
+}
+
+bool governance_batch_is_duplicate(const struct governance *g,
+				   const struct chain_batch *b)
+{
+	return follows_execution(chain_batch_of(g, b->chain, b->nonce));
+}
+
+static bool has_call(const struct governance *g, const struct entry *e)
+{
+	struct enactment enacted;
+
+	enactment_of(&enacted, g, e);
+	for (uint32_t i = 0; i < enacted.actions.count; i++)
+		if (enacted.actions.list[i].kind == ACTION_CALL)
+			return true;
+	return false;
+}
+
+/* Payments have the same effect in any order. The actions of an ended proposal
+ * are forgotten, so every later decision counts, except for an election's. */
+bool governance_batch_is_overtaken(const struct governance *g,
+				   const struct chain_batch *b)
+{
+	const struct chain_entry *c = chain_of(g, b->chain);
+	const struct entry *e = entry_of(g, b->proposal);
+
+	if (!e || !e->p.on_chain || !has_call(g, e))
+		return false;
+	for (uint64_t n = b->nonce + 1; n < c->s.next_nonce; n++) {
+		const struct chain_batch *later = &c->batches[n]->b;
+
+		if (later->proposal != 0 && later->option == 0 &&
+		    later->settled.outcome == CHAIN_EXECUTED &&
+		    (!later->emergency || b->emergency))
+			return true;
+	}
+	return false;
+}
+
 bool postponed_batch_replace(struct governance *g, struct chain_batch_entry *b)
 {
 	struct chain_entry *c = chain_of(g, b->b.chain);
@@ -80,7 +161,9 @@ bool postponed_batch_replace(struct governance *g, struct chain_batch_entry *b)
 	b->b.postponed =
 		(b->b.postponed || expired_in_line(g, b)) &&
 		(outcome == CHAIN_CANCELLED || outcome == CHAIN_FAILED) &&
-		!c->s.closing && (!e || e->p.on_chain);
+		!c->s.closing && (!e || e->p.on_chain) &&
+		!follows_execution(b) &&
+		!governance_batch_is_overtaken(g, &b->b);
 	if (b->b.postponed && e)
 		chain_batch_for_proposal(g, c, e, b->b.option);
 	else if (b->b.postponed)

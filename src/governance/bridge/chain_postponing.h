@@ -16,4 +16,11 @@ void postpone_for_order(struct governance *g, struct chain_batch_entry *b);
  * Sets `postponed` to the result. */
 bool postponed_batch_replace(struct governance *g, struct chain_batch_entry *b);
 
+/* The proposal's last chain batch for the same work as `b`. */
+struct chain_batch_entry *attempt_latest(const struct governance *g,
+					 const struct chain_batch *b);
+/* The outcome of `b`, except that a settled chain batch counts as executed if
+ * an earlier attempt at its work was executed. */
+enum chain_outcome attempt_effect(const struct chain_batch_entry *b);
+
 #endif

@@ -245,7 +245,8 @@ struct chain_batch {
 	bool cancelling; /* only its cancellation is signed from now on */
 	bool cancel_certified;
 	/* While it is pending: it is cancelled in order to be replaced. Once it
-	 * is settled: it did not run, and its work has been scheduled again. */
+	 * is settled: its work has been scheduled again, because it did not
+	 * run. A correction of the outcome leaves this set. */
 	bool postponed;
 	uint64_t pay_gas; /* of each payment or release, as it was made */
 	struct chain_signatures signatures;
@@ -271,6 +272,16 @@ bool governance_batch_requests_guards(const struct governance *g,
  * that loses this result can still execute it until the deadline. */
 bool governance_batch_is_unpaid(const struct governance *g,
 				const struct chain_batch *b);
+/* Whether a proposal's chain batch repeats an earlier chain batch's work. */
+bool governance_batch_is_replacement(const struct governance *g,
+				     const struct chain_batch *b);
+/* Whether such an earlier chain batch was executed after all. */
+bool governance_batch_is_duplicate(const struct governance *g,
+				   const struct chain_batch *b);
+/* Whether a replacement of a waiting proposal's chain batch could overwrite a
+ * later decision that has been executed. */
+bool governance_batch_is_overtaken(const struct governance *g,
+				   const struct chain_batch *b);
 /* A chain that has lost a settled chain batch takes it from members of now
  * alone. True when they have not signed it (or its cancellation, if that
  * settled it or it is foreign): what is to be signed. */

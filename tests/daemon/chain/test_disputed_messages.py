@@ -77,14 +77,16 @@ def test_alarm_names_the_keys_that_were_used(context):
         row["cancelling"] for row in node.rpc("execution.list")["executions"]), 0.3)
     main.send(main.gateway, *cancellation(net, first))
     wait_forged(node, first)
+    wait_final(net, "the gateway has the replacement",
+               lambda: main.call(main.gateway, "nextNonce()(uint64)") == 3)
 
     stolen = node_secret(node, "chain")
     node.cli("--data-dir", node.folder, "--keys", f"{node.folder}/keys", "key", "rotate", "chain",
              "--timeout", "120", expect=0)
     wait_status(node, "the rotation is delayed", lambda row: "rotation_from_ms" in row)
-    message = struct_hash(main, BATCH, "0x1", "0x2", hex(2 ** 40), "0x0", main.keccak("0x"))
-    main.send(main.gateway, EXECUTE, f"(1,2,{2 ** 40},false,[])", certificate(net, stolen, message))
-    wait_settled(node, 2, "executed")
+    message = struct_hash(main, BATCH, "0x1", "0x3", hex(2 ** 40), "0x0", main.keccak("0x"))
+    main.send(main.gateway, EXECUTE, f"(1,3,{2 ** 40},false,[])", certificate(net, stolen, message))
+    wait_settled(node, 3, "executed")
     node.stop()
     as_guard(main, "approveRotation(bytes)", signers(main, node_secret(node, "chain")))
     # The node then knows as little as before the rotation's block is finalised.

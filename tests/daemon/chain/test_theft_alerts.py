@@ -4,8 +4,9 @@ anvil."""
 import pytest
 
 from lib.assertions import expect, expect_in
-from lib.chain_network import verified_network, wait_outcome, wait_status
-from lib.decisions import FRIEND, passed
+from lib.chain_network import DAY_S, verified_network, wait_final, wait_outcome, wait_status
+from lib.decisions import FRIEND, execution, passed
+from lib.evm import COIN
 from lib.metrics import wait_for
 from lib.network import wait_until
 from lib.payments import without_events
@@ -62,15 +63,22 @@ def test_omitted_rotation_event_is_detected(context):
 @pytest.mark.slow
 def test_forged_cancellation_raises_the_alarm(context):
     """A forged cancellation of a chain batch that never reached the gateway is reported, also
-    after a restart."""
-    net, node, main = verified_network(context)
-    main.rpc("anvil_setBalance", status(node)["payer"]["address"], "0x0")
+    after a restart. The decision is executed after the chain batch's deadline."""
+    net, node, main = verified_network(context, f"execution.window_ms={DAY_S * 1000}")
+    payer = status(node)["payer"]["address"]
+    main.rpc("anvil_setBalance", payer, "0x0")
     number, = passed(net, pay(main, FRIEND, 1))
-    forge_cancellation(net, wait_batch(net, number, "exists", lambda _: True)["nonce"])
-    wait_outcome(net, number, "expired")
+    forge_cancellation(net, wait_batch(
+        net, number, "is certified", lambda batch: batch["state"] == "certified")["nonce"])
+    wait_final(net, "the payment is postponed", lambda: (
+        "only after its deadline" in execution(net, number).get("cause", "")))
     wait_theft(node, "accepted the cancellation of batch 0")
+    main.rpc("anvil_setBalance", payer, hex(COIN))
     use(node)
     wait_theft(node, "accepted the cancellation of batch 0")
+    net.move_on(2 * DAY_S)
+    wait_outcome(net, number)
+    expect("the payment", main.balance(FRIEND), 1)
 
 
 @pytest.mark.slow

@@ -223,10 +223,89 @@ static void an_execution_corrects_a_lost_outcome(void **state)
 	}
 }
 
+/* The gateway has cancelled the first chain batch without a certificate of the
+ * state, and it has been replaced. */
+static uint32_t start_replaced(struct test_chain *c)
+{
+	const uint32_t number = start(c, PROTOCOL_VERSION);
+
+	chain_certify(c, CHAIN_BATCH, 0);
+	postpone(c, 0);
+	chain_settle(c, CHAIN_MAIN, 0, CHAIN_CANCELLED);
+	assert_false(governance_batch_is_replacement(c->n.g, batch(c, 0)));
+	assert_true(governance_batch_is_replacement(c->n.g, batch(c, 1)));
+	assert_false(governance_batch_is_duplicate(c->n.g, batch(c, 1)));
+	return number;
+}
+
+static void a_late_execution_cancels_the_replacement(void **state)
+{
+	struct test_chain c;
+	const uint32_t number = start_replaced(&c);
+
+	(void)state;
+	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_EXECUTED);
+	assert_true(governance_batch_is_duplicate(c.n.g, batch(&c, 1)));
+	assert_int_not_equal(chain_sign(&c, 0, CHAIN_MAIN, CHAIN_BATCH, 1),
+			     ERR_OK);
+	/* A freeze must not cause a third attempt. */
+	postpone(&c, 1);
+	cancel(&c, 1);
+	assert_int_equal(batches(&c), 2);
+	assert_int_equal(gov_see(&c.n, number)->state, STATE_EXECUTED);
+	chain_fini(&c);
+}
+
+static void a_lost_duplicate_is_cancelled_instead_of_resent(void **state)
+{
+	struct test_chain c;
+	const uint32_t number = start_replaced(&c);
+
+	(void)state;
+	chain_certify(&c, CHAIN_BATCH, 1);
+	chain_settle(&c, CHAIN_MAIN, 1, CHAIN_EXECUTED);
+	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_EXECUTED);
+	assert_int_equal(governance_batch_resend_kind(c.n.g, batch(&c, 1)),
+			 CHAIN_CANCEL);
+	for (uint32_t seat = 0; seat < 3; seat++)
+		OK(chain_sign_lost(&c, seat, 1));
+	assert_int_equal(batch(&c, 1)->settled.outcome, CHAIN_LOST);
+	assert_int_equal(gov_see(&c.n, number)->state, STATE_EXECUTED);
+	/* An outsider relays it before its cancellation arrives. */
+	chain_settle(&c, CHAIN_MAIN, 1, CHAIN_EXECUTED);
+	assert_int_equal(batch(&c, 1)->settled.outcome, CHAIN_EXECUTED);
+	chain_fini(&c);
+}
+
+static void only_a_payment_is_replaced_after_a_later_decision(void **state)
+{
+	const struct action call = call_on(CHAIN_MAIN);
+	struct test_chain c;
+	const uint32_t payment = start(&c, PROTOCOL_VERSION);
+	const uint32_t setting = chain_decide(&c, TYPE_TECHNICAL, &call, 1);
+
+	(void)state;
+	decide_payment(&c);
+	assert_false(governance_batch_is_overtaken(c.n.g, batch(&c, 1)));
+	postpone(&c, 0);
+	chain_settle(&c, CHAIN_MAIN, 2, CHAIN_EXECUTED);
+	cancel(&c, 0);
+	cancel(&c, 1);
+	assert_int_equal(gov_see(&c.n, payment)->state, STATE_QUEUED);
+	assert_int_equal(gov_see(&c.n, setting)->state, STATE_EXPIRED);
+	assert_int_equal(batches(&c), 4);
+	chain_fini(&c);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_postponed_decision_outlasts_its_deadline),
+		cmocka_unit_test(a_late_execution_cancels_the_replacement),
+		cmocka_unit_test(
+			a_lost_duplicate_is_cancelled_instead_of_resent),
+		cmocka_unit_test(
+			only_a_payment_is_replaced_after_a_later_decision),
 		cmocka_unit_test(a_postponed_batch_that_ran_is_not_replaced),
 		cmocka_unit_test(only_a_request_for_guards_overtakes),
 		cmocka_unit_test(postponed_withdrawals_join_the_next_round),

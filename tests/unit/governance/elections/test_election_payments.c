@@ -195,6 +195,27 @@ static void winners_do_not_expire_because_of_other_payees(void **state)
 	chain_fini(&c);
 }
 
+static void a_replaced_payment_that_ran_counts_as_paid(void **state)
+{
+	struct test_chain c;
+	const uint32_t number = decide_budget(&c, PROTOCOL_VERSION, 5, 3);
+	const uint8_t second =
+		governance_election_progress(c.n.g, number)->winners.options[1];
+
+	(void)state;
+	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_FAILED);
+	expire(&c, 1);
+	chain_settle(&c, CHAIN_MAIN, 1, CHAIN_EXECUTED);
+	assert_true(governance_batch(c.n.g, CHAIN_MAIN, 3)->cancelling);
+	expire(&c, 3);
+	assert_null(governance_batch(c.n.g, CHAIN_MAIN, 4));
+	assert_int_equal(
+		governance_election_progress(c.n.g, number)->payouts[second],
+		PAYOUT_PAID);
+	c.restarts = false;
+	chain_fini(&c);
+}
+
 static void each_of_64_payments_has_the_full_gas(void **state)
 {
 	struct test_chain c;
@@ -232,6 +253,7 @@ int main(void)
 		cmocka_unit_test(a_failed_payment_does_not_stop_the_others),
 		cmocka_unit_test(a_failed_payment_is_not_repeated),
 		cmocka_unit_test(winners_do_not_expire_because_of_other_payees),
+		cmocka_unit_test(a_replaced_payment_that_ran_counts_as_paid),
 		cmocka_unit_test(each_of_64_payments_has_the_full_gas),
 		cmocka_unit_test(separate_payments_cannot_be_vetoed),
 	};
