@@ -290,7 +290,7 @@ struct admin_chain {
 	struct u256 balance; /* wei */
 	bool balance_low;
 	/* By the payer, in the last 24 hours of this process. */
-	uint64_t spent_transactions, spent_gas;
+	uint64_t spent_transactions, spent_gas, spent_period_ms;
 	struct u256 spent_wei;
 	bool vault_known; /* the next two are void when not */
 	bool vault_equal;

@@ -251,7 +251,8 @@
 	  "and account.min_stake")                                             \
 	X(TOO_MANY_OPEN, 412, "too_many_open",                                 \
 	  "too many proposals, drafts, acts or withdrawals are open",          \
-	  "wait until one of them ends, or cancel one of your own")            \
+	  "wait until one of them ends; only a proposal or draft of your own " \
+	  "can be cancelled")                                                  \
 	X(ACTION_NOT_ALLOWED, 413, "action_not_allowed",                       \
 	  "the action is not allowed in this proposal or council act",         \
 	  "change the action or the proposal type; doc/spec/governance.md "    \

@@ -256,6 +256,7 @@ static enum err open_client(struct mainchain *m,
 
 	c->main = m;
 	c->config = config;
+	c->spending.started_ms = clock_mono_ms();
 	snprintf(c->name, sizeof(c->name), "chain %" PRIu64, config->chain_id);
 	for (unsigned i = 0; i < config->endpoint_count; i++)
 		rpc.url[i] = config->endpoints[i];

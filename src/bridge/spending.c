@@ -37,6 +37,9 @@ void spending_show(struct admin_chain *out, const struct spending *s,
 {
 	unsigned __int128 wei = 0;
 
+	out->spent_period_ms = now_ms - s->started_ms < MS_DAY
+				       ? now_ms - s->started_ms
+				       : MS_DAY;
 	out->spent_transactions = out->spent_gas = 0;
 	for (size_t i = 0; i < SPENDING_PERIODS; i++) {
 		const struct spending_period *p = &s->periods[i];

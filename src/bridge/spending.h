@@ -13,6 +13,7 @@ struct bridge_chain;
 #define SPENDING_PERIODS 96U /* of 15 minutes */
 
 struct spending {
+	uint64_t started_ms; /* monotonic */
 	struct spending_period {
 		uint64_t number;
 		uint64_t transactions, gas;

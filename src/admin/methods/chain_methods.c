@@ -128,6 +128,7 @@ static void put_spending(json_t *o, const struct admin_chain *c)
 	json_put(o, "spent_transactions", json_u64(c->spent_transactions));
 	json_put(o, "spent_gas", json_u64(c->spent_gas));
 	json_put(o, "spent_wei", json_u256(&c->spent_wei));
+	json_put(o, "spent_period_ms", json_u64(c->spent_period_ms));
 }
 
 static json_t *vault_value(const struct chain_state *state,
@@ -524,22 +525,33 @@ static const char *cause_text(const struct governance *g,
 {
 	const struct proposal *p = governance_proposal(g, b->proposal);
 
+	if (governance_batch_is_duplicate(g, b))
+		return b->settled.outcome == CHAIN_EXECUTED
+			       ? "an earlier chain batch of this decision was "
+				 "executed too: the decision took effect "
+				 "TWICE, unless the chain has lost one of them"
+			       : "an earlier chain batch of this decision was "
+				 "executed after all";
+	if (b->postponed && b->settled.outcome == CHAIN_EXECUTED)
+		return "executed after it had been replaced, because the chain "
+		       "lost its cancellation";
 	if (b->postponed && b->settled.outcome != CHAIN_PENDING)
 		return "postponed; a later chain batch replaces it";
 	if (b->postponed && (b->signatures.count > 0 || b->closed))
-		return "postponed because of a freeze; it has signatures, so a "
-		       "new chain batch follows only after its deadline";
+		return "postponed because of a freeze or a forged "
+		       "cancellation; it has signatures, so a new chain batch "
+		       "follows only after its deadline";
 	if (b->postponed)
-		return "postponed because of a freeze; a new chain batch "
-		       "follows "
-		       "its cancellation, after earlier postponed decisions";
+		return "postponed because of a freeze or a forged "
+		       "cancellation; a new chain batch follows its "
+		       "cancellation, after earlier postponed decisions";
 	if (b->settled.outcome != CHAIN_CANCELLED || b->foreign)
 		return "";
 	if (!b->cancelling)
-		return "not cancelled by this network; guards cancel a delayed "
-		       "chain batch by stopping it or by lifting a freeze, and "
-		       "a "
-		       "cancellation with stolen keys raises keys-stolen";
+		return "not cancelled by this network, but by guards (by "
+		       "stopping it or by lifting a freeze) or with stolen "
+		       "keys; it is not repeated, so submit it again if it is "
+		       "still wanted";
 	if (p && (p->state == STATE_CANCELLED || p->overridden))
 		return "";
 	if (p && p->ended_ms / 1000 > b->deadline_s)

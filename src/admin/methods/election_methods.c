@@ -46,6 +46,20 @@ static enum err read_definition(struct rpc_call *call,
 	return e || decode(out, p) ? e : await_record(call, p);
 }
 
+static bool is_partly_paid(struct rpc_call *call, const struct proposal *p)
+{
+	const struct election_progress *progress =
+		p->state == STATE_EXECUTION_FAILED
+			? governance_election_progress(call_governance(call),
+						       p->number)
+			: NULL;
+
+	for (uint32_t i = 0; progress && i < progress->options; i++)
+		if (progress->payouts[i] == PAYOUT_PAID)
+			return true;
+	return false;
+}
+
 void call_put_election(struct rpc_call *call, json_t *o,
 		       const struct proposal *p)
 {
@@ -57,6 +71,9 @@ void call_put_election(struct rpc_call *call, json_t *o,
 	if (!json_is_array(
 		    json_object_get(json_object_get(o, "election"), "winners")))
 		return;
+	if (is_partly_paid(call, p))
+		json_put(json_object_get(o, "election"), "partly_paid",
+			 json_true());
 	stored.record = (struct admin_bytes){NULL, 0};
 	governance_key_actions(&key, p->number);
 	if (!s->backend->state_record(s->ctx,

@@ -44,7 +44,7 @@ void expect_summary(json_t *o, const struct proposal *p, const json_t *said)
 	if (json_is_null(json_object_get(summary, "winners")))
 		expect_absent(summary, json_object_get(said, "election"),
 			      (const char *const[]){"labels", "too_few_elected",
-						    NULL});
+						    "partly_paid", NULL});
 	expect_absent(o, said, (const char *const[]){"election", NULL});
 }
 

@@ -160,13 +160,15 @@ static const struct rpc_field CHAIN_STATUS_RESULT[] = {
 	 "checked neither the vault nor the gateway's events"},
 	{"[].spent_transactions", "decimal or absent", UNIT_COUNT,
 	 "Number of this node's EVM transactions whose receipts it has read in "
-	 "the last 24 hours, counted since the node started; absent without a "
-	 "paying account"},
+	 "the last `spent_period_ms`; absent without a paying account"},
 	{"[].spent_gas", "decimal or absent", UNIT_COUNT,
 	 "Gas that those transactions used, including reverted transactions"},
 	{"[].spent_wei", "decimal or absent", UNIT_BASE,
 	 "Fees of those transactions, in wei, as far as the receipts state a "
 	 "gas price or a rollup's data fee"},
+	{"[].spent_period_ms", "decimal or absent", UNIT_DURATION,
+	 "Period that the spending covers: 24 hours, or the time since the "
+	 "node started if that is shorter"},
 	{"[].closing", "boolean or absent", UNIT_NONE,
 	 "True while the chain is being closed; otherwise absent"},
 	{"[].closed", "boolean or absent", UNIT_NONE,
@@ -185,7 +187,7 @@ static const struct rpc_field CHAIN_STATUS_RESULT[] = {
 	 "Vault balance beyond all stake and pending withdrawals, in "
 	 "micro-tokens, which belongs to no account; absent if there is none"},
 	{"[].endpoint_warning", "string or absent", UNIT_NONE,
-	 "Description of a stale RPC endpoint while another endpoint is "
+	 "Description of a stale or failing RPC endpoint while another is "
 	 "current; otherwise absent. If no endpoint is current, `problem` "
 	 "reports it"},
 	FIELDS_END};

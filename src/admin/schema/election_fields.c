@@ -18,6 +18,9 @@ const struct rpc_field ELECTION_FIELDS[] = {
 	 "True if an office has fewer winners than its threshold, so that the "
 	 "result cannot take effect; absent otherwise, and whenever `labels` "
 	 "is absent"},
+	{"partly_paid", "boolean or absent", UNIT_NONE,
+	 "True if the execution failed, but at least one winner was paid "
+	 "separately; absent otherwise, and in a nested tally"},
 	FIELDS_END};
 
 const struct rpc_field MARK_FIELDS[] = {

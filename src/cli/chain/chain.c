@@ -1,8 +1,10 @@
 /* The `chain status` command. */
 #include "cli/core/cli.h"
 
+#include "base/span.h"
 #include "cli/core/render.h"
 #include "cli/evm/gateway_state.h"
+#include "governance/params.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -84,14 +86,21 @@ static void show_followers(const json_t *c)
 
 static void show_spending(const json_t *c)
 {
+	const uint64_t period_ms = json_get_number(c, "spent_period_ms");
+	char span[SPAN_BYTES];
+
 	if (!json_get_text(c, "spent_gas")[0])
 		return;
 	printf("  spent       %s",
 	       show_amount(json_get_text(c, "spent_wei"), WEI_PLACES, "coin"));
-	printf(" (%s gas, %s) in the last 24 hours since the node started\n",
-	       show_thousands(json_get_text(c, "spent_gas")),
+	printf(" (%s gas, %s) ", show_thousands(json_get_text(c, "spent_gas")),
 	       show_some(json_get_number(c, "spent_transactions"),
 			 "transaction"));
+	if (period_ms < MS_DAY)
+		printf("in the %s since the node started\n",
+		       span_text(span, period_ms));
+	else
+		puts("in the last 24 hours");
 }
 
 static void show_money(const json_t *c)
@@ -127,7 +136,9 @@ static void show_money(const json_t *c)
 		printf("  unbacked    %s of stake have no tokens in the "
 		       "vault\n",
 		       show_tokens(json_get_text(c, "unbacked")));
-	if (json_get_number(c, "excess_backing"))
+	/* The smallest deposit is one token, so backing the few micro-tokens of
+	 * a membership network always leaves a fraction. */
+	if (json_get_number(c, "excess_backing") >= TOKEN)
 		printf("  excess      %s in the vault beyond all stake, which "
 		       "no account can withdraw\n",
 		       show_tokens(json_get_text(c, "excess_backing")));

@@ -28,7 +28,9 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "spent_transactions",
 					   "spent_gas",
 					   "spent_wei",
+					   "spent_period_ms",
 					   "endpoint_warning",
+					   "partly_paid",
 					   NULL};
 
 /* The commands that print a list, besides those that have `list.rows`. */

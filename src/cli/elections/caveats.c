@@ -9,6 +9,9 @@
 
 #include <string.h>
 
+static const char PARTLY_PAID[] =
+	"has taken effect in part, because each winner is paid separately";
+
 static const char *rejection(const json_t *o)
 {
 	const json_t *tally = json_object_get(o, "tally");
@@ -45,8 +48,7 @@ static const char *payment_caveat(const json_t *o)
 	if (counts[PAYOUT_PAID] == json_array_size(payouts))
 		return NULL;
 	if (counts[PAYOUT_PAID] > 0)
-		return "has taken effect in part, because each winner is paid "
-		       "separately";
+		return PARTLY_PAID;
 	if (counts[PAYOUT_UNPAID] < json_array_size(payouts))
 		return "has no confirmed payment; each winner is paid "
 		       "separately";
@@ -79,6 +81,8 @@ const char *caveat_of_result(const json_t *o)
 
 	if (json_is_array(json_object_get(o, "payouts")))
 		return payment_caveat(o);
+	if (json_get_flag(json_object_get(o, "election"), "partly_paid"))
+		return PARTLY_PAID;
 	if (state == STATE_REJECTED)
 		return rejection(o);
 	if (state == STATE_QUEUED && has_too_few_winners(o))
@@ -149,7 +153,6 @@ void caveat_warn_of_labels(struct cli *cli, const struct election_definition *d)
 void caveat_warn_of_rules(struct cli *cli, const struct election_definition *d)
 {
 	const uint32_t enough = d->seats * (d->seats + 1);
-	uint64_t is_equal = 0;
 	json_t *stats;
 
 	if (d->threshold > d->option_count)
@@ -163,7 +166,7 @@ void caveat_warn_of_rules(struct cli *cli, const struct election_definition *d)
 				   "before voting opens"
 				 : "add candidates or lower --threshold");
 	if (d->method != COUNT_STV || d->seats == 1 || cli_signs_offline(cli) ||
-	    !rules_param(cli, "members.equal", &is_equal) || !is_equal)
+	    !rules_has_equal_votes(cli))
 		return;
 	stats = rules_lookup(cli, "stats.get", NULL);
 	if (stats && json_get_number(stats, "voters") < enough)

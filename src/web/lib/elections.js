@@ -17,7 +17,7 @@ export const possibleActions = ({ actions }) =>
 
 /** Marks a row or a tally as an election according to the verified actions, so that a
  * node cannot present an election as an ordinary vote, or the reverse.
- * @template {{election?: {winners?: number[] | null}}} T
+ * @template {{election?: {winners?: number[] | null, partly_paid?: boolean}}} T
  * @param {T} unverified @param {{actions: Action[]}} proposal */
 export function withElection(unverified, proposal) {
 	const definition = definitionOf(proposal);
@@ -25,6 +25,7 @@ export function withElection(unverified, proposal) {
 	const election = definition && {
 		options: definition.options.length,
 		too_few_elected: elected > 0 && elected < definition.threshold,
+		partly_paid: unverified.election?.partly_paid,
 	};
 	return { ...unverified, election };
 }

@@ -28,7 +28,7 @@ function readNumbers(list) {
 }
 
 /** @param {Row} about */
-const option = ({ proposal, title, state, reason, election, voting_end_ms, ended_ms }) =>
+const option = ({ proposal, title, state, election, voting_end_ms, ended_ms }) =>
 	tick(h("input", { type: "checkbox", name: "proposal", value: proposal }), [
 		said(title),
 		h(
@@ -36,7 +36,7 @@ const option = ({ proposal, title, state, reason, election, voting_end_ms, ended
 			"",
 			[
 				t("proposal.number", { number: proposal }),
-				stateName({ state, reason, election }),
+				stateName({ state, election }),
 				moment(state === "cancelled" ? ended_ms : voting_end_ms),
 			].join(" · "),
 		),

@@ -27,19 +27,14 @@ export const notice = (tone, ...children) =>
 /** @param {string} tone @param {string} text */
 export const badge = (tone, text) => h("span", `badge ${tone}`, text);
 
-/** @typedef {{state: string, reason?: unknown,
- *	election?: import("../lib/answers.js").Summary}} Status */
-
-/** A list has no payouts, only the node's summary of them. @param {Status} proposal */
-const isPartlyPaid = ({ election, reason }) =>
-	election && (election.partly_paid ?? /^paid [1-9]/.test(`${reason}`));
+/** @typedef {{state: string, election?: import("../lib/answers.js").Summary}} Status */
 
 /** An election with too few winners for its office stays queued until the timelock ends,
  * although its execution is certain to fail.
  * @param {Status} proposal */
 export function shownState(proposal) {
 	const { state, election } = proposal;
-	if (state === "execution-failed" && isPartlyPaid(proposal)) return "partly-paid";
+	if (state === "execution-failed" && election?.partly_paid) return "partly-paid";
 	return state === "queued" && election?.too_few_elected ? "too-few" : state;
 }
 

@@ -43,9 +43,9 @@ const TONES = {
 const stateBadge = (about) => badge(TONES[shownState(about)] ?? "plain", stateName(about));
 
 /** @param {Row} about */
-export const labels = ({ state, reason, type, proposal, election }) =>
+export const labels = ({ state, type, proposal, election }) =>
 	row(
-		stateBadge({ state, reason, election }),
+		stateBadge({ state, election }),
 		h(
 			"span",
 			"quiet",

@@ -156,6 +156,8 @@ def test_budget_pays_winners_separately(context: Context) -> None:
 
     expect("the payments", balances(), [COIN, 0, 3 * COIN])
     expect("the chain batches", len(node.rpc("execution.list", proposal=number)["executions"]), 3)
+    expect("the list", [row["election"].get("partly_paid")
+                        for row in node.rpc("proposal.list")["proposals"]], [True])
     expect("the failed calls", len(execution(net, number)["calls"]), 1)
     for text in "paid 2 of 3 winners", "Project 1 (1): paid", "Project 2 (2): NOT PAID":
         expect_in(text, plain(net, "tally", str(number)))

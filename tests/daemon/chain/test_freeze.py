@@ -11,7 +11,7 @@ from lib.evm import COIN
 from lib.output import plain
 from lib.payments import EXECUTE
 from lib.relaying import pay, status, wait_delayed
-from lib.safeguards import as_guard, set_delay
+from lib.safeguards import as_guard, forge_cancellation, set_delay
 
 pytestmark = pytest.mark.idle
 
@@ -55,7 +55,7 @@ def test_decision_outlasts_a_freeze(context):
     expect("the payment", main.balance(FRIEND), COIN)
     fee = int(execution(net, number)["settled"]["fee_wei"])
     wait_status(node, "the fee is counted", lambda row: int(row["spent_wei"]) >= fee > 0)
-    expect_in(" gas, ", plain(net, "chain", "status"))
+    expect_in(" in the last 24 hours", plain(net, "chain", "status"))
 
 
 @contextlib.contextmanager
@@ -69,6 +69,23 @@ def stopped(net):
         node.wait_ready()
 
 
+def delayed_payment(net, main):
+    """Returns a payment that the gateway delays, and the block and data of its relayed call."""
+    first = main.block()
+    set_delay(main)
+    number, = passed(net, pay(main, FRIEND, COIN))
+    wait_delayed(net, number)
+    log, = main.rpc("eth_getLogs", {"fromBlock": hex(first), "topics": [
+        main.keccak("Held(uint64,bytes32,uint64)")]})
+    return (number, int(log["blockNumber"], 16),
+            main.rpc("eth_getTransactionByHash", log["transactionHash"])["input"])
+
+
+def wait_postponed(net, number):
+    wait_final(net, "the payment is postponed", lambda: (
+        "only after its deadline" in execution(net, number).get("cause", "")))
+
+
 def postponed_certificate(context, validators):
     """An outsider relays a payment's certificate into the frozen gateway, and a second payment is
     approved. Both are cancelled, but not replaced yet. Returns the network, the two proposals, the
@@ -76,18 +93,12 @@ def postponed_certificate(context, validators):
     net, node, main = verified_network(context, f"execution.window_ms={30 * DAY_S * 1000}",
                                        validators=validators)
     first = main.block()
-    set_delay(main)
-    number, = passed(net, pay(main, FRIEND, COIN))
-    wait_delayed(net, number)
-    log, = main.rpc("eth_getLogs", {"fromBlock": hex(first), "topics": [
-        main.keccak("Held(uint64,bytes32,uint64)")]})
-    data = main.rpc("eth_getTransactionByHash", log["transactionHash"])["input"]
+    number, block, data = delayed_payment(net, main)
     with stopped(net):
-        main.replace_blocks_after(int(log["blockNumber"], 16) - 1)
+        main.replace_blocks_after(block - 1)
         as_guard(main, "freeze()")
         main.send(main.gateway, data)
-    wait_final(net, "the payment is postponed", lambda: (
-        "only after its deadline" in execution(net, number).get("cause", "")))
+    wait_postponed(net, number)
     later, = passed(net, pay(main, OTHER, COIN))
     wait_final(net, "both nonces are cancelled", lambda: (
         main.call(main.gateway, "nextNonce()(uint64)"),
@@ -125,6 +136,49 @@ def test_lost_cancellation_causes_no_second_payment(context):
     wait_outcome(net, later)
     expect("the nonces", [execution(net, n)["nonce"] for n in (number, later)], ["0", "2"])
     expect("the payments", [main.balance(to) for to in (FRIEND, OTHER)], [COIN, COIN])
+
+
+@pytest.mark.slow
+def test_decision_outlasts_a_freeze_that_no_validator_saw(context):
+    """The freeze begins, receives the certificate and ends while the validator is stopped."""
+    net, _, main = verified_network(context, f"execution.window_ms={3 * DAY_S * 1000}")
+    number, block, data = delayed_payment(net, main)
+    with stopped(net):
+        main.replace_blocks_after(block - 1)
+        as_guard(main, "freeze()")
+        main.send(main.gateway, data)
+        as_guard(main, "unfreeze()")
+    wait_postponed(net, number)
+    net.move_on(4 * DAY_S)
+    wait_replaced(net, number, 1)
+    wait_delayed(net, number)
+    net.move_on(2 * DAY_S)
+    wait_outcome(net, number)
+    expect("the payment", main.balance(FRIEND), COIN)
+
+
+@pytest.mark.slow
+def test_late_execution_cancels_the_replacement(context):
+    """The chain loses a cancellation after the replacement was certified, and an outsider
+    executes the original, which the gateway delays again."""
+    net, _, main = verified_network(context, f"execution.window_ms={3 * DAY_S * 1000}")
+    number, block, data = delayed_payment(net, main)
+    forge_cancellation(net, 0)
+    wait_postponed(net, number)
+    net.move_on(4 * DAY_S)
+    wait_replaced(net, number, 1)
+    wait_delayed(net, number)
+    with stopped(net):
+        main.replace_blocks_after(block)
+        main.rpc("evm_increaseTime", 4 * DAY_S)  # The reorganisation has reset the chain's clock.
+        # Both functions take the chain batch as their first argument.
+        main.send(main.gateway, main.cast(
+            "sig", "executeQueued((uint64,uint64,uint64,bool,(address,uint256,bytes,uint64,bytes32)[]))"
+        ) + data[10:])
+    wait_outcome(net, number)
+    expect("the replacement", execution(net, number)["state"], "cancelled")
+    expect_in("executed after all", execution(net, number)["cause"])
+    expect("the payment", main.balance(FRIEND), COIN)
 
 
 @pytest.mark.slow

@@ -116,3 +116,15 @@ def test_unbacked_stake_fails_health_before_version_9(context):
         expect_in("is not backed by the vault", row["deposits_refused"])
         wait_until("health reports it", 60,
                    lambda: "is not backed by the vault" in chain_health(node)["text"])
+
+
+@pytest.mark.slow
+def test_membership_network_refunds_deposits(context):
+    """The command warns of the refund, and the rest of the smallest backing is no excess."""
+    net, node, _ = verified_network(context, voters=[("ann", 1, 0)], preset="members")
+    assert 0 < int(status(node)["excess_backing"]) < MICRO
+    expect("the row", "excess" in plain(net, "chain", "status"), False)
+    deposit = ["stake", "deposit", "ann", "2", "--from", "faucet"]
+    done = node.cli("--data-dir", node.folder, *deposit, "--dry-run", expect=0)
+    expect_in("gives no stake and will be refunded", done.out + done.err)
+    expect_in("gives no stake, and will be refunded", plain(net, *deposit))

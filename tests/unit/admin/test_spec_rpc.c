@@ -220,6 +220,7 @@ static bool is_tested_with_processes(const char *name)
 		"wallet_recovery",
 		"key_changes",
 		"cause",
+		"partly_paid",
 		"claim",
 		"[].unbacked",
 		"[].closing",

@@ -50,10 +50,23 @@ static void receipts_count_for_a_day(void **state)
 	assert_spent(&s, 2 * MS_DAY, 0, "0");
 }
 
+static void the_period_begins_with_the_start(void **state)
+{
+	const struct spending s = {.started_ms = MS_HOUR};
+	struct admin_chain shown = {0};
+
+	(void)state;
+	spending_show(&shown, &s, 3 * MS_HOUR);
+	assert_int_equal(shown.spent_period_ms, 2 * MS_HOUR);
+	spending_show(&shown, &s, 2 * MS_DAY);
+	assert_int_equal(shown.spent_period_ms, MS_DAY);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(receipts_count_for_a_day),
+		cmocka_unit_test(the_period_begins_with_the_start),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
