@@ -58,6 +58,7 @@ include src/node/archive/Makefile.inc
 include src/node/monitor/Makefile.inc
 include src/node/notify/Makefile.inc
 include src/cli/Makefile.inc
+include src/cli/mail/Makefile.inc
 include src/cli/postgres/Makefile.inc
 include src/cli/elections/Makefile.inc
 include src/cli/fleet/Makefile.inc

@@ -28,11 +28,12 @@ libhttp_a_SOURCES = \
 	src/http/link.c src/http/link.h \
 	src/http/metrics.c \
 	src/http/mhd.c src/http/mhd.h \
-	src/http/news.c \
+	src/http/news.c src/http/news.h \
 	src/http/openapi.c \
 	src/http/params.c src/http/params.h \
 	src/http/passes.c src/http/passes.h \
 	src/http/probes.c \
+	src/http/reminders.c src/http/reminders.h \
 	src/http/reply.c \
 	src/http/request.c \
 	src/http/routes.c \

@@ -312,6 +312,9 @@ static bool needs_pass(const struct request *r)
 {
 	if (!gate_of(r)->is_private || r->connection->server->metrics.is_alone)
 		return false;
+	/* A mail program has no key; the link's token authorises it. */
+	if (r->route->serve == reminders_serve)
+		return false;
 	if (r->route->class == ROUTE_METRICS)
 		return !metrics_lists_client(r);
 	/* With a pass, /site.json also has the texts for members. */

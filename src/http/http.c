@@ -265,6 +265,11 @@ enum err http_new_metrics(struct http **out,
 	return open_server(out, &h->own, metrics->allow, text);
 }
 
+void http_set_data_dir(struct http *h, const char *data_dir)
+{
+	h->server.data_dir = data_dir;
+}
+
 void http_measure(const struct http *h, struct readings *out)
 {
 	metrics_measure(&h->server, out);

@@ -29,6 +29,9 @@ enum err http_new(struct http **out, const struct http_settings *settings,
 enum err http_new_metrics(struct http **out,
 			  const struct metrics_settings *metrics,
 			  bool is_private, struct err_text *text) MUST_USE;
+/* Serve /reminders from this directory, which is borrowed. Call this before
+ * http_start(). */
+void http_set_data_dir(struct http *h, const char *data_dir);
 /* Start the listener's thread, unless it is already running. */
 enum err http_start(struct http *h, struct err_text *text) MUST_USE;
 /* Forward API calls to `server` until it is freed. Without a server, the API

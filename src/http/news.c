@@ -1,9 +1,10 @@
 /* Handler for /api/feed.atom, a news feed derived from the current state (SPEC
  * http 9). */
+#include "http/news.h"
+
 #include "admin/json/json.h"
 #include "base/assert.h"
 #include "base/clock.h"
-#include "http/atom.h"
 #include "http/digest.h"
 
 #include <inttypes.h>
@@ -39,6 +40,7 @@ struct news {
 	unsigned proposals, results;
 	struct buffer *spans;
 	size_t text_size;
+	const struct news_reader *reader; /* NULL: write Atom */
 };
 
 static bool says(const json_t *row, const char *name, const char *word)
@@ -56,6 +58,10 @@ static void add_entry(struct news *n, struct buffer *out,
 	snprintf(id, sizeof(id), "%s %" PRIu64, entry->kind, entry->number);
 	if (!digest_claim(&n->digest, id))
 		return;
+	if (n->reader) {
+		n->reader->visit(n->reader->context, entry);
+		return;
+	}
 	atom_add_entry(out, &n->feed, entry);
 	span.size = out->size - before;
 	n->text_size += span.size;
@@ -184,7 +190,7 @@ static json_t *ask_past_acts(const struct digest *d)
 {
 	const struct news *n = (const struct news *)d;
 
-	if (!n->has_new_key)
+	if (!n->has_new_key && !n->reader)
 		return NULL;
 	return json_pack("{s:O, s:i}", "account", d->account, "limit",
 			 ACTS_MAX);
@@ -288,7 +294,8 @@ static void add_vote(struct news *n, struct buffer *out, const json_t *vote)
 		 * votes. Do not count them, or they could displace open
 		 * votes. */
 		n->results +=
-			json_get_number(vote, "voting_end_ms") <= n->now_ms;
+			json_get_number(vote, "voting_end_ms") <=
+			(n->reader ? n->reader->complete_from_ms : n->now_ms);
 	}
 	if (entry.headline == n->feed.words->elected) {
 		title = title_with_winners(vote);
@@ -325,6 +332,19 @@ static bool take_votes(struct digest *d, struct buffer *out, json_t *page)
 
 /* --- The account's ballots --- */
 
+/* Mail also reminds the other people in the list of missing voters: those who
+ * must first accept their invitation, or must use a former key. */
+static bool can_vote(const struct news *n, const json_t *vote)
+{
+	if (json_get_flag(vote, "may_vote"))
+		return true;
+	if (!n->reader || !says(vote, "state", "voting"))
+		return false;
+	return json_object_get(vote, "voting_key") ||
+	       (says(json_object_get(vote, "obstacle"), "why", "invited") &&
+		json_get_number(json_object_get(vote, "own"), "weight") > 0);
+}
+
 static void add_ending(struct news *n, struct buffer *out, const json_t *vote)
 {
 	struct atom_entry entry =
@@ -335,7 +355,7 @@ static void add_ending(struct news *n, struct buffer *out, const json_t *vote)
 	entry.account = n->feed.account;
 	entry.time_ms =
 		entry.deadline_ms - (half_ms < ENDING_MS ? half_ms : ENDING_MS);
-	if (entry.time_ms <= n->now_ms && json_get_flag(vote, "may_vote") &&
+	if (entry.time_ms <= n->now_ms && can_vote(n, vote) &&
 	    !json_get_flag(vote, "represented") &&
 	    !json_is_object(json_object_get(vote, "ballot")))
 		add_entry(n, out, &entry);
@@ -499,17 +519,18 @@ static void release(struct digest *d)
 	buffer_drop(&n->spans);
 }
 
+static const struct digest_step STEPS[] = {
+	{RPC_NODE_STATUS, ask_status, take_status},
+	{RPC_MEMBER_GET, ask_account, take_member},
+	{RPC_REGISTER_ACTS, ask_past_acts, take_acts},
+	{RPC_OFFICE_LIST, ask_offices, take_offices},
+	{RPC_PROPOSAL_LIST, ask_votes, take_votes},
+	{RPC_VOTER_AGENDA, ask_agenda, take_agenda},
+	{0},
+};
+
 enum err news_serve(struct request *r, struct err_text *text)
 {
-	static const struct digest_step STEPS[] = {
-		{RPC_NODE_STATUS, ask_status, take_status},
-		{RPC_MEMBER_GET, ask_account, take_member},
-		{RPC_REGISTER_ACTS, ask_past_acts, take_acts},
-		{RPC_OFFICE_LIST, ask_offices, take_offices},
-		{RPC_PROPOSAL_LIST, ask_votes, take_votes},
-		{RPC_VOTER_AGENDA, ask_agenda, take_agenda},
-		{0},
-	};
 	static const struct digest_format NEWS = {
 		.type = "application/atom+xml; charset=utf-8",
 		.params = NEWS_PARAMS,
@@ -520,4 +541,52 @@ enum err news_serve(struct request *r, struct err_text *text)
 	};
 
 	return digest_serve(r, &NEWS, text);
+}
+
+/* --- Other readers --- */
+
+static enum err read_step(struct news *n, const struct digest_step *step,
+			  struct buffer *unused)
+{
+	json_t *params = step->ask(&n->digest);
+	enum err e = ERR_OK;
+
+	for (bool has_more = params != NULL; has_more;) {
+		json_t *page = NULL;
+
+		e = n->reader->call(n->reader->context,
+				    rpc_method(step->method)->name,
+				    json_copy(params), &page);
+		has_more = !e && step->take(&n->digest, unused, page) &&
+			   json_get_text(page, "cursor")[0];
+		if (has_more)
+			json_object_set(params, "cursor",
+					json_object_get(page, "cursor"));
+		json_decref(page);
+	}
+	json_decref(params);
+	return e;
+}
+
+enum err news_read(const struct news_reader *reader)
+{
+	struct news n = {
+		.digest = {.params = json_pack("{s:s}", "account",
+					       reader->account),
+			   .seen = json_object(),
+			   .words = reader->words,
+			   .site_name = ""},
+		.reader = reader,
+	};
+	struct buffer *unused = buffer_new("", 0);
+	enum err e = ERR_OK;
+
+	n.digest.account = json_object_get(n.digest.params, "account");
+	for (const struct digest_step *step = STEPS; !e && step->ask; step++)
+		e = read_step(&n, step, unused);
+	release(&n.digest);
+	buffer_drop(&unused);
+	json_decref(n.digest.params);
+	json_decref(n.digest.seen);
+	return e;
 }

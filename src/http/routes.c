@@ -3,6 +3,7 @@
 
 #include "base/clock.h"
 #include "http/head.h"
+#include "http/reminders.h"
 
 #define GET  "GET, HEAD, OPTIONS"
 #define POST "POST, OPTIONS"
@@ -19,6 +20,7 @@ static const struct route ROUTES[] = {
 	{"/api/feed.atom", ROUTE_DIGEST, GET, news_serve},
 	{"/api/openapi.json", ROUTE_READ, GET, openapi_serve},
 	{"/api/", ROUTE_READ, ANY, api_serve},
+	{REMINDERS_ROUTE, ROUTE_READ, ANY, reminders_serve},
 	{"/live", ROUTE_READY, GET, live_serve},
 	{"/ready", ROUTE_READY, GET, ready_serve},
 	{"/metrics", ROUTE_METRICS, GET, metrics_serve},

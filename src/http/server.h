@@ -43,6 +43,7 @@ struct http_hosts {
 struct http_server {
 	struct ev_loop *loop;
 	const struct http_settings *settings; /* Borrowed. */
+	const char *data_dir; /* Borrowed; may be NULL. */
 	struct tls *tls;		      /* NULL: plain HTTP */
 	struct ip_ranges proxies;
 	struct clients clients;
@@ -260,6 +261,7 @@ void route_serve(struct request *r);
 
 route_handler api_serve, live_serve, ready_serve, assets_serve, stream_serve,
 	calendar_serve, news_serve, openapi_serve, metrics_serve;
+route_handler reminders_serve;
 extern const struct rpc_param CALENDAR_PARAMS[], NEWS_PARAMS[];
 void assets_free(struct http_server *s);
 

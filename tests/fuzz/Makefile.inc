@@ -76,6 +76,10 @@ check_PROGRAMS += tests/fuzz/replay_link
 tests_fuzz_replay_link_SOURCES = tests/fuzz/fuzz_link.c tests/fuzz/replay.c
 tests_fuzz_replay_link_LDADD = $(CLI_LIBS)
 
+check_PROGRAMS += tests/fuzz/replay_mail
+tests_fuzz_replay_mail_SOURCES = tests/fuzz/fuzz_mail.c tests/fuzz/replay.c
+tests_fuzz_replay_mail_LDADD = $(CLI_LIBS)
+
 check_PROGRAMS += tests/fuzz/replay_people
 tests_fuzz_replay_people_SOURCES = tests/fuzz/fuzz_people.c tests/fuzz/replay.c
 tests_fuzz_replay_people_LDADD = $(CLI_LIBS)
@@ -197,6 +201,10 @@ noinst_PROGRAMS += tests/fuzz/fuzz_link
 tests_fuzz_fuzz_link_SOURCES = tests/fuzz/fuzz_link.c
 tests_fuzz_fuzz_link_LDADD = $(CLI_LIBS)
 tests_fuzz_fuzz_link_LDFLAGS = $(LIBFUZZER_LINK)
+noinst_PROGRAMS += tests/fuzz/fuzz_mail
+tests_fuzz_fuzz_mail_SOURCES = tests/fuzz/fuzz_mail.c
+tests_fuzz_fuzz_mail_LDADD = $(CLI_LIBS)
+tests_fuzz_fuzz_mail_LDFLAGS = $(LIBFUZZER_LINK)
 noinst_PROGRAMS += tests/fuzz/fuzz_people
 tests_fuzz_fuzz_people_SOURCES = tests/fuzz/fuzz_people.c
 tests_fuzz_fuzz_people_LDADD = $(CLI_LIBS)

@@ -196,6 +196,10 @@ enum cli_group {
 	X(DEBUG_BUNDLE) \
 	X(WATCH) \
 	X(EXPORT_POSTGRES) \
+	X(MAIL) \
+	X(MAIL_TEST) \
+	X(MAIL_STATUS) \
+	X(MAIL_JOURNAL) \
 	X(COMPLETION) \
 	X(REPLAY) \
 	X(LOAD)

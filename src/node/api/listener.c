@@ -10,8 +10,11 @@ static enum err open_missing(struct listeners *l, const struct config *c,
 {
 	enum err e = ERR_OK;
 
-	if (!l->web && c->http.listen[0])
+	if (!l->web && c->http.listen[0]) {
 		e = http_new(&l->web, &c->http, &c->metrics, text);
+		if (!e)
+			http_set_data_dir(l->web, c->data_dir);
+	}
 	if (!e && !l->metrics && c->metrics.listen[0])
 		e = http_new_metrics(&l->metrics, &c->metrics,
 				     http_is_private(&c->http), text);

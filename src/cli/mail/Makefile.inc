@@ -1,0 +1,20 @@
+libcli_a_SOURCES += \
+	src/cli/mail/compose.c src/cli/mail/compose.h \
+	src/cli/mail/journal.c src/cli/mail/journal.h \
+	src/cli/mail/lists.c src/cli/mail/lists.h \
+	src/cli/mail/mail.c \
+	src/cli/mail/message.c src/cli/mail/message.h \
+	src/cli/mail/notices.c src/cli/mail/notices.h \
+	src/cli/mail/phrases.c src/cli/mail/phrases.h \
+	src/cli/mail/sender.c src/cli/mail/sender.h \
+	src/cli/mail/settings.c src/cli/mail/settings.h \
+	src/cli/mail/smtp.c src/cli/mail/smtp.h \
+	src/cli/mail/unsubscribe.c src/cli/mail/unsubscribe.h
+EXTRA_DIST += src/cli/mail/README.md
+
+if HAVE_CMOCKA
+check_PROGRAMS += test_mail
+TESTS += test_mail
+test_mail_SOURCES = tests/unit/cli/test_mail.c
+test_mail_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
+endif

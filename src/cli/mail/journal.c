@@ -1,0 +1,382 @@
+#include "cli/mail/journal.h"
+
+#include "base/files.h"
+#include "cli/mail/message.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define JOURNAL_FILE   "journal.ndjson"
+#define FORMAT	       1
+#define KEY_BYTES      (MAIL_ADDRESS_BYTES + 128)
+#define FIRST_RETRY_MS UINT64_C(60000)
+
+void mail_journal_init(struct mail_journal *j)
+{
+	*j = (struct mail_journal){.fd = -1,
+				   .sent = json_object(),
+				   .rejected = json_object(),
+				   .listed = json_object(),
+				   .last_sent = json_object(),
+				   .unsent = json_object(),
+				   .attempts = json_array()};
+}
+
+void mail_journal_fini(struct mail_journal *j)
+{
+	json_t *const all[] = {j->sent,	  j->rejected, j->listed,  j->last_sent,
+			       j->unsent, j->attempts, j->failure, j->results};
+
+	for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++)
+		json_decref(all[i]);
+	if (j->fd >= 0)
+		close(j->fd);
+}
+
+/* --- Queries --- */
+
+static const char *make_key(char out[KEY_BYTES], const json_t *channel,
+			    const char *subject, bool with_address)
+{
+	snprintf(out, KEY_BYTES, "%" PRIu64 " %s %s",
+		 json_get_number(channel, "recipient"), subject,
+		 with_address ? json_get_text(channel, "address") : "");
+	return out;
+}
+
+static const char *channel_key(char out[KEY_BYTES], const json_t *channel)
+{
+	return make_key(out, channel,
+			json_get_flag(channel, "urgent") ? "urgent" : "", true);
+}
+
+static const char *sent_key(char out[KEY_BYTES], const json_t *channel,
+			    const char *entry)
+{
+	return make_key(out, channel, entry,
+			strcmp(entry, MAIL_INVITATION) == 0);
+}
+
+bool mail_journal_is_done(const struct mail_journal *j, const json_t *channel,
+			  const char *entry)
+{
+	char key[KEY_BYTES];
+
+	return json_object_get(j->sent, sent_key(key, channel, entry)) ||
+	       json_object_get(j->rejected,
+			       make_key(key, channel, entry, true));
+}
+
+json_t *mail_journal_unsent(const struct mail_journal *j, const json_t *channel)
+{
+	char key[KEY_BYTES];
+
+	return json_object_get(j->unsent, channel_key(key, channel));
+}
+
+uint64_t mail_journal_retry_ms(const json_t *record)
+{
+	uint64_t pause_ms = FIRST_RETRY_MS;
+
+	if (strcmp(json_get_text(record, "event"), "deferred") != 0)
+		return 0;
+	for (uint64_t i = 1; i < json_get_number(record, "deferrals") &&
+			     pause_ms < MAIL_HOUR_MS;
+	     i++)
+		pause_ms *= 2;
+	return json_get_number(record, "time_ms") +
+	       (pause_ms < MAIL_HOUR_MS ? pause_ms : MAIL_HOUR_MS);
+}
+
+uint64_t mail_journal_time(const json_t *times, const json_t *channel)
+{
+	char key[KEY_BYTES];
+
+	return json_get_number(times, make_key(key, channel, "", false));
+}
+
+static bool is_within_hour(const json_t *attempt, uint64_t now_ms)
+{
+	uint64_t ms = 0;
+
+	json_get_u64(attempt, &ms);
+	return (ms < now_ms ? now_ms - ms : ms - now_ms) < MAIL_HOUR_MS;
+}
+
+size_t mail_journal_attempts(const struct mail_journal *j, uint64_t now_ms)
+{
+	const json_t *attempt;
+	size_t i, count = 0;
+
+	json_array_foreach (j->attempts, i, attempt)
+		count += is_within_hour(attempt, now_ms);
+	return count;
+}
+
+/* --- The effect of each event --- */
+
+static void put(json_t *set, const char *key, json_t *value)
+{
+	json_object_set_nocheck(set, key, value);
+}
+
+static void keep_unsent(struct mail_journal *j, json_t *record)
+{
+	char key[KEY_BYTES];
+
+	put(j->unsent, channel_key(key, record), record);
+}
+
+static void on_start(struct mail_journal *j, json_t *record)
+{
+	snprintf(j->network, sizeof(j->network), "%s",
+		 json_get_text(record, "network"));
+}
+
+static void on_listed(struct mail_journal *j, json_t *record)
+{
+	json_t *channel = json_object(), *recipient;
+	char key[KEY_BYTES];
+	size_t i;
+
+	json_array_foreach (json_object_get(record, "recipients"), i,
+			    recipient) {
+		json_object_set(channel, "recipient", recipient);
+		put(j->listed, make_key(key, channel, "", false),
+		    json_object_get(record, "time_ms"));
+	}
+	json_decref(channel);
+}
+
+static void on_sending(struct mail_journal *j, json_t *record)
+{
+	while (json_array_size(j->attempts) > 0 &&
+	       !is_within_hour(json_array_get(j->attempts, 0),
+			       json_get_number(record, "time_ms")))
+		json_array_remove(j->attempts, 0);
+	json_array_append(j->attempts, json_object_get(record, "time_ms"));
+	if (json_get_number(record, "height") > j->height)
+		j->height = json_get_number(record, "height");
+	keep_unsent(j, record);
+}
+
+static void on_sent(struct mail_journal *j, json_t *record)
+{
+	const json_t *entry;
+	char key[KEY_BYTES];
+	size_t i;
+
+	json_array_foreach (json_object_get(record, "entries"), i, entry)
+		put(j->sent, sent_key(key, record, json_string_value(entry)),
+		    json_true());
+	if (!json_get_flag(record, "urgent"))
+		put(j->last_sent, make_key(key, record, "", false),
+		    json_object_get(record, "time_ms"));
+	json_object_del(j->unsent, channel_key(key, record));
+}
+
+static void on_rejected(struct mail_journal *j, json_t *record)
+{
+	const json_t *entry;
+	char key[KEY_BYTES];
+	size_t i;
+
+	json_array_foreach (json_object_get(record, "entries"), i, entry)
+		put(j->rejected,
+		    make_key(key, record, json_string_value(entry), true),
+		    json_true());
+	keep_unsent(j, record);
+}
+
+/* No message was offered, so the attempt does not count towards the limit. */
+static void on_server_failed(struct mail_journal *j, json_t *record)
+{
+	json_array_remove(j->attempts, json_array_size(j->attempts) - 1);
+	j->failure = json_incref(record);
+	keep_unsent(j, record);
+}
+
+static void on_retry(struct mail_journal *j, json_t *record)
+{
+	const char *key;
+	json_t *unsent;
+
+	(void)record;
+	json_object_clear(j->rejected);
+	json_object_foreach (j->unsent, key, unsent) {
+		json_t *copy = json_copy(unsent);
+
+		json_put(copy, "event", json_string("sending"));
+		json_object_iter_set_new(j->unsent,
+					 json_object_key_to_iter(key), copy);
+	}
+}
+
+static const struct event {
+	const char *name;
+	void (*apply)(struct mail_journal *j, json_t *record);
+	bool is_result;
+} EVENTS[] = {
+	{"start", on_start, false},
+	{"listed", on_listed, false},
+	{"sending", on_sending, false},
+	{"sent", on_sent, true},
+	{"deferred", keep_unsent, true},
+	{"rejected", on_rejected, true},
+	{"retry", on_retry, false},
+	{"server_failed", on_server_failed, true},
+};
+
+static bool is_well_formed(const struct mail_journal *j, const json_t *record)
+{
+	const bool is_start =
+		strcmp(json_get_text(record, "event"), "start") == 0;
+	const json_t *entry;
+	size_t i;
+
+	json_array_foreach (json_object_get(record, "entries"), i, entry) {
+		if (!json_is_string(entry))
+			return false;
+	}
+	return json_get_number(record, "time_ms") > 0 &&
+	       is_start == !j->network[0];
+}
+
+static bool apply(struct mail_journal *j, json_t *record)
+{
+	if (!is_well_formed(j, record))
+		return false;
+	for (size_t i = 0; i < sizeof(EVENTS) / sizeof(EVENTS[0]); i++) {
+		if (strcmp(json_get_text(record, "event"), EVENTS[i].name) != 0)
+			continue;
+		if (EVENTS[i].is_result) {
+			json_decref(j->failure);
+			j->failure = NULL;
+			json_array_append(j->results, record);
+		}
+		EVENTS[i].apply(j, record);
+		return true;
+	}
+	return false;
+}
+
+/* --- The file --- */
+
+enum err mail_journal_load(struct mail_journal *j, FILE *in, uint64_t *size,
+			   struct err_text *text)
+{
+	char *line = NULL;
+	size_t capacity = 0, number = 0;
+	enum err e = ERR_OK;
+	ssize_t got;
+
+	*size = 0;
+	while (!e && (got = getline(&line, &capacity, in)) > 0 &&
+	       line[got - 1] == '\n') {
+		json_t *record = json_loadb(line, (size_t)got, 0, NULL);
+
+		number++;
+		*size += (uint64_t)got;
+		if (json_get_number(record, "format") > FORMAT)
+			e = err_set(text, ERR_DATA_NEWER, "mail/" JOURNAL_FILE);
+		else if (!apply(j, record))
+			e = err_set(text, ERR_DATA_DAMAGED,
+				    "mail/" JOURNAL_FILE ":%zu: invalid "
+				    "record; remove the line, which may repeat "
+				    "one message",
+				    number);
+		json_decref(record);
+	}
+	free(line);
+	return !e && ferror(in) ? file_fail(text, errno, "read", JOURNAL_FILE)
+				: e;
+}
+
+/* This kind of lock belongs to the descriptor, and can be tested without taking
+ * it. */
+static const struct flock WHOLE_FILE = {.l_type = F_WRLCK};
+
+static enum err lock(struct mail_journal *j, const char *path,
+		     struct err_text *text)
+{
+	if (access(path, F_OK) != 0) {
+		const enum err e = file_create(path, "", 0, 0600, text);
+
+		if (e && e != ERR_FILE_EXISTS)
+			return e;
+	}
+	j->fd = open(path, O_WRONLY | O_APPEND | O_CLOEXEC | O_NOFOLLOW);
+	if (j->fd < 0)
+		return file_fail(text, errno, "open", path);
+	if (fcntl(j->fd, F_OFD_SETLK, &WHOLE_FILE) != 0)
+		return err_set(text, ERR_DATA_LOCKED,
+			       "another `bcai-gov mail` has locked %s", path);
+	return ERR_OK;
+}
+
+bool mail_journal_has_writer(const char *dir)
+{
+	struct flock found = WHOLE_FILE;
+	char path[FILE_PATH_BYTES];
+	const int fd = file_path(path, dir, JOURNAL_FILE)
+			       ? -1
+			       : open(path, O_RDONLY | O_CLOEXEC);
+	const bool is_locked = fd >= 0 && fcntl(fd, F_OFD_GETLK, &found) == 0 &&
+			       found.l_type != F_UNLCK;
+
+	if (fd >= 0)
+		close(fd);
+	return is_locked;
+}
+
+enum err mail_journal_open(struct mail_journal *j, const char *dir,
+			   bool is_writer, struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	uint64_t size = 0;
+	enum err e = file_path(path, dir, JOURNAL_FILE);
+	FILE *in;
+
+	if (!e && is_writer)
+		e = lock(j, path, text);
+	if (e)
+		return e;
+	in = fopen(path, "re");
+	if (!in)
+		return errno == ENOENT ? ERR_OK
+				       : file_fail(text, errno, "read", path);
+	e = mail_journal_load(j, in, &size, text);
+	fclose(in);
+	if (!e && is_writer && ftruncate(j->fd, (off_t)size) != 0)
+		e = file_fail(text, errno, "truncate", path);
+	return e;
+}
+
+enum err mail_journal_add(struct mail_journal *j, const char *event,
+			  uint64_t now_ms, json_t *fields,
+			  struct err_text *text)
+{
+	json_t *record = json_object();
+	struct buffer *line = buffer_new("", 0);
+	enum err e = ERR_OK;
+
+	json_put(record, "time_ms", json_u64(now_ms));
+	json_put(record, "event", json_string(event));
+	if (!j->network[0])
+		json_object_set_new(record, "format", json_count(FORMAT));
+	json_object_update(record, fields);
+	buffer_add_json(line, record);
+	buffer_add(line, "\n", 1);
+	if (j->fd >= 0 && (!file_write_all(j->fd, line->data, line->size) ||
+			   fdatasync(j->fd) != 0))
+		e = file_fail(text, errno, "write", "mail/" JOURNAL_FILE);
+	else
+		apply(j, record);
+	buffer_drop(&line);
+	json_decref(record);
+	return e;
+}

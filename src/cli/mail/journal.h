@@ -1,0 +1,65 @@
+/* The mail journal: an append-only file with one JSON record per line
+ * (doc/reference/mail.md), and the delivery state that follows from it.
+ *
+ * A record "sending" is durable before a message leaves, and the server's reply
+ * before the next message. So a crash loses nothing, and leaves one message in
+ * doubt, which is repeated with the same Message-ID.
+ *
+ * A channel is a recipient's account index, an address and an urgency. Urgent
+ * messages have their own channel, so that no backoff of other mail delays
+ * them. Records and `channel` arguments are objects with the fields recipient,
+ * address and urgent. */
+#ifndef BCAI_CLI_MAIL_JOURNAL_H
+#define BCAI_CLI_MAIL_JOURNAL_H
+
+#include "admin/json/json.h"
+
+#include <stdio.h>
+
+#define MAIL_HOUR_MS	UINT64_C(3600000)
+#define MAIL_INVITATION "invitation" /* the entry of an invitation */
+
+struct mail_journal {
+	int fd; /* -1: records change only the state in memory */
+	char network[2 * HASH_BYTES + 1]; /* empty before the first record */
+	uint64_t height;		  /* the highest that was recorded */
+	json_t *sent, *rejected;	  /* sets of entries */
+	json_t *listed, *last_sent;	  /* times by recipient */
+	json_t *unsent; /* by channel, its last record unless that is "sent" */
+	json_t *attempts; /* times of the messages of the last hour */
+	json_t *failure; /* the server's failure in the last attempt, or NULL */
+	json_t *results; /* collects the servers' replies, unless NULL */
+};
+
+void mail_journal_init(struct mail_journal *j);
+void mail_journal_fini(struct mail_journal *j);
+/* Load the journal in `dir`, if there is one. A writer creates and locks it
+ * (ERR_DATA_LOCKED), and removes an incomplete last line. */
+enum err mail_journal_open(struct mail_journal *j, const char *dir,
+			   bool is_writer, struct err_text *text) MUST_USE;
+/* Apply the complete lines, whose total size goes into *size. Fails with
+ * ERR_DATA_DAMAGED or ERR_DATA_NEWER. */
+enum err mail_journal_load(struct mail_journal *j, FILE *in, uint64_t *size,
+			   struct err_text *text) MUST_USE;
+bool mail_journal_has_writer(const char *dir);
+
+/* Append and apply a record, durably. The fields of `fields` are copied. */
+enum err mail_journal_add(struct mail_journal *j, const char *event,
+			  uint64_t now_ms, json_t *fields,
+			  struct err_text *text) MUST_USE;
+
+/* Whether the entry was sent to the recipient, or rejected at this address. An
+ * invitation is sent again to a corrected address. */
+bool mail_journal_is_done(const struct mail_journal *j, const json_t *channel,
+			  const char *entry);
+/* The channel's last record, unless its message was sent. Borrowed. */
+json_t *mail_journal_unsent(const struct mail_journal *j,
+			    const json_t *channel);
+/* The earliest time at which to repeat the message of such a record. */
+uint64_t mail_journal_retry_ms(const json_t *record);
+/* A time of `listed` or `last_sent`, or 0. */
+uint64_t mail_journal_time(const json_t *times, const json_t *channel);
+/* The number of messages within an hour of `now_ms`. */
+size_t mail_journal_attempts(const struct mail_journal *j, uint64_t now_ms);
+
+#endif

@@ -1,0 +1,35 @@
+/* Encoder for plain-text mail (RFC 5322, 2045 and 2047), and the parser for
+ * addresses. It does no I/O. */
+#ifndef BCAI_CLI_MAIL_MESSAGE_H
+#define BCAI_CLI_MAIL_MESSAGE_H
+
+#include "http/buffer.h"
+
+#define MAIL_ADDRESS_BYTES 255
+
+/* Names, the subject and the body are arbitrary UTF-8. Addresses come from
+ * mail_address_parse(). Optional fields are empty. */
+struct mail_message {
+	const char *from_name, *from, *reply_to;
+	const char *to_name, *to;
+	const char *id; /* the part of the Message-ID before the @ */
+	const char *language, *unsubscribe_url;
+	uint64_t time_ms;
+	const char *subject, *body;
+};
+
+/* The message, with CRLF line ends. The caller drops it. */
+struct buffer *mail_message_encode(const struct mail_message *m);
+
+/* Read exactly one address, also from "Name <address>" or "mailto:address".
+ * The domain is converted to lower-case ASCII. */
+bool mail_address_parse(char out[MAIL_ADDRESS_BYTES], const char *cell);
+
+/* Append a user's text with spaces in place of its control characters. */
+void mail_add_line(struct buffer *out, const char *text);
+
+/* Mask each long run of hex digits, in place, because it may be the secret of
+ * an invitation link. */
+void mail_mask_secrets(char *text);
+
+#endif

@@ -1,0 +1,258 @@
+#include "cli/mail/notices.h"
+
+#include "base/clock.h"
+#include "cli/mail/journal.h"
+#include "cli/mail/phrases.h"
+#include "http/news.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+struct collector {
+	struct mail_node *node;
+	const struct mail_settings *settings;
+	const struct words *words;
+	uint64_t now_ms, since_ms;
+	/* For an excluded member, the only proposal to report; otherwise 0. */
+	uint64_t appeal;
+	/* For an invited person, who gets only reminders; otherwise NULL. */
+	const char *invitation_link;
+	json_t *out;
+};
+
+/* --- The node --- */
+
+enum err mail_node_call(struct mail_node *node, const char *method,
+			json_t *params, json_t **result)
+{
+	struct buffer *key = buffer_new(method, strlen(method));
+	const bool is_shared = !json_object_get(params, "account");
+	enum err e = ERR_OK;
+
+	buffer_add_json(key, params);
+	*result = json_incref(json_object_get(node->shared, key->data));
+	if (*result)
+		json_decref(params);
+	else
+		e = cli_ask(node->cli, method, params, result, node->error);
+	if (e) {
+		json_decref(*result);
+		*result = NULL;
+	} else if (is_shared) {
+		json_object_set(node->shared, key->data, *result);
+	}
+	buffer_drop(&key);
+	return e;
+}
+
+enum err mail_node_member(struct mail_node *node, const char *key,
+			  json_t **member)
+{
+	return mail_node_call(node, "member.get",
+			      cli_params_text("account", key), member);
+}
+
+/* --- Entries --- */
+
+static bool has(const json_t *row, const char *name, const char *word)
+{
+	return strcmp(json_get_text(row, name), word) == 0;
+}
+
+static json_t *new_notice(const struct atom_entry *entry)
+{
+	json_t *notice = json_object();
+
+	json_put(notice, "headline", json_cstring(entry->headline));
+	json_put(notice, "title", json_cstring(entry->title));
+	json_put(notice, "body", json_cstring(entry->body));
+	json_put(notice, "time_ms", json_u64(entry->time_ms));
+	json_put(notice, "deadline_ms", json_u64(entry->deadline_ms));
+	return notice;
+}
+
+static bool is_wanted(const struct collector *c, const struct atom_entry *entry,
+		      bool is_urgent)
+{
+	if (c->appeal && (strcmp(entry->page, "proposal") != 0 ||
+			  entry->number != c->appeal || entry->account))
+		return false;
+	if (c->invitation_link && strcmp(entry->kind, "ending") != 0)
+		return false;
+	if (is_urgent && strstr(entry->kind, "-requested"))
+		return true;
+	if (entry->deadline_ms)
+		return is_urgent || entry->deadline_ms > c->now_ms;
+	return entry->time_ms >= c->since_ms;
+}
+
+static void add_entry(void *context, const struct atom_entry *entry)
+{
+	const struct collector *c = context;
+	const bool is_urgent =
+		strncmp(entry->kind, "key-", strlen("key-")) == 0 ||
+		strncmp(entry->kind, "exclu", strlen("exclu")) == 0;
+	json_t *notice;
+
+	if (!is_wanted(c, entry, is_urgent))
+		return;
+	notice = new_notice(entry);
+	json_put(notice, "id",
+		 json_format("%s:%" PRIu64 ":%s", entry->page, entry->number,
+			     entry->kind));
+	json_put(notice, "link",
+		 json_format("%s/#/%s/%" PRIu64, c->settings->url, entry->page,
+			     entry->number));
+	if (c->invitation_link) {
+		json_put(notice, "link", json_cstring(c->invitation_link));
+		json_put(notice, "body",
+			 json_string(mail_phrases_of(c->words)->join_to_vote));
+	}
+	json_put_flag(notice, "urgent", is_urgent);
+	json_put_flag(notice, "reminder", strcmp(entry->kind, "ending") == 0);
+	/* A nomination must be accepted before the deadline that it shows. */
+	json_put_flag(notice, "undelayed",
+		      is_urgent || strcmp(entry->kind, "nominated") == 0);
+	json_push(c->out, notice);
+}
+
+static void add_invitation(const struct collector *c, const json_t *row,
+			   const json_t *member)
+{
+	const struct mail_phrases *p = mail_phrases_of(c->words);
+	const struct atom_entry entry = {
+		.headline = p->invitation,
+		.title = c->settings->name,
+		.body = p->join_until,
+		.deadline_ms = json_get_number(member, "expires_ms"),
+	};
+	json_t *notice = new_notice(&entry);
+
+	json_put(notice, "id", json_string(MAIL_INVITATION));
+	json_object_set(notice, "link", json_object_get(row, "link"));
+	json_put_flag(notice, "undelayed", true);
+	json_push(c->out, notice);
+}
+
+/* Registrars record a resignation or a death as an exclusion. The member is
+ * still notified, because the record could be false. */
+static bool is_departure(const json_t *act)
+{
+	const char *ground = json_get_text(act, "ground");
+
+	return strncmp(ground, "Resignation:", strlen("Resignation:")) == 0 ||
+	       strncmp(ground, "Death:", strlen("Death:")) == 0;
+}
+
+/* The reason stays out of the mail, because it may be an accusation. */
+static void add_exclusion(struct collector *c, const json_t *act)
+{
+	const struct mail_phrases *p = mail_phrases_of(c->words);
+	struct atom_entry entry = {
+		.page = "act",
+		.number = json_get_number(act, "act"),
+		.kind = "exclusion-requested",
+		.time_ms = json_get_number(act, "created_ms"),
+		.headline = is_departure(act) ? p->departing : p->excluding,
+		.title = "",
+		.body = p->see_act,
+	};
+
+	if (!has(act, "kind", "exclude"))
+		return;
+	if (has(act, "state", "delayed")) {
+		entry.kind = "exclusion-approved";
+		entry.body = p->excluded_from;
+		entry.deadline_ms = json_get_number(act, "due_ms");
+	} else if (!has(act, "state", "open")) {
+		entry.kind = "excluded";
+		entry.headline = is_departure(act) ? p->departed : p->excluded;
+		entry.time_ms = json_get_number(act, "due_ms");
+		if (json_get_flag(act, "member_may_appeal"))
+			entry.deadline_ms =
+				json_get_number(act, "appeal_until_ms");
+		if (entry.deadline_ms)
+			entry.body = p->appeal_until;
+	}
+	add_entry(c, &entry);
+}
+
+static enum err call(void *context, const char *method, json_t *params,
+		     json_t **result)
+{
+	const struct collector *c = context;
+
+	return mail_node_call(c->node, method, params, result);
+}
+
+static enum err add_news(struct collector *c, const json_t *member)
+{
+	const struct news_reader reader = {
+		.account = json_get_text(member, "account"),
+		.words = c->words,
+		.complete_from_ms = c->since_ms,
+		.context = c,
+		.call = call,
+		.visit = add_entry,
+	};
+
+	return news_read(&reader);
+}
+
+/* An excluded member gets the exclusion, and the vote on an appeal against it.
+ */
+static enum err add_excluded(struct collector *c, const json_t *member)
+{
+	const uint64_t number = json_get_number(member, "removed_act");
+	json_t *act = NULL;
+	enum err e;
+
+	if (number == 0)
+		return ERR_OK;
+	e = mail_node_call(c->node, "register.act",
+			   json_pack("{s:I}", "act", (json_int_t)number), &act);
+	if (e)
+		return e;
+	add_exclusion(c, act);
+	c->appeal = json_get_number(act, "appeal");
+	json_decref(act);
+	return c->appeal ? add_news(c, member) : ERR_OK;
+}
+
+static uint64_t later(uint64_t a_ms, uint64_t b_ms)
+{
+	return a_ms > b_ms ? a_ms : b_ms;
+}
+
+enum err mail_notices(struct mail_node *node,
+		      const struct mail_settings *settings, const json_t *row,
+		      const json_t *member, uint64_t since_ms, json_t *out)
+{
+	struct collector c = {
+		.node = node,
+		.settings = settings,
+		.words = words_find(json_get_text(row, "language")),
+		.now_ms = clock_wall_ms(),
+		.out = out,
+	};
+	const json_t *act;
+	size_t i;
+
+	c.since_ms =
+		later(later(since_ms, json_get_number(member, "joined_ms")),
+		      clock_span_ms(NOTICE_AGE_MAX_MS, c.now_ms));
+	if (has(member, "state", "invited") && json_object_get(row, "link") &&
+	    json_get_number(member, "expires_ms") > c.now_ms) {
+		add_invitation(&c, row, member);
+		c.invitation_link = json_get_text(row, "link");
+		return add_news(&c, member);
+	}
+	if (has(member, "state", "excluded"))
+		return add_excluded(&c, member);
+	if (!has(member, "state", "member"))
+		return ERR_OK;
+	json_array_foreach (json_object_get(member, "acts"), i, act)
+		add_exclusion(&c, act);
+	return add_news(&c, member);
+}

@@ -1,0 +1,125 @@
+#include "cli/mail/phrases.h"
+
+#include "base/sheet.h"
+
+#define LANGUAGE_COUNT (sizeof(LANGUAGES) / sizeof(LANGUAGES[0]))
+
+static const struct mail_phrases LANGUAGES[] = {
+	{
+		.tag = "en",
+		.names = "english|englisch|ingles|anglais",
+		.greeting = "Hello ",
+		.after_greeting = ",",
+		.invitation = "Your invitation: ",
+		.join_until = "Open the link to join and vote. Do not forward "
+			      "it, because anybody who has it can join in your "
+			      "place. It is valid until ",
+		.join_to_vote = "Join with your invitation link, which you "
+				"should not forward, and vote before ",
+		.departing =
+			"A registrar is recording the end of your membership",
+		.departed = "Your membership has ended",
+		.excluding = "Your exclusion has been requested",
+		.see_act = "See the details in the app.",
+		.excluded_from = "You can appeal in the app. Otherwise this "
+				 "takes effect on ",
+		.excluded = "You have been excluded",
+		.appeal_until = "You can appeal in the app until ",
+		.unsubscribe = "Turn reminders off or on: ",
+		.test = "Test message: ",
+		.test_body = "This message tests the mail settings.",
+	},
+	{
+		.tag = "de",
+		.names = "german|deutsch|aleman|allemand",
+		.greeting = "Guten Tag ",
+		.after_greeting = ",",
+		.invitation = "Ihre Einladung: ",
+		.join_until = "Öffnen Sie den Link, um beizutreten und "
+			      "abzustimmen. Leiten Sie ihn nicht weiter, denn "
+			      "wer ihn hat, kann an Ihrer Stelle beitreten. Er "
+			      "gilt bis ",
+		.join_to_vote =
+			"Treten Sie mit Ihrem Einladungslink bei (bitte nicht "
+			"weiterleiten), und stimmen Sie ab bis ",
+		.departing = "Die Registerführung trägt das Ende Ihrer "
+			     "Mitgliedschaft ein",
+		.departed = "Ihre Mitgliedschaft ist beendet",
+		.excluding = "Ihr Ausschluss wurde beantragt",
+		.see_act = "Näheres steht in der App.",
+		.excluded_from = "Sie können in der App Einspruch erheben. "
+				 "Andernfalls gilt dies ab ",
+		.excluded = "Sie wurden ausgeschlossen",
+		.appeal_until = "Einspruch ist in der App möglich bis ",
+		.unsubscribe = "Erinnerungen aus- oder einschalten: ",
+		.test = "Testnachricht: ",
+		.test_body = "Diese Nachricht prüft die E-Mail-Einstellungen.",
+	},
+	{
+		.tag = "es",
+		.names = "spanish|spanisch|espanol|castellano|espagnol",
+		.greeting = "Hola, ",
+		.after_greeting = ":",
+		.invitation = "Su invitación: ",
+		.join_until = "Abra el enlace para unirse y votar. No lo "
+			      "reenvíe, porque quien lo tenga puede unirse en "
+			      "su lugar. Es válido hasta el ",
+		.join_to_vote = "Únase con su enlace de invitación, que no "
+				"debe reenviar, y vote antes del ",
+		.departing = "Un registrador está inscribiendo su baja",
+		.departed = "Su baja ha surtido efecto",
+		.excluding = "Se ha solicitado su exclusión",
+		.see_act = "Consulte los detalles en la aplicación.",
+		.excluded_from = "Puede recurrir en la aplicación. De lo "
+				 "contrario, surtirá efecto el ",
+		.excluded = "Se le ha excluido",
+		.appeal_until = "Puede recurrir en la aplicación hasta el ",
+		.unsubscribe = "Desactivar o activar los recordatorios: ",
+		.test = "Mensaje de prueba: ",
+		.test_body = "Este mensaje comprueba la configuración del "
+			     "correo.",
+	},
+	{
+		.tag = "fr",
+		.names = "french|franzosisch|frances|francais",
+		.greeting = "Bonjour ",
+		.after_greeting = ",",
+		.invitation = "Votre invitation : ",
+		.join_until = "Ouvrez le lien pour adhérer et voter. Ne le "
+			      "transférez pas, car toute personne qui l’a peut "
+			      "adhérer à votre place. Il est valable jusqu’au ",
+		.join_to_vote = "Adhérez avec votre lien d’invitation, à ne "
+				"pas transférer, et votez avant le ",
+		.departing = "La fin de votre adhésion est en cours "
+			     "d’enregistrement",
+		.departed = "Votre adhésion a pris fin",
+		.excluding = "Votre exclusion est demandée",
+		.see_act = "Consultez les détails dans l’appli.",
+		.excluded_from = "Vous pouvez faire un recours dans l’appli. "
+				 "Sinon, cela prend effet le ",
+		.excluded = "Votre exclusion a pris effet",
+		.appeal_until =
+			"Vous pouvez faire un recours dans l’appli jusqu’au ",
+		.unsubscribe = "Désactiver ou activer les rappels : ",
+		.test = "Message de test : ",
+		.test_body = "Ce message vérifie les réglages du courriel.",
+	},
+};
+
+const struct words *mail_language_find(const char *text)
+{
+	for (size_t i = 0; i < LANGUAGE_COUNT; i++) {
+		if (sheet_is_word(text, LANGUAGES[i].names))
+			return words_find(LANGUAGES[i].tag);
+	}
+	return words_find(text);
+}
+
+const struct mail_phrases *mail_phrases_of(const struct words *words)
+{
+	size_t i = LANGUAGE_COUNT - 1;
+
+	while (i > 0 && strcmp(words->tag, LANGUAGES[i].tag) != 0)
+		i--;
+	return &LANGUAGES[i];
+}

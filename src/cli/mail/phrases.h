@@ -1,0 +1,25 @@
+/* Translated phrases that only mail uses. The others are in http/words.h. */
+#ifndef BCAI_CLI_MAIL_PHRASES_H
+#define BCAI_CLI_MAIL_PHRASES_H
+
+#include "http/words.h"
+
+/* A phrase that ends in a space is followed by a name, a time or a link. */
+struct mail_phrases {
+	const char *tag;
+	const char *names; /* of the language, as in struct sheet_column */
+	const char *greeting, *after_greeting;
+	const char *invitation, *join_until, *join_to_vote;
+	const char *excluding, *see_act, *excluded_from, *excluded,
+		*appeal_until;
+	const char *departing, *departed;
+	const char *unsubscribe;
+	const char *test, *test_body;
+};
+
+/* Find a language by a tag such as "de-AT", or by a name such as "Deutsch".
+ * Returns English for "", and NULL for an unsupported language. */
+const struct words *mail_language_find(const char *text);
+const struct mail_phrases *mail_phrases_of(const struct words *words);
+
+#endif

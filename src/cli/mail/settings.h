@@ -1,0 +1,34 @@
+/* The settings of the mail client: mail/config.yaml in the data directory
+ * (doc/reference/mail.md). */
+#ifndef BCAI_CLI_MAIL_SETTINGS_H
+#define BCAI_CLI_MAIL_SETTINGS_H
+
+#include "base/files.h"
+#include "cli/mail/message.h"
+#include "cli/signing/member_link.h"
+#include "http/words.h"
+
+#define MAIL_TEXT_BYTES 256
+
+/* An empty string means that the setting is absent. */
+struct mail_settings {
+	char dir[FILE_PATH_BYTES]; /* mail in the data directory */
+	char server[MAIL_TEXT_BYTES], user[MAIL_TEXT_BYTES];
+	char password_file[FILE_PATH_BYTES], ca_file[FILE_PATH_BYTES];
+	bool is_cleartext;
+	char from[MAIL_ADDRESS_BYTES], reply_to[MAIL_ADDRESS_BYTES];
+	char name[MAIL_TEXT_BYTES];
+	char url[MEMBER_URL_BYTES]; /* without a final slash */
+	char time_zone[MAIL_TEXT_BYTES];
+	const struct words *words; /* the default language */
+	uint64_t per_hour;
+};
+
+/* Read the file, and make its time zone that of the process. */
+enum err mail_settings_read(struct mail_settings *out, const char *data_dir,
+			    struct err_text *text) MUST_USE;
+/* Parse the file's text; out->dir must be set. ERR_CONFIG names the setting. */
+enum err mail_settings_parse(struct mail_settings *out, const char *yaml,
+			     struct err_text *text) MUST_USE;
+
+#endif

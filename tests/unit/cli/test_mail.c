@@ -1,0 +1,371 @@
+/* Tests of the mail client's encoder, journal, lists and settings. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "cli/mail/journal.h"
+#include "cli/mail/lists.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define HEX16(d) d d d d d d d d d d d d d d d d
+#define HEX64(d) HEX16(d d d d)
+#define LINK	 "/#/join/" HEX64("a") "/" HEX64("0")
+#define REQUIRED "from: a@example.org\nurl: https://example.org/\n"
+#define SMTPS	 "server: smtps://example.org\n"
+
+static void assert_has(const char *text, const char *part)
+{
+	if (!strstr(text, part))
+		fail_msg("\"%s\" is not in:\n%s", part, text);
+}
+
+/* --- The encoder --- */
+
+static struct buffer *encode(const char *name, const char *subject,
+			     const char *body)
+{
+	const struct mail_message m = {
+		.from_name = "Club",
+		.from = "club@example.org",
+		.reply_to = "",
+		.to_name = name,
+		.to = "ana@example.org",
+		.id = "7",
+		.language = "en",
+		.unsubscribe_url = "",
+		.time_ms = UINT64_C(1798761600000),
+		.subject = subject,
+		.body = body,
+	};
+
+	return mail_message_encode(&m);
+}
+
+static void plain_message_is_exact(void **state)
+{
+	struct buffer *m = encode("Rao, Dev", "Passed: Roof", "Hello\n");
+
+	(void)state;
+	assert_string_equal(m->data,
+			    "Date: Fri, 1 Jan 2027 00:00:00 +0000\r\n"
+			    "From: \"Club\"\r\n <club@example.org>\r\n"
+			    "To: \"Rao, Dev\"\r\n <ana@example.org>\r\n"
+			    "Subject: Passed: Roof\r\n"
+			    "Message-ID: <7@example.org>\r\n"
+			    "Auto-Submitted: auto-generated\r\n"
+			    "MIME-Version: 1.0\r\n"
+			    "Content-Language: en\r\n"
+			    "Content-Type: text/plain; charset=utf-8\r\n"
+			    "Content-Transfer-Encoding: quoted-printable\r\n"
+			    "\r\nHello\r\n");
+	buffer_drop(&m);
+}
+
+static void user_text_stays_text(void **state)
+{
+	struct buffer *m = encode("\"<x@y>", "a\r\nBcc: =?b?=", ".\r\n. \né=");
+
+	(void)state;
+	assert_has(m->data, "To: =?utf-8?Q?=22=3Cx=40y=3E?=\r\n <ana@");
+	assert_has(m->data,
+		   "Subject: =?utf-8?Q?a__Bcc=3A_=3D=3Fb=3F=3D?=\r\nMessage");
+	assert_has(m->data, "\r\n\r\n=2E=0D\r\n=2E=20\r\n=C3=A9=3D\r\n");
+	buffer_drop(&m);
+}
+
+static void long_text_is_folded_between_characters(void **state)
+{
+	struct buffer *m = encode("", "x" HEX64("🗳"), HEX64("..."));
+
+	(void)state;
+	assert_has(m->data, "=B3?=\r\n =?utf-8?Q?=F0");
+	assert_null(strstr(m->data, "?Q?=9"));
+	assert_null(strstr(m->data, "?Q?=B"));
+	assert_null(strstr(m->data, "\n."));
+	for (const char *at = m->data; *at; at = strchr(at, '\n') + 1)
+		assert_in_range(strcspn(at, "\r"), 0, 76);
+	buffer_drop(&m);
+}
+
+static void addresses_are_read_or_refused(void **state)
+{
+	static const char *const GOOD[][2] = {
+		{" Ana.B+x@Example.ORG ", "Ana.B+x@example.org"},
+		{"Rao, Dev <dev@example.org>", "dev@example.org"},
+		{"mailto:o'neil@example.org", "o'neil@example.org"},
+		{"zoë@Bücher.example", "zoë@xn--bcher-kva.example"},
+	};
+	static const char *const BAD[] = {
+		"ana",		"@example.org",	   "ana@",
+		"a b@c.org",	"a@b.org c@d.org", "a@b.org\r\nDATA",
+		"a\r\nb@c.org", "a@b..org",	   "a@b.org/c",
+		"a>@b.org",	"a@b,org",	   "x" HEX64("a") "@b.org",
+	};
+	char out[MAIL_ADDRESS_BYTES];
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(GOOD) / sizeof(GOOD[0]); i++) {
+		assert_true(mail_address_parse(out, GOOD[i][0]));
+		assert_string_equal(out, GOOD[i][1]);
+	}
+	for (size_t i = 0; i < sizeof(BAD) / sizeof(BAD[0]); i++) {
+		if (mail_address_parse(out, BAD[i]))
+			fail_msg("accepted %s", BAD[i]);
+	}
+}
+
+/* --- The journal --- */
+
+static json_t *message_to(const char *address)
+{
+	return json_pack("{s:i, s:s, s:s, s:[s, s]}", "recipient", 3, "address",
+			 address, "message_id", "m", "entries", MAIL_INVITATION,
+			 "proposal:1:opened");
+}
+
+static void add(struct mail_journal *j, const char *event, uint64_t ms,
+		json_t *fields)
+{
+	struct err_text text;
+
+	assert_int_equal(mail_journal_add(j, event, ms, fields, &text), ERR_OK);
+}
+
+static enum err begin(struct mail_journal *j, const char *dir)
+{
+	json_t *fields = json_pack("{s:s}", "network", "ab");
+	struct err_text text;
+	enum err e = ERR_OK;
+
+	mail_journal_init(j);
+	if (dir)
+		e = mail_journal_open(j, dir, true, &text);
+	if (!e && !j->network[0])
+		add(j, "start", 1, fields);
+	json_decref(fields);
+	return e;
+}
+
+static void journal_survives_any_truncation(void **state)
+{
+	char dir[] = "/tmp/test_mail.XXXXXX", path[FILE_PATH_BYTES];
+	json_t *m = message_to("a@example.org");
+	struct mail_journal j, other;
+	struct err_text text;
+	size_t size, lines = 0;
+	uint8_t *data;
+
+	(void)state;
+	assert_false(file_path(path, mkdtemp(dir), "journal.ndjson"));
+	assert_int_equal(begin(&j, dir), ERR_OK);
+	add(&j, "sending", 2, m);
+	add(&j, "sent", 3, m);
+	assert_true(mail_journal_has_writer(dir));
+	assert_int_equal(begin(&other, dir), ERR_DATA_LOCKED);
+	mail_journal_fini(&other);
+	mail_journal_fini(&j);
+	assert_false(mail_journal_has_writer(dir));
+	assert_false(file_read(&data, &size, path, 4096, &text));
+	for (size_t cut = 1; cut <= size; cut++) {
+		FILE *in = fmemopen(data, cut, "r");
+		uint64_t used;
+
+		lines += data[cut - 1] == '\n';
+		mail_journal_init(&j);
+		assert_false(mail_journal_load(&j, in, &used, &text));
+		assert_int_equal(mail_journal_is_done(&j, m, MAIL_INVITATION),
+				 lines == 3);
+		assert_int_equal(mail_journal_unsent(&j, m) != NULL,
+				 lines == 2);
+		mail_journal_fini(&j);
+		fclose(in);
+	}
+	/* A writer removes the torn record before it appends. */
+	assert_false(truncate(path, (off_t)size - 9));
+	assert_int_equal(begin(&j, dir), ERR_OK);
+	add(&j, "sent", 4, m);
+	mail_journal_fini(&j);
+	assert_int_equal(begin(&j, dir), ERR_OK);
+	assert_true(mail_journal_is_done(&j, m, MAIL_INVITATION));
+	mail_journal_fini(&j);
+
+	data[size / 2] = '\n';
+	assert_false(file_replace(path, data, size, 0600, &text));
+	assert_int_equal(begin(&j, dir), ERR_DATA_DAMAGED);
+	mail_journal_fini(&j);
+	assert_false(file_replace(path, "{\"format\":2}\n", 13, 0600, &text));
+	assert_int_equal(begin(&j, dir), ERR_DATA_NEWER);
+	mail_journal_fini(&j);
+	assert_false(unlink(path) || rmdir(dir));
+	free(data);
+	json_decref(m);
+}
+
+static void corrected_address_gets_what_is_missing(void **state)
+{
+	json_t *typo = message_to("a@exmple.org");
+	json_t *right = message_to("a@example.org");
+	struct mail_journal j;
+
+	(void)state;
+	assert_int_equal(begin(&j, NULL), ERR_OK);
+	add(&j, "rejected", 2, typo);
+	assert_true(mail_journal_is_done(&j, typo, "proposal:1:opened"));
+	assert_false(mail_journal_is_done(&j, right, "proposal:1:opened"));
+	add(&j, "retry", 3, NULL);
+	assert_false(mail_journal_is_done(&j, typo, "proposal:1:opened"));
+	add(&j, "sent", 4, typo);
+	assert_true(mail_journal_is_done(&j, right, "proposal:1:opened"));
+	assert_false(mail_journal_is_done(&j, right, MAIL_INVITATION));
+	mail_journal_fini(&j);
+	json_decref(typo);
+	json_decref(right);
+}
+
+static void backoff_and_rate_follow_the_records(void **state)
+{
+	static const uint64_t MINUTES[] = {1, 2, 4, 8, 16, 32, 60, 60};
+	json_t *m = message_to("a@example.org");
+	struct mail_journal j;
+
+	(void)state;
+	assert_int_equal(begin(&j, NULL), ERR_OK);
+	for (uint64_t i = 0; i < 8; i++) {
+		add(&j, "sending", 10 + i, m);
+		json_put(m, "deferrals", json_count(i + 1));
+		add(&j, "deferred", 10 + i, m);
+		assert_int_equal(
+			mail_journal_retry_ms(mail_journal_unsent(&j, m)),
+			10 + i + MINUTES[i] * 60000);
+	}
+	add(&j, "sending", 20, m);
+	add(&j, "server_failed", 20, m);
+	assert_int_equal(mail_journal_attempts(&j, 20), 8);
+	assert_int_equal(mail_journal_attempts(&j, MAIL_HOUR_MS + 12), 5);
+	mail_journal_fini(&j);
+	json_decref(m);
+}
+
+/* --- Lists and settings --- */
+
+static struct mail_lists parse_list(const char *csv)
+{
+	const struct mail_settings settings = {.url = "https://example.org",
+					       .words = words_find("fr")};
+	struct mail_lists lists = {json_array(), json_array(), NULL};
+	const struct hash genesis = {{0}};
+
+	mail_lists_parse(&lists,
+			 (struct bytes){(const uint8_t *)csv, strlen(csv)},
+			 "l.csv", &settings, &genesis, NULL);
+	return lists;
+}
+
+static const char *cell(const struct mail_lists *l, size_t row,
+			const char *name)
+{
+	return json_get_text(json_array_get(l->rows, row), name);
+}
+
+static void lists_match_only_by_key(void **state)
+{
+	static const char *const PROBLEMS[] = {
+		"l.csv:4: the row has neither", "l.csv:6: the row needs",
+		"l.csv:7: the invitation link", "l.csv:8: the invitation is",
+		"l.csv:9: the language",	"l.csv:10: reminders"};
+	/* clang-format off */
+	struct mail_lists l = parse_list(
+		"Name;E-Mail;Sprache;Erinnerungen;Account;Link\n"
+		"Zoë;z@example.org;Deutsch;nein;;" LINK "/5a6f\n"
+		"Al;a@example.org;;;" HEX64("B") ";\n"
+		"Bo;b@example.org;;;;\n"
+		"Cy;;;;;\n"
+		"Di;d@example.org, e@example.org;;;" HEX64("c") ";\n"
+		"Ed;e@example.org;;;;/#/join/" HEX64("d") "\n"
+		"Fe;f@example.org;;;;/#/join/" HEX64("d") "/" HEX64("1") "\n"
+		"Gi;g@example.org;it;;" HEX64("e") ";\n"
+		"Ha;h@example.org;es-MX;maybe;" HEX64("f") ";\n");
+	/* clang-format on */
+
+	(void)state;
+	assert_int_equal(json_array_size(l.rows), 4);
+	assert_string_equal(cell(&l, 0, "link"),
+			    "https://example.org" LINK "/5a6f");
+	assert_string_equal(cell(&l, 0, "language"), "de");
+	assert_true(json_get_flag(json_array_get(l.rows, 0), "no_reminders"));
+	assert_string_equal(cell(&l, 1, "key"), HEX64("b"));
+	assert_string_equal(cell(&l, 2, "language"), "fr");
+	assert_string_equal(cell(&l, 3, "language"), "es");
+	assert_int_equal(json_array_size(l.problems), 6);
+	for (size_t i = 0; i < 6; i++)
+		assert_has(json_string_value(json_array_get(l.problems, i)),
+			   PROBLEMS[i]);
+	mail_lists_fini(&l);
+
+	l = parse_list("Name,Link\nz@example.org," LINK "\n");
+	assert_string_equal(cell(&l, 0, "address"), "z@example.org");
+	mail_lists_fini(&l);
+	l = parse_list("Name,Link\nZoë," LINK "\n");
+	assert_has(json_string_value(json_array_get(l.problems, 0)),
+		   "no column \"email\"");
+	mail_lists_fini(&l);
+}
+
+static void settings_name_the_problem(void **state)
+{
+	static const char *const CASES[][2] = {
+		{"", "empty"},
+		{SMTPS REQUIRED "pasword: x", "pasword"},
+		{REQUIRED "server: example.org", "server must be"},
+		{REQUIRED "server: smtp://u:p@example.org", "credentials"},
+		{REQUIRED "server: smtp://example.org\ntls: none", "loopback"},
+		{REQUIRED "server: smtp://127.0.0.1.example.org\ntls: none",
+		 "loopback"},
+		{SMTPS REQUIRED "tls: off", "tls must"},
+		{SMTPS "from: a@example.org", "url must be the"},
+		{SMTPS "url: https://bücher.example", "ASCII"},
+		{SMTPS "url: https://example.org", "from must"},
+		{SMTPS REQUIRED "reply_to: x", "reply_to"},
+		{SMTPS REQUIRED "language: it", "language"},
+		{SMTPS REQUIRED "per_hour: 0", "per_hour"},
+		{SMTPS REQUIRED "time_zone: Europe/Atlantis", "time_zone"},
+	};
+	struct mail_settings s = {.dir = "mail"};
+	struct err_text text;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		assert_int_equal(mail_settings_parse(&s, CASES[i][0], &text),
+				 ERR_CONFIG);
+		assert_has(text.text, CASES[i][1]);
+	}
+	assert_false(mail_settings_parse(
+		&s, REQUIRED "server: smtp://[::1]:25\ntls: none", &text));
+	assert_string_equal(s.url, "https://example.org");
+	assert_string_equal(s.password_file, "mail/password");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(plain_message_is_exact),
+		cmocka_unit_test(user_text_stays_text),
+		cmocka_unit_test(long_text_is_folded_between_characters),
+		cmocka_unit_test(addresses_are_read_or_refused),
+		cmocka_unit_test(journal_survives_any_truncation),
+		cmocka_unit_test(corrected_address_gets_what_is_missing),
+		cmocka_unit_test(backoff_and_rate_follow_the_records),
+		cmocka_unit_test(lists_match_only_by_key),
+		cmocka_unit_test(settings_name_the_problem),
+	};
+
+	if (crypto_init())
+		return 1;
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
