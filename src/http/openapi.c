@@ -231,7 +231,22 @@ static json_t *schemas_value(void)
 	return schemas;
 }
 
-static struct buffer *document(void)
+static void require_pass(json_t *all)
+{
+	static const char *const OPEN[] = {"/live", "/ready"};
+	const json_t *paths = json_object_get(all, "paths");
+
+	json_put(json_object_get(all, "components"), "securitySchemes",
+		 json_pack("{s:{s:s, s:s, s:s}}", "pass", "type", "apiKey",
+			   "in", "header", "name", READ_PASS_HEADER));
+	json_put(all, "security", json_pack("[{s:[]}]", "pass"));
+	for (size_t i = 0; i < sizeof(OPEN) / sizeof(OPEN[0]); i++)
+		json_put(
+			json_object_get(json_object_get(paths, OPEN[i]), "get"),
+			"security", json_array());
+}
+
+static struct buffer *document(bool is_private)
 {
 	struct buffer *text = buffer_new("", 0);
 	json_t *info = json_pack(
@@ -243,12 +258,14 @@ static struct buffer *document(void)
 		"license", "name", "Apache License 2.0", "identifier",
 		"Apache-2.0");
 	/* The server's URL is relative to this document, so that it includes a
-	 * proxy's path prefix. No route needs credentials. */
+	 * proxy's path prefix. */
 	json_t *all = json_pack("{s:s, s:o, s:[{s:s}], s:[], s:o, s:{s:o}}",
 				"openapi", "3.1.0", "info", info, "servers",
 				"url", "..", "security", "paths", paths_value(),
 				"components", "schemas", schemas_value());
 
+	if (is_private)
+		require_pass(all);
 	buffer_add_json(text, all);
 	json_decref(all);
 	return text;
@@ -260,7 +277,7 @@ enum err openapi_serve(struct request *r, struct err_text *text)
 
 	(void)text;
 	if (!s->openapi)
-		s->openapi = document();
+		s->openapi = document(s->gate.is_private);
 	reply_body(r, MHD_HTTP_OK, TYPE_JSON, s->openapi);
 	return ERR_OK;
 }

@@ -122,8 +122,13 @@ void passes_revoke(struct passes *all, const struct public_key *key)
 
 void passes_fini(struct passes *all)
 {
+	struct reader_key *k = all->keys;
+
 	while (all->by_use)
 		forget_oldest(all);
-	while (all->keys)
-		forget_key(all, all->keys);
+	HASH_CLEAR(hh, all->keys);
+	for (struct reader_key *next; k; k = next) {
+		next = k->hh.next;
+		free(k);
+	}
 }

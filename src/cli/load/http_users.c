@@ -376,10 +376,11 @@ static void on_events(struct http_connection *link, unsigned status,
 
 /* --- The run --- */
 
-/* Slow readers share the keys of the voters. */
+/* Slow readers use the key of the first voter. */
 static void sign_pass(const struct crowd *c, struct http_device *device)
 {
-	struct secret_key *key = c->plan->open_key(device->number % c->voters);
+	struct secret_key *key =
+		c->plan->open_key(device->is_slow ? 0 : device->number);
 	struct read_pass_site site = {.genesis = *c->plan->genesis};
 	const char *host = strrchr(c->plan->url, '/') + 1;
 	char pass[READ_PASS_CHARS + 1];

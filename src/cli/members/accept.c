@@ -154,9 +154,15 @@ static int accept_invitation(struct cli *cli,
 	const struct public_key key = invitation_key(invitation);
 	struct admin_error error;
 	json_t *member;
-	int failed = register_check_network(cli, &invitation->genesis);
+	int failed;
 	enum err e;
 
+	if (cli->remote && remote_is_shut_out(cli->remote))
+		return cli_fail_code(cli, ERR_INVITATION_VOID,
+				     "the site does not accept it; it may be "
+				     "used, expired, withdrawn or not approved "
+				     "yet, so contact a registrar");
+	failed = register_check_network(cli, &invitation->genesis);
 	if (failed)
 		return failed;
 	e = cli_ask(cli, "member.get", id_params_account(&key), &member,

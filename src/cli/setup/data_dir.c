@@ -101,6 +101,8 @@ static void put_settings(FILE *f, const struct data_dir_settings *settings)
 	put_setting(f, "listen", settings->listen);
 	put_setting(f, "advertise", settings->advertise);
 	put_setting(f, "role", settings->role);
+	put_setting(f, "strangers", settings->strangers);
+	put_setting(f, "http.access", settings->access);
 	if (settings->peer_count > 0)
 		fputs("bootstrap:\n", f);
 	for (int i = 0; i < settings->peer_count; i++)
@@ -188,6 +190,8 @@ enum err data_dir_config_add(const struct cli *cli,
 		rest.listen = sets(old, "listen") ? NULL : rest.listen;
 		rest.advertise = sets(old, "advertise") ? NULL : rest.advertise;
 		rest.role = sets(old, "role") ? NULL : rest.role;
+		rest.strangers = sets(old, "strangers") ? NULL : rest.strangers;
+		rest.access = sets(old, "http.access") ? NULL : rest.access;
 		rest.peer_count = sets(old, "bootstrap") ? 0 : rest.peer_count;
 		fprintf(f, "%s\n", old);
 		put_settings(f, &rest);

@@ -30,6 +30,8 @@ struct data_dir_settings {
 	const char *listen;
 	const char *advertise;
 	const char *role;
+	const char *strangers;
+	const char *access;	  /* http.access */
 	const char *const *peers; /* PUBKEY@HOST:PORT to dial first */
 	int peer_count;
 };

@@ -8,6 +8,7 @@
 #include "cli/setup/accounts.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/founders.h"
+#include "cli/setup/presets.h"
 #include "cli/setup/setup.h"
 #include "config/config.h"
 #include "config/config_file.h"
@@ -131,6 +132,8 @@ static enum err configure(struct cli *cli, const struct founders *founders,
 		.listen = cli_option(cli, "listen"),
 		.advertise = cli_option(cli, "advertise"),
 		.role = cli_option(cli, "role"),
+		.strangers = presets_is_private(cli) ? "refuse" : NULL,
+		.access = presets_is_private(cli) ? "members" : NULL,
 		.peers = peers,
 	};
 	int at = 0, count = 0;

@@ -30,19 +30,18 @@ static bool is_member(const struct governance *g, uint32_t account,
 static bool holds_office(const struct governance *g,
 			 const struct public_key *key, uint32_t account)
 {
-	for (uint32_t slot = 0; slot < OFFICES_MAX; slot++) {
+	bool holds = false;
+
+	for (uint32_t slot = 0; !holds && slot < OFFICES_MAX; slot++) {
 		const struct office *o = governance_office(g, slot);
 		const struct key_list keys = office_keys(o, &g->settings);
 
-		for (uint32_t i = 0; i < keys.count; i++) {
-			if (public_key_equal(&keys.list[i], key))
-				return true;
-		}
-		if (account != NO_ACCOUNT &&
-		    seat_find(g, o, account) != NO_SEAT)
-			return true;
+		holds = account != NO_ACCOUNT &&
+			seat_find(g, o, account) != NO_SEAT;
+		for (uint32_t i = 0; !holds && i < keys.count; i++)
+			holds = public_key_equal(&keys.list[i], key);
 	}
-	return false;
+	return holds;
 }
 
 static bool operates(const struct governance *g, const struct public_key *key,
@@ -61,16 +60,13 @@ static bool operates_validator(const struct governance *g,
 	const struct validator_plan *plan = &g->settings.validators;
 	const struct validator_set *set =
 		governance_validators(g, governance_running_epoch(g));
+	bool found = false;
 
-	for (uint32_t i = 0; i < plan->count; i++) {
-		if (operates(g, key, &plan->list[i].key))
-			return true;
-	}
-	for (uint32_t i = 0; set && i < set->count; i++) {
-		if (operates(g, key, &set->list[i].key))
-			return true;
-	}
-	return false;
+	for (uint32_t i = 0; !found && i < plan->count; i++)
+		found = operates(g, key, &plan->list[i].key);
+	for (uint32_t i = 0; !found && set && i < set->count; i++)
+		found = operates(g, key, &set->list[i].key);
+	return found;
 }
 
 bool governance_key_may_read(const struct governance *g,

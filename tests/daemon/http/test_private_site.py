@@ -5,6 +5,7 @@ import gzip
 import json
 import os
 import pathlib
+import shutil
 import subprocess
 import time
 
@@ -13,8 +14,9 @@ import pytest
 from lib import wallet
 from lib.assertions import expect
 from lib.club import HOUR_S, PARAMS, Club
+from lib.founders import free_ports
 from lib.listener import Listener
-from lib.network import wait_until
+from lib.network import CommandLine, wait_until
 from lib.passes import FEEDS, SITE, cli_pass, make_pass
 from lib.remote import Member
 
@@ -100,9 +102,10 @@ def disclosed(reply, secrets):
 
 def api_paths(site, member, samples):
     """Every method, and every other route of the OpenAPI document, with parameters."""
-    document = site.web.get("/api/openapi.json", header(member)).data["paths"]
+    document = site.web.get("/api/openapi.json", header(member)).data
+    expect("the scheme", document["components"]["securitySchemes"]["pass"]["name"], "Bcai-Pass")
     paths = {f"/api/{each['name']}": "" for each in site.node.rpc("rpc.methods")["methods"]}
-    for path, verbs in document.items():
+    for path, verbs in document["paths"].items():
         paths[path] = "&".join(f"{each['name']}={samples[each['name']]}"
                                for each in verbs.get("get", {}).get("parameters", [])
                                if each["name"] in samples)
@@ -235,13 +238,17 @@ def test_private_site_checks_passes(context):
 
 @pytest.mark.core
 def test_access_follows_the_register(context):
-    site = Site(context)
+    adviser = wallet.Key()
+    site = Site(context, council=f"threshold=1 {adviser.public.hex()}")
     club, net, web = site.club, site.net, site.web
+    expect("a council member outside the register", site.outcome(site.sign(adviser)), 200)
     joining, withdrawn, lapsing = site.invite(), site.invite(), site.invite()
     expect("invitations", [site.outcome(site.sign(key)) for _, key in (joining, withdrawn, lapsing)],
            [200] * 3)
     club.members("withdraw", withdrawn[1].public.hex(), "--as", ANA)
     expect("withdrawn", site.outcome(site.sign(withdrawn[1])), SHUT_OUT)
+    expect("accepting it", site.remote("members", "accept", withdrawn[0], "--as", "late",
+                                       expect=1).data["error"]["name"], "invitation_void")
     joined = site.remote("members", "accept", joining[0], "--as", "newcomer", "--yes")
     assert "proven by its receipt" in joined.err
     expect("after accepting", [site.outcome(site.sign(joining[1])),
@@ -310,6 +317,10 @@ def test_commands_sign_passes(context):
     replaced = remote("members", "replace-key", "--new-key", "laptop", "--as", DEV, "--yes")
     assert "proven by its receipt" in replaced.err
 
+    site.node.cli("validator", "declare", "--owner", AUDITOR.public.hex(), "--yes",
+                  "--data-dir", site.node.folder, expect=0)
+    expect("a validator's owner", site.outcome(site.sign(AUDITOR)), 200)
+
     feeds = cli_pass(site.net, BEN, "--feeds", "--valid", "30d")
     assert abs(int(feeds["expires_ms"]) / 1000 - time.time() - 30 * DAY_S) < HOUR_S
     assert feeds["feed"].endswith(site.key_of(BEN))
@@ -327,3 +338,50 @@ def test_commands_sign_passes(context):
     site.net.move_on(3 * DAY_S)
     site.net.cli(*remote.words, "members", "list", expect=0, environment={
         "no_proxy": "*", "LD_PRELOAD": "", "BCAI_GOV_READ_AS": BEN})
+
+
+@pytest.mark.core
+def test_private_site_fails_closed(context):
+    """A node that is syncing its state refuses even a configured reader."""
+    site = Site(context, f"http.readers={AUDITOR.public.hex()}", observers=1)
+    observer, (port,) = site.net.nodes[1], free_ports(1)
+    web = Listener(observer)
+    good = header(site.sign(AUDITOR, authority=f"127.0.0.1:{web.address[1]}"))
+    expect("before", web.get("/api/network.get", good).status, 200)
+    for node in site.net.nodes:
+        node.stop()
+    shutil.rmtree(f"{observer.folder}/db")
+    os.mkdir(f"{observer.folder}/joining")
+    with subprocess.Popen([f"{site.net.build}/bcai-govd", "--data-dir", observer.folder],
+                          env={**os.environ, "BCAI_GOVD_METRICS_LISTEN": f"127.0.0.1:{port}"},
+                          stderr=subprocess.DEVNULL) as daemon:
+        try:
+            metrics = Listener(observer)
+            metrics.address = ("127.0.0.1", port)
+            wait_until("the listeners are open", 60, lambda: is_open(metrics))
+            expect("the API", [web.get(f"/api/{path}", good).refusal
+                               for path in ("network.get", "events", "openapi.json")],
+                   [(503, "not_ready")] * 3)
+            expect("no reason", metrics.get("/ready").data["error"]["message"],
+                   web.get("/api/events").data["error"]["message"])
+            expect("metrics", [metrics.get("/metrics", more).status
+                               for more in ({}, {"Via": "1.1 proxy"})], [200, 403])
+        finally:
+            daemon.terminate()
+
+
+def is_open(web):
+    try:
+        return web.get("/live").status
+    except ConnectionError:
+        return None
+
+
+def test_init_makes_an_association_private(context):
+    folder = pathlib.Path(context.folder, "node")
+    accounts = folder.with_name("accounts.csv")
+    accounts.write_text(f"name,key\nana,{AUDITOR.public.hex()}\n")
+    CommandLine(context.build).cli("init", "--data-dir", str(folder), "--chain-id", "club",
+                                   "--preset", "association", "--accounts", str(accounts), expect=0)
+    config = (folder / "config.yaml").read_text()
+    assert 'strangers: "refuse"' in config and 'http.access: "members"' in config
