@@ -128,7 +128,6 @@ enum cli_group {
 	X(MEMBERS_EXCLUDE) \
 	X(MEMBERS_LEAVE) \
 	X(MEMBERS_APPEAL) \
-	X(PASS) \
 	X(RECEIPT_GET) \
 	X(RECEIPT_VERIFY) \
 	X(BLOCK) \
@@ -160,6 +159,7 @@ enum cli_group {
 	X(KEY_CHECK) \
 	X(KEY_LINK) \
 	X(KEY_RECOVER) \
+	X(PASS) \
 	X(CHAIN_DEPLOY) \
 	X(CHAIN_ADOPT) \
 	X(CHAIN_STATUS) \

@@ -94,7 +94,7 @@ static const struct cli_field PASS_OUTPUT[] = {
 
 const struct cli_command COMMAND_PASS = {
 	.words = "pass",
-	.group = CLI_GROUP_MEMBERS,
+	.group = CLI_GROUP_KEYS,
 	.arguments = "",
 	.doc = "Print a read pass for a members-only site",
 	.details =
