@@ -43,10 +43,14 @@ uint32_t book_count(const struct book *b)
 	return (uint32_t)HASH_COUNT(b->entries);
 }
 
+bool book_admits(const struct book_entry *e)
+{
+	return e && (e->pinned || e->listings > 0 || e->is_added);
+}
+
 static bool stays(const struct book_entry *e)
 {
-	return e->pinned || e->listings > 0 || e->configured_host[0] ||
-	       e->banned_until_ms > 0;
+	return book_admits(e) || e->banned_until_ms > 0;
 }
 
 static unsigned bucket_of(const struct book *b, const struct public_key *source)
@@ -175,6 +179,12 @@ void book_configure(struct book *b, const struct public_key *key,
 	memcpy(e->configured_host, host, strlen(host));
 	e->configured_port = port;
 	e->failures = 0;
+	book_add(b, key);
+}
+
+void book_add(struct book *b, const struct public_key *key)
+{
+	book_get(b, key)->is_added = true;
 	b->changed = true;
 }
 
@@ -332,8 +342,9 @@ bool book_remove(struct book *b, const struct public_key *key)
 {
 	struct book_entry *e = book_find(b, key);
 
-	if (!e || !book_has_address(e))
+	if (!e || !(e->is_added || book_has_address(e)))
 		return false;
+	e->is_added = false;
 	memset(e->record.host, 0, sizeof(e->record.host));
 	memset(e->configured_host, 0, sizeof(e->configured_host));
 	e->forgotten = true;

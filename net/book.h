@@ -21,6 +21,7 @@ struct book_entry {
 	struct address_record record; /* signed by the peer; host "" if none */
 	char configured_host[ADDRESS_HOST_BYTES]; /* by the operator, or "" */
 	uint16_t configured_port;
+	bool is_added; /* by the operator, with or without an address */
 	char declared_host[ADDRESS_HOST_BYTES]; /* in the ledger, or "" */
 	uint16_t declared_port;
 	bool forgotten;		  /* the declared one, by the operator */
@@ -66,6 +67,11 @@ enum book_learnt book_learn(struct book *b, const struct address_record *r,
  * itself, unless dials to it fail. */
 void book_configure(struct book *b, const struct public_key *key,
 		    const char *host, uint16_t port);
+/* Admit a peer on the operator's behalf, without an address. */
+void book_add(struct book *b, const struct public_key *key);
+/* Whether the operator, the ledger or a validator's sentry list admits the
+ * peer. `e` may be NULL. */
+bool book_admits(const struct book_entry *e);
 /* Note the transport key of a verified record, unless a later one is known.
  * Does nothing for a node without an entry. */
 void book_certify(struct book *b, const struct public_key *key,
@@ -90,7 +96,8 @@ void book_explain_ban(struct book *b, const struct public_key *key,
 		      const char *reason);
 bool book_is_banned(const struct book *b, const struct public_key *key,
 		    uint64_t now_ms);
-/* Forget the address; a pin or ban stays. False when there was none. */
+/* Forget the address and the operator's admission; a pin or ban stays. False
+ * when there was neither. */
 bool book_remove(struct book *b, const struct public_key *key);
 
 /* Where to dial next: what the operator said, then what the peer said, then

@@ -52,14 +52,15 @@ static json_t *entry_json(const struct book_entry *e)
 		put_cert(o, "record_certificate", &r->cert);
 	}
 	put_cert(o, "certificate", &e->cert);
-	if (e->authorised_ms &&
-	    (e->pinned || e->listings > 0 || e->configured_host[0]))
+	if (e->authorised_ms && book_admits(e))
 		json_object_set_new(o, "authorised_ms",
 				    json_u64(e->authorised_ms));
 	if (e->configured_host[0]) {
 		address_join(configured, e->configured_host,
 			     e->configured_port);
 		json_object_set_new(o, "configured", json_string(configured));
+	} else if (e->is_added) {
+		json_object_set_new(o, "admitted", json_true());
 	}
 	if (e->seen_ms)
 		json_object_set_new(o, "seen_ms", json_u64(e->seen_ms));
@@ -153,6 +154,8 @@ static bool read_entry(struct book *b, const json_t *o, uint64_t now_ms)
 			return false;
 		book_configure(b, &r.key, host, port);
 	}
+	if (json_is_true(json_object_get(o, "admitted")))
+		book_add(b, &r.key);
 	if (banned > now_ms)
 		book_ban(b, &r.key, banned);
 	if (reason)

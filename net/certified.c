@@ -98,8 +98,7 @@ void certified_admit(struct net *n)
 
 	for (const struct book_entry *e = n->book.entries; e; e = e->hh.next) {
 		if (!transport_cert_is_set(&e->cert) ||
-		    e->banned_until_ms > 0 ||
-		    !(e->pinned || e->listings > 0 || e->configured_host[0]))
+		    e->banned_until_ms > 0 || !book_admits(e))
 			continue;
 		keys = mem_resize(keys, (count + 1) * CURVE_KEY_BYTES);
 		memcpy(keys + count++ * CURVE_KEY_BYTES, e->cert_curve,

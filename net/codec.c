@@ -210,6 +210,7 @@ enum err wire_decode_hello(struct wire_hello *out, struct arena *a,
 	out->height = m->height;
 	out->answer = m->answer;
 	out->recalls = m->recalls;
+	out->is_private = m->is_private;
 	out->first = m->first;
 	if (!take_bytes(&out->version, WIRE_VERSION_BYTES_MAX, &m->version) ||
 	    !is_printable(out->version))
@@ -249,6 +250,7 @@ struct bytes wire_encode_hello(struct arena *a, const struct wire_hello *in)
 	m.height = in->height;
 	m.answer = in->answer;
 	m.recalls = in->recalls;
+	m.is_private = in->is_private;
 	m.first = in->first;
 	m.seen = give_bytes(in->seen);
 	m.commit = give(in->build.commit,
@@ -727,6 +729,7 @@ enum err wire_decode_genesis_chunk(struct wire_genesis_chunk *out,
 	    !take_bytes(&out->data, WIRE_CHUNK_BYTES_MAX, &m->data))
 		return malformed(text, "cannot decode the genesis chunk");
 	out->total = m->total;
+	out->is_private = m->is_private;
 	out->offset = m->offset;
 	return ERR_OK;
 }
@@ -738,6 +741,7 @@ struct bytes wire_encode_genesis_chunk(struct arena *a,
 
 	m.genesis = give(in->genesis.b, HASH_BYTES);
 	m.total = in->total;
+	m.is_private = in->is_private;
 	m.offset = in->offset;
 	m.data = give_bytes(in->data);
 	return pack(a, &m.base);

@@ -125,6 +125,7 @@ struct wire_hello {
 	uint64_t uptime_ms;
 	uint16_t seen_port;	/* that the sender dialled; 0: not reported */
 	struct bytes seen_host; /* likewise, before name resolution */
+	bool is_private;
 };
 
 struct wire_duplicate {
@@ -229,6 +230,7 @@ struct wire_genesis_chunk {
 	uint64_t total;
 	uint64_t offset;
 	struct bytes data;
+	bool is_private;
 };
 
 /* An arena for decoding one body: LIMIT_DECODE_BYTES, or four times the body

@@ -199,6 +199,9 @@ static bool may_dial(const struct net *n, const struct book_entry *e)
 	if (!e || e->is_cert_foreign || e->banned_until_ms > clock_wall_ms() ||
 	    public_key_equal(&e->record.key, &n->self))
 		return false;
+	/* A dialled peer is served like a peer that has dialled. */
+	if (n->is_private && !book_admits(e))
+		return false;
 	p = peer_find(n, &e->record.key);
 	if (p && sentry_needs_tunnel(n, p))
 		return true;

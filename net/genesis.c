@@ -21,7 +21,8 @@
 struct bytes genesis_answer(struct net *n, struct bytes body)
 {
 	struct wire_genesis_request r;
-	struct wire_genesis_chunk c = {.genesis = n->genesis};
+	struct wire_genesis_chunk c = {.genesis = n->genesis,
+				       .is_private = n->is_private};
 	uint64_t left;
 
 	if (wire_decode_genesis_request(&r, &n->arena, body, NULL) != ERR_OK) {
@@ -59,6 +60,7 @@ struct fetch {
 	uint64_t asked; /* bytes asked for */
 	bool begun;	/* total is known */
 	bool connected;
+	bool is_port_open, is_private;
 	int refusal; /* status of the handshake, or 0 */
 	const struct secret_key *key;
 	const struct public_key *server;
@@ -126,6 +128,7 @@ static enum err take_chunk(struct fetch *f, struct bytes body,
 			       "the peer runs network %s, not %s", theirs,
 			       ours);
 	}
+	f->is_private = c.is_private;
 	if (!f->begun)
 		e = begin(f, c.total, why);
 	if (e != ERR_OK)
@@ -167,7 +170,9 @@ static void watch(struct fetch *f)
 	int event, value;
 
 	while (socket_monitor_read(f->monitor, &event, &value)) {
-		if (event == ZMQ_EVENT_HANDSHAKE_SUCCEEDED)
+		if (event == ZMQ_EVENT_CONNECTED)
+			f->is_port_open = true;
+		else if (event == ZMQ_EVENT_HANDSHAKE_SUCCEEDED)
 			f->connected = true;
 		else if (event == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH)
 			f->refusal = value;
@@ -219,11 +224,11 @@ static enum err open_socket(struct fetch *f, const char *number,
 	if (!f->socket)
 		return err_set(why, ERR_IO, "cannot create a socket: %s",
 			       zmq_strerror(errno));
-	f->monitor = socket_monitor(&shell, f->socket,
-				    ZMQ_EVENT_HANDSHAKE_SUCCEEDED |
-					    ZMQ_EVENT_HANDSHAKE_FAILED_AUTH |
-					    ZMQ_EVENT_CLOSED |
-					    ZMQ_EVENT_DISCONNECTED);
+	f->monitor = socket_monitor(
+		&shell, f->socket,
+		ZMQ_EVENT_CONNECTED | ZMQ_EVENT_HANDSHAKE_SUCCEEDED |
+			ZMQ_EVENT_HANDSHAKE_FAILED_AUTH | ZMQ_EVENT_CLOSED |
+			ZMQ_EVENT_DISCONNECTED);
 	snprintf(endpoint, sizeof(endpoint), "tcp://%s:%u", number,
 		 (unsigned)f->port);
 	if (!f->monitor || zmq_connect(f->socket, endpoint) != 0)
@@ -351,6 +356,19 @@ enum err net_fetch_genesis(uint8_t **data, size_t *size, const char *address,
 			   const struct secret_key *key, uint64_t timeout_ms,
 			   struct err_text *why)
 {
+	struct net_fetch_notes notes;
+
+	return net_fetch_genesis_noting(data, size, &notes, address, expected,
+					key, timeout_ms, why);
+}
+
+enum err net_fetch_genesis_noting(uint8_t **data, size_t *size,
+				  struct net_fetch_notes *notes,
+				  const char *address,
+				  const struct hash *expected,
+				  const struct secret_key *key,
+				  uint64_t timeout_ms, struct err_text *why)
+{
 	struct fetch f = {.expected = *expected};
 	struct secret_key *throw_away = NULL;
 	struct public_key server;
@@ -358,6 +376,7 @@ enum err net_fetch_genesis(uint8_t **data, size_t *size, const char *address,
 	char host_port[NET_ADDRESS_BYTES];
 	enum err e = net_address_parse(&server, host_port, address, why);
 
+	*notes = (struct net_fetch_notes){0};
 	if (e != ERR_OK)
 		return e;
 	if (!peer_key_parse(&server, &cert, address))
@@ -373,6 +392,8 @@ enum err net_fetch_genesis(uint8_t **data, size_t *size, const char *address,
 		f.addresses.count = 1;
 	if (e == ERR_OK)
 		e = run(&f, timeout_ms, why);
+	*notes = (struct net_fetch_notes){f.is_port_open, f.connected,
+					  f.is_private};
 	close_fetch(&f);
 	secret_key_free(&throw_away);
 	if (e != ERR_OK) {

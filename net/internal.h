@@ -157,9 +157,10 @@ struct peer {
 	char certified_id[ZAP_USER_ID_BYTES]; /* of its last HELLO with a
 						 certificate */
 	bool validator;
-	bool neighbour; /* net_set_neighbours() */
-	bool recalls;	/* as its last HELLO told */
-	bool wanted;	/* to be dialled */
+	bool neighbour;	 /* net_set_neighbours() */
+	bool recalls;	 /* as its last HELLO told */
+	bool is_private; /* likewise */
+	bool wanted;	 /* to be dialled */
 	bool up;
 	/* A validator, a neighbour, or paired with this node. */
 	bool is_admitted;
@@ -251,6 +252,7 @@ struct net {
 	char listen[NET_ADDRESS_BYTES];
 	bool guest;
 	bool admit_strangers;
+	bool is_private;
 	bool is_validator;
 	bool is_neighbour;
 	struct bytes genesis_file;

@@ -217,6 +217,7 @@ static struct bytes make_hello(struct net *n, bool answer, const char *seen,
 			       .height = n->height,
 			       .first = n->first,
 			       .recalls = true,
+			       .is_private = n->is_private,
 			       .build = n->build,
 			       .instance = n->instance,
 			       .uptime_ms = clock_mono_ms() - n->started_ms,
@@ -363,6 +364,7 @@ static void note_hello(struct net *n, struct peer *p,
 	p->height = h->height;
 	p->first = h->first;
 	p->recalls = h->recalls;
+	p->is_private = h->is_private;
 	/* A protected validator dials its sentry at a private address. */
 	if (!p->sentry.is_protected)
 		seen_told(n, p, h->seen);
@@ -693,7 +695,10 @@ static void router_on_message(struct net *n, struct arrival *a)
 	struct bytes body = {data + 1, zmq_msg_size(&a->body) - 1};
 	struct route *r = route_of(n, a->id, a->id_size);
 
-	if (!user || (r && strcmp(r->user_id, user) != 0)) {
+	/* A connection outlives the admission of its key, and the genesis is
+	 * served without a HELLO. */
+	if (!user || (r && strcmp(r->user_id, user) != 0) ||
+	    (!r && n->is_private && !zap_admits(n->zap, user))) {
 		n->counters.hello_refused++;
 		cut_off(n, a);
 		return;

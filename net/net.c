@@ -251,6 +251,7 @@ static void take_config(struct net *n, const struct net_config *c)
 	n->genesis = c->genesis;
 	n->genesis_file = c->genesis_file;
 	n->admit_strangers = c->admit_strangers && c->sentry_count == 0;
+	n->is_private = c->is_private && !n->admit_strangers;
 	n->guest = c->guest;
 	n->limits = c->limits;
 	n->callbacks = c->callbacks;
@@ -291,7 +292,7 @@ static enum err start(struct net *n, const struct net_config *c,
 
 		if (!curve_public_from_sign(curve, &e->record.key))
 			continue;
-		if (e->configured_host[0])
+		if (e->is_added)
 			zap_know(n->zap, curve);
 		if (e->banned_until_ms)
 			zap_ban(n->zap, curve, e->banned_until_ms);
@@ -559,7 +560,7 @@ enum net_origin net_peer_origin(const struct net *net,
 	const struct book_entry *e = book_find(&net->book, peer);
 	const struct peer *p = peer_find(net, peer);
 
-	if (e && e->configured_host[0])
+	if (e && e->is_added)
 		return NET_CONFIGURED;
 	return p && p->dealer ? NET_DIALLED : NET_INCOMING;
 }
@@ -593,13 +594,26 @@ size_t net_queued_bytes(const struct net *net, const struct public_key *peer,
 	return p ? p->outbox.queues[class_].bytes : 0;
 }
 
+/* Like net_address_parse(), but a key alone gives an empty address. */
+static enum err parse_added(struct public_key *key,
+			    char address[NET_ADDRESS_BYTES], const char *text,
+			    struct err_text *why)
+{
+	struct transport_cert cert;
+
+	address[0] = '\0';
+	return !strchr(text, '@') && peer_key_parse(key, &cert, text)
+		       ? ERR_OK
+		       : net_address_parse(key, address, text, why);
+}
+
 enum err net_peer_check_add(struct net *net, const char *address,
 			    struct err_text *why)
 {
 	struct public_key key;
 	char text[NET_ADDRESS_BYTES];
 	struct peer *p;
-	enum err e = net_address_parse(&key, text, address, why);
+	enum err e = parse_added(&key, text, address, why);
 
 	if (e != ERR_OK)
 		return e;
@@ -627,18 +641,21 @@ enum err net_peer_add(struct net *net, const char *address,
 	struct public_key key;
 	char text[NET_ADDRESS_BYTES];
 	char host[ADDRESS_HOST_BYTES];
-	uint16_t port;
+	uint16_t port = 0;
 	struct peer *p;
 	enum err e = net_peer_check_add(net, address, why);
 
 	if (e == ERR_OK)
-		e = net_address_parse(&key, text, address, why);
-	if (e == ERR_OK)
+		e = parse_added(&key, text, address, why);
+	if (e == ERR_OK && text[0])
 		e = address_split(host, &port, text);
 	if (e != ERR_OK)
 		return e;
 	p = peer_get(net, &key);
-	book_configure(&net->book, &key, host, port);
+	if (text[0])
+		book_configure(&net->book, &key, host, port);
+	else
+		book_add(&net->book, &key);
 	certified_configure(net, address);
 	certified_admit(net);
 	zap_know(net->zap, p->curve);
@@ -680,6 +697,7 @@ enum err net_peer_remove(struct net *net, const struct public_key *peer)
 		return ERR_PEER_UNKNOWN;
 	if (p && !p->is_admitted)
 		zap_forget(net->zap, p->curve);
+	certified_admit(net);
 	if (p)
 		peer_disconnect(net, p, "removed by the operator");
 	return ERR_OK;
@@ -745,6 +763,8 @@ static void count_peers(const struct net *n, struct net_counters *out)
 	for (p = n->peers; p; p = p->hh.next) {
 		out->peers_up += p->up;
 		out->validators_up += p->up && p->validator;
+		out->private_peers += p->up && p->is_private &&
+				      book_admits(book_find(&n->book, &p->key));
 		out->peers_inbound += p->route != NULL;
 		out->peers_outbound +=
 			p->dealer && p->dealer->link.state == LINK_UP;

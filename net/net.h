@@ -97,7 +97,11 @@ struct net_config {
 	size_t validator_count;
 	bool admit_strangers; /* as observers; else only validators, bootstrap
 			       * peers and those the operator added */
-	bool guest;	      /* learns addresses, and passes none on */
+	/* Exchange messages only with admitted peers, also on connections that
+	 * this node dials or has accepted earlier. No effect if strangers are
+	 * admitted. */
+	bool is_private;
+	bool guest; /* learns addresses, and passes none on */
 	/* Send no instance id. Peers then prefer any other process with this
 	 * key, and that process receives no proof of a duplicate. */
 	bool yields;
@@ -226,7 +230,7 @@ void net_forget_clocks(struct net *net);
 
 /* Operator's doings; all survive a restart when there is a book.
  *
- * ERR_PEER_ADDRESS  not PUBKEY@host:port, or our own key
+ * ERR_PEER_ADDRESS  neither PUBKEY@host:port nor PUBKEY, or our own key
  * ERR_PEER_UNKNOWN  neither connected nor in the book
  * ERR_PEER_BANNED   add: unban it first */
 enum err net_peer_add(struct net *net, const char *address,
@@ -270,6 +274,7 @@ struct net_peer_info {
 	char address[NET_ADDRESS_BYTES]; /* "" when unknown */
 	enum net_peer_state state;
 	bool validator;
+	bool is_added;	/* by the operator */
 	bool is_hidden; /* behind sentries */
 	bool is_relayed;
 	struct public_key sentry; /* the first hop, if relayed */
@@ -315,6 +320,7 @@ struct net_counters {
 	uint64_t accept_failed;	      /* descriptors ran out */
 	uint64_t addresses_learnt, addresses_refused;
 	uint32_t book_entries;
+	uint32_t private_peers; /* connected and admitted, with `is_private` */
 };
 void net_counters(const struct net *net, struct net_counters *out);
 
@@ -340,5 +346,20 @@ enum err net_fetch_genesis(uint8_t **data, size_t *size, const char *address,
 			   const struct hash *expected,
 			   const struct secret_key *key, uint64_t timeout_ms,
 			   struct err_text *why) MUST_USE;
+
+/* Observations of net_fetch_genesis_noting(), which are also set after an
+ * error. */
+struct net_fetch_notes {
+	bool is_port_open; /* a TCP connection was established */
+	bool is_connected; /* the handshake succeeded */
+	bool is_private;   /* as the peer reported */
+};
+enum err net_fetch_genesis_noting(uint8_t **data, size_t *size,
+				  struct net_fetch_notes *notes,
+				  const char *address,
+				  const struct hash *expected,
+				  const struct secret_key *key,
+				  uint64_t timeout_ms,
+				  struct err_text *why) MUST_USE;
 
 #endif

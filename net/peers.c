@@ -71,7 +71,7 @@ void peer_update_admission(struct net *n, struct peer *p)
 	p->is_admitted = is_admitted;
 	book_pin(&n->book, &p->key, is_admitted);
 	e = book_find(&n->book, &p->key);
-	if (is_admitted || (e && e->configured_host[0]))
+	if (is_admitted || (e && e->is_added))
 		zap_know(n->zap, p->curve);
 	else
 		zap_forget(n->zap, p->curve);
@@ -251,8 +251,11 @@ void peers_tick(struct net *n)
 	HASH_ITER (hh, n->peers, p, next) {
 		const struct book_entry *known = book_find(&n->book, &p->key);
 
+		if (n->is_private && !book_admits(known) &&
+		    (p->dealer || p->route))
+			peer_disconnect(n, p, "no longer admitted");
 		if (!p->is_admitted && !p->dealer && !p->route &&
-		    (!known || !known->configured_host[0]))
+		    (!known || !known->is_added))
 			peer_free(n, p);
 	}
 	HASH_ITER (hh, n->book.entries, e, next_entry) {
@@ -298,6 +301,7 @@ static void describe_entry(const struct book_entry *e,
 	char host[ADDRESS_HOST_BYTES];
 	uint16_t port;
 
+	out->is_added = e->is_added;
 	out->banned_until_ms = e->banned_until_ms;
 	if (e->banned_until_ms > clock_wall_ms())
 		out->state = NET_PEER_BANNED;

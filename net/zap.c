@@ -72,6 +72,12 @@ static bool is_certified(const struct zap *z, const uint8_t *key)
 	return false;
 }
 
+static bool is_known(const struct zap *z, const struct zap_entry *e,
+		     const uint8_t *key)
+{
+	return (e && (e->known || e->listings > 0)) || is_certified(z, key);
+}
+
 static const char *decide(struct zap *z, const struct zap_request *r)
 {
 	const char *status = "300";
@@ -84,8 +90,7 @@ static const char *decide(struct zap *z, const struct zap_request *r)
 	if (e && e->banned_until_ms > clock_wall_ms()) {
 		status = "400";
 		z->counters.banned++;
-	} else if ((e && (e->known || e->listings > 0)) ||
-		   is_certified(z, r->key) ||
+	} else if (is_known(z, e, r->key) ||
 		   (z->admit_strangers && take_stranger_token(z))) {
 		status = "200";
 		z->counters.admitted++;
@@ -292,6 +297,22 @@ void zap_ban(struct zap *z, const uint8_t key[CURVE_KEY_BYTES],
 	e->banned_until_ms = until_ms;
 	drop_if_plain(z, e);
 	pthread_mutex_unlock(&z->lock);
+}
+
+bool zap_admits(struct zap *z, const char *user_id)
+{
+	uint8_t key[CURVE_KEY_BYTES];
+	struct zap_entry *e;
+	bool admits;
+
+	if (!hex_decode(key, sizeof(key), user_id, strlen(user_id)))
+		return false;
+	pthread_mutex_lock(&z->lock);
+	HASH_FIND(hh, z->entries, key, sizeof(key), e);
+	admits = is_known(z, e, key) &&
+		 !(e && e->banned_until_ms > clock_wall_ms());
+	pthread_mutex_unlock(&z->lock);
+	return admits;
 }
 
 void zap_count(struct zap *z, struct zap_counters *out)

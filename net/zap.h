@@ -42,6 +42,9 @@ void zap_set_certified(struct zap *zap, uint8_t *keys, size_t count);
 /* Until that time of the wall clock; 0 lifts it. */
 void zap_ban(struct zap *zap, const uint8_t key[CURVE_KEY_BYTES],
 	     uint64_t until_ms);
+/* Whether the key of this user id is still admitted, other than as a stranger.
+ */
+bool zap_admits(struct zap *zap, const char *user_id);
 void zap_count(struct zap *zap, struct zap_counters *out);
 
 #endif

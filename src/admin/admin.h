@@ -115,6 +115,7 @@ struct admin_peer {
 	uint32_t latency_us; /* round trip; 0: not measured */
 	bool connected;
 	bool outgoing;
+	bool is_added;	/* by the operator */
 	bool is_hidden; /* behind sentries */
 	bool is_relayed;
 	struct public_key sentry;	 /* the first hop, if relayed */

@@ -164,9 +164,12 @@ libcli_a_SOURCES = \
 	src/cli/setup/genesis.c \
 	src/cli/setup/genesis_council.c src/cli/setup/genesis_council.h \
 	src/cli/setup/init.c \
+	src/cli/setup/fingerprint.c src/cli/setup/fingerprint.h \
 	src/cli/setup/join.c \
+	src/cli/setup/join_site.c src/cli/setup/join_site.h \
+	src/cli/setup/peer_admit.c \
 	src/cli/setup/join_trust.c src/cli/setup/join_trust.h \
-	src/cli/setup/network_export.c \
+	src/cli/setup/network_export.c src/cli/setup/network_export.h \
 	src/cli/setup/network_file.c src/cli/setup/network_file.h \
 	src/cli/setup/presets.c src/cli/setup/presets.h \
 	src/cli/setup/setup.c src/cli/setup/setup.h \

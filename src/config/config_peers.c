@@ -83,3 +83,13 @@ enum err config_check_peers(const struct config *c,
 		 : check_nodes("sentry_for", &c->sentry_for, parse_key, own,
 			       text);
 }
+
+bool config_is_private(const struct config *c)
+{
+	return http_is_private(&c->http);
+}
+
+bool config_serves_strangers(const struct config *c)
+{
+	return strcmp(c->strangers, "allow") == 0 && c->sentries.count == 0;
+}

@@ -11,4 +11,12 @@ enum err config_check_peers(const struct config *c,
 			    const struct public_key *own,
 			    struct err_text *text) MUST_USE;
 
+/* Whether the node belongs to a private network: `http.access: members`. */
+bool config_is_private(const struct config *c);
+/* Whether the peer port gives the ledger to any node. */
+bool config_serves_strangers(const struct config *c);
+#define CONFIG_PEER_PORT_OPEN                                                  \
+	"the site is private, but the peer port gives the ledger to any "      \
+	"node; set \"strangers: refuse\" and restart the node"
+
 #endif

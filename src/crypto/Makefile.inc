@@ -1,5 +1,6 @@
 noinst_LIBRARIES += libcrypto.a
 libcrypto_a_SOURCES = \
+	src/crypto/base64url.c src/crypto/base64url.h \
 	src/crypto/chain_keystore.c src/crypto/chain_keystore.h \
 	src/crypto/envelope.c src/crypto/envelope.h \
 	src/crypto/evm.c src/crypto/evm.h \

@@ -10,6 +10,7 @@
 #include "config/config.h"
 #include "config/listen_check.h"
 #include "config/path_check.h"
+#include "config/config_peers.h"
 #include "config/preflight.h"
 #include "config/version.h"
 #include "crypto/sign.h"
@@ -391,6 +392,9 @@ static int check(const struct config_set *set)
 		fputs("warning: check_signatures has no effect, because this "
 		      "release always verifies every signature\n",
 		      stderr);
+	if (e == ERR_OK && config_is_private(config) &&
+	    config_serves_strangers(config))
+		fputs("warning: " CONFIG_PEER_PORT_OPEN "\n", stderr);
 	if (e == ERR_OK && alert_format_advice(&config->alerts, &text))
 		fprintf(stderr, "warning: %s\n", text.text);
 	if (e == ERR_OK)

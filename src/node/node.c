@@ -245,6 +245,7 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int events)
 	forward_stale(n);
 	peer_health_on_second(n);
 	checkpoints_on_second(n);
+	epoch_update_neighbours(n);
 	snapshots_on_second(n);
 	pruning_on_second(n);
 	drive_compact(n);

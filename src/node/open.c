@@ -12,6 +12,7 @@
 #include "base/libc.h"
 #include "base/log.h"
 #include "base/protocol.h"
+#include "config/config_peers.h"
 #include "config/preflight.h"
 #include "config/version.h"
 #include "db/ballot_packing.h"
@@ -634,6 +635,7 @@ static enum err open_net(struct node *n, struct err_text *text)
 		.validators = validators,
 		.validator_count = n->voters.count,
 		.admit_strangers = strcmp(c->strangers, "allow") == 0,
+		.is_private = config_is_private(c),
 		.genesis_file = n->genesis_file,
 		.callbacks = {.context = n,
 			      .on_message = receive_message,

@@ -200,6 +200,7 @@ static json_t *peer_value(const struct admin_peer *p)
 	json_put(o, "bytes_in", json_u64(p->bytes_in));
 	json_put(o, "bytes_out", json_u64(p->bytes_out));
 	json_put(o, "last_error", word(p->last_error));
+	json_put(o, "operator_admitted", json_boolean(p->is_added));
 	return o;
 }
 

@@ -58,6 +58,9 @@ static const struct rpc_field PEER_LIST_RESULT[] = {
 	{"peers[].last_error", "string", UNIT_NONE,
 	 "Latest connection error or protocol violation of the peer; empty if "
 	 "there was none"},
+	{"peers[].operator_admitted", "boolean", UNIT_NONE,
+	 "True if the operator has admitted the peer, with `peer.add` or in "
+	 "the configuration"},
 	{"cursor", "decimal or null", UNIT_ID,
 	 "Cursor for the next page; null on the last page"},
 	FIELDS_END};
@@ -69,7 +72,8 @@ RPC_METHOD(PEER_LIST, "peer.list", RPC_READ, RPC_PRIVATE,
 	   .errors = RPC_NO_ERRORS, .in_dashboard = true);
 
 static const struct rpc_param ADDRESS_PARAMS[] = {
-	{"address", RPC_STRING, true, "Peer to add, as PUBKEY@host:port"},
+	{"address", RPC_STRING, true,
+	 "Peer to add, as PUBKEY@host:port; PUBKEY alone only admits the peer"},
 	PARAMS_END};
 
 RPC_METHOD(PEER_ADD, "peer.add", RPC_OPERATE, RPC_PRIVATE,

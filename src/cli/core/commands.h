@@ -67,6 +67,7 @@ enum cli_group {
 	X(MONITOR_TEST) \
 	X(PEERS) \
 	X(PEER_ADD) \
+	X(PEER_ADMIT) \
 	X(PEER_REMOVE) \
 	X(PEER_BAN) \
 	X(PEER_UNBAN) \

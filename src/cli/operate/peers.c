@@ -96,6 +96,7 @@ static void show_peers(struct cli *cli, const json_t *list)
 		{"PROTOCOL", "protocol_max", CELL_TEXT, protocols_text},
 		{"SCHEMA", "schema_max", CELL_TEXT, schemas_text},
 		{"COMMIT", "commit", CELL_TEXT, NULL},
+		{"ADMITTED", "operator_admitted", CELL_FLAG, NULL},
 	};
 
 	SHOW_ROWS_OF(cli, "peer.list:peers", list, COLUMNS);
@@ -117,7 +118,9 @@ const struct cli_command COMMAND_PEERS = {
 	.doc = "List peers and their connection state",
 	.details = "RTT is the round-trip time. BLOCKS KEPT shows which blocks "
 		   "the peer stores. PROTOCOL and SCHEMA are the ranges of "
-		   "protocol and database versions that it supports.",
+		   "protocol and database versions that it supports. ADMITTED "
+		   "marks the peers of \"peer admit\", \"peer add\" and the "
+		   "setting bootstrap.",
 	.is_local = true,
 	.list = {RPC_PEER_LIST, "peers[]"},
 	.run = cmd_PEERS,

@@ -204,6 +204,15 @@ enum err data_dir_config_add(const struct cli *cli,
 	return e || f ? e : ERR_NO_MEMORY;
 }
 
+enum err data_dir_config_merge(const struct cli *cli,
+			       const struct data_dir_settings *settings,
+			       struct err_text *text)
+{
+	return file_is_there(cli->data_dir, "config.yaml")
+		       ? data_dir_config_add(cli, settings, text)
+		       : data_dir_config(cli, settings, text);
+}
+
 enum err data_dir_genesis(const struct cli *cli, struct hash *out,
 			  struct err_text *text)
 {

@@ -44,6 +44,10 @@ bool data_dir_config_sets(const struct cli *cli, const char *key);
 enum err data_dir_config_add(const struct cli *cli,
 			     const struct data_dir_settings *settings,
 			     struct err_text *text) MUST_USE;
+/* Write config.yaml, or append to it if it exists. */
+enum err data_dir_config_merge(const struct cli *cli,
+			       const struct data_dir_settings *settings,
+			       struct err_text *text) MUST_USE;
 /* Write the genesis and bind the key's sign log to that network. Prints a
  * warning if the node is a validator and its sign log is missing or belongs to
  * another network. */

@@ -11,6 +11,7 @@
 #include "cli/setup/daemon.h"
 #include "cli/validator/key_rotate.h"
 #include "cli/validator/key_token.h"
+#include "config/config_peers.h"
 #include "config/preflight.h"
 #include "crypto/keystore.h"
 #include "http/tls.h"
@@ -312,9 +313,12 @@ static void check_config(struct cli *cli, json_t *list)
 	add_finding(list, "config", !e, "%s",
 		    e ? text.text : "the configuration is valid");
 	while (!e && (line = strsep(&at, "\n"))) {
-		if (daemon_warning(line))
-			add_finding_warning(list, "config", "%s",
-					    daemon_warning(line));
+		const char *warning = daemon_warning(line);
+
+		if (warning && strcmp(warning, CONFIG_PEER_PORT_OPEN) == 0)
+			add_finding(list, "privacy", false, "%s", warning);
+		else if (warning)
+			add_finding_warning(list, "config", "%s", warning);
 	}
 }
 
@@ -347,6 +351,20 @@ static void check_peers(json_t *list, const json_t *status)
 					 "listen, and the firewall");
 }
 
+/* `health` only warns, because a restart by a supervisor would not help. */
+static void add_privacy(json_t *list, const json_t *warning)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (list, i, row) {
+		if (is_about(row, "privacy"))
+			return;
+	}
+	add_finding(list, "privacy", false, "%s",
+		    json_get_text(warning, "text"));
+}
+
 /* The node sees more than this command; but a clock that it could not compare
  * with others is measured by the last block. */
 static void add_health(struct cli *cli, json_t *list, const json_t *status)
@@ -367,7 +385,9 @@ static void add_health(struct cli *cli, json_t *list, const json_t *status)
 		tells_peers = tells_peers || is_about(row, "peers");
 		compared = compared || (is_about(row, "clock") &&
 					!json_get_flag(row, "ok"));
-		if (compared || !is_about(row, "clock"))
+		if (is_about(row, "privacy"))
+			add_privacy(list, row);
+		else if (compared || !is_about(row, "clock"))
 			json_array_append(list, row);
 	}
 	if (!tells_peers) /* It is older than this program. */

@@ -11,6 +11,7 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/setup/data_dir.h"
+#include "cli/setup/join_site.h"
 #include "cli/setup/join_trust.h"
 #include "cli/setup/network_file.h"
 #include "cli/setup/setup.h"
@@ -32,10 +33,12 @@ struct joining {
 	struct genesis genesis;
 	struct public_key node;
 	bool made_key;
-	struct secret_key *node_key; /* once the peers are tried with it */
-	bool is_unanswered;	     /* the last attempt reached no peer */
-	struct network_file file;    /* zeros without --network */
-	struct network_peers peers;  /* of the arguments and that file */
+	struct secret_key *node_key;  /* once the peers are tried with it */
+	bool is_unanswered;	      /* the last attempt reached no peer */
+	struct fingerprint site;      /* zeros without --fingerprint */
+	struct net_fetch_notes notes; /* of the last genesis request */
+	struct network_file file;     /* zeros without --network */
+	struct network_peers peers;   /* of the arguments and that file */
 	const char *peer_texts[CONFIG_BOOTSTRAP_MAX];
 	const char *hash_origin; /* for messages */
 	struct join_order order;
@@ -109,8 +112,9 @@ static enum err fetch_genesis(struct joining *j)
 		struct hash hash;
 		size_t size;
 
-		e = net_fetch_genesis(&data, &size, j->order.peers[i], wanted,
-				      j->node_key, j->order.patience_ms, text);
+		e = net_fetch_genesis_noting(
+			&data, &size, &j->notes, j->order.peers[i], wanted,
+			j->node_key, j->order.patience_ms, text);
 		timed_out = timed_out || e == ERR_TIMEOUT;
 		if (!e) {
 			genesis_fini(genesis);
@@ -250,15 +254,15 @@ static enum err take_genesis(struct joining *j)
 static enum err finish(struct joining *j)
 {
 	struct cli *cli = j->cli;
+	const char *listen = cli_option(cli, "listen");
 	const struct data_dir_settings settings = {
-		.listen = cli_option(cli, "listen"),
+		.listen = listen || !j->site.peer[0] ? listen
+						     : join_site_listen(),
 		.advertise = cli_option(cli, "advertise"),
 		.peers = j->order.peers,
 		.peer_count = (int)j->order.peer_count,
 	};
-	enum err e = file_is_there(cli->data_dir, "config.yaml")
-			     ? data_dir_config_add(cli, &settings, &j->text)
-			     : data_dir_config(cli, &settings, &j->text);
+	enum err e = data_dir_config_merge(cli, &settings, &j->text);
 
 	if (!e)
 		e = join_mark_full(cli->data_dir, cli_flag(cli, "full"),
@@ -422,7 +426,8 @@ static enum err take_arguments(struct joining *j)
 	    (!given && !strchr(j->cli->words[0], '@')))
 		return err_set(&j->text, ERR_USAGE,
 			       "join needs --network FILE, or a peer as "
-			       "PUBKEY@HOST:PORT and --genesis-hash");
+			       "PUBKEY@HOST:PORT and --genesis-hash, or a site "
+			       "as https://HOST");
 	if (!given || !hex_decode(j->order.genesis_hash.b, HASH_BYTES, given,
 				  strlen(given)))
 		return err_set(
@@ -479,13 +484,60 @@ static enum err check_name(struct joining *j)
 		j->file.chain_id, j->genesis.chain_id);
 }
 
+static enum err take_fingerprint(struct joining *j)
+{
+	const enum err e = join_site_begin(&j->site, j->cli, &j->text);
+
+	j->hash_origin = "the fingerprint";
+	j->order.genesis_hash = j->site.genesis;
+	j->file.checkpoint = j->site.checkpoint;
+	j->peer_texts[0] = j->site.peer;
+	j->order.peers = j->peer_texts;
+	return e;
+}
+
+/* The key stays after a failure, because an operator may be admitting it. */
+static enum err keep_node_key(struct joining *j)
+{
+	bool made = false;
+
+	return data_dir_key(j->cli, &j->node, &made, &j->text);
+}
+
+/* The first run with a URL. It stores the options, because the line that the
+ * site's operator sends has none. */
+static enum err prepare_request(struct joining *j)
+{
+	const struct data_dir_settings settings = {
+		.listen = cli_option(j->cli, "listen"),
+		.advertise = cli_option(j->cli, "advertise"),
+	};
+	enum err e = join_site_begin(&j->site, j->cli, &j->text);
+
+	if (!e)
+		e = setup_folder(j->cli->data_dir, &j->text);
+	if (!e)
+		e = read_config(j);
+	if (!e)
+		e = keep_node_key(j);
+	if (!e && (settings.listen || settings.advertise))
+		e = data_dir_config_merge(j->cli, &settings, &j->text);
+	return e;
+}
+
 static enum err join(struct joining *j)
 {
 	const char *path = cli_option(j->cli, "network");
-	enum err e = path ? take_network_file(j, path) : take_arguments(j);
+	enum err e = cli_option(j->cli, "fingerprint") ? take_fingerprint(j)
+		     : path ? take_network_file(j, path)
+			    : take_arguments(j);
 
 	if (!e)
 		e = open_folder(j);
+	if (!e && j->site.peer[0])
+		e = keep_node_key(j);
+	if (!e && j->site.refuses_strangers)
+		e = open_node_key(j, &j->text);
 	if (!e)
 		e = join_take_trust_anchors(&j->order, j->cli,
 					    config_get(j->config),
@@ -496,6 +548,8 @@ static enum err join(struct joining *j)
 		e = take_genesis(j);
 	if (!e && path)
 		e = check_name(j);
+	if (!e && j->notes.is_private)
+		e = join_make_private(j->cli, &j->text);
 	if (!e)
 		e = data_dir_key(j->cli, &j->node, &j->made_key, &j->text);
 	if (!e)
@@ -528,6 +582,10 @@ static int fail(const struct joining *j, enum err e)
 			"check the trusted checkpoint, use a more recent one, "
 			"or name more peers; on an idle network, any "
 			"transaction triggers a new snapshot");
+	if (e == ERR_TIMEOUT && j->site.peer[0] && j->is_unanswered &&
+	    !j->set_up && !j->order.is_hidden && !j->notes.is_connected)
+		return join_site_fail(j->cli, &j->site, &j->notes,
+				      j->text.text);
 	if (e != ERR_TIMEOUT && !(e == ERR_NO_SOURCE && j->is_unanswered))
 		return cli_fail_code(j->cli, e, j->text.text);
 	if (j->is_unanswered && j->node_key)
@@ -547,6 +605,8 @@ static int fail(const struct joining *j, enum err e)
 static int cmd_JOIN(struct cli *cli)
 {
 	struct joining *j = mem_alloc(sizeof(*j));
+	const bool is_request =
+		join_site_url(cli) && !cli_option(cli, "fingerprint");
 	enum err e;
 	int code;
 
@@ -562,10 +622,12 @@ static int cmd_JOIN(struct cli *cli)
 			cli->timeout_given ? cli->timeout_ms : JOIN_TIMEOUT_MS,
 		.teller = {j, show_note, show_progress},
 	};
-	e = join(j);
+	e = is_request ? prepare_request(j) : join(j);
 	data_lock_release(&j->lock);
-	code = e ? fail(j, e)
-		 : data_dir_emit(cli, &j->node, &j->genesis, result_value(j));
+	code = e	    ? fail(j, e)
+	       : is_request ? join_site_request(cli)
+			    : data_dir_emit(cli, &j->node, &j->genesis,
+					    result_value(j));
 	secret_key_free(&j->node_key);
 	genesis_fini(&j->genesis);
 	config_free(&j->config);
@@ -574,12 +636,15 @@ static int cmd_JOIN(struct cli *cli)
 }
 
 static const struct cli_option JOIN_OPTIONS[] = {
+	{"fingerprint", "TEXT", false,
+	 "Take the genesis hash, the peer and the trusted checkpoint from this "
+	 "fingerprint, which \"peer admit\" prints for the URL"},
 	{"network", "FILE", false,
 	 "Take the genesis hash, peers and trusted checkpoint from this "
 	 "network file, which \"network export\" writes"},
 	{"genesis-hash", "HASH", false,
 	 "Full hash of the network's genesis, from a source that you trust "
-	 "(required without --network)"},
+	 "(required with PUBKEY@HOST:PORT alone)"},
 	{"anchor", "GATEWAY@ENDPOINT", false,
 	 "Verify the history against the newest anchor of this gateway "
 	 "contract (default: the main chain in config.yaml, if any)"},
@@ -590,7 +655,8 @@ static const struct cli_option JOIN_OPTIONS[] = {
 	 "and verifies every transaction signature. Fails if the peers have "
 	 "pruned a block"},
 	{"listen", "HOST:PORT", false,
-	 "Address to listen on for peers (default: 127.0.0.1:0)"},
+	 "Address to listen on for peers (default: 127.0.0.1:0; with a URL, "
+	 "port 7946 on all interfaces)"},
 	OPTION_ADVERTISE,
 	OPTION_ENCRYPT,
 	OPTIONS_END};
@@ -608,6 +674,7 @@ static const struct cli_field JOIN_OUTPUT[] = {
 	OUT("snapshot.resumed", COUNT),
 	OUT("peers.chunks", COUNT),
 	OUT("peers.node_id", NODE),
+	OUT("command", NONE),
 	OUT_END,
 };
 
@@ -615,7 +682,7 @@ const struct cli_command COMMAND_JOIN = {
 	.words = "join",
 	.group = CLI_GROUP_SETUP,
 	.arguments_max = CLI_MANY,
-	.arguments = "[PUBKEY@HOST:PORT…]",
+	.arguments = "[URL | PUBKEY@HOST:PORT…]",
 	.doc = "Set up a node for a running network",
 	.details =
 		"Downloads the genesis and a state snapshot from the given "
@@ -624,7 +691,10 @@ const struct cli_command COMMAND_JOIN = {
 		"trusted checkpoint; without one, former validators could "
 		"forge a history (a long-range attack). If no peer responds, "
 		"tries again with the directory's existing node key, which a "
-		"peer with \"strangers: refuse\" may admit.",
+		"peer with \"strangers: refuse\" may admit. With a site's URL "
+		"and no --fingerprint, only creates the node key, and prints "
+		"the command with which the site's operator admits it. A node "
+		"that joins a private network is configured as private.",
 	.options = JOIN_OPTIONS,
 	.no_dry_run = true,
 	.output = JOIN_OUTPUT,

@@ -77,8 +77,9 @@ enum err join_take_trust_anchors(struct join_order *order, struct cli *cli,
 	if (!trust && published->height > 0)
 		*next++ = *published;
 	else if (!e && published->height > 0)
-		cli_note(cli,
-			 "--trust replaces the checkpoint of the network file");
+		cli_note(cli, "--trust replaces the checkpoint of the %s",
+			 cli_option(cli, "network") ? "network file"
+						    : "fingerprint");
 	if (!e && anchor)
 		e = take_anchor(next++, anchor, text);
 	else if (!e && config->main_chain_count > 0)

@@ -1,6 +1,6 @@
 /* The command `network export`. Its output is published, so it takes no address
  * from the address book, and only a certified checkpoint. */
-#include "cli/core/cli.h"
+#include "cli/setup/network_export.h"
 
 #include "base/arena.h"
 #include "cli/setup/network_file.h"
@@ -136,8 +136,7 @@ static enum err take_status(struct network_file *file, const struct cli *cli,
 	return ERR_OK;
 }
 
-/* Find the newest certified checkpoint, if any. Returns an exit code. */
-static int take_checkpoint(struct join_witness *out, struct cli *cli)
+int network_newest_checkpoint(struct join_witness *out, struct cli *cli)
 {
 	uint64_t height = 0;
 
@@ -158,10 +157,6 @@ static int take_checkpoint(struct join_witness *out, struct cli *cli)
 		height = json_get_number(c, "previous");
 		json_decref(c);
 	} while (out->height == 0 && height > 0);
-	if (out->height == 0)
-		cli_note(cli, "warning: this node has no certified checkpoint "
-			      "yet, so the file has no trusted checkpoint; "
-			      "export it again later");
 	return 0;
 }
 
@@ -186,7 +181,11 @@ static int cmd_NETWORK_EXPORT(struct cli *cli)
 	code = e ? cli_fail_code(cli, e, text.text)
 		 : check_for_hidden(cli, &file->peers);
 	if (!code)
-		code = take_checkpoint(&file->checkpoint, cli);
+		code = network_newest_checkpoint(&file->checkpoint, cli);
+	if (!code && file->checkpoint.height == 0)
+		cli_note(cli, "warning: this node has no certified checkpoint "
+			      "yet, so the file has no trusted checkpoint; "
+			      "export it again later");
 	if (!code)
 		code = cli_emit_file(cli, network_file_value(file), show_saved);
 	json_decref(status);

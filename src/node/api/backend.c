@@ -207,6 +207,7 @@ static size_t get_peers(void *ctx, struct admin_peer *out, size_t max)
 		o->bytes_in = p->bytes_in;
 		o->bytes_out = p->bytes_out;
 		o->connected = p->state == NET_PEER_UP;
+		o->is_added = p->is_added;
 		o->is_hidden = p->is_hidden;
 		o->is_relayed = p->is_relayed;
 		o->sentry = p->sentry;

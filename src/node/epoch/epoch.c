@@ -7,6 +7,8 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "config/config_peers.h"
+#include "node/commit/checkpoints.h"
 #include "node/monitor/monitor.h"
 
 #include <stdlib.h>
@@ -112,6 +114,17 @@ static void add_neighbour(const struct node *n, struct public_key *list,
 	list[(*count)++] = *key;
 }
 
+/* A private node stops serving the previous validators as soon as the current
+ * validators have certified a checkpoint, and so no longer need them. */
+static bool admits_previous(const struct node *n)
+{
+	const struct validator_term *term =
+		governance_term(ledger_governance(n->ledger), n->voters.epoch);
+
+	return !config_is_private(n->config) || term->first_height == 0 ||
+	       checkpoints_certified_height(n) < term->first_height;
+}
+
 static size_t list_neighbours(const struct node *n, struct public_key *list)
 {
 	const struct governance *g = ledger_governance(n->ledger);
@@ -119,7 +132,8 @@ static size_t list_neighbours(const struct node *n, struct public_key *list)
 	const uint32_t now = n->voters.epoch;
 	size_t count = 0;
 
-	for (uint32_t epoch = now ? now - 1 : 1; epoch <= now + 1; epoch += 2) {
+	for (uint32_t epoch = now && admits_previous(n) ? now - 1 : now + 1;
+	     epoch <= now + 1; epoch += 2) {
 		const struct validator_set *s = governance_validators(g, epoch);
 
 		for (uint32_t i = 0; s && i < s->count; i++)
@@ -137,7 +151,7 @@ bool epoch_may_end(const struct node *n)
 	       PROTOCOL_VALIDATOR_CHANGES;
 }
 
-static void tell_neighbours(struct node *n)
+void epoch_update_neighbours(struct node *n)
 {
 	struct public_key list[3 * LIMIT_VALIDATORS];
 	size_t count, size;
@@ -350,7 +364,7 @@ void epoch_look(struct node *n)
 	const struct validator_term *next = governance_term(
 		ledger_governance(n->ledger), n->voters.epoch + 1);
 
-	tell_neighbours(n);
+	epoch_update_neighbours(n);
 	if (!lacks_proposers(n))
 		n->epoch.lacks_from = ledger_last_block(n->ledger)->height;
 	if (!next || (n->epoch.listed_epoch == next->set.epoch &&

@@ -56,6 +56,9 @@ void epoch_set_note(struct node *n, const char *note);
 /* Update the accepted batch origins and the peers to connect to. Call after
  * each block and after an epoch transition. */
 void epoch_look(struct node *n);
+/* Update only the peers. Call every second, because a checkpoint can be
+ * certified without a new block. */
+void epoch_update_neighbours(struct node *n);
 
 /* True if the protocol version of the next block allows validator set
  * changes. */

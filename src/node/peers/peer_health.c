@@ -7,6 +7,7 @@
 #include "base/hex.h"
 #include "base/log.h"
 #include "base/span.h"
+#include "config/config_peers.h"
 #include "storage/rehearsal.h"
 
 #include <stdarg.h>
@@ -206,6 +207,27 @@ static bool check_sentries(const struct node *n, struct admin_check *out)
 			   : "is not connected; see bcai-gov peers");
 }
 
+/* One open node publishes the whole ledger of a private network. */
+static bool check_privacy(const struct node *n, struct admin_check *out)
+{
+	struct net_counters counters;
+
+	if (config_is_private(n->config)) {
+		if (!config_serves_strangers(n->config))
+			return false;
+		out->is_warning = true;
+		return row(out, true, CONFIG_PEER_PORT_OPEN);
+	}
+	net_counters(n->net, &counters);
+	if (counters.private_peers == 0)
+		return false;
+	out->is_warning = true;
+	return row(out, true,
+		   "a peer of this node is private, but this node is not, and "
+		   "may publish the ledger; set \"http.access: members\" and "
+		   "\"strangers: refuse\", and restart the node");
+}
+
 static const struct {
 	const char *name;
 	bool (*check)(const struct node *n, struct admin_check *out);
@@ -214,7 +236,7 @@ static const struct {
 	{"identity", check_identity, false}, {"address", check_address, true},
 	{"history", check_history, true},    {"banned", check_banned, true},
 	{"bans", check_bans, true},	     {"relay", check_relay, false},
-	{"sentries", check_sentries, false},
+	{"sentries", check_sentries, false}, {"privacy", check_privacy, true},
 };
 
 size_t peer_health(const struct node *n,

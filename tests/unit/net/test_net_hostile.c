@@ -4,6 +4,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/hex.h"
 #include "net/address.h"
 
 #include <arpa/inet.h>
@@ -778,6 +779,126 @@ static void a_genesis_that_cannot_be_had_is_explained(void **state)
 	host_stop(&b->hosts[0]);
 }
 
+/* Host 0 is private. Hosts 0 and 1 are validators. */
+static void start_private(struct bench *b)
+{
+	static const char GENESIS[] = "the founders' names";
+	struct net_config c = bench_config(b, 0);
+
+	c.validator_count = 2;
+	c.admit_strangers = false;
+	c.is_private = true;
+	c.genesis_file =
+		(struct bytes){(const uint8_t *)GENESIS, sizeof(GENESIS)};
+	host_start(b, 0, &c);
+}
+
+static void raw_request_genesis(struct raw *r)
+{
+	struct wire_genesis_request request = {.size = 100};
+	struct arena arena;
+	struct bytes body;
+
+	memset(request.genesis.b, 0x5a, HASH_BYTES);
+	wire_arena_init(&arena, 1000);
+	body = wire_encode_genesis_request(&arena, &request);
+	raw_send(r, WIRE_GENESIS_REQUEST, body.data, body.size, 0);
+	arena_fini(&arena);
+}
+
+/* Connect as that host, and fetch the genesis. */
+static void raw_enter(struct raw *r, struct bench *b, size_t index)
+{
+	uint8_t kind;
+
+	raw_open(r, b, b->hosts[index].key, &b->keys[0], NULL);
+	raw_hello(r, &b->keys[index], b->hosts[index].key,
+		  NET_PROTOCOL_VERSION);
+	raw_request_genesis(r);
+	do {
+		kind = raw_receive(b, r, PATIENCE_MS);
+		assert_int_not_equal(kind, 0);
+	} while (kind != WIRE_GENESIS_CHUNK);
+	assert_true(net_peer_is_up(b->hosts[0].net, &b->keys[index]));
+}
+
+static bool has_no_peer(struct bench *b, void *context)
+{
+	struct net_counters counters;
+
+	(void)context;
+	net_counters(b->hosts[0].net, &counters);
+	return counters.peers_up == 0;
+}
+
+/* The open connection of that host gets nothing more, and is not heard. */
+static void assert_shut_out(struct raw *r, struct bench *b, size_t index)
+{
+#define KIND_NUMBER(symbol, number, ...) number,
+	static const uint8_t KINDS[] = {WIRE_KINDS(KIND_NUMBER)};
+#undef KIND_NUMBER
+
+	assert_true(bench_run(b, has_no_peer, NULL, PATIENCE_MS));
+	while (raw_receive(b, r, 300) != 0)
+		;
+	raw_request_genesis(r);
+	raw_hello(r, &b->keys[index], b->hosts[index].key,
+		  NET_PROTOCOL_VERSION);
+	for (size_t i = 0; i < sizeof(KINDS); i++)
+		raw_send(r, KINDS[i], "", 0, 0);
+	assert_int_equal(raw_receive(b, r, 1000), 0);
+	assert_int_equal(b->hosts[0].received, 0);
+	assert_true(has_no_peer(b, NULL));
+	raw_close(r);
+}
+
+static void a_private_node_shuts_out_a_removed_peer(void **state)
+{
+	struct bench *b = *state;
+	char key[2 * PUBLIC_KEY_BYTES + 1];
+	struct net_peer_info info;
+	struct raw r;
+
+	start_private(b);
+	hex_encode(key, b->keys[STRANGER].b, PUBLIC_KEY_BYTES);
+	assert_int_equal(net_peer_add(b->hosts[0].net, key, NULL), ERR_OK);
+	raw_enter(&r, b, STRANGER);
+	assert_true(bench_info(b, 0, &b->keys[STRANGER], &info));
+	assert_true(info.is_added);
+	assert_int_equal(net_peer_remove(b->hosts[0].net, &b->keys[STRANGER]),
+			 ERR_OK);
+	assert_shut_out(&r, b, STRANGER);
+}
+
+static void a_private_node_shuts_out_a_former_validator(void **state)
+{
+	struct bench *b = *state;
+	struct raw r;
+
+	start_private(b);
+	raw_enter(&r, b, 1);
+	net_set_validators(b->hosts[0].net, b->keys, 1);
+	assert_shut_out(&r, b, 1);
+}
+
+static void a_private_node_dials_no_discovered_address(void **state)
+{
+	struct bench *b = *state;
+	struct net_peer_info info;
+
+	start_private(b);
+	start_validator(b, 1, true);
+	assert_true(bench_connect(b, 0, 1, PATIENCE_MS));
+	net_set_validators(b->hosts[0].net, b->keys, 1);
+	assert_true(bench_run(b, has_no_peer, NULL, PATIENCE_MS));
+	b->hosts[0].ups = 0;
+	bench_sleep(b, 2500);
+	assert_true(bench_info(b, 0, &b->keys[1], &info));
+	assert_string_equal(info.address, b->hosts[1].listen);
+	assert_int_equal(info.state, NET_PEER_KNOWN);
+	assert_int_equal(b->hosts[0].ups, 0);
+}
+
 #define NET_TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
 int main(void)
@@ -785,6 +906,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		NET_TEST(a_client_with_manners_is_let_in),
 		NET_TEST(a_stranger_stays_out_when_the_policy_says_so),
+		NET_TEST(a_private_node_shuts_out_a_removed_peer),
+		NET_TEST(a_private_node_shuts_out_a_former_validator),
+		NET_TEST(a_private_node_dials_no_discovered_address),
 		NET_TEST(a_client_without_a_key_stays_out),
 		NET_TEST(a_client_that_expects_another_server_gets_nowhere),
 		NET_TEST(nobody_speaks_in_another_s_name),
