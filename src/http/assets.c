@@ -86,8 +86,12 @@ static struct buffer *built_in(struct http_server *s, const char *path)
 		s->assets =
 			mem_alloc(WEB_ASSET_COUNT * sizeof(struct buffer *));
 	kept = &s->assets[a - WEB_ASSETS];
-	if (!*kept)
+	if (!*kept) {
 		*kept = buffer_new(a->data, a->size);
+		/* Link previews do not run the app's scripts. */
+		if (strcmp(path, "/index.html") == 0)
+			site_set_title(kept, s->settings->site.name);
+	}
 	return buffer_share(*kept);
 }
 

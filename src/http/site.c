@@ -231,3 +231,24 @@ struct buffer *site_file(const struct site *site, const char *path)
 		return buffer_share(site->logo);
 	return NULL;
 }
+
+void site_set_title(struct buffer **page, const char *name)
+{
+	const char *start = strstr((*page)->data, "<title>");
+	const char *end = start ? strstr(start, "</title>") : NULL;
+	struct buffer *named;
+
+	if (!name[0] || !end)
+		return;
+	named = buffer_new((*page)->data, (size_t)(start - (*page)->data));
+	buffer_print(named, "<title>");
+	for (const char *at = name; *at; at++) {
+		if (strchr("&<>", *at))
+			buffer_print(named, "&#%d;", *at);
+		else
+			buffer_add(named, at, 1);
+	}
+	buffer_add(named, end, strlen(end));
+	buffer_drop(page);
+	*page = named;
+}

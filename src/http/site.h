@@ -25,5 +25,7 @@ enum err site_load(struct site *site, const struct site_settings *settings,
 void site_fini(struct site *site);
 /* Returns a new reference, or NULL if the site has no file at `path`. */
 struct buffer *site_file(const struct site *site, const char *path);
+/* Replace the title of the HTML `page` with `name`, unless that is empty. */
+void site_set_title(struct buffer **page, const char *name);
 
 #endif

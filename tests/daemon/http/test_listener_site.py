@@ -52,6 +52,7 @@ def test_listener_site(context: Context) -> None:
     web = Listener(node)
     assert web.get("/site.json").data == {**SITE, "logo": "site-logo"}
     assert web.get("/app.webmanifest").data["name"] == SITE["name"]
+    assert b'"Co-op"; &#60;b&#62;</title>\n<link' in web.get("/").body
     assert b"&#34;Co-op&#34;; &#60;b&#62;</title>" in web.get("/api/feed.atom").body
     assert b'"Co-op"\\; <b>\r\nX-WR-CALNAME' in web.get("/api/calendar.ics").body
     image = web.get("/site-logo")
