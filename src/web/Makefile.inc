@@ -13,6 +13,7 @@ WEB_FILES = \
 	src/web/lang/en.js \
 	src/web/lang/es.js \
 	src/web/lang/fr.js \
+	src/web/lib/access.js \
 	src/web/lib/agenda.js \
 	src/web/lib/base.js \
 	src/web/lib/chain-actions.js \
@@ -85,6 +86,15 @@ WEB_FILES = \
 	src/web/lang/offices/en.js \
 	src/web/lang/offices/es.js \
 	src/web/lang/offices/fr.js \
+	src/web/lang/private/de.js \
+	src/web/lang/private/en.js \
+	src/web/lang/private/es.js \
+	src/web/lang/private/fr.js \
+	src/web/private/index.js \
+	src/web/private/locked.js \
+	src/web/private/lost.js \
+	src/web/private/passes.js \
+	src/web/private/sign-out.js \
 	src/web/pages/power.js \
 	src/web/pages/proposal.js \
 	src/web/pages/proposals.js \

@@ -1,9 +1,10 @@
 // Entry point of the app. It loads the page that the URL fragment selects and
 // refreshes it after events.
+import { access, privateSite } from "./lib/access.js";
 import { setOffline, watchConnection } from "./lib/connection.js";
 import { byId, fill, focusOn } from "./lib/dom.js";
 import { needsBackup } from "./lib/keyring.js";
-import { listen, markStale, news } from "./lib/live.js";
+import { listen, markStale, news, stopListening } from "./lib/live.js";
 import { loadPage } from "./lib/load-page.js";
 import { watchFeed } from "./lib/notify.js";
 import { failedImport } from "./lib/on-demand.js";
@@ -11,7 +12,7 @@ import { currentRoute, navigation, takeMessage } from "./lib/route.js";
 import { hasAccountChanged, refreshSession, session, useKey } from "./lib/session.js";
 import { communityName } from "./lib/site.js";
 import { saveScroll, scrollPage } from "./lib/visit.js";
-import { loadLanguage } from "./lib/words.js";
+import { loadLanguage, loadPhrases } from "./lib/words.js";
 import { showAlarms } from "./parts/alarms.js";
 import { notice } from "./parts/basics.js";
 import { contactLine } from "./parts/community.js";
@@ -19,6 +20,7 @@ import { showFrame } from "./parts/frame.js";
 import { showOutage, unreachablePage } from "./parts/outage.js";
 import { Page } from "./parts/page.js";
 import { problemPage } from "./parts/problem.js";
+import { isDenied } from "./protocol/access.js";
 import { isRefusal } from "./protocol/errors.js";
 
 // For tests and the browser's console, which cannot import a module of a bundle.
@@ -33,6 +35,26 @@ let loading = Promise.resolve();
 /** The pages that stay available while the key needs a backup. Both offer one. */
 const BEFORE_BACKUP = ["key", "join"];
 
+/** Loads the code for a members-only site, and the phrases that differ there. */
+async function loadPrivate() {
+	const [parts] = await Promise.all([import("./private/index.js"), loadPhrases("private")]).catch(
+		failedImport,
+	);
+	return (privateSite.parts = parts);
+}
+
+access.passes = async () => (await loadPrivate()).passes();
+
+/** @param {Page} page @param {Error} refusal */
+async function lock(page, refusal) {
+	const { lockedPage } = await loadPrivate();
+	if (page !== wanted) return;
+	privateSite.isLocked = true;
+	stopListening();
+	setOffline(false);
+	fill(page, await lockedPage(page.route, refusal));
+}
+
 /** @param {Page} page */
 async function loadView({ route }) {
 	const view = await loadPage(route.name).catch(failedImport);
@@ -41,19 +63,28 @@ async function loadView({ route }) {
 }
 
 /** @param {Page} page */
+async function show(page) {
+	const [requested] = await Promise.all([
+		loadView(page),
+		refreshSession(),
+	]);
+	if (access.isPrivate) await (await loadPrivate()).unlock();
+	/** @type {import("./parts/page.js").View} */
+	const view =
+		needsBackup(session.entry) && !BEFORE_BACKUP.includes(page.route.name)
+			? await loadPage("backup").catch(failedImport)
+			: requested;
+	if (page === wanted) await listen(view.live?.(page.route));
+	await page.show(view);
+}
+
+/** @param {Page} page */
 async function load(page) {
 	try {
-		const [requested] = await Promise.all([
-			loadView(page),
-			refreshSession(),
-		]);
-		/** @type {import("./parts/page.js").View} */
-		const view =
-			needsBackup(session.entry) && !BEFORE_BACKUP.includes(page.route.name)
-				? await loadPage("backup").catch(failedImport)
-				: requested;
-		if (page === wanted) await listen(view.live?.(page.route));
-		await page.show(view);
+		await show(page).catch((error) => {
+			if (!isDenied(error)) throw error;
+			return lock(page, error);
+		});
 	} catch (error) {
 		const lost = isRefusal(error, "unreachable");
 		fill(page, lost ? unreachablePage() : problemPage(error), contactLine());
@@ -91,15 +122,16 @@ async function refresh() {
 		const signer = session.entry?.account;
 		await refreshSession();
 		// Another tab removed the key. Reload, or an open form would sign with
-		// a different key.
-		if (page === wanted && signer !== session.entry?.account)
+		// a different key. A locked site may also have admitted the device.
+		if (page === wanted && (privateSite.isLocked || signer !== session.entry?.account))
 			await navigate();
 		showAlarms();
 		if (wanted?.view) await listen(wanted.view.live?.(wanted.route));
 		await wanted?.refresh();
 		setOffline(false);
-	} catch {
-		setOffline(true);
+	} catch (error) {
+		if (!isDenied(error)) setOffline(true);
+		else if (!privateSite.isLocked) await navigate();
 	}
 }
 

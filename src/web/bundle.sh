@@ -11,7 +11,7 @@ export LC_ALL=C
 
 PAGES="index.html embed.html"
 # Modules that get a script of their own, which a first visit does not load.
-ON_DEMAND="election/index.js pages/offices.js pages/wallet.js"
+ON_DEMAND="election/index.js pages/offices.js pages/wallet.js private/index.js"
 
 srcdir=$1
 rm -rf "$2"

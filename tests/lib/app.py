@@ -191,11 +191,11 @@ class App(Browser):
             raise Failure(f"{name}: {flaws}")
         # In a full-page screenshot, the fixed tab bar would cover the middle of
         # the page.
-        self.run("tabs.style.position = args[0]; document.body.style.position = 'relative'",
-                 "absolute" if size == PHONE else "")
+        self.run("if (window.tabs) tabs.style.position = args[0];"
+                 "document.body.style.position = 'relative'", "absolute" if size == PHONE else "")
         self.axe()
         self.screenshot(name)
-        self.run("tabs.style.position = ''")
+        self.run("if (window.tabs) tabs.style.position = ''")
 
     def look(self, name, *texts, both=False):
         """Wait for `texts`, check the page and take a screenshot. With `both`,

@@ -1,5 +1,6 @@
 // The state of the connection to the node, and of the network as the node reports
 // it. The state is polled, because a halted network produces no events.
+import { privateSite } from "./access.js";
 import { markStale, news, staggered } from "./live.js";
 import { session } from "./session.js";
 
@@ -37,7 +38,7 @@ async function readStatus() {
 
 /** Requests the node's status, unless a request is already in progress. */
 export function checkConnection() {
-	if (!session.client || document.hidden) return;
+	if (!session.client || privateSite.isLocked || document.hidden) return;
 	checking ??= readStatus().finally(() => {
 		checking = undefined;
 	});

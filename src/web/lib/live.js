@@ -2,8 +2,9 @@
 // complete tally, so it needs no further request. Any other event marks the
 // page as stale. All clients receive it at the same time, so each reloads after
 // a random delay whose range grows with the number of voters.
+import { isDenied } from "../protocol/access.js";
 import { listen as openStream } from "../protocol/events.js";
-import { BASE } from "./base.js";
+import { access } from "./access.js";
 import { hasHaltExtension, session } from "./session.js";
 import { recall } from "./storage.js";
 
@@ -64,8 +65,9 @@ let gap = false;
  * @type {Tally | undefined} */
 export let lastTally;
 
-/** @param {boolean} live */
-function onState(live) {
+/** @param {boolean} live @param {unknown} [error] */
+function onState(live, error) {
+	if (isDenied(error)) markStale();
 	if (live) {
 		clearTimeout(lostTimer);
 		lostTimer = 0;
@@ -103,11 +105,19 @@ async function reopen() {
 	// A hidden tab has no stream, because a browser allows only six connections
 	// to a host.
 	if (document.hidden || !filter.types.length) return;
-	stop = openStream(BASE, filter, onEvent, onState);
+	stop = openStream(access, filter, onEvent, onState);
 	gap = await new Promise((resolve) => {
 		news.addEventListener("open", () => resolve(false), { once: true });
 		setTimeout(resolve, OPENING_MS, true);
 	});
+}
+
+/** Closes the stream until the next `listen`. */
+export function stopListening() {
+	clearTimeout(lostTimer);
+	lostTimer = 0;
+	filter = { types: [] };
+	opening = reopen();
 }
 
 /** Sets the event filter. Every page receives events about proposals, about

@@ -2,6 +2,7 @@
 // feed is polled, because a hidden tab has no event stream and no event
 // announces that a vote is about to end.
 import { Refusal } from "../protocol/errors.js";
+import { access, privateSite } from "./access.js";
 import { scoped } from "./base.js";
 import { news } from "./live.js";
 import { Mistake } from "./mistake.js";
@@ -32,13 +33,14 @@ export const isNotifying = () =>
 const followed = () =>
 	(session.me ?? session.replaced) ? (session.entry?.account ?? "") : "";
 
-/** @param {"calendar.ics" | "feed.atom"} name */
-export function feedAddress(name, account = followed()) {
-	const url = new URL(`api/${name}`, location.href);
-	if (account) url.searchParams.set("account", account);
-	url.searchParams.set("lang", language);
-	return url.href;
-}
+/** @param {string} account @param {string} [pass] */
+const feedQuery = (account, pass) =>
+	new URLSearchParams({ ...(account && { account }), lang: language, ...(pass && { pass }) });
+
+/** @param {"calendar.ics" | "feed.atom"} name
+ * @param {string | undefined} pass for a members-only site */
+export const feedAddress = (name, pass, account = followed()) =>
+	new URL(`api/${name}?${feedQuery(account, pass)}`, location.href).href;
 
 /** @param {string} text */
 const inLocalTime = (text) =>
@@ -65,9 +67,11 @@ function readEntry(entry) {
 
 /** @param {string} account */
 async function readFeed(account) {
-	const text = await fetch(feedAddress("feed.atom", account), {
-		signal: AbortSignal.timeout(ANSWER_MS),
-	})
+	const text = await access
+		.fetch(`/api/feed.atom?${feedQuery(account)}`, {
+			signal: AbortSignal.timeout(ANSWER_MS),
+			cache: access.isPrivate ? "no-store" : "default",
+		})
 		.then((response) => response.text())
 		.catch(() => "");
 	// If an error page counted as an empty feed, all entries would later seem
@@ -131,7 +135,7 @@ async function tellNews() {
 
 /** Polls the feed under a lock, so that only one tab shows each notification. */
 async function look() {
-	if (!session.client || !isNotifying()) return;
+	if (!session.client || privateSite.isLocked || !isNotifying()) return;
 	try {
 		await navigator.locks.request(scoped(SETTING), tellNews);
 	} catch {
@@ -153,7 +157,9 @@ export async function startNotifying() {
 
 export async function stopNotifying() {
 	remember(SETTING, null);
-	await (await navigator.serviceWorker.getRegistration(WORKER))?.unregister();
+	const registration = await navigator.serviceWorker.getRegistration(WORKER);
+	for (const shown of (await registration?.getNotifications()) ?? []) shown.close();
+	await registration?.unregister();
 }
 
 export function watchFeed() {

@@ -9,6 +9,7 @@ import { hash } from "../protocol/hash.js";
 import { accountOf, keyFromSeed } from "../protocol/keys.js";
 import { possessionProof } from "../protocol/tx.js";
 import { xsalsa20poly1305 } from "../vendor/ciphers/salsa.js";
+import { privateSite } from "./access.js";
 import { keepKey, listKeys } from "./keyring.js";
 import { Mistake } from "./mistake.js";
 import { site } from "./site.js";
@@ -55,6 +56,7 @@ function make(network, kind, name) {
  * @param {Partial<Entry> & {passkey: Passkey}} entry */
 export async function keepLocked(network, seed, entry) {
 	const key = await keyFromSeed(seed);
+	await privateSite.parts?.signAhead(seed);
 	const old = entry.invitation ?? entry.replaces ?? entry.succeeds;
 	return keepKey({
 		...entry,
@@ -120,6 +122,7 @@ export async function unlockSeed(network, { account, passkey }, refused = "passk
 	const { secret } = await askPasskey(prfInput(network), refused, id);
 	const seed = wrapped ? unwrap(secret, wrapped) : derive(secret);
 	if (accountOf(seed) !== account) throw new Mistake("passkey.wrong");
+	await privateSite.parts?.signAhead(seed);
 	return seed;
 }
 

@@ -37,6 +37,8 @@ let message = "";
  * @type {string[]} */
 let invitation = recall("invitation", "sessionStorage") ?? [];
 
+export const heldInvitation = () => invitation;
+
 /** @param {string[]} args */
 export function holdInvitation(args) {
 	invitation = args;

@@ -1,20 +1,21 @@
 // Session state: the connected network, the key in use and its account.
-import { connect } from "../protocol/client.js";
+import { connectThrough } from "../protocol/client.js";
 import { CheckFailed, isRefusal } from "../protocol/errors.js";
 import { persist, READ_PATIENCE_MS, request } from "../protocol/http.js";
-import { BASE, adoptRootStorage } from "./base.js";
+import { access } from "./access.js";
+import { adoptRootStorage } from "./base.js";
 import { keepKey, listKeys } from "./keyring.js";
 import { Mistake } from "./mistake.js";
 import { signingKey } from "./passkey.js";
 import { isKey } from "./route.js";
-import { loadFeatures, loadSite, uses } from "./site.js";
+import { communityName, loadFeatures, loadSite, uses } from "./site.js";
 import { recall, remember } from "./storage.js";
 
 /** @import { Payload } from "../protocol/tx.js" */
 /** @import { Answers } from "./answers.js" */
 /** @import { Entry } from "./keyring.js" */
 
-/** @typedef {Awaited<ReturnType<typeof connect>>} Client */
+/** @typedef {Awaited<ReturnType<typeof connectThrough>>} Client */
 
 /** The version with the actions `reconcile` and `close-chain`. */
 const PROTOCOL_CHAIN_REPAIRS = 9;
@@ -48,6 +49,10 @@ export const session = {
 	voters: 0,
 };
 
+/** The network's identity, which is known even if a members-only site refuses this device. */
+export const network = () =>
+	session.client ?? { genesisHash: access.genesisHash, chainId: communityName() };
+
 /** @param {number} version */
 const since = (version) => () => session.client.protocol >= version;
 
@@ -70,7 +75,7 @@ export const hasHaltExtension = since(PROTOCOL_HALT_EXTENSION);
 export async function ask(method, params) {
 	try {
 		return await (session.client?.call(method, params) ??
-			persist(READ_PATIENCE_MS, () => request(BASE, method, params ?? {})));
+			persist(READ_PATIENCE_MS, () => request(access, method, params ?? {})));
 	} catch (error) {
 		// Older nodes reject this request for more fields.
 		const { indirect, ...rest } = params ?? {};
@@ -133,10 +138,7 @@ export const readCouncil = async () => initialCouncil ?? ask("council.get", { pr
 /** Connects. The first visit pins the genesis hash, and later visits must
  * match it. */
 async function start() {
-	const connecting = connect({
-		base: BASE,
-		genesisHash: recall("network") ?? undefined,
-	});
+	const connecting = connectThrough(access, recall("network"));
 	const [client, status, { council }] = await Promise.all([
 		connecting,
 		ask("node.status"),
@@ -166,16 +168,22 @@ export function useKey(account) {
 	remember("account", account);
 }
 
+/** @param {Entry[]} keys @returns {Entry | undefined} */
+export const chosenEntry = (keys) => keys.find((each) => each.account === chosen) ?? keys[0];
+
 /** @returns {Promise<void>} */
 export async function refreshSession() {
 	initialCouncil = undefined;
 	const keys = isSecureContext ? await listKeys() : [];
-	const entry = keys.find((each) => each.account === chosen) ?? keys[0];
+	const entry = chosenEntry(keys);
+	if (entry?.account !== session.entry?.account) access.pass = "";
 	// A browser that fails to list its keys once must not change the choice.
 	const asked = (chosen = entry?.account ?? chosen);
 	const [member] = await Promise.all([
 		entry && findMember(entry.account),
 		session.client || start(),
+		// Without a key, no other request would show that a private site refuses the device.
+		!entry && access.isPrivate && session.client && ask("node.status"),
 	]);
 	if (chosen !== asked) return refreshSession();
 	// Complete a replacement of the member's own key, even if its response was
@@ -228,6 +236,6 @@ export async function parameters() {
  * @param {boolean} whole whether the other parts of the link are complete */
 export function checkLink(genesisHash, whole) {
 	if (!whole || !isKey(genesisHash)) throw new Mistake("error.link");
-	if (genesisHash !== session.client.genesisHash)
+	if (genesisHash !== network().genesisHash)
 		throw new CheckFailed("network", "the link is for another network");
 }

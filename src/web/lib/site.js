@@ -1,6 +1,7 @@
 // The community's presentation, from the node's settings, and the features that
 // its network uses. Neither is verified, so they affect only the display.
 
+/** @import { Access } from "../protocol/access.js" */
 /** @import { Client } from "./session.js" */
 
 /** @typedef {"name" | "logo" | "welcome" | "contact" | "privacy_url"} Setting */
@@ -23,10 +24,12 @@ export const communityName = () => site.name || networkName;
 /** The features in use. Menus and forms omit the others. */
 export const uses = () => features;
 
-/** Loads the settings. The app works without them, so a failure is ignored. */
-export async function loadSite() {
+/** Loads the settings. The app works without them, so a failure is ignored.
+ * @param {Access} [access] for the settings that only members may read */
+export async function loadSite(access) {
 	try {
-		const response = await fetch("site.json");
+		const response = await (access?.fetch("/site.json", { cache: "no-store" }) ??
+			fetch("site.json"));
 		if (response.ok) Object.assign(site, await response.json());
 	} catch {
 		// The network name and the default icon are shown.

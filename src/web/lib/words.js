@@ -5,6 +5,7 @@ import { recall, remember } from "./storage.js";
 /** @typedef {typeof import("../lang/en.js").default} Phrases */
 /** @typedef {keyof Phrases | keyof typeof import("../lang/election/en.js").default |
  *	keyof typeof import("../lang/offices/en.js").default |
+ *	keyof typeof import("../lang/private/en.js").default |
  *	keyof typeof import("../lang/voting/en.js").default} Phrase */
 
 export const LANGUAGES = {

@@ -1,5 +1,7 @@
 // Reminders: the calendar, the news feed and the browser's notifications.
+import { privateSite } from "../lib/access.js";
 import { h } from "../lib/dom.js";
+import { moment } from "../lib/format.js";
 import {
 	canNotify,
 	feedAddress,
@@ -12,10 +14,12 @@ import { session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { card, notice, quiet, row } from "../parts/basics.js";
 import { action } from "../parts/form.js";
+import { gate } from "../parts/gate.js";
 import { shareBox } from "../parts/share.js";
 
-function deadlines() {
-	const address = feedAddress("calendar.ics", session.me?.account ?? "");
+/** @param {string} [pass] */
+function deadlines(pass) {
+	const address = feedAddress("calendar.ics", pass, session.me?.account ?? "");
 	const href = address.replace(/^https?/, "webcal");
 	return card(
 		"deadlines",
@@ -26,13 +30,14 @@ function deadlines() {
 	);
 }
 
-const feed = () =>
+/** @param {string} [pass] */
+const feed = (pass) =>
 	card(
 		"feed",
 		t("feed.title"),
 		h("p", "", t("feed.what"), " ", session.me && t("feed.mine")),
 		h("p", "", t("feed.how")),
-		shareBox(t("feed.address"), feedAddress("feed.atom")),
+		shareBox(t("feed.address"), feedAddress("feed.atom", pass)),
 	);
 
 function toggle() {
@@ -44,11 +49,15 @@ function toggle() {
 }
 
 export default async function calendar() {
+	const heading = h("h1", "", t("calendar.title"));
+	const personal = await privateSite.parts?.feedPass();
+	if (privateSite.parts && !personal) return [heading, gate()];
 	return [
-		h("h1", "", t("calendar.title")),
-		deadlines(),
-		feed(),
-		session.me && quiet(t("feed.public")),
+		heading,
+		personal && notice("warn", t("private.feed", { time: moment(personal.expiresMs) })),
+		deadlines(personal?.pass),
+		feed(personal?.pass),
+		session.me && !personal && quiet(t("feed.public")),
 		card(
 			"notifications",
 			t("notify.title"),

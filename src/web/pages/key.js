@@ -1,4 +1,5 @@
 // Key management page: save, open, select and remove the keys on this device.
+import { privateSite } from "../lib/access.js";
 import { h } from "../lib/dom.js";
 import { dropKey, listKeys, newKey } from "../lib/keyring.js";
 import { newDerivedKey } from "../lib/passkey.js";
@@ -39,9 +40,10 @@ function removalWarning({ seed, passkey }) {
 }
 
 /** @param {Entry} entry */
-async function held(entry) {
+export async function heldKey(entry) {
 	const { account } = entry;
-	const member = await findMember(account);
+	const member = privateSite.isLocked ? null : await findMember(account);
+	const warnings = () => [removalWarning(entry), privateSite.parts?.signOutWarning(account)];
 	const current = account === session.entry?.account;
 	return h(
 		"li",
@@ -64,9 +66,10 @@ async function held(entry) {
 				if (value === "use") {
 					useKey(account);
 					go("/");
-				} else if (confirm(removalWarning(entry))) {
+				} else if (confirm(warnings().filter(Boolean).join("\n\n"))) {
 					await dropKey(account);
 					forgetUnsent(account);
+					await privateSite.parts?.signOut(account);
 					reload();
 				}
 			},
@@ -107,7 +110,7 @@ export default async function key({ query }) {
 	const { entry } = session;
 	const heading = h("h1", "", t(entry ? "key.title" : "signIn"));
 	if (!isSecureContext) return [heading, insecure()];
-	const keys = await Promise.all((await listKeys()).map(held));
+	const keys = await Promise.all((await listKeys()).map(heldKey));
 	const back = query.get("back") || "/";
 	return [
 		heading,

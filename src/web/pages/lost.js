@@ -1,5 +1,6 @@
 // Lost-key page. It creates a new key and a request for guardians or registrars
 // to approve.
+import { privateSite } from "../lib/access.js";
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { keyFor } from "../lib/keyring.js";
@@ -11,6 +12,7 @@ import {
 	hasElectorates,
 	hasKeyRecovery,
 	hasTrustedRecovery,
+	network,
 	session,
 	useKey,
 } from "../lib/session.js";
@@ -54,9 +56,9 @@ const limits = () => [
 ];
 
 /** @param {string} old @param {boolean} withPasskey */
-async function makeKey(old, withPasskey) {
+export async function makeKey(old, withPasskey) {
 	const entry = await (withPasskey
-		? derivedKeyFor(session.client, "", "replaces", old)
+		? derivedKeyFor(network(), "", "replaces", old)
 		: keyFor("replaces", old));
 	useKey(entry.account);
 	go("/lost");
@@ -164,10 +166,11 @@ async function request(entry, old) {
 }
 
 /** @param {Route} route */
-export default async function lost({ args }) {
+export default async function lost(route) {
+	if (privateSite.parts?.isLostLink(route)) return privateSite.parts.lostLinkPage(route);
 	const { entry, me, replaced } = session;
 	const heading = h("h1", "", t("lost.title"));
-	if (!entry?.replaces || replaced || args[0] === "anew")
+	if (!entry?.replaces || replaced || route.args[0] === "anew")
 		return [heading, noRegister() || insecure() || (await begin())];
 	if (me)
 		return [

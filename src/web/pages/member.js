@@ -1,4 +1,5 @@
 // Public profile of one member.
+import { privateSite } from "../lib/access.js";
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { ask, askRows, session } from "../lib/session.js";
@@ -56,6 +57,7 @@ export default async function profile({ args }) {
 		state === "member" &&
 			account !== session.me?.account &&
 			row(linkButton(`/delegate/${account}`, t("delegate.title"))),
+		["member", "excluded"].includes(state) && privateSite.parts?.lostLinkOffer(member),
 		acts.length > 0 && [
 			h("h2", "", t("register.title")),
 			...acts.map(actCard),

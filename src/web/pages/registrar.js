@@ -1,4 +1,5 @@
 // Page for registrars: approve acts, invite members and exclude members.
+import { privateSite } from "../lib/access.js";
 import { h } from "../lib/dom.js";
 import { duration } from "../lib/format.js";
 import { parameters, send, session } from "../lib/session.js";
@@ -62,6 +63,7 @@ export default async function registrar() {
 		waiting,
 		card("invite", t("registrar.invite"), await inviteForm()),
 		excluding(duration(rules["register.exclude_delay_ms"].value)),
+		privateSite.parts?.lostLinkCard(),
 		quiet(t("registrar.lost")),
 		row(linkButton("/register", t("register.title"))),
 	];

@@ -1,5 +1,6 @@
 // The header and footer of every page: the community's name and contact, the
 // tabs and the language selector.
+import { privateSite } from "../lib/access.js";
 import { setOffline } from "../lib/connection.js";
 import { byId, fill, focusOn, h } from "../lib/dom.js";
 import { reload } from "../lib/route.js";
@@ -98,10 +99,10 @@ export function showFrame(route) {
 				logo(),
 				said(communityName()),
 			),
-			tabs(currentTab(route)),
+			!privateSite.isLocked && tabs(currentTab(route)),
 			h(
 				"a",
-				{ id: "me", href: entry ? "#/account" : "#/key" },
+				{ id: "me", href: entry && !privateSite.isLocked ? "#/account" : "#/key" },
 				icon("me"),
 				entry
 					? nameOf(entry.account, me?.name)

@@ -5,7 +5,7 @@ import { keepKey, listKeys, needsBackup } from "../lib/keyring.js";
 import { Mistake } from "../lib/mistake.js";
 import { unlockSeed } from "../lib/passkey.js";
 import { go } from "../lib/route.js";
-import { session, useKey } from "../lib/session.js";
+import { network, useKey } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import {
 	inspectKeyFile,
@@ -40,7 +40,7 @@ export const secret = (name, autocomplete) =>
 /** @param {string} account @param {Uint8Array} file */
 const save = (account, file) =>
 	download(
-		`${session.client.chainId}-${account.slice(0, 8)}.key`,
+		`${network().chainId}-${account.slice(0, 8)}.key`,
 		file.slice(),
 		"application/octet-stream",
 	);
@@ -88,7 +88,7 @@ export function saveKeyCard({ seed, ...entry }, next = "/") {
 				if (first.value !== second.value)
 					throw new Mistake("key.differ", {}, second);
 				const made = await writeKeyFile(
-					seed ?? (await unlockSeed(session.client, entry)),
+					seed ?? (await unlockSeed(network(), entry)),
 					first.value,
 					progressBar(progress),
 				);

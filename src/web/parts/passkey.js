@@ -1,11 +1,12 @@
 // Forms for creating a key with a passkey, protecting an existing key and
 // signing in.
+import { privateSite } from "../lib/access.js";
 import { h } from "../lib/dom.js";
 import { listKeys } from "../lib/keyring.js";
 import { Mistake } from "../lib/mistake.js";
 import { choosePasskey, keepLocked, wrapKey } from "../lib/passkey.js";
 import { go, reload } from "../lib/route.js";
-import { findMember, session, useKey } from "../lib/session.js";
+import { findMember, network, session, useKey } from "../lib/session.js";
 import { hasPasskeys } from "../lib/webauthn.js";
 import { t } from "../lib/words.js";
 import { equal } from "../protocol/bytes.js";
@@ -79,17 +80,18 @@ export async function passkeyCard(entry) {
 
 /** The entry of the passkey that the member chooses. */
 async function chosenEntry() {
-	const { id, seed } = await choosePasskey(session.client);
+	const { id, seed } = await choosePasskey(network());
 	const keys = await listKeys();
 	const known = keys.find(({ passkey }) => passkey && equal(passkey.id, id));
 	if (known) return known;
 	if (!seed) throw new Mistake("passkey.stays");
 	const account = accountOf(seed);
 	const held = keys.find((each) => each.account === account);
-	// Every passkey gives some key, even one made for another network.
-	if (!held && !(await findMember(account)))
+	// Every passkey gives some key, even one made for another network. A locked site
+	// reports that only once the key has signed a pass.
+	if (!held && !privateSite.isLocked && !(await findMember(account)))
 		throw new Mistake("passkey.noAccount");
-	return keepLocked(session.client, seed, { ...held, passkey: { id } });
+	return keepLocked(network(), seed, { ...held, passkey: { id } });
 }
 
 /** @param {string} back where to go with the key */

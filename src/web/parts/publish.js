@@ -1,5 +1,6 @@
 // Export of a vote: the embed code for its tally and the download of its full
 // record.
+import { access } from "../lib/access.js";
 import { download, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { session } from "../lib/session.js";
@@ -12,6 +13,7 @@ import { action, field, textarea } from "./form.js";
 
 /** @param {Proposal} shown */
 export function embedding({ proposal }) {
+	if (access.isPrivate) return fold(t("embed.offer"), quiet(t("private.noEmbed")));
 	const address = `embed.html#${proposal}/${session.client.genesisHash}/${language}`;
 	const { href } = new URL(address, location.href);
 	const title = t("embed.name", { number: proposal });

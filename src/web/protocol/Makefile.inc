@@ -1,5 +1,6 @@
 WEB_FILES += \
 	src/web/protocol/abi.js \
+	src/web/protocol/access.js \
 	src/web/protocol/actions.js \
 	src/web/protocol/argon2-worker.js \
 	src/web/protocol/ballot-kind.js \
@@ -25,6 +26,7 @@ WEB_FILES += \
 	src/web/protocol/newer.js \
 	src/web/protocol/nonce.js \
 	src/web/protocol/offices.js \
+	src/web/protocol/pass.js \
 	src/web/protocol/proposal.js \
 	src/web/protocol/protobuf.js \
 	src/web/protocol/proven.js \

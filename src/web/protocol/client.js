@@ -1,5 +1,6 @@
 // Light client for one network. It connects through a node and verifies
 // proposals, receipts and state records instead of trusting that node.
+import { Access, accessTo } from "./access.js";
 import { fromHex, toHex } from "./bytes.js";
 import { CheckFailed, checking, demand, isRefusal } from "./errors.js";
 import { listen } from "./events.js";
@@ -15,6 +16,7 @@ import { StateReader } from "./state.js";
 
 /** @import { Filter, OnState } from "./events.js" */
 /** @import { Key } from "./keys.js" */
+/** @import { Signer } from "./pass.js" */
 /** @import { ReceiptFile } from "./receipt.js" */
 /** @import { Payload } from "./tx.js" */
 
@@ -30,9 +32,10 @@ const PROVING = ["proposal.get", "tally.get", "voter.get", "council.get",
 	"office.list"];
 
 export class Client {
-	/** @param {string} base @param {Network} network */
-	constructor(base, network) {
-		this.base = base;
+	/** @param {Access | string} site @param {Network} network */
+	constructor(site, network) {
+		this.access = accessTo(site);
+		this.base = this.access.base;
 		this.network = network;
 		this.genesisHash = toHex(network.genesis);
 		this.chainId = network.chainId;
@@ -81,7 +84,7 @@ export class Client {
 	async call(method, params = {}) {
 		const plain = PROVING.includes(method) ? { proof: false } : {};
 		return screen(method, await persist(this.readPatienceMs,
-			() => request(this.base, method, { ...plain, ...params })));
+			() => request(this.access, method, { ...plain, ...params })));
 	}
 
 	/**
@@ -194,7 +197,7 @@ export class Client {
 	 * @param {OnState} [onState]
 	 */
 	events(filter, onEvent, onState) {
-		return listen(this.base, filter, onEvent, onState);
+		return listen(this.access, filter, onEvent, onState);
 	}
 }
 
@@ -204,24 +207,32 @@ export class Client {
  * @param {string | null} [options.genesisHash] Without a hash the node is
  *   trusted on first use. Store `genesisHash` for later calls.
  * @param {string | URL} [options.base] The URL of the node's web app, which may
- *   have a path (default: the page's origin).
+ *   have a path and `user:password@` (default: the page's origin).
+ * @param {Signer} [options.key] Signs the read passes of a members-only site.
  * @param {number} [options.readPatienceMs] The time limit for retrying a read.
  */
 export async function connect(
-	{ genesisHash, base: url = "", readPatienceMs = READ_PATIENCE_MS } = {}) {
-	const base = String(url).replace(/\/*([?#].*)?$/, "");
-	demand(/^https?:\/\//i.test(base) || globalThis.location,
-		"base must be a URL such as https://vote.example.org");
+	{ genesisHash, base = "", key, readPatienceMs = READ_PATIENCE_MS } = {}) {
 	if (genesisHash !== undefined && genesisHash !== null)
 		demandGenesisHash(genesisHash);
+	const access = new Access(String(base), genesisHash);
+	if (key)
+		access.useKey(key);
+	return connectThrough(access, genesisHash, readPatienceMs);
+}
+
+/** Like `connect`, for a caller whose other requests share the credentials.
+ * @param {Access} access @param {string | null} [genesisHash] */
+export async function connectThrough(access, genesisHash, readPatienceMs = READ_PATIENCE_MS) {
 	const answer = await persist(readPatienceMs,
-		() => request(base, "network.get", {}));
+		() => request(access, "network.get", {}));
 	return checking("network", () => {
-		const client = new Client(base, new Network(fromHex(answer.head),
+		const client = new Client(access, new Network(fromHex(answer.head),
 			fromHex(answer.accounts_hash, 32)));
 		demand(client.genesisHash ===
 			toHex(fromHex(genesisHash ?? answer.genesis_hash)),
 		"the node belongs to another network");
+		access.genesisHash = client.genesisHash;
 		client.note(answer);
 		client.readPatienceMs = readPatienceMs;
 		return client;

@@ -1,8 +1,11 @@
 // Subscription to a node's event stream. After a disconnection it resumes from
 // the last event received.
+import { accessTo } from "./access.js";
 import { demand, Refusal } from "./errors.js";
 import { backoffMs, noResponse, refusalOf } from "./http.js";
 import { readMessages } from "./sse.js";
+
+/** @import { Access } from "./access.js" */
 
 /**
  * The parameters of the stream: SPEC http 4.
@@ -36,10 +39,10 @@ function queryOf(filter, lastId) {
 	return query;
 }
 
-/** @param {string} url @param {AbortSignal} signal */
-async function openStream(url, signal) {
+/** @param {Access} access @param {URLSearchParams} query @param {AbortSignal} signal */
+async function openStream(access, query, signal) {
 	const type = "text/event-stream";
-	const response = await fetch(url,
+	const response = await access.fetch(`/api/events?${query}`,
 		{ signal, cache: "no-store", headers: { Accept: type } });
 	if (!response.ok || !response.body ||
 		!response.headers.get("Content-Type")?.startsWith(type))
@@ -48,13 +51,14 @@ async function openStream(url, signal) {
 }
 
 /**
- * @param {string} base
+ * @param {Access | string} site
  * @param {Filter} filter
  * @param {(event: any) => void} onEvent
  * @param {OnState} [onState]
  * @returns {() => void} Closes the stream.
  */
-export function listen(base, filter, onEvent, onState) {
+export function listen(site, filter, onEvent, onState) {
+	const access = accessTo(site);
 	let lastId = "";
 	let failures = 0;
 	let retryMs = RETRY_MS;
@@ -80,7 +84,7 @@ export function listen(base, filter, onEvent, onState) {
 	async function read() {
 		expectData();
 		const { response, messages } = await openStream(
-			`${base}/api/events?${queryOf(filter, lastId)}`, connection.signal);
+			access, queryOf(filter, lastId), connection.signal);
 		notify(() => onState?.(true));
 		for await (const { data, event, id, retry } of messages) {
 			expectData();

@@ -1,5 +1,8 @@
 // RPC calls to a node's HTTP listener, with retries. See doc/spec/http.md.
+import { accessTo } from "./access.js";
 import { isRefusal, Refusal } from "./errors.js";
+
+/** @import { Access } from "./access.js" */
 
 const ANSWER_MS = 30000;
 const PAUSE_MAX_MS = 10000;
@@ -62,26 +65,25 @@ export function refusalOf({ status, headers }, answer) {
 }
 
 /**
- * @param {string} base The node's URL without a final slash; empty for the
- *   page's origin.
+ * @param {Access | string} site
  * @param {string} method
  * @param {object} params
  * @returns {Promise<any>}
  */
-export async function request(base, method, params) {
+export async function request(site, method, params) {
 	const body = JSON.stringify(params, (_, value) =>
 		typeof value === "bigint" ? String(value) : value ?? undefined);
 	const abort = new AbortController();
 	const timer = setTimeout(() => abort.abort(), ANSWER_MS);
 	let response, answer;
 	try {
-		response = await fetch(`${base}/api/${method}`, {
+		response = await accessTo(site).fetch(`/api/${method}`, {
 			method: "POST", body, signal: abort.signal,
 			headers: { "Content-Type": "application/json" },
 		});
 		answer = await response.json().catch(() => null);
-	} catch {
-		throw noResponse();
+	} catch (error) {
+		throw error instanceof Refusal ? error : noResponse();
 	} finally {
 		clearTimeout(timer);
 	}

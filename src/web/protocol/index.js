@@ -12,6 +12,7 @@ export { inspectKeyFile, readKeyFile, writeKeyFile } from "./keyfile.js";
 export { accountOf, keyFromSeed, newSeed } from "./keys.js";
 export { fingerprint } from "./network.js";
 export { provenOffice, routineElection } from "./offices.js";
+export { signPass } from "./pass.js";
 export { CHOICES, proposalId, TYPES } from "./proposal.js";
 export * from "./proven.js";
 export { checkReceipt, parseReceiptFile } from "./receipt.js";
@@ -28,6 +29,7 @@ export { holderOf, provenHolder, recoverKey, signLink } from "./wallet-link.js";
 /** @typedef {import("./events.js").Filter} Filter */
 /** @typedef {import("./keys.js").Key} Key */
 /** @typedef {import("./marks.js").Mark} Mark */
+/** @typedef {import("./pass.js").Signer} Signer */
 /** @typedef {import("./receipt.js").Proven} Proven */
 /** @typedef {import("./receipt.js").ReceiptFile} ReceiptFile */
 /** @typedef {import("./tx.js").Payload} Payload */

@@ -162,7 +162,7 @@ export class Sender {
 	async submit(pending) {
 		const { id, raw } = pending.signed;
 		try {
-			const answer = await request(this.client.base, "tx.submit",
+			const answer = await request(this.client.access, "tx.submit",
 				{ tx: raw, timeout_ms: FINALITY_MS });
 			if (!answer.result)
 				throw new Refusal("unreachable", "the response has no result");

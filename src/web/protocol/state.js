@@ -48,7 +48,7 @@ export class StateReader {
 	 */
 	async readSome(keys, minHeight) {
 		const seen = this.height;
-		const answer = await request(this.client.base, "state.proof", {
+		const answer = await request(this.client.access, "state.proof", {
 			keys: keys.map((key) => toHex(key)),
 			min_height: Math.max(Number(minHeight), Number(seen)),
 		});

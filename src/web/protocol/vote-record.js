@@ -64,7 +64,7 @@ async function readClosed(client, proposal, vote) {
 	const params = { proposal, cursor: null };
 	do {
 		const page = await persist(client.patienceMs,
-			() => request(client.base, "state.closed", params));
+			() => request(client.access, "state.closed", params));
 		demand(page.records?.length, "ballots are missing");
 		for (const { key, value } of page.records) {
 			tree.add(fromHex(key, 9), fromHex(value));

@@ -1,0 +1,36 @@
+// English phrases of a members-only site. Those without the prefix "private" replace
+// phrases of ../en.js.
+const phrases = {
+	"private.title": "Members only",
+	"private.what": "Only members of {name} can read this site.",
+	"private.member": "Already a member?",
+	"private.memberHow": "Use the browser in which you joined, or sign in here with your key file or passkey.",
+	"private.new": "New here?",
+	"private.newHow": "Open the invitation link that your organisation sent you, or ask it for an invitation.",
+	"private.invitation": "This invitation does not work. It may be waiting for approval, have expired or have been used. If you accepted it on another device, sign in with your key file. Otherwise contact the sender.",
+	"private.former": "The key on this device has no access. Either your membership has ended, or the key was replaced or never belonged to a member. If you did not expect this, contact a registrar immediately.",
+	"private.badPass": "The site could not verify this device’s key. Its server may be set up incorrectly. Send the technical details to your organisation.",
+	"private.check": "Check again",
+	"private.unlock": "Continue with my passkey",
+	"private.lostHow": "Ask one of your guardians or a registrar for a recovery link, and open it on this device.",
+	"private.lostOffer": "Has this member lost their key?",
+	"private.lostSend": "A member without a key cannot read this site, and needs a recovery link to request a new key. The link names the account, but gives no access.",
+	"private.lostWho": "Who has lost their key?",
+	"private.lostShow": "Show the recovery link",
+	"private.lostLink": "Recovery link",
+	"private.lostFor": "This link is for the account {name}. Continue only if that is you.",
+	"private.lostReply": "Send this link to your guardians or the registrars. Then call or meet them and read out the code.",
+	"private.lostWait": "The site opens on this device after their approval and a waiting period. Until then this page cannot show the progress, but they can see it by opening your link.",
+	"private.feed": "These addresses are personal: anybody who has one can read the titles and dates of votes, and your notices. They cannot be used to vote. They work until {time}, unless your key or your membership ends earlier.",
+	"private.noEmbed": "This site is for members only, so its votes cannot be shown on another website.",
+	"private.invitationsGo": "The invitation links stored on this device are deleted too. Links that you have sent keep working.",
+	"account.leaveWhat": "You immediately lose access to this site, including the votes that are open. Only a vote of the members can undo this.",
+	"account.left": "Your membership has ended.",
+	"account.public": "My profile",
+	"ballot.public": "Ballots are not secret: all members and the site’s operators can see how you voted.",
+	"name.hint": "All members can see your name. If you change it later, it remains in older records.",
+	"propose.final": "A submitted proposal cannot be edited. A draft can be edited, but all members can read it too.",
+	"registrar.lost": "The member opens the recovery link, and sends you a request to approve.",
+};
+
+export default phrases;

@@ -1,0 +1,15 @@
+// The app's access to its site. The code for a members-only site is in private/, and
+// is loaded when the site first requires a pass.
+import { Access } from "../protocol/access.js";
+import { BASE } from "./base.js";
+import { recall } from "./storage.js";
+
+export const access = new Access(BASE, recall("network"));
+
+export const privateSite = {
+	/** Set only on a members-only site.
+	 * @type {typeof import("../private/index.js") | undefined} */
+	parts: undefined,
+	/** Whether the site refuses this device. */
+	isLocked: false,
+};
