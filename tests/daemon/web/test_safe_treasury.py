@@ -138,6 +138,7 @@ def test_safe_balances_and_token_payments(context):
         app.enter("Recipient", f"0x{0xdead:040x}")
         app.press("Preview")
         app.says("burn or system address")
+        app.press("Edit")
         app.enter("Recipient", f"eip155:{chain.id}:{FRIEND}")
         app.press("Preview")
         app.says("no code, coins or transactions")
