@@ -194,6 +194,7 @@ static enum err admit(struct request *r, enum ticket_kind kind,
 
 	r->ticket.kind = kind;
 	r->ticket.resets = gate_of(r)->resets;
+	r->ticket.revocations = gate_of(r)->passes.revocations;
 	e = r->route->serve(r, text);
 	if (r->route->class == ROUTE_EVENTS && r->state)
 		watch_stream(r);
@@ -273,7 +274,9 @@ static enum err check(struct request *r, struct err_text *text)
 {
 	struct passes *passes = &gate_of(r)->passes;
 	const struct presented_pass given = presented_by(r);
-	const struct read_pass *known = passes_find(passes, &given);
+	bool has_access = false;
+	const struct read_pass *known =
+		passes_find(passes, &given, &has_access);
 	struct read_pass *pass = &r->ticket.pass;
 	uint32_t wait_ms;
 	enum err e;
@@ -289,7 +292,7 @@ static enum err check(struct request *r, struct err_text *text)
 		e = check_scope(r, text);
 	if (e)
 		return e;
-	if (known && passes_has_access(passes, &pass->key))
+	if (has_access)
 		return admit(r, TICKET_READER, text);
 	wait_ms = charge(r);
 	if (wait_ms) {
@@ -347,6 +350,7 @@ static bool has_lost_access(const struct request *r)
 
 	/* The request itself may have ended the key's access. */
 	return r->route->class != ROUTE_SUBMIT &&
+	       r->ticket.revocations != g->passes.revocations &&
 	       r->ticket.resets == g->resets &&
 	       !passes_has_access(&g->passes, &r->ticket.pass.key) &&
 	       !is_receipt(r);

@@ -31,9 +31,9 @@ enum ticket_kind {
 struct ticket {
 	enum ticket_kind kind;
 	struct read_pass pass;
-	bool is_shared; /* its check was charged to gate.checks */
-	uint64_t resets;
-	struct request *stream; /* set while it is in gate.streams */
+	bool is_shared;		      /* its check was charged to gate.checks */
+	uint64_t resets, revocations; /* when the request was admitted */
+	struct request *stream;	      /* set while it is in gate.streams */
 	ev_timer expiry;
 	struct ticket *prev, *next;
 };

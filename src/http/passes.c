@@ -9,6 +9,8 @@
 
 struct verified_pass {
 	struct read_pass pass;
+	bool has_access;
+	uint64_t revocations;		   /* when `has_access` was set */
 	struct verified_pass *prev, *next; /* least recently used first */
 	UT_hash_handle hh;
 	char id[]; /* the text form, followed by the host */
@@ -32,7 +34,8 @@ static unsigned write_id(char out[ID_BYTES], const struct presented_pass *given)
 }
 
 const struct read_pass *passes_find(struct passes *all,
-				    const struct presented_pass *given)
+				    const struct presented_pass *given,
+				    bool *has_access)
 {
 	char id[ID_BYTES];
 	const unsigned size = write_id(id, given);
@@ -44,6 +47,10 @@ const struct read_pass *passes_find(struct passes *all,
 		return NULL;
 	DL_DELETE(all->by_use, found);
 	DL_APPEND(all->by_use, found);
+	if (!found->has_access || found->revocations != all->revocations)
+		found->has_access = passes_has_access(all, &found->pass.key);
+	found->revocations = all->revocations;
+	*has_access = found->has_access;
 	return &found->pass;
 }
 
@@ -63,8 +70,9 @@ void passes_add(struct passes *all, const struct presented_pass *given,
 	char id[ID_BYTES];
 	const unsigned size = write_id(id, given);
 	struct verified_pass *fresh;
+	bool unused;
 
-	if (size == 0 || passes_find(all, given))
+	if (size == 0 || passes_find(all, given, &unused))
 		return;
 	if (HASH_COUNT(all->verified) >= PASSES_MAX)
 		forget_oldest(all);
@@ -113,6 +121,7 @@ void passes_revoke(struct passes *all, const struct public_key *key)
 {
 	struct reader_key *k = key ? find_key(all, key) : all->keys;
 
+	all->revocations++;
 	for (struct reader_key *next; k; k = next) {
 		next = key ? NULL : k->hh.next;
 		if (!k->is_permanent)

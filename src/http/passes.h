@@ -18,13 +18,16 @@ struct presented_pass {
 struct passes {
 	struct verified_pass *verified, *by_use;
 	struct reader_key *keys;
+	uint64_t revocations; /* while it is unchanged, no key loses access */
 };
 
 void passes_fini(struct passes *all);
 
-/* Returns NULL unless this text was verified for this host. */
+/* Returns NULL unless this text was verified for this host. Otherwise also sets
+ * *has_access, usually without a second lookup. */
 const struct read_pass *passes_find(struct passes *all,
-				    const struct presented_pass *given);
+				    const struct presented_pass *given,
+				    bool *has_access);
 /* Remember a verified pass. The least recently used pass makes room for it. */
 void passes_add(struct passes *all, const struct presented_pass *given,
 		const struct read_pass *pass);

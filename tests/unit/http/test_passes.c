@@ -136,8 +136,9 @@ static struct presented_pass at_host(const uint32_t *number)
 static bool is_cached(struct passes *all, uint32_t number)
 {
 	const struct presented_pass given = at_host(&number);
+	bool has_access;
 
-	return passes_find(all, &given) != NULL;
+	return passes_find(all, &given, &has_access) != NULL;
 }
 
 static void a_full_cache_forgets_the_least_recently_used_pass(void **state)
