@@ -90,6 +90,9 @@ settle("src/web/vendor/markdown-it/LICENSE",
 		`${dirname(path)}\n\n${read(`${process.env.NODE_PATH}/${path}`)}`).join("\n\n"));
 markdownParser().then((text) => settle("src/web/vendor/markdown-it/index.js", text));
 
+settle("src/web/vendor/lean-qr/LICENSE", read(`${process.env.NODE_PATH}/lean-qr/LICENSE`));
+settle("src/web/vendor/lean-qr/index.js", read(`${process.env.NODE_PATH}/lean-qr/index.mjs`));
+
 const vendored = read("src/web/vendor/Makefile.inc")
 	.matchAll(/src\/web\/vendor\/(\w+\/\S+)/g);
 for (const [path, name] of vendored)

@@ -25,7 +25,13 @@ host.resolveModuleNameLiterals = (names, importer) => names.map(({ text }) =>
 			.replace(/^.*\/vendor\//, `${process.env.NODE_PATH}/@noble/`),
 		importer, options, host));
 
+// lean-qr declares its types as an ambient module, which must match the imported path.
+const ambient = `${process.env.NODE_PATH}/lean-qr/index.d.ts`;
+host.readFile = (path) => path === ambient ?
+	ts.sys.readFile(path).replace("'lean-qr'", "'*/vendor/lean-qr/index.js'") :
+	ts.sys.readFile(path);
+
 const found = ts.getPreEmitDiagnostics(
-	ts.createProgram(process.argv.slice(2), options, host));
+	ts.createProgram([...process.argv.slice(2), ambient], options, host));
 process.stdout.write(ts.formatDiagnostics(found, host));
 process.exitCode = found.length ? 1 : 0;
