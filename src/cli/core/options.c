@@ -57,7 +57,8 @@ const struct cli_option CLI_SIGN_OPTIONS[] = {OPTION_AS, OPTION_VALID,
 const struct cli_option CLI_REASON_OPTIONS[] = {
 	OPTION_AS,
 	{"reason", "TEXT", false,
-	 "Reason to record with the transaction, at most 1 KiB"},
+	 "Text to record permanently, at most 1 KiB; give a reference such as "
+	 "\"statutes §9, letter of 3 May\", not an accusation"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};

@@ -425,7 +425,9 @@ static const struct cli_option MEMBERS_INVITE_OPTIONS[] = {
 	{"until", "DATE", false,
 	 "When the links expire (default: the latest time that "
 	 "invitation.expiry_ms allows)"},
-	{"reason", "TEXT", false, "Reason, recorded publicly"},
+	{"reason", "TEXT", false,
+	 "Reference to record permanently, such as \"letter of 3 May\"; give "
+	 "no personal details"},
 	OPTION_VALID,
 	OPTIONS_END};
 

@@ -42,7 +42,8 @@ const struct cli_command COMMAND_MEMBERS_NAME = {
 	.arguments_max = 1,
 	.arguments = "[NAME]",
 	.doc = "Set or remove your public name",
-	.details = "The name may be written in any script.",
+	.details = "The name may be written in any script. A name that you "
+		   "change or remove remains in old blocks.",
 	.options = MEMBERS_NAME_OPTIONS,
 	.output = TX_OUTPUT,
 	.run = cmd_MEMBERS_NAME,
@@ -137,9 +138,16 @@ const struct cli_command COMMAND_MEMBERS_GUARDIANS = {
 static int cmd_MEMBERS_LEAVE(struct cli *cli)
 {
 	const struct payload payload = {.kind = PAYLOAD_RESIGN};
+	int failed;
 
 	offices_warn_of_leaving(cli);
-	return register_transact_show(cli, &payload);
+	failed = register_transact_show(cli, &payload);
+	if (!failed && cli->format == FORMAT_TABLE)
+		cli_note(
+			cli,
+			"to remove your name from the register, run \"bcai-gov "
+			"members name --remove\" with the same key");
+	return failed;
 }
 
 const struct cli_command COMMAND_MEMBERS_LEAVE = {
@@ -151,7 +159,8 @@ const struct cli_command COMMAND_MEMBERS_LEAVE = {
 		"Takes effect immediately, without approvals. You can still "
 		"vote in votes that are already open, but not in later votes. "
 		"From protocol version 10, your seats and candidacies end. "
-		"To undo it, appeal against the act with \"members appeal\".",
+		"To undo it, appeal against the act with \"members appeal\". "
+		"Your name stays until you run \"members name --remove\".",
 	.options = CLI_SIGN_OPTIONS,
 	.output = TX_OUTPUT,
 	.run = cmd_MEMBERS_LEAVE,
@@ -169,7 +178,11 @@ static int cmd_MEMBERS_EXCLUDE(struct cli *cli)
 		.kind = REGISTER_EXCLUDE,
 		.ground = cli_bytes(cli_option(cli, "reason"))};
 	if (act->ground.size == 0)
-		return cli_fail_code(cli, ERR_USAGE, "--reason is required");
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"--reason is required: give a reference such as "
+			"\"statutes §9, letter of 3 May\", not an accusation, "
+			"because the text can never be removed");
 	failed = id_recipient(cli, cli->words[0], &act->member);
 	return failed ? failed : register_transact_show(cli, &payload);
 }
@@ -181,7 +194,10 @@ const struct cli_command COMMAND_MEMBERS_EXCLUDE = {
 	.arguments_max = 1,
 	.arguments = "MEMBER",
 	.doc = "Propose to exclude a member, as a registrar",
-	.details = "--reason is required.",
+	.details = "--reason is required, and can never be removed. To record "
+		   "a resignation by letter or a death, begin it with "
+		   "\"Resignation:\" or \"Death:\". The approvals, the delay "
+		   "and the right to appeal are the same.",
 	.options = CLI_REASON_OPTIONS,
 	.output = TX_OUTPUT,
 	.run = cmd_MEMBERS_EXCLUDE,
@@ -345,7 +361,9 @@ static const struct cli_option MEMBERS_APPEAL_OPTIONS[] = {
 	 "Title of the proposal (default: \"Overturn act #ACT of the "
 	 "register\")"},
 	{"reason", "TEXT", false,
-	 "Reason, recorded publicly as the proposal's description"},
+	 "Reference to record permanently as the proposal's description, such "
+	 "as \"my letter of 10 May\"; send your arguments to the members "
+	 "directly"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};

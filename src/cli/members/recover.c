@@ -204,7 +204,9 @@ static const struct cli_option MEMBERS_RECOVER_OPTIONS[] = {
 	 "Address at which members open the web app (default: the address of "
 	 "--node)"},
 	OPTION_AS,
-	{"reason", "TEXT", false, "Reason, recorded publicly"},
+	{"reason", "TEXT", false,
+	 "Reference to record permanently, such as \"letter of 3 May\"; give "
+	 "no personal details"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};

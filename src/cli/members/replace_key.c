@@ -116,7 +116,9 @@ static const struct cli_option MEMBERS_REPLACE_KEY_OPTIONS[] = {
 	{"new-key", "KEY", false,
 	 "Name of the new key; it is created if it does not exist (required)"},
 	OPTION_ENCRYPT,
-	{"reason", "TEXT", false, "Reason, recorded publicly"},
+	{"reason", "TEXT", false,
+	 "Reference to record permanently, such as \"letter of 3 May\"; give "
+	 "no personal details"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};
