@@ -22,6 +22,7 @@ WEB_FILES = \
 	src/web/lib/confirmed.js \
 	src/web/lib/connection.js \
 	src/web/lib/csv.js \
+	src/web/lib/departure.js \
 	src/web/lib/discussion.js \
 	src/web/lib/dom.js \
 	src/web/lib/elections.js \
@@ -95,6 +96,17 @@ WEB_FILES = \
 	src/web/private/lost.js \
 	src/web/private/passes.js \
 	src/web/private/sign-out.js \
+	src/web/desk/agenda-items.js \
+	src/web/desk/listed.js \
+	src/web/desk/qr.js \
+	src/web/lang/desk/de.js \
+	src/web/lang/desk/en.js \
+	src/web/lang/desk/es.js \
+	src/web/lang/desk/fr.js \
+	src/web/pages/agenda.js \
+	src/web/pages/privacy.js \
+	src/web/pages/reminders.js \
+	src/web/pages/slips.js \
 	src/web/pages/power.js \
 	src/web/pages/proposal.js \
 	src/web/pages/proposals.js \

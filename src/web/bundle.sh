@@ -11,7 +11,11 @@ export LC_ALL=C
 
 PAGES="index.html embed.html"
 # Modules that get a script of their own, which a first visit does not load.
-ON_DEMAND="election/index.js pages/offices.js pages/wallet.js private/index.js"
+ON_DEMAND="election/index.js parts/invited.js private/index.js"
+for name in agenda calendar council delegates minutes offices privacy propose \
+	registrar reminders slips treasury wallet; do
+	ON_DEMAND="$ON_DEMAND pages/$name.js"
+done
 
 srcdir=$1
 rm -rf "$2"

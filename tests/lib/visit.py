@@ -46,14 +46,14 @@ def network_with_vote(context: Context, *settings: str) -> Network:
     return net
 
 
-def visit(app: App, cached: bool) -> Visit:
-    """Load the page of proposal 1, with the browser's cache or with an empty one."""
+def visit(app: App, cached: bool, proposal: int = 1) -> Visit:
+    """Load the page of a proposal, with the browser's cache or with an empty one."""
     app.driver.get("about:blank")
     app.check()
     app.before_pages(STOPWATCH)
     if not cached:
         app.devtools("Network.clearBrowserCache")
-    app.open(f"{app.url}/#/proposal/1")
+    app.open(f"{app.url}/#/proposal/{proposal}")
     origin_ms, shown_ms = app.run("return [performance.timeOrigin, await shownMs]")
     urls, sizes = {}, {}
     for entry in app.driver.get_log("performance"):

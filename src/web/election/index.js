@@ -1,8 +1,7 @@
-// The exports that `loadElections` in lib/elections.js returns.
+// The exports that `loadElections` in lib/elections.js returns. The editor is not
+// among them, because voters do not need it.
 export { electionFormat } from "./ballot.js";
 export { electionCards, electionRecord, nominationPrompts, separateOutcome } from "./cards.js";
 export { consentPrompts } from "./consent.js";
 export { optionText } from "./details.js";
-export { electionEditor, purposeMenu } from "./editor.js";
 export { marksInline, marksList, marksText } from "./marks.js";
-export { completeOptions, electionPreview } from "./preview.js";

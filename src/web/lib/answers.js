@@ -23,7 +23,7 @@
  *	quorum: Hurdle & {counts_abstain: boolean, counts_against?: boolean},
  *	would_pass: boolean, election?: Summary,
  *	approval: {threshold_bp: number, strict: boolean, met: boolean}}} Tally */
-/** @typedef {Row & {description: string, actions: Action[], tally: Tally,
+/** @typedef {Row & {description: string, actions: Action[], actions_layout: string, tally: Tally,
  *	extended_ms?: string, halted_ms?: string,
  *	starts_ms: Maybe, ends_ms: Maybe, ratifies: number | null,
  *	minutes?: {cancelled_by: Maybe, cancelled_by_name: Maybe,
@@ -47,7 +47,7 @@
  *	amount: Maybe, expires_ms: Maybe, expired: boolean}} Delegation */
 /** @typedef {Who & {state: string, joined_ms: Maybe, eligible: boolean, expires_ms: Maybe,
  *	invited_by: Maybe, invited_by_name: Maybe, invited_act: number | null,
- *	removed_act: number | null}} Member */
+ *	removed_act: number | null, index: number, invitation: Maybe}} Member */
 /** @typedef {{act: number, state: string, author: string, author_name: Maybe,
  *	created_ms: string, due_ms: string, approvals: string[],
  *	approvals_names: Maybe[], failure: Maybe}} AnyAct */

@@ -30,11 +30,13 @@ export function withElection(unverified, proposal) {
 	return { ...unverified, election };
 }
 
+export const loadElectionPhrases = () =>
+	Promise.all([loadPhrases("election"), loadPhrases("voting")]).catch(failedImport);
+
 export async function loadElections() {
 	const [code] = await Promise.all([
-		import("../election/index.js"),
-		loadPhrases("election"),
-		loadPhrases("voting"),
-	]).catch(failedImport);
+		import("../election/index.js").catch(failedImport),
+		loadElectionPhrases(),
+	]);
 	return code;
 }

@@ -8,7 +8,7 @@ import { recall, remember } from "./storage.js";
 /** Each file of pages/, under the tab that leads to it. */
 const PAGES = {
 	home: ["home", "together"],
-	proposals: ["proposals", "proposal", "voters", "minutes", "propose"],
+	proposals: ["proposals", "proposal", "voters", "minutes", "propose", "agenda", "reminders"],
 	power: ["power", "wallet", "delegates", "delegate", "ballots", "receipt"],
 	more: [
 		"more",
@@ -24,6 +24,8 @@ const PAGES = {
 		"register",
 		"act",
 		"registrar",
+		"slips",
+		"privacy",
 		"council",
 		"offices",
 		"treasury",

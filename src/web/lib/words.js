@@ -4,6 +4,7 @@ import { recall, remember } from "./storage.js";
 
 /** @typedef {typeof import("../lang/en.js").default} Phrases */
 /** @typedef {keyof Phrases | keyof typeof import("../lang/election/en.js").default |
+ *	keyof typeof import("../lang/desk/en.js").default |
  *	keyof typeof import("../lang/offices/en.js").default |
  *	keyof typeof import("../lang/private/en.js").default |
  *	keyof typeof import("../lang/voting/en.js").default} Phrase */
@@ -21,11 +22,17 @@ export let language = "en";
 /** The language with the browser's region, for numbers and dates. */
 export let locale = "en";
 
-/** @param {string} path below lang/, without the extension */
-async function addPhrases(path) {
+/** @param {string} path below lang/, without the extension
+ * @returns {Promise<Record<string, string>>} */
+export async function readPhrases(path) {
 	const { href } = new URL(`../lang/${path}.js`, import.meta.url);
+	return (await import(href)).default;
+}
+
+/** @param {string} path */
+async function addPhrases(path) {
 	// After an upgrade of the node, the file may lack phrases that this tab uses.
-	Object.assign(phrases, (await import(href)).default);
+	Object.assign(phrases, await readPhrases(path));
 }
 
 /** Loads further phrases in the current language. Call it for every page that needs
@@ -50,9 +57,10 @@ export async function loadLanguage(chosen, keep = true) {
 }
 
 /** A phrase whose values may be elements.
- * @param {Phrase} key @param {Record<string, Node | string | number>} values */
-export function rich(key, values) {
-	const [one, many] = phrases[key].split("|");
+ * @param {Phrase} key @param {Record<string, Node | string | number>} values
+ * @param {Record<string, string>} [table] from `readPhrases`, for another language */
+export function rich(key, values, table = phrases) {
+	const [one, many] = table[key].split("|");
 	const plural =
 		many &&
 		new Intl.PluralRules(locale).select(Number(values.count)) !== "one";

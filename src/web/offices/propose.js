@@ -28,7 +28,7 @@ const DEFAULTS = {
 
 /** The month keeps the title from raising a look-alike alert because of an earlier year's vote.
  * @param {import("../lib/words.js").Phrase} phrase @param {string} office */
-function datedTitle(phrase, office) {
+export function datedTitle(phrase, office) {
 	const today = new Date(session.client.now());
 	const month = today.toLocaleDateString(locale, { month: "long", year: "numeric" });
 	return `${t(phrase, { name: officeName(office) })} (${month})`;

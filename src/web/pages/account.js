@@ -3,8 +3,8 @@ import { h } from "../lib/dom.js";
 import { reload } from "../lib/route.js";
 import { hasOffices, hasRegister, send, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
-import { fold, link } from "../parts/basics.js";
-import { action, form, submit } from "../parts/form.js";
+import { fold, link, quiet } from "../parts/basics.js";
+import { action, form, submit, tick } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
 import { nameField } from "../parts/name.js";
 
@@ -21,28 +21,46 @@ function naming(current) {
 	);
 }
 
-const leaving = () =>
-	fold(
+const removeName = () => send({ set_name: { name: "" } });
+
+/** A former member cannot choose another name, but can always remove it. */
+const nameRemoval = () =>
+	h(
+		"div",
+		"card",
+		quiet(t("account.unnameHint"), " ", link("/privacy", t("privacy.title"))),
+		action("unname", t("account.unname"), async () => {
+			await removeName();
+			reload(t("saved"));
+		}),
+	);
+
+/** @param {string | null} name */
+function leaving(name) {
+	const unname = h("input", { type: "checkbox", name: "unname", "data-transient": true });
+	return fold(
 		t("account.leave"),
 		h("p", "", t("account.leaveWhat"), " ", hasOffices() && t("account.leaveSeats")),
-		action(
+		form(
 			"resign",
-			t("account.leave"),
+			name && tick(unname, [t("account.unname"), h("small", "", t("account.unnameHint"))]),
+			submit(t("account.leave"), "danger"),
 			async () => {
 				if (!confirm(t("account.leaveWhat"))) return;
 				await send({ resign: {} });
-				reload(t("account.left"));
+				const isNameKept = unname.checked && (await removeName().then(() => false, () => true));
+				reload(`${t("account.left")} ${isNameKept ? t("account.nameKept") : ""}`);
 			},
-			"danger",
 		),
 	);
+}
 
 export default async function account() {
 	const { me, entry } = session;
 	return [
 		h("h1", "", t("account.title")),
 		gate(),
-		me && hasRegister() && naming(me.name),
+		me && hasRegister() && (["left", "excluded"].includes(me.state) ? me.name && nameRemoval() : naming(me.name)),
 		entry &&
 			h(
 				"div",
@@ -71,6 +89,6 @@ export default async function account() {
 					),
 				me && link(`/member/${me.account}`, t("account.public")),
 			),
-		me?.state === "member" && hasRegister() && leaving(),
+		me?.state === "member" && hasRegister() && leaving(me.name),
 	];
 }

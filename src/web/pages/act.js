@@ -1,7 +1,9 @@
 // Page of one register act, with forms to approve, withdraw or appeal it.
 import { checkName, checkRegisterAct, registerTerms } from "../lib/checks.js";
+import { departureOf } from "../lib/departure.js";
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
+import { failedImport } from "../lib/on-demand.js";
 import { mayInsist, replacementsOf } from "../lib/register.js";
 import { go, reload } from "../lib/route.js";
 import { ask, hasElectorates, send, session } from "../lib/session.js";
@@ -36,8 +38,6 @@ import {
 	submit,
 	textarea,
 } from "../parts/form.js";
-import { invitationReview } from "../parts/invite-review.js";
-import { invitationList } from "../parts/invited.js";
 import { explain } from "../parts/problem.js";
 
 /** @import { Answers, Say } from "../lib/answers.js" */
@@ -167,13 +167,9 @@ async function appeal(act) {
 			: act.may_appeal && session.me?.state === "member")
 	)
 		return null;
-	const title = input("title", {
-		value: t("act.appealTitle", {
-			number: act.act,
-			act: `${h("span", "", actTitle(act)).textContent}`,
-		}),
-	});
-	const reason = textarea("reason", 4);
+	// The title names no member, because it outlasts the removal of a name.
+	const title = input("title", { value: t("act.appealTitle", { number: act.act }) });
+	const reason = textarea("reason", 2);
 	return fold(
 		t("act.toVote"),
 		h("p", "", t(hasElectorates() ? "act.appealWho" : "act.appealWhat")),
@@ -181,7 +177,7 @@ async function appeal(act) {
 			"appeal",
 			[
 				field(t("propose.heading"), title),
-				field(t("reason"), reason),
+				field(t("reference.optional"), reason, t("reference.appeal")),
 				!own && (await depositNote()),
 			],
 			submit(t("propose.submit")),
@@ -204,15 +200,17 @@ async function appeal(act) {
 export default async function actPage({ args }) {
 	const act = await ask("register.act", { act: Number(args[0]) });
 	const id = JSON.stringify([registerTerms(act), act.name, act.author_name]);
+	const invited = act.invitations.length > 0 ? await import("../parts/invited.js").catch(failedImport) : null;
 	return [
 		actLabels(act),
 		h("h1", { "data-id": id }, actTitle(act)),
 		actByline(act),
 		particulars(act),
 		await replacementNotes(act),
-		invitationReview(act),
+		departureOf(act) && notice("info", t("act.recorded")),
+		invited?.invitationReview(act),
 		await approval(act),
-		act.invitations.length > 0 && invitationList(act),
+		invited?.invitationList(act),
 		retraction(act),
 		await appeal(act),
 	];

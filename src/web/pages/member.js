@@ -1,5 +1,6 @@
 // Public profile of one member.
 import { privateSite } from "../lib/access.js";
+import { departureOf } from "../lib/departure.js";
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { ask, askRows, session } from "../lib/session.js";
@@ -28,12 +29,13 @@ export default async function profile({ args }) {
 		ballotHistory(account),
 		askRows("register.acts", "acts", { account }),
 	]);
+	const isRecorded = state === "excluded" && acts.some((act) => act.act === member.removed_act && departureOf(act));
 	return [
 		h("h1", "", nameOf(account, member.name)),
 		row(
 			badge(
 				state === "member" ? "good" : "plain",
-				term("standing", state),
+				isRecorded ? t("member.ended") : term("standing", state),
 			),
 			member.registrar && badge("info", t("member.registrar")),
 		),

@@ -7,7 +7,7 @@ import { definitionOf, loadElections, withElection } from "../lib/elections.js";
 import { splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
 import { fullLink, reload } from "../lib/route.js";
-import { askRows, hasOffices, parameters, readCouncil, send, session } from "../lib/session.js";
+import { askRows, hasOffices, hasRegister, parameters, readCouncil, send, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { UNDECIDED } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
@@ -143,7 +143,9 @@ function stopForm(kind, shown) {
 		t(`proposal.${kind}`),
 		form(
 			kind,
-			field(t("reason"), reason),
+			kind === "veto"
+				? field(t("reason"), reason, t("reason.hint"))
+				: field(t("reference.optional"), reason, t("reference.hint")),
 			submit(t(`proposal.${kind}`), "danger"),
 			async () => {
 				const why = {
@@ -175,6 +177,7 @@ async function authorTools(shown) {
 				[
 					submit(t("propose.submit")),
 					linkButton(`/propose/${proposal}`, t("edit")),
+					hasRegister() && linkButton("/agenda", t("agenda.title")),
 				],
 				async () => {
 					await send({ publish: { proposal } });

@@ -1,9 +1,11 @@
 // Page for writing a proposal or editing a draft. The member previews it as
 // voters will see it, and signs the previewed content.
+import { electionEditor, purposeMenu } from "../election/editor.js";
+import { completeOptions, electionPreview } from "../election/preview.js";
 import { completeCalls } from "../lib/chain-actions.js";
 import { splitDiscussion } from "../lib/discussion.js";
 import { h } from "../lib/dom.js";
-import { definitionOf, loadElections, possibleActions } from "../lib/elections.js";
+import { definitionOf, loadElectionPhrases, possibleActions } from "../lib/elections.js";
 import { moment } from "../lib/format.js";
 import { splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
@@ -69,7 +71,7 @@ async function preview({
 	const decoded = decodeActions(layout);
 	const definition = definitionOf({ actions: decoded });
 	const does = definition
-		? await (await loadElections()).electionPreview(definition, type)
+		? await electionPreview(definition, type)
 		: h(
 				"div",
 				"stack",
@@ -117,7 +119,7 @@ function steps(composer, proposal) {
 			const doubts = await checkRecipients(possibleActions(written));
 			if (composer.election) {
 				await composer.election.fields.checkNames?.();
-				await (await loadElections()).completeOptions(definitionOf(written), written.type);
+				await completeOptions(definitionOf(written), written.type);
 			}
 			written.actions = await completeCalls(written.actions, written.type);
 			const shown = await preview(written);
@@ -206,9 +208,10 @@ export default async function propose({ args, query }) {
 		throw new Mistake("error.wrong_state");
 	const context = { rules, chains, types: await typesFor(rules, account) };
 	const definition = draft && definitionOf(draft);
-	const elections = definition || purpose !== null ? await loadElections() : undefined;
-	const election = elections?.electionEditor(context, purpose, definition);
-	if (elections && !election) return [heading, elections.purposeMenu()];
+	const isElection = Boolean(definition) || purpose !== null;
+	if (isElection) await loadElectionPhrases();
+	const election = isElection ? electionEditor(context, purpose, definition) : undefined;
+	if (isElection && !election) return [heading, purposeMenu()];
 	if (election && !draft) heading.textContent = term("purpose", election.purpose);
 	return [
 		heading,

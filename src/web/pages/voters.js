@@ -3,7 +3,7 @@ import { saveCsv } from "../lib/csv.js";
 import { h } from "../lib/dom.js";
 import { definitionOf, loadElections, withElection } from "../lib/elections.js";
 import { addsUp, countedWith, exact } from "../lib/figures.js";
-import { ask, askRows, session } from "../lib/session.js";
+import { ask, askRows, hasRegister, session } from "../lib/session.js";
 import { weight } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
 import { t } from "../lib/words.js";
@@ -13,6 +13,7 @@ import {
 	choiceBadge,
 	choiceName,
 	notice,
+	link,
 	proposalLink,
 	quiet,
 	quote,
@@ -73,6 +74,7 @@ export default async function voters({ args }) {
 	return [
 		h("h1", "", t("voters.title")),
 		h("p", "", proposalLink(shown)),
+		shown.state === "voting" && hasRegister() && link(`/reminders?votes=${shown.proposal}`, t("reminders.title")),
 		shown.snapshot_height !== "0" &&
 			card(
 				"counts",

@@ -1,4 +1,5 @@
 // Components that summarise register acts.
+import { departureOf } from "../lib/departure.js";
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
@@ -30,10 +31,11 @@ export const noRegister = () =>
 	!hasRegister() && notice("info", t("register.none"));
 
 /** @param {Act} act */
-function titlePhrase({ kind, own, contested }) {
+function titlePhrase(act) {
+	const { kind, own, contested } = act;
 	if (own) return "act.replaceOwn";
 	if (contested) return "act.replaceContested";
-	return /** @type {"act.invite"} */ (`act.${kind}`);
+	return /** @type {"act.invite"} */ (`act.${departureOf(act) ?? kind}`);
 }
 
 /** @param {Act} act */

@@ -1,6 +1,7 @@
 // Warnings shown above every page when the member faces a key replacement or an
 // exclusion, or relies on a former member.
 import { confirmed } from "../lib/confirmed.js";
+import { departureOf } from "../lib/departure.js";
 import { byId, fill, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { reload } from "../lib/route.js";
@@ -58,7 +59,7 @@ const replacement = (act) =>
 const exclusion = (act) =>
 	notice(
 		"bad",
-		h("strong", "", t("alarm.exclude")),
+		h("strong", "", t(departureOf(act) ? "alarm.departure" : "alarm.exclude")),
 		quote(act.ground),
 		due(act),
 		link(`/act/${act.act}`, t("alarm.appeal")),

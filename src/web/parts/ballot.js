@@ -115,7 +115,7 @@ export function ballotPaper(shown, format, old) {
 	const reason = textarea("reason", 3, old?.reason);
 	const why = fold(
 		t(old?.reason ? "ballot.keepReason" : "ballot.addReason"),
-		field(t("reason"), reason),
+		field(t("reason"), reason, t("reason.hint")),
 	);
 	why.open = Boolean(old?.reason);
 	const element = h(

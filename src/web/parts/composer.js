@@ -16,7 +16,7 @@ import { utf8 } from "../protocol/bytes.js";
 import { autosave } from "./autosave.js";
 import { button, fold, quiet, row } from "./basics.js";
 import { ActionList, kindsFor } from "./editor.js";
-import { field, input, readText, readTime, select, textarea, tick } from "./form.js";
+import { field, input, localInput, readText, readTime, select, textarea, tick } from "./form.js";
 
 /** @import { ElectionEditor } from "../election/editor.js" */
 /** @import { Action, Proposal } from "../lib/answers.js" */
@@ -27,12 +27,6 @@ import { field, input, readText, readTime, select, textarea, tick } from "./form
 const TITLE_BYTES = 200;
 const ADDRESS_BYTES = 2000;
 const textBytes = () => (hasRegister() ? 256 : 16) * 1024;
-
-/** @param {string | null | undefined} ms */
-function localInput(ms) {
-	const offset = new Date(Number(ms)).getTimezoneOffset() * 60_000;
-	return ms ? new Date(Number(ms) - offset).toISOString().slice(0, 16) : "";
-}
 
 /** Splits a draft's text into summary, body and link, but only as far as
  * joining them again reproduces it exactly. */

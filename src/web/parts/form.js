@@ -98,6 +98,13 @@ export function readAmount(control, places) {
 	return amount;
 }
 
+/** The value of a field for a local time.
+ * @param {string | null | undefined} ms */
+export function localInput(ms) {
+	const offset = new Date(Number(ms)).getTimezoneOffset() * 60_000;
+	return ms ? new Date(Number(ms) - offset).toISOString().slice(0, 16) : "";
+}
+
 /** A local time in the future, or 0 for none. A day lasts until its end.
  * @param {HTMLInputElement} control @param {number} now */
 export function readTime(control, now) {

@@ -1,4 +1,5 @@
-// The invitations of an act, with their links on the device that made them.
+// The invitations of an act, with their links on the device that made them. This
+// module is loaded on demand, with the readers of lists.
 import { saveCsv } from "../lib/csv.js";
 import { h } from "../lib/dom.js";
 import { forgetInvitations, heldInvitations } from "../lib/invitations.js";
@@ -11,6 +12,7 @@ import {
 	badge,
 	button,
 	card,
+	linkButton,
 	nameOf,
 	notice,
 	person,
@@ -22,6 +24,8 @@ import { evictionWarning } from "./eviction.js";
 import { action } from "./form.js";
 import { KEY_HEADER, reviews } from "./invite-review.js";
 import { shareBox } from "./share.js";
+
+export { invitationReview } from "./invite-review.js";
 
 /** @import { Answers } from "../lib/answers.js" */
 /** @import { Held } from "../lib/invitations.js" */
@@ -59,6 +63,7 @@ const allLinks = (act, mine) => [
 	evictionWarning("links"),
 	row(
 		button(t("saveCsv"), () => saveList(`invitations-${act}.csv`, mine, true)),
+		linkButton(`/slips/${act}`, t("slips.title")),
 		button(t("review.save"), () => saveList(`review-${act}.csv`, mine, false)),
 		button(
 			t("key.remove"),

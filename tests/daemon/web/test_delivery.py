@@ -10,11 +10,12 @@ from collections.abc import Iterator
 
 import pytest
 
+from lib import elections
 from lib.app import App, run
 from lib.browser import find_program
 from lib.context import Context
 from lib.network import Network
-from lib.visit import network_with_vote, visit
+from lib.visit import TEXT, network_with_vote, visit
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 FRONTEND = """defaults
@@ -99,6 +100,13 @@ def test_delivery_budget(context: Context) -> None:
         app.says("Your vote was counted")
         app.go("/members")
         app.says("cho")
+        app.devtools("Network.setBlockedURLs", urls=[])
+        number = elections.create(app.net.nodes[0], "ana", "stv", ["Lake", "Hills", "Sea"],
+                                  title="Summer trip", description=TEXT)
+        app.net.wait_state(number, "voting")
+        election = visit(app, cached=False, proposal=number)
+        print(f"first visit: {first.size} bytes for a motion, {election.size} for an election")
+        assert election.size < 150_000, election
         # A page without a manifest shows that Chromium does report such errors.
         app.open(f"{app.url}/receipt.html")
         assert app.devtools("Page.getInstallabilityErrors")["installabilityErrors"]

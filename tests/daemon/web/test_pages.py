@@ -211,7 +211,7 @@ def read_statutes(app):
     app.press("Article 25")
     app.wait_text("Article 25", "h3:focus")
     app.press("Withdraw the proposal")
-    app.enter("Reason", HOSTILE, "#author")
+    app.enter("Reference", HOSTILE, "#author")
     app.press("Withdraw the proposal", "form")
     app.says("Cancelled", HOSTILE)
 
@@ -402,7 +402,7 @@ def check_languages(app):
     expect("phrases whose values differ from the English ones", app.run(r"""
         const [en, ...others] = await Promise.all(["en", "de", "es", "fr"].map(
             async (code) => Object.assign({}, ...await Promise.all(
-                ["", "election/", "offices/", "private/", "voting/"].map(
+                ["", "desk/", "election/", "offices/", "private/", "voting/"].map(
                 async (part) => (await import(`/lang/${part}${code}.js`)).default)))));
         const values = (text) => [...new Set(text.match(/\{\w+\}/g))].sort().join();
         return others.flatMap((other) => Object.keys(en).filter((key) =>

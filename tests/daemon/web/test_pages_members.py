@@ -9,6 +9,7 @@ import pytest
 from lib.app import DAY_S, HOSTILE, REVERSING, App, account, open_vote, run
 from lib.assertions import expect
 from lib.browser import DESKTOP
+from lib.desk import print_invitations, record_a_death
 from lib.pages import NAME, PASSPHRASE, cooperative, invite, vouch
 
 # A browser is much slower on a busy machine. Each wait also has its own
@@ -203,7 +204,7 @@ def test_pages_journey(context):
 def exclude_and_appeal(desk, net):
     desk.go("/registrar")
     desk.pick("Member", HOSTILE)
-    desk.enter("Reason", REVERSING)
+    desk.enter("Reference", REVERSING)
     desk.press("Exclude a member")
     desk.look("act", f"Exclusion of {HOSTILE}", "1 of 2 approvals")
     exclusion = desk.driver.current_url
@@ -223,6 +224,7 @@ def exclude_and_appeal(desk, net):
     desk.press("Start an appeal")
     desk.press("Submit for a vote")
     desk.look("appeal", "this act is overturned", "You joined too recently")
+    expect("title", desk.text("h1"), "Overturn act 4 of the register")
     net.vote(["1", "for"], ["cho", "dev"])
     net.end_vote(1)
     desk.says("Carried out")
@@ -233,7 +235,7 @@ def exclude_and_appeal(desk, net):
 def test_pages_registrars(context):
     """Over HTTPS, two registrars invite and exclude a member who then appeals,
     changes her name and leaves, and names and reasons are never rendered as
-    markup."""
+    markup. A death is recorded, and a scanner reads the printed invitations."""
     net = cooperative(context, 2, tls=True)
     with App(context, net, DESKTOP) as desk:
         desk.sign_in("ana")
@@ -255,6 +257,9 @@ def test_pages_registrars(context):
         desk.says("Withdrawn")
         desk.go(link)
         desk.enter("Your name", HOSTILE)
+        desk.press("Your personal data")
+        desk.look("privacy", "can never be removed")
+        desk.press("Back")
         desk.press("Accept")
         desk.says("You are a member now")
         desk.go("/members")
@@ -269,9 +274,20 @@ def test_pages_registrars(context):
         desk.press("Save")
         desk.look("account", "Saved")
         desk.press("End my membership")
+        member = net.nodes[0].rpc("member.get", name="ليلى")
+        desk.press("Remove my name")
         desk.press("End my membership", "form")
         desk.driver.switch_to.alert.accept()
         desk.wait("she has left", lambda: "End my" not in desk.text("main"))
-        member = net.nodes[0].rpc("member.get", name="ليلى")
-        expect("member", (member["state"], member["invited_by"]),
-               ("left", account(net, "ana")))
+        member = net.nodes[0].rpc("member.get", account=member["account"])
+        expect("member", (member["state"], member["name"], member["invited_by"]),
+               ("left", None, account(net, "ana")))
+        desk.sign_in("ana")
+        record_a_death(desk, net)
+        print_invitations(desk)
+        run(net, "members", "leave", "--as", "cho")
+        desk.sign_in("cho")
+        desk.go("/account")
+        desk.press("Remove my name")
+        desk.says("Saved")
+        expect("name", net.nodes[0].rpc("member.get", account=account(net, "cho"))["name"], None)

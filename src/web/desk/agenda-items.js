@@ -1,0 +1,122 @@
+// The items of an agenda, and their submission with one set of dates.
+//
+// An item is a draft, or the routine election of an office. The ledger publishes a draft
+// only once and allows one pending election for each office, so a repeated submission
+// cannot create a duplicate, even from another device.
+import { nodeHeight } from "../lib/checks.js";
+import { definitionOf } from "../lib/elections.js";
+import { Mistake } from "../lib/mistake.js";
+import { ask, askRows, hasOffices, session } from "../lib/session.js";
+import { readProposal } from "../lib/voting.js";
+import { datedTitle } from "../offices/propose.js";
+import { encodeActions } from "../protocol/actions.js";
+import { CheckFailed } from "../protocol/errors.js";
+import { isPlaceholder } from "../protocol/newer.js";
+import { routineElection } from "../protocol/offices.js";
+import { provenProposal } from "../protocol/proven.js";
+
+/** @import { Action, Proposal } from "../lib/answers.js" */
+/** @import { Office } from "../protocol/offices.js" */
+/** @import { Payload } from "../protocol/tx.js" */
+
+/** @typedef {{starts_ms: number, ends_ms: number}} Dates */
+/** `office` is set for any election of an office.
+ * @typedef {{key: string, type: string, title: string, actions: Action[],
+ *	draft?: Proposal, office?: Office}} Item */
+
+/** SPEC offices 2. */
+const OFFICE_ELECTION_MAX_MS = 60 * 86_400_000;
+
+const readOffices = async () => (hasOffices() ? (await ask("office.list")).offices : []);
+
+/** The member's drafts, oldest first, and the elections that can be called.
+ * @param {string} proposer @returns {Promise<Item[]>} */
+export async function readItems(proposer) {
+	const [rows, offices] = await Promise.all([
+		askRows("proposal.list", "proposals", { proposer, state: "draft", ascending: true }),
+		readOffices(),
+	]);
+	/** @type {Item[]} */
+	const items = [];
+	for (const { proposal } of rows.filter((row) => !isPlaceholder(row))) {
+		const draft = await readProposal(proposal);
+		const office = offices.find((each) => each.office === definitionOf(draft)?.office);
+		items.push({ key: `${proposal}`, type: draft.type, title: draft.title, actions: draft.actions, draft, office });
+	}
+	for (const office of offices) {
+		const isFree = !office.proposal && !items.some((item) => item.office === office);
+		const election = isFree && routineElection(office, session.client.now());
+		const title = datedTitle("office.electionTitle", office.office);
+		if (election) items.push({ key: `office ${office.office}`, title, office, ...election });
+	}
+	return items;
+}
+
+/** The bounds of an item's dates, as durations: SPEC members 8. `horizon` is the latest
+ * end, counted from now.
+ * @param {Item} item @param {Record<string, {value: string}>} rules */
+export function periodsOf({ type, office }, rules) {
+	const rule = (/** @type {string} */ name) => Number(rules[`${type}.${name}_ms`]?.value ?? 0);
+	const delay = Math.max(rule("delay"), Number(office?.nomination_ms ?? 0));
+	const usual = rule("voting");
+	return {
+		delay,
+		latest: Math.max(delay, rule("delay_max")),
+		least: Math.min(usual, rule("voting_min") || usual),
+		most: Math.max(usual, rule("voting_max")),
+		horizon: office ? Math.max(OFFICE_ELECTION_MAX_MS, delay + usual) : Infinity,
+	};
+}
+
+/** @param {Proposal} shown @param {Dates} dates */
+export const hasDates = (shown, { starts_ms, ends_ms }) =>
+	Number(shown.starts_ms) === starts_ms && Number(shown.ends_ms) === ends_ms;
+
+/** The item's proposal as it is now, or null if an election has not been called.
+ * @param {Item} item */
+async function currentProposal({ draft, office }) {
+	const number = draft?.proposal ?? (await readOffices()).find((each) => each.office === office?.office)?.proposal;
+	return number ? readProposal(number) : null;
+}
+
+/** The items that an earlier attempt has not submitted. Throws if an item has changed
+ * since the page showed it, or was submitted with other dates.
+ * @param {Item[]} items @param {Dates} dates */
+export async function remainingItems(items, dates) {
+	/** @type {Item[]} */
+	const remaining = [];
+	for (const item of items) {
+		const now = await currentProposal(item);
+		if (!now) remaining.push(item);
+		else if (now.state === "draft" && now.id === item.draft?.id) remaining.push({ ...item, draft: now });
+		else if (!["submitted", "voting"].includes(now.state) || !hasDates(now, dates))
+			throw new Mistake("agenda.changed");
+	}
+	return remaining;
+}
+
+/** An amendment signs the text and the actions again, so they must be those of the ledger.
+ * @param {Proposal} draft @param {Dates} dates @returns {Promise<Payload>} */
+async function amendment({ proposal, id, title, description, actions, actions_layout }, dates) {
+	const { value } = await provenProposal(session.client, proposal, await nodeHeight());
+	if (value?.id !== id || encodeActions(actions) !== (actions_layout || encodeActions([])))
+		throw new CheckFailed("proposal", "the draft differs from the ledger");
+	return { amend: { proposal, title, description, actions, ...dates } };
+}
+
+/** The transactions, in order. All drafts get their dates before any is published, so that
+ * the ledger refuses invalid dates while nothing is submitted.
+ * @param {Item[]} items from `remainingItems` @param {Dates} dates */
+export async function transactions(items, dates) {
+	/** @type {{item: Item, payload: Payload}[]} */
+	const steps = [];
+	for (const item of items)
+		if (item.draft && !hasDates(item.draft, dates))
+			steps.push({ item, payload: await amendment(item.draft, dates) });
+	for (const item of items) {
+		const { draft, type, title, actions } = item;
+		const payload = draft ? { publish: { proposal: draft.proposal } } : { submit: { type, title, actions, ...dates } };
+		steps.push({ item, payload });
+	}
+	return steps;
+}

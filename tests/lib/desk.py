@@ -1,0 +1,201 @@
+"""Steps of the browser tests for the secretary's work: printed invitations, departures,
+agendas and reminders."""
+
+import base64
+import csv
+import datetime
+import pathlib
+import subprocess
+import zoneinfo
+
+from lib.app import HOSTILE, App, run
+from lib.assertions import expect
+from lib.browser import find_program
+from lib.network import Network
+
+LIST = f"""Name\tEmail\tLanguage
+Ida Brandt\tida@example.org\tDeutsch
+Luc Morel\tluc@example.org\tfr-CA
+=2+3\tsum@example.org\tKlingon
+{HOSTILE.replace('"', "")}\tx@example.org\t
+"""
+# Loses the responses to all transactions from number args[0] on.
+INTERRUPT = """const next = window.fetch; let left = args[0];
+window.restoreFetch = () => { window.fetch = next; };
+bcai.session.client.patienceMs = 0;
+window.fetch = async (url, options) => {
+    const response = await next(url, options);
+    if (`${url}`.endsWith("tx.submit") && --left <= 0) throw new Error("lost");
+    return response;
+};"""
+
+
+def saved_rows(app: App) -> list[dict[str, str]]:
+    app.press("Save as spreadsheet")
+    return list(csv.DictReader(app.download(".csv").read_text("utf-8-sig").splitlines()))
+
+
+def invite_list(desk: App) -> list[str]:
+    desk.go("/registrar")
+    desk.enter("Whom to invite", LIST)
+    desk.choose("Valid until", "")
+    desk.press("Put each name")
+    desk.press("Make invitations")
+    return [row["invitation_link"] for row in saved_rows(desk)]
+
+
+def print_pages(app: App) -> list[str]:
+    """Print the page on A4, and return the text of each sheet."""
+    pdf = pathlib.Path(app.context.build, "screenshots", "slips.pdf")
+    printed = app.devtools("Page.printToPDF", paperWidth=8.27, paperHeight=11.69)
+    pdf.write_bytes(base64.b64decode(printed["data"]))
+    text = subprocess.check_output([find_program("pdftotext"), pdf, "-"], encoding="utf-8")
+    return text.split("\f")[:-1]
+
+
+def scan_pages(app: App) -> list[str]:
+    """Decode the QR codes of the last printout, in black and white at 200 dpi."""
+    pdf = pathlib.Path(app.context.build, "screenshots", "slips.pdf")
+    folder = pathlib.Path(app.folder)
+    subprocess.run([find_program("pdftoppm"), "-r", "200", "-mono", pdf, folder / "sheet"],
+                   check=True)
+    return subprocess.check_output(
+        [find_program("zbarimg"), "--quiet", "--raw", "--nodbus", "-Sdisable", "-Sqrcode.enable",
+         *folder.glob("sheet-*")], text=True).split()
+
+
+def print_invitations(desk: App) -> None:
+    links = invite_list(desk)
+    desk.run("performance.clearResourceTimings()")
+    desk.press("Print invitations")
+    desk.look("slips", "4 unused invitations", "Scannen Sie", "Scannez le code", "Scan the code",
+              "is used: Klingon", "once enough registrars have approved", both=True)
+    loaded = desk.run("return performance.getEntriesByType('resource').map(({ name }) => name)")
+    assert any("/slips-" in url for url in loaded), loaded
+    desk.choose("Language", "es")
+    desk.says("Escanee el código", "Scannen Sie")
+    desk.lacks("Scan the code")
+    assert len(print_pages(desk)) < len(links)
+    expect("codes", sorted(scan_pages(desk)), sorted(links))
+    desk.choose("Paper", "sheets")
+    sheets = print_pages(desk)
+    expect("sheets", [sheet.count("#/join/") for sheet in sheets], [1] * len(links))
+    assert "Ida Brandt" in sheets[0] and "Scannen Sie" in sheets[0], sheets
+    assert "Registrar" not in sheets[0] and "unused" not in sheets[0], sheets
+    desk.press("Act ")
+    desk.press("Withdraw this act")
+    desk.says("Withdrawn")
+    desk.go(desk.driver.current_url.replace("/act/", "/slips/"))
+    desk.says("no unused invitation")
+
+
+def record_a_death(desk: App, net: Network) -> None:
+    """The record is an exclusion, so one registrar cannot skip an approval or the appeal."""
+    desk.go("/registrar")
+    desk.pick("Member", "dev", "#departure")
+    desk.choose("Event", "Death:")
+    desk.enter("Reference", "x" * 201, "#departure")
+    desk.refuses("Record a resignation", "1 character too long")
+    desk.enter("Reference", "notice of 3 May", "#departure")
+    desk.press("Record a resignation")
+    desk.look("act-death", "Death of dev, reported", "1 of 2 approvals", "counts as an exclusion")
+    act = net.nodes[0].rpc("register.act", act=int(desk.driver.current_url.split("/")[-1]))
+    expect("act", [act[field] for field in ("kind", "ground", "state", "member_may_appeal")],
+           ["exclude", "Death: notice of 3 May", "open", True])
+
+
+def set_dates(app: App, *hours: float) -> list[int]:
+    """Enter the start and the end as hours from now, and return them in milliseconds."""
+    now = app.run("return bcai.session.client.now()") // 60_000 * 60
+    times = [int(now + 3600 * each) for each in hours]
+    for label, time in zip(("Voting opens", "Voting ends"), times, strict=True):
+        local = datetime.datetime.fromtimestamp(time, zoneinfo.ZoneInfo("Europe/Berlin"))
+        app.choose(label, f"{local:%FT%R}")
+    return [1000 * time for time in times]
+
+
+def submit_agenda(app: App, net: Network) -> list[int]:
+    """Submit two motions and two elections across an interruption, and return their numbers."""
+    def draft(title: str, *words: str) -> int:
+        return int(run(net, "proposal", "submit", "--as", "ana", "--draft", "--title", title,
+                       *words)["proposal"])
+
+    def state(number: int) -> str:
+        return str(net.nodes[0].rpc("proposal.get", proposal=number)["state"])
+
+    items = [draft("Accounts", "--description", "As **audited**.", "--action", "text Approved"),
+             draft(HOSTILE, "--type", "constitutional")]
+    unrelated = draft("Next year")
+    app.go("/agenda")
+    app.press("New election")
+    app.press("Choose among options")
+    app.enter("Title", "Summer trip")
+    for field, label in zip(app.driver.find_elements("css selector", "[name=label]"),
+                            ("Lake", "Hills"), strict=True):
+        field.send_keys(label)
+    app.press("Preview")
+    app.press("Save as draft")
+    app.press("Prepare an agenda")
+    items += [unrelated + 1, unrelated + 2]
+    ids = [net.nodes[0].rpc("proposal.get", proposal=number)["id"] for number in items[:3]]
+    app.refuses("Submit the agenda", "Choose at least one item")
+    for title in ("Accounts", HOSTILE, "Summer trip", "Election: Registrars"):
+        app.press(title, "#unsubmitted")
+    set_dates(app, 1, 2)
+    app.refuses("Submit the agenda", "do not allow this date")
+    dates = set_dates(app, 1, 25)
+    app.look("agenda", "voting can open between", "must end by", both=True)
+    app.lie("proposal.get", """const { proposalId } = await import("/protocol/proposal.js");
+        answer.description = "Forged";
+        answer.id = proposalId(answer, bcai.session.client.genesisHash);""")
+    app.go("/agenda")
+    app.refuses("Submit the agenda")
+
+    app.go("/agenda")
+    app.run(INTERRUPT, 4)
+    app.press("Submit the agenda")
+    app.says("The submission stopped at “Accounts”")
+    app.press("Submit the agenda")
+    app.says(f"The submission stopped at “{HOSTILE}”")
+    expect("states", [state(number) for number in items[:3]], ["submitted", "submitted", "draft"])
+    # Without the saved input, as on another device, the drafts still have the dates.
+    app.run("""sessionStorage.clear();
+        for (const name of Object.keys(localStorage))
+            if (name.includes("unsent")) localStorage.removeItem(name);""")
+    app.driver.refresh()
+    app.press("Election: Registrars", "#unsubmitted")
+    app.run(INTERRUPT, 2)
+    app.press("Submit the agenda")
+    app.says("The submission stopped at “Election: Registrars")
+    app.run("restoreFetch()")
+    app.press("Submit the agenda")
+    app.look("agenda-submitted", "The agenda is submitted", "Your submitted items")
+    found = [net.nodes[0].rpc("proposal.get", proposal=number) for number in items]
+    expect("dates", [[int(each["starts_ms"]), int(each["ends_ms"])] for each in found], [dates] * 4)
+    expect("ids", [each["id"] for each in found[:3]], ids)
+    expect("newest", net.nodes[0].rpc("proposal.list")["proposals"][0]["proposal"], items[-1])
+    expect("unrelated", state(unrelated), "draft")
+    run(net, "office", "stand", "registrars", "--as", "ben")
+    return items
+
+
+def list_absentees(app: App, net: Network, items: list[int]) -> None:
+    """ben is cho's delegate, and the invitations of `invite_list` count in the votes."""
+    run(net, "vote", items[0], "for", "--as", "ben")
+    run(net, "vote", items[1], "for", "--as", "ana")
+    app.go("/registrar")
+    app.press("Members who have not voted")
+    app.look("reminders", "8 people", "ida@example.org", both=True)
+    rows = saved_rows(app)
+    for number in items:
+        (column,) = (title for title in rows[0] if title.startswith(f"No. {number}:"))
+        expect(column, sorted(row["Public key"] for row in rows if row[column]),
+               sorted(row["account"] for row in
+                      run(net, "members", "list", "--not-voted", number)))
+    addresses = {row["Name"]: row["Email (invitation list)"] for row in rows}
+    expect("addresses", (addresses["'=2+3"], addresses["cho"]), ("sum@example.org", ""))
+    app.go(f"/voters/{items[0]}")
+    app.press("Members who have not voted")
+    app.says("6 people")
+    names = app.text("#absentees").split("\n")
+    assert "ana" in names and "ben" not in names and "cho" not in names, names
