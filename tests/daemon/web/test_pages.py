@@ -113,9 +113,10 @@ def overrule_the_delegate(app, net):
 
 def vote_together(app, net):
     app.go("/")
-    numbers = [open_vote(net, "cho", title)
-               for title in ("Open on Saturdays", HOSTILE, "A cargo bike")]
+    numbers = [open_vote(net, "cho", "Open on Saturdays")]
+    # A ballot updates only the count. The page reads its groups again when a vote opens.
     run(net, "vote", numbers[0], "for", "--as", "ben")
+    numbers += [open_vote(net, "cho", title) for title in (HOSTILE, "A cargo bike")]
     app.look("home", "2 proposals need your vote", "Your delegate has voted", both=True)
     app.press("Vote on several at once")
     for number, choice in zip(numbers, ("Abstain", "Against", "For")):
