@@ -138,16 +138,9 @@ const struct cli_command COMMAND_MEMBERS_GUARDIANS = {
 static int cmd_MEMBERS_LEAVE(struct cli *cli)
 {
 	const struct payload payload = {.kind = PAYLOAD_RESIGN};
-	int failed;
 
 	offices_warn_of_leaving(cli);
-	failed = register_transact_show(cli, &payload);
-	if (!failed && cli->format == FORMAT_TABLE)
-		cli_note(
-			cli,
-			"to remove your name from the register, run \"bcai-gov "
-			"members name --remove\" with the same key");
-	return failed;
+	return register_transact_show(cli, &payload);
 }
 
 const struct cli_command COMMAND_MEMBERS_LEAVE = {
@@ -160,7 +153,8 @@ const struct cli_command COMMAND_MEMBERS_LEAVE = {
 		"vote in votes that are already open, but not in later votes. "
 		"From protocol version 10, your seats and candidacies end. "
 		"To undo it, appeal against the act with \"members appeal\". "
-		"Your name stays until you run \"members name --remove\".",
+		"Your name stays until you run \"members name --remove\". On a "
+		"members-only site, run that first, because your access ends.",
 	.options = CLI_SIGN_OPTIONS,
 	.output = TX_OUTPUT,
 	.run = cmd_MEMBERS_LEAVE,

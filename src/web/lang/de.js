@@ -696,7 +696,6 @@ const phrases = {
 	"account.leaveSeats": "Auch Ihre Ämter und Kandidaturen enden.",
 	"account.unname": "Meinen Namen entfernen",
 	"account.unnameHint": "Die Seiten zeigen dann Ihren Schlüssel. In älteren Einträgen und Kopien bleibt der Name erhalten.",
-	"account.nameKept": "Das Entfernen Ihres Namens wurde nicht bestätigt. Versuchen Sie es unten erneut.",
 	"error.election_pending": "Für dieses Amt läuft bereits eine Wahl. Siehe „Ämter“.",
 	"error.office_changed": "Ein anderer Beschluss hat das Amt geändert, nachdem diese Wahl angesetzt wurde.",
 	"more.council": "Mitglieder und Vorgänge des Rats",

@@ -695,7 +695,6 @@ const phrases = {
 	"account.leaveSeats": "Your seats and candidacies end too.",
 	"account.unname": "Remove my name",
 	"account.unnameHint": "The pages then show your key instead. Older records and copies keep the name.",
-	"account.nameKept": "The removal of your name was not confirmed. Try again below.",
 	"error.election_pending": "An election of this office is already in progress. See “Offices”.",
 	"error.office_changed": "Another decision changed the office after this election was called.",
 	"more.council": "Council members and their acts",

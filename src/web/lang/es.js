@@ -696,7 +696,6 @@ const phrases = {
 	"account.leaveSeats": "También terminan sus cargos y candidaturas.",
 	"account.unname": "Quitar mi nombre",
 	"account.unnameHint": "Las páginas mostrarán su clave en su lugar. El nombre permanece en los registros antiguos y en las copias.",
-	"account.nameKept": "No se ha confirmado la retirada de su nombre. Inténtelo de nuevo más abajo.",
 	"error.election_pending": "Ya hay una elección en curso para este cargo. Consulte «Cargos».",
 	"error.office_changed": "Otra decisión modificó el cargo después de convocarse esta elección.",
 	"more.council": "Miembros y actos del consejo",

@@ -696,7 +696,6 @@ const phrases = {
 	"account.leaveSeats": "Vos mandats et candidatures prennent également fin.",
 	"account.unname": "Retirer mon nom",
 	"account.unnameHint": "Les pages afficheront votre clé à la place. Le nom reste dans les anciens enregistrements et les copies.",
-	"account.nameKept": "Le retrait de votre nom n’a pas été confirmé. Réessayez ci-dessous.",
 	"error.election_pending": "Une élection à cette fonction est déjà en cours. Voir « Fonctions ».",
 	"error.office_changed": "Une autre décision a modifié la fonction après la convocation de cette élection.",
 	"more.council": "Sa composition et ses actes",

@@ -1,7 +1,7 @@
 // Account page: the member's name, links to key and guardians, and resignation.
 import { h } from "../lib/dom.js";
 import { reload } from "../lib/route.js";
-import { hasOffices, hasRegister, send, session } from "../lib/session.js";
+import { hasOffices, hasRegister, send, sender, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { fold, link, quiet } from "../parts/basics.js";
 import { action, form, submit, tick } from "../parts/form.js";
@@ -21,7 +21,7 @@ function naming(current) {
 	);
 }
 
-const removeName = () => send({ set_name: { name: "" } });
+const NO_NAME = { set_name: { name: "" } };
 
 /** A former member cannot choose another name, but can always remove it. */
 const nameRemoval = () =>
@@ -30,7 +30,7 @@ const nameRemoval = () =>
 		"card",
 		quiet(t("account.unnameHint"), " ", link("/privacy", t("privacy.title"))),
 		action("unname", t("account.unname"), async () => {
-			await removeName();
+			await send(NO_NAME);
 			reload(t("saved"));
 		}),
 	);
@@ -47,9 +47,11 @@ function leaving(name) {
 			submit(t("account.leave"), "danger"),
 			async () => {
 				if (!confirm(t("account.leaveWhat"))) return;
-				await send({ resign: {} });
-				const isNameKept = unname.checked && (await removeName().then(() => false, () => true));
-				reload(`${t("account.left")} ${isNameKept ? t("account.nameKept") : ""}`);
+				// The name goes first, because a members-only site refuses a former member.
+				const sign = await sender();
+				if (unname.checked) await sign(NO_NAME);
+				await sign({ resign: {} });
+				reload(t("account.left"));
 			},
 		),
 	);

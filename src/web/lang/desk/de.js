@@ -57,7 +57,7 @@ const phrases = {
 	"privacy.readers": "Einsicht",
 	"privacy.readersText": "Auf einer öffentlichen Website können alle all dies lesen, auch wie Sie gestimmt haben. Auf einer Website nur für Mitglieder lesen es Mitglieder, Eingeladene, Personen mit einem Amt, die Betreiber der Server und von ihnen zugelassene Personen. Wer es lesen kann, kann eine Kopie behalten.",
 	"privacy.removal": "Löschung",
-	"privacy.removalText": "Ihren Namen können Sie unter „Mein Konto“ entfernen, auch nach dem Ende Ihrer Mitgliedschaft. Dazu brauchen Sie Ihren Schlüssel. Der Name bleibt in älteren Einträgen und Kopien sowie in Texten, die ihn nennen, etwa auf einem Stimmzettel. Stimmen, Anträge und Vorgänge des Registers lassen sich nie entfernen.",
+	"privacy.removalText": "Ihren Namen können Sie unter „Mein Konto“ entfernen. Dazu brauchen Sie Ihren Schlüssel. Auf einer Website nur für Mitglieder geht das nur vor dem Ende Ihrer Mitgliedschaft. Der Name bleibt in älteren Einträgen und Kopien sowie in Texten, die ihn nennen, etwa auf einem Stimmzettel. Stimmen, Anträge und Vorgänge des Registers lassen sich nie entfernen.",
 	"privacy.back": "Zurück",
 };
 

@@ -55,7 +55,7 @@ const phrases = {
 	"privacy.readers": "Readers",
 	"privacy.readersText": "On a public site, anybody can read all of this, including how you voted. On a members-only site, it can be read by members, invited people, office holders, the operators of the servers and readers whom they admit. Every reader can keep a copy.",
 	"privacy.removal": "Removal",
-	"privacy.removalText": "You can remove your name under “My account”, also after your membership has ended. This needs your key. The name remains in older records and copies, and in texts that mention it, such as the ballot of an election. Ballots, proposals and acts of the register can never be removed.",
+	"privacy.removalText": "You can remove your name under “My account”. This needs your key. On a members-only site, do it before your membership ends. The name remains in older records and copies, and in texts that mention it, such as the ballot of an election. Ballots, proposals and acts of the register can never be removed.",
 	"privacy.back": "Back",
 };
 

@@ -57,7 +57,7 @@ const phrases = {
 	"privacy.readers": "Acceso",
 	"privacy.readersText": "En un sitio público, cualquiera puede leer todo esto, incluido lo que usted votó. En un sitio solo para miembros, pueden leerlo los miembros, las personas invitadas, los cargos, los operadores de los servidores y los lectores que estos admitan. Cualquier lector puede guardar una copia.",
 	"privacy.removal": "Eliminación",
-	"privacy.removalText": "Puede quitar su nombre en «Mi cuenta», incluso después de su baja. Para ello necesita su clave. El nombre permanece en los registros antiguos, en las copias y en los textos que lo mencionan, como la papeleta de una elección. Los votos, las propuestas y los actos del registro no pueden eliminarse nunca.",
+	"privacy.removalText": "Puede quitar su nombre en «Mi cuenta». Para ello necesita su clave. En un sitio solo para miembros, hágalo antes de su baja. El nombre permanece en los registros antiguos, en las copias y en los textos que lo mencionan, como la papeleta de una elección. Los votos, las propuestas y los actos del registro no pueden eliminarse nunca.",
 	"privacy.back": "Volver",
 };
 

@@ -57,7 +57,7 @@ const phrases = {
 	"privacy.readers": "Accès",
 	"privacy.readersText": "Sur un site public, tout le monde peut lire tout cela, y compris vos votes. Sur un site réservé aux membres, y ont accès les membres, les personnes invitées, les titulaires d’une fonction, les exploitants des serveurs et les lecteurs qu’ils admettent. Chaque lecteur peut en garder une copie.",
 	"privacy.removal": "Suppression",
-	"privacy.removalText": "Vous pouvez retirer votre nom sous « Mon compte », même après la fin de votre adhésion. Votre clé est nécessaire. Le nom reste dans les anciens enregistrements, les copies et les textes qui le mentionnent, comme le bulletin d’une élection. Les votes, les propositions et les actes du registre ne peuvent jamais être supprimés.",
+	"privacy.removalText": "Vous pouvez retirer votre nom sous « Mon compte ». Votre clé est nécessaire. Sur un site réservé aux membres, faites-le avant la fin de votre adhésion. Le nom reste dans les anciens enregistrements, les copies et les textes qui le mentionnent, comme le bulletin d’une élection. Les votes, les propositions et les actes du registre ne peuvent jamais être supprimés.",
 	"privacy.back": "Retour",
 };
 
