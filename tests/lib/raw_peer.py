@@ -60,6 +60,9 @@ class RawPeer(contextlib.AbstractContextManager):
         frame = bytes([self.kinds[kind]]) + body
         zmq.zmq_send(self.socket, frame, ctypes.c_size_t(len(frame)), DONTWAIT)
 
+    def request_genesis(self):
+        self.send("genesis_request", field_bytes(1, self.genesis) + field_number(3, 1 << 18))
+
     def request_ledger(self):
         """Request the genesis, send a valid HELLO, and request all blocks."""
         public, now = self.key.public, int(time.time() * 1000)
@@ -67,7 +70,7 @@ class RawPeer(contextlib.AbstractContextManager):
                        b"\1" + self.genesis + public + bytes(6) + fixed(now))
         address = (field_bytes(1, public) + field_number(4, now)
                    + field_bytes(5, self.key.sign(digest)))
-        self.send("genesis_request", field_bytes(1, self.genesis) + field_number(3, 1 << 18))
+        self.request_genesis()
         self.send("hello", field_number(1, 1) + field_bytes(3, self.genesis)
                   + field_bytes(4, public) + field_bytes(5, address))
         self.send("sync_request", field_number(1, 1) + field_number(2, 256))

@@ -89,9 +89,12 @@ def test_private_peer_port(context):
                           ("validator", key_from_file(Path(former.folder, "keys/node.key")))):
             peers[name] = stack.enter_context(RawPeer(context, node, key))
         require(len(peers["stranger"].kinds) >= 38, "the table of message kinds was not read")
+        # Alone, because a refused HELLO would close the connection before the response.
+        for peer in peers.values():
+            peer.request_genesis()
+        net.propose("ben")
         for peer in peers.values():
             peer.send_every_kind()
-        net.propose("ben")
         witness = Key()
         node.cli("peer", "admit", witness.public.hex(), expect=0)
         fetch_ledger(stack.enter_context(RawPeer(context, node, witness)))

@@ -841,7 +841,9 @@ static void assert_shut_out(struct raw *r, struct bench *b, size_t index)
 	assert_true(bench_run(b, has_no_peer, NULL, PATIENCE_MS));
 	while (raw_receive(b, r, 300) != 0)
 		;
+	/* Alone, because a refused HELLO would close the connection first. */
 	raw_request_genesis(r);
+	assert_int_equal(raw_receive(b, r, 1000), 0);
 	raw_hello(r, &b->keys[index], b->hosts[index].key,
 		  NET_PROTOCOL_VERSION);
 	for (size_t i = 0; i < sizeof(KINDS); i++)
