@@ -161,10 +161,12 @@ def resign(app):
     app.sign_in("cho")
     app.go("/account")
     app.press("End my membership")
+    app.press("Remove my name")
     app.press("End my membership", "form")
     app.driver.switch_to.alert.accept()
     shows_nothing(app, FORMER)
     app.look("private-former", "Your membership has ended.")
+    assert run(app.net, "members", "show", "cho")["name"] is None
 
 
 def exclusion(app, net):
