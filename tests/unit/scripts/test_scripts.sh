@@ -240,6 +240,19 @@ advises "where sudo asks for a password" 1000 'exit 1' 'exit 100'
 advises "without a mirror" 0 '' 'echo "Failed to fetch"'
 advises "after any other error" 0 '' 'exit 100'
 
+# Only Caddy is missing. Its service is masked only where systemd runs.
+printf '#!/bin/sh\ncase $* in *caddy) exit 1 ;; esac\necho installed 999\n' \
+	>"$work/bin/dpkg-query"
+printf '#!/bin/sh\n' >"$work/bin/dpkg"
+printf '#!/bin/sh\necho "$2" >>"%s/calls"\n' "$work" >"$work/bin/systemctl"
+printf '#!/bin/sh\necho apt >>"%s/calls"\n' "$work" >"$work/bin/apt-get"
+chmod +x "$work/bin/dpkg" "$work/bin/systemctl"
+PATH=$work/bin TMPDIR=$work /bin/sh "$scripts/bootstrap" --tests >"$work/out" 2>&1
+expected="apt disable"
+[ ! -d /run/systemd/system ] || expected="mask apt unmask disable"
+[ "$(uniq "$work/calls" | xargs)" = "$expected" ]
+result $? "bootstrap leaves no Caddy service behind"
+
 # counts NAME "PASSED FAILED SKIPPED" LOG [NAMED]
 counts() {
 	printf '%s\n' "$3" >"$work/log"
