@@ -46,6 +46,7 @@ libcli_a_SOURCES = \
 	src/cli/core/output.c src/cli/core/output.h src/cli/core/shared_output.c \
 	src/cli/core/table.c src/cli/core/terminal.c \
 	src/cli/data/backup_create.c \
+	src/cli/data/backup_rotate.c \
 	src/cli/data/backup_stream.c src/cli/data/backup_stream.h \
 	src/cli/data/backup_verify.c src/cli/data/backup_verify.h \
 	src/cli/data/db.c \

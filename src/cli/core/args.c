@@ -340,6 +340,12 @@ static enum err check_words(const struct cli *cli, struct err_text *text)
 			cli->given_count
 				? "; quote option values that contain spaces"
 				: "");
+	if (cli_group_find(cli->name) == c->group)
+		return err_set(
+			text, ERR_USAGE,
+			"usage: bcai-gov %s %s; it is also a help group, "
+			"and \"bcai-gov help %s\" lists its commands",
+			cli->name, c->arguments, cli->name);
 	return err_set(text, ERR_USAGE, "usage: bcai-gov %s %s", cli->name,
 		       c->arguments);
 }

@@ -10,7 +10,7 @@
 #include "cli/core/options.h"
 
 /* X(symbol, name, title). The name is the argument of `bcai-gov help GROUP`. It
- * must not be a command, or the first word of a command in another group. The
+ * must not be a command, or the first word of a command, in another group. The
  * overview has 26 columns for the title. */
 #define CLI_GROUPS(X)                                                          \
 	X(SETUP, "setup", "Node and testnet setup")                            \
@@ -36,6 +36,7 @@ enum cli_group {
 /* Within each group, help lists the commands in this order. */
 /* clang-format off */
 #define CLI_COMMANDS(X) \
+	X(SETUP) \
 	X(INIT) \
 	X(JOIN) \
 	X(NETWORK_EXPORT) \
@@ -188,6 +189,7 @@ enum cli_group {
 	X(STAKE_DEPOSIT) \
 	X(STAKE_WITHDRAW) \
 	X(BACKUP_CREATE) \
+	X(BACKUP_ROTATE) \
 	X(BACKUP_VERIFY) \
 	X(RESTORE) \
 	X(DB_CHECK) \

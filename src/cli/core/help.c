@@ -233,5 +233,15 @@ void help_command(FILE *out, const struct cli_command *command,
 	if (cli_has_subcommands(name)) {
 		fputc('\n', out);
 		print_subcommands(out, name);
+	} else if (cli_group_find(name) == command->group) {
+		fputc('\n', out);
+		print_group(out, command->group);
 	}
+}
+
+void help_paragraph(FILE *out, const char *mark, const char *text)
+{
+	fputs(mark, out);
+	(void)wrap(out, text, strlen(mark), strlen(mark));
+	fputc('\n', out);
 }

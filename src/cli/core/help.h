@@ -22,5 +22,7 @@ void help_topic(FILE *out, const char *topic);
  * command's name or its alias. */
 void help_command(FILE *out, const struct cli_command *command,
 		  const char *name);
+/* Print wrapped text after `mark`, such as "- ", and indent it to match. */
+void help_paragraph(FILE *out, const char *mark, const char *text);
 
 #endif

@@ -34,6 +34,7 @@ bool protected_is_node_entry(const char *name)
 					    "anchors.log",
 					    "audit.log",
 					    "backed-up",
+					    "backup.pass",
 					    "before-wipe",
 					    "before-wipe-[0-9]",
 					    "before-wipe-[0-9][0-9]",

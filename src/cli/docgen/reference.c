@@ -439,7 +439,8 @@ static void write_help_topics(FILE *out)
 	for (int g = 0; g < CLI_GROUP_COUNT; g++) {
 		const char *name = cli_group_name((enum cli_group)g);
 
-		if (!cli_has_subcommands(name))
+		if (!cli_has_subcommands(name) &&
+		    strcmp(name, COMMAND_SETUP.words) != 0)
 			fprintf(out, "%s ", name);
 	}
 	write_first_words(out);

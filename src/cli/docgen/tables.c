@@ -151,6 +151,8 @@ const struct doc_entry DOC_DAEMON_FILES[] = {
 	{"stopped",
 	 "Reason why the node stopped itself, kept until the next start"},
 	{"backed-up", "Time of the last backup that was written and verified"},
+	{"backup.pass", "Passphrase of the daily backups that setup schedules"},
+	{"public-url.json", "URL that setup recorded, which doctor checks"},
 	{"peers.json", "Address book of peers"},
 	{"audit.log", "Hash-chained log of the changes requested through the "
 		      "admin socket, and of who requested them"},

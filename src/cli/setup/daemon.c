@@ -22,7 +22,7 @@ enum err daemon_ask(struct cli *cli, const char *what, char *out, size_t size,
 		    struct err_text *text)
 {
 	char program[FILE_PATH_BYTES];
-	const char *file = cli->command != CLI_DOCTOR && cli->word_count > 0
+	const char *file = cli->command != CLI_SETUP && cli->word_count > 0
 				   ? cli->words[0]
 				   : NULL;
 	int pipes[2], status = 0;

@@ -8,6 +8,7 @@
 #include "base/protocol.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/server/public_url.h"
 #include "cli/setup/daemon.h"
 #include "cli/validator/key_rotate.h"
 #include "cli/validator/key_token.h"
@@ -15,6 +16,7 @@
 #include "config/preflight.h"
 #include "crypto/keystore.h"
 #include "http/tls.h"
+#include "storage/backupmark.h"
 #include "storage/datadir.h"
 #include "storage/lastword.h"
 #include "storage/reserve.h"
@@ -422,6 +424,23 @@ static void check_owner(struct cli *cli, json_t *list, const json_t *status)
 	json_decref(result);
 }
 
+/* The alert BackupOld waits two days, which is too long for the only copy. */
+static void check_first_backup(const struct cli *cli, json_t *list,
+			       const json_t *status)
+{
+	if (json_get_number(status, "validators") == 1 &&
+	    json_get_number(status, "peers") == 0 &&
+	    strcmp(json_get_text(status, "role"), "validator") == 0 &&
+	    file_is_there(cli->data_dir, "db") &&
+	    !cli_is_testnet_node(cli->socket) &&
+	    backup_mark_read(cli->data_dir) == 0)
+		add_finding_warning(
+			list, "backup",
+			"this is the only validator, no peer is connected, and "
+			"it has never been backed up; run backup create FILE "
+			"--with-keys");
+}
+
 /* What it said when it ended by itself. */
 static void check_last_word(const struct cli *cli, json_t *list)
 {
@@ -493,6 +512,8 @@ static void check_running(struct cli *cli, json_t *list)
 		    "the node is running and responds on %s", cli->socket);
 	add_health(cli, list, status);
 	check_owner(cli, list, status);
+	check_first_backup(cli, list, status);
+	public_url_check(cli, list, 0);
 	json_decref(status);
 }
 
@@ -527,12 +548,14 @@ const struct cli_command COMMAND_DOCTOR = {
 	.group = CLI_GROUP_SETUP,
 	.arguments = "",
 	.doc = "Diagnose problems with this node and its files",
-	.details = "Checks the data directory, key, genesis, sign log, "
-		   "configuration (as \"config check\" does), served TLS "
-		   "certificate and disk. If the node is "
-		   "running, adds the checks of \"health\"; otherwise reports "
-		   "why it last stopped, if it recorded a reason. Exits with 6 "
-		   "if a check fails.",
+	.details =
+		"Checks the data directory, key, genesis, sign log, "
+		"configuration (as \"config check\" does), served TLS "
+		"certificate and disk. If the node is "
+		"running, adds the checks of \"health\" and, after \"setup\", "
+		"requests the public URL; otherwise reports "
+		"why it last stopped, if it recorded a reason. Exits with 6 "
+		"if a check fails.",
 	.is_local = true,
 	.output = FINDING_OUTPUT,
 	.run = cmd_DOCTOR,

@@ -544,6 +544,8 @@ static enum err make(struct cli *cli, struct genesis *genesis,
 		e = genesis_check(genesis, text);
 	if (!e)
 		e = preflight_genesis(genesis, text);
+	if (!e)
+		e = setup_review(cli, genesis, text);
 	return e ? e : genesis_json_write(genesis, file, text);
 }
 

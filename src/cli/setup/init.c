@@ -55,12 +55,9 @@ static enum err new_network(struct cli *cli, struct genesis *genesis,
 		e = accounts_for_genesis(cli, genesis, text);
 	if (!e)
 		e = setup_council(cli, genesis, cli->keys, text);
-	if (!e && setup_counts_heads(genesis) && genesis->account_count == 0 &&
-	    genesis->registrars.count == 0)
-		cli_note(cli,
-			 "warning: without --accounts or --registrars, nobody "
-			 "can ever become a member of this network");
-	return e ? e : genesis_check(genesis, text);
+	if (!e)
+		e = genesis_check(genesis, text);
+	return e ? e : setup_review(cli, genesis, text);
 }
 
 /* The genesis of --genesis, if it is the one that --genesis-hash names and the

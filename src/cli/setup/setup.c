@@ -6,6 +6,7 @@
 #include "base/hex.h"
 #include "base/protocol.h"
 #include "cli/core/input.h"
+#include "cli/server/rules.h"
 #include "cli/setup/presets.h"
 #include "cli/setup/genesis_council.h"
 #include "crypto/keystore.h"
@@ -211,8 +212,8 @@ bool setup_counts_heads(const struct genesis *genesis)
 	return genesis->governance.value[PARAM_MEMBERS_EQUAL] != 0;
 }
 
-static enum err take_params(struct cli *cli, struct genesis *genesis,
-			    struct err_text *text)
+enum err setup_only_params(struct cli *cli, struct genesis *genesis,
+			   struct err_text *text)
 {
 	const char *pair;
 	enum err e = ERR_OK;
@@ -243,11 +244,29 @@ static enum err take_params(struct cli *cli, struct genesis *genesis,
 enum err setup_params(struct cli *cli, struct genesis *genesis,
 		      struct err_text *text)
 {
-	enum err e = take_params(cli, genesis, text);
+	enum err e = setup_only_params(cli, genesis, text);
 
 	if (!e)
 		e = take_preset(cli, genesis, text);
-	return e ? e : take_params(cli, genesis, text);
+	return e ? e : setup_only_params(cli, genesis, text);
+}
+
+/* A script gets only the warning, because it was released that way. */
+enum err setup_review(struct cli *cli, const struct genesis *genesis,
+		      struct err_text *text)
+{
+	rules_note_first_vote(cli, genesis);
+	if (!setup_counts_heads(genesis) || genesis->account_count > 0 ||
+	    genesis->registrars.count > 0)
+		return ERR_OK;
+	cli_note(cli, "warning: without --accounts or --registrars, nobody "
+		      "can ever become a member of this network; `bcai-gov "
+		      "setup DOMAIN` founds a network with a first member");
+	if (isatty(STDIN_FILENO) && isatty(STDERR_FILENO) &&
+	    !cli_confirm(cli, "Create it anyway?"))
+		return err_set(text, ERR_USAGE,
+			       "the network would have no members");
+	return ERR_OK;
 }
 
 enum err setup_passphrase(struct cli *cli, struct passphrase **out,

@@ -37,6 +37,13 @@ bool setup_counts_heads(const struct genesis *genesis);
  * ERR_USAGE, ERR_PARAMETER_BOUNDS. */
 enum err setup_params(struct cli *cli, struct genesis *genesis,
 		      struct err_text *text) MUST_USE;
+/* The same for a command that has no --preset. */
+enum err setup_only_params(struct cli *cli, struct genesis *genesis,
+			   struct err_text *text) MUST_USE;
+/* Print notes on a valid new genesis. If nobody could ever join the network,
+ * ask for confirmation on a terminal. ERR_USAGE if it is declined. */
+enum err setup_review(struct cli *cli, const struct genesis *genesis,
+		      struct err_text *text) MUST_USE;
 /* Apply --council and --registrars (genesis_council.h), behind the last
  * account. */
 enum err setup_council(struct cli *cli, struct genesis *genesis,

@@ -486,6 +486,7 @@ const phrases = {
 	"join.canVote": "Nach der Annahme können Sie an {count} laufenden Abstimmung teilnehmen.|Nach der Annahme können Sie an {count} laufenden Abstimmungen teilnehmen.",
 	"join.cannotVote": "An {count} bereits laufenden Abstimmung können Sie nicht teilnehmen.|An {count} bereits laufenden Abstimmungen können Sie nicht teilnehmen.",
 	"join.elsewhere": "Anderen Browser verwenden",
+	"join.first": "Mit diesem Link werden Sie das erste Mitglied von {network} und führen das Register.",
 	"join.key": "Ihr Schlüssel wird in diesem Browser erzeugt und gespeichert. Verwenden Sie Ihren gewohnten Browser und kein privates Fenster.",
 	"join.last": "Ein letzter Schritt",
 	"join.later": "Später. Zu den Abstimmungen",

@@ -485,6 +485,7 @@ const phrases = {
 	"join.canVote": "Once you have accepted, you can take part in {count} vote that is already open.|Once you have accepted, you can take part in {count} votes that are already open.",
 	"join.cannotVote": "You will not be able to take part in {count} vote that is already open.|You will not be able to take part in {count} votes that are already open.",
 	"join.elsewhere": "Use another browser",
+	"join.first": "This link makes you the first member and registrar of {network}.",
 	"join.key": "Your key is created and stored in this browser. Use your usual browser, and do not use a private window.",
 	"join.last": "One last step",
 	"join.later": "Later. Go to the votes",

@@ -486,6 +486,7 @@ const phrases = {
 	"join.canVote": "Cuando acepte, podrá participar en {count} votación ya abierta.|Cuando acepte, podrá participar en {count} votaciones ya abiertas.",
 	"join.cannotVote": "No podrá participar en {count} votación ya abierta.|No podrá participar en {count} votaciones ya abiertas.",
 	"join.elsewhere": "Usar otro navegador",
+	"join.first": "Con este enlace será el primer miembro de {network} y llevará su registro de miembros.",
 	"join.key": "Su clave se crea y se guarda en este navegador: use el habitual y no una ventana privada.",
 	"join.last": "Un último paso",
 	"join.later": "Más tarde. Ir a las votaciones",

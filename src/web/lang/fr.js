@@ -486,6 +486,7 @@ const phrases = {
 	"join.canVote": "Après avoir accepté, vous pourrez participer à {count} scrutin déjà ouvert.|Après avoir accepté, vous pourrez participer à {count} scrutins déjà ouverts.",
 	"join.cannotVote": "Vous ne pourrez pas participer à {count} scrutin déjà ouvert.|Vous ne pourrez pas participer à {count} scrutins déjà ouverts.",
 	"join.elsewhere": "Utiliser un autre navigateur",
+	"join.first": "Ce lien fait de vous le premier membre de {network}, responsable du registre des membres.",
 	"join.key": "Votre clé est créée et conservée dans ce navigateur. Utilisez votre navigateur habituel, hors navigation privée.",
 	"join.last": "Une dernière étape",
 	"join.later": "Plus tard. Voir les scrutins",

@@ -41,10 +41,24 @@ function enter(account) {
 	reload(t("join.welcome"));
 }
 
+/** The link of `bcai-gov setup` has the key of the first registrar, which
+ * replaces itself (SPEC members 4.5). The name comes first, so that the link still
+ * works if the name is refused.
+ * @param {Key} first @param {{ key: string, proof: string, name: string }} own */
+async function takeOver(first, { key, proof, name }) {
+	const { client } = session;
+	if (name && (await findMember(first.account))?.name !== name)
+		await client.send(first, { set_name: { name } });
+	await client.send(first, {
+		register_act: { kind: "replace", member: first.account, key, proof },
+	});
+}
+
 /** Accepts the invitation. The new key is stored before it is sent to the
  * network.
- * @param {Key} invitation @param {string} name @param {boolean} withPasskey */
-async function accept(invitation, name, withPasskey) {
+ * @param {Key} invitation @param {string} name @param {boolean} withPasskey
+ * @param {boolean} isFirst */
+async function accept(invitation, name, withPasskey, isFirst) {
 	const { client } = session;
 	const invited = invitation.account;
 	// An attempt whose answer was lost may have succeeded.
@@ -56,7 +70,8 @@ async function accept(invitation, name, withPasskey) {
 		: keyFor("invitation", invited));
 	const { account } = entry;
 	const proof = await proofFor(client, entry, invited);
-	await client.send(invitation, { accept: { key: account, proof, name } });
+	const own = { key: account, proof, name };
+	await (isFirst ? takeOver(invitation, own) : client.send(invitation, { accept: own }));
 	enter(account);
 }
 
@@ -119,7 +134,8 @@ async function offer(seed, suggested) {
 			row(button(t("again"), () => reload())),
 		);
 	if (invited.former_key) return used(invited.account);
-	if (invited.state !== "invited")
+	const isFirst = invited.registrar && !invited.invited_by;
+	if (invited.state !== (isFirst ? "member" : "invited"))
 		return notice("warn", t("error.invitation_void"), contactLine());
 	const name = nameField(suggested);
 	const passkey = await passkeyChoice();
@@ -131,7 +147,7 @@ async function offer(seed, suggested) {
 		h(
 			"p",
 			"",
-			rich("join.by", {
+			rich(isFirst ? "join.first" : "join.by", {
 				name: nameOf(invited.invited_by ?? "", invited.invited_by_name),
 				network: h("strong", "", said(communityName())),
 			}),
@@ -147,7 +163,7 @@ async function offer(seed, suggested) {
 			],
 			submit(t("join.accept")),
 			async () => {
-				await accept(invitation, name.read(), passkey.read());
+				await accept(invitation, name.read(), passkey.read(), isFirst);
 				forgetInput(fields);
 			},
 		),

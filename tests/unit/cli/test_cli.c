@@ -119,7 +119,9 @@ static void group_names_and_aliases_are_unambiguous(void **state)
 		const struct cli_command *c =
 			cli_command((enum cli_command_id)i);
 
-		assert_int_equal(cli_group_find(c->words), CLI_GROUP_COUNT);
+		/* The help of such a command also lists its own group. */
+		assert_int_equal(cli_group_find(c->words),
+				 i == CLI_SETUP ? c->group : CLI_GROUP_COUNT);
 		/* A group that is also a first word has just those commands. */
 		for (enum cli_group g = 0; g < CLI_GROUP_COUNT; g++) {
 			const char *name = cli_group_name(g);

@@ -1,0 +1,17 @@
+libcli_a_SOURCES += \
+	src/cli/server/command.c \
+	src/cli/server/domain.c src/cli/server/domain.h \
+	src/cli/server/files.c \
+	src/cli/server/host.c src/cli/server/host.h \
+	src/cli/server/proxy.c src/cli/server/proxy.h \
+	src/cli/server/public_url.c src/cli/server/public_url.h \
+	src/cli/server/rules.c src/cli/server/rules.h \
+	src/cli/server/server.h
+EXTRA_DIST += src/cli/server/README.md
+
+if HAVE_CMOCKA
+check_PROGRAMS += test_domain
+TESTS += test_domain
+test_domain_SOURCES = tests/unit/cli/test_domain.c
+test_domain_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
+endif

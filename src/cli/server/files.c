@@ -1,0 +1,319 @@
+/* The data directory of `setup`: its configuration, keys and genesis. */
+#include "cli/server/server.h"
+
+#include "admin/json/genesis_json.h"
+#include "base/arena.h"
+#include "base/hex.h"
+#include "base/text.h"
+#include "cli/server/public_url.h"
+#include "cli/server/rules.h"
+#include "cli/setup/data_dir.h"
+#include "cli/setup/setup.h"
+#include "config/config.h"
+#include "config/config_file.h"
+#include "config/preflight.h"
+#include "crypto/keystore.h"
+#include "governance/prose.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <unistd.h>
+
+#define HTTP_PORT	 8080
+#define PEER_PORT	 7946
+#define NODE_WEIGHT	 100
+#define NAME_BYTES_MAX	 200
+#define PASSPHRASE_BYTES 16
+
+/* --- Reading --- */
+
+static bool lists_host(const char *hosts, const char *name)
+{
+	while (*(hosts += strspn(hosts, ", "))) {
+		const size_t size = strcspn(hosts, ", ");
+
+		if (size == strlen(name) && strncasecmp(hosts, name, size) == 0)
+			return true;
+		hosts += size;
+	}
+	return false;
+}
+
+static uint16_t port_of(const char *address)
+{
+	const char *colon = strrchr(address, ':');
+
+	return colon ? (uint16_t)strtoul(colon + 1, NULL, 10) : 0;
+}
+
+static enum err differs(struct err_text *text, const char *key,
+			const char *option)
+{
+	return err_set(text, ERR_FILE_EXISTS,
+		       "config.yaml already sets %s to another value; change "
+		       "it there, or omit %s",
+		       key, option);
+}
+
+/* Until here, a port of 0 means that none was given. */
+static enum err adopt_config(struct server *s, const struct config *c,
+			     struct err_text *text)
+{
+	const char *name = cli_option(s->cli, "name");
+
+	if (s->http_port && s->http_port != port_of(c->http.listen))
+		return differs(text, "http.listen", "the port");
+	if (s->peer_port && s->peer_port != port_of(c->listen))
+		return differs(text, "listen", "--peer-port");
+	if (name && strcmp(name, c->http.site.name) != 0)
+		return differs(text, "site.name", "--name");
+	s->http_port = port_of(c->http.listen);
+	s->peer_port = port_of(c->listen);
+	snprintf(s->upstream, sizeof(s->upstream), "%s", c->http.listen);
+	return ERR_OK;
+}
+
+static enum err check_unused(const struct server *s, struct err_text *text)
+{
+	const char *dir = s->cli->data_dir;
+
+	if (s->is_founded)
+		return err_set(text, ERR_FILE_EXISTS,
+			       "%.100s has a network for another address; to "
+			       "serve it at this one, set http.listen and "
+			       "http.hosts in its config.yaml",
+			       dir);
+	if (data_dir_config_sets(s->cli, "listen") ||
+	    data_dir_config_sets(s->cli, "http") ||
+	    data_dir_config_sets(s->cli, "http.listen"))
+		return err_set(text, ERR_FILE_EXISTS,
+			       "%.100s/config.yaml already configures a "
+			       "listener; remove its settings listen and http",
+			       dir);
+	return ERR_OK;
+}
+
+static enum err read_config(struct server *s, struct err_text *text)
+{
+	struct config_set *set = config_new();
+	const struct config *c = config_get(set);
+	char path[FILE_PATH_BYTES];
+	enum err e = file_path(path, s->cli->data_dir, "config.yaml");
+
+	if (!e && access(path, F_OK) == 0)
+		e = config_load_file(set, path, text);
+	s->is_configured = !e && c->http.listen[0] &&
+			   lists_host(c->http.hosts, s->domain.name);
+	if (!e)
+		e = s->is_configured ? adopt_config(s, c, text)
+				     : check_unused(s, text);
+	config_free(&set);
+	return e;
+}
+
+static enum err read_genesis(struct server *s, struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	enum err e = file_path(path, s->cli->data_dir, "genesis.json");
+
+	if (!e)
+		e = genesis_json_read(s->genesis, path, text);
+	return e ? e : rules_compare(s->cli, s->genesis, text);
+}
+
+static enum err check_name(const char *name, struct err_text *text)
+{
+	if (!name ||
+	    (name[strspn(name, " ")] && strlen(name) <= NAME_BYTES_MAX &&
+	     prose_is_line(cli_bytes(name))))
+		return ERR_OK;
+	return err_set(
+		text, ERR_USAGE,
+		"--name must be one line of UTF-8 text, of 1 to %d bytes",
+		NAME_BYTES_MAX);
+}
+
+enum err server_read(struct server *s, struct err_text *text)
+{
+	const char *dir = s->cli->data_dir;
+	enum err e = check_name(cli_option(s->cli, "name"), text);
+
+	s->is_founded = file_is_there(dir, "genesis.json");
+	if (!e)
+		e = file_path(s->keys, dir, "keys");
+	if (!e && !s->is_founded && file_is_there(dir, "db"))
+		e = err_set(text, ERR_FILE_EXISTS,
+			    "%.100s has a ledger but no genesis.json; restore "
+			    "that file",
+			    dir);
+	if (!e)
+		e = read_config(s, text);
+	if (!e && s->is_founded)
+		e = read_genesis(s, text);
+	if (!s->is_configured) {
+		s->http_port = s->http_port ? s->http_port : HTTP_PORT;
+		s->peer_port = s->peer_port ? s->peer_port : PEER_PORT;
+		snprintf(s->upstream, sizeof(s->upstream), "127.0.0.1:%u",
+			 s->http_port);
+	}
+	return e;
+}
+
+enum err server_plan(struct server *s, struct err_text *text)
+{
+	char id[LIMIT_CHAIN_ID_BYTES + 1];
+	enum err e;
+
+	if (s->is_founded)
+		return ERR_OK;
+	snprintf(id, sizeof(id), "%.*s", (int)LIMIT_CHAIN_ID_BYTES,
+		 s->domain.name);
+	e = setup_genesis(s->genesis, id, false, text);
+	return e ? e : rules_choose(s->cli, s->genesis, text);
+}
+
+/* --- Writing --- */
+
+static void put_settings(FILE *f, const struct server *s)
+{
+	const char *name = cli_option(s->cli, "name");
+
+	fputs("# Added by bcai-gov setup.\n", f);
+	if (s->domain.is_trial)
+		fprintf(f, "listen: \"127.0.0.1:%u\"\n", s->peer_port);
+	else
+		fprintf(f, "listen: \"[::]:%u\"\nadvertise: \"%s:%u\"\n",
+			s->peer_port, s->domain.name, s->peer_port);
+	fprintf(f,
+		"strangers: refuse\n"
+		"http:\n"
+		"  listen: \"%s\"\n"
+		"  hosts: [\"%s\"]\n"
+		"  access: members\n",
+		s->upstream, s->domain.name);
+	if (!s->domain.is_trial)
+		fputs("  trusted_proxies: [127.0.0.1]\n", f);
+	if (name) {
+		fputs("site:\n  name: ", f);
+		config_print_quoted(name, f);
+		fputc('\n', f);
+	}
+}
+
+/* The package's file has comments, and may have other settings. */
+static enum err write_config(const struct server *s, struct err_text *text)
+{
+	char path[FILE_PATH_BYTES], *old = NULL, *yaml = NULL;
+	struct config_set *trial = config_new();
+	size_t size = 0;
+	FILE *f = open_memstream(&yaml, &size);
+	enum err e = file_path(path, s->cli->data_dir, "config.yaml");
+
+	if (!f)
+		mem_exhausted();
+	if (!e && access(path, F_OK) == 0)
+		e = text_read(&old, path, CONFIG_FILE_BYTES, text);
+	if (!e && old)
+		fprintf(f, "%s\n", old);
+	put_settings(f, s);
+	fclose(f);
+	if (!e)
+		e = config_load_text(trial, path, yaml, text);
+	if (!e)
+		e = config_file_replace(path, cli_bytes(yaml), text);
+	config_free(&trial);
+	free(yaml);
+	free(old);
+	return e;
+}
+
+/* Without a passphrase, because the service must start unattended. */
+static enum err find_or_make_key(const struct server *s, const char *name,
+				 struct public_key *out, struct err_text *text)
+{
+	struct secret_key *key;
+	struct key_info info = {0};
+	enum err e = keystore_info(&info, s->keys, name, text);
+
+	*out = info.public_key;
+	if (e != ERR_KEY_UNKNOWN)
+		return e;
+	key = secret_key_new();
+	*out = *secret_key_public(key);
+	e = keystore_create(s->keys, name, key, NULL, KEY_COST_MODERATE, text);
+	secret_key_free(&key);
+	return e;
+}
+
+/* An empty log is safe for any key, because nothing can have been signed for a
+ * genesis that does not exist yet. */
+static enum err prepare_sign_log(const struct server *s,
+				 const struct public_key *node,
+				 struct err_text *text)
+{
+	struct signlog_identity identity = {.key = *node};
+	char path[FILE_PATH_BYTES];
+	const enum err e = file_path(path, s->keys, "sign.log");
+
+	if (e)
+		return e;
+	if (access(path, F_OK) != 0)
+		return signlog_create(path, &identity, text);
+	genesis_hash(&identity.genesis, s->genesis);
+	return signlog_check(path, &identity, text);
+}
+
+static enum err found(struct server *s, struct err_text *text)
+{
+	struct genesis *g = s->genesis;
+	struct public_key node, member;
+	enum err e = find_or_make_key(s, "node", &node, text);
+
+	if (!e)
+		e = find_or_make_key(s, SERVER_LINK_KEY, &member, text);
+	if (!e)
+		e = genesis_add_validator(g, &node, NODE_WEIGHT, "", text);
+	if (!e)
+		e = genesis_add_account(g, &member, 1, 0, "", text);
+	if (e)
+		return e;
+	g->registrars = (struct registrars){
+		.count = 1, .members = {member}, .threshold = 1};
+	e = genesis_check(g, text);
+	if (!e)
+		e = preflight_genesis(g, text);
+	if (!e)
+		e = prepare_sign_log(s, &node, text);
+	return e ? e : data_dir_finish(s->cli, g, &node, text);
+}
+
+static enum err write_passphrase(const struct server *s, struct err_text *text)
+{
+	char path[FILE_PATH_BYTES], line[2 * PASSPHRASE_BYTES + 1];
+	uint8_t secret[PASSPHRASE_BYTES];
+	enum err e = file_path(path, s->cli->data_dir, SERVER_PASSPHRASE_FILE);
+
+	if (e || access(path, F_OK) == 0)
+		return e;
+	random_bytes(secret, sizeof(secret));
+	hex_encode(line, secret, sizeof(secret));
+	line[sizeof(line) - 1] = '\n';
+	e = file_create(path, line, sizeof(line), 0600, text);
+	explicit_bzero(secret, sizeof(secret));
+	explicit_bzero(line, sizeof(line));
+	return e;
+}
+
+enum err server_write(struct server *s, struct err_text *text)
+{
+	enum err e = s->is_founded ? ERR_OK : data_dir_begin(s->cli, text);
+
+	if (!e && !s->is_configured)
+		e = write_config(s, text);
+	if (!e && !s->is_founded)
+		e = found(s, text);
+	if (!e && !s->domain.is_trial)
+		e = write_passphrase(s, text);
+	return e ? e : public_url_record(s->cli, s->url, text);
+}

@@ -1,0 +1,225 @@
+#include "cli/server/rules.h"
+
+#include "base/arena.h"
+#include "base/assert.h"
+#include "cli/core/render.h"
+#include "cli/setup/setup.h"
+#include "governance/voting/tally.h"
+#include "ledger/preset.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <unistd.h>
+
+#define MS_MINUTE	(60 * MS_SECOND)
+#define MEETING_VOTE_MS (2 * MS_MINUTE)
+
+struct phrase {
+	char text[48];
+};
+
+static size_t index_of(uint32_t type, const char *name)
+{
+	char full[PARAM_NAME_BYTES];
+	size_t index;
+
+	snprintf(full, sizeof(full), "%s.%s", proposal_type_name(type), name);
+	index = governance_param_find(full);
+	assert(index < PARAM_COUNT);
+	return index;
+}
+
+static uint64_t value_of(const struct genesis *g, uint32_t type,
+			 const char *name)
+{
+	return g->governance.value[index_of(type, name)];
+}
+
+/* --- Choice --- */
+
+static const char *ask(char *answer, int size)
+{
+	if (!isatty(STDIN_FILENO) || !isatty(STDERR_FILENO))
+		return NULL;
+	fputs("How do your members vote?\n"
+	      "  meetings  A vote can be as short as 2 minutes.\n"
+	      "  days      A vote lasts at least 3 days.\n"
+	      "Type meetings or days: ",
+	      stderr);
+	if (!fgets(answer, size, stdin))
+		return NULL;
+	answer += strspn(answer, " ");
+	answer[strcspn(answer, " \r\n")] = '\0';
+	return answer;
+}
+
+/* The default length of a vote stays, because an appeal cannot choose another.
+ * Proposals that change the rules keep their notice and their timelock. */
+static enum err apply(struct genesis *g, const char *votes,
+		      struct err_text *text)
+{
+	uint64_t *value = g->governance.value;
+	const bool in_meetings = strcasecmp(votes, "meetings") == 0 ||
+				 strcasecmp(votes, "meeting") == 0;
+
+	if (!in_meetings && strcasecmp(votes, "days") != 0)
+		return err_set(text, ERR_USAGE,
+			       "choose how votes are held, with --votes "
+			       "meetings or --votes days");
+	preset_apply(g, PRESET_ASSOCIATION);
+	value[index_of(TYPE_STANDARD, "delay_ms")] = 0;
+	if (!in_meetings)
+		return ERR_OK;
+	value[index_of(TYPE_STANDARD, "timelock_ms")] = 0;
+	for (uint32_t type = 1; type <= PROPOSAL_TYPES; type++) {
+		if (type != TYPE_EMERGENCY)
+			value[index_of(type, "voting_min_ms")] =
+				MEETING_VOTE_MS;
+	}
+	return ERR_OK;
+}
+
+enum err rules_choose(struct cli *cli, struct genesis *genesis,
+		      struct err_text *text)
+{
+	char answer[32];
+	const char *votes = cli_option(cli, "votes");
+	enum err e;
+
+	if (!votes)
+		votes = ask(answer, sizeof(answer));
+	e = apply(genesis, votes ? votes : "", text);
+	if (!e)
+		e = setup_only_params(cli, genesis, text);
+	if (!e && !setup_counts_heads(genesis))
+		e = err_set(text, ERR_USAGE,
+			    "members.equal must be 1; use init for a network "
+			    "with weighted votes");
+	return e;
+}
+
+enum err rules_compare(struct cli *cli, const struct genesis *existing,
+		       struct err_text *text)
+{
+	struct genesis *wanted = mem_alloc(sizeof(*wanted));
+	struct governance_param_info info;
+	enum err e;
+
+	genesis_init(wanted);
+	wanted->protocol = existing->protocol;
+	wanted->network = existing->network;
+	wanted->governance = existing->governance;
+	e = cli_option(cli, "votes") ? rules_choose(cli, wanted, text)
+				     : setup_only_params(cli, wanted, text);
+	for (size_t i = 0; !e && i < GENESIS_PARAM_COUNT; i++) {
+		genesis_param_info(&info, i);
+		if (genesis_param_get(wanted, i) !=
+		    genesis_param_get(existing, i))
+			e = err_set(text, ERR_FILE_EXISTS,
+				    "the network was founded with another "
+				    "value of %s, which only a vote can "
+				    "change; omit --votes and --param",
+				    info.name);
+	}
+	genesis_fini(wanted);
+	free(wanted);
+	return e;
+}
+
+/* --- Words --- */
+
+static struct phrase period(uint64_t ms)
+{
+	struct phrase p;
+
+	snprintf(p.text, sizeof(p.text), "%s",
+		 ms % MS_DAY == 0      ? show_some(ms / MS_DAY, "day")
+		 : ms % MS_HOUR == 0   ? show_some(ms / MS_HOUR, "hour")
+		 : ms % MS_MINUTE == 0 ? show_some(ms / MS_MINUTE, "minute")
+				       : show_duration(ms));
+	return p;
+}
+
+static struct phrase wait_of(uint64_t ms)
+{
+	struct phrase p = {"immediately"};
+
+	if (ms > 0)
+		snprintf(p.text, sizeof(p.text), "after %.32s",
+			 period(ms).text);
+	return p;
+}
+
+/* SPEC members 8. */
+static uint64_t shortest_ms(const struct genesis *g, uint32_t type)
+{
+	const uint64_t usual = value_of(g, type, "voting_ms");
+	const uint64_t least = value_of(g, type, "voting_min_ms");
+
+	return least > 0 && least < usual ? least : usual;
+}
+
+static json_t *describe_type(const struct genesis *g, uint32_t type,
+			     const char *subject)
+{
+	const uint64_t approval = value_of(g, type, "approval_bp");
+
+	return json_format(
+		"%s opens %s. It lasts %s, unless the proposer chooses another "
+		"end (at least %s). It needs a turnout of %s and %s %s of the "
+		"votes for and against, and takes effect %s.",
+		subject, wait_of(value_of(g, type, "delay_ms")).text,
+		period(value_of(g, type, "voting_ms")).text,
+		period(shortest_ms(g, type)).text,
+		show_bp(value_of(g, type, "quorum_bp")),
+		value_of(g, type, "approval_strict") ? "more than" : "at least",
+		approval == BP_TWO_THIRDS ? "two thirds" : show_bp(approval),
+		wait_of(value_of(g, type, "timelock_ms")).text);
+}
+
+json_t *rules_in_words(const struct genesis *g)
+{
+	const uint64_t *value = g->governance.value;
+	const uint64_t proxies = value[PARAM_DELEGATION_MAX_PROXIES];
+	const uint64_t probation_ms = value[PARAM_REGISTER_PROBATION_MS];
+	json_t *list = json_array();
+
+	json_push(list, json_format("Each member has one vote, can submit "
+				    "proposals, and can be the proxy of %s.",
+				    proxies ? show_some(proxies, "other member")
+					    : "any number of members"));
+	json_push(list, describe_type(g, TYPE_STANDARD, "An ordinary vote"));
+	json_push(list, describe_type(g, TYPE_CONSTITUTIONAL,
+				      "A constitutional vote, for example on "
+				      "the registrars or validators,"));
+	json_push(list,
+		  json_format("The first member is the only registrar, and "
+			      "invites the others. A vote includes everybody "
+			      "who %s before it opened.",
+			      value[PARAM_INVITATION_MAY_VOTE] ? "was invited"
+							       : "joined"));
+	if (probation_ms > 0)
+		json_push(list,
+			  json_format("For their first %s, new members cannot "
+				      "vote on appeals, the registrars or the "
+				      "registrars' rules. Until then, the "
+				      "first member decides those alone.",
+				      period(probation_ms).text));
+	return list;
+}
+
+void rules_note_first_vote(const struct cli *cli, const struct genesis *g)
+{
+	const uint64_t delay_ms = value_of(g, TYPE_STANDARD, "delay_ms");
+
+	if (delay_ms >= MS_HOUR && cli->format == FORMAT_TABLE)
+		cli_note(cli,
+			 "note: an ordinary vote opens %s after its submission "
+			 "and lasts at least %s. Once the network runs, only a "
+			 "vote can change that; see the parameters "
+			 "standard.delay_ms and standard.voting_min_ms",
+			 period(delay_ms).text,
+			 period(shortest_ms(g, TYPE_STANDARD)).text);
+}

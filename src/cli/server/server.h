@@ -1,0 +1,44 @@
+/* The state of one run of `setup`, and the steps that work on its files. */
+#ifndef BCAI_CLI_SERVER_SERVER_H
+#define BCAI_CLI_SERVER_SERVER_H
+
+#include "cli/core/cli.h"
+
+#include "cli/server/domain.h"
+#include "cli/server/proxy.h"
+#include "ledger/genesis.h"
+
+/* The key of the first member until a browser replaces it. */
+#define SERVER_LINK_KEY	       "setup-link"
+#define SERVER_PASSPHRASE_FILE "backup.pass"
+#define SERVER_URL_BYTES       (DOMAIN_BYTES + 16)
+
+struct server {
+	struct cli *cli;
+	struct domain domain;
+	char url[SERVER_URL_BYTES];
+	char keys[FILE_PATH_BYTES];
+	char upstream[64]; /* http.listen */
+	uint16_t http_port, peer_port;
+	enum proxy proxy;
+	bool is_packaged;   /* root uses the package's data directory */
+	bool has_systemd;   /* and can start the package's units */
+	bool is_configured; /* config.yaml has the site's settings */
+	bool is_founded;    /* genesis.json exists */
+	bool is_running;
+	struct genesis *genesis; /* Owned. */
+	json_t *steps;		 /* Owned: findings. */
+	json_t *commands;	 /* Owned: left to the user. */
+	json_t *snippet, *link;	 /* Owned, or NULL. */
+};
+
+/* Read the data directory, and compare it with the options. Writes nothing.
+ * ERR_FILE_EXISTS if it has a node that does not serve the domain. */
+enum err server_read(struct server *s, struct err_text *text) MUST_USE;
+/* Choose the rules of a new network. Writes nothing. */
+enum err server_plan(struct server *s, struct err_text *text) MUST_USE;
+/* Write whichever files are missing. The genesis is the last file of the
+ * network, so an earlier failure leaves none. */
+enum err server_write(struct server *s, struct err_text *text) MUST_USE;
+
+#endif

@@ -1,0 +1,256 @@
+"""`bcai-gov setup` without root or systemd, and `backup rotate`."""
+
+import contextlib
+import os
+import pathlib
+import pty
+import re
+import shutil
+import socket
+import subprocess
+
+import pytest
+
+from lib.basics import wait_until
+from lib.browser import find_program
+from lib.daemon import Daemon
+from lib.network import CommandLine, refuses
+from lib.one_server import DOMAIN, make_certificate, shell, use_private_hosts
+
+pytestmark = pytest.mark.core
+NAME = 'Zoë\'s "Club": #1 \\n {$x} %s'
+REFUSED, USAGE, CHECK_FAILED = 1, 3, 6
+
+
+def at(context, folder):
+    return lambda *words, expect=0: CommandLine(context.build).cli(
+        "--data-dir", str(folder), *map(str, words), expect=expect)
+
+
+def step(rows, name):
+    return next(row for row in rows if row["name"] == name)
+
+
+def files(folder):
+    return {path: path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+
+
+def free_ports():
+    with socket.create_server(("127.0.0.1", 0)) as one, \
+            socket.create_server(("127.0.0.1", 0)) as two:
+        return one.getsockname()[1], two.getsockname()[1]
+
+
+@contextlib.contextmanager
+def running(context, folder, *settings):
+    with Daemon(context, str(folder), *settings, listen=None) as node:
+        wait_until("the node runs", 60, lambda: node.rpc("node.ready")["ready"])
+        yield node
+
+
+def on_terminal(context, folder, answer, *words):
+    """The exit code and the text output of a command that gets `answer` on a terminal."""
+    ours, theirs = pty.openpty()
+    os.write(ours, answer.encode() + b"\n")
+    done = subprocess.run([f"{context.build}/bcai-gov", "--data-dir", str(folder), *map(str, words)],
+                          stdin=theirs, stderr=theirs, stdout=subprocess.PIPE, text=True,
+                          timeout=120, check=False)
+    os.close(theirs)
+    os.close(ours)
+    return done.returncode, " ".join(done.stdout.split())
+
+
+def test_one_server_trial(context):
+    """The first member and a member who was just invited vote at once, and the link ends."""
+    folder = pathlib.Path(context.folder, "it's a trial")
+    gov = at(context, folder)
+    http, peer = free_ports()
+    words = ("setup", f"http://LOCALHOST:{http}/", "--name", NAME, "--peer-port", peer,
+             "--param", "standard.quorum_bp=2500")
+    code, text = on_terminal(context, folder, " Meetings", *words)
+    assert code == 0
+    for part in ("An ordinary vote opens immediately", "(at least 2 minutes)", "turnout of 25.0%",
+                 "must trust its operator", "! node not started", "was not checked"):
+        assert part in text
+    report = gov(*words, "--votes", "meetings").data
+    assert report["link"].startswith(f"http://localhost:{http}/#/join/")
+    assert report["link"] in text
+    assert "hosts" in shell("sh", "-c", report["commands"][0]["command"] + " --print-config")
+
+    written = files(folder)
+    refuses(gov, [
+        (("setup", "localhost", "--votes", "days"), REFUSED, "another value of standard."),
+        (("setup", "localhost", "--param", "standard.delay_ms=1h"), REFUSED, "standard.delay_ms"),
+        (("setup", "localhost", "--name", "Other"), REFUSED, "already sets site.name"),
+        (("setup", "localhost:2000"), REFUSED, "already sets http.listen"),
+        (("setup", "localhost", "--peer-port", "2000"), REFUSED, "already sets listen"),
+        (("setup", DOMAIN), REFUSED, "has a network for another address")])
+    assert files(folder) == written
+
+    with running(context, folder):
+        again = gov(*words).data
+        assert again["link"] == report["link"]
+        assert "refuses strangers" in step(again["steps"], "url")["text"]
+        rows = gov("doctor").data
+        assert step(rows, "url") == step(again["steps"], "url")
+        assert "never been backed up" in step(rows, "backup")["text"]
+        gov("members", "replace-key", "--as", "setup-link", "--new-key", "ana", "--yes")
+        link = gov("members", "invite", "--as", "ana", "--url", report["url"]).data["link"]
+        gov("proposal", "submit", "--as", "ana", "--title", "First", "--yes")
+        gov("wait", "proposal", 1, "voting")
+        gov("members", "accept", link, "--as", "ben", "--yes")
+        for name in ("ana", "ben"):
+            gov("vote", 1, "for", "--as", name, "--yes")
+    assert "unknown whether it was used" in step(gov(*words).data["steps"], "link")["text"]
+    with running(context, folder, "http.access=public"):
+        assert "serves strangers" in step(gov(*words, expect=CHECK_FAILED).data["steps"],
+                                          "url")["text"]
+    with running(context, folder):
+        again = gov(*words).data
+        assert (again["link"], again["rules"]) == (None, [])
+        assert step(again["steps"], "link")["text"].startswith("used")
+        assert not (folder / "keys/setup-link.key").exists()
+
+
+def test_one_server_refusals(context):
+    """Each check comes before the first write."""
+    use_private_hosts(context)
+    folder = pathlib.Path(context.folder, "node")
+    gov = at(context, folder)
+    days = ("setup", "localhost", "--votes", "days")
+    with socket.create_server(("127.0.0.1", 7946)):
+        refuses(gov, [(days, CHECK_FAILED, "port 7946 is in use by")])
+    refuses(gov, [
+        (("setup", "192.0.2.1"), USAGE, "IP address"),
+        (("setup", "unknown.test"), CHECK_FAILED, "create a DNS record"),
+        (("setup", "localhost"), USAGE, "--votes meetings or --votes days"),
+        ((*days, "--name", "a\nrole: observer"), USAGE, "one line"),
+        ((*days, "--proxy", "iis"), USAGE, "--proxy must be"),
+        ((*days, "--http-port", "80"), USAGE, "at least 1024"),
+        ((*days, "--http-port", "7946"), USAGE, "must differ"),
+        ((*days, "--param", "members.equal=0"), USAGE, "members.equal must be 1")])
+    assert not folder.exists()
+    folder.mkdir()
+    (folder / "config.yaml").write_text("listen: 127.0.0.1:2000\n")
+    refuses(gov, [(days, REFUSED, "already configures a listener")])
+    (folder / "db").mkdir()
+    refuses(gov, [(days, REFUSED, "has a ledger but no genesis.json")])
+    assert sorted(os.listdir(folder)) == ["config.yaml", "db"]
+
+
+def test_one_server_resumes(context):
+    """A run that ended after any file continues, and keeps the earlier files."""
+    use_private_hosts(context)
+    folder = pathlib.Path(context.folder, "node")
+    gov = at(context, folder)
+    words = ("setup", DOMAIN, "--votes", "days", "--name", NAME)
+    order = ("config.yaml", "keys/node.key", "keys/setup-link.key", "keys/sign.log",
+             "genesis.json", "backup.pass", "public-url.json", "Caddyfile")
+    report = gov(*words).data
+    assert report["link"] is None
+    assert [row["command"].split()[0].split("/")[-1] for row in report["commands"]] == \
+        ["bcai-govd", "bcai-gov", "caddy"]
+    assert set(files(folder)) == {folder / name for name in order}
+    # A sign log is bound only after its genesis is written.
+    for count in (7, 6, 5, 3, 2, 1):
+        for name in order[count:]:
+            (folder / name).unlink()
+        kept = files(folder)
+        gov(*words)
+        assert kept.items() <= files(folder).items()
+        assert len(files(folder)) == len(order)
+    (folder / "Caddyfile").write_text("mine")
+    assert "not written by setup" in step(gov(*words, expect=CHECK_FAILED).data["steps"],
+                                          "proxy")["text"]
+    for proxy, line in (("nginx", "proxy_pass http://127.0.0.1:8080;"),
+                        ("apache", f"ServerName {DOMAIN}"), ("other", "Keep the Host header")):
+        assert line in gov(*words, "--proxy", proxy).data["snippet"]
+    (folder / "genesis.json").unlink()
+    assert not step(gov(*words, expect=CHECK_FAILED).data["steps"], "network")["ok"]
+    assert not (folder / "genesis.json").exists()
+
+
+@contextlib.contextmanager
+def haproxy(context, cert, key, backend):
+    pem, config = (pathlib.Path(context.folder, name) for name in ("both.pem", "haproxy.cfg"))
+    pem.write_text(pathlib.Path(cert).read_text() + pathlib.Path(key).read_text())
+    with socket.create_server(("127.0.0.1", 443)) as port:
+        config.write_text(f"frontend site\n mode http\n bind fd@{port.fileno()} ssl crt {pem}\n"
+                          f" default_backend bcai-gov\n{backend}")
+        proxy = subprocess.Popen([find_program("haproxy"), "-q", "-f", config],
+                                 pass_fds=[port.fileno()])
+    try:
+        yield
+    finally:
+        proxy.kill()
+        proxy.wait()
+
+
+def test_one_server_other_proxy(context):
+    """The server on port 443 gets a snippet, and the link needs trusted HTTPS to this node."""
+    use_private_hosts(context, "192.0.2.1 elsewhere.test")
+    os.environ["PATH"] += ":/usr/sbin"
+    os.environ["no_proxy"] = "*"
+    folder, copy, other = (pathlib.Path(context.folder, name) for name in ("node", "copy", "other"))
+    gov = at(context, folder)
+    cert, key = make_certificate(context, DOMAIN)
+
+    def problem(*words):
+        report = gov("setup", DOMAIN, *words, expect=CHECK_FAILED).data
+        assert report["link"] is None
+        return step(report["steps"], "url")["text"]
+
+    with haproxy(context, cert, key, "backend bcai-gov\n mode http\n"):
+        report = gov("setup", DOMAIN, "--votes", "days").data
+        assert "port 443 is in use by haproxy" in step(report["steps"], "ports")["text"]
+        far = at(context, other)("setup", "elsewhere.test", "--votes", "days", "--proxy", "caddy",
+                                 "--http-port", 8081, "--peer-port", 7947).data
+        assert step(far["steps"], "name")["warning"]
+        assert "reverse_proxy 127.0.0.1:8081" in far["snippet"]
+    shutil.copytree(folder, copy)
+    with haproxy(context, cert, key, report["snippet"]):
+        with running(context, folder):
+            assert "certificate" in problem()
+            done = gov("setup", DOMAIN, "--ca-file", cert).data
+            assert done["link"].startswith(f"https://{DOMAIN}/#/join/")
+            assert done["snippet"] is None
+            assert "trusted certificate" in step(gov("doctor").data, "url")["text"]
+        with running(context, folder, "http.listen=127.0.0.1:8082", "listen=127.0.0.1:0"):
+            with running(context, copy):
+                assert "a copy of this node" in problem()
+            with running(context, other, "http.listen=127.0.0.1:8080", "http.access=public",
+                         f"http.hosts={DOMAIN}"):
+                assert "another network" in problem()
+                assert not step(gov("doctor", expect=CHECK_FAILED).data, "url")["ok"]
+
+    backups = folder / "backups"
+    command = next(row["command"] for row in report["commands"] if "rotate" in row["command"])
+    shell("sh", "-c", command)
+    first = next(backups.iterdir())
+    old = [f"{first.name[:8]}-2020-01-{stamp}.backup" for stamp in (
+        "01-000000000", "02-000000000", "09-000000000", "09-120000000")]
+    foreign = ["monday.backup", "zzzzzzzz-2020-01-01-000000000.backup"]
+    for name in old + foreign:
+        (backups / name).touch()
+    refuses(gov, [(("backup", "rotate", str(backups), "--keep", "0"), USAGE, "at least 1")])
+    gov("backup", "rotate", backups, "--keep", 1, "--config", folder / "missing", expect=None)
+    assert len(os.listdir(backups)) == 7
+    fresh = pathlib.Path(gov("backup", "rotate", backups, "--keep", 3, "--with-keys",
+                             "--passphrase-file", folder / "backup.pass",
+                             "--config", folder / "config.yaml").data["file"])
+    # Across midnight, the first backup is of another day.
+    kept = [old[1]] if re.match(first.name[:19], fresh.name) else [first.name]
+    assert sorted(os.listdir(backups)) == sorted([*kept, old[3], fresh.name, *foreign])
+
+
+def test_init_explains_a_new_network(context):
+    """`init` states when the first vote opens, and asks before it creates a network that
+    nobody can join."""
+    folder = pathlib.Path(context.folder, "node")
+    words = ("init", "--chain-id", "club", "--preset", "members")
+    assert on_terminal(context, folder, "n", *words)[0] == USAGE
+    assert not (folder / "genesis.json").exists()
+    done = subprocess.run([f"{context.build}/bcai-gov", "--data-dir", folder, *words], check=True,
+                          stdin=subprocess.DEVNULL, capture_output=True, text=True)
+    assert "opens 1 day after its submission and lasts at least 3 days" in done.stderr
+    assert "nobody can ever become a member" in done.stderr
