@@ -4,12 +4,18 @@
 #include "crypto/envelope.h"
 #include "crypto/key_file.h"
 
+#include <dirent.h>
+#include <errno.h>
+#include <fnmatch.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #define KEYS		"keys"
 #define FILES_BYTES_MAX (BACKUP_SECRETS_BYTES_MAX - ENVELOPE_EXTRA_BYTES)
+/* Leaves space for the suffix of a temporary file. */
+#define MAIL_NAME_BYTES_MAX 200u
 
 void backup_secrets_forget(struct bytes *files)
 {
@@ -23,7 +29,8 @@ struct gathering {
 	const char *data_dir;
 	struct writer w;
 	enum err error;
-	struct err_text *text;
+	struct err_text *text, *omitted;
+	unsigned omitted_count;
 };
 
 static enum err add_file(struct gathering *g, const char *name,
@@ -62,6 +69,101 @@ static void add_key(void *context, enum err outcome,
 		g->error = add_file(g, name, path);
 }
 
+static bool is_file_in(struct bytes path, const char *dir)
+{
+	const size_t skip = strlen(dir);
+
+	return path.size > skip && path.size - skip <= MAIL_NAME_BYTES_MAX &&
+	       memcmp(path.data, dir, skip) == 0 && path.data[skip] != '.' &&
+	       !memchr(path.data + skip, '/', path.size - skip) &&
+	       !memchr(path.data, '\0', path.size);
+}
+
+bool backup_is_mail_path(struct bytes path)
+{
+	return is_file_in(path, BACKUP_MAIL "/") ||
+	       is_file_in(path, BACKUP_REMINDERS "/");
+}
+
+static void omit(struct gathering *g, const char *name)
+{
+	if (g->omitted_count++ == 0)
+		err_set(g->omitted, ERR_IO, "%.150s", name);
+}
+
+/* Links are not followed, because root may run the backup. */
+static bool add_mail_file(struct gathering *g, const char *name)
+{
+	const struct bytes key = {(const uint8_t *)name, strlen(name)};
+	const size_t used = g->w.size + key.size + BACKUP_RECORD_EXTRA;
+	char path[FILE_PATH_BYTES];
+	struct bytes file;
+	struct stat st;
+	uint8_t *data;
+
+	if (!backup_is_mail_path(key) || used > FILES_BYTES_MAX ||
+	    file_path(path, g->data_dir, name) || lstat(path, &st) != 0 ||
+	    !S_ISREG(st.st_mode) ||
+	    file_read(&data, &file.size, path, FILES_BYTES_MAX - used, NULL))
+		return false;
+	file.data = data;
+	backup_record_write(&g->w, key, file);
+	backup_secrets_forget(&file);
+	return true;
+}
+
+static int is_journal(const struct dirent *entry)
+{
+	return fnmatch("journal*.ndjson", entry->d_name, 0) == 0;
+}
+
+static int is_other(const struct dirent *entry)
+{
+	return entry->d_name[0] != '.' && !is_journal(entry);
+}
+
+/* The current journal sorts before its archives, and those newest first. */
+static int descending(const struct dirent **a, const struct dirent **b)
+{
+	return strcmp((*b)->d_name, (*a)->d_name);
+}
+
+static void add_mail_files(struct gathering *g, const char *dir,
+			   int (*is_wanted)(const struct dirent *))
+{
+	char path[FILE_PATH_BYTES];
+	struct dirent **found = NULL;
+	const int count =
+		file_path(path, g->data_dir, dir)
+			? 0
+			: scandir(path, &found, is_wanted, descending);
+
+	if (count < 0 && errno != ENOENT)
+		omit(g, dir);
+	for (int i = 0; i < count; i++) {
+		if (!file_path(path, dir, found[i]->d_name) &&
+		    strcmp(path, BACKUP_REMINDERS) != 0 &&
+		    !add_mail_file(g, path))
+			omit(g, path);
+		free(found[i]);
+	}
+	free(found);
+}
+
+/* In order of importance, because the space is limited. */
+static void add_mail(struct gathering *g)
+{
+	add_mail_files(g, BACKUP_REMINDERS, is_other);
+	add_mail_files(g, BACKUP_MAIL, is_other);
+	add_mail_files(g, BACKUP_MAIL, is_journal);
+	if (g->omitted_count > 1) {
+		const struct err_text first = *g->omitted;
+
+		err_set(g->omitted, ERR_IO, "%.150s and %u more", first.text,
+			g->omitted_count - 1);
+	}
+}
+
 static enum err gather(struct gathering *g, const char *config)
 {
 	char keys[FILE_PATH_BYTES];
@@ -71,15 +173,18 @@ static enum err gather(struct gathering *g, const char *config)
 		e = file_path(keys, g->data_dir, KEYS);
 	if (!e)
 		e = keystore_list(keys, add_key, g, g->text);
+	if (!e && !g->error)
+		add_mail(g);
 	return e ? e : g->error;
 }
 
 enum err backup_secrets_seal(struct bytes *sealed, const char *data_dir,
 			     const char *config,
 			     const struct passphrase *passphrase,
-			     struct err_text *text)
+			     struct err_text *omitted, struct err_text *text)
 {
-	struct gathering g = {.data_dir = data_dir, .text = text};
+	struct gathering g = {
+		.data_dir = data_dir, .text = text, .omitted = omitted};
 	struct bytes files;
 	enum err e;
 
@@ -126,7 +231,8 @@ bool backup_secrets_hold(struct bytes files, const struct public_key *node)
 	while (good && backup_record_read(&r, &path, &file)) {
 		struct key_file key;
 
-		if (is_named(path, BACKUP_CONFIG_NAME))
+		if (is_named(path, BACKUP_CONFIG_NAME) ||
+		    backup_is_mail_path(path))
 			continue;
 		good = is_key_path(path) &&
 		       !key_file_decode(&key, file.data, file.size);

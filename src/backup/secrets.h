@@ -1,5 +1,5 @@
-/* The encrypted part of a backup: the keys of a data directory and its
- * unredacted configuration. SPEC backup 3. */
+/* The encrypted part of a backup: the keys of a data directory, its unredacted
+ * configuration, and the files of `bcai-gov mail`. SPEC backup 3. */
 #ifndef BCAI_BACKUP_SECRETS_H
 #define BCAI_BACKUP_SECRETS_H
 
@@ -7,13 +7,17 @@
 #include "crypto/passphrase.h"
 
 #define BACKUP_CONFIG_NAME "config.yaml"
+#define BACKUP_MAIL	   "mail"
+#define BACKUP_REMINDERS   BACKUP_MAIL "/reminders"
 
 /* Encrypt the keys and the file at path `config`, which need not exist. The
  * caller frees sealed->data. Errors: those of keystore_info, ERR_TOO_LARGE,
- * ERR_NO_MEMORY. */
+ * ERR_NO_MEMORY. A mail file that does not fit or is unreadable must not
+ * prevent a backup of the keys, so it is only reported in `omitted`. */
 enum err backup_secrets_seal(struct bytes *sealed, const char *data_dir,
 			     const char *config,
 			     const struct passphrase *passphrase,
+			     struct err_text *omitted,
 			     struct err_text *text) MUST_USE;
 
 /* Decrypt the secrets into records for backup_record_read. Each record has a
@@ -25,8 +29,10 @@ enum err backup_secrets_open(struct bytes *files, const struct backup_file *f,
 /* Wipe, free and empty. */
 void backup_secrets_forget(struct bytes *files);
 
-/* True if `files` has only a configuration and keys, including the key of
- * `node`. */
+/* Whether the path of a record names a file of `bcai-gov mail`. */
+bool backup_is_mail_path(struct bytes path);
+/* True if `files` has only a configuration, mail files and keys, including the
+ * key of `node`. */
 bool backup_secrets_hold(struct bytes files, const struct public_key *node);
 
 #endif

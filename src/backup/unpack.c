@@ -136,6 +136,16 @@ static enum err put_private(const char *dir, const char *name,
 		 : file_replace(path, content.data, content.size, 0600, text);
 }
 
+static enum err make_mail_folders(const char *stage, struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	enum err e = file_make_folder(path, stage, BACKUP_MAIL, text);
+
+	if (!e && chmod(path, 0700) != 0)
+		e = file_fail(text, errno, "restrict", path);
+	return e ? e : file_make_folder(path, stage, BACKUP_REMINDERS, text);
+}
+
 enum err unpack_settings(const char *stage, struct bytes config,
 			 struct bytes secrets, struct err_text *text)
 {
@@ -150,7 +160,11 @@ enum err unpack_settings(const char *stage, struct bytes config,
 	while (!e && backup_record_read(&r, &path, &content)) {
 		snprintf(name, sizeof(name), "%.*s", (int)path.size,
 			 (const char *)path.data);
-		e = put_private(stage, name, content, text);
+		if (backup_is_mail_path(path) &&
+		    !file_is_there(stage, BACKUP_REMINDERS))
+			e = make_mail_folders(stage, text);
+		if (!e)
+			e = put_private(stage, name, content, text);
 	}
 	return e;
 }
@@ -382,6 +396,18 @@ static enum err add_config(const char *stage, const char *dir,
 	return e;
 }
 
+/* An existing directory is newer than the backup's, unless it is empty. */
+static enum err add_mail(const char *stage, const char *dir,
+			 struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+
+	if (file_is_there(stage, BACKUP_MAIL) &&
+	    !file_path(path, dir, BACKUP_MAIL))
+		(void)rmdir(path);
+	return add(stage, dir, BACKUP_MAIL, text);
+}
+
 static enum err finish(const char *dir, struct err_text *text)
 {
 	char stage[FILE_PATH_BYTES];
@@ -401,6 +427,8 @@ static enum err finish(const char *dir, struct err_text *text)
 		e = add_keys(stage, dir, text);
 	if (!e)
 		e = add_config(stage, dir, text);
+	if (!e)
+		e = add_mail(stage, dir, text);
 	for (enum backup_kind k = BACKUP_PEERS; !e && k <= BACKUP_ANCHORS; k++)
 		e = add(stage, dir, backup_file_name(k), text);
 	if (!e)

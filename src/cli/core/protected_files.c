@@ -50,6 +50,7 @@ bool protected_is_node_entry(const char *name)
 					    "joining",
 					    "known",
 					    "log",
+					    "mail",
 					    "peers.json",
 					    "peers.json.damaged",
 					    "ports",

@@ -30,6 +30,7 @@ struct creating {
 	struct progress progress;
 	struct passphrase *passphrase; /* NULL: without keys */
 	struct bytes secrets;
+	struct err_text omitted;   /* mail files that the secrets lack */
 	struct public_key key;	   /* the data directory's */
 	struct backup_about given; /* only the fields that come from --config */
 	/* `stream` for a running node; otherwise `stopped` and `source`. */
@@ -77,7 +78,21 @@ static enum err seal_keys(struct creating *c, const char *config,
 	return e ? e
 		 : backup_secrets_seal(&c->secrets, dir,
 				       config ? config : usual, c->passphrase,
-				       text);
+				       &c->omitted, text);
+}
+
+static void note_omitted_mail(const struct creating *c)
+{
+	if (c->omitted.text[0])
+		cli_note(c->cli,
+			 "warning: the backup omits %s; it takes only readable "
+			 "regular mail files, up to 16 MiB in total",
+			 c->omitted.text);
+	else if (!c->passphrase && file_is_there(c->cli->data_dir, BACKUP_MAIL))
+		cli_note(c->cli,
+			 "warning: the backup omits the directory mail, "
+			 "because it contains secrets; use --with-keys to "
+			 "include it");
 }
 
 static enum err open_stopped(struct creating *c, struct err_text *text)
@@ -240,6 +255,8 @@ static enum err create(struct creating *c, struct err_text *text)
 	if (!e && cli_flag(c->cli, "with-keys"))
 		key_token_note(c->cli, "the backup refers to the token, but "
 				       "does not contain its secret");
+	if (!e)
+		note_omitted_mail(c);
 	backup_output_fini(&c->output);
 	passphrase_free(&c->passphrase);
 	free((void *)c->secrets.data);
@@ -312,7 +329,8 @@ static int cmd_BACKUP_CREATE(struct cli *cli)
 
 static const struct cli_option BACKUP_OPTIONS[] = {
 	{"with-keys", NULL, false,
-	 "Include the data directory's keys and the credentials in its "
+	 "Include the data directory's keys, its mail directory and the "
+	 "credentials in its "
 	 "configuration, encrypted with a passphrase"},
 	{"config", "FILE", false,
 	 "Configuration file of the node (default: config.yaml in the data "

@@ -162,8 +162,8 @@ static enum err check_keys(const char *dir, struct bytes secrets,
 		snprintf(name, sizeof(name), "%.*s", (int)key.size,
 			 (const char *)key.data);
 		if (strcmp(name, BACKUP_CONFIG_NAME) != 0 &&
-		    file_is_there(dir, name) && !file_path(path, dir, name) &&
-		    !is_same_key(path, file))
+		    !backup_is_mail_path(key) && file_is_there(dir, name) &&
+		    !file_path(path, dir, name) && !is_same_key(path, file))
 			return err_set(text, ERR_KEY_EXISTS,
 				       "%.150s differs from the key in the "
 				       "backup; keep it with --without-keys, "

@@ -161,8 +161,8 @@ const struct doc_entry DOC_DAEMON_FILES[] = {
 	{"chain-ID.*", "Transactions sent to the EVM chain with this ID, the "
 		       "position up to which the chain has been read, and "
 		       "records of forged messages"},
-	{"mail", "Settings, address lists and journal of bcai-gov mail; not in "
-		 "backups"},
+	{"mail", "Settings, address lists and journal of bcai-gov mail; in "
+		 "backups only with --with-keys"},
 	{"admin.sock", "Admin socket"},
 	{NULL, NULL}};
 

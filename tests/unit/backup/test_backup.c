@@ -267,11 +267,21 @@ static void credentials_are_removed_from_every_form_of_url(void **state)
 	}
 }
 
-static void secrets_may_name_only_key_files(void **state)
+static void secrets_may_name_only_key_and_mail_files(void **state)
 {
-	static const char *const PATHS[] = {"keys/payer.key", "keys/sign.log",
-					    "keys/../a.key",  "../ab/c.key",
-					    "keys/.key",      "genesis.json"};
+	static const char *const PATHS[] = {"keys/payer.key",
+					    "mail/password",
+					    "mail/reminders/a.off",
+					    "mail/../keys/sign.log",
+					    "mail/..",
+					    "mail/",
+					    "mail/reminders/..",
+					    "mail/a/b",
+					    "keys/sign.log",
+					    "keys/../a.key",
+					    "../ab/c.key",
+					    "keys/.key",
+					    "genesis.json"};
 	const struct key_file key = {.form = KEY_FORM_CLEAR,
 				     .kind = KEY_ED25519};
 	const struct public_key other = {{1}};
@@ -288,7 +298,7 @@ static void secrets_may_name_only_key_files(void **state)
 		backup_record_write(&w, text_of(PATHS[i]), file);
 		files.size = w.size;
 		assert_int_equal(backup_secrets_hold(files, &key.public_key),
-				 i == 0);
+				 i < 3);
 		assert_false(backup_secrets_hold(files, &other));
 	}
 }
@@ -305,7 +315,7 @@ int main(void)
 			credentials_are_removed_from_every_form_of_url),
 		cmocka_unit_test(
 			a_view_is_taken_when_its_last_block_is_certified),
-		cmocka_unit_test(secrets_may_name_only_key_files),
+		cmocka_unit_test(secrets_may_name_only_key_and_mail_files),
 	};
 	int failed;
 
