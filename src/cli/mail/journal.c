@@ -3,17 +3,23 @@
 #include "base/files.h"
 #include "cli/mail/message.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
-#define JOURNAL_FILE   "journal.ndjson"
-#define FORMAT	       1
-#define KEY_BYTES      (MAIL_ADDRESS_BYTES + 128)
-#define FIRST_RETRY_MS UINT64_C(60000)
+#define JOURNAL_FILE	"journal.ndjson"
+#define FORMAT		1
+#define KEY_BYTES	(MAIL_ADDRESS_BYTES + 128)
+#define FIRST_RETRY_MS	UINT64_C(60000)
+#define GROWN_BYTES_MAX (4u << 20)
+/* The ledger's clock may be this far ahead of the local clock. */
+#define CLOCK_MARGIN_MS UINT64_C(600000)
 
 void mail_journal_init(struct mail_journal *j)
 {
@@ -61,14 +67,20 @@ static const char *sent_key(char out[KEY_BYTES], const json_t *channel,
 			strcmp(entry, MAIL_INVITATION) == 0);
 }
 
+static bool has_since(const json_t *times, const char *key, uint64_t since_ms)
+{
+	return json_object_get(times, key) &&
+	       json_get_number(times, key) + CLOCK_MARGIN_MS >= since_ms;
+}
+
 bool mail_journal_is_done(const struct mail_journal *j, const json_t *channel,
-			  const char *entry)
+			  const char *entry, uint64_t created_ms)
 {
 	char key[KEY_BYTES];
 
-	return json_object_get(j->sent, sent_key(key, channel, entry)) ||
-	       json_object_get(j->rejected,
-			       make_key(key, channel, entry, true));
+	return has_since(j->sent, sent_key(key, channel, entry), created_ms) ||
+	       has_since(j->rejected, make_key(key, channel, entry, true),
+			 created_ms);
 }
 
 json_t *mail_journal_unsent(const struct mail_journal *j, const json_t *channel)
@@ -135,6 +147,13 @@ static void on_start(struct mail_journal *j, json_t *record)
 {
 	snprintf(j->network, sizeof(j->network), "%s",
 		 json_get_text(record, "network"));
+	j->height = json_get_number(record, "height");
+	json_object_update(j->sent, json_object_get(record, "sent"));
+	json_object_update(j->rejected, json_object_get(record, "rejected"));
+	json_object_update(j->listed, json_object_get(record, "listed"));
+	json_object_update(j->last_sent, json_object_get(record, "last_sent"));
+	json_object_update(j->unsent, json_object_get(record, "unsent"));
+	json_array_extend(j->attempts, json_object_get(record, "attempts"));
 }
 
 static void on_listed(struct mail_journal *j, json_t *record)
@@ -159,8 +178,7 @@ static void on_sending(struct mail_journal *j, json_t *record)
 			       json_get_number(record, "time_ms")))
 		json_array_remove(j->attempts, 0);
 	json_array_append(j->attempts, json_object_get(record, "time_ms"));
-	if (json_get_number(record, "height") > j->height)
-		j->height = json_get_number(record, "height");
+	j->height = json_get_number(record, "height");
 	keep_unsent(j, record);
 }
 
@@ -172,7 +190,7 @@ static void on_sent(struct mail_journal *j, json_t *record)
 
 	json_array_foreach (json_object_get(record, "entries"), i, entry)
 		put(j->sent, sent_key(key, record, json_string_value(entry)),
-		    json_true());
+		    json_object_get(record, "time_ms"));
 	if (!json_get_flag(record, "urgent"))
 		put(j->last_sent, make_key(key, record, "", false),
 		    json_object_get(record, "time_ms"));
@@ -188,7 +206,7 @@ static void on_rejected(struct mail_journal *j, json_t *record)
 	json_array_foreach (json_object_get(record, "entries"), i, entry)
 		put(j->rejected,
 		    make_key(key, record, json_string_value(entry), true),
-		    json_true());
+		    json_object_get(record, "time_ms"));
 	keep_unsent(j, record);
 }
 
@@ -235,11 +253,16 @@ static bool is_well_formed(const struct mail_journal *j, const json_t *record)
 {
 	const bool is_start =
 		strcmp(json_get_text(record, "event"), "start") == 0;
-	const json_t *entry;
+	const char *key;
+	json_t *entry;
 	size_t i;
 
 	json_array_foreach (json_object_get(record, "entries"), i, entry) {
 		if (!json_is_string(entry))
+			return false;
+	}
+	json_object_foreach (json_object_get(record, "unsent"), key, entry) {
+		if (!json_is_object(entry))
 			return false;
 	}
 	return json_get_number(record, "time_ms") > 0 &&
@@ -281,6 +304,7 @@ enum err mail_journal_load(struct mail_journal *j, FILE *in, uint64_t *size,
 
 		number++;
 		*size += (uint64_t)got;
+		j->grown_bytes += number > 1 ? (uint64_t)got : 0;
 		if (json_get_number(record, "format") > FORMAT)
 			e = err_set(text, ERR_DATA_NEWER, "mail/" JOURNAL_FILE);
 		else if (!apply(j, record))
@@ -376,7 +400,139 @@ enum err mail_journal_add(struct mail_journal *j, const char *event,
 		e = file_fail(text, errno, "write", "mail/" JOURNAL_FILE);
 	else
 		apply(j, record);
+	j->grown_bytes += line->size;
 	buffer_drop(&line);
 	json_decref(record);
+	return e;
+}
+
+/* --- Archives --- */
+
+static void forget_old(json_t *times, uint64_t now_ms, const json_t *current)
+{
+	const char *key;
+	json_t *unused;
+	void *next;
+
+	json_object_foreach_safe(times, next, key, unused)
+	{
+		const char *entry = key + strcspn(key, " ");
+
+		entry += strspn(entry, " ");
+		if (json_get_number(times, key) + NOTICE_AGE_MAX_MS +
+				    CLOCK_MARGIN_MS <
+			    now_ms &&
+		    !json_object_getn(current, entry, strcspn(entry, " ")))
+			json_object_del(times, key);
+	}
+}
+
+static struct buffer *new_start(const struct mail_journal *j, uint64_t now_ms)
+{
+	json_t *record = json_pack(
+		"{s:o, s:s, s:i, s:s, s:o, s:O, s:O, s:O, s:O, s:O, s:O}",
+		"time_ms", json_u64(now_ms), "event", "start", "format", FORMAT,
+		"network", j->network, "height", json_u64(j->height), "sent",
+		j->sent, "rejected", j->rejected, "listed", j->listed,
+		"last_sent", j->last_sent, "unsent", j->unsent, "attempts",
+		j->attempts);
+	struct buffer *line = buffer_new("", 0);
+
+	buffer_add_json(line, record);
+	buffer_add(line, "\n", 1);
+	json_decref(record);
+	return line;
+}
+
+/* The archive is a second name of the file, so that a crash never leaves the
+ * directory without a journal. */
+enum err mail_journal_rotate(struct mail_journal *j, const char *dir,
+			     uint64_t now_ms, const json_t *current,
+			     struct err_text *text)
+{
+	char path[FILE_PATH_BYTES], archive[FILE_PATH_BYTES], name[48];
+	const int old_fd = j->fd;
+	struct buffer *line;
+	enum err e;
+
+	if (j->fd < 0 || j->grown_bytes < GROWN_BYTES_MAX)
+		return ERR_OK;
+	snprintf(name, sizeof(name), "journal-%" PRIu64 ".ndjson", now_ms);
+	if (file_path(path, dir, JOURNAL_FILE) || file_path(archive, dir, name))
+		return err_set(text, ERR_IO, "path too long");
+	if (link(path, archive) != 0)
+		return file_fail(text, errno, "create", archive);
+	forget_old(j->sent, now_ms, current);
+	forget_old(j->rejected, now_ms, current);
+	line = new_start(j, now_ms);
+	e = file_replace(path, line->data, line->size, 0600, text);
+	buffer_drop(&line);
+	if (e)
+		return e;
+	e = lock(j, path, text);
+	if (j->fd != old_fd)
+		close(old_fd);
+	j->grown_bytes = 0;
+	return e;
+}
+
+static int is_journal(const struct dirent *entry)
+{
+	return fnmatch("journal-[0-9]*.ndjson", entry->d_name, 0) == 0 ||
+	       strcmp(entry->d_name, JOURNAL_FILE) == 0;
+}
+
+static int oldest_first(const struct dirent **a, const struct dirent **b)
+{
+	return strcmp((*a)->d_name, (*b)->d_name);
+}
+
+/* After an interrupted rotation, two consecutive names lead to one file. */
+static enum err load_unless_seen(struct mail_journal *j, const char *dir,
+				 const char *name, ino_t *previous,
+				 struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	FILE *in = file_path(path, dir, name) ? NULL : fopen(path, "re");
+	struct err_text cause = {""};
+	struct stat st = {0};
+	enum err e = ERR_OK;
+	uint64_t size;
+
+	if (!in)
+		return file_fail(text, errno, "read", name);
+	if (fstat(fileno(in), &st) != 0 || st.st_ino != *previous)
+		e = mail_journal_load(j, in, &size, &cause);
+	*previous = st.st_ino;
+	fclose(in);
+	return e ? err_set(text, e, "mail/%.60s%.150s", name,
+			   cause.text + strcspn(cause.text, ":"))
+		 : ERR_OK;
+}
+
+enum err mail_journal_each_result(const char *dir,
+				  void (*visit)(void *context,
+						const json_t *record),
+				  void *context, struct err_text *text)
+{
+	struct dirent **found = NULL;
+	const int count = scandir(dir, &found, is_journal, oldest_first);
+	enum err e = count < 0 ? file_fail(text, errno, "read", dir) : ERR_OK;
+	ino_t previous = 0;
+
+	for (int i = 0; i < count; i++) {
+		struct mail_journal j;
+
+		mail_journal_init(&j);
+		j.results = json_array();
+		if (!e)
+			e = load_unless_seen(&j, dir, found[i]->d_name,
+					     &previous, text);
+		for (size_t k = 0; k < json_array_size(j.results); k++)
+			visit(context, json_array_get(j.results, k));
+		mail_journal_fini(&j);
+		free(found[i]);
+	}
+	free(found);
 	return e;
 }

@@ -5,6 +5,9 @@
  * before the next message. So a crash loses nothing, and leaves one message in
  * doubt, which is repeated with the same Message-ID.
  *
+ * A long file becomes an archive, and the next file begins with the state that
+ * is still needed. Only `mail journal` reads the archives.
+ *
  * A channel is a recipient's account index, an address and an urgency. Urgent
  * messages have their own channel, so that no backoff of other mail delays
  * them. Records and `channel` arguments are objects with the fields recipient,
@@ -16,15 +19,18 @@
 
 #include <stdio.h>
 
-#define MAIL_HOUR_MS	UINT64_C(3600000)
-#define MAIL_INVITATION "invitation" /* the entry of an invitation */
+#define MAIL_HOUR_MS UINT64_C(3600000)
+/* Older notices are not sent, unless the member can still act on them. */
+#define NOTICE_AGE_MAX_MS (UINT64_C(30) * 86400000)
+#define MAIL_INVITATION	  "invitation" /* the entry of an invitation */
 
 struct mail_journal {
 	int fd; /* -1: records change only the state in memory */
 	char network[2 * HASH_BYTES + 1]; /* empty before the first record */
-	uint64_t height;		  /* the highest that was recorded */
-	json_t *sent, *rejected;	  /* sets of entries */
-	json_t *listed, *last_sent;	  /* times by recipient */
+	uint64_t height;		  /* of the last message */
+	uint64_t grown_bytes;	 /* the size of the records after the first */
+	json_t *sent, *rejected; /* times by entry */
+	json_t *listed, *last_sent; /* times by recipient */
 	json_t *unsent; /* by channel, its last record unless that is "sent" */
 	json_t *attempts; /* times of the messages of the last hour */
 	json_t *failure; /* the server's failure in the last attempt, or NULL */
@@ -48,10 +54,23 @@ enum err mail_journal_add(struct mail_journal *j, const char *event,
 			  uint64_t now_ms, json_t *fields,
 			  struct err_text *text) MUST_USE;
 
+/* Begin a new file if the current file is long. Deliveries are forgotten once
+ * they are too old to be repeated, unless their entry is a key of `current`. */
+enum err mail_journal_rotate(struct mail_journal *j, const char *dir,
+			     uint64_t now_ms, const json_t *current,
+			     struct err_text *text) MUST_USE;
+/* Visit the servers' replies in the archives and the journal, oldest first. */
+enum err
+mail_journal_each_result(const char *dir,
+			 void (*visit)(void *context, const json_t *record),
+			 void *context, struct err_text *text) MUST_USE;
+
 /* Whether the entry was sent to the recipient, or rejected at this address. An
- * invitation is sent again to a corrected address. */
+ * invitation is sent again to a corrected address. A delivery long before
+ * `created_ms` does not count: it was about another proposal or act with the
+ * same number, before the ledger was rolled back. */
 bool mail_journal_is_done(const struct mail_journal *j, const json_t *channel,
-			  const char *entry);
+			  const char *entry, uint64_t created_ms);
 /* The channel's last record, unless its message was sent. Borrowed. */
 json_t *mail_journal_unsent(const struct mail_journal *j,
 			    const json_t *channel);

@@ -18,6 +18,24 @@ static void on_stop(int number)
 	is_stopping = 1;
 }
 
+/* The usual hint leads to the settings of the node. */
+static int fail(const struct cli *cli, const struct admin_error *error)
+{
+	return error->code == ERR_CONFIG
+		       ? cli_fail_with(
+				 cli, ERR_CONFIG, error->message,
+				 "doc/reference/mail.md describes each setting")
+		       : cli_fail(cli, error);
+}
+
+static int fail_code(const struct cli *cli, enum err e, const char *context)
+{
+	struct admin_error error;
+
+	cli_error_set(&error, e, context);
+	return fail(cli, &error);
+}
+
 /* --- The report --- */
 
 static void show_previews(const json_t *report)
@@ -217,7 +235,7 @@ static int cmd_MAIL(struct cli *cli)
 	if (!e)
 		e = is_service ? serve(&s) : run_once(&s);
 	if (e) {
-		failed = cli_fail(cli, &s.error);
+		failed = fail(cli, &s.error);
 	} else if (!is_service) {
 		json_t *report = new_report(&s);
 
@@ -310,7 +328,7 @@ static int cmd_MAIL_TEST(struct cli *cli)
 	if (!e)
 		e = smtp_new(&smtp, &settings, &text);
 	if (e)
-		return cli_fail_code(cli, e, text.text);
+		return fail_code(cli, e, text.text);
 	is_accepted = send_test(smtp, &settings, address, &text);
 	smtp_free(&smtp);
 	failed = cli_emit(cli,
@@ -370,7 +388,7 @@ static int cmd_MAIL_STATUS(struct cli *cli)
 	int failed;
 
 	if (mail_sender_open(&s, cli, false) || run_once(&s)) {
-		failed = cli_fail(cli, &s.error);
+		failed = fail(cli, &s.error);
 	} else {
 		json_t *report = new_report(&s);
 
@@ -434,16 +452,22 @@ static bool matches(const char *entry, const char *wanted)
 			   (!entry[size] || entry[size] == ':'));
 }
 
-static void add_rows(json_t *rows, const json_t *record, const char *wanted)
+struct listing {
+	json_t *rows;
+	const char *wanted; /* NULL: every entry */
+};
+
+static void add_rows(void *context, const json_t *record)
 {
+	const struct listing *l = context;
 	json_t *entry;
 	size_t i;
 
 	json_array_foreach (json_object_get(record, "entries"), i, entry) {
-		if (!matches(json_string_value(entry), wanted))
+		if (!matches(json_string_value(entry), l->wanted))
 			continue;
 		json_push(
-			rows,
+			l->rows,
 			json_pack("{s:O, s:s, s:s, s:O, s:s, s:s, s:s}",
 				  "time_ms", json_object_get(record, "time_ms"),
 				  "account", json_get_text(record, "account"),
@@ -458,23 +482,17 @@ static void add_rows(json_t *rows, const json_t *record, const char *wanted)
 static int cmd_MAIL_JOURNAL(struct cli *cli)
 {
 	struct mail_settings settings;
-	struct mail_journal journal;
 	struct err_text text = {""};
 	enum err e = mail_settings_read(&settings, cli->data_dir, &text);
-	json_t *rows = json_array(), *record;
-	size_t i;
+	struct listing l = {json_array(),
+			    cli->word_count ? cli->words[0] : NULL};
 
-	mail_journal_init(&journal);
-	journal.results = json_array();
 	if (!e)
-		e = mail_journal_open(&journal, settings.dir, false, &text);
-	json_array_foreach (journal.results, i, record)
-		add_rows(rows, record, cli->word_count ? cli->words[0] : NULL);
-	mail_journal_fini(&journal);
+		e = mail_journal_each_result(settings.dir, add_rows, &l, &text);
 	if (!e)
-		return cli_emit(cli, rows, show_journal);
-	json_decref(rows);
-	return cli_fail_code(cli, e, text.text);
+		return cli_emit(cli, l.rows, show_journal);
+	json_decref(l.rows);
+	return fail_code(cli, e, text.text);
 }
 
 static const struct cli_field MAIL_JOURNAL_OUTPUT[] = {

@@ -31,6 +31,28 @@ void mail_add_line(struct buffer *out, const char *text)
 	}
 }
 
+static bool is_letter(char c)
+{
+	return isalpha((unsigned char)c) || (unsigned char)c >= 0xc3;
+}
+
+/* Whether a mail program could take the dot at `at` as part of a domain. */
+static bool is_in_domain(const char *text, const char *at)
+{
+	return at > text && at[-1] != ' ' && at[-1] != '.' &&
+	       is_letter(at[1]) && (is_letter(at[2]) || (at[1] & 0x80));
+}
+
+void mail_add_unlinked(struct buffer *out, const char *text)
+{
+	for (const char *at = text; *at; at++) {
+		const bool is_link = *at == '.' ? is_in_domain(text, at)
+						: strncmp(at, ":/", 2) == 0;
+
+		buffer_print(out, is_link ? "[%c]" : "%c", *at);
+	}
+}
+
 void mail_mask_secrets(char *text)
 {
 	while (*text) {

@@ -27,6 +27,9 @@ bool mail_address_parse(char out[MAIL_ADDRESS_BYTES], const char *cell);
 
 /* Append a user's text with spaces in place of its control characters. */
 void mail_add_line(struct buffer *out, const char *text);
+/* Append text so that mail programs show no link in it: "http://a.org" becomes
+ * "http[:]//a[.]org". */
+void mail_add_unlinked(struct buffer *out, const char *text);
 
 /* Mask each long run of hex digits, in place, because it may be the secret of
  * an invitation link. */

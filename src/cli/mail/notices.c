@@ -18,6 +18,7 @@ struct collector {
 	uint64_t appeal;
 	/* For an invited person, who gets only reminders; otherwise NULL. */
 	const char *invitation_link;
+	json_t *opened; /* the start of each open vote, by number */
 	json_t *out;
 };
 
@@ -87,17 +88,47 @@ static bool is_wanted(const struct collector *c, const struct atom_entry *entry,
 	return entry->time_ms >= c->since_ms;
 }
 
+/* Any member can write a title, and it arrives with the community's name. */
+static void put_title(json_t *notice, const char *title)
+{
+	struct buffer *safe = buffer_new("", 0);
+
+	mail_add_unlinked(safe, title);
+	json_put(notice, "title", json_text(safe->data, safe->size));
+	buffer_drop(&safe);
+}
+
+/* A reminder takes the time of the vote's opening, because its own time moves
+ * when the vote is extended. */
+static uint64_t created_ms(const struct collector *c,
+			   const struct atom_entry *entry)
+{
+	char number[24];
+
+	snprintf(number, sizeof(number), "%" PRIu64, entry->number);
+	if (strcmp(entry->kind, "opened") == 0)
+		json_put(c->opened, number, json_u64(entry->time_ms));
+	return strcmp(entry->kind, "ending") == 0
+		       ? json_get_number(c->opened, number)
+		       : entry->time_ms;
+}
+
 static void add_entry(void *context, const struct atom_entry *entry)
 {
 	const struct collector *c = context;
 	const bool is_urgent =
 		strncmp(entry->kind, "key-", strlen("key-")) == 0 ||
 		strncmp(entry->kind, "exclu", strlen("exclu")) == 0;
+	const uint64_t since_ms = created_ms(c, entry);
 	json_t *notice;
 
 	if (!is_wanted(c, entry, is_urgent))
 		return;
 	notice = new_notice(entry);
+	put_title(notice, entry->title);
+	/* A future time would make every delivery seem outdated. */
+	json_put(notice, "created_ms",
+		 json_u64(since_ms <= c->now_ms ? since_ms : 0));
 	json_put(notice, "id",
 		 json_format("%s:%" PRIu64 ":%s", entry->page, entry->number,
 			     entry->kind));
@@ -111,9 +142,9 @@ static void add_entry(void *context, const struct atom_entry *entry)
 	}
 	json_put_flag(notice, "urgent", is_urgent);
 	json_put_flag(notice, "reminder", strcmp(entry->kind, "ending") == 0);
-	/* A nomination must be accepted before the deadline that it shows. */
-	json_put_flag(notice, "undelayed",
-		      is_urgent || strcmp(entry->kind, "nominated") == 0);
+	json_put_flag(notice, "nomination",
+		      strcmp(entry->kind, "nominated") == 0);
+	json_put_flag(notice, "undelayed", is_urgent);
 	json_push(c->out, notice);
 }
 
@@ -196,8 +227,13 @@ static enum err add_news(struct collector *c, const json_t *member)
 		.call = call,
 		.visit = add_entry,
 	};
+	enum err e;
 
-	return news_read(&reader);
+	c->opened = json_object();
+	e = news_read(&reader);
+	json_decref(c->opened);
+	c->opened = NULL;
+	return e;
 }
 
 /* An excluded member gets the exclusion, and the vote on an appeal against it.

@@ -7,9 +7,6 @@
 #include "cli/core/cli.h"
 #include "cli/mail/settings.h"
 
-/* Older notices are not sent, unless the member can still act on them. */
-#define NOTICE_AGE_MAX_MS (UINT64_C(30) * 86400000)
-
 struct mail_node {
 	struct cli *cli;
 	struct admin_error *error; /* set by a failed call */
@@ -24,9 +21,9 @@ enum err mail_node_member(struct mail_node *node, const char *key,
 			  json_t **member) MUST_USE;
 
 /* Append the notices for `row` (lists.h), whose account is `member`. Each has
- * id, headline, title, body, link, time_ms and deadline_ms, and the flags
- * urgent, reminder and undelayed. Notices from before `since_ms` are included
- * only while the member can act on them. */
+ * id, headline, title, body, link, created_ms, time_ms and deadline_ms, and the
+ * flags urgent, reminder, nomination and undelayed. Notices from before
+ * `since_ms` are included only while the member can act on them. */
 enum err mail_notices(struct mail_node *node,
 		      const struct mail_settings *settings, const json_t *row,
 		      const json_t *member, uint64_t since_ms,

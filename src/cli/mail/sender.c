@@ -97,7 +97,8 @@ static enum err check_network(struct mail_sender *s, const char *network)
 }
 
 /* A node that is behind would miss ballots, and so cause wrong reminders.
- * Later calls get fresh responses. */
+ * The height of a message counts for an hour, because a ledger that was rolled
+ * back may need weeks to reach it again. Later calls get fresh responses. */
 static enum err check_node(struct mail_sender *s, struct hash *genesis)
 {
 	json_t *status;
@@ -112,7 +113,8 @@ static enum err check_node(struct mail_sender *s, struct hash *genesis)
 		e = check_network(s, json_get_text(status, "genesis_hash"));
 	if (!e && (!json_get_flag(status, "synced") ||
 		   json_is_false(json_object_get(status, "quorum")) ||
-		   s->height < s->journal.height))
+		   (s->height < s->journal.height &&
+		    mail_journal_attempts(&s->journal, clock_wall_ms()))))
 		e = admin_error_set(&s->error, ERR_NOT_READY,
 				    "it is not in sync, has no quorum, or is "
 				    "below the height in the mail journal");
@@ -290,7 +292,8 @@ static bool is_owed(const struct mail_sender *s, const struct plan *p,
 	if (json_get_flag(notice, "urgent") !=
 		    json_get_flag(p->record, "urgent") ||
 	    mail_journal_is_done(&s->journal, p->record,
-				 json_get_text(notice, "id")))
+				 json_get_text(notice, "id"),
+				 json_get_number(notice, "created_ms")))
 		return false;
 	return !json_get_flag(notice, "reminder") ||
 	       (!json_get_flag(p->row, "no_reminders") &&
@@ -299,7 +302,9 @@ static bool is_owed(const struct mail_sender *s, const struct plan *p,
 }
 
 /* A notice waits an hour for others to share its message, counted from the
- * previous message if that is later. In a vote of ten minutes it waits one. */
+ * previous message if that is later. In a vote of ten minutes it waits one. A
+ * nomination waits only after a previous message, so that a member cannot cause
+ * one message with each proposal. */
 static uint64_t due_ms(const struct mail_sender *s, const struct plan *p,
 		       const json_t *notice)
 {
@@ -313,6 +318,8 @@ static uint64_t due_ms(const struct mail_sender *s, const struct plan *p,
 		return 0;
 	if (!deadline_ms || hold_ms > MAIL_HOUR_MS)
 		hold_ms = MAIL_HOUR_MS;
+	if (json_get_flag(notice, "nomination"))
+		return last_ms <= clock_wall_ms() ? last_ms + hold_ms : 0;
 	return hold_ms + (last_ms > time_ms && last_ms <= clock_wall_ms()
 				  ? last_ms
 				  : time_ms);
@@ -410,9 +417,10 @@ static int most_urgent_first(const void *left, const void *right)
 	return (a_index > b_index) - (a_index < b_index);
 }
 
-/* `plans` has space for two per recipient. */
+/* `plans` has space for two per recipient. The entries of all notices become
+ * keys of `current`. */
 static enum err make_plans(struct mail_sender *s, struct plan *plans,
-			   size_t *count)
+			   size_t *count, json_t *current)
 {
 	enum err e = ERR_OK;
 	const char *key;
@@ -425,6 +433,11 @@ static enum err make_plans(struct mail_sender *s, struct plan *plans,
 			continue;
 		notices = json_array();
 		e = read_notices(s, row, notices);
+		for (size_t i = 0; i < json_array_size(notices); i++)
+			json_put_flag(
+				current,
+				json_get_text(json_array_get(notices, i), "id"),
+				true);
 		for (int is_urgent = 0; !e && is_urgent <= 1; is_urgent++) {
 			plans[*count] = make_plan(s, row, notices, is_urgent);
 			if (json_array_size(plans[*count].notices) > 0)
@@ -612,13 +625,21 @@ enum err mail_sender_round(struct mail_sender *s)
 	enum err e = match_rows(s);
 	struct plan *plans = mem_alloc(
 		(2 * json_object_size(s->recipients) + 1) * sizeof(*plans));
+	json_t *current = json_pack("{s:b}", MAIL_INVITATION, true);
+	struct err_text text = {""};
 	size_t count = 0;
 
 	s->waiting = 0;
 	s->is_server_down = s->needs_round = false;
 	s->next_ms = clock_wall_ms() + ROUND_MS;
 	if (!e)
-		e = make_plans(s, plans, &count);
+		e = make_plans(s, plans, &count, current);
+	if (!e && json_object_size(s->recipients) > 0)
+		e = fail(s,
+			 mail_journal_rotate(&s->journal, s->settings.dir,
+					     clock_wall_ms(), current, &text),
+			 &text);
+	json_decref(current);
 	if (!e)
 		e = run_plans(s, plans, count);
 	if (s->smtp)

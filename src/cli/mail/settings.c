@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #define FILE_BYTES_MAX	 65536u
 #define PER_HOUR_DEFAULT 500u
@@ -99,6 +100,15 @@ static const char *take_site(struct mail_settings *s, const struct file *f)
 	return NULL;
 }
 
+static bool is_zone(const char *name)
+{
+	char path[FILE_PATH_BYTES];
+	struct stat st;
+
+	return strchr(name, '/') && !file_path(path, ZONES, name) &&
+	       stat(path, &st) == 0 && S_ISREG(st.st_mode);
+}
+
 static const char *take_rest(struct mail_settings *s, const struct file *f)
 {
 	s->words = mail_language_find(f->language);
@@ -109,7 +119,7 @@ static const char *take_rest(struct mail_settings *s, const struct file *f)
 			       s->per_hour == 0 || s->per_hour > PER_HOUR_MAX))
 		return "per_hour must be a number from 1 to 100000";
 	if (f->time_zone[0] && strcmp(f->time_zone, "UTC") != 0 &&
-	    (!strchr(f->time_zone, '/') || !file_is_there(ZONES, f->time_zone)))
+	    !is_zone(f->time_zone))
 		return "time_zone must be a zone in " ZONES
 		       ", such as Europe/Berlin";
 	memcpy(s->time_zone, f->time_zone, sizeof(s->time_zone));
@@ -130,7 +140,12 @@ enum err mail_settings_parse(struct mail_settings *out, const char *yaml,
 		cyaml_load_data((const uint8_t *)yaml, strlen(yaml), &how,
 				&SCHEMA, (cyaml_data_t **)&file, NULL);
 
-	if (failed != CYAML_OK) {
+	if (failed == CYAML_ERR_LIBYAML_PARSER) {
+		problem =
+			"invalid YAML; write one `setting: value` per line, "
+			"without indentation, and put a value in double quotes "
+			"if it has a colon before a space or at its end";
+	} else if (failed != CYAML_OK) {
 		problem = cause.text[0] ? cause.text : cyaml_strerror(failed);
 	} else if (file) {
 		problem = take_server(out, file);

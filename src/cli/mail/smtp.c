@@ -278,9 +278,13 @@ static void describe(struct smtp *s, CURLcode result, struct err_text *out)
 	else if (result == CURLE_OK || is_refusal)
 		err_set(out, ERR_CHECK_FAILED, "%s", reply);
 	else
-		err_set(out, ERR_CHECK_FAILED, "%s",
-			s->failure[0] ? s->failure
-				      : curl_easy_strerror(result));
+		err_set(out, ERR_CHECK_FAILED, "%.150s%s",
+			s->failure[0] ? s->failure : curl_easy_strerror(result),
+			s->stage == STAGE_CONNECT &&
+					result != CURLE_PEER_FAILED_VERIFICATION
+				? "; check server: port 587 usually needs "
+				  "smtp://, and port 465 smtps://"
+				: "");
 	mail_mask_secrets(out->text);
 }
 

@@ -2,6 +2,7 @@
 
 import collections
 import csv
+import json
 import re
 import signal
 import tarfile
@@ -96,6 +97,7 @@ def check_connections(club, mailer, server):
     assert "certificate" in reply(ca_file=make_certificate(club.folder, "other")[0])
     assert "host name" in reply(server=f"smtp://127.0.0.1:{server.port}")
     assert server.logins == 0
+    assert "465 smtps://" in reply(server=f"smtps://localhost:{server.port}")
     assert reply(user="other").startswith("535 login failed")
     assert reply(user=None).startswith("530")
     with MailServer(club.folder, "plain") as plain, MailServer(club.folder, "smtps") as smtps:
@@ -108,6 +110,8 @@ def check_connections(club, mailer, server):
     message, = server.take()
     assert (message.address, message["Subject"], message["Reply-To"]) == (
         "zoë@xn--bcher-kva.example", "Mensaje de prueba: Gärtner-Club", "board@example.org")
+    mailer.configure(language="it")
+    assert "reference/mail.md" in mailer.run("status", expect=6)["error"]["hint"]
     mailer.configure()
     assert "accepted" in mailer.prints("test", "ana@example.org") and server.take()
     mailer.run("test", "nobody", expect=3)
@@ -231,6 +235,71 @@ def check_warnings(club, mailer, server):
     assert subjects(server) == [("eva", "Die Registerführung trägt das Ende Ihrer Mitgliedschaft ein")]
 
 
+def check_nominations(club, mailer, server):
+    """Only the first of several nominations leaves immediately, and a title is no link."""
+    def nominate(office):
+        club.run("election", "create", "--as", "ana", "--title", "See https://example.org",
+                 "--method", "approval", "--office", office,
+                 "--candidate", "ana", "--candidate", "ben2")
+        mailer.run("--once")
+        return [each for each in server.take() if each.address == "ben@example.org"]
+
+    club.net.move_on(HOUR_S)
+    message, = nominate("council")
+    assert "See https[:]//example[.]org" in message.text and "example.org" not in message["Subject"]
+    assert nominate("registrars") == []
+
+
+def check_rollback(club, mailer, server):
+    """A proposal is announced although a lost proposal had its number."""
+    journal = mailer.folder / "journal.ndjson"
+    last = json.loads(journal.read_text().splitlines()[-1])
+    number = max(row["proposal"] for row in club.run("proposal", "list")) + 1
+    lost = {**last, "height": "1000000", "entries": [f"proposal:{number}:opened"]}
+    with journal.open("a") as file:
+        file.writelines(json.dumps({**lost, "event": event}) + "\n" for event in ("sending", "sent"))
+    assert mailer.run("--once", expect=None)["error"]["name"] == "not_ready"
+    club.net.move_on(HOUR_S + 1)
+    assert club.open_vote() == number
+    club.net.move_on(361)
+    mailer.run("--once")
+    assert last["address"] in [each.address for each in server.take()
+                               if f"/#/proposal/{number}\n" in each.text]
+
+
+def check_backup(club, mailer):
+    """A backup with keys restores the mail directory, also after the journal's rotation."""
+    def files(folder):
+        return {path.relative_to(folder): path.read_bytes()
+                for path in folder.rglob("*") if path.is_file()}
+
+    journal, records = mailer.folder / "journal.ndjson", mailer.run("journal")
+    with journal.open("a") as file:
+        file.write('{"time_ms": "1", "event": "listed"' + " " * (4 << 20) + "}\n")
+    assert [mailer.run("--once")["sent"] for _ in range(2)] == [0, 0]
+    assert journal.stat().st_size < 10000 and mailer.run("journal") == records
+
+    own, backup, restored = club.node.folder, club.folder / "backup", club.folder / "restored"
+    assert "use --with-keys" in club.prints("--data-dir", own, "backup", "create", f"{backup}.0")
+    kept = files(mailer.folder)
+    assert any(path.suffix == ".off" for path in kept)
+    (mailer.folder / "large").write_bytes(bytes(16 << 20))
+    (mailer.folder / "link").symlink_to(mailer.log)
+    (club.folder / "pass").touch(0o600)
+    (club.folder / "pass").write_text("a long passphrase")
+    assert "omits mail/link and 1 more" in club.prints(
+        "--data-dir", own, "backup", "create", backup, "--with-keys",
+        "--passphrase-file", club.folder / "pass")
+    assert b"example.org" not in backup.read_bytes().replace(b"https://example.org", b"")
+    (restored / "mail").mkdir(parents=True)
+    club.run("--data-dir", restored, "restore", backup, "--passphrase-file", club.folder / "pass")
+    assert files(restored / "mail") == kept
+    assert (restored / "mail").stat().st_mode & 0o077 == 0
+    assert "a file of a node" in club.node.cli(
+        "network", "export", "--peer", f"{club.node.node_id}@localhost:7946", "--file",
+        str(journal), expect=1).data["error"]["message"]
+
+
 @pytest.mark.core
 def test_mail_of_a_club(context):
     """Invitations, notices, reminders, results and warnings reach the right people, and
@@ -264,6 +333,9 @@ def test_mail_of_a_club(context):
             "http://127.0.0.1:1", mailer.url), "--as", "eva", "--name", "Eva", "--yes", expect=0)
         check_meeting(club, mailer, server, links)
         check_warnings(club, mailer, server)
+        check_nominations(club, mailer, server)
+        check_rollback(club, mailer, server)
+        check_backup(club, mailer)
 
     bundle = club.folder / "bundle.tar"
     club.run("--data-dir", club.node.folder, "debug", "bundle", bundle)

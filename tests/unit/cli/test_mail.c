@@ -79,6 +79,26 @@ static void user_text_stays_text(void **state)
 	buffer_drop(&m);
 }
 
+static void titles_contain_no_link(void **state)
+{
+	static const char *const CASES[][2] = {
+		{"Renew at https://example.org/a",
+		 "Renew at https[:]//example[.]org/a"},
+		{"www.example.рф", "www[.]example[.]рф"},
+		{"No. 3.1: z.B. 5.000 €... ok.",
+		 "No. 3.1: z.B. 5.000 €... ok."},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		struct buffer *out = buffer_new("", 0);
+
+		mail_add_unlinked(out, CASES[i][0]);
+		assert_string_equal(out->data, CASES[i][1]);
+		buffer_drop(&out);
+	}
+}
+
 static void long_text_is_folded_between_characters(void **state)
 {
 	struct buffer *m = encode("", "x" HEX64("🗳"), HEX64("..."));
@@ -179,8 +199,9 @@ static void journal_survives_any_truncation(void **state)
 		lines += data[cut - 1] == '\n';
 		mail_journal_init(&j);
 		assert_false(mail_journal_load(&j, in, &used, &text));
-		assert_int_equal(mail_journal_is_done(&j, m, MAIL_INVITATION),
-				 lines == 3);
+		assert_int_equal(
+			mail_journal_is_done(&j, m, MAIL_INVITATION, 0),
+			lines == 3);
 		assert_int_equal(mail_journal_unsent(&j, m) != NULL,
 				 lines == 2);
 		mail_journal_fini(&j);
@@ -192,7 +213,7 @@ static void journal_survives_any_truncation(void **state)
 	add(&j, "sent", 4, m);
 	mail_journal_fini(&j);
 	assert_int_equal(begin(&j, dir), ERR_OK);
-	assert_true(mail_journal_is_done(&j, m, MAIL_INVITATION));
+	assert_true(mail_journal_is_done(&j, m, MAIL_INVITATION, 0));
 	mail_journal_fini(&j);
 
 	data[size / 2] = '\n';
@@ -216,16 +237,89 @@ static void corrected_address_gets_what_is_missing(void **state)
 	(void)state;
 	assert_int_equal(begin(&j, NULL), ERR_OK);
 	add(&j, "rejected", 2, typo);
-	assert_true(mail_journal_is_done(&j, typo, "proposal:1:opened"));
-	assert_false(mail_journal_is_done(&j, right, "proposal:1:opened"));
+	assert_true(mail_journal_is_done(&j, typo, "proposal:1:opened", 0));
+	assert_false(mail_journal_is_done(&j, right, "proposal:1:opened", 0));
 	add(&j, "retry", 3, NULL);
-	assert_false(mail_journal_is_done(&j, typo, "proposal:1:opened"));
+	assert_false(mail_journal_is_done(&j, typo, "proposal:1:opened", 0));
 	add(&j, "sent", 4, typo);
-	assert_true(mail_journal_is_done(&j, right, "proposal:1:opened"));
-	assert_false(mail_journal_is_done(&j, right, MAIL_INVITATION));
+	assert_true(mail_journal_is_done(&j, right, "proposal:1:opened", 0));
+	assert_false(mail_journal_is_done(&j, right, MAIL_INVITATION, 0));
 	mail_journal_fini(&j);
 	json_decref(typo);
 	json_decref(right);
+}
+
+static void reused_number_is_announced_again(void **state)
+{
+	json_t *m = message_to("a@example.org");
+	struct mail_journal j;
+
+	(void)state;
+	assert_int_equal(begin(&j, NULL), ERR_OK);
+	add(&j, "sent", 2, m);
+	assert_true(mail_journal_is_done(&j, m, "proposal:1:opened", 60000));
+	assert_false(
+		mail_journal_is_done(&j, m, "proposal:1:opened", MAIL_HOUR_MS));
+	mail_journal_fini(&j);
+	json_decref(m);
+}
+
+static void count_result(void *context, const json_t *record)
+{
+	(void)record;
+	++*(unsigned *)context;
+}
+
+static void rotation_keeps_the_state_and_the_records(void **state)
+{
+	const uint64_t now_ms = 2 * NOTICE_AGE_MAX_MS;
+	char dir[] = "/tmp/test_mail.XXXXXX", path[FILE_PATH_BYTES],
+	     copy[FILE_PATH_BYTES];
+	json_t *old = message_to("a@example.org"), *fresh = json_copy(old);
+	json_t *current = json_pack("{s:b}", MAIL_INVITATION, true);
+	struct mail_journal j;
+	struct err_text text;
+	unsigned count = 0;
+
+	(void)state;
+	json_put(fresh, "recipient", json_integer(4));
+	assert_int_equal(begin(&j, mkdtemp(dir)), ERR_OK);
+	add(&j, "sent", 2, old);
+	add(&j, "sent", now_ms - NOTICE_AGE_MAX_MS, fresh);
+	add(&j, "sending", now_ms, fresh);
+	assert_false(mail_journal_rotate(&j, dir, now_ms, current, &text));
+	assert_true(mail_journal_is_done(&j, old, "proposal:1:opened", 0));
+	j.grown_bytes = UINT32_MAX;
+	assert_false(mail_journal_rotate(&j, dir, now_ms, current, &text));
+	assert_true(mail_journal_has_writer(dir));
+	add(&j, "deferred", now_ms, old);
+	mail_journal_fini(&j);
+
+	assert_int_equal(begin(&j, dir), ERR_OK);
+	assert_false(mail_journal_is_done(&j, old, "proposal:1:opened", 0));
+	assert_true(mail_journal_is_done(&j, old, MAIL_INVITATION, 0));
+	assert_true(mail_journal_is_done(&j, fresh, "proposal:1:opened", 0));
+	assert_non_null(mail_journal_unsent(&j, fresh));
+	assert_non_null(mail_journal_unsent(&j, old));
+	assert_int_equal(mail_journal_attempts(&j, now_ms), 1);
+	mail_journal_fini(&j);
+
+	/* A crash during the next rotation leaves a second name. */
+	assert_false(file_path(path, dir, "journal.ndjson"));
+	assert_false(file_path(copy, dir, "journal-9.ndjson") ||
+		     link(path, copy));
+	assert_false(
+		mail_journal_each_result(dir, count_result, &count, &text));
+	assert_int_equal(count, 3);
+	assert_false(file_replace(copy, "x\n", 2, 0600, &text));
+	assert_int_equal(
+		mail_journal_each_result(dir, count_result, &count, &text),
+		ERR_DATA_DAMAGED);
+	assert_has(text.text, "mail/journal-9.ndjson:1: invalid");
+	assert_false(file_remove_tree("/tmp", dir + strlen("/tmp/"), &text));
+	json_decref(old);
+	json_decref(fresh);
+	json_decref(current);
 }
 
 static void backoff_and_rate_follow_the_records(void **state)
@@ -335,6 +429,8 @@ static void settings_name_the_problem(void **state)
 		{SMTPS REQUIRED "language: it", "language"},
 		{SMTPS REQUIRED "per_hour: 0", "per_hour"},
 		{SMTPS REQUIRED "time_zone: Europe/Atlantis", "time_zone"},
+		{SMTPS REQUIRED "time_zone: America/Argentina", "time_zone"},
+		{SMTPS REQUIRED "name: Club: North", "double quotes"},
 	};
 	struct mail_settings s = {.dir = "mail"};
 	struct err_text text;
@@ -361,6 +457,9 @@ int main(void)
 		cmocka_unit_test(journal_survives_any_truncation),
 		cmocka_unit_test(corrected_address_gets_what_is_missing),
 		cmocka_unit_test(backoff_and_rate_follow_the_records),
+		cmocka_unit_test(titles_contain_no_link),
+		cmocka_unit_test(reused_number_is_announced_again),
+		cmocka_unit_test(rotation_keeps_the_state_and_the_records),
 		cmocka_unit_test(lists_match_only_by_key),
 		cmocka_unit_test(settings_name_the_problem),
 	};
