@@ -120,17 +120,30 @@ static enum err add_to_config(const struct cli *cli,
 	return data_dir_config_add(cli, settings, text);
 }
 
-static enum err configure(struct cli *cli, const struct founders *founders,
+/* A genesis does not name its preset, but only the preset `association` has
+ * both one vote per member and a limit on proxies. */
+static bool is_association(const struct cli *cli, const struct genesis *genesis)
+{
+	if (!cli_option(cli, "genesis"))
+		return presets_is_private(cli);
+	return setup_counts_heads(genesis) &&
+	       genesis->protocol >= PROTOCOL_PROXY_CAP &&
+	       genesis->governance.value[PARAM_DELEGATION_MAX_PROXIES] > 0;
+}
+
+static enum err configure(struct cli *cli, const struct genesis *genesis,
+			  const struct founders *founders,
 			  const struct public_key *node, struct err_text *text)
 {
+	const bool is_private = is_association(cli, genesis);
 	const struct founder *own = founders_find(founders, node);
 	const char *peers[CONFIG_BOOTSTRAP_MAX];
 	struct data_dir_settings settings = {
 		.listen = cli_option(cli, "listen"),
 		.advertise = cli_option(cli, "advertise"),
 		.role = cli_option(cli, "role"),
-		.strangers = presets_is_private(cli) ? "refuse" : NULL,
-		.access = presets_is_private(cli) ? "members" : NULL,
+		.strangers = is_private ? "refuse" : NULL,
+		.access = is_private ? "members" : NULL,
 		.peers = peers,
 	};
 	int at = 0, count = 0;
@@ -144,6 +157,10 @@ static enum err configure(struct cli *cli, const struct founders *founders,
 			peers[count++] = founders->list[i].peer;
 	}
 	settings.peer_count = count;
+	if (is_private && cli_option(cli, "genesis"))
+		cli_note(cli, "this network is an association, so the node "
+			      "serves only members and admitted peers "
+			      "(http.access and strangers in config.yaml)");
 	if (own && !settings.listen)
 		settings.listen = listen_for(founder_address(own));
 	if (own && !settings.advertise)
@@ -206,7 +223,7 @@ static enum err init(struct cli *cli, struct genesis *genesis,
 	if (!e)
 		e = preflight_genesis(genesis, text);
 	if (!e)
-		e = configure(cli, founders, node, text);
+		e = configure(cli, genesis, founders, node, text);
 	if (!e)
 		e = data_dir_finish(cli, genesis, node, text);
 	if (e && made)
