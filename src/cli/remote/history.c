@@ -100,8 +100,34 @@ static enum err await_receipt(struct remote *r, struct final *f)
 	return e ? remote_lacks(r, what) : ERR_OK;
 }
 
+/* The proven index of the account that has or had `key`. */
+static enum err prove_index(struct remote *r, const struct public_key *key,
+			    uint64_t *index)
+{
+	json_t *params = json_pack("{so}", "account", json_key(key)),
+	       *voter = NULL;
+	const enum err e = state_ask(r, RPC_VOTER_GET, params, &voter);
+
+	*index = json_get_number(voter, "index");
+	json_decref(params);
+	json_decref(voter);
+	return e;
+}
+
+/* The appeal of a replaced key has the account's current key as its proposer.
+ */
+static bool is_same_account(struct remote *r, const struct public_key *a,
+			    const struct public_key *b)
+{
+	uint64_t first, second;
+
+	return public_key_equal(a, b) ||
+	       (!prove_index(r, a, &first) && !prove_index(r, b, &second) &&
+		first == second);
+}
+
 /* Verify the proposal number reported for a submission: that proposal must have
- * the transaction's signer and nonce. */
+ * the transaction's account and nonce. */
 static enum err check_number(struct remote *r, const struct tx *tx,
 			     uint64_t number)
 {
@@ -114,7 +140,7 @@ static enum err check_number(struct remote *r, const struct tx *tx,
 			r, "the proposal that it reports for this transaction");
 	else if (!json_get_key(json_object_get(proposal, "proposer_key"),
 			       &key) ||
-		 !public_key_equal(&key, &tx->account) ||
+		 !is_same_account(r, &key, &tx->account) ||
 		 json_get_number(proposal, "nonce") != tx->nonce)
 		e = remote_refute(
 			r, "proposal %llu was not created by this transaction",
