@@ -222,8 +222,11 @@ static bool admits(void *ctx, const struct public_key *key)
 {
 	const struct node *n = ctx;
 
-	return public_key_equal(key, secret_key_public(n->key)) ||
-	       net_peer_origin(n->net, key) == NET_CONFIGURED;
+	if (public_key_equal(key, secret_key_public(n->key)))
+		return true;
+	/* Only a banned peer can be unbanned. */
+	return net_peer_origin(n->net, key) == NET_CONFIGURED &&
+	       net_peer_check_unban(n->net, key) != ERR_OK;
 }
 
 static enum err peer_add(void *ctx, const char *address, struct err_text *text)
