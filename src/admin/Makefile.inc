@@ -99,6 +99,13 @@ check_PROGRAMS += test_json
 TESTS += test_json
 test_json_SOURCES = tests/unit/admin/test_json.c
 test_json_LDADD = $(test_admin_LDADD)
+check_PROGRAMS += test_readers
+TESTS += test_readers
+test_readers_SOURCES = tests/unit/admin/test_readers.c
+test_readers_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=ledger_governance \
+	-Wl,--wrap=governance_find_account -Wl,--wrap=governance_key_may_read \
+	-Wl,--wrap=rpc_notify
+test_readers_LDADD = $(test_admin_LDADD)
 check_PROGRAMS += test_overview
 TESTS += test_overview
 test_overview_SOURCES = tests/unit/admin/test_overview.c

@@ -9,7 +9,8 @@
 #define BURST_S	 UINT64_C(10) /* also how long a bucket takes to fill */
 #define IDLE_MAX 65536u
 /* Refused passes per second that do not count towards the shared limit. */
-#define PREFIX_ALLOWANCE UINT64_C(2)
+#define PREFIX_ALLOWANCE  UINT64_C(2)
+#define SHARED_PASSES_A_S UINT64_C(1000)
 
 void clients_init(struct clients *all, const struct http_settings *settings)
 {
@@ -133,22 +134,28 @@ static uint64_t pass_rate(const struct clients *all)
 	return (all->settings->client_rate + 3) / 4;
 }
 
-uint32_t client_check_pass(const struct clients *all, struct client *client,
-			   uint64_t now_ms)
+uint32_t client_check_pass(struct clients *all, struct client *client,
+			   bool *is_shared, uint64_t now_ms)
 {
-	return take(&client->passes, 1, pass_rate(all), now_ms);
+	struct bucket own = client->passes;
+	uint32_t wait_ms = take(&own, 1, pass_rate(all), now_ms);
+
+	*is_shared = !wait_ms &&
+		     take(&client->prefix->passes, 1, PREFIX_ALLOWANCE, now_ms);
+	if (*is_shared)
+		wait_ms = take(&all->passes, 1, SHARED_PASSES_A_S, now_ms);
+	if (!wait_ms)
+		client->passes = own;
+	return wait_ms;
 }
 
-bool client_use_allowance(struct client *client, uint64_t now_ms)
-{
-	return !take(&client->prefix->passes, 1, PREFIX_ALLOWANCE, now_ms);
-}
-
-void client_refund_pass(const struct clients *all, struct client *client,
-			bool used_allowance)
+void client_refund_pass(struct clients *all, struct client *client,
+			bool is_shared)
 {
 	bucket_give_back(&client->passes, 1, pass_rate(all) * BURST_S);
-	if (used_allowance)
+	if (is_shared)
+		bucket_give_back(&all->passes, 1, SHARED_PASSES_A_S * BURST_S);
+	else
 		bucket_give_back(&client->prefix->passes, 1,
 				 PREFIX_ALLOWANCE * BURST_S);
 }

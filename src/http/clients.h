@@ -33,6 +33,7 @@ struct clients {
 	struct client_key salted;
 	struct client *by_key, *idle;
 	uint32_t idle_count;
+	struct bucket passes; /* for checks beyond a prefix's allowance */
 };
 
 void clients_init(struct clients *all, const struct http_settings *settings);
@@ -50,15 +51,14 @@ uint32_t client_spend(const struct clients *all, struct client *client,
 		      uint64_t cost, uint64_t now_ms);
 uint32_t client_submit(const struct clients *all, struct client *client,
 		       uint64_t now_ms);
-/* The same for the check of a pass that is not in the cache. */
-uint32_t client_check_pass(const struct clients *all, struct client *client,
-			   uint64_t now_ms);
-/* Charge that check to the small allowance of the client's prefix. Returns
- * false if the allowance is used up. */
-bool client_use_allowance(struct client *client, uint64_t now_ms);
-/* Undo these charges for a pass that was accepted. */
-void client_refund_pass(const struct clients *all, struct client *client,
-			bool used_allowance);
+/* The same for the check of a pass that is not in the cache. *is_shared is set
+ * if the prefix has used up its allowance, so that the limit for all clients
+ * applies. Clients elsewhere therefore cannot lock a member out. */
+uint32_t client_check_pass(struct clients *all, struct client *client,
+			   bool *is_shared, uint64_t now_ms);
+/* Undo that charge for a pass that was accepted. */
+void client_refund_pass(struct clients *all, struct client *client,
+			bool is_shared);
 /* Count a TLS handshake, which costs work even if no request follows. */
 bool client_may_greet(const struct clients *all, struct client *client,
 		      uint64_t now_ms);

@@ -9,9 +9,6 @@
 
 #include <utlist.h>
 
-/* Checks that end in a refusal, for all clients together. */
-#define SHARED_CHECKS_A_S  1000U
-#define SHARED_CHECKS_MAX  5000U
 #define NOT_READY_RETRY_MS 1000U
 
 static struct gate *gate_of(const struct request *r)
@@ -46,7 +43,7 @@ static void end_stream(const struct ticket *t, enum err code)
 	buffer_drop(&why.body);
 }
 
-static void on_expiry(struct ev_loop *loop, ev_timer *w, int events)
+static void on_expiry(struct ev_loop *loop, ev_periodic *w, int events)
 {
 	(void)loop;
 	(void)events;
@@ -56,21 +53,21 @@ static void on_expiry(struct ev_loop *loop, ev_timer *w, int events)
 static void watch_stream(struct request *r)
 {
 	struct ticket *t = &r->ticket;
-	const uint64_t left_ms =
-		clock_span_ms(clock_wall_ms(), t->pass.expires_ms);
 
 	t->stream = r;
 	DL_APPEND(gate_of(r)->streams, t);
-	ev_timer_init(&t->expiry, on_expiry, (double)left_ms / 1000., 0.);
+	/* The expiry is a wall-clock time, also after a step of that clock. */
+	ev_periodic_init(&t->expiry, on_expiry,
+			 (double)t->pass.expires_ms / 1000., 0., NULL);
 	t->expiry.data = t;
-	ev_timer_start(r->connection->server->loop, &t->expiry);
+	ev_periodic_start(r->connection->server->loop, &t->expiry);
 }
 
 void gate_on_end(struct request *r)
 {
 	if (!r->ticket.stream)
 		return;
-	ev_timer_stop(r->connection->server->loop, &r->ticket.expiry);
+	ev_periodic_stop(r->connection->server->loop, &r->ticket.expiry);
 	DL_DELETE(gate_of(r)->streams, &r->ticket);
 }
 
@@ -154,25 +151,6 @@ static enum err check_signature(const struct request *r, struct err_text *text)
 	return ERR_OK;
 }
 
-/* Pay for a signature check and a lookup. Returns 0, or the milliseconds to
- * wait. The prefix's own allowance comes first, so that clients elsewhere
- * cannot lock a member out. */
-static uint32_t charge(struct request *r)
-{
-	struct http_server *s = r->connection->server;
-	struct client *client = r->connection->client;
-	const uint64_t now_ms = clock_mono_ms();
-	const uint32_t wait_ms = client_check_pass(&s->clients, client, now_ms);
-
-	if (wait_ms || client_use_allowance(client, now_ms))
-		return wait_ms;
-	r->ticket.is_shared = true;
-	return bucket_take(&s->gate.checks, now_ms, 1, SHARED_CHECKS_A_S,
-			   SHARED_CHECKS_MAX)
-		       ? 0
-		       : NOT_READY_RETRY_MS;
-}
-
 /* Only passes of keys with access are remembered, so that unknown clients
  * cannot displace them. */
 static void accept_pass(struct request *r)
@@ -182,9 +160,7 @@ static void accept_pass(struct request *r)
 
 	passes_add(&s->gate.passes, &given, &r->ticket.pass);
 	client_refund_pass(&s->clients, r->connection->client,
-			   !r->ticket.is_shared);
-	if (r->ticket.is_shared)
-		bucket_give_back(&s->gate.checks, 1, SHARED_CHECKS_MAX);
+			   r->ticket.is_shared);
 }
 
 static enum err admit(struct request *r, enum ticket_kind kind,
@@ -266,6 +242,9 @@ static void ask_node(struct request *r)
 			 json_string(json_get_text(params, "tx")));
 		json_decref(params);
 	}
+	/* The node then responds with the data for an appeal, and no grant. */
+	if (strcmp(r->path, "/api/appeal.get") == 0)
+		json_put(question.params, "appeal", json_true());
 	r->waiter = (struct waiter){.done = on_access, .arg = r};
 	calls_ask(r->connection->server->calls, &r->waiter, &question);
 }
@@ -294,7 +273,9 @@ static enum err check(struct request *r, struct err_text *text)
 		return e;
 	if (has_access)
 		return admit(r, TICKET_READER, text);
-	wait_ms = charge(r);
+	wait_ms = client_check_pass(&r->connection->server->clients,
+				    r->connection->client, &r->ticket.is_shared,
+				    clock_mono_ms());
 	if (wait_ms) {
 		reply_error(r, ERR_HTTP_LIMIT, "too many refused passes",
 			    wait_ms);

@@ -4,7 +4,6 @@
 #ifndef BCAI_HTTP_GATE_H
 #define BCAI_HTTP_GATE_H
 
-#include "base/bucket.h"
 #include "http/calls.h"
 #include "http/passes.h"
 
@@ -15,8 +14,7 @@ struct gate {
 	bool is_private;
 	struct hash genesis; /* valid while a node is attached */
 	struct passes passes;
-	struct bucket checks; /* shared by all clients */
-	uint64_t resets;      /* how often all keys were forgotten */
+	uint64_t resets; /* how often all keys were forgotten */
 	struct ticket *streams;
 };
 
@@ -31,10 +29,10 @@ enum ticket_kind {
 struct ticket {
 	enum ticket_kind kind;
 	struct read_pass pass;
-	bool is_shared;		      /* its check was charged to gate.checks */
+	bool is_shared;		      /* see client_check_pass() */
 	uint64_t resets, revocations; /* when the request was admitted */
 	struct request *stream;	      /* set while it is in gate.streams */
-	ev_timer expiry;
+	ev_periodic expiry;
 	struct ticket *prev, *next;
 };
 

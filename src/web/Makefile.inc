@@ -91,6 +91,7 @@ WEB_FILES = \
 	src/web/lang/private/en.js \
 	src/web/lang/private/es.js \
 	src/web/lang/private/fr.js \
+	src/web/private/appeal.js \
 	src/web/private/index.js \
 	src/web/private/locked.js \
 	src/web/private/lost.js \

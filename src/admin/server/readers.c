@@ -207,12 +207,60 @@ static bool has_signed(const struct rpc_call *call, const struct granted_key *k)
 	return is_own;
 }
 
+/* The act against which the key can still appeal, or NULL. */
+static const struct register_act *appealable_act(const struct admin_server *s,
+						 const struct granted_key *k)
+{
+	const struct governance *g = governance_of(s);
+	const struct register_act *a =
+		governance_act_against_key(g, &k->key, k->account);
+
+	return a && governance_may_appeal(g, a, true) &&
+			       clock_wall_ms() < governance_appeal_end_ms(g, a)
+		       ? a
+		       : NULL;
+}
+
+static json_t *appeal_value(const struct admin_server *s,
+			    const struct register_act *a)
+{
+	const struct ledger *ledger = s->backend->ledger(s->ctx);
+
+	return json_pack(
+		"{s:o, s:o, s:o, s:o}", "act", json_count(a->number), "kind",
+		json_word(register_kind_name(a->kind)), "nonce",
+		json_u64(ledger_nonces(ledger, a->member).base), "until_ms",
+		json_u64(governance_appeal_end_ms(governance_of(s), a)));
+}
+
+/* Respond to a key without a grant. */
+static enum err refuse(struct rpc_call *call, const struct granted_key *k)
+{
+	struct admin_server *s = call->server;
+	const struct register_act *a = appealable_act(s, k);
+	struct err_text unused;
+
+	if (a && json_get_flag(call->params, "appeal")) {
+		call->result = appeal_value(s, a);
+		return ERR_OK;
+	}
+	/* A node that is catching up may not know a new member yet. */
+	if (server_judge_unknown(s, ERR_UNKNOWN_ACCOUNT, &unused) ==
+	    ERR_NOT_READY)
+		return ERR_NOT_READY;
+	if (!a)
+		return ERR_NO_ACCESS;
+	return err_set(&call->text, ERR_NO_ACCESS,
+		       "act %u of the register ended its access; to dispute "
+		       "that, run `bcai-gov members appeal %u`",
+		       a->number, a->number);
+}
+
 enum err access_handler(struct rpc_call *call)
 {
 	struct admin_server *s = call->server;
 	struct granted_key k = {.account = NO_ACCOUNT};
 	const char *grant = PUBLIC_GRANT_READ;
-	struct err_text unused;
 
 	call_key(call, "key", &k.key);
 	if (may_read(s, &k, clock_wall_ms()))
@@ -222,12 +270,8 @@ enum err access_handler(struct rpc_call *call)
 	else
 		grant = grant_submission(&k,
 					 json_get_text(call->params, "submit"));
-	/* A node that is catching up may not know a new member yet. */
 	if (!grant)
-		return server_judge_unknown(s, ERR_UNKNOWN_ACCOUNT, &unused) ==
-				       ERR_NOT_READY
-			       ? ERR_NOT_READY
-			       : ERR_NO_ACCESS;
+		return refuse(call, &k);
 	call->result = json_pack("{s:s}", "grant", grant);
 	return ERR_OK;
 }

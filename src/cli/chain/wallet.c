@@ -4,6 +4,7 @@
 #include "cli/core/options.h"
 #include "cli/members/explain.h"
 #include "cli/members/register.h"
+#include "cli/remote/remote.h"
 #include "cli/signing/resolve_id.h"
 #include "crypto/chain_keystore.h"
 #include "crypto/token.h"
@@ -133,6 +134,21 @@ static int find_account(struct cli *cli, struct payload_recover *r,
 	return failed;
 }
 
+/* A lost key cannot read a members-only site, so a member must look these
+ * values up. The request is then signed without checks against the network. */
+static int take_account(struct cli *cli, struct payload_recover *r)
+{
+	const char *account = cli_option(cli, "account");
+
+	if (account && cli_option(cli, "nonce"))
+		return cli_public_key(cli, account, &r->member);
+	return cli_fail_with(cli, account ? ERR_USAGE : ERR_PASS_REQUIRED,
+			     "without access to the site, both --account and "
+			     "--nonce are required",
+			     "any member can send you the account's key and "
+			     "nonce, from `bcai-gov voter show`");
+}
+
 static void show_requested(struct cli *cli, const json_t *sent)
 {
 	const json_t *act = json_object_get(sent, "register_act");
@@ -166,20 +182,34 @@ static int cmd_KEY_RECOVER(struct cli *cli)
 	struct payload payload = {.kind = PAYLOAD_RECOVER};
 	struct payload_recover *r = &payload.recover;
 	struct key_info evm = {.encrypted = false};
+	struct err_text text = {""};
 	struct hash genesis, digest;
 	struct secret_key *fresh;
 	uint64_t now_ms, nonce = 0;
 	int failed = find_evm_key(cli, &evm);
 
 	r->address = evm.address;
+	if (failed)
+		return failed;
+	cli->offline = cli->remote && remote_is_shut_out(cli->remote);
+	if (cli->offline || cli_option(cli, "account"))
+		failed = take_account(cli, r);
+	else
+		failed = find_account(cli, r, &nonce);
+	if (!failed && cli_number(cli, "nonce", UINT64_MAX, &nonce, &text))
+		failed = cli_fail_code(cli, ERR_USAGE, text.text);
 	if (!failed)
 		failed = cli_network(cli, &genesis, &now_ms);
-	if (!failed)
-		failed = find_account(cli, r, &nonce);
 	if (!failed)
 		failed = register_own_key(cli, cli->words[0], &fresh);
 	if (failed)
 		return failed;
+	remote_offer_key(cli, cli->words[0], fresh);
+	if (cli->offline)
+		cli_note(cli,
+			 "keep the key %s: it can read the site once the "
+			 "recovery has taken effect",
+			 cli->words[0]);
 	wallet_recover_digest(&digest, &genesis, &r->member,
 			      secret_key_public(fresh), nonce);
 	failed = sign_evm(cli, &r->signature, &evm, &digest);
@@ -191,8 +221,12 @@ static int cmd_KEY_RECOVER(struct cli *cli)
 
 static const struct cli_option RECOVER_OPTIONS[] = {
 	{"evm", "KEY", false, "EVM key of the linked address (required)"},
+	{"account", "KEY", false,
+	 "Current public key of the account, if a members-only site prevents "
+	 "the lookup; requires --nonce"},
 	OPTION_ENCRYPT,
 	OPTION_VALID,
+	OPTION_NONCE,
 	OPTIONS_END};
 
 const struct cli_command COMMAND_KEY_RECOVER = {

@@ -96,7 +96,7 @@ static void show_submitted(struct cli *cli, const json_t *value)
 }
 
 /* {"proposal","id","tx","height",…} from what tx.submit answered. */
-static int emit_submitted(struct cli *cli, json_t *result)
+int proposal_emit_submitted(struct cli *cli, json_t *result)
 {
 	static const char *const TIMES[] = {"voting_start_ms", "voting_end_ms"};
 	json_t *number = json_object_get(result, "proposal"), *o, *shown;
@@ -130,7 +130,8 @@ int proposal_send(struct cli *cli, const struct payload *payload)
 	json_t *result;
 	int failed = cli_transact(cli, payload, &result);
 
-	return failed || !result ? failed : emit_submitted(cli, result);
+	return failed || !result ? failed
+				 : proposal_emit_submitted(cli, result);
 }
 
 enum err proposal_read_options(struct cli *cli, struct payload_submit *s,

@@ -43,5 +43,7 @@ enum err proposal_check_actions(struct cli *cli, const struct payload_submit *s,
 /* Sign and send a submission, then print its number and voting dates. Returns
  * the exit code. */
 int proposal_send(struct cli *cli, const struct payload *payload);
+/* Print the result of a submission. Takes ownership of `result`. */
+int proposal_emit_submitted(struct cli *cli, json_t *result);
 
 #endif

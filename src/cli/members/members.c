@@ -8,6 +8,7 @@
 #include "cli/core/render.h"
 #include "cli/governance/proposal.h"
 #include "cli/members/explain.h"
+#include "cli/remote/remote.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/resolve_id.h"
 #include "governance/proposals/actions.h"
@@ -327,11 +328,28 @@ const struct cli_command COMMAND_MEMBERS_OBJECT = {
 	.run = cmd_MEMBERS_OBJECT,
 };
 
+/* On a members-only site, the act may have ended the key's access (SPEC http
+ * 11). The nonce needs no proof, because a member can appeal only once. */
+static int appeal_without_access(struct cli *cli, const struct payload *payload,
+				 json_t *right)
+{
+	const uint64_t nonce = json_get_number(right, "nonce");
+	json_t *sent;
+	int failed;
+
+	json_decref(right);
+	cli->offline = true;
+	failed = cli_transact_with_nonce(cli, payload, nonce, &sent);
+	cli->offline = false;
+	return failed || !sent ? failed : proposal_emit_submitted(cli, sent);
+}
+
 static int cmd_MEMBERS_APPEAL(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_SUBMIT};
 	struct action appeal = {.kind = ACTION_APPEAL};
 	char title[LIMIT_TITLE_BYTES];
+	json_t *right = NULL;
 	int failed = take_act(cli, &appeal.appeal.act);
 
 	if (failed)
@@ -346,7 +364,11 @@ static int cmd_MEMBERS_APPEAL(struct cli *cli)
 		cli_option(cli, "title") ? cli_option(cli, "title") : title);
 	payload.submit.description = cli_bytes(cli_option(cli, "reason"));
 	payload.submit.actions = (struct action_list){&appeal, 1};
-	return proposal_send(cli, &payload);
+	if (cli->remote && !cli_signs_offline(cli) &&
+	    remote_is_shut_out(cli->remote))
+		right = remote_peek(cli->remote, "appeal.get", json_object());
+	return right ? appeal_without_access(cli, &payload, right)
+		     : proposal_send(cli, &payload);
 }
 
 static const struct cli_option MEMBERS_APPEAL_OPTIONS[] = {

@@ -264,15 +264,15 @@ void register_tell_act(struct cli *cli, FILE *out, const json_t *act)
 /* Find the act just proposed, by author and nonce, among the newest acts. After
  * an own replacement, the signing key is the act's old key. A wallet's act is
  * signed by its new key. */
-static json_t *find_proposed(struct cli *cli, const char *name, uint64_t nonce)
+static json_t *find_proposed(struct cli *cli, const char *name, uint64_t nonce,
+			     struct admin_error *error)
 {
 	struct public_key author, key;
-	struct admin_error error;
 	json_t *page, *row, *found = NULL;
 	size_t i;
 
 	if (cli_find_key(&author, cli->keys, name, NULL) ||
-	    cli_ask(cli, "register.acts", NULL, &page, &error))
+	    cli_ask(cli, "register.acts", NULL, &page, error))
 		return NULL;
 	json_array_foreach (json_object_get(page, "acts"), i, row) {
 		const char *signer =
@@ -304,6 +304,7 @@ static json_t *find_numbered(struct cli *cli, uint32_t number)
 void register_add_act(struct cli *cli, const struct payload *payload,
 		      json_t *sent)
 {
+	struct admin_error error = {.code = ERR_OK};
 	json_t *act;
 
 	if (!json_is_string(json_object_get(sent, "height")))
@@ -316,10 +317,12 @@ void register_add_act(struct cli *cli, const struct payload *payload,
 	else
 		act = find_proposed(
 			cli, cli->signer ? cli->signer : cli_option(cli, "as"),
-			json_get_number(sent, "nonce"));
+			json_get_number(sent, "nonce"), &error);
 	if (!act) {
-		cli_note(cli, "cannot fetch the act from the node; find it "
-			      "with members acts");
+		cli_note(cli, error.code == ERR_NO_ACCESS
+				      ? "this key can no longer read the site"
+				      : "cannot fetch the act from the node; "
+					"find it with members acts");
 		return;
 	}
 	json_object_set(sent, "act", json_object_get(act, "act"));

@@ -230,15 +230,17 @@ static void note_silence(struct remote *r, enum rpc_method_id id, enum err e,
 	note_members(r, method, lacking);
 }
 
-/* A key without access can still appeal (SPEC http 11), but cannot fetch the
- * data that verifies the outcome. */
-static enum err submit_unverified(struct remote *r, const json_t *params,
-				  json_t **result)
+/* A key without access can still send some transactions (SPEC http 11). Only an
+ * appeal gives it access to the data that verifies the outcome. */
+static enum err submit_without_access(struct remote *r, const json_t *params,
+				      json_t **result)
 {
 	const enum err e = remote_submit(r, params, result);
 
 	if (e)
 		return e;
+	if (!trust_begin(r))
+		return history_submitted(r, params, result);
 	remote_refute(r, "the node reports that it has taken the transaction, "
 			 "but this key cannot read the site to verify that");
 	snprintf(r->error.hint, sizeof(r->error.hint),
@@ -258,7 +260,7 @@ enum err remote_ask(struct remote *r, const char *method, json_t *params,
 	r->until_ms = clock_mono_ms() + r->cli->timeout_ms;
 	e = r->caught ? ERR_CHECK_FAILED : trust_begin(r);
 	if (e == ERR_NO_ACCESS && id == RPC_TX_SUBMIT) {
-		e = submit_unverified(r, params, result);
+		e = submit_without_access(r, params, result);
 	} else if (!e && id == RPC_EVENTS_SUBSCRIBE) {
 		e = subscribe(r, params, result);
 	} else if (!e) {

@@ -69,6 +69,43 @@ static bool operates_validator(const struct governance *g,
 	return found;
 }
 
+static bool is_current(const struct governance *g, const struct public_key *key,
+		       uint32_t account)
+{
+	return public_key_equal(&governance_account(g, account)->key, key);
+}
+
+const struct register_act *
+governance_act_against_key(const struct governance *g,
+			   const struct public_key *key, uint32_t account)
+{
+	const struct register_act *a;
+
+	if (account == NO_ACCOUNT)
+		return NULL;
+	if (is_current(g, key, account))
+		return register_act_of(
+			g, governance_profile(g, account)->removed_by);
+	a = register_act_of(g,
+			    governance_profile(g, account)->last_replacement);
+	while (a && !(a->state == REGISTER_DONE &&
+		      public_key_equal(&a->old_key, key)))
+		a = register_act_of(g, a->previous_replacement);
+	return a;
+}
+
+/* The holder of a replaced key may be a thief or a victim. An appeal is visible
+ * to all members, and its author must be able to follow it and to vote. */
+static bool is_under_appeal(const struct governance *g,
+			    const struct public_key *key, uint32_t account)
+{
+	const struct register_act *a =
+		governance_act_against_key(g, key, account);
+
+	return a && a->state == REGISTER_DONE && a->member == account &&
+	       governance_open_appeal(g, a) > 0;
+}
+
 bool governance_key_may_read(const struct governance *g,
 			     const struct public_key *key, uint32_t account,
 			     uint64_t now_ms)
@@ -76,8 +113,9 @@ bool governance_key_may_read(const struct governance *g,
 	if (now_ms < g->advance.time_ms)
 		now_ms = g->advance.time_ms;
 	if (account != NO_ACCOUNT) {
-		if (!public_key_equal(&governance_account(g, account)->key,
-				      key))
+		if (is_under_appeal(g, key, account))
+			return true;
+		if (!is_current(g, key, account))
 			return false;
 		if (is_member(g, account, now_ms))
 			return true;

@@ -14,6 +14,7 @@ import { action } from "../parts/form.js";
 import { insecure } from "../parts/gate.js";
 import { openKeyCard, saveKeyCard } from "../parts/keyfile.js";
 import { passkeySignIn } from "../parts/passkey.js";
+import { appealOffer } from "./appeal.js";
 import { isLostLink, lostLinkPage, pendingRequest } from "./lost.js";
 import { passOf } from "./passes.js";
 
@@ -78,7 +79,12 @@ async function reason(route, error) {
 			fold(t("details"), h("code", { lang: "en" }, `${error.name}: ${error.message}`)),
 		);
 	if (route.name === "join" && route.args.length) return invitationRefused(route);
-	return entry && notice("warn", h("p", "", t("private.former")), row(checkAgain()));
+	return (
+		entry && [
+			notice("warn", h("p", "", t("private.former")), row(checkAgain())),
+			await appealOffer(entry),
+		]
+	);
 }
 
 /** @param {Route} route @param {Error} error */

@@ -124,7 +124,7 @@ def test_private_site_discloses_nothing(context):
     former_feeds = cli_pass(site.net, DEV, "--feeds")
     stream = web.stream("", header(former))
     left = site.remote("members", "leave", "--as", DEV, "--yes")
-    assert "proven by its receipt" in left.err
+    assert "proven by its receipt" in left.err and "members acts" not in left.err
     expect("after the resignation", site.outcome(former), SHUT_OUT)
     expect("its stream", last_error(stream), ["not_a_member"])
 
@@ -149,6 +149,11 @@ def test_private_site_discloses_nothing(context):
                        (reply.status, reply.headers["ETag"], disclosed(reply, secrets)),
                        (status, None, set()))
     expect("the search finds what a member reads", seen, set(secrets))
+    right = web.get("/api/appeal.get", header(former))
+    expect("the data for an appeal", (sorted(right.data), right.data["kind"], disclosed(right, secrets)),
+           (["act", "kind", "nonce", "until_ms"], "leave", set()))
+    expect("for others", [site.outcome(text, "/api/appeal.get") for text, _ in visitors[:2]],
+           [REQUIRED, SHUT_OUT])
     for feed in ("feed", "calendar"):
         expect(feed, site.outcome("", former_feeds[feed].removeprefix(web.url)), SHUT_OUT)
 
@@ -281,17 +286,23 @@ def test_access_follows_the_register(context):
            (SHUT_OUT, ["not_a_member"]))
     site.remote("members", "list", *empty)
     expect("an excluded member, during the appeal period", site.outcome(excluded), 200)
-    appeal = site.remote("members", "appeal", str(replacement), "--as", CHO, "--dry-run",
-                         "--nonce", "0", "--yes").data["raw"]
-    sent = site.remote("tx", "submit", appeal, "--read-as", CHO, expect=6)
-    assert "cannot read the site to verify" in sent.out
-    expect("the appeal", len(club.run("proposal", "list")), 1)
+    assert f"members appeal {replacement}" in site.remote(
+        "members", "list", "--read-as", CHO, expect=4).data["error"]["message"]
+    appeal = site.remote("members", "appeal", str(replacement), "--as", CHO, "--yes")
+    assert "proven by its receipt" in appeal.err
+    net.wait_state(1, "voting")
+    site.remote("vote", "1", "for", "--as", CHO, "--yes")
+    expect("the old key, during its appeal", site.outcome(old), 200)
+    net.vote(["1", "against"], [ANA, BEN, DEV])
 
     net.move_on(2 * HOUR_S + 1)
     expect("after the appeal period", (last_error(streams[1]), site.outcome(excluded)),
            (["not_a_member"], SHUT_OUT))
     expect("a valid invitation", site.outcome(site.sign(lapsing[1])), 200)
     net.move_on(400 * DAY_S)
+    net.wait_state(1, "rejected")
+    expect("the old key, after its appeal", site.remote("members", "list", "--read-as", CHO,
+                                                        expect=4).data["error"]["name"], SHUT_OUT[1])
     wait_until("the invitation has expired", 30,
                lambda: site.outcome(site.sign(lapsing[1])) == SHUT_OUT)
 
@@ -309,6 +320,10 @@ def test_commands_sign_passes(context):
     site.node.cli("peer", "add", f"{node.status()['node_id']}@{site.net.up['nodes'][1]['p2p']}",
                   expect=0)
     remote("members", "list", *keys)
+    site.node.cli("peer", "ban", node.status()["node_id"], expect=0)
+    wait_until("the banned peer is shut out", 30,
+               lambda: remote("members", "list", *keys, expect=None).code == 4)
+    site.net.nodes[1].stop()
 
     site.club.run("proposal", "submit", "--as", ANA, "--title", TITLE)
     assert '"proposal"' in remote("watch", "proposal", "--from", "1",
@@ -320,6 +335,19 @@ def test_commands_sign_passes(context):
     site.node.cli("validator", "declare", "--owner", AUDITOR.public.hex(), "--yes",
                   "--data-dir", site.node.folder, expect=0)
     expect("a validator's owner", site.outcome(site.sign(AUDITOR)), 200)
+
+    # A wallet recovers an account from a machine that has no key with access.
+    wallet_keys = pathlib.Path(context.folder, "wallet")
+    site.net.cli("key", "new", "purse", "--evm", "--keys", str(wallet_keys), expect=0)
+    for each in wallet_keys.iterdir():
+        shutil.copy(each, site.net.keys)
+    site.club.run("key", "link", EVE, "--evm", "purse", "--recovery")
+    recover = ["key", "recover", "tablet", "--evm", "purse", "--keys", str(wallet_keys)]
+    assert "--account" in remote(*recover, expect=4).data["error"]["message"]
+    sent = remote(*recover, "--account", site.key_of(EVE), "--nonce",
+                  site.club.run("voter", "show", EVE)["nonce"], expect=6)
+    assert "cannot read the site to verify" in sent.out
+    assert site.node.rpc("register.acts")["acts"][0]["wallet"]
 
     feeds = cli_pass(site.net, BEN, "--feeds", "--valid", "30d")
     assert abs(int(feeds["expires_ms"]) / 1000 - time.time() - 30 * DAY_S) < HOUR_S
@@ -335,7 +363,21 @@ def test_commands_sign_passes(context):
         assert printed.startswith(start)
 
     # The site's clock counts, not the clock of the member's machine.
-    site.net.move_on(3 * DAY_S)
+    with subprocess.Popen(
+            [f"{site.net.build}/bcai-gov", *remote.words, "--keys", site.net.keys, "-o", "ndjson",
+             "watch", "ballot", "--from", "1", "--count", "2", "--timeout", "120",
+             "--read-as", BEN], env={**os.environ, "no_proxy": "*"}, text=True,
+            stdout=subprocess.PIPE, stderr=subprocess.PIPE) as watch:
+        site.net.wait_state(1, "voting")
+        site.club.run("vote", "1", "for", "--as", ANA)
+        assert ANA in watch.stdout.readline()
+        site.net.move_on(3 * DAY_S)
+        expect("the node's clock has moved", site.outcome(""), REQUIRED)
+        assert any("resuming" in line for line in watch.stderr), "the expired stream ends"
+        site.club.run("proposal", "submit", "--as", ANA, "--title", "Another")
+        site.net.wait_state(2, "voting")
+        site.club.run("vote", "2", "for", "--as", CHO)
+        assert CHO in watch.stdout.readline()
     site.net.cli(*remote.words, "members", "list", expect=0, environment={
         "no_proxy": "*", "LD_PRELOAD": "", "BCAI_GOV_READ_AS": BEN})
 
@@ -378,10 +420,16 @@ def is_open(web):
 
 
 def test_init_makes_an_association_private(context):
-    folder = pathlib.Path(context.folder, "node")
-    accounts = folder.with_name("accounts.csv")
+    folder = pathlib.Path(context.folder)
+    accounts = folder / "accounts.csv"
     accounts.write_text(f"name,key\nana,{AUDITOR.public.hex()}\n")
-    CommandLine(context.build).cli("init", "--data-dir", str(folder), "--chain-id", "club",
-                                   "--preset", "association", "--accounts", str(accounts), expect=0)
-    config = (folder / "config.yaml").read_text()
-    assert 'strangers: "refuse"' in config and 'http.access: "members"' in config
+    cli = CommandLine(context.build).cli
+    for preset in ("association", "members"):
+        first, second = folder / preset, folder / f"{preset}-second"
+        cli("init", "--data-dir", str(first), "--chain-id", "club", "--preset", preset,
+            "--accounts", str(accounts), expect=0)
+        cli("init", "--data-dir", str(second), "--genesis", str(first / "genesis.json"), expect=0)
+        for each in (first, second):
+            config = (each / "config.yaml").read_text()
+            expect(each, ['strangers: "refuse"' in config, 'http.access: "members"' in config],
+                   [preset == "association"] * 2)

@@ -167,6 +167,11 @@ def resign(app):
     shows_nothing(app, FORMER)
     app.look("private-former", "Your membership has ended.")
     assert run(app.net, "members", "show", "cho")["name"] is None
+    app.press("Did this happen against your will?")
+    app.says("Your membership was ended with your key")
+    app.press("Start an appeal")
+    app.wait("the act is shown", lambda: "#/act/" in app.driver.current_url)
+    app.says("Appeal")
 
 
 def exclusion(app, net):

@@ -1,6 +1,8 @@
 /* Tests of read passes, and of the listener's cache of them. */
 #include "http/passes.h"
 
+#include "http/clients.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -176,6 +178,53 @@ static void configured_readers_survive_revocations(void **state)
 	passes_fini(&all);
 }
 
+static struct client *client_at(struct clients *all, const char *address)
+{
+	struct ip ip;
+
+	assert_true(ip_parse(&ip, address, strlen(address)));
+	return client_enter(all, ip, 1);
+}
+
+static unsigned allowed_checks(struct clients *all, struct client *c,
+			       uint64_t now_ms)
+{
+	unsigned count = 0;
+	bool is_shared;
+
+	while (client_check_pass(all, c, &is_shared, now_ms) == 0)
+		count++;
+	return count;
+}
+
+static void the_shared_limit_leaves_each_prefix_its_allowance(void **state)
+{
+	const struct http_settings settings = {.client_rate = 100000};
+	const uint64_t now_ms = 1000000;
+	struct client *stranger, *member;
+	struct clients all;
+	bool is_shared;
+
+	(void)state;
+	clients_init(&all, &settings);
+	stranger = client_at(&all, "192.0.2.1");
+	member = client_at(&all, "198.51.100.1");
+	assert_int_equal(allowed_checks(&all, stranger, now_ms), 20 + 10000);
+	for (unsigned i = 0; i < 100; i++) {
+		assert_int_equal(
+			client_check_pass(&all, member, &is_shared, now_ms), 0);
+		client_refund_pass(&all, member, is_shared);
+	}
+	assert_int_equal(allowed_checks(&all, member, now_ms), 20);
+	client_refund_pass(&all, stranger, true);
+	assert_int_equal(allowed_checks(&all, stranger, now_ms), 1);
+	assert_int_equal(allowed_checks(&all, stranger, now_ms + 1000),
+			 2 + 1000);
+	client_leave(&all, &stranger, now_ms);
+	client_leave(&all, &member, now_ms);
+	clients_fini(&all);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -187,6 +236,8 @@ int main(void)
 		cmocka_unit_test(
 			a_full_cache_forgets_the_least_recently_used_pass),
 		cmocka_unit_test(configured_readers_survive_revocations),
+		cmocka_unit_test(
+			the_shared_limit_leaves_each_prefix_its_allowance),
 	};
 
 	return crypto_init() ? 1 : cmocka_run_group_tests(tests, NULL, NULL);
