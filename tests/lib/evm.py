@@ -133,9 +133,13 @@ class Chain:
 
     def replace_blocks_after(self, block):
         """Replace every later block with an empty block."""
-        # The depth is relative to the head, which must not move in between.
+        # The depth is relative to the head. anvil still finishes a block that it has begun, so
+        # one block too few is replaced if the head has moved in between.
         self.rpc("evm_setIntervalMining", 0)
-        self.rpc("anvil_reorg", self.block() - block, [])
+        head = None
+        while head != (now := self.block()):
+            head = now
+            self.rpc("anvil_reorg", head - block, [])
         self.rpc("evm_setIntervalMining", 1)
 
     def kill(self):
