@@ -35,6 +35,7 @@ def stall(point, chain):
         point, questions, chain.block() - head, head=head)
 
 
+@pytest.mark.core
 def test_stale_endpoints(context):
     """The node and the commands leave a stalled endpoint for a current one, and report it.
     Health fails while no endpoint is current."""
