@@ -434,7 +434,7 @@ static void say_why_it_waits(char out[ERR_TEXT_BYTES],
 	if (replacement_must_wait(t))
 		snprintf(out, ERR_TEXT_BYTES,
 			 "waiting for a finalised block that shows that the "
-			 "replaced chain batch was not executed");
+			 "replaced chain batch is cancelled");
 	if (freeze_keeps_back(t))
 		snprintf(out, ERR_TEXT_BYTES,
 			 "not %s while the gateway is frozen, because lifting "

@@ -1,6 +1,7 @@
 #include "bridge/replacements.h"
 
 #include "base/arena.h"
+#include "base/log.h"
 #include "base/protocol.h"
 #include "bridge/chain_tasks.h"
 #include "bridge/contract_calls.h"
@@ -8,6 +9,7 @@
 #include "bridge/reports.h"
 #include "crypto/evm_word.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <utlist.h>
 
@@ -120,15 +122,46 @@ bool replacement_is_possible(const struct bridge_chain *c,
 }
 
 /* A start and a loss of finalised blocks both reset `finalised`. It is set
- * again once the events up to a recent block have been read. */
+ * again once the events up to a recent block have been read. While a settlement
+ * is undone, the gateway may delay the original again, which has no deadline.
+ * A lost replacement is exempt, because it keeps `undone` set itself. */
 bool replacement_must_wait(const struct chain_task *t)
 {
 	const struct bridge_chain *c = t->client;
 	const struct governance *g = client_governance(c);
 
 	return t->kind == CHAIN_BATCH &&
+	       mainchain_protocol(c->main) >= PROTOCOL_POSTPONED_BATCHES &&
 	       governance_batch_is_replacement(g, task_batch(t)) &&
-	       (c->finalised.block == 0 ||
+	       (c->finalised.block == 0 || (c->undone && !t->lost) ||
 		governance_batch_is_duplicate(g, task_batch(t)) ||
 		reports_contradict(c, task_batch(t)->proposal));
+}
+
+bool replacement_alert_if_repeated(const struct bridge_chain *c,
+				   const struct chain_batch *b)
+{
+	const struct governance *g = client_governance(c);
+	const struct chain_state *state = client_state(c);
+
+	if (b->proposal == 0 ||
+	    (!b->postponed && !governance_batch_is_replacement(g, b)))
+		return false;
+	for (uint64_t n = state->first_nonce; n < state->next_nonce; n++) {
+		const struct chain_batch *other =
+			governance_batch(g, b->chain, n);
+
+		if (other == b || other->proposal != b->proposal ||
+		    other->option != b->option ||
+		    other->settled.outcome != CHAIN_EXECUTED)
+			continue;
+		log_error(CHAIN,
+			  "ALARM: %s: proposal %u took effect twice, in "
+			  "batches %" PRIu64 " and %" PRIu64
+			  ", unless the chain has lost one of them",
+			  c->name, b->proposal, other->nonce, b->nonce);
+		client_alert(c, "execution-differs", b->proposal);
+		return true;
+	}
+	return false;
 }

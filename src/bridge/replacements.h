@@ -36,7 +36,11 @@ uint64_t arrivals_first_block(const struct bridge_chain *c);
 bool replacement_is_possible(const struct bridge_chain *c,
 			     const struct chain_batch *b);
 /* Whether the task is a replacement that must be neither signed nor relayed,
- * because the original may have been executed after all. */
+ * because the original may have been executed, or can be executed again. */
 bool replacement_must_wait(const struct chain_task *t);
+/* For a chain batch that the chain has executed: raise an alert and return true
+ * if the state records another execution of the same decision. */
+bool replacement_alert_if_repeated(const struct bridge_chain *c,
+				   const struct chain_batch *b);
 
 #endif

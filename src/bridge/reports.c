@@ -57,6 +57,7 @@ struct sighting {
 	bool arrived_in_freeze;	  /* the end of that freeze cancelled it */
 	uint64_t first_block;	  /* of the events that show this */
 	bool cancellation_noted;  /* see is_suspect_cancellation() */
+	bool repetition_noted;	  /* the decision was executed twice */
 	bool replacement_noted;	  /* see is_unnoted_replacement() */
 	uint64_t epoch_max;	  /* the gateway's epoch was at most this */
 	uint64_t index;		  /* of that event, in its block */
@@ -831,6 +832,10 @@ void reports_look(struct bridge_chain *c)
 			s->replacement_noted = true;
 			note_forgery(s, FORGED_BATCH);
 		}
+		if (s->report.kind == SEEN_BATCH && !s->repetition_noted &&
+		    s->report.outcome == CHAIN_EXECUTED && is_ours(s))
+			s->repetition_noted =
+				replacement_alert_if_repeated(c, batch_of(s));
 		if (is_suspect_cancellation(s))
 			check_cancellation(s);
 		else if (is_settled(c, &s->report) && !contradicts_state(s))

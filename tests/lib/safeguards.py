@@ -7,7 +7,7 @@ from lib.assertions import expect
 from lib.chain_network import DAY_S
 from lib.evm import COIN, GAS_LIMIT
 from lib.gateway_calls import digest_of, struct_hash
-from lib.payments import node_secret
+from lib.payments import EXECUTE, node_secret
 
 TERMS = "(uint32,uint32,uint32,uint32,address[],uint8,address[],uint8)"
 CERTIFICATE = "(bytes,uint256,bytes)"
@@ -70,4 +70,15 @@ def forge_cancellation(net, nonce):
     chain, = net.chains
     message = struct_hash(chain, "Cancel(uint64 epoch,uint64 nonce)", "0x1", hex(int(nonce)))
     chain.send(chain.gateway, f"cancel(uint64,{CERTIFICATE})", nonce,
+               certificate(net, node_secret(net.nodes[0], "chain"), message))
+
+
+def forge_batch(net, nonce):
+    """Submit a chain batch without actions, which the network did not decide."""
+    chain, = net.chains
+    message = struct_hash(
+        chain, "Batch(uint64 epoch,uint64 nonce,uint64 deadline,bool emergency,Action[] actions)"
+        "Action(address target,uint256 value,bytes data,uint64 gas,bytes32 codeHash)",
+        "0x1", hex(nonce), hex(2 ** 40), "0x0", chain.keccak("0x"))
+    chain.send(chain.gateway, EXECUTE, f"(1,{nonce},{2 ** 40},false,[])",
                certificate(net, node_secret(net.nodes[0], "chain"), message))

@@ -519,6 +519,9 @@ static void put_relay(struct rpc_call *call, json_t *o,
 	json_put(o, "simulation", tried);
 }
 
+/* Not the whole proposal: other winners of a budget may have been paid. */
+#define SUBMIT_AGAIN "; to repeat this chain batch, propose its actions again"
+
 /* Why a chain batch is or was cancelled, as far as the state shows; or "". */
 static const char *cause_text(const struct governance *g,
 			      const struct chain_batch *b)
@@ -550,13 +553,15 @@ static const char *cause_text(const struct governance *g,
 	if (!b->cancelling)
 		return "not cancelled by this network, but by guards (by "
 		       "stopping it or by lifting a freeze) or with stolen "
-		       "keys; it is not repeated, so submit it again if it is "
-		       "still wanted";
-	if (p && (p->state == STATE_CANCELLED || p->overridden))
+		       "keys" SUBMIT_AGAIN;
+	if (!p)
+		return b->cancel_certified ? "the validators cancelled it" : "";
+	if (p->state == STATE_CANCELLED || p->overridden)
 		return "";
-	if (p && p->ended_ms / 1000 > b->deadline_s)
-		return "it was not executed before its deadline";
-	return b->cancel_certified ? "the validators cancelled it" : "";
+	if (p->ended_ms / 1000 > b->deadline_s)
+		return "it was not executed before its deadline" SUBMIT_AGAIN;
+	return b->cancel_certified ? "the validators cancelled it" SUBMIT_AGAIN
+				   : "cancelled and not replaced" SUBMIT_AGAIN;
 }
 
 static json_t *batch_value(struct rpc_call *call, const struct chain_batch *b)

@@ -14,32 +14,21 @@ from lib.chain_network import (DAY_S, network, verified_network, wait_final, wai
 from lib.decisions import FRIEND, decide, execution, passed
 from lib.endpoint import EndPoint
 from lib.evm import COIN
-from lib.gateway_calls import later, run_actions, struct_hash
+from lib.gateway_calls import later, run_actions
 from lib.metrics import wait_for
 from lib.network import refuses, wait_until
 from lib.output import plain
-from lib.payments import EXECUTE, node_secret, without_events
+from lib.payments import without_events
 from lib.providers import use
 from lib.relaying import known, pay, status, wait_batch, wait_delayed
 from lib.remote import Member
-from lib.safeguards import GUARD, TERMS, as_guard, certificate, forge_rotation, send_as, set_delay
+from lib.safeguards import GUARD, TERMS, as_guard, forge_batch, forge_rotation, send_as, set_delay
 
 pytestmark = pytest.mark.idle
 
 USAGE = 3
 NOTARY = "0x0000000000000000000000000000000000007a4d"
-ACTION = "Action(address target,uint256 value,bytes data,uint64 gas,bytes32 codeHash)"
-BATCH = "Batch(uint64 epoch,uint64 nonce,uint64 deadline,bool emergency,Action[] actions)"
 DEPOSIT = ["stake", "deposit", "jack_newcomer", "5", "--from", "faucet", "--dry-run"]
-
-
-def forge_batch(net, nonce):
-    """Execute a chain batch without actions, which the network did not decide."""
-    main, = net.chains
-    message = struct_hash(main, BATCH + ACTION, "0x1", hex(nonce), hex(2 ** 40), "0x0",
-                          main.keccak("0x"))
-    main.send(main.gateway, EXECUTE, f"(1,{nonce},{2 ** 40},false,[])",
-              certificate(net, node_secret(net.nodes[0], "chain"), message))
 
 
 def rotate_key(node):

@@ -11,7 +11,7 @@ from lib.evm import COIN
 from lib.output import plain
 from lib.payments import EXECUTE
 from lib.relaying import pay, status, wait_delayed
-from lib.safeguards import as_guard, forge_cancellation, set_delay
+from lib.safeguards import as_guard, forge_batch, forge_cancellation, set_delay
 
 pytestmark = pytest.mark.idle
 
@@ -69,16 +69,21 @@ def stopped(net):
         node.wait_ready()
 
 
+def delivery(main, first):
+    """Returns the block and the data of the only call from block `first` on that was delayed."""
+    log, = main.rpc("eth_getLogs", {"fromBlock": hex(first), "topics": [
+        main.keccak("Held(uint64,bytes32,uint64)")]})
+    return (int(log["blockNumber"], 16),
+            main.rpc("eth_getTransactionByHash", log["transactionHash"])["input"])
+
+
 def delayed_payment(net, main):
     """Returns a payment that the gateway delays, and the block and data of its relayed call."""
     first = main.block()
     set_delay(main)
     number, = passed(net, pay(main, FRIEND, COIN))
     wait_delayed(net, number)
-    log, = main.rpc("eth_getLogs", {"fromBlock": hex(first), "topics": [
-        main.keccak("Held(uint64,bytes32,uint64)")]})
-    return (number, int(log["blockNumber"], 16),
-            main.rpc("eth_getTransactionByHash", log["transactionHash"])["input"])
+    return number, *delivery(main, first)
 
 
 def wait_postponed(net, number):
@@ -86,12 +91,23 @@ def wait_postponed(net, number):
         "only after its deadline" in execution(net, number).get("cause", "")))
 
 
+def lift_freeze(net):
+    """Returns once the first node has handled all earlier events."""
+    main, = net.chains
+    with stopped(net):
+        as_guard(main, "unfreeze()")
+        main.finalise()
+        main.finalise()
+    wait_status(net.nodes[0], "the vault is checked although reports are deferred",
+                lambda row: row["vault"])
+
+
 def postponed_certificate(context, validators):
     """An outsider relays a payment's certificate into the frozen gateway, and a second payment is
     approved. Both are cancelled, but not replaced yet. Returns the network, the two proposals, the
     outsider's call, and a block from before the gateway had a delay."""
-    net, node, main = verified_network(context, f"execution.window_ms={30 * DAY_S * 1000}",
-                                       validators=validators)
+    net, _, main = verified_network(context, f"execution.window_ms={30 * DAY_S * 1000}",
+                                    validators=validators)
     first = main.block()
     number, block, data = delayed_payment(net, main)
     with stopped(net):
@@ -103,11 +119,7 @@ def postponed_certificate(context, validators):
     wait_final(net, "both nonces are cancelled", lambda: (
         main.call(main.gateway, "nextNonce()(uint64)"),
         main.call(main.gateway, "queued(uint64)(bytes32)", 0)) == (2, "0x" + "00" * 32))
-    with stopped(net):
-        as_guard(main, "unfreeze()")
-        main.finalise()
-        main.finalise()
-    wait_status(node, "the vault is checked although reports are deferred", lambda row: row["vault"])
+    lift_freeze(net)
     expect("the nonces", [execution(net, n)["nonce"] for n in (number, later)], ["0", "1"])
     return net, number, later, data, first
 
@@ -158,27 +170,69 @@ def test_decision_outlasts_a_freeze_that_no_validator_saw(context):
 
 
 @pytest.mark.slow
-def test_late_execution_cancels_the_replacement(context):
-    """The chain loses a cancellation after the replacement was certified, and an outsider
-    executes the original, which the gateway delays again."""
+def test_batch_under_a_cancelled_forgery_is_replaced_after_its_deadline(context):
+    """A thief's chain batch takes the nonce of a certified payment during a freeze."""
     net, _, main = verified_network(context, f"execution.window_ms={3 * DAY_S * 1000}")
-    number, block, data = delayed_payment(net, main)
+    number, block, _ = delayed_payment(net, main)
+    with stopped(net):
+        main.replace_blocks_after(block - 1)
+        as_guard(main, "freeze()")
+        forge_batch(net, 0)
+    wait_postponed(net, number)
+    wait_final(net, "the forgery is cancelled", lambda: (
+        main.call(main.gateway, "queued(uint64)(bytes32)", 0) == "0x" + "00" * 32))
+    lift_freeze(net)
+    expect("the nonce", execution(net, number)["nonce"], "0")
+    net.move_on(4 * DAY_S)
+    wait_replaced(net, number, 1)
+    wait_delayed(net, number)
+    net.move_on(2 * DAY_S)
+    wait_outcome(net, number)
+    expect("the payment", main.balance(FRIEND), COIN)
+
+
+def execute_delayed(main, data):
+    """Execute a delayed chain batch, given the data of the call that delivered it. Both functions
+    take the chain batch as their first argument."""
+    main.send(main.gateway, main.selector(
+        "executeQueued((uint64,uint64,uint64,bool,(address,uint256,bytes,uint64,bytes32)[]))"
+    ) + data[10:])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_relayed", [False, True], ids=["withheld", "relayed"])
+def test_replacement_after_a_lost_cancellation(context, is_relayed):
+    """The chain loses a cancellation after the replacement was certified, so the gateway delays
+    the original again. Validators withhold the replacement, and cancel it once an outsider has
+    executed the original. If the outsider executes both, they raise an alert."""
+    net, node, main = verified_network(context, f"execution.window_ms={3 * DAY_S * 1000}")
+    number, block, original = delayed_payment(net, main)
     forge_cancellation(net, 0)
     wait_postponed(net, number)
     net.move_on(4 * DAY_S)
     wait_replaced(net, number, 1)
     wait_delayed(net, number)
+    _, replacement = delivery(main, block + 1)
     with stopped(net):
         main.replace_blocks_after(block)
         main.rpc("evm_increaseTime", 4 * DAY_S)  # The reorganisation has reset the chain's clock.
-        # Both functions take the chain batch as their first argument.
-        main.send(main.gateway, main.cast(
-            "sig", "executeQueued((uint64,uint64,uint64,bool,(address,uint256,bytes,uint64,bytes32)[]))"
-        ) + data[10:])
+    wait_status(node, "the loss is seen", lambda row: "lost the finalised" in row["problem"])
+    expect_in("replaced chain batch is cancelled", execution(net, number)["relay"]["problem"])
+    expect("the next nonce", main.call(main.gateway, "nextNonce()(uint64)"), 1)
+    if is_relayed:
+        main.send(main.gateway, replacement)
+        main.rpc("evm_increaseTime", DAY_S + 60)
+        execute_delayed(main, replacement)
+    execute_delayed(main, original)
     wait_outcome(net, number)
-    expect("the replacement", execution(net, number)["state"], "cancelled")
-    expect_in("executed after all", execution(net, number)["cause"])
-    expect("the payment", main.balance(FRIEND), COIN)
+    if is_relayed:
+        wait_final(net, "the repetition is reported", lambda: (
+            "TWICE" in execution(net, number).get("cause", "")
+            and f"proposal {number} took effect twice" in node.log()))
+    else:
+        expect("the replacement", execution(net, number)["state"], "cancelled")
+        expect_in("executed after all", execution(net, number)["cause"])
+    expect("the payment", main.balance(FRIEND), 2 * COIN if is_relayed else COIN)
 
 
 @pytest.mark.slow
@@ -188,7 +242,9 @@ def test_request_for_guards_precedes_a_payment_before_version_10(context):
     request_guards(net, main)
     as_guard(main, "unfreeze()")
     wait_outcome(net, number, "expired")
-    expect_in("lifting a freeze", plain(net, "proposal", "show", str(number)))
+    shown = plain(net, "proposal", "show", str(number))
+    expect_in("lifting a freeze", shown)
+    expect_in("propose its actions again", " ".join(shown.split()))
 
 
 @pytest.mark.slow
