@@ -62,6 +62,9 @@ def test_decision_outlasts_a_freeze(context):
 def stopped(net):
     for node in net.nodes:
         node.stop()
+    # A second validator may just have relayed the same chain batch. Its transaction would outlast
+    # a reorganisation in the mempool, and take the nonce before the test's own call.
+    net.chains[0].rpc("anvil_mine", 1)
     yield
     for node in net.nodes:
         node.start(ready=False)
