@@ -170,8 +170,10 @@ static enum err write_config(const struct network *net, uint32_t index,
 	if (spec->settings)
 		fputs(spec->settings, f);
 	network_write_chains(f, net, spec);
-	for (uint32_t i = 0, k = 0; i < net->count && k < 32; i++) {
-		if (i == index || net->nodes[i].observer)
+	for (uint32_t i = 0, k = 0; i < net->count && k < NETWORK_BOOTSTRAP_MAX;
+	     i++) {
+		if (i == index || (net->nodes[i].observer &&
+				   (n->observer || !spec->admits_observers)))
 			continue;
 		fprintf(f, "%s  - \"%s@%s\"\n", k++ ? "" : "bootstrap:\n",
 			net->nodes[i].node_id, net->nodes[i].p2p);

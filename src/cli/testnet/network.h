@@ -45,13 +45,17 @@ struct network {
 	struct testchain chains[NETWORK_CHAINS_MAX];
 };
 
+/* Peers that a test node lists in its setting bootstrap. */
+#define NETWORK_BOOTSTRAP_MAX 32U
+
 struct network_spec {
 	const char *dir;
 	uint32_t validators;
 	uint32_t observers;
-	uint32_t chains; /* EVM chains beside the nodes */
-	bool tls;	 /* HTTPS, with a self-signed certificate */
-	bool fast;	 /* poll the chains more often, if possible */
+	uint32_t chains;       /* EVM chains beside the nodes */
+	bool tls;	       /* HTTPS, with a self-signed certificate */
+	bool fast;	       /* poll the chains more often, if possible */
+	bool admits_observers; /* the validators list them as peers */
 	/* Of the first node. NULL: any free port; "": no node listens. */
 	const char *http_listen;
 	/* Its accounts, parameters and chain id; the validators are added. */

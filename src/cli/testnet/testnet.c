@@ -59,13 +59,18 @@ static bool is_set(const struct cli *cli, const char *start)
 	return false;
 }
 
-/* The validators do not list the observers, so they must admit unknown peers if
- * there are any. */
-static void put_private(FILE *f, const struct cli *cli, uint32_t observers)
+/* If there are too many observers to list, the validators must admit unknown
+ * peers. */
+static void put_private(FILE *f, const struct cli *cli,
+			struct network_spec *spec)
 {
 	if (!is_set(cli, "http.access="))
 		fputs("http.access: members\n", f);
-	if (!is_set(cli, "strangers=") && observers == 0)
+	spec->admits_observers =
+		!is_set(cli, "strangers=") &&
+		(spec->observers == 0 ||
+		 spec->validators + spec->observers <= NETWORK_BOOTSTRAP_MAX);
+	if (spec->admits_observers)
 		fputs("strangers: refuse\n", f);
 }
 
@@ -80,7 +85,7 @@ static enum err take_settings(struct cli *cli, char **out,
 	if (!f)
 		return ERR_NO_MEMORY;
 	if (presets_is_private(cli))
-		put_private(f, cli, spec->observers);
+		put_private(f, cli, spec);
 	while ((pair = cli_option_next(cli, "set", &at))) {
 		const char *equals = strchr(pair, '=');
 

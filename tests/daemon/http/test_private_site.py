@@ -309,7 +309,7 @@ def test_access_follows_the_register(context):
 
 @pytest.mark.core
 def test_commands_sign_passes(context):
-    site = Site(context, observers=1)
+    site = Site(context, "strangers=allow", observers=1)
     remote, web = site.remote, site.web
     assert "--read-as" in remote("members", "list", expect=4).data["error"]["hint"]
     remote("members", "list", "--read-as", "nobody", expect=5)
@@ -390,6 +390,8 @@ def test_private_site_fails_closed(context):
     web = Listener(observer)
     good = header(site.sign(AUDITOR, authority=f"127.0.0.1:{web.address[1]}"))
     expect("before", web.get("/api/network.get", good).status, 200)
+    expect("the peer ports", [node.status()["strangers"] for node in site.net.nodes],
+           ["refuse"] * 2)
     for node in site.net.nodes:
         node.stop()
     shutil.rmtree(f"{observer.folder}/db")
