@@ -1,5 +1,6 @@
 """Transcript test of doc/operations/grow.md."""
 
+import pathlib
 import re
 
 import pytest
@@ -7,6 +8,7 @@ import pytest
 from lib.clock import Clock
 from lib.founders import free_ports
 from lib.guide import follow
+from lib.network import CommandLine
 from lib.page import Shell
 
 SITE = "https://vote.example.org"
@@ -31,6 +33,16 @@ carry() {
     bcai-gov --data-dir first wait proposal $1 voting
     bcai-gov --data-dir first --keys people vote $1 for --as ana --yes
 }"""
+
+
+def test_guide_grow_settings(context):
+    """A node that has joined accepts the settings of the second site."""
+    page = (context.source / "doc/operations/grow.md").read_text("utf-8")
+    (settings,) = re.findall(r"```yaml\n(.*?)```", page, re.S)
+    config = pathlib.Path(context.folder, "config.yaml")
+    config.write_text(f'strangers: "refuse"\nhttp.access: "members"\n{settings}')
+    CommandLine(context.build).cli("--data-dir", context.folder, "config", "check", str(config),
+                                   expect=0)
 
 
 @pytest.mark.slow
