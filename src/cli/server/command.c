@@ -32,6 +32,9 @@
 #define BACKUP_UNIT  "bcai-gov-backup.service"
 #define BACKUP_TIMER "bcai-gov-backup.timer"
 
+/* With its directory, which is not in cron's PATH. */
+#define AS_SERVICE_USER "/sbin/runuser -u " SERVICE_USER " -- "
+
 #define WAIT_MS 120000U
 #define POLL_MS 200U
 
@@ -194,7 +197,7 @@ static enum err check_ports(struct server *s, struct err_text *text)
 	if (!s->proxy)
 		s->proxy = detect_proxy(s);
 	return s->has_systemd && s->proxy == PROXY_CADDY
-		       ? proxy_check_caddy(s->domain.name, text)
+		       ? proxy_check_caddy(s->domain.name, s->upstream, text)
 		       : ERR_OK;
 }
 
@@ -257,8 +260,7 @@ static void suggest(struct server *s, const char *purpose, const char *name,
 	process_find(program, sizeof(program), name);
 	json_put(row, "command",
 		 json_format("%s%s --data-dir %s%s",
-			     s->is_packaged ? "runuser -u " SERVICE_USER " -- "
-					    : "",
+			     s->is_packaged ? AS_SERVICE_USER : "",
 			     quoted(program).text,
 			     quoted(s->cli->data_dir).text,
 			     json_string_value(arguments)));
@@ -354,13 +356,24 @@ static bool start_node(struct server *s)
 	return !problem;
 }
 
+/* Never gives away an existing directory or a link's target. An interrupted run
+ * can have left an empty directory, which rmdir() removes. */
 static enum err make_backup_dir(struct err_text *text)
 {
 	const struct passwd *user = getpwnam(SERVICE_USER);
+	struct stat st;
 
+	if (user && stat(BACKUP_DIR, &st) == 0 && st.st_uid == user->pw_uid)
+		return ERR_OK;
+	if (rmdir(BACKUP_DIR) != 0 && errno != ENOENT)
+		return err_set(text, ERR_FILE_EXISTS,
+			       BACKUP_DIR
+			       " exists, but does not belong to the "
+			       "user " SERVICE_USER
+			       "; move it away, or change its owner");
 	if ((mkdir("/var/backups", 0755) != 0 && errno != EEXIST) ||
-	    (mkdir(BACKUP_DIR, 0700) != 0 && errno != EEXIST) || !user ||
-	    chown(BACKUP_DIR, user->pw_uid, user->pw_gid) != 0)
+	    mkdir(BACKUP_DIR, 0700) != 0 || !user ||
+	    lchown(BACKUP_DIR, user->pw_uid, user->pw_gid) != 0)
 		return file_fail(text, errno, "create", BACKUP_DIR);
 	return ERR_OK;
 }
@@ -381,8 +394,9 @@ static bool schedule_backups(struct server *s)
 				    SERVER_PASSPHRASE_FILE));
 		return true;
 	}
-	if (make_backup_dir(&text) ||
-	    host_systemctl("start", BACKUP_UNIT, &text) ||
+	if (make_backup_dir(&text))
+		return fail(s, "backup", &text, "");
+	if (host_systemctl("start", BACKUP_UNIT, &text) ||
 	    backup_mark_read(s->cli->data_dir) == before_ms ||
 	    host_systemctl("enable", BACKUP_TIMER, &text) ||
 	    host_systemctl("start", BACKUP_TIMER, &text) ||
@@ -393,10 +407,23 @@ static bool schedule_backups(struct server *s)
 		    "written to " BACKUP_DIR " and verified; " BACKUP_TIMER
 		    " repeats that daily");
 	add_finding_warning(s->steps, "backup",
-			    "copy the backups to another machine regularly, "
-			    "and store their passphrase, " SERVICE_DIR
+			    "copy the backups to a private place on another "
+			    "machine regularly; only their keys are encrypted. "
+			    "Store their passphrase, " SERVICE_DIR
 			    "/" SERVER_PASSPHRASE_FILE ", apart from them");
 	return true;
+}
+
+/* Root runs Caddy with this file, so the service's user must not own it. */
+static enum err own_caddyfile(char path[FILE_PATH_BYTES],
+			      const struct server *s, struct err_text *text)
+{
+	if (!s->is_packaged)
+		return file_path(path, s->cli->data_dir, "Caddyfile");
+	snprintf(path, FILE_PATH_BYTES, PROXY_SITE_FILE);
+	return mkdir(PROXY_DIR, 0755) == 0 || errno == EEXIST
+		       ? ERR_OK
+		       : file_fail(text, errno, "create", PROXY_DIR);
 }
 
 static bool write_own_caddyfile(struct server *s)
@@ -405,7 +432,7 @@ static bool write_own_caddyfile(struct server *s)
 	char path[FILE_PATH_BYTES], program[HOST_PROGRAM_BYTES];
 	json_t *row;
 
-	if (file_path(path, s->cli->data_dir, "Caddyfile") ||
+	if (own_caddyfile(path, s, &text) ||
 	    proxy_write_site(path, s->domain.name, s->upstream, &text))
 		return fail(s, "proxy", &text, "");
 	if (host_port_is_used(443, program) || host_port_is_used(80, program)) {
@@ -415,7 +442,8 @@ static bool write_own_caddyfile(struct server *s)
 	}
 	row = cli_params_text("purpose", "Start Caddy, as root");
 	json_put(row, "command",
-		 json_format("caddy run --config %s", quoted(path).text));
+		 json_format("caddy run --adapter caddyfile --config %s",
+			     quoted(path).text));
 	json_push(s->commands, row);
 	return true;
 }

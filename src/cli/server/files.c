@@ -11,9 +11,11 @@
 #include "cli/setup/setup.h"
 #include "config/config.h"
 #include "config/config_file.h"
+#include "config/config_peers.h"
 #include "config/preflight.h"
 #include "crypto/keystore.h"
 #include "governance/prose.h"
+#include "net/address.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -62,6 +64,13 @@ static enum err adopt_config(struct server *s, const struct config *c,
 {
 	const char *name = cli_option(s->cli, "name");
 
+	if (!s->is_founded &&
+	    (!config_is_private(c) || config_serves_strangers(c)))
+		return err_set(text, ERR_FILE_EXISTS,
+			       "config.yaml would make the new network public; "
+			       "remove its settings listen and http, or set "
+			       "\"http.access: members\" and \"strangers: "
+			       "refuse\"");
 	if (s->http_port && s->http_port != port_of(c->http.listen))
 		return differs(text, "http.listen", "the port");
 	if (s->peer_port && s->peer_port != port_of(c->listen))
@@ -82,7 +91,8 @@ static enum err check_unused(const struct server *s, struct err_text *text)
 		return err_set(text, ERR_FILE_EXISTS,
 			       "%.100s has a network for another address; to "
 			       "serve it at this one, set http.listen and "
-			       "http.hosts in its config.yaml",
+			       "http.hosts in its config.yaml, check advertise "
+			       "there, and restart the node",
 			       dir);
 	if (data_dir_config_sets(s->cli, "listen") ||
 	    data_dir_config_sets(s->cli, "http") ||
@@ -94,6 +104,20 @@ static enum err check_unused(const struct server *s, struct err_text *text)
 	return ERR_OK;
 }
 
+/* Root would copy the target of such a link into a file of the link's owner. */
+static enum err check_link(const char *path, struct err_text *text)
+{
+	char target[FILE_PATH_BYTES];
+
+	config_file_target(target, path);
+	if (!config_file_is_link(target))
+		return ERR_OK;
+	return err_set(text, ERR_FILE_EXISTS,
+		       "%.150s is a link, but not to a regular file of the "
+		       "link's owner; replace it with a file",
+		       path);
+}
+
 static enum err read_config(struct server *s, struct err_text *text)
 {
 	struct config_set *set = config_new();
@@ -101,6 +125,8 @@ static enum err read_config(struct server *s, struct err_text *text)
 	char path[FILE_PATH_BYTES];
 	enum err e = file_path(path, s->cli->data_dir, "config.yaml");
 
+	if (!e && !s->is_founded)
+		e = check_link(path, text);
 	if (!e && access(path, F_OK) == 0)
 		e = config_load_file(set, path, text);
 	s->is_configured = !e && c->http.listen[0] &&
@@ -183,8 +209,9 @@ static void put_settings(FILE *f, const struct server *s)
 	if (s->domain.is_trial)
 		fprintf(f, "listen: \"127.0.0.1:%u\"\n", s->peer_port);
 	else
-		fprintf(f, "listen: \"[::]:%u\"\nadvertise: \"%s:%u\"\n",
-			s->peer_port, s->domain.name, s->peer_port);
+		fprintf(f, "listen: \"%s:%u\"\nadvertise: \"%s:%u\"\n",
+			address_has_ipv6() ? "[::]" : "0.0.0.0", s->peer_port,
+			s->domain.name, s->peer_port);
 	fprintf(f,
 		"strangers: refuse\n"
 		"http:\n"

@@ -146,38 +146,43 @@ static bool contains(const char *whole, json_t *part)
 	return found;
 }
 
-/* Sets *old to NULL if there is no such file. */
-static enum err read_site(char **old, const char *path, struct err_text *text)
+/* An existing file is never replaced. It may have the operator's edits, or
+ * serve another name, to which browsers have bound the members' keys. */
+static enum err check_site(bool *exists, const char *path, const char *domain,
+			   const char *upstream, struct err_text *text)
 {
 	uint8_t *data = NULL;
 	size_t size;
-	const enum err e = file_read(&data, &size, path, FILE_BYTES_MAX, text);
+	enum err e = file_read(&data, &size, path, FILE_BYTES_MAX, text);
+	const char *site = (const char *)data;
 
-	*old = e ? NULL : (char *)data;
-	if (!e && strncmp(*old, SITE_HEADER, strlen(SITE_HEADER)) != 0)
-		return err_set(text, ERR_FILE_EXISTS,
-			       "%s was not written by setup; rename it", path);
-	return e == ERR_NOT_FOUND ? ERR_OK : e;
-}
-
-static bool is_site_of(const char *site, const char *domain)
-{
-	return site && contains(site, json_format("\n%s {", domain));
+	*exists = !e;
+	if (e)
+		return e == ERR_NOT_FOUND ? ERR_OK : e;
+	if (strncmp(site, SITE_HEADER, strlen(SITE_HEADER)) != 0)
+		e = err_set(text, ERR_FILE_EXISTS,
+			    "%s was not written by setup; rename it", path);
+	else if (!contains(site, json_format("\n%s {", domain)) ||
+		 !contains(site, json_format("reverse_proxy %s ", upstream)))
+		e = err_set(text, ERR_FILE_EXISTS,
+			    "%s does not forward %s to %s; correct its site, "
+			    "or add a copy for this name",
+			    path, domain, upstream);
+	free(data);
+	return e;
 }
 
 enum err proxy_write_site(const char *path, const char *domain,
 			  const char *upstream, struct err_text *text)
 {
 	json_t *site = proxy_snippet(PROXY_CADDY, domain, upstream);
-	char *old;
-	enum err e = read_site(&old, path, text);
+	bool exists;
+	enum err e = check_site(&exists, path, domain, upstream, text);
 
-	if (!e && !(is_site_of(old, domain) &&
-		    contains(old, json_format("reverse_proxy %s ", upstream))))
+	if (!e && !exists)
 		e = file_replace(path, json_string_value(site),
 				 json_string_length(site), 0644, text);
 	json_decref(site);
-	free(old);
 	return e;
 }
 
@@ -203,23 +208,24 @@ static enum err find_site(bool *found, const char *domain,
 	return e;
 }
 
-enum err proxy_check_caddy(const char *domain, struct err_text *text)
+enum err proxy_check_caddy(const char *domain, const char *upstream,
+			   struct err_text *text)
 {
 	bool found = false;
-	char *old;
-	enum err e = read_site(&old, PROXY_SITE_FILE, text);
+	bool exists;
+	enum err e =
+		check_site(&exists, PROXY_SITE_FILE, domain, upstream, text);
 
 	if (!e)
 		e = find_site(&found, domain, text);
 	if (e == ERR_NOT_FOUND)
 		err_set(text, e,
 			"Caddy is not installed; run: apt install caddy");
-	if (found && !is_site_of(old, domain))
+	if (found && !exists)
 		e = err_set(text, ERR_FILE_EXISTS,
 			    PROXY_CADDYFILE " already has a site for %s; "
 					    "remove it, or use another name",
 			    domain);
-	free(old);
 	return e;
 }
 

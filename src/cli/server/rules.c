@@ -191,6 +191,10 @@ json_t *rules_in_words(const struct genesis *g)
 				    proxies ? show_some(proxies, "other member")
 					    : "any number of members"));
 	json_push(list, describe_type(g, TYPE_STANDARD, "An ordinary vote"));
+	json_push(list,
+		  describe_type(
+			  g, TYPE_PARAMETER,
+			  "A vote that changes these rules of ordinary votes"));
 	json_push(list, describe_type(g, TYPE_CONSTITUTIONAL,
 				      "A constitutional vote, for example on "
 				      "the registrars or validators,"));
@@ -200,13 +204,25 @@ json_t *rules_in_words(const struct genesis *g)
 			      "who %s before it opened.",
 			      value[PARAM_INVITATION_MAY_VOTE] ? "was invited"
 							       : "joined"));
+	json_push(
+		list,
+		json_format(
+			"Only the registrar checks that each invitation "
+			"goes to a real person. The registrar can also "
+			"exclude a member (%s) or replace a member's key "
+			"(%s). Members can appeal.",
+			wait_of(value[PARAM_REGISTER_EXCLUDE_DELAY_MS]).text,
+			wait_of(value[PARAM_REGISTER_REPLACE_DELAY_MS]).text));
 	if (probation_ms > 0)
 		json_push(list,
-			  json_format("For their first %s, new members cannot "
-				      "vote on appeals, the registrars or the "
-				      "registrars' rules. Until then, the "
-				      "first member decides those alone.",
-				      period(probation_ms).text));
+			  json_format(
+				  "For their first %s, new members cannot "
+				  "vote on appeals, the registrars or the "
+				  "registrars' rules. Until then, the "
+				  "first member decides those alone, including "
+				  "later appeals against acts of that time, "
+				  "and can extend this period to a year.",
+				  period(probation_ms).text));
 	return list;
 }
 

@@ -70,6 +70,8 @@ def test_one_server_trial(context):
     code, text = on_terminal(context, folder, " Meetings", *words)
     assert code == 0
     for part in ("An ordinary vote opens immediately", "(at least 2 minutes)", "turnout of 25.0%",
+                 "changes these rules of ordinary votes opens after 1 day",
+                 "exclude a member (after 14 days)", "extend this period to a year",
                  "must trust its operator", "! node not started", "was not checked"):
         assert part in text
     report = gov(*words, "--votes", "meetings").data
@@ -94,6 +96,9 @@ def test_one_server_trial(context):
         rows = gov("doctor").data
         assert step(rows, "url") == step(again["steps"], "url")
         assert "never been backed up" in step(rows, "backup")["text"]
+        (folder / "keys/node.key").rename(folder / "away")
+        assert "was not compared" in step(gov("doctor", expect=None).data, "url")["text"]
+        (folder / "away").rename(folder / "keys/node.key")
         gov("members", "replace-key", "--as", "setup-link", "--new-key", "ana", "--yes")
         link = gov("members", "invite", "--as", "ana", "--url", report["url"]).data["link"]
         gov("proposal", "submit", "--as", "ana", "--title", "First", "--yes")
@@ -131,7 +136,14 @@ def test_one_server_refusals(context):
         ((*days, "--param", "members.equal=0"), USAGE, "members.equal must be 1")])
     assert not folder.exists()
     folder.mkdir()
-    (folder / "config.yaml").write_text("listen: 127.0.0.1:2000\n")
+    config = folder / "config.yaml"
+    config.symlink_to("missing")
+    refuses(gov, [(days, REFUSED, "is a link, but not to a regular file")])
+    config.unlink()
+    for half in ("http.access: members", "strangers: refuse"):
+        config.write_text(f"http.listen: 127.0.0.1:8080\nhttp.hosts: localhost\n{half}\n")
+        refuses(gov, [(days, REFUSED, "would make the new network public")])
+    config.write_text("listen: 127.0.0.1:2000\n")
     refuses(gov, [(days, REFUSED, "already configures a listener")])
     (folder / "db").mkdir()
     refuses(gov, [(days, REFUSED, "has a ledger but no genesis.json")])
@@ -159,9 +171,15 @@ def test_one_server_resumes(context):
         gov(*words)
         assert kept.items() <= files(folder).items()
         assert len(files(folder)) == len(order)
-    (folder / "Caddyfile").write_text("mine")
-    assert "not written by setup" in step(gov(*words, expect=CHECK_FAILED).data["steps"],
-                                          "proxy")["text"]
+    assert "absent.pem" in step(gov(*words, "--ca-file", folder / "absent.pem",
+                                    expect=CHECK_FAILED).data["steps"], "network")["text"]
+    site = (folder / "Caddyfile").read_text()
+    for text, cause in ((site.replace(DOMAIN, "former.test"), "does not forward"),
+                        (site.replace(":8080", ":8081"), "does not forward"),
+                        ("mine", "not written by setup")):
+        (folder / "Caddyfile").write_text(text)
+        assert cause in step(gov(*words, expect=CHECK_FAILED).data["steps"], "proxy")["text"]
+        assert (folder / "Caddyfile").read_text() == text
     for proxy, line in (("nginx", "proxy_pass http://127.0.0.1:8080;"),
                         ("apache", f"ServerName {DOMAIN}"), ("other", "Keep the Host header")):
         assert line in gov(*words, "--proxy", proxy).data["snippet"]

@@ -90,6 +90,22 @@ def other_sites_are_safe(caddyfile):
     CADDYFILE.write_text(caddyfile)
 
 
+def root_gives_nothing_away():
+    """Without systemd, root's Caddy gets a file of root. A directory of root stays root's."""
+    os.rmdir("/run/systemd/system")
+    backup, caddy = (row["command"].split() for row in run_setup(expect=6)["commands"])
+    os.mkdir("/run/systemd/system")
+    assert backup[0] == "/sbin/runuser" and caddy[-1] == str(SITE_FILE)
+    assert SITE_FILE.stat().st_uid == 0
+    SITE_FILE.unlink()
+    BACKUPS.rename(BACKUPS.with_name("kept"))
+    BACKUPS.symlink_to("/etc/caddy")
+    assert "does not belong to the user" in failure(run_setup(expect=6))
+    assert BACKUPS.stat().st_uid == 0
+    BACKUPS.unlink()
+    BACKUPS.mkdir()
+
+
 def accept(app, link, name, greeting):
     app.open(link)
     app.says(greeting, NAME)
@@ -119,10 +135,10 @@ def hold_the_first_vote(context, link):
         desk.says("Against 1 vote")
 
 
-def events_are_not_buffered():
+def events_are_not_buffered(context):
     """The first bytes of a stream arrive while the stream is still open."""
-    secret = PROGRAM.cli("--keys", f"{DATA}/keys", "--node", URL, "pass", "--read-as", "node",
-                         expect=0).data["pass"]
+    secret = PROGRAM.cli("--data-dir", context.folder, "--keys", f"{DATA}/keys", "--node", URL,
+                         "pass", "--read-as", "node", expect=0).data["pass"]
     with subprocess.Popen(["curl", "-sN", "--noproxy", "*", "--max-time", "120", "-H",
                            f"Bcai-Pass: {secret}", f"{URL}/api/events?types=block"],
                           stdout=subprocess.PIPE, text=True) as stream:
@@ -153,6 +169,7 @@ def test_one_server_https(context):
     try:
         with certificate_authority(context) as (root, caddyfile):
             other_sites_are_safe(caddyfile)
+            root_gives_nothing_away()
             shell("systemctl", "start", "caddy")
             wait_for_port(80)
             report = run_setup("--timeout", "5", expect=6)
@@ -175,7 +192,7 @@ def test_one_server_https(context):
             PROGRAM.cli("backup", "verify", str(max(BACKUPS.iterdir())), "--with-keys",
                         "--passphrase-file", str(DATA / "backup.pass"), expect=0)
 
-            secret = events_are_not_buffered()
+            secret = events_are_not_buffered(context)
             stop_services("bcai-govd")
             assert " 502" in curl("-H", f"Bcai-Pass: {secret}",
                                   f"{URL}/api/feed.atom?pass={secret}")
