@@ -10,7 +10,8 @@ import { watchFeed } from "./lib/notify.js";
 import { failedImport } from "./lib/on-demand.js";
 import { currentRoute, navigation, takeMessage } from "./lib/route.js";
 import { hasAccountChanged, refreshSession, session, useKey } from "./lib/session.js";
-import { communityName } from "./lib/site.js";
+import { communityName, loadSite, site } from "./lib/site.js";
+import { recall, remember } from "./lib/storage.js";
 import { saveScroll, scrollPage } from "./lib/visit.js";
 import { loadLanguage, loadPhrases } from "./lib/words.js";
 import { showAlarms } from "./parts/alarms.js";
@@ -44,6 +45,18 @@ async function loadPrivate() {
 }
 
 access.passes = async () => (await loadPrivate()).passes();
+
+/** Signs a pass before the first request, which a members-only site would refuse. Only
+ * a device that has read such a site waits for `site.json`. */
+async function preparePass() {
+	if (!recall("private") || !access.genesisHash) return;
+	const offsetMs = await loadSite();
+	if (site.access !== "members") return remember("private", null);
+	access.isPrivate = true;
+	access.clockOffsetMs = offsetMs;
+	// The first request repeats a failed step, and reports it.
+	access.pass = (await access.passes().catch(() => []))[0] ?? "";
+}
 
 /** @param {Page} page @param {Error} refusal */
 async function lock(page, refusal) {
@@ -144,6 +157,7 @@ async function catchUp() {
 
 async function start() {
 	await loadLanguage();
+	await preparePass();
 	addEventListener("hashchange", navigate);
 	navigation.addEventListener("go", navigate);
 	news.addEventListener("open", catchUp);

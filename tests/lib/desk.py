@@ -92,6 +92,11 @@ def print_invitations(desk: App) -> None:
 def record_a_death(desk: App, net: Network) -> None:
     """The record is an exclusion, so one registrar cannot skip an approval or the appeal."""
     desk.go("/registrar")
+    desk.pick("Member", "dev", "#exclude")
+    desk.enter("Reference", "Resignation: demanded on 3 May", "#exclude")
+    desk.refuses("Exclude a member", "would be shown as a resignation")
+    desk.enter("Reference", "", "#exclude")
+    desk.press("Remove", "#exclude")
     desk.pick("Member", "dev", "#departure")
     desk.choose("Event", "Death:")
     desk.enter("Reference", "x" * 201, "#departure")

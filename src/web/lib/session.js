@@ -8,7 +8,7 @@ import { keepKey, listKeys } from "./keyring.js";
 import { Mistake } from "./mistake.js";
 import { signingKey } from "./passkey.js";
 import { isKey } from "./route.js";
-import { communityName, loadFeatures, loadSite, uses } from "./site.js";
+import { communityName, loadFeatures, loadSite, site, uses } from "./site.js";
 import { recall, remember } from "./storage.js";
 
 /** @import { Payload } from "../protocol/tx.js" */
@@ -143,7 +143,7 @@ async function start() {
 		connecting,
 		ask("node.status"),
 		loadFeatures(connecting, ask),
-		loadSite(),
+		site.access || loadSite(),
 	]);
 	if (!recall("network") && adoptRootStorage(client.genesisHash))
 		chosen = recall("account");
@@ -176,7 +176,8 @@ export async function refreshSession() {
 	initialCouncil = undefined;
 	const keys = isSecureContext ? await listKeys() : [];
 	const entry = chosenEntry(keys);
-	if (entry?.account !== session.entry?.account) access.pass = "";
+	// At start-up, the pass is already that of the chosen key.
+	if ((session.client || session.entry) && entry?.account !== session.entry?.account) access.pass = "";
 	// A browser that fails to list its keys once must not change the choice.
 	const asked = (chosen = entry?.account ?? chosen);
 	const [member] = await Promise.all([

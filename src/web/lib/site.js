@@ -4,7 +4,7 @@
 /** @import { Access } from "../protocol/access.js" */
 /** @import { Client } from "./session.js" */
 
-/** @typedef {"name" | "logo" | "welcome" | "contact" | "privacy_url"} Setting */
+/** @typedef {"name" | "logo" | "welcome" | "contact" | "privacy_url" | "access"} Setting */
 
 /** @type {Partial<Record<Setting, string | null>>} */
 export const site = {};
@@ -25,14 +25,17 @@ export const communityName = () => site.name || networkName;
 export const uses = () => features;
 
 /** Loads the settings. The app works without them, so a failure is ignored.
- * @param {Access} [access] for the settings that only members may read */
+ * @param {Access} [access] for the settings that only members may read
+ * @returns the site's clock minus this device's, in milliseconds */
 export async function loadSite(access) {
 	try {
 		const response = await (access?.fetch("/site.json", { cache: "no-store" }) ??
 			fetch("site.json"));
 		if (response.ok) Object.assign(site, await response.json());
+		return Date.parse(response.headers.get("Date") ?? "") - Date.now() || 0;
 	} catch {
 		// The network name and the default icon are shown.
+		return 0;
 	}
 }
 

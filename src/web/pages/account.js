@@ -28,11 +28,11 @@ const nameRemoval = () =>
 	h(
 		"div",
 		"card",
-		quiet(t("account.unnameHint"), " ", link("/privacy", t("privacy.title"))),
 		action("unname", t("account.unname"), async () => {
 			await send(NO_NAME);
 			reload(t("saved"));
 		}),
+		quiet(t("account.unnameHint"), " ", link("/privacy", t("privacy.title"))),
 	);
 
 /** @param {string | null} name */

@@ -167,8 +167,9 @@ async function request(entry, old) {
 
 /** @param {Route} route */
 export default async function lost(route) {
-	if (privateSite.parts?.isLostLink(route)) return privateSite.parts.lostLinkPage(route);
 	const { entry, me, replaced } = session;
+	const { parts } = privateSite;
+	if (parts?.isLostLink(route) && !(me && parts.hasAnswered(route))) return parts.lostLinkPage(route);
 	const heading = h("h1", "", t("lost.title"));
 	if (!entry?.replaces || replaced || route.args[0] === "anew")
 		return [heading, noRegister() || insecure() || (await begin())];

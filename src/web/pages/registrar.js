@@ -1,8 +1,9 @@
 // Page for registrars: approve acts, invite members and end memberships.
 import { privateSite } from "../lib/access.js";
-import { MARKS } from "../lib/departure.js";
+import { departureOf, MARKS } from "../lib/departure.js";
 import { h } from "../lib/dom.js";
 import { duration } from "../lib/format.js";
+import { Mistake } from "../lib/mistake.js";
 import { parameters, send, session } from "../lib/session.js";
 import { loadPhrases, t, term } from "../lib/words.js";
 import {
@@ -43,6 +44,8 @@ function removal(name, time) {
 			const [member] = who.read();
 			const text = readText(reference, REFERENCE_BYTES, true);
 			const ground = isDeparture ? `${cause.value} ${text}` : text;
+			if (!isDeparture && departureOf({ kind: "exclude", ground }))
+				throw new Mistake("reference.marked", {}, reference);
 			await who.checkNames();
 			await send({ register_act: { kind: "exclude", member, ground } });
 			await showOwnAct();

@@ -15,7 +15,7 @@ import { insecure } from "../parts/gate.js";
 import { openKeyCard, saveKeyCard } from "../parts/keyfile.js";
 import { passkeySignIn } from "../parts/passkey.js";
 import { appealOffer } from "./appeal.js";
-import { isLostLink, lostLinkPage, pendingRequest } from "./lost.js";
+import { hasAnswered, isLostLink, lostLinkPage, pendingRequest } from "./lost.js";
 import { passOf } from "./passes.js";
 
 /** @import { Entry } from "../lib/keyring.js" */
@@ -32,6 +32,7 @@ let hasMembersSettings = false;
 export async function unlock() {
 	const { entry, me } = session;
 	privateSite.isLocked = false;
+	remember("private", true);
 	if (me && entry?.replaces) remember(`admitted ${entry.account}`, true);
 	if (!hasMembersSettings) await loadSite(access);
 	hasMembersSettings = true;
@@ -115,8 +116,8 @@ export async function lockedPage(route, error) {
 	hasMembersSettings = false;
 	Object.assign(session, { entry, me: null, replaced: null });
 	if (isSecureContext && route.name === "key") return keysPage(route, keys);
-	if (isLostLink(route)) return lostLinkPage(route);
 	const isWaiting = error.name === "not_a_member" && !wasAdmitted(entry);
+	if (isLostLink(route) && !(isWaiting && hasAnswered(route))) return lostLinkPage(route);
 	if (entry?.replaces && isWaiting && route.name !== "join")
 		return pendingRequest(entry, entry.replaces);
 	return entrance(route, error);

@@ -56,6 +56,11 @@ export function lostLinkCard() {
 export const isLostLink = ({ name, args }) =>
 	name === "lost" && args.length > 0 && args[0] !== "anew";
 
+/** Whether the key in use was made for the link's account. Members return through the
+ * same link, and a second key would not have the approvals of the first.
+ * @param {Route} route */
+export const hasAnswered = ({ args }) => session.entry?.replaces === args[0];
+
 /** The page that the link opens. @param {Route} route */
 export async function lostLinkPage({ args: [account, genesisHash, suffix] }) {
 	checkLink(genesisHash, isKey(account));

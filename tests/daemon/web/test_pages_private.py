@@ -18,6 +18,8 @@ FORMER = "The key on this device has no access"
 WRONG_CLOCK = """const realNow = Date.now;
 Date.now = () => realNow() - 3 * 86400000;"""
 STORED = "return [...Object.keys(localStorage), ...Object.keys(sessionStorage)].sort()"
+REFUSED = """return performance.getEntriesByType("resource")
+    .filter((each) => each.responseStatus === 401).map((each) => each.name)"""
 
 
 def fetch(url):
@@ -101,6 +103,7 @@ def join_and_vote(app, net, link):
     before = prompts()
     app.driver.refresh()
     app.wait_text("1 of 5", "gov-tally")
+    expect("refused requests", app.run(REFUSED), [])
     net.vote(["2", "for"], ["cho"])
     app.wait_text("2 of 5", "gov-tally")
 
@@ -144,6 +147,9 @@ def recover(app, net):
     app.press("Make a new key")
     app.look("private-request", "Your new key is not valid yet")
     request = app.value("[name=link]")
+    app.go(link)
+    app.says("Your new key is not valid yet")
+    expect("the request after a return through the link", app.value("[name=link]"), request)
     app.sign_in("ana")
     vouch(app, request)
     key = request.split("/")[-3]
@@ -155,6 +161,26 @@ def recover(app, net):
              lambda: net.nodes[0].rpc("member.get", name=NAME)["account"] == key)
     app.press("Check again")
     app.says("You have access to your account again")
+    app.go(link)
+    app.says("You have access to your account again")
+
+
+def records(app, net):
+    """The minutes name the option that their command needs, and saved files have no pass."""
+    app.go("/minutes/2")
+    app.says("select your key with --read-as")
+    command = re.search(r"bcai-gov (proposal show .*)", app.text("main"))[1].split()
+    expect("title", net.cli(*command, "--read-as", "cho", expect=0).data["title"], "A shed")
+    app.press("Download the full record")
+    record = app.download(".json")
+    run(net, "tally", 2, "--record", record, *command[-2:])
+    app.go("/proposal/2")
+    app.press("Receipt")
+    app.press("Save the receipt")
+    receipt = app.download(".html")
+    assert run(net, "receipt", "verify", receipt, *command[-2:])["valid"]
+    secret = app.run("return bcai.session.client.access.pass")
+    assert secret not in record.read_text("utf-8") + receipt.read_text("utf-8")
 
 
 def resign(app):
@@ -216,6 +242,7 @@ def test_pages_private(context):
         feed = join_and_vote(app, net, registrar_invites(app, net))
         recover(app, net)
         expect("the feed of the lost key", fetch(feed)[0], 403)
+        records(app, net)
         own_replacement(app)
         resign(app)
         exclusion(app, net)

@@ -6,6 +6,7 @@ const phrases = {
 	"reference.exclude": "Zum Beispiel „Satzung § 9, Brief vom 3. Mai“. Beschreiben Sie den Vorwurf nicht: Dieser Text lässt sich nie entfernen, auch wenn der Vorgang zurückgezogen wird.",
 	"reference.departure": "Zum Beispiel „Brief vom 3. Mai“. Nennen Sie keine Einzelheiten: Dieser Text lässt sich nie entfernen.",
 	"registrar.excludeHint": "Der Ausschluss gilt {time} nach der Zustimmung; Einspruch ist möglich.",
+	"reference.marked": "Mit diesem ersten Wort würde der Ausschluss als Austritt oder Todesfall angezeigt. Ändern Sie das Wort, oder verwenden Sie das Formular unten.",
 	"registrar.departure": "Austritt oder Todesfall eintragen",
 	"registrar.departureHint": "Zum Schutz vor falschen Meldungen gilt dies als Ausschluss: Er wirkt {time} nach der Zustimmung; Einspruch ist möglich.",
 	"departure.cause": "Anlass",

@@ -4,6 +4,7 @@ const phrases = {
 	"reference.exclude": "For example “statutes §9, letter of 3 May”. Do not describe the accusation: this text can never be removed, even if the act is withdrawn.",
 	"reference.departure": "For example “letter of 3 May”. Give no details: this text can never be removed.",
 	"registrar.excludeHint": "The exclusion takes effect {time} after it is approved, and can be appealed.",
+	"reference.marked": "With this first word, the exclusion would be shown as a resignation or a death. Change the word, or use the form below.",
 	"registrar.departure": "Record a resignation or a death",
 	"registrar.departureHint": "To protect members against a false report, this counts as an exclusion: it takes effect {time} after it is approved, and can be appealed.",
 	"departure.cause": "Event",

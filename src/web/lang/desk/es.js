@@ -6,6 +6,7 @@ const phrases = {
 	"reference.exclude": "Por ejemplo, «estatutos, art. 9, carta del 3 de mayo». No describa la acusación: este texto no podrá eliminarse nunca, aunque se retire el acto.",
 	"reference.departure": "Por ejemplo, «carta del 3 de mayo». No dé detalles: este texto no podrá eliminarse nunca.",
 	"registrar.excludeHint": "La exclusión rige {time} después de aprobarse y puede recurrirse.",
+	"reference.marked": "Con esta primera palabra, la exclusión se mostraría como una baja o un fallecimiento. Cambie la palabra o use el formulario de abajo.",
 	"registrar.departure": "Registrar una baja o un fallecimiento",
 	"registrar.departureHint": "Como protección frente a avisos falsos, cuenta como una exclusión: rige {time} después de aprobarse y puede recurrirse.",
 	"departure.cause": "Hecho",

@@ -6,6 +6,7 @@ const phrases = {
 	"reference.exclude": "Par exemple « statuts, art. 9, lettre du 3 mai ». Ne décrivez pas le grief : ce texte ne pourra jamais être supprimé, même si l’acte est retiré.",
 	"reference.departure": "Par exemple « lettre du 3 mai ». Ne donnez aucun détail : ce texte ne pourra jamais être supprimé.",
 	"registrar.excludeHint": "L’exclusion prend effet {time} après son approbation ; un recours est possible.",
+	"reference.marked": "Avec ce premier mot, l’exclusion serait affichée comme un départ ou un décès. Changez ce mot, ou utilisez le formulaire ci-dessous.",
 	"registrar.departure": "Enregistrer un départ ou un décès",
 	"registrar.departureHint": "Pour protéger les membres d’une fausse déclaration, cela compte comme une exclusion : elle prend effet {time} après son approbation ; un recours est possible.",
 	"departure.cause": "Événement",
