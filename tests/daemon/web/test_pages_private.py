@@ -218,6 +218,18 @@ def exclusion(app, net):
     shows_nothing(app, FORMER)
 
 
+def stolen_key(app, net):
+    """The owner of a key that a thief has replaced can appeal, and then read the site."""
+    app.sign_in("ana")
+    run(net, "members", "replace-key", "--as", "ana", "--new-key", "thief")
+    shows_nothing(app, FORMER)
+    app.press("Did this happen against your will?")
+    app.press("Start an appeal")
+    app.says("ana replaced their own key")
+    app.go("/proposal/1")
+    app.says(TITLE)
+
+
 def own_replacement(app):
     """Access passes to the new key while the page waits for the proof."""
     app.go("/rekey")
@@ -246,3 +258,4 @@ def test_pages_private(context):
         own_replacement(app)
         resign(app)
         exclusion(app, net)
+        stolen_key(app, net)
