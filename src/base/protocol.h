@@ -220,5 +220,7 @@ uint32_t protocol_version_supported(void);
 /* Recoveries continue at a limited rate after 16 key changes. SPEC members 4.7.
  */
 #define PROTOCOL_PACED_RECOVERY 10u
+/* Older members cannot extend the probation of others. SPEC members 5.4. */
+#define PROTOCOL_FIXED_PROBATION 10u
 
 #endif

@@ -220,8 +220,7 @@ json_t *rules_in_words(const struct genesis *g)
 				  "vote on appeals, the registrars or the "
 				  "registrars' rules. Until then, the "
 				  "first member decides those alone, including "
-				  "later appeals against acts of that time, "
-				  "and can extend this period to a year.",
+				  "later appeals against acts of that time.",
 				  period(probation_ms).text));
 	return list;
 }

@@ -53,8 +53,30 @@ static uint64_t before_probation(const struct governance *g, uint64_t time_ms)
 	return time_ms > probation_ms ? time_ms - probation_ms : 1;
 }
 
-/* Otherwise the older members could keep new members out of any decision by
- * attaching an action on the register to it. */
+static bool extends_probation(const struct governance *g,
+			      const struct action_list *actions)
+{
+	struct action_list all;
+	struct action *memory = election_flatten(&all, actions);
+	bool extends = false;
+
+	for (uint32_t i = 0; i < all.count; i++) {
+		const struct action *a = &all.list[i];
+
+		if (a->kind == ACTION_PARAMETER &&
+		    governance_param_find_bytes(a->parameter.key) ==
+			    PARAM_REGISTER_PROBATION_MS &&
+		    a->parameter.value >
+			    governance_param_global(
+				    &g->params, PARAM_REGISTER_PROBATION_MS))
+			extends = true;
+	}
+	free(memory);
+	return extends;
+}
+
+/* Otherwise the older members could keep new members out of any decision, by
+ * attaching an action on the register to it or by extending their probation. */
 enum err electorate_check(const struct governance *g, uint64_t time_ms,
 			  const struct action_list *actions,
 			  struct err_text *text)
@@ -62,8 +84,15 @@ enum err electorate_check(const struct governance *g, uint64_t time_ms,
 	const struct subjects s = subjects_of(actions);
 
 	if (!rule_applies(g, PROTOCOL_ELECTORATES) || !s.has_register ||
-	    s.other == 0 ||
 	    joins_since(&g->roll, before_probation(g, time_ms)) == 0)
+		return ERR_OK;
+	if (rule_applies(g, PROTOCOL_FIXED_PROBATION) &&
+	    extends_probation(g, actions))
+		return err_set(
+			text, ERR_ACTION_NOT_ALLOWED,
+			"register.probation_ms cannot be raised while members "
+			"are on probation, because they cannot vote on it");
+	if (s.other == 0)
 		return ERR_OK;
 	return err_set(
 		text, ERR_ACTION_NOT_ALLOWED,

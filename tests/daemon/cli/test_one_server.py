@@ -71,7 +71,7 @@ def test_one_server_trial(context):
     assert code == 0
     for part in ("An ordinary vote opens immediately", "(at least 2 minutes)", "turnout of 25.0%",
                  "changes these rules of ordinary votes opens after 1 day",
-                 "exclude a member (after 14 days)", "extend this period to a year",
+                 "exclude a member (after 14 days)", "first member decides those alone",
                  "must trust its operator", "! node not started", "was not checked"):
         assert part in text
     report = gov(*words, "--votes", "meetings").data

@@ -209,6 +209,24 @@ a_vote_on_the_register_decides_nothing_else_during_probation(void **state)
 	assert_does(4, p);
 }
 
+static void older_members_cannot_extend_a_running_probation(void **state)
+{
+	const bool is_refused = *(const uint32_t *)*state >= 10;
+	struct action change = {ACTION_PARAMETER,
+				.parameter = {words("register.probation_ms"),
+					      PROBATION_MS - 1}};
+	struct payload p = submit();
+
+	p.submit.type = TYPE_CONSTITUTIONAL;
+	p.submit.actions = (struct action_list){&change, 1};
+	admit(100, 1);
+	assert_does(4, p);
+	change.parameter.value = PROBATION_MS + 1;
+	assert_gets(5, p, is_refused ? ERR_ACTION_NOT_ALLOWED : ERR_OK);
+	club_wait(PROBATION_MS + 1);
+	assert_does(6, p);
+}
+
 static void an_acceptance_restarts_the_appeal_period(void **state)
 {
 	(void)state;
@@ -418,6 +436,8 @@ int main(void)
 		HEADS_IN(9, a_usurper_cannot_take_the_vote_away_by_resigning),
 		TOKENS_IN(9, a_usurper_cannot_take_the_vote_away_by_resigning),
 		HEADS(a_vote_on_the_register_decides_nothing_else_during_probation),
+		HEADS_IN(9, older_members_cannot_extend_a_running_probation),
+		HEADS_IN(10, older_members_cannot_extend_a_running_probation),
 		HEADS(an_acceptance_restarts_the_appeal_period),
 		HEADS_IN(9, a_late_acceptance_does_not_expose_earlier_members),
 		HEADS(an_acceptance_allows_another_appeal),
