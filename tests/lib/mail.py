@@ -62,7 +62,8 @@ class MailServer:
     async def close(self):
         self.server.close()
         for session in self.sessions:
-            if session.transport:
+            # A TLS transport that is already closing cannot be aborted.
+            if session.transport and not session.transport.is_closing():
                 session.transport.abort()
         await asyncio.gather(*asyncio.all_tasks() - {asyncio.current_task()},
                              return_exceptions=True)
