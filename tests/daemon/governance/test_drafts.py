@@ -95,8 +95,8 @@ def test_drafts_validity(context):
             if "--valid" in options and
             # Validator commands use the node key; test_members.py covers `members`.
             # `key recover` has no --nonce; test_wallet_recovery.py covers it.
-            # test_offices.py covers `office`.
-            not name.startswith(("validator ", "members ", "key recover", "office "))})
+            # test_offices.py covers `office`. A read pass is not a transaction.
+            not name.startswith(("validator ", "members ", "key recover", "office ", "pass"))})
 
     late = sign("vote 1 for", "--valid", "1")
     wait_until("its time is over", 60, lambda: int(
