@@ -43,7 +43,7 @@ struct http_hosts {
 struct http_server {
 	struct ev_loop *loop;
 	const struct http_settings *settings; /* Borrowed. */
-	const char *data_dir; /* Borrowed; may be NULL. */
+	const char *data_dir;		      /* Borrowed; may be NULL. */
 	struct tls *tls;		      /* NULL: plain HTTP */
 	struct ip_ranges proxies;
 	struct clients clients;

@@ -101,10 +101,10 @@ static void a_name_never_needs_quoting(void **state)
 			given[n / 256] = (char)(n % 256);
 			if (domain_parse(&domain, given, &text))
 				continue;
-			assert_int_equal(
-				strspn(domain.name, "abcdefghijklmnopqrstuvwxyz"
-						    "0123456789.-"),
-				strlen(domain.name));
+			assert_int_equal(strspn(domain.name,
+						"abcdefghijklmnopqrstuvwxyz"
+						"0123456789.-"),
+					 strlen(domain.name));
 			assert_int_equal(
 				domain_parse(&again, domain.name, &text),
 				ERR_OK);
