@@ -7,16 +7,6 @@
 
 #define WAIT_MS 5000U
 
-/* The refusal of a new key shows that a private site verifies passes for this
- * address, and needs no member's key. */
-static enum err lend_key(void *key, unsigned attempt,
-			 const struct secret_key **out, struct err_text *text)
-{
-	(void)text;
-	*out = attempt == 0 ? key : NULL;
-	return ERR_OK;
-}
-
 /* Returns false, with the cause in error->message, unless `t` serves the
  * network. */
 static bool serves(struct transport *t, const struct hash *genesis,
@@ -66,8 +56,10 @@ void site_check_url(struct cli *cli, const struct hash *genesis)
 		cli_note(cli, "warning: --url was not checked: %s", text.text);
 		return;
 	}
+	/* The refusal of a new key shows that a private site verifies passes
+	 * for this address, and needs no member's key. */
 	key = secret_key_new();
-	transport_use_keys(t, lend_key, key);
+	transport_use_key(t, key);
 	if (!serves(t, genesis, &error)) {
 		prose_fold(error.message);
 		cli_note(cli,

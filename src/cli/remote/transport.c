@@ -454,6 +454,19 @@ void transport_use_keys(struct transport *t, transport_key_source *source,
 	t->keys_context = context;
 }
 
+static enum err lend_key(void *key, unsigned attempt,
+			 const struct secret_key **out, struct err_text *text)
+{
+	(void)text;
+	*out = attempt == 0 ? key : NULL;
+	return ERR_OK;
+}
+
+void transport_use_key(struct transport *t, struct secret_key *key)
+{
+	transport_use_keys(t, lend_key, key);
+}
+
 const struct transport_site *transport_private_site(const struct transport *t)
 {
 	return t->is_private ? &t->private_site : NULL;

@@ -26,6 +26,8 @@ typedef enum err transport_key_source(void *context, unsigned attempt,
 /* Sign a pass and repeat the request whenever the site requests a pass. */
 void transport_use_keys(struct transport *t, transport_key_source *source,
 			void *context);
+/* The same with one key, which the transport borrows. */
+void transport_use_key(struct transport *t, struct secret_key *key);
 
 /* A private site, as described by its last request for a pass. */
 struct transport_site {

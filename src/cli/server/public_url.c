@@ -107,14 +107,6 @@ struct attempt {
 	struct admin_error error;
 };
 
-static enum err lend_key(void *key, unsigned refusals,
-			 const struct secret_key **out, struct err_text *text)
-{
-	(void)text;
-	*out = refusals == 0 ? key : NULL;
-	return ERR_OK;
-}
-
 /* First as a stranger, and then with a pass that the node key signs. */
 static enum err attempt(struct attempt *a)
 {
@@ -132,7 +124,7 @@ static enum err attempt(struct attempt *a)
 		       (file_path(keys, a->cli->data_dir, "keys") ||
 			keystore_open(&key, keys, "node", NULL, &text));
 	if (key) {
-		transport_use_keys(t, lend_key, key);
+		transport_use_key(t, key);
 		e = compare(a->cli, t, &a->error);
 	}
 	transport_free(&t);
