@@ -6,6 +6,13 @@ libcrypto_a_SOURCES = \
 	src/crypto/evm.c src/crypto/evm.h \
 	src/crypto/evm_word.c src/crypto/evm_word.h \
 	src/crypto/checksum.c src/crypto/checksum.h \
+	src/crypto/decryption.c src/crypto/decryption.h \
+	src/crypto/dkg.c src/crypto/dkg.h \
+	src/crypto/encrypted_ballot.c src/crypto/encrypted_ballot.h \
+	src/crypto/group.c src/crypto/group.h src/crypto/group_types.h \
+	src/crypto/plaintext.c src/crypto/plaintext.h \
+	src/crypto/shuffle.c src/crypto/shuffle.h \
+	src/crypto/transcript.c src/crypto/transcript.h \
 	src/crypto/hash.c src/crypto/hash.h \
 	src/crypto/key_file.c src/crypto/key_file.h \
 	src/crypto/keyed_uthash.h \
@@ -40,6 +47,15 @@ test_sign_rule_SOURCES = tests/unit/crypto/test_sign_rule.c
 test_sign_rule_LDADD = $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 test_keystore_SOURCES = tests/unit/crypto/test_keystore.c
 test_keystore_LDADD = $(CRYPTO_LIBS) $(CMOCKA_LIBS)
+check_PROGRAMS += test_vote_proofs test_vote_vectors
+TESTS += test_vote_proofs test_vote_vectors
+test_vote_proofs_SOURCES = tests/unit/crypto/test_vote_proofs.c
+test_vote_proofs_LDFLAGS = $(AM_LDFLAGS) \
+	-Wl,--wrap=crypto_core_ed25519_is_valid_point,--wrap=crypto_scalarmult_ed25519_noclamp
+test_vote_proofs_LDADD = $(CRYPTO_LIBS) $(CMOCKA_LIBS)
+test_vote_vectors_SOURCES = tests/unit/crypto/test_vote_vectors.c $(VECTORS)
+test_vote_vectors_CPPFLAGS = $(test_crypto_CPPFLAGS)
+test_vote_vectors_LDADD = $(test_crypto_LDADD) -lz
 check_PROGRAMS += test_chain_keystore
 TESTS += test_chain_keystore
 test_chain_keystore_SOURCES = tests/unit/crypto/test_chain_keystore.c

@@ -3,6 +3,7 @@
 #include "base/assert.h"
 #include "base/arena.h"
 #include "crypto/evm.h"
+#include "crypto/group.h"
 #include "crypto/sign_rule.h"
 #include "crypto/token.h"
 
@@ -33,7 +34,7 @@ enum err crypto_init(void)
 {
 	if (prctl(PR_SET_DUMPABLE, 0) != 0)
 		return ERR_CHECK_FAILED;
-	if (sodium_init() < 0 || !keccak_is_right())
+	if (sodium_init() < 0 || !keccak_is_right() || !group_init())
 		return ERR_CHECK_FAILED;
 	return sign_rule_broken(sign_verify) < SIGN_CASES ? ERR_SIGNATURE_RULE
 							  : ERR_OK;
