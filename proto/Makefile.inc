@@ -43,6 +43,11 @@ test_codec_tx_LDADD = $(PROTO_LIBS) $(CMOCKA_LIBS)
 test_codec_payloads_SOURCES = tests/unit/proto/test_codec_payloads.c \
 	tests/unit/support/action_samples.c tests/unit/support/action_samples.h $(CODEC_FIXTURE)
 test_codec_payloads_LDADD = $(test_codec_tx_LDADD)
+check_PROGRAMS += test_codec_hidden
+TESTS += test_codec_hidden
+test_codec_hidden_SOURCES = tests/unit/proto/test_codec_hidden.c $(CODEC_FIXTURE)
+test_codec_hidden_LDADD = $(test_codec_tx_LDADD)
+tests/unit/proto/test_codec_hidden.$(OBJEXT): proto/tx.pb-c.h
 check_PROGRAMS += test_codec_members
 TESTS += test_codec_members
 test_codec_members_SOURCES = tests/unit/proto/test_codec_members.c $(CODEC_FIXTURE)

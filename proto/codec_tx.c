@@ -1,6 +1,7 @@
 #include "proto/codec_tx.h"
 
 #include "base/assert.h"
+#include "governance/hidden/form.h"
 #include "governance/members/form.h"
 #include "governance/prose.h"
 #include "governance/voting/marks.h"
@@ -74,10 +75,12 @@ static enum err check_texts(struct bytes title, struct bytes description,
 
 static enum err check_contents(struct bytes title, struct bytes description,
 			       const struct action_list *actions,
-			       struct err_text *text)
+			       uint32_t privacy, struct err_text *text)
 {
 	enum err err = check_texts(title, description, text);
 
+	if (!err)
+		err = privacy_check_form(privacy, text);
 	return err ? err : actions_check_form(actions, text);
 }
 
@@ -105,9 +108,14 @@ static enum err check_ballots(const struct payload_vote *vote,
 			"vote: the transaction has %u ballots; the limit is %u",
 			vote->count, LIMIT_TX_BALLOTS);
 	for (uint32_t i = 0; i < vote->count; i++) {
-		enum err err;
+		const bool is_hidden = ballot_is_hidden(&vote->ballots[i]);
+		enum err err = is_hidden ? hidden_check_ballot_form(
+						   &vote->ballots[i], text)
+					 : ERR_OK;
 
-		if (!choice_is_known(vote->ballots[i].choice))
+		if (err)
+			return err;
+		if (!is_hidden && !choice_is_known(vote->ballots[i].choice))
 			return err_set(text, ERR_MALFORMED,
 				       "ballot %u: unknown choice %u", i,
 				       vote->ballots[i].choice);
@@ -218,13 +226,14 @@ enum err codec_tx_check_payload(const struct payload *payload,
 				payload->submit.type);
 		return check_contents(payload->submit.title,
 				      payload->submit.description,
-				      &payload->submit.actions, text);
+				      &payload->submit.actions,
+				      payload->submit.privacy, text);
 	case PAYLOAD_PUBLISH:
 		return ERR_OK;
 	case PAYLOAD_AMEND:
-		return check_contents(payload->amend.title,
-				      payload->amend.description,
-				      &payload->amend.actions, text);
+		return check_contents(
+			payload->amend.title, payload->amend.description,
+			&payload->amend.actions, payload->amend.privacy, text);
 	case PAYLOAD_CANCEL:
 		return check_reason(payload->cancel.reason, text);
 	case PAYLOAD_VOTE:
@@ -241,6 +250,8 @@ enum err codec_tx_check_payload(const struct payload *payload,
 		return check_council_act(&payload->council_act, text);
 	case PAYLOAD_OFFICE:
 		return office_check_form(&payload->office, text);
+	case PAYLOAD_TRUSTEE:
+		return trustee_check_form(&payload->trustee, text);
 	case PAYLOAD_COUNCIL_APPROVE:
 	case PAYLOAD_CONSENT:
 		return ERR_OK;
@@ -298,6 +309,7 @@ static enum err take_ballots(struct payload *out, struct budget *b,
 			.reason = data_text(ballot->reason),
 			.has_id = ballot->id.len > 0,
 			.marks = {ballot->marks.data, ballot->marks.len},
+			.hidden = {ballot->hidden.data, ballot->hidden.len},
 		};
 		if (ballots[i].has_id &&
 		    !data_take(ballots[i].id.b, HASH_BYTES, ballot->id))
@@ -442,6 +454,7 @@ static enum err take_payload(struct payload *out, struct budget *b,
 		out->submit.description = data_text(pb->submit->description);
 		out->submit.starts_ms = pb->submit->starts_ms;
 		out->submit.ends_ms = pb->submit->ends_ms;
+		out->submit.privacy = pb->submit->privacy;
 		err = codec_take_actions(&out->submit.actions, b->arena,
 					 pb->submit->actions,
 					 pb->submit->n_actions);
@@ -457,6 +470,7 @@ static enum err take_payload(struct payload *out, struct budget *b,
 		out->amend.description = data_text(pb->amend->description);
 		out->amend.starts_ms = pb->amend->starts_ms;
 		out->amend.ends_ms = pb->amend->ends_ms;
+		out->amend.privacy = pb->amend->privacy;
 		err = codec_take_actions(&out->amend.actions, b->arena,
 					 pb->amend->actions,
 					 pb->amend->n_actions);
@@ -499,6 +513,16 @@ static enum err take_payload(struct payload *out, struct budget *b,
 	case BCAI__TX__TX_BODY__PAYLOAD_OFFICE:
 		part = &pb->office->base;
 		err = take_office(&out->office, pb->office);
+		break;
+	case BCAI__TX__TX_BODY__PAYLOAD_TRUSTEE:
+		part = &pb->trustee->base;
+		out->trustee = (struct payload_trustee){
+			.proposal = pb->trustee->proposal,
+			.step = pb->trustee->step,
+			.round = pb->trustee->round,
+			.part = pb->trustee->part,
+			.data = {pb->trustee->data.data, pb->trustee->data.len},
+		};
 		break;
 	case BCAI__TX__TX_BODY__PAYLOAD_CONSENT:
 		part = &pb->consent->base;
@@ -689,6 +713,7 @@ struct parts {
 		Bcai__Tx__CouncilApprove council_approve;
 		Bcai__Tx__Consent consent;
 		Bcai__Tx__Office office;
+		Bcai__Tx__Trustee trustee;
 		union codec_chain_part chain;
 		union codec_validators_part validators;
 		union codec_members_part members;
@@ -711,6 +736,17 @@ static bool give_office(struct parts *p, struct arena *arena,
 	return p->office.name && p->office.statement;
 }
 
+static void give_trustee(struct parts *p, const struct payload_trustee *t)
+{
+	bcai__tx__trustee__init(&p->trustee);
+	p->trustee.proposal = t->proposal;
+	p->trustee.step = t->step;
+	p->trustee.round = t->round;
+	p->trustee.part = t->part;
+	p->trustee.data = data_lend(t->data.data, t->data.size);
+	p->body.trustee = &p->trustee;
+}
+
 static bool give_submit(struct parts *p, struct arena *arena,
 			const struct payload_submit *submit)
 {
@@ -723,6 +759,7 @@ static bool give_submit(struct parts *p, struct arena *arena,
 	p->submit.actions = codec_give_actions(arena, &submit->actions);
 	p->submit.starts_ms = submit->starts_ms;
 	p->submit.ends_ms = submit->ends_ms;
+	p->submit.privacy = submit->privacy;
 	p->body.submit = &p->submit;
 	return p->submit.title && p->submit.description && p->submit.actions;
 }
@@ -738,6 +775,7 @@ static bool give_amend(struct parts *p, struct arena *arena,
 	p->amend.actions = codec_give_actions(arena, &amend->actions);
 	p->amend.starts_ms = amend->starts_ms;
 	p->amend.ends_ms = amend->ends_ms;
+	p->amend.privacy = amend->privacy;
 	p->body.amend = &p->amend;
 	return p->amend.title && p->amend.description && p->amend.actions;
 }
@@ -760,6 +798,8 @@ static bool give_vote(struct parts *p, struct arena *arena,
 		ballots[i].choice = vote->ballots[i].choice;
 		ballots[i].marks = data_lend(vote->ballots[i].marks.data,
 					     vote->ballots[i].marks.size);
+		ballots[i].hidden = data_lend(vote->ballots[i].hidden.data,
+					      vote->ballots[i].hidden.size);
 		if (vote->ballots[i].has_id)
 			ballots[i].id =
 				data_lend(vote->ballots[i].id.b, HASH_BYTES);
@@ -860,6 +900,9 @@ static bool give_payload(struct parts *p, struct arena *arena,
 		return true;
 	case PAYLOAD_OFFICE:
 		return give_office(p, arena, &payload->office);
+	case PAYLOAD_TRUSTEE:
+		give_trustee(p, &payload->trustee);
+		return true;
 	case PAYLOAD_CONSENT:
 		bcai__tx__consent__init(&p->consent);
 		p->consent.proposal = payload->consent.proposal;

@@ -20,6 +20,7 @@ enum tag {
 	BALLOT_REASON = BYTES(3),
 	BALLOT_ID = BYTES(4),
 	BALLOT_MARKS = BYTES(5),
+	BALLOT_HIDDEN = BYTES(6),
 };
 _Static_assert(BODY_VOTE < 0x80, "each tag is one byte");
 
@@ -82,6 +83,7 @@ static bool take_ballot(struct ballot *out, struct bytes raw)
 	out->reason = take_bytes(&r, BALLOT_REASON);
 	out->has_id = take_hash(&out->id, &r, BALLOT_ID);
 	out->marks = take_bytes(&r, BALLOT_MARKS);
+	out->hidden = take_bytes(&r, BALLOT_HIDDEN);
 	return reader_done(&r);
 }
 

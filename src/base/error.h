@@ -417,6 +417,14 @@
 	  "another proposal changed the office after this election was "       \
 	  "submitted",                                                         \
 	  "the election has no effect; call a new one if it is still needed")  \
+	X(PRIVACY, 480, "privacy_not_allowed",                                 \
+	  "the proposal cannot have this privacy mode",                        \
+	  "choose a mode that the parameter TYPE.privacy or office.privacy "   \
+	  "permits")                                                           \
+	X(BALLOT_PRIVACY, 481, "ballot_privacy",                               \
+	  "the ballot does not match the privacy mode or the key of the vote", \
+	  "reload the proposal and vote again, with a client that supports "   \
+	  "hidden votes")                                                      \
 	/* Keys. */                                                            \
 	X(KEY_UNKNOWN, 500, "key_unknown", "key not found",                    \
 	  "`bcai-gov key list` lists the keys; use --keys to select another "  \

@@ -222,5 +222,8 @@ uint32_t protocol_version_supported(void);
 #define PROTOCOL_PACED_RECOVERY 10u
 /* Older members cannot extend the probation of others. SPEC members 5.4. */
 #define PROTOCOL_FIXED_PROBATION 10u
+/* Ballots can be encrypted for a key that trustees share. SPEC hidden-votes 4.
+ */
+#define PROTOCOL_HIDDEN_VOTES 10u
 
 #endif

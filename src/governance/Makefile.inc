@@ -77,6 +77,18 @@ libgovernance_a_SOURCES = \
 	src/governance/elections/counter.c src/governance/elections/counter.h \
 	src/governance/elections/counter_load.c \
 	src/governance/elections/progress.c src/governance/elections/progress.h \
+	src/governance/hidden/ballot.c src/governance/hidden/ballot.h \
+	src/governance/hidden/duty.c \
+	src/governance/hidden/form.c src/governance/hidden/form.h \
+	src/governance/hidden/hidden.h src/governance/hidden/internal.h \
+	src/governance/hidden/keygen.c \
+	src/governance/hidden/load.c \
+	src/governance/hidden/opening.c \
+	src/governance/hidden/parameters.h \
+	src/governance/hidden/privacy.c \
+	src/governance/hidden/record.c \
+	src/governance/hidden/schedule.c src/governance/hidden/schedule.h \
+	src/governance/hidden/trustees.c \
 	src/governance/offices/calls.c src/governance/offices/departures.c \
 	src/governance/offices/nominations.c src/governance/offices/seats.c \
 	src/governance/offices/office.c src/governance/offices/office.h \
@@ -330,6 +342,11 @@ TESTS += test_least_support
 test_least_support_SOURCES = tests/unit/governance/test_least_support.c \
 	$(DEFINITION_FIXTURE) $(MEMBERS_FIXTURE)
 test_least_support_LDADD = $(test_ledger_LDADD)
+check_PROGRAMS += test_sealed_votes
+TESTS += test_sealed_votes
+test_sealed_votes_SOURCES = tests/unit/governance/hidden/test_sealed_votes.c \
+	$(DEFINITION_FIXTURE) $(MEMBERS_FIXTURE)
+test_sealed_votes_LDADD = $(test_ledger_LDADD)
 check_PROGRAMS += test_offices
 TESTS += test_offices
 test_offices_SOURCES = tests/unit/governance/offices/test_offices.c \

@@ -3,6 +3,7 @@
 #include "governance/elections/consent.h"
 #include "governance/offices/offices.h"
 #include "governance/validators/sponsor.h"
+#include "governance/hidden/internal.h"
 
 static uint32_t apply_submit(struct governance *g,
 			     const struct governance_context *ctx,
@@ -17,6 +18,7 @@ static uint32_t apply_submit(struct governance *g,
 	e->p.created_ms = ctx->time_ms;
 	e->p.starts_ms = s->starts_ms;
 	e->p.ends_ms = s->ends_ms;
+	e->p.privacy = (enum privacy)s->privacy;
 	entry_made(g, e);
 	contents_set(g, e, s->title, s->description, &s->actions);
 	if (e->p.appeals > 0)
@@ -45,6 +47,7 @@ static void apply_amend(struct governance *g, const struct payload_amend *a)
 
 	e->p.starts_ms = a->starts_ms;
 	e->p.ends_ms = a->ends_ms;
+	e->p.privacy = (enum privacy)a->privacy;
 	contents_set(g, e, a->title, a->description, &a->actions);
 	pending_proposal(g, e);
 	event_add(g, &event);
@@ -95,6 +98,9 @@ static uint32_t apply_checked(struct governance *g,
 	case PAYLOAD_OFFICE:
 		office_tx_apply(g, ctx, &payload->office);
 		return payload->office.proposal;
+	case PAYLOAD_TRUSTEE:
+		trustee_apply(g, ctx->account, &payload->trustee);
+		return payload->trustee.proposal;
 	case PAYLOAD_VETO:
 		veto_apply(g, ctx, &payload->veto);
 		return payload->veto.proposal;

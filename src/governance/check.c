@@ -7,6 +7,7 @@
 #include "governance/elections/consent.h"
 #include "governance/offices/offices.h"
 #include "governance/validators/sponsor.h"
+#include "governance/hidden/internal.h"
 
 #include <inttypes.h>
 
@@ -227,6 +228,8 @@ static enum err check_submit(const struct governance *g,
 	if (err == ERR_OK)
 		err = check_contents(g, ctx, &s->actions, s->type, text);
 	if (err == ERR_OK)
+		err = privacy_check(g, s->type, s->privacy, &s->actions, text);
+	if (err == ERR_OK)
 		err = appeal_check(g, ctx, s, text);
 	if (err == ERR_OK && appeal_is_own(g, ctx, p.appeals))
 		return slots_check(g, ctx->account, SLOT_APPEAL,
@@ -264,6 +267,8 @@ static enum err check_publish(const struct governance *g,
 	contents_actions(e, &actions, room);
 	err = check_contents(g, ctx, &actions, e->p.type, text);
 	if (err == ERR_OK)
+		err = privacy_check(g, e->p.type, e->p.privacy, &actions, text);
+	if (err == ERR_OK)
 		err = dates_check(&g->params, e->p.type, expected_ms(ctx),
 				  e->p.starts_ms, e->p.ends_ms, text);
 	if (err == ERR_OK)
@@ -296,6 +301,9 @@ static enum err check_amend(const struct governance *g,
 	if (err == ERR_OK && appeal_of(&a->actions) > 0)
 		err = err_set(text, ERR_ACTION_NOT_ALLOWED,
 			      "an appeal cannot be a draft");
+	if (err == ERR_OK)
+		err = privacy_check(g, entry_of(g, a->proposal)->p.type,
+				    a->privacy, &a->actions, text);
 	if (err == ERR_OK)
 		err = dates_check(&g->params, entry_of(g, a->proposal)->p.type,
 				  expected_ms(ctx), a->starts_ms, a->ends_ms,
@@ -379,7 +387,11 @@ static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 		const struct ballot *b = &v->ballots[i];
 		bool *may_repeat = &seen[b->proposal % sizeof(seen)];
 
-		if (!choice_is_known(b->choice))
+		err = ballot_is_hidden(b) ? hidden_check_ballot_form(b, text)
+					  : ERR_OK;
+		if (err != ERR_OK)
+			return err;
+		if (!ballot_is_hidden(b) && !choice_is_known(b->choice))
 			return err_set(text, ERR_MALFORMED,
 				       "unknown ballot choice %u", b->choice);
 		if (b->has_id && v->has_ids_hash)
@@ -492,7 +504,7 @@ static bool is_opening(const struct governance *g,
 		       const struct governance_context *ctx,
 		       const struct proposal *p)
 {
-	return p->state == STATE_SUBMITTED &&
+	return p->state == STATE_SUBMITTED && !proposal_awaits_key(p) &&
 	       p->voting_start_ms <= ctx->time_ms && !slots_keep_waiting(g, p);
 }
 
@@ -525,6 +537,9 @@ static enum err check_ballot(const struct governance *g,
 			       "the id of proposal %u does not match the id in "
 			       "the ballot",
 			       number);
+	err = privacy_check_ballot(&e->p, ctx->account, b, text);
+	if (err)
+		return err;
 	if (ctx->admits && is_opening(g, ctx, &e->p) &&
 	    is_expected_voter(g, ctx, &e->p))
 		return ERR_OK;
@@ -607,6 +622,8 @@ static enum err check_payload(const struct governance *g,
 		return consent_check(g, ctx, &payload->consent, text);
 	case PAYLOAD_OFFICE:
 		return office_tx_check(g, ctx, &payload->office, text);
+	case PAYLOAD_TRUSTEE:
+		return trustee_check(g, ctx->account, &payload->trustee, text);
 	case PAYLOAD_VETO:
 		return veto_check(g, ctx, &payload->veto, text);
 	case PAYLOAD_COUNCIL_ACT:

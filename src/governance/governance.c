@@ -49,6 +49,7 @@ static void entry_fini(struct entry *e)
 	free(e->watching.watch);
 	free(e->progress);
 	free(e->minutes);
+	free(e->hidden);
 	carry_fini(&e->carry);
 	largest_fini(&e->carriers);
 }
@@ -74,6 +75,8 @@ void governance_free(struct governance **g)
 	watchers_fini(&old->watchers);
 	free(old->entries);
 	deadlines_fini(&old->deadlines);
+	deadlines_fini(&old->hidden.deadlines);
+	deadlines_fini(&old->hidden.queue);
 	for (size_t i = 0; i < SLOT_ORDINARY; i++)
 		deadlines_fini(&old->slots[i].queue);
 	acts_fini(&old->acts);
@@ -274,6 +277,8 @@ uint64_t governance_next_deadline_ms(const struct governance *g)
 		next = offices_next_ms(g);
 	if (counter_next_ms(g) < next)
 		next = counter_next_ms(g);
+	if (hidden_next_ms(g) < next)
+		next = hidden_next_ms(g);
 	if (rotations_next_ms(g) < next)
 		next = rotations_next_ms(g);
 	if (governance_next_until_ms(g) < next)
@@ -335,6 +340,7 @@ const char *governance_event_name(uint32_t kind)
 		[EVENT_CONSENT] = "consent",
 		[EVENT_COUNTED] = "counted",
 		[EVENT_OFFICE] = "office",
+		[EVENT_TRUSTEE] = "trustee",
 	};
 
 	return kind < sizeof(names) / sizeof(names[0]) ? names[kind] : NULL;

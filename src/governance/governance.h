@@ -270,6 +270,9 @@ enum governance_event_kind {
 	EVENT_COUNTED = 30, /* an election has `amount` winners */
 	/* `from`: enum office_change; `amount`: the slot of the office. */
 	EVENT_OFFICE = 35,
+	/* `from`: enum trustee_event; `account`: a trustee, or the proposer;
+	   `amount`: the attempt of key generation. */
+	EVENT_TRUSTEE = 40,
 };
 
 /* In an EVENT_PARAMETER, the index of network parameter 0. */
@@ -345,8 +348,8 @@ struct governance_ballot {
 	uint64_t nonce;	 /* of the transaction that carried it */
 	uint64_t height; /* of the block that holds that */
 	uint32_t account : 24;
-	uint32_t choice : 2;  /* enum choice */
-	uint32_t changes : 6; /* how often it was replaced */
+	uint32_t choice : 3;  /* enum choice */
+	uint32_t changes : 5; /* how often it was replaced */
 	uint32_t pending; /* this folder's: 1 + index of its record to write */
 };
 

@@ -10,6 +10,7 @@
 #include "governance/delegation/ranking.h"
 #include "governance/detectors/watch.h"
 #include "governance/governance.h"
+#include "governance/hidden/schedule.h"
 #include "governance/members/register.h"
 #include "governance/node_label.h"
 #include "governance/proposals/contents.h"
@@ -40,6 +41,8 @@ struct entry {
 	struct entry_texts texts;
 	/* Owned; NULL unless it is an election whose voting has opened. */
 	struct election_progress *progress;
+	/* Owned; NULL unless it is a hidden vote that has been submitted. */
+	struct hidden_vote *hidden;
 	struct carry carry;
 	struct largest carriers; /* places in carry.list; for readers */
 	struct watching watching;
@@ -54,6 +57,7 @@ struct entry {
 	uint32_t pending_reason;
 	uint32_t pending_minutes;
 	uint32_t pending_progress;
+	uint32_t pending_trustees;
 };
 
 enum pending_kind {
@@ -66,6 +70,7 @@ enum pending_kind {
 	PENDING_CARRIED,
 	PENDING_WATCH,
 	PENDING_PROGRESS,
+	PENDING_TRUSTEES,
 	PENDING_VETO,
 	PENDING_MINUTES,
 	PENDING_ACT,
@@ -278,6 +283,7 @@ struct governance {
 	struct ids_hash_cache last_paper;
 	struct closing closing;
 	struct counter *counter; /* Owned; the counts of elections. */
+	struct hidden_schedule hidden;
 
 	struct entry *entries; /* Owned; number n stands at [n - 1]. */
 	uint32_t entry_count;
@@ -369,6 +375,7 @@ void pending_carried(struct governance *g, const struct entry *e,
 		     struct carried *carried);
 void pending_edges(struct governance *g, uint32_t account);
 void pending_progress(struct governance *g, struct entry *e);
+void pending_trustees(struct governance *g, struct entry *e);
 void pending_minutes(struct governance *g, struct entry *e);
 void pending_watch(struct governance *g, struct entry *e);
 /* Of a chain: a place, number or account; a chain batch's nonce, too. */
@@ -426,6 +433,8 @@ void work_finish(struct governance *g);
 void set_state(struct governance *g, struct entry *e, enum proposal_state to);
 void end_proposal(struct governance *g, struct entry *e, enum proposal_state to,
 		  enum proposal_reason reason, uint64_t time_ms);
+/* Evaluate the complete tally: reject, pass, or begin the count. */
+void decide_vote(struct governance *g, struct entry *e, uint64_t time_ms);
 /* End the state `counting`: pass with REASON_NONE, and otherwise reject. */
 void end_counting(struct governance *g, struct entry *e,
 		  enum proposal_reason reason);

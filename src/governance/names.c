@@ -35,6 +35,7 @@ static const char *const state_names[] = {
 	[STATE_EXECUTED] = "executed",
 	[STATE_EXECUTION_FAILED] = "execution-failed",
 	[STATE_COUNTING] = "counting",
+	[STATE_DECRYPTING] = "decrypting",
 };
 
 static const char *const choice_names[] = {
@@ -121,6 +122,18 @@ const char *proposal_state_name(uint32_t state)
 const char *choice_name(uint32_t choice)
 {
 	return name_of(choice_names, COUNT(choice_names), choice);
+}
+
+const char *recorded_choice_name(uint32_t choice)
+{
+	return choice == CHOICE_HIDDEN ? "hidden" : choice_name(choice);
+}
+
+const char *privacy_name(uint32_t privacy)
+{
+	static const char *const names[] = {"public", "sealed", "secret"};
+
+	return name_of(names, COUNT(names), privacy);
 }
 
 const char *delegation_kind_name(uint32_t kind)

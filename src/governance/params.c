@@ -136,6 +136,9 @@ static uint32_t later_type(size_t index)
 	if (index >= PARAM_STANDARD_QUORUM_AGAINST &&
 	    index <= PARAM_CROSSCHAIN_QUORUM_AGAINST)
 		return 1 + (uint32_t)(index - PARAM_STANDARD_QUORUM_AGAINST);
+	if (index >= PARAM_STANDARD_PRIVACY &&
+	    index <= PARAM_CROSSCHAIN_PRIVACY)
+		return 1 + (uint32_t)(index - PARAM_STANDARD_PRIVACY);
 	return index == PARAM_EMERGENCY_COUNCIL_ONLY ? TYPE_EMERGENCY : 0;
 }
 
@@ -318,6 +321,17 @@ void governance_params_members(struct governance_params *p, uint32_t protocol)
 			p->value[type_index(t, PARAM_TYPE_APPROVAL_BP)] =
 				BP_TWO_THIRDS;
 	}
+}
+
+void governance_params_permit_hidden(struct governance_params *p)
+{
+	const uint64_t modes =
+		1U << PRIVACY_PUBLIC | 1U << PRIVACY_SEALED |
+		(p->value[PARAM_MEMBERS_EQUAL] ? 1U << PRIVACY_SECRET : 0);
+
+	for (size_t i = PARAM_STANDARD_PRIVACY; i <= PARAM_OFFICE_PRIVACY; i++)
+		if (i != PARAM_EMERGENCY_PRIVACY)
+			p->value[i] = modes;
 }
 
 uint64_t governance_param_global(const struct governance_params *p,

@@ -281,6 +281,10 @@ void governance_params_fast(struct governance_params *p);
  * members 7. */
 void governance_params_members(struct governance_params *p, uint32_t protocol);
 
+/* Permit every privacy mode that the other parameters allow, for a new network
+ * with PROTOCOL_HIDDEN_VOTES. */
+void governance_params_permit_hidden(struct governance_params *p);
+
 /* The row of parameter `index` < PARAM_COUNT. */
 void governance_param_info(struct governance_param_info *out, size_t index);
 /* The same, with the bounds of a protocol version. */

@@ -11,6 +11,7 @@
 
 #include "governance/association_parameters.h"
 #include "governance/elections/parameters.h"
+#include "governance/hidden/parameters.h"
 #include "governance/members/parameters.h"
 #include "governance/statute_parameters.h"
 
@@ -23,7 +24,8 @@
 	PARAM_STATUTES_TABLE(X)                                                \
 	PARAM_ELECTIONS_TABLE(X)                                               \
 	PARAM_PROXIES_TABLE(X)                                                 \
-	PARAM_OFFICES_TABLE(X)
+	PARAM_OFFICES_TABLE(X)                                                 \
+	PARAM_HIDDEN_TABLE(X)
 
 /* X(symbol, name, unit, min, max, default, sentence) */
 #define NETWORK_PARAM_LATER_TABLE(X)

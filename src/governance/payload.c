@@ -1,5 +1,6 @@
 #include "governance/payload.h"
 
+#include "governance/hidden/form.h"
 #include "governance/proposals/actions.h"
 
 struct kind {
@@ -80,6 +81,15 @@ static bool has_marks(const struct payload *p)
 	return false;
 }
 
+static bool uses_privacy(const struct payload *p)
+{
+	if (p->kind == PAYLOAD_SUBMIT)
+		return p->submit.privacy != PRIVACY_PUBLIC;
+	if (p->kind == PAYLOAD_AMEND)
+		return p->amend.privacy != PRIVACY_PUBLIC;
+	return payload_hidden_ballots(p) > 0;
+}
+
 static bool reports_foreign_batch(const struct payload *p)
 {
 	return p->kind == PAYLOAD_CHAIN_REPORT &&
@@ -139,5 +149,7 @@ uint32_t payload_since(const struct payload *p)
 		require(&since, PROTOCOL_BALLOT_MARKS);
 	if (p->kind == PAYLOAD_VOTE && p->vote.has_ids_hash)
 		require(&since, PROTOCOL_IDS_HASH);
+	if (uses_privacy(p))
+		require(&since, PROTOCOL_HIDDEN_VOTES);
 	return since;
 }

@@ -44,7 +44,8 @@
 	X(RECOVER, 37, "key recover", PROTOCOL_WALLET_RECOVERY, false)         \
 	X(CONSENT, 38, "election consent", PROTOCOL_ELECTIONS, false)          \
 	X(OFFICE, 39, "office", PROTOCOL_OFFICES, false)                       \
-	X(SPONSOR, 40, "validator sponsor", PROTOCOL_SPONSORED_NODES, false)
+	X(SPONSOR, 40, "validator sponsor", PROTOCOL_SPONSORED_NODES, false)   \
+	X(TRUSTEE, 41, "trustee", PROTOCOL_HIDDEN_VOTES, true)
 
 enum payload_kind {
 #define PAYLOAD_ENUM(symbol, number, name, since, automatic)                   \
@@ -70,18 +71,20 @@ struct payload_submit {
 	struct bytes description;
 	struct action_list actions;
 	uint64_t starts_ms, ends_ms; /* of voting; 0: the type's default */
+	uint32_t privacy;	     /* enum privacy, unchecked */
 };
 
 struct payload_publish {
 	uint32_t proposal;
 };
 
-struct payload_amend { /* replaces texts, actions and dates */
+struct payload_amend { /* replaces texts, actions, dates and privacy */
 	uint32_t proposal;
 	struct bytes title;
 	struct bytes description;
 	struct action_list actions;
 	uint64_t starts_ms, ends_ms; /* of voting; 0: the type's default */
+	uint32_t privacy;	     /* enum privacy, unchecked */
 };
 
 struct payload_cancel {
@@ -94,8 +97,9 @@ struct ballot {
 	uint32_t choice; /* enum choice, unchecked */
 	struct bytes reason;
 	bool has_id;
-	struct hash id;	    /* of the proposal that the voter read */
-	struct bytes marks; /* in an election; see voting/marks.h */
+	struct hash id;	     /* of the proposal that the voter read */
+	struct bytes marks;  /* in an election; see voting/marks.h */
+	struct bytes hidden; /* with CHOICE_HIDDEN; see hidden/form.h */
 };
 
 struct payload_vote {
@@ -158,6 +162,25 @@ struct payload_office {
 	uint32_t proposal;	   /* stand, endorse */
 	struct public_key account; /* endorse, appoint */
 	struct bytes statement;	   /* stand; may be empty */
+};
+
+enum trustee_step {
+	TRUSTEE_COMMIT = 1,
+	TRUSTEE_DEAL = 2,
+	TRUSTEE_CONFIRM = 3,
+	TRUSTEE_COMPLAIN = 4,
+	TRUSTEE_SHARE = 5, /* sealed votes */
+	TRUSTEE_HEAD = 6,  /* secret votes */
+	TRUSTEE_ROWS = 7,  /* secret votes */
+};
+
+/* SPEC hidden-votes 5.2. */
+struct payload_trustee {
+	uint32_t proposal;
+	uint32_t step;	/* enum trustee_step, unchecked */
+	uint32_t round; /* the attempt of key generation, or a turn's stage */
+	uint32_t part;	/* TRUSTEE_ROWS only */
+	struct bytes data;
 };
 
 /* Payloads for EVM chains: doc/spec/main-chain.md, 4. */
@@ -349,6 +372,7 @@ struct payload {
 		struct payload_council_approve council_approve;
 		struct payload_consent consent;
 		struct payload_office office;
+		struct payload_trustee trustee;
 		struct payload_link link;
 		struct payload_recover recover;
 		struct payload_chain_word chain_word;

@@ -48,16 +48,27 @@ enum proposal_state {
 	STATE_QUEUED = 8, /* passed; its actions wait for the timelock */
 	STATE_EXECUTED = 9,
 	STATE_EXECUTION_FAILED = 10,
-	STATE_COUNTING = 11, /* an election, between voting and its result */
+	STATE_COUNTING = 11,   /* an election, between voting and its result */
+	STATE_DECRYPTING = 12, /* a hidden vote, between voting and its tally */
 };
-#define PROPOSAL_STATES 11
+#define PROPOSAL_STATES 12
+
+/* Sealed and secret votes are hidden votes. SPEC hidden-votes 1. */
+enum privacy {
+	PRIVACY_PUBLIC = 0,
+	PRIVACY_SEALED = 1,
+	PRIVACY_SECRET = 2,
+};
 
 enum choice {
 	CHOICE_FOR = 1,
 	CHOICE_AGAINST = 2,
 	CHOICE_ABSTAIN = 3,
+	CHOICE_HIDDEN = 4, /* an encrypted ballot that has not been opened */
 };
-#define CHOICES 3
+/* The choices that a voter has, and the same with CHOICE_HIDDEN. */
+#define CHOICES		 3
+#define RECORDED_CHOICES 4
 
 static inline bool choice_is_known(uint32_t choice)
 {
@@ -78,6 +89,10 @@ uint32_t proposal_type_from_name(const char *name);
 const char *mechanism_name(uint32_t mechanism);
 const char *proposal_state_name(uint32_t state);
 const char *choice_name(uint32_t choice);
+/* Like choice_name, and "hidden" for CHOICE_HIDDEN. */
+const char *recorded_choice_name(uint32_t choice);
+/* "public" for 0, "sealed" or "secret"; NULL for other numbers. */
+const char *privacy_name(uint32_t privacy);
 const char *delegation_kind_name(uint32_t kind);
 
 #endif

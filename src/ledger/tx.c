@@ -2,6 +2,7 @@
 
 #include "base/assert.h"
 #include "governance/bridge/mainchain.h"
+#include "governance/hidden/form.h"
 #include "governance/members/members.h"
 #include "governance/members/wallets.h"
 
@@ -121,7 +122,8 @@ static bool payload_is_signed(const struct tx *tx, const struct hash *genesis)
 	if (tx->payload.kind == PAYLOAD_RECOVER)
 		return wallet_recover_is_signed(&tx->payload.recover, genesis,
 						&tx->account, tx->nonce);
-	return member_key_is_proven(&tx->payload, genesis, &tx->account) &&
+	return payload_ballots_are_proven(&tx->payload) &&
+	       member_key_is_proven(&tx->payload, genesis, &tx->account) &&
 	       (tx->payload.kind != PAYLOAD_LINK ||
 		chain_link_is_signed(&tx->payload.link, genesis, &tx->account));
 }
@@ -132,6 +134,11 @@ bool tx_is_signed(const struct tx *tx, const struct hash *genesis)
 	return sign_verify(&tx->account, tx->id.b, HASH_BYTES,
 			   &tx->signature) &&
 	       payload_is_signed(tx, genesis);
+}
+
+uint32_t tx_verification_cost(const struct tx *tx)
+{
+	return 1 + HIDDEN_PROOF_COST * payload_hidden_ballots(&tx->payload);
 }
 
 /* SPEC transactions 4. */

@@ -38,8 +38,13 @@ void tx_join(struct writer *w, struct bytes body,
 	     const struct signature *signature);
 
 /* Is it signed by its account, over its id, and by the address that it links?
- * Both cost as much as a hundred ballots: before a block, and in workers. */
+ * Both cost as much as a hundred ballots: before a block, and in workers. The
+ * proofs of hidden ballots count as signatures. */
 bool tx_is_signed(const struct tx *tx, const struct hash *genesis);
+
+/* The cost of tx_is_signed in signature verifications, counting the signature
+ * and the proofs of hidden ballots. */
+uint32_t tx_verification_cost(const struct tx *tx);
 
 /* The key of the account whose nonce and limits the transaction uses. It is the
  * signer, except in a recovery by a wallet. */

@@ -57,7 +57,8 @@
 	V(STATE_LABEL_QUEUED, "queued") \
 	V(STATE_LABEL_EXECUTED, "executed") \
 	V(STATE_LABEL_EXECUTION_FAILED, "execution-failed") \
-	V(STATE_LABEL_COUNTING, "counting")
+	V(STATE_LABEL_COUNTING, "counting") \
+	V(STATE_LABEL_DECRYPTING, "decrypting")
 #define DETECTOR_LABELS(V) \
 	V(DETECTOR_LABEL_SURGE, "power-surge") \
 	V(DETECTOR_LABEL_DORMANT, "dormant-accounts") \

@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
+#include "governance/hidden/hidden.h"
 #include "governance/members/records.h"
 
 #include <stdlib.h>
@@ -29,6 +30,7 @@ static bool write_again(struct writer *w, uint8_t kind, struct bytes value)
 {
 	struct ballot_record ballot;
 	struct edges_record edges;
+	struct hidden_vote hidden;
 	struct proposal proposal;
 	struct register_act act;
 	struct power power;
@@ -54,6 +56,10 @@ static bool write_again(struct writer *w, uint8_t kind, struct bytes value)
 		   !register_act_record_read(&act, value)) {
 		register_act_record_write(w, &act);
 		register_act_fini(&act);
+		is_one = true;
+	} else if (kind == RECORD_TRUSTEES &&
+		   !hidden_record_read(&hidden, value)) {
+		hidden_record_write(w, &hidden);
 		is_one = true;
 	} else if (kind == RECORD_TEXTS &&
 		   !texts_record_read(&one, &two, value)) {

@@ -8,6 +8,7 @@ libgenerator_a_SOURCES = \
 	tests/generator/generator.c \
 	tests/generator/generator.h \
 	tests/generator/genesis.c \
+	tests/generator/hidden.c \
 	tests/generator/internal.h \
 	tests/generator/kinds.c \
 	tests/generator/members.c \

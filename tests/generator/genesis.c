@@ -24,6 +24,9 @@ static const struct range GLOBAL_RANGES[] = {
 	{"register.appeal_ms", 10000, 30000},
 	{"register.probation_ms", 0, 20000},
 	{"election.work_per_block", 500, 20000},
+	{"trustee.wait_ms", 4000, 30000},
+	{"trustee.round_ms", 1000, 6000},
+	{"trustee.work_per_ms", 1, 4},
 };
 
 static const struct range TYPE_RANGES[] = {
@@ -155,6 +158,8 @@ void generator_genesis(struct generator *gen, struct genesis *out)
 	genesis_params_fast(out);
 	add_founders(gen, out);
 	preset_apply(out, gen->options.preset);
+	if (out->protocol >= PROTOCOL_HIDDEN_VOTES)
+		governance_params_permit_hidden(&out->governance);
 	shorten_periods(gen, out);
 	add_nodes(gen, out);
 	fill_offices(gen, out);

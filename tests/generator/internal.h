@@ -28,6 +28,7 @@ enum gen_topic {
 	TOPIC_DEPOSIT,
 	TOPIC_BATCH,
 	TOPIC_ROLLBACK,
+	TOPIC_TRUSTEE,
 };
 
 /* A key with which the generator can sign. */
@@ -147,6 +148,14 @@ gen_payload_fn gen_consent;
 gen_action_fn gen_action_election;
 struct bytes gen_marks(struct generator *gen,
 		       const struct election_summary *election);
+
+/* ---- hidden.c ---- */
+
+gen_payload_fn gen_trustee;
+uint32_t gen_privacy(struct generator *gen);
+/* Encrypt a filled ballot for the hidden vote `p`, if that has a key. */
+void gen_seal(struct generator *gen, struct ballot *b, const struct proposal *p,
+	      uint32_t voter);
 
 /* ---- offices.c ---- */
 

@@ -96,6 +96,7 @@ struct actor *gen_submit(struct generator *gen, struct payload *p)
 	s->title = gen_text("Motion");
 	s->description = description(gen);
 	choose_dates(gen, &s->starts_ms, &s->ends_ms);
+	s->privacy = gen_privacy(gen);
 	if (s->actions.list[0].kind == ACTION_APPEAL && gen_one_in(gen, 2))
 		return gen_appellant(gen, s->actions.list[0].appeal.act);
 	return gen_member(gen);
@@ -126,6 +127,7 @@ struct actor *gen_amend(struct generator *gen, struct payload *p)
 	p->amend.title = gen_text("Amended motion");
 	p->amend.description = description(gen);
 	choose_dates(gen, &p->amend.starts_ms, &p->amend.ends_ms);
+	p->amend.privacy = gen_privacy(gen);
 	return act_on(gen, &p->amend.proposal, draft);
 }
 
@@ -173,6 +175,7 @@ struct actor *gen_vote(struct generator *gen, struct payload *p)
 	const struct public_key *former;
 	const struct proposal *target;
 	struct hash ids[BALLOTS_MAX];
+	bool has_hidden = false;
 
 	if (account == NO_ACCOUNT)
 		return NULL;
@@ -190,7 +193,11 @@ struct actor *gen_vote(struct generator *gen, struct payload *p)
 		b->has_id = !v->has_ids_hash &&
 			    (b->marks.size > 0 || gen_one_in(gen, 2));
 		b->id = ids[v->count++] = target->id;
+		if (proposal_is_hidden(target))
+			gen_seal(gen, b, target, account);
+		has_hidden |= b->hidden.size > 0;
 	}
+	v->has_ids_hash &= !has_hidden;
 	if (v->count == 0)
 		return NULL;
 	if (v->has_ids_hash)

@@ -47,7 +47,7 @@ static enum err push_ballot(struct rpc_call *call, json_t *list,
 
 	json_put(o, "proposal", json_count(number));
 	json_put(o, "choice",
-		 e ? json_null() : json_word(choice_name(b.choice)));
+		 e ? json_null() : json_word(recorded_choice_name(b.choice)));
 	json_put(o, "reason",
 		 e ? json_string("") : json_text(b.reason.data, b.reason.size));
 	json_put_flag(o, "election",

@@ -465,7 +465,8 @@ static json_t *carriers_value(const struct governance *g,
 		tally_counted(&counted, &p->rules, total, &list[i].power);
 		row = json_object();
 		put_account(row, "account", g, list[i].account);
-		json_put(row, "choice", json_word(choice_name(list[i].choice)));
+		json_put(row, "choice",
+			 json_word(recorded_choice_name(list[i].choice)));
 		json_put(row, "carried", json_u128(carried));
 		json_put(row, "counted",
 			 json_u128(tally_weight(&p->rules, total, &counted)));

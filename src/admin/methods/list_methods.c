@@ -331,7 +331,7 @@ static json_t *ballot_value(struct rpc_call *call, const struct proposal *p,
 	json_t *o = json_object();
 
 	put_account(o, "account", g, account);
-	json_put(o, "choice", json_word(choice_name(b->choice)));
+	json_put(o, "choice", json_word(recorded_choice_name(b->choice)));
 	json_put(o, "weight", weight_value(g, p, account, b));
 	json_put(o, "stake", json_u64(b->tokens));
 	json_put(o, "reputation", json_u64(b->reputation));
@@ -405,7 +405,7 @@ static json_t *cast_value(struct rpc_call *call, const struct proposal *p,
 	json_put(o, "proposal", json_count(p->number));
 	json_put(o, "type", json_word(proposal_type_name(p->type)));
 	json_put(o, "state", json_word(proposal_state_name(p->state)));
-	json_put(o, "choice", json_word(choice_name(b->choice)));
+	json_put(o, "choice", json_word(recorded_choice_name(b->choice)));
 	json_put(o, "weight", weight_value(g, p, account, b));
 	json_put(o, "height", json_u64(b->height));
 	json_put(o, "changes", json_count(b->changes));

@@ -97,7 +97,7 @@ static json_t *ballot_value(const struct part *x)
 	const struct ballot_record *b = &x->ballot;
 	json_t *o = power_value(x, &x->standing.own);
 
-	json_put(o, "choice", json_word(choice_name(b->choice)));
+	json_put(o, "choice", json_word(recorded_choice_name(b->choice)));
 	json_put(o, "reason", json_text(b->reason.data, b->reason.size));
 	json_put(o, "changes", json_count(b->changes));
 	json_put(o, "changes_left",
@@ -133,7 +133,8 @@ static json_t *loans_value(const struct rpc_call *call, const struct part *x)
 		json_put(o, "choice",
 			 loan->carrier == NO_ACCOUNT
 				 ? json_null()
-				 : json_word(choice_name(loan->choice)));
+				 : json_word(
+					   recorded_choice_name(loan->choice)));
 		if (indirect && loan->chain_length > 1)
 			put_accounts(o, "chain", g, loan->chain,
 				     loan->chain_length);

@@ -451,7 +451,7 @@ static json_t *cast_value(struct proven *s, struct cast *c, const json_t *of,
 			       b->reputation};
 	o = json_object();
 	json_put(o, "proposal", json_count(c->proposal.number));
-	json_put(o, "choice", json_word(choice_name(b->choice)));
+	json_put(o, "choice", json_word(recorded_choice_name(b->choice)));
 	json_put(o, "weight",
 		 json_u128(tally_weight(&c->proposal.rules,
 					&c->proposal.total.power, &power)));

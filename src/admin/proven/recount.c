@@ -174,7 +174,7 @@ static bool count_ballot(struct recount *c, uint32_t index, struct bytes record)
 	tally_add(&c->tally, b.choice, &own);
 	power_add(&c->tally.carried[b.choice - 1], &carried);
 	o = voter_value(c, index);
-	json_put(o, "choice", json_word(choice_name(b.choice)));
+	json_put(o, "choice", json_word(recorded_choice_name(b.choice)));
 	json_put(o, "weight", weight_of(&c->proposal, &own));
 	json_put(o, "delegated", weight_of(&c->proposal, &carried));
 	json_put(o, "reason", json_text(b.reason.data, b.reason.size));
@@ -214,7 +214,7 @@ static enum err count(struct recount *c)
 				c,
 				"the vote record contains an invalid ballot");
 	}
-	for (unsigned i = 0; i < CHOICES; i++) {
+	for (unsigned i = 0; i < RECORDED_CHOICES; i++) {
 		if (ours->choice[i].voters != theirs->choice[i].voters ||
 		    !power_is_same(&ours->choice[i].power,
 				   &theirs->choice[i].power) ||

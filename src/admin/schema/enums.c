@@ -66,7 +66,7 @@ static const struct rpc_enum ENUMS[] = {
 	{"act_state", act_state_name, NULL},
 	{"action_kind", action_kind_name, NULL},
 	{"alert_kind", detector_name, ADMIN_ALERT_EQUIVOCATION},
-	{"ballot_choice", choice_name, NULL},
+	{"ballot_choice", recorded_choice_name, NULL},
 	{"contribution", contribution_name, NULL},
 	{"delegation_kind", delegation_kind_name, NULL},
 	{"deposit_change", deposit_event_name, NULL},

@@ -166,7 +166,7 @@ json_t *event_value(const struct admin_event *e)
 	case ADMIN_EVENT_BALLOT:
 		json_put(o, "proposal", json_count(e->proposal));
 		json_put(o, "account", json_key(&e->account));
-		put_word(o, "choice", choice_name(e->choice));
+		put_word(o, "choice", recorded_choice_name(e->choice));
 		json_put(o, "tx", json_hash(&e->hash));
 		json_put_flag(o, "election", e->is_election);
 		election_put_marks(o, e->marks);

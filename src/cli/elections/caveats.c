@@ -67,6 +67,8 @@ const char *caveat_of_result(const json_t *o)
 		[STATE_SUBMITTED] = "none yet: voting has not opened",
 		[STATE_VOTING] =
 			"none yet: the marks are counted after voting ends",
+		[STATE_DECRYPTING] =
+			"none yet: the ballots are being decrypted",
 		[STATE_COUNTING] = "none yet: the count is in progress",
 		[STATE_CANCELLED] =
 			"has no effect, because the election was cancelled",

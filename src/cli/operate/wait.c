@@ -64,10 +64,12 @@ static const char *const *goal_members(const struct goal_of *g)
 }
 
 /* The position of a state in a proposal's life. The numbers of the states are
- * in that order, except that counting directly follows voting. */
+ * in that order, except that decrypting and counting follow voting. */
 static uint32_t stage_of(uint32_t state)
 {
-	return state == STATE_COUNTING ? 2 * STATE_VOTING + 1 : 2 * state;
+	if (state == STATE_DECRYPTING)
+		return 3 * STATE_VOTING + 1;
+	return state == STATE_COUNTING ? 3 * STATE_VOTING + 2 : 3 * state;
 }
 
 /* What was passed stays so, whatever becomes of its actions. */
@@ -161,6 +163,8 @@ static int fail_missed(const struct cli *cli, const struct goal_of *g,
 		[STATE_SUBMITTED] = {"is waiting for voting to open",
 				     "be in the state submitted"},
 		[STATE_VOTING] = {"is open for voting", "open for voting"},
+		[STATE_DECRYPTING] = {"is being decrypted",
+				      "be in the state decrypting"},
 		[STATE_COUNTING] = {"is being counted",
 				    "be in the state counting"},
 		[STATE_PASSED] = {"has passed", "pass"},

@@ -10,6 +10,7 @@
 #include "governance/members/members.h"
 #include "cli/signing/election_text.h"
 #include "governance/offices/office.h"
+#include "governance/hidden/form.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -63,6 +64,12 @@ static void tell_dates(FILE *out, uint64_t starts_ms, uint64_t ends_ms)
 		fprintf(out, "  voting closes %s\n", show_time(ends_ms));
 }
 
+static void print_privacy(FILE *out, uint32_t privacy)
+{
+	if (privacy != PRIVACY_PUBLIC)
+		fprintf(out, "  the vote is %s\n", privacy_name(privacy));
+}
+
 void payload_tell_actions(FILE *out, const struct action_list *actions)
 {
 	char words[ACTION_WORDS_BYTES];
@@ -93,8 +100,9 @@ static void tell_vote(FILE *out, const struct payload_vote *vote)
 {
 	for (uint32_t i = 0; i < vote->count; i++) {
 		const struct ballot *b = &vote->ballots[i];
-		const char *choice = b->marks.size > 0 ? "with marks"
-						       : choice_name(b->choice);
+		const char *choice = b->marks.size > 0
+					     ? "with marks"
+					     : recorded_choice_name(b->choice);
 
 		fprintf(out, "vote %s on proposal #%" PRIu32,
 			choice ? choice : "?", b->proposal);
@@ -427,6 +435,7 @@ void payload_tell(FILE *out, const struct payload *p, const char *recipient)
 		fputs("\"\n", out);
 		payload_tell_actions(out, &p->submit.actions);
 		tell_dates(out, p->submit.starts_ms, p->submit.ends_ms);
+		print_privacy(out, p->submit.privacy);
 		break;
 	case PAYLOAD_PUBLISH:
 		fprintf(out, "publish proposal #%" PRIu32 "\n",
@@ -439,6 +448,7 @@ void payload_tell(FILE *out, const struct payload *p, const char *recipient)
 		fputs("\"\n", out);
 		payload_tell_actions(out, &p->amend.actions);
 		tell_dates(out, p->amend.starts_ms, p->amend.ends_ms);
+		print_privacy(out, p->amend.privacy);
 		break;
 	case PAYLOAD_CANCEL:
 		fprintf(out, "cancel proposal #%" PRIu32 "\n",
@@ -464,6 +474,13 @@ void payload_tell(FILE *out, const struct payload *p, const char *recipient)
 		break;
 	case PAYLOAD_CONSENT:
 		print_consent(out, &p->consent);
+		break;
+	case PAYLOAD_TRUSTEE:
+		fprintf(out,
+			"send the trustee's step \"%s\" for proposal #%" PRIu32
+			"\n",
+			trustee_step_name(p->trustee.step),
+			p->trustee.proposal);
 		break;
 	case PAYLOAD_VETO:
 		fprintf(out, "veto proposal #%" PRIu32 ", reason: ",
@@ -512,13 +529,19 @@ static json_t *bytes_text(struct bytes b)
 	return json_text(b.data, b.size);
 }
 
+static void put_privacy(json_t *o, uint32_t privacy)
+{
+	if (privacy != PRIVACY_PUBLIC)
+		json_put(o, "privacy", json_string(privacy_name(privacy)));
+}
+
 static json_t *ballots_value(const struct payload_vote *vote)
 {
 	json_t *list = json_array();
 
 	for (uint32_t i = 0; i < vote->count; i++) {
 		const struct ballot *b = &vote->ballots[i];
-		const char *choice = choice_name(b->choice);
+		const char *choice = recorded_choice_name(b->choice);
 		json_t *row = json_object();
 
 		json_put(row, "proposal", json_count(b->proposal));
@@ -692,6 +715,7 @@ void payload_put(json_t *o, const struct payload *p)
 		json_put(o, "actions", actions_value(&p->submit.actions));
 		put_date(o, "starts_ms", p->submit.starts_ms);
 		put_date(o, "ends_ms", p->submit.ends_ms);
+		put_privacy(o, p->submit.privacy);
 		break;
 	case PAYLOAD_PUBLISH:
 		json_put(o, "proposal", json_count(p->publish.proposal));
@@ -703,6 +727,7 @@ void payload_put(json_t *o, const struct payload *p)
 		json_put(o, "actions", actions_value(&p->amend.actions));
 		put_date(o, "starts_ms", p->amend.starts_ms);
 		put_date(o, "ends_ms", p->amend.ends_ms);
+		put_privacy(o, p->amend.privacy);
 		break;
 	case PAYLOAD_CANCEL:
 		json_put(o, "proposal", json_count(p->cancel.proposal));
@@ -739,6 +764,11 @@ void payload_put(json_t *o, const struct payload *p)
 		json_put(o, "proposal", json_count(p->consent.proposal));
 		json_put(o, "proposal_id", json_hash(&p->consent.id));
 		json_put(o, "accept", json_boolean(p->consent.accept));
+		break;
+	case PAYLOAD_TRUSTEE:
+		json_put(o, "proposal", json_count(p->trustee.proposal));
+		json_put(o, "step",
+			 json_string(trustee_step_name(p->trustee.step)));
 		break;
 	case PAYLOAD_VETO:
 		json_put(o, "proposal", json_count(p->veto.proposal));

@@ -1,6 +1,6 @@
 #include "governance/accounts/budget.h"
 
-#include "governance/internal.h"
+#include "governance/hidden/internal.h"
 
 #include <inttypes.h>
 
@@ -68,6 +68,10 @@ bool budget_exempts(const struct governance *g, uint32_t account,
 {
 	if (payload->kind == PAYLOAD_VOTE)
 		return are_ordinary_ballots(g, account, &payload->vote);
+	/* A trustee need not be a validator any more. */
+	if (payload->kind == PAYLOAD_TRUSTEE &&
+	    trustee_check(g, account, &payload->trustee, NULL) == ERR_OK)
+		return true;
 	if (payload_kind_is_automatic(payload->kind))
 		return is_validator(g, account);
 	return size <= BUDGET_EXEMPT_BYTES && is_right(payload);

@@ -67,7 +67,7 @@ uint64_t watch_tokens(const struct tally *t)
 {
 	uint64_t sum = 0;
 
-	for (uint32_t c = 1; c <= CHOICES; c++)
+	for (uint32_t c = 1; c <= RECORDED_CHOICES; c++)
 		sum += watch_choice(t, (enum choice)c).tokens;
 	return sum;
 }
@@ -76,7 +76,7 @@ unsigned __int128 watch_cast(const struct watch_end *end)
 {
 	unsigned __int128 sum = 0;
 
-	for (uint32_t c = 1; c <= CHOICES; c++) {
+	for (uint32_t c = 1; c <= RECORDED_CHOICES; c++) {
 		struct power p = watch_choice(end->tally, (enum choice)c);
 
 		sum += tally_weight(end->rules, end->total, &p);
@@ -117,9 +117,12 @@ bool watch_count(struct watch *w, const struct watch_ballot *b)
 {
 	bool kept = false;
 
-	assert(choice_is_known(b->to) && b->from <= CHOICES);
 	if (!b->has_history && b->from == 0)
 		kept = watch_list_add(&w->fresh, b->account, b->weight);
+	/* The other detectors need the choice. SPEC hidden-votes 4.4. */
+	if (b->to == CHOICE_HIDDEN)
+		return kept;
+	assert(choice_is_known(b->to) && b->from <= CHOICES);
 	if (b->woke) {
 		watch_count_woken(w, b);
 		kept = true;

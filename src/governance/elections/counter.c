@@ -86,14 +86,24 @@ void counter_fix_terms(struct governance *g, struct entry *e)
 	pending_progress(g, e);
 }
 
+void counter_draw_ties(struct governance *g, struct entry *e,
+		       const struct hash *source)
+{
+	progress_draw_tie_order(e->progress, &e->p.id, source);
+	if (e->progress->terms.apply)
+		e->progress->terms.opening_block = *source;
+	pending_progress(g, e);
+}
+
 void counter_open(struct governance *g, struct entry *e)
 {
 	e->progress = mem_alloc(sizeof(*e->progress));
 	e->progress->options = e->p.election.options;
-	progress_draw_tie_order(e->progress, &e->p.id, &g->advance.digest);
+	for (uint32_t i = 0; i < e->progress->options; i++)
+		e->progress->tie_order[i] = (uint8_t)i;
 	counter_fix_terms(g, e);
-	if (e->progress->terms.apply)
-		e->progress->terms.opening_block = g->advance.digest;
+	if (!proposal_is_hidden(&e->p))
+		counter_draw_ties(g, e, &g->advance.digest);
 	pending_progress(g, e);
 }
 

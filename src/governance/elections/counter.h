@@ -10,6 +10,7 @@ struct closing_host;
 struct counter;
 struct entry;
 struct governance;
+struct hash;
 
 /* Counts that run concurrently. Further counts wait, and use no memory. */
 #define COUNTER_RUNNING_MAX 16U
@@ -17,8 +18,13 @@ struct governance;
 struct counter *counter_new(void);
 void counter_free(struct counter *c);
 
-/* Draw the tie order of an election whose voting opens. */
+/* Begin the progress of an election whose voting opens. Only a public election
+ * gets its tie order here. */
 void counter_open(struct governance *g, struct entry *e);
+/* Draw the tie order from a block's digest or from a hidden vote's tie point.
+ */
+void counter_draw_ties(struct governance *g, struct entry *e,
+		       const struct hash *source);
 /* Fix the minimum support, unless it is fixed or the protocol has none. An
  * election that was open during the upgrade gets it when voting ends. */
 void counter_fix_terms(struct governance *g, struct entry *e);

@@ -52,7 +52,9 @@ const char *payout_name(uint32_t payout);
 struct count_terms {
 	bool apply; /* false: there is no record, and version 9 applies */
 	uint16_t min_support_bp;
-	struct hash opening_block; /* zeros if voting opened in version 9 */
+	/* Zeros if voting opened in version 9. In a hidden vote it is the tie
+	 * point, and zeros mean that there is no tie order yet. */
+	struct hash opening_block;
 };
 
 /* Options are indices from 0. */

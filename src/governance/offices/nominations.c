@@ -4,6 +4,7 @@
 
 #include "base/hex.h"
 #include "governance/accounts/stake.h"
+#include "governance/hidden/internal.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -84,6 +85,7 @@ static enum err check_stand(const struct governance *g, const struct office *o,
 
 	const uint32_t option = option_of(g, &d, sender);
 	const uint32_t options = d.option_count + (option == NO_OPTION);
+	const uint32_t places = privacy_options_max(e);
 
 	if (option != NO_OPTION && (option_set_has(&s->consented, option) ||
 				    option_set_has(&s->declined, option)))
@@ -97,17 +99,18 @@ static enum err check_stand(const struct governance *g, const struct office *o,
 			       "a candidate needs the same stake as a "
 			       "proposer, until voting opens");
 	/* Registrars can create any number of new members. */
-	if (option == NO_OPTION && options > COUNT_OPTIONS_MAX / 2 &&
+	if (option == NO_OPTION && options > places / 2 &&
 	    member_is_new(g, sender))
 		return err_set(
 			text, ERR_TOO_LARGE,
 			"the remaining places in election %u are reserved "
 			"for members who are not on probation",
 			e->p.number);
-	if (!fits(e->actions_size + NOMINATION_BYTES + statement.size, options))
+	if (options > places ||
+	    !fits(e->actions_size + NOMINATION_BYTES + statement.size, options))
 		return err_set(text, ERR_TOO_LARGE,
 			       "election %u has no room for %s", e->p.number,
-			       options > COUNT_OPTIONS_MAX
+			       options > places
 				       ? "another candidate"
 				       : "this statement; shorten or omit it");
 	return office_check_candidate(g, o, sender, e->p.submitted_ms, text);

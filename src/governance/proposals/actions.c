@@ -79,7 +79,8 @@ static bool is_rule_of_all_votes(size_t index)
 	       index == PARAM_VOTE_IGNORE_UNOPPOSED ||
 	       index == PARAM_ELECTION_WORK ||
 	       index == PARAM_COUNCIL_VETO_SUCCESSORS ||
-	       index == PARAM_ELECTION_MIN_SUPPORT;
+	       index == PARAM_ELECTION_MIN_SUPPORT ||
+	       (index >= PARAM_OFFICE_PRIVACY && index <= PARAM_TRUSTEE_WORK);
 }
 
 /* The rules of constitutional proposals are changed by those alone: a lower

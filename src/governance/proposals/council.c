@@ -69,7 +69,7 @@ static bool contains_override(const struct entry *e)
 
 static bool is_in_progress(const struct proposal *p)
 {
-	return proposal_is_open(p) || p->state == STATE_COUNTING ||
+	return proposal_is_open(p) || proposal_needs_ballots(p) ||
 	       p->state == STATE_QUEUED;
 }
 

@@ -102,6 +102,9 @@ static bool extend_proposal(struct governance *g, struct entry *e)
 	const struct halt *h = &g->halt;
 	struct proposal *p = &e->p;
 
+	/* A late key moves the dates itself. */
+	if (proposal_awaits_key(p) || p->state == STATE_DECRYPTING)
+		return hidden_extend(g, e);
 	/* An emergency vote whose outcome is settled ends 1 ms later. */
 	if (p->state == STATE_VOTING &&
 	    p->voting_end_ms > later(h->since_ms, 1)) {

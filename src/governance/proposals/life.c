@@ -73,11 +73,12 @@ void set_state(struct governance *g, struct entry *e, enum proposal_state to)
 		closing_note(g, e->p.number);
 		accounts_release(&g->accounts, e->p.snapshot_height);
 	}
-	if (e->p.state == STATE_COUNTING)
+	if (e->p.state == STATE_DECRYPTING || e->p.state == STATE_COUNTING)
 		closing_note(g, e->p.number);
 	entry_delist(g, e);
 	e->p.state = to;
 	entry_enlist(g, e);
+	hidden_note_state(g, e);
 	if (!proposal_needs_actions(&e->p))
 		contents_drop(e);
 	pending_proposal(g, e);
@@ -195,14 +196,10 @@ static void reject(struct governance *g, struct entry *e,
 		     time_ms);
 }
 
-static void close_voting(struct governance *g, struct entry *e,
-			 uint64_t time_ms)
+void decide_vote(struct governance *g, struct entry *e, uint64_t time_ms)
 {
 	struct tally_result result;
 
-	if (watch_closing(g, e))
-		return;
-	office_end_candidacies(g, e);
 	governance_evaluate(g, &result, &e->p);
 	if (!result.would_pass) {
 		reject(g, e, result.verdict, time_ms);
@@ -213,6 +210,18 @@ static void close_voting(struct governance *g, struct entry *e,
 	} else {
 		pass(g, e, time_ms);
 	}
+}
+
+static void close_voting(struct governance *g, struct entry *e,
+			 uint64_t time_ms)
+{
+	if (watch_closing(g, e))
+		return;
+	office_end_candidacies(g, e);
+	if (proposal_is_hidden(&e->p) && e->ballots.count > 0)
+		set_state(g, e, STATE_DECRYPTING);
+	else
+		decide_vote(g, e, time_ms);
 }
 
 void end_counting(struct governance *g, struct entry *e,
@@ -269,6 +278,8 @@ static bool do_next_due(struct governance *g)
 	if (!slots_next_deadline(g, &due) || due.time_ms > time_ms)
 		return false;
 	e = entry_of(g, due.number);
+	if (proposal_awaits_key(&e->p))
+		return false;
 	if (e->p.state == STATE_DRAFT)
 		end_proposal(g, e, STATE_EXPIRED, REASON_DRAFT_EXPIRED,
 			     time_ms);
@@ -324,6 +335,7 @@ void governance_advance(struct governance *g, uint64_t height, uint64_t time_ms)
 
 	assert(time_ms > 0);
 	work_finish(g);
+	hidden_begin_block(g, time_ms);
 	g->event_count = 0;
 	g->advance.phase = ADVANCE_MATURE;
 	g->advance.height = height;
@@ -362,9 +374,11 @@ static bool mature_one(struct governance *g)
 	return false;
 }
 
-/* One unit of what time brings. */
-static void advance_one(struct governance *g)
+/* One step of the work that time brings. Returns its cost in units. */
+static uint32_t advance_one(struct governance *g)
 {
+	uint32_t units;
+
 	switch (g->advance.phase) {
 	case ADVANCE_EPOCH:
 		if (accounts_turn_some(&g->accounts, 1))
@@ -385,7 +399,12 @@ static void advance_one(struct governance *g)
 		    members_do_next_due(g, g->advance.time_ms) ||
 		    withdrawals_do_next_due(g, g->advance.time_ms) ||
 		    chain_batches_do_next_due(g, g->advance.time_ms) ||
-		    closing_chains_do_next_due(g) || counter_work_some(g))
+		    closing_chains_do_next_due(g))
+			break;
+		units = hidden_work_some(g);
+		if (units > 0)
+			return units;
+		if (counter_work_some(g))
 			break;
 		offices_end_roles(g);
 		g->accounts.opening = 0;
@@ -394,12 +413,16 @@ static void advance_one(struct governance *g)
 	case ADVANCE_DONE:
 		break;
 	}
+	return 1;
 }
 
 bool governance_work(struct governance *g, uint32_t budget)
 {
-	for (; g->advance.phase != ADVANCE_DONE && budget > 0; budget--)
-		advance_one(g);
+	while (g->advance.phase != ADVANCE_DONE && budget > 0) {
+		const uint32_t units = advance_one(g);
+
+		budget -= units < budget ? units : budget;
+	}
 	return g->advance.phase == ADVANCE_DONE && cast_some(g, &budget) &&
 	       roles_end_some(g, budget);
 }

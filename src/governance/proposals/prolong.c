@@ -66,6 +66,8 @@ void vote_changed(struct governance *g, struct entry *e, uint64_t time_ms)
 	bool passing =
 		tally_would_pass(&e->p.tally, &e->p.rules, &e->p.total.power);
 
+	if (proposal_is_hidden(&e->p))
+		return;
 	if (passing != e->passing) {
 		e->passing = passing;
 		if (!tally_is_unopposed(&e->p.tally, &e->p.rules,

@@ -14,6 +14,8 @@ static const char *const reason_texts[] = {
 	[REASON_ABANDONED] = "its chain was closed, and the result is unknown",
 	[REASON_BELOW_STAKE] = "its proposer no longer has the minimum stake",
 	[REASON_NO_WINNER] = "no option won",
+	[REASON_NO_KEY] = "its trustees did not generate a key",
+	[REASON_NOT_DECRYPTED] = "its trustees did not decrypt the ballots",
 };
 
 enum proposal_reason proposal_reason_of(enum tally_verdict verdict)
@@ -66,7 +68,7 @@ void proposal_compute_id(struct hash *out, const struct hash *genesis,
 			 const struct public_key *proposer,
 			 const struct proposal *p)
 {
-	uint8_t bytes[3 * HASH_BYTES + PUBLIC_KEY_BYTES + 9];
+	uint8_t bytes[3 * HASH_BYTES + PUBLIC_KEY_BYTES + 10];
 	struct writer w;
 
 	writer_init(&w, bytes, sizeof(bytes));
@@ -76,6 +78,8 @@ void proposal_compute_id(struct hash *out, const struct hash *genesis,
 	write_u8(&w, (uint8_t)p->type);
 	write_bytes(&w, p->actions_hash.b, sizeof(p->actions_hash.b));
 	write_bytes(&w, p->text_hash.b, sizeof(p->text_hash.b));
+	if (proposal_is_hidden(p))
+		write_u8(&w, (uint8_t)p->privacy);
 	hash_bytes(out, "bcai-gov/proposal/1", bytes, w.size);
 }
 
@@ -109,7 +113,21 @@ bool proposal_is_open(const struct proposal *p)
 
 bool proposal_needs_ballots(const struct proposal *p)
 {
-	return p->state == STATE_VOTING || p->state == STATE_COUNTING;
+	return p->state == STATE_VOTING || p->state == STATE_DECRYPTING ||
+	       p->state == STATE_COUNTING;
+}
+
+bool proposal_has_key(const struct proposal *p)
+{
+	static const struct group_point NONE;
+
+	return memcmp(p->vote_key.b, NONE.b, GROUP_BYTES) != 0;
+}
+
+bool proposal_awaits_key(const struct proposal *p)
+{
+	return p->state == STATE_SUBMITTED && proposal_is_hidden(p) &&
+	       !proposal_has_key(p);
 }
 
 bool proposal_was_opened(const struct proposal *p)
@@ -124,11 +142,12 @@ uint64_t proposal_deadline_ms(const struct proposal *p)
 	case STATE_DRAFT:
 		return p->expires_ms;
 	case STATE_SUBMITTED:
-		return p->voting_start_ms;
+		return proposal_awaits_key(p) ? UINT64_MAX : p->voting_start_ms;
 	case STATE_VOTING:
 		return p->voting_end_ms;
 	case STATE_QUEUED:
 		return p->on_chain ? 0 : p->execute_after_ms;
+	case STATE_DECRYPTING:
 	case STATE_COUNTING:
 	case STATE_EXECUTED:
 	case STATE_EXECUTION_FAILED:
@@ -147,6 +166,7 @@ bool proposal_needs_actions(const struct proposal *p)
 	case STATE_DRAFT:
 	case STATE_SUBMITTED:
 	case STATE_VOTING:
+	case STATE_DECRYPTING:
 	case STATE_COUNTING:
 	case STATE_QUEUED:
 		return p->action_count > 0;
@@ -172,9 +192,13 @@ static const unsigned may_become[] = {
 	[0] = TO(STATE_DRAFT) | TO(STATE_SUBMITTED),
 	[STATE_DRAFT] =
 		TO(STATE_SUBMITTED) | TO(STATE_CANCELLED) | TO(STATE_EXPIRED),
-	[STATE_SUBMITTED] = TO(STATE_VOTING) | TO(STATE_CANCELLED),
+	[STATE_SUBMITTED] =
+		TO(STATE_VOTING) | TO(STATE_CANCELLED) | TO(STATE_EXPIRED),
 	[STATE_VOTING] = TO(STATE_PASSED) | TO(STATE_REJECTED) |
-			 TO(STATE_CANCELLED) | TO(STATE_COUNTING),
+			 TO(STATE_CANCELLED) | TO(STATE_COUNTING) |
+			 TO(STATE_DECRYPTING),
+	[STATE_DECRYPTING] = TO(STATE_PASSED) | TO(STATE_REJECTED) |
+			     TO(STATE_COUNTING) | TO(STATE_EXPIRED),
 	[STATE_COUNTING] = TO(STATE_PASSED) | TO(STATE_REJECTED),
 	[STATE_PASSED] = TO(STATE_QUEUED) | TO(STATE_CANCELLED),
 	[STATE_QUEUED] = TO(STATE_EXECUTED) | TO(STATE_EXECUTION_FAILED) |

@@ -4,6 +4,7 @@
 #ifndef BCAI_GOVERNANCE_PROPOSAL_H
 #define BCAI_GOVERNANCE_PROPOSAL_H
 
+#include "crypto/group_types.h"
 #include "crypto/hash.h"
 #include "crypto/sign.h"
 #include "governance/accounts/snapshot.h"
@@ -25,9 +26,11 @@ enum proposal_reason {
 	REASON_NOT_CARRIED_OUT = 10, /* its chain batch was cancelled */
 	REASON_ABANDONED = 11, /* its chain was closed; the result is unknown */
 	REASON_NO_WINNER = 12, /* of an election */
+	REASON_NO_KEY = 13,    /* the trustees of a hidden vote made none */
+	REASON_NOT_DECRYPTED = 14,
 };
 
-#define REASON_LAST REASON_NO_WINNER
+#define REASON_LAST REASON_NOT_DECRYPTED
 
 struct proposal {
 	uint32_t number; /* 1, 2, 3, ... in order of creation */
@@ -70,7 +73,16 @@ struct proposal {
 
 	struct tally tally;
 	struct election_summary election;
+
+	enum privacy privacy;
+	struct group_point
+		vote_key; /* of a hidden vote; zeros until it exists */
 };
+
+static inline bool proposal_is_hidden(const struct proposal *p)
+{
+	return p->privacy != PRIVACY_PUBLIC;
+}
 
 static inline bool proposal_is_election(const struct proposal *p)
 {
@@ -86,7 +98,8 @@ const char *proposal_reason_text(uint32_t reason);
 void proposal_text_hash(struct hash *out, struct bytes title,
 			struct bytes description);
 /* H("bcai-gov/proposal/1", genesis || proposer || u64 nonce || u8 type ||
- * actions hash || text hash). An amended draft's id changes with them. */
+ * actions hash || text hash), followed by u8 privacy in a hidden vote. An
+ * amended draft's id changes with them. */
 void proposal_compute_id(struct hash *out, const struct hash *genesis,
 			 const struct public_key *proposer,
 			 const struct proposal *p);
@@ -100,11 +113,17 @@ void proposal_snapshot(struct snapshot *out, const struct proposal *p);
 bool proposal_has_fixed_end(const struct proposal *p);
 /* Submitted or in voting. */
 bool proposal_is_open(const struct proposal *p);
-/* Whether its ballots must stay in the state: in voting or counting. */
+/* Whether its ballots must stay in the state: in voting, decrypting or
+ * counting. */
 bool proposal_needs_ballots(const struct proposal *p);
+/* Whether it is a hidden vote whose trustees have generated the key. */
+bool proposal_has_key(const struct proposal *p);
+/* Whether voting cannot open yet because that key is missing. */
+bool proposal_awaits_key(const struct proposal *p);
 /* Voting opened once: the snapshot is there. */
 bool proposal_was_opened(const struct proposal *p);
-/* When block time moves it on by itself: expiry, opening or end; 0: never. */
+/* When block time moves it on by itself: expiry, opening or end; 0: never.
+ * UINT64_MAX while it awaits its key. */
 uint64_t proposal_deadline_ms(const struct proposal *p);
 /* Could its actions still be executed? */
 bool proposal_needs_actions(const struct proposal *p);

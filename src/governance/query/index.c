@@ -216,8 +216,7 @@ static void count_ended(struct proposal_index *ix, const struct proposal *p,
 		return;
 	ix->ended.votes += sign;
 	ix->ended.turnout_sum += sign * turnout;
-	for (size_t i = 0; i < CHOICES; i++)
-		ix->ended.voters_sum += sign * p->tally.choice[i].voters;
+	ix->ended.voters_sum += sign * tally_voters(&p->tally);
 	ix->ended.eligible_sum += sign * p->total.voters;
 }
 

@@ -41,18 +41,9 @@ enum err closed_record_read(struct closed_vote *out, struct bytes value)
 		c->account = read_u32(&r);
 		c->choice = (enum choice)read_u8(&r);
 		power_read(&r, &c->power);
-		r.bad |= !choice_is_known(c->choice);
+		r.bad |= !recorded_choice_name(c->choice);
 	}
 	return reader_done(&r) ? ERR_OK : ERR_DATA_DAMAGED;
-}
-
-static uint64_t tally_voters(const struct tally *t)
-{
-	uint64_t sum = 0;
-
-	for (size_t i = 0; i < CHOICES; i++)
-		sum += t->choice[i].voters;
-	return sum;
 }
 
 bool closed_record_load(struct governance *g, struct entry *e,

@@ -7,6 +7,7 @@
 #include "governance/elections/progress.h"
 #include "governance/members/records.h"
 #include "governance/records/account_record.h"
+#include "governance/hidden/hidden.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -172,6 +173,14 @@ void pending_progress(struct governance *g, struct entry *e)
 	p->number = e->p.number;
 }
 
+void pending_trustees(struct governance *g, struct entry *e)
+{
+	struct pending *p = pending_at(g, &e->pending_trustees);
+
+	p->kind = PENDING_TRUSTEES;
+	p->number = e->p.number;
+}
+
 void pending_candidate(struct governance *g, struct candidate *x)
 {
 	struct pending *p = pending_at(g, &x->pending);
@@ -292,7 +301,7 @@ static void flush_ballot(struct output *out, struct entry *e,
 			 const struct pending *p)
 {
 	struct governance_ballot *b = &e->ballots.list[p->position];
-	const struct ballot_record record = {
+	struct ballot_record record = {
 		.choice = b->choice,
 		.changes = b->changes,
 		.position = p->position,
@@ -304,6 +313,14 @@ static void flush_ballot(struct output *out, struct entry *e,
 		.marks = mark_store_get(e->ballots.marks, p->position),
 	};
 
+	if (e->ballots.hidden) {
+		const struct hidden_ballot *h = &e->ballots.hidden[p->position];
+
+		record.encrypted = (struct bytes){
+			(const uint8_t *)&h->encrypted, sizeof(h->encrypted)};
+		record.signer = h->signer;
+		record.spoiled = h->spoiled;
+	}
 	b->pending = 0;
 	governance_key_ballot(&out->key, p->number, b->account);
 	ballot_record_write(&out->w, &record);
@@ -442,6 +459,14 @@ static void flush_progress(struct output *out, struct entry *e)
 	emit(out);
 }
 
+static void flush_trustees(struct output *out, struct entry *e)
+{
+	e->pending_trustees = 0;
+	governance_key_vote(&out->key, RECORD_TRUSTEES, e->p.number);
+	hidden_record_write(&out->w, e->hidden);
+	emit(out);
+}
+
 static void flush_alerts(struct governance *g, struct output *out)
 {
 	struct watchers *w = &g->watchers;
@@ -516,6 +541,9 @@ static void flush_pending(struct governance *g, struct output *out,
 		break;
 	case PENDING_PROGRESS:
 		flush_progress(out, e);
+		break;
+	case PENDING_TRUSTEES:
+		flush_trustees(out, e);
 		break;
 	case PENDING_MINUTES:
 		flush_minutes(out, e);

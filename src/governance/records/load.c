@@ -10,6 +10,7 @@
 #include "governance/voting/mark_store.h"
 #include "governance/voting/marked.h"
 #include "governance/offices/offices.h"
+#include "governance/hidden/internal.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -31,6 +32,11 @@ struct loaded_marks {
 	uint32_t position;
 };
 
+struct loaded_hidden {
+	struct hidden_ballot ballot;
+	uint32_t position;
+};
+
 struct loaded_carried {
 	struct power power;
 	uint32_t account;
@@ -40,6 +46,7 @@ struct load {
 	struct runs ballots; /* of struct loaded_ballot */
 	struct runs carried; /* of struct loaded_carried */
 	struct runs marks;   /* of struct loaded_marks */
+	struct runs hidden;  /* of struct loaded_hidden */
 	uint8_t *mark_bytes; /* Owned. */
 	size_t mark_bytes_size;
 	uint8_t globals[GLOBALS_RECORD_BYTES];
@@ -62,6 +69,7 @@ void load_fini(struct governance *g)
 		runs_fini(&g->load->ballots);
 		runs_fini(&g->load->carried);
 		runs_fini(&g->load->marks);
+		runs_fini(&g->load->hidden);
 		free(g->load->mark_bytes);
 	}
 	free(g->load);
@@ -100,6 +108,20 @@ static void load_marks(struct load *l, uint32_t number,
 	memcpy(l->mark_bytes + m->offset, record->marks.data, m->size);
 }
 
+static void load_encrypted(struct load *l, uint32_t number,
+			   const struct ballot_record *record)
+{
+	struct loaded_hidden *h = runs_add(&l->hidden, number, sizeof(*h));
+
+	h->position = record->position;
+	h->ballot = (struct hidden_ballot){.tokens = record->tokens,
+					   .reputation = record->reputation,
+					   .signer = record->signer,
+					   .spoiled = record->spoiled};
+	memcpy(&h->ballot.encrypted, record->encrypted.data,
+	       record->encrypted.size);
+}
+
 static enum err load_ballot(struct governance *g, struct reader *key,
 			    struct bytes value, struct err_text *text)
 {
@@ -109,7 +131,8 @@ static enum err load_ballot(struct governance *g, struct reader *key,
 
 	if (!reader_done(key) || account >= g->accounts.count)
 		return damaged(text, "a ballot refers to an unknown account");
-	if (ballot_record_read(&record, value) != ERR_OK)
+	if (ballot_record_read(&record, value) != ERR_OK ||
+	    (record.encrypted.size > 0 && record.signer != account))
 		return damaged(text, "a ballot record is invalid");
 	b = runs_add(&g->load->ballots, number, sizeof(*b));
 	memset(b, 0, sizeof(*b));
@@ -121,6 +144,8 @@ static enum err load_ballot(struct governance *g, struct reader *key,
 	b->ballot.height = record.height;
 	if (record.marks.size > 0)
 		load_marks(g->load, number, &record);
+	if (record.encrypted.size > 0)
+		load_encrypted(g->load, number, &record);
 	ballot_enlist(g, account);
 	if (g->accounts.list[account].first_vote == 0)
 		g->accounts.list[account].first_vote = number;
@@ -284,7 +309,7 @@ static int compare_position(const void *a, const void *b)
 
 static bool is_same_tally(const struct tally *a, const struct tally *b)
 {
-	for (size_t i = 0; i < CHOICES; i++) {
+	for (size_t i = 0; i < RECORDED_CHOICES; i++) {
 		const struct power_sum *x = &a->choice[i], *y = &b->choice[i];
 
 		if (x->voters != y->voters ||
@@ -355,6 +380,24 @@ static void take_marks(struct load *l, struct entry *e,
 	free(run.list);
 }
 
+/* Call after take_ballots. Either all ballots of a vote are encrypted, or none.
+ */
+static bool take_encrypted(struct load *l, struct entry *e)
+{
+	const struct run run = runs_take(&l->hidden, e->p.number);
+	const struct loaded_hidden *list = run.list;
+	const bool fits =
+		run.count == (proposal_is_hidden(&e->p) ? e->ballots.count : 0);
+
+	if (fits && run.count > 0)
+		e->ballots.hidden = mem_grow(
+			NULL, 0, run.count * sizeof(*e->ballots.hidden));
+	for (uint32_t i = 0; fits && i < run.count; i++)
+		e->ballots.hidden[list[i].position] = list[i].ballot;
+	free(run.list);
+	return fits;
+}
+
 /* Only who voted carries. */
 static bool take_carried(struct entry *e, const struct run *run,
 			 struct tally *sum)
@@ -384,7 +427,7 @@ static bool is_part_of(const struct tally *t, const struct power_sum *total)
 {
 	struct power_sum cast = {0};
 
-	for (size_t i = 0; i < CHOICES; i++) {
+	for (size_t i = 0; i < RECORDED_CHOICES; i++) {
 		power_add(&cast.power, &t->choice[i].power);
 		cast.voters += t->choice[i].voters;
 	}
@@ -398,11 +441,7 @@ static bool is_part_of(const struct tally *t, const struct power_sum *total)
  * that the record which says why has come. */
 static bool seems_closed(const struct entry *e)
 {
-	bool voted = false;
-
-	for (size_t i = 0; i < CHOICES; i++)
-		voted |= e->p.tally.choice[i].voters > 0;
-	return voted && e->ballots.count == 0;
+	return tally_voters(&e->p.tally) > 0 && e->ballots.count == 0;
 }
 
 /* See that ballots and what is carried add up to its tally. */
@@ -412,6 +451,7 @@ static bool take_tally(struct governance *g, struct entry *e)
 	struct run carried = runs_take(&g->load->carried, e->p.number);
 	struct tally sum = {0};
 	bool good = take_ballots(g, e, &ballots, &sum) &&
+		    take_encrypted(g->load, e) &&
 		    take_carried(e, &carried, &sum) &&
 		    (seems_closed(e) || is_same_tally(&sum, &e->p.tally)) &&
 		    is_part_of(&e->p.tally, &e->p.total);
@@ -441,6 +481,7 @@ static bool is_consistent(const struct governance *g, const struct proposal *p)
 	case STATE_SUBMITTED:
 		return p->reason == REASON_NONE && p->ended_ms == 0 &&
 		       proposal_deadline_ms(p) > 0;
+	case STATE_DECRYPTING:
 	case STATE_COUNTING:
 		return p->reason == REASON_NONE && p->ended_ms == 0;
 	case STATE_QUEUED:
@@ -708,6 +749,18 @@ static enum err load_progress(struct governance *g, struct reader *key,
 	return ERR_OK;
 }
 
+static enum err load_trustees(struct governance *g, struct reader *key,
+			      struct bytes value, struct err_text *text)
+{
+	struct entry *e = entry_of(g, read_u32(key));
+
+	if (!reader_done(key) || !e || !hidden_load(g, e, value))
+		return damaged(
+			text,
+			"the trustees' record of a hidden vote is invalid");
+	return ERR_OK;
+}
+
 static enum err load_count_terms(struct governance *g, struct reader *key,
 				 struct bytes value, struct err_text *text)
 {
@@ -849,6 +902,7 @@ enum err governance_load(struct governance *g, struct bytes key,
 		[RECORD_CARRIED] = load_carried,
 		[RECORD_CLOSED] = load_closed,
 		[RECORD_VOTERS] = load_voters,
+		[RECORD_TRUSTEES] = load_trustees,
 		[RECORD_PROGRESS] = load_progress,
 		[RECORD_COUNT_TERMS] = load_count_terms,
 		[RECORD_OFFICE] = load_office,
@@ -939,6 +993,10 @@ enum err governance_load_finish(struct governance *g, struct err_text *text)
 	if (!counter_load_finish(g))
 		return damaged(text,
 			       "the progress record of an election is missing");
+	if (!hidden_load_finish(g))
+		return damaged(
+			text,
+			"the trustees' record of a hidden vote is missing");
 	if (!chains_load_finish(g))
 		return damaged(text, "the EVM chain records are inconsistent");
 	if (!g->validators.begun &&

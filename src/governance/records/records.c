@@ -1,10 +1,13 @@
 #include "governance/internal.h"
 
+#include "crypto/encrypted_ballot.h"
 #include "governance/voting/marks.h"
 
 #include <string.h>
 
-#define RECORD_VERSION	 4
+#define RECORD_VERSION 4
+/* Of a hidden vote's proposal, which earlier clients must not misread. */
+#define HIDDEN_VERSION	 5
 #define FLAG_ABSTAIN	 1u
 #define FLAG_STRICT	 2u
 #define FLAG_AGAINST	 4u
@@ -15,7 +18,7 @@
 
 bool governance_owns_key(struct bytes key)
 {
-	static const char kinds[] = "ABCDEFGHIJKMOPQRSTUVWXYZabcdeghlmopqrvwx";
+	static const char kinds[] = "ABCDEFGHIJKMOPQRSTUVWXYZabcdeghklmopqrvwx";
 
 	return key.size > 0 &&
 	       memchr(kinds, key.data[0], sizeof(kinds) - 1) != NULL;
@@ -204,13 +207,18 @@ void ballot_record_write(struct writer *w, const struct ballot_record *b)
 	write_varint(w, b->reputation);
 	write_varint(w, b->reason.size);
 	write_bytes(w, b->reason.data, b->reason.size);
-	if (b->marks.size > 0) {
+	if (b->marks.size > 0 || b->encrypted.size > 0) {
 		write_varint(w, b->marks.size);
 		write_bytes(w, b->marks.data, b->marks.size);
 	}
+	if (b->encrypted.size > 0) {
+		write_u8(w, b->spoiled);
+		write_varint(w, b->signer);
+		write_bytes(w, b->encrypted.data, b->encrypted.size);
+	}
 }
 
-/* The record of a ballot without marks ends after the reason. */
+/* The record of a public ballot without marks ends after the reason. */
 static struct bytes read_marks(struct reader *r, enum choice choice)
 {
 	struct bytes marks = {NULL, 0};
@@ -219,9 +227,26 @@ static struct bytes read_marks(struct reader *r, enum choice choice)
 		return marks;
 	marks.size = (size_t)read_varint_max(r, MARKS_BYTES_MAX);
 	marks.data = read_lend(r, marks.size);
-	r->bad = r->bad || marks.size == 0 ||
+	r->bad = r->bad || (marks.size == 0 && reader_left(r) == 0) ||
 		 marks_check_form(choice, marks, NULL) != ERR_OK;
 	return marks;
+}
+
+/* SPEC hidden-votes 6.3. */
+static void read_encrypted(struct reader *r, struct ballot_record *out)
+{
+	out->encrypted = (struct bytes){NULL, 0};
+	out->signer = 0;
+	out->spoiled = false;
+	if (reader_left(r) == 0) {
+		r->bad |= out->choice == CHOICE_HIDDEN;
+		return;
+	}
+	out->spoiled = read_u8_max(r, out->choice == CHOICE_ABSTAIN) == 1;
+	out->signer = (uint32_t)read_varint_max(r, LIMIT_ACCOUNTS - 1);
+	out->encrypted.size = sizeof(struct encrypted_ballot);
+	out->encrypted.data = read_lend(r, out->encrypted.size);
+	r->bad |= out->reason.size > 0;
 }
 
 enum err ballot_record_read(struct ballot_record *out, struct bytes value)
@@ -230,7 +255,7 @@ enum err ballot_record_read(struct ballot_record *out, struct bytes value)
 	uint64_t position, reason;
 
 	reader_init(&r, value.data, value.size);
-	out->choice = (enum choice)read_u8_max(&r, CHOICES);
+	out->choice = (enum choice)read_u8_max(&r, RECORDED_CHOICES);
 	out->changes = (uint8_t)read_u8_max(&r, LIMIT_BALLOT_CHANGES);
 	position = read_varint(&r);
 	out->position = (uint32_t)position;
@@ -244,6 +269,7 @@ enum err ballot_record_read(struct ballot_record *out, struct bytes value)
 	out->reason.size = (size_t)reason;
 	out->reason.data = read_lend(&r, out->reason.size);
 	out->marks = read_marks(&r, out->choice);
+	read_encrypted(&r, out);
 	if (out->choice == 0 || position >= LIMIT_ACCOUNTS ||
 	    out->tokens > LIMIT_STAKE_TOTAL ||
 	    out->reputation > LIMIT_REPUTATION_TOTAL)
@@ -513,9 +539,27 @@ static bool has_tail(const struct proposal *p)
 	       p->electorate_ms > 0 || proposal_is_election(p);
 }
 
+/* SPEC hidden-votes 6.1. */
+static void write_hidden(struct writer *w, const struct proposal *p)
+{
+	write_u8(w, (uint8_t)p->privacy);
+	write_bytes(w, p->vote_key.b, GROUP_BYTES);
+	write_sum(w, &p->tally.choice[CHOICE_HIDDEN - 1]);
+	power_write(w, &p->tally.carried[CHOICE_HIDDEN - 1]);
+}
+
+static void read_hidden(struct reader *r, struct proposal *p)
+{
+	p->privacy = (enum privacy)read_u8_max(r, PRIVACY_SECRET);
+	read_copy(r, p->vote_key.b, GROUP_BYTES);
+	read_sum(r, &p->tally.choice[CHOICE_HIDDEN - 1]);
+	power_read(r, &p->tally.carried[CHOICE_HIDDEN - 1]);
+	r->bad |= !proposal_is_hidden(p);
+}
+
 void proposal_record_write(struct writer *w, const struct proposal *p)
 {
-	write_u8(w, RECORD_VERSION);
+	write_u8(w, proposal_is_hidden(p) ? HIDDEN_VERSION : RECORD_VERSION);
 	write_bytes(w, p->id.b, sizeof(p->id.b));
 	write_bytes(w, p->text_hash.b, sizeof(p->text_hash.b));
 	write_bytes(w, p->actions_hash.b, sizeof(p->actions_hash.b));
@@ -544,6 +588,8 @@ void proposal_record_write(struct writer *w, const struct proposal *p)
 	write_u32(w, p->snapshot_epoch);
 	write_sum(w, &p->total);
 	tally_write(w, &p->tally);
+	if (proposal_is_hidden(p))
+		write_hidden(w, p);
 	if (has_tail(p)) {
 		write_u64(w, p->starts_ms);
 		write_u64(w, p->ends_ms);
@@ -559,11 +605,13 @@ enum err proposal_record_read(struct proposal *out, uint32_t number,
 			      struct bytes value)
 {
 	struct reader r;
+	uint8_t version;
 
 	memset(out, 0, sizeof(*out));
 	reader_init(&r, value.data, value.size);
 	out->number = number;
-	if (read_u8(&r) != RECORD_VERSION)
+	version = read_u8(&r);
+	if (version != RECORD_VERSION && version != HIDDEN_VERSION)
 		return ERR_DATA_DAMAGED;
 	read_copy(&r, out->id.b, sizeof(out->id.b));
 	read_copy(&r, out->text_hash.b, sizeof(out->text_hash.b));
@@ -593,6 +641,8 @@ enum err proposal_record_read(struct proposal *out, uint32_t number,
 	out->snapshot_epoch = read_u32(&r);
 	read_sum(&r, &out->total);
 	tally_read(&r, &out->tally);
+	if (version == HIDDEN_VERSION)
+		read_hidden(&r, out);
 	if (reader_left(&r) > 0) {
 		out->starts_ms = read_u64(&r);
 		out->ends_ms = read_u64(&r);

@@ -51,6 +51,7 @@ enum governance_record {
 	RECORD_TERM = 'e', /* epoch(4): its validators; of 0: the genesis */
 	RECORD_REGISTRARS = 'g',  /* - */
 	RECORD_VOTERS = 'h',	  /* number(4) page(4): of a closed vote */
+	RECORD_TRUSTEES = 'k',	  /* number(4): of a hidden vote */
 	RECORD_PROGRESS = 'l',	  /* number(4): of an election */
 	RECORD_COUNT_TERMS = 'm', /* number(4): of an election */
 	RECORD_OFFENCE = 'o',	  /* index(4): the evidence against it */
@@ -125,6 +126,11 @@ struct ballot_record {
 	uint64_t reputation;
 	struct bytes reason;
 	struct bytes marks; /* in an election; see voting/marks.h */
+	/* In a hidden vote, also after opening: a struct encrypted_ballot and
+	 * the account that signed it. Otherwise empty and 0. */
+	struct bytes encrypted;
+	uint32_t signer;
+	bool spoiled; /* opened, and counted as an abstention */
 };
 
 /* As stored under RECORD_EDGES. */
@@ -157,7 +163,8 @@ enum err veto_record_read(uint8_t *place, struct bytes *reason,
 void ballot_record_write(struct writer *w, const struct ballot_record *b);
 void carried_record_write(struct writer *w, const struct power *p);
 void edges_record_write(struct writer *w, const struct edges_record *e);
-/* The part of a record that is a tally; sums beyond the limits are bad. */
+/* The part of a record that is a tally; sums beyond the limits are bad. The
+ * sum of CHOICE_HIDDEN is not included. */
 void power_write(struct writer *w, const struct power *p);
 void power_read(struct reader *r, struct power *p);
 void tally_write(struct writer *w, const struct tally *t);

@@ -5,12 +5,13 @@
 #include "crypto/table_hash.h"
 #include "governance/voting/mark_store.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 _Static_assert(sizeof(struct governance_ballot) == 24,
 	       "a million ballots are meant to fit in 24 MB and a table");
-_Static_assert(LIMIT_ACCOUNTS <= 1u << 24 && CHOICES < 4 &&
-		       LIMIT_BALLOT_CHANGES < 64,
+_Static_assert(LIMIT_ACCOUNTS <= 1u << 24 && RECORDED_CHOICES < 8 &&
+		       LIMIT_BALLOT_CHANGES < 32,
 	       "account, choice and changes share 32 bits");
 
 #define POSITION_BITS 24u
@@ -21,14 +22,15 @@ void ballot_set(struct governance_ballot *b, uint32_t account, uint32_t choice,
 		uint32_t changes)
 {
 	b->account = account & 0xffffffu;
-	b->choice = choice & 3u;
-	b->changes = changes & 63u;
+	b->choice = choice & 7u;
+	b->changes = changes & 31u;
 }
 
 void ballots_fini(struct ballots *b)
 {
 	mem_release(b->list, b->capacity * sizeof(*b->list));
 	mem_release(b->slots, b->slot_count * sizeof(*b->slots));
+	free(b->hidden);
 	mark_store_free(&b->marks);
 	memset(b, 0, sizeof(*b));
 }

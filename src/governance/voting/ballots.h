@@ -6,6 +6,7 @@
 
 #include "governance/governance.h"
 
+struct hidden_ballot;
 struct mark_store;
 
 struct ballots {
@@ -15,6 +16,8 @@ struct ballots {
 	uint32_t *slots; /* Owned; tag and position, open addressing; 0: free */
 	uint32_t slot_count;	  /* a power of two, or 0 */
 	struct mark_store *marks; /* Owned; NULL in an ordinary vote. */
+	/* Owned; by position. NULL in a public vote. */
+	struct hidden_ballot *hidden;
 };
 
 /* The fields that share a word; each must be within its limit. */

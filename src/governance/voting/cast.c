@@ -1,6 +1,7 @@
 #include "governance/voting/cast.h"
 
 #include "governance/voting/mark_store.h"
+#include "governance/hidden/internal.h"
 
 void cast_graph(struct carry_graph *out, const struct governance *g,
 		const struct proposal *p)
@@ -78,8 +79,8 @@ bool cast_some(struct governance *g, uint32_t *budget)
 	return true;
 }
 
-static void replace(struct entry *e, struct governance_ballot *held,
-		    enum choice choice, const struct power *power)
+void cast_move(struct entry *e, struct governance_ballot *held,
+	       enum choice choice, const struct power *power)
 {
 	static const struct power nothing = {0};
 	const struct carried *carried = carry_of(&e->carry, held->account);
@@ -94,7 +95,7 @@ static void replace(struct entry *e, struct governance_ballot *held,
 		tally_carry(t, &e->p.rules, &e->p.total.power, choice, &nothing,
 			    &carried->power);
 	}
-	ballot_set(held, held->account, choice, held->changes + 1u);
+	ballot_set(held, held->account, choice, held->changes);
 }
 
 /* True when a walk has to say first what comes along. */
@@ -136,7 +137,8 @@ void cast_ballot(struct governance *g, const struct governance_context *ctx,
 	accounts_power_in(&g->accounts, ctx->account, &e->p, &power);
 	watch_ballot(g, e, ctx, held, ballot, &power);
 	if (held) {
-		replace(e, held, choice, &power);
+		cast_move(e, held, choice, &power);
+		ballot_set(held, ctx->account, choice, held->changes + 1u);
 	} else {
 		struct governance_ballot first = {0};
 
@@ -149,6 +151,8 @@ void cast_ballot(struct governance *g, const struct governance_context *ctx,
 	held->height = ctx->height;
 	mark_store_set(&e->ballots.marks, (uint32_t)(held - e->ballots.list),
 		       ballot->marks, &power);
+	if (ballot_is_hidden(ballot))
+		opening_keep(e, held, ballot->hidden, ctx->account, &power);
 	pending_ballot(g, e, held, &power, ballot->reason);
 	pending_proposal(g, e);
 	event.changes = held->changes;

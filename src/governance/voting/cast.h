@@ -13,6 +13,10 @@
 /* One ballot of a transaction that was checked; none of another may wait. */
 void cast_ballot(struct governance *g, const struct governance_context *ctx,
 		 const struct ballot *ballot);
+/* Move a counted ballot to another choice, with its own power and the delegated
+ * power that it uses. */
+void cast_move(struct entry *e, struct governance_ballot *held,
+	       enum choice choice, const struct power *power);
 /* What the walks of a proposal whose vote is open read. */
 void cast_graph(struct carry_graph *out, const struct governance *g,
 		const struct proposal *p);

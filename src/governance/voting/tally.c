@@ -93,6 +93,15 @@ void power_subtract(struct power *sum, const struct power *p)
 	sum->reputation -= p->reputation;
 }
 
+uint64_t tally_voters(const struct tally *t)
+{
+	uint64_t sum = 0;
+
+	for (size_t i = 0; i < RECORDED_CHOICES; i++)
+		sum += t->choice[i].voters;
+	return sum;
+}
+
 void tally_add(struct tally *t, enum choice choice, const struct power *p)
 {
 	struct power_sum *sum = &t->choice[choice - 1];
@@ -328,7 +337,7 @@ void tally_evaluate(struct tally_result *out, const struct tally *t,
 	struct power sum;
 
 	stand(&s, t, rules, total);
-	for (size_t i = 0; i < CHOICES; i++) {
+	for (size_t i = 0; i < RECORDED_CHOICES; i++) {
 		sum_of(&sum, t, (enum choice)(i + 1));
 		out->weight[i] = tally_weight(rules, total, &sum);
 	}
@@ -351,7 +360,7 @@ uint32_t tally_turnout(const struct tally_result *r)
 {
 	unsigned __int128 cast = 0;
 
-	for (size_t i = 0; i < CHOICES; i++)
+	for (size_t i = 0; i < RECORDED_CHOICES; i++)
 		cast += r->weight[i];
 	return r->base > 0 ? (uint32_t)(cast * TURNOUT_UNIT / r->base) : 0;
 }

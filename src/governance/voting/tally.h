@@ -22,8 +22,9 @@ struct power_sum {
 
 /* Running sums; choice c stands at [c - 1]. */
 struct tally {
-	struct power_sum choice[CHOICES]; /* the voters' own */
-	struct power carried[CHOICES];	  /* what they carry, as it counts */
+	struct power_sum choice[RECORDED_CHOICES]; /* the voters' own */
+	struct power
+		carried[RECORDED_CHOICES]; /* what they carry, as it counts */
 };
 
 /* Where heads count, an approval of so much is exactly two thirds. */
@@ -63,7 +64,7 @@ enum tally_verdict {
 
 /* In the mechanism's own integers, except the floor's micro-tokens. */
 struct tally_result {
-	unsigned __int128 weight[CHOICES];
+	unsigned __int128 weight[RECORDED_CHOICES];
 	unsigned __int128 base;		   /* weight of everybody eligible */
 	unsigned __int128 quorum_required; /* the least that reaches it */
 	unsigned __int128 quorum_reached;
@@ -92,6 +93,8 @@ void power_add(struct power *sum, const struct power *p);
 /* `p` must be part of the sum. */
 void power_subtract(struct power *sum, const struct power *p);
 
+/* The number of ballots, including hidden ballots. */
+uint64_t tally_voters(const struct tally *t);
 void tally_add(struct tally *t, enum choice choice, const struct power *p);
 /* Undo a tally_add of the same arguments. */
 void tally_remove(struct tally *t, enum choice choice, const struct power *p);

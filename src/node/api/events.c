@@ -13,6 +13,7 @@
 #include "node/commit/commit.h"
 #include "proto/codec_tx.h"
 #include "governance/offices/office.h"
+#include "governance/hidden/hidden.h"
 
 #include <stdlib.h>
 
@@ -221,6 +222,10 @@ static void tell_change(struct telling *t, const struct stored_event *stored)
 	case EVENT_CONSENT:
 		ev.reason = e->amount ? "consent accepted" : "consent declined";
 		ev.option = (uint16_t)e->other;
+		ev.amount = 0;
+		break;
+	case EVENT_TRUSTEE:
+		ev.reason = trustee_event_name(e->from);
 		ev.amount = 0;
 		break;
 	case EVENT_END_MOVED:

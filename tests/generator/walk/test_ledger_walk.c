@@ -58,6 +58,8 @@ static const char *missing(const struct walk_totals *t,
 		    !(t->effective.register_acts & WALK_BIT(k)))
 			return register_kind_name(k);
 	}
+	if (t->decryptions == 0)
+		return "decrypted vote";
 	if (t->halts == 0)
 		return "halt";
 	if (t->timing_changes == 0)
@@ -85,10 +87,11 @@ static void print_totals(const char *name, const struct walk_totals *t)
 {
 	print_message("%s: %u of %u transactions succeeded, %u proposals "
 		      "executed, %u validator changes, %u timing changes, %u "
-		      "upgrades, %u halts\n",
+		      "upgrades, %u halts, %u votes decrypted, %u lost by "
+		      "their trustees\n",
 		      name, t->successes, t->transactions, t->executions,
 		      t->validator_changes, t->timing_changes, t->upgrades,
-		      t->halts);
+		      t->halts, t->decryptions, t->trustee_failures);
 }
 
 static void test_a_reloaded_ledger_agrees(void **state)

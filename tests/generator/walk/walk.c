@@ -149,6 +149,12 @@ static void count_event(struct walk *w, const struct governance_event *e)
 			WALK_BIT(governance_register_act(w->g, e->from)->kind);
 	if (e->kind == EVENT_VALIDATORS && e->from == VALIDATORS_BEGUN)
 		count_epoch(w, (uint32_t)e->amount);
+	if (e->kind == EVENT_STATE && e->state == STATE_EXPIRED)
+		t->trustee_failures +=
+			governance_proposal(w->g, e->proposal)->reason >=
+			REASON_NO_KEY;
+	else if (e->kind == EVENT_STATE)
+		t->decryptions += e->from == STATE_DECRYPTING;
 	t->halts += e->kind == EVENT_HALT;
 	t->timing_changes += e->kind == EVENT_PARAMETER &&
 			     e->from >= EVENT_NETWORK_PARAMETER;

@@ -31,6 +31,7 @@ struct walk_totals {
 	struct walk_kinds forbidden; /* refused by a rule of the preset */
 	uint32_t transactions, successes, executions;
 	uint32_t halts, timing_changes, validator_changes, upgrades;
+	uint32_t decryptions, trustee_failures; /* of hidden votes */
 };
 
 static inline enum preset walk_preset(uint64_t seed)

@@ -13,12 +13,14 @@ static void only_the_table_s_transitions_are_allowed(void **state)
 {
 	enum { STATES = PROPOSAL_STATES + 1 };
 	static const char allowed[STATES][STATES] = {
-		/* to:      -  D  S  V  P  R  C  E  Q  X  F  counting */
+		/* to:      -  D  S  V  P  R  C  E  Q  X  F  counting,
+		   decrypting */
 		/* new */ {0, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0},
 		/* D */ {0, 0, 1, 0, 0, 0, 1, 1, 0, 0, 0},
-		/* S */ {0, 0, 0, 1, 0, 0, 1, 0, 0, 0, 0},
-		/* V */ {0, 0, 0, 0, 1, 1, 1, 0, 0, 0, 0, 1},
+		/* S */ {0, 0, 0, 1, 0, 0, 1, 1, 0, 0, 0},
+		/* V */ {0, 0, 0, 0, 1, 1, 1, 0, 0, 0, 0, 1, 1},
 		/* P */ {0, 0, 0, 0, 0, 0, 1, 0, 1, 0, 0},
+		[STATE_DECRYPTING] = {0, 0, 0, 0, 1, 1, 0, 1, 0, 0, 0, 1},
 		[STATE_COUNTING] = {0, 0, 0, 0, 1, 1, 0, 0, 0, 0, 0},
 		[STATE_CANCELLED] = {0, 0, 0, 0, 1, 0, 0, 0, 1, 0, 0},
 		[STATE_QUEUED] = {0, 0, 0, 0, 0, 0, 1, 1, 0, 1, 1},

@@ -129,7 +129,8 @@ static struct payload one_of(enum payload_kind kind)
 	case PAYLOAD_REGISTER_APPROVE:
 	case PAYLOAD_REGISTER_OBJECT:
 	case PAYLOAD_RESIGN:
-		break; /* test_codec_validators.c, test_codec_members.c */
+	case PAYLOAD_TRUSTEE:
+		break; /* These have their own test programs. */
 	}
 	return p;
 }
@@ -315,6 +316,7 @@ static void assert_payload(const struct payload *a, const struct payload *b)
 	case PAYLOAD_REGISTER_APPROVE:
 	case PAYLOAD_REGISTER_OBJECT:
 	case PAYLOAD_RESIGN:
+	case PAYLOAD_TRUSTEE:
 		fail();
 		break;
 	}

@@ -1,0 +1,129 @@
+/* The privacy modes that a proposal may have, and the ballots that each mode
+ * accepts. SPEC hidden-votes 4.1 and 4.4. */
+#include "governance/hidden/internal.h"
+
+#include "governance/elections/definition.h"
+#include "governance/hidden/ballot.h"
+
+static bool concerns_trustees(const struct action *a)
+{
+	if (a->kind != ACTION_PARAMETER)
+		return a->kind == ACTION_VALIDATORS;
+
+	const size_t index = governance_param_find_bytes(a->parameter.key);
+
+	return index >= PARAM_STANDARD_PRIVACY && index <= PARAM_TRUSTEE_WORK;
+}
+
+/* A network that has lost its trustees must be able to replace them. */
+static bool is_repair(const struct action_list *actions)
+{
+	for (uint32_t i = 0; i < actions->count; i++)
+		if (!concerns_trustees(&actions->list[i]))
+			return false;
+	return actions->count > 0;
+}
+
+static enum err check_permitted(const struct governance *g, size_t parameter,
+				uint32_t privacy, struct err_text *text)
+{
+	struct governance_param_info info;
+
+	if (g->params.value[parameter] >> privacy & 1)
+		return ERR_OK;
+	governance_param_info(&info, parameter);
+	return err_set(text, ERR_PRIVACY, "%s does not permit %s votes",
+		       info.name, privacy_name(privacy));
+}
+
+/* As in a public election, the proposer leaves half of the places of an office
+ * to nominations. */
+static enum err check_options(const struct election_definition *d,
+			      struct err_text *text)
+{
+	struct count_rules rules;
+
+	election_count_rules(&rules, d);
+
+	const uint32_t most = hidden_options_max(&rules);
+
+	if (d->office != OFFICE_NONE && d->option_count > most / 2)
+		return err_set(
+			text, ERR_TOO_LARGE,
+			"with hidden ballots and this method, a proposer "
+			"can list at most %u of the %u candidates; others "
+			"can use `office stand`",
+			most / 2, most);
+	if (d->option_count > most)
+		return err_set(
+			text, ERR_TOO_LARGE,
+			"the election has %u options; with hidden ballots "
+			"and this method, the limit is %u",
+			d->option_count, most);
+	return ERR_OK;
+}
+
+enum err privacy_check(const struct governance *g, uint32_t type,
+		       uint32_t privacy, const struct action_list *actions,
+		       struct err_text *text)
+{
+	const bool is_appeal = appeal_of(actions) > 0;
+	enum err err = privacy_check_form(privacy, text);
+
+	if (err ||
+	    (privacy == PRIVACY_PUBLIC && (is_appeal || is_repair(actions))))
+		return err;
+	if (is_appeal)
+		return err_set(text, ERR_PRIVACY, "an appeal is always public");
+	if (privacy == PRIVACY_SECRET)
+		return err_set(text, ERR_PRIVACY,
+			       "this release does not support secret votes");
+
+	struct election_definition d;
+	const bool is_election = election_of_actions(&d, actions);
+
+	err = check_permitted(g,
+			      is_election && d.office != OFFICE_NONE
+				      ? PARAM_OFFICE_PRIVACY
+				      : PARAM_STANDARD_PRIVACY + type - 1,
+			      privacy, text);
+	if (!err && is_election && privacy != PRIVACY_PUBLIC)
+		err = check_options(&d, text);
+	return err;
+}
+
+uint32_t privacy_options_max(const struct entry *e)
+{
+	return proposal_is_hidden(&e->p) ? hidden_options_max(e->count_rules)
+					 : COUNT_OPTIONS_MAX;
+}
+
+enum err privacy_check_ballot(const struct proposal *p, uint32_t signer,
+			      const struct ballot *b, struct err_text *text)
+{
+	struct hidden_field field;
+
+	if (ballot_is_hidden(b) != proposal_is_hidden(p))
+		return err_set(
+			text, ERR_BALLOT_PRIVACY,
+			"proposal %u is a %s vote, so its ballots must%s be "
+			"encrypted",
+			p->number, privacy_name(p->privacy),
+			proposal_is_hidden(p) ? "" : " not");
+	/* Without a key, voting has not opened, which the caller reports. */
+	if (!proposal_has_key(p))
+		return ERR_OK;
+	if (!hidden_field_read(&field, b->hidden) ||
+	    !point_equal(field.key, p->vote_key))
+		return err_set(text, ERR_BALLOT_PRIVACY,
+			       "the ballot is not encrypted for the key of "
+			       "proposal %u",
+			       p->number);
+	if (field.voter != signer)
+		return err_set(
+			text, ERR_UNAUTHORISED,
+			"the ballot on proposal %u is encrypted for account "
+			"%u, but account %u signed it",
+			p->number, field.voter, signer);
+	return ERR_OK;
+}

@@ -1,0 +1,101 @@
+/* Hidden votes: the mode of a proposal, encrypted ballots, and trustees that
+ * are sometimes absent or send false messages. */
+#include "tests/generator/internal.h"
+
+#include "governance/hidden/ballot.h"
+#include "governance/hidden/hidden.h"
+
+/* Real nodes keep their own seeds, so the generator cannot act for them. */
+uint32_t gen_privacy(struct generator *gen)
+{
+	if (gen->options.live_nodes || gen->protocol < PROTOCOL_HIDDEN_VOTES ||
+	    !gen_one_in(gen, 6))
+		return PRIVACY_PUBLIC;
+	return gen_one_in(gen, 20) ? PRIVACY_SECRET : PRIVACY_SEALED;
+}
+
+static struct group_seed roll_seed(struct dice *dice)
+{
+	struct group_seed seed;
+
+	for (size_t i = 0; i < sizeof(seed.b); i++)
+		seed.b[i] = (uint8_t)dice_roll(dice, 256);
+	return seed;
+}
+
+/* The generator's values fit a byte, so the layout depends only on the number
+ * of options. */
+static bool pack(struct plaintext *out, const struct ballot *b,
+		 uint32_t options)
+{
+	uint32_t values[COUNT_OPTIONS_MAX] = {0};
+	struct plaintext_layout layout;
+	struct marks marks;
+
+	if (marks_decode(&marks, b->marks, NULL))
+		return false;
+	for (size_t i = 0; i < marks.count; i++)
+		values[marks.list[i].option] = marks.list[i].value;
+	return plaintext_layout_init(&layout, options, UINT8_MAX) &&
+	       plaintext_pack(out, layout, (uint8_t)b->choice, values);
+}
+
+void gen_seal(struct generator *gen, struct ballot *b, const struct proposal *p,
+	      uint32_t voter)
+{
+	const struct group_seed seed = roll_seed(&gen->dice);
+	struct hidden_field field = {.key = p->vote_key, .voter = voter};
+	struct plaintext plaintext;
+	struct vote_context vote;
+
+	if (!proposal_has_key(p) || gen_one_in(gen, 50) ||
+	    !pack(&plaintext, b, p->election.options))
+		return;
+	if (gen_one_in(gen, 12))
+		plaintext.b[gen_roll(gen, 8)] = (uint8_t)gen_roll(gen, 8);
+	field.voter += gen_one_in(gen, 50);
+	vote_context_init(&vote, &p->id, p->vote_key);
+	if (!ballot_encrypt(&field.encrypted, &vote, field.voter, &plaintext,
+			    &seed))
+		return;
+
+	uint8_t *room = gen_alloc(gen, HIDDEN_FIELD_BYTES);
+
+	hidden_field_write(room, &field);
+	*b = (struct ballot){.proposal = p->number,
+			     .choice = CHOICE_HIDDEN,
+			     .has_id = true,
+			     .id = p->id,
+			     .hidden = {room, HIDDEN_FIELD_BYTES}};
+}
+
+static bool awaits_trustees(const struct proposal *p)
+{
+	return proposal_awaits_key(p) || p->state == STATE_DECRYPTING;
+}
+
+struct actor *gen_trustee(struct generator *gen, struct payload *p)
+{
+	const struct proposal *target = gen_proposal(gen, awaits_trustees);
+	const struct hidden_vote *v =
+		target ? governance_hidden_vote(gen->g, target->number) : NULL;
+
+	if (!v || v->count == 0)
+		return NULL;
+
+	const uint32_t index = gen_roll(gen, v->count);
+	const struct trustee *t = &v->trustees[index];
+	struct dice own = gen_dice_for(gen, TOPIC_TRUSTEE,
+				       (uint64_t)target->number * 8 + index);
+	const struct group_seed seed = roll_seed(&own);
+	uint8_t *room = gen_alloc(gen, TRUSTEE_MESSAGE_BYTES);
+
+	/* One trustee in ten never sends one of the steps. */
+	if (dice_roll(&own, 40) + 1 == hidden_awaited_step(v, t) ||
+	    hidden_make_message(&p->trustee, room, v, target->number, t, &seed,
+				NULL))
+		return NULL;
+	if (gen_one_in(gen, 30))
+		room[gen_roll(gen, (uint32_t)p->trustee.data.size)] ^= 1;
+	return gen_find(gen, &t->key);
+}

@@ -1,0 +1,1210 @@
+/* Sealed votes in a ledger with four trustees. The fixture applies every block
+ * to a reloaded ledger as well, so each test also compares the state roots
+ * after a restart in each of its phases. */
+#include "crypto/decryption.h"
+#include "governance/accounts/budget.h"
+#include "governance/elections/progress.h"
+#include "governance/hidden/ballot.h"
+#include "governance/hidden/hidden.h"
+#include "governance/offices/office.h"
+#include "governance/voting/closed.h"
+#include "tests/unit/support/definition_fixture.h"
+#include "tests/unit/support/members_fixture.h"
+
+#include <stdlib.h>
+
+#define TRUSTEES 4U
+#define ROUND_MS 3000U
+#define WAIT_MS	 60000U
+#define NOBODY	 UINT32_MAX
+
+/* ---- Networks ---- */
+
+static uint64_t *parameters(void)
+{
+	return club->genesis.governance.value;
+}
+
+/* No two groups of members have the same stake, so counts have no ties. */
+static void plan(uint32_t validators)
+{
+	club_plan(PROTOCOL_HIDDEN_VOTES);
+	for (uint32_t i = 1; i < validators; i++) {
+		const struct public_key key = account_key(VALIDATOR + i);
+		const char name[] = {'v', (char)('a' + i), 0};
+
+		assert_int_equal(genesis_add_validator(&club->genesis, &key,
+						       i < 7 ? 1 : i, name,
+						       NULL),
+				 ERR_OK);
+	}
+	for (uint32_t i = 0; i < MEMBERS; i++) {
+		club->genesis.accounts[i].stake += (1000 * TOKEN) << i;
+		club->genesis.accounts[i].reputation += i * POINT;
+	}
+	parameters()[PARAM_PROPOSAL_DEPOSIT] = TOKEN;
+	parameters()[PARAM_TRUSTEE_ROUND_MS] = ROUND_MS;
+	parameters()[PARAM_TRUSTEE_WAIT_MS] = WAIT_MS;
+	governance_params_permit_hidden(&club->genesis.governance);
+}
+
+static int with_tokens(void **state)
+{
+	(void)state;
+	plan(TRUSTEES);
+	world_start(club);
+	return 0;
+}
+
+/* ---- Proposals and trustees ---- */
+
+static uint32_t latest(void)
+{
+	return governance_proposal_count(gov());
+}
+
+static const struct hidden_vote *record_of(uint32_t number)
+{
+	return governance_hidden_vote(gov(), number);
+}
+
+static struct payload sealed(struct payload p)
+{
+	p.submit.privacy = PRIVACY_SEALED;
+	return p;
+}
+
+/* Submit a sealed vote, and begin its key generation. */
+static uint32_t call(struct payload p)
+{
+	assert_does(0, sealed(p));
+	club_wait(1);
+	return latest();
+}
+
+static const struct trustee *trustee_of(uint32_t number, uint32_t index)
+{
+	const struct public_key key = account_key(VALIDATOR + index);
+
+	return hidden_trustee(record_of(number), &key);
+}
+
+static uint8_t message[TRUSTEE_MESSAGE_BYTES];
+
+static struct payload message_of(uint32_t number, uint32_t index)
+{
+	const struct group_seed seed = {{(uint8_t)index}};
+	struct payload p = {.kind = PAYLOAD_TRUSTEE};
+
+	assert_int_equal(hidden_make_message(
+				 &p.trustee, message, record_of(number), number,
+				 trustee_of(number, index), &seed, NULL),
+			 ERR_OK);
+	return p;
+}
+
+static void act(uint32_t number, uint32_t index)
+{
+	assert_does(VALIDATOR + index, message_of(number, index));
+}
+
+/* Zeros are a point of order 4, and a wrong scalar. */
+static void lie(uint32_t number, uint32_t index)
+{
+	const struct payload p = message_of(number, index);
+
+	memset(message, 0, GROUP_BYTES);
+	assert_does(VALIDATOR + index, p);
+}
+
+/* One block with the messages of all awaited trustees but one. */
+static void round_without(uint32_t number, uint32_t absent)
+{
+	const enum hidden_phase phase = record_of(number)->phase;
+
+	club_begin(1);
+	for (uint32_t i = 0; i < record_of(number)->count; i++)
+		if (i != absent && record_of(number)->phase == phase &&
+		    hidden_awaited_step(record_of(number),
+					trustee_of(number, i)))
+			assert_int_equal(club_apply(VALIDATOR + i,
+						    message_of(number, i)),
+					 ERR_OK);
+	club_end();
+}
+
+static void run_until(uint32_t number, enum hidden_phase phase)
+{
+	for (uint32_t i = 0; record_of(number)->phase < phase; i++) {
+		assert_true(i < 3);
+		round_without(number, NOBODY);
+	}
+	assert_int_equal(record_of(number)->phase, phase);
+}
+
+static void wait_until(uint64_t time_ms)
+{
+	assert_true(time_ms >= club->time_ms);
+	club_wait(time_ms - club->time_ms);
+}
+
+static void open_voting(uint32_t number)
+{
+	run_until(number, HIDDEN_KEYED);
+	wait_until(proposal_of(number)->voting_start_ms);
+	assert_int_equal(proposal_of(number)->state, STATE_VOTING);
+}
+
+static void end_voting(uint32_t number)
+{
+	while (proposal_of(number)->state == STATE_VOTING)
+		wait_until(proposal_of(number)->voting_end_ms);
+}
+
+static void decrypt(uint32_t number, uint32_t absent)
+{
+	assert_int_equal(proposal_of(number)->state, STATE_DECRYPTING);
+	round_without(number, absent);
+	assert_int_equal(record_of(number)->phase, HIDDEN_OPENING);
+	for (uint32_t i = 0; proposal_needs_ballots(proposal_of(number)); i++) {
+		assert_true(i < 100);
+		club_wait(2);
+	}
+}
+
+static void assert_ended(uint32_t number, enum proposal_state state,
+			 enum proposal_reason reason)
+{
+	assert_int_equal(proposal_of(number)->state, state);
+	assert_int_equal(proposal_of(number)->reason, reason);
+	assert_int_equal(record_of(number)->phase, HIDDEN_ENDED);
+}
+
+/* A digit for each trustee's fault. */
+static const char *faults(uint32_t number)
+{
+	static char text[TRUSTEES + 1];
+
+	for (uint32_t i = 0; i < TRUSTEES; i++)
+		text[i] = (char)('0' + trustee_of(number, i)->fault);
+	return text;
+}
+
+/* ---- Ballots ---- */
+
+static uint8_t field[HIDDEN_FIELD_BYTES];
+
+/* Valid until the next call. */
+static struct payload encrypted(uint32_t who, uint32_t number,
+				struct ballot plain,
+				const struct count_rules *rules)
+{
+	static struct group_seed seed;
+	static struct ballot b;
+
+	b = plain;
+	seed.b[0]++;
+	assert_int_equal(hidden_ballot_seal(&b, field, proposal_of(number),
+					    rules, index_of(who), &seed, NULL),
+			 ERR_OK);
+	return vote(&b);
+}
+
+static struct payload hidden(uint32_t who, uint32_t number, enum choice choice)
+{
+	return encrypted(who, number, (struct ballot){.choice = choice}, NULL);
+}
+
+static void vote_and_end(uint32_t number, uint32_t voters)
+{
+	open_voting(number);
+	club_begin(1);
+	for (uint32_t who = 0; who < voters; who++)
+		assert_int_equal(
+			club_apply(who, hidden(who, number, CHOICE_FOR)),
+			ERR_OK);
+	club_end();
+	end_voting(number);
+}
+
+static struct record *stored(struct governance_key key)
+{
+	for (size_t i = 0; i < club->disk.count; i++) {
+		struct record *r = &club->disk.records[i];
+
+		if (r->key_size == key.size &&
+		    memcmp(r->key, key.data, key.size) == 0)
+			return r;
+	}
+	fail_msg("a record is missing");
+	abort();
+}
+
+static struct ballot_record stored_ballot(uint32_t number, uint32_t who)
+{
+	struct governance_key key;
+	struct ballot_record b;
+
+	governance_key_ballot(&key, number, index_of(who));
+	assert_int_equal(ballot_record_read(&b, value_of(stored(key))), ERR_OK);
+	return b;
+}
+
+/* ---- Twins ---- */
+
+/* A chain to member 2, which exceeds a cap of 15%, and a part for member 1. */
+static void delegate(void)
+{
+	struct payload limited = delegate_to(1);
+
+	assert_does(8, delegate_to(7));
+	assert_does(7, delegate_to(2));
+	assert_does(5, delegate_to(2));
+	limited.delegate.kind = DELEGATION_LIMITED;
+	limited.delegate.amount = 12345 * TOKEN;
+	assert_does(6, limited);
+}
+
+/* Returns the sealed twin; the public twin has the number before it. */
+static uint32_t open_twins(struct payload p)
+{
+	club_begin(1);
+	assert_int_equal(club_apply(0, p), ERR_OK);
+	assert_int_equal(club_apply(0, sealed(p)), ERR_OK);
+	club_end();
+	club_wait(1);
+	open_voting(latest());
+	return latest();
+}
+
+static void vote_twice(uint32_t who, uint32_t twin, struct ballot b,
+		       const struct count_rules *rules)
+{
+	b.proposal = twin - 1;
+	assert_int_equal(club_apply(who, vote(&b)), ERR_OK);
+	assert_int_equal(club_apply(who, encrypted(who, twin, b, rules)),
+			 ERR_OK);
+}
+
+static void assert_same_sum(const struct tally *a, const struct tally *b,
+			    uint32_t i)
+{
+	assert_int_equal(a->choice[i].voters, b->choice[i].voters);
+	assert_true(power_is_same(&a->choice[i].power, &b->choice[i].power));
+	assert_true(power_is_same(&a->carried[i], &b->carried[i]));
+}
+
+static void assert_only_turnout_is_known(uint32_t twin)
+{
+	struct tally_result open;
+	struct tally_result closed;
+
+	governance_evaluate(gov(), &open, proposal_of(twin - 1));
+	governance_evaluate(gov(), &closed, proposal_of(twin));
+	assert_int_equal(tally_turnout(&closed), tally_turnout(&open));
+	for (uint32_t i = 0; i < CHOICES; i++)
+		assert_same_sum(&proposal_of(twin)->tally, &(struct tally){0},
+				i);
+	for (uint32_t who = 0; who < 6; who++) {
+		const struct ballot_record b = stored_ballot(twin, who);
+
+		assert_true(b.choice == CHOICE_HIDDEN && b.marks.size == 0);
+	}
+}
+
+static void finish_twins(uint32_t twin)
+{
+	assert_only_turnout_is_known(twin);
+	end_voting(twin);
+	assert_only_turnout_is_known(twin);
+	decrypt(twin, twin % TRUSTEES);
+	end_voting(twin - 1);
+	while (proposal_needs_ballots(proposal_of(twin - 1)))
+		club_wait(1);
+
+	const struct proposal *a = proposal_of(twin - 1);
+	const struct proposal *b = proposal_of(twin);
+
+	assert_ended(twin, a->state, a->reason);
+	assert_true(a->tally.carried[0].tokens + a->tally.carried[1].tokens >
+		    0);
+	for (uint32_t i = 0; i < RECORDED_CHOICES; i++)
+		assert_same_sum(&a->tally, &b->tally, i);
+	for (uint32_t who = 0; who < 6; who++) {
+		const struct ballot_record x = stored_ballot(twin - 1, who);
+		const struct ballot_record y = stored_ballot(twin, who);
+
+		assert_true(x.choice == y.choice && x.changes == y.changes &&
+			    x.tokens == y.tokens &&
+			    x.marks.size == y.marks.size);
+		assert_true(x.marks.size == 0 ||
+			    memcmp(x.marks.data, y.marks.data, x.marks.size) ==
+				    0);
+		assert_true(y.encrypted.size > 0 && y.signer == index_of(who));
+	}
+	assert_int_equal(
+		governance_closed(gov(), twin)->carriers[0].choice,
+		governance_closed(gov(), twin - 1)->carriers[0].choice);
+}
+
+static void a_sealed_motion_equals_its_public_twin(void **state)
+{
+	static const char *const CHOSEN[] = {"121312", "212231"};
+	uint32_t passed = 0;
+
+	plan(TRUSTEES);
+	for (uint32_t type = TYPE_STANDARD; type <= PROPOSAL_TYPES; type++) {
+		uint64_t *own =
+			&parameters()[PARAM_GLOBALS + (type - 1) * PARAM_TYPES];
+
+		own[PARAM_TYPE_MECHANISM] = 1 + type % MECHANISM_HYBRID;
+		own[PARAM_TYPE_CARRY_CAP_BP] = type < 5 ? 1500 : BP_ONE;
+	}
+	world_start(club);
+	delegate();
+	for (uint32_t i = 0; i < 2 * PROPOSAL_TYPES; i++) {
+		struct payload p = submit();
+
+		p.submit.type = 1 + i / 2;
+		if (p.submit.type == TYPE_EMERGENCY)
+			continue;
+
+		const uint32_t twin = open_twins(p);
+
+		club_begin(1);
+		vote_twice(2, twin, (struct ballot){.choice = CHOICE_ABSTAIN},
+			   NULL);
+		for (uint32_t who = 0; who < 6; who++)
+			vote_twice(
+				who, twin,
+				(struct ballot){
+					.choice =
+						(uint32_t)(CHOSEN[i % 2][who] -
+							   '0')},
+				NULL);
+		club_end();
+		finish_twins(twin);
+		passed += proposal_of(twin)->state == STATE_PASSED;
+	}
+	assert_in_range(passed, 1, 11);
+	(void)state;
+}
+
+static struct payload election(enum count_method method, uint32_t options,
+			       struct count_rules *rules)
+{
+	struct election_definition *d = definition_begin(method, options);
+
+	d->seats = method == COUNT_IRV ? 1 : d->seats * 2;
+	d->budget /= 2;
+	d->max_score = method == COUNT_SCORE ? 10 : 0;
+	d->points = method == COUNT_POINTS ? 1000 : 0;
+	election_count_rules(rules, d);
+	return propose(TYPE_STANDARD, definition_action());
+}
+
+/* Valid until the next call. */
+static struct ballot marked(const struct count_rules *rules, uint32_t who)
+{
+	static uint8_t room[MARKS_BYTES_MAX];
+	const uint32_t count = rules->method == COUNT_SINGLE ? 1 : 1 + who % 3;
+	struct ballot b = {.choice = CHOICE_FOR};
+	struct count_mark list[3];
+
+	for (uint32_t i = 0; i < count; i++) {
+		list[i] = (struct count_mark){(who + i) % rules->options, 1};
+		if (count_method_is_ranked(rules->method))
+			list[i].value = i + 1;
+		if (rules->max_score + rules->points > 0)
+			list[i].value =
+				(rules->max_score + rules->points) / (3 + i);
+	}
+	assert_int_equal(marks_encode(&b.marks, room, list, count, NULL),
+			 ERR_OK);
+	return b;
+}
+
+static void a_sealed_election_equals_its_public_twin(void **state)
+{
+	(void)state;
+	delegate();
+	for (enum count_method m = 0; count_method_name(m); m++) {
+		struct count_rules rules;
+		const uint32_t twin = open_twins(election(m, 4, &rules));
+
+		club_begin(1);
+		vote_twice(3, twin, marked(&rules, 0), &rules);
+		for (uint32_t who = 0; who < 5; who++)
+			vote_twice(who, twin, marked(&rules, who), &rules);
+		vote_twice(5, twin, (struct ballot){.choice = CHOICE_AGAINST},
+			   &rules);
+		club_end();
+		finish_twins(twin);
+
+		const struct election_progress *a =
+			governance_election_progress(gov(), twin - 1);
+		const struct election_progress *b =
+			governance_election_progress(gov(), twin);
+
+		assert_true(a->counted && a->winners.count > 0);
+		assert_memory_equal(&a->winners, &b->winners,
+				    sizeof(a->winners));
+		assert_true(hash_equal(&a->result_hash, &b->result_hash));
+	}
+}
+
+static void the_tie_order_comes_from_the_secret_key(void **state)
+{
+	struct count_rules rules;
+	const uint32_t n = call(election(COUNT_APPROVAL, 232, &rules));
+	struct election_progress drawn = {.options = 232};
+	struct group_scalar secret;
+	struct hash source;
+
+	(void)state;
+	open_voting(n);
+	assert_does(8, encrypted(8, n, marked(&rules, 230), &rules));
+	end_voting(n);
+
+	const struct election_progress *p =
+		governance_election_progress(gov(), n);
+
+	assert_true(hash_is_zero(&p->terms.opening_block));
+	assert_false(hidden_secret_key(&secret, record_of(n)));
+	decrypt(n, 1);
+	assert_true(hidden_secret_key(&secret, record_of(n)));
+	assert_true(point_equal(point_base(secret), proposal_of(n)->vote_key));
+	memcpy(source.b, decryption_tie_point(secret).b, HASH_BYTES);
+	progress_draw_tie_order(&drawn, &proposal_of(n)->id, &source);
+	assert_memory_equal(p->tie_order, drawn.tie_order, 232);
+	assert_int_equal(p->winners.count, 2);
+}
+
+/* ---- Faults ---- */
+
+static void one_trustee_can_fail_in_any_round(void **state)
+{
+	(void)state;
+	for (uint32_t i = 0; i < 6; i++) {
+		const uint32_t n = call(submit());
+		const uint32_t faulty = i % TRUSTEES;
+		const bool lies = i >= 3;
+		char expected[] = "0000";
+
+		run_until(n, HIDDEN_COMMIT + i % 3);
+		if (lies) {
+			lie(n, faulty);
+		} else {
+			round_without(n, faulty);
+			assert_int_equal(governance_next_deadline_ms(gov()),
+					 club->time_ms + ROUND_MS);
+			club_wait(ROUND_MS - 1);
+			assert_string_equal(faults(n), "0000");
+			club_wait(1);
+		}
+		expected[faulty] = lies ? '2' : '1';
+		assert_string_equal(faults(n), expected);
+
+		const struct dkg *dkg = &record_of(n)->dkg;
+
+		assert_true(dkg->attempt == 1 && dkg->count == 3 &&
+			    dkg->threshold == 3);
+		vote_and_end(n, 6);
+		decrypt(n, NOBODY);
+		assert_ended(n, STATE_PASSED, REASON_NONE);
+	}
+}
+
+static void a_false_share_bars_its_trustee(void **state)
+{
+	const uint32_t n = call(submit());
+
+	(void)state;
+	vote_and_end(n, 6);
+
+	const struct payload honest = message_of(n, 1);
+	uint8_t share[GROUP_BYTES];
+
+	memcpy(share, message, sizeof(share));
+	lie(n, 1);
+	memcpy(message, share, sizeof(share));
+	assert_gets(VALIDATOR + 1, honest, ERR_WRONG_STATE);
+	decrypt(n, NOBODY);
+	assert_string_equal(faults(n), "0200");
+	assert_ended(n, STATE_PASSED, REASON_NONE);
+}
+
+static void a_complaint_removes_the_dealer_or_its_sender(void **state)
+{
+	(void)state;
+	for (uint32_t is_false = 0; is_false < 2; is_false++) {
+		const uint32_t n = call(submit());
+		struct payload p;
+
+		run_until(n, HIDDEN_DEAL);
+		p = message_of(n, 0);
+		message[(size_t)(3 + 2) * GROUP_BYTES] ^= 1; /* for trustee 3 */
+		assert_does(VALIDATOR, p);
+		run_until(n, HIDDEN_CONFIRM);
+		act(n, 1);
+		p = message_of(n, 2);
+		assert_int_equal(p.trustee.step, TRUSTEE_COMPLAIN);
+		message[0] += (uint8_t)is_false;
+		assert_does(VALIDATOR + 2, p);
+		assert_string_equal(faults(n), is_false ? "0020" : "2000");
+		vote_and_end(n, 6);
+		decrypt(n, NOBODY);
+		assert_ended(n, STATE_PASSED, REASON_NONE);
+	}
+}
+
+static void assert_expired(uint32_t number, enum proposal_reason reason,
+			   const char *expected)
+{
+	assert_ended(number, STATE_EXPIRED, reason);
+	assert_string_equal(faults(number), expected);
+	assert_int_equal(governance_account(gov(), index_of(0))->locked, 0);
+	assert_int_equal(governance_treasury(gov()), 0);
+	club_wait(1);
+}
+
+static void a_vote_without_enough_trustees_expires(void **state)
+{
+	uint32_t n = call(submit());
+
+	(void)state;
+	act(n, 0);
+	act(n, 3);
+	club_wait(WAIT_MS - 1);
+	assert_gets(1, ballot(n, CHOICE_FOR), ERR_BALLOT_PRIVACY);
+	assert_int_equal(proposal_of(n)->state, STATE_SUBMITTED);
+	club_wait(1);
+	assert_expired(n, REASON_NO_KEY, "0110");
+
+	n = call(submit());
+	lie(n, 0);
+	run_until(n, HIDDEN_CONFIRM);
+	lie(n, 2);
+	assert_expired(n, REASON_NO_KEY, "2020");
+
+	n = call(submit());
+	vote_and_end(n, 6);
+	lie(n, 3);
+	lie(n, 2);
+	assert_expired(n, REASON_NOT_DECRYPTED, "0022");
+}
+
+static void undecrypted_ballots_are_closed_as_hidden(void **state)
+{
+	struct count_rules rules;
+
+	(void)state;
+	delegate();
+
+	const uint32_t n = call(election(COUNT_STV, 4, &rules));
+
+	open_voting(n);
+	assert_does(2, encrypted(2, n, marked(&rules, 2), &rules));
+	end_voting(n);
+	act(n, 0);
+	club_wait(WAIT_MS - 100);
+	act(n, 1);
+	club_wait(WAIT_MS - 1);
+	assert_null(governance_closed(gov(), n));
+	club_wait(1);
+	assert_expired(n, REASON_NOT_DECRYPTED, "0011");
+	assert_int_equal(governance_closed(gov(), n)->carriers[0].choice,
+			 CHOICE_HIDDEN);
+	assert_int_equal(stored_ballot(n, 2).choice, CHOICE_HIDDEN);
+}
+
+static void a_vote_can_end_without_decryption(void **state)
+{
+	uint32_t n = call(submit());
+
+	(void)state;
+	vote_and_end(n, 0);
+	assert_ended(n, STATE_REJECTED, REASON_BELOW_QUORUM);
+	n = call(submit());
+	run_until(n, HIDDEN_CONFIRM);
+	act(n, 0);
+	club_wait(2 * MS_SECOND);
+	assert_does(0, ((struct payload){PAYLOAD_CANCEL, .cancel = {n}}));
+	assert_ended(n, STATE_CANCELLED, REASON_BY_PROPOSER);
+	assert_string_equal(faults(n), "0000");
+	assert_int_equal(governance_next_deadline_ms(gov()), 0);
+}
+
+static void only_awaited_messages_are_accepted(void **state)
+{
+	const uint32_t n = call(submit());
+	struct payload p = message_of(n, 0);
+	const struct group_seed other = {{99}};
+	struct payload_trustee unused;
+
+	(void)state;
+	assert_gets(1, p, ERR_UNAUTHORISED);
+	p.trustee.proposal++;
+	assert_gets(VALIDATOR, p, ERR_UNKNOWN_PROPOSAL);
+	p.trustee.proposal--;
+	p.trustee.round = 1;
+	assert_gets(VALIDATOR, p, ERR_WRONG_STATE);
+	p.trustee.round = 0;
+	p.trustee.step = TRUSTEE_CONFIRM;
+	assert_gets(VALIDATOR, p, ERR_WRONG_STATE);
+	p.trustee.step = TRUSTEE_SHARE;
+	assert_gets(VALIDATOR, p, ERR_MALFORMED);
+	p.trustee.step = TRUSTEE_COMMIT;
+	assert_does(VALIDATOR, p);
+	assert_gets(VALIDATOR, p, ERR_WRONG_STATE);
+	assert_int_equal(hidden_make_message(&unused, message, record_of(n), n,
+					     trustee_of(n, 0), &other, NULL),
+			 ERR_WRONG_STATE);
+	run_until(n, HIDDEN_DEAL);
+	assert_int_equal(hidden_make_message(&unused, message, record_of(n), n,
+					     trustee_of(n, 0), &other, NULL),
+			 ERR_KEY_DAMAGED);
+	p = message_of(n, 0);
+	p.trustee.data.size -= GROUP_BYTES;
+	assert_gets(VALIDATOR, p, ERR_MALFORMED);
+	open_voting(n);
+	p.trustee.step = TRUSTEE_SHARE;
+	p.trustee.data.size = GROUP_BYTES;
+	assert_gets(VALIDATOR, p, ERR_WRONG_STATE);
+	assert_string_equal(faults(n), "0000");
+}
+
+/* ---- Trustees ---- */
+
+static void the_heaviest_seven_validators_are_trustees(void **state)
+{
+	static const uint32_t ORDER[] = {8, 7, 0, 1, 2, 3, 4};
+
+	(void)state;
+	plan(9);
+	world_start(club);
+
+	const struct hidden_vote *v = record_of(call(submit()));
+
+	assert_true(v->count == 7 && v->dkg.threshold == 4);
+	for (size_t i = 0; i < 7; i++)
+		assert_true(
+			is_key_of(&v->trustees[i].key, VALIDATOR + ORDER[i]));
+	/* Only the first validator proposes blocks. */
+	club_reload_interval = 1000;
+	while (!governance_validator_is_away(gov(), 8))
+		club_wait(0);
+	club_reload_interval = 1;
+	assert_true(is_key_of(&record_of(call(submit()))->trustees[0].key,
+			      VALIDATOR));
+}
+
+static void a_single_validator_is_the_only_trustee(void **state)
+{
+	(void)state;
+	plan(1);
+	world_start(club);
+
+	const uint32_t n = call(submit());
+
+	vote_and_end(n, 6);
+	decrypt(n, NOBODY);
+	assert_ended(n, STATE_PASSED, REASON_NONE);
+}
+
+static void a_former_validator_completes_its_duty(void **state)
+{
+	const uint32_t n = call(submit());
+
+	(void)state;
+	assert_does(VALIDATOR + 3, (struct payload){PAYLOAD_LEAVE});
+	club_begin(1);
+	club_end();
+	for (uint32_t i = 0; i < 2; i++) {
+		const struct ledger_block block = {
+			.height = ledger_last_block(club->l)->height + 1,
+			.time_ms = ++club->time_ms,
+			.epoch = club->epoch = i,
+			.seals = i == 0};
+
+		ledger_block_begin(club->l, &block);
+		end(club);
+	}
+	assert_int_equal(governance_validators(gov(), 1)->count, 3);
+
+	struct payload p = message_of(n, 3);
+
+	assert_true(budget_exempts(gov(), index_of(VALIDATOR + 3), &p, 200));
+	p.trustee.round++;
+	assert_false(budget_exempts(gov(), index_of(VALIDATOR + 3), &p, 200));
+	vote_and_end(n, 6);
+	decrypt(n, 0);
+	assert_ended(n, STATE_PASSED, REASON_NONE);
+	assert_int_equal(trustee_of(n, 3)->sent, SENT_SHARE);
+}
+
+/* ---- Time ---- */
+
+static void a_late_key_moves_a_chosen_end(void **state)
+{
+	struct payload p = submit();
+
+	(void)state;
+	p.submit.ends_ms = club->time_ms + 50 * MS_SECOND;
+
+	const uint32_t n = call(p);
+	const uint64_t period_ms =
+		p.submit.ends_ms - proposal_of(n)->voting_start_ms;
+
+	club_wait(55 * MS_SECOND);
+	assert_true(proposal_awaits_key(proposal_of(n)));
+	open_voting(n);
+	assert_int_equal(proposal_of(n)->voting_end_ms,
+			 club->time_ms + period_ms);
+}
+
+static void the_key_of_a_distant_vote_is_made_later(void **state)
+{
+	struct payload p = submit();
+
+	(void)state;
+	p.submit.starts_ms = club->time_ms + MS_HOUR;
+
+	const uint32_t n = call(p);
+
+	assert_int_equal(record_of(n)->count, 0);
+	assert_int_equal(governance_next_deadline_ms(gov()),
+			 p.submit.starts_ms - WAIT_MS);
+	wait_until(p.submit.starts_ms - WAIT_MS);
+	open_voting(n);
+	assert_int_equal(club->time_ms, p.submit.starts_ms);
+}
+
+static void a_halt_moves_the_deadlines_of_trustees(void **state)
+{
+	(void)state;
+	plan(TRUSTEES);
+	parameters()[PARAM_HALT_MIN_MS] = MS_HOUR;
+	world_start(club);
+
+	const uint32_t n = call(submit());
+
+	round_without(n, 2);
+	club_wait(MS_DAY);
+	assert_int_equal(record_of(n)->deadline_ms,
+			 club->time_ms + ROUND_MS / 2);
+	vote_and_end(n, 6);
+	club_wait(MS_DAY);
+	assert_int_equal(record_of(n)->deadline_ms,
+			 club->time_ms + WAIT_MS - 5 * MS_SECOND);
+	decrypt(n, NOBODY);
+	assert_string_equal(faults(n), "0000");
+	assert_ended(n, STATE_PASSED, REASON_NONE);
+}
+
+static void opening_is_metered_by_block_time(void **state)
+{
+	(void)state;
+	plan(TRUSTEES);
+	parameters()[PARAM_TRUSTEE_WORK] = 1;
+	world_start(club);
+	call(submit());
+	call(submit());
+	run_until(2, HIDDEN_KEYED);
+	open_voting(1);
+	wait_until(proposal_of(2)->voting_start_ms);
+	for (uint32_t who = 0; who < 6; who++)
+		assert_does(who, hidden(who, 1 + who % 2, CHOICE_FOR));
+	end_voting(1);
+	end_voting(2);
+	round_without(2, NOBODY);
+	round_without(1, NOBODY);
+	assert_int_equal(record_of(2)->credit, 1);
+	assert_int_equal(governance_next_deadline_ms(gov()),
+			 club->time_ms + 25);
+	club_wait(0);
+	club_wait(3);
+	assert_true(record_of(1)->opened == 1 && record_of(1)->credit == 1);
+	assert_non_null(governance_hidden_ballot(gov(), 1, 2));
+	assert_null(governance_hidden_ballot(gov(), 1, 3));
+	club_wait(1);
+	assert_true(record_of(1)->opened == 2 && record_of(2)->opened == 0);
+	club_wait(3);
+	assert_true(record_of(1)->opened == 3 && record_of(2)->opened == 1);
+	assert_ended(1, STATE_PASSED, REASON_NONE);
+	club_wait(MS_SECOND);
+	assert_ended(2, STATE_PASSED, REASON_NONE);
+}
+
+static void late_ballots_neither_extend_voting_nor_raise_an_alert(void **state)
+{
+	const uint32_t twin = open_twins(submit());
+	const uint64_t end_ms = proposal_of(twin)->voting_end_ms;
+
+	(void)state;
+	club_begin(end_ms - 1 - club->time_ms);
+	vote_twice(8, twin, (struct ballot){.choice = CHOICE_FOR}, NULL);
+	club_end();
+	club_wait(1);
+	assert_int_equal(proposal_of(twin - 1)->state, STATE_VOTING);
+	decrypt(twin, NOBODY);
+	end_voting(twin - 1);
+	assert_true(governance_alert_count(gov()) > 0);
+	for (uint32_t i = 1; governance_alert(gov(), i); i++)
+		assert_int_equal(governance_alert(gov(), i)->proposal,
+				 twin - 1);
+}
+
+static void the_council_can_veto_during_decryption(void **state)
+{
+	const uint32_t n = call(submit());
+
+	(void)state;
+	vote_and_end(n, 6);
+	assert_does(3,
+		    ((struct payload){PAYLOAD_VETO, .veto = {n, words("No")}}));
+	decrypt(n, NOBODY);
+	assert_ended(n, STATE_CANCELLED, REASON_VETOED);
+}
+
+/* ---- Modes and ballots ---- */
+
+static void the_parameters_decide_the_mode(void **state)
+{
+	struct payload p = sealed(submit());
+	struct count_rules rules;
+
+	(void)state;
+	plan(TRUSTEES);
+	parameters()[PARAM_STANDARD_PRIVACY] = 7;
+	parameters()[PARAM_TECHNICAL_PRIVACY] = 1;
+	parameters()[PARAM_PARAMETER_PRIVACY] = 2;
+	world_start(club);
+	p.submit.type = TYPE_TECHNICAL;
+	assert_gets(0, p, ERR_PRIVACY);
+	p.submit.type = TYPE_EMERGENCY;
+	assert_gets(0, p, ERR_PRIVACY);
+	p.submit.type = TYPE_STANDARD;
+	p.submit.privacy = PRIVACY_SECRET;
+	assert_gets(0, p, ERR_PRIVACY);
+	p.submit.privacy++;
+	assert_gets(0, p, ERR_MALFORMED);
+	assert_gets(0, set_parameter(TYPE_PARAMETER, "proposal.max_open", 4),
+		    ERR_PRIVACY);
+	assert_does(0, set_parameter(TYPE_PARAMETER, "parameter.privacy", 3));
+	assert_gets(0, set_parameter(TYPE_PARAMETER, "office.privacy", 1),
+		    ERR_ACTION_NOT_ALLOWED);
+	assert_gets(0, sealed(election(COUNT_MEEK, 39, &rules)), ERR_TOO_LARGE);
+	assert_does(0, sealed(election(COUNT_MEEK, 38, &rules)));
+	assert_gets(0, sealed(election(COUNT_SCORE, 59, &rules)),
+		    ERR_TOO_LARGE);
+	assert_does(0, election(COUNT_SCORE, 59, &rules));
+}
+
+static void the_id_of_a_draft_covers_its_mode(void **state)
+{
+	struct payload p = submit();
+	struct payload amend = {PAYLOAD_AMEND, .amend = {1, p.submit.title,
+							 p.submit.description}};
+
+	(void)state;
+	p.submit.draft = true;
+	assert_does(0, p);
+
+	const struct hash id = proposal_of(1)->id;
+
+	assert_does(0, amend);
+	assert_true(hash_equal(&id, &proposal_of(1)->id));
+	amend.amend.privacy = PRIVACY_SECRET;
+	assert_gets(0, amend, ERR_PRIVACY);
+	amend.amend.privacy = PRIVACY_SEALED;
+	assert_does(0, amend);
+	assert_false(hash_equal(&id, &proposal_of(1)->id));
+	assert_null(record_of(1));
+	assert_does(0, ((struct payload){PAYLOAD_PUBLISH, .publish = {1}}));
+	assert_int_equal(record_of(1)->phase, HIDDEN_WAITING);
+}
+
+static void a_ballot_must_fit_the_mode_the_key_and_the_signer(void **state)
+{
+	const uint32_t twin = open_twins(submit());
+	struct payload p = hidden(1, twin, CHOICE_FOR);
+	struct ballot b = *p.vote.ballots;
+
+	(void)state;
+	assert_gets(2, p, ERR_UNAUTHORISED);
+	field[0] ^= 1;
+	assert_gets(1, p, ERR_BALLOT_PRIVACY);
+	field[0] ^= 1;
+	b.proposal = twin - 1;
+	b.id = proposal_of(twin - 1)->id;
+	assert_gets(1, vote(&b), ERR_BALLOT_PRIVACY);
+	b.has_id = false;
+	assert_gets(1, vote(&b), ERR_MALFORMED);
+	assert_does(1, p);
+	assert_gets(1, ballot(twin, CHOICE_FOR), ERR_BALLOT_PRIVACY);
+
+	const struct group_seed seed = {{1}};
+
+	b = (struct ballot){.choice = CHOICE_FOR};
+	assert_int_equal(hidden_ballot_seal(&b, field, proposal_of(twin - 1),
+					    NULL, 1, &seed, NULL),
+			 ERR_BALLOT_PRIVACY);
+	b.reason = words("Public");
+	assert_int_equal(hidden_ballot_seal(&b, field, proposal_of(twin), NULL,
+					    1, &seed, NULL),
+			 ERR_BALLOT_PRIVACY);
+}
+
+static void a_spoiled_ballot_is_an_abstention(void **state)
+{
+	static const struct plaintext PLAINTEXTS[] = {
+		{{0}},
+		{{4}},
+		{{1}},
+		{{2, 1}},
+		{{1, 1, 1}},
+		{{1, 2}},
+		{{1, 1, 0, 0, 0, 1}},
+		{{3}},
+		{{1, 2, 1}},
+	};
+	struct count_rules rules;
+	const uint32_t n = call(election(COUNT_STV, 4, &rules));
+	struct vote_context context;
+
+	(void)state;
+	open_voting(n);
+	vote_context_init(&context, &proposal_of(n)->id,
+			  proposal_of(n)->vote_key);
+	for (uint32_t who = 0; who < MEMBERS; who++) {
+		const struct payload p = hidden(who, n, CHOICE_ABSTAIN);
+		struct hidden_field f = {context.key, index_of(who)};
+
+		assert_true(ballot_encrypt(&f.encrypted, &context, f.voter,
+					   &PLAINTEXTS[who],
+					   &(struct group_seed){{1}}));
+		hidden_field_write(field, &f);
+		assert_does(who, p);
+	}
+	end_voting(n);
+	decrypt(n, NOBODY);
+	assert_int_equal(record_of(n)->spoiled, 7);
+	assert_int_equal(
+		proposal_of(n)->tally.choice[CHOICE_ABSTAIN - 1].voters, 8);
+	for (uint32_t who = 0; who < MEMBERS; who++)
+		assert_int_equal(stored_ballot(n, who).spoiled, who < 7);
+	assert_ended(n, STATE_PASSED, REASON_NONE);
+}
+
+static void a_client_makes_no_spoiled_or_distinctive_plaintext(void **state)
+{
+	static const uint8_t GAPS[] = {0, 90, 1, 7, 3, 90};
+	const struct bytes marks = {GAPS, sizeof(GAPS)};
+	const struct plaintext expected = {{1, 2, 1, 0, 2}};
+	struct count_rules rules;
+	struct plaintext p;
+
+	(void)state;
+	count_rules_init(&rules, COUNT_SCHULZE, 4);
+	assert_int_equal(
+		hidden_plaintext_make(&p, &rules, CHOICE_FOR, marks, NULL),
+		ERR_OK);
+	assert_memory_equal(&p, &expected, sizeof(p));
+	assert_int_equal(
+		hidden_plaintext_make(&p, NULL, CHOICE_FOR, marks, NULL),
+		ERR_MALFORMED);
+	count_rules_init(&rules, COUNT_SCHULZE, 39);
+	assert_int_equal(
+		hidden_plaintext_make(&p, &rules, CHOICE_FOR, marks, NULL),
+		ERR_MALFORMED);
+	count_rules_init(&rules, COUNT_STV, 4);
+	assert_int_equal(
+		hidden_plaintext_make(&p, &rules, CHOICE_FOR, marks, NULL),
+		ERR_MALFORMED);
+}
+
+/* With so many points, a plaintext has room for seven candidates. */
+static struct payload council_election(uint32_t listed,
+				       struct count_rules *rules)
+{
+	struct election_definition *d = definition_begin(COUNT_POINTS, listed);
+
+	d->points = UINT32_MAX;
+	d->office = OFFICE_COUNCIL;
+	d->threshold = d->threshold_delayed = 1;
+	for (uint32_t i = 0; i < listed; i++)
+		d->options[i].account = account_key(i);
+	election_count_rules(rules, d);
+	return propose(TYPE_CONSTITUTIONAL, definition_action());
+}
+
+static void nominations_continue_during_key_generation(void **state)
+{
+	struct count_rules rules;
+
+	(void)state;
+	plan(TRUSTEES);
+	genesis_preset_members(&club->genesis);
+	parameters()[PARAM_OFFICE_PRIVACY] = 2;
+	world_start(club);
+	assert_gets(0, council_election(0, &rules), ERR_PRIVACY);
+	assert_gets(0, sealed(council_election(4, &rules)), ERR_TOO_LARGE);
+
+	const uint32_t n = call(council_election(0, &rules));
+	const struct payload stand = {PAYLOAD_OFFICE,
+				      .office = {OFFICE_STAND, "council", n}};
+
+	run_until(n, HIDDEN_DEAL);
+	for (uint32_t who = 0; who < 8; who++)
+		assert_gets(who, stand, who < 7 ? ERR_OK : ERR_TOO_LARGE);
+	assert_false(hash_equal(&proposal_of(n)->id, &record_of(n)->dkg.id));
+	open_voting(n);
+	rules.options = 7;
+	for (uint32_t who = 0; who < 5; who++)
+		assert_does(who, encrypted(who, n, marked(&rules, 6), &rules));
+	end_voting(n);
+	decrypt(n, NOBODY);
+	assert_int_equal(see_out(n), STATE_EXECUTED);
+	assert_true(
+		is_key_of(&governance_settings(gov())->council.members[0], 6));
+}
+
+static void an_appeal_is_public(void **state)
+{
+	(void)state;
+	plan(TRUSTEES);
+	genesis_preset_members(&club->genesis);
+	parameters()[PARAM_STANDARD_PRIVACY] = 2;
+	parameters()[PARAM_CONSTITUTIONAL_PRIVACY] = 2;
+	world_start(club);
+
+	const uint32_t exclusion = carry_through(exclude(5));
+
+	assert_gets(5, sealed(appeal(exclusion)), ERR_PRIVACY);
+	assert_does(5, appeal(exclusion));
+}
+
+/* ---- Corrupt records ---- */
+
+static bool loads_without(const struct record *missing)
+{
+	struct ledger *l = ledger_open(&club->hash, &club->genesis);
+	enum err err = ERR_OK;
+
+	for (size_t i = 0; !err && i < club->disk.count; i++) {
+		const struct record *r = &club->disk.records[i];
+
+		if (r != missing)
+			err = ledger_load(l, key_of(r), value_of(r), NULL);
+	}
+	if (!err)
+		err = ledger_load_finish(l, NULL);
+	ledger_free(&l);
+	return !err;
+}
+
+/* Every byte that steers the rules must be checked, except the deadline. */
+static void assert_damage_is_found(uint32_t number)
+{
+	/* The opened and spoiled ballots, the count, the threshold, the
+	 * attempt, and the account, key, number and messages of the first
+	 * trustee. */
+	static const size_t OFFSETS[] = {12, 16, 18, 19, 20, 56, 57, 89, 91};
+	struct governance_key key;
+
+	qsort(club->disk.records, club->disk.count, sizeof(struct record),
+	      record_compare);
+	governance_key_vote(&key, RECORD_TRUSTEES, number);
+
+	struct record *r = stored(key);
+	const uint8_t phase = r->value[0];
+
+	assert_non_null(hidden_phase_name(phase));
+	assert_true(loads_without(NULL));
+	assert_false(loads_without(r));
+	for (size_t i = 0; i < sizeof(OFFSETS) / sizeof(*OFFSETS); i++) {
+		r->value[OFFSETS[i]] ^= 1;
+		if (loads_without(NULL))
+			fail_msg("phase %u, byte %zu", phase, OFFSETS[i]);
+		r->value[OFFSETS[i]] ^= 1;
+	}
+	for (r->value[0] = 0; r->value[0] <= HIDDEN_ENDED + 1; r->value[0]++)
+		assert_int_equal(loads_without(NULL), r->value[0] == phase);
+	r->value[0] = phase;
+}
+
+static void a_corrupt_record_of_trustees_is_refused(void **state)
+{
+	const uint32_t n = call(submit());
+
+	(void)state;
+	for (enum hidden_phase p = HIDDEN_COMMIT; p <= HIDDEN_CONFIRM; p++) {
+		act(n, 1);
+		assert_damage_is_found(n);
+		run_until(n, p + 1);
+	}
+	assert_damage_is_found(n);
+	vote_and_end(n, 6);
+	act(n, 1);
+	assert_damage_is_found(n);
+	round_without(n, NOBODY);
+	club_wait(1);
+	assert_int_equal(record_of(n)->opened, 2);
+	assert_damage_is_found(n);
+}
+
+static void faults_and_events_have_names(void **state)
+{
+	(void)state;
+	assert_null(trustee_fault_name(TRUSTEE_SOUND));
+	assert_string_equal(trustee_fault_name(TRUSTEE_BARRED), "barred");
+	assert_string_equal(trustee_event_name(TRUSTEE_EVENT_OPENING),
+			    "opening ballots");
+	assert_null(trustee_event_name(TRUSTEE_EVENT_OPENING + 1));
+	assert_string_equal(recorded_choice_name(CHOICE_HIDDEN), "hidden");
+}
+
+#define WITH_TOKENS(test)                                                      \
+	cmocka_unit_test_setup_teardown(test, with_tokens, club_close)
+#define WITH_OWN_PLAN(test) cmocka_unit_test_teardown(test, club_close)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		WITH_OWN_PLAN(a_sealed_motion_equals_its_public_twin),
+		WITH_TOKENS(a_sealed_election_equals_its_public_twin),
+		WITH_TOKENS(the_tie_order_comes_from_the_secret_key),
+		WITH_TOKENS(one_trustee_can_fail_in_any_round),
+		WITH_TOKENS(a_false_share_bars_its_trustee),
+		WITH_TOKENS(a_complaint_removes_the_dealer_or_its_sender),
+		WITH_TOKENS(a_vote_without_enough_trustees_expires),
+		WITH_TOKENS(undecrypted_ballots_are_closed_as_hidden),
+		WITH_TOKENS(a_vote_can_end_without_decryption),
+		WITH_TOKENS(only_awaited_messages_are_accepted),
+		WITH_OWN_PLAN(the_heaviest_seven_validators_are_trustees),
+		WITH_OWN_PLAN(a_single_validator_is_the_only_trustee),
+		WITH_TOKENS(a_former_validator_completes_its_duty),
+		WITH_TOKENS(a_late_key_moves_a_chosen_end),
+		WITH_TOKENS(the_key_of_a_distant_vote_is_made_later),
+		WITH_OWN_PLAN(a_halt_moves_the_deadlines_of_trustees),
+		WITH_OWN_PLAN(opening_is_metered_by_block_time),
+		WITH_TOKENS(
+			late_ballots_neither_extend_voting_nor_raise_an_alert),
+		WITH_TOKENS(the_council_can_veto_during_decryption),
+		WITH_OWN_PLAN(the_parameters_decide_the_mode),
+		WITH_TOKENS(the_id_of_a_draft_covers_its_mode),
+		WITH_TOKENS(a_ballot_must_fit_the_mode_the_key_and_the_signer),
+		WITH_TOKENS(a_spoiled_ballot_is_an_abstention),
+		cmocka_unit_test(
+			a_client_makes_no_spoiled_or_distinctive_plaintext),
+		WITH_OWN_PLAN(nominations_continue_during_key_generation),
+		WITH_OWN_PLAN(an_appeal_is_public),
+		WITH_TOKENS(a_corrupt_record_of_trustees_is_refused),
+		cmocka_unit_test(faults_and_events_have_names),
+	};
+
+	if (crypto_init())
+		return EXIT_FAILURE;
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
