@@ -271,7 +271,8 @@ static const struct doc_setting THROUGHPUT[] = {
 	 NULL},
 	{"connection_rate",
 	 "Transactions per second that one socket connection or one peer may "
-	 "submit, and the size of its burst. 0 disables the limit",
+	 "submit, and the size of its burst. Each hidden ballot adds 4 to the "
+	 "count. 0 disables the limit",
 	 NULL},
 	{"write_bytes",
 	 "Limit for data that is queued for writing to disk. Above a quarter "

@@ -225,7 +225,8 @@ static bool submit_job(struct node *n, struct commit_item *item)
 	j->job.lane = JOB_PEERS;
 	j->job.run = run_job;
 	j->job.done = on_job_done;
-	j->job.signatures = j->count;
+	if (j->job.bytes <= SHORT_JOB_BYTES)
+		j->job.signatures = j->count;
 	if (!workers_submit(n->workers, &j->job)) {
 		free(j);
 		return false;

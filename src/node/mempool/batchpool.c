@@ -11,9 +11,6 @@
 #include <string.h>
 #include <utlist.h>
 
-/* A larger batch is always verified by a worker thread. */
-#define SHORT_JOB_BYTES 3328u
-
 /* Of one origin in the hands of the workers, unless a block lists more: it
  * shares them with all others' batches and with clients. */
 #define CHECKING_BYTES_MAX (2u * LIMIT_BATCH_BYTES)

@@ -81,8 +81,9 @@ struct pooled {
 	bool accepting; /* in that list */
 	bool is_long;
 	bool is_automatic;
-	size_t charge;	 /* to the byte budget, unless it is exempt */
-	size_t reserved; /* bytes of its account's allowance */
+	uint32_t verifications; /* tx_verification_cost */
+	size_t charge;		/* to the byte budget, unless it is exempt */
+	size_t reserved;	/* bytes of its account's allowance */
 	enum txpool_limit limit;
 	struct slot slot;
 	size_t expiry;		       /* place in the heap */
@@ -432,13 +433,32 @@ void txpool_free(struct txpool **ppool)
 	*ppool = NULL;
 }
 
+/* Hidden ballots are decoded again, because the pool keeps no ballots. */
+static bool is_signed(const struct pooled *p, const struct hash *genesis)
+{
+	struct arena arena;
+	struct tx tx;
+
+	if (p->verifications == 1)
+		return tx_is_signed(&p->tx, genesis);
+	arena_init(&arena, CODEC_TX_ARENA_BYTES);
+
+	const bool good =
+		codec_tx_decode_known(&tx, &arena, &p->tx.id, p->tx.raw,
+				      protocol_version_supported(),
+				      NULL) == ERR_OK &&
+		tx_is_signed(&tx, genesis);
+
+	arena_fini(&arena);
+	return good;
+}
+
 static void run_check(struct job *job)
 {
 	struct check_job *c = (struct check_job *)job;
 
 	for (unsigned i = 0; i < c->count; i++)
-		c->good[i] = tx_is_signed(&c->items[i]->tx,
-					  &c->pool->config.genesis);
+		c->good[i] = is_signed(c->items[i], &c->pool->config.genesis);
 }
 
 /* It will outlast this process: tell those who wait for no more. */
@@ -597,7 +617,6 @@ static void start_checks(struct txpool *pool)
 	if (!c)
 		return;
 	pool->filling = NULL;
-	c->job.signatures = c->count;
 	c->job.bytes = 1; /* The pool's own bound holds them back. */
 	if (workers_submit(pool->config.workers, &c->job))
 		return;
@@ -632,7 +651,8 @@ static void queue_check(struct txpool *pool, struct pooled *p)
 		pool->filling = c;
 	}
 	c->items[c->count++] = p;
-	if (c->count == CHECK_GROUP)
+	c->job.signatures += p->verifications;
+	if (c->job.signatures >= CHECK_GROUP)
 		start_checks(pool);
 }
 
@@ -710,6 +730,7 @@ static struct pooled *add(struct txpool *pool, const struct tx *tx)
 	p->tx.raw.data = p->raw;
 	p->charge = budget_charge_of(&tx->payload, tx->raw.size);
 	p->is_automatic = payload_kind_is_automatic(tx->payload.kind);
+	p->verifications = tx_verification_cost(tx);
 	keep_signed_part(&p->tx.payload);
 	p->tx.body = (struct bytes){NULL, 0};
 	p->came_ms = p->since_ms = clock_mono_ms();
@@ -739,14 +760,18 @@ static enum err admit_rates(struct txpool *pool, const struct tx *tx,
 	const struct slot slot = slot_of(tx);
 	uint64_t rate = pool->config.source_rate, now = clock_mono_ms();
 	bool limited = !pool->config.is_syncing(pool->config.context);
+	const uint64_t cost = tx_verification_cost(tx);
+	/* A full bucket admits any transaction. */
+	const uint64_t tokens = cost < rate ? cost : rate;
 
 	if (is_slot_taken(pool, &slot, text)) {
 		*retry_after_ms = SLOT_RETRY_MS;
 		return ERR_RATE_LIMITED;
 	}
 	if (limited && source && rate > 0 &&
-	    !bucket_take(source, now, 1, rate, rate)) {
-		*retry_after_ms = (uint32_t)bucket_wait_ms(source, 1, rate);
+	    !bucket_take(source, now, tokens, rate, rate)) {
+		*retry_after_ms =
+			(uint32_t)bucket_wait_ms(source, tokens, rate);
 		return err_set(text, ERR_RATE_LIMITED,
 			       "the connection exceeded its limit of %llu "
 			       "transactions per second",

@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "governance/accounts/budget.h"
 #include "governance/bridge/mainchain.h"
+#include "governance/hidden/ballot.h"
 #include "governance/members/wallets.h"
 #include "node/mempool/allowance.h"
 #include "node/mempool/txpool.h"
@@ -262,6 +263,52 @@ static void a_link_is_signed_by_its_address_too(void **state)
 	assert_answer(f, 2, ERR_BAD_SIGNATURE);
 	assert_int_equal(txpool_ready_count(f->pool), 1);
 	evm_key_free(&key);
+}
+
+static struct ballot sealed_ballot(uint8_t room[HIDDEN_FIELD_BYTES])
+{
+	const struct proposal p = {.number = 1,
+				   .privacy = PRIVACY_SEALED,
+				   .vote_key = point_generator(0)};
+	const struct group_seed seed = {{1}};
+	struct ballot ballot = {.proposal = 1, .choice = CHOICE_FOR};
+
+	assert_int_equal(
+		hidden_ballot_seal(&ballot, room, &p, NULL, 0, &seed, NULL),
+		ERR_OK);
+	return ballot;
+}
+
+static void a_hidden_ballot_with_a_false_proof_is_refused(void **state)
+{
+	uint8_t room[HIDDEN_FIELD_BYTES];
+	const struct ballot ballot = sealed_ballot(room);
+	const struct payload p = {PAYLOAD_VOTE, .vote = {&ballot, 1}};
+	struct fixture *f = *state;
+
+	start(f, 0, 0);
+	submit(f, 1, (struct want){.nonce = 0, .payload = &p}, NULL);
+	room[HIDDEN_FIELD_BYTES - GROUP_BYTES] ^= 1;
+	submit(f, 2, (struct want){.nonce = 1, .payload = &p}, NULL);
+	settle(f);
+	assert_answer(f, 2, ERR_BAD_SIGNATURE);
+	assert_int_equal(txpool_ready_count(f->pool), 1);
+}
+
+static void proofs_count_towards_the_rate_of_a_connection(void **state)
+{
+	uint8_t room[HIDDEN_FIELD_BYTES];
+	const struct ballot ballot = sealed_ballot(room);
+	const struct payload p = {PAYLOAD_VOTE, .vote = {&ballot, 1}};
+	struct bucket source = {0};
+	struct fixture *f = *state;
+
+	start(f, 0, 2);
+	submit(f, 1, (struct want){.nonce = 0, .payload = &p}, &source);
+	submit(f, 2, (struct want){.nonce = 1, .payload = &p}, &source);
+	settle(f);
+	assert_answer(f, 2, ERR_RATE_LIMITED);
+	assert_int_equal(txpool_ready_count(f->pool), 1);
 }
 
 static void new_keys_share_the_nonces_of_the_recovered_account(void **state)
@@ -868,6 +915,8 @@ int main(void)
 		POOL_TEST(a_new_key_without_proof_is_never_sealed),
 		POOL_TEST(good_ones_are_taken_and_forged_ones_are_not),
 		POOL_TEST(a_link_is_signed_by_its_address_too),
+		POOL_TEST(a_hidden_ballot_with_a_false_proof_is_refused),
+		POOL_TEST(proofs_count_towards_the_rate_of_a_connection),
 		POOL_TEST(new_keys_share_the_nonces_of_the_recovered_account),
 		POOL_TEST(a_wallet_cannot_use_up_the_limits_of_the_key),
 		POOL_TEST(accepted_is_said_when_it_would_outlast_a_crash),
