@@ -10,6 +10,7 @@ libadmin_a_SOURCES = \
 	src/admin/json/office_json.c src/admin/json/office_json.h \
 	src/admin/json/election_json.c src/admin/json/election_json.h \
 	src/admin/json/genesis_json.h \
+	src/admin/json/hidden_json.c src/admin/json/hidden_json.h \
 	src/admin/json/json.c src/admin/json/json.h \
 	src/admin/json/json_file.c src/admin/json/json_file.h \
 	src/admin/methods/account_methods.c \
@@ -52,6 +53,7 @@ libadmin_a_SOURCES = \
 	src/admin/schema/election_fields.c src/admin/schema/election_fields.h \
 	src/admin/schema/enums.c src/admin/schema/enums.h \
 	src/admin/schema/event_fields.c \
+	src/admin/schema/hidden_fields.c src/admin/schema/hidden_fields.h \
 	src/admin/schema/result_objects.c \
 	src/admin/schema/results.h src/admin/schema/descriptor.h \
 	src/admin/schema/fields.c src/admin/schema/fields.h \

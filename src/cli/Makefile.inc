@@ -196,6 +196,9 @@ libcli_a_SOURCES = \
 	src/cli/signing/recipients.c src/cli/signing/recipients.h \
 	src/cli/signing/resolve_id.c src/cli/signing/resolve_id.h \
 	src/cli/signing/nonce.c src/cli/signing/nonce.h \
+	src/cli/signing/sealing.c src/cli/signing/sealing.h \
+	src/cli/signing/privacy.c src/cli/signing/privacy.h \
+	src/cli/governance/ballot_form.c src/cli/governance/ballot_form.h \
 	src/cli/signing/sign.c src/cli/signing/sign.h \
 	src/cli/signing/submission.c src/cli/signing/submission.h \
 	src/cli/signing/validator_change.c src/cli/signing/validator_change.h \

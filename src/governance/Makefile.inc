@@ -85,7 +85,7 @@ libgovernance_a_SOURCES = \
 	src/governance/hidden/load.c \
 	src/governance/hidden/opening.c \
 	src/governance/hidden/parameters.h \
-	src/governance/hidden/privacy.c \
+	src/governance/hidden/privacy.c src/governance/hidden/privacy.h \
 	src/governance/hidden/record.c \
 	src/governance/hidden/schedule.c src/governance/hidden/schedule.h \
 	src/governance/hidden/trustees.c \

@@ -225,6 +225,15 @@ bool registrars_read(struct reader *r, struct registrars *all)
 
 /* ---- Records ---- */
 
+/* The initial privacy modes follow from the genesis, even if they are not the
+ * default. SPEC hidden-votes 4.1. */
+static bool is_implied(const struct governance_params *now, size_t index)
+{
+	return (index >= PARAM_STANDARD_PRIVACY &&
+		index <= PARAM_OFFICE_PRIVACY) ||
+	       governance_param_is_default(index, now->value[index]);
+}
+
 /* SPEC governance 12: later ones at the end that were never anything but their
  * default are left out. */
 static size_t params_written(const struct governance_params *now,
@@ -233,7 +242,7 @@ static size_t params_written(const struct governance_params *now,
 	size_t count = PARAM_COUNT;
 
 	while (count > PARAM_ALWAYS && s->change[count - 1].changed_ms == 0 &&
-	       governance_param_is_default(count - 1, now->value[count - 1]))
+	       is_implied(now, count - 1))
 		count--;
 	return count;
 }

@@ -231,7 +231,9 @@ static struct atom_entry result_entry(const struct news *n, const json_t *vote,
 		entry.headline = w->cancelled;
 	} else if (says(vote, "state", "expired")) {
 		entry.headline = w->expired;
-	} else if (says(vote, "state", "counting")) {
+	} else if (says(vote, "state", "counting") ||
+		   says(vote, "state", "decrypting")) {
+		entry.kind = "counting";
 		entry.headline = w->counting;
 		entry.time_ms = entry.deadline_ms;
 	} else if (json_get_flag(election, "too_few_elected")) {
@@ -386,6 +388,9 @@ static void add_delegates(struct news *n, struct buffer *out,
 		else if (says(part, "choice", "abstain"))
 			entry = vote_entry(n, vote, "delegate-abstain",
 					   w->lent_abstain);
+		else if (says(part, "choice", "hidden"))
+			entry = vote_entry(n, vote, "delegate-hidden",
+					   w->lent_hidden);
 		else
 			continue;
 		entry.account = n->feed.account;

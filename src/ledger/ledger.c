@@ -5,6 +5,7 @@
 #include "base/protocol.h"
 #include "governance/accounts/budget.h"
 #include "governance/bridge/mainchain.h"
+#include "governance/hidden/privacy.h"
 #include "governance/members/members.h"
 #include "ledger/globals.h"
 #include "ledger/judge.h"
@@ -76,10 +77,11 @@ static struct ledger *make(const struct hash *genesis_hash,
 			   const struct genesis *head)
 {
 	struct ledger *l = mem_alloc(sizeof(*l));
+	struct governance_params params = head->governance;
 
+	privacy_found(&params, head->protocol);
 	l->genesis = *genesis_hash;
-	l->governance =
-		governance_new(genesis_hash, &head->governance, head->time_ms);
+	l->governance = governance_new(genesis_hash, &params, head->time_ms);
 	governance_set_network(l->governance, &head->network);
 	governance_set_judge(l->governance, &ledger_judge);
 	l->tree = statetree_new();

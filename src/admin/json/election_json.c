@@ -76,6 +76,7 @@ void election_put_ballot(json_t *o, const struct proposal *p,
 {
 	struct power power;
 
+	json_put_flag(o, "spoiled", b->spoiled);
 	if (!proposal_is_election(p))
 		return;
 	tally_counted(&power, &p->rules, &p->total.power, delegated);
@@ -115,9 +116,14 @@ void election_put_progress(json_t *o, const struct proposal *p,
 		if (election_is_withdrawn(&p->election, i))
 			json_push(withdrawn, json_count(i + 1));
 	}
+	/* A hidden vote draws the order from its key, after voting. */
+	const bool is_drawn = !proposal_is_hidden(p) ||
+			      !hash_is_zero(&progress->terms.opening_block);
+
 	json_put(o, "tie_order",
-		 null_if_empty(json_count_options(progress->tie_order,
-						  progress->options)));
+		 null_if_empty(
+			 json_count_options(progress->tie_order,
+					    is_drawn ? progress->options : 0)));
 	json_put(o, "consents", consents);
 	json_put(o, "withdrawn", withdrawn);
 	json_put(o, "weight_unit", json_string(unit.name));

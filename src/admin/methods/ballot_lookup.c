@@ -54,7 +54,8 @@ enum err call_ballot(struct rpc_call *call, struct ballot_record *out,
 	}
 	e = read_stored(call->server, out, raw, number, account);
 	if (e == ERR_NOT_FOUND ||
-	    (!e && (out->nonce != held->nonce || out->height != held->height)))
+	    (!e && (out->nonce != held->nonce || out->height != held->height ||
+		    out->choice != held->choice)))
 		return call_await_store(call) ? ERR_NOT_READY
 					      : ERR_DATA_DAMAGED;
 	return e;

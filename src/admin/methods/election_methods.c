@@ -1,6 +1,7 @@
 /* Handler for election.get, and the lookup of an election's definition. */
 #include "admin/methods/election_methods.h"
 
+#include "admin/json/hidden_json.h"
 #include "admin/methods/retired_lookup.h"
 #include "governance/members/register.h"
 
@@ -159,6 +160,7 @@ static enum err respond(struct rpc_call *call, const struct proposal *p,
 	json_put(o, "result", json_null());
 	json_put(o, "offset", json_u64(offset));
 	json_put(o, "cursor", json_null());
+	hidden_put_privacy(o, p);
 	return records.progress && records.progress->counted
 		       ? put_result(call, &records)
 		       : ERR_OK;

@@ -2,6 +2,7 @@
 #include "admin/json/action_json.h"
 #include "admin/server/server.h"
 
+#include "admin/json/hidden_json.h"
 #include "admin/methods/election_methods.h"
 #include "admin/methods/retired_lookup.h"
 #include "admin/methods/values.h"
@@ -10,6 +11,7 @@
 #include "base/arena.h"
 #include "governance/elections/enact.h"
 #include "governance/governance.h"
+#include "governance/hidden/privacy.h"
 #include "governance/proposals/slots.h"
 #include "ledger/ledger.h"
 
@@ -52,7 +54,8 @@ static json_t *tally_choice(const struct tally_result *r,
 	return o;
 }
 
-json_t *tally_value_of(const struct proposal *p, const struct power_sum *total)
+static json_t *sums_value(const struct proposal *p,
+			  const struct power_sum *total)
 {
 	json_t *o = json_object(), *part;
 	struct tally_result r;
@@ -62,11 +65,9 @@ json_t *tally_value_of(const struct proposal *p, const struct power_sum *total)
 	json_put(o, "state", json_word(proposal_state_name(p->state)));
 	json_put(o, "mechanism", json_word(mechanism_name(p->rules.mechanism)));
 	part = json_object();
-	json_put(part, "for", tally_choice(&r, p, &total->power, CHOICE_FOR));
-	json_put(part, "against",
-		 tally_choice(&r, p, &total->power, CHOICE_AGAINST));
-	json_put(part, "abstain",
-		 tally_choice(&r, p, &total->power, CHOICE_ABSTAIN));
+	for (enum choice c = CHOICE_FOR; c <= CHOICE_ABSTAIN; c++)
+		json_put(part, choice_name(c),
+			 tally_choice(&r, p, &total->power, c));
 	json_put(o, "choices", part);
 	part = json_object();
 	json_put(part, "weight", json_u128(r.base));
@@ -98,7 +99,64 @@ json_t *tally_value_of(const struct proposal *p, const struct power_sum *total)
 	json_put_flag(o, "fixed_end", proposal_has_fixed_end(p));
 	json_put(o, "would_pass", json_boolean(r.would_pass));
 	election_put_summary(o, p);
+	hidden_put_privacy(o, p);
 	return o;
+}
+
+static void put_unknown(json_t *rule)
+{
+	json_put(rule, "reached", json_null());
+	json_put(rule, "met", json_null());
+}
+
+/* Evaluate all ballots as one choice, including those that have been opened,
+ * and keep only the figures that do not depend on the choices. */
+static json_t *concealed_value(const struct proposal *p,
+			       const struct power_sum *total)
+{
+	struct proposal merged = *p;
+	struct power_sum *own = &merged.tally.choice[CHOICE_FOR - 1];
+
+	merged.tally = (struct tally){0};
+	for (unsigned i = 0; i < RECORDED_CHOICES; i++) {
+		own->voters += p->tally.choice[i].voters;
+		power_add(&own->power, &p->tally.choice[i].power);
+		power_add(&merged.tally.carried[CHOICE_FOR - 1],
+			  &p->tally.carried[i]);
+	}
+
+	json_t *o = sums_value(&merged, total);
+	json_t *sum = json_object_get(json_object_get(o, "choices"), "for");
+
+	json_put(o, "choices", json_pack("{sO}", "hidden", sum));
+	if (!p->rules.quorum_counts_against || !p->rules.quorum_counts_abstain)
+		put_unknown(json_object_get(o, "quorum"));
+	if (!p->rules.quorum_counts_against)
+		put_unknown(json_object_get(o, "floor"));
+	json_put(json_object_get(o, "approval"), "met", json_null());
+	json_put(o, "would_pass", json_null());
+	return o;
+}
+
+json_t *tally_value_of(const struct proposal *p, const struct power_sum *total)
+{
+	return proposal_conceals_choices(p) ? concealed_value(p, total)
+					    : sums_value(p, total);
+}
+
+static void put_trustees(struct rpc_call *call, const struct proposal *p)
+{
+	json_t *row;
+	size_t i;
+
+	hidden_put_trustees(
+		call->result, p,
+		governance_hidden_vote(call_governance(call), p->number));
+	json_array_foreach (hidden_trustee_rows(call->result), i, row) {
+		put_node_name(row, "key", call);
+		json_object_set(row, "name", json_object_get(row, "key_name"));
+		json_object_del(row, "key_name");
+	}
 }
 
 void put_delegated(json_t *o, const struct proposal *p,
@@ -326,6 +384,7 @@ static json_t *summary_value(struct rpc_call *call, const struct proposal *p,
 	json_put(o, "action_count", json_count(p->action_count));
 	put_waiting(call, o, p);
 	call_put_election(call, o, p);
+	hidden_put_privacy(o, p);
 	return o;
 }
 
@@ -368,6 +427,7 @@ enum err rpc_PROPOSAL_GET_handler(struct rpc_call *call)
 	put_actions(call, call->result, p);
 	json_put(call->result, "tally", tally_value(call_governance(call), p));
 	put_minutes(call->result, call_governance(call), p);
+	put_trustees(call, p);
 	return ERR_OK;
 }
 
@@ -498,6 +558,7 @@ enum err rpc_TALLY_GET_handler(struct rpc_call *call)
 	if (p->state == STATE_VOTING)
 		json_put(call->result, "not_voted", not_voted(g, p));
 	json_put(call->result, "carriers", carriers_value(g, p));
+	put_trustees(call, p);
 	return ERR_OK;
 }
 

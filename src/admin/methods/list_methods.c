@@ -216,11 +216,12 @@ json_t *place_value(const struct index_place *place)
 	return json_string(text);
 }
 
-/* Expired drafts share their state with proposals that passed and expired. */
+/* Expired drafts, and hidden votes that were not decrypted, share their state
+ * with proposals that passed and expired. */
 static bool lacks_result(const struct listing *l, const struct proposal *p)
 {
 	return (l->query.states & ACCEPTED_STATES) == ACCEPTED_STATES &&
-	       !proposal_was_opened(p);
+	       (!proposal_was_opened(p) || p->reason == REASON_NOT_DECRYPTED);
 }
 
 /* The cursor is where the last row stands in its order, so nothing that comes

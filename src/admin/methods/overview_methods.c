@@ -1,5 +1,6 @@
 /* Handler for node.overview, which returns the data for the dashboard's first
  * screen. */
+#include "admin/json/hidden_json.h"
 #include "admin/methods/overview_text.h"
 
 #include "admin/methods/values.h"
@@ -73,6 +74,8 @@ static json_t *alerts_value(const struct admin_overview *o)
 
 static const char *standing_of(const json_t *tally)
 {
+	if (hidden_tally_conceals(tally))
+		return "hidden";
 	if (json_get_flag(tally, "would_pass"))
 		return json_object_get(tally, "election") ? "would be counted"
 							  : "would pass";

@@ -107,6 +107,7 @@ static json_t *ballot_value(const struct part *x)
 	json_put(o, "height", json_u64(b->height));
 	json_put(o, "nonce", json_u64(b->nonce));
 	election_put_marks(o, b->marks);
+	json_put_flag(o, "spoiled", b->spoiled);
 	return o;
 }
 

@@ -1,7 +1,9 @@
 libadmin_a_SOURCES += \
 	src/admin/proven/accounts.c \
 	src/admin/proven/compare.c src/admin/proven/compare.h \
+	src/admin/proven/ballot_form.c src/admin/proven/ballot_form.h \
 	src/admin/proven/elections.c \
+	src/admin/proven/hidden.c \
 	src/admin/proven/internal.h \
 	src/admin/proven/lacking.c \
 	src/admin/proven/members.c \

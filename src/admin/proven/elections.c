@@ -111,8 +111,7 @@ static bool read_progress(struct proven *s, struct election_progress *out,
 	    !record_is_read(s, count_terms_read(out, &p->id, terms)))
 		return false;
 	/* The count ended between the checkpoints of the two records. */
-	if (out->counted &&
-	    (p->state == STATE_VOTING || p->state == STATE_COUNTING))
+	if (out->counted && proposal_needs_ballots(p))
 		s->torn = true;
 	return true;
 }

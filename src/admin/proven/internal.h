@@ -102,6 +102,13 @@ void expect_summary(json_t *o, const struct proposal *p, const json_t *said);
 /* Add the winners' labels to the summary, from "actions_layout" in `o`. */
 void expect_labels(json_t *o, const struct proposal *p);
 
+/* --- hidden.c --- */
+
+void expect_privacy(json_t *o, const struct proposal *p, const json_t *said);
+/* Add "vote_key" and "trustees". */
+void expect_trustees(json_t *o, struct proven *s, const struct proposal *p,
+		     const json_t *said);
+
 /* --- The rows of the table; see struct proven_method --- */
 
 typedef json_t *expectation(struct proven *s, const json_t *params,

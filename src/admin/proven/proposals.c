@@ -262,6 +262,7 @@ json_t *expect_heading(struct proven *s, const struct proposal *p,
 	put_identity(o, p);
 	json_put(o, "id", json_hash(&p->id));
 	put_reason(o, s, p, said);
+	expect_privacy(o, p, said);
 	put_texts(o, s, p, said, false);
 	put_actions(o, s, p, said);
 	return o;
@@ -286,7 +287,12 @@ static json_t *tally_of(struct proven *s, const struct proposal *p,
 	json_t *o = tally_value_of(p, &total);
 
 	expect_summary(o, p, said);
+	expect_privacy(o, p, said);
 	expect_absent(o, said, (const char *const[]){"fixed_end", NULL});
+	expect_absent(json_object_get(o, "choices"),
+		      json_object_get(said, "choices"),
+		      (const char *const[]){"for", "against", "abstain",
+					    "hidden", NULL});
 	expect_absent(json_object_get(o, "quorum"),
 		      json_object_get(said, "quorum"),
 		      (const char *const[]){"counts_against", NULL});
@@ -325,6 +331,7 @@ static json_t *row_of(struct proven *s, const struct proposal *p,
 					: json_null());
 	json_put(o, "action_count", json_count(p->action_count));
 	expect_summary(o, p, said);
+	expect_privacy(o, p, said);
 	return o;
 }
 
@@ -377,6 +384,7 @@ json_t *expect_proposal(struct proven *s, const json_t *params,
 			   "overridden", p.overridden));
 	json_put(o, "tally", tally_of(s, &p, json_object_get(said, "tally")));
 	expect_minutes(o, s, &p, said);
+	expect_trustees(o, s, &p, said);
 	return o;
 }
 
@@ -391,6 +399,7 @@ json_t *expect_tally(struct proven *s, const json_t *params, const json_t *said)
 	put_course(o, s, &p, said);
 	expect_extension(o, &p, said);
 	put_texts(o, s, &p, said, false);
+	expect_trustees(o, s, &p, said);
 	return o;
 }
 
@@ -490,9 +499,9 @@ static void expect_counted(json_t *o, struct proven *s, struct cast *c,
 		put_delegated(o, &c->proposal, &delegated);
 	if (!s->unreadable)
 		election_put_ballot(o, &c->proposal, &c->ballot, &delegated);
-	expect_absent(
-		o, said,
-		(const char *const[]){"delegated", "counted", "marks", NULL});
+	expect_absent(o, said,
+		      (const char *const[]){"delegated", "counted", "marks",
+					    "spoiled", NULL});
 }
 
 json_t *expect_ballot(struct proven *s, const json_t *params,

@@ -7,6 +7,7 @@
 
 #include "base/assert.h"
 #include "base/hex.h"
+#include "governance/hidden/privacy.h"
 #include "ledger/statetree.h"
 
 #include <string.h>
@@ -162,6 +163,7 @@ bool record_params(struct proven *s, struct governance_params *out,
 	memset(settings->network_change, 0, sizeof(settings->network_change));
 	settings->network = s->head->network;
 	*out = s->head->governance;
+	privacy_found(out, s->head->protocol);
 	return record_is_read(s, read_params(out, settings, record));
 }
 

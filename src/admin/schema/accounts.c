@@ -2,6 +2,7 @@
 #include "admin/schema/descriptor.h"
 
 #include "admin/schema/election_fields.h"
+#include "admin/schema/hidden_fields.h"
 
 static const struct rpc_param ACCOUNT_PARAMS[] = {
 	{"account", RPC_HASH, true, "Public key of the account"},
@@ -108,7 +109,7 @@ static const struct rpc_field VOTER_BALLOTS_RESULT[] = {
 	{"ballots[].state", "proposal_state", UNIT_NONE,
 	 "Proposal state, as in the `proposal` object"},
 	{"ballots[].choice", "ballot_choice", UNIT_CHOICE,
-	 "Choice on the ballot: for, against or abstain"},
+	 "Choice on the ballot: for, against, abstain or hidden"},
 	{"ballots[].weight", "decimal", UNIT_WEIGHT,
 	 "The account's own voting power under the proposal's mechanism, "
 	 "without delegations"},
@@ -127,6 +128,7 @@ static const struct rpc_field VOTER_BALLOTS_RESULT[] = {
 	FIELD_ELECTION("ballots[]."),
 	FIELD_COUNTED("ballots[]."),
 	FIELD_MARKS("ballots[]."),
+	FIELD_SPOILED("ballots[]."),
 	{"cursor", "decimal or null", UNIT_ID,
 	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,
@@ -270,7 +272,8 @@ static const struct rpc_field DELEGATE_LIST_RESULT[] = {
 	{"delegates[].ballots[].proposal", "number", UNIT_ID,
 	 "Proposal number; there is one row for each proposal in `votes`"},
 	{"delegates[].ballots[].choice", "ballot_choice or null", UNIT_CHOICE,
-	 "The delegate's choice: for, against or abstain; null if the delegate "
+	 "The delegate's choice: for, against, abstain or hidden; null if the "
+	 "delegate "
 	 "did not vote"},
 	{"delegates[].ballots[].reason", "string", UNIT_TEXT,
 	 "Reason that the delegate gave; may be empty"},

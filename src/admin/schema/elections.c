@@ -1,6 +1,8 @@
 /* Descriptors of the methods for elections. */
 #include "admin/schema/descriptor.h"
 
+#include "admin/schema/hidden_fields.h"
+
 static const struct rpc_param ELECTION_PARAMS[] = {
 	{"proposal", RPC_NUMBER, true, "Proposal number"},
 	{"limit", RPC_NUMBER, false,
@@ -27,7 +29,8 @@ static const struct rpc_field ELECTION_GET_RESULT[] = {
 	 "Canonical encoding of the proposal's actions; absent after the first "
 	 "page unless the request sets `proof` to true"},
 	{"tie_order", "array or null", UNIT_NONE,
-	 "Order that resolves ties; null before voting opens"},
+	 "Order that resolves ties; null before voting opens, and in a hidden "
+	 "vote until its ballots are opened"},
 	{"tie_order[]", "number", UNIT_ID,
 	 "Option numbers; the earlier option is favoured in a tie"},
 	{"consents[]", "candidacy", UNIT_NONE,
@@ -128,6 +131,7 @@ static const struct rpc_field ELECTION_GET_RESULT[] = {
 	{"result_layout", "hex or absent", UNIT_NONE,
 	 "Canonical encoding of the complete result (proofs.md 3.7); only if "
 	 "the count has ended and the request sets `proof` to true"},
+	FIELD_PRIVACY,
 	FIELD_PROOF,
 	{"min_support_bp", "number or absent", UNIT_BP,
 	 "Minimum support (elections.md 4.2); absent before voting opens, and "

@@ -7,6 +7,7 @@
 #include "governance/detectors/detect.h"
 #include "governance/detectors/detect_payload.h"
 #include "governance/governance.h"
+#include "governance/hidden/hidden.h"
 #include "governance/members/members.h"
 #include "governance/proposals/actions.h"
 #include "governance/query/index.h"
@@ -72,11 +73,13 @@ static const struct rpc_enum ENUMS[] = {
 	{"deposit_change", deposit_event_name, NULL},
 	{"election_method", method_name, NULL},
 	{"evidence_kind", evidence_name, NULL},
+	{"hidden_phase", hidden_phase_name, NULL},
 	{"mechanism", mechanism_name, NULL},
 	{"member_state", member_state_name, NULL},
 	{"member_step", member_step_name, NULL},
 	{"parameter_class", class_name, NULL},
 	{"payload_finding", payload_finding_name, NULL},
+	{"privacy", privacy_name, NULL},
 	{"proposal_filter", filter_name, NULL},
 	{"proposal_order", proposal_order_name, NULL},
 	{"proposal_state", proposal_state_name, NULL},

@@ -31,14 +31,17 @@ static const struct rpc_field PROPOSAL_EVENT[] = {
 	 "Change other than a change of state: \"amended\" (the text changed), "
 	 "\"end moved\" (the end of voting changed), \"consent accepted\", "
 	 "\"consent declined\" or \"counted\" (the count of an election "
-	 "ended); otherwise absent"},
+	 "ended). A hidden vote also has \"key generation\", \"key "
+	 "generated\", \"trustee absent\", \"trustee barred\" and \"opening "
+	 "ballots\". Otherwise absent"},
 	{"voting_end_ms", "time or absent", UNIT_TIME,
 	 "New end of voting; present only if `reason` is \"end moved\""},
 	{"election", "boolean or absent", UNIT_NONE,
 	 "True if the proposal is an election and not a draft; `election.get` "
 	 "returns its options and winners"},
 	{"account", "hash or absent", UNIT_ACCOUNT,
-	 "Public key of the candidate; present only for a consent"},
+	 "Public key of the candidate for a consent, or of the trustee that is "
+	 "absent or barred; otherwise absent"},
 	{"option", "number or absent", UNIT_ID,
 	 "Number of the candidate's option; present only for a consent"},
 	FIELDS_END};
@@ -48,7 +51,7 @@ static const struct rpc_field BALLOT_EVENT[] = {
 	{"proposal", "number", UNIT_ID, "Proposal number"},
 	{"account", "hash", UNIT_ACCOUNT, "Public key of the voter"},
 	{"choice", "ballot_choice", UNIT_CHOICE,
-	 "Choice on the ballot: for, against or abstain"},
+	 "Choice on the ballot: for, against, abstain or hidden"},
 	{"election", "boolean or absent", UNIT_NONE,
 	 "True if the proposal is an election, in which against rejects all "
 	 "options"},

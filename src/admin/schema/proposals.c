@@ -2,6 +2,7 @@
 #include "admin/schema/descriptor.h"
 
 #include "admin/schema/election_fields.h"
+#include "admin/schema/hidden_fields.h"
 
 static const struct rpc_param PROPOSALS_PARAMS[] = {
 	{"state", RPC_STRING, false,
@@ -140,6 +141,8 @@ static const struct rpc_field PROPOSAL_GET_RESULT[] = {
 	{"minutes", "minutes or absent", UNIT_NONE,
 	 "Facts recorded at the end of the vote; absent before, and if the "
 	 "proposal ended before protocol version 10"},
+	FIELD_VOTE_KEY,
+	FIELD_TRUSTEES,
 	FIELD_PROOF,
 	FIELDS_END};
 
@@ -299,11 +302,13 @@ static const struct rpc_field TALLY_GET_RESULT[] = {
 	{"carriers[].name", "string or null", UNIT_TEXT,
 	 "Member name of the account; null if it has none"},
 	{"carriers[].choice", "ballot_choice", UNIT_CHOICE,
-	 "Choice on the ballot: for, against or abstain"},
+	 "Choice on the ballot: for, against, abstain or hidden"},
 	{"carriers[].carried", "decimal", UNIT_WEIGHT,
 	 "Delegated voting power that the delegate cast"},
 	{"carriers[].counted", "decimal", UNIT_WEIGHT,
 	 "Part of `carried` that counts after the delegation cap"},
+	FIELD_VOTE_KEY,
+	FIELD_TRUSTEES,
 	FIELD_PROOF,
 	FIELDS_END};
 
@@ -324,7 +329,7 @@ static const struct rpc_field VOTE_LIST_RESULT[] = {
 	{"votes[].name", "string or null", UNIT_TEXT,
 	 "Member name of the account; null if it has none"},
 	{"votes[].choice", "ballot_choice", UNIT_CHOICE,
-	 "Choice on the ballot: for, against or abstain"},
+	 "Choice on the ballot: for, against, abstain or hidden"},
 	{"votes[].weight", "decimal", UNIT_WEIGHT,
 	 "The voter's own voting power under the proposal's mechanism, without "
 	 "delegations"},
@@ -349,6 +354,7 @@ static const struct rpc_field VOTE_LIST_RESULT[] = {
 	 "delegation cap; absent if it is 0"},
 	FIELD_COUNTED("votes[]."),
 	FIELD_MARKS("votes[]."),
+	FIELD_SPOILED("votes[]."),
 	{"cursor", "decimal or null", UNIT_ID,
 	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,

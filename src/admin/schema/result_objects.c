@@ -2,6 +2,7 @@
 #include "admin/schema/results.h"
 
 #include "admin/schema/election_fields.h"
+#include "admin/schema/hidden_fields.h"
 
 static const struct rpc_field OUTCOME[] = {
 	{"code", "number", UNIT_ID, "Error number; 0 for success"},
@@ -20,7 +21,8 @@ static const struct rpc_field PROPOSAL[] = {
 	 "Voting mechanism: token-weighted, quadratic, reputation-weighted, "
 	 "hybrid or one-member-one-vote"},
 	{"state", "proposal_state", UNIT_NONE,
-	 "Proposal state: draft, submitted, voting, counting, passed, "
+	 "Proposal state: draft, submitted, voting, decrypting, counting, "
+	 "passed, "
 	 "rejected, cancelled, expired, queued, executed or execution-failed"},
 	{"reason", "string", UNIT_TEXT,
 	 "Human-readable reason why the proposal was rejected, was cancelled, "
@@ -67,6 +69,7 @@ static const struct rpc_field PROPOSAL[] = {
 	 "True in a row of a list if the node has yet to fetch the reason for "
 	 "the cancellation from its peers; `reason` is then a placeholder"},
 	FIELD_ELECTION(""),
+	FIELD_PRIVACY,
 	FIELDS_END};
 
 static const struct rpc_field CHOICE[] = {
@@ -90,10 +93,16 @@ static const struct rpc_field TALLY[] = {
 	 "Voting mechanism, as in the `proposal` object. All voting power in "
 	 "the tally is in the integer units of this mechanism (governance.md "
 	 "6)"},
-	{"choices.for", "choice", UNIT_NONE, "Totals of the ballots in favour"},
-	{"choices.against", "choice", UNIT_NONE,
-	 "Totals of the ballots against"},
-	{"choices.abstain", "choice", UNIT_NONE, "Totals of the abstentions"},
+	{"choices.for", "choice or absent", UNIT_NONE,
+	 "Totals of the ballots in favour; absent only with `choices.hidden`"},
+	{"choices.against", "choice or absent", UNIT_NONE,
+	 "Totals of the ballots against; absent only with `choices.hidden`"},
+	{"choices.abstain", "choice or absent", UNIT_NONE,
+	 "Totals of the abstentions; absent only with `choices.hidden`"},
+	{"choices.hidden", "choice or absent", UNIT_NONE,
+	 "Totals of all ballots of a hidden vote, until the last one is "
+	 "opened; otherwise absent. With it, every field that depends on the "
+	 "choices is null"},
 	{"eligible.weight", "decimal", UNIT_WEIGHT,
 	 "Total voting power of all eligible accounts; the current total "
 	 "unless voting has opened"},
@@ -109,9 +118,10 @@ static const struct rpc_field TALLY[] = {
 	 "True if ballots cannot move the chosen end of voting"},
 	{"quorum.required", "decimal", UNIT_WEIGHT,
 	 "Minimum voting power that must be cast to meet the quorum"},
-	{"quorum.reached", "decimal", UNIT_WEIGHT,
+	{"quorum.reached", "decimal or null", UNIT_WEIGHT,
 	 "Voting power cast that counts towards the quorum"},
-	{"quorum.met", "boolean", UNIT_NONE, "Whether the quorum is met"},
+	{"quorum.met", "boolean or null", UNIT_NONE,
+	 "Whether the quorum is met"},
 	{"quorum.bp", "number", UNIT_BP,
 	 "Quorum as a share of the eligible voting power, in basis points",
 	 CSV_UNCONVERTED},
@@ -123,21 +133,23 @@ static const struct rpc_field TALLY[] = {
 	{"floor.required", "decimal", UNIT_TOKENS,
 	 "Token floor: the minimum combined stake of for and abstain ballots, "
 	 "in micro-tokens; 0 if there is no floor"},
-	{"floor.reached", "decimal", UNIT_TOKENS,
+	{"floor.reached", "decimal or null", UNIT_TOKENS,
 	 "Stake that counts towards the token floor, in micro-tokens"},
-	{"floor.met", "boolean", UNIT_NONE, "Whether the token floor is met"},
+	{"floor.met", "boolean or null", UNIT_NONE,
+	 "Whether the token floor is met"},
 	{"approval.threshold_bp", "number", UNIT_BP,
 	 "Approval threshold: the required share of for among for and against, "
 	 "in basis points"},
 	{"approval.strict", "boolean", UNIT_NONE,
 	 "Whether the share must exceed the threshold; if false, reaching it "
 	 "is enough"},
-	{"approval.met", "boolean", UNIT_NONE,
+	{"approval.met", "boolean or null", UNIT_NONE,
 	 "Whether the approval threshold is met"},
-	{"would_pass", "boolean", UNIT_NONE,
+	{"would_pass", "boolean or null", UNIT_NONE,
 	 "Whether the proposal would pass if voting closed now; for an "
 	 "election, whether its marks would be counted"},
 	FIELD_ELECTION(""),
+	FIELD_PRIVACY,
 	FIELDS_END};
 
 static const struct rpc_field ACTION[] = {
@@ -629,7 +641,7 @@ static const struct rpc_field OBSTACLE[] = {
 
 static const struct rpc_field BALLOT[] = {
 	{"choice", "ballot_choice", UNIT_CHOICE,
-	 "Choice on the ballot: for, against or abstain"},
+	 "Choice on the ballot: for, against, abstain or hidden"},
 	{"reason", "string", UNIT_TEXT,
 	 "Reason that the voter gave; may be empty"},
 	{"stake", "decimal", UNIT_TOKENS,
@@ -647,6 +659,7 @@ static const struct rpc_field BALLOT[] = {
 	{"nonce", "decimal", UNIT_ID,
 	 "Nonce of the transaction that cast the ballot"},
 	FIELD_MARKS(""),
+	FIELD_SPOILED(""),
 	FIELDS_END};
 
 static const struct rpc_field STANDING[] = {
@@ -688,7 +701,8 @@ static const struct rpc_field STANDING[] = {
 	{"lent[].carrier_name", "string or null", UNIT_TEXT,
 	 "Member name of `carrier`; null if there is none"},
 	{"lent[].choice", "ballot_choice or null", UNIT_CHOICE,
-	 "Choice of `carrier`: for, against or abstain; null if the voting "
+	 "Choice of `carrier`: for, against, abstain or hidden; null if the "
+	 "voting "
 	 "power has not been cast"},
 	{"borrowed", "object or null", UNIT_NONE,
 	 "Delegated voting power that the account casts, or would cast by "
@@ -790,6 +804,7 @@ const struct rpc_object *rpc_objects(void)
 		{"action", ACTION},
 		{"option", OPTION},
 		{"election", ELECTION_FIELDS},
+		{"trustees", TRUSTEES_FIELDS},
 		{"mark", MARK_FIELDS},
 		{"candidacy", CANDIDACY_FIELDS},
 		{"act", ACT},

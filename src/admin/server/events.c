@@ -12,6 +12,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "governance/governance.h"
+#include "governance/hidden/hidden.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -130,6 +131,13 @@ static const char *param_name(struct governance_param_info *info,
 	return info->name;
 }
 
+static bool is_trustee_fault(const char *reason)
+{
+	return reason &&
+	       (strcmp(reason, trustee_event_name(TRUSTEE_EVENT_ABSENT)) == 0 ||
+		strcmp(reason, trustee_event_name(TRUSTEE_EVENT_BARRED)) == 0);
+}
+
 json_t *event_value(const struct admin_event *e)
 {
 	struct governance_param_info info;
@@ -162,6 +170,8 @@ json_t *event_value(const struct admin_event *e)
 			json_put(o, "account", json_key(&e->account));
 			json_put(o, "option", json_count(e->option));
 		}
+		if (is_trustee_fault(e->reason))
+			json_put(o, "account", json_key(&e->account));
 		break;
 	case ADMIN_EVENT_BALLOT:
 		json_put(o, "proposal", json_count(e->proposal));

@@ -13,17 +13,28 @@
 /* Scripts count columns, so these follow all others, even optional and nested
  * ones. Append a new column here if tests/compat finds that it shifts another.
  */
-static const char *const LAST_COLUMNS[] = {
-	PLACEHOLDER_FLAG,     "castable",
-	"castable_min",	      "represented",
-	"gateway_age_ms",     "excess_backing",
-	"stake_maturing",     "module_disabled",
-	"retired_module",     "retired_safe",
-	"key_changes",	      "cause",
-	"spent_transactions", "spent_gas",
-	"spent_wei",	      "spent_period_ms",
-	"endpoint_warning",   "partly_paid",
-	"operator_admitted",  NULL};
+static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
+					   "castable",
+					   "castable_min",
+					   "represented",
+					   "gateway_age_ms",
+					   "excess_backing",
+					   "stake_maturing",
+					   "module_disabled",
+					   "retired_module",
+					   "retired_safe",
+					   "key_changes",
+					   "cause",
+					   "spent_transactions",
+					   "spent_gas",
+					   "spent_wei",
+					   "spent_period_ms",
+					   "endpoint_warning",
+					   "partly_paid",
+					   "operator_admitted",
+					   "privacy",
+					   "spoiled",
+					   NULL};
 
 /* The commands that print a list, besides those that have `list.rows`. */
 static const enum cli_command_id OTHER_LISTS[] = {

@@ -77,7 +77,8 @@ static bool is_newer_vote(const json_t *o)
 	return has_unknown(o, "type", proposal_type_name) ||
 	       has_unknown(o, "state", proposal_state_name) ||
 	       has_unknown(o, "mechanism", mechanism_name) ||
-	       has_unknown(o, "choice", choice_name) ||
+	       has_unknown(o, "choice", recorded_choice_name) ||
+	       has_unknown(o, "privacy", privacy_name) ||
 	       has_unknown(election, "method", method_name) ||
 	       has_newer_layout(o);
 }

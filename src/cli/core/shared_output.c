@@ -73,6 +73,8 @@ const struct cli_field TX_OUTPUT[] = {
 	OUT("host", NONE),
 	OUT("ballots.proposal", ID),
 	OUT("ballots.id", ID),
+	OUT("ballots.vote_key", NONE),
+	OUT("ballots.ciphertext", NONE),
 	OUT_FROM("ballots", "ballot"),
 	OUT_FROM("actions", "action"),
 	OUT_FROM("revert", "action"),

@@ -514,7 +514,8 @@ static void write_completion_head(FILE *out)
 	      "\"$cur\")); return ;;\n"
 	      "\t--state) COMPREPLY=($(compgen -W \"draft submitted voting "
 	      "passed rejected cancelled expired queued executed "
-	      "execution-failed counting\" -- \"$cur\")); return ;;\n"
+	      "execution-failed counting decrypting\" -- \"$cur\")); return "
+	      ";;\n"
 	      "\t--kind) COMPREPLY=($(compgen -W \"" ALERT_WORDS
 		      ADMIN_ALERT_EQUIVOCATION "\" -- \"$cur\")); return ;;\n"
 	      "\t--sort) COMPREPLY=($(compgen -W \"number submitted closing "
@@ -555,7 +556,7 @@ static void write_completion_words(FILE *out)
 	      "\t\twatch*) words=\"" EVENT_WORDS "\" ;;\n"
 	      "\t\twait*) words=\"height synced proposal draft submitted "
 	      "voting passed rejected cancelled expired queued executed "
-	      "execution-failed counting\" ;;\n"
+	      "execution-failed counting decrypting\" ;;\n"
 	      "\t\t\"log level\"*) words=\"error warn info debug\" ;;\n"
 	      "\t\tblock*) words=latest ;;\n"
 	      "\t\t*) COMPREPLY=($(compgen -f -- \"$cur\")); return ;;\n"

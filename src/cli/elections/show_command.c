@@ -78,7 +78,7 @@ static void show_election(struct cli *cli, const json_t *view)
 	summary_show_support_rules(cli, proposal, election);
 	show_tie_order(order);
 	putchar('\n');
-	if (json_is_array(order))
+	if (json_get_number(proposal, "snapshot_height") > 0)
 		tally_show_votes(cli, json_object_get(proposal, "tally"),
 				 false);
 	if (json_is_object(counted)) {

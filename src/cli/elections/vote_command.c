@@ -7,6 +7,7 @@
 #include "cli/elections/marking.h"
 #include "cli/elections/support_text.h"
 #include "cli/signing/earlier_ballots.h"
+#include "cli/signing/sealing.h"
 #include "cli/signing/sign.h"
 
 #include <string.h>
@@ -67,6 +68,24 @@ static void echo(const struct election_definition *d, uint32_t choice,
 		      stderr);
 }
 
+static int cast(struct cli *cli, const struct fetched_election *e,
+		struct ballot *ballot)
+{
+	const struct payload payload = {
+		.kind = PAYLOAD_VOTE, .vote = {.ballots = ballot, .count = 1}};
+	struct sealing sealing = {NULL};
+	int failed = sealing_add(&sealing, cli, &e->proposal, ballot);
+
+	if (!failed)
+		failed = sealing_encrypt(&sealing, cli);
+	if (!failed) {
+		earlier_ballots_note(cli, &payload.vote);
+		failed = cli_transact_show(cli, &payload);
+	}
+	sealing_fini(&sealing);
+	return failed;
+}
+
 static int vote(struct cli *cli, struct fetched_election *e)
 {
 	struct ballot ballot = {
@@ -76,8 +95,6 @@ static int vote(struct cli *cli, struct fetched_election *e)
 		.has_id = true,
 		.id = e->proposal.id,
 	};
-	const struct payload payload = {
-		.kind = PAYLOAD_VOTE, .vote = {.ballots = &ballot, .count = 1}};
 	struct err_text text = {""}, hint;
 	struct marks marks = {0};
 	uint8_t encoded[MARKS_BYTES_MAX];
@@ -115,8 +132,7 @@ static int vote(struct cli *cli, struct fetched_election *e)
 		echo(&e->definition, ballot.choice, &marks);
 		warn_of_withdrawn(cli, e, &marks);
 	}
-	earlier_ballots_note(cli, &payload.vote);
-	return cli_transact_show(cli, &payload);
+	return cast(cli, e, &ballot);
 }
 
 static int cmd_ELECTION_VOTE(struct cli *cli)
@@ -140,7 +156,8 @@ static int cmd_ELECTION_VOTE(struct cli *cli)
 	{                                                                      \
 		"definition", "FILE", false,                                   \
 			"Read the election from the saved output of "          \
-			"\"proposal show NUMBER -o json\", to sign offline"    \
+			"\"proposal show NUMBER -o json\", to sign offline; "  \
+			"if it is sealed, save it with --voter"                \
 	}
 
 static const struct cli_option VOTE_OPTIONS[] = {
@@ -168,7 +185,8 @@ const struct cli_command COMMAND_ELECTION_VOTE = {
 		"choose, or rank them with the best first. Under Schulze, A+B "
 		"ranks two options equally. For scores and points, write "
 		"OPTION=VALUE. Marking options also accepts the election. A "
-		"later ballot replaces the earlier one. Ballots are public.",
+		"later ballot replaces the earlier one. Ballots are public; in "
+		"a sealed election, only after voting ends.",
 	.options = VOTE_OPTIONS,
 	.output = TX_OUTPUT,
 	.run = cmd_ELECTION_VOTE,

@@ -103,16 +103,21 @@ enum err policy_race_check(struct cli *cli, uint64_t chain,
 			   const struct evm_address *gateway,
 			   struct err_text *text)
 {
-	static const char *const STATES[] = {"open", "counting", "passed",
-					     "queued"};
+	static const char *const STATES[] = {"open", "decrypting", "counting",
+					     "passed", "queued"};
 	uint64_t rival = 0;
 	bool complete = true;
 
 	if (cli->yes || cli->offline)
 		return ERR_OK;
 	for (size_t i = 0; !rival && i < sizeof(STATES) / sizeof(STATES[0]);
-	     i++)
-		rival = find_rival(cli, &complete, STATES[i], chain, gateway);
+	     i++) {
+		/* An earlier release refuses the name of a later state. */
+		if (strcmp(STATES[i], "decrypting") != 0 ||
+		    rules_protocol(cli) >= PROTOCOL_HIDDEN_VOTES)
+			rival = find_rival(cli, &complete, STATES[i], chain,
+					   gateway);
+	}
 	if (!rival && !complete)
 		cli_note(cli, "warning: cannot list all unfinished proposals; "
 			      "make sure that no other proposal changes the "

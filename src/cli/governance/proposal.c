@@ -10,6 +10,7 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/policy_race.h"
+#include "cli/governance/ballot_form.h"
 #include "cli/governance/tally.h"
 #include "cli/members/register.h"
 #include "cli/signing/action_spec.h"
@@ -127,9 +128,13 @@ int proposal_emit_submitted(struct cli *cli, json_t *result)
 
 int proposal_send(struct cli *cli, const struct payload *payload)
 {
+	struct payload completed = *payload;
 	json_t *result;
-	int failed = cli_transact(cli, payload, &result);
+	int failed;
 
+	if (cli_takes(cli, "privacy"))
+		privacy_complete(cli, &completed.submit);
+	failed = cli_transact(cli, &completed, &result);
 	return failed || !result ? failed
 				 : proposal_emit_submitted(cli, result);
 }
@@ -151,6 +156,8 @@ enum err proposal_read_options(struct cli *cli, struct payload_submit *s,
 	e = take_description(cli, description, text);
 	if (!e)
 		e = take_dates(cli, &s->starts_ms, &s->ends_ms, text);
+	if (!e)
+		e = privacy_read_option(cli, &s->privacy, text);
 	s->draft = cli_flag(cli, "draft");
 	s->title = cli_bytes(title);
 	s->description = cli_bytes(*description);
@@ -289,8 +296,14 @@ static int fill_amend(struct cli *cli, struct payload_amend *a,
 		e = proposal_actions(*shown, &a->actions, arena, &text);
 	a->starts_ms = json_get_number(*shown, "starts_ms");
 	a->ends_ms = json_get_number(*shown, "ends_ms");
+	a->privacy = privacy_of(*shown);
 	if (!e)
 		e = take_dates(cli, &a->starts_ms, &a->ends_ms, &text);
+	if (!e)
+		e = privacy_read_option(cli, &a->privacy, &text);
+	if (!e && !*shown && !cli_option(cli, "privacy"))
+		cli_note(cli, "without a node, the amendment makes the vote "
+			      "public; --privacy sealed keeps it sealed");
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	a->title = cli_bytes(title ? title : json_get_text(*shown, "title"));
@@ -320,11 +333,12 @@ static enum err read_amend(struct cli *cli, struct payload_amend *a,
 			    "give --action or --no-actions, not both");
 	if (!e && !cli_option(cli, "title") && !*description &&
 	    !cli_option(cli, "from") && !cli_option(cli, "until") &&
-	    a->actions.count == 0 && !cli_flag(cli, "no-actions"))
+	    !cli_option(cli, "privacy") && a->actions.count == 0 &&
+	    !cli_flag(cli, "no-actions"))
 		e = err_set(text, ERR_USAGE,
 			    "nothing to change; give --title, --description, "
 			    "--description-file, --action, --no-actions, "
-			    "--from or --until");
+			    "--privacy, --from or --until");
 	return e;
 }
 
@@ -366,6 +380,7 @@ static const struct cli_option AMEND_OPTIONS[] = {
 	 "When voting closes; a date without a time means the end of that day; "
 	 "\"none\" uses the voting period of the proposal type (default: "
 	 "unchanged)"},
+	OPTION_PRIVACY("unchanged"),
 	{"no-actions", NULL, false, "Remove all actions"},
 	OPTION_ALLOW_UNSUPPORTED,
 	OPTION_VALID,
@@ -378,7 +393,7 @@ const struct cli_command COMMAND_PROPOSAL_AMEND = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "NUMBER",
-	.doc = "Change the text, actions or dates of a draft",
+	.doc = "Change the text, actions, dates or privacy of a draft",
 	.details = "Anything that you do not specify is kept. --action "
 		   "replaces all existing actions.",
 	.options = AMEND_OPTIONS,
@@ -459,8 +474,9 @@ static const char *type_text(struct cli *cli, const json_t *row)
 	static char text[48];
 
 	(void)cli;
-	snprintf(text, sizeof(text), "%s%s", json_get_text(row, "type"),
-		 choice_in_election(row) ? " election" : "");
+	snprintf(text, sizeof(text), "%s%s%s%s", json_get_text(row, "type"),
+		 choice_in_election(row) ? " election" : "",
+		 privacy_of(row) ? ", " : "", json_get_text(row, "privacy"));
 	return text;
 }
 
@@ -736,9 +752,26 @@ static void show_proposal(struct cli *cli, const json_t *p)
 
 static int cmd_PROPOSAL_SHOW(struct cli *cli)
 {
+	if (cli_option(cli, "voter"))
+		return ballot_form_show(cli, show_proposal);
 	return cli_show_numbered(cli, "proposal.get", "proposal",
 				 show_proposal);
 }
+
+static const struct cli_option SHOW_OPTIONS[] = {
+	{"voter", "KEY", false,
+	 "With -o json, add the proofs that this account needs to sign a "
+	 "sealed ballot offline"},
+	OPTIONS_END};
+
+static const struct cli_field SHOW_OUTPUT[] = {
+	OUT_FROM("", "proposal.get"),
+	OUT_FROM("proofs", "state.proof"),
+	OUT("head", NONE),
+	OUT("accounts_hash", ID),
+	OUT("epochs", NONE),
+	OUT_END,
+};
 
 const struct cli_command COMMAND_PROPOSAL_SHOW = {
 	.words = "proposal show",
@@ -747,6 +780,7 @@ const struct cli_command COMMAND_PROPOSAL_SHOW = {
 	.arguments_max = 1,
 	.arguments = "NUMBER",
 	.doc = "Show a proposal with its text, actions and tally",
-	.output = OUTPUT_OF("proposal.get"),
+	.options = SHOW_OPTIONS,
+	.output = SHOW_OUTPUT,
 	.run = cmd_PROPOSAL_SHOW,
 };

@@ -2,7 +2,7 @@
 #ifndef BCAI_CLI_GOVERNANCE_PROPOSAL_H
 #define BCAI_CLI_GOVERNANCE_PROPOSAL_H
 
-#include "cli/core/cli.h"
+#include "cli/signing/privacy.h"
 
 /* The options that proposal_read_options() reads, except for --type. */
 #define OPTIONS_PROPOSAL                                                       \
@@ -24,6 +24,7 @@
 		 "\"none\" uses the voting period of the proposal type "       \
 		 "(default: "                                                  \
 		 "none)"},                                                     \
+		OPTION_PRIVACY("public, unless the network requires sealed"),  \
 	{                                                                      \
 		"draft", NULL, false,                                          \
 			"Save as a draft, to be submitted later with "         \

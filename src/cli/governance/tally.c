@@ -1,6 +1,7 @@
 /* How a proposal stands. */
 #include "cli/governance/tally.h"
 
+#include "admin/json/hidden_json.h"
 #include "admin/proven/recount.h"
 #include "base/clock.h"
 #include "base/json_bounds.h"
@@ -12,6 +13,7 @@
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/signing/privacy.h"
 #include "cli/signing/sign.h"
 #include "governance/voting/tally.h"
 #include "cli/elections/result.h"
@@ -317,6 +319,28 @@ static void show_rules_in_heads(struct cli *cli, const json_t *tally)
 	putchar('\n');
 }
 
+/* The quorum is known only if every choice counts towards it. */
+static void show_concealed(struct cli *cli, const json_t *tally)
+{
+	const json_t *quorum = json_object_get(tally, "quorum");
+	const json_t *eligible = json_object_get(tally, "eligible");
+	const bool is_known = json_is_boolean(json_object_get(quorum, "met"));
+
+	show_choice(cli, tally, "hidden", "hidden", COLOR_YELLOW);
+	printf("turnout  %s    quorum %sneeds %s",
+	       show_percent(choice_weight(tally, "hidden", "weight"),
+			    json_get_text(eligible, "weight")),
+	       is_known ? "" : "hidden, ",
+	       counts_heads(tally)
+		       ? show_count(json_get_number(quorum, "required"))
+		       : show_rule(json_get_number(quorum, "bp")));
+	if (is_known) {
+		putchar(' ');
+		show_verdict(cli, is(tally, "quorum", "met"));
+	}
+	printf("    approval hidden, needs %s\n", approval_rule(tally));
+}
+
 /* The quorum line of --explain, in members or in shares of the voting power. */
 static void show_quorum(const json_t *tally)
 {
@@ -325,7 +349,9 @@ static void show_quorum(const json_t *tally)
 	uint64_t bp = json_get_number(quorum, "bp");
 
 	printf("quorum   counts %s: ", quorum_ballots(tally));
-	if (counts_heads(tally))
+	if (json_is_null(json_object_get(quorum, "reached")))
+		printf("hidden, needs %s\n", show_rule(bp));
+	else if (counts_heads(tally))
 		printf("%s of %s, needs %s\n",
 		       show_count(json_get_number(quorum, "reached")),
 		       show_some(json_get_number(eligible, "weight"), "member"),
@@ -517,6 +543,11 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 	state = json_get_text(o, "state");
 	if (json_get_flag(o, "waits_for_slot"))
 		fputs("   opens when a voting slot is free", stdout);
+	else if (strcmp(state, "submitted") == 0 &&
+		 json_is_null(json_object_get(o, "vote_key")) &&
+		 json_get_number(o, "voting_start_ms") <= clock_wall_ms())
+		fputs("   opens when its trustees have generated the key",
+		      stdout);
 	else if (strcmp(state, "submitted") == 0)
 		show_when("opens", json_get_number(o, "voting_start_ms"),
 			  false);
@@ -532,6 +563,7 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 		       show_time(json_get_number(o, "execute_after_ms")));
 	tally_show_overdue(cli, o, 10);
 	show_failed_upgrade(o);
+	privacy_show(o);
 }
 
 void tally_show_contents(struct cli *cli, const json_t *o,
@@ -563,12 +595,8 @@ bool tally_show_unopened(const json_t *o)
 	return true;
 }
 
-void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
+static void show_sums(struct cli *cli, const json_t *tally)
 {
-	bool voting = strcmp(json_get_text(tally, "state"), "voting") == 0;
-
-	if (tally_show_unopened(tally))
-		return;
 	show_choice(cli, tally, "for", "marked", COLOR_GREEN);
 	show_choice(cli, tally, "against", "none", COLOR_RED);
 	show_choice(cli, tally, "abstain", "blank", COLOR_DIM);
@@ -576,6 +604,20 @@ void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
 		show_rules_in_heads(cli, tally);
 	else
 		show_rules(cli, tally);
+}
+
+void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
+{
+	const bool voting =
+		strcmp(json_get_text(tally, "state"), "voting") == 0;
+	const bool conceals = hidden_tally_conceals(tally);
+
+	if (tally_show_unopened(tally))
+		return;
+	if (conceals)
+		show_concealed(cli, tally);
+	else
+		show_sums(cli, tally);
 	show_special_rules(tally);
 	if (explain)
 		show_base(tally);
@@ -583,7 +625,9 @@ void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
 		show_carriers(cli, tally);
 	if (explain && json_object_get(tally, "not_voted"))
 		show_not_voted(cli, tally);
-	if (voting)
+	if (voting && conceals)
+		puts("the choices are hidden until voting ends");
+	else if (voting)
 		printf("if it closed now: %s\n",
 		       json_get_flag(tally, "would_pass")
 			       ? wording(tally, "WOULD PASS",

@@ -17,6 +17,7 @@ static int cmd_VOTE(struct cli *cli)
 	struct ballot ballots[LIMIT_TX_BALLOTS] = {0};
 	struct payload payload = {.kind = PAYLOAD_VOTE};
 	struct bytes reason = cli_bytes(cli_option(cli, "reason"));
+	struct sealing sealing = {NULL};
 	struct err_text text = {""};
 	uint32_t count = (uint32_t)cli->word_count / 2, protocol = 0;
 	int failed = CLI_EXIT_OK;
@@ -41,11 +42,16 @@ static int cmd_VOTE(struct cli *cli)
 	}
 	/* Without a key that error comes first, and no node is asked. */
 	if (cli_option(cli, "as"))
-		failed = ballots_bind(cli, &protocol, ballots, count);
+		failed = ballots_bind(cli, &protocol, ballots, count, &sealing);
+	if (!failed)
+		failed = sealing_encrypt(&sealing, cli);
 	payload.vote = ballots_paper(ballots, count, protocol);
 	if (!failed)
 		earlier_ballots_note(cli, &payload.vote);
-	return failed ? failed : cli_transact_show(cli, &payload);
+	if (!failed)
+		failed = cli_transact_show(cli, &payload);
+	sealing_fini(&sealing);
+	return failed;
 }
 
 static const struct cli_option VOTE_OPTIONS[] = {
@@ -54,6 +60,10 @@ static const struct cli_option VOTE_OPTIONS[] = {
 	{"id", "ID", true,
 	 "Sign only if the proposal has this id; give it once for each ballot "
 	 "(default: the id of the text shown)"},
+	{"definition", "FILE", true,
+	 "Read the proposal from the saved output of \"proposal show NUMBER "
+	 "--voter KEY -o json\", to sign a sealed ballot offline; give it once "
+	 "for each ballot"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};
@@ -70,7 +80,9 @@ const struct cli_command COMMAND_VOTE = {
 		   "6, the text of each proposal is printed first, and the "
 		   "ballot is valid only for that text. A later ballot on the "
 		   "same proposal replaces the earlier one, up to 16 times. "
-		   "Ballots are public. In a vote on the register, an account "
+		   "Ballots are public. In a sealed vote, the choice is "
+		   "encrypted on this device until voting ends, and no reason "
+		   "can be given. In a vote on the register, an account "
 		   "whose key was recently recovered votes with its former "
 		   "key; \"voter power\" names that key. Cast such a ballot "
 		   "separately from other ballots. For an election, use "

@@ -94,7 +94,8 @@ static void show_loan(struct cli *cli, const json_t *loan, const json_t *vote,
 	representation_put_chain(cli, loan);
 	fputs(": ", stdout);
 	if (carrier[0])
-		printf(choice_in_election(vote)
+		printf(choice_in_election(vote) ||
+				       *json_get_text(vote, "privacy")
 			       ? "%s voted (%s); your own ballot would "
 				 "override that\n"
 			       : "%s voted %s; your own ballot would override "
@@ -136,6 +137,8 @@ static void show_heading(const json_t *vote)
 		       show_time(json_get_number(vote, "voting_end_ms")));
 	else
 		printf("state       %s\n", state);
+	if (*json_get_text(vote, "privacy"))
+		printf("privacy     %s\n", json_get_text(vote, "privacy"));
 }
 
 static void show_election(const json_t *vote)

@@ -3,6 +3,9 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/protocol.h"
+#include "base/hex.h"
+#include "crypto/group.h"
+#include "governance/hidden/ballot.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -210,6 +213,12 @@ static enum err learn_id(struct lab *lab, uint32_t number,
 	}
 	lab->proposals[number].has_id = json_get_hash(
 		json_object_get(p, "id"), &lab->proposals[number].id);
+
+	const char *key = json_get_text(p, "vote_key");
+
+	if (!hex_decode(lab->proposals[number].vote_key.b, GROUP_BYTES, key,
+			strlen(key)))
+		lab->proposals[number].vote_key = (struct group_point){0};
 	json_decref(p);
 	return e;
 }
@@ -251,6 +260,24 @@ struct ballot lab_ballot(const struct lab *lab, uint32_t number,
 	if (b.has_id)
 		b.id = lab->proposals[number].id;
 	return b;
+}
+
+enum err lab_seal(const struct lab *lab, struct ballot *ballot,
+		  uint8_t room[HIDDEN_FIELD_BYTES], uint32_t voter,
+		  struct err_text *text)
+{
+	struct proposal p = {.number = ballot->proposal, .id = ballot->id};
+	struct group_seed seed;
+
+	if (ballot->has_id)
+		p.vote_key = lab->proposals[p.number].vote_key;
+	random_bytes(&seed, sizeof(seed));
+
+	const enum err e =
+		hidden_ballot_seal(ballot, room, &p, NULL, voter, &seed, text);
+
+	group_wipe(&seed, sizeof(seed));
+	return e;
 }
 
 enum err lab_wait_ended(const struct lab *lab, uint32_t number,

@@ -5,6 +5,7 @@
 #include "cli/testnet/network.h"
 
 #include "crypto/hash.h"
+#include "governance/hidden/form.h"
 
 /* halt.min_ms of a network that is started here. A stall under load must not
  * extend its votes. */
@@ -17,6 +18,7 @@
 struct lab_proposal {
 	bool has_id;
 	struct hash id;
+	struct group_point vote_key; /* of a sealed vote */
 };
 
 struct lab {
@@ -54,6 +56,10 @@ enum err lab_wait_voting(struct lab *lab, const uint32_t *numbers,
  */
 struct ballot lab_ballot(const struct lab *lab, uint32_t number,
 			 uint32_t choice);
+/* Encrypt such a ballot on a sealed motion; it then borrows `room`. */
+enum err lab_seal(const struct lab *lab, struct ballot *ballot,
+		  uint8_t room[HIDDEN_FIELD_BYTES], uint32_t voter,
+		  struct err_text *text) MUST_USE;
 
 /* Wait, for at most `timeout_ms`, until the vote on the proposal is over. */
 enum err lab_wait_ended(const struct lab *lab, uint32_t number,

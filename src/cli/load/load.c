@@ -3,6 +3,7 @@
  * from the moment a transaction was due, so a network that stalls cannot hide
  * it. */
 #include "cli/core/render.h"
+#include "cli/signing/privacy.h"
 #include "cli/load/bulk.h"
 #include "cli/load/lab.h"
 #include "cli/load/limit.h"
@@ -37,6 +38,8 @@ struct load {
 	struct bulk bulk;
 	uint64_t clients, rate, seconds, ballots, in_flight;
 	bool http;
+	uint32_t privacy;
+	uint32_t voter; /* the account of the latest next_nonce() */
 	uint64_t slow_readers;
 	uint64_t bystanders, delegating; /* of these, who delegate first */
 	struct public_key *keys;	 /* owned; of a started network */
@@ -105,7 +108,9 @@ static enum err take_options(struct load *l)
 	l->seconds = l->http ? 60 : 10;
 	l->ballots = 1;
 	l->in_flight = 4096;
-	e = cli_number(cli, "clients", 1000000, &l->clients, text);
+	e = privacy_read_option(cli, &l->privacy, text);
+	if (!e)
+		e = cli_number(cli, "clients", 1000000, &l->clients, text);
 	if (!e)
 		e = cli_number(cli, "rate", 1000000, &l->rate, text);
 	if (!e)
@@ -297,12 +302,13 @@ static enum err next_nonce(struct load *l, const struct secret_key *key,
 	enum err e;
 
 	*nonce = 0;
-	if (l->lab.own)
+	if (l->lab.own && l->privacy == PRIVACY_PUBLIC)
 		return ERR_OK;
 	params = json_object();
 	json_put(params, "account", json_key(secret_key_public(key)));
 	e = lab_call(&l->lab, 0, "voter.get", params, &voter, &l->text);
 	*nonce = json_get_number(voter, "nonce");
+	l->voter = (uint32_t)json_get_number(voter, "index");
 	json_decref(voter);
 	return e;
 }
@@ -355,6 +361,7 @@ static enum err make_proposals(struct load *l)
 		struct payload payload = {.kind = PAYLOAD_SUBMIT};
 
 		payload.submit.type = TYPE_STANDARD;
+		payload.submit.privacy = l->privacy;
 		payload.submit.title = (struct bytes){(const uint8_t *)TITLE,
 						      sizeof(TITLE) - 1};
 		e = bulk_add(&l->bulk, key, nonce + i, &payload, &l->text);
@@ -370,6 +377,10 @@ static enum err make_proposals(struct load *l)
 		if (l->bulk.items[i].code == ERR_BYTE_BUDGET)
 			e = err_set(&l->text, ERR_BYTE_BUDGET,
 				    LAB_BUDGET_ADVICE);
+		else if (l->bulk.items[i].code == ERR_PRIVACY)
+			e = err_set(&l->text, ERR_PRIVACY,
+				    "standard.privacy does not permit %s votes",
+				    privacy_name(l->privacy));
 		else if (l->bulk.items[i].code)
 			e = err_set(
 				&l->text,
@@ -445,6 +456,7 @@ static enum err sign_one(struct load *l, const struct secret_key *key,
 			 uint64_t client, uint64_t nonce, uint64_t n)
 {
 	struct ballot ballots[LIMIT_TX_BALLOTS];
+	uint8_t fields[LIMIT_TX_BALLOTS][HIDDEN_FIELD_BYTES];
 	struct payload payload = {.kind = PAYLOAD_VOTE};
 	uint64_t first = n * l->ballots;
 
@@ -457,6 +469,13 @@ static enum err sign_one(struct load *l, const struct secret_key *key,
 	}
 	if (l->http)
 		ballots[0].choice = load_http_choice(client);
+	for (uint64_t i = 0; l->privacy && i < l->ballots; i++) {
+		const enum err e = lab_seal(&l->lab, &ballots[i], fields[i],
+					    l->voter, &l->text);
+
+		if (e)
+			return e;
+	}
 	payload.vote =
 		ballots_paper(ballots, (uint32_t)l->ballots, l->lab.protocol);
 	return bulk_add(&l->bulk, key, nonce + n, &payload, &l->text);
@@ -783,6 +802,7 @@ static const struct cli_option LOAD_OPTIONS[] = {
 	 "a rate, up to 24000 per second)"},
 	{"ballots-per-tx", "K", false,
 	 "Ballots per transaction, from 1 to 128 (default: 1)"},
+	OPTION_PRIVACY("public"),
 	{"http", NULL, false,
 	 "Simulate web app users on an observer; each follows the event "
 	 "stream, reads a proposal and votes once"},

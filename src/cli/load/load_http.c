@@ -110,6 +110,7 @@ static void put_report(json_t *o, struct http_users_report *r)
 static void put_verdict(json_t *o, const json_t *tally, uint32_t people)
 {
 	const json_t *choices = json_object_get(tally, "choices");
+	const json_t *hidden = json_object_get(choices, "hidden");
 	uint64_t cast[CHOICES] = {0}, counted = 0;
 	bool complete = json_get_number(o, "receipts") == people &&
 			json_get_number(o, "heard") == people &&
@@ -119,7 +120,11 @@ static void put_verdict(json_t *o, const json_t *tally, uint32_t people)
 
 	for (uint32_t i = 0; i < people; i++)
 		cast[load_http_choice(i) - 1]++;
-	for (uint32_t choice = 1; choice <= CHOICES; choice++) {
+	if (hidden) {
+		counted = json_get_number(hidden, "voters");
+		complete = complete && counted == people;
+	}
+	for (uint32_t choice = 1; !hidden && choice <= CHOICES; choice++) {
 		uint64_t voters = json_get_number(
 			json_object_get(choices, choice_name(choice)),
 			"voters");

@@ -177,12 +177,15 @@ static int fail_missed(const struct cli *cli, const struct goal_of *g,
 					    "fail to execute"},
 	};
 	const uint32_t state = state_number(json_get_text(o, "state"));
+	const bool has_cause =
+		state == STATE_EXPIRED && *json_get_text(o, "privacy");
 	char message[ERR_TEXT_BYTES];
 
 	snprintf(message, sizeof(message),
-		 "proposal #%" PRIu64 " %s and can no longer %s", g->number,
-		 state ? PHRASES[state].reached : "has ended",
-		 PHRASES[state_number(g->state)].wanted);
+		 "proposal #%" PRIu64 " %s and can no longer %s%s%.80s",
+		 g->number, state ? PHRASES[state].reached : "has ended",
+		 PHRASES[state_number(g->state)].wanted, has_cause ? ": " : "",
+		 has_cause ? json_get_text(o, "reason") : "");
 	return cli_fail_with(
 		cli, ERR_CHECK_FAILED, message,
 		"`bcai-gov proposal show` shows the state of the proposal");

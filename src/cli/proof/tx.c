@@ -10,6 +10,7 @@
 #include "cli/signing/dry_check.h"
 #include "cli/signing/mark_text.h"
 #include "cli/signing/resolve_id.h"
+#include "cli/signing/sealing.h"
 #include "cli/signing/sign.h"
 #include "cli/signing/submission.h"
 #include "proto/codec_tx.h"
@@ -64,6 +65,7 @@ static const struct {
 	{"expires_ms", "expires", LINE_TIME},
 	{"starts_ms", "opens", LINE_TIME},
 	{"ends_ms", "closes", LINE_TIME},
+	{"privacy", "privacy", LINE_TEXT},
 	{"ground", "reason", LINE_TEXT},
 	{"reason", "reason", LINE_TEXT},
 	{"description", "description", LINE_TEXT},
@@ -115,6 +117,11 @@ void tx_show_ballots(const json_t *o)
 		put_folded(json_get_text(row, "reason"));
 		putchar('\n');
 		marks_print(stdout, json_object_get(row, "marks"));
+		if (json_get_text(row, "ciphertext")[0])
+			printf("%-12s %s\n%-12s this shows that the ballot was "
+			       "cast, but not its choice\n",
+			       "ciphertext", json_get_text(row, "ciphertext"),
+			       "");
 		if (json_get_text(row, "id")[0])
 			printf("%-12s %s\n", "proposal id",
 			       json_get_text(row, "id"));
@@ -356,7 +363,9 @@ static int rehearse(struct cli *cli, struct bytes raw)
 	if (!e && !tx_is_signed(&tx, &genesis))
 		e = ERR_BAD_SIGNATURE;
 	arena_fini(&arena);
-	return e ? cli_fail_code(cli, e, text.text) : dry_check(cli, raw, 0);
+	failed = e ? cli_fail_code(cli, e, text.text)
+		   : sealing_check_signed(cli, &genesis, raw);
+	return failed ? failed : dry_check(cli, raw, 0);
 }
 
 static int cmd_TX_SUBMIT(struct cli *cli)
@@ -381,6 +390,8 @@ static int cmd_TX_SUBMIT(struct cli *cli)
 	}
 	if (!cli->remote || cli_known_network(cli, &genesis, &text))
 		failed = cli_network(cli, &genesis, &now_ms);
+	if (!failed)
+		failed = sealing_check_signed(cli, &genesis, raw);
 	if (!failed && submission_send(cli, &sent, &result, &genesis, raw))
 		failed = submission_fail(cli, &sent);
 	free((void *)(uintptr_t)raw.data);

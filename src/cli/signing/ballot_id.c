@@ -59,20 +59,30 @@ static int check_election(struct cli *cli, const struct ballot *b)
 			     "use `bcai-gov election vote NUMBER OPTION…`");
 }
 
-static int bind_ballot(struct cli *cli, struct ballot *b,
-		       const struct hash *genesis, struct assets *assets)
+struct binding {
+	struct hash genesis;
+	struct assets assets;
+	struct sealing *sealing;
+};
+
+/* Without a file, the proposal comes from the node. */
+static int bind_ballot(struct cli *cli, struct ballot *b, struct binding *with,
+		       const char *file)
 {
 	struct verified_proposal r;
 	int failed;
 
 	verified_proposal_init(&r, b->proposal);
-	failed = verified_proposal_fetch(&r, cli, genesis);
+	failed = file ? verified_proposal_load(&r, cli, &with->genesis, file)
+		      : verified_proposal_fetch(&r, cli, &with->genesis);
 	if (!failed)
-		failed = verified_proposal_present(&r, cli, assets,
+		failed = verified_proposal_present(&r, cli, &with->assets,
 						   b->has_id ? &b->id : NULL);
 	if (!failed && r.actions.count > 0 &&
 	    r.actions.list[0].kind == ACTION_ELECTION)
 		failed = check_election(cli, b);
+	if (!failed)
+		failed = sealing_add(with->sealing, cli, &r, b);
 	b->id = r.id;
 	verified_proposal_fini(&r);
 	return failed;
@@ -83,24 +93,50 @@ static int bind_ballot(struct cli *cli, struct ballot *b,
 /* Older protocol versions accept no id in a ballot, so --id is then only
  * compared. */
 static int bind_all(struct cli *cli, struct ballot *ballots, uint32_t count,
-		    const json_t *network)
+		    const json_t *network, struct sealing *sealing)
 {
 	const bool takes_ids =
 		json_get_number(network, "protocol") >= PROTOCOL_BALLOT_IDS;
-	struct assets assets = {0};
-	struct hash genesis;
+	struct binding with = {.sealing = sealing};
 	int failed = CLI_EXIT_OK;
 
-	if (!json_get_hash(json_object_get(network, "genesis_hash"), &genesis))
+	if (!json_get_hash(json_object_get(network, "genesis_hash"),
+			   &with.genesis))
 		return cli_fail_code(cli, ERR_RPC_PARSE,
 				     "the node's response has no genesis hash");
 	for (uint32_t i = 0; !failed && i < count; i++) {
 		if (takes_ids || ballots[i].has_id)
-			failed = bind_ballot(cli, &ballots[i], &genesis,
-					     &assets);
+			failed = bind_ballot(cli, &ballots[i], &with, NULL);
 		ballots[i].has_id = takes_ids;
 	}
-	assets_fini(&assets);
+	assets_fini(&with.assets);
+	return failed;
+}
+
+static int bind_saved(struct cli *cli, struct ballot *ballots, uint32_t count,
+		      struct sealing *sealing)
+{
+	struct binding with = {.sealing = sealing};
+	uint32_t given = 0;
+	uint64_t now_ms;
+	int at = 0;
+
+	while (cli_option_next(cli, "definition", &at))
+		given++;
+	if (given != count)
+		return cli_fail_code(cli, ERR_USAGE,
+				     "give one --definition for each ballot, "
+				     "in their order");
+
+	int failed = cli_network(cli, &with.genesis, &now_ms);
+
+	at = 0;
+	for (uint32_t i = 0; !failed && i < count; i++) {
+		failed = bind_ballot(cli, &ballots[i], &with,
+				     cli_option_next(cli, "definition", &at));
+		ballots[i].has_id = true;
+	}
+	assets_fini(&with.assets);
 	return failed;
 }
 
@@ -115,7 +151,7 @@ static uint32_t protocol_offline(struct cli *cli)
 }
 
 int ballots_bind(struct cli *cli, uint32_t *protocol, struct ballot *ballots,
-		 uint32_t count)
+		 uint32_t count, struct sealing *sealing)
 {
 	struct err_text text = {""};
 	struct admin_error error;
@@ -126,7 +162,11 @@ int ballots_bind(struct cli *cli, uint32_t *protocol, struct ballot *ballots,
 	*protocol = 0;
 	if (e)
 		return cli_fail_code(cli, e, text.text);
+	if (cli_option(cli, "definition"))
+		return bind_saved(cli, ballots, count, sealing);
 	if (cli_signs_offline(cli)) {
+		cli_note(cli, "without a node, the ballot is not encrypted; a "
+			      "sealed vote needs --definition");
 		if (!ballots[0].has_id)
 			cli_note(cli, "without a node, the ballot identifies "
 				      "the proposal only by number; use --id "
@@ -142,7 +182,7 @@ int ballots_bind(struct cli *cli, uint32_t *protocol, struct ballot *ballots,
 	if (e)
 		return cli_fail(cli, &error);
 	*protocol = (uint32_t)json_get_number(network, "protocol");
-	failed = bind_all(cli, ballots, count, network);
+	failed = bind_all(cli, ballots, count, network, sealing);
 	json_decref(network);
 	return failed;
 }
@@ -157,7 +197,7 @@ struct payload_vote ballots_paper(struct ballot *ballots, uint32_t count,
 	if (count < HASHED_BALLOTS_MIN || protocol < PROTOCOL_IDS_HASH)
 		return vote;
 	for (uint32_t i = 0; i < count; i++) {
-		if (!ballots[i].has_id)
+		if (!ballots[i].has_id || ballots[i].choice == CHOICE_HIDDEN)
 			return vote;
 		ids[i] = ballots[i].id;
 	}

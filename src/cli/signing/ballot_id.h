@@ -9,18 +9,20 @@
 
 #include "cli/core/cli.h"
 
+#include "cli/signing/sealing.h"
 #include "governance/payload.h"
 #include "governance/types.h"
 
 /* Print each ballot's proposal and set the ballot's id, which must match --id
- * if that is given. *protocol is a lower bound on the network's protocol
- * version, or 0 if unknown. Prints any error and returns the exit code. */
+ * if that is given. Ballots on hidden votes are added to `sealing`. *protocol
+ * is a lower bound on the network's protocol version, or 0 if unknown. Prints
+ * any error and returns the exit code. */
 int ballots_bind(struct cli *cli, uint32_t *protocol, struct ballot *ballots,
-		 uint32_t count);
+		 uint32_t count, struct sealing *sealing);
 
 /* Build a vote payload that borrows `ballots`. A single hash replaces their ids
- * if there are at least eight ballots, each has an id, and `protocol` allows
- * it. */
+ * if there are at least eight ballots, each has an id, none is hidden, and
+ * `protocol` allows it. */
 struct payload_vote ballots_paper(struct ballot *ballots, uint32_t count,
 				  uint32_t protocol);
 

@@ -100,8 +100,9 @@ static void tell_vote(FILE *out, const struct payload_vote *vote)
 {
 	for (uint32_t i = 0; i < vote->count; i++) {
 		const struct ballot *b = &vote->ballots[i];
-		const char *choice = b->marks.size > 0
-					     ? "with marks"
+		const char *choice = b->marks.size > 0 ? "with marks"
+				     : ballot_is_hidden(b)
+					     ? "with an encrypted choice"
 					     : recorded_choice_name(b->choice);
 
 		fprintf(out, "vote %s on proposal #%" PRIu32,
@@ -535,6 +536,18 @@ static void put_privacy(json_t *o, uint32_t privacy)
 		json_put(o, "privacy", json_string(privacy_name(privacy)));
 }
 
+static void put_encrypted(json_t *o, const struct ballot *b)
+{
+	struct hidden_field field;
+
+	if (!hidden_field_read(&field, b->hidden))
+		return;
+	json_put(o, "vote_key", json_hex(field.key.b, GROUP_BYTES));
+	json_put(o, "ciphertext",
+		 json_hex((const uint8_t *)&field.encrypted.ciphertext,
+			  sizeof(field.encrypted.ciphertext)));
+}
+
 static json_t *ballots_value(const struct payload_vote *vote)
 {
 	json_t *list = json_array();
@@ -552,6 +565,7 @@ static json_t *ballots_value(const struct payload_vote *vote)
 			json_put(row, "marks", json_marks(b->marks));
 		if (b->has_id)
 			json_put(row, "id", json_hash(&b->id));
+		put_encrypted(row, b);
 		json_push(list, row);
 	}
 	return list;

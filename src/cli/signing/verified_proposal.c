@@ -7,6 +7,7 @@
 #include "cli/core/names.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
+#include "cli/signing/privacy.h"
 #include "cli/signing/action_spec.h"
 #include "cli/signing/election_text.h"
 #include "cli/signing/payload.h"
@@ -41,9 +42,11 @@ static bool compute_id(struct verified_proposal *r, const struct hash *genesis)
 		.nonce = json_get_number(r->shown, "nonce"),
 		.type = proposal_type_from_name(
 			json_get_text(r->shown, "type")),
+		.privacy = privacy_of(r->shown),
 	};
 	struct public_key proposer;
 
+	r->genesis = *genesis;
 	r->actions.count = 0;
 	if (proposal_actions(r->shown, &r->actions, &r->arena, NULL) ||
 	    !json_get_key(json_object_get(r->shown, "proposer_key"),
@@ -112,6 +115,7 @@ int verified_proposal_load(struct verified_proposal *r, struct cli *cli,
 	if (!e)
 		r->shown = json_loads(plain, JSON_REJECT_DUPLICATES, NULL);
 	free(plain);
+	r->is_saved = true;
 	if (!e && (json_get_number(r->shown, "proposal") != r->number ||
 		   !compute_id(r, genesis)))
 		e = err_set(&text, ERR_CHECK_FAILED,

@@ -13,6 +13,9 @@ struct verified_proposal {
 	struct arena arena;
 	struct action_list actions;
 	struct hash id;
+	struct hash genesis;
+	bool is_saved; /* `shown` comes from a file, and only its id is verified
+			*/
 };
 
 void verified_proposal_init(struct verified_proposal *r, uint32_t number);

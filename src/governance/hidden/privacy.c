@@ -4,6 +4,22 @@
 
 #include "governance/elections/definition.h"
 #include "governance/hidden/ballot.h"
+#include "governance/hidden/privacy.h"
+
+void privacy_found(struct governance_params *p, uint32_t protocol)
+{
+	if (protocol >= PROTOCOL_HIDDEN_VOTES)
+		return;
+	for (size_t i = PARAM_STANDARD_PRIVACY; i <= PARAM_OFFICE_PRIVACY; i++)
+		p->value[i] = 1U << PRIVACY_PUBLIC;
+}
+
+bool proposal_conceals_choices(const struct proposal *p)
+{
+	return proposal_is_hidden(p) &&
+	       (p->state == STATE_DRAFT || proposal_is_open(p) ||
+		p->tally.choice[CHOICE_HIDDEN - 1].voters > 0);
+}
 
 static bool concerns_trustees(const struct action *a)
 {
@@ -22,6 +38,11 @@ static bool is_repair(const struct action_list *actions)
 		if (!concerns_trustees(&actions->list[i]))
 			return false;
 	return actions->count > 0;
+}
+
+bool privacy_is_always_permitted(const struct action_list *actions)
+{
+	return appeal_of(actions) > 0 || is_repair(actions);
 }
 
 static enum err check_permitted(const struct governance *g, size_t parameter,
@@ -71,7 +92,7 @@ enum err privacy_check(const struct governance *g, uint32_t type,
 	enum err err = privacy_check_form(privacy, text);
 
 	if (err ||
-	    (privacy == PRIVACY_PUBLIC && (is_appeal || is_repair(actions))))
+	    (privacy == PRIVACY_PUBLIC && privacy_is_always_permitted(actions)))
 		return err;
 	if (is_appeal)
 		return err_set(text, ERR_PRIVACY, "an appeal is always public");

@@ -7,6 +7,7 @@
 #include "tests/unit/support/ledger_fixture.h"
 #include "tests/unit/support/talkative_fixture.h"
 
+#include "admin/json/hidden_json.h"
 #include "admin/json/action_json.h"
 #include "admin/schema/enums.h"
 #include "admin/schema/results.h"
@@ -245,6 +246,12 @@ static bool is_tested_with_processes(const char *name)
 		"lent[].stranded",
 		"counted",
 		"marks[]",
+		"privacy",
+		"vote_key",
+		"trustees",
+		"spoiled",
+		"votes[].spoiled",
+		"ballots[].spoiled",
 		"votes[].counted",
 		"votes[].marks[]",
 		"ballots[].election",
@@ -698,6 +705,48 @@ static void optional_fields_have_the_documented_types(void **state)
 	json_decref(o);
 }
 
+/* A vote in the middle of its opening, with one trustee in each condition. */
+static void hidden_votes_have_the_documented_fields(void **state)
+{
+	const struct power one = {1, power_quadratic(1), 0};
+	struct proposal p = {.state = STATE_DECRYPTING,
+			     .privacy = PRIVACY_SEALED,
+			     .total = {{9, 9 * one.quadratic, 0}, 9},
+			     .rules = {.mechanism = MECHANISM_TOKEN}};
+	const struct hidden_vote v = {.phase = HIDDEN_SHARES,
+				      .count = 3,
+				      .dkg.threshold = 2,
+				      .trustees = {{.sent = SENT_CONFIRMATION},
+						   {.fault = TRUSTEE_ABSENT},
+						   {.fault = TRUSTEE_BARRED}}};
+
+	(void)state;
+	tally_add(&p.tally, CHOICE_AGAINST, &one);
+	tally_add(&p.tally, CHOICE_HIDDEN, &one);
+	check_tally_of(&p);
+
+	json_t *o = tally_value_of(&p, &p.total);
+	const json_t *choices = json_object_get(o, "choices");
+
+	assert_int_equal(json_object_size(choices), 1);
+	assert_int_equal(
+		json_get_number(json_object_get(choices, "hidden"), "weight"),
+		2);
+	assert_true(json_is_null(json_object_get(o, "would_pass")));
+	hidden_put_trustees(o, &p, &v);
+	check("trustees", rpc_object_fields("trustees"), "",
+	      json_object_get(o, "trustees"));
+	assert_string_equal(
+		json_get_text(json_array_get(hidden_trustee_rows(o), 0),
+			      "awaited"),
+		"share");
+	assert_string_equal(
+		json_get_text(json_array_get(hidden_trustee_rows(o), 2),
+			      "fault"),
+		"barred");
+	json_decref(o);
+}
+
 /* Depends on the fields that the preceding tests have seen. */
 static void every_documented_object_field_has_occurred(void **state)
 {
@@ -715,6 +764,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(
 			events_have_the_documented_fields, set_up, tear_down),
 		cmocka_unit_test(optional_fields_have_the_documented_types),
+		cmocka_unit_test(hidden_votes_have_the_documented_fields),
 		cmocka_unit_test(every_documented_object_field_has_occurred),
 	};
 

@@ -1,0 +1,218 @@
+#include "cli/signing/privacy.h"
+
+#include "admin/json/hidden_json.h"
+#include "cli/core/network_rules.h"
+#include "cli/core/render.h"
+#include "cli/signing/sign.h"
+#include "governance/elections/definition.h"
+#include "governance/hidden/ballot.h"
+#include "governance/hidden/privacy.h"
+#include "governance/node_label.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#define NAMES_BYTES (DKG_TRUSTEES_MAX * (NODE_LABEL_BYTES + 2))
+
+/* ---- The option ---- */
+
+uint32_t privacy_of(const json_t *o)
+{
+	return cli_named(json_get_text(o, "privacy"), privacy_name);
+}
+
+enum err privacy_read_option(struct cli *cli, uint32_t *privacy,
+			     struct err_text *text)
+{
+	const char *given = cli_option(cli, "privacy");
+
+	if (!given)
+		return ERR_OK;
+	*privacy = cli_named(given, privacy_name);
+	if (*privacy == PRIVACY_SEALED || strcasecmp(given, "public") == 0)
+		return ERR_OK;
+	return err_set(text, ERR_USAGE, "--privacy must be public or sealed%s",
+		       *privacy == PRIVACY_SECRET
+			       ? "; this release does not support secret votes"
+			       : "");
+}
+
+static bool requires_sealing(struct cli *cli, const char *subject)
+{
+	char name[PARAM_NAME_BYTES];
+	uint64_t modes = 0;
+
+	snprintf(name, sizeof(name), "%s.privacy", subject);
+	if (cli_option(cli, "privacy") || !cli_option(cli, "as") ||
+	    cli_signs_offline(cli) ||
+	    rules_protocol(cli) < PROTOCOL_HIDDEN_VOTES ||
+	    !rules_param(cli, name, &modes))
+		return false;
+	return !(modes >> PRIVACY_PUBLIC & 1) && modes >> PRIVACY_SEALED & 1;
+}
+
+void privacy_complete(struct cli *cli, struct payload_submit *s)
+{
+	struct election_definition d;
+	struct count_rules rules;
+	const bool elects_office =
+		election_of_actions(&d, &s->actions) && d.office != OFFICE_NONE;
+
+	if (!privacy_is_always_permitted(&s->actions) &&
+	    requires_sealing(cli, elects_office ? "office"
+						: proposal_type_name(s->type)))
+		s->privacy = PRIVACY_SEALED;
+	if (!elects_office || s->privacy == PRIVACY_PUBLIC)
+		return;
+	election_count_rules(&rules, &d);
+	cli_note(cli,
+		 "a sealed ballot can list %" PRIu32 " candidates with this "
+		 "method; if more qualify, the election is cancelled",
+		 hidden_options_max(&rules));
+}
+
+/* ---- Trustees ---- */
+
+static bool has_share(const json_t *row)
+{
+	return json_get_flag(row, "has_share");
+}
+
+static bool is_listed(const json_t *row)
+{
+	return row != NULL;
+}
+
+static bool is_awaited(const json_t *row)
+{
+	return *json_get_text(row, "awaited");
+}
+
+static bool is_absent(const json_t *row)
+{
+	return strcmp(json_get_text(row, "fault"), "absent") == 0;
+}
+
+static bool is_barred(const json_t *row)
+{
+	return strcmp(json_get_text(row, "fault"), "barred") == 0;
+}
+
+/* List the trustees that `matches` selects, and return their number. */
+static size_t list_names(char out[NAMES_BYTES], const json_t *o,
+			 bool (*matches)(const json_t *row))
+{
+	size_t count = 0;
+	size_t used = 0;
+
+	out[0] = '\0';
+	for (size_t i = 0; i < DKG_TRUSTEES_MAX; i++) {
+		const json_t *row = json_array_get(hidden_trustee_rows(o), i);
+		char label[NODE_LABEL_BYTES];
+		struct public_key key;
+
+		if (matches(row) &&
+		    json_get_key(json_object_get(row, "key"), &key))
+			used += (size_t)snprintf(
+				out + used, NAMES_BYTES - used, "%s%s",
+				count++ ? ", " : "",
+				node_label(label, json_get_text(row, "name"),
+					   &key));
+	}
+	return count;
+}
+
+void privacy_note_readers(const struct cli *cli, uint32_t number,
+			  const json_t *o)
+{
+	const uint64_t threshold =
+		json_get_number(json_object_get(o, "trustees"), "threshold");
+	char names[NAMES_BYTES];
+	const size_t count = list_names(names, o, has_share);
+
+	cli_note(cli,
+		 "proposal #%" PRIu32 " is sealed: everybody sees that you "
+		 "voted, and your choice becomes public when voting ends",
+		 number);
+	if (threshold <= 1)
+		cli_note(cli,
+			 "warning: the operator of the trustee %s alone can "
+			 "read your ballot before then, undetected",
+			 names);
+	else
+		cli_note(cli,
+			 "any %" PRIu64 " of these %zu trustees together, or "
+			 "one operator of that many, can read your ballot "
+			 "before then, undetected: %s",
+			 threshold, count, names);
+}
+
+static void show_group(const char *label, const json_t *o,
+		       bool (*matches)(const json_t *row))
+{
+	char names[NAMES_BYTES];
+
+	if (list_names(names, o, matches) > 0)
+		printf("%-9s %s\n", label, names);
+}
+
+static void show_step(const json_t *trustees)
+{
+	static const char *const STEPS[HIDDEN_ENDED + 1] = {
+		[HIDDEN_WAITING] = "key generation has not begun",
+		[HIDDEN_COMMIT] = "generating the key, round 1 of 3 (commit)",
+		[HIDDEN_DEAL] = "generating the key, round 2 of 3 (deal)",
+		[HIDDEN_CONFIRM] = "generating the key, round 3 of 3 (confirm)",
+		[HIDDEN_KEYED] = "the key is ready",
+		[HIDDEN_SHARES] = "collecting the shares of the key",
+		[HIDDEN_OPENING] = "opening the ballots",
+	};
+	const uint32_t phase =
+		cli_named(json_get_text(trustees, "phase"), hidden_phase_name);
+	const uint64_t deadline_ms = json_get_number(trustees, "deadline_ms");
+	const uint64_t spare = json_get_number(trustees, "spare");
+
+	if (!STEPS[phase])
+		return;
+	printf("step      %s", STEPS[phase]);
+	if (deadline_ms > 0)
+		printf("; deadline %s", show_time(deadline_ms));
+	if (phase == HIDDEN_OPENING)
+		printf(": %s so far",
+		       show_count(json_get_number(trustees, "opened")));
+	else if (phase != HIDDEN_WAITING && spare == 0)
+		fputs("; no trustee can be spared", stdout);
+	else if (phase != HIDDEN_WAITING)
+		printf("; %s can be spared", show_some(spare, "trustee"));
+	putchar('\n');
+}
+
+void privacy_show(const json_t *o)
+{
+	const json_t *trustees = json_object_get(o, "trustees");
+	const uint64_t threshold = json_get_number(trustees, "threshold");
+	const uint64_t spoiled = json_get_number(trustees, "spoiled");
+
+	if (privacy_of(o) == PRIVACY_PUBLIC)
+		return;
+	printf("privacy   %s", json_get_text(o, "privacy"));
+	if (threshold == 1)
+		fputs("; one trustee alone can decrypt the ballots", stdout);
+	else if (threshold > 1)
+		printf("; %" PRIu64
+		       " trustees together can decrypt the ballots",
+		       threshold);
+	putchar('\n');
+	show_group("trustees", o, is_listed);
+	if (*json_get_text(o, "vote_key"))
+		printf("key       %s\n", json_get_text(o, "vote_key"));
+	show_step(trustees);
+	show_group("awaited", o, is_awaited);
+	show_group("absent", o, is_absent);
+	show_group("barred", o, is_barred);
+	if (spoiled > 0)
+		printf("spoiled   %s, counted with the abstentions\n",
+		       show_some(spoiled, "ballot"));
+}
