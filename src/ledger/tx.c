@@ -141,6 +141,18 @@ uint32_t tx_verification_cost(const struct tx *tx)
 	return 1 + HIDDEN_PROOF_COST * payload_hidden_ballots(&tx->payload);
 }
 
+uint32_t tx_verification_bound(const struct bytes *txs, size_t count)
+{
+	const size_t frame = PUBLIC_KEY_BYTES + SIGNATURE_BYTES;
+	const size_t ballot = HASH_BYTES + HIDDEN_FIELD_BYTES;
+	size_t proofs = 0;
+
+	for (size_t i = 0; i < count; i++)
+		if (txs[i].size > frame)
+			proofs += (txs[i].size - frame) / ballot;
+	return (uint32_t)(count + HIDDEN_PROOF_COST * proofs);
+}
+
 /* SPEC transactions 4. */
 enum err nonce_check(const struct nonce_window *w, uint64_t nonce)
 {

@@ -45,6 +45,8 @@ bool tx_is_signed(const struct tx *tx, const struct hash *genesis);
 /* The cost of tx_is_signed in signature verifications, counting the signature
  * and the proofs of hidden ballots. */
 uint32_t tx_verification_cost(const struct tx *tx);
+/* The highest such cost of transactions that have not been decoded. */
+uint32_t tx_verification_bound(const struct bytes *txs, size_t count);
 
 /* The key of the account whose nonce and limits the transaction uses. It is the
  * signer, except in a recovery by a wallet. */

@@ -15,10 +15,6 @@
 enum job_lane { JOB_CLIENTS, JOB_PEERS };
 #define JOB_LANES 2u
 
-/* More undecoded transactions than this always go to a worker thread, since
- * they may contain many proofs of hidden ballots. */
-#define SHORT_JOB_BYTES 3328u
-
 struct job {
 	enum job_lane lane;
 	void (*run)(struct job *job);  /* in a worker */

@@ -225,8 +225,7 @@ static bool submit_job(struct node *n, struct commit_item *item)
 	j->job.lane = JOB_PEERS;
 	j->job.run = run_job;
 	j->job.done = on_job_done;
-	if (j->job.bytes <= SHORT_JOB_BYTES)
-		j->job.signatures = j->count;
+	j->job.signatures = tx_verification_bound(j->txs, j->count);
 	if (!workers_submit(n->workers, &j->job)) {
 		free(j);
 		return false;

@@ -363,7 +363,8 @@ static void done_check(struct job *job)
 	free(c);
 }
 
-static void queue_check(struct batchpool *pool, struct pooled_batch *b)
+static void queue_check(struct batchpool *pool, struct pooled_batch *b,
+			const struct bytes *txs)
 {
 	const size_t ids_size = b->count * sizeof(*b->ids);
 	struct check_job *c = mem_alloc(sizeof(*c) + ids_size + b->size);
@@ -372,8 +373,7 @@ static void queue_check(struct batchpool *pool, struct pooled_batch *b)
 	c->job.run = run_check;
 	c->job.done = done_check;
 	c->job.bytes = b->size;
-	if (b->size <= SHORT_JOB_BYTES)
-		c->job.signatures = b->count + 1;
+	c->job.signatures = 1 + tx_verification_bound(txs, b->count);
 	c->pool = pool;
 	c->check = b->check = ++pool->checks;
 	c->digest = b->ref.digest;
@@ -465,7 +465,7 @@ enum err batchpool_receive(struct batchpool *pool, struct bytes raw,
 	b = add(pool, &ref, batch.count, raw, BATCH_CHECKING);
 	b->ids = mem_copy(pool->ids, batch.count * sizeof(*b->ids));
 	b->sender = *sender;
-	queue_check(pool, b);
+	queue_check(pool, b, batch.txs);
 	return ERR_OK;
 }
 

@@ -64,10 +64,11 @@ static struct quota_account *get(struct quotas *q, const struct public_key *key,
 }
 
 enum err quota_take(struct quotas *q, const struct public_key *account,
-		    uint64_t now_ms, uint32_t *retry_after_ms,
+		    uint32_t cost, uint64_t now_ms, uint32_t *retry_after_ms,
 		    struct err_text *text)
 {
 	struct quota_account *a = get(q, account, now_ms);
+	const uint64_t tokens = cost < q->rate ? cost : q->rate;
 
 	if (a->pooled >= QUOTA_POOLED) {
 		*retry_after_ms = FULL_RETRY_MS;
@@ -77,9 +78,9 @@ enum err quota_take(struct quotas *q, const struct public_key *account,
 			       QUOTA_POOLED);
 	}
 	if (q->rate > 0 && !q->paused &&
-	    !bucket_take(&a->bucket, now_ms, 1, q->rate, q->rate)) {
+	    !bucket_take(&a->bucket, now_ms, tokens, q->rate, q->rate)) {
 		*retry_after_ms =
-			(uint32_t)bucket_wait_ms(&a->bucket, 1, q->rate);
+			(uint32_t)bucket_wait_ms(&a->bucket, tokens, q->rate);
 		return err_set(text, ERR_RATE_LIMITED,
 			       "the account exceeded its limit of %llu "
 			       "transactions per second",
@@ -91,13 +92,13 @@ enum err quota_take(struct quotas *q, const struct public_key *account,
 }
 
 void quota_end(struct quotas *q, const struct public_key *account,
-	       uint64_t now_ms, bool counts)
+	       uint32_t cost, uint64_t now_ms, bool counts)
 {
 	struct quota_account *a = find(q, account);
 
 	assert(a && a->pooled > 0);
 	if (!counts)
-		bucket_give_back(&a->bucket, 1, q->rate);
+		bucket_give_back(&a->bucket, cost, q->rate);
 	if (--a->pooled > 0)
 		return;
 	a->idle_ms = now_ms;

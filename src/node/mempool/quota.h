@@ -26,15 +26,16 @@ struct quotas {
 void quotas_init(struct quotas *q, uint64_t rate);
 void quotas_fini(struct quotas *q);
 
-/* One more of this account. ERR_RATE_LIMITED, with the time after which to try
+/* One more of this account, which costs `cost` signature verifications. A full
+ * bucket admits any cost. ERR_RATE_LIMITED, with the time after which to try
  * again: nothing was taken. */
 enum err quota_take(struct quotas *q, const struct public_key *account,
-		    uint64_t now_ms, uint32_t *retry_after_ms,
+		    uint32_t cost, uint64_t now_ms, uint32_t *retry_after_ms,
 		    struct err_text *text) MUST_USE;
 /* The end of one that was taken. `counts` is false when it was not the
  * account's doing: its signature was bad. */
 void quota_end(struct quotas *q, const struct public_key *account,
-	       uint64_t now_ms, bool counts);
+	       uint32_t cost, uint64_t now_ms, bool counts);
 /* Forget who is idle; once a second. */
 void quotas_sweep(struct quotas *q, uint64_t now_ms);
 size_t quotas_count(const struct quotas *q);

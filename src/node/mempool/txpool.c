@@ -34,7 +34,8 @@
 /* An elected key is exempt from the byte budget for the automatic kinds, and
  * could repeat `link` or `declare` without limit. This fraction of their size
  * therefore counts as wasted. It leaves room for a declaration of the largest
- * size every 10 s, which an elected node sends until it validates. */
+ * size every 10 s, which an elected node sends until it validates. A trustee's
+ * message is exempt, because it takes effect only if a vote awaits it. */
 #define AUTOMATIC_DIVISOR 8u
 
 /* Tickets that wait for a block to become durable. */
@@ -80,7 +81,7 @@ struct pooled {
 	uint64_t batch; /* it was popped into; 0: none yet */
 	bool accepting; /* in that list */
 	bool is_long;
-	bool is_automatic;
+	bool is_repeatable;	/* see AUTOMATIC_DIVISOR */
 	uint32_t verifications; /* tx_verification_cost */
 	size_t charge;		/* to the byte budget, unless it is exempt */
 	size_t reserved;	/* bytes of its account's allowance */
@@ -359,7 +360,7 @@ static size_t wasted_bytes(const struct pooled *p,
 		return 0;
 	if (outcome->refused != ERR_OK || outcome->code != 0)
 		return p->tx.raw.size;
-	return p->is_automatic ? p->tx.raw.size / AUTOMATIC_DIVISOR : 0;
+	return p->is_repeatable ? p->tx.raw.size / AUTOMATIC_DIVISOR : 0;
 }
 
 /* Answer all who wait for the transaction, and free it. */
@@ -381,7 +382,7 @@ static void finish(struct txpool *pool, struct pooled *p,
 	expiry_remove(pool, p);
 	HASH_DEL(pool->by_id, p);
 	pool->bytes -= cost_of(p);
-	quota_end(&pool->quotas, &p->slot.account, now_ms,
+	quota_end(&pool->quotas, &p->slot.account, p->verifications, now_ms,
 		  outcome->refused != ERR_BAD_SIGNATURE);
 	free(p->way.refusals);
 	free(p->decided);
@@ -729,7 +730,8 @@ static struct pooled *add(struct txpool *pool, const struct tx *tx)
 	p->tx = *tx;
 	p->tx.raw.data = p->raw;
 	p->charge = budget_charge_of(&tx->payload, tx->raw.size);
-	p->is_automatic = payload_kind_is_automatic(tx->payload.kind);
+	p->is_repeatable = payload_kind_is_automatic(tx->payload.kind) &&
+			   tx->payload.kind != PAYLOAD_TRUSTEE;
 	p->verifications = tx_verification_cost(tx);
 	keep_signed_part(&p->tx.payload);
 	p->tx.body = (struct bytes){NULL, 0};
@@ -760,7 +762,7 @@ static enum err admit_rates(struct txpool *pool, const struct tx *tx,
 	const struct slot slot = slot_of(tx);
 	uint64_t rate = pool->config.source_rate, now = clock_mono_ms();
 	bool limited = !pool->config.is_syncing(pool->config.context);
-	const uint64_t cost = tx_verification_cost(tx);
+	const uint32_t cost = tx_verification_cost(tx);
 	/* A full bucket admits any transaction. */
 	const uint64_t tokens = cost < rate ? cost : rate;
 
@@ -778,8 +780,8 @@ static enum err admit_rates(struct txpool *pool, const struct tx *tx,
 			       (unsigned long long)rate);
 	}
 	pool->quotas.paused = !limited;
-	return quota_take(&pool->quotas, &slot.account, now, retry_after_ms,
-			  text);
+	return quota_take(&pool->quotas, &slot.account, cost, now,
+			  retry_after_ms, text);
 }
 
 void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
@@ -873,7 +875,7 @@ static void restore_tx(struct txpool *pool, struct bytes raw, uint64_t batch)
 	slot = slot_of(&tx);
 	pool->quotas.paused = true;
 	if (is_slot_taken(pool, &slot, NULL) ||
-	    quota_take(&pool->quotas, &slot.account, now_ms, &retry_after_ms,
+	    quota_take(&pool->quotas, &slot.account, 1, now_ms, &retry_after_ms,
 		       NULL) != ERR_OK)
 		return;
 	p = add(pool, &tx);

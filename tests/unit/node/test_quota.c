@@ -53,15 +53,17 @@ static void an_account_has_64_waiting_and_no_more(void **state)
 	(void)state;
 	quotas_init(&q, 0);
 	for (unsigned int i = 0; i < 64; i++)
-		assert_int_equal(quota_take(&q, &a, 5, &wait, &text), ERR_OK);
-	assert_int_equal(quota_take(&q, &a, 5, &wait, &text), ERR_RATE_LIMITED);
+		assert_int_equal(quota_take(&q, &a, 1, 5, &wait, &text),
+				 ERR_OK);
+	assert_int_equal(quota_take(&q, &a, 1, 5, &wait, &text),
+			 ERR_RATE_LIMITED);
 	assert_in_range(wait, 1, 1000);
 	assert_string_equal(text.text,
 			    "the account already has 64 transactions in the "
 			    "mempool; wait until some are finalised");
-	assert_int_equal(quota_take(&q, &b, 5, &wait, &text), ERR_OK);
-	quota_end(&q, &a, 6, true);
-	assert_int_equal(quota_take(&q, &a, 6, &wait, &text), ERR_OK);
+	assert_int_equal(quota_take(&q, &b, 1, 5, &wait, &text), ERR_OK);
+	quota_end(&q, &a, 1, 6, true);
+	assert_int_equal(quota_take(&q, &a, 1, 6, &wait, &text), ERR_OK);
 	quotas_fini(&q);
 }
 
@@ -75,21 +77,23 @@ static void an_account_s_rate_is_its_own(void **state)
 	(void)state;
 	quotas_init(&q, 3);
 	for (int i = 0; i < 3; i++)
-		assert_int_equal(quota_take(&q, &a, 10, &wait, &text), ERR_OK);
-	assert_int_equal(quota_take(&q, &a, 10, &wait, &text),
+		assert_int_equal(quota_take(&q, &a, 1, 10, &wait, &text),
+				 ERR_OK);
+	assert_int_equal(quota_take(&q, &a, 1, 10, &wait, &text),
 			 ERR_RATE_LIMITED);
 	assert_int_equal(wait, 334);
-	assert_int_equal(quota_take(&q, &b, 10, &wait, &text), ERR_OK);
-	assert_int_equal(quota_take(&q, &a, 10 + wait, &wait, &text), ERR_OK);
+	assert_int_equal(quota_take(&q, &b, 1, 10, &wait, &text), ERR_OK);
+	assert_int_equal(quota_take(&q, &a, 1, 10 + wait, &wait, &text),
+			 ERR_OK);
 	/* What an account did not sign is not its doing. */
-	assert_int_equal(quota_take(&q, &a, 350, &wait, &text),
+	assert_int_equal(quota_take(&q, &a, 1, 350, &wait, &text),
 			 ERR_RATE_LIMITED);
-	quota_end(&q, &a, 350, false);
-	assert_int_equal(quota_take(&q, &a, 350, &wait, &text), ERR_OK);
-	assert_int_equal(quota_take(&q, &a, 350, &wait, &text),
+	quota_end(&q, &a, 1, 350, false);
+	assert_int_equal(quota_take(&q, &a, 1, 350, &wait, &text), ERR_OK);
+	assert_int_equal(quota_take(&q, &a, 1, 350, &wait, &text),
 			 ERR_RATE_LIMITED);
 	q.paused = true;
-	assert_int_equal(quota_take(&q, &a, 350, &wait, &text), ERR_OK);
+	assert_int_equal(quota_take(&q, &a, 1, 350, &wait, &text), ERR_OK);
 	quotas_fini(&q);
 }
 
@@ -104,9 +108,10 @@ static void only_who_is_idle_for_a_second_is_forgotten(void **state)
 	for (unsigned int i = 0; i < 1000; i++) {
 		struct public_key key = key_of(i);
 
-		assert_int_equal(quota_take(&q, &key, 1, &wait, &text), ERR_OK);
+		assert_int_equal(quota_take(&q, &key, 1, 1, &wait, &text),
+				 ERR_OK);
 		if (i % 2 == 0)
-			quota_end(&q, &key, 100 + i, true);
+			quota_end(&q, &key, 1, 100 + i, true);
 	}
 	quotas_sweep(&q, 1099);
 	assert_int_equal(quotas_count(&q), 1000);

@@ -311,6 +311,27 @@ static void proofs_count_towards_the_rate_of_a_connection(void **state)
 	assert_int_equal(txpool_ready_count(f->pool), 1);
 }
 
+static void proofs_count_towards_the_rate_of_an_account(void **state)
+{
+	uint8_t room[HIDDEN_FIELD_BYTES];
+	const struct ballot ballot = sealed_ballot(room);
+	const struct payload p = {PAYLOAD_VOTE, .vote = {&ballot, 1}};
+	struct fixture *f = *state;
+
+	start(f, 2, 0);
+	submit(f, 1, (struct want){.nonce = 0, .payload = &p}, NULL);
+	submit(f, 2, (struct want){.nonce = 1, .payload = &p}, NULL);
+	settle(f);
+	assert_answer(f, 2, ERR_RATE_LIMITED);
+	assert_int_equal(txpool_ready_count(f->pool), 1);
+
+	const struct bytes raw = txpool_peek(f->pool)->raw;
+	const struct bytes plain = {raw.data, raw.size - HIDDEN_FIELD_BYTES};
+
+	assert_int_equal(tx_verification_bound(&raw, 1), 1 + HIDDEN_PROOF_COST);
+	assert_int_equal(tx_verification_bound(&plain, 1), 1);
+}
+
 static void new_keys_share_the_nonces_of_the_recovered_account(void **state)
 {
 	const uint8_t secret[EVM_SECRET_BYTES] = {[31] = 1};
@@ -917,6 +938,7 @@ int main(void)
 		POOL_TEST(a_link_is_signed_by_its_address_too),
 		POOL_TEST(a_hidden_ballot_with_a_false_proof_is_refused),
 		POOL_TEST(proofs_count_towards_the_rate_of_a_connection),
+		POOL_TEST(proofs_count_towards_the_rate_of_an_account),
 		POOL_TEST(new_keys_share_the_nonces_of_the_recovered_account),
 		POOL_TEST(a_wallet_cannot_use_up_the_limits_of_the_key),
 		POOL_TEST(accepted_is_said_when_it_would_outlast_a_crash),
