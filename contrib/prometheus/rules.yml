@@ -294,6 +294,58 @@ groups:
           first_command: "bcai-gov proposal list"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#electiondoubtful"
 
+      - alert: TrusteeSeedMissing
+        expr: |-
+          bcai_trustee_seeds_missing > 0
+        for: 5s
+        labels:
+          severity: critical
+        annotations:
+          summary: "This node cannot use its trustee seed for a hidden vote."
+          description: "The vote expires without a result if too many trustees lose their seeds. Its ballots stay encrypted."
+          first_command: "bcai-gov health"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#trusteeseedmissing"
+
+      - alert: TrusteeOverdue
+        expr: |-
+          bcai_trustee_awaited_seconds > 30
+          unless on (job, instance) (
+            bcai_finality_overdue_seconds > 30 unless on (job, instance) bcai_sync_behind_blocks > 2
+            unless on (job, instance) ALERTS{alertname="TrusteeOverdue", alertstate="firing"})
+        for: 5s
+        labels:
+          severity: warning
+        annotations:
+          summary: "A hidden vote has waited {{ $value | humanizeDuration }} for a trustee."
+          description: "Voting opens late, or the result is delayed. Without enough trustees, the vote expires after `trustee.wait_ms`."
+          first_command: "bcai-gov health"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#trusteeoverdue"
+
+      - alert: TrusteeBarred
+        expr: |-
+          increase(bcai_trustees_barred_total[1h]) > 0
+          or (bcai_trustees_barred_total > 0 and on (job, instance) abs(time() - bcai_up_since_timestamp_seconds) < 3600)
+        for: 0s
+        labels:
+          severity: warning
+        annotations:
+          summary: "A trustee of a hidden vote was barred for a false message."
+          description: "The vote continues if enough trustees remain. A false message cannot change a ballot."
+          first_command: "bcai-gov health"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#trusteebarred"
+
+      - alert: NoSpareTrustee
+        expr: |-
+          bcai_hidden_votes_without_spare > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A hidden vote cannot spare another trustee."
+          description: "If another trustee is lost, the vote expires without a result and must be repeated."
+          first_command: "bcai-gov health"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#nosparetrustee"
+
       - alert: ChainUnreachable
         expr: |-
           bcai_chain_reachable < 1

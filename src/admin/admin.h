@@ -144,6 +144,8 @@ struct admin_stop {
 	char text[ERR_TEXT_BYTES];
 	size_t missing_count;
 	struct admin_absentee missing[LIMIT_VALIDATORS];
+	char trustee[ERR_TEXT_BYTES]; /* its most urgent hidden vote, or "" */
+	bool is_needed_trustee;
 };
 
 struct admin_evidence {

@@ -367,6 +367,66 @@ static const struct rule RULES[RULE_COUNT] = {
 		"every queued election of version 9. Upgrade to version 10.",
 	.wake = "Notify the council before the timelock ends.",
 },
+[RULE_TRUSTEE_SEED_MISSING] = {
+	"TrusteeSeedMissing", SEVERITY_CRITICAL,
+	.when = {METRIC_TRUSTEE_SEEDS_MISSING, TEST_ABOVE, 0},
+	.for_s = 5,
+	.summary = "This node cannot use its trustee seed for a hidden vote.",
+	.voters = "The vote expires without a result if too many trustees lose "
+		"their seeds. Its ballots stay encrypted.",
+	.command = "bcai-gov health",
+	.then = "The `trustees` row names the file and the cause. Free disk "
+		"space, correct the permissions, or move the file back; no "
+		"restart is needed. Backups contain no seeds. If the seed is "
+		"lost, inform the other trustees' operators, because their "
+		"nodes cannot detect the loss. See [Sealed "
+		"votes](operations/sealed-votes.md).",
+	.wake = "Page this node's operator.",
+},
+[RULE_TRUSTEE_OVERDUE] = {
+	"TrusteeOverdue", SEVERITY_WARNING, .is_public = true,
+	.when = {METRIC_TRUSTEE_AWAITED, TEST_WAITED, 30},
+	.yields_to = &RULES[RULE_NETWORK_HALTED],
+	.for_s = 5,
+	.summary = "A hidden vote has waited {value} for a trustee.",
+	.voters = "Voting opens late, or the result is delayed. Without enough "
+		"trustees, the vote expires after `trustee.wait_ms`.",
+	.command = "bcai-gov health",
+	.then = "The `trustees` row names the awaited trustees. Their nodes "
+		"must run and be in sync, even if they have left the validator "
+		"set. They then send their messages automatically.",
+	.wake = "Contact the operators of the awaited trustees the same day.",
+},
+[RULE_TRUSTEE_BARRED] = {
+	"TrusteeBarred", SEVERITY_WARNING, .is_public = true,
+	.when = {METRIC_TRUSTEES_BARRED, TEST_GREW, HOUR},
+	.summary = "A trustee of a hidden vote was barred for a false message.",
+	.voters = "The vote continues if enough trustees remain. A false "
+		"message cannot change a ballot.",
+	.command = "bcai-gov health",
+	.then = "The log names the trustee and the proposal, and so does the "
+		"`trustees` row while the vote runs. An unmodified node sends "
+		"no false message, so suspect a stolen node key, a modified "
+		"program or faulty hardware.",
+	.wake = "Contact the trustee's operator by the next working day.",
+},
+[RULE_NO_SPARE_TRUSTEE] = {
+	"NoSpareTrustee", SEVERITY_WARNING, .is_public = true,
+	.when = {METRIC_VOTES_WITHOUT_SPARE, TEST_ABOVE, 0},
+	.for_s = 10 * MINUTE,
+	.summary = "A hidden vote cannot spare another trustee.",
+	.voters = "If another trustee is lost, the vote expires without a "
+		"result and must be repeated.",
+	.command = "bcai-gov health",
+	.then = "The `trustees` row names the unavailable trustees. An offline "
+		"trustee counts again when it returns with its seed, and a "
+		"former validator only while it is connected to this node. A "
+		"trustee that missed a deadline or was barred cannot return. "
+		"Keep the remaining trustees' nodes and their `keys` "
+		"directories until the vote ends.",
+	.wake = "Inform the remaining trustees' operators by the next working "
+		"day.",
+},
 [RULE_CHAIN_UNREACHABLE] = {
 	"ChainUnreachable", SEVERITY_WARNING,
 	.when = {METRIC_CHAIN_REACHABLE, TEST_BELOW, 1},

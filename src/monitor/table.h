@@ -331,6 +331,23 @@
 	  NONE, NONE, \
 	  "Number of queued elections that were counted under protocol " \
 	  "version 9 and may have a winner with little support.") \
+	X(TRUSTEE_DUTIES, "bcai_trustee_duties", GAUGE, NONE, NONE, \
+	  "Number of running hidden votes that need a seed of this node.") \
+	X(TRUSTEE_SEEDS_MISSING, "bcai_trustee_seeds_missing", GAUGE, NONE, \
+	  NONE, \
+	  "Number of those votes for which this node cannot write or read " \
+	  "its seed, or has the wrong seed.") \
+	X(TRUSTEE_AWAITED, "bcai_trustee_awaited_seconds", GAUGE, SECONDS, \
+	  NONE, \
+	  "Longest time for which this node has seen a hidden vote wait for " \
+	  "a trustee in its current phase. 0 if no trustee is awaited.") \
+	X(TRUSTEES_BARRED, "bcai_trustees_barred_total", COUNTER, NONE, NONE, \
+	  "Trustees that were barred for a false message, in the blocks " \
+	  "that this node applied within a day of their time.") \
+	X(VOTES_WITHOUT_SPARE, "bcai_hidden_votes_without_spare", GAUGE, \
+	  NONE, NONE, \
+	  "Number of running hidden votes that have an unavailable trustee " \
+	  "and cannot spare another.") \
 	X(DETECTOR_ALERTS, "bcai_detector_alerts_total", COUNTER, NONE, \
 	  DETECTOR, \
 	  "Detector alerts in the blocks that this node applied. Excludes " \

@@ -75,7 +75,12 @@ libnode_a_SOURCES = \
 	src/node/sync/snapshots.c src/node/sync/snapshots.h \
 	src/node/sync/state_sync.c src/node/sync/state_sync.h \
 	src/node/sync/stranded.c src/node/sync/stranded.h \
-	src/node/sync/sync.c src/node/sync/sync.h
+	src/node/sync/sync.c src/node/sync/sync.h \
+	src/node/trustee/duties.c \
+	src/node/trustee/internal.h \
+	src/node/trustee/report.c \
+	src/node/trustee/task.c src/node/trustee/task.h \
+	src/node/trustee/trustee.h
 libnode_a_CFLAGS = $(AM_CFLAGS) $(LIBCYAML_CFLAGS) $(JANSSON_CFLAGS)
 
 bin_PROGRAMS += bcai-govd
@@ -86,7 +91,8 @@ bcai_govd_LDADD = libnode.a libbridge.a $(SHARED_LIBS) \
 	$(STORAGE_LIBS) $(CHAIN_LIBS) $(LEDGER_LIBS) $(PROTO_LIBS) \
 	$(CRYPTO_LIBS) $(LIBCYAML_LIBS) $(JANSSON_LIBS) $(EV_LIBS) $(M_LIBS) $(PTHREAD_LIBS)
 EXTRA_DIST += src/node/README.md \
-	src/node/pruning/README.md src/node/sync/README.md
+	src/node/pruning/README.md src/node/sync/README.md \
+	src/node/trustee/README.md
 
 if HAVE_CMOCKA
 check_PROGRAMS += test_forecast
@@ -124,6 +130,11 @@ check_PROGRAMS += test_urgency
 TESTS += test_urgency
 test_urgency_SOURCES = tests/unit/node/test_urgency.c
 test_urgency_LDADD = libnode.a $(GOVERNANCE_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_trustee_task
+TESTS += test_trustee_task
+test_trustee_task_SOURCES = tests/unit/node/test_trustee_task.c
+test_trustee_task_LDADD = libnode.a libstorage.a $(GOVERNANCE_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_quota
 TESTS += test_quota

@@ -23,6 +23,7 @@
 #include "node/pruning/pruning.h"
 #include "node/sync/snapshots.h"
 #include "node/sync/state_sync.h"
+#include "node/trustee/trustee.h"
 #include "statesync/join.h"
 #include "storage/reserve.h"
 
@@ -256,6 +257,7 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int events)
 	evidence_judge(n);
 	candidate_look(n);
 	evidence_submit_tick(n);
+	trustee_wake(n);
 	state_sync_on_second(n);
 }
 

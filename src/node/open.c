@@ -45,6 +45,7 @@
 #include "node/sync/snapshots.h"
 #include "node/sync/state_sync.h"
 #include "node/sync/sync.h"
+#include "node/trustee/trustee.h"
 #include "statesync/join.h"
 #include "storage/rehearsal.h"
 #include "storage/reserve.h"
@@ -675,9 +676,10 @@ static uint64_t own_now_ms(void *context)
 
 static void on_own_decided(void *context)
 {
-	const struct node *n = context;
+	struct node *n = context;
 
 	mainchain_on_decided(n->mainchain);
+	trustee_wake(n);
 }
 
 static bool own_sign(void *context, struct signature *out,
@@ -809,7 +811,9 @@ static enum err open_modules(struct node *n, void (*on_loaded)(struct node *),
 	if (e != ERR_OK)
 		return e;
 	open_own_txs(n);
-	e = seal_open(n, text);
+	e = trustee_open(n, text);
+	if (e == ERR_OK)
+		e = seal_open(n, text);
 	if (e == ERR_OK)
 		e = open_consensus(n, text);
 	if (e == ERR_OK)
@@ -916,6 +920,7 @@ void node_free(struct node **pn)
 		certified_state_close(n);
 		backend_fini(n);
 	}
+	trustee_close(n);
 	pruning_close(n);
 	backup_close(n);
 	alerts_close(n);

@@ -133,6 +133,7 @@ struct node {
 	struct alerts *alerts;
 	const struct listeners *listeners; /* borrowed; NULL: not attached */
 	struct own_txs *own_txs;
+	struct trustee_duties *trustee;
 	struct mainchain *mainchain; /* the bridge */
 	struct ev_timer bridge_timer;
 

@@ -18,6 +18,7 @@ libstorage_a_SOURCES = \
 	src/storage/store_gaps.c src/storage/store_gaps.h \
 	src/storage/store_tail.c src/storage/store_tail.h \
 	src/storage/store_wipe.c src/storage/store_wipe.h \
+	src/storage/trustee_seed.c src/storage/trustee_seed.h \
 	src/storage/writer.c src/storage/writer.h
 STORAGE_LIBS = libstorage.a $(CRYPTO_LIBS) $(LEVELDB_LIBS) $(PTHREAD_LIBS)
 EXTRA_DIST += src/storage/README.md

@@ -1,16 +1,19 @@
 /* The layout, integers big-endian:
  *
  *    8  "bcaimove"
- *    4  version: 2 with retired chain keys, otherwise 1
+ *    4  version: 3 with trustee seeds, else 2 with retired chain keys, else 1
  *    8  bytes of the file
  *   32  genesis hash
  *   32  public key of the node
  * and for each of the six parts, in the order of enum export_part:
  *    8  its bytes, 0 when there is none
  *    n  the contents of its file
- * and only in version 2
- *    8  bytes of the retired chain keys, not 0
+ * and from version 2
+ *    8  bytes of the retired chain keys; not 0 in version 2
  *    n  those keys
+ * and in version 3
+ *    8  bytes of the trustee seeds, not 0
+ *    n  those seeds
  * and in the end
  *   32  H("bcai-gov/export/1", all before)
  *
@@ -27,6 +30,7 @@
 #define MAGIC_BYTES	     8u
 #define VERSION		     1u
 #define VERSION_RETIRED_KEYS 2u
+#define VERSION_SEEDS	     3u
 #define DOMAIN		     "bcai-gov/export/1"
 #define HEADER_BYTES	     (MAGIC_BYTES + 4u + 8u + HASH_BYTES + PUBLIC_KEY_BYTES)
 #define LEAST_BYTES	     (HEADER_BYTES + EXPORT_PARTS * 8u + HASH_BYTES)
@@ -49,16 +53,19 @@ void export_file_write(uint8_t **data, size_t *size,
 		       const struct export_file *f)
 {
 	const size_t retired = f->retired_keys.size;
+	const uint32_t version = f->seeds.size > 0 ? VERSION_SEEDS
+				 : retired > 0	   ? VERSION_RETIRED_KEYS
+						   : VERSION;
 	struct writer w;
 	struct hash sum;
 
-	*size = LEAST_BYTES + (retired > 0 ? 8 + retired : 0);
+	*size = LEAST_BYTES + 8 * (version - VERSION) + retired + f->seeds.size;
 	for (int i = 0; i < EXPORT_PARTS; i++)
 		*size += f->part[i].size;
 	*data = mem_alloc(*size);
 	writer_init(&w, *data, *size);
 	write_bytes(&w, MAGIC, MAGIC_BYTES);
-	write_u32(&w, retired > 0 ? VERSION_RETIRED_KEYS : VERSION);
+	write_u32(&w, version);
 	write_u64(&w, *size);
 	write_bytes(&w, f->is.genesis.b, HASH_BYTES);
 	write_bytes(&w, f->is.key.b, PUBLIC_KEY_BYTES);
@@ -66,9 +73,13 @@ void export_file_write(uint8_t **data, size_t *size,
 		write_u64(&w, f->part[i].size);
 		write_bytes(&w, f->part[i].data, f->part[i].size);
 	}
-	if (retired > 0) {
+	if (version >= VERSION_RETIRED_KEYS) {
 		write_u64(&w, retired);
 		write_bytes(&w, f->retired_keys.data, retired);
+	}
+	if (version == VERSION_SEEDS) {
+		write_u64(&w, f->seeds.size);
+		write_bytes(&w, f->seeds.data, f->seeds.size);
 	}
 	hash_bytes(&sum, DOMAIN, *data, w.size);
 	write_bytes(&w, sum.b, HASH_BYTES);
@@ -90,7 +101,7 @@ static enum err check_whole(struct bytes data, struct err_text *text)
 	reader_init(&r, data.data + MAGIC_BYTES, data.size - MAGIC_BYTES);
 	version = read_u32(&r);
 	size = read_u64(&r);
-	if (!r.bad && version > VERSION_RETIRED_KEYS)
+	if (!r.bad && version > VERSION_SEEDS)
 		return err_set(
 			text, ERR_DATA_NEWER,
 			"the export file has unsupported format version %u",
@@ -107,6 +118,16 @@ static enum err check_whole(struct bytes data, struct err_text *text)
 			       "the file is corrupt (checksum mismatch); copy "
 			       "it again");
 	return ERR_OK;
+}
+
+static bool read_extra(struct reader *r, struct bytes *out, bool may_be_empty)
+{
+	const uint64_t size = read_u64(r);
+
+	if ((size == 0 && !may_be_empty) || size > reader_left(r))
+		return false;
+	*out = (struct bytes){read_lend(r, (size_t)size), (size_t)size};
+	return true;
 }
 
 enum err export_file_read(struct export_file *out, struct bytes data,
@@ -137,16 +158,15 @@ enum err export_file_read(struct export_file *out, struct bytes data,
 		out->part[i].size = (size_t)size;
 		out->part[i].data = read_lend(&r, (size_t)size);
 	}
-	if (version == VERSION_RETIRED_KEYS) {
-		uint64_t size = read_u64(&r);
-
-		if (size == 0 || size > reader_left(&r))
-			return err_set(text, ERR_CHECK_FAILED,
-				       "the retired chain keys are missing "
-				       "from the export file");
-		out->retired_keys.size = (size_t)size;
-		out->retired_keys.data = read_lend(&r, (size_t)size);
-	}
+	if (version >= VERSION_RETIRED_KEYS &&
+	    !read_extra(&r, &out->retired_keys, version == VERSION_SEEDS))
+		return err_set(text, ERR_CHECK_FAILED,
+			       "the retired chain keys are missing from the "
+			       "export file");
+	if (version == VERSION_SEEDS && !read_extra(&r, &out->seeds, false))
+		return err_set(
+			text, ERR_CHECK_FAILED,
+			"the trustee seeds are missing from the export file");
 	if (!reader_done(&r))
 		return err_set(text, ERR_CHECK_FAILED,
 			       "the export file has trailing data after its "

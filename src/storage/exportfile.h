@@ -41,6 +41,8 @@ struct export_file {
 	/* The files of the retired chain keys, each preceded by its size as a
 	 * u32. Borrowed; may be empty. */
 	struct bytes retired_keys;
+	/* The trustee's seed files, concatenated. Borrowed; may be empty. */
+	struct bytes seeds;
 };
 
 /* Encode the file. The caller wipes and frees *data. */

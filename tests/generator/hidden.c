@@ -5,11 +5,9 @@
 #include "governance/hidden/ballot.h"
 #include "governance/hidden/hidden.h"
 
-/* Real nodes keep their own seeds, so the generator cannot act for them. */
 uint32_t gen_privacy(struct generator *gen)
 {
-	if (gen->options.live_nodes || gen->protocol < PROTOCOL_HIDDEN_VOTES ||
-	    !gen_one_in(gen, 6))
+	if (gen->protocol < PROTOCOL_HIDDEN_VOTES || !gen_one_in(gen, 6))
 		return PRIVACY_PUBLIC;
 	return gen_one_in(gen, 20) ? PRIVACY_SECRET : PRIVACY_SEALED;
 }

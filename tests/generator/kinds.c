@@ -82,7 +82,7 @@ static struct payload_rule payload_rule(enum payload_kind kind)
 		return (struct payload_rule){gen_recover, {1, 2}};
 	case PAYLOAD_OFFICE:
 		return (struct payload_rule){gen_office, {30, 12}};
-	case PAYLOAD_TRUSTEE:
+	case PAYLOAD_TRUSTEE: /* Live nodes send their own. */
 		return (struct payload_rule){gen_trustee, {150, 0}};
 	case PAYLOAD_CONSENT:
 		return (struct payload_rule){gen_consent, {20, 12}};

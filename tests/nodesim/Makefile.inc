@@ -37,6 +37,8 @@ nodesim_SOURCES = \
 	tests/nodesim/run.c \
 	tests/nodesim/run.h \
 	tests/nodesim/scenario.h \
+	tests/nodesim/sealed.c \
+	tests/nodesim/sealed.h \
 	tests/nodesim/search.c \
 	tests/nodesim/sim.c \
 	tests/nodesim/sim.h \
@@ -48,6 +50,7 @@ nodesim_SOURCES = \
 	tests/nodesim/test_pauses.c \
 	tests/nodesim/test_forwarding.c \
 	tests/nodesim/test_restarts.c \
+	tests/nodesim/test_sealed.c \
 	tests/nodesim/test_slowness.c \
 	tests/nodesim/test_submissions.c \
 	tests/nodesim/threads.c \

@@ -51,25 +51,35 @@ static uint64_t next_nonce(const struct node *n, const struct secret_key *key)
 	return ledger_nonces(n->ledger, account).base;
 }
 
-const struct submission *clients_send(struct host *h,
-				      const struct secret_key *key,
-				      const struct payload *payload,
-				      enum admin_wait wait, uint64_t validity)
+const struct submission *clients_send_entered(const struct secret_key *key,
+					      const struct payload *payload,
+					      enum admin_wait wait,
+					      uint64_t validity)
 {
-	const struct node *n = host_enter(h);
-	struct codec_tx_request request = {key, &world.genesis_hash, payload, 0,
-					   sim_wall_ms() + validity / MS};
+	const struct codec_tx_request request = {
+		key, &world.genesis_hash, payload,
+		next_nonce(sim.host->node, key), sim_wall_ms() + validity / MS};
 	struct submission draft = {.wait = wait}, *s;
 	struct arena arena;
 
-	REQUIRE(n, "running: %s does not respond", h->name);
-	request.nonce = next_nonce(n, key);
 	arena_init(&arena, LIMIT_DECODE_BYTES);
 	MUST(codec_tx_sign(&draft.raw, &draft.id, &arena, &request, NULL));
 	s = submit(draft, payload == &PROBE_PAYLOAD
 				  ? "probe"
 				  : payload_kind_name(payload->kind));
 	arena_fini(&arena);
+	return s;
+}
+
+const struct submission *clients_send(struct host *h,
+				      const struct secret_key *key,
+				      const struct payload *payload,
+				      enum admin_wait wait, uint64_t validity)
+{
+	const struct submission *s;
+
+	REQUIRE(host_enter(h), "running: %s does not respond", h->name);
+	s = clients_send_entered(key, payload, wait, validity);
 	host_leave();
 	return s;
 }

@@ -31,7 +31,12 @@ const struct submission *clients_send(struct host *h,
 				      const struct secret_key *key,
 				      const struct payload *payload,
 				      enum admin_wait wait, uint64_t validity);
-/* The same for a transaction that is valid in every state. */
+/* The same between host_enter and host_leave. */
+const struct submission *clients_send_entered(const struct secret_key *key,
+					      const struct payload *payload,
+					      enum admin_wait wait,
+					      uint64_t validity);
+/* Like clients_send, for a transaction that is valid in every state. */
 const struct submission *clients_probe(struct host *h);
 extern const struct payload PROBE_PAYLOAD;
 /* Submit a finalised transaction to its node again. */

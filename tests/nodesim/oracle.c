@@ -2,10 +2,10 @@
 
 #include "node/state.h"
 #include "tests/nodesim/clients.h"
+#include "tests/nodesim/sealed.h"
 #include "tests/nodesim/world.h"
 
-#define HEIGHTS_MAX   50000u
-#define PROPOSALS_MAX 1024u
+#define HEIGHTS_MAX 50000u
 
 struct oracle oracle;
 
@@ -17,7 +17,7 @@ static struct {
 	bool is_checkpoint;
 } blocks[HEIGHTS_MAX];
 
-static struct vote_times votes[PROPOSALS_MAX];
+static struct vote_times votes[ORACLE_PROPOSALS_MAX];
 
 /* The statements that one validator has sent for one view. */
 static struct signed_view {
@@ -59,7 +59,7 @@ static void record_votes(const struct governance *g)
 {
 	const uint32_t count = governance_proposal_count(g);
 
-	REQUIRE(count < PROPOSALS_MAX, "set-up: too many proposals");
+	REQUIRE(count < ORACLE_PROPOSALS_MAX, "set-up: too many proposals");
 	for (uint32_t number = 1; number <= count; number++) {
 		const struct proposal *p = governance_proposal(g, number);
 		struct vote_times *v = &votes[number];
@@ -96,6 +96,7 @@ static void record_block(struct ledger *l, const struct ledger_update *up)
 	oracle.has_next_validators =
 		governance_validators(g, epoch + 1) != NULL;
 	record_votes(g);
+	sealed_on_block(g, &up->block);
 	for (size_t i = 0; i < up->result_count; i++)
 		clients_on_result(height, &up->results[i]);
 }

@@ -6,6 +6,8 @@
 #include "ledger/ledger.h"
 #include "tests/nodesim/host.h"
 
+#define ORACLE_PROPOSALS_MAX 1024u
+
 /* As of the highest block that any node has applied. */
 struct oracle {
 	uint64_t height, heartbeat_ms;

@@ -6,6 +6,7 @@
 #include "tests/nodesim/liveness.h"
 #include "tests/nodesim/network.h"
 #include "tests/nodesim/oracle.h"
+#include "tests/nodesim/sealed.h"
 #include "tests/nodesim/task.h"
 
 #include <string.h>
@@ -119,6 +120,7 @@ static bool finalises(const struct outage *o, const struct host *h)
 static bool concerns_ledger(const struct admin_check *row)
 {
 	return strcmp(row->name, "validators") == 0 ||
+	       strcmp(row->name, "trustees") == 0 ||
 	       strcmp(row->name, "evidence") == 0;
 }
 
@@ -178,7 +180,8 @@ static void check_can_stop(const struct outage *o, struct host *h,
 			"needs",
 			h->name);
 	else if (is_detected && finalises(o, h))
-		REQUIRE(AWAIT(reports_can_stop(h) || is_outdated(o),
+		REQUIRE(AWAIT(reports_can_stop(h) || is_outdated(o) ||
+				      sealed_is_running(),
 			      DETECTION_LIMIT),
 			"reports: can-stop fails on %s, which can be spared",
 			h->name);

@@ -6,6 +6,7 @@
 #include "tests/nodesim/oracle.h"
 #include "tests/nodesim/reports.h"
 #include "tests/nodesim/scenario.h"
+#include "tests/nodesim/sealed.h"
 #include "tests/nodesim/task.h"
 #include "tests/nodesim/world.h"
 
@@ -40,6 +41,17 @@ static void choose_network(enum preset preset)
 	hosts[TWINNED].is_byzantine = hosts[NODES].is_byzantine = sim_one_in(6);
 }
 
+/* With the generator's short wait, faults make many votes expire. */
+static void plan_sealed_votes(void)
+{
+	sealed_add_voter();
+	if (!sim_one_in(4))
+		world_set("trustee.wait_ms", SEALED_LONG_WAIT_MS);
+	if (sim_one_in(2))
+		sealed_trustees[sim_below(FOUNDERS)].conduct =
+			CONDUCT_LIES_SOMETIMES;
+}
+
 /* The others must recover without help from the absent node. After a loss of
  * data, that node can only be the one which lost them. */
 static void recover_without_one(struct host *unreliable)
@@ -67,17 +79,22 @@ void scenario_search(void)
 	const enum preset preset = (enum preset)sim_below(PRESET_COUNT);
 	struct host *unreliable = &hosts[TWINNED];
 	const uint64_t fault_time = 20 * SECOND + sim_below(MINUTE);
-	bool timed_vote, checked_reports;
+	bool has_sealed_votes, timed_vote, checked_reports;
 	uint64_t end;
 
 	choose_network(preset);
 	if (!unreliable->is_byzantine && sim_one_in(4))
 		unreliable = &hosts[FOUNDERS];
+	has_sealed_votes = world.genesis.protocol >= PROTOCOL_HIDDEN_VOTES;
+	if (has_sealed_votes)
+		plan_sealed_votes();
 	world_start();
+	sealed_generate(has_sealed_votes);
 	clients_generate(200 * MS + sim_below(400 * MS));
 	task_sleep(sim_below(10 * SECOND));
 	faults_inject(unreliable, fault_time);
 	clients_generate(0);
+	sealed_generate(false);
 	end = sim.now - fault_time + scenario_seconds * SECOND;
 
 	recover_without_one(unreliable);
@@ -89,15 +106,17 @@ void scenario_search(void)
 					    : MINUTE);
 	recover();
 	liveness_check_accepted();
+	sealed_check_liveness();
 	checked_reports = reports_check_outage();
 	recover();
 	task_wait(NULL, end);
 	liveness_check_checkpoints();
 	sim_pass("preset %s, protocol %u to %u, %" PRIu64
-		 " blocks, %u transactions, %u epochs%s%s%s, trace %016" PRIx64,
+		 " blocks, %u transactions, %u opened votes, %u epochs%s%s%s, "
+		 "trace %016" PRIx64,
 		 preset_name(preset), world.genesis.protocol, oracle.protocol,
 		 oracle.height, clients_finalised_count(),
-		 oracle.validators.epoch + 1,
+		 sealed_opened_count(), oracle.validators.epoch + 1,
 		 oracle.evidence ? ", evidence" : "",
 		 timed_vote ? "" : ", no timed vote",
 		 checked_reports ? "" : ", reports inconclusive", sim.trace);

@@ -308,6 +308,12 @@ enum err rpc_VALIDATOR_CAN_STOP_handler(struct rpc_call *call)
 	for (size_t i = 0; i < stop->missing_count; i++)
 		push_missing(o, call, &stop->missing[i].node_id,
 			     stop->missing[i].absence);
+	if (stop->trustee[0]) {
+		json_put(o, "trustee",
+			 json_text(stop->trustee, strlen(stop->trustee)));
+		json_put(o, "trustee_needed",
+			 json_boolean(stop->is_needed_trustee));
+	}
 	free(stop);
 	return ERR_OK;
 }

@@ -144,7 +144,8 @@ static const struct rpc_field VALIDATOR_CAN_STOP_RESULT[] = {
 	{"can_stop", "boolean", UNIT_NONE,
 	 "Whether the current validator set, and the next set if it is "
 	 "decided, have a quorum without this node. Also true for a duplicate "
-	 "process that signs nothing while the other process signs"},
+	 "process that signs nothing while the other process signs. False "
+	 "while a hidden vote needs the node to keep running"},
 	{"unconfirmed", "boolean", UNIT_NONE,
 	 "Whether `can_stop` is false only because validators were not heard "
 	 "within `max_age_ms`, so that a later request may succeed"},
@@ -154,6 +155,13 @@ static const struct rpc_field VALIDATOR_CAN_STOP_RESULT[] = {
 	{"text", "string", UNIT_TEXT,
 	 "Human-readable explanation of the result"},
 	FIELDS_MISSING,
+	{"trustee", "string or absent", UNIT_TEXT,
+	 "Present if the node is a trustee of a running hidden vote: the most "
+	 "urgent vote, its spare trustees, and those that are awaited or "
+	 "unavailable"},
+	{"trustee_needed", "boolean or absent", UNIT_NONE,
+	 "Whether a hidden vote has too few available trustees without this "
+	 "node, so that the node must return with its seeds"},
 	FIELDS_END};
 
 RPC_METHOD(

@@ -28,8 +28,8 @@
 #define GRACE_MS 20000u
 
 static const char NOT_IN_IT[] =
-	"Not included: keys, passphrases, the TLS key, the sign log, the "
-	"database,\n"
+	"Not included: keys, trustee seeds, passphrases, the TLS key, the sign "
+	"log, the database,\n"
 	"invitations, the environment, the configuration file and its "
 	"comments.\n"
 	"URLs are reduced to scheme, host and port. In logs, anything that "

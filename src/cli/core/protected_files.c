@@ -4,6 +4,7 @@
 #include "base/files.h"
 #include "crypto/key_file.h"
 #include "crypto/sign.h"
+#include "storage/trustee_seed.h"
 
 #include <fcntl.h>
 #include <fnmatch.h>
@@ -79,9 +80,10 @@ static bool is_data_dir(const char *dir)
  * directory, and a damaged key is not recognised by its content. */
 static bool is_in_node(char *path)
 {
-	static const char *const ANYWHERE[] = {"config.yaml",	"testnet.json",
-					       "testnet.files", "*.key",
-					       "sign.log*",	NULL};
+	static const char *const ANYWHERE[] = {
+		"config.yaml", "testnet.json", "testnet.files",
+		"*.key",       "sign.log*",    TRUSTEE_SEED_PATTERN,
+		NULL};
 	char *slash = strrchr(path, '/');
 
 	if (slash && matches(ANYWHERE, slash + 1))
@@ -157,6 +159,7 @@ static const char *kind_of(const char *head, const struct stat *st)
 		{"*{*\"ciphertext\":*", KEY},
 		{"bcaimove*", "an exported validator"},
 		{"bcaisign*", "a sign log"},
+		{TRUSTEE_SEED_MAGIC "*", "a trustee seed"},
 		{BACKUP_TITLE "*", "a backup"},
 		{"{\"chain_id\": \"*\",\n\"time_ms\":*", "a genesis"},
 		{"*#/join/*", "a file of invitation links"},

@@ -13,6 +13,7 @@
 #include "cli/data/backup_stream.h"
 #include "cli/data/db_check.h"
 #include "cli/validator/key_token.h"
+#include "cli/validator/seeds.h"
 #include "crypto/keystore.h"
 #include "storage/backupmark.h"
 
@@ -313,8 +314,13 @@ static int cmd_BACKUP_CREATE(struct cli *cli)
 	e = connect_if_running(cli, &text);
 	if (!e)
 		e = create(&c, &text);
-	if (!e)
+	if (!e) {
 		tell_node(cli);
+		seeds_warn(cli,
+			   "backups contain no trustee seeds, so a node that "
+			   "is restored elsewhere cannot help to open "
+			   "the ballots");
+	}
 	if (c.refusal.code)
 		code = cli_fail(cli, &c.refusal);
 	else if (e)
@@ -348,7 +354,8 @@ const struct cli_command COMMAND_BACKUP_CREATE = {
 		"The node may be running or stopped. FILE must not exist. The "
 		"backup contains the state, the stored blocks, the genesis and "
 		"the configuration. Keys and credentials are included only "
-		"with --with-keys, and the sign log is never included. The "
+		"with --with-keys, and the sign log and trustee seeds are "
+		"never included. The "
 		"file is read back and verified before it gets its name.",
 	.options = BACKUP_OPTIONS,
 	.no_dry_run = true,

@@ -145,6 +145,9 @@ const struct doc_entry DOC_DAEMON_FILES[] = {
 	 "Sign log: the write-ahead log of signed votes, which prevents double "
 	 "signing. While the key is in use, never delete this file or restore "
 	 "an older copy"},
+	{"keys/trustee-PROPOSAL.seed",
+	 "This node's secret for a running hidden vote. It is in no backup, "
+	 "and the node erases it when the vote ends"},
 	{"db", "Blocks and state"},
 	{"snapshots", "State snapshots taken at checkpoints, for joining nodes "
 		      "and for backups"},
@@ -267,7 +270,8 @@ static const struct doc_setting THROUGHPUT[] = {
 	 NULL},
 	{"account_rate",
 	 "Transactions per second that one account may submit, and the size of "
-	 "its burst. 0 disables the limit",
+	 "its burst. Each hidden ballot adds 4 to the count. 0 disables the "
+	 "limit",
 	 NULL},
 	{"connection_rate",
 	 "Transactions per second that one socket connection or one peer may "

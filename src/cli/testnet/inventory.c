@@ -12,9 +12,11 @@
 #include "cli/data/set_aside.h"
 #include "db/snapshot_file.h"
 #include "storage/store_wipe.h"
+#include "storage/trustee_seed.h"
 
 #include <dirent.h>
 #include <errno.h>
+#include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -218,14 +220,15 @@ static enum err remove_entries(const char *dir, const char *name,
 	return e;
 }
 
-static bool is_sign_log(const char *entry)
+static bool is_written_by_node(const char *entry)
 {
-	return strcmp(entry, "sign.log") == 0;
+	return strcmp(entry, "sign.log") == 0 ||
+	       fnmatch(TRUSTEE_SEED_PATTERN, entry, 0) == 0;
 }
 
 static bool is_key_of_node(const char *entry)
 {
-	return is_sign_log(entry) || strcmp(entry, "node.key") == 0;
+	return is_written_by_node(entry) || strcmp(entry, "node.key") == 0;
 }
 
 static bool is_chain_entry(const char *entry)
@@ -361,8 +364,8 @@ enum err network_remove_own(const struct network *net, bool *is_gone,
 	enum err e = remove_keys(net, text);
 
 	for (uint32_t i = 0; !e && i < net->count; i++) {
-		e = remove_entries(net->nodes[i].dir, "keys", is_sign_log,
-				   text);
+		e = remove_entries(net->nodes[i].dir, "keys",
+				   is_written_by_node, text);
 		if (!e)
 			e = remove_ledger(net->nodes[i].dir, text);
 		if (!e)

@@ -93,6 +93,12 @@ static void show_verdict(struct cli *cli, const json_t *result)
 		verdict = "stopping this observer does not affect the quorum, "
 			  "but the network is not confirmed to be working";
 	printf("%s: %s\n", verdict, json_get_text(result, "text"));
+	if (json_object_get(result, "trustee"))
+		printf("this node is a trustee: %s\n",
+		       json_get_text(result, "trustee"));
+	if (json_get_flag(result, "trustee_needed"))
+		puts("the vote expires unless this node runs with its seeds "
+		     "when voting has ended");
 }
 
 static bool is_final(const struct cli *cli, const json_t *result,
@@ -150,7 +156,10 @@ const struct cli_command COMMAND_VALIDATOR_CAN_STOP = {
 		"missing validators, if the others are not a quorum. Succeeds "
 		"on a duplicate that signs nothing, if the other process "
 		"confirms that it signs. A sentry does not count the "
-		"validators that it protects.",
+		"validators that it protects. A trustee of a hidden vote "
+		"must not stop during key generation. If the vote has no "
+		"spare trustee, it must not stop while its share is awaited, "
+		"or after it has left the validator set.",
 	.options = CAN_STOP_OPTIONS,
 	.is_local = true,
 	.output = OUTPUT_OF("validator.can_stop"),

@@ -4,6 +4,7 @@
 #include "base/arena.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/setup.h"
+#include "cli/validator/seeds.h"
 #include "config/config_file.h"
 #include "consensus/certificate.h"
 #include "crypto/chain_keystore.h"
@@ -132,6 +133,8 @@ static enum err write_file(const struct cli *cli, const char *file,
 
 	if (!e)
 		e = read_retired_keys(cli, &f, retired, text);
+	if (!e)
+		e = seeds_collect(&f.seeds, cli->data_dir, text);
 	if (!e) {
 		export_file_write(&data, &size, &f);
 		e = file_create(file, data, size, 0600, text);
@@ -143,6 +146,7 @@ static enum err write_file(const struct cli *cli, const char *file,
 	}
 	forget(&data, size);
 	forget(&retired, RETIRED_KEYS_BYTES);
+	seeds_forget(&f.seeds);
 	for (int i = 0; i < EXPORT_PARTS; i++)
 		forget(&held[i], f.part[i].size);
 	return e;
@@ -405,6 +409,8 @@ static enum err put_parts(const struct cli *cli, const struct export_file *f,
 		e = data_lock_take(&lock, cli->data_dir, text);
 	if (!e)
 		e = put_retired_keys(keys, f->retired_keys, text);
+	if (!e)
+		e = seeds_install(keys, f->seeds, text);
 	for (int i = 0; !e && i < EXPORT_PARTS; i++)
 		e = put_part(cli, (enum export_part)i, f->part[i], text);
 	data_lock_release(&lock);

@@ -15,6 +15,7 @@
 #include "cli/validator/key_rotate.h"
 #include "cli/validator/key_token.h"
 #include "cli/validator/node_account.h"
+#include "cli/validator/seeds.h"
 #include "crypto/keystore.h"
 #include "governance/proposals/actions.h"
 #include "governance/validators/candidates.h"
@@ -493,9 +494,12 @@ static int cmd_VALIDATOR_LEAVE(struct cli *cli)
 
 	if (!failed)
 		failed = sign_as_node(cli);
-	if (!failed)
-		key_rotate_note_outgoing(cli, "this node");
-	return failed ? failed : cli_transact_show(cli, &p);
+	if (failed)
+		return failed;
+	key_rotate_note_outgoing(cli, "this node");
+	seeds_warn(cli, "the duty continues after leaving, so keep the node "
+			"running until `validator can-stop` succeeds");
+	return cli_transact_show(cli, &p);
 }
 
 static const struct cli_option LEAVE_OPTIONS[] = {OPTION_VALID, OPTION_NONCE,
@@ -580,6 +584,12 @@ static int cmd_VALIDATOR_EXPORT(struct cli *cli)
 	e = validator_file_export(cli, file, &is, &text);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
+	/* No node runs here again, so nothing else would erase the seeds. */
+	seeds_warn(cli, "its seeds have moved into the export file, which is "
+			"now their only copy");
+	if (seeds_erase(dir, &text))
+		cli_note(cli, "warning: %s; delete the trustee seeds yourself",
+			 text.text);
 	if (is_in_token)
 		cli_note(cli,
 			 "warning: the node key stays in its PKCS#11 token, "
@@ -614,7 +624,8 @@ const struct cli_command COMMAND_VALIDATOR_EXPORT = {
 	.arguments = "FILE",
 	.doc = "Export this validator to move it to another machine",
 	.details =
-		"Writes the node's key and sign log to FILE, for \"validator "
+		"Writes the node's key, sign log and trustee seeds to FILE, "
+		"for \"validator "
 		"import\". The node must be stopped, and can never sign from "
 		"this data directory again. Keep FILE secret. "
 		"FILE does not contain the database; the command warns if no "

@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "node/api/diagnosis.h"
 #include "node/monitor/peer_reports.h"
+#include "node/trustee/trustee.h"
 
 #include <inttypes.h>
 
@@ -134,6 +135,7 @@ static void check(struct admin_stop *out, const struct diagnosis *d,
 		out->can_stop = false;
 		diagnosis_explain(out->text, d, CONDITION_HALTED);
 	}
+	trustee_check_stop(out, d, max_age_ms);
 }
 
 /* The network does not need this process while another process signs with its

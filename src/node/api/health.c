@@ -23,6 +23,7 @@
 #include "node/pruning/pruning.h"
 #include "node/sync/snapshots.h"
 #include "node/sync/sync.h"
+#include "node/trustee/trustee.h"
 
 #include <string.h>
 
@@ -519,6 +520,7 @@ size_t health_look(struct node *n, struct admin_check *out, size_t max)
 	check_peers(&rows[count++], &d);
 	count += peer_health(n, &rows[count]);
 	count += check_evidence(&rows[count], n);
+	count += trustee_health(&rows[count], &d);
 	count += listeners_health(n->listeners, &rows[count]);
 	count += notify_health(n, &rows[count]);
 	rows[count].name = "clock";

@@ -19,6 +19,7 @@
 #include "node/state.h"
 #include "node/sync/closed_ballots.h"
 #include "node/sync/sync.h"
+#include "node/trustee/trustee.h"
 
 #include "base/arena.h"
 #include "base/assert.h"
@@ -371,6 +372,7 @@ static void block_is_durable(struct node *n, struct pending_write *w)
 	backend_publish(n, applied->height);
 	pending_reads_on_durable(n);
 	mainchain_on_block(n->mainchain);
+	trustee_wake(n);
 	applied_free(applied);
 	upgrade_stop_if_due(n);
 }
@@ -400,6 +402,7 @@ static void end(struct apply *a)
 	certified_state_on_block(n, &a->job->changes);
 	add_results(a, &up);
 	monitor_on_applied(n, &up, a->applied->refusals.count);
+	trustee_on_applied(n, &up);
 	for (uint32_t i = 0; i < a->ref_count; i++)
 		batchpool_retire(n->batches, &a->refs[i].digest);
 	pruning_on_block(n, a->refs, a->ref_count);

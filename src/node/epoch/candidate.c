@@ -10,6 +10,7 @@
 #include "node/driver/clocks.h"
 #include "node/mempool/own_txs.h"
 #include "node/sync/sync.h"
+#include "node/trustee/trustee.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -137,7 +138,8 @@ static void note_hindrance(struct node *n, bool wanted)
 {
 	static const char RETIRED[] =
 		"this node's key was permanently replaced by another validator "
-		"key; give the node a new key, or stop it";
+		"key; give the node a new key, or stop it, once \"bcai-gov "
+		"validator can-stop\" succeeds";
 	static const char OBSERVER[] =
 		"elected as a validator but configured as an observer; remove "
 		"\"role\" from config.yaml and restart the node";
@@ -164,8 +166,13 @@ void candidate_turned(const struct node *n, bool observed)
 	if (observed && node_is_validator(n))
 		log_info(NODE, "this node has joined the validator set");
 	if (!observed && !node_is_validator(n))
-		log_info(NODE, "this node has left the validator set and "
-			       "continues as an observer; it can be stopped");
+		log_info(NODE,
+			 "this node has left the validator set and continues "
+			 "as an observer; %s",
+			 trustee_has_duty(n)
+				 ? "keep it running until the hidden votes end "
+				   "of which it is a trustee"
+				 : "it can be stopped");
 }
 
 void candidate_look(struct node *n)

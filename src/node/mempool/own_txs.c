@@ -117,6 +117,9 @@ static struct subject subject_of(const struct payload *p)
 		s.chain = p->chain_report.chain;
 		s.part = p->chain_report.kind;
 		s.number = p->chain_report.number;
+	} else if (p->kind == PAYLOAD_TRUSTEE) {
+		s.part = p->trustee.round << 8 | p->trustee.step;
+		s.number = p->trustee.proposal;
 	}
 	return s;
 }

@@ -26,6 +26,7 @@ static const struct {
 	{"relay", RULE(NODE_CUT_OFF)},
 	{"identity", RULE(DUPLICATE_KEY)},
 	{"evidence", RULE(DOUBLE_SIGN)},
+	{"trustees", RULE(TRUSTEE_SEED_MISSING)},
 	{"clock", RULE(CLOCK_OFF)},
 	{"chain [0-9]*", RULE(CHAIN_UNREACHABLE) | RULE(CHAIN_UNUSABLE) |
 				 RULE(PAYER_POOR) | RULE(DEPOSITS_UNSAFE)},

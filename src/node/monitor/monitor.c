@@ -15,6 +15,7 @@
 #include "node/notify/notify.h"
 #include "node/pruning/pruning.h"
 #include "node/sync/sync.h"
+#include "node/trustee/trustee.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -213,6 +214,7 @@ void monitor_read(struct node *n, struct readings *out)
 	read_queues(n, out);
 	read_disk(n, out);
 	monitor_read_proposals(n, out);
+	trustee_measure(out, &d);
 	mainchain_measure(n->mainchain, out);
 	read_token(n, out);
 	delays_read(n, out);

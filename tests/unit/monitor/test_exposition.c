@@ -124,6 +124,11 @@ static void released_names_keep_their_kind_and_label(void **state)
 		"bcai_consensus_delta_seconds gauge -",
 		"bcai_halts_recent gauge -",
 		"bcai_governance_elections_doubtful gauge -",
+		"bcai_trustee_duties gauge -",
+		"bcai_trustee_seeds_missing gauge -",
+		"bcai_trustee_awaited_seconds gauge -",
+		"bcai_trustees_barred_total counter -",
+		"bcai_hidden_votes_without_spare gauge -",
 	};
 	const size_t count = sizeof(RELEASED) / sizeof(RELEASED[0]);
 

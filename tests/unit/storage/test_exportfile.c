@@ -60,6 +60,29 @@ static void only_retired_keys_need_format_version_2(void **state)
 	free(data);
 }
 
+static void only_trustee_seeds_need_format_version_3(void **state)
+{
+	struct export_file with = SAMPLE, f;
+	uint8_t *data;
+	size_t size;
+
+	(void)state;
+	with.seeds = (struct bytes){(const uint8_t *)"seed", 4};
+	for (size_t retired = 0; retired <= 3; retired += 3) {
+		with.retired_keys =
+			(struct bytes){(const uint8_t *)"old", retired};
+		export_file_write(&data, &size, &with);
+		assert_memory_equal(data, "bcaimove\0\0\0\3", 12);
+		assert_int_equal(
+			export_file_read(&f, (struct bytes){data, size}, NULL),
+			ERR_OK);
+		assert_int_equal(f.retired_keys.size, retired);
+		assert_int_equal(f.seeds.size, 4);
+		assert_memory_equal(f.seeds.data, "seed", 4);
+		free(data);
+	}
+}
+
 static void every_corruption_is_detected(void **state)
 {
 	struct export_file f;
@@ -122,6 +145,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_export_is_read_back_unchanged),
 		cmocka_unit_test(only_retired_keys_need_format_version_2),
+		cmocka_unit_test(only_trustee_seeds_need_format_version_3),
 		cmocka_unit_test(every_corruption_is_detected),
 		cmocka_unit_test(a_file_without_a_key_is_refused),
 	};

@@ -1,0 +1,289 @@
+/* The trustees of running votes in `health`, metrics and `validator can-stop`.
+ * A node knows only the condition of its own seeds, so it assumes that another
+ * trustee that is online still has its seed. */
+#include "node/trustee/internal.h"
+
+#include "base/clock.h"
+#include "base/span.h"
+#include "governance/hidden/form.h"
+#include "monitor/readings.h"
+#include "node/api/diagnosis.h"
+#include "node/monitor/peer_reports.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <utlist.h>
+
+/* Also the threshold of the alert TrusteeOverdue. */
+#define OVERDUE_MS 30000U
+/* Room for the count of the trustees that a text cannot name. */
+#define MORE_BYTES 48U
+
+/* Ascending. */
+enum concern {
+	CONCERN_NONE,
+	CONCERN_AWAITING,
+	CONCERN_FAULT,
+	CONCERN_NO_SPARE,
+	CONCERN_OVERDUE,
+	CONCERN_SEED,
+};
+
+struct review {
+	const struct tracked_vote *vote;
+	const struct hidden_vote *v;
+	/* Why a trustee does not count, or NULL. */
+	const char *hindrances[DKG_TRUSTEES_MAX];
+	uint32_t available, awaited;
+	bool counts_self; /* this node is available, and its share is secret */
+	uint64_t awaited_ms;
+};
+
+static enum absence absence_of(const struct diagnosis *d,
+			       const struct public_key *key,
+			       uint64_t max_age_ms)
+{
+	const int seat = electorate_find(d->facts.voters, key);
+
+	if (seat < 0) {
+		const struct peer_facts peer = peer_reports_of(d->node, key);
+
+		return assessment_of_newcomer(&peer, max_age_ms);
+	}
+	return d->result.absences[seat];
+}
+
+static const char *hindrance_of(const struct diagnosis *d,
+				const struct tracked_vote *vote,
+				const struct trustee *t, uint64_t max_age_ms)
+{
+	if (t->fault)
+		return t->fault == TRUSTEE_BARRED ? "is barred"
+						  : "missed a deadline";
+	if (t->sent == SENT_SHARE)
+		return NULL;
+	if (public_key_equal(&t->key, secret_key_public(d->node->key)))
+		return vote->error ? "cannot use its seed" : NULL;
+
+	const enum absence absence = absence_of(d, &t->key, max_age_ms);
+
+	return absence == ABSENCE_NONE ? NULL : absence_text(absence);
+}
+
+/* Returns false unless the vote depends on its trustees. */
+static bool review_make(struct review *out, const struct diagnosis *d,
+			const struct tracked_vote *vote, uint64_t max_age_ms)
+{
+	const struct hidden_vote *v = governance_hidden_vote(
+		ledger_governance(d->node->ledger), vote->proposal);
+
+	if (!v || v->phase < HIDDEN_COMMIT || v->phase > HIDDEN_SHARES)
+		return false;
+	*out = (struct review){
+		.vote = vote,
+		.v = v,
+		.counts_self = vote->stage.duty == DUTY_SERVE && !vote->error,
+	};
+	for (uint32_t i = 0; i < v->count; i++) {
+		const struct trustee *t = &v->trustees[i];
+
+		out->hindrances[i] = hindrance_of(d, vote, t, max_age_ms);
+		out->available += !out->hindrances[i];
+		out->awaited += hidden_awaited_step(v, t) != 0;
+	}
+	if (out->awaited > 0)
+		out->awaited_ms =
+			clock_span_ms(vote->phase_ms, clock_mono_ms());
+	return true;
+}
+
+static bool has_spare(const struct review *r)
+{
+	return r->available > r->v->dkg.threshold;
+}
+
+/* One or two trustees never have a spare, which no operator can change. */
+static bool has_lost_spare(const struct review *r)
+{
+	return !has_spare(r) && r->available < r->v->count;
+}
+
+static enum concern concern_of(const struct review *r)
+{
+	if (r->vote->error && r->vote->stage.duty == DUTY_SERVE)
+		return CONCERN_SEED;
+	if (r->awaited_ms > OVERDUE_MS)
+		return CONCERN_OVERDUE;
+	if (has_lost_spare(r))
+		return CONCERN_NO_SPARE;
+	if (hidden_sound_trustees(r->v) < r->v->count)
+		return CONCERN_FAULT;
+	return r->awaited > 0 ? CONCERN_AWAITING : CONCERN_NONE;
+}
+
+static void name_trustees(char text[ERR_TEXT_BYTES], const struct node *n,
+			  const struct review *r)
+{
+	char label[NODE_LABEL_BYTES];
+	uint32_t unnamed = 0;
+
+	for (uint32_t i = 0; i < r->v->count; i++) {
+		const struct trustee *t = &r->v->trustees[i];
+		const bool is_awaited = hidden_awaited_step(r->v, t) != 0;
+		const char *hindrance = r->hindrances[i];
+		const size_t used = strlen(text);
+
+		if (!is_awaited && !hindrance)
+			continue;
+		diagnosis_append(text, "; %s %s%s%s",
+				 label_of_key(label, n, &t->key),
+				 is_awaited ? "is awaited" : "",
+				 is_awaited && hindrance ? " and " : "",
+				 hindrance ? hindrance : "");
+		if (strlen(text) + MORE_BYTES >= ERR_TEXT_BYTES) {
+			text[used] = '\0';
+			unnamed++;
+		}
+	}
+	if (unnamed > 0)
+		diagnosis_append(text, "; %u more", unnamed);
+}
+
+static void describe(char text[ERR_TEXT_BYTES], const struct node *n,
+		     const struct review *r)
+{
+	const uint32_t needed = r->v->dkg.threshold;
+
+	diagnosis_append(text, "proposal %u (%s) needs %u of %u trustees, ",
+			 r->vote->proposal, hidden_phase_name(r->v->phase),
+			 needed, r->v->count);
+	if (has_spare(r))
+		diagnosis_append(text, "and can spare %u",
+				 r->available - needed);
+	else if (r->available == needed)
+		diagnosis_append(text, "and can spare none");
+	else
+		diagnosis_append(text, "but has %u", r->available);
+	name_trustees(text, n, r);
+}
+
+/* Returns the number of votes, and the review of the most urgent vote. */
+static unsigned find_worst(struct review *worst, const struct diagnosis *d)
+{
+	const struct tracked_vote *vote;
+	unsigned count = 0;
+	struct review r;
+
+	DL_FOREACH (d->node->trustee->votes, vote) {
+		if (review_make(&r, d, vote, AGE_NEVER) &&
+		    (count++ == 0 || concern_of(&r) > concern_of(worst)))
+			*worst = r;
+	}
+	return count;
+}
+
+/* The ledger of a node that is catching up shows outdated votes. */
+bool trustee_health(struct admin_check *out, const struct diagnosis *d)
+{
+	struct review worst = {0};
+	const unsigned count = d->facts.is_level ? find_worst(&worst, d) : 0;
+
+	if (count == 0)
+		return false;
+
+	const enum concern concern = concern_of(&worst);
+
+	*out = (struct admin_check){
+		.name = "trustees",
+		.ok = concern != CONCERN_SEED,
+		.is_warning =
+			concern > CONCERN_AWAITING && concern != CONCERN_SEED,
+	};
+	if (concern == CONCERN_SEED)
+		diagnosis_append(out->text, "%.120s; ",
+				 worst.vote->error_text.text);
+	describe(out->text, d->node, &worst);
+	if (count > 1)
+		diagnosis_append(out->text, "; %u hidden votes are running",
+				 count);
+	return true;
+}
+
+void trustee_measure(struct readings *out, const struct diagnosis *d)
+{
+	const struct trustee_duties *duties = d->node->trustee;
+	const struct tracked_vote *vote;
+	uint32_t served = 0;
+	uint32_t unusable = 0;
+	uint32_t without_spare = 0;
+	uint64_t awaited_ms = 0;
+	struct review r;
+
+	DL_FOREACH (duties->votes, vote) {
+		served += vote->stage.duty == DUTY_SERVE;
+		unusable += vote->stage.duty == DUTY_SERVE && vote->error;
+		if (!d->facts.is_level || !review_make(&r, d, vote, AGE_NEVER))
+			continue;
+		without_spare += has_lost_spare(&r);
+		if (r.awaited_ms > awaited_ms)
+			awaited_ms = r.awaited_ms;
+	}
+	readings_set(out, METRIC_TRUSTEE_DUTIES, served);
+	readings_set(out, METRIC_TRUSTEE_SEEDS_MISSING, unusable);
+	readings_set(out, METRIC_TRUSTEE_AWAITED, (double)awaited_ms / 1000);
+	readings_set(out, METRIC_TRUSTEES_BARRED, (double)duties->barred);
+	readings_set(out, METRIC_VOTES_WITHOUT_SPARE, without_spare);
+}
+
+/* Ascending. */
+enum stop_effect {
+	STOP_UNAFFECTED,
+	STOP_SPARED,
+	STOP_MUST_RETURN,
+	STOP_REFUSED,
+};
+
+/* A stop during key generation removes the trustee permanently. During voting,
+ * a validator may restart even without a spare, or else one vote would block
+ * upgrades for its whole period. A former validator is not expected back. */
+static enum stop_effect stop_effect_of(const struct review *r,
+				       const struct diagnosis *d)
+{
+	if (!r->counts_self)
+		return STOP_UNAFFECTED;
+	if (r->v->phase < HIDDEN_KEYED)
+		return STOP_REFUSED;
+	if (has_spare(r))
+		return STOP_SPARED;
+	return r->v->phase == HIDDEN_SHARES || d->facts.seat < 0
+		       ? STOP_REFUSED
+		       : STOP_MUST_RETURN;
+}
+
+void trustee_check_stop(struct admin_stop *out, const struct diagnosis *d,
+			uint64_t max_age_ms)
+{
+	enum stop_effect worst = STOP_UNAFFECTED;
+	const struct tracked_vote *vote;
+	struct review r;
+
+	out->trustee[0] = '\0';
+	out->is_needed_trustee = false;
+	DL_FOREACH (d->node->trustee->votes, vote) {
+		if (!review_make(&r, d, vote, max_age_ms))
+			continue;
+		out->is_needed_trustee |= r.counts_self && !has_spare(&r);
+		if (stop_effect_of(&r, d) <= worst)
+			continue;
+		worst = stop_effect_of(&r, d);
+		out->trustee[0] = '\0';
+		describe(out->trustee, d->node, &r);
+	}
+	if (worst != STOP_REFUSED)
+		return;
+	out->is_observer = false;
+	if (out->can_stop)
+		snprintf(out->text, sizeof(out->text),
+			 "a hidden vote needs this node as a trustee");
+	out->can_stop = false;
+}

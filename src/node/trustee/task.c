@@ -1,0 +1,93 @@
+#include "node/trustee/task.h"
+
+#include "storage/trustee_seed.h"
+
+#include <string.h>
+
+static bool is_for_vote(const struct trustee_seed *seed,
+			const struct trustee_task *task)
+{
+	return hash_equal(&seed->genesis, &task->genesis) &&
+	       hash_equal(&seed->key_id, &task->vote.dkg.id) &&
+	       seed->privacy == task->privacy;
+}
+
+static enum err mismatch(const struct trustee_task *task, struct err_text *text)
+{
+	return err_set(text, ERR_KEY_DAMAGED,
+		       "keys/" TRUSTEE_SEED_NAME
+		       " is not the seed that this node committed to",
+		       task->proposal);
+}
+
+/* A commit from before a restart may still be finalised, so the attempt's seed
+ * is kept. It is saved again, because that crash may have interrupted its sync.
+ * The seed of a later attempt shows that the state is outdated. */
+static enum err prepare_seed(struct trustee_seed *seed,
+			     const struct trustee_task *task,
+			     struct err_text *text)
+{
+	const struct dkg *dkg = &task->vote.dkg;
+	const enum err e =
+		trustee_seed_load(seed, task->keys, task->proposal, text);
+
+	if (e && e != ERR_NOT_FOUND && e != ERR_KEY_DAMAGED)
+		return e;
+	if (e || !is_for_vote(seed, task) || seed->attempt < dkg->attempt) {
+		*seed = (struct trustee_seed){
+			.genesis = task->genesis,
+			.proposal = task->proposal,
+			.key_id = dkg->id,
+			.attempt = dkg->attempt,
+			.privacy = (uint8_t)task->privacy,
+		};
+		random_bytes(&seed->secret, sizeof(seed->secret));
+	}
+	if (seed->attempt > dkg->attempt)
+		return err_set(text, ERR_WRONG_STATE,
+			       "keys/" TRUSTEE_SEED_NAME
+			       " is newer than this node's ledger",
+			       task->proposal);
+	return trustee_seed_save(task->keys, seed, text);
+}
+
+static enum err load_seed(struct trustee_seed *seed,
+			  const struct trustee_task *task,
+			  const struct trustee *t, struct err_text *text)
+{
+	const struct dkg *dkg = &task->vote.dkg;
+	const enum err e =
+		trustee_seed_load(seed, task->keys, task->proposal, text);
+
+	if (e == ERR_NOT_FOUND)
+		return err_set(text, e, "keys/" TRUSTEE_SEED_NAME " is missing",
+			       task->proposal);
+	if (e)
+		return e;
+
+	const struct dkg_commit commit =
+		dkg_make_commit(dkg, t->number, &seed->secret);
+
+	if (!is_for_vote(seed, task) ||
+	    memcmp(&commit, &dkg->commits[t->number - 1], sizeof(commit)) != 0)
+		return mismatch(task, text);
+	return ERR_OK;
+}
+
+enum err trustee_task_run(struct trustee_task *task, struct err_text *text)
+{
+	const struct trustee *t = hidden_trustee(&task->vote, &task->trustee);
+	const enum trustee_step step = hidden_awaited_step(&task->vote, t);
+	struct payload_trustee made = {0};
+	struct trustee_seed seed = {0};
+	enum err e = step == TRUSTEE_COMMIT ? prepare_seed(&seed, task, text)
+					    : load_seed(&seed, task, t, text);
+
+	if (!e && step)
+		e = hidden_make_message(&made, task->message.data, &task->vote,
+					task->proposal, t, &seed.secret, text);
+	task->message.step = made.step;
+	task->message.size = made.data.size;
+	group_wipe(&seed, sizeof(seed));
+	return e;
+}

@@ -1,0 +1,33 @@
+/* One piece of a trustee's work that touches its seed. It blocks on the disk,
+ * so it runs in a background job, on a copy of the vote. The seed is in memory
+ * only while it runs. */
+#ifndef BCAI_NODE_TRUSTEE_TASK_H
+#define BCAI_NODE_TRUSTEE_TASK_H
+
+#include "crypto/sign.h"
+#include "governance/hidden/hidden.h"
+
+struct trustee_message {
+	enum trustee_step step; /* 0 if there is no message */
+	size_t size;
+	uint8_t data[TRUSTEE_MESSAGE_BYTES];
+};
+
+struct trustee_task {
+	const char *keys; /* the directory; borrowed */
+	struct hash genesis;
+	struct public_key trustee; /* one without a fault */
+	uint32_t proposal;
+	enum privacy privacy;
+	struct hidden_vote vote; /* from durable, finalised state */
+
+	struct trustee_message message; /* the result */
+};
+
+/* Check that the seed file matches the trustee's commitment, and make the
+ * message that the vote awaits, if any. For a commit, first create the seed and
+ * make it durable. An error's text names the file and the cause. */
+MUST_USE enum err trustee_task_run(struct trustee_task *task,
+				   struct err_text *text);
+
+#endif

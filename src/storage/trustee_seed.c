@@ -1,0 +1,185 @@
+/* The layout of a seed file, with big-endian integers:
+ *
+ *    8  "bcaiseed"
+ *    1  version: 1
+ *   32  genesis hash
+ *    4  proposal number
+ *   32  key id
+ *    1  attempt
+ *    1  privacy mode
+ *   32  secret
+ *   32  H("bcai-gov/trustee-seed/1", all before) */
+#include "storage/trustee_seed.h"
+
+#include "base/arena.h"
+#include "base/files.h"
+#include "base/owner.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define VERSION	    1U
+#define DOMAIN	    "bcai-gov/trustee-seed/1"
+#define MAGIC_BYTES (sizeof(TRUSTEE_SEED_MAGIC) - 1)
+#define BODY_BYTES  (TRUSTEE_SEED_BYTES - HASH_BYTES)
+#define NAME_BYTES  32
+
+void trustee_seed_write(struct writer *w, const struct trustee_seed *seed)
+{
+	const size_t start = w->size;
+	struct hash sum;
+
+	write_bytes(w, TRUSTEE_SEED_MAGIC, MAGIC_BYTES);
+	write_u8(w, VERSION);
+	write_bytes(w, seed->genesis.b, HASH_BYTES);
+	write_u32(w, seed->proposal);
+	write_bytes(w, seed->key_id.b, HASH_BYTES);
+	write_u8(w, seed->attempt);
+	write_u8(w, seed->privacy);
+	write_bytes(w, seed->secret.b, sizeof(seed->secret.b));
+	hash_bytes(&sum, DOMAIN, w->data + start, w->size - start);
+	write_bytes(w, sum.b, HASH_BYTES);
+}
+
+bool trustee_seed_read(struct reader *r, struct trustee_seed *out)
+{
+	const uint8_t *data = read_lend(r, TRUSTEE_SEED_BYTES);
+	struct reader body;
+	struct hash sum;
+
+	if (r->bad)
+		return false;
+	hash_bytes(&sum, DOMAIN, data, BODY_BYTES);
+	if (memcmp(sum.b, data + BODY_BYTES, HASH_BYTES) != 0)
+		return false;
+	reader_init(&body, data + MAGIC_BYTES, BODY_BYTES - MAGIC_BYTES);
+
+	const uint8_t version = read_u8(&body);
+
+	read_copy(&body, out->genesis.b, HASH_BYTES);
+	out->proposal = read_u32(&body);
+	read_copy(&body, out->key_id.b, HASH_BYTES);
+	out->attempt = read_u8(&body);
+	out->privacy = read_u8(&body);
+	read_copy(&body, out->secret.b, sizeof(out->secret.b));
+	return version == VERSION && reader_done(&body);
+}
+
+static enum err path_of(char out[FILE_PATH_BYTES], const char *keys,
+			uint32_t proposal, struct err_text *text)
+{
+	char name[NAME_BYTES];
+
+	snprintf(name, sizeof(name), TRUSTEE_SEED_NAME, proposal);
+	return file_path(out, keys, name)
+		       ? err_set(text, ERR_IO, "the path of %s is too long",
+				 name)
+		       : ERR_OK;
+}
+
+enum err trustee_seed_save(const char *keys, const struct trustee_seed *seed,
+			   struct err_text *text)
+{
+	uint8_t data[TRUSTEE_SEED_BYTES];
+	char path[FILE_PATH_BYTES];
+	enum err e = path_of(path, keys, seed->proposal, text);
+	struct writer w;
+
+	writer_init(&w, data, sizeof(data));
+	trustee_seed_write(&w, seed);
+	if (!e)
+		e = file_replace(path, data, w.size, 0600, text);
+	group_wipe(data, sizeof(data));
+	return e;
+}
+
+enum err trustee_seed_load(struct trustee_seed *out, const char *keys,
+			   uint32_t proposal, struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	enum err e = path_of(path, keys, proposal, text);
+	uint8_t *data = NULL;
+	size_t size = 0;
+	struct reader r;
+
+	if (!e)
+		e = file_read_private(&data, &size, path, TRUSTEE_SEED_BYTES,
+				      text);
+	if (!e) {
+		reader_init(&r, data, size);
+		if (!trustee_seed_read(&r, out) || out->proposal != proposal)
+			e = ERR_KEY_DAMAGED;
+		group_wipe(data, size);
+		free(data);
+	}
+	if (e == ERR_KEY_DAMAGED || e == ERR_TOO_LARGE)
+		return err_set(text, ERR_KEY_DAMAGED, "%s is corrupt", path);
+	return e;
+}
+
+/* Best effort, because a full disk must not prevent the deletion. */
+static void overwrite(const char *path)
+{
+	static const uint8_t ZEROS[TRUSTEE_SEED_BYTES];
+	const int fd =
+		open(path, O_WRONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+
+	if (fd < 0)
+		return;
+	if (file_write_all(fd, ZEROS, sizeof(ZEROS)))
+		(void)fsync(fd);
+	close(fd);
+}
+
+enum err trustee_seed_erase(const char *keys, uint32_t proposal,
+			    struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	const enum err e = path_of(path, keys, proposal, text);
+
+	if (e)
+		return e;
+	overwrite(path);
+	if (owner_unlink(path) == 0)
+		return file_sync_folder(path, text);
+	return errno == ENOENT ? ERR_OK
+			       : file_fail(text, errno, "delete", path);
+}
+
+/* Returns 0 unless it is the name of a seed file. */
+static uint32_t proposal_of(const char *name)
+{
+	const uint32_t proposal =
+		(uint32_t)strtoul(name + strcspn(name, "0123456789"), NULL, 10);
+	char again[NAME_BYTES];
+
+	snprintf(again, sizeof(again), TRUSTEE_SEED_NAME, proposal);
+	return strcmp(name, again) == 0 ? proposal : 0;
+}
+
+enum err trustee_seed_list(struct trustee_seed_list *out, const char *keys,
+			   struct err_text *text)
+{
+	struct dirent **files = NULL;
+	const int count = scandir(keys, &files, NULL, versionsort);
+
+	*out = (struct trustee_seed_list){NULL, 0};
+	if (count < 0)
+		return errno == ENOENT ? ERR_OK
+				       : file_fail(text, errno, "list", keys);
+	out->proposals = mem_alloc(((size_t)count + 1) * sizeof(uint32_t));
+	for (int i = 0; i < count; i++) {
+		const uint32_t proposal = proposal_of(files[i]->d_name);
+
+		if (proposal > 0)
+			out->proposals[out->count++] = proposal;
+		free(files[i]);
+	}
+	free((void *)files);
+	return ERR_OK;
+}

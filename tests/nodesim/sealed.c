@@ -1,0 +1,339 @@
+#include "tests/nodesim/sealed.h"
+
+#include "governance/hidden/ballot.h"
+#include "node/state.h"
+#include "node/trustee/task.h"
+#include "storage/trustee_seed.h"
+#include "tests/nodesim/clients.h"
+#include "tests/nodesim/keys.h"
+#include "tests/nodesim/liveness.h"
+#include "tests/nodesim/oracle.h"
+#include "tests/nodesim/task.h"
+#include "tests/nodesim/world.h"
+
+#include <stdio.h>
+
+struct sealed_trustee sealed_trustees[HOSTS];
+
+const struct payload SEALED_MOTION = {
+	.kind = PAYLOAD_SUBMIT,
+	.submit = {.type = TYPE_STANDARD,
+		   .title = {(const uint8_t *)"Sealed", 6},
+		   .privacy = PRIVACY_SEALED},
+};
+
+static struct sealed_vote votes[ORACLE_PROPOSALS_MAX];
+static uint32_t last_vote;
+static struct secret_key *voter;
+static bool is_generating;
+
+const struct sealed_vote *sealed_vote(uint32_t proposal)
+{
+	return &votes[proposal];
+}
+
+/* --- The voter --- */
+
+const struct secret_key *sealed_add_voter(void)
+{
+	struct genesis *g = &world.genesis;
+
+	voter = keys_make(HOSTS + 1);
+	MUST(genesis_add_account(g, secret_key_public(voter),
+				 g->accounts[0].stake, 0, "", NULL));
+	return voter;
+}
+
+static uint32_t voter_account(const struct governance *g)
+{
+	uint32_t account = NO_ACCOUNT;
+
+	if (voter)
+		MUST(!governance_find_account(g, &account,
+					      secret_key_public(voter)));
+	return account;
+}
+
+static enum choice choice_in(uint32_t proposal)
+{
+	return (enum choice)(1 + proposal % CHOICES);
+}
+
+void sealed_cast(uint32_t proposal)
+{
+	const struct governance *g = ledger_governance(sim.host->node->ledger);
+	struct ballot ballot = {proposal, choice_in(proposal)};
+	uint8_t room[HIDDEN_FIELD_BYTES];
+	struct group_seed seed;
+
+	random_bytes(&seed, sizeof(seed));
+	MUST(hidden_ballot_seal(&ballot, room, &votes[proposal].proposal, NULL,
+				voter_account(g), &seed, NULL));
+	clients_send_entered(
+		voter,
+		&(struct payload){.kind = PAYLOAD_VOTE, .vote = {&ballot, 1}},
+		ADMIN_WAIT_FINALIZED, HOUR);
+}
+
+static void act_as_voter(const struct governance *g)
+{
+	uint32_t number = last_vote;
+
+	while (number > 0 &&
+	       (!votes[number].trustees.phase ||
+		votes[number].proposal.proposer != voter_account(g)))
+		number--;
+	if (number == 0 || votes[number].trustees.phase == HIDDEN_ENDED)
+		clients_send_entered(voter, &SEALED_MOTION,
+				     ADMIN_WAIT_FINALIZED, HOUR);
+	else if (votes[number].proposal.state == STATE_VOTING &&
+		 votes[number].ballots == 0)
+		sealed_cast(number);
+}
+
+static void *generate(void *unused)
+{
+	while (is_generating) {
+		const struct node *n = host_enter(&hosts[sim_below(HOSTS)]);
+
+		if (n) {
+			act_as_voter(ledger_governance(n->ledger));
+			host_leave();
+		}
+		task_sleep(sim_below(2 * SECOND));
+	}
+	return NULL;
+}
+
+void sealed_generate(bool is_on)
+{
+	if (is_on && !is_generating)
+		task_spawn(NULL, generate, NULL);
+	is_generating = is_on;
+}
+
+/* --- Trustees --- */
+
+static struct sealed_trustee *trustee_on(const struct host *h)
+{
+	return &sealed_trustees[h - hosts];
+}
+
+/* Twins commit to different seeds, and a node whose ledger was rolled back may
+ * look for a seed that it has rightly erased. */
+static bool may_lack_seed(const struct host *h)
+{
+	return h->is_byzantine || h->data_losses > 0 ||
+	       trustee_on(h)->has_lied || trustee_on(h)->may_lack_seed;
+}
+
+WRAP(trustee_task_run);
+enum err wrap_trustee_task_run(struct trustee_task *task, struct err_text *text)
+{
+	const enum err e = real_trustee_task_run(task, text);
+
+	REQUIRE(!e || e == ERR_DISK_FULL || may_lack_seed(sim.host),
+		"sealed: %s cannot use its seed: %s", sim.host->name,
+		text->text);
+	return e;
+}
+
+/* A false commit or a false dealt share is exposed in a later round. */
+static void falsify(struct payload_trustee *out, uint8_t *room)
+{
+	sim_log("lies in the step %s", trustee_step_name(out->step));
+	trustee_on(sim.host)->has_lied = true;
+	if (out->step == TRUSTEE_CONFIRM && sim_one_in(2)) {
+		out->step = TRUSTEE_COMPLAIN;
+		out->data.size = sizeof(struct dkg_complaint);
+		room[0] = (uint8_t)(1 + sim_below(FOUNDERS));
+	} else {
+		room[sim_below(out->data.size)] ^= 1;
+	}
+}
+
+WRAP(hidden_make_message);
+enum err wrap_hidden_make_message(struct payload_trustee *out,
+				  uint8_t room[TRUSTEE_MESSAGE_BYTES],
+				  const struct hidden_vote *v, uint32_t number,
+				  const struct trustee *t,
+				  const struct group_seed *seed,
+				  struct err_text *text)
+{
+	const enum err e =
+		real_hidden_make_message(out, room, v, number, t, seed, text);
+	const uint64_t height = votes[number].phase_heights[v->phase];
+	const struct node *n = sim.host->node;
+	struct sealed_trustee *self = trustee_on(sim.host);
+
+	if (e)
+		return e;
+	REQUIRE(height > 0 && (!n || height <= commit_durable_height(n)),
+		"sealed: %s made its %s for vote %u before that phase was "
+		"durable",
+		sim.host->name, trustee_step_name(out->step), number);
+	self->shares += out->step == TRUSTEE_SHARE;
+	if (self->step && self->step != out->step)
+		return e;
+	if (self->conduct == CONDUCT_HANGS) {
+		self->is_hanging = true;
+		task_wait(NULL, NEVER);
+	}
+	if (self->conduct == CONDUCT_LIES ||
+	    (self->conduct == CONDUCT_LIES_SOMETIMES && sim_one_in(6)))
+		falsify(out, room);
+	return e;
+}
+
+/* --- Safety --- */
+
+/* The ballots of an ended vote are read only in its last block, because nodes
+ * release them later. */
+static void check_ballots(const struct governance *g,
+			  const struct sealed_vote *vote)
+{
+	const uint32_t number = vote->proposal.number;
+
+	for (uint32_t i = 0; i < vote->ballots; i++) {
+		const struct governance_ballot *b =
+			governance_ballot_at(g, number, i);
+
+		if (!b)
+			continue;
+		REQUIRE((b->choice != CHOICE_HIDDEN) ==
+				(i < vote->trustees.opened),
+			"sealed: ballot %u of vote %u is open out of turn", i,
+			number);
+		REQUIRE(b->choice == CHOICE_HIDDEN ||
+				b->account != voter_account(g) ||
+				b->choice == choice_in(number),
+			"sealed: vote %u opened a false choice", number);
+	}
+}
+
+static void check_trustees(const struct sealed_vote *vote, uint64_t time_ms)
+{
+	const struct hidden_vote *v = &vote->trustees;
+	const struct proposal *p = &vote->proposal;
+	const bool is_lost =
+		p->reason == REASON_NO_KEY || p->reason == REASON_NOT_DECRYPTED;
+	unsigned barred = 0;
+	unsigned shares = 0;
+
+	for (uint32_t i = 0; i < v->count; i++) {
+		const struct trustee *t = &v->trustees[i];
+		const struct host *h = host_with_key(&t->key);
+
+		REQUIRE(t->fault != TRUSTEE_BARRED || trustee_on(h)->has_lied,
+			"sealed: vote %u barred %s, which is correct",
+			p->number, h->name);
+		barred += t->fault == TRUSTEE_BARRED;
+		shares += t->sent == SENT_SHARE;
+	}
+	REQUIRE(shares == 0 || (p->state != STATE_VOTING &&
+				time_ms >= p->voting_end_ms),
+		"sealed: vote %u has a share before its end", p->number);
+	REQUIRE(v->opened == 0 || shares >= v->dkg.threshold,
+		"sealed: vote %u opened with too few shares", p->number);
+	REQUIRE(!is_lost || vote->had_short_wait ||
+			(barred > 0 &&
+			 hidden_sound_trustees(v) < v->dkg.threshold),
+		"sealed: vote %u expired with enough trustees", p->number);
+}
+
+void sealed_on_block(const struct governance *g,
+		     const struct ledger_block *block)
+{
+	const uint64_t wait_ms = governance_param_global(governance_params(g),
+							 PARAM_TRUSTEE_WAIT_MS);
+
+	for (uint32_t i = 1; i <= governance_proposal_count(g); i++) {
+		const struct hidden_vote *v = governance_hidden_vote(g, i);
+		struct sealed_vote *vote = &votes[i];
+
+		if (!v || vote->trustees.phase == HIDDEN_ENDED)
+			continue;
+		if (v->phase != vote->trustees.phase)
+			sim_log("vote %u: %s", i, hidden_phase_name(v->phase));
+		if (!vote->phase_heights[v->phase])
+			vote->phase_heights[v->phase] = block->height;
+		vote->proposal = *governance_proposal(g, i);
+		vote->trustees = *v;
+		vote->ballots = governance_ballot_count(g, i);
+		vote->had_short_wait |= wait_ms < SEALED_LONG_WAIT_MS / 8;
+		last_vote = i > last_vote ? i : last_vote;
+		check_trustees(vote, block->time_ms);
+		check_ballots(g, vote);
+	}
+}
+
+/* --- Liveness --- */
+
+bool sealed_has_seed(const struct host *h, uint32_t proposal)
+{
+	char name[32];
+
+	snprintf(name, sizeof(name), "keys/" TRUSTEE_SEED_NAME, proposal);
+	return file_is_there(h->name, name);
+}
+
+static bool is_running(const struct hidden_vote *v)
+{
+	return v->phase >= HIDDEN_COMMIT && v->phase < HIDDEN_ENDED;
+}
+
+bool sealed_is_running(void)
+{
+	for (uint32_t i = 1; i <= last_vote; i++) {
+		if (is_running(&votes[i].trustees))
+			return true;
+	}
+	return false;
+}
+
+/* A wipe or a restore keeps the seeds, so such a node still counts. */
+static bool has_enough_trustees(const struct hidden_vote *v)
+{
+	unsigned count = 0;
+
+	for (uint32_t i = 0; i < v->count; i++) {
+		const struct trustee *t = &v->trustees[i];
+		const struct host *h = host_with_key(&t->key);
+
+		count += t->sent == SENT_SHARE ||
+			 (!t->fault && h->is_enabled && !h->is_byzantine &&
+			  !trustee_on(h)->has_lied);
+	}
+	return count >= v->dkg.threshold;
+}
+
+void sealed_check_liveness(void)
+{
+	for (uint32_t i = 1; i <= last_vote; i++) {
+		const struct hidden_vote *v = &votes[i].trustees;
+
+		REQUIRE(AWAIT(!is_running(v) || !has_enough_trustees(v) ||
+				      !oracle_is_quorum(
+					      liveness_enabled_hosts()),
+			      LIVENESS_LIMIT),
+			"sealed: vote %u has enough trustees, but stays in "
+			"the phase %s",
+			i, hidden_phase_name(v->phase));
+		EACH_NODE (h)
+			REQUIRE(!h->is_enabled || v->phase != HIDDEN_ENDED ||
+					AWAIT(!sealed_has_seed(h, i),
+					      LIVENESS_LIMIT),
+				"sealed: %s keeps the seed of the ended vote "
+				"%u",
+				h->name, i);
+	}
+}
+
+unsigned sealed_opened_count(void)
+{
+	unsigned count = 0;
+
+	for (uint32_t i = 1; i <= last_vote; i++)
+		count += votes[i].trustees.opened > 0;
+	return count;
+}
