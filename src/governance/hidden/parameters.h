@@ -6,8 +6,8 @@
 #include "base/protocol.h"
 
 #define PARAM_PRIVACY_ROW(X, TYPE, type, max)                                  \
-	X(TYPE##_PRIVACY, type ".privacy", "set", 1, max, 1, 0, PARAM_NORMAL,  \
-	  PROTOCOL_HIDDEN_VOTES,                                               \
+	X(TYPE##_PRIVACY, type ".privacy", "set", 1, max, (max)&3, 0,          \
+	  PARAM_NORMAL, PROTOCOL_HIDDEN_VOTES,                                 \
 	  "permitted privacy modes, as a sum: 1 public, 2 sealed, 4 secret")
 
 #define PARAM_HIDDEN_TABLE(X)                                                  \

@@ -106,11 +106,10 @@ static enum err check_stand(const struct governance *g, const struct office *o,
 			"the remaining places in election %u are reserved "
 			"for members who are not on probation",
 			e->p.number);
-	if (options > places ||
-	    !fits(e->actions_size + NOMINATION_BYTES + statement.size, options))
+	if (!fits(e->actions_size + NOMINATION_BYTES + statement.size, options))
 		return err_set(text, ERR_TOO_LARGE,
 			       "election %u has no room for %s", e->p.number,
-			       options > places
+			       options > COUNT_OPTIONS_MAX
 				       ? "another candidate"
 				       : "this statement; shorten or omit it");
 	return office_check_candidate(g, o, sender, e->p.submitted_ms, text);
@@ -279,13 +278,21 @@ static void drop_unqualified(struct governance *g, struct office *o,
 	office_touch(g, o);
 }
 
-bool nominations_close(struct governance *g, struct entry *e)
+enum proposal_reason nominations_close(struct governance *g, struct entry *e)
 {
 	struct office *o = office_of_proposal(g, e->p.number);
 
 	if (o)
 		drop_unqualified(g, o, e);
-	return e->p.election.office == OFFICE_NONE || e->p.election.options > 0;
+	if (e->p.election.office == OFFICE_NONE)
+		return REASON_NONE;
+	if (e->p.election.options == 0)
+		return REASON_NO_WINNER;
+	/* Any shortening of the list would let the faction that nominated first
+	 * exclude its rivals. */
+	return e->p.election.options > privacy_options_max(e)
+		       ? REASON_TOO_MANY_CANDIDATES
+		       : REASON_NONE;
 }
 
 /* A mark keeps its meaning only in a list that has never lost an option. */

@@ -72,8 +72,9 @@ void nomination_apply(struct governance *g, struct office *o, uint32_t sender,
 MUST_USE enum err office_check_unbound_marks(const struct governance *g,
 					     uint32_t number,
 					     struct err_text *text);
-/* Fix the list as voting opens. False for an election without candidates. */
-bool nominations_close(struct governance *g, struct entry *e);
+/* Fix the list as voting opens. Returns the reason to cancel the election, or
+ * REASON_NONE. */
+enum proposal_reason nominations_close(struct governance *g, struct entry *e);
 
 /* ---- seats.c: the holders ---- */
 

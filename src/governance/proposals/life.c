@@ -136,9 +136,12 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	proposal_snapshot(&snapshot, &p);
 	if (!electorate_count_some(g, &snapshot, &p.total))
 		return;
-	if (!nominations_close(g, e)) {
+
+	const enum proposal_reason obstacle = nominations_close(g, e);
+
+	if (obstacle) {
 		deposit_return(g, e);
-		end_proposal(g, e, STATE_CANCELLED, REASON_NO_WINNER, time_ms);
+		end_proposal(g, e, STATE_CANCELLED, obstacle, time_ms);
 		return;
 	}
 	/* Closing the nominations can change the list. */

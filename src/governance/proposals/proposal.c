@@ -16,6 +16,8 @@ static const char *const reason_texts[] = {
 	[REASON_NO_WINNER] = "no option won",
 	[REASON_NO_KEY] = "its trustees did not generate a key",
 	[REASON_NOT_DECRYPTED] = "its trustees did not decrypt the ballots",
+	[REASON_TOO_MANY_CANDIDATES] =
+		"more candidates qualified than a hidden ballot can list",
 };
 
 enum proposal_reason proposal_reason_of(enum tally_verdict verdict)

@@ -28,9 +28,10 @@ enum proposal_reason {
 	REASON_NO_WINNER = 12, /* of an election */
 	REASON_NO_KEY = 13,    /* the trustees of a hidden vote made none */
 	REASON_NOT_DECRYPTED = 14,
+	REASON_TOO_MANY_CANDIDATES = 15, /* for a hidden ballot */
 };
 
-#define REASON_LAST REASON_NOT_DECRYPTED
+#define REASON_LAST REASON_TOO_MANY_CANDIDATES
 
 struct proposal {
 	uint32_t number; /* 1, 2, 3, ... in order of creation */

@@ -5,6 +5,7 @@
 #include "governance/accounts/budget.h"
 #include "governance/elections/progress.h"
 #include "governance/hidden/ballot.h"
+#include "governance/hidden/privacy.h"
 #include "governance/hidden/hidden.h"
 #include "governance/offices/office.h"
 #include "governance/voting/closed.h"
@@ -1056,8 +1057,8 @@ static void nominations_continue_during_key_generation(void **state)
 				      .office = {OFFICE_STAND, "council", n}};
 
 	run_until(n, HIDDEN_DEAL);
-	for (uint32_t who = 0; who < 8; who++)
-		assert_gets(who, stand, who < 7 ? ERR_OK : ERR_TOO_LARGE);
+	for (uint32_t who = 0; who < 7; who++)
+		assert_does(who, stand);
 	assert_false(hash_equal(&proposal_of(n)->id, &record_of(n)->dkg.id));
 	open_voting(n);
 	rules.options = 7;
@@ -1068,6 +1069,45 @@ static void nominations_continue_during_key_generation(void **state)
 	assert_int_equal(see_out(n), STATE_EXECUTED);
 	assert_true(
 		is_key_of(&governance_settings(gov())->council.members[0], 6));
+}
+
+static void the_first_candidates_cannot_exclude_a_rival(void **state)
+{
+	struct count_rules rules;
+
+	(void)state;
+	plan(TRUSTEES);
+	genesis_preset_members(&club->genesis);
+	world_start(club);
+
+	const uint32_t n = call(council_election(0, &rules));
+	const struct payload stand = {PAYLOAD_OFFICE,
+				      .office = {OFFICE_STAND, "council", n}};
+
+	for (uint32_t who = 0; who < 8; who++)
+		assert_does(who, stand);
+	run_until(n, HIDDEN_KEYED);
+	wait_until(proposal_of(n)->voting_start_ms);
+	assert_ended(n, STATE_CANCELLED, REASON_TOO_MANY_CANDIDATES);
+	assert_int_equal(record_of(n)->phase, HIDDEN_ENDED);
+	club_wait(1);
+	assert_does(0, council_election(0, &rules));
+}
+
+static void only_a_new_network_permits_sealed_votes_by_default(void **state)
+{
+	(void)state;
+	club_plan(PROTOCOL_HIDDEN_VOTES - 1);
+	world_start(club);
+	assert_int_equal(governance_params(gov())->value[PARAM_OFFICE_PRIVACY],
+			 1);
+
+	struct governance_params p;
+
+	governance_params_default(&p);
+	privacy_found(&p, PROTOCOL_HIDDEN_VOTES);
+	assert_int_equal(p.value[PARAM_STANDARD_PRIVACY], 3);
+	assert_int_equal(p.value[PARAM_EMERGENCY_PRIVACY], 1);
 }
 
 static void an_appeal_is_public(void **state)
@@ -1199,6 +1239,9 @@ int main(void)
 		cmocka_unit_test(
 			a_client_makes_no_spoiled_or_distinctive_plaintext),
 		WITH_OWN_PLAN(nominations_continue_during_key_generation),
+		WITH_OWN_PLAN(the_first_candidates_cannot_exclude_a_rival),
+		WITH_OWN_PLAN(
+			only_a_new_network_permits_sealed_votes_by_default),
 		WITH_OWN_PLAN(an_appeal_is_public),
 		WITH_TOKENS(a_corrupt_record_of_trustees_is_refused),
 		cmocka_unit_test(faults_and_events_have_names),
