@@ -24,8 +24,9 @@ ACCESS = "local all guarded scram-sha-256\nlocal all all trust\n"
 TO_SCHEMA_2 = """
     DROP VIEW ballot_marks, mark_history;
     DROP TABLE elections, election_options, election_rounds, election_pairs;
-    ALTER TABLE proposals DROP election_method;
-    ALTER TABLE ballots DROP marks, DROP counted;
+    ALTER TABLE proposals DROP election_method, DROP privacy, DROP vote_key, DROP trustees;
+    ALTER TABLE ballots DROP marks, DROP counted, DROP spoiled;
+    DROP INDEX ballots_hidden_idx;
     UPDATE export SET schema_version = 2;
 """
 

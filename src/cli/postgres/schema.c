@@ -40,10 +40,28 @@ static const char DELEGATED[] =
 	" COMMENT ON COLUMN ballots.delegated IS 'Delegated voting power that"
 	" counts with the ballot. Null until the node has reported it.'";
 
+/* An older exporter never fetched the opened ballots. The null makes a refresh
+ * fetch them. */
+static const char HIDDEN[] =
+	"ALTER TABLE proposals ADD privacy text NOT NULL DEFAULT 'public',"
+	" ADD vote_key text, ADD trustees jsonb;"
+	" ALTER TABLE ballots ADD spoiled boolean NOT NULL DEFAULT false;"
+	" CREATE INDEX ballots_hidden_idx ON ballots (proposal)"
+	" WHERE choice = 'hidden';"
+	" UPDATE ballots SET delegated = NULL WHERE choice = 'hidden';"
+	" UPDATE proposals SET privacy = 'sealed' WHERE proposal IN"
+	" (SELECT proposal FROM ballots WHERE choice = 'hidden');"
+	" COMMENT ON COLUMN proposals.privacy IS 'Until a sealed vote is"
+	" opened, its choices are hidden, and their weights and would_pass are"
+	" null.';"
+	" COMMENT ON COLUMN ballots.spoiled IS 'True if an opened ballot was"
+	" invalid, and counts as an abstention.'";
+
 /* By the version that they start from. */
 static const char *const UPGRADES[SCHEMA_VERSION] = {
 	[1] = DELEGATED,
 	[2] = ELECTIONS,
+	[3] = HIDDEN,
 };
 
 /* The lower state_height causes a refresh, which fetches the missing values,
@@ -156,6 +174,8 @@ static enum err create(struct database *db, const char *name,
 		e = database_run(db, TABLES);
 	if (!e)
 		e = database_run(db, ELECTIONS);
+	if (!e)
+		e = database_run(db, HIDDEN);
 	if (!e)
 		e = database_ask(
 			db,

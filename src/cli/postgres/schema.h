@@ -5,7 +5,7 @@
 
 #include "cli/postgres/database.h"
 
-#define SCHEMA_VERSION	  3u
+#define SCHEMA_VERSION	  4u
 #define SCHEMA_NAME_BYTES 64u /* PostgreSQL's identifier limit, with NUL */
 
 struct export_cursor {

@@ -98,14 +98,19 @@
 
 /* proposal.list gives no description and no actions. */
 #define STORE_PROPOSALS \
-	UPSERT("proposals", "1", \
+	UPSERT("proposals (proposal, id, type, mechanism, state, reason, title," \
+	       " description, actions, proposer, deposit, submitted_at," \
+	       " voting_starts_at, voting_ends_at, ended_at, snapshot_height," \
+	       " privacy, vote_key, trustees)", "1", \
 	       BIGINT("proposal") "," TEXT("id") "," TEXT("type") "," \
 	       TEXT("mechanism") "," TEXT("state") "," TEXT("reason") "," \
 	       TEXT("title") "," TEXT("description") ", j -> 'actions'," \
 	       TEXT("proposer") "," NUMBER("deposit") "," \
 	       TIME("submitted_ms") "," TIME("voting_start_ms") "," \
 	       TIME("voting_end_ms") "," TIME("ended_ms") "," \
-	       "nullif(" BIGINT("snapshot_height") ", 0)") \
+	       "nullif(" BIGINT("snapshot_height") ", 0)," \
+	       "coalesce(" TEXT("privacy") ", 'public')," TEXT("vote_key") "," \
+	       "nullif(j -> 'trustees', 'null')") \
 	" ON CONFLICT (proposal) DO UPDATE SET id = excluded.id," \
 	" mechanism = excluded.mechanism, state = excluded.state," \
 	" reason = excluded.reason, title = excluded.title," \
@@ -114,7 +119,8 @@
 	" submitted_at = excluded.submitted_at," \
 	" voting_starts_at = excluded.voting_starts_at," \
 	" voting_ends_at = excluded.voting_ends_at," \
-	" ended_at = excluded.ended_at," \
+	" ended_at = excluded.ended_at, privacy = excluded.privacy," \
+	" vote_key = excluded.vote_key, trustees = excluded.trustees," \
 	" snapshot_height = excluded.snapshot_height"
 
 #define STORE_TALLIES \
@@ -124,9 +130,10 @@
 	" weight_abstain = " DEEP("choices,abstain,weight") "::numeric," \
 	" weight_eligible = " DEEP("eligible,weight") "::numeric," \
 	" weight_quorum = " DEEP("quorum,required") "::numeric," \
-	" voters = " DEEP("choices,for,voters") "::bigint" \
+	" voters = coalesce(" DEEP("choices,hidden,voters") "::bigint," \
+	DEEP("choices,for,voters") "::bigint" \
 	" + " DEEP("choices,against,voters") "::bigint" \
-	" + " DEEP("choices,abstain,voters") "::bigint," \
+	" + " DEEP("choices,abstain,voters") "::bigint)," \
 	" voters_eligible = " DEEP("eligible,voters") "::bigint," \
 	" would_pass = " FLAG("would_pass") "," \
 	" tally = (SELECT jsonb_object_agg(k, j -> k) FROM unnest(ARRAY[" \
@@ -151,13 +158,14 @@
 	       BIGINT("height") "," BIGINT("changes") "," TEXT("reason") "," \
 	       "coalesce(" NUMBER("delegated") "," \
 	       " CASE WHEN " HAS_DELEGATED " THEN 0 END), j -> 'marks'," \
-	       NUMBER("counted")) \
+	       NUMBER("counted") ", j ? 'spoiled'") \
 	" ON CONFLICT (proposal, position) DO UPDATE" \
 	" SET account = excluded.account, choice = excluded.choice," \
 	" weight = excluded.weight, stake = excluded.stake," \
 	" reputation = excluded.reputation, delegated = excluded.delegated," \
 	" height = excluded.height, changes = excluded.changes," \
 	" marks = excluded.marks, counted = excluded.counted," \
+	" spoiled = excluded.spoiled," \
 	" reason = excluded.reason WHERE b IS DISTINCT FROM excluded"
 
 /* --- Elections: each row j is a page of election.get --- */
@@ -311,6 +319,11 @@ const struct refresh_step REFRESH_STEPS[] = {
 	 " (SELECT sum(delegated) FROM ballots d WHERE d.proposal = p.proposal"
 	 " AND d.choice = c.key AND delegated > 0)) stale"
 	 " USING (proposal, choice) WHERE delegated > 0"),
+	 "vote.list", "votes", true, STORE_BALLOTS},
+	/* The opening of a sealed vote has no event for each ballot. */
+	{"ballots", " proposal ",
+	 BALLOT_PAGES("ballots b JOIN proposals p USING (proposal)"
+	 " WHERE choice = 'hidden' AND p.weight_for IS NOT NULL"),
 	 "vote.list", "votes", true, STORE_BALLOTS},
 	/* Rows from before an upgrade of the schema or of the node. */
 	{"ballots", " block ",

@@ -400,8 +400,8 @@ def refuses_databases(pg, node):
     expect("the schema", once(node, "user=guarded client_encoding=LATIN1", "--schema",
                               "Own")["schema"], "own")
     expect("a text", pg.value("SELECT title FROM proposals", "own"), ODD)
-    pg.sql("UPDATE own.export SET schema_version = 4")
-    expect_in("has version 4",
+    pg.sql("UPDATE own.export SET schema_version = 5")
+    expect_in("has version 5",
               node.cli(*EXPORT, "--schema", "own").data["error"]["message"])
 
 
