@@ -26,8 +26,6 @@ const char *choice_text(const json_t *subject, const json_t *ballot)
 		(*json_get_text(ballot, "counted") &&
 		 json_object_get(ballot, "proposal"));
 
-	if (json_get_flag(ballot, "spoiled"))
-		return "spoiled";
 	return is_election && choice ? IN_ELECTIONS[choice] : name;
 }
 

@@ -21,13 +21,29 @@ static const char *const FIELD_OPTIONS[] = {
 	"option", "about", "cost", "payee", "candidate", "action", NULL};
 
 /* A file may set these. It never chooses a key, a node or another file. */
-static const char *const SETTINGS[] = {
-	"title",	  "description", "type",	   "from",
-	"until",	  "method",	 "seats",	   "max-choices",
-	"max-score",	  "points",	 "default-option", "budget",
-	"unit",		  "misfit",	 "chain",	   "token",
-	"token-decimals", "office",	 "threshold",	   "threshold-delayed",
-	"min-support-bp", NULL};
+static const char *const SETTINGS[] = {"title",
+				       "description",
+				       "type",
+				       "from",
+				       "until",
+				       "method",
+				       "seats",
+				       "max-choices",
+				       "max-score",
+				       "points",
+				       "default-option",
+				       "budget",
+				       "unit",
+				       "misfit",
+				       "chain",
+				       "token",
+				       "token-decimals",
+				       "office",
+				       "threshold",
+				       "threshold-delayed",
+				       "min-support-bp",
+				       "privacy",
+				       NULL};
 
 /* The index of `word`, or that of the final NULL. */
 static unsigned index_of(const char *const *list, const char *word)

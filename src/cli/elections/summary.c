@@ -192,6 +192,8 @@ const char *summary_ballot(struct cli *cli, const json_t *subject,
 	size_t size;
 	FILE *out;
 
+	if (json_get_flag(ballot, "spoiled"))
+		return "spoiled";
 	if (!json_is_array(list))
 		return choice_text(subject, ballot);
 	d = definition_of(cli, json_get_number(subject, "proposal"));

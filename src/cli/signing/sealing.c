@@ -189,30 +189,40 @@ void sealing_fini(struct sealing *s)
 
 /* ---- Transactions that were signed elsewhere ---- */
 
-static int check_plain(struct cli *cli, uint32_t number)
+/* A key without read access can still submit, so only a false response is an
+ * error. */
+static int check_plain(struct cli *cli, uint32_t number, bool *can_read)
 {
 	struct admin_error error;
-	json_t *proposal = NULL;
+	json_t *tally = NULL;
 	const enum err e =
 		cli_ask(cli, "tally.get", cli_params_number("proposal", number),
-			&proposal, &error);
-	const bool is_hidden = privacy_of(proposal) != PRIVACY_PUBLIC;
+			&tally, &error);
+	const bool is_hidden = privacy_of(tally) != PRIVACY_PUBLIC;
 
-	json_decref(proposal);
+	json_decref(tally);
 	if (is_hidden)
 		return refuse(cli, ERR_BALLOT_PRIVACY, number,
 			      "but the ballot is not encrypted",
-			      "sign it again, with --definition and the file "
+			      "sign it again, with --definition and the output "
 			      "of `bcai-gov proposal show NUMBER --voter KEY "
 			      "-o json`");
-	return e && e != ERR_UNKNOWN_PROPOSAL ? cli_fail(cli, &error)
-					      : CLI_EXIT_OK;
+	if (e == ERR_CHECK_FAILED)
+		return cli_fail(cli, &error);
+	*can_read = !e || e == ERR_UNKNOWN_PROPOSAL;
+	if (!*can_read)
+		cli_note(cli,
+			 "warning: cannot check that proposal #%" PRIu32
+			 " takes unencrypted ballots",
+			 number);
+	return CLI_EXIT_OK;
 }
 
 int sealing_check_signed(struct cli *cli, const struct hash *genesis,
 			 struct bytes raw)
 {
 	int failed = CLI_EXIT_OK;
+	bool can_read = true;
 	struct arena arena;
 	struct tx tx;
 
@@ -226,8 +236,8 @@ int sealing_check_signed(struct cli *cli, const struct hash *genesis,
 	     i++) {
 		const struct ballot *b = &tx.payload.vote.ballots[i];
 
-		if (!ballot_is_hidden(b))
-			failed = check_plain(cli, b->proposal);
+		if (can_read && !ballot_is_hidden(b))
+			failed = check_plain(cli, b->proposal, &can_read);
 	}
 	arena_fini(&arena);
 	return failed;
