@@ -1,6 +1,7 @@
 noinst_LIBRARIES += libcrypto.a
 libcrypto_a_SOURCES = \
 	src/crypto/base64url.c src/crypto/base64url.h \
+	src/crypto/bulletin.c src/crypto/bulletin.h \
 	src/crypto/chain_keystore.c src/crypto/chain_keystore.h \
 	src/crypto/envelope.c src/crypto/envelope.h \
 	src/crypto/evm.c src/crypto/evm.h \
