@@ -3,6 +3,7 @@ libadmin_a_SOURCES = \
 	src/admin/admin.h \
 	src/admin/client.c src/admin/client.h \
 	src/admin/json/action_json.c src/admin/json/action_json.h \
+	src/admin/json/belenios.c src/admin/json/belenios.h \
 	src/admin/json/definition_json.c src/admin/json/definition_json.h \
 	src/admin/json/count_json.c src/admin/json/count_json.h \
 	src/admin/json/marks_json.c src/admin/json/marks_json.h \
@@ -108,6 +109,14 @@ test_readers_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=ledger_governance \
 	-Wl,--wrap=governance_find_account -Wl,--wrap=governance_key_may_read \
 	-Wl,--wrap=rpc_notify
 test_readers_LDADD = $(test_admin_LDADD)
+check_PROGRAMS += test_bulletin test_sealed_record
+TESTS += test_bulletin test_sealed_record
+test_bulletin_SOURCES = tests/unit/admin/test_bulletin.c $(VECTORS) $(SECRET_SAMPLE)
+test_bulletin_CPPFLAGS = $(test_crypto_CPPFLAGS)
+test_bulletin_LDADD = $(test_admin_LDADD) -lz
+test_sealed_record_SOURCES = tests/unit/admin/test_sealed_record.c \
+	$(DEFINITION_FIXTURE) $(MEMBERS_FIXTURE)
+test_sealed_record_LDADD = $(test_admin_LDADD)
 check_PROGRAMS += test_overview
 TESTS += test_overview
 test_overview_SOURCES = tests/unit/admin/test_overview.c

@@ -147,7 +147,16 @@ tests_fuzz_replay_marking_SOURCES = \
 	tests/fuzz/fuzz_marking.c tests/fuzz/replay.c
 tests_fuzz_replay_marking_LDADD = $(CLI_LIBS)
 
+check_PROGRAMS += tests/fuzz/replay_sealed_record
+tests_fuzz_replay_sealed_record_SOURCES = \
+	tests/fuzz/fuzz_sealed_record.c tests/fuzz/replay.c
+tests_fuzz_replay_sealed_record_LDADD = $(tests_fuzz_replay_jsonrpc_LDADD)
+
 if LIBFUZZER
+noinst_PROGRAMS += tests/fuzz/fuzz_sealed_record
+tests_fuzz_fuzz_sealed_record_SOURCES = tests/fuzz/fuzz_sealed_record.c
+tests_fuzz_fuzz_sealed_record_LDADD = $(tests_fuzz_replay_jsonrpc_LDADD)
+tests_fuzz_fuzz_sealed_record_LDFLAGS = $(LIBFUZZER_LINK)
 noinst_PROGRAMS += tests/fuzz/fuzz_count_result
 tests_fuzz_fuzz_count_result_SOURCES = tests/fuzz/fuzz_count_result.c
 tests_fuzz_fuzz_count_result_LDADD = $(CLI_LIBS)

@@ -103,6 +103,7 @@ static void try_answer(const struct proven_method *m, const json_t *params,
 static void try_recount(const json_t *file)
 {
 	const struct epoch_proofs epochs = {NULL, 0};
+	struct bulletin bulletin = {0};
 	struct err_text text;
 	struct hash hash;
 	uint32_t accounts;
@@ -110,8 +111,9 @@ static void try_recount(const json_t *file)
 
 	genesis_init(&genesis);
 	if (proof_read_network(&genesis, &accounts, &hash, file, &text) &&
-	    !recount_record(&tally, file, 1, &epochs, &hash, &text))
+	    !recount_record(&tally, &bulletin, file, 1, &epochs, &hash, &text))
 		json_decref(tally);
+	bulletin_fini(&bulletin);
 	genesis_fini(&genesis);
 }
 

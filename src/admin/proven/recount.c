@@ -5,6 +5,7 @@
 #include "admin/json/election_json.h"
 #include "admin/proven/internal.h"
 #include "admin/proven/proof.h"
+#include "admin/proven/recount_hidden.h"
 #include "admin/proven/recount_marks.h"
 #include "base/arena.h"
 #include "base/hex.h"
@@ -29,6 +30,8 @@ struct recount {
 	/* Both are NULL unless an election was counted. */
 	struct recount_marks *marks; /* Owned. */
 	const struct count_decision *decision;
+	struct bulletin *bulletin;
+	json_t *verified; /* Owned; NULL in a public vote. */
 	struct err_text *text;
 };
 
@@ -41,8 +44,14 @@ static void note_lack(void *context, struct bytes key)
 {
 	struct recount *c = context;
 
-	(void)key;
-	c->lacking = true;
+	/* SPEC proofs 6.3: an account's record only gives it a name. */
+	c->lacking |= key.data[0] != RECORD_ACCOUNT;
+}
+
+static const struct genesis *lack_genesis(void *context)
+{
+	(void)context;
+	return NULL;
 }
 
 /* --- From the genesis hash to the records --- */
@@ -95,8 +104,7 @@ static enum err take_proofs(struct recount *c, const json_t *proofs,
 	if (!record_proposal(&c->state, &c->proposal, number))
 		return refute(c, "the vote record is for a different proposal");
 	if (!proposal_was_opened(&c->proposal) ||
-	    c->proposal.state == STATE_VOTING ||
-	    c->proposal.state == STATE_COUNTING)
+	    proposal_needs_ballots(&c->proposal))
 		return refute(c, "the vote record is not for a completed vote");
 	for (size_t i = 1; !e && i < json_array_size(proofs); i++)
 		e = take_proof(c, json_array_get(proofs, i));
@@ -180,6 +188,7 @@ static bool count_ballot(struct recount *c, uint32_t index, struct bytes record)
 	json_put(o, "reason", json_text(b.reason.data, b.reason.size));
 	if (b.marks.size > 0)
 		json_put(o, "marks", json_marks(b.marks));
+	json_put_flag(o, "spoiled", b.spoiled);
 	json_push(c->ballots, o);
 	power_add(&own, &carried);
 	return !c->marks || b.marks.size == 0 ||
@@ -281,6 +290,18 @@ static bool texts_match(const struct recount *c, const json_t *texts,
 		json_is_string(json_object_get(tally, "reason")));
 }
 
+static enum err check_ballots(struct recount *c, const json_t *contents)
+{
+	const struct proposal *p = &c->proposal;
+	const struct hidden_records records = {&c->state, p, c->closed,
+					       contents};
+
+	if (proposal_is_hidden(p) &&
+	    recount_hidden(&c->verified, c->bulletin, &records, c->text))
+		return ERR_CHECK_FAILED;
+	return proposal_is_election(p) ? count_election(c, contents) : count(c);
+}
+
 static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 {
 	json_t *params =
@@ -298,10 +319,8 @@ static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 		 !json_is_string(json_object_get(contents, "description")))
 		e = refute(c, "the texts in the vote record do not match the "
 			      "certified proposal");
-	else if (proposal_is_election(&c->proposal))
-		e = count_election(c, contents);
 	else
-		e = count(c);
+		e = check_ballots(c, contents);
 	json_decref(params);
 	if (e) {
 		json_decref(contents);
@@ -313,6 +332,8 @@ static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 	json_put(o, "ballots", json_incref(c->ballots));
 	json_put(o, "ratifies", json_ordinal(c->proposal.ratifies));
 	json_object_update_new(o, contents);
+	if (c->verified)
+		json_put(o, "verified", json_incref(c->verified));
 	json_put_flag(o, "marks_recounted", c->marks != NULL);
 	if (c->marks)
 		json_put(o, "result",
@@ -324,7 +345,8 @@ static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 	return ERR_OK;
 }
 
-enum err recount_record(json_t **out, const json_t *file, uint64_t number,
+enum err recount_record(json_t **out, struct bulletin *bulletin,
+			const json_t *file, uint64_t number,
 			const struct epoch_proofs *epochs,
 			const struct hash *genesis, struct err_text *text)
 {
@@ -335,9 +357,11 @@ enum err recount_record(json_t **out, const json_t *file, uint64_t number,
 	c->state = (struct proven){.records = json_object(),
 				   .context = c,
 				   .want = note_lack,
+				   .whole_genesis = lack_genesis,
 				   .genesis_hash = *genesis,
 				   .head = &c->head};
 	c->epochs = epochs;
+	c->bulletin = bulletin;
 	c->closed = json_object();
 	c->ballots = json_array();
 	c->text = text;
@@ -351,6 +375,7 @@ enum err recount_record(json_t **out, const json_t *file, uint64_t number,
 	json_decref(c->state.records);
 	json_decref(c->closed);
 	json_decref(c->ballots);
+	json_decref(c->verified);
 	recount_marks_free(c->marks);
 	genesis_fini(&c->head);
 	free(c);

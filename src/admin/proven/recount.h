@@ -3,6 +3,7 @@
 #ifndef BCAI_ADMIN_PROVEN_RECOUNT_H
 #define BCAI_ADMIN_PROVEN_RECOUNT_H
 
+#include "crypto/bulletin.h"
 #include "ledger/epochs.h"
 
 #include <jansson.h>
@@ -13,8 +14,12 @@
  * `epochs`. The caller owns *out, which contains the proven fields of
  * tally.get, `id`, `checkpoint_height` and `ballots`, and the `result` of a
  * counted election. Returns ERR_CHECK_FAILED with a text that names the failed
- * check. */
-enum err recount_record(json_t **out, const json_t *file, uint64_t number,
+ * check.
+ *
+ * A hidden vote fills the empty `bulletin`, and adds `verified` to *out. The
+ * caller calls bulletin_fini, also after an error. */
+enum err recount_record(json_t **out, struct bulletin *bulletin,
+			const json_t *file, uint64_t number,
 			const struct epoch_proofs *epochs,
 			const struct hash *genesis,
 			struct err_text *text) MUST_USE;

@@ -19,6 +19,7 @@
 #include "cli/elections/result.h"
 #include "cli/elections/summary.h"
 #include "cli/core/choices.h"
+#include "cli/governance/hidden_record.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -650,6 +651,7 @@ static void show_recount(struct cli *cli, const json_t *tally)
 	putchar('\n');
 	tally_show_votes(cli, tally, cli_flag(cli, "explain"));
 	summary_show_outcome(NULL, tally);
+	hidden_record_show_checks(tally);
 	printf("recounted %s: the totals match those certified at height %s "
 	       "%s\n",
 	       show_some(json_array_size(json_object_get(tally, "ballots")),
@@ -660,6 +662,7 @@ static void show_recount(struct cli *cli, const json_t *tally)
 		printf("recounted the marks: all rounds match the certified "
 		       "result %s\n",
 		       show_mark(true));
+	hidden_record_show_limits(tally);
 }
 
 static enum err read_record(json_t **file, const char *path,
@@ -688,6 +691,8 @@ static enum err read_record(json_t **file, const char *path,
 
 static int recount(struct cli *cli, const char *path)
 {
+	const char *archive = cli_option(cli, "belenios");
+	struct hidden_record *hidden = hidden_record_new(cli);
 	struct epoch_proofs epochs = {NULL, 0};
 	json_t *file = NULL, *tally = NULL;
 	struct err_text text = {""};
@@ -702,8 +707,11 @@ static int recount(struct cli *cli, const char *path)
 	if (!e && epochs_read(&epochs, json_object_get(file, "epochs"), &text))
 		e = ERR_CHECK_FAILED;
 	if (!e)
-		e = recount_record(&tally, file, number, &epochs, &genesis,
-				   &text);
+		e = recount_record(&tally, &hidden->bulletin, file, number,
+				   &epochs, &genesis, &text);
+	if (!e && archive)
+		e = hidden_record_export(hidden, tally, archive, &text);
+	hidden_record_free(hidden);
 	if (json_get_flag(tally, "marks_recounted")) {
 		json_put(tally, "warnings",
 			 result_warnings(json_object_get(tally, "result")));
@@ -711,14 +719,19 @@ static int recount(struct cli *cli, const char *path)
 	}
 	epochs_free(&epochs);
 	json_decref(file);
-	return e ? cli_fail_code(cli, e, text.text)
-		 : cli_emit(cli, tally, show_recount);
+	if (!e)
+		return cli_emit(cli, tally, show_recount);
+	json_decref(tally);
+	return cli_fail_code(cli, e, text.text);
 }
 
 static int cmd_TALLY(struct cli *cli)
 {
 	if (cli_option(cli, "record"))
 		return recount(cli, cli_option(cli, "record"));
+	if (cli_option(cli, "belenios"))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "--belenios needs --record");
 	return cli_show_numbered(cli, "tally.get", "proposal", show_tally);
 }
 
@@ -729,6 +742,9 @@ static const struct cli_option TALLY_OPTIONS[] = {
 	{"record", "FILE", false,
 	 "Recount a vote record saved from the proposal's page in the web app, "
 	 "without contacting a node"},
+	{"belenios", "FILE", false,
+	 "With --record, also save a sealed vote as a Belenios archive (.bel) "
+	 "for independent verifiers"},
 	OPTIONS_END};
 
 static const struct cli_field TALLY_OUTPUT[] = {
@@ -737,8 +753,16 @@ static const struct cli_field TALLY_OUTPUT[] = {
 	OUT("ratifies", ID),
 	OUT("ballots.index", ID),
 	OUT("checkpoint_height", HEIGHT),
+	OUT("verified.trustees", COUNT),
+	OUT("verified.threshold", COUNT),
+	OUT("verified.ballot_proofs", COUNT),
+	OUT("verified.shares", COUNT),
+	OUT("verified.openings", COUNT),
+	OUT("verified.spoiled", COUNT),
+	OUT("belenios_archive", TEXT),
 	OUT_FROM("ballots", "vote.list:votes"),
 	OUT_FROM("", "proposal.get"),
+	OUT_FROM("", "election.get"),
 	OUT_END,
 };
 
@@ -753,7 +777,9 @@ const struct cli_command COMMAND_TALLY = {
 		   "fixed when voting opens. Approval is the share of \"for\" "
 		   "among \"for\" and \"against\". With --record the command "
 		   "works offline and exits with 6 if the record does not "
-		   "match the certified totals.",
+		   "match the certified totals. For a sealed vote it also "
+		   "verifies the key generation, the ballots' proofs, the "
+		   "decryption and the tie order.",
 	.options = TALLY_OPTIONS,
 	.output = TALLY_OUTPUT,
 	.run = cmd_TALLY,
