@@ -4,6 +4,7 @@ EXTRA_DIST += .ci/run \
 	scripts/axe/package-lock.json \
 	scripts/axe/package.json \
 	scripts/bare-root \
+	scripts/belenios \
 	scripts/bootstrap \
 	scripts/check \
 	scripts/check-arm64 \
@@ -38,6 +39,9 @@ EXTRA_DIST += .ci/run \
 	scripts/sample-cooperative \
 	scripts/sample-election \
 	scripts/screenshots \
+	scripts/sirona/.npmrc \
+	scripts/sirona/package-lock.json \
+	scripts/sirona/package.json \
 	scripts/soak \
 	scripts/sources \
 	scripts/wallet/.npmrc \
