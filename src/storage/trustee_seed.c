@@ -98,6 +98,15 @@ enum err trustee_seed_save(const char *keys, const struct trustee_seed *seed,
 	return e;
 }
 
+enum err trustee_seed_sync(const char *keys, uint32_t proposal,
+			   struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	const enum err e = path_of(path, keys, proposal, text);
+
+	return e ? e : file_sync_folder(path, text);
+}
+
 enum err trustee_seed_load(struct trustee_seed *out, const char *keys,
 			   uint32_t proposal, struct err_text *text)
 {

@@ -36,6 +36,9 @@ bool trustee_seed_read(struct reader *r, struct trustee_seed *out);
 MUST_USE enum err trustee_seed_save(const char *keys,
 				    const struct trustee_seed *seed,
 				    struct err_text *text);
+/* Make the name of an existing file durable. */
+MUST_USE enum err trustee_seed_sync(const char *keys, uint32_t proposal,
+				    struct err_text *text);
 /* ERR_NOT_FOUND, ERR_KEY_DAMAGED, ERR_KEY_PERMISSIONS, ERR_IO */
 MUST_USE enum err trustee_seed_load(struct trustee_seed *out, const char *keys,
 				    uint32_t proposal, struct err_text *text);

@@ -10,6 +10,7 @@
 #include "config/config_peers.h"
 #include "node/commit/checkpoints.h"
 #include "node/monitor/monitor.h"
+#include "node/trustee/trustee.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -130,7 +131,7 @@ static size_t list_neighbours(const struct node *n, struct public_key *list)
 	const struct governance *g = ledger_governance(n->ledger);
 	const struct validator_plan *plan = &governance_settings(g)->validators;
 	const uint32_t now = n->voters.epoch;
-	size_t count = 0;
+	size_t count = trustee_list_former(n, list, LIMIT_VALIDATORS);
 
 	for (uint32_t epoch = now && admits_previous(n) ? now - 1 : now + 1;
 	     epoch <= now + 1; epoch += 2) {
@@ -153,7 +154,7 @@ bool epoch_may_end(const struct node *n)
 
 void epoch_update_neighbours(struct node *n)
 {
-	struct public_key list[3 * LIMIT_VALIDATORS];
+	struct public_key list[4 * LIMIT_VALIDATORS];
 	size_t count, size;
 
 	if (!epoch_may_end(n))

@@ -17,6 +17,9 @@
 /* Seeds are checked while nothing is owed, so that a loss is reported early. */
 #define CHECK_MS 10000U
 #define RETRY_MS 1000U
+/* Time for a former validator to learn of the end, and so to erase its seed,
+ * before it loses its admission as a peer. */
+#define LINGER_MS 60000U
 /* The bridge and declarations share the nonces of the node's account. */
 #define PENDING_MAX 8U
 
@@ -83,6 +86,13 @@ static void update(const struct node *n, struct tracked_vote *vote)
 	vote->message.step = 0;
 }
 
+static bool is_over(const struct node *n, const struct tracked_vote *vote)
+{
+	return vote->stage.phase >= HIDDEN_OPENING &&
+	       (!sync_is_level(n) ||
+		clock_span_ms(vote->phase_ms, clock_mono_ms()) > LINGER_MS);
+}
+
 static void update_all(struct node *n)
 {
 	struct trustee_duties *d = n->trustee;
@@ -92,7 +102,7 @@ static void update_all(struct node *n)
 	DL_FOREACH_SAFE(d->votes, vote, next)
 	{
 		update(n, vote);
-		if (vote->stage.phase < HIDDEN_OPENING || vote->may_have_seed ||
+		if (!is_over(n, vote) || vote->may_have_seed ||
 		    vote == d->job_vote)
 			continue;
 		DL_DELETE(d->votes, vote);
@@ -352,4 +362,38 @@ bool trustee_has_duty(const struct node *n)
 
 	DL_SEARCH_SCALAR(n->trustee->votes, vote, stage.duty, DUTY_SERVE);
 	return vote != NULL;
+}
+
+static bool is_listed(const struct public_key *list, size_t count,
+		      const struct public_key *key)
+{
+	for (size_t i = 0; i < count; i++)
+		if (public_key_equal(&list[i], key))
+			return true;
+	return false;
+}
+
+size_t trustee_list_former(const struct node *n, struct public_key *out,
+			   size_t max)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+	const struct tracked_vote *vote;
+	size_t count = 0;
+
+	DL_FOREACH (n->trustee ? n->trustee->votes : NULL, vote) {
+		const struct hidden_vote *v =
+			governance_hidden_vote(g, vote->proposal);
+
+		if (!v || is_over(n, vote))
+			continue;
+		for (uint32_t i = 0; i < v->count && count < max; i++) {
+			const struct trustee *t = &v->trustees[i];
+
+			if (!t->fault &&
+			    electorate_find(&n->voters, &t->key) < 0 &&
+			    !is_listed(out, count, &t->key))
+				out[count++] = t->key;
+		}
+	}
+	return count;
 }

@@ -39,43 +39,63 @@ struct review {
 	uint64_t awaited_ms;
 };
 
-static enum absence absence_of(const struct diagnosis *d,
-			       const struct public_key *key,
-			       uint64_t max_age_ms)
+/* The nodes that are online, by evidence of at most `max_age_ms`. */
+struct presence {
+	const struct diagnosis *d;
+	uint64_t max_age_ms;
+	enum absence validators[VOTERS_MAX];
+};
+
+/* Unlike for a quorum, a validator counts even if it depends on this node. */
+static void presence_make(struct presence *out, const struct diagnosis *d,
+			  uint64_t max_age_ms)
 {
-	const int seat = electorate_find(d->facts.voters, key);
-
-	if (seat < 0) {
-		const struct peer_facts peer = peer_reports_of(d->node, key);
-
-		return assessment_of_newcomer(&peer, max_age_ms);
-	}
-	return d->result.absences[seat];
+	*out = (struct presence){.d = d, .max_age_ms = max_age_ms};
+	if (!d->node->trustee->votes)
+		return;
+	assessment_without_self(out->validators, &d->result, &d->facts,
+				max_age_ms);
+	for (uint32_t v = 0; v < d->facts.voters->count; v++)
+		if (out->validators[v] != ABSENCE_UNCONFIRMED)
+			out->validators[v] = d->result.absences[v];
 }
 
-static const char *hindrance_of(const struct diagnosis *d,
+static enum absence absence_of(const struct presence *p,
+			       const struct public_key *key)
+{
+	const int seat = electorate_find(p->d->facts.voters, key);
+
+	if (seat >= 0)
+		return p->validators[seat];
+
+	const struct peer_facts peer = peer_reports_of(p->d->node, key);
+
+	return assessment_of_newcomer(&peer, p->max_age_ms);
+}
+
+static const char *hindrance_of(const struct presence *p,
 				const struct tracked_vote *vote,
-				const struct trustee *t, uint64_t max_age_ms)
+				const struct trustee *t)
 {
 	if (t->fault)
 		return t->fault == TRUSTEE_BARRED ? "is barred"
 						  : "missed a deadline";
 	if (t->sent == SENT_SHARE)
 		return NULL;
-	if (public_key_equal(&t->key, secret_key_public(d->node->key)))
+	if (public_key_equal(&t->key, secret_key_public(p->d->node->key)))
 		return vote->error ? "cannot use its seed" : NULL;
 
-	const enum absence absence = absence_of(d, &t->key, max_age_ms);
+	const enum absence absence = absence_of(p, &t->key);
 
 	return absence == ABSENCE_NONE ? NULL : absence_text(absence);
 }
 
 /* Returns false unless the vote depends on its trustees. */
-static bool review_make(struct review *out, const struct diagnosis *d,
-			const struct tracked_vote *vote, uint64_t max_age_ms)
+static bool review_make(struct review *out, const struct presence *p,
+			const struct tracked_vote *vote)
 {
 	const struct hidden_vote *v = governance_hidden_vote(
-		ledger_governance(d->node->ledger), vote->proposal);
+		ledger_governance(p->d->node->ledger), vote->proposal);
 
 	if (!v || v->phase < HIDDEN_COMMIT || v->phase > HIDDEN_SHARES)
 		return false;
@@ -87,7 +107,7 @@ static bool review_make(struct review *out, const struct diagnosis *d,
 	for (uint32_t i = 0; i < v->count; i++) {
 		const struct trustee *t = &v->trustees[i];
 
-		out->hindrances[i] = hindrance_of(d, vote, t, max_age_ms);
+		out->hindrances[i] = hindrance_of(p, vote, t);
 		out->available += !out->hindrances[i];
 		out->awaited += hidden_awaited_step(v, t) != 0;
 	}
@@ -172,10 +192,12 @@ static unsigned find_worst(struct review *worst, const struct diagnosis *d)
 {
 	const struct tracked_vote *vote;
 	unsigned count = 0;
+	struct presence presence;
 	struct review r;
 
+	presence_make(&presence, d, AGE_NEVER);
 	DL_FOREACH (d->node->trustee->votes, vote) {
-		if (review_make(&r, d, vote, AGE_NEVER) &&
+		if (review_make(&r, &presence, vote) &&
 		    (count++ == 0 || concern_of(&r) > concern_of(worst)))
 			*worst = r;
 	}
@@ -217,12 +239,14 @@ void trustee_measure(struct readings *out, const struct diagnosis *d)
 	uint32_t unusable = 0;
 	uint32_t without_spare = 0;
 	uint64_t awaited_ms = 0;
+	struct presence presence;
 	struct review r;
 
+	presence_make(&presence, d, AGE_NEVER);
 	DL_FOREACH (duties->votes, vote) {
 		served += vote->stage.duty == DUTY_SERVE;
 		unusable += vote->stage.duty == DUTY_SERVE && vote->error;
-		if (!d->facts.is_level || !review_make(&r, d, vote, AGE_NEVER))
+		if (!d->facts.is_level || !review_make(&r, &presence, vote))
 			continue;
 		without_spare += has_lost_spare(&r);
 		if (r.awaited_ms > awaited_ms)
@@ -265,12 +289,14 @@ void trustee_check_stop(struct admin_stop *out, const struct diagnosis *d,
 {
 	enum stop_effect worst = STOP_UNAFFECTED;
 	const struct tracked_vote *vote;
+	struct presence presence;
 	struct review r;
 
+	presence_make(&presence, d, max_age_ms);
 	out->trustee[0] = '\0';
 	out->is_needed_trustee = false;
 	DL_FOREACH (d->node->trustee->votes, vote) {
-		if (!review_make(&r, d, vote, max_age_ms))
+		if (!review_make(&r, &presence, vote))
 			continue;
 		out->is_needed_trustee |= r.counts_self && !has_spare(&r);
 		if (stop_effect_of(&r, d) <= worst)

@@ -21,7 +21,7 @@ static enum err mismatch(const struct trustee_task *task, struct err_text *text)
 }
 
 /* A commit from before a restart may still be finalised, so the attempt's seed
- * is kept. It is saved again, because that crash may have interrupted its sync.
+ * is kept. Its name is synced again, because the crash may have prevented that.
  * The seed of a later attempt shows that the state is outdated. */
 static enum err prepare_seed(struct trustee_seed *seed,
 			     const struct trustee_task *task,
@@ -42,13 +42,14 @@ static enum err prepare_seed(struct trustee_seed *seed,
 			.privacy = (uint8_t)task->privacy,
 		};
 		random_bytes(&seed->secret, sizeof(seed->secret));
+		return trustee_seed_save(task->keys, seed, text);
 	}
 	if (seed->attempt > dkg->attempt)
 		return err_set(text, ERR_WRONG_STATE,
 			       "keys/" TRUSTEE_SEED_NAME
 			       " is newer than this node's ledger",
 			       task->proposal);
-	return trustee_seed_save(task->keys, seed, text);
+	return trustee_seed_sync(task->keys, task->proposal, text);
 }
 
 static enum err load_seed(struct trustee_seed *seed,

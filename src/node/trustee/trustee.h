@@ -6,6 +6,7 @@
 #include "base/error.h"
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 struct admin_check;
@@ -13,6 +14,7 @@ struct admin_stop;
 struct diagnosis;
 struct ledger_update;
 struct node;
+struct public_key;
 struct readings;
 
 MUST_USE enum err trustee_open(struct node *n, struct err_text *text);
@@ -26,6 +28,10 @@ void trustee_wake(struct node *n);
 
 /* Whether a running vote needs a seed of this node. */
 bool trustee_has_duty(const struct node *n);
+/* List at most `max` trustees of running votes that have left the validator
+ * set. They must stay admitted as peers, or their shares could not arrive. */
+size_t trustee_list_former(const struct node *n, struct public_key *out,
+			   size_t max);
 /* The row `trustees`. Returns false if no hidden vote has trustees at work. */
 bool trustee_health(struct admin_check *out, const struct diagnosis *d);
 void trustee_measure(struct readings *out, const struct diagnosis *d);

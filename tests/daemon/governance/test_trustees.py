@@ -6,6 +6,7 @@ import tarfile
 from pathlib import Path
 
 import pytest
+import yaml
 
 from lib import validators
 from lib.backups import at
@@ -184,9 +185,22 @@ def test_a_trustee_stays_absent_in_each_round(context):
         expect_erased(net, number)
 
 
+def make_private(node, unlisted):
+    """The node then admits `unlisted` only because of the ledger."""
+    config = Path(node.folder, "config.yaml")
+    settings = yaml.safe_load(config.read_text("utf-8"))
+    settings["bootstrap"] = [peer for peer in settings["bootstrap"]
+                             if not peer.startswith(unlisted.node_id)]
+    settings["strangers"] = "refuse"
+    settings.setdefault("http", {})["access"] = "members"
+    config.write_text(yaml.safe_dump(settings), "utf-8")
+    Path(node.folder, "peers.json").unlink(missing_ok=True)
+
+
 @pytest.mark.slow
 def test_a_vote_outlasts_a_state_sync_a_halt_and_a_validator_change(context):
-    """One seed is lost, so the wiped node and the former validator are both needed."""
+    """One seed is lost, so the wiped node and the former validator are both needed. The
+    network is private by then."""
     net = open_network(context)
     first, loser, wiped, leaver = net.nodes
     number = propose(net)
@@ -202,6 +216,8 @@ def test_a_vote_outlasts_a_state_sync_a_halt_and_a_validator_change(context):
     end_ms = int(first.rpc("proposal.get", proposal=number)["voting_end_ms"])
     for node in net.nodes:
         node.stop()
+        if node is not leaver:
+            make_private(node, leaver)
     net.move_on(2 * HALT_S)
     for node in net.nodes:
         node.start(ready=node is leaver)
@@ -213,6 +229,11 @@ def test_a_vote_outlasts_a_state_sync_a_halt_and_a_validator_change(context):
     validators.turn(net, 1)
     validators.expect_role(leaver, "observer")
     assert "keep it running" in leaver.log()
+    changed = first.height()
+    wait_until("the new validators certify a checkpoint", 90,
+               lambda: int(first.rpc("checkpoint.get")["height"]) >= changed)
+    wait_until("two more blocks reach the former validator", 90,
+               lambda: leaver.height() >= changed + 2)
     net.end_vote(number)
     expect_result(net, number)
     expect_erased(net, number)
