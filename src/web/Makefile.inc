@@ -91,6 +91,12 @@ WEB_FILES = \
 	src/web/lang/private/en.js \
 	src/web/lang/private/es.js \
 	src/web/lang/private/fr.js \
+	src/web/lang/sealed/de.js \
+	src/web/lang/sealed/en.js \
+	src/web/lang/sealed/es.js \
+	src/web/lang/sealed/fr.js \
+	src/web/sealed/box.js \
+	src/web/sealed/index.js \
 	src/web/private/appeal.js \
 	src/web/private/index.js \
 	src/web/private/locked.js \

@@ -12,6 +12,7 @@ export LC_ALL=C
 PAGES="index.html embed.html"
 # Modules that get a script of their own, which a first visit does not load.
 ON_DEMAND="election/index.js parts/invited.js private/index.js"
+ON_DEMAND="$ON_DEMAND protocol/sealing.js sealed/index.js"
 for name in agenda calendar council delegates minutes offices privacy propose \
 	registrar reminders slips treasury wallet; do
 	ON_DEMAND="$ON_DEMAND pages/$name.js"
@@ -60,7 +61,8 @@ bundle() {
 
 LINK='(src|href)="([a-z/-]+\.(js|css))"'
 # The embedded page imports the few election modules that it needs directly.
-bundle app.css embed.js lang/*.js lang/*/*.js '--external:*/election/index.js'
+bundle app.css embed.js lang/*.js lang/*/*.js '--external:*/election/index.js' \
+	'--external:*/sealed/index.js' '--external:*/sealing.js'
 
 # The app must start from one file with a fixed name, because during a rolling
 # upgrade each request may reach another version. If every on-demand module

@@ -7,6 +7,10 @@ check_PROGRAMS += tests/daemon/programs/liar
 tests_daemon_programs_liar_SOURCES = tests/daemon/programs/liar.c
 tests_daemon_programs_liar_LDADD = $(NET_LIBS) $(CRYPTO_LIBS)
 
+check_PROGRAMS += tests/daemon/programs/ballot-oracle
+tests_daemon_programs_ballot_oracle_SOURCES = tests/daemon/programs/ballot_oracle.c
+tests_daemon_programs_ballot_oracle_LDADD = $(GOVERNANCE_LIBS)
+
 check_PROGRAMS += tests/daemon/programs/byzantine
 tests_daemon_programs_byzantine_SOURCES = tests/daemon/programs/byzantine.c \
 	tests/daemon/programs/byzantine.h tests/daemon/programs/byzantine_main.c \

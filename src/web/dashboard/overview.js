@@ -23,9 +23,13 @@ export function presenceOf(presence) {
 /** @param {Vote} vote @param {Overview} overview */
 function voteRow({ proposal, title, tally, ...vote }, { now_ms }) {
 	const [yes, no] = ["for", "against"].map((choice) =>
-		BigInt(tally.choices[choice].weight),
+		BigInt(tally.choices[choice]?.weight ?? 0),
 	);
 	const left = roughly(Number(vote.voting_end_ms) - Number(now_ms));
+	const turnout = `Turnout ${percent(vote.turnout_ppm, 1e6)}, quorum ${percent(tally.quorum.bp)}`;
+	const later = tally.choices.hidden
+		? "Sealed vote: the count is hidden until voting ends"
+		: tally.election && "Election: the options are counted after voting ends";
 	/** @param {string} tone @param {string} name @param {bigint} part
 	 * @param {bigint} whole @param {string} words */
 	const gauge = (tone, name, part, whole, words) =>
@@ -44,15 +48,17 @@ function voteRow({ proposal, title, tally, ...vote }, { now_ms }) {
 			h("strong", "", `#${proposal} `, said(title)),
 			h("small", "", `${left} left · ${vote.standing}`),
 		),
-		gauge(
-			"info",
-			"Progress towards the quorum",
-			BigInt(tally.quorum.reached),
-			BigInt(tally.quorum.required),
-			`Turnout ${percent(vote.turnout_ppm, 1e6)}, quorum ${percent(tally.quorum.bp)}`,
-		),
-		tally.election
-			? h("small", "", "Election: the options are counted after voting ends")
+		tally.quorum.reached === null
+			? h("small", "", turnout)
+			: gauge(
+					"info",
+					"Progress towards the quorum",
+					BigInt(tally.quorum.reached),
+					BigInt(tally.quorum.required),
+					turnout,
+				),
+		later
+			? h("small", "", later)
 			: gauge(
 					"good",
 					"Share in favour",

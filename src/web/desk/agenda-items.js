@@ -13,6 +13,7 @@ import { encodeActions } from "../protocol/actions.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { isPlaceholder } from "../protocol/newer.js";
 import { routineElection } from "../protocol/offices.js";
+import { proposalId } from "../protocol/proposal.js";
 import { provenProposal } from "../protocol/proven.js";
 
 /** @import { Action, Proposal } from "../lib/answers.js" */
@@ -20,6 +21,8 @@ import { provenProposal } from "../protocol/proven.js";
 /** @import { Payload } from "../protocol/tx.js" */
 
 /** @typedef {{starts_ms: number, ends_ms: number}} Dates */
+/** With `privacy`, all items are sealed. Without it, each keeps its mode.
+ * @typedef {Dates & {privacy?: string}} Terms */
 /** `office` is set for any election of an office.
  * @typedef {{key: string, type: string, title: string, actions: Action[],
  *	draft?: Proposal, office?: Office}} Item */
@@ -72,6 +75,16 @@ export function periodsOf({ type, office }, rules) {
 export const hasDates = (shown, { starts_ms, ends_ms }) =>
 	Number(shown.starts_ms) === starts_ms && Number(shown.ends_ms) === ends_ms;
 
+/** @param {Proposal} shown @param {Terms} terms */
+const hasTerms = (shown, terms) =>
+	hasDates(shown, terms) && (!terms.privacy || shown.privacy === terms.privacy);
+
+/** Whether a draft is unchanged, except that an earlier attempt may have sealed it.
+ * @param {Proposal} now @param {Proposal | undefined} before @param {Terms} terms */
+const isSameDraft = (now, before, { privacy }) =>
+	now.id === before?.id ||
+	now.id === (before && proposalId(/** @type {any} */ ({ ...before, privacy: privacy ?? before.privacy }), session.client.genesisHash));
+
 /** The item's proposal as it is now, or null if an election has not been called.
  * @param {Item} item */
 async function currentProposal({ draft, office }) {
@@ -80,42 +93,42 @@ async function currentProposal({ draft, office }) {
 }
 
 /** The items that an earlier attempt has not submitted. Throws if an item has changed
- * since the page showed it, or was submitted with other dates.
- * @param {Item[]} items @param {Dates} dates */
-export async function remainingItems(items, dates) {
+ * since the page showed it, or was submitted with other terms.
+ * @param {Item[]} items @param {Terms} terms */
+export async function remainingItems(items, terms) {
 	/** @type {Item[]} */
 	const remaining = [];
 	for (const item of items) {
 		const now = await currentProposal(item);
 		if (!now) remaining.push(item);
-		else if (now.state === "draft" && now.id === item.draft?.id) remaining.push({ ...item, draft: now });
-		else if (!["submitted", "voting"].includes(now.state) || !hasDates(now, dates))
+		else if (now.state === "draft" && isSameDraft(now, item.draft, terms)) remaining.push({ ...item, draft: now });
+		else if (!["submitted", "voting"].includes(now.state) || !hasTerms(now, terms))
 			throw new Mistake("agenda.changed");
 	}
 	return remaining;
 }
 
 /** An amendment signs the text and the actions again, so they must be those of the ledger.
- * @param {Proposal} draft @param {Dates} dates @returns {Promise<Payload>} */
-async function amendment({ proposal, id, title, description, actions, actions_layout }, dates) {
+ * @param {Proposal} draft @param {Terms} terms @returns {Promise<Payload>} */
+async function amendment({ proposal, id, title, description, actions, actions_layout, privacy }, terms) {
 	const { value } = await provenProposal(session.client, proposal, await nodeHeight());
 	if (value?.id !== id || encodeActions(actions) !== (actions_layout || encodeActions([])))
 		throw new CheckFailed("proposal", "the draft differs from the ledger");
-	return { amend: { proposal, title, description, actions, ...dates } };
+	return { amend: { proposal, title, description, actions, privacy, ...terms } };
 }
 
-/** The transactions, in order. All drafts get their dates before any is published, so that
- * the ledger refuses invalid dates while nothing is submitted.
- * @param {Item[]} items from `remainingItems` @param {Dates} dates */
-export async function transactions(items, dates) {
+/** The transactions, in order. All drafts get their terms before any is published, so that
+ * the ledger refuses invalid terms while nothing is submitted.
+ * @param {Item[]} items from `remainingItems` @param {Terms} terms */
+export async function transactions(items, terms) {
 	/** @type {{item: Item, payload: Payload}[]} */
 	const steps = [];
 	for (const item of items)
-		if (item.draft && !hasDates(item.draft, dates))
-			steps.push({ item, payload: await amendment(item.draft, dates) });
+		if (item.draft && !hasTerms(item.draft, terms))
+			steps.push({ item, payload: await amendment(item.draft, terms) });
 	for (const item of items) {
 		const { draft, type, title, actions } = item;
-		const payload = draft ? { publish: { proposal: draft.proposal } } : { submit: { type, title, actions, ...dates } };
+		const payload = draft ? { publish: { proposal: draft.proposal } } : { submit: { type, title, actions, ...terms } };
 		steps.push({ item, payload });
 	}
 	return steps;

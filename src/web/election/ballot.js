@@ -3,7 +3,7 @@ import { h } from "../lib/dom.js";
 import { definitionOf } from "../lib/elections.js";
 import { CHOICES } from "../lib/units.js";
 import { rich, t } from "../lib/words.js";
-import { Ballot } from "../parts/ballot.js";
+import { Ballot, formatOf } from "../parts/ballot.js";
 import { link, nameOf } from "../parts/basics.js";
 import { tick } from "../parts/form.js";
 import { lentNotices } from "../parts/summary.js";
@@ -86,4 +86,4 @@ export async function electionFormat(shown) {
 
 /** @param {Proposal} shown @param {Standing} standing */
 export const electionBallot = async (shown, standing) =>
-	new Ballot(shown, standing, await electionFormat(shown));
+	new Ballot(shown, standing, await formatOf(shown));

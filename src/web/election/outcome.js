@@ -1,6 +1,7 @@
 // The outcome of an election. It is read only from state proofs, so a page never names
 // a winner that the validators have not signed.
 import { fill, h } from "../lib/dom.js";
+import { isConcealed } from "../lib/figures.js";
 import { decimal, moment } from "../lib/format.js";
 import { staggered } from "../lib/live.js";
 import { ask, askAll, session } from "../lib/session.js";
@@ -32,9 +33,10 @@ import { provenProposal } from "../protocol/proven.js";
 
 const RETRY_MS = 2000;
 
-/** Whether voting has taken place and ended. @param {Proposal} shown */
-export const hasClosed = ({ snapshot_height, state }) =>
-	snapshot_height !== "0" && state !== "voting";
+/** Whether voting has taken place and ended, and no ballot is still encrypted.
+ * @param {Proposal} shown */
+export const hasClosed = ({ snapshot_height, state, tally }) =>
+	snapshot_height !== "0" && state !== "voting" && !isConcealed(tally);
 
 /** Joins the pages of a result. Returns null while the node lacks it.
  * @param {number} proposal @returns {Promise<Result | null>} */

@@ -1,4 +1,5 @@
 // The method and the rules of an election, in words.
+import { nodeHeight } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
 import { decimal } from "../lib/format.js";
 import { session } from "../lib/session.js";
@@ -48,11 +49,13 @@ export function electionRules(definition, shown) {
 }
 
 /** @param {Proposal} shown @param {Election} definition */
-export function tieOrder({ proposal, snapshot_height }, { options }) {
+export function tieOrder({ proposal, snapshot_height, privacy }, { options }) {
 	async function list() {
-		const { value } = await provenElection(session.client, proposal, snapshot_height);
+		const height = privacy ? await nodeHeight() : snapshot_height;
+		const { value } = await provenElection(session.client, proposal, height);
+		if (privacy && !value?.tie_order) return quiet(t("sealed.tieLater"));
 		const items = value?.tie_order?.map((each) => h("li", "", said(options[each - 1].label)));
-		return [quiet(t("elect.tieHint")), h("ol", "steps", items)];
+		return [quiet(t(privacy ? "sealed.tieHint" : "elect.tieHint")), h("ol", "steps", items)];
 	}
 	return snapshot_height !== "0" && lazyFold(t("elect.tieOrder"), () => list().catch(problem));
 }

@@ -13,18 +13,20 @@
  *	reason: string, title: string, proposer: string, proposer_name: Maybe,
  *	voting_start_ms: Maybe, voting_end_ms: Maybe, execute_after_ms: Maybe,
  *	expires_ms: Maybe, ended_ms: Maybe, snapshot_height: string,
- *	turnout_ppm: number | null, tally?: Tally, election?: Summary}} Row */
-/** @typedef {{required: string, reached: string, met: boolean}} Hurdle */
+ *	turnout_ppm: number | null, tally?: Tally, election?: Summary,
+ *	privacy?: string}} Row */
+/** @typedef {{required: string, reached: Maybe, met: boolean | null}} Hurdle */
 /** @typedef {{weight: string, voters: number}} Sum */
 /** @typedef {{proposal: number, state: string, mechanism: string,
  *	choices: Record<string, Sum & {direct: string, delegated: string}>,
  *	floor: Hurdle, fixed_end?: boolean,
  *	eligible: Sum & {members_before_ms?: string, includes_invitations?: boolean},
  *	quorum: Hurdle & {counts_abstain: boolean, counts_against?: boolean},
- *	would_pass: boolean, election?: Summary,
- *	approval: {threshold_bp: number, strict: boolean, met: boolean}}} Tally */
+ *	would_pass: boolean | null, election?: Summary, privacy?: string,
+ *	approval: {threshold_bp: number, strict: boolean, met: boolean | null}}} Tally */
 /** @typedef {Row & {description: string, actions: Action[], actions_layout: string, tally: Tally,
  *	extended_ms?: string, halted_ms?: string,
+ *	trustees?: {spoiled: number, list: {key: string, name: Maybe}[]} | null,
  *	starts_ms: Maybe, ends_ms: Maybe, ratifies: number | null,
  *	minutes?: {cancelled_by: Maybe, cancelled_by_name: Maybe,
  *	unusable_seats: string[], unusable_seats_names: Maybe[]},
@@ -33,11 +35,12 @@
  *	needed: number, overridden: boolean}}} Proposal */
 /** @typedef {{why: string, until_ms: Maybe, stake: Maybe}} Obstacle */
 /** @typedef {{choice: string, reason: string, weight: string,
- *	delegated?: string, marks?: import("../protocol/marks.js").Mark[]}} Ballot */
+ *	delegated?: string, spoiled?: boolean,
+ *	marks?: import("../protocol/marks.js").Mark[]}} Ballot */
 /** @typedef {Row & {may_vote: boolean, obstacle: Obstacle | null,
  *	candidacy?: {option: number, consent: "pending" | "accepted" | "declined"},
  *	own: {weight: string} | null, borrowed: {counted: string} | null,
- *	ballot: Ballot & {changes: number, changes_left: number} | null,
+ *	ballot: Ballot & {changes: number, changes_left: number, height: string} | null,
  *	represented?: boolean,
  *	lent: {to: string, to_name: Maybe, stake: string, carrier: Maybe,
  *	chain?: string[], chain_names?: Maybe[], stranded?: boolean,

@@ -23,10 +23,17 @@ export const inShares = ({ mechanism }) =>
 /** @param {Tally} tally */
 export const countsHeads = ({ mechanism }) => mechanism === "one-member-one-vote";
 
+/** Whether a tally has only the turnout, because its ballots are encrypted.
+ * @param {{choices: object}} tally */
+export const isConcealed = ({ choices }) => "hidden" in choices;
+
+/** @param {{choices: object}} tally @returns {readonly string[]} */
+export const choicesOf = (tally) => (isConcealed(tally) ? ["hidden"] : CHOICES);
+
 /** The sum of a field over all choices.
  * @param {Tally} tally @param {keyof Tally["choices"][string]} field */
 export const totalOf = (tally, field) =>
-	CHOICES.reduce((sum, each) => sum + BigInt(tally.choices[each][field]), 0n);
+	choicesOf(tally).reduce((sum, each) => sum + BigInt(tally.choices[each][field]), 0n);
 
 /** The own and delegated voting power that counts with a ballot.
  * @param {Ballot} ballot */
@@ -46,9 +53,9 @@ export const readable = (value, tally) =>
 
 /** @param {Ballot[]} ballots @param {Tally} tally */
 export const addsUp = (ballots, tally) =>
-	CHOICES.every((choice) => {
+	choicesOf(tally).every((choice) => {
 		const { voters, weight } = tally.choices[choice];
-		const cast = ballots.filter((each) => each.choice === choice);
+		const cast = ballots.filter((each) => isConcealed(tally) || each.choice === choice);
 		return (
 			cast.length === voters &&
 			cast.reduce((sum, each) => sum + countedWith(each), 0n) === BigInt(weight)

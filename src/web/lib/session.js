@@ -2,6 +2,7 @@
 import { connectThrough } from "../protocol/client.js";
 import { CheckFailed, isRefusal } from "../protocol/errors.js";
 import { persist, READ_PATIENCE_MS, request } from "../protocol/http.js";
+import { PROTOCOL_HIDDEN_VOTES } from "../protocol/proposal.js";
 import { access } from "./access.js";
 import { adoptRootStorage } from "./base.js";
 import { keepKey, listKeys } from "./keyring.js";
@@ -65,6 +66,7 @@ export const hasChainRepairs = since(PROTOCOL_CHAIN_REPAIRS);
 export const hasElections = since(PROTOCOL_ELECTIONS);
 export const hasWinnerSupport = since(PROTOCOL_WINNER_SUPPORT);
 export const hasOffices = since(PROTOCOL_OFFICES);
+export const hasHiddenVotes = since(PROTOCOL_HIDDEN_VOTES);
 export const hasHaltExtension = since(PROTOCOL_HALT_EXTENSION);
 
 /** Calls an RPC method. The result is not verified. A call need not wait for

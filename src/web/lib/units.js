@@ -7,6 +7,7 @@ import {
 	duration,
 	percent,
 } from "./format.js";
+import { PRIVACY_MODES } from "../protocol/proposal.js";
 import { session } from "./session.js";
 import { t, term } from "./words.js";
 
@@ -25,7 +26,7 @@ export const TYPES = [
 ];
 export const CHOICES = /** @type {const} */ (["for", "against", "abstain"]);
 /** The states of a proposal that has no result yet. */
-export const UNDECIDED = ["draft", "submitted", "voting", "counting"];
+export const UNDECIDED = ["draft", "submitted", "voting", "decrypting", "counting"];
 export const MECHANISMS = [
 	"token-weighted",
 	"quadratic",
@@ -87,6 +88,10 @@ export function parameterValue(value, unit) {
 			return t(Number(value) ? "yes" : "no");
 		case "mechanism":
 			return term("mechanism", MECHANISMS[Number(value) - 1]);
+		case "set":
+			return PRIVACY_MODES.filter((_, bit) => (Number(value) >> bit) & 1)
+				.map((mode) => term("privacy", mode))
+				.join(" / ");
 		default:
 			return decimal(value);
 	}

@@ -1,7 +1,9 @@
 // The voting flow: read a proposal, cast ballots and verify the receipt.
 import { CheckFailed, Refusal } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
-import { hasRegister, send, session } from "./session.js";
+import { failedImport } from "./on-demand.js";
+import { hasHiddenVotes, hasRegister, send, session } from "./session.js";
+import { loadPhrases } from "./words.js";
 
 /** @import { Mark } from "../protocol/marks.js" */
 /** @import { Proposal } from "./answers.js" */
@@ -13,6 +15,18 @@ import { hasRegister, send, session } from "./session.js";
 export const areSameMarks = (a = [], b = []) =>
 	a.length === b.length &&
 	a.every(({ option, value }, i) => option === b[i].option && value === b[i].value);
+
+export const loadSealedPhrases = async () =>
+	hasHiddenVotes() && loadPhrases("sealed").catch(failedImport);
+
+/** Loads the code in sealed/ and its phrases. */
+export async function loadSealed() {
+	const [code] = await Promise.all([
+		import("../sealed/index.js").catch(failedImport),
+		loadSealedPhrases(),
+	]);
+	return code;
+}
 
 /** Fetches a proposal whose id is verified against its text and actions.
  * @param {number | string} number @returns {Promise<Proposal>} */
@@ -39,11 +53,11 @@ export async function proveText(shown) {
 		throw new CheckFailed("proposal", "the ratified act differs from the ledger");
 }
 
-/** @param {Marked[]} marked @returns {Promise<string>} the transaction */
+/** The client encrypts the ballots of sealed votes. @param {Marked[]} marked */
 export async function cast(marked) {
 	await Promise.all(
 		marked
-			.filter(({ shown }) => !hasRegister() || shown.actions.length)
+			.filter(({ shown }) => !hasRegister() || shown.actions.length || shown.privacy)
 			.map(({ shown }) => proveText(shown)),
 	);
 	const ballots = marked.map(({ shown, choice, reason, marks }) => ({
@@ -53,7 +67,7 @@ export async function cast(marked) {
 		reason,
 		marks,
 	}));
-	return (await send({ vote: { ballots } })).tx;
+	return send({ vote: { ballots } });
 }
 
 /** Returns true if a locally verified receipt proves that the ballots were

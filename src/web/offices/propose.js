@@ -3,13 +3,15 @@ import { h } from "../lib/dom.js";
 import { duration, parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
-import { parameters, send, session } from "../lib/session.js";
+import { hasHiddenVotes, parameters, send, session } from "../lib/session.js";
+import { loadSealedPhrases } from "../lib/voting.js";
 import { locale, t, term } from "../lib/words.js";
 import { fold, quiet } from "../parts/basics.js";
 import { depositNote } from "../parts/deposit.js";
 import { field, form, input, readText, readTime, select, submit } from "../parts/form.js";
 import { hasPowers, officeName, officePowers } from "../parts/office-rules.js";
 import { routineElection } from "../protocol/offices.js";
+import { permittedModes, SealBox } from "../sealed/box.js";
 
 /** @import { Office } from "../protocol/offices.js" */
 
@@ -44,6 +46,13 @@ async function shortestPeriods({ nomination_ms }, type) {
 	});
 }
 
+/** @param {string} type @param {boolean} isElection */
+async function sealBox(type, isElection) {
+	if (!hasHiddenVotes()) return null;
+	const [rules] = await Promise.all([parameters(), loadSealedPhrases()]);
+	return new SealBox(permittedModes(rules, type, isElection));
+}
+
 /** @param {object} content */
 async function propose(content) {
 	const { proposal } = await send({ submit: content });
@@ -55,11 +64,13 @@ export async function callForm(office) {
 	const election = routineElection(office, session.client.now());
 	if (!election) return null;
 	const [starts, ends] = ["starts", "ends"].map((name) => input(name, { type: "datetime-local" }));
+	const seal = await sealBox(election.type, true);
 	const fields = [
 		h("p", "", t("office.callHint", { count: election.actions[0].seats })),
 		field(t("office.opens"), starts),
 		field(t("office.closes"), ends, t("office.datesHint")),
 		quiet(await shortestPeriods(office, election.type)),
+		seal?.element,
 		await depositNote(),
 	];
 	return fold(
@@ -67,6 +78,7 @@ export async function callForm(office) {
 		form(`call-${office.office}`, fields, submit(t("office.openNominations")), () =>
 			propose({
 				...election,
+				...seal?.read(),
 				title: datedTitle("office.electionTitle", office.office),
 				starts_ms: readTime(starts, session.client.now()),
 				ends_ms: readTime(ends, session.client.now()),
@@ -132,12 +144,14 @@ function ruleFields(current) {
 export async function defineForm(offices, current) {
 	const name = input("office", { value: officeName(current?.office ?? "") });
 	const rules = ruleFields(current);
+	const seal = await sealBox("constitutional", false);
 	name.readOnly = Boolean(current);
 	return form(
 		`define-${current?.office ?? ""}`,
 		[
 			field(t("office.name"), name, officePowers(current?.office ?? "")),
 			rules.fields,
+			seal?.element,
 			quiet(t("office.defineHint")),
 			await depositNote(),
 		],
@@ -154,6 +168,7 @@ export async function defineForm(offices, current) {
 			const title = abolishes ? "office.abolishTitle" : "office.rulesTitle";
 			return propose({
 				type: "constitutional",
+				...seal?.read(),
 				title: datedTitle(title, office),
 				actions: [{ kind: "office", office, ...(abolishes ? {} : rules.read()) }],
 			});

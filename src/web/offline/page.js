@@ -81,7 +81,7 @@ function electionOf(content) {
  * @param {Ballot} ballot @param {Election | undefined} election */
 function choiceRows({ choice, marks }, election) {
 	if (!marks)
-		return rows({ choice: word(election && choice !== "for" ? `${choice}All` : choice) });
+		return rows({ choice: word(election && ["against", "abstain"].includes(choice) ? `${choice}All` : choice) });
 	const kind = election ? ballotKind(election) : "numbers";
 	const isTicked = kind === "single" || kind === "approval";
 	const lines = (election ? byPreference(election, marks) : marks).map(({ option, value }) => {
@@ -182,6 +182,8 @@ function verdictOf({ proven, error }) {
 		return ["recorded"];
 	if (proven.code)
 		return ["refused", "bad"];
+	if (proven.payload?.vote?.ballots.some(({ hidden }) => hidden))
+		return ["sealed", "good"];
 	return [proven.payload?.vote ? "counted" : "accepted", "good"];
 }
 

@@ -4,7 +4,8 @@ import { fill, h } from "../lib/dom.js";
 import { duration, moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
-import { askRows, hasElections, parameters, sender, session } from "../lib/session.js";
+import { askRows, hasElections, hasHiddenVotes, parameters, sender, session } from "../lib/session.js";
+import { loadSealedPhrases } from "../lib/voting.js";
 import { loadPhrases, rich, t, term } from "../lib/words.js";
 import { noRegister } from "../parts/acts.js";
 import { card, link, linkButton, notice, quiet, row, said } from "../parts/basics.js";
@@ -14,8 +15,9 @@ import { gate } from "../parts/gate.js";
 import { loadOfficePhrases } from "../parts/office-rules.js";
 import { problem } from "../parts/problem.js";
 import { agendaRows } from "../parts/summary.js";
+import { MODE, permittedModes, SealBox } from "../sealed/box.js";
 
-/** @import { Dates, Item } from "../desk/agenda-items.js" */
+/** @import { Dates, Item, Terms } from "../desk/agenda-items.js" */
 /** @import { Child } from "../lib/dom.js" */
 
 /** @typedef {Awaited<ReturnType<typeof parameters>>} Rules */
@@ -50,6 +52,14 @@ function boundsText(items, rules) {
 	return horizon === Infinity ? bounds : `${bounds} ${t("agenda.horizon", { time: moment(now + horizon) })}`;
 }
 
+/** The modes that the rules permit for all items that are not sealed yet.
+ * @param {Item[]} items @param {Rules} rules */
+function commonModes(items, rules) {
+	const open = items.filter(({ draft }) => !draft?.privacy);
+	const all = open.map(({ type, office }) => permittedModes(rules, type, office));
+	return all.reduce((common, each) => common & each, items.length ? MODE.public | MODE.sealed : 0);
+}
+
 /** The dates that an interrupted submission has stored in the drafts. @param {Item[]} items */
 function storedDates(items) {
 	const { draft } = items.find((item) => item.draft?.ends_ms && Number(item.draft.starts_ms) > session.client.now()) ?? {};
@@ -81,10 +91,10 @@ function dateFields(stored) {
 }
 
 /** Returns the failure with the item that caused it, or null.
- * @param {Item[]} items @param {Dates} dates @param {(shown: Child) => void} progress */
-async function sendAll(items, dates, progress) {
+ * @param {Item[]} items @param {Terms} terms @param {(shown: Child) => void} progress */
+async function sendAll(items, terms, progress) {
 	const send = await sender();
-	const steps = await transactions(items, dates);
+	const steps = await transactions(items, terms);
 	for (const [i, { item, payload }] of steps.entries()) {
 		progress(h("progress", { max: steps.length, value: i, "aria-label": t("form.working") }));
 		try {
@@ -101,7 +111,7 @@ const itemRow = ({ title, type, draft }, box) =>
 	h(
 		"div",
 		"split",
-		tick(box, [said(title), h("small", "", draft ? term("type", type) : t("agenda.election"))]),
+		tick(box, [said(title), h("small", "", draft ? term("type", type) : t("agenda.election"), draft?.privacy && ` · ${t("tally.sealed")}`)]),
 		draft && h("span", "whole", link(`/proposal/${draft.proposal}`, t("proposal.number", { number: draft.proposal }))),
 	);
 
@@ -113,7 +123,11 @@ async function agendaForm(items, rules) {
 	);
 	const chosen = () => items.filter((_, i) => boxes[i].checked);
 	const bounds = h("p", { class: "quiet", "aria-live": "polite" });
-	const showBounds = () => fill(bounds, chosen().length > 0 && boundsText(chosen(), rules));
+	const seal = hasHiddenVotes() ? new SealBox(0) : null;
+	function showBounds() {
+		fill(bounds, chosen().length > 0 && boundsText(chosen(), rules));
+		seal?.permit(commonModes(chosen(), rules));
+	}
 	const when = dateFields(stored);
 	showBounds();
 	const rows = items.map((item, i) => itemRow(item, boxes[i]));
@@ -121,19 +135,21 @@ async function agendaForm(items, rules) {
 		h("fieldset", { oninput: showBounds }, h("legend", "", t("agenda.items")), h("div", "lines", rows)),
 		when.element,
 		bounds,
+		seal?.element,
 		rules["vote.fixed_end"]?.value !== "1" && quiet(t("agenda.movingEnd")),
 		await depositNote(),
 		quiet(t("agenda.final")),
 	];
 	return form("agenda", fields, submit(t("agenda.submit")), async ({ progress, keep }) => {
 		if (!chosen().length) throw new Mistake("agenda.choose", {}, boxes[0]);
-		const dates = when.read();
-		const remaining = await remainingItems(chosen(), dates);
-		if (remaining.length) when.check(dates, remaining, rules);
+		const terms = { ...when.read(), ...seal?.read() };
+		for (const { actions } of chosen()) seal?.read(actions);
+		const remaining = await remainingItems(chosen(), terms);
+		if (remaining.length) when.check(terms, remaining, rules);
 		const count = Number(rules["proposal.max_open"].value);
 		if (remaining.length && (await openProposals()).length + remaining.length > count)
 			throw new Mistake("agenda.tooMany", { count });
-		const failure = await sendAll(remaining, dates, progress);
+		const failure = await sendAll(remaining, terms, progress);
 		if (failure) keep();
 		else reload(t("agenda.submitted"));
 		return failure;
@@ -141,7 +157,7 @@ async function agendaForm(items, rules) {
 }
 
 export default async function agendaPage() {
-	await Promise.all([loadPhrases("desk"), loadOfficePhrases()]);
+	await Promise.all([loadPhrases("desk"), loadOfficePhrases(), loadSealedPhrases()]);
 	const heading = h("h1", "", t("agenda.title"));
 	if (noRegister() || !session.me) return [heading, noRegister() || gate()];
 	if (session.me.state !== "member") return [heading, notice("warn", t("why.no_member"))];

@@ -3,7 +3,7 @@
 import { agenda, waitsForMe } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
 import { loadElections } from "../lib/elections.js";
-import { askRows, hasElections, session } from "../lib/session.js";
+import { askRows, hasElections, hasHiddenVotes, session } from "../lib/session.js";
 import { communityName, site } from "../lib/site.js";
 import { t } from "../lib/words.js";
 import { actsToApprove } from "../parts/acts.js";
@@ -90,14 +90,15 @@ async function myVotes() {
 }
 
 export default async function home() {
-	const [votes, decided, counting] = await Promise.all([
+	const [votes, decided, counting, decrypting] = await Promise.all([
 		myVotes().then(
 			async (mine) => mine ?? [h("h2", "", t("home.title")), await openVotes()],
 		),
 		proposalsWith({ state: "decided", sort: "closing" }, RESULTS_SHOWN),
 		hasElections() ? proposalsWith({ state: "counting" }) : [],
+		hasHiddenVotes() ? proposalsWith({ state: "decrypting" }) : [],
 	]);
-	const results = [...counting, ...decided];
+	const results = [...decrypting, ...counting, ...decided];
 	const links = row(
 		linkButton("/calendar", t("calendar.title")),
 		linkButton("/proposals", t("home.all")),

@@ -10,9 +10,9 @@ import { fullLink, reload } from "../lib/route.js";
 import { askRows, hasOffices, hasRegister, parameters, readCouncil, send, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { UNDECIDED } from "../lib/units.js";
-import { readProposal } from "../lib/voting.js";
+import { loadSealed, readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
-import { Ballot } from "../parts/ballot.js";
+import { Ballot, formatOf } from "../parts/ballot.js";
 import {
 	button,
 	card,
@@ -115,7 +115,7 @@ async function content(shown, fetched, query) {
 	const [opening, body] = textCards(inShort, discussion, rest);
 	return {
 		wide: isFirst ? [opening, inFull, body] : [opening, body, shown.actions.length > 0 && inFull],
-		narrow: ballotCard(shown, standing && new Ballot(shown, standing)),
+		narrow: ballotCard(shown, standing && new Ballot(shown, standing, await formatOf(shown))),
 	};
 }
 
@@ -127,6 +127,8 @@ function cancellation(shown) {
 		return h("p", "", t("veto.stopped"));
 	if (reason === "no option won" && definitionOf(shown)?.options.length === 0)
 		return h("p", "", t("elect.noCandidates"));
+	if (shown.privacy && reason === "more candidates qualified than a hidden ballot can list")
+		return h("p", "", t("sealed.tooManyCandidates"));
 	return quote(reason);
 }
 
@@ -201,7 +203,7 @@ async function councilTools(shown, fetched) {
 	const account = session.me?.account;
 	return (
 		account &&
-		["submitted", "voting", "counting", "queued"].includes(state) &&
+		["submitted", "voting", "decrypting", "counting", "queued"].includes(state) &&
 		!vetoes.overridden &&
 		!vetoes.accounts.includes(account) &&
 		(fetched ?? (await readCouncil())).members.includes(account) &&
@@ -224,7 +226,7 @@ const tallyCard = (shown) =>
 			!UNDECIDED.includes(shown.state) &&
 				linkButton(`/minutes/${shown.proposal}`, t("minutes.title")),
 		),
-		shown.state !== "counting" && recordOffer(shown),
+		!["decrypting", "counting"].includes(shown.state) && recordOffer(shown),
 	);
 
 /** @param {Proposal} shown */
@@ -257,10 +259,11 @@ export default async function proposalPage({ args, query }) {
 		session.me ? readCouncil().catch(later) : undefined,
 	]);
 	const stoppable = !shown.ratifies && !shown.appeals;
-	const [outcome, warned, { wide, narrow, isBallotFirst }, ...tools] = await Promise.all([
+	const [outcome, warned, { wide, narrow, isBallotFirst }, trustees, ...tools] = await Promise.all([
 		outcomeNotice(shown),
 		warnings(shown, alerts),
 		content(shown, standing, query),
+		shown.privacy && loadSealed().then(({ trusteesCard }) => trusteesCard(shown)),
 		stoppable && authorTools(shown),
 		stoppable && councilTools(shown, council),
 	]);
@@ -281,6 +284,6 @@ export default async function proposalPage({ args, query }) {
 			fold(t("details"), h("code", { lang: "en" }, said(shown.reason))),
 		outcome,
 		warned,
-		columns(wide, [narrow, tools, tallyCard(shown)], sharing(shown)),
+		columns(wide, [narrow, tools, tallyCard(shown), trustees], sharing(shown)),
 	];
 }

@@ -15,6 +15,7 @@ import { summary } from "../parts/summary.js";
 
 const STATES = [
 	"voting",
+	"decrypting",
 	"counting",
 	"submitted",
 	"passed",

@@ -13,7 +13,7 @@ import { checkRecipients } from "../lib/recipients.js";
 import { go } from "../lib/route.js";
 import { ask, askRows, hasElections, parameters, sender, session } from "../lib/session.js";
 import { TYPES, tokens } from "../lib/units.js";
-import { readProposal } from "../lib/voting.js";
+import { loadSealedPhrases, readProposal } from "../lib/voting.js";
 import { t, term } from "../lib/words.js";
 import { forgetInput } from "../parts/autosave.js";
 import {
@@ -64,6 +64,7 @@ async function preview({
 	actions,
 	starts_ms,
 	ends_ms,
+	privacy,
 }) {
 	const layout = encodeActions(actions);
 	const { text, discussion } = splitDiscussion(description);
@@ -93,6 +94,7 @@ async function preview({
 			[t("propose.starts"), starts_ms > 0 && moment(starts_ms)],
 			[t("propose.ends"), ends_ms > 0 && moment(ends_ms)],
 		),
+		privacy && notice("info", h("strong", "", t("sealed.title")), t("sealed.about")),
 		await electorateNote(decoded),
 	);
 }
@@ -189,6 +191,7 @@ export default async function propose({ args, query }) {
 		knownChains(CHAINS_PATIENCE_MS),
 		ask("voter.get", { account }),
 		args[0] ? readProposal(args[0]) : undefined,
+		loadSealedPhrases(),
 	]);
 	const least = rules["proposal.min_stake"].value;
 	if (state !== "member")

@@ -5,7 +5,7 @@ import { moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
 import { ask, findMember, session } from "../lib/session.js";
-import { areSameMarks, proveText, readProposal } from "../lib/voting.js";
+import { areSameMarks, loadSealedPhrases, proveText, readProposal } from "../lib/voting.js";
 import { language, t } from "../lib/words.js";
 import { receiptPage } from "../offline/save.js";
 import { ballotLines } from "../parts/ballot.js";
@@ -36,6 +36,9 @@ export const live = () => ({ types: [] });
 /** @param {Receipt["proven"]} proven */
 const ballotsOf = ({ payload }) => payload?.vote?.ballots ?? [];
 
+/** @param {Receipt["proven"]} proven */
+const isSealed = (proven) => ballotsOf(proven).some(({ hidden }) => hidden);
+
 /** @param {ReturnType<typeof ballotsOf>[0]} ballot
  * @param {Receipt["proven"]} proven */
 async function lookUp(ballot, { account, tx, code, payload }) {
@@ -65,7 +68,9 @@ function checkTexts({ code, payload }, shown) {
 }
 
 /** @param {Receipt["proven"]} proven @param {boolean} stands */
-function verdict({ code, signers, validators }, stands) {
+function verdict(proven, stands) {
+	const { code, signers, validators } = proven;
+	const counted = isSealed(proven) ? "sealed.receiptTitle" : "receipt.counted";
 	if (code === null)
 		return notice(
 			"warn",
@@ -75,8 +80,9 @@ function verdict({ code, signers, validators }, stands) {
 	if (code) return notice("bad loud", t("receipt.refused"));
 	return notice(
 		stands ? "good" : "info",
-		h("strong", "", t(stands ? "receipt.counted" : "receipt.genuine")),
+		h("strong", "", t(stands ? counted : "receipt.genuine")),
 		t("receipt.checked", { signers, validators }),
+		isSealed(proven) && h("p", "", t("sealed.receipt")),
 	);
 }
 
@@ -118,6 +124,7 @@ async function show(receipt) {
 		throw new Mistake(proven.payload ? "receipt.noBallot" : "receipt.unknownKind");
 	const proposals = items.map((each) => each.shown);
 	checkTexts(proven, proposals);
+	if (isSealed(proven)) await loadSealedPhrases();
 	return [
 		verdict(
 			proven,
@@ -155,7 +162,8 @@ async function show(receipt) {
 }
 
 /** Fetches a ballot's receipt. The transaction id comes from the node, so the
- * receipt is checked against the account, proposal, choice and marks.
+ * receipt is checked against the account, proposal, choice and marks. The receipt of
+ * an opened ballot still has only its ciphertext.
  * @param {number} proposal @param {string} account */
 async function receiptOfBallot(proposal, account) {
 	const told = await ask("vote.get", { proposal, account });
@@ -177,8 +185,8 @@ async function receiptOfBallot(proposal, account) {
 		!ballotsOf(receipt.proven).some(
 			(ballot) =>
 				ballot.proposal === proposal &&
-				ballot.choice === told.choice &&
-				areSameMarks(ballot.marks, told.marks),
+				(ballot.hidden ||
+					(ballot.choice === told.choice && areSameMarks(ballot.marks, told.marks))),
 		)
 	)
 		throw new CheckFailed(

@@ -2,6 +2,7 @@
 // because the signature covers all of them.
 import { agenda, voter, waitsForMe } from "../lib/agenda.js";
 import { fill, h } from "../lib/dom.js";
+import { Mistake } from "../lib/mistake.js";
 import { noneIf } from "../lib/session.js";
 import { readProposal } from "../lib/voting.js";
 import { t } from "../lib/words.js";
@@ -23,6 +24,7 @@ const AT_ONCE = 20;
 async function item(vote) {
 	const shown = await readProposal(vote.proposal);
 	const format = await formatOf(shown);
+	if (shown.privacy && !format.readers) throw new Mistake("error.wrong_state");
 	const paper = ballotPaper(shown, format);
 	return {
 		...paper,

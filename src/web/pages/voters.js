@@ -2,7 +2,7 @@
 import { saveCsv } from "../lib/csv.js";
 import { h } from "../lib/dom.js";
 import { definitionOf, loadElections, withElection } from "../lib/elections.js";
-import { addsUp, countedWith, exact } from "../lib/figures.js";
+import { addsUp, countedWith, exact, isConcealed } from "../lib/figures.js";
 import { ask, askRows, hasRegister, session } from "../lib/session.js";
 import { weight } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
@@ -18,9 +18,10 @@ import {
 	quiet,
 	quote,
 	recordedPerson,
+	shownChoice,
 	split,
 } from "../parts/basics.js";
-import { countsTable, turnoutLine } from "../parts/counts.js";
+import { countsTable, hiddenLine, spoiledLine, turnoutLine } from "../parts/counts.js";
 import { action } from "../parts/form.js";
 import { pagedList } from "../parts/list.js";
 import { isPlaceholder } from "../protocol/newer.js";
@@ -38,7 +39,7 @@ async function save(shown) {
 	demandKnown(!votes.some(isPlaceholder), "a ballot has an unknown choice");
 	const consistent = addsUp(votes, tally);
 	// Until voting ends, ballots can arrive between two requests.
-	if (!consistent && !["draft", "submitted", "voting"].includes(tally.state))
+	if (!consistent && !["draft", "submitted", "voting", "decrypting"].includes(tally.state))
 		throw new CheckFailed("tally", "the ballots do not add up to the result");
 	saveCsv(`ballots-${proposal}.csv`, [
 		[
@@ -54,7 +55,7 @@ async function save(shown) {
 		...votes.map((vote) => [
 			vote.name ?? "",
 			vote.account,
-			choiceName(vote.choice, definition),
+			choiceName(shownChoice(vote), definition),
 			exact(vote.weight, tally),
 			vote.reason,
 			exact(vote.delegated ?? 0, tally),
@@ -79,8 +80,9 @@ export default async function voters({ args }) {
 			card(
 				"counts",
 				t(definition ? "count.turnout" : heading),
-				h("p", "", turnoutLine(shown.tally)),
+				h("p", "", turnoutLine(shown.tally), " ", hiddenLine(shown.tally)),
 				countsTable(withElection(shown.tally, shown)),
+				!isConcealed(shown.tally) && spoiledLine(shown.trustees?.spoiled),
 			),
 		await pagedList(
 			"vote.list",
@@ -100,7 +102,7 @@ export default async function voters({ args }) {
 										weight(vote.weight, shown.tally),
 									),
 							],
-							choiceBadge(vote.choice, definition),
+							choiceBadge(shownChoice(vote), definition),
 						),
 						vote.marks && h("p", "", elections?.marksInline(definition, vote.marks)),
 						vote.delegated &&

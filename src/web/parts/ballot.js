@@ -8,7 +8,7 @@ import { reload } from "../lib/route.js";
 import { session } from "../lib/session.js";
 import { CHOICES, weight } from "../lib/units.js";
 import { UnsentInput } from "../lib/unsent.js";
-import { areSameMarks, cast, isCounted } from "../lib/voting.js";
+import { areSameMarks, cast, isCounted, loadSealed } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
 import { autosave, changed } from "./autosave.js";
 import {
@@ -22,6 +22,7 @@ import {
 	quote,
 	row,
 	said,
+	shownChoice,
 	split,
 } from "./basics.js";
 import {
@@ -52,7 +53,9 @@ import { lentNotices, obstacle } from "./summary.js";
  * @property {(standing: Standing) => Child} lent Notes on the member's delegates.
  * @property {(marks?: Mark[]) => Child} [describe]
  * @property {() => Child} [rules] The method and the rules of an election.
+ * @property {() => Child} [readers] Who can read the ballot of a sealed vote.
  */
+/** @typedef {Awaited<ReturnType<typeof cast>>} Sent */
 
 const REASON_BYTES = 1024;
 const FEW_CHANGES = 3;
@@ -95,8 +98,15 @@ const FOR_OR_AGAINST = {
 };
 
 /** @param {Proposal} shown @returns {Promise<Format>} */
-export const formatOf = async (shown) =>
-	definitionOf(shown) ? (await loadElections()).electionFormat(shown) : FOR_OR_AGAINST;
+export async function formatOf(shown) {
+	const [format, readers] = await Promise.all([
+		definitionOf(shown) ? (await loadElections()).electionFormat(shown) : FOR_OR_AGAINST,
+		shown.privacy && shown.state === "voting"
+			? loadSealed().then(({ readersNotice }) => readersNotice(shown))
+			: undefined,
+	]);
+	return { ...format, readers };
+}
 
 /** A ballot's choice beside `title`, or its marks below `title`.
  * @param {Node} title @param {Proposal} shown @param {Omit<Choice, "reason">} ballot */
@@ -107,7 +117,7 @@ export async function ballotLines(title, shown, { choice, marks }) {
 		: [split(title, choiceBadge(choice, Boolean(definition)))];
 }
 
-/** The controls of a ballot and its reason.
+/** The controls of a ballot and its reason. A sealed ballot has no reason, and is never saved.
  * @param {Proposal} shown @param {Format} format
  * @param {Choice | null} [old] the ballot to replace */
 export function ballotPaper(shown, format, old) {
@@ -123,11 +133,13 @@ export function ballotPaper(shown, format, old) {
 		"",
 		h("legend", "unseen", said(shown.title)),
 		controls.element,
-		why,
+		shown.privacy ? format.readers?.() : why,
 	);
-	autosave(element, subjectOf(shown));
+	if (shown.privacy) element.toggleAttribute("data-transient", true);
+	else autosave(element, subjectOf(shown));
 	return {
 		element,
+		isSealed: Boolean(shown.privacy),
 		missing: format.missing,
 		clear() {
 			controls.clear();
@@ -173,8 +185,8 @@ function watch(element, check) {
 }
 
 /** Withdraws the confirmation if one of its ballots has been replaced.
- * @param {HTMLElement} place @param {Element} verdict @param {Marked[]} marked */
-async function checkOutcome(place, verdict, marked) {
+ * @param {HTMLElement} place @param {Element} verdict @param {Sent} sent @param {Marked[]} marked */
+async function checkOutcome(place, verdict, sent, marked) {
 	const votes =
 		marked.length > 1 ? await agenda() : [await standingIn(marked[0].shown.proposal)];
 	// A node that lags still returns the ballot from before this one.
@@ -185,7 +197,9 @@ async function checkOutcome(place, verdict, marked) {
 				own.shown.proposal === vote?.proposal &&
 				vote.ballot &&
 				vote.ballot.changes > known &&
-				!isSameBallot(vote.ballot, own),
+				(own.shown.privacy
+					? BigInt(vote.ballot.height) > BigInt(sent.height)
+					: !isSameBallot(vote.ballot, own)),
 		),
 	);
 	if (!replaced || !verdict.isConnected) return;
@@ -194,9 +208,11 @@ async function checkOutcome(place, verdict, marked) {
 	place.prepend(h("p", { class: "notice info", role: "alert" }, t("ballot.replaced")));
 }
 
-/** @param {HTMLElement} place @param {string} tx @param {Marked[]} marked */
-async function showOutcome(place, tx, marked) {
+/** @param {HTMLElement} place @param {Sent} sent @param {Marked[]} marked */
+async function showOutcome(place, sent, marked) {
+	const { tx } = sent;
 	const count = marked.length;
+	const isSealed = marked.some(({ shown }) => shown.privacy);
 	const lines = await Promise.all(
 		marked.map((each) => ballotLines(said(each.shown.title), each.shown, each)),
 	);
@@ -206,15 +222,16 @@ async function showOutcome(place, tx, marked) {
 				counted
 					? notice(
 							"good",
-							h("strong", "", t("ballot.counted", { count })),
+							h("strong", "", t(isSealed ? "sealed.recorded" : "ballot.counted", { count })),
 							lines,
-							quiet(t("ballot.checked")),
+							quiet(t("ballot.checked"), isSealed && ` ${t("sealed.receipt")}`),
+							isSealed && quiet(t("sealed.notKept")),
 						)
 					: notice(
 							"warn",
 							t("ballot.unchecked"),
 							action("check", t("again"), () =>
-								showOutcome(place, tx, marked),
+								showOutcome(place, sent, marked),
 							),
 						),
 			problem,
@@ -236,26 +253,36 @@ async function showOutcome(place, tx, marked) {
 	);
 	focusOn(verdict);
 	if (verdict.matches(".good"))
-		watch(verdict, () => checkOutcome(place, verdict, marked))();
+		watch(verdict, () => checkOutcome(place, verdict, sent, marked))();
 }
 
 /** A form that casts the completed ballots and shows the outcome in `place`.
  * @param {HTMLElement} place
- * @param {{element: HTMLElement, missing: Phrase, read(): Marked[]}[]} papers */
-export const ballotForm = (place, papers) =>
-	form(
+ * @param {{element: HTMLElement, missing: Phrase, isSealed: boolean,
+ *	read(): Marked[]}[]} papers */
+export function ballotForm(place, papers) {
+	const hasSealed = papers.some(({ isSealed }) => isSealed);
+	const isPublic = () => quiet(t("ballot.public"));
+	// Beside sealed ballots, each public ballot has its own note.
+	for (const { element, isSealed } of hasSealed ? papers : [])
+		if (!isSealed) element.append(isPublic());
+	const element = form(
 		"vote",
-		[papers.map(({ element }) => element), quiet(t("ballot.public"))],
+		[papers.map((paper) => paper.element), !hasSealed && isPublic()],
 		submit(t("ballot.cast", { count: papers.length })),
 		async ({ progress }) => {
 			const marked = papers.flatMap((paper) => paper.read());
 			if (!marked.length) throw new Mistake(papers[0].missing);
-			const tx = await cast(marked);
+			const sent = await cast(marked);
 			for (const each of marked) forgetCast(each.shown, each);
 			progress(notice("info", t("ballot.checking")));
-			await showOutcome(place, tx, marked);
+			await showOutcome(place, sent, marked);
 		},
 	);
+	// A browser would otherwise write the choice to its session history.
+	if (hasSealed) element.autocomplete = "off";
+	return element;
+}
 
 /** Shows the member's eligibility and ballot for one proposal. */
 export class Ballot extends HTMLElement {
@@ -263,8 +290,8 @@ export class Ballot extends HTMLElement {
 	/** Not on the page while the outcome of a vote is shown. */
 	body = h("div", "stack");
 
-	/** @param {Proposal} shown @param {Standing} standing */
-	constructor(shown, standing, format = FOR_OR_AGAINST) {
+	/** @param {Proposal} shown @param {Standing} standing @param {Format} format */
+	constructor(shown, standing, format) {
 		super();
 		this.className = "stack";
 		this.shown = shown;
@@ -332,7 +359,9 @@ export class Ballot extends HTMLElement {
 		const { ballot, may_vote, proposal, state } = this.standing;
 		if (ballot) forgetCast(this.shown, ballot);
 		fill(this, this.body);
-		const voting = may_vote && [
+		// If voting opened after the page was read, its next refresh brings the notice.
+		const isReady = !this.shown.privacy || this.format.readers;
+		const voting = may_vote && isReady && [
 			this.power(),
 			ballotForm(this, [ballotPaper(this.shown, this.format, ballot)]),
 		];
@@ -345,7 +374,7 @@ export class Ballot extends HTMLElement {
 					(!this.standing.obstacle &&
 						quiet(
 							t(
-								state === "submitted"
+								state === "submitted" || may_vote
 									? "ballot.soon"
 									: "ballot.none",
 							),
@@ -359,7 +388,7 @@ export class Ballot extends HTMLElement {
 				[
 					t("ballot.yours"),
 					" ",
-					!ballot.marks && choiceBadge(ballot.choice, Boolean(definitionOf(this.shown))),
+					!ballot.marks && choiceBadge(shownChoice(ballot), Boolean(definitionOf(this.shown))),
 				],
 				link(
 					`/receipt/${proposal}/${session.entry?.account}`,

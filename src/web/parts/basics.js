@@ -49,7 +49,11 @@ export const stateName = (proposal) =>
 /** In an election, "for" is a ballot with marks, and "against" rejects all options.
  * @param {string} choice @param {unknown} [election] truthy in an election */
 export const choiceName = (choice, election) =>
-	term(election ? "electionChoice" : "choice", choice);
+	term(election ? "electionChoice" : "choice", choice, term("choice", choice));
+
+/** The ledger records a spoiled ballot as an abstention.
+ * @template {string | null} Choice @param {{choice: Choice, spoiled?: boolean}} ballot */
+export const shownChoice = ({ choice, spoiled }) => (spoiled ? "spoiled" : choice);
 
 /** @param {string | null} choice @param {unknown} [election] */
 export const choiceBadge = (choice, election) =>

@@ -8,11 +8,12 @@ import { fill, focusOn, h } from "../lib/dom.js";
 import { duration } from "../lib/format.js";
 import { LEAD_BYTES, joinLead, splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
-import { hasRegister, session } from "../lib/session.js";
+import { hasHiddenVotes, hasRegister, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { isTypeUsed, passingRules } from "../lib/subjects.js";
 import { t, term } from "../lib/words.js";
 import { utf8 } from "../protocol/bytes.js";
+import { permittedModes, SealBox } from "../sealed/box.js";
 import { autosave } from "./autosave.js";
 import { button, fold, quiet, row } from "./basics.js";
 import { ActionList, kindsFor } from "./editor.js";
@@ -76,6 +77,7 @@ export class Composer extends HTMLElement {
 			starts: localInput(draft?.starts_ms),
 			ends: localInput(draft?.ends_ms),
 		};
+		this.seal = hasHiddenVotes() ? new SealBox(0, Boolean(draft?.privacy)) : null;
 		this.offerTypes();
 		for (const [name, control] of Object.entries(this.fields))
 			control.value = before[name] ?? "";
@@ -129,6 +131,7 @@ export class Composer extends HTMLElement {
 					),
 					this.bounds,
 				),
+			this.seal?.element,
 			this.election ?? [
 				h("h2", "", t("does.title")),
 				quiet(t("propose.actionsHint")),
@@ -175,6 +178,9 @@ export class Composer extends HTMLElement {
 
 	showType() {
 		this.election?.update(this.fields.type.value);
+		this.seal?.permit(
+			permittedModes(this.context.rules, this.fields.type.value, this.election?.purpose === "office"),
+		);
 		fill(
 			this.usual,
 			passingRules(this.fields.type.value, this.context.rules),
@@ -234,13 +240,14 @@ export class Composer extends HTMLElement {
 
 	read() {
 		const { type, title } = this.fields;
-		return {
+		const written = {
 			type: type.value,
 			title: readText(title, TITLE_BYTES, true),
 			description: this.readDescription(),
 			...this.readDates(),
 			actions: /** @type {Action[]} */ ((this.election ?? this.actions).read()),
 		};
+		return { ...written, ...this.seal?.read(written.actions) };
 	}
 }
 customElements.define("gov-composer", Composer);

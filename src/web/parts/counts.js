@@ -1,10 +1,10 @@
 // The turnout of a vote, and the table of its own and delegated votes.
 import { h } from "../lib/dom.js";
-import { countsHeads, inShares, readable, totalOf } from "../lib/figures.js";
+import { choicesOf, countsHeads, inShares, isConcealed, readable, totalOf } from "../lib/figures.js";
 import { decimal, percent } from "../lib/format.js";
-import { CHOICES } from "../lib/units.js";
+import { UNDECIDED } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
-import { choiceName } from "./basics.js";
+import { choiceName, quiet } from "./basics.js";
 
 /** @import { Tally } from "../lib/answers.js" */
 /** @import { Integer } from "../lib/format.js" */
@@ -36,6 +36,13 @@ export function turnoutLine(tally) {
 	return sentences.filter(Boolean).join(" ");
 }
 
+/** The reason why a tally has only the turnout. @param {Tally} tally */
+export const hiddenLine = (tally) =>
+	isConcealed(tally) && t(UNDECIDED.includes(tally.state) ? "tally.hidden" : "tally.neverOpened");
+
+/** @param {number | undefined} count */
+export const spoiledLine = (count = 0) => count > 0 && quiet(t("tally.spoiled", { count }));
+
 /** @param {Tally} tally */
 export const countsUnit = (tally) => term("counts", inShares(tally) ? "shares" : tally.mechanism);
 
@@ -52,7 +59,7 @@ export function countsTable(tally) {
 			),
 		);
 	const headings = [t("voters.choice"), ...COLUMNS.map((each) => t(`counts.${each}`))];
-	const choices = CHOICES.map((choice) =>
+	const choices = choicesOf(tally).map((choice) =>
 		line(choiceName(choice, tally.election), COLUMNS.map((each) => tally.choices[choice][each])),
 	);
 	const sums = COLUMNS.map((each) => totalOf(tally, each));

@@ -231,7 +231,7 @@ function period({ value }) {
 }
 
 /** @param {Parameter} rule @returns {Maker} */
-function valueMaker({ unit }) {
+function valueMaker({ unit, max }) {
 	/** @param {number[]} values */
 	const among = (values) =>
 		choice(
@@ -240,6 +240,7 @@ function valueMaker({ unit }) {
 		);
 	if (unit === "0 or 1") return among([0, 1]);
 	if (unit === "mechanism") return among(MECHANISMS.map((_, i) => i + 1));
+	if (unit === "set") return among(Array.from({ length: Number(max) }, (_, i) => i + 1));
 	return unit === "ms"
 		? period
 		: number("value", ...(SCALES[unit] ?? [0, "value"]));
@@ -267,7 +268,7 @@ function parameter(action, context) {
 		const [now, min, max] = [rule.value, rule.min, rule.max].map((each) =>
 			parameterValue(each, rule.unit),
 		);
-		const isChoice = ["0 or 1", "mechanism"].includes(rule.unit);
+		const isChoice = ["0 or 1", "mechanism", "set"].includes(rule.unit);
 		const made = valueMaker(rule)({ value: wanted ?? rule.value }, context);
 		fill(
 			place,

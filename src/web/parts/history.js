@@ -3,7 +3,7 @@ import { fill, h } from "../lib/dom.js";
 import { ask, session } from "../lib/session.js";
 import { power, weight } from "../lib/units.js";
 import { t } from "../lib/words.js";
-import { choiceBadge, link, proposalLink, quiet, quote, split, stateName } from "./basics.js";
+import { choiceBadge, link, proposalLink, quiet, quote, shownChoice, split, stateName } from "./basics.js";
 import { pagedList } from "./list.js";
 import { marksLine } from "./marks-line.js";
 
@@ -31,7 +31,7 @@ export const ballotHistory = (account) =>
 				h(
 					"div",
 					"stack",
-					split(proposalLink(ballot), choiceBadge(ballot.choice, ballot.election)),
+					split(proposalLink(ballot), choiceBadge(shownChoice(ballot), ballot.election)),
 					marksLine(ballot),
 					ballot.delegated && delegatedNote(ballot.proposal, ballot.delegated),
 					quote(ballot.reason),

@@ -1,11 +1,13 @@
 // The compact tally of a proposal in a list. It follows tally events. Only the
 // proposal's own page verifies the figures.
 import { fill, h } from "../lib/dom.js";
+import { isConcealed, totalOf } from "../lib/figures.js";
 import { decimal, percent, share } from "../lib/format.js";
 import { lastTally, news } from "../lib/live.js";
 import { session } from "../lib/session.js";
 import { CHOICES, weight } from "../lib/units.js";
 import { t } from "../lib/words.js";
+import { hiddenLine } from "./counts.js";
 
 /** @import { Tally } from "../lib/answers.js" */
 
@@ -29,6 +31,10 @@ const electionFigures = (tally, count, cast) =>
 
 /** @param {Tally} tally */
 function figures(tally) {
+	if (isConcealed(tally)) {
+		const share = percent(totalOf(tally, "weight"), tally.eligible.weight);
+		return h("small", "", t("tally.turnout", { share }), " · ", hiddenLine(tally));
+	}
 	const given = CHOICES.map((choice) => BigInt(tally.choices[choice].weight));
 	const cast = given.reduce((sum, each) => sum + each);
 	if (tally.election) return h("small", "", electionFigures(tally, tally.election.options, cast));

@@ -28,6 +28,7 @@ const LIKE = {
 	not_enough_stake: "below_minimum_stake",
 	delegation_rate_limited: "proposal_rate_limited",
 	member_rate_limited: "proposal_rate_limited",
+	ballot_privacy: "wrong_state",
 	key_too_new: "not_eligible",
 	equal_votes: "action_not_allowed",
 	key_kind: "key_damaged",

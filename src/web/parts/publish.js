@@ -38,7 +38,7 @@ export const recountCommand = (proposal) =>
 	`bcai-gov tally ${proposal} --record ${recordName(proposal)} --genesis-hash ${session.client.genesisHash}`;
 
 /** @param {Proposal} shown */
-async function saveRecord({ proposal, id }) {
+async function saveRecord({ proposal, id, privacy }) {
 	const { client } = session;
 	const { file, count, named, time_ms } = await voteRecord(
 		client,
@@ -51,6 +51,7 @@ async function saveRecord({ proposal, id }) {
 		"stack",
 		notice("good", t("record.checked", { count, time: moment(time_ms) })),
 		quiet(t("record.limits"), " ", !named && t("record.unnamed")),
+		privacy && quiet(t("tally.decryption")),
 		quiet(t("record.recount")),
 		h("code", "", recountCommand(proposal)),
 	);
@@ -59,6 +60,6 @@ async function saveRecord({ proposal, id }) {
 /** @param {Proposal} shown one whose voting has opened */
 export const recordOffer = (shown) =>
 	session.client.protocol >= PROTOCOL_CLOSED_VOTES &&
-	(["voting", "counting"].includes(shown.state)
+	(["voting", "decrypting", "counting"].includes(shown.state)
 		? quiet(t("record.later"))
 		: action("record", t("record.save"), () => saveRecord(shown)));

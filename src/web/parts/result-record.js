@@ -3,17 +3,17 @@
 import { BASE } from "../lib/base.js";
 import { h } from "../lib/dom.js";
 import { definitionOf, loadElections, withElection } from "../lib/elections.js";
-import { countsHeads, readable } from "../lib/figures.js";
+import { choicesOf, countsHeads, isConcealed, readable } from "../lib/figures.js";
 import { decimal, moment } from "../lib/format.js";
 import { session } from "../lib/session.js";
-import { CHOICES, UNDECIDED } from "../lib/units.js";
-import { readProposal } from "../lib/voting.js";
+import { UNDECIDED } from "../lib/units.js";
+import { loadSealedPhrases, readProposal } from "../lib/voting.js";
 import { t, term } from "../lib/words.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
 import { PROTOCOL_CLOSED_VOTES } from "../protocol/vote-record.js";
 import { choiceName, facts, notice, quiet, said, shownState, stateName } from "./basics.js";
-import { countsTable, countsUnit, turnoutLine } from "./counts.js";
+import { countsTable, countsUnit, hiddenLine, spoiledLine, turnoutLine } from "./counts.js";
 import { proposalEffects } from "./effects.js";
 import { prose } from "./prose.js";
 import { recordOffer, recountCommand } from "./publish.js";
@@ -37,7 +37,8 @@ const asResponse = (tally) =>
  * @param {Proven} proven */
 function verdict({ state, tally, election }) {
 	const counted = tally?.would_pass ? "passed" : "rejected";
-	const outcome = ["rejected", "cancelled"].includes(state) ? state : counted;
+	const isFinal = ["rejected", "cancelled"].includes(state) || (tally && isConcealed(tally));
+	const outcome = isFinal ? state : counted;
 	return {
 		result: stateName({ state: outcome, election }),
 		// "Carried out" would suggest that somebody has acted on a resolution.
@@ -82,8 +83,8 @@ async function resolution(shown) {
 	return [h("h3", "", t("minutes.actions")), element];
 }
 
-/** @param {Proposal} shown */
-const count = (shown) =>
+/** @param {Proposal} shown @param {Proven} proven */
+const count = (shown, { state, privacy, spoiled }) =>
 	h(
 		"div",
 		"stack unbroken",
@@ -91,7 +92,9 @@ const count = (shown) =>
 		h("p", "", turnoutLine(shown.tally), " ", term("counting", shown.tally.mechanism)),
 		shown.tally.eligible.includes_invitations && quiet(t("tally.invitations")),
 		specialRules(shown),
+		privacy && h("p", "", t("sealed.minutes"), " ", hiddenLine({ ...shown.tally, state })),
 		countsTable(shown.tally),
+		spoiledLine(spoiled),
 		conditions(shown.tally),
 	);
 
@@ -100,7 +103,7 @@ function evidence(shown, { height, time_ms }) {
 	const { proposal, id, tally } = shown;
 	const { genesisHash, protocol } = session.client;
 	const online = `bcai-gov ${tally.election ? "election" : "proposal"} show ${proposal} --node ${location.origin}${BASE} --genesis-hash ${genesisHash}`;
-	const weights = CHOICES.map((each) => `${each} ${tally.choices[each].weight}`);
+	const weights = choicesOf(tally).map((each) => `${each} ${tally.choices[each].weight}`);
 	return h(
 		"div",
 		"stack unbroken evidence",
@@ -130,7 +133,7 @@ function overviewRow({ proposal, title, tally }, proven, record) {
 	const winners = [...record.querySelectorAll(".winner")].map((each) =>
 		h("p", "", said(each.textContent ?? "")),
 	);
-	const votes = CHOICES.map((each) =>
+	const votes = choicesOf(tally).map((each) =>
 		h("p", "", `${choiceName(each)} ${readable(tally.choices[each].weight, tally)}`),
 	);
 	return h(
@@ -142,8 +145,9 @@ function overviewRow({ proposal, title, tally }, proven, record) {
 			"td",
 			"",
 			tally.election ? turnoutLine(tally) : votes,
+			spoiledLine(proven.spoiled),
 			!tally.election && !countsHeads(tally) && quiet(countsUnit(tally)),
-			!tally.quorum.met && quiet(t("trend.quorum")),
+			tally.quorum.met === false && quiet(t("trend.quorum")),
 		),
 	);
 }
@@ -157,6 +161,7 @@ export async function resultRecord(number, minHeight) {
 		return { element: notice("warn", t("minutes.noResult", { number })) };
 	if (value.id !== text.id)
 		throw new CheckFailed("proposal", "the text differs from the ledger");
+	if (value.privacy) await loadSealedPhrases();
 	const shown = {
 		...text,
 		state: value.state,
@@ -178,7 +183,7 @@ export async function resultRecord(number, minHeight) {
 		definitionOf(shown)
 			? await (await loadElections()).electionRecord(shown, checkpoint.height)
 			: shown.actions.length > 0 && (await resolution(shown)),
-		count(shown),
+		count(shown, value),
 		await voteMinutes(shown, checkpoint.height),
 		evidence(shown, checkpoint),
 	);

@@ -28,6 +28,7 @@ import { newerRow } from "./newer.js";
 /** @type {Record<string, string>} */
 const TONES = {
 	voting: "info",
+	decrypting: "info",
 	counting: "info",
 	submitted: "warn",
 	passed: "good",
@@ -43,7 +44,7 @@ const TONES = {
 const stateBadge = (about) => badge(TONES[shownState(about)] ?? "plain", stateName(about));
 
 /** @param {Row} about */
-export const labels = ({ state, type, proposal, election }) =>
+export const labels = ({ state, type, proposal, election, privacy }) =>
 	row(
 		stateBadge({ state, election }),
 		h(
@@ -51,6 +52,7 @@ export const labels = ({ state, type, proposal, election }) =>
 			"quiet",
 			`${t("proposal.number", { number: proposal })} · ${term("type", type)}`,
 			election && ` · ${t("election.title")}`,
+			privacy && ` · ${t("tally.sealed")}`,
 		),
 	);
 
@@ -185,7 +187,7 @@ export const lentNotices = (vote) =>
 				"p",
 				"",
 				chain && [chain, " "],
-				vote.election && part.choice === "for"
+				part.choice === "hidden" || (vote.election && part.choice === "for")
 					? rich("lent.marked", words)
 					: rich(plain ? "lent.votedOne" : "lent.voted", words),
 				" ",

@@ -1,7 +1,7 @@
 // The live tally of a proposal and its verification against state proofs.
 import { fill, h } from "../lib/dom.js";
 import { withElection } from "../lib/elections.js";
-import { countsHeads, inShares, totalOf } from "../lib/figures.js";
+import { choicesOf, countsHeads, inShares, isConcealed, totalOf } from "../lib/figures.js";
 import { moment, percent, share } from "../lib/format.js";
 import { lastTally, markStale, news, staggered } from "../lib/live.js";
 import { session } from "../lib/session.js";
@@ -11,7 +11,7 @@ import { CheckFailed, isRefusal } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
 import { UNANIMITY_BP } from "../protocol/tally.js";
 import { badge, choiceName, quiet, split } from "./basics.js";
-import { turnoutLine } from "./counts.js";
+import { hiddenLine, spoiledLine, turnoutLine } from "./counts.js";
 import { Page } from "./page.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
@@ -33,7 +33,8 @@ export function meter(tone, part) {
  * @param {Figures} tally */
 function bars(tally) {
 	const cast = totalOf(tally, "weight");
-	return CHOICES.map((choice) => {
+	const hasShares = !tally.election && !isConcealed(tally);
+	return choicesOf(tally).map((choice) => {
 		const { weight: given, voters: count, direct, delegated } = tally.choices[choice];
 		// This voting power is shown as a share, and two percentages in one
 		// line would confuse, so show the number of ballots.
@@ -49,9 +50,9 @@ function bars(tally) {
 					" ",
 					h("span", "quiet", amount),
 				],
-				!tally.election && h("strong", "whole", percent(given, cast)),
+				hasShares && h("strong", "whole", percent(given, cast)),
 			),
-			!tally.election && meter(choice, share(given, cast)),
+			hasShares && meter(choice, share(given, cast)),
 			BigInt(delegated) > 0n &&
 				h(
 					"small",
@@ -65,17 +66,18 @@ function bars(tally) {
 	});
 }
 
-/** @param {string} name @param {boolean} met @param {string} words */
+/** @param {boolean | null} met null while the ballots are encrypted */
+function conditionBadge(met) {
+	if (met === null) return badge("plain", t("choice.hidden"));
+	return met ? badge("good", t("tally.met")) : badge("warn", t("tally.unmet"));
+}
+
+/** @param {string} name @param {boolean | null} met @param {string} words */
 const condition = (name, met, words) =>
 	h(
 		"li",
 		"",
-		split(
-			h("strong", "", name),
-			met
-				? badge("good", t("tally.met"))
-				: badge("warn", t("tally.unmet")),
-		),
+		split(h("strong", "", name), conditionBadge(met)),
 		quiet(words),
 	);
 
@@ -105,8 +107,10 @@ function majorityPhrase({ election, approval: { threshold_bp, strict } }) {
 /** @param {Figures} tally */
 export function conditions(tally) {
 	const { quorum, approval, floor, choices } = tally;
-	const decisive =
-		BigInt(choices.for.weight) + BigInt(choices.against.weight);
+	const hidden = t("choice.hidden").toLowerCase();
+	const inFavour = isConcealed(tally)
+		? hidden
+		: percent(choices.for.weight, BigInt(choices.for.weight) + BigInt(choices.against.weight));
 	return h(
 		"ul",
 		"lines change",
@@ -115,7 +119,7 @@ export function conditions(tally) {
 			quorum.met,
 			participation(tally, quorum.counts_abstain, {
 				needed: weight(quorum.required, tally),
-				reached: weight(quorum.reached, tally),
+				reached: quorum.reached === null ? hidden : weight(quorum.reached, tally),
 			}),
 		),
 		condition(
@@ -126,7 +130,7 @@ export function conditions(tally) {
 					countsHeads(tally) && approval.threshold_bp === 6667
 						? t("tally.twoThirds")
 						: percent(approval.threshold_bp),
-				reached: percent(choices.for.weight, decisive),
+				reached: inFavour,
 			}),
 		),
 		BigInt(floor.required) > 0n &&
@@ -135,7 +139,7 @@ export function conditions(tally) {
 				floor.met,
 				participation(tally, true, {
 					needed: tokens(floor.required),
-					reached: tokens(floor.reached),
+					reached: floor.reached === null ? hidden : tokens(floor.reached),
 				}),
 			),
 	);
@@ -149,7 +153,7 @@ export function conditions(tally) {
  * @param {Figures | NonNullable<Proven["tally"]>} tally */
 const essence = ({ choices, eligible, quorum, floor, approval, ...rest }) =>
 	[
-		...CHOICES.flatMap((each) => [
+		...choicesOf({ choices }).flatMap((each) => [
 			choices[each].weight,
 			choices[each].direct,
 			choices[each].delegated,
@@ -261,10 +265,13 @@ export class Tally extends HTMLElement {
 
 	proofLine() {
 		const proven = this.proven;
-		if (!proven?.value?.tally || (proven.value.election && !this.confirmed()))
+		const tally = proven?.value?.tally;
+		if (!tally || ((proven.value?.election || proven.value?.privacy) && !this.confirmed()))
 			return t("tally.unproven");
 		const time = moment(proven.time_ms);
-		const { choices } = proven.value.tally;
+		const { choices } = tally;
+		if (proven.value?.spoiled !== undefined)
+			return `${t("tally.proven", { time })} ${t("tally.decryption")}`;
 		return this.confirmed()
 			? t("tally.proven", { time })
 			: t("tally.provenEarlier", {
@@ -284,12 +291,14 @@ export class Tally extends HTMLElement {
 				"",
 				turnoutLine(tally),
 				" ",
-				tally.state === "voting" &&
-					totalOf(tally, "voters") > 0n &&
-					t(tally.election ? "count.later" : trend),
+				hiddenLine(tally) ||
+					(tally.state === "voting" &&
+						totalOf(tally, "voters") > 0n &&
+						t(tally.election ? "count.later" : trend)),
 			),
 			tally.eligible.includes_invitations && quiet(t("tally.invitations")),
 			bars(tally),
+			spoiledLine(this.proven?.value?.spoiled),
 			conditions(tally),
 			quiet(term("counting", tally.mechanism), " ", this.proofLine()),
 		);

@@ -11,6 +11,7 @@ WEB_FILES += \
 	src/web/protocol/deposit.js \
 	src/web/protocol/election-result.js \
 	src/web/protocol/election.js \
+	src/web/protocol/encryption.js \
 	src/web/protocol/errors.js \
 	src/web/protocol/events.js \
 	src/web/protocol/evm.js \
@@ -27,15 +28,19 @@ WEB_FILES += \
 	src/web/protocol/nonce.js \
 	src/web/protocol/offices.js \
 	src/web/protocol/pass.js \
+	src/web/protocol/plaintext.js \
+	src/web/protocol/privacy.js \
 	src/web/protocol/proposal.js \
 	src/web/protocol/protobuf.js \
 	src/web/protocol/proven.js \
 	src/web/protocol/receipt.js \
 	src/web/protocol/records.js \
+	src/web/protocol/sealing.js \
 	src/web/protocol/sender.js \
 	src/web/protocol/sse.js \
 	src/web/protocol/state.js \
 	src/web/protocol/tally.js \
+	src/web/protocol/trustees.js \
 	src/web/protocol/tx.js \
 	src/web/protocol/vault-checks.js \
 	src/web/protocol/vault-records.js \

@@ -8,7 +8,7 @@ import { backoffMs, pause, persist, READ_PATIENCE_MS, request }
 	from "./http.js";
 import { demandGenesisHash, Network } from "./network.js";
 import { screen } from "./newer.js";
-import { checkProposal } from "./proposal.js";
+import { checkProposal, PROTOCOL_HIDDEN_VOTES } from "./proposal.js";
 import { provenProposal, provenText } from "./proven.js";
 import { checkReceipt } from "./receipt.js";
 import { Sender } from "./sender.js";
@@ -51,6 +51,8 @@ export class Client {
 		this.epochProofs = [];
 		/** @type {Map<string, Sender>} */
 		this.senders = new Map();
+		/** The proven privacy modes, by proposal number. @type {Map<number, string>} */
+		this.provenPrivacy = new Map();
 		/** Keeps payments and proposals with an unknown outcome for a later client.
 		 * @type {import("./sender.js").Journal | null} */
 		this.journal = null;
@@ -100,7 +102,8 @@ export class Client {
 	/**
 	 * Signs and submits a transaction. Resolves when the node reports that
 	 * it is final and succeeded; `receipt` verifies that. After a `timeout`
-	 * it is safe to repeat the payload as this key's next send.
+	 * it is safe to repeat the payload as this key's next send. Ballots for
+	 * sealed votes are encrypted first.
 	 * @param {Key} key
 	 * @param {Payload} payload
 	 * @param {{nonce?: bigint | number | string}} [options] With the `nonce`
@@ -118,6 +121,9 @@ export class Client {
 	async proposal(number) {
 		try {
 			const answer = await this.call("proposal.get", { proposal: number });
+			// A node that understates the version would otherwise obtain a plain ballot.
+			if (answer.privacy)
+				this.protocol = Math.max(this.protocol, PROTOCOL_HIDDEN_VOTES);
 			return await checkProposal(answer, number, this.genesisHash);
 		} catch (error) {
 			if (!isRefusal(error, "needs_newer_client"))

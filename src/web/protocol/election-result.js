@@ -1,6 +1,6 @@
 // Verification of an election's progress and result. The state has the winners and
 // the hash of the result, whose encoding is in SPEC counting 11.
-import { concat, fixed, Reader, toHex, unsigned, varint } from "./bytes.js";
+import { concat, fixed, isZero, Reader, toHex, unsigned, varint } from "./bytes.js";
 import { checking, demand } from "./errors.js";
 import { hash } from "./hash.js";
 import { atMost, named } from "./protobuf.js";
@@ -72,6 +72,7 @@ function decodeProgress(record) {
 /**
  * Reads an election. `value` is null for any other proposal. `winners` are in order
  * of election, and null before the count has ended or if the proposal was rejected.
+ * A hidden vote has no `tie_order` until its ballots are opened.
  * @param {Client} client
  * @param {number} number
  * @param {Integer} [minHeight]
@@ -84,6 +85,8 @@ export async function provenElection(client, number, minHeight) {
 		return { ...asOf, value: null };
 	const { id, state, election, rules } = proposal;
 	const progress = decodeProgress(counted);
+	if (proposal.privacy && (!terms || isZero(terms.subarray(2))))
+		progress.tie_order = null;
 	const [weight_unit, weight_decimals] = WEIGHT_UNITS[rules.mechanism];
 	const withdrawn = Array.from({ length: election.options }, (_, i) => i + 1)
 		.filter((option) => election.office && !election.consented.includes(option));

@@ -13,10 +13,13 @@ export { accountOf, keyFromSeed, newSeed } from "./keys.js";
 export { fingerprint } from "./network.js";
 export { provenOffice, routineElection } from "./offices.js";
 export { signPass } from "./pass.js";
+export { hiddenOptionsMax } from "./plaintext.js";
+export { sealBallots } from "./privacy.js";
 export { CHOICES, proposalId, TYPES } from "./proposal.js";
 export * from "./proven.js";
 export { checkReceipt, parseReceiptFile } from "./receipt.js";
 export { recordKey } from "./records.js";
+export { provenTrustees } from "./trustees.js";
 export { checkPayload, checkSignedTx, decodeBody, possessionProof, signTx }
 	from "./tx.js";
 export { provenMainChain, provenWithdrawals } from "./vault-records.js";

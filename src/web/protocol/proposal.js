@@ -15,16 +15,31 @@ import * as pb from "./protobuf.js";
  * @property {string} title
  * @property {string} description
  * @property {string} actions_layout
+ * @property {string} [privacy] Absent if the vote is public.
  */
 
 export const TYPES = ["standard", "technical", "emergency", "constitutional",
 	"treasury", "parameter", "crosschain"];
 export const CHOICES = /** @type {const} */ (["for", "against", "abstain"]);
+/** With the choice of an encrypted ballot. */
+export const RECORDED_CHOICES = [...CHOICES, "hidden"];
+/** By number: SPEC hidden-votes 1. */
+export const PRIVACY_MODES = ["public", "sealed", "secret"];
+export const PROTOCOL_HIDDEN_VOTES = 10;
+
+/** @type {pb.Kind} */
+export const PRIVACY = {
+	isVarint: true,
+	isOptional: true,
+	encode: (name) => pb.named(PRIVACY_MODES).encode(name) - 1n,
+	decode: (wire) => pb.named(PRIVACY_MODES).decode(wire + 1n),
+};
 
 /** @param {Content} answer From proposal.get. @returns {Content} */
 export function contentOf(
-	{ proposer_key, nonce, type, title, description, actions_layout }) {
-	return { proposer_key, nonce, type, title, description, actions_layout };
+	{ proposer_key, nonce, type, title, description, actions_layout, privacy }) {
+	return { proposer_key, nonce, type, title, description, actions_layout,
+		...privacy && { privacy } };
 }
 
 /** @param {Content} content @param {string} genesisHash */
@@ -32,11 +47,13 @@ export function proposalId(content, genesisHash) {
 	const { title, description } = content;
 	demand(typeof title === "string" && typeof description === "string",
 		"the text is missing");
+	const mode = Number(PRIVACY.encode(content.privacy ?? "public"));
 	return toHex(hash("bcai-gov/proposal/1", fromHex(genesisHash, 32),
 		fromHex(content.proposer_key, 32), fixed(content.nonce, 8),
 		fixed(pb.named(TYPES).encode(content.type), 1),
 		hash("bcai-gov/actions/1", fromHex(content.actions_layout || "00")),
-		hash("bcai-gov/text/1", blob(utf8(title)), blob(utf8(description)))));
+		hash("bcai-gov/text/1", blob(utf8(title)), blob(utf8(description))),
+		mode ? [mode] : []));
 }
 
 /**

@@ -4,16 +4,18 @@
 import { decodeActions } from "./actions.js";
 import { concat, fromHex, Reader, toHex } from "./bytes.js";
 import { CheckFailed, decodeVerified, isRefusal, Refusal } from "./errors.js";
+import { notePrivacy } from "./privacy.js";
 import { contentOf, proposalId } from "./proposal.js";
 import { decodeAccount, decodeBallot, decodeCouncilAct, decodeProposal,
-	decodeRegisterAct, decodeText, recordKey } from "./records.js";
+	decodeRegisterAct, decodeText, readHiddenProgress, recordKey } from "./records.js";
 import { tallyOf } from "./tally.js";
 
 /** @import { Integer } from "./bytes.js" */
 /** @import { Client } from "./client.js" */
 
 /**
- * Reads a proposal. Its `tally` is null until voting opens.
+ * Reads a proposal. Its `tally` is null until voting opens. Once the ballots of a hidden
+ * vote are opened, `spoiled` is the number of invalid ballots among the abstentions.
  * @param {Client} client
  * @param {number} number
  * @param {Integer} [minHeight]
@@ -25,7 +27,15 @@ export async function provenProposal(client, number, minHeight) {
 		return { ...asOf, value: null };
 	const proposal = decodeProposal(record);
 	const tally = proposal.snapshot_height ? tallyOf(proposal) : null;
-	return { ...asOf, value: { ...proposal, tally } };
+	notePrivacy(client, number, proposal);
+	const isOpened = proposal.privacy && tally && !tally.choices.hidden;
+	return { ...asOf, value: { ...proposal, tally, ...isOpened ? await readSpoiled(client, number) : {} } };
+}
+
+/** @param {Client} client @param {number} number A hidden vote. */
+async function readSpoiled(client, number) {
+	const { records: [record] } = await client.state.read([recordKey("k", number)]);
+	return { spoiled: record ? readHiddenProgress(new Reader(record)).spoiled : 0 };
 }
 
 /**

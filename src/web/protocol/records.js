@@ -1,18 +1,19 @@
 // Decoders for the state records that pages show: SPEC governance 9 and SPEC
 // members 10. New fields are appended to a record (SPEC ledger 11.1). They are
 // ignored, except in proposals and ballots, whose meaning they could change.
-import { concat, fixed, fromUtf8, Reader, toHex, utf8 } from "./bytes.js";
+import { concat, fixed, fromUtf8, isZero, Reader, toHex, utf8 } from "./bytes.js";
 import { readElectionSummary } from "./election.js";
 import { decodeVerified, demand, demandKnown } from "./errors.js";
 import { decodeMarks } from "./marks.js";
-import { CHOICES, TYPES } from "./proposal.js";
+import { RECORDED_CHOICES, TYPES } from "./proposal.js";
 
 /** @import { Bytes } from "./bytes.js" */
 /** @typedef {ReturnType<typeof readPower>} Power */
 /** @typedef {ReturnType<typeof decodeProposal>} ProposalRecord */
 
 export const STATES = ["draft", "submitted", "voting", "passed", "rejected",
-	"cancelled", "expired", "queued", "executed", "execution-failed", "counting"];
+	"cancelled", "expired", "queued", "executed", "execution-failed", "counting",
+	"decrypting"];
 export const MECHANISMS = ["token-weighted", "quadratic", "reputation-weighted",
 	"hybrid", "one-member-one-vote"];
 const STANDINGS = ["none", "invited", "excluded", "left", "withdrawn"];
@@ -21,6 +22,8 @@ export const ACT_KINDS = ["invite", "withdraw", "replace", "exclude", "leave"];
 const ACT_STATE = { open: 1, delayed: 2 };
 const ACT_CONTESTED = 4n;
 const RULE_FLAGS = 63;
+const FORMAT = { public: 4, hidden: 5 };
+const MODE_SEALED = 1;
 const INVITATIONS_MAX = 1000;
 const FLAG = { excluded: 1, standing: 14, name: 16, formerKeys: 32 };
 
@@ -92,9 +95,30 @@ export function decodeProposal(record) {
 	return decodeAll(record, readProposal);
 }
 
+/** SPEC hidden-votes 6.1. `unopened` is the sum of the ballots that are still encrypted.
+ * @param {Reader} reader */
+function readHidden(reader) {
+	demand(reader.u8() === MODE_SEALED, "unknown privacy mode");
+	const key = reader.take(32);
+	return {
+		privacy: "sealed",
+		vote_key: isZero(key) ? null : toHex(key),
+		unopened: { own: readSum(reader), carried: readPower(reader) },
+	};
+}
+
+/** Reads the beginning of a trustees' record (`k`).
+ * @param {Reader} reader */
+export function readHiddenProgress(reader) {
+	return {
+		phase: reader.u8(), deadline_ms: reader.time(), opened: reader.u32(), spoiled: reader.u32(),
+	};
+}
+
 /** @param {Reader} reader */
 function readProposal(reader) {
-	demand(reader.u8() === 4, "unknown proposal record format");
+	const format = reader.u8();
+	demand(format === FORMAT.public || format === FORMAT.hidden, "unknown proposal record format");
 	return {
 		id: reader.hex(32),
 		text_hash: reader.hex(32),
@@ -125,6 +149,7 @@ function readProposal(reader) {
 		electorate: readSum(reader),
 		own: byChoice(() => readSum(reader)),
 		carried: byChoice(() => readPower(reader)),
+		...format === FORMAT.hidden ? readHidden(reader) : {},
 		starts_ms: reader.left && reader.time(),
 		ends_ms: reader.left && reader.time(),
 		appeals: reader.left && reader.u32(),
@@ -156,10 +181,15 @@ export function decodeBallot(record) {
 	return decodeAll(record, readBallot);
 }
 
+/** SPEC hidden-votes 6.3. @param {Reader} reader */
+function readEncrypted(reader) {
+	return { spoiled: reader.flag(), signer_index: Number(reader.varint()), encrypted: reader.hex(128) };
+}
+
 /** @param {Reader} reader */
 function readBallot(reader) {
-	return {
-		choice: nameOf(CHOICES, reader.u8()),
+	const ballot = {
+		choice: nameOf(RECORDED_CHOICES, reader.u8()),
 		changes: reader.u8(),
 		position: Number(reader.varint()),
 		nonce: reader.varint(),
@@ -167,8 +197,9 @@ function readBallot(reader) {
 		stake: reader.varint(),
 		reputation: reader.varint(),
 		reason: fromUtf8(reader.sized()),
-		...reader.left ? { marks: decodeMarks(reader.sized()) } : {},
 	};
+	const marks = reader.left ? decodeMarks(reader.sized()) : [];
+	return { ...ballot, ...marks.length ? { marks } : {}, ...reader.left ? readEncrypted(reader) : {} };
 }
 
 /** Decodes the record of a closed vote (`b`).

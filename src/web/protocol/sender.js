@@ -8,6 +8,7 @@
 import { CheckFailed, isRefusal, Refusal } from "./errors.js";
 import { PASSING, persist, request } from "./http.js";
 import { caughtUp, findRival, mayBeSameRequest } from "./nonce.js";
+import { sealBallots } from "./privacy.js";
 import { idsHash } from "./proposal.js";
 import { checkPayload, signTx } from "./tx.js";
 
@@ -54,7 +55,8 @@ function fitToVersion(payload, protocol) {
 	const ids = ballots.map(({ id }) => id ?? "");
 	if (!ids.every(Boolean))
 		throw new Refusal("malformed", "a ballot has no id", { field: "id" });
-	if (protocol < VERSION_WITH_IDS_HASH || ids.length < HASHED_BALLOTS_MIN)
+	if (protocol < VERSION_WITH_IDS_HASH || ids.length < HASHED_BALLOTS_MIN ||
+		ballots.some(({ hidden }) => hidden))
 		return payload;
 	return { vote: { ballots: bare, ids_hash: idsHash(ids) } };
 }
@@ -133,9 +135,11 @@ export class Sender {
 		const [nonce] = await Promise.all(
 			[given ?? this.freeNonce(highest, least), client.refresh()]);
 		const untilMs = client.now() + VALID_MS;
+		const vote = payload.vote && { ...payload.vote,
+			ballots: await sealBallots(client, this.key.account, payload.vote.ballots) };
 		const signed = await signTx(this.key, client.genesisHash, {
 			nonce, valid_until_ms: untilMs,
-			payload: fitToVersion(payload, client.protocol),
+			payload: fitToVersion(vote ? { vote } : payload, client.protocol),
 		});
 		if (payload.vote && nonce > this.ballotNonce)
 			this.ballotNonce = nonce;

@@ -25,21 +25,39 @@ function weigh({ rules, electorate }, { stake, quadratic, reputation }) {
 
 /**
  * @param {ProposalRecord} proposal
- * @param {keyof ProposalRecord["own"]} choice
+ * @param {ProposalRecord["electorate"]} own
+ * @param {Power} carried
  */
-function countChoice(proposal, choice) {
-	const own = proposal.own[choice];
-	const carried = proposal.carried[choice];
+function count(proposal, own, carried) {
 	const direct = weigh(proposal, own);
 	const delegated = weigh(proposal, carried);
 	return { weight: direct + delegated, direct, delegated,
 		voters: own.voters, stake: own.stake + carried.stake };
 }
 
-/** @param {bigint} reached @param {number} bp @param {bigint} base */
+/** @param {ProposalRecord} proposal @param {keyof ProposalRecord["own"]} choice */
+const countChoice = (proposal, choice) =>
+	count(proposal, proposal.own[choice], proposal.carried[choice]);
+
+/** @template {Record<string, any>} Sum @param {Sum[]} sums @returns {Sum} */
+const total = (sums) => sums.reduce((sum, each) => /** @type {Sum} */ (
+	Object.fromEntries(Object.keys(sum).map((field) => [field, sum[field] + each[field]]))));
+
+/** All ballots as one sum, until the last ballot of a hidden vote is opened. Otherwise null.
+ * @param {ProposalRecord} proposal */
+function countHidden(proposal) {
+	const { state, own, carried, unopened } = proposal;
+	if (!unopened || (state !== "voting" && !unopened.own.voters))
+		return null;
+	return count(proposal, total([unopened.own, ...Object.values(own)]),
+		total([unopened.carried, ...Object.values(carried)]));
+}
+
+/** @param {bigint | null} reached Null if it is hidden.
+ * @param {number} bp @param {bigint} base */
 function hurdle(reached, bp, base) {
 	const required = (BigInt(bp) * base + WHOLE_BP - 1n) / WHOLE_BP;
-	return { required, reached, met: reached >= required };
+	return { required, reached, met: reached === null ? null : reached >= required };
 }
 
 /**
@@ -65,7 +83,11 @@ function whoVotes({ rules, electorate_ms }) {
 	return rules.invitations_vote ? { includes_invitations: true } : {};
 }
 
-/** @param {ProposalRecord} proposal One whose voting has opened. */
+/**
+ * While the ballots of a hidden vote are encrypted, `choices` has only `hidden`, and every
+ * figure that depends on the choices is null.
+ * @param {ProposalRecord} proposal One whose voting has opened.
+ */
 export function tallyOf(proposal) {
 	const { rules, electorate } = proposal;
 	const { mechanism, counts_abstain, counts_against, strict } = rules;
@@ -74,21 +96,26 @@ export function tallyOf(proposal) {
 	const abstain = countChoice(proposal, "abstain");
 	const base = weigh(proposal, electorate);
 	const opposed = counts_against ? against : { weight: 0n, stake: 0n };
-	const quorum = hurdle(
+	const hidden = countHidden(proposal);
+	// A hurdle is known early only if all choices count towards it.
+	const cast = counts_against ? hidden : null;
+	const quorum = hurdle(hidden ? (counts_abstain ? cast : null)?.weight ?? null :
 		yes.weight + opposed.weight + (counts_abstain ? abstain.weight : 0n),
-		rules.quorum_bp, base);
-	const floor = hurdle(yes.stake + opposed.stake + abstain.stake,
+	rules.quorum_bp, base);
+	const floor = hurdle(hidden ? cast?.stake ?? null : yes.stake + opposed.stake + abstain.stake,
 		WITH_FLOOR.includes(mechanism) ? rules.floor_bp : 0, electorate.stake);
-	const met = isApproved(rules, yes.weight, against.weight);
+	const met = hidden ? null : isApproved(rules, yes.weight, against.weight);
+	/** @type {Record<string, typeof yes>} */
+	const choices = hidden ? { hidden } : { for: yes, against, abstain };
 	return {
 		mechanism,
-		choices: { for: yes, against, abstain },
+		choices,
 		eligible: { weight: base, voters: electorate.voters, ...whoVotes(proposal) },
 		quorum: { ...quorum, bp: rules.quorum_bp, counts_abstain,
 			...counts_against ? { counts_against } : {} },
 		floor,
 		approval: { threshold_bp: rules.approval_bp, strict, met },
 		...rules.fixed_end && proposal.ends_ms ? { fixed_end: true } : {},
-		would_pass: base > 0n && quorum.met && floor.met && met,
+		would_pass: hidden ? null : base > 0n && quorum.met && floor.met && met,
 	};
 }

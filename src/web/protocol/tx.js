@@ -6,7 +6,7 @@ import { demand } from "./errors.js";
 import { hash } from "./hash.js";
 import { sign, verify } from "./keys.js";
 import { decodeMarks, encodeMarks } from "./marks.js";
-import { CHOICES, TYPES } from "./proposal.js";
+import { PRIVACY, RECORDED_CHOICES, TYPES } from "./proposal.js";
 import * as pb from "./protobuf.js";
 
 /** @import { Bytes, Integer } from "./bytes.js" */
@@ -15,7 +15,7 @@ import * as pb from "./protobuf.js";
 
 /**
  * @typedef {{proposal: number, choice: string, reason?: string,
- *   id?: string | null, marks?: Mark[]}} Ballot
+ *   id?: string | null, marks?: Mark[], hidden?: string}} Ballot
  */
 /** @typedef {{ballots: Ballot[], ids_hash?: string | null}} Vote */
 /** @typedef {{proposal: number, id: string, accept: boolean}} Consent */
@@ -30,6 +30,7 @@ import * as pb from "./protobuf.js";
  */
 
 const TX_MAX = 327680;
+const HIDDEN_BYTES = 164;
 const { inOrder, required, u32 } = pb;
 
 const key = pb.hex(32);
@@ -42,11 +43,12 @@ const reason = pb.text(1024);
 const name = pb.line(96);
 const content = {
 	title, description: pb.text(262144), actions,
-	starts_ms: pb.time, ends_ms: pb.time,
+	starts_ms: pb.time, ends_ms: pb.time, privacy: PRIVACY,
 };
 const ballot = inOrder({
-	proposal: u32, choice: pb.named(CHOICES), reason, id: pb.hex(32),
+	proposal: u32, choice: pb.named(RECORDED_CHOICES), reason, id: pb.hex(32),
 	marks: { encode: encodeMarks, decode: decodeMarks, isOptional: true },
+	hidden: { ...pb.hex(HIDDEN_BYTES), isOptional: true },
 });
 
 const BODY = pb.message({
@@ -105,6 +107,9 @@ function checkVote({ vote }) {
 		"a vote cannot have both ballot ids and ids_hash");
 	demand(!vote?.ballots.some(({ choice, marks }) => marks?.length && choice !== "for"),
 		'only a ballot with the choice "for" can mark options');
+	for (const { choice, hidden, id, reason } of vote?.ballots ?? [])
+		demand(hidden ? choice === "hidden" && id && !reason : choice !== "hidden",
+			'a hidden ballot needs the choice "hidden", a ciphertext and an id, and has no reason');
 }
 
 /** @param {Body} body @returns {Bytes} */

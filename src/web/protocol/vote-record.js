@@ -11,6 +11,7 @@ import { decodeClosed, decodeProposal, decodeTextSummary, recordKey } from "./re
 
 export const PROTOCOL_CLOSED_VOTES = 5;
 const KEYS_A_REQUEST = 256;
+const LETTERS = "PbRYXxlm";
 /** The proof of an account is some twenty times as long as its ballot. */
 const NAMED_MAX = 10000;
 
@@ -19,13 +20,13 @@ const NAMED_MAX = 10000;
  * @param {Client} client
  * @param {number} number
  */
-function readEnded(client, number) {
-	const keys = [..."PbRYXxlm"].map((letter) => recordKey(letter, number));
+function readEnded(client, number, letters = LETTERS) {
 	return persist(client.patienceMs, async () => {
+		const keys = [...letters].map((letter) => recordKey(letter, number));
 		const { records: [record, closed, , , , summary], ...read } =
 			await client.state.readAll(keys, 0);
 		const proposal = record && decodeProposal(record);
-		if (!proposal?.snapshot_height || ["voting", "counting"].includes(proposal.state))
+		if (!proposal?.snapshot_height || ["voting", "decrypting", "counting"].includes(proposal.state))
 			throw new Refusal("not_ready", "no checkpoint covers the vote's end yet");
 		return { ...read, proposal, vote: closed && decodeClosed(closed),
 			summary: summary && decodeTextSummary(summary) };
@@ -105,11 +106,13 @@ async function proveVoters(client, ballots) {
  */
 export function voteRecord(client, number, id) {
 	return checking("record", async () => {
+		const ended = await readEnded(client, number);
+		// The trustees' record lets others verify the decryption.
 		const { proposal, vote, summary, proofs, time_ms } =
-			await readEnded(client, number);
+			ended.proposal.privacy ? await readEnded(client, number, `${LETTERS}k`) : ended;
 		demand(proposal.id === id, "the text differs from the ledger");
 		const count = Object.values(proposal.own)
-			.reduce((sum, { voters }) => sum + voters, 0);
+			.reduce((sum, { voters }) => sum + voters, proposal.unopened?.own.voters ?? 0);
 		demand(count === (vote?.ballots ?? 0), "ballots are missing");
 		const closed = vote ? await readClosed(client, number, vote) : [];
 		const named = count <= NAMED_MAX;

@@ -1,0 +1,42 @@
+// German, translated by a language model.
+
+/** @type {typeof import("./en.js").default} */
+const phrases = {
+	"sealed.title": "Versiegelte Abstimmung",
+	"sealed.about": "Die Stimmen bleiben bis zum Ende der Abstimmung verschlüsselt. Treuhandserver verwahren den Schlüssel in Teilen und öffnen danach alle Stimmen, die dann mit Namen öffentlich werden.",
+	"sealed.encrypted": "Dieses Gerät verschlüsselt Ihre Stimme. Alle, die diese Website öffnen können, sehen sofort, dass Sie abgestimmt haben. Nach dem Ende sehen sie auch, wie Sie gestimmt haben, und können Ihre ersetzten Stimmen lesen.",
+	"sealed.readers": "Vorher könnten {threshold} dieser {count} Treuhandserver sie gemeinsam unbemerkt lesen: {names}. Das kann auch allein, wer {threshold} davon betreibt; dieses Gerät kann nicht prüfen, wer sie betreibt.",
+	"sealed.oneReader": "Diese Abstimmung hat nur einen Treuhandserver: {names}. Wer ihn betreibt, kann Ihre Stimme jederzeit unbemerkt lesen.",
+	"sealed.device": "Sie vertrauen außerdem diesem Gerät und dem Betreiber dieser Website, der die App liefert. Eine versiegelte Stimme hat keine Begründung.",
+	"sealed.recorded": "Ihre Stimme wurde erfasst|Ihre {count} Stimmen wurden erfasst",
+	"sealed.notKept": "Dieses Gerät speichert Ihre Wahl in einer versiegelten Abstimmung nicht und kann sie daher vor dem Ende nicht noch einmal anzeigen.",
+	"sealed.receipt": "Bei einer versiegelten Abstimmung belegt die Quittung, dass eine verschlüsselte Stimme erfasst wurde. Die Wahl selbst zeigt und belegt sie nicht.",
+	"sealed.receiptTitle": "Erfasst",
+	"sealed.needed": "Benötigte Treuhandserver: {threshold} von {count}.",
+	"sealed.spare": "{count} darf noch ausfallen.|{count} dürfen noch ausfallen.",
+	"sealed.noSpare": "Keiner darf mehr ausfallen: Sonst verfällt die Abstimmung ohne Ergebnis.",
+	"sealed.deadline": "Die erwarteten Treuhandserver haben Zeit bis {time}.",
+	"sealed.noKey": "Die Abstimmung ist vor ihrem Beginn verfallen, weil zu wenige Treuhandserver den Schlüssel fertiggestellt haben. Sie kann neu beantragt werden.",
+	"sealed.notDecrypted": "Die Abstimmung ist ohne Ergebnis verfallen, weil zu wenige Treuhandserver ihren Teil des Schlüssels veröffentlicht haben. Sie kann neu beantragt werden.",
+	"sealed.opened": "Geöffnete Stimmen: {count}.",
+	"sealed.proven": "Dieses Gerät hat diesen Stand anhand der Unterschriften des Netzwerks vom {time} geprüft. Die Namen der Treuhandserver, ihre Schlüsselerzeugung und die Entschlüsselung hat es nicht geprüft.",
+	"sealed.minutes": "Die Abstimmung war versiegelt: Die Stimmen waren während der Abstimmung verschlüsselt. Der Browser hat weder die Schlüsselerzeugung noch die Entschlüsselung geprüft.",
+	"sealed.tieLater": "Bei einer versiegelten Abstimmung wird diese Reihenfolge beim Öffnen der Stimmen aus dem Schlüssel ausgelost.",
+	"sealed.tieHint": "Diese Reihenfolge wurde beim Öffnen der Stimmen aus dem Schlüssel ausgelost. Entscheidet nichts anderes einen Gleichstand, geht der frühere Eintrag vor.",
+	"sealed.tooManyCandidates": "Die Wahl wurde abgebrochen, weil mehr Personen zugelassen waren, als auf einen versiegelten Stimmzettel passen.",
+	"sealed.box": "Stimmen bis zum Ende der Abstimmung versiegeln",
+	"sealed.boxHint": "Während der Abstimmung ist nur die Beteiligung zu sehen. Danach wird jede Stimme mit Namen öffentlich.",
+	"sealed.required": "Die Regeln verlangen das. Danach wird jede Stimme mit Namen öffentlich.",
+	"sealed.refused": "Die Regeln erlauben hier keine versiegelten Stimmen. Entfernen Sie das Häkchen für eine öffentliche Abstimmung.",
+	"sealed.tooMany": "Mit versiegelten Stimmen und diesem Verfahren können Sie höchstens {count} Optionen angeben.",
+	"phase.waiting": "Ab {time} werden die Treuhandserver bestimmt und erzeugen den Schlüssel.",
+	"phase.key": "Die Treuhandserver erzeugen den Schlüssel: Schritt {round} von 3. Vorher kann die Abstimmung nicht beginnen.",
+	"phase.keyed": "Der Schlüssel ist fertig. Die Treuhandserver werden am Ende der Abstimmung wieder gebraucht.",
+	"phase.shares": "Die Abstimmung ist beendet. Die Treuhandserver veröffentlichen ihre Teile des Schlüssels.",
+	"phase.opening": "Die Stimmen werden geöffnet: bisher {count}.",
+	"trustee.awaited": "Wird erwartet",
+	"trustee.absent": "Frist versäumt",
+	"trustee.barred": "Falsche Daten gesendet",
+};
+
+export default phrases;

@@ -1,0 +1,42 @@
+// Spanish, translated by a language model.
+
+/** @type {typeof import("./en.js").default} */
+const phrases = {
+	"sealed.title": "Votación sellada",
+	"sealed.about": "Los votos están cifrados hasta el cierre. Unos servidores, los custodios, guardan la clave por partes y después abren todos los votos, que se publican con sus votantes.",
+	"sealed.encrypted": "Este dispositivo cifra su voto. Quien pueda abrir este sitio verá de inmediato que usted ha votado. Tras el cierre verá también qué votó, y podrá leer los votos que usted haya sustituido.",
+	"sealed.readers": "Antes, {threshold} cualesquiera de estos {count} servidores custodios podrían leerlo juntos sin que se note: {names}. También podría hacerlo un solo operador que gestione {threshold} de ellos; este dispositivo no puede comprobar quién los gestiona.",
+	"sealed.oneReader": "Esta votación tiene un solo servidor custodio: {names}. Su operador puede leer su voto en cualquier momento sin que se note.",
+	"sealed.device": "También depende de este dispositivo y del operador de este sitio, que proporciona la aplicación. Un voto sellado no lleva motivo.",
+	"sealed.recorded": "Su voto se ha registrado|Sus {count} votos se han registrado",
+	"sealed.notKept": "Este dispositivo no guarda su elección en una votación sellada, así que no podrá mostrarla de nuevo antes del cierre.",
+	"sealed.receipt": "En una votación sellada, el recibo prueba que se registró un voto cifrado. No muestra ni prueba la elección.",
+	"sealed.receiptTitle": "Registrado",
+	"sealed.needed": "Custodios necesarios: {threshold} de {count}.",
+	"sealed.spare": "Aún puede fallar {count}.|Aún pueden fallar {count}.",
+	"sealed.noSpare": "No puede fallar ninguno más: si falla, la votación caduca sin resultado.",
+	"sealed.deadline": "Los custodios pendientes tienen hasta el {time}.",
+	"sealed.noKey": "La votación caducó antes de abrirse porque no hubo suficientes custodios que completaran su clave. Se puede volver a proponer.",
+	"sealed.notDecrypted": "La votación caducó sin resultado porque no hubo suficientes custodios que publicaran su parte de la clave. Se puede volver a proponer.",
+	"sealed.opened": "Votos abiertos: {count}.",
+	"sealed.proven": "Este dispositivo comprobó este estado con las firmas de la red del {time}. No comprobó los nombres de los custodios, la generación de la clave ni el descifrado.",
+	"sealed.minutes": "La votación fue sellada: los votos estuvieron cifrados durante la votación. El navegador no verificó la generación de la clave ni el descifrado.",
+	"sealed.tieLater": "En una votación sellada, este orden se sortea a partir de la clave al abrir los votos.",
+	"sealed.tieHint": "Este orden se sorteó a partir de la clave al abrir los votos. Si nada más resuelve un empate, tiene preferencia la entrada anterior.",
+	"sealed.tooManyCandidates": "La elección se canceló porque había más candidaturas de las que caben en una papeleta sellada.",
+	"sealed.box": "Sellar los votos hasta el cierre",
+	"sealed.boxHint": "Durante la votación solo se muestra la participación. Después, cada voto se publica con su votante.",
+	"sealed.required": "Las reglas lo exigen. Después, cada voto se publica con su votante.",
+	"sealed.refused": "Las reglas no permiten aquí votos sellados. Desmarque la casilla para una votación pública.",
+	"sealed.tooMany": "Con votos sellados y este método puede indicar como máximo {count} opciones.",
+	"phase.waiting": "A partir del {time} se designarán los custodios, que generarán la clave.",
+	"phase.key": "Los custodios están generando la clave: paso {round} de 3. La votación no puede abrirse antes.",
+	"phase.keyed": "La clave está lista. Los custodios volverán a ser necesarios al cierre.",
+	"phase.shares": "La votación ha terminado. Los custodios están publicando sus partes de la clave.",
+	"phase.opening": "Se están abriendo los votos: {count} hasta ahora.",
+	"trustee.awaited": "Pendiente",
+	"trustee.absent": "No cumplió el plazo",
+	"trustee.barred": "Envió datos falsos",
+};
+
+export default phrases;

@@ -1,0 +1,42 @@
+// French, translated by a language model.
+
+/** @type {typeof import("./en.js").default} */
+const phrases = {
+	"sealed.title": "Vote scellé",
+	"sealed.about": "Les bulletins sont chiffrés jusqu’à la clôture. Des serveurs, les dépositaires, détiennent chacun une part de la clé, puis ouvrent tous les bulletins, qui deviennent publics avec le nom des votants.",
+	"sealed.encrypted": "Cet appareil chiffre votre bulletin. Toute personne ayant accès à ce site voit aussitôt que vous avez voté. Après la clôture, elle voit aussi votre choix et peut lire les bulletins que vous avez remplacés.",
+	"sealed.readers": "Avant cela, {threshold} de ces {count} serveurs dépositaires pourraient le lire ensemble sans que cela se voie : {names}. Un seul exploitant qui en gère {threshold} le pourrait aussi ; cet appareil ne peut pas vérifier qui les exploite.",
+	"sealed.oneReader": "Ce vote n’a qu’un seul serveur dépositaire : {names}. Son exploitant peut lire votre bulletin à tout moment, sans que cela se voie.",
+	"sealed.device": "Vous vous fiez aussi à cet appareil et à l’exploitant de ce site, qui fournit l’application. Un bulletin scellé n’a pas de motif.",
+	"sealed.recorded": "Votre bulletin a été enregistré|Vos {count} bulletins ont été enregistrés",
+	"sealed.notKept": "Cet appareil ne conserve pas votre choix dans un vote scellé et ne pourra donc pas le réafficher avant la clôture.",
+	"sealed.receipt": "Pour un vote scellé, le reçu prouve qu’un bulletin chiffré a été enregistré. Il ne montre ni ne prouve le choix.",
+	"sealed.receiptTitle": "Enregistré",
+	"sealed.needed": "Dépositaires nécessaires : {threshold} sur {count}.",
+	"sealed.spare": "{count} peut encore faire défaut.|{count} peuvent encore faire défaut.",
+	"sealed.noSpare": "Plus aucun ne peut faire défaut : sinon, le vote expire sans résultat.",
+	"sealed.deadline": "Les dépositaires attendus ont jusqu’au {time}.",
+	"sealed.noKey": "Le vote a expiré avant son ouverture, car trop peu de dépositaires ont achevé sa clé. Il peut être proposé de nouveau.",
+	"sealed.notDecrypted": "Le vote a expiré sans résultat, car trop peu de dépositaires ont publié leur part de la clé. Il peut être proposé de nouveau.",
+	"sealed.opened": "Bulletins ouverts : {count}.",
+	"sealed.proven": "Cet appareil a vérifié cet état avec les signatures du réseau du {time}. Il n’a vérifié ni les noms des dépositaires, ni la génération de la clé, ni le déchiffrement.",
+	"sealed.minutes": "Ce vote était scellé : les bulletins étaient chiffrés pendant le scrutin. Le navigateur n’a vérifié ni la génération de la clé ni le déchiffrement.",
+	"sealed.tieLater": "Dans un vote scellé, cet ordre est tiré de la clé à l’ouverture des bulletins.",
+	"sealed.tieHint": "Cet ordre a été tiré de la clé à l’ouverture des bulletins. Si rien d’autre ne départage une égalité, la première entrée l’emporte.",
+	"sealed.tooManyCandidates": "L’élection a été annulée, car il y avait plus de candidatures qu’un bulletin scellé ne peut en contenir.",
+	"sealed.box": "Sceller les bulletins jusqu’à la clôture",
+	"sealed.boxHint": "Seule la participation est affichée pendant le scrutin. Ensuite, chaque bulletin devient public avec le nom du votant.",
+	"sealed.required": "Les règles l’exigent. Ensuite, chaque bulletin devient public avec le nom du votant.",
+	"sealed.refused": "Les règles n’autorisent pas ici les bulletins scellés. Décochez la case pour un vote public.",
+	"sealed.tooMany": "Avec des bulletins scellés et cette méthode, vous pouvez indiquer au plus {count} options.",
+	"phase.waiting": "À partir du {time}, les dépositaires seront désignés et généreront la clé.",
+	"phase.key": "Les dépositaires génèrent la clé : étape {round} sur 3. Le scrutin ne peut pas s’ouvrir avant.",
+	"phase.keyed": "La clé est prête. Les dépositaires seront de nouveau nécessaires à la clôture.",
+	"phase.shares": "Le scrutin est clos. Les dépositaires publient leurs parts de la clé.",
+	"phase.opening": "Les bulletins sont en cours d’ouverture : {count} pour l’instant.",
+	"trustee.awaited": "Attendu",
+	"trustee.absent": "Délai manqué",
+	"trustee.barred": "Données fausses envoyées",
+};
+
+export default phrases;

@@ -1,0 +1,77 @@
+// The check that keeps a plain ballot from being sent to a hidden vote. A node could
+// present a sealed vote as a public one, and would then read the ballot that the ledger
+// refuses. Every ballot therefore needs a state proof of its vote's mode.
+import { Refusal } from "./errors.js";
+import { PROTOCOL_HIDDEN_VOTES } from "./proposal.js";
+import { decodeProposal, recordKey } from "./records.js";
+
+/** @import { Bytes } from "./bytes.js" */
+/** @import { Client } from "./client.js" */
+/** @import { ProposalRecord } from "./records.js" */
+/** @import { Ballot } from "./tx.js" */
+
+/** The encryption code, which the web app loads only for hidden votes. */
+export const loadSealing = () => import("./sealing.js").catch((error) => {
+	throw new Refusal("unreachable", error.message);
+});
+
+/**
+ * Reads records at the latest checkpoint. Unless all are `isRecent`, it waits for a
+ * checkpoint that covers the node's latest block.
+ * @param {Client} client @param {Bytes[]} keys
+ * @param {(record: Bytes | null) => unknown} isRecent
+ */
+export async function readRecent(client, keys, isRecent) {
+	const latest = await client.state.read(keys).catch((error) => {
+		if (error.name !== "not_proven")
+			throw error;
+	});
+	if (latest?.records.every(isRecent))
+		return latest.records;
+	const { height } = await client.call("node.status");
+	return (await client.state.read(keys, height)).records;
+}
+
+/** Remembers a proven mode. Only a draft's mode can change.
+ * @param {Client} client @param {number} number @param {ProposalRecord} proposal */
+export function notePrivacy(client, number, { state, privacy }) {
+	if (privacy)
+		client.protocol = Math.max(client.protocol, PROTOCOL_HIDDEN_VOTES);
+	if (state !== "draft")
+		client.provenPrivacy.set(number, privacy ?? "public");
+}
+
+/** @param {Client} client @param {number[]} numbers */
+async function provePrivacy(client, numbers) {
+	const records = await readRecent(client, numbers.map((number) => recordKey("P", number)),
+		(record) => record && decodeProposal(record).state !== "draft");
+	for (const [i, record] of records.entries()) {
+		if (!record)
+			throw new Refusal("unknown_proposal", `the ledger has no proposal ${numbers[i]}`);
+		notePrivacy(client, numbers[i], decodeProposal(record));
+		if (!client.provenPrivacy.has(numbers[i]))
+			throw new Refusal("wrong_state", `proposal ${numbers[i]} is a draft`);
+	}
+}
+
+/**
+ * Encrypts the ballots of sealed votes, and returns the others unchanged. `client.send`
+ * does this itself.
+ * @param {Client} client
+ * @param {string} account The key that will sign them.
+ * @param {Ballot[]} ballots
+ */
+export async function sealBallots(client, account, ballots) {
+	if (client.protocol < PROTOCOL_HIDDEN_VOTES)
+		return ballots;
+	const plain = ballots.filter(({ hidden }) => !hidden);
+	const unproven = plain.map(({ proposal }) => Number(proposal))
+		.filter((number) => !client.provenPrivacy.has(number));
+	if (unproven.length)
+		await provePrivacy(client, [...new Set(unproven)]);
+	const toSeal = plain.filter(({ proposal }) => client.provenPrivacy.get(Number(proposal)) !== "public");
+	if (!toSeal.length)
+		return ballots;
+	const sealed = await (await loadSealing()).seal(client, account, toSeal);
+	return ballots.map((ballot) => sealed[toSeal.indexOf(ballot)] ?? ballot);
+}

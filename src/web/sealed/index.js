@@ -1,0 +1,113 @@
+// The parts of a page that only a sealed vote has: the notice on its ballot, and the
+// progress of its trustees. Both come from a state proof, except the trustees' names.
+import { nodeHeight } from "../lib/checks.js";
+import { h } from "../lib/dom.js";
+import { moment, shortKey } from "../lib/format.js";
+import { markStale } from "../lib/live.js";
+import { session } from "../lib/session.js";
+import { rich, t, term } from "../lib/words.js";
+import { badge, card, notice, quiet, said, split } from "../parts/basics.js";
+import { CheckFailed } from "../protocol/errors.js";
+import { loadSealing } from "../protocol/privacy.js";
+import { provenTrustees } from "../protocol/trustees.js";
+
+/** @import { Proposal } from "../lib/answers.js" */
+/** @typedef {NonNullable<Awaited<ReturnType<typeof provenTrustees>>["value"]>} Trustees */
+
+/** A trustee's message causes no event, so the page polls while it awaits one. */
+const POLL_MS = 10_000;
+const ACTIVE_PHASES = ["commit", "deal", "confirm", "shares", "opening"];
+/** @type {Record<number, string>} */
+const EXPIRY_CAUSES = { 13: "noKey", 14: "notDecrypted" };
+
+/** Trustees do not change during voting, so any checkpoint since its start will do.
+ * @param {Proposal} shown */
+async function readTrustees({ proposal, id, state, snapshot_height }) {
+	const height = state === "voting" ? snapshot_height : await nodeHeight();
+	const { value, time_ms } = await provenTrustees(session.client, proposal, height);
+	// Until voting opens, nominations change the id.
+	if (state === "voting" && value?.id !== id)
+		throw new CheckFailed("proposal", "the sealed vote differs from the ledger");
+	return { value, time_ms };
+}
+
+/** @param {Proposal} shown @param {{key: string}} trustee */
+function trusteeName({ trustees }, { key }) {
+	const name = trustees?.list.find((each) => each.key === key)?.name;
+	const code = h("code", "", shortKey(key));
+	return h("span", "", name ? [said(name), " (", code, ")"] : code);
+}
+
+/** @param {Proposal} shown @param {Trustees["list"]} list */
+const trusteeNames = (shown, list) =>
+	h("span", "", list.map((each, i) => [i > 0 && ", ", trusteeName(shown, each)]));
+
+/** Returns the function that makes a ballot's notice on who can read it.
+ * @param {Proposal} shown a vote that is open */
+export async function readersNotice(shown) {
+	// After an upgrade, the node no longer has this tab's version of the code.
+	const [{ value }] = await Promise.all([readTrustees(shown), loadSealing()]);
+	const holders = value?.list.filter(({ has_share }) => has_share) ?? [];
+	if (!value?.threshold || !holders.length)
+		throw new CheckFailed("proposal", "the sealed vote has no key in the ledger");
+	const { threshold } = value;
+	const phrase = threshold === 1 ? "sealed.oneReader" : "sealed.readers";
+	return () =>
+		notice(
+			threshold === 1 ? "warn readers" : "info readers",
+			h("strong", "", t("sealed.title")),
+			h("p", "", t("sealed.encrypted")),
+			h("p", "", rich(phrase, { threshold, count: holders.length, names: trusteeNames(shown, holders) })),
+			quiet(t("sealed.device")),
+		);
+}
+
+/** @param {Trustees["list"][0]} trustee */
+function trusteeBadge({ fault, awaited }) {
+	if (fault) return badge("bad", term("trustee", fault));
+	return awaited && badge("warn", t("trustee.awaited"));
+}
+
+/** @param {Trustees} trustees */
+function step({ phase, state, reason_code, opened, deadline_ms }) {
+	const cause = state === "expired" && EXPIRY_CAUSES[reason_code];
+	if (cause) return notice("bad", h("p", "", term("sealed", cause)));
+	if (phase === "ended") return opened > 0 && h("p", "", t("sealed.opened", { count: opened }));
+	const round = ACTIVE_PHASES.indexOf(phase) + 1;
+	if (round > 0 && round <= 3) return h("p", "", t("phase.key", { round }));
+	const key = /** @type {"phase.waiting"} */ (`phase.${phase}`);
+	return h("p", "", t(key, { count: opened, time: moment(deadline_ms) }));
+}
+
+/** @param {Trustees} trustees */
+function margin({ phase, spare, threshold, list, deadline_ms }) {
+	if (!threshold || ["opening", "ended"].includes(phase)) return null;
+	const needed = t("sealed.needed", { threshold, count: list.length });
+	return [
+		list.some(({ awaited }) => awaited) && quiet(t("sealed.deadline", { time: moment(deadline_ms) })),
+		spare
+			? h("p", "", needed, " ", t("sealed.spare", { count: spare }))
+			: notice("warn", h("p", "", needed, " ", t("sealed.noSpare"))),
+	];
+}
+
+/** @param {Proposal} shown */
+export async function trusteesCard(shown) {
+	const { value, time_ms } =
+		shown.state === "draft" ? { value: null, time_ms: 0 } : await readTrustees(shown);
+	const rows = value?.list.map((each) => h("li", "", split(trusteeName(shown, each), trusteeBadge(each))));
+	const element = card(
+		"trustees",
+		t("sealed.title"),
+		quiet(t("sealed.about")),
+		value && [
+			step(value),
+			margin(value),
+			Boolean(rows?.length) && h("ul", "lines", rows),
+			quiet(t("sealed.proven", { time: moment(time_ms) })),
+		],
+	);
+	if (value && ACTIVE_PHASES.includes(value.phase))
+		setTimeout(() => element.isConnected && markStale(), POLL_MS);
+	return element;
+}
