@@ -6,8 +6,8 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/u256.h"
+#include "crypto/base64url.h"
 
-#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -53,6 +53,16 @@ static struct hash sha256(const char *text)
 
 	transcript_init(&t, text);
 	return transcript_digest(&t);
+}
+
+/* SHA-256 in Base64 with the standard alphabet. */
+static void fingerprint(char out[FINGERPRINT_BYTES], const char *text)
+{
+	const struct hash digest = sha256(text);
+
+	base64url_encode(out, FINGERPRINT_BYTES, digest.b, HASH_BYTES);
+	for (char *c = strpbrk(out, "-_"); c; c = strpbrk(c, "-_"))
+		*c = *c == '-' ? '+' : '/';
 }
 
 static json_t *point_value(struct group_point p)
@@ -260,12 +270,10 @@ static json_t *ballot_value(const struct bulletin *b, uint32_t index,
 			 pair_value(&ballot->encrypted.ciphertext), "proof",
 			 proof_value(ballot->encrypted.proof));
 	char *text = dump(json_incref(o));
-	const struct hash digest = sha256(text);
 	char hash[FINGERPRINT_BYTES];
 
+	fingerprint(hash, text);
 	free(text);
-	sodium_bin2base64(hash, sizeof(hash), digest.b, HASH_BYTES,
-			  sodium_base64_VARIANT_ORIGINAL_NO_PADDING);
 	json_put(
 		o, "signature",
 		PACK("{ssso}", "hash", hash, "proof",
