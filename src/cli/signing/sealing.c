@@ -4,6 +4,8 @@
 #include "base/clock.h"
 #include "base/hex.h"
 #include "cli/core/epochs.h"
+#include "cli/core/network_rules.h"
+#include "cli/remote/remote.h"
 #include "cli/signing/privacy.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
@@ -189,33 +191,24 @@ void sealing_fini(struct sealing *s)
 
 /* ---- Transactions that were signed elsewhere ---- */
 
-/* A key without read access can still submit, so only a false response is an
- * error. */
+/* The response is not verified, because submission must also work without read
+ * access, and at a node that has no proofs until its next transaction. */
 static int check_plain(struct cli *cli, uint32_t number, bool *can_read)
 {
-	struct admin_error error;
-	json_t *tally = NULL;
-	const enum err e =
-		cli_ask(cli, "tally.get", cli_params_number("proposal", number),
-			&tally, &error);
+	json_t *params = cli_params_number("proposal", number);
+	json_t *tally = cli->remote
+				? remote_peek(cli->remote, "tally.get", params)
+				: rules_lookup(cli, "tally.get", params);
 	const bool is_hidden = privacy_of(tally) != PRIVACY_PUBLIC;
 
+	*can_read = tally != NULL;
 	json_decref(tally);
-	if (is_hidden)
-		return refuse(cli, ERR_BALLOT_PRIVACY, number,
-			      "but the ballot is not encrypted",
-			      "sign it again, with --definition and the output "
-			      "of `bcai-gov proposal show NUMBER --voter KEY "
-			      "-o json`");
-	if (e == ERR_CHECK_FAILED)
-		return cli_fail(cli, &error);
-	*can_read = !e || e == ERR_UNKNOWN_PROPOSAL;
-	if (!*can_read)
-		cli_note(cli,
-			 "warning: cannot check that proposal #%" PRIu32
-			 " takes unencrypted ballots",
-			 number);
-	return CLI_EXIT_OK;
+	return is_hidden ? refuse(cli, ERR_BALLOT_PRIVACY, number,
+				  "but the ballot is not encrypted",
+				  "sign it again, with --definition and the "
+				  "output of `bcai-gov proposal show NUMBER "
+				  "--voter KEY -o json`")
+			 : CLI_EXIT_OK;
 }
 
 int sealing_check_signed(struct cli *cli, const struct hash *genesis,

@@ -25,8 +25,8 @@ int sealing_add(struct sealing *s, struct cli *cli,
 int sealing_encrypt(struct sealing *s, struct cli *cli);
 void sealing_fini(struct sealing *s);
 
-/* Fail if a signed transaction has a plain ballot for a hidden vote. The node
- * would refuse it, but only after reading it. */
+/* Fail if a signed transaction has a plain ballot for a vote that the node
+ * reports as hidden. The node would refuse it, but only after reading it. */
 int sealing_check_signed(struct cli *cli, const struct hash *genesis,
 			 struct bytes raw);
 

@@ -167,6 +167,7 @@ def check_offline(net, folder, number):
     for words in (), ("--dry-run",):
         assert "is not encrypted; nothing was sent" in refusal(
             run(net, "tx", "submit", unencrypted, *words, expect=None))
+    assert "is not encrypted" in refusal(Member(net)("tx", "submit", unencrypted, expect=None))
     # Only the proven key counts.
     signed = sign({**form, "vote_key": "58" + "66" * 31}, *saved).data
     assert signed["ballots"][0]["vote_key"] == form["vote_key"]
