@@ -108,6 +108,7 @@ def check_expiry(app: App) -> None:
     app.press("Seal the ballots")
     for label, hours in (("Voting opens", 2), ("Voting ends", 22)):
         app.choose(label, app.run("""const { localInput } = await import("/parts/form.js");
+            await bcai.session.client.refresh();
             return localInput(`${bcai.session.client.now() + args[0] * 3600000}`)""", hours))
     app.press("Submit the agenda")
     app.wait_text("The agenda is submitted")
