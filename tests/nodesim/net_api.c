@@ -365,13 +365,3 @@ enum err net_fetch_genesis(uint8_t **data, size_t *size, const char *address,
 {
 	return ERR_PEER_UNKNOWN;
 }
-
-enum err net_fetch_genesis_noting(uint8_t **data, size_t *size,
-				  struct net_fetch_notes *notes,
-				  const char *address,
-				  const struct hash *expected,
-				  const struct secret_key *key,
-				  uint64_t timeout_ms, struct err_text *why)
-{
-	return ERR_PEER_UNKNOWN;
-}
