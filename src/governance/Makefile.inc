@@ -81,6 +81,7 @@ libgovernance_a_SOURCES = \
 	src/governance/hidden/duty.c \
 	src/governance/hidden/form.c src/governance/hidden/form.h \
 	src/governance/hidden/hidden.h src/governance/hidden/internal.h \
+	src/governance/hidden/secret.h src/governance/hidden/turn.h \
 	src/governance/hidden/keygen.c \
 	src/governance/hidden/load.c \
 	src/governance/hidden/opening.c \

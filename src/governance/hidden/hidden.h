@@ -5,8 +5,9 @@
 #define BCAI_GOVERNANCE_HIDDEN_HIDDEN_H
 
 #include "base/error.h"
+#include "crypto/decryption.h"
 #include "crypto/dkg.h"
-#include "crypto/encrypted_ballot.h"
+#include "crypto/shuffle.h"
 #include "governance/payload.h"
 
 struct governance;
@@ -21,6 +22,10 @@ enum hidden_phase {
 	HIDDEN_SHARES = 6,
 	HIDDEN_OPENING = 7,
 	HIDDEN_ENDED = 8, /* trustees can erase their seeds */
+	/* A secret vote has these in place of HIDDEN_SHARES. */
+	HIDDEN_QUEUED = 9,
+	HIDDEN_TURN = 10, /* the step is free, or its rows are arriving */
+	HIDDEN_VERIFYING = 11,
 };
 
 /* Stored. */
@@ -46,6 +51,9 @@ enum trustee_event {
 	TRUSTEE_EVENT_ABSENT = 3,
 	TRUSTEE_EVENT_BARRED = 4,
 	TRUSTEE_EVENT_OPENING = 5, /* enough shares are public */
+	TRUSTEE_EVENT_SHUFFLED = 6,
+	TRUSTEE_EVENT_DECRYPTED = 7,
+	TRUSTEE_EVENT_ABANDONED = 8, /* a turn */
 };
 
 /* Stable names; NULL for other numbers, and for TRUSTEE_SOUND. */
@@ -61,6 +69,26 @@ struct trustee {
 	enum trustee_sent sent;
 	struct schnorr_proof confirmation;
 	struct group_scalar share;
+	uint8_t abandoned; /* turns of a secret vote */
+};
+
+union turn_head {
+	struct shuffle_head shuffle;
+	struct decryption_row decryption; /* of decryption_tie_base() */
+};
+
+/* The shuffles and decryptions of a secret vote; see secret.h. All zeros until
+ * it enters the state `decrypting`, and in a sealed vote. */
+struct mix {
+	uint32_t ballots;
+	uint8_t step; /* the current step; all earlier steps are verified */
+	uint64_t received; /* a bit for each part of the current turn */
+	uint32_t verified; /* rows of the current turn */
+	struct {
+		uint8_t trustee; /* its number; 0 if the step is free */
+		union turn_head head;
+	} steps[2 * DKG_THRESHOLD_MAX + 1];
+	struct shuffle_cursor cursor; /* of a shuffle with verified rows */
 };
 
 /* As stored under RECORD_TRUSTEES. */
@@ -76,6 +104,7 @@ struct hidden_vote {
 	/* The current attempt. The dealt shares are zeros after the end, and so
 	 * are all messages if no key was made. */
 	struct dkg dkg;
+	struct mix mix;
 
 	struct group_scalar secret; /* not stored; derived for HIDDEN_OPENING */
 };
@@ -96,7 +125,8 @@ const struct hidden_vote *governance_hidden_vote(const struct governance *g,
 const struct trustee *hidden_trustee(const struct hidden_vote *v,
 				     const struct public_key *key);
 /* The step that the vote awaits from the trustee, or 0. A complaint can take
- * the place of TRUSTEE_CONFIRM. */
+ * the place of TRUSTEE_CONFIRM. TRUSTEE_HEAD means that the trustee may begin a
+ * turn, and TRUSTEE_ROWS that it has begun one; see turn.h. */
 enum trustee_step hidden_awaited_step(const struct hidden_vote *v,
 				      const struct trustee *t);
 /* The trustees without a fault. The vote needs dkg.threshold of them. */
@@ -110,7 +140,7 @@ bool hidden_secret_key(struct group_scalar *out, const struct hidden_vote *v);
  * seed for this attempt. The payload borrows `room`. A share opens the ballots,
  * so `v` must come from finalised state.
  *
- * ERR_WRONG_STATE  no message is awaited
+ * ERR_WRONG_STATE  no message is awaited, or only a turn
  * ERR_KEY_DAMAGED  the trustee has committed to another seed */
 MUST_USE enum err hidden_make_message(struct payload_trustee *out,
 				      uint8_t room[TRUSTEE_MESSAGE_BYTES],

@@ -18,6 +18,7 @@ static const char *const reason_texts[] = {
 	[REASON_NOT_DECRYPTED] = "its trustees did not decrypt the ballots",
 	[REASON_TOO_MANY_CANDIDATES] =
 		"more candidates qualified than a hidden ballot can list",
+	"more members are eligible than a secret vote can have",
 };
 
 enum proposal_reason proposal_reason_of(enum tally_verdict verdict)

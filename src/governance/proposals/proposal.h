@@ -29,9 +29,10 @@ enum proposal_reason {
 	REASON_NO_KEY = 13,    /* the trustees of a hidden vote made none */
 	REASON_NOT_DECRYPTED = 14,
 	REASON_TOO_MANY_CANDIDATES = 15, /* for a hidden ballot */
+	REASON_TOO_MANY_MEMBERS = 16,	 /* for a secret vote */
 };
 
-#define REASON_LAST REASON_TOO_MANY_CANDIDATES
+#define REASON_LAST REASON_TOO_MANY_MEMBERS
 
 struct proposal {
 	uint32_t number; /* 1, 2, 3, ... in order of creation */

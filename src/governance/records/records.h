@@ -54,10 +54,12 @@ enum governance_record {
 	RECORD_TRUSTEES = 'k',	  /* number(4): of a hidden vote */
 	RECORD_PROGRESS = 'l',	  /* number(4): of an election */
 	RECORD_COUNT_TERMS = 'm', /* number(4): of an election */
+	RECORD_PART_HASHES = 'n', /* number(4): replaces its parts */
 	RECORD_OFFENCE = 'o',	  /* index(4): the evidence against it */
 	RECORD_PRESENCE = 'p',	  /* -: which validators were seen, and when */
 	RECORD_OFFICE = 'q',	  /* slot(4) */
 	RECORD_ROTATION = 'r',	  /* chain(8) epoch(8): its next members */
+	RECORD_PART = 't',	  /* number(4) index(4): of a secret vote */
 	RECORD_MINUTES = 'v',	  /* number(4) */
 	RECORD_ANCHORS_SUMMARY = 'w', /* page(4): replaces its anchors */
 	RECORD_TEXTS_SUMMARY = 'x',   /* number(4): replaces its texts */
@@ -81,6 +83,8 @@ void governance_key_carried(struct governance_key *out, uint32_t proposal,
 /* What the keys of a vote's records of that kind begin with. */
 void governance_key_vote(struct governance_key *out,
 			 enum governance_record kind, uint32_t proposal);
+void governance_key_part(struct governance_key *out, uint32_t proposal,
+			 uint32_t index);
 void governance_key_closed(struct governance_key *out, uint32_t proposal);
 void governance_key_voters(struct governance_key *out, uint32_t proposal,
 			   uint32_t page);

@@ -15,6 +15,7 @@
 struct retired_id {
 	uint8_t kind;	 /* enum governance_record */
 	uint32_t number; /* of a proposal, or of a page of anchors; from 1 */
+	uint32_t index;	 /* of a RECORD_PART; otherwise 0 */
 };
 
 /* Returns true if records of this kind can be retired. */
