@@ -31,6 +31,7 @@ include src/crypto/Makefile.inc
 include src/counting/Makefile.inc
 include src/governance/Makefile.inc
 include src/governance/members/Makefile.inc
+include src/governance/power/Makefile.inc
 include src/chain/Makefile.inc
 include consensus/Makefile.inc
 include src/ledger/Makefile.inc
