@@ -16,6 +16,10 @@ EXTRA_DIST += contracts/README.md \
 	contracts/artefacts.json \
 	contracts/build \
 	contracts/check \
+	contracts/fixtures.js \
+	contracts/fixtures.json \
+	contracts/fixtures/OracleGovernor.sol \
+	contracts/fixtures/VotingTokens.sol \
 	contracts/foundry.toml \
 	contracts/gas.js \
 	contracts/package-lock.json \

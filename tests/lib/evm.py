@@ -45,7 +45,7 @@ class Chain:
         self.url = row["endpoint"]
         self.process = Process(self.name, row["pid"])
         self.secrets = {}
-        for name, address in row["contracts"].items():
+        for name, address in (row["contracts"] or {}).items():
             setattr(self, name, address)
 
     # --- Looking

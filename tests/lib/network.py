@@ -339,7 +339,8 @@ class Network(Nodes):
     def __init__(self, build, folder, validators=4, observers=0, voters=None,
                  fast=True, params=(), settings=(), council=None,
                  chains=0, chain_id=None, clock=None, preset=None,
-                 registrars=None, tls=False, released=False, office=None):
+                 registrars=None, tls=False, released=False, office=None,
+                 words=()):
         super().__init__(build, folder)
         self.clock = clock
         if chains:
@@ -347,7 +348,7 @@ class Network(Nodes):
             evm.find_program("cast")
         words = ["testnet", "up", "--dir", folder,
                  "--validators", str(validators),
-                 "--observers", str(observers)]
+                 "--observers", str(observers), *words]
         if fast:
             words.append("--fast")
         if tls:

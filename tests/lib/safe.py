@@ -9,8 +9,9 @@ from lib.evm import find_program
 ZERO = "0x" + "00" * 20
 
 
-def create_safe(chain, owner):
-    """Deploy a Safe with one owner, and return its address."""
+def create_safe(chain, owner, signs=False):
+    """Deploy a Safe with one owner, and return its address. With `signs`, it has the fallback
+    handler that implements ERC-1271."""
     packages = pathlib.Path(find_program("anvil")).parent.parent
     artefacts = packages / "node_modules/@safe-global/safe-contracts/build/artifacts/contracts"
     if not artefacts.exists():
@@ -21,8 +22,10 @@ def create_safe(chain, owner):
         return chain.send("--create", code + arguments)["contractAddress"]
     singleton = create("SafeL2.sol/SafeL2.json")
     safe = create("proxies/SafeProxy.sol/SafeProxy.json", singleton[2:].zfill(64))
+    handler = create("handler/CompatibilityFallbackHandler.sol/"
+                     "CompatibilityFallbackHandler.json") if signs else ZERO
     chain.send(safe, "setup(address[],uint256,address,bytes,address,address,uint256,address)",
-               f"[{owner}]", 1, ZERO, "0x", ZERO, ZERO, 0, ZERO)
+               f"[{owner}]", 1, ZERO, "0x", handler, ZERO, 0, ZERO)
     return safe
 
 
@@ -32,3 +35,10 @@ def execute_as_safe(chain, safe, owner, target, data):
     signature = f"0x{owner[2:].zfill(64)}{'00' * 32}01"
     chain.send(safe, "execTransaction(address,uint256,bytes,uint8,uint256,uint256,uint256,address,"
                "address,bytes)", target, 0, data, 0, 0, 0, 0, ZERO, ZERO, signature)
+
+
+def sign_as_safe(chain, safe, secret, text):
+    """The ERC-1271 signature of a text, by the Safe whose owner has the key `secret`."""
+    digest = chain.cast("hash-message", text)
+    wrapped = chain.cast("call", safe, "getMessageHash(bytes)(bytes32)", digest)
+    return chain.cast("wallet", "sign", "--no-hash", "--private-key", secret, wrapped)
