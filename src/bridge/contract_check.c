@@ -542,7 +542,8 @@ void contract_check_look(struct bridge_chain *c)
 	if (may_link(m))
 		say_link(m);
 	if (!c->contract_check.asking &&
-	    clock_mono_ms() >= c->contract_check.again_ms && fits_state(c)) {
+	    clock_mono_ms() >= c->contract_check.again_ms && fits_state(c) &&
+	    config_chain_has_contracts(c->config)) {
 		c->contract_check.asking = true;
 		c->contract_check.asked_open = client_is_open(c);
 		chain_rpc_doubt(c->rpc);

@@ -232,11 +232,12 @@ static bool has_evm_key(const struct mainchain *m, const char *name)
 }
 
 static enum err open_own_key(struct mainchain *m, struct evm_key **out,
-			     const char *name, struct err_text *text)
+			     const char *name, bool is_needed,
+			     struct err_text *text)
 {
 	struct err_text why = {""};
 
-	if (m->host.is_validator(m->host.context))
+	if (is_needed && m->host.is_validator(m->host.context))
 		return open_evm_key(m, out, name, text);
 	if (has_evm_key(m, name) && open_evm_key(m, out, name, &why) != ERR_OK)
 		log_warn(CHAIN, "cannot use key %s: %s", name, why.text);
@@ -260,11 +261,19 @@ static enum err open_client(struct mainchain *m,
 	snprintf(c->name, sizeof(c->name), "chain %" PRIu64, config->chain_id);
 	for (unsigned i = 0; i < config->endpoint_count; i++)
 		rpc.url[i] = config->endpoints[i];
-	if (m->key)
-		e = open_own_key(m, &c->payer, config->payer, text);
+	if (m->key && config_chain_has_contracts(config))
+		e = open_own_key(m, &c->payer, config->payer, true, text);
 	if (e == ERR_OK)
 		c->rpc = chain_rpc_new(m->host.loop, &rpc);
 	return e;
+}
+
+static bool has_contracts(const struct config *c)
+{
+	for (unsigned i = 0; i < c->main_chain_count; i++)
+		if (config_chain_has_contracts(c->main_chain[i]))
+			return true;
+	return false;
 }
 
 enum err mainchain_open(struct mainchain **out, const struct bridge_host *host,
@@ -279,7 +288,7 @@ enum err mainchain_open(struct mainchain **out, const struct bridge_host *host,
 	m->look_ms = UINT64_MAX;
 	if (c->main_chain_count == 0)
 		return ERR_OK;
-	e = open_own_key(m, &m->key, SIGNER_KEY, text);
+	e = open_own_key(m, &m->key, SIGNER_KEY, has_contracts(c), text);
 	chain_keys_open(m);
 	for (unsigned i = 0; e == ERR_OK && i < c->main_chain_count; i++)
 		e = open_client(m, c->main_chain[i], text);

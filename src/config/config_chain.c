@@ -211,6 +211,19 @@ static enum err take_endpoint(struct config_chain *c, const char *url,
 	return ERR_OK;
 }
 
+bool config_chain_has_contracts(const struct config_chain *c)
+{
+	return !evm_address_is_zero(&c->contracts.gateway);
+}
+
+static bool names_a_contract(const struct config_chain_file *file)
+{
+	for (unsigned i = 0; i < CONFIG_CHAIN_VALUES; i++)
+		if (MEMBERS[i].kind == KIND_ADDRESS && file->value[i])
+			return true;
+	return false;
+}
+
 enum err config_chain_take(struct config_chain **out,
 			   const struct config_chain_file *file,
 			   struct err_text *text)
@@ -218,11 +231,14 @@ enum err config_chain_take(struct config_chain **out,
 	struct config_chain *c = mem_alloc(sizeof(*c));
 	enum err e = ERR_OK;
 
-	for (unsigned i = 0; e == ERR_OK && i < CONFIG_CHAIN_VALUES; i++)
+	for (unsigned i = 0; e == ERR_OK && i < CONFIG_CHAIN_VALUES; i++) {
+		if (MEMBERS[i].kind == KIND_ADDRESS && !names_a_contract(file))
+			continue;
 		e = take_value(c, &MEMBERS[i],
 			       file->value[i] ? file->value[i]
 					      : MEMBERS[i].value,
 			       text);
+	}
 	if (e == ERR_OK && file->endpoint_count == 0)
 		e = err_set(text, ERR_CONFIG,
 			    ENDPOINTS
@@ -350,6 +366,9 @@ void config_chain_print(const struct config_chain *c, FILE *out)
 
 	fputs("  - {", out);
 	for (unsigned i = 0; i < CONFIG_CHAIN_VALUES; i++) {
+		if (MEMBERS[i].kind == KIND_ADDRESS &&
+		    !config_chain_has_contracts(c))
+			continue;
 		fprintf(out, "%s: ", MEMBERS[i].name);
 		print_value(c, &MEMBERS[i], out);
 		fputs(", ", out);

@@ -58,6 +58,10 @@ enum err config_chain_parse(struct config_chain **out, const char *yaml,
 			    struct err_text *text) MUST_USE;
 void config_chain_free(struct config_chain **c);
 
+/* An entry has all five contracts or none. Without them it only provides the
+ * endpoints for voting power from a token, and needs no EVM keys. */
+bool config_chain_has_contracts(const struct config_chain *c);
+
 bool config_chain_equal(const struct config_chain *a,
 			const struct config_chain *b);
 /* An entry of a list, with URLs as chain_url_redact() shows them. */

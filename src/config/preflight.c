@@ -300,10 +300,19 @@ static enum err check_chain_key(const struct inspection *in,
 static enum err check_evm_keys(const struct inspection *in,
 			       struct err_text *text)
 {
-	enum err e = check_chain_key(in, text);
+	enum err e = ERR_OK;
+	unsigned used = 0;
 
-	for (unsigned i = 0; !e && i < in->config->main_chain_count; i++)
-		e = check_evm_key(in, in->config->main_chain[i]->payer, text);
+	for (unsigned i = 0; !e && i < in->config->main_chain_count; i++) {
+		const struct config_chain *chain = in->config->main_chain[i];
+
+		if (!config_chain_has_contracts(chain))
+			continue;
+		if (used++ == 0)
+			e = check_chain_key(in, text);
+		if (!e)
+			e = check_evm_key(in, chain->payer, text);
+	}
 	return e;
 }
 

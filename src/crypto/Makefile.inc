@@ -19,6 +19,7 @@ libcrypto_a_SOURCES = \
 	src/crypto/keyed_uthash.h \
 	src/crypto/keystore.c src/crypto/keystore.h \
 	src/crypto/passphrase.c src/crypto/passphrase.h \
+	src/crypto/power_request.c src/crypto/power_request.h \
 	src/crypto/read_pass.c src/crypto/read_pass.h \
 	src/crypto/sign.c src/crypto/sign.h \
 	src/crypto/sign_rule.c src/crypto/sign_rule.h \

@@ -76,6 +76,11 @@ enum err join_ask_anchor(struct join_witness *out,
 	struct endpoint_report report;
 	enum err e;
 
+	if (!config_chain_has_contracts(chain)) {
+		ev_loop_destroy(r.link.loop);
+		return err_set(text, ERR_NOT_FOUND,
+			       "the main chain has no gateway");
+	}
 	for (unsigned i = 0; i < chain->endpoint_count; i++)
 		config.url[i] = chain->endpoints[i];
 	r.link.rpc = chain_rpc_new(r.link.loop, &config);

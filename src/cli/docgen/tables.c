@@ -400,7 +400,10 @@ static const struct doc_setting CHAINS[] = {
 	{"main_chain", "List of EVM chains, with the main chain first", "none"},
 	{"chain_id", "EVM chain ID", NULL},
 	{"endpoints", "List of the URLs of the chain's RPC endpoints", NULL},
-	{"gateway", "Address of the gateway contract", NULL},
+	{"gateway",
+	 "Address of the gateway contract. A chain that only provides voting "
+	 "power from a token omits it and the next four addresses",
+	 NULL},
 	{"treasury", "Address of the treasury contract", NULL},
 	{"vault", "Address of the vault contract", NULL},
 	{"parameters", "Address of the parameters contract", NULL},

@@ -518,7 +518,9 @@ static void a_chain_that_is_none_says_what_is_wrong(void **state)
 		{CHAIN(1, SECRET_URL ", stagger_ms: 1"), "stagger_ms"},
 		{CHAIN(1, SECRET_URL ", assets: [USDC]"),
 		 "assets: \"USDC\" is not an address"},
-		{"{chain_id: 1, " SECRET_URL "}", "gateway is missing"},
+		{"{chain_id: 1, token: "
+		 "0x00000000000000000000000000000000000000aa, " SECRET_URL "}",
+		 "gateway is missing"},
 		{"{chain_id: 1, gateway: \"0x12\"}", "gateway: \"0x12\""},
 		{"31337", "expected {chain_id"},
 		{CHAIN(7, SECRET_URL), "chain_id 7 is listed twice"},
