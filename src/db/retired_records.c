@@ -3,6 +3,7 @@
 
 #include "db/stored_state.h"
 #include "governance/elections/progress.h"
+#include "governance/hidden/secret.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -63,6 +64,21 @@ static enum err result_hash(struct store *s, struct hash *out, uint32_t number)
 	return progress.counted ? ERR_OK : ERR_NOT_FOUND;
 }
 
+static enum err part_hash(struct store *s, struct hash *out,
+			  struct retired_id id)
+{
+	uint8_t *data;
+	size_t size;
+	enum err e = get(s, &data, &size,
+			 (struct retired_id){RECORD_PART_HASHES, id.number});
+
+	if (!e &&
+	    !secret_summary_find(out, (struct bytes){data, size}, id.index))
+		e = ERR_NOT_FOUND;
+	free(data);
+	return e;
+}
+
 static enum err proposal_hash(struct store *s, struct hash *out,
 			      struct retired_id id)
 {
@@ -93,6 +109,8 @@ static enum err expected_hash(struct store *s, struct hash *out,
 
 	if (id.kind == RECORD_ANCHOR_PAGE)
 		return page_hash(s, out, id.number);
+	if (id.kind == RECORD_PART)
+		return part_hash(s, out, id);
 	if (id.kind == RECORD_COUNT_RESULT)
 		return result_hash(s, out, id.number);
 	e = get(s, &data, &size,
@@ -123,6 +141,8 @@ static bool has_hash(uint8_t kind, struct bytes record,
 
 	if (kind == RECORD_ANCHOR_PAGE)
 		anchor_page_hash(&hash, record);
+	else if (kind == RECORD_PART)
+		secret_part_hash(&hash, record);
 	else if (kind == RECORD_COUNT_RESULT)
 		progress_result_hash(&hash, record);
 	else if (kind == RECORD_TEXTS &&
@@ -168,6 +188,20 @@ enum err retired_get(struct store *s, uint8_t **data, size_t *size,
 	return ERR_DATA_DAMAGED;
 }
 
+bool retired_next_part(struct store *s, struct retired_id *id)
+{
+	const uint32_t next_step = id->index / TRUSTEE_PARTS_MAX + 1;
+	struct hash hash;
+
+	if (id->kind != RECORD_PART)
+		return false;
+	id->index++;
+	if (part_hash(s, &hash, *id) == ERR_OK)
+		return true;
+	id->index = secret_part_index(next_step, 0);
+	return part_hash(s, &hash, *id) == ERR_OK;
+}
+
 /* ---- Checking a store ---- */
 
 /* A node does not search for lacking records once its store is marked as
@@ -209,6 +243,8 @@ static enum err check_record(struct retired_count *count, struct store *s,
 
 static uint8_t summary_kind(uint8_t kind)
 {
+	if (kind == RECORD_PART)
+		return RECORD_PART_HASHES;
 	if (kind == RECORD_COUNT_RESULT)
 		return RECORD_PROGRESS;
 	return kind == RECORD_ANCHOR_PAGE ? RECORD_ANCHORS_SUMMARY
@@ -222,10 +258,13 @@ static enum err check_kind(struct retired_count *count, struct store *s,
 	enum err e =
 		stored_state_numbers(s, &numbers, summary_kind(kind), text);
 
-	for (uint32_t i = 0; !e && i < numbers.count; i++)
-		e = check_record(count, s,
-				 (struct retired_id){kind, numbers.list[i]},
-				 text);
+	for (uint32_t i = 0; !e && i < numbers.count; i++) {
+		struct retired_id id = {kind, numbers.list[i]};
+
+		do
+			e = check_record(count, s, id, text);
+		while (!e && retired_next_part(s, &id));
+	}
 	free(numbers.list);
 	return e;
 }
@@ -233,9 +272,9 @@ static enum err check_kind(struct retired_count *count, struct store *s,
 enum err retired_check(struct retired_count *out, struct store *s,
 		       struct err_text *text)
 {
-	static const uint8_t KINDS[] = {RECORD_TEXTS, RECORD_ACTIONS,
-					RECORD_REASON, RECORD_ANCHOR_PAGE,
-					RECORD_COUNT_RESULT};
+	static const uint8_t KINDS[] = {RECORD_TEXTS,	     RECORD_ACTIONS,
+					RECORD_REASON,	     RECORD_ANCHOR_PAGE,
+					RECORD_COUNT_RESULT, RECORD_PART};
 	enum err e = ERR_OK;
 
 	memset(out, 0, sizeof(*out));

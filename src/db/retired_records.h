@@ -30,6 +30,10 @@ enum err retired_verify(struct store *s, struct retired_id id,
 enum err retired_get(struct store *s, uint8_t **data, size_t *size,
 		     struct retired_id id) MUST_USE;
 
+/* Advance to the next retired part of the same secret vote, whose first part
+ * has the index 0. Returns false after the last part, and for other kinds. */
+bool retired_next_part(struct store *s, struct retired_id *id);
+
 struct retired_count {
 	uint64_t verified;
 	uint64_t lacking; /* not fetched yet; this is not corruption */

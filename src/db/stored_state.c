@@ -128,7 +128,8 @@ static bool reaches(struct bytes key, const struct store_key *stop)
 /* Returns NULL if all stored records of that kind are in the state. */
 static const struct vote_numbers *removed_of(const struct walk *w, uint8_t kind)
 {
-	if (kind == RECORD_BALLOT || kind == RECORD_CARRIED)
+	if (kind == RECORD_BALLOT || kind == RECORD_CARRIED ||
+	    kind == RECORD_PART)
 		return &w->closed;
 	if (kind == RECORD_TEXTS || kind == RECORD_REASON)
 		return &w->texts;

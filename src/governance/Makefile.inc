@@ -81,7 +81,10 @@ libgovernance_a_SOURCES = \
 	src/governance/hidden/duty.c \
 	src/governance/hidden/form.c src/governance/hidden/form.h \
 	src/governance/hidden/hidden.h src/governance/hidden/internal.h \
-	src/governance/hidden/secret.h src/governance/hidden/turn.h \
+	src/governance/hidden/mixing.c src/governance/hidden/parts.c \
+	src/governance/hidden/secret.c src/governance/hidden/secret.h \
+	src/governance/hidden/steps.c \
+	src/governance/hidden/turn.c src/governance/hidden/turn.h \
 	src/governance/hidden/keygen.c \
 	src/governance/hidden/load.c \
 	src/governance/hidden/opening.c \
@@ -343,10 +346,15 @@ TESTS += test_least_support
 test_least_support_SOURCES = tests/unit/governance/test_least_support.c \
 	$(DEFINITION_FIXTURE) $(MEMBERS_FIXTURE)
 test_least_support_LDADD = $(test_ledger_LDADD)
-check_PROGRAMS += test_sealed_votes
-TESTS += test_sealed_votes
+HIDDEN_FIXTURE = $(DEFINITION_FIXTURE) $(MEMBERS_FIXTURE) \
+	tests/unit/support/hidden_fixture.c tests/unit/support/hidden_fixture.h
+check_PROGRAMS += test_sealed_votes test_secret_votes
+TESTS += test_sealed_votes test_secret_votes
+test_secret_votes_SOURCES = tests/unit/governance/hidden/test_secret_votes.c \
+	$(HIDDEN_FIXTURE)
+test_secret_votes_LDADD = $(test_closed_ballots_LDADD)
 test_sealed_votes_SOURCES = tests/unit/governance/hidden/test_sealed_votes.c \
-	$(DEFINITION_FIXTURE) $(MEMBERS_FIXTURE)
+	$(HIDDEN_FIXTURE)
 test_sealed_votes_LDADD = $(test_ledger_LDADD)
 check_PROGRAMS += test_offices
 TESTS += test_offices

@@ -4,6 +4,7 @@
 #include "governance/internal.h"
 
 #include "base/arena.h"
+#include "governance/hidden/internal.h"
 #include "base/protocol.h"
 #include "governance/offices/offices.h"
 
@@ -50,6 +51,7 @@ static void entry_fini(struct entry *e)
 	free(e->progress);
 	free(e->minutes);
 	free(e->hidden);
+	parts_free(e);
 	carry_fini(&e->carry);
 	largest_fini(&e->carriers);
 }
@@ -75,8 +77,7 @@ void governance_free(struct governance **g)
 	watchers_fini(&old->watchers);
 	free(old->entries);
 	deadlines_fini(&old->deadlines);
-	deadlines_fini(&old->hidden.deadlines);
-	deadlines_fini(&old->hidden.queue);
+	hidden_schedule_fini(&old->hidden);
 	for (size_t i = 0; i < SLOT_ORDINARY; i++)
 		deadlines_fini(&old->slots[i].queue);
 	acts_fini(&old->acts);

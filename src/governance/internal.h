@@ -43,6 +43,9 @@ struct entry {
 	struct election_progress *progress;
 	/* Owned; NULL unless it is a hidden vote that has been submitted. */
 	struct hidden_vote *hidden;
+	/* Owned; of a secret vote, from `decrypting` until it is released. */
+	struct parts *parts;
+	bool has_part_hashes;
 	struct carry carry;
 	struct largest carriers; /* places in carry.list; for readers */
 	struct watching watching;
@@ -71,6 +74,7 @@ enum pending_kind {
 	PENDING_WATCH,
 	PENDING_PROGRESS,
 	PENDING_TRUSTEES,
+	PENDING_PART,
 	PENDING_VETO,
 	PENDING_MINUTES,
 	PENDING_ACT,
@@ -376,6 +380,8 @@ void pending_carried(struct governance *g, const struct entry *e,
 void pending_edges(struct governance *g, uint32_t account);
 void pending_progress(struct governance *g, struct entry *e);
 void pending_trustees(struct governance *g, struct entry *e);
+void pending_part(struct governance *g, const struct entry *e, uint32_t index,
+		  uint32_t *slot);
 void pending_minutes(struct governance *g, struct entry *e);
 void pending_watch(struct governance *g, struct entry *e);
 /* Of a chain: a place, number or account; a chain batch's nonce, too. */

@@ -5,7 +5,7 @@
 #include "counting/encoding.h"
 #include "governance/elections/count_job.h"
 #include "governance/elections/progress.h"
-#include "governance/internal.h"
+#include "governance/hidden/internal.h"
 #include "governance/records/retired.h"
 
 #include <stdlib.h>
@@ -185,6 +185,8 @@ static uint64_t least(uint64_t a, uint64_t b)
 static bool read_ballot(const void *g, struct marked_ballot *out,
 			uint32_t number, uint32_t position)
 {
+	if (governance_proposal(g, number)->privacy == PRIVACY_SECRET)
+		return mixing_marked_ballot(g, out, number, position);
 	return governance_marked_ballot(g, out, number, position);
 }
 

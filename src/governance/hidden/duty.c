@@ -1,13 +1,14 @@
 /* Queries on a trustees' record, and the messages of an honest trustee. */
-#include "governance/hidden/hidden.h"
+#include "governance/hidden/secret.h"
 
 const char *hidden_phase_name(uint32_t phase)
 {
 	static const char *const NAMES[] = {NULL,     "waiting", "commit",
 					    "deal",   "confirm", "keyed",
-					    "shares", "opening", "ended"};
+					    "shares", "opening", "ended",
+					    "queued", "turn",	 "verifying"};
 
-	return phase <= HIDDEN_ENDED ? NAMES[phase] : NULL;
+	return phase <= HIDDEN_VERIFYING ? NAMES[phase] : NULL;
 }
 
 const char *trustee_fault_name(uint32_t fault)
@@ -24,9 +25,12 @@ const char *trustee_event_name(uint32_t event)
 					    "key generated",
 					    "trustee absent",
 					    "trustee barred",
-					    "opening ballots"};
+					    "opening ballots",
+					    "shuffle verified",
+					    "decryption verified",
+					    "turn abandoned"};
 
-	return event <= TRUSTEE_EVENT_OPENING ? NAMES[event] : NULL;
+	return event <= TRUSTEE_EVENT_ABANDONED ? NAMES[event] : NULL;
 }
 
 const struct trustee *hidden_trustee(const struct hidden_vote *v,
@@ -36,6 +40,20 @@ const struct trustee *hidden_trustee(const struct hidden_vote *v,
 		if (public_key_equal(&v->trustees[i].key, key))
 			return &v->trustees[i];
 	return NULL;
+}
+
+/* A trustee that has abandoned turns cannot keep a step from a more reliable
+ * trustee. */
+static enum trustee_step awaited_of_turn(const struct hidden_vote *v,
+					 const struct trustee *t)
+{
+	const struct trustee *holder = secret_step_trustee(v, v->mix.step);
+
+	if (!secret_is_eligible(v, t))
+		return 0;
+	if (holder && holder->number == t->number)
+		return TRUSTEE_ROWS;
+	return !holder || t->abandoned < holder->abandoned ? TRUSTEE_HEAD : 0;
 }
 
 enum trustee_step hidden_awaited_step(const struct hidden_vote *v,
@@ -51,7 +69,7 @@ enum trustee_step hidden_awaited_step(const struct hidden_vote *v,
 		return TRUSTEE_CONFIRM;
 	if (v->phase == HIDDEN_SHARES && t->sent == SENT_CONFIRMATION)
 		return TRUSTEE_SHARE;
-	return 0;
+	return v->phase == HIDDEN_TURN ? awaited_of_turn(v, t) : 0;
 }
 
 uint32_t hidden_sound_trustees(const struct hidden_vote *v)
@@ -120,7 +138,7 @@ enum err hidden_make_message(struct payload_trustee *out,
 	struct dkg_deal deal;
 	struct writer w;
 
-	if (!step)
+	if (!step || v->phase == HIDDEN_TURN)
 		return err_set(text, ERR_WRONG_STATE,
 			       "proposal %u awaits nothing from this trustee",
 			       number);

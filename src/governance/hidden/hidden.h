@@ -72,6 +72,9 @@ struct trustee {
 	uint8_t abandoned; /* turns of a secret vote */
 };
 
+/* The most steps of a secret vote, and one more for its plaintexts. */
+#define SECRET_ROW_LISTS (2 * DKG_THRESHOLD_MAX + 1)
+
 union turn_head {
 	struct shuffle_head shuffle;
 	struct decryption_row decryption; /* of decryption_tie_base() */
@@ -87,7 +90,7 @@ struct mix {
 	struct {
 		uint8_t trustee; /* its number; 0 if the step is free */
 		union turn_head head;
-	} steps[2 * DKG_THRESHOLD_MAX + 1];
+	} steps[SECRET_ROW_LISTS];
 	struct shuffle_cursor cursor; /* of a shuffle with verified rows */
 };
 
@@ -98,8 +101,8 @@ struct hidden_vote {
 			       */
 	uint32_t opened;      /* ballots, and so the position of the next one */
 	uint32_t spoiled;     /* of those */
-	uint8_t credit; /* granted work that was too little for a ballot */
-	uint8_t count;	/* of the trustees chosen; 0 before that */
+	uint8_t credit;	      /* granted work that was too little for a row */
+	uint8_t count;	      /* of the trustees chosen; 0 before that */
 	struct trustee trustees[DKG_TRUSTEES_MAX];
 	/* The current attempt. The dealt shares are zeros after the end, and so
 	 * are all messages if no key was made. */

@@ -22,6 +22,12 @@ static const struct {
 			   true},
 	[HIDDEN_OPENING] = {STATE_DECRYPTING, SENT_CONFIRMATION, SENT_SHARE,
 			    false},
+	[HIDDEN_QUEUED] = {STATE_DECRYPTING, SENT_CONFIRMATION,
+			   SENT_CONFIRMATION, false},
+	[HIDDEN_TURN] = {STATE_DECRYPTING, SENT_CONFIRMATION, SENT_CONFIRMATION,
+			 true},
+	[HIDDEN_VERIFYING] = {STATE_DECRYPTING, SENT_CONFIRMATION,
+			      SENT_CONFIRMATION, false},
 };
 
 static bool fits_running(const struct hidden_vote *v, const struct proposal *p)
@@ -46,7 +52,7 @@ static bool fits_running(const struct hidden_vote *v, const struct proposal *p)
 
 static bool fits_phase(const struct hidden_vote *v, const struct proposal *p)
 {
-	if (v->credit >= (v->phase == HIDDEN_OPENING ? OPENING_WORK : 1))
+	if (v->credit > 0 && v->credit >= hidden_row_work(v))
 		return false;
 	if (v->phase != HIDDEN_ENDED)
 		return fits_running(v, p);
@@ -103,6 +109,40 @@ static bool take_secret(struct hidden_vote *v, const struct proposal *p)
 	return true;
 }
 
+/* The ballots stay hidden, and the tally changes only after the last plaintext.
+ */
+static bool fits_secret(const struct hidden_vote *v, const struct entry *e)
+{
+	const struct proposal *p = &e->p;
+	const uint64_t voters = tally_voters(&p->tally);
+	const bool has_mix = p->state == STATE_DECRYPTING ||
+			     p->reason == REASON_NOT_DECRYPTED ||
+			     secret_is_decrypted(v);
+
+	for (uint32_t i = 0; i < e->ballots.count; i++)
+		if (e->ballots.list[i].choice != CHOICE_HIDDEN ||
+		    e->ballots.hidden[i].spoiled)
+			return false;
+	if (!has_mix)
+		return v->mix.ballots == 0 && v->opened == 0 &&
+		       p->state != STATE_COUNTING &&
+		       p->tally.choice[CHOICE_HIDDEN - 1].voters == voters;
+	return v->mix.ballots > 0 && v->mix.ballots == voters &&
+	       trustees_with(v, SENT_SHARE) == 0 &&
+	       (!proposal_needs_ballots(p) || e->ballots.count == voters) &&
+	       p->tally.choice[CHOICE_HIDDEN - 1].voters ==
+		       (secret_is_decrypted(v) ? 0 : voters);
+}
+
+static bool take_mode(struct hidden_vote *v, const struct entry *e)
+{
+	if (e->p.privacy == PRIVACY_SECRET)
+		return !privacy_is_too_large(e->p.privacy, e->p.total.voters) &&
+		       fits_secret(v, e);
+	return v->mix.ballots == 0 && fits_ballots(v, e) &&
+	       take_secret(v, &e->p);
+}
+
 bool hidden_load(struct governance *g, struct entry *e, struct bytes value)
 {
 	const struct proposal *p = &e->p;
@@ -110,7 +150,7 @@ bool hidden_load(struct governance *g, struct entry *e, struct bytes value)
 
 	if (!proposal_is_hidden(p) || p->submitted_ms == 0 ||
 	    hidden_record_read(&v, value) || !fits_phase(&v, p) ||
-	    !fits_key(&v, p) || !fits_ballots(&v, e) || !take_secret(&v, p))
+	    !fits_key(&v, p) || !take_mode(&v, e))
 		return false;
 	for (uint32_t i = 0; i < v.count; i++) {
 		uint32_t account = NO_ACCOUNT;
@@ -121,16 +161,20 @@ bool hidden_load(struct governance *g, struct entry *e, struct bytes value)
 			return false;
 	}
 	e->hidden = mem_copy(&v, sizeof(v));
+	if (v.mix.ballots > 0 && proposal_needs_ballots(p))
+		parts_begin(e);
 	hidden_enlist(g, e);
 	return true;
 }
 
-bool hidden_load_finish(const struct governance *g)
+bool hidden_load_finish(struct governance *g)
 {
 	for (uint32_t i = 0; i < g->entry_count; i++) {
-		const struct entry *e = &g->entries[i];
+		struct entry *e = &g->entries[i];
 		const struct proposal *p = &e->p;
 
+		if (e->hidden && !parts_load_finish(e))
+			return false;
 		if (!e->hidden &&
 		    (p->state == STATE_DECRYPTING ||
 		     p->tally.choice[CHOICE_HIDDEN - 1].voters > 0 ||

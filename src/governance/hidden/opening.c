@@ -41,11 +41,10 @@ void opening_keep(struct entry *e, const struct governance_ballot *held,
 	};
 }
 
-static void begin_opening(struct governance *g, struct entry *e)
+void opening_begin(struct governance *g, struct entry *e,
+		   struct group_point tie)
 {
 	if (proposal_is_election(&e->p)) {
-		const struct group_point tie =
-			decryption_tie_point(e->hidden->secret);
 		struct hash source;
 
 		memcpy(source.b, tie.b, sizeof(source.b));
@@ -71,7 +70,7 @@ void opening_apply_share(struct governance *g, struct entry *e,
 	t->share = share;
 	t->sent = SENT_SHARE;
 	if (hidden_secret_key(&v->secret, v))
-		begin_opening(g, e);
+		opening_begin(g, e, decryption_tie_point(v->secret));
 	else
 		hidden_enter(g, e, HIDDEN_SHARES,
 			     hidden_after(g, PARAM_TRUSTEE_WAIT_MS));

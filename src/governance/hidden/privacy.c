@@ -84,6 +84,11 @@ static enum err check_options(const struct election_definition *d,
 	return ERR_OK;
 }
 
+bool privacy_is_too_large(uint32_t privacy, uint32_t members)
+{
+	return privacy == PRIVACY_SECRET && members > SECRET_MEMBERS_MAX;
+}
+
 enum err privacy_check(const struct governance *g, uint32_t type,
 		       uint32_t privacy, const struct action_list *actions,
 		       struct err_text *text)
@@ -96,9 +101,12 @@ enum err privacy_check(const struct governance *g, uint32_t type,
 		return err;
 	if (is_appeal)
 		return err_set(text, ERR_PRIVACY, "an appeal is always public");
-	if (privacy == PRIVACY_SECRET)
-		return err_set(text, ERR_PRIVACY,
-			       "this release does not support secret votes");
+	if (privacy == PRIVACY_SECRET && !governance_counts_heads(g))
+		return err_set(
+			text, ERR_PRIVACY,
+			"a secret vote needs one vote for each member "
+			"(members.equal), because the totals of known "
+			"weights would reveal choices; use a sealed vote");
 
 	struct election_definition d;
 	const bool is_election = election_of_actions(&d, actions);
@@ -110,6 +118,12 @@ enum err privacy_check(const struct governance *g, uint32_t type,
 			      privacy, text);
 	if (!err && is_election && privacy != PRIVACY_PUBLIC)
 		err = check_options(&d, text);
+	if (!err && privacy_is_too_large(privacy, g->accounts.total.voters))
+		return err_set(
+			text, ERR_TOO_LARGE,
+			"%u members are eligible; the limit for a secret "
+			"vote is %u",
+			g->accounts.total.voters, SECRET_MEMBERS_MAX);
 	return err;
 }
 

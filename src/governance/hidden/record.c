@@ -1,5 +1,5 @@
 /* The layout of a trustees' record. SPEC hidden-votes 6.2. */
-#include "governance/hidden/hidden.h"
+#include "governance/hidden/secret.h"
 
 static size_t dealt_size(const struct hidden_vote *v)
 {
@@ -23,6 +23,31 @@ static void write_messages(struct writer *w, const struct hidden_vote *v,
 		write_bytes(w, &t->confirmation, sizeof(t->confirmation));
 	if (t->sent >= SENT_SHARE)
 		write_bytes(w, &t->share, sizeof(t->share));
+}
+
+static bool has_cursor(const struct hidden_vote *v)
+{
+	return v->mix.verified > 0 && secret_is_shuffle(v, v->mix.step);
+}
+
+static void write_mix(struct writer *w, const struct hidden_vote *v)
+{
+	const struct mix *m = &v->mix;
+
+	write_u32(w, m->ballots);
+	write_u8(w, m->step);
+	write_u64(w, m->received);
+	write_u32(w, m->verified);
+	for (uint32_t i = 0; i < v->count; i++)
+		write_u8(w, v->trustees[i].abandoned);
+	for (uint32_t i = 0; i <= m->step; i++) {
+		write_u8(w, m->steps[i].trustee);
+		if (m->steps[i].trustee > 0)
+			write_bytes(w, &m->steps[i].head,
+				    secret_head(v, i).size);
+	}
+	if (has_cursor(v))
+		shuffle_cursor_write(w, &m->cursor);
 }
 
 void hidden_record_write(struct writer *w, const struct hidden_vote *v)
@@ -50,6 +75,8 @@ void hidden_record_write(struct writer *w, const struct hidden_vote *v)
 	for (uint32_t i = 0; i < v->count; i++)
 		if (v->trustees[i].sent >= SENT_COMMIT)
 			write_messages(w, v, &v->trustees[i]);
+	if (v->mix.ballots > 0)
+		write_mix(w, v);
 }
 
 static void read_messages(struct reader *r, struct hidden_vote *v,
@@ -101,6 +128,70 @@ static void read_trustees(struct reader *r, struct hidden_vote *v)
 			read_messages(r, v, &v->trustees[i]);
 }
 
+/* No trustee takes two shuffles or two decryptions. */
+static void read_step(struct reader *r, struct hidden_vote *v, uint32_t step)
+{
+	struct mix *m = &v->mix;
+	const uint8_t number = read_u8(r);
+
+	r->bad |= number > v->dkg.count || (number == 0 && step < m->step);
+	if (number == 0)
+		return;
+	for (uint32_t i = step - step % v->dkg.threshold; i < step; i++)
+		r->bad |= m->steps[i].trustee == number;
+	m->steps[step].trustee = number;
+	read_copy(r, &m->steps[step].head, secret_head(v, step).size);
+}
+
+static bool mix_fits_phase(const struct hidden_vote *v)
+{
+	const struct mix *m = &v->mix;
+	const struct trustee *holder = secret_step_trustee(v, m->step);
+	const uint64_t all = secret_all_parts(v);
+
+	if (m->step == secret_steps(v))
+		return m->steps[m->step].trustee == 0 && m->received == 0 &&
+		       m->verified == 0 && v->opened <= m->ballots &&
+		       v->phase == (secret_is_decrypted(v) ? HIDDEN_ENDED
+							   : HIDDEN_OPENING);
+	if (v->opened > 0 || (m->received & ~all) != 0 ||
+	    (holder && holder->fault))
+		return false;
+	if (holder && m->received == all)
+		return v->phase == HIDDEN_VERIFYING && m->verified < m->ballots;
+	if (m->verified > 0 || (!holder && m->received != 0))
+		return false;
+	return v->phase == HIDDEN_TURN ||
+	       (!holder && (v->phase == HIDDEN_ENDED ||
+			    (v->phase == HIDDEN_QUEUED && m->step == 0)));
+}
+
+static void read_mix(struct reader *r, struct hidden_vote *v)
+{
+	struct mix *m = &v->mix;
+
+	m->ballots = read_u32(r);
+	m->step = read_u8(r);
+	m->received = read_u64(r);
+	m->verified = read_u32(r);
+	r->bad |= m->ballots == 0 || m->ballots > SECRET_MEMBERS_MAX ||
+		  m->step > secret_steps(v);
+	for (uint32_t i = 0; i < v->count; i++) {
+		struct trustee *t = &v->trustees[i];
+
+		t->abandoned = read_u8(r);
+		r->bad |= t->abandoned >=
+			  SECRET_ABANDONED_MAX + (t->fault ? 1U : 0U);
+	}
+	for (uint32_t i = 0; !r->bad && i <= m->step; i++)
+		read_step(r, v, i);
+	if (has_cursor(v)) {
+		shuffle_cursor_read(r, &m->cursor);
+		r->bad |= m->cursor.row != m->verified;
+	}
+	r->bad = r->bad || !mix_fits_phase(v);
+}
+
 enum err hidden_record_read(struct hidden_vote *out, struct bytes value)
 {
 	struct reader r;
@@ -118,5 +209,9 @@ enum err hidden_record_read(struct hidden_vote *out, struct bytes value)
 		return ERR_DATA_DAMAGED;
 	if (out->count > 0)
 		read_trustees(&r, out);
+	if (out->count > 0 && !r.bad && reader_left(&r) > 0)
+		read_mix(&r, out);
+	else
+		r.bad |= out->phase > HIDDEN_ENDED;
 	return reader_done(&r) ? ERR_OK : ERR_DATA_DAMAGED;
 }

@@ -37,17 +37,44 @@ void hidden_report(struct governance *g, const struct entry *e,
 		     });
 }
 
+void hidden_schedule_fini(struct hidden_schedule *s)
+{
+	deadlines_fini(&s->deadlines);
+	deadlines_fini(&s->queue);
+	deadlines_fini(&s->waiting);
+	deadlines_fini(&s->running);
+}
+
+uint32_t hidden_row_work(const struct hidden_vote *v)
+{
+	if (v->phase != HIDDEN_OPENING && v->phase != HIDDEN_VERIFYING)
+		return 0;
+	return v->mix.ballots > 0 ? mixing_row_work(v) : OPENING_WORK;
+}
+
+static void set_listed(struct deadlines *list, const struct entry *e,
+		       bool is_listed)
+{
+	if (is_listed)
+		deadlines_set(list, e->p.number, e->p.voting_end_ms);
+	else
+		deadlines_clear(list, e->p.number);
+}
+
 void hidden_enlist(struct governance *g, const struct entry *e)
 {
 	struct hidden_schedule *s = &g->hidden;
+	const struct hidden_vote *v = e->hidden;
 
 	deadlines_clear(&s->deadlines, e->p.number);
-	deadlines_clear(&s->queue, e->p.number);
 	if (e->hidden->deadline_ms > 0)
 		deadlines_set(&s->deadlines, e->p.number,
 			      e->hidden->deadline_ms);
-	if (e->hidden->phase == HIDDEN_OPENING)
-		deadlines_set(&s->queue, e->p.number, e->p.voting_end_ms);
+	set_listed(&s->queue, e, hidden_row_work(v) > 0);
+	set_listed(&s->waiting, e, v->phase == HIDDEN_QUEUED);
+	set_listed(&s->running, e,
+		   v->mix.ballots > 0 && v->phase != HIDDEN_QUEUED &&
+			   v->phase != HIDDEN_ENDED);
 }
 
 void hidden_enter(struct governance *g, struct entry *e,
@@ -110,6 +137,8 @@ void hidden_note_state(struct governance *g, struct entry *e)
 		return;
 	if (state == STATE_SUBMITTED)
 		submit(g, e);
+	else if (state == STATE_DECRYPTING && e->p.privacy == PRIVACY_SECRET)
+		steps_enqueue(g, e);
 	else if (state == STATE_DECRYPTING)
 		hidden_enter(g, e, HIDDEN_SHARES,
 			     hidden_after(g, PARAM_TRUSTEE_WAIT_MS));
@@ -134,12 +163,16 @@ static void meet_deadline(struct governance *g, struct entry *e)
 {
 	struct hidden_vote *v = e->hidden;
 
+	if (steps_holder(v)) {
+		steps_abandon(g, e);
+		return;
+	}
 	if (v->phase == HIDDEN_WAITING)
 		trustees_choose(g, v);
 	for (uint32_t i = 0; i < v->count; i++)
 		if (hidden_awaited_step(v, &v->trustees[i]))
 			trustee_blame(g, e, &v->trustees[i], TRUSTEE_ABSENT);
-	if (v->phase == HIDDEN_SHARES)
+	if (e->p.state == STATE_DECRYPTING)
 		hidden_expire(g, e);
 	else
 		keygen_begin(g, e);
@@ -157,6 +190,38 @@ void hidden_begin_block(struct governance *g, uint64_t time_ms)
 						   PARAM_TRUSTEE_WORK));
 }
 
+static bool can_start_vote(const struct hidden_schedule *s)
+{
+	return s->waiting.count > 0 && s->running.count < SECRET_RUNNING_MAX;
+}
+
+/* Returns the cost in units of governance_work(). */
+static uint32_t serve(struct governance *g, struct entry *e)
+{
+	struct hidden_schedule *s = &g->hidden;
+	struct hidden_vote *v = e->hidden;
+	const uint32_t available = s->grant + v->credit;
+	const uint32_t work = hidden_row_work(v);
+	const bool hashes = mixing_needs_hashing(v);
+
+	if (available < work) {
+		v->credit = (uint8_t)available;
+		s->grant = 0;
+		pending_trustees(g, e);
+		return 1;
+	}
+	if (hashes && !mixing_hash_some(e))
+		return work * HOST_UNITS;
+	v->credit = 0;
+	/* Hashing is not metered, so a block hashes at most one turn. */
+	s->grant = hashes ? 0 : available - work;
+	if (e->p.privacy == PRIVACY_SECRET)
+		mixing_next(g, e);
+	else
+		opening_next(g, e);
+	return work * HOST_UNITS;
+}
+
 uint32_t hidden_work_some(struct governance *g)
 {
 	struct hidden_schedule *s = &g->hidden;
@@ -167,28 +232,19 @@ uint32_t hidden_work_some(struct governance *g)
 		meet_deadline(g, entry_of(g, first.number));
 		return 1;
 	}
-	if (s->grant == 0 || !deadlines_first(&s->queue, &first))
-		return 0;
-
-	struct entry *e = entry_of(g, first.number);
-	const uint32_t available = s->grant + e->hidden->credit;
-
-	if (available < OPENING_WORK) {
-		e->hidden->credit = (uint8_t)available;
-		s->grant = 0;
-		pending_trustees(g, e);
+	if (can_start_vote(s) && deadlines_first(&s->waiting, &first)) {
+		steps_release(g, entry_of(g, first.number));
 		return 1;
 	}
-	e->hidden->credit = 0;
-	s->grant = available - OPENING_WORK;
-	opening_next(g, e);
-	return OPENING_WORK * HOST_UNITS;
+	if (s->grant == 0 || !deadlines_first(&s->queue, &first))
+		return 0;
+	return serve(g, entry_of(g, first.number));
 }
 
 uint64_t hidden_next_ms(const struct governance *g)
 {
 	const uint64_t work_ms =
-		g->hidden.queue.count > 0
+		g->hidden.queue.count > 0 || can_start_vote(&g->hidden)
 			? later(g->advance.time_ms, BLOCK_INTERVAL_MS)
 			: UINT64_MAX;
 	struct deadline first;

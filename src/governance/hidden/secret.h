@@ -59,6 +59,10 @@ static inline uint32_t secret_part_index(uint32_t step, uint32_t part)
 
 /* The number of parts in each step. */
 uint32_t secret_parts(const struct hidden_vote *v);
+/* The value of `mix.received` for a complete turn. */
+uint64_t secret_all_parts(const struct hidden_vote *v);
+/* How many of the first `rows` rows are in that part. */
+uint32_t secret_rows_in_part(uint32_t rows, uint32_t part);
 size_t secret_row_size(const struct hidden_vote *v, uint32_t step);
 /* The size of a complete part, or 0 if the vote has no such index. */
 size_t secret_part_size(const struct hidden_vote *v, uint32_t index);
@@ -75,7 +79,7 @@ bool secret_summary_find(struct hash *out, struct bytes summary,
 /* ---- Plaintexts ---- */
 
 /* A plaintext, in the order of the last shuffle, for hidden_plaintext_read.
- * NULL unless it is known and the vote is not closed yet. */
+ * NULL if it is unknown, or if the vote is closed and released (closed.h). */
 const struct plaintext *governance_plaintext(const struct governance *g,
 					     uint32_t number, uint32_t row);
 

@@ -84,6 +84,9 @@ enum err trustee_check(const struct governance *g, uint32_t sender,
 			       "the account is not a trustee of proposal %u",
 			       p->proposal);
 
+	if (p->step >= TRUSTEE_HEAD)
+		return steps_check(e->hidden, t, p, text);
+
 	const struct dkg *dkg = &e->hidden->dkg;
 	const uint32_t step =
 		p->step == TRUSTEE_COMPLAIN ? TRUSTEE_CONFIRM : p->step;
@@ -110,7 +113,9 @@ void trustee_apply(struct governance *g, uint32_t sender,
 	struct trustee *t = &all[sender_of(g, e, sender) - all];
 
 	pending_trustees(g, e);
-	if (p->step == TRUSTEE_SHARE)
+	if (p->step >= TRUSTEE_HEAD)
+		steps_apply(g, e, t, p);
+	else if (p->step == TRUSTEE_SHARE)
 		opening_apply_share(g, e, t, p->data);
 	else
 		keygen_apply(g, e, t, p);

@@ -6,6 +6,7 @@
 #include "governance/accounts/stake.h"
 #include "governance/elections/counter.h"
 #include "governance/elections/enact.h"
+#include "governance/hidden/internal.h"
 #include "governance/proposals/execute.h"
 #include "governance/offices/offices.h"
 
@@ -136,6 +137,12 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	proposal_snapshot(&snapshot, &p);
 	if (!electorate_count_some(g, &snapshot, &p.total))
 		return;
+	if (privacy_is_too_large(p.privacy, p.total.voters)) {
+		deposit_return(g, e);
+		end_proposal(g, e, STATE_EXPIRED, REASON_TOO_MANY_MEMBERS,
+			     time_ms);
+		return;
+	}
 
 	const enum proposal_reason obstacle = nominations_close(g, e);
 
@@ -188,8 +195,9 @@ static void pass(struct governance *g, struct entry *e, uint64_t time_ms)
 static void reject(struct governance *g, struct entry *e,
 		   enum tally_verdict verdict, uint64_t time_ms)
 {
-	if (tally_is_far_below_quorum(&e->p.tally, &e->p.rules,
-				      &e->p.total.power))
+	const struct tally best = tally_at_best(&e->p.tally);
+
+	if (tally_is_far_below_quorum(&best, &e->p.rules, &e->p.total.power))
 		deposit_burn(g, e, g->advance.height);
 	else
 		deposit_return(g, e);
@@ -215,13 +223,27 @@ void decide_vote(struct governance *g, struct entry *e, uint64_t time_ms)
 	}
 }
 
+/* Decryption could reveal the choices of so few voters, and could not change
+ * the outcome. */
+static bool is_secret_below_quorum(const struct proposal *p)
+{
+	const struct tally best = tally_at_best(&p->tally);
+	struct tally_result result;
+
+	tally_evaluate(&result, &best, &p->rules, &p->total.power);
+	return p->privacy == PRIVACY_SECRET &&
+	       result.verdict == TALLY_BELOW_QUORUM;
+}
+
 static void close_voting(struct governance *g, struct entry *e,
 			 uint64_t time_ms)
 {
 	if (watch_closing(g, e))
 		return;
 	office_end_candidacies(g, e);
-	if (proposal_is_hidden(&e->p) && e->ballots.count > 0)
+	if (is_secret_below_quorum(&e->p))
+		reject(g, e, TALLY_BELOW_QUORUM, time_ms);
+	else if (proposal_is_hidden(&e->p) && e->ballots.count > 0)
 		set_state(g, e, STATE_DECRYPTING);
 	else
 		decide_vote(g, e, time_ms);

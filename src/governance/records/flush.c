@@ -7,7 +7,7 @@
 #include "governance/elections/progress.h"
 #include "governance/members/records.h"
 #include "governance/records/account_record.h"
-#include "governance/hidden/hidden.h"
+#include "governance/hidden/internal.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -179,6 +179,16 @@ void pending_trustees(struct governance *g, struct entry *e)
 
 	p->kind = PENDING_TRUSTEES;
 	p->number = e->p.number;
+}
+
+void pending_part(struct governance *g, const struct entry *e, uint32_t index,
+		  uint32_t *slot)
+{
+	struct pending *p = pending_at(g, slot);
+
+	p->kind = PENDING_PART;
+	p->number = e->p.number;
+	p->account = index;
 }
 
 void pending_candidate(struct governance *g, struct candidate *x)
@@ -544,6 +554,11 @@ static void flush_pending(struct governance *g, struct output *out,
 		break;
 	case PENDING_TRUSTEES:
 		flush_trustees(out, e);
+		break;
+	case PENDING_PART:
+		governance_key_part(&out->key, p->number, p->account);
+		parts_flush(&out->w, e, p->account);
+		emit(out);
 		break;
 	case PENDING_MINUTES:
 		flush_minutes(out, e);

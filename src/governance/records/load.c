@@ -307,19 +307,6 @@ static int compare_position(const void *a, const void *b)
 	       (x->ballot.pending < y->ballot.pending);
 }
 
-static bool is_same_tally(const struct tally *a, const struct tally *b)
-{
-	for (size_t i = 0; i < RECORDED_CHOICES; i++) {
-		const struct power_sum *x = &a->choice[i], *y = &b->choice[i];
-
-		if (x->voters != y->voters ||
-		    !power_is_same(&x->power, &y->power) ||
-		    !power_is_same(&a->carried[i], &b->carried[i]))
-			return false;
-	}
-	return true;
-}
-
 /* What the ballot says its account had; while the vote is open the register
  * must say the same. */
 static bool take_power(const struct governance *g, struct power *out,
@@ -444,6 +431,12 @@ static bool seems_closed(const struct entry *e)
 	return tally_voters(&e->p.tally) > 0 && e->ballots.count == 0;
 }
 
+/* parts_load_finish compares such a tally with the plaintexts. */
+static bool counts_plaintexts(const struct proposal *p)
+{
+	return p->privacy == PRIVACY_SECRET && p->state == STATE_COUNTING;
+}
+
 /* See that ballots and what is carried add up to its tally. */
 static bool take_tally(struct governance *g, struct entry *e)
 {
@@ -453,7 +446,8 @@ static bool take_tally(struct governance *g, struct entry *e)
 	bool good = take_ballots(g, e, &ballots, &sum) &&
 		    take_encrypted(g->load, e) &&
 		    take_carried(e, &carried, &sum) &&
-		    (seems_closed(e) || is_same_tally(&sum, &e->p.tally)) &&
+		    (seems_closed(e) || counts_plaintexts(&e->p) ||
+		     tally_is_same(&sum, &e->p.tally)) &&
 		    is_part_of(&e->p.tally, &e->p.total);
 
 	if (good)
@@ -761,6 +755,29 @@ static enum err load_trustees(struct governance *g, struct reader *key,
 	return ERR_OK;
 }
 
+static enum err load_part(struct governance *g, struct reader *key,
+			  struct bytes value, struct err_text *text)
+{
+	struct entry *e = entry_of(g, read_u32(key));
+	const uint32_t index = read_u32(key);
+
+	if (!reader_done(key) || !e || !parts_load(e, index, value))
+		return damaged(text, "a part of a secret vote is invalid");
+	return ERR_OK;
+}
+
+static enum err load_part_hashes(struct governance *g, struct reader *key,
+				 struct bytes value, struct err_text *text)
+{
+	struct entry *e = entry_of(g, read_u32(key));
+
+	if (!reader_done(key) || !e || !parts_load_hashes(e, value))
+		return damaged(
+			text,
+			"the hashes of a secret vote's parts are invalid");
+	return ERR_OK;
+}
+
 static enum err load_count_terms(struct governance *g, struct reader *key,
 				 struct bytes value, struct err_text *text)
 {
@@ -903,6 +920,8 @@ enum err governance_load(struct governance *g, struct bytes key,
 		[RECORD_CLOSED] = load_closed,
 		[RECORD_VOTERS] = load_voters,
 		[RECORD_TRUSTEES] = load_trustees,
+		[RECORD_PART] = load_part,
+		[RECORD_PART_HASHES] = load_part_hashes,
 		[RECORD_PROGRESS] = load_progress,
 		[RECORD_COUNT_TERMS] = load_count_terms,
 		[RECORD_OFFICE] = load_office,
@@ -994,9 +1013,8 @@ enum err governance_load_finish(struct governance *g, struct err_text *text)
 		return damaged(text,
 			       "the progress record of an election is missing");
 	if (!hidden_load_finish(g))
-		return damaged(
-			text,
-			"the trustees' record of a hidden vote is missing");
+		return damaged(text,
+			       "the records of a hidden vote are incomplete");
 	if (!chains_load_finish(g))
 		return damaged(text, "the EVM chain records are inconsistent");
 	if (!g->validators.begun &&

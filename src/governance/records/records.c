@@ -18,7 +18,8 @@
 
 bool governance_owns_key(struct bytes key)
 {
-	static const char kinds[] = "ABCDEFGHIJKMOPQRSTUVWXYZabcdeghklmopqrvwx";
+	static const char kinds[] =
+		"ABCDEFGHIJKMOPQRSTUVWXYZabcdeghklmnopqrtvwx";
 
 	return key.size > 0 &&
 	       memchr(kinds, key.data[0], sizeof(kinds) - 1) != NULL;
@@ -68,6 +69,12 @@ void governance_key_carried(struct governance_key *out, uint32_t proposal,
 			    uint32_t account)
 {
 	key_of_voter(out, RECORD_CARRIED, proposal, account);
+}
+
+void governance_key_part(struct governance_key *out, uint32_t proposal,
+			 uint32_t index)
+{
+	key_of_voter(out, RECORD_PART, proposal, index);
 }
 
 void governance_key_vote(struct governance_key *out,

@@ -10,12 +10,16 @@ bool retired_kind_is_known(uint8_t kind)
 {
 	return kind == RECORD_TEXTS || kind == RECORD_ACTIONS ||
 	       kind == RECORD_REASON || kind == RECORD_ANCHOR_PAGE ||
-	       kind == RECORD_COUNT_RESULT;
+	       kind == RECORD_COUNT_RESULT || kind == RECORD_PART;
 }
 
 struct bytes retired_key(struct governance_key *room, struct retired_id id)
 {
-	governance_key_vote(room, (enum governance_record)id.kind, id.number);
+	if (id.kind == RECORD_PART)
+		governance_key_part(room, id.number, id.index);
+	else
+		governance_key_vote(room, (enum governance_record)id.kind,
+				    id.number);
 	return (struct bytes){room->data, room->size};
 }
 
@@ -26,6 +30,7 @@ bool retired_key_read(struct retired_id *out, struct bytes key)
 	reader_init(&r, key.data, key.size);
 	out->kind = read_u8(&r);
 	out->number = read_u32(&r);
+	out->index = out->kind == RECORD_PART ? read_u32(&r) : 0;
 	return reader_done(&r) && retired_kind_is_known(out->kind);
 }
 
@@ -35,6 +40,8 @@ const char *retired_name(struct retired_id id)
 		return "the description of proposal";
 	if (id.kind == RECORD_COUNT_RESULT)
 		return "the count of election";
+	if (id.kind == RECORD_PART)
+		return "a shuffle, decryption or plaintext page of proposal";
 	if (id.kind == RECORD_ACTIONS)
 		return "the action list of proposal";
 	return id.kind == RECORD_REASON ? "the cancellation reason of proposal"

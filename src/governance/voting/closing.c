@@ -3,6 +3,7 @@
 
 #include "base/arena.h"
 #include "base/protocol.h"
+#include "governance/hidden/internal.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -11,6 +12,8 @@
 #define LOOKS_A_UNIT 32u
 /* Budget units charged for writing or removing a record. */
 #define RECORD_UNITS 4u
+/* Budget units charged for hashing and retiring a part. */
+#define PART_UNITS 128u
 
 void number_queue_push(struct number_queue *q, uint32_t number)
 {
@@ -90,7 +93,7 @@ static bool take_next(struct governance *g)
 		c->made = mem_alloc(sizeof(*c->made));
 		c->made->vote.ballots = e->ballots.count;
 		c->made->vote.carried = e->carry.count;
-		go_to(c, CLOSING_CUT);
+		go_to(c, e->parts ? CLOSING_PARTS : CLOSING_CUT);
 	}
 	return true;
 }
@@ -211,6 +214,11 @@ bool governance_close_some(struct governance *g,
 			if (!take_next(g))
 				return retiring_some(g, host, budget);
 			break;
+		case CLOSING_PARTS:
+			if (parts_close_one(e, c->at++, host))
+				go_to(c, CLOSING_CUT);
+			units = PART_UNITS;
+			break;
 		case CLOSING_CUT:
 			if (host->cut(host->context, &c->made->vote.root,
 				      c->number, &budget))
@@ -247,7 +255,9 @@ bool governance_release(struct governance *g)
 {
 	struct entry *e = entry_of(g, number_queue_pop(&g->closing.unreleased));
 
-	if (e)
-		ballots_fini(&e->ballots);
-	return e != NULL;
+	if (!e)
+		return false;
+	ballots_fini(&e->ballots);
+	parts_free(e);
+	return true;
 }

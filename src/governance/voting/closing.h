@@ -33,6 +33,7 @@ struct retiring {
 
 enum closing_step {
 	CLOSING_NEXT,
+	CLOSING_PARTS, /* of a secret vote */
 	CLOSING_CUT,
 	CLOSING_RANK,	 /* voters with the most delegated power */
 	CLOSING_COLLECT, /* who voted */

@@ -102,6 +102,30 @@ uint64_t tally_voters(const struct tally *t)
 	return sum;
 }
 
+bool tally_is_same(const struct tally *a, const struct tally *b)
+{
+	for (size_t i = 0; i < RECORDED_CHOICES; i++) {
+		const struct power_sum *x = &a->choice[i], *y = &b->choice[i];
+
+		if (x->voters != y->voters ||
+		    !power_is_same(&x->power, &y->power) ||
+		    !power_is_same(&a->carried[i], &b->carried[i]))
+			return false;
+	}
+	return true;
+}
+
+struct tally tally_at_best(const struct tally *t)
+{
+	struct tally best = *t;
+	struct power_sum *hidden = &best.choice[CHOICE_HIDDEN - 1];
+
+	power_add(&best.choice[CHOICE_FOR - 1].power, &hidden->power);
+	best.choice[CHOICE_FOR - 1].voters += hidden->voters;
+	*hidden = (struct power_sum){0};
+	return best;
+}
+
 void tally_add(struct tally *t, enum choice choice, const struct power *p)
 {
 	struct power_sum *sum = &t->choice[choice - 1];

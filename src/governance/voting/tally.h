@@ -95,6 +95,9 @@ void power_subtract(struct power *sum, const struct power *p);
 
 /* The number of ballots, including hidden ballots. */
 uint64_t tally_voters(const struct tally *t);
+bool tally_is_same(const struct tally *a, const struct tally *b);
+/* The tally if the own power of all hidden ballots were in favour. */
+struct tally tally_at_best(const struct tally *t);
 void tally_add(struct tally *t, enum choice choice, const struct power *p);
 /* Undo a tally_add of the same arguments. */
 void tally_remove(struct tally *t, enum choice choice, const struct power *p);

@@ -36,8 +36,9 @@ _Static_assert(BALLOT_MESSAGE_PLACE_BYTES +
 	       "the result of a count fits into one message");
 
 /* Reasons come first, because lists of proposals show them. */
-static const uint8_t KINDS[] = {RECORD_REASON, RECORD_TEXTS, RECORD_ACTIONS,
-				RECORD_COUNT_RESULT, RECORD_ANCHOR_PAGE};
+static const uint8_t KINDS[] = {RECORD_REASON,	    RECORD_TEXTS,
+				RECORD_ACTIONS,	    RECORD_COUNT_RESULT,
+				RECORD_ANCHOR_PAGE, RECORD_PART};
 
 enum fetch_step { FETCH_CHOOSE, FETCH_ASK, FETCH_WAIT, FETCH_WRITE };
 
@@ -48,10 +49,11 @@ struct retired_fetch {
 
 	struct {
 		bool running;
-		size_t kind;   /* index into KINDS */
-		uint32_t next; /* number; counts down to 0 */
-		bool found;    /* any retired record */
-		bool missed;   /* no peer served some record */
+		size_t kind;	/* index into KINDS */
+		uint32_t next;	/* number; counts down to 0 */
+		uint32_t index; /* of the next part of that number */
+		bool found;	/* any retired record */
+		bool missed;	/* no peer served some record */
 	} pass;
 	struct retired_id wanted[WANTED_MAX]; /* by clients, oldest first */
 	size_t wanted_count;
@@ -64,7 +66,7 @@ struct retired_fetch {
 
 static bool is_same(struct retired_id a, struct retired_id b)
 {
-	return a.kind == b.kind && a.number == b.number;
+	return a.kind == b.kind && a.number == b.number && a.index == b.index;
 }
 
 /* ---- Messages ---- */
@@ -73,22 +75,22 @@ bool retired_message_read(struct retired_id *id, struct bytes *record,
 			  struct bytes body)
 {
 	struct reader r;
-	uint32_t account;
 
 	reader_init(&r, body.data, body.size);
 	id->number = read_u32(&r);
 	id->kind = read_u8(&r);
-	account = read_u32(&r);
+	id->index = read_u32(&r);
 	record->size = reader_left(&r);
 	record->data = read_lend(&r, record->size);
-	return !r.bad && account == 0 && retired_kind_is_known(id->kind);
+	return !r.bad && (id->index == 0 || id->kind == RECORD_PART) &&
+	       retired_kind_is_known(id->kind);
 }
 
 static enum err send_message(struct node *n, const struct public_key *peer,
 			     enum wire_kind kind, struct retired_id id,
 			     struct bytes record)
 {
-	const struct vote_place place = {id.number, id.kind, 0};
+	const struct vote_place place = {id.number, id.kind, id.index};
 	const size_t size = BALLOT_MESSAGE_PLACE_BYTES + record.size;
 	struct writer w;
 	enum err e;
@@ -202,6 +204,18 @@ static struct retired_id take_wanted(struct retired_fetch *f)
 	return id;
 }
 
+static struct retired_id take_next(struct retired_fetch *f)
+{
+	const struct retired_id id = {KINDS[f->pass.kind], f->pass.next,
+				      f->pass.index};
+	struct retired_id next = id;
+	const bool has_more = retired_next_part(f->n->store, &next);
+
+	f->pass.index = has_more ? next.index : 0;
+	f->pass.next -= !has_more;
+	return id;
+}
+
 static void choose(struct retired_fetch *f)
 {
 	const uint64_t until_us = clock_mono_us() + SLICE_US;
@@ -213,10 +227,7 @@ static void choose(struct retired_fetch *f)
 		} else if (!f->pass.running) {
 			return;
 		} else if (f->pass.next > 0) {
-			const struct retired_id id = {KINDS[f->pass.kind],
-						      f->pass.next--};
-
-			if (begin_record(f, id))
+			if (begin_record(f, take_next(f)))
 				return;
 		} else if (f->pass.kind + 1 < sizeof(KINDS)) {
 			begin_kind(f, f->pass.kind + 1);

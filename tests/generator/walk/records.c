@@ -111,6 +111,7 @@ static bool is_history(const struct records *all, struct bytes key)
 		return true;
 	case RECORD_BALLOT:
 	case RECORD_CARRIED:
+	case RECORD_PART:
 		return summary_of(all, key, RECORD_CLOSED) != NULL;
 	case RECORD_TEXTS:
 	case RECORD_REASON:

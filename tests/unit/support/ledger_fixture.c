@@ -233,7 +233,8 @@ void assert_root(struct world *w)
  */
 static bool is_of_closed(const struct disk *d, const struct record *r)
 {
-	if (r->key[0] != RECORD_BALLOT && r->key[0] != RECORD_CARRIED)
+	if (r->key[0] != RECORD_BALLOT && r->key[0] != RECORD_CARRIED &&
+	    r->key[0] != RECORD_PART)
 		return false;
 	for (size_t i = 0; i < d->count; i++) {
 		if (d->records[i].key[0] == RECORD_CLOSED &&

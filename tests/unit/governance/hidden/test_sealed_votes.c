@@ -9,45 +9,11 @@
 #include "governance/hidden/hidden.h"
 #include "governance/offices/office.h"
 #include "governance/voting/closed.h"
-#include "tests/unit/support/definition_fixture.h"
-#include "tests/unit/support/members_fixture.h"
+#include "tests/unit/support/hidden_fixture.h"
 
 #include <stdlib.h>
 
-#define TRUSTEES 4U
-#define ROUND_MS 3000U
-#define WAIT_MS	 60000U
-#define NOBODY	 UINT32_MAX
-
 /* ---- Networks ---- */
-
-static uint64_t *parameters(void)
-{
-	return club->genesis.governance.value;
-}
-
-/* No two groups of members have the same stake, so counts have no ties. */
-static void plan(uint32_t validators)
-{
-	club_plan(PROTOCOL_HIDDEN_VOTES);
-	for (uint32_t i = 1; i < validators; i++) {
-		const struct public_key key = account_key(VALIDATOR + i);
-		const char name[] = {'v', (char)('a' + i), 0};
-
-		assert_int_equal(genesis_add_validator(&club->genesis, &key,
-						       i < 7 ? 1 : i, name,
-						       NULL),
-				 ERR_OK);
-	}
-	for (uint32_t i = 0; i < MEMBERS; i++) {
-		club->genesis.accounts[i].stake += (1000 * TOKEN) << i;
-		club->genesis.accounts[i].reputation += i * POINT;
-	}
-	parameters()[PARAM_PROPOSAL_DEPOSIT] = TOKEN;
-	parameters()[PARAM_TRUSTEE_ROUND_MS] = ROUND_MS;
-	parameters()[PARAM_TRUSTEE_WAIT_MS] = WAIT_MS;
-	governance_params_permit_hidden(&club->genesis.governance);
-}
 
 static int with_tokens(void **state)
 {
@@ -58,16 +24,6 @@ static int with_tokens(void **state)
 }
 
 /* ---- Proposals and trustees ---- */
-
-static uint32_t latest(void)
-{
-	return governance_proposal_count(gov());
-}
-
-static const struct hidden_vote *record_of(uint32_t number)
-{
-	return governance_hidden_vote(gov(), number);
-}
 
 static struct payload sealed(struct payload p)
 {
@@ -81,27 +37,6 @@ static uint32_t call(struct payload p)
 	assert_does(0, sealed(p));
 	club_wait(1);
 	return latest();
-}
-
-static const struct trustee *trustee_of(uint32_t number, uint32_t index)
-{
-	const struct public_key key = account_key(VALIDATOR + index);
-
-	return hidden_trustee(record_of(number), &key);
-}
-
-static uint8_t message[TRUSTEE_MESSAGE_BYTES];
-
-static struct payload message_of(uint32_t number, uint32_t index)
-{
-	const struct group_seed seed = {{(uint8_t)index}};
-	struct payload p = {.kind = PAYLOAD_TRUSTEE};
-
-	assert_int_equal(hidden_make_message(
-				 &p.trustee, message, record_of(number), number,
-				 trustee_of(number, index), &seed, NULL),
-			 ERR_OK);
-	return p;
 }
 
 static void act(uint32_t number, uint32_t index)
@@ -118,50 +53,6 @@ static void lie(uint32_t number, uint32_t index)
 	assert_does(VALIDATOR + index, p);
 }
 
-/* One block with the messages of all awaited trustees but one. */
-static void round_without(uint32_t number, uint32_t absent)
-{
-	const enum hidden_phase phase = record_of(number)->phase;
-
-	club_begin(1);
-	for (uint32_t i = 0; i < record_of(number)->count; i++)
-		if (i != absent && record_of(number)->phase == phase &&
-		    hidden_awaited_step(record_of(number),
-					trustee_of(number, i)))
-			assert_int_equal(club_apply(VALIDATOR + i,
-						    message_of(number, i)),
-					 ERR_OK);
-	club_end();
-}
-
-static void run_until(uint32_t number, enum hidden_phase phase)
-{
-	for (uint32_t i = 0; record_of(number)->phase < phase; i++) {
-		assert_true(i < 3);
-		round_without(number, NOBODY);
-	}
-	assert_int_equal(record_of(number)->phase, phase);
-}
-
-static void wait_until(uint64_t time_ms)
-{
-	assert_true(time_ms >= club->time_ms);
-	club_wait(time_ms - club->time_ms);
-}
-
-static void open_voting(uint32_t number)
-{
-	run_until(number, HIDDEN_KEYED);
-	wait_until(proposal_of(number)->voting_start_ms);
-	assert_int_equal(proposal_of(number)->state, STATE_VOTING);
-}
-
-static void end_voting(uint32_t number)
-{
-	while (proposal_of(number)->state == STATE_VOTING)
-		wait_until(proposal_of(number)->voting_end_ms);
-}
-
 static void decrypt(uint32_t number, uint32_t absent)
 {
 	assert_int_equal(proposal_of(number)->state, STATE_DECRYPTING);
@@ -171,84 +62,6 @@ static void decrypt(uint32_t number, uint32_t absent)
 		assert_true(i < 100);
 		club_wait(2);
 	}
-}
-
-static void assert_ended(uint32_t number, enum proposal_state state,
-			 enum proposal_reason reason)
-{
-	assert_int_equal(proposal_of(number)->state, state);
-	assert_int_equal(proposal_of(number)->reason, reason);
-	assert_int_equal(record_of(number)->phase, HIDDEN_ENDED);
-}
-
-/* A digit for each trustee's fault. */
-static const char *faults(uint32_t number)
-{
-	static char text[TRUSTEES + 1];
-
-	for (uint32_t i = 0; i < TRUSTEES; i++)
-		text[i] = (char)('0' + trustee_of(number, i)->fault);
-	return text;
-}
-
-/* ---- Ballots ---- */
-
-static uint8_t field[HIDDEN_FIELD_BYTES];
-
-/* Valid until the next call. */
-static struct payload encrypted(uint32_t who, uint32_t number,
-				struct ballot plain,
-				const struct count_rules *rules)
-{
-	static struct group_seed seed;
-	static struct ballot b;
-
-	b = plain;
-	seed.b[0]++;
-	assert_int_equal(hidden_ballot_seal(&b, field, proposal_of(number),
-					    rules, index_of(who), &seed, NULL),
-			 ERR_OK);
-	return vote(&b);
-}
-
-static struct payload hidden(uint32_t who, uint32_t number, enum choice choice)
-{
-	return encrypted(who, number, (struct ballot){.choice = choice}, NULL);
-}
-
-static void vote_and_end(uint32_t number, uint32_t voters)
-{
-	open_voting(number);
-	club_begin(1);
-	for (uint32_t who = 0; who < voters; who++)
-		assert_int_equal(
-			club_apply(who, hidden(who, number, CHOICE_FOR)),
-			ERR_OK);
-	club_end();
-	end_voting(number);
-}
-
-static struct record *stored(struct governance_key key)
-{
-	for (size_t i = 0; i < club->disk.count; i++) {
-		struct record *r = &club->disk.records[i];
-
-		if (r->key_size == key.size &&
-		    memcmp(r->key, key.data, key.size) == 0)
-			return r;
-	}
-	fail_msg("a record is missing");
-	abort();
-}
-
-static struct ballot_record stored_ballot(uint32_t number, uint32_t who)
-{
-	struct governance_key key;
-	struct ballot_record b;
-
-	governance_key_ballot(&key, number, index_of(who));
-	assert_int_equal(ballot_record_read(&b, value_of(stored(key))), ERR_OK);
-	return b;
 }
 
 /* ---- Twins ---- */
@@ -389,40 +202,6 @@ static void a_sealed_motion_equals_its_public_twin(void **state)
 	}
 	assert_in_range(passed, 1, 11);
 	(void)state;
-}
-
-static struct payload election(enum count_method method, uint32_t options,
-			       struct count_rules *rules)
-{
-	struct election_definition *d = definition_begin(method, options);
-
-	d->seats = method == COUNT_IRV ? 1 : d->seats * 2;
-	d->budget /= 2;
-	d->max_score = method == COUNT_SCORE ? 10 : 0;
-	d->points = method == COUNT_POINTS ? 1000 : 0;
-	election_count_rules(rules, d);
-	return propose(TYPE_STANDARD, definition_action());
-}
-
-/* Valid until the next call. */
-static struct ballot marked(const struct count_rules *rules, uint32_t who)
-{
-	static uint8_t room[MARKS_BYTES_MAX];
-	const uint32_t count = rules->method == COUNT_SINGLE ? 1 : 1 + who % 3;
-	struct ballot b = {.choice = CHOICE_FOR};
-	struct count_mark list[3];
-
-	for (uint32_t i = 0; i < count; i++) {
-		list[i] = (struct count_mark){(who + i) % rules->options, 1};
-		if (count_method_is_ranked(rules->method))
-			list[i].value = i + 1;
-		if (rules->max_score + rules->points > 0)
-			list[i].value =
-				(rules->max_score + rules->points) / (3 + i);
-	}
-	assert_int_equal(marks_encode(&b.marks, room, list, count, NULL),
-			 ERR_OK);
-	return b;
 }
 
 static void a_sealed_election_equals_its_public_twin(void **state)
@@ -1025,21 +804,6 @@ static void a_client_makes_no_spoiled_or_distinctive_plaintext(void **state)
 		ERR_MALFORMED);
 }
 
-/* With so many points, a plaintext has room for seven candidates. */
-static struct payload council_election(uint32_t listed,
-				       struct count_rules *rules)
-{
-	struct election_definition *d = definition_begin(COUNT_POINTS, listed);
-
-	d->points = UINT32_MAX;
-	d->office = OFFICE_COUNCIL;
-	d->threshold = d->threshold_delayed = 1;
-	for (uint32_t i = 0; i < listed; i++)
-		d->options[i].account = account_key(i);
-	election_count_rules(rules, d);
-	return propose(TYPE_CONSTITUTIONAL, definition_action());
-}
-
 static void nominations_continue_during_key_generation(void **state)
 {
 	struct count_rules rules;
@@ -1201,7 +965,7 @@ static void faults_and_events_have_names(void **state)
 	assert_string_equal(trustee_fault_name(TRUSTEE_BARRED), "barred");
 	assert_string_equal(trustee_event_name(TRUSTEE_EVENT_OPENING),
 			    "opening ballots");
-	assert_null(trustee_event_name(TRUSTEE_EVENT_OPENING + 1));
+	assert_null(trustee_event_name(TRUSTEE_EVENT_ABANDONED + 1));
 	assert_string_equal(recorded_choice_name(CHOICE_HIDDEN), "hidden");
 }
 
