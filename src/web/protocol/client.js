@@ -121,7 +121,7 @@ export class Client {
 	async proposal(number) {
 		try {
 			const answer = await this.call("proposal.get", { proposal: number });
-			// A node that understates the version would otherwise obtain a plain ballot.
+			// The network may have been upgraded since the client connected.
 			if (answer.privacy)
 				this.protocol = Math.max(this.protocol, PROTOCOL_HIDDEN_VOTES);
 			return await checkProposal(answer, number, this.genesisHash);

@@ -1,6 +1,7 @@
 // The check that keeps a plain ballot from being sent to a hidden vote. A node could
 // present a sealed vote as a public one, and would then read the ballot that the ledger
-// refuses. Every ballot therefore needs a state proof of its vote's mode.
+// refuses. Every ballot therefore needs a state proof of its vote's mode. The network's
+// protocol version is no reason to omit the proof, because a node can understate it.
 import { Refusal } from "./errors.js";
 import { PROTOCOL_HIDDEN_VOTES } from "./proposal.js";
 import { decodeProposal, recordKey } from "./records.js";
@@ -62,8 +63,6 @@ async function provePrivacy(client, numbers) {
  * @param {Ballot[]} ballots
  */
 export async function sealBallots(client, account, ballots) {
-	if (client.protocol < PROTOCOL_HIDDEN_VOTES)
-		return ballots;
 	const plain = ballots.filter(({ hidden }) => !hidden);
 	const unproven = plain.map(({ proposal }) => Number(proposal))
 		.filter((number) => !client.provenPrivacy.has(number));

@@ -114,6 +114,7 @@ console.log("done");
 """
 
 # A client whose proven state is the table `records`, and whose node records what it is sent.
+# The node hides the upgrade to the protocol version that has hidden votes.
 SENDING = """
 const { Client } = await import("./protocol/client.js");
 const { decodeProposal } = await import("./protocol/records.js");
@@ -140,7 +141,7 @@ globalThis.fetch = async (url, { body }) => {
     if (`${url}`.includes("tx.submit"))
         sent.push(gov.decodeBody((await gov.checkSignedTx(fromHex(JSON.parse(body).tx), zeros(32))).body).payload);
     return Response.json({ result: { code: 0 }, height: "9", nonce: "0", nonces_used: "0",
-        now_ms: Date.now(), protocol: 10 });
+        now_ms: Date.now(), protocol: 9 });
 };
 const client = new Client("http://localhost", { genesis: zeros(32), protocol: 9 });
 client.state.read = async (keys) => ({ records: keys.map((each) => records.get(toHex(each)) ?? null) });
@@ -148,9 +149,9 @@ const ballot = (proposal, more) => ({ proposal, id: idOf(proposal), choice: "for
 const vote = (...ballots) => client.send(key, { vote: { ballots } });
 
 for (const [refused, name] of [
-    [ballot(1, { reason: "I agree" }), "ballot_privacy"],
     // A node has presented the sealed vote as a public one, which has another id.
     [ballot(1, { id: idOf(77) }), "other_proposal"],
+    [ballot(1, { reason: "I agree" }), "ballot_privacy"],
     [ballot(1, { marks: [{ option: 1, value: 1 }] }), "malformed"],
     [ballot(1, { choice: "hidden" }), "malformed"],
     [ballot(3), "wrong_state"], [ballot(4), "wrong_state"], [ballot(5), "wrong_state"],

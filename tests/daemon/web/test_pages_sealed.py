@@ -43,6 +43,10 @@ const [hidden] = await encryptBallots(
     [{ id, key, voter: me.index, plaintext: new Uint8Array(30).fill(9) }]);
 await client.send(entry.key, { vote: { ballots: [{ proposal, id, choice: "hidden", hidden }] } });"""
 
+LOCAL_TIME = """await bcai.session.client.refresh();
+const time = new Date(bcai.session.client.now() + args[0] * 3600000);
+return time.toLocaleString("sv").replace(" ", "T").slice(0, 16)"""
+
 
 def propose(app: App) -> None:
     """Seal a draft, which stays sealed when it is edited."""
@@ -107,9 +111,7 @@ def check_expiry(app: App) -> None:
     app.press("Solar panels")
     app.press("Seal the ballots")
     for label, hours in (("Voting opens", 2), ("Voting ends", 22)):
-        app.choose(label, app.run("""const { localInput } = await import("/parts/form.js");
-            await bcai.session.client.refresh();
-            return localInput(`${bcai.session.client.now() + args[0] * 3600000}`)""", hours))
+        app.choose(label, app.run(LOCAL_TIME, hours))
     app.press("Submit the agenda")
     app.wait_text("The agenda is submitted")
     app.go(f"/proposal/{number}")
