@@ -95,8 +95,10 @@ WEB_FILES = \
 	src/web/lang/sealed/en.js \
 	src/web/lang/sealed/es.js \
 	src/web/lang/sealed/fr.js \
-	src/web/sealed/box.js \
 	src/web/sealed/index.js \
+	src/web/sealed/mode.js \
+	src/web/sealed/plaintexts.js \
+	src/web/sealed/proxy.js \
 	src/web/private/appeal.js \
 	src/web/private/index.js \
 	src/web/private/locked.js \

@@ -28,7 +28,7 @@ function voteRow({ proposal, title, tally, ...vote }, { now_ms }) {
 	const left = roughly(Number(vote.voting_end_ms) - Number(now_ms));
 	const turnout = `Turnout ${percent(vote.turnout_ppm, 1e6)}, quorum ${percent(tally.quorum.bp)}`;
 	const later = tally.choices.hidden
-		? "Sealed vote: the count is hidden until voting ends"
+		? "Encrypted ballots: the count is hidden until voting ends"
 		: tally.election && "Election: the options are counted after voting ends";
 	/** @param {string} tone @param {string} name @param {bigint} part
 	 * @param {bigint} whole @param {string} words */

@@ -21,11 +21,11 @@ import { provenProposal } from "../protocol/proven.js";
 /** @import { Payload } from "../protocol/tx.js" */
 
 /** @typedef {{starts_ms: number, ends_ms: number}} Dates */
-/** With `privacy`, all items are sealed. Without it, each keeps its mode.
+/** With `privacy`, all items get that mode. Without it, each keeps its mode.
  * @typedef {Dates & {privacy?: string}} Terms */
 /** `office` is set for any election of an office.
  * @typedef {{key: string, type: string, title: string, actions: Action[],
- *	draft?: Proposal, office?: Office}} Item */
+ *	draft?: Proposal, office?: Office, privacy?: string}} Item */
 
 /** SPEC offices 2. */
 const OFFICE_ELECTION_MAX_MS = 60 * 86_400_000;
@@ -77,9 +77,9 @@ export const hasDates = (shown, { starts_ms, ends_ms }) =>
 
 /** @param {Proposal} shown @param {Terms} terms */
 const hasTerms = (shown, terms) =>
-	hasDates(shown, terms) && (!terms.privacy || shown.privacy === terms.privacy);
+	hasDates(shown, terms) && (!terms.privacy || (shown.privacy ?? "public") === terms.privacy);
 
-/** Whether a draft is unchanged, except that an earlier attempt may have sealed it.
+/** Whether a draft is unchanged, except that an earlier attempt may have changed its mode.
  * @param {Proposal} now @param {Proposal | undefined} before @param {Terms} terms */
 const isSameDraft = (now, before, { privacy }) =>
 	now.id === before?.id ||
@@ -127,8 +127,8 @@ export async function transactions(items, terms) {
 		if (item.draft && !hasTerms(item.draft, terms))
 			steps.push({ item, payload: await amendment(item.draft, terms) });
 	for (const item of items) {
-		const { draft, type, title, actions } = item;
-		const payload = draft ? { publish: { proposal: draft.proposal } } : { submit: { type, title, actions, ...terms } };
+		const { draft, type, title, actions, privacy } = item;
+		const payload = draft ? { publish: { proposal: draft.proposal } } : { submit: { type, title, actions, privacy, ...terms } };
 		steps.push({ item, payload });
 	}
 	return steps;

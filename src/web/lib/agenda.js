@@ -13,10 +13,20 @@ const BALLOT_CHANGES_MAX = 16;
 export const voter = () =>
 	session.me ?? (hasElectorates() ? session.replaced : null);
 
+/** In a secret vote, a proxy's ballot is recorded as the member's. Pages show it like a
+ * delegate's ballot in any other vote. @param {Standing} vote @returns {Standing} */
+function withProxyAsDelegate(vote) {
+	const { proxy: to, proxy_name: to_name = null } = vote.ballot ?? {};
+	if (!to) return vote;
+	const part = { to, to_name, carrier: to, carrier_name: to_name, stake: "0", choice: "hidden" };
+	return { ...vote, ballot: null, lent: [part] };
+}
+
 /** Returns nothing for a replaced key that has no part in the vote.
- * @param {Standing} vote @returns {Promise<Standing | undefined>} */
-async function forKeyInUse(vote) {
-	if (isPlaceholder(vote)) return vote;
+ * @param {Standing} reported @returns {Promise<Standing | undefined>} */
+async function forKeyInUse(reported) {
+	if (isPlaceholder(reported)) return reported;
+	const vote = withProxyAsDelegate(reported);
 	const { entry, replaced } = session;
 	const { obstacle, ballot, proposal, state } = vote;
 	if (obstacle?.why !== "new_key" || !hasElectorates())

@@ -35,7 +35,7 @@
  *	needed: number, overridden: boolean}}} Proposal */
 /** @typedef {{why: string, until_ms: Maybe, stake: Maybe}} Obstacle */
 /** @typedef {{choice: string, reason: string, weight: string,
- *	delegated?: string, spoiled?: boolean,
+ *	delegated?: string, spoiled?: boolean, proxy?: Maybe, proxy_name?: Maybe,
  *	marks?: import("../protocol/marks.js").Mark[]}} Ballot */
 /** @typedef {Row & {may_vote: boolean, obstacle: Obstacle | null,
  *	candidacy?: {option: number, consent: "pending" | "accepted" | "declined"},
@@ -127,6 +127,8 @@
  * "treasury.get": Paged & {ledger: string, deposits: string, chains: Chain[],
  *	payments: {proposal: number, title: string, chain: string, token: Maybe,
  *	to: string, amount: string, made_ms: string, state: string}[]},
+ * "plaintext.list": Paged & {ballots: Pick<Ballot, "choice" | "marks" | "spoiled">[]},
+ * "proxy.list": {members: {account: string, account_name: Maybe, cast_by: Maybe, can_cast: boolean}[]},
  * "vote.get": Ballot & {tx: Maybe},
  * "vote.list": Paged & {votes: (Who & Ballot)[]},
  * "voter.agenda": Paged & {votes: Standing[]},

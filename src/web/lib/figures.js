@@ -52,8 +52,9 @@ export const readable = (value, tally) =>
 		: decimal(value, PLACES[tally.mechanism]);
 
 /** @param {Ballot[]} ballots @param {Tally} tally */
-export const addsUp = (ballots, tally) =>
-	choicesOf(tally).every((choice) => {
+export function addsUp(ballots, tally) {
+	if (tally.privacy === "secret") return BigInt(ballots.length) === totalOf(tally, "voters");
+	return choicesOf(tally).every((choice) => {
 		const { voters, weight } = tally.choices[choice];
 		const cast = ballots.filter((each) => isConcealed(tally) || each.choice === choice);
 		return (
@@ -61,3 +62,4 @@ export const addsUp = (ballots, tally) =>
 			cast.reduce((sum, each) => sum + countedWith(each), 0n) === BigInt(weight)
 		);
 	});
+}

@@ -53,7 +53,7 @@ export async function proveText(shown) {
 		throw new CheckFailed("proposal", "the ratified act differs from the ledger");
 }
 
-/** The client encrypts the ballots of sealed votes. @param {Marked[]} marked */
+/** The client encrypts the ballots of hidden votes. @param {Marked[]} marked */
 export async function cast(marked) {
 	await Promise.all(
 		marked

@@ -11,8 +11,9 @@ import { depositNote } from "../parts/deposit.js";
 import { field, form, input, readText, readTime, select, submit } from "../parts/form.js";
 import { hasPowers, officeName, officePowers } from "../parts/office-rules.js";
 import { routineElection } from "../protocol/offices.js";
-import { permittedModes, SealBox } from "../sealed/box.js";
+import { ModeField, permittedModes } from "../sealed/mode.js";
 
+/** @import { Action } from "../lib/answers.js" */
 /** @import { Office } from "../protocol/offices.js" */
 
 const DAY_MS = 86_400_000;
@@ -46,11 +47,11 @@ async function shortestPeriods({ nomination_ms }, type) {
 	});
 }
 
-/** @param {string} type @param {boolean} isElection */
-async function sealBox(type, isElection) {
+/** @param {string} type @param {Action[]} [actions] of an election */
+async function modeField(type, actions) {
 	if (!hasHiddenVotes()) return null;
 	const [rules] = await Promise.all([parameters(), loadSealedPhrases()]);
-	return new SealBox(permittedModes(rules, type, isElection));
+	return new ModeField(permittedModes(rules, type, actions), { actions });
 }
 
 /** @param {object} content */
@@ -64,13 +65,13 @@ export async function callForm(office) {
 	const election = routineElection(office, session.client.now());
 	if (!election) return null;
 	const [starts, ends] = ["starts", "ends"].map((name) => input(name, { type: "datetime-local" }));
-	const seal = await sealBox(election.type, true);
+	const mode = await modeField(election.type, election.actions);
 	const fields = [
 		h("p", "", t("office.callHint", { count: election.actions[0].seats })),
 		field(t("office.opens"), starts),
 		field(t("office.closes"), ends, t("office.datesHint")),
 		quiet(await shortestPeriods(office, election.type)),
-		seal?.element,
+		mode?.element,
 		await depositNote(),
 	];
 	return fold(
@@ -78,7 +79,7 @@ export async function callForm(office) {
 		form(`call-${office.office}`, fields, submit(t("office.openNominations")), () =>
 			propose({
 				...election,
-				...seal?.read(),
+				...mode?.read(),
 				title: datedTitle("office.electionTitle", office.office),
 				starts_ms: readTime(starts, session.client.now()),
 				ends_ms: readTime(ends, session.client.now()),
@@ -144,14 +145,14 @@ function ruleFields(current) {
 export async function defineForm(offices, current) {
 	const name = input("office", { value: officeName(current?.office ?? "") });
 	const rules = ruleFields(current);
-	const seal = await sealBox("constitutional", false);
+	const mode = await modeField("constitutional");
 	name.readOnly = Boolean(current);
 	return form(
 		`define-${current?.office ?? ""}`,
 		[
 			field(t("office.name"), name, officePowers(current?.office ?? "")),
 			rules.fields,
-			seal?.element,
+			mode?.element,
 			quiet(t("office.defineHint")),
 			await depositNote(),
 		],
@@ -168,7 +169,7 @@ export async function defineForm(offices, current) {
 			const title = abolishes ? "office.abolishTitle" : "office.rulesTitle";
 			return propose({
 				type: "constitutional",
-				...seal?.read(),
+				...mode?.read(),
 				title: datedTitle(title, office),
 				actions: [{ kind: "office", office, ...(abolishes ? {} : rules.read()) }],
 			});

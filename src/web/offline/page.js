@@ -7,6 +7,7 @@ import { fingerprint } from "../protocol/network.js";
 import { idsHash, proposalId } from "../protocol/proposal.js";
 import { checkReceipt, decodeTextFile, FILE_MAX, parseReceiptFile }
 	from "../protocol/receipt.js";
+import { voterOf } from "../protocol/tx.js";
 import { enclosureOf, parseEnclosure } from "./enclosure.js";
 import { WORDS } from "./words.js";
 
@@ -100,7 +101,7 @@ function describeBallot(ballot, proposals) {
 	const list = element("dl", "");
 	list.append(...rows({ proposal, subject: content?.title }),
 		...choiceRows(ballot, electionOf(content)),
-		...rows({ reason, proposalId: content ? "" : id }));
+		...rows({ voterIndex: ballot.hidden && `${voterOf(ballot)}`, reason, proposalId: content ? "" : id }));
 	if (!content?.description)
 		return [list];
 	const text = element("details", "");

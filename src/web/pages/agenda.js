@@ -15,7 +15,7 @@ import { gate } from "../parts/gate.js";
 import { loadOfficePhrases } from "../parts/office-rules.js";
 import { problem } from "../parts/problem.js";
 import { agendaRows } from "../parts/summary.js";
-import { MODE, permittedModes, SealBox } from "../sealed/box.js";
+import { checkFit, ModeField, permittedModes } from "../sealed/mode.js";
 
 /** @import { Dates, Item, Terms } from "../desk/agenda-items.js" */
 /** @import { Child } from "../lib/dom.js" */
@@ -52,13 +52,19 @@ function boundsText(items, rules) {
 	return horizon === Infinity ? bounds : `${bounds} ${t("agenda.horizon", { time: moment(now + horizon) })}`;
 }
 
-/** The modes that the rules permit for all items that are not sealed yet.
+/** The modes that the rules permit for all items, after "" for each item's own mode.
  * @param {Item[]} items @param {Rules} rules */
 function commonModes(items, rules) {
-	const open = items.filter(({ draft }) => !draft?.privacy);
-	const all = open.map(({ type, office }) => permittedModes(rules, type, office));
-	return all.reduce((common, each) => common & each, items.length ? MODE.public | MODE.sealed : 0);
+	const [first = [], ...others] = items.map(({ type, office }) => permittedModes(rules, type, office));
+	return ["", ...first.filter((mode) => others.every((each) => each.includes(mode)))];
 }
+
+/** A draft keeps its mode, and an election that is yet to be called gets the default.
+ * @param {Item} item @param {Rules} rules @returns {Item} */
+const withMode = (item, rules) => ({
+	...item,
+	privacy: item.draft ? item.draft.privacy : permittedModes(rules, item.type, item.office)[0],
+});
 
 /** The dates that an interrupted submission has stored in the drafts. @param {Item[]} items */
 function storedDates(items) {
@@ -107,11 +113,11 @@ async function sendAll(items, terms, progress) {
 }
 
 /** @param {Item} item @param {HTMLInputElement} box */
-const itemRow = ({ title, type, draft }, box) =>
+const itemRow = ({ title, type, draft, privacy = "public" }, box) =>
 	h(
 		"div",
 		"split",
-		tick(box, [said(title), h("small", "", draft ? term("type", type) : t("agenda.election"), draft?.privacy && ` · ${t("tally.sealed")}`)]),
+		tick(box, [said(title), h("small", "", draft ? term("type", type) : t("agenda.election"), privacy !== "public" && ` · ${term("tally", privacy)}`)]),
 		draft && h("span", "whole", link(`/proposal/${draft.proposal}`, t("proposal.number", { number: draft.proposal }))),
 	);
 
@@ -123,10 +129,10 @@ async function agendaForm(items, rules) {
 	);
 	const chosen = () => items.filter((_, i) => boxes[i].checked);
 	const bounds = h("p", { class: "quiet", "aria-live": "polite" });
-	const seal = hasHiddenVotes() ? new SealBox(0) : null;
+	const mode = hasHiddenVotes() ? new ModeField([""]) : null;
 	function showBounds() {
 		fill(bounds, chosen().length > 0 && boundsText(chosen(), rules));
-		seal?.permit(commonModes(chosen(), rules));
+		mode?.permit(commonModes(chosen(), rules));
 	}
 	const when = dateFields(stored);
 	showBounds();
@@ -135,15 +141,16 @@ async function agendaForm(items, rules) {
 		h("fieldset", { oninput: showBounds }, h("legend", "", t("agenda.items")), h("div", "lines", rows)),
 		when.element,
 		bounds,
-		seal?.element,
+		mode?.element,
 		rules["vote.fixed_end"]?.value !== "1" && quiet(t("agenda.movingEnd")),
 		await depositNote(),
 		quiet(t("agenda.final")),
 	];
 	return form("agenda", fields, submit(t("agenda.submit")), async ({ progress, keep }) => {
 		if (!chosen().length) throw new Mistake("agenda.choose", {}, boxes[0]);
-		const terms = { ...when.read(), ...seal?.read() };
-		for (const { actions } of chosen()) seal?.read(actions);
+		const terms = { ...when.read(), ...mode?.read() };
+		for (const { actions, privacy = "public" } of chosen())
+			if (mode) checkFit(terms.privacy ?? privacy, actions, mode.control);
 		const remaining = await remainingItems(chosen(), terms);
 		if (remaining.length) when.check(terms, remaining, rules);
 		const count = Number(rules["proposal.max_open"].value);
@@ -166,7 +173,7 @@ export default async function agendaPage() {
 		heading,
 		h("p", "", t("agenda.how")),
 		row(linkButton("/propose", t("propose.title")), hasElections() && linkButton("/propose?election", t("election.new"))),
-		items.length > 0 && card("unsubmitted", t("agenda.prepared"), await agendaForm(items, rules)),
+		items.length > 0 && card("unsubmitted", t("agenda.prepared"), await agendaForm(items.map((item) => withMode(item, rules)), rules)),
 		open.length > 0 &&
 			h("section", { id: "submitted", class: "stack" }, h("h2", "", t("agenda.open")), h("div", "agenda", agendaRows(open))),
 	];

@@ -1,7 +1,7 @@
 // List of the member's ballots, with links to their receipts.
 import { agenda } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
-import { session } from "../lib/session.js";
+import { hasHiddenVotes, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { card, linkButton, proposalLink, quiet, row } from "../parts/basics.js";
 import { gate } from "../parts/gate.js";
@@ -26,7 +26,7 @@ async function represented() {
 export default async function ballots() {
 	return [
 		h("h1", "", t("ballots.title")),
-		quiet(t("ballot.public")),
+		quiet(t("ballot.public"), hasHiddenVotes() && session.oneVoteEach && ` ${t("ballot.unlessSecret")}`),
 		session.me
 			? [
 					await represented(),

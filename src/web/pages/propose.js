@@ -37,6 +37,7 @@ import { orNewer } from "../parts/newer.js";
 import { prose } from "../parts/prose.js";
 import { Steps } from "../parts/steps.js";
 import { decodeActions, encodeActions } from "../protocol/actions.js";
+import { modeNotice } from "../sealed/mode.js";
 
 /** @import { Route } from "../lib/route.js" */
 /** @import { Written } from "../parts/composer.js" */
@@ -94,7 +95,7 @@ async function preview({
 			[t("propose.starts"), starts_ms > 0 && moment(starts_ms)],
 			[t("propose.ends"), ends_ms > 0 && moment(ends_ms)],
 		),
-		privacy && notice("info", h("strong", "", t("sealed.title")), t("sealed.about")),
+		privacy && privacy !== "public" && modeNotice(privacy, decoded),
 		await electorateNote(decoded),
 	);
 }

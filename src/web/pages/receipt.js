@@ -5,7 +5,7 @@ import { moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
 import { ask, findMember, session } from "../lib/session.js";
-import { areSameMarks, loadSealedPhrases, proveText, readProposal } from "../lib/voting.js";
+import { areSameMarks, loadSealed, proveText, readProposal } from "../lib/voting.js";
 import { language, t } from "../lib/words.js";
 import { receiptPage } from "../offline/save.js";
 import { ballotLines } from "../parts/ballot.js";
@@ -25,6 +25,7 @@ import { CheckFailed, Refusal } from "../protocol/errors.js";
 import { idsHash } from "../protocol/proposal.js";
 import { provenAccount } from "../protocol/proven.js";
 import { checkReceipt, parseReceiptFile } from "../protocol/receipt.js";
+import { voterOf } from "../protocol/tx.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
@@ -55,7 +56,7 @@ async function lookUp(ballot, { account, tx, code, payload }) {
 	// If the lookup failed, the ballot may have been replaced.
 	const stands = latest?.tx === tx;
 	const lines = await ballotLines(proposalLink(shown), shown, ballot);
-	return { ballot, shown, lines, stands, later: !stands && latest?.tx };
+	return { reason: ballot.reason, shown, lines, stands, later: !stands && latest?.tx };
 }
 
 /** Checks the texts against `ids_hash`, which can only verify all of them
@@ -116,15 +117,18 @@ const saving = ({ file, proven }, proposals) =>
 /** @param {Receipt} receipt */
 async function show(receipt) {
 	const { proven } = receipt;
+	const { own, proxied } = isSealed(proven)
+		? await (await loadSealed()).separateProxied(ballotsOf(proven), proven)
+		: { own: ballotsOf(proven), proxied: [] };
 	const [voter, ...items] = await Promise.all([
 		findMember(proven.account),
-		...ballotsOf(proven).map((ballot) => lookUp(ballot, proven)),
+		...own.map((ballot) => lookUp(ballot, proven)),
+		...proxied,
 	]);
 	if (!items.length)
 		throw new Mistake(proven.payload ? "receipt.noBallot" : "receipt.unknownKind");
 	const proposals = items.map((each) => each.shown);
 	checkTexts(proven, proposals);
-	if (isSealed(proven)) await loadSealedPhrases();
 	return [
 		verdict(
 			proven,
@@ -133,12 +137,12 @@ async function show(receipt) {
 		h(
 			"ul",
 			"card lines",
-			items.map(({ ballot, lines, later }) =>
+			items.map(({ reason, lines, later }) =>
 				h(
 					"li",
 					"stack",
 					lines,
-					quote(ballot.reason),
+					quote(reason),
 					later &&
 						notice(
 							"warn",
@@ -163,15 +167,15 @@ async function show(receipt) {
 
 /** Fetches a ballot's receipt. The transaction id comes from the node, so the
  * receipt is checked against the account, proposal, choice and marks. The receipt of
- * an opened ballot still has only its ciphertext.
+ * an opened ballot still has only its ciphertext, and a proxy may have signed it.
  * @param {number} proposal @param {string} account */
 async function receiptOfBallot(proposal, account) {
 	const told = await ask("vote.get", { proposal, account });
 	if (!told.tx) throw new Refusal("pruned", "the ballot's block is pruned");
 	const receipt = await session.client.receipt(told.tx);
 	const signer = receipt.proven.account;
-	const owners =
-		signer === account
+	const [signerIndex, index] =
+		signer === account && !isSealed(receipt.proven)
 			? []
 			: await Promise.all(
 					[signer, account].map(
@@ -181,12 +185,14 @@ async function receiptOfBallot(proposal, account) {
 					),
 				);
 	if (
-		owners[0] !== owners[1] ||
 		!ballotsOf(receipt.proven).some(
 			(ballot) =>
 				ballot.proposal === proposal &&
-				(ballot.hidden ||
-					(ballot.choice === told.choice && areSameMarks(ballot.marks, told.marks))),
+				(ballot.hidden
+					? voterOf(ballot) === index
+					: signerIndex === index &&
+						ballot.choice === told.choice &&
+						areSameMarks(ballot.marks, told.marks)),
 		)
 	)
 		throw new CheckFailed(

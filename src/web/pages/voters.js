@@ -5,7 +5,7 @@ import { definitionOf, loadElections, withElection } from "../lib/elections.js";
 import { addsUp, countedWith, exact, isConcealed } from "../lib/figures.js";
 import { ask, askRows, hasRegister, session } from "../lib/session.js";
 import { weight } from "../lib/units.js";
-import { readProposal } from "../lib/voting.js";
+import { loadSealed, readProposal } from "../lib/voting.js";
 import { t } from "../lib/words.js";
 import { CheckFailed, demandKnown } from "../protocol/errors.js";
 import {
@@ -15,6 +15,7 @@ import {
 	notice,
 	link,
 	proposalLink,
+	proxyLine,
 	quiet,
 	quote,
 	recordedPerson,
@@ -32,6 +33,7 @@ import { isPlaceholder } from "../protocol/newer.js";
 /** @param {Proposal} shown */
 async function save(shown) {
 	const { proposal } = shown;
+	const isSecret = shown.privacy === "secret";
 	const definition = definitionOf(shown);
 	const elections = definition ? await loadElections() : null;
 	const tally = await ask("tally.get", { proposal });
@@ -51,6 +53,7 @@ async function save(shown) {
 			t("voters.delegated"),
 			t("counts.totalWeight"),
 			...(definition ? [t("count.marks")] : []),
+			...(isSecret ? [t("voters.proxy")] : []),
 		],
 		...votes.map((vote) => [
 			vote.name ?? "",
@@ -61,6 +64,7 @@ async function save(shown) {
 			exact(vote.delegated ?? 0, tally),
 			exact(countedWith(vote), tally),
 			...(elections ? [elections.marksText(definition, vote.marks)] : []),
+			...(isSecret ? [vote.proxy_name ?? vote.proxy ?? ""] : []),
 		]),
 	]);
 	return !consistent && notice("warn", t("counts.changed"));
@@ -72,6 +76,8 @@ export default async function voters({ args }) {
 	const definition = definitionOf(shown);
 	const elections = definition ? await loadElections() : null;
 	const heading = shown.state === "voting" ? "tally.live" : "tally.result";
+	const hasPlaintexts =
+		definition && shown.privacy === "secret" && shown.snapshot_height !== "0" && !isConcealed(shown.tally);
 	return [
 		h("h1", "", t("voters.title")),
 		h("p", "", proposalLink(shown)),
@@ -111,6 +117,7 @@ export default async function voters({ args }) {
 									amount: weight(vote.delegated, shown.tally),
 								}),
 							),
+						proxyLine(vote),
 						quote(vote.reason),
 					),
 				),
@@ -118,5 +125,6 @@ export default async function voters({ args }) {
 			"card lines",
 		),
 		action("csv", t("saveCsv"), () => save(shown)),
+		hasPlaintexts && (await (await loadSealed()).plaintextsCard(shown)),
 	];
 }

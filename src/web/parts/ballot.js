@@ -53,7 +53,7 @@ import { lentNotices, obstacle } from "./summary.js";
  * @property {(standing: Standing) => Child} lent Notes on the member's delegates.
  * @property {(marks?: Mark[]) => Child} [describe]
  * @property {() => Child} [rules] The method and the rules of an election.
- * @property {() => Child} [readers] Who can read the ballot of a sealed vote.
+ * @property {() => Child} [readers] The possible readers of a hidden ballot, and a proxy's members.
  */
 /** @typedef {Awaited<ReturnType<typeof cast>>} Sent */
 
@@ -117,7 +117,7 @@ export async function ballotLines(title, shown, { choice, marks }) {
 		: [split(title, choiceBadge(choice, Boolean(definition)))];
 }
 
-/** The controls of a ballot and its reason. A sealed ballot has no reason, and is never saved.
+/** The controls of a ballot and its reason. A hidden ballot has no reason, and is never saved.
  * @param {Proposal} shown @param {Format} format
  * @param {Choice | null} [old] the ballot to replace */
 export function ballotPaper(shown, format, old) {
@@ -210,20 +210,22 @@ async function checkOutcome(place, verdict, sent, marked) {
 
 /** @param {HTMLElement} place @param {Sent} sent @param {Marked[]} marked */
 async function showOutcome(place, sent, marked) {
-	const { tx } = sent;
+	const { tx, proxied = [] } = sent;
 	const count = marked.length;
 	const isSealed = marked.some(({ shown }) => shown.privacy);
 	const lines = await Promise.all(
 		marked.map((each) => ballotLines(said(each.shown.title), each.shown, each)),
 	);
+	const asProxy = proxied.length > 0 && (await loadSealed()).proxiedLines(sent);
 	const [verdict, next] = await Promise.all([
-		isCounted(tx).then(
+		Promise.all([sent, ...proxied].map((each) => isCounted(each.tx))).then(
 			(counted) =>
-				counted
+				counted.every(Boolean)
 					? notice(
 							"good",
 							h("strong", "", t(isSealed ? "sealed.recorded" : "ballot.counted", { count })),
 							lines,
+							asProxy,
 							quiet(t("ballot.checked"), isSealed && ` ${t("sealed.receipt")}`),
 							isSealed && quiet(t("sealed.notKept")),
 						)

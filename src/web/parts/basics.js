@@ -1,7 +1,7 @@
 // Basic UI components used by all pages.
 import { h, withoutOverrides } from "../lib/dom.js";
 import { shortKey } from "../lib/format.js";
-import { t, term } from "../lib/words.js";
+import { rich, t, term } from "../lib/words.js";
 
 /** @import { Child } from "../lib/dom.js" */
 
@@ -106,6 +106,10 @@ export const person = (account, name) =>
  * @param {string} account @param {string | null} [name] */
 export const recordedPerson = (account, name) =>
 	h("span", "", person(account, name), name && [" (", h("code", "", shortKey(account)), ")"]);
+
+/** @param {{proxy?: string | null, proxy_name?: string | null}} ballot of a secret vote */
+export const proxyLine = ({ proxy, proxy_name }) =>
+	proxy && quiet(rich("ballot.byProxy", { name: recordedPerson(proxy, proxy_name) }));
 
 /** @param {string[]} accounts @param {(string | null)[]} [names] */
 export const people = (accounts, names = []) =>

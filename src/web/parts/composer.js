@@ -13,7 +13,7 @@ import { uses } from "../lib/site.js";
 import { isTypeUsed, passingRules } from "../lib/subjects.js";
 import { t, term } from "../lib/words.js";
 import { utf8 } from "../protocol/bytes.js";
-import { permittedModes, SealBox } from "../sealed/box.js";
+import { ModeField, permittedModes } from "../sealed/mode.js";
 import { autosave } from "./autosave.js";
 import { button, fold, quiet, row } from "./basics.js";
 import { ActionList, kindsFor } from "./editor.js";
@@ -77,7 +77,7 @@ export class Composer extends HTMLElement {
 			starts: localInput(draft?.starts_ms),
 			ends: localInput(draft?.ends_ms),
 		};
-		this.seal = hasHiddenVotes() ? new SealBox(0, Boolean(draft?.privacy)) : null;
+		this.mode = hasHiddenVotes() ? new ModeField([], { chosen: draft && (draft.privacy ?? "public") }) : null;
 		this.offerTypes();
 		for (const [name, control] of Object.entries(this.fields))
 			control.value = before[name] ?? "";
@@ -131,7 +131,7 @@ export class Composer extends HTMLElement {
 					),
 					this.bounds,
 				),
-			this.seal?.element,
+			this.mode?.element,
 			this.election ?? [
 				h("h2", "", t("does.title")),
 				quiet(t("propose.actionsHint")),
@@ -178,7 +178,7 @@ export class Composer extends HTMLElement {
 
 	showType() {
 		this.election?.update(this.fields.type.value);
-		this.seal?.permit(
+		this.mode?.permit(
 			permittedModes(this.context.rules, this.fields.type.value, this.election?.purpose === "office"),
 		);
 		fill(
@@ -247,7 +247,7 @@ export class Composer extends HTMLElement {
 			...this.readDates(),
 			actions: /** @type {Action[]} */ ((this.election ?? this.actions).read()),
 		};
-		return { ...written, ...this.seal?.read(written.actions) };
+		return { ...written, ...this.mode?.read(written.actions) };
 	}
 }
 customElements.define("gov-composer", Composer);

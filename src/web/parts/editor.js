@@ -11,11 +11,12 @@ import {
 	unitOf,
 } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
-import { hasChainRepairs, hasRegister, session } from "../lib/session.js";
+import { hasChainRepairs, hasHiddenVotes, hasRegister, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { isRuleUsed, isTypeUsed } from "../lib/subjects.js";
 import { MECHANISMS, parameterName, parameterValue } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
+import { TRUSTEES_MAX } from "../protocol/actions.js";
 import { checksumAddress } from "../protocol/evm.js";
 import { asset } from "./assets.js";
 import { changed } from "./autosave.js";
@@ -67,6 +68,7 @@ const KINDS_BY_TYPE = {
 		"registrars",
 		"council",
 		"validators",
+		"trustees",
 		"override",
 		"call",
 		"reconcile",
@@ -93,6 +95,7 @@ export const kindsFor = (type, { chains, everything = false }) =>
 				council: everything || uses().council,
 				override: everything || uses().council,
 				validators: everything || isTypeUsed("technical"),
+				trustees: hasHiddenVotes(),
 				transfer: chains.length > 0,
 				call: chains.length > 0,
 				reconcile: chains.length > 0 && hasChainRepairs(),
@@ -198,6 +201,21 @@ function resolution(action) {
 	return {
 		element: field(t("edit.text"), control, t("edit.textHint")),
 		read: () => ({ text: readText(control, 1024, true) }),
+	};
+}
+
+/** @type {Maker} */
+function trusteeKeys(action) {
+	const control = textarea("members", 4, action.members?.join("\n"));
+	return {
+		element: field(t("trustees.keys"), control, t("trustees.keysHint", { count: TRUSTEES_MAX })),
+		read() {
+			const keys = (control.value.toLowerCase().match(/[^\s,;]+/g) ?? []).map((each) => each.replace(/^0x/, ""));
+			if (!keys.every((each) => /^[0-9a-f]{64}$/.test(each))) throw new Mistake("form.hex", {}, control);
+			if (keys.length > TRUSTEES_MAX || new Set(keys).size < keys.length)
+				throw new Mistake("trustees.keysHint", { count: TRUSTEES_MAX }, control);
+			return { members: keys.sort() };
+		},
 	};
 }
 
@@ -397,6 +415,7 @@ const makers = () => ({
 		),
 	],
 	validators: [hex("node_id"), number("weight")],
+	trustees: [trusteeKeys],
 	council: [
 		members("members", 32),
 		number("threshold"),

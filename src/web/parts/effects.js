@@ -143,6 +143,13 @@ const DESCRIBE = {
 		sentence("does.registrars", { names: await named(members) }),
 		quiet(t("register.rule", { count: threshold })),
 	],
+	trustees: ({ members }) =>
+		members.length
+			? [
+					sentence("does.trustees", { threshold: (members.length >> 1) + 1 }),
+					members.map((/** @type {string} */ key) => code(key)),
+				]
+			: sentence("does.noTrustees", {}),
 	upgrade: ({ version, height, build }, known) => [
 		sentence("does.upgrade", {
 			version,

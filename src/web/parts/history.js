@@ -3,7 +3,7 @@ import { fill, h } from "../lib/dom.js";
 import { ask, session } from "../lib/session.js";
 import { power, weight } from "../lib/units.js";
 import { t } from "../lib/words.js";
-import { choiceBadge, link, proposalLink, quiet, quote, shownChoice, split, stateName } from "./basics.js";
+import { choiceBadge, link, proposalLink, proxyLine, quiet, quote, shownChoice, split, stateName } from "./basics.js";
 import { pagedList } from "./list.js";
 import { marksLine } from "./marks-line.js";
 
@@ -34,6 +34,7 @@ export const ballotHistory = (account) =>
 					split(proposalLink(ballot), choiceBadge(shownChoice(ballot), ballot.election)),
 					marksLine(ballot),
 					ballot.delegated && delegatedNote(ballot.proposal, ballot.delegated),
+					proxyLine(ballot),
 					quote(ballot.reason),
 					split(
 						h("small", "", stateName(ballot)),

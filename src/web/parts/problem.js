@@ -29,6 +29,7 @@ const LIKE = {
 	delegation_rate_limited: "proposal_rate_limited",
 	member_rate_limited: "proposal_rate_limited",
 	ballot_privacy: "wrong_state",
+	not_proxy: "proxy_ballot_refused",
 	key_too_new: "not_eligible",
 	equal_votes: "action_not_allowed",
 	key_kind: "key_damaged",

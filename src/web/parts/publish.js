@@ -51,7 +51,7 @@ async function saveRecord({ proposal, id, privacy }) {
 		"stack",
 		notice("good", t("record.checked", { count, time: moment(time_ms) })),
 		quiet(t("record.limits"), " ", !named && t("record.unnamed")),
-		privacy && quiet(t("tally.decryption")),
+		privacy && quiet(t(privacy === "secret" ? "tally.shuffles" : "tally.decryption")),
 		quiet(t("record.recount")),
 		h("code", "", recountCommand(proposal)),
 	);

@@ -92,7 +92,7 @@ const count = (shown, { state, privacy, spoiled }) =>
 		h("p", "", turnoutLine(shown.tally), " ", term("counting", shown.tally.mechanism)),
 		shown.tally.eligible.includes_invitations && quiet(t("tally.invitations")),
 		specialRules(shown),
-		privacy && h("p", "", t("sealed.minutes"), " ", hiddenLine({ ...shown.tally, state })),
+		privacy && h("p", "", term(privacy, "minutes"), " ", hiddenLine({ ...shown.tally, state })),
 		countsTable(shown.tally),
 		spoiledLine(spoiled),
 		conditions(shown.tally),

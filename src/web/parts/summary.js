@@ -52,7 +52,7 @@ export const labels = ({ state, type, proposal, election, privacy }) =>
 			"quiet",
 			`${t("proposal.number", { number: proposal })} · ${term("type", type)}`,
 			election && ` · ${t("election.title")}`,
-			privacy && ` · ${t("tally.sealed")}`,
+			privacy && ` · ${term("tally", privacy)}`,
 		),
 	);
 

@@ -271,7 +271,7 @@ export class Tally extends HTMLElement {
 		const time = moment(proven.time_ms);
 		const { choices } = tally;
 		if (proven.value?.spoiled !== undefined)
-			return `${t("tally.proven", { time })} ${t("tally.decryption")}`;
+			return `${t("tally.proven", { time })} ${t(proven.value.privacy === "secret" ? "tally.shuffles" : "tally.decryption")}`;
 		return this.confirmed()
 			? t("tally.proven", { time })
 			: t("tally.provenEarlier", {

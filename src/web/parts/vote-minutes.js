@@ -33,7 +33,7 @@ function decodeMinutes(record) {
 }
 
 /** Returns a function that shows any of these accounts. @param {number[]} indices */
-async function readPeople(indices) {
+export async function readPeople(indices) {
 	const left = [...new Set(indices)];
 	/** @type {Record<number, ReturnType<typeof decodeAccount>>} */
 	const accounts = {};

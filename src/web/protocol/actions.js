@@ -20,6 +20,7 @@ import * as pb from "./protobuf.js";
 
 const ACTIONS_MAX = 16;
 const SEATS_MAX = 32;
+export const TRUSTEES_MAX = 7;
 // Flags that the layout adds to the type number of a call.
 const HAS_IMPLEMENTATION = 0x80;
 const REQUIRES_TRUE = 0x40;
@@ -157,6 +158,7 @@ const FIELDS = {
 		groups: u8, endorsers: u8, appoints: integer(pb.flag, 1),
 		term_ms: u64, nomination_ms: u64,
 	},
+	trustees: { members: { ...members, ...pb.keySet(TRUSTEES_MAX) } },
 };
 export const ACTION_KINDS = Object.keys(FIELDS);
 const NESTED = "an option cannot contain an election";

@@ -103,7 +103,8 @@ export class Client {
 	 * Signs and submits a transaction. Resolves when the node reports that
 	 * it is final and succeeded; `receipt` verifies that. After a `timeout`
 	 * it is safe to repeat the payload as this key's next send. Ballots for
-	 * sealed votes are encrypted first.
+	 * hidden votes are encrypted first. In a secret vote, a proxy's choice is then
+	 * also cast for its members, in the transactions that `proxied` lists.
 	 * @param {Key} key
 	 * @param {Payload} payload
 	 * @param {{nonce?: bigint | number | string}} [options] With the `nonce`

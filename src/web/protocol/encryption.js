@@ -91,9 +91,9 @@ function prepare(context) {
 	const mask = key.multiply(r);
 	return {
 		multiplicationMs: performance.now() - start,
-		/** @param {Bytes} plaintext */
-		encrypt(plaintext) {
-			const b = mask.add(embed(plaintext));
+		/** @param {Point} message */
+		encrypt(message) {
+			const b = mask.add(message);
 			const c = challenge(a, b, commitment);
 			const s = (w + (ORDER - c) * r) % ORDER;
 			return toHex(concat(key.toBytes(), fixed(context.voter, 4), a.toBytes(), b.toBytes(),
@@ -105,18 +105,22 @@ function prepare(context) {
 /**
  * Returns the field `hidden` of each ballot. It resolves at the end of a time slot that
  * depends only on the device's speed, so that the time of the next request does not
- * show how long embedding took.
+ * show how long embedding took. Ballots that share one `plaintext` object share its
+ * embedding, because repeating it for all of a proxy's members would overrun the slot.
  * @param {(Context & {plaintext: Bytes})[]} ballots
  */
 export async function encryptBallots(ballots) {
 	const prepared = ballots.map(prepare);
-	const count = ballots.length;
+	const plaintexts = [...new Set(ballots.map(({ plaintext }) => plaintext))];
+	const count = plaintexts.length;
 	const unitMs = Math.min(...prepared.map((each) => each.multiplicationMs));
 	const slotMs = Math.max(SLOT.leastMs, Math.min(
 		unitMs * (SLOT.multiplications + SLOT.perBallot * count),
-		SLOT.mostMs + SLOT.mostPerBallotMs * count));
+		SLOT.mostMs + SLOT.mostPerBallotMs * count)) + unitMs * (ballots.length - count);
 	const start = performance.now();
-	const fields = prepared.splice(0).map(({ encrypt }, i) => encrypt(ballots[i].plaintext));
+	const messages = plaintexts.map(embed);
+	const fields = prepared.splice(0).map(({ encrypt }, i) =>
+		encrypt(messages[plaintexts.indexOf(ballots[i].plaintext)]));
 	await pause(slotMs - (performance.now() - start) % slotMs);
 	return fields;
 }

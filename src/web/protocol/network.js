@@ -61,7 +61,7 @@ export class Network {
 			hash("bcai-gov/genesis-head/1", head), accountsHash);
 		const reader = new Reader(head);
 		const layout = reader.u8();
-		demand(layout >= 1 && layout <= 3, "unknown genesis format");
+		demand(layout >= 1 && layout <= 4, "unknown genesis format");
 		/** The protocol version at genesis. */
 		this.protocol = layout > 1 ? reader.u32() : 1;
 		this.chainId = fromUtf8(reader.short());

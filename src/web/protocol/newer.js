@@ -3,7 +3,7 @@
 import { ACTION_KINDS } from "./actions.js";
 import { METHODS } from "./election.js";
 import { demandKnown } from "./errors.js";
-import { RECORDED_CHOICES, TYPES } from "./proposal.js";
+import { PRIVACY_MODES, RECORDED_CHOICES, TYPES } from "./proposal.js";
 import { ACT_KINDS, ACT_STATES, MECHANISMS, STATES } from "./records.js";
 
 const COUNCIL_STATES = ["open", "delayed", "done", "failed", "expired"];
@@ -19,7 +19,7 @@ const knows = (names, name) => !name || names.includes(name);
 /** A proposal, a tally, an election or a ballot. @type {Test} */
 const vote = ({ type, state, mechanism, choice, election, privacy }) =>
 	knows(TYPES, type) && knows(STATES, state) && knows(MECHANISMS, mechanism) &&
-	knows(RECORDED_CHOICES, choice) && knows(METHODS, election?.method) && knows(["sealed"], privacy);
+	knows(RECORDED_CHOICES, choice) && knows(METHODS, election?.method) && knows(PRIVACY_MODES, privacy);
 /** @type {Test} */
 const councilAct = ({ state, actions = [], revert = [] }) => knows(COUNCIL_STATES, state) &&
 	[...actions, ...revert].every(({ kind }) => knows(ACTION_KINDS, kind));

@@ -13,6 +13,8 @@ import { named } from "./protobuf.js";
 /** @import { Mark } from "./marks.js" */
 /** @typedef {Pick<Election, "method" | "max_score" | "points">} Method */
 
+/** The most members that can be eligible in a secret vote. */
+export const SECRET_MEMBERS_MAX = 16384;
 const PLAINTEXT_BYTES = 30;
 const VALUE_BITS = 232;
 

@@ -3,7 +3,7 @@
 // refuses. Every ballot therefore needs a state proof of its vote's mode. The network's
 // protocol version is no reason to omit the proof, because a node can understate it.
 import { Refusal } from "./errors.js";
-import { PROTOCOL_HIDDEN_VOTES } from "./proposal.js";
+import { PRIVACY_MODES, PROTOCOL_HIDDEN_VOTES } from "./proposal.js";
 import { decodeProposal, recordKey } from "./records.js";
 
 /** @import { Bytes } from "./bytes.js" */
@@ -42,6 +42,17 @@ export function notePrivacy(client, number, { state, privacy }) {
 		client.provenPrivacy.set(number, privacy ?? "public");
 }
 
+/** Returns those of the unencrypted ballots whose vote has a proven mode among `modes`.
+ * @param {Client} client @param {Ballot[]} ballots @param {string[]} modes */
+async function ballotsFor(client, ballots, modes) {
+	const plain = ballots.filter(({ hidden }) => !hidden);
+	const unproven = plain.map(({ proposal }) => Number(proposal))
+		.filter((number) => !client.provenPrivacy.has(number));
+	if (unproven.length)
+		await provePrivacy(client, [...new Set(unproven)]);
+	return plain.filter(({ proposal }) => modes.includes(`${client.provenPrivacy.get(Number(proposal))}`));
+}
+
 /** @param {Client} client @param {number[]} numbers */
 async function provePrivacy(client, numbers) {
 	const records = await readRecent(client, numbers.map((number) => recordKey("P", number)),
@@ -56,21 +67,23 @@ async function provePrivacy(client, numbers) {
 }
 
 /**
- * Encrypts the ballots of sealed votes, and returns the others unchanged. `client.send`
+ * Encrypts the ballots of hidden votes, and returns the others unchanged. `client.send`
  * does this itself.
  * @param {Client} client
  * @param {string} account The key that will sign them.
  * @param {Ballot[]} ballots
  */
 export async function sealBallots(client, account, ballots) {
-	const plain = ballots.filter(({ hidden }) => !hidden);
-	const unproven = plain.map(({ proposal }) => Number(proposal))
-		.filter((number) => !client.provenPrivacy.has(number));
-	if (unproven.length)
-		await provePrivacy(client, [...new Set(unproven)]);
-	const toSeal = plain.filter(({ proposal }) => client.provenPrivacy.get(Number(proposal)) !== "public");
+	const toSeal = await ballotsFor(client, ballots, PRIVACY_MODES.slice(1));
 	if (!toSeal.length)
 		return ballots;
 	const sealed = await (await loadSealing()).seal(client, account, toSeal);
 	return ballots.map((ballot) => sealed[toSeal.indexOf(ballot)] ?? ballot);
+}
+
+/** The ballots that the account must also cast for other members, as their proxy.
+ * @param {Client} client @param {string} account @param {Ballot[]} ballots */
+export async function proxyDuties(client, account, ballots) {
+	const secret = await ballotsFor(client, ballots, ["secret"]);
+	return secret.length ? (await loadSealing()).findDuties(client, account, secret) : [];
 }

@@ -5,7 +5,7 @@ import { concat, fixed, fromUtf8, isZero, Reader, toHex, utf8 } from "./bytes.js
 import { readElectionSummary } from "./election.js";
 import { decodeVerified, demand, demandKnown } from "./errors.js";
 import { decodeMarks } from "./marks.js";
-import { RECORDED_CHOICES, TYPES } from "./proposal.js";
+import { PRIVACY_MODES, RECORDED_CHOICES, TYPES } from "./proposal.js";
 
 /** @import { Bytes } from "./bytes.js" */
 /** @typedef {ReturnType<typeof readPower>} Power */
@@ -23,7 +23,6 @@ const ACT_STATE = { open: 1, delayed: 2 };
 const ACT_CONTESTED = 4n;
 const RULE_FLAGS = 63;
 const FORMAT = { public: 4, hidden: 5 };
-const MODE_SEALED = 1;
 const INVITATIONS_MAX = 1000;
 const FLAG = { excluded: 1, standing: 14, name: 16, formerKeys: 32 };
 
@@ -98,10 +97,10 @@ export function decodeProposal(record) {
 /** SPEC hidden-votes 6.1. `unopened` is the sum of the ballots that are still encrypted.
  * @param {Reader} reader */
 function readHidden(reader) {
-	demand(reader.u8() === MODE_SEALED, "unknown privacy mode");
+	const privacy = nameOf(PRIVACY_MODES.slice(1), reader.u8());
 	const key = reader.take(32);
 	return {
-		privacy: "sealed",
+		privacy,
 		vote_key: isZero(key) ? null : toHex(key),
 		unopened: { own: readSum(reader), carried: readPower(reader) },
 	};

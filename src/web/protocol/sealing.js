@@ -1,14 +1,20 @@
-// Conversion of the ballots of sealed votes into hidden ballots. The key, the options
-// and the voter's index come from state proofs: SPEC hidden-votes 5.1.
+// Conversion of plain ballots into hidden ballots. The key, the options and the voter's
+// index come from state proofs: SPEC hidden-votes 5.1. A proxy's members come from the
+// node, and the ledger refuses a ballot for anybody else: SPEC hidden-votes 8.
 import { concat, fromHex, Reader } from "./bytes.js";
 import { encryptBallots } from "./encryption.js";
-import { CheckFailed, Refusal } from "./errors.js";
-import { plaintextOf } from "./plaintext.js";
+import { CheckFailed, isRefusal, Refusal } from "./errors.js";
+import { plaintextOf, SECRET_MEMBERS_MAX } from "./plaintext.js";
 import { readRecent } from "./privacy.js";
 import { decodeProposal, recordKey } from "./records.js";
 
 /** @import { Client } from "./client.js" */
+/** @import { Proxied, Sent } from "./sender.js" */
 /** @import { Ballot } from "./tx.js" */
+/** @typedef {(ballots: Ballot[]) => Promise<Sent>} Send */
+
+const BALLOTS_MAX = 128;
+const REFUSALS_MAX = 3;
 
 /** @param {Client} client @param {string} account */
 async function voterIndex(client, account) {
@@ -30,7 +36,7 @@ async function definitionOf(client, number, id) {
 async function readVote(client, { proposal: number, id, reason }) {
 	if (reason)
 		throw new Refusal("ballot_privacy",
-			`proposal ${number} is a sealed vote, and a reason would be public`, { field: "reason" });
+			`proposal ${number} is a hidden vote, and a reason would be public`, { field: "reason" });
 	const [record] = await readRecent(client, [recordKey("P", number)],
 		(each) => each && decodeProposal(each).state !== "submitted");
 	const vote = record && decodeProposal(record);
@@ -46,7 +52,7 @@ async function readVote(client, { proposal: number, id, reason }) {
 /**
  * @param {Client} client
  * @param {string} account
- * @param {Ballot[]} ballots All are for sealed votes.
+ * @param {Ballot[]} ballots All are for hidden votes.
  * @returns {Promise<Ballot[]>}
  */
 export async function seal(client, account, ballots) {
@@ -59,4 +65,53 @@ export async function seal(client, account, ballots) {
 	const fields = await encryptBallots(inputs);
 	return inputs.map(({ id }, i) =>
 		({ proposal: ballots[i].proposal, choice: "hidden", id, hidden: fields[i] }));
+}
+
+/** The indices of the members for whom the account can cast a ballot.
+ * @param {Client} client @param {string} account @param {Ballot} ballot
+ * @returns {Promise<number[]>} */
+async function representedBy(client, account, { proposal }) {
+	/** @type {{members: {index: number, can_cast: boolean}[]}} */
+	const { members } = await client.call("proxy.list", { proposal, account });
+	return members.filter(({ can_cast }) => can_cast).map(({ index }) => index).slice(0, SECRET_MEMBERS_MAX);
+}
+
+/** @param {Client} client @param {string} account @param {Ballot} ballot
+ * @param {number[]} members @param {Send} send */
+async function castFor(client, account, ballot, members, send) {
+	const { election, ...vote } = await readVote(client, ballot);
+	const plaintext = plaintextOf(ballot, election);
+	const proposal = Number(ballot.proposal);
+	/** @type {Proxied[]} */
+	const sent = [];
+	for (let left = members, refusals = 0; left.length;) {
+		const fields = await encryptBallots(
+			left.slice(0, BALLOTS_MAX).map((voter) => ({ ...vote, voter, plaintext })));
+		try {
+			const { tx } = await send(
+				fields.map((hidden) => ({ proposal, choice: "hidden", id: vote.id, hidden })));
+			sent.push({ tx, proposal, count: fields.length });
+			left = left.slice(BALLOTS_MAX);
+		} catch (error) {
+			// A member has voted in the meantime.
+			if (!isRefusal(error, "proxy_ballot_refused") || ++refusals > REFUSALS_MAX)
+				throw error;
+			const current = new Set(await representedBy(client, account, ballot));
+			left = left.filter((each) => current.has(each));
+		}
+	}
+	return sent;
+}
+
+/**
+ * Returns a function for each vote in which the account is a proxy. It casts the same
+ * choice for all members.
+ * @param {Client} client
+ * @param {string} account
+ * @param {Ballot[]} ballots All are for secret votes.
+ */
+export async function findDuties(client, account, ballots) {
+	const lists = await Promise.all(ballots.map((ballot) => representedBy(client, account, ballot)));
+	return lists.flatMap((members, i) => members.length ?
+		[(/** @type {Send} */ send) => castFor(client, account, ballots[i], members, send)] : []);
 }

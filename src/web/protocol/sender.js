@@ -8,7 +8,7 @@
 import { CheckFailed, isRefusal, Refusal } from "./errors.js";
 import { PASSING, persist, request } from "./http.js";
 import { caughtUp, findRival, mayBeSameRequest } from "./nonce.js";
-import { sealBallots } from "./privacy.js";
+import { proxyDuties, sealBallots } from "./privacy.js";
 import { idsHash } from "./proposal.js";
 import { checkPayload, signTx } from "./tx.js";
 
@@ -30,7 +30,8 @@ import { checkPayload, signTx } from "./tx.js";
  * @property {(account: string) => any} load Returns the saved value, or null.
  * @property {(account: string, value: unknown) => void} save
  */
-/** @typedef {{tx: string, height: string, [member: string]: any}} Sent */
+/** @typedef {{tx: string, proposal: number, count: number}} Proxied Ballots cast as a proxy. */
+/** @typedef {{tx: string, height: string, proxied?: Proxied[], [member: string]: any}} Sent */
 
 // The same errors as in error_leaves_outcome_unknown() in base/error.c.
 const UNKNOWN = ["timeout", "shutting_down", "already_known", "internal",
@@ -105,9 +106,22 @@ export class Sender {
 	/** Sends transactions one at a time, in call order.
 	 * @param {Payload} payload @param {bigint} [nonce] */
 	send(payload, nonce) {
-		const sent = this.queue.then(() => this.sendNow(payload, nonce));
+		const sent = this.queue.then(() => this.sendWithProxied(payload, nonce));
 		this.queue = sent.catch(() => null);
 		return sent;
+	}
+
+	/** A proxy's own ballot has its own transaction, so that a member's ballot cannot make it fail.
+	 * @param {Payload} payload @param {bigint} [nonce] @returns {Promise<Sent>} */
+	async sendWithProxied(payload, nonce) {
+		const earlier = this.pending.get(checkPayload(payload));
+		const duties = await proxyDuties(this.client, this.key.account, payload.vote?.ballots ?? [])
+			.catch((error) => { throw earlier?.arrived.length ? unknownOutcome(error, earlier) : error; });
+		const sent = await this.sendNow(payload, nonce);
+		const proxied = [];
+		for (const cast of duties)
+			proxied.push(...await cast((ballots) => this.sendNow({ vote: { ballots } })));
+		return proxied.length ? { ...sent, proxied } : sent;
 	}
 
 	/**

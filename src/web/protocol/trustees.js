@@ -1,5 +1,6 @@
 // The trustees of a hidden vote and their progress, from a state proof: SPEC
 // hidden-votes 6.2. The trustees' messages are not verified.
+import { TRUSTEES_MAX } from "./actions.js";
 import { Reader } from "./bytes.js";
 import { decodeVerified } from "./errors.js";
 import { named } from "./protobuf.js";
@@ -8,26 +9,57 @@ import { decodeProposal, readHiddenProgress, recordKey } from "./records.js";
 /** @import { Bytes, Integer } from "./bytes.js" */
 /** @import { Client } from "./client.js" */
 
-const TRUSTEES_MAX = 7;
-const PHASES = named(["waiting", "commit", "deal", "confirm", "keyed", "shares", "opening", "ended"]);
+const PHASES = named(["waiting", "commit", "deal", "confirm", "keyed", "shares", "opening", "ended",
+	"queued", "turn", "verifying"]);
 const FAULTS = named(["absent", "barred"]);
 /** A trustee's messages, in order, and the phase that awaits each. */
 const STEPS = [["commit", "commit"], ["deal", "deal"], ["confirm", "confirm"], ["share", "shares"]];
 const SENT_CONFIRMATION = 3;
+const HEAD_BYTES = { shuffle: 288, decryption: 128 };
 
 /** @param {Reader} reader @param {string} phase */
 function readTrustee(reader, phase) {
 	reader.u32(); // Its account's index.
 	const key = reader.hex(32);
-	const [, fault, sent] = reader.take(3);
+	const [number, fault, sent] = reader.take(3);
 	const [step, phaseOfStep] = STEPS[sent] ?? [];
 	return {
-		key,
+		key, number, sent,
 		/** @type {string | null} */
 		fault: fault ? FAULTS.decode(fault) : null,
 		awaited: !fault && phase === phaseOfStep ? step : null,
 		has_share: sent >= SENT_CONFIRMATION,
 	};
+}
+
+/** @typedef {ReturnType<typeof readTrustee>} Trustee */
+
+/** @param {Reader} reader @param {Trustee[]} list @param {number} threshold @param {string} phase */
+function skipMessages(reader, list, threshold, phase) {
+	const scalars = phase === "ended" ? 0 : list.filter(({ number }) => number).length;
+	const sizes = [64, 32 * (threshold + scalars), 64, 32];
+	for (const { sent } of list)
+		for (const size of sizes.slice(0, sent))
+			reader.take(size);
+}
+
+/** Reads the progress of a secret vote, and marks the trustees that it awaits. `step` counts
+ * the verified steps, of which the first `threshold` are shuffles: SPEC hidden-votes 4.6.
+ * @param {Reader} reader @param {Trustee[]} list @param {number} threshold @param {string} phase */
+function readTurns(reader, list, threshold, phase) {
+	const ballots = reader.u32();
+	const step = reader.u8();
+	reader.u64(); // Received parts.
+	const verified = reader.u32();
+	reader.take(list.length); // Abandoned turns.
+	const takers = Array.from({ length: step }, (_, i) =>
+		reader.take(1 + (i < threshold ? HEAD_BYTES.shuffle : HEAD_BYTES.decryption))[0]);
+	const current = reader.u8();
+	const done = takers.slice(step < threshold ? 0 : threshold);
+	for (const each of phase === "turn" ? list : [])
+		if (current ? each.number === current : !each.fault && !done.includes(each.number))
+			each.awaited = current ? "rows" : "head";
+	return { ballots, step, steps: 2 * threshold, verified };
 }
 
 /** Decodes a trustees' record (`k`). @param {Bytes} record */
@@ -42,13 +74,17 @@ export function decodeTrustees(record) {
 	const [threshold = 0, attempt = 0] = reader.take(count && 34);
 	const list = reader.list(count, TRUSTEES_MAX, () => readTrustee(reader, phase));
 	const sound = list.filter(({ fault }) => !fault).length;
+	skipMessages(reader, list, threshold, phase);
+	const turns = reader.left ? readTurns(reader, list, threshold, phase) : null;
 	return { ...progress, phase, attempt, threshold: threshold || null,
-		spare: Math.max(sound - threshold, 0), list };
+		spare: Math.max(sound - threshold, 0), turns,
+		list: list.map(({ key, fault, awaited, has_share }) => ({ key, fault, awaited, has_share })) };
 }
 
 /**
  * `value` is null for a public vote and for a draft. `spare` is the number of further
- * trustees that can fail without making the vote expire.
+ * trustees that can fail without making the vote expire. `turns` is null until a secret
+ * vote is being decrypted.
  * @param {Client} client
  * @param {number} number
  * @param {Integer} [minHeight]
@@ -58,6 +94,7 @@ export async function provenTrustees(client, number, minHeight) {
 		await client.state.read([recordKey("P", number), recordKey("k", number)], minHeight);
 	if (!record || !trustees)
 		return { ...asOf, value: null };
-	const { id, state, reason_code } = decodeProposal(record);
-	return { ...asOf, value: { id, state, reason_code, ...decodeVerified(() => decodeTrustees(trustees)) } };
+	const { id, state, reason_code, privacy } = decodeProposal(record);
+	return { ...asOf,
+		value: { id, state, reason_code, privacy, ...decodeVerified(() => decodeTrustees(trustees)) } };
 }

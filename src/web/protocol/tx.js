@@ -101,6 +101,9 @@ const BODY = pb.message({
 	})],
 });
 
+/** The index of the account whose vote a hidden ballot casts. @param {Ballot} ballot */
+export const voterOf = ({ hidden = "" }) => parseInt(hidden.slice(64, 72), 16);
+
 /** @param {Payload} payload One whose fields keep their bounds. */
 function checkVote({ vote }) {
 	demand(!vote?.ids_hash || !vote.ballots.some(({ id }) => id),

@@ -14,6 +14,9 @@ const KEYS_A_REQUEST = 256;
 const LETTERS = "PbRYXxlm";
 /** The proof of an account is some twenty times as long as its ballot. */
 const NAMED_MAX = 10000;
+const PARTS_A_STEP_MAX = 64;
+/** The further records that let others verify the decryption. @type {Record<string, string>} */
+const HIDDEN_LETTERS = { sealed: "k", secret: "kn" };
 
 /**
  * The checkpoint may lag behind the end of the vote.
@@ -23,12 +26,12 @@ const NAMED_MAX = 10000;
 function readEnded(client, number, letters = LETTERS) {
 	return persist(client.patienceMs, async () => {
 		const keys = [...letters].map((letter) => recordKey(letter, number));
-		const { records: [record, closed, , , , summary], ...read } =
+		const { records: [record, closed, , , , summary, , , , partHashes], ...read } =
 			await client.state.readAll(keys, 0);
 		const proposal = record && decodeProposal(record);
 		if (!proposal?.snapshot_height || ["voting", "decrypting", "counting"].includes(proposal.state))
 			throw new Refusal("not_ready", "no checkpoint covers the vote's end yet");
-		return { ...read, proposal, vote: closed && decodeClosed(closed),
+		return { ...read, proposal, partHashes, vote: closed && decodeClosed(closed),
 			summary: summary && decodeTextSummary(summary) };
 	});
 }
@@ -79,6 +82,29 @@ async function readClosed(client, proposal, vote) {
 }
 
 /**
+ * Fetches the shuffles, decryptions and plaintexts of a secret vote. They are compared with
+ * their certified hashes, but their proofs are not verified: SPEC hidden-votes 6.4.
+ * @param {Client} client
+ * @param {number} proposal
+ * @param {Uint8Array} hashes The record `n`.
+ */
+async function readParts(client, proposal, hashes) {
+	const reader = new Reader(hashes);
+	const inStep = reader.u8();
+	/** @type {string[]} */
+	const parts = [];
+	for (let i = 0; reader.left; i++) {
+		const index = PARTS_A_STEP_MAX * Math.floor(i / inStep) + i % inStep;
+		const { value } = await persist(client.patienceMs,
+			() => request(client.access, "state.part", { proposal, index }));
+		demand(equal(hash("bcai-gov/part/1", fromHex(value)), reader.take(32)),
+			"a shuffle or a decryption does not match its certified hash");
+		parts.push(value);
+	}
+	return parts;
+}
+
+/**
  * Fetches proofs of the voters' accounts. An account's index never changes,
  * so any checkpoint will do.
  * @param {Client} client
@@ -107,9 +133,9 @@ async function proveVoters(client, ballots) {
 export function voteRecord(client, number, id) {
 	return checking("record", async () => {
 		const ended = await readEnded(client, number);
-		// The trustees' record lets others verify the decryption.
-		const { proposal, vote, summary, proofs, time_ms } =
-			ended.proposal.privacy ? await readEnded(client, number, `${LETTERS}k`) : ended;
+		const { privacy } = ended.proposal;
+		const { proposal, vote, summary, partHashes, proofs, time_ms } =
+			privacy ? await readEnded(client, number, LETTERS + HIDDEN_LETTERS[privacy]) : ended;
 		demand(proposal.id === id, "the text differs from the ledger");
 		const count = Object.values(proposal.own)
 			.reduce((sum, { voters }) => sum + voters, proposal.unopened?.own.voters ?? 0);
@@ -125,6 +151,7 @@ export function voteRecord(client, number, id) {
 			epochs: client.epochProofs,
 			proofs,
 			closed,
+			...partHashes && { parts: await readParts(client, number, partHashes) },
 			...summary &&
 				{ texts: await readRetired(client, number, id, summary.reason_hash) },
 		};

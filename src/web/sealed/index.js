@@ -1,4 +1,4 @@
-// The parts of a page that only a sealed vote has: the notice on its ballot, and the
+// The parts of a page that only a hidden vote has: the notice on its ballot, and the
 // progress of its trustees. Both come from a state proof, except the trustees' names.
 import { nodeHeight } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
@@ -7,18 +7,23 @@ import { markStale } from "../lib/live.js";
 import { session } from "../lib/session.js";
 import { rich, t, term } from "../lib/words.js";
 import { badge, card, notice, quiet, said, split } from "../parts/basics.js";
+import { recountCommand } from "../parts/publish.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { loadSealing } from "../protocol/privacy.js";
 import { provenTrustees } from "../protocol/trustees.js";
+import { proxyNotice } from "./proxy.js";
+
+export { plaintextsCard } from "./plaintexts.js";
+export { proxiedLines, separateProxied } from "./proxy.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 /** @typedef {NonNullable<Awaited<ReturnType<typeof provenTrustees>>["value"]>} Trustees */
 
 /** A trustee's message causes no event, so the page polls while it awaits one. */
 const POLL_MS = 10_000;
-const ACTIVE_PHASES = ["commit", "deal", "confirm", "shares", "opening"];
+const ACTIVE_PHASES = ["commit", "deal", "confirm", "shares", "queued", "turn", "verifying", "opening"];
 /** @type {Record<number, string>} */
-const EXPIRY_CAUSES = { 13: "noKey", 14: "notDecrypted" };
+const EXPIRY_CAUSES = { 13: "noKey", 14: "notDecrypted", 16: "tooManyMembers" };
 
 /** Trustees do not change during voting, so any checkpoint since its start will do.
  * @param {Proposal} shown */
@@ -27,7 +32,7 @@ async function readTrustees({ proposal, id, state, snapshot_height }) {
 	const { value, time_ms } = await provenTrustees(session.client, proposal, height);
 	// Until voting opens, nominations change the id.
 	if (state === "voting" && value?.id !== id)
-		throw new CheckFailed("proposal", "the sealed vote differs from the ledger");
+		throw new CheckFailed("proposal", "the hidden vote differs from the ledger");
 	return { value, time_ms };
 }
 
@@ -46,20 +51,28 @@ const trusteeNames = (shown, list) =>
  * @param {Proposal} shown a vote that is open */
 export async function readersNotice(shown) {
 	// After an upgrade, the node no longer has this tab's version of the code.
-	const [{ value }] = await Promise.all([readTrustees(shown), loadSealing()]);
+	const [{ value }, proxy] = await Promise.all([
+		readTrustees(shown),
+		shown.privacy === "secret" ? proxyNotice(shown) : undefined,
+		loadSealing(),
+	]);
 	const holders = value?.list.filter(({ has_share }) => has_share) ?? [];
 	if (!value?.threshold || !holders.length)
-		throw new CheckFailed("proposal", "the sealed vote has no key in the ledger");
+		throw new CheckFailed("proposal", "the hidden vote has no key in the ledger");
 	const { threshold } = value;
-	const phrase = threshold === 1 ? "sealed.oneReader" : "sealed.readers";
-	return () =>
+	const mode = value.privacy === "secret" ? "secret" : "sealed";
+	const words = () => ({ threshold, count: holders.length, names: trusteeNames(shown, holders) });
+	return () => [
+		proxy?.(),
 		notice(
 			threshold === 1 ? "warn readers" : "info readers",
-			h("strong", "", t("sealed.title")),
-			h("p", "", t("sealed.encrypted")),
-			h("p", "", rich(phrase, { threshold, count: holders.length, names: trusteeNames(shown, holders) })),
-			quiet(t("sealed.device")),
-		);
+			h("strong", "", t(`tally.${mode}`)),
+			h("p", "", t(`${mode}.encrypted`)),
+			h("p", "", rich(threshold === 1 ? `${mode}.oneReader` : `${mode}.readers`, words())),
+			threshold > 1 && h("p", "", t("sealed.operator", { threshold })),
+			quiet(mode === "secret" && `${t("secret.limits")} `, t("sealed.device")),
+		),
+	];
 }
 
 /** @param {Trustees["list"][0]} trustee */
@@ -68,11 +81,23 @@ function trusteeBadge({ fault, awaited }) {
 	return awaited && badge("warn", t("trustee.awaited"));
 }
 
+/** The progress of a secret vote's shuffles and decryptions.
+ * @param {NonNullable<Trustees["turns"]>} turns @param {string} phase */
+function turnLines({ step, steps, verified, ballots }, phase) {
+	const count = steps / 2;
+	const title = t(step < count ? "phase.shuffle" : "phase.decryption", { step: (step % count) + 1, count });
+	return [
+		h("p", "", title, " ", phase === "verifying" && t("phase.verifying", { verified, count: ballots })),
+		h("progress", { max: steps, value: step, "aria-label": title }),
+	];
+}
+
 /** @param {Trustees} trustees */
-function step({ phase, state, reason_code, opened, deadline_ms }) {
+function progress({ phase, state, reason_code, opened, deadline_ms, turns }) {
 	const cause = state === "expired" && EXPIRY_CAUSES[reason_code];
 	if (cause) return notice("bad", h("p", "", term("sealed", cause)));
 	if (phase === "ended") return opened > 0 && h("p", "", t("sealed.opened", { count: opened }));
+	if (turns && ["turn", "verifying"].includes(phase)) return turnLines(turns, phase);
 	const round = ACTIVE_PHASES.indexOf(phase) + 1;
 	if (round > 0 && round <= 3) return h("p", "", t("phase.key", { round }));
 	const key = /** @type {"phase.waiting"} */ (`phase.${phase}`);
@@ -96,15 +121,18 @@ export async function trusteesCard(shown) {
 	const { value, time_ms } =
 		shown.state === "draft" ? { value: null, time_ms: 0 } : await readTrustees(shown);
 	const rows = value?.list.map((each) => h("li", "", split(trusteeName(shown, each), trusteeBadge(each))));
+	const mode = shown.privacy === "secret" ? "secret" : "sealed";
 	const element = card(
 		"trustees",
-		t("sealed.title"),
-		quiet(t("sealed.about")),
+		t(`tally.${mode}`),
+		quiet(t(`${mode}.about`)),
 		value && [
-			step(value),
+			progress(value),
 			margin(value),
 			Boolean(rows?.length) && h("ul", "lines", rows),
-			quiet(t("sealed.proven", { time: moment(time_ms) })),
+			quiet(t("sealed.proven", { time: moment(time_ms) }), " ", t(`${mode}.unproven`)),
+			value.phase === "ended" &&
+				value.opened > 0 && [quiet(t("sealed.verify")), h("code", "", recountCommand(shown.proposal))],
 		],
 	);
 	if (value && ACTIVE_PHASES.includes(value.phase))

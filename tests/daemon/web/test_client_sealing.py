@@ -109,6 +109,11 @@ for (const row of cases.slice(0, 3)) {
     await encryptBallots([row]);
     assert.equal(now, 301, row.choice);
 }
+for (const { plaintext, id, key } of cases.slice(0, 3)) {
+    now = 0;
+    await encryptBallots(Array.from({ length: 24 }, (_, voter) => ({ id, key, voter, plaintext })));
+    assert.equal(now, 324, "a proxy's ballots");
+}
 assert(new Set(pauses).size > 1, "the choices take different numbers of trials");
 console.log("done");
 """
@@ -119,6 +124,7 @@ SENDING = """
 const { Client } = await import("./protocol/client.js");
 const { decodeProposal } = await import("./protocol/records.js");
 const { tallyOf } = await import("./protocol/tally.js");
+const { voterOf } = await import("./protocol/tx.js");
 const zeros = (count) => new Uint8Array(count);
 const sum = (voters) => concat(fixed(voters, 8), zeros(16), fixed(voters, 4));
 const idOf = (number) => toHex(fixed(number, 32));
@@ -132,15 +138,23 @@ function proposal(number, state, mode, { flags = 0, opened = 0, unopened = 0 } =
 const key = await gov.keyFromSeed(gov.newSeed());
 const records = new Map([
     [`4b${key.account}`, fixed(7, 4)],
-    ...[["voting", 1], ["voting", 0], ["draft", 0], ["decrypting", 1], ["submitted", 1], ["voting", 2],
-        ...Array(7).fill(["voting", 0])].map(([state, mode], i) =>
+    ...[["voting", 1], ["voting", 0], ["draft", 0], ["decrypting", 1], ["submitted", 1], ["voting", 3],
+        ...Array(7).fill(["voting", 0]), ["voting", 2]].map(([state, mode], i) =>
         [toHex(gov.recordKey("P", i + 1)), proposal(i + 1, state, mode)]),
 ]);
 const sent = [];
+// The member with index 101 votes between the proxy's request and its first ballots.
+const members = Array.from({ length: 131 }, (_, i) => ({ index: 100 + i, can_cast: i > 0 }));
 globalThis.fetch = async (url, { body }) => {
-    if (`${url}`.includes("tx.submit"))
-        sent.push(gov.decodeBody((await gov.checkSignedTx(fromHex(JSON.parse(body).tx), zeros(32))).body).payload);
-    return Response.json({ result: { code: 0 }, height: "9", nonce: "0", nonces_used: "0",
+    if (`${url}`.includes("tx.submit")) {
+        const { payload } = gov.decodeBody((await gov.checkSignedTx(fromHex(JSON.parse(body).tx), zeros(32))).body);
+        if (payload.vote.ballots.map(voterOf).includes(101)) {
+            members[1].can_cast = false;
+            return Response.json({ result: { code: 489, name: "proxy_ballot_refused" }, height: "9" });
+        }
+        sent.push(payload);
+    }
+    return Response.json({ result: { code: 0 }, height: "9", nonce: "0", nonces_used: "0", members,
         now_ms: Date.now(), protocol: 9 });
 };
 const client = new Client("http://localhost", { genesis: zeros(32), protocol: 9 });
@@ -168,6 +182,13 @@ assert.equal(ids_hash, null);
 assert.deepEqual(ballots.slice(0, 4).map(({ choice, reason, hidden }) => [choice, reason, hidden?.slice(0, 72)]), [
     ["hidden", "", `${KEY}00000007`], ["for", "Why not", undefined],
     ["hidden", "", `${KEY}00000007`], ["for", "", undefined]]);
+
+assert.equal(sent.length, 1, "a sealed vote has no ballots of proxies");
+const { proxied } = await vote(ballot(14));
+assert.deepEqual(proxied.map(({ proposal, count }) => [proposal, count]), [[14, 128], [14, 1]]);
+const cast = sent.slice(1).flatMap(({ vote }) => vote.ballots);
+assert.deepEqual(cast.map(voterOf), [7, ...members.slice(2).map(({ index }) => index)]);
+assert.equal(new Set(cast.map(({ hidden }) => hidden.slice(72, 136))).size, cast.length);
 
 const tally = (more) => tallyOf(decodeProposal(proposal(1, "decrypting", 1, more)));
 const partly = tally({ opened: 2, unopened: 4 });
@@ -201,5 +222,6 @@ def test_sealed_ballots_match_the_daemon(context: Context) -> None:
 
 
 def test_no_plain_ballot_reaches_a_sealed_vote(context: Context) -> None:
-    """`send` encrypts according to the proven mode, and otherwise sends nothing."""
+    """`send` encrypts according to the proven mode, and otherwise sends nothing. A proxy's
+    choice is also cast for its members."""
     run_script(context, SENDING)

@@ -1,4 +1,4 @@
-"""Browser test of sealed votes, from the proposer's box to the opened result."""
+"""Browser tests of sealed and secret votes, from the proposer's choice to the opened result."""
 
 import json
 import pathlib
@@ -53,20 +53,20 @@ def propose(app: App) -> None:
     app.sign_in("dev")
     app.go("/propose")
     app.enter("Title", "A cargo bike")
-    app.press("Seal the ballots")
+    app.choose("Ballots", "sealed")
     app.press("Preview")
     app.says("Sealed vote")
     app.press("Save as draft")
     app.says("Draft", "Sealed vote")
     app.press("Edit")
-    assert app.find("[name=sealed]").get_property("checked")
+    expect("mode of the draft", app.value("[name=privacy]"), "sealed")
     app.press("Preview")
     app.press("Submit")
     app.says("Sealed vote")
 
 
 def cast(app: App, name: str, motion: str, option: str) -> dict[str, Any]:
-    """Vote on all proposals at once, and return the traces without the member's key."""
+    """Vote on all proposals at once, and return the traces."""
     app.wipe()
     app.sign_in(name)
     app.go("/together")
@@ -79,6 +79,11 @@ def cast(app: App, name: str, motion: str, option: str) -> dict[str, Any]:
     app.press(option, "#proposal-2")
     app.press("Cast my votes")
     app.says("Your 2 ballots were recorded", "It does not show or prove the choice")
+    return traces(app, name)
+
+
+def traces(app: App, name: str) -> dict[str, Any]:
+    """The browser's storage and address without the member's key, and the sizes of transactions."""
     storage = json.dumps(app.run(STORAGE), sort_keys=True).replace(account(app.net, name), "KEY")
     sizes = [len(body) for method, body in app.run("return posted") if method == "tx.submit"]
     return {"storage": re.sub(r"0\.\d+", "RANDOM", storage), "transactions": sizes}
@@ -109,7 +114,7 @@ def check_expiry(app: App) -> None:
                  "--draft")["proposal"]
     app.go("/agenda")
     app.press("Solar panels")
-    app.press("Seal the ballots")
+    app.choose("Ballots", "sealed")
     for label, hours in (("Voting opens", 2), ("Voting ends", 22)):
         app.choose(label, app.run(LOCAL_TIME, hours))
     app.press("Submit the agenda")
@@ -122,11 +127,11 @@ def check_expiry(app: App) -> None:
     pathlib.Path(net.nodes[0].folder, f"keys/trustee-{number}.seed").unlink()
     net.end_vote(number)
     app.go(f"/proposal/{number}")
-    app.says("Being unsealed", "publishing their shares", "Awaited")
+    app.says("Being decrypted", "publishing their shares", "Awaited")
     net.move_on(8 * DAY_S)
     net.wait_state(number, "expired")
     app.go(f"/proposal/{number}")
-    app.says("too few trustees published", "Missed a deadline", "there is no count")
+    app.says("too few trustees helped to decrypt", "Missed a deadline", "there is no count")
     app.go(f"/minutes/{number}")
     app.says("Expired", "there is no count")
     app.lacks("Rejected")

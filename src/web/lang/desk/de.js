@@ -56,7 +56,7 @@ const phrases = {
 	"privacy.stored": "Gespeicherte Daten",
 	"privacy.storedText": "Das Netzwerk speichert Ihren Schlüssel, Ihren Namen, falls Sie einen angeben, die Daten Ihrer Mitgliedschaft, wer Sie eingeladen hat, Ihre Vertrauenspersonen und Vertretungen, Ihre Ämter, Ihre Stimmen und jeden Text, den Sie einreichen. Ihre E-Mail-Adresse speichert es nicht. Sie können ohne Namen abstimmen, aber wer Sie eingeladen hat, weiß möglicherweise, welches Konto Ihres ist.",
 	"privacy.readers": "Einsicht",
-	"privacy.readersText": "Auf einer öffentlichen Website können alle all dies lesen, auch wie Sie gestimmt haben. Auf einer Website nur für Mitglieder lesen es Mitglieder, Eingeladene, Personen mit einem Amt, die Betreiber der Server und von ihnen zugelassene Personen. Wer es lesen kann, kann eine Kopie behalten.",
+	"privacy.readersText": "Auf einer öffentlichen Website können alle all dies lesen, auch wie Sie gestimmt haben. Auf einer Website nur für Mitglieder lesen es Mitglieder, Eingeladene, Personen mit einem Amt, die Betreiber der Server und von ihnen zugelassene Personen. Wer es lesen kann, kann eine Kopie behalten. Bei einer geheimen Abstimmung ist zu lesen, dass Sie abgestimmt haben, aber nicht, wie.",
 	"privacy.removal": "Löschung",
 	"privacy.removalText": "Ihren Namen können Sie unter „Mein Konto“ entfernen. Dazu brauchen Sie Ihren Schlüssel. Auf einer Website nur für Mitglieder geht das nur vor dem Ende Ihrer Mitgliedschaft. Der Name bleibt in älteren Einträgen und Kopien sowie in Texten, die ihn nennen, etwa auf einem Stimmzettel. Stimmen, Anträge und Vorgänge des Registers lassen sich nie entfernen.",
 	"privacy.back": "Zurück",

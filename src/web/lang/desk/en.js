@@ -54,7 +54,7 @@ const phrases = {
 	"privacy.stored": "Stored data",
 	"privacy.storedText": "The network stores your key, your name if you give one, the dates of your membership, who invited you, your guardians and delegates, your offices, your ballots, and every text that you submit. It does not store your email address. You can vote without a name, but the registrar who invited you may know which account is yours.",
 	"privacy.readers": "Readers",
-	"privacy.readersText": "On a public site, anybody can read all of this, including how you voted. On a members-only site, it can be read by members, invited people, office holders, the operators of the servers and readers whom they admit. Every reader can keep a copy.",
+	"privacy.readersText": "On a public site, anybody can read all of this, including how you voted. On a members-only site, it can be read by members, invited people, office holders, the operators of the servers and readers whom they admit. Every reader can keep a copy. In a secret vote, they can read that you voted, but not how.",
 	"privacy.removal": "Removal",
 	"privacy.removalText": "You can remove your name under “My account”. This needs your key. On a members-only site, do it before your membership ends. The name remains in older records and copies, and in texts that mention it, such as the ballot of an election. Ballots, proposals and acts of the register can never be removed.",
 	"privacy.back": "Back",

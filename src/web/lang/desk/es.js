@@ -56,7 +56,7 @@ const phrases = {
 	"privacy.stored": "Datos guardados",
 	"privacy.storedText": "La red guarda su clave, su nombre si lo indica, las fechas de su afiliación, quién le invitó, sus personas de confianza y delegados, sus cargos, sus votos y todos los textos que presente. No guarda su dirección de correo. Puede votar sin nombre, pero el registrador que le invitó puede saber cuál es su cuenta.",
 	"privacy.readers": "Acceso",
-	"privacy.readersText": "En un sitio público, cualquiera puede leer todo esto, incluido lo que usted votó. En un sitio solo para miembros, pueden leerlo los miembros, las personas invitadas, los cargos, los operadores de los servidores y los lectores que estos admitan. Cualquier lector puede guardar una copia.",
+	"privacy.readersText": "En un sitio público, cualquiera puede leer todo esto, incluido lo que usted votó. En un sitio solo para miembros, pueden leerlo los miembros, las personas invitadas, los cargos, los operadores de los servidores y los lectores que estos admitan. Cualquier lector puede guardar una copia. En una votación secreta se puede leer que usted ha votado, pero no qué.",
 	"privacy.removal": "Eliminación",
 	"privacy.removalText": "Puede quitar su nombre en «Mi cuenta». Para ello necesita su clave. En un sitio solo para miembros, hágalo antes de su baja. El nombre permanece en los registros antiguos, en las copias y en los textos que lo mencionan, como la papeleta de una elección. Los votos, las propuestas y los actos del registro no pueden eliminarse nunca.",
 	"privacy.back": "Volver",

@@ -56,7 +56,7 @@ const phrases = {
 	"privacy.stored": "Données conservées",
 	"privacy.storedText": "Le réseau conserve votre clé, votre nom si vous l’indiquez, les dates de votre adhésion, l’auteur de votre invitation, vos personnes de confiance et délégués, vos fonctions, vos votes et tous les textes que vous soumettez. Il ne conserve pas votre adresse électronique. Vous pouvez voter sans nom, mais la personne à l’origine de votre invitation peut savoir quel compte est le vôtre.",
 	"privacy.readers": "Accès",
-	"privacy.readersText": "Sur un site public, tout le monde peut lire tout cela, y compris vos votes. Sur un site réservé aux membres, y ont accès les membres, les personnes invitées, les titulaires d’une fonction, les exploitants des serveurs et les lecteurs qu’ils admettent. Chaque lecteur peut en garder une copie.",
+	"privacy.readersText": "Sur un site public, tout le monde peut lire tout cela, y compris vos votes. Sur un site réservé aux membres, y ont accès les membres, les personnes invitées, les titulaires d’une fonction, les exploitants des serveurs et les lecteurs qu’ils admettent. Chaque lecteur peut en garder une copie. Dans un vote secret, votre participation est lisible, mais pas votre choix.",
 	"privacy.removal": "Suppression",
 	"privacy.removalText": "Vous pouvez retirer votre nom sous « Mon compte ». Votre clé est nécessaire. Sur un site réservé aux membres, faites-le avant la fin de votre adhésion. Le nom reste dans les anciens enregistrements, les copies et les textes qui le mentionnent, comme le bulletin d’une élection. Les votes, les propositions et les actes du registre ne peuvent jamais être supprimés.",
 	"privacy.back": "Retour",
