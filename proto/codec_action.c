@@ -1,5 +1,6 @@
 #include "proto/codec_action.h"
 
+#include "governance/hidden/named_trustees.h"
 #include "proto/data.h"
 
 #include <string.h>
@@ -142,6 +143,7 @@ static bool take_native(struct action *out, const Bcai__Tx__Action *pb)
 			(struct bytes){pb->election->definition.data,
 				       pb->election->definition.len};
 		return true;
+	case ACTION_TRUSTEES:
 	case ACTION_REGISTRARS:
 	case ACTION_COUNCIL:
 	case ACTION_TRANSFER:
@@ -167,6 +169,10 @@ static enum err take_action(struct action *out, struct arena *arena,
 		return take_council(&out->council, arena, pb->council);
 	if (out->kind == ACTION_REGISTRARS)
 		return take_registrars(&out->registrars, arena, pb->registrars);
+	if (out->kind == ACTION_TRUSTEES)
+		return codec_take_keys(
+			&out->trustees, arena, pb->trustees->members,
+			pb->trustees->n_members, NAMED_TRUSTEES_MAX);
 	if (out->kind == ACTION_TRANSFER)
 		good = take_transfer(&out->transfer, pb->transfer);
 	else if (out->kind == ACTION_CALL)
@@ -250,6 +256,7 @@ union part {
 	Bcai__Tx__CloseChainAction close_chain;
 	Bcai__Tx__ElectionAction election;
 	Bcai__Tx__OfficeAction office;
+	Bcai__Tx__TrusteesAction trustees;
 };
 
 static bool give_office(Bcai__Tx__OfficeAction *pb, struct arena *arena,
@@ -372,6 +379,11 @@ static bool give_part(union part *p, struct arena *arena,
 		return true;
 	case ACTION_OFFICE:
 		return give_office(&p->office, arena, &a->office);
+	case ACTION_TRUSTEES:
+		bcai__tx__trustees_action__init(&p->trustees);
+		p->trustees.n_members = a->trustees.count;
+		p->trustees.members = codec_give_keys(arena, a->trustees);
+		return p->trustees.members != NULL;
 	case ACTION_ELECTION:
 		bcai__tx__election_action__init(&p->election);
 		p->election.definition = data_lend(a->election.definition.data,

@@ -425,6 +425,13 @@
 	  "the ballot does not match the privacy mode or the key of the vote", \
 	  "reload the proposal and vote again, with a client that supports "   \
 	  "hidden votes")                                                      \
+	X(NOT_PROXY, 488, "not_proxy",                                         \
+	  "the signer is not the member's proxy in this secret vote",          \
+	  "only a direct delegation from before voting opened counts; "        \
+	  "otherwise the member must vote in person")                          \
+	X(PROXY_BALLOT, 489, "proxy_ballot_refused",                           \
+	  "the proxy cannot cast this member's ballot",                        \
+	  "vote again; the client then omits the ballots that cannot be cast") \
 	/* Keys. */                                                            \
 	X(KEY_UNKNOWN, 500, "key_unknown", "key not found",                    \
 	  "`bcai-gov key list` lists the keys; use --keys to select another "  \

@@ -87,6 +87,10 @@ libgovernance_a_SOURCES = \
 	src/governance/hidden/turn.c src/governance/hidden/turn.h \
 	src/governance/hidden/keygen.c \
 	src/governance/hidden/load.c \
+	src/governance/hidden/named_trustees.c \
+	src/governance/hidden/named_trustees.h \
+	src/governance/hidden/proxy_ballots.c \
+	src/governance/hidden/proxy_ballots.h \
 	src/governance/hidden/opening.c \
 	src/governance/hidden/parameters.h \
 	src/governance/hidden/privacy.c src/governance/hidden/privacy.h \

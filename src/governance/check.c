@@ -8,6 +8,7 @@
 #include "governance/offices/offices.h"
 #include "governance/validators/sponsor.h"
 #include "governance/hidden/internal.h"
+#include "governance/hidden/proxy_ballots.h"
 
 #include <inttypes.h>
 
@@ -369,6 +370,14 @@ static enum err check_cancel(const struct governance *g,
 			 1u << STATE_DRAFT | 1u << STATE_SUBMITTED, text);
 }
 
+/* A proxy sends a hidden ballot for each member. */
+static bool are_duplicates(const struct ballot *a, const struct ballot *b)
+{
+	return a->proposal == b->proposal &&
+	       (!ballot_is_hidden(a) || !ballot_is_hidden(b) ||
+		ballot_voter(a, 0) == ballot_voter(b, 0));
+}
+
 /* What can be said of a ballot paper without looking at the state. */
 static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 {
@@ -405,7 +414,7 @@ static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 		if (err != ERR_OK)
 			return err;
 		for (uint32_t k = 0; *may_repeat && k < i; k++)
-			if (v->ballots[k].proposal == b->proposal)
+			if (are_duplicates(&v->ballots[k], b))
 				return err_set(text, ERR_DUPLICATE_BALLOT,
 					       "proposal %u", b->proposal);
 		*may_repeat = true;
@@ -526,6 +535,7 @@ static enum err check_ballot(const struct governance *g,
 {
 	const uint32_t number = b->proposal;
 	const struct entry *e = entry_of(g, number);
+	const uint32_t voter = ballot_voter(b, ctx->account);
 	const struct governance_ballot *standing;
 	enum err err;
 
@@ -540,16 +550,19 @@ static enum err check_ballot(const struct governance *g,
 	err = privacy_check_ballot(&e->p, ctx->account, b, text);
 	if (err)
 		return err;
-	if (ctx->admits && is_opening(g, ctx, &e->p) &&
+	if (ctx->admits && voter == ctx->account && is_opening(g, ctx, &e->p) &&
 	    is_expected_voter(g, ctx, &e->p))
 		return ERR_OK;
 	if (e->p.state != STATE_VOTING || ctx->time_ms >= e->p.voting_end_ms)
 		return refuse_not_voting(&e->p, text);
 	err = check_voter(g, ctx, &e->p, text);
+	if (!err && voter != ctx->account)
+		err = proxy_check_ballot(g, &e->p, ctx->account, voter, text);
 	if (err)
 		return err;
-	standing = ballots_find(&e->ballots, ctx->account);
-	if (!standing)
+	standing = ballots_find(&e->ballots, voter);
+	/* A member's own ballot always replaces that of its proxy. */
+	if (!standing || ballot_signer(e, standing) != ctx->account)
 		return ERR_OK;
 	if (ctx->nonce <= standing->nonce)
 		return err_set(text, ERR_OLDER_BALLOT,
@@ -599,7 +612,7 @@ static enum err check_vote(const struct governance *g,
 			err = marked_check(entry_of(g, b->proposal), b->choice,
 					   b->marks, text);
 	}
-	return err;
+	return err ? err : proxy_check_limits(g, ctx->account, v, text);
 }
 
 static enum err check_payload(const struct governance *g,

@@ -273,6 +273,7 @@ struct governance {
 	struct settings settings;
 	bool params_pending; /* their record is to be written */
 	bool settings_pending;
+	bool named_trustees_pending;
 
 	struct accounts accounts;
 	struct power_sum

@@ -7,6 +7,7 @@
 #ifndef BCAI_GOVERNANCE_SETTINGS_H
 #define BCAI_GOVERNANCE_SETTINGS_H
 
+#include "governance/hidden/named_trustees.h"
 #include "governance/network_params.h"
 #include "governance/proposals/actions.h"
 
@@ -57,7 +58,8 @@ struct settings {
 	/* A pending change waits for the next consensus epoch. */
 	struct param_change network_change[NETWORK_PARAM_COUNT];
 	struct council council;
-	struct registrars registrars; /* in a record of their own */
+	struct registrars registrars;	/* in a record of their own */
+	struct named_trustees trustees; /* likewise */
 	struct validator_plan validators;
 	struct upgrade_plan upgrade;
 	uint64_t awarded[CONTRIBUTIONS]; /* milli-points, in that epoch */

@@ -11,6 +11,7 @@
 #define VERSION		 1u
 #define VERSION_PROTOCOL 2u /* names the version of the protocol */
 #define VERSION_OFFICES	 3u /* also defines offices */
+#define VERSION_TRUSTEES 4u /* also names trustees */
 #define DOMAIN		 "bcai-gov/genesis/1"
 #define DOMAIN_HEAD	 "bcai-gov/genesis-head/1"
 #define DOMAIN_ACCOUNTS	 "bcai-gov/genesis-accounts/1"
@@ -23,9 +24,10 @@ _Static_assert(GENESIS_NAME_BYTES == LIMIT_CHAIN_ID_BYTES, "one rule of names");
 _Static_assert(1 + 4 + 1 + LIMIT_CHAIN_ID_BYTES + 8 + NETWORK_PARAMS_BYTES_MAX +
 			       GOVERNANCE_PARAMS_BYTES_MAX + 4 +
 			       LIMIT_VALIDATORS * VALIDATOR_BYTES +
-			       (LIMIT_COUNCIL + LIMIT_REGISTRARS) *
+			       (LIMIT_COUNCIL + LIMIT_REGISTRARS +
+				NAMED_TRUSTEES_MAX) *
 				       PUBLIC_KEY_BYTES +
-			       1 + OFFICES_MAX * OFFICE_RULES_BYTES_MAX + 5 +
+			       1 + OFFICES_MAX * OFFICE_RULES_BYTES_MAX + 6 +
 			       4 <=
 		       GENESIS_HEAD_BYTES_MAX,
 	       "every head fits");
@@ -299,6 +301,18 @@ static enum err check_registrars(const struct genesis *g, struct err_text *text)
 	return registrars_check(&g->registrars, text) ? ERR_GENESIS : ERR_OK;
 }
 
+static enum err check_trustees(const struct genesis *g, struct err_text *text)
+{
+	if (g->trustees.count > 0 && g->protocol < PROTOCOL_HIDDEN_VOTES)
+		return err_set(text, ERR_GENESIS,
+			       "trustees require protocol version %u, but the "
+			       "genesis specifies version %u",
+			       PROTOCOL_HIDDEN_VOTES, g->protocol);
+	return named_trustees_check(named_trustees_keys(&g->trustees), text)
+		       ? ERR_GENESIS
+		       : ERR_OK;
+}
+
 static enum err check_offices(const struct genesis *g, struct err_text *text)
 {
 	uint32_t named = 0;
@@ -444,6 +458,8 @@ enum err genesis_check(const struct genesis *g, struct err_text *text)
 	if (!err)
 		err = check_offices(g, text);
 	if (!err)
+		err = check_trustees(g, text);
+	if (!err)
 		err = check_names(g, text);
 	if (!err && g->governance.value[PARAM_MEMBERS_EQUAL])
 		err = check_equal(g, text);
@@ -470,7 +486,9 @@ static bool names_protocol(const struct genesis *g)
 /* SPEC ledger 9. */
 void genesis_write_head(struct writer *w, const struct genesis *g)
 {
-	if (g->office_count > 0)
+	if (g->trustees.count > 0)
+		write_u8(w, VERSION_TRUSTEES);
+	else if (g->office_count > 0)
 		write_u8(w, VERSION_OFFICES);
 	else
 		write_u8(w, names_protocol(g) ? VERSION_PROTOCOL : VERSION);
@@ -489,10 +507,12 @@ void genesis_write_head(struct writer *w, const struct genesis *g)
 	council_write(w, &g->council);
 	if (g->protocol >= PROTOCOL_MEMBERS)
 		registrars_write(w, &g->registrars);
-	if (g->office_count > 0)
+	if (g->office_count > 0 || g->trustees.count > 0)
 		write_u8(w, (uint8_t)g->office_count);
 	for (uint32_t i = 0; i < g->office_count; i++)
 		office_rules_write(w, &g->offices[i]);
+	if (g->trustees.count > 0)
+		named_trustees_write(w, named_trustees_keys(&g->trustees));
 	write_u32(w, g->account_count);
 }
 
@@ -523,6 +543,8 @@ size_t genesis_head_size(const struct genesis *g)
 	for (uint32_t i = 0; i < g->office_count; i++)
 		size += OFFICE_RULES_BYTES_MAX - OFFICE_NAME_BYTES +
 			strlen(g->offices[i].name);
+	if (g->trustees.count > 0)
+		return size + 2 + g->trustees.count * PUBLIC_KEY_BYTES;
 	return size + (g->office_count > 0);
 }
 
@@ -601,11 +623,11 @@ static enum err read_validators(struct genesis *g, struct reader *r,
 	return ERR_OK;
 }
 
-static void read_offices(struct genesis *g, struct reader *r)
+static void read_offices(struct genesis *g, struct reader *r, uint32_t least)
 {
 	const uint32_t count = read_u8(r);
 
-	r->bad |= count == 0 || count > OFFICES_MAX;
+	r->bad |= count < least || count > OFFICES_MAX;
 	while (!r->bad && g->office_count < count)
 		office_rules_read(r, &g->offices[g->office_count++]);
 }
@@ -615,7 +637,7 @@ enum err genesis_parse_head(struct genesis *g, uint32_t *accounts,
 {
 	uint8_t version = read_u8(r);
 
-	if (version == VERSION_PROTOCOL || version == VERSION_OFFICES)
+	if (version >= VERSION_PROTOCOL && version <= VERSION_TRUSTEES)
 		g->protocol = read_u32(r);
 	if (version != VERSION && !names_protocol(g))
 		return err_set(
@@ -639,8 +661,14 @@ enum err genesis_parse_head(struct genesis *g, uint32_t *accounts,
 			text, ERR_GENESIS,
 			"invalid registrars: the keys must be in ascending "
 			"order, and the threshold valid for their number");
-	if (version == VERSION_OFFICES)
-		read_offices(g, r);
+	if (version >= VERSION_OFFICES)
+		read_offices(g, r, version == VERSION_OFFICES);
+	if (version == VERSION_TRUSTEES &&
+	    (!named_trustees_read(&g->trustees, r) || g->trustees.count == 0))
+		return err_set(text, ERR_GENESIS,
+			       "invalid trustees: there must be 1 to %u keys, "
+			       "in ascending order",
+			       NAMED_TRUSTEES_MAX);
 	*accounts = read_u32(r);
 	if (r->bad)
 		return err_set(text, ERR_GENESIS,

@@ -45,6 +45,7 @@ struct genesis {
 	struct registrars registrars; /* from version 6 on */
 	uint32_t office_count;	      /* from version 10 on */
 	struct office_rules offices[OFFICES_MAX];
+	struct named_trustees trustees; /* from version 10 on */
 	uint32_t account_count;
 	uint32_t account_room;
 	struct genesis_account *accounts; /* Owned; the order is the index. */

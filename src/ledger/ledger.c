@@ -354,6 +354,9 @@ enum err ledger_new(struct ledger **out, const struct genesis *genesis,
 	if (!err)
 		err = governance_found_registrars(l->governance,
 						  &genesis->registrars, text);
+	if (!err)
+		err = governance_found_trustees(l->governance,
+						&genesis->trustees, text);
 	if (err) {
 		ledger_free(&l);
 		*out = NULL;

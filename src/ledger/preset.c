@@ -37,6 +37,8 @@ static void apply_association(struct genesis *genesis)
 	genesis->governance.value[PARAM_DELEGATION_DEPTH] = 1;
 	if (genesis->protocol >= PROTOCOL_PROXY_CAP)
 		genesis->governance.value[PARAM_DELEGATION_MAX_PROXIES] = 2;
+	if (genesis->protocol >= PROTOCOL_HIDDEN_VOTES)
+		governance_params_permit_hidden(&genesis->governance);
 }
 
 static const struct {

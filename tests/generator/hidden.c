@@ -4,6 +4,9 @@
 
 #include "governance/hidden/ballot.h"
 #include "governance/hidden/hidden.h"
+#include "governance/hidden/proxy_ballots.h"
+
+#include <stdlib.h>
 
 uint32_t gen_privacy(struct generator *gen)
 {
@@ -65,6 +68,27 @@ void gen_seal(struct generator *gen, struct ballot *b, const struct proposal *p,
 			     .has_id = true,
 			     .id = p->id,
 			     .hidden = {room, HIDDEN_FIELD_BYTES}};
+}
+
+bool gen_proxy_member(struct generator *gen, uint32_t *out,
+		      const struct proposal *p, uint32_t proxy)
+{
+	uint32_t count = 0;
+	struct proxy_member *list =
+		governance_proxy_members(gen->g, p, proxy, &count);
+
+	/* The member may have voted in person, or exceed the limit. */
+	if (count > 0)
+		*out = list[gen_roll(gen, count)].account;
+	free(list);
+	return count > 0;
+}
+
+bool gen_action_trustees(struct generator *gen, struct action *a)
+{
+	if (!gen_one_in(gen, 3))
+		a->trustees = gen_keys(gen, 1 + gen_roll(gen, 4), gen_member);
+	return true;
 }
 
 static bool awaits_trustees(const struct proposal *p)

@@ -151,6 +151,11 @@ struct bytes gen_marks(struct generator *gen,
 
 /* ---- hidden.c ---- */
 
+bool gen_action_trustees(struct generator *gen, struct action *a);
+/* Choose a member that has this proxy in a secret vote, if there is one. */
+bool gen_proxy_member(struct generator *gen, uint32_t *out,
+		      const struct proposal *p, uint32_t proxy);
+
 gen_payload_fn gen_trustee;
 uint32_t gen_privacy(struct generator *gen);
 /* Encrypt a filled ballot for the hidden vote `p`, if that has a key. */

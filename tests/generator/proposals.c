@@ -196,6 +196,16 @@ struct actor *gen_vote(struct generator *gen, struct payload *p)
 		if (proposal_is_hidden(target))
 			gen_seal(gen, b, target, account);
 		has_hidden |= b->hidden.size > 0;
+
+		uint32_t member = 0;
+
+		while (b->hidden.size > 0 && v->count < BALLOTS_MAX &&
+		       gen_proxy_member(gen, &member, target, account) &&
+		       !gen_one_in(gen, 3)) {
+			b = &ballots[v->count++];
+			fill_ballot(gen, b, target);
+			gen_seal(gen, b, target, member);
+		}
 	}
 	v->has_ids_hash &= !has_hidden;
 	if (v->count == 0)

@@ -107,6 +107,18 @@ static void registrars_words(char *out, const struct action_registrars *r)
 			 r->threshold, r->members.count);
 }
 
+static void trustees_words(char *out, uint32_t count)
+{
+	if (count == 0)
+		snprintf(out, ACTION_WORDS_BYTES,
+			 "make the validators the trustees of hidden votes");
+	else
+		snprintf(out, ACTION_WORDS_BYTES,
+			 "name the trustees of hidden votes: %u of %u can "
+			 "decrypt ballots",
+			 count / 2 + 1, count);
+}
+
 static void upgrade_words(char *out, const struct action_upgrade *u)
 {
 	char build[2 * HASH_BYTES + 1];
@@ -216,6 +228,9 @@ void action_words(char out[ACTION_WORDS_BYTES], const struct action *a)
 		return;
 	case ACTION_REGISTRARS:
 		registrars_words(out, &a->registrars);
+		return;
+	case ACTION_TRUSTEES:
+		trustees_words(out, a->trustees.count);
 		return;
 	case ACTION_ELECTION:
 		definition_words(out, &a->election);
@@ -345,6 +360,9 @@ static void put_action(json_t *o, const struct action *a)
 	case ACTION_REGISTRARS:
 		json_put(o, "members", keys_value(a->registrars.members));
 		json_put(o, "threshold", json_count(a->registrars.threshold));
+		break;
+	case ACTION_TRUSTEES:
+		json_put(o, "members", keys_value(a->trustees));
 		break;
 	case ACTION_ELECTION:
 		definition_put(o, &a->election);

@@ -106,6 +106,10 @@ static void put_effect(json_t *o, const struct rpc_call *call,
 		put_change(o, "at_once", governance_registrars(g)->count,
 			   a->registrars.members.count);
 		break;
+	case ACTION_TRUSTEES:
+		put_change(o, "at_once", governance_settings(g)->trustees.count,
+			   a->trustees.count);
+		break;
 	case ACTION_UPGRADE:
 		put_upgrade(o, governance_protocol(g, p->x.height),
 			    &a->upgrade);

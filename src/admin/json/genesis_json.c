@@ -512,13 +512,13 @@ static void read_genesis(struct parser *p, struct genesis *g)
 {
 	static const char *const WORDS[] = {
 		"chain_id", "time_ms",	"validators", "accounts", "parameters",
-		"council",  "protocol", "registrars", "offices"};
+		"council",  "protocol", "registrars", "offices",  "trustees"};
 	char word[WORD_BYTES];
 	unsigned int seen = 0;
 	bool first = true;
 
 	while (next_member(p, &first, word)) {
-		switch (find_member(p, &seen, WORDS, 9, word)) {
+		switch (find_member(p, &seen, WORDS, 10, word)) {
 		case 0:
 			read_chain_id(p, g);
 			break;
@@ -545,6 +545,11 @@ static void read_genesis(struct parser *p, struct genesis *g)
 			break;
 		case 8:
 			read_offices(p, g);
+			break;
+		case 9:
+			g->trustees.count = read_members(
+				p, "the list of trustees", g->trustees.keys,
+				NAMED_TRUSTEES_MAX);
 			break;
 		}
 	}
@@ -697,6 +702,17 @@ static void put_registrars(struct page *page, const struct registrars *all)
 	put(page, "],\n \"threshold\": \"%u\"},\n", all->threshold);
 }
 
+static void put_trustees(struct page *page, const struct named_trustees *all)
+{
+	for (uint32_t i = 0; i < all->count; i++) {
+		char key[2 * PUBLIC_KEY_BYTES + 1];
+
+		hex_encode(key, all->keys[i].b, PUBLIC_KEY_BYTES);
+		put(page, "%s\n \"%s\"%s", i ? "," : "\"trustees\": [", key,
+		    i + 1 == all->count ? "],\n" : "");
+	}
+}
+
 /* Names have no control characters. */
 static void escape_name(char *out, const char *name)
 {
@@ -765,6 +781,7 @@ enum err genesis_json_write(const struct genesis *g, const char *path,
 	put_council(&page, &g->council);
 	put_registrars(&page, &g->registrars);
 	put_offices(&page, g);
+	put_trustees(&page, &g->trustees);
 	put_accounts(&page, g);
 	put(&page, "}\n");
 	err = file_replace(path, page.data, page.size, 0644, text);

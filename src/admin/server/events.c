@@ -180,6 +180,8 @@ json_t *event_value(const struct admin_event *e)
 		json_put(o, "tx", json_hash(&e->hash));
 		json_put_flag(o, "election", e->is_election);
 		election_put_marks(o, e->marks);
+		if (!public_key_equal(&e->other, &(struct public_key){{0}}))
+			json_put(o, "proxy", json_key(&e->other));
 		break;
 	case ADMIN_EVENT_CHECKPOINT:
 		json_put(o, "state_root", json_hash(&e->hash));

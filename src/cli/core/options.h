@@ -39,6 +39,12 @@ struct cli_option {
 		"registrars", "SPEC", false,                                    \
 			"Registrars, who admit members: [threshold=N] NAME,…" \
 	}
+#define OPTION_TRUSTEES                                                        \
+	{                                                                      \
+		"trustees", "NODE,…", false,                                   \
+			"Name 1 to 7 node keys as the trustees of hidden "     \
+			"votes (default: the validators)"                      \
+	}
 #define OPTION_OFFICE                                                          \
 	{                                                                      \
 		"office", "SPEC", true,                                        \

@@ -179,3 +179,20 @@ enum err genesis_parse_registrars(struct genesis *genesis, const char *keys,
 	memcpy(all->members, s.keys, s.count * sizeof(s.keys[0]));
 	return ERR_OK;
 }
+
+enum err genesis_parse_trustees(struct genesis *genesis, const char *keys,
+				const char *spec, struct err_text *text)
+{
+	struct seats s;
+	const enum err e = read_seats(&s, genesis, keys, spec, text);
+
+	if (e)
+		return e;
+	if (s.count == 0 || s.count > NAMED_TRUSTEES_MAX || s.rules[0])
+		return err_set(text, ERR_USAGE,
+			       "--trustees takes 1 to %u node keys: NODE,…",
+			       NAMED_TRUSTEES_MAX);
+	genesis->trustees.count = s.count;
+	memcpy(genesis->trustees.keys, s.keys, s.count * sizeof(s.keys[0]));
+	return ERR_OK;
+}

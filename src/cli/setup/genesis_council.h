@@ -16,5 +16,9 @@ enum err genesis_parse_council(struct genesis *genesis, const char *keys,
 enum err genesis_parse_registrars(struct genesis *genesis, const char *keys,
 				  const char *spec,
 				  struct err_text *text) MUST_USE;
+/* NODE,… */
+enum err genesis_parse_trustees(struct genesis *genesis, const char *keys,
+				const char *spec,
+				struct err_text *text) MUST_USE;
 
 #endif

@@ -168,9 +168,12 @@ enum err setup_council(struct cli *cli, struct genesis *genesis,
 	enum err e =
 		council ? genesis_parse_council(genesis, keys, council, text)
 			: ERR_OK;
+	const char *trustees = cli_option(cli, "trustees");
 
 	if (!e && registrars)
 		e = genesis_parse_registrars(genesis, keys, registrars, text);
+	if (!e && trustees)
+		e = genesis_parse_trustees(genesis, keys, trustees, text);
 	for (int at = 0; !e && (office = cli_option_next(cli, "office", &at));)
 		e = add_office(genesis, office, text);
 	return e;

@@ -17,6 +17,7 @@
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
 #include "cli/signing/office_spec.h"
+#include "governance/hidden/named_trustees.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -457,6 +458,30 @@ static enum err read_registrars(struct spec *s, struct action *a)
 	return e;
 }
 
+static enum err read_trustees(struct spec *s, struct action *a)
+{
+	struct public_key *keys =
+		arena_alloc(s->arena, NAMED_TRUSTEES_MAX * sizeof(*keys));
+	char *rest = s->words[1];
+	const char *word = NULL;
+	uint32_t count = 0;
+	enum err e = keys ? ERR_OK : ERR_NO_MEMORY;
+
+	if (strcmp(rest, "validators") == 0)
+		return ERR_OK;
+	while (!e && (word = next_word(&rest, ",")) != NULL) {
+		if (count == NAMED_TRUSTEES_MAX)
+			return bad(s, "more than 7 trustees, starting at",
+				   word);
+		e = cli_find_key(&keys[count++], s->keys, word, s->text);
+	}
+	if (!e && count == 0)
+		return bad(s, "missing node keys after", s->words[0]);
+	if (!e)
+		a->trustees = payload_key_list(keys, count);
+	return e;
+}
+
 static enum err read_appeal(struct spec *s, struct action *a)
 {
 	return take_u32(s, s->words[1], &a->appeal.act);
@@ -665,6 +690,8 @@ static const struct {
 	 read_registrars},
 	{ACTION_OFFICE, 3, 9,
 	 "office " OFFICE_SPEC_FORM ", or office NAME none", read_office},
+	{ACTION_TRUSTEES, 2, 2, "trustees NODE,NODE,…, or trustees validators",
+	 read_trustees},
 	{ACTION_APPEAL, 2, 2, "appeal ACT", read_appeal},
 	{ACTION_UPGRADE, 2, 4,
 	 "upgrade VERSION BUILD HEIGHT, or upgrade cancel", read_upgrade},

@@ -264,6 +264,7 @@ static const struct cli_option UP_OPTIONS[] = {
 	OPTION_PARAM,
 	OPTION_PRESET,
 	OPTION_REGISTRARS,
+	OPTION_TRUSTEES,
 	OPTION_OFFICE,
 	OPTION_COUNCIL,
 	{"main-chain", NULL, false,

@@ -114,6 +114,10 @@ static void names_of(struct names *n, const struct action *a)
 			names_add(n, a->registrars.members.list[i].b,
 				  PUBLIC_KEY_BYTES);
 		break;
+	case ACTION_TRUSTEES:
+		for (uint32_t i = 0; i < a->trustees.count; i++)
+			names_add(n, a->trustees.list[i].b, PUBLIC_KEY_BYTES);
+		break;
 	case ACTION_TRANSFER:
 		names_add(n, a->transfer.to.b, EVM_ADDRESS_BYTES);
 		break;

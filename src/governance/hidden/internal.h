@@ -22,6 +22,12 @@ bool privacy_is_too_large(uint32_t privacy, uint32_t members);
 /* The most candidates that an election can have. */
 uint32_t privacy_options_max(const struct entry *e);
 
+/* ---- proxy_ballots.c ---- */
+
+/* The ballot's own account, unless a proxy cast it. */
+uint32_t ballot_signer(const struct entry *e,
+		       const struct governance_ballot *held);
+
 /* ---- trustees.c ---- */
 
 /* Checks the sender, the step and the size, but no proof, because it also runs
@@ -63,7 +69,8 @@ void keygen_apply(struct governance *g, struct entry *e, struct trustee *t,
 
 /* Store the encryption of a ballot that has just been cast or replaced. */
 void opening_keep(struct entry *e, const struct governance_ballot *held,
-		  struct bytes field, uint32_t signer, const struct power *own);
+		  struct bytes field, uint32_t signer, const struct power *own,
+		  bool is_first);
 void opening_apply_share(struct governance *g, struct entry *e,
 			 struct trustee *t, struct bytes data);
 /* Draw an election's tie order, and enter HIDDEN_OPENING. */

@@ -21,7 +21,8 @@ const struct hidden_ballot *governance_hidden_ballot(const struct governance *g,
 }
 
 void opening_keep(struct entry *e, const struct governance_ballot *held,
-		  struct bytes field, uint32_t signer, const struct power *own)
+		  struct bytes field, uint32_t signer, const struct power *own,
+		  bool is_first)
 {
 	struct ballots *all = &e->ballots;
 	const size_t position = (size_t)(held - all->list);
@@ -30,7 +31,7 @@ void opening_keep(struct entry *e, const struct governance_ballot *held,
 	const bool is_checked = hidden_field_read(&cast, field);
 
 	assert(is_checked);
-	if (held->changes == 0)
+	if (is_first)
 		all->hidden = mem_grow(all->hidden, position * size,
 				       (position + 1) * size);
 	all->hidden[position] = (struct hidden_ballot){

@@ -24,7 +24,8 @@ bool proposal_conceals_choices(const struct proposal *p)
 static bool concerns_trustees(const struct action *a)
 {
 	if (a->kind != ACTION_PARAMETER)
-		return a->kind == ACTION_VALIDATORS;
+		return a->kind == ACTION_VALIDATORS ||
+		       a->kind == ACTION_TRUSTEES;
 
 	const size_t index = governance_param_find_bytes(a->parameter.key);
 
@@ -154,7 +155,7 @@ enum err privacy_check_ballot(const struct proposal *p, uint32_t signer,
 			       "the ballot is not encrypted for the key of "
 			       "proposal %u",
 			       p->number);
-	if (field.voter != signer)
+	if (field.voter != signer && p->privacy != PRIVACY_SECRET)
 		return err_set(
 			text, ERR_UNAUTHORISED,
 			"the ballot on proposal %u is encrypted for account "

@@ -13,7 +13,16 @@ static bool ranks_before(const struct governance *g,
 	return set->list[a].weight > set->list[b].weight;
 }
 
-void trustees_choose(const struct governance *g, struct hidden_vote *v)
+static void add_trustee(const struct governance *g, struct hidden_vote *v,
+			const struct public_key *key)
+{
+	struct trustee t = {.key = *key};
+
+	if (accounts_find(&g->accounts, &t.account, key))
+		v->trustees[v->count++] = t;
+}
+
+static void choose_validators(const struct governance *g, struct hidden_vote *v)
 {
 	const struct validator_set *set =
 		governance_validators(g, governance_running_epoch(g));
@@ -27,12 +36,18 @@ void trustees_choose(const struct governance *g, struct hidden_vote *v)
 			order[at] = order[at - 1];
 		order[at] = i;
 	}
-	for (uint32_t i = 0; i < count && v->count < DKG_TRUSTEES_MAX; i++) {
-		struct trustee t = {.key = set->list[order[i]].key};
+	for (uint32_t i = 0; i < count && v->count < DKG_TRUSTEES_MAX; i++)
+		add_trustee(g, v, &set->list[order[i]].key);
+}
 
-		if (accounts_find(&g->accounts, &t.account, &t.key))
-			v->trustees[v->count++] = t;
-	}
+void trustees_choose(const struct governance *g, struct hidden_vote *v)
+{
+	const struct named_trustees *named = &g->settings.trustees;
+
+	if (named->count == 0)
+		choose_validators(g, v);
+	for (uint32_t i = 0; i < named->count; i++)
+		add_trustee(g, v, &named->keys[i]);
 }
 
 uint32_t trustees_with(const struct hidden_vote *v, enum trustee_sent sent)

@@ -151,6 +151,7 @@ static bool is_node(const struct governance *g, uint32_t account)
 	const struct validator_set *founders = governance_validators(g, 0);
 
 	return candidate_of(&g->candidates, account) ||
+	       named_trustees_include(&g->settings.trustees, key) ||
 	       validator_plan_weight(&g->settings.validators, key) > 0 ||
 	       (founders &&
 		validator_set_find(founders, key) < founders->count);

@@ -2,6 +2,7 @@
 
 #include "base/assert.h"
 #include "base/protocol.h"
+#include "governance/hidden/named_trustees.h"
 #include "governance/members/form.h"
 #include "governance/prose.h"
 #include "governance/elections/definition.h"
@@ -26,6 +27,7 @@ static const char *const kind_names[] = {
 	[ACTION_CLOSE_CHAIN] = "close-chain",
 	[ACTION_ELECTION] = "election",
 	[ACTION_OFFICE] = "office",
+	[ACTION_TRUSTEES] = "trustees",
 };
 
 static const char *const contribution_names[] = {
@@ -173,6 +175,7 @@ static unsigned types_of(const struct action *a, uint32_t protocol)
 	case ACTION_RECONCILE:
 	case ACTION_OFFICE:
 	case ACTION_CLOSE_CHAIN:
+	case ACTION_TRUSTEES:
 	case ACTION_OVERRIDE:
 		return OF(CONSTITUTIONAL);
 	case ACTION_APPEAL:
@@ -360,6 +363,8 @@ static enum err check_one(const struct action *a, struct err_text *text)
 		return check_reconcile(&a->reconcile, text);
 	case ACTION_OFFICE:
 		return office_rules_check(&a->office, text);
+	case ACTION_TRUSTEES:
+		return named_trustees_check(a->trustees, text);
 	case ACTION_CLOSE_CHAIN:
 		if (a->close_chain.chain == 0)
 			return err_set(text, ERR_MALFORMED,
@@ -389,6 +394,7 @@ static bool is_same_thing(const struct action *a, const struct action *b)
 	case ACTION_COUNCIL:
 	case ACTION_REGISTRARS:
 	case ACTION_RECONCILE:
+	case ACTION_TRUSTEES:
 	case ACTION_UPGRADE:
 		return true;
 	case ACTION_OFFICE:
@@ -473,6 +479,8 @@ static uint32_t kind_since(enum action_kind kind)
 		return PROTOCOL_ELECTIONS;
 	case ACTION_OFFICE:
 		return PROTOCOL_OFFICES;
+	case ACTION_TRUSTEES:
+		return PROTOCOL_HIDDEN_VOTES;
 	}
 	return PROTOCOL_VERSION_FIRST;
 }
@@ -675,6 +683,9 @@ static void write_one(struct writer *w, const struct action *a)
 	case ACTION_OFFICE:
 		office_rules_write(w, &a->office);
 		break;
+	case ACTION_TRUSTEES:
+		named_trustees_write(w, a->trustees);
+		break;
 	case ACTION_CLOSE_CHAIN:
 		write_u64(w, a->close_chain.chain);
 		write_bytes(w, a->close_chain.stake_to.b, EVM_ADDRESS_BYTES);
@@ -847,6 +858,11 @@ static void read_one(struct reader *r, struct action *a)
 		return;
 	case ACTION_OFFICE:
 		office_rules_read(r, &a->office);
+		return;
+	case ACTION_TRUSTEES:
+		a->trustees.count = read_u8(r);
+		a->trustees.list = (const void *)read_lend(
+			r, (size_t)a->trustees.count * PUBLIC_KEY_BYTES);
 		return;
 	case ACTION_CLOSE_CHAIN:
 		a->close_chain.chain = read_u64(r);

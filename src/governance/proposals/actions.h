@@ -28,8 +28,9 @@ enum action_kind {
 	ACTION_CLOSE_CHAIN = 13,
 	ACTION_ELECTION = 14,
 	ACTION_OFFICE = 15,
+	ACTION_TRUSTEES = 16,
 };
-#define ACTION_KINDS 15
+#define ACTION_KINDS 16
 
 /* What reputation is given for. */
 enum contribution {
@@ -147,6 +148,7 @@ struct action {
 		struct action_close_chain close_chain;
 		struct action_election election;
 		struct office_rules office;
+		struct key_list trustees; /* ascending; none: the validators */
 	};
 };
 

@@ -28,11 +28,13 @@ struct stage {
 	uint32_t overrides[LIMIT_ACTIONS]; /* numbers of proposals */
 	uint32_t override_count;
 	uint64_t awarded; /* milli-points, all together */
-	struct public_key newborn[LIMIT_ACTIONS]; /* they get an account */
+	/* They get an account. */
+	struct public_key newborn[LIMIT_ACTIONS + NAMED_TRUSTEES_MAX];
 	uint32_t newborn_count;
 	bool params_changed;
 	bool settings_changed;
 	bool registrars_changed;
+	bool trustees_changed;
 	uint32_t overturned; /* an act of the register; 0: none */
 };
 
@@ -302,6 +304,10 @@ static enum err stage_newborn(struct stage *s, const struct public_key *key,
 	if (!validators_turn(s) ||
 	    accounts_find(&s->g->accounts, &account, key))
 		return ERR_OK;
+	/* One proposal can make a node both a validator and a trustee. */
+	for (uint32_t i = 0; i < s->newborn_count; i++)
+		if (public_key_equal(&s->newborn[i], key))
+			return ERR_OK;
 	if (s->g->accounts.count + s->newborn_count >= LIMIT_ACCOUNTS)
 		return err_set(text, ERR_TOO_MANY_ACCOUNTS, "%u",
 			       s->g->accounts.count);
@@ -535,6 +541,41 @@ static enum err stage_registrars(struct stage *s, struct change *out,
 	return ERR_OK;
 }
 
+static void describe_trustees(char text[CHANGE_TEXT_BYTES], uint32_t count)
+{
+	if (count == 0)
+		snprintf(text, CHANGE_TEXT_BYTES, "the validators");
+	else
+		snprintf(text, CHANGE_TEXT_BYTES,
+			 "%u named, of whom %u can decrypt", count,
+			 count / 2 + 1);
+}
+
+/* All keys are checked again at execution, because a shorter list would lower
+ * the threshold that the voters approved. */
+static enum err stage_trustees(struct stage *s, struct change *out,
+			       struct key_list keys, struct err_text *text)
+{
+	struct named_trustees *named = &s->settings.trustees;
+
+	*out = (struct change){.what = "trustees", .when = "for later votes"};
+	describe_trustees(out->from, named->count);
+	describe_trustees(out->to, keys.count);
+	*named = (struct named_trustees){.count = keys.count};
+	for (uint32_t i = 0; i < keys.count; i++) {
+		const struct public_key *key = &keys.list[i];
+		enum err err = member_check_node_key(s->g, key, text);
+
+		if (!err)
+			err = stage_newborn(s, key, text);
+		if (err)
+			return err;
+		named->keys[i] = *key;
+	}
+	s->trustees_changed = true;
+	return ERR_OK;
+}
+
 static enum err stage_appeal(struct stage *s, struct change *out,
 			     const struct action_appeal *appeal,
 			     struct err_text *text)
@@ -684,6 +725,8 @@ static enum err stage_one(struct stage *s, struct change *out,
 		return stage_election(s, out, &a->election, text);
 	case ACTION_OFFICE:
 		return stage_office(s, out, actions, &a->office, text);
+	case ACTION_TRUSTEES:
+		return stage_trustees(s, out, a->trustees, text);
 	case ACTION_APPEAL:
 		return stage_appeal(s, out, &a->appeal, text);
 	case ACTION_RECONCILE:
@@ -795,6 +838,7 @@ static void tell_settings(struct governance *g, const struct execution *x,
 		if (actions->list[i].kind == ACTION_VALIDATORS ||
 		    actions->list[i].kind == ACTION_COUNCIL ||
 		    actions->list[i].kind == ACTION_REGISTRARS ||
+		    actions->list[i].kind == ACTION_TRUSTEES ||
 		    actions->list[i].kind == ACTION_RECONCILE ||
 		    actions->list[i].kind == ACTION_CLOSE_CHAIN ||
 		    actions->list[i].kind == ACTION_UPGRADE)
@@ -810,6 +854,7 @@ static void commit(struct governance *g, const struct stage *s)
 	g->settings = s->settings;
 	g->params_pending = g->params_pending || s->params_changed;
 	g->settings_pending = g->settings_pending || s->settings_changed;
+	g->named_trustees_pending |= s->trustees_changed;
 	for (uint32_t i = 0; i < s->award_count; i++) {
 		const struct governance_account *a =
 			&g->accounts.list[s->awards[i].account];

@@ -191,6 +191,9 @@ unsigned __int128 governance_left_weight(const struct governance *g,
 
 	if (p->state != STATE_VOTING || voters_has(&e->carry.voters, account))
 		return 0;
+	/* In a secret vote, a represented member has a ballot of its own. */
+	if (p->privacy == PRIVACY_SECRET)
+		return governance_ballot_weight(g, p, account);
 	cast_graph(&graph, g, p);
 	carry_left(&left, &e->carry, &graph, account);
 	return tally_weight(&p->rules, &p->total.power, &left);

@@ -1,7 +1,11 @@
 #include "governance/query/voter_power.h"
 
+#include "governance/hidden/internal.h"
+#include "governance/hidden/proxy_ballots.h"
 #include "governance/members/members.h"
 #include "governance/voting/cast.h"
+
+#include <stdlib.h>
 
 static uint64_t min_stake(const struct governance *g)
 {
@@ -202,6 +206,9 @@ static void add_loan(struct voter_power *s, const struct entry *e,
 		if (is_in_chain(loan, at))
 			return;
 		loan->chain[loan->chain_length++] = at;
+		/* A proxy's own ballot does not count for its members. */
+		if (e->p.privacy == PRIVACY_SECRET)
+			return;
 		if (b) {
 			loan->carrier = at;
 			loan->choice = b->choice;
@@ -218,6 +225,10 @@ static void find_loans(struct voter_power *s, const struct entry *e,
 
 	if (!parcels_of(&parcels, graph, account))
 		return;
+	if (e->p.privacy == PRIVACY_SECRET) {
+		add_loan(s, e, graph, carry_next(graph, account), &s->own);
+		return;
+	}
 	add_loan(s, e, graph, carry_next(graph, account), &parcels.rest);
 	for (uint32_t i = 0; i < parcels.count; i++) {
 		const struct parcel *p = &parcels.limited[i];
@@ -238,6 +249,22 @@ static void find_borrowed(struct voter_power *s, const struct entry *e,
 	s->knows_borrowed = carry_walk_some(&walk, &e->carry, graph, &budget);
 	if (s->knows_borrowed)
 		s->borrowed = walk.gained;
+}
+
+/* The members for whom a proxy has cast a ballot, or can cast one. */
+static void find_represented(struct voter_power *s, const struct governance *g,
+			     const struct proposal *p, uint32_t proxy)
+{
+	uint32_t count = 0;
+	struct proxy_member *list =
+		governance_proxy_members(g, p, proxy, &count);
+
+	s->borrowed = (struct power){0};
+	for (uint32_t i = 0; i < count; i++)
+		if (list[i].can_cast || list[i].signer == proxy)
+			power_add(&s->borrowed, &s->own);
+	s->knows_borrowed = true;
+	free(list);
 }
 
 /* The snapshot that a submitted proposal would get from the present state. */
@@ -277,12 +304,15 @@ void governance_voter_power(const struct governance *g, struct voter_power *out,
 	cast_graph(&graph, g, p);
 	if (!is_voting) {
 		graph.at = expected_snapshot(g, p);
+		if (p->privacy == PRIVACY_SECRET)
+			graph.depth = 1;
 		out->total = governance_total(g)->power;
 	}
 	is_eligible =
 		accounts_power_at(&g->accounts, account, &graph.at, &out->own);
 	out->may_vote = governance_may_vote(g, p, account) &&
-			(!b || b->changes < LIMIT_BALLOT_CHANGES);
+			(!b || b->changes < LIMIT_BALLOT_CHANGES ||
+			 ballot_signer(e, b) != account);
 	if (governance_is_on_probation(g, p, account))
 		out->obstacle = (struct obstacle){
 			.kind = OBSTACLE_PROBATION,
@@ -302,6 +332,8 @@ void governance_voter_power(const struct governance *g, struct voter_power *out,
 				is_stranded(g, p, &out->loans[i], account);
 		find_borrowed(out, e, &graph, account);
 	}
+	if (is_voting && p->privacy == PRIVACY_SECRET)
+		find_represented(out, g, p, account);
 }
 
 uint64_t governance_lent_stake(const struct governance *g, uint32_t account,

@@ -690,6 +690,12 @@ static void flush_single(struct governance *g, struct output *out)
 		registrars_write(&out->w, &g->settings.registrars);
 		emit(out);
 	}
+	if (g->named_trustees_pending) {
+		governance_key_single(&out->key, RECORD_NAMED);
+		named_trustees_write(
+			&out->w, named_trustees_keys(&g->settings.trustees));
+		emit(out);
+	}
 	if (g->globals_pending) {
 		governance_key_single(&out->key, RECORD_GLOBALS);
 		globals_record_write(&out->w, g);
@@ -698,6 +704,7 @@ static void flush_single(struct governance *g, struct output *out)
 	g->params_pending = false;
 	g->settings_pending = false;
 	g->roll.registrars_pending = false;
+	g->named_trustees_pending = false;
 	g->globals_pending = false;
 }
 

@@ -132,7 +132,7 @@ static enum err load_ballot(struct governance *g, struct reader *key,
 	if (!reader_done(key) || account >= g->accounts.count)
 		return damaged(text, "a ballot refers to an unknown account");
 	if (ballot_record_read(&record, value) != ERR_OK ||
-	    (record.encrypted.size > 0 && record.signer != account))
+	    (record.encrypted.size > 0 && record.signer >= g->accounts.count))
 		return damaged(text, "a ballot record is invalid");
 	b = runs_add(&g->load->ballots, number, sizeof(*b));
 	memset(b, 0, sizeof(*b));
@@ -593,6 +593,15 @@ static enum err load_registrars(struct governance *g, struct reader *key,
 	return ERR_OK;
 }
 
+static enum err load_named_trustees(struct governance *g, struct reader *key,
+				    struct bytes value, struct err_text *text)
+{
+	if (!reader_done(key) || !named_trustees_load(g, value))
+		return damaged(text,
+			       "the record of the named trustees is invalid");
+	return ERR_OK;
+}
+
 static enum err load_veto(struct governance *g, struct reader *key,
 			  struct bytes value, struct err_text *text)
 {
@@ -933,6 +942,7 @@ enum err governance_load(struct governance *g, struct bytes key,
 		[RECORD_ACT] = load_act,
 		[RECORD_REGISTER_ACT] = load_register_act,
 		[RECORD_REGISTRARS] = load_registrars,
+		[RECORD_NAMED] = load_named_trustees,
 		[RECORD_REASON] = load_reason,
 		[RECORD_SETTINGS] = load_settings,
 		[RECORD_REPLAYS] = load_replays,

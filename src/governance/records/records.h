@@ -51,6 +51,7 @@ enum governance_record {
 	RECORD_TERM = 'e', /* epoch(4): its validators; of 0: the genesis */
 	RECORD_REGISTRARS = 'g',  /* - */
 	RECORD_VOTERS = 'h',	  /* number(4) page(4): of a closed vote */
+	RECORD_NAMED = 'j',	  /* -: the named trustees */
 	RECORD_TRUSTEES = 'k',	  /* number(4): of a hidden vote */
 	RECORD_PROGRESS = 'l',	  /* number(4): of an election */
 	RECORD_COUNT_TERMS = 'm', /* number(4): of an election */

@@ -2,6 +2,7 @@
 
 #include "governance/voting/mark_store.h"
 #include "governance/hidden/internal.h"
+#include "governance/hidden/proxy_ballots.h"
 
 void cast_graph(struct carry_graph *out, const struct governance *g,
 		const struct proposal *p)
@@ -107,7 +108,8 @@ static bool add_first(struct governance *g, struct entry *e,
 	struct casting *c = &g->casting;
 
 	voters_add(&e->carry.voters, held->account);
-	if (own.first_out == EDGE_NONE && own.first_in == EDGE_NONE) {
+	if (e->p.privacy == PRIVACY_SECRET ||
+	    (own.first_out == EDGE_NONE && own.first_in == EDGE_NONE)) {
 		tally_add(&e->p.tally, choice, power);
 		return false;
 	}
@@ -121,30 +123,36 @@ void cast_ballot(struct governance *g, const struct governance_context *ctx,
 {
 	struct entry *e = entry_of(g, ballot->proposal);
 	enum choice choice = (enum choice)ballot->choice;
-	struct governance_ballot *held =
-		ballots_find(&e->ballots, ctx->account);
+	const uint32_t voter = ballot_voter(ballot, ctx->account);
+	struct governance_ballot *held = ballots_find(&e->ballots, voter);
 	struct governance_event event = {
 		.kind = EVENT_BALLOT,
 		.proposal = e->p.number,
-		.account = ctx->account,
+		.account = voter,
 		.state = e->p.state,
 		.choice = choice,
 	};
+	const bool is_first = !held;
+	struct governance_context of_voter = *ctx;
 	struct power power;
 	bool walks = false;
 
 	assert(e->p.state == STATE_VOTING);
-	accounts_power_in(&g->accounts, ctx->account, &e->p, &power);
-	watch_ballot(g, e, ctx, held, ballot, &power);
+	accounts_power_in(&g->accounts, voter, &e->p, &power);
+	of_voter.account = voter;
+	watch_ballot(g, e, &of_voter, held, ballot, &power);
 	if (held) {
 		cast_move(e, held, choice, &power);
-		ballot_set(held, ctx->account, choice, held->changes + 1u);
+		ballot_set(held, voter, choice,
+			   ballot_signer(e, held) == ctx->account
+				   ? held->changes + 1U
+				   : 0);
 	} else {
 		struct governance_ballot first = {0};
 
-		ballot_set(&first, ctx->account, choice, 0);
+		ballot_set(&first, voter, choice, 0);
 		held = ballots_add(&e->ballots, &first);
-		ballot_enlist(g, ctx->account);
+		ballot_enlist(g, voter);
 		walks = add_first(g, e, held, choice, &power);
 	}
 	held->nonce = ctx->nonce;
@@ -152,7 +160,8 @@ void cast_ballot(struct governance *g, const struct governance_context *ctx,
 	mark_store_set(&e->ballots.marks, (uint32_t)(held - e->ballots.list),
 		       ballot->marks, &power);
 	if (ballot_is_hidden(ballot))
-		opening_keep(e, held, ballot->hidden, ctx->account, &power);
+		opening_keep(e, held, ballot->hidden, ctx->account, &power,
+			     is_first);
 	pending_ballot(g, e, held, &power, ballot->reason);
 	pending_proposal(g, e);
 	event.changes = held->changes;

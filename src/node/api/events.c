@@ -14,6 +14,7 @@
 #include "proto/codec_tx.h"
 #include "governance/offices/office.h"
 #include "governance/hidden/hidden.h"
+#include "governance/hidden/proxy_ballots.h"
 
 #include <stdlib.h>
 
@@ -260,9 +261,15 @@ static void tell_ballots(struct telling *t, struct bytes raw,
 		return;
 	for (uint32_t i = 0; i < tx.payload.vote.count; i++) {
 		struct admin_event ev = event_of(t, ADMIN_EVENT_BALLOT);
+		const uint32_t voter =
+			ballot_voter(&tx.payload.vote.ballots[i], r->account);
 
 		ev.hash = r->id;
 		ev.account = tx.account;
+		if (voter != r->account) {
+			ev.account = account_key(t, voter);
+			ev.other = tx.account;
+		}
 		ev.proposal = tx.payload.vote.ballots[i].proposal;
 		ev.choice = tx.payload.vote.ballots[i].choice;
 		ev.marks = tx.payload.vote.ballots[i].marks;

@@ -479,6 +479,87 @@ static void the_heaviest_seven_validators_are_trustees(void **state)
 			      VALIDATOR));
 }
 
+static int with_heads(void **state)
+{
+	(void)state;
+	plan(TRUSTEES);
+	genesis_preset_members(&club->genesis);
+	world_start(club);
+	return 0;
+}
+
+static struct payload name_trustees(uint32_t first, uint32_t count)
+{
+	return propose(TYPE_CONSTITUTIONAL,
+		       (struct action){ACTION_TRUSTEES,
+				       .trustees = keys_of(first, count)});
+}
+
+static void the_genesis_can_name_trustees(void **state)
+{
+	uint8_t head[GENESIS_HEAD_BYTES_MAX];
+	struct genesis *copy = malloc(sizeof(*copy));
+	uint32_t accounts = 0;
+	struct writer w;
+
+	(void)state;
+	plan(1);
+
+	const struct key_list named = keys_of(VALIDATOR + 1, 3);
+
+	club->genesis.trustees.count = named.count;
+	memcpy(club->genesis.trustees.keys, named.list,
+	       named.count * sizeof(*named.list));
+	writer_init(&w, head, sizeof(head));
+	genesis_write_head(&w, &club->genesis);
+	assert_int_equal(w.size, genesis_head_size(&club->genesis));
+	genesis_init(copy);
+	assert_int_equal(genesis_read_head(copy, &accounts,
+					   (struct bytes){head, w.size}, NULL),
+			 ERR_OK);
+	assert_memory_equal(&copy->trustees, &club->genesis.trustees,
+			    sizeof(copy->trustees));
+	copy->trustees.keys[1] = copy->trustees.keys[0];
+	assert_int_equal(genesis_check(copy, NULL), ERR_GENESIS);
+	genesis_fini(copy);
+	free(copy);
+	world_start(club);
+
+	const uint32_t number = call(submit());
+
+	assert_null(trustee_of(number, 0));
+	assert_int_equal(record_of(number)->dkg.threshold, 2);
+	for (uint32_t i = 0; i < 9; i++)
+		act(number, 1 + i % 3);
+	assert_int_equal(record_of(number)->phase, HIDDEN_KEYED);
+}
+
+static void a_proposal_can_name_trustees(void **state)
+{
+	struct payload both = name_trustees(VALIDATOR + 9, 1);
+	const struct action actions[] = {
+		both.submit.actions.list[0],
+		{ACTION_VALIDATORS,
+		 .validators = {account_key(VALIDATOR + 9), 1}}};
+	const uint32_t earlier = call(submit());
+
+	(void)state;
+	both.submit.actions = (struct action_list){actions, 2};
+	assert_int_equal(decide(open_vote(1, both), CHOICE_FOR),
+			 STATE_EXECUTED);
+	assert_int_equal(record_of(earlier)->count, TRUSTEES);
+	assert_gets(0, name_trustees(200, 8), ERR_TOO_LARGE);
+	assert_int_equal(decide(open_vote(1, name_trustees(5, 2)), CHOICE_FOR),
+			 STATE_EXECUTED);
+	assert_gets(0, replace(5, 200), ERR_KEY_FIXED);
+	assert_int_equal(record_of(call(submit()))->count, 2);
+	carry_through(replace(7, 201));
+	assert_gets(1, name_trustees(201, 1), ERR_KEY_FIXED);
+	assert_int_equal(decide(open_vote(1, name_trustees(0, 0)), CHOICE_FOR),
+			 STATE_EXECUTED);
+	assert_true(record_of(call(submit()))->count >= TRUSTEES);
+}
+
 static void a_single_validator_is_the_only_trustee(void **state)
 {
 	(void)state;
@@ -987,6 +1068,9 @@ int main(void)
 		WITH_TOKENS(a_vote_can_end_without_decryption),
 		WITH_TOKENS(only_awaited_messages_are_accepted),
 		WITH_OWN_PLAN(the_heaviest_seven_validators_are_trustees),
+		WITH_OWN_PLAN(the_genesis_can_name_trustees),
+		cmocka_unit_test_setup_teardown(a_proposal_can_name_trustees,
+						with_heads, club_close),
 		WITH_OWN_PLAN(a_single_validator_is_the_only_trustee),
 		WITH_TOKENS(a_former_validator_completes_its_duty),
 		WITH_TOKENS(a_late_key_moves_a_chosen_end),
