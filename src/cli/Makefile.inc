@@ -103,6 +103,8 @@ libcli_a_SOURCES = \
 	src/cli/governance/proposal.c src/cli/governance/proposal.h \
 	src/cli/governance/representation.c src/cli/governance/representation.h \
 	src/cli/governance/stats.c \
+	src/cli/governance/record_download.c \
+	src/cli/governance/record_download.h \
 	src/cli/governance/hidden_record.c src/cli/governance/hidden_record.h \
 	src/cli/governance/tally.c src/cli/governance/tally.h \
 	src/cli/governance/treasury.c \

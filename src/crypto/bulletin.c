@@ -183,34 +183,44 @@ static void combine(struct bulletin *b, const struct ciphertext *list)
 	b->is_decrypted = true;
 }
 
+static bool are_enough(const struct bulletin *b,
+		       const struct bulletin_turns *turns, bool is_last)
+{
+	return (turns->count == b->dkg.threshold ||
+		(b->may_be_partial && is_last)) &&
+	       are_different_trustees(turns, &b->dkg);
+}
+
 static enum err verify_turns(struct bulletin *b, struct ciphertext *list,
 			     struct err_text *text)
 {
 	const uint32_t t = b->dkg.threshold;
 
-	if (b->count == 0 || b->shufflers.count != t ||
-	    !are_different_trustees(&b->shufflers, &b->dkg))
+	if (b->count == 0 && b->may_be_partial && b->shufflers.count == 0)
+		return ERR_OK;
+	if (b->count == 0 ||
+	    !are_enough(b, &b->shufflers, b->decrypters.count == 0))
 		return REFUTE(text,
 			      "the ballots lack the shuffles of %u different "
 			      "trustees",
 			      t);
-	for (uint32_t k = 0; k < t; k++)
+	for (uint32_t k = 0; k < b->shufflers.count; k++)
 		if (!verify_shuffle(b, list, k))
 			return REFUTE(text,
 				      "the shuffle of trustee %u is false",
 				      b->shufflers.trustees[k]);
-	if (b->decrypters.count != t ||
-	    !are_different_trustees(&b->decrypters, &b->dkg))
+	if (!are_enough(b, &b->decrypters, true))
 		return REFUTE(text,
 			      "the ballots lack the decryptions of %u "
 			      "different trustees",
 			      t);
-	for (uint32_t k = 0; k < t; k++)
+	for (uint32_t k = 0; k < b->decrypters.count; k++)
 		if (!verify_decryption(b, list, k))
 			return REFUTE(text,
 				      "the decryption of trustee %u is false",
 				      b->decrypters.trustees[k]);
-	combine(b, list);
+	if (b->decrypters.count == t)
+		combine(b, list);
 	return ERR_OK;
 }
 

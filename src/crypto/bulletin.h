@@ -33,7 +33,8 @@ struct bulletin {
 	struct bulletin_turns sharers;
 	struct group_scalar shares[DKG_TRUSTEES_MAX];
 
-	/* In a secret vote. */
+	/* In a secret vote. Later turns may be missing if `may_be_partial`. */
+	bool may_be_partial;
 	struct bulletin_turns shufflers, decrypters;
 	struct {
 		struct shuffle_head head;

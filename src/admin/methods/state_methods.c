@@ -1,7 +1,8 @@
 /* Handlers that let a light client verify responses without trusting this node:
- * network.get, state.proof, state.closed and attached proofs. */
+ * network.get, state.proof, state.closed, state.part and attached proofs. */
 #include "admin/methods/state_methods.h"
 
+#include "admin/methods/retired_lookup.h"
 #include "admin/methods/values.h"
 #include "admin/proven/proven.h"
 #include "base/clock.h"
@@ -304,4 +305,31 @@ enum err rpc_STATE_CLOSED_handler(struct rpc_call *call)
 	json_put(call->result, "cursor", json_null());
 	return s->backend->closed_records(s->ctx, p->number, from, add_closed,
 					  call);
+}
+
+enum err rpc_STATE_PART_handler(struct rpc_call *call)
+{
+	const uint64_t index = call_number(call, "index", 0);
+	const struct proposal *p;
+	struct admin_bytes part;
+	enum err e = call_proposal(call, &p);
+
+	if (e)
+		return e;
+	e = index > UINT32_MAX
+		    ? ERR_NOT_FOUND
+		    : call_stored_record(call, &part,
+					 (struct retired_id){RECORD_PART,
+							     p->number,
+							     (uint32_t)index});
+	if (e == ERR_NOT_FOUND)
+		return err_set(&call->text, e,
+			       "proposal %u has no part with this index",
+			       p->number);
+	if (e)
+		return e;
+	call->result = json_object();
+	json_put(call->result, "value", json_hex(part.data, part.size));
+	free(part.data);
+	return ERR_OK;
 }

@@ -32,6 +32,8 @@ struct recount {
 	const struct count_decision *decision;
 	struct bulletin *bulletin;
 	json_t *verified; /* Owned; NULL in a public vote. */
+	const json_t *parts;
+	struct anonymous_ballots anonymous;
 	struct err_text *text;
 };
 
@@ -211,9 +213,44 @@ static bool count_record(struct recount *c, const char *hex)
 					(struct bytes){key, sizeof(key)}));
 }
 
+/* SPEC hidden-votes 4.6. */
+static bool count_anonymous(struct recount *c)
+{
+	const struct power one = {1, power_quadratic(1), 0};
+
+	c->tally.choice[CHOICE_HIDDEN - 1] = (struct power_sum){0};
+	for (uint32_t i = 0; i < c->anonymous.count; i++) {
+		const struct opened_ballot *b = &c->anonymous.list[i];
+
+		tally_add(&c->tally, b->choice, &one);
+		if (c->marks && b->marks.size > 0 &&
+		    !recount_marks_add(c->marks, b->marks, &one))
+			return false;
+	}
+	return true;
+}
+
+static json_t *anonymous_value(const struct anonymous_ballots *anonymous)
+{
+	json_t *list = json_array();
+
+	for (uint32_t i = 0; i < anonymous->count; i++) {
+		const struct opened_ballot *b = &anonymous->list[i];
+		json_t *o = json_object();
+
+		json_put(o, "position", json_count(i));
+		json_put(o, "choice",
+			 json_word(recorded_choice_name(b->choice)));
+		if (b->marks.size > 0)
+			json_put(o, "marks", json_marks(b->marks));
+		json_put_flag(o, "spoiled", b->spoiled);
+		json_push(list, o);
+	}
+	return list;
+}
+
 static enum err count(struct recount *c)
 {
-	const struct tally *ours = &c->tally, *theirs = &c->proposal.tally;
 	const char *key;
 	json_t *unused;
 
@@ -223,14 +260,11 @@ static enum err count(struct recount *c)
 				c,
 				"the vote record contains an invalid ballot");
 	}
-	for (unsigned i = 0; i < RECORDED_CHOICES; i++) {
-		if (ours->choice[i].voters != theirs->choice[i].voters ||
-		    !power_is_same(&ours->choice[i].power,
-				   &theirs->choice[i].power) ||
-		    !power_is_same(&ours->carried[i], &theirs->carried[i]))
-			return refute(c, "the ballots do not add up to the "
-					 "certified tally");
-	}
+	if (c->anonymous.count > 0 && !count_anonymous(c))
+		return refute(c, "the vote record contains an invalid ballot");
+	if (!tally_is_same(&c->tally, &c->proposal.tally))
+		return refute(
+			c, "the ballots do not add up to the certified tally");
 	return ERR_OK;
 }
 
@@ -294,10 +328,11 @@ static enum err check_ballots(struct recount *c, const json_t *contents)
 {
 	const struct proposal *p = &c->proposal;
 	const struct hidden_records records = {&c->state, p, c->closed,
-					       contents};
+					       contents, c->parts};
 
 	if (proposal_is_hidden(p) &&
-	    recount_hidden(&c->verified, c->bulletin, &records, c->text))
+	    recount_hidden(&c->verified, c->bulletin, &c->anonymous, &records,
+			   c->text))
 		return ERR_CHECK_FAILED;
 	return proposal_is_election(p) ? count_election(c, contents) : count(c);
 }
@@ -334,6 +369,8 @@ static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 	json_object_update_new(o, contents);
 	if (c->verified)
 		json_put(o, "verified", json_incref(c->verified));
+	if (c->anonymous.count > 0)
+		json_put(o, "plaintexts", anonymous_value(&c->anonymous));
 	json_put_flag(o, "marks_recounted", c->marks != NULL);
 	if (c->marks)
 		json_put(o, "result",
@@ -362,6 +399,7 @@ enum err recount_record(json_t **out, struct bulletin *bulletin,
 				   .head = &c->head};
 	c->epochs = epochs;
 	c->bulletin = bulletin;
+	c->parts = json_object_get(file, "parts");
 	c->closed = json_object();
 	c->ballots = json_array();
 	c->text = text;
@@ -377,6 +415,7 @@ enum err recount_record(json_t **out, struct bulletin *bulletin,
 	json_decref(c->ballots);
 	json_decref(c->verified);
 	recount_marks_free(c->marks);
+	free(c->anonymous.list);
 	genesis_fini(&c->head);
 	free(c);
 	return e;

@@ -16,8 +16,9 @@
  * counted election. Returns ERR_CHECK_FAILED with a text that names the failed
  * check.
  *
- * A hidden vote fills the empty `bulletin`, and adds `verified` to *out. The
- * caller calls bulletin_fini, also after an error. */
+ * A hidden vote fills the empty `bulletin`, and adds `verified` to *out, and
+ * `plaintexts` if it is a decrypted secret vote. The caller calls
+ * bulletin_fini, also after an error. */
 enum err recount_record(json_t **out, struct bulletin *bulletin,
 			const json_t *file, uint64_t number,
 			const struct epoch_proofs *epochs,

@@ -2,11 +2,11 @@
 #include "admin/proven/recount_hidden.h"
 
 #include "admin/proven/internal.h"
+#include "admin/proven/recount_parts.h"
 #include "base/arena.h"
 #include "base/hex.h"
 #include "governance/elections/definition.h"
 #include "governance/elections/progress.h"
-#include "governance/hidden/ballot.h"
 #include "governance/hidden/hidden.h"
 
 #include <stdlib.h>
@@ -19,7 +19,9 @@ struct check {
 	struct bulletin *bulletin;
 	struct hidden_vote trustees;
 	struct ballot_record *ballots; /* Owned; in the bulletin's order. */
-	uint32_t opened, spoiled;
+	uint32_t opened, spoiled, by_proxy;
+	struct plaintext *recorded; /* Owned; those of a secret vote. */
+	struct anonymous_ballots *anonymous;
 	struct power power; /* the voters' own */
 	struct election_definition definition;
 	struct count_rules rules;
@@ -39,11 +41,12 @@ static enum err take_trustees(struct check *c)
 	struct hidden_vote *v = &c->trustees;
 	struct bulletin *b = c->bulletin;
 
-	if (p->privacy != PRIVACY_SEALED || !record.data ||
-	    hidden_record_read(v, record) || v->phase != HIDDEN_ENDED ||
-	    v->count == 0)
-		return REFUTE(c, "the vote record lacks the messages of a "
-				 "sealed vote's trustees");
+	b->is_secret = p->privacy == PRIVACY_SECRET;
+	b->may_be_partial = true;
+	if (!record.data || hidden_record_read(v, record) ||
+	    v->phase != HIDDEN_ENDED || v->count == 0)
+		return REFUTE(c, "the vote record lacks the messages of the "
+				 "trustees");
 	vote_context_init(&b->vote, &p->id, p->vote_key);
 	b->dkg = v->dkg;
 	for (uint32_t i = 0; i < v->count; i++) {
@@ -70,8 +73,11 @@ static enum err check_voter(struct check *c, uint32_t voter,
 	const struct proposal *p = c->in->proposal;
 	const struct power *total = &p->total.power;
 
-	if (r->signer != voter)
+	if (r->signer != voter && !c->bulletin->is_secret)
 		return REFUTE(c, "the ballot of account %u has another signer",
+			      voter);
+	if (r->choice != CHOICE_HIDDEN && c->bulletin->is_secret)
+		return REFUTE(c, "the secret ballot of account %u has a choice",
 			      voter);
 	if (r->height < p->snapshot_height)
 		return REFUTE(c,
@@ -111,6 +117,7 @@ static enum err take_ballot(struct check *c, uint32_t voter,
 	       r->encrypted.size);
 	c->opened += r->choice != CHOICE_HIDDEN;
 	c->spoiled += r->spoiled;
+	c->by_proxy += r->signer != voter;
 	return ERR_OK;
 }
 
@@ -138,24 +145,6 @@ static enum err take_ballots(struct check *c)
 			records_get(closed, (struct bytes){key, sizeof(key)}));
 	}
 	return e;
-}
-
-static enum err check_completeness(const struct check *c)
-{
-	const enum proposal_state state = c->in->proposal->state;
-
-	if (c->opened > 0 && !c->bulletin->is_decrypted)
-		return REFUTE(c, "the ballots were opened with too few key "
-				 "shares");
-	if (c->opened < c->bulletin->count &&
-	    (c->bulletin->is_decrypted ||
-	     (state != STATE_CANCELLED && state != STATE_EXPIRED)))
-		return REFUTE(c, "the vote was decided with unopened ballots");
-	if (c->opened != c->trustees.opened ||
-	    c->spoiled != c->trustees.spoiled)
-		return REFUTE(c, "the certified numbers of opened and spoiled "
-				 "ballots do not match the ballots");
-	return ERR_OK;
 }
 
 static bool take_rules(struct check *c)
@@ -198,6 +187,58 @@ static enum err check_openings(struct check *c)
 	return ERR_OK;
 }
 
+static enum err read_plaintexts(struct check *c)
+{
+	const bool is_election = proposal_is_election(c->in->proposal);
+	const struct bulletin *b = c->bulletin;
+	struct anonymous_ballots *out = c->anonymous;
+
+	if (!b->is_decrypted || memcmp(c->recorded, b->plaintexts,
+				       b->count * sizeof(*b->plaintexts)) != 0)
+		return REFUTE(c, "the recorded ballots differ from the "
+				 "decrypted ballots");
+	if (is_election && !take_rules(c))
+		return REFUTE(c, "the election in the vote record is invalid");
+	out->list = mem_take(b->count * sizeof(*out->list));
+	for (; out->count < b->count; out->count++) {
+		struct opened_ballot *opened = &out->list[out->count];
+
+		hidden_plaintext_read(opened, is_election ? &c->rules : NULL,
+				      &b->plaintexts[out->count]);
+		c->spoiled += opened->spoiled;
+	}
+	c->opened = b->count;
+	return ERR_OK;
+}
+
+/* SPEC hidden-votes 4.4. */
+static bool may_stay_unopened(const struct check *c)
+{
+	const struct proposal *p = c->in->proposal;
+	const struct tally best = tally_at_best(&p->tally);
+	struct tally_result result;
+
+	tally_evaluate(&result, &best, &p->rules, &p->total.power);
+	return p->state == STATE_CANCELLED || p->state == STATE_EXPIRED ||
+	       (c->bulletin->is_secret && p->state == STATE_REJECTED &&
+		result.verdict == TALLY_BELOW_QUORUM);
+}
+
+static enum err check_completeness(const struct check *c)
+{
+	if (c->opened > 0 && !c->bulletin->is_decrypted)
+		return REFUTE(c, "the ballots were opened with too few key "
+				 "shares");
+	if (c->opened < c->bulletin->count &&
+	    (c->bulletin->is_decrypted || !may_stay_unopened(c)))
+		return REFUTE(c, "the vote was decided with unopened ballots");
+	if (c->opened != c->trustees.opened ||
+	    c->spoiled != c->trustees.spoiled)
+		return REFUTE(c, "the certified numbers of opened and spoiled "
+				 "ballots do not match the ballots");
+	return ERR_OK;
+}
+
 static bool has_tie_point(const struct check *c)
 {
 	return c->bulletin->is_decrypted &&
@@ -232,6 +273,11 @@ static json_t *summary(const struct check *c)
 	json_put(o, "threshold", json_count(b->dkg.threshold));
 	json_put(o, "ballot_proofs", json_count(b->count));
 	json_put(o, "shares", json_count(b->sharers.count));
+	if (b->is_secret) {
+		json_put(o, "proxy_ballots", json_count(c->by_proxy));
+		json_put(o, "shuffles", json_count(b->shufflers.count));
+		json_put(o, "decryptions", json_count(b->decrypters.count));
+	}
 	json_put(o, "openings", json_count(c->opened));
 	json_put(o, "spoiled", json_count(c->spoiled));
 	json_put(o, "tie_order", json_boolean(has_tie_point(c)));
@@ -239,6 +285,7 @@ static json_t *summary(const struct check *c)
 }
 
 enum err recount_hidden(json_t **out, struct bulletin *bulletin,
+			struct anonymous_ballots *anonymous,
 			const struct hidden_records *records,
 			struct err_text *text)
 {
@@ -246,22 +293,30 @@ enum err recount_hidden(json_t **out, struct bulletin *bulletin,
 
 	c->in = records;
 	c->bulletin = bulletin;
+	c->anonymous = anonymous;
 	c->text = text;
 
 	enum err e = take_trustees(c);
 
 	if (!e)
 		e = take_ballots(c);
+	if (!e && bulletin->is_secret)
+		e = recount_take_parts(bulletin, &c->recorded, &c->trustees,
+				       records->parts,
+				       own_record(c, RECORD_PART_HASHES), text);
 	if (!e)
 		e = bulletin_verify(bulletin, text);
+	if (!e && c->recorded)
+		e = read_plaintexts(c);
 	if (!e)
 		e = check_completeness(c);
-	if (!e && c->opened > 0)
+	if (!e && c->opened > 0 && !bulletin->is_secret)
 		e = check_openings(c);
 	if (!e && has_tie_point(c))
 		e = check_tie_order(c);
 	if (!e)
 		*out = summary(c);
+	free(c->recorded);
 	free(c->ballots);
 	free(c);
 	return e;

@@ -84,6 +84,7 @@ enum rpc_exposure {
 	X(NETWORK_GET) \
 	X(STATE_PROOF) \
 	X(STATE_CLOSED) \
+	X(STATE_PART) \
 	X(BLOCK_GET) \
 	X(CHECKPOINT_GET) \
 	X(CHAIN_STATUS) \

@@ -225,6 +225,24 @@ RPC_METHOD(STATE_CLOSED, "state.closed", RPC_READ, RPC_PUBLIC,
 	   .errors = RPC_ERRORS(ERR_UNKNOWN_PROPOSAL, ERR_NOT_FOUND,
 				ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_IO));
 
+static const struct rpc_param PART_PARAMS[] = {
+	{"proposal", RPC_NUMBER, true, "Proposal number"},
+	{"index", RPC_NUMBER, true,
+	 "64 times the step, plus the number of the part in that step"},
+	PARAMS_END};
+
+static const struct rpc_field STATE_PART_RESULT[] = {
+	{"value", "hex", UNIT_NONE, "Up to 256 rows of the step"}, FIELDS_END};
+
+RPC_METHOD(
+	STATE_PART, "state.part", RPC_READ, RPC_PUBLIC,
+	.doc = "Return a part of a secret vote's shuffles, decryptions or "
+	       "plaintexts. After the vote, the state contains only its hash "
+	       "(doc/spec/proofs.md).",
+	.params = PART_PARAMS, .result = STATE_PART_RESULT,
+	.errors = RPC_ERRORS(ERR_UNKNOWN_PROPOSAL, ERR_NOT_FOUND, ERR_NOT_READY,
+			     ERR_DATA_DAMAGED, ERR_IO));
+
 static const struct rpc_param HEIGHT_PARAMS[] = {
 	{"height", RPC_NUMBER, false,
 	 "Block height; 0 selects the latest (default: 0)"},

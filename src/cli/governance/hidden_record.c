@@ -67,6 +67,17 @@ static const char *some(const json_t *verified, const char *field,
 	return show_some(json_get_number(verified, field), noun);
 }
 
+static void show_turns(const json_t *verified, const char *field,
+		       const char *noun)
+{
+	if (json_get_number(verified, field) > 0)
+		printf("verified %s, each by a different trustee; the "
+		       "threshold is %s %s\n",
+		       some(verified, field, noun),
+		       show_count(json_get_number(verified, "threshold")),
+		       show_mark(true));
+}
+
 void hidden_record_show_checks(const json_t *tally)
 {
 	const json_t *v = json_object_get(tally, "verified");
@@ -90,13 +101,15 @@ void hidden_record_show_checks(const json_t *tally)
 		printf("verified %s; the threshold is %s %s\n",
 		       some(v, "shares", "key share"),
 		       show_count(json_get_number(v, "threshold")), good);
+	show_turns(v, "shuffles", "shuffle");
+	show_turns(v, "decryptions", "partial decryption");
 	if (openings > 0)
 		printf("decrypted %s (%s spoiled): the recorded choices match "
 		       "%s\n",
 		       some(v, "openings", "ballot"),
 		       show_count(json_get_number(v, "spoiled")), good);
 	if (openings < ballots)
-		printf("not decrypted: %s, so the vote has no result\n",
+		printf("not decrypted: %s, so no choices were counted\n",
 		       show_some(ballots - openings, "ballot"));
 	if (json_get_flag(v, "tie_order"))
 		printf("verified the tie order: it follows from the key %s\n",
@@ -105,10 +118,16 @@ void hidden_record_show_checks(const json_t *tally)
 
 void hidden_record_show_limits(const json_t *tally)
 {
-	if (json_object_get(tally, "verified"))
+	const json_t *v = json_object_get(tally, "verified");
+
+	if (v)
 		puts("certified by the validators, not verified again: voting "
 		     "power, delegations, the choice of trustees, and the "
 		     "signatures of voters and trustees");
+	if (json_get_number(v, "proxy_ballots") > 0)
+		printf("proxies cast %s; their mandates are among those "
+		       "delegations\n",
+		       some(v, "proxy_ballots", "ballot"));
 	if (json_object_get(tally, "belenios_archive"))
 		printf("saved the Belenios archive in %s\n",
 		       json_get_text(tally, "belenios_archive"));

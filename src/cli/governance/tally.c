@@ -20,6 +20,7 @@
 #include "cli/elections/summary.h"
 #include "cli/core/choices.h"
 #include "cli/governance/hidden_record.h"
+#include "cli/governance/record_download.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -663,6 +664,9 @@ static void show_recount(struct cli *cli, const json_t *tally)
 		       "result %s\n",
 		       show_mark(true));
 	hidden_record_show_limits(tally);
+	if (json_object_get(tally, "saved_record"))
+		printf("saved the vote record in %s\n",
+		       json_get_text(tally, "saved_record"));
 }
 
 static enum err read_record(json_t **file, const char *path,
@@ -689,26 +693,38 @@ static enum err read_record(json_t **file, const char *path,
 	return ERR_OK;
 }
 
-static int recount(struct cli *cli, const char *path)
+static enum err save_record(json_t *tally, const json_t *file, const char *path,
+			    struct err_text *text)
+{
+	char *plain = json_dumps(file, JSON_COMPACT);
+	const enum err e = plain ? cli_save(path, plain, strlen(plain), text)
+				 : ERR_NO_MEMORY;
+
+	free(plain);
+	if (!e)
+		json_put(tally, "saved_record", json_cstring(path));
+	return e;
+}
+
+/* Nothing is saved unless the record is valid. */
+static int recount(struct cli *cli, const json_t *file, uint64_t number,
+		   const struct hash *genesis)
 {
 	const char *archive = cli_option(cli, "belenios");
+	const char *copy = cli_option(cli, "save-record");
 	struct hidden_record *hidden = hidden_record_new(cli);
 	struct epoch_proofs epochs = {NULL, 0};
-	json_t *file = NULL, *tally = NULL;
 	struct err_text text = {""};
-	struct hash genesis;
-	uint64_t number;
-	enum err e = cli_word_number(cli, 0, &number, &text);
+	json_t *tally = NULL;
+	enum err e = ERR_OK;
 
-	if (!e)
-		e = cli_known_network(cli, &genesis, &text);
-	if (!e)
-		e = read_record(&file, path, &text);
-	if (!e && epochs_read(&epochs, json_object_get(file, "epochs"), &text))
+	if (epochs_read(&epochs, json_object_get(file, "epochs"), &text))
 		e = ERR_CHECK_FAILED;
 	if (!e)
 		e = recount_record(&tally, &hidden->bulletin, file, number,
-				   &epochs, &genesis, &text);
+				   &epochs, genesis, &text);
+	if (!e && copy)
+		e = save_record(tally, file, copy, &text);
 	if (!e && archive)
 		e = hidden_record_export(hidden, tally, archive, &text);
 	hidden_record_free(hidden);
@@ -718,20 +734,80 @@ static int recount(struct cli *cli, const char *path)
 		json_object_del(tally, "result");
 	}
 	epochs_free(&epochs);
-	json_decref(file);
 	if (!e)
 		return cli_emit(cli, tally, show_recount);
 	json_decref(tally);
 	return cli_fail_code(cli, e, text.text);
 }
 
+static int recount_file(struct cli *cli, const char *path)
+{
+	struct err_text text = {""};
+	json_t *file = NULL;
+	struct hash genesis;
+	uint64_t number = 0;
+	enum err e = cli_word_number(cli, 0, &number, &text);
+	int code;
+
+	if (!e)
+		e = cli_known_network(cli, &genesis, &text);
+	if (!e)
+		e = read_record(&file, path, &text);
+	code = e ? cli_fail_code(cli, e, text.text)
+		 : recount(cli, file, number, &genesis);
+	json_decref(file);
+	return code;
+}
+
+/* A genesis that the user names takes precedence over the local node's. */
+static int expected_network(struct cli *cli, struct hash *genesis)
+{
+	struct err_text text = {""};
+	uint64_t now_ms;
+
+	if (!cli_option(cli, "genesis") && !cli_option(cli, "genesis-hash"))
+		return cli_network(cli, genesis, &now_ms);
+
+	const enum err e = cli_known_network(cli, genesis, &text);
+
+	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
+}
+
+static int recount_download(struct cli *cli)
+{
+	struct err_text text = {""};
+	json_t *file = NULL;
+	struct hash genesis;
+	uint32_t number;
+	int code;
+
+	if (cli_word_ordinal(cli, 0, "proposals", &number, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	code = record_download(cli, number, &file);
+	if (!code)
+		code = expected_network(cli, &genesis);
+	if (!code)
+		code = recount(cli, file, number, &genesis);
+	json_decref(file);
+	return code;
+}
+
 static int cmd_TALLY(struct cli *cli)
 {
-	if (cli_option(cli, "record"))
-		return recount(cli, cli_option(cli, "record"));
+	const char *path = cli_option(cli, "record");
+
+	if (path && cli_option(cli, "save-record"))
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"give --record or --save-record, not both");
+	if (path)
+		return recount_file(cli, path);
+	if (cli_option(cli, "save-record"))
+		return recount_download(cli);
 	if (cli_option(cli, "belenios"))
-		return cli_fail_code(cli, ERR_USAGE,
-				     "--belenios needs --record");
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"--belenios needs --record or --save-record");
 	return cli_show_numbered(cli, "tally.get", "proposal", show_tally);
 }
 
@@ -740,11 +816,14 @@ static const struct cli_option TALLY_OPTIONS[] = {
 	 "Also show how voting power and quorum are computed, the largest "
 	 "delegates and the largest accounts that have not voted"},
 	{"record", "FILE", false,
-	 "Recount a vote record saved from the proposal's page in the web app, "
-	 "without contacting a node"},
+	 "Verify and recount a vote record from --save-record or from the "
+	 "proposal's page in the web app, without contacting a node"},
+	{"save-record", "FILE", false,
+	 "Download the record of an ended vote, verify and recount it, and "
+	 "save it for --record"},
 	{"belenios", "FILE", false,
-	 "With --record, also save a sealed vote as a Belenios archive (.bel) "
-	 "for independent verifiers"},
+	 "With --record or --save-record, also save a sealed or secret vote as "
+	 "a Belenios archive (.bel) for independent verifiers"},
 	OPTIONS_END};
 
 static const struct cli_field TALLY_OUTPUT[] = {
@@ -757,6 +836,11 @@ static const struct cli_field TALLY_OUTPUT[] = {
 	OUT("verified.threshold", COUNT),
 	OUT("verified.ballot_proofs", COUNT),
 	OUT("verified.shares", COUNT),
+	OUT("verified.proxy_ballots", COUNT),
+	OUT("verified.shuffles", COUNT),
+	OUT("verified.decryptions", COUNT),
+	OUT("plaintexts.position", ID),
+	OUT("saved_record", TEXT),
 	OUT("verified.openings", COUNT),
 	OUT("verified.spoiled", COUNT),
 	OUT("belenios_archive", TEXT),
@@ -777,9 +861,9 @@ const struct cli_command COMMAND_TALLY = {
 		   "fixed when voting opens. Approval is the share of \"for\" "
 		   "among \"for\" and \"against\". With --record the command "
 		   "works offline and exits with 6 if the record does not "
-		   "match the certified totals. For a sealed vote it also "
-		   "verifies the key generation, the ballots' proofs, the "
-		   "decryption and the tie order.",
+		   "match the certified totals. For a sealed or secret vote it "
+		   "also verifies the key generation, the ballots' proofs, any "
+		   "shuffles, the decryption and the tie order.",
 	.options = TALLY_OPTIONS,
 	.output = TALLY_OUTPUT,
 	.run = cmd_TALLY,

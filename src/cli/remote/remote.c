@@ -295,6 +295,22 @@ enum err remote_ask_unproven(struct remote *r, const char *method,
 	return e;
 }
 
+enum err remote_ask_raw(struct remote *r, const char *method,
+			const json_t *params, json_t **result,
+			struct admin_error *error)
+{
+	enum err e;
+
+	*result = NULL;
+	r->until_ms = clock_mono_ms() + r->cli->timeout_ms;
+	e = r->caught ? ERR_CHECK_FAILED : trust_begin(r);
+	if (!e)
+		e = remote_call(r, method, params, result);
+	if (e)
+		*error = r->error;
+	return e;
+}
+
 json_t *remote_peek(struct remote *r, const char *method, json_t *params)
 {
 	json_t *result = NULL;

@@ -30,6 +30,12 @@ enum err remote_ask_unproven(struct remote *r, const char *method,
 			     json_t *params, json_t **result,
 			     struct admin_error *error) MUST_USE;
 
+/* Like remote_ask(), for a caller that verifies the response itself. Borrows
+ * `params`. */
+enum err remote_ask_raw(struct remote *r, const char *method,
+			const json_t *params, json_t **result,
+			struct admin_error *error) MUST_USE;
+
 /* Get the genesis hash that the node must have, without contacting it.
  * ERR_NOT_FOUND if none is specified or pinned yet; other errors as for
  * input_genesis(). */

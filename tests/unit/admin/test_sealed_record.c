@@ -1,10 +1,10 @@
-/* Offline verification of sealed votes. The records come from a ledger, and the
+/* Offline verification of hidden votes. The records come from a ledger, and the
  * test certifies them after altering them, as a dishonest quorum could. */
 #include "admin/json/json.h"
 #include "admin/proven/recount.h"
 #include "governance/elections/progress.h"
 #include "governance/hidden/ballot.h"
-#include "governance/hidden/hidden.h"
+#include "governance/hidden/turn.h"
 #include "governance/voting/closed.h"
 #include "ledger/checkpoint.h"
 #include "tests/unit/support/definition_fixture.h"
@@ -16,7 +16,8 @@
 #define VOTERS	 4U
 #define WAIT_MS	 60000U
 #define ROOM	 4096U
-#define LETTERS	 "PblmkXYRx"
+#define LETTERS	 "PblmknXYRx"
+#define STEPS	 7U /* of a secret vote, with its plaintexts */
 
 /* ---- A vote in the ledger ---- */
 
@@ -45,7 +46,7 @@ static void wait_until(uint64_t time_ms)
 }
 
 /* The trustees before `first` are absent, and are removed. */
-static void open_sealed(struct payload p, uint32_t first)
+static void open_hidden(struct payload p, uint32_t first, enum privacy privacy)
 {
 	club_plan(PROTOCOL_HIDDEN_VOTES);
 	for (uint32_t i = 1; i < TRUSTEES; i++) {
@@ -57,10 +58,12 @@ static void open_sealed(struct payload p, uint32_t first)
 				 ERR_OK);
 	}
 	club->genesis.governance.value[PARAM_TRUSTEE_WAIT_MS] = WAIT_MS;
+	if (privacy == PRIVACY_SECRET)
+		genesis_preset_members(&club->genesis);
 	governance_params_permit_hidden(&club->genesis.governance);
 	world_start(club);
 	assert_does(8, delegate_to(0));
-	p.submit.privacy = PRIVACY_SEALED;
+	p.submit.privacy = privacy;
 	assert_does(0, p);
 	club_wait(1);
 	while (trustees()->phase < HIDDEN_KEYED) {
@@ -70,6 +73,11 @@ static void open_sealed(struct payload p, uint32_t first)
 			wait_until(trustees()->deadline_ms);
 	}
 	wait_until(proposal_of(1)->voting_start_ms);
+}
+
+static void open_sealed(struct payload p, uint32_t first)
+{
+	open_hidden(p, first, PRIVACY_SEALED);
 }
 
 /* The last ballot is spoiled, in a motion and in an election. */
@@ -111,6 +119,40 @@ static void finish(uint32_t shares)
 		club_wait(WAIT_MS);
 }
 
+static void take_turn(uint32_t index)
+{
+	static uint8_t room[TURN_PART_BYTES_MAX];
+	static struct group_seed fresh;
+	const struct public_key key = account_key(VALIDATOR + index);
+	struct turn *turn =
+		turn_new(gov(), 1, hidden_trustee(trustees(), &key));
+	struct payload p = {.kind = PAYLOAD_TRUSTEE};
+
+	fresh.b[0]++;
+	assert_int_equal(turn_prove(turn,
+				    &(struct group_seed){{(uint8_t)index}},
+				    &fresh, NULL),
+			 ERR_OK);
+	turn_head(&p.trustee, turn);
+	assert_does(VALIDATOR + index, p);
+	turn_part(&p.trustee, room, turn, 0);
+	assert_does(VALIDATOR + index, p);
+	turn_free(turn);
+	while (trustees()->phase == HIDDEN_VERIFYING)
+		club_wait(100);
+}
+
+/* The trustees of a secret vote complete so many steps. */
+static void finish_turns(uint32_t steps)
+{
+	while (proposal_of(1)->state == STATE_VOTING)
+		wait_until(proposal_of(1)->voting_end_ms);
+	for (uint32_t i = 0; i < steps; i++)
+		take_turn(i % TRUSTEES);
+	while (proposal_needs_ballots(proposal_of(1)))
+		club_wait(WAIT_MS);
+}
+
 /* ---- Its records, decoded for alteration ---- */
 
 struct records {
@@ -120,7 +162,9 @@ struct records {
 	uint32_t count;
 	struct ballot_record b[VOTERS];
 	struct encrypted_ballot encrypted[VOTERS];
-	char omitted; /* the letter of a record that the file lacks */
+	uint8_t parts[STEPS][VOTERS * sizeof(struct shuffle_row)];
+	bool keeps_hashes; /* those of the honest parts */
+	char omitted;	   /* the letter of a record that the file lacks */
 };
 
 static struct records honest, altered;
@@ -137,6 +181,19 @@ static struct bytes stored(struct governance_key key)
 	return (struct bytes){NULL, 0};
 }
 
+static uint32_t steps_of(const struct records *r)
+{
+	return r->p.privacy == PRIVACY_SECRET ? secret_complete_steps(&r->v)
+					      : 0;
+}
+
+static struct bytes part_of(const struct records *r, uint32_t step)
+{
+	return (struct bytes){
+		r->parts[step],
+		secret_part_size(&r->v, secret_part_index(step, 0))};
+}
+
 static void take_records(void)
 {
 	struct governance_key key;
@@ -151,6 +208,10 @@ static void take_records(void)
 				 ERR_OK);
 		memcpy(&honest.encrypted[i], honest.b[i].encrypted.data,
 		       sizeof(honest.encrypted[i]));
+	}
+	for (uint32_t step = 0; step < steps_of(&honest); step++) {
+		governance_key_part(&key, 1, secret_part_index(step, 0));
+		memcpy(honest.parts[step], stored(key).data, stored(key).size);
 	}
 	altered = honest;
 }
@@ -196,7 +257,7 @@ static json_t *closed_rows(struct hash *root)
 		add_row(rows, tree, key, (struct bytes){room, w.size});
 	}
 	governance_key_carried(&key, 1, index_of(0));
-	if (altered.count > 0)
+	if (stored(key).data)
 		add_row(rows, tree, key, stored(key));
 	statetree_root(tree, root);
 	statetree_free(&tree);
@@ -219,6 +280,14 @@ static struct bytes state_record(struct writer *w, struct governance_key key,
 		progress_record_write(w, &altered.progress);
 	} else if (letter == RECORD_COUNT_TERMS) {
 		count_terms_write(w, &altered.progress.terms);
+	} else if (letter == RECORD_PART_HASHES && !altered.keeps_hashes) {
+		write_u8(w, 1);
+		for (uint32_t step = 0; step < steps_of(&altered); step++) {
+			struct hash hash;
+
+			secret_part_hash(&hash, part_of(&altered, step));
+			write_bytes(w, hash.b, sizeof(hash.b));
+		}
 	} else if (letter == RECORD_CLOSED) {
 		struct closed_vote closed = *governance_closed(gov(), 1);
 
@@ -309,6 +378,13 @@ static json_t *certified_file(struct hash *genesis)
 
 	json_put(file, "closed", closed_rows(&closed_root));
 
+	json_t *parts = json_array();
+
+	for (uint32_t step = 0; step < steps_of(&altered); step++)
+		json_push(parts, json_hex(altered.parts[step],
+					  part_of(&altered, step).size));
+	json_put(file, "parts", parts);
+
 	json_t *rows = state_rows(&c.checkpoint.state_root, &closed_root);
 
 	checkpoint_vote_sign(&signed_vote, key, 0, genesis, &c.checkpoint);
@@ -381,7 +457,7 @@ static void an_incomplete_record_is_refused(void **state)
 	assert_outcome("the vote record lacks");
 	altered.v.phase = HIDDEN_WAITING;
 	altered.v.count = 0;
-	assert_outcome("lacks the messages of a sealed vote's trustees");
+	assert_outcome("lacks the messages of the trustees");
 	altered.omitted = RECORD_COUNT_TERMS;
 	assert_outcome("lacks the election's tie point");
 	altered.p.state = STATE_DECRYPTING;
@@ -512,6 +588,90 @@ static void a_vote_without_ballots_has_only_a_key(void **state)
 	assert_outcome("\"ballot_proofs\":0,\"shares\":0,\"openings\":0,");
 }
 
+/* ---- Secret votes ---- */
+
+static int with_secret_election(void **state)
+{
+	(void)state;
+	definition_begin(COUNT_STV, 3);
+	open_hidden(propose(TYPE_STANDARD, definition_action()), 0,
+		    PRIVACY_SECRET);
+	cast(true);
+	finish_turns(6);
+	take_records();
+	return honest.p.state != STATE_PASSED;
+}
+
+static void an_honest_secret_election_is_verified(void **state)
+{
+	(void)state;
+	assert_outcome("\"ballot_proofs\":4,\"shares\":0,\"proxy_ballots\":0,"
+		       "\"shuffles\":3,\"decryptions\":3,\"openings\":4,"
+		       "\"spoiled\":1,\"tie_order\":true}");
+	altered.b[1].signer = 0;
+	assert_outcome("\"proxy_ballots\":1,");
+}
+
+static void a_false_turn_is_refused(void **state)
+{
+	(void)state;
+	altered.parts[1][0] ^= 1;
+	altered.keeps_hashes = true;
+	assert_outcome("part 0 of step 1 is missing, or does not match");
+	altered.omitted = RECORD_PART_HASHES;
+	assert_outcome("part 0 of step 0 is missing");
+	memcpy(altered.parts[1], honest.parts[0], sizeof(struct ciphertext));
+	assert_outcome("the shuffle of trustee 2 is false");
+	memcpy(altered.parts[4], honest.parts[3], GROUP_BYTES);
+	assert_outcome("the decryption of trustee 1 is false");
+	altered.v.mix.steps[5].head = honest.v.mix.steps[4].head;
+	assert_outcome("the decryption of trustee 2 is false");
+	altered.count--;
+	assert_outcome("3 ballots were cast, but 4 were shuffled");
+}
+
+static void a_false_secret_result_is_refused(void **state)
+{
+	(void)state;
+	altered.parts[6][0] ^= 2;
+	assert_outcome("the recorded ballots differ from the decrypted");
+	altered.b[0].choice = CHOICE_FOR;
+	assert_outcome("the secret ballot of account 0 has a choice");
+	altered.v.spoiled = 0;
+	assert_outcome("numbers of opened and spoiled ballots");
+	altered.p.tally.choice[CHOICE_AGAINST - 1].power.tokens++;
+	assert_outcome("do not add up to the certified tally");
+	altered.progress.result_hash.b[0] ^= 1;
+	assert_outcome("do not give the certified result");
+}
+
+static void the_turns_of_an_expired_vote_are_verified(void **state)
+{
+	(void)state;
+	open_hidden(submit(), 0, PRIVACY_SECRET);
+	cast(false);
+	finish_turns(4);
+	take_records();
+	assert_int_equal(honest.p.state, STATE_EXPIRED);
+	assert_outcome("\"shuffles\":3,\"decryptions\":1,\"openings\":0,");
+	memcpy(altered.parts[3], honest.parts[2], GROUP_BYTES);
+	assert_outcome("the decryption of trustee 4 is false");
+	altered.p.state = STATE_REJECTED;
+	assert_outcome("decided with unopened ballots");
+	altered.p.state = STATE_REJECTED;
+	altered.p.rules.quorum_bp = 9000;
+	assert_outcome("\"openings\":0,");
+}
+
+static void a_secret_vote_without_ballots_has_only_a_key(void **state)
+{
+	(void)state;
+	open_hidden(submit(), 0, PRIVACY_SECRET);
+	finish_turns(0);
+	take_records();
+	assert_outcome("\"shuffles\":0,\"decryptions\":0,\"openings\":0,");
+}
+
 int main(void)
 {
 	const struct CMUnitTest election[] = {
@@ -523,7 +683,17 @@ int main(void)
 		cmocka_unit_test(a_false_opening_is_refused),
 		cmocka_unit_test(a_false_tie_order_or_count_is_refused),
 	};
+	const struct CMUnitTest secret[] = {
+		cmocka_unit_test(an_honest_secret_election_is_verified),
+		cmocka_unit_test(a_false_turn_is_refused),
+		cmocka_unit_test(a_false_secret_result_is_refused),
+	};
 	const struct CMUnitTest others[] = {
+		cmocka_unit_test_teardown(
+			the_turns_of_an_expired_vote_are_verified, club_close),
+		cmocka_unit_test_teardown(
+			a_secret_vote_without_ballots_has_only_a_key,
+			club_close),
 		cmocka_unit_test_teardown(
 			a_motion_without_one_trustee_is_verified, club_close),
 		cmocka_unit_test_teardown(an_expired_election_has_no_openings,
@@ -535,5 +705,7 @@ int main(void)
 	if (crypto_init())
 		return EXIT_FAILURE;
 	return cmocka_run_group_tests(election, with_election, club_close) +
+	       cmocka_run_group_tests(secret, with_secret_election,
+				      club_close) +
 	       cmocka_run_group_tests(others, NULL, NULL);
 }

@@ -493,7 +493,7 @@ static bool needs_real_node(enum rpc_method_id id)
 	return id == RPC_PROPOSAL_PROXIES || id == RPC_STATE_CLOSED ||
 	       id == RPC_AUDIT_TAIL || id == RPC_ACTION_SIMULATE ||
 	       id == RPC_ELECTION_GET || id == RPC_TREASURY_FOREIGN ||
-	       id == RPC_TX_CHECK;
+	       id == RPC_STATE_PART || id == RPC_TX_CHECK;
 }
 
 static void check_actions(struct fake *f)

@@ -1,0 +1,339 @@
+/* The download of an ended vote's record from a node. SPEC proofs 6. */
+#include "cli/governance/record_download.h"
+
+#include "admin/methods/state_methods.h"
+#include "admin/proven/proof.h"
+#include "admin/proven/recount.h"
+#include "base/arena.h"
+#include "base/clock.h"
+#include "cli/core/epochs.h"
+#include "cli/remote/remote.h"
+#include "governance/hidden/secret.h"
+#include "governance/voting/closed.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define PAUSE_MS 200U
+/* The proof of an account is about twenty times as long as its ballot. */
+#define NAMED_VOTERS_MAX 10000U
+#define KEY_DIGITS	 10
+#define ARENA_BYTES	 (1U << 20)
+
+/* The records that the download itself decodes come first, so that they are in
+ * the first proof. */
+static const char LETTERS[] = "PbkxnlmRYX";
+enum { ROW_PROPOSAL, ROW_CLOSED, ROW_TRUSTEES, ROW_TEXTS_SUMMARY };
+
+struct download {
+	struct cli *cli;
+	uint32_t number;
+	json_t *file; /* Borrowed. */
+	struct arena arena;
+	struct proposal proposal;
+	struct closed_vote closed; /* zeros if nobody voted */
+	struct hidden_vote trustees;
+	struct proof_head head; /* of the newest proof */
+	struct admin_error error;
+};
+
+/* Wait for data that the node is still fetching. Borrows `params`. */
+static enum err ask(struct download *d, const char *method, json_t *params,
+		    json_t **result)
+{
+	const uint64_t until_ms = clock_mono_ms() + d->cli->timeout_ms;
+
+	for (;;) {
+		const enum err e =
+			d->cli->remote
+				? remote_ask_raw(d->cli->remote, method, params,
+						 result, &d->error)
+				: cli_ask(d->cli, method, json_copy(params),
+					  result, &d->error);
+
+		if (e != ERR_NOT_READY || clock_mono_ms() >= until_ms)
+			return e;
+		clock_sleep_ms(PAUSE_MS);
+	}
+}
+
+static enum err refute(struct download *d, const char *why)
+{
+	return cli_error_set(&d->error, ERR_CHECK_FAILED, why);
+}
+
+static json_t *key_of(char letter, uint32_t number)
+{
+	return json_sprintf("%02x%08x", (unsigned)letter, number);
+}
+
+/* Append the proofs of the keys to the file. Takes ownership of `keys`. */
+static enum err prove(struct download *d, json_t *keys)
+{
+	enum err e = ERR_OK;
+
+	for (size_t next = 0; !e && next < json_array_size(keys);) {
+		json_t *params = cli_params_number(
+			"min_height", d->head.certificate.checkpoint.height);
+		json_t *some = json_array();
+		json_t *proof = NULL;
+
+		for (size_t i = next;
+		     i < next + PROOF_KEYS_MAX && i < json_array_size(keys);
+		     i++)
+			json_push(some, json_incref(json_array_get(keys, i)));
+		json_put(params, "keys", some);
+		e = ask(d, "state.proof", params, &proof);
+		json_decref(params);
+		if (e)
+			break;
+
+		const size_t rows =
+			json_array_size(json_object_get(proof, "records"));
+
+		json_push(json_object_get(d->file, "proofs"), proof);
+		if (rows == 0 || proof_read_head(&d->head, proof, NULL))
+			e = refute(d, "the node returned an invalid proof");
+		next += rows;
+	}
+	json_decref(keys);
+	return e;
+}
+
+static struct bytes record_at(struct download *d, size_t row)
+{
+	const json_t *first =
+		json_array_get(json_object_get(d->file, "proofs"), 0);
+
+	arena_reset(&d->arena);
+	return proof_bytes(
+		&d->arena,
+		json_array_get(json_object_get(first, "records"), row),
+		"value");
+}
+
+static enum err prove_vote(struct download *d)
+{
+	json_t *keys = json_array();
+
+	json_put(d->file, "proofs", json_array());
+	for (const char *letter = LETTERS; *letter; letter++)
+		json_push(keys, key_of(*letter, d->number));
+
+	const enum err e = prove(d, keys);
+
+	if (e)
+		return e;
+
+	struct bytes record = record_at(d, ROW_PROPOSAL);
+
+	if (!record.data ||
+	    proposal_record_read(&d->proposal, d->number, record) ||
+	    !proposal_was_opened(&d->proposal) ||
+	    proposal_needs_ballots(&d->proposal))
+		return cli_error_set(&d->error, ERR_NOT_READY,
+				     "no certified checkpoint covers the end "
+				     "of the vote yet");
+	if (tally_voters(&d->proposal.tally) == 0)
+		return ERR_OK;
+	record = record_at(d, ROW_CLOSED);
+	if (!record.data || closed_record_read(&d->closed, record))
+		return cli_error_set(&d->error, ERR_NOT_READY,
+				     "no certified checkpoint covers the "
+				     "closing of the vote yet");
+	return ERR_OK;
+}
+
+/* The latest checkpoint may be older than the end of the vote. */
+static enum err await_end(struct download *d)
+{
+	const uint64_t until_ms = clock_mono_ms() + d->cli->timeout_ms;
+	enum err e;
+
+	while ((e = prove_vote(d)) == ERR_NOT_READY &&
+	       clock_mono_ms() < until_ms)
+		clock_sleep_ms(PAUSE_MS);
+	return e;
+}
+
+static enum err fetch_ballots(struct download *d)
+{
+	const uint64_t count = (uint64_t)d->closed.ballots + d->closed.carried;
+	json_t *params = cli_params_number("proposal", d->number);
+	json_t *rows = json_array();
+	enum err e = ERR_OK;
+
+	json_put(d->file, "closed", rows);
+	while (!e && json_array_size(rows) < count) {
+		const size_t before = json_array_size(rows);
+		json_t *page = NULL;
+
+		e = ask(d, "state.closed", params, &page);
+		json_array_extend(rows, json_object_get(page, "records"));
+		json_put(params, "cursor",
+			 json_u64(json_get_number(page, "cursor")));
+		json_decref(page);
+		if (!e && json_array_size(rows) == before)
+			e = refute(d, "the node returned too few ballots");
+	}
+	json_decref(params);
+	return e;
+}
+
+/* A ballot's key ends with the index of its account. */
+static enum err prove_voters(struct download *d)
+{
+	const json_t *rows = json_object_get(d->file, "closed");
+	json_t *keys = json_array();
+
+	for (uint32_t i = 0;
+	     d->closed.ballots <= NAMED_VOTERS_MAX && i < d->closed.ballots;
+	     i++) {
+		const char *key = json_get_text(json_array_get(rows, i), "key");
+
+		if (strlen(key) > KEY_DIGITS)
+			json_push(keys,
+				  key_of(RECORD_ACCOUNT,
+					 (uint32_t)strtoul(key + KEY_DIGITS,
+							   NULL, 16)));
+	}
+	return prove(d, keys);
+}
+
+static enum err fetch_parts(struct download *d)
+{
+	const struct hidden_vote *v = &d->trustees;
+	const struct bytes record = record_at(d, ROW_TRUSTEES);
+
+	if (d->proposal.privacy != PRIVACY_SECRET)
+		return ERR_OK;
+	if (!record.data || hidden_record_read(&d->trustees, record))
+		return refute(d, "the node returned no record of the trustees");
+
+	const uint32_t parts = secret_parts(v);
+	json_t *params = cli_params_number("proposal", d->number);
+	json_t *list = json_array();
+	enum err e = ERR_OK;
+
+	json_put(d->file, "parts", list);
+	for (uint32_t i = 0; !e && i < secret_complete_steps(v) * parts; i++) {
+		json_t *part = NULL;
+
+		json_put(params, "index",
+			 json_count(secret_part_index(i / parts, i % parts)));
+		e = ask(d, "state.part", params, &part);
+		json_push(list, json_string(json_get_text(part, "value")));
+		json_decref(part);
+	}
+	json_decref(params);
+	return e;
+}
+
+static void copy(json_t *to, const json_t *from, const char *name)
+{
+	json_t *value = json_object_get(from, name);
+
+	if (json_is_string(value))
+		json_put(to, name, json_incref(value));
+}
+
+/* Retired texts are not in the state. The node may retire them after `proposal`
+ * was read, but they no longer change. */
+static void copy_texts(struct download *d, const json_t *proposal)
+{
+	if (!record_at(d, ROW_TEXTS_SUMMARY).data)
+		return;
+
+	json_t *texts = json_object();
+
+	copy(texts, proposal, "title");
+	copy(texts, proposal, "description");
+	copy(texts, proposal, "actions_layout");
+	copy(texts, proposal, "reason");
+	json_put(d->file, "texts", texts);
+}
+
+static enum err fetch_network(struct download *d)
+{
+	json_t *params = json_object();
+	json_t *network = NULL;
+	const enum err e = ask(d, "network.get", params, &network);
+
+	json_put(d->file, "format", json_string(VOTE_RECORD_FORMAT));
+	copy(d->file, network, "head");
+	copy(d->file, network, "accounts_hash");
+	json_decref(network);
+	json_decref(params);
+	return e;
+}
+
+static enum err check_ended(struct download *d, const json_t *proposal)
+{
+	const char *state = json_get_text(proposal, "state");
+	struct err_text text = {""};
+
+	if (json_get_number(proposal, "snapshot_height") == 0)
+		(void)err_set(&text, ERR_WRONG_STATE,
+			      "proposal %u has no record, because its voting "
+			      "has not opened",
+			      d->number);
+	else if (strcmp(state, "voting") == 0 ||
+		 strcmp(state, "decrypting") == 0 ||
+		 strcmp(state, "counting") == 0)
+		(void)err_set(&text, ERR_WRONG_STATE,
+			      "proposal %u has no record yet, because it is in "
+			      "the state %s",
+			      d->number, state);
+	return text.text[0]
+		       ? cli_error_set(&d->error, ERR_WRONG_STATE, text.text)
+		       : ERR_OK;
+}
+
+static enum err fetch(struct download *d)
+{
+	json_t *params = cli_params_number("proposal", d->number);
+	json_t *proposal = NULL;
+	enum err e = ask(d, "proposal.get", params, &proposal);
+
+	if (!e)
+		e = check_ended(d, proposal);
+	if (!e)
+		e = fetch_network(d);
+	if (!e)
+		e = await_end(d);
+	if (!e)
+		e = fetch_ballots(d);
+	if (!e)
+		e = prove_voters(d);
+	if (!e)
+		e = fetch_parts(d);
+	if (!e)
+		copy_texts(d, proposal);
+	json_decref(proposal);
+	json_decref(params);
+	return e;
+}
+
+int record_download(struct cli *cli, uint32_t number, json_t **file)
+{
+	struct download *d = mem_alloc(sizeof(*d));
+	json_t *epochs = NULL;
+
+	d->cli = cli;
+	d->number = number;
+	d->file = *file = json_object();
+	arena_init(&d->arena, ARENA_BYTES);
+
+	const int failed =
+		fetch(d) ? cli_fail(cli, &d->error)
+			 : epochs_fetch(cli,
+					d->head.certificate.checkpoint.epoch,
+					&epochs);
+
+	if (epochs)
+		json_put(*file, "epochs", epochs);
+	arena_fini(&d->arena);
+	free(d);
+	return failed;
+}
