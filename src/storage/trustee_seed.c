@@ -8,6 +8,8 @@
  *    1  attempt
  *    1  privacy mode
  *   32  secret
+ *    8  block time at its creation
+ *   32  hash of the decrypted list, or zeros
  *   32  H("bcai-gov/trustee-seed/1", all before) */
 #include "storage/trustee_seed.h"
 
@@ -18,6 +20,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -42,6 +45,8 @@ void trustee_seed_write(struct writer *w, const struct trustee_seed *seed)
 	write_u8(w, seed->attempt);
 	write_u8(w, seed->privacy);
 	write_bytes(w, seed->secret.b, sizeof(seed->secret.b));
+	write_u64(w, seed->time_ms);
+	write_bytes(w, seed->list.b, HASH_BYTES);
 	hash_bytes(&sum, DOMAIN, w->data + start, w->size - start);
 	write_bytes(w, sum.b, HASH_BYTES);
 }
@@ -67,6 +72,8 @@ bool trustee_seed_read(struct reader *r, struct trustee_seed *out)
 	out->attempt = read_u8(&body);
 	out->privacy = read_u8(&body);
 	read_copy(&body, out->secret.b, sizeof(out->secret.b));
+	out->time_ms = read_u64(&body);
+	read_copy(&body, out->list.b, HASH_BYTES);
 	return version == VERSION && reader_done(&body);
 }
 
@@ -82,6 +89,38 @@ static enum err path_of(char out[FILE_PATH_BYTES], const char *keys,
 		       : ERR_OK;
 }
 
+static int open_to_overwrite(const char *path)
+{
+	return open(path, O_WRONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+}
+
+/* Best effort, because a full disk must not prevent a deletion. Closes `fd`. */
+static void overwrite(int fd)
+{
+	static const uint8_t ZEROS[TRUSTEE_SEED_BYTES];
+
+	if (fd < 0)
+		return;
+	if (file_write_all(fd, ZEROS, sizeof(ZEROS)))
+		(void)fsync(fd);
+	close(fd);
+}
+
+/* The freed blocks of the old file must not keep the secret. */
+static enum err replace(const char *path, struct bytes content,
+			struct err_text *text)
+{
+	const int old = open_to_overwrite(path);
+	const enum err e =
+		file_replace(path, content.data, content.size, 0600, text);
+
+	if (!e)
+		overwrite(old);
+	else if (old >= 0)
+		close(old);
+	return e;
+}
+
 enum err trustee_seed_save(const char *keys, const struct trustee_seed *seed,
 			   struct err_text *text)
 {
@@ -93,7 +132,7 @@ enum err trustee_seed_save(const char *keys, const struct trustee_seed *seed,
 	writer_init(&w, data, sizeof(data));
 	trustee_seed_write(&w, seed);
 	if (!e)
-		e = file_replace(path, data, w.size, 0600, text);
+		e = replace(path, (struct bytes){data, w.size}, text);
 	group_wipe(data, sizeof(data));
 	return e;
 }
@@ -131,33 +170,46 @@ enum err trustee_seed_load(struct trustee_seed *out, const char *keys,
 	return e;
 }
 
-/* Best effort, because a full disk must not prevent the deletion. */
-static void overwrite(const char *path)
+static enum err erase(const char *path, struct err_text *text)
 {
-	static const uint8_t ZEROS[TRUSTEE_SEED_BYTES];
-	const int fd =
-		open(path, O_WRONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+	overwrite(open_to_overwrite(path));
+	if (owner_unlink(path) == 0)
+		return file_sync_folder(path, text);
+	return errno == ENOENT ? ERR_OK
+			       : file_fail(text, errno, "delete", path);
+}
 
-	if (fd < 0)
-		return;
-	if (file_write_all(fd, ZEROS, sizeof(ZEROS)))
-		(void)fsync(fd);
-	close(fd);
+/* A crash in trustee_seed_save leaves a temporary file with the secret. */
+static enum err erase_temporaries(const char *keys, uint32_t proposal,
+				  struct err_text *text)
+{
+	struct dirent **files = NULL;
+	const int count = scandir(keys, &files, NULL, NULL);
+	char pattern[NAME_BYTES];
+	char path[FILE_PATH_BYTES];
+	enum err e = ERR_OK;
+
+	snprintf(pattern, sizeof(pattern), TRUSTEE_SEED_NAME ".??????",
+		 proposal);
+	for (int i = 0; i < count; i++) {
+		if (!e && fnmatch(pattern, files[i]->d_name, 0) == 0 &&
+		    !file_path(path, keys, files[i]->d_name))
+			e = erase(path, text);
+		free(files[i]);
+	}
+	free((void *)files);
+	return e;
 }
 
 enum err trustee_seed_erase(const char *keys, uint32_t proposal,
 			    struct err_text *text)
 {
 	char path[FILE_PATH_BYTES];
-	const enum err e = path_of(path, keys, proposal, text);
+	enum err e = path_of(path, keys, proposal, text);
 
-	if (e)
-		return e;
-	overwrite(path);
-	if (owner_unlink(path) == 0)
-		return file_sync_folder(path, text);
-	return errno == ENOENT ? ERR_OK
-			       : file_fail(text, errno, "delete", path);
+	if (!e)
+		e = erase_temporaries(keys, proposal, text);
+	return e ? e : erase(path, text);
 }
 
 /* Returns 0 unless it is the name of a seed file. */

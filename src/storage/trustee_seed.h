@@ -14,7 +14,7 @@
 #include "crypto/hash.h"
 
 #define TRUSTEE_SEED_MAGIC   "bcaiseed"
-#define TRUSTEE_SEED_BYTES   143U
+#define TRUSTEE_SEED_BYTES   183U
 #define TRUSTEE_SEED_NAME    "trustee-%u.seed"
 #define TRUSTEE_SEED_PATTERN "trustee-*.seed*"
 
@@ -26,6 +26,10 @@ struct trustee_seed {
 	uint8_t attempt;
 	uint8_t privacy; /* enum privacy */
 	struct group_seed secret;
+	uint64_t time_ms; /* of the last block when it was created */
+	/* The only list that it may decrypt in a secret vote; zeros until its
+	 * first decryption. */
+	struct hash list;
 };
 
 void trustee_seed_write(struct writer *w, const struct trustee_seed *seed);
@@ -42,7 +46,8 @@ MUST_USE enum err trustee_seed_sync(const char *keys, uint32_t proposal,
 /* ERR_NOT_FOUND, ERR_KEY_DAMAGED, ERR_KEY_PERMISSIONS, ERR_IO */
 MUST_USE enum err trustee_seed_load(struct trustee_seed *out, const char *keys,
 				    uint32_t proposal, struct err_text *text);
-/* Overwrite and delete the file. A missing file is no error. */
+/* Overwrite and delete the file and its temporary copies. A missing file is no
+ * error. */
 MUST_USE enum err trustee_seed_erase(const char *keys, uint32_t proposal,
 				     struct err_text *text);
 

@@ -7,6 +7,7 @@
 #include "node/monitor/assessment.h"
 #include "node/state.h"
 #include "storage/store_tail.h"
+#include "storage/trustee_seed.h"
 #include "tests/nodesim/sim.h"
 
 enum planted planted;
@@ -88,4 +89,13 @@ uint64_t wrap_assessment_without_self(enum absence absences[VOTERS_MAX],
 
 	return planted == PLANTED_CAN_STOP_COUNTS_ITSELF ? a->online_weight
 							 : weight;
+}
+
+WRAP(trustee_seed_erase);
+enum err wrap_trustee_seed_erase(const char *keys, uint32_t proposal,
+				 struct err_text *text)
+{
+	return planted == PLANTED_SEEDS_KEPT
+		       ? ERR_OK
+		       : real_trustee_seed_erase(keys, proposal, text);
 }

@@ -14,7 +14,8 @@
 	X(PENDING_IS_REFUSED, "pending-is-refused")                            \
 	X(EVERY_GAP_IS_A_HALT, "every-gap-is-a-halt")                          \
 	X(ALWAYS_READY, "always-ready")                                        \
-	X(CAN_STOP_COUNTS_ITSELF, "can-stop-counts-itself")
+	X(CAN_STOP_COUNTS_ITSELF, "can-stop-counts-itself")                    \
+	X(SEEDS_KEPT, "seeds-kept")
 
 enum planted {
 	PLANTED_NOTHING,

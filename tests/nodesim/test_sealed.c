@@ -1,6 +1,7 @@
 /* Directed tests of the trustees of sealed votes. */
 #include "monitor/readings.h"
 #include "node/api/backend.h"
+#include "storage/trustee_seed.h"
 #include "tests/nodesim/directed.h"
 #include "tests/nodesim/sealed.h"
 
@@ -258,6 +259,24 @@ DIRECTED_TEST(seeds_outlast_a_wipe_and_a_restore)
 	operator_wipe(VICTIM, true);
 	host_start(VICTIM);
 	expect_opening(vote);
+}
+
+DIRECTED_TEST(a_seed_is_erased_once_the_ledger_has_passed_it_without_its_vote)
+{
+	struct trustee_seed seed = {.proposal = 9};
+
+	plan_sealed();
+	start();
+	host_kill(VICTIM);
+	seed.genesis = world.genesis_hash;
+	seed.time_ms = sim_wall_ms() + MINUTE / MS;
+	MUST(trustee_seed_save(host_path(VICTIM, "keys"), &seed, NULL));
+	host_start(VICTIM);
+	task_sleep(50 * SECOND);
+	EXPECT(sealed_has_seed(VICTIM, seed.proposal));
+	task_sleep(11 * SECOND);
+	finalise(hosts, 1);
+	EXPECT(AWAIT(!sealed_has_seed(VICTIM, seed.proposal), 20 * SECOND));
 }
 
 DIRECTED_TEST(no_share_is_made_before_the_end_of_voting_is_durable)

@@ -93,6 +93,9 @@ static enum err install(const char *keys, const struct trustee_seed *seed,
 			    "does not belong to the imported validator; move "
 			    "it elsewhere",
 			    seed->proposal);
+	/* Neither file may make the node forget which list it decrypted. */
+	else if (!e && hash_equal(&present.list, &(struct hash){0}))
+		e = trustee_seed_save(keys, seed, text);
 	group_wipe(&present, sizeof(present));
 	return e;
 }

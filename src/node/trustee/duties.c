@@ -46,7 +46,8 @@ static struct vote_stage stage_of(const struct node *n,
 	const struct hidden_vote *v = governance_hidden_vote(g, vote->proposal);
 
 	if (!v)
-		return (struct vote_stage){0};
+		return (struct vote_stage){
+			.duty = vote->may_have_seed ? DUTY_ORPHAN : DUTY_NONE};
 
 	const struct trustee *t = hidden_trustee(v, secret_key_public(n->key));
 	struct vote_stage stage = {.phase = v->phase,
@@ -88,6 +89,8 @@ static void update(const struct node *n, struct tracked_vote *vote)
 
 static bool is_over(const struct node *n, const struct tracked_vote *vote)
 {
+	if (!vote->stage.phase)
+		return true;
 	return vote->stage.phase >= HIDDEN_OPENING &&
 	       (!sync_is_level(n) ||
 		clock_span_ms(vote->phase_ms, clock_mono_ms()) > LINGER_MS);
@@ -118,7 +121,11 @@ static enum err run_task(void *context, const atomic_bool *stop,
 	struct trustee_duties *d = ((struct node *)context)->trustee;
 
 	(void)stop;
-	return d->job_stage.duty == DUTY_ERASE
+	d->is_seed_gone = d->job_stage.duty == DUTY_ERASE;
+	if (d->job_stage.duty == DUTY_ORPHAN)
+		return trustee_task_erase_orphan(&d->is_seed_gone, &d->task,
+						 text);
+	return d->is_seed_gone
 		       ? trustee_seed_erase(d->keys, d->task.proposal, text)
 		       : trustee_task_run(&d->task, text);
 }
@@ -151,7 +158,7 @@ static void on_task_done(void *context, enum err e, const char *text)
 	note_result(vote, e, text);
 	if (e)
 		return;
-	if (vote->stage.duty == DUTY_ERASE) {
+	if (d->is_seed_gone) {
 		vote->may_have_seed = false;
 		log_debug(NODE, "trustee of proposal %u: no seed remains",
 			  vote->proposal);
@@ -174,7 +181,7 @@ static bool is_due(const struct node *n, const struct tracked_vote *vote)
 	    clock_mono_ms() < vote->task_ms)
 		return false;
 	if (vote->stage.duty != DUTY_SERVE)
-		return vote->stage.duty == DUTY_ERASE;
+		return vote->stage.duty != DUTY_NONE;
 	return vote->stage.step ? sync_is_current(n) : sync_is_level(n);
 }
 
@@ -215,9 +222,13 @@ static void start_task(struct node *n)
 		.genesis = n->genesis_hash,
 		.trustee = *secret_key_public(n->key),
 		.proposal = vote->proposal,
-		.privacy = governance_proposal(g, vote->proposal)->privacy,
-		.vote = *governance_hidden_vote(g, vote->proposal),
+		.time_ms = ledger_last_block(n->ledger)->time_ms,
 	};
+	if (vote->stage.duty == DUTY_SERVE) {
+		d->task.privacy =
+			governance_proposal(g, vote->proposal)->privacy;
+		d->task.vote = *governance_hidden_vote(g, vote->proposal);
+	}
 	background_job_start(&d->job, n->loop, run_task, on_task_done, n);
 }
 

@@ -9,9 +9,10 @@
 #include "node/trustee/task.h"
 
 enum duty {
-	DUTY_NONE,  /* not a trustee, or the ledger lacks the vote so far */
-	DUTY_SERVE, /* the vote needs this node's seed */
-	DUTY_ERASE, /* the seed is of no further use */
+	DUTY_NONE,   /* not a trustee */
+	DUTY_SERVE,  /* the vote needs this node's seed */
+	DUTY_ERASE,  /* the seed is of no further use */
+	DUTY_ORPHAN, /* a seed exists, and the ledger lacks its vote so far */
 };
 
 /* The facts about a vote that decide this node's next action. */
@@ -48,6 +49,7 @@ struct trustee_duties {
 	struct tracked_vote *job_vote; /* stays listed while the job runs */
 	struct vote_stage job_stage;
 	struct trustee_task task;
+	bool is_seed_gone; /* a result of the job */
 };
 
 #endif

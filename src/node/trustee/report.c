@@ -1,6 +1,6 @@
 /* The trustees of running votes in `health`, metrics and `validator can-stop`.
- * A node knows only the condition of its own seeds, so it assumes that another
- * trustee that is online still has its seed. */
+ * A node knows only the condition of its own seeds, so a spare trustee is
+ * reported only on the condition that no other seed is lost. */
 #include "node/trustee/internal.h"
 
 #include "base/clock.h"
@@ -178,7 +178,7 @@ static void describe(char text[ERR_TEXT_BYTES], const struct node *n,
 			 r->vote->proposal, hidden_phase_name(r->v->phase),
 			 needed, r->v->count);
 	if (has_spare(r))
-		diagnosis_append(text, "and can spare %u",
+		diagnosis_append(text, "and can spare %u if no seed is lost",
 				 r->available - needed);
 	else if (r->available == needed)
 		diagnosis_append(text, "and can spare none");

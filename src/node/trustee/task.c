@@ -40,6 +40,7 @@ static enum err prepare_seed(struct trustee_seed *seed,
 			.key_id = dkg->id,
 			.attempt = dkg->attempt,
 			.privacy = (uint8_t)task->privacy,
+			.time_ms = task->time_ms,
 		};
 		random_bytes(&seed->secret, sizeof(seed->secret));
 		return trustee_seed_save(task->keys, seed, text);
@@ -91,4 +92,21 @@ enum err trustee_task_run(struct trustee_task *task, struct err_text *text)
 	task->message.size = made.data.size;
 	group_wipe(&seed, sizeof(seed));
 	return e;
+}
+
+/* An unreadable file, or the seed of another network, proves no rollback. */
+enum err trustee_task_erase_orphan(bool *is_gone,
+				   const struct trustee_task *task,
+				   struct err_text *text)
+{
+	struct trustee_seed seed = {0};
+	const enum err e =
+		trustee_seed_load(&seed, task->keys, task->proposal, NULL);
+
+	*is_gone = e == ERR_NOT_FOUND ||
+		   (!e && hash_equal(&seed.genesis, &task->genesis) &&
+		    seed.time_ms < task->time_ms);
+	group_wipe(&seed, sizeof(seed));
+	return *is_gone ? trustee_seed_erase(task->keys, task->proposal, text)
+			: ERR_OK;
 }

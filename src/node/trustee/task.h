@@ -18,6 +18,7 @@ struct trustee_task {
 	struct hash genesis;
 	struct public_key trustee; /* one without a fault */
 	uint32_t proposal;
+	uint64_t time_ms; /* of the last finalised block */
 	enum privacy privacy;
 	struct hidden_vote vote; /* from durable, finalised state */
 
@@ -29,5 +30,11 @@ struct trustee_task {
  * make it durable. An error's text names the file and the cause. */
 MUST_USE enum err trustee_task_run(struct trustee_task *task,
 				   struct err_text *text);
+/* For a proposal that is no hidden vote in the ledger: erase its seed if the
+ * ledger is later than the seed, because the network has then been rolled back.
+ * Sets *is_gone unless the file must stay. */
+MUST_USE enum err trustee_task_erase_orphan(bool *is_gone,
+					    const struct trustee_task *task,
+					    struct err_text *text);
 
 #endif

@@ -150,7 +150,7 @@ def test_trustees_are_killed_in_each_round(context):
         stop = first.rpc("validator.can_stop")
         assert not stop["can_stop"] and "is awaited" in stop["trustee"]
     cast(net, number)
-    assert wait_row(first, "(keyed) needs 3 of 4 trustees, and can spare 1")["ok"]
+    assert wait_row(first, "(keyed) needs 3 of 4 trustees, and can spare 1 if no seed is lost")["ok"]
     assert metrics(first)["trustee_duties"] == 1
     secrets = [seed(node, number).read_bytes()[SECRET] for node in net.nodes]
     assert len(set(secrets)) == 4

@@ -205,6 +205,51 @@ static void erasing_also_empties_other_links(void **state)
 	free(data);
 }
 
+static void a_replaced_file_and_a_temporary_file_keep_no_secret(void **state)
+{
+	static const uint8_t ZEROS[TRUSTEE_SEED_BYTES];
+	char other[FILE_PATH_BYTES];
+	uint8_t *data = NULL;
+	size_t size = 0;
+
+	(void)state;
+	commit();
+	assert_int_equal(file_path(other, keys, "trustee-7.seed.a1B2c3"),
+			 ERR_OK);
+	assert_int_equal(link(path, other), 0);
+	task.vote.dkg.attempt++;
+	commit();
+	assert_int_equal(file_read(&data, &size, other, 1024, NULL), ERR_OK);
+	assert_memory_equal(data, ZEROS, sizeof(ZEROS));
+	free(data);
+	assert_int_equal(trustee_seed_erase(keys, PROPOSAL, NULL), ERR_OK);
+	assert_int_equal(rmdir(keys), 0);
+}
+
+static bool erase_orphan(void)
+{
+	bool is_gone = false;
+
+	assert_int_equal(trustee_task_erase_orphan(&is_gone, &task, &text),
+			 ERR_OK);
+	assert_int_equal(file_is_there(keys, "trustee-7.seed"), !is_gone);
+	return is_gone;
+}
+
+static void only_a_later_block_of_its_network_orphans_a_seed(void **state)
+{
+	(void)state;
+	task.time_ms = 5000;
+	commit();
+	assert_false(erase_orphan());
+	task.time_ms++;
+	task.genesis.b[0]++;
+	assert_false(erase_orphan());
+	task.genesis.b[0]--;
+	assert_true(erase_orphan());
+	assert_true(erase_orphan());
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -218,6 +263,8 @@ int main(void)
 		TEST(a_lost_seed_is_found_while_nothing_is_awaited),
 		TEST(every_changed_bit_is_detected),
 		TEST(erasing_also_empties_other_links),
+		TEST(a_replaced_file_and_a_temporary_file_keep_no_secret),
+		TEST(only_a_later_block_of_its_network_orphans_a_seed),
 	};
 
 	if (crypto_init())
