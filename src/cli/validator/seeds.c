@@ -84,17 +84,16 @@ static enum err install(const char *keys, const struct trustee_seed *seed,
 	struct trustee_seed present = {0};
 	enum err e = trustee_seed_load(&present, keys, seed->proposal, text);
 
-	if (e == ERR_NOT_FOUND)
-		e = trustee_seed_save(keys, seed, text);
-	else if (!e && memcmp(present.secret.b, seed->secret.b,
-			      sizeof(seed->secret.b)) != 0)
+	if (!e && memcmp(present.secret.b, seed->secret.b,
+			 sizeof(seed->secret.b)) != 0)
 		e = err_set(text, ERR_FILE_EXISTS,
 			    "keys/" TRUSTEE_SEED_NAME " already exists and "
 			    "does not belong to the imported validator; move "
 			    "it elsewhere",
 			    seed->proposal);
 	/* Neither file may make the node forget which list it decrypted. */
-	else if (!e && hash_equal(&present.list, &(struct hash){0}))
+	if (e == ERR_NOT_FOUND ||
+	    (!e && hash_equal(&present.list, &(struct hash){0})))
 		e = trustee_seed_save(keys, seed, text);
 	group_wipe(&present, sizeof(present));
 	return e;

@@ -146,7 +146,8 @@ def test_trustees_are_killed_in_each_round(context):
     first, second, third, fourth = net.nodes
     for node in net.nodes:
         node.rpc("log.level", level="debug")
-    for number, _, _ in kill_in_each_round(net):
+    number = 1
+    for _ in kill_in_each_round(net):
         stop = first.rpc("validator.can_stop")
         assert not stop["can_stop"] and "is awaited" in stop["trustee"]
     cast(net, number)
