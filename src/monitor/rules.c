@@ -379,7 +379,9 @@ static const struct rule RULES[RULE_COUNT] = {
 		"space, correct the permissions, or move the file back; no "
 		"restart is needed. Backups contain no seeds. If the seed is "
 		"lost, inform the other trustees' operators, because their "
-		"nodes cannot detect the loss. See [Sealed "
+		"nodes cannot detect the loss. A node that has "
+		"decrypted one list of ballots refuses any other, for example "
+		"after a rollback; repeat that vote. See [Sealed "
 		"votes](operations/sealed-votes.md).",
 	.wake = "Page this node's operator.",
 },
@@ -420,7 +422,7 @@ static const struct rule RULES[RULE_COUNT] = {
 	.command = "bcai-gov health",
 	.then = "The `trustees` row names the unavailable trustees. An offline "
 		"trustee counts again when it returns with its seed, and a "
-		"former validator only while it is connected to this node. A "
+		"non-validator only while it is connected to this node. A "
 		"trustee that missed a deadline or was barred cannot return. "
 		"Keep the remaining trustees' nodes and their `keys` "
 		"directories until the vote ends.",

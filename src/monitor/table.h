@@ -340,7 +340,8 @@
 	X(TRUSTEE_AWAITED, "bcai_trustee_awaited_seconds", GAUGE, SECONDS, \
 	  NONE, \
 	  "Longest time for which this node has seen a hidden vote wait for " \
-	  "a trustee in its current phase. 0 if no trustee is awaited.") \
+	  "a trustee in its current phase or turn, less the time to prove " \
+	  "a turn. 0 if no trustee is awaited.") \
 	X(TRUSTEES_BARRED, "bcai_trustees_barred_total", COUNTER, NONE, NONE, \
 	  "Trustees that were barred for a false message, in the blocks " \
 	  "that this node applied within a day of their time.") \

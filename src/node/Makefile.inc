@@ -80,7 +80,8 @@ libnode_a_SOURCES = \
 	src/node/trustee/internal.h \
 	src/node/trustee/report.c \
 	src/node/trustee/task.c src/node/trustee/task.h \
-	src/node/trustee/trustee.h
+	src/node/trustee/trustee.h \
+	src/node/trustee/turns.c
 libnode_a_CFLAGS = $(AM_CFLAGS) $(LIBCYAML_CFLAGS) $(JANSSON_CFLAGS)
 
 bin_PROGRAMS += bcai-govd

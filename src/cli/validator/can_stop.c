@@ -158,7 +158,8 @@ const struct cli_command COMMAND_VALIDATOR_CAN_STOP = {
 		"confirms that it signs. A sentry does not count the "
 		"validators that it protects. A trustee of a hidden vote "
 		"must not stop during key generation. If the vote has no "
-		"spare trustee, it must not stop while its share is awaited, "
+		"spare trustee, it must not stop while it is needed to "
+		"decrypt, "
 		"or after it has left the validator set.",
 	.options = CAN_STOP_OPTIONS,
 	.is_local = true,

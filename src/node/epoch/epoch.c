@@ -130,9 +130,12 @@ static size_t list_neighbours(const struct node *n, struct public_key *list)
 {
 	const struct governance *g = ledger_governance(n->ledger);
 	const struct validator_plan *plan = &governance_settings(g)->validators;
+	const struct named_trustees *named = &governance_settings(g)->trustees;
 	const uint32_t now = n->voters.epoch;
 	size_t count = trustee_list_former(n, list, LIMIT_VALIDATORS);
 
+	for (uint32_t i = 0; i < named->count; i++)
+		add_neighbour(n, list, &count, &named->keys[i]);
 	for (uint32_t epoch = now && admits_previous(n) ? now - 1 : now + 1;
 	     epoch <= now + 1; epoch += 2) {
 		const struct validator_set *s = governance_validators(g, epoch);
@@ -154,7 +157,7 @@ bool epoch_may_end(const struct node *n)
 
 void epoch_update_neighbours(struct node *n)
 {
-	struct public_key list[4 * LIMIT_VALIDATORS];
+	struct public_key list[4 * LIMIT_VALIDATORS + NAMED_TRUSTEES_MAX];
 	size_t count, size;
 
 	if (!epoch_may_end(n))

@@ -56,7 +56,9 @@ static enum txpool_limit limit_of(void *context, const struct tx *tx)
 
 	if (public_key_equal(tx_payer(tx), secret_key_public(n->key)))
 		return TXPOOL_UNLIMITED;
-	if (tx->raw.size > BUDGET_EXEMPT_BYTES ||
+	/* The rows of a trustee's turn are large, and yet exempt. */
+	if ((tx->raw.size > BUDGET_EXEMPT_BYTES &&
+	     tx->payload.kind != PAYLOAD_TRUSTEE) ||
 	    ledger_is_charged(n->ledger, account_of(n, tx_payer(tx)), tx))
 		return TXPOOL_BUDGET;
 	return TXPOOL_ALLOWANCE;

@@ -118,7 +118,8 @@ static struct subject subject_of(const struct payload *p)
 		s.part = p->chain_report.kind;
 		s.number = p->chain_report.number;
 	} else if (p->kind == PAYLOAD_TRUSTEE) {
-		s.part = p->trustee.round << 8 | p->trustee.step;
+		s.part = p->trustee.part << 16 | p->trustee.round << 8 |
+			 p->trustee.step;
 		s.number = p->trustee.proposal;
 	}
 	return s;
@@ -261,6 +262,16 @@ enum err own_txs_problem(const struct own_txs *o, const struct payload *payload)
 	const struct item *item = find(o, payload);
 
 	return item && !item->said ? item->problem : ERR_OK;
+}
+
+size_t own_txs_pending(const struct own_txs *o, enum payload_kind kind)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < o->count; i++)
+		count += o->items[i].ticket != 0 &&
+			 o->items[i].subject.kind == kind;
+	return count;
 }
 
 /* Not about what was said: the next try may do at once. */

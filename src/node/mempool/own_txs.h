@@ -35,7 +35,7 @@ void own_txs_free(struct own_txs **o);
 /* Have it said; true when it stands in the ledger, or need not any more. Of the
  * kinds from link to chain_report, which are about one thing each, a
  * declaration, and evidence: one piece against each validator of an epoch. A
- * trustee has one message for each proposal, attempt and step. */
+ * trustee has one message for each proposal, round, step and part. */
 bool own_txs_say(struct own_txs *o, const struct payload *payload);
 /* What it says about the same thing is another now. */
 void own_txs_take_back(struct own_txs *o, const struct payload *payload);
@@ -43,6 +43,9 @@ void own_txs_take_back(struct own_txs *o, const struct payload *payload);
  * refused. */
 enum err own_txs_problem(const struct own_txs *o,
 			 const struct payload *payload);
+
+/* The number of submitted transactions of that kind without an outcome. */
+size_t own_txs_pending(const struct own_txs *o, enum payload_kind kind);
 
 /* Submit the transaction that waits for its signature, if that is ready. */
 void own_txs_on_signature(struct own_txs *o);

@@ -20,8 +20,11 @@
 /* Time for a former validator to learn of the end, and so to erase its seed,
  * before it loses its admission as a peer. */
 #define LINGER_MS 60000U
-/* The bridge and declarations share the nonces of the node's account. */
+/* The bridge and declarations share the nonces of the node's account, and a
+ * validator admits 1 MiB of an observer's pending transactions. */
 #define PENDING_MAX 8U
+/* A proof cannot be interrupted, and must not delay the node's exit. */
+#define CANCEL_MS 1000U
 
 /* ---- Tracking ---- */
 
@@ -33,6 +36,7 @@ static struct tracked_vote *track(struct trustee_duties *d, uint32_t proposal)
 	if (!vote) {
 		vote = mem_alloc(sizeof(*vote));
 		vote->proposal = proposal;
+		vote->turn_ms = TURN_NEVER;
 		DL_APPEND(d->votes, vote);
 	}
 	return vote;
@@ -51,9 +55,12 @@ static struct vote_stage stage_of(const struct node *n,
 
 	const struct trustee *t = hidden_trustee(v, secret_key_public(n->key));
 	struct vote_stage stage = {.phase = v->phase,
-				   .attempt = v->dkg.attempt};
+				   .attempt = v->dkg.attempt,
+				   .mix_step = v->mix.step,
+				   .holder = v->mix.steps[v->mix.step].trustee};
 
-	if (v->phase >= HIDDEN_OPENING || (t && t->fault)) {
+	if (phase_needs_no_seed(v->phase) ||
+	    (t && (t->fault || turns_has_decrypted(v, t)))) {
 		stage.duty = vote->may_have_seed ? DUTY_ERASE : DUTY_NONE;
 	} else if (t && t->sent != SENT_SHARE) {
 		stage.duty = DUTY_SERVE;
@@ -62,51 +69,85 @@ static struct vote_stage stage_of(const struct node *n,
 	return stage;
 }
 
+static bool is_same_progress(const struct vote_stage *a,
+			     const struct vote_stage *b)
+{
+	return a->phase == b->phase && a->attempt == b->attempt &&
+	       a->mix_step == b->mix_step && a->holder == b->holder;
+}
+
 static bool is_same_stage(const struct vote_stage *a,
 			  const struct vote_stage *b)
 {
-	return a->phase == b->phase && a->attempt == b->attempt &&
-	       a->duty == b->duty && a->step == b->step;
+	return is_same_progress(a, b) && a->duty == b->duty &&
+	       a->step == b->step;
 }
 
-static void update(const struct node *n, struct tracked_vote *vote)
+static void plan_turn(const struct node *n, struct tracked_vote *vote)
 {
-	const struct vote_stage stage = stage_of(n, vote);
+	const struct hidden_vote *v = governance_hidden_vote(
+		ledger_governance(n->ledger), vote->proposal);
 
-	if (is_same_stage(&stage, &vote->stage))
+	vote->turn_ms = TURN_NEVER;
+	if (vote->stage.duty != DUTY_SERVE)
 		return;
-	if (stage.phase != vote->stage.phase ||
-	    stage.attempt != vote->stage.attempt)
+
+	const uint64_t delay_ms =
+		turns_delay_ms(v, vote->proposal,
+			       hidden_trustee(v, secret_key_public(n->key)));
+
+	if (delay_ms != TURN_NEVER)
+		vote->turn_ms = clock_mono_ms() + delay_ms;
+}
+
+static void change_stage(const struct node *n, struct tracked_vote *vote,
+			 const struct vote_stage *stage)
+{
+	if (!is_same_progress(stage, &vote->stage))
 		vote->phase_ms = clock_mono_ms();
-	if (stage.duty != vote->stage.duty)
+	if (stage->duty != vote->stage.duty)
 		vote->error = ERR_OK;
-	vote->may_have_seed |= stage.duty == DUTY_SERVE;
-	vote->stage = stage;
+	vote->may_have_seed |= stage->duty == DUTY_SERVE;
+	vote->stage = *stage;
 	vote->height = ledger_last_block(n->ledger)->height;
 	vote->task_ms = 0;
 	vote->message.step = 0;
+	vote->has_retried = false;
+	plan_turn(n, vote);
 }
 
 static bool is_over(const struct node *n, const struct tracked_vote *vote)
 {
 	if (!vote->stage.phase)
 		return true;
-	return vote->stage.phase >= HIDDEN_OPENING &&
+	return phase_needs_no_seed(vote->stage.phase) &&
 	       (!sync_is_level(n) ||
 		clock_span_ms(vote->phase_ms, clock_mono_ms()) > LINGER_MS);
 }
 
+/* Two jobs must never write one seed file. */
+static bool has_job(const struct trustee_duties *d,
+		    const struct tracked_vote *vote)
+{
+	return vote == d->clerk.vote || vote == d->prover.vote;
+}
+
 static void update_all(struct node *n)
 {
+	const struct governance *g = ledger_governance(n->ledger);
 	struct trustee_duties *d = n->trustee;
 	struct tracked_vote *vote;
 	struct tracked_vote *next;
 
 	DL_FOREACH_SAFE(d->votes, vote, next)
 	{
-		update(n, vote);
+		const struct vote_stage stage = stage_of(n, vote);
+
+		if (!is_same_stage(&stage, &vote->stage))
+			change_stage(n, vote, &stage);
+		turns_update(vote, governance_hidden_vote(g, vote->proposal));
 		if (!is_over(n, vote) || vote->may_have_seed ||
-		    vote == d->job_vote)
+		    has_job(d, vote))
 			continue;
 		DL_DELETE(d->votes, vote);
 		free(vote);
@@ -118,16 +159,16 @@ static void update_all(struct node *n)
 static enum err run_task(void *context, const atomic_bool *stop,
 			 struct err_text *text)
 {
-	struct trustee_duties *d = ((struct node *)context)->trustee;
+	struct trustee_worker *w = context;
 
 	(void)stop;
-	d->is_seed_gone = d->job_stage.duty == DUTY_ERASE;
-	if (d->job_stage.duty == DUTY_ORPHAN)
-		return trustee_task_erase_orphan(&d->is_seed_gone, &d->task,
+	w->is_seed_gone = w->stage.duty == DUTY_ERASE;
+	if (w->stage.duty == DUTY_ORPHAN)
+		return trustee_task_erase_orphan(&w->is_seed_gone, &w->task,
 						 text);
-	return d->is_seed_gone
-		       ? trustee_seed_erase(d->keys, d->task.proposal, text)
-		       : trustee_task_run(&d->task, text);
+	return w->is_seed_gone ? trustee_seed_erase(w->task.keys,
+						    w->task.proposal, text)
+			       : trustee_task_run(&w->task, text);
 }
 
 static void note_result(struct tracked_vote *vote, enum err e, const char *text)
@@ -145,31 +186,53 @@ static void note_result(struct tracked_vote *vote, enum err e, const char *text)
 			 vote->proposal);
 }
 
+/* A turn can outlast the stage in which it was begun. */
+static void take_turn(struct trustee_worker *w, enum err e)
+{
+	if (e) {
+		turn_free(w->task.turn);
+	} else if (w->task.turn) {
+		w->vote->turn = w->task.turn;
+		log_info(NODE,
+			 "trustee of proposal %u: proved a %s of %u ballots",
+			 w->vote->proposal,
+			 turn_is_decryption(w->task.turn) ? "decryption"
+							  : "shuffle",
+			 w->task.vote.mix.ballots);
+	}
+	w->task.turn = NULL;
+}
+
 static void on_task_done(void *context, enum err e, const char *text)
 {
-	struct node *n = context;
-	struct trustee_duties *d = n->trustee;
-	struct tracked_vote *vote = d->job_vote;
+	struct trustee_worker *w = context;
+	struct tracked_vote *vote = w->vote;
 
-	d->job_vote = NULL;
-	trustee_wake(n);
-	if (!is_same_stage(&d->job_stage, &vote->stage))
+	take_turn(w, e);
+	w->vote = NULL;
+	trustee_wake(w->node);
+	if (!is_same_stage(&w->stage, &vote->stage))
 		return;
 	note_result(vote, e, text);
 	if (e)
 		return;
-	if (d->is_seed_gone) {
+	if (w->is_seed_gone) {
 		vote->may_have_seed = false;
 		log_debug(NODE, "trustee of proposal %u: no seed remains",
 			  vote->proposal);
 		return;
 	}
-	if (d->task.message.step && !vote->message.step)
+	if (w->task.message.step && !vote->message.step)
 		log_info(NODE,
 			 "trustee of proposal %u: sending the step \"%s\"",
 			 vote->proposal,
-			 trustee_step_name(d->task.message.step));
-	vote->message = d->task.message;
+			 trustee_step_name(w->task.message.step));
+	vote->message = w->task.message;
+}
+
+static bool needs_turn(const struct tracked_vote *vote)
+{
+	return !vote->turn && clock_mono_ms() >= vote->turn_ms;
 }
 
 /* A node that is behind could publish the share of a vote that has since been
@@ -177,8 +240,14 @@ static void on_task_done(void *context, enum err e, const char *text)
  * confirm that. */
 static bool is_due(const struct node *n, const struct tracked_vote *vote)
 {
+	const bool is_paused = clock_mono_ms() < vote->task_ms;
+
 	if (vote->height > commit_durable_height(n) ||
-	    clock_mono_ms() < vote->task_ms)
+	    has_job(n->trustee, vote))
+		return false;
+	if (needs_turn(vote))
+		return !(vote->error && is_paused) && sync_is_current(n);
+	if (is_paused)
 		return false;
 	if (vote->stage.duty != DUTY_SERVE)
 		return vote->stage.duty != DUTY_NONE;
@@ -186,13 +255,13 @@ static bool is_due(const struct node *n, const struct tracked_vote *vote)
 }
 
 /* An owed message comes before checks and erasures. */
-static struct tracked_vote *next_due(const struct node *n)
+static struct tracked_vote *next_due(const struct node *n, bool is_turn)
 {
 	struct tracked_vote *first = NULL;
 	struct tracked_vote *vote;
 
 	DL_FOREACH (n->trustee->votes, vote) {
-		if (!is_due(n, vote))
+		if (!is_due(n, vote) || needs_turn(vote) != is_turn)
 			continue;
 		if (vote->stage.step && !vote->message.step)
 			return vote;
@@ -202,42 +271,59 @@ static struct tracked_vote *next_due(const struct node *n)
 	return first;
 }
 
-static void start_task(struct node *n)
+static void start_task(struct node *n, struct trustee_worker *w)
 {
 	const struct governance *g = ledger_governance(n->ledger);
-	struct trustee_duties *d = n->trustee;
-
-	if (n->stopping || d->job || ledger_is_in_block(n->ledger))
-		return;
-	update_all(n);
-
-	struct tracked_vote *vote = next_due(n);
+	const bool is_turn = w == &n->trustee->prover;
+	struct tracked_vote *vote = w->job ? NULL : next_due(n, is_turn);
 
 	if (!vote)
 		return;
-	d->job_vote = vote;
-	d->job_stage = vote->stage;
-	d->task = (struct trustee_task){
-		.keys = d->keys,
+	w->node = n;
+	w->vote = vote;
+	w->stage = vote->stage;
+	w->task = (struct trustee_task){
+		.keys = n->trustee->keys,
 		.genesis = n->genesis_hash,
 		.trustee = *secret_key_public(n->key),
 		.proposal = vote->proposal,
 		.time_ms = ledger_last_block(n->ledger)->time_ms,
 	};
 	if (vote->stage.duty == DUTY_SERVE) {
-		d->task.privacy =
+		const struct hidden_vote *v =
+			governance_hidden_vote(g, vote->proposal);
+
+		w->task.privacy =
 			governance_proposal(g, vote->proposal)->privacy;
-		d->task.vote = *governance_hidden_vote(g, vote->proposal);
+		w->task.vote = *v;
+		if (is_turn)
+			w->task.turn =
+				turn_new(g, vote->proposal,
+					 hidden_trustee(v, &w->task.trustee));
 	}
-	background_job_start(&d->job, n->loop, run_task, on_task_done, n);
+	background_job_start(&w->job, n->loop, run_task, on_task_done, w);
+}
+
+static void start_tasks(struct node *n)
+{
+	if (n->stopping || ledger_is_in_block(n->ledger))
+		return;
+	update_all(n);
+	start_task(n, &n->trustee->prover);
+	start_task(n, &n->trustee->clerk);
 }
 
 /* ---- Messages ---- */
 
+bool duties_can_send(const struct node *n)
+{
+	return own_txs_pending(n->own_txs, PAYLOAD_TRUSTEE) < PENDING_MAX;
+}
+
+/* The short messages come first, because their deadlines are the shortest. */
 static void submit_messages(struct node *n)
 {
-	const struct tracked_vote *vote;
-	unsigned pending = 0;
+	struct tracked_vote *vote;
 
 	DL_FOREACH (n->trustee->votes, vote) {
 		const struct trustee_message *m = &vote->message;
@@ -249,10 +335,11 @@ static void submit_messages(struct node *n)
 				    .data = {m->data, m->size}},
 		};
 
-		if (m->step && pending < PENDING_MAX &&
-		    !own_txs_say(n->own_txs, &p))
-			pending += own_txs_problem(n->own_txs, &p) == ERR_OK;
+		if (m->step && duties_can_send(n))
+			own_txs_say(n->own_txs, &p);
 	}
+	DL_FOREACH (n->trustee->votes, vote)
+		turns_send(n, vote);
 }
 
 static void on_wake(struct ev_loop *loop, ev_timer *w, int events)
@@ -261,7 +348,7 @@ static void on_wake(struct ev_loop *loop, ev_timer *w, int events)
 
 	(void)loop;
 	(void)events;
-	start_task(n);
+	start_tasks(n);
 	if (!n->stopping && sync_is_current(n))
 		submit_messages(n);
 }
@@ -306,7 +393,7 @@ void trustee_on_applied(struct node *n, const struct ledger_update *up)
 	}
 	update_all(n);
 	/* Under load, the timer may never run between two blocks. */
-	start_task(n);
+	start_tasks(n);
 }
 
 /* ---- Opening and closing ---- */
@@ -357,13 +444,17 @@ void trustee_close(struct node *n)
 
 	if (!d)
 		return;
-	background_job_cancel(&d->job);
+	background_job_cancel(&d->clerk.job);
 	ev_timer_stop(n->loop, &d->wake);
 	DL_FOREACH_SAFE(d->votes, vote, next)
 	{
+		turn_free(vote->turn);
 		free(vote);
 	}
-	free(d);
+	if (background_job_cancel_within(&d->prover.job, CANCEL_MS)) {
+		turn_free(d->prover.task.turn);
+		free(d);
+	}
 	n->trustee = NULL;
 }
 

@@ -35,7 +35,7 @@ struct review {
 	/* Why a trustee does not count, or NULL. */
 	const char *hindrances[DKG_TRUSTEES_MAX];
 	uint32_t available, awaited;
-	bool counts_self; /* this node is available, and its share is secret */
+	bool counts_self; /* this node is available, and its seed is needed */
 	uint64_t awaited_ms;
 };
 
@@ -74,20 +74,27 @@ static enum absence absence_of(const struct presence *p,
 }
 
 static const char *hindrance_of(const struct presence *p,
-				const struct tracked_vote *vote,
-				const struct trustee *t)
+				const struct review *r, const struct trustee *t)
 {
 	if (t->fault)
 		return t->fault == TRUSTEE_BARRED ? "is barred"
 						  : "missed a deadline";
-	if (t->sent == SENT_SHARE)
+	if (t->sent == SENT_SHARE || turns_has_decrypted(r->v, t))
 		return NULL;
 	if (public_key_equal(&t->key, secret_key_public(p->d->node->key)))
-		return vote->error ? "cannot use its seed" : NULL;
+		return r->vote->error ? "cannot use its seed" : NULL;
 
 	const enum absence absence = absence_of(p, &t->key);
 
 	return absence == ABSENCE_NONE ? NULL : absence_text(absence);
+}
+
+/* Other trustees may take over a turn, but the vote does not wait for that. */
+static bool is_awaited(const struct hidden_vote *v, const struct trustee *t)
+{
+	const struct trustee *holder = secret_step_trustee(v, v->mix.step);
+
+	return hidden_awaited_step(v, t) && (!holder || holder == t);
 }
 
 /* Returns false unless the vote depends on its trustees. */
@@ -97,7 +104,7 @@ static bool review_make(struct review *out, const struct presence *p,
 	const struct hidden_vote *v = governance_hidden_vote(
 		ledger_governance(p->d->node->ledger), vote->proposal);
 
-	if (!v || v->phase < HIDDEN_COMMIT || v->phase > HIDDEN_SHARES)
+	if (!v || v->phase < HIDDEN_COMMIT || phase_needs_no_seed(v->phase))
 		return false;
 	*out = (struct review){
 		.vote = vote,
@@ -107,13 +114,17 @@ static bool review_make(struct review *out, const struct presence *p,
 	for (uint32_t i = 0; i < v->count; i++) {
 		const struct trustee *t = &v->trustees[i];
 
-		out->hindrances[i] = hindrance_of(p, vote, t);
+		out->hindrances[i] = hindrance_of(p, out, t);
 		out->available += !out->hindrances[i];
-		out->awaited += hidden_awaited_step(v, t) != 0;
+		out->awaited += is_awaited(v, t);
 	}
+
+	const uint64_t working_ms =
+		v->phase == HIDDEN_TURN ? turns_proving_ms(v) : 0;
+
 	if (out->awaited > 0)
-		out->awaited_ms =
-			clock_span_ms(vote->phase_ms, clock_mono_ms());
+		out->awaited_ms = clock_span_ms(vote->phase_ms + working_ms,
+						clock_mono_ms());
 	return true;
 }
 
@@ -149,16 +160,16 @@ static void name_trustees(char text[ERR_TEXT_BYTES], const struct node *n,
 
 	for (uint32_t i = 0; i < r->v->count; i++) {
 		const struct trustee *t = &r->v->trustees[i];
-		const bool is_awaited = hidden_awaited_step(r->v, t) != 0;
+		const bool awaited = is_awaited(r->v, t);
 		const char *hindrance = r->hindrances[i];
 		const size_t used = strlen(text);
 
-		if (!is_awaited && !hindrance)
+		if (!awaited && !hindrance)
 			continue;
 		diagnosis_append(text, "; %s %s%s%s",
 				 label_of_key(label, n, &t->key),
-				 is_awaited ? "is awaited" : "",
-				 is_awaited && hindrance ? " and " : "",
+				 awaited ? "is awaited" : "",
+				 awaited && hindrance ? " and " : "",
 				 hindrance ? hindrance : "");
 		if (strlen(text) + MORE_BYTES >= ERR_TEXT_BYTES) {
 			text[used] = '\0';
@@ -169,14 +180,31 @@ static void name_trustees(char text[ERR_TEXT_BYTES], const struct node *n,
 		diagnosis_append(text, "; %u more", unnamed);
 }
 
+static void name_progress(char text[ERR_TEXT_BYTES],
+			  const struct hidden_vote *v)
+{
+	const uint32_t turns = v->dkg.threshold;
+
+	if (v->phase == HIDDEN_TURN || v->phase == HIDDEN_VERIFYING)
+		diagnosis_append(text, "%s%s %u of %u",
+				 v->phase == HIDDEN_TURN ? "" : "verifying ",
+				 secret_is_shuffle(v, v->mix.step)
+					 ? "shuffle"
+					 : "decryption",
+				 v->mix.step % turns + 1, turns);
+	else
+		diagnosis_append(text, "%s", hidden_phase_name(v->phase));
+}
+
 static void describe(char text[ERR_TEXT_BYTES], const struct node *n,
 		     const struct review *r)
 {
 	const uint32_t needed = r->v->dkg.threshold;
 
-	diagnosis_append(text, "proposal %u (%s) needs %u of %u trustees, ",
-			 r->vote->proposal, hidden_phase_name(r->v->phase),
-			 needed, r->v->count);
+	diagnosis_append(text, "proposal %u (", r->vote->proposal);
+	name_progress(text, r->v);
+	diagnosis_append(text, ") needs %u of %u trustees, ", needed,
+			 r->v->count);
 	if (has_spare(r))
 		diagnosis_append(text, "and can spare %u if no seed is lost",
 				 r->available - needed);
@@ -267,9 +295,19 @@ enum stop_effect {
 	STOP_REFUSED,
 };
 
+/* A former validator is not expected back. */
+static bool is_expected_back(const struct diagnosis *d)
+{
+	const struct governance *g = ledger_governance(d->node->ledger);
+
+	return d->facts.seat >= 0 ||
+	       named_trustees_include(&governance_settings(g)->trustees,
+				      secret_key_public(d->node->key));
+}
+
 /* A stop during key generation removes the trustee permanently. During voting,
- * a validator may restart even without a spare, or else one vote would block
- * upgrades for its whole period. A former validator is not expected back. */
+ * a trustee may restart even without a spare, or else one vote would block
+ * upgrades for its whole period. */
 static enum stop_effect stop_effect_of(const struct review *r,
 				       const struct diagnosis *d)
 {
@@ -279,7 +317,7 @@ static enum stop_effect stop_effect_of(const struct review *r,
 		return STOP_REFUSED;
 	if (has_spare(r))
 		return STOP_SPARED;
-	return r->v->phase == HIDDEN_SHARES || d->facts.seat < 0
+	return r->v->phase != HIDDEN_KEYED || !is_expected_back(d)
 		       ? STOP_REFUSED
 		       : STOP_MUST_RETURN;
 }

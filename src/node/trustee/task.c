@@ -76,6 +76,41 @@ static enum err load_seed(struct trustee_seed *seed,
 	return ERR_OK;
 }
 
+/* The decryptions of two lists that differ in one ballot would reveal that
+ * ballot. A network that was rolled back could request the second list. */
+static enum err bind_list(struct trustee_seed *seed,
+			  const struct trustee_task *task,
+			  struct err_text *text)
+{
+	struct hash list;
+
+	turn_list_hash(&list, task->turn);
+	if (hash_equal(&seed->list, &list))
+		return trustee_seed_sync(task->keys, task->proposal, text);
+	if (!hash_equal(&seed->list, &(struct hash){0}))
+		return err_set(text, ERR_WRONG_STATE,
+			       "keys/" TRUSTEE_SEED_NAME " has already "
+			       "decrypted another list of ballots",
+			       task->proposal);
+	seed->list = list;
+	return trustee_seed_save(task->keys, seed, text);
+}
+
+static enum err prove(struct trustee_seed *seed,
+		      const struct trustee_task *task, struct err_text *text)
+{
+	enum err e = turn_is_decryption(task->turn)
+			     ? bind_list(seed, task, text)
+			     : ERR_OK;
+	struct group_seed fresh;
+
+	random_bytes(&fresh, sizeof(fresh));
+	if (!e)
+		e = turn_prove(task->turn, &seed->secret, &fresh, text);
+	group_wipe(&fresh, sizeof(fresh));
+	return e;
+}
+
 enum err trustee_task_run(struct trustee_task *task, struct err_text *text)
 {
 	const struct trustee *t = hidden_trustee(&task->vote, &task->trustee);
@@ -85,7 +120,9 @@ enum err trustee_task_run(struct trustee_task *task, struct err_text *text)
 	enum err e = step == TRUSTEE_COMMIT ? prepare_seed(&seed, task, text)
 					    : load_seed(&seed, task, t, text);
 
-	if (!e && step)
+	if (!e && task->turn)
+		e = prove(&seed, task, text);
+	else if (!e && step && task->vote.phase != HIDDEN_TURN)
 		e = hidden_make_message(&made, task->message.data, &task->vote,
 					task->proposal, t, &seed.secret, text);
 	task->message.step = made.step;

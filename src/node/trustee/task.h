@@ -5,7 +5,7 @@
 #define BCAI_NODE_TRUSTEE_TASK_H
 
 #include "crypto/sign.h"
-#include "governance/hidden/hidden.h"
+#include "governance/hidden/turn.h"
 
 struct trustee_message {
 	enum trustee_step step; /* 0 if there is no message */
@@ -21,13 +21,16 @@ struct trustee_task {
 	uint64_t time_ms; /* of the last finalised block */
 	enum privacy privacy;
 	struct hidden_vote vote; /* from durable, finalised state */
+	struct turn *turn;	 /* borrowed; to be proven, or NULL */
 
 	struct trustee_message message; /* the result */
 };
 
 /* Check that the seed file matches the trustee's commitment, and make the
  * message that the vote awaits, if any. For a commit, first create the seed and
- * make it durable. An error's text names the file and the cause. */
+ * make it durable. Prove the turn, if there is one; for a decryption, first
+ * make the hash of its list durable, and fail if the seed has decrypted another
+ * list. An error's text names the file and the cause. */
 MUST_USE enum err trustee_task_run(struct trustee_task *task,
 				   struct err_text *text);
 /* For a proposal that is no hidden vote in the ledger: erase its seed if the

@@ -28,7 +28,7 @@ void trustee_wake(struct node *n);
 
 /* Whether a running vote needs a seed of this node. */
 bool trustee_has_duty(const struct node *n);
-/* List at most `max` trustees of running votes that have left the validator
+/* List at most `max` trustees of running votes that are not in the validator
  * set. They must stay admitted as peers, or their shares could not arrive. */
 size_t trustee_list_former(const struct node *n, struct public_key *out,
 			   size_t max);
