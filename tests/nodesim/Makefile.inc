@@ -40,6 +40,9 @@ nodesim_SOURCES = \
 	tests/nodesim/sealed.c \
 	tests/nodesim/sealed.h \
 	tests/nodesim/search.c \
+	tests/nodesim/secret.c \
+	tests/nodesim/secret.h \
+	tests/nodesim/secret_time.c \
 	tests/nodesim/sim.c \
 	tests/nodesim/sim.h \
 	tests/nodesim/task.c \
@@ -51,6 +54,7 @@ nodesim_SOURCES = \
 	tests/nodesim/test_forwarding.c \
 	tests/nodesim/test_restarts.c \
 	tests/nodesim/test_sealed.c \
+	tests/nodesim/test_secret.c \
 	tests/nodesim/test_slowness.c \
 	tests/nodesim/test_submissions.c \
 	tests/nodesim/threads.c \

@@ -6,7 +6,7 @@
 #include "tests/nodesim/task.h"
 #include "tests/nodesim/world.h"
 
-#define SUBMISSIONS_MAX 8192u
+#define SUBMISSIONS_MAX 20000u
 
 const struct payload PROBE_PAYLOAD = {.kind = PAYLOAD_SET_NAME};
 

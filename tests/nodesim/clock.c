@@ -20,6 +20,14 @@ int wrap_clock_gettime(clockid_t id, struct timespec *out)
 	return 0;
 }
 
+uint64_t sim_cpu_us(void)
+{
+	struct timespec t = {0};
+
+	MUST(real_clock_gettime(CLOCK_THREAD_CPUTIME_ID, &t));
+	return (uint64_t)t.tv_sec * SECOND + (uint64_t)t.tv_nsec / 1000;
+}
+
 /* The node measures its work with this clock. Advancing it makes time slices
  * end at points that depend on the seed. */
 WRAP(clock_mono_us);

@@ -16,6 +16,11 @@ void keys_init(void)
 	is_replaced = true;
 }
 
+void keys_use_real_signatures(void)
+{
+	is_replaced = false;
+}
+
 struct secret_key *keys_make(unsigned number)
 {
 	const uint8_t seed[SEED_BYTES] = {'s', 'i', 'm', (uint8_t)number};

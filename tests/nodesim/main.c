@@ -10,7 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define JOBS_MAX 64u
+#define JOBS_MAX    64u
+#define BALLOTS_MAX 16000u
 /* The search for one planted fault gives up after this number of seeds. */
 #define PLANTED_SEEDS 400u
 
@@ -23,6 +24,9 @@ static const struct argp_option OPTIONS[] = {
 	{"directed", 'd', NULL, 0, "Run all directed tests"},
 	{"test", 't', "NAME", 0,
 	 "Run one directed test, and print the merged logs"},
+	{"secret-time", 'T', "BALLOTS", 0,
+	 "Measure the time to the result of a secret vote, with one core for "
+	 "each validator"},
 	{"planted", 'P', NULL, 0,
 	 "Check that the search finds each planted fault"},
 	{"plant", 'p', "NAME", 0, "Run with this planted fault"},
@@ -41,6 +45,9 @@ static struct {
 	bool finds_planted;
 	enum planted plant;
 } options = {.first = 1, .count = 20, .jobs = 1};
+
+static const struct directed_test SECRET_TIME = {"secret-time",
+						 scenario_secret_time};
 
 static struct run runs[JOBS_MAX];
 
@@ -108,6 +115,12 @@ static error_t on_option(int key, char *value, struct argp_state *state)
 		options.tests = parse_test(state, value);
 		options.test_count = 1;
 		sim.logs = true;
+		break;
+	case 'T':
+		scenario_ballots =
+			(uint32_t)parse_number(state, value, 1, BALLOTS_MAX);
+		options.tests = &SECRET_TIME;
+		options.test_count = 1;
 		break;
 	case 'P':
 		options.finds_planted = true;

@@ -231,3 +231,19 @@ bool reports_check_outage(void)
 	check_can_stop(&o, &hosts[sim_below(FOUNDERS)], true);
 	return !is_outdated(&o);
 }
+
+double reports_labelled_metric(struct host *h, enum metric m, unsigned label)
+{
+	struct node *n = host_enter(h);
+	struct readings r;
+
+	REQUIRE(n, "running: %s does not respond", h->name);
+	NODE_BACKEND.metrics(n, &r);
+	host_leave();
+	return readings_get(&r, m, label);
+}
+
+double reports_metric(struct host *h, enum metric m)
+{
+	return reports_labelled_metric(h, m, 0);
+}

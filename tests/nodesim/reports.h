@@ -3,6 +3,7 @@
 #define BCAI_NODESIM_REPORTS_H
 
 #include "admin/admin.h"
+#include "monitor/readings.h"
 #include "tests/nodesim/host.h"
 
 /* One row of the node's `health`, which must exist. */
@@ -14,5 +15,7 @@ bool reports_can_stop(struct host *h);
  * reports of all nodes. The faults remain. Returns false if a change of the
  * validator set made the result inconclusive. */
 bool reports_check_outage(void);
+double reports_metric(struct host *h, enum metric m);
+double reports_labelled_metric(struct host *h, enum metric m, unsigned label);
 
 #endif

@@ -3,6 +3,7 @@
 #include "base/files.h"
 #include "base/log.h"
 #include "tests/nodesim/keys.h"
+#include "tests/nodesim/scenario.h"
 #include "tests/nodesim/task.h"
 
 #include <signal.h>
@@ -68,7 +69,8 @@ static void *run_scenario(void *run)
 
 static _Noreturn void run_child(struct run *r, int verdict_fd)
 {
-	const struct rlimit cpu = {CPU_SECONDS_MAX, CPU_SECONDS_MAX + 1};
+	const rlim_t seconds = CPU_SECONDS_MAX + scenario_ballots / 10;
+	const struct rlimit cpu = {seconds, seconds + 1};
 
 	sim.verdict_fd = verdict_fd;
 	sim.is_steady = r->name != NULL;

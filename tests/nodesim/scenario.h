@@ -10,6 +10,10 @@ void scenario_search(void);
 /* The network idles until this time before the last check. */
 extern uint64_t scenario_seconds;
 
+/* Measure the time to the result of a secret vote with that many ballots. */
+void scenario_secret_time(void);
+extern uint32_t scenario_ballots;
+
 /* A test that arranges one situation, and so does not depend on a seed. */
 struct directed_test {
 	const char *name;

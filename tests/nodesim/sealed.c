@@ -1,6 +1,7 @@
 #include "tests/nodesim/sealed.h"
 
 #include "governance/hidden/ballot.h"
+#include "governance/hidden/turn.h"
 #include "node/state.h"
 #include "node/trustee/task.h"
 #include "storage/trustee_seed.h"
@@ -20,6 +21,13 @@ const struct payload SEALED_MOTION = {
 	.submit = {.type = TYPE_STANDARD,
 		   .title = {(const uint8_t *)"Sealed", 6},
 		   .privacy = PRIVACY_SEALED},
+};
+
+const struct payload SECRET_MOTION = {
+	.kind = PAYLOAD_SUBMIT,
+	.submit = {.type = TYPE_STANDARD,
+		   .title = {(const uint8_t *)"Secret", 6},
+		   .privacy = PRIVACY_SECRET},
 };
 
 static struct sealed_vote votes[ORACLE_PROPOSALS_MAX];
@@ -59,20 +67,37 @@ static enum choice choice_in(uint32_t proposal)
 	return (enum choice)(1 + proposal % CHOICES);
 }
 
-void sealed_cast(uint32_t proposal)
+void sealed_cast_as(const struct secret_key *key, uint32_t proposal,
+		    enum choice choice)
 {
 	const struct governance *g = ledger_governance(sim.host->node->ledger);
-	struct ballot ballot = {proposal, choice_in(proposal)};
+	struct ballot ballot = {proposal, choice};
 	uint8_t room[HIDDEN_FIELD_BYTES];
 	struct group_seed seed;
+	uint32_t account = 0;
 
+	MUST(!governance_find_account(g, &account, secret_key_public(key)));
 	random_bytes(&seed, sizeof(seed));
 	MUST(hidden_ballot_seal(&ballot, room, &votes[proposal].proposal, NULL,
-				voter_account(g), &seed, NULL));
+				account, &seed, NULL));
 	clients_send_entered(
-		voter,
+		key,
 		&(struct payload){.kind = PAYLOAD_VOTE, .vote = {&ballot, 1}},
 		ADMIN_WAIT_FINALIZED, HOUR);
+}
+
+void sealed_cast(uint32_t proposal)
+{
+	sealed_cast_as(voter, proposal, choice_in(proposal));
+}
+
+static const struct payload *next_motion(const struct governance *g)
+{
+	return governance_param_global(governance_params(g),
+				       PARAM_MEMBERS_EQUAL) &&
+			       !sim_one_in(4)
+		       ? &SECRET_MOTION
+		       : &SEALED_MOTION;
 }
 
 static void act_as_voter(const struct governance *g)
@@ -84,7 +109,7 @@ static void act_as_voter(const struct governance *g)
 		votes[number].proposal.proposer != voter_account(g)))
 		number--;
 	if (number == 0 || votes[number].trustees.phase == HIDDEN_ENDED)
-		clients_send_entered(voter, &SEALED_MOTION,
+		clients_send_entered(voter, next_motion(g),
 				     ADMIN_WAIT_FINALIZED, HOUR);
 	else if (votes[number].proposal.state == STATE_VOTING &&
 		 votes[number].ballots == 0)
@@ -127,11 +152,36 @@ static bool may_lack_seed(const struct host *h)
 	       trustee_on(h)->has_lied || trustee_on(h)->may_lack_seed;
 }
 
+static void check_list_is_recorded(const struct trustee_task *task)
+{
+	struct trustee_seed seed;
+	struct hash list;
+
+	turn_list_hash(&list, task->turn);
+	REQUIRE(!trustee_seed_load(&seed, task->keys, task->proposal, NULL) &&
+			hash_equal(&seed.list, &list),
+		"sealed: %s decrypted a list without recording it",
+		sim.host->name);
+}
+
 WRAP(trustee_task_run);
 enum err wrap_trustee_task_run(struct trustee_task *task, struct err_text *text)
 {
+	const struct sealed_vote *vote = &votes[task->proposal];
+	const struct node *n = sim.host->node;
+
+	REQUIRE(!task->turn || !n ||
+			vote->trustees.mix.step != task->vote.mix.step ||
+			vote->step_height <= commit_durable_height(n),
+		"sealed: %s began a turn in vote %u before its input was "
+		"durable",
+		sim.host->name, task->proposal);
+
 	const enum err e = real_trustee_task_run(task, text);
 
+	trustee_on(sim.host)->proofs += !e && task->turn;
+	if (!e && task->turn && turn_is_decryption(task->turn))
+		check_list_is_recorded(task);
 	REQUIRE(!e || e == ERR_DISK_FULL || may_lack_seed(sim.host),
 		"sealed: %s cannot use its seed: %s", sim.host->name,
 		text->text);
@@ -147,9 +197,52 @@ static void falsify(struct payload_trustee *out, uint8_t *room)
 		out->step = TRUSTEE_COMPLAIN;
 		out->data.size = sizeof(struct dkg_complaint);
 		room[0] = (uint8_t)(1 + sim_below(FOUNDERS));
+	} else if (out->step == TRUSTEE_ROWS) {
+		room[HASH_BYTES + sim_below(out->data.size - HASH_BYTES)] ^= 1;
 	} else {
 		room[sim_below(out->data.size)] ^= 1;
 	}
+}
+
+static void misbehave(struct payload_trustee *out, uint8_t *room)
+{
+	struct sealed_trustee *self = trustee_on(sim.host);
+	const enum trustee_conduct conduct = self->conduct;
+
+	if ((self->step && self->step != out->step) ||
+	    (self->mix_step &&
+	     self->mix_step != votes[out->proposal].trustees.mix.step + 1U))
+		return;
+	if (conduct == CONDUCT_HANGS) {
+		self->is_hanging = true;
+		task_wait(NULL, NEVER);
+	}
+	if (conduct == CONDUCT_LIES_FIRST)
+		EACH_HOST (h)
+			trustee_on(h)->conduct = CONDUCT_CORRECT;
+	if (conduct == CONDUCT_LIES || conduct == CONDUCT_LIES_FIRST ||
+	    (conduct == CONDUCT_LIES_SOMETIMES && sim_one_in(6)))
+		falsify(out, room);
+}
+
+WRAP(turn_part);
+void wrap_turn_part(struct payload_trustee *out,
+		    uint8_t room[TURN_PART_BYTES_MAX], const struct turn *turn,
+		    uint32_t part)
+{
+	real_turn_part(out, room, turn, part);
+	misbehave(out, room);
+}
+
+/* The ledger refuses a head for another round. */
+WRAP(turn_head);
+void wrap_turn_head(struct payload_trustee *out, const struct turn *turn)
+{
+	const uint32_t slow_step = trustee_on(sim.host)->slow_step;
+
+	real_turn_head(out, turn);
+	out->round += slow_step &&
+		      slow_step == votes[out->proposal].trustees.mix.step;
 }
 
 WRAP(hidden_make_message);
@@ -173,15 +266,7 @@ enum err wrap_hidden_make_message(struct payload_trustee *out,
 		"durable",
 		sim.host->name, trustee_step_name(out->step), number);
 	self->shares += out->step == TRUSTEE_SHARE;
-	if (self->step && self->step != out->step)
-		return e;
-	if (self->conduct == CONDUCT_HANGS) {
-		self->is_hanging = true;
-		task_wait(NULL, NEVER);
-	}
-	if (self->conduct == CONDUCT_LIES ||
-	    (self->conduct == CONDUCT_LIES_SOMETIMES && sim_one_in(6)))
-		falsify(out, room);
+	misbehave(out, room);
 	return e;
 }
 
@@ -193,6 +278,9 @@ static void check_ballots(const struct governance *g,
 			  const struct sealed_vote *vote)
 {
 	const uint32_t number = vote->proposal.number;
+	const uint32_t opened = vote->proposal.privacy == PRIVACY_SEALED
+					? vote->trustees.opened
+					: 0;
 
 	for (uint32_t i = 0; i < vote->ballots; i++) {
 		const struct governance_ballot *b =
@@ -200,14 +288,21 @@ static void check_ballots(const struct governance *g,
 
 		if (!b)
 			continue;
-		REQUIRE((b->choice != CHOICE_HIDDEN) ==
-				(i < vote->trustees.opened),
+		REQUIRE((b->choice != CHOICE_HIDDEN) == (i < opened),
 			"sealed: ballot %u of vote %u is open out of turn", i,
 			number);
 		REQUIRE(b->choice == CHOICE_HIDDEN ||
 				b->account != voter_account(g) ||
 				b->choice == choice_in(number),
 			"sealed: vote %u opened a false choice", number);
+		REQUIRE(!secret_is_decrypted(&vote->trustees) ||
+				b->account != voter_account(g) ||
+				governance_hidden_ballot(g, number, i)
+						->signer != b->account ||
+				vote->proposal.tally
+						.choice[choice_in(number) - 1]
+						.voters > 0,
+			"sealed: the secret vote %u lost a choice", number);
 	}
 }
 
@@ -217,26 +312,31 @@ static void check_trustees(const struct sealed_vote *vote, uint64_t time_ms)
 	const struct proposal *p = &vote->proposal;
 	const bool is_lost =
 		p->reason == REASON_NO_KEY || p->reason == REASON_NOT_DECRYPTED;
-	unsigned barred = 0;
+	unsigned removed = 0;
 	unsigned shares = 0;
 
 	for (uint32_t i = 0; i < v->count; i++) {
 		const struct trustee *t = &v->trustees[i];
 		const struct host *h = host_with_key(&t->key);
 
-		REQUIRE(t->fault != TRUSTEE_BARRED || trustee_on(h)->has_lied,
+		REQUIRE(t->fault != TRUSTEE_BARRED || !h ||
+				trustee_on(h)->has_lied,
 			"sealed: vote %u barred %s, which is correct",
 			p->number, h->name);
-		barred += t->fault == TRUSTEE_BARRED;
+		removed += t->fault == TRUSTEE_BARRED ||
+			   t->abandoned == SECRET_ABANDONED_MAX;
 		shares += t->sent == SENT_SHARE;
 	}
 	REQUIRE(shares == 0 || (p->state != STATE_VOTING &&
 				time_ms >= p->voting_end_ms),
 		"sealed: vote %u has a share before its end", p->number);
-	REQUIRE(v->opened == 0 || shares >= v->dkg.threshold,
+	REQUIRE(shares == 0 || p->privacy == PRIVACY_SEALED,
+		"sealed: the secret vote %u has a share", p->number);
+	REQUIRE(v->opened == 0 || shares >= v->dkg.threshold ||
+			v->mix.step == secret_steps(v),
 		"sealed: vote %u opened with too few shares", p->number);
 	REQUIRE(!is_lost || vote->had_short_wait ||
-			(barred > 0 &&
+			(removed > 0 &&
 			 hidden_sound_trustees(v) < v->dkg.threshold),
 		"sealed: vote %u expired with enough trustees", p->number);
 }
@@ -257,6 +357,9 @@ void sealed_on_block(const struct governance *g,
 			sim_log("vote %u: %s", i, hidden_phase_name(v->phase));
 		if (!vote->phase_heights[v->phase])
 			vote->phase_heights[v->phase] = block->height;
+		if (v->mix.step != vote->trustees.mix.step ||
+		    v->mix.ballots != vote->trustees.mix.ballots)
+			vote->step_height = block->height;
 		vote->proposal = *governance_proposal(g, i);
 		vote->trustees = *v;
 		vote->ballots = governance_ballot_count(g, i);
@@ -279,7 +382,7 @@ bool sealed_has_seed(const struct host *h, uint32_t proposal)
 
 static bool is_running(const struct hidden_vote *v)
 {
-	return v->phase >= HIDDEN_COMMIT && v->phase < HIDDEN_ENDED;
+	return v->phase >= HIDDEN_COMMIT && v->phase != HIDDEN_ENDED;
 }
 
 bool sealed_is_running(void)
@@ -301,7 +404,7 @@ static bool has_enough_trustees(const struct hidden_vote *v)
 		const struct host *h = host_with_key(&t->key);
 
 		count += t->sent == SENT_SHARE ||
-			 (!t->fault && h->is_enabled && !h->is_byzantine &&
+			 (!t->fault && h && h->is_enabled && !h->is_byzantine &&
 			  !trustee_on(h)->has_lied);
 	}
 	return count >= v->dkg.threshold;
@@ -329,11 +432,12 @@ void sealed_check_liveness(void)
 	}
 }
 
-unsigned sealed_opened_count(void)
+unsigned sealed_opened_count(enum privacy privacy)
 {
 	unsigned count = 0;
 
 	for (uint32_t i = 1; i <= last_vote; i++)
-		count += votes[i].trustees.opened > 0;
+		count += votes[i].trustees.opened > 0 &&
+			 votes[i].proposal.privacy == privacy;
 	return count;
 }

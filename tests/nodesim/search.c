@@ -45,6 +45,9 @@ static void choose_network(enum preset preset)
 static void plan_sealed_votes(void)
 {
 	sealed_add_voter();
+	/* A secret vote without a quorum is not decrypted. */
+	if (world.genesis.governance.value[PARAM_MEMBERS_EQUAL])
+		world_set("standard.quorum_bp", 1);
 	if (!sim_one_in(4))
 		world_set("trustee.wait_ms", SEALED_LONG_WAIT_MS);
 	if (sim_one_in(2))
@@ -112,11 +115,14 @@ void scenario_search(void)
 	task_wait(NULL, end);
 	liveness_check_checkpoints();
 	sim_pass("preset %s, protocol %u to %u, %" PRIu64
-		 " blocks, %u transactions, %u opened votes, %u epochs%s%s%s, "
+		 " blocks, %u transactions, %u sealed and %u secret votes, %u "
+		 "epochs%s%s%s, "
 		 "trace %016" PRIx64,
 		 preset_name(preset), world.genesis.protocol, oracle.protocol,
 		 oracle.height, clients_finalised_count(),
-		 sealed_opened_count(), oracle.validators.epoch + 1,
+		 sealed_opened_count(PRIVACY_SEALED),
+		 sealed_opened_count(PRIVACY_SECRET),
+		 oracle.validators.epoch + 1,
 		 oracle.evidence ? ", evidence" : "",
 		 timed_vote ? "" : ", no timed vote",
 		 checked_reports ? "" : ", reports inconclusive", sim.trace);

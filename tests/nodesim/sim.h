@@ -33,6 +33,7 @@ struct sim {
 	uint64_t now;
 	struct host *host; /* of the running code; NULL in the scenario */
 	bool is_steady;	   /* delays are exact, and nothing fails at random */
+	bool charges_cpu;  /* a host pauses for the CPU time of its tasks */
 	bool logs;
 	uint64_t trace; /* a hash of all messages and their times */
 	int verdict_fd;
@@ -47,6 +48,8 @@ bool sim_one_in(uint64_t count);
 uint64_t sim_delay(uint64_t mean);
 /* The true time of day. */
 uint64_t sim_wall_ms(void);
+/* The real CPU time of the process. */
+uint64_t sim_cpu_us(void);
 
 void sim_log(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Both end the run. A failure begins with the name of its invariant. */

@@ -45,9 +45,22 @@ static void release(struct slot *s)
 	*s = (struct slot){.due = NEVER, .stack = s->stack};
 }
 
+/* The host's only core was busy since the last switch of tasks. */
+static void charge_cpu(struct host *h)
+{
+	static uint64_t switched_us;
+	const uint64_t now_us = sim_cpu_us();
+
+	if (h && switched_us > 0)
+		h->frozen_until = sim.now + now_us - switched_us;
+	switched_us = now_us;
+}
+
 /* Find the next task, and advance the time until it is due. */
 static struct slot *choose(void)
 {
+	if (sim.charges_cpu)
+		charge_cpu(sim.host);
 	for (;;) {
 		struct slot *first = slots;
 		uint64_t due = NEVER;

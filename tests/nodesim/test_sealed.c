@@ -1,6 +1,5 @@
 /* Directed tests of the trustees of sealed votes. */
 #include "monitor/readings.h"
-#include "node/api/backend.h"
 #include "storage/trustee_seed.h"
 #include "tests/nodesim/directed.h"
 #include "tests/nodesim/sealed.h"
@@ -78,17 +77,6 @@ static struct sealed_trustee *instruct(const struct host *h,
 	return t;
 }
 
-static double metric(struct host *h, enum metric m)
-{
-	struct node *n = host_enter(h);
-	struct readings r;
-
-	EXPECT(n);
-	NODE_BACKEND.metrics(n, &r);
-	host_leave();
-	return readings_get(&r, m, 0);
-}
-
 static bool row_has(struct host *h, const char *text)
 {
 	const struct admin_check row = reports_health_row(h, "trustees");
@@ -162,7 +150,7 @@ DIRECTED_TEST(a_vote_opens_although_a_trustee_lies_in_any_step)
 		expect_opening(vote);
 		EXPECT(fault_of(vote, VICTIM) != TRUSTEE_SOUND);
 	}
-	EXPECT(metric(hosts, METRIC_TRUSTEES_BARRED) >= 3);
+	EXPECT(reports_metric(hosts, METRIC_TRUSTEES_BARRED) >= 3);
 }
 
 DIRECTED_TEST(reports_name_an_overdue_trustee_and_the_lost_spare)
@@ -179,15 +167,15 @@ DIRECTED_TEST(reports_name_an_overdue_trustee_and_the_lost_spare)
 	task_sleep(30 * SECOND);
 	EXPECT(reports_health_row(hosts, "trustees").is_warning);
 	EXPECT(row_has(hosts, "(deal)") && row_has(hosts, "; node3"));
-	EXPECT(metric(hosts, METRIC_TRUSTEE_AWAITED) > 30);
-	EXPECT(metric(hosts, METRIC_VOTES_WITHOUT_SPARE) == 0);
+	EXPECT(reports_metric(hosts, METRIC_TRUSTEE_AWAITED) > 30);
+	EXPECT(reports_metric(hosts, METRIC_VOTES_WITHOUT_SPARE) == 0);
 	instruct(VICTIM, CONDUCT_CORRECT, 0);
 	EXPECT(AWAIT(vote->trustees.phase == HIDDEN_KEYED, MINUTE));
 	restart(VICTIM);
 	cast(vote);
 	EXPECT(row_has(hosts, "can spare none; node3"));
-	EXPECT(metric(hosts, METRIC_TRUSTEE_AWAITED) == 0);
-	EXPECT(metric(hosts, METRIC_VOTES_WITHOUT_SPARE) == 1);
+	EXPECT(reports_metric(hosts, METRIC_TRUSTEE_AWAITED) == 0);
+	EXPECT(reports_metric(hosts, METRIC_VOTES_WITHOUT_SPARE) == 1);
 	EXPECT(AWAIT(reports_can_stop(hosts), 20 * SECOND));
 	expect_opening(vote);
 }
@@ -217,7 +205,7 @@ DIRECTED_TEST(a_former_validator_with_a_token_sends_its_share)
 	host_kill(&hosts[1]);
 	task_sleep(11 * SECOND);
 	EXPECT(!reports_health_row(&hosts[2], "trustees").ok);
-	EXPECT(metric(&hosts[2], METRIC_TRUSTEE_SEEDS_MISSING) == 1);
+	EXPECT(reports_metric(&hosts[2], METRIC_TRUSTEE_SEEDS_MISSING) == 1);
 	EXPECT(row_has(VICTIM, "can spare none"));
 	host_start(&hosts[1]);
 	restart(VICTIM);
