@@ -8,6 +8,8 @@ import re
 import shutil
 import subprocess
 
+import yaml
+
 from lib.daemon import Daemon
 from lib.network import CommandLine, Failure, Network, Node, Nodes, wait_until
 from lib.output import short_key
@@ -136,3 +138,15 @@ def is_named(result, node, says):
     fault = row_of(result, node)["fault"] or ""
     if says not in fault or f"peer {short_key(node)} {fault}" not in result.err:
         raise Failure(f"{node.name} is not named for {says!r}: {result.out} {result.err}")
+
+
+def make_private(node, unlisted):
+    """The node then admits `unlisted` only because of the ledger."""
+    config = pathlib.Path(node.folder, "config.yaml")
+    settings = yaml.safe_load(config.read_text("utf-8"))
+    settings["bootstrap"] = [peer for peer in settings.get("bootstrap", [])
+                             if not peer.startswith(unlisted.node_id)]
+    settings["strangers"] = "refuse"
+    settings.setdefault("http", {})["access"] = "members"
+    config.write_text(yaml.safe_dump(settings), "utf-8")
+    pathlib.Path(node.folder, "peers.json").unlink(missing_ok=True)

@@ -263,7 +263,8 @@ struct ballot lab_ballot(const struct lab *lab, uint32_t number,
 }
 
 enum err lab_seal(const struct lab *lab, struct ballot *ballot,
-		  uint8_t room[HIDDEN_FIELD_BYTES], uint32_t voter,
+		  uint8_t room[HIDDEN_FIELD_BYTES],
+		  const struct count_rules *rules, uint32_t voter,
 		  struct err_text *text)
 {
 	struct proposal p = {.number = ballot->proposal, .id = ballot->id};
@@ -274,7 +275,7 @@ enum err lab_seal(const struct lab *lab, struct ballot *ballot,
 	random_bytes(&seed, sizeof(seed));
 
 	const enum err e =
-		hidden_ballot_seal(ballot, room, &p, NULL, voter, &seed, text);
+		hidden_ballot_seal(ballot, room, &p, rules, voter, &seed, text);
 
 	group_wipe(&seed, sizeof(seed));
 	return e;

@@ -15,10 +15,12 @@
 #define LAB_BUDGET_ADVICE                                                      \
 	"start the network with --param account.bytes_per_epoch=4294967295"
 
+struct count_rules;
+
 struct lab_proposal {
 	bool has_id;
 	struct hash id;
-	struct group_point vote_key; /* of a sealed vote */
+	struct group_point vote_key; /* of a hidden vote */
 };
 
 struct lab {
@@ -56,9 +58,11 @@ enum err lab_wait_voting(struct lab *lab, const uint32_t *numbers,
  */
 struct ballot lab_ballot(const struct lab *lab, uint32_t number,
 			 uint32_t choice);
-/* Encrypt such a ballot on a sealed motion; it then borrows `room`. */
+/* Encrypt such a ballot; it then borrows `room`. `rules` is NULL for a motion.
+ */
 enum err lab_seal(const struct lab *lab, struct ballot *ballot,
-		  uint8_t room[HIDDEN_FIELD_BYTES], uint32_t voter,
+		  uint8_t room[HIDDEN_FIELD_BYTES],
+		  const struct count_rules *rules, uint32_t voter,
 		  struct err_text *text) MUST_USE;
 
 /* Wait, for at most `timeout_ms`, until the vote on the proposal is over. */

@@ -471,7 +471,7 @@ static enum err sign_one(struct load *l, const struct secret_key *key,
 		ballots[0].choice = load_http_choice(client);
 	for (uint64_t i = 0; l->privacy && i < l->ballots; i++) {
 		const enum err e = lab_seal(&l->lab, &ballots[i], fields[i],
-					    l->voter, &l->text);
+					    NULL, l->voter, &l->text);
 
 		if (e)
 			return e;

@@ -65,8 +65,8 @@ static enum err add_account(struct replay *r, struct genesis *genesis,
 }
 
 /* Everybody may vote, whatever the power; votes are token-weighted; nothing
- * closes before it was counted. What arrives counts at once. The last one is
- * the voting period: with history it is just long enough. */
+ * closes before it was counted. What arrives counts at once. With history, the
+ * voting period is just long enough. */
 static const struct {
 	const char *name;
 	uint64_t value;
@@ -85,23 +85,38 @@ static const struct {
 	{"standard.mechanism", MECHANISM_TOKEN},
 	{"standard.delay_ms", 0},
 	{"standard.voting_ms", VOTING_MS},
+	/* Only for a secret vote. */
+	{"members.equal", 1},
+	{"standard.privacy", 1U << PRIVACY_PUBLIC | 1U << PRIVACY_SECRET},
 };
 
-#define RULE_COUNT (sizeof(RULES) / sizeof(RULES[0]))
+#define RULE_COUNT   (sizeof(RULES) / sizeof(RULES[0]))
+#define PUBLIC_RULES (RULE_COUNT - 2)
+
+static size_t rule_count(const struct replay *r)
+{
+	return r->privacy == PRIVACY_SECRET ? RULE_COUNT : PUBLIC_RULES;
+}
+
+/* With one vote for each member, only members can propose. */
+static uint64_t proposer_stake(const struct replay *r)
+{
+	return r->privacy == PRIVACY_SECRET;
+}
 
 static uint64_t rule_value(const struct replay *r, size_t i)
 {
-	if (i + 1 == RULE_COUNT && r->file)
+	if (i + 1 == PUBLIC_RULES && r->file)
 		return replay_marks_voting_ms(r);
-	return i + 1 == RULE_COUNT && !r->independent ? history_voting_ms(r)
-						      : RULES[i].value;
+	return i + 1 == PUBLIC_RULES && !r->independent ? history_voting_ms(r)
+							: RULES[i].value;
 }
 
 static enum err set_rules(struct replay *r, struct genesis *genesis)
 {
 	enum err e = ERR_OK;
 
-	for (size_t i = 0; !e && i < RULE_COUNT; i++)
+	for (size_t i = 0; !e && i < rule_count(r); i++)
 		e = genesis_param_set(genesis, RULES[i].name, rule_value(r, i),
 				      &r->text);
 	return e;
@@ -136,7 +151,7 @@ static enum err make_genesis(struct replay *r, struct genesis *genesis)
 	if (!e)
 		e = set_rules(r, genesis);
 	if (!e)
-		e = add_account(r, genesis, REPLAY_PROPOSER, 0);
+		e = add_account(r, genesis, REPLAY_PROPOSER, proposer_stake(r));
 	progress_begin(&progress, r->cli, "creating accounts", "accounts",
 		       account_count(r));
 	for (uint32_t i = 0; !e && i < account_count(r); i++) {
@@ -209,6 +224,7 @@ enum err replay_account(struct replay *r, const struct secret_key *key,
 	json_put(params, "account", json_key(secret_key_public(key)));
 	e = lab_call(&r->lab, 0, "voter.get", params, &voter, &r->text);
 	*nonce = json_get_number(voter, "nonce");
+	r->account = (uint32_t)json_get_number(voter, "index");
 	if (stake)
 		*stake = json_get_number(voter, "stake");
 	json_decref(voter);
@@ -221,6 +237,7 @@ enum err replay_submit(struct replay *r, const struct secret_key *key,
 	struct payload payload = {.kind = PAYLOAD_SUBMIT};
 
 	payload.submit.type = TYPE_STANDARD;
+	payload.submit.privacy = r->privacy;
 	payload.submit.title = cli_bytes(r->election.proposals[proposal].title);
 	if (r->file)
 		payload.submit.actions = (struct action_list){&r->action, 1};
@@ -235,11 +252,15 @@ enum err replay_ballot(struct replay *r, const struct secret_key *key,
 	const struct payload payload = {.kind = PAYLOAD_VOTE,
 					.vote = {&ballot, 1}};
 	uint8_t marks[MARKS_BYTES_MAX];
+	uint8_t hidden[HIDDEN_FIELD_BYTES];
 	enum err e = ERR_OK;
 
 	if (r->file)
 		e = replay_marks_encode(r, &ballot.marks, marks,
 					(size_t)(b - r->election.ballots));
+	if (!e && r->privacy)
+		e = lab_seal(&r->lab, &ballot, hidden, &r->rules, r->account,
+			     &r->text);
 	return e ? e : bulk_add(&r->bulk, key, nonce, &payload, &r->text);
 }
 
@@ -282,7 +303,7 @@ static enum err sign_ballot(struct replay *r, const struct election_ballot *b)
 	e = replay_key(r, name, &key, &r->text);
 	if (e)
 		return e;
-	if (r->running)
+	if (r->running || r->privacy)
 		e = replay_account(r, key, &nonce, NULL);
 	if (!e)
 		e = replay_ballot(r, key, nonce, b);
@@ -528,7 +549,7 @@ static json_t *voters_value(const struct replay *r, const char *path)
 {
 	json_t *o = json_object(), *params = json_array();
 
-	for (size_t i = 0; i < RULE_COUNT; i++) {
+	for (size_t i = 0; i < rule_count(r); i++) {
 		char text[64];
 
 		snprintf(text, sizeof(text), "%s=%" PRIu64, RULES[i].name,
@@ -585,6 +606,22 @@ static bool has_ballot_suffix(const char *path)
 	return dot && (!strcasecmp(dot, ".blt") || !strcasecmp(dot, ".pb"));
 }
 
+static enum err read_privacy(struct replay *r, bool has_marks)
+{
+	const char *mode = cli_option(r->cli, "privacy");
+
+	if (!mode || strcasecmp(mode, "public") == 0)
+		return ERR_OK;
+	r->privacy = cli_named(mode, privacy_name);
+	if (!r->privacy)
+		return err_set(&r->text, ERR_USAGE,
+			       "--privacy must be public, sealed or secret");
+	return has_marks
+		       ? ERR_OK
+		       : err_set(&r->text, ERR_USAGE,
+				 "--privacy needs a ballot file and --method");
+}
+
 static enum err load(struct replay *r, const char *path)
 {
 	static const struct cli_option FILE_OPTIONS[] = {OPTIONS_BALLOT_FILE,
@@ -599,6 +636,9 @@ static enum err load(struct replay *r, const char *path)
 	if (has_marks && titles)
 		return err_set(&r->text, ERR_USAGE,
 			       "--titles does not apply to a ballot file");
+	e = read_privacy(r, has_marks);
+	if (e)
+		return e;
 	if (has_marks)
 		return replay_marks_load(r, path);
 	e = election_load(r->cli, &r->election, path, &r->text);
@@ -672,6 +712,10 @@ static const struct cli_option REPLAY_OPTIONS[] = {
 	{"method", "NAME", false,
 	 "Replay a BLT, Pabulib or CSV ballot file with this counting "
 	 "method: " CLI_COUNT_METHODS},
+	{"privacy", "MODE", false,
+	 "With --method, hold a public, sealed or secret vote. In a secret "
+	 "vote, a ballot of weight N becomes the ballots of N members "
+	 "(default: public)"},
 	OPTIONS_BALLOT_FILE,
 	OPTIONS_END};
 

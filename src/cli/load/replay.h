@@ -36,6 +36,8 @@ struct replay {
 	const char *seed;
 	bool running; /* the network was there before: keys are in its folder */
 	bool independent;
+	uint32_t privacy;
+	uint32_t account; /* the index of the latest replay_account() */
 	struct replay_voter *voters; /* owned; unless independent */
 	uint32_t voter_count;
 	uint32_t *voter_of;	  /* owned; by ballot */

@@ -11,13 +11,17 @@
 #include "cli/elections/fetch.h"
 #include "governance/elections/definition.h"
 #include "governance/elections/progress.h"
+#include "governance/hidden/secret.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
 #define VOTING_MS	 10000U
 #define VOTING_BALLOT_MS 4U
 #define STALL_MS	 120000U
-#define POLL_MS		 100U
+/* Five times the verification of a secret ballot by four trustees. */
+#define DECRYPTING_BALLOT_MS 100U
+#define POLL_MS		     100U
 
 static char *copy_text(const char *text)
 {
@@ -61,6 +65,42 @@ static void keep_countable(struct replay *r)
 				 show_some(f->ballot_count - kept, "ballot"));
 	ballot_file_note(f, "The network draws the tie order.");
 	f->ballot_count = kept;
+}
+
+/* Each member of a secret vote has one vote, and the proposer is a member too.
+ */
+static enum err split_weights(struct replay *r)
+{
+	struct ballot_file *f = r->file;
+	uint64_t total = 0;
+
+	if (f->weight_places > 0)
+		return err_set(&r->text, ERR_USAGE,
+			       "%s has fractional weights, which a secret vote "
+			       "cannot have",
+			       f->origin);
+	for (uint32_t i = 0; i < f->ballot_count && total < SECRET_MEMBERS_MAX;
+	     i++)
+		total += f->ballots[i].weight;
+	if (total >= SECRET_MEMBERS_MAX)
+		return err_set(&r->text, ERR_USAGE,
+			       "%s has too many voters; a secret replay can "
+			       "have at most %u",
+			       f->origin, SECRET_MEMBERS_MAX - 1);
+
+	struct file_ballot *single = mem_alloc(total * sizeof(*single));
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < f->ballot_count; i++) {
+		for (uint64_t k = 0; k < f->ballots[i].weight; k++) {
+			single[count] = f->ballots[i];
+			single[count++].weight = 1;
+		}
+	}
+	free(f->ballots);
+	f->ballots = single;
+	f->ballot_count = count;
+	return ERR_OK;
 }
 
 static void list_voters(struct replay *r)
@@ -134,6 +174,10 @@ enum err replay_marks_load(struct replay *r, const char *path)
 	if (r->file->ballot_count == 0)
 		return err_set(&r->text, ERR_MALFORMED,
 			       "%s has no ballot with marks", path);
+	if (r->privacy == PRIVACY_SECRET)
+		e = split_weights(r);
+	if (e)
+		return e;
 	list_voters(r);
 	return define(r);
 }
@@ -184,7 +228,9 @@ static bool is_undecided(const json_t *election)
 {
 	const char *state = json_get_text(election, "state");
 
-	return strcmp(state, "voting") == 0 || strcmp(state, "counting") == 0;
+	return strcmp(state, "voting") == 0 ||
+	       strcmp(state, "decrypting") == 0 ||
+	       strcmp(state, "counting") == 0;
 }
 
 /* Fetch the election once the node has counted it. A count may take any time,
@@ -197,6 +243,9 @@ static enum err await_count(struct replay *r, json_t **out, uint32_t node)
 	uint64_t work = 0;
 	enum err e;
 
+	if (r->privacy)
+		until_ms +=
+			DECRYPTING_BALLOT_MS * (uint64_t)r->file->ballot_count;
 	while (!(e = fetch(r, out, node)) && is_undecided(*out)) {
 		if (json_get_number(*out, "work") != work)
 			until_ms = clock_mono_ms() + STALL_MS;

@@ -11,7 +11,7 @@ import pytest
 
 from lib import invariants
 from lib.clock import Clock
-from lib.joining import Joiner
+from lib.joining import Joiner, make_private
 from lib.network import CommandLine, Skip, refuses, wait_until
 
 # Cleo is withdrawn, and the last ballot is blank.
@@ -52,6 +52,7 @@ REAL_ELECTIONS = {
     "greedy": ("approval/poland-gdynia-2020-babie-doly-large.pb",),
     "equal-shares": ("equal-shares/netherlands-assen-2024.pb",),
 }
+SECRET_ELECTIONS = {method: REAL_ELECTIONS[method] for method in ("meek", "schulze", "stv")}
 
 
 def write(context, name, text):
@@ -75,7 +76,7 @@ def network_for(context, replays, params=(), **options):
 
 
 @contextlib.contextmanager
-def replaying(net, replays):
+def replaying(net, replays, before_end=lambda: None):
     """Run the replays until their ballots are final, end their votes, and yield the processes."""
     with contextlib.ExitStack() as stack:
         processes = []
@@ -88,12 +89,13 @@ def replaying(net, replays):
             assert any("waiting for the result" in line for line in process.stderr), \
                 process.stdout.read()
             processes.append(process)
+        before_end()
         net.end_vote(len(replays))
         yield processes
 
 
-def result_of(process, code=0):
-    output, _ = process.communicate(timeout=120)
+def result_of(process, code=0, seconds=120):
+    output, _ = process.communicate(timeout=seconds)
     assert process.returncode == code, output
     return json.loads(output)
 
@@ -110,7 +112,8 @@ def test_replay_ballot_files(context):
          "--budget", "100.5", "--costs", "60,50,10", "--misfit", "stop"],
         [write(context, "survey.csv", SURVEY), "--method", "single", "--header-line", "2",
          "--column", "Choice", "--weight-column", "Flats"],
-        [write(context, "ranked.blt", RANKED), "--method", "score", "--rank-points", "2,1"]]
+        [write(context, "ranked.blt", RANKED), "--method", "score", "--rank-points", "2,1",
+         "--privacy", "sealed"]]
     net = network_for(context, replays, validators=1)
     altered = [write(context, "altered.blt", BOARD.replace("9 3", "8 3")), "--method", "stv"]
     as_csv = [*replays[1], "-o", "csv"]
@@ -123,6 +126,12 @@ def test_replay_ballot_files(context):
     refuses(net.cli, [
         (["replay", board], 3, "give --method"),
         (["replay", projects, "--seats", "2"], 3, "give --method"),
+        (["replay", projects, "--privacy", "secret"], 3, "--privacy needs a ballot file"),
+        (["replay", board, "--method", "stv", "--privacy", "x"], 3, "--privacy must be"),
+        (["replay", write(context, "large.blt", RANKED.replace("2 2 1", "16383 2 1")), "--method",
+          "irv", "--privacy", "secret"], 3, "at most 16383"),
+        (["replay", write(context, "halves.csv", SURVEY.replace("4,", "0.5,")), *replays[3][1:],
+          "--privacy", "secret"], 3, "fractional weights"),
         (["replay", *altered, "--titles", projects], 3, "--titles does not apply")])
 
 
@@ -213,4 +222,85 @@ def test_replay_real_elections_with_faults(context):
         expected = pathlib.Path(path).with_suffix(".expected.json")
         assert_official(method, result, json.loads(expected.read_bytes()))
         assert recount_export(context, net.nodes[3], result) == result["rounds"]
+    invariants.same_state_root(net.nodes)
+
+
+@pytest.mark.core
+def test_replay_secret_election_with_a_killed_trustee(context):
+    """The first shuffler is killed before the end of voting, so all other trustees are needed.
+    One of them cannot read its seed at first, which the others report."""
+    replay = [write(context, "board.blt", BOARD), "--method", "stv", "--privacy", "secret"]
+    net = network_for(context, [replay])
+    for node in net.nodes:
+        node.rpc("log.level", level="debug")
+    seeds = {node: pathlib.Path(node.folder, "keys/trustee-1.seed") for node in net.nodes}
+    first, killed, late, _ = net.nodes
+    secrets = {}
+
+    def fail_two_trustees():
+        secrets.update({node: path.read_bytes()[79:111] for node, path in seeds.items()})
+        killed.kill()
+        seeds[late].chmod(0o644)
+
+    with replaying(net, [replay], fail_two_trustees) as (process,):
+        wait_until("the last shuffle is awaited", 90, lambda: any(
+            "(shuffle 3 of 3) needs 3 of 4 trustees, and can spare none" in check["text"] and
+            late.name in check["text"] for check in first.cli("health").data["checks"]))
+        assert first.cli("validator", "can-stop", expect=6).data["trustee_needed"]
+        seeds[late].chmod(0o600)
+        result = result_of(process)
+    assert (result["winners"], result["nodes"]) == ([1, 2], 3)
+    votes = first.rpc("vote.list", proposal=1)["votes"]
+    assert [vote["choice"] for vote in votes] == ["hidden"] * 16
+    killed.start()
+    wait_until("the seeds are erased", 90, lambda: not any(
+        list(path.parent.glob("trustee-*")) for path in seeds.values()))
+    for node, secret in secrets.items():
+        assert secret.hex() not in node.log()
+    invariants.same_state_root(net.nodes)
+
+
+@pytest.mark.slow
+def test_replay_secret_election_with_named_trustees(context):
+    """The trustees are observers, which the private validator admits only because the ledger
+    names them. Each turn has two parts."""
+    replay = [write(context, "ranked.blt", RANKED.replace("2 2 1", "300 2 1")), "--method", "irv",
+              "--privacy", "secret"]
+    net = network_for(context, [replay], validators=1, observers=2, params=[
+        "constitutional.quorum_bp=1", "constitutional.delay_ms=0",
+        "constitutional.voting_ms=600000", "constitutional.timelock_ms=0"])
+    validator, *trustees = net.nodes
+    validator.cli("proposal", "submit", "--as", "proposer", "--type", "constitutional", "--title",
+                  "Trustees", "--action", "trustees " + ",".join(n.node_id for n in trustees),
+                  expect=0)
+    net.wait_state(1, "voting")
+    net.vote(["1", "for"], ["chair"])
+    net.end_vote(1)
+    net.wait_state(1, "executed")
+    validator.stop()
+    for trustee in trustees:
+        make_private(validator, trustee)
+    validator.start()
+    with replaying(net, [replay], lambda: net.end_vote(2)) as (process,):
+        result = result_of(process)
+    assert (result["winners"], result["nodes"]) == ([2], 3)
+    assert [("proved a decryption" in node.log()) for node in net.nodes] == [False, True, True]
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(900)
+def test_replay_real_elections_as_secret_votes(context):
+    root = context.source.parent / "shared" / "data" / "elections"
+    if not root.is_dir():
+        raise Skip("no election data at ../shared/data/elections")
+    replays = [[str(root / path), "--method", method, "--privacy", "secret", *options]
+               for method, (path, *options) in SECRET_ELECTIONS.items()]
+    net = network_for(context, replays)
+    with replaying(net, replays) as processes:
+        results = [result_of(process, seconds=600) for process in processes]
+    for (path, _, method, *_), result in zip(replays, results, strict=True):
+        assert result["nodes"] == 4
+        assert net.nodes[0].rpc("proposal.get", proposal=result["proposal"])["privacy"] == "secret"
+        expected = pathlib.Path(path).with_suffix(".expected.json")
+        assert_official(method, result, json.loads(expected.read_bytes()))
     invariants.same_state_root(net.nodes)

@@ -6,12 +6,11 @@ import tarfile
 from pathlib import Path
 
 import pytest
-import yaml
 
 from lib import validators
 from lib.backups import at
 from lib.clock import Clock
-from lib.joining import certified
+from lib.joining import certified, make_private
 from lib.metrics import metrics, wait_for
 from lib.network import wait_until
 from lib.upgrade import VOTERS
@@ -184,18 +183,6 @@ def test_a_trustee_stays_absent_in_each_round(context):
         expect_result(net, number)
         victim.start()
         expect_erased(net, number)
-
-
-def make_private(node, unlisted):
-    """The node then admits `unlisted` only because of the ledger."""
-    config = Path(node.folder, "config.yaml")
-    settings = yaml.safe_load(config.read_text("utf-8"))
-    settings["bootstrap"] = [peer for peer in settings["bootstrap"]
-                             if not peer.startswith(unlisted.node_id)]
-    settings["strangers"] = "refuse"
-    settings.setdefault("http", {})["access"] = "members"
-    config.write_text(yaml.safe_dump(settings), "utf-8")
-    Path(node.folder, "peers.json").unlink(missing_ok=True)
 
 
 @pytest.mark.slow
