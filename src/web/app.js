@@ -12,6 +12,7 @@ import { currentRoute, navigation, takeMessage } from "./lib/route.js";
 import { hasAccountChanged, refreshSession, session, useKey } from "./lib/session.js";
 import { communityName, loadSite, site } from "./lib/site.js";
 import { recall, remember } from "./lib/storage.js";
+import { loadTokenPhrases, tokenPower } from "./lib/token-power.js";
 import { saveScroll, scrollPage } from "./lib/visit.js";
 import { loadLanguage, loadPhrases } from "./lib/words.js";
 import { showAlarms } from "./parts/alarms.js";
@@ -68,6 +69,18 @@ async function lock(page, refusal) {
 	fill(page, await lockedPage(page.route, refusal));
 }
 
+/** Refreshes the session, with the code for voting power from a token if the network needs it. */
+async function loadSession() {
+	await refreshSession();
+	const { token } = session.client;
+	if (!token) return;
+	[tokenPower.parts] = await Promise.all([
+		import("./holder/index.js").catch(failedImport),
+		loadTokenPhrases(token),
+	]);
+	await tokenPower.parts.reviewSession();
+}
+
 /** @param {Page} page */
 async function loadView({ route }) {
 	const view = await loadPage(route.name).catch(failedImport);
@@ -79,14 +92,14 @@ async function loadView({ route }) {
 async function show(page) {
 	const [requested] = await Promise.all([
 		loadView(page),
-		refreshSession(),
+		loadSession(),
 	]);
 	if (access.isPrivate) await (await loadPrivate()).unlock();
 	/** @type {import("./parts/page.js").View} */
 	const view =
 		needsBackup(session.entry) && !BEFORE_BACKUP.includes(page.route.name)
 			? await loadPage("backup").catch(failedImport)
-			: requested;
+			: (tokenPower.parts?.replacementView(page.route) ?? requested);
 	if (page === wanted) await listen(view.live?.(page.route));
 	await page.show(view);
 }
@@ -133,7 +146,7 @@ async function refresh() {
 		const page = wanted;
 		await loading;
 		const signer = session.entry?.account;
-		await refreshSession();
+		await loadSession();
 		// Another tab removed the key. Reload, or an open form would sign with
 		// a different key. A locked site may also have admitted the device.
 		if (page === wanted && (privateSite.isLocked || signer !== session.entry?.account))

@@ -12,6 +12,7 @@ import { listen, markStale, news } from "./lib/live.js";
 import { Mistake } from "./lib/mistake.js";
 import { isKey, navigation } from "./lib/route.js";
 import { session } from "./lib/session.js";
+import { loadTokenPhrases } from "./lib/token-power.js";
 import { UNDECIDED } from "./lib/units.js";
 import { readProposal } from "./lib/voting.js";
 import { loadLanguage, loadPhrases, t } from "./lib/words.js";
@@ -35,7 +36,7 @@ async function count() {
 	const shown = await readProposal(number);
 	const href = `./#/proposal/${shown.proposal}`;
 	session.oneVoteEach = shown.tally.mechanism === "one-member-one-vote";
-	session.voters = shown.tally.eligible.voters;
+	session.voters = shown.tally.eligible.voters ?? 0;
 	undecided = UNDECIDED.includes(shown.state);
 	const definition = definitionOf(shown);
 	if (definition) await loadPhrases("election");
@@ -65,6 +66,7 @@ const showOffline = (offline) =>
 async function start() {
 	if (!isKey(genesisHash)) throw new Mistake("error.link");
 	session.client = await connect({ base: BASE, genesisHash });
+	if (session.client.token) await loadTokenPhrases(session.client.token);
 	await page.show({ default: count, live });
 	// Embeds remain in old articles for years, so open no stream for a finished
 	// vote.

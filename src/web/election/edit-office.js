@@ -1,6 +1,6 @@
 // The fields of an election to the council or of the registrars.
 import { h } from "../lib/dom.js";
-import { hasOffices } from "../lib/session.js";
+import { hasOffices, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { link, quiet } from "../parts/basics.js";
 import { field, select } from "../parts/form.js";
@@ -20,7 +20,7 @@ export function officeFields(_context, draft) {
 		"office",
 		[
 			["council", t("kind.council")],
-			["registrars", t("kind.registrars")],
+			...(session.client.token ? [] : [["registrars", t("kind.registrars")]]),
 			...(draft?.office && !hasPowers(draft.office) ? [[draft.office, draft.office]] : []),
 		],
 		draft?.office,

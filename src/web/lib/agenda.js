@@ -4,6 +4,7 @@
 import { isPlaceholder } from "../protocol/newer.js";
 import { votingKey } from "./register.js";
 import { ask, askRows, hasElectorates, session } from "./session.js";
+import { tokenPower } from "./token-power.js";
 
 /** @import { Standing } from "./answers.js" */
 
@@ -54,6 +55,7 @@ export const agendaOf = (account) =>
 
 /** The agenda of the key in use. */
 export async function agenda() {
+	if (tokenPower.parts?.isHolder()) return tokenPower.parts.holderStandings();
 	const account = voter()?.account;
 	const votes = account ? await agendaOf(account) : [];
 	return (await Promise.all(votes.map(forKeyInUse))).flatMap(
@@ -63,6 +65,7 @@ export async function agenda() {
 
 /** @param {number} proposal */
 export async function standingIn(proposal) {
+	if (tokenPower.parts?.isHolder()) return (await tokenPower.parts.holderStandings(proposal))[0];
 	const account = voter()?.account;
 	if (!account) return undefined;
 	const { votes } = await ask("voter.agenda", { account, proposal, indirect: true });

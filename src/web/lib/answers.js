@@ -120,7 +120,7 @@
  * "register.acts": Paged & {acts: Act[]},
  * "node.status": {voters: number},
  * "registrars.get": Body & {one_member_one_vote: boolean},
- * "stats.get": {deposit_next: string, voters: number},
+ * "stats.get": {deposit_next: string, voters: number, epoch_ends_ms: string},
  * "tally.get": Tally,
  * "treasury.foreign": Paged & {payments: {chain: string, tx: string, token: Maybe,
  *	to: Maybe, amount: Maybe}[]},

@@ -5,15 +5,10 @@ import { CHOICES } from "./units.js";
 /** @import { Ballot, Tally } from "./answers.js" */
 /** @import { Integer } from "./format.js" */
 
-/** @type {Record<string, number>} */
-const PLACES = {
-	"token-weighted": TOKEN_PLACES,
-	"reputation-weighted": POINT_PLACES,
-};
-
 /** The decimals of voting power in tokens or reputation points.
  * @param {{mechanism: string}} tally @returns {number | undefined} */
-export const weightPlaces = ({ mechanism }) => PLACES[mechanism];
+export const weightPlaces = ({ mechanism }) =>
+	({ "token-weighted": TOKEN_PLACES, "reputation-weighted": POINT_PLACES })[mechanism];
 
 /** Whether voting power has no unit that a reader knows.
  * @param {Tally} tally */
@@ -42,14 +37,14 @@ export const countedWith = ({ weight, delegated = "0" }) =>
 
 /** Voting power for a spreadsheet. @param {Integer} value @param {Tally} tally */
 export const exact = (value, tally) =>
-	decimal(value, PLACES[tally.mechanism], false);
+	decimal(value, weightPlaces(tally), false);
 
 /** Voting power for a table whose caption gives the unit.
  * @param {Integer} value @param {Tally} tally */
 export const readable = (value, tally) =>
 	inShares(tally)
 		? percent(value, tally.eligible.weight)
-		: decimal(value, PLACES[tally.mechanism]);
+		: decimal(value, weightPlaces(tally));
 
 /** @param {Ballot[]} ballots @param {Tally} tally */
 export function addsUp(ballots, tally) {

@@ -1,10 +1,14 @@
 // Locale-aware formatting and parsing of numbers and times. Amounts are kept as
 // integers.
+import { holderAddress } from "../protocol/token.js";
 import { locale } from "./words.js";
 
 /** @typedef {bigint | string | number} Integer */
 
-export const TOKEN_PLACES = 6;
+/** The decimal places of stake, or of voting power from a token. It is negative if a unit
+ * of that power is several tokens. */
+export let TOKEN_PLACES = 6;
+let hasHolders = false;
 export const POINT_PLACES = 3;
 export const COIN_PLACES = 18;
 /** @type {[Intl.RelativeTimeFormatUnit, number][]} */
@@ -15,10 +19,18 @@ export const TIME_UNITS = [
 	["second", 1000],
 ];
 
+/** Selects the units of a network whose voting power comes from a token.
+ * @param {number} places */
+export function useToken(places) {
+	TOKEN_PLACES = places;
+	hasHolders = true;
+}
+
 export const decimalMark = () => (1.5).toLocaleString(locale)[1];
 
-/** Exactly `value` / 10^places. @param {Integer} value */
+/** Exactly `value` / 10^places. @param {Integer} value @returns {string} */
 export function decimal(value, places = 0, useGrouping = true) {
+	if (places < 0) return decimal(BigInt(value) * 10n ** BigInt(-places), 0, useGrouping);
 	const unit = 10n ** BigInt(places);
 	const fraction = `${BigInt(value) % unit}`
 		.padStart(places, "0")
@@ -40,6 +52,10 @@ export function parseDecimal(text, places) {
 	const match = /^(\d+)(?:[.,](\d+))?$/.exec(plain);
 	if (!match || /^[1-9]\d*[.,]\d{3}$/.test(match[0])) return null;
 	const fraction = (match[2] ?? "").replace(/0+$/, "");
+	if (places < 0) {
+		const unit = 10n ** BigInt(-places);
+		return fraction || BigInt(match[1]) % unit ? null : BigInt(match[1]) / unit;
+	}
 	return fraction.length > places
 		? null
 		: BigInt(match[1] + fraction.padEnd(places, "0"));
@@ -114,5 +130,8 @@ export const moment = (ms) =>
 		timeZoneName: "short",
 	});
 
-/** @param {string} key */
-export const shortKey = (key) => `${key.slice(0, 6)}…${key.slice(-4)}`;
+/** The address of a token holder's account, or else the key. @param {string} key */
+export const fullKey = (key) => (hasHolders && holderAddress(key)) || key;
+
+/** @param {string} key or an address */
+export const shortKey = (key) => fullKey(key).replace(/(.{6}).+(.{4})/, "$1…$2");

@@ -23,6 +23,8 @@ import { Mistake } from "./mistake.js";
  * @property {string} [succeeds] the member's working key that it was made to
  *	replace; removed when this device switches to the new key
  * @property {string} [proof] of possession, for any of these
+ * @property {string} [holder] the token holder's account for which it signs
+ * @property {import("../protocol/token-power.js").Grant} [grant] from that holder's wallet
  */
 
 /** @typedef {"invitation" | "replaces" | "succeeds"} Purpose */

@@ -11,6 +11,7 @@ import { signingKey } from "./passkey.js";
 import { isKey } from "./route.js";
 import { communityName, loadFeatures, loadSite, site, uses } from "./site.js";
 import { recall, remember } from "./storage.js";
+import { tokenPower } from "./token-power.js";
 
 /** @import { Payload } from "../protocol/tx.js" */
 /** @import { Answers } from "./answers.js" */
@@ -183,7 +184,7 @@ export async function refreshSession() {
 	// A browser that fails to list its keys once must not change the choice.
 	const asked = (chosen = entry?.account ?? chosen);
 	const [member] = await Promise.all([
-		entry && findMember(entry.account),
+		entry && findMember(entry.holder ?? entry.account),
 		session.client || start(),
 		// Without a key, no other request would show that a private site refuses the device.
 		!entry && access.isPrivate && session.client && ask("node.status"),
@@ -208,7 +209,7 @@ export async function refreshSession() {
 export async function hasAccountChanged() {
 	const key = session.entry?.account;
 	if (!key) return false;
-	const member = await findMember(key);
+	const member = await findMember(session.entry?.holder ?? key);
 	return (
 		key === session.entry?.account &&
 		JSON.stringify(member) !== JSON.stringify(session.me ?? session.replaced)
@@ -221,7 +222,10 @@ export async function sender() {
 	const { client, entry } = session;
 	if (!entry) throw new Mistake("gate.noKey");
 	const key = await signingKey(client, entry);
-	return (/** @type {Payload} */ payload) => client.send(key, payload);
+	return async (/** @type {Payload} */ payload) => {
+		await tokenPower.parts?.awaitPower(payload);
+		return client.send(key, payload);
+	};
 }
 
 /** Signs with the key in use, and resolves once the transaction is final.

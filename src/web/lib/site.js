@@ -14,6 +14,7 @@ const features = {
 	chains: true,
 	treasury: true,
 	wallet: false,
+	stake: true,
 	council: true,
 	register: true,
 };
@@ -52,9 +53,10 @@ export async function loadFeatures(connecting, ask) {
 	networkName = client.chainId;
 	features.tokens = !registrars.one_member_one_vote;
 	features.chains = chains.length > 0;
-	features.wallet = features.tokens && features.chains;
+	features.stake = !client.token;
+	features.wallet = features.tokens && features.stake && features.chains;
 	// Forfeited deposits go to the treasury, even without a chain.
-	features.treasury = features.chains || features.tokens;
+	features.treasury = features.chains || (features.tokens && features.stake);
 	features.council = council.members.length > 0 || council.acts > 0;
 	features.register =
 		!features.tokens || registrars.members.length > 0 || registrars.acts > 0;

@@ -15,6 +15,7 @@ const UNANIMITY_BP = 10_000;
  * @type {[keyof ReturnType<typeof uses>, RegExp][]} */
 const FEATURE_RULES = [
 	["tokens", /^(stake\.|reputation\.|tokens_)|\.(min_stake|deposit|mechanism|weight_|sybil_)/],
+	["stake", /^(stake|reputation|delegation|register)\.|\.(deposit|mechanism|weight_|sybil_)/],
 	["chains", /^(execution|link|anchor)\./],
 	["council", /^council\./],
 	["register", /^invitation\.|^register\.exclude/],
@@ -33,6 +34,7 @@ export function isRuleUsed({ name }) {
 	const [type] = name.split(".");
 	return (
 		(!TYPES.includes(type) || isTypeUsed(type)) &&
+		(!uses().stake || !/^(power|holder)\./.test(name)) &&
 		FEATURE_RULES.every(([feature, names]) => uses()[feature] || !names.test(name))
 	);
 }

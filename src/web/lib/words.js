@@ -5,6 +5,7 @@ import { recall, remember } from "./storage.js";
 /** @typedef {typeof import("../lang/en.js").default} Phrases */
 /** @typedef {keyof Phrases | keyof typeof import("../lang/election/en.js").default |
  *	keyof typeof import("../lang/desk/en.js").default |
+ *	keyof typeof import("../lang/holder/en.js").default |
  *	keyof typeof import("../lang/offices/en.js").default |
  *	keyof typeof import("../lang/private/en.js").default |
  *	keyof typeof import("../lang/sealed/en.js").default |
@@ -40,6 +41,11 @@ async function addPhrases(path) {
  * them, because the language can change.
  * @param {string} directory in lang/ */
 export const loadPhrases = (directory) => addPhrases(`${directory}/${language}`);
+
+/** Replaces a phrase until the language changes. @param {Phrase} key @param {string} text */
+export function rephrase(key, text) {
+	phrases[key] = text;
+}
 
 /** @param {string} [chosen] else the last choice, or the browser's */
 export async function loadLanguage(chosen, keep = true) {

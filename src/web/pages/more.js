@@ -10,7 +10,7 @@ import { link } from "../parts/basics.js";
  *	"offices"} Name */
 
 /** @param {(Name | false | undefined)[]} names */
-const menu = (...names) =>
+export const menu = (...names) =>
 	h(
 		"div",
 		"card menu",

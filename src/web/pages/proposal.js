@@ -9,6 +9,7 @@ import { Mistake } from "../lib/mistake.js";
 import { fullLink, reload } from "../lib/route.js";
 import { askRows, hasOffices, hasRegister, parameters, readCouncil, send, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
+import { tokenPower } from "../lib/token-power.js";
 import { UNDECIDED } from "../lib/units.js";
 import { loadSealed, readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
@@ -276,6 +277,7 @@ export default async function proposalPage({ args, query }) {
 			"field",
 			deadline(about),
 			!isBallotFirst && background(shown),
+			tokenPower.parts?.readingLine(shown),
 			quiet(rich("proposal.by", { name: person(shown.proposer, shown.proposer_name) })),
 		),
 		shown.state === "cancelled" && cancellation(shown),

@@ -12,6 +12,7 @@ import { Mistake } from "../lib/mistake.js";
 import { checkRecipients } from "../lib/recipients.js";
 import { go } from "../lib/route.js";
 import { ask, askRows, hasElections, parameters, sender, session } from "../lib/session.js";
+import { tokenPower } from "../lib/token-power.js";
 import { TYPES, tokens } from "../lib/units.js";
 import { loadSealedPhrases, readProposal } from "../lib/voting.js";
 import { t, term } from "../lib/words.js";
@@ -197,14 +198,15 @@ export default async function propose({ args, query }) {
 	const least = rules["proposal.min_stake"].value;
 	if (state !== "member")
 		return [heading, notice("warn", t("why.no_member"))];
-	if (BigInt(voter.stake_mature) < BigInt(least))
+	const own = (await tokenPower.parts?.proposerPower()) ?? voter.stake_mature;
+	if (BigInt(own) < BigInt(least))
 		return [
 			heading,
 			notice(
 				"warn",
 				t("propose.tooLittle", {
 					needed: tokens(least),
-					amount: tokens(voter.stake_mature),
+					amount: tokens(own),
 				}),
 			),
 		];

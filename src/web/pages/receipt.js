@@ -5,6 +5,7 @@ import { moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
 import { ask, findMember, session } from "../lib/session.js";
+import { tokenPower } from "../lib/token-power.js";
 import { areSameMarks, loadSealed, proveText, readProposal } from "../lib/voting.js";
 import { language, t } from "../lib/words.js";
 import { receiptPage } from "../offline/save.js";
@@ -129,6 +130,7 @@ async function show(receipt) {
 		throw new Mistake(proven.payload ? "receipt.noBallot" : "receipt.unknownKind");
 	const proposals = items.map((each) => each.shown);
 	checkTexts(proven, proposals);
+	const holder = await tokenPower.parts?.provenVoter(proven);
 	return [
 		verdict(
 			proven,
@@ -155,7 +157,7 @@ async function show(receipt) {
 			"div",
 			"card",
 			facts(
-				[t("receipt.voter"), person(proven.account, voter?.name)],
+				[t("receipt.voter"), holder ?? person(proven.account, voter?.name)],
 				[t("receipt.time"), moment(proven.time_ms)],
 				[t("key.public"), h("code", "", proven.account)],
 				[t("receipt.id"), h("code", "", proven.tx)],
@@ -184,6 +186,8 @@ async function receiptOfBallot(proposal, account) {
 								?.index ?? key,
 					),
 				);
+	// The ledger keeps only a holder's last eight keys.
+	if (session.client.token && signerIndex === signer) throw new Mistake("holder.oldKey");
 	if (
 		!ballotsOf(receipt.proven).some(
 			(ballot) =>

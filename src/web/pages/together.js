@@ -4,6 +4,7 @@ import { agenda, voter, waitsForMe } from "../lib/agenda.js";
 import { fill, h } from "../lib/dom.js";
 import { Mistake } from "../lib/mistake.js";
 import { noneIf } from "../lib/session.js";
+import { tokenPower } from "../lib/token-power.js";
 import { readProposal } from "../lib/voting.js";
 import { t } from "../lib/words.js";
 import { ballotForm, ballotPaper, formatOf } from "../parts/ballot.js";
@@ -46,7 +47,7 @@ async function item(vote) {
 
 export default async function together() {
 	const heading = h("h1", "", t("together.title"));
-	if (!voter()) return [heading, gate()];
+	if (!voter() && !tokenPower.parts?.isHolder()) return [heading, gate()];
 	const votes = await agenda();
 	const waiting = votes.filter(waitsForMe).slice(0, AT_ONCE);
 	const read = await Promise.all(

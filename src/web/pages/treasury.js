@@ -135,7 +135,7 @@ export default async function treasury() {
 		closed.flatMap(chainNotices),
 		statuses.length > 0 && (await foreignCard(chains)),
 		!chains.length && !closed.length && h("p", "", t("treasury.none")),
-		!session.oneVoteEach &&
+		!session.oneVoteEach && !session.client.token &&
 			card(
 				"deposits",
 				t("treasury.deposits"),

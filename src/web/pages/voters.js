@@ -3,6 +3,7 @@ import { saveCsv } from "../lib/csv.js";
 import { h } from "../lib/dom.js";
 import { definitionOf, loadElections, withElection } from "../lib/elections.js";
 import { addsUp, countedWith, exact, isConcealed } from "../lib/figures.js";
+import { fullKey } from "../lib/format.js";
 import { ask, askRows, hasRegister, session } from "../lib/session.js";
 import { weight } from "../lib/units.js";
 import { loadSealed, readProposal } from "../lib/voting.js";
@@ -46,7 +47,7 @@ async function save(shown) {
 	saveCsv(`ballots-${proposal}.csv`, [
 		[
 			t("name"),
-			t("key.public"),
+			t(session.client.token ? "wallet.address" : "key.public"),
 			t("voters.choice"),
 			t("voters.weight"),
 			t("reason"),
@@ -57,7 +58,7 @@ async function save(shown) {
 		],
 		...votes.map((vote) => [
 			vote.name ?? "",
-			vote.account,
+			fullKey(vote.account),
 			choiceName(shownChoice(vote), definition),
 			exact(vote.weight, tally),
 			vote.reason,
@@ -81,7 +82,8 @@ export default async function voters({ args }) {
 	return [
 		h("h1", "", t("voters.title")),
 		h("p", "", proposalLink(shown)),
-		shown.state === "voting" && hasRegister() && link(`/reminders?votes=${shown.proposal}`, t("reminders.title")),
+		shown.state === "voting" && hasRegister() && !session.client.token &&
+			link(`/reminders?votes=${shown.proposal}`, t("reminders.title")),
 		shown.snapshot_height !== "0" &&
 			card(
 				"counts",

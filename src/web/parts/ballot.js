@@ -6,6 +6,7 @@ import { news, staggered } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
 import { session } from "../lib/session.js";
+import { tokenPower } from "../lib/token-power.js";
 import { CHOICES, weight } from "../lib/units.js";
 import { UnsentInput } from "../lib/unsent.js";
 import { areSameMarks, cast, isCounted, loadSealed } from "../lib/voting.js";
@@ -363,15 +364,16 @@ export class Ballot extends HTMLElement {
 		fill(this, this.body);
 		// If voting opened after the page was read, its next refresh brings the notice.
 		const isReady = !this.shown.privacy || this.format.readers;
+		const note = tokenPower.parts?.ballotNote(this.standing);
 		const voting = may_vote && isReady && [
-			this.power(),
+			note ?? this.power(),
 			ballotForm(this, [ballotPaper(this.shown, this.format, ballot)]),
 		];
 		if (!ballot) {
 			fill(
 				this.body,
 				fill(this.lent, this.format.lent(this.standing)),
-				obstacle(this.standing.obstacle),
+				(!may_vote && note) || obstacle(this.standing.obstacle),
 				voting ||
 					(!this.standing.obstacle &&
 						quiet(
@@ -393,7 +395,7 @@ export class Ballot extends HTMLElement {
 					!ballot.marks && choiceBadge(shownChoice(ballot), Boolean(definitionOf(this.shown))),
 				],
 				link(
-					`/receipt/${proposal}/${session.entry?.account}`,
+					`/receipt/${proposal}/${session.entry?.holder ?? session.entry?.account}`,
 					t("receipt.title"),
 				),
 			),

@@ -1,6 +1,6 @@
 // Basic UI components used by all pages.
 import { h, withoutOverrides } from "../lib/dom.js";
-import { shortKey } from "../lib/format.js";
+import { fullKey, shortKey } from "../lib/format.js";
 import { rich, t, term } from "../lib/words.js";
 
 /** @import { Child } from "../lib/dom.js" */
@@ -104,8 +104,13 @@ export const person = (account, name) =>
 
 /** A person in the record of a vote. A name can pass to another member, so it has the key.
  * @param {string} account @param {string | null} [name] */
-export const recordedPerson = (account, name) =>
-	h("span", "", person(account, name), name && [" (", h("code", "", shortKey(account)), ")"]);
+export function recordedPerson(account, name) {
+	// Forged addresses can match the start and end of a real address.
+	const address = fullKey(account) !== account && h("code", "", fullKey(account));
+	if (address && !name) return link(`/member/${account}`, address);
+	const key = address || h("code", "", shortKey(account));
+	return h("span", "", person(account, name), name && [" (", key, ")"]);
+}
 
 /** @param {{proxy?: string | null, proxy_name?: string | null}} ballot of a secret vote */
 export const proxyLine = ({ proxy, proxy_name }) =>

@@ -7,7 +7,7 @@ import { notice, quiet } from "./basics.js";
 /** Shows the required deposit, with a warning if the member has too few
  * tokens. */
 export async function depositNote() {
-	if (session.oneVoteEach) return null;
+	if (session.oneVoteEach || session.client.token) return null;
 	const [{ deposit_next }, voter] = await Promise.all([
 		ask("stats.get"),
 		ask("voter.get", { account: session.me?.account }),

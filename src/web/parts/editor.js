@@ -55,7 +55,10 @@ const WORK = [
 ];
 /** @type {Record<string, [number, string]>} */
 const SCALES = {
-	"micro-tokens": [TOKEN_PLACES, "inTokens"],
+	/** @returns {[number, string]} */
+	get "micro-tokens"() {
+		return [TOKEN_PLACES, "inTokens"];
+	},
 	bp: [2, "inPercent"],
 	"milli-points": [POINT_PLACES, "points"],
 };
@@ -90,8 +93,8 @@ export const kindsFor = (type, { chains, everything = false }) =>
 	KINDS_BY_TYPE[type].filter(
 		(kind) =>
 			({
-				reputation: !session.oneVoteEach,
-				registrars: hasRegister() && (everything || uses().register),
+				reputation: !session.oneVoteEach && !session.client.token,
+				registrars: hasRegister() && !session.client.token && (everything || uses().register),
 				council: everything || uses().council,
 				override: everything || uses().council,
 				validators: everything || isTypeUsed("technical"),

@@ -34,6 +34,7 @@ async function probationNotice() {
 
 /** @param {Action[]} actions */
 export async function electorateNote(actions) {
+	if (session.client.token) return quiet(t("holder.electorate"));
 	const probation = hasElectorates() && concernsRegister(actions) && (await probationNotice());
 	if (probation) return probation;
 	const { voters } = await ask("stats.get");

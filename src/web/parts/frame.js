@@ -105,7 +105,7 @@ export function showFrame(route) {
 				{ id: "me", href: entry && !privateSite.isLocked ? "#/account" : "#/key" },
 				icon("me"),
 				entry
-					? nameOf(entry.account, me?.name)
+					? nameOf(entry.holder ?? entry.account, me?.name)
 					: h("span", "", t("signIn")),
 			),
 		),

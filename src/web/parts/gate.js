@@ -3,6 +3,7 @@ import { h } from "../lib/dom.js";
 import { hasElectorates, hasRegister, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { depositName, recall } from "../lib/storage.js";
+import { tokenPower } from "../lib/token-power.js";
 import { t } from "../lib/words.js";
 import { linkButton, notice, row } from "./basics.js";
 
@@ -21,6 +22,7 @@ const hasStartedDeposit = () =>
 /** A notice with the reason why the visitor cannot sign, or false if they
  * can. */
 export function gate() {
+	if (tokenPower.parts && isSecureContext) return tokenPower.parts.holderGate();
 	if (session.me || !isSecureContext) return insecure();
 	if (session.entry?.replaces && !session.replaced)
 		return notice(

@@ -6,8 +6,9 @@ import { nameQuery } from "../lib/member-search.js";
 import { shortKey } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { isKey } from "../lib/route.js";
-import { ask, findMember } from "../lib/session.js";
+import { ask, findMember, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
+import { holderAccount } from "../protocol/token.js";
 import { button, notice, quiet, said } from "./basics.js";
 import { field, input } from "./form.js";
 import { problem } from "./problem.js";
@@ -19,6 +20,7 @@ const MATCHES = 6;
 
 /** @param {string} text part of a name, or a key @returns {Promise<Who[]>} */
 async function search(text) {
+	if (session.client.token && /^0x[\da-f]{40}$/i.test(text)) return search(holderAccount(text));
 	if (isKey(text.toLowerCase())) {
 		const member = await findMember(text.toLowerCase());
 		return member ? [member] : [];

@@ -6,6 +6,7 @@ import { definitionOf, loadElections, withElection } from "../lib/elections.js";
 import { choicesOf, countsHeads, isConcealed, readable } from "../lib/figures.js";
 import { decimal, moment } from "../lib/format.js";
 import { session } from "../lib/session.js";
+import { tokenPower } from "../lib/token-power.js";
 import { UNDECIDED } from "../lib/units.js";
 import { loadSealedPhrases, readProposal } from "../lib/voting.js";
 import { t, term } from "../lib/words.js";
@@ -92,6 +93,7 @@ const count = (shown, { state, privacy, spoiled }) =>
 		h("p", "", turnoutLine(shown.tally), " ", term("counting", shown.tally.mechanism)),
 		shown.tally.eligible.includes_invitations && quiet(t("tally.invitations")),
 		specialRules(shown),
+		tokenPower.parts?.readingLine(shown),
 		privacy && h("p", "", term(privacy, "minutes"), " ", hiddenLine({ ...shown.tally, state })),
 		countsTable(shown.tally),
 		spoiledLine(spoiled),

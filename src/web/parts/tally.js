@@ -170,7 +170,7 @@ const essence = ({ choices, eligible, quorum, floor, approval, ...rest }) =>
 		approval.strict,
 		approval.met,
 		eligible.weight,
-		eligible.voters,
+		eligible.voters ?? 0,
 		eligible.members_before_ms,
 		eligible.includes_invitations,
 		rest.mechanism,

@@ -2,6 +2,7 @@
 import { access, privateSite } from "../lib/access.js";
 import { h } from "../lib/dom.js";
 import { listKeys } from "../lib/keyring.js";
+import { failedImport } from "../lib/on-demand.js";
 import { signingKey } from "../lib/passkey.js";
 import { isKey, reload } from "../lib/route.js";
 import { checkLink, chosenEntry, network, session } from "../lib/session.js";
@@ -14,6 +15,9 @@ import { action } from "../parts/form.js";
 import { insecure } from "../parts/gate.js";
 import { openKeyCard, saveKeyCard } from "../parts/keyfile.js";
 import { passkeySignIn } from "../parts/passkey.js";
+import { Access } from "../protocol/access.js";
+import { request } from "../protocol/http.js";
+import { keyFromSeed, newSeed } from "../protocol/keys.js";
 import { appealOffer } from "./appeal.js";
 import { hasAnswered, isLostLink, lostLinkPage, pendingRequest } from "./lost.js";
 import { passOf } from "./passes.js";
@@ -108,6 +112,18 @@ async function entrance(route, error) {
 	];
 }
 
+/** The entrance for a token's holders, or null on another network. Only `power.get` shows the
+ * difference, and it accepts the pass of any key.
+ * @param {Route} route */
+async function tokenEntrance(route) {
+	const guest = new Access(access.base, access.genesisHash);
+	guest.useKey(await keyFromSeed(newSeed()));
+	const call = (/** @type {string} */ method, params = {}) => request(guest, method, params);
+	const { token } = await call("power.get").catch(() => ({}));
+	if (!token) return null;
+	return (await import("../holder/index.js").catch(failedImport)).holderEntrance(route, call, token);
+}
+
 /** Replaces any page while the site refuses this device.
  * @param {Route} route @param {Error} error the refusal */
 export async function lockedPage(route, error) {
@@ -115,6 +131,8 @@ export async function lockedPage(route, error) {
 	const entry = chosenEntry(keys);
 	hasMembersSettings = false;
 	Object.assign(session, { entry, me: null, replaced: null });
+	const forHolders = isSecureContext && !route.query.has("file") && (await tokenEntrance(route));
+	if (forHolders) return forHolders;
 	if (isSecureContext && route.name === "key") return keysPage(route, keys);
 	const isWaiting = error.name === "not_a_member" && !wasAdmitted(entry);
 	if (isLostLink(route) && !(isWaiting && hasAnswered(route))) return lostLinkPage(route);

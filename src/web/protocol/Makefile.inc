@@ -35,11 +35,15 @@ WEB_FILES += \
 	src/web/protocol/proven.js \
 	src/web/protocol/receipt.js \
 	src/web/protocol/records.js \
+	src/web/protocol/safe-grant.js \
 	src/web/protocol/sealing.js \
 	src/web/protocol/sender.js \
 	src/web/protocol/sse.js \
 	src/web/protocol/state.js \
 	src/web/protocol/tally.js \
+	src/web/protocol/token-power.js \
+	src/web/protocol/token-wallet.js \
+	src/web/protocol/token.js \
 	src/web/protocol/trustees.js \
 	src/web/protocol/tx.js \
 	src/web/protocol/vault-checks.js \

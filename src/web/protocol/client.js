@@ -13,6 +13,7 @@ import { provenProposal, provenText } from "./proven.js";
 import { checkReceipt } from "./receipt.js";
 import { Sender } from "./sender.js";
 import { StateReader } from "./state.js";
+import { genesisToken } from "./token.js";
 
 /** @import { Filter, OnState } from "./events.js" */
 /** @import { Key } from "./keys.js" */
@@ -40,6 +41,8 @@ export class Client {
 		this.genesisHash = toHex(network.genesis);
 		this.chainId = network.chainId;
 		this.protocol = network.protocol;
+		/** The token from which voting power comes, according to the genesis, or null. */
+		this.token = genesisToken(network);
 		/** The time limit for retrying a send or waiting for a checkpoint. */
 		this.patienceMs = 30000;
 		/** The time limit for retrying a read. */

@@ -19,6 +19,11 @@ export { CHOICES, proposalId, TYPES } from "./proposal.js";
 export * from "./proven.js";
 export { checkReceipt, parseReceiptFile } from "./receipt.js";
 export { recordKey } from "./records.js";
+export { addSignature, safeOwners, signAsOwner } from "./safe-grant.js";
+export { holderAccount, holderAddress } from "./token.js";
+export { attestPower, grantState, grantText, newGrant, provenPower, provenReading }
+	from "./token-power.js";
+export { delegateVotes, signGrant, tokenPosition } from "./token-wallet.js";
 export { provenTrustees } from "./trustees.js";
 export { checkPayload, checkSignedTx, decodeBody, possessionProof, signTx }
 	from "./tx.js";
@@ -35,4 +40,7 @@ export { holderOf, provenHolder, recoverKey, signLink } from "./wallet-link.js";
 /** @typedef {import("./pass.js").Signer} Signer */
 /** @typedef {import("./receipt.js").Proven} Proven */
 /** @typedef {import("./receipt.js").ReceiptFile} ReceiptFile */
+/** @typedef {import("./token.js").Token} Token */
+/** @typedef {import("./token-power.js").Grant} Grant */
+/** @typedef {import("./token-power.js").PowerStatus} PowerStatus */
 /** @typedef {import("./tx.js").Payload} Payload */

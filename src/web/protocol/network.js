@@ -71,6 +71,7 @@ export class Network {
 		reader.take(8 * reader.u16()); // Parameters of governance.
 		/** The validator sets verified so far, indexed by epoch. */
 		this.sets = [readValidators(reader, true)];
+		this.councilOffset = reader.offset;
 	}
 
 	/** @param {number} epoch */

@@ -110,7 +110,9 @@ export function tallyOf(proposal) {
 	return {
 		mechanism,
 		choices,
-		eligible: { weight: base, voters: electorate.voters, ...whoVotes(proposal) },
+		// The number of a token's holders is unknown: SPEC token-power 3.
+		eligible: { weight: base, voters: electorate.stake && !electorate.voters ? null : electorate.voters,
+			...whoVotes(proposal) },
 		quorum: { ...quorum, bp: rules.quorum_bp, counts_abstain,
 			...counts_against ? { counts_against } : {} },
 		floor,

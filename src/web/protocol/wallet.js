@@ -149,11 +149,16 @@ export class Wallet {
 			{ from: this.address, chainId: quantity(this.chain), ...call });
 	}
 
+	/** @param {string} method @param {string[]} params @returns {Promise<string>} */
+	async sign(method, ...params) {
+		await this.check();
+		return prompt(this.provider, method, ...params);
+	}
+
 	/** An EIP-191 signature, in EIP-2098 form. @param {string} text */
 	async signText(text) {
-		await this.check();
-		return compactSignature(await prompt(this.provider, "personal_sign",
-			`0x${toHex(utf8(text))}`, this.address));
+		return compactSignature(
+			await this.sign("personal_sign", `0x${toHex(utf8(text))}`, this.address));
 	}
 }
 

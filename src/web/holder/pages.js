@@ -1,0 +1,169 @@
+// The pages that differ on a network whose voting power comes from a token.
+import { privateSite } from "../lib/access.js";
+import { h } from "../lib/dom.js";
+import { moment } from "../lib/format.js";
+import { loadPage } from "../lib/load-page.js";
+import { failedImport } from "../lib/on-demand.js";
+import { go, reload } from "../lib/route.js";
+import { ask, hasOffices, session } from "../lib/session.js";
+import { loadFeatures, uses } from "../lib/site.js";
+import { forgetWallet } from "../lib/wallets.js";
+import { t } from "../lib/words.js";
+import { menu } from "../pages/more.js";
+import { card, facts, link, linkButton, notice, quiet, row, said } from "../parts/basics.js";
+import { action } from "../parts/form.js";
+import { gate, insecure } from "../parts/gate.js";
+import { ballotHistory } from "../parts/history.js";
+import { hex } from "../parts/wallet-basics.js";
+import { holderAddress } from "../protocol/token.js";
+import { grantExpiry } from "../protocol/token-power.js";
+import { delegationView } from "./delegation.js";
+import { PowerNote } from "./power-note.js";
+import { safePage } from "./safe.js";
+import { forgetKey, holder, token } from "./session.js";
+import { signInOffer } from "./sign-in.js";
+import { proposerPower } from "./standing.js";
+
+/** @import { Route } from "../lib/route.js" */
+/** @import { View } from "../parts/page.js" */
+
+/** The pages that do not apply, by the phrase with the reason. */
+const REFUSED = /** @type {const} */ ([
+	["holder.noDelegation", ["delegate", "delegates"]],
+	["holder.noList", ["members", "reminders", "register", "registrar", "slips", "join", "act"]],
+	["holder.noRecovery", ["guardians", "lost", "recover", "rekey"]],
+]);
+
+const tokenCard = () =>
+	card(
+		"token",
+		t("holder.token"),
+		h("p", "", t("holder.rules")),
+		facts(
+			[t("holder.contract"), hex(token().address)],
+			[t("holder.chain"), `${token().chain}`],
+		),
+	);
+
+async function powerPage() {
+	const entry = holder();
+	return [
+		h("h1", "", t("power.title")),
+		entry
+			? card(
+					"statement",
+					t("holder.newest"),
+					new PowerNote(undefined, { advises: false }),
+					delegationView(entry.grant.address),
+				)
+			: gate() || notice("info", t("holder.noHolder")),
+		row(linkButton("/ballots", t("ballots.title"))),
+		tokenCard(),
+	];
+}
+
+/** @param {Route} route */
+async function signInPage({ query }) {
+	const back = query.get("back") || "/";
+	return [
+		h("h1", "", t("signIn")),
+		insecure() || card("sign-in", t("holder.title"), signInOffer(back)),
+		link(`/key?${new URLSearchParams({ file: "", back })}`, t("holder.keyFile")),
+	];
+}
+
+/** @param {import("./session.js").HolderKey} entry */
+const accountPage = (entry) => [
+	h("h1", "", t("account.title")),
+	h(
+		"div",
+		"card",
+		facts(
+			[t("wallet.address"), hex(entry.grant.address)],
+			[t("wallet.key"), hex(entry.account)],
+			[t("holder.until"), moment(grantExpiry(entry.grant))],
+		),
+		quiet(t("holder.device")),
+		action("sign-out", t("holder.signOut"), async () => {
+			await forgetKey(entry);
+			forgetWallet();
+			await privateSite.parts?.signOut(entry.account);
+			go("/");
+		}),
+	),
+	row(linkButton("/key", t("holder.another")), linkButton("/wallet", t("safe.title"))),
+];
+
+/** An account with a key file, such as a council member's, has only its keys to manage.
+ * @param {Route} route */
+const otherAccount = async (route) =>
+	session.entry ? (await loadPage("key")).default(route) : signInPage(route);
+
+async function morePage() {
+	await loadFeatures(session.client, ask);
+	const { council, treasury } = uses();
+	return [
+		h("h1", "", t("tab.more")),
+		menu("account", "ballots", "calendar"),
+		menu(hasOffices() && "offices", "minutes", council && "council", treasury && "treasury"),
+	];
+}
+
+/** @param {Route} route */
+async function profilePage({ args: [account] }) {
+	const member = await ask("member.get", { account });
+	const address = holderAddress(member.account);
+	return [
+		h(
+			"h1",
+			"",
+			member.name ? said(member.name) : t(address ? "holder.profile" : "holder.otherAccount"),
+		),
+		h(
+			"div",
+			"card",
+			facts([t(address ? "wallet.address" : "key.public"), hex(address ?? member.account)]),
+		),
+		h("h2", "", t("member.ballots")),
+		await ballotHistory(member.account),
+	];
+}
+
+/** The form for proposals opens once the newest reading's power is attested.
+ * @param {Route} route */
+async function proposalForm(route) {
+	if (holder() && !(session.me && Number(await proposerPower()))) {
+		const onPower = () => reload();
+		return [
+			h("h1", "", t("propose.title")),
+			h("div", "card", new PowerNote(undefined, { onPower })),
+		];
+	}
+	return (await loadPage(route.name).catch(failedImport)).default(route);
+}
+
+/** @param {Route} route @returns {View | undefined} */
+export function replacementView({ name, query }) {
+	const entry = holder();
+	const [reason] = REFUSED.find(([, names]) => names.some((each) => each === name)) ?? [];
+	if (reason) {
+		const content = [
+			h("h1", "", t("holder.unused")),
+			notice("info", t(reason)),
+			row(linkButton("/power", t("power.title"))),
+		];
+		return { default: async () => content };
+	}
+	/** @type {Record<string, View["default"] | false | undefined>} */
+	const pages = {
+		account: entry ? async () => accountPage(entry) : otherAccount,
+		key: (Boolean(entry) || !session.entry) && !query.has("file") && signInPage,
+		member: profilePage,
+		more: morePage,
+		power: powerPage,
+		propose: proposalForm,
+		wallet: safePage,
+	};
+	const page = pages[name];
+	return page ? { default: page } : undefined;
+}

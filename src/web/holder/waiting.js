@@ -1,0 +1,98 @@
+// The wait of a holder's transaction for the attestation of its voting power.
+import { h } from "../lib/dom.js";
+import { moment } from "../lib/format.js";
+import { Mistake } from "../lib/mistake.js";
+import { navigation } from "../lib/route.js";
+import { session } from "../lib/session.js";
+import { t } from "../lib/words.js";
+import { button, quiet, row } from "../parts/basics.js";
+import { Refusal } from "../protocol/errors.js";
+import { lacksPower, powerRequest } from "./requests.js";
+import { holder } from "./session.js";
+import { announce, statusText } from "./status.js";
+
+/** @import { Payload } from "../protocol/tx.js" */
+/** @import { Request } from "./requests.js" */
+/** @import { HolderKey } from "./session.js" */
+
+/** Shows the reason for the wait in the form that is being sent.
+ * @param {Request} request @param {AbortController} wait */
+function showWait(request, wait) {
+	const reason = h("div", "stack");
+	const element = h(
+		"div",
+		"stack",
+		reason,
+		quiet(t("holder.kept")),
+		row(button(t("holder.stop"), () => wait.abort())),
+	);
+	const form = document.querySelector("form[aria-busy=true]");
+	// The choice has been read, so a change would not be sent.
+	const choices = form?.querySelectorAll("fieldset:enabled") ?? [];
+	for (const each of choices) each.toggleAttribute("disabled", true);
+	form?.querySelector(":scope > [role=status]")?.append(element);
+	return {
+		update() {
+			if (!form?.previousElementSibling?.matches("gov-power-note"))
+				announce(reason, statusText(request));
+		},
+		remove() {
+			element.remove();
+			for (const each of choices) each.removeAttribute("disabled");
+		},
+	};
+}
+
+/** Leaving the page ends the wait, or the ballot could replace a later ballot.
+ * @param {Request} request @param {AbortController} wait */
+async function verdict(request, wait) {
+	const { signal } = wait;
+	const shown = showWait(request, wait);
+	let unfollow = () => {};
+	await new Promise((resolve) => {
+		const check = () => (request.isOver || signal.aborted ? resolve(null) : shown.update());
+		signal.addEventListener("abort", check);
+		unfollow = request.follow(check);
+		check();
+	});
+	unfollow();
+	shown.remove();
+	if (signal.aborted) throw new Mistake("form.notSent");
+	if (request.error) throw request.error;
+	if (request.status?.state === "refused")
+		throw new Refusal(`${request.status.reason}`, request.status.text);
+}
+
+/** Council members and authors act without voting power, also while the endpoints fail.
+ * @param {HolderKey} entry @param {Payload} payload */
+async function needsRequest({ account, grant }, { vote, submit, publish, office }) {
+	if (vote || submit || publish || office) return true;
+	return (await session.client.call("power.holder", { address: grant.address })).key !== account;
+}
+
+/** Resolves once the ledger has the voting power that a transaction needs: for each ballot
+ * at its proposal's reading, and otherwise at the newest reading.
+ * @param {Payload} payload */
+export async function awaitPower(payload) {
+	const entry = holder();
+	if (!entry || !(await needsRequest(entry, payload))) return;
+	const wait = new AbortController();
+	const { signal } = wait;
+	addEventListener("hashchange", () => wait.abort(), { signal });
+	navigation.addEventListener("go", () => wait.abort(), { signal });
+	try {
+		for (const proposal of payload.vote?.ballots.map((each) => each.proposal) ?? [undefined]) {
+			const request = await powerRequest(entry, proposal);
+			if (!request) throw new Mistake("holder.noReading");
+			await verdict(request, wait);
+			if (
+				proposal
+					? lacksPower(request.status)
+					: !session.me && request.status?.state === "no_power"
+			)
+				throw new Mistake("holder.needsPower", { time: moment(request.reading.time_ms) });
+		}
+	} finally {
+		wait.abort();
+	}
+}
