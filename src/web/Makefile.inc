@@ -108,6 +108,10 @@ WEB_FILES = \
 	src/web/desk/agenda-items.js \
 	src/web/desk/listed.js \
 	src/web/desk/qr.js \
+	src/web/lang/deposit/de.js \
+	src/web/lang/deposit/en.js \
+	src/web/lang/deposit/es.js \
+	src/web/lang/deposit/fr.js \
 	src/web/lang/desk/de.js \
 	src/web/lang/desk/en.js \
 	src/web/lang/desk/es.js \

@@ -2,10 +2,11 @@
 import { h } from "../lib/dom.js";
 import { loadHoldings } from "../lib/holdings.js";
 import { news } from "../lib/live.js";
+import { failedImport } from "../lib/on-demand.js";
 import { currentRoute } from "../lib/route.js";
 import { session } from "../lib/session.js";
 import { walletNews } from "../lib/wallets.js";
-import { t } from "../lib/words.js";
+import { loadPhrases, t } from "../lib/words.js";
 import { notice } from "../parts/basics.js";
 import { chainNotices } from "../parts/chain-notices.js";
 import { insecure } from "../parts/gate.js";
@@ -93,6 +94,7 @@ async function load() {
 export default async function wallet() {
 	const heading = h("h1", "", t("wallet.title"));
 	if (!isSecureContext) return [heading, insecure()];
+	await loadPhrases("deposit").catch(failedImport);
 	const loaded = queue.then(load);
 	queue = loaded.catch(() => null);
 	return [heading, await loaded];
