@@ -3,8 +3,8 @@
 #include "tests/generator/internal.h"
 
 #include "governance/hidden/ballot.h"
-#include "governance/hidden/hidden.h"
 #include "governance/hidden/proxy_ballots.h"
+#include "governance/hidden/turn.h"
 
 #include <stdlib.h>
 
@@ -12,7 +12,9 @@ uint32_t gen_privacy(struct generator *gen)
 {
 	if (gen->protocol < PROTOCOL_HIDDEN_VOTES || !gen_one_in(gen, 6))
 		return PRIVACY_PUBLIC;
-	return gen_one_in(gen, 20) ? PRIVACY_SECRET : PRIVACY_SEALED;
+	return gen_one_in(gen, governance_counts_heads(gen->g) ? 2 : 20)
+		       ? PRIVACY_SECRET
+		       : PRIVACY_SEALED;
 }
 
 static struct group_seed roll_seed(struct dice *dice)
@@ -96,6 +98,35 @@ static bool awaits_trustees(const struct proposal *p)
 	return proposal_awaits_key(p) || p->state == STATE_DECRYPTING;
 }
 
+/* The generator stores no turn, so it proves the same turn again for its part.
+ * A corrupted head is therefore replaced, like that of a restarted trustee. */
+static bool make_turn(struct generator *gen, struct payload_trustee *out,
+		      uint32_t number, const struct trustee *t,
+		      const struct group_seed *seed)
+{
+	const struct hidden_vote *v = governance_hidden_vote(gen->g, number);
+	struct turn *turn = turn_new(gen->g, number, t);
+	const bool is_proven = turn && !turn_prove(turn, seed, seed, NULL);
+	uint8_t room[TURN_PART_BYTES_MAX];
+
+	if (is_proven) {
+		if (turn_is_accepted(turn, v))
+			turn_part(out, room, turn,
+				  gen_roll(gen, secret_parts(v)));
+		else
+			turn_head(out, turn);
+
+		uint8_t *data = gen_alloc(gen, out->data.size);
+
+		memcpy(data, out->data.data, out->data.size);
+		if (gen_one_in(gen, 20))
+			data[gen_roll(gen, (uint32_t)out->data.size)] ^= 1;
+		out->data.data = data;
+	}
+	turn_free(turn);
+	return is_proven;
+}
+
 struct actor *gen_trustee(struct generator *gen, struct payload *p)
 {
 	const struct proposal *target = gen_proposal(gen, awaits_trustees);
@@ -111,10 +142,16 @@ struct actor *gen_trustee(struct generator *gen, struct payload *p)
 				       (uint64_t)target->number * 8 + index);
 	const struct group_seed seed = roll_seed(&own);
 	uint8_t *room = gen_alloc(gen, TRUSTEE_MESSAGE_BYTES);
+	const enum trustee_step step = hidden_awaited_step(v, t);
 
-	/* One trustee in ten never sends one of the steps. */
-	if (dice_roll(&own, 40) + 1 == hidden_awaited_step(v, t) ||
-	    hidden_make_message(&p->trustee, room, v, target->number, t, &seed,
+	/* Some trustees never send one of the steps. */
+	if (dice_roll(&own, 40) + 1 == step)
+		return NULL;
+	if (step >= TRUSTEE_HEAD)
+		return make_turn(gen, &p->trustee, target->number, t, &seed)
+			       ? gen_find(gen, &t->key)
+			       : NULL;
+	if (hidden_make_message(&p->trustee, room, v, target->number, t, &seed,
 				NULL))
 		return NULL;
 	if (gen_one_in(gen, 30))

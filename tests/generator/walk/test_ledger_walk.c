@@ -87,11 +87,13 @@ static void print_totals(const char *name, const struct walk_totals *t)
 {
 	print_message("%s: %u of %u transactions succeeded, %u proposals "
 		      "executed, %u validator changes, %u timing changes, %u "
-		      "upgrades, %u halts, %u votes decrypted, %u lost by "
+		      "upgrades, %u halts, %u votes decrypted (%u secret, %u "
+		      "turns abandoned), %u lost by "
 		      "their trustees\n",
 		      name, t->successes, t->transactions, t->executions,
 		      t->validator_changes, t->timing_changes, t->upgrades,
-		      t->halts, t->decryptions, t->trustee_failures);
+		      t->halts, t->decryptions, t->secret_decryptions,
+		      t->abandoned_turns, t->trustee_failures);
 }
 
 static void test_a_reloaded_ledger_agrees(void **state)

@@ -1,6 +1,7 @@
 #include "tests/generator/walk/walk.h"
 
 #include "base/assert.h"
+#include "governance/hidden/hidden.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/members/members.h"
 #include "proto/codec_tx.h"
@@ -155,6 +156,13 @@ static void count_event(struct walk *w, const struct governance_event *e)
 			REASON_NO_KEY;
 	else if (e->kind == EVENT_STATE)
 		t->decryptions += e->from == STATE_DECRYPTING;
+	if (e->kind == EVENT_TRUSTEE) {
+		t->abandoned_turns += e->from == TRUSTEE_EVENT_ABANDONED;
+		t->secret_decryptions +=
+			e->from == TRUSTEE_EVENT_OPENING &&
+			governance_proposal(w->g, e->proposal)->privacy ==
+				PRIVACY_SECRET;
+	}
 	t->halts += e->kind == EVENT_HALT;
 	t->timing_changes += e->kind == EVENT_PARAMETER &&
 			     e->from >= EVENT_NETWORK_PARAMETER;

@@ -32,6 +32,7 @@ struct walk_totals {
 	uint32_t transactions, successes, executions;
 	uint32_t halts, timing_changes, validator_changes, upgrades;
 	uint32_t decryptions, trustee_failures; /* of hidden votes */
+	uint32_t secret_decryptions, abandoned_turns;
 };
 
 static inline enum preset walk_preset(uint64_t seed)
