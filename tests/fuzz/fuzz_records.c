@@ -7,7 +7,7 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
-#include "governance/hidden/hidden.h"
+#include "governance/hidden/secret.h"
 #include "governance/members/records.h"
 
 #include <stdlib.h>
@@ -76,6 +76,19 @@ static bool write_again(struct writer *w, uint8_t kind, struct bytes value)
 	return is_one;
 }
 
+/* A summary either has no part, or a part for each of its hashes. */
+static void check_part_hashes(struct bytes value)
+{
+	const uint32_t indexes = secret_part_index(SECRET_ROW_LISTS, 0);
+	struct hash hash;
+	size_t found = 0;
+
+	for (uint32_t i = 0; i < indexes; i++)
+		found += secret_summary_find(&hash, value, i);
+	assert(found == 0 || found == value.size / HASH_BYTES ||
+	       found == (size_t)SECRET_ROW_LISTS * value.data[0]);
+}
+
 static void check_alone(struct bytes key, struct bytes value)
 {
 	uint8_t *again = mem_alloc(value.size + 1);
@@ -87,11 +100,51 @@ static void check_alone(struct bytes key, struct bytes value)
 		assert(memcmp(again, value.data, value.size) == 0);
 	}
 	free(again);
+	if (key.size > 0 && key.data[0] == RECORD_PART_HASHES)
+		check_part_hashes(value);
+}
+
+/* Each parameter has its value, and then 17 bytes on its changes. */
+static void take_parameters(struct governance_params *out, struct bytes record)
+{
+	struct governance_params params = *out;
+	struct reader r;
+
+	reader_init(&r, record.data, record.size);
+	(void)read_u8(&r);
+
+	const size_t count = read_u16(&r);
+
+	for (size_t i = 0; i < count && i < PARAM_COUNT; i++) {
+		params.value[i] = read_u64(&r);
+		(void)read_lend(&r, 17);
+	}
+	if (!r.bad && !governance_params_check(&params, NULL))
+		*out = params;
+}
+
+/* Records load only with their own genesis, so take it from G and F. */
+static void find_genesis(struct hash *genesis, struct governance_params *params,
+			 struct bytes input)
+{
+	struct bytes key;
+	struct bytes value;
+	struct reader r;
+
+	reader_init(&r, input.data, input.size);
+	while (take(&r, &key, &value)) {
+		const uint8_t kind = key.size == 1 ? key.data[0] : 0;
+
+		if (kind == RECORD_GLOBALS && value.size > HASH_BYTES)
+			memcpy(genesis->b, value.data + 1, HASH_BYTES);
+		if (kind == RECORD_PARAMS)
+			take_parameters(params, value);
+	}
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	const struct hash genesis = {{'t', 'e', 's', 't'}};
+	struct hash genesis = {{'t', 'e', 's', 't'}};
 	struct governance_params params;
 	struct governance *g;
 	struct reader r;
@@ -105,6 +158,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	params.value[PARAM_DETECT_HISTORY_MIN] = 1;
 	params.value[PARAM_DETECT_DORMANT_ACCOUNTS] = 2;
 	params.value[PARAM_DETECT_DORMANT_SHARE] = 1;
+	find_genesis(&genesis, &params, (struct bytes){data, size});
 	g = governance_new(&genesis, &params, 1700000000000);
 	reader_init(&r, data, size);
 	while (take(&r, &key, &value)) {
