@@ -113,7 +113,7 @@ static void take_head(struct governance *g, struct entry *e, struct trustee *t,
 	struct hidden_vote *v = e->hidden;
 	struct mix *m = &v->mix;
 
-	if (steps_holder(v) == t)
+	if (m->steps[m->step].trustee == t->number)
 		steps_abandon(g, e);
 	if (t->fault)
 		return;

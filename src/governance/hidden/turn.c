@@ -9,8 +9,9 @@
 struct turn {
 	uint32_t proposal;
 	uint32_t round;
-	uint32_t count; /* of inputs and of rows */
-	uint8_t trustee;
+	uint32_t count;	 /* of inputs and of rows */
+	uint8_t trustee; /* its number */
+	struct public_key key;
 	struct dkg dkg;
 	struct vote_context vote;
 	struct ciphertext *input; /* Owned. */
@@ -38,6 +39,7 @@ struct turn *turn_new(const struct governance *g, uint32_t number,
 	turn->round = secret_round(v);
 	turn->count = v->mix.ballots;
 	turn->trustee = t->number;
+	turn->key = t->key;
 	turn->dkg = v->dkg;
 	turn->input = parts_input(e);
 	vote_context_init(&turn->vote, &e->p.id, e->p.vote_key);
@@ -130,12 +132,10 @@ enum err turn_prove(struct turn *turn, const struct group_seed *key_seed,
 
 bool turn_is_useful(const struct turn *turn, const struct hidden_vote *v)
 {
-	if (!takes_turns(v) || secret_round(v) != turn->round)
-		return false;
-	for (uint32_t i = 0; i < v->count; i++)
-		if (v->trustees[i].number == turn->trustee)
-			return secret_is_eligible(v, &v->trustees[i]);
-	return false;
+	const struct trustee *t = hidden_trustee(v, &turn->key);
+
+	return t && takes_turns(v) && secret_round(v) == turn->round &&
+	       secret_is_eligible(v, t);
 }
 
 static struct bytes head_of(const struct turn *turn)
