@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/protocol.h"
+#include "governance/hidden/proxy_ballots.h"
 #include "governance/accounts/budget.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/hidden/privacy.h"
@@ -223,7 +224,7 @@ static bool close_votes(struct outlet *o, uint32_t budget)
 }
 
 /* What closed ballots no longer tell of an account stands here, in the record
- * that each of its ballots changes anyway. */
+ * that each of its own ballots changes anyway. */
 static void emit_window(struct outlet *o, uint32_t account)
 {
 	const struct governance *g = o->l->governance;
@@ -797,9 +798,8 @@ static void add_result(struct ledger *l, const struct ledger_result *result)
 	merkle_add(&l->result_leaves, &leaf);
 }
 
-static void use_nonce(struct ledger *l, uint32_t account, uint64_t nonce)
+static void mark_window(struct ledger *l, uint32_t account)
 {
-	nonce_use(&l->windows[account], nonce);
 	if (l->window_changed[account])
 		return;
 	l->window_changed[account] = true;
@@ -809,6 +809,22 @@ static void use_nonce(struct ledger *l, uint32_t account, uint64_t nonce)
 					l->changed_room * sizeof(uint32_t));
 	}
 	l->changed[l->changed_count++] = account;
+}
+
+static void use_nonce(struct ledger *l, uint32_t account, uint64_t nonce)
+{
+	nonce_use(&l->windows[account], nonce);
+	mark_window(l, account);
+}
+
+/* A proxy's ballot changes the number of ballots in its member's record. */
+static void mark_voters(struct ledger *l, uint32_t signer,
+			const struct payload *p)
+{
+	for (uint32_t i = 0; p->kind == PAYLOAD_VOTE && i < p->vote.count; i++)
+		if (ballot_voter(&p->vote.ballots[i], signer) != signer)
+			mark_window(l,
+				    ballot_voter(&p->vote.ballots[i], signer));
 }
 
 /* What the last transaction left to do is done, and its last event told. */
@@ -834,6 +850,8 @@ static enum err apply_within_budget(struct ledger *l, uint32_t *proposal,
 	if (!err)
 		err = governance_apply(l->governance, proposal, ctx,
 				       &tx->payload, text);
+	if (!err)
+		mark_voters(l, ctx->account, &tx->payload);
 	if (charged || (err && budget_applies(l->governance)))
 		budget_charge(l->governance, &l->usage[ctx->account],
 			      budget_charge_of(&tx->payload, tx->raw.size));
