@@ -1,5 +1,6 @@
 // The requests for the voting power of the key in use, one for each reading of the token.
-import { markStale } from "../lib/live.js";
+import { news } from "../lib/live.js";
+import { session } from "../lib/session.js";
 import { attestPower, isFinal } from "../protocol/token-power.js";
 import { client } from "./session.js";
 
@@ -42,18 +43,21 @@ class PowerRequest extends EventTarget {
 	async run() {
 		const running = (this.running = new AbortController());
 		const { key, grant } = this.entry;
+		let reports = 0;
 		try {
 			await attestPower(client(), key, grant, {
 				reading: this.reading.number,
 				signal: running.signal,
 				onStatus: (status) => {
+					reports++;
 					this.status = status;
 					if (!isFinal(status) && !this.listeners) running.abort();
 					this.dispatchEvent(new Event("change"));
 				},
 			});
 			// The verdict may have created the account, or decided the holder's part in votes.
-			if (this.status?.state !== "refused") markStale();
+			const isNews = reports > 1 || !session.me || lacksPower(this.status);
+			if (isNews && this.status?.state !== "refused") news.dispatchEvent(new Event("stale"));
 		} catch (error) {
 			if (!running.signal.aborted) this.error = error;
 			this.dispatchEvent(new Event("change"));

@@ -19,6 +19,8 @@ import { grantState, newGrant, tokenOf } from "../protocol/token-power.js";
  * @type {{address: string, state: "unsigned" | "expired" | "replaced"} | undefined} */
 export let lapsed;
 
+/** @type {Promise<{holders?: number}> | undefined} */
+let holders;
 /** @type {Client} */
 let guest;
 
@@ -60,6 +62,11 @@ async function adoptKeyFile() {
 
 /** Completes `refreshSession`. A key that cannot vote counts as signed out. */
 export async function reviewSession() {
+	// Clients spread their reloads by the number of voters.
+	holders ??= client()
+		.call("power.get")
+		.catch(() => ({}));
+	holders.then((reported) => (session.voters = reported.holders ?? 0));
 	await adoptKeyFile();
 	const entry = holder();
 	const state = entry && (await grantState(client(), entry.grant));

@@ -18,7 +18,7 @@ async function signIn(wallet, back) {
 	let { grant } = entry;
 	if (grant.signature === null) {
 		// The owners of a contract wallet may still sign after an error.
-		const isKept = await isContract(wallet, wallet.address);
+		const isKept = await isContract(wallet, wallet.address).catch(() => false);
 		grant = await signGrant(client(), wallet, grant).catch(async (error) => {
 			if (!isKept) await forgetKey(entry);
 			throw error;

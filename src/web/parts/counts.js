@@ -2,6 +2,7 @@
 import { h } from "../lib/dom.js";
 import { choicesOf, countsHeads, inShares, isConcealed, readable, totalOf } from "../lib/figures.js";
 import { decimal, percent } from "../lib/format.js";
+import { session } from "../lib/session.js";
 import { UNDECIDED } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import { choiceName, quiet } from "./basics.js";
@@ -11,6 +12,8 @@ import { choiceName, quiet } from "./basics.js";
 
 /** The total is first, because a phone may not show the last columns. */
 const COLUMNS = /** @type {const} */ (["weight", "direct", "delegated", "voters"]);
+/** A token's delegations are not in the ledger. */
+const TOKEN_COLUMNS = /** @type {const} */ (["weight", "voters"]);
 
 /** @param {Tally} tally */
 export function turnoutLine(tally) {
@@ -48,21 +51,22 @@ export const countsUnit = (tally) => term("counts", inShares(tally) ? "shares" :
 
 /** @param {Tally} tally */
 export function countsTable(tally) {
-	/** @param {string} label @param {Integer[]} values in the order of COLUMNS */
+	const columns = session.client.token ? TOKEN_COLUMNS : COLUMNS;
+	/** @param {string} label @param {Integer[]} values in the order of the columns */
 	const line = (label, values) =>
 		h(
 			"tr",
 			"",
 			h("th", { scope: "row" }, label),
 			values.map((each, i) =>
-				h("td", "", COLUMNS[i] === "voters" ? decimal(each) : readable(each, tally)),
+				h("td", "", columns[i] === "voters" ? decimal(each) : readable(each, tally)),
 			),
 		);
-	const headings = [t("voters.choice"), ...COLUMNS.map((each) => t(`counts.${each}`))];
+	const headings = [t("voters.choice"), ...columns.map((each) => t(`counts.${each}`))];
 	const choices = choicesOf(tally).map((choice) =>
-		line(choiceName(choice, tally.election), COLUMNS.map((each) => tally.choices[choice][each])),
+		line(choiceName(choice, tally.election), columns.map((each) => tally.choices[choice][each])),
 	);
-	const sums = COLUMNS.map((each) => totalOf(tally, each));
+	const sums = columns.map((each) => totalOf(tally, each));
 	return h(
 		"div",
 		// Long amounts scroll on a phone, which must also work by keyboard.

@@ -70,7 +70,10 @@ export async function signGrant(client, wallet, grant) {
 	const signed = (/** @type {Bytes} */ bytes) => ({ ...grant, signature: `0x${toHex(bytes)}` });
 	const signature = fromHex(returned);
 	// ECDSA comes first, because an account that uses EIP-7702 has code.
-	if (await recoverSigner(wallet, grantDigest(client, grant), signature) === grant.address)
+	// If the wallet cannot read its chain, only the validators verify such a signature.
+	const signer = await recoverSigner(wallet, grantDigest(client, grant), signature)
+		.catch(() => grant.address);
+	if (signer === grant.address)
 		return signed(withStandardV(signature));
 	if (!await isContract(wallet, grant.address))
 		throw new Refusal("wallet_signature", `the signature is not from ${grant.address}`);

@@ -86,7 +86,7 @@ async function readClosed(client, proposal, vote) {
  * their certified hashes, but their proofs are not verified: SPEC hidden-votes 6.4.
  * @param {Client} client
  * @param {number} proposal
- * @param {Uint8Array} hashes The record `n`.
+ * @param {import("./bytes.js").Bytes} hashes The record `n`.
  */
 async function readParts(client, proposal, hashes) {
 	const reader = new Reader(hashes);

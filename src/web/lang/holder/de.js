@@ -99,6 +99,7 @@ const phrases = {
 	"more.account": "Adresse und Abmeldung",
 	"picker.hint": "Name oder Adresse",
 	"propose.tooLittle": "Für einen Antrag brauchen Sie {needed}; bei der letzten Ablesung des Tokens hatten Sie {amount}. Bitten Sie jemanden mit genug Stimmgewicht, ihn einzureichen.",
+	"time.halted": "Die Abstimmung wurde wegen eines Ausfalls des Netzwerks oder seiner Blockchain-Endpunkte um {time} verlängert.",
 	"tally.voters": "{count} Adresse hat abgestimmt.|{count} Adressen haben abgestimmt.",
 };
 

@@ -98,5 +98,6 @@ export default {
 	"more.account": "Address and sign-out",
 	"picker.hint": "Name or address",
 	"propose.tooLittle": "You need {needed} to submit a proposal, and you had {amount} at the last reading of the token. Ask a holder with enough voting power to submit it.",
+	"time.halted": "Voting was extended by {time} because of an outage of the network or its blockchain endpoints.",
 	"tally.voters": "{count} address has voted.|{count} addresses have voted.",
 };

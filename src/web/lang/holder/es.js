@@ -99,6 +99,7 @@ const phrases = {
 	"more.account": "Dirección y cierre de sesión",
 	"picker.hint": "Nombre o dirección",
 	"propose.tooLittle": "Proponer requiere {needed} y en la última lectura del token usted tenía {amount}. Pídaselo a un titular con suficiente poder de voto.",
+	"time.halted": "La votación se prorrogó {time} por una interrupción de la red o de sus puntos de acceso a la cadena.",
 	"tally.voters": "Ha votado {count} dirección.|Han votado {count} direcciones.",
 };
 

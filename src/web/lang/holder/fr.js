@@ -99,6 +99,7 @@ const phrases = {
 	"more.account": "Adresse et déconnexion",
 	"picker.hint": "Nom ou adresse",
 	"propose.tooLittle": "Proposer demande {needed} et vous aviez {amount} au dernier relevé du jeton. Adressez-vous à un détenteur qui a assez de poids de vote.",
+	"time.halted": "Le scrutin a été prolongé de {time} en raison d’une panne du réseau ou de ses points d’accès à la chaîne.",
 	"tally.voters": "{count} adresse a voté.|{count} adresses ont voté.",
 };
 
