@@ -250,6 +250,10 @@ enum err codec_tx_check_payload(const struct payload *payload,
 		return check_council_act(&payload->council_act, text);
 	case PAYLOAD_OFFICE:
 		return office_check_form(&payload->office, text);
+	case PAYLOAD_POWER_PAGE:
+		return power_page_check_form(NULL, &payload->power_page, text);
+	case PAYLOAD_POWER_CONFIRM:
+		return power_confirm_check_form(&payload->power_confirm, text);
 	case PAYLOAD_TRUSTEE:
 		return trustee_check_form(&payload->trustee, text);
 	case PAYLOAD_COUNCIL_APPROVE:
@@ -524,6 +528,22 @@ static enum err take_payload(struct payload *out, struct budget *b,
 			.data = {pb->trustee->data.data, pb->trustee->data.len},
 		};
 		break;
+	case BCAI__TX__TX_BODY__PAYLOAD_POWER_PAGE:
+		part = &pb->power_page->base;
+		out->power_page = (struct payload_power_page){
+			.kind = pb->power_page->kind,
+			.reading = pb->power_page->reading,
+			.data = {pb->power_page->data.data,
+				 pb->power_page->data.len},
+		};
+		break;
+	case BCAI__TX__TX_BODY__PAYLOAD_POWER_CONFIRM:
+		part = &pb->power_confirm->base;
+		out->power_confirm.page = pb->power_confirm->page;
+		if (!data_take(out->power_confirm.bits.b, PAGE_BITS_BYTES,
+			       pb->power_confirm->bits))
+			err = ERR_MALFORMED;
+		break;
 	case BCAI__TX__TX_BODY__PAYLOAD_CONSENT:
 		part = &pb->consent->base;
 		err = take_consent(&out->consent, pb->consent);
@@ -714,6 +734,8 @@ struct parts {
 		Bcai__Tx__Consent consent;
 		Bcai__Tx__Office office;
 		Bcai__Tx__Trustee trustee;
+		Bcai__Tx__PowerPage power_page;
+		Bcai__Tx__PowerConfirm power_confirm;
 		union codec_chain_part chain;
 		union codec_validators_part validators;
 		union codec_members_part members;
@@ -745,6 +767,25 @@ static void give_trustee(struct parts *p, const struct payload_trustee *t)
 	p->trustee.part = t->part;
 	p->trustee.data = data_lend(t->data.data, t->data.size);
 	p->body.trustee = &p->trustee;
+}
+
+static void give_power_page(struct parts *p,
+			    const struct payload_power_page *page)
+{
+	bcai__tx__power_page__init(&p->power_page);
+	p->power_page.kind = page->kind;
+	p->power_page.reading = page->reading;
+	p->power_page.data = data_lend(page->data.data, page->data.size);
+	p->body.power_page = &p->power_page;
+}
+
+static void give_power_confirm(struct parts *p,
+			       const struct payload_power_confirm *confirm)
+{
+	bcai__tx__power_confirm__init(&p->power_confirm);
+	p->power_confirm.page = confirm->page;
+	p->power_confirm.bits = data_lend(confirm->bits.b, PAGE_BITS_BYTES);
+	p->body.power_confirm = &p->power_confirm;
 }
 
 static bool give_submit(struct parts *p, struct arena *arena,
@@ -900,6 +941,12 @@ static bool give_payload(struct parts *p, struct arena *arena,
 		return true;
 	case PAYLOAD_OFFICE:
 		return give_office(p, arena, &payload->office);
+	case PAYLOAD_POWER_PAGE:
+		give_power_page(p, &payload->power_page);
+		return true;
+	case PAYLOAD_POWER_CONFIRM:
+		give_power_confirm(p, &payload->power_confirm);
+		return true;
 	case PAYLOAD_TRUSTEE:
 		give_trustee(p, &payload->trustee);
 		return true;

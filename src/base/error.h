@@ -432,6 +432,30 @@
 	X(PROXY_BALLOT, 489, "proxy_ballot_refused",                           \
 	  "the proxy cannot cast this member's ballot",                        \
 	  "vote again; the client then omits the ballots that cannot be cast") \
+	/* Voting power from a token. */                                       \
+	X(POWER_UNKNOWN, 490, "power_unknown",                                 \
+	  "the validators have not attested the account's voting power",       \
+	  "request the voting power, and send the transaction again")          \
+	X(NO_READING, 491, "no_reading", "no usable reading of the token",     \
+	  "try again shortly; if this persists, check the validators' RPC "    \
+	  "endpoints")                                                         \
+	X(GRANT_EXPIRED, 492, "grant_expired",                                 \
+	  "the wallet's grant is not valid at this time",                      \
+	  "sign a new grant with the wallet")                                  \
+	X(GRANT_OUTDATED, 493, "grant_outdated",                               \
+	  "the account has a newer grant", "sign a new grant with the wallet") \
+	X(KEY_RATE, 494, "key_rate",                                           \
+	  "the account has replaced its voting key too often",                 \
+	  "use the current voting key, or wait")                               \
+	X(TOKEN_POWER, 495, "not_with_token_power",                            \
+	  "not available with this network's source of voting power",          \
+	  "see doc/spec/token-power.md for the features that apply")           \
+	X(UNKNOWN_PAGE, 496, "unknown_page",                                   \
+	  "the page of attestations is not open",                              \
+	  "no action is needed; the page has settled or expired")              \
+	X(ABOVE_SUPPLY, 497, "above_supply",                                   \
+	  "the attested voting power would exceed the token's supply",         \
+	  "if power.supply is set, raise it with a proposal")                  \
 	/* Keys. */                                                            \
 	X(KEY_UNKNOWN, 500, "key_unknown", "key not found",                    \
 	  "`bcai-gov key list` lists the keys; use --keys to select another "  \

@@ -225,5 +225,7 @@ uint32_t protocol_version_supported(void);
 /* Ballots can be encrypted for a key that trustees share. SPEC hidden-votes 4.
  */
 #define PROTOCOL_HIDDEN_VOTES 10u
+/* Voting power can come from a token on an EVM chain. SPEC token-power 1. */
+#define PROTOCOL_TOKEN_POWER 10u
 
 #endif

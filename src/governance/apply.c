@@ -101,6 +101,12 @@ static uint32_t apply_checked(struct governance *g,
 	case PAYLOAD_TRUSTEE:
 		trustee_apply(g, ctx->account, &payload->trustee);
 		return payload->trustee.proposal;
+	case PAYLOAD_POWER_PAGE:
+		power_page_apply(g, ctx, &payload->power_page);
+		break;
+	case PAYLOAD_POWER_CONFIRM:
+		power_confirm_apply(g, ctx, &payload->power_confirm);
+		break;
 	case PAYLOAD_VETO:
 		veto_apply(g, ctx, &payload->veto);
 		return payload->veto.proposal;

@@ -70,6 +70,8 @@ static enum err check_stake(const struct governance *g, uint32_t account,
 	if (governance_member_state(g, account) != MEMBER_ACTIVE)
 		return err_set(text, ERR_NOT_ELIGIBLE,
 			       "it is excluded from governance");
+	if (governance_token(g))
+		return power_check_current(g, account, min, text);
 	if (stake >= min)
 		return ERR_OK;
 	return err_set(text, ERR_BELOW_MINIMUM_STAKE,
@@ -321,6 +323,10 @@ static enum err check_cancel_other(const struct governance *g,
 {
 	uint64_t stake = g->accounts.list[e->p.proposer].power.tokens;
 
+	if (governance_token(g))
+		return err_set(text, ERR_UNAUTHORISED,
+			       "only the proposer can cancel proposal %u",
+			       e->p.number);
 	if (stake >= e->p.least_stake)
 		return err_set(
 			text, ERR_UNAUTHORISED,
@@ -476,6 +482,8 @@ static enum err check_voter(const struct governance *g,
 			return ERR_OK;
 		return refuse_new_key(p, text);
 	}
+	if (governance_token(g))
+		return power_refuse_voter(g, account, p, text);
 	if (governance_is_on_probation(g, p, account))
 		return refuse_probation(g, ctx, p, text);
 	if (governance_counts_heads(g) || g->accounts.list[account].standing)
@@ -637,6 +645,11 @@ static enum err check_payload(const struct governance *g,
 		return office_tx_check(g, ctx, &payload->office, text);
 	case PAYLOAD_TRUSTEE:
 		return trustee_check(g, ctx->account, &payload->trustee, text);
+	case PAYLOAD_POWER_PAGE:
+		return power_page_check(g, ctx, &payload->power_page, text);
+	case PAYLOAD_POWER_CONFIRM:
+		return power_confirm_check(g, ctx, &payload->power_confirm,
+					   text);
 	case PAYLOAD_VETO:
 		return veto_check(g, ctx, &payload->veto, text);
 	case PAYLOAD_COUNCIL_ACT:
@@ -730,6 +743,8 @@ enum err governance_check(const struct governance *g,
 	assert(ctx->account < g->accounts.count);
 	assert(ctx->time_ms > 0);
 	err = governance_check_version(g, ctx->height, payload, text);
+	if (!err)
+		err = power_check_sender(g, ctx->account, payload, text);
 	if (!err)
 		err = member_check_form(payload, text);
 	if (!err)

@@ -66,6 +66,7 @@ void governance_free(struct governance **g)
 	load_fini(old);
 	pending_fini(old);
 	closing_fini(&old->closing);
+	power_fini(old);
 	counter_free(old->counter);
 	for (uint32_t i = 0; i < OFFICES_MAX; i++)
 		office_fini(&old->offices[i]);
@@ -166,7 +167,8 @@ const struct matured_lot *governance_matured(const struct governance *g,
 bool governance_find_account(const struct governance *g, uint32_t *account,
 			     const struct public_key *key)
 {
-	return accounts_find(&g->accounts, account, key);
+	return accounts_find(&g->accounts, account, key) ||
+	       key_index_find(&g->power.keys, account, key);
 }
 
 uint32_t governance_account_count(const struct governance *g)
@@ -182,7 +184,7 @@ const struct governance_account *governance_account(const struct governance *g,
 
 const struct power_sum *governance_total(const struct governance *g)
 {
-	return &g->accounts.total;
+	return governance_token(g) ? &g->power.total : &g->accounts.total;
 }
 
 enum err governance_add_validator(struct governance *g,
@@ -447,7 +449,7 @@ static const struct power *total_for(const struct governance *g,
 				     const struct proposal *p)
 {
 	return proposal_was_opened(p) ? &p->total.power
-				      : &g->accounts.total.power;
+				      : &governance_total(g)->power;
 }
 
 void governance_evaluate(const struct governance *g, struct tally_result *out,
@@ -527,8 +529,12 @@ unsigned __int128 governance_ballot_weight(const struct governance *g,
 					   const struct proposal *p,
 					   uint32_t account)
 {
-	struct power power;
+	struct power power = {0};
 
+	if (!proposal_was_opened(p) && governance_token(g))
+		return governance_current_power(g, account, &power.tokens)
+			       ? power.tokens
+			       : 0;
 	if (!proposal_was_opened(p))
 		return g->accounts.list[account].eligible &&
 				       !governance_is_on_probation(g, p,

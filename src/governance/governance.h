@@ -55,6 +55,7 @@ struct matured_lot {
 };
 struct stake_lots;
 struct member_profile;
+struct holder;
 
 struct governance_account {
 	/* What a vote reads of it stands together. */
@@ -88,6 +89,7 @@ struct governance_account {
 	struct account_history *history; /* Owned; NULL: nothing is needed */
 	struct stake_lots *lots;	 /* Owned; NULL: never had one */
 	struct member_profile *profile;	 /* Owned; NULL: nothing to keep */
+	struct holder *holder;		 /* Owned; see power/power.h. */
 };
 
 #define MATURED_LOTS_MAX 8u

@@ -13,6 +13,7 @@
 #include "governance/hidden/schedule.h"
 #include "governance/members/register.h"
 #include "governance/node_label.h"
+#include "governance/power/state.h"
 #include "governance/proposals/contents.h"
 #include "governance/proposals/council.h"
 #include "governance/proposals/deadlines.h"
@@ -289,6 +290,7 @@ struct governance {
 	struct closing closing;
 	struct counter *counter; /* Owned; the counts of elections. */
 	struct hidden_schedule hidden;
+	struct token_power power;
 
 	struct entry *entries; /* Owned; number n stands at [n - 1]. */
 	uint32_t entry_count;

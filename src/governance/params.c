@@ -1,6 +1,7 @@
 #include "governance/params.h"
 
 #include "base/assert.h"
+#include "governance/power/token.h"
 #include "governance/voting/tally.h"
 
 #include <inttypes.h>
@@ -399,6 +400,8 @@ enum err governance_params_check(const struct governance_params *p,
 			       ", but must not exceed %s, which is %" PRIu64,
 			       low.name, p->value[a], high.name, p->value[b]);
 	}
+	if (power_params_check(p, text))
+		return ERR_PARAMETER_BOUNDS;
 	return check_equal(p, text);
 }
 

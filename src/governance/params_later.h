@@ -13,6 +13,7 @@
 #include "governance/elections/parameters.h"
 #include "governance/hidden/parameters.h"
 #include "governance/members/parameters.h"
+#include "governance/power/parameters.h"
 #include "governance/statute_parameters.h"
 
 /* X(symbol, name, unit, min, max, default, step, class, since, sentence)
@@ -25,7 +26,8 @@
 	PARAM_ELECTIONS_TABLE(X)                                               \
 	PARAM_PROXIES_TABLE(X)                                                 \
 	PARAM_OFFICES_TABLE(X)                                                 \
-	PARAM_HIDDEN_TABLE(X)
+	PARAM_HIDDEN_TABLE(X)                                                  \
+	PARAM_POWER_TABLE(X)
 
 /* X(symbol, name, unit, min, max, default, sentence) */
 #define NETWORK_PARAM_LATER_TABLE(X)

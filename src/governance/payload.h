@@ -5,6 +5,7 @@
 #include "base/protocol.h"
 #include "governance/types.h"
 #include "governance/offices/rules.h"
+#include "governance/power/form.h"
 
 /* X(symbol, number, name, first version, automatic)
  *
@@ -45,7 +46,9 @@
 	X(CONSENT, 38, "election consent", PROTOCOL_ELECTIONS, false)          \
 	X(OFFICE, 39, "office", PROTOCOL_OFFICES, false)                       \
 	X(SPONSOR, 40, "validator sponsor", PROTOCOL_SPONSORED_NODES, false)   \
-	X(TRUSTEE, 41, "trustee", PROTOCOL_HIDDEN_VOTES, true)
+	X(TRUSTEE, 41, "trustee", PROTOCOL_HIDDEN_VOTES, true)                 \
+	X(POWER_PAGE, 42, "power page", PROTOCOL_TOKEN_POWER, true)            \
+	X(POWER_CONFIRM, 43, "power confirm", PROTOCOL_TOKEN_POWER, true)
 
 enum payload_kind {
 #define PAYLOAD_ENUM(symbol, number, name, since, automatic)                   \
@@ -373,6 +376,8 @@ struct payload {
 		struct payload_consent consent;
 		struct payload_office office;
 		struct payload_trustee trustee;
+		struct payload_power_page power_page;
+		struct payload_power_confirm power_confirm;
 		struct payload_link link;
 		struct payload_recover recover;
 		struct payload_chain_word chain_word;

@@ -27,8 +27,8 @@ _Static_assert(1 + 4 + 1 + LIMIT_CHAIN_ID_BYTES + 8 + NETWORK_PARAMS_BYTES_MAX +
 			       (LIMIT_COUNCIL + LIMIT_REGISTRARS +
 				NAMED_TRUSTEES_MAX) *
 				       PUBLIC_KEY_BYTES +
-			       1 + OFFICES_MAX * OFFICE_RULES_BYTES_MAX + 6 +
-			       4 <=
+			       1 + OFFICES_MAX * OFFICE_RULES_BYTES_MAX +
+			       POWER_TOKEN_BYTES_MAX + 6 + 4 <=
 		       GENESIS_HEAD_BYTES_MAX,
 	       "every head fits");
 
@@ -233,6 +233,21 @@ void genesis_preset_members(struct genesis *g)
 	}
 }
 
+void genesis_set_token(struct genesis *g, const struct power_token *token)
+{
+	g->token = *token;
+	power_params_require(&g->governance);
+	for (uint32_t i = 0; i < g->account_count; i++) {
+		g->accounts[i].stake = 0;
+		g->accounts[i].reputation = 0;
+	}
+}
+
+static bool has_token(const struct genesis *g)
+{
+	return g->governance.value[PARAM_POWER_TOKEN] != 0;
+}
+
 /* ---- Validity ---- */
 
 static enum err check_validators(const struct genesis *g, struct err_text *text)
@@ -410,6 +425,35 @@ static enum err check_equal(const struct genesis *g, struct err_text *text)
 	return ERR_OK;
 }
 
+/* SPEC token-power 2. */
+static enum err check_token(const struct genesis *g, struct err_text *text)
+{
+	bool has_registrars = g->registrars.count > 0;
+
+	if (has_token(g) != (g->token.source != TOKEN_SOURCE_NONE))
+		return err_set(text, ERR_GENESIS,
+			       "power.token must be 1 if and only if the "
+			       "genesis names a token");
+	if (power_supply_check(&g->token,
+			       g->governance.value[PARAM_POWER_SUPPLY], text))
+		return ERR_GENESIS;
+	if (!has_token(g))
+		return ERR_OK;
+	for (uint32_t i = 0; i < g->account_count; i++)
+		if (g->accounts[i].stake > 0 || g->accounts[i].reputation > 0)
+			return err_set(text, ERR_GENESIS,
+				       "account %u: with power.token, the "
+				       "stake and the reputation must be 0",
+				       i);
+	for (uint32_t i = 0; i < g->office_count; i++)
+		has_registrars |=
+			office_kind_of(g->offices[i].name) == OFFICE_REGISTRARS;
+	if (has_registrars)
+		return err_set(text, ERR_GENESIS,
+			       "a network with power.token has no registrars");
+	return power_token_check(&g->token, text);
+}
+
 static enum err check_sums(const struct genesis *g, struct err_text *text)
 {
 	uint64_t stake = 0;
@@ -463,6 +507,8 @@ enum err genesis_check(const struct genesis *g, struct err_text *text)
 		err = check_names(g, text);
 	if (!err && g->governance.value[PARAM_MEMBERS_EQUAL])
 		err = check_equal(g, text);
+	if (!err)
+		err = check_token(g, text);
 	return err ? err : check_sums(g, text);
 }
 
@@ -514,6 +560,8 @@ void genesis_write_head(struct writer *w, const struct genesis *g)
 	if (g->trustees.count > 0)
 		named_trustees_write(w, named_trustees_keys(&g->trustees));
 	write_u32(w, g->account_count);
+	if (has_token(g))
+		power_token_write(w, &g->token);
 }
 
 void genesis_write_account(struct writer *w, const struct genesis *g,
@@ -535,6 +583,9 @@ size_t genesis_head_size(const struct genesis *g)
 		      governance_params_size(&g->governance) + 4 + 3 +
 		      g->council.count * PUBLIC_KEY_BYTES + 4;
 
+	if (has_token(g))
+		size += POWER_TOKEN_BYTES_MAX - TOKEN_SYMBOL_BYTES +
+			strlen(g->token.symbol);
 	for (uint32_t i = 0; i < g->validator_count; i++)
 		size += PUBLIC_KEY_BYTES + 8 + 1 +
 			strlen(g->validators[i].name);
@@ -670,6 +721,8 @@ enum err genesis_parse_head(struct genesis *g, uint32_t *accounts,
 			       "in ascending order",
 			       NAMED_TRUSTEES_MAX);
 	*accounts = read_u32(r);
+	if (has_token(g))
+		power_token_read(r, &g->token);
 	if (r->bad)
 		return err_set(text, ERR_GENESIS,
 			       "the genesis header is truncated");

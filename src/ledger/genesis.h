@@ -14,6 +14,7 @@
 #include "crypto/hash.h"
 #include "crypto/sign.h"
 #include "governance/params.h"
+#include "governance/power/token.h"
 #include "governance/settings.h"
 #include "governance/network_params.h"
 
@@ -46,6 +47,7 @@ struct genesis {
 	uint32_t office_count;	      /* from version 10 on */
 	struct office_rules offices[OFFICES_MAX];
 	struct named_trustees trustees; /* from version 10 on */
+	struct power_token token;	/* zeros unless power.token is 1 */
 	uint32_t account_count;
 	uint32_t account_room;
 	struct genesis_account *accounts; /* Owned; the order is the index. */
@@ -95,6 +97,11 @@ void genesis_register_fast(struct genesis *g);
  * account that is not excluded one vote in place of its stake and reputation.
  * Call it behind genesis_params_fast and the last account. */
 void genesis_preset_members(struct genesis *g);
+
+/* Take voting power from a token (SPEC token-power 2): sets the parameters that
+ * this requires, and removes all stake and reputation. Call it after
+ * genesis_params_fast, any preset and the last account. */
+void genesis_set_token(struct genesis *g, const struct power_token *token);
 
 /* Everything that can be said without a ledger: names, at least one validator,
  * none twice, weights, sums. A key with two accounts is found by ledger_new.

@@ -8,6 +8,7 @@
 #include "governance/bridge/mainchain.h"
 #include "governance/hidden/privacy.h"
 #include "governance/members/members.h"
+#include "governance/power/power.h"
 #include "ledger/globals.h"
 #include "ledger/judge.h"
 #include "ledger/vote_cut.h"
@@ -84,6 +85,7 @@ static struct ledger *make(const struct hash *genesis_hash,
 	l->genesis = *genesis_hash;
 	l->governance = governance_new(genesis_hash, &params, head->time_ms);
 	governance_set_network(l->governance, &head->network);
+	governance_set_token(l->governance, &head->token);
 	governance_set_judge(l->governance, &ledger_judge);
 	l->tree = statetree_new();
 	globals_init(&l->globals, genesis_hash, head->time_ms);
@@ -519,7 +521,7 @@ static enum err check_budget(const struct ledger *l,
 {
 	if (!ledger_is_charged(l, ctx->account, tx))
 		return ERR_OK;
-	return budget_check(l->governance,
+	return budget_check(l->governance, ctx->account,
 			    ledger_bytes_used(l, ctx->account, ctx->clock_ms),
 			    budget_charge_of(&tx->payload, tx->raw.size), text);
 }
@@ -552,6 +554,22 @@ static enum err refuse_former_key(const struct governance *g, uint32_t account,
 		       "invitation that was already accepted");
 }
 
+/* SPEC token-power 6. Admission has a lower limit on the validity. */
+static enum err check_holder(const struct holder *holder,
+			     const struct governance_context *ctx,
+			     const struct tx *tx, struct err_text *text)
+{
+	const uint64_t now_ms =
+		ctx->clock_ms > ctx->time_ms ? ctx->clock_ms : ctx->time_ms;
+
+	if (tx->valid_until_ms - now_ms > HOLDER_RETIRED_MS)
+		return err_set(text, ERR_VALIDITY_TOO_LONG,
+			       "valid until %llu, block time %llu",
+			       (unsigned long long)tx->valid_until_ms,
+			       (unsigned long long)now_ms);
+	return holder_check_key(holder, &tx->account, now_ms, text);
+}
+
 /* SPEC members 6.2. A former key's transaction that would be refused uses no
  * nonce either, because the nonces belong to the current key. */
 static enum err check_key(const struct ledger *l,
@@ -563,6 +581,8 @@ static enum err check_key(const struct ledger *l,
 		governance_account(g, ctx->account);
 	enum err err;
 
+	if (a->holder)
+		return check_holder(a->holder, ctx, tx, text);
 	ctx->former_key = !public_key_equal(&a->key, &tx->account);
 	if (!ctx->former_key)
 		return ERR_OK;

@@ -459,6 +459,64 @@ static void read_council(struct parser *p, struct genesis *g)
 	g->council.threshold_delayed = (uint32_t)number[1];
 }
 
+static uint8_t read_exponent(struct parser *p)
+{
+	const uint64_t value = read_number(p);
+
+	return value < UINT8_MAX ? (uint8_t)value : UINT8_MAX;
+}
+
+static void read_token_text(struct parser *p, struct power_token *token,
+			    size_t field)
+{
+	char word[WORD_BYTES];
+
+	read_string(p, word);
+	if (field == 0) {
+		token->source = token_source_parse(word);
+		if (!token->source)
+			fail(p,
+			     "token: the source must be erc5805 or compound");
+	} else if (field == 1) {
+		token->clock = token_clock_parse(word);
+		if (!token->clock)
+			fail(p, "token: the clock must be block, timestamp or "
+				"l1-block");
+	} else if (field == 2) {
+		if (!evm_address_parse(&token->address, word))
+			fail(p, "token: invalid address, or wrong checksum");
+	} else if (strlen(word) > TOKEN_SYMBOL_BYTES) {
+		fail(p, "token: the symbol has more than %u bytes",
+		     TOKEN_SYMBOL_BYTES);
+	} else {
+		memcpy(token->symbol, word, strlen(word) + 1);
+	}
+}
+
+static void read_token(struct parser *p, struct power_token *token)
+{
+	static const char *const WORDS[] = {"source",	    "clock", "address",
+					    "symbol",	    "chain", "decimals",
+					    "unit_exponent"};
+	char word[WORD_BYTES];
+	unsigned int seen = 0;
+	bool first = true;
+
+	while (next_member(p, &first, word)) {
+		const size_t field = find_member(p, &seen, WORDS, 7, word);
+
+		if (field < 4)
+			read_token_text(p, token, field);
+		else if (field == 4)
+			token->chain = read_number(p);
+		else if (field == 5)
+			token->decimals = read_exponent(p);
+		else
+			token->unit_exponent = read_exponent(p);
+	}
+	require(p, seen, WORDS, 7);
+}
+
 static void read_parameters(struct parser *p, struct genesis *g)
 {
 	bool seen[GENESIS_PARAM_COUNT] = {false};
@@ -511,14 +569,15 @@ static void read_protocol(struct parser *p, struct genesis *g)
 static void read_genesis(struct parser *p, struct genesis *g)
 {
 	static const char *const WORDS[] = {
-		"chain_id", "time_ms",	"validators", "accounts", "parameters",
-		"council",  "protocol", "registrars", "offices",  "trustees"};
+		"chain_id",   "time_ms",  "validators", "accounts",
+		"parameters", "council",  "protocol",	"registrars",
+		"offices",    "trustees", "token"};
 	char word[WORD_BYTES];
 	unsigned int seen = 0;
 	bool first = true;
 
 	while (next_member(p, &first, word)) {
-		switch (find_member(p, &seen, WORDS, 10, word)) {
+		switch (find_member(p, &seen, WORDS, 11, word)) {
 		case 0:
 			read_chain_id(p, g);
 			break;
@@ -550,6 +609,9 @@ static void read_genesis(struct parser *p, struct genesis *g)
 			g->trustees.count = read_members(
 				p, "the list of trustees", g->trustees.keys,
 				NAMED_TRUSTEES_MAX);
+			break;
+		case 10:
+			read_token(p, &g->token);
 			break;
 		}
 	}
@@ -746,6 +808,22 @@ static void put_offices(struct page *page, const struct genesis *g)
 	put(page, "],\n");
 }
 
+static void put_token(struct page *page, const struct power_token *token)
+{
+	char address[EVM_ADDRESS_TEXT_BYTES];
+
+	if (token->source == TOKEN_SOURCE_NONE)
+		return;
+	evm_address_format(address, &token->address);
+	put(page,
+	    "\"token\": {\"source\": \"%s\", \"clock\": \"%s\", \"chain\": "
+	    "\"%" PRIu64 "\",\n \"address\": \"%s\",\n \"decimals\": %u, "
+	    "\"unit_exponent\": %u, \"symbol\": \"%s\"},\n",
+	    token_source_name(token->source), token_clock_name(token->clock),
+	    token->chain, address, token->decimals, token->unit_exponent,
+	    token->symbol);
+}
+
 static void put_accounts(struct page *page, const struct genesis *g)
 {
 	put(page, "\"accounts\": [");
@@ -782,6 +860,7 @@ enum err genesis_json_write(const struct genesis *g, const char *path,
 	put_registrars(&page, &g->registrars);
 	put_offices(&page, g);
 	put_trustees(&page, &g->trustees);
+	put_token(&page, &g->token);
 	put_accounts(&page, g);
 	put(&page, "}\n");
 	err = file_replace(path, page.data, page.size, 0644, text);

@@ -483,6 +483,14 @@ void payload_tell(FILE *out, const struct payload *p, const char *recipient)
 			trustee_step_name(p->trustee.step),
 			p->trustee.proposal);
 		break;
+	case PAYLOAD_POWER_PAGE:
+		fprintf(out, "attest a page of voting power (%s)\n",
+			page_kind_name(p->power_page.kind));
+		break;
+	case PAYLOAD_POWER_CONFIRM:
+		fprintf(out, "confirm page %" PRIu64 " of voting power\n",
+			p->power_confirm.page);
+		break;
 	case PAYLOAD_VETO:
 		fprintf(out, "veto proposal #%" PRIu32 ", reason: ",
 			p->veto.proposal);
@@ -783,6 +791,13 @@ void payload_put(json_t *o, const struct payload *p)
 		json_put(o, "proposal", json_count(p->trustee.proposal));
 		json_put(o, "step",
 			 json_string(trustee_step_name(p->trustee.step)));
+		break;
+	case PAYLOAD_POWER_PAGE:
+		json_put(o, "step",
+			 json_string(page_kind_name(p->power_page.kind)));
+		break;
+	case PAYLOAD_POWER_CONFIRM:
+		json_put(o, "page", json_u64(p->power_confirm.page));
 		break;
 	case PAYLOAD_VETO:
 		json_put(o, "proposal", json_count(p->veto.proposal));

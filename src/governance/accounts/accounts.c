@@ -5,6 +5,7 @@
 #include "crypto/table_hash.h"
 #include "governance/accounts/stake.h"
 #include "governance/members/members.h"
+#include "governance/power/power.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -36,6 +37,9 @@ void accounts_fini(struct accounts *a)
 		free(a->list[i].history);
 		free(a->list[i].lots);
 		free(a->list[i].profile);
+		if (a->list[i].holder)
+			holder_fini(a->list[i].holder);
+		free(a->list[i].holder);
 	}
 	free(a->list);
 	free(a->slots);
@@ -354,6 +358,20 @@ static bool is_in_electorate(const struct governance_account *x,
 	return s->electorate_ms > 0 && standing_ms >= s->electorate_ms;
 }
 
+/* The epoch of the snapshot identifies its reading. SPEC token-power 3. */
+static bool holder_power_at(const struct governance_account *x,
+			    const struct snapshot *s, struct power *out)
+{
+	uint64_t tokens;
+
+	if (!x->holder || x->excluded ||
+	    !holder_power_in(x->holder, s->epoch, &tokens) ||
+	    tokens < s->vote_min_stake)
+		return false;
+	*out = (struct power){tokens, power_quadratic(tokens), 0};
+	return true;
+}
+
 bool accounts_power_at(const struct accounts *a, uint32_t account,
 		       const struct snapshot *s, struct power *out)
 {
@@ -363,6 +381,8 @@ bool accounts_power_at(const struct accounts *a, uint32_t account,
 		is_current ? NULL : version_at(x, s->height);
 
 	memset(out, 0, sizeof(*out));
+	if (a->has_token)
+		return holder_power_at(x, s, out);
 	/* An exclusion by the genesis has no standing, and never ends. */
 	if ((x->excluded && !x->standing) || (!is_current && !v) ||
 	    !is_in_electorate(x, v, s))

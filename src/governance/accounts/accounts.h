@@ -57,6 +57,7 @@ struct accounts {
 	uint32_t key_count; /* different ones, present and former */
 	struct directory names;
 
+	bool has_token;		 /* voting power is that of the holders */
 	uint64_t vote_min_stake; /* in force */
 	uint64_t kept_bp;	 /* of a reputation, by the turn of an epoch */
 	uint32_t epoch;

@@ -98,19 +98,22 @@ uint32_t budget_used(const struct governance *g, struct budget_usage usage,
 	return usage.epoch == g->accounts.epoch && !is_over ? usage.bytes : 0;
 }
 
-enum err budget_check(const struct governance *g, uint32_t used, size_t size,
-		      struct err_text *text)
+enum err budget_check(const struct governance *g, uint32_t account,
+		      uint32_t used, size_t size, struct err_text *text)
 {
-	uint64_t limit =
+	const uint64_t general =
 		governance_param_global(&g->params, PARAM_BYTES_PER_EPOCH);
+	const uint64_t limit = power_byte_limit(g, account, general);
 
 	if (used + size <= limit)
 		return ERR_OK;
 	return err_set(text, ERR_BYTE_BUDGET,
 		       "it has used %" PRIu32 " of %" PRIu64
-		       " bytes (account.bytes_per_epoch), and this transaction "
-		       "has %zu",
-		       used, limit, size);
+		       " bytes (%s), and this transaction has %zu",
+		       used, limit,
+		       limit < general ? "the limit below proposal.min_stake"
+				       : "account.bytes_per_epoch",
+		       size);
 }
 
 void budget_charge(const struct governance *g, struct budget_usage *usage,

@@ -40,7 +40,8 @@ uint32_t budget_used(const struct governance *g, struct budget_usage usage,
 		     uint64_t time_ms);
 
 /* Check that `size` more bytes fit. Fails with ERR_BYTE_BUDGET. */
-enum err budget_check(const struct governance *g, uint32_t used, size_t size,
+enum err budget_check(const struct governance *g, uint32_t account,
+		      uint32_t used, size_t size,
 		      struct err_text *text) MUST_USE;
 
 /* Charge a transaction of the current block. */

@@ -256,7 +256,8 @@ static uint32_t receiver(struct governance *g,
 {
 	uint32_t account;
 
-	if (is_for_nobody(d) || governance_counts_heads(g))
+	if (is_for_nobody(d) || governance_counts_heads(g) ||
+	    governance_token(g))
 		return NO_ACCOUNT;
 	if (accounts_find(&g->accounts, &account, &d->account))
 		return member_is_invitation(g, account) ? NO_ACCOUNT : account;

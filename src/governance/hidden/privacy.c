@@ -100,6 +100,11 @@ enum err privacy_check(const struct governance *g, uint32_t type,
 	if (err ||
 	    (privacy == PRIVACY_PUBLIC && privacy_is_always_permitted(actions)))
 		return err;
+	if (privacy == PRIVACY_SECRET && governance_token(g))
+		return err_set(
+			text, ERR_TOKEN_POWER,
+			"a secret vote needs equal weights, because a ballot's "
+			"weight would identify its voter; use a sealed vote");
 	if (is_appeal)
 		return err_set(text, ERR_PRIVACY, "an appeal is always public");
 	if (privacy == PRIVACY_SECRET && !governance_counts_heads(g))

@@ -110,7 +110,7 @@ uint64_t electorate_time(const struct governance *g, const struct entry *e)
 	struct action_list actions;
 
 	contents_actions(e, &actions, room);
-	if (!rule_applies(g, PROTOCOL_ELECTORATES) ||
+	if (!rule_applies(g, PROTOCOL_ELECTORATES) || governance_token(g) ||
 	    !subjects_of(&actions).has_register)
 		return 0;
 	return before_probation(g, act ? act->created_ms : e->p.submitted_ms);
@@ -122,6 +122,10 @@ bool electorate_count_some(struct governance *g, const struct snapshot *s,
 	struct census *c = &g->census;
 	struct power power;
 
+	if (governance_token(g)) {
+		*total = *governance_total(g);
+		return true;
+	}
 	if (g->roll.count == 0 ||
 	    (s->electorate_ms == 0 && !s->invitations_vote)) {
 		*total = g->opening;

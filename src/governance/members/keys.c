@@ -121,6 +121,7 @@ enum err member_check_new_key(const struct governance *g,
 	uint32_t account;
 
 	if (accounts_find(&g->accounts, &account, key) ||
+	    power_reserves_key(g, key) ||
 	    validator_plan_weight(&g->settings.validators, key) > 0)
 		return refuse_key(text, ERR_KEY_IN_USE, key);
 	if (!has_reserved && key_is_reserved(g, key))
@@ -136,6 +137,10 @@ enum err member_check_node_key(const struct governance *g,
 {
 	uint32_t account;
 
+	if (power_reserves_key(g, key))
+		return err_set(
+			text, ERR_KEY_FIXED,
+			"a node cannot use a holder's address or voting key");
 	if (accounts_find(&g->accounts, &account, key) &&
 	    (member_is_invitation(g, account) || latest_former(g, account)))
 		return err_set(text, ERR_KEY_FIXED,

@@ -93,8 +93,14 @@ static enum err check_stand(const struct governance *g, const struct office *o,
 			       "the account is already listed in election %u; "
 			       "`election consent` changes its answer",
 			       e->p.number);
-	if (option == NO_OPTION &&
-	    g->accounts.list[sender].power.tokens < e->p.least_stake)
+	if (option == NO_OPTION && governance_token(g)) {
+		const enum err err =
+			power_check_current(g, sender, e->p.least_stake, text);
+
+		if (err)
+			return err;
+	} else if (option == NO_OPTION &&
+		   g->accounts.list[sender].power.tokens < e->p.least_stake)
 		return err_set(text, ERR_BELOW_MINIMUM_STAKE,
 			       "a candidate needs the same stake as a "
 			       "proposer, until voting opens");
@@ -124,7 +130,13 @@ static enum err check_endorse(const struct governance *g,
 	uint32_t candidate = NO_ACCOUNT;
 
 	read_definition(&d, entry_of(g, o->election));
-	if (!g->accounts.list[sender].eligible)
+	if (governance_token(g)) {
+		const enum err err = power_check_current(
+			g, sender, g->params.value[PARAM_VOTE_MIN_STAKE], text);
+
+		if (err)
+			return err;
+	} else if (!g->accounts.list[sender].eligible)
 		return err_set(text, ERR_NOT_ELIGIBLE,
 			       "only voters can endorse a candidate");
 	if (!accounts_find(&g->accounts, &candidate, key) ||
@@ -241,7 +253,8 @@ static bool lacks_stake(const struct governance *g, const struct entry *e,
 {
 	const struct governance_account *a = &g->accounts.list[account];
 
-	return governance_member_state(g, account) == MEMBER_ACTIVE &&
+	return !governance_token(g) &&
+	       governance_member_state(g, account) == MEMBER_ACTIVE &&
 	       a->power.tokens < e->p.least_stake &&
 	       stake_held(a) < e->p.least_stake;
 }

@@ -105,6 +105,8 @@ static inline void page_bits_add(struct page_bits *bits, uint32_t index)
 }
 
 bool page_bits_are_empty(const struct page_bits *bits);
+/* Whether every set bit is below `count`. */
+bool page_bits_fit(const struct page_bits *bits, uint32_t count);
 
 struct payload_power_page {
 	uint32_t kind;	  /* enum page_kind, unchecked */

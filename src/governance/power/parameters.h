@@ -21,7 +21,7 @@
 	  "longest extension of open votes for one outage of the token's "     \
 	  "RPC endpoints")                                                     \
 	X(HOLDER_PER_EPOCH, "holder.per_epoch", "accounts", 1, 1000000, 20000, \
-	  0, PARAM_EMERGENCY, PROTOCOL_TOKEN_POWER,                            \
+	  0, PARAM_NORMAL, PROTOCOL_TOKEN_POWER,                               \
 	  "number of new holder accounts in a governance epoch after which "   \
 	  "the minimum power for another account doubles")
 

@@ -20,8 +20,7 @@ const struct power_token *governance_token(const struct governance *g);
 /* ---- Readings ---- */
 
 struct reading {
-	uint32_t epoch; /* of governance; identifies the reading, and can be 0
-			 */
+	uint32_t epoch; /* of governance; identifies it, and can be 0 */
 	struct reading_point point;
 	uint64_t attested; /* sum of the power attested so far */
 	uint32_t holders;  /* with attested power, including zero */
@@ -176,6 +175,8 @@ enum err power_status_record_read(struct power_status *out,
 				  struct bytes value) MUST_USE;
 void holder_fini(struct holder *holder);
 void page_fini(struct power_page *page);
+/* Give a page without data a copy of `data`. */
+void page_set_data(struct power_page *page, struct bytes data);
 
 void reading_record_write(struct writer *w, const struct reading *reading);
 void holder_record_write(struct writer *w, const struct holder *holder);

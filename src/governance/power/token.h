@@ -64,6 +64,9 @@ void power_params_require(struct governance_params *p);
 /* Returns ERR_PARAMETER_BOUNDS if a value contradicts power.token. */
 enum err power_params_check(const struct governance_params *p,
 			    struct err_text *text) MUST_USE;
+/* Returns ERR_PARAMETER_BOUNDS if power.supply does not suit the source. */
+enum err power_supply_check(const struct power_token *token, uint64_t supply,
+			    struct err_text *text) MUST_USE;
 
 /* The key of a holder's account: 12 zero bytes and the address. It identifies
  * the account permanently, and never signs. */

@@ -82,6 +82,8 @@ static bool is_rule_of_all_votes(size_t index)
 	       index == PARAM_ELECTION_WORK ||
 	       index == PARAM_COUNCIL_VETO_SUCCESSORS ||
 	       index == PARAM_ELECTION_MIN_SUPPORT ||
+	       (index >= PARAM_POWER_SUPPLY &&
+		index <= PARAM_HOLDER_PER_EPOCH) ||
 	       (index >= PARAM_OFFICE_PRIVACY && index <= PARAM_TRUSTEE_WORK);
 }
 

@@ -697,7 +697,10 @@ static enum err stage_one(struct stage *s, struct change *out,
 			  struct err_text *text)
 {
 	const struct action *a = &actions->list[place];
+	const enum err err = power_check_action(s->g, a, text);
 
+	if (err)
+		return err;
 	switch (a->kind) {
 	case ACTION_TEXT:
 		return stage_text(out, &a->text);

@@ -73,6 +73,7 @@ void set_state(struct governance *g, struct entry *e, enum proposal_state to)
 		voters_fini(&e->carry.voters);
 		closing_note(g, e->p.number);
 		accounts_release(&g->accounts, e->p.snapshot_height);
+		power_vote_ended(g, e);
 	}
 	if (e->p.state == STATE_DECRYPTING || e->p.state == STATE_COUNTING)
 		closing_note(g, e->p.number);
@@ -133,7 +134,7 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	office_adapt_rules(g, &p);
 	dates_schedule(&p, &g->params, time_ms);
 	p.snapshot_height = height;
-	p.snapshot_epoch = g->accounts.epoch;
+	p.snapshot_epoch = power_snapshot_epoch(g);
 	proposal_snapshot(&snapshot, &p);
 	if (!electorate_count_some(g, &snapshot, &p.total))
 		return;
@@ -156,13 +157,14 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	p.actions_hash = e->p.actions_hash;
 	p.election = e->p.election;
 	e->p = p;
-	accounts_keep(&g->accounts, height, g->accounts.epoch);
+	accounts_keep(&g->accounts, height, p.snapshot_epoch);
 	g->opened++;
 	g->globals_pending = true;
 	set_state(g, e, STATE_VOTING);
 	watch_open(g, e);
 	if (proposal_is_election(&e->p))
 		counter_open(g, e);
+	power_vote_opened(g, e);
 }
 
 static void end_vetoed(struct governance *g, struct entry *e, uint64_t time_ms)
@@ -371,6 +373,8 @@ void governance_advance(struct governance *g, uint64_t height, uint64_t time_ms)
 	validators_advance(g);
 	anchors_advance(g);
 	counter_begin_block(g);
+	pages_advance(g);
+	outage_advance(g);
 	if (time_ms > g->epoch_start_ms &&
 	    time_ms - g->epoch_start_ms >= length_ms)
 		begin_turn(g, length_ms);

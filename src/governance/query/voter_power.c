@@ -23,7 +23,7 @@ static struct carry_graph graph_of_now(const struct governance *g,
 		.at = {.height = EDGE_FOREVER - 1,
 		       .time_ms = time_ms,
 		       .vote_min_stake = min_stake(g),
-		       .epoch = g->accounts.epoch},
+		       .epoch = power_snapshot_epoch(g)},
 	};
 }
 

@@ -291,6 +291,10 @@ static enum err load_public_key(struct governance *g, struct reader *key,
 	read_copy(key, public_key.b, sizeof(public_key.b));
 	reader_init(&r, value.data, value.size);
 	index = read_u32(&r);
+	if (reader_done(key) && reader_done(&r) &&
+	    !accounts_find(&g->accounts, &expected, &public_key) &&
+	    power_load_key(g, &public_key, index))
+		return ERR_OK;
 	if (!reader_done(key) || !reader_done(&r) ||
 	    !accounts_find(&g->accounts, &expected, &public_key) ||
 	    index != expected)
@@ -317,7 +321,8 @@ static bool take_power(const struct governance *g, struct power *out,
 	out->tokens = b->tokens;
 	out->quadratic = power_quadratic(b->tokens);
 	out->reputation = b->reputation;
-	if (p->state != STATE_VOTING)
+	/* power_load_finish checks the ballots of holders. */
+	if (p->state != STATE_VOTING || governance_token(g))
 		return true;
 	return accounts_power_in(&g->accounts, b->ballot.account, p, &power) &&
 	       power.tokens == b->tokens && power.reputation == b->reputation;
@@ -410,7 +415,8 @@ static bool take_carried(struct entry *e, const struct run *run,
 }
 
 /* Nobody voted with power that the snapshot did not have. */
-static bool is_part_of(const struct tally *t, const struct power_sum *total)
+static bool is_part_of(const struct governance *g, const struct tally *t,
+		       const struct power_sum *total)
 {
 	struct power_sum cast = {0};
 
@@ -418,6 +424,8 @@ static bool is_part_of(const struct tally *t, const struct power_sum *total)
 		power_add(&cast.power, &t->choice[i].power);
 		cast.voters += t->choice[i].voters;
 	}
+	if (governance_token(g))
+		return cast.power.tokens <= total->power.tokens;
 	return cast.power.tokens <= total->power.tokens &&
 	       cast.power.quadratic <= total->power.quadratic &&
 	       cast.power.reputation <= total->power.reputation &&
@@ -448,7 +456,7 @@ static bool take_tally(struct governance *g, struct entry *e)
 		    take_carried(e, &carried, &sum) &&
 		    (seems_closed(e) || counts_plaintexts(&e->p) ||
 		     tally_is_same(&sum, &e->p.tally)) &&
-		    is_part_of(&e->p.tally, &e->p.total);
+		    is_part_of(g, &e->p.tally, &e->p.total);
 
 	if (good)
 		take_marks(g->load, e, ballots.list);
@@ -934,6 +942,10 @@ enum err governance_load(struct governance *g, struct bytes key,
 		[RECORD_PROGRESS] = load_progress,
 		[RECORD_COUNT_TERMS] = load_count_terms,
 		[RECORD_OFFICE] = load_office,
+		[RECORD_HOLDER] = power_load,
+		[RECORD_READING] = power_load,
+		[RECORD_POWER_PAGE] = power_load,
+		[RECORD_POWER_STATUS] = power_load,
 		[RECORD_EDGES] = load_edges,
 		[RECORD_PARAMS] = load_params,
 		[RECORD_GLOBALS] = load_globals,
@@ -1040,6 +1052,9 @@ enum err governance_load_finish(struct governance *g, struct err_text *text)
 			       "the marks of a ballot do not fit its proposal");
 	if (!register_is_whole(g))
 		return damaged(text, "the membership records are inconsistent");
+	if (!power_load_finish(g))
+		return damaged(text,
+			       "the records of token power are inconsistent");
 	watchers_resume(g);
 	for (uint32_t i = 0; i < g->accounts.count; i++)
 		roles_review(g, i);

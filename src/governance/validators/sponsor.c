@@ -5,7 +5,11 @@
 enum err sponsor_check(const struct governance *g, uint32_t sender,
 		       const struct payload_sponsor *s, struct err_text *text)
 {
-	if (!governance_counts_heads(g))
+	if (governance_token(g) && !power_seat_of(g, sender, NULL))
+		return err_set(
+			text, ERR_CANNOT_SPONSOR,
+			"in this network only validators can sponsor a node");
+	if (!governance_counts_heads(g) && !governance_token(g))
 		return err_set(text, ERR_CANNOT_SPONSOR,
 			       "this network weights votes by stake");
 	if (governance_member_state(g, sender) != MEMBER_ACTIVE)

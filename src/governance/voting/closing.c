@@ -205,6 +205,8 @@ bool governance_close_some(struct governance *g,
 	if (!governance_closes(g))
 		return true;
 	assert(g->pending_count == 0);
+	if (!power_flush_some(g, host, budget))
+		return false;
 	while (budget > 0) {
 		struct entry *e = entry_of(g, c->number);
 		uint32_t units = 1;

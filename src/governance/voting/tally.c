@@ -325,8 +325,14 @@ bool tally_is_settled(const struct tally *t, const struct rules *rules,
 	struct power out = *total;
 	bool now = tally_would_pass(t, rules, total);
 
-	for (size_t c = 0; c < CHOICES; c++)
-		power_subtract(&out, &t->choice[c].power);
+	for (size_t c = 0; c < CHOICES; c++) {
+		struct power cast = t->choice[c].power;
+
+		/* The quadratic total of a token's holders is unknown. */
+		if (total->quadratic == 0)
+			cast.quadratic = 0;
+		power_subtract(&out, &cast);
+	}
 	/* What is carried is part of that: its owners may take it back. */
 	memset(extreme.carried, 0, sizeof(extreme.carried));
 	/* If ballots against help to reach the quorum, staying away may be the

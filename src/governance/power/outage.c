@@ -1,0 +1,107 @@
+/* Extension of open votes while the validators cannot read the token. SPEC
+ * token-power 8. */
+#include "governance/internal.h"
+
+/* Probes are due after this fraction of power.outage_ms. */
+#define PROBE_DIVISOR 3U
+/* Votes are extended ahead by this fraction of the outage so far, so that a
+ * long outage rewrites them only a few dozen times. */
+#define ADVANCE_DIVISOR 8U
+
+static uint64_t outage_ms(const struct governance *g)
+{
+	return g->params.value[PARAM_POWER_OUTAGE_MS];
+}
+
+uint64_t governance_probe_due_ms(const struct governance *g)
+{
+	if (g->power.open_votes == 0)
+		return 0;
+	return later(g->power.status.alive_ms, outage_ms(g) / PROBE_DIVISOR);
+}
+
+bool governance_power_is_out(const struct governance *g, uint64_t now_ms)
+{
+	return g->power.open_votes > 0 &&
+	       now_ms > later(g->power.status.alive_ms, outage_ms(g));
+}
+
+void outage_note_alive(struct governance *g, uint64_t time_ms)
+{
+	if (time_ms <= g->power.status.alive_ms)
+		return;
+	g->power.status.alive_ms = time_ms;
+	g->power.status_changed = true;
+}
+
+void outage_note_opening(struct governance *g, struct entry *e)
+{
+	const uint64_t now_ms = g->advance.time_ms;
+
+	/* Validators send no probes while no vote is open. */
+	if (g->power.open_votes == 0)
+		outage_note_alive(g, now_ms);
+	if (g->power.status.held_ms > now_ms)
+		vote_extend(g, e, g->power.status.held_ms - now_ms);
+}
+
+/* An emergency vote ends early if no further ballots can change it. */
+static bool ends_early(const struct proposal *p)
+{
+	return p->type == TYPE_EMERGENCY && !proposal_has_fixed_end(p) &&
+	       !proposal_is_hidden(p) && tally_voters(&p->tally) > 0 &&
+	       tally_is_settled(&p->tally, &p->rules, &p->total.power);
+}
+
+static void extend_votes(struct governance *g, uint64_t by_ms)
+{
+	uint32_t left = g->power.open_votes;
+
+	for (uint32_t number = g->entry_count; left > 0; number--) {
+		struct entry *e = entry_of(g, number);
+
+		if (e->p.state != STATE_VOTING)
+			continue;
+		left--;
+		if (!ends_early(&e->p))
+			vote_extend(g, e, by_ms);
+	}
+}
+
+/* proposals/halt.c extends the votes for a halt. */
+static void skip_halt(struct governance *g)
+{
+	struct power_status *status = &g->power.status;
+
+	outage_note_alive(g, later(status->alive_ms, g->halt.length_ms));
+	if (status->held_ms > 0)
+		status->held_ms = later(status->held_ms, g->halt.length_ms);
+}
+
+void outage_advance(struct governance *g)
+{
+	struct power_status *status = &g->power.status;
+	const uint64_t now_ms = g->advance.time_ms;
+
+	if (g->power.open_votes > 0 && g->halt.length_ms > 0)
+		skip_halt(g);
+	if (!governance_power_is_out(g, now_ms) || now_ms < status->held_ms)
+		return;
+
+	const uint64_t share_ms = (now_ms - status->alive_ms) / ADVANCE_DIVISOR;
+	const uint64_t since_ms = status->held_ms > status->alive_ms
+					  ? status->held_ms
+					  : status->alive_ms;
+	const uint64_t limit_ms = later(
+		status->alive_ms, g->params.value[PARAM_POWER_HOLD_MAX_MS]);
+	uint64_t until_ms = later(
+		now_ms, share_ms > outage_ms(g) ? share_ms : outage_ms(g));
+
+	if (until_ms > limit_ms)
+		until_ms = limit_ms;
+	if (until_ms <= since_ms)
+		return;
+	extend_votes(g, until_ms - since_ms);
+	status->held_ms = until_ms;
+	g->power.status_changed = true;
+}

@@ -1,0 +1,190 @@
+/* The transactions and actions that apply with voting power from a token, and
+ * the power that they need. SPEC token-power 7. */
+#include "governance/internal.h"
+
+#include "governance/elections/definition.h"
+
+static const char NO_STAKE[] = "this network has no stake; tokens stay in the "
+			       "holders' wallets";
+static const char NO_REGISTER[] = "this network has no membership register; "
+				  "every holder of the token can vote";
+static const char WALLET_KEYS[] = "a new grant from the wallet replaces the "
+				  "voting key";
+
+/* The reason why no account can send this transaction, or NULL. */
+static const char *general_obstacle(const struct payload *p)
+{
+	switch (p->kind) {
+	case PAYLOAD_TRANSFER:
+	case PAYLOAD_WITHDRAW:
+		return NO_STAKE;
+	case PAYLOAD_DELEGATE:
+	case PAYLOAD_UNDELEGATE:
+		return "delegate with the token's own function delegate()";
+	case PAYLOAD_ACCEPT:
+	case PAYLOAD_REGISTER_ACT:
+	case PAYLOAD_REGISTER_APPROVE:
+	case PAYLOAD_REGISTER_OBJECT:
+	case PAYLOAD_RESIGN:
+		return NO_REGISTER;
+	case PAYLOAD_GUARDIANS:
+	case PAYLOAD_RECOVER:
+		return WALLET_KEYS;
+	case PAYLOAD_LINK:
+		return p->link.recovery ? WALLET_KEYS : NULL;
+	default:
+		return NULL;
+	}
+}
+
+static bool is_for_nodes(enum payload_kind kind)
+{
+	/* A holder can be a trustee. */
+	return kind == PAYLOAD_REPLACE ||
+	       (payload_kind_is_automatic(kind) && kind != PAYLOAD_TRUSTEE);
+}
+
+static bool can_open_vote(enum payload_kind kind)
+{
+	return kind == PAYLOAD_SUBMIT || kind == PAYLOAD_COUNCIL_ACT;
+}
+
+enum err power_check_sender(const struct governance *g, uint32_t account,
+			    const struct payload *p, struct err_text *text)
+{
+	if (!governance_token(g))
+		return ERR_OK;
+
+	const char *obstacle = general_obstacle(p);
+	const bool is_holder = governance_holder(g, account) != NULL;
+
+	if (obstacle)
+		return err_set(text, ERR_TOKEN_POWER, "%s", obstacle);
+	if (is_holder && is_for_nodes(p->kind))
+		return err_set(text, ERR_TOKEN_POWER,
+			       "only a node can send a \"%s\" transaction, and "
+			       "a node needs a key of its own",
+			       payload_kind_name(p->kind));
+	if (can_open_vote(p->kind) && !governance_newest_reading(g))
+		return err_set(text, ERR_NO_READING,
+			       "the validators have not read the token yet");
+	if (is_holder && p->kind == PAYLOAD_SET_NAME &&
+	    !council_has_member(g, account))
+		return power_check_current(
+			g, account, g->params.value[PARAM_VOTE_MIN_STAKE],
+			text);
+	return ERR_OK;
+}
+
+static bool elects_registrars(const struct action *a)
+{
+	struct election_definition d;
+
+	return election_read(&d, a->election.definition) &&
+	       d.office == OFFICE_REGISTRARS;
+}
+
+static bool concerns_register(const struct action *a)
+{
+	return a->kind == ACTION_REGISTRARS || a->kind == ACTION_APPEAL ||
+	       (a->kind == ACTION_OFFICE &&
+		office_kind_of(a->office.name) == OFFICE_REGISTRARS) ||
+	       (a->kind == ACTION_ELECTION && elects_registrars(a));
+}
+
+/* A voting key would get a seat that its holder cannot use. */
+static enum err check_council(const struct governance *g,
+			      const struct action_council *council,
+			      struct err_text *text)
+{
+	for (uint32_t i = 0; i < council->count; i++)
+		if (key_index_find(&g->power.keys, NULL, &council->members[i]))
+			return err_set(text, ERR_TOKEN_POWER,
+				       "council member %u is a voting key; "
+				       "name the holder's address instead",
+				       i + 1);
+	return ERR_OK;
+}
+
+enum err power_check_action(const struct governance *g, const struct action *a,
+			    struct err_text *text)
+{
+	if (a->kind == ACTION_PARAMETER &&
+	    governance_param_find_bytes(a->parameter.key) == PARAM_POWER_SUPPLY)
+		return power_supply_check(&g->power.token, a->parameter.value,
+					  text);
+	if (!governance_token(g))
+		return ERR_OK;
+	if (a->kind == ACTION_REPUTATION)
+		return err_set(text, ERR_TOKEN_POWER,
+			       "reputation gives no voting power");
+	if (concerns_register(a))
+		return err_set(text, ERR_TOKEN_POWER, "%s", NO_REGISTER);
+	return a->kind == ACTION_COUNCIL ? check_council(g, &a->council, text)
+					 : ERR_OK;
+}
+
+static enum err refuse_non_holder(struct err_text *text)
+{
+	return err_set(text, ERR_NOT_ELIGIBLE,
+		       "the account belongs to no holder of the token");
+}
+
+enum err power_check_current(const struct governance *g, uint32_t account,
+			     uint64_t least, struct err_text *text)
+{
+	char has[POWER_TEXT_BYTES], needs[POWER_TEXT_BYTES];
+	uint64_t power;
+
+	if (!governance_holder(g, account))
+		return least == 0 ? ERR_OK : refuse_non_holder(text);
+	if (!governance_current_power(g, account, &power))
+		return err_set(text, ERR_POWER_UNKNOWN, "in reading %u",
+			       power_snapshot_epoch(g));
+	/* Accounts are permanent, so those without power must stay passive. */
+	if (least == 0)
+		least = 1;
+	if (power >= least)
+		return ERR_OK;
+	return err_set(text, ERR_BELOW_MINIMUM_STAKE,
+		       "the address had votes of %s; this requires %s",
+		       power_text(has, &g->power.token, power),
+		       power_text(needs, &g->power.token, least));
+}
+
+enum err power_refuse_voter(const struct governance *g, uint32_t account,
+			    const struct proposal *p, struct err_text *text)
+{
+	const struct holder *holder = governance_holder(g, account);
+	char has[POWER_TEXT_BYTES], needs[POWER_TEXT_BYTES];
+	uint64_t power;
+
+	if (!holder)
+		return refuse_non_holder(text);
+	if (g->accounts.list[account].excluded)
+		return err_set(text, ERR_NOT_ELIGIBLE,
+			       "it is excluded from governance");
+	if (!holder_power_in(holder, p->snapshot_epoch, &power))
+		return err_set(text, ERR_POWER_UNKNOWN,
+			       "in reading %u, which proposal %u uses",
+			       p->snapshot_epoch, p->number);
+	return err_set(
+		text, ERR_NOT_ELIGIBLE,
+		"the address had votes of %s at the timepoint of proposal %u, "
+		"and needs %s; tokens count only if they are delegated",
+		power_text(has, &g->power.token, power), p->number,
+		power_text(needs, &g->power.token, p->rules.vote_min_stake));
+}
+
+uint64_t power_byte_limit(const struct governance *g, uint32_t account,
+			  uint64_t limit)
+{
+	uint64_t power;
+
+	if (limit <= HOLDER_BYTES_PER_EPOCH || !governance_holder(g, account) ||
+	    council_has_member(g, account) ||
+	    (governance_current_power(g, account, &power) && power > 0 &&
+	     power >= g->params.value[PARAM_PROPOSAL_MIN_STAKE]))
+		return limit;
+	return HOLDER_BYTES_PER_EPOCH;
+}
