@@ -9,9 +9,12 @@
 #include "base/assert.h"
 #include "governance/hidden/secret.h"
 #include "governance/members/records.h"
+#include "governance/power/power.h"
 
 #include <stdlib.h>
 #include <string.h>
+
+#define STATUS_BYTES 45U
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -89,13 +92,41 @@ static void check_part_hashes(struct bytes value)
 	       found == (size_t)SECRET_ROW_LISTS * value.data[0]);
 }
 
+/* The same for the records of token power. */
+static bool write_power_again(struct writer *w, uint8_t kind,
+			      struct bytes value)
+{
+	struct power_status status;
+	struct power_page page;
+	struct reading reading;
+	struct holder holder;
+
+	if (kind == RECORD_READING &&
+	    !reading_record_read(&reading, 0, value)) {
+		reading_record_write(w, &reading);
+	} else if (kind == RECORD_HOLDER &&
+		   !holder_record_read(&holder, value)) {
+		holder_record_write(w, &holder);
+		holder_fini(&holder);
+	} else if (kind == RECORD_POWER_PAGE &&
+		   !page_record_read(&page, 1, value)) {
+		page_record_write(w, &page);
+		page_fini(&page);
+	} else if (kind == RECORD_POWER_STATUS &&
+		   !power_status_record_read(&status, value)) {
+		power_status_record_write(w, &status);
+	}
+	return w->size > 0 || w->bad;
+}
+
 static void check_alone(struct bytes key, struct bytes value)
 {
 	uint8_t *again = mem_alloc(value.size + 1);
 	struct writer w;
 
 	writer_init(&w, again, value.size);
-	if (key.size > 0 && write_again(&w, key.data[0], value)) {
+	if (key.size > 0 && (write_again(&w, key.data[0], value) ||
+			     write_power_again(&w, key.data[0], value))) {
 		assert(!w.bad && w.size == value.size);
 		assert(memcmp(again, value.data, value.size) == 0);
 	}
@@ -160,6 +191,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	params.value[PARAM_DETECT_DORMANT_SHARE] = 1;
 	find_genesis(&genesis, &params, (struct bytes){data, size});
 	g = governance_new(&genesis, &params, 1700000000000);
+	/* A state with token power ends with the status record: its key and 44
+	 * bytes. */
+	if (size > STATUS_BYTES &&
+	    data[size - STATUS_BYTES] == RECORD_POWER_STATUS)
+		governance_set_token(
+			g,
+			&(struct power_token){.source = TOKEN_SOURCE_ERC5805});
 	reader_init(&r, data, size);
 	while (take(&r, &key, &value)) {
 		check_alone(key, value);

@@ -14,6 +14,7 @@ libgenerator_a_SOURCES = \
 	tests/generator/members.c \
 	tests/generator/offices.c \
 	tests/generator/parameters.c \
+	tests/generator/power.c \
 	tests/generator/proposals.c \
 	tests/generator/register.c \
 	tests/generator/stake.c \

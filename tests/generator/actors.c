@@ -1,6 +1,8 @@
 /* The generator's keys, and the choice of a key by its role in the state. */
 #include "tests/generator/internal.h"
 
+#include "governance/power/power.h"
+
 static struct hash derive(const struct generator *gen, const char *domain,
 			  uint64_t index)
 {
@@ -95,6 +97,8 @@ struct actor *gen_owner(struct generator *gen, uint32_t account)
 	const struct governance_account *a =
 		governance_account(gen->g, account);
 
+	if (a && a->holder)
+		return gen_find(gen, &a->holder->key);
 	return a ? gen_find(gen, &a->key) : NULL;
 }
 
@@ -167,7 +171,9 @@ struct key_list gen_keys(struct generator *gen, uint32_t max,
 	uint32_t count = 0;
 
 	for (uint32_t i = 0; i < max; i++) {
-		const struct public_key *key = &choose(gen)->key;
+		const struct public_key identity =
+			gen_identity(gen, choose(gen));
+		const struct public_key *key = &identity;
 		uint32_t at = 0;
 
 		while (at < count && public_key_compare(&keys[at], key) < 0)

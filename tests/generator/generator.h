@@ -26,6 +26,9 @@ struct generator_options {
 	 * then signs only `leave` with these keys, elects no other keys,
 	 * schedules only supported versions and keeps the timing workable. */
 	bool live_nodes;
+	/* Voting power comes from a model of a token. Needs PRESET_TOKENS and
+	 * PROTOCOL_TOKEN_POWER, and excludes live_nodes. */
+	bool token;
 };
 
 struct generated_tx {
@@ -56,5 +59,9 @@ bool generator_next(struct generator *gen, struct generated_tx *out,
 		    const struct ledger *ledger,
 		    const struct hash *genesis_hash, uint64_t now_ms,
 		    uint64_t valid_ms);
+
+/* With `token`: whether every running tally equals the model's votes of its
+ * voters at the vote's reading, with each address counted once. */
+bool generator_power_is_true(const struct governance *g);
 
 #endif

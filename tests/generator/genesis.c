@@ -141,7 +141,8 @@ static void fill_offices(struct generator *gen, struct genesis *out)
 
 	registrars.threshold = 1 + gen_roll(gen, registrars.members.count);
 	council_set(&out->council, &council);
-	registrars_set(&out->registrars, &registrars);
+	if (!gen->options.token)
+		registrars_set(&out->registrars, &registrars);
 	if (out->protocol >= PROTOCOL_OFFICES)
 		gen_office_rules(gen, &out->offices[out->office_count++],
 				 "Board");
@@ -160,6 +161,8 @@ void generator_genesis(struct generator *gen, struct genesis *out)
 	preset_apply(out, gen->options.preset);
 	if (out->protocol >= PROTOCOL_HIDDEN_VOTES)
 		governance_params_permit_hidden(&out->governance);
+	if (gen->options.token)
+		gen_found_token(gen, out);
 	shorten_periods(gen, out);
 	add_nodes(gen, out);
 	fill_offices(gen, out);

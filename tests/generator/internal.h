@@ -162,6 +162,16 @@ uint32_t gen_privacy(struct generator *gen);
 void gen_seal(struct generator *gen, struct ballot *b, const struct proposal *p,
 	      uint32_t voter);
 
+/* ---- power.c ---- */
+
+gen_payload_fn gen_power_page, gen_power_confirm;
+/* Make the genesis that of a token network. Call it after adding the founders.
+ */
+void gen_found_token(struct generator *gen, struct genesis *out);
+/* The key that names the actor in a council or an election. */
+struct public_key gen_identity(struct generator *gen,
+			       const struct actor *actor);
+
 /* ---- offices.c ---- */
 
 gen_payload_fn gen_office;

@@ -84,6 +84,10 @@ static struct payload_rule payload_rule(enum payload_kind kind)
 		return (struct payload_rule){gen_office, {30, 12}};
 	case PAYLOAD_TRUSTEE: /* Live nodes send their own. */
 		return (struct payload_rule){gen_trustee, {150, 0}};
+	case PAYLOAD_POWER_PAGE:
+		return (struct payload_rule){gen_power_page, {60, 0}};
+	case PAYLOAD_POWER_CONFIRM:
+		return (struct payload_rule){gen_power_confirm, {200, 0}};
 	case PAYLOAD_CONSENT:
 		return (struct payload_rule){gen_consent, {20, 12}};
 	}

@@ -77,7 +77,7 @@ struct actor *gen_office(struct generator *gen, struct payload *p)
 		return NULL;
 	}
 	if (step->step == OFFICE_ENDORSE || step->step == OFFICE_APPOINT)
-		step->account = gen_member(gen)->key;
+		step->account = gen_identity(gen, gen_member(gen));
 	if (step->step == OFFICE_STAND && gen_one_in(gen, 2))
 		step->statement = gen_text("Statement");
 	return gen_member(gen);

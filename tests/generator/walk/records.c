@@ -78,6 +78,16 @@ struct ledger_sink records_sink(struct records *all)
 		.put = put_record, .remove = remove_record, .context = all};
 }
 
+struct bytes records_key(const struct records *all, size_t index)
+{
+	return all->list[index]->key;
+}
+
+struct bytes records_value(const struct records *all, size_t index)
+{
+	return all->list[index]->value;
+}
+
 void records_fini(struct records *all)
 {
 	for (size_t i = 0; i < all->count; i++)

@@ -12,6 +12,9 @@ struct records {
 
 void records_fini(struct records *all);
 struct ledger_sink records_sink(struct records *all);
+/* The record at an index below `count`. */
+struct bytes records_key(const struct records *all, size_t index);
+struct bytes records_value(const struct records *all, size_t index);
 /* Load the state into a ledger from ledger_open, and finish loading. */
 MUST_USE enum err records_load(const struct records *all, struct ledger *ledger,
 			       struct err_text *why);

@@ -18,6 +18,9 @@
 #define COMBINATIONS	   (PRESET_COUNT * (PROTOCOL_VERSION - WALK_PROTOCOL_MIN + 1))
 #define LIVE_SEEDS	   (2 * PRESET_COUNT)
 #define COVERAGE_SEEDS_MAX (40 * PRESET_COUNT)
+#define TOKEN_SEEDS	   6U
+#define POWER_PAYLOADS                                                         \
+	(WALK_BIT(PAYLOAD_POWER_PAGE) | WALK_BIT(PAYLOAD_POWER_CONFIRM))
 
 /* The kinds that a preset's rules refuse. All other kinds must take effect. */
 static struct walk_kinds forbidden_by(enum preset preset)
@@ -104,6 +107,7 @@ static void test_a_reloaded_ledger_agrees(void **state)
 		.seed = setting("BCAI_SEED", COVERAGE_SEEDS_MAX),
 		.protocol_max = (uint32_t)setting("WALK_PROTOCOL_MAX",
 						  PROTOCOL_VERSION),
+		.token = setting("WALK_TOKEN", 0) != 0,
 		.trace = trace ? fopen(trace, "wb") : NULL,
 	};
 	struct walk_totals totals = {0};
@@ -128,10 +132,11 @@ static void test_every_kind_takes_effect_under_every_preset(void **state)
 {
 	(void)state;
 	for (enum preset preset = 0; preset < PRESET_COUNT; preset++) {
-		const struct walk_kinds forbidden = forbidden_by(preset);
+		struct walk_kinds forbidden = forbidden_by(preset);
 		struct walk_options options = {preset, PROTOCOL_VERSION};
 		struct walk_totals t = {0};
 
+		forbidden.payloads |= POWER_PAYLOADS;
 		while (options.seed < COMBINATIONS || missing(&t, &forbidden)) {
 			if (options.seed >= COVERAGE_SEEDS_MAX)
 				fail_msg("preset %s: no walk reached \"%s\"",
@@ -145,6 +150,34 @@ static void test_every_kind_takes_effect_under_every_preset(void **state)
 		assert_int_equal(t.effective.payloads & forbidden.payloads, 0);
 		assert_int_equal(t.effective.actions & forbidden.actions, 0);
 	}
+}
+
+/* The walk compares every tally with the token after each block. */
+static void test_no_token_counts_twice(void **state)
+{
+	const uint64_t needed = POWER_PAYLOADS | WALK_BIT(PAYLOAD_VOTE) |
+				WALK_BIT(PAYLOAD_COUNCIL_ACT) |
+				WALK_BIT(PAYLOAD_OFFICE);
+	const uint64_t refused =
+		WALK_BIT(PAYLOAD_TRANSFER) | WALK_BIT(PAYLOAD_WITHDRAW) |
+		WALK_BIT(PAYLOAD_DELEGATE) | WALK_BIT(PAYLOAD_REGISTER_ACT);
+	struct walk_options options = {0, PROTOCOL_VERSION, .token = true};
+	struct walk_totals t = {0};
+
+	(void)state;
+	for (; options.seed < TOKEN_SEEDS ||
+	       (t.effective.payloads & needed) != needed ||
+	       t.decryptions == 0 || t.validator_changes == 0 ||
+	       !(t.effective.actions & WALK_BIT(ACTION_ELECTION));
+	     options.seed++) {
+		assert_true(options.seed < COVERAGE_SEEDS_MAX);
+		walk_run(&t, &options);
+	}
+	print_totals("token power", &t);
+	assert_int_equal(t.effective.payloads & refused, 0);
+	assert_int_equal(t.effective.actions & (WALK_BIT(ACTION_REPUTATION) |
+						WALK_BIT(ACTION_REGISTRARS)),
+			 0);
 }
 
 static void test_few_transactions_change_a_live_network_safely(void **state)
@@ -166,6 +199,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_reloaded_ledger_agrees),
+		cmocka_unit_test(test_no_token_counts_twice),
 		cmocka_unit_test(
 			test_every_kind_takes_effect_under_every_preset),
 		cmocka_unit_test(

@@ -57,9 +57,12 @@ static void start(struct walk *w)
 	const uint32_t versions = o->protocol_max - WALK_PROTOCOL_MIN + 1;
 	const struct generator_options options = {
 		.seed = o->seed,
-		.preset = walk_preset(o->seed),
-		.protocol = WALK_PROTOCOL_MIN +
-			    (uint32_t)(o->seed / PRESET_COUNT % versions),
+		.preset = o->token ? PRESET_TOKENS : walk_preset(o->seed),
+		.protocol =
+			o->token ? PROTOCOL_TOKEN_POWER
+				 : WALK_PROTOCOL_MIN +
+					   (uint32_t)(o->seed / PRESET_COUNT %
+						      versions),
 		.protocol_max = o->protocol_max,
 		.time_ms = START_MS,
 		.nodes = w->nodes,
@@ -67,6 +70,7 @@ static void start(struct walk *w)
 		.validator_count =
 			o->live_nodes ? 4 : 1 + dice_roll(&w->dice, 4),
 		.live_nodes = o->live_nodes,
+		.token = o->token,
 	};
 
 	for (uint8_t i = 0; i < NODES; i++)
@@ -112,7 +116,8 @@ static void count_tx(struct walk *w, const struct payload *p, enum err result)
 
 	assert(p->kind < 64 && newest <= PROPOSALS_MAX);
 	t->transactions++;
-	if (result == ERR_EQUAL_VOTES || result == ERR_CANNOT_SPONSOR) {
+	if (result == ERR_EQUAL_VOTES || result == ERR_CANNOT_SPONSOR ||
+	    result == ERR_TOKEN_POWER) {
 		t->forbidden.payloads |= WALK_BIT(p->kind);
 		if (p->kind == PAYLOAD_SUBMIT && p->submit.actions.count == 1)
 			t->forbidden.actions |= kinds_of(&p->submit.actions);
@@ -350,6 +355,9 @@ void walk_run(struct walk_totals *totals, const struct walk_options *options)
 			count_event(w, &update->events[i]);
 		if (options->live_nodes)
 			check_live_nodes(w);
+		if (options->token)
+			twins_require(&w->twins, generator_power_is_true(w->g),
+				      "a tally differs from the token");
 	}
 	finish(w);
 	free(w);

@@ -16,6 +16,8 @@ struct walk_options {
 	/* Few transactions and no halts, with checks of the generator's
 	 * guarantees for real nodes. */
 	bool live_nodes;
+	bool token;  /* as in struct generator_options; overrides the seed's
+			choices */
 	FILE *trace; /* may be NULL */
 };
 

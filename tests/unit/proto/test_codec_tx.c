@@ -130,6 +130,8 @@ static struct payload one_of(enum payload_kind kind)
 	case PAYLOAD_REGISTER_OBJECT:
 	case PAYLOAD_RESIGN:
 	case PAYLOAD_TRUSTEE:
+	case PAYLOAD_POWER_PAGE:
+	case PAYLOAD_POWER_CONFIRM:
 		break; /* These have their own test programs. */
 	}
 	return p;
@@ -317,6 +319,8 @@ static void assert_payload(const struct payload *a, const struct payload *b)
 	case PAYLOAD_REGISTER_OBJECT:
 	case PAYLOAD_RESIGN:
 	case PAYLOAD_TRUSTEE:
+	case PAYLOAD_POWER_PAGE:
+	case PAYLOAD_POWER_CONFIRM:
 		fail();
 		break;
 	}

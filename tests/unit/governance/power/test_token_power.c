@@ -1,0 +1,650 @@
+/* Tests of the ledger's rules for voting power from a token. */
+#include "tests/unit/governance/power/fixture.h"
+
+#include "base/arena.h"
+
+#include <stdlib.h>
+
+#define NONE	  UINT64_MAX
+#define MINUTE_MS (60 * MS_SECOND)
+
+static const struct proposal *proposal(uint32_t number)
+{
+	return governance_proposal(gov(), number);
+}
+
+static uint64_t votes(uint32_t number, enum choice choice)
+{
+	return proposal(number)->tally.choice[choice - 1].power.tokens;
+}
+
+static enum err check_entry(struct power_entry entry)
+{
+	return governance_check_entry(gov(), newest_epoch(), &entry, now_ms(),
+				      NULL);
+}
+
+static struct power_entry plain(uint32_t address, uint64_t power)
+{
+	return (struct power_entry){address_of(address), power};
+}
+
+static void set(const char *name, uint64_t value)
+{
+	assert_int_equal(genesis_param_set(&net->genesis, name, value, NULL),
+			 ERR_OK);
+}
+
+static struct action parameter(const char *name, uint64_t value)
+{
+	return (struct action){
+		.kind = ACTION_PARAMETER,
+		.parameter = {{(const uint8_t *)name, strlen(name)}, value}};
+}
+
+/* ---- Readings and pages ---- */
+
+static void test_the_first_candidate_with_a_quorum_is_the_reading(void **state)
+{
+	(void)state;
+	set("proposal.min_stake", 0);
+	network_start_unread();
+	assert_true(governance_reading_is_due(gov(), START_MS));
+	assert_int_equal(send_tx(0, motion(NULL)), ERR_NO_READING);
+	assert_int_equal(send_tx(SPARE_NODE, reading_page(BASE)),
+			 ERR_UNAUTHORISED);
+	assert_int_equal(send_tx(3, reading_page(1)), ERR_OK);
+	assert_int_equal(send_tx(0, reading_page(BASE)), ERR_OK);
+	assert_int_equal(send_tx(1, confirmation(2, 1)), ERR_OK);
+	assert_int_equal(send_tx(1, confirmation(2, 1)), ERR_OK);
+	assert_null(governance_newest_reading(gov()));
+	assert_int_equal(send_tx(2, confirmation(2, 3)), ERR_MALFORMED);
+	assert_int_equal(send_tx(2, confirmation(2, 1)), ERR_OK);
+	assert_int_equal(governance_reading(gov(), 0)->point.base, BASE);
+	assert_null(governance_page_at(gov(), 0));
+
+	/* Latecomers are refused at admission, and have no effect in a block.
+	 */
+	assert_int_equal(admit_tx(3, confirmation(2, 1), now_ms()),
+			 ERR_UNKNOWN_PAGE);
+	assert_int_equal(send_tx(3, confirmation(2, 1)), ERR_OK);
+	assert_int_equal(send_tx(3, confirmation(3, 1)), ERR_UNKNOWN_PAGE);
+	assert_int_equal(admit_tx(3, reading_page(1), now_ms()),
+			 ERR_NO_READING);
+	assert_int_equal(send_tx(3, reading_page(1)), ERR_OK);
+	assert_int_equal(last_page(), 2);
+
+	/* An idle network has not made the next epoch's first block yet. */
+	assert_int_equal(admit_tx(3, reading_page(1), START_MS + MS_HOUR),
+			 ERR_OK);
+	assert_int_equal(send_tx(0, motion(NULL)), ERR_OK);
+}
+
+static void test_a_false_entry_blocks_no_other(void **state)
+{
+	(void)state;
+	network_start();
+
+	const struct power_entry entries[] = {granted(0, 0, VOTER + 9),
+					      granted(1, RICH, VOTER + 1),
+					      granted(2, BASE, VOTER + 2)};
+	struct page_bits left;
+
+	settle(entries_page(0, entries, 3), 2);
+	assert_null(holder_of(0));
+	assert_int_equal(power_of(1, 0), RICH);
+	assert_null(holder_of(2));
+
+	const struct power_page *page = governance_page(gov(), last_page());
+
+	assert_true(page_unconfirmed(&left, page, 3));
+	assert_int_equal(left.b[0], 5);
+	assert_false(page_unconfirmed(&left, page, 0));
+	join(0, RICH);
+	assert_int_equal(power_of(0, 0), RICH);
+	assert_int_equal(governance_reading(gov(), 0)->attested, 2 * RICH);
+	pass_time(PAGE_LIFETIME_MS);
+	assert_null(governance_page_at(gov(), 0));
+}
+
+static void test_a_sponsor_fills_only_its_own_slots(void **state)
+{
+	(void)state;
+	network_start();
+	assert_int_equal(send_tx(0, probe_page()), ERR_OK);
+	block_begin(1);
+	for (uint32_t i = 0; i < 20; i++)
+		assert_int_equal(apply_tx(3, probe_page()), ERR_OK);
+	block_end();
+	assert_int_equal(governance_power_status(gov())->pages,
+			 1 + PAGES_PER_SEAT);
+	assert_int_equal(governance_page_at(gov(), 0)->sponsor, 0);
+	assert_int_equal(governance_page_at(gov(), 1)->number,
+			 last_page() - PAGES_PER_SEAT + 1);
+	join(0, RICH);
+	assert_int_equal(power_of(0, 0), RICH);
+}
+
+static void test_a_change_of_validators_closes_open_pages(void **state)
+{
+	(void)state;
+	network_start();
+	join(0, RICH);
+
+	const struct power_entry entry = granted(1, RICH, VOTER + 1);
+
+	assert_int_equal(send_tx(3, entries_page(0, &entry, 1)), ERR_OK);
+	assert_int_equal(send_tx(0, confirmation(last_page(), 1)), ERR_OK);
+	assert_int_equal(send_tx(0, (struct payload){.kind = PAYLOAD_LEAVE}),
+			 ERR_OK);
+	assert_non_null(governance_next_validators(gov()));
+	net->block.seals = true;
+	pass_time(1);
+	net->block.seals = false;
+	net->block.epoch++;
+	assert_int_equal(send_tx(1, confirmation(last_page(), 1)), ERR_OK);
+	assert_null(governance_page_at(gov(), 0));
+	assert_null(holder_of(1));
+	assert_int_equal(send_tx(0, probe_page()), ERR_UNAUTHORISED);
+}
+
+/* ---- Votes ---- */
+
+static void test_a_vote_uses_one_reading(void **state)
+{
+	(void)state;
+	set("standard.voting_ms", 5 * MS_HOUR);
+	set("power.outage_ms", MS_DAY);
+	network_start();
+	join(0, RICH);
+
+	const uint32_t number = open_vote(motion(NULL));
+
+	assert_int_equal(proposal(number)->total.power.tokens, BASE);
+	assert_int_equal(send_tx(VOTER, ballot(number, CHOICE_FOR)), ERR_OK);
+	assert_int_equal(send_tx(0, ballot(number, CHOICE_FOR)),
+			 ERR_NOT_ELIGIBLE);
+
+	/* The tokens move to address 1. */
+	for (uint32_t i = 0; i < 3; i++)
+		read_again();
+	join(1, RICH);
+	assert_int_equal(send_tx(VOTER + 1, ballot(number, CHOICE_FOR)),
+			 ERR_POWER_UNKNOWN);
+	attest(0, plain(1, 0));
+	attest(0, plain(1, RICH));
+	assert_int_equal(send_tx(VOTER + 1, ballot(number, CHOICE_FOR)),
+			 ERR_NOT_ELIGIBLE);
+	assert_int_equal(votes(number, CHOICE_FOR), RICH);
+
+	assert_int_equal(governance_live_reading(gov(), 1)->epoch, 2);
+	assert_int_equal(governance_live_reading(gov(), 2)->epoch, 0);
+	assert_null(governance_live_reading(gov(), 3));
+
+	const struct power_entry late = plain(1, 1);
+
+	assert_int_equal(send_tx(0, entries_page(1, &late, 1)), ERR_NO_READING);
+	assert_int_equal(
+		governance_check_entry(gov(), 1, &late, now_ms(), NULL),
+		ERR_NO_READING);
+	pass_time(proposal(number)->voting_end_ms - now_ms());
+	assert_int_equal(proposal(number)->state, STATE_PASSED);
+	assert_null(governance_live_reading(gov(), 2));
+	attest(3, plain(1, RICH));
+	assert_int_equal(holder_of(1)->power_count, 1);
+}
+
+/* GovernorCountingSimple: for + abstain >= quorum, and for > against. */
+static void test_outcomes_equal_those_of_a_governor(void **state)
+{
+	static const struct {
+		uint64_t power[CHOICES];
+		enum proposal_state end;
+	} CASES[] = {
+		{{BASE / 25, 0, 0}, STATE_PASSED},
+		{{BASE / 25 - 1, 0, 0}, STATE_REJECTED},
+		{{1, 0, BASE / 25 - 1}, STATE_PASSED},
+		{{BASE / 25 - 1, BASE / 50, 0}, STATE_REJECTED},
+		{{RICH, RICH, 0}, STATE_REJECTED},
+		{{RICH + 1, RICH, 0}, STATE_PASSED},
+		{{0, 0, RICH}, STATE_REJECTED},
+	};
+
+	(void)state;
+	set("vote.min_stake", 1);
+	network_start();
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(*CASES); i++) {
+		read_again();
+		join(0, RICH);
+
+		const uint32_t number = open_vote(motion(NULL));
+
+		for (uint32_t choice = 1; choice <= CHOICES; choice++) {
+			const uint64_t power = CASES[i].power[choice - 1];
+
+			join(choice, power);
+			assert_int_equal(send_tx(VOTER + choice,
+						 ballot(number, choice)) ==
+						 ERR_OK,
+					 power > 0);
+		}
+		pass_time(VOTING_MS);
+		assert_int_equal(proposal(number)->state, CASES[i].end);
+	}
+}
+
+static void test_a_proposer_needs_current_power(void **state)
+{
+	const struct payload name = {.kind = PAYLOAD_SET_NAME,
+				     .set_name = {{(const uint8_t *)"Ada", 3}}};
+	const struct payload cancel = {.kind = PAYLOAD_CANCEL,
+				       .cancel.proposal = 1};
+	uint32_t account;
+
+	(void)state;
+	network_start();
+	join(0, RICH);
+	join(1, TOKEN);
+	assert_int_equal(send_tx(VOTER + 1, motion(NULL)),
+			 ERR_BELOW_MINIMUM_STAKE);
+	assert_int_equal(send_tx(0, motion(NULL)), ERR_NOT_ELIGIBLE);
+	assert_int_equal(send_tx(VOTER + 1, name), ERR_OK);
+	read_again();
+	assert_int_equal(send_tx(VOTER, motion(NULL)), ERR_OK);
+	assert_true(
+		governance_find_account(gov(), &account, &holder_of(0)->key));
+	assert_int_equal(governance_ballot_weight(gov(), proposal(1), account),
+			 RICH);
+	attest(1, plain(0, 0));
+	assert_int_equal(send_tx(VOTER + 1, cancel), ERR_UNAUTHORISED);
+	assert_int_equal(send_tx(VOTER, motion(NULL)), ERR_BELOW_MINIMUM_STAKE);
+	read_again();
+	assert_int_equal(send_tx(VOTER + 1, name), ERR_POWER_UNKNOWN);
+}
+
+static void test_small_holders_have_a_small_byte_budget(void **state)
+{
+	static uint8_t text[HOLDER_BYTES_PER_EPOCH];
+	struct payload large = motion(NULL);
+
+	(void)state;
+	large.submit.description =
+		(struct bytes){memset(text, 'x', sizeof(text)), sizeof(text)};
+	network_start();
+	join(0, RICH);
+	join(1, TOKEN);
+	assert_int_equal(send_tx(VOTER + 1, large), ERR_BYTE_BUDGET);
+	assert_int_equal(send_tx(VOTER, large), ERR_OK);
+}
+
+/* ---- Accounts and keys ---- */
+
+static void test_new_accounts_are_bounded(void **state)
+{
+	(void)state;
+	set("holder.per_epoch", 2);
+	net->genesis.council = (struct council){
+		.count = 1, .threshold = 1, .threshold_delayed = 1};
+	net->genesis.council.members[0] = account_key_of(9);
+	network_start();
+	assert_int_equal(check_entry(plain(0, RICH)), ERR_POWER_UNKNOWN);
+	assert_int_equal(check_entry(granted(0, TOKEN - 1, VOTER)),
+			 ERR_BELOW_MINIMUM_STAKE);
+	assert_int_equal(check_entry(granted(0, BASE + 1, VOTER)),
+			 ERR_ABOVE_SUPPLY);
+	for (uint32_t i = 0; i < 5; i++)
+		join(i, 2 * TOKEN);
+	assert_null(holder_of(4));
+	assert_int_equal(governance_holder_minimum(gov(), now_ms()), 4 * TOKEN);
+	assert_int_equal(governance_holder_minimum(gov(), now_ms() + MS_HOUR),
+			 TOKEN);
+	join(9, 0);
+	assert_int_equal(power_of(9, 0), 0);
+	join(5, BASE - 8 * TOKEN + 1);
+	assert_null(holder_of(5));
+	join(5, BASE - 8 * TOKEN);
+	assert_int_equal(governance_reading(gov(), 0)->attested, BASE);
+	read_again();
+	join(4, TOKEN);
+	assert_int_equal(governance_power_status(gov())->new_holders, 1);
+}
+
+static void test_a_new_key_changes_the_same_ballot(void **state)
+{
+	(void)state;
+	network_start();
+
+	const struct power_entry first = granted(0, RICH, VOTER);
+
+	attest(0, first);
+
+	const uint32_t number = open_vote(motion(NULL));
+
+	assert_int_equal(send_tx(VOTER, ballot(number, CHOICE_FOR)), ERR_OK);
+	attest(0, granted(0, RICH, VOTER + 50));
+	assert_int_equal(check_entry(first), ERR_GRANT_OUTDATED);
+	attest(0, first);
+	assert_int_equal(send_tx(VOTER, ballot(number, CHOICE_FOR)),
+			 ERR_KEY_REPLACED);
+	assert_int_equal(send_tx(VOTER + 50, ballot(number, CHOICE_AGAINST)),
+			 ERR_OK);
+	assert_int_equal(votes(number, CHOICE_FOR), 0);
+	assert_int_equal(votes(number, CHOICE_AGAINST), RICH);
+
+	/* A key serves one account, and a replaced key can return. */
+	assert_int_equal(check_entry(granted(1, RICH, VOTER)), ERR_KEY_IN_USE);
+	assert_int_equal(check_entry(granted(1, RICH, 0)), ERR_KEY_IN_USE);
+	attest(0, granted(1, RICH, VOTER + 50));
+	assert_null(holder_of(1));
+	pass_time(MS_SECOND);
+	attest(0, granted(0, RICH, VOTER));
+	assert_int_equal(holder_of(0)->retired_count, 1);
+	assert_int_equal(send_tx(VOTER, ballot(number, CHOICE_FOR)), ERR_OK);
+}
+
+static void test_grants_expire(void **state)
+{
+	(void)state;
+	network_start();
+
+	struct power_entry entry = granted(0, RICH, VOTER);
+
+	entry.grant.issued_s += GRANT_SKEW_S + 1;
+	assert_int_equal(check_entry(entry), ERR_GRANT_EXPIRED);
+	entry.grant.issued_s = now_ms() / MS_SECOND - GRANT_LIFETIME_S;
+	attest(0, entry);
+	assert_null(holder_of(0));
+	entry.grant.issued_s++;
+	attest(0, entry);
+	assert_int_equal(check_entry(entry), ERR_OK);
+	assert_int_equal(admit_tx(VOTER, motion(NULL), now_ms()), ERR_OK);
+	pass_time(MS_SECOND);
+	assert_int_equal(send_tx(VOTER, motion(NULL)), ERR_GRANT_EXPIRED);
+	join(0, RICH);
+	net->valid_ms = HOLDER_RETIRED_MS + 1;
+	assert_int_equal(send_tx(VOTER, motion(NULL)), ERR_VALIDITY_TOO_LONG);
+	net->valid_ms--;
+	assert_int_equal(send_tx(VOTER, motion(NULL)), ERR_OK);
+}
+
+static size_t stored_records(void)
+{
+	return net->twins.running.records.count;
+}
+
+static void test_replaced_keys_take_bounded_space(void **state)
+{
+	const uint32_t holders = 7;
+	const uint32_t rounds = HOLDER_RETIRED_KEYS + 1;
+	struct power_entry entries[7];
+
+	(void)state;
+	set("epoch.length_ms", 365 * MS_DAY);
+	network_start();
+	for (uint32_t round = 0; round < 3 * rounds; round++) {
+		const size_t before = stored_records();
+
+		pass_time(MS_SECOND);
+		for (uint32_t i = 0; i < holders; i++)
+			entries[i] =
+				granted(i, TOKEN, VOTER + holders * round + i);
+		if (round == rounds) {
+			assert_int_equal(check_entry(entries[0]), ERR_KEY_RATE);
+			settle(entries_page(0, entries, holders), 0x7f);
+			assert_false(public_key_equal(&holder_of(0)->key,
+						      &entries[0].grant.key));
+		}
+		if (round >= rounds)
+			pass_time(HOLDER_RETIRED_MS);
+		settle(entries_page(0, entries, holders), 0x7f);
+		assert_true(public_key_equal(&holder_of(0)->key,
+					     &entries[0].grant.key));
+		assert_true(round < rounds || stored_records() == before);
+	}
+	assert_int_equal(send_tx(VOTER, motion(NULL)), ERR_UNKNOWN_ACCOUNT);
+
+	/* One page drops a key and gives it to another address. */
+	pass_time(HOLDER_RETIRED_MS);
+	entries[0] = granted(0, TOKEN, VOTER);
+	entries[1] = granted(9, TOKEN, 0);
+	entries[1].grant.key = holder_of(0)->retired[0].key;
+	settle(entries_page(0, entries, 2), 3);
+	assert_non_null(holder_of(9));
+}
+
+static void test_features_of_stake_and_members_are_refused(void **state)
+{
+	const struct public_key voter = key_of(VOTER);
+	const struct payload refused[] = {
+		{.kind = PAYLOAD_TRANSFER},
+		{.kind = PAYLOAD_WITHDRAW},
+		{.kind = PAYLOAD_DELEGATE},
+		{.kind = PAYLOAD_UNDELEGATE},
+		{.kind = PAYLOAD_RESIGN},
+		{.kind = PAYLOAD_GUARDIANS},
+		{.kind = PAYLOAD_LINK},
+		{.kind = PAYLOAD_DECLARE},
+		{.kind = PAYLOAD_LINK, .link.recovery = true},
+	};
+	const struct {
+		struct action action;
+		uint32_t type;
+		enum err err;
+	} actions[] = {
+		{{ACTION_REPUTATION, .reputation = {voter, 1, 1}},
+		 TYPE_TECHNICAL,
+		 ERR_TOKEN_POWER},
+		{{ACTION_REGISTRARS, .registrars = {{&voter, 1}, 1}},
+		 TYPE_CONSTITUTIONAL,
+		 ERR_TOKEN_POWER},
+		{{ACTION_COUNCIL, .council = {&voter, 1, 1, 1}},
+		 TYPE_CONSTITUTIONAL,
+		 ERR_TOKEN_POWER},
+		{{ACTION_VALIDATORS, .validators = {voter, 1}},
+		 TYPE_CONSTITUTIONAL,
+		 ERR_KEY_FIXED},
+		{parameter("proposal.deposit", 1), TYPE_PARAMETER,
+		 ERR_PARAMETER_BOUNDS},
+		{parameter("standard.mechanism", 2), TYPE_PARAMETER,
+		 ERR_PARAMETER_BOUNDS},
+		{parameter("power.supply", 1), TYPE_CONSTITUTIONAL,
+		 ERR_PARAMETER_BOUNDS},
+	};
+	struct payload secret = motion(NULL);
+	struct payload sponsor = {.kind = PAYLOAD_SPONSOR,
+				  .sponsor = {key_of(9)}};
+
+	(void)state;
+	network_start();
+	join(0, RICH);
+	for (size_t i = 0; i < sizeof(refused) / sizeof(*refused); i++)
+		assert_int_equal(admit_tx(VOTER, refused[i], now_ms()),
+				 ERR_TOKEN_POWER);
+	for (size_t i = 0; i < sizeof(actions) / sizeof(*actions); i++) {
+		struct payload p = motion(&actions[i].action);
+
+		p.submit.type = actions[i].type;
+		assert_int_equal(admit_tx(VOTER, p, now_ms()), actions[i].err);
+	}
+	secret.submit.privacy = PRIVACY_SECRET;
+	assert_int_equal(send_tx(VOTER, secret), ERR_TOKEN_POWER);
+	assert_int_equal(send_tx(VOTER, sponsor), ERR_CANNOT_SPONSOR);
+	assert_int_equal(send_tx(0, sponsor), ERR_OK);
+	attest(0, granted(1, RICH, 10));
+	sponsor.sponsor.node = key_of(10);
+	assert_int_equal(send_tx(0, sponsor), ERR_KEY_IN_USE);
+}
+
+/* ---- Outages ---- */
+
+static void test_an_outage_uses_no_voting_time(void **state)
+{
+	(void)state;
+	set("standard.voting_ms", 10 * MINUTE_MS);
+	set("power.hold_max_ms", 3 * MS_HOUR);
+	network_start();
+	join(0, RICH);
+	assert_int_equal(governance_probe_due_ms(gov()), 0);
+	pass_time(30 * MINUTE_MS);
+	open_vote(motion(NULL));
+	assert_int_equal(governance_probe_due_ms(gov()),
+			 now_ms() + 2 * MINUTE_MS);
+	pass_time(5 * MINUTE_MS);
+	settle(probe_page(), 1);
+
+	const uint64_t alive_ms = now_ms(), end_ms = proposal(1)->voting_end_ms;
+
+	/* Pages without a quorum show nothing. */
+	assert_int_equal(send_tx(3, probe_page()), ERR_OK);
+	pass_time(7 * MINUTE_MS - 1);
+	assert_true(governance_power_is_out(gov(), now_ms()));
+	assert_int_equal(proposal(1)->voting_end_ms, end_ms + 13 * MINUTE_MS);
+	open_vote(motion(NULL));
+	assert_int_equal(proposal(2)->voting_end_ms, alive_ms + 23 * MINUTE_MS);
+	while (now_ms() < alive_ms + 2 * MS_HOUR) {
+		pass_time(4 * MINUTE_MS);
+		assert_true(proposal(1)->voting_end_ms - now_ms() >=
+			    end_ms - alive_ms);
+	}
+	pass_time(alive_ms + 3 * MS_HOUR - now_ms());
+	pass_time(1);
+	assert_int_equal(proposal(1)->voting_end_ms, end_ms + 3 * MS_HOUR);
+	pass_time(5 * MINUTE_MS);
+	assert_int_equal(proposal(1)->state, STATE_REJECTED);
+}
+
+static void test_a_halt_is_no_outage(void **state)
+{
+	(void)state;
+	set("halt.min_ms", MINUTE_MS);
+	network_start();
+	join(0, RICH);
+	open_vote(motion(NULL));
+	pass_time(MS_DAY);
+	assert_int_equal(proposal(1)->voting_end_ms,
+			 now_ms() + VOTING_MS - 5 * MS_SECOND);
+}
+
+static void test_a_settled_emergency_vote_ends_in_an_outage(void **state)
+{
+	struct payload p = motion(NULL);
+
+	(void)state;
+	p.submit.type = TYPE_EMERGENCY;
+	network_start();
+	join(0, 7 * RICH);
+	assert_int_equal(send_tx(VOTER, ballot(open_vote(p), CHOICE_FOR)),
+			 ERR_OK);
+	pass_time(MS_HOUR);
+	assert_int_equal(proposal(1)->state, STATE_PASSED);
+}
+
+/* ---- Loading ---- */
+
+/* A change of one record: a byte of its key or value, its size, or its loss. */
+struct damage {
+	struct records copy;
+	size_t record, seen;
+	size_t at;
+	bool was_applied;
+};
+
+static void copy_with_damage(struct damage *d, struct bytes key,
+			     struct bytes value)
+{
+	const struct ledger_sink sink = records_sink(&d->copy);
+	uint8_t *bytes = mem_alloc(value.size + 2);
+	const bool is_target =
+		strchr("Kfisu", key.data[0]) && d->seen++ == d->record;
+
+	memcpy(bytes, value.data, value.size);
+	value.data = bytes;
+	d->was_applied |= is_target && d->at <= value.size + 2;
+	if (is_target && d->at > 2 && d->at <= value.size + 2)
+		bytes[d->at - 3] ^= 0x81;
+	if (is_target && (d->at == 1 || d->at == 2))
+		value.size += d->at == 1 ? 1 : (size_t)-1;
+	if (!is_target || d->at != 0)
+		sink.put(sink.context, key, value);
+	free(bytes);
+}
+
+static enum err load_damaged(struct damage *d)
+{
+	const struct records *all = &net->twins.running.records;
+	struct ledger *l = ledger_open(
+		ledger_genesis_hash(net->twins.running.ledger), &net->genesis);
+
+	for (size_t i = 0; i < all->count; i++)
+		copy_with_damage(d, records_key(all, i), records_value(all, i));
+
+	const enum err err = records_load(&d->copy, l, NULL);
+
+	records_fini(&d->copy);
+	ledger_free(&l);
+	return err;
+}
+
+static void test_damaged_records_are_refused(void **state)
+{
+	uint32_t refused = 0, total = 0;
+
+	(void)state;
+	network_start();
+	join(0, RICH);
+	assert_int_equal(
+		send_tx(VOTER, ballot(open_vote(motion(NULL)), CHOICE_FOR)),
+		ERR_OK);
+	attest(0, granted(0, RICH, VOTER + 50));
+
+	const struct power_entry entries[] = {plain(1, 1), plain(0, RICH)};
+
+	settle(entries_page(0, entries, 2), 2);
+	for (size_t record = 0, at = 0;; at++) {
+		struct damage d = {.record = record, .at = at};
+		const enum err err = load_damaged(&d);
+
+		if (!d.was_applied && at == 0)
+			break;
+		if (!d.was_applied) {
+			record++;
+			at = (size_t)-1;
+			continue;
+		}
+		/* Only the state root protects hashes and times. */
+		assert_true(err == ERR_DATA_DAMAGED || (at > 2 && !err));
+		refused += err != ERR_OK;
+		total++;
+	}
+	assert_true(2 * refused > total);
+}
+
+#define TEST(name)                                                             \
+	cmocka_unit_test_setup_teardown(name, network_plan, network_free)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(test_the_first_candidate_with_a_quorum_is_the_reading),
+		TEST(test_a_false_entry_blocks_no_other),
+		TEST(test_a_sponsor_fills_only_its_own_slots),
+		TEST(test_a_change_of_validators_closes_open_pages),
+		TEST(test_a_vote_uses_one_reading),
+		TEST(test_outcomes_equal_those_of_a_governor),
+		TEST(test_a_proposer_needs_current_power),
+		TEST(test_small_holders_have_a_small_byte_budget),
+		TEST(test_new_accounts_are_bounded),
+		TEST(test_a_new_key_changes_the_same_ballot),
+		TEST(test_grants_expire),
+		TEST(test_replaced_keys_take_bounded_space),
+		TEST(test_features_of_stake_and_members_are_refused),
+		TEST(test_an_outage_uses_no_voting_time),
+		TEST(test_a_halt_is_no_outage),
+		TEST(test_a_settled_emergency_vote_ends_in_an_outage),
+		TEST(test_damaged_records_are_refused),
+	};
+
+	if (crypto_init())
+		return EXIT_FAILURE;
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
