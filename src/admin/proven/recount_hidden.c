@@ -89,7 +89,8 @@ static enum err check_voter(struct check *c, uint32_t voter,
 			      "account %u lacks the stake or the reputation "
 			      "that a voter needs",
 			      voter);
-	if (c->bulletin->count >= p->total.voters ||
+	/* The number of a token's holders is unknown, and stored as 0. */
+	if ((p->total.voters > 0 && c->bulletin->count >= p->total.voters) ||
 	    r->tokens > total->tokens - c->power.tokens ||
 	    r->reputation > total->reputation - c->power.reputation)
 		return REFUTE(c, "the voters exceed the number or the voting "

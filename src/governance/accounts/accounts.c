@@ -234,9 +234,16 @@ uint64_t reputation_decayed(const struct accounts *a, uint64_t reputation,
 	return reputation;
 }
 
+/* With a token there is no reputation, and a snapshot's epoch is that of its
+ * reading, which can be older than an account's record. */
+static bool needs_old_epochs(const struct accounts *a)
+{
+	return a->snapshot_count > 0 && !a->has_token;
+}
+
 static uint32_t oldest_epoch(const struct accounts *a)
 {
-	return a->snapshot_count > 0 ? a->snapshots[0].epoch : a->epoch;
+	return needs_old_epochs(a) ? a->snapshots[0].epoch : a->epoch;
 }
 
 static void settle_to(struct accounts *a, struct governance_account *x,
@@ -518,8 +525,8 @@ void accounts_turn_begin(struct accounts *a, uint64_t steps)
 bool accounts_turn_some(struct accounts *a, uint32_t budget)
 {
 	/* Without an open vote nobody asks for an epoch before the new one. */
-	uint64_t needed = a->snapshot_count > 0 ? oldest_epoch(a)
-						: a->epoch + a->turn.steps;
+	uint64_t needed = needs_old_epochs(a) ? oldest_epoch(a)
+					      : a->epoch + a->turn.steps;
 
 	if (!a->turn.active)
 		return true;

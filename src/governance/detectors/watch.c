@@ -66,12 +66,35 @@ bool watch_reaches(const struct governance *g, const struct entry *e)
 		g->watchers.ended_count - w->ended < WATCH_PAST);
 }
 
+/* Holders are loaded after the detector records, whose weights come from them.
+ */
+static void reweigh(const struct governance *g, const struct entry *e)
+{
+	struct watch *w = e->watching.watch;
+	struct watch_list *const lists[] = {&w->fresh, &w->woken_list};
+	struct power power;
+
+	for (size_t k = 0; k < sizeof(lists) / sizeof(*lists); k++)
+		for (uint8_t i = 0; i < lists[k]->count; i++)
+			watch_power(g, e, lists[k]->account[i], &power,
+				    &lists[k]->weight[i]);
+	for (uint8_t i = 0; i < w->mover_count; i++)
+		watch_power(g, e, w->mover[i].account, &w->mover[i].power,
+			    &w->mover[i].weight);
+}
+
 void watchers_resume(struct governance *g)
 {
 	g->watchers.alerts_flushed = g->watchers.alert_count;
-	for (uint32_t i = 0; i < g->entry_count; i++)
-		if (g->entries[i].watching.watch)
-			history_hold(g, g->entries[i].watching.watch);
+	for (uint32_t i = 0; i < g->entry_count; i++) {
+		const struct entry *e = &g->entries[i];
+
+		if (!e->watching.watch)
+			continue;
+		history_hold(g, e->watching.watch);
+		if (governance_token(g))
+			reweigh(g, e);
+	}
 }
 
 void watch_open(struct governance *g, struct entry *e)

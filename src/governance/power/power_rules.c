@@ -32,9 +32,31 @@ static const char *general_obstacle(const struct payload *p)
 		return WALLET_KEYS;
 	case PAYLOAD_LINK:
 		return p->link.recovery ? WALLET_KEYS : NULL;
-	default:
-		return NULL;
+	case PAYLOAD_SUBMIT:
+	case PAYLOAD_PUBLISH:
+	case PAYLOAD_AMEND:
+	case PAYLOAD_CANCEL:
+	case PAYLOAD_VOTE:
+	case PAYLOAD_VETO:
+	case PAYLOAD_COUNCIL_ACT:
+	case PAYLOAD_COUNCIL_APPROVE:
+	case PAYLOAD_CHAIN_WORD:
+	case PAYLOAD_CHAIN_SIGN:
+	case PAYLOAD_CHAIN_REPORT:
+	case PAYLOAD_DECLARE:
+	case PAYLOAD_LEAVE:
+	case PAYLOAD_REPLACE:
+	case PAYLOAD_EVIDENCE:
+	case PAYLOAD_SET_NAME:
+	case PAYLOAD_CONSENT:
+	case PAYLOAD_OFFICE:
+	case PAYLOAD_SPONSOR:
+	case PAYLOAD_TRUSTEE:
+	case PAYLOAD_POWER_PAGE:
+	case PAYLOAD_POWER_CONFIRM:
+		break;
 	}
+	return NULL;
 }
 
 static bool is_for_nodes(enum payload_kind kind)

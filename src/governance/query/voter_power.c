@@ -73,7 +73,11 @@ struct obstacle governance_obstacle(const struct governance *g,
 {
 	const struct governance_account *a = governance_account(g, account);
 	enum obstacle_kind kind = register_obstacle(g, account);
+	uint64_t power;
 
+	if (governance_current_power(g, account, &power) &&
+	    power >= min_stake(g))
+		return (struct obstacle){.kind = kind};
 	if (kind != OBSTACLE_NONE || (a->eligible && !power_is_zero(&a->power)))
 		return (struct obstacle){.kind = kind};
 	return stake_obstacle(g, account);

@@ -5,7 +5,9 @@
 
 #include "governance/association_parameters.h"
 #include "governance/elections/parameters.h"
+#include "governance/hidden/parameters.h"
 #include "governance/members/parameters.h"
+#include "governance/power/parameters.h"
 #include "governance/statute_parameters.h"
 
 #define PARAM_LATER_TABLE(X)                                                   \
@@ -14,6 +16,8 @@
 	PARAM_ELECTIONS_TABLE(X)                                               \
 	PARAM_PROXIES_TABLE(X)                                                 \
 	PARAM_OFFICES_TABLE(X)                                                 \
+	PARAM_HIDDEN_TABLE(X)                                                  \
+	PARAM_POWER_TABLE(X)                                                   \
 	X(LATER_SAMPLE, "later.sample", "ms", 0, 100, 7, 50, PARAM_EMERGENCY,  \
 	  1000, "what nobody thought of before")
 
