@@ -55,6 +55,7 @@ libadmin_a_SOURCES = \
 	src/admin/schema/enums.c src/admin/schema/enums.h \
 	src/admin/schema/event_fields.c \
 	src/admin/schema/hidden_fields.c src/admin/schema/hidden_fields.h \
+	src/admin/schema/secret_votes.c src/admin/methods/secret_methods.c \
 	src/admin/schema/result_objects.c \
 	src/admin/schema/results.h src/admin/schema/descriptor.h \
 	src/admin/schema/fields.c src/admin/schema/fields.h \

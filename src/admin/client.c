@@ -238,6 +238,10 @@ void admin_client_request(struct admin_client *client, uint64_t id,
 	json_put(line, "id", json_integer((json_int_t)id));
 	json_put(line, "method", json_cstring(method));
 	json_put(line, "params", params ? params : json_object());
+	/* Earlier nodes would refuse this as a parameter. */
+	if (strcmp(method, "proposal.get") == 0 ||
+	    strcmp(method, "tally.get") == 0)
+		json_put(line, "hidden", json_true());
 	text = json_dumps(line, JSON_COMPACT);
 	json_decref(line);
 	assert(text);

@@ -307,6 +307,14 @@ static enum err check_amend(const struct governance *g,
 	if (err == ERR_OK)
 		err = privacy_check(g, entry_of(g, a->proposal)->p.type,
 				    a->privacy, &a->actions, text);
+	/* An earlier client cannot name a mode, and must not reveal a vote. */
+	if (err == ERR_OK && a->privacy == PRIVACY_PUBLIC &&
+	    proposal_is_hidden(&entry_of(g, a->proposal)->p))
+		err = err_set(text, ERR_PRIVACY,
+			      "an amendment cannot make the hidden draft %u "
+			      "public; amend it with a client that keeps its "
+			      "mode, or cancel it and submit a public proposal",
+			      a->proposal);
 	if (err == ERR_OK)
 		err = dates_check(&g->params, entry_of(g, a->proposal)->p.type,
 				  expected_ms(ctx), a->starts_ms, a->ends_ms,

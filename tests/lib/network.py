@@ -64,7 +64,8 @@ class Rpc:
         self.number += 1
         self.send_raw(json.dumps({
             "jsonrpc": "2.0", "id": self.number, "method": method,
-            "params": params}).encode() + b"\n")
+            "params": params,
+            **({"hidden": True} if method in ("proposal.get", "tally.get") else {})}).encode() + b"\n")
         return self.number
 
     def receive(self):

@@ -20,13 +20,19 @@ SETTINGS = {"listen_addresses": "", "shared_buffers": "32MB", "max_connections":
             "dynamic_shared_memory_type": "mmap", "timezone": "UTC"}
 # Only the role `guarded` needs a password.
 ACCESS = "local all guarded scram-sha-256\nlocal all all trust\n"
-# Turns the export's schema into that of version 2.
-TO_SCHEMA_2 = """
+# Turn the export's schema into that of an earlier version.
+TO_SCHEMA_3 = """
+    DROP TABLE anonymous_ballots;
+    ALTER TABLE proposals DROP privacy, DROP vote_key, DROP trustees;
+    ALTER TABLE ballots DROP spoiled, DROP proxy;
+    DROP INDEX ballots_hidden_idx;
+    UPDATE export SET schema_version = 3;
+"""
+TO_SCHEMA_2 = TO_SCHEMA_3 + """
     DROP VIEW ballot_marks, mark_history;
     DROP TABLE elections, election_options, election_rounds, election_pairs;
-    ALTER TABLE proposals DROP election_method, DROP privacy, DROP vote_key, DROP trustees;
-    ALTER TABLE ballots DROP marks, DROP counted, DROP spoiled;
-    DROP INDEX ballots_hidden_idx;
+    ALTER TABLE proposals DROP election_method;
+    ALTER TABLE ballots DROP marks, DROP counted;
     UPDATE export SET schema_version = 2;
 """
 

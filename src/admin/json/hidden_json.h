@@ -4,6 +4,7 @@
 #define BCAI_ADMIN_JSON_HIDDEN_JSON_H
 
 #include "admin/json/json.h"
+#include "counting/count.h"
 #include "governance/hidden/hidden.h"
 #include "governance/proposals/proposal.h"
 
@@ -19,5 +20,19 @@ json_t *hidden_trustee_rows(const json_t *o);
 
 /* Whether a tally, or the tally of a proposal, has no totals of the choices. */
 bool hidden_tally_conceals(const json_t *o);
+
+/* A page of a secret vote's plaintexts, which ends with its part at the latest.
+ */
+struct plaintext_page {
+	uint32_t proposal;
+	const struct count_rules *rules; /* NULL for a motion */
+	struct bytes part; /* the record that contains the row `from` */
+	uint32_t from, limit, total;
+};
+
+/* The index of the part that contains the plaintext at position `from`. */
+uint32_t hidden_page_index(const struct hidden_vote *v, uint32_t from);
+/* Add the fields of plaintext.list, except for "actions_layout". */
+void hidden_put_plaintexts(json_t *o, const struct plaintext_page *page);
 
 #endif

@@ -106,6 +106,18 @@ enum err call_put_delegated(struct rpc_call *call, json_t *o,
 	return e;
 }
 
+uint32_t ballot_record_signer(const struct ballot_record *b, uint32_t account)
+{
+	return b->encrypted.size > 0 ? b->signer : account;
+}
+
+void call_put_proxy(const struct rpc_call *call, json_t *o, uint32_t account,
+		    const struct ballot_record *b)
+{
+	if (ballot_record_signer(b, account) != account)
+		put_account(o, "proxy", call_governance(call), b->signer);
+}
+
 enum err call_put_counted(struct rpc_call *call, json_t *o,
 			  const struct proposal *p, uint32_t account,
 			  const struct ballot_record *b)
@@ -117,5 +129,6 @@ enum err call_put_counted(struct rpc_call *call, json_t *o,
 		return e;
 	put_delegated(o, p, &delegated);
 	election_put_ballot(o, p, b, &delegated);
+	call_put_proxy(call, o, account, b);
 	return ERR_OK;
 }

@@ -27,4 +27,10 @@ enum err call_put_counted(struct rpc_call *call, json_t *o,
 			  const struct proposal *p, uint32_t account,
 			  const struct ballot_record *b) MUST_USE;
 
+/* The account that signed the ballot of `account`. */
+uint32_t ballot_record_signer(const struct ballot_record *b, uint32_t account);
+/* Add "proxy" if a proxy cast the ballot. call_put_counted includes this. */
+void call_put_proxy(const struct rpc_call *call, json_t *o, uint32_t account,
+		    const struct ballot_record *b);
+
 #endif

@@ -407,10 +407,25 @@ enum err call_proposal(struct rpc_call *call, const struct proposal **out)
 	return *out ? ERR_OK : call_unknown_proposal(call, number);
 }
 
+/* Over HTTP, earlier clients refuse the record of a hidden vote themselves. */
+static enum err call_tallied(struct rpc_call *call, const struct proposal **out)
+{
+	const enum err e = call_proposal(call, out);
+
+	if (e || call->reads_hidden || call->conn->is_public ||
+	    !proposal_conceals_choices(*out))
+		return e;
+	return err_set(
+		&call->text, ERR_DATA_NEWER,
+		"proposal %u is a %s vote, which needs a newer client, or "
+		"the parameter \"hidden\"",
+		(*out)->number, privacy_name((*out)->privacy));
+}
+
 enum err rpc_PROPOSAL_GET_handler(struct rpc_call *call)
 {
 	const struct proposal *p;
-	enum err e = call_proposal(call, &p);
+	enum err e = call_tallied(call, &p);
 
 	if (e)
 		return e;
@@ -539,7 +554,7 @@ enum err rpc_TALLY_GET_handler(struct rpc_call *call)
 {
 	const struct governance *g = call_governance(call);
 	const struct proposal *p;
-	enum err e = call_proposal(call, &p);
+	enum err e = call_tallied(call, &p);
 
 	if (e)
 		return e;

@@ -3,6 +3,7 @@
 #include "admin/methods/state_methods.h"
 
 #include "admin/methods/retired_lookup.h"
+#include "admin/json/action_json.h"
 #include "admin/methods/values.h"
 #include "admin/proven/proven.h"
 #include "base/clock.h"
@@ -35,6 +36,8 @@ enum err rpc_NETWORK_GET_handler(struct rpc_call *call)
 {
 	const struct admin_server *s = call->server;
 	const struct admin_genesis *genesis = s->backend->genesis(s->ctx);
+	const struct named_trustees *named =
+		&governance_settings(call_governance(call))->trustees;
 	const struct ledger_block *last = ledger_last_block(call_ledger(call));
 	const uint64_t now_ms = clock_wall_ms();
 	json_t *o = json_object();
@@ -49,6 +52,8 @@ enum err rpc_NETWORK_GET_handler(struct rpc_call *call)
 						last->height)));
 	json_put(o, "now_ms",
 		 json_u64(now_ms > last->time_ms ? now_ms : last->time_ms));
+	if (named->count > 0)
+		json_put(o, "trustees", keys_value(named_trustees_keys(named)));
 	if (json_object_get(call->params, "file_from"))
 		put_file(o, genesis->file, call_number(call, "file_from", 0));
 	call->result = o;

@@ -48,6 +48,7 @@ static json_t *obstacle_value(struct obstacle x)
 /* An account's position on a proposal in any state. */
 struct part {
 	const struct proposal *p;
+	uint32_t account;
 	const struct public_key *former_key; /* casts the ballot; or NULL */
 	struct voter_power standing;
 	bool has_voted;
@@ -63,7 +64,8 @@ static enum err find_part(struct rpc_call *call, struct part *out,
 	const struct ballot_record *b = &out->ballot;
 	enum err e;
 
-	*out = (struct part){.p = p, .standing.total = p->total.power};
+	*out = (struct part){
+		.p = p, .account = account, .standing.total = p->total.power};
 	e = call_ballot(call, &out->ballot, &out->raw, p->number, account);
 	out->has_voted = e == ERR_OK;
 	if (proposal_is_open(p))
@@ -92,7 +94,7 @@ static json_t *power_value(const struct part *x, const struct power *power)
 	return o;
 }
 
-static json_t *ballot_value(const struct part *x)
+static json_t *ballot_value(const struct rpc_call *call, const struct part *x)
 {
 	const struct ballot_record *b = &x->ballot;
 	json_t *o = power_value(x, &x->standing.own);
@@ -108,6 +110,7 @@ static json_t *ballot_value(const struct part *x)
 	json_put(o, "nonce", json_u64(b->nonce));
 	election_put_marks(o, b->marks);
 	json_put_flag(o, "spoiled", b->spoiled);
+	call_put_proxy(call, o, x->account, b);
 	return o;
 }
 
@@ -172,7 +175,8 @@ static json_t *standing_value(struct rpc_call *call, const struct part *x)
 		 proposal_is_open(x->p) || x->has_voted
 			 ? power_value(x, &s->own)
 			 : json_null());
-	json_put(o, "ballot", x->has_voted ? ballot_value(x) : json_null());
+	json_put(o, "ballot",
+		 x->has_voted ? ballot_value(call, x) : json_null());
 	json_put(o, "lent", loans_value(call, x));
 	json_put(o, "borrowed", borrowed_value(x));
 	return o;
@@ -419,13 +423,14 @@ enum err rpc_VOTE_GET_handler(struct rpc_call *call)
 			    "the account has no ballot on proposal %" PRIu32,
 			    p->number);
 	if (!e)
-		e = find_tx(call, &tx, &part.ballot, account);
+		e = find_tx(call, &tx, &part.ballot,
+			    ballot_record_signer(&part.ballot, account));
 	/* The ballot is kept permanently, unlike its transaction. */
 	is_pruned = e == ERR_PRUNED && part.has_voted;
 	if (is_pruned)
 		e = ERR_OK;
 	if (!e) {
-		call->result = ballot_value(&part);
+		call->result = ballot_value(call, &part);
 		json_put(call->result, "proposal", json_count(p->number));
 		put_account(call->result, "account", call_governance(call),
 			    account);

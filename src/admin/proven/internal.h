@@ -102,8 +102,14 @@ void expect_summary(json_t *o, const struct proposal *p, const json_t *said);
 /* Add the winners' labels to the summary, from "actions_layout" in `o`. */
 void expect_labels(json_t *o, const struct proposal *p);
 
+/* Add "actions_layout" (proposals.c). */
+void expect_layout(json_t *o, struct proven *s, const struct proposal *p,
+		   const json_t *said);
+
 /* --- hidden.c --- */
 
+json_t *expect_plaintexts(struct proven *s, const json_t *params,
+			  const json_t *said);
 void expect_privacy(json_t *o, const struct proposal *p, const json_t *said);
 /* Add "vote_key" and "trustees". */
 void expect_trustees(json_t *o, struct proven *s, const struct proposal *p,

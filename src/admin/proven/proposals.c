@@ -229,6 +229,13 @@ void expect_contents(json_t *o, struct proven *s, const struct proposal *p,
 	put_actions(o, s, p, said);
 }
 
+void expect_layout(json_t *o, struct proven *s, const struct proposal *p,
+		   const json_t *said)
+{
+	put_actions(o, s, p, said);
+	json_object_del(o, "actions");
+}
+
 bool proposal_has_contents(const struct proposal *p, const json_t *said)
 {
 	json_t *o = json_object();
@@ -499,9 +506,11 @@ static void expect_counted(json_t *o, struct proven *s, struct cast *c,
 		put_delegated(o, &c->proposal, &delegated);
 	if (!s->unreadable)
 		election_put_ballot(o, &c->proposal, &c->ballot, &delegated);
+	if (c->ballot.encrypted.size > 0 && c->ballot.signer != c->voter.index)
+		json_put(o, "proxy", current_key(s, c->ballot.signer));
 	expect_absent(o, said,
 		      (const char *const[]){"delegated", "counted", "marks",
-					    "spoiled", NULL});
+					    "spoiled", "proxy", NULL});
 }
 
 json_t *expect_ballot(struct proven *s, const json_t *params,

@@ -13,6 +13,7 @@ static const struct proven_method METHODS[RPC_METHOD_COUNT] = {
 	[RPC_ELECTION_GET] = {expect_election, NULL, false},
 	[RPC_VOTE_GET] = {expect_ballot, NULL, false},
 	[RPC_VOTE_LIST] = {expect_vote_row, "votes", false},
+	[RPC_PLAINTEXT_LIST] = {expect_plaintexts, NULL, false},
 	[RPC_VOTER_GET] = {expect_voter, NULL, false},
 	[RPC_VOTER_POWER] = {expect_power, NULL, false},
 	[RPC_VOTER_AGENDA] = {expect_proposal_row, "votes", false},

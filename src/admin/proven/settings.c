@@ -5,6 +5,18 @@
 /* The protocol version increases at a given height without any record changing.
  * The state therefore proves only a lower bound, which is all that signing
  * depends on. */
+static void expect_named_trustees(json_t *o, struct proven *s)
+{
+	const struct bytes record = record_single(s, RECORD_NAMED);
+	struct named_trustees named = {0};
+	struct reader r;
+
+	reader_init(&r, record.data, record.size);
+	if (record.data)
+		record_is_read(s, named_trustees_read(&named, &r));
+	json_put(o, "trustees", keys_value(named_trustees_keys(&named)));
+}
+
 json_t *expect_network(struct proven *s, const json_t *params,
 		       const json_t *said)
 {
@@ -20,6 +32,8 @@ json_t *expect_network(struct proven *s, const json_t *params,
 		 json_count(protocol > least && protocol <= UINT32_MAX
 				    ? protocol
 				    : least));
+	if (json_object_get(said, "trustees"))
+		expect_named_trustees(o, s);
 	if (s->head) {
 		json_put(o, "genesis_hash", json_hash(&s->genesis_hash));
 		json_put(o, "chain_id", json_string(s->head->chain_id));

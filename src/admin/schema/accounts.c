@@ -129,6 +129,7 @@ static const struct rpc_field VOTER_BALLOTS_RESULT[] = {
 	FIELD_COUNTED("ballots[]."),
 	FIELD_MARKS("ballots[]."),
 	FIELD_SPOILED("ballots[]."),
+	FIELD_PROXY("ballots[]."),
 	{"cursor", "decimal or null", UNIT_ID,
 	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,

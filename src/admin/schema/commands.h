@@ -55,6 +55,8 @@ enum rpc_exposure {
 	X(TALLY_GET) \
 	X(ELECTION_GET) \
 	X(VOTE_LIST) \
+	X(PLAINTEXT_LIST) \
+	X(PROXY_LIST) \
 	X(VOTER_GET) \
 	X(VOTER_BALLOTS) \
 	X(VOTER_POWER) \

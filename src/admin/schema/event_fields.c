@@ -32,7 +32,9 @@ static const struct rpc_field PROPOSAL_EVENT[] = {
 	 "\"end moved\" (the end of voting changed), \"consent accepted\", "
 	 "\"consent declined\" or \"counted\" (the count of an election "
 	 "ended). A hidden vote also has \"key generation\", \"key "
-	 "generated\", \"trustee absent\", \"trustee barred\" and \"opening "
+	 "generated\", \"trustee absent\", \"trustee barred\", \"turn "
+	 "abandoned\", \"shuffle verified\", \"decryption verified\" and "
+	 "\"opening "
 	 "ballots\". Otherwise absent"},
 	{"voting_end_ms", "time or absent", UNIT_TIME,
 	 "New end of voting; present only if `reason` is \"end moved\""},
@@ -56,6 +58,9 @@ static const struct rpc_field BALLOT_EVENT[] = {
 	 "True if the proposal is an election, in which against rejects all "
 	 "options"},
 	FIELD_MARKS(""),
+	{"proxy", "hash or absent", UNIT_ACCOUNT,
+	 "Public key of the proxy that cast the ballot in a secret vote",
+	 CSV_WITHOUT_NAME},
 	FIELDS_END};
 
 static const struct rpc_field DELEGATION_EVENT[] = {

@@ -2,8 +2,9 @@
 
 const struct rpc_field TRUSTEES_FIELDS[] = {
 	{"phase", "hidden_phase", UNIT_NONE,
-	 "Current phase: commit, deal and confirm generate the key, and shares "
-	 "and opening follow voting (hidden-votes.md 4.2)"},
+	 "Current phase: commit, deal and confirm generate the key. After "
+	 "voting, a sealed vote has shares and opening, and a secret vote has "
+	 "queued, turn, verifying and opening (hidden-votes.md 4.2)"},
 	{"deadline_ms", "time or null", UNIT_TIME,
 	 "Time at which the awaited trustees become absent, or at which the "
 	 "phase waiting ends; null in other phases"},
@@ -18,6 +19,11 @@ const struct rpc_field TRUSTEES_FIELDS[] = {
 	{"spoiled", "number", UNIT_COUNT,
 	 "Number of the opened ballots that were invalid; the abstentions "
 	 "include them"},
+	{"step", "number or absent", UNIT_COUNT,
+	 "Number of verified shuffles and decryptions; only in a secret vote"},
+	{"steps", "number or absent", UNIT_COUNT,
+	 "Number of steps of a secret vote: `threshold` shuffles, and then as "
+	 "many decryptions"},
 	{"list[].key", "hash", UNIT_KEY,
 	 "Node key of the trustee; the list is empty until the trustees are "
 	 "chosen"},
@@ -28,8 +34,11 @@ const struct rpc_field TRUSTEES_FIELDS[] = {
 	 "absent after a missed deadline, or barred after a false message; "
 	 "otherwise null"},
 	{"list[].awaited", "string or null", UNIT_NONE,
-	 "Step that the vote awaits from the trustee: commit, deal, confirm or "
-	 "share; otherwise null"},
+	 "Step that the vote awaits from the trustee: commit, deal, confirm, "
+	 "share, head (it may begin a turn) or rows; otherwise null"},
 	{"list[].has_share", "boolean", UNIT_NONE,
 	 "Whether the trustee has confirmed a share of the key"},
+	{"list[].turn", "boolean or absent", UNIT_NONE,
+	 "Whether the trustee is taking the current step; only in a secret "
+	 "vote"},
 	FIELDS_END};

@@ -29,6 +29,14 @@
 			"True if an opened ballot was invalid, and counts as " \
 			"an abstention"                                        \
 	}
+#define FIELD_PROXY(prefix)                                                    \
+	{prefix "proxy", "hash or absent", UNIT_ACCOUNT,                       \
+	 "Public key of the proxy that cast the ballot in a secret vote; "     \
+	 "absent if the member cast it"},                                      \
+	{                                                                      \
+		prefix "proxy_name", "string or null or absent", UNIT_TEXT,    \
+			"Member name of `proxy`; null if it has none"          \
+	}
 
 extern const struct rpc_field TRUSTEES_FIELDS[];
 

@@ -173,6 +173,9 @@ static const struct rpc_field NETWORK_GET_RESULT[] = {
 	{"now_ms", "time", UNIT_TIME,
 	 "Current time on the node's clock, or the timestamp of the latest "
 	 "block if that is later"},
+	{"trustees[]", "hash or absent", UNIT_KEY,
+	 "Node keys of the named trustees of hidden votes; absent if the "
+	 "validators are the trustees"},
 	{"file", "hex or absent", UNIT_NONE,
 	 "Up to 131,072 bytes of the genesis file, starting at `file_from`; "
 	 "absent without that parameter"},

@@ -156,7 +156,8 @@ static const struct rpc_field ACTION[] = {
 	{"kind", "action_kind", UNIT_NONE,
 	 "Kind of action: text, parameter, reputation, validators, council, "
 	 "upgrade, transfer, call, override, registrars, appeal, reconcile, "
-	 "close-chain or election. Each optional field is present only for the "
+	 "close-chain, election, office or trustees. Each optional field is "
+	 "present only for the "
 	 "kinds that its description names"},
 	{"words", "string", UNIT_TEXT,
 	 "Human-readable description of the action"},
@@ -184,10 +185,11 @@ static const struct rpc_field ACTION[] = {
 	{"weight", "decimal or absent", UNIT_WEIGHT,
 	 "For kind validators: the new weight; 0 removes the validator"},
 	{"members[]", "hash or absent", UNIT_ACCOUNT,
-	 "For kinds council and registrars: the public keys of the new "
+	 "For kinds council, registrars and trustees: the public keys of the "
+	 "new "
 	 "members"},
 	{"members_names[]", "string or null or absent", UNIT_TEXT,
-	 "For kinds council and registrars: the member names of `members`, in "
+	 "For the same kinds: the member names of `members`, in "
 	 "the same order; null for an account without a name"},
 	{"threshold", "number or absent", UNIT_COUNT,
 	 "For kind council: the number of approvals that executes an act "
@@ -660,6 +662,7 @@ static const struct rpc_field BALLOT[] = {
 	 "Nonce of the transaction that cast the ballot"},
 	FIELD_MARKS(""),
 	FIELD_SPOILED(""),
+	FIELD_PROXY(""),
 	FIELDS_END};
 
 static const struct rpc_field STANDING[] = {

@@ -131,11 +131,17 @@ static const char *param_name(struct governance_param_info *info,
 	return info->name;
 }
 
-static bool is_trustee_fault(const char *reason)
+static bool names_trustee(const char *reason)
 {
-	return reason &&
-	       (strcmp(reason, trustee_event_name(TRUSTEE_EVENT_ABSENT)) == 0 ||
-		strcmp(reason, trustee_event_name(TRUSTEE_EVENT_BARRED)) == 0);
+	static const enum trustee_event EVENTS[] = {
+		TRUSTEE_EVENT_ABSENT, TRUSTEE_EVENT_BARRED,
+		TRUSTEE_EVENT_SHUFFLED, TRUSTEE_EVENT_DECRYPTED,
+		TRUSTEE_EVENT_ABANDONED};
+
+	for (size_t i = 0; reason && i < sizeof(EVENTS) / sizeof(*EVENTS); i++)
+		if (strcmp(reason, trustee_event_name(EVENTS[i])) == 0)
+			return true;
+	return false;
 }
 
 json_t *event_value(const struct admin_event *e)
@@ -170,7 +176,7 @@ json_t *event_value(const struct admin_event *e)
 			json_put(o, "account", json_key(&e->account));
 			json_put(o, "option", json_count(e->option));
 		}
-		if (is_trustee_fault(e->reason))
+		if (names_trustee(e->reason))
 			json_put(o, "account", json_key(&e->account));
 		break;
 	case ADMIN_EVENT_BALLOT:

@@ -482,6 +482,8 @@ static enum err take_request(struct rpc_call *call, const json_t *line,
 			       "params must be an object; positional "
 			       "parameters are not supported");
 	call->params = params;
+	call->reads_hidden = json_get_flag(line, "hidden") ||
+			     json_get_flag(params, "hidden");
 	*method = rpc_method_find(json_string_value(name),
 				  json_string_length(name));
 	if (*method == RPC_METHOD_COUNT)

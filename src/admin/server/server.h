@@ -173,10 +173,11 @@ struct rpc_call {
 	const struct rpc_method *method;
 	const json_t *params; /* an object of checked kinds */
 	struct rpc_id id;
-	json_t *result; /* set by the handler; stolen */
-	bool later;	/* the answer comes from elsewhere */
-	bool fetching;	/* it failed for now, and is made again */
-	bool unstored;	/* it is void, whatever the handler returns */
+	json_t *result;	   /* set by the handler; stolen */
+	bool later;	   /* the answer comes from elsewhere */
+	bool fetching;	   /* it failed for now, and is made again */
+	bool unstored;	   /* it is void, whatever the handler returns */
+	bool reads_hidden; /* the client understands hidden tallies */
 	/* Why a record for the result could not be read. The call then fails
 	 * with this error, whatever the handler returns. */
 	enum err unread;

@@ -34,6 +34,8 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "operator_admitted",
 					   "privacy",
 					   "spoiled",
+					   "proxy",
+					   "proxy_name",
 					   NULL};
 
 /* The commands that print a list, besides those that have `list.rows`. */

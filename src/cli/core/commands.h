@@ -82,6 +82,7 @@ enum cli_group {
 	X(PROPOSAL_VETO) \
 	X(VOTE) \
 	X(VOTE_LIST) \
+	X(VOTE_ANONYMOUS) \
 	X(DELEGATE_SET) \
 	X(DELEGATE_CLEAR) \
 	X(DELEGATE_LIST) \
@@ -326,6 +327,9 @@ extern const struct cli_action CLI_ACTION_FORMS[];
 	  "Give up the contracts on an EVM chain, so that it can open with "   \
 	  "new contracts. With stake-to, all tokens in the vault are paid to " \
 	  "ADDRESS. The treasury is not paid out")                             \
+	X("trustees NODE,NODE,…|validators",                                   \
+	  "Name 1 to 7 node keys as the trustees of later hidden votes, or "   \
+	  "return that duty to the validators. Each trustee must run a node")  \
 	X("office NAME seats=N [RULE=VALUE…]",                                 \
 	  "Define or change an office. The rules are term=TIME, groups=N "     \
 	  "(default: 1), method=NAME (default: approval), nominations=TIME "   \

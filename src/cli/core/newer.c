@@ -127,6 +127,7 @@ static const struct rule {
 	{"election.get", NULL, is_newer_vote},
 	{"vote.get", NULL, is_newer_vote},
 	{"vote.list", "votes", is_newer_vote},
+	{"plaintext.list", "ballots", is_newer_vote},
 	{"voter.agenda", "votes", is_newer_vote},
 	{"voter.ballots", "ballots", is_newer_vote},
 	{"voter.power", NULL, is_newer_power},

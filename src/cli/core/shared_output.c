@@ -75,6 +75,7 @@ const struct cli_field TX_OUTPUT[] = {
 	OUT("ballots.id", ID),
 	OUT("ballots.vote_key", NONE),
 	OUT("ballots.ciphertext", NONE),
+	OUT("ballots.voter_index", ID),
 	OUT_FROM("ballots", "ballot"),
 	OUT_FROM("actions", "action"),
 	OUT_FROM("revert", "action"),

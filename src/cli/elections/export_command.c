@@ -9,6 +9,7 @@
 #include "cli/elections/marking.h"
 #include "cli/elections/parser.h"
 #include "cli/elections/write_file.h"
+#include "cli/signing/privacy.h"
 #include "governance/elections/progress.h"
 
 #include <stdlib.h>
@@ -74,9 +75,15 @@ static bool read_options(struct export_job *x)
 	return ok;
 }
 
+static bool is_secret(const struct export_job *x)
+{
+	return privacy_of(x->election->proposal.shown) == PRIVACY_SECRET;
+}
+
 static bool add_ballot(struct export_job *x, const json_t *row)
 {
-	const uint64_t weight = json_get_number(row, "counted");
+	const uint64_t weight =
+		is_secret(x) ? 1 : json_get_number(row, "counted");
 	struct marks marks;
 	bool ok;
 
@@ -101,6 +108,8 @@ static int fetch_ballots(struct export_job *x)
 {
 	json_t *params =
 		cli_params_number("proposal", x->election->proposal.number);
+	const char *method = is_secret(x) ? "plaintext.list" : "vote.list";
+	const char *list = is_secret(x) ? "ballots" : "votes";
 	bool ok = read_options(x), more = true;
 	int failed = CLI_EXIT_OK;
 
@@ -109,8 +118,8 @@ static int fetch_ballots(struct export_job *x)
 		json_t *page, *row;
 		size_t i;
 
-		failed = cli_next_page(x->cli, "vote.list", params, &page);
-		json_array_foreach (json_object_get(page, "votes"), i, row)
+		failed = cli_next_page(x->cli, method, params, &page);
+		json_array_foreach (json_object_get(page, list), i, row)
 			ok = ok && add_ballot(x, row);
 		more = i > 0 && json_object_get(params, "cursor") &&
 		       x->builder.line <= COUNT_BALLOTS_MAX;

@@ -80,7 +80,7 @@ static int cast(struct cli *cli, const struct fetched_election *e,
 		failed = sealing_encrypt(&sealing, cli);
 	if (!failed) {
 		earlier_ballots_note(cli, &payload.vote);
-		failed = cli_transact_show(cli, &payload);
+		failed = sealing_send(&sealing, cli, &payload.vote);
 	}
 	sealing_fini(&sealing);
 	return failed;
@@ -157,7 +157,7 @@ static int cmd_ELECTION_VOTE(struct cli *cli)
 		"definition", "FILE", false,                                   \
 			"Read the election from the saved output of "          \
 			"\"proposal show NUMBER -o json\", to sign offline; "  \
-			"if it is sealed, save it with --voter"                \
+			"if it is hidden, save it with --voter"                \
 	}
 
 static const struct cli_option VOTE_OPTIONS[] = {
@@ -185,8 +185,9 @@ const struct cli_command COMMAND_ELECTION_VOTE = {
 		"choose, or rank them with the best first. Under Schulze, A+B "
 		"ranks two options equally. For scores and points, write "
 		"OPTION=VALUE. Marking options also accepts the election. A "
-		"later ballot replaces the earlier one. Ballots are public; in "
-		"a sealed election, only after voting ends.",
+		"later ballot replaces the earlier one. Ballots are public, "
+		"unless "
+		"the election is sealed or secret; see \"vote\".",
 	.options = VOTE_OPTIONS,
 	.output = TX_OUTPUT,
 	.run = cmd_ELECTION_VOTE,

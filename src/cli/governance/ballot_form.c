@@ -6,7 +6,9 @@
 #include "base/clock.h"
 #include "cli/core/epochs.h"
 #include "cli/core/retry.h"
+#include "cli/signing/privacy.h"
 #include "cli/signing/resolve_id.h"
+#include "cli/signing/sealing.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -80,8 +82,13 @@ static int complete(struct cli *cli, json_t *form, uint32_t number,
 				     "the proposal is not open for voting");
 
 	json_t *keys = ballot_form_keys(number, voter);
+	json_t *members = NULL;
 	int failed = add_network(cli, form);
 
+	if (!failed && privacy_of(form) == PRIVACY_SECRET)
+		failed = sealing_fetch_members(cli, &members, number, voter);
+	if (members)
+		json_put(form, "proxy_members", members);
 	json_put(form, "proofs", json_array());
 	while (!failed && json_array_size(keys) > 0)
 		failed = add_proof(cli, form, keys);

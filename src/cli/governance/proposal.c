@@ -130,10 +130,12 @@ int proposal_send(struct cli *cli, const struct payload *payload)
 {
 	struct payload completed = *payload;
 	json_t *result;
-	int failed;
+	int failed = cli_takes(cli, "privacy")
+			     ? privacy_complete(cli, &completed.submit)
+			     : CLI_EXIT_OK;
 
-	if (cli_takes(cli, "privacy"))
-		privacy_complete(cli, &completed.submit);
+	if (failed)
+		return failed;
 	failed = cli_transact(cli, &completed, &result);
 	return failed || !result ? failed
 				 : proposal_emit_submitted(cli, result);
@@ -204,7 +206,7 @@ static int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 			"Action to execute if the proposal passes: text, "     \
 			"parameter, reputation, validators, council, "         \
 			"upgrade, transfer, call, reconcile, close-chain, "    \
-			"office, "                                             \
+			"office, trustees, "                                   \
 			"override, registrars, appeal or election, followed "  \
 			"by its "                                              \
 			"arguments; see ACTIONS in man bcai-gov"               \
@@ -302,8 +304,8 @@ static int fill_amend(struct cli *cli, struct payload_amend *a,
 	if (!e)
 		e = privacy_read_option(cli, &a->privacy, &text);
 	if (!e && !*shown && !cli_option(cli, "privacy"))
-		cli_note(cli, "without a node, the amendment makes the vote "
-			      "public; --privacy sealed keeps it sealed");
+		cli_note(cli, "without a node, a hidden draft needs --privacy; "
+			      "otherwise the network refuses the amendment");
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	a->title = cli_bytes(title ? title : json_get_text(*shown, "title"));
@@ -761,7 +763,7 @@ static int cmd_PROPOSAL_SHOW(struct cli *cli)
 static const struct cli_option SHOW_OPTIONS[] = {
 	{"voter", "KEY", false,
 	 "With -o json, add the proofs that this account needs to sign a "
-	 "sealed ballot offline"},
+	 "hidden ballot offline"},
 	OPTIONS_END};
 
 static const struct cli_field SHOW_OUTPUT[] = {

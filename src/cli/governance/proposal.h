@@ -24,7 +24,9 @@
 		 "\"none\" uses the voting period of the proposal type "       \
 		 "(default: "                                                  \
 		 "none)"},                                                     \
-		OPTION_PRIVACY("public, unless the network requires sealed"),  \
+		OPTION_PRIVACY(                                                \
+			"secret for an election of people if the network "     \
+			"permits that; otherwise the first permitted mode"),   \
 	{                                                                      \
 		"draft", NULL, false,                                          \
 			"Save as a draft, to be submitted later with "         \

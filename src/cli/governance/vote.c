@@ -49,7 +49,7 @@ static int cmd_VOTE(struct cli *cli)
 	if (!failed)
 		earlier_ballots_note(cli, &payload.vote);
 	if (!failed)
-		failed = cli_transact_show(cli, &payload);
+		failed = sealing_send(&sealing, cli, &payload.vote);
 	sealing_fini(&sealing);
 	return failed;
 }
@@ -62,7 +62,7 @@ static const struct cli_option VOTE_OPTIONS[] = {
 	 "(default: the id of the text shown)"},
 	{"definition", "FILE", true,
 	 "Read the proposal from the saved output of \"proposal show NUMBER "
-	 "--voter KEY -o json\", to sign a sealed ballot offline; give it once "
+	 "--voter KEY -o json\", to sign a hidden ballot offline; give it once "
 	 "for each ballot"},
 	OPTION_VALID,
 	OPTION_NONCE,
@@ -80,9 +80,12 @@ const struct cli_command COMMAND_VOTE = {
 		   "6, the text of each proposal is printed first, and the "
 		   "ballot is valid only for that text. A later ballot on the "
 		   "same proposal replaces the earlier one, up to 16 times. "
-		   "Ballots are public. In a sealed vote, the choice is "
-		   "encrypted on this device until voting ends, and no reason "
-		   "can be given. In a vote on the register, an account "
+		   "Ballots are public, unless the vote is sealed or secret: "
+		   "the choice is then "
+		   "encrypted on this device, and no reason "
+		   "can be given. In a secret vote, a proxy also casts the "
+		   "same ballot for each member that it represents. In a vote "
+		   "on the register, an account "
 		   "whose key was recently recovered votes with its former "
 		   "key; \"voter power\" names that key. Cast such a ballot "
 		   "separately from other ballots. For an election, use "
@@ -99,10 +102,18 @@ static const char *key_cell(struct cli *cli, const json_t *row)
 	return show_short(json_get_text(row, "account"));
 }
 
+static bool has_proxies(const json_t *list)
+{
+	for (size_t i = 0; i < json_array_size(list); i++)
+		if (*json_get_text(json_array_get(list, i), "proxy"))
+			return true;
+	return false;
+}
+
 static void show_votes(struct cli *cli, const json_t *list)
 {
 	const bool heads = cli_counts_heads(cli);
-	struct column columns[9] = {
+	struct column columns[10] = {
 		{"ACCOUNT", "account", CELL_UNIT, NULL},
 		{"KEY", "account", CELL_TEXT, key_cell},
 		{"CHOICE", "choice", CELL_TEXT, summary_ballot_cell},
@@ -116,6 +127,9 @@ static void show_votes(struct cli *cli, const json_t *list)
 		(struct column){"HEIGHT", "height", CELL_NUMBER, NULL};
 	columns[count++] =
 		(struct column){"CHANGES", "changes", CELL_NUMBER, NULL};
+	if (has_proxies(list))
+		columns[count++] =
+			(struct column){"PROXY", "proxy", CELL_UNIT, NULL};
 	columns[count++] = (struct column){"REASON", "reason", CELL_TEXT, NULL};
 	show_rows_of(cli, "vote.list:votes", list, columns, count);
 }
@@ -152,7 +166,8 @@ const struct cli_command COMMAND_VOTE_LIST = {
 		   "if there is any; the two add up to the result. TOKENS is "
 		   "its stake when "
 		   "voting opened. JSON, CSV and TSV output has the exact "
-		   "weights.",
+		   "weights. In a secret vote the choices stay hidden; \"vote "
+		   "anonymous\" lists them without their voters.",
 	.options = CLI_LIST_OPTIONS,
 	.list = {RPC_VOTE_LIST, "votes[]"},
 	.run = cmd_VOTE_LIST,

@@ -114,6 +114,10 @@ static void show_choice(struct cli *cli, const json_t *subject,
 
 	printf("ballot      %s, in block %s\n", choice,
 	       show_count(json_get_number(ballot, "height")));
+	if (*json_get_text(ballot, "proxy"))
+		printf("cast by     the proxy %s; during voting, your own "
+		       "ballot replaces it\n",
+		       show_account(cli, json_get_text(ballot, "proxy")));
 	if (json_get_text(ballot, "reason")[0]) {
 		fputs("reason      ", stdout);
 		put_indented(json_get_text(ballot, "reason"), 12);

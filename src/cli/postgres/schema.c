@@ -40,18 +40,28 @@ static const char DELEGATED[] =
 	" COMMENT ON COLUMN ballots.delegated IS 'Delegated voting power that"
 	" counts with the ballot. Null until the node has reported it.'";
 
-/* An older exporter never fetched the opened ballots. The null makes a refresh
- * fetch them. */
+/* An older exporter fetched neither the opened ballots nor the mode. The null
+ * and the placeholder 'hidden' make a refresh fetch them. */
 static const char HIDDEN[] =
 	"ALTER TABLE proposals ADD privacy text NOT NULL DEFAULT 'public',"
 	" ADD vote_key text, ADD trustees jsonb;"
-	" ALTER TABLE ballots ADD spoiled boolean NOT NULL DEFAULT false;"
+	" ALTER TABLE ballots ADD spoiled boolean NOT NULL DEFAULT false,"
+	" ADD proxy hash;"
+	" CREATE TABLE anonymous_ballots (proposal bigint, position bigint,"
+	" choice text NOT NULL, marks jsonb, spoiled boolean NOT NULL,"
+	" PRIMARY KEY (proposal, position));"
+	" COMMENT ON TABLE anonymous_ballots IS 'The decrypted ballots of "
+	"secret"
+	" votes. Their positions are unrelated to those in ballots.';"
+	" COMMENT ON COLUMN ballots.proxy IS 'The proxy that cast the ballot "
+	"in a"
+	" secret vote.';"
 	" CREATE INDEX ballots_hidden_idx ON ballots (proposal)"
 	" WHERE choice = 'hidden';"
 	" UPDATE ballots SET delegated = NULL WHERE choice = 'hidden';"
-	" UPDATE proposals SET privacy = 'sealed' WHERE proposal IN"
+	" UPDATE proposals SET privacy = 'hidden' WHERE proposal IN"
 	" (SELECT proposal FROM ballots WHERE choice = 'hidden');"
-	" COMMENT ON COLUMN proposals.privacy IS 'Until a sealed vote is"
+	" COMMENT ON COLUMN proposals.privacy IS 'Until a hidden vote is"
 	" opened, its choices are hidden, and their weights and would_pass are"
 	" null.';"
 	" COMMENT ON COLUMN ballots.spoiled IS 'True if an opened ballot was"

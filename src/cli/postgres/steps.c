@@ -158,14 +158,14 @@
 	       BIGINT("height") "," BIGINT("changes") "," TEXT("reason") "," \
 	       "coalesce(" NUMBER("delegated") "," \
 	       " CASE WHEN " HAS_DELEGATED " THEN 0 END), j -> 'marks'," \
-	       NUMBER("counted") ", j ? 'spoiled'") \
+	       NUMBER("counted") ", j ? 'spoiled'," TEXT("proxy")) \
 	" ON CONFLICT (proposal, position) DO UPDATE" \
 	" SET account = excluded.account, choice = excluded.choice," \
 	" weight = excluded.weight, stake = excluded.stake," \
 	" reputation = excluded.reputation, delegated = excluded.delegated," \
 	" height = excluded.height, changes = excluded.changes," \
 	" marks = excluded.marks, counted = excluded.counted," \
-	" spoiled = excluded.spoiled," \
+	" spoiled = excluded.spoiled, proxy = excluded.proxy," \
 	" reason = excluded.reason WHERE b IS DISTINCT FROM excluded"
 
 /* --- Elections: each row j is a page of election.get --- */
@@ -235,6 +235,7 @@ const struct refresh_step REFRESH_STEPS[] = {
 	 "register.act", NULL, false, STORE_REGISTER_ACTS},
 	REKEY("proposals", "proposer"),
 	REKEY("ballots", "account"),
+	REKEY("ballots", "proxy"),
 	REKEY("delegations", "principal"),
 	REKEY("delegations", "target"),
 	/* Reputation decays, and eligibility to vote is re-evaluated. */
@@ -269,6 +270,11 @@ const struct refresh_step REFRESH_STEPS[] = {
 	 " (SELECT proposal FROM proposals WHERE " FIRST
 	 " UNION SELECT proposal FROM " NEW " e WHERE NOT " FIRST
 	 " AND type <> 'ballot' AND proposal > 0) p",
+	 "proposal.get", NULL, false, STORE_PROPOSALS},
+	/* Rows from before an upgrade of the schema. */
+	{"proposals", " block ",
+	 "SELECT json_build_object('proposal', proposal) FROM proposals"
+	 " WHERE privacy = 'hidden'",
 	 "proposal.get", NULL, false, STORE_PROPOSALS},
 	{"proposals", " proposal ballot delegation member ",
 	 "SELECT json_build_object('proposal', proposal) FROM proposals"
@@ -323,8 +329,18 @@ const struct refresh_step REFRESH_STEPS[] = {
 	/* The opening of a sealed vote has no event for each ballot. */
 	{"ballots", " proposal ",
 	 BALLOT_PAGES("ballots b JOIN proposals p USING (proposal)"
-	 " WHERE choice = 'hidden' AND p.weight_for IS NOT NULL"),
+	 " WHERE choice = 'hidden' AND p.weight_for IS NOT NULL"
+	 " AND privacy = 'sealed'"),
 	 "vote.list", "votes", true, STORE_BALLOTS},
+	{"anonymous_ballots", " block ",
+	 "SELECT json_build_object('proposal', proposal) FROM proposals p"
+	 " WHERE privacy = 'secret' AND (trustees ->> 'opened')::bigint > 0"
+	 " AND weight_for IS NOT NULL AND NOT EXISTS"
+	 " (SELECT FROM anonymous_ballots a WHERE a.proposal = p.proposal)",
+	 "plaintext.list", "ballots", true,
+	 "INSERT INTO anonymous_ballots SELECT " BIGINT("proposal") ","
+	 BIGINT("position") "," TEXT("choice") ", j -> 'marks', j ? 'spoiled'"
+	 ROWS " ON CONFLICT DO NOTHING"},
 	/* Rows from before an upgrade of the schema or of the node. */
 	{"ballots", " block ",
 	 BALLOT_PAGES("ballots b WHERE delegated IS NULL AND " HAS_DELEGATED),

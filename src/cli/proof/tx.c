@@ -119,9 +119,11 @@ void tx_show_ballots(const json_t *o)
 		marks_print(stdout, json_object_get(row, "marks"));
 		if (json_get_text(row, "ciphertext")[0])
 			printf("%-12s %s\n%-12s this shows that the ballot was "
-			       "cast, but not its choice\n",
+			       "cast for account index %" PRIu64
+			       ", but not its choice, "
+			       "nor that no later ballot replaced it\n",
 			       "ciphertext", json_get_text(row, "ciphertext"),
-			       "");
+			       "", json_get_number(row, "voter_index"));
 		if (json_get_text(row, "id")[0])
 			printf("%-12s %s\n", "proposal id",
 			       json_get_text(row, "id"));
@@ -315,12 +317,25 @@ static int cmd_TX_DECODE(struct cli *cli)
 	return e ? cli_fail_code(cli, e, text.text) : decode(cli, raw);
 }
 
+#define OPTION_GENESIS_HASH                                                    \
+	{                                                                      \
+		"genesis-hash", "HASH", false,                                 \
+			"Genesis hash of the network, needed to verify the "   \
+			"signature "                                           \
+			"(default: the hash of --genesis, or of the genesis "  \
+			"in the data "                                         \
+			"directory)"                                           \
+	}
+
 static const struct cli_option DECODE_OPTIONS[] = {
+	OPTION_GENESIS, OPTION_GENESIS_HASH, OPTIONS_END};
+
+static const struct cli_option SUBMIT_OPTIONS[] = {
 	OPTION_GENESIS,
-	{"genesis-hash", "HASH", false,
-	 "Genesis hash of the network, needed to verify the signature "
-	 "(default: the hash of --genesis, or of the genesis in the data "
-	 "directory)"},
+	OPTION_GENESIS_HASH,
+	{"public", NULL, false,
+	 "Send unencrypted ballots without a proof that their votes are "
+	 "public, for example to a node that has no proofs yet"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_TX_DECODE = {
@@ -406,8 +421,9 @@ const struct cli_command COMMAND_TX_SUBMIT = {
 	.arguments = "HEX|FILE|-",
 	.doc = "Submit a transaction that was signed elsewhere",
 	.details = "With --dry-run, the transaction is decoded, and checked if "
-		   "a node is reachable.",
-	.options = DECODE_OPTIONS,
+		   "a node is reachable. An unencrypted ballot is sent only if "
+		   "its vote is public; with --node, that needs a proof.",
+	.options = SUBMIT_OPTIONS,
 	.output = TX_OUTPUT,
 	.run = cmd_TX_SUBMIT,
 };

@@ -306,6 +306,9 @@ static json_t *genesis_value(const char *file, const struct genesis *g,
 	json_put(o, "parameters", parameters_value(g));
 	json_put(o, "council", council_value(g));
 	json_put(o, "registrars", registrars_value(g));
+	if (g->trustees.count > 0)
+		json_put(o, "trustees",
+			 seats_value(g, g->trustees.keys, g->trustees.count));
 	json_put(o, "one_member_one_vote", json_boolean(setup_counts_heads(g)));
 	if (g->office_count > 0)
 		json_put(o, "offices", json_array());
@@ -500,6 +503,11 @@ static void show_genesis(struct cli *cli, const json_t *o)
 	show_register(cli, o);
 	show_parameters(cli, json_object_get(o, "parameters"));
 	show_council(cli, json_object_get(o, "council"));
+	if (json_object_get(o, "trustees")) {
+		fputs("\nTrustees, of whom a majority can read hidden ballots:",
+		      stdout);
+		show_seats(cli, json_object_get(o, "trustees"));
+	}
 	if (json_object_get(o, "offices"))
 		show_actions("Office ", json_object_get(o, "offices"));
 	printf("\nshort hash  %s\nAll founders must see the same hash. Compare "
@@ -631,6 +639,8 @@ static const struct cli_field GENESIS_OUTPUT[] = {
 	OUT("council.threshold", COUNT),
 	OUT("council.threshold_delayed", COUNT),
 	OUT("registrars.threshold", COUNT),
+	OUT("trustees.name", TEXT),
+	OUT("trustees.key", KEY),
 	OUT_FROM("offices", "action"),
 	OUT_END,
 };

@@ -747,7 +747,8 @@ static enum err read_spec(struct spec *s, struct action *out, const char *spec)
 		return err_set(s->text, ERR_USAGE,
 			       "--action '%.40s': unknown action; expected "
 			       "text, parameter, reputation, validators, "
-			       "council, registrars, office, appeal, upgrade, "
+			       "council, registrars, trustees, office, appeal, "
+			       "upgrade, "
 			       "transfer, call, reconcile, close-chain or "
 			       "override",
 			       spec);

@@ -12,6 +12,7 @@
  *	transfer CHAIN TOKEN|coin TO AMOUNT
  *	call CHAIN TARGET DATA [NAME=VALUE…]
  *	reconcile CHAIN TOKENS
+ *	trustees NODE,NODE,… | trustees validators
  *	close-chain CHAIN [stake-to=ADDRESS]
  *	override NUMBER
  *

@@ -107,6 +107,9 @@ static int bind_all(struct cli *cli, struct ballot *ballots, uint32_t count,
 	for (uint32_t i = 0; !failed && i < count; i++) {
 		if (takes_ids || ballots[i].has_id)
 			failed = bind_ballot(cli, &ballots[i], &with, NULL);
+		else if (cli->remote) /* The proven version can be outdated. */
+			failed = sealing_require_public(cli,
+							ballots[i].proposal);
 		ballots[i].has_id = takes_ids;
 	}
 	assets_fini(&with.assets);
@@ -165,8 +168,9 @@ int ballots_bind(struct cli *cli, uint32_t *protocol, struct ballot *ballots,
 	if (cli_option(cli, "definition"))
 		return bind_saved(cli, ballots, count, sealing);
 	if (cli_signs_offline(cli)) {
-		cli_note(cli, "without a node, the ballot is not encrypted; a "
-			      "sealed vote needs --definition");
+		cli_note(cli, "without a node, the ballot is not encrypted, so "
+			      "`tx submit` sends it only to a public vote; a "
+			      "hidden vote needs --definition");
 		if (!ballots[0].has_id)
 			cli_note(cli, "without a node, the ballot identifies "
 				      "the proposal only by number; use --id "

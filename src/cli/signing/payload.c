@@ -11,6 +11,7 @@
 #include "cli/signing/election_text.h"
 #include "governance/offices/office.h"
 #include "governance/hidden/form.h"
+#include "governance/hidden/proxy_ballots.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -84,6 +85,8 @@ void payload_tell_actions(FILE *out, const struct action_list *actions)
 		fprintf(out, "  %u. %s\n", i + 1, words);
 		if (actions->list[i].kind == ACTION_REGISTRARS)
 			tell_keys(out, actions->list[i].registrars.members);
+		if (actions->list[i].kind == ACTION_TRUSTEES)
+			tell_keys(out, actions->list[i].trustees);
 	}
 }
 
@@ -107,6 +110,9 @@ static void tell_vote(FILE *out, const struct payload_vote *vote)
 
 		fprintf(out, "vote %s on proposal #%" PRIu32,
 			choice ? choice : "?", b->proposal);
+		if (ballot_is_hidden(b))
+			fprintf(out, " for account index %" PRIu32,
+				ballot_voter(b, 0));
 		if (b->has_id) {
 			char id[HASH_HEX_BYTES];
 
@@ -551,6 +557,7 @@ static void put_encrypted(json_t *o, const struct ballot *b)
 	if (!hidden_field_read(&field, b->hidden))
 		return;
 	json_put(o, "vote_key", json_hex(field.key.b, GROUP_BYTES));
+	json_put(o, "voter_index", json_count(field.voter));
 	json_put(o, "ciphertext",
 		 json_hex((const uint8_t *)&field.encrypted.ciphertext,
 			  sizeof(field.encrypted.ciphertext)));

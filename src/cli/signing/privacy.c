@@ -31,46 +31,104 @@ enum err privacy_read_option(struct cli *cli, uint32_t *privacy,
 	if (!given)
 		return ERR_OK;
 	*privacy = cli_named(given, privacy_name);
-	if (*privacy == PRIVACY_SEALED || strcasecmp(given, "public") == 0)
+	if (*privacy != PRIVACY_PUBLIC || strcasecmp(given, "public") == 0)
 		return ERR_OK;
-	return err_set(text, ERR_USAGE, "--privacy must be public or sealed%s",
-		       *privacy == PRIVACY_SECRET
-			       ? "; this release does not support secret votes"
-			       : "");
+	return err_set(text, ERR_USAGE,
+		       "--privacy must be public, sealed or secret");
 }
 
-static bool requires_sealing(struct cli *cli, const char *subject)
+static bool permits(uint64_t modes, enum privacy mode)
+{
+	return modes >> mode & 1;
+}
+
+/* A failed lookup is an error, because it would make a secret election public.
+ */
+static int find_default(struct cli *cli, struct payload_submit *s,
+			bool elects_people)
 {
 	char name[PARAM_NAME_BYTES];
-	uint64_t modes = 0;
+	json_t *list = NULL;
+	const int failed = cli_call(cli, "params.list", NULL, &list);
 
-	snprintf(name, sizeof(name), "%s.privacy", subject);
-	if (cli_option(cli, "privacy") || !cli_option(cli, "as") ||
-	    cli_signs_offline(cli) ||
-	    rules_protocol(cli) < PROTOCOL_HIDDEN_VOTES ||
-	    !rules_param(cli, name, &modes))
-		return false;
-	return !(modes >> PRIVACY_PUBLIC & 1) && modes >> PRIVACY_SEALED & 1;
+	snprintf(name, sizeof(name), "%s.privacy",
+		 elects_people ? "office" : proposal_type_name(s->type));
+
+	uint64_t modes = rules_listed_param(list, name);
+
+	if (!rules_listed_param(list, "members.equal"))
+		modes &= ~(UINT64_C(1) << PRIVACY_SECRET);
+	json_decref(list);
+	if (permits(modes, PRIVACY_SECRET) &&
+	    (elects_people || modes == 1U << PRIVACY_SECRET))
+		s->privacy = PRIVACY_SECRET;
+	else if (permits(modes, PRIVACY_SEALED) &&
+		 !permits(modes, PRIVACY_PUBLIC))
+		s->privacy = PRIVACY_SEALED;
+	if (s->privacy != PRIVACY_PUBLIC)
+		cli_note(cli, "the vote is %s by this network's default (%s)%s",
+			 privacy_name(s->privacy), name,
+			 permits(modes, PRIVACY_PUBLIC)
+				 ? "; --privacy public calls a public vote"
+				 : "");
+	return failed;
 }
 
-void privacy_complete(struct cli *cli, struct payload_submit *s)
+/* The ledger refuses the same elections, but does not suggest a remedy. */
+static int check_capacity(struct cli *cli, const struct payload_submit *s,
+			  const struct election_definition *d)
+{
+	const bool is_office = d->office != OFFICE_NONE;
+	struct count_rules rules;
+	struct err_text message;
+
+	election_count_rules(&rules, d);
+
+	const uint32_t fit = hidden_options_max(&rules);
+	const uint32_t most = is_office ? fit / 2 : fit;
+
+	if (d->option_count <= most) {
+		if (is_office)
+			cli_note(cli,
+				 "a %s ballot can list %" PRIu32
+				 " candidates with this "
+				 "method; if more qualify, the election is "
+				 "cancelled",
+				 privacy_name(s->privacy), fit);
+		return CLI_EXIT_OK;
+	}
+	err_set(&message, ERR_TOO_LARGE,
+		"the %s election lists %" PRIu32
+		" options; with this method, the limit is %" PRIu32 "%s",
+		privacy_name(s->privacy), d->option_count, most,
+		is_office ? ", which leaves as many places for `office stand`"
+			  : "");
+	return cli_fail_with(
+		cli, ERR_TOO_LARGE, message.text,
+		"list fewer options, use --method approval, whose ballots fit "
+		"232, or "
+		"give --privacy public if the network permits that");
+}
+
+int privacy_complete(struct cli *cli, struct payload_submit *s)
 {
 	struct election_definition d;
-	struct count_rules rules;
-	const bool elects_office =
-		election_of_actions(&d, &s->actions) && d.office != OFFICE_NONE;
+	const bool is_election = election_of_actions(&d, &s->actions);
+	const bool elects_people = is_election && d.office != OFFICE_NONE;
+	const bool is_default = !cli_option(cli, "privacy") &&
+				cli_option(cli, "as") &&
+				!privacy_is_always_permitted(&s->actions);
+	int failed = CLI_EXIT_OK;
 
-	if (!privacy_is_always_permitted(&s->actions) &&
-	    requires_sealing(cli, elects_office ? "office"
-						: proposal_type_name(s->type)))
-		s->privacy = PRIVACY_SEALED;
-	if (!elects_office || s->privacy == PRIVACY_PUBLIC)
-		return;
-	election_count_rules(&rules, &d);
-	cli_note(cli,
-		 "a sealed ballot can list %" PRIu32 " candidates with this "
-		 "method; if more qualify, the election is cancelled",
-		 hidden_options_max(&rules));
+	if (is_default && !cli_signs_offline(cli) &&
+	    rules_protocol(cli) >= PROTOCOL_HIDDEN_VOTES)
+		failed = find_default(cli, s, elects_people);
+	else if (is_default && elects_people && cli->offline)
+		cli_note(cli, "without a node, the election is public; "
+			      "--privacy secret makes it secret");
+	return failed || !is_election || s->privacy == PRIVACY_PUBLIC
+		       ? failed
+		       : check_capacity(cli, s, &d);
 }
 
 /* ---- Trustees ---- */
@@ -88,6 +146,11 @@ static bool is_listed(const json_t *row)
 static bool is_awaited(const json_t *row)
 {
 	return *json_get_text(row, "awaited");
+}
+
+static bool has_turn(const json_t *row)
+{
+	return json_get_flag(row, "turn");
 }
 
 static bool is_absent(const json_t *row)
@@ -124,29 +187,34 @@ static size_t list_names(char out[NAMES_BYTES], const json_t *o,
 	return count;
 }
 
-void privacy_note_readers(const struct cli *cli, uint32_t number,
+void privacy_note_readers(const struct cli *cli, const struct proposal *p,
 			  const json_t *o)
 {
 	const uint64_t threshold =
 		json_get_number(json_object_get(o, "trustees"), "threshold");
+	const bool is_secret = p->privacy == PRIVACY_SECRET;
+	const char *when = is_secret ? "with your name" : "before then";
 	char names[NAMES_BYTES];
 	const size_t count = list_names(names, o, has_share);
 
 	cli_note(cli,
-		 "proposal #%" PRIu32 " is sealed: everybody sees that you "
-		 "voted, and your choice becomes public when voting ends",
-		 number);
+		 "proposal #%" PRIu32
+		 " is %s: everybody sees that you voted, and %s",
+		 p->number, privacy_name(p->privacy),
+		 is_secret ? "your ballot is published without your name when "
+			     "voting ends"
+			   : "your choice becomes public when voting ends");
 	if (threshold <= 1)
 		cli_note(cli,
 			 "warning: the operator of the trustee %s alone can "
-			 "read your ballot before then, undetected",
-			 names);
+			 "read your ballot %s, undetected",
+			 names, when);
 	else
 		cli_note(cli,
 			 "any %" PRIu64 " of these %zu trustees together, or "
 			 "one operator of that many, can read your ballot "
-			 "before then, undetected: %s",
-			 threshold, count, names);
+			 "%s, undetected: %s",
+			 threshold, count, when, names);
 }
 
 static void show_group(const char *label, const json_t *o,
@@ -158,9 +226,19 @@ static void show_group(const char *label, const json_t *o,
 		printf("%-9s %s\n", label, names);
 }
 
+static void put_turn(const json_t *trustees)
+{
+	const uint64_t threshold = json_get_number(trustees, "threshold");
+	const uint64_t step = json_get_number(trustees, "step");
+
+	printf(" %s %" PRIu64 " of %" PRIu64,
+	       step < threshold ? "shuffle" : "decryption",
+	       (step < threshold ? step : step - threshold) + 1, threshold);
+}
+
 static void show_step(const json_t *trustees)
 {
-	static const char *const STEPS[HIDDEN_ENDED + 1] = {
+	static const char *const STEPS[HIDDEN_VERIFYING + 1] = {
 		[HIDDEN_WAITING] = "key generation has not begun",
 		[HIDDEN_COMMIT] = "generating the key, round 1 of 3 (commit)",
 		[HIDDEN_DEAL] = "generating the key, round 2 of 3 (deal)",
@@ -168,6 +246,9 @@ static void show_step(const json_t *trustees)
 		[HIDDEN_KEYED] = "the key is ready",
 		[HIDDEN_SHARES] = "collecting the shares of the key",
 		[HIDDEN_OPENING] = "opening the ballots",
+		[HIDDEN_QUEUED] = "waiting for earlier secret votes",
+		[HIDDEN_TURN] = "awaiting",
+		[HIDDEN_VERIFYING] = "verifying",
 	};
 	const uint32_t phase =
 		cli_named(json_get_text(trustees, "phase"), hidden_phase_name);
@@ -177,6 +258,8 @@ static void show_step(const json_t *trustees)
 	if (!STEPS[phase])
 		return;
 	printf("step      %s", STEPS[phase]);
+	if (phase == HIDDEN_TURN || phase == HIDDEN_VERIFYING)
+		put_turn(trustees);
 	if (deadline_ms > 0)
 		printf("; deadline %s", show_time(deadline_ms));
 	if (phase == HIDDEN_OPENING)
@@ -204,11 +287,14 @@ void privacy_show(const json_t *o)
 		printf("; %" PRIu64
 		       " trustees together can decrypt the ballots",
 		       threshold);
+	if (threshold > 0 && privacy_of(o) == PRIVACY_SECRET)
+		fputs(" with their voters", stdout);
 	putchar('\n');
 	show_group("trustees", o, is_listed);
 	if (*json_get_text(o, "vote_key"))
 		printf("key       %s\n", json_get_text(o, "vote_key"));
 	show_step(trustees);
+	show_group("turn", o, has_turn);
 	show_group("awaited", o, is_awaited);
 	show_group("absent", o, is_absent);
 	show_group("barred", o, is_barred);

@@ -4,13 +4,14 @@
 #define BCAI_CLI_SIGNING_PRIVACY_H
 
 #include "cli/core/cli.h"
-#include "governance/payload.h"
+#include "governance/proposals/proposal.h"
 
 #define OPTION_PRIVACY(fallback)                                               \
 	{                                                                      \
 		"privacy", "MODE", false,                                      \
-			"Use public ballots, or sealed ballots, whose "        \
-			"choices are encrypted until voting ends "             \
+			"Use public ballots, sealed ballots (encrypted until " \
+			"voting ends), or secret ballots (published without "  \
+			"their voters) "                                       \
 			"(default: " fallback ")"                              \
 	}
 
@@ -19,14 +20,15 @@ uint32_t privacy_of(const json_t *o);
 /* Without --privacy, *privacy is unchanged. */
 MUST_USE enum err privacy_read_option(struct cli *cli, uint32_t *privacy,
 				      struct err_text *text);
-/* Without --privacy, seal a vote that the network does not permit in public.
- * Warn if nominations could cancel a sealed election. */
-void privacy_complete(struct cli *cli, struct payload_submit *s);
+/* Without --privacy, choose the network's default mode. Warn if nominations
+ * could cancel a hidden election. Prints any error and returns the exit code.
+ */
+int privacy_complete(struct cli *cli, struct payload_submit *s);
 
 /* Print the mode, key, trustees and progress of a hidden vote. */
 void privacy_show(const json_t *o);
 /* Note who could read a ballot on that proposal. */
-void privacy_note_readers(const struct cli *cli, uint32_t number,
+void privacy_note_readers(const struct cli *cli, const struct proposal *p,
 			  const json_t *o);
 
 #endif

@@ -4,20 +4,19 @@
 #include "base/clock.h"
 #include "base/hex.h"
 #include "cli/core/epochs.h"
-#include "cli/core/network_rules.h"
-#include "cli/remote/remote.h"
+#include "cli/core/render.h"
 #include "cli/signing/privacy.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
 #include "crypto/group.h"
 #include "governance/elections/definition.h"
 #include "governance/hidden/ballot.h"
+#include "governance/hidden/secret.h"
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 /* Embedding a plaintext takes 16 trials on average, and a trial less than 0.1
  * ms. All ballots together get a time slot that is far longer. */
@@ -27,7 +26,8 @@
 struct sealed_ballot {
 	struct sealed_ballot *next;
 	struct ballot *ballot;
-	struct proposal proposal; /* only the number, id and key */
+	struct ballot copy;	  /* of a member that the signer represents */
+	struct proposal proposal; /* only the number, id, mode and key */
 	bool is_election;
 	struct count_rules rules;
 	uint32_t voter;
@@ -40,7 +40,7 @@ static int refuse(struct cli *cli, enum err code, uint32_t number,
 	struct err_text message;
 
 	err_set(&message, code,
-		"proposal #%" PRIu32 " is a sealed vote, %s; nothing was sent",
+		"proposal #%" PRIu32 " is a hidden vote, %s; nothing was sent",
 		number, cause);
 	return cli_fail_with(cli, code, message.text, hint);
 }
@@ -97,11 +97,107 @@ static int take_facts(struct sealed_ballot *b, struct cli *cli,
 			      "and its trustees have not generated a key",
 			      "`bcai-gov proposal show` prints their progress");
 	b->voter = (uint32_t)json_get_number(facts, "index");
-	privacy_note_readers(cli, b->proposal.number, facts);
+	privacy_note_readers(cli, &b->proposal, facts);
 	return CLI_EXIT_OK;
 }
 
+/* ---- Proxies ---- */
+
+static void add_member(struct sealing *s, const struct sealed_ballot *own,
+		       const json_t *row)
+{
+	struct sealed_ballot *b = mem_copy(own, sizeof(*b));
+
+	b->next = s->ballots;
+	s->ballots = b;
+	b->copy = *own->ballot;
+	b->ballot = &b->copy;
+	b->voter = (uint32_t)json_get_number(row, "index");
+}
+
+static const char *obstacle_of(const json_t *row)
+{
+	const char *signer = json_get_text(row, "cast_by");
+
+	if (!*signer)
+		return "it would exceed the limit for one proxy";
+	return strcmp(signer, "member") == 0 ? "the member has voted in person"
+					     : "it cannot be replaced again";
+}
+
+/* The list has no proof, but the ledger refuses a ballot for a false member. */
+static int add_members(struct sealing *s, struct cli *cli,
+		       const struct verified_proposal *r,
+		       const struct public_key *proxy)
+{
+	const struct sealed_ballot *own = s->ballots;
+	json_t *rows = NULL;
+	int failed = CLI_EXIT_OK;
+
+	if (r->is_saved)
+		rows = json_incref(json_object_get(r->shown, "proxy_members"));
+	else
+		failed = sealing_fetch_members(cli, &rows, r->number, proxy);
+	for (size_t i = 0; i < json_array_size(rows) && i < SECRET_MEMBERS_MAX;
+	     i++) {
+		const json_t *row = json_array_get(rows, i);
+		const char *name = json_get_text(row, "name");
+		const char *who =
+			*name ? name
+			      : show_short(json_get_text(row, "account"));
+
+		if (json_get_flag(row, "can_cast")) {
+			add_member(s, own, row);
+			cli_note(cli,
+				 "as a proxy, you cast the same ballot on "
+				 "proposal #%" PRIu32 " for %s",
+				 r->number, who);
+		} else {
+			cli_note(cli,
+				 "you cast no ballot on proposal #%" PRIu32
+				 " for %s: %s",
+				 r->number, who, obstacle_of(row));
+		}
+	}
+	json_decref(rows);
+	return failed;
+}
+
+int sealing_fetch_members(struct cli *cli, json_t **rows, uint32_t number,
+			  const struct public_key *proxy)
+{
+	json_t *params = id_params_account(proxy);
+
+	json_put(params, "proposal", json_count(number));
+	return cli_call_pages(cli, "proxy.list", params, "members",
+			      SECRET_MEMBERS_MAX, rows);
+}
+
 /* ---- Ballots ---- */
+
+/* A node can prove an old checkpoint, at which a hidden vote was a public
+ * draft. */
+static int check_not_draft(struct cli *cli, const json_t *proposal,
+			   uint32_t number)
+{
+	struct err_text message;
+
+	if (!cli->remote ||
+	    strcmp(json_get_text(proposal, "state"), "draft") != 0)
+		return CLI_EXIT_OK;
+	err_set(&message, ERR_NOT_VOTING,
+		"proposal #%" PRIu32 " is still a draft", number);
+	return cli_fail_code(cli, ERR_NOT_VOTING, message.text);
+}
+
+/* A file can be outdated, so it suffices only if nothing is sent. */
+static int check_public(struct cli *cli, const struct verified_proposal *r)
+{
+	if (!r->is_saved)
+		return check_not_draft(cli, r->shown, r->number);
+	return cli_signs_offline(cli) ? CLI_EXIT_OK
+				      : sealing_require_public(cli, r->number);
+}
 
 int sealing_add(struct sealing *s, struct cli *cli,
 		const struct verified_proposal *proposal, struct ballot *ballot)
@@ -112,10 +208,7 @@ int sealing_add(struct sealing *s, struct cli *cli,
 	json_t *facts = NULL;
 
 	if (privacy_of(proposal->shown) == PRIVACY_PUBLIC)
-		return CLI_EXIT_OK;
-	if (privacy_of(proposal->shown) != PRIVACY_SEALED)
-		return cli_fail_code(cli, ERR_DATA_NEWER,
-				     "a secret vote needs a newer client");
+		return check_public(cli, proposal);
 	if (ballot->reason.size > 0)
 		return refuse(cli, ERR_USAGE, proposal->number,
 			      "and a reason would be public", "omit --reason");
@@ -129,6 +222,7 @@ int sealing_add(struct sealing *s, struct cli *cli,
 	b->ballot = ballot;
 	b->proposal.number = proposal->number;
 	b->proposal.id = proposal->id;
+	b->proposal.privacy = privacy_of(proposal->shown);
 	b->is_election = election_of_actions(&d, &proposal->actions);
 	if (b->is_election)
 		election_count_rules(&b->rules, &d);
@@ -141,6 +235,8 @@ int sealing_add(struct sealing *s, struct cli *cli,
 				 : query_node(&facts, cli, proposal, &voter);
 	if (!failed)
 		failed = take_facts(b, cli, facts);
+	if (!failed && b->proposal.privacy == PRIVACY_SECRET)
+		failed = add_members(s, cli, proposal, &voter);
 	json_decref(facts);
 	return failed;
 }
@@ -175,8 +271,52 @@ int sealing_encrypt(struct sealing *s, struct cli *cli)
 		slot_us += SLOT_PER_BALLOT_MS * UINT64_C(1000);
 	}
 	/* A slow device ends at a later multiple of the slot. */
-	usleep((useconds_t)(slot_us - (clock_mono_us() - start_us) % slot_us));
+	clock_sleep_ms((slot_us - (clock_mono_us() - start_us) % slot_us) /
+		       1000);
 	return CLI_EXIT_OK;
+}
+
+/* Send a full transaction that another will follow. */
+static int send_part(struct cli *cli, const struct payload *payload)
+{
+	json_t *result = NULL;
+
+	if (cli->dry_run || cli_option(cli, "nonce"))
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"your members' ballots need several transactions; omit "
+			"--dry-run and --nonce");
+
+	const int failed = cli_transact(cli, payload, &result);
+
+	if (!failed)
+		cli_note(cli, "sent %" PRIu32 " ballots in transaction %s",
+			 payload->vote.count, json_get_text(result, "tx"));
+	json_decref(result);
+	return failed;
+}
+
+int sealing_send(const struct sealing *s, struct cli *cli,
+		 const struct payload_vote *own)
+{
+	struct ballot ballots[LIMIT_TX_BALLOTS];
+	struct payload payload = {.kind = PAYLOAD_VOTE, .vote = *own};
+
+	memcpy(ballots, own->ballots, own->count * sizeof(*ballots));
+	payload.vote.ballots = ballots;
+	for (const struct sealed_ballot *b = s->ballots; b; b = b->next) {
+		if (b->ballot != &b->copy)
+			continue;
+		if (payload.vote.count == LIMIT_TX_BALLOTS) {
+			const int failed = send_part(cli, &payload);
+
+			if (failed)
+				return failed;
+			payload.vote.count = 0;
+		}
+		ballots[payload.vote.count++] = b->copy;
+	}
+	return cli_transact_show(cli, &payload);
 }
 
 void sealing_fini(struct sealing *s)
@@ -191,37 +331,49 @@ void sealing_fini(struct sealing *s)
 
 /* ---- Transactions that were signed elsewhere ---- */
 
-/* The response is not verified, because submission must also work without read
- * access, and at a node that has no proofs until its next transaction. */
-static int check_plain(struct cli *cli, uint32_t number, bool *can_read)
+int sealing_require_public(struct cli *cli, uint32_t number)
 {
-	json_t *params = cli_params_number("proposal", number);
-	json_t *tally = cli->remote
-				? remote_peek(cli->remote, "tally.get", params)
-				: rules_lookup(cli, "tally.get", params);
-	const bool is_hidden = privacy_of(tally) != PRIVACY_PUBLIC;
+	struct admin_error error;
+	json_t *tally = NULL;
 
-	*can_read = tally != NULL;
+	if (cli_ask(cli, "tally.get", cli_params_number("proposal", number),
+		    &tally, &error)) {
+		if (error.code == ERR_UNKNOWN_PROPOSAL)
+			return cli_refused(cli, &error);
+		cli_note(cli,
+			 "nothing was sent, because proposal #%" PRIu32
+			 " is not known to be a public vote%s",
+			 number,
+			 cli_takes(cli, "public")
+				 ? "; if you know that it is, give --public"
+				 : "");
+		return cli_fail(cli, &error);
+	}
+
+	const int failed =
+		privacy_of(tally) == PRIVACY_PUBLIC
+			? check_not_draft(cli, tally, number)
+			: refuse(cli, ERR_BALLOT_PRIVACY, number,
+				 "but the ballot is not encrypted",
+				 "sign it again, with --definition and the "
+				 "output of `bcai-gov proposal show NUMBER "
+				 "--voter KEY -o json`");
+
 	json_decref(tally);
-	return is_hidden ? refuse(cli, ERR_BALLOT_PRIVACY, number,
-				  "but the ballot is not encrypted",
-				  "sign it again, with --definition and the "
-				  "output of `bcai-gov proposal show NUMBER "
-				  "--voter KEY -o json`")
-			 : CLI_EXIT_OK;
+	return failed;
 }
 
 int sealing_check_signed(struct cli *cli, const struct hash *genesis,
 			 struct bytes raw)
 {
 	int failed = CLI_EXIT_OK;
-	bool can_read = true;
 	struct arena arena;
 	struct tx tx;
 
 	arena_init(&arena, CODEC_TX_ARENA_BYTES);
 
 	const bool is_vote =
+		!cli_flag(cli, "public") &&
 		!codec_tx_decode(&tx, &arena, genesis, raw, NULL) &&
 		tx.payload.kind == PAYLOAD_VOTE;
 
@@ -229,8 +381,8 @@ int sealing_check_signed(struct cli *cli, const struct hash *genesis,
 	     i++) {
 		const struct ballot *b = &tx.payload.vote.ballots[i];
 
-		if (can_read && !ballot_is_hidden(b))
-			failed = check_plain(cli, b->proposal, &can_read);
+		if (!ballot_is_hidden(b))
+			failed = sealing_require_public(cli, b->proposal);
 	}
 	arena_fini(&arena);
 	return failed;

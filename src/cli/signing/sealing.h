@@ -16,17 +16,29 @@ struct sealing {
 };
 
 /* If the vote is hidden, note who could read the ballot, and remember to
- * encrypt it. `ballot` must remain valid. */
+ * encrypt it. In a secret vote, add a copy for each member that the signer
+ * represents. `ballot` must remain valid. */
 int sealing_add(struct sealing *s, struct cli *cli,
 		const struct verified_proposal *proposal,
 		struct ballot *ballot);
 /* Encrypt those ballots in place; they then borrow from `s`. The duration does
  * not depend on the choices. */
 int sealing_encrypt(struct sealing *s, struct cli *cli);
+/* Send the vote with the members' ballots, in as many transactions as needed,
+ * and show the result of the last. */
+int sealing_send(const struct sealing *s, struct cli *cli,
+		 const struct payload_vote *own);
 void sealing_fini(struct sealing *s);
 
-/* Fail if a signed transaction has a plain ballot for a vote that the node
- * reports as hidden. The node would refuse it, but only after reading it. */
+/* All rows of proxy.list, which the caller owns. */
+int sealing_fetch_members(struct cli *cli, json_t **rows, uint32_t number,
+			  const struct public_key *proxy);
+
+/* Fail unless the proposal is a public vote, and is not a draft, which could
+ * still become hidden. With --node, this needs a proof: a node would refuse a
+ * plain ballot in a hidden vote, but only after reading it. */
+int sealing_require_public(struct cli *cli, uint32_t number);
+/* The same for each plain ballot of a signed transaction. */
 int sealing_check_signed(struct cli *cli, const struct hash *genesis,
 			 struct bytes raw);
 

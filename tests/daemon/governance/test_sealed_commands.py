@@ -14,6 +14,7 @@ from lib.basics import wait_until
 from lib.clock import Clock
 from lib.liar import Liar
 from lib.listener import Listener
+from lib.network import Rpc
 from lib.output import label, plain
 from lib.postgres import Postgres
 from lib.remote import Member, wait_proven
@@ -141,7 +142,30 @@ def check_false_responses(net, number):
         liar.lies["tally.get"] = lambda answer: {**answer, "choices": {
             **answer["choices"], "for": answer["choices"]["hidden"]}}
         member("tally", str(number), expect=6)
+        plain_ballot = net.cli("--socket", f"{net.folder}/none", "--data-dir", net.nodes[0].folder,
+                               "vote", str(number), "for", "--as", "ben", "--dry-run",
+                               "--nonce", "0").data["raw"]
+        liar.lies["tally.get"] = lambda answer: {
+            name: value for name, value in answer.items() if name != "privacy"}
+        for words in (), ("--dry-run",):
+            member("tx", "submit", plain_ballot, *words, expect=6)
         assert not [call for call in liar.heard if call[0].startswith("tx.")]
+    assert "must be encrypted" in refusal(
+        run(net, "tx", "submit", plain_ballot, "--public", expect=None))
+
+
+def check_earlier_clients(net, number):
+    """Requests as released clients send them get an error in place of a tally without choices."""
+    def request(method, **params):
+        with Rpc(net.nodes[0].socket) as rpc:
+            rpc.send_raw(json.dumps({"jsonrpc": "2.0", "id": 1, "method": method,
+                                     "params": params}).encode() + b"\n")
+            return rpc.read_line()
+
+    for method in "proposal.get", "tally.get":
+        assert "needs a newer client" in request(method, proposal=number)["error"]["message"]
+        assert request(method, proposal=number, hidden=True)["result"]["privacy"] == "sealed"
+    assert request("proposal.list")["result"]["proposals"]
 
 
 def check_offline(net, folder, number):
@@ -215,13 +239,14 @@ def test_sealed_ballots_never_leave_unencrypted(context):
     assert net.wait_state(number, "voting", seconds=120)["privacy"] == "sealed"
     wait_proven(net.nodes[0])
     check_false_responses(net, number)
+    check_earlier_clients(net, number)
     check_offline(net, context.folder, number)
     assert "a reason would be public" in refusal(
         run(net, "vote", number, "for", "--as", "ana", "--reason", "Cheap", expect=None))
     assert f"the trustee {label(net.nodes[0])} alone can read" in \
         run(net, "vote", number, "for", "--as", "ana").err
     for words, message in (
-            (("proposal", "submit", "--privacy", "secret"), "does not support secret"),
+            (("proposal", "submit", "--privacy", "secret"), "secret"),
             (("proposal", "submit", "--privacy", "public"), "does not permit public"),
             (("election", "create", "--method", "meek", *SEALED,
               *(f"--option={n}x" for n in range(39))), "the limit is 38")):
@@ -274,23 +299,29 @@ def without_chance(value):
     return re.sub(r'("(\w*_ms|\w*height|position)": ?)"?\d+"?', r"\1", text)
 
 
-def observe(context, choice, marks):
+def observe(context, mode, choice, marks):
     """Everything that an observer gets before the end of a motion and an election."""
-    net = start(context)
+    net = start(context, "standard.privacy=7", preset="members")
     node = net.nodes[0]
-    motion = submit(net, *SEALED)
+    run(net, "delegate", "set", "ben", "--as", "dev")
+    motion = submit(net, "--privacy", mode)
     net.wait_state(motion, "voting", seconds=120)
-    election = elections.create(node, "ana", "meek", "ABC", *SEALED)
+    election = elections.create(node, "ana", "meek", "ABC", "--privacy", mode)
     net.wait_state(election, "voting", seconds=120)
     first = node.height()
     sent = [run(net, "vote", motion, choice, "--as", "ben").data["tx"],
             elections.vote(node, election, "ben", *marks)["tx"]]
     seen = {command: run(net, *command.split()).data for command in (
         "proposal list", "voter ballots ben", "voter agenda ben", "alerts", "election show 2",
+        "voter agenda dev", "voter power dev 1", "stats",
         *(f"{name} {number}" for number in (motion, election)
           for name in ("proposal show", "tally", "vote list", "voter ballot ben")))}
     seen["transactions"] = [run(net, "tx", "show", tx).data for tx in sent]
-    seen["events"] = run(net, "watch", "ballot", "--from", first, "--count", 2).out
+    ballots = 2 if mode == "secret" else 1
+    seen["events"] = run(net, "watch", "ballot", "--from", first, "--count", 2 * ballots).out
+    seen["sizes"] = [len(node.rpc("tx.get", tx=tx)["raw"]) for tx in sent]
+    seen["exports"] = [refusal(run(net, *words, election, expect=None))
+                       for words in (("election", "export"), ("vote", "anonymous"))]
     listener = Listener(node)
     seen["feed"] = re.sub(r"\d+", "0", without_chance(listener.get("/api/feed.atom").body.decode()))
     seen["metrics"] = [line for line in plain(net, "monitor", "metrics").splitlines()
@@ -298,13 +329,14 @@ def observe(context, choice, marks):
     seen["log"] = sorted({re.sub(r"\d+", "0", without_chance(line))
                           for line in node.log().splitlines()
                           if re.search("proposal|ballot", line)})
-    assert seen["metrics"] and seen["tally 1"]["choices"]["hidden"]["voters"] == 1
+    assert seen["metrics"] and seen["tally 1"]["choices"]["hidden"]["voters"] == ballots
     net.down()
     return {name: without_chance(value) for name, value in seen.items()}
 
 
-def test_opposite_choices_look_the_same(context):
-    assert observe(context, "for", "ABC") == observe(context, "against", ["--none"])
+@pytest.mark.parametrize("mode", ["sealed", "secret"])
+def test_opposite_choices_look_the_same(context, mode):
+    assert observe(context, mode, "for", "ABC") == observe(context, mode, "against", ["--none"])
 
 
 @pytest.mark.slow

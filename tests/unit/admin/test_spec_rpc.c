@@ -252,6 +252,13 @@ static bool is_tested_with_processes(const char *name)
 		"spoiled",
 		"votes[].spoiled",
 		"ballots[].spoiled",
+		"proxy",
+		"proxy_name",
+		"votes[].proxy",
+		"votes[].proxy_name",
+		"ballots[].proxy",
+		"ballots[].proxy_name",
+		"trustees[]",
 		"votes[].counted",
 		"votes[].marks[]",
 		"ballots[].election",
@@ -493,7 +500,8 @@ static bool needs_real_node(enum rpc_method_id id)
 	return id == RPC_PROPOSAL_PROXIES || id == RPC_STATE_CLOSED ||
 	       id == RPC_AUDIT_TAIL || id == RPC_ACTION_SIMULATE ||
 	       id == RPC_ELECTION_GET || id == RPC_TREASURY_FOREIGN ||
-	       id == RPC_STATE_PART || id == RPC_TX_CHECK;
+	       id == RPC_STATE_PART || id == RPC_TX_CHECK ||
+	       id == RPC_PLAINTEXT_LIST || id == RPC_PROXY_LIST;
 }
 
 static void check_actions(struct fake *f)
@@ -733,6 +741,7 @@ static void hidden_votes_have_the_documented_fields(void **state)
 		json_get_number(json_object_get(choices, "hidden"), "weight"),
 		2);
 	assert_true(json_is_null(json_object_get(o, "would_pass")));
+	p.privacy = PRIVACY_SECRET;
 	hidden_put_trustees(o, &p, &v);
 	check("trustees", rpc_object_fields("trustees"), "",
 	      json_object_get(o, "trustees"));
@@ -744,6 +753,34 @@ static void hidden_votes_have_the_documented_fields(void **state)
 		json_get_text(json_array_get(hidden_trustee_rows(o), 2),
 			      "fault"),
 		"barred");
+	json_decref(o);
+}
+
+static void plaintexts_have_the_documented_fields(void **state)
+{
+	const struct plaintext rows[] = {
+		{{CHOICE_FOR}}, {{CHOICE_AGAINST}}, {{9}}};
+	struct plaintext_page page = {.proposal = 1,
+				      .part = {rows[0].b, sizeof(rows)},
+				      .from = 257,
+				      .limit = 100,
+				      .total = 259};
+	json_t *o = json_pack("{sn}", "proof");
+
+	(void)state;
+	hidden_put_plaintexts(o, &page);
+	check("plaintext.list", rpc_method(RPC_PLAINTEXT_LIST)->result, "", o);
+
+	const json_t *list = json_object_get(o, "ballots");
+
+	assert_int_equal(json_array_size(list), 2);
+	assert_string_equal(json_get_text(json_array_get(list, 0), "choice"),
+			    "against");
+	assert_true(json_get_flag(json_array_get(list, 1), "spoiled"));
+	assert_true(json_is_null(json_object_get(o, "cursor")));
+	page.limit = 1;
+	hidden_put_plaintexts(o, &page);
+	assert_int_equal(json_get_number(o, "cursor"), 258);
 	json_decref(o);
 }
 
@@ -765,6 +802,7 @@ int main(void)
 			events_have_the_documented_fields, set_up, tear_down),
 		cmocka_unit_test(optional_fields_have_the_documented_types),
 		cmocka_unit_test(hidden_votes_have_the_documented_fields),
+		cmocka_unit_test(plaintexts_have_the_documented_fields),
 		cmocka_unit_test(every_documented_object_field_has_occurred),
 	};
 

@@ -7,6 +7,8 @@
 #include "governance/hidden/ballot.h"
 #include "governance/hidden/privacy.h"
 #include "governance/hidden/hidden.h"
+#include "governance/hidden/proxy_ballots.h"
+#include "governance/query/voter_power.h"
 #include "governance/offices/office.h"
 #include "governance/voting/closed.h"
 #include "tests/unit/support/hidden_fixture.h"
@@ -488,6 +490,116 @@ static int with_heads(void **state)
 	return 0;
 }
 
+/* Ballots for the members whose numbers are the digits. */
+static struct payload on_behalf(uint32_t number, const char *members)
+{
+	static uint8_t fields[MEMBERS][HIDDEN_FIELD_BYTES];
+	static struct ballot ballots[MEMBERS];
+	uint32_t count = 0;
+
+	for (; members[count]; count++) {
+		ballots[count] = *hidden((uint32_t)(members[count] - '0'),
+					 number, CHOICE_FOR)
+					  .vote.ballots;
+		ballots[count].hidden.data =
+			memcpy(fields[count], field, sizeof(field));
+	}
+	return (struct payload){PAYLOAD_VOTE,
+				.vote = {.ballots = ballots, .count = count}};
+}
+
+/* A digit for each member whose ballot the proxy can cast. */
+static const char *castable(uint32_t number, uint32_t proxy)
+{
+	static char text[MEMBERS + 1];
+	uint32_t count = 0;
+	size_t size = 0;
+	struct proxy_member *list = governance_proxy_members(
+		gov(), proposal_of(number), index_of(proxy), &count);
+
+	for (uint32_t i = 0; i < count; i++)
+		if (list[i].can_cast)
+			text[size++] = (char)('0' + list[i].account);
+	text[size] = 0;
+	free(list);
+	return text;
+}
+
+/* Members 2 to 4 delegate to 1, and 5 to 2. A proxy can cast two ballots. */
+static uint32_t open_with_proxies(enum privacy mode)
+{
+	struct payload p = submit();
+
+	plan(TRUSTEES);
+	genesis_preset_members(&club->genesis);
+	governance_params_permit_hidden(&club->genesis.governance);
+	assert_int_equal(genesis_param_set(&club->genesis,
+					   "standard.carry_cap_bp", 3000, NULL),
+			 ERR_OK);
+	parameters()[PARAM_DELEGATION_DEPTH] = 3;
+	club->genesis.governance.value[PARAM_GLOBALS + PARAM_TYPE_VOTING_MS] =
+		600000;
+	world_start(club);
+	for (uint32_t who = 2; who <= 5; who++)
+		assert_does(who, delegate_to(who == 5 ? 2 : 1));
+	p.submit.privacy = mode;
+	assert_does(0, p);
+	club_wait(1);
+	assert_string_equal(castable(latest(), 1), "");
+	open_voting(latest());
+	return latest();
+}
+
+static void a_proxy_casts_a_ballot_for_each_member(void **state)
+{
+	const uint32_t number = open_with_proxies(PRIVACY_SECRET);
+	const struct proposal *p = proposal_of(number);
+	struct voter_power power;
+
+	(void)state;
+	assert_does(6, delegate_to(1));
+	assert_string_equal(castable(number, 1), "23");
+	assert_gets(1, on_behalf(number, "5"), ERR_NOT_PROXY);
+	assert_gets(1, on_behalf(number, "6"), ERR_NOT_PROXY);
+	assert_gets(1, on_behalf(number, "22"), ERR_DUPLICATE_BALLOT);
+	assert_gets(1, on_behalf(number, "1234"), ERR_PROXY_BALLOT);
+	assert_does(1, on_behalf(number, "134"));
+	assert_int_equal(p->tally.choice[CHOICE_HIDDEN - 1].voters, 3);
+	assert_true(power_is_zero(&p->tally.carried[CHOICE_HIDDEN - 1]));
+	assert_int_equal(stored_ballot(number, 3).signer, index_of(1));
+	assert_string_equal(castable(number, 1), "34");
+	assert_gets(1, on_behalf(number, "2"), ERR_PROXY_BALLOT);
+	assert_false(governance_is_represented(gov(), p, index_of(2)));
+	governance_voter_power(gov(), &power, p, index_of(2));
+	assert_int_equal(power.loans[0].carrier, NO_ACCOUNT);
+	assert_int_equal(power.borrowed.tokens, 1);
+
+	for (uint32_t i = 0; i < LIMIT_BALLOT_CHANGES; i++)
+		assert_does(1, on_behalf(number, "3"));
+	assert_gets(1, on_behalf(number, "3"), ERR_TOO_MANY_CHANGES);
+	governance_voter_power(gov(), &power, p, index_of(3));
+	assert_true(power.may_vote);
+	/* The member's nonce is lower than the proxy's. */
+	assert_does(3, on_behalf(number, "3"));
+	assert_int_equal(stored_ballot(number, 3).changes, 0);
+	assert_int_equal(stored_ballot(number, 3).signer, index_of(3));
+	assert_int_equal(stored_ballot(number, 4).signer, index_of(1));
+	assert_gets(1, on_behalf(number, "3"), ERR_PROXY_BALLOT);
+	assert_string_equal(castable(number, 1), "24");
+	assert_does(1, on_behalf(number, "24"));
+	assert_does(2, on_behalf(number, "5"));
+	assert_int_equal(p->tally.choice[CHOICE_HIDDEN - 1].voters, 5);
+}
+
+static void a_sealed_vote_has_no_proxy_ballots(void **state)
+{
+	const uint32_t number = open_with_proxies(PRIVACY_SEALED);
+
+	(void)state;
+	assert_string_equal(castable(number, 1), "");
+	assert_gets(1, on_behalf(number, "12"), ERR_UNAUTHORISED);
+}
+
 static struct payload name_trustees(uint32_t first, uint32_t count)
 {
 	return propose(TYPE_CONSTITUTIONAL,
@@ -782,6 +894,8 @@ static void the_id_of_a_draft_covers_its_mode(void **state)
 	assert_does(0, amend);
 	assert_false(hash_equal(&id, &proposal_of(1)->id));
 	assert_null(record_of(1));
+	amend.amend.privacy = PRIVACY_PUBLIC;
+	assert_gets(0, amend, ERR_PRIVACY);
 	assert_does(0, ((struct payload){PAYLOAD_PUBLISH, .publish = {1}}));
 	assert_int_equal(record_of(1)->phase, HIDDEN_WAITING);
 }
@@ -1068,6 +1182,8 @@ int main(void)
 		WITH_TOKENS(a_vote_can_end_without_decryption),
 		WITH_TOKENS(only_awaited_messages_are_accepted),
 		WITH_OWN_PLAN(the_heaviest_seven_validators_are_trustees),
+		WITH_OWN_PLAN(a_proxy_casts_a_ballot_for_each_member),
+		WITH_OWN_PLAN(a_sealed_vote_has_no_proxy_ballots),
 		WITH_OWN_PLAN(the_genesis_can_name_trustees),
 		cmocka_unit_test_setup_teardown(a_proposal_can_name_trustees,
 						with_heads, club_close),

@@ -1,0 +1,186 @@
+"""Secret votes, proxies and named trustees through the command line and the exports."""
+
+import json
+import pathlib
+import re
+
+import pytest
+
+from lib import elections
+from lib.app import PARAMS
+from lib.basics import wait_until
+from lib.clock import Clock
+from lib.liar import Liar
+from lib.output import plain
+from lib.postgres import TO_SCHEMA_3, Postgres
+from lib.remote import Member, wait_proven
+
+pytestmark = pytest.mark.idle
+
+NAMES = "ana", "ben", "cho", "dev", "eve"
+SECRET = "--privacy", "secret"
+
+
+def start(context, *params, names=NAMES, **options):
+    return context.network(validators=1, voters=[(name, 1, 0) for name in names],
+                           params=[*PARAMS, *params], preset="association",
+                           settings=["http.access=public"],
+                           clock=Clock(context).for_all_processes(), **options)
+
+
+def run(net, *words, expect=0):
+    return net.nodes[0].cli(*map(str, words), expect=expect)
+
+
+def submit(net, *words):
+    return run(net, "proposal", "submit", "--as", "ana", "--title", "Hall", *words).data["proposal"]
+
+
+def wait_counted(net, number):
+    wait_until(f"proposal {number} is counted", 120, lambda: net.nodes[0].rpc(
+        "proposal.get", proposal=number)["state"] not in ("voting", "decrypting", "counting"))
+
+
+def signers(cli, number):
+    return {row["name"]: row.get("proxy_name") for row in cli("vote", "list", str(number)).data}
+
+
+def vote_offline(net, folder, number, choice, voter):
+    form = pathlib.Path(folder, "form.json")
+    form.write_text(json.dumps(run(net, "proposal", "show", number, "--voter", voter).data))
+    signed = net.cli("--socket", f"{folder}/none", "--data-dir", net.nodes[0].folder, "vote",
+                     str(number), choice, "--as", voter, "--dry-run", "--nonce", "50",
+                     "--definition", str(form), expect=0)
+    run(net, "tx", "submit", signed.data["raw"])
+    return signed
+
+
+def check_false_plaintexts(net, number):
+    def flip_row(answer):
+        answer["ballots"][0]["choice"] = "abstain"
+        return answer
+
+    with Liar(net.up["nodes"][0]["http"]) as liar:
+        for lie in (flip_row, lambda answer: {**answer, "ballots": answer["ballots"][1:]},
+                    lambda answer: flip_row({**answer, "part": "03" + answer["part"][2:]})):
+            liar.lies["plaintext.list"] = lie
+            Member(net, liar.url)("vote", "anonymous", str(number), expect=6)
+
+
+@pytest.mark.core
+def test_association_votes_in_secret(context):
+    net = start(context, office="Board seats=1 nomination=1s")
+    node, member = net.nodes[0], Member(net)
+    for name in "dev", "eve":
+        run(net, "delegate", "set", "ben", "--as", name)
+    motion = submit(net, *SECRET)
+    council = "election", "create", "--as", "ana", "--title", "Council", "--office", "council", \
+        "--method", "stv", "--candidate", "ana", "--candidate", "ben"
+    called = run(net, *council)
+    election = called.data["proposal"]
+    assert "secret by this network's default" in called.err
+    assert "privacy" not in run(net, *council, "--privacy", "public", "--dry-run").data
+    assert run(net, "office", "elect", "Board", "--as", "ana", "--dry-run").data["privacy"] == \
+        "secret"
+    error = run(net, "election", "create", "--as", "ana", "--title", "Many", "--method", "meek",
+                *SECRET, *(f"--option={n}x" for n in range(39)), expect=None).data["error"]
+    assert "the limit is 38" in error["message"] and "--privacy public" in error["hint"]
+    for number in motion, election:
+        net.wait_state(number, "voting", seconds=120)
+    for name in "ana", "ben":
+        elections.consent(node, election, name)
+
+    cast = member("vote", str(motion), "against", "--as", "ben")
+    assert "for dev" in cast.err and "read your ballot with your name" in cast.err
+    assert "the proxy ben" in plain(net, "voter", "power", "dev", str(motion))
+    assert run(net, "voter", "ballot", "dev", motion).data["tx"] == cast.data["tx"]
+    run(net, "vote", motion, "against", "--as", "eve")
+    assert "eve: the member has voted in person" in \
+        vote_offline(net, context.folder, motion, "for", "ben").err
+    run(net, "vote", motion, "for", "--as", "ana")
+    elections.vote(node, election, "ben", "ben", "ana")
+    elections.vote(node, election, "cho", "ana")
+    wait_proven(node)
+    assert signers(member, motion) == {"ben": None, "dev": "ben", "eve": None, "ana": None}
+    assert "PROXY" in plain(net, "vote", "list", str(motion))
+    assert "with their voters" in plain(net, "proposal", "show", str(motion))
+
+    net.end_vote(election)
+    for number in motion, election:
+        wait_counted(net, number)
+    wait_proven(node)
+    tally = member("tally", str(motion)).data
+    assert [tally["choices"][name]["voters"] for name in ("for", "against")] == [3, 1]
+    assert (tally["trustees"]["step"], tally["trustees"]["steps"]) == (2, 2)
+    assert {row["choice"] for row in member("vote", "list", str(motion)).data} == {"hidden"}
+    rows = member("vote", "anonymous", str(motion)).data
+    assert sorted(row["choice"] for row in rows) == ["against", "for", "for", "for"]
+    assert {name for row in rows for name in row} == {"proposal", "position", "choice"}
+    assert len(re.findall("ben .* > ana", plain(net, "vote", "anonymous", str(election)))) == 3
+    file = f"{context.folder}/council.blt"
+    assert member("election", "export", str(election), "--file", file).data["ballots"] == 4
+    assert run(net, "count", file, "--method", "stv").data["winners"] == [2]
+    check_false_plaintexts(net, motion)
+
+
+@pytest.mark.core
+def test_trustees_can_be_named(context):
+    net = start(context, words=["--trustees", "eve"])
+    key = run(net, "voter", "show", "eve").data["account"]
+    assert net.nodes[0].rpc("network.get")["trustees"] == [key]
+    number = submit(net, *SECRET)
+    wait_until("the trustee is awaited", 60, lambda: "awaited   eve" in
+               plain(net, "proposal", "show", str(number)))
+    action = "--type", "constitutional", "--action"
+    named = submit(net, *action, f"trustees {key},{net.nodes[0].node_id}")
+    assert "2 of 2 can decrypt" in plain(net, "proposal", "show", str(named))
+    repair = submit(net, *action, "trustees validators")
+    net.wait_state(repair, "voting")
+    net.vote([str(repair), "for"], NAMES)
+    net.end_vote(repair)
+    net.step_until("the repair", 7200, lambda: "trustees" not in net.nodes[0].rpc("network.get"))
+    net.wait_state(submit(net, *SECRET), "voting", seconds=120)
+
+
+@pytest.mark.slow
+def test_proxy_of_many_members(context):
+    """Their ballots need two transactions, and the plaintexts two parts."""
+    names = ["ana", *(f"m{n}" for n in range(260))]
+    net = start(context, "delegation.max_proxies=0", names=names)
+    for name in names[1:]:
+        run(net, "delegate", "set", "ana", "--as", name, "--wait",
+            "final" if name == names[-1] else "accepted")
+    number = submit(net, *SECRET)
+    net.wait_state(number, "voting", seconds=120)
+    assert run(net, "vote", number, "for", "--as", "ana").err.count("sent 128 ballots") == 2
+    net.end_vote(number)
+    wait_counted(net, number)
+    wait_proven(net.nodes[0])
+    assert [(row["position"], row["choice"])
+            for row in Member(net)("vote", "anonymous", str(number)).data] == \
+        [(position, "for") for position in range(261)]
+
+
+@pytest.mark.slow
+def test_secret_vote_in_postgres(context):
+    with Postgres(context.folder) as pg:
+        net = start(context)
+        run(net, "delegate", "set", "ben", "--as", "dev")
+        number = submit(net, *SECRET)
+        net.wait_state(number, "voting", seconds=120)
+        run(net, "vote", number, "against", "--as", "ben")
+
+        def exported():
+            run(net, "export", "postgres", "--once")
+            return pg.value(
+                "SELECT concat_ws(' ', min(privacy), count(*), count(proxy), max(choice),"
+                " (SELECT string_agg(choice, ' ') FROM anonymous_ballots))"
+                " FROM proposals JOIN ballots USING (proposal)")
+
+        assert exported() == "secret 2 1 hidden"
+        net.end_vote(number)
+        wait_counted(net, number)
+        decrypted = "secret 2 1 hidden against against"
+        wait_until("the anonymous ballots", 60, lambda: exported() == decrypted)
+        pg.sql(TO_SCHEMA_3)
+        assert exported() == decrypted
