@@ -372,6 +372,11 @@ static void add_delegates(struct news *n, struct buffer *out,
 	const json_t *part;
 	size_t i;
 
+	if (json_object_get(json_object_get(vote, "ballot"), "proxy")) {
+		entry = vote_entry(n, vote, "delegate-secret", w->lent_secret);
+		entry.account = n->feed.account;
+		add_entry(n, out, &entry);
+	}
 	json_array_foreach (json_object_get(vote, "lent"), i, part) {
 		if (is_election && says(part, "choice", "for"))
 			entry = vote_entry(n, vote, "delegate-marks",

@@ -17,7 +17,7 @@ struct words {
 		*consent;
 	const char *nominations, *stand_until, *term_ends, *vacancy,
 		*call_election;
-	const char *lent_marks, *lent_none, *lent_hidden;
+	const char *lent_marks, *lent_none, *lent_hidden, *lent_secret;
 	const char *replacing, *object, *object_until, *replaced, *appeal;
 	const char *delegate_left, *guardian_left, *choose_another;
 };

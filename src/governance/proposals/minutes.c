@@ -3,6 +3,7 @@
 
 #include "base/arena.h"
 #include "governance/elections/definition.h"
+#include "governance/hidden/internal.h"
 #include "governance/voting/cast.h"
 
 #include <stdlib.h>
@@ -88,12 +89,42 @@ static void list_proxies(struct minutes *m, const struct governance *g,
 	qsort(m->proxies, m->proxy_count, sizeof(m->proxies[0]), by_principal);
 }
 
+/* The proxies of a secret vote are the signers of its ballots. */
+static void note_signers(struct governance *g, struct entry *e)
+{
+	const struct ballots *all = &e->ballots;
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < all->count; i++)
+		count +=
+			ballot_signer(e, &all->list[i]) != all->list[i].account;
+
+	const bool lists = count <= MINUTES_PROXIES_MAX;
+	struct minutes *m = minutes_new(g->advance.height, lists ? count : 0);
+
+	for (uint32_t i = 0; lists && i < all->count; i++) {
+		const struct proxy cast = {all->list[i].account,
+					   ballot_signer(e, &all->list[i])};
+
+		if (cast.holder != cast.principal)
+			m->proxies[m->proxy_count++] = cast;
+	}
+	qsort(m->proxies, m->proxy_count, sizeof(m->proxies[0]), by_principal);
+	m->lists_proxies = lists;
+	e->minutes = m;
+	pending_minutes(g, e);
+}
+
 void minutes_note_proxies(struct governance *g, struct entry *e)
 {
 	struct power delegated = {0};
 
 	if (!rule_applies(g, PROTOCOL_MINUTES))
 		return;
+	if (e->p.privacy == PRIVACY_SECRET) {
+		note_signers(g, e);
+		return;
+	}
 	for (uint32_t i = 0; i < e->carry.count; i++)
 		power_add(&delegated, &e->carry.list[i].power);
 

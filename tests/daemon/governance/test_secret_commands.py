@@ -11,6 +11,7 @@ from lib.app import PARAMS
 from lib.basics import wait_until
 from lib.clock import Clock
 from lib.liar import Liar
+from lib.listener import Listener
 from lib.output import plain
 from lib.postgres import TO_SCHEMA_3, Postgres
 from lib.remote import Member, wait_proven
@@ -94,6 +95,9 @@ def test_association_votes_in_secret(context):
     assert "for dev" in cast.err and "read your ballot with your name" in cast.err
     assert "the proxy ben" in plain(net, "voter", "power", "dev", str(motion))
     assert run(net, "voter", "ballot", "dev", motion).data["tx"] == cast.data["tx"]
+    account = run(net, "voter", "show", "dev").data["account"]
+    assert "cast a secret ballot for you" in \
+        Listener(node).get(f"/api/feed.atom?account={account}").body.decode()
     run(net, "vote", motion, "against", "--as", "eve")
     assert "eve: the member has voted in person" in \
         vote_offline(net, context.folder, motion, "for", "ben").err

@@ -8,6 +8,7 @@
 #include "governance/hidden/privacy.h"
 #include "governance/hidden/hidden.h"
 #include "governance/hidden/proxy_ballots.h"
+#include "governance/proposals/minutes.h"
 #include "governance/query/voter_power.h"
 #include "governance/offices/office.h"
 #include "governance/voting/closed.h"
@@ -589,6 +590,10 @@ static void a_proxy_casts_a_ballot_for_each_member(void **state)
 	assert_does(1, on_behalf(number, "24"));
 	assert_does(2, on_behalf(number, "5"));
 	assert_int_equal(p->tally.choice[CHOICE_HIDDEN - 1].voters, 5);
+	end_voting(number);
+	assert_int_equal(governance_minutes(gov(), number)->proxy_count, 3);
+	assert_int_equal(governance_minutes(gov(), number)->proxies[2].holder,
+			 index_of(2));
 }
 
 static void a_sealed_vote_has_no_proxy_ballots(void **state)
