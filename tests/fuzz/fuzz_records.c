@@ -14,8 +14,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define STATUS_BYTES 45U
-
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 static bool take(struct reader *r, struct bytes *key, struct bytes *value)
@@ -191,10 +189,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	params.value[PARAM_DETECT_DORMANT_SHARE] = 1;
 	find_genesis(&genesis, &params, (struct bytes){data, size});
 	g = governance_new(&genesis, &params, 1700000000000);
-	/* A state with token power ends with the status record: its key and 44
-	 * bytes. */
-	if (size > STATUS_BYTES &&
-	    data[size - STATUS_BYTES] == RECORD_POWER_STATUS)
+	if (params.value[PARAM_POWER_TOKEN])
 		governance_set_token(
 			g,
 			&(struct power_token){.source = TOKEN_SOURCE_ERC5805});

@@ -24,5 +24,6 @@ test_token_power_SOURCES = tests/unit/governance/power/test_token_power.c \
 test_token_power_LDADD = $(PROTO_LIBS) $(CMOCKA_LIBS)
 test_token_forms_SOURCES = tests/unit/governance/power/test_token_forms.c \
 	$(POWER_FIXTURE)
-test_token_forms_LDADD = $(test_token_power_LDADD)
+test_token_forms_LDADD = libproto.a libpb.a $(GENESIS_LIBS) $(PROTOBUF_C_LIBS) \
+	$(CMOCKA_LIBS)
 endif

@@ -61,9 +61,7 @@ static const char *general_obstacle(const struct payload *p)
 
 static bool is_for_nodes(enum payload_kind kind)
 {
-	/* A holder can be a trustee. */
-	return kind == PAYLOAD_REPLACE ||
-	       (payload_kind_is_automatic(kind) && kind != PAYLOAD_TRUSTEE);
+	return kind == PAYLOAD_REPLACE || payload_kind_is_automatic(kind);
 }
 
 static bool can_open_vote(enum payload_kind kind)

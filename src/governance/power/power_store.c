@@ -311,11 +311,12 @@ static bool page_is_open(const struct governance *g,
 			 const struct power_page *page)
 {
 	const struct reading *newest = governance_newest_reading(g);
+	const struct validator_set *set =
+		governance_validators(g, g->validators.running);
 	bool has_unsettled = false;
 
-	if (page->number > g->power.status.last_page ||
-	    page->seats !=
-		    governance_validators(g, g->validators.running)->count)
+	if (page->number > g->power.status.last_page || !set ||
+	    page->seats != set->count)
 		return false;
 	for (uint32_t i = 0; i < page->count; i++) {
 		if (page_bits_has(&page->settled, i) !=

@@ -1,10 +1,12 @@
 /* Tests of the bytes of token power: the genesis, grants and transactions. */
 #include "tests/unit/governance/power/fixture.h"
 
+#include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "proto/codec_tx.h"
 
 #include <stdlib.h>
+#include <unistd.h>
 
 static enum err check_genesis(void)
 {
@@ -66,6 +68,52 @@ static void test_invalid_tokens_are_refused(void **state)
 	g->registrars = (struct registrars){0};
 	g->protocol = PROTOCOL_TOKEN_POWER - 1;
 	assert_int_equal(check_genesis(), ERR_GENESIS);
+}
+
+static void test_the_genesis_file_names_the_token(void **state)
+{
+	char path[] = "token-genesis-XXXXXX";
+	struct genesis *copy = mem_alloc(sizeof(*copy));
+	struct hash written, read;
+
+	(void)state;
+	assert_int_equal(close(mkstemp(path)), 0);
+	genesis_init(copy);
+	assert_int_equal(genesis_json_write(&net->genesis, path, NULL), ERR_OK);
+	assert_int_equal(genesis_json_read(copy, path, NULL), ERR_OK);
+	assert_int_equal(unlink(path), 0);
+	genesis_hash(&written, &net->genesis);
+	genesis_hash(&read, copy);
+	assert_true(hash_equal(&written, &read));
+	genesis_fini(copy);
+	free(copy);
+}
+
+static void test_errors_in_the_file_name_their_cause(void **state)
+{
+	static const char *const CASES[][2] = {
+		{"{\"token\": {\"source\": \"erc20\"}}", "erc5805 or compound"},
+		{"{\"token\": {\"clock\": \"day\"}}", "the clock must be"},
+		{"{\"token\": {\"address\": \"0x12\"}}", "invalid address"},
+		{"{\"token\": {\"symbol\": \"ABCDEFGHIJKLMNOPQ\"}}",
+		 "more than 16"},
+		{"{\"token\": {\"decimals\": 300}}", "missing field"},
+	};
+	struct genesis *g = mem_alloc(sizeof(*g));
+	struct err_text why;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(*CASES); i++) {
+		const struct bytes json = {(const uint8_t *)CASES[i][0],
+					   strlen(CASES[i][0])};
+
+		genesis_init(g);
+		assert_int_equal(genesis_json_parse(g, json, "g", &why),
+				 ERR_GENESIS);
+		assert_non_null(strstr(why.text, CASES[i][1]));
+		genesis_fini(g);
+	}
+	free(g);
 }
 
 static uint64_t power_from(const char *amount)
@@ -256,6 +304,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(test_the_genesis_head_names_the_token),
 		TEST(test_invalid_tokens_are_refused),
+		TEST(test_the_genesis_file_names_the_token),
+		TEST(test_errors_in_the_file_name_their_cause),
 		TEST(test_votes_are_rounded_down_to_the_unit),
 		TEST(test_the_text_of_a_grant),
 		TEST(test_a_grant_needs_both_signatures),
