@@ -580,6 +580,9 @@ static enum err check_ballot(const struct governance *g,
 	/* A member's own ballot always replaces that of its proxy. */
 	if (!standing || ballot_signer(e, standing) != ctx->account)
 		return ERR_OK;
+	if (voter != ctx->account &&
+	    !electorate_key_may_replace(g, &e->p, ctx->account, standing))
+		return refuse_new_key(&e->p, text);
 	if (ctx->nonce <= standing->nonce)
 		return err_set(text, ERR_OLDER_BALLOT,
 			       "its ballot on proposal %u has nonce %" PRIu64,

@@ -90,6 +90,34 @@ bool privacy_is_too_large(uint32_t privacy, uint32_t members)
 	return privacy == PRIVACY_SECRET && members > SECRET_MEMBERS_MAX;
 }
 
+static enum err check_members(const struct governance *g,
+			      const struct action_list *actions,
+			      struct err_text *text)
+{
+	const uint32_t members = g->accounts.total.voters;
+
+	if (members > SECRET_MEMBERS_MAX)
+		return err_set(
+			text, ERR_TOO_LARGE,
+			"%u members are eligible; the limit for a secret "
+			"vote is %u",
+			members, SECRET_MEMBERS_MAX);
+	/* An invitation has an account, so most networks need no count. */
+	if (g->accounts.count <= SECRET_MEMBERS_MAX)
+		return ERR_OK;
+
+	const uint32_t invitations = electorate_invitations(g, actions);
+
+	if (members + invitations > SECRET_MEMBERS_MAX)
+		return err_set(
+			text, ERR_TOO_LARGE,
+			"%u members and %u open invitations are eligible "
+			"(invitation.may_vote); the limit for a secret "
+			"vote is %u",
+			members, invitations, SECRET_MEMBERS_MAX);
+	return ERR_OK;
+}
+
 enum err privacy_check(const struct governance *g, uint32_t type,
 		       uint32_t privacy, const struct action_list *actions,
 		       struct err_text *text)
@@ -124,12 +152,8 @@ enum err privacy_check(const struct governance *g, uint32_t type,
 			      privacy, text);
 	if (!err && is_election && privacy != PRIVACY_PUBLIC)
 		err = check_options(&d, text);
-	if (!err && privacy_is_too_large(privacy, g->accounts.total.voters))
-		return err_set(
-			text, ERR_TOO_LARGE,
-			"%u members are eligible; the limit for a secret "
-			"vote is %u",
-			g->accounts.total.voters, SECRET_MEMBERS_MAX);
+	if (!err && privacy == PRIVACY_SECRET)
+		err = check_members(g, actions, text);
 	return err;
 }
 

@@ -75,7 +75,9 @@ static struct proxy_member *collect(const struct governance *g,
 		list[(*count)++] = (struct proxy_member){
 			member, signer,
 			held && signer == proxy &&
-				held->changes < LIMIT_BALLOT_CHANGES};
+				held->changes < LIMIT_BALLOT_CHANGES &&
+				electorate_key_may_replace(g, &e->p, proxy,
+							   held)};
 	}
 	return list;
 }

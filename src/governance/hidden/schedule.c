@@ -43,6 +43,7 @@ void hidden_schedule_fini(struct hidden_schedule *s)
 	deadlines_fini(&s->queue);
 	deadlines_fini(&s->waiting);
 	deadlines_fini(&s->running);
+	deadlines_fini(&s->staffed);
 }
 
 uint32_t hidden_row_work(const struct hidden_vote *v)
@@ -75,6 +76,23 @@ void hidden_enlist(struct governance *g, const struct entry *e)
 	set_listed(&s->running, e,
 		   v->mix.ballots > 0 && v->phase != HIDDEN_QUEUED &&
 			   v->phase != HIDDEN_ENDED);
+	set_listed(&s->staffed, e, v->count > 0 && v->phase != HIDDEN_ENDED);
+}
+
+bool hidden_needs_account(const struct governance *g, uint32_t account)
+{
+	const struct deadlines *votes = &g->hidden.staffed;
+
+	for (uint32_t i = 0; i < votes->count; i++) {
+		const struct hidden_vote *v =
+			entry_of(g, votes->heap[i].number)->hidden;
+
+		for (uint32_t k = 0; k < v->count; k++)
+			if (v->trustees[k].account == account &&
+			    !v->trustees[k].fault)
+				return true;
+	}
+	return false;
 }
 
 void hidden_enter(struct governance *g, struct entry *e,

@@ -15,12 +15,15 @@ struct hidden_schedule {
 	struct deadlines queue; /* of votes with work, by their end of voting */
 	struct deadlines waiting; /* secret votes in HIDDEN_QUEUED, likewise */
 	struct deadlines running; /* secret votes after that, until they end */
+	struct deadlines staffed; /* votes that have trustees, until they end */
 	uint32_t grant; /* the units of work that this block has left */
 };
 
 void hidden_schedule_fini(struct hidden_schedule *s);
 /* Update the trustees' record after the proposal's state has changed. */
 void hidden_note_state(struct governance *g, struct entry *e);
+/* Whether a vote that has not ended relies on the account as a trustee. */
+bool hidden_needs_account(const struct governance *g, uint32_t account);
 /* Move a running deadline after a halt. Returns false if there is none. */
 bool hidden_extend(struct governance *g, struct entry *e);
 /* Call before the time of the last block is replaced by `time_ms`. */

@@ -70,8 +70,7 @@ void trustee_blame(struct governance *g, struct entry *e, struct trustee *t,
 		      t->account);
 }
 
-/* By key, so that a key that the register gave to a former validator's account
- * does not inherit the duty. */
+/* By key, so that a new key of a removed trustee's account is no trustee. */
 static const struct trustee *sender_of(const struct governance *g,
 				       const struct entry *e, uint32_t account)
 {

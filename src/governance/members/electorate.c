@@ -4,6 +4,7 @@
  * effect on such a vote. SPEC members 5.4, 7.4. */
 #include "governance/internal.h"
 #include "governance/elections/definition.h"
+#include "governance/hidden/internal.h"
 
 #include <stdlib.h>
 
@@ -103,6 +104,32 @@ enum err electorate_check(const struct governance *g, uint64_t time_ms,
 					      : "");
 }
 
+uint32_t electorate_invitations(const struct governance *g,
+				const struct action_list *actions)
+{
+	const uint64_t now_ms = g->advance.time_ms;
+	uint32_t count = 0;
+
+	if (!governance_param_global(&g->params, PARAM_INVITATION_MAY_VOTE) ||
+	    subjects_of(actions).has_register)
+		return 0;
+	for (uint32_t number = 1; number <= g->roll.count; number++) {
+		const struct register_act *a = register_act_of(g, number);
+
+		if (a->kind != REGISTER_INVITE || a->state != REGISTER_DONE ||
+		    a->expires_ms <= now_ms)
+			continue;
+		for (uint32_t i = 0; i < a->count; i++) {
+			const struct governance_account *x =
+				&g->accounts.list[a->first_account + i];
+
+			count += x->standing == MEMBER_INVITED &&
+				 x->profile->standing_ms > now_ms;
+		}
+	}
+	return count;
+}
+
 uint64_t electorate_time(const struct governance *g, const struct entry *e)
 {
 	const struct register_act *act = register_act_of(g, e->p.appeals);
@@ -172,24 +199,22 @@ governance_voting_former_key(const struct governance *g,
 
 /* Whether the same person held the account before and after the change. */
 static bool keeps_holder(const struct governance *g, const struct proposal *p,
-			 const struct former_key *f)
+			 const struct former_key *f,
+			 const struct governance_ballot *cast)
 {
 	if (f->previous == 0 &&
 	    governance_profile(g, f->account)->invited_by > 0)
 		return p->rules.invitations_vote;
 	if (key_was_given_up(g, f->account, &f->key))
 		return true;
-
-	/* Guardians must not be able to overwrite the member's own ballot. */
-	const struct governance_ballot *b =
-		governance_ballot_of(g, p->number, f->account, NULL);
-
-	return (!b || b->height >= f->height) &&
+	/* Guardians must not be able to overwrite what the member signed. */
+	return (!cast || cast->height >= f->height) &&
 	       key_had_trusted_recovery(g, f->account, &f->key);
 }
 
-bool governance_key_may_vote(const struct governance *g,
-			     const struct proposal *p, uint32_t account)
+/* `cast` is NULL if the new ballot replaces none that the account signed. */
+static bool key_may_cast(const struct governance *g, const struct proposal *p,
+			 uint32_t account, const struct governance_ballot *cast)
 {
 	const struct accounts *all = &g->accounts;
 	const struct former_key *f =
@@ -206,9 +231,29 @@ bool governance_key_may_vote(const struct governance *g,
 		return true;
 	for (; f && f->height >= p->snapshot_height;
 	     f = accounts_former(all, f->previous))
-		if (!keeps_holder(g, p, f))
+		if (!keeps_holder(g, p, f, cast))
 			return false;
 	return true;
+}
+
+bool governance_key_may_vote(const struct governance *g,
+			     const struct proposal *p, uint32_t account)
+{
+	const struct governance_ballot *held =
+		g->accounts.list[account].former
+			? governance_ballot_of(g, p->number, account, NULL)
+			: NULL;
+	const bool is_own =
+		held && ballot_signer(entry_of(g, p->number), held) == account;
+
+	return key_may_cast(g, p, account, is_own ? held : NULL);
+}
+
+bool electorate_key_may_replace(const struct governance *g,
+				const struct proposal *p, uint32_t account,
+				const struct governance_ballot *cast)
+{
+	return p->electorate_ms > 0 || key_may_cast(g, p, account, cast);
 }
 
 static bool casts_all(const struct governance *g, uint32_t account,

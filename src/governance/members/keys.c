@@ -197,6 +197,11 @@ enum err member_check_rekey(const struct governance *g, uint32_t account,
 	if (is_node(g, account))
 		return err_set(text, ERR_KEY_FIXED,
 			       "the account belongs to a node");
+	/* Otherwise registrars could make the vote expire. */
+	if (hidden_needs_account(g, account))
+		return err_set(text, ERR_KEY_FIXED,
+			       "the account is a trustee of a hidden vote that "
+			       "has not ended");
 	if (accounts_former_count(&g->accounts, account) >= most)
 		return err_set(
 			text, ERR_KEY_FIXED,

@@ -392,6 +392,15 @@ struct census {
 enum err electorate_check(const struct governance *g, uint64_t time_ms,
 			  const struct action_list *actions,
 			  struct err_text *text);
+/* The invitations that would be eligible if a vote on the actions opened now.
+ * Linear in the number of acts, and in the accounts of unexpired invites. */
+uint32_t electorate_invitations(const struct governance *g,
+				const struct action_list *actions);
+/* Whether the account's current key may replace `cast`, a ballot that the
+ * account signed as a proxy. Call after governance_key_may_vote has passed. */
+bool electorate_key_may_replace(const struct governance *g,
+				const struct proposal *p, uint32_t account,
+				const struct governance_ballot *cast);
 /* The value of `electorate_ms` for a proposal that is being submitted. */
 uint64_t electorate_time(const struct governance *g, const struct entry *e);
 /* Compute the total of a snapshot of this block. Each call does a bounded

@@ -8,6 +8,7 @@
 #include "governance/accounts/budget.h"
 #include "governance/elections/progress.h"
 #include "governance/hidden/privacy.h"
+#include "governance/hidden/proxy_ballots.h"
 #include "governance/hidden/turn.h"
 #include "governance/offices/office.h"
 #include "tests/unit/support/hidden_fixture.h"
@@ -842,6 +843,16 @@ static void too_many_members_are_refused_with_the_limit(void **state)
 	assert_int_equal(send_alone(0, secret(submit()), &why), ERR_OK);
 	assert_int_equal(send_alone(0, invite(100, 1), &why), ERR_OK);
 	assert_int_equal(send_alone(1, approve(1), &why), ERR_OK);
+	assert_int_equal(send_alone(0, secret(submit()), &why), ERR_TOO_LARGE);
+	assert_non_null(strstr(why.text, "16384 members and 1 open"));
+	/* Invitations do not vote on the register. */
+	assert_int_equal(send_alone(0, secret(elect(0, 3, 2)), &why), ERR_OK);
+	assert_int_equal(send_alone(0, invite(102, 1), &why), ERR_OK);
+	assert_int_equal(send_alone(1, approve(2), &why), ERR_OK);
+	assert_int_equal(send_alone(0, withdraw(102, 1), &why), ERR_OK);
+	assert_int_equal(send_alone(1, approve(3), &why), ERR_OK);
+	assert_int_equal(send_alone(0, secret(submit()), &why), ERR_TOO_LARGE);
+	assert_non_null(strstr(why.text, "and 1 open"));
 	assert_int_equal(send_alone(100, accept_as(101, "new"), &why), ERR_OK);
 	assert_int_equal(send_alone(0, secret(submit()), &why), ERR_TOO_LARGE);
 	assert_non_null(strstr(why.text, "16385 members"));
@@ -851,6 +862,113 @@ static void too_many_members_are_refused_with_the_limit(void **state)
 				 ERR_OK);
 	idle(club, proposal_of(1)->voting_start_ms - club->time_ms);
 	assert_ended(1, STATE_EXPIRED, REASON_TOO_MANY_MEMBERS);
+}
+
+/* ---- Proxies and keys ---- */
+
+#define PROXY	4U
+#define NEW_KEY 200U
+
+/* An open vote in which PROXY has cast the ballots of members 8 and 7. */
+static uint32_t vote_with_proxy(void)
+{
+	struct payload long_vote = submit();
+
+	assert_does(7, delegate_to(PROXY));
+	assert_does(8, delegate_to(PROXY));
+	long_vote.submit.ends_ms = club->time_ms + MS_DAY;
+	open_voting(call(long_vote));
+	assert_does(PROXY, hidden(8, latest(), CHOICE_FOR));
+	assert_does(PROXY, hidden(7, latest(), CHOICE_FOR));
+	return latest();
+}
+
+/* The guardians 5 and 6 give the member NEW_KEY. */
+static void recover(uint32_t who)
+{
+	assert_does(5, replace(who, NEW_KEY));
+
+	const uint32_t act = governance_register_count(gov());
+
+	assert_does(6, approve(act));
+	wait_until(act_of(act)->due_ms);
+	assert_int_equal(act_of(act)->state, REGISTER_DONE);
+}
+
+static void a_recovered_member_can_replace_the_proxy_ballot(void **state)
+{
+	(void)state;
+	assert_does(7, guardians(5, 2, 2));
+
+	const uint32_t n = vote_with_proxy();
+
+	recover(7);
+	assert_does(NEW_KEY, hidden(7, n, CHOICE_AGAINST));
+	assert_int_equal(stored_ballot(n, 7).signer, index_of(7));
+	assert_int_equal(tally_voters(&proposal_of(n)->tally), 2);
+}
+
+static void guardians_cannot_overwrite_the_ballots_of_a_proxy(void **state)
+{
+	(void)state;
+	assert_does(PROXY, guardians(5, 2, 2));
+	assert_does(3, delegate_to(PROXY));
+
+	const uint32_t n = vote_with_proxy();
+
+	recover(PROXY);
+	assert_gets(NEW_KEY, hidden(7, n, CHOICE_AGAINST), ERR_KEY_TOO_NEW);
+
+	uint32_t count = 0;
+	struct proxy_member *list = governance_proxy_members(
+		gov(), proposal_of(n), index_of(PROXY), &count);
+
+	assert_int_equal(count, 3);
+	for (uint32_t i = 0; i < count; i++)
+		assert_int_equal(list[i].can_cast,
+				 list[i].account == index_of(3));
+	free(list);
+	/* The new key can cast, and change, ballots that the old key did not.
+	 */
+	assert_does(NEW_KEY, hidden(3, n, CHOICE_AGAINST));
+	assert_does(NEW_KEY, hidden(3, n, CHOICE_FOR));
+}
+
+static void a_trustee_keeps_its_key_until_the_vote_ends(void **state)
+{
+	struct payload long_vote = submit();
+
+	(void)state;
+	plan_club(TRUSTEES, MEMBERS);
+	club->genesis.trustees =
+		(struct named_trustees){.count = 1, .keys = {account_key(8)}};
+	world_start(club);
+	long_vote.submit.ends_ms = club->time_ms + MS_DAY;
+
+	const uint32_t n = call(long_vote);
+
+	while (record_of(n)->phase != HIDDEN_KEYED) {
+		const struct hidden_vote *v = record_of(n);
+		const struct group_seed seed = {{1}};
+		struct payload p = {.kind = PAYLOAD_TRUSTEE};
+
+		assert_int_equal(hidden_make_message(&p.trustee, message, v, n,
+						     v->trustees, &seed, NULL),
+				 ERR_OK);
+		assert_does(8, p);
+	}
+
+	const uint32_t dismissal =
+		open_vote(0, propose(TYPE_CONSTITUTIONAL,
+				     (struct action){.kind = ACTION_TRUSTEES}));
+
+	for (uint32_t who = 0; who < MEMBERS; who++)
+		assert_does(who, ballot(dismissal, CHOICE_FOR));
+	assert_int_equal(see_out(dismissal), STATE_EXECUTED);
+	assert_int_equal(proposal_of(n)->state, STATE_VOTING);
+	assert_gets(0, replace(8, NEW_KEY), ERR_KEY_FIXED);
+	end_voting(n);
+	assert_does(0, replace(8, NEW_KEY));
 }
 
 /* ---- Corrupt records ---- */
@@ -992,6 +1110,9 @@ int main(void)
 		WITH_OWN_PLAN(a_vote_below_the_quorum_is_not_decrypted),
 		WITH_OWN_PLAN(only_sixteen_votes_run_at_a_time),
 		WITH_OWN_PLAN(too_many_members_are_refused_with_the_limit),
+		WITH_MEMBERS(a_recovered_member_can_replace_the_proxy_ballot),
+		WITH_MEMBERS(guardians_cannot_overwrite_the_ballots_of_a_proxy),
+		WITH_OWN_PLAN(a_trustee_keeps_its_key_until_the_vote_ends),
 		WITH_OWN_PLAN(corrupt_records_are_refused),
 		WITH_MEMBERS(a_retired_part_is_verified_by_its_hash),
 	};
