@@ -82,6 +82,7 @@ void remote_forget_lookups(struct remote *r)
 	json_object_del(r->unproven, "voter.get");
 	json_object_del(r->unproven, "member.get");
 	json_object_del(r->unproven, "proposal.get");
+	json_object_del(r->unproven, "tally.get");
 }
 
 /* Record the keys of `members` as unproven fields. Takes ownership of

@@ -42,6 +42,22 @@ static enum err make_evm_key(struct evm_address *out, const char *keys,
 	return e;
 }
 
+static enum err add_trustee(struct named_trustees *all,
+			    const struct public_key *key, struct err_text *text)
+{
+	uint32_t at = all->count;
+
+	if (at == NAMED_TRUSTEES_MAX)
+		return err_set(text, ERR_USAGE,
+			       "at most %u trustees can be named",
+			       NAMED_TRUSTEES_MAX);
+	for (; at > 0 && public_key_compare(&all->keys[at - 1], key) > 0; at--)
+		all->keys[at] = all->keys[at - 1];
+	all->keys[at] = *key;
+	all->count++;
+	return ERR_OK;
+}
+
 /* Folder and keys of one node. */
 static enum err make_node(struct network *net, uint32_t index,
 			  const struct network_spec *spec,
@@ -77,6 +93,9 @@ static enum err make_node(struct network *net, uint32_t index,
 	if (!e && !observer)
 		e = genesis_add_validator(spec->genesis, secret_key_public(key),
 					  NETWORK_WEIGHT, n->name, text);
+	if (!e && observer && spec->observer_trustees)
+		e = add_trustee(&spec->genesis->trustees,
+				secret_key_public(key), text);
 	secret_key_free(&key);
 	return e;
 }

@@ -52,8 +52,9 @@ struct network_spec {
 	const char *dir;
 	uint32_t validators;
 	uint32_t observers;
-	uint32_t chains;       /* EVM chains beside the nodes */
-	bool tls;	       /* HTTPS, with a self-signed certificate */
+	uint32_t chains; /* EVM chains beside the nodes */
+	bool tls;	 /* HTTPS, with a self-signed certificate */
+	bool observer_trustees;
 	bool fast;	       /* poll the chains more often, if possible */
 	bool admits_observers; /* the validators list them as peers */
 	/* Of the first node. NULL: any free port; "": no node listens. */

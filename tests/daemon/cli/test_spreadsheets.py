@@ -208,13 +208,15 @@ def test_spreadsheets_members(context):
         "--address", "127.0.0.1:1", expect=0).out)
     shown = printed(here, "table", "genesis", "make", entry, "--file",
                     entry + ".json", *members, "--registrars", "a,b",
-                    "--office", "Board seats=5")
+                    "--office", "Board seats=5", "--trustees", "a,b")
+    assert "Trustees, of whom a majority can read" in shown
     assert "the office Board: seats 5" in shown
     if "2 members with one vote each" not in shown or \
             "Registrars: 2 of 2" not in shown:
         raise Failure(shown)
     refuses(here.cli, [
         (init_words(context, "--preset", "member"), 3, "members"),
+        (init_words(context, *members, "--trustees", "threshold=1 a"), 3, "1 to 7 node keys"),
         (init_words(context, *members, "--registrars", "Nemo X"), 5, "Nemo X"),
         (init_words(context, *members, "--registrars", "b,李明"), 3, "twice"),
         (init_words(context, *members, "--registrars", "threshold=2 a"), 6,

@@ -70,19 +70,19 @@ def check_false_plaintexts(net, number):
 
 @pytest.mark.core
 def test_association_votes_in_secret(context):
-    net = start(context, office="Board seats=1 nomination=1s")
+    net = start(context, office="Board seats=1")
     node, member = net.nodes[0], Member(net)
     for name in "dev", "eve":
         run(net, "delegate", "set", "ben", "--as", name)
     motion = submit(net, *SECRET)
     council = "election", "create", "--as", "ana", "--title", "Council", "--office", "council", \
         "--method", "stv", "--candidate", "ana", "--candidate", "ben"
+    assert "privacy" not in run(net, *council, "--privacy", "public", "--dry-run").data
     called = run(net, *council)
     election = called.data["proposal"]
     assert "secret by this network's default" in called.err
-    assert "privacy" not in run(net, *council, "--privacy", "public", "--dry-run").data
-    assert run(net, "office", "elect", "Board", "--as", "ana", "--dry-run").data["privacy"] == \
-        "secret"
+    assert run(net, "office", "elect", "Board", "--as", "ana", "--title", "Board",
+               "--dry-run").data["privacy"] == "secret"
     error = run(net, "election", "create", "--as", "ana", "--title", "Many", "--method", "meek",
                 *SECRET, *(f"--option={n}x" for n in range(39)), expect=None).data["error"]
     assert "the limit is 38" in error["message"] and "--privacy public" in error["hint"]
@@ -129,12 +129,16 @@ def test_association_votes_in_secret(context):
 
 @pytest.mark.core
 def test_trustees_can_be_named(context):
-    net = start(context, words=["--trustees", "eve"])
+    """Two observers decrypt a vote, although the third trustee runs no node."""
+    net = start(context, "trustee.round_ms=1000", observers=2,
+                words=["--trustees", "eve", "--observer-trustees"])
     key = run(net, "voter", "show", "eve").data["account"]
-    assert net.nodes[0].rpc("network.get")["trustees"] == [key]
+    assert net.nodes[0].rpc("network.get")["trustees"] == \
+        sorted([key, *(node.node_id for node in net.nodes[1:])])
     number = submit(net, *SECRET)
-    wait_until("the trustee is awaited", 60, lambda: "awaited   eve" in
-               plain(net, "proposal", "show", str(number)))
+    net.wait_state(number, "voting", seconds=120)
+    assert "absent    eve" in plain(net, "proposal", "show", str(number))
+    run(net, "vote", number, "against", "--as", "ben")
     action = "--type", "constitutional", "--action"
     named = submit(net, *action, f"trustees {key},{net.nodes[0].node_id}")
     assert "2 of 2 can decrypt" in plain(net, "proposal", "show", str(named))
@@ -143,7 +147,10 @@ def test_trustees_can_be_named(context):
     net.vote([str(repair), "for"], NAMES)
     net.end_vote(repair)
     net.step_until("the repair", 7200, lambda: "trustees" not in net.nodes[0].rpc("network.get"))
-    net.wait_state(submit(net, *SECRET), "voting", seconds=120)
+    wait_counted(net, number)
+    assert [row["choice"] for row in run(net, "vote", "anonymous", number).data] == ["against"]
+    later = net.wait_state(submit(net, *SECRET), "voting", seconds=120)
+    assert [row["key"] for row in later["trustees"]["list"]] == [net.nodes[0].node_id]
 
 
 @pytest.mark.slow
@@ -153,7 +160,7 @@ def test_proxy_of_many_members(context):
     net = start(context, "delegation.max_proxies=0", names=names)
     for name in names[1:]:
         run(net, "delegate", "set", "ana", "--as", name, "--wait",
-            "final" if name == names[-1] else "accepted")
+            "finalized" if name == names[-1] else "accepted")
     number = submit(net, *SECRET)
     net.wait_state(number, "voting", seconds=120)
     assert run(net, "vote", number, "for", "--as", "ana").err.count("sent 128 ballots") == 2
