@@ -129,12 +129,12 @@ static enum err check_council(const struct governance *g,
 enum err power_check_action(const struct governance *g, const struct action *a,
 			    struct err_text *text)
 {
+	if (!governance_token(g))
+		return ERR_OK;
 	if (a->kind == ACTION_PARAMETER &&
 	    governance_param_find_bytes(a->parameter.key) == PARAM_POWER_SUPPLY)
 		return power_supply_check(&g->power.token, a->parameter.value,
 					  text);
-	if (!governance_token(g))
-		return ERR_OK;
 	if (a->kind == ACTION_REPUTATION)
 		return err_set(text, ERR_TOKEN_POWER,
 			       "reputation gives no voting power");
