@@ -6,6 +6,7 @@
 #include "cli/elections/count_report.h"
 #include "cli/elections/count_setup.h"
 #include "cli/setup/setup.h"
+#include "cli/signing/privacy.h"
 
 #include "base/arena.h"
 #include "base/clock.h"
@@ -606,22 +607,6 @@ static bool has_ballot_suffix(const char *path)
 	return dot && (!strcasecmp(dot, ".blt") || !strcasecmp(dot, ".pb"));
 }
 
-static enum err read_privacy(struct replay *r, bool has_marks)
-{
-	const char *mode = cli_option(r->cli, "privacy");
-
-	if (!mode || strcasecmp(mode, "public") == 0)
-		return ERR_OK;
-	r->privacy = cli_named(mode, privacy_name);
-	if (!r->privacy)
-		return err_set(&r->text, ERR_USAGE,
-			       "--privacy must be public, sealed or secret");
-	return has_marks
-		       ? ERR_OK
-		       : err_set(&r->text, ERR_USAGE,
-				 "--privacy needs a ballot file and --method");
-}
-
 static enum err load(struct replay *r, const char *path)
 {
 	static const struct cli_option FILE_OPTIONS[] = {OPTIONS_BALLOT_FILE,
@@ -636,9 +621,12 @@ static enum err load(struct replay *r, const char *path)
 	if (has_marks && titles)
 		return err_set(&r->text, ERR_USAGE,
 			       "--titles does not apply to a ballot file");
-	e = read_privacy(r, has_marks);
+	e = privacy_read_option(r->cli, &r->privacy, &r->text);
 	if (e)
 		return e;
+	if (r->privacy && !has_marks)
+		return err_set(&r->text, ERR_USAGE,
+			       "--privacy needs a ballot file and --method");
 	if (has_marks)
 		return replay_marks_load(r, path);
 	e = election_load(r->cli, &r->election, path, &r->text);
