@@ -66,7 +66,9 @@ enum net_class { NET_CONSENSUS, NET_CONTROL, NET_BATCH, NET_SYNC };
 	X(TX_FORWARD, 64, "tx_forward", BATCH, RAW)                            \
 	X(TX_RESULT, 65, "tx_result", CONTROL, PROTO)                          \
 	X(RELAY_OFFER, 66, "relay_offer", CONTROL, RAW)                        \
-	X(TX_RELAY, 67, "tx_relay", BATCH, RAW)
+	X(TX_RELAY, 67, "tx_relay", BATCH, RAW)                                \
+	X(POWER_REQUEST, 68, "power_request", BATCH, RAW)                      \
+	X(POWER_RESULT, 69, "power_result", CONTROL, RAW)
 
 enum wire_kind {
 #define WIRE_ENUM(symbol, number, name, class_, body) WIRE_##symbol = (number),

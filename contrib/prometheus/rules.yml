@@ -346,6 +346,34 @@ groups:
           first_command: "bcai-gov health"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#nosparetrustee"
 
+      - alert: TokenOutage
+        expr: |-
+          bcai_power_outage > 0
+          unless on (job, instance) (
+            bcai_finality_overdue_seconds > 30 unless on (job, instance) bcai_sync_behind_blocks > 2
+            unless on (job, instance) ALERTS{alertname="TokenOutage", alertstate="firing"})
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Too few validators can read the token that gives voting power."
+          description: "Holders whose power is not attested yet cannot vote. Open votes are extended until the outage ends."
+          first_command: "bcai-gov health"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#tokenoutage"
+
+      - alert: PowerDisputed
+        expr: |-
+          increase(bcai_power_disputes_total[1h]) > 0
+          or (bcai_power_disputes_total > 0 and on (job, instance) abs(time() - bcai_up_since_timestamp_seconds) < 3600)
+        for: 0s
+        labels:
+          severity: warning
+        annotations:
+          summary: "Another validator reported token data that this node cannot confirm."
+          description: "Voting continues. False voting power needs more than two thirds of the validators' weight."
+          first_command: "bcai-gov health"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#powerdisputed"
+
       - alert: ChainUnreachable
         expr: |-
           bcai_chain_reachable < 1

@@ -32,6 +32,8 @@ libadmin_a_SOURCES = \
 	src/admin/methods/governance_methods.c \
 	src/admin/methods/list_methods.c \
 	src/admin/methods/lookup_methods.c \
+	src/admin/methods/power_methods.c src/admin/methods/power_methods.h \
+	src/admin/power_request.h \
 	src/admin/methods/member_methods.c \
 	src/admin/methods/member_names.c \
 	src/admin/methods/minutes_methods.c \
@@ -62,6 +64,7 @@ libadmin_a_SOURCES = \
 	src/admin/schema/accounts.c \
 	src/admin/schema/chains.c \
 	src/admin/schema/connection.c \
+	src/admin/schema/power.c src/admin/schema/power.h \
 	src/admin/schema/elections.c \
 	src/admin/schema/governance.c \
 	src/admin/schema/ledger.c \

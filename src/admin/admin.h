@@ -31,6 +31,8 @@
 
 struct ev_loop;
 struct ledger;
+struct power_progress;
+struct power_request;
 struct readings;
 struct validator_set;
 struct admin_overview;
@@ -683,6 +685,9 @@ struct admin_backend {
 	 * chain made under the nonce of a settled chain batch. */
 	enum err (*payments)(void *ctx, struct json_t **out,
 			     const struct chain_batch *batch);
+	/* Start or continue a holder's request for voting power. */
+	void (*request_power)(void *ctx, struct power_progress *out,
+			      const struct power_request *request);
 	/* As chain_call_decode. */
 	struct json_t *(*decode_call)(const struct evm_address *target,
 				      struct bytes data,

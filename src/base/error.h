@@ -456,6 +456,8 @@
 	X(ABOVE_SUPPLY, 497, "above_supply",                                   \
 	  "the attested voting power would exceed the token's supply",         \
 	  "if power.supply is set, raise it with a proposal")                  \
+	X(BAD_GRANT, 498, "bad_grant", "a signature of the grant is invalid",  \
+	  "sign the grant with the wallet of the holder's address")            \
 	/* Keys. */                                                            \
 	X(KEY_UNKNOWN, 500, "key_unknown", "key not found",                    \
 	  "`bcai-gov key list` lists the keys; use --keys to select another "  \

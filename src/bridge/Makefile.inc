@@ -31,6 +31,12 @@ libbridge_a_SOURCES = \
 	src/bridge/lost_deposits.c src/bridge/lost_deposits.h \
 	src/bridge/mainchain.c src/bridge/mainchain.h \
 	src/bridge/observations.c src/bridge/observations.h \
+	src/bridge/power_calls.c src/bridge/power_calls.h \
+	src/bridge/power_confirm.c src/bridge/power_confirm.h \
+	src/bridge/power_readings.c src/bridge/power_readings.h \
+	src/bridge/power_routes.c src/bridge/power_routes.h \
+	src/bridge/power_sponsor.c src/bridge/power_sponsor.h \
+	src/bridge/power_work.c src/bridge/power_work.h \
 	src/bridge/proxy_check.c src/bridge/proxy_check.h \
 	src/bridge/relay.c src/bridge/relay.h \
 	src/bridge/reports.c src/bridge/reports.h \
@@ -58,6 +64,14 @@ test_bridge_SOURCES = tests/unit/bridge/test_bridge.c $(LEDGER_FIXTURE) \
 	tests/unit/bridge/recorded_chain.c tests/unit/bridge/recorded_chain.h
 test_bridge_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=clock_mono_ms,--wrap=clock_wall_ms
 test_bridge_LDADD = $(BRIDGE_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_power
+TESTS += test_power
+test_power_SOURCES = tests/unit/bridge/test_power.c $(LEDGER_FIXTURE) \
+	tests/unit/bridge/power_network.c tests/unit/bridge/power_network.h \
+	tests/unit/bridge/token_chain.c tests/unit/bridge/token_chain.h
+test_power_LDFLAGS = $(test_bridge_LDFLAGS)
+test_power_LDADD = $(BRIDGE_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_spending
 TESTS += test_spending

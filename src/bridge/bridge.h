@@ -29,6 +29,9 @@ void mainchain_poll(struct mainchain *m);
 void mainchain_on_block(struct mainchain *m);
 /* A submitted transaction was included or rejected. */
 void mainchain_on_decided(struct mainchain *m);
+/* A peer has sent a message. Returns false if no correct node would. */
+bool mainchain_on_message(struct mainchain *m, const struct public_key *peer,
+			  enum bridge_message kind, struct bytes message);
 
 /* --- Monitoring --- */
 
@@ -65,5 +68,8 @@ enum err mainchain_account(struct mainchain *m, struct json_t **out,
 			   const struct evm_address *address) MUST_USE;
 enum err mainchain_payments(struct mainchain *m, struct json_t **out,
 			    const struct chain_batch *batch) MUST_USE;
+/* Only on a network whose voting power comes from a token. */
+void mainchain_request_power(struct mainchain *m, struct power_progress *out,
+			     const struct power_request *request);
 
 #endif

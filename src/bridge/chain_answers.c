@@ -18,6 +18,7 @@
 #include "bridge/gateway_head.h"
 #include "bridge/lookups.h"
 #include "bridge/mainchain.h"
+#include "bridge/power_work.h"
 #include "bridge/relay.h"
 #include "bridge/replacements.h"
 #include "bridge/reports.h"
@@ -154,6 +155,28 @@ static void say_problem(char out[ERR_TEXT_BYTES], const struct bridge_chain *c)
 	memcpy(out, text.text, ERR_TEXT_BYTES);
 }
 
+/* Without contracts, the only routine calls are the polls of the endpoints. */
+static void show_endpoints(struct admin_chain *out,
+			   const struct bridge_chain *c)
+{
+	const struct power_work *power = c->main->power;
+	struct err_text text = c->contract_check.problem;
+	struct endpoint_report r;
+
+	endpoint_watch_report(c->endpoints, &r);
+	out->reachable = r.best < r.count;
+	if (!out->reachable && r.count > 0 && r.endpoint[0].fails)
+		err_set(&text, ERR_CHAIN_UNREACHABLE, "RPC endpoint 1 %s",
+			r.endpoint[0].why.text);
+	else if (!text.text[0] && (!power || power->chain != c))
+		err_set(&text, ERR_CONFIG,
+			"the chain is not used: its entry in main_chain has no "
+			"contracts, and voting power does not come from it");
+	else if (!text.text[0])
+		(void)endpoint_check_problem(c, &text);
+	memcpy(out->problem, text.text, ERR_TEXT_BYTES);
+}
+
 static void show_safeguards(struct admin_chain *out,
 			    const struct bridge_chain *c)
 {
@@ -215,7 +238,10 @@ static void show_client(struct admin_chain *out, const struct bridge_chain *c)
 	out->vault_known = c->vault.known;
 	out->vault_equal = !vault_differs(c);
 	out->vault = c->vault.total;
-	say_problem(out->problem, c);
+	if (config_chain_has_contracts(c->config))
+		say_problem(out->problem, c);
+	else
+		show_endpoints(out, c);
 	if (endpoint_check_warning(c, &text))
 		memcpy(out->endpoint_warning, text.text, ERR_TEXT_BYTES);
 	show_safeguards(out, c);
@@ -239,6 +265,8 @@ static const char *complaint(const struct bridge_chain *c,
 		return seen->problem;
 	if (!seen->reachable)
 		return "no RPC endpoint has been contacted yet";
+	if (!config_chain_has_contracts(c->config))
+		return NULL;
 	if (vault_problem(c, text))
 		return text->text;
 	if (seen->has_keys && seen->balance_low)
@@ -340,6 +368,8 @@ size_t mainchain_health(const struct mainchain *m, struct admin_check *out,
 	}
 	for (unsigned i = 0; m && i < m->count && count < max; i++)
 		count += safe_watch_health(&out[count], &m->clients[i]);
+	if (count < max && m->power)
+		power_work_health(m->power, &out[count++]);
 	if (count < max && unloaded_health(m, &out[count]))
 		count++;
 	if (count < max && chain_keys_health(m, &out[count]))
@@ -395,6 +425,8 @@ void mainchain_measure(const struct mainchain *m, struct readings *out)
 	for (unsigned i = 0; m && i < m->count; i++)
 		measure_client(out, i, &m->clients[i]);
 	chain_keys_measure(m, out);
+	if (m && m->power)
+		power_work_measure(m->power, out);
 }
 
 uint64_t mainchain_held_until_ms(const struct mainchain *m, uint32_t proposal)

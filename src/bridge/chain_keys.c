@@ -19,7 +19,7 @@
 #define POLL_MS	 500u
 #define RETRY_MS 60000u /* after a failure, if no key file has changed */
 
-struct retired_key {
+struct old_key {
 	struct evm_key *key; /* Owned. */
 	bool has_file;
 };
@@ -46,7 +46,7 @@ struct scan {
 
 struct chain_keys {
 	char dir[FILE_PATH_BYTES];
-	struct retired_key *retired;
+	struct old_key *retired;
 	size_t count;
 	struct stamp stamp;
 	uint64_t poll_ms, retry_ms; /* monotonic */
@@ -355,7 +355,7 @@ static void add_retired(struct mainchain *m, struct evm_key **key)
 		return;
 	k->retired =
 		mem_resize(k->retired, (k->count + 1) * sizeof(k->retired[0]));
-	k->retired[k->count++] = (struct retired_key){.key = *key};
+	k->retired[k->count++] = (struct old_key){.key = *key};
 	*key = NULL;
 }
 
@@ -500,7 +500,7 @@ static bool lacks_file(const struct mainchain *m, struct err_text *text)
 	char name[KEY_NAME_BYTES];
 
 	for (size_t i = 0; i < m->keys->count; i++) {
-		const struct retired_key *r = &m->keys->retired[i];
+		const struct old_key *r = &m->keys->retired[i];
 
 		if (r->has_file || !is_needed(m, evm_key_address(r->key)))
 			continue;
@@ -521,7 +521,7 @@ static void describe_retired(const struct mainchain *m, size_t *stored,
 	size_t needed = 0;
 
 	for (size_t i = 0; i < m->keys->count; i++) {
-		const struct retired_key *r = &m->keys->retired[i];
+		const struct old_key *r = &m->keys->retired[i];
 
 		if (!r->has_file)
 			continue;

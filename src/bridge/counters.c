@@ -66,7 +66,8 @@ static bool read_tokens(uint64_t *out, const json_t *answer)
 /* A revert does not fail the reading, because the check for missing events must
  * go on: the token may be broken, and the block may precede an upgrade of the
  * gateway. */
-static bool read_optional(struct reading *r, const json_t *answers, size_t *at)
+static bool read_optional(struct counter_reading *r, const json_t *answers,
+			  size_t *at)
 {
 	const json_t *answer;
 
@@ -85,13 +86,13 @@ static bool read_optional(struct reading *r, const json_t *answers, size_t *at)
 	return true;
 }
 
-static void enter(struct reading *r, enum reading_state state)
+static void enter(struct counter_reading *r, enum reading_state state)
 {
 	r->state = state;
 	r->since_ms = clock_mono_ms();
 }
 
-static void fail(struct reading *r, enum reading_state back, enum err e,
+static void fail(struct counter_reading *r, enum reading_state back, enum err e,
 		 const json_t *answers, const struct err_text *text)
 {
 	failures_note(&r->failures, e, answers, text);
@@ -103,7 +104,7 @@ static void on_header(void *context, enum err e, const json_t *header,
 		      const char *data, const struct err_text *text)
 {
 	struct bridge_chain *c = context;
-	struct reading *r = &c->reading;
+	struct counter_reading *r = &c->reading;
 	struct hash hash;
 
 	(void)data;
@@ -119,8 +120,8 @@ static void on_header(void *context, enum err e, const json_t *header,
 
 /* Whether the vault has changed without a deposit or a chain batch. Tokens that
  * were merely sent to it do not count, because anybody can send them. */
-static bool is_unexplained(const struct reading *before,
-			   const struct reading *now)
+static bool is_unexplained(const struct counter_reading *before,
+			   const struct counter_reading *now)
 {
 	return now->deposits == before->deposits &&
 	       now->gateway.settled == before->gateway.settled &&
@@ -130,9 +131,9 @@ static bool is_unexplained(const struct reading *before,
 static void on_counts(void *context, enum err e, const json_t *answers,
 		      const char *data, const struct err_text *text)
 {
-	struct reading *r = &((struct bridge_chain *)context)->reading;
+	struct counter_reading *r = &((struct bridge_chain *)context)->reading;
 	const json_t *header = json_array_get(answers, ASK_HEADER);
-	const struct reading before = *r;
+	const struct counter_reading before = *r;
 	size_t at = ASK_OPTIONAL;
 
 	(void)data;
@@ -161,7 +162,7 @@ static void on_number(void *context, enum err e, const json_t *number,
 {
 	struct bridge_chain *c = context;
 	const struct evm_address *vault = &c->config->contracts.vault;
-	struct reading *r = &c->reading;
+	struct counter_reading *r = &c->reading;
 	json_t *questions;
 
 	(void)data;
@@ -195,7 +196,7 @@ static void on_number(void *context, enum err e, const json_t *number,
 /* Read again soon after a change or a mismatch, and rarely otherwise. */
 static bool is_due(const struct bridge_chain *c)
 {
-	const struct reading *r = &c->reading;
+	const struct counter_reading *r = &c->reading;
 	uint64_t stagger_ms = c->config->stagger_ms;
 	bool idle = r->calm &&
 		    (!client_is_main(c) ||
@@ -212,7 +213,7 @@ static bool is_due(const struct bridge_chain *c)
 
 static void conclude(struct bridge_chain *c)
 {
-	struct reading *r = &c->reading;
+	struct counter_reading *r = &c->reading;
 
 	if (r->gateway.has_terms && c->digests_from == 0)
 		c->digests_from = r->block;
@@ -229,7 +230,7 @@ static void conclude(struct bridge_chain *c)
 
 void reading_look(struct bridge_chain *c)
 {
-	struct reading *r = &c->reading;
+	struct counter_reading *r = &c->reading;
 	uint64_t waited_ms = clock_mono_ms() - r->since_ms;
 
 	/* The counters now belong to the network that took over. */

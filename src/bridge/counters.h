@@ -14,7 +14,7 @@ struct bridge_chain;
 struct err_text;
 
 /* The contracts as of one block. */
-struct reading {
+struct counter_reading {
 	enum reading_state {
 		READING_NONE,
 		READING_ASKING,

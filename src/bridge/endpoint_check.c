@@ -59,8 +59,11 @@ bool endpoint_check_problem(const struct bridge_chain *c, struct err_text *text)
 		return false;
 	err_set(text, ERR_CHAIN_ANSWER,
 		"RPC endpoint %u %.130s; no endpoint is current, so this node "
-		"misses new deposits and thefts",
-		r.best + 1, r.endpoint[r.best].why.text);
+		"%s",
+		r.best + 1, r.endpoint[r.best].why.text,
+		config_chain_has_contracts(c->config)
+			? "misses new deposits and thefts"
+			: "cannot take a new reading of the token");
 	return true;
 }
 

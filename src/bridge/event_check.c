@@ -68,7 +68,8 @@ static uint64_t first_block(const struct bridge_chain *c, bool batch,
 	return from;
 }
 
-bool event_check_compare(struct bridge_chain *c, const struct reading *r)
+bool event_check_compare(struct bridge_chain *c,
+			 const struct counter_reading *r)
 {
 	const struct chain_state *state = client_state(c);
 	/* A deferred report must not suspend the checks of the vault. */

@@ -11,10 +11,11 @@
 #include <stdbool.h>
 
 struct bridge_chain;
-struct reading;
+struct counter_reading;
 
 /* Compare the events with a finalised reading. Returns true if the state has
  * settled exactly what the reading counts. */
-bool event_check_compare(struct bridge_chain *c, const struct reading *r);
+bool event_check_compare(struct bridge_chain *c,
+			 const struct counter_reading *r);
 
 #endif

@@ -17,6 +17,8 @@ struct ledger;
 struct payload;
 struct store;
 
+enum bridge_message { BRIDGE_POWER_REQUEST, BRIDGE_POWER_RESULT };
+
 struct bridge_host {
 	struct ev_loop *loop;
 	const struct config *config;
@@ -41,6 +43,15 @@ struct bridge_host {
 	void (*forget)(void *context, const struct payload *p);
 	/* Why the last submission on this subject was rejected, or ERR_OK. */
 	enum err (*rejection)(void *context, const struct payload *p);
+
+	/* --- Peers --- */
+
+	/* Returns false if the peer is not connected. */
+	bool (*send)(void *context, const struct public_key *peer,
+		     enum bridge_message kind, struct bytes message);
+	/* A peer that offers a path to the validators, the best first. Returns
+	 * false after the last. */
+	bool (*relay)(void *context, struct public_key *out, size_t index);
 
 	/* --- Operators and clients --- */
 

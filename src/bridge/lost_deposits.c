@@ -105,7 +105,8 @@ bool deposit_renumber(struct bridge_chain *c, struct payload_chain_report *r)
 	return false;
 }
 
-void lost_deposits_compare(struct bridge_chain *c, const struct reading *r)
+void lost_deposits_compare(struct bridge_chain *c,
+			   const struct counter_reading *r)
 {
 	const struct chain_deposit *d = settled_at(c, r->deposits);
 

@@ -13,7 +13,7 @@
 struct bridge_chain;
 struct chain_deposit;
 struct payload_chain_report;
-struct reading;
+struct counter_reading;
 
 /* Settled deposits that the chain no longer has. */
 struct lost_deposits {
@@ -28,7 +28,8 @@ struct lost_deposits {
  * notes a loss if it settled a different deposit. */
 bool deposit_renumber(struct bridge_chain *c, struct payload_chain_report *r);
 /* Compare the ledger with the vault's next sequence number in a reading. */
-void lost_deposits_compare(struct bridge_chain *c, const struct reading *r);
+void lost_deposits_compare(struct bridge_chain *c,
+			   const struct counter_reading *r);
 /* The last settled deposit that is not lost; NULL if there is none. */
 const struct chain_deposit *deposit_last(const struct bridge_chain *c);
 void lost_deposits_look(struct bridge_chain *c);

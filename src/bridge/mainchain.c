@@ -16,6 +16,7 @@
 #include "bridge/host.h"
 #include "bridge/log_range.h"
 #include "bridge/lost_deposits.h"
+#include "bridge/power_work.h"
 #include "bridge/reports.h"
 #include "bridge/rotations.h"
 #include "bridge/shared_reads.h"
@@ -62,7 +63,7 @@ static void forget_contracts(struct bridge_chain *c)
 	c->theft = (struct theft_watch){0};
 	c->lost_deposits = (struct lost_deposits){0};
 	c->range = (struct log_range){0};
-	c->reading = (struct reading){0};
+	c->reading = (struct counter_reading){0};
 	c->bygone = (struct bygone){0};
 	c->foreign = (struct foreign){0};
 	c->vault = (struct vault_check){0};
@@ -87,6 +88,8 @@ void mainchain_poll(struct mainchain *m)
 		rotations_sign(c);
 		contract_check_look(c);
 		safe_watch_poll(c);
+		if (!config_chain_has_contracts(c->config))
+			client_tell(c);
 		if (!c->contract_check.good)
 			continue;
 		if (client_is_open(c)) {
@@ -100,6 +103,8 @@ void mainchain_poll(struct mainchain *m)
 		}
 		client_tell(c);
 	}
+	if (m->power && m->host.is_in_sync(m->host.context))
+		power_work_poll(m->power);
 	mainchain_look_at(m, clock_mono_ms() + LOOK_MS);
 }
 
@@ -286,12 +291,15 @@ enum err mainchain_open(struct mainchain **out, const struct bridge_host *host,
 	*out = m;
 	m->host = *host;
 	m->look_ms = UINT64_MAX;
-	if (c->main_chain_count == 0)
+	if (c->main_chain_count == 0) {
+		m->power = power_work_new(m);
 		return ERR_OK;
+	}
 	e = open_own_key(m, &m->key, SIGNER_KEY, has_contracts(c), text);
 	chain_keys_open(m);
 	for (unsigned i = 0; e == ERR_OK && i < c->main_chain_count; i++)
 		e = open_client(m, c->main_chain[i], text);
+	m->power = power_work_new(m);
 	if (e == ERR_OK)
 		mainchain_look(m);
 	return e;
@@ -319,6 +327,8 @@ void mainchain_free(struct mainchain **bridge)
 
 	if (!m)
 		return;
+	power_routes_fini(&m->routes);
+	power_work_free(&m->power);
 	for (unsigned i = 0; i < m->count; i++)
 		close_client(&m->clients[i]);
 	chain_keys_free(m);

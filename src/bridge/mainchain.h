@@ -17,6 +17,7 @@
 #include "bridge/host.h"
 #include "bridge/log_range.h"
 #include "bridge/lost_deposits.h"
+#include "bridge/power_routes.h"
 #include "bridge/safe_watch.h"
 #include "bridge/shared_reads.h"
 #include "bridge/spending.h"
@@ -47,7 +48,7 @@ struct bridge_chain {
 	struct theft_watch theft;
 	struct lost_deposits lost_deposits;
 	struct log_range range;
-	struct reading reading;
+	struct counter_reading reading;
 	struct bygone bygone;
 	struct foreign foreign;
 	struct vault_check vault;
@@ -90,6 +91,8 @@ struct mainchain {
 	struct chain_keys *keys; /* retired keys; NULL without `key` */
 	struct bridge_chain clients[CONFIG_CHAINS_MAX];
 	unsigned count;
+	struct power_work *power; /* NULL on a network without a token */
+	struct power_routes routes;
 	uint64_t look_ms; /* the time of the next poll */
 };
 

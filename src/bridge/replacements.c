@@ -56,7 +56,8 @@ void arrivals_on_log(struct bridge_chain *c, const struct chain_log *log)
 	}
 }
 
-void arrivals_on_reading(struct bridge_chain *c, const struct reading *r)
+void arrivals_on_reading(struct bridge_chain *c,
+			 const struct counter_reading *r)
 {
 	const bool is_frozen = r->has_safety && r->safety.frozen_since_s != 0;
 	struct arrival *a, *next;

@@ -13,7 +13,7 @@ struct bridge_chain;
 struct chain_batch;
 struct chain_log;
 struct chain_task;
-struct reading;
+struct counter_reading;
 
 /* A chain batch that the gateway may have received during a freeze. */
 struct arrival;
@@ -21,7 +21,8 @@ struct arrival;
 /* Track the events Held and Frozen. */
 void arrivals_on_log(struct bridge_chain *c, const struct chain_log *log);
 /* Forget the arrivals that a finalised reading shows to precede any freeze. */
-void arrivals_on_reading(struct bridge_chain *c, const struct reading *r);
+void arrivals_on_reading(struct bridge_chain *c,
+			 const struct counter_reading *r);
 /* Forget the arrivals from that block on. */
 void arrivals_forget(struct bridge_chain *c, uint64_t block);
 /* Whether the events so far show that the nonce arrived during a freeze that

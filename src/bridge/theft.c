@@ -263,7 +263,8 @@ bool theft_on_log(struct bridge_chain *c, const struct chain_log *log)
 	return true;
 }
 
-bool theft_misses_events(struct bridge_chain *c, const struct reading *r)
+bool theft_misses_events(struct bridge_chain *c,
+			 const struct counter_reading *r)
 {
 	struct theft_watch *w = &c->theft;
 

@@ -15,7 +15,7 @@
 
 struct bridge_chain;
 struct chain_log;
-struct reading;
+struct counter_reading;
 
 enum forgery_kind {
 	FORGED_ROTATION,
@@ -80,7 +80,8 @@ bool theft_was_found_in(struct bridge_chain *c, uint64_t block);
 uint64_t theft_epoch_before_rotation(const struct bridge_chain *c,
 				     uint64_t epoch);
 /* Whether RotationHeld events are missing as of a finalised reading. */
-bool theft_misses_events(struct bridge_chain *c, const struct reading *r);
+bool theft_misses_events(struct bridge_chain *c,
+			 const struct counter_reading *r);
 void theft_look(struct bridge_chain *c);
 /* Whether stolen keys can control the gateway, by any evidence but anchors. */
 bool theft_problem(const struct bridge_chain *c, struct err_text *text);

@@ -159,7 +159,8 @@ bool vault_is_short(const struct bridge_chain *c, struct err_text *text)
 	return true;
 }
 
-bool vault_check_compare(struct bridge_chain *c, const struct reading *r)
+bool vault_check_compare(struct bridge_chain *c,
+			 const struct counter_reading *r)
 {
 	struct vault_check *v = &c->vault;
 	const uint64_t expected = total_at(c, r->block);

@@ -7,7 +7,7 @@
 
 struct bridge_chain;
 struct err_text;
-struct reading;
+struct counter_reading;
 
 struct vault_check {
 	bool known; /* `equal` and `total` are valid; main chain only */
@@ -21,7 +21,8 @@ struct vault_check {
 
 /* Compare the vault with a finalised reading. Returns true if the ledger has
  * the same total. */
-bool vault_check_compare(struct bridge_chain *c, const struct reading *r);
+bool vault_check_compare(struct bridge_chain *c,
+			 const struct counter_reading *r);
 /* Whether the vault is known to differ from the ledger. */
 bool vault_differs(const struct bridge_chain *c);
 /* The action that removes that difference. Returns false if none is needed, or

@@ -31,6 +31,7 @@ libhttp_a_SOURCES = \
 	src/http/news.c src/http/news.h \
 	src/http/openapi.c \
 	src/http/params.c src/http/params.h \
+	src/http/power_limit.c src/http/power_limit.h \
 	src/http/passes.c src/http/passes.h \
 	src/http/probes.c \
 	src/http/reminders.c src/http/reminders.h \

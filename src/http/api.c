@@ -2,6 +2,19 @@
 #include "http/server.h"
 
 #include "admin/json/json.h"
+#include "base/clock.h"
+
+static uint32_t charge(const struct request *r, enum rpc_method_id method,
+		       const json_t *params)
+{
+	struct http_server *s = r->connection->server;
+
+	if (method != RPC_POWER_REQUEST)
+		return 0;
+	return power_limit_charge(&s->power_limit, &s->clients,
+				  r->connection->client, params,
+				  clock_mono_ms());
+}
 
 /* The admin server decides which methods are public. */
 enum err api_serve(struct request *r, struct err_text *text)
@@ -16,6 +29,14 @@ enum err api_serve(struct request *r, struct err_text *text)
 	e = request_params(r, &params, rpc_method(method)->params, text);
 	if (e)
 		return e;
+
+	const uint32_t wait_ms = charge(r, method, params);
+
+	if (wait_ms) {
+		json_decref(params);
+		reply_error(r, ERR_HTTP_LIMIT, "too many new grants", wait_ms);
+		return ERR_OK;
+	}
 	request_ask(r, method, params, reply_answer);
 	return ERR_OK;
 }

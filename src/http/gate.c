@@ -245,6 +245,10 @@ static void ask_node(struct request *r)
 	/* The node then responds with the data for an appeal, and no grant. */
 	if (strcmp(r->path, "/api/appeal.get") == 0)
 		json_put(question.params, "appeal", json_true());
+	if (strcmp(r->path, "/api/power.get") == 0 ||
+	    strcmp(r->path, "/api/power.holder") == 0 ||
+	    strcmp(r->path, "/api/power.request") == 0)
+		json_put(question.params, "power", json_true());
 	r->waiter = (struct waiter){.done = on_access, .arg = r};
 	calls_ask(r->connection->server->calls, &r->waiter, &question);
 }

@@ -10,6 +10,7 @@
 #include "http/calls.h"
 #include "http/clients.h"
 #include "http/gate.h"
+#include "http/power_limit.h"
 #include "http/refused_hosts.h"
 #include "http/site.h"
 #include "http/tls.h"
@@ -50,6 +51,7 @@ struct http_server {
 	struct http_metrics metrics;
 	struct http_hosts hosts;
 	struct gate gate;
+	struct power_limit power_limit;
 	struct calls *calls;
 	struct streams *streams;
 	struct shard *shards;

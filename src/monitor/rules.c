@@ -429,6 +429,34 @@ static const struct rule RULES[RULE_COUNT] = {
 	.wake = "Inform the remaining trustees' operators by the next working "
 		"day.",
 },
+[RULE_TOKEN_OUTAGE] = {
+	"TokenOutage", SEVERITY_CRITICAL, .is_public = true,
+	.when = {METRIC_POWER_OUTAGE, TEST_ABOVE, 0},
+	.yields_to = &RULES[RULE_NETWORK_HALTED],
+	.for_s = MINUTE,
+	.summary = "Too few validators can read the token that gives voting "
+		"power.",
+	.voters = "Holders whose power is not attested yet cannot vote. Open "
+		"votes are extended until the outage ends.",
+	.command = "bcai-gov health",
+	.then = "The `power` row of each validator names its problem. Check "
+		"the RPC provider and its request quota, or add a second [RPC "
+		"endpoint](operations/evm-endpoints.md).",
+	.wake = "Page the operators of the validators.",
+},
+[RULE_POWER_DISPUTED] = {
+	"PowerDisputed", SEVERITY_WARNING,
+	.when = {METRIC_POWER_DISPUTES, TEST_GREW, HOUR},
+	.summary = "Another validator reported token data that this node "
+		"cannot confirm.",
+	.voters = "Voting continues. False voting power needs more than two "
+		"thirds of the validators' weight.",
+	.command = "bcai-gov health",
+	.then = "The `power` row names the validator. If the other validators "
+		"name it too, it is dishonest or has a faulty RPC endpoint. If "
+		"they name this node, replace this node's endpoint.",
+	.wake = "Contact the validator's operator by the next working day.",
+},
 [RULE_CHAIN_UNREACHABLE] = {
 	"ChainUnreachable", SEVERITY_WARNING,
 	.when = {METRIC_CHAIN_REACHABLE, TEST_BELOW, 1},

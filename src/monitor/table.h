@@ -353,6 +353,25 @@
 	  DETECTOR, \
 	  "Detector alerts in the blocks that this node applied. Excludes " \
 	  "alerts that were a day old or older when applied.") \
+	/* Voting power from a token. */ \
+	X(POWER_HOLDERS, "bcai_power_holders", GAUGE, NONE, NONE, \
+	  "Number of token holders with an account. Like all metrics of " \
+	  "`bcai_power`, it is absent on a network without a token.") \
+	X(POWER_OUTAGE, "bcai_power_outage", GAUGE, FLAG, NONE, \
+	  "1 while open votes are extended because the validators cannot " \
+	  "read the token.") \
+	X(POWER_READING_AGE, "bcai_power_reading_age_seconds", GAUGE, SECONDS, \
+	  NONE, \
+	  "Age of the EVM block of the newest reading. Absent before the " \
+	  "first reading.") \
+	X(POWER_CALLS, "bcai_power_calls_total", COUNTER, NONE, NONE, \
+	  "RPC calls for readings, voting power and wallet signatures.") \
+	X(POWER_LIMITED, "bcai_power_limited_total", COUNTER, NONE, NONE, \
+	  "Requests for voting power that this validator refused because an " \
+	  "allowance was spent.") \
+	X(POWER_DISPUTES, "bcai_power_disputes_total", COUNTER, NONE, NONE, \
+	  "Readings and entries of other validators that this validator " \
+	  "found to be false.") \
 	/* EVM chains. */ \
 	X(CHAIN_REACHABLE, "bcai_chain_reachable", GAUGE, FLAG, CHAIN, \
 	  "1 if at least one RPC endpoint of the chain responds.") \

@@ -46,6 +46,27 @@ static enum err rejection(void *context, const struct payload *p)
 	return own_txs_problem(n->own_txs, p);
 }
 
+static bool send_message(void *context, const struct public_key *peer,
+			 enum bridge_message kind, struct bytes message)
+{
+	const struct node *n = context;
+	const uint8_t wire = kind == BRIDGE_POWER_REQUEST ? WIRE_POWER_REQUEST
+							  : WIRE_POWER_RESULT;
+
+	return net_send(n->net, peer, wire_kind_class(wire), wire, message.data,
+			message.size) == ERR_OK;
+}
+
+static bool relay(void *context, struct public_key *out, size_t index)
+{
+	const struct node *n = context;
+
+	if (index >= n->tx_relay.offer_count)
+		return false;
+	*out = n->tx_relay.offers[index].peer;
+	return true;
+}
+
 static void alert(void *context, const char *kind, uint32_t proposal)
 {
 	struct node *n = context;
@@ -139,6 +160,8 @@ enum err bridge_host_open(struct node *n, struct err_text *text)
 		.submit = submit,
 		.forget = forget,
 		.rejection = rejection,
+		.send = send_message,
+		.relay = relay,
 		.alert = alert,
 		.label = label,
 		.respond = respond,
@@ -153,6 +176,18 @@ enum err bridge_host_open(struct node *n, struct err_text *text)
 	ev_timer_init(&n->bridge_timer, on_timer, 0, 0);
 	n->bridge_timer.data = n;
 	return mainchain_open(&n->mainchain, &host, text);
+}
+
+void bridge_host_on_message(struct node *n, const struct public_key *peer,
+			    uint8_t kind, struct bytes body)
+{
+	if (!mainchain_on_message(n->mainchain, peer,
+				  kind == WIRE_POWER_REQUEST
+					  ? BRIDGE_POWER_REQUEST
+					  : BRIDGE_POWER_RESULT,
+				  body))
+		net_peer_penalise(n->net, peer, 20,
+				  "sent an invalid message about voting power");
 }
 
 void bridge_host_close(struct node *n)

@@ -27,6 +27,11 @@ check_PROGRAMS += tests/bench/hidden-proofs
 tests_bench_hidden_proofs_SOURCES = tests/bench/hidden_proofs.c $(SECRET_SAMPLE)
 tests_bench_hidden_proofs_LDADD = $(tests_bench_lists_LDADD)
 
+EXTRA_DIST += tests/bench/token_holders.py
+check_PROGRAMS += tests/bench/holder-requests
+tests_bench_holder_requests_SOURCES = tests/bench/holder_requests.c
+tests_bench_holder_requests_LDADD = $(tests_bench_lists_LDADD)
+
 check_PROGRAMS += tests/bench/abuse
 tests_bench_abuse_SOURCES = tests/bench/abuse.c
 tests_bench_abuse_LDADD = $(PROTO_LIBS) $(LEDGER_LIBS)
@@ -55,5 +60,6 @@ bench: all tests/bench/bench_governance$(EXEEXT) \
 	tests/bench/delay-proxy$(EXEEXT) tests/bench/scale$(EXEEXT) \
 	tests/bench/marking$(EXEEXT) tests/bench/hidden-proofs$(EXEEXT) \
 	tests/bench/election-state$(EXEEXT) nodesim$(EXEEXT) \
+	tests/bench/holder-requests$(EXEEXT) \
 	tests/bench/counting$(EXEEXT) tests/daemon/programs/clockstep.so
 	$(srcdir)/tests/bench/run $(builddir) $(FIGURES)

@@ -332,7 +332,7 @@ static json_t *turnout_value(const struct governance *g)
 			 json_count(index_turnout(ix, p->number)));
 		json_put(o, "ballots",
 			 json_count(governance_ballot_count(g, p->number)));
-		json_put(o, "eligible", json_count(p->total.voters));
+		json_put(o, "eligible", json_eligible(&p->total));
 		json_push(list, o);
 	}
 	return list;
@@ -352,7 +352,7 @@ enum err rpc_STATS_GET_handler(struct rpc_call *call)
 	json_put(o, "epoch", json_count(governance_epoch(g, &epoch_ends_ms)));
 	json_put(o, "epoch_ends_ms", json_u64(epoch_ends_ms));
 	json_put(o, "accounts", json_count(governance_account_count(g)));
-	json_put(o, "voters", json_count(total->voters));
+	json_put(o, "voters", json_eligible(total));
 	json_put(o, "stake", json_u64(total->power.tokens));
 	json_put(o, "quadratic", json_u64(total->power.quadratic));
 	json_put(o, "reputation", json_u64(total->power.reputation));

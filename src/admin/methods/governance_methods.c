@@ -71,7 +71,7 @@ static json_t *sums_value(const struct proposal *p,
 	json_put(o, "choices", part);
 	part = json_object();
 	json_put(part, "weight", json_u128(r.base));
-	json_put(part, "voters", json_count(total->voters));
+	json_put(part, "voters", json_eligible(total));
 	if (p->electorate_ms > 0)
 		json_put(part, "members_before_ms", json_u64(p->electorate_ms));
 	json_put_flag(part, "includes_invitations",

@@ -2,6 +2,7 @@
  * network.get, state.proof, state.closed, state.part and attached proofs. */
 #include "admin/methods/state_methods.h"
 
+#include "admin/methods/power_methods.h"
 #include "admin/methods/retired_lookup.h"
 #include "admin/json/action_json.h"
 #include "admin/methods/values.h"
@@ -54,6 +55,10 @@ enum err rpc_NETWORK_GET_handler(struct rpc_call *call)
 		 json_u64(now_ms > last->time_ms ? now_ms : last->time_ms));
 	if (named->count > 0)
 		json_put(o, "trustees", keys_value(named_trustees_keys(named)));
+	if (governance_token(call_governance(call)))
+		json_put(o, "token",
+			 voting_token_value(
+				 governance_token(call_governance(call))));
 	if (json_object_get(call->params, "file_from"))
 		put_file(o, genesis->file, call_number(call, "file_from", 0));
 	call->result = o;

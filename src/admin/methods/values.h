@@ -33,6 +33,14 @@ static inline json_t *json_ordinal(uint32_t number)
 	return number ? json_count(number) : json_null();
 }
 
+/* The number of eligible voters. A token's supply has no voters to count. */
+static inline json_t *json_eligible(const struct power_sum *total)
+{
+	return total->voters == 0 && total->power.tokens > 0
+		       ? json_null()
+		       : json_count(total->voters);
+}
+
 /* --- member_names.c ---
  * Beside the key `account` stands `name`, beside another key X stands X_name,
  * and beside a list of keys X_names. NO_ACCOUNT gives nulls. */

@@ -80,7 +80,7 @@ json_t *expect_stats(struct proven *s, const json_t *params, const json_t *said)
 	(void)said;
 	json_put(o, "epoch", json_count(t.epoch));
 	json_put(o, "accounts", json_count(t.accounts));
-	json_put(o, "voters", json_count(t.eligible.voters));
+	json_put(o, "voters", json_eligible(&t.eligible));
 	json_put(o, "stake", json_u64(t.eligible.power.tokens));
 	json_put(o, "quadratic", json_u64(t.eligible.power.quadratic));
 	json_put(o, "reputation", json_u64(t.eligible.power.reputation));

@@ -96,8 +96,9 @@ static const struct rpc_field STATS_GET_RESULT[] = {
 	{"epoch_ends_ms", "time", UNIT_TIME,
 	 "Time at which the current governance epoch ends"},
 	{"accounts", "number", UNIT_COUNT, "Total number of accounts"},
-	{"voters", "number", UNIT_COUNT,
-	 "Number of accounts that are eligible to vote"},
+	{"voters", "number or null", UNIT_COUNT,
+	 "Number of accounts that are eligible to vote; null if voting power "
+	 "comes from a token"},
 	{"stake", "decimal", UNIT_TOKENS,
 	 "Total mature stake of eligible accounts, in micro-tokens"},
 	{"quadratic", "decimal", UNIT_WEIGHT,
@@ -131,7 +132,8 @@ static const struct rpc_field STATS_GET_RESULT[] = {
 	{"ended.ballots", "decimal", UNIT_COUNT,
 	 "Total number of ballots in the completed votes"},
 	{"ended.eligible", "decimal", UNIT_COUNT,
-	 "Number of eligible voters, summed over the completed votes"},
+	 "Number of eligible voters, summed over the completed votes; 0 if "
+	 "voting power comes from a token"},
 	{"turnout[].proposal", "number", UNIT_ID,
 	 "Proposal number. The last 20 completed votes are listed, newest "
 	 "first"},
@@ -145,8 +147,9 @@ static const struct rpc_field STATS_GET_RESULT[] = {
 	 "Voting power cast, in millionths of the eligible total"},
 	{"turnout[].ballots", "number", UNIT_COUNT,
 	 "Number of ballots on the proposal"},
-	{"turnout[].eligible", "number", UNIT_COUNT,
-	 "Number of accounts that were eligible to vote on the proposal"},
+	{"turnout[].eligible", "number or null", UNIT_COUNT,
+	 "Number of accounts that were eligible to vote on the proposal; null "
+	 "if voting power comes from a token"},
 	{"ballots", "decimal", UNIT_COUNT,
 	 "Number of counted ballots on all proposals; a replaced ballot is not "
 	 "counted"},

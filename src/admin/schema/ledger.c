@@ -176,6 +176,8 @@ static const struct rpc_field NETWORK_GET_RESULT[] = {
 	{"trustees[]", "hash or absent", UNIT_KEY,
 	 "Node keys of the named trustees of hidden votes; absent if the "
 	 "validators are the trustees"},
+	{"token", "voting_token or absent", UNIT_NONE,
+	 "Token that gives voting power, as in `head`; absent without one"},
 	{"file", "hex or absent", UNIT_NONE,
 	 "Up to 131,072 bytes of the genesis file, starting at `file_from`; "
 	 "absent without that parameter"},

@@ -3,6 +3,7 @@
 
 #include "admin/schema/election_fields.h"
 #include "admin/schema/hidden_fields.h"
+#include "admin/schema/power.h"
 
 static const struct rpc_field OUTCOME[] = {
 	{"code", "number", UNIT_ID, "Error number; 0 for success"},
@@ -106,8 +107,9 @@ static const struct rpc_field TALLY[] = {
 	{"eligible.weight", "decimal", UNIT_WEIGHT,
 	 "Total voting power of all eligible accounts; the current total "
 	 "unless voting has opened"},
-	{"eligible.voters", "number", UNIT_COUNT,
-	 "Number of eligible accounts"},
+	{"eligible.voters", "number or null", UNIT_COUNT,
+	 "Number of eligible accounts; null if voting power comes from a "
+	 "token"},
 	{"eligible.members_before_ms", "decimal or absent", UNIT_TIME,
 	 "For a vote on the membership register: the members from before this "
 	 "time are eligible (members.md 5.4)"},
@@ -808,6 +810,8 @@ const struct rpc_object *rpc_objects(void)
 		{"option", OPTION},
 		{"election", ELECTION_FIELDS},
 		{"trustees", TRUSTEES_FIELDS},
+		{"voting_token", TOKEN_FIELDS},
+		{"reading", READING_FIELDS},
 		{"mark", MARK_FIELDS},
 		{"candidacy", CANDIDACY_FIELDS},
 		{"act", ACT},

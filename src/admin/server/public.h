@@ -20,7 +20,9 @@
 #define PUBLIC_TALLY "public.tally"
 /* Takes {key, submit?, receipt?} and returns {grant} or ERR_NO_ACCESS. `submit`
  * and `receipt` are the parameter `tx` of tx.submit and of receipt.get. With
- * {key, appeal: true}, a key without access gets the result of appeal.get. */
+ * {key, appeal: true}, a key without access gets the result of appeal.get.
+ * With {key, power: true}, any key may call the methods with which a token
+ * holder gets an account. */
 #define PUBLIC_ACCESS	      "public.access"
 #define PUBLIC_GRANT_READ     "read"	 /* everything, until it is revoked */
 #define PUBLIC_GRANT_ONCE     "once"	 /* only this request */

@@ -11,6 +11,7 @@
 #include "base/hex.h"
 #include "crypto/keyed_uthash.h"
 #include "governance/members/readers.h"
+#include "governance/power/power.h"
 #include "governance/proposals/actions.h"
 #include "ledger/ledger.h"
 #include "proto/codec_tx.h"
@@ -265,7 +266,9 @@ enum err access_handler(struct rpc_call *call)
 	call_key(call, "key", &k.key);
 	if (may_read(s, &k, clock_wall_ms()))
 		remember(s, &k);
-	else if (has_signed(call, &k))
+	else if (has_signed(call, &k) ||
+		 (json_get_flag(call->params, "power") &&
+		  governance_token(governance_of(s))))
 		grant = PUBLIC_GRANT_ONCE;
 	else
 		grant = grant_submission(&k,

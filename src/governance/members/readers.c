@@ -2,6 +2,7 @@
 
 #include "governance/internal.h"
 #include "governance/offices/offices.h"
+#include "governance/power/power.h"
 
 static bool is_member(const struct governance *g, uint32_t account,
 		      uint64_t now_ms)
@@ -112,6 +113,10 @@ bool governance_key_may_read(const struct governance *g,
 {
 	if (now_ms < g->advance.time_ms)
 		now_ms = g->advance.time_ms;
+	if (account != NO_ACCOUNT && governance_holder(g, account))
+		return !governance_account(g, account)->excluded &&
+		       holder_check_key(governance_holder(g, account), key,
+					now_ms, NULL) == ERR_OK;
 	if (account != NO_ACCOUNT) {
 		if (is_under_appeal(g, key, account))
 			return true;

@@ -893,6 +893,7 @@ const struct admin_backend NODE_BACKEND = {
 	.simulate_shared = backend_simulate_shared,
 	.balance = backend_balance,
 	.account = backend_account,
+	.request_power = backend_request_power,
 	.payments = backend_payments,
 	.decode_call = chain_call_decode,
 	.local_anchors = backend_local_anchors,

@@ -64,6 +64,12 @@ enum err backend_payments(void *ctx, struct json_t **out,
 	return mainchain_payments(bridge_of(ctx), out, batch);
 }
 
+void backend_request_power(void *ctx, struct power_progress *out,
+			   const struct power_request *request)
+{
+	mainchain_request_power(bridge_of(ctx), out, request);
+}
+
 void backend_describe_call(void *ctx, char *out, size_t size,
 			   const struct chain_call *call,
 			   const struct chain_contracts *ours)

@@ -13,6 +13,8 @@ enum err backend_relay_now(void *ctx, uint64_t chain, uint64_t nonce,
 			   struct err_text *text) MUST_USE;
 enum err backend_object(void *ctx, uint64_t chain, uint64_t nonce,
 			struct err_text *text) MUST_USE;
+void backend_request_power(void *ctx, struct power_progress *out,
+			   const struct power_request *request);
 void backend_describe_call(void *ctx, char *out, size_t size,
 			   const struct chain_call *call,
 			   const struct chain_contracts *ours);

@@ -6,6 +6,7 @@
 #include "base/assert.h"
 #include "base/log.h"
 #include "net/codec.h"
+#include "node/bridge_host.h"
 #include "node/api/events.h"
 #include "node/archive/archive.h"
 #include "node/commit/commit.h"
@@ -578,6 +579,10 @@ void receive_message(void *context, const struct public_key *peer, uint8_t kind,
 	case WIRE_TX_RELAY:
 		sync_tell_eagerly(n, peer);
 		tx_relay_on_tx(n, peer, body);
+		break;
+	case WIRE_POWER_REQUEST:
+	case WIRE_POWER_RESULT:
+		bridge_host_on_message(n, peer, kind, body);
 		break;
 	case WIRE_RELAY_OFFER:
 		tx_relay_on_offer(n, peer, body);

@@ -121,6 +121,10 @@ static struct subject subject_of(const struct payload *p)
 		s.part = p->trustee.part << 16 | p->trustee.round << 8 |
 			 p->trustee.step;
 		s.number = p->trustee.proposal;
+	} else if (p->kind == PAYLOAD_POWER_PAGE) {
+		s.part = p->power_page.kind;
+	} else if (p->kind == PAYLOAD_POWER_CONFIRM) {
+		s.number = p->power_confirm.page;
 	}
 	return s;
 }

@@ -57,6 +57,8 @@ TROUBLES = [
     ("TrusteeOverdue", 5, {"trustee_awaited_seconds": 31}),
     ("TrusteeBarred", 0, {"trustees_barred_total": 1}),
     ("NoSpareTrustee", 600, {"hidden_votes_without_spare": 1}),
+    ("TokenOutage", 60, {"power_outage": 1}),
+    ("PowerDisputed", 0, {"power_disputes_total": 1}),
     ("ChainUnreachable", 300, {'chain_reachable chain="1"': 0}),
     ("ChainUnusable", 300, {'chain_problem chain="1"': 1}),
     ("ChainEndpointStale", 300, {'chain_endpoints_stale chain="1"': 1}),

@@ -250,6 +250,9 @@ static bool is_tested_with_processes(const char *name)
 		"vote_key",
 		"trustees",
 		"spoiled",
+		"token",
+		"voting_token",
+		"reading",
 		"votes[].spoiled",
 		"ballots[].spoiled",
 		"proxy",
@@ -501,7 +504,9 @@ static bool needs_real_node(enum rpc_method_id id)
 	       id == RPC_AUDIT_TAIL || id == RPC_ACTION_SIMULATE ||
 	       id == RPC_ELECTION_GET || id == RPC_TREASURY_FOREIGN ||
 	       id == RPC_STATE_PART || id == RPC_TX_CHECK ||
-	       id == RPC_PLAINTEXT_LIST || id == RPC_PROXY_LIST;
+	       id == RPC_PLAINTEXT_LIST || id == RPC_PROXY_LIST ||
+	       id == RPC_POWER_GET || id == RPC_POWER_HOLDER ||
+	       id == RPC_POWER_REQUEST;
 }
 
 static void check_actions(struct fake *f)

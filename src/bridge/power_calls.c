@@ -1,0 +1,457 @@
+#include "bridge/power_calls.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "bridge/endpoint_check.h"
+#include "bridge/mainchain.h"
+#include "bridge/power_work.h"
+#include "chain/token_votes.h"
+#include "crypto/keyed_uthash.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <utlist.h>
+
+#define GATHER_MS     250U /* between batches that are not full */
+#define FAILED_MS     3000U
+#define PAUSE_MIN_MS  1000U
+#define PAUSE_MAX_MS  16000U
+#define WALLET_MS     60000U /* its owners can change, or approve a message */
+#define PROBE_WINDOWS 12U    /* in power.outage_ms */
+
+/* Buckets count in units of 1/86,400 of a call, so that their rate per second
+ * is the number of calls per day. */
+#define CALL		 (MS_DAY / MS_SECOND)
+#define VOTES_BURST	 1024U
+#define WALLETS_BURST	 64U
+#define BUDGET_PART	 20U	 /* of calls_per_day, for each bucket */
+#define UNBUDGETED_CALLS 200000U /* the same without a budget */
+#define ENTRY		 (MS_HOUR / MS_SECOND) /* one an hour */
+#define ENTRIES_BURST	 12U
+
+struct power_call {
+	struct hash id;
+	enum err result;   /* ERR_BUSY while queued or in progress */
+	uint64_t until_ms; /* when the result expires */
+	uint64_t power;
+	uint32_t reading;
+	json_t *request;	  /* owned, until it is sent */
+	struct power_payer payer; /* zeros once it is refunded */
+	struct bucket entries;
+	struct power_call *prev, *next; /* in its queue */
+	UT_hash_handle hh;
+};
+
+/* --- Allowances --- */
+
+static bool take(const struct power_work *w, struct bucket *bucket,
+		 uint64_t calls, uint64_t divisor, uint64_t burst)
+{
+	const uint64_t budget = w->chain->config->calls_per_day;
+	const uint64_t rate = budget ? budget / BUDGET_PART : UNBUDGETED_CALLS;
+
+	return bucket_take(bucket, clock_mono_ms(), calls * CALL,
+			   1 + rate / divisor, burst * CALL);
+}
+
+static bool charge(const struct power_work *w, const struct power_payer *payer,
+		   unsigned calls, bool is_wallet)
+{
+	const uint64_t burst = is_wallet ? WALLETS_BURST : VOTES_BURST;
+	struct power_allowance *group = payer->group;
+	struct bucket *own =
+		is_wallet ? &payer->own->wallets : &payer->own->votes;
+
+	if (!take(w, own, calls, payer->divisor, burst))
+		return false;
+	if (!group || take(w, is_wallet ? &group->wallets : &group->votes,
+			   calls, 1, 2 * burst))
+		return true;
+	bucket_give_back(own, calls * CALL, burst * CALL);
+	return false;
+}
+
+bool power_calls_charge(const struct power_work *w,
+			const struct power_payer *payer, unsigned calls)
+{
+	return charge(w, payer, calls, false);
+}
+
+static void refund(struct power_call *call)
+{
+	if (call->payer.own)
+		bucket_give_back(&call->payer.own->votes, CALL,
+				 VOTES_BURST * CALL);
+	if (call->payer.group)
+		bucket_give_back(&call->payer.group->votes, CALL,
+				 VOTES_BURST * CALL * 2);
+	call->payer = (struct power_payer){0};
+}
+
+/* --- The cache --- */
+
+static struct power_call *find(const struct power_calls *all,
+			       const struct hash *id)
+{
+	struct power_call *call = NULL;
+
+	HASH_FIND(hh, all->by_id, id, sizeof(*id), call);
+	return call;
+}
+
+static void drop(struct power_calls *all, struct power_call *call)
+{
+	HASH_DEL(all->by_id, call);
+	json_decref(call->request);
+	free(call);
+}
+
+void power_calls_fini(struct power_calls *calls)
+{
+	while (calls->by_id)
+		drop(calls, calls->by_id);
+}
+
+static bool make_room(struct power_calls *all)
+{
+	struct power_call *oldest = all->by_id;
+
+	if (HASH_COUNT(all->by_id) < POWER_CALLS_CACHED)
+		return true;
+	while (oldest && oldest->result == ERR_BUSY)
+		oldest = oldest->hh.next;
+	if (oldest)
+		drop(all, oldest);
+	return oldest != NULL;
+}
+
+static bool is_current(const struct power_call *call)
+{
+	return call &&
+	       (call->result == ERR_BUSY || clock_mono_ms() < call->until_ms);
+}
+
+/* Create the call, or reuse its expired entry. A NULL `payer` is not charged.
+ */
+static enum err begin(struct power_work *w, struct power_call **out,
+		      const struct hash *id, const struct power_payer *payer,
+		      bool is_wallet)
+{
+	struct power_calls *all = &w->calls;
+
+	if (clock_mono_ms() < all->paused_ms)
+		return ERR_CHAIN_UNREACHABLE;
+	if ((payer && !charge(w, payer, 1, is_wallet)) ||
+	    (!*out && !make_room(all)))
+		return ERR_RATE_LIMITED;
+	if (!*out) {
+		*out = mem_alloc(sizeof(**out));
+		(*out)->id = *id;
+		HASH_ADD(hh, all->by_id, id, sizeof(*id), *out);
+	}
+	(*out)->result = ERR_BUSY;
+	if (payer)
+		(*out)->payer = *payer;
+	return ERR_OK;
+}
+
+static void finish(struct power_call *call, enum err result, uint64_t for_ms)
+{
+	call->result = result;
+	call->until_ms = for_ms ? clock_mono_ms() + for_ms : UINT64_MAX;
+}
+
+/* --- Votes --- */
+
+/* `window` is 0 except for a probe. */
+static struct hash votes_id(const struct reading *reading,
+			    const struct evm_address *address, uint64_t window)
+{
+	struct hash id = {{0}};
+	struct writer w;
+
+	writer_init(&w, id.b, sizeof(id.b));
+	write_u32(&w, reading->epoch);
+	write_bytes(&w, address->b, EVM_ADDRESS_BYTES);
+	write_u64(&w, window);
+	return id;
+}
+
+static enum err look_up(struct power_work *w, uint64_t *out,
+			const struct reading *reading,
+			const struct evm_address *address, uint64_t window,
+			const struct power_payer *payer)
+{
+	const struct hash id = votes_id(reading, address, window);
+	struct power_calls *all = &w->calls;
+	struct power_call *call = find(all, &id);
+
+	if (is_current(call)) {
+		*out = call->power;
+		return call->result;
+	}
+	if (clock_mono_ms() < all->missing_ms &&
+	    hash_equal(&all->missing, &reading->point.block_hash))
+		return ERR_CHAIN_UNREACHABLE;
+
+	const enum err e = begin(w, &call, &id, payer, false);
+
+	if (e)
+		return e;
+	call->reading = reading->epoch;
+	call->request = token_request_votes(
+		&w->token->address, w->token->source == TOKEN_SOURCE_COMPOUND,
+		address, reading->point.timepoint);
+	DL_APPEND(all->votes_queue, call);
+	return ERR_BUSY;
+}
+
+enum err power_call_votes(struct power_work *w, uint64_t *out,
+			  const struct reading *reading,
+			  const struct evm_address *address,
+			  const struct power_payer *payer)
+{
+	return look_up(w, out, reading, address, 0, payer);
+}
+
+enum err power_call_probe(struct power_work *w, const struct reading *reading,
+			  uint64_t time_ms)
+{
+	const uint64_t window_ms =
+		1 +
+		governance_param_global(governance_params(power_governance(w)),
+					PARAM_POWER_OUTAGE_MS) /
+			PROBE_WINDOWS;
+	uint64_t unused = 0;
+
+	return look_up(w, &unused, reading, &w->token->address,
+		       1 + time_ms / window_ms, NULL);
+}
+
+void power_call_refund(struct power_work *w, const struct reading *reading,
+		       const struct evm_address *address)
+{
+	const struct hash id = votes_id(reading, address, 0);
+	struct power_call *call = find(&w->calls, &id);
+
+	if (call)
+		refund(call);
+}
+
+bool power_call_count_entry(struct power_work *w, const struct reading *reading,
+			    const struct evm_address *address)
+{
+	const struct hash id = votes_id(reading, address, 0);
+	struct power_call *call = find(&w->calls, &id);
+
+	return !call || bucket_take(&call->entries, clock_mono_ms(), ENTRY, 1,
+				    ENTRIES_BURST * ENTRY);
+}
+
+static void pause_calls(struct power_calls *all, const struct err_text *why)
+{
+	all->problem = *why;
+	all->pause_ms = all->pause_ms ? 2 * all->pause_ms : PAUSE_MIN_MS;
+	if (all->pause_ms > PAUSE_MAX_MS)
+		all->pause_ms = PAUSE_MAX_MS;
+	all->paused_ms = clock_mono_ms() + all->pause_ms;
+}
+
+/* Without this check, an endpoint on another fork would return the votes of
+ * another history, in which the same tokens can belong to other holders. */
+static bool has_block(struct power_work *w, const json_t *result)
+{
+	struct power_calls *all = &w->calls;
+	const struct reading *reading =
+		governance_reading(power_governance(w), all->batch[0]->reading);
+	struct token_header header;
+	const bool is_there = token_header(&header, result);
+
+	if (is_there && hash_equal(&header.hash, &reading->point.block_hash))
+		return true;
+	all->missing = reading->point.block_hash;
+	all->missing_ms = clock_mono_ms() + FAILED_MS;
+	err_set(&all->problem, ERR_CHAIN_ANSWER,
+		"block %" PRIu64 " of reading %" PRIu32 " %s",
+		reading->point.block, reading->epoch,
+		is_there ? "has another hash at the RPC endpoint, which is on "
+			   "a fork, or the chain was reorganised"
+			 : "is not available at the RPC endpoint");
+	return false;
+}
+
+static void take_votes(struct power_work *w, struct power_call *call,
+		       const json_t *result)
+{
+	struct err_text why = {"the result is not an amount of votes"};
+	struct u256 votes;
+
+	if (token_amount(&votes, result) &&
+	    power_from_votes(&call->power, w->token, &votes)) {
+		finish(call, ERR_OK, 0);
+		return;
+	}
+	(void)chain_result_error(result, &why);
+	w->calls.problem = why;
+	finish(call, ERR_CHAIN_UNREACHABLE, FAILED_MS);
+}
+
+static void on_batch(void *context, enum err e, const json_t *results,
+		     const char *data, const struct err_text *text)
+{
+	struct power_work *w = context;
+	struct power_calls *all = &w->calls;
+
+	(void)data;
+	all->problem.text[0] = '\0';
+	if (e)
+		pause_calls(all, text);
+	else
+		all->pause_ms = 0;
+
+	const bool is_valid =
+		!e && has_block(w, json_array_get(results, all->batch_count));
+
+	for (size_t i = 0; i < all->batch_count; i++) {
+		if (is_valid)
+			take_votes(w, all->batch[i],
+				   json_array_get(results, i));
+		else
+			finish(all->batch[i], ERR_CHAIN_UNREACHABLE,
+			       PAUSE_MIN_MS);
+		/* The pause bounds these calls. */
+		if (e)
+			refund(all->batch[i]);
+	}
+	all->batch_count = 0;
+	mainchain_look(w->main);
+}
+
+static void add_to_batch(struct power_calls *all, json_t *requests,
+			 struct power_call *call)
+{
+	DL_DELETE(all->votes_queue, call);
+	json_array_append_new(requests, call->request);
+	call->request = NULL;
+	all->batch[all->batch_count++] = call;
+}
+
+/* The header comes last, so that it also reveals a reorganisation during the
+ * batch. */
+static void send_batch(struct power_work *w)
+{
+	struct power_calls *all = &w->calls;
+	const struct reading *reading = governance_reading(
+		power_governance(w), all->votes_queue->reading);
+	json_t *requests = json_array();
+	struct power_call *next = all->votes_queue;
+
+	while (next && all->batch_count < POWER_BATCH_CALLS) {
+		struct power_call *call = next;
+
+		next = call->next;
+		if (call->reading == reading->epoch)
+			add_to_batch(all, requests, call);
+	}
+	json_array_append_new(requests,
+			      token_request_header(reading->point.block));
+	all->sent += json_array_size(requests);
+	all->next_batch_ms = all->votes_queue ? 0 : clock_mono_ms() + GATHER_MS;
+	chain_rpc_each(w->chain->rpc, requests, on_batch, w);
+}
+
+/* --- Wallets --- */
+
+void power_grant_digest(struct hash *out, const struct power_work *w,
+			const struct power_entry *entry)
+{
+	const struct grant_scope scope = {&w->main->host.genesis_hash, w->token,
+					  &entry->address};
+
+	grant_digest(out, &scope, &entry->grant);
+}
+
+enum err power_call_wallet(struct power_work *w,
+			   const struct power_entry *entry,
+			   const struct power_payer *payer)
+{
+	const struct bytes signature = entry->grant.signature;
+	struct hash digest;
+	struct hash id;
+
+	power_grant_digest(&digest, w, entry);
+	keccak256(&id, signature.data, signature.size);
+	keccak256_pair(&id, &digest, &id);
+
+	struct power_call *call = find(&w->calls, &id);
+	struct err_text unused;
+
+	if (is_current(call))
+		return call->result;
+	/* Its state may show the wallet's former owners. */
+	if (endpoint_check_problem(w->chain, &unused))
+		return ERR_CHAIN_UNREACHABLE;
+
+	const enum err e = begin(w, &call, &id, payer, true);
+
+	if (e)
+		return e;
+	call->request =
+		token_request_signature(&entry->address, &digest, signature);
+	DL_APPEND(w->calls.wallet_queue, call);
+	return ERR_BUSY;
+}
+
+static void on_wallet(void *context, enum err e, const json_t *results,
+		      const char *data, const struct err_text *text)
+{
+	struct power_work *w = context;
+	const enum token_verdict verdict =
+		e ? TOKEN_SIGNATURE_UNKNOWN
+		  : token_signature_verdict(json_array_get(results, 0));
+
+	(void)data;
+	(void)text;
+	if (verdict == TOKEN_SIGNATURE_VALID)
+		finish(w->calls.wallet, ERR_OK, WALLET_MS);
+	else
+		finish(w->calls.wallet,
+		       verdict == TOKEN_SIGNATURE_INVALID
+			       ? ERR_BAD_GRANT
+			       : ERR_CHAIN_UNREACHABLE,
+		       FAILED_MS);
+	w->calls.wallet = NULL;
+	mainchain_look(w->main);
+}
+
+/* A stranger chooses the code, so each call has its own request, and its
+ * failure pauses no other call. */
+static void send_wallet(struct power_work *w)
+{
+	struct power_calls *all = &w->calls;
+	struct power_call *call = all->wallet_queue;
+
+	DL_DELETE(all->wallet_queue, call);
+	all->wallet = call;
+	all->sent++;
+	chain_rpc_each(w->chain->rpc, json_pack("[o]", call->request),
+		       on_wallet, w);
+	call->request = NULL;
+}
+
+void power_calls_send(struct power_work *w)
+{
+	struct power_calls *all = &w->calls;
+	const uint64_t due_ms = all->paused_ms > all->next_batch_ms
+					? all->paused_ms
+					: all->next_batch_ms;
+
+	if (all->wallet_queue && !all->wallet)
+		send_wallet(w);
+	if (!all->votes_queue || all->batch_count > 0)
+		return;
+	if (clock_mono_ms() >= due_ms)
+		send_batch(w);
+	else
+		mainchain_look_at(w->main, due_ms);
+}

@@ -1,0 +1,300 @@
+#include "bridge/power_readings.h"
+
+#include "base/clock.h"
+#include "bridge/contract_calls.h"
+#include "bridge/endpoint_check.h"
+#include "bridge/mainchain.h"
+#include "bridge/power_work.h"
+#include "chain/token_votes.h"
+
+#include <inttypes.h>
+
+#define WINDOW_S     900U /* how much older than the finalised block */
+#define RETRY_MIN_MS 500U
+#define RETRY_MAX_MS 60000U
+
+enum { AT_HEADER, AT_FINAL };
+enum { AT_SUPPLY, AT_CLOCK, AT_LATEST, AT_SAME_HEADER };
+
+static uint64_t clock_of(const struct power_token *token,
+			 const struct token_header *header)
+{
+	if (token->clock == TOKEN_CLOCK_TIMESTAMP)
+		return header->time_s;
+	return token->clock == TOKEN_CLOCK_L1_BLOCK ? header->l1_number
+						    : header->number;
+}
+
+static void propose(struct power_work *w)
+{
+	struct power_readings *r = &w->readings;
+	struct writer out;
+
+	writer_init(&out, r->own_data, sizeof(r->own_data));
+	reading_point_write(&out, &r->point);
+	r->own = (struct payload_power_page){.kind = PAGE_READING,
+					     .data = {r->own_data, out.size}};
+}
+
+/* `why` is NULL if `point` is complete. */
+static void finish(struct power_work *w, const struct err_text *why)
+{
+	struct power_readings *r = &w->readings;
+
+	r->is_busy = false;
+	mainchain_look(w->main);
+	if (r->page != 0) {
+		power_confirm_candidate(w, r->page, why ? NULL : &r->point);
+		return;
+	}
+	r->problem = why ? *why : (struct err_text){""};
+	r->again_ms = clock_mono_ms() +
+		      client_interval_ms(w->chain, r->due_ms,
+					 why ? RETRY_MIN_MS : 4 * RETRY_MIN_MS,
+					 RETRY_MAX_MS);
+	if (!why)
+		propose(w);
+}
+
+static enum err unusable(struct err_text *text, const char *subject,
+			 const json_t *result)
+{
+	struct err_text why = {"the result is missing or malformed"};
+
+	(void)chain_result_error(result, &why);
+	return err_set(text, ERR_CHAIN_ANSWER, "%s: %s", subject, why.text);
+}
+
+/* With the wrong clock, a token can report zero for everybody. Compound-style
+ * tokens have no clock(). */
+static enum err check_clock(const struct power_work *w, const json_t *results,
+			    struct err_text *text)
+{
+	const json_t *result = json_array_get(results, AT_CLOCK);
+	struct token_header latest;
+	uint64_t clock = 0;
+
+	if (!token_header(&latest, json_array_get(results, AT_LATEST)))
+		return unusable(text, "the latest block",
+				json_array_get(results, AT_LATEST));
+	if (chain_result_error(result, NULL) == ERR_CHAIN_REVERTED)
+		return ERR_OK;
+	if (!view_number(&clock, result))
+		return unusable(text, "clock()", result);
+	/* Some endpoints run a call in the context of the next block. */
+	if (clock <= w->readings.point.timepoint ||
+	    clock > clock_of(w->token, &latest) + WINDOW_S)
+		return err_set(text, ERR_CHAIN_ANSWER,
+			       "clock() returns %" PRIu64
+			       ", which does not match the clock \"%s\" of the "
+			       "genesis",
+			       clock, token_clock_name(w->token->clock));
+	return ERR_OK;
+}
+
+/* With power.supply, the result is that of getPriorVotes, and only shows that
+ * the token responds for this timepoint. */
+static enum err take_base(struct power_work *w, const json_t *result,
+			  struct err_text *text)
+{
+	uint64_t *base = &w->readings.point.base;
+	struct u256 supply;
+
+	if (!token_amount(&supply, result))
+		return unusable(text, "the token's supply", result);
+	*base = governance_param_global(governance_params(power_governance(w)),
+					PARAM_POWER_SUPPLY);
+	if (*base == 0 && !power_from_votes(base, w->token, &supply))
+		return err_set(text, ERR_CHAIN_ANSWER,
+			       "its supply exceeds 2^56 units of power");
+	if (*base == 0)
+		return err_set(text, ERR_CHAIN_ANSWER,
+			       "it has no supply before the finalised block "
+			       "%" PRIu64,
+			       w->readings.point.block);
+	return ERR_OK;
+}
+
+static enum err take_token(struct power_work *w, const json_t *results,
+			   struct err_text *text)
+{
+	struct token_header header;
+
+	if (!token_header(&header, json_array_get(results, AT_SAME_HEADER)) ||
+	    !hash_equal(&header.hash, &w->readings.point.block_hash))
+		return err_set(text, ERR_CHAIN_ANSWER,
+			       "the finalised block %" PRIu64 " has changed",
+			       w->readings.point.block);
+
+	const enum err e = check_clock(w, results, text);
+
+	return e ? e : take_base(w, json_array_get(results, AT_SUPPLY), text);
+}
+
+static void on_token(void *context, enum err e, const json_t *results,
+		     const char *data, const struct err_text *text)
+{
+	struct err_text why;
+
+	(void)data;
+	if (e)
+		finish(context, text);
+	else
+		finish(context,
+		       take_token(context, results, &why) ? &why : NULL);
+}
+
+static void request(struct power_work *w, json_t *requests,
+		    chain_rpc_done *done)
+{
+	w->readings.is_busy = true;
+	w->calls.sent += json_array_size(requests);
+	chain_rpc_each(w->chain->rpc, requests, done, w);
+}
+
+static void request_token(struct power_work *w)
+{
+	const struct reading_point *point = &w->readings.point;
+	const struct evm_address *token = &w->token->address;
+	json_t *supply =
+		w->token->source == TOKEN_SOURCE_COMPOUND
+			? token_request_votes(token, true, token,
+					      point->timepoint)
+			: token_request_supply(token, point->timepoint);
+
+	request(w,
+		json_pack("[oooo]", supply, token_request_clock(token, NULL),
+			  token_request_tagged("latest"),
+			  token_request_header(point->block)),
+		on_token);
+}
+
+static enum err take_headers(struct power_work *w, const json_t *results,
+			     struct err_text *text)
+{
+	struct power_readings *r = &w->readings;
+	const json_t *first = json_array_get(results, AT_HEADER);
+	const json_t *second = json_array_get(results, AT_FINAL);
+	struct token_header header;
+	struct token_header final;
+
+	if (!token_header(&header, first) || header.number != r->block)
+		return unusable(text, "the finalised block", first);
+	if (!token_header(&final, second ? second : first))
+		return unusable(text, "the finalised block", second);
+	if (header.time_s + WINDOW_S < final.time_s)
+		return err_set(text, ERR_CHAIN_ANSWER, "the block is too old");
+	if (clock_of(w->token, &header) == 0)
+		return err_set(
+			text, ERR_CHAIN_ANSWER,
+			"block %" PRIu64 " has no value for the clock \"%s\"",
+			header.number, token_clock_name(w->token->clock));
+	r->point = (struct reading_point){
+		.block = header.number,
+		.block_hash = header.hash,
+		.block_time_s = header.time_s,
+		.timepoint = clock_of(w->token, &header) - 1,
+	};
+	return ERR_OK;
+}
+
+static void on_headers(void *context, enum err e, const json_t *results,
+		       const char *data, const struct err_text *text)
+{
+	struct err_text why;
+
+	(void)data;
+	if (e)
+		finish(context, text);
+	else if (take_headers(context, results, &why))
+		finish(context, &why);
+	else
+		request_token(context);
+}
+
+static enum err find_final(const struct power_work *w, uint64_t *out,
+			   const json_t *result, struct err_text *text)
+{
+	const uint64_t depth = w->chain->config->finality_depth;
+	struct token_header tip;
+
+	if (endpoint_check_problem(w->chain, text))
+		return ERR_CHAIN_ANSWER;
+	if (!token_header(&tip, result))
+		return unusable(text,
+				depth ? "the latest block"
+				      : "the finalised block (if the chain has "
+					"no finality, set finality_depth)",
+				result);
+	*out = tip.number > depth ? tip.number - depth : 0;
+	if (w->readings.page != 0 && w->readings.block > *out)
+		return err_set(text, ERR_NOT_READY,
+			       "the block is not finalised");
+	return ERR_OK;
+}
+
+static void on_tip(void *context, enum err e, const json_t *results,
+		   const char *data, const struct err_text *text)
+{
+	struct power_work *w = context;
+	struct power_readings *r = &w->readings;
+	struct err_text why;
+	uint64_t final = 0;
+
+	(void)data;
+	if (e || find_final(w, &final, json_array_get(results, 0), &why)) {
+		finish(w, e ? text : &why);
+		return;
+	}
+	if (r->page == 0)
+		r->block = final;
+	request(w,
+		json_pack("[oo*]", token_request_header(r->block),
+			  final > r->block ? token_request_header(final)
+					   : NULL),
+		on_headers);
+}
+
+static void begin(struct power_work *w, uint64_t page)
+{
+	w->readings.page = page;
+	request(w,
+		json_pack("[o]", token_request_tagged(
+					 w->chain->config->finality_depth > 0
+						 ? "latest"
+						 : "finalized")),
+		on_tip);
+}
+
+void power_readings_check(struct power_work *w, const struct power_page *page)
+{
+	struct reading_point point;
+	struct reader in;
+
+	reader_init(&in, page->data, page->size);
+	reading_point_read(&in, &point);
+	w->readings.block = point.block;
+	begin(w, page->number);
+}
+
+void power_readings_poll(struct power_work *w)
+{
+	struct power_readings *r = &w->readings;
+	const uint64_t now_ms = clock_mono_ms();
+
+	if (power_submit_page(w, &r->own))
+		return;
+	if (!governance_reading_is_due(power_governance(w), power_now_ms(w))) {
+		r->due_ms = 0;
+		r->problem.text[0] = '\0';
+		return;
+	}
+	if (r->due_ms == 0) {
+		r->due_ms = now_ms;
+		r->again_ms = now_ms + power_turn_ms(w);
+	}
+	if (now_ms < r->again_ms)
+		mainchain_look_at(w->main, r->again_ms);
+	else if (!r->is_busy)
+		begin(w, 0);
+}

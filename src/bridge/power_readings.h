@@ -1,0 +1,29 @@
+/* Candidates for a reading: this validator's own, and its check of those of
+ * others. Only headers and the latest state are read. SPEC token-power 3. */
+#ifndef BCAI_BRIDGE_POWER_READINGS_H
+#define BCAI_BRIDGE_POWER_READINGS_H
+
+#include "governance/power/power.h"
+
+struct power_work;
+
+struct power_readings {
+	bool is_busy;	/* one candidate is read at a time */
+	uint64_t page;	/* the page that is being checked; 0: our own */
+	uint64_t block; /* of that candidate */
+	struct reading_point point;
+
+	uint64_t due_ms;   /* since when a reading is due; 0: it is not */
+	uint64_t again_ms; /* no own candidate before then */
+	struct payload_power_page own;
+	uint8_t own_data[READING_POINT_BYTES];
+	struct err_text problem; /* of the own candidate; empty: none */
+};
+
+/* Propose a candidate if one is due. */
+void power_readings_poll(struct power_work *w);
+/* Start to check a page of PAGE_READING, unless `is_busy` is set. The result
+ * goes to power_confirm_candidate(). */
+void power_readings_check(struct power_work *w, const struct power_page *page);
+
+#endif

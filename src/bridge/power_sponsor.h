@@ -1,0 +1,35 @@
+/* The requests that this validator checks and puts into its pages, and its
+ * probes. SPEC token-power 5 and 8. */
+#ifndef BCAI_BRIDGE_POWER_SPONSOR_H
+#define BCAI_BRIDGE_POWER_SPONSOR_H
+
+#include "bridge/power_calls.h"
+
+struct checked_request;
+struct sponsored;
+
+/* Peers whose keys have the same hash share their limits. */
+#define POWER_PEER_SLOTS 256U
+
+struct power_sponsor {
+	struct sponsored *by_id; /* owned; the oldest first */
+	struct power_allowance holders, strangers;
+	struct power_allowance peers[POWER_PEER_SLOTS];
+	struct payload_power_page entries, probe; /* being submitted */
+	uint8_t data[PAGE_DATA_BYTES];
+	uint64_t next_page_ms, next_probe_ms;
+	uint64_t limited; /* requests refused for an allowance */
+};
+
+size_t power_peer_slot(const struct public_key *peer);
+
+/* Drop all requests. */
+void power_sponsor_fini(struct power_sponsor *sponsor);
+/* Queue a request of `peer`, which may be this node. If it fails later,
+ * power_routes_report() is called. */
+enum err power_sponsor_add(struct power_work *w,
+			   const struct checked_request *request,
+			   const struct public_key *peer) MUST_USE;
+void power_sponsor_poll(struct power_work *w);
+
+#endif

@@ -1,0 +1,53 @@
+"""A token holder's client, written only from doc/spec/token-power.md 4 and doc/spec/wire.md 5.10."""
+
+import hashlib
+import time
+
+from lib import wallet
+from lib.basics import wait_until
+from lib.cast import cast
+
+FOR = 1
+
+
+class Holder:
+    """`sign` returns the wallet's signature of a text. Each `device` has its own voting key."""
+
+    def __init__(self, node, address, sign, device=""):
+        self.address = str(address)
+        self.key = wallet.Key(hashlib.sha256((self.address + device).encode()).digest())
+        network = node.rpc("network.get")
+        self.genesis = bytes.fromhex(network["genesis_hash"])
+        issued_s = int(time.time())
+        stored = node.rpc("power.holder", address=self.address)["issued_s"]
+        issued_s = max(issued_s, int(stored or 0) + 1)
+        text = (
+            "Allow this key to vote and propose for me for 180 days. It cannot move my tokens.\n\n"
+            f"bcai-gov voting key\nnetwork: {self.genesis.hex()}\n"
+            f"chain: {network['token']['chain']}\ntoken: {network['token']['address'].lower()}\n"
+            f"holder: {self.address.lower()}\nkey: {self.key.public.hex()}\n"
+            f"issued: {time.strftime('%Y-%m-%dT%H:%M:%SZ', time.gmtime(issued_s))}")
+        digest = bytes.fromhex(cast("hash-message", text)[2:])
+        self.grant = {"issued_s": issued_s, "grant": sign(text),
+                      "proof": self.key.sign(wallet.keyed(b"bcai-gov/grant/1", digest)).hex()}
+
+    def request(self, reading):
+        """The parameters of power.request."""
+        digest = wallet.keyed(b"bcai-gov/power-request/1", self.genesis +
+                              reading.to_bytes(4, "big") + bytes.fromhex(self.address[2:]))
+        return {"address": self.address, "reading": reading, "key": self.key.public.hex(),
+                "signature": self.key.sign(digest).hex(), **self.grant}
+
+    def attest(self, call, reading, states=("attested", "no_power", "refused")):
+        """Repeat the request with `call` until it has one of the states."""
+        request = self.request(reading)
+
+        def reached():
+            result = call("power.request", **request)
+            return result["state"] in states and result
+        return wait_until(f"the request is {' or '.join(states)}", 120, reached, 0.25)
+
+    def send(self, node, nonce, payload):
+        body = wallet.tx_body(self.key.public, nonce, payload)
+        return node.rpc("tx.submit", tx=wallet.signed_tx(self.key, self.genesis, body).hex(),
+                        wait="finalized")

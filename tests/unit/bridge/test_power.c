@@ -1,0 +1,657 @@
+/* Tests of the validators' work for voting power from a token. */
+#include "tests/unit/bridge/power_network.h"
+
+#include "chain/abi.h"
+#include "crypto/power_request.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define REPEAT_MS 250U
+
+struct client {
+	struct power_request request;
+	struct evm_signature signature;
+};
+
+/* --- Helpers --- */
+
+/* Holder `index` gets `tokens`. Each `device` has its own voting key. */
+static void sign_up(struct client *v, uint32_t index, uint64_t tokens,
+		    uint8_t device)
+{
+	const uint8_t seed[SEED_BYTES] = {1, (uint8_t)(index >> 8),
+					  (uint8_t)index, device};
+	const uint8_t secret[EVM_SECRET_BYTES] = {1, seed[1], seed[2]};
+	struct secret_key *key = secret_key_from_seed(seed);
+	struct evm_key *wallet = evm_key_from_secret(secret);
+	struct power_request *r = &v->request;
+	const struct grant_scope scope = {&net.world->hash, &net.token,
+					  &r->entry.address};
+	struct hash digest;
+
+	*r = (struct power_request){
+		.reading = governance_newest_reading(gov())->epoch,
+		.key = *secret_key_public(key),
+		.entry = {.address = *evm_key_address(wallet),
+			  .has_grant = true,
+			  .grant = {.key = *secret_key_public(key),
+				    .issued_s = net.now_ms / 1000,
+				    .signature = {v->signature.b,
+						  EVM_SIGNATURE_BYTES}}}};
+	grant_digest(&digest, &scope, &r->entry.grant);
+	evm_sign(&v->signature, wallet, &digest);
+	grant_proof_digest(&digest, &digest);
+	sign_message(&r->entry.grant.proof, key, digest.b, HASH_BYTES);
+	power_request_digest(&digest, &net.world->hash, r->reading,
+			     &r->entry.address);
+	sign_message(&r->signature, key, digest.b, HASH_BYTES);
+	if (index < MOCK_HOLDERS) {
+		chain.holders[index].address = r->entry.address;
+		chain.holders[index].tokens = tokens;
+	}
+	secret_key_free(&key);
+	evm_key_free(&wallet);
+}
+
+static struct power_progress request(unsigned node, const struct client *v)
+{
+	struct power_progress progress;
+
+	mainchain_request_power(net.nodes[node].bridge, &progress, &v->request);
+	return progress;
+}
+
+/* Repeat the request as a client does, until its state is final. */
+static struct power_progress pursue(unsigned node, const struct client *v,
+				    uint64_t seconds)
+{
+	const uint64_t end_ms = net.now_ms + seconds * MS_SECOND;
+	struct power_progress p = request(node, v);
+
+	while (net.now_ms < end_ms &&
+	       (p.state == POWER_PENDING || p.state == POWER_UNAVAILABLE)) {
+		network_run(REPEAT_MS);
+		p = request(node, v);
+	}
+	return p;
+}
+
+static void expect_power(unsigned node, const struct client *v, uint64_t tokens,
+			 uint64_t seconds)
+{
+	const struct power_progress p = pursue(node, v, seconds);
+
+	if (p.state != POWER_ATTESTED)
+		fail_msg("state %d: %s %s", p.state, error_name(p.reason),
+			 p.text.text);
+	assert_int_equal(p.power, tokens * TOKEN);
+}
+
+static void expect_failure(struct power_progress p, enum power_state state,
+			   enum err reason)
+{
+	assert_string_equal(error_name(p.reason), error_name(reason));
+	assert_int_equal(p.state, state);
+}
+
+static const struct admin_check *row(unsigned node, const char *name)
+{
+	static struct admin_check rows[8];
+	const size_t count = mainchain_health(net.nodes[node].bridge, rows, 8);
+
+	for (size_t i = 0; i < count; i++) {
+		if (strcmp(rows[i].name, name) == 0)
+			return &rows[i];
+	}
+	fail_msg("there is no row %s", name);
+	return NULL;
+}
+
+static void expect_text(const struct admin_check *check, const char *part)
+{
+	if (!strstr(check->text, part))
+		fail_msg("\"%s\" lacks \"%s\"", check->text, part);
+}
+
+static void expect_healthy(unsigned node)
+{
+	struct admin_check rows[8];
+	const size_t count = mainchain_health(net.nodes[node].bridge, rows, 8);
+
+	for (size_t i = 0; i < count; i++) {
+		if (!rows[i].ok || rows[i].is_warning)
+			fail_msg("%s: %s", rows[i].name, rows[i].text);
+	}
+}
+
+static void set_endpoints(unsigned from, enum endpoint_mode mode)
+{
+	for (unsigned i = from; i < VALIDATORS; i++)
+		chain.mode[i] = mode;
+}
+
+static uint32_t holders(void)
+{
+	return governance_power_status(gov())->holders;
+}
+
+/* Validator 0 sends a page without any check. */
+static void forge_page(enum page_kind kind, const struct writer *w)
+{
+	const struct payload p = {
+		.kind = PAYLOAD_POWER_PAGE,
+		.power_page = {.kind = kind, .data = {w->data, w->size}}};
+
+	assert_int_equal(
+		network_apply(&net.nodes[0].key, net.nodes[0].nonce++, p),
+		ERR_OK);
+}
+
+/* --- Readings --- */
+
+static void expect_reading(uint64_t timepoint_of_block)
+{
+	const struct reading *r = governance_newest_reading(gov());
+
+	assert_non_null(r);
+	assert_int_equal(r->point.timepoint, timepoint_of_block);
+	assert_int_equal(r->point.base, MOCK_SUPPLY * TOKEN);
+	for (unsigned i = 0; i < NODES; i++)
+		expect_healthy(i);
+}
+
+static void a_reading_needs_one_page(void **state)
+{
+	(void)state;
+	network_start();
+	expect_reading(governance_newest_reading(gov())->point.block - 1);
+	assert_int_equal(governance_power_status(gov())->last_page, 1);
+}
+
+static void a_timestamp_clock_is_read_at_a_depth(void **state)
+{
+	(void)state;
+	chain.clock = net.token.clock = TOKEN_CLOCK_TIMESTAMP;
+	net.chain_settings = ", finality_depth: 50";
+	network_start();
+
+	const uint64_t time_s =
+		governance_newest_reading(gov())->point.block_time_s;
+
+	expect_reading(time_s - 1);
+	assert_in_range(time_s, START_MS / 1000 - 50, START_MS / 1000 - 45);
+}
+
+static void an_l1_clock_comes_from_the_header(void **state)
+{
+	(void)state;
+	chain.clock = net.token.clock = TOKEN_CLOCK_L1_BLOCK;
+	network_start();
+	expect_reading(governance_newest_reading(gov())->point.block / 12 - 1);
+}
+
+static void a_compound_token_uses_the_configured_supply(void **state)
+{
+	struct client v;
+
+	(void)state;
+	chain.is_compound = true;
+	net.token.source = TOKEN_SOURCE_COMPOUND;
+	net.world->genesis.governance.value[PARAM_POWER_SUPPLY] = 100 * TOKEN;
+	network_start();
+	sign_up(&v, 0, 70, 0);
+	expect_power(OBSERVER, &v, 70, 2);
+	sign_up(&v, 1, 31, 0);
+	expect_failure(pursue(OBSERVER, &v, 5), POWER_REFUSED,
+		       ERR_ABOVE_SUPPLY);
+}
+
+static void expect_no_reading(const char *cause)
+{
+	network_run(20 * MS_SECOND);
+	assert_null(governance_newest_reading(gov()));
+	assert_false(row(1, "power")->ok);
+	expect_text(row(1, "power"), cause);
+}
+
+static void an_unusable_token_gives_no_reading(void **state)
+{
+	(void)state;
+	chain.clock = TOKEN_CLOCK_TIMESTAMP;
+	network_start();
+	expect_no_reading("does not match the clock \"block\"");
+	expect_text(row(OBSERVER, "power"), "first reading");
+	chain.clock = TOKEN_CLOCK_BLOCK;
+	chain.supply = 0;
+	expect_no_reading("no supply");
+	chain.supply = UINT64_C(1) << 40;
+	expect_no_reading("exceeds");
+	set_endpoints(0, ENDPOINT_EMPTY);
+	expect_no_reading("clock()");
+	set_endpoints(0, ENDPOINT_REVERT);
+	network_run(20 * MS_SECOND);
+	expect_no_reading("the token's supply");
+}
+
+static void stalled_endpoints_give_no_reading(void **state)
+{
+	(void)state;
+	set_endpoints(0, ENDPOINT_STALLED);
+	set_endpoints(2, ENDPOINT_DOWN);
+	network_start();
+	expect_no_reading("stalled");
+	assert_int_equal(governance_power_status(gov())->last_page, 0);
+	expect_text(row(1, "chain 31337"), "cannot take a new reading");
+	expect_text(row(2, "chain 31337"), "unreachable");
+}
+
+static void a_false_candidate_is_not_confirmed(void **state)
+{
+	(void)state;
+	chain.mode[0] = ENDPOINT_DOUBLES;
+	network_start();
+	assert_int_equal(governance_newest_reading(gov())->point.base,
+			 MOCK_SUPPLY * TOKEN);
+	expect_text(row(2, "power"), "did not confirm a reading");
+}
+
+static void a_candidate_must_be_finalised_and_recent(void **state)
+{
+	uint8_t data[READING_POINT_BYTES];
+	struct writer w;
+
+	(void)state;
+	set_endpoints(0, ENDPOINT_DOWN);
+	network_start();
+	for (uint64_t block = 99000; block <= 100100; block += 1100) {
+		const struct reading_point point = {
+			.block = block,
+			.block_hash = abi_number_word(block),
+			.block_time_s = START_MS / 1000 - 100000 + block,
+			.timepoint = block - 1,
+			.base = MOCK_SUPPLY * TOKEN};
+
+		writer_init(&w, data, sizeof(data));
+		reading_point_write(&w, &point);
+		forge_page(PAGE_READING, &w);
+	}
+	/* The head is then 100100, but with this depth it is not final. */
+	net.now_ms = START_MS + 100 * MS_SECOND;
+	net.chain_settings = ", finality_depth: 50";
+	set_endpoints(1, ENDPOINT_WORKS);
+	for (unsigned i = 1; i < VALIDATORS; i++)
+		network_restart(i, true);
+	network_run(10 * MS_SECOND);
+	assert_in_range(governance_newest_reading(gov())->point.block, 100050,
+			100060);
+}
+
+/* --- Requests --- */
+
+static void a_holder_is_attested_through_any_node(void **state)
+{
+	struct client v;
+
+	(void)state;
+	network_start();
+	for (unsigned node = 0; node < NODES; node++) {
+		sign_up(&v, node, 10 + node, 0);
+		expect_power(node, &v, 10 + node, 2);
+	}
+	assert_int_equal(net.entries, NODES);
+	assert_int_equal(chain.wallet_calls, 0);
+
+	const struct client old = v;
+
+	network_run(MS_SECOND);
+	sign_up(&v, REMOTE, 15, 1);
+	expect_power(OBSERVER, &v, 15, 2);
+	expect_failure(request(OBSERVER, &old), POWER_REFUSED,
+		       ERR_GRANT_OUTDATED);
+}
+
+static void a_known_holder_needs_no_grant_and_can_have_zero(void **state)
+{
+	struct client v;
+
+	(void)state;
+	network_start();
+	sign_up(&v, 0, 10, 0);
+	expect_power(OBSERVER, &v, 10, 2);
+	net.now_ms += MS_DAY;
+	network_run(10 * MS_SECOND);
+	sign_up(&v, 0, 0, 0);
+	assert_int_equal(v.request.reading, 1);
+	v.request.entry.has_grant = false;
+	expect_power(OBSERVER, &v, 0, 2);
+	sign_up(&v, 0, 0, 1);
+	v.request.entry.has_grant = false;
+	expect_failure(request(OBSERVER, &v), POWER_REFUSED, ERR_KEY_REPLACED);
+}
+
+static void invalid_requests_cost_no_call(void **state)
+{
+	struct client v;
+
+	(void)state;
+	network_start();
+	memset(chain.calls, 0, sizeof(chain.calls));
+	sign_up(&v, 0, 10, 0);
+	v.request.signature.b[0] ^= 1;
+	expect_failure(request(0, &v), POWER_REFUSED, ERR_BAD_SIGNATURE);
+	sign_up(&v, 0, 10, 0);
+	v.request.entry.grant.proof.b[0] ^= 1;
+	expect_failure(request(0, &v), POWER_REFUSED, ERR_BAD_GRANT);
+	v.request.entry.has_grant = false;
+	expect_failure(request(0, &v), POWER_REFUSED, ERR_POWER_UNKNOWN);
+	v.request.reading = 7;
+	expect_failure(request(0, &v), POWER_REFUSED, ERR_NO_READING);
+	net.nodes[0].is_behind = true;
+	expect_failure(request(0, &v), POWER_UNAVAILABLE, ERR_NOT_READY);
+	network_run(MS_SECOND);
+	assert_int_equal(chain.calls[0], 0);
+
+	const struct bytes junk = {v.signature.b, 7};
+
+	assert_false(mainchain_on_message(net.nodes[1].bridge, &v.request.key,
+					  BRIDGE_POWER_REQUEST, junk));
+	assert_false(mainchain_on_message(net.nodes[1].bridge, &v.request.key,
+					  BRIDGE_POWER_RESULT, junk));
+}
+
+static void zero_is_cached_and_needs_two_validators(void **state)
+{
+	struct client v;
+
+	(void)state;
+	network_start();
+	sign_up(&v, 0, 0, 0);
+
+	struct power_progress p = pursue(OBSERVER, &v, 3);
+
+	expect_failure(p, POWER_TOO_LITTLE, ERR_BELOW_MINIMUM_STAKE);
+	assert_null(strstr(p.text.text, "not verified"));
+	memset(chain.calls, 0, sizeof(chain.calls));
+	network_run(10 * MS_SECOND);
+	assert_int_equal(pursue(OBSERVER, &v, 3).state, POWER_TOO_LITTLE);
+	for (unsigned i = 0; i < VALIDATORS; i++)
+		assert_int_equal(chain.calls[i], 0);
+	p = pursue(REMOTE, &v, 10);
+	assert_int_equal(p.state, POWER_TOO_LITTLE);
+	assert_non_null(strstr(p.text.text, "not verified"));
+	assert_int_equal(net.entries, 0);
+	net.nodes[OBSERVER].is_cut_off = true;
+	sign_up(&v, 1, 5, 0);
+	expect_failure(pursue(REMOTE, &v, 3), POWER_UNAVAILABLE, ERR_NOT_READY);
+}
+
+static void one_validator_cannot_keep_a_holder_out(void **state)
+{
+	struct client v;
+	uint32_t index = 0;
+
+	(void)state;
+	network_start();
+	for (enum conduct c = SILENT; c <= CLAIMS_ZERO; c++) {
+		net.nodes[1].conduct = c;
+		/* Validator 0 tries itself, and then the liar. The others must
+		 * still confirm. */
+		chain.mode[0] = ENDPOINT_ERROR;
+		sign_up(&v, index++, 5, 0);
+		expect_power(0, &v, 5, 9);
+		chain.mode[0] = ENDPOINT_WORKS;
+		sign_up(&v, index++, 5, 0);
+		expect_power(OBSERVER, &v, 5, 9);
+	}
+}
+
+static void one_validator_cannot_invent_power(void **state)
+{
+	static uint8_t data[PAGE_DATA_BYTES];
+	struct client v[4];
+	struct writer w;
+
+	(void)state;
+	network_start();
+	writer_init(&w, data, sizeof(data));
+	for (uint32_t i = 0; i < 4; i++) {
+		sign_up(&v[i], i, 5, 0);
+		v[i].request.entry.power = 5 * TOKEN;
+	}
+	v[0].request.entry.power++;
+	v[1].request.entry.grant.proof.b[0] ^= 1;
+	v[2].signature.b[0] ^= 1;
+	for (uint32_t i = 0; i < 4; i++)
+		power_entry_write(&w, &v[i].request.entry);
+	forge_page(PAGE_ENTRIES, &w);
+	network_run(5 * MS_SECOND);
+	assert_int_equal(holders(), 1);
+	assert_non_null(governance_find_holder(gov(), NULL,
+					       &v[3].request.entry.address));
+	assert_true(row(1, "power")->is_warning);
+	expect_text(row(1, "power"), "did not confirm");
+	chain.mode[0] = ENDPOINT_DOUBLES;
+	sign_up(&v[0], 0, 5, 0);
+	expect_power(0, &v[0], 5, 9);
+}
+
+static void a_failure_is_neither_zero_nor_power(void **state)
+{
+	struct client v;
+
+	(void)state;
+	network_start();
+	for (enum endpoint_mode m = ENDPOINT_DOWN; m <= ENDPOINT_STALLED; m++) {
+		const uint32_t before = holders();
+
+		/* A new connection proves the chain ID again. */
+		set_endpoints(0, m);
+		for (unsigned i = 0; i < VALIDATORS; i++)
+			network_restart(i, true);
+		sign_up(&v, m, 5, 0);
+		expect_failure(pursue(OBSERVER, &v, 8), POWER_UNAVAILABLE,
+			       ERR_CHAIN_UNREACHABLE);
+		assert_false(row(0, "power")->ok);
+		/* Half of the validators are not enough. */
+		chain.mode[0] = chain.mode[1] = ENDPOINT_WORKS;
+		assert_int_not_equal(pursue(OBSERVER, &v, 30).state,
+				     POWER_TOO_LITTLE);
+		assert_int_equal(holders(), before);
+		set_endpoints(0, ENDPOINT_WORKS);
+		expect_power(OBSERVER, &v, 5, 30);
+		network_run(20 * MS_SECOND);
+		for (unsigned i = 0; i < VALIDATORS; i++)
+			assert_true(row(i, "power")->ok);
+	}
+}
+
+static void a_reorganised_reading_gives_no_power(void **state)
+{
+	struct client v;
+
+	(void)state;
+	network_start();
+	sign_up(&v, 0, 5, 0);
+	expect_power(OBSERVER, &v, 5, 2);
+	set_endpoints(0, ENDPOINT_FORK);
+	sign_up(&v, 1, 5, 0);
+	expect_failure(pursue(OBSERVER, &v, 10), POWER_UNAVAILABLE,
+		       ERR_CHAIN_UNREACHABLE);
+	expect_text(row(0, "power"), "reorganised");
+	assert_int_equal(holders(), 1);
+}
+
+/* After a state sync, a validator has nothing but the open pages. */
+static void a_restarted_validator_confirms_open_pages(void **state)
+{
+	struct client v;
+
+	(void)state;
+	network_start();
+	network_restart(2, false);
+	net.nodes[3].is_behind = true;
+	assert_false(row(2, "power")->ok);
+	expect_text(row(2, "power"), "main_chain");
+	sign_up(&v, 0, 5, 0);
+	assert_int_equal(pursue(OBSERVER, &v, 40).state, POWER_PENDING);
+	assert_int_equal(net.entries, 2);
+	network_restart(2, true);
+	network_run(3 * MS_SECOND);
+	assert_int_equal(holders(), 1);
+}
+
+static void a_contract_wallet_decides_about_its_grant(void **state)
+{
+	struct client v;
+
+	(void)state;
+	network_start();
+	sign_up(&v, 0, 5, 0);
+	v.request.entry.grant.signature.size = 0;
+	expect_failure(pursue(OBSERVER, &v, 5), POWER_REFUSED, ERR_BAD_GRANT);
+	chain.wallet = v.request.entry.address;
+	network_run(10 * MS_SECOND);
+	expect_failure(pursue(OBSERVER, &v, 5), POWER_REFUSED, ERR_BAD_GRANT);
+	chain.accepts[0] = true;
+	network_run(10 * MS_SECOND);
+	assert_int_equal(pursue(0, &v, 10).state, POWER_REFUSED);
+	assert_int_equal(holders(), 0);
+	memset(chain.accepts, true, sizeof(chain.accepts));
+	network_run(10 * MS_SECOND);
+	expect_power(1, &v, 5, 3);
+	chain.wallet_calls = 0;
+	sign_up(&v, 1, 0, 0);
+	v.request.entry.grant.signature.size = 0;
+	assert_int_equal(pursue(OBSERVER, &v, 5).state, POWER_TOO_LITTLE);
+	assert_int_equal(chain.wallet_calls, 0);
+}
+
+/* --- Outages --- */
+
+static void an_outage_uses_no_voting_time(void **state)
+{
+	struct client v;
+
+	(void)state;
+	network_start();
+	sign_up(&v, 0, 50000, 0);
+	expect_power(OBSERVER, &v, 50000, 2);
+	assert_int_equal(network_apply(&v.request.key, 0, submit()), ERR_OK);
+	network_run(6 * MS_SECOND);
+
+	const uint64_t end_ms = governance_proposal(gov(), 1)->voting_end_ms;
+
+	chain.mode[0] = ENDPOINT_DOWN;
+	network_run(30 * MS_SECOND);
+	assert_int_equal(governance_proposal(gov(), 1)->voting_end_ms, end_ms);
+	chain.mode[1] = ENDPOINT_REVERT;
+	network_run(120 * MS_SECOND);
+	assert_int_equal(governance_proposal(gov(), 1)->state, STATE_VOTING);
+	expect_text(row(OBSERVER, "power"), "open votes are extended");
+	set_endpoints(0, ENDPOINT_WORKS);
+	network_run(10 * MS_SECOND);
+	assert_false(governance_power_is_out(gov(), net.now_ms));
+	assert_true(governance_proposal(gov(), 1)->voting_end_ms >=
+		    end_ms + 120 * MS_SECOND);
+	network_run(90 * MS_SECOND);
+	assert_int_not_equal(governance_proposal(gov(), 1)->state,
+			     STATE_VOTING);
+}
+
+/* --- Costs --- */
+
+static void a_crowd_costs_one_call_for_each_voter(void **state)
+{
+	static struct client v[MOCK_HOLDERS];
+
+	(void)state;
+	network_start();
+	memset(chain.calls, 0, sizeof(chain.calls));
+	for (uint32_t i = 0; i < MOCK_HOLDERS; i++) {
+		sign_up(&v[i], i, 1 + i, 0);
+		request(i % 2 ? OBSERVER : 0, &v[i]);
+	}
+	network_run(5 * MS_SECOND);
+	assert_int_equal(holders(), MOCK_HOLDERS);
+	assert_int_equal(net.entries, MOCK_HOLDERS);
+	for (unsigned i = 0; i < VALIDATORS; i++)
+		assert_in_range(chain.calls[i], MOCK_HOLDERS,
+				MOCK_HOLDERS * 11 / 10);
+}
+
+static void strangers_cannot_delay_known_holders(void **state)
+{
+	struct client v;
+
+	(void)state;
+	net.chain_settings = ", calls_per_day: 100000";
+	network_start();
+	sign_up(&v, 0, 5, 0);
+	expect_power(0, &v, 5, 2);
+	net.now_ms += MS_DAY;
+	network_run(10 * MS_SECOND);
+	for (unsigned i = 1; i < VALIDATORS; i++)
+		net.nodes[i].is_cut_off = true;
+	chain.calls[0] = 0;
+	for (uint32_t i = 0; i < 1600; i++) {
+		sign_up(&v, MOCK_HOLDERS + i, 0, 0);
+		request(0, &v);
+	}
+	network_run(5 * MS_SECOND);
+	assert_in_range(chain.calls[0], 1024, 1040);
+	expect_failure(pursue(0, &v, 3), POWER_UNAVAILABLE, ERR_RATE_LIMITED);
+	sign_up(&v, 0, 6, 0);
+	expect_power(0, &v, 6, 2);
+}
+
+static void a_holder_cannot_fill_blocks_with_grants(void **state)
+{
+	struct client v;
+
+	(void)state;
+	network_start();
+	for (unsigned i = 0; i < 60; i++) {
+		sign_up(&v, 0, 5, 0);
+		(void)pursue(OBSERVER, &v, 2);
+		network_run(MS_SECOND);
+	}
+	assert_int_equal(net.entries, 12 * VALIDATORS);
+}
+
+int main(void)
+{
+#define TEST(name)                                                             \
+	cmocka_unit_test_setup_teardown(name, network_plan, network_end)
+	const struct CMUnitTest tests[] = {
+		TEST(a_reading_needs_one_page),
+		TEST(a_timestamp_clock_is_read_at_a_depth),
+		TEST(an_l1_clock_comes_from_the_header),
+		TEST(a_compound_token_uses_the_configured_supply),
+		TEST(an_unusable_token_gives_no_reading),
+		TEST(stalled_endpoints_give_no_reading),
+		TEST(a_false_candidate_is_not_confirmed),
+		TEST(a_candidate_must_be_finalised_and_recent),
+		TEST(a_holder_is_attested_through_any_node),
+		TEST(a_known_holder_needs_no_grant_and_can_have_zero),
+		TEST(invalid_requests_cost_no_call),
+		TEST(zero_is_cached_and_needs_two_validators),
+		TEST(one_validator_cannot_keep_a_holder_out),
+		TEST(one_validator_cannot_invent_power),
+		TEST(a_failure_is_neither_zero_nor_power),
+		TEST(a_reorganised_reading_gives_no_power),
+		TEST(a_restarted_validator_confirms_open_pages),
+		TEST(a_contract_wallet_decides_about_its_grant),
+		TEST(an_outage_uses_no_voting_time),
+		TEST(a_crowd_costs_one_call_for_each_voter),
+		TEST(strangers_cannot_delay_known_holders),
+		TEST(a_holder_cannot_fill_blocks_with_grants),
+	};
+
+	if (crypto_init() != ERR_OK)
+		return 1;
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,48 @@
+/* A mock EVM chain with a voting token and a contract wallet, which replaces
+ * chain/http.h. It has a block every second and no old state or logs: a request
+ * for either fails the test. Endpoint N has the URL http://N.invalid. */
+#ifndef BCAI_TESTS_BRIDGE_TOKEN_CHAIN_H
+#define BCAI_TESTS_BRIDGE_TOKEN_CHAIN_H
+
+#include "governance/power/token.h"
+
+#define MOCK_CHAIN_ID  31337U
+#define MOCK_ENDPOINTS 4U
+#define MOCK_HOLDERS   400U
+#define MOCK_SUPPLY    1000000U /* whole tokens, with 6 decimals */
+#define MOCK_FINALITY  2U	/* blocks */
+
+enum endpoint_mode {
+	ENDPOINT_WORKS,
+	ENDPOINT_DOWN,
+	ENDPOINT_WRONG_CHAIN,
+	ENDPOINT_ERROR, /* these three apply to eth_call */
+	ENDPOINT_REVERT,
+	ENDPOINT_EMPTY,
+	ENDPOINT_FORK,	  /* other hashes, and twice the amounts */
+	ENDPOINT_STALLED, /* an hour before the genesis */
+	ENDPOINT_DOUBLES, /* only twice the amounts */
+};
+
+struct token_chain {
+	enum token_clock clock; /* the token's real one */
+	bool is_compound;
+	uint64_t supply;
+	enum endpoint_mode mode[MOCK_ENDPOINTS];
+	unsigned calls[MOCK_ENDPOINTS];
+	struct {
+		struct evm_address address;
+		uint64_t tokens;
+	} holders[MOCK_HOLDERS];
+	/* The endpoints at which this contract accepts any signature. */
+	struct evm_address wallet;
+	bool accepts[MOCK_ENDPOINTS];
+	unsigned wallet_calls;
+};
+
+extern struct token_chain chain;
+
+/* Respond to the pending requests. */
+void token_chain_respond(void);
+
+#endif
