@@ -1,5 +1,5 @@
 // The wait of a holder's transaction for the attestation of its voting power.
-import { h } from "../lib/dom.js";
+import { focusOn, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { navigation } from "../lib/route.js";
@@ -15,30 +15,31 @@ import { announce, statusText } from "./status.js";
 /** @import { Request } from "./requests.js" */
 /** @import { HolderKey } from "./session.js" */
 
-/** Shows the reason for the wait in the form that is being sent.
+/** Shows the wait below the form that is being sent. Screen readers ignore changes inside a
+ * busy form.
  * @param {Request} request @param {AbortController} wait */
 function showWait(request, wait) {
-	const reason = h("div", "stack");
-	const element = h(
-		"div",
-		"stack",
-		reason,
-		quiet(t("holder.kept")),
-		row(button(t("holder.stop"), () => wait.abort())),
-	);
+	const reason = h("div", { class: "stack", role: "status" });
+	const stop = row(button(t("holder.stop"), () => wait.abort()));
+	const attributes = { class: "stack", "data-touched": true };
+	const element = h("div", attributes, reason, quiet(t("holder.kept")), stop);
 	const form = document.querySelector("form[aria-busy=true]");
+	const focused = document.activeElement;
 	// The choice has been read, so a change would not be sent.
-	const choices = form?.querySelectorAll("fieldset:enabled") ?? [];
-	for (const each of choices) each.toggleAttribute("disabled", true);
-	form?.querySelector(":scope > [role=status]")?.append(element);
+	const controls = form?.querySelectorAll(":is(fieldset, button):enabled") ?? [];
+	for (const each of controls) each.toggleAttribute("disabled", true);
+	form?.after(element);
+	focusOn(element);
 	return {
 		update() {
 			if (!form?.previousElementSibling?.matches("gov-power-note"))
 				announce(reason, statusText(request));
 		},
 		remove() {
+			for (const each of controls) each.removeAttribute("disabled");
+			if (element.contains(document.activeElement) && focused instanceof HTMLElement)
+				focused.focus();
 			element.remove();
-			for (const each of choices) each.removeAttribute("disabled");
 		},
 	};
 }
@@ -47,6 +48,7 @@ function showWait(request, wait) {
  * @param {Request} request @param {AbortController} wait */
 async function verdict(request, wait) {
 	const { signal } = wait;
+	if (request.status?.state === "attested" && !signal.aborted) return;
 	const shown = showWait(request, wait);
 	let unfollow = () => {};
 	await new Promise((resolve) => {
