@@ -573,6 +573,7 @@ const phrases = {
 	"lent.voted": "Ihre Vertretung {name} hat mit Ihren {amount} gestimmt: {choice}.",
 	"lent.votedOne": "Ihre Vertretung {name} hat für Sie gestimmt: {choice}.",
 	"lent.waiting": "Ihre Vertretung {name} hat noch nicht abgestimmt.",
+	"lent.noProxy": "Ihre Vertretung {name} hat noch keine Stimme für Sie abgegeben.",
 	"lent.upcoming": "{name} kann für Sie abstimmen, sobald die Abstimmung beginnt.",
 	"lent.marked": "Ihre Vertretung {name} hat für Sie gewählt.",
 	"lent.chain": "Ihre Stimme wird in dieser Reihenfolge weitergegeben: {names}.",

@@ -572,6 +572,7 @@ const phrases = {
 	"lent.voted": "Your delegate {name} voted {choice} with your {amount}.",
 	"lent.votedOne": "Your delegate {name} voted {choice} on your behalf.",
 	"lent.waiting": "Your delegate {name} has not voted yet.",
+	"lent.noProxy": "Your delegate {name} has not cast a ballot for you yet.",
 	"lent.upcoming": "Your delegate {name} can vote for you when voting opens.",
 	"lent.marked": "Your delegate {name} has voted on your behalf.",
 	"lent.chain": "Your vote is passed on in this order: {names}.",

@@ -573,6 +573,7 @@ const phrases = {
 	"lent.voted": "Su delegado {name} votó {choice} con sus {amount}.",
 	"lent.votedOne": "Su delegado {name} votó {choice} en su nombre.",
 	"lent.waiting": "Su delegado {name} aún no ha votado.",
+	"lent.noProxy": "Su delegado {name} aún no ha emitido un voto en su nombre.",
 	"lent.upcoming": "{name} podrá votar por usted cuando se abra la votación.",
 	"lent.marked": "{name} ha rellenado una papeleta en su nombre.",
 	"lent.chain": "Su voto se transmite en este orden: {names}.",

@@ -573,6 +573,7 @@ const phrases = {
 	"lent.voted": "Votre délégué {name} a voté {choice} avec vos {amount}.",
 	"lent.votedOne": "Votre délégué {name} a voté {choice} en votre nom.",
 	"lent.waiting": "Votre délégué {name} n’a pas encore voté.",
+	"lent.noProxy": "Votre délégué {name} n’a pas encore déposé de bulletin en votre nom.",
 	"lent.upcoming": "{name} pourra voter pour vous dès l’ouverture du vote.",
 	"lent.marked": "{name} a rempli un bulletin en votre nom.",
 	"lent.chain": "Votre voix est transmise dans cet ordre : {names}.",

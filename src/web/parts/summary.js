@@ -167,9 +167,11 @@ export const lentNotices = (vote) =>
 				"warn",
 				h("p", "", rich("lent.stranded", { name: person(part.to, part.to_name) })),
 			);
+		// In a secret vote, a proxy's own ballot does not count for its members.
+		const waiting = vote.privacy === "secret" ? "lent.noProxy" : "lent.waiting";
 		if (!part.carrier || !part.choice)
 			return quiet(
-				rich(vote.state === "submitted" ? "lent.upcoming" : "lent.waiting", {
+				rich(vote.state === "submitted" ? "lent.upcoming" : waiting, {
 					name: person(part.to, part.to_name),
 				}),
 				chain && [" ", chain],

@@ -30,7 +30,7 @@ const EPOCHS_A_PAGE = 50;
 // Over HTTP these methods return a proof unless `proof` is false.
 const PROVING = ["proposal.get", "tally.get", "voter.get", "council.get",
 	"council.act", "stats.get", "registrars.get", "member.get", "register.act",
-	"office.list"];
+	"office.list", "plaintext.list"];
 
 export class Client {
 	/** @param {Access | string} site @param {Network} network */

@@ -3,7 +3,7 @@
 // node, and the ledger refuses a ballot for anybody else: SPEC hidden-votes 8.
 import { concat, fromHex, Reader } from "./bytes.js";
 import { encryptBallots } from "./encryption.js";
-import { CheckFailed, isRefusal, Refusal } from "./errors.js";
+import { CheckFailed, demand, isRefusal, Refusal } from "./errors.js";
 import { plaintextOf, SECRET_MEMBERS_MAX } from "./plaintext.js";
 import { readRecent } from "./privacy.js";
 import { decodeProposal, recordKey } from "./records.js";
@@ -71,9 +71,19 @@ export async function seal(client, account, ballots) {
  * @param {Client} client @param {string} account @param {Ballot} ballot
  * @returns {Promise<number[]>} */
 async function representedBy(client, account, { proposal }) {
-	/** @type {{members: {index: number, can_cast: boolean}[]}} */
-	const { members } = await client.call("proxy.list", { proposal, account });
-	return members.filter(({ can_cast }) => can_cast).map(({ index }) => index).slice(0, SECRET_MEMBERS_MAX);
+	/** @type {{index: number, can_cast: boolean}[]} */
+	const members = [];
+	/** @type {unknown} */
+	let cursor = null;
+	let pages = 0;
+	do {
+		demand(++pages <= SECRET_MEMBERS_MAX && members.length <= SECRET_MEMBERS_MAX,
+			"the list of the proxy's members does not end");
+		const page = await client.call("proxy.list", { proposal, account, cursor });
+		members.push(...page.members);
+		cursor = page.cursor;
+	} while (cursor);
+	return members.filter(({ can_cast }) => can_cast).map(({ index }) => index);
 }
 
 /** @param {Client} client @param {string} account @param {Ballot} ballot

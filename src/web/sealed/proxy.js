@@ -1,7 +1,7 @@
 // The notices on the ballots that a proxy casts in a secret vote: SPEC hidden-votes 8.
 import { voter } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
-import { ask, session } from "../lib/session.js";
+import { askRows, session } from "../lib/session.js";
 import { readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
 import { link, notice, people, proposalLink, quiet } from "../parts/basics.js";
@@ -16,13 +16,13 @@ import { voterOf } from "../protocol/tx.js";
 
 /** @param {Answers["proxy.list"]["members"]} members */
 const namesOf = (members) =>
-	people(members.map(({ account }) => account), members.map(({ account_name }) => account_name));
+	people(members.map(({ account }) => account), members.map(({ name }) => name));
 
 /** Returns the function that makes a ballot's notice on the members whom the voter
  * represents. The list is not verified. @param {Proposal} shown a secret vote that is open */
 export async function proxyNotice({ proposal }) {
 	const account = voter()?.account;
-	const members = account ? (await ask("proxy.list", { proposal, account })).members : [];
+	const members = account ? await askRows("proxy.list", "members", { proposal, account }) : [];
 	const included = members.filter(({ can_cast }) => can_cast);
 	const omitted = members.filter(({ can_cast, cast_by }) => !can_cast && cast_by !== "member");
 	return () => [

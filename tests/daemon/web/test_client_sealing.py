@@ -154,7 +154,10 @@ globalThis.fetch = async (url, { body }) => {
         }
         sent.push(payload);
     }
-    return Response.json({ result: { code: 0 }, height: "9", nonce: "0", nonces_used: "0", members,
+    if (`${url}`.includes("proxy.list"))
+        return Response.json(`${url} ${body}`.includes("cursor") ?
+            { members: members.slice(100), cursor: null } : { members: members.slice(0, 100), cursor: "100" });
+    return Response.json({ result: { code: 0 }, height: "9", nonce: "0", nonces_used: "0",
         now_ms: Date.now(), protocol: 9 });
 };
 const client = new Client("http://localhost", { genesis: zeros(32), protocol: 9 });

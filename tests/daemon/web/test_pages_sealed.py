@@ -8,10 +8,11 @@ from typing import Any
 import pytest
 
 from lib import elections
-from lib.app import DAY_S, App, account, open_vote, run
+from lib.app import DAY_S, PARAMS, App, account, open_vote, run
 from lib.assertions import expect
+from lib.clock import Clock
 from lib.context import Context
-from lib.pages import cooperative
+from lib.pages import cooperative, flip
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 # Records every write to storage, because a saved choice would be deleted after voting.
@@ -104,6 +105,8 @@ def check_hidden(app: App) -> None:
     app.says("2 of 4 members have voted", "The count is hidden", "has checked these figures")
     for words in ("not pass", "Against"):
         app.lacks(words)
+    app.open(f"{app.url}/dashboard/")
+    app.wait_text("Encrypted ballots: the count is hidden", "#page")
     app.open(app.url)
 
 
@@ -182,3 +185,136 @@ def test_pages_sealed(context: Context) -> None:
         run(net, "tally", 1, "--record", app.download(".json"),
             "--genesis-hash", node.status()["genesis_hash"])
         check_expiry(app)
+
+
+def propose_secret(app: App) -> None:
+    """A motion is public by default, and the election of an office is secret."""
+    # The proxies must have equal nonces, which affect the size of a transaction.
+    app.sign_in("cho")
+    app.go("/offices")
+    app.press("Call an election")
+    app.look("secret-office", "at most 232 candidates", "at most 16,384 eligible members")
+    expect("mode of an office", app.value("[name^=call-] [name=privacy]"), "secret")
+    app.go("/propose")
+    expect("mode of a motion", app.value("[name=privacy]"), "public")
+    app.enter("Title", "A cargo bike")
+    app.choose("Ballots", "secret")
+    app.choose("Subject", "parameter")
+    app.refuses("Preview", "The rules do not allow such ballots here")
+    app.choose("Subject", "standard")
+    app.look("secret-propose", "become public without their voters")
+    app.press("Preview")
+    app.says("Secret vote", "at most 16,384 eligible members")
+    app.press("Submit")
+    app.says("Secret vote")
+
+
+def cast_as_proxy(app: App, name: str, member: str, motion: str, option: str) -> dict[str, Any]:
+    app.wipe()
+    app.sign_in(name)
+    app.go("/together")
+    app.says(f"You are the proxy of {member}", "Any 2 of these 3 trustee servers",
+             "If one operator runs all of them")
+    app.run("writes.length = posted.length = 0")
+    app.press(motion, "#proposal-1")
+    app.press(option, "#proposal-2")
+    app.press("Cast my votes")
+    app.says("Your 2 ballots were recorded", "also cast 1 ballot on no. 1", "also cast 1 ballot on no. 2")
+    return traces(app, name)
+
+
+def replace_proxy(app: App) -> None:
+    app.wipe()
+    app.sign_in("dev")
+    app.go("/ballots")
+    app.says("Cast by the proxy ben")
+    app.go(f"/receipt/1/{account(app.net, 'dev')}")
+    app.look("secret-receipt", "cast as the proxy of dev")
+    app.go("/proposal/1")
+    app.look("secret-ballot", "Your delegate ben has voted on your behalf", "but not how", both=True)
+    for language, words in (("Deutsch", "Geheime Abstimmung"), ("Español", "Votación secreta"),
+                            ("Français", "Vote secret"), ("English", "Secret vote")):
+        app.run("const list = document.querySelector('[name=language]');"
+                "list.selectedIndex = [...list.options].findIndex(({ text }) => text === args[0]);"
+                "list.dispatchEvent(new Event('change'))", language)
+        app.look(f"secret-ballot-{language}", words)
+    app.tab_to(".choices input")
+    app.keys(" ")
+    app.tab_to("[name=vote] button")
+    app.keys("\n")
+    app.says("Your ballot was recorded")
+    app.lacks("As a proxy")
+
+
+def check_secret_results(app: App) -> None:
+    net = app.net
+    app.go("/proposal/1")
+    app.look("secret-result", "Ballots opened: 4", "has not checked the shuffles or the decryption",
+             "bcai-gov tally 1 --record", both=True)
+    choices = net.nodes[0].rpc("tally.get", proposal=1)["choices"]
+    expect("count", [choices[each]["voters"] for each in ("for", "against")], [3, 1])
+    app.go("/voters/2")
+    app.look("secret-voters", "Cast by the proxy ana", "Decrypted ballots", "Lake", "Sea")
+    app.press("Save the decrypted ballots")
+    expect("decrypted ballots", sorted(re.findall("Lake|Hills|Sea", app.download(".csv").read_text())),
+           ["Lake", "Lake", "Sea", "Sea"])
+    app.press("Save as spreadsheet")
+    assert not re.search("Lake|Sea", app.download(".csv").read_text())
+    app.go("/minutes/2")
+    app.look("secret-minutes", "This was a secret vote")
+    app.lie("state.part", flip("answer.value"))
+    app.refuses("Download the full record")
+    app.press("Download the full record")
+    run(net, "tally", 2, "--record", app.download(".json"),
+        "--genesis-hash", net.nodes[0].status()["genesis_hash"])
+
+
+def name_trustees(app: App) -> None:
+    keys = sorted(account(app.net, name) for name in ("cho", "dev"))
+    app.go("/propose")
+    app.choose("Subject", "constitutional")
+    app.enter("Title", "Independent trustees")
+    app.press("+ Trustees")
+    app.enter("Keys of the trustees", f"{keys[1].upper()},\n0x{keys[0]}")
+    app.press("+ Change of a rule")
+    for name, value in (("key", "office.privacy"), ("value", "4")):
+        app.choose(app.text(f".field:has(> [name={name}]) > label"), value, "gov-action-editor:last-child")
+    app.press("Preview")
+    app.press("Submit")
+    app.look("secret-trustees", "Any 2 of them together", "public / sealed / secret", "Cast my vote")
+    trustees, parameter = app.net.nodes[0].rpc("proposal.get", proposal=4)["actions"]
+    expect("actions", (trustees["members"], parameter["value"]), (keys, "4"))
+
+
+def test_pages_secret(context: Context) -> None:
+    """Proxies with opposite choices leave the same traces, and no page links a choice to a voter."""
+    net = context.network(
+        validators=3, clock=Clock(context), preset="members", registrars="threshold=1 ana,ben",
+        voters=[(name, 1, 0) for name in ("ana", "ben", "cho", "dev")],
+        params=[*PARAMS, "standard.privacy=7", "office.privacy=7", "parameter.privacy=3"])
+    node = net.nodes[0]
+    for member, proxy in (("cho", "ana"), ("dev", "ben")):
+        run(net, "delegate", "set", proxy, "--as", member)
+    with App(context, net) as app:
+        app.before_pages(SPY)
+        propose_secret(app)
+        expect("mode", net.wait_state(1, "voting")["privacy"], "secret")
+        elections.create(node, "dev", "approval", ["Lake", "Hills", "Sea"], "--privacy", "secret")
+        net.wait_state(2, "voting")
+        expect("traces", cast_as_proxy(app, "ana", "cho", "For", "Lake"),
+               cast_as_proxy(app, "ben", "dev", "Against", "Sea"))
+        replace_proxy(app)
+
+        # Only one trustee of this vote keeps its seed, which a shuffle does not need.
+        open_vote(net, "cho", "Solar panels", "--privacy", "secret")
+        for name in ("ana", "ben"):
+            run(net, "vote", 3, "for", "--as", name)
+        for each in net.nodes[1:]:
+            pathlib.Path(each.folder, "keys/trustee-3.seed").unlink()
+        net.end_vote(3)
+        net.wait_state(1, "executed")
+        elections.wait_result(node, 2)
+        check_secret_results(app)
+        app.go("/proposal/3")
+        app.look("secret-progress", "decrypting them: step 2 of 2", "Awaited", "1 can be spared")
+        name_trustees(app)
