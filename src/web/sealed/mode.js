@@ -64,6 +64,7 @@ export class ModeField {
 	 *	actions if the form cannot change them. */
 	constructor(modes, { chosen, actions = [] } = {}) {
 		this.chosen = chosen;
+		this.isHiddenDraft = Boolean(chosen) && chosen !== "public";
 		this.actions = actions;
 		this.control.oninput = () => {
 			this.chosen = this.control.value;
@@ -102,6 +103,7 @@ export class ModeField {
 		const mode = control.value;
 		if (!mode) return {};
 		if (mode !== "public" && !this.modes.includes(mode)) throw new Mistake("mode.refused", {}, control);
+		if (mode === "public" && this.isHiddenDraft) throw new Mistake("mode.staysHidden", {}, control);
 		checkFit(mode, actions, control);
 		return { privacy: mode };
 	}

@@ -68,6 +68,7 @@ const phrases = {
 	"mode.secretHint": "Während der Abstimmung ist nur die Beteiligung zu sehen. Danach werden die Stimmen ohne Namen öffentlich. Fallen zu viele Treuhandserver aus, verfällt die Abstimmung.",
 	"mode.repairOnly": "Die Regeln erlauben das nur für Anträge, die allein Treuhandserver, Prüfserver oder die erlaubte Stimmabgabe ändern.",
 	"mode.refused": "Die Regeln erlauben diese Stimmabgabe hier nicht. Wählen Sie eine andere.",
+	"mode.staysHidden": "Ein versiegelter oder geheimer Entwurf kann nicht öffentlich werden. Schreiben Sie stattdessen einen neuen Antrag.",
 	"mode.options": "Bei diesem Verfahren passen höchstens {count} Optionen auf einen verschlüsselten Stimmzettel.",
 	"mode.candidates": "Bei diesem Verfahren passen höchstens {count} Personen auf einen verschlüsselten Stimmzettel. Werden mehr zugelassen, wird die Wahl abgebrochen.",
 	"mode.members": "Eine geheime Abstimmung kann höchstens {count} Stimmberechtigte haben.",

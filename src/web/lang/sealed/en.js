@@ -66,6 +66,7 @@ const phrases = {
 	"mode.secretHint": "Only the turnout is shown during voting. Afterwards the ballots become public without their voters. If too many trustee servers fail, the vote expires.",
 	"mode.repairOnly": "The rules allow this only for a proposal that changes nothing but trustees, validators or the permitted ballots.",
 	"mode.refused": "The rules do not allow such ballots here. Choose another kind.",
+	"mode.staysHidden": "A sealed or secret draft cannot become public. Write a new proposal instead.",
 	"mode.options": "With this method, an encrypted ballot can list at most {count} options.",
 	"mode.candidates": "With this method, an encrypted ballot can list at most {count} candidates. If more qualify, the election is cancelled.",
 	"mode.members": "A secret vote can have at most {count} eligible members.",

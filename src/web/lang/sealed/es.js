@@ -68,6 +68,7 @@ const phrases = {
 	"mode.secretHint": "Durante la votación solo se muestra la participación. Después, los votos se publican sin sus votantes. Si fallan demasiados custodios, la votación caduca.",
 	"mode.repairOnly": "Las reglas solo lo permiten en una propuesta que cambie únicamente los custodios, los validadores o los votos permitidos.",
 	"mode.refused": "Las reglas no permiten aquí este tipo de votación. Elija otro.",
+	"mode.staysHidden": "Un borrador de votación sellada o secreta no puede pasar a votación pública. Escriba una propuesta nueva.",
 	"mode.options": "Con este método, en una papeleta cifrada caben como máximo {count} opciones.",
 	"mode.candidates": "Con este método, en una papeleta cifrada caben como máximo {count} candidaturas. Si hay más, la elección se cancela.",
 	"mode.members": "Una votación secreta admite como máximo {count} miembros con derecho a voto.",

@@ -68,6 +68,7 @@ const phrases = {
 	"mode.secretHint": "Seule la participation est affichée pendant le scrutin. Ensuite, les bulletins deviennent publics sans le nom des votants. Si trop de dépositaires font défaut, le vote expire.",
 	"mode.repairOnly": "Les règles ne l’autorisent que pour une proposition qui modifie uniquement les dépositaires, les validateurs ou les bulletins autorisés.",
 	"mode.refused": "Les règles n’autorisent pas ici ce type de scrutin. Choisissez-en un autre.",
+	"mode.staysHidden": "Un brouillon de vote scellé ou secret ne peut pas passer au scrutin public. Rédigez une nouvelle proposition.",
 	"mode.options": "Avec cette méthode, un bulletin chiffré peut contenir au plus {count} options.",
 	"mode.candidates": "Avec cette méthode, un bulletin chiffré peut contenir au plus {count} candidatures. S’il y en a davantage, l’élection est annulée.",
 	"mode.members": "Un vote secret admet au plus {count} membres ayant le droit de vote.",
