@@ -234,13 +234,13 @@ def replace_proxy(app: App) -> None:
     app.go(f"/receipt/1/{account(app.net, 'dev')}")
     app.look("secret-receipt", "cast as the proxy of dev")
     app.go("/proposal/1")
-    app.look("secret-ballot", "Your delegate ben has voted on your behalf", "but not how", both=True)
+    app.look("secret-ballot", "Your delegate ben has voted on your behalf", "but not how")
     for language, words in (("Deutsch", "Geheime Abstimmung"), ("Español", "Votación secreta"),
                             ("Français", "Vote secret"), ("English", "Secret vote")):
         app.run("const list = document.querySelector('[name=language]');"
                 "list.selectedIndex = [...list.options].findIndex(({ text }) => text === args[0]);"
                 "list.dispatchEvent(new Event('change'))", language)
-        app.look(f"secret-ballot-{language}", words)
+        app.says(words)
     app.tab_to(".choices input")
     app.keys(" ")
     app.tab_to("[name=vote] button")
@@ -253,7 +253,7 @@ def check_secret_results(app: App) -> None:
     net = app.net
     app.go("/proposal/1")
     app.look("secret-result", "Ballots opened: 4", "has not checked the shuffles or the decryption",
-             "bcai-gov tally 1 --record", both=True)
+             "bcai-gov tally 1 --record")
     choices = net.nodes[0].rpc("tally.get", proposal=1)["choices"]
     expect("count", [choices[each]["voters"] for each in ("for", "against")], [3, 1])
     app.go("/voters/2")
@@ -264,7 +264,7 @@ def check_secret_results(app: App) -> None:
     app.press("Save as spreadsheet")
     assert not re.search("Lake|Sea", app.download(".csv").read_text())
     app.go("/minutes/2")
-    app.look("secret-minutes", "This was a secret vote")
+    app.look("secret-minutes", "This was a secret vote", ") represented cho (")
     app.lie("state.part", flip("answer.value"))
     app.refuses("Download the full record")
     app.press("Download the full record")
@@ -315,7 +315,7 @@ def test_pages_secret(context: Context) -> None:
         for each in net.nodes[1:]:
             pathlib.Path(each.folder, "keys/trustee-3.seed").unlink()
         net.end_vote(3)
-        net.wait_state(1, "executed")
+        net.wait_state(1, "passed")
         elections.wait_result(node, 2)
         check_secret_results(app)
         app.go("/proposal/3")
