@@ -376,6 +376,7 @@ export class Ballot extends HTMLElement {
 				(!may_vote && note) || obstacle(this.standing.obstacle),
 				voting ||
 					(!this.standing.obstacle &&
+						!(this.shown.privacy === "secret" && this.standing.lent[0]?.choice) &&
 						quiet(
 							t(
 								state === "submitted" || may_vote

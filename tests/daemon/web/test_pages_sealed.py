@@ -308,7 +308,7 @@ def test_pages_secret(context: Context) -> None:
                cast_as_proxy(app, "ben", "dev", "Against", "Sea"))
         replace_proxy(app)
 
-        # Only one trustee of this vote keeps its seed, which a shuffle does not need.
+        # Only one trustee of this vote keeps its seed, so the second shuffle is awaited.
         open_vote(net, "cho", "Solar panels", "--privacy", "secret")
         for name in ("ana", "ben"):
             run(net, "vote", 3, "for", "--as", name)
@@ -319,5 +319,6 @@ def test_pages_secret(context: Context) -> None:
         elections.wait_result(node, 2)
         check_secret_results(app)
         app.go("/proposal/3")
-        app.look("secret-progress", "decrypting them: step 2 of 2", "Awaited", "1 can be spared")
+        app.look("secret-progress", "shuffle 2 of 2", "Awaited", "1 can be spared")
+        app.lacks("does not show whether a delegate voted")
         name_trustees(app)
