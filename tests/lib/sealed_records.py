@@ -1,4 +1,4 @@
-"""Records of sealed votes, and their Belenios archives."""
+"""Records of hidden votes, and their Belenios archives."""
 
 import pathlib
 import subprocess
@@ -22,6 +22,14 @@ def network(context: Context, voters: int, validators: int) -> Network:
     return net
 
 
+def club(context: Context, members: int, validators: int) -> Network:
+    """A network that permits secret votes, with the members p0, p1 and so on."""
+    net: Network = context.network(
+        validators=validators, clock=Clock(context), preset="members",
+        params=[*PARAMS, "standard.privacy=7"], voters=[(f"p{i}", 1, 0) for i in range(members)])
+    return net
+
+
 def finish(net: Network, number: int) -> None:
     net.end_vote(number)
     node = net.nodes[0]
@@ -29,9 +37,10 @@ def finish(net: Network, number: int) -> None:
                lambda: node.rpc("proposal.get", proposal=number)["ended_ms"])
 
 
-def save(node: Any, number: int, path: pathlib.Path) -> list[str]:
+def save(node: Any, number: int, path: pathlib.Path, net: Network | None = None) -> list[str]:
     """Save the record, and return the arguments that verify it without a node."""
-    node.cli("tally", str(number), "--save-record", str(path), expect=0, timeout=900)
+    (net or node.network).cli("--socket", node.socket, "tally", str(number), "--save-record",
+                              str(path), expect=0, timeout=900)
     return ["--socket", f"{path}.none", "tally", str(number), "--record", str(path),
             "--genesis-hash", node.rpc("node.status")["genesis_hash"]]
 

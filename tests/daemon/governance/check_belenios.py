@@ -54,14 +54,16 @@ class Verifiers:
         self.run([self.sirona, "election", "verify"], archive[:ends[-2]])
 
 
-@pytest.mark.parametrize("validators", [1, 4])
-def test_sealed_exports(context, validators):
+@pytest.mark.parametrize("validators", [1, 4, 7])
+@pytest.mark.parametrize("privacy", ["sealed", "secret"])
+def test_exports(context, validators, privacy):
     verifiers = Verifiers(context)
-    net = sealed_records.network(context, 4, validators)
+    found = sealed_records.club if privacy == "secret" else sealed_records.network
+    net = found(context, 4, validators)
     node, folder = net.nodes[0], pathlib.Path(context.folder)
-    node.cli("proposal", "submit", "--as", "p0", "--title", "A motion", "--privacy", "sealed",
+    node.cli("proposal", "submit", "--as", "p0", "--title", "A motion", "--privacy", privacy,
              expect=0)
-    elections.create(node, "p1", "meek", "ABC", "--privacy", "sealed")
+    elections.create(node, "p1", "meek", "ABC", "--privacy", privacy)
     for number in 1, 2:
         net.wait_state(number, "voting", seconds=120)
     for voter, choice, marks in ("p0", "for", "CA"), ("p2", "against", "B"), ("p3", "for", "ABC"):
@@ -74,13 +76,3 @@ def test_sealed_exports(context, validators):
     for words in commands:
         net.cli(*words, "--belenios", str(folder / "vote.bel"), expect=0)
         verifiers.check(folder / "vote.bel", 3)
-
-
-@pytest.mark.parametrize(("ballots", "trustees"), [(1, 1), (5, 4), (3, 7)])
-def test_secret_archives(context, ballots, trustees):
-    """The ledger has no secret votes, so these come from the benchmark's sample."""
-    verifiers = Verifiers(context)
-    path = pathlib.Path(context.folder, "secret.bel")
-    subprocess.run([f"{context.build}/tests/bench/hidden-proofs", str(ballots), str(trustees),
-                    path], check=True, stdout=subprocess.DEVNULL)
-    verifiers.check(path, ballots)

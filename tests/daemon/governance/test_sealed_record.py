@@ -1,4 +1,4 @@
-"""Offline verification and export of sealed votes. test_sealed_record.c alters the
+"""Offline verification and export of hidden votes. test_sealed_record.c alters the
 certified records, and check_belenios.py gives the archives to other programs."""
 
 import io
@@ -11,24 +11,29 @@ import tarfile
 import pytest
 
 from lib import elections, sealed_records
-from lib.basics import wait_until
+from lib.basics import RpcError, wait_until
 from lib.daemon import Daemon
 from lib.joining import Joiner
 from lib.modules import modules
 from lib.output import printed
 from lib.pruning import restart, wait_pruned
+from lib.remote import Member
 
 pytestmark = pytest.mark.idle
 
 CHECKS = {"trustees": 1, "threshold": 1, "ballot_proofs": 3, "shares": 1, "openings": 3,
           "spoiled": 0, "tie_order": True}
+# The delegate p0 also casts a ballot as the proxy of p4.
+SECRET_CHECKS = CHECKS | {"ballot_proofs": 4, "shares": 0, "proxy_ballots": 1, "shuffles": 1,
+                          "decryptions": 1, "openings": 4}
 
 
-def hold_election(context):
-    net = sealed_records.network(context, 5, 1)
+def hold_election(context, privacy="sealed"):
+    found = sealed_records.club if privacy == "secret" else sealed_records.network
+    net = found(context, 5, 1)
     node = net.nodes[0]
     node.cli("delegate", "set", "p0", "--as", "p4", expect=0)
-    elections.create(node, "p0", "schulze", "ABC", "--privacy", "sealed")
+    elections.create(node, "p0", "schulze", "ABC", "--privacy", privacy)
     net.wait_state(1, "voting", seconds=120)
     elections.vote(node, 1, "p0", "A")
     elections.vote(node, 1, "p0", "C", "A")
@@ -92,18 +97,55 @@ def test_sealed_record(context):
         assert line in text, text
 
 
+@pytest.mark.core
+def test_secret_record(context):
+    net = hold_election(context, "secret")
+    node, folder = net.nodes[0], pathlib.Path(context.folder)
+    record, archive = folder / "record.json", folder / "vote.bel"
+    save = "tally", "1", "--save-record", str(record)
+    assert "in the state voting" in node.cli(*save, expect=1).data["error"]["message"]
+    node.cli(*save, "--record", str(record), expect=3)
+    sealed_records.finish(net, 1)
+    node.cli(*save, "--genesis-hash", "11" * 32, expect=6)
+    assert not record.exists()
+    with pytest.raises(RpcError, match="no part with this index"):
+        node.rpc("state.part", proposal=1, index=1)
+
+    done = Member(net)(*save, "--belenios", str(archive))
+    assert done.data["verified"] == SECRET_CHECKS
+    assert done.data["election"]["labels"] == ["C"]
+    assert {row["choice"] for row in done.data["ballots"]} == {"hidden"}
+    assert sorted(row["choice"] for row in done.data["plaintexts"]) == ["against", *["for"] * 3]
+    assert "verifying a shuffle 4 / 4" in done.err
+    assert "not proven: state" not in done.err
+    assert plaintexts(archive) == [[1, 0, 1, 0], [1, 2, 0, 1], [1, 2, 0, 1], [2, 0, 0, 0]]
+    words = sealed_records.save(node, 1, record)
+    assert str(record) in text_of(net, ["--socket", node.socket, *save])
+    net.down()
+
+    printed(net, "csv", *words)
+    text = text_of(net, words)
+    for line in "verified 1 shuffle", "verified 1 partial decryption", "proxies cast 1 ballot":
+        assert line in text, text
+    file = json.loads(record.read_text())
+    for parts in file["parts"][:-1], file["parts"][::-1], None:
+        record.write_text(json.dumps(file | {"parts": parts}))
+        assert "certified hash" in net.cli(*words, expect=6).data["error"]["message"]
+
+
 @pytest.mark.slow
-def test_sealed_record_after_pruning_and_state_sync(context):
+@pytest.mark.parametrize(("privacy", "checks"), [("sealed", CHECKS), ("secret", SECRET_CHECKS)])
+def test_record_after_pruning_and_state_sync(context, privacy, checks):
     """The web app's export from a pruned node, and the record of a node that joined after
     the vote, give the same archive."""
-    net = hold_election(context)
+    net = hold_election(context, privacy)
     node, folder = net.nodes[0], pathlib.Path(context.folder)
     sealed_records.finish(net, 1)
     height = node.height()
 
     def export(words):
         archive = folder / "vote.bel"
-        assert net.cli(*words, "--belenios", str(archive), expect=0).data["verified"] == CHECKS
+        assert net.cli(*words, "--belenios", str(archive), expect=0).data["verified"] == checks
         return archive.read_bytes()
 
     words = sealed_records.save(node, 1, folder / "record.json")
@@ -126,6 +168,5 @@ def test_sealed_record_after_pruning_and_state_sync(context):
 
     wait_until("a state snapshot from after the vote", 90, join, 1)
     with Daemon(context, joiner.folder("guest")) as guest:
-        words = wait_until("the guest has the record", 60,
-                           lambda: sealed_records.save(guest, 1, folder / "guest.json"))
+        words = sealed_records.save(guest, 1, folder / "guest.json", net)
     assert export(words) == original
