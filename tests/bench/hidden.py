@@ -26,11 +26,11 @@ def cpu_seconds(command: list[str], folder: pathlib.Path) -> float:
     return usage.ru_utime + usage.ru_stime
 
 
-def hold_sealed_vote(build: str, folder: pathlib.Path, ballots: int) -> list[str]:
+def hold_vote(build: str, folder: pathlib.Path, privacy: str, ballots: int) -> list[str]:
     """Export its archive into the folder, and return the command that verifies its record."""
-    processes.adopt()
-    with sealed_records.network(Context(build, str(folder), soak=False), ballots, TRUSTEES) as net:
-        net.cli("load", "--network", net.folder, "--privacy", "sealed", "--clients", str(ballots),
+    found = sealed_records.club if privacy == "secret" else sealed_records.network
+    with found(Context(build, str(folder), soak=False), ballots, TRUSTEES) as net:
+        net.cli("load", "--network", net.folder, "--privacy", privacy, "--clients", str(ballots),
                 "--txs", str(ballots), "--seconds", "600", expect=0, timeout=900)
         sealed_records.finish(net, 1)
         words = sealed_records.save(net.nodes[0], 1, folder / "record.json")
@@ -42,25 +42,19 @@ def hold_sealed_vote(build: str, folder: pathlib.Path, ballots: int) -> list[str
 
 def run(build: str, work: str, show: Callable[..., None]) -> None:
     ballots = int(os.environ.get("BENCH_BALLOTS", "1000"))
-    sealed, secret = pathlib.Path(work, "sealed"), pathlib.Path(work, "secret")
-    sealed.mkdir()
-    secret.mkdir()
-    lines = subprocess.check_output(
-        [f"{build}/tests/bench/hidden-proofs", str(ballots), str(TRUSTEES), secret / "vote.bel"],
-        text=True)
-    print(lines, end="", flush=True)
+    subprocess.run([f"{build}/tests/bench/hidden-proofs", str(ballots), str(TRUSTEES)], check=True)
     try:
         theirs = [sealed_records.locate("belenios"), "election", "verify"]
     except Skip as reason:
         print(f"bench: skipped the offline verification: {reason}", file=sys.stderr)
         return
-    secret_us = next(float(line.split()[1]) for line in lines.splitlines()
-                     if line.startswith("secret_vote_us "))
-    show("secret_proofs_belenios_ratio", secret_us * ballots / 1e6 / cpu_seconds(theirs, secret),
-         "times", 2)
-    ours = hold_sealed_vote(build, sealed, ballots)
-    pairs = [(cpu_seconds(ours, sealed), cpu_seconds(theirs, sealed)) for _ in range(ROUNDS)]
-    show("sealed_offline_s", statistics.median(own for own, _ in pairs), "s", 2)
-    show("sealed_belenios_s", statistics.median(other for _, other in pairs), "s", 2)
-    show("sealed_offline_ratio", statistics.median(own / other for own, other in pairs),
-         "times", 2)
+    processes.adopt()
+    for privacy in "sealed", "secret":
+        folder = pathlib.Path(work, privacy)
+        folder.mkdir()
+        ours = hold_vote(build, folder, privacy, ballots)
+        pairs = [(cpu_seconds(ours, folder), cpu_seconds(theirs, folder)) for _ in range(ROUNDS)]
+        show(f"{privacy}_offline_s", statistics.median(own for own, _ in pairs), "s", 2)
+        show(f"{privacy}_belenios_s", statistics.median(other for _, other in pairs), "s", 2)
+        show(f"{privacy}_offline_ratio", statistics.median(own / other for own, other in pairs),
+             "times", 2)

@@ -1,10 +1,8 @@
 /* Benchmark of the proofs of hidden ballots, compared with a signature check.
  *
- * usage: hidden-proofs BALLOTS TRUSTEES ARCHIVE
+ * usage: hidden-proofs BALLOTS TRUSTEES
  *
- * Prints one "name value unit" line per figure, and saves its secret vote as a
- * Belenios archive. All times are CPU times. */
-#include "admin/json/belenios.h"
+ * Prints one "name value unit" line per figure. All times are CPU times. */
 #include "crypto/sign.h"
 #include "governance/hidden/ballot.h"
 #include "tests/unit/support/secret_sample.h"
@@ -134,22 +132,11 @@ static void verify_secret(struct bulletin *b)
 	b->context = NULL;
 }
 
-static void save(const struct bulletin *b, const char *path)
-{
-	size_t size = 0;
-	uint8_t *archive = belenios_archive(&size, b);
-	FILE *file = fopen(path, "wbe");
-
-	must(file && fwrite(archive, 1, size, file) == size && !fclose(file),
-	     "cannot write the archive");
-	free(archive);
-}
-
 int main(int argc, char **argv)
 {
 	struct bulletin b;
 
-	must(argc == 4, "usage: hidden-proofs BALLOTS TRUSTEES ARCHIVE");
+	must(argc == 3, "usage: hidden-proofs BALLOTS TRUSTEES");
 
 	const unsigned long ballots = strtoul(argv[1], NULL, 10);
 	const unsigned long trustees = strtoul(argv[2], NULL, 10);
@@ -162,7 +149,6 @@ int main(int argc, char **argv)
 	verify_cast(&b);
 	open_sealed(&b);
 	verify_secret(&b);
-	save(&b, argv[3]);
 	bulletin_fini(&b);
 	return 0;
 }

@@ -839,7 +839,7 @@ static const struct cli_field TALLY_OUTPUT[] = {
 	OUT("verified.proxy_ballots", COUNT),
 	OUT("verified.shuffles", COUNT),
 	OUT("verified.decryptions", COUNT),
-	OUT("plaintexts.position", ID),
+	OUT_FROM("plaintexts", "plaintext.list:ballots"),
 	OUT("saved_record", TEXT),
 	OUT("verified.openings", COUNT),
 	OUT("verified.spoiled", COUNT),
