@@ -211,7 +211,11 @@ static void take_records(void)
 	}
 	for (uint32_t step = 0; step < steps_of(&honest); step++) {
 		governance_key_part(&key, 1, secret_part_index(step, 0));
-		memcpy(honest.parts[step], stored(key).data, stored(key).size);
+
+		const struct bytes part = stored(key);
+
+		if (part.data)
+			memcpy(honest.parts[step], part.data, part.size);
 	}
 	altered = honest;
 }
