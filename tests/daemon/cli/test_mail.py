@@ -346,3 +346,31 @@ def test_mail_of_a_club(context):
     texts = bundled + mailer.log.read_text() + (mailer.folder / "journal.ndjson").read_text()
     assert [secret for secret in (PASSWORD, *(link.split("/")[-2] for link in links.values()))
             if secret in texts] == []
+
+
+@pytest.mark.slow
+def test_mail_about_a_secret_vote(context):
+    """A member whose proxy has voted gets no reminder, and the result follows the decryption"""
+    club = Club(context, voters=[(name, 1, 0) for name in ("ana", "ben", "cho")],
+                params=[*WEEK_VOTES, "standard.privacy=4"], preset="members",
+                registrars="threshold=1 ana")
+    with MailServer(club.folder) as server:
+        mailer = Mailer(club, server)
+        mailer.write_list("members.csv", ["Name;E-Mail;Account", *(
+            f"{name};{name}@example.org;{key}" for name, key in accounts(club).items())])
+        club.run("delegate", "set", "ana", "--as", "ben")
+        number = club.open_vote()
+
+        def readers(text):
+            mailer.run("--once")
+            club.net.move_on(HOUR_S + 1)
+            mailer.run("--once")
+            return {each.address.split("@")[0] for each in server.take() if text in each.text}
+
+        assert readers("Voting is open") == {"ana", "ben", "cho"}
+        club.run("vote", number, "against", "--as", "ana")
+        club.net.move_on(6 * DAY_S + HOUR_S)
+        assert readers("you have not voted") == {"cho"}
+        club.net.end_vote(number)
+        club.net.wait_state(number, "rejected", seconds=120)
+        assert readers("Rejected") == {"ana", "ben", "cho"}
