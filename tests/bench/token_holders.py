@@ -22,7 +22,7 @@ from lib.ethrpc import OPENER
 from lib.holders import Holder
 from lib.network import Rpc
 from lib.rpcproxy import RpcProxy
-from lib.token_power import FAUCET, Token, Wallet, start_network, token_chain, word
+from lib.token_power import Token, Wallet, start_network, token_chain, word
 
 VALIDATORS = 4
 LONE_VOTERS = 10
@@ -37,22 +37,27 @@ def run_helper(build: str, *words: object) -> list[str]:
                                    text=True).splitlines()
 
 
+def send_batch(url: str, method: str, calls: list[list[Any]]) -> None:
+    body = [{"jsonrpc": "2.0", "id": i, "method": method, "params": params}
+            for i, params in enumerate(calls)]
+    with OPENER.open(urllib.request.Request(url, json.dumps(body).encode(),
+                                            {"Content-Type": "application/json"})) as reply:
+        if errors := [each["error"] for each in json.load(reply) if "error" in each]:
+            raise SystemExit(f"bench: {method}: {errors[0]}")
+
+
 def fund(token: Token, addresses: list[str]) -> None:
-    """Give each address ten delegated tokens."""
+    """Give each address ten delegated tokens. Each mints its own, so that no nonces collide."""
     chain = token.chain
     mint, delegate = chain.selector("mint(address,uint256)"), chain.selector("delegate(address)")
     for start in range(0, len(addresses), 50):
-        calls: list[tuple[str, list[Any]]] = []
-        for address in addresses[start:start + 50]:
-            calls.append(("anvil_setBalance", [address, hex(10 ** 20)]))
-            calls += [("eth_sendTransaction", [
-                {"from": sender, "to": token.address, "data": data, "gas": hex(250000)}])
-                for sender, data in ((FAUCET, mint + word(address) + word(10 * token.one)),
-                                     (address, delegate + word(address)))]
-        body = [{"jsonrpc": "2.0", "id": i, "method": method, "params": params}
-                for i, (method, params) in enumerate(calls)]
-        OPENER.open(urllib.request.Request(chain.url, json.dumps(body).encode(),
-                                           {"Content-Type": "application/json"})).close()
+        part = addresses[start:start + 50]
+        send_batch(chain.url, "anvil_setBalance", [[address, hex(10 ** 20)] for address in part])
+        send_batch(chain.url, "eth_sendTransaction", [
+            [{"from": address, "to": token.address, "data": data, "nonce": hex(nonce),
+              "gas": hex(250000), "gasPrice": hex(10 ** 14)}]
+            for address in part for nonce, data in enumerate(
+                (mint + word(address) + word(10 * token.one), delegate + word(address)))])
         chain.anvil.mine()
     chain.anvil.mine(4)
 
