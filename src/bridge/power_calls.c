@@ -108,8 +108,16 @@ static void drop(struct power_calls *all, struct power_call *call)
 
 void power_calls_fini(struct power_calls *calls)
 {
-	while (calls->by_id)
-		drop(calls, calls->by_id);
+	struct power_call *next = calls->by_id;
+
+	HASH_CLEAR(hh, calls->by_id);
+	while (next) {
+		struct power_call *item = next;
+
+		next = item->hh.next;
+		json_decref(item->request);
+		free(item);
+	}
 }
 
 static bool make_room(struct power_calls *all)

@@ -62,8 +62,15 @@ static void drop(struct power_confirm *all, struct page_check *check)
 
 void power_confirm_fini(struct power_confirm *confirm)
 {
-	while (confirm->checks)
-		drop(confirm, confirm->checks);
+	struct page_check *next = confirm->checks;
+
+	HASH_CLEAR(hh, confirm->checks);
+	while (next) {
+		struct page_check *item = next;
+
+		next = item->hh.next;
+		free(item);
+	}
 }
 
 static void reject(const struct pass *p, uint32_t index, const char *subject)

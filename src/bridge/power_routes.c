@@ -202,8 +202,16 @@ static void drop(struct power_routes *all, struct power_route *route)
 
 void power_routes_fini(struct power_routes *routes)
 {
-	while (routes->by_id)
-		drop(routes, routes->by_id);
+	struct power_route *next = routes->by_id;
+
+	HASH_CLEAR(hh, routes->by_id);
+	while (next) {
+		struct power_route *item = next;
+
+		next = item->hh.next;
+		free(item->round.results);
+		free(item);
+	}
 }
 
 static enum err add(struct mainchain *m, struct power_route **out,

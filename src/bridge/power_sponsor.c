@@ -39,8 +39,15 @@ static void drop(struct power_sponsor *all, struct sponsored *s)
 
 void power_sponsor_fini(struct power_sponsor *sponsor)
 {
-	while (sponsor->by_id)
-		drop(sponsor, sponsor->by_id);
+	struct sponsored *next = sponsor->by_id;
+
+	HASH_CLEAR(hh, sponsor->by_id);
+	while (next) {
+		struct sponsored *item = next;
+
+		next = item->hh.next;
+		free(item);
+	}
 }
 
 static struct sponsored *find(const struct power_sponsor *all,
