@@ -18,5 +18,6 @@ libadmin_a_SOURCES += \
 	src/admin/proven/recount_parts.c src/admin/proven/recount_parts.h \
 	src/admin/proven/recount_hidden.c src/admin/proven/recount_hidden.h \
 	src/admin/proven/recount_marks.c src/admin/proven/recount_marks.h \
-	src/admin/proven/settings.c
+	src/admin/proven/settings.c \
+	src/admin/proven/token_power.c
 EXTRA_DIST += src/admin/proven/README.md

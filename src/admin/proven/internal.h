@@ -131,6 +131,12 @@ expectation expect_proxy_row;
 /* Add "minutes", and the counts to "vetoes" in `o`. */
 void expect_minutes(json_t *o, struct proven *s, const struct proposal *p,
 		    const json_t *said);
+/* token_power.c */
+expectation expect_reading, expect_token_holder;
+/* The total of a vote that would open now, on any network. */
+struct power_sum record_eligible(struct proven *s);
+/* Add "token", from the genesis. */
+void expect_token(json_t *o, const struct proven *s, const json_t *said);
 /* offices.c */
 expectation expect_offices;
 /* settings.c */

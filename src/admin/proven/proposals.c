@@ -290,7 +290,7 @@ static json_t *tally_of(struct proven *s, const struct proposal *p,
 			const json_t *said)
 {
 	const struct power_sum total =
-		proposal_was_opened(p) ? p->total : record_totals(s).eligible;
+		proposal_was_opened(p) ? p->total : record_eligible(s);
 	json_t *o = tally_value_of(p, &total);
 
 	expect_summary(o, p, said);

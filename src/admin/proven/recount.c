@@ -367,6 +367,7 @@ static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 	json_put(o, "ballots", json_incref(c->ballots));
 	json_put(o, "ratifies", json_ordinal(c->proposal.ratifies));
 	json_object_update_new(o, contents);
+	expect_token(o, &c->state, NULL);
 	if (c->verified)
 		json_put(o, "verified", json_incref(c->verified));
 	if (c->anonymous.count > 0)

@@ -38,6 +38,7 @@ json_t *expect_network(struct proven *s, const json_t *params,
 		json_put(o, "genesis_hash", json_hash(&s->genesis_hash));
 		json_put(o, "chain_id", json_string(s->head->chain_id));
 	}
+	expect_token(o, s, said);
 	return o;
 }
 
@@ -73,11 +74,12 @@ json_t *expect_param(struct proven *s, const json_t *params, const json_t *said)
 
 json_t *expect_stats(struct proven *s, const json_t *params, const json_t *said)
 {
-	const struct totals t = record_totals(s);
+	struct totals t = record_totals(s);
 	json_t *o = json_object();
 
 	(void)params;
 	(void)said;
+	t.eligible = record_eligible(s);
 	json_put(o, "epoch", json_count(t.epoch));
 	json_put(o, "accounts", json_count(t.accounts));
 	json_put(o, "voters", json_eligible(&t.eligible));

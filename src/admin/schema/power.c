@@ -41,7 +41,8 @@ const struct rpc_field READING_FIELDS[] = {
 			"Number of the reading (default: the newest)"          \
 	}
 
-static const struct rpc_param POWER_GET_PARAMS[] = {READING_PARAMS, PARAMS_END};
+static const struct rpc_param POWER_GET_PARAMS[] = {READING_PARAMS, PARAM_PROOF,
+						    PARAMS_END};
 
 static const struct rpc_field POWER_GET_RESULT[] = {
 	{"token", "voting_token", UNIT_NONE, "Token that gives voting power"},
@@ -53,6 +54,7 @@ static const struct rpc_field POWER_GET_RESULT[] = {
 	 "read the token"},
 	{"reading", "reading or null", UNIT_NONE,
 	 "Selected reading; null before the first"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 RPC_METHOD(POWER_GET, "power.get", RPC_READ, RPC_PUBLIC,
@@ -67,6 +69,7 @@ static const struct rpc_param POWER_HOLDER_PARAMS[] = {
 	{"key", RPC_HASH, false,
 	 "Account key of a holder, or a current or replaced voting key"},
 	READING_PARAMS,
+	PARAM_PROOF,
 	PARAMS_END};
 
 static const struct rpc_field POWER_HOLDER_RESULT[] = {
@@ -84,6 +87,7 @@ static const struct rpc_field POWER_HOLDER_RESULT[] = {
 	 "Number of the selected reading; null before the first"},
 	{"power", "decimal or null", UNIT_TOKENS,
 	 "Voting power in that reading; null unless it is attested"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 RPC_METHOD(POWER_HOLDER, "power.holder", RPC_READ, RPC_PUBLIC,
