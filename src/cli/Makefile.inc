@@ -18,7 +18,17 @@ libcli_a_SOURCES = \
 	src/cli/chain/chain_upgrade.c \
 	src/cli/chain/execution.c \
 	src/cli/chain/stake.c \
-	src/cli/chain/wallet.c \
+	src/cli/chain/wallet.c src/cli/chain/wallet.h \
+	src/cli/core/amounts.c src/cli/core/amounts.h \
+	src/cli/power/check.c \
+	src/cli/power/diagnosis.c src/cli/power/diagnosis.h \
+	src/cli/power/founding.c src/cli/power/founding.h \
+	src/cli/power/holder.c \
+	src/cli/power/link.c \
+	src/cli/power/token_probe.c src/cli/power/token_probe.h \
+	src/cli/power/verify.c \
+	src/cli/signing/attestation.c src/cli/signing/attestation.h \
+	src/cli/testnet/demo_token.c src/cli/testnet/demo_token.h \
 	src/cli/core/advice.c \
 	src/cli/core/advice.h \
 	src/cli/core/args.c \

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/container.h"
 #include "base/owner.h"
+#include "cli/core/amounts.h"
 #include "cli/core/columns.h"
 #include "cli/core/help.h"
 #include "cli/remote/remote.h"
@@ -46,6 +47,7 @@ static int run(struct cli *cli)
 			      "output; use -o csv for a spreadsheet");
 	owner_register(cli->data_dir);
 	owner_register(cli->keys);
+	amounts_use_node(cli);
 	return remote_run(cli, cli_command(cli->command)->run);
 }
 

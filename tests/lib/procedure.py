@@ -16,7 +16,7 @@ from lib.page import settled
 
 FENCE = re.compile(r"^```(\w*)\n(.*?)^```\n", re.S | re.M)
 INLINE = re.compile(r"`([^`]+)`")
-COMMAND = re.compile(r"(bcai-gov|backup|chain|execution|key|proposal|stake|voter) [a-z]")
+COMMAND = re.compile(r"(bcai-gov|backup|chain|execution|key|power|proposal|stake|voter) [a-z]")
 PLACEHOLDER = re.compile(r"\$?\b([A-Z][A-Z0-9]{2,})\b")
 
 
@@ -69,7 +69,7 @@ class Step:
     def find(self, start, among):
         """The entry that equals `start`, or else the only entry that begins with it."""
         found = {entry for entry in among if entry.removeprefix("bcai-gov ").startswith(start)}
-        found = found & {start} or found
+        found = found & {start, f"bcai-gov {start}"} or found
         require(len(found) == 1, f"{len(found)} matches of {start!r} in:\n{self.text}")
         return found.pop()
 

@@ -130,12 +130,13 @@ class Token:
 
 
 class Governor:
-    """OpenZeppelin's Governor, with one vote whose snapshot is `timepoint`."""
+    """OpenZeppelin's Governor, with one vote at a time. Deploy it before the vote's timepoint,
+    because its quorum is 0 for earlier timepoints."""
 
-    def __init__(self, token, timepoint, quorum_percent=4):
+    def __init__(self, token, quorum_percent=4):
         self.chain = token.chain
         self.address = self.chain.create("OracleGovernor", token, quorum_percent)
-        self.open(timepoint)
+        self.id = None
 
     def open(self, timepoint):
         self.chain.act(FAUCET, self.address, "open(uint256)", timepoint)
@@ -192,7 +193,7 @@ def attach_safe(net, chain):
     execute_as_safe(chain, safe, FAUCET, safe,
                     chain.selector("enableModule(address)") + word(chain.treasury))
     for node in (first, *others):
-        payer = net.cli("key", "show", "payer", "--evm", "--keys",
+        payer = net.cli("key", "show", "payer", "--keys",
                         str(pathlib.Path(node.folder, "keys")), expect=0).data["address"]
         chain.rpc("anvil_setBalance", payer, hex(100 * evm.COIN))
         node.stop()
@@ -200,3 +201,25 @@ def attach_safe(net, chain):
     wait_until("the chain is open", 90, lambda: chain.finalise() or all(
         any(row["open"] for row in node.rpc("chain.status")) for node in net.alive), 0.3)
     return safe
+
+
+EPOCH_S = 7200
+# A test with a SharedClock decides when readings are taken and votes end.
+STEPPED = [f"epoch.length_ms={EPOCH_S * 1000}", "power.outage_ms=86400000",
+           "standard.delay_ms=0", f"standard.voting_ms={5 * EPOCH_S * 1000}",
+           "standard.late_window_bp=0", "checkpoint.ms=500", "consensus.heartbeat_ms=500"]
+
+
+def next_reading(net, chain):
+    """Move a STEPPED network to a reading that includes all transactions so far, and return it."""
+    before = net.alive[0].rpc("power.get")["reading"]["number"]
+    net.move_on(2)
+    chain.rpc("evm_mine")
+    chain.finalise()
+    chain.finalise()
+    net.move_on(EPOCH_S)
+
+    def newer():
+        rows = [node.rpc("power.get")["reading"] for node in net.alive]
+        return all(row["number"] > before for row in rows) and rows[0]
+    return wait_until("the validators have read the token again", 120, newer, 0.1)

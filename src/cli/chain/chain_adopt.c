@@ -15,6 +15,7 @@
 #include "cli/evm/onboarding.h"
 #include "cli/evm/succession.h"
 #include "cli/evm/terms_spec.h"
+#include "cli/power/founding.h"
 #include "cli/signing/address_spec.h"
 
 #include <inttypes.h>
@@ -246,6 +247,7 @@ static enum err adopt(struct adoption *a)
 
 	if (e)
 		return e;
+	(void)founding_find_token(&a->node.token, a->cli);
 	a->found.chain = chain_client_id(a->node.client);
 	a->spec.member_count = a->members.count;
 	deploy_members_hash(&a->found.members, a->members.list,

@@ -10,6 +10,7 @@
 #include "cli/evm/onboarding.h"
 #include "cli/evm/succession.h"
 #include "cli/evm/terms_spec.h"
+#include "cli/power/founding.h"
 #include "cli/setup/presets.h"
 #include "cli/signing/address_spec.h"
 #include "cli/signing/sign.h"
@@ -18,6 +19,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #define DEPLOY_WAIT_MS 300000u
 
@@ -284,6 +286,38 @@ static enum err plan(struct deploy *d)
 			   &d->made.contracts, &d->members, &d->text);
 }
 
+/* The vault is closed, but still needs a token with 18 decimals. If the
+ * network's token cannot serve, a new token without supply does. */
+static enum err take_power_token(struct deploy *d)
+{
+	const struct power_token *token = &d->node.token;
+	const char *limit;
+
+	d->spec.is_second = true;
+	if (d->spec.token || cli_option(d->cli, "supply"))
+		return err_set(&d->text, ERR_USAGE,
+			       "the genesis names this network's token; omit "
+			       "--token and --supply");
+	if (token->chain == chain_client_id(d->node.client) &&
+	    token->decimals == WEI_PLACES) {
+		d->token = token->address;
+		d->spec.token = &d->token;
+		return ERR_OK;
+	}
+	d->spec.supply_tokens = 0;
+	cli_note(d->cli,
+		 "the contracts need a token with 18 decimals on this chain, "
+		 "so their \"token\" is a placeholder without supply; name %s "
+		 "by its address in limits and payments",
+		 token->symbol);
+	for (int at = 0; (limit = cli_option_next(d->cli, "limit", &at));)
+		if (strncasecmp(limit, "token=", strlen("token=")) == 0)
+			return err_set(&d->text, ERR_USAGE,
+				       "--limit token=… would limit the "
+				       "placeholder; give the token's address");
+	return ERR_OK;
+}
+
 static enum err deploy(struct deploy *d)
 {
 	struct cli *cli = d->cli;
@@ -296,7 +330,9 @@ static enum err deploy(struct deploy *d)
 	d->spec.member_count = d->members.count;
 	if (cli_option(cli, "members"))
 		memset(&d->spec.in_use, 0, sizeof(d->spec.in_use));
-	if (cli_flag(cli, "second-chain"))
+	if (founding_find_token(&d->node.token, cli))
+		e = take_power_token(d);
+	else if (cli_flag(cli, "second-chain"))
 		d->spec.is_second = true;
 	else if (d->spec.is_second)
 		cli_note(cli,
@@ -305,7 +341,8 @@ static enum err deploy(struct deploy *d)
 			 d->node.config);
 	if (!d->spec.is_second)
 		presets_warn_if_splittable(cli);
-	e = take_binding(d);
+	if (!e)
+		e = take_binding(d);
 	if (!e)
 		e = take_limits(d);
 	if (!e)
@@ -361,8 +398,9 @@ static void show(struct cli *cli, const json_t *o)
 	       show_some(json_get_number(o, "members"), "validator"));
 	if (!json_is_object(json_object_get(o, "contracts")))
 		printf("token       %s\n",
-		       json_get_text(o, "token")[0]
-			       ? json_get_text(o, "token")
+		       json_get_text(o, "token")[0] ? json_get_text(o, "token")
+		       : json_get_flag(o, "token_power")
+			       ? "a new placeholder without supply"
 			       : "a new token, whose supply goes to the payer");
 	onboarding_show(o);
 	if (json_get_text(o, "trial_deposit_from")[0])
@@ -416,7 +454,7 @@ static const struct cli_option DEPLOY_OPTIONS[] = {
 	OPTION_SIGNERS,
 	{"token", "ADDRESS", false,
 	 "Existing ERC-20 token with 18 decimals to use for stake (default: "
-	 "deploy a new token)"},
+	 "the token of the genesis, or a new token)"},
 	{"token-holder", "ADDRESS", false,
 	 "Owner of that token from which to simulate a deposit (default: the "
 	 "payer, the Safe or a recent recipient)"},

@@ -16,6 +16,7 @@
 #include "cli/evm/gateway.h"
 #include "cli/evm/known_code.h"
 #include "cli/evm/safety_check.h"
+#include "cli/power/diagnosis.h"
 #include "crypto/evm_word.h"
 
 #include <stdio.h>
@@ -502,6 +503,11 @@ static void check_deposits(struct doctor *d)
 	if (gateway_vault_is_closed(&closed, d->client, &d->contracts.vault,
 				    &text))
 		add_finding(d->findings, "deposits", false, "%s", text.text);
+	else if (cli_power_token(d->cli))
+		add_finding(d->findings, "deposits", true, "%s",
+			    closed ? "none, because holders keep their tokens"
+				   : "the vault accepts deposits, but they "
+				     "give no votes and are refunded");
 	else if (is_main && closed)
 		add_finding(d->findings, "deposits", false,
 			    "the vault rejects deposits because it was "
@@ -632,21 +638,36 @@ static int take_role(struct doctor *d)
 	return CLI_EXIT_OK;
 }
 
+/* A chain that is configured only for its token has nothing else to check. */
+static bool is_only_for_token(const json_t *chain)
+{
+	struct chain_contracts contracts;
+
+	return !json_get_flag(chain, "open") &&
+	       (!json_get_contracts(json_object_get(chain, "contracts"),
+				    &contracts) ||
+		evm_address_is_zero(&contracts.gateway));
+}
+
 static int examine(struct doctor *d, const json_t *chains)
 {
+	const struct power_token *token = cli_power_token(d->cli);
 	bool well;
 	size_t i;
 	int code;
 
-	if (json_array_size(chains) == 0)
+	if (json_array_size(chains) == 0 && !token)
 		return cli_fail_with(
 			d->cli, ERR_NO_MAIN_CHAIN,
 			"the running node has no EVM chain",
 			"restart the node after `bcai-gov chain deploy` or "
 			"`bcai-gov chain adopt`");
 	d->findings = json_array();
+	if (token)
+		diagnosis_add(d->findings, d->cli, token, d->validates);
 	json_array_foreach (chains, i, d->chain)
-		check_chain(d, i == 0);
+		if (!token || !is_only_for_token(d->chain))
+			check_chain(d, i == 0);
 	well = are_findings_good(d->findings);
 	code = cli_emit(d->cli, d->findings, show_list);
 	return well ? code : CLI_EXIT_CHECK_FAILED;
@@ -675,7 +696,9 @@ const struct cli_command COMMAND_CHAIN_DOCTOR = {
 	.arguments = "",
 	.doc = "Diagnose problems with the node's EVM chains",
 	.details = "Checks each chain's RPC endpoints, contracts, gateway "
-		   "signers, safeguards, Safe, vault, payer and chain keys. "
+		   "signers, safeguards, Safe, vault, payer and chain keys. If "
+		   "voting power comes from a token, compares its clock with "
+		   "the genesis. "
 		   "Exits with 6 "
 		   "if a check fails. A warning, marked \"!\", does not change "
 		   "the exit code.",

@@ -12,6 +12,7 @@
 #include "cli/evm/onboarding.h"
 #include "cli/evm/tx_journal.h"
 #include "cli/signing/address_spec.h"
+#include "cli/signing/attestation.h"
 #include "cli/signing/resolve_id.h"
 #include "governance/token_text.h"
 
@@ -369,9 +370,9 @@ static int take_deposit(struct cli *cli, struct deposit *d)
 	d->is_backing = strcmp(cli->words[0], "none") == 0;
 	d->is_wallet =
 		address_spec_parse(&d->stake.wallet, cli_option(cli, "from"));
-	failed = d->is_backing
-			 ? CLI_EXIT_OK
-			 : id_whole_account(cli, cli->words[0], &d->account);
+	failed = attestation_refuse(cli, "there are no deposits");
+	if (!failed && !d->is_backing)
+		failed = id_whole_account(cli, cli->words[0], &d->account);
 	if (!failed && !d->is_backing && !public_key_is_usable(&d->account))
 		return cli_fail_code(cli, ERR_USAGE,
 				     "the account is not a valid Ed25519 "

@@ -1,10 +1,13 @@
 /* The commands `key link` and `key recover`, which an EVM key authorises. SPEC
  * main-chain 4.1, members 4.7. */
+#include "cli/chain/wallet.h"
+
 #include "cli/core/input.h"
 #include "cli/core/options.h"
 #include "cli/members/explain.h"
 #include "cli/members/register.h"
 #include "cli/remote/remote.h"
+#include "cli/signing/attestation.h"
 #include "cli/signing/resolve_id.h"
 #include "crypto/chain_keystore.h"
 #include "crypto/token.h"
@@ -25,8 +28,8 @@ static int find_evm_key(struct cli *cli, struct key_info *out)
 	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
 }
 
-static int sign_evm(struct cli *cli, struct evm_signature *out,
-		    const struct key_info *info, const struct hash *digest)
+int wallet_sign(struct cli *cli, struct evm_signature *out,
+		const struct key_info *info, const struct hash *digest)
 {
 	const char *name = cli_option(cli, "evm");
 	struct passphrase *pin = NULL;
@@ -70,7 +73,7 @@ static int cmd_KEY_LINK(struct cli *cli)
 	payload.link.address = evm.address;
 	payload.link.recovery = cli_option(cli, "recovery") != NULL;
 	wallet_link_digest(&digest, &genesis, &account, payload.link.recovery);
-	failed = sign_evm(cli, &payload.link.signature, &evm, &digest);
+	failed = wallet_sign(cli, &payload.link.signature, &evm, &digest);
 	return failed ? failed : cli_transact_show(cli, &payload);
 }
 
@@ -192,6 +195,11 @@ static int cmd_KEY_RECOVER(struct cli *cli)
 	if (failed)
 		return failed;
 	cli->offline = cli->remote && remote_is_shut_out(cli->remote);
+	if (cli_has_node(cli) || !cli->remote)
+		failed = attestation_refuse(cli, "a wallet can link a new key "
+						 "without recovery");
+	if (failed)
+		return failed;
 	if (cli->offline || cli_option(cli, "account"))
 		failed = take_account(cli, r);
 	else
@@ -212,7 +220,7 @@ static int cmd_KEY_RECOVER(struct cli *cli)
 			 cli->words[0]);
 	wallet_recover_digest(&digest, &genesis, &r->member,
 			      secret_key_public(fresh), nonce);
-	failed = sign_evm(cli, &r->signature, &evm, &digest);
+	failed = wallet_sign(cli, &r->signature, &evm, &digest);
 	if (!failed)
 		failed = send_request(cli, &payload, fresh, nonce);
 	secret_key_free(&fresh);

@@ -13,6 +13,7 @@
 #include "base/files.h"
 #include "cli/core/commands.h"
 #include "cli/core/output.h"
+#include "governance/power/token.h"
 
 #include <jansson.h>
 #include <stdbool.h>
@@ -65,6 +66,8 @@ struct cli {
 	/* The name by which the user chose the recipient of a transfer or
 	 * delegation, or NULL. For display only. */
 	const char *recipient;
+	struct power_token token; /* of cli_power_token() */
+	bool knows_token;
 	/* Removes the command's unfinished work if memory runs out; or NULL. */
 	void (*undo)(const struct cli *cli);
 };
@@ -194,6 +197,11 @@ json_t *cli_params_number(const char *name, uint64_t value);
 json_t *cli_params_text(const char *name, const char *value);
 /* One member, one vote? For wording: false when the node does not say. */
 bool cli_counts_heads(struct cli *cli);
+/* The token that gives voting power. NULL if the network has none, or if no
+ * node responds. */
+const struct power_token *cli_power_token(struct cli *cli);
+/* Whether the command has already reached a node. */
+bool cli_has_node(const struct cli *cli);
 /* In the directory of a network that `testnet up` made. */
 #define CLI_TESTNET_FILE "testnet.json"
 /* Whether the socket belongs to a node of such a network. */

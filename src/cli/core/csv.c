@@ -10,6 +10,7 @@
 #include "cli/core/names.h"
 #include "cli/core/render.h"
 #include "governance/prose.h"
+#include "cli/core/amounts.h"
 #include "cli/core/choices.h"
 #include "base/u128.h"
 
@@ -160,7 +161,7 @@ static const char *digits_of(char room[CELL_BYTES], const json_t *value)
 static json_t *cell_of(struct cli *cli, const json_t *value,
 		       enum field_unit unit)
 {
-	const unsigned places = field_unit_places(unit);
+	const unsigned places = amounts_places(unit);
 	const char *text = json_string_value(value);
 	char room[CELL_BYTES];
 	const char *digits = digits_of(room, value);

@@ -1,11 +1,14 @@
 #include "cli/core/cli.h"
 
+#include "admin/proven/proof.h"
+#include "base/arena.h"
 #include "base/clock.h"
 #include "cli/core/input.h"
 #include "cli/core/newer.h"
 #include "cli/core/render.h"
 #include "cli/core/retry.h"
 #include "cli/remote/remote.h"
+#include "ledger/genesis.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -457,6 +460,47 @@ bool cli_counts_heads(struct cli *cli)
 
 	json_decref(o);
 	return heads;
+}
+
+bool cli_has_node(const struct cli *cli)
+{
+	return cli->remote ? remote_genesis_head(cli->remote) != NULL
+			   : cli->client != NULL;
+}
+
+/* On a connection of its own, because the command's may carry events. */
+static void ask_token(struct cli *cli)
+{
+	struct genesis *head = mem_alloc(sizeof(*head));
+	struct admin_client *client = NULL;
+	struct admin_error error;
+	struct err_text text;
+	json_t *network = NULL;
+	struct hash hash;
+	uint32_t accounts;
+
+	genesis_init(head);
+	if (!admin_client_open(&client, cli->socket, &text) &&
+	    !admin_client_call(client, "network.get", NULL, cli->timeout_ms,
+			       &network, &error) &&
+	    proof_read_network(head, &accounts, &hash, network, &text))
+		cli->token = head->token;
+	cli->knows_token = client != NULL;
+	admin_client_close(&client);
+	json_decref(network);
+	genesis_fini(head);
+	free(head);
+}
+
+const struct power_token *cli_power_token(struct cli *cli)
+{
+	if (cli->remote && !cli->offline && !cli_has_node(cli))
+		(void)remote_is_shut_out(cli->remote);
+	if (cli->remote && cli_has_node(cli))
+		cli->token = remote_genesis_head(cli->remote)->token;
+	else if (!cli->remote && !cli->knows_token)
+		ask_token(cli);
+	return cli->token.source ? &cli->token : NULL;
 }
 
 bool cli_is_testnet_node(const char *socket)

@@ -34,6 +34,17 @@ struct cli_option {
 			"\"tokens\" means plain token weights for "            \
 			"every proposal type"                                  \
 	}
+#define OPTION_TOKEN                                                           \
+	{                                                                      \
+		"token", "ADDRESS", false,                                     \
+			"Take voting power from this token, without "          \
+			"deposits, and choose parameters for its supply; "     \
+			"requires --endpoint"                                  \
+	}
+#define OPTION_TOKEN_ENDPOINT                                                  \
+	{                                                                      \
+		"endpoint", "URL", false, "RPC endpoint of the token's chain"  \
+	}
 #define OPTION_REGISTRARS                                                       \
 	{                                                                       \
 		"registrars", "SPEC", false,                                    \

@@ -3,6 +3,7 @@
 
 #include "base/decimal.h"
 #include "base/span.h"
+#include "cli/core/amounts.h"
 #include "cli/core/names.h"
 #include "governance/node_label.h"
 #include "governance/prose.h"
@@ -86,7 +87,16 @@ const char *show_amount(const char *digits, unsigned places, const char *unit)
 
 const char *show_tokens(const char *micro)
 {
-	return show_amount(micro, 6, "token");
+	const char *symbol = amounts_symbol();
+
+	if (!symbol)
+		return show_amount(micro, 6, "token");
+
+	const char *number = show_decimal(micro, amounts_places(UNIT_TOKENS));
+	char *out = next_text();
+
+	snprintf(out, TEXT_BYTES, "%.200s %s", number, symbol);
+	return out;
 }
 
 const char *show_duration(uint64_t ms)
@@ -238,6 +248,21 @@ const char *show_mark(bool good)
 
 /* --- Names of keys --- */
 
+const char *show_holder(const char *public_key)
+{
+	struct evm_address address;
+	struct public_key key;
+
+	if (!hex_decode(key.b, sizeof(key.b), public_key, strlen(public_key)) ||
+	    !holder_account_address(&address, &key))
+		return public_key;
+
+	char *out = next_text();
+
+	evm_address_format(out, &address);
+	return out;
+}
+
 const char *show_account(struct cli *cli, const char *public_key)
 {
 	const char *name = names_find(cli, public_key);
@@ -248,7 +273,7 @@ const char *show_account(struct cli *cli, const char *public_key)
 	    office_key_is_vacancy(&key))
 		return "(vacant)";
 	if (!name)
-		return show_short(public_key);
+		return show_short(show_holder(public_key));
 	out = next_text();
 	snprintf(out, TEXT_BYTES, "%s", name);
 	prose_fold(out);
@@ -285,6 +310,5 @@ const char *show_in_unit(struct cli *cli, const char *text,
 		return show_bp(number);
 	if (!field_unit_is_quantity(unit))
 		return text;
-	return show_decimal(text,
-			    field_unit_places(unit_in_network(cli, unit)));
+	return show_decimal(text, amounts_places(unit_in_network(cli, unit)));
 }

@@ -120,6 +120,8 @@ void show_rows_of(struct cli *cli, const char *source, const json_t *list,
 #define SHOW_ROWS(cli, list, columns)                                          \
 	show_rows(cli, list, columns, sizeof(columns) / sizeof((columns)[0]))
 
+/* The address in a holder's account key; any other key is returned as it is. */
+const char *show_holder(const char *public_key);
 /* An account's name (names.h), or its key's short form. Valid until eight more
  * were asked for. */
 const char *show_account(struct cli *cli, const char *public_key);

@@ -11,7 +11,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#define KEY "main_chain:"
+#define KEY    "main_chain:"
+#define ID_KEY "chain_id:"
 
 static const char *next_line(const char *at)
 {
@@ -28,18 +29,10 @@ static void put_address(FILE *out, int indent, const char *key,
 	fprintf(out, "%*s%s: \"%s\"\n", indent + 2, "", key, text);
 }
 
-void chain_section_write(FILE *out, int indent, const struct chain_section *s)
+static void put_contracts(FILE *out, int indent, const struct chain_section *s)
 {
 	const int in = indent + 2;
 
-	fprintf(out, "%*s- chain_id: %" PRIu64 "\n%*sendpoints:\n%*s- \"",
-		indent, "", s->chain, in, "", in + 2, "");
-	for (const char *at = s->end_point; *at; at++) {
-		if (*at == '"' || *at == '\\')
-			fputc('\\', out);
-		fputc(*at, out);
-	}
-	fputs("\"\n", out);
 	put_address(out, indent, "gateway", &s->contracts.gateway);
 	put_address(out, indent, "treasury", &s->contracts.treasury);
 	put_address(out, indent, "vault", &s->contracts.vault);
@@ -55,6 +48,22 @@ void chain_section_write(FILE *out, int indent, const struct chain_section *s)
 	}
 	fprintf(out, "%*spayer: %s\n%*sstart_block: %" PRIu64 "\n", in, "",
 		s->payer, in, "", s->start_block);
+}
+
+void chain_section_write(FILE *out, int indent, const struct chain_section *s)
+{
+	const int in = indent + 2;
+
+	fprintf(out, "%*s- chain_id: %" PRIu64 "\n%*sendpoints:\n%*s- \"",
+		indent, "", s->chain, in, "", in + 2, "");
+	for (const char *at = s->end_point; *at; at++) {
+		if (*at == '"' || *at == '\\')
+			fputc('\\', out);
+		fputc(*at, out);
+	}
+	fputs("\"\n", out);
+	if (!evm_address_is_zero(&s->contracts.gateway))
+		put_contracts(out, indent, s);
 	if (s->finality_depth)
 		fprintf(out, "%*sfinality_depth: %" PRIu64 "\n", in, "",
 			s->finality_depth);
@@ -105,9 +114,11 @@ static const struct config_chain *find_chain(const struct config_set *set,
 	return NULL;
 }
 
-/* Whether the chain may be added to this file; *there when it has been. */
+enum presence { ABSENT, WITHOUT_CONTRACTS, PRESENT };
+
+/* Whether the chain may be added to this file. */
 static enum err check_file(const char *path, const struct chain_section *s,
-			   bool *there, struct err_text *text)
+			   enum presence *there, struct err_text *text)
 {
 	char gateway[EVM_ADDRESS_TEXT_BYTES];
 	struct config_set *set = config_new();
@@ -116,9 +127,12 @@ static enum err check_file(const char *path, const struct chain_section *s,
 
 	if (!e)
 		old = find_chain(set, s->chain);
-	*there = old && memcmp(&old->contracts, &s->contracts,
-			       sizeof(s->contracts)) == 0;
-	if (old && !*there) {
+	if (old &&
+	    memcmp(&old->contracts, &s->contracts, sizeof(s->contracts)) == 0) {
+		*there = PRESENT;
+	} else if (old && !config_chain_has_contracts(old)) {
+		*there = WITHOUT_CONTRACTS;
+	} else if (old) {
 		evm_address_format(gateway, &old->contracts.gateway);
 		e = err_set(text, ERR_CONFIG,
 			    "%s: chain %" PRIu64
@@ -165,16 +179,15 @@ static enum err check_list(const char *list, struct err_text *text)
 		       "one entry per line, or add the chain manually");
 }
 
-/* The file, "" when there is none; the caller frees. *there when the chain has
- * been added. */
+/* The file, "" when there is none; the caller frees. */
 static enum err read_old(char **old, const char *path,
-			 const struct chain_section *s, bool *there,
+			 const struct chain_section *s, enum presence *there,
 			 struct err_text *text)
 {
 	const char *list;
 	enum err e = text_read(old, path, CONFIG_FILE_BYTES, text);
 
-	*there = false;
+	*there = ABSENT;
 	if (e == ERR_NOT_FOUND) {
 		*old = mem_copy("", 1);
 		return ERR_OK;
@@ -182,7 +195,7 @@ static enum err read_old(char **old, const char *path,
 	if (!e)
 		e = check_file(path, s, there, text);
 	list = e ? NULL : find_list(*old);
-	return list && !*there ? check_list(list, text) : e;
+	return list && *there != PRESENT ? check_list(list, text) : e;
 }
 
 /* A file is replaced by a new one beside it. */
@@ -199,27 +212,83 @@ static enum err check_folder(const char *path, struct err_text *text)
 		       : file_fail(text, errno, "write to directory", folder);
 }
 
-enum err chain_config_check(const char *path, uint64_t chain,
-			    struct err_text *text)
-{
-	const struct chain_section unmade = {.chain = chain};
-	char target[FILE_PATH_BYTES], *old = NULL;
-	bool there;
-	enum err e = read_old(&old, path, &unmade, &there, text);
-
-	free(old);
-	config_file_target(target, path);
-	return e ? e : check_folder(target, text);
-}
-
-/* ---- The new file ---- */
-
 static void write_part(FILE *out, const char *from, const char *end)
 {
 	fwrite(from, 1, (size_t)(end - from), out);
 	if (end > from && end[-1] != '\n')
 		fputc('\n', out);
 }
+
+/* The key chain_id in the chain's entry, or NULL. *line is its line. */
+static const char *find_entry(const char **line, const char *list,
+			      uint64_t chain)
+{
+	for (*line = next_line(list); **line && !ends_list(*line);
+	     *line = next_line(*line)) {
+		const char *key = *line + strspn(*line, " -");
+		const char *value = key + strlen(ID_KEY);
+
+		if (strncmp(key, ID_KEY, strlen(ID_KEY)) == 0 &&
+		    strtoull(value + strspn(value, " \"'"), NULL, 10) == chain)
+			return key;
+	}
+	return NULL;
+}
+
+/* Add the contracts to an entry that has only endpoints, for a token. The
+ * caller frees *data, also after an error. */
+static enum err complete_entry(char **data, const char *old,
+			       const struct chain_section *s,
+			       struct err_text *text)
+{
+	const char *list = find_list(old);
+	const char *line = NULL;
+	const char *key = list ? find_entry(&line, list, s->chain) : NULL;
+	struct config_set *trial = config_new();
+	size_t size = 0;
+	FILE *out = key ? open_memstream(data, &size) : NULL;
+	bool is_valid = false;
+
+	if (out) {
+		write_part(out, old, next_line(line));
+		put_contracts(out, (int)(key - line) - 2, s);
+		fputs(next_line(line), out);
+		fclose(out);
+		is_valid = !config_load_text(trial, "config.yaml", *data, text);
+	}
+	config_free(&trial);
+	if (is_valid)
+		return ERR_OK;
+	return err_set(text, ERR_CONFIG,
+		       "cannot add contracts to the entry of chain %" PRIu64
+		       "; write it with one key on each line, and without "
+		       "payer, assets and start_block",
+		       s->chain);
+}
+
+enum err chain_config_check(const char *path, uint64_t chain,
+			    struct err_text *text)
+{
+	const struct chain_section unmade = {
+		.chain = chain,
+		.contracts = {{{1}}, {{2}}, {{3}}, {{4}}, {{5}}},
+		.payer = "payer",
+		.assets = &(struct evm_address){{6}},
+		.asset_count = 1,
+	};
+	char target[FILE_PATH_BYTES], *old = NULL, *data = NULL;
+	enum presence there;
+	enum err e = read_old(&old, path, &unmade, &there, text);
+
+	if (!e && there == WITHOUT_CONTRACTS)
+		e = complete_entry(&data, old, &unmade, text);
+	free(data);
+	free(old);
+	config_file_target(target, path);
+	return e ? e : check_folder(target, text);
+}
+
+/* ---- The new file ---- */
 
 /* Behind the last entry: the first is the main chain. Comments and blank lines
  * below it belong to what follows. */
@@ -254,17 +323,22 @@ enum err chain_config_add(const char *path, const struct chain_section *s,
 {
 	char *data = NULL, *old = NULL;
 	size_t size = 0;
-	bool there;
+	enum presence there;
 	FILE *out;
 	enum err e = read_old(&old, path, s, &there, text);
 
 	*added = false;
-	out = e || there ? NULL : open_memstream(&data, &size);
+	out = e || there != ABSENT ? NULL : open_memstream(&data, &size);
 	if (out) {
 		write_file(out, old, find_list(old), s);
 		fclose(out);
+	}
+	if (!e && there == WITHOUT_CONTRACTS)
+		e = complete_entry(&data, old, s, text);
+	if (!e && data) {
 		e = config_file_replace(
-			path, (struct bytes){(uint8_t *)data, size}, text);
+			path, (struct bytes){(uint8_t *)data, strlen(data)},
+			text);
 		*added = !e;
 	}
 	free(data);

@@ -13,9 +13,9 @@
 
 struct chain_section {
 	uint64_t chain;
-	const char *end_point; /* Borrowed. */
-	struct chain_contracts contracts;
-	const char *payer; /* name of a key; borrowed */
+	const char *end_point;		  /* Borrowed. */
+	struct chain_contracts contracts; /* zeros: only the endpoint */
+	const char *payer;		  /* name of a key; borrowed */
 	uint64_t start_block;
 	uint64_t finality_depth;	  /* 0: the chain says what is final */
 	const struct evm_address *assets; /* Borrowed. */
@@ -33,7 +33,8 @@ enum err chain_config_check(const char *path, uint64_t chain,
 
 /* Put it into the file, below `main_chain`, which is added when missing; the
  * file is made (0600) when it is. *added stays false where the same gateway
- * stands there already.
+ * stands there already. An entry without contracts gets them, and keeps its
+ * other settings.
  *
  * ERR_CONFIG  another gateway stands there for this chain, or `main_chain` is
  *             written in a way that cannot be added to */

@@ -144,6 +144,16 @@ enum err onboarding_check_safeguards(struct onboarding *o, json_t *warnings,
 	return e;
 }
 
+static void add_asset(struct chain_section *section, struct evm_address *assets,
+		      const struct evm_address *asset)
+{
+	for (unsigned i = 0; i < section->asset_count; i++)
+		if (evm_address_equal(&assets[i], asset))
+			return;
+	if (section->asset_count < CONFIG_ASSETS_MAX)
+		assets[section->asset_count++] = *asset;
+}
+
 enum err onboarding_write(struct onboarding *o, const struct cli *cli,
 			  const struct deployment *d,
 			  const struct limits *limits, struct err_text *text)
@@ -162,6 +172,9 @@ enum err onboarding_write(struct onboarding *o, const struct cli *cli,
 	for (unsigned i = ASSETS_NAMED;
 	     i < limits->count && section.asset_count < CONFIG_ASSETS_MAX; i++)
 		assets[section.asset_count++] = limits->list[i].asset;
+	if (o->token.chain == d->chain &&
+	    !evm_address_equal(&o->token.address, &d->contracts.token))
+		add_asset(&section, assets, &o->token.address);
 	return chain_config_add(o->config, &section, &o->added, text);
 }
 
@@ -184,6 +197,7 @@ json_t *onboarding_value(const struct onboarding *o,
 	json_put(v, "start_block", json_u64(d->block));
 	json_put(v, "terms", terms_value(&spec->terms));
 	json_put(v, "takes_stake", json_boolean(!spec->is_second));
+	json_put_flag(v, "token_power", o->token.source != TOKEN_SOURCE_NONE);
 	json_put(v, "config", json_cstring(o->config));
 	json_put(v, "config_changed", json_boolean(o->added));
 	if (spec->terms.delay_s)
@@ -229,7 +243,10 @@ void onboarding_show(const json_t *value)
 	terms_show(json_object_get(value, "terms"));
 	group_readiness_show(value);
 	limits_show(value);
-	if (!json_get_flag(value, "takes_stake"))
+	if (json_get_flag(value, "token_power"))
+		puts("stake       none: holders vote with the tokens in their "
+		     "wallets");
+	else if (!json_get_flag(value, "takes_stake"))
 		puts("stake       not accepted: this is not the main chain, so "
 		     "its vault is closed");
 	gateway_show_warnings(value);

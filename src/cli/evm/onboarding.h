@@ -12,6 +12,7 @@
 struct onboarding {
 	struct chain_client *client; /* The caller closes it. */
 	char config[FILE_PATH_BYTES];
+	struct power_token token; /* of the network; zeros without one */
 	uint64_t finality_depth;
 	bool added; /* the configuration was changed */
 	struct group_readiness ready;

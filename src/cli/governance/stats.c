@@ -87,10 +87,15 @@ static void show_stats(struct cli *cli, const json_t *s)
 	printf("epoch         %s (governance), ends %s\n",
 	       show_count(json_get_number(s, "epoch")),
 	       show_time(json_get_number(s, "epoch_ends_ms")));
-	printf("accounts      %s, of which %s may vote\n",
-	       show_count(json_get_number(s, "accounts")),
-	       show_count(json_get_number(s, "voters")));
-	if (cli_counts_heads(cli))
+	printf("accounts      %s", show_count(json_get_number(s, "accounts")));
+	if (!cli_power_token(cli))
+		printf(", of which %s may vote",
+		       show_count(json_get_number(s, "voters")));
+	putchar('\n');
+	if (cli_power_token(cli))
+		printf("supply        %s\n",
+		       show_tokens(json_get_text(s, "stake")));
+	else if (cli_counts_heads(cli))
 		puts("votes         one for each member");
 	else
 		show_holdings(s);
@@ -107,7 +112,11 @@ static void show_stats(struct cli *cli, const json_t *s)
 		listed = true;
 	}
 	puts(listed ? ")" : "");
-	if (json_get_number(ended, "votes") > 0)
+	if (json_get_number(ended, "votes") > 0 && cli_power_token(cli))
+		printf("votes ended   %s, mean turnout %s of the supply\n",
+		       show_count(json_get_number(ended, "votes")),
+		       show_ppm(json_get_number(ended, "turnout_ppm")));
+	else if (json_get_number(ended, "votes") > 0)
 		printf("votes ended   %s, mean turnout %s of the voting power, "
 		       "own and delegated; %s of eligible accounts cast a "
 		       "ballot\n",

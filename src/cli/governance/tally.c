@@ -8,6 +8,7 @@
 #include "base/protocol.h"
 #include "base/text.h"
 #include "base/u128.h"
+#include "cli/core/amounts.h"
 #include "cli/core/epochs.h"
 #include "cli/core/input.h"
 #include "cli/core/network_rules.h"
@@ -380,8 +381,15 @@ static void show_base(const json_t *tally)
 	};
 	const char *mechanism = json_get_text(tally, "mechanism");
 	const json_t *eligible = json_object_get(tally, "eligible");
+	const bool is_supply =
+		json_is_null(json_object_get(eligible, "voters"));
 
-	for (size_t i = 0; i < sizeof(WEIGHTS) / sizeof(WEIGHTS[0]); i++) {
+	if (is_supply)
+		printf("power    a holder's votes in the token; 100%% is the "
+		       "supply of %s\n",
+		       show_tokens(json_get_text(eligible, "weight")));
+	for (size_t i = 0;
+	     !is_supply && i < sizeof(WEIGHTS) / sizeof(WEIGHTS[0]); i++) {
 		if (strncmp(mechanism, WEIGHTS[i].mechanism,
 			    strlen(WEIGHTS[i].mechanism)) == 0)
 			printf("power    %s: an account's voting power is %s; "
@@ -733,6 +741,7 @@ static int recount(struct cli *cli, const json_t *file, uint64_t number,
 			 result_warnings(json_object_get(tally, "result")));
 		json_object_del(tally, "result");
 	}
+	amounts_use_token(json_object_get(tally, "token"));
 	epochs_free(&epochs);
 	if (!e)
 		return cli_emit(cli, tally, show_recount);
@@ -847,6 +856,7 @@ static const struct cli_field TALLY_OUTPUT[] = {
 	OUT_FROM("ballots", "vote.list:votes"),
 	OUT_FROM("", "proposal.get"),
 	OUT_FROM("", "election.get"),
+	OUT_FROM("token", "voting_token"),
 	OUT_END,
 };
 

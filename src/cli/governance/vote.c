@@ -99,7 +99,10 @@ const struct cli_command COMMAND_VOTE = {
 static const char *key_cell(struct cli *cli, const json_t *row)
 {
 	(void)cli;
-	return show_short(json_get_text(row, "account"));
+	const char *key = json_get_text(row, "account");
+	const char *holder = show_holder(key);
+
+	return holder == key ? show_short(key) : holder;
 }
 
 static bool has_proxies(const json_t *list)

@@ -167,19 +167,24 @@ static void show_voter(struct cli *cli, const json_t *v)
 	explain_wallet_limit(cli, v, 0);
 	printf("account     %s (%s)\n", json_get_text(v, "account"),
 	       show_account(cli, json_get_text(v, "account")));
-	if (!json_get_flag(v, "one_member_one_vote"))
-		show_holdings(v);
-	show_right(v);
+	if (!voter_show_token_power(cli, v)) {
+		if (!json_get_flag(v, "one_member_one_vote"))
+			show_holdings(v);
+		show_right(v);
+	}
 	voter_show_exclusion(cli, json_get_text(v, "state"));
-	printf("voted on    %" PRIu64 " of %s\n",
-	       json_get_number(part, "voted"),
-	       show_some(json_get_number(part, "eligible"), "proposal"));
+	if (!cli_power_token(cli))
+		printf("voted on    %" PRIu64 " of %s\n",
+		       json_get_number(part, "voted"),
+		       show_some(json_get_number(part, "eligible"),
+				 "proposal"));
 	show_delegating(cli, v);
 	show_recent_ballots(json_object_get(v, "ballots"));
 	if (json_object_get(v, "lacking"))
 		printf("incomplete  %s\n", json_get_text(v, "lacking"));
 	show_recent_proposals(json_object_get(v, "proposals"));
-	if (json_get_number(v, "bytes_limit") > 0)
+	/* A holder's limit depends on the power. */
+	if (json_get_number(v, "bytes_limit") > 0 && !cli_power_token(cli))
 		printf("budget      %s of %s bytes used in this governance "
 		       "epoch; resets %s\n",
 		       show_count(json_get_number(v, "bytes_used")),
@@ -421,6 +426,15 @@ static bool has_maturing(const json_t *list)
 	return false;
 }
 
+static const char *address_cell(struct cli *cli, const json_t *row)
+{
+	const char *account = json_get_text(row, "account");
+	const char *address = show_holder(account);
+
+	(void)cli;
+	return address == account ? "–" : address;
+}
+
 static void show_voters(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
@@ -435,8 +449,14 @@ static void show_voters(struct cli *cli, const json_t *list)
 		{"VOTES", "stake", CELL_NUMBER, NULL},
 		{"VOTED ON", "participation", CELL_NUMBER, voted_text},
 	};
+	static const struct column OF_HOLDERS[] = {
+		{"ACCOUNT", "account", CELL_UNIT, NULL},
+		{"ADDRESS", "account", CELL_TEXT, address_cell},
+	};
 
-	if (cli_counts_heads(cli))
+	if (cli_power_token(cli))
+		SHOW_ROWS_OF(cli, "voter.list:voters", list, OF_HOLDERS);
+	else if (cli_counts_heads(cli))
 		SHOW_ROWS_OF(cli, "voter.list:voters", list, OF_MEMBERS);
 	else
 		show_rows_of(cli, "voter.list:voters", list, COLUMNS,

@@ -40,6 +40,8 @@ static void show_obstacle(const json_t *x, bool heads)
 			       "it counts in later votes"},
 		{"probation", "this is a vote on the register, and the member "
 			      "joined too recently (register.probation_ms)"},
+		{"power_unknown",
+		 "not attested yet; voting requests it from the validators"},
 		{"no_reputation",
 		 "this vote is weighted by reputation, and the account has "
 		 "none; a proposal can award some"},
@@ -323,6 +325,30 @@ static void show_castable(const json_t *v, bool heads)
 	putchar('\n');
 }
 
+bool voter_show_token_power(struct cli *cli, const json_t *v)
+{
+	const char *account = json_get_text(v, "account");
+
+	if (!cli_power_token(cli))
+		return false;
+	if (show_holder(account) == account) {
+		puts("power       none, because the account is not a token "
+		     "holder's");
+		return true;
+	}
+
+	json_t *holder = rules_lookup(cli, "power.holder",
+				      cli_params_text("key", account));
+
+	printf("address     %s\n", show_holder(account));
+	printf("power       %s in the newest reading; see power show\n",
+	       !holder				 ? "unknown"
+	       : *json_get_text(holder, "power") ? tokens_of(holder, "power")
+						 : "not requested");
+	json_decref(holder);
+	return true;
+}
+
 void voter_show_power(struct cli *cli, const json_t *v)
 {
 	const json_t *borrowed = json_object_get(v, "borrowed"), *row;
@@ -336,6 +362,8 @@ void voter_show_power(struct cli *cli, const json_t *v)
 		show_standing(cli, json_object_get(v, "vote"), heads);
 		return;
 	}
+	if (voter_show_token_power(cli, v))
+		return;
 	printf("own         %s\n", stake_of(v, heads));
 	if (json_get_number(v, "reputation"))
 		printf("reputation  %s\n",

@@ -5,6 +5,9 @@
 
 #include "cli/core/cli.h"
 
+/* Print an account's power from the token. Returns false, and prints nothing,
+ * if the network has no token. */
+bool voter_show_token_power(struct cli *cli, const json_t *v);
 void voter_show_power(struct cli *cli, const json_t *v);
 void voter_show_agenda(struct cli *cli, const json_t *list);
 void voter_show_ballot(struct cli *cli, const json_t *ballot);

@@ -7,6 +7,7 @@
 #include "cli/members/explain.h"
 #include "cli/setup/setup.h"
 #include "cli/remote/remote.h"
+#include "cli/signing/attestation.h"
 #include "cli/signing/member_link.h"
 #include "crypto/keystore.h"
 #include "governance/members/members.h"
@@ -36,6 +37,9 @@ int register_network(struct cli *cli, struct hash *genesis)
 			cli, ERR_MALFORMED,
 			"the membership register needs protocol version 6, and "
 			"this network has not upgraded to it");
+	else
+		failed = attestation_refuse(cli,
+					    "there is no membership register");
 	json_decref(network);
 	return failed;
 }

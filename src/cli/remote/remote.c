@@ -82,6 +82,7 @@ void remote_forget_lookups(struct remote *r)
 	json_object_del(r->unproven, "voter.get");
 	json_object_del(r->unproven, "member.get");
 	json_object_del(r->unproven, "proposal.get");
+	json_object_del(r->unproven, "power.holder");
 	json_object_del(r->unproven, "tally.get");
 }
 
@@ -205,6 +206,11 @@ static enum err ask(struct remote *r, enum rpc_method_id id, json_t *params,
 	/* A passed check is not reported, so there is nothing to prove. */
 	if (!e && id == RPC_TX_CHECK)
 		return e;
+	/* The caller proves an attestation with power.holder. */
+	if (!e && id == RPC_POWER_REQUEST &&
+	    strcmp(json_get_text(*result, "state"), "no_power") != 0 &&
+	    strcmp(json_get_text(*result, "state"), "refused") != 0)
+		return e;
 	if (!e && CHECKS[id])
 		return CHECKS[id](r, params, result);
 	if (e == ERR_RPC_FORBIDDEN)
@@ -310,6 +316,11 @@ enum err remote_ask_raw(struct remote *r, const char *method,
 	if (e)
 		*error = r->error;
 	return e;
+}
+
+const struct genesis *remote_genesis_head(const struct remote *r)
+{
+	return r->trust.head;
 }
 
 json_t *remote_peek(struct remote *r, const char *method, json_t *params)

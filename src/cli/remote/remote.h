@@ -9,6 +9,8 @@
 #include "cli/core/cli.h"
 #include "crypto/read_pass.h"
 
+struct genesis;
+
 /* Run the command, with cli->remote set if --node or BCAI_GOV_NODE names a
  * node, then report what was proven. Returns the command's exit code, or 6 if
  * any verification failed. */
@@ -41,6 +43,9 @@ enum err remote_ask_raw(struct remote *r, const char *method,
  * input_genesis(). */
 enum err remote_network(struct remote *r, struct hash *genesis,
 			struct err_text *text) MUST_USE;
+
+/* The verified head of the genesis; NULL before the first request. */
+const struct genesis *remote_genesis_head(const struct remote *r);
 
 /* A response that is neither verified nor listed as unproven, or NULL. It must
  * not be signed, nor displayed except as the node's own report. Takes ownership

@@ -6,6 +6,7 @@
 #include "base/owner.h"
 #include "cli/core/help.h"
 #include "cli/core/process.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/server/host.h"
 #include "cli/server/public_url.h"
@@ -490,6 +491,26 @@ static bool verify_site(struct server *s)
 	return true;
 }
 
+/* Nobody can propose before the first reading. */
+static void check_reading(struct server *s)
+{
+	const uint64_t until_ms = clock_mono_ms() + wait_ms(s->cli);
+	bool has = false;
+
+	while (!has && clock_mono_ms() < until_ms) {
+		json_t *status = rules_lookup(s->cli, "power.get", NULL);
+
+		has = json_is_object(json_object_get(status, "reading"));
+		json_decref(status);
+		if (!has)
+			clock_sleep_ms(POLL_MS);
+	}
+	add_finding(s->steps, "token", has,
+		    has ? "the node has read the token; holders can vote"
+			: "the node has not read the token; see \"chain "
+			  "doctor\" and \"health\"");
+}
+
 static json_t *link_of(const struct server *s, const struct secret_key *key)
 {
 	struct invitation invitation;
@@ -546,10 +567,14 @@ static void find_link(struct server *s)
 
 static void run_steps(struct server *s)
 {
-	if (write_files(s) && start_node(s) &&
-	    (s->domain.is_trial || (schedule_backups(s) && set_up_proxy(s))) &&
-	    verify_site(s))
+	if (!write_files(s) || !start_node(s) ||
+	    !(s->domain.is_trial || (schedule_backups(s) && set_up_proxy(s))) ||
+	    !verify_site(s))
+		return;
+	if (!s->genesis->token.source)
 		find_link(s);
+	else if (s->is_running)
+		check_reading(s);
 }
 
 /* --- Report --- */
@@ -654,6 +679,8 @@ static const struct cli_option SETUP_OPTIONS[] = {
 	 "of at least 3 days (default: ask on the terminal)"},
 	{"param", "KEY=VALUE", true,
 	 "Set a genesis parameter, such as standard.quorum_bp=2500"},
+	OPTION_TOKEN,
+	OPTION_TOKEN_ENDPOINT,
 	{"proxy", "SERVER", false,
 	 "Web server in front of the node: caddy, nginx, apache, haproxy or "
 	 "other. Only Caddy is configured; for the others, a configuration is "
@@ -670,12 +697,15 @@ const struct cli_command COMMAND_SETUP = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "DOMAIN",
-	.doc = "Set up a members-only voting site on this server",
+	.doc = "Set up a voting site on this server",
 	.details =
-		"Founds a network in which each member has one vote, starts "
+		"Founds a members-only network in which each member has one "
+		"vote, starts "
 		"the node, daily backups and Caddy, and verifies that "
 		"https://DOMAIN leads to this node. It then prints a link that "
-		"makes a browser the first member and registrar. Without root, "
+		"makes a browser the first member and registrar. With --token, "
+		"the site is public, and holders vote with their wallets "
+		"instead. Without root, "
 		"systemd or the package, it writes the files and prints the "
 		"commands that start them. Use the DOMAIN localhost for a "
 		"trial. Repeating the command resumes it, and never replaces a "

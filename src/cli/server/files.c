@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "base/hex.h"
 #include "base/text.h"
+#include "cli/power/founding.h"
 #include "cli/server/public_url.h"
 #include "cli/server/rules.h"
 #include "cli/setup/data_dir.h"
@@ -64,7 +65,7 @@ static enum err adopt_config(struct server *s, const struct config *c,
 {
 	const char *name = cli_option(s->cli, "name");
 
-	if (!s->is_founded &&
+	if (!s->is_founded && !cli_option(s->cli, "token") &&
 	    (!config_is_private(c) || config_serves_strangers(c)))
 		return err_set(text, ERR_FILE_EXISTS,
 			       "config.yaml would make the new network public; "
@@ -196,7 +197,11 @@ enum err server_plan(struct server *s, struct err_text *text)
 	snprintf(id, sizeof(id), "%.*s", (int)LIMIT_CHAIN_ID_BYTES,
 		 s->domain.name);
 	e = setup_genesis(s->genesis, id, false, text);
-	return e ? e : rules_choose(s->cli, s->genesis, text);
+	if (!e)
+		e = rules_choose(s->cli, s->genesis, text);
+	if (!e && s->genesis->token.source)
+		e = founding_check_endpoint(s->cli, &s->genesis->token, text);
+	return e;
 }
 
 /* --- Writing --- */
@@ -204,6 +209,7 @@ enum err server_plan(struct server *s, struct err_text *text)
 static void put_settings(FILE *f, const struct server *s)
 {
 	const char *name = cli_option(s->cli, "name");
+	const bool is_private = !s->genesis->token.source;
 
 	fputs("# Added by bcai-gov setup.\n", f);
 	if (s->domain.is_trial)
@@ -212,13 +218,12 @@ static void put_settings(FILE *f, const struct server *s)
 		fprintf(f, "listen: \"%s:%u\"\nadvertise: \"%s:%u\"\n",
 			address_has_ipv6() ? "[::]" : "0.0.0.0", s->peer_port,
 			s->domain.name, s->peer_port);
-	fprintf(f,
-		"strangers: refuse\n"
-		"http:\n"
-		"  listen: \"%s\"\n"
-		"  hosts: [\"%s\"]\n"
-		"  access: members\n",
-		s->upstream, s->domain.name);
+	if (is_private)
+		fputs("strangers: refuse\n", f);
+	fprintf(f, "http:\n  listen: \"%s\"\n  hosts: [\"%s\"]\n", s->upstream,
+		s->domain.name);
+	if (is_private)
+		fputs("  access: members\n", f);
 	if (!s->domain.is_trial)
 		fputs("  trusted_proxies: [127.0.0.1]\n", f);
 	if (name) {
@@ -291,23 +296,32 @@ static enum err prepare_sign_log(const struct server *s,
 	return signlog_check(path, &identity, text);
 }
 
+static enum err add_first_member(struct server *s, struct err_text *text)
+{
+	struct public_key member;
+	const enum err e = find_or_make_key(s, SERVER_LINK_KEY, &member, text);
+
+	if (e)
+		return e;
+	s->genesis->registrars = (struct registrars){
+		.count = 1, .members = {member}, .threshold = 1};
+	return genesis_add_account(s->genesis, &member, 1, 0, "", text);
+}
+
 static enum err found(struct server *s, struct err_text *text)
 {
 	struct genesis *g = s->genesis;
-	struct public_key node, member;
+	struct public_key node;
 	enum err e = find_or_make_key(s, "node", &node, text);
 
 	if (!e)
-		e = find_or_make_key(s, SERVER_LINK_KEY, &member, text);
-	if (!e)
 		e = genesis_add_validator(g, &node, NODE_WEIGHT, "", text);
 	if (!e)
-		e = genesis_add_account(g, &member, 1, 0, "", text);
-	if (e)
-		return e;
-	g->registrars = (struct registrars){
-		.count = 1, .members = {member}, .threshold = 1};
-	e = genesis_check(g, text);
+		e = g->token.source ? founding_add_endpoint(s->cli, &g->token,
+							    NULL, text)
+				    : add_first_member(s, text);
+	if (!e)
+		e = genesis_check(g, text);
 	if (!e)
 		e = preflight_genesis(g, text);
 	if (!e)

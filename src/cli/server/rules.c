@@ -3,7 +3,9 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "cli/core/render.h"
+#include "cli/power/founding.h"
 #include "cli/setup/setup.h"
+#include "cli/signing/address_spec.h"
 #include "governance/voting/tally.h"
 #include "ledger/preset.h"
 
@@ -88,6 +90,13 @@ enum err rules_choose(struct cli *cli, struct genesis *genesis,
 	const char *votes = cli_option(cli, "votes");
 	enum err e;
 
+	if (votes && (cli_option(cli, "token") || genesis->token.source))
+		return err_set(text, ERR_USAGE,
+			       "--votes does not apply to a network with a "
+			       "token; set periods with --param");
+	e = founding_take_token(cli, genesis, text);
+	if (e || genesis->token.source)
+		return e ? e : setup_only_params(cli, genesis, text);
 	if (!votes)
 		votes = ask(answer, sizeof(answer));
 	e = apply(genesis, votes ? votes : "", text);
@@ -98,6 +107,14 @@ enum err rules_choose(struct cli *cli, struct genesis *genesis,
 			    "members.equal must be 1; use init for a network "
 			    "with weighted votes");
 	return e;
+}
+
+static bool has_token(const struct genesis *genesis, const char *word)
+{
+	struct evm_address address;
+
+	return address_spec_parse(&address, word) && genesis->token.source &&
+	       evm_address_equal(&address, &genesis->token.address);
 }
 
 enum err rules_compare(struct cli *cli, const struct genesis *existing,
@@ -111,8 +128,14 @@ enum err rules_compare(struct cli *cli, const struct genesis *existing,
 	wanted->protocol = existing->protocol;
 	wanted->network = existing->network;
 	wanted->governance = existing->governance;
+	wanted->token = existing->token;
 	e = cli_option(cli, "votes") ? rules_choose(cli, wanted, text)
 				     : setup_only_params(cli, wanted, text);
+	if (!e && cli_option(cli, "token") &&
+	    !has_token(existing, cli_option(cli, "token")))
+		e = err_set(text, ERR_FILE_EXISTS,
+			    "the network was not founded with this token; omit "
+			    "--token");
 	for (size_t i = 0; !e && i < GENESIS_PARAM_COUNT; i++) {
 		genesis_param_info(&info, i);
 		if (genesis_param_get(wanted, i) !=
@@ -179,7 +202,27 @@ static json_t *describe_type(const struct genesis *g, uint32_t type,
 		wait_of(value_of(g, type, "timelock_ms")).text);
 }
 
-json_t *rules_in_words(const struct genesis *g)
+static json_t *token_rules(const struct genesis *g)
+{
+	const uint64_t *value = g->governance.value;
+	char to_vote[POWER_TEXT_BYTES];
+	char to_propose[POWER_TEXT_BYTES];
+
+	return json_pack(
+		"[ooo]",
+		json_format("A wallet needs %s of delegated votes to vote, and "
+			    "%s to submit a proposal. The site is public.",
+			    power_text(to_vote, &g->token,
+				       value[PARAM_VOTE_MIN_STAKE]),
+			    power_text(to_propose, &g->token,
+				       value[PARAM_PROPOSAL_MIN_STAKE])),
+		describe_type(g, TYPE_STANDARD, "An ordinary vote"),
+		describe_type(g, TYPE_CONSTITUTIONAL,
+			      "A constitutional vote, for example on the "
+			      "validators,"));
+}
+
+static json_t *member_rules(const struct genesis *g)
 {
 	const uint64_t *value = g->governance.value;
 	const uint64_t proxies = value[PARAM_DELEGATION_MAX_PROXIES];
@@ -223,6 +266,11 @@ json_t *rules_in_words(const struct genesis *g)
 				  "later appeals against acts of that time.",
 				  period(probation_ms).text));
 	return list;
+}
+
+json_t *rules_in_words(const struct genesis *g)
+{
+	return g->token.source ? token_rules(g) : member_rules(g);
 }
 
 void rules_note_first_vote(const struct cli *cli, const struct genesis *g)

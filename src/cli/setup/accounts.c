@@ -224,6 +224,11 @@ static enum err take_row(struct list *l, size_t row)
 
 	if (!l->heads)
 		e = take_amounts(l, row, &stake, &reputation);
+	if (!e && l->genesis->token.source && (stake || reputation))
+		return sheet_fail(
+			l->sheet, row, l->text,
+			"with --token, stake and reputation must be 0; "
+			"holders need no account in the genesis");
 	if (!e)
 		e = take_identity(l, row, &key, &name);
 	if (e)
@@ -300,6 +305,8 @@ enum err accounts_for_testnet(struct cli *cli, struct genesis *genesis,
 			 .making = &making,
 			 .text = text};
 
+	if (genesis->token.source && !cli_option(cli, "voters"))
+		return ERR_OK;
 	progress_begin(&making, cli, "creating voter keys", "keys", 0);
 	return take_list(&l, cli_option(cli, "voters"));
 }

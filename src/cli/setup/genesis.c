@@ -6,8 +6,10 @@
 #include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "base/protocol.h"
+#include "cli/core/amounts.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/power/founding.h"
 #include "cli/setup/accounts.h"
 #include "cli/setup/founders.h"
 #include "cli/setup/setup.h"
@@ -310,6 +312,10 @@ static json_t *genesis_value(const char *file, const struct genesis *g,
 		json_put(o, "trustees",
 			 seats_value(g, g->trustees.keys, g->trustees.count));
 	json_put(o, "one_member_one_vote", json_boolean(setup_counts_heads(g)));
+	if (g->token.source) {
+		json_put(o, "token", voting_token_value(&g->token));
+		amounts_use_token(json_object_get(o, "token"));
+	}
 	if (g->office_count > 0)
 		json_put(o, "offices", json_array());
 	for (uint32_t i = 0; i < g->office_count; i++)
@@ -390,13 +396,19 @@ static void show_accounts(struct cli *cli, const json_t *accounts)
 			     json_object_get(accounts, "largest"), COLUMNS);
 }
 
-/* The raw value, followed by a readable duration if it is a time. */
+/* The raw value, followed by a readable form of a time or of a token's amount.
+ */
 static const char *value_text(const json_t *row, const char *member, char *out,
 			      size_t size)
 {
 	const char *digits = json_get_text(row, member);
 	uint64_t ms = json_get_number(row, member);
 
+	if (strcmp(json_get_text(row, "unit"), "micro-tokens") == 0 &&
+	    amounts_symbol() && ms > 0) {
+		snprintf(out, size, "%s (%s)", digits, show_tokens(digits));
+		return out;
+	}
 	if (strcmp(json_get_text(row, "unit"), "ms") != 0 || ms < 1000)
 		return digits;
 	snprintf(out, size, "%s (%s)", digits, show_duration(ms));
@@ -472,7 +484,10 @@ static void show_register(struct cli *cli, const json_t *o)
 	bool heads = json_get_flag(o, "one_member_one_vote");
 
 	/* SPEC members 7: a member's stake is 1. */
-	if (heads)
+	if (json_object_get(o, "token")) {
+		fputs("\nVoting power comes from ", stdout);
+		founding_show_token(json_object_get(o, "token"));
+	} else if (heads)
 		printf("\n%s with one vote each.\n",
 		       show_some(json_get_number(accounts, "stake"), "member"));
 	else
@@ -604,6 +619,8 @@ static const struct cli_option MAKE_OPTIONS[] = {
 	OPTION_ACCOUNTS,
 	OPTION_PARAM,
 	OPTION_PRESET,
+	OPTION_TOKEN,
+	OPTION_TOKEN_ENDPOINT,
 	OPTION_REGISTRARS,
 	OPTION_TRUSTEES,
 	OPTION_OFFICE,
@@ -642,6 +659,7 @@ static const struct cli_field GENESIS_OUTPUT[] = {
 	OUT("trustees.name", TEXT),
 	OUT("trustees.key", KEY),
 	OUT_FROM("offices", "action"),
+	OUT_FROM("token", "voting_token"),
 	OUT_END,
 };
 
@@ -654,7 +672,8 @@ const struct cli_command COMMAND_GENESIS_MAKE = {
 	.doc = "Create a genesis from the founders' entries",
 	.details =
 		"ENTRIES are files written by \"genesis entry\", or \"-\" for "
-		"stdin. Each founder becomes a validator. Works offline.",
+		"stdin. Each founder becomes a validator. Works offline, "
+		"except with --token.",
 	.options = MAKE_OPTIONS,
 	.no_dry_run = true,
 	.output = GENESIS_OUTPUT,

@@ -50,8 +50,13 @@ static enum err find_seat(struct public_key *out, const struct genesis *g,
 			  struct err_text *text)
 {
 	const char *listed = find_account(out, g, name);
+	struct evm_address address;
 	struct public_key of_file;
 
+	if (g->token.source && evm_address_parse(&address, name)) {
+		holder_account_key(out, &address);
+		return ERR_OK;
+	}
 	if (!listed)
 		return cli_find_key(out, keys, name, text);
 	if (strcmp(listed, name) != 0 &&

@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "base/hex.h"
 #include "cli/core/options.h"
+#include "cli/power/founding.h"
 #include "cli/setup/accounts.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/founders.h"
@@ -185,6 +186,9 @@ static enum err check_words(const struct cli *cli, struct err_text *text)
 	if (given && cli_option(cli, "office"))
 		return err_set(text, ERR_USAGE,
 			       "--office requires --chain-id ID");
+	if (given && cli_option(cli, "token"))
+		return err_set(text, ERR_USAGE,
+			       "--token requires --chain-id ID");
 	if (given && cli_option(cli, "accounts"))
 		cli_note(cli, "ignoring --accounts: the genesis already "
 			      "defines the accounts");
@@ -194,6 +198,25 @@ static enum err check_words(const struct cli *cli, struct err_text *text)
 			text, ERR_USAGE,
 			"--genesis-hash and --entries require --genesis FILE");
 	return ERR_OK;
+}
+
+static enum err check_endpoint(struct cli *cli, const struct genesis *genesis,
+			       const struct public_key *node,
+			       struct err_text *text)
+{
+	const bool is_given = cli_option(cli, "endpoint") != NULL;
+
+	if (!genesis->token.source)
+		return is_given ? err_set(text, ERR_USAGE,
+					  "--endpoint requires a genesis with "
+					  "a token")
+				: ERR_OK;
+	if (!is_given && setup_validator(genesis, node))
+		cli_note(cli, "warning: this validator needs an RPC endpoint "
+			      "for the token; run `bcai-gov power connect "
+			      "--endpoint URL`");
+	return is_given ? founding_check_endpoint(cli, &genesis->token, text)
+			: ERR_OK;
 }
 
 /* Once the genesis is written, it may name the new key as a validator. */
@@ -223,7 +246,11 @@ static enum err init(struct cli *cli, struct genesis *genesis,
 	if (!e)
 		e = preflight_genesis(genesis, text);
 	if (!e)
+		e = check_endpoint(cli, genesis, node, text);
+	if (!e)
 		e = configure(cli, genesis, founders, node, text);
+	if (!e && cli_option(cli, "endpoint"))
+		e = founding_add_endpoint(cli, &genesis->token, NULL, text);
 	if (!e)
 		e = data_dir_finish(cli, genesis, node, text);
 	if (e && made)
@@ -263,6 +290,10 @@ static const struct cli_option INIT_OPTIONS[] = {
 	 "100)"},
 	OPTION_PARAM,
 	OPTION_PRESET,
+	OPTION_TOKEN,
+	{"endpoint", "URL", false,
+	 "RPC endpoint of the token's chain, which every validator needs; also "
+	 "written to the configuration"},
 	OPTION_REGISTRARS,
 	OPTION_TRUSTEES,
 	OPTION_OFFICE,
@@ -285,7 +316,7 @@ const struct cli_command COMMAND_INIT = {
 	.details = "Writes a node key (unless there is one), the genesis and "
 		   "config.yaml. Use --chain-id to create a new network, or "
 		   "--genesis to set up a node for an existing one. Works "
-		   "offline.",
+		   "offline, except with --endpoint.",
 	.options = INIT_OPTIONS,
 	.no_dry_run = true,
 	.output = DATA_DIR_OUTPUT,

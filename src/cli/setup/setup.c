@@ -6,6 +6,7 @@
 #include "base/hex.h"
 #include "base/protocol.h"
 #include "cli/core/input.h"
+#include "cli/power/founding.h"
 #include "cli/server/rules.h"
 #include "cli/setup/presets.h"
 #include "cli/setup/genesis_council.h"
@@ -251,6 +252,8 @@ enum err setup_params(struct cli *cli, struct genesis *genesis,
 
 	if (!e)
 		e = take_preset(cli, genesis, text);
+	if (!e && cli_takes(cli, "token"))
+		e = founding_take_token(cli, genesis, text);
 	return e ? e : setup_only_params(cli, genesis, text);
 }
 

@@ -33,8 +33,8 @@ enum err setup_check_hash(const char *given, const struct hash *hash,
 /* One member, one vote. */
 bool setup_counts_heads(const struct genesis *genesis);
 
-/* Apply --preset, then --param KEY=VALUE…, before there are accounts.
- * ERR_USAGE, ERR_PARAMETER_BOUNDS. */
+/* Apply --preset and --token, then --param KEY=VALUE…, before there are
+ * accounts. ERR_USAGE, ERR_PARAMETER_BOUNDS. */
 enum err setup_params(struct cli *cli, struct genesis *genesis,
 		      struct err_text *text) MUST_USE;
 /* The same for a command that has no --preset. */

@@ -39,6 +39,10 @@ int dry_check(struct cli *cli, struct bytes raw, uint64_t invitations)
 			 e == ERR_UNREACHABLE
 				 ? "no node is reachable"
 				 : "the node has no method tx.check");
+	else if (e == ERR_POWER_UNKNOWN)
+		cli_note(cli,
+			 "warning: the voting power is not attested yet; "
+			 "run `bcai-gov power request` before `tx submit`");
 	else if (awaits_earlier_step(cli, e))
 		cli_note(cli,
 			 "warning: the ledger can check this transaction only "

@@ -441,9 +441,15 @@ enum err id_resolve(struct cli *cli, struct public_key *out, const char *word,
 		    struct err_text *text)
 {
 	const char *key = behind(word, "key:"), *name = behind(word, "member:");
+	struct evm_address address;
 
 	if (hex_decode(out->b, PUBLIC_KEY_BYTES, word, strlen(word)))
 		return ERR_OK;
+	/* Without a token, no account has such a key. */
+	if (evm_address_parse(&address, word) && cli_power_token(cli)) {
+		holder_account_key(out, &address);
+		return ERR_OK;
+	}
 	if (key)
 		return cli_find_key(out, cli->keys, key, text);
 	if (name)

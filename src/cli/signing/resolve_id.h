@@ -49,9 +49,10 @@ json_t *id_params(struct cli *cli, enum id_kind kind, const char *word,
 		  int *failed);
 
 /* Resolve an account for use in a signed transaction. `word` is a complete
- * public key, an invitation link, the name of a local key or the name of a
- * member. ERR_USAGE if a local key and a different member have the same name;
- * "key:NAME" and "member:NAME" select one of them. */
+ * public key, an invitation link, the name of a local key, the name of a
+ * member, or a holder's address. ERR_USAGE if a local key and a different
+ * member have the same name; "key:NAME" and "member:NAME" select one of them.
+ */
 enum err id_resolve(struct cli *cli, struct public_key *out, const char *word,
 		    struct err_text *text) MUST_USE;
 /* Like id_resolve(), but print any error and return the exit code. */

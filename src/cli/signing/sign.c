@@ -8,6 +8,7 @@
 #include "cli/core/render.h"
 #include "cli/core/retry.h"
 #include "cli/remote/remote.h"
+#include "cli/signing/attestation.h"
 #include "cli/signing/byte_budget.h"
 #include "cli/signing/declaration.h"
 #include "cli/signing/dry_check.h"
@@ -229,7 +230,8 @@ static const char *signer_name(const struct cli *cli)
 	return cli->signer ? cli->signer : cli_option(cli, "as");
 }
 
-static int prepare(struct cli *cli, struct signer *s)
+static int prepare(struct cli *cli, struct signer *s,
+		   const struct payload *payload)
 {
 	uint64_t seconds = VALID_DEFAULT_S;
 	struct err_text text = {""};
@@ -252,6 +254,8 @@ static int prepare(struct cli *cli, struct signer *s)
 	s->key = cli->signer_key ? cli->signer_key : s->opened;
 	if (!failed)
 		failed = cli_network(cli, &s->genesis, &s->now_ms);
+	if (!failed && !cli->dry_run)
+		failed = attestation_prepare(cli, s->key, &s->genesis, payload);
 	s->valid_until_ms = s->now_ms + seconds * 1000;
 	s->nonce_given |=
 		cli_takes(cli, "nonce") && cli_option(cli, "nonce") != NULL;
@@ -529,7 +533,7 @@ static int transact(struct cli *cli, const struct payload *payload,
 		fprintf(stderr, "%s signs: ", signer_name(cli));
 		payload_tell(stderr, payload, cli->recipient);
 	}
-	failed = prepare(cli, &s);
+	failed = prepare(cli, &s, payload);
 	arena_init(&arena, 2 * CODEC_TX_ARENA_BYTES);
 	if (!failed)
 		cli->has_shown = true;
@@ -611,7 +615,8 @@ int cli_check_invitations(struct cli *cli, const struct payload *first,
 	struct signer s = {.invitations = count};
 	struct err_text text = {""};
 	const enum err e = codec_tx_check_payload(first, &text);
-	int failed = e ? cli_fail_code(cli, e, text.text) : prepare(cli, &s);
+	int failed =
+		e ? cli_fail_code(cli, e, text.text) : prepare(cli, &s, first);
 	struct arena arena;
 
 	arena_init(&arena, 2 * CODEC_TX_ARENA_BYTES);

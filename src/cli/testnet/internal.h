@@ -23,6 +23,8 @@ enum err network_start_all(struct network *net, const struct cli *cli,
 			   struct err_text *text) MUST_USE;
 enum err network_wait_chains(const struct network *net, const struct cli *cli,
 			     struct err_text *text) MUST_USE;
+enum err network_wait_reading(const struct network *net, const struct cli *cli,
+			      struct err_text *text) MUST_USE;
 enum err network_create_chains(struct network *net,
 			       const struct network_spec *spec,
 			       const struct cli *cli,

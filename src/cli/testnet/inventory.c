@@ -82,7 +82,8 @@ enum err network_check_unused(const struct network_spec *spec,
 		snprintf(name, sizeof(name), "node%u", i);
 		e = check_unused(spec->dir, name, text);
 	}
-	for (uint32_t i = 0; !e && i < spec->chains; i++)
+	for (uint32_t i = 0; !e && (i < spec->chains || i < spec->demo_token);
+	     i++)
 		e = check_unused(spec->dir, i ? "chain2" : "chain", text);
 	if (!e && spec->tls)
 		e = check_unused(spec->dir, NETWORK_CERT_FILE, text);

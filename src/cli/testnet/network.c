@@ -7,6 +7,7 @@
 #include "base/hex.h"
 #include "cli/core/process.h"
 #include "cli/setup/setup.h"
+#include "cli/testnet/demo_token.h"
 #include "crypto/keystore.h"
 #include "http/tls.h"
 
@@ -64,6 +65,8 @@ static enum err make_node(struct network *net, uint32_t index,
 			  struct err_text *text)
 {
 	const bool observer = index >= spec->validators;
+	const bool has_evm_keys =
+		!observer && (spec->chains || spec->genesis->token.source);
 	struct network_node *n = &net->nodes[index];
 	struct secret_key *key = secret_key_new();
 	char keys[FILE_PATH_BYTES];
@@ -86,9 +89,9 @@ static enum err make_node(struct network *net, uint32_t index,
 		e = keystore_create(keys, "node", key, NULL,
 				    KEY_COST_INTERACTIVE, text);
 	hex_encode(n->node_id, secret_key_public(key)->b, PUBLIC_KEY_BYTES);
-	if (!e && !observer && spec->chains)
+	if (!e && has_evm_keys)
 		e = make_evm_key(&n->member, keys, "chain", text);
-	if (!e && !observer && spec->chains)
+	if (!e && has_evm_keys)
 		e = make_evm_key(&n->payer, keys, "payer", text);
 	if (!e && !observer)
 		e = genesis_add_validator(spec->genesis, secret_key_public(key),
@@ -324,6 +327,8 @@ enum err network_up(struct network *net, const struct cli *cli,
 		e = file_path(net->keys, net->dir, "keys");
 	if (!e)
 		e = make_folder(net->keys, text);
+	if (!e && spec->demo_token)
+		e = demo_token_create(net, spec, text);
 	if (!e)
 		e = make_all(net, spec, text);
 	if (!e && spec->tls)
@@ -339,6 +344,8 @@ enum err network_up(struct network *net, const struct cli *cli,
 		e = start_somewhere(net, cli, spec, text);
 	if (!e && spec->chains)
 		e = network_wait_chains(net, cli, text);
+	if (!e && spec->genesis->token.source)
+		e = network_wait_reading(net, cli, text);
 	if (e)
 		network_down(net, NETWORK_KILL_TIMEOUT_MS);
 	return e;

@@ -55,6 +55,8 @@ struct network_spec {
 	uint32_t chains; /* EVM chains beside the nodes */
 	bool tls;	 /* HTTPS, with a self-signed certificate */
 	bool observer_trustees;
+	bool demo_token;	    /* create the token on the first chain */
+	const char *token_endpoint; /* of any other token; else NULL */
 	bool fast;	       /* poll the chains more often, if possible */
 	bool admits_observers; /* the validators list them as peers */
 	/* Of the first node. NULL: any free port; "": no node listens. */

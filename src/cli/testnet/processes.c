@@ -135,6 +135,15 @@ static const char *check_chains(const json_t *answer)
 	       "thirds of the validators must attest the same contracts";
 }
 
+static const char *check_reading(const json_t *status)
+{
+	return json_is_object(json_object_get(status, "reading"))
+		       ? NULL
+		       : "has not read the token; it needs a supply in a "
+			 "finalised block";
+}
+
+static const struct goal HAS_READING = {"power.get", check_reading};
 static const struct goal UP = {"node.status", NULL};
 static const struct goal READY = {"node.status", check_ready};
 static const struct goal CHAINS_OPEN = {"chain.status", check_chains};
@@ -331,4 +340,14 @@ enum err network_wait_chains(const struct network *net, const struct cli *cli,
 					    : "connecting to the EVM chain",
 		       "nodes", net->count);
 	return wait_all(net, &CHAINS_OPEN, &progress, text);
+}
+
+enum err network_wait_reading(const struct network *net, const struct cli *cli,
+			      struct err_text *text)
+{
+	struct progress progress;
+
+	progress_begin(&progress, cli, "reading the token", "nodes",
+		       net->count);
+	return wait_all(net, &HAS_READING, &progress, text);
 }

@@ -20,7 +20,6 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#define FIRST_ID	 UINT64_C(31337)
 #define START_TIMEOUT_MS 20000u
 #define END_TIMEOUT_MS	 10000u
 #define STATE_FILE	 "state.json"
@@ -264,7 +263,7 @@ enum err testchain_new(struct testchain *c, const char *dir, unsigned place,
 	enum err e;
 
 	memset(c, 0, sizeof(*c));
-	c->id = FIRST_ID + place;
+	c->id = TESTCHAIN_FIRST_ID + place;
 	snprintf(c->name, sizeof(c->name), place ? "chain%u" : "chain",
 		 place + 1);
 	e = file_path(c->dir, dir, c->name);
@@ -281,9 +280,9 @@ enum err testchain_new(struct testchain *c, const char *dir, unsigned place,
 /* ---- What is on it ---- */
 
 /* Coins out of nothing: anvil can do that. */
-static enum err give_coins(struct chain_client *client,
-			   const struct evm_address *to, uint64_t coins,
-			   struct err_text *text)
+enum err testchain_give_coins(struct chain_client *client,
+			      const struct evm_address *to, uint64_t coins,
+			      struct err_text *text)
 {
 	unsigned __int128 wei =
 		(unsigned __int128)coins * UINT64_C(1000000000000000000);
@@ -310,6 +309,7 @@ static enum err deploy(struct testchain *c, struct chain_client *client,
 		.epoch = DEPLOY_EPOCH,
 		.binding = spec->binding,
 		.is_second = spec->is_second,
+		.token = spec->token,
 		.payer = spec->faucet,
 		.members = spec->members,
 		.member_count = spec->member_count,
@@ -357,7 +357,8 @@ static enum err settle(struct testchain *c, struct err_text *text)
 	return e ? e : testchain_start(c, text);
 }
 
-/* The network counts the vault's backing only once its block is finalised. */
+/* The network counts the vault's backing only once its block is finalised, and
+ * a token's votes once the next block is. */
 static enum err finalise(const struct testchain *c, struct err_text *text)
 {
 	struct chain_client *client;
@@ -367,7 +368,7 @@ static enum err finalise(const struct testchain *c, struct err_text *text)
 	if (!e)
 		e = chain_client_ask(
 			client, &result, "anvil_mine",
-			json_pack("[o]", json_quantity(FINAL_AFTER)), text);
+			json_pack("[o]", json_quantity(FINAL_AFTER + 1)), text);
 	json_decref(result);
 	chain_client_close(&client);
 	return e;
@@ -382,21 +383,29 @@ enum err testchain_furnish(struct testchain *c,
 
 	if (e)
 		return e;
-	e = give_coins(client, evm_key_address(spec->faucet), FAUCET_COINS,
-		       text);
+	e = testchain_give_coins(client, evm_key_address(spec->faucet),
+				 FAUCET_COINS, text);
 	for (uint32_t i = 0; !e && i < spec->payer_count; i++)
-		e = give_coins(client, &spec->payers[i], PAYER_COINS, text);
+		e = testchain_give_coins(client, &spec->payers[i], PAYER_COINS,
+					 text);
 	if (!e)
 		e = deploy(c, client, spec, text);
 	if (!e)
-		e = give_coins(client, &c->contracts.treasury, TREASURY_COINS,
-			       text);
+		e = testchain_give_coins(client, &c->contracts.treasury,
+					 TREASURY_COINS, text);
 	if (!e)
 		e = give_tokens(c, client, spec, text);
 	chain_client_close(&client);
 	if (!e)
 		e = settle(c, text);
-	return e || !spec->stake ? e : finalise(c, text);
+	return e || !(spec->stake || spec->token) ? e : finalise(c, text);
+}
+
+enum err testchain_release(struct testchain *c, struct err_text *text)
+{
+	const enum err e = settle(c, text);
+
+	return e ? e : finalise(c, text);
 }
 
 /* ---- Remembered ---- */
@@ -411,7 +420,10 @@ json_t *testchain_value(const struct testchain *c)
 	json_put(o, "pid", json_integer(c->pid));
 	json_put(o, "started", json_u64(c->started));
 	json_put(o, "start_block", json_u64(c->start_block));
-	json_put(o, "contracts", json_contracts(&c->contracts));
+	json_put(o, "contracts",
+		 evm_address_is_zero(&c->contracts.gateway)
+			 ? json_null()
+			 : json_contracts(&c->contracts));
 	return o;
 }
 

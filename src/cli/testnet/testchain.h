@@ -14,6 +14,10 @@
 #include <jansson.h>
 #include <sys/types.h>
 
+#define TESTCHAIN_FIRST_ID UINT64_C(31337)
+
+struct chain_client;
+
 struct testchain {
 	char name[16]; /* "chain", "chain2" */
 	char dir[FILE_PATH_BYTES];
@@ -42,6 +46,7 @@ struct testchain_spec {
 	const struct evm_address *payers; /* get coins */
 	uint32_t payer_count;
 	uint64_t stake; /* micro-tokens in the vault as backing; 0: none */
+	const struct evm_address *token; /* of the faucet; NULL: a new token */
 	bool is_second;
 	struct chain_binding binding;
 };
@@ -49,6 +54,12 @@ struct testchain_spec {
 enum err testchain_furnish(struct testchain *c,
 			   const struct testchain_spec *spec,
 			   struct err_text *text) MUST_USE;
+
+/* Instead of that, for a chain without contracts: make blocks at intervals. */
+enum err testchain_release(struct testchain *c, struct err_text *text) MUST_USE;
+enum err testchain_give_coins(struct chain_client *client,
+			      const struct evm_address *to, uint64_t coins,
+			      struct err_text *text) MUST_USE;
 
 bool testchain_is_running(const struct testchain *c);
 /* On its state, and wait until it answers. */

@@ -11,6 +11,7 @@
 #include "cli/setup/accounts.h"
 #include "cli/setup/presets.h"
 #include "cli/setup/setup.h"
+#include "cli/testnet/demo_token.h"
 #include "config/config.h"
 
 #include <errno.h>
@@ -121,7 +122,6 @@ static void show_network(struct cli *cli, const json_t *o)
 	const json_t *row;
 	size_t i;
 
-	(void)cli;
 	printf("%s in %s\n", json_get_text(o, "chain_id"),
 	       json_get_text(o, "dir"));
 	json_array_foreach (json_object_get(o, "nodes"), i, row) {
@@ -140,6 +140,8 @@ static void show_network(struct cli *cli, const json_t *o)
 	printf("\ntry: export BCAI_GOV_DATA_DIR=%s/node0 BCAI_GOV_KEYS=%s\n"
 	       "     bcai-gov status\n",
 	       json_get_text(o, "dir"), json_get_text(o, "keys"));
+	if (demo_token_is_chosen(cli))
+		puts("     bcai-gov power link alice --evm alice-wallet");
 	row = json_array_get(json_object_get(o, "nodes"), 0);
 	if (json_get_text(row, "http")[0])
 		printf("     or open %s in a browser\n",
@@ -151,6 +153,17 @@ static uint32_t take_chains(const struct cli *cli)
 	return cli_flag(cli, "second-chain") ? 2u
 	       : cli_flag(cli, "main-chain") ? 1u
 					     : 0u;
+}
+
+static enum err check_token_options(const struct network_spec *spec,
+				    struct err_text *text)
+{
+	if (spec->token_endpoint && (spec->demo_token || spec->chains))
+		return err_set(
+			text, ERR_USAGE,
+			"--endpoint excludes --token demo, --main-chain "
+			"and --second-chain, which start their own chain");
+	return ERR_OK;
 }
 
 static enum err up(struct cli *cli, struct network *net,
@@ -176,13 +189,17 @@ static enum err up(struct cli *cli, struct network *net,
 		.validators = (uint32_t)validators,
 		.observers = (uint32_t)observers,
 		.chains = take_chains(cli),
+		.demo_token = demo_token_is_chosen(cli),
+		.token_endpoint = cli_option(cli, "endpoint"),
 		.tls = cli_flag(cli, "tls"),
 		.observer_trustees = cli_flag(cli, "observer-trustees"),
 		.fast = cli_flag(cli, "fast"),
 		.genesis = genesis,
 		.earlier_keys = earlier_keys,
 	};
-	e = network_check_free(&spec, text);
+	e = check_token_options(&spec, text);
+	if (!e)
+		e = network_check_free(&spec, text);
 	if (!e)
 		e = setup_genesis(genesis, name ? name : "testnet-1",
 				  cli_flag(cli, "fast"), text);
@@ -198,7 +215,7 @@ static enum err up(struct cli *cli, struct network *net,
 		e = setup_council(cli, genesis, keys, text);
 	if (!e)
 		e = take_settings(cli, &settings, &spec, text);
-	if (!e && take_chains(cli))
+	if (!e && (spec.chains || spec.demo_token))
 		e = testchain_check(text);
 	spec.settings = settings;
 	if (!e)
@@ -264,6 +281,11 @@ static const struct cli_option UP_OPTIONS[] = {
 	 "seconds"},
 	OPTION_PARAM,
 	OPTION_PRESET,
+	{"token", "ADDRESS|demo", false,
+	 "Take voting power from this token at --endpoint; demo starts a local "
+	 "EVM chain (anvil) with a token and the holders' keys alice-wallet, "
+	 "bob-wallet, carol-wallet and dave-wallet"},
+	OPTION_TOKEN_ENDPOINT,
 	OPTION_REGISTRARS,
 	OPTION_TRUSTEES,
 	{"observer-trustees", NULL, false,

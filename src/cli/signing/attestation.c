@@ -1,0 +1,360 @@
+#include "cli/signing/attestation.h"
+
+#include "base/clock.h"
+#include "cli/core/render.h"
+#include "cli/signing/resolve_id.h"
+#include "cli/signing/sign.h"
+#include "crypto/power_request.h"
+
+#include <string.h>
+
+#define POLL_MS	      250U
+#define NOTE_AFTER_MS 5000U
+
+#define LINK_HINT                                                              \
+	"link it with `bcai-gov power link KEY --evm WALLET`, or with "        \
+	"--address for a hardware wallet or a Safe"
+
+int attestation_network(struct cli *cli, const struct power_token **token,
+			struct hash *genesis)
+{
+	uint64_t now_ms;
+	const int failed = cli_network(cli, genesis, &now_ms);
+
+	*token = failed ? NULL : cli_power_token(cli);
+	if (failed || *token)
+		return failed;
+	return cli_fail_with(
+		cli, ERR_TOKEN_POWER,
+		"this network does not take its voting power from a token",
+		"`bcai-gov voter power` explains an account's power");
+}
+
+int attestation_refuse(struct cli *cli, const char *subject)
+{
+	const struct power_token *token = cli_power_token(cli);
+	struct err_text message;
+
+	if (!token)
+		return CLI_EXIT_OK;
+	err_set(&message, ERR_TOKEN_POWER,
+		"%s, because this network's voting power comes from the token "
+		"%s",
+		subject, token->symbol);
+	return cli_fail_with(cli, ERR_TOKEN_POWER, message.text,
+			     "holders keep their tokens, and vote after "
+			     "`bcai-gov power link`");
+}
+
+json_t *attestation_params(uint32_t proposal)
+{
+	return proposal ? cli_params_number("proposal", proposal)
+			: json_object();
+}
+
+int attestation_take_proposal(struct cli *cli, uint32_t *proposal)
+{
+	const char *given = cli_option(cli, "proposal");
+	uint64_t number = 0;
+
+	*proposal = 0;
+	if (given && (!cli_shown_number(given, &number) || number == 0 ||
+		      number >= UINT32_MAX))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "--proposal takes a proposal's number");
+	*proposal = (uint32_t)number;
+	return CLI_EXIT_OK;
+}
+
+/* ---- Errors ---- */
+
+/* `state` is a result of power.request or power.holder. */
+static int fail_without_power(struct cli *cli, const json_t *state)
+{
+	const char *address = json_get_text(state, "address");
+	struct err_text message;
+	struct err_text hint;
+
+	if (json_get_number(state, "power") == 0)
+		err_set(&message, ERR_BELOW_MINIMUM_STAKE,
+			"%.42s had no votes when the validators read the token",
+			address);
+	else
+		err_set(&message, ERR_BELOW_MINIMUM_STAKE,
+			"%.42s had %s of votes when the validators read the "
+			"token, but needs %s",
+			address, show_tokens(json_get_text(state, "power")),
+			show_tokens(json_get_text(state, "minimum")));
+	err_set(&hint, ERR_BELOW_MINIMUM_STAKE,
+		"tokens count only if they were delegated before that reading; "
+		"`bcai-gov power show %.42s --endpoint URL` finds the cause",
+		address);
+	return cli_fail_with(cli, ERR_BELOW_MINIMUM_STAKE, message.text,
+			     hint.text);
+}
+
+static int fail_refused(struct cli *cli, const json_t *state)
+{
+	enum err e = ERR_RPC_PARSE;
+
+	for (int number = 1; number < 1000; number++) {
+		const enum err known = error_from_number(number);
+
+		if (strcmp(error_name(known), json_get_text(state, "reason")) ==
+		    0)
+			e = known;
+	}
+	return cli_fail_code(cli, e ? e : ERR_RPC_PARSE,
+			     json_get_text(state, "text"));
+}
+
+static int fail_waiting(struct cli *cli, const json_t *state)
+{
+	struct err_text message;
+
+	err_set(&message, ERR_TIMEOUT,
+		"the validators have not attested the voting power yet: %.150s",
+		json_get_text(state, "text"));
+	return cli_fail_with(cli, ERR_TIMEOUT, message.text,
+			     "no transaction was sent; repeat the command, "
+			     "with a longer --timeout or another node");
+}
+
+/* ---- Requests ---- */
+
+static int sign_request(struct cli *cli, json_t **out,
+			const struct attestation *order, const json_t *holder)
+{
+	const uint32_t reading = (uint32_t)json_get_number(holder, "reading");
+	const struct power_grant *grant = order->grant;
+	struct evm_address address = order->address;
+	struct signature signature;
+	struct hash digest;
+
+	if (!grant &&
+	    !evm_address_parse(&address, json_get_text(holder, "address")))
+		return cli_fail_code(cli, ERR_RPC_PARSE,
+				     "the node's response has no address");
+	power_request_digest(&digest, &order->genesis, reading, &address);
+
+	const int failed =
+		cli_sign_digest(cli, &signature, order->key, &digest);
+
+	if (failed)
+		return failed;
+	*out = cli_params_number("reading", reading);
+	json_put(*out, "address", json_address(&address));
+	json_put(*out, "key", json_key(secret_key_public(order->key)));
+	json_put(*out, "signature", json_hex(signature.b, SIGNATURE_BYTES));
+	if (!grant)
+		return CLI_EXIT_OK;
+	json_put(*out, "issued_s", json_u64(grant->issued_s));
+	json_put(*out, "proof", json_hex(grant->proof.b, SIGNATURE_BYTES));
+	json_put(*out, "grant",
+		 json_hex(grant->signature.data, grant->signature.size));
+	return CLI_EXIT_OK;
+}
+
+static bool has_state(const json_t *response, const char *state)
+{
+	return strcmp(json_get_text(response, "state"), state) == 0;
+}
+
+static int conclude(struct cli *cli, const json_t *state)
+{
+	if (has_state(state, "attested"))
+		return CLI_EXIT_OK;
+	if (has_state(state, "no_power"))
+		return fail_without_power(cli, state);
+	return has_state(state, "refused") ? fail_refused(cli, state)
+					   : fail_waiting(cli, state);
+}
+
+/* The node forgets a request unless it is repeated. */
+static int repeat_request(struct cli *cli, const json_t *request)
+{
+	const uint64_t start_ms = clock_mono_ms();
+	bool is_noted = false;
+
+	for (;;) {
+		json_t *state;
+		int code = cli_call(cli, "power.request",
+				    json_deep_copy(request), &state);
+		const uint64_t waited_ms = clock_mono_ms() - start_ms;
+
+		if (code)
+			return code;
+		if (waited_ms >= cli->timeout_ms ||
+		    (!has_state(state, "pending") &&
+		     !has_state(state, "unavailable"))) {
+			code = conclude(cli, state);
+			json_decref(state);
+			return code;
+		}
+		if (!is_noted && waited_ms >= NOTE_AFTER_MS)
+			cli_note(cli, "waiting for the validators: %s",
+				 json_get_text(state, "text"));
+		is_noted = waited_ms >= NOTE_AFTER_MS;
+		json_decref(state);
+		clock_sleep_ms(POLL_MS);
+	}
+}
+
+static bool has_key(const json_t *holder, const struct secret_key *key)
+{
+	struct public_key current;
+
+	return json_get_key(json_object_get(holder, "key"), &current) &&
+	       public_key_equal(&current, secret_key_public(key));
+}
+
+static bool has_power(const json_t *holder)
+{
+	return json_is_string(json_object_get(holder, "power"));
+}
+
+/* Takes `params`, which select the reading. */
+static int find_holder(struct cli *cli, const struct attestation *order,
+		       json_t *params, json_t **holder)
+{
+	struct admin_error error;
+
+	if (order->grant)
+		json_put(params, "address", json_address(&order->address));
+	else
+		json_put(params, "key",
+			 json_key(secret_key_public(order->key)));
+
+	const enum err e = cli_ask(cli, "power.holder", params, holder, &error);
+
+	if (e == ERR_UNKNOWN_ACCOUNT) {
+		(void)cli_fail_with(cli, e,
+				    "this key is not linked to a wallet",
+				    LINK_HINT);
+		return CLI_EXIT_REFUSED;
+	}
+	return e ? cli_refused(cli, &error) : CLI_EXIT_OK;
+}
+
+/* Replace *holder by its state after the request. The node's "attested" is not
+ * proven, but that state is. */
+static int request(struct cli *cli, const struct attestation *order,
+		   json_t **holder)
+{
+	const uint64_t reading = json_get_number(*holder, "reading");
+	json_t *params = NULL;
+	int failed = sign_request(cli, &params, order, *holder);
+
+	if (!failed)
+		failed = repeat_request(cli, params);
+	json_decref(params);
+	if (failed)
+		return failed;
+	json_decref(*holder);
+	failed = find_holder(cli, order, cli_params_number("reading", reading),
+			     holder);
+	if (failed || (has_key(*holder, order->key) && has_power(*holder)))
+		return failed;
+	return cli_fail_code(cli, ERR_CHECK_FAILED,
+			     "the node reports the voting power as attested, "
+			     "but the ledger does not have it for this key");
+}
+
+int attestation_obtain(struct cli *cli, const struct attestation *order,
+		       json_t **holder)
+{
+	int failed = find_holder(cli, order,
+				 attestation_params(order->proposal), holder);
+
+	if (!failed && !order->grant && !has_key(*holder, order->key))
+		failed = cli_fail_with(cli, ERR_KEY_REPLACED,
+				       "the wallet has linked another key, "
+				       "for example on another device",
+				       "to use this key again, " LINK_HINT);
+	else if (!failed && json_is_null(json_object_get(*holder, "reading")))
+		failed = cli_fail_code(cli, ERR_NO_READING, NULL);
+	else if (!failed && (order->grant || !has_power(*holder)))
+		failed = request(cli, order, holder);
+	if (failed) {
+		json_decref(*holder);
+		*holder = NULL;
+	}
+	return failed;
+}
+
+/* ---- Before a transaction ---- */
+
+/* The ledger has the better message for a vote that is not open. */
+static bool is_open(struct cli *cli, uint32_t proposal)
+{
+	struct admin_error error;
+	json_t *tally = NULL;
+	const bool open =
+		!cli_ask(cli, "tally.get", attestation_params(proposal), &tally,
+			 &error) &&
+		has_state(tally, "voting");
+
+	json_decref(tally);
+	return open;
+}
+
+static int obtain_some(struct cli *cli, const struct attestation *order)
+{
+	json_t *holder;
+	int failed = attestation_obtain(cli, order, &holder);
+
+	if (!failed && order->proposal && json_get_number(holder, "power") == 0)
+		failed = fail_without_power(cli, holder);
+	json_decref(holder);
+	return failed;
+}
+
+/* Accounts of the genesis, such as council members, are not holders. */
+static bool is_other_account(struct cli *cli, const struct secret_key *key)
+{
+	struct admin_error error;
+	struct public_key account;
+	json_t *voter = NULL;
+	const bool is_other =
+		!cli_ask(cli, "voter.get",
+			 id_params_account(secret_key_public(key)), &voter,
+			 &error) &&
+		json_get_key(json_object_get(voter, "account"), &account) &&
+		!holder_account_address(NULL, &account);
+
+	json_decref(voter);
+	return is_other;
+}
+
+/* SPEC token-power 7. */
+static bool needs_current_power(const struct payload *payload)
+{
+	const enum payload_kind kind = payload->kind;
+
+	if (kind == PAYLOAD_OFFICE)
+		return payload->office.step == OFFICE_STAND ||
+		       payload->office.step == OFFICE_ENDORSE;
+	return kind == PAYLOAD_SUBMIT || kind == PAYLOAD_PUBLISH ||
+	       kind == PAYLOAD_AMEND || kind == PAYLOAD_SET_NAME;
+}
+
+int attestation_prepare(struct cli *cli, const struct secret_key *key,
+			const struct hash *genesis,
+			const struct payload *payload)
+{
+	struct attestation order = {.key = key, .genesis = *genesis};
+	const bool is_vote = payload->kind == PAYLOAD_VOTE;
+	int failed = CLI_EXIT_OK;
+
+	if ((!is_vote && !needs_current_power(payload)) ||
+	    !cli_power_token(cli) || is_other_account(cli, key))
+		return CLI_EXIT_OK;
+	if (!is_vote)
+		return obtain_some(cli, &order);
+	for (uint32_t i = 0; !failed && i < payload->vote.count; i++) {
+		order.proposal = payload->vote.ballots[i].proposal;
+		if (is_open(cli, order.proposal))
+			failed = obtain_some(cli, &order);
+	}
+	return failed;
+}
