@@ -11,14 +11,14 @@ import pytest
 from lib.anvil import ACCOUNTS
 from lib.assertions import expect, expect_in
 from lib.basics import Failure
-from lib.community import (ADDRESS, CHAIN_ID, DAY_S, STAKE, Community, connected, proposal_number,
-                           unbacked)
+from lib.community import (ADDRESS, CHAIN_ID, DAY_S, PARAMS, STAKE, Community, connected,
+                           proposal_number, unbacked)
 from lib.decisions import FRIEND, OTHER
 from lib.evm import COIN
 from lib.network import wait_until
 from lib.procedure import Page, row
 from lib.relaying import known, nobody_signed_another, status
-from lib.safe import create_safe, execute_as_safe
+from lib.safe import create_safe, execute_as_safe, sign_as_safe
 from lib.thief import THIEF, Thief
 
 pytestmark = [pytest.mark.idle, pytest.mark.slow]
@@ -304,23 +304,25 @@ def test_drill_token_and_safe(context):
     net.values.update(TOKEN=token, SAFE=safe, USDC=usdc)
     guide = Page("token-and-safe.md", net.values)
 
-    guide.section("2. Found the network").quotes("--preset tokens")
+    deposits = guide.section("A token without votes")
+    deposits.quotes("--preset tokens")
+    options = deposits.action("--token $TOKEN").split()
     net.found()
     net.create_keys()
     net.choose_safeguards()
-    with guide.section("3. Deploy the contracts") as step:
+    with guide.section("4. Deploy the contracts") as step:
         chain.send(token, "transfer(address,uint256)", net.fund(step.run(deployer, "key new")),
                    10 * COIN)
-        trial = step.run(deployer, "chain deploy")
-        step.expect_printed("deposit simulated successfully", " ".join(trial.split()))
+        trial = step.run(deployer, "chain deploy", *options)
+        deposits.expect_printed("deposit simulated successfully", " ".join(trial.split()))
         expect(trial, step.quotes("WARNING") in trial, False)
-        net.take_contracts(step.run(deployer, "chain deploy", without="--dry-run"))
+        net.take_contracts(step.run(deployer, "chain deploy", *options, without="--dry-run"))
         # The steps of the main guide run these.
         step.skip("chain adopt", "chain doctor")
     net.adopt()
     net.back_stake(code=CHECK_FAILED)
 
-    with guide.section("4. Let the members deposit") as step:
+    with guide.section("Let the members deposit") as step:
         step.run(net.members, "key new")
         step.skip("key import")  # The key `faucet` has the tokens.
         step.skip("stake withdraw")  # The drill withdraws after the payment.
@@ -343,6 +345,79 @@ def test_drill_token_and_safe(context):
            (7 * COIN - COIN // 1000, COIN // 1000))
     withdraw(net, 100)
     expect_healthy(net)
+
+
+def test_drill_token_with_votes(context):
+    """A DAO founds a network with its token and votes without any contract. It then connects its
+    Safe, from which holders who have deposited nothing make a payment."""
+    net = Community(context, 2)
+    chain, owner, deployer, holder = net.chain, ACCOUNTS[0], net.operators[0], net.members
+    code = json.loads((context.source / "contracts/artefacts.json").read_text())
+    token = chain.send("--create", code["GovernanceToken"]["creation"] + owner[2:].zfill(64)
+                       + f"{10 ** 6 * COIN:064x}")["contractAddress"]
+    safe, usdc = create_safe(chain, owner, signs=True), "0x" + "66" * 20
+    chain.rpc("anvil_setCode", usdc, "0x60065f5260205ff3")  # Every call returns 6.
+    chain.send(safe, "--value", 7 * COIN)
+    chain.send(token, "transfer(address,uint256)", safe, 5000 * COIN)
+    execute_as_safe(chain, safe, owner, token, chain.cast("calldata", "delegate(address)", safe))
+    chain.finalise()
+    net.values.update(TOKEN=token, SAFE=safe, USDC=usdc, WALLET="faucet", ENTRIES=net.entries,
+                      GENESIS=os.path.join(net.folder, "genesis.json"))
+    guide = Page("token-and-safe.md", net.values)
+
+    with guide.section("1. Check the token") as step:
+        expect_in("The token is suitable", step.run(deployer, "power check"))
+    with guide.section("2. Found the network") as step:
+        net.write_entries()
+        made = step.run(deployer, "genesis make", *(
+            word for param in (*PARAMS, "power.outage_ms=86400000", "power.hold_max_ms=1000")
+            for word in ("--param", param)))
+        for operator in net.operators:
+            step.run(operator, "init", HASH=row(made, "short hash"))
+        net.start()
+        net.wait_output(step, deployer, "chain doctor", lambda output: not failures(output))
+    with Page("token-holder.md", net.values).section("Sign once and vote") as step:
+        expect_in("not delegated", step.run(holder, "power show"))
+        step.run(holder, "power delegate")
+        chain.finalise()
+        chain.finalise()
+        net.later(DAY_S)
+        net.wait_output(step, holder, "power show", lambda output: "995,000 BCAI in the" in output)
+        step.run(holder, "power link laptop")
+        start = "power link office --address $ADDRESS"
+        request = json.loads(step.run(holder, start, "-o", "json", ADDRESS=safe))
+        expect_in("5,000 BCAI", step.run(
+            holder, "power link office --address $ADDRESS --issued", ADDRESS=safe,
+            NUMBER=request["issued"],
+            SIGNATURE=sign_as_safe(chain, safe, chain.secret(), request["text"])))
+    with guide.section("3. Vote and verify") as step:
+        step.run(holder, "power link")
+        step.run(holder, "proposal submit")
+        net.later(3 * DAY_S)
+        net.wait_state(1, "voting")
+        step.run(holder, "vote 1")
+        expect_in("matches the token", step.run(holder, "power verify"))
+    net.voter = "member"
+
+    net.create_keys()
+    net.choose_safeguards()
+    with guide.section("4. Deploy the contracts") as step:
+        net.fund(step.run(deployer, "key new"))
+        trial = step.run(deployer, "chain deploy")
+        expect(trial, step.quotes("WARNING") in trial, False)
+        net.take_contracts(step.run(deployer, "chain deploy", without="--dry-run"))
+        step.skip("chain adopt", "chain doctor")  # The steps of the main guide run these.
+    net.adopt()
+    with guide.section("5. Enable the module") as step:
+        expect("findings", failures(step.run(holder, "chain doctor", code=CHECK_FAILED)),
+               [step.quotes("safe")])
+        execute_as_safe(chain, safe, owner, safe, step.run(holder, "cast calldata").strip())
+    with guide.section("6. Make a first payment") as step:
+        expect("findings", failures(step.run(holder, "chain doctor")), [])
+        net.wait_output(step, holder, "treasury", lambda output: "7 coins" in output)
+        net.wait_executed(net.approve(proposal_number(
+            step.run(holder, "proposal submit", RECIPIENT=FRIEND))))
+    expect("coins", chain.balance(FRIEND), COIN // 1000)
 
 
 def test_drill_handover(context):
