@@ -116,7 +116,7 @@ static const struct cli_field CHECK_OUTPUT[] = {
 
 const struct cli_command COMMAND_POWER_CHECK = {
 	.words = "power check",
-	.group = CLI_GROUP_SETUP,
+	.group = CLI_GROUP_GOVERNANCE,
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "TOKEN",
@@ -183,7 +183,7 @@ static const struct cli_field CONNECT_OUTPUT[] = {
 
 const struct cli_command COMMAND_POWER_CONNECT = {
 	.words = "power connect",
-	.group = CLI_GROUP_SETUP,
+	.group = CLI_GROUP_GOVERNANCE,
 	.arguments = "",
 	.doc = "Give this node an RPC endpoint for the network's token",
 	.details = "Compares the token at the endpoint with the genesis, and "
