@@ -19,6 +19,7 @@ const struct cli_field REQUEST_OUTPUT[] = {
 };
 
 const struct cli_field TX_OUTPUT[] = {
+	OUT("page", ID),
 	OUT("tx", ID),
 	OUT("nonce", ID),
 	OUT("proposal", ID),
