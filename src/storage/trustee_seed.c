@@ -9,6 +9,8 @@
  *    1  privacy mode
  *   32  secret
  *    8  block time at its creation
+ *   32  hash of the commits for which it has dealt, or zeros
+ *    1  1 if it has confirmed its share, otherwise 0
  *   32  hash of the decrypted list, or zeros
  *   32  H("bcai-gov/trustee-seed/1", all before) */
 #include "storage/trustee_seed.h"
@@ -46,6 +48,8 @@ void trustee_seed_write(struct writer *w, const struct trustee_seed *seed)
 	write_u8(w, seed->privacy);
 	write_bytes(w, seed->secret.b, sizeof(seed->secret.b));
 	write_u64(w, seed->time_ms);
+	write_bytes(w, seed->commits.b, HASH_BYTES);
+	write_u8(w, seed->has_confirmed);
 	write_bytes(w, seed->list.b, HASH_BYTES);
 	hash_bytes(&sum, DOMAIN, w->data + start, w->size - start);
 	write_bytes(w, sum.b, HASH_BYTES);
@@ -73,6 +77,8 @@ bool trustee_seed_read(struct reader *r, struct trustee_seed *out)
 	out->privacy = read_u8(&body);
 	read_copy(&body, out->secret.b, sizeof(out->secret.b));
 	out->time_ms = read_u64(&body);
+	read_copy(&body, out->commits.b, HASH_BYTES);
+	out->has_confirmed = read_u8(&body) != 0;
 	read_copy(&body, out->list.b, HASH_BYTES);
 	return version == VERSION && reader_done(&body);
 }

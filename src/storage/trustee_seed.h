@@ -14,7 +14,7 @@
 #include "crypto/hash.h"
 
 #define TRUSTEE_SEED_MAGIC   "bcaiseed"
-#define TRUSTEE_SEED_BYTES   183U
+#define TRUSTEE_SEED_BYTES   216U
 #define TRUSTEE_SEED_NAME    "trustee-%u.seed"
 #define TRUSTEE_SEED_PATTERN "trustee-*.seed*"
 
@@ -27,6 +27,9 @@ struct trustee_seed {
 	uint8_t privacy; /* enum privacy */
 	struct group_seed secret;
 	uint64_t time_ms; /* of the last block when it was created */
+	/* The only commits for which it may deal; zeros until its deal. */
+	struct hash commits;
+	bool has_confirmed;
 	/* The only list that it may decrypt in a secret vote; zeros until its
 	 * first decryption. */
 	struct hash list;

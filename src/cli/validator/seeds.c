@@ -78,6 +78,14 @@ void seeds_forget(struct bytes *seeds)
 	*seeds = (struct bytes){NULL, 0};
 }
 
+/* A seed only gains restrictions: by its deal, its confirmation and its
+ * decryption. */
+static int restrictions_of(const struct trustee_seed *seed)
+{
+	return !hash_is_zero(&seed->commits) + seed->has_confirmed +
+	       !hash_is_zero(&seed->list);
+}
+
 static enum err install(const char *keys, const struct trustee_seed *seed,
 			struct err_text *text)
 {
@@ -91,9 +99,8 @@ static enum err install(const char *keys, const struct trustee_seed *seed,
 			    "does not belong to the imported validator; move "
 			    "it elsewhere",
 			    seed->proposal);
-	/* Neither file may make the node forget which list it decrypted. */
 	if (e == ERR_NOT_FOUND ||
-	    (!e && hash_equal(&present.list, &(struct hash){0})))
+	    (!e && restrictions_of(&present) < restrictions_of(seed)))
 		e = trustee_seed_save(keys, seed, text);
 	group_wipe(&present, sizeof(present));
 	return e;

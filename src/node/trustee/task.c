@@ -76,6 +76,55 @@ static enum err load_seed(struct trustee_seed *seed,
 	return ERR_OK;
 }
 
+/* A network that was rolled back repeats key generation with the same seeds.
+ * A deal for other commits could then give a trustee a second share, and a
+ * complaint would publish the secret that opens this trustee's earlier shares.
+ * Either could reveal the ballots that were cast before the rollback. */
+static enum err bind_message(struct trustee_seed *seed,
+			     const struct trustee_task *task,
+			     enum trustee_step step, struct err_text *text)
+{
+	const struct dkg *dkg = &task->vote.dkg;
+	struct hash commits;
+
+	if (step == TRUSTEE_COMMIT || step == TRUSTEE_SHARE)
+		return ERR_OK;
+	hash_bytes(&commits, "bcai-gov/commits/1", dkg->commits,
+		   dkg->count * sizeof(*dkg->commits));
+
+	const bool has_dealt = !hash_is_zero(&seed->commits);
+
+	if ((has_dealt && !hash_equal(&seed->commits, &commits)) ||
+	    (seed->has_confirmed && step == TRUSTEE_COMPLAIN))
+		return err_set(text, ERR_WRONG_STATE,
+			       "keys/" TRUSTEE_SEED_NAME " has already been "
+			       "used with other messages of the key generation",
+			       task->proposal);
+	if (has_dealt && (seed->has_confirmed || step != TRUSTEE_CONFIRM))
+		return trustee_seed_sync(task->keys, task->proposal, text);
+	seed->commits = commits;
+	seed->has_confirmed = step == TRUSTEE_CONFIRM;
+	return trustee_seed_save(task->keys, seed, text);
+}
+
+static enum err make_message(struct trustee_seed *seed,
+			     struct trustee_task *task, const struct trustee *t,
+			     struct err_text *text)
+{
+	struct payload_trustee made = {0};
+	enum err e =
+		hidden_make_message(&made, task->message.data, &task->vote,
+				    task->proposal, t, &seed->secret, text);
+
+	if (!e)
+		e = bind_message(seed, task, made.step, text);
+	task->message.step = made.step;
+	task->message.size = made.data.size;
+	if (e)
+		group_wipe(&task->message, sizeof(task->message));
+	return e;
+}
+
 /* The decryptions of two lists that differ in one ballot would reveal that
  * ballot. A network that was rolled back could request the second list. */
 static enum err bind_list(struct trustee_seed *seed,
@@ -87,7 +136,7 @@ static enum err bind_list(struct trustee_seed *seed,
 	turn_list_hash(&list, task->turn);
 	if (hash_equal(&seed->list, &list))
 		return trustee_seed_sync(task->keys, task->proposal, text);
-	if (!hash_equal(&seed->list, &(struct hash){0}))
+	if (!hash_is_zero(&seed->list))
 		return err_set(text, ERR_WRONG_STATE,
 			       "keys/" TRUSTEE_SEED_NAME " has already "
 			       "decrypted another list of ballots",
@@ -115,18 +164,15 @@ enum err trustee_task_run(struct trustee_task *task, struct err_text *text)
 {
 	const struct trustee *t = hidden_trustee(&task->vote, &task->trustee);
 	const enum trustee_step step = hidden_awaited_step(&task->vote, t);
-	struct payload_trustee made = {0};
 	struct trustee_seed seed = {0};
 	enum err e = step == TRUSTEE_COMMIT ? prepare_seed(&seed, task, text)
 					    : load_seed(&seed, task, t, text);
 
+	task->message = (struct trustee_message){0};
 	if (!e && task->turn)
 		e = prove(&seed, task, text);
 	else if (!e && step && task->vote.phase != HIDDEN_TURN)
-		e = hidden_make_message(&made, task->message.data, &task->vote,
-					task->proposal, t, &seed.secret, text);
-	task->message.step = made.step;
-	task->message.size = made.data.size;
+		e = make_message(&seed, task, t, text);
 	group_wipe(&seed, sizeof(seed));
 	return e;
 }

@@ -28,7 +28,8 @@ struct trustee_task {
 
 /* Check that the seed file matches the trustee's commitment, and make the
  * message that the vote awaits, if any. For a commit, first create the seed and
- * make it durable. Prove the turn, if there is one; for a decryption, first
+ * make it durable. Fail if the message contradicts the seed's earlier deal or
+ * confirmation. Prove the turn, if there is one; for a decryption, first
  * make the hash of its list durable, and fail if the seed has decrypted another
  * list. An error's text names the file and the cause. */
 MUST_USE enum err trustee_task_run(struct trustee_task *task,

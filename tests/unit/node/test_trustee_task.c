@@ -145,6 +145,49 @@ static void a_seed_serves_only_its_vote_and_mode(void **state)
 	assert_int_equal(task.message.step, TRUSTEE_DEAL);
 }
 
+static void a_seed_deals_for_only_one_set_of_commits(void **state)
+{
+	const struct group_seed others[] = {{{4}}, {{5}}};
+	struct dkg *dkg = &task.vote.dkg;
+
+	(void)state;
+	dkg->count = 2;
+	enter_deal();
+	dkg->commits[1] = dkg_make_commit(dkg, 2, &others[0]);
+	for (int i = 0; i < 2; i++) {
+		assert_int_equal(trustee_task_run(&task, &text), ERR_OK);
+		assert_int_equal(task.message.step, TRUSTEE_DEAL);
+	}
+	dkg->commits[1] = dkg_make_commit(dkg, 2, &others[1]);
+	expect_failure(ERR_WRONG_STATE, "other messages");
+}
+
+static void a_seed_never_complains_after_its_confirmation(void **state)
+{
+	static const uint8_t ZEROS[TRUSTEE_MESSAGE_BYTES];
+	struct dkg_deal *deal = &task.vote.dkg.deals[0];
+	struct reader r;
+
+	(void)state;
+	enter_deal();
+	assert_int_equal(trustee_task_run(&task, &text), ERR_OK);
+	reader_init(&r, task.message.data, task.message.size);
+	dkg_deal_read(&r, &task.vote.dkg, deal);
+	task.vote.trustees[0].sent = SENT_DEAL;
+	task.vote.phase = HIDDEN_CONFIRM;
+	deal->shares[0].b[0] ^= 1;
+	assert_int_equal(trustee_task_run(&task, &text), ERR_OK);
+	assert_int_equal(task.message.step, TRUSTEE_COMPLAIN);
+	deal->shares[0].b[0] ^= 1;
+	for (int i = 0; i < 2; i++) {
+		assert_int_equal(trustee_task_run(&task, &text), ERR_OK);
+		assert_int_equal(task.message.step, TRUSTEE_CONFIRM);
+	}
+	deal->shares[0].b[0] ^= 1;
+	expect_failure(ERR_WRONG_STATE, "other messages");
+	assert_memory_equal(task.message.data, ZEROS, sizeof(ZEROS));
+}
+
 static void a_lost_seed_is_found_while_nothing_is_awaited(void **state)
 {
 	(void)state;
@@ -260,6 +303,8 @@ int main(void)
 		TEST(an_attempt_gets_a_new_seed_that_old_state_keeps),
 		TEST(an_unreadable_seed_is_not_replaced),
 		TEST(a_seed_serves_only_its_vote_and_mode),
+		TEST(a_seed_deals_for_only_one_set_of_commits),
+		TEST(a_seed_never_complains_after_its_confirmation),
 		TEST(a_lost_seed_is_found_while_nothing_is_awaited),
 		TEST(every_changed_bit_is_detected),
 		TEST(erasing_also_empties_other_links),
