@@ -156,6 +156,19 @@ bool turn_is_accepted(const struct turn *turn, const struct hidden_vote *v)
 		       0;
 }
 
+uint64_t turn_due_parts(const struct turn *turn, const struct hidden_vote *v)
+{
+	if (!turn_is_accepted(turn, v))
+		return 0;
+
+	const uint64_t missing = secret_all_parts(v) & ~v->mix.received;
+
+	for (uint32_t i = 0; i < v->count; i++)
+		if (hidden_awaited_step(v, &v->trustees[i]) == TRUSTEE_HEAD)
+			return missing & ~(missing - 1);
+	return missing;
+}
+
 void turn_head(struct payload_trustee *out, const struct turn *turn)
 {
 	*out = (struct payload_trustee){.proposal = turn->proposal,

@@ -2,10 +2,10 @@
  * and the messages. SPEC hidden-votes 4.6.
  *
  * When hidden_awaited_step returns TRUSTEE_HEAD, make a turn, prove it and send
- * its head. Once turn_is_accepted, send each part whose bit in `mix.received`
- * is clear. If the ledger discards the turn, send the head again while the turn
- * is useful. A trustee that owes TRUSTEE_ROWS but has lost its turn in a
- * restart makes a new turn, whose head replaces the earlier head. */
+ * its head. Then send the parts that turn_due_parts returns. If the ledger
+ * discards the turn, send the head again while the turn is useful. A trustee
+ * that owes TRUSTEE_ROWS but has lost its turn in a restart makes a new turn,
+ * whose head replaces the earlier head. */
 #ifndef BCAI_GOVERNANCE_HIDDEN_TURN_H
 #define BCAI_GOVERNANCE_HIDDEN_TURN_H
 
@@ -47,6 +47,10 @@ bool turn_is_useful(const struct turn *turn, const struct hidden_vote *v);
 
 /* Whether the ledger's current turn has this head. */
 bool turn_is_accepted(const struct turn *turn, const struct hidden_vote *v);
+/* The bits of the parts to send now; 0 unless the turn is accepted. While
+ * another trustee may take over, that is only the first missing part, because
+ * parts that arrive too late use up the sender's allowance (SPEC costs 2). */
+uint64_t turn_due_parts(const struct turn *turn, const struct hidden_vote *v);
 /* The payload borrows from the turn. */
 void turn_head(struct payload_trustee *out, const struct turn *turn);
 /* `part` is below secret_parts(). The payload borrows `room`. */

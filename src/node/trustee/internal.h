@@ -40,10 +40,10 @@ struct tracked_vote {
 	struct err_text error_text;
 	struct lasting error_log;
 
-	uint64_t turn_ms;	/* monotonic; a turn is due from then on */
-	struct turn *turn;	/* owned; proven and still useful, or NULL */
-	uint64_t missing_parts; /* bits; 0 unless the ledger has its head */
-	bool has_retried; /* a refused head without a pause, in this stage */
+	uint64_t turn_ms;   /* monotonic; a turn is due from then on */
+	struct turn *turn;  /* owned; proven and still useful, or NULL */
+	uint64_t due_parts; /* bits; 0 unless the ledger has its head */
+	bool has_retried;   /* a refused head without a pause, in this stage */
 	struct tracked_vote *prev, *next;
 };
 

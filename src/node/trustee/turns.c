@@ -84,7 +84,7 @@ static void send_parts(struct node *n, const struct tracked_vote *vote)
 
 	for (uint32_t part = 0; part < TRUSTEE_PARTS_MAX && duties_can_send(n);
 	     part++) {
-		if (!(vote->missing_parts >> part & 1))
+		if (!(vote->due_parts >> part & 1))
 			continue;
 		turn_part(&p.trustee, room, vote->turn, part);
 		send_again(n, &p);
@@ -98,7 +98,7 @@ void turns_send(struct node *n, struct tracked_vote *vote)
 
 	if (!vote->turn || !vote->stage.step || !duties_can_send(n))
 		return;
-	if (vote->missing_parts) {
+	if (vote->due_parts) {
 		send_parts(n, vote);
 		return;
 	}
@@ -113,13 +113,13 @@ void turns_send(struct node *n, struct tracked_vote *vote)
 
 void turns_update(struct tracked_vote *vote, const struct hidden_vote *v)
 {
-	vote->missing_parts = 0;
+	vote->due_parts = 0;
 	if (!vote->turn)
 		return;
 	if (vote->stage.duty != DUTY_SERVE || !turn_is_useful(vote->turn, v)) {
 		turn_free(vote->turn);
 		vote->turn = NULL;
-	} else if (turn_is_accepted(vote->turn, v)) {
-		vote->missing_parts = secret_all_parts(v) & ~v->mix.received;
+	} else {
+		vote->due_parts = turn_due_parts(vote->turn, v);
 	}
 }
