@@ -5,8 +5,10 @@
 
 /* The most block time for which one block is granted work. */
 #define GRANT_MAX_MS 100U
-/* The pause between the blocks of an idle network while there is work. */
-#define BLOCK_INTERVAL_MS 25U
+/* The pause between the blocks of an idle network while there is work. Each
+ * block rewrites the trustees' record, so the pause is close to GRANT_MAX_MS.
+ */
+#define BLOCK_INTERVAL_MS 75U
 /* One unit of trustee.work_per_ms in units of governance_work(). */
 #define HOST_UNITS 64U
 

@@ -799,7 +799,7 @@ static void opening_is_metered_by_block_time(void **state)
 	round_without(1, NOBODY);
 	assert_int_equal(record_of(2)->credit, 1);
 	assert_int_equal(governance_next_deadline_ms(gov()),
-			 club->time_ms + 25);
+			 club->time_ms + 75);
 	club_wait(0);
 	club_wait(3);
 	assert_true(record_of(1)->opened == 1 && record_of(1)->credit == 1);

@@ -449,6 +449,18 @@ static void an_office_is_filled_with_the_tie_point_of_the_key(void **state)
 		is_key_of(&governance_settings(gov())->council.members[0], 6));
 }
 
+/* The accepted turn has two parts, and the vote has one trustee. */
+static void assert_parts_wait_for_a_rival(const struct turn *turn,
+					  struct hidden_vote v)
+{
+	v.trustees[v.count++] = (struct trustee){.number = 2};
+	assert_int_equal(turn_due_parts(turn, &v), 3);
+	v.trustees[0].abandoned = 1;
+	assert_int_equal(turn_due_parts(turn, &v), 1);
+	v.mix.received = 1;
+	assert_int_equal(turn_due_parts(turn, &v), 2);
+}
+
 static void a_large_turn_arrives_in_parts(void **state)
 {
 	const uint32_t members = TRUSTEE_PART_ROWS + 3;
@@ -477,12 +489,14 @@ static void a_large_turn_arrives_in_parts(void **state)
 	struct turn *turn = prove(n, 0);
 
 	assert_does(VALIDATOR, head_of(turn));
+	assert_parts_wait_for_a_rival(turn, *record_of(n));
 	assert_does(VALIDATOR, part_of(turn, 1));
 	assert_gets(VALIDATOR, part_of(turn, 1), ERR_WRONG_STATE);
 	assert_false(loads_without(stored((struct governance_key){
 		{RECORD_PART, 0, 0, 0, 1, 0, 0, 0, 1}, 9})));
 	wait_until(record_of(n)->deadline_ms);
 	assert_gets(VALIDATOR, part_of(turn, 0), ERR_WRONG_STATE);
+	assert_int_equal(turn_due_parts(turn, record_of(n)), 0);
 	turn_free(turn);
 	decrypt(n, NOBODY);
 	assert_true(votes(n, CHOICE_FOR) == 194 &&
@@ -699,7 +713,7 @@ static void verification_is_metered_by_block_time(void **state)
 	(void)state;
 	send_turn(n, 0, TRUTH);
 	assert_int_equal(governance_next_deadline_ms(gov()),
-			 club->time_ms + 25);
+			 club->time_ms + 75);
 	club_wait(4);
 	assert_true(v->mix.verified == 0 && v->credit == 16);
 	club_wait(MS_SECOND);
@@ -794,7 +808,7 @@ static void only_sixteen_votes_run_at_a_time(void **state)
 	for (uint32_t i = 0; i <= SECRET_ABANDONED_MAX; i++)
 		send_head(3, 0);
 	assert_ended(3, STATE_EXPIRED, REASON_NOT_DECRYPTED);
-	wait_until(club->time_ms + 25);
+	wait_until(club->time_ms + 75);
 	assert_int_equal(record_of(last - 1)->phase, HIDDEN_TURN);
 	assert_int_equal(record_of(last)->phase, HIDDEN_QUEUED);
 	club_wait(WAIT_MS);
