@@ -53,6 +53,10 @@ def memory_mb(net: Network, field: str) -> list[float]:
     return [int(text.split(f"{field}:")[1].split()[0]) * 1024 / 1e6 for text in texts]
 
 
+def most_growth(now: list[float], before: list[float]) -> float:
+    return max(new - old for new, old in zip(now, before, strict=True))
+
+
 def failed_views(net: Network) -> float:
     return float(sum(value for name, value in metrics(net.nodes[0]).items()
                      if name.startswith("views_failed_total")))
@@ -61,23 +65,30 @@ def failed_views(net: Network) -> float:
 def measure(net: Network, replay: list[str], name: str, show: Callable[..., None]) -> None:
     """`replay` fails unless every node has the result of an offline count."""
     idle_mb, failed = memory_mb(net, "VmRSS"), failed_views(net)
+    idle_anonymous_mb, anonymous_mb = memory_mb(net, "RssAnon"), []
+
+    def has_result() -> bool:
+        """Also samples the anonymous memory, for which the kernel records no peak."""
+        anonymous_mb.append(most_growth(memory_mb(net, "RssAnon"), idle_anonymous_mb))
+        return bool(net.nodes[0].rpc("proposal.get", proposal=1)["ended_ms"])
+
     with subprocess.Popen([f"{net.build}/bcai-gov", *replay, "--network", net.folder], text=True,
                           stdout=subprocess.DEVNULL, stderr=subprocess.PIPE) as process:
         assert process.stderr
         if not any("waiting for the result" in line for line in process.stderr):
             raise SystemExit("bench: the ballots were not cast")
         net.end_vote(1)
-        began = time.monotonic()
-        wait_until("the result", VOTING_S,
-                   lambda: net.nodes[0].rpc("proposal.get", proposal=1)["ended_ms"])
+        began, failed_in_voting = time.monotonic(), failed_views(net) - failed
+        wait_until("the result", VOTING_S, has_result)
         seconds = time.monotonic() - began
         errors = process.communicate()[1]
     if process.returncode:
         raise SystemExit(f"bench: the replay failed: {errors}")
     show(f"{name}_s", seconds, "s", 1)
     show(f"{name}_failed_views", failed_views(net) - failed, "views", 0)
-    show(f"{name}_extra_mb", max(peak - idle for peak, idle
-                                 in zip(memory_mb(net, "VmHWM"), idle_mb, strict=True)), "MB", 1)
+    show(f"{name}_failed_views_in_voting", failed_in_voting, "views", 0)
+    show(f"{name}_extra_mb", most_growth(memory_mb(net, "VmHWM"), idle_mb), "MB", 1)
+    show(f"{name}_extra_anonymous_mb", max(anonymous_mb), "MB", 1)
 
 
 def run(build: str, work: str, show: Callable[..., None]) -> None:
